@@ -129,7 +129,7 @@ linters:
         draw:
           list-mode: strict
           files: ["${config-path}/draw/**.go", "!$test"]
-          allow: [$gostd, paxon/process$, paxon/register$, paxon/tob$, paxon/sim$]
+          allow: [$gostd, paxon/process$, paxon/register$, paxon/sim$, paxon/sim/tell$]
         hosts:
           files: ["${config-path}/wire/**.go", "${config-path}/node/**.go", "!$test"]
           deny:

@@ -3,6 +3,8 @@ package draw
 import (
 	"math"
 	"strings"
+
+	"paxon/sim/tell"
 )
 
 func hypotenuse(x, y float64) float64 { return max(math.Hypot(x, y), 1e-9) }
@@ -38,7 +40,7 @@ func (d pen) interval(i *interval, y, line float64) {
 	case i.operation.end == never, i.lost:
 		class = "interval open"
 	}
-	title := pretty(i.text) + " " + pretty(i.operation.outcome)
+	title := tell.Pretty(i.text) + " " + tell.Pretty(i.operation.outcome)
 	if i.lost {
 		title += "— ended by a crash"
 	}

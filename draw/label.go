@@ -3,6 +3,8 @@ package draw
 import (
 	"slices"
 	"strings"
+
+	"paxon/sim/tell"
 )
 
 // label is a text that belongs to a place on the line of a lane.
@@ -44,7 +46,7 @@ func (c *scene) labels() [][]*block {
 			blocks[key] = b
 			byColumn[column] = append(byColumn[column], b)
 		}
-		l.text = shorten(pretty(l.text), maxLabel)
+		l.text = tell.Shorten(tell.Pretty(l.text), maxLabel)
 		if !slices.Contains(b.lines, l) {
 			b.lines = append(b.lines, l)
 			b.width = max(b.width, textWidth(l.text)+labelGap)
@@ -70,7 +72,7 @@ func (c *scene) labels() [][]*block {
 		if len(m.arrivals) > 0 && m.arrivals[0].ignored != "" { // The others are drawn as copies.
 			lane := c.laneOf(m.to)
 			add(lane, c.column(m.arrivals[0].at), lane < c.laneOf(m.from),
-				label{name(m.text) + " " + m.arrivals[0].ignored, "text-ignored"})
+				label{tell.Name(m.text) + " " + m.arrivals[0].ignored, "text-ignored"})
 		}
 	}
 	return byColumn

@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"paxon/sim/tell"
 )
 
 // Measures, in pixels.
@@ -111,15 +113,15 @@ func (l *layout) arrangeOperations() {
 	for _, o := range l.operations {
 		i := &interval{
 			operation: o, lane: l.laneOf(o.process), begin: l.column(o.begin), end: l.column(o.end),
-			call: pretty(o.text), outcome: pretty(o.outcome),
+			call: tell.Pretty(o.text), outcome: tell.Pretty(o.outcome),
 		}
-		if name(o.text) == "propose" {
+		if tell.Name(o.text) == "propose" {
 			i.group = 1
 		}
 		if l.instances > 1 {
 			i.call = "L" + number(o.instance) + " " + i.call
 		}
-		i.call, i.outcome = shorten(i.call, maxLabel), shorten(i.outcome, maxLabel)
+		i.call, i.outcome = tell.Shorten(i.call, maxLabel), tell.Shorten(i.outcome, maxLabel)
 		call := textWidth(i.call) + opGap
 		if l.options.Compact {
 			i.call, i.outcome, call = "", "", barReach

@@ -1,5 +1,7 @@
 package draw
 
+import "paxon/sim/tell"
+
 // lostOnLink is the reason of a loss that happens when the message is sent.
 const lostOnLink = "link"
 
@@ -7,7 +9,7 @@ const lostOnLink = "link"
 func (d pen) allMessages() {
 	for _, m := range d.messages {
 		class := " " + messageClass(m.text)
-		title := m.from.String() + " to " + m.to.String() + ": " + pretty(m.text)
+		title := m.from.String() + " to " + m.to.String() + ": " + tell.Pretty(m.text)
 		from, to := d.laneOf(m.from), d.laneOf(m.to)
 		if len(m.arrivals) == 0 && d.during(m.sent, m.sent) {
 			d.stub(class, title, from, to, d.column(m.sent), false)
@@ -162,7 +164,7 @@ func (d pen) blocksToDisks() {
 		if b.lost {
 			lost = "crash"
 		}
-		title := b.process.String() + " to disk: " + pretty(b.text)
+		title := b.process.String() + " to disk: " + tell.Pretty(b.text)
 		disk := d.laneOfDisk(b.disk)
 		if b.end >= len(d.columns) && b.put.end == never {
 			if d.during(b.put.begin, b.put.begin) {
@@ -190,7 +192,7 @@ func (d pen) allBars() {
 		}
 		left, right := d.left(d.strip, b.begin), d.right(d.strip, b.end)
 		y := d.lines[b.lane] + 2.5 + barRow*float64(row)
-		d.titled(b.process.String()+" puts "+pretty(b.text)+fate, func() {
+		d.titled(b.process.String()+" puts "+tell.Pretty(b.text)+fate, func() {
 			d.rect(class, left, y, right-left, barRow-2)
 		})
 	}
@@ -202,7 +204,7 @@ func (d pen) allMarks() {
 		if m.shape == electMark || !d.strip.shows(i, i) {
 			continue
 		}
-		d.titled(m.process.String()+": "+pretty(m.text), func() {
+		d.titled(m.process.String()+": "+tell.Pretty(m.text), func() {
 			markAt(d.canvas, m.shape, d.x[i], d.lines[d.laneOf(m.process)])
 		})
 	}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"paxon/sim"
+	"paxon/sim/tell"
 )
 
 const (
@@ -97,7 +98,7 @@ func (l *layout) head() heading {
 	}
 	for _, r := range l.rules {
 		if r.violated {
-			h.violations = append(h.violations, wrap("violates "+pretty(r.text), 150)...)
+			h.violations = append(h.violations, wrap("violates "+tell.Pretty(r.text), 150)...)
 		}
 	}
 	h.height += 13 * float64(len(h.violations))
@@ -109,7 +110,7 @@ func wrap(text string, most int) []string {
 	var lines []string
 	line := ""
 	for word := range strings.FieldsSeq(text) {
-		word = shorten(word, most)
+		word = tell.Shorten(word, most)
 		if line != "" && cells(line)+1+cells(word) > most {
 			lines = append(lines, line)
 			line = ""

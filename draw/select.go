@@ -10,6 +10,7 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/sim/tell"
 )
 
 // lane is the horizontal line of a process, or of a shared disk.
@@ -129,7 +130,7 @@ func (c *scene) wants(p process.ID, l register.Instance) bool {
 
 func (c *scene) wantsOperation(p *operation) bool {
 	kind := Registers
-	if name(p.text) == "propose" {
+	if tell.Name(p.text) == "propose" {
 		kind = Consensus
 	}
 	return !c.options.without(kind) && c.wants(p.process, p.instance) && c.during(p.begin, p.end)

@@ -13,6 +13,7 @@ import (
 
 	"paxon/process"
 	"paxon/sim"
+	"paxon/sim/tell"
 )
 
 // ShiVizParser is the regular expression by which ShiViz takes apart what ShiViz writes; it is the
@@ -77,11 +78,11 @@ func (s *shiviz) event(e sim.TraceEvent) error {
 		if s.sent[e.Message] == nil { // Of equal messages with one number, any may be what arrives.
 			s.sent[e.Message] = maps.Clone(clock)
 		}
-		return s.write(e, e.From.String(), fmt.Sprintf("send to %v: %s", e.To, pretty(e.Text)))
+		return s.write(e, e.From.String(), fmt.Sprintf("send to %v: %s", e.To, tell.Pretty(e.Text)))
 	case "receive":
 		s.received[e.Message] = true
 		s.tick(e.To.String()).merge(s.sent[e.Message])
-		return s.write(e, e.To.String(), fmt.Sprintf("receive from %v: %s", e.From, pretty(e.Text)))
+		return s.write(e, e.To.String(), fmt.Sprintf("receive from %v: %s", e.From, tell.Pretty(e.Text)))
 	case "violation":
 		clock := s.tick(checker)
 		for _, p := range s.clocks {
@@ -126,7 +127,7 @@ func describe(e sim.TraceEvent) string {
 	if e.Instance != 0 {
 		text += fmt.Sprintf(" L%d", e.Instance)
 	}
-	return text + " " + pretty(e.Text)
+	return text + " " + tell.Pretty(e.Text)
 }
 
 func nobody(p process.ID) string {
@@ -148,7 +149,7 @@ func kindsOf(e sim.TraceEvent, again bool) []Kind {
 	case "put", "durable", "write", "written":
 		return []Kind{Disk}
 	case "invoke", "return":
-		if name(e.Text) == "propose" {
+		if tell.Name(e.Text) == "propose" {
 			return []Kind{Consensus}
 		}
 		return []Kind{Registers}
@@ -165,7 +166,7 @@ func kindsOf(e sim.TraceEvent, again bool) []Kind {
 // kindsOfMessage tells of which kinds a message is.
 func kindsOfMessage(text string, from, to process.ID) []Kind {
 	kinds := []Kind{Messages}
-	if name(text) == "HEARTBEAT" {
+	if tell.Name(text) == "HEARTBEAT" {
 		kinds = append(kinds, Heartbeats)
 	}
 	if text == "ACK" {

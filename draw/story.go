@@ -7,6 +7,7 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
+	"paxon/sim/tell"
 )
 
 // moment is the place of an event in the trace, from 0. Things that have not ended by the end of
@@ -244,7 +245,7 @@ func (t *teller) message(e sim.TraceEvent) {
 	anew := e.Event == "send" && m != nil && len(m.arrivals) > 0
 	if m == nil || anew { // A receive without its send is drawn as if it was sent before the trace began.
 		m = &message{
-			from: e.From, to: e.To, sent: t.now, text: e.Text, instance: instanceOf(e.Text),
+			from: e.From, to: e.To, sent: t.now, text: e.Text, instance: tell.Instance(e.Text),
 		}
 		if e.Instance != 0 {
 			m.instance = e.Instance

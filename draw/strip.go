@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"paxon/sim/tell"
 )
 
 const (
@@ -129,7 +131,7 @@ func (l *layout) cutBars(s strip) []cutBar {
 	var ends []float64
 	for i := range bars {
 		b := &bars[i]
-		b.label = shorten(strings.Join(b.links, " ")+" cut", max(int(s.width/glyphWidth)-2, 1))
+		b.label = tell.Shorten(strings.Join(b.links, " ")+" cut", max(int(s.width/glyphWidth)-2, 1))
 		left, width := l.left(s, b.begin), textWidth(b.label)+labelGap
 		b.x = max(0, min(left, s.width-width))
 		b.row = slices.IndexFunc(ends, func(end float64) bool { return end <= b.x })

@@ -1,6 +1,10 @@
 package draw
 
-import "strings"
+import (
+	"strings"
+
+	"paxon/sim/tell"
+)
 
 // styleSheet is what the diagrams look like. Brightness tells things apart without colour.
 const styleSheet = `
@@ -106,7 +110,7 @@ func (s shape) style() string {
 
 // messageClass tells messages apart by their first words.
 func messageClass(text string) string {
-	switch n := name(text); {
+	switch n := tell.Name(text); {
 	case strings.HasPrefix(n, "nack"):
 		return "nack"
 	case strings.HasSuffix(strings.ToUpper(n), "READ"):

@@ -14,6 +14,7 @@ import (
 	"paxon/draw"
 	"paxon/sim"
 	"paxon/sim/shrink"
+	"paxon/sim/tell"
 )
 
 // The names of the files.
@@ -190,7 +191,7 @@ func explained(trace string) (string, error) {
 		}
 		all = append(all, e)
 	}
-	return why(all), nil
+	return tell.Why(all).Text, nil
 }
 
 // traced writes the trace of a run.

@@ -88,15 +88,16 @@ func TestLeave(t *testing.T) {
 func TestWhy(t *testing.T) {
 	for name, expected := range map[string]string{
 		"ack-before-force": `p\d decided \["m\d+"\] in L\d, which p\d and p\d had acknowledged\. ` +
-			`p\d crashed before that was on disk, and restarted without it\. ` +
+			`p\d crashed before \["m\d+"\] was on disk, and restarted without it\. ` +
 			`p\d then read ⊥ from p\d and p\d, and decided \["m\d+"\] in L\d\.`,
 		"half": `p\d decided \["m\d+"\] in L\d, which p\d and p\d had acknowledged\. ` +
-			`None of these copies answered p\d\. p\d then read ⊥ from p\d and p\d, and decided \["m\d+"\]`,
-		"summer-one-disk": `p\d decided \["m\d+"\] in L\d with disk \d\. ` +
-			`p\d then decided \["m\d+"\] in L\d with disk \d\.`,
-		"delivered-before-decided": `p\d delivered \["m\d+"\] in L\d\. p\d then delivered \["m\d+"\]`,
-		"winter-nacks":             `p\d refused it: nackWRITE`,
-		"last-decision-missed":     `All faults ended after \S+\. The run went on for another \S+s, and `,
+			`The quorums of .* do not intersect\. p\d then read ⊥ from p\d and p\d, and decided \["m\d+"\]`,
+		"summer-one-disk": `p\d decided \["m\d+"\] in L\d, which disk \d had acknowledged\. ` +
+			`The quorums of .* do not intersect\. p\d then read ⊥ from disk \d, and decided \["m\d+"\]`,
+		"delivered-before-decided": `p\d delivered \["m\d+"\] in L\d\. ` +
+			`No process had decided L\d when p\d delivered it\. p\d then delivered \["m\d+"\]`,
+		"winter-nacks":         `p\d refused it: nackWRITE`,
+		"last-decision-missed": `All faults ended after \S+\. The run went on for another \S+s, and `,
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

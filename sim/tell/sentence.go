@@ -1,0 +1,120 @@
+package tell
+
+import (
+	"fmt"
+	"strings"
+
+	"paxon/sim"
+)
+
+// Sentence tells an event in one clause without a full stop: "p1 sends READ 1.p1.1 to p2".
+// The clause names an instance above 1, as in "p1 decides X in L2".
+func Sentence(e sim.TraceEvent) string {
+	in := ""
+	if l := instanceOf(e); l > 1 {
+		in = fmt.Sprintf(" in L%d", l)
+	}
+	switch e.Event {
+	case "send":
+		return fmt.Sprintf("%v sends %s to %v%s", e.From, Label(e.Text), e.To, in)
+	case "receive":
+		return fmt.Sprintf("%v receives %s from %v%s%s", e.To, Label(e.Text), e.From, in, because(e))
+	case "lost":
+		return fmt.Sprintf("%s from %v to %v is lost%s%s", Label(e.Text), e.From, e.To, in, because(e))
+	case "link":
+		state := "mended"
+		if e.Reason == "broken" {
+			state = "cut"
+		}
+		return fmt.Sprintf("the link from %v to %v is %s", e.From, e.To, state)
+	case "heal":
+		return "all faults end"
+	case "violation":
+		property, detail, _ := strings.Cut(Pretty(e.Text), ": ")
+		return strings.TrimSuffix(property+" is violated: "+detail, ": ")
+	case "hand":
+		return Pretty(e.Text)
+	}
+	return e.Process.String() + " " + predicate(e) + in
+}
+
+// because gives the reason why a message is lost or has no effect.
+func because(e sim.TraceEvent) string {
+	switch e.Reason {
+	case "", "link":
+		return ""
+	case "cut":
+		return " because the link is cut"
+	case "down":
+		return " because " + e.To.String() + " is down"
+	}
+	return " and ignores it (" + e.Reason + ")"
+}
+
+// predicate tells an event of one process, without the subject.
+func predicate(e sim.TraceEvent) string {
+	switch e.Event {
+	case "start":
+		if e.Incarnation > 1 {
+			return "recovers"
+		}
+		return "starts"
+	case "crash":
+		return "crashes"
+	case "put":
+		return "stores " + stored(e.Text)
+	case "durable":
+		return "has fsynced " + stored(e.Text)
+	case "write":
+		return fmt.Sprintf("writes %s to disk %d", stored(e.Text), e.Disk)
+	case "written":
+		return fmt.Sprintf("has written to disk %d", e.Disk)
+	case "leader":
+		if e.To == 0 {
+			return "has no leader"
+		}
+		return "elects " + e.To.String()
+	case "broadcast":
+		return "broadcasts " + Label(e.Text)
+	case "outcome":
+		return "reports " + bare(e.Text, 2*longestUnknown)
+	case "deliver":
+		return "delivers " + Label(e.Text)
+	case "invoke", "return":
+		if c, ok := parseCall(e.Text); ok {
+			return c.predicate()
+		}
+		return e.Event + "s " + Pretty(e.Text)
+	}
+	return strings.TrimSpace(Pretty(e.Event + " " + e.Text))
+}
+
+func (c call) predicate() string {
+	switch {
+	case c.higher != "":
+		return fmt.Sprintf("aborts round %v because of round %s", c.round, c.higher)
+	case !c.committed && c.name == "read":
+		return fmt.Sprintf("reads in round %v", c.round)
+	case !c.committed:
+		return fmt.Sprintf("%ss %s in round %v", c.name, value(c.value), c.round)
+	case c.name == "propose":
+		return "decides " + value(c.value)
+	}
+	return "has " + c.label()
+}
+
+// stored names a record as the object of a sentence.
+func stored(text string) string {
+	r, ok := parseRecord(text)
+	switch {
+	case !ok:
+		return Label(text)
+	case r.promised.IsZero():
+		return "an empty record"
+	case r.value == bottom:
+		return "its promise for round " + r.promised.String()
+	case r.promised == r.written:
+		return accepted(r.value, r.written.String())
+	}
+	return accepted(r.value, r.written.String()) + " and its promise for round " + r.promised.String()
+}

@@ -1,0 +1,174 @@
+package tell
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"paxon/process"
+	"paxon/register"
+	"paxon/sim"
+)
+
+// tale is a trace that ends in a violation, with its operations.
+type tale struct {
+	events     []sim.TraceEvent
+	operations []*operation // In the order of their beginnings.
+}
+
+// operation is a propose, read, write or delivery. Its value is the result, or the argument of a write.
+type operation struct {
+	call
+	begin, end int // Indices of events. They are equal unless the operation has returned.
+	process    process.ID
+	instance   register.Instance
+}
+
+// answer is an acknowledgement that an operation got from a copy.
+type answer struct {
+	at   int // The index of its send.
+	from process.ID
+}
+
+func newTale(events []sim.TraceEvent) *tale {
+	t := &tale{events: events}
+	for at, e := range events {
+		c, isCall := parseCall(e.Text)
+		switch {
+		case e.Event == "deliver":
+			c = call{name: "deliver", value: e.Text, committed: true}
+			fallthrough
+		case e.Event == "invoke" && isCall:
+			t.operations = append(t.operations, &operation{c, at, at, e.Process, e.Instance})
+		case e.Event == "return" && isCall:
+			o := t.last(func(o *operation) bool {
+				return o.name == c.name && o.round == c.round && o.process == e.Process && o.instance == e.Instance
+			})
+			if o != nil {
+				c.value = cmp.Or(c.value, o.value)
+				o.call, o.end = c, at
+			}
+		}
+	}
+	return t
+}
+
+// last finds the last operation with a property, and nil if there is none.
+func (t *tale) last(is func(o *operation) bool) *operation {
+	for _, o := range slices.Backward(t.operations) {
+		if is(o) {
+			return o
+		}
+	}
+	return nil
+}
+
+// least finds the first operation with a property in some order, and nil if there is none.
+func (t *tale) least(less func(a, b *operation) bool, is func(o *operation) bool) (found *operation) {
+	for _, o := range t.operations {
+		if is(o) && (found == nil || less(o, found)) {
+			found = o
+		}
+	}
+	return found
+}
+
+func earliest(a, b *operation) bool { return a.end < b.end }
+func latest(a, b *operation) bool   { return a.end > b.end }
+func lowest(a, b *operation) bool   { return a.round.Less(b.round) }
+
+// find is the index of the last event of a kind in [from, to) with a property, and −1 if there is none.
+func (t *tale) find(kind string, from, to int, is func(e sim.TraceEvent) bool) int {
+	for at := to - 1; at >= max(from, 0); at-- {
+		if t.events[at].Event == kind && is(t.events[at]) {
+			return at
+		}
+	}
+	return -1
+}
+
+// crash is the index of the first crash of a process in [from, to), and −1 if there is none.
+func (t *tale) crash(p process.ID, from, to int) int {
+	for at := from; at < to; at++ {
+		if t.events[at].Event == "crash" && t.events[at].Process == p {
+			return at
+		}
+	}
+	return -1
+}
+
+// phase is the read or the write of a propose, and nil if it has none.
+func (t *tale) phase(of *operation, name string) *operation {
+	return t.last(func(o *operation) bool {
+		return o.is(name, of.instance) && o.process == of.process && of.begin < o.begin && o.end < of.end
+	})
+}
+
+// is says whether an operation has a name and an instance, and has committed.
+func (o *operation) is(name string, l register.Instance) bool {
+	return o.committed && o.name == name && o.instance == l
+}
+
+// answers lists the last acknowledgement of each copy to a read or a write, by process.
+// Only the last attempt counts.
+func (t *tale) answers(o *operation) (all []answer) {
+	name, last := "ack"+strings.ToUpper(o.name), uint64(0)
+	for at := o.end; at > o.begin; at-- {
+		e := t.events[at]
+		if e.Event != "receive" || e.To != o.process || Name(e.Text) != name ||
+			Instance(e.Text) != o.instance || roundOf(e.Text) != o.round || answerOf(all, e.From) >= 0 {
+			continue
+		}
+		_, _, after, _ := cutRound(e.Text)
+		attempt, _, _ := cutNumber(strings.TrimPrefix(after, "+"))
+		if last = max(last, attempt); attempt < last {
+			continue
+		}
+		sent := t.find("send", 0, at, func(s sim.TraceEvent) bool { return s.Message == e.Message })
+		all = append(all, answer{max(sent, 0), e.From})
+	}
+	slices.SortFunc(all, func(a, b answer) int { return cmp.Compare(a.from, b.from) })
+	return all
+}
+
+// answerOf is the index of the event in which a process sent its answer, and −1 if it sent none.
+func answerOf(all []answer, p process.ID) int {
+	for _, a := range all {
+		if a.from == p {
+			return a.at
+		}
+	}
+	return -1
+}
+
+// quorum names the copies or the shared disks that have answered a read or a write.
+func (t *tale) quorum(o *operation) (names []string) {
+	for _, e := range t.events[o.begin:o.end] {
+		if e.Event == "written" && e.Process == o.process && instanceOf(e) == o.instance {
+			names = append(names, "disk "+strconv.Itoa(e.Disk))
+		}
+	}
+	slices.Sort(names)
+	for _, a := range t.answers(o) {
+		names = append(names, a.from.String())
+	}
+	return slices.Compact(names)
+}
+
+// recorded finds the "put" or "durable" of a record of p that holds a read or a write, before an event.
+func (t *tale) recorded(kind string, p process.ID, o *operation, before int) int {
+	return t.find(kind, o.begin, before, func(e sim.TraceEvent) bool {
+		r, ok := parseRecord(e.Text)
+		return ok && e.Process == p && instanceOf(e) == o.instance &&
+			(r.written == o.round || o.name == "read" && r.promised == o.round)
+	})
+}
+
+// list joins words as in "p1, p2 and p3".
+func list(words []string) string {
+	if last := len(words) - 1; last > 0 {
+		return strings.Join(words[:last], ", ") + " and " + words[last]
+	}
+	return strings.Join(words, "")
+}

@@ -1,0 +1,177 @@
+package tell
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"paxon/register"
+	"paxon/sim"
+)
+
+// Reason explains a violation.
+type Reason struct {
+	// Text is a few sentences. It is empty if the trace adds nothing to the violation's own text.
+	Text string
+	// Cause is the index of the event that made the difference, and −1 if that is unknown.
+	Cause int
+}
+
+func reason(cause int, format string, args ...any) Reason {
+	return Reason{fmt.Sprintf(format, args...), cause}
+}
+
+func unknown() Reason { return Reason{Cause: -1} }
+
+// between puts sentences around a reason. Each may be empty.
+func (r Reason) between(before, after string) Reason {
+	r.Text = strings.TrimSpace(strings.TrimSpace(before+" "+r.Text) + " " + after)
+	return r
+}
+
+// Why explains the last violation in a trace. If two operations contradict each other, the text tells the
+// first, the reason why it did not prevent the second, and the second.
+func Why(trace []sim.TraceEvent) Reason {
+	t := untilViolation(trace)
+	if t == nil {
+		return unknown()
+	}
+	var r Reason
+	if first, second := t.conflict(); first != nil {
+		r = t.cause(first, second).between(
+			fmt.Sprintf("%v %s.", first.process, t.did(first, true)),
+			fmt.Sprintf("%v then %s.", second.process, t.did(second, false)))
+	} else {
+		r = t.alone()
+	}
+	r.Text = Pretty(r.Text)
+	return r
+}
+
+// About is the instance in which two operations contradict each other at the last violation of a trace.
+// It is 0 if the violation is of another kind, or if there is none.
+func About(trace []sim.TraceEvent) register.Instance {
+	if t := untilViolation(trace); t != nil {
+		if first, _ := t.conflict(); first != nil {
+			return first.instance
+		}
+	}
+	return 0
+}
+
+// untilViolation reads a trace up to its last violation. The result is nil if there is none.
+func untilViolation(trace []sim.TraceEvent) *tale {
+	for at, e := range slices.Backward(trace) {
+		if e.Event == "violation" {
+			return newTale(trace[:at+1])
+		}
+	}
+	return nil
+}
+
+func (t *tale) violation() (property, detail string) {
+	property, detail, _ = strings.Cut(t.events[len(t.events)-1].Text, ": ")
+	return property, detail
+}
+
+// conflict finds the two operations that contradict each other. The first is nil if there are none.
+func (t *tale) conflict() (first, second *operation) {
+	property, detail := t.violation()
+	rounds := roundsIn(detail)
+	second = t.least(latest, func(o *operation) bool { return o.committed && o.named(detail) })
+	if second == nil || strings.Contains(detail, " aborted, ") {
+		return nil, nil
+	}
+	first = t.least(earliest, func(o *operation) bool {
+		if !o.committed || o.instance != second.instance || o == second {
+			return false
+		}
+		switch property {
+		case sim.ConsensusAgreement, sim.TotalOrder:
+			return o.name == second.name && o.value != second.value
+		case sim.WriteCommit:
+			return o.name != second.name && o.named(detail)
+		}
+		return o.round != second.round && slices.Contains(rounds, o.round)
+	})
+	if first == nil {
+		return nil, nil
+	}
+	return t.decided(first), t.decided(second)
+}
+
+// named says whether the detail of a violation speaks of an operation.
+func (o *operation) named(detail string) bool {
+	switch o.name {
+	case "deliver":
+		return strings.HasPrefix(detail, fmt.Sprintf("%v delivers %s in L%d,", o.process, o.value, o.instance))
+	case "propose":
+		return strings.HasPrefix(detail, fmt.Sprintf("L%d: round", o.instance)) &&
+			slices.Contains(roundsIn(detail), o.round)
+	}
+	_, rest, found := strings.Cut(detail, o.name+"(")
+	return found && roundOf(rest) == o.round
+}
+
+// decided gives the decision behind a delivery if the same process has made it, and else the operation.
+func (t *tale) decided(o *operation) *operation {
+	return cmp.Or(t.last(func(d *operation) bool {
+		return o.name == "deliver" && d.is("propose", o.instance) && d.process == o.process &&
+			d.value == o.value && d.end < o.end
+	}), o)
+}
+
+// did tells an operation. The first decision of a conflict comes with its write, and the second with its read.
+func (t *tale) did(o *operation, first bool) string {
+	what := fmt.Sprintf("%s in L%d", o.value, o.instance)
+	switch o.name {
+	case "deliver":
+		return "delivered " + strings.Replace(what, "[] in", "no message in", 1)
+	case "read":
+		return fmt.Sprintf("read %s, round %v%s", what, o.round, t.with(", from %s", o))
+	case "write":
+		return fmt.Sprintf("wrote %s, round %v%s", what, o.round, t.with(", to %s", o))
+	}
+	if read := t.phase(o, "read"); read != nil && !first && read.value == bottom {
+		return fmt.Sprintf("read ⊥%s, and decided %s", t.with(" from %s", read), what)
+	}
+	return "decided " + what + t.with(", which %s had acknowledged", t.phase(o, "write"))
+}
+
+// with puts the quorum of an operation into a phrase. The result is empty if the trace shows no quorum.
+func (t *tale) with(phrase string, o *operation) string {
+	if o == nil || len(t.quorum(o)) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(phrase, list(t.quorum(o)))
+}
+
+// alone explains a violation that is no conflict of two operations.
+func (t *tale) alone() Reason {
+	property, detail := t.violation()
+	end := len(t.events) - 1
+	r := t.reused(0)
+	switch property {
+	case sim.Termination, sim.Agreement, sim.EventualLeadership:
+		heal := t.find("heal", 0, end, func(sim.TraceEvent) bool { return true })
+		if heal < 0 {
+			return r
+		}
+		ended, now := time.Duration(t.events[heal].Nanoseconds), time.Duration(t.events[end].Nanoseconds)
+		return r.between("", fmt.Sprintf(
+			"All faults ended after %v. The run went on for another %v, and that did not change.",
+			ended, (now-ended).Round(time.Millisecond)))
+	}
+	nack := t.find("receive", 0, end, func(e sim.TraceEvent) bool {
+		return strings.HasPrefix(e.Text, "nack") && strings.Contains(detail, " aborted, ")
+	})
+	if nack < 0 {
+		return r
+	}
+	if r.Cause < 0 {
+		r.Cause = nack
+	}
+	return r.between("", fmt.Sprintf("%v refused it: %s.", t.events[nack].From, Label(t.events[nack].Text)))
+}

@@ -1,0 +1,122 @@
+package tell
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"unicode"
+)
+
+// Words is a vocabulary. The zero value acts as Paper.
+type Words string
+
+// The vocabularies.
+const (
+	Paper   Words = "paper"   // READ, ackREAD, WRITE, ackWRITE, round, copy.
+	Lamport Words = "lamport" // Prepare, Promise, Accept, Accepted, ballot, acceptor.
+)
+
+// ParseWords reads the name of a vocabulary, in any case. The empty name is Paper.
+func ParseWords(name string) (Words, error) {
+	w := cmp.Or(Words(strings.ToLower(name)), Paper)
+	if w != Paper && w != Lamport {
+		return "", fmt.Errorf("words %.20q: expected %s or %s", name, Paper, Lamport)
+	}
+	return w, nil
+}
+
+// Say translates a text from the paper's words. Capitals and plurals stay, and "a" or "an" is adjusted.
+// Text in double quotes or backticks stays as it is, and so do "round trip" and "round-based".
+func (w Words) Say(text string) string {
+	if w != Lamport {
+		return text
+	}
+	said := make([]byte, 0, len(text)+len(text)/4)
+	article, space := -1, "" // The index of the preceding article in said, and the space after it.
+	for text != "" {
+		word := token(text)
+		text = text[len(word):]
+		if other := lamport(word, text); other != "" {
+			word = other
+			if article >= 0 {
+				said = said[:article+1]
+				if word[0] == 'a' || word[0] == 'A' {
+					said = append(said, 'n')
+				}
+				said = append(said, space...)
+			}
+		}
+		switch word {
+		case "a", "an", "A", "An":
+			article, space = len(said), ""
+		case " ", "\n", "\t", "*": // Emphasis may stand between an article and its noun.
+			if article >= 0 {
+				space += word
+			}
+		default:
+			article = -1
+		}
+		said = append(said, word...)
+	}
+	return string(said)
+}
+
+// token is the quotation, word or single byte at the beginning of a text that is not empty.
+func token(text string) string {
+	if quote := text[0]; quote == '"' || quote == '`' {
+		for i := 1; i < len(text); i++ {
+			if text[i] == quote {
+				return text[:i+1]
+			}
+			if text[i] == '\\' && quote == '"' {
+				i++
+			}
+		}
+	}
+	rest := strings.TrimLeftFunc(text, func(r rune) bool {
+		return unicode.IsLetter(r) || unicode.IsDigit(r) || r == '_'
+	})
+	return text[:max(len(text)-len(rest), 1)]
+}
+
+// lamport translates a word, given the text after it. The result is empty if the word stays.
+func lamport(word, after string) string {
+	one := strings.TrimSuffix(word, "s")
+	plural := word[len(one):]
+	switch one {
+	case "READ":
+		return "Prepare" + plural
+	case "ackREAD":
+		return "Promise" + plural
+	case "WRITE":
+		return "Accept" + plural
+	case "ackWRITE":
+		return "Accepted" + plural
+	case "nackREAD", "nackWRITE":
+		return "Nack" + plural
+	}
+	for _, pair := range [...][2]string{
+		{"round", "ballot"}, {"rounds", "ballots"}, {"copy", "acceptor"}, {"copies", "acceptors"},
+	} {
+		switch {
+		case !strings.EqualFold(word, pair[0]), pair[0] == "round" && compound(after):
+		case word[1] < 'a':
+			return strings.ToUpper(pair[1])
+		case word[0] < 'a':
+			return strings.ToUpper(pair[1][:1]) + pair[1][1:]
+		default:
+			return pair[1]
+		}
+	}
+	return ""
+}
+
+// compound says whether the text after "round" makes it part of another term.
+func compound(after string) bool {
+	rest := strings.TrimLeft(after, "- \n")
+	if rest == "" {
+		return false
+	}
+	next := strings.ToLower(token(rest))
+	return next == "trip" || next == "trips" || next == "based" && after[0] == '-'
+}

@@ -1,0 +1,31 @@
+package tell_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"paxon/sim/tell"
+)
+
+func TestSay(t *testing.T) {
+	for _, c := range [][2]string{
+		{"A copy answers a WRITE, an ackREAD", "An acceptor answers an Accept, a Promise"},
+		{"Copies' ROUNDS: READs, a nackWRITE", "Acceptors' BALLOTS: Prepares, a Nack"},
+		{"an ackWRITE(⊥) of a\n*copy*, a round", "an Accepted(⊥) of an\n*acceptor*, a ballot"},
+		{`"a \" copy" and 5" round`, `"a \" copy" and 5" ballot`},
+	} {
+		assert.Equal(t, c[1], tell.Lamport.Say(c[0]))
+		assert.Equal(t, c[0], tell.Words("").Say(c[0]))
+	}
+	const same = "`READ` README around a round trip, Round-based round-trips, read"
+	assert.Equal(t, same, tell.Lamport.Say(same))
+}
+
+func TestParseWords(t *testing.T) {
+	w, err := tell.ParseWords("LamPort")
+	assert.NoError(t, err)
+	assert.Equal(t, tell.Lamport, w)
+	_, err = tell.ParseWords("raft")
+	assert.EqualError(t, err, `words "raft": expected paper or lamport`)
+}
