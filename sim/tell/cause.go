@@ -37,7 +37,8 @@ func (t *tale) diverged(l register.Instance) Reason {
 		}
 		first := cmp.Or(firsts[o.instance], o)
 		if firsts[o.instance] = first; first.value != o.value {
-			return t.cause(first, o).between(fmt.Sprintf("Deliveries had already differed in L%d.", o.instance), "")
+			return t.cause(first, o).between(
+				fmt.Sprintf("Deliveries had already differed in L%d.", o.instance), "")
 		}
 	}
 	return unknown()
@@ -54,10 +55,11 @@ func (t *tale) reused(l register.Instance) Reason {
 		}
 		c, ok := parseCall(e.Text)
 		if ok && e.Event == "invoke" && (l == 0 || l == e.Instance) && c.round != last &&
-			c.round.Process == e.Process && c.round.Incarnation < current[e.Process] {
+			c.round.Process == e.Process && max(c.round.Incarnation, 1) < current[e.Process] {
 			last = c.round
-			r = reason(at, "%v crashed, restarted, and used round %v, which belongs to its run before the crash. "+
-				"Old and new messages of that round look alike.", e.Process, c.round)
+			r = reason(at,
+				"%v crashed, restarted, and used round %v, which belongs to its run before the crash. "+
+					"Old and new messages of that round look alike.", e.Process, c.round)
 			if _, detail := t.violation(); roundOf(detail).IsZero() || roundOf(detail) == last {
 				break
 			}
@@ -105,18 +107,22 @@ func (t *tale) overwritten(first, second *operation) Reason {
 // missed says why the quorums of two reads or writes did not tell one of the other.
 func (t *tale) missed(a, b *operation) Reason {
 	ofA, ofB := t.answers(a), t.answers(b)
-	for _, one := range ofA {
-		switch other := answerOf(ofB, one.from); {
-		case other > one.at:
-			return t.forgot(one.from, a, b, one.at, other)
-		case other >= 0:
-			return t.forgot(one.from, b, a, other, one.at)
+	for _, crashed := range []bool{true, false} { // A crash between two answers explains most.
+		for _, one := range ofA {
+			switch other := answerOf(ofB, one.from); {
+			case other < 0, crashed && t.crash(one.from, min(one.at, other), max(one.at, other)) < 0:
+			case other > one.at:
+				return t.forgot(one.from, a, b, one.at, other)
+			default:
+				return t.forgot(one.from, b, a, other, one.at)
+			}
 		}
 	}
 	for _, late := range slices.Concat(ofB, ofA) {
 		if t.volatile() && t.crash(late.from, 0, late.at) >= 0 {
-			return reason(late.at, "%v kept its state only in memory, and lost it in a crash. Its answer to round %v "+
-				"still counted, so the two quorums do not intersect.", late.from, roundOf(t.events[late.at].Text))
+			return reason(late.at, "%v kept its state only in memory, and lost it in a crash. "+
+				"Its answer to round %v still counted, so the two quorums do not intersect.",
+				late.from, roundOf(t.events[late.at].Text))
 		}
 	}
 	// A quorum that is one answer short has counted the caller's own copy, without a message.
@@ -156,8 +162,10 @@ func (t *tale) forgot(p process.ID, early, late *operation, from, to int) Reason
 	crash := t.crash(p, from, to)
 	sent := t.events[to].Text
 	switch {
-	case early.name == "write" && early.round.Less(late.round) && slices.Contains(roundsIn(sent), early.round):
-		return reason(late.end, "%v reported %s to %v, but the read did not return it.", p, what, late.process)
+	case early.name == "write" && early.round.Less(late.round) &&
+		slices.Contains(roundsIn(sent), early.round):
+		return reason(late.end, "%v reported %s to %v, but the read did not return it.",
+			p, what, late.process)
 	case crash < 0:
 		return reason(to, "%v had acknowledged the %s of round %v, and still sent %s.",
 			p, strings.ToUpper(early.name), early.round, Label(sent))

@@ -67,9 +67,9 @@ func (c call) label() string {
 	case c.higher != "":
 		return "abort by " + c.higher
 	case !c.committed && c.name == "read":
-		return "read " + c.round.String()
+		return "read " + c.in
 	case !c.committed:
-		return c.name + " " + c.round.String() + ": " + value(c.value)
+		return c.name + " " + c.in + ": " + value(c.value)
 	case c.name == "read":
 		return "read " + value(c.value)
 	case c.name == "write":

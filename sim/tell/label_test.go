@@ -17,6 +17,7 @@ var labels = map[string]string{
 	`WRITE(L3,2.p1.1,"\xc0")`:         "WRITE 2.p1.1: no-op",
 	"ackWRITE(L1,2.p1.1,permitted)":   "ackWRITE 2.p1.1 +permission",
 	"nackREAD(L1,1.p1.1<2.p2.1)":      "nackREAD 1.p1.1 < 2.p2.1",
+	"write(1, X)":                     "write 1: X",
 	"PULL(L2)":                        "PULL",
 	"ACK":                             "ACK",
 	`propose(1.p1.1, "X")`:            "propose 1.p1.1: X",

@@ -16,6 +16,7 @@ type call struct {
 	name      string
 	round     register.Round
 	value     string // The argument of an invocation, or the result of a return.
+	in        string // The round as written. The paper's figures give only its number.
 	committed bool
 	higher    string // The round that an abort names; empty for other calls.
 }
@@ -26,8 +27,10 @@ func parseCall(text string) (c call, ok bool) {
 	if c.name != "read" && c.name != "write" && c.name != "propose" {
 		return c, false
 	}
-	before, k, after, found := cutRound(text)
-	c.round = k
+	rest := strings.TrimPrefix(text, c.name+"(")
+	after := strings.TrimLeft(rest, digits+".p")
+	c.in = rest[:len(rest)-len(after)]
+	c.round = roundOf(c.in)
 	if v, is := strings.CutPrefix(after, ") commit"); is {
 		c.committed, c.value = true, strings.TrimSpace(v)
 	} else if higher, is := strings.CutPrefix(after, ") abort by "); is {
@@ -35,7 +38,7 @@ func parseCall(text string) (c call, ok bool) {
 	} else {
 		c.value = strings.TrimLeft(strings.TrimSuffix(after, ")"), ", ")
 	}
-	return c, found && before == c.name+"("
+	return c, c.in != "" && rest != text
 }
 
 // record is a stored copy of a register.

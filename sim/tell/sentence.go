@@ -92,11 +92,11 @@ func predicate(e sim.TraceEvent) string {
 func (c call) predicate() string {
 	switch {
 	case c.higher != "":
-		return fmt.Sprintf("aborts round %v because of round %s", c.round, c.higher)
+		return fmt.Sprintf("aborts round %v because of round %s", c.in, c.higher)
 	case !c.committed && c.name == "read":
-		return fmt.Sprintf("reads in round %v", c.round)
+		return fmt.Sprintf("reads in round %v", c.in)
 	case !c.committed:
-		return fmt.Sprintf("%ss %s in round %v", c.name, value(c.value), c.round)
+		return fmt.Sprintf("%ss %s in round %v", c.name, value(c.value), c.in)
 	case c.name == "propose":
 		return "decides " + value(c.value)
 	}

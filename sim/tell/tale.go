@@ -43,7 +43,8 @@ func newTale(events []sim.TraceEvent) *tale {
 			t.operations = append(t.operations, &operation{c, at, at, e.Process, e.Instance})
 		case e.Event == "return" && isCall:
 			o := t.last(func(o *operation) bool {
-				return o.name == c.name && o.round == c.round && o.process == e.Process && o.instance == e.Instance
+				return o.name == c.name && o.round == c.round &&
+					o.process == e.Process && o.instance == e.Instance
 			})
 			if o != nil {
 				c.value = cmp.Or(c.value, o.value)

@@ -106,7 +106,8 @@ func (t *tale) conflict() (first, second *operation) {
 func (o *operation) named(detail string) bool {
 	switch o.name {
 	case "deliver":
-		return strings.HasPrefix(detail, fmt.Sprintf("%v delivers %s in L%d,", o.process, o.value, o.instance))
+		return strings.HasPrefix(detail,
+			fmt.Sprintf("%v delivers %s in L%d,", o.process, o.value, o.instance))
 	case "propose":
 		return strings.HasPrefix(detail, fmt.Sprintf("L%d: round", o.instance)) &&
 			slices.Contains(roundsIn(detail), o.round)
@@ -123,7 +124,7 @@ func (t *tale) decided(o *operation) *operation {
 	}), o)
 }
 
-// did tells an operation. The first decision of a conflict comes with its write, and the second with its read.
+// did tells an operation. The first decision of a conflict comes with its write, the second with its read.
 func (t *tale) did(o *operation, first bool) string {
 	what := fmt.Sprintf("%s in L%d", o.value, o.instance)
 	switch o.name {

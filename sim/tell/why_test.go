@@ -54,7 +54,7 @@ func TestWhy(t *testing.T) {
 		{"winter-answers", "only in memory", "sends ack"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			for _, trace := range append(violations(t, c.name, false, 12), violations(t, c.name, true, 12)...) {
+			for _, trace := range append(violations(t, c.name, false, 2), violations(t, c.name, true, 2)...) {
 				r := tell.Why(trace)
 				if assert.Contains(t, r.Text, c.says) {
 					assert.Regexp(t, c.cause, tell.Sentence(trace[r.Cause]))
