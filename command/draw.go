@@ -8,6 +8,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"time"
 
@@ -18,16 +19,17 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
+	"paxon/sim/tell"
 )
 
 // drawOptions are the flags of paxon draw.
 type drawOptions struct {
-	out, title           string
-	processes, instances []uint
-	from, to             time.Duration
-	without              string
-	compact              bool
-	width, height        uint
+	out, title                string
+	processes, instances      []uint
+	from, to                  time.Duration
+	without, words            string
+	compact, slides, noLegend bool
+	width, height             uint
 }
 
 func newDrawCommand() *cobra.Command {
@@ -47,7 +49,11 @@ page is written to OUT.svg; several are OUT-1.svg, OUT-2.svg and so on. The
 command prints the names of the files.
 
 With --instance, only messages, broadcasts and records of these instances are
-drawn.`,
+drawn.
+
+With --slides, each step of the run is a picture of 1920 x 1080 pixels, with
+short labels and a sentence. A run may have ` + strconv.Itoa(draw.MaxSlides) + ` steps; select a part of a
+longer one with --instance, --from and --to.`,
 		Example: `  paxon sim --seed 42 --trace run.ndjson
   paxon draw run.ndjson
 
@@ -56,7 +62,10 @@ drawn.`,
   paxon draw run.ndjson --from 30ms --to 60ms --process 1,3 --without none
 
   # An overview of a long run.
-  paxon draw run.ndjson --compact`,
+  paxon draw run.ndjson --compact
+
+  # Slides of the first instance, with Prepare, Promise and Accept.
+  paxon draw run.ndjson --instance 1 --slides --words lamport --out slide.svg`,
 		Args: oneTrace,
 		RunE: func(c *cobra.Command, args []string) error { return runDraw(c, args[0], o) },
 	}
@@ -73,6 +82,10 @@ drawn.`,
 	f.StringVar(&o.without, "without", cli.List(defaults.Without), "leave these kinds out: a `LIST` of "+
 		cli.List(draw.Kinds())+"; or none")
 	f.BoolVar(&o.compact, "compact", false, "leave the labels out, for an overview of a long run")
+	f.BoolVar(&o.slides, "slides", false, "draw a slide for each step, in place of pages")
+	f.StringVar(&o.words, "words", string(tell.Paper),
+		"`WORDS` of the labels: paper (READ, round) or lamport (Prepare, ballot)")
+	f.BoolVar(&o.noLegend, "no-legend", false, "leave the legend out")
 	f.UintVar(&o.width, "width", uint(defaults.Width), "maximum width of a page, in pixels; 0 for no limit")
 	f.UintVar(&o.height, "height", uint(defaults.Height),
 		"maximum height of a page, in pixels; 0 for a single page")
@@ -94,9 +107,14 @@ func (o drawOptions) plan(trace string) (draw.Options, error) {
 	if err != nil {
 		return draw.Options{}, cli.Usagef("--without: %w", err)
 	}
+	words, err := tell.ParseWords(o.words)
+	if err != nil {
+		return draw.Options{}, cli.Usagef("--words: %w", err)
+	}
 	d := draw.Options{
 		Title: cmp.Or(o.title, filepath.Base(trace)), From: o.from, To: o.to, Without: kinds,
 		Compact: o.compact, Width: float64(o.width), Height: float64(o.height),
+		Words: words, NoLegend: o.noLegend,
 	}
 	for _, p := range o.processes {
 		if p > math.MaxUint32 {
@@ -118,9 +136,16 @@ func runDraw(c *cobra.Command, trace string, o drawOptions) error {
 	if err != nil {
 		return err
 	}
+	render := draw.Pages
+	if o.slides {
+		if c.Flags().Changed("width") || c.Flags().Changed("height") {
+			return cli.Usagef("--slides with --width or --height: expected neither, as slides have one size")
+		}
+		render = draw.Slides
+	}
 	var pages [][]byte
 	err = withTrace(trace, func(events iter.Seq2[sim.TraceEvent, error]) (err error) {
-		pages, err = draw.Pages(events, options)
+		pages, err = render(events, options)
 		return err
 	})
 	if err != nil {

@@ -40,7 +40,7 @@ func TestDrawNumbersPages(t *testing.T) {
 	require.Zero(t, status, problems)
 	names := strings.Fields(out)
 	require.Greater(t, len(names), 1)
-	require.Less(t, len(names), 10)
+	require.Less(t, len(names), 20)
 	require.Equal(t, draw.PageNames(strings.TrimSuffix(trace, ".ndjson")+".svg", len(names)), names)
 	for _, name := range names {
 		require.FileExists(t, name)
@@ -61,6 +61,25 @@ func TestDrawOnePage(t *testing.T) {
 	require.NotContains(t, string(page), "READ(L2,")
 }
 
+func TestDrawForALecture(t *testing.T) {
+	trace := tracedRun(t)
+	for flag, expected := range map[string]string{
+		"--slides": "sends Prepare 1", "--no-legend": ">Prepare(L1,",
+	} {
+		status, out, problems := command(t, "draw", trace, "--instance", "1", "--words", "Lamport", flag)
+		require.Zero(t, status, problems)
+		var all []byte
+		for name := range strings.FieldsSeq(out) {
+			page, err := os.ReadFile(name)
+			require.NoError(t, err)
+			all = append(all, page...)
+		}
+		require.True(t, bytes.Contains(all, []byte(expected)), flag)
+		require.False(t, bytes.Contains(all, []byte("READ")), flag)
+		require.False(t, bytes.Contains(all, []byte(`class="legend"`)), flag)
+	}
+}
+
 func TestDrawErrors(t *testing.T) {
 	trace := tracedRun(t)
 	bad := filepath.Join(t.TempDir(), "bad.ndjson")
@@ -73,6 +92,9 @@ func TestDrawErrors(t *testing.T) {
 		{[]string{}, statusUsage, "0 arguments: expected one, the trace"},
 		{[]string{trace, trace}, statusUsage, "2 arguments: expected one"},
 		{[]string{trace, "--without", "beats"}, statusUsage, `--without: kind "beats": expected none, or`},
+		{[]string{trace, "--words", "raft"}, statusUsage, `words "raft": expected paper or lamport`},
+		{[]string{trace, "--slides", "--width", "9"}, statusUsage, "--slides with --width or --height"},
+		{[]string{trace, "--slides", "--without", "none"}, statusFailure, "steps: expected at most 500"},
 		{[]string{trace, "--process", "0"}, statusUsage, "process 0: expected"},
 		{[]string{trace, "--process", "4294967297"}, statusUsage, "process 4294967297: expected"},
 		{[]string{trace, "--from", "2s", "--to", "1s"}, statusUsage, "expected an end after the beginning"},

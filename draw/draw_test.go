@@ -9,7 +9,6 @@ import (
 	"iter"
 	"os"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -20,6 +19,7 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
+	"paxon/sim/tell"
 )
 
 var rewrite = flag.Bool("rewrite", false, "rewrite the expected diagrams in testdata")
@@ -88,6 +88,7 @@ type element struct {
 	Y       float64   `xml:"y,attr"`
 	Width   float64   `xml:"width,attr"`
 	Height  float64   `xml:"height,attr"`
+	View    string    `xml:"viewBox,attr"`
 	Move    string    `xml:"transform,attr"`
 	Title   string    `xml:"title"`
 	Text    string    `xml:",chardata"`
@@ -99,33 +100,6 @@ func parse(t *testing.T, page string) element {
 	var root element
 	require.NoError(t, xml.Unmarshal([]byte(page), &root))
 	return root
-}
-
-// box is where a label is on a page.
-type box struct{ left, top, right, bottom float64 }
-
-func (b box) overlaps(o box) bool {
-	return b.left < o.right && o.left < b.right && b.top < o.bottom && o.top < b.bottom
-}
-
-// grounds finds the boxes of all labels.
-func grounds(t *testing.T, e element, x, y float64) (found []box) {
-	t.Helper()
-	if move, ok := strings.CutPrefix(e.Move, "translate("); ok {
-		fields := strings.Fields(strings.TrimSuffix(move, ")"))
-		dx, err := strconv.ParseFloat(fields[0], 64)
-		require.NoError(t, err)
-		dy, err := strconv.ParseFloat(fields[1], 64)
-		require.NoError(t, err)
-		x, y = x+dx, y+dy
-	}
-	if e.Class == "ground" {
-		return []box{{x + e.X, y + e.Y, x + e.X + e.Width, y + e.Y + e.Height}}
-	}
-	for _, w := range e.Within {
-		found = append(found, grounds(t, w, x, y)...)
-	}
-	return found
 }
 
 // TestRulesDoNotOverlap places the words on rules that are close together, also at the right edge.
@@ -140,7 +114,7 @@ func TestRulesDoNotOverlap(t *testing.T) {
 		}
 		pages, err := draw.Pages(given(events), draw.Options{})
 		require.NoError(t, err)
-		requireApart(t, string(pages[0]), last)
+		requireReadable(t, pages[0], 12, last)
 	}
 }
 
@@ -156,30 +130,19 @@ func TestIgnoredMessages(t *testing.T) {
 	require.Equal(t, 1, found[`p1 to p2: WRITE(L1,1.p1.1,"m") — ignored: cancelled`])
 }
 
-// requireApart holds that no label of a page overlaps another, or leaves the page.
-func requireApart(t *testing.T, page, where string) {
-	t.Helper()
-	root := parse(t, page)
-	labels := grounds(t, root, 0, 0)
-	for i, b := range labels {
-		require.True(t, b.left >= 0 && b.right <= root.Width, "%s: %v", where, b)
-		require.True(t, b.top >= 0 && b.bottom <= root.Height, "%s: %v", where, b)
-		for _, c := range labels[i+1:] {
-			require.False(t, b.overlaps(c), "%s: %v and %v", where, b, c)
-		}
-	}
-}
-
 // TestLabelsDoNotOverlap holds for every run, and no label leaves its page.
 func TestLabelsDoNotOverlap(t *testing.T) {
 	for name, run := range runs() {
 		for seed := range uint64(6) {
 			o := draw.DefaultOptions()
 			o.Without = nil
+			if seed%2 == 1 {
+				o.Words, o.Width, o.Title = tell.Lamport, 900, strings.Repeat("A long title. ", 20)
+			}
 			pages, err := draw.Pages(simulated(t, run, seed), o)
 			require.NoError(t, err)
 			for n, page := range pages {
-				requireApart(t, string(page), fmt.Sprintf("%s, seed %d, page %d", name, seed, n+1))
+				requireReadable(t, page, 12, fmt.Sprintf("%s, seed %d, page %d", name, seed, n+1))
 			}
 		}
 	}
@@ -311,6 +274,7 @@ func TestOptionsAreChecked(t *testing.T) {
 		"expected times from 0 on":             {From: -1},
 		"expected an end after the beginning":  {From: 2, To: 1},
 		"a page of negative size":              {Width: -1},
+		"expected paper or lamport":            {Words: "raft"},
 		"process 0: expected":                  {Processes: []process.ID{0}},
 		"instance 0: expected":                 {Instances: []register.Instance{0}},
 		"process p9: expected one of":          {Processes: []process.ID{9}},

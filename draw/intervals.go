@@ -35,13 +35,16 @@ func (d pen) interval(i *interval, y, line float64) {
 	}
 	class, outcome := "interval", "outcome"
 	switch {
+	case d.ahead(i.end):
 	case strings.HasPrefix(i.outcome, "abort"):
 		class, outcome = "interval abort", "outcome abort"
 	case i.operation.end == never, i.lost:
 		class = "interval open"
 	}
 	title := tell.Pretty(i.text) + " " + tell.Pretty(i.operation.outcome)
-	if i.lost {
+	if d.ahead(i.end) {
+		title = tell.Pretty(i.text)
+	} else if i.lost {
 		title += "— ended by a crash"
 	}
 	d.titled(i.process.String()+": "+title, func() {
@@ -56,10 +59,13 @@ func (d pen) interval(i *interval, y, line float64) {
 		if !begins && call != "" {
 			call = "…" + call
 		}
+		if !begins && d.slides && ends && left+textWidth(call+i.outcome)+opGap > right {
+			call = "" // The slide has scrolled past it.
+		}
 		if call != "" {
 			d.boxed("call", "start", left+2, y-4.5, call)
 		}
-		if ends && i.outcome != "" {
+		if ends && i.outcome != "" && right-4-textWidth(i.outcome) >= left {
 			d.boxed(outcome, "end", right-4, y-4.5, i.outcome)
 		}
 	})

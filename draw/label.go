@@ -22,6 +22,20 @@ type block struct {
 	track        int // Of the outermost line, from the line of the lane outwards, from 0.
 }
 
+// add adds a label, unless the block has it. If the block has its most lines, the last one grows.
+// A limit of 0 is none.
+func (b *block) add(l label, most int) {
+	if slices.Contains(b.lines, l) {
+		return
+	}
+	if most > 0 && len(b.lines) == most {
+		l = label{tell.Shorten(b.lines[most-1].text+" · "+l.text, maxLabel*3/2), "call"}
+		b.lines = b.lines[:most-1]
+	}
+	b.lines = append(b.lines, l)
+	b.width = max(b.width, textWidth(l.text)+labelGap)
+}
+
 // blockKey tells blocks apart.
 type blockKey struct {
 	lane, column int
@@ -39,6 +53,7 @@ func (c *scene) labels() [][]*block {
 		if column < 0 || column >= len(c.columns) {
 			return
 		}
+		above = above || c.density.oneSide
 		key := blockKey{lane, column, above}
 		b := blocks[key]
 		if b == nil {
@@ -46,11 +61,7 @@ func (c *scene) labels() [][]*block {
 			blocks[key] = b
 			byColumn[column] = append(byColumn[column], b)
 		}
-		l.text = tell.Shorten(tell.Pretty(l.text), maxLabel)
-		if !slices.Contains(b.lines, l) {
-			b.lines = append(b.lines, l)
-			b.width = max(b.width, textWidth(l.text)+labelGap)
-		}
+		b.add(label{c.say(l.text), l.style}, c.density.tracks)
 	}
 	groups := c.groups()
 	arrows := map[[2]int]bool{} // By lane and column: whether one goes down.
@@ -63,7 +74,7 @@ func (c *scene) labels() [][]*block {
 		if !sends {
 			above = m.shape == broadcastMark
 		}
-		add(lane, column, above, label{m.text, m.shape.style()})
+		add(lane, column, above, label{c.markLabel(m), m.shape.style()})
 	}
 	for _, g := range groups {
 		add(g.lane, g.column, g.above, label{g.text, g.style})
@@ -104,11 +115,11 @@ func (c *scene) groups() []*group {
 		g.above = g.above || to >= from
 	}
 	for _, m := range c.messages {
-		add(c.laneOf(m.from), c.laneOf(m.to), c.column(m.sent), m.text, "text-"+messageClass(m.text))
+		add(c.laneOf(m.from), c.laneOf(m.to), c.column(m.sent), c.brief(m.text), "text-"+messageClass(m.text))
 	}
 	for _, u := range c.puts {
 		if u.disk != 0 {
-			text := strings.NewReplacer("read=", "", "written=", "").Replace(u.text)
+			text := strings.NewReplacer("read=", "", "written=", "").Replace(c.brief(u.text))
 			add(c.laneOf(u.process), len(c.lanes), c.column(u.begin), text, "text-store")
 		}
 	}
@@ -129,8 +140,8 @@ func (t *tracks) free(x float64, lines int) float64 {
 
 // place puts a block at x, as far out as it can go with nothing between it and the line. So the nearer
 // tracks stay free for the next blocks.
-func (t *tracks) place(x float64, b *block) {
-	outermost := max(maxTracks, len(b.lines))
+func (t *tracks) place(x float64, b *block, most int) {
+	outermost := max(most, len(b.lines))
 	for len(*t) < outermost {
 		*t = append(*t, 0)
 	}

@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
@@ -8,7 +9,7 @@ import (
 	"paxon/sim/tell"
 )
 
-// Measures, in pixels.
+// Measures, in units of the layout. A document scales them to pixels.
 const (
 	minStep    = 11.0 // Between two columns.
 	moreStep   = 9.0  // For each doubling of the time between them.
@@ -58,8 +59,8 @@ type rows struct {
 
 // strip is a part of the diagram from the left edge of a page to the right.
 type strip struct {
-	first, last int // Columns.
-	width       float64
+	first, last int               // Columns.
+	edge, width float64           // Its left and right end. The left is 0, unless a slide has scrolled.
 	rows        []rows            // By lane.
 	intervals   map[*interval]int // Those in the strip, with their rows from the line outwards.
 	bars        map[*bar]int
@@ -76,6 +77,7 @@ type layout struct {
 	bars      []*bar
 	gaps      [][]gap // By column.
 	opens     [][]float64
+	stamps    []stamp  // By column; nil for slides.
 	above     []tracks // By lane, of the strip being filled.
 	below     []tracks
 }
@@ -89,9 +91,12 @@ func arrange(c *scene) *layout {
 	}
 	l.arrangeOperations()
 	l.arrangeBars()
+	if !c.slides {
+		l.arrangeStamps()
+	}
 	for _, m := range c.messages {
 		for _, a := range m.arrivals {
-			if a.lost != lostOnLink {
+			if !a.atOnce {
 				l.gap(c.column(m.sent), c.column(a.at), arrowReach*c.scale(), arrowReach/2)
 			}
 		}
@@ -113,20 +118,16 @@ func (l *layout) arrangeOperations() {
 	for _, o := range l.operations {
 		i := &interval{
 			operation: o, lane: l.laneOf(o.process), begin: l.column(o.begin), end: l.column(o.end),
-			call: tell.Pretty(o.text), outcome: tell.Pretty(o.outcome),
 		}
+		i.call, i.outcome = l.operationLabels(o)
 		if tell.Name(o.text) == "propose" {
 			i.group = 1
 		}
-		if l.instances > 1 {
-			i.call = "L" + number(o.instance) + " " + i.call
-		}
-		i.call, i.outcome = tell.Shorten(i.call, maxLabel), tell.Shorten(i.outcome, maxLabel)
 		call := textWidth(i.call) + opGap
 		if l.options.Compact {
 			i.call, i.outcome, call = "", "", barReach
 		}
-		if o.end == never {
+		if o.end == never && !l.slides {
 			i.width = call
 		}
 		l.intervals = append(l.intervals, i)
@@ -182,13 +183,15 @@ func (c *scene) usual() time.Duration {
 // fill places the columns from left to right, and begins a strip when one is full.
 func (l *layout) fill() {
 	most := math.Inf(1)
-	if l.options.Width > 0 {
-		most = l.options.Width - 2*margin - gutter - rightPad
+	if l.options.Width > 0 && !l.slides {
+		most = l.options.Width/pageZoom - 2*margin - gutter - rightPad
 	}
 	usual := l.usual()
 	x := l.begin(0)
 	for i := range l.columns {
-		if i > 0 {
+		if i > 0 && l.slides {
+			x = l.x[i-1] + slideStep
+		} else if i > 0 {
 			x = l.x[i-1] + l.scale()*step(l.columns[i]-l.columns[i-1], usual)
 		}
 		x = l.fit(i, x)
@@ -198,7 +201,7 @@ func (l *layout) fill() {
 		}
 		l.x[i], l.stripOf[i] = x, len(l.strips)-1
 		for _, b := range l.blocks[i] {
-			l.side(b).place(x, b)
+			l.side(b).place(x, b, cmp.Or(l.density.tracks, maxTracks))
 		}
 		s := &l.strips[len(l.strips)-1]
 		s.width = max(s.width, x+l.reach(i))
@@ -321,6 +324,9 @@ func (s *strip) stack(l *layout) {
 	for _, b := range l.bars {
 		if b.disk == 0 && s.shows(b.begin, b.end) {
 			row := place(sort{b.lane, ofBars}, b.begin, b.end)
+			if l.slides {
+				row = min(row, l.density.tracks-1)
+			}
 			s.bars[b] = row
 			s.rows[b.lane].bars = max(s.rows[b.lane].bars, row+1)
 		}

@@ -14,20 +14,22 @@ const signRoom = 32.0
 func signs() []sign {
 	arrow := func(class string) func(*canvas, float64) {
 		return func(c *canvas, y float64) {
-			c.line("message"+class, 0, y, 20, y)
-			c.shape("head"+class, 26, y, 19, y-3, 19, y+3)
+			c.shaft(class, 0, y, 20, y)
+			c.head(class, 0, y, 26, y)
 		}
 	}
 	return []sign{
 		{`class="message `, "message, with its text where it is sent", arrow("")},
+		{`class="message read`, "READ, ackREAD", arrow(" read")},
+		{`class="message write`, "WRITE, ackWRITE", arrow(" write")},
+		{`class="message nack`, "refusal", arrow(" nack")},
+		{`class="message decide`, "decision", arrow(" decide")},
 		{` again"`, "the same message once more", arrow(" again")},
 		{`class="text-ignored`, "why the message has no effect", func(c *canvas, y float64) {
 			c.text("text-ignored", "start", 0, y+3, "word")
 		}},
 		{`class="lost`, "lost", func(c *canvas, y float64) { c.cross("lost", 13, y, 4) }},
-		{`class="flight`, "never arrives", func(c *canvas, y float64) {
-			c.element(`<circle class="flight" cx="13" cy="%v" r="2.5"/>`, y)
-		}},
+		{`class="flight`, "never arrives", func(c *canvas, y float64) { c.flight(13, y) }},
 		{`class="force"`, "record from put to durable (forced log)", func(c *canvas, y float64) {
 			c.rect("force", 0, y-2, 26, 4)
 		}},
@@ -43,6 +45,9 @@ func signs() []sign {
 		}},
 		{`class="interval open`, "operation that does not return, its beginning", func(c *canvas, y float64) {
 			bracket(c, "interval open", 0, 26, y, true, false)
+		}},
+		{">" + sameTime + "<", "no time has passed", func(c *canvas, y float64) {
+			c.text("time", "start", 8, y+3, sameTime)
 		}},
 		{`class="down`, "down", func(c *canvas, y float64) { c.rect("down", 0, y-4, 26, 8) }},
 		{`class="leads`, "trusts itself as leader", func(c *canvas, y float64) {
@@ -65,13 +70,17 @@ func signs() []sign {
 
 // legend explains what a page has on it.
 func (l *layout) legend(body string, width float64) *drawn {
-	d := &drawn{height: 6}
+	d := &drawn{}
+	if l.options.NoLegend {
+		return d
+	}
 	x, y := 0.0, 14.0
 	for _, s := range signs() {
 		if !strings.Contains(body, s.class) {
 			continue
 		}
-		room := signRoom + 5.6*float64(cells(s.text)) + 14
+		s.text = l.options.Words.Say(s.text)
+		room := signRoom + textWidth(s.text) + 14
 		if x > 0 && x+room > width {
 			x, y = 0, y+15
 		}
@@ -80,6 +89,7 @@ func (l *layout) legend(body string, width float64) *drawn {
 		d.text("legend", "start", signRoom, y, s.text)
 		d.element(`</g>`)
 		x += room
+		d.width = max(d.width, x)
 	}
 	d.height = y + 4
 	return d

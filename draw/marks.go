@@ -1,9 +1,11 @@
 package draw
 
-import "paxon/sim/tell"
+import (
+	"math"
+	"strings"
 
-// lostOnLink is the reason of a loss that happens when the message is sent.
-const lostOnLink = "link"
+	"paxon/sim/tell"
+)
 
 // allMessages draws the arrows.
 func (d pen) allMessages() {
@@ -17,9 +19,10 @@ func (d pen) allMessages() {
 		again := ""
 		for _, a := range m.arrivals {
 			switch {
-			case a.lost == lostOnLink && d.during(m.sent, m.sent):
+			case a.atOnce && d.during(m.sent, m.sent):
 				d.stub(class, title+" — lost", from, to, d.column(m.sent), true)
-			case a.lost != lostOnLink && d.during(m.sent, a.at):
+			case again != "" && d.ahead(d.column(a.at)):
+			case !a.atOnce && d.during(m.sent, a.at):
 				d.arrow(class+again, title, path{
 					from: from, to: to, begin: d.column(m.sent), end: d.column(a.at), lost: a.lost,
 					ignored: a.ignored,
@@ -43,11 +46,11 @@ func (d pen) stub(class, title string, from, to, column int, lost bool) {
 		endY = y - 14
 	}
 	d.titled(title, func() {
-		d.line("message"+class, x, y, endX, endY)
+		d.shaft(class, x, y, endX, endY)
 		if lost {
 			d.cross("lost", endX, endY, 3.5)
 		} else {
-			d.element(`<circle class="flight" cx="%v" cy="%v" r="2.5"/>`, endX, endY)
+			d.flight(endX, endY)
 		}
 	})
 }
@@ -81,20 +84,26 @@ func (d pen) arrow(class, title string, p path) {
 	if !d.strip.shows(p.begin, p.end) {
 		return
 	}
+	y0, y1 := d.lines[p.from], d.lines[p.to]
+	if d.slides && p.lost != "" { // It ends beside the line, because a cross on the line is a crash.
+		y1 -= math.Copysign(16, y1-y0)
+	}
+	if d.ahead(p.end) {
+		p.lost, p.ignored = "", ""
+	}
 	begin, end := d.along(p.begin), d.along(p.end)
 	here := d.along(d.strip.first) - d.x[d.strip.first] // The left edge.
 	part := func(x float64) float64 { return (x + here - begin) / (end - begin) }
-	left, right := 0.0, d.strip.width
+	left, right := d.strip.edge, d.strip.width
 	if p.begin >= d.strip.first {
 		left = d.x[p.begin]
 	}
 	if p.end <= d.strip.last {
 		right = d.x[p.end]
 	}
-	y0, y1 := d.lines[p.from], d.lines[p.to]
 	at := func(x float64) float64 { return y0 + (y1-y0)*part(x) }
 	arrives := p.end <= d.strip.last
-	if p.lost != "" && arrives { // It ends short of the line.
+	if p.lost != "" && arrives && !d.slides { // It ends short of the line.
 		right -= 0.16 * (end - begin)
 		right = max(right, left)
 	}
@@ -103,8 +112,10 @@ func (d pen) arrow(class, title string, p path) {
 		return
 	}
 	d.titled(title+lostText(p.lost)+ignoredText(p.ignored), func() {
-		d.line("message"+class, left, at(left), right, at(right))
+		d.shaft(class, left, at(left), right, at(right))
 		switch {
+		case d.ahead(p.end):
+			d.flight(right, at(right))
 		case !arrives:
 		case p.lost != "":
 			d.cross("lost", right, at(right), 3.5)
@@ -144,13 +155,29 @@ func (d pen) loop(class, title string, left, right, y float64) {
 	})
 }
 
-// head draws the tip of an arrow.
-func (d pen) head(class string, x0, y0, x, y float64) {
-	const length, half = 7.0, 2.8
+// flight draws the end of a message that has not arrived.
+func (c *canvas) flight(x, y float64) {
+	c.element(`<circle class="flight" cx="%v" cy="%v" r="2.5"/>`, x, y)
+}
+
+// shaft draws the line of an arrow. That of a write is double.
+func (c *canvas) shaft(class string, x0, y0, x, y float64) {
+	c.line("message"+class, x0, y0, x, y)
+	if strings.HasPrefix(class, " write") {
+		c.line("core", x0, y0, x, y)
+	}
+}
+
+// head draws the tip of an arrow. That of a nack has a bar.
+func (c *canvas) head(class string, x0, y0, x, y float64) {
+	const length, half = 7.0, 3.2
 	dx, dy := x-x0, y-y0
 	size := hypotenuse(dx, dy)
 	dx, dy = dx/size, dy/size
-	d.shape("head"+class, x, y, x-length*dx-half*dy, y-length*dy+half*dx,
+	if strings.HasPrefix(class, " nack") {
+		c.line("bar", x-10*dx-5*dy, y-10*dy+5*dx, x-10*dx+5*dy, y-10*dy-5*dx)
+	}
+	c.shape("head"+class, x, y, x-length*dx-half*dy, y-length*dy+half*dx,
 		x-length*dx+half*dy, y-length*dy-half*dx)
 }
 
@@ -185,9 +212,9 @@ func (d pen) allBars() {
 		}
 		class, fate := "force", ""
 		switch {
-		case b.lost:
+		case b.lost && !d.ahead(b.end):
 			class, fate = "force gone", " — not durable, a crash came first"
-		case b.put.end == never:
+		case b.put.end == never, d.ahead(b.end):
 			class, fate = "force open", " — not durable yet"
 		}
 		left, right := d.left(d.strip, b.begin), d.right(d.strip, b.end)
@@ -201,7 +228,7 @@ func (d pen) allBars() {
 func (d pen) allMarks() {
 	for _, m := range d.marks {
 		i := d.column(m.at)
-		if m.shape == electMark || !d.strip.shows(i, i) {
+		if m.shape >= electMark || !d.strip.shows(i, i) {
 			continue
 		}
 		d.titled(m.process.String()+": "+tell.Pretty(m.text), func() {
@@ -223,6 +250,6 @@ func markAt(c *canvas, s shape, x, y float64) {
 		c.line("mark", x, y-6, x, y+6)
 	case crashMark:
 		c.cross("mark crash", x, y, 5)
-	case electMark:
+	case electMark, textMark:
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/sim/tell"
 )
 
 // Kind is a kind of thing in a diagram that can be left out.
@@ -73,10 +74,17 @@ type Options struct {
 	// Compact leaves out all labels, so that long runs fit on few pages. The texts are still there as
 	// titles, which viewers show under the pointer.
 	Compact bool
+	// Words is the vocabulary of all texts but the title.
+	Words tell.Words
+	// NoLegend leaves out the legend below each page. Slides never have one.
+	NoLegend bool
 	// Width and Height are the largest size of a page, in pixels of 1/96 inch; 0 for no limit. A page is
 	// smaller if little is on it, and larger if a single strip or label is.
 	Width, Height float64
 }
+
+// ProjectorWidth is the Width of a page whose letters have 19 pixels when it is scaled to 1,920.
+const ProjectorWidth = 1200
 
 // DefaultOptions draw on landscape pages, about as wide as they are on A3 paper.
 func DefaultOptions() Options {
@@ -92,6 +100,8 @@ func (o Options) Check() error {
 		return fmt.Errorf("from %v to %v: expected an end after the beginning", o.From, o.To)
 	case o.Width < 0 || o.Height < 0:
 		return errors.New("a page of negative size: expected at least 0, which is no limit")
+	case o.Words != "" && o.Words != tell.Paper && o.Words != tell.Lamport:
+		return fmt.Errorf("words %.20q: expected %s or %s", o.Words, tell.Paper, tell.Lamport)
 	case slices.Contains(o.Processes, 0):
 		return errors.New("process 0: expected a number from 1")
 	case slices.Contains(o.Instances, 0):

@@ -1,13 +1,12 @@
 package draw
 
 import (
+	"cmp"
 	"fmt"
 	"iter"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"paxon/sim"
 	"paxon/sim/tell"
@@ -19,24 +18,20 @@ const (
 	stripGap   = 16.0
 	axisHeight = 16.0
 	cutHeight  = 13.0
-	legendRoom = 34.0
+	legendRoom = 80.0
+	leastWidth = 400.0   // Of a page, so that its legend takes few rows.
+	pageZoom   = 4.0 / 3 // Pixels in a unit, so that letters have 12 pixels.
 )
 
 // Pages draws the events of a trace, in their order, and gives the diagram as SVG documents, one
 // for each page. It returns an error of the events, or if the options do not fit the trace or
 // leave nothing to draw.
 func Pages(events iter.Seq2[sim.TraceEvent, error], o Options) ([][]byte, error) {
-	if err := o.Check(); err != nil {
+	s, err := read(events, o)
+	if err != nil {
 		return nil, err
 	}
-	t := newTeller()
-	for e, err := range events {
-		if err != nil {
-			return nil, err
-		}
-		t.tell(e)
-	}
-	c, err := choose(t.story, o)
+	c, err := choose(s, o, false)
 	if err != nil {
 		return nil, err
 	}
@@ -62,13 +57,13 @@ func PageNames(name string, pages int) []string {
 func (l *layout) pages() [][]byte {
 	var places []placed
 	for i := range l.strips {
-		places = append(places, l.place(i))
+		places = append(places, l.place(i, lanePad, laneBelow))
 	}
-	head := l.head()
+	head := l.heading()
 	var split [][]placed
 	var used float64
 	for _, p := range places {
-		room := l.options.Height - 2*margin - head.height - legendRoom
+		room := l.options.Height/pageZoom - 2*margin - head.height - legendRoom
 		full := l.options.Height > 0 && used+p.height > room
 		if len(split) == 0 || full {
 			split = append(split, nil)
@@ -84,103 +79,49 @@ func (l *layout) pages() [][]byte {
 	return pages
 }
 
-// heading is what stands above every page.
+// heading stands above every page.
 type heading struct {
-	title      string
-	violations []string
-	height     float64
+	title, violations []string // Their lines.
+	width, height     float64  // The width is the most that a line may take.
 }
 
-func (l *layout) head() heading {
-	h := heading{title: l.options.Title, height: 18}
-	if h.title != "" {
-		h.height += 20
-	}
+func (l *layout) heading() heading {
+	h := heading{width: cmp.Or(l.options.Width, DefaultOptions().Width)/pageZoom - 2*margin}
+	h.title = wrap(l.options.Title, h.width, titleSize)
 	for _, r := range l.rules {
 		if r.violated {
-			h.violations = append(h.violations, wrap("violates "+tell.Pretty(r.text), 150)...)
+			text := l.options.Words.Say("violates " + tell.Pretty(r.text))
+			h.violations = append(h.violations, wrap(text, h.width, sentenceSize)...)
 		}
 	}
-	h.height += 13 * float64(len(h.violations))
+	h.height = leading * (titleSize*float64(len(h.title)) + fontSize +
+		sentenceSize*float64(len(h.violations)))
 	return h
-}
-
-// wrap breaks text into lines of a number of columns, between words where it can.
-func wrap(text string, most int) []string {
-	var lines []string
-	line := ""
-	for word := range strings.FieldsSeq(text) {
-		word = tell.Shorten(word, most)
-		if line != "" && cells(line)+1+cells(word) > most {
-			lines = append(lines, line)
-			line = ""
-		}
-		if line != "" {
-			line += " "
-		}
-		line += word
-	}
-	return append(lines, line)
-}
-
-// milliseconds writes a time for people, with as many decimals as times differ in.
-func milliseconds(t time.Duration, decimals int) string {
-	return strconv.FormatFloat(float64(t)/float64(time.Millisecond), 'f', decimals, 64)
-}
-
-// decimals is how many decimals of a millisecond times need.
-func (c *scene) decimals() int {
-	const most = 3
-	for d, unit := 0, time.Millisecond; d < most; d, unit = d+1, unit/10 {
-		if !slices.ContainsFunc(c.columns, func(t time.Duration) bool { return t%unit != 0 }) {
-			return d
-		}
-	}
-	return most - 1 // Simulated times are random to the nanosecond; more says nothing.
 }
 
 // page writes one page.
 func (l *layout) page(head heading, strips []placed, number, of int) []byte {
-	first, last := strips[0], strips[len(strips)-1]
-	decimals := l.decimals()
-	subtitle := fmt.Sprintf("%s to %s ms, not to scale: a column for each time at which something happens",
-		milliseconds(l.columns[l.strips[first.index].first], decimals),
-		milliseconds(l.columns[l.strips[last.index].last], decimals))
+	first, last := l.strips[strips[0].index].first, l.strips[strips[len(strips)-1].index].last
+	subtitle := fmt.Sprintf("%s to %s ms, not to scale", l.stamps[first].text, l.stamps[last].text)
 	if of > 1 {
 		subtitle = fmt.Sprintf("page %d of %d · %s", number, of, subtitle)
 	}
+	d := &drawn{height: margin, width: min(leastWidth, head.width)}
+	d.paragraph("title", titleSize, head.title)
+	d.paragraph("subtitle", fontSize, []string{subtitle})
+	d.paragraph("text-violation headline", sentenceSize, head.violations)
+	for _, p := range strips {
+		d.element(`<g transform="translate(%v %v)">`, margin, d.height+stripGap/2)
+		pen{&d.canvas, l, p, l.strips[p.index]}.draw()
+		d.element(`</g>`)
+		d.height += p.height + stripGap
+		d.width = max(d.width, gutter+l.strips[p.index].width)
+	}
+	legend := l.legend(d.String(), d.width)
 	var c canvas
-	body := l.body(head, strips, decimals)
-	width := max(body.width, 7.5*float64(cells(head.title)), 5.4*float64(cells(subtitle)))
-	for _, v := range head.violations {
-		width = max(width, 6.5*float64(cells(v)))
-	}
-	width += 2 * margin
-	legend := l.legend(body.String(), width-2*margin)
-	height := body.height + legend.height + margin
-	c.element(`<?xml version="1.0" encoding="UTF-8"?>`)
-	c.element(`<svg xmlns="http://www.w3.org/2000/svg" width="%v" height="%v" viewBox="0 0 %v %v">`,
-		width, height, width, height)
-	if head.title != "" {
-		c.element(`<title>%v</title>`, escape(head.title))
-	}
-	c.element(`<style>%v</style>`, styleSheet)
-	c.element(`<defs>%v</defs>`, hatching)
-	c.rect("paper", 0, 0, width, height)
-	y := margin
-	if head.title != "" {
-		y += 13
-		c.text("title", "start", margin, y, head.title)
-		y += 7
-	}
-	y += 9
-	c.text("subtitle", "start", margin, y, subtitle)
-	for _, v := range head.violations {
-		y += 13
-		c.text("text-violation headline", "start", margin, y, v)
-	}
-	c.WriteString(body.String())
-	c.element(`<g transform="translate(%v %v)">`, margin, body.height)
+	c.open(l.options.Title, max(d.width, legend.width)+2*margin, d.height+legend.height+margin, pageZoom)
+	c.WriteString(d.String())
+	c.element(`<g transform="translate(%v %v)">`, margin, d.height)
 	c.WriteString(legend.String())
 	c.element(`</g>`)
 	c.element(`</svg>`)
@@ -193,16 +134,10 @@ type drawn struct {
 	width, height float64
 }
 
-// body draws the strips of a page below its heading. The height is where they end on the page.
-func (l *layout) body(head heading, strips []placed, decimals int) *drawn {
-	d := &drawn{height: margin + head.height}
-	for _, p := range strips {
-		d.height += stripGap / 2
-		d.element(`<g transform="translate(%v %v)">`, margin, d.height)
-		l.strip(&d.canvas, p, decimals)
-		d.element(`</g>`)
-		d.height += p.height + stripGap/2
-		d.width = max(d.width, gutter+l.strips[p.index].width)
+// paragraph adds lines of text at the left margin. Size is that of the class.
+func (d *drawn) paragraph(class string, size float64, lines []string) {
+	for _, line := range lines {
+		d.text(class, "start", margin, d.height+size, line)
+		d.width, d.height = max(d.width, textWidth(line)*size/fontSize), d.height+leading*size
 	}
-	return d
 }

@@ -85,7 +85,8 @@ func FuzzPages(f *testing.F) {
 		if err != nil {
 			return
 		}
-		for _, p := range pages {
+		slides, _ := draw.Slides(sim.ReadTrace(bytes.NewBufferString(text), "fuzz"), draw.Options{})
+		for _, p := range append(pages, slides...) {
 			requireXML(t, string(p))
 			require.NotContains(t, string(p), "NaN")
 			require.NotContains(t, string(p), "Inf")

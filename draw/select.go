@@ -10,6 +10,7 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/sim"
 	"paxon/sim/tell"
 )
 
@@ -30,16 +31,20 @@ func (l lane) name() string {
 type scene struct {
 	story
 	options     Options
+	slides      bool        // Each turn of a process has a column, and labels are short.
+	density     density     // Of slides.
+	rounds      tell.Rounds // Of slides.
 	lanes       []lane
 	first, last moment          // Of what is drawn.
 	columnOf    []int           // By moment; of no meaning where nothing is drawn.
 	columns     []time.Duration // When each column is.
+	moments     [][]moment      // By column.
 	instances   int             // How many different ones the operations have.
 }
 
 // choose selects what the options ask for.
-func choose(s story, o Options) (*scene, error) {
-	c := &scene{story: s, options: o, first: 0, last: len(s.times) - 1}
+func choose(s story, o Options, slides bool) (*scene, error) {
+	c := &scene{story: s, options: o, slides: slides, first: 0, last: len(s.times) - 1}
 	for c.first <= c.last && s.times[c.first] < o.From {
 		c.first++
 	}
@@ -69,6 +74,9 @@ func choose(s story, o Options) (*scene, error) {
 	c.forgetBeginning()
 	c.rules = keep(c.rules, func(r rule) bool { return c.during(r.at, r.at) })
 	c.fillColumns()
+	if slides && len(c.columns) == 0 && c.first <= c.last { // A talk may begin with empty lanes.
+		c.columns, c.moments = []time.Duration{c.times[c.last]}, [][]moment{nil}
+	}
 	if len(c.columns) == 0 {
 		return nil, errors.New("nothing to draw: expected events of these processes and instances, " +
 			"at this time")
@@ -80,7 +88,7 @@ func choose(s story, o Options) (*scene, error) {
 func (c *scene) forgetBeginning() {
 	first := func(m moment) bool { return m < len(c.times) && c.times[m] == c.times[0] }
 	c.phases = keep(c.phases, func(p *phase) bool { return p.begin >= 0 || !first(p.end) })
-	c.marks = keep(c.marks, func(m mark) bool { return m.shape != startMark || !first(m.at) })
+	c.marks = keep(c.marks, func(m mark) bool { return m.text != "start" || !first(m.at) })
 }
 
 func keep[T any](items []T, wanted func(T) bool) []T {
@@ -168,7 +176,7 @@ func (c *scene) spans(yield func(begin, end moment)) {
 	for _, m := range c.messages {
 		yield(m.sent, m.sent)
 		for _, a := range m.arrivals {
-			if a.lost != lostOnLink {
+			if !a.atOnce {
 				yield(m.sent, a.at)
 			}
 		}
@@ -215,17 +223,46 @@ func (c *scene) fillColumns() {
 			continue
 		}
 		n := len(c.columns)
-		if n == 0 || c.columns[n-1] != c.times[m] ||
+		if n == 0 || c.columns[n-1] != c.times[m] || c.apart(m, c.moments[n-1]) ||
 			after[m] > 0 && c.columnOf[after[m]-1] == n-1 {
-			c.columns = append(c.columns, c.times[m])
+			c.columns, c.moments = append(c.columns, c.times[m]), append(c.moments, nil)
+			n++
 		}
-		c.columnOf[m] = len(c.columns) - 1
+		c.columnOf[m], c.moments[n-1] = n-1, append(c.moments[n-1], m)
 	}
 	known := map[register.Instance]bool{}
 	for _, p := range c.operations {
 		known[p.instance] = true
 	}
 	c.instances = len(known)
+}
+
+// apart says whether a moment needs another column than some earlier ones of the same time.
+func (c *scene) apart(m moment, earlier []moment) bool {
+	e, last := c.events[m], c.events[earlier[len(earlier)-1]]
+	if !c.slides {
+		return e.Event == "crash" &&
+			slices.ContainsFunc(earlier, func(o moment) bool { return actor(c.events[o]) == e.Process })
+	}
+	switch e.Event {
+	case "receive", "lost", "durable", "written", "crash", "start", "heal", "violation":
+		return true
+	case "link":
+		return last.Event != "link"
+	}
+	// The rest of a turn stays with its violation, so that the last slide tells the violation.
+	return actor(e) != actor(last) && last.Event != "violation"
+}
+
+// actor is the process at which an event happens, and 0 if there is none.
+func actor(e sim.TraceEvent) process.ID {
+	switch e.Event {
+	case "send":
+		return e.From
+	case "receive":
+		return e.To
+	}
+	return e.Process
 }
 
 // column is where a moment is drawn: −1 is left of the diagram, and the number of columns right

@@ -71,7 +71,7 @@ func (s *shiviz) event(e sim.TraceEvent) error {
 		return nil
 	}
 	switch e.Event {
-	case "lost", "link", "heal":
+	case "lost", "link", "heal", "hand":
 		return nil
 	case "send":
 		clock := s.tick(e.From.String())
@@ -88,7 +88,7 @@ func (s *shiviz) event(e sim.TraceEvent) error {
 		for _, p := range s.clocks {
 			clock.merge(p)
 		}
-		return s.write(e, checker, "violation of "+e.Text)
+		return s.write(e, checker, "violation of "+tell.Pretty(e.Text))
 	default:
 		s.tick(e.Process.String())
 		return s.write(e, e.Process.String(), describe(e))

@@ -1,6 +1,7 @@
 package draw
 
 import (
+	"iter"
 	"strings"
 	"time"
 
@@ -18,7 +19,8 @@ const never moment = 1<<62 - 1
 
 // story is what a trace says, each thing with its beginning and its end.
 type story struct {
-	times      []time.Duration // By moment.
+	events     []sim.TraceEvent // By moment.
+	times      []time.Duration  // By moment.
 	processes  map[process.ID]bool
 	disks      map[int]bool
 	messages   []*message
@@ -44,6 +46,7 @@ type message struct {
 type arrival struct {
 	at            moment
 	lost, ignored string
+	atOnce        bool // The link lost the message when it was sent.
 }
 
 // put is a record in flight to stable storage, or to one of the shared disks, from 1.
@@ -111,6 +114,7 @@ type rule struct {
 type teller struct {
 	story
 	now      moment
+	sending  moment // All events from this one on are sends and losses of one time.
 	sent     map[uint64]*message
 	down     map[process.ID]*phase
 	leads    map[process.ID]*phase
@@ -133,9 +137,30 @@ func newTeller() *teller {
 	}
 }
 
+// read checks the options, and makes the story of a trace.
+func read(events iter.Seq2[sim.TraceEvent, error], o Options) (story, error) {
+	if err := o.Check(); err != nil {
+		return story{}, err
+	}
+	t := newTeller()
+	for e, err := range events {
+		if err != nil {
+			return story{}, err
+		}
+		if e.Event != "hand" {
+			t.tell(e)
+		}
+	}
+	return t.story, nil
+}
+
 // tell adds the next event.
 func (t *teller) tell(e sim.TraceEvent) {
 	t.now = len(t.times)
+	t.events = append(t.events, e)
+	if e.Event != "send" && e.Event != "lost" || t.events[t.sending].Nanoseconds != e.Nanoseconds {
+		t.sending = t.now
+	}
 	t.times = append(t.times, time.Duration(e.Nanoseconds))
 	for _, p := range []process.ID{e.Process, e.From, e.To} {
 		if p != 0 {
@@ -260,7 +285,9 @@ func (t *teller) message(e sim.TraceEvent) {
 	case "receive":
 		m.arrivals = append(m.arrivals, arrival{at: t.now, ignored: e.Reason})
 	case "lost":
-		m.arrivals = append(m.arrivals, arrival{at: t.now, lost: e.Reason})
+		m.arrivals = append(m.arrivals, arrival{
+			at: t.now, lost: e.Reason, atOnce: e.Reason == "link" && m.sent >= t.sending,
+		})
 	}
 }
 

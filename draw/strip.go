@@ -54,7 +54,7 @@ func (l *layout) ruleLabels(s strip) []ruleLabel {
 		}
 		b := ruleLabel{class: "heal", text: "heal", title: "heal: all faults end", column: column}
 		if r.violated {
-			b.class, b.text, b.title = "violation", "violation", r.text
+			b.class, b.text, b.title = "violation", "violation", tell.Pretty(r.text)
 		}
 		width := textWidth(b.text) + 2
 		if b.x = l.x[column] + 3; b.x+width > s.width {
@@ -79,8 +79,8 @@ func (l *layout) operationRow() float64 {
 	return 17
 }
 
-// place measures a strip.
-func (l *layout) place(index int) placed {
+// place measures a strip, with some space above and below each lane.
+func (l *layout) place(index int, above, below float64) placed {
 	s := l.strips[index]
 	p := placed{index: index, cuts: l.cutBars(s), rules: l.ruleLabels(s)}
 	y := axisHeight
@@ -96,7 +96,7 @@ func (l *layout) place(index int) placed {
 	y += ruleRow * float64(ruleRows)
 	p.top = y
 	for i, r := range s.rows {
-		y += lanePad + l.operationRow()*float64(r.operations[0]+r.operations[1])
+		y += above + l.operationRow()*float64(r.operations[0]+r.operations[1])
 		y += lineHeight*float64(r.above) + 8
 		p.lines = append(p.lines, y)
 		y += 6 + barRow*float64(r.bars)
@@ -104,7 +104,7 @@ func (l *layout) place(index int) placed {
 			y += 2 + lineHeight*float64(r.below)
 		}
 		if i < len(s.rows)-1 {
-			y += laneBelow
+			y += below
 		}
 	}
 	p.bottom = y + 4
@@ -132,6 +132,9 @@ func (l *layout) cutBars(s strip) []cutBar {
 	for i := range bars {
 		b := &bars[i]
 		b.label = tell.Shorten(strings.Join(b.links, " ")+" cut", max(int(s.width/glyphWidth)-2, 1))
+		if l.slides {
+			b.label = tell.Shorten(b.label, maxLabel)
+		}
 		left, width := l.left(s, b.begin), textWidth(b.label)+labelGap
 		b.x = max(0, min(left, s.width-width))
 		b.row = slices.IndexFunc(ends, func(end float64) bool { return end <= b.x })
@@ -147,7 +150,7 @@ func (l *layout) cutBars(s strip) []cutBar {
 // left is where something that begins in a column begins in a strip.
 func (l *layout) left(s strip, column int) float64 {
 	if column < s.first {
-		return 0
+		return s.edge
 	}
 	return l.x[column]
 }
@@ -168,12 +171,13 @@ type pen struct {
 	strip strip
 }
 
-// strip draws a strip, what lies below first.
-func (l *layout) strip(c *canvas, p placed, decimals int) {
-	d := pen{c, l, p, l.strips[p.index]}
+// draw draws the strip, from the background to the labels.
+func (d pen) draw() {
 	d.names()
-	c.element(`<g transform="translate(%v 0)">`, gutter)
-	d.axis(decimals)
+	d.element(`<g transform="translate(%v 0)">`, gutter-d.strip.edge)
+	if !d.slides {
+		d.axis()
+	}
 	d.cutLinks()
 	d.phasesOfLanes()
 	d.lifelines()
@@ -184,7 +188,7 @@ func (l *layout) strip(c *canvas, p placed, decimals int) {
 	d.allMarks()
 	d.allIntervals()
 	d.allLabels()
-	c.element(`</g>`)
+	d.element(`</g>`)
 }
 
 func (d pen) names() {
@@ -197,27 +201,11 @@ func (d pen) names() {
 	}
 }
 
-// axis marks the columns and writes as many times as there is room for.
-func (d pen) axis(decimals int) {
-	free := 0.0
-	for i := d.strip.first; i <= d.strip.last; i++ {
-		if i > d.strip.first && d.columns[i] == d.columns[i-1] {
-			continue
-		}
-		x, text := d.x[i], milliseconds(d.columns[i], decimals)
-		if i == d.strip.first {
-			text += " ms"
-		}
-		reach := 5.5
-		if x-2 >= free {
-			d.text("time", "start", x-2, 8, text)
-			free = x - 2 + textWidth(text) + 6
-			reach = 3
-			d.line("grid", x, axisHeight, x, d.bottom)
-		}
-		d.line("tick", x, 11, x, 11+reach)
-	}
-}
+// titled writes a group with a title in the chosen words.
+func (d pen) titled(title string, draw func()) { d.canvas.titled(d.options.Words.Say(title), draw) }
+
+// ahead says whether a column comes after the step of a slide. A slide does not give its outcome away.
+func (d pen) ahead(column int) bool { return d.slides && column > d.strip.last }
 
 func (d pen) cutLinks() {
 	for _, b := range d.cuts {
@@ -255,10 +243,10 @@ func (d pen) lifelines() {
 	for i, lane := range d.lanes {
 		y := d.lines[i]
 		if lane.disk != 0 {
-			d.line("diskline", 0, y, d.strip.width, y)
+			d.line("diskline", d.strip.edge, y, d.strip.width, y)
 			continue
 		}
-		x := 0.0
+		x := d.strip.edge
 		for _, p := range d.phases {
 			begin, end := d.column(p.begin), d.column(p.end)
 			if p.kind != isDown || p.process != lane.process || !d.strip.shows(begin, end) {

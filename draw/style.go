@@ -6,14 +6,16 @@ import (
 	"paxon/sim/tell"
 )
 
-// styleSheet is what the diagrams look like. Brightness tells things apart without colour.
+// styleSheet has Okabe and Ito's colours, darkened for text. The kind of line also tells messages apart.
 const styleSheet = `
 text{font-family:'DejaVu Sans Mono',Menlo,Consolas,'Liberation Mono',monospace;font-size:9px;fill:#222}
 .middle{text-anchor:middle}
 .end{text-anchor:end}
-.title{font-family:Helvetica,Arial,'DejaVu Sans',sans-serif;font-size:15px;font-weight:bold}
-.subtitle,.legend{font-family:Helvetica,Arial,'DejaVu Sans',sans-serif;font-size:10px;fill:#555}
+.title{font-size:12px;font-weight:bold}
+.sentence{font-size:10px}
+.subtitle,.legend{fill:#555}
 .lane{font-family:Helvetica,Arial,'DejaVu Sans',sans-serif;font-size:13px;font-weight:bold}
+.now{fill:#56b4e9;fill-opacity:.2}
 .paper{fill:#fff}
 .ground{fill:#fff;fill-opacity:.86}
 line,path{fill:none}
@@ -21,58 +23,60 @@ line,path{fill:none}
 .absent{stroke:#999;stroke-width:1;stroke-dasharray:1 3}
 .diskline{stroke:#555;stroke-width:3}
 .down{fill:url(#hatch);stroke:#666;stroke-width:.8}
-.leads{fill:#ffe08a;stroke:#b98900;stroke-width:.7}
+.leads{fill:#f0e442;fill-opacity:.55;stroke:#b98900;stroke-width:.7}
 .tick{stroke:#999;stroke-width:.7}
 .grid{stroke:#ddd;stroke-width:.6}
-.time{fill:#555;font-size:8.5px}
+.time{fill:#555}
 .message{stroke:#555;stroke-width:1}
-.message.read{stroke:#1764ab}
-.message.write{stroke:#8a3a00}
-.message.nack{stroke:#c00018;stroke-dasharray:5 2}
-.message.decide{stroke:#0a6b2d;stroke-width:1.6}
-.message.forward{stroke:#6a3d9a}
+.message.read{stroke:#0072b2}
+.message.write{stroke:#e69f00;stroke-width:2.8}
+.core{stroke:#fff;stroke-width:.9}
+.bar{stroke:#d55e00;stroke-width:1.6}
+.message.nack{stroke:#d55e00;stroke-dasharray:5 2}
+.message.decide{stroke:#009e73;stroke-width:2.4}
+.message.forward{stroke:#cc79a7}
 .message.beat,.message.ack{stroke:#aaa;stroke-width:.8}
-.message.again{stroke-dasharray:2 3;stroke-width:.8}
+.message.again{stroke-dasharray:2 3}
 .message.store{stroke:#222;stroke-width:.9;stroke-dasharray:6 2 1 2}
 .head{fill:#555}
-.head.read{fill:#1764ab}
-.head.write{fill:#8a3a00}
-.head.nack{fill:#c00018}
-.head.decide{fill:#0a6b2d}
-.head.forward{fill:#6a3d9a}
+.head.read{fill:#0072b2}
+.head.write{fill:#e69f00}
+.head.nack{fill:#d55e00}
+.head.decide{fill:#009e73}
+.head.forward{fill:#cc79a7}
 .head.beat,.head.ack{fill:#aaa}
 .head.store{fill:#222}
-.lost{stroke:#c00018;stroke-width:1.8}
+.lost{stroke:#d55e00;stroke-width:1.8}
 .flight{fill:#fff;stroke:#555}
 .force{fill:#444;stroke:#222;stroke-width:.6}
-.force.gone{fill:#fff;stroke-dasharray:2 1.5;stroke:#c00018;stroke-width:1}
+.force.gone{fill:#fff;stroke-dasharray:2 1.5;stroke:#d55e00;stroke-width:1}
 .force.open{fill:#bbb}
 .interval{stroke:#111;stroke-width:1.4}
-.interval.abort{stroke:#c00018;stroke-dasharray:4 2}
+.interval.abort{stroke:#d55e00;stroke-dasharray:4 2}
 .interval.open{stroke-dasharray:1 2}
 .drop{stroke:#bbb;stroke-width:.6}
 .call{fill:#111}
-.outcome{fill:#0a6b2d;font-weight:bold}
-.outcome.abort{fill:#c00018}
-.text-read{fill:#1764ab}
-.text-write{fill:#8a3a00}
-.text-nack{fill:#c00018}
-.text-decide{fill:#0a6b2d}
-.text-forward{fill:#6a3d9a}
-.text-beat,.text-ack{fill:#777}
+.outcome{fill:#007354;font-weight:bold}
+.outcome.abort{fill:#b04400}
+.text-read{fill:#0072b2}
+.text-write{fill:#8a5f00}
+.text-nack{fill:#b04400}
+.text-decide{fill:#007354}
+.text-forward{fill:#9c4476}
+.text-beat,.text-ack{fill:#666}
 .text-store{fill:#222}
-.text-ignored{fill:#777;font-style:italic}
+.text-ignored{fill:#666;font-style:italic}
 .text-elect{fill:#8a6500;font-style:italic}
-.text-life{fill:#c00018}
+.text-life{fill:#b04400}
 .mark{fill:#fff;stroke:#222;stroke-width:1.2}
-.mark.deliver{fill:#0a6b2d;stroke:#0a6b2d}
-.mark.crash{stroke:#c00018;stroke-width:2.4}
-.cut{fill:#e8b4b4;stroke:#c00018;stroke-width:.7}
-.violation{stroke:#d00;stroke-width:2.5}
-.text-violation{fill:#d00;font-weight:bold}
-.headline{font-size:10.5px}
-.heal{stroke:#0a6b2d;stroke-width:1.2;stroke-dasharray:6 3}
-.text-heal{fill:#0a6b2d;font-weight:bold}
+.mark.deliver{fill:#009e73;stroke:#009e73}
+.mark.crash{stroke:#d55e00;stroke-width:2.4}
+.cut{fill:#fbeee4;stroke:#d55e00;stroke-width:.7}
+.violation{stroke:#d55e00;stroke-width:2.5}
+.text-violation{fill:#b04400;font-weight:bold}
+.headline{font-size:10px}
+.heal{stroke:#009e73;stroke-width:1.2;stroke-dasharray:6 3}
+.text-heal{fill:#007354;font-weight:bold}
 `
 
 // hatching is the pattern of time that a process is down.
@@ -89,7 +93,8 @@ const (
 	deliverMark
 	startMark
 	crashMark
-	electMark
+	electMark // This shape and the next are labels only.
+	textMark
 )
 
 // style is the class of the mark's label.
@@ -104,7 +109,7 @@ func (s shape) style() string {
 	case electMark:
 		return "text-elect"
 	default:
-		return ""
+		return "call"
 	}
 }
 

@@ -1,10 +1,11 @@
 package draw
 
 import (
-	"encoding/xml"
 	"fmt"
+	"math"
 	"strconv"
 	"strings"
+	"unicode"
 )
 
 // canvas writes SVG.
@@ -23,7 +24,20 @@ func coordinate(v float64) string {
 // escape makes text safe within an element. Characters that XML cannot hold become U+FFFD.
 func escape(text string) string {
 	var b strings.Builder
-	_ = xml.EscapeText(&b, []byte(text)) // A Builder does not fail.
+	for _, r := range text {
+		switch {
+		case r == '<':
+			b.WriteString("&lt;")
+		case r == '>':
+			b.WriteString("&gt;")
+		case strings.ContainsRune("&\"'\t\n\r", r):
+			b.WriteString("&#" + strconv.Itoa(int(r)) + ";")
+		case r < ' ', r == 0xFFFE, r == 0xFFFF:
+			b.WriteRune(unicode.ReplacementChar)
+		default:
+			b.WriteRune(r)
+		}
+	}
 	return b.String()
 }
 
@@ -35,6 +49,20 @@ func (c *canvas) element(format string, values ...any) {
 		}
 	}
 	_, _ = fmt.Fprintf(c, format+"\n", values...) // A Builder does not fail.
+}
+
+// open begins a document on white paper. Zoom is the number of pixels in a unit of the layout.
+func (c *canvas) open(title string, width, height, zoom float64) {
+	c.element(`<?xml version="1.0" encoding="UTF-8"?>`)
+	width, height = math.Round(width*zoom), math.Round(height*zoom)
+	c.element(`<svg xmlns="http://www.w3.org/2000/svg" width="%v" height="%v" viewBox="0 0 %v %v">`,
+		width, height, width/zoom, height/zoom)
+	if title != "" {
+		c.element(`<title>%v</title>`, escape(title))
+	}
+	c.element(`<style>%v</style>`, styleSheet)
+	c.element(`<defs>%v</defs>`, hatching)
+	c.rect("paper", -1, -1, width/zoom+2, height/zoom+2)
 }
 
 // titled writes a group whose title viewers show under the pointer.

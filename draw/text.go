@@ -7,13 +7,16 @@ import (
 )
 
 const (
-	fontSize   = 9.0
-	glyphWidth = 0.61 * fontSize // Of a font of fixed width; the common ones have 0.60 em.
-	lineHeight = 11.0
-	maxLabel   = 36 // Runes of a label; the title has the rest.
+	fontSize     = 9.0
+	glyphWidth   = 0.61 * fontSize // Of a font of fixed width; the common ones have 0.60 em.
+	titleSize    = 12.0
+	sentenceSize = 10.0
+	leading      = 1.3 // The height of a line of a paragraph, in font sizes.
+	lineHeight   = 11.0
+	maxLabel     = 36 // Runes of a label; the title has the rest.
 )
 
-// textWidth is how wide a line of text is, in pixels.
+// textWidth is how wide a line of text is, in units of the layout.
 func textWidth(text string) float64 { return float64(cells(text)) * glyphWidth }
 
 // cells is how many columns a text takes in a font of fixed width.
@@ -26,6 +29,27 @@ func cells(text string) int {
 		}
 	}
 	return n
+}
+
+// wrap breaks text of a font size into lines of a width, between words where it can.
+func wrap(text string, width, size float64) (lines []string) {
+	most := max(int(width/glyphWidth*fontSize/size), 20)
+	used := most
+	for word := range strings.FieldsSeq(text) {
+		if used+1+cells(word) <= most {
+			word = " " + word
+		} else {
+			used = most
+		}
+		for _, r := range word {
+			if used+cells(string(r)) > most {
+				lines, used = append(lines, ""), 0
+			}
+			lines[len(lines)-1] += string(r)
+			used += cells(string(r))
+		}
+	}
+	return lines
 }
 
 // splitCall gives of "write(1.p1.1, x) commit" what names the call, "write(1.p1.1", and what

@@ -28,7 +28,7 @@ type picture struct {
 // every message of the registers and every forced log.
 func pictures(f figures.Figure) []picture {
 	whole := draw.DefaultOptions()
-	whole.Title, whole.Height = f.Title, 0
+	whole.Title, whole.Width, whole.Height = f.Title, draw.ProjectorWidth, 0
 	paper := whole
 	paper.Without = append(draw.DefaultWithout(), draw.Disk)
 	switch f.Name {
