@@ -31,6 +31,7 @@ In this folder:
 
     %s %s --trace again.ndjson
     %s draw %s
+    %[3]s draw %[4]s --slides --out slide.svg
 `, f.name(), play, f.name(), minimalTrace)
 }
 

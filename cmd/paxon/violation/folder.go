@@ -4,14 +4,12 @@ import (
 	"bufio"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
 
-	"paxon/draw"
 	"paxon/sim"
 	"paxon/sim/shrink"
 	"paxon/sim/tell"
@@ -169,29 +167,33 @@ func (c Case) write(dir string, r *story) error {
 	if err := traced(trace, play); err != nil {
 		return err
 	}
-	if r.why, err = explained(trace); err != nil {
+	events, err := readTrace(trace)
+	if err != nil {
 		return err
 	}
-	late := r.Violation.At > c.Run.Duration+enough
-	r.images, err = drawn(dir, trace, r.Schedule, late)
+	r.why = tell.Why(events).Text
+	title := fmt.Sprintf("%s: %s", r.Schedule.Variant, r.Schedule.Property)
+	to := r.Schedule.Duration + enough
+	if r.last != nil && r.last.At > to {
+		title += ": " + tell.Pretty(r.Schedule.Detail) // The violation is beyond the picture.
+	}
+	r.images, err = pictures(dir, events, title, to)
 	return err
 }
 
-// explained reads a trace and says how it comes to its violation.
-func explained(trace string) (string, error) {
-	file, err := os.Open(trace)
+func readTrace(name string) (all []sim.TraceEvent, err error) {
+	file, err := os.Open(name)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
-	var all []sim.TraceEvent
-	for e, err := range sim.ReadTrace(file, trace) {
+	for e, err := range sim.ReadTrace(file, name) {
 		if err != nil {
-			return "", err
+			return nil, err
 		}
 		all = append(all, e)
 	}
-	return tell.Why(all).Text, nil
+	return all, nil
 }
 
 // traced writes the trace of a run.
@@ -210,35 +212,3 @@ func traced(name string, run func(t *sim.Trace)) (err error) {
 // enough is for how long after the faults a run is drawn: nothing new happens in one that waits
 // for what never comes.
 const enough = 50 * time.Millisecond
-
-// drawn draws a trace and gives the names of the images. Late is a violation that it does not come
-// to.
-func drawn(dir, trace string, s sim.Schedule, late bool) (names []string, err error) {
-	options := draw.DefaultOptions()
-	options.Title = fmt.Sprintf("%s: %s", s.Variant, s.Property)
-	if late {
-		options.Title += ": " + s.Detail // What shows it is beyond the picture.
-	}
-	options.To = s.Duration + enough
-	return pages(dir, trace, options)
-}
-
-// pages draws a trace and gives the names of the images.
-func pages(dir, trace string, options draw.Options) (names []string, err error) {
-	file, err := os.Open(trace)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, file.Close()) }()
-	drawn, err := draw.Pages(sim.ReadTrace(io.Reader(file), trace), options)
-	if err != nil {
-		return nil, err
-	}
-	names = draw.PageNames(minimalImage, len(drawn))
-	for i, name := range names {
-		if err := os.WriteFile(filepath.Join(dir, name), drawn[i], 0o644); err != nil {
-			return nil, err
-		}
-	}
-	return names, nil
-}

@@ -17,6 +17,7 @@ import (
 	"paxon/sim/flawed"
 	"paxon/sim/replay"
 	"paxon/sim/shrink"
+	"paxon/sim/tell"
 )
 
 // found is a case of a broken composition.
@@ -110,7 +111,8 @@ func TestWhy(t *testing.T) {
 			s, v, err := replay.Read(filepath.Join(dir, "schedule.json"))
 			require.NoError(t, err)
 			shown := s.Play(v, nil).Violation
-			require.Contains(t, string(readme), shown.Property+" does not hold.\n\n    "+shown.Detail+"\n")
+			require.Contains(t, string(readme),
+				shown.Property+" does not hold.\n\n    "+tell.Pretty(shown.Detail)+"\n")
 		})
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"paxon/sim"
 	"paxon/sim/shrink"
+	"paxon/sim/tell"
 )
 
 // story is what the README tells.
@@ -26,9 +27,10 @@ type story struct {
 func (r *story) text() string {
 	var b strings.Builder
 	s := r.Schedule
-	fmt.Fprintf(&b, "%s does not hold.\n\n    %s\n\n", s.Property, s.Detail)
+	fmt.Fprintf(&b, "%s does not hold.\n\n    %s\n\n", s.Property, tell.Pretty(s.Detail))
 	if r.last != nil && r.last.Detail != s.Detail {
-		fmt.Fprintf(&b, "So %s does not hold either.\n\n    %s\n\n", r.last.Property, r.last.Detail)
+		fmt.Fprintf(&b, "So %s does not hold either.\n\n    %s\n\n",
+			r.last.Property, tell.Pretty(r.last.Detail))
 	}
 	if r.why != "" {
 		fmt.Fprintf(&b, "%s\n\n", wrapped(r.why))
@@ -67,7 +69,7 @@ func contents(b *strings.Builder, files [][2]string) {
 // found tells what the run has shown that was found: the program has reported that violation.
 func (r *story) found(b *strings.Builder) {
 	fmt.Fprintf(b, "The run of seed %d, in which this was found, first violated after %v:\n\n    %s: %s\n\n",
-		r.Seed, r.Violation.At, r.Violation.Property, r.Violation.Detail)
+		r.Seed, r.Violation.At, r.Violation.Property, tell.Pretty(r.Violation.Detail))
 	switch {
 	case r.sound != nil:
 		fmt.Fprintf(b, "It could not be made shorter: %v.\nOnly its seed shows it.\n\n", r.sound)
@@ -104,7 +106,7 @@ func (r *story) enough(b *strings.Builder) {
 	fmt.Fprintf(b, "Of the %d interventions in a run %s, with faults for %v:\n\n",
 		r.Report.Before, these(r.Report.After), s.Duration)
 	for _, i := range s.Interventions {
-		fmt.Fprintf(b, "    %v\n", i)
+		fmt.Fprintf(b, "    %s\n", tell.Pretty(i.String()))
 	}
 	fmt.Fprintf(b, "\nWithout them processes start at once, and a message or an operation on a disk "+
 		"takes %v.\n", sim.Calm)

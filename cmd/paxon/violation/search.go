@@ -8,10 +8,10 @@ import (
 	"path/filepath"
 	"strings"
 
-	"paxon/draw"
 	"paxon/explore/setting"
 	"paxon/sim"
 	"paxon/sim/flawed"
+	"paxon/sim/tell"
 )
 
 // choicesFile is the schedule of a search.
@@ -46,15 +46,17 @@ func (s Search) fill(dir string) error {
 	if err != nil || failure != nil {
 		return fmt.Errorf("make the choices again: %w", errors.Join(err, failure))
 	}
-	options := draw.DefaultOptions()
-	options.Title = fmt.Sprintf("%s: %s", s.Schedule.Setting.Variant, s.Violation.Property)
-	images, err := pages(dir, trace, options)
+	events, err := readTrace(trace)
+	if err != nil {
+		return err
+	}
+	images, err := pictures(dir, events, s.Schedule.Setting.Variant+": "+s.Violation.Property, 0)
 	if err != nil {
 		return err
 	}
 	for name, text := range map[string]string{
 		choicesFile: strings.Replace(text.String(), "paxon explore", s.finder().name()+" explore", 1),
-		testFile:    s.test(), readmeFile: s.readme(images),
+		testFile:    s.test(), readmeFile: s.readme(tell.Why(events).Text, images),
 	} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
 			return err
@@ -65,14 +67,17 @@ func (s Search) fill(dir string) error {
 
 func (s Search) finder() finder { return finder{s.Program, s.Schedule.Setting.Variant} }
 
-func (s Search) readme(images []string) string {
+func (s Search) readme(why string, images []string) string {
 	var b strings.Builder
 	choices := s.Schedule.Choices
-	fmt.Fprintf(&b, "%s does not hold.\n\n    %s\n\nVariant %s with %d processes. No fewer than %d "+
-		"choices lead to it:\n\n", s.Violation.Property, s.Violation.Detail, s.Schedule.Setting.Variant,
-		s.Schedule.Setting.Processes, len(choices))
+	fmt.Fprintf(&b, "%s does not hold.\n\n    %s\n\n", s.Violation.Property, tell.Pretty(s.Violation.Detail))
+	if why != "" {
+		fmt.Fprintf(&b, "%s\n\n", wrapped(why))
+	}
+	fmt.Fprintf(&b, "Variant %s with %d processes. No fewer than %d choices lead to it:\n\n",
+		s.Schedule.Setting.Variant, s.Schedule.Setting.Processes, len(choices))
 	for i, choice := range choices {
-		fmt.Fprintf(&b, "    %3d  %s\n", i+1, choice)
+		fmt.Fprintf(&b, "    %3d  %s\n", i+1, tell.Pretty(choice))
 	}
 	b.WriteString("\n")
 	contents(&b, [][2]string{

@@ -46,7 +46,7 @@ func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 	}
 	for _, h := range all {
 		if h.violation != nil {
-			err = errors.Join(err, fmt.Errorf("%w\nReplay it: %s", h.violation, o.again(h)),
+			err = errors.Join(err, fmt.Errorf("%w\nReplay it: %s", readable{h.violation}, o.again(h)),
 				o.leave(ctx, h, out, notes))
 		}
 	}

@@ -27,7 +27,7 @@ func (o *Options) replay(out io.Writer) error {
 		"%d messages in %d instances delivered, %d events\n", len(s.Interventions), s.Variant,
 		s.Processes, r.Delivered, r.Batches, r.Steps)
 	if r.Violation != nil {
-		return errors.Join(r.Violation, err)
+		return errors.Join(readable{r.Violation}, err)
 	}
 	if s.Property != "" {
 		_, said := fmt.Fprintf(out,

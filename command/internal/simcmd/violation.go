@@ -13,7 +13,14 @@ import (
 	"paxon/sim"
 	"paxon/sim/flawed"
 	"paxon/sim/shrink"
+	"paxon/sim/tell"
 )
+
+// readable is a violation whose text has no raw bytes and no padding.
+type readable struct{ error }
+
+func (r readable) Error() string { return tell.Pretty(r.error.Error()) }
+func (r readable) Unwrap() error { return r.error }
 
 // leave leaves a folder for a violation in a whole run, unless only a trace was asked for.
 func (o *Options) leave(ctx context.Context, h hunted, out, notes io.Writer) error {
