@@ -112,12 +112,12 @@ func (o *operation) is(name string, l register.Instance) bool {
 }
 
 // answers lists the last acknowledgement of each copy to a read or a write, by process.
-// Only the last attempt counts.
+// Ignored messages and earlier attempts do not count.
 func (t *tale) answers(o *operation) (all []answer) {
 	name, last := "ack"+strings.ToUpper(o.name), uint64(0)
 	for at := o.end; at > o.begin; at-- {
 		e := t.events[at]
-		if e.Event != "receive" || e.To != o.process || Name(e.Text) != name ||
+		if e.Event != "receive" || e.Reason != "" || e.To != o.process || Name(e.Text) != name ||
 			Instance(e.Text) != o.instance || roundOf(e.Text) != o.round || answerOf(all, e.From) >= 0 {
 			continue
 		}

@@ -65,6 +65,13 @@ func TestWhy(t *testing.T) {
 	}
 }
 
+// An answer that its receiver ignores is no part of a quorum. Winter's runs have such answers.
+func TestWhyWithIgnoredAnswers(t *testing.T) {
+	for _, trace := range violations(t, "winter-answers", false, 12) {
+		assert.Contains(t, tell.Why(trace).Text, "only in memory")
+	}
+}
+
 // A trace may lack its beginning, or all events of a kind.
 func TestWhyOfParts(t *testing.T) {
 	require.Equal(t, tell.Reason{Cause: -1}, tell.Why(nil))
