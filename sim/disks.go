@@ -2,6 +2,7 @@ package sim
 
 import (
 	"cmp"
+	"iter"
 	"maps"
 	"slices"
 	"time"
@@ -32,6 +33,16 @@ type sharedDisk struct {
 type diskQueue struct {
 	pending []*diskOperation
 	last    time.Duration // When the last pending operation will be due.
+}
+
+// writes lists the writes in flight.
+func (q *diskQueue) writes() (writes []*diskOperation) {
+	for _, o := range q.pending {
+		if o.block != nil {
+			writes = append(writes, o)
+		}
+	}
+	return writes
 }
 
 // diskOperation is one request of a process; a write has a block.
@@ -66,6 +77,7 @@ func (d *Disks) Vanish(disk int, gone bool) {
 	for _, p := range d.world.all {
 		if h := d.world.Host(p); !s.gone && h.up {
 			h.later(0, func() { d.proceed(p, s) })
+			d.world.events.agenda.disk(DiskReturn, disk+1, nil)
 		}
 	}
 }
@@ -74,6 +86,23 @@ func (d *Disks) Vanish(disk int, gone bool) {
 func (d *Disks) Lose(disk int) {
 	d.disks[disk].lost = true
 	d.Vanish(disk, true)
+}
+
+// Gone says whether a disk is away.
+func (d *Disks) Gone(disk int) bool { return d.disks[disk].gone }
+
+// Blocks lists the blocks on a disk, by key and owner.
+func (d *Disks) Blocks(disk int) iter.Seq2[uint64, process.Block[register.Copy]] {
+	return func(yield func(uint64, process.Block[register.Copy]) bool) {
+		blocks := d.disks[disk].blocks
+		for _, key := range slices.Sorted(maps.Keys(blocks)) {
+			for _, block := range blocks[key] {
+				if !yield(key, block) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // Of gives the disks as the present incarnation of a process sees them.
@@ -149,6 +178,7 @@ func (d hostDisks) ask(disk int, o *diskOperation) (cancel func()) {
 		o.due = true
 		d.proceed(p, s)
 	})
+	d.world.events.agenda.shared(disk+1, o)
 	return func() { o.cancelled = true }
 }
 
@@ -191,12 +221,7 @@ func (d *Disks) crash(p process.ID) {
 	}
 	for _, s := range d.disks {
 		q := &s.queues[p-1]
-		var writes []*diskOperation
-		for _, o := range q.pending {
-			if o.block != nil {
-				writes = append(writes, o)
-			}
-		}
+		writes := q.writes()
 		for _, o := range writes[:d.world.driver.Survives(p, len(writes))] {
 			s.write(p, o)
 		}

@@ -22,6 +22,10 @@
 // A Schedule is played without the seed, and can be kept in a file. Minimal removes from it all that is not
 // needed to violate the same property (package sim/shrink). Package sim/replay plays such files in tests.
 //
+// A Session is a schedule that is open. Its caller lists the coming events, lets them happen one by one, and
+// intervenes by hand. The session writes that into its schedule, so going back is a replay to an earlier
+// event. A Level runs only some parts. Hunt looks for interventions that make a property fall.
+//
 // Storm drives a World of other actors, such as a single part, with the faults of Run.
 //
 // WatchRegisters, WatchConsensus and WatchDeliveries wrap the parts of a process and report what these do as

@@ -69,6 +69,8 @@ type calendar struct {
 	heads [buckets]uint32 // 1 + the slot of the last event in each bucket after it, 0 for none.
 	full  [buckets / 64]uint64
 	far   keyHeap // From bucket now + buckets on.
+
+	agenda *agenda // Of a Session: it keeps the order in place of the buckets. Nil in other runs.
 }
 
 // push puts in an event, and returns what names it to cancel.
@@ -83,7 +85,11 @@ func (c *calendar) push(at time.Duration, e event) ticket {
 	c.count++
 	e.key = key{at, c.sequence, slot}
 	c.slots[slot] = e
-	c.place(e.key)
+	if c.agenda == nil {
+		c.place(e.key)
+	} else {
+		c.agenda.add(&c.slots[slot])
+	}
 	return ticket{slot, c.sequence}
 }
 
@@ -133,12 +139,17 @@ func (c *calendar) pop() (at time.Duration, e event) {
 	last := len(c.due) - 1
 	k := c.due[last]
 	c.due = c.due[:last]
+	return k.at, c.take(k.slot)
+}
+
+// take empties a slot.
+func (c *calendar) take(number uint32) event {
 	c.count--
-	c.free = append(c.free, k.slot)
-	slot := &c.slots[k.slot]
-	e = *slot
+	c.free = append(c.free, number)
+	slot := &c.slots[number]
+	e := *slot
 	slot.packet.Body, slot.fire, slot.key = nil, nil, key{}
-	return k.at, e
+	return e
 }
 
 // turn goes on to the next bucket that holds events; there must be one.

@@ -159,6 +159,7 @@ func (r *runner) recover(p process.ID, down time.Duration) {
 			r.world.Start(p)
 		}
 	})
+	r.world.events.agenda.plan(Intervention{Act: ActStart, Process: p}, 0)
 }
 
 // mayCrash says whether the variant's assumptions still hold if p crashes.
@@ -200,6 +201,7 @@ func (r *runner) cut(links []Link, length time.Duration) {
 			r.world.Cut(l.From, l.To, false)
 		}
 	})
+	r.world.events.agenda.plan(Intervention{Act: ActMend, Links: links}, 0)
 }
 
 // split cuts all links between two groups, or all from the one to the other.

@@ -64,4 +64,5 @@ func (r *runner) vanish() {
 func (r *runner) takeDisk(disk int, length time.Duration) {
 	r.world.Disks.Vanish(disk, true)
 	r.world.At(length, func() { r.world.Disks.Vanish(disk, false) })
+	r.world.events.agenda.plan(Intervention{Act: ActMend, Disk: disk + 1}, 0)
 }

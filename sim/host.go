@@ -126,6 +126,9 @@ type hostClock struct{ host *Host }
 func (c hostClock) After(d time.Duration, fire func()) (cancel func()) {
 	w := c.host.world
 	t := c.host.later(d, fire)
+	if a := w.events.agenda; a != nil {
+		a.timer(d, fire)
+	}
 	return func() { w.events.cancel(t) }
 }
 

@@ -43,6 +43,7 @@ type Monitor struct {
 	config    *Config    // Of the run, nil outside of Run.
 	last      *Violation // The one that has ended the run.
 	most      uint64     // Events of the run, once there is a violation that does not end it.
+	also      Observer   // Hears of each observation before it is checked. It may be nil.
 }
 
 // NewMonitor makes a monitor of a world.
@@ -90,6 +91,9 @@ func (m *Monitor) observe(o Observation) {
 	if m.world.Marks != nil {
 		m.world.Marks.observe(o, m.seen)
 	}
+	if m.also != nil {
+		m.also(o)
+	}
 	m.seen.See(o)
 	if v := m.seen.violation; v != nil && m.last == nil {
 		m.seen.violation = nil // It keeps one only.
@@ -115,7 +119,7 @@ func (m *Monitor) led() bool {
 }
 
 // demandLeader fails if the processes that are up do not have one leader.
-func (m *Monitor) demandLeader() {
+func (m *Monitor) demandLeader(fail failure) {
 	if m.led() {
 		return
 	}
@@ -129,7 +133,7 @@ func (m *Monitor) demandLeader() {
 			elected = append(elected, fmt.Sprintf("%v elects %s", h.id, leader))
 		}
 	}
-	m.fail(EventualLeadership, "the processes that are up have no common leader that is up: %s",
+	fail(EventualLeadership, "the processes that are up have no common leader that is up: %s",
 		strings.Join(elected, ", "))
 }
 
@@ -184,14 +188,19 @@ func (m *Monitor) Finished() bool {
 }
 
 // Demand fails if anything that must happen eventually has not. It is called when there was time enough.
-func (m *Monitor) Demand() {
+func (m *Monitor) Demand() { m.demand(m.fail) }
+
+// failure hears of a property that does not hold.
+type failure func(property, format string, args ...any)
+
+func (m *Monitor) demand(fail failure) {
 	for _, b := range m.seen.broadcast.waited {
 		if p, waits := m.waits(b); waits {
-			m.fail(Termination, "%v broadcast %q, but has not delivered it", p, b.payload)
+			fail(Termination, "%v broadcast %q, but has not delivered it", p, b.payload)
 		}
 	}
 	if p, behind := m.behind(); behind {
-		m.fail(Agreement, "%v has delivered all below L%d, but another process all below L%d",
+		fail(Agreement, "%v has delivered all below L%d, but another process all below L%d",
 			p, m.seen.broadcast.next[p], len(m.seen.broadcast.batches)+1)
 	}
 }

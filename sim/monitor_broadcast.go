@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -21,7 +22,7 @@ const (
 
 // broadcastLog is what was broadcast, and the one sequence that all processes must deliver.
 type broadcastLog struct {
-	sent      map[string]*broadcast            // By payload, which no two broadcasts share.
+	sent      map[string]*broadcast            // By payload: the first one that had it.
 	waited    []*broadcast                     // Those for which an incarnation may still wait.
 	orders    map[waiter]*order                // Of what each incarnation broadcast with its own client.
 	batches   []register.Value                 // Delivered in instance 1, 2, …
@@ -32,7 +33,11 @@ type broadcastLog struct {
 // broadcast is one message that was broadcast, perhaps at several processes.
 type broadcast struct {
 	payload   string
-	named     bool // It has a client of its own, which may expire.
+	client    tob.Client // As in Observation.
+	sequence  uint64
+	twin      *broadcast // The next one with the same payload.
+	rejected  bool       // Its process has not taken it. Known only if it has a sequence.
+	named     bool       // It has a client of its own, which may expire.
 	at        tob.Position
 	delivered bool // By any process.
 	expired   bool // A client was told that it never will be.
@@ -71,10 +76,14 @@ func (b *broadcast) where() string {
 
 // begun notes a broadcast.
 func (log *broadcastLog) begun(o Observation) {
-	b := log.sent[o.Payload]
+	b, last := log.observed(o)
 	if b == nil {
-		b = &broadcast{payload: o.Payload, named: o.Named}
-		log.sent[o.Payload] = b
+		b = &broadcast{payload: o.Payload, named: o.Named, client: o.Client, sequence: o.Sequence}
+		if last == nil {
+			log.sent[o.Payload] = b
+		} else {
+			last.twin = b
+		}
 	}
 	w := waiter{o.Process, o.Incarnation}
 	if !o.Named {
@@ -82,6 +91,31 @@ func (log *broadcastLog) begun(o Observation) {
 	}
 	b.waiting = append(b.waiting, w)
 	log.waited = append(log.waited, b)
+}
+
+// observed finds the broadcast of an observation. If there is none, last is the last one of its payload.
+func (log *broadcastLog) observed(o Observation) (b, last *broadcast) {
+	for b = log.sent[o.Payload]; b != nil && (b.client != o.Client || b.sequence != o.Sequence); b = b.twin {
+		last = b
+	}
+	return b, last
+}
+
+// of finds the broadcast that a delivered message belongs to, nil if none had its payload. A process may
+// rename its own client, so its messages of one payload count in the order of their broadcasts.
+func (log *broadcastLog) of(m tob.Broadcast) *broadcast {
+	first := log.sent[string(m.Payload)]
+	own := tob.Client{Process: m.Client.Process, Incarnation: m.Client.Incarnation}
+	var found *broadcast
+	for b := first; b != nil; b = b.twin {
+		switch {
+		case b.named && b.client == m.Client && b.sequence == m.Sequence:
+			return b
+		case !b.named && b.client == own && !b.rejected && (found == nil || found.delivered):
+			found = b
+		}
+	}
+	return cmp.Or(found, first)
 }
 
 // ordered notes which of its own messages an incarnation broadcasts.
@@ -95,7 +129,7 @@ func (log *broadcastLog) ordered(b *broadcast, w waiter) {
 }
 
 func (p *Properties) broadcastEnded(o Observation) {
-	b := p.broadcast.sent[o.Payload]
+	b, _ := p.broadcast.observed(o)
 	if i := slices.Index(b.waiting, waiter{o.Process, o.Incarnation}); i >= 0 {
 		b.waiting = slices.Delete(b.waiting, i, i+1)
 	}
@@ -118,7 +152,9 @@ func (p *Properties) checkOutcome(q process.ID, b *broadcast, o tob.Outcome) {
 		if !b.named {
 			p.fail(Termination, "%v was told that %q expired, which is a message of its own", q, b.payload)
 		}
-	case tob.Pending, tob.Full, tob.TooLarge:
+	case tob.Full, tob.TooLarge:
+		b.rejected = b.sequence != 0
+	case tob.Pending:
 	}
 }
 
@@ -158,7 +194,7 @@ func (p *Properties) delivered(q process.ID, l register.Instance, batch register
 // first checks the first delivery of a message.
 func (p *Properties) first(q process.ID, message tob.Broadcast, at tob.Position) {
 	log := p.broadcast
-	b := log.sent[string(message.Payload)]
+	b := log.of(message)
 	switch {
 	case b == nil:
 		p.fail(Validity, "%v delivers %q at %v, but no process broadcast it", q, message.Payload, at)

@@ -22,6 +22,10 @@ type Observation struct {
 	Payload string // Of a broadcast.
 	Named   bool   // The broadcast has a client that its caller named.
 	Outcome tob.Outcome
+	// Client and Sequence tell broadcasts of one payload apart. Without them, one payload is one message.
+	// A process's own client has only its Process and Incarnation, and any Sequence that is used once.
+	Client   tob.Client
+	Sequence uint64
 
 	// Of is an observation of a part that has properties of its own.
 	Of Seen

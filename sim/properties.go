@@ -17,6 +17,8 @@ type Properties struct {
 	consensus map[register.Instance]*consensusLog
 	broadcast *broadcastLog
 	violation *Violation
+	// each hears of every violation, with the values that its detail names. Then none is kept. It may be nil.
+	each func(v Violation, named []any)
 
 	// Only, if not empty, is the only property that is checked.
 	Only string
@@ -58,17 +60,25 @@ func (p *Properties) See(o Observation) {
 }
 
 func (p *Properties) fail(property, format string, args ...any) {
-	if p.violation == nil && (p.Only == "" || p.Only == property) {
-		p.violation = &Violation{Property: property, Detail: fmt.Sprintf(format, args...)}
-	}
+	p.violate(Violation{Property: property}, format, args...)
 }
 
 // differ fails because one instance has two values.
 func (p *Properties) differ(property string, one, other register.Value, format string, args ...any) {
-	before := p.violation
-	if p.fail(property, format, args...); p.violation != before {
-		p.violation.Values = [2]string{tob.Describe(one), tob.Describe(other)}
+	values := [2]string{tob.Describe(one), tob.Describe(other)}
+	p.violate(Violation{Property: property, Values: values}, format, args...)
+}
+
+func (p *Properties) violate(v Violation, format string, args ...any) {
+	if p.violation != nil || p.Only != "" && p.Only != v.Property {
+		return
 	}
+	v.Detail = fmt.Sprintf(format, args...)
+	if p.each != nil {
+		p.each(v, args)
+		return
+	}
+	p.violation = &v
 }
 
 // underWay has the operations in flight, each with the highest round that had committed before it was

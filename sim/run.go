@@ -72,6 +72,7 @@ type runner struct {
 	faults  drawn
 	healed  bool
 	sent    int
+	owned   uint64              // Messages that processes have broadcast with their own clients.
 	crashed map[process.ID]bool // Processes that have crashed, ever.
 	gone    map[process.ID]bool // Those that are down for good once the faults have healed.
 	clients []*outsider
@@ -155,7 +156,7 @@ func (r *runner) finish() Result {
 			r.world.steps%8 == 0 && r.monitor.led() && r.monitor.Finished()
 	})
 	r.monitor.Demand()
-	r.monitor.demandLeader()
+	r.monitor.demandLeader(r.monitor.fail)
 	return r.result()
 }
 
@@ -203,6 +204,9 @@ func (r *runner) limits() tob.Limits {
 	return limits
 }
 
+// ackDelay is how long links wait for a packet that can carry an acknowledgement.
+const ackDelay = 3 * time.Millisecond
+
 // options are short times. In half of the runs a process may lead however far it lags, as with detectors
 // that do not compare: such leaders find more bugs. The limits decide which runs, because a replay has the
 // same limits.
@@ -214,7 +218,7 @@ func options(limits tob.Limits) seasons.Options {
 	return seasons.Options{
 		Retransmit: retransmit.Config{
 			Interval: 10 * time.Millisecond, MaxInterval: 80 * time.Millisecond,
-			AckDelay: 3 * time.Millisecond, Burst: 8, Window: seasons.RetransmitWindow(limits),
+			AckDelay: ackDelay, Burst: 8, Window: seasons.RetransmitWindow(limits),
 		},
 		Omega: omega.Config{
 			Interval: 8 * time.Millisecond, Timeout: 30 * time.Millisecond,
@@ -294,7 +298,11 @@ func (r *runner) own(p process.ID, payloads []string) {
 			return taken, o
 		}
 		BroadcastAll(all, payloads, func(payload string) func(tob.Outcome) {
-			return r.monitor.Broadcast(p, payload, false)
+			r.owned++
+			return WatchBroadcast(Observation{
+				Process: p, Payload: payload, Sequence: r.owned,
+				Client: tob.Client{Process: p, Incarnation: h.incarnation},
+			}, r.monitor.observe)
 		})
 	})
 }
@@ -344,7 +352,9 @@ func (r *runner) hand(c *outsider, p process.ID) {
 	h := r.world.Host(p)
 	message := tob.Broadcast{Client: c.client, Sequence: c.sequence, Payload: []byte(c.payload)}
 	r.world.Call(p, func() {
-		note := r.monitor.Broadcast(p, c.payload, true)
+		note := WatchBroadcast(Observation{
+			Process: p, Payload: c.payload, Named: true, Client: c.client, Sequence: c.sequence,
+		}, r.monitor.observe)
 		done := func(o tob.Outcome) {
 			note(o)
 			c.answer(r, message.Sequence, o)

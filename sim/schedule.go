@@ -1,9 +1,11 @@
 package sim
 
 import (
+	"slices"
 	"time"
 
 	"paxon/process"
+	"paxon/register"
 	"paxon/tob"
 )
 
@@ -17,7 +19,7 @@ type Schedule struct {
 	Variant   string // The name of the composition.
 	Processes int
 	Disks     int           // Shared ones, if the composition has any.
-	Duration  time.Duration // As in Config: then all faults heal.
+	Duration  time.Duration // As in Config: then all faults heal. In a Session, 0 waits for ActHeal.
 	Bound     time.Duration // As in Config.
 	Steps     uint64        // As in Config.
 	Limits    tob.Limits
@@ -25,6 +27,12 @@ type Schedule struct {
 	// Property is the one that the run violates, and Detail what was seen; both are empty if it violates
 	// none.
 	Property, Detail string
+
+	// Level is the part of the composition that runs in a Session. It is empty in a recorded run, which has all
+	// parts.
+	Level Level
+	// Events is how many events the run of a Session has had. It is 0 in a recorded run.
+	Events int
 
 	Interventions []Intervention
 }
@@ -74,6 +82,25 @@ const (
 	// ActKept lets Kept operations survive of those in flight at a crash of Process. Its storage, its
 	// history and each shared disk are one such event each, in this order.
 	ActKept Act = "kept"
+
+	// The kinds that follow are only done by hand: see Intervention.Rank.
+
+	// ActCall calls the operation Message at Process, with Instance, Round, Payload and To as it needs them.
+	ActCall Act = "call"
+	// ActElect makes Process, or all if that is 0, elect To until the faults heal. If To is 0, the leader
+	// election decides again.
+	ActElect Act = "elect"
+	// ActMend mends Links, or gives the shared Disk back.
+	ActMend Act = "mend"
+	// ActHeal ends all faults.
+	ActHeal Act = "heal"
+	// ActNow makes a coming event happen at once: a message, a timer or an operation on a disk. The event is
+	// the Nth oldest that has From, To, Disk and the name Message.
+	ActNow Act = "now"
+	// ActHold keeps such an event back, until ActNow or ActMove takes it or the faults heal.
+	ActHold Act = "hold"
+	// ActMove puts such an event behind the first Place of the others.
+	ActMove Act = "move"
 )
 
 // acts lists the kinds of intervention, the most important first: minimising removes the last ones first.
@@ -81,6 +108,14 @@ func acts() []Act {
 	return []Act{
 		ActClient, ActBroadcast, ActCrash, ActKept, ActGone, ActHand, ActStart, ActCut,
 		ActVanish, ActStall, ActTruncate, ActLoss, ActCopy, ActDelay, ActDisk,
+	}
+}
+
+// handActs lists the kinds of intervention that can be done by hand.
+func handActs() []Act {
+	return []Act{
+		ActCall, ActBroadcast, ActHand, ActCrash, ActStart, ActElect, ActCut, ActVanish, ActMend, ActHeal,
+		ActNow, ActHold, ActMove, ActLoss, ActCopy,
 	}
 }
 
@@ -100,6 +135,27 @@ type Intervention struct {
 	Sequence uint64
 	Payload  string
 	More     []string
+
+	// Rank is above 0 if the intervention is done by hand in a Session. It then follows Rank − 1 events that
+	// happened by themselves at its time. Interventions by hand happen in the order of the schedule, and have no
+	// For: a fault lasts until another one ends it. ActCrash has its own Kept. ActLoss and ActCopy take a
+	// message in flight, which they name as ActNow does.
+	Rank     int
+	Instance register.Instance // 0 and 1 are for the first.
+	Round    uint64            // The number of a round.
+	Place    int
+}
+
+// stepwise says whether the schedule is that of a Session.
+func (s Schedule) stepwise() bool {
+	return s.Level != "" || s.Events > 0 || slices.ContainsFunc(s.Interventions, Intervention.byHand)
+}
+
+func (i Intervention) byHand() bool { return i.Rank > 0 }
+
+// aimed says whether an intervention by hand names a coming event.
+func (i Intervention) aimed() bool {
+	return slices.Contains([]Act{ActNow, ActHold, ActMove, ActLoss, ActCopy}, i.Act)
 }
 
 // payloads are those of the messages that an ActBroadcast broadcasts.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"paxon/process"
+	"paxon/register"
 	"paxon/tob"
 )
 
@@ -50,6 +51,8 @@ type jsonSchedule struct {
 	Seed      uint64     `json:"seed"`
 	Property  string     `json:"property,omitempty"`
 	Detail    string     `json:"detail,omitempty"`
+	Level     Level      `json:"level,omitempty"`
+	Events    int        `json:"events,omitempty"`
 }
 
 type jsonLimits struct {
@@ -67,21 +70,25 @@ type jsonLimits struct {
 }
 
 type jsonIntervention struct {
-	At       span       `json:"at"`
-	Act      Act        `json:"act"`
-	Process  process.ID `json:"process,omitempty"`
-	Disk     int        `json:"disk,omitempty"`
-	From     process.ID `json:"from,omitempty"`
-	To       process.ID `json:"to,omitempty"`
-	Message  string     `json:"message,omitempty"`
-	Nth      int        `json:"nth,omitempty"`
-	Links    []jsonLink `json:"links,omitempty"`
-	Client   int        `json:"client,omitempty"`
-	Sequence uint64     `json:"sequence,omitempty"`
-	Payload  string     `json:"payload,omitempty"`
-	More     []string   `json:"more,omitempty"`
-	Kept     int        `json:"kept,omitempty"`
-	For      *span      `json:"for,omitempty"` // Nil for none; 0 is a time as well.
+	At       span              `json:"at"`
+	Rank     int               `json:"rank,omitempty"`
+	Act      Act               `json:"act"`
+	Process  process.ID        `json:"process,omitempty"`
+	Disk     int               `json:"disk,omitempty"`
+	From     process.ID        `json:"from,omitempty"`
+	To       process.ID        `json:"to,omitempty"`
+	Message  string            `json:"message,omitempty"`
+	Nth      int               `json:"nth,omitempty"`
+	Links    []jsonLink        `json:"links,omitempty"`
+	Client   int               `json:"client,omitempty"`
+	Sequence uint64            `json:"sequence,omitempty"`
+	Instance register.Instance `json:"instance,omitempty"`
+	Round    uint64            `json:"round,omitempty"`
+	Place    int               `json:"place,omitempty"`
+	Payload  string            `json:"payload,omitempty"`
+	More     []string          `json:"more,omitempty"`
+	Kept     int               `json:"kept,omitempty"`
+	For      *span             `json:"for,omitempty"` // Nil for none; 0 is a time as well.
 }
 
 type jsonLink [2]process.ID
@@ -92,7 +99,7 @@ func (s Schedule) Write(out io.Writer) error {
 		Format: scheduleFormat, Version: scheduleVersion, Variant: s.Variant,
 		Processes: s.Processes, Disks: s.Disks, Duration: span(s.Duration), Bound: span(s.Bound),
 		Steps: s.Steps, Limits: jsonLimits(s.Limits), Seed: s.Seed, Property: s.Property,
-		Detail: s.Detail,
+		Detail: s.Detail, Level: s.Level, Events: s.Events,
 	}, "  ")
 	if err != nil {
 		return fmt.Errorf("write the schedule: %w", err)
@@ -127,6 +134,7 @@ func (i Intervention) toJSON() jsonIntervention {
 		At: span(i.At), Act: i.Act, Process: i.Process, Disk: i.Disk, From: i.From, To: i.To,
 		Message: i.Message, Nth: i.Nth, Client: i.Client, Sequence: i.Sequence,
 		Payload: i.Payload, More: i.More, Kept: i.Kept,
+		Rank: i.Rank, Instance: i.Instance, Round: i.Round, Place: i.Place,
 	}
 	if length := span(i.For); length != 0 || i.lasts() {
 		j.For = &length
@@ -141,7 +149,7 @@ func (i Intervention) toJSON() jsonIntervention {
 func (i Intervention) lasts() bool {
 	switch i.Act {
 	case ActDelay, ActCopy, ActDisk, ActCut, ActStall:
-		return true
+		return !i.byHand()
 	default:
 		return false
 	}
@@ -152,6 +160,7 @@ func (j jsonIntervention) intervention() Intervention {
 		At: time.Duration(j.At), Act: j.Act, Process: j.Process, Disk: j.Disk, From: j.From,
 		To: j.To, Message: j.Message, Nth: j.Nth, Client: j.Client, Sequence: j.Sequence,
 		Payload: j.Payload, More: j.More, Kept: j.Kept,
+		Rank: j.Rank, Instance: j.Instance, Round: j.Round, Place: j.Place,
 	}
 	if j.For != nil {
 		i.For = time.Duration(*j.For)
@@ -200,12 +209,12 @@ func ReadSchedule(in io.Reader) (Schedule, error) {
 		Variant: file.Variant, Processes: file.Processes, Disks: file.Disks,
 		Duration: time.Duration(file.Duration), Bound: time.Duration(file.Bound),
 		Steps: file.Steps, Limits: tob.Limits(file.Limits), Seed: file.Seed,
-		Property: file.Property, Detail: file.Detail,
+		Property: file.Property, Detail: file.Detail, Level: file.Level, Events: file.Events,
 	}
 	for _, j := range file.Interventions {
 		s.Interventions = append(s.Interventions, j.intervention())
 	}
-	return s, s.valid()
+	return s, s.Valid()
 }
 
 // at adds the line to an error of the decoder, if that is known.

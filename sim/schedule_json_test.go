@@ -96,14 +96,17 @@ func TestScheduleErrors(t *testing.T) {
 		{`[[1,2],`, `[[1,4],`, "intervention 3, cut: a link from p1 to p4: expected p1 to p3"},
 		{`"process":1,`, ``, "intervention 4, crash: process 0: expected 1 to 3"},
 		{`"payload":"m1"`, `"payload":""`, `payloads [""] at process 2: expected payloads`},
-		{`"payload":"m1"`, `"payload":"m1","more":["m1"]`, `broadcasts "m1" once more`},
+		{`"seed": 0`, `"seed": 0, "level": "top"`, `level "top": expected one of [register consensus`},
+		{`"seed": 0`, `"seed": 0, "level": "all"`, "rank 0 at the level all: expected a rank from 1"},
+		{`"seed": 0`, `"seed": 0, "events": -1`, "events -1: expected 0 to"},
+		{`"act":"cut"`, `"act":"cut","rank":1`, "rank 1, for 10ms: expected one of [call"},
 		{
 			`"payload":"m1"`, `"payload":"m1","more":["m2"],"client":1`,
 			`payloads ["m1" "m2"] of client 1: expected one, or no client`,
 		},
 		{`"act":"delay"`, `"act":"vanish"`, "intervention 1, vanish: disk 0: expected 1 to 0"},
 		{`"act":"delay"`, `"act":"disk"`, "process 0, disk 0: expected the one"},
-		{`"act":"crash","process":3`, `"act":"broadcast","process":2,"payload":"m1"`, "once more"},
+		{`"act":"cut"`, `"act":"cut","process":7`, "process 7: expected 1 to 3"},
 	} {
 		_, err := sim.ReadSchedule(strings.NewReader(strings.Replace(handmade, c.old, c.other, 1)))
 		require.ErrorContains(t, err, c.expected, c.other)

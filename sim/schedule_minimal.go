@@ -27,7 +27,10 @@ func (s Schedule) Minimal(
 func (s Schedule) MinimalPlain(
 	v seasons.Variant, budget int, progress func(shrink.Progress) bool,
 ) (Schedule, shrink.Report, error) {
-	_, r := s.tried(v, (*Violation).Plain)
+	var r Result
+	if !s.stepwise() {
+		_, r = s.tried(v, (*Violation).Plain)
+	}
 	return s.minimal(&minimal{
 		Schedule: s, variant: v, budget: budget, progress: progress,
 		until: (*Violation).Plain, most: max(r.Steps, aPage),
@@ -35,6 +38,9 @@ func (s Schedule) MinimalPlain(
 }
 
 func (s Schedule) minimal(m *minimal) (Schedule, shrink.Report, error) {
+	if s.stepwise() {
+		return Subject{Variant: m.variant}.shorten(s, 0, aim{s.Property, m.until != nil}, m.budget, m.progress)
+	}
 	m.Interventions = sorted(m.Interventions, byAct)
 	before := len(s.Interventions)
 	err := m.shorten()

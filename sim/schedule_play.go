@@ -19,6 +19,7 @@ type player struct {
 
 	names   messageNames
 	waiting map[thing][]waitingFor
+	kept    int // Of the crash that is done by hand right now.
 }
 
 // waitingFor is an intervention that waits for an event.
@@ -29,7 +30,12 @@ type waitingFor struct {
 
 // Play does the run of a schedule with the composition that it names. After a violation it goes on only if
 // that leads to a plain one (see Violation.Plain), which is Result.Last then. The trace may be nil.
+//
+// The schedule of a Session is played as Session.Finish does.
 func (s Schedule) Play(v seasons.Variant, trace *Trace) Result {
+	if s.stepwise() {
+		return s.Open(v, trace).Finish()
+	}
 	var until func(v *Violation) bool
 	if _, r := s.tried(v, (*Violation).Plain); r.Last != nil {
 		until = (*Violation).Plain
@@ -56,10 +62,25 @@ func (s Schedule) tried(
 func (s Schedule) play(
 	v seasons.Variant, trace *Trace, until func(v *Violation) bool,
 ) (Result, []Intervention) {
+	p := s.player(v, trace)
+	p.config.Until = until
+	p.calendar()
+	result := p.finish()
+	var effective []Intervention
+	for n, i := range s.Interventions {
+		if p.effective[n] {
+			effective = append(effective, i)
+		}
+	}
+	return result, effective
+}
+
+// player makes the world of a schedule, without anything on its calendar.
+func (s Schedule) player(v seasons.Variant, trace *Trace) *player {
 	r := &runner{
 		config: Config{
 			Variant: v, Processes: s.Processes, Disks: s.Disks, Duration: s.Duration,
-			Bound: s.Bound, Steps: s.Steps, Until: until,
+			Bound: s.Bound, Steps: s.Steps,
 		},
 		faults:  drawn{stalled: map[process.ID]time.Duration{}},
 		crashed: map[process.ID]bool{}, gone: map[process.ID]bool{},
@@ -69,15 +90,7 @@ func (s Schedule) play(
 	if v.Disks {
 		r.makeDisks(s.Disks, p.sharedDisk)
 	}
-	p.calendar()
-	result := r.finish()
-	var effective []Intervention
-	for n, i := range s.Interventions {
-		if p.effective[n] {
-			effective = append(effective, i)
-		}
-	}
-	return result, effective
+	return p
 }
 
 func newPlayer(r *runner, interventions []Intervention) *player {
@@ -118,10 +131,12 @@ func (p *player) calendar() {
 		i := p.interventions[n]
 		started[i.Process] = started[i.Process] || i.Act == ActStart
 		p.world.At(i.At, func() { p.effective[n] = p.happen(i) })
+		p.world.events.agenda.plan(i, n+1)
 	}
 	for _, id := range p.world.all {
 		if !started[id] {
 			p.world.At(0, func() { p.start(id) })
+			p.world.events.agenda.plan(Intervention{Act: ActStart, Process: id}, 0)
 		}
 	}
 }
@@ -213,6 +228,9 @@ func (p *player) say(i Intervention) {
 // passes lists the interventions that change an event, which happens now.
 func (p *player) passes(name thing) []Intervention {
 	waiting := p.waiting[name]
+	if len(waiting) == 0 {
+		return nil
+	}
 	var happening []Intervention
 	for n := 0; n < len(waiting); n++ {
 		w := &waiting[n]
@@ -275,7 +293,7 @@ func (p *player) operation(name thing) time.Duration {
 
 // Survives is Driver.
 func (p *player) Survives(id process.ID, underWay int) int {
-	kept := 0
+	kept := min(p.kept, underWay)
 	for _, i := range p.passes(thing{of: aSurvival, to: id}) {
 		kept = min(i.Kept, underWay)
 	}

@@ -8,10 +8,14 @@ import (
 
 // String says what the intervention does, and when.
 func (i Intervention) String() string {
-	return fmt.Sprintf("%v: %s", i.At, i.what())
+	return fmt.Sprintf("%v: %s", i.At, i.What())
 }
 
-func (i Intervention) what() string {
+// What says what the intervention does.
+func (i Intervention) What() string {
+	if text := i.whatByHand(); text != "" {
+		return text
+	}
 	switch i.Act {
 	case ActStart:
 		return fmt.Sprintf("%v starts", i.Process)
@@ -37,14 +41,7 @@ func (i Intervention) what() string {
 	case ActGone:
 		return fmt.Sprintf("%v is down for good once the faults end", i.Process)
 	case ActCut:
-		var links []string
-		for _, l := range i.Links {
-			links = append(links, fmt.Sprintf("%v to %v", l.From, l.To))
-		}
-		if len(links) == 1 {
-			return fmt.Sprintf("the link %s is broken for %v", links[0], i.For)
-		}
-		return fmt.Sprintf("the links %s are broken for %v", strings.Join(links, ", "), i.For)
+		return fmt.Sprintf("%s broken for %v", linksAre(i.Links), i.For)
 	case ActTruncate:
 		return fmt.Sprintf("%v drops all delivered batches from its history", i.Process)
 	case ActStall:
@@ -57,6 +54,72 @@ func (i Intervention) what() string {
 	default:
 		return i.whatBecomes()
 	}
+}
+
+// whatByHand is What for the kinds that only a Session has, or that differ there. It is empty for others.
+func (i Intervention) whatByHand() string {
+	switch {
+	case i.Act == ActMend && i.Disk > 0:
+		return diskText(i) + " is back"
+	case i.Act == ActMend:
+		return linksAre(i.Links) + " mended"
+	case i.Act == ActHeal:
+		return "all faults end"
+	case i.Act == ActElect:
+		return i.election()
+	case i.Act == ActCall:
+		return i.call()
+	case !i.byHand():
+		return ""
+	case i.Act == ActCut:
+		return linksAre(i.Links) + " cut"
+	case i.Act == ActVanish:
+		return diskText(i) + " fails"
+	case i.Act == ActCrash && i.Kept > 0:
+		return fmt.Sprintf("%v crashes, and keeps %d of its writes in flight", i.Process, i.Kept)
+	case i.aimed():
+		return i.target().String() + " " + map[Act]string{
+			ActNow: "comes now", ActHold: "is held back", ActMove: "changes its place",
+			ActLoss: "is lost", ActCopy: "is duplicated",
+		}[i.Act]
+	}
+	return ""
+}
+
+func (i Intervention) election() string {
+	who := "every process"
+	if i.Process != 0 {
+		who = i.Process.String()
+	}
+	if i.To == 0 {
+		return who + " follows its leader election again"
+	}
+	return fmt.Sprintf("%s is made to elect %v", who, i.To)
+}
+
+func (i Intervention) call() string {
+	text := fmt.Sprintf("%v %ss", i.Process, i.Message)
+	if i.Payload != "" {
+		text += " " + strconv.Quote(i.Payload)
+	}
+	if i.To != 0 {
+		return fmt.Sprintf("%s to %v", text, i.To)
+	}
+	if i.Instance > 1 {
+		text += fmt.Sprintf(" in L%d", i.Instance)
+	}
+	return fmt.Sprintf("%s in round %d", text, i.Round)
+}
+
+func linksAre(links []Link) string {
+	var names []string
+	for _, l := range links {
+		names = append(names, fmt.Sprintf("%v to %v", l.From, l.To))
+	}
+	if len(names) == 1 {
+		return "the link " + names[0] + " is"
+	}
+	return "the links " + strings.Join(names, ", ") + " are"
 }
 
 // whatBecomes says how the intervention changes an event at its time or later.

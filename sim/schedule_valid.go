@@ -33,34 +33,28 @@ func (s Schedule) Check(v seasons.Variant) error {
 	}
 }
 
-// valid says what is wrong with a schedule, nil if nothing is.
-func (s Schedule) valid() error {
+// Valid says what is wrong with a schedule, whichever composition plays it. It is nil if nothing is.
+func (s Schedule) Valid() error {
 	switch {
 	case s.Processes < 1 || s.Processes > mostScheduled:
 		return fmt.Errorf("schedule: processes %d: expected 1 to %d", s.Processes, mostScheduled)
 	case s.Disks < 0 || s.Disks > mostScheduled:
 		return fmt.Errorf("schedule: disks %d: expected 0 to %d", s.Disks, mostScheduled)
-	case s.Duration <= 0 || s.Duration > longest || s.Bound <= 0 || s.Bound > longest:
+	case s.Events < 0 || s.Events > MostEvents:
+		return fmt.Errorf("schedule: events %d: expected 0 to %d", s.Events, MostEvents)
+	case s.Level != "" && !slices.Contains(Levels(), s.Level):
+		return fmt.Errorf("schedule: level %.20q: expected one of %v", s.Level, Levels())
+	case s.Duration < 0 || s.Duration == 0 && !s.stepwise() || s.Duration > longest ||
+		s.Bound <= 0 || s.Bound > longest:
 		return fmt.Errorf("schedule: duration %v and bound %v: expected more than 0s, at most %v",
 			s.Duration, s.Bound, longest)
 	case !validLimits(s.Limits):
 		return fmt.Errorf("schedule: limits %+v: expected 1 to %d each, and ahead above window",
 			s.Limits, mostLimit)
 	}
-	payloads := map[string]bool{}
 	for n, i := range s.Interventions {
 		if err := s.validIntervention(i); err != nil {
 			return fmt.Errorf("schedule: intervention %d, %s: %w", n+1, i.Act, err)
-		}
-		if i.Act != ActBroadcast {
-			continue
-		}
-		for _, payload := range i.payloads() {
-			if payloads[payload] {
-				return fmt.Errorf("schedule: intervention %d broadcasts %q once more: "+
-					"expected another payload", n+1, payload)
-			}
-			payloads[payload] = true
 		}
 	}
 	return nil
@@ -82,12 +76,18 @@ func validLimits(l tob.Limits) bool {
 // validIntervention says what is wrong with an intervention.
 func (s Schedule) validIntervention(i Intervention) error {
 	switch {
-	case !slices.Contains(acts(), i.Act):
+	case i.byHand() && (!slices.Contains(handActs(), i.Act) || i.For != 0):
+		return fmt.Errorf("rank %d, for %v: expected one of %v, without a length", i.Rank, i.For, handActs())
+	case !i.byHand() && s.Level != "":
+		return fmt.Errorf("rank %d at the level %s: expected a rank from 1", i.Rank, s.Level)
+	case !i.byHand() && !slices.Contains(acts(), i.Act):
 		return fmt.Errorf("unknown act: expected one of %v", acts())
 	case i.At < 0 || i.At > longest || i.For < 0 || i.For > longest:
 		return fmt.Errorf("at %v for %v: expected 0s to %v", i.At, i.For, longest)
-	case i.Nth < 0 || i.Kept < 0 || i.Client < 0 || i.Client > math.MaxInt32:
+	case i.Nth < 0 || i.Kept < 0 || i.Rank < 0 || i.Place < 0 || i.Client < 0 || i.Client > math.MaxInt32:
 		return errors.New("a negative number: expected 0 or more")
+	case int(max(i.Process, i.From, i.To)) > s.Processes && s.validPlace(i) == nil:
+		return fmt.Errorf("process %d: expected 1 to %d", max(i.Process, i.From, i.To), s.Processes)
 	}
 	for _, l := range i.Links {
 		if !s.has(l.From) || !s.has(l.To) {
@@ -105,7 +105,11 @@ func (s Schedule) validPlace(i Intervention) error {
 			return fmt.Errorf("message %q from %v to %v: expected a message, from one of p1 to p%d "+
 				"to another", i.Message, i.From, i.To, s.Processes)
 		}
-	case ActCut:
+	case ActCut, ActElect, ActHeal, ActNow, ActHold, ActMove:
+	case ActMend:
+		if i.Disk < 0 || i.Disk > s.Disks {
+			return fmt.Errorf("disk %d: expected 1 to %d, or none", i.Disk, s.Disks)
+		}
 	case ActVanish:
 		if i.Disk < 1 || i.Disk > s.Disks {
 			return fmt.Errorf("disk %d: expected 1 to %d", i.Disk, s.Disks)

@@ -51,6 +51,7 @@ func (s *Store) Put(space process.Space, key uint64, record process.Record, done
 			done()
 		}
 	})
+	w.events.agenda.disk(Fsync, 0, record)
 }
 
 // Forget is process.Store.
@@ -69,6 +70,27 @@ func (s *Store) Stored(space process.Space, yield func(key uint64, record proces
 			return
 		}
 	}
+}
+
+// Entry is a record in a Store. An entry in flight without a record forgets the keys below its own.
+type Entry struct {
+	Space  process.Space
+	Key    uint64
+	Record process.Record
+}
+
+// Entries lists the durable records by space and key, and the operations in flight, the oldest first.
+func (s *Store) Entries() (durable, inFlight []Entry) {
+	for space := range process.Space(len(s.durable)) {
+		s.Stored(space, func(key uint64, record process.Record) bool {
+			durable = append(durable, Entry{space, key, record})
+			return true
+		})
+	}
+	for _, o := range s.pending {
+		inFlight = append(inFlight, Entry{o.space, o.key, o.record})
+	}
+	return durable, inFlight
 }
 
 // Healthy says whether no Put has been in flight for longer than the limit.
@@ -130,6 +152,7 @@ func (h *History) Force(done func()) {
 		h.forced = max(h.forced, int(next-h.first))
 		done()
 	})
+	h.host.world.events.agenda.disk(HistoryAccess, 0, nil)
 }
 
 // Read is tob.History.
@@ -137,6 +160,7 @@ func (h *History) Read(
 	from register.Instance, maxBytes int, done func(batches []register.Value),
 ) {
 	h.host.later(h.host.world.driver.Disk(h.host.id), func() { done(h.read(from, maxBytes)) })
+	h.host.world.events.agenda.disk(HistoryAccess, 0, nil)
 }
 
 func (h *History) read(from register.Instance, maxBytes int) []register.Value {

@@ -97,7 +97,7 @@ func (e TraceEvent) check() error {
 		return e.checkLink("link", "cut", "down")
 	case "link":
 		return e.checkLink("broken", "mended")
-	case "heal", "violation":
+	case "heal", "violation", "hand":
 		return nil
 	default:
 		return fmt.Errorf("event %.20q: expected one that sim.TraceEvent lists", e.Event)

@@ -54,6 +54,7 @@ type World struct {
 	received uint64                   // Messages that processes have received.
 	links    []link                   // For marks, by the numbers of sender and receiver.
 	inboxes  map[[2]process.ID]*inbox // For the trace, by sender and receiver.
+	skipping bool                     // The trace goes on later, and needs the inboxes then.
 }
 
 // NewWorld makes n processes that are not started yet.
@@ -118,6 +119,9 @@ func (w *World) Cut(from, to process.ID, broken bool) {
 	}
 }
 
+// Broken says whether the link from one process to another is cut.
+func (w *World) Broken(from, to process.ID) bool { return w.cut[from-1][to-1] }
+
 // At calls do after a delay, outside all processes. It is for drivers.
 func (w *World) At(delay time.Duration, do func()) {
 	w.events.push(w.now+delay, event{kind: external, fire: do})
@@ -139,19 +143,29 @@ func (w *World) Step() bool {
 	}
 	var e event
 	w.now, e = w.events.pop()
+	w.happen(&e)
+	return true
+}
+
+// happen runs an event that is no longer on the calendar.
+func (w *World) happen(e *event) {
 	w.steps++
 	switch e.kind {
 	case external:
 		e.fire()
 	case arrival:
-		w.arrive(e)
+		w.arrive(*e)
 	case local:
-		if h := w.Host(e.to); e.fire != nil && h.life == e.life && h.up {
+		if !w.void(e) {
 			e.fire()
-			h.turn()
+			w.Host(e.to).turn()
 		}
 	}
-	return true
+}
+
+// void says whether a cancel or a crash has taken an event away.
+func (w *World) void(e *event) bool {
+	return e.kind == local && (e.fire == nil || w.Host(e.to).life != e.life || !w.Host(e.to).up)
 }
 
 func (w *World) arrive(e event) {
@@ -163,10 +177,13 @@ func (w *World) arrive(e event) {
 		w.Trace.lost(w.now, e, "cut")
 	default:
 		w.received++
-		if w.Trace == nil {
-			h.actor.Receive(e.from, e.packet)
-		} else {
+		switch {
+		case w.Trace != nil:
 			w.Trace.receive(w.now, e, func() (ignored string) { return w.take(h, &e) })
+		case w.skipping:
+			w.take(h, &e)
+		default:
+			h.actor.Receive(e.from, e.packet)
 		}
 		if w.Marks != nil {
 			w.markArrived(h, &e)
