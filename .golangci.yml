@@ -159,6 +159,7 @@ linters:
             - "!${config-path}/sim/flawed/*.go"
             - "!${config-path}/sim/replay/*.go" # Replays them by name.
             - "!${config-path}/explore/setting/*.go" # Searches them by name.
+            - "!${config-path}/teach/**.go" # Learners break them.
             - "!${config-path}/cmd/**.go"
             - "!${config-path}/command/**.go"
             - "!$test"

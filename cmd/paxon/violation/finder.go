@@ -4,10 +4,9 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"path"
-	"slices"
 	"strings"
 
+	"paxon/internal/testfile"
 	"paxon/seasons/catalog"
 	"paxon/sim/replay"
 )
@@ -50,28 +49,9 @@ As a test, %s:
 
 // test is a Go test that plays a schedule with a function of a package.
 func (f finder) test(comment, of, check, schedule string) string {
-	imports := []string{of}
-	body := fmt.Sprintf("{ %s.%s(t, %q) }", path.Base(of), check, schedule)
+	t := testfile.Test{Comment: comment, Package: of, Check: check, Schedule: schedule}
 	if f.own() {
-		imports = append(imports, "paxon/seasons/catalog")
-		body = fmt.Sprintf(`{
-	known, err := catalog.New() // Give it the seasons that %s gives to command.Main.
-	if err != nil {
-		t.Fatal(err)
+		t.Program = f.name()
 	}
-	%s.In(known).%s(t, %q)
-}`, f.name(), path.Base(of), check, schedule)
-	}
-	slices.Sort(imports)
-	return fmt.Sprintf(`package violation_test
-
-import (
-	"testing"
-
-	"%s"
-)
-
-// %s
-func TestSchedule(t *testing.T) %s
-`, strings.Join(imports, "\"\n\t\""), comment, body)
+	return t.Source()
 }

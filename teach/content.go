@@ -1,0 +1,91 @@
+package teach
+
+// Content is all that a page offers beside compositions. It reaches the browser as JSON. Texts may have
+// `code`, *emphasis*, and empty lines between paragraphs.
+type Content struct {
+	Stories []Story  `json:"stories,omitempty"`
+	Lecture *Lecture `json:"lecture,omitempty"`
+	Labs    []Lab    `json:"labs,omitempty"`
+	Verdict *Verdict `json:"verdict,omitempty"` // The page opens on it.
+	// Start is the fragment that the page opens if its URL has none, and if there is no verdict.
+	Start string `json:"start,omitempty"`
+}
+
+// Story leads through one or more runs.
+type Story struct {
+	Name    string `json:"name"` // For links: #story=NAME.
+	Title   string `json:"title"`
+	Summary string `json:"summary"`
+	Group   string `json:"group"` // Its heading in the list of stories.
+	// Start is the fragment of its first run. If it is empty, the first order must open one.
+	Start string `json:"start,omitempty"`
+	Steps []Step `json:"steps,omitempty"`
+	Task  Task   `json:"task"`
+}
+
+// Step is one thought of a story. Its text is shown with the run as its orders leave it.
+type Step struct {
+	Text  string `json:"text"`
+	Notes string `json:"notes,omitempty"` // For the teacher.
+	// Orders are those of Run.Order, and these:
+	//
+	//	open VARIANT LEVEL [PROCESSES [WINDOW]]   begins another run
+	//	fork PATTERN                              begins a branch at the latest event that matches
+	//	name TEXT                                 names the branch
+	Orders  []string `json:"orders,omitempty"`
+	Answers []Answer `json:"answers,omitempty"` // With answers, the text is a question.
+	Marks   []string `json:"marks,omitempty"`   // Names of lanes, or patterns of events.
+	Beside  bool     `json:"beside,omitempty"`  // The runs of the story so far are shown side by side.
+}
+
+// Answer is an answer to a question.
+type Answer struct {
+	Text  string `json:"text"`
+	Right bool   `json:"right,omitempty"`
+	Why   string `json:"why,omitempty"`
+}
+
+// Task ends a story. The learner gets the run of one step, unlocked.
+type Task struct {
+	Text string `json:"text"`
+	From int    `json:"from"`           // The index of the step.
+	Keep bool   `json:"keep,omitempty"` // The later interventions of the story stay planned.
+	// Goals are conditions, as the order "expect" takes them. They must hold for the events after the step.
+	Goals    []string `json:"goals,omitempty"`
+	Solution []string `json:"solution,omitempty"` // Orders that reach them.
+}
+
+// Lecture is stories in an order.
+type Lecture struct {
+	Title string `json:"title"`
+	Parts []Part `json:"parts"`
+}
+
+// Part is a story in a lecture.
+type Part struct {
+	Story   string `json:"story"`
+	Minutes int    `json:"minutes"`
+	Notes   string `json:"notes,omitempty"`
+}
+
+// Lab is a lab as the page lists it.
+type Lab struct {
+	Number int    `json:"number"`
+	Title  string `json:"title"`
+	Text   string `json:"text"`
+	Link   string `json:"link,omitempty"` // A fragment to begin with.
+}
+
+// Verdict is the judgement of a learner's part.
+type Verdict struct {
+	Title    string   `json:"title"`
+	Passed   bool     `json:"passed,omitempty"`
+	Text     string   `json:"text"`
+	Output   string   `json:"output,omitempty"` // Of the compiler or a test, shown as it is.
+	Question string   `json:"question,omitempty"`
+	Hints    []string `json:"hints,omitempty"`
+	// Link is the fragment of the run, at the event that differs. Sound is that of the sound part under the same
+	// schedule, which becomes a second branch. Both may be empty.
+	Link  string `json:"link,omitempty"`
+	Sound string `json:"sound,omitempty"`
+}

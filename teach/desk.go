@@ -1,0 +1,329 @@
+package teach
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"paxon/sim"
+	"paxon/sim/tell"
+)
+
+// Desk is the state of one page. The first request must be "load", unless it is a search.
+type Desk struct {
+	Library Library
+	// Progress hears how many runs a search has done, and of how many. It may be nil.
+	Progress func(runs, of int)
+
+	content  Content
+	style    style
+	branches []*Run
+	run      *Run     // The branch that is shown.
+	story    *telling // Nil if there is none.
+	attempt  *Run     // At its task.
+	judged   *Run     // That of the verdict, nil if another is open.
+	differs  int      // The event of the verdict.
+}
+
+// Request is an action on the page. Op names it:
+//
+//	load                  takes Content, and opens the fragment Text; the reply lists the compositions
+//	visit                 opens the fragment Text: a link, or story=NAME&step=N
+//	open                  begins the run Text, as the order of a story does
+//	import                opens the schedule.json that Text holds
+//	next, back, onward    as the methods of Run
+//	seek                  goes to event Number
+//	turn                  goes Number sentences on in a story, and otherwise one column
+//	solve                 shows the solution of the task
+//	order                 does the intervention Text; in the past, it does so on a new branch
+//	branch                shows branch Number
+//	adopt                 opens the link Text as a new branch
+//	words, unfold         take the vocabulary Text; unfold if Number is 1
+//	explain               replies with the details of Text: a lane, an arrow or a coming event
+//	link                  replies with the fragment of the screen, or of its run if Number is 1
+//	export                replies with the files of the kind Text
+//	hunt, shorten         search from the link Text, with the seed Number, and reply with a link
+type Request struct {
+	Op      string   `json:"op"`
+	Text    string   `json:"text,omitempty"`
+	Number  int      `json:"number,omitempty"`
+	Content *Content `json:"content,omitempty"`
+}
+
+// Reply answers a request. It has a view unless the request only asks for something.
+type Reply struct {
+	View     *View     `json:"view,omitempty"`
+	Notice   string    `json:"notice,omitempty"` // Why the request did nothing, or less than it asked for.
+	Link     string    `json:"link,omitempty"`
+	Sections []Section `json:"sections,omitempty"`
+	Files    []File    `json:"files,omitempty"`
+	Variants []string  `json:"variants,omitempty"`
+}
+
+// Handle carries out a request.
+func (d *Desk) Handle(q Request) (reply Reply) {
+	var err error
+	switch {
+	case q.Op == "hunt" || q.Op == "shorten":
+		reply.Link, err = d.search(q)
+	case q.Op == "load":
+		d.content, reply.Variants = *cmp.Or(q.Content, &Content{}), d.Library.Names()
+		if err = d.visit(q.Text); d.run == nil {
+			err = errors.Join(err, d.visit(firstRun))
+		}
+		reply.View = d.view()
+	case d.run == nil:
+		err = fmt.Errorf("the request %.20q: expected load first", q.Op)
+	case q.Op == "link":
+		reply.Link = d.link(q.Number == 1)
+	case q.Op == "explain":
+		reply.Sections, err = d.run.explain(q.Text)
+	case q.Op == "export":
+		reply.Files, err = d.export(q.Text)
+	default:
+		err = d.change(q)
+		reply.View = d.view()
+	}
+	if err != nil {
+		reply.Notice = d.style.words.Say(err.Error())
+	}
+	return reply
+}
+
+// firstRun is the fragment that a page opens if it has no other.
+const firstRun = "run=paxos&level=consensus"
+
+var errCalm = errors.New("nothing more happens by itself: tap a process, or release an event that is held back")
+
+func (d *Desk) change(q Request) (err error) {
+	switch q.Op {
+	case "visit":
+		return d.visit(q.Text)
+	case "open":
+		return d.replace(d.Library.opened(q.Text))
+	case "import":
+		return d.replace(d.Library.imported(q.Text))
+	case "order":
+		return d.order(q.Text)
+	case "adopt":
+		return d.adopt(q.Text, "found for you")
+	case "solve":
+		return d.solve()
+	case "branch":
+		d.show(d.branches[max(0, min(q.Number, len(d.branches)-1))])
+	case "words":
+		d.style.words, err = tell.ParseWords(q.Text)
+	case "unfold":
+		d.style.unfolded = q.Number == 1
+	default:
+		return d.move(q)
+	}
+	d.run.restyle(d.style)
+	return err
+}
+
+func (d *Desk) move(q Request) error {
+	moved := true
+	switch told := d.scene() != nil; {
+	case q.Op == "turn" && d.story != nil:
+		d.turn(q.Number)
+	case q.Op == "next" && told:
+		d.nextInStory()
+	case q.Op == "back" && told:
+		d.backInStory()
+	case q.Op == "back" && d.run == d.attempt && d.story.atTask() && !d.tried():
+		d.turn(-1)
+	case q.Op == "next", q.Op == "turn" && q.Number > 0:
+		moved = d.run.Next()
+	case q.Op == "back", q.Op == "turn":
+		d.run.Back()
+	case q.Op == "onward":
+		moved = d.run.Onward()
+	case q.Op == "seek":
+		d.run.Seek(q.Number)
+		moved = d.run.At() >= q.Number
+	default:
+		return fmt.Errorf("the request %.20q: expected one that teach.Request lists", q.Op)
+	}
+	if d.catchUp(); !moved {
+		return cmp.Or(d.run.session.Ended(), errCalm)
+	}
+	return nil
+}
+
+func (d *Desk) clear() { d.branches, d.story, d.attempt, d.judged = nil, nil, nil, nil }
+
+// show makes a run the present branch.
+func (d *Desk) show(r *Run) {
+	if !slices.Contains(d.branches, r) {
+		d.branches = append(d.branches, r)
+	}
+	d.run = r
+	r.restyle(d.style)
+}
+
+// replace makes a run the only one, unless it could not be opened.
+func (d *Desk) replace(r *Run, err error) error {
+	if r != nil {
+		d.clear()
+		d.show(r)
+	}
+	return err
+}
+
+func (d *Desk) visit(fragment string) error {
+	fragment = strings.TrimPrefix(fragment, "#")
+	if fragment == "" && d.content.Verdict != nil {
+		return d.judge(d.content.Verdict)
+	}
+	fragment = cmp.Or(fragment, d.content.Start, firstRun)
+	if !strings.HasPrefix(fragment, "story=") {
+		return d.replace(d.Library.linked(fragment))
+	}
+	name, step := "", 1
+	if err := fill([]slot{{"story=", &name}, {"step=", &step}}, strings.Split(fragment, "&")); err != nil {
+		return fmt.Errorf("the link has %w", err)
+	}
+	return d.tell(name, step-1)
+}
+
+// judge opens the runs of a verdict.
+func (d *Desk) judge(v *Verdict) error {
+	if err := d.visit(cmp.Or(v.Link, d.content.Start, firstRun)); err != nil {
+		return err
+	}
+	d.judged, d.differs = d.run, d.run.At()
+	if v.Sound == "" {
+		return nil
+	}
+	d.run.name = "your part"
+	defer d.show(d.judged)
+	return d.adopt(v.Sound, "a sound part")
+}
+
+// linked opens the run of a fragment. If that runs differently than the link says, it returns the run and an
+// error.
+func (l Library) linked(fragment string) (*Run, error) {
+	link, err := ParseLink(fragment)
+	if err != nil {
+		return nil, err
+	}
+	r, err := l.Follow(link)
+	if err == nil && link.Hash != "" && link.Hash != r.Hash() {
+		err = errors.New("this run differs from the one that was shared: the link comes from another " +
+			"version of the code, or was changed")
+	}
+	return r, err
+}
+
+// imported opens the run of a schedule's file, at its end.
+func (l Library) imported(file string) (*Run, error) {
+	s, err := sim.ReadSchedule(strings.NewReader(file))
+	if err != nil {
+		return nil, err
+	}
+	return l.Replay(s)
+}
+
+// Replay opens the run of a schedule, and goes to the end that Schedule.Play comes to.
+func (l Library) Replay(s sim.Schedule) (*Run, error) {
+	r, err := l.Open(s)
+	if err != nil {
+		return nil, err
+	}
+	r.Seek(int(r.subject.Open(s, nil).Finish().Steps))
+	if s.Events == 0 && len(r.session.Fallen()) > 0 { // A recorded run may go on to two values.
+		plain := func(int) bool {
+			return slices.ContainsFunc(r.session.Fallen(), func(p sim.Property) bool { return p.Plain() })
+		}
+		if !plain(0) {
+			r.until(plain)
+		}
+	}
+	return r, nil
+}
+
+func (d *Desk) adopt(fragment, name string) error {
+	r, err := d.Library.linked(fragment)
+	if r != nil {
+		r.name = name
+		d.show(r)
+	}
+	return err
+}
+
+// order does an intervention. If the run has a future, or must stay as it is, a new branch takes it.
+func (d *Desk) order(line string) error {
+	r := d.run
+	i, err := r.parse(line)
+	if err == nil {
+		err = r.session.Possible(i)
+	}
+	if err != nil {
+		return err
+	}
+	keep := d.story.atTask() && d.story.Task.Keep
+	planned := len(r.session.Plans()) > 0 || r.session.Schedule().Duration > 0 && !r.session.Healed()
+	if r.At() < r.seen() || planned && !keep || d.story.owns(r) || r == d.judged {
+		d.show(r.fork(keep))
+		i.Rank = 1
+		d.run.name = "what if " + tell.Pretty(i.What())
+	}
+	return d.run.Do(i)
+}
+
+func (d *Desk) solve() error {
+	if !d.story.atTask() {
+		return errors.New("there is no task: go to the end of a story")
+	}
+	r, err := d.story.Task.solved(d.story.scenes)
+	if err == nil {
+		d.show(r)
+	}
+	return err
+}
+
+func (d *Desk) link(ofRun bool) string {
+	switch scene := d.scene(); {
+	case ofRun:
+	case d.run == d.judged && d.run.At() == d.differs:
+		return ""
+	case scene != nil && d.run.At() == scene.To, d.run == d.attempt && d.story.atTask() && !d.tried():
+		return fmt.Sprintf("story=%s&step=%d", written(&d.story.Name), d.story.step+1)
+	}
+	return Fragment(d.run.Link())
+}
+
+// huntRuns is how many random runs one search does.
+const huntRuns = 4000
+
+func (d *Desk) search(q Request) (fragment string, err error) {
+	r, err := d.Library.linked(q.Text)
+	if err != nil {
+		return "", err
+	}
+	r.session.Forget()
+	s, found := r.session.Schedule(), true
+	if q.Op == "shorten" {
+		s, err = r.subject.Shorten(s)
+	} else {
+		s, found = sim.Hunt{
+			Subject: r.subject, From: s, Seed: uint64(q.Number) * huntRuns, Runs: huntRuns,
+			Progress: func(runs int) bool {
+				if d.Progress != nil {
+					d.Progress(runs, huntRuns)
+				}
+				return true
+			},
+		}.Find()
+	}
+	if !found {
+		return "", fmt.Errorf("no further property fell in %d random runs from here; another search tries others", huntRuns)
+	}
+	if err != nil {
+		return "", err
+	}
+	return Fragment(Link{Schedule: s, At: s.Events}), nil
+}

@@ -1,0 +1,127 @@
+package teach
+
+import (
+	"cmp"
+	"fmt"
+	"iter"
+	"strings"
+	"time"
+
+	"paxon/draw"
+	"paxon/internal/testfile"
+	"paxon/sim"
+)
+
+// File is a file of an export.
+type File struct {
+	Name string `json:"name"`
+	Text string `json:"text"`
+}
+
+// export makes files of the run up to the present event.
+func (d *Desk) export(kind string) ([]File, error) {
+	r, out := d.run, &strings.Builder{}
+	o := draw.DefaultOptions()
+	o.Words, o.Height = d.style.words, 0
+	if d.style.unfolded {
+		o.Without = nil
+	}
+	switch kind {
+	case "slide":
+		if d.scene() != nil {
+			o.Title = strings.NewReplacer("`", "", "*", "").Replace(d.telling().Text)
+		}
+		slide, err := draw.Slide(r.Events(), o)
+		return pictures("slide.svg", [][]byte{slide}, err)
+	case "slides":
+		slides, err := draw.Slides(r.Events(), o)
+		return pictures("slide.svg", slides, err)
+	case "diagram":
+		o.Title = r.subject.Variant.Name
+		pages, err := draw.Pages(r.Events(), o)
+		return pictures("diagram.svg", pages, err)
+	case "trace":
+		trace := sim.NewTrace(out)
+		for _, e := range r.Trace() {
+			trace.Event(time.Duration(e.Nanoseconds), e)
+		}
+		return []File{{"run.ndjson", out.String()}}, trace.Err()
+	case "shiviz":
+		err := draw.ShiViz(out, r.Events(), o.Without)
+		return []File{{"shiviz.log", out.String()}}, err
+	case "schedule", "test", "story":
+		return r.withSchedule(kind)
+	}
+	return nil, fmt.Errorf("the export %.20q: expected slide, slides, diagram, trace, shiviz, schedule, test or story", kind)
+}
+
+// Events is Trace as package draw takes it.
+func (r *Run) Events() iter.Seq2[sim.TraceEvent, error] {
+	return func(yield func(sim.TraceEvent, error) bool) {
+		for _, e := range r.Trace() {
+			if !yield(e, nil) {
+				return
+			}
+		}
+	}
+}
+
+func pictures(name string, pages [][]byte, err error) (files []File, _ error) {
+	if err != nil {
+		return nil, err
+	}
+	for n, name := range draw.PageNames(name, len(pages)) {
+		files = append(files, File{name, string(pages[n])})
+	}
+	return files, nil
+}
+
+// withSchedule makes the file of the schedule, and for a test or a story the file that plays it.
+func (r *Run) withSchedule(kind string) ([]File, error) {
+	const name = "schedule.json"
+	s, out := r.fork(r.At() == 0).session.Schedule(), &strings.Builder{}
+	if err := s.Write(out); err != nil {
+		return nil, err
+	}
+	files := []File{{name, out.String()}}
+	switch kind {
+	case "story":
+		files = append(files, File{"story.md", r.draft()})
+	case "test":
+		t := testfile.Test{
+			Comment: "TestSchedule shows that " + cmp.Or(s.Property, "no property") + " falls in this run.",
+			Package: "paxon/sim/replay", Check: "Holds", Schedule: name,
+		}
+		if s.Property != "" {
+			t.Check = "Falls"
+		}
+		if _, unknown := (Library{}).Subject(s.Variant); unknown != nil {
+			t.Program = "your program"
+		}
+		files = append(files, File{"schedule_test.go", t.Source()})
+	}
+	return files, nil
+}
+
+// draft is a story with a step for each column, for its author to edit.
+func (r *Run) draft() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "# A run of %s\n\nA run that was made on the teaching page.\n\n", r.subject.Variant.Name)
+	b.WriteString("## The beginning\n\nNothing has happened yet.\n")
+	c, before := r.chart(), 0
+	for n, o := range c.columns[1 : c.of[r.At()]+1] {
+		clauses := r.Clauses(o.first)
+		if len(clauses) == 0 || r.turns[o.first].coming.ToSelf() && r.style.unfolded {
+			continue
+		}
+		fmt.Fprintf(&b, "\n## Step %d\n\n%s\n\n", n+1, r.sentence(min(o.last, r.At())))
+		for event := before + 1; event <= o.first; event++ { // Folded events may read the same.
+			if r.shows(event, clauses[0]) {
+				fmt.Fprintf(&b, "    until: %s\n", clauses[0])
+			}
+		}
+		before = o.last
+	}
+	b.WriteString("\n## Now you\n\nMake the run end differently.\n\n    from: The beginning\n    keep: yes\n")
+	return b.String()
+}

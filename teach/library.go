@@ -1,0 +1,91 @@
+package teach
+
+import (
+	"fmt"
+
+	"paxon/seasons/catalog"
+	"paxon/sim"
+	"paxon/sim/flawed"
+	"paxon/sim/replay"
+)
+
+// MostProcesses is how many processes, and how many shared disks, a run may have. Each process has a digit.
+const MostProcesses = 9
+
+// Library is the compositions that a page can run. The zero Library has those of the paper, and those that
+// are broken on purpose.
+type Library struct {
+	Catalog *catalog.Catalog
+	// Subjects are further ones, by the names of their variants: a learner's part, for instance.
+	Subjects []sim.Subject
+}
+
+// Subject finds a composition by its name.
+func (l Library) Subject(name string) (sim.Subject, error) {
+	for _, u := range l.Subjects {
+		if u.Variant.Name == name {
+			return u, nil
+		}
+	}
+	v, err := replay.In(l.Catalog).Variant(name)
+	return sim.Subject{Variant: v}, err
+}
+
+// Names lists all compositions. The broken ones come last.
+func (l Library) Names() (names []string) {
+	for _, u := range l.Subjects {
+		names = append(names, u.Variant.Name)
+	}
+	names = append(names, l.Catalog.Names()...)
+	for _, c := range flawed.All() {
+		names = append(names, c.Variant.Name)
+	}
+	return names
+}
+
+// Open begins the run of a schedule, before its first event.
+func (l Library) Open(s sim.Schedule) (*Run, error) {
+	u, err := l.Subject(s.Variant)
+	switch {
+	case err != nil:
+		return nil, err
+	case max(s.Processes, s.Disks) > MostProcesses:
+		return nil, fmt.Errorf("%d processes and %d disks: expected at most %d of each; paxon draw shows more",
+			s.Processes, s.Disks, MostProcesses)
+	case s.Valid() != nil:
+		return nil, s.Valid()
+	case s.Check(u.Variant) != nil:
+		return nil, s.Check(u.Variant)
+	}
+	return newRun(u, s), nil
+}
+
+// Follow opens the run of a link, and goes to its event.
+func (l Library) Follow(link Link) (*Run, error) {
+	r, err := l.Open(link.Schedule)
+	if err == nil {
+		r.Seek(link.Schedule.Events)
+		r.Seek(link.At)
+	}
+	return r, err
+}
+
+// begin opens a run without interventions. With 0 processes it takes the fewest from 3 on that suit the
+// composition.
+func (l Library) begin(variant string, level sim.Level, processes, window int) (*Run, error) {
+	u, err := l.Subject(variant)
+	if err != nil {
+		return nil, err
+	}
+	if processes == 0 {
+		broken, _ := flawed.ByName(variant) // Zero for a sound one.
+		for processes = max(3, broken.Processes); processes < MostProcesses && u.Variant.Check(processes) != nil; {
+			processes++
+		}
+	}
+	s := sim.NewSchedule(u.Variant, level, processes)
+	if window > 1 {
+		s.Limits.Window, s.Limits.Ahead = uint64(window), 2*uint64(window)
+	}
+	return l.Open(s)
+}

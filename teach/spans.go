@@ -1,0 +1,136 @@
+package teach
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"paxon/process"
+	"paxon/register"
+	"paxon/sim"
+	"paxon/sim/tell"
+)
+
+// span is something that lasts: an operation, a record on its way to the disk, a crash, or a cut.
+type span struct {
+	kind       string // "operation", "fsync", "down" or "cut".
+	begin, end int    // Events. The end is 0 while it lasts.
+	process    process.ID
+	to         process.ID        // Of a cut.
+	instance   register.Instance // Or the key of a record.
+	text       string            // As in the trace.
+	lost       bool              // A crash has taken the record.
+
+	inner   bool    // The operation is a part of a propose.
+	of      int     // How many copies or disks can answer it.
+	answers []label // Each names its sender.
+	outcome string
+}
+
+// lasts says whether a span has begun and not ended at an event.
+func (s *span) lasts(event int) bool { return s.begin <= event && (s.end == 0 || s.end > event) }
+
+// answered lists the senders of the acknowledgements up to an event.
+func (s *span) answered(event int) (names []string) {
+	for _, a := range s.answers {
+		if a.event <= event {
+			names = append(names, a.text)
+		}
+	}
+	return names
+}
+
+func (s *span) dots(event int) string {
+	n := len(s.answered(event))
+	return strings.Repeat("●", n) + strings.Repeat("○", max(0, s.of-n))
+}
+
+// follow begins and ends spans by a line of the trace. It returns the operation that the line is about.
+func (c *chart) follow(event int, e sim.TraceEvent) *span {
+	fresh := span{begin: event, process: e.Process, instance: e.Instance, text: e.Text}
+	own := func(s *span, kind string) bool { return s.kind == kind && s.process == e.Process }
+	same := func(s *span) bool { return own(s, "operation") && s.instance == e.Instance }
+	switch e.Event {
+	case "invoke":
+		proposes := tell.Name(e.Text) == "propose"
+		c.end(event, func(s *span) bool { return same(s) && (proposes || tell.Name(s.text) != "propose") })
+		fresh.inner, fresh.of = slices.ContainsFunc(c.open, same), len(c.run.session.World().All())
+		return c.begin("operation", fresh)
+	case "return":
+		for _, s := range c.end(event, func(s *span) bool { return same(s) && tell.Name(s.text) == tell.Name(e.Text) }) {
+			s.outcome = tell.Label(e.Text) + s.outcome
+			return s
+		}
+	case "deliver":
+		c.end(event, same)
+	case "leader":
+		c.end(event, func(s *span) bool { return own(s, "operation") && e.To != e.Process })
+	case "receive", "written":
+		return c.answer(event, e)
+	case "put":
+		fresh.instance = register.Instance(e.Key)
+		c.begin("fsync", fresh)
+	case "durable":
+		if n := slices.IndexFunc(c.open, func(s *span) bool { return own(s, "fsync") }); n >= 0 {
+			oldest := c.open[n]
+			c.end(event, func(s *span) bool { return s == oldest })
+		}
+	case "crash":
+		kept := false
+		for _, s := range slices.Backward(c.end(event, func(s *span) bool { return own(s, "fsync") })) {
+			kept = kept || slices.Contains(c.run.turns[event].survived, fmt.Sprint(s.process, s.instance, s.text))
+			s.lost = !kept
+		}
+		c.end(event, func(s *span) bool { return own(s, "operation") })
+		c.begin("down", fresh)
+	case "start":
+		c.end(event, func(s *span) bool { return own(s, "down") })
+	case "link":
+		c.end(event, func(s *span) bool { return s.kind == "cut" && s.process == e.From && s.to == e.To })
+		if e.Reason == "broken" {
+			c.begin("cut", span{begin: event, process: e.From, to: e.To})
+		}
+	}
+	return nil
+}
+
+func (c *chart) begin(kind string, s span) *span {
+	s.kind = kind
+	c.spans, c.open = append(c.spans, &s), append(c.open, &s)
+	return &s
+}
+
+func (c *chart) end(event int, which func(s *span) bool) (ended []*span) {
+	c.open = slices.DeleteFunc(c.open, func(s *span) bool {
+		if which(s) {
+			s.end, ended = event, append(ended, s)
+		}
+		return s.end != 0
+	})
+	return ended
+}
+
+// answer counts an answer for its operation, and returns that if the answer is a new acknowledgement.
+func (c *chart) answer(event int, e sim.TraceEvent) *span {
+	for _, s := range c.open {
+		if s.kind != "operation" || tell.Name(s.text) == "propose" || e.Reason != "" {
+			continue
+		}
+		from := e.From.String()
+		ack := fmt.Sprintf("ack%s(L%d,%s", strings.ToUpper(tell.Name(s.text)), s.instance, roundOf(s.text))
+		switch {
+		case e.Process == s.process && e.Key == uint64(s.instance):
+			from, s.of = fmt.Sprintf("disk %d", e.Disk), c.run.session.Schedule().Disks
+		case e.To == s.process && strings.HasPrefix(e.Text, "n"+ack):
+			s.outcome = ", after a nack from " + from
+			continue
+		case e.To != s.process || !strings.HasPrefix(e.Text, ack):
+			continue
+		}
+		if !slices.Contains(s.answered(event), from) {
+			s.answers = append(s.answers, label{event: event, text: from})
+			return s
+		}
+	}
+	return nil
+}

@@ -1,0 +1,82 @@
+package teach
+
+import (
+	"cmp"
+	"slices"
+
+	"paxon/sim"
+)
+
+// View is all that the page shows.
+type View struct {
+	Variant   string    `json:"variant"`
+	Level     sim.Level `json:"level"`
+	Processes int       `json:"processes"`
+	Unfolded  bool      `json:"unfolded,omitempty"`
+
+	Event    int    `json:"event"`
+	Seen     int    `json:"seen"` // The last event that was seen.
+	Time     string `json:"time"`
+	Sentence string `json:"sentence"`
+	Healed   bool   `json:"healed,omitempty"`
+
+	Picture    Picture    `json:"picture"`
+	Beside     []Picture  `json:"beside,omitempty"`
+	Cards      []Card     `json:"cards"`
+	Coming     []Coming   `json:"coming,omitempty"`
+	Folded     int        `json:"folded,omitempty"` // Coming events that are not listed.
+	Properties []Property `json:"properties"`
+	Branches   []string   `json:"branches"`
+	Branch     int        `json:"branch"`
+	Story      *Telling   `json:"story,omitempty"`
+	Judged     bool       `json:"judged,omitempty"` // The runs are those of the verdict.
+
+	// The operations of a process, with a value and a round that are not used yet.
+	Calls  []sim.Call `json:"calls,omitempty"`
+	Elects bool       `json:"elects,omitempty"`
+	Value  string     `json:"value"`
+	Round  uint64     `json:"round"`
+}
+
+func (d *Desk) view() *View {
+	r, s := d.run, d.run.session
+	schedule := s.Schedule()
+	v := &View{
+		Variant: schedule.Variant, Level: cmp.Or(schedule.Level, sim.LevelAll), Processes: schedule.Processes,
+		Unfolded: d.style.unfolded, Event: r.At(), Seen: r.seen(), Time: r.turns[r.At()].at.String(),
+		Sentence: r.sentence(r.At()), Healed: s.Healed(), Cards: r.cards(), Properties: r.Properties(),
+		Branch: slices.Index(d.branches, r), Judged: d.judged != nil,
+		Calls: s.Calls(), Elects: s.Elects(), Value: s.NextValue(), Round: s.NextRound(),
+	}
+	for _, b := range d.branches {
+		v.Branches = append(v.Branches, d.style.words.Say(b.name))
+	}
+	var marked []int
+	for _, m := range v.Properties[0].Moments {
+		marked = append(marked, m.Event)
+	}
+	if r == d.judged {
+		marked = append(marked, d.differs)
+	}
+	if d.story != nil {
+		v.Story = d.telling()
+	}
+	if scene := d.scene(); scene != nil {
+		step := d.story.Steps[d.story.step]
+		marked = append(marked, scene.marked...)
+		for n := range v.Cards {
+			v.Cards[n].Marked = slices.Contains(step.Marks, v.Cards[n].Name)
+		}
+		if step.Beside {
+			v.Beside = d.beside()
+		}
+	}
+	var inFlight []Arrow
+	v.Coming, inFlight, v.Folded = r.coming()
+	if !d.story.owns(r) { // A story's plans would give its answers away.
+		v.Coming = append(v.Coming, r.plans()...)
+	}
+	v.Picture = r.picture(marked)
+	v.Picture.Arrows = append(v.Picture.Arrows, inFlight...)
+	return v
+}
