@@ -1,0 +1,22 @@
+// Package page is the front end of the teaching page, and brings it to a browser.
+//
+//	Uses      teach for the content; the go command, unless a release has the engine built in
+//	Used by   paxon teach, paxon lab
+//
+//	Engine   a WebAssembly program that calls wasm.Serve
+//	Site     an engine with its content; Write makes a folder of it that works offline
+//	Server   a site on 127.0.0.1
+//
+// A site has these files:
+//
+//	index.html, page.js, page.css   the front end, bundled from src into dist
+//	content.js                      sets paxonContent, a teach.Content
+//	engine.js                       sets paxonEngine; in a folder it also has the WebAssembly, packed
+//
+// A Server also answers these requests:
+//
+//	GET paxon.wasm        the WebAssembly
+//	GET paxon-teach.zip   the folder
+//	GET changes           an event stream with each version of the site, if Watch is set
+//	POST hint?n=1         reports that a hint was opened
+package page

@@ -1,0 +1,112 @@
+package page
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"embed"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Engine is a WebAssembly program that calls wasm.Serve.
+type Engine struct {
+	Wasm []byte
+	Exec []byte // The file wasm_exec.js of the Go that built it.
+}
+
+// standardFolder has the program of the standard engine, below the root of the module.
+const standardFolder = "teach/wasm/paxon"
+
+//go:embed released
+var released embed.FS
+
+// Standard returns the engine with the compositions of the paper. A release has it built in. Any other
+// program builds it from Source.
+func Standard(ctx context.Context) (Engine, error) {
+	if e, err := builtIn(released); !errors.Is(err, fs.ErrNotExist) {
+		return e, err
+	}
+	dir, err := Source(ctx)
+	if err != nil {
+		return Engine{}, err
+	}
+	return Build(ctx, dir, "./"+standardFolder)
+}
+
+// builtIn reads the engine of a release.
+func builtIn(files fs.FS) (e Engine, err error) {
+	packed, err := fs.ReadFile(files, "released/paxon.wasm.gz")
+	if err != nil {
+		return e, err
+	}
+	wasm, err := gzip.NewReader(bytes.NewReader(packed))
+	if err == nil {
+		e.Wasm, err = io.ReadAll(wasm)
+	}
+	if err == nil {
+		e.Exec, err = fs.ReadFile(files, "released/wasm_exec.js")
+	}
+	return e, err
+}
+
+// Build builds the main package pkg for the browser. It runs go build in dir, with any further flags.
+// If go build fails, the error has its output and wraps an *exec.ExitError.
+func Build(ctx context.Context, dir, pkg string, flags ...string) (e Engine, err error) {
+	work, err := os.MkdirTemp("", "paxon-engine-")
+	if err != nil {
+		return e, err
+	}
+	defer os.RemoveAll(work) //nolint:errcheck // A temporary file that stays does not harm the engine.
+	if work, err = filepath.Abs(work); err != nil {
+		return e, err
+	}
+	wasm := filepath.Join(work, wasmFile)
+	build := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", wasm}
+	variables := []string{"GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0", "GOTMPDIR=" + work}
+	if _, err := runGo(ctx, dir, variables, slices.Concat(build, flags, []string{pkg})...); err != nil {
+		return e, fmt.Errorf("build %s for the browser: %w", pkg, err)
+	}
+	if e.Wasm, err = os.ReadFile(wasm); err != nil {
+		return e, err
+	}
+	if !bytes.HasPrefix(e.Wasm, []byte("\x00asm")) {
+		return Engine{}, fmt.Errorf("package %s in %s is a library: expected a package main", pkg, dir)
+	}
+	root, err := runGo(ctx, dir, nil, "env", "GOROOT") // The module in dir chooses the toolchain.
+	if err != nil {
+		return Engine{}, err
+	}
+	if e.Exec, err = os.ReadFile(filepath.Join(root, "lib", "wasm", "wasm_exec.js")); err != nil {
+		return Engine{}, fmt.Errorf("%w: expected a complete Go; %s", err, installGo)
+	}
+	return e, nil
+}
+
+const installGo = "install Go from https://go.dev/dl"
+
+// runGo runs the go command in a directory, with further variables, and returns its output.
+func runGo(ctx context.Context, dir string, variables []string, args ...string) (string, error) {
+	c := exec.CommandContext(ctx, "go", args...)
+	var problems bytes.Buffer
+	c.Dir, c.Stderr, c.WaitDelay = dir, &problems, time.Second
+	c.Env = append(c.Environ(), variables...)
+	out, err := c.Output()
+	switch {
+	case ctx.Err() != nil:
+		return "", ctx.Err()
+	case errors.Is(err, exec.ErrNotFound):
+		return "", fmt.Errorf("%w: %s", err, installGo)
+	case err != nil && problems.Len() > 0:
+		return "", fmt.Errorf("%w\n%s", err, bytes.TrimSpace(problems.Bytes()))
+	}
+	return strings.TrimSpace(string(out)), err
+}

@@ -1,0 +1,62 @@
+package page
+
+import (
+	"bytes"
+	"compress/gzip"
+	"embed"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"maps"
+
+	"paxon/teach"
+)
+
+// Site is all that a page needs.
+type Site struct {
+	Engine  Engine
+	Content teach.Content
+	Extra   map[string][]byte // Further files, such as handout.html. Their names have no directory.
+}
+
+const (
+	indexFile  = "index.html"
+	engineFile = "engine.js"
+	wasmFile   = "paxon.wasm"
+	zipFolder  = "paxon-teach"
+)
+
+// engineStart begins engine.js. It marks a folder as one that Write made.
+const engineStart = "globalThis.paxonEngine = "
+
+//go:embed dist/index.html dist/page.js dist/page.css
+var dist embed.FS
+
+// common returns the files that a folder and a server share.
+func (s Site) common() map[string][]byte {
+	files := map[string][]byte{}
+	maps.Copy(files, s.Extra)
+	for _, name := range []string{indexFile, "page.js", "page.css"} {
+		files[name], _ = dist.ReadFile("dist/" + name) // The compiler has found it.
+	}
+	content, _ := json.Marshal(s.Content) // It has only plain values.
+	files["content.js"] = fmt.Appendf(nil, "globalThis.paxonContent = %s;\n", content)
+	return files
+}
+
+// offline returns the files of a folder. A page at file:// cannot fetch, so a script has the WebAssembly.
+func (s Site) offline() map[string][]byte {
+	var packed bytes.Buffer
+	packer := gzip.NewWriter(&packed)
+	_, _ = packer.Write(s.Engine.Wasm) // A buffer takes everything.
+	_ = packer.Close()
+	files := s.common()
+	files[engineFile] = s.Engine.script(false, "packed", base64.StdEncoding.EncodeToString(packed.Bytes()))
+	return files
+}
+
+// script is engine.js, with one further field.
+func (e Engine) script(watch bool, field, value string) []byte {
+	return fmt.Appendf(nil, "%s{exec: function () {\n%s\n}, watch: %t, %s: %q};\n",
+		engineStart, e.Exec, watch, field, value)
+}
