@@ -48,7 +48,7 @@ type Arrow struct {
 	From  int     `json:"from"`
 	To    int     `json:"to"`
 	Kind  string  `json:"kind"`
-	Fate  string  `json:"fate,omitempty"` // "lost", "ignored", "coming" or "held".
+	Fate  string  `json:"fate,omitempty"` // "lost", "ignored", "flying" or "held".
 }
 
 // Bar is an operation, a record on its way to the disk, a time in which a process is down, or a cut.

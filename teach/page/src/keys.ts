@@ -1,0 +1,103 @@
+// The keyboard.
+
+import { choices, explain, reorder } from "./coming";
+import { showStories } from "./menus";
+import { crash, recover, showCalls, showCut, showProcess } from "./process";
+import { showProperties } from "./properties";
+import { notes, presenter } from "./settings";
+import { answered, notice, order, seek, selected, send, sheet, toggleSearch, turn, view } from "./state";
+import type { Card } from "./types";
+
+let digits = "";
+/** Whether Tab has put the focus where it is. A control that was only clicked keeps no keys for itself. */
+let tabbed = true;
+
+const card = () => view.value.cards.find((c) => c.name === selected.value);
+const isEvent = () => selected.value.startsWith("#");
+
+function onCard(act: (card: Card) => void) {
+  const chosen = card();
+  if (chosen) act(chosen);
+  else notice.value = "no process is chosen: press its number first";
+}
+
+function onEvent(verb: string) {
+  if (isEvent()) order(`${verb} ${selected.value}`);
+  else notice.value = "no coming event is chosen: press ↓ first";
+}
+
+function choose(by: number, moving: boolean) {
+  const keys = choices().map((c) => c.key);
+  const neighbour = isEvent() ? keys[keys.indexOf(selected.value) + by] : keys.at(Math.min(by, 0));
+  if (neighbour && moving && isEvent()) reorder(selected.value, neighbour);
+  else if (neighbour) selected.value = neighbour;
+}
+
+function why() {
+  if (isEvent()) explain(selected.value);
+  else if (card()) onCard(showProcess);
+  else showProperties(view.value.properties);
+}
+
+const actions: Record<string, (shift: boolean) => unknown> = {
+  arrowright: (shift) => (shift ? seek(view.value.event + 10) : send({ op: "next" })),
+  arrowleft: (shift) => (shift ? seek(view.value.event - 10) : send({ op: "back" })),
+  " ": (shift) => turn(shift ? -1 : 1),
+  pagedown: () => turn(1),
+  pageup: () => turn(-1),
+  end: () => send({ op: "onward" }),
+  home: () => seek(0),
+  arrowdown: (shift) => choose(1, shift),
+  arrowup: (shift) => choose(-1, shift),
+  enter: () => (card() ? onCard(showProcess) : onEvent("now")),
+  l: () => onEvent("lose"),
+  d: () => onEvent("double"),
+  h: () => onEvent("hold"),
+  c: () => onCard(crash),
+  r: () => onCard(recover),
+  b: () => onCard(showCalls),
+  x: () => showCut(card()?.name),
+  "?": why,
+  f: () => toggleSearch("hunt"),
+  s: showStories,
+  g: () => {
+    selected.value = "";
+    if (digits) seek(Number(digits));
+  },
+  a: () => {
+    answered.value = view.value.story?.answers?.findIndex((a) => a.right) ?? -1;
+  },
+  n: () => {
+    notes.value = !notes.value;
+  },
+  p: () => {
+    presenter.value = !presenter.value;
+  },
+  escape: () => {
+    selected.value = "";
+    notice.value = "";
+  },
+};
+
+function pressed(event: KeyboardEvent) {
+  const key = event.key.toLowerCase();
+  const target = event.target as HTMLElement;
+  tabbed ||= key === "tab";
+  const own = target.matches("input, select") || (target.matches("button") && [" ", "enter"].includes(key));
+  if (sheet.value || event.ctrlKey || event.metaKey || event.altKey || (tabbed && own)) return;
+  const action = actions[key];
+  const digit = /^\d$/.test(key);
+  if (!action && !digit) return;
+  event.preventDefault();
+  if (!tabbed || digit || key === "arrowdown" || key === "arrowup") target.blur(); // Enter is for the choice.
+  action?.(event.shiftKey);
+  digits = digit ? (digits + key).slice(-6) : "";
+  if (digit) selected.value = view.value.cards[Number(key) - 1]?.name ?? "";
+}
+
+export function listen() {
+  addEventListener("keydown", pressed);
+  addEventListener("pointerdown", () => {
+    tabbed = false;
+  });
+}

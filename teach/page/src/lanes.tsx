@@ -1,0 +1,152 @@
+// The space-time diagram, and the gestures on it.
+
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { explain } from "./coming";
+import { Line, type Scale, Stretch, Turn } from "./shapes";
+import { order, seek, selected, send, view } from "./state";
+import type { Arrow, Picture } from "./types";
+import { drag } from "./widgets";
+
+/** The distance of two columns, and the size of a message's badge, in em. */
+const [columnWidth, badge] = [2.75, 1.5];
+
+/** Measures an element. The style sheet says by --drop how far a lane lies below the middle of its card. */
+function useBox() {
+  const ref = useRef<HTMLDivElement>(null);
+  const [box, setBox] = useState({ width: 0, height: 0, em: 16, drop: 0 });
+  useLayoutEffect(() => {
+    const element = ref.current as HTMLDivElement;
+    const measure = () => {
+      const style = getComputedStyle(element);
+      const [em, drop] = [Number.parseFloat(style.fontSize), Number(style.getPropertyValue("--drop"))];
+      setBox({ width: element.clientWidth, height: element.clientHeight, em, drop });
+    };
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    measure();
+    return () => observer.disconnect();
+  }, []);
+  return { ref, ...box };
+}
+
+/** Gives the messages in flight their places right of now. Each lane shows a few. */
+function inFlight(picture: Picture, most: number): Arrow[] {
+  const waiting: number[] = [];
+  return (picture.arrows ?? []).flatMap((arrow) => {
+    if (arrow.key[0] !== "#") return [];
+    const place = (waiting[arrow.to] ?? 0) + 1;
+    waiting[arrow.to] = place;
+    return place > most ? [] : [{ ...arrow, end: picture.now + badge * (place - 0.2) }];
+  });
+}
+
+/** Dragging the line of now goes back and forth, a column at a time. */
+function scrub(start: PointerEvent, em: number) {
+  let done = 0;
+  const follow = (event: PointerEvent) => {
+    const wanted = Math.trunc((event.clientX - start.clientX) / (columnWidth * em));
+    for (; done > wanted; done--) send({ op: "back" });
+    for (; done < wanted; done++) send({ op: "next" });
+  };
+  drag(follow, () => {});
+}
+
+function toggleLink(from: number, to: number) {
+  const broken = view.value.cards[from - 1]?.cut?.includes(`p${to}`);
+  order(`${broken ? "mend" : "cut"} p${from} > p${to}`);
+}
+
+function tap(target: Element) {
+  const { event, explain: key } = target.closest<SVGElement>("[data-event], [data-explain]")?.dataset ?? {};
+  if (event) seek(Number(event));
+  else if (key) explain(key);
+}
+
+/** A still picture takes no gestures, and names its lanes itself. */
+export function Lanes({ picture, still }: { picture: Picture; still?: boolean }) {
+  const { ref, width, height, em, drop } = useBox();
+  const [scissors, setScissors] = useState("");
+  const dragged = useRef(false);
+  const band = height / picture.lanes.length;
+  const scale: Scale = { em, height, y: (lane) => (lane - 0.5) * band + drop * em };
+  const badges = width < 30 * em ? 2 : 3;
+  const shift = Math.min(-1.5 * em, width - (picture.now + (still ? 0 : badge * badges) + 0.6) * em);
+  const inSight = (x: number) => (x + 14) * em + shift > 0;
+  const past = picture.arrows?.filter((a) => a.key[0] !== "#" && inSight(a.end)) ?? [];
+  const flying = inFlight(picture, badges);
+
+  const press = (start: PointerEvent) => {
+    dragged.current = false;
+    if ((start.target as Element).closest(".now")) return scrub(start, em);
+    const { left, top } = (start.currentTarget as Element).getBoundingClientRect();
+    const lane = (e: PointerEvent) =>
+      Math.max(1, Math.min(picture.lanes.length, Math.ceil((e.clientY - top) / band)));
+    const point = (e: PointerEvent) => `${e.clientX - left} ${e.clientY - top}`;
+    drag(
+      (event) => setScissors(`M${point(start)}L${point(event)}`),
+      (event) => {
+        setScissors("");
+        dragged.current = !event || Math.abs(event.clientY - start.clientY) > em;
+        if (event && dragged.current && lane(event) !== lane(start)) toggleLink(lane(start), lane(event));
+      },
+    );
+  };
+  const click = (event: MouseEvent) => dragged.current || tap(event.target as Element);
+
+  return (
+    <div class="lanes" ref={ref}>
+      {width > 0 && (
+        <svg
+          role="img"
+          aria-label={`Space-time diagram: ${picture.name}`}
+          {...(!still && { onPointerDown: press, onClick: click })}
+        >
+          {picture.lanes.map((name, n) => (
+            <path key={name} class="lane" d={`M0 ${scale.y(n + 1)}H${width}`} />
+          ))}
+          <g class="past" style={{ transform: `translateX(${shift}px)` }}>
+            <rect class="future" x={picture.now * em} width={width} height={height} />
+            {picture.bars?.map((bar) => (
+              <Stretch key={bar.key} bar={bar} scale={scale} />
+            ))}
+            {[...past, ...flying].map((a) => (
+              <Line key={a.key} arrow={a} scale={scale} chosen={a.key === selected.value} />
+            ))}
+            <g class="now" transform={`translate(${picture.now * em})`}>
+              <path d={`M0 0V${height}`} />
+              <rect class="target" x={-22} width={44} height={height} />
+              {!still && (
+                <text x=".4em" y="1.1em">
+                  now
+                </text>
+              )}
+            </g>
+            {picture.columns
+              ?.filter((c) => inSight(c.x))
+              .map((c) => (
+                <Turn key={c.event} column={c} scale={scale} />
+              ))}
+            {flying.map((a) => (
+              <g
+                key={a.key}
+                class={`badge ${a.kind} ${a.fate}`}
+                data-explain={a.key}
+                transform={`translate(${a.end * em} ${scale.y(a.to)})`}
+              >
+                <circle r={0.7 * em} />
+                <text y=".35em">{1 + (view.value.coming?.findIndex((c) => c.key === a.key) ?? 0)}</text>
+              </g>
+            ))}
+          </g>
+          {still &&
+            picture.lanes.map((name, n) => (
+              <text key={name} class="name" y={scale.y(n + 1) + 0.35 * em}>
+                {name}
+              </text>
+            ))}
+          {scissors && <path class="scissors" d={scissors} />}
+        </svg>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,118 @@
+// The sheets that list stories, labs, keys and signs.
+
+import { content, leave, lecturing, tell } from "./state";
+import type { Lecture } from "./types";
+import { Button, Prose, Sections, show } from "./widgets";
+
+function begin(story: string, inLecture: boolean) {
+  lecturing.value = inLecture;
+  tell(story);
+}
+
+function Parts({ lecture }: { lecture: Lecture }) {
+  return (
+    <details>
+      <summary>
+        Lecture: {lecture.title}, {lecture.parts.reduce((sum, p) => sum + p.minutes, 0)} minutes
+      </summary>
+      <div class="row">
+        <a href="notes.html" target="_blank" rel="noopener">
+          Notes
+        </a>
+        <a href="handout.html" target="_blank" rel="noopener">
+          Handout
+        </a>
+      </div>
+      <div class="tiles">
+        {lecture.parts.map((p, n) => (
+          <Button key={p.story} onClick={() => begin(p.story, true)}>
+            <b>
+              {n + 1}. {content.stories?.find((s) => s.name === p.story)?.title}
+            </b>{" "}
+            {p.minutes} minutes
+          </Button>
+        ))}
+      </div>
+    </details>
+  );
+}
+
+export function showStories() {
+  const { stories = [], lecture } = content;
+  show(
+    "Stories",
+    <>
+      {lecture && <Parts lecture={lecture} />}
+      {[...new Set(stories.map((s) => s.group))].map((group) => (
+        <details key={group} open>
+          <summary>{group || "Your stories"}</summary>
+          <div class="tiles">
+            {stories
+              .filter((s) => s.group === group)
+              .map((s) => (
+                <Button key={s.name} data-story={s.name} onClick={() => begin(s.name, false)}>
+                  <b>{s.title}</b> <Prose text={s.summary} />
+                </Button>
+              ))}
+          </div>
+        </details>
+      ))}
+    </>,
+  );
+}
+
+export function showLabs() {
+  show(
+    "Labs",
+    <ul class="list">
+      {content.labs?.map((lab) => (
+        <li key={lab.number}>
+          <h3>
+            {lab.number}. {lab.title}
+          </h3>
+          <Prose text={lab.text} />
+          {lab.link && (
+            <Button onClick={() => leave({ op: "visit", text: lab.link })}>Open lab {lab.number}</Button>
+          )}
+        </li>
+      ))}
+    </ul>,
+  );
+}
+
+const keys = [
+  ["→ ←", "next event, back"],
+  ["Space, Shift+Space, PageDown, PageUp", "next and previous sentence of a story"],
+  ["End", "run until a decision, a delivery, an election or a violation; or hold next"],
+  ["Home, Shift+← →, a number and G", "go to the beginning, by 10 events, to an event"],
+  ["↓ ↑, then Enter", "choose a coming event, and let it happen now"],
+  ["L, D, H, Shift+↓ ↑", "lose it, double it, hold it back, move it"],
+  ["1 to 9, then C, R, B, Enter", "choose a process; crash it, recover it, give it work, open it"],
+  ["X", "cut links; or drag from lane to lane"],
+  ["?", "explain the chosen event or process, or else the properties"],
+  ["A, N", "the right answer, the teacher's notes"],
+  ["P, S, F", "presenter, stories, find it for me"],
+];
+
+const signs = [
+  ["thin, double line", "READ (Prepare) and WRITE (Accept), with their acknowledgements"],
+  ["dashed line with a bar, thick line", "a nack, a decision"],
+  ["●, ○, ■, ✖, ▶", "a turn, an ignored message, the end of a disk operation, a crash, a recovery"],
+  ["bar below a lane", "a record on its way to the disk; dashed if a crash erased it"],
+  ["▣, ▢, X@2", "a copy (acceptor), one that is not durable yet, X accepted in round (ballot) 2"],
+  ["●●○", "two of three have acknowledged the operation"],
+  ["squares", "instances: dashed if proposed, framed if decided, filled if delivered, empty for a hole"],
+  ["▲, ▼, ♛, ↻, a key", "broadcast, delivery, leader, messages in retransmission, permission"],
+];
+
+export function showHelp() {
+  show(
+    "Help",
+    <Sections
+      sections={[
+        { title: "Keys", head: ["key", "action"], rows: keys },
+        { title: "Signs", head: ["sign", "meaning"], rows: signs },
+      ]}
+    />,
+  );
+}

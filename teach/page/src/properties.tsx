@@ -1,0 +1,85 @@
+// The properties, and the reason why one has fallen.
+
+import { seek, view } from "./state";
+import type { Property } from "./types";
+import { Button, show } from "./widgets";
+
+const signs = { holds: "✓", waits: "◷", fallen: "✗" };
+const states = { holds: "holds so far", waits: "is judged after Heal", fallen: "has fallen" };
+
+function Moments({ property, brief }: { property: Property; brief?: boolean }) {
+  return (
+    <div class="row">
+      {property.moments?.map((m) => (
+        <Button key={m.role} title={m.text} onClick={() => seek(m.event)}>
+          <b>{m.role}:</b> {brief ? `event ${m.event}` : m.text}
+        </Button>
+      ))}
+    </div>
+  );
+}
+
+export function showProperties(properties: Property[]) {
+  show(
+    "Properties",
+    <ul class="list">
+      {properties.map((p) => (
+        <li key={p.name}>
+          <h3 class={p.standing}>
+            {signs[p.standing]} {p.short}{" "}
+            <span class="muted">
+              ({p.name}) {states[p.standing]}
+            </span>
+          </h3>
+          <p>{p.promise}</p>
+          {p.detail && (
+            <p>
+              {p.standing === "waits" ? "Still owed" : "Seen"}: {p.detail}.
+            </p>
+          )}
+          {p.reason && <p>{p.reason}</p>}
+          <Moments property={p} />
+        </li>
+      ))}
+    </ul>,
+  );
+}
+
+/** The most important property that has fallen. */
+export function Fall() {
+  const p = view.value.properties[0];
+  return (
+    <div class="fall" role="status">
+      {p?.standing === "fallen" && (
+        <>
+          <p>
+            <b class="fallen">✗ {p.short} has fallen.</b> It promises: {p.promise}
+          </p>
+          <Moments property={p} brief />
+          <p class="reason">{p.reason ?? `${p.detail}.`}</p>
+        </>
+      )}
+    </div>
+  );
+}
+
+export function Properties() {
+  const all = view.value.properties;
+  const waiting = all.find((p) => p.standing === "waits");
+  const shown = all.filter((p, n) => n < (waiting ? 2 : 3) || p === waiting);
+  return (
+    <div class="properties row">
+      {shown.map((p) => (
+        <Button
+          key={p.name}
+          class={p.standing}
+          title={`${p.promise} It ${states[p.standing]}.`}
+          onClick={() => showProperties([p])}
+        >
+          {signs[p.standing]} {p.short}
+        </Button>
+      ))}
+      <Button onClick={() => showProperties(all)}>all {all.length}</Button>
+    </div>
+  );
+}

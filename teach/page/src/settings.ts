@@ -1,0 +1,37 @@
+// The settings that the browser remembers.
+
+import { effect, signal } from "@preact/signals";
+
+function remembered(key: string, usual: string) {
+  const setting = signal(usual);
+  try {
+    setting.value = localStorage.getItem(`paxon.${key}`) ?? usual;
+    effect(() => localStorage.setItem(`paxon.${key}`, setting.value));
+  } catch {
+    // A browser without storage forgets the setting.
+  }
+  return setting;
+}
+
+export const words = remembered("words", "paper");
+const zoom = remembered("zoom", "0");
+const theme = remembered("theme", "");
+export const presenter = signal(false);
+export const notes = signal(false);
+
+export function enlarge(by: number) {
+  zoom.value = String(Math.max(-2, Math.min(8, Number(zoom.value) + by)));
+}
+
+/** Switches between the system's colours and their opposite. */
+export function invert() {
+  const opposite = matchMedia("(prefers-color-scheme: dark)").matches ? "light" : "dark";
+  theme.value = theme.value === opposite ? "" : opposite;
+}
+
+effect(() => {
+  const root = document.documentElement;
+  root.style.setProperty("--zoom", String(1.1 ** Number(zoom.value)));
+  root.style.colorScheme = theme.value;
+  root.classList.toggle("presenter", presenter.value);
+});

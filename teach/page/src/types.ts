@@ -1,0 +1,194 @@
+// The JSON of package teach. Its Go types have the comments, and TestTypesOfThePage compares the fields.
+
+export interface Request {
+  op: string;
+  text?: string;
+  number?: number;
+  content?: Content;
+}
+export interface Reply {
+  view?: View;
+  notice?: string;
+  link?: string;
+  sections?: Section[];
+  files?: File[];
+  variants?: string[];
+}
+export interface View {
+  variant: string;
+  level: string;
+  processes: number;
+  unfolded?: boolean;
+  event: number;
+  seen: number;
+  time: string;
+  sentence: string;
+  healed?: boolean;
+  picture: Picture;
+  beside?: Picture[];
+  cards: Card[];
+  coming?: Coming[];
+  folded?: number;
+  properties: Property[];
+  branches: string[];
+  branch: number;
+  story?: Telling;
+  judged?: boolean;
+  calls?: Call[];
+  elects?: boolean;
+  value: string;
+  round: number;
+}
+export interface Call {
+  Name: string;
+  Payload: boolean;
+  Round: boolean;
+  To: boolean;
+}
+export interface Picture {
+  name: string;
+  lanes: string[];
+  now: number;
+  columns?: Column[];
+  arrows?: Arrow[];
+  bars?: Bar[];
+}
+export interface Column {
+  event: number;
+  x: number;
+  lane: number;
+  shape: string;
+  notes?: Label[];
+  sent?: Label[];
+  down?: boolean;
+  folded?: number;
+  marked?: boolean;
+}
+export interface Label {
+  text: string;
+  kind: string;
+}
+export interface Arrow {
+  key: string;
+  begin: number;
+  end: number;
+  from: number;
+  to: number;
+  kind: string;
+  fate?: string;
+}
+export interface Bar {
+  key: number;
+  begin: number;
+  end: number;
+  lane: number;
+  to?: number;
+  kind: string;
+}
+export interface Card {
+  name: string;
+  down?: boolean;
+  marked?: boolean;
+  leader?: string;
+  left?: number;
+  copy?: string;
+  volatile?: boolean;
+  permits?: boolean;
+  permitted?: boolean;
+  operation?: string;
+  squares?: Square[];
+  queued?: number;
+  unsynced?: number;
+  cut?: string[];
+}
+export interface Square {
+  instance: number;
+  state: string;
+  text: string;
+}
+export interface Coming {
+  key: string;
+  text: string;
+  kind: string;
+  held?: boolean;
+  can?: string[];
+}
+export interface Property {
+  name: string;
+  short: string;
+  promise: string;
+  standing: "holds" | "waits" | "fallen";
+  detail?: string;
+  reason?: string;
+  moments?: Moment[];
+}
+export interface Moment {
+  event: number;
+  role: string;
+  text: string;
+}
+export interface Telling {
+  name: string;
+  title: string;
+  step: number;
+  steps: number;
+  text: string;
+  notes?: string;
+  answers?: Answer[];
+  away?: boolean;
+  solvable?: boolean;
+  solved?: boolean;
+}
+export interface Answer {
+  text: string;
+  right?: boolean;
+  why?: string;
+}
+export interface Section {
+  title: string;
+  text?: string;
+  head?: string[];
+  rows?: string[][];
+}
+export interface File {
+  name: string;
+  text: string;
+}
+export interface Content {
+  stories?: Story[];
+  lecture?: Lecture;
+  labs?: Lab[];
+  verdict?: Verdict;
+  start?: string;
+}
+export interface Story {
+  name: string;
+  title: string;
+  summary: string;
+  group: string;
+}
+export interface Lecture {
+  title: string;
+  parts: Part[];
+}
+export interface Part {
+  story: string;
+  minutes: number;
+  notes?: string;
+}
+export interface Lab {
+  number: number;
+  title: string;
+  text: string;
+  link?: string;
+}
+export interface Verdict {
+  title: string;
+  passed?: boolean;
+  text: string;
+  output?: string;
+  question?: string;
+  hints?: string[];
+  link?: string;
+  sound?: string;
+}

@@ -1,0 +1,136 @@
+// Small components that all parts of the page use.
+
+import type { ButtonHTMLAttributes, ComponentChildren, VNode } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { notice, sheet } from "./state";
+import type { Section } from "./types";
+
+export function Button(props: ButtonHTMLAttributes<HTMLButtonElement>) {
+  return <button type="button" {...props} />;
+}
+
+/** A form that hands the values of its fields to a function. */
+export function Form(props: { act: (field: (name: string) => string) => void; children: ComponentChildren }) {
+  return (
+    <form
+      class="row"
+      onSubmit={(event) => {
+        event.preventDefault();
+        const data = new FormData(event.currentTarget);
+        props.act((name) => String(data.get(name) ?? "").trim());
+      }}
+    >
+      {props.children}
+    </form>
+  );
+}
+
+function inline(part: string, index: number) {
+  if (index % 2 === 0) return part;
+  return part[0] === "`" ? <code>{part.slice(1, -1)}</code> : <em>{part.slice(1, -1)}</em>;
+}
+
+/** Paragraphs with `code` and *emphasis*. */
+export function Prose({ text }: { text: string }) {
+  return (
+    <>
+      {text.split("\n\n").map((p) => (
+        <p key={p}>{p.split(/(`[^`]+`|\*[^*\s][^*]*\*)/).map(inline)}</p>
+      ))}
+    </>
+  );
+}
+
+export function Sections({ sections = [] }: { sections?: Section[] }) {
+  return (
+    <>
+      {sections.map((s) => (
+        <details key={s.title} open={s.title !== "All fields"}>
+          <summary>{s.title}</summary>
+          {s.text && <p>{s.text}</p>}
+          {s.rows && (
+            <table>
+              <thead>
+                <tr>
+                  {s.head?.map((cell) => (
+                    <th key={cell}>{cell}</th>
+                  ))}
+                </tr>
+              </thead>
+              <tbody>
+                {s.rows.map((row, n) => (
+                  <tr key={n}>
+                    {row.map((cell, m) => (
+                      <td key={m}>{cell}</td>
+                    ))}
+                  </tr>
+                ))}
+              </tbody>
+            </table>
+          )}
+        </details>
+      ))}
+    </>
+  );
+}
+
+/** The reason why the last request did nothing. */
+export function Notice() {
+  return (
+    <p class="notice" role="alert">
+      {notice.value}
+    </p>
+  );
+}
+
+export function show(title: string, body: VNode) {
+  notice.value = "";
+  sheet.value = { title, body };
+}
+
+/** The one dialog of the page. */
+export function Sheet({ title, body }: { title: string; body: VNode }) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const close = () => {
+    sheet.value = null;
+  };
+  useLayoutEffect(() => {
+    const element = dialog.current;
+    element?.showModal();
+    const first = element?.querySelector<HTMLElement>("[data-first]");
+    first?.focus();
+    if (first instanceof HTMLInputElement) first.select();
+    return () => element?.close(); // That gives the focus back.
+  }, []);
+  return (
+    <dialog
+      ref={dialog}
+      aria-labelledby="sheet-title"
+      onCancel={close}
+      onPointerDown={(event) => event.target === dialog.current && close()}
+    >
+      <div>
+        <div class="row">
+          <h2 id="sheet-title">{title}</h2>
+          <Button aria-label="Close" onClick={close}>
+            ✕
+          </Button>
+        </div>
+        <Notice />
+        {body}
+      </div>
+    </dialog>
+  );
+}
+
+/** Follows a pointer until it is lifted. */
+export function drag(move: (event: PointerEvent) => void, end: (event?: PointerEvent) => void) {
+  const listening = new AbortController();
+  const finish = (event: PointerEvent) => {
+    listening.abort();
+    end(event.type === "pointerup" ? event : undefined);
+  };
+  addEventListener("pointermove", move, listening);
+  addEventListener("pointerup", finish, listening);
+  addEventListener("pointercancel", finish, listening);
+}
