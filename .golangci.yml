@@ -184,6 +184,7 @@ linters:
             - "!${config-path}/history/**.go"
             - "!${config-path}/kv/**.go"
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.
+            - "!${config-path}/teach/stories/*.go" # Reads lectures; not in the WebAssembly.
             - "!${config-path}/tob/frame_test.go" # Checks frames against both codecs.
           deny:
             - {pkg: github.com/HdrHistogram, desc: &heavy "only wire, node, client, bench and cmd have heavy dependencies"}

@@ -1,0 +1,4 @@
+title: Deconstructing Paxos
+parts:
+  - story: duelling-proposers
+    minutes: 8
