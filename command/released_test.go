@@ -21,6 +21,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/explorecmd"
 	"paxon/node"
 	"paxon/node/api"
 	"paxon/process"
@@ -66,11 +67,14 @@ func usage(c *cobra.Command) []string {
 	return lines
 }
 
-// corrected are defaults that were wrong, with the right ones.
+// corrected are recorded defaults that were wrong or depend on the machine, with the right ones.
 func corrected() map[string]string {
 	return map[string]string{
 		// An interval at a confidence of 95 % takes six measurements, also that of benchstat.
 		"paxon bench --repeat int 5": "paxon bench --repeat int 6",
+		// It is three quarters of the memory of the machine.
+		"paxon explore --max-memory uint64 18078": fmt.Sprint("paxon explore --max-memory uint64 ",
+			explorecmd.DefaultMemory()>>20),
 	}
 }
 
