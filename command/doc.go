@@ -16,6 +16,9 @@
 //	cmd/paxon/*                clusters on this machine, random runs, torture, and folders of violations;
 //	                           other programs may use them
 //
+// For js/wasm this package is only a Main that answers the teaching page. The files of the commands have the
+// build constraint !js, which keeps their dependencies out of the browser.
+//
 // Properties:
 //
 //	CM1 Known    each command that takes a variant takes all that the seasons allow

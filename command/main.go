@@ -1,3 +1,5 @@
+//go:build !js
+
 package command
 
 import (
@@ -26,6 +28,9 @@ const (
 // Main runs the command line of the program and exits with the exit status. It does not return. The program
 // knows the four seasons of the paper and those given here, in every combination that their assumptions
 // allow. See catalog.New for what a season needs.
+//
+// The command teach builds the program for js/wasm, and runs main again in a browser. So main must arrive at
+// the same seasons without files, arguments and environment variables.
 func Main(own ...seasons.Season) {
 	os.Exit(execute(os.Args, own)) //nolint:revive // The program is this function.
 }

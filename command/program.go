@@ -1,3 +1,5 @@
+//go:build !js
+
 package command
 
 import (
@@ -11,7 +13,6 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/seasons"
-	"paxon/seasons/catalog"
 )
 
 // original is the name of the program in the texts of this package.
@@ -23,24 +24,9 @@ func newProgram(args []string, own []seasons.Season) (cli.Program, error) {
 	if len(args) > 0 {
 		p.Name = strings.TrimSuffix(filepath.Base(args[0]), ".exe")
 	}
-	if len(own) == 0 {
-		return p, nil
-	}
-	c, err := catalog.New(own...)
-	if err != nil {
-		return p, err
-	}
-	for _, s := range own {
-		v, err := c.ByName(s.Name)
-		if err == nil {
-			err = v.Complete()
-		}
-		if err != nil {
-			return p, fmt.Errorf("season %q: %w", s.Name, err)
-		}
-	}
-	p.Catalog = c
-	return p, nil
+	var err error
+	p.Catalog, err = catalogOf(own)
+	return p, err
 }
 
 // called replaces "paxon" in a text by the name of the program, wherever a command follows it.

@@ -1,3 +1,5 @@
+//go:build !js
+
 package command
 
 // released is the version of a release and the commit that it was made from, such as "v0.1.0 (commit

@@ -1,0 +1,19 @@
+package command
+
+import (
+	"fmt"
+
+	"paxon/seasons"
+	"paxon/teach"
+	"paxon/teach/wasm"
+)
+
+// Main answers the teaching page, with the four seasons of the paper and those given here. It does not return.
+// It panics if a season cannot be used.
+func Main(own ...seasons.Season) {
+	c, err := catalogOf(own)
+	if err != nil {
+		panic(fmt.Errorf("the seasons that main gives to command.Main: %w", err))
+	}
+	wasm.Serve(teach.Library{Catalog: c})
+}
