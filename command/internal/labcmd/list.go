@@ -1,0 +1,20 @@
+package labcmd
+
+import (
+	"fmt"
+	"io"
+	"text/tabwriter"
+
+	"paxon/teach/labs"
+)
+
+// List prints the labs.
+func List(out io.Writer) error {
+	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	for _, l := range labs.All() {
+		if _, err := fmt.Fprintf(table, "%d\t%s\t%s\n", l.Number, l.Title, l.Text); err != nil {
+			return err
+		}
+	}
+	return table.Flush()
+}

@@ -1,0 +1,11 @@
+// Package labs has nine labs in which a learner writes a part of Paxos, or breaks one.
+//
+//	Used by   paxon lab, paxon teach
+//
+//	tasks      the task, the skeleton and the test of each lab
+//	kit        the frames that make a whole part from a learner's lines
+//	judge      the suites, the search for a short schedule, and the verdict
+//	testdata   a solution of each lab; no program contains them
+//
+// docs/labs.md is the manual.
+package labs

@@ -1,0 +1,16 @@
+// Package lab8 is a quorum rule for five processes.
+package lab8
+
+import "paxon/process"
+
+// Enough says whether a read or a write commits with the acknowledgements of some members.
+// The processes in acked come in any order. The function must not change the slices.
+func Enough(reading bool, members, acked []process.ID) bool {
+	votes := len(acked)
+	for _, p := range acked {
+		if p <= 2 {
+			votes++
+		}
+	}
+	return votes >= 4
+}
