@@ -43,6 +43,7 @@ func TestProgramOfOnesOwn(t *testing.T) {
 	ballot := buildBallot(t)
 	t.Run("commands", func(t *testing.T) { commandsOfOnesOwn(t, ballot) })
 	t.Run("nodes", func(t *testing.T) { nodesOfOnesOwn(t, ballot) })
+	t.Run("page", func(t *testing.T) { pageOfOnesOwn(t, ballot) }) // Last, because it moves the program.
 }
 
 // commandsOfOnesOwn runs simulated, searched and real processes.

@@ -78,7 +78,7 @@ func TestLeave(t *testing.T) {
 	for _, part := range []string{
 		"TO2 Agreement does not hold.", "broken/holes-stay with 3 processes",
 		"broken on purpose: ", "are enough", "p1 crashes", "paxon sim --seed 1",
-		"--replay schedule.json",
+		"--replay schedule.json", "paxon teach schedule.json",
 	} {
 		require.Contains(t, string(readme), part)
 	}

@@ -8,6 +8,7 @@ import (
 	"paxon/sim"
 	"paxon/sim/shrink"
 	"paxon/sim/tell"
+	"paxon/teach"
 )
 
 // story is what the README tells.
@@ -53,6 +54,9 @@ func (r *story) text() string {
 	})
 	by := finder{r.Program, r.Run.Variant.Name}
 	by.commands(&b, "sim --replay "+scheduleFile)
+	if max(s.Processes, s.Disks) <= teach.MostProcesses {
+		fmt.Fprintf(&b, "\nStep by step in a browser:\n\n    %s teach %s\n", by.name(), scheduleFile)
+	}
 	fmt.Fprintf(&b, "\nAnywhere:\n\n    %s\n", r.Command)
 	by.asTest(&b)
 	return b.String()

@@ -1,0 +1,108 @@
+package teachcmd
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"path/filepath"
+	"time"
+
+	"github.com/schollz/progressbar/v3"
+
+	"paxon/command/internal/cli"
+	"paxon/teach/page"
+	"paxon/teach/stories"
+)
+
+// Run carries out the command. It looks for the program's source on its own stack, so main's goroutine calls it.
+func (o *Options) Run(ctx context.Context, out, progress io.Writer) error {
+	if err := cmp.Or(o.checkCombination(), o.checkValues()); err != nil {
+		return err
+	}
+	site, err := interruptible(ctx, o.prepare)
+	if err != nil {
+		return err
+	}
+	if o.List {
+		return list(out, site.Content.Stories)
+	}
+	stop := spin(progress, "building the page; the first time may take a minute")
+	site.Engine, err = o.engine(ctx)
+	stop()
+	if err != nil {
+		return err
+	}
+	if o.Out == "" {
+		return page.NewServer(site).ListenAndServe(ctx, page.Listening{
+			Port: o.Port, Fallback: o.given("port") == "", Browser: !o.NoBrowser, Note: o.Note,
+			Ready: func(url string) { announce(out, url, "The page is at %s\nCtrl-C stops the server.\n") },
+		})
+	}
+	if err := site.Write(o.Out); err != nil {
+		return err
+	}
+	announce(out, filepath.Join(o.Out, "index.html"), "Open %s in a browser. It needs no network.\n")
+	return nil
+}
+
+// prepare returns the site without its engine. It finds mistakes in the input before anything is built.
+func (o *Options) prepare() (site page.Site, err error) {
+	c := &site.Content
+	if *c, err = o.content(); err != nil || o.List {
+		return site, err
+	}
+	if c.Start, err = o.start(c.Stories); err != nil {
+		return site, &cli.UsageError{Err: err}
+	}
+	if site.Extra, err = stories.Papers(o.library(), *c.Lecture, c.Stories); err != nil {
+		return site, fmt.Errorf("make the handout: %w", err)
+	}
+	return site, nil
+}
+
+// interruptible abandons the work when the context ends. A long replay or a read from a pipe cannot be stopped.
+func interruptible(ctx context.Context, work func() (page.Site, error)) (page.Site, error) {
+	var site page.Site
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		site, err = work()
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return site, err
+	case <-ctx.Done():
+		return page.Site{}, ctx.Err()
+	}
+}
+
+// announce prints the place of the page: in a sentence on a terminal, and alone for a script.
+func announce(out io.Writer, place, sentence string) {
+	if cli.Terminal(out) == nil {
+		sentence = "%s\n"
+	}
+	cli.Say(out, sentence, place)
+}
+
+// spin shows on a terminal that work goes on, until stop is called. Quick work shows nothing.
+func spin(progress io.Writer, text string) (stop func()) {
+	bar := cli.NewBar(progress, -1,
+		progressbar.OptionSetDescription(text), progressbar.OptionSetSpinnerChangeInterval(0))
+	stopped := make(chan struct{})
+	go func() {
+		for tick := time.Tick(200 * time.Millisecond); ; {
+			select {
+			case <-tick:
+				bar.Turn()
+			case <-stopped:
+				return
+			}
+		}
+	}()
+	return func() {
+		stopped <- struct{}{}
+		bar.Clear()
+	}
+}
