@@ -56,6 +56,7 @@ func (o order) make(ctx context.Context, log io.Writer) (err error) {
 		what string
 		do   func(ctx context.Context) error
 	}{
+		{"the engine of the teaching page", r.makeEngine},
 		{"the repository " + repositoryName, r.makeRepository},
 		{"the module, as a proxy serves it", r.makeProxy},
 		{"programs", r.makePrograms},

@@ -14,19 +14,14 @@ import (
 //
 //	CGO_ENABLED=0 go install -trimpath -ldflags="-s -w" MODULE/cmd/paxon@VERSION
 func (r *release) makePrograms(ctx context.Context) error {
-	cache, err := r.dependencies(ctx)
-	if err != nil {
-		return err
-	}
-	path := filepath.Join(r.work, "go")
+	path := r.goPath()
 	for _, platform := range r.platforms {
 		system, architecture, _ := strings.Cut(platform, "/")
-		variables := []string{
-			"GOOS=" + system, "GOARCH=" + architecture, "CGO_ENABLED=0", "GOENV=off", "GOFLAGS=-modcacherw",
-			"GOPATH=" + path, "GOMODCACHE=" + filepath.Join(path, "pkg", "mod"), "GOBIN=", "GOWORK=off",
-			"GOPROXY=" + files(filepath.Join(r.dir, proxyName)) + "," + files(cache) + ",off", "GOSUMDB=off",
+		variables, err := r.goVariables(ctx, system, architecture)
+		if err != nil {
+			return err
 		}
-		_, err := command(ctx, r.work, variables,
+		_, err = command(ctx, r.work, variables,
 			"go", "install", "-trimpath", "-ldflags=-s -w", r.module+"/cmd/paxon@"+r.version)
 		if err != nil {
 			return err
@@ -40,6 +35,19 @@ func (r *release) makePrograms(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+func (r *release) goPath() string { return filepath.Join(r.work, "go") }
+
+// goVariables make Go build for a platform, without the user's settings and without the network.
+func (r *release) goVariables(ctx context.Context, system, architecture string) ([]string, error) {
+	cache, err := r.dependencies(ctx)
+	path := r.goPath()
+	return []string{
+		"GOOS=" + system, "GOARCH=" + architecture, "CGO_ENABLED=0", "GOENV=off", "GOFLAGS=-modcacherw",
+		"GOPATH=" + path, "GOMODCACHE=" + filepath.Join(path, "pkg", "mod"), "GOBIN=", "GOWORK=off",
+		"GOPROXY=" + files(filepath.Join(r.dir, proxyName)) + "," + files(cache) + ",off", "GOSUMDB=off",
+	}, err
 }
 
 // program is the path of a platform's program.

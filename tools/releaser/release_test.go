@@ -2,7 +2,9 @@ package main
 
 import (
 	"bytes"
+	"compress/gzip"
 	"context"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -36,6 +38,10 @@ func Version() string { return released }
 package command
 
 const released = ""
+-- teach/wasm/paxon/main_js.go --
+package main
+
+func main() { println("small/teach") }
 -- internal/laws/testdata/src/small/inside/inside.go --
 package inside
 -- nested/go.mod --
@@ -193,4 +199,11 @@ const requirement = "module small.example/paxon/v2\n\nrequire small.example/paxo
 	} {
 		assert.Contains(t, released[name].text, want, name)
 	}
+
+	assert.Contains(t, released[engineFolder+"wasm_exec.js"].text, "globalThis.Go = ")
+	unpacker, err := gzip.NewReader(strings.NewReader(released[engineFolder+"paxon.wasm.gz"].text))
+	require.NoError(t, err)
+	wasm, err := io.ReadAll(unpacker)
+	require.NoError(t, err)
+	assert.True(t, bytes.Contains(wasm, []byte("small.example/paxon/v2/teach")), "built after the renaming")
 }

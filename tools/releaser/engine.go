@@ -1,0 +1,57 @@
+package main
+
+import (
+	"compress/gzip"
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+)
+
+// engineFolder is embedded by package teach/page.
+const engineFolder = "teach/page/released/"
+
+// makeEngine adds the WebAssembly of the teaching page to the tree, because go install can embed only files of
+// the module. It builds the renamed source, so that the page exports tests with the imports of the release.
+func (r *release) makeEngine(ctx context.Context) error {
+	variables, err := r.goVariables(ctx, "js", "wasm")
+	if err != nil {
+		return err
+	}
+	built := filepath.Join(r.work, "paxon.wasm")
+	_, err = command(ctx, r.tree, variables,
+		"go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", built, "./teach/wasm/paxon")
+	if err != nil {
+		return err
+	}
+	wasm, err := packed(built)
+	if err != nil {
+		return err
+	}
+	root, err := command(ctx, r.tree, variables, "go", "env", "GOROOT")
+	if err != nil {
+		return err
+	}
+	script, err := os.ReadFile(filepath.Join(strings.TrimSpace(root), "lib", "wasm", "wasm_exec.js"))
+	if err != nil {
+		return err
+	}
+	return tree{
+		engineFolder + "paxon.wasm.gz": {mode: 0o644, text: wasm},
+		engineFolder + "wasm_exec.js":  {mode: 0o644, text: string(script)},
+	}.write(r.tree)
+}
+
+// packed compresses a file with gzip, without its name and time.
+func packed(path string) (string, error) {
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return "", err
+	}
+	var out strings.Builder
+	packer := gzip.NewWriter(&out)
+	_, err = packer.Write(data)
+	err = errors.Join(err, packer.Close())
+	return out.String(), err
+}
