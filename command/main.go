@@ -131,7 +131,7 @@ or in a configuration file, 130 after an interruption.`,
 	addGroup(root, "Test and measure:",
 		newBenchCommand(p), newTortureCommand(p), newSimCommand(p), newExploreCommand(p),
 		newKillboardCommand(), newHistoryCommand(), newDrawCommand(), newExportCommand())
-	addGroup(root, "Teach and learn:", newTeachCommand(p))
+	addGroup(root, "Teach and learn:", newTeachCommand(p), newLabCommand(p))
 	nameAll(root, root)
 	return root
 }

@@ -8,8 +8,8 @@ import (
 	"paxon/teach/wasm"
 )
 
-// Main answers the teaching page, with the four seasons of the paper and those given here. It does not return.
-// It panics if a season cannot be used.
+// Main answers the teaching page, with the four seasons of the paper and those given here. It does not
+// return. It panics if a season cannot be used.
 func Main(own ...seasons.Season) {
 	c, err := catalogOf(own)
 	if err != nil {

@@ -62,7 +62,8 @@ func teachIn(t *testing.T, program, dir, args string, variables ...string) resul
 // taught lets a program serve its page, fetches the content and the engine, and presses Ctrl-C.
 func taught(t *testing.T, program string, args ...string) (content teach.Content, wasm []byte) {
 	t.Helper()
-	c := exec.CommandContext(t.Context(), program, append([]string{"teach", "--no-browser", "--port=0"}, args...)...)
+	args = append([]string{"teach", "--no-browser", "--port=0"}, args...)
+	c := exec.CommandContext(t.Context(), program, args...)
 	var problems bytes.Buffer
 	c.Stderr, c.Env = &problems, append(os.Environ(), "GOWORK=off")
 	out, err := c.StdoutPipe()
@@ -93,6 +94,7 @@ func TestTeachServes(t *testing.T) {
 	content, wasm := taught(t, program, "duelling-proposers")
 	require.Equal(t, "story=duelling-proposers", content.Start)
 	require.NotEmpty(t, content.Lecture.Parts)
+	require.NotEmpty(t, content.Labs)
 	require.True(t, bytes.Contains(wasm, []byte("paxonHandle")))
 }
 
@@ -100,7 +102,8 @@ func TestTeachWritesACourse(t *testing.T) {
 	clone, err := filepath.Abs("..")
 	require.NoError(t, err)
 	dir := course(t)
-	r := teachIn(t, program, dir, "alone --stories mine --lecture lecture.yaml --out page", "PAXON_SOURCE="+clone)
+	r := teachIn(t, program, dir, "alone --stories mine --lecture lecture.yaml --out page",
+		"PAXON_SOURCE="+clone)
 	require.Equal(t, result{stdout: "page/index.html\n"}, r)
 	for name, want := range map[string]string{"content.js": `"story=alone"`, "handout.html": "Week one"} {
 		text, err := os.ReadFile(filepath.Join(dir, "page", name))

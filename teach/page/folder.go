@@ -29,7 +29,7 @@ func CheckFolder(dir string) error {
 }
 
 // Write makes a folder whose index.html works without a server and without a network. No file appears or
-// changes before all are written. In the folder of an earlier page, files with other names stay, such as .git.
+// changes before all are written. In the folder of an earlier page, other files stay, such as .git.
 func (s Site) Write(dir string) error {
 	dir = filepath.Clean(dir)
 	if err := CheckFolder(dir); err != nil {

@@ -24,8 +24,8 @@ type Listening struct {
 	Note func(format string, args ...any)
 }
 
-// ListenAndServe serves the site on 127.0.0.1 until the context ends, and then returns nil. It calls Ready and
-// Note on the caller's goroutine.
+// ListenAndServe serves the site on 127.0.0.1 until the context ends, and then returns nil. It calls Ready
+// and Note on the caller's goroutine.
 func (s *Server) ListenAndServe(ctx context.Context, o Listening) error {
 	listener, err := o.listen()
 	if err != nil {
@@ -50,9 +50,7 @@ func (s *Server) ListenAndServe(ctx context.Context, o Listening) error {
 		case err := <-ended:
 			return fmt.Errorf("serve %s: %w", url, err)
 		case <-ctx.Done():
-			err := server.Close() // Shutdown would wait for event streams, and for a browser's spare connections.
-			<-ended
-			return err
+			return server.Close() // Shutdown would wait for event streams.
 		}
 	}
 }

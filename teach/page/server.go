@@ -48,7 +48,9 @@ func NewServer(site Site) *Server {
 
 // Update replaces the site. Any goroutine may call it. Equal sites have the same version.
 func (s *Server) Update(site Site) {
-	e := &edition{Site: site, files: site.common(), hashes: map[string]string{}, outdated: make(chan struct{})}
+	e := &edition{
+		Site: site, files: site.common(), hashes: map[string]string{}, outdated: make(chan struct{}),
+	}
 	e.files[wasmFile] = site.Engine.Wasm
 	for name, data := range e.files {
 		e.hashes[name] = hash(data)

@@ -89,7 +89,8 @@ func TestChanges(t *testing.T) {
 	next := func() (version string) {
 		_, err := fmt.Fscanf(stream.Body, "data: %s\n\n", &version)
 		require.NoError(t, err)
-		require.Contains(t, ask(s, "GET", home+engineFile).Body.String(), `watch: true, version: "`+version+`"`)
+		script := ask(s, "GET", home+engineFile).Body.String()
+		require.Contains(t, script, `watch: true, version: "`+version+`"`)
 		return version
 	}
 	first := next()

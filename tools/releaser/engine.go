@@ -12,7 +12,7 @@ import (
 // engineFolder is embedded by package teach/page.
 const engineFolder = "teach/page/released/"
 
-// makeEngine adds the WebAssembly of the teaching page to the tree, because go install can embed only files of
+// makeEngine adds the WebAssembly of the teaching page to the tree, because go install embeds only files of
 // the module. It builds the renamed source, so that the page exports tests with the imports of the release.
 func (r *release) makeEngine(ctx context.Context) error {
 	variables, err := r.goVariables(ctx, "js", "wasm")

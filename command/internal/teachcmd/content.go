@@ -44,7 +44,7 @@ func (o *Options) ownStories() (own []teach.Story, _ error) {
 		read, err := stories.Read(os.DirFS(dir))
 		for _, s := range read {
 			if hasStory(own, s.Name) {
-				return nil, cli.Usagef("--stories %s: a second story %s: expected each name once", dir, s.Name)
+				return nil, cli.Usagef("--stories %s: a second story %s: expected unique names", dir, s.Name)
 			}
 			own, err = append(own, s), errors.Join(err, o.library().Check(s))
 		}

@@ -96,7 +96,7 @@ func (m mainPackage) find(ctx context.Context, source string) (string, error) {
 			return dir, nil
 		}
 	}
-	return "", errors.New("found no source of this program, and the page needs it for the program's seasons: " +
+	return "", errors.New("found no source of this program, which the page needs for its seasons: " +
 		"name the directory of the main package with --source")
 }
 

@@ -15,7 +15,7 @@ import (
 	"paxon/teach/stories"
 )
 
-// Run carries out the command. It looks for the program's source on its own stack, so main's goroutine calls it.
+// Run carries out the command. The goroutine of main calls it, because that stack shows the source.
 func (o *Options) Run(ctx context.Context, out, progress io.Writer) error {
 	if err := cmp.Or(o.checkCombination(), o.checkValues()); err != nil {
 		return err
@@ -61,7 +61,7 @@ func (o *Options) prepare() (site page.Site, err error) {
 	return site, nil
 }
 
-// interruptible abandons the work when the context ends. A long replay or a read from a pipe cannot be stopped.
+// interruptible abandons the work when the context ends. Replays and reads take no context.
 func interruptible(ctx context.Context, work func() (page.Site, error)) (page.Site, error) {
 	var site page.Site
 	done := make(chan error, 1)

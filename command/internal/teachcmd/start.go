@@ -34,7 +34,7 @@ func (o *Options) start(known []teach.Story) (string, error) {
 	case strings.HasPrefix(fragment, "run="):
 		return fragment, o.checkRunLink(fragment)
 	case strings.Contains(argument, "://"):
-		return "", fmt.Errorf("the link %.80q: expected #run= or #story= in it; copy the whole link", argument)
+		return "", fmt.Errorf("the link %.80q: expected #run= or #story=; copy the whole link", argument)
 	case errors.Is(err, os.ErrPermission):
 		return "", err
 	}

@@ -47,7 +47,8 @@ func TestStartAtAViolation(t *testing.T) {
 	require.NoError(t, os.WriteFile("marked #1.json", []byte("\uFEFF"+windows), 0o600))
 	require.NoError(t, os.WriteFile("wide.json", []byte(wide), 0o600))
 	for _, argument := range []string{
-		"found/schedule.json", "marked #1.json", "wide.json", fragment, "file:///index.html#" + fragment + "\n",
+		"found/schedule.json", "marked #1.json", "wide.json",
+		fragment, "file:///index.html#" + fragment + "\n",
 	} {
 		require.Equal(t, fragment, startOf(t, argument), argument)
 	}
