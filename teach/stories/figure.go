@@ -15,8 +15,8 @@ type figure struct {
 	Source  template.URL
 }
 
-// figureWidth gives letters of about 7 points on A4 paper. A figure fills at most half a page.
-const figureWidth, figureHeight = 900, 620
+// figureWidth gives letters of about 6 points on A4 paper.
+const figureWidth, figureHeight = 1100, 900
 
 // figures draws the run of a step, as that step leaves it.
 func figures(scenes []teach.Scene, step int) (all []figure) {

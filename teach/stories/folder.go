@@ -64,7 +64,7 @@ func storyFiles(folder fs.FS) (files []string, _ error) {
 		}
 	}
 	if len(files) == 0 {
-		return nil, errors.New("there is no story.md: expected one in the folder, or in folders right below it")
+		return nil, errors.New("there is no story.md: expected one in the folder, or in its subfolders")
 	}
 	return files, nil
 }

@@ -47,7 +47,7 @@ func parseLecture(source string, known []teach.Story) (l teach.Lecture, _ error)
 	}
 	parts, is := values["parts"].(*ast.SequenceNode)
 	if !is || len(parts.Values) == 0 {
-		return l, atLine(lineOf(values["parts"]), "no parts: expected a list, with lines such as - story: NAME")
+		return l, atLine(lineOf(values["parts"]), "no parts: expected a list, as in - story: NAME")
 	}
 	for _, node := range parts.Values {
 		part, err := parsePart(node, known)
@@ -150,7 +150,7 @@ func scalar(node ast.Node) (string, error) {
 	case *ast.StringNode, *ast.IntegerNode, *ast.FloatNode, *ast.BoolNode:
 		return node.GetToken().Value, nil
 	}
-	return "", atLine(lineOf(node), "a YAML %s: expected plain text; put it in quotes", node.Type().YAMLName())
+	return "", atLine(lineOf(node), "a YAML %s: expected a text; put it in quotes", node.Type().YAMLName())
 }
 
 func lineOf(node ast.Node) int { return node.GetToken().Position.Line }

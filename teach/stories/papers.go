@@ -51,7 +51,8 @@ func Papers(library teach.Library, l teach.Lecture, known []teach.Story) (map[st
 		c := chapter{Story: s, Notes: part.Notes, Begin: p.Minutes, End: p.Minutes + part.Minutes}
 		c.Runs = wholeRuns(scenes)
 		c.Opening, c.Asked = s.Steps, c.Runs
-		if n := slices.IndexFunc(s.Steps, func(step teach.Step) bool { return len(step.Answers) > 0 }); n >= 0 {
+		asks := func(step teach.Step) bool { return len(step.Answers) > 0 }
+		if n := slices.IndexFunc(s.Steps, asks); n >= 0 {
 			c.Opening, c.Asked = s.Steps[:n], figures(scenes, n)
 		}
 		p.Chapters, p.Minutes = append(p.Chapters, c), c.End
@@ -113,12 +114,12 @@ func layers() []layer {
 			"`read(k)` and `write(k, v)` ask a majority of the copies in round k. They commit or abort.",
 			sim.WriteCommit, sim.ReadCommit, sim.ReadWriteCommit, sim.ReadWriteAbort),
 		of("Round-based consensus",
-			"`propose(k, v)` reads in round k. It then writes the value that it found, or v if it found none.",
+			"`propose(k, v)` reads in round k. It writes the value that it found, or v if it found none.",
 			sim.ConsensusAgreement, sim.ConsensusValidity, sim.ConsensusTermination, sim.RoundOnce),
 		of("Weak leader election", "`leader()` names the process that the failure detector Ω trusts.",
 			sim.EventualLeadership),
 		of("Total order broadcast",
-			"The leader proposes batches of messages in the instances L1, L2, … Deliveries follow that order.",
+			"The leader proposes batches of messages in instances L1, L2, … Deliveries follow that order.",
 			sim.TotalOrder, sim.Validity, sim.ClientOrder, sim.Termination, sim.Agreement),
 	}
 }

@@ -46,7 +46,7 @@ func checkOutline(all []section) error {
 		case s.text() == "":
 			return atLine(s.line, "%.40q has no text: expected a sentence below the heading", s.heading)
 		case task && (n == 0 || n+2 < len(all)):
-			return atLine(s.line, "the task comes too early: expected it after all steps, and at least one step")
+			return atLine(s.line, "the task comes too early: expected it last, after at least one step")
 		case task:
 			return nil
 		}
@@ -68,10 +68,11 @@ func (s *section) step() (step teach.Step, err error) {
 		case "right", "wrong":
 			text, why, _ := strings.Cut(e.value, "|")
 			if text == "" {
-				err = atLine(e.line, "the answer is empty: expected one before the |, and its reason after it")
+				err = atLine(e.line, "the answer is empty: expected ANSWER | WHY")
 			}
-			step.Answers = append(step.Answers,
-				teach.Answer{Text: strings.TrimSpace(text), Right: e.key == "right", Why: strings.TrimSpace(why)})
+			step.Answers = append(step.Answers, teach.Answer{
+				Text: strings.TrimSpace(text), Right: e.key == "right", Why: strings.TrimSpace(why),
+			})
 		case "beside":
 			step.Beside, err = e.flag()
 		default:
@@ -81,7 +82,8 @@ func (s *section) step() (step teach.Step, err error) {
 			return step, err
 		}
 	}
-	if len(step.Answers) > 0 && !slices.ContainsFunc(step.Answers, func(a teach.Answer) bool { return a.Right }) {
+	right := func(a teach.Answer) bool { return a.Right }
+	if len(step.Answers) > 0 && !slices.ContainsFunc(step.Answers, right) {
 		return step, atLine(s.line, "all answers of %.40q are wrong: expected a line with right:", s.heading)
 	}
 	step.Text, step.Notes = s.text(), strings.Join(notes, " ")

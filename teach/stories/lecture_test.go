@@ -1,0 +1,92 @@
+package stories_test
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"paxon/teach"
+	"paxon/teach/stories"
+)
+
+const sampleLecture = `Title: Ω
+parts:
+  - story: A
+    minutes: 5
+    notes: >
+      One.
+      Two.
+
+  - {STORY: b, minutes: 10} # A comment.
+`
+
+var twoStories = []teach.Story{{Name: "a"}, {Name: "b"}}
+
+func TestLectureIsReadHoweverItIsSaved(t *testing.T) {
+	expected := teach.Lecture{
+		Title: "Ω",
+		Parts: []teach.Part{{Story: "a", Minutes: 5, Notes: "One. Two."}, {Story: "b", Minutes: 10}},
+	}
+	for name, text := range savings(sampleLecture) {
+		got, err := stories.ReadLecture(name, []byte(text), twoStories)
+		if err != nil || !reflect.DeepEqual(got, expected) {
+			t.Errorf("%s: got %+v, %v", name, got, err)
+		}
+	}
+}
+
+func TestMistakesOfALecture(t *testing.T) {
+	for _, m := range [][3]string{
+		{sampleLecture, "# Nothing.", ": line 1: the file is empty"},
+		{sampleLecture, "text", ": line 1: a value without a key"},
+		{sampleLecture, "title: T\nparts: []", ": line 2: no parts"},
+		{"Ω", "Paxos: a lecture", ": line 1: "},
+		{"Ω", "[a]", ": line 1: a YAML sequence"},
+		{"Ω", strings.Repeat("a", 64<<10), " has more than 64 KiB"},
+		{"story: A", "story: c", `: line 3: the story "c": expected one of a, b`},
+		{"minutes: 5", "minutes:", ": line 3: no value for minutes"},
+		{"minutes: 5", "minutes: 0", `: line 4: minutes: "0"`},
+		{"minutes: 5", "minutes: 601", `: line 4: minutes: "601"`},
+		{"minutes: 5", "minutes: 2.5", `: line 4: minutes: "2.5"`},
+		{"notes", "note", `: line 5: the key "note"`},
+		{"notes", "Story", `: line 5: the key "story"`},
+		{"# A comment.", "\n---\ntitle: T", ": line 11: a second document"},
+	} {
+		text := strings.Replace(sampleLecture, m[0], m[1], 1)
+		_, err := stories.ReadLecture("l.yaml", []byte(text), twoStories)
+		expectError(t, err, "l.yaml"+m[2])
+	}
+}
+
+func lecture(tb testing.TB) teach.Lecture {
+	tb.Helper()
+	l, err := stories.Lecture()
+	if err != nil {
+		tb.Fatal(err)
+	}
+	return l
+}
+
+func TestTheLectureTakes90Minutes(t *testing.T) {
+	minutes := 0
+	for _, p := range lecture(t).Parts {
+		if minutes += p.Minutes; p.Notes == "" {
+			t.Errorf("%s has no notes", p.Story)
+		}
+	}
+	if minutes != 90 {
+		t.Errorf("%d minutes: expected 90", minutes)
+	}
+}
+
+func FuzzReadLecture(f *testing.F) {
+	f.Add([]byte(sampleLecture))
+	f.Add([]byte("%YAML 1.2\n---\n? title\n: &a !!str T\nparts:\n-\n- *a\n"))
+	f.Fuzz(func(t *testing.T, data []byte) {
+		if l, err := stories.ReadLecture("l.yaml", data, twoStories); err != nil {
+			expectError(t, err, "l.yaml")
+		} else if len(l.Parts) == 0 || l.Parts[0].Minutes < 1 {
+			t.Errorf("an empty lecture was accepted: %+v", l)
+		}
+	})
+}

@@ -1,0 +1,156 @@
+package stories_test
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"paxon/teach"
+	"paxon/teach/stories"
+)
+
+func all(tb testing.TB) []teach.Story {
+	tb.Helper()
+	all, err := stories.All()
+	if err != nil {
+		tb.Fatal(err)
+	}
+	return all
+}
+
+func story(t *testing.T, name string) teach.Story {
+	t.Helper()
+	known := all(t)
+	return known[slices.IndexFunc(known, func(s teach.Story) bool { return s.Name == name })]
+}
+
+// handle fails if the desk refuses a request.
+func handle(t *testing.T, d *teach.Desk, q teach.Request) teach.Reply {
+	t.Helper()
+	reply := d.Handle(q)
+	if reply.Notice != "" {
+		t.Fatalf("%s %s: %s", q.Op, q.Text, reply.Notice)
+	}
+	return reply
+}
+
+func TestEveryStoryPlaysToItsSolvedTask(t *testing.T) {
+	for _, s := range all(t) {
+		t.Run(s.Name, func(t *testing.T) {
+			if err := (teach.Library{}).Check(s); err != nil {
+				t.Fatal(err)
+			}
+			d, content := &teach.Desk{}, &teach.Content{Stories: []teach.Story{s}}
+			load := teach.Request{Op: "load", Text: "story=" + s.Name, Content: content}
+			told := handle(t, d, load).View.Story
+			for keys := 0; told.Step < told.Steps; keys++ {
+				if keys == 200 {
+					t.Fatalf("step %d after %d keys: expected the task", told.Step, keys)
+				}
+				told = handle(t, d, teach.Request{Op: "next"}).View.Story
+			}
+			if told.Solved || !handle(t, d, teach.Request{Op: "solve"}).View.Story.Solved {
+				t.Error("expected a task that is open at first, and solved by its solution")
+			}
+		})
+	}
+}
+
+func TestEveryStoryAsksBeforeItShows(t *testing.T) {
+	rightAt, questions := map[int]int{}, 0
+	for _, s := range all(t) {
+		asked, pinned := false, false
+		for _, step := range s.Steps {
+			for _, order := range step.Orders {
+				pinned = pinned || asked && strings.HasPrefix(order, "expect ")
+			}
+			for n, a := range step.Answers {
+				if a.Why == "" || len(step.Answers) < 2 {
+					t.Errorf("%s: the answer %q needs a reason and an alternative", s.Name, a.Text)
+				}
+				if a.Right {
+					asked, pinned = true, false
+					rightAt[n]++
+					questions++
+				}
+			}
+		}
+		if !pinned || len(s.Task.Goals) == 0 || s.Summary == "" || s.Group == "" {
+			t.Errorf("%s: expected a summary, a group, a question, a later expectation, and goals", s.Name)
+		}
+	}
+	for position, count := range rightAt {
+		if 2*count > questions {
+			t.Errorf("answer %d is right in %d of %d questions: expected at most half",
+				position+1, count, questions)
+		}
+	}
+}
+
+func TestTextsFitAHall(t *testing.T) {
+	end := regexp.MustCompile(`[.?!]( |$)`)
+	for _, s := range all(t) {
+		for _, step := range append(s.Steps, teach.Step{Text: s.Task.Text}) {
+			if utf8.RuneCountInString(step.Text) > 160 || len(end.FindAllString(step.Text, -1)) > 2 {
+				t.Errorf("%s: %q: expected at most 2 sentences and 160 characters", s.Name, step.Text)
+			}
+		}
+	}
+}
+
+func TestAStoryThatLiesFails(t *testing.T) {
+	for _, lie := range []string{
+		"expect p1 decides X", "expect never p3 decides Y", "expect falls CA", "until p2 crashes",
+	} {
+		s := story(t, "duelling-proposers")
+		last := &s.Steps[len(s.Steps)-1]
+		last.Orders = append(last.Orders, lie)
+		expectError(t, teach.Library{}.Check(s), lie)
+	}
+}
+
+func TestContentsAndManualListEveryStory(t *testing.T) {
+	folders, err := stories.Read(os.DirFS("shelf"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	known, page := all(t), manual(t)
+	if len(known) != len(folders) {
+		t.Errorf("contents.txt has %d stories, and the shelf has %d", len(known), len(folders))
+	}
+	for _, s := range folders {
+		if !slices.ContainsFunc(known, func(k teach.Story) bool { return k.Name == s.Name }) {
+			t.Errorf("contents.txt lacks %s", s.Name)
+		}
+		if row := fmt.Sprintf("| %#q | %s |", s.Name, s.Title); !strings.Contains(page, row) {
+			t.Errorf("docs/stories.md lacks %s", row)
+		}
+	}
+}
+
+func manual(t *testing.T) string {
+	t.Helper()
+	page, err := os.ReadFile("../../docs/stories.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(page)
+}
+
+func TestExamplesOfTheManualWork(t *testing.T) {
+	example := func(language string) string {
+		_, rest, _ := strings.Cut(manual(t), "```"+language)
+		text, _, _ := strings.Cut(rest, "```")
+		return text
+	}
+	if err := (teach.Library{}).Check(readOne(t, folder("story.md", example("markdown")))); err != nil {
+		t.Error(err)
+	}
+	if _, err := stories.ReadLecture("example", []byte(example("yaml")), all(t)); err != nil {
+		t.Error(err)
+	}
+}
