@@ -45,6 +45,8 @@ type Assumptions struct {
 	// Seeds is how many random runs a suite does. If zero, it is as many as the flaws in the suite's gallery
 	// take: 200, and 3000 for registers and for consensus.
 	Seeds int
+	// FirstSeed is the seed of the first random run of the layer Seeds. The others follow it.
+	FirstSeed uint64
 	// Schedules bounds each search of the layer Exhaustive: 1500 schedules if zero, and 8000 states for a
 	// whole composition.
 	Schedules int
@@ -52,6 +54,8 @@ type Assumptions struct {
 	Layers []string
 	// Until ends a layer as soon as one of these properties is violated in it.
 	Until []string
+	// Tried hears of further runs, schedules or states that a layer has tried. It may be nil.
+	Tried func(layer string, more int)
 }
 
 // The layers of suites. Progress cannot be asked for: it holds those failures of Script and Seeds in which

@@ -11,8 +11,9 @@ import (
 type Report struct {
 	assumptions Assumptions
 	failures    []*Failure
-	tried       int  // Runs of the layer.
-	over        bool // The layer has found one of Assumptions.Until.
+	layer       string // That was begun last.
+	tried       int    // Runs of the layer.
+	over        bool   // The layer has found one of Assumptions.Until.
 }
 
 // NewReport makes a report of what a suite finds under some assumptions.
@@ -20,7 +21,7 @@ func NewReport(a Assumptions) *Report { return &Report{assumptions: a} }
 
 // Begin begins a layer, and says whether the suite does it.
 func (r *Report) Begin(layer string) bool {
-	r.tried, r.over = 0, false
+	r.layer, r.tried, r.over = layer, 0, false
 	return r.assumptions.Does(layer)
 }
 
@@ -28,7 +29,12 @@ func (r *Report) Begin(layer string) bool {
 func (r *Report) Over() bool { return r.over }
 
 // Tried counts runs of a layer for which Add is not called.
-func (r *Report) Tried(runs int) { r.tried += runs }
+func (r *Report) Tried(runs int) {
+	r.tried += runs
+	if r.assumptions.Tried != nil && r.layer != "" {
+		r.assumptions.Tried(r.layer, runs)
+	}
+}
 
 // Storm does the layers Seeds and Hygiene with random runs of a part. For Hygiene, the run of seed 1 is done
 // twice. If the two traces differ, the property that deterministic names does not hold.
@@ -37,7 +43,7 @@ func (r *Report) Storm(
 ) {
 	if r.Begin(Seeds) {
 		for seed := uint64(0); seed < uint64(r.assumptions.Seeds) && !r.Over(); seed++ {
-			r.Add(run(seed, nil))
+			r.Add(run(r.assumptions.FirstSeed+seed, nil))
 		}
 	}
 	if r.Begin(Hygiene) {
@@ -57,7 +63,7 @@ func (r *Report) Known(property, layer string) bool {
 // Add counts a run, and keeps its failure, if it has one. It drops a failure whose property has failed in the
 // same layer before.
 func (r *Report) Add(f *Failure) {
-	r.tried++
+	r.Tried(1)
 	if f == nil || r.Known(f.Property, f.Layer) {
 		return
 	}

@@ -1,7 +1,7 @@
 // Package laws holds the source of Paxon to the laws that make one code run the same on real
-// machines, in the simulator and in a browser. It is used by its own tests only.
+// machines, in the simulator and in a browser. Its own tests use it, and so does paxon lab.
 //
-//	Implements   Analyzer, over type-checked source; Tidy, over the text of all Go files
+//	Implements   Analyzer and Learner, over type-checked source; Tidy, over the text of all Go files
 //	Uses         golang.org/x/tools/go/analysis
 //	Requests     Analyzer on a package without its tests, Tidy on a file tree
 //	Indications  findings, each with its position and what to do
@@ -18,6 +18,12 @@
 //	LO Output       no fmt.Print, fmt.Scan, print or println
 //	LJ Jumps        no goto
 //	LF Files        none that this platform does not build, for nobody would have read them
+//
+// Learner is for a learner's part, in addition to Analyzer:
+//
+//	NI Imports      of Paxon only the protocol packages and the kit of the labs
+//	NP Own work     no function of these that makes a finished part
+//	NG Globals      no package variable, which would survive crashes, and no init
 //
 // Tidy is for every Go file of the repository:
 //

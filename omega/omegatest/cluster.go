@@ -135,11 +135,11 @@ func (c *cluster) correctBut(p process.ID) []process.ID {
 }
 
 func (c *cluster) part(p process.ID) omega.Part {
-	a, ok := c.world.Host(p).Actor().(*actor)
+	a, ok := c.world.Host(p).Actor().(interface{ detector() omega.Part })
 	if !ok {
 		panic(fmt.Sprintf("omegatest: %v is down, or runs something else than a failure detector", p))
 	}
-	return a.part
+	return a.detector()
 }
 
 // outputs are the processes that the correct ones trust, 0 for none.
@@ -183,6 +183,8 @@ type actor struct {
 	net     process.Net[retransmit.Packet]
 	started bool
 }
+
+func (a *actor) detector() omega.Part { return a.part }
 
 func (a *actor) Start() {
 	a.started = true

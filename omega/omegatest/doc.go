@@ -1,7 +1,7 @@
 // Package omegatest is the conformance suite of Ω. It reports each property of package omega that a
 // failure detector does not hold.
 //
-//	Implements   Run for go test, Check for any other program
+//	Implements   Run for go test, Check for any other program, Rig for a sim.Session
 //	Uses         conformance.Assumptions, sim.Storm, explore
 //
 // Properties:

@@ -1,7 +1,7 @@
 // Package retransmittest is the conformance suite of retransmission. It reports each property of
 // package retransmit that links do not hold.
 //
-//	Implements   Run for go test, Check for any other program
+//	Implements   Run for go test, Check for any other program, Rig for a sim.Session
 //	Uses         conformance.Assumptions, sim.Storm, explore
 //
 // Properties:

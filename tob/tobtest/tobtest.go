@@ -81,7 +81,8 @@ func check(f Factory, by By, a conformance.Assumptions) *conformance.Report {
 		crashes(c, by, a, report)
 	}
 	if report.Begin(conformance.Seeds) {
-		for seed := uint64(0); seed < uint64(a.Seeds) && !report.Over(); seed++ {
+		for n := 0; n < a.Seeds && !report.Over(); n++ {
+			seed := a.FirstSeed + uint64(n)
 			report.Add(failure(sim.Run(c, seed, nil).Violation, conformance.Seeds,
 				fmt.Sprintf("seed %d", seed)))
 		}

@@ -65,7 +65,8 @@ func Check(subject Subject, a conformance.Assumptions) error {
 		r.exhaustive(subject, a)
 	}
 	if r.Begin(conformance.Seeds) {
-		for seed := 0; seed < a.Seeds && !r.Over(); seed++ {
+		for n := 0; n < a.Seeds && !r.Over(); n++ {
+			seed := a.FirstSeed + uint64(n)
 			r.add(conformance.Seeds, fmt.Sprintf("seed %d", seed),
 				func(logging bool) *Stage { return random(subject, a, seed, logging) })
 		}
@@ -129,7 +130,7 @@ func (r report) persistence(subject Subject, a conformance.Assumptions) {
 
 // hygiene runs seeds twice, which must give the same events, and delivers every message twice.
 func (r report) hygiene(subject Subject, a conformance.Assumptions) {
-	for seed := range 3 {
+	for seed := range uint64(3) {
 		r.add(conformance.Hygiene, fmt.Sprintf("seed %d", seed), func(bool) *Stage {
 			s, other := random(subject, a, seed, true), random(subject, a, seed, true)
 			if s.log.String() == other.log.String() {

@@ -28,8 +28,8 @@ type chance struct {
 }
 
 // random is one random run.
-func random(subject Subject, a conformance.Assumptions, seed int, logging bool) *Stage {
-	d := dice{rand.New(rand.NewPCG(uint64(seed), 1)), 1}
+func random(subject Subject, a conformance.Assumptions, seed uint64, logging bool) *Stage {
+	d := dice{rand.New(rand.NewPCG(seed, 1)), 1}
 	d.slowest += d.IntN(8)
 	s := newStage(subject, a, d, logging)
 	s.protect(func() {

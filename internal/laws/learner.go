@@ -1,0 +1,69 @@
+package laws
+
+import (
+	"go/ast"
+	"go/types"
+	"path"
+	"slices"
+	"strings"
+
+	"golang.org/x/tools/go/analysis"
+)
+
+// Learner reports what a learner's part must not do, beyond the findings of Analyzer.
+var Learner = &analysis.Analyzer{
+	Name: "learner",
+	Doc:  "report global state, and uses of Paxon's finished parts",
+	Run:  runLearner,
+}
+
+// lent are the packages of Paxon that a learner may import, with the functions that the learner may call.
+var lent = map[string][]string{
+	"paxon/process":        {"Majority", "DiskOf", "Push"},
+	"paxon/retransmit":     {"NewTicket"},
+	"paxon/seasons":        {"Meet"},
+	"paxon/register":       nil,
+	"paxon/consensus":      nil,
+	"paxon/omega":          nil,
+	"paxon/leader":         nil,
+	"paxon/teach/labs/kit": nil,
+}
+
+func runLearner(pass *analysis.Pass) (any, error) {
+	for _, file := range pass.Files {
+		for _, spec := range file.Imports {
+			imported := pass.TypesInfo.PkgNameOf(spec).Imported().Path()
+			if _, ok := lent[imported]; !ok && strings.HasPrefix(imported, "paxon/") {
+				pass.Reportf(spec.Pos(), "import of %s: a part sees only the protocol packages and the kit",
+					spec.Path.Value)
+			}
+		}
+		for node := range ast.Preorder(file) {
+			if id, is := node.(*ast.Ident); is {
+				checkBorrowed(pass, id)
+				checkGlobal(pass, id)
+			}
+		}
+	}
+	return nil, nil
+}
+
+func checkBorrowed(pass *analysis.Pass, id *ast.Ident) {
+	if used := pass.TypesInfo.Uses[id]; isFunction(used) {
+		if functions, ok := lent[used.Pkg().Path()]; ok && !slices.Contains(functions, id.Name) {
+			pass.Reportf(id.Pos(), "%s.%s belongs to Paxon's finished parts: write your own",
+				path.Base(used.Pkg().Path()), id.Name)
+		}
+	}
+}
+
+func checkGlobal(pass *analysis.Pass, id *ast.Ident) {
+	defined := pass.TypesInfo.Defs[id]
+	if v, is := defined.(*types.Var); is && v.Kind() == types.PackageVar {
+		pass.Reportf(id.Pos(), "global variable %s: all processes would share it, even across crashes; "+
+			"use a field, a constant or a function", id.Name)
+	}
+	if isFunction(defined) && id.Name == "init" {
+		pass.Reportf(id.Pos(), "init: a part begins in its constructor")
+	}
+}

@@ -1,0 +1,122 @@
+package retransmittest
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"paxon/process"
+	"paxon/retransmit"
+	"paxon/sim"
+)
+
+// Rig lets a sim.Session run links under the checks of this suite. It is for sim.Subject.Rig.
+//
+// The call "send" s-sends the next message: m1, m2 and so on. The call "cancel" takes the oldest one that
+// waits. After the call "reject", a process rejects the next message that it gets.
+//
+// In the trace, packets are DATA(m1 #1) and ack(#1), with their numbers. An accepted message is an event
+// "deliver". A rejected one is an event "hand", such as "p2 rejects m1".
+func Rig(f Factory) func(w *sim.World) sim.Rig {
+	return func(w *sim.World) sim.Rig {
+		return rig{watch(func(net process.Net[retransmit.Packet], c process.Clock, i process.Incarnation) Links {
+			a := net.(*actor) // Function watch passes it.
+			a.net = labelled{a.net}
+			return &shown{Links: f(a, c, i), world: w, self: a.Self()}
+		}, w)}
+	}
+}
+
+type rig struct{ *cluster }
+
+func (rig) Calls() []sim.Call {
+	return []sim.Call{{Name: "send", To: true}, {Name: "cancel"}, {Name: "reject"}}
+}
+
+func (r rig) Prepare(i sim.Intervention) (func(), error) {
+	switch {
+	case i.Message == "cancel":
+		return func() { r.cancel(i.Process, 0) }, nil
+	case i.Message == "reject":
+		return func() { r.at(i.Process).links.(*shown).rejects = true }, nil
+	case i.Message != "send":
+		return nil, fmt.Errorf("the call %.20q: expected send, cancel or reject", i.Message)
+	case i.To == 0 || i.To == i.Process:
+		return nil, fmt.Errorf("a message from %v to %v: expected another process", i.Process, i.To)
+	}
+	return func() { r.ssend(i.Process, i.To) }, nil
+}
+
+func (rig) Properties() (always, eventually []string) {
+	return []string{Duplication, NoCreation, Cancel, Asynchronous, Silent}, []string{Delivery, Bounded}
+}
+
+func (r rig) Violations() []sim.Violation {
+	if r.property == "" {
+		return nil
+	}
+	return []sim.Violation{{Property: r.property, Detail: r.detail}}
+}
+
+func (r rig) Owed() []sim.Violation {
+	trial := rig{&cluster{world: r.world}} // Its failure does not count.
+	for _, m := range r.order {
+		trial.demand(m)
+	}
+	return trial.Violations()
+}
+
+// data and receipt are packets with a text for traces.
+type (
+	data    retransmit.Packet
+	receipt retransmit.Packet
+)
+
+func (d data) String() string    { return fmt.Sprintf("DATA(%s #%d)", shortName(d.Body), d.Seq) }
+func (r receipt) String() string { return fmt.Sprintf("ack(#%d)", r.Ack) }
+
+func shortName(m process.Message) string {
+	name, _, _ := strings.Cut(fmt.Sprint(m), " ")
+	return name
+}
+
+// labelled wraps each packet. The simulator then does not interpret its numbers.
+type labelled struct{ process.Net[retransmit.Packet] }
+
+func (l labelled) Send(to process.ID, packet retransmit.Packet) {
+	var body process.Message = data(packet)
+	if packet.Body == nil {
+		body = receipt(packet)
+	}
+	l.Net.Send(to, retransmit.Packet{Body: body})
+}
+
+// shown unwraps packets, and writes deliveries into the trace.
+type shown struct {
+	Links
+	world   *sim.World
+	self    process.ID
+	rejects bool
+}
+
+func (s *shown) Receive(from process.ID, packet retransmit.Packet) {
+	switch body := packet.Body.(type) {
+	case data:
+		s.Links.Receive(from, retransmit.Packet(body))
+	case receipt:
+		s.Links.Receive(from, retransmit.Packet(body))
+	}
+}
+
+func (s *shown) Deliver(receive func(process.ID, process.Message) bool, restarted func(process.ID)) {
+	s.Links.Deliver(func(from process.ID, m process.Message) bool {
+		w, name := s.world, shortName(m)
+		if s.rejects {
+			s.rejects = false
+			w.Trace.Event(w.Now(), sim.TraceEvent{Event: "hand", Text: s.self.String() + " rejects " + name})
+			return false
+		}
+		w.Trace.Event(w.Now(), sim.TraceEvent{Event: "deliver", Process: s.self, Text: strconv.Quote(name)})
+		return receive(from, m)
+	}, restarted)
+}
