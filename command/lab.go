@@ -3,18 +3,111 @@
 package command
 
 import (
+	"time"
+
 	"github.com/spf13/cobra"
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/labcmd"
 )
 
-func newLabCommand(cli.Program) *cobra.Command {
-	return &cobra.Command{
-		Use:     "lab",
-		Short:   "Write a part of Paxos yourself, and have it judged or graded",
-		Example: `  paxon lab`,
-		Args:    noArguments,
-		RunE:    func(c *cobra.Command, _ []string) error { return labcmd.List(c.OutOrStdout()) },
+func newLabCommand(p cli.Program) *cobra.Command {
+	c := &cobra.Command{
+		Use:   "lab",
+		Short: "Write a part of Paxos yourself, and have it judged or graded",
+		Long: `In a lab you write a part of Paxos, or break one. The part's conformance suite
+judges your work. Without a command, this lists the labs. The labs need Go.`,
+		Example: `  paxon lab
+  paxon lab start 2 ~/lab2
+  paxon lab check --watch ~/lab2
+  paxon lab grade --key SECRET --out grades.csv submissions/*`,
+		Args: noArguments,
+		RunE: func(c *cobra.Command, _ []string) error { return labcmd.List(c.OutOrStdout()) },
 	}
+	c.AddCommand(newLabStartCommand(p), newLabCheckCommand(), newLabGradeCommand())
+	return c
+}
+
+func newLabStartCommand(p cli.Program) *cobra.Command {
+	return &cobra.Command{
+		Use:   "start NUMBER DIR",
+		Short: "Make a folder with the task and the skeleton of a lab",
+		Long: `This command makes a Go module in a new or empty folder. The module has the task
+with its figure, a part that lacks its hard lines, and a test.`,
+		Example: `  paxon lab start 2 ~/lab2`,
+		RunE: func(c *cobra.Command, args []string) error {
+			if len(args) != 2 {
+				return cli.Usagef("arguments %q: expected the number of a lab and a folder", args)
+			}
+			return labcmd.Start(c.Context(), p, args[0], args[1], c.OutOrStdout())
+		},
+	}
+}
+
+func newLabCheckCommand() *cobra.Command {
+	o := labcmd.Check{Dir: "."}
+	c := &cobra.Command{
+		Use:   "check [DIR]",
+		Short: "Judge your work, and show where it differs from a sound part",
+		Long: `This command checks the laws of parts, and then runs the conformance suite. After
+a failure it prints the property, a short schedule, and the event at which your
+part differs from a sound one. It draws that event in DIR/verdict.svg.
+
+Exit status: 1 if the work does not pass. With --open or --watch, the command
+serves the page on 127.0.0.1 until Ctrl-C.`,
+		Example: `  paxon lab check
+  paxon lab check --hint
+  paxon lab check --watch ~/lab2`,
+		RunE: func(c *cobra.Command, args []string) error {
+			if len(args) > 1 {
+				return cli.Usagef("arguments %q: expected at most one folder", args)
+			}
+			if len(args) == 1 {
+				o.Dir = args[0]
+			}
+			return o.Run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
+		},
+	}
+	f := c.Flags()
+	f.BoolVar(&o.Hint, "hint", false, "show one more hint; hints are counted, and cost no points")
+	f.BoolVar(&o.Open, "open", false, "open the verdict on the teaching page")
+	f.BoolVar(&o.Watch, "watch", false, "open the page, and judge again after each save")
+	f.StringVar(&o.Out, "out", "", "write the page with the verdict to `FOLDER`, where it works offline")
+	f.BoolVar(&o.NoBrowser, "no-browser", false, "print the address of the page, and open no browser")
+	f.IntVar(&o.Port, "port", 0, "port of the page; 0 for any free one")
+	addLabLimits(c, &o.Limits)
+	return c
+}
+
+func newLabGradeCommand() *cobra.Command {
+	var o labcmd.Grade
+	c := &cobra.Command{
+		Use:   "grade --key SECRET SUBMISSION...",
+		Short: "Give points to the submissions of a course",
+		Long: `This command grades submissions to one lab, and writes a CSV with points for each
+property. A submission is a folder or a single file. Only the learner's part
+counts, and not its go.mod or its tests. The same key gives the same grades.
+
+Submissions are programs: run this command in a container without a network.`,
+		Example: `  paxon lab grade --key SECRET --out grades.csv submissions/*
+  paxon lab grade --key SECRET --lab 2 --tests hidden --json submissions/ada`,
+		RunE: func(c *cobra.Command, args []string) error {
+			o.Submissions = args
+			return o.Run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
+		},
+	}
+	f := c.Flags()
+	f.StringVar(&o.Key, "key", "", "the `SECRET` from which the seeds of the random runs follow")
+	f.StringVar(&o.Out, "out", "", "write the CSV to `FILE`, and print a summary")
+	f.BoolVar(&o.JSON, "json", false, "print one JSON object for each submission")
+	f.StringVar(&o.Lab, "lab", "", "`NUMBER` of the lab; by default that of the submissions")
+	f.StringVar(&o.Tests, "tests", "", "also run the Go tests in `FOLDER` on each part")
+	f.IntVar(&o.TestPoints, "test-points", 10, "points for each of these tests")
+	addLabLimits(c, &o.Limits)
+	return c
+}
+
+func addLabLimits(c *cobra.Command, l *labcmd.Limits) {
+	c.Flags().DurationVar(&l.Timeout, "timeout", 2*time.Minute, "limit of time for the suites of one part")
+	c.Flags().Uint64Var(&l.Memory, "memory", 1024, "limit of memory for one part, in MiB")
 }

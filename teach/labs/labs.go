@@ -14,8 +14,9 @@ type Lab struct {
 	teach.Lab
 	// File is the file that the learner edits.
 	File string
-	// Exports are the functions of the learner's package, as the lab's function in package judge takes them.
-	Exports []string
+
+	// exports are the functions of the learner's package, as the lab's function in package judge takes them.
+	exports []string
 }
 
 // Target is the run that the adversary of lab 6 begins with.
@@ -53,6 +54,11 @@ func Listed() (listed []teach.Lab) {
 
 // Package is the name of the learner's package, and the path of its module.
 func (l Lab) Package() string { return fmt.Sprint("lab", l.Number) }
+
+// Exam is the Go expression that makes the lab's judge.Exam from the learner's package of a name.
+func (l Lab) Exam(pkg string) string {
+	return fmt.Sprintf("judge.Lab%d(%s.%s)", l.Number, pkg, strings.Join(l.exports, ", "+pkg+"."))
+}
 
 // String is the heading of the lab.
 func (l Lab) String() string { return fmt.Sprintf("Lab %d: %s", l.Number, l.Title) }

@@ -1,0 +1,139 @@
+package labcmd
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+
+	"paxon/command/internal/cli"
+	"paxon/teach"
+	"paxon/teach/labs"
+	"paxon/teach/labs/judge"
+	"paxon/teach/page"
+)
+
+// Check is the options of paxon lab check.
+type Check struct {
+	Limits
+	Dir, Out                     string
+	Hint, Open, Watch, NoBrowser bool
+	Port                         int
+}
+
+// checking is a run of paxon lab check.
+type checking struct {
+	Check
+	lab        labs.Lab
+	module     files
+	out, notes io.Writer
+	engine     page.Engine // The last one that was built.
+
+	mutex sync.Mutex // For the hints, and for their file.
+	hints []string   // Of the last verdict.
+}
+
+func (o Check) serves() bool { return o.Open || o.Watch }
+func (o Check) paged() bool  { return o.serves() || o.Out != "" }
+
+func (o Check) check() error {
+	switch info, err := os.Stat(o.Dir); {
+	case err != nil || !info.IsDir():
+		return cli.Usagef("%s is no folder: expected one of paxon lab start", o.Dir)
+	case o.Port < 0 || o.Port > 65535:
+		return cli.Usagef("--port %d: expected 1 to 65535, or 0 for any free one", o.Port)
+	case !o.serves() && (o.Port != 0 || o.NoBrowser):
+		return cli.Usagef("--port or --no-browser without a page: expected --open or --watch as well")
+	}
+	if err := page.CheckFolder(o.Out); o.Out != "" && err != nil {
+		return cli.Usagef("--out: %v", err)
+	}
+	return o.Limits.check()
+}
+
+// Run judges the work in a folder. If it serves the page, it returns nil when the context ends.
+func (o Check) Run(ctx context.Context, out, notes io.Writer) error {
+	if err := o.check(); err != nil {
+		return err
+	}
+	c := &checking{Check: o, out: out, notes: notes}
+	s, err := readSubmission(o.Dir)
+	if err == nil {
+		c.lab, err = s.lab()
+	}
+	if err != nil {
+		return &cli.UsageError{Err: err}
+	}
+	if c.module, err = moduleOf(ctx, c.lab); err != nil {
+		return err
+	}
+	site, err := c.round(ctx, snapshot{submission: s})
+	switch {
+	case err != nil:
+		return err
+	case o.serves():
+		return c.serve(ctx, site, snapshot{submission: s})
+	case !site.Content.Verdict.Passed:
+		return &cli.EndedError{Status: 1}
+	}
+	return nil
+}
+
+// round judges one state of the folder, and reports the verdict. The site has an engine if a page is wanted.
+func (c *checking) round(ctx context.Context, s snapshot) (site page.Site, err error) {
+	describe, stop := spin(c.notes)
+	r, err := c.judge(ctx, s, describe)
+	if err == nil && c.paged() && c.engine.Wasm == nil {
+		describe("the page")
+		c.engine, err = page.Standard(ctx)
+	}
+	if stop(); err != nil {
+		return site, err
+	}
+	site = page.Site{Engine: c.engine, Content: teach.Content{Labs: labs.Listed(), Verdict: &r.Verdict}}
+	if err := c.report(r); err != nil || c.Out == "" {
+		return site, err
+	}
+	if err := site.Write(c.Out); err != nil {
+		return site, err
+	}
+	_, err = fmt.Fprintf(c.out, "Page: %s/index.html\n", c.Out)
+	return site, err
+}
+
+func (c *checking) judge(ctx context.Context, s snapshot, describe func(step string)) (r judge.Result, err error) {
+	switch {
+	case s.problem != "":
+		return judge.Refused(c.lab.Number, "Your files cannot be read.", s.problem), nil
+	case c.lab.Link != "":
+		return judge.Lab6(s.schedule), nil
+	}
+	w, err := newWorkspace(c.lab, c.Limits, c.module, s.sources)
+	if err != nil {
+		return r, err
+	}
+	defer w.remove()
+	var engine page.Engine
+	var browser errgroup.Group
+	if c.paged() {
+		browser.Go(func() (err error) {
+			engine, err = page.Build(ctx, w.dir, "./browser")
+			return err
+		})
+	}
+	describe("the compiler and the laws")
+	refused, err := w.admit(ctx)
+	if refused != nil {
+		r = *refused
+	} else if err == nil {
+		r, err = w.judge(ctx, judge.Options{Progress: describe})
+	}
+	describe("the page")
+	if unbuilt := browser.Wait(); err == nil && r.Verdict.Link != "" { // Any other part might hang the page.
+		c.engine, err = engine, unbuilt
+	}
+	return r, err
+}

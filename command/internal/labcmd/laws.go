@@ -1,0 +1,48 @@
+package labcmd
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"golang.org/x/tools/go/analysis"
+	"golang.org/x/tools/go/analysis/checker"
+	"golang.org/x/tools/go/packages"
+
+	"paxon/internal/laws"
+)
+
+// brokenLaws has a line for each place at which the part breaks a law. The part must compile.
+func (w *workspace) brokenLaws(ctx context.Context) (string, error) {
+	loaded, err := packages.Load(&packages.Config{
+		Context: ctx, Mode: packages.LoadSyntax, Dir: w.dir, Env: goEnvironment(w.dir), BuildFlags: buildFlags(),
+	}, ".")
+	if err != nil {
+		return "", fmt.Errorf("check the laws: %w", cmp.Or(ctx.Err(), err))
+	}
+	graph, err := checker.Analyze([]*analysis.Analyzer{laws.Analyzer, laws.Learner}, loaded, nil)
+	if err != nil {
+		return "", fmt.Errorf("check the laws: %w", err)
+	}
+	var found []analysis.Diagnostic
+	for _, action := range graph.Roots {
+		if action.Err != nil {
+			return "", fmt.Errorf("check the laws: %w %v; build this program with the installed Go",
+				action.Err, action.Package.Errors)
+		}
+		found = append(found, action.Diagnostics...)
+	}
+	fset := loaded[0].Fset
+	slices.SortStableFunc(found, func(a, b analysis.Diagnostic) int {
+		return cmp.Or(cmp.Compare(fset.File(a.Pos).Name(), fset.File(b.Pos).Name()), cmp.Compare(a.Pos, b.Pos))
+	})
+	var lines []string
+	for _, d := range found {
+		at := fset.Position(d.Pos)
+		lines = append(lines, fmt.Sprintf("%s:%d:%d: %s", filepath.Base(at.Filename), at.Line, at.Column, d.Message))
+	}
+	return strings.Join(lines, "\n"), nil
+}

@@ -1,0 +1,95 @@
+package labcmd
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/jedib0t/go-pretty/v6/text"
+	"github.com/schollz/progressbar/v3"
+
+	"paxon/command/internal/cli"
+	"paxon/teach/labs/judge"
+)
+
+// report prints a verdict, and writes its pictures.
+func (c *checking) report(r judge.Result) error {
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
+	v := r.Verdict
+	if c.hints = v.Hints; c.Hint {
+		c.Hint = false // Later saves open no further one.
+		if err := openHint(c.Dir, v.Hints, shownHints(c.Dir, v.Hints)+1); err != nil {
+			return fmt.Errorf("count the hint: %w", err)
+		}
+	}
+	var b strings.Builder
+	fmt.Fprintf(&b, "%s\n", v.Title)
+	for paragraph := range strings.SplitSeq(strings.TrimSpace(v.Text+"\n\n"+v.Question), "\n\n") {
+		b.WriteString("\n")
+		for line := range strings.Lines(text.WrapSoft(plain(paragraph), 80)) {
+			fmt.Fprintln(&b, strings.TrimSpace(line))
+		}
+	}
+	if v.Output != "" {
+		fmt.Fprintf(&b, "\n%s\n", v.Output)
+	}
+	if len(r.Steps) > 0 {
+		fmt.Fprintf(&b, "\nThe schedule:\n  %s\n\n", strings.Join(r.Steps, "\n  "))
+	} else if len(v.Hints) > 0 {
+		b.WriteString("\n")
+	}
+	shown := shownHints(c.Dir, v.Hints)
+	for n, hint := range v.Hints[:shown] {
+		fmt.Fprintf(&b, "Hint %d of %d: %s\n", n+1, len(v.Hints), hint)
+	}
+	if shown < len(v.Hints) {
+		fmt.Fprintf(&b, "--hint shows hint %d of %d.\n", shown+1, len(v.Hints))
+	}
+	drawn := errors.Join(c.picture(&b, "verdict.svg", r.Picture), c.picture(&b, "violation.svg", r.Ending))
+	_, err := io.WriteString(c.out, b.String())
+	return errors.Join(err, drawn)
+}
+
+// picture writes a picture and names it. An empty one removes that of an earlier verdict.
+func (c *checking) picture(b *strings.Builder, name, svg string) error {
+	path := filepath.Join(c.Dir, name)
+	if svg == "" {
+		if err := os.Remove(path); !errors.Is(err, os.ErrNotExist) {
+			return err
+		}
+		return nil
+	}
+	if err := writeText(path, svg); err != nil {
+		return err
+	}
+	fmt.Fprintf(b, "Picture: %s\n", path)
+	return nil
+}
+
+// spin shows the present step on a terminal, until stop.
+func spin(notes io.Writer) (describe func(step string), stop func()) {
+	bar := cli.NewBar(notes, -1, progressbar.OptionSetSpinnerChangeInterval(0))
+	stopping := make(chan struct{})
+	go func() {
+		for ticks := time.Tick(100 * time.Millisecond); ; {
+			select {
+			case <-ticks:
+				bar.Turn()
+			case <-stopping:
+				return
+			}
+		}
+	}()
+	return func(step string) { bar.Describe("%s", step) }, func() {
+		stopping <- struct{}{}
+		bar.Clear()
+	}
+}
+
+// plain removes the marks for code and emphasis.
+func plain(marked string) string { return strings.NewReplacer("`", "", "*", "").Replace(marked) }

@@ -1,0 +1,111 @@
+package labcmd
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"go/parser"
+	"go/token"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"paxon/internal/text"
+	"paxon/teach/labs"
+)
+
+// mostBytes is the size of all files of one answer.
+const mostBytes = 4 << 20
+
+// submission is a learner's own work.
+type submission struct {
+	sources  files  // The Go files without the tests.
+	schedule string // The link or the schedule of a lab without code.
+}
+
+func isSource(name string) bool {
+	return strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go")
+}
+
+// readSubmission reads a folder, or a single file.
+func readSubmission(path string) (s submission, err error) {
+	info, err := os.Stat(path)
+	if err != nil {
+		return s, err
+	}
+	if !info.IsDir() {
+		content, err := readText(path, mostBytes)
+		if strings.HasSuffix(path, ".go") {
+			return submission{sources: files{"part.go": content}}, err
+		}
+		return submission{schedule: string(content)}, err
+	}
+	if s.sources, err = readFolder(path, isSource); err != nil || len(s.sources) > 0 {
+		return s, err
+	}
+	for _, name := range []string{"schedule.json", "link.txt"} {
+		if content, err := readText(filepath.Join(path, name), mostBytes); !errors.Is(err, os.ErrNotExist) {
+			return submission{schedule: string(content)}, err
+		}
+	}
+	return s, fmt.Errorf("%s has no Go file, link.txt or schedule.json: expected a folder of paxon lab start", path)
+}
+
+// readFolder reads the wanted files at the top of a folder. It leaves out those that Go ignores.
+func readFolder(dir string, wanted func(name string) bool) (files, error) {
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return nil, err
+	}
+	found, left := files{}, mostBytes
+	for _, e := range entries {
+		if name := e.Name(); wanted(name) && name[0] != '.' && name[0] != '_' {
+			if found[name], err = readText(filepath.Join(dir, name), left); err != nil {
+				return nil, err
+			}
+			left -= len(found[name])
+		}
+	}
+	return found, nil
+}
+
+// readText reads a file as UTF-8. It refuses a symbolic link, which could lead to another submission.
+func readText(path string, most int) ([]byte, error) {
+	info, err := os.Lstat(path)
+	switch {
+	case err != nil:
+		return nil, err
+	case !info.Mode().IsRegular():
+		return nil, fmt.Errorf("%s is a link, a folder or a device: expected a plain file", path)
+	case info.Size() > int64(most):
+		return nil, fmt.Errorf("%s has %d bytes: expected at most %d in all files", path, info.Size(), mostBytes)
+	}
+	raw, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	content, err := text.Read(bytes.NewReader(raw))
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return []byte(content), nil
+}
+
+// lab tells the lab by the name of the package.
+func (s submission) lab() (labs.Lab, error) {
+	var packages []string
+	for _, name := range slices.Sorted(maps.Keys(s.sources)) {
+		if f, err := parser.ParseFile(token.NewFileSet(), name, s.sources[name], parser.PackageClauseOnly); err == nil {
+			packages = append(packages, f.Name.Name)
+		}
+	}
+	for _, l := range labs.All() {
+		if l.Link != "" && len(s.sources) == 0 || l.Link == "" && slices.Contains(packages, l.Package()) {
+			return l, nil
+		}
+	}
+	return labs.Lab{}, fmt.Errorf("the Go files have the packages %q: expected that of a lab, such as lab2",
+		slices.Compact(packages))
+}

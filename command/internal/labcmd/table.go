@@ -1,0 +1,111 @@
+package labcmd
+
+import (
+	"encoding/csv"
+	"encoding/json"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"text/tabwriter"
+	"unicode"
+
+	"paxon/teach/labs"
+	"paxon/teach/labs/judge"
+)
+
+// row is the grade of a submission.
+type row struct {
+	Submission string       `json:"submission"`
+	Lab        int          `json:"lab"`
+	Points     int          `json:"score"`
+	Most       int          `json:"max_score"`
+	Marks      []judge.Mark `json:"tests"`
+	Hints      int          `json:"hints"`
+	// Interventions and Rank are those of a successful adversary.
+	Interventions int    `json:"interventions,omitempty"`
+	Rank          int    `json:"rank,omitempty"`
+	Note          string `json:"output"`
+}
+
+// rank puts the shortest schedule first. Equal lengths share a rank.
+func rank(rows []row) {
+	for n, r := range rows {
+		rows[n].Rank = min(1, r.Interventions)
+		for _, other := range rows {
+			if 0 < other.Interventions && other.Interventions < r.Interventions {
+				rows[n].Rank++
+			}
+		}
+	}
+}
+
+// cells are the headings and the cells of a row.
+func (r row) cells() (headings, cells []string) {
+	add := func(heading, cell string) { headings, cells = append(headings, heading), append(cells, cell) }
+	add("submission", inert(r.Submission))
+	add("lab", strconv.Itoa(r.Lab))
+	add("points", strconv.Itoa(r.Points))
+	add("of", strconv.Itoa(r.Most))
+	for _, m := range r.Marks {
+		add(fmt.Sprintf("%s (%d)", m.Name, m.Most), strconv.Itoa(m.Points))
+	}
+	if labs.All()[r.Lab-1].Link != "" { // An empty cell sorts last, and a zero first.
+		add("interventions", strings.TrimPrefix(strconv.Itoa(r.Interventions), "0"))
+		add("rank", strings.TrimPrefix(strconv.Itoa(r.Rank), "0"))
+	}
+	add("hints", strconv.Itoa(r.Hints))
+	add("note", inert(r.Note))
+	return headings, cells
+}
+
+// inert keeps a spreadsheet from taking a learner's text for a formula. Some split cells at semicolons.
+func inert(cell string) string {
+	parts := strings.Split(printable(cell), ";")
+	for n, part := range parts {
+		if strings.IndexAny(strings.TrimLeft(part, ` "`), "=+-@") == 0 {
+			parts[n] = "'" + part
+		}
+	}
+	return strings.Join(parts, ";")
+}
+
+func printable(s string) string {
+	return strings.Map(func(r rune) rune {
+		if !unicode.IsPrint(r) {
+			return ' '
+		}
+		return r
+	}, s)
+}
+
+func writeCSV(out io.Writer, rows []row) error {
+	headings, _ := rows[0].cells()
+	records := [][]string{headings}
+	for _, r := range rows {
+		_, cells := r.cells()
+		records = append(records, cells)
+	}
+	return csv.NewWriter(out).WriteAll(records)
+}
+
+// writeJSON writes one object a line. So the output for one submission is one JSON document.
+func writeJSON(out io.Writer, rows []row) error {
+	for _, r := range rows {
+		if err := json.NewEncoder(out).Encode(r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func writeSummary(out io.Writer, rows []row) error {
+	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	for _, r := range rows {
+		line := fmt.Sprintf("%s\t%3d of %d  %s", printable(r.Submission), r.Points, r.Most, printable(r.Note))
+		if _, err := fmt.Fprintln(table, strings.TrimSpace(line)); err != nil {
+			return err
+		}
+	}
+	return table.Flush()
+}

@@ -1,0 +1,162 @@
+package labcmd
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"paxon/command/internal/cli"
+	"paxon/teach/labs"
+	"paxon/teach/labs/judge"
+)
+
+// Limits bound the judging of one part.
+type Limits struct {
+	Timeout time.Duration
+	Memory  uint64 // In MiB.
+}
+
+func (l Limits) check() error {
+	const least, most = 64, 1 << 20
+	if l.Memory < least || l.Memory > most {
+		return cli.Usagef("--memory %d: expected %d to %d, in MiB", l.Memory, least, most)
+	}
+	return cli.CheckPositive("--timeout", l.Timeout)
+}
+
+// The two programs around a learner's package. Their gaps take its path and its exam.
+const (
+	judgeSource = `package main
+
+import (
+	part %q
+
+	"paxon/teach/labs/judge"
+)
+
+func main() { judge.Main(func() *judge.Exam { return %s }) }
+`
+	browserSource = `package main
+
+import (
+	part %q
+
+	"paxon/teach/labs/judge"
+	"paxon/teach/wasm"
+)
+
+func main() { wasm.Serve(%s.Library()) }
+`
+)
+
+// workspace is a temporary module with a learner's part.
+type workspace struct {
+	lab    labs.Lab
+	limits Limits
+	dir    string
+}
+
+func newWorkspace(l labs.Lab, limits Limits, module, sources files) (*workspace, error) {
+	dir, err := os.MkdirTemp("", "paxon-lab-")
+	if err == nil {
+		dir, err = filepath.Abs(dir)
+	}
+	if err != nil {
+		return nil, err
+	}
+	w := &workspace{l, limits, dir}
+	programs := files{
+		"judge/main.go":   fmt.Appendf(nil, judgeSource, l.Package(), l.Exam("part")),
+		"browser/main.go": fmt.Appendf(nil, browserSource, l.Package(), l.Exam("part")),
+	}
+	if err := cmp.Or(module.write(dir), sources.write(dir), programs.write(dir)); err != nil {
+		w.remove()
+		return nil, err
+	}
+	return w, nil
+}
+
+func (w *workspace) remove() { _ = os.RemoveAll(w.dir) } // A temporary file that stays changes no verdict.
+
+// buildFlags make the results in Go's cache independent of the workspace.
+func buildFlags() []string { return []string{"-trimpath", "-buildvcs=false", "-mod=readonly"} }
+
+// compile runs go build or go test. The complaints are empty after a success.
+func (w *workspace) compile(ctx context.Context, verb string, args ...string) (complaints string, err error) {
+	var said head
+	c := goCommand(ctx, w.dir, slices.Concat([]string{verb, "-ldflags=-s -w"}, buildFlags(), args)...)
+	c.Stderr = &said
+	err = c.Run()
+	switch _, ended := errors.AsType[*exec.ExitError](err); {
+	case err == nil || ctx.Err() != nil:
+		return "", ctx.Err()
+	case !ended:
+		return "", fmt.Errorf("%w: a lab needs Go; install it from https://go.dev/dl", err)
+	}
+	lines := slices.DeleteFunc(strings.Split(strings.TrimSpace(string(said)), "\n"), func(line string) bool {
+		return strings.HasPrefix(line, "# ")
+	})
+	return cmp.Or(strings.ReplaceAll(strings.Join(lines, "\n"), w.dir, "."), err.Error()), nil
+}
+
+// admit builds the judge, and checks the laws. It returns a verdict if the part must not run.
+func (w *workspace) admit(ctx context.Context) (*judge.Result, error) {
+	text := "Your part does not compile."
+	complaints, err := w.compile(ctx, "build", "-o", "judge/program", "./judge")
+	switch {
+	case strings.HasPrefix(complaints, "judge/main.go"):
+		text = "The judge cannot call your part. Keep the exported names and types of the skeleton."
+	case complaints == "" && err == nil:
+		text = "Your part breaks a law of parts."
+		complaints, err = w.brokenLaws(ctx)
+	}
+	if complaints == "" {
+		return nil, err
+	}
+	return new(judge.Refused(w.lab.Number, text, complaints)), nil
+}
+
+// judge runs the program that admit has built.
+func (w *workspace) judge(ctx context.Context, o judge.Options) (judge.Result, error) {
+	limited, cancel := context.WithTimeout(ctx, w.limits.Timeout)
+	defer cancel()
+	request, _ := json.Marshal(judge.Request{Options: o, Memory: w.limits.Memory << 20}) // It has plain values.
+	var said head
+	c := command(limited, w.dir, "judge/program")
+	c.Stdin, c.Stderr, c.Env = bytes.NewReader(request), &said, []string{}
+	out, err := c.StdoutPipe()
+	if err == nil {
+		err = c.Start()
+	}
+	if err != nil && limited.Err() == nil {
+		return judge.Result{}, fmt.Errorf("start the judge: %w; TMPDIR must allow programs", err)
+	}
+	var reply judge.Reply
+	for replies := json.NewDecoder(out); replies.Decode(&reply) == nil && reply.Result == nil; {
+		o.Progress(reply.Step)
+	}
+	switch err := c.Wait(); {
+	case ctx.Err() != nil:
+		return judge.Result{}, ctx.Err()
+	case reply.Result != nil:
+		return *reply.Result, nil
+	case limited.Err() != nil:
+		return w.late(), nil
+	default:
+		return judge.Stopped(w.lab.Number, cmp.Or(string(said), fmt.Sprint(err))), nil
+	}
+}
+
+func (w *workspace) late() judge.Result {
+	return judge.Refused(w.lab.Number, fmt.Sprintf("Your part has not finished within %v. "+
+		"Look for work that never ends, or raise `--timeout`.", w.limits.Timeout), "")
+}

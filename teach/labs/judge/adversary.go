@@ -1,0 +1,99 @@
+package judge
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"paxon/seasons"
+	"paxon/sim"
+	"paxon/teach"
+	"paxon/teach/labs"
+)
+
+// par is the number of interventions of the shortest known answer to lab 6.
+const par = 5
+
+// Lab6 judges an adversary's schedule. The answer is a link, or the text of a schedule.json. The links of the
+// verdict need only the zero teach.Library.
+func Lab6(answer string) Result {
+	u, s, err := readAnswer(answer)
+	if err != nil {
+		return Result{Failed: []string{breaks}, Verdict: teach.Verdict{
+			Title: title(6, "not passed"), Text: "The answer is no run of this lab.", Output: err.Error(),
+			Link: labs.Target,
+		}}
+	}
+	disagrees := func(p *played) bool {
+		return slices.ContainsFunc(p.Fallen(), func(f sim.Property) bool { return f.Property == sim.ConsensusAgreement })
+	}
+	yours := playWhile(u, s, func(p *played) bool {
+		return !disagrees(p) && (p.Events() < s.Events || len(p.Plans()) > 0)
+	})
+	yours.Forget()
+	v := &evidence{yours: yours, sound: yours.beside(sim.Subject{Variant: seasons.Paxos()})}
+	if !disagrees(yours) {
+		v.difference = harmless(yours)
+		r := v.result(title(6, "not passed"), "Agreement still holds. *"+promise(sim.ConsensusAgreement)+"*")
+		r.Failed = []string{breaks}
+		return r
+	}
+	v.difference = differs(yours.Events(), "Two values are decided.", "")
+	r := v.result(title(6, "passed"), fmt.Sprintf("Your schedule has %s. The shortest known one has %d.",
+		counted(len(yours.Done()), "intervention"), par))
+	r.Verdict.Passed = true
+	return r
+}
+
+// readAnswer takes only the interventions of an answer, and its length. All else is as in labs.Target.
+func readAnswer(answer string) (u sim.Subject, s sim.Schedule, err error) {
+	var link teach.Link
+	if strings.HasPrefix(strings.TrimSpace(answer), "{") {
+		link.Schedule, err = sim.ReadSchedule(strings.NewReader(answer))
+	} else {
+		link, err = teach.ParseLink(answer)
+	}
+	target, unknown := teach.ParseLink(labs.Target)
+	if err = cmp.Or(err, unknown); err != nil {
+		return u, s, err
+	}
+	setting := func(s sim.Schedule) string {
+		return fmt.Sprintf("%q with %d processes at the level %q", s.Variant, s.Processes, s.Level)
+	}
+	if s = target.Schedule; setting(link.Schedule) != setting(s) {
+		return u, s, fmt.Errorf("a run of %s: expected %s; begin with the link #%s",
+			setting(link.Schedule), setting(s), labs.Target)
+	}
+	s.Interventions, s.Events = link.Schedule.Interventions, link.Schedule.Events
+	u, err = teach.Library{}.Subject(s.Variant)
+	return u, s, cmp.Or(err, s.Valid())
+}
+
+// harmless says how far a schedule has come.
+func harmless(yours *played) *difference {
+	values := map[string]bool{}
+	for _, i := range yours.Done() {
+		if i.Act == sim.ActCall {
+			values[i.Payload] = true
+		}
+	}
+	recoveries := yours.where("start", func(l line) bool { return l.Incarnation > 1 })
+	switch d := differInCopies(yours, nil); {
+	case len(values) < 2:
+		return differs(yours.Events(), "The run proposes fewer than two different values.",
+			"Where would a second decision come from?", "Tap a process to propose.")
+	case len(recoveries) == 0:
+		return differs(yours.Events(), "No process recovers, so no promise is lost.",
+			"When does this composition differ from a sound one?", "A crash alone only silences a copy.")
+	case d == nil:
+		l := recoveries[len(recoveries)-1]
+		return differs(l.number, l.Process.String()+" recovers, but then answers just as a sound copy does.",
+			"Which request would a lost promise have stopped?", "A promise stops only lower rounds.",
+			"An accepted value survives with its round, so the crash must come before that WRITE.")
+	default:
+		return differs(d.event, "A copy breaks its promise here, but the run ends without two different decisions.",
+			"What does each proposer still need for its decision?", "A single refusal aborts an operation.",
+			"Step to the end of the run before you copy its link.")
+	}
+}

@@ -1,0 +1,179 @@
+package judge
+
+import (
+	"fmt"
+	"runtime/debug"
+	"slices"
+	"sync/atomic"
+	"testing"
+
+	"paxon/conformance"
+	"paxon/sim"
+	"paxon/teach"
+	"paxon/teach/labs"
+	"paxon/teach/labs/kit"
+)
+
+// Exam is a lab with a learner's part.
+type Exam struct {
+	lab          int
+	yours, sound sim.Subject
+	begins       []sim.Schedule // Of the searches. Scenarios and scripts take the first.
+	scenarios    []scenario
+	suites       []suite
+	scripts      []string // Orders that provoke common mistakes.
+	differ       func(yours, sound *played) *difference
+	test         func(t *kit.T) // Of lab 7, which has none of the above.
+
+	pulse atomic.Uint64 // Counts the parts that were built. It stands still in an endless loop.
+}
+
+// scenario is orders of teach.Run, with semicolons between them. No property may fall in their run.
+type scenario struct {
+	orders string
+	// The demand of the task fails unless the run meets the condition. Both may be empty.
+	demand, condition string
+}
+
+// suite is a conformance suite with the part in it.
+type suite struct {
+	name        string
+	assumptions conformance.Assumptions // With the layers, the cheapest first.
+	check       func(a conformance.Assumptions) error
+}
+
+// Options are those of Exam.Judge.
+type Options struct {
+	// Grade runs all layers in spite of failures, and looks for no schedule.
+	Grade bool
+	// Seed is that of the first random run of each suite.
+	Seed uint64
+	// Progress hears the name of each step. It may be nil.
+	Progress func(step string) `json:"-"`
+}
+
+// Result is the judgement of a part.
+type Result struct {
+	Verdict teach.Verdict
+	// Failed lists the properties that do not hold, in the order in which they were found.
+	Failed []string
+	// Steps are the interventions of the verdict's schedule.
+	Steps []string
+	// Picture is the run at the event that differs, as SVG. Ending is the run at its violation. Both may be empty.
+	Picture, Ending string
+}
+
+// Library has the compositions that the links of a verdict name.
+func (e *Exam) Library() teach.Library {
+	if e.test != nil {
+		return gallery()
+	}
+	return teach.Library{Subjects: []sim.Subject{e.yours, e.sound}}
+}
+
+// Run fails a test with the verdict, unless the part passes.
+func (e *Exam) Run(t *testing.T) {
+	t.Helper()
+	if v := e.Judge(Options{}).Verdict; !v.Passed {
+		t.Errorf("%s\n%s\n%s\n%s", v.Title, v.Text, v.Question, v.Output)
+	}
+}
+
+// Judge judges the part. An endless loop of the part does not return: Main guards against that.
+func (e *Exam) Judge(o Options) Result {
+	if e.test != nil {
+		return e.judgeTest()
+	}
+	if o.Progress == nil {
+		o.Progress = func(string) {}
+	}
+	failures := e.playScenarios(o.Grade)
+	tried := fmt.Sprintf("The task: %s.", counted(len(e.scenarios), "scenario"))
+	for _, s := range e.suites {
+		var counts []string
+		for _, layer := range s.assumptions.Layers {
+			if len(failures) > 0 && (!o.Grade || worthless(propertiesOf(failures))) {
+				break
+			}
+			o.Progress(s.name + ", " + layer)
+			found, runs := s.run(layer, o)
+			if failures = append(failures, found...); runs > 0 {
+				counts = append(counts, countedIn(layer, runs))
+			}
+		}
+		tried += fmt.Sprintf("\n\n`%s`: %s.", s.name, listed(counts))
+	}
+	if len(failures) == 0 {
+		return Result{Verdict: teach.Verdict{
+			Title: title(e.lab, "passed"), Passed: true, Text: "All properties held in these runs.\n\n" + tried,
+			Link: teach.Fragment(teach.Link{Schedule: e.begins[0]}),
+		}}
+	}
+	r := e.unexplained(failures[0])
+	if !o.Grade {
+		o.Progress("a short schedule")
+		if shown := e.search(failures[0]); shown != nil {
+			r = e.explained(shown)
+		}
+	}
+	r.Failed = propertiesOf(failures)
+	return r
+}
+
+// scenarioLayer is the layer of the failures of scenarios. Their Replay is the orders.
+const scenarioLayer = "scenario"
+
+func (e *Exam) playScenarios(all bool) (failures []*conformance.Failure) {
+	for _, s := range e.scenarios {
+		fail := func(property, detail string) {
+			failures = append(failures,
+				&conformance.Failure{Property: property, Layer: scenarioLayer, Replay: s.orders, Detail: detail})
+		}
+		r := follow(e.yours, e.begins[0], s.orders)
+		for _, p := range r.Session().Fallen() {
+			fail(p.Property, p.Detail)
+		}
+		if err := s.met(r); err != nil {
+			fail(s.demand, err.Error())
+		}
+		if len(failures) > 0 && !all {
+			break
+		}
+	}
+	return failures
+}
+
+func (s scenario) met(r *teach.Run) error {
+	if s.demand == "" {
+		return nil
+	}
+	return r.Order("expect " + s.condition)
+}
+
+// run does one layer of the suite.
+func (s suite) run(layer string, o Options) (failures []*conformance.Failure, runs int) {
+	defer func() {
+		if p := recover(); p != nil {
+			detail := fmt.Sprintf("%v\n%s", p, ownFrames(string(debug.Stack())))
+			failures = []*conformance.Failure{{Property: sim.NoPanic, Layer: layer, Replay: s.name, Detail: detail}}
+		}
+	}()
+	a := s.assumptions
+	a.Layers, a.FirstSeed, a.Until = []string{layer}, o.Seed, endingLayers(o.Grade)
+	a.Tried = func(_ string, more int) { runs += more }
+	failures = conformance.Failures(s.check(a))
+	return failures, runs
+}
+
+func propertiesOf(failures []*conformance.Failure) (names []string) {
+	for _, f := range failures {
+		if !slices.Contains(names, f.Property) {
+			names = append(names, f.Property)
+		}
+	}
+	return names
+}
+
+func title(lab int, outcome string) string {
+	return fmt.Sprintf("%v — %s", labs.All()[lab-1], outcome)
+}

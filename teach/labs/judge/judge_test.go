@@ -1,0 +1,144 @@
+package judge_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/teach/labs"
+	"paxon/teach/labs/judge"
+)
+
+// judged is the output of testdata/main.go.txt.
+type judged struct {
+	judge.Result
+	At         string // The event of the verdict's link.
+	SoundFalls bool
+}
+
+// program has many parts, each in a package of its own.
+type program struct {
+	dir            string
+	imports, exams []string
+}
+
+func read(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(name)
+	require.NoError(t, err)
+	return string(text)
+}
+
+func (p *program) write(t *testing.T, name, text string) {
+	t.Helper()
+	name = filepath.Join(p.dir, name)
+	require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o700))
+	require.NoError(t, os.WriteFile(name, []byte(text), 0o600))
+}
+
+// add adds a part, and returns its number.
+func (p *program) add(t *testing.T, l labs.Lab, source string) int {
+	t.Helper()
+	name := fmt.Sprint("part", len(p.exams))
+	p.write(t, name+"/"+l.File, source)
+	p.imports = append(p.imports, fmt.Sprintf("%s %q", name, "lab/"+name))
+	p.exams = append(p.exams, l.Exam(name)+",")
+	return len(p.exams) - 1
+}
+
+func (p *program) build(t *testing.T) {
+	t.Helper()
+	clone, err := filepath.Abs("../../..")
+	require.NoError(t, err)
+	p.write(t, "go.sum", read(t, clone+"/go.sum"))
+	p.write(t, "go.mod", strings.Replace(read(t, clone+"/go.mod"),
+		"module paxon\n", "module lab\n\nrequire paxon v0.0.0\n\nreplace paxon => "+strconv.Quote(clone)+"\n", 1))
+	p.write(t, "main.go", strings.NewReplacer("// IMPORTS", strings.Join(p.imports, "\n"),
+		"// EXAMS", strings.Join(p.exams, "\n")).Replace(read(t, "testdata/main.go.txt")))
+	build := exec.CommandContext(t.Context(), "go", "build", "-o", "judge")
+	build.Dir, build.Env = p.dir, append(os.Environ(), "GOWORK=off")
+	out, err := build.CombinedOutput()
+	require.NoError(t, err, "%s", out)
+}
+
+func (p *program) judge(t *testing.T, part int) (j judged) {
+	t.Helper()
+	out, err := exec.CommandContext(t.Context(), filepath.Join(p.dir, "judge"), strconv.Itoa(part)).CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	require.NoError(t, json.Unmarshal(out, &j))
+	t.Log(j.Verdict.Text, j.Verdict.Question, j.Verdict.Output, j.Steps)
+	return j
+}
+
+func points(r judge.Result, lab int) (sum int) {
+	for _, m := range r.Marks(lab) {
+		sum += m.Points
+	}
+	return sum
+}
+
+func solution(t *testing.T, l labs.Lab) string {
+	t.Helper()
+	return read(t, filepath.Join("../testdata", l.Package(), l.File))
+}
+
+// TestAnswers judges the solution, the skeleton and the wrong answers of each lab that has code.
+func TestAnswers(t *testing.T) {
+	p := &program{dir: t.TempDir()}
+	run := func(l labs.Lab, name, source string, check func(t *testing.T, j judged)) {
+		t.Run(l.Package()+"/"+name, func(t *testing.T) {
+			part := p.add(t, l, source)
+			t.Parallel() // The test goes on after the build.
+			check(t, p.judge(t, part))
+		})
+	}
+	for _, l := range labs.All() {
+		if l.Link != "" {
+			continue
+		}
+		run(l, "solution", solution(t, l), func(t *testing.T, j judged) {
+			t.Helper()
+			assert.True(t, j.Verdict.Passed)
+			assert.Regexp(t, `[1-9]\d+ (random runs.* [1-9]\d+ schedules or states|runs with)`, j.Verdict.Text)
+			assert.Equal(t, 100, points(j.Result, l.Number))
+		})
+		files, err := l.Files()
+		require.NoError(t, err)
+		run(l, "skeleton", string(files[l.File]), func(t *testing.T, j judged) {
+			t.Helper()
+			assert.NotEmpty(t, j.Verdict.Hints)
+			assert.False(t, j.Counts())
+			assert.Zero(t, points(j.Result, l.Number))
+		})
+	}
+	for _, a := range wrong {
+		l := labs.All()[a.lab-1]
+		source := solution(t, l)
+		for n := 0; n < len(a.changes); n += 2 {
+			require.Equal(t, 1, strings.Count(source, a.changes[n]), "%s: %s", a.name, a.changes[n])
+			source = strings.Replace(source, a.changes[n], a.changes[n+1], 1)
+		}
+		run(l, a.name, source, a.check)
+	}
+	p.build(t)
+}
+
+func (a answer) check(t *testing.T, j judged) {
+	t.Helper()
+	assert.False(t, j.Verdict.Passed)
+	assert.Regexp(t, a.names, j.Verdict.Text+j.Verdict.Output)
+	assert.Regexp(t, a.at, j.At)
+	assert.False(t, j.SoundFalls)
+	assert.Regexp(t, `\?$`, j.Verdict.Question)
+	assert.NotEmpty(t, j.Verdict.Hints)
+	assert.Contains(t, j.Picture, "</svg>")
+	assert.Less(t, points(j.Result, a.lab), 100)
+}

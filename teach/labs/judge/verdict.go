@@ -1,0 +1,119 @@
+package judge
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"paxon/conformance"
+	"paxon/draw"
+	"paxon/sim"
+	"paxon/sim/tell"
+	"paxon/teach"
+)
+
+// unexplained is the verdict on a failure that only its suite can show.
+func (e *Exam) unexplained(f *conformance.Failure) Result {
+	return Result{Verdict: teach.Verdict{
+		Title:    title(e.lab, "not passed"),
+		Text:     broken(f.Property) + "\n\nThe suite has found this in a run that the page cannot play.",
+		Output:   f.Error(),
+		Question: "Which of your lines has produced the last event of the suite's report?",
+		Link:     teach.Fragment(teach.Link{Schedule: e.begins[0]}),
+	}}
+}
+
+func (e *Exam) explained(v *evidence) Result {
+	if v.difference == nil {
+		v.difference = differs(v.yours.Events(), "Your part has not kept this promise by the end of the run.",
+			"At which event does the run take another course than you expect?")
+	}
+	r := v.result(title(e.lab, "not passed"), broken(v.property))
+	if v.fell() && v.property != sim.NoPanic {
+		detail := v.yours.rounds.Short(tell.Pretty(v.fall().Detail))
+		r.Verdict.Text += fmt.Sprintf("\n\nThe result, in event %d: %s.", v.fall().Event, detail)
+		if !v.yours.Healed() && v.fall().Event > v.event {
+			r.Ending = v.yours.picture(v.fall().Event, promise(v.property))
+		}
+	}
+	return r
+}
+
+// result opens the runs at the difference. The lead is the first paragraph.
+func (v *evidence) result(title, lead string) Result {
+	say := v.yours.rounds.Short
+	r := Result{
+		Verdict: teach.Verdict{
+			Title: title, Question: say(v.question), Hints: v.hints, Output: v.yours.stack, Link: v.yours.link(v.event),
+			Text: fmt.Sprintf("%s\n\nEvent %d, at %v: %s", lead, v.event, v.yours.times[v.event], say(v.text)),
+		},
+		Steps:   v.yours.steps(),
+		Picture: v.yours.picture(v.event, say(v.text+" "+v.question)),
+	}
+	if v.sound != nil {
+		r.Verdict.Sound = v.sound.link(v.sound.near(v.yours, v.event))
+	}
+	return r
+}
+
+// picture is the slide of an event. It is empty if the run has nothing to draw.
+func (p *played) picture(event int, title string) string {
+	o := draw.DefaultOptions()
+	o.Title = title
+	shown := slices.DeleteFunc(slices.Clone(p.lines), func(l line) bool { return l.number > event })
+	for _, l := range shown { // The event itself must not be folded away.
+		if l.number == event && l.Event == "receive" && l.From == l.To {
+			o.Without = slices.DeleteFunc(o.Without, func(k draw.Kind) bool { return k == draw.Self })
+		}
+	}
+	o.Without = slices.DeleteFunc(o.Without, func(k draw.Kind) bool { return k == draw.Duplicates })
+	slide, _ := draw.Slide(func(yield func(sim.TraceEvent, error) bool) { // The text suffices after an error.
+		for n := 0; n < len(shown) && yield(shown[n].TraceEvent, nil); n++ {
+		}
+	}, o)
+	return string(slide)
+}
+
+func broken(property string) string {
+	return fmt.Sprintf("The property “%s” does not hold. *%s*", property, promise(property))
+}
+
+// listed joins words as in "p1, p2 and p3".
+func listed[T any](words []T) string {
+	var b strings.Builder
+	for n, word := range words {
+		switch {
+		case n == 0:
+		case n == len(words)-1:
+			b.WriteString(" and ")
+		default:
+			b.WriteString(", ")
+		}
+		fmt.Fprint(&b, word)
+	}
+	return b.String()
+}
+
+func counted(n int, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return fmt.Sprint(n, " ", noun)
+}
+
+// countedIn says how much a layer has tried.
+func countedIn(layer string, n int) string {
+	switch layer {
+	case conformance.Script:
+		return counted(n, "script")
+	case conformance.Persistence:
+		return counted(n, "crash point")
+	case conformance.Seeds:
+		return counted(n, "random run")
+	case conformance.Hygiene:
+		return counted(n, "hygiene run")
+	case conformance.Exhaustive:
+		return fmt.Sprint(n, " schedules or states")
+	}
+	return counted(n, "run") + " of the layer " + layer
+}

@@ -1,0 +1,9 @@
+// Package kit makes whole parts from the lines that a learner writes. It does the bookkeeping that a lab does
+// not teach. A learner's part uses its types, and the learner's test calls its functions.
+//
+//	labs 1 and 2   Net, Disk, Copy     InMemory, Durable
+//	lab 3          Outcome             Consensus
+//	lab 4          Wire, Link          Links
+//	lab 5          Beat, Detector      Omega, Leader
+//	lab 7          T, Run, End         Try
+package kit
