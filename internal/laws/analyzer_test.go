@@ -12,4 +12,5 @@ import (
 func TestGallery(t *testing.T) {
 	analysistest.Run(t, analysistest.TestData(), laws.Analyzer,
 		"imports", "loop", "order", "unread", "uses")
+	analysistest.Run(t, analysistest.TestData(), laws.Learner, "learner")
 }

@@ -2,7 +2,7 @@ package laws
 
 import (
 	"go/ast"
-	"go/types"
+	"go/token"
 	"path"
 	"slices"
 	"strings"
@@ -38,10 +38,12 @@ func runLearner(pass *analysis.Pass) (any, error) {
 					spec.Path.Value)
 			}
 		}
+		for _, decl := range file.Decls {
+			checkGlobal(pass, decl)
+		}
 		for node := range ast.Preorder(file) {
 			if id, is := node.(*ast.Ident); is {
 				checkBorrowed(pass, id)
-				checkGlobal(pass, id)
 			}
 		}
 	}
@@ -57,13 +59,30 @@ func checkBorrowed(pass *analysis.Pass, id *ast.Ident) {
 	}
 }
 
-func checkGlobal(pass *analysis.Pass, id *ast.Ident) {
-	defined := pass.TypesInfo.Defs[id]
-	if v, is := defined.(*types.Var); is && v.Kind() == types.PackageVar {
-		pass.Reportf(id.Pos(), "global variable %s: all processes would share it, even across crashes; "+
-			"use a field, a constant or a function", id.Name)
+func checkGlobal(pass *analysis.Pass, decl ast.Decl) {
+	if f, is := decl.(*ast.FuncDecl); is && f.Recv == nil && f.Name.Name == "init" {
+		pass.Reportf(f.Pos(), "init: a part begins in its constructor")
 	}
-	if isFunction(defined) && id.Name == "init" {
-		pass.Reportf(id.Pos(), "init: a part begins in its constructor")
+	variables, is := decl.(*ast.GenDecl)
+	if !is || variables.Tok != token.VAR {
+		return
 	}
+	for _, spec := range variables.Specs {
+		for _, id := range spec.(*ast.ValueSpec).Names {
+			if id.Name != "_" || calls(pass, spec) { // An assertion of an interface is harmless.
+				pass.Reportf(id.Pos(), "global variable %s: all processes would share it, "+
+					"even across crashes; use a field, a constant or a function", id.Name)
+			}
+		}
+	}
+}
+
+// calls says whether a declaration calls a function.
+func calls(pass *analysis.Pass, spec ast.Spec) bool {
+	for node := range ast.Preorder(spec) {
+		if call, is := node.(*ast.CallExpr); is && !pass.TypesInfo.Types[call.Fun].IsType() {
+			return true
+		}
+	}
+	return false
 }

@@ -103,7 +103,8 @@ func (r *rig) Prepare(i sim.Intervention) (func(), error) {
 	case !slices.Contains(r.Calls(), sim.Call{Name: i.Message}):
 		return nil, fmt.Errorf("the call %.20q: expected halt, flap, stall, deafen or mute", i.Message)
 	case r.incorrect[i.Process] || n-len(r.faults) <= process.Majority(n):
-		return nil, fmt.Errorf("a lasting fault at %v: expected one a process at most, and a correct majority",
+		return nil, fmt.Errorf(
+			"a lasting fault at %v: expected a correct process that the majority can spare",
 			i.Process)
 	}
 	return func() {

@@ -19,7 +19,9 @@ import (
 // "deliver". A rejected one is an event "hand", such as "p2 rejects m1".
 func Rig(f Factory) func(w *sim.World) sim.Rig {
 	return func(w *sim.World) sim.Rig {
-		return rig{watch(func(net process.Net[retransmit.Packet], c process.Clock, i process.Incarnation) Links {
+		return rig{watch(func(
+			net process.Net[retransmit.Packet], c process.Clock, i process.Incarnation,
+		) Links {
 			a := net.(*actor) // Function watch passes it.
 			a.net = labelled{a.net}
 			return &shown{Links: f(a, c, i), world: w, self: a.Self()}

@@ -104,7 +104,9 @@ func (c *checking) round(ctx context.Context, s snapshot) (site page.Site, err e
 	return site, err
 }
 
-func (c *checking) judge(ctx context.Context, s snapshot, describe func(step string)) (r judge.Result, err error) {
+func (c *checking) judge(
+	ctx context.Context, s snapshot, describe func(step string),
+) (r judge.Result, err error) {
 	switch {
 	case s.problem != "":
 		return judge.Refused(c.lab.Number, "Your files cannot be read.", s.problem), nil
@@ -130,6 +132,9 @@ func (c *checking) judge(ctx context.Context, s snapshot, describe func(step str
 		r = *refused
 	} else if err == nil {
 		r, err = w.judge(ctx, judge.Options{Progress: describe})
+	}
+	if !c.paged() {
+		return r, err
 	}
 	describe("the page")
 	if unbuilt := browser.Wait(); err == nil && r.Verdict.Link != "" { // Any other part might hang the page.

@@ -18,7 +18,8 @@ func command(ctx context.Context, dir, name string, args ...string) *exec.Cmd {
 
 // goEnvironment keeps the temporary files of the go command in a directory, because a killed one leaves them.
 func goEnvironment(dir string) []string {
-	return append(os.Environ(), "GOWORK=off", "CGO_ENABLED=0", "GOOS=", "GOARCH=", "GOTMPDIR="+dir, "PWD="+dir)
+	return append(os.Environ(), "GOWORK=off", "CGO_ENABLED=0", "GOOS=", "GOARCH=", "GOTMPDIR="+dir,
+		"PWD="+dir)
 }
 
 func goCommand(ctx context.Context, dir string, args ...string) *exec.Cmd {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"runtime"
 	"strings"
 
@@ -49,6 +50,9 @@ func (o Grade) check() error {
 			return cli.Usagef("%v: expected the folder or the file of a submission", err)
 		}
 	}
+	if info, err := os.Stat(filepath.Dir(o.Out)); err != nil || !info.IsDir() {
+		return cli.Usagef("--out %s: expected a file in a folder that exists", o.Out)
+	}
 	return o.Limits.check()
 }
 
@@ -65,12 +69,14 @@ func (o Grade) commonLab() (common labs.Lab, err error) {
 		case first == "":
 			common, first = l, path
 		case l.Number != common.Number:
-			return l, cli.Usagef("%s looks like lab %d, and %s like lab %d: expected one lab; name it with --lab",
+			return l, cli.Usagef(
+				"%s looks like lab %d, and %s like lab %d: expected one lab; name it with --lab",
 				first, common.Number, path, l.Number)
 		}
 	}
 	if first == "" {
-		return common, cli.Usagef("no submission belongs to a lab: expected folders of paxon lab start, or --lab")
+		return common, cli.Usagef(
+			"no submission belongs to a lab: expected folders of paxon lab start, or --lab")
 	}
 	return common, nil
 }
@@ -139,7 +145,8 @@ func (g *grading) all(ctx context.Context, notes io.Writer) ([]row, error) {
 	return rows, nil
 }
 
-// prepare builds the skeleton with the hidden tests. So no learner pays for a broken setup, or for a cold cache.
+// prepare builds the skeleton with the hidden tests. So no learner pays for a broken setup, or for a cold
+// cache.
 func (g *grading) prepare(ctx context.Context) (err error) {
 	if g.module, err = moduleOf(ctx, g.lab); err != nil || g.lab.Link != "" {
 		return err
@@ -161,7 +168,8 @@ func (g *grading) prepare(ctx context.Context) (err error) {
 	}
 	complaints, err := g.hidden.build(ctx, w)
 	if complaints != "" {
-		return cli.Usagef("--tests %s: expected tests that compile with the skeleton\n%s", g.Tests, complaints)
+		return cli.Usagef("--tests %s: expected tests that compile with the skeleton\n%s", g.Tests,
+			complaints)
 	}
 	return err
 }
@@ -209,7 +217,10 @@ func (g *grading) one(ctx context.Context, path string) (r judge.Result, passed 
 }
 
 func (g *grading) row(path string, r judge.Result, passed map[string]bool) row {
-	row := row{Submission: path, Lab: g.lab.Number, Marks: r.Marks(g.lab.Number), Hints: len(openedHints(path))}
+	row := row{
+		Submission: path, Lab: g.lab.Number, Marks: r.Marks(g.lab.Number),
+		Hints: len(openedHints(path)),
+	}
 	failed := r.Failed
 	for _, name := range g.hidden.names {
 		m := judge.Mark{Name: name, Most: g.TestPoints}

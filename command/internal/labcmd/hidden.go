@@ -46,7 +46,8 @@ func readHidden(dir string, l labs.Lab) (h hidden, err error) {
 			return h, err
 		}
 		if file.Name.Name != l.Package()+"_test" {
-			return h, fmt.Errorf("%s has package %s: expected %s_test, which imports %[3]q", name, file.Name, l.Package())
+			return h, fmt.Errorf("%s has package %s: expected %s_test, which imports %[3]q", name, file.Name,
+				l.Package())
 		}
 		for _, d := range file.Decls {
 			if f, is := d.(*ast.FuncDecl); is && f.Recv == nil && test.MatchString(f.Name.Name) {
@@ -54,7 +55,8 @@ func readHidden(dir string, l labs.Lab) (h hidden, err error) {
 			}
 		}
 	}
-	if h.names = slices.DeleteFunc(h.names, func(name string) bool { return name == "TestMain" }); len(h.names) == 0 {
+	h.names = slices.DeleteFunc(h.names, func(name string) bool { return name == "TestMain" })
+	if len(h.names) == 0 {
 		return h, fmt.Errorf("%s has no test: expected files such as hidden_test.go", dir)
 	}
 	return h, nil

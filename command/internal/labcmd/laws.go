@@ -18,7 +18,8 @@ import (
 // brokenLaws has a line for each place at which the part breaks a law. The part must compile.
 func (w *workspace) brokenLaws(ctx context.Context) (string, error) {
 	loaded, err := packages.Load(&packages.Config{
-		Context: ctx, Mode: packages.LoadSyntax, Dir: w.dir, Env: goEnvironment(w.dir), BuildFlags: buildFlags(),
+		Context: ctx, Mode: packages.LoadSyntax, Dir: w.dir, Env: goEnvironment(w.dir),
+		BuildFlags: buildFlags(),
 	}, ".")
 	if err != nil {
 		return "", fmt.Errorf("check the laws: %w", cmp.Or(ctx.Err(), err))
@@ -37,12 +38,14 @@ func (w *workspace) brokenLaws(ctx context.Context) (string, error) {
 	}
 	fset := loaded[0].Fset
 	slices.SortStableFunc(found, func(a, b analysis.Diagnostic) int {
-		return cmp.Or(cmp.Compare(fset.File(a.Pos).Name(), fset.File(b.Pos).Name()), cmp.Compare(a.Pos, b.Pos))
+		return cmp.Or(cmp.Compare(fset.File(a.Pos).Name(), fset.File(b.Pos).Name()),
+			cmp.Compare(a.Pos, b.Pos))
 	})
 	var lines []string
 	for _, d := range found {
 		at := fset.Position(d.Pos)
-		lines = append(lines, fmt.Sprintf("%s:%d:%d: %s", filepath.Base(at.Filename), at.Line, at.Column, d.Message))
+		lines = append(lines,
+			fmt.Sprintf("%s:%d:%d: %s", filepath.Base(at.Filename), at.Line, at.Column, d.Message))
 	}
 	return strings.Join(lines, "\n"), nil
 }

@@ -32,8 +32,8 @@ func (f files) write(dir string) error {
 	return nil
 }
 
-// moduleOf makes go.mod and go.sum of a lab, or nothing for a lab without code. They have all requirements and
-// checksums of Paxon, so that Go has nothing to look up.
+// moduleOf makes go.mod and go.sum of a lab, or nothing for a lab without code. They have all requirements
+// and checksums of Paxon, so that Go has nothing to look up.
 func moduleOf(ctx context.Context, l labs.Lab) (files, error) {
 	if l.Link != "" {
 		return files{}, nil

@@ -50,7 +50,8 @@ func readSubmission(path string) (s submission, err error) {
 			return submission{schedule: string(content)}, err
 		}
 	}
-	return s, fmt.Errorf("%s has no Go file, link.txt or schedule.json: expected a folder of paxon lab start", path)
+	return s, fmt.Errorf(
+		"%s has no Go file, link.txt or schedule.json: expected a folder of paxon lab start", path)
 }
 
 // readFolder reads the wanted files at the top of a folder. It leaves out those that Go ignores.
@@ -80,7 +81,8 @@ func readText(path string, most int) ([]byte, error) {
 	case !info.Mode().IsRegular():
 		return nil, fmt.Errorf("%s is a link, a folder or a device: expected a plain file", path)
 	case info.Size() > int64(most):
-		return nil, fmt.Errorf("%s has %d bytes: expected at most %d in all files", path, info.Size(), mostBytes)
+		return nil, fmt.Errorf(
+			"%s has %d bytes: expected at most %d in all files", path, info.Size(), mostBytes)
 	}
 	raw, err := os.ReadFile(path)
 	if err != nil {
@@ -97,7 +99,8 @@ func readText(path string, most int) ([]byte, error) {
 func (s submission) lab() (labs.Lab, error) {
 	var packages []string
 	for _, name := range slices.Sorted(maps.Keys(s.sources)) {
-		if f, err := parser.ParseFile(token.NewFileSet(), name, s.sources[name], parser.PackageClauseOnly); err == nil {
+		f, err := parser.ParseFile(token.NewFileSet(), name, s.sources[name], parser.PackageClauseOnly)
+		if err == nil {
 			packages = append(packages, f.Name.Name)
 		}
 	}

@@ -37,7 +37,8 @@ func (c *checking) serve(ctx context.Context, site page.Site, judged snapshot) e
 		}
 	}
 	group.Go(func() error {
-		return server.ListenAndServe(ctx, page.Listening{Port: c.Port, Browser: !c.NoBrowser, Ready: ready, Note: note})
+		return server.ListenAndServe(ctx,
+			page.Listening{Port: c.Port, Browser: !c.NoBrowser, Ready: ready, Note: note})
 	})
 	return group.Wait()
 }
@@ -64,7 +65,8 @@ func (c *checking) watch(ctx context.Context, server *page.Server, judged snapsh
 }
 
 // nextSave waits until the folder differs from a state, or until the context ends. It polls, which also works
-// on the shared folders of virtual machines. A state counts once it was read twice, because editors save in steps.
+// on the shared folders of virtual machines. A state counts once it was read twice, because editors save in
+// steps.
 func (c *checking) nextSave(ctx context.Context, known snapshot) snapshot {
 	for ticks, last := time.Tick(50*time.Millisecond), known; ; {
 		select {

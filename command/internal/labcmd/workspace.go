@@ -129,7 +129,8 @@ func (w *workspace) admit(ctx context.Context) (*judge.Result, error) {
 func (w *workspace) judge(ctx context.Context, o judge.Options) (judge.Result, error) {
 	limited, cancel := context.WithTimeout(ctx, w.limits.Timeout)
 	defer cancel()
-	request, _ := json.Marshal(judge.Request{Options: o, Memory: w.limits.Memory << 20}) // It has plain values.
+	// A request has only plain values.
+	request, _ := json.Marshal(judge.Request{Options: o, Memory: w.limits.Memory << 20})
 	var said head
 	c := command(limited, w.dir, "judge/program")
 	c.Stdin, c.Stderr, c.Env = bytes.NewReader(request), &said, []string{}

@@ -26,7 +26,9 @@ func Lab6(answer string) Result {
 		}}
 	}
 	disagrees := func(p *played) bool {
-		return slices.ContainsFunc(p.Fallen(), func(f sim.Property) bool { return f.Property == sim.ConsensusAgreement })
+		return slices.ContainsFunc(p.Fallen(), func(f sim.Property) bool {
+			return f.Property == sim.ConsensusAgreement
+		})
 	}
 	yours := playWhile(u, s, func(p *played) bool {
 		return !disagrees(p) && (p.Events() < s.Events || len(p.Plans()) > 0)
@@ -92,7 +94,8 @@ func harmless(yours *played) *difference {
 			"Which request would a lost promise have stopped?", "A promise stops only lower rounds.",
 			"An accepted value survives with its round, so the crash must come before that WRITE.")
 	default:
-		return differs(d.event, "A copy breaks its promise here, but the run ends without two different decisions.",
+		return differs(d.event,
+			"A copy breaks its promise here, but the run ends without two different decisions.",
 			"What does each proposer still need for its decision?", "A single refusal aborts an operation.",
 			"Step to the end of the run before you copy its link.")
 	}

@@ -29,20 +29,30 @@ var wrong = []answer{
 		1, "wrong round of the value", with("k, c.Written, c.Value)", "k, c.Read, c.Value)"),
 		"lacks the last accepted value with its round", "sends ackREAD",
 	},
-	{1, "silent refusal", with("c.net.NackWrite(from, k, c.highest())", ""), "never answers WRITE", "receives WRITE"},
+	{
+		1, "silent refusal", with("c.net.NackWrite(from, k, c.highest())", ""), "never answers WRITE",
+		"receives WRITE",
+	},
 	{
 		1, "refusal names its own round", with("NackRead(from, k, c.highest())", "NackRead(from, k, k)"),
 		"names no higher round", "sends nackREAD",
 	},
 
-	{2, "ack before durable", with(ackWrite, earlyAck), "p2 sends ackWRITE . before its record is durable", "p2 sends ackWRITE"},
+	{
+		2, "ack before durable", with(ackWrite, earlyAck), "p2 sends ackWRITE . before its record is durable",
+		"p2 sends ackWRITE",
+	},
 	{
 		2, "promise not stored", with(ackRead, "c.net.AckRead(from, k, written, value)"),
 		"never stores this promise", "sends ackREAD",
 	},
-	{2, "no retrieve", with("c.Copy = disk.Retrieve()", ""), "ignores its durable record after the recovery", "sends ack"},
 	{
-		2, "record without the value", with("c.Copy, func() { c.net.AckRead", "register.Copy{Read: k}, func() { c.net.AckRead"),
+		2, "no retrieve", with("c.Copy = disk.Retrieve()", ""),
+		"ignores its durable record after the recovery", "sends ack",
+	},
+	{
+		2, "record without the value",
+		with("c.Copy, func() { c.net.AckRead", "register.Copy{Read: k}, func() { c.net.AckRead"),
 		"a later record erases this value", "sends ackWRITE",
 	},
 	{
@@ -60,10 +70,19 @@ var wrong = []answer{
 		"sends ackWRITE . before its record is durable", "sends ackWRITE",
 	},
 
-	{3, "read ignored", with("value = found", ""), `writes Y .*, although its read has returned "X"`, "writes Y"},
+	{
+		3, "read ignored", with("value = found", ""), `writes Y .*, although its read has returned "X"`,
+		"writes Y",
+	},
 	{3, "abort ignored", with("!written", "false"), "decides X, although its write has aborted", "decides X"},
-	{3, "own value decided", with("Decide(value)", "Decide(v)"), "not the value that it has written", "decides Y"},
-	{3, "no write", with("value = found", "out.Decide(found); return"), "decides . without a write", "decides"},
+	{
+		3, "own value decided", with("Decide(value)", "Decide(v)"), "not the value that it has written",
+		"decides Y",
+	},
+	{
+		3, "no write", with("value = found", "out.Decide(found); return"), "decides . without a write",
+		"decides",
+	},
 	{3, "no return", with("(higher)\n\t\t\treturn", "(higher)"), "after its propose has ended", "aborts"},
 
 	{
@@ -75,29 +94,57 @@ var wrong = []answer{
 		4, "duplicate not acknowledged", with("l.taken[n] ||", "!l.taken[n] &&"),
 		"does not acknowledge the duplicate of m1", "p2 receives DATA",
 	},
-	{4, "rejection ignored", with("Deliver(m) {", "Deliver(m) || true {"), "although it was rejected", "sends ack"},
-	{4, "restart ignored", with("clear(l.taken)", ""), "drops the new message m2 after the recovery", "receives DATA"},
+	{
+		4, "rejection ignored", with("Deliver(m) {", "Deliver(m) || true {"), "although it was rejected",
+		"sends ack",
+	},
+	{
+		4, "restart ignored", with("clear(l.taken)", ""), "drops the new message m2 after the recovery",
+		"receives DATA",
+	},
 	{4, "ack ignored", with("\tdelete(l.waiting, n)", ""), "but keeps the message", "receives ack"},
-	{4, "nil map", with("l.taken = map[uint64]bool{}", ""), `(?s)panics: .*nil map.*link.go:\d+: in .*OnData`, "receives DATA"},
+	{
+		4, "nil map", with("l.taken = map[uint64]bool{}", ""),
+		`(?s)panics: .*nil map.*link.go:\d+: in .*OnData`, "receives DATA",
+	},
 
 	{5, "no suspicion", with("delete(d.last, from)", ""), "never suspects p1, which is silent", "p2's timer"},
-	{5, "epochs ignored", with("b.Epoch < lowest", "lowest == 0"), "trusts p1, which crashes and recovers for ever", "elects p1"},
-	{5, "always fit", with("heardBy := 1", "heardBy := 3"), "trusts p1, which hears no other process", "HEARTBEAT"},
-	{5, "old timers run", with("\t\tstop()", ""), "drops its leader, although heartbeats arrive", "elects|no leader"},
+	{
+		5, "epochs ignored", with("b.Epoch < lowest", "lowest == 0"),
+		"trusts p1, which crashes and recovers for ever", "elects p1",
+	},
+	{
+		5, "always fit", with("heardBy := 1", "heardBy := 3"), "trusts p1, which hears no other process",
+		"HEARTBEAT",
+	},
+	{
+		5, "old timers run", with("\t\tstop()", ""), "drops its leader, although heartbeats arrive",
+		"elects|no leader",
+	},
 	{5, "no candidate itself", with("Fit: d.Fit()", "Fit: false"), "disagree for good", "HEARTBEAT"},
 	{
-		5, "no suspicion, and the last process leads", with("delete(d.last, from)", "", "< lowest", "<= lowest"),
+		5, "no suspicion, and the last process leads",
+		with("delete(d.last, from)", "", "< lowest", "<= lowest"),
 		"never suspects p3, which is silent", "p1's timer",
 	},
 
-	{7, "no slow disk", with("slow.StallDisk(2)", ""), "(?s)ack-before-force.*No run of your test stalls a disk", "has read"},
-	{7, "false alarm", with(`written && v != "X"`, `!written || v != "X"`), `(?s)A sound part fails.*"X is lost"`, "has read"},
+	{
+		7, "no slow disk", with("slow.StallDisk(2)", ""),
+		"(?s)ack-before-force.*No run of your test stalls a disk", "has read",
+	},
+	{
+		7, "false alarm", with(`written && v != "X"`, `!written || v != "X"`),
+		`(?s)A sound part fails.*"X is lost"`, "has read",
+	},
 	{
 		7, "result not checked", with("!= kit.Aborted", "== kit.Pending"),
 		"(?s)forgotten-promise.*does not check the result", "p3 has written",
 	},
 
-	{8, "pair or majority", with(">= 4", ">= 4 || len(acked) >= 3"), "disjoint.*p1 and p2.*p3, p4 and p5", "has read"},
+	{
+		8, "pair or majority", with(">= 4", ">= 4 || len(acked) >= 3"), "disjoint.*p1 and p2.*p3, p4 and p5",
+		"has read",
+	},
 	{
 		8, "only the pair", with("votes := len(acked)", "votes := 2"),
 		"still waits with the acknowledgements of p2, p3, p4 and p5", "receives ackWRITE",
@@ -107,11 +154,18 @@ var wrong = []answer{
 		"read of round 2 still waits with the acknowledgements of p1 and p2", "receives ackREAD",
 	},
 
-	{9, "reserve never asked", with("sent := t.Net.SSend(to, m)", "sent := retransmit.Ticket{}"), "never asks p3", "ackWRITE"},
-	{9, "timer not cancelled", with("\t\tstop()", ""), "to p3 after its operation has ended", "sends WRITE .* to p3"},
+	{
+		9, "reserve never asked", with("sent := t.Net.SSend(to, m)", "sent := retransmit.Ticket{}"),
+		"never asks p3", "ackWRITE",
+	},
+	{
+		9, "timer not cancelled", with("\t\tstop()", ""), "to p3 after its operation has ended",
+		"sends WRITE .* to p3",
+	},
 	{
 		9, "smaller quorums",
-		with("return registers(", "c.Enough = func(bool, []process.ID, []process.ID) bool { return true }; return registers("),
+		with("return registers(",
+			"c.Enough = func(bool, []process.ID, []process.ID) bool { return true }; return registers("),
 		"quorums are disjoint", "has read",
 	},
 }

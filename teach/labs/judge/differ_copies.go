@@ -12,8 +12,9 @@ import (
 	"paxon/sim/tell"
 )
 
-// differInCopies gives each request of a run to a shipped copy as well, and compares the answers. The time of an
-// answer and the form of a record are free. An acknowledgement matters once a crash has taken its record.
+// differInCopies gives each request of a run to a shipped copy as well, and compares the answers. The time
+// of an answer and the form of a record are free. An acknowledgement matters once a crash has taken its
+// record.
 func differInCopies(yours, _ *played) *difference {
 	var exchanged []exchange
 	schedule := yours.Schedule()
@@ -50,7 +51,8 @@ type twin struct {
 	self      process.ID
 	copy      register.Copy
 	forgetful register.Copy // A copy that retrieves nothing after a crash.
-	open      []asked       // The requests that wait for their answers.
+	asked     []asked       // All requests, also repeated ones.
+	open      []asked       // The new ones that wait for their answers.
 	acks      []ack
 }
 
@@ -74,10 +76,10 @@ func (t *twin) see(x exchange) *difference {
 	if x.request {
 		a := asked{exchange: x, event: t.session.Events(), before: t.copy}
 		a.sound, a.forgetful = soundAnswer(&t.copy, x), soundAnswer(&t.forgetful, x)
-		if a.sound != nil && !slices.ContainsFunc(t.acks, func(k ack) bool { return k.sameAs(x) }) &&
-			!slices.ContainsFunc(t.open, func(o asked) bool { return o.sameAs(x) }) {
+		if a.sound != nil && !slices.ContainsFunc(t.asked, func(o asked) bool { return o.sameAs(x) }) {
 			t.open = append(t.open, a)
 		}
+		t.asked = append(t.asked, a)
 		return nil
 	}
 	n := slices.IndexFunc(t.open, func(a asked) bool { return a.sameAs(x) })
@@ -90,26 +92,32 @@ func (t *twin) see(x exchange) *difference {
 		write, _ := a.message.(register.Write)
 		t.acks = append(t.acks, ack{exchange: x, event: t.session.Events(), value: write.Value})
 	}
+	if slices.ContainsFunc(t.asked, func(o asked) bool { return reflect.DeepEqual(o.sound, x.message) }) {
+		return nil
+	}
 	return t.compare(a, x)
 }
 
+// compare judges another answer than the sound one.
 func (t *twin) compare(a asked, got exchange) *difference {
 	event, sound := t.session.Events(), exchangeOf(a.sound)
 	both := fmt.Sprintf("%v answers %s, and a sound copy %s.", t.self, label(got.message), label(a.sound))
 	gotRead, _ := got.message.(register.AckRead)
-	soundRead, _ := a.sound.(register.AckRead)
 	switch {
 	case got.refusal && sound.refusal && !got.round.Less(got.higher):
 		return differs(event, "The refusal names no higher round. "+both,
 			"Which round must the proposer exceed in its next attempt?", "A copy knows two rounds.",
 			"The refusal must name the round that has caused it.")
-	case got.refusal == sound.refusal && (reflect.DeepEqual(gotRead, soundRead) ||
-		gotRead.Written == got.round && a.before.Written != got.round && !t.copy.Written.Less(got.round)):
+	case got.refusal && sound.refusal:
+		return nil
+	case gotRead.Written == got.round && t.copy.Written == got.round:
 		return nil // A late answer may tell of the write of its own round.
 	case reflect.DeepEqual(got.message, a.forgetful):
-		return differs(event, fmt.Sprintf("%v ignores its durable record after the recovery. %s", t.self, both),
+		return differs(event,
+			fmt.Sprintf("%v ignores its durable record after the recovery. %s", t.self, both),
 			fmt.Sprintf("Where does the new incarnation of %v get its state from?", t.self),
-			"Compare the disk with the memory right after the recovery.", "The constructor runs after every crash.")
+			"Compare the disk with the memory right after the recovery.",
+			"The constructor runs after every crash.")
 	case got.refusal:
 		return differs(event, fmt.Sprintf("%v refuses %s, although it has seen no higher round. "+
 			"A sound copy acknowledges it.", t.self, label(a.message)),
@@ -119,11 +127,13 @@ func (t *twin) compare(a asked, got exchange) *difference {
 		return t.lenient(a, sound.higher)
 	case got.round.Less(gotRead.Written):
 		return differs(event, "The answer has a value that arrived after the READ. "+both,
-			"What can happen to the copy between a request and its answer?", "Other requests arrive during an fsync.",
+			"What can happen to the copy between a request and its answer?",
+			"Other requests arrive during an fsync.",
 			"A callback reads the fields when it runs, and not when it is made.")
 	}
 	return differs(event, "The answer lacks the last accepted value with its round. "+both,
-		"How does the reader choose among the answers of a majority?", "The reader takes the highest write round.",
+		"How does the reader choose among the answers of a majority?",
+		"The reader takes the highest write round.",
 		"Follow the value and its round from the WRITE to this answer.")
 }
 
@@ -181,15 +191,19 @@ func (t *twin) lost(k ack) *difference {
 	question := fmt.Sprintf("What would %v know after a crash right now?", t.self)
 	switch {
 	case k.durable:
-		return differs(k.event, fmt.Sprintf("%s, but a later record erases this %s. A sound copy keeps it.", sends, what),
+		return differs(k.event,
+			fmt.Sprintf("%s, but a later record erases this %s. A sound copy keeps it.", sends, what),
 			"What is left of the old record after a Store?", "The disk holds one record.",
 			"Each record must have all that the copy has acknowledged.")
 	case k.stored:
-		return differs(k.event, sends+" before its record is durable. A sound copy is still waiting for the fsync.",
-			question, "Step on to the crash, and look at the disk.", "Store returns before the record is durable.",
+		return differs(k.event,
+			sends+" before its record is durable. A sound copy is still waiting for the fsync.",
+			question, "Step on to the crash, and look at the disk.",
+			"Store returns before the record is durable.",
 			"The second argument of Store is called after the fsync.")
 	}
-	return differs(k.event, fmt.Sprintf("%s, but never stores this %s. A sound copy has it on its disk.", sends, what),
+	return differs(k.event,
+		fmt.Sprintf("%s, but never stores this %s. A sound copy has it on its disk.", sends, what),
 		question, "Step on to the crash, and look at the disk.",
 		"An acknowledgement binds all later incarnations, too.")
 }
@@ -198,15 +212,28 @@ func (t *twin) lost(k ack) *difference {
 func unanswered(twins []*twin) *difference {
 	for _, t := range twins {
 		for _, a := range t.open {
-			if a.peer != t.self && t.session.Unsynced(t.self) == 0 {
+			if a.peer != t.self && t.session.Unsynced(t.self) == 0 && t.awaited(a) {
 				return differs(a.event, fmt.Sprintf("%v never answers %s. A sound copy sends %s.",
 					t.self, label(a.message), label(a.sound)),
 					fmt.Sprintf("How does the operation of %v end without answers?", a.peer),
-					"Every path through a handler needs an answer.", "The answer goes to the sender, with its round.")
+					"Every path through a handler needs an answer.",
+					"The answer goes to the sender, with its round.")
 			}
 		}
 	}
 	return nil
+}
+
+// awaited says whether the operation of a request is still in flight.
+func (t *twin) awaited(a asked) bool {
+	h := t.session.World().Host(a.peer)
+	for _, o := range slices.Backward(t.session.Observations()) {
+		if o.Process == a.peer {
+			return h.Up() && h.Incarnation() == a.round.Incarnation && o.Round == a.round &&
+				(o.Kind == sim.InvokeWrite && a.write || o.Kind == sim.InvokeRead && !a.write)
+		}
+	}
+	return false
 }
 
 func label(m register.Message) string { return tell.Label(fmt.Sprint(m)) }

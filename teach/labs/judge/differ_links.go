@@ -62,12 +62,15 @@ func (f fate) differ(sound fate) *difference {
 	p, q := f.call.Process, f.call.To
 	switch {
 	case f.broke(retransmittest.Duplication):
-		return differs(f.run.Events(), fmt.Sprintf("%v delivers %s a second time. A sound part drops the duplicate.",
-			q, f.name), fmt.Sprintf("How can %v tell a repeated packet from a new message?", q),
+		return differs(f.run.Events(),
+			fmt.Sprintf("%v delivers %s a second time. A sound part drops the duplicate.",
+				q, f.name), fmt.Sprintf("How can %v tell a repeated packet from a new message?", q),
 			"All packets of one message have the same number.", "The receiver needs a memory, too.")
 	case f.broke(retransmittest.Cancel):
-		return differs(f.run.Events(), fmt.Sprintf("%v keeps %s after Cancel. A sound part forgets it.", p, f.name),
-			"What does your timer know about the time since it was set?", "A timer fires unless it is cancelled.")
+		return differs(f.run.Events(),
+			fmt.Sprintf("%v keeps %s after Cancel. A sound part forgets it.", p, f.name),
+			"What does your timer know about the time since it was set?",
+			"A timer fires unless it is cancelled.")
 	case f.broke(retransmittest.Delivery), !f.run.Healed() && len(f.run.Done()) == 1 &&
 		len(f.delivered) < len(sound.delivered):
 		return f.undelivered(sound)
@@ -76,8 +79,9 @@ func (f fate) differ(sound fate) *difference {
 	}
 	acked := f.acks("receive", f.sent[0].number)
 	if len(acked) > 0 && (f.broke(retransmittest.Bounded) || f.sent[len(f.sent)-1].number > acked[0].number) {
-		return differs(acked[0].number, fmt.Sprintf("%v receives the acknowledgement of %s, but keeps the message. "+
-			"A sound part stops sending it.", p, f.name), "When may a sender forget a message?",
+		return differs(acked[0].number,
+			fmt.Sprintf("%v receives the acknowledgement of %s, but keeps the message. "+
+				"A sound part stops sending it.", p, f.name), "When may a sender forget a message?",
 			"Follow the number from OnAck to Waits, and to the next attempt.")
 	}
 	if f.broke(retransmittest.Bounded) {
@@ -92,7 +96,8 @@ func (f fate) unacknowledged() *difference {
 			return differs(l.number, fmt.Sprintf("%v does not acknowledge %s. A sound part does.",
 				l.To, []string{f.name, "the duplicate of " + f.name}[min(n, 1)]),
 				fmt.Sprintf("Why does %v send the message again, and what would stop it?", l.From),
-				"An acknowledgement can be lost, too.", "Delivery and acknowledgement have different conditions.")
+				"An acknowledgement can be lost, too.",
+				"Delivery and acknowledgement have different conditions.")
 		}
 	}
 	return f.abandoned(f.arrived[len(f.arrived)-1])
@@ -107,7 +112,8 @@ func (f fate) undelivered(sound fate) *difference {
 			"Which of your lines puts a packet on the wire?", "SSend makes the first attempt.")
 	case len(f.rejected) > 0 && len(f.acks("send", f.rejected[0].number)) > 0:
 		return differs(f.acks("send", f.rejected[0].number)[0].number,
-			fmt.Sprintf("%v acknowledges %s, although it was rejected. A sound part offers it again.", q, f.name),
+			fmt.Sprintf("%v acknowledges %s, although it was rejected. A sound part offers it again.", q,
+				f.name),
 			"What does an acknowledgement allow the sender to do?", "Deliver has a result.",
 			"A rejected message must leave no trace at the receiver.")
 	case len(f.arrived) > len(f.rejected):
@@ -115,7 +121,8 @@ func (f fate) undelivered(sound fate) *difference {
 		if f.run.World().Host(p).Incarnation() > 1 {
 			after = " after the recovery of " + p.String()
 		}
-		return differs(l.number, fmt.Sprintf("%v drops the new message %s%s. A sound part delivers it.", q, f.name, after),
+		return differs(l.number,
+			fmt.Sprintf("%v drops the new message %s%s. A sound part delivers it.", q, f.name, after),
 			fmt.Sprintf("What does %v conclude from the number of this packet?", q),
 			"Packets may arrive in any order.", "Each incarnation numbers its messages from 1.")
 	case len(f.lost)+len(f.rejected) > 0:

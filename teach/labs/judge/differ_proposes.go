@@ -12,8 +12,8 @@ import (
 	"paxon/sim/tell"
 )
 
-// differInProposes gives the results of each propose's operations to the shipped consensus as well, and compares
-// the next steps. A propose may repeat an operation.
+// differInProposes gives the results of each propose's operations to the shipped consensus as well, and
+// compares the next steps. A propose may repeat an operation.
 func differInProposes(yours, _ *played) *difference {
 	twins, all := map[process.ID]*proposer{}, yours.Observations()
 	for n, o := range all {
@@ -35,7 +35,8 @@ func differInProposes(yours, _ *played) *difference {
 			return differs(o.Event, fmt.Sprintf("%s, and its propose never goes on. With a sound part, %s.",
 				clause(o.Observation), t.expected()),
 				"How does the caller learn the outcome of its propose?",
-				"Each callback has two cases.", "Every path must lead to an operation, to Decide or to Abort.")
+				"Each callback has two cases.",
+				"Every path must lead to an operation, to Decide or to Abort.")
 		}
 	}
 	return nil
@@ -113,9 +114,11 @@ func (t *proposer) deviates(o sim.Witness, did string) *difference {
 			"What may the process of the higher round decide meanwhile?", "Each callback gets a flag.",
 			"An aborted operation guarantees nothing.")
 	case o.Kind == sim.InvokeWrite && o.Round == t.next.Round && t.cause.Kind == sim.ReturnRead:
-		return differs(o.Event, fmt.Sprintf("%s, although its read has returned %v.%s", did, t.cause.Value, sound),
+		return differs(o.Event,
+			fmt.Sprintf("%s, although its read has returned %v.%s", did, t.cause.Value, sound),
 			"What does the result of the read tell about earlier decisions?",
-			"A value in the register may be decided already.", "A proposer has a free choice only after reading ⊥.")
+			"A value in the register may be decided already.",
+			"A proposer has a free choice only after reading ⊥.")
 	case o.OK && t.next.OK:
 		return differs(o.Event, did+", which is not the value that it has written."+sound,
 			"Which value will the next proposer find?", "The proposed value and the written one may differ.")
@@ -123,8 +126,10 @@ func (t *proposer) deviates(o sim.Witness, did string) *difference {
 		return differs(o.Event, did+" without a write."+sound, "How many copies are sure to hold this value?",
 			"A read may find a value that only one copy holds.", "Only a committed write locks a value.")
 	}
-	return differs(o.Event, did+"."+sound, "What does the step of the sound part guarantee that yours does not?",
-		"A propose has one round, and begins with a read.", "An abort passes on the round that its operation names.")
+	return differs(o.Event, did+"."+sound,
+		"What does the step of the sound part guarantee that yours does not?",
+		"A propose has one round, and begins with a read.",
+		"An abort passes on the round that its operation names.")
 }
 
 func clause(o sim.Observation) string {

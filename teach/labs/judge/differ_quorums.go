@@ -45,7 +45,8 @@ func operationsOf(p *played) (all []operation) {
 			case l.number > last:
 			case l.Event == "send" && strings.HasPrefix(l.Text, request):
 				o.asked = append(o.asked, l.To)
-			case l.Event == "receive" && strings.HasPrefix(l.Text, "ack"+request) && !slices.Contains(o.acked, l.From):
+			case l.Event == "receive" && strings.HasPrefix(l.Text, "ack"+request) &&
+				!slices.Contains(o.acked, l.From):
 				o.acked, o.heard = append(o.acked, l.From), l.number
 			}
 		}
@@ -55,19 +56,23 @@ func operationsOf(p *played) (all []operation) {
 	return all
 }
 
-// differInQuorums compares the processes that operations ask and wait for. Small quorums are the task, so only
-// a disjoint pair counts, or an operation that never returns.
+// differInQuorums compares the processes that operations ask and wait for. Small quorums are the task, so
+// only a disjoint pair counts, or an operation that never returns.
 func differInQuorums(yours, sound *played) *difference {
 	all := operationsOf(yours)
 	for n, second := range all {
 		for _, first := range all[:n] {
 			if first.committed() && second.committed() && first.Instance == second.Instance &&
-				!slices.ContainsFunc(first.acked, func(p process.ID) bool { return slices.Contains(second.acked, p) }) {
+				!slices.ContainsFunc(first.acked, func(p process.ID) bool {
+					return slices.Contains(second.acked, p)
+				}) {
 				return differs(max(first.end.Event, second.end.Event), fmt.Sprintf(
-					"The quorums are disjoint. The %s commits with %s. The %s commits with %s. A sound part lets one wait.",
+					"The quorums are disjoint. The %s commits with %s. The %s commits with %s. "+
+						"A sound part lets one wait.",
 					first.name(), listed(first.acked), second.name(), listed(second.acked)),
 					"Which process could tell one operation of the other?",
-					"Any two quorums must share a process.", "If a set is enough, the remaining processes must not be.")
+					"Any two quorums must share a process.",
+					"If a set is enough, the remaining processes must not be.")
 			}
 		}
 	}
@@ -84,9 +89,11 @@ func stuck(o operation, sound []operation) *difference {
 			continue
 		}
 		instead = "A sound part commits."
-		if n := slices.IndexFunc(s.acked, func(p process.ID) bool { return !slices.Contains(o.asked, p) }); n >= 0 {
-			return differs(o.heard, fmt.Sprintf("%v never asks %v, and so the %s waits for ever. A sound part "+
-				"commits with %s.", o.Process, s.acked[n], o.name(), listed(s.acked)),
+		n := slices.IndexFunc(s.acked, func(p process.ID) bool { return !slices.Contains(o.asked, p) })
+		if n >= 0 {
+			return differs(o.heard,
+				fmt.Sprintf("%v never asks %v, and so the %s waits for ever. A sound part "+
+					"commits with %s.", o.Process, s.acked[n], o.name(), listed(s.acked)),
 				fmt.Sprintf("How could %v notice that it needs another answer?", o.Process),
 				"No message announces a crash.", "A deferred request must leave after some time.")
 		}
@@ -97,14 +104,16 @@ func stuck(o operation, sound []operation) *difference {
 	}
 	return differs(o.heard, fmt.Sprintf("The %s still waits with %s. %s", o.name(), answers, instead),
 		"Which further answer does the operation wait for, and can it come?",
-		"List the sets that the task calls enough, for reads and for writes.", "Processes may count differently.")
+		"List the sets that the task calls enough, for reads and for writes.",
+		"Processes may count differently.")
 }
 
 // differInThrift also looks for a request to the reserve in a run without faults.
 func differInThrift(yours, sound *played) *difference {
 	const reserve = 3
 	requests := yours.where("send", func(l line) bool {
-		return l.To == reserve && l.From != reserve && (tell.Name(l.Text) == "READ" || tell.Name(l.Text) == "WRITE")
+		return l.To == reserve && l.From != reserve &&
+			(tell.Name(l.Text) == "READ" || tell.Name(l.Text) == "WRITE")
 	})
 	if d := differInQuorums(yours, sound); d != nil || len(requests) == 0 ||
 		slices.ContainsFunc(yours.Done(), func(i sim.Intervention) bool { return i.Act != sim.ActCall }) {
@@ -120,5 +129,6 @@ func differInThrift(yours, sound *played) *difference {
 	}
 	return differs(l.number, tell.Sentence(l.TraceEvent)+" before the others could answer.",
 		"Which way does a request take from the registers to the links?",
-		"The registers use the links that their constructor gets.", "SSend may return a ticket before it sends.")
+		"The registers use the links that their constructor gets.",
+		"SSend may return a ticket before it sends.")
 }

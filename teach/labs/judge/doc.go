@@ -6,6 +6,6 @@
 // An Exam plays the scenarios of its task, and then the layers of its suites. After a failure it looks for a
 // short schedule that shows the failure. Scripted orders come first, and random runs second.
 //
-// A shipped part then gets the same schedule, or the same inputs. Each kind of part has its own comparison, in a
-// file differ_*.go. A comparison sees only behaviour, and ignores choices that the task leaves open.
+// A shipped part then gets the same schedule, or the same inputs. Each kind of part has its own comparison,
+// in a file differ_*.go. A comparison sees only behaviour, and ignores choices that the task leaves open.
 package judge

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -59,7 +60,8 @@ type Result struct {
 	Failed []string
 	// Steps are the interventions of the verdict's schedule.
 	Steps []string
-	// Picture is the run at the event that differs, as SVG. Ending is the run at its violation. Both may be empty.
+	// Picture is the run at the event that differs, as SVG. Ending is the run at its violation. Both may be
+	// empty.
 	Picture, Ending string
 }
 
@@ -88,7 +90,7 @@ func (e *Exam) Judge(o Options) Result {
 		o.Progress = func(string) {}
 	}
 	failures := e.playScenarios(o.Grade)
-	tried := fmt.Sprintf("The task: %s.", counted(len(e.scenarios), "scenario"))
+	tried := []string{"All properties held. The task: " + counted(len(e.scenarios), "scenario") + "."}
 	for _, s := range e.suites {
 		var counts []string
 		for _, layer := range s.assumptions.Layers {
@@ -101,11 +103,11 @@ func (e *Exam) Judge(o Options) Result {
 				counts = append(counts, countedIn(layer, runs))
 			}
 		}
-		tried += fmt.Sprintf("\n\n`%s`: %s.", s.name, listed(counts))
+		tried = append(tried, fmt.Sprintf("%#q: %s.", s.name, listed(counts)))
 	}
 	if len(failures) == 0 {
 		return Result{Verdict: teach.Verdict{
-			Title: title(e.lab, "passed"), Passed: true, Text: "All properties held in these runs.\n\n" + tried,
+			Title: title(e.lab, "passed"), Passed: true, Text: strings.Join(tried, "\n\n"),
 			Link: teach.Fragment(teach.Link{Schedule: e.begins[0]}),
 		}}
 	}
@@ -126,8 +128,9 @@ const scenarioLayer = "scenario"
 func (e *Exam) playScenarios(all bool) (failures []*conformance.Failure) {
 	for _, s := range e.scenarios {
 		fail := func(property, detail string) {
-			failures = append(failures,
-				&conformance.Failure{Property: property, Layer: scenarioLayer, Replay: s.orders, Detail: detail})
+			failures = append(failures, &conformance.Failure{
+				Property: property, Layer: scenarioLayer, Replay: s.orders, Detail: detail,
+			})
 		}
 		r := follow(e.yours, e.begins[0], s.orders)
 		for _, p := range r.Session().Fallen() {
@@ -155,7 +158,9 @@ func (s suite) run(layer string, o Options) (failures []*conformance.Failure, ru
 	defer func() {
 		if p := recover(); p != nil {
 			detail := fmt.Sprintf("%v\n%s", p, ownFrames(string(debug.Stack())))
-			failures = []*conformance.Failure{{Property: sim.NoPanic, Layer: layer, Replay: s.name, Detail: detail}}
+			failures = []*conformance.Failure{{
+				Property: sim.NoPanic, Layer: layer, Replay: s.name, Detail: detail,
+			}}
 		}
 	}()
 	a := s.assumptions

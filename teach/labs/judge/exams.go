@@ -74,10 +74,13 @@ func Lab4[L kit.Link](newLink func(kit.Wire, process.Clock) L) *Exam {
 	return e
 }
 
-func soundLinks(n process.Net[retransmit.Packet], c process.Clock, i process.Incarnation) retransmittest.Links {
+func soundLinks(
+	n process.Net[retransmit.Packet], c process.Clock, i process.Incarnation,
+) retransmittest.Links {
 	const interval = 10 * time.Millisecond
 	return retransmit.New(n, c, i, retransmit.Config{
-		Interval: interval, MaxInterval: interval, Burst: retransmittest.Window, Window: retransmittest.Window,
+		Interval: interval, MaxInterval: interval, Burst: retransmittest.Window,
+		Window: retransmittest.Window,
 	})
 }
 
@@ -93,7 +96,9 @@ func Lab5[D kit.Detector](newDetector kit.NewDetector[D], elect kit.Elect) *Exam
 		return kit.Omega(newDetector)(h, net, hooks)
 	}
 	e.sound.Rig = omegatest.Rig(soundOmega)
-	e.yours.Rig = omegatest.Rig(func(h seasons.Host, n process.Net[omega.Heartbeat], k omega.Hooks) omega.Part {
+	e.yours.Rig = omegatest.Rig(func(
+		h seasons.Host, n process.Net[omega.Heartbeat], k omega.Hooks,
+	) omega.Part {
 		part := detector(h, n, k)
 		return elected{part, election(h, part)}
 	})
@@ -173,7 +178,9 @@ func newExam(lab int, yours, sound seasons.Variant, processes int, levels ...sim
 
 func (e *Exam) pulsing(v seasons.Variant) seasons.Variant {
 	registers := v.Registers
-	v.Registers = func(h seasons.Host, net retransmit.Net[register.Message], c register.Config) register.Array {
+	v.Registers = func(
+		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
+	) register.Array {
 		e.pulse.Add(1)
 		return registers(h, net, c)
 	}
@@ -183,7 +190,8 @@ func (e *Exam) pulsing(v seasons.Variant) seasons.Variant {
 // add adds a suite with the common layers, and with those that the assumptions name.
 func (e *Exam) add(name string, a conformance.Assumptions, check func(conformance.Assumptions) error) {
 	a.Layers = append([]string{
-		conformance.Script, conformance.Persistence, conformance.Seeds, conformance.Hygiene, conformance.Exhaustive,
+		conformance.Script, conformance.Persistence, conformance.Seeds, conformance.Hygiene,
+		conformance.Exhaustive,
 	}, a.Layers...)
 	e.suites = append(e.suites, suite{name, a, check})
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	flaws "paxon/register/registertest/broken"
+	"paxon/register/registertest/broken"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/sim"
@@ -42,11 +42,12 @@ func gallery() (l teach.Library) {
 	for n := range l.Subjects {
 		l.Subjects[n].Variant.Name = "sound/" + l.Subjects[n].Variant.Name
 	}
-	parts := flaws.Parts()
+	parts := broken.Parts()
 	for _, q := range quarries() {
 		v := seasons.Paxos()
 		v.Name = brokenPrefix + q.name
-		v.Registers = parts[slices.IndexFunc(parts, func(p flaws.Part) bool { return p.Name == q.name })].Factory
+		n := slices.IndexFunc(parts, func(p broken.Part) bool { return p.Name == q.name })
+		v.Registers = parts[n].Factory
 		l.Subjects = append(l.Subjects, sim.Subject{Variant: v})
 	}
 	return l
@@ -96,7 +97,8 @@ func replayed(u sim.Subject, sessions []*sim.Session) (runs []*played) {
 
 func falseAlarm(runs []*played, report *kit.Report) Result {
 	v := evidence{yours: runs[report.Run], difference: differs(report.Event,
-		fmt.Sprintf("Your test reports %.200q in its run %d, but no property has fallen.", report.Text, report.Run+1),
+		fmt.Sprintf("Your test reports %.200q in its run %d, but no property has fallen.", report.Text,
+			report.Run+1),
 		"Which property demands the result that your test expects?",
 		"A sound operation may abort, or wait.", "Only a committed operation guarantees anything.")}
 	r := v.result(title(7, "not passed"), "A sound part fails your test.")
@@ -104,7 +106,8 @@ func falseAlarm(runs []*played, report *kit.Report) Result {
 	return r
 }
 
-// survivor says how near a test has come to a flaw. It shows the learner's own run, and not one that succeeds.
+// survivor says how near a test has come to a flaw. It shows the learner's own run, and not one that
+// succeeds.
 func survivor(name string, runs []*played) *evidence {
 	q := quarries()[slices.IndexFunc(quarries(), func(q quarry) bool { return q.name == name })]
 	for n, run := range runs {

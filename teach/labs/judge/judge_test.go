@@ -60,7 +60,8 @@ func (p *program) build(t *testing.T) {
 	require.NoError(t, err)
 	p.write(t, "go.sum", read(t, clone+"/go.sum"))
 	p.write(t, "go.mod", strings.Replace(read(t, clone+"/go.mod"),
-		"module paxon\n", "module lab\n\nrequire paxon v0.0.0\n\nreplace paxon => "+strconv.Quote(clone)+"\n", 1))
+		"module paxon\n", "module lab\n\nrequire paxon v0.0.0\n\nreplace paxon => "+strconv.Quote(clone)+"\n",
+		1))
 	p.write(t, "main.go", strings.NewReplacer("// IMPORTS", strings.Join(p.imports, "\n"),
 		"// EXAMS", strings.Join(p.exams, "\n")).Replace(read(t, "testdata/main.go.txt")))
 	build := exec.CommandContext(t.Context(), "go", "build", "-o", "judge")
@@ -71,7 +72,8 @@ func (p *program) build(t *testing.T) {
 
 func (p *program) judge(t *testing.T, part int) (j judged) {
 	t.Helper()
-	out, err := exec.CommandContext(t.Context(), filepath.Join(p.dir, "judge"), strconv.Itoa(part)).CombinedOutput()
+	out, err := exec.CommandContext(t.Context(), filepath.Join(p.dir, "judge"),
+		strconv.Itoa(part)).CombinedOutput()
 	require.NoError(t, err, "%s", out)
 	require.NoError(t, json.Unmarshal(out, &j))
 	t.Log(j.Verdict.Text, j.Verdict.Question, j.Verdict.Output, j.Steps)
@@ -87,7 +89,7 @@ func points(r judge.Result, lab int) (sum int) {
 
 func solution(t *testing.T, l labs.Lab) string {
 	t.Helper()
-	return read(t, filepath.Join("../testdata", l.Package(), l.File))
+	return read(t, filepath.Join("..", "testdata", l.Package(), l.File))
 }
 
 // TestAnswers judges the solution, the skeleton and the wrong answers of each lab that has code.
@@ -107,7 +109,8 @@ func TestAnswers(t *testing.T) {
 		run(l, "solution", solution(t, l), func(t *testing.T, j judged) {
 			t.Helper()
 			assert.True(t, j.Verdict.Passed)
-			assert.Regexp(t, `[1-9]\d+ (random runs.* [1-9]\d+ schedules or states|runs with)`, j.Verdict.Text)
+			assert.Regexp(t, `[1-9]\d+ (random runs.* [1-9]\d+ schedules or states|runs with)`,
+				j.Verdict.Text)
 			assert.Equal(t, 100, points(j.Result, l.Number))
 		})
 		files, err := l.Files()

@@ -25,7 +25,9 @@ type criterion struct {
 
 // rubric has 100 points. Its last criterion also takes all properties that none names.
 func rubric(lab int) []criterion {
-	one := func(name string, points int, others ...string) criterion { return criterion{name, points, others} }
+	one := func(name string, points int, others ...string) criterion {
+		return criterion{name, points, others}
+	}
 	progress, rest := one(sim.Progress, 10, liveness()...), one("Hygiene", 5)
 	switch lab {
 	case 1, 2:
@@ -40,11 +42,15 @@ func rubric(lab int) []criterion {
 		}
 	case 4:
 		return []criterion{
-			one(retransmittest.Delivery, 35), one(retransmittest.Duplication, 25), one(retransmittest.Bounded, 20),
+			one(retransmittest.Delivery, 35), one(retransmittest.Duplication, 25),
+			one(retransmittest.Bounded, 20),
 			one(retransmittest.Cancel, 10), one(retransmittest.NoCreation, 5), rest,
 		}
 	case 5:
-		return []criterion{one(works, 20), one(sim.EventualLeadership, 60), one(leadertest.Leadership, 15), rest}
+		return []criterion{
+			one(works, 20), one(sim.EventualLeadership, 60), one(leadertest.Leadership, 15),
+			rest,
+		}
 	case 6:
 		return []criterion{one(breaks, 60), one(brevity, 40)}
 	case 7:

@@ -41,9 +41,10 @@ func sentences() map[string]string {
 		stage.Deterministic: "The same events always give the same run.",
 		stage.Duplicates:    "A duplicated message does no harm.",
 
-		retransmittest.NoCreation:   "A delivered message was sent to that process.",
-		retransmittest.Duplication:  "An incarnation accepts each message at most once.",
-		retransmittest.Delivery:     "A message is accepted in the end, unless its sender crashes or cancels it.",
+		retransmittest.NoCreation:  "A delivered message was sent to that process.",
+		retransmittest.Duplication: "An incarnation accepts each message at most once.",
+		retransmittest.Delivery: "A message is accepted in the end, " +
+			"unless its sender crashes or cancels it.",
 		retransmittest.Bounded:      "The sending of a message ends some time after it was accepted.",
 		retransmittest.Cancel:       "A cancelled message does not wait, and is not sent again.",
 		retransmittest.Restarted:    "A process hears of the last recovery of each other one.",
@@ -71,7 +72,8 @@ func promise(property string) string {
 func safety() []string {
 	return []string{
 		sim.WriteCommit, sim.ReadWriteCommit, sim.ReadCommit, sim.ReadWriteAbort, sim.ConsensusAgreement,
-		sim.ConsensusValidity, sim.ConsensusTermination, sim.RoundOnce, sim.TotalOrder, sim.Validity, sim.ClientOrder,
+		sim.ConsensusValidity, sim.ConsensusTermination, sim.RoundOnce, sim.TotalOrder, sim.Validity,
+		sim.ClientOrder,
 	}
 }
 

@@ -73,7 +73,8 @@ func copyScripts() []string {
 
 func recoveryScripts() []string {
 	const restart = "; p2 crashes; p2 recovers"
-	return append(append(pairs("until p2 sends to p1"+restart+"; until p1 receives from p2"), pairs("finish"+restart)...),
+	return append(append(pairs("until p2 sends to p1"+restart+"; until p1 receives from p2"),
+		pairs("finish"+restart)...),
 		apart+"p1 writes X; finish; p1 reads; finish"+restart+"; p3 reads; heal",
 		apart+"p1 reads; until p2 stores; p2 crashes keeping 1; p2 recovers; finish; heal",
 		apart+"p1 writes X; until p2 stores; p2 crashes keeping 1; p2 recovers; finish; heal",

@@ -39,7 +39,7 @@ func Stopped(lab int, said string) Result {
 	case !strings.HasPrefix(reason, endless) && !strings.HasPrefix(reason, tooLarge):
 		property, question, reason = sim.NoPanic, panicQuestion, "Your part has ended the judge: "+reason
 	}
-	r := Refused(lab, broken(property)+"\n\n"+reason+".", ownFrames(said))
+	r := Refused(lab, failing(property)+"\n\n"+reason+".", ownFrames(said))
 	r.Verdict.Question, r.Failed = question, []string{property}
 	return r
 }

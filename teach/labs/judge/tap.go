@@ -44,7 +44,9 @@ func (x exchange) sameAs(o exchange) bool {
 // tapped reports the exchanges of a subject's copies of the first instance.
 func tapped(u sim.Subject, see func(x exchange)) sim.Subject {
 	registers := u.Variant.Registers
-	u.Variant.Registers = func(h seasons.Host, n retransmit.Net[register.Message], c register.Config) register.Array {
+	u.Variant.Registers = func(
+		h seasons.Host, n retransmit.Net[register.Message], c register.Config,
+	) register.Array {
 		t := &tap{Net: n, see: see}
 		t.Array = registers(h, t, c)
 		return t

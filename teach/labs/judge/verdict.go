@@ -16,7 +16,7 @@ import (
 func (e *Exam) unexplained(f *conformance.Failure) Result {
 	return Result{Verdict: teach.Verdict{
 		Title:    title(e.lab, "not passed"),
-		Text:     broken(f.Property) + "\n\nThe suite has found this in a run that the page cannot play.",
+		Text:     failing(f.Property) + "\n\nThe suite has found this in a run that the page cannot play.",
 		Output:   f.Error(),
 		Question: "Which of your lines has produced the last event of the suite's report?",
 		Link:     teach.Fragment(teach.Link{Schedule: e.begins[0]}),
@@ -28,12 +28,12 @@ func (e *Exam) explained(v *evidence) Result {
 		v.difference = differs(v.yours.Events(), "Your part has not kept this promise by the end of the run.",
 			"At which event does the run take another course than you expect?")
 	}
-	r := v.result(title(e.lab, "not passed"), broken(v.property))
+	r := v.result(title(e.lab, "not passed"), failing(v.property))
 	if v.fell() && v.property != sim.NoPanic {
 		detail := v.yours.rounds.Short(tell.Pretty(v.fall().Detail))
 		r.Verdict.Text += fmt.Sprintf("\n\nThe result, in event %d: %s.", v.fall().Event, detail)
 		if !v.yours.Healed() && v.fall().Event > v.event {
-			r.Ending = v.yours.picture(v.fall().Event, promise(v.property))
+			r.Ending = v.yours.picture(v.fall().Event, "The cause: "+v.yours.rounds.Short(v.text))
 		}
 	}
 	return r
@@ -44,8 +44,10 @@ func (v *evidence) result(title, lead string) Result {
 	say := v.yours.rounds.Short
 	r := Result{
 		Verdict: teach.Verdict{
-			Title: title, Question: say(v.question), Hints: v.hints, Output: v.yours.stack, Link: v.yours.link(v.event),
-			Text: fmt.Sprintf("%s\n\nEvent %d, at %v: %s", lead, v.event, v.yours.times[v.event], say(v.text)),
+			Title: title, Question: say(v.question), Hints: v.hints, Output: v.yours.stack,
+			Link: v.yours.link(v.event),
+			Text: fmt.Sprintf("%s\n\nEvent %d, at %v: %s", lead, v.event, v.yours.times[v.event],
+				say(v.text)),
 		},
 		Steps:   v.yours.steps(),
 		Picture: v.yours.picture(v.event, say(v.text+" "+v.question)),
@@ -58,15 +60,14 @@ func (v *evidence) result(title, lead string) Result {
 
 // picture is the slide of an event. It is empty if the run has nothing to draw.
 func (p *played) picture(event int, title string) string {
-	o := draw.DefaultOptions()
-	o.Title = title
 	shown := slices.DeleteFunc(slices.Clone(p.lines), func(l line) bool { return l.number > event })
-	for _, l := range shown { // The event itself must not be folded away.
-		if l.number == event && l.Event == "receive" && l.From == l.To {
-			o.Without = slices.DeleteFunc(o.Without, func(k draw.Kind) bool { return k == draw.Self })
-		}
+	o := draw.Options{Title: title, Without: []draw.Kind{draw.Acks}}
+	if p.Schedule().Level != sim.LevelLeader {
+		o.Without = append(o.Without, draw.Heartbeats)
 	}
-	o.Without = slices.DeleteFunc(o.Without, func(k draw.Kind) bool { return k == draw.Duplicates })
+	if len(p.where("receive", func(l line) bool { return l.number == event && l.From == l.To })) == 0 {
+		o.Without = append(o.Without, draw.Self)
+	}
 	slide, _ := draw.Slide(func(yield func(sim.TraceEvent, error) bool) { // The text suffices after an error.
 		for n := 0; n < len(shown) && yield(shown[n].TraceEvent, nil); n++ {
 		}
@@ -74,7 +75,7 @@ func (p *played) picture(event int, title string) string {
 	return string(slide)
 }
 
-func broken(property string) string {
+func failing(property string) string {
 	return fmt.Sprintf("The property “%s” does not hold. *%s*", property, promise(property))
 }
 

@@ -42,6 +42,8 @@ type instance struct {
 	propose Propose
 }
 
-func (c instance) Propose(k register.Round, v register.Value, done func(register.Value, bool, register.Round)) {
+func (c instance) Propose(
+	k register.Round, v register.Value, done func(register.Value, bool, register.Round),
+) {
 	c.propose(c.Register, k, v, Outcome{done})
 }

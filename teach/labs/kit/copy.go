@@ -56,8 +56,8 @@ func (d Disk) Retrieve() register.Copy { return d.survived }
 // Registers is the constructor that registertest and seasons.Variant take.
 type Registers = func(h seasons.Host, net retransmit.Net[register.Message], c register.Config) register.Array
 
-// InMemory makes registers from a learner's copies and the operations of package register. They serve reads and
-// writes, and not a whole broadcast: their copies are never forgotten.
+// InMemory makes registers from a learner's copies and the operations of package register. They serve reads
+// and writes, and not a whole broadcast: their copies are never forgotten.
 func InMemory[C Copy](newCopy func(Net) C) Registers {
 	return func(_ seasons.Host, net retransmit.Net[register.Message], c register.Config) register.Array {
 		return newArray(net, c, func(l register.Instance) C { return newCopy(Net{net, l}) })

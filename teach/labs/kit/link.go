@@ -35,7 +35,9 @@ func (w Wire) Deliver(m process.Message) (accepted bool) { return w.links.receiv
 
 // Links makes the links of a process from a learner's Link for each peer.
 func Links[L Link](newLink func(Wire, process.Clock) L) retransmittest.Factory {
-	return func(net process.Net[retransmit.Packet], c process.Clock, i process.Incarnation) retransmittest.Links {
+	return func(
+		net process.Net[retransmit.Packet], c process.Clock, i process.Incarnation,
+	) retransmittest.Links {
 		l := &links{net: net, incarnation: i, peers: make([]peer, len(net.All()))}
 		for _, p := range net.All() {
 			if p != net.Self() {

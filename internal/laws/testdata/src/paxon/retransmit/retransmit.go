@@ -1,0 +1,4 @@
+package retransmit
+
+func New()       {}
+func NewTicket() {}

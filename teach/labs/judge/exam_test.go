@@ -1,0 +1,81 @@
+package judge
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/conformance"
+	"paxon/process"
+	"paxon/register/registertest/broken"
+	"paxon/retransmit/retransmittest"
+	"paxon/seasons"
+	"paxon/sim"
+	"paxon/teach/labs/kit"
+)
+
+// A shipped part never falls and never differs, under the scripts and under random interventions.
+func TestSoundPartsDoNotDiffer(t *testing.T) {
+	for _, e := range []*Exam{
+		Lab2[kit.Copy](nil), Lab3(nil), Lab4[kit.Link](nil),
+		Lab5[kit.Detector](nil, nil),
+	} {
+		e.yours = e.sound
+		var schedules []sim.Schedule
+		for _, orders := range e.scripts {
+			schedules = append(schedules, follow(e.sound, e.begins[0], orders).Session().Schedule())
+		}
+		for seed := range uint64(100) {
+			s := e.sound.Open(e.begins[0], nil)
+			for a, n := sim.NewAdversary(s, seed), 0; n < 20; n++ {
+				a.Move()
+			}
+			require.NoError(t, s.Do(sim.Intervention{Act: sim.ActHeal}))
+			s.Finish()
+			schedules = append(schedules, s.Schedule())
+		}
+		for _, s := range schedules {
+			v := e.examine(s, "")
+			require.Empty(t, v.yours.Fallen(), "lab %d: %q", e.lab, v.yours.steps())
+			require.Nil(t, v.difference, "lab %d: %q", e.lab, v.yours.steps())
+		}
+	}
+}
+
+// The random runs of each kind of suite begin with the seed of the options, and are counted.
+func TestSeeds(t *testing.T) {
+	deaf := Lab4(func(kit.Wire, process.Clock) kit.Link { return idle{} })
+	mute := ofCopies(2, seasons.Paxos(), broken.Mute(), conformance.CrashRecovery())
+	stuck := ofComposition(9, mute.yours.Variant, 3)
+	for _, e := range []*Exam{deaf, mute, stuck} {
+		s := e.suites[0]
+		s.assumptions.Seeds = 3
+		failures, runs := s.run(conformance.Seeds, Options{Grade: true, Seed: 1 << 40})
+		require.NotEmpty(t, failures, s.name)
+		assert.Equal(t, "seed 1099511627776", failures[0].Replay, s.name)
+		assert.Equal(t, 3, runs, s.name)
+	}
+}
+
+// idle is a link that sends nothing.
+type idle struct{ kit.Link }
+
+func (idle) SSend(uint64, process.Message) {}
+func (idle) Waits(uint64) bool             { return false }
+func (idle) OnRestart()                    {}
+
+// If no session shows a failure, the verdict has the report of the suite.
+func TestOnlyTheSuiteFails(t *testing.T) {
+	r := ofCopies(2, seasons.Paxos(), broken.DeafToCancel(), conformance.CrashRecovery()).Judge(Options{})
+	assert.Contains(t, r.Verdict.Text, "A cancelled operation never ends.")
+	assert.Contains(t, r.Verdict.Output, "(seeds, seed ")
+}
+
+// A property without a criterion of its own costs the points of the last one.
+func TestMarks(t *testing.T) {
+	marks := Result{Failed: []string{retransmittest.Duplication, retransmittest.Silent}}.Marks(4)
+	assert.Equal(t, Mark{retransmittest.Delivery, 35, 35}, marks[0])
+	assert.Equal(t, Mark{retransmittest.Duplication, 0, 25}, marks[1])
+	assert.Equal(t, Mark{"Hygiene", 0, 5}, marks[5])
+}
