@@ -43,7 +43,7 @@ type Monitor struct {
 	config    *Config    // Of the run, nil outside of Run.
 	last      *Violation // The one that has ended the run.
 	most      uint64     // Events of the run, once there is a violation that does not end it.
-	also      Observer   // Hears of each observation before it is checked. It may be nil.
+	verdict   *verdict   // Of a Session: it hears of each observation before that is checked.
 }
 
 // NewMonitor makes a monitor of a world.
@@ -91,8 +91,8 @@ func (m *Monitor) observe(o Observation) {
 	if m.world.Marks != nil {
 		m.world.Marks.observe(o, m.seen)
 	}
-	if m.also != nil {
-		m.also(o)
+	if m.verdict != nil {
+		m.verdict.see(o)
 	}
 	m.seen.See(o)
 	if v := m.seen.violation; v != nil && m.last == nil {

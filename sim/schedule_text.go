@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -62,7 +63,7 @@ func (i Intervention) whatByHand() string {
 	case i.Act == ActMend && i.Disk > 0:
 		return diskText(i) + " is back"
 	case i.Act == ActMend:
-		return linksAre(i.Links) + " mended"
+		return pairsAre(i.Links) + " mended"
 	case i.Act == ActHeal:
 		return "all faults end"
 	case i.Act == ActElect:
@@ -71,8 +72,10 @@ func (i Intervention) whatByHand() string {
 		return i.call()
 	case !i.byHand():
 		return ""
+	case i.Act == ActStart:
+		return i.Process.String() + " recovers"
 	case i.Act == ActCut:
-		return linksAre(i.Links) + " cut"
+		return pairsAre(i.Links) + " cut"
 	case i.Act == ActVanish:
 		return diskText(i) + " fails"
 	case i.Act == ActCrash && i.Kept > 0:
@@ -108,7 +111,24 @@ func (i Intervention) call() string {
 	if i.Instance > 1 {
 		text += fmt.Sprintf(" in L%d", i.Instance)
 	}
-	return fmt.Sprintf("%s in round %d", text, i.Round)
+	if i.Round > 0 {
+		text += fmt.Sprintf(" in round %d", i.Round)
+	}
+	return text
+}
+
+// pairsAre is linksAre, but names two processes once if all links go both ways.
+func pairsAre(links []Link) string {
+	var names []string
+	for _, l := range links {
+		if !slices.Contains(links, Link{l.To, l.From}) {
+			return linksAre(links)
+		}
+		if l.From < l.To {
+			names = append(names, fmt.Sprintf("%v ↔ %v", l.From, l.To))
+		}
+	}
+	return "the links " + strings.Join(names, ", ") + " are"
 }
 
 func linksAre(links []Link) string {

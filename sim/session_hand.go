@@ -173,7 +173,11 @@ func (s *Session) mayCrash(p process.ID) error {
 }
 
 func (s *Session) crash(i Intervention) {
-	s.player.kept = i.Kept
+	store := s.world.Host(i.Process).Store
+	for lost := max(0, store.puts()-i.Kept); store.puts() > lost; { // Kept does not count a Forget.
+		store.commit()
+	}
+	store.pending, s.player.kept = nil, i.Kept
 	s.player.disturb(i, true)
 	s.player.kept = 0
 }
@@ -182,7 +186,7 @@ func (s *Session) crash(i Intervention) {
 func (s *Session) Unsynced(p process.ID) int {
 	h, most := s.world.Host(p), 0
 	if !s.world.Volatile {
-		most = max(len(h.Store.pending), len(h.History.batches)-h.History.forced)
+		most = max(h.Store.puts(), len(h.History.batches)-h.History.forced)
 	}
 	for disk := range s.schedule.Disks {
 		most = max(most, len(s.world.Disks.disks[disk].queues[p-1].writes()))

@@ -48,14 +48,15 @@ type verdict struct {
 }
 
 func (v *verdict) watch(m *Monitor, a *agenda) {
-	v.agenda = a
-	m.also = func(o Observation) { v.seen = append(v.seen, Witness{o, a.event}) }
+	v.agenda, m.verdict = a, v
 	m.seen.each = func(violation Violation, named []any) {
 		if v.find(violation.Property) == nil {
 			v.fall(violation, v.witnesses(named))
 		}
 	}
 }
+
+func (v *verdict) see(o Observation) { v.seen = append(v.seen, Witness{o, v.agenda.event}) }
 
 func (v *verdict) find(property string) *Property {
 	for n := range v.fallen {

@@ -103,6 +103,16 @@ func (s *Store) Healthy(limit time.Duration) bool {
 	return true
 }
 
+// puts is how many records are in flight.
+func (s *Store) puts() (n int) {
+	for _, o := range s.pending {
+		if o.record != nil {
+			n++
+		}
+	}
+	return n
+}
+
 // commit makes the oldest pending operation durable.
 func (s *Store) commit() operation {
 	o := s.pending[0]

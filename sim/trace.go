@@ -13,7 +13,7 @@ import (
 
 // Trace writes the events of a run as NDJSON, one event a line. A nil *Trace writes nothing.
 type Trace struct {
-	out  func(e TraceEvent) error
+	out  *func(e TraceEvent) error // A pointer keeps Trace comparable.
 	err  error
 	held *[]TraceEvent // Those that wait for an earlier one; nil if none do.
 }
@@ -22,15 +22,15 @@ type Trace struct {
 func NewTrace(out io.Writer) *Trace {
 	encoder := json.NewEncoder(out)
 	encoder.SetEscapeHTML(false)
-	return &Trace{out: func(e TraceEvent) error { return encoder.Encode(e) }}
+	return &Trace{out: new(func(e TraceEvent) error { return encoder.Encode(e) })}
 }
 
 // TraceTo makes a trace that hands its events to a function.
 func TraceTo(take func(e TraceEvent)) *Trace {
-	return &Trace{out: func(e TraceEvent) error {
+	return &Trace{out: new(func(e TraceEvent) error {
 		take(e)
 		return nil
-	}}
+	})}
 }
 
 // Err is the first error of writing, nil if all is well.
@@ -76,7 +76,7 @@ func (t *Trace) write(at time.Duration, e TraceEvent) {
 }
 
 func (t *Trace) encode(e TraceEvent) {
-	if err := t.out(e); err != nil && t.err == nil {
+	if err := (*t.out)(e); err != nil && t.err == nil {
 		t.err = fmt.Errorf("write the trace: %w", err)
 	}
 }

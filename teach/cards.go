@@ -78,6 +78,9 @@ func (r *Run) card(p process.ID) Card {
 	l, text := r.latestCopy(copies)
 	card.Copy, card.Permits, card.Permitted = text, copies[l].Permitted, len(r.permitted(p)) > 0
 	card.Volatile = !w.Volatile && w.Disks == nil && copies[l].String() != stored[l].String()
+	if r.subject.Rig != nil || len(s.Calls()) == 0 {
+		card.Copy = "" // The level has no use for registers.
+	}
 	if q := r.leader(p); q != 0 {
 		card.Leader = q.String()
 	}
@@ -105,7 +108,7 @@ func (r *Run) card(p process.ID) Card {
 // latestCopy finds the highest instance of some copies, and the label of its copy.
 func (r *Run) latestCopy(copies map[register.Instance]register.Copy) (register.Instance, string) {
 	if len(copies) == 0 {
-		return 0, ""
+		return 0, "empty"
 	}
 	l := slices.Max(slices.Collect(maps.Keys(copies)))
 	text := r.chart().say(tell.Label(copies[l].String()))

@@ -106,7 +106,7 @@ func (c *chart) say(text string) string { return c.run.style.words.Say(c.rounds.
 
 // labelled is the label of a trace's text, with an instance above 1.
 func labelled(text string, l register.Instance) string {
-	text = strings.TrimSuffix(tell.Label(text), "()")
+	text = tell.Label(text)
 	if l > 1 {
 		return fmt.Sprintf("%s in L%d", text, l)
 	}
@@ -122,7 +122,7 @@ func (c *chart) folded(text string, from, to process.ID) bool {
 // isLoud says whether an event is drawn.
 func (c *chart) isLoud(event int) bool {
 	t := &c.run.turns[event]
-	if c.run.style.unfolded || t.hand != nil || t.coming.Name == sim.TimeOut ||
+	if c.run.style.unfolded || event == c.run.noted || t.hand != nil || t.coming.Name == sim.TimeOut ||
 		t.coming.Name == sim.DiskRead && c.loud[t.coming.Cause] {
 		return true
 	}

@@ -32,6 +32,7 @@ type Step struct {
 	//	open VARIANT LEVEL [PROCESSES [WINDOW]]   begins another run
 	//	fork PATTERN                              begins a branch at the latest event that matches
 	//	name TEXT                                 names the branch
+	//	jump                                      makes the arrow keys take the step as a whole
 	Orders  []string `json:"orders,omitempty"`
 	Answers []Answer `json:"answers,omitempty"` // With answers, the text is a question.
 	Marks   []string `json:"marks,omitempty"`   // Names of lanes, or patterns of events.

@@ -24,7 +24,6 @@ type Desk struct {
 	story    *telling // Nil if there is none.
 	attempt  *Run     // At its task.
 	judged   *Run     // That of the verdict, nil if another is open.
-	differs  int      // The event of the verdict.
 }
 
 // Request is an action on the page. Op names it:
@@ -194,7 +193,7 @@ func (d *Desk) judge(v *Verdict) error {
 	if err := d.visit(cmp.Or(v.Link, d.content.Start, firstRun)); err != nil {
 		return err
 	}
-	d.judged, d.differs = d.run, d.run.At()
+	d.judged, d.run.noted, d.run.drawn = d.run, d.run.At(), nil
 	if v.Sound == "" {
 		return nil
 	}
@@ -288,7 +287,7 @@ func (d *Desk) solve() error {
 func (d *Desk) link(ofRun bool) string {
 	switch scene := d.scene(); {
 	case ofRun:
-	case d.run == d.judged && d.run.At() == d.differs:
+	case d.run == d.judged && d.run.At() == d.run.noted:
 		return ""
 	case scene != nil && d.run.At() == scene.To, d.run == d.attempt && d.story.atTask() && !d.tried():
 		return fmt.Sprintf("story=%s&step=%d", written(&d.story.Name), d.story.step+1)

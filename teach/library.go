@@ -6,7 +6,6 @@ import (
 	"paxon/seasons/catalog"
 	"paxon/sim"
 	"paxon/sim/flawed"
-	"paxon/sim/replay"
 )
 
 // MostProcesses is how many processes, and how many shared disks, a run may have. Each process has a digit.
@@ -18,6 +17,8 @@ type Library struct {
 	Catalog *catalog.Catalog
 	// Subjects are further ones, by the names of their variants: a learner's part, for instance.
 	Subjects []sim.Subject
+	// Promises has a sentence for each property of their rigs.
+	Promises map[string]string
 }
 
 // Subject finds a composition by its name.
@@ -27,7 +28,7 @@ func (l Library) Subject(name string) (sim.Subject, error) {
 			return u, nil
 		}
 	}
-	v, err := replay.In(l.Catalog).Variant(name)
+	v, err := flawed.Find(name, l.Catalog.ByName)
 	return sim.Subject{Variant: v}, err
 }
 
@@ -57,7 +58,7 @@ func (l Library) Open(s sim.Schedule) (*Run, error) {
 	case s.Check(u.Variant) != nil:
 		return nil, s.Check(u.Variant)
 	}
-	return newRun(u, s), nil
+	return newRun(u, s, l.Promises), nil
 }
 
 // Follow opens the run of a link, and goes to its event.

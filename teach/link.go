@@ -2,7 +2,6 @@ package teach
 
 import (
 	"fmt"
-	"net/url"
 	"reflect"
 	"slices"
 	"strconv"
@@ -122,10 +121,23 @@ func written(value any) string {
 	}
 	v := reflect.ValueOf(value).Elem()
 	if v.Kind() == reflect.String {
-		text := strings.ReplaceAll(url.QueryEscape(v.String()), "+", "%20")
-		return strings.ReplaceAll(strings.ReplaceAll(text, "%2B", "+"), "%2F", "/")
+		return escaped(v.String())
 	}
 	return fmt.Sprintf("%d", v.Interface())
+}
+
+// escaped is percent-encoding that keeps the names of variants readable. Package net/url would add to the
+// download.
+func escaped(text string) string {
+	var b []byte
+	for _, c := range []byte(text) {
+		if lower := c | 0x20; 'a' <= lower && lower <= 'z' || strings.IndexByte("0123456789+-./_", c) >= 0 {
+			b = append(b, c)
+		} else {
+			b = fmt.Appendf(b, "%%%02X", c)
+		}
+	}
+	return string(b)
 }
 
 // ParseLink reads a fragment, or a whole URL. Library.Follow checks the schedule.
@@ -201,7 +213,7 @@ func readScalar(v reflect.Value, text string) (expected string) {
 		}
 		v.SetInt(int64(d))
 	case v.Kind() == reflect.String:
-		plain, err := url.PathUnescape(text)
+		plain, err := strconv.Unquote(`"` + strings.ReplaceAll(text, "%", `\x`) + `"`)
 		if err != nil {
 			return "two hexadecimal digits after each %"
 		}

@@ -67,7 +67,7 @@ func (r *Run) parse(line string) (i sim.Intervention, err error) {
 		if !f.fits(words) {
 			continue
 		}
-		if f.act == sim.ActCall && !slices.Contains(words, "round") && i.To == 0 {
+		if r.takesRound(f.call) && !strings.Contains(f.text, "round") {
 			i.Round = r.session.NextRound()
 		}
 		if most := r.session.Schedule().Limits.Payload; len(i.Payload) > most {
@@ -81,6 +81,10 @@ func (r *Run) parse(line string) (i sim.Intervention, err error) {
 	}
 	return i, fmt.Errorf("the order %.60q: expected now, lose, double, hold, move, cut, mend, until, finish, "+
 		"expect, or one of: %s", line, strings.Join(expected, "; "))
+}
+
+func (r *Run) takesRound(call string) bool {
+	return slices.ContainsFunc(r.session.Calls(), func(c sim.Call) bool { return c.Name == call && c.Round })
 }
 
 // form is the shape of an order. Its words in capitals stand for its fields.

@@ -178,7 +178,7 @@ func (c *chart) consequence(event int, e sim.TraceEvent) string {
 			return tell.Sentence(e)
 		}
 	case "leader":
-		if c.run.turns[event].hand == nil {
+		if c.run.turns[event].happened() {
 			return tell.Sentence(e)
 		}
 	case "deliver", "crash", "start":

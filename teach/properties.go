@@ -1,6 +1,7 @@
 package teach
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -60,33 +61,53 @@ func Promise(property string) (short, sentence string) {
 
 // Properties lists the properties at the present event. The fallen ones come first.
 func (r *Run) Properties() []Property {
-	c := r.chart()
 	var fallen, others []Property
 	for _, p := range r.session.Properties() {
-		short, promise := Promise(p.Property)
-		shown := Property{
-			Name: p.Property, Short: c.say(short), Promise: c.say(promise), Standing: p.Standing,
-			Detail: c.say(tell.Pretty(p.Detail)),
+		if p.Standing == sim.Fallen {
+			fallen = append(fallen, r.worded(p))
+		} else {
+			others = append(others, r.worded(p))
 		}
-		if p.Standing != sim.Fallen {
-			others = append(others, shown)
-			continue
-		}
-		moment := func(role string, event int) {
-			end := min(max(event, c.columns[c.of[event]].last), r.At())
-			shown.Moments = append(shown.Moments, Moment{end, role, r.sentence(end)})
-		}
-		if len(p.Witnesses) > 1 {
-			moment("Promised", p.Witnesses[0].Event)
-		}
-		reason := r.reason(p)
-		if shown.Reason = c.say(reason.Text); reason.Cause >= 0 {
-			moment("The cause", r.eventOf(reason.Cause))
-		}
-		moment("Broken", p.Event)
-		fallen = append(fallen, shown)
 	}
 	return append(fallen, others...)
+}
+
+// gravest is the most important property that has fallen at the present event, nil if none has.
+func (r *Run) gravest() *sim.Property {
+	for _, p := range r.session.Properties() {
+		if p.Standing == sim.Fallen {
+			return &p
+		}
+	}
+	return nil
+}
+
+func (r *Run) worded(p sim.Property) Property {
+	c := r.chart()
+	say := func(text string) string { // A batch needs no brackets.
+		return c.say(strings.ReplaceAll(strings.ReplaceAll(text, `["`, `"`), `"]`, `"`))
+	}
+	short, promise := Promise(p.Property)
+	shown := Property{
+		Name: p.Property, Short: say(short), Promise: say(cmp.Or(r.promises[p.Property], promise)), Standing: p.Standing,
+		Detail: say(tell.Pretty(p.Detail)),
+	}
+	if p.Standing != sim.Fallen {
+		return shown
+	}
+	moment := func(role string, event int) {
+		end := max(event, c.columns[c.of[event]].last)
+		shown.Moments = append(shown.Moments, Moment{end, role, r.sentence(end)})
+	}
+	if len(p.Witnesses) > 1 {
+		moment("The promise", p.Witnesses[0].Event)
+	}
+	reason := r.reason(p)
+	if shown.Reason = say(reason.Text); reason.Cause >= 0 {
+		moment("The cause", r.eventOf(reason.Cause))
+	}
+	moment("The violation", p.Event)
+	return shown
 }
 
 func (r *Run) reason(p sim.Property) tell.Reason {

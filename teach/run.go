@@ -22,9 +22,12 @@ type Run struct {
 	trace []sim.TraceEvent
 	turns []turn // By event. The first one has the starts of the processes.
 	style style
+	noted int    // An event that is never folded: that of a verdict.
 	drawn *chart // Nil if it must be drawn again.
 
-	reasons map[string]tell.Reason // Of fallen properties.
+	promises map[string]string      // As in Library.
+	reasons  map[string]tell.Reason // Of fallen properties.
+	fall     *sim.Property          // The gravest at the last event that was seen.
 }
 
 // turn is what a run keeps of one event beside its trace.
@@ -43,10 +46,10 @@ type style struct {
 	unfolded bool // Heartbeats and the like have columns.
 }
 
-func newRun(u sim.Subject, s sim.Schedule) *Run {
-	r := &Run{subject: u, name: "your run", reasons: map[string]tell.Reason{}}
+func newRun(u sim.Subject, s sim.Schedule, promises map[string]string) *Run {
+	r := &Run{subject: u, promises: promises, name: "your run", reasons: map[string]tell.Reason{}}
 	r.open(s)
-	r.turns = []turn{{end: len(r.trace)}}
+	r.turns, r.fall = []turn{{end: len(r.trace)}}, r.gravest()
 	return r
 }
 
@@ -132,6 +135,9 @@ func (r *Run) record(done int) {
 		t.vain = !w.Host(c.From).Up() || w.Broken(c.To, c.From)
 	}
 	for _, e := range r.trace[r.turns[r.seen()].end:] {
+		if e.Event == "violation" {
+			r.fall = r.gravest()
+		}
 		if e.Event == "crash" {
 			durable, _ := w.Host(e.Process).Store.Entries()
 			for _, entry := range durable {
@@ -162,6 +168,7 @@ func (r *Run) Do(i sim.Intervention) error {
 func (r *Run) cut() {
 	if r.At() < r.seen() {
 		r.trace, r.turns, r.drawn = r.Trace(), r.turns[:r.At()+1], nil
+		r.fall = r.gravest()
 		clear(r.reasons)
 	}
 }
@@ -169,7 +176,7 @@ func (r *Run) cut() {
 // fork makes a second run with the same beginning. It has the planned interventions only if keep is set.
 func (r *Run) fork(keep bool) *Run {
 	f := &Run{
-		subject: r.subject, style: r.style, reasons: map[string]tell.Reason{},
+		subject: r.subject, promises: r.promises, style: r.style, fall: r.gravest(), reasons: map[string]tell.Reason{},
 		trace: slices.Clone(r.Trace()), turns: slices.Clone(r.turns[:r.At()+1]),
 	}
 	f.open(r.session.Schedule())

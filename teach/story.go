@@ -17,6 +17,7 @@ type Scene struct {
 
 	marked   []int
 	unfolded bool
+	jumps    bool // The arrow keys take it as a whole.
 }
 
 // Stage carries out the orders of a story, and returns a scene for each step.
@@ -82,6 +83,8 @@ func (s *Scene) order(l Library, line string) (err error) {
 		return err
 	case s.Run == nil:
 		return errNoRun
+	case verb == "jump":
+		s.jumps = true
 	case verb == "name":
 		s.Run.name = rest
 	case verb == "fork":

@@ -95,7 +95,7 @@ func (d *Desk) turn(by int) {
 // nextInStory goes one column on. At the end of a step, the next sentence comes with it.
 func (d *Desk) nextInStory() {
 	if d.run.At() >= d.scene().To {
-		if d.turn(1); d.scene() == nil {
+		if d.turn(1); d.scene() == nil || d.scene().jumps {
 			return
 		}
 		d.run.Seek(d.scene().From)
@@ -107,7 +107,7 @@ func (d *Desk) nextInStory() {
 
 // backInStory undoes nextInStory.
 func (d *Desk) backInStory() {
-	if d.run.Back(); d.run.At() <= d.scene().From && d.story.step > 0 {
+	if d.run.Back(); (d.scene().jumps || d.run.At() <= d.scene().From) && d.story.step > 0 {
 		d.turn(-1)
 	}
 }

@@ -26,6 +26,7 @@ type View struct {
 	Coming     []Coming   `json:"coming,omitempty"`
 	Folded     int        `json:"folded,omitempty"` // Coming events that are not listed.
 	Properties []Property `json:"properties"`
+	Fall       *Property  `json:"fall,omitempty"` // The most important one that falls in the run as it was seen.
 	Branches   []string   `json:"branches"`
 	Branch     int        `json:"branch"`
 	Story      *Telling   `json:"story,omitempty"`
@@ -52,11 +53,18 @@ func (d *Desk) view() *View {
 		v.Branches = append(v.Branches, d.style.words.Say(b.name))
 	}
 	var marked []int
-	for _, m := range v.Properties[0].Moments {
-		marked = append(marked, m.Event)
+	fall := r.fall
+	if d.story.owns(r) { // A story keeps its end to itself.
+		fall = r.gravest()
+	}
+	if fall != nil {
+		v.Fall = new(r.worded(*fall))
+		for _, m := range v.Fall.Moments {
+			marked = append(marked, m.Event)
+		}
 	}
 	if r == d.judged {
-		marked = append(marked, d.differs)
+		marked = append(marked, r.noted)
 	}
 	if d.story != nil {
 		v.Story = d.telling()

@@ -65,6 +65,15 @@ func ByName(name string) (Composition, error) {
 		strings.Join(names, ", "))
 }
 
+// Find finds a variant by its name in a schedule. It asks sound for a name without Prefix.
+func Find(name string, sound func(name string) (seasons.Variant, error)) (seasons.Variant, error) {
+	if !strings.HasPrefix(name, Prefix) {
+		return sound(name)
+	}
+	c, err := ByName(name)
+	return c.Variant, err
+}
+
 // flaw says what is broken.
 func flaw(name, broken, source string, properties []string) conformance.Flaw {
 	return conformance.Flaw{Name: name, Broken: broken, Source: source, Properties: properties}

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"strings"
 	"testing"
 
 	"paxon/seasons"
@@ -27,11 +26,7 @@ func Variant(name string) (seasons.Variant, error) { return In(nil).Variant(name
 
 // Variant does what the function Variant does, with these compositions.
 func (k Known) Variant(name string) (seasons.Variant, error) {
-	if strings.HasPrefix(name, flawed.Prefix) {
-		c, err := flawed.ByName(name)
-		return c.Variant, err
-	}
-	return k.catalog.ByName(name)
+	return flawed.Find(name, k.catalog.ByName)
 }
 
 // Read reads a schedule from its file and finds its composition. The error says why the composition cannot

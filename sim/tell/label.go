@@ -15,13 +15,16 @@ const (
 // A later attempt follows its round, as in "READ 2.p1.1 #1". An unknown text is Pretty and shortened.
 func Label(text string) string {
 	switch name := Name(text); name {
-	case "FORWARD", "DECISION", "HEARTBEAT", "PULL", "UPDATE", "Checkpoint":
+	case "FORWARD", "DECISION", "HEARTBEAT", "PULL", "UPDATE", "RECOVERED", "Checkpoint":
 		return name
 	}
 	if c, ok := parseCall(text); ok {
 		return c.label()
 	}
 	if r, ok := parseRecord(text); ok {
+		if r.promised.IsZero() {
+			return "empty"
+		}
 		if r.value == bottom {
 			return "promised " + r.promised.String()
 		}

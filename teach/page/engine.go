@@ -14,7 +14,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"time"
+
+	"paxon/internal/child"
 )
 
 // Engine is a WebAssembly program that calls wasm.Serve.
@@ -95,9 +96,9 @@ const installGo = "install Go from https://go.dev/dl"
 
 // runGo runs the go command in a directory, with further variables, and returns its output.
 func runGo(ctx context.Context, dir string, variables []string, args ...string) (string, error) {
-	c := exec.CommandContext(ctx, "go", args...)
+	c := child.Command(ctx, dir, "go", args...)
 	var problems bytes.Buffer
-	c.Dir, c.Stderr, c.WaitDelay = dir, &problems, time.Second
+	c.Stderr = &problems
 	c.Env = append(c.Environ(), variables...)
 	out, err := c.Output()
 	switch {

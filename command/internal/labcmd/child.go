@@ -4,17 +4,9 @@ import (
 	"context"
 	"os"
 	"os/exec"
-	"syscall"
-	"time"
-)
 
-// command is a child in a process group of its own. The end of the context kills the whole group.
-func command(ctx context.Context, dir, name string, args ...string) *exec.Cmd {
-	c := exec.CommandContext(ctx, name, args...)
-	c.Dir, c.WaitDelay, c.SysProcAttr = dir, time.Second, &syscall.SysProcAttr{Setpgid: true}
-	c.Cancel = func() error { return syscall.Kill(-c.Process.Pid, syscall.SIGKILL) }
-	return c
-}
+	"paxon/internal/child"
+)
 
 // goEnvironment keeps the temporary files of the go command in a directory, because a killed one leaves them.
 func goEnvironment(dir string) []string {
@@ -23,7 +15,7 @@ func goEnvironment(dir string) []string {
 }
 
 func goCommand(ctx context.Context, dir string, args ...string) *exec.Cmd {
-	c := command(ctx, dir, "go", args...)
+	c := child.Command(ctx, dir, "go", args...)
 	c.Env = goEnvironment(dir)
 	return c
 }

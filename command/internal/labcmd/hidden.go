@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/child"
 	"paxon/teach/labs"
 )
 
@@ -82,7 +83,7 @@ func (h hidden) run(ctx context.Context, w *workspace, seed uint64) (passed map[
 	passed = map[string]bool{}
 	for _, name := range h.names {
 		limited, cancel := context.WithTimeout(ctx, w.limits.Timeout)
-		c := command(limited, w.dir, "judge/tests", "-test.run=^"+name+"$")
+		c := child.Command(limited, w.dir, "judge/tests", "-test.run=^"+name+"$")
 		c.Env = []string{fmt.Sprint("PAXON_SEED=", seed), "TMPDIR=" + w.dir}
 		passed[name] = c.Run() == nil
 		cancel()

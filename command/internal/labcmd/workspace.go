@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/child"
 	"paxon/teach/labs"
 	"paxon/teach/labs/judge"
 )
@@ -132,7 +133,7 @@ func (w *workspace) judge(ctx context.Context, o judge.Options) (judge.Result, e
 	// A request has only plain values.
 	request, _ := json.Marshal(judge.Request{Options: o, Memory: w.limits.Memory << 20})
 	var said head
-	c := command(limited, w.dir, "judge/program")
+	c := child.Command(limited, w.dir, "judge/program")
 	c.Stdin, c.Stderr, c.Env = bytes.NewReader(request), &said, []string{}
 	out, err := c.StdoutPipe()
 	if err == nil {

@@ -70,7 +70,7 @@ func (e *Exam) Library() teach.Library {
 	if e.test != nil {
 		return gallery()
 	}
-	return teach.Library{Subjects: []sim.Subject{e.yours, e.sound}}
+	return teach.Library{Subjects: []sim.Subject{e.yours, e.sound}, Promises: sentences()}
 }
 
 // Run fails a test with the verdict, unless the part passes.

@@ -1,7 +1,6 @@
 package judge
 
 import (
-	"fmt"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -113,14 +112,7 @@ func (p *played) did(act sim.Act) bool {
 // steps tells the interventions.
 func (p *played) steps() (steps []string) {
 	for _, i := range p.Done() {
-		text := i.String()
-		switch {
-		case i.Act == sim.ActStart:
-			text = fmt.Sprintf("%v: %v recovers", i.At, i.Process)
-		case slices.Contains(p.Calls(), sim.Call{Name: i.Message}): // The call takes no round.
-			text, _, _ = strings.Cut(text, " in round")
-		}
-		steps = append(steps, text)
+		steps = append(steps, i.String())
 	}
 	return steps
 }

@@ -26,7 +26,11 @@ function Head({ card }: { card: Card }) {
         <span class="arc" title="Until its next time-out" style={{ "--left": `${card.left}turn` }} />
       )}
       {card.permitted && <Key label="May skip the read" />}
-      {card.queued && <span title="Messages that wait for an acknowledgement">{card.queued} ↻</span>}
+      {card.queued && (
+        <span class="queued" title="Messages that wait for an acknowledgement">
+          {card.queued} ↻
+        </span>
+      )}
       {card.cut && (
         <span class="fault" title="Its links to these are cut">
           ✂ {card.cut.join(" ")}
@@ -47,12 +51,12 @@ export function Cards() {
           class={`card ${card.down ? "down" : ""} ${card.marked ? "marked" : ""} ${selected.value === card.name ? "chosen" : ""}`}
         >
           <Head card={card} />
-          {view.value.level !== "leader" && (
+          {card.copy && (
             <span
               class={card.volatile ? "volatile" : ""}
               title={card.volatile ? "Not durable yet" : undefined}
             >
-              {card.volatile ? "▢" : "▣"} {card.copy ?? "empty"}
+              {card.volatile ? "▢" : "▣"} {card.copy}
               {card.permits && <Key label="Gave permission" />}
             </span>
           )}

@@ -12,7 +12,7 @@ function Moments({ property, brief }: { property: Property; brief?: boolean }) {
     <div class="row">
       {property.moments?.map((m) => (
         <Button key={m.role} title={m.text} onClick={() => seek(m.event)}>
-          <b>{m.role}:</b> {brief ? `event ${m.event}` : m.text}
+          {brief ? m.role : `${m.role}: ${m.text}`}
         </Button>
       ))}
     </div>
@@ -45,18 +45,24 @@ export function showProperties(properties: Property[]) {
   );
 }
 
-/** The most important property that has fallen. */
+/** The most important property that has fallen. Its reason stays while the learner goes back to its cause. */
 export function Fall() {
-  const p = view.value.properties[0];
+  const { fall, properties } = view.value;
+  const later = properties[0]?.name !== fall?.name || properties[0]?.standing !== "fallen";
   return (
     <div class="fall" role="status">
-      {p?.standing === "fallen" && (
+      {fall && (
         <>
-          <p>
-            <b class="fallen">✗ {p.short} has fallen.</b> It promises: {p.promise}
-          </p>
-          <Moments property={p} brief />
-          <p class="reason">{p.reason ?? `${p.detail}.`}</p>
+          <div>
+            <p>
+              <b class="fallen">
+                ✗ {fall.short} {later ? "will fall" : "has fallen"}.
+              </b>{" "}
+              It promises: {fall.promise}
+            </p>
+            <p class="reason">{fall.reason ?? `${fall.detail}.`}</p>
+          </div>
+          <Moments property={fall} brief />
         </>
       )}
     </div>

@@ -12,36 +12,46 @@ export interface Scale {
 const cross = (x: number, y: number, r: number) =>
   `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
 
-/** A message. It leaves a gap at each lane that it passes, so that it never runs through a dot. */
-export function Line({ arrow, scale, chosen }: { arrow: Arrow; scale: Scale; chosen: boolean }) {
-  const { em, y } = scale;
+/**
+ * The path of a message. It leaves a gap at each lane that it passes, so that it never runs through a dot. It
+ * is bent then, since a straight line would cover the one to the nearer lane.
+ */
+function course(arrow: Arrow, { em, y }: Scale) {
   const [x1, y1, x2, y2] = [arrow.begin * em, y(arrow.from), arrow.end * em, y(arrow.to)];
   const way = Math.sign(y2 - y1);
-  const xAt = (height: number) => x1 + ((x2 - x1) * (height - y1)) / (y2 - y1);
-  const angle = way ? Math.atan2(y2 - y1, x2 - x1) : -0.6;
-  const short = (arrow.key[0] === "#" ? 0.8 : 0.4) * em;
-  const lost = arrow.fate === "lost" && way !== 0;
-  const endY = y2 - (lost ? way * 0.9 * em : short * Math.sin(angle));
-  const endX = lost ? xAt(endY) : x2 - short * Math.cos(angle);
-  let d = `M${x1} ${y1}`;
+  const bend = Math.abs(arrow.to - arrow.from) > 1 ? Math.min(0.9 * (x2 - x1), 6 * em) : 0;
+  // With s = t this is a point of a parabola. Otherwise it is the control point of the piece from s to t.
+  const at = (s: number, t: number) =>
+    [x1 + ((x2 - x1 - bend) * (s + t)) / 2 + bend * s * t, y1 + ((y2 - y1) * (s + t)) / 2] as const;
+  const piece = (s: number, t: number) => `M${at(s, s)}Q${at(s, t)} ${at(t, t)}`;
+  const short = (arrow.key[0] === "#" || arrow.fate === "lost" ? 0.85 : 0.4) * em;
+  const last = 1 - short / Math.hypot(x2 - x1 + bend, y2 - y1, 1);
+  const end = at(last, last);
+  if (!way) return { d: `M${x1} ${y1}Q${(x1 + x2) / 2} ${y1 + 1.6 * em} ${end}`, end, angle: -0.6 };
+  let [d, from] = ["", 0];
   for (let lane = arrow.from + way; lane !== arrow.to; lane += way) {
-    const [before, after] = [y(lane) - way * 0.45 * em, y(lane) + way * 0.45 * em];
-    d += `L${xAt(before)} ${before}M${xAt(after)} ${after}`;
+    d += piece(from, (y(lane) - way * 0.45 * em - y1) / (y2 - y1));
+    from = (y(lane) + way * 0.45 * em - y1) / (y2 - y1);
   }
-  d += `${way ? "L" : `Q${(x1 + x2) / 2} ${y1 + 1.6 * em} `}${endX} ${endY}`;
+  return { d: d + piece(from, last), end, angle: Math.atan2(y2 - y1, x2 - x1 + bend) };
+}
+
+export function Line({ arrow, scale, chosen }: { arrow: Arrow; scale: Scale; chosen: boolean }) {
+  const { em } = scale;
+  const { d, end, angle } = course(arrow, scale);
   const head = arrow.kind === "nack" ? "M0 -.4v.8h-.16v-.8z" : "M.1 0l-.65 .27v-.54z";
   return (
     <g class={`arrow ${arrow.kind} ${arrow.fate ?? ""} ${chosen ? "chosen" : ""}`} data-explain={arrow.key}>
       <path class="target" d={d} />
       <path class="line" d={d} />
       {arrow.kind === "write" && <path class="core" d={d} />}
-      {lost ? (
-        <path class="cross" d={cross(endX, endY, 0.3 * em)} />
+      {arrow.fate === "lost" ? (
+        <path class="cross" d={cross(...end, 0.3 * em)} />
       ) : (
         <path
           class="head"
           d={head}
-          transform={`translate(${endX} ${endY}) rotate(${(angle * 180) / Math.PI}) scale(${em})`}
+          transform={`translate(${end}) rotate(${(angle * 180) / Math.PI}) scale(${em})`}
         />
       )}
     </g>

@@ -30,6 +30,7 @@ export interface View {
   coming?: Coming[];
   folded?: number;
   properties: Property[];
+  fall?: Property;
   branches: string[];
   branch: number;
   story?: Telling;

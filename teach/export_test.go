@@ -1,0 +1,4 @@
+package teach
+
+// Terms is terms, for tests.
+var Terms = terms
