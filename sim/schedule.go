@@ -28,8 +28,8 @@ type Schedule struct {
 	// none.
 	Property, Detail string
 
-	// Level is the part of the composition that runs in a Session. It is empty in a recorded run, which has all
-	// parts.
+	// Level is the part of the composition that runs in a Session. It is empty in a recorded run, which
+	// has all parts.
 	Level Level
 	// Events is how many events the run of a Session has had. It is 0 in a recorded run.
 	Events int
@@ -137,9 +137,9 @@ type Intervention struct {
 	More     []string
 
 	// Rank is above 0 if the intervention is done by hand in a Session. It then follows Rank − 1 events that
-	// happened by themselves at its time. Interventions by hand happen in the order of the schedule, and have no
-	// For: a fault lasts until another one ends it. ActCrash has its own Kept. ActLoss and ActCopy take a
-	// message in flight, which they name as ActNow does.
+	// happened by themselves at its time. Interventions by hand happen in the order of the schedule, and
+	// have no For: a fault lasts until another one ends it. ActCrash has its own Kept. ActLoss and ActCopy
+	// take a message in flight, which they name as ActNow does.
 	Rank     int
 	Instance register.Instance // 0 and 1 are for the first.
 	Round    uint64            // The number of a round.

@@ -39,7 +39,8 @@ func (s Schedule) MinimalPlain(
 
 func (s Schedule) minimal(m *minimal) (Schedule, shrink.Report, error) {
 	if s.stepwise() {
-		return Subject{Variant: m.variant}.shorten(s, 0, aim{s.Property, m.until != nil}, m.budget, m.progress)
+		return Subject{Variant: m.variant}.shorten(s, 0, aim{s.Property, m.until != nil}, m.budget,
+			m.progress)
 	}
 	m.Interventions = sorted(m.Interventions, byAct)
 	before := len(s.Interventions)

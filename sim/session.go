@@ -240,7 +240,8 @@ func (s *Session) planDue(next *item) bool {
 	if i.At < now || i.At == now && i.Rank <= s.rank+1 {
 		return true
 	}
-	judged := s.deadline > 0 && s.deadline <= i.At && (next == nil || s.deadline <= now) && len(s.unpaid()) > 0
+	judged := s.deadline > 0 && s.deadline <= i.At && (next == nil || s.deadline <= now) &&
+		len(s.unpaid()) > 0
 	return (next == nil || next.At > i.At) && !judged && !(s.healDue(next) && s.schedule.Duration <= i.At)
 }
 

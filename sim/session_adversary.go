@@ -8,8 +8,8 @@ import (
 	"paxon/process"
 )
 
-// Adversary intervenes in a Session at random. Each seed has its own mixture of interventions, and leaves some
-// kinds out, so that rare mixtures occur.
+// Adversary intervenes in a Session at random. Each seed has its own mixture of interventions, and leaves
+// some kinds out, so that rare mixtures occur.
 type Adversary struct {
 	session *Session
 	random  *rand.Rand
@@ -53,7 +53,10 @@ func (a *Adversary) ambush(p process.ID) (ignorant process.ID) {
 	a.call(p)
 	end := s.world.now + Calm*time.Duration(6-a.random.IntN(2)*a.random.IntN(6))
 	odds := 2 << a.random.IntN(4)
-	for next := s.agenda.first(); next != nil && next.At < end+Calm && s.Ended() == nil; next = s.agenda.first() {
+	for s.Ended() == nil {
+		if next := s.agenda.first(); next == nil || next.At >= end+Calm {
+			break
+		}
 		sent := s.world.messages
 		if a.pass(1); s.world.messages > sent && a.random.IntN(odds) == 0 {
 			a.fault()

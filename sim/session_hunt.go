@@ -30,8 +30,8 @@ const (
 
 // aim is the end that a run must come to.
 type aim struct {
-	property string // It falls.
-	plain    bool   // One instance has two values, and neither is a no-op.
+	property string
+	plain    bool // One instance has two values, and neither is a no-op.
 }
 
 func (a aim) reached(s *Session) bool {
@@ -57,7 +57,10 @@ func (h Hunt) Find() (shortest Schedule, found bool) {
 	start.Forget()
 	h.From = start.Schedule()
 	var best, others []Schedule
-	for run := 0; run < h.Runs && len(best) < huntFinds && (h.Progress == nil || h.Progress(run)); run++ {
+	for run := 0; run < h.Runs && len(best) < huntFinds; run++ {
+		if h.Progress != nil && !h.Progress(run) {
+			break
+		}
 		from := h.From
 		if len(others) > 0 && run%4 == 1 { // A lesser violation is halfway to two values.
 			from = others[run/4%len(others)]
@@ -75,7 +78,8 @@ func (h Hunt) Find() (shortest Schedule, found bool) {
 			list = &best
 		}
 		if goal.reached(s) && len(*list) < huntFinds {
-			short, _, _ := h.shorten(s.Schedule(), len(h.From.Interventions), goal, huntPlays, nil) // It falls.
+			short, _, _ := h.shorten(s.Schedule(), len(h.From.Interventions), goal, huntPlays,
+				nil) // It falls.
 			*list = append(*list, short)
 		}
 		if len(others) == huntFinds && !slices.ContainsFunc(others, mayDiverge) {

@@ -35,7 +35,8 @@ func Levels() []Level { return []Level{LevelRegister, LevelConsensus, LevelLeade
 type Rig interface {
 	// Calls lists the operations that can be called.
 	Calls() []Call
-	// Prepare checks an ActCall, ActBroadcast or ActHand at a process that is up. The function carries it out.
+	// Prepare checks an ActCall, ActBroadcast or ActHand at a process that is up. The function carries it
+	// out.
 	Prepare(i Intervention) (do func(), err error)
 	// Properties names those that must always hold, and those that must hold in the end.
 	Properties() (always, eventually []string)
@@ -98,7 +99,9 @@ func (s *Session) steered(v seasons.Variant) seasons.Variant {
 		return h
 	}
 	w := v
-	w.Registers = func(h seasons.Host, net retransmit.Net[register.Message], c register.Config) register.Array {
+	w.Registers = func(
+		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
+	) register.Array {
 		return v.Registers(named(h, "register"), net, c)
 	}
 	w.Consensus = func(h seasons.Host, r register.Array, c register.Config) consensus.Array {

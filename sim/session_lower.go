@@ -37,7 +37,8 @@ type call struct {
 	returned bool
 }
 
-// recovered announces a restart, as heartbeats do at the higher levels. Operations then ask the process again.
+// recovered announces a restart, as heartbeats do at the higher levels. Operations then ask the process
+// again.
 type recovered struct{}
 
 func (recovered) String() string { return "RECOVERED()" }
@@ -100,7 +101,8 @@ func (r lower) Prepare(i Intervention) (func(), error) {
 	l := max(i.Instance, 1)
 	last := c.calls[l]
 	switch {
-	case i.Act != ActCall || !slices.ContainsFunc(r.Calls(), func(c Call) bool { return c.Name == i.Message }):
+	case i.Act != ActCall ||
+		!slices.ContainsFunc(r.Calls(), func(c Call) bool { return c.Name == i.Message }):
 		return nil, noSuchCall(r, i)
 	case uint64(l) > r.options.Limits.Ahead:
 		return nil, fmt.Errorf("instance %d: expected 1 to %d", l, r.options.Limits.Ahead)

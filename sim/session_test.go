@@ -230,7 +230,10 @@ func TestHunt(t *testing.T) {
 	} {
 		f, err := flawed.ByName(c.flaw)
 		require.NoError(t, err)
-		h := sim.Hunt{Subject: sim.Subject{Variant: f.Variant}, From: sim.NewSchedule(f.Variant, c.level, 3), Runs: 4000}
+		h := sim.Hunt{
+			Subject: sim.Subject{Variant: f.Variant},
+			From:    sim.NewSchedule(f.Variant, c.level, 3), Runs: 4000,
+		}
 		if c.property != sim.ConsensusAgreement {
 			h.Property = c.property
 		}
@@ -249,7 +252,10 @@ func TestHunt(t *testing.T) {
 		}
 	}
 	v := seasons.Paxos()
-	_, ok := sim.Hunt{Subject: sim.Subject{Variant: v}, From: sim.NewSchedule(v, sim.LevelAll, 3), Runs: 500}.Find()
+	_, ok := sim.Hunt{
+		Subject: sim.Subject{Variant: v}, From: sim.NewSchedule(v, sim.LevelAll, 3),
+		Runs: 500,
+	}.Find()
 	require.False(t, ok)
 }
 
@@ -257,7 +263,11 @@ func TestMinimalOfASession(t *testing.T) {
 	f, err := flawed.ByName("minority")
 	require.NoError(t, err)
 	s := open(f.Variant, sim.LevelConsensus)
-	for _, i := range []sim.Intervention{propose(1, 1, "X"), {Act: sim.ActCrash, Process: 3}, propose(2, 2, "Y")} {
+	for _, i := range []sim.Intervention{
+		propose(1, 1, "X"),
+		{Act: sim.ActCrash, Process: 3},
+		propose(2, 2, "Y"),
+	} {
 		require.NoError(t, s.Do(i))
 		for s.Step() {
 		}

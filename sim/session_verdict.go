@@ -10,7 +10,7 @@ import (
 const (
 	NoPanic  = "Hygiene: no panic"
 	NoLoop   = "Hygiene: no endless loop" // The parts let time pass, and their messages do not multiply.
-	Progress = "Progress"                 // After the faults, every operation of a process that is up returns.
+	Progress = "Progress"                 // In the end, each operation of a live process returns.
 )
 
 // Standing is the state of a property.
@@ -147,7 +147,9 @@ func (s *Session) unpaid() []Violation {
 	if s.verdict.stopped {
 		return nil
 	}
-	return slices.DeleteFunc(s.rig.Owed(), func(v Violation) bool { return s.verdict.find(v.Property) != nil })
+	return slices.DeleteFunc(s.rig.Owed(), func(v Violation) bool {
+		return s.verdict.find(v.Property) != nil
+	})
 }
 
 // demand makes the properties fall for which something is still owed.

@@ -13,7 +13,7 @@ import (
 
 // Trace writes the events of a run as NDJSON, one event a line. A nil *Trace writes nothing.
 type Trace struct {
-	out  *func(e TraceEvent) error // A pointer keeps Trace comparable.
+	out  *func(e TraceEvent) // A pointer keeps Trace comparable.
 	err  error
 	held *[]TraceEvent // Those that wait for an earlier one; nil if none do.
 }
@@ -22,16 +22,17 @@ type Trace struct {
 func NewTrace(out io.Writer) *Trace {
 	encoder := json.NewEncoder(out)
 	encoder.SetEscapeHTML(false)
-	return &Trace{out: new(func(e TraceEvent) error { return encoder.Encode(e) })}
+	t := &Trace{}
+	t.out = new(func(e TraceEvent) {
+		if err := encoder.Encode(e); err != nil && t.err == nil {
+			t.err = fmt.Errorf("write the trace: %w", err)
+		}
+	})
+	return t
 }
 
 // TraceTo makes a trace that hands its events to a function.
-func TraceTo(take func(e TraceEvent)) *Trace {
-	return &Trace{out: new(func(e TraceEvent) error {
-		take(e)
-		return nil
-	})}
-}
+func TraceTo(take func(e TraceEvent)) *Trace { return &Trace{out: &take} }
 
 // Err is the first error of writing, nil if all is well.
 func (t *Trace) Err() error { return t.err }
@@ -75,11 +76,7 @@ func (t *Trace) write(at time.Duration, e TraceEvent) {
 	t.encode(e)
 }
 
-func (t *Trace) encode(e TraceEvent) {
-	if err := (*t.out)(e); err != nil && t.err == nil {
-		t.err = fmt.Errorf("write the trace: %w", err)
-	}
-}
+func (t *Trace) encode(e TraceEvent) { (*t.out)(e) }
 
 func (t *Trace) start(at time.Duration, p process.ID, i process.Incarnation) {
 	if t != nil {

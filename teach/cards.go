@@ -69,15 +69,16 @@ func (r *Run) cards() (cards []Card) {
 
 func (r *Run) card(p process.ID) Card {
 	s, w, c := r.session, r.session.World(), r.chart()
-	card := Card{Name: p.String(), Down: !w.Host(p).Up(), Unsynced: s.Unsynced(p), Squares: r.squares(p)}
-	card.Squares = card.Squares[max(0, len(card.Squares)-mostSquares):]
+	card := Card{Name: p.String(), Down: !w.Host(p).Up(), Unsynced: s.Unsynced(p)}
+	card.Squares = r.squares(p, mostSquares)
 	stored, copies, links := r.stored(p), r.inside(p).copies(), r.inside(p).links()
 	if len(copies) == 0 {
 		copies = stored
 	}
 	l, text := r.latestCopy(copies)
 	card.Copy, card.Permits, card.Permitted = text, copies[l].Permitted, len(r.permitted(p)) > 0
-	card.Volatile = !w.Volatile && w.Disks == nil && copies[l].String() != stored[l].String()
+	card.Volatile = !w.Volatile && w.Disks == nil &&
+		(copies[l].Read != stored[l].Read || copies[l].Written != stored[l].Written)
 	if r.subject.Rig != nil || len(s.Calls()) == 0 {
 		card.Copy = "" // The level has no use for registers.
 	}
@@ -146,7 +147,7 @@ func (r *Run) permitted(p process.ID) (all []register.Instance) {
 		return nil
 	}
 	if array := as[consensus.Array](r.inside(p).field("consensus")); array != nil {
-		window, highest := register.Instance(r.session.Schedule().Limits.Window), array.Highest()
+		window, highest := register.Instance(r.setting.Limits.Window), array.Highest()
 		for l := highest - min(highest, window) + 1; l <= highest+window; l++ {
 			if array.Permitted(l) {
 				all = append(all, l)
@@ -156,8 +157,8 @@ func (r *Run) permitted(p process.ID) (all []register.Instance) {
 	return all
 }
 
-// squares lists the instances as a process knows them, from the first on.
-func (r *Run) squares(p process.ID) (all []Square) {
+// squares lists the latest instances as a process knows them.
+func (r *Run) squares(p process.ID, most int) (all []Square) {
 	set := func(l register.Instance, state string, v register.Value) {
 		for len(all) < int(l) {
 			all = append(all, Square{Instance: register.Instance(len(all) + 1), State: "hole"})
@@ -183,12 +184,20 @@ func (r *Run) squares(p process.ID) (all []Square) {
 	}
 	if r.session.Elects() {
 		for l, decision := range r.inside(p).field("broadcast").field("awaiting").byInstance() {
-			set(l, "decided", as[register.Value](decision.field("value")))
+			v := as[register.Value](decision.field("value"))
+			c := r.inside(p).copies()[l]
+			if v == nil && !c.Written.Less(as[register.Round](decision.field("round"))) {
+				v = c.Value // The DECISION has named only its round.
+			}
+			set(l, "decided", v)
 		}
 	}
+	all = all[max(0, len(all)-most):]
 	for n, s := range all {
 		if len(s.value) > 0 || s.State == "delivered" {
 			all[n].Text = tell.Label(tob.Describe(s.value))
+		} else if s.State == "decided" {
+			all[n].Text = "?"
 		}
 	}
 	return all

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	"paxon/process"
 	"paxon/register"
@@ -54,12 +53,6 @@ type arrow struct {
 	text       string
 	fate       string // "lost", "ignored", or empty.
 }
-
-// Lengths in a chart.
-const (
-	columnWidth = 2.75 // 44 px with the smallest letters.
-	labelGap    = 0.6
-)
 
 // chart draws the events that are not drawn yet.
 func (r *Run) chart() *chart {
@@ -116,7 +109,8 @@ func labelled(text string, l register.Instance) string {
 // folded says whether a message is only counted: a heartbeat, a bare acknowledgement, or one to the sender.
 func (c *chart) folded(text string, from, to process.ID) bool {
 	name := tell.Name(text)
-	return !c.run.style.unfolded && (from == to || name == "HEARTBEAT" || name == "ACK" || name == "RECOVERED")
+	return !c.run.style.unfolded &&
+		(from == to || name == "HEARTBEAT" || name == "ACK" || name == "RECOVERED")
 }
 
 // isLoud says whether an event is drawn.
@@ -126,7 +120,9 @@ func (c *chart) isLoud(event int) bool {
 		t.coming.Name == sim.DiskRead && c.loud[t.coming.Cause] {
 		return true
 	}
-	return !t.vain && slices.ContainsFunc(c.run.Of(event), func(e sim.TraceEvent) bool { return c.tells(t, e) })
+	return !t.vain && slices.ContainsFunc(c.run.Of(event), func(e sim.TraceEvent) bool {
+		return c.tells(t, e)
+	})
 }
 
 // tells says whether a line of the trace is worth a column.
@@ -213,9 +209,11 @@ func (c *chart) drawComing(o *column, t *turn) {
 		o.shape = "timer"
 	case coming.Name == sim.DiskWrite:
 		o.shape = "disk"
-		c.arrows = append(c.arrows, arrow{coming.Cause, o.last, o.lane, c.diskLane(coming.Disk), coming.Text(), ""})
+		c.arrows = append(c.arrows,
+			arrow{coming.Cause, o.last, o.lane, c.diskLane(coming.Disk), coming.Text(), ""})
 	case coming.Name == sim.DiskRead:
-		c.arrows = append(c.arrows, arrow{coming.Cause, o.last, c.diskLane(coming.Disk), o.lane, "blocks", ""})
+		c.arrows = append(c.arrows,
+			arrow{coming.Cause, o.last, c.diskLane(coming.Disk), o.lane, "blocks", ""})
 	case coming.Source == sim.OfDisk:
 		o.shape = "disk"
 	}
@@ -319,58 +317,4 @@ func kindOf(text string) string {
 		return "decision"
 	}
 	return "other"
-}
-
-// rows are the two rows of a column's labels: the notes, and the messages on the side away from their arrows.
-func (o *column) rows() map[int][]label {
-	if o.down {
-		return map[int][]label{-2: o.notes, -1: o.sent}
-	}
-	return map[int][]label{-2: o.notes, 1: o.sent}
-}
-
-// place moves the last column to the right, until its labels lie on no others.
-func (c *chart) place(o *column) {
-	before := &c.columns[len(c.columns)-2]
-	o.x = before.x + columnWidth
-	widest := 0.0
-	for row, labels := range o.rows() {
-		if len(labels) > 0 {
-			o.x = max(o.x, c.free[[2]int{max(o.lane, 1), row}])
-			widest = max(widest, c.width(labels))
-		}
-	}
-	o.right = max(before.right, o.x+widest)
-}
-
-// close reserves the room of a column's labels.
-func (c *chart) close(o *column) {
-	for row, labels := range o.rows() {
-		if len(labels) > 0 {
-			c.free[[2]int{max(o.lane, 1), row}] = o.x + c.width(labels)
-		}
-	}
-}
-
-// mostLabels is how many labels of a row are shown.
-const mostLabels = 4
-
-// width estimates the width of a row of labels in a wide font.
-func (c *chart) width(labels []label) (em float64) {
-	for _, l := range labels[:min(len(labels), mostLabels)] {
-		em += labelGap
-		for _, r := range c.say(l.text) {
-			switch {
-			case strings.ContainsRune(" .,:'Iiljtfr", r):
-				em += 0.38
-			case r > unicode.MaxASCII || strings.ContainsRune("@WMwm<+#", r):
-				em++
-			case unicode.IsUpper(r):
-				em += 0.73
-			default:
-				em += 0.63
-			}
-		}
-	}
-	return em
 }

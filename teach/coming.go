@@ -28,7 +28,10 @@ func (r *Run) coming() (list []Coming, arrows []Arrow, folded int) {
 			continue
 		}
 		shown := Coming{"#" + strconv.Itoa(e.ID), c.say(describe(e)), string(e.Source), e.Held, r.verbs(e)}
-		a := Arrow{Key: shown.Key, Begin: c.x(e.Cause), From: int(e.From), To: int(e.To), Kind: kindOf(e.Text())}
+		a := Arrow{
+			Key: shown.Key, Begin: c.x(e.Cause), From: int(e.From), To: int(e.To),
+			Kind: kindOf(e.Text()),
+		}
 		if a.Fate = "flying"; e.Held {
 			a.Fate = "held"
 		}
@@ -73,8 +76,10 @@ func (c *chart) hides(e sim.Coming) bool {
 // awaitsRetransmission says whether only a timer can bring a queued message to its receiver.
 func (r *Run) awaitsRetransmission(timer sim.Coming) bool {
 	for _, e := range r.session.Coming() {
-		underWay := e.From == timer.To && e.To == timer.From && (e.Source == sim.OfLink || e.Name == sim.Acknowledgement)
-		if answer := e.From == timer.From && e.To == timer.To && e.Source == sim.OfLink; !e.Held && (underWay || answer) {
+		underWay := e.From == timer.To && e.To == timer.From &&
+			(e.Source == sim.OfLink || e.Name == sim.Acknowledgement)
+		answer := e.From == timer.From && e.To == timer.To && e.Source == sim.OfLink
+		if !e.Held && (underWay || answer) {
 			return false
 		}
 	}
@@ -99,6 +104,10 @@ type aimedVerb struct {
 
 func aimedVerbs() []aimedVerb {
 	return []aimedVerb{
-		{"now", sim.ActNow}, {"lose", sim.ActLoss}, {"double", sim.ActCopy}, {"hold", sim.ActHold}, {"move", sim.ActMove},
+		{"now", sim.ActNow},
+		{"lose", sim.ActLoss},
+		{"double", sim.ActCopy},
+		{"hold", sim.ActHold},
+		{"move", sim.ActMove},
 	}
 }

@@ -53,7 +53,8 @@ func (r *Run) shows(event int, pattern string) bool {
 	return slices.ContainsFunc(r.Clauses(event), func(clause string) bool { return matches(pattern, clause) })
 }
 
-// latest finds the last event after since, up to the present one, that matches a pattern. It is 0 if none does.
+// latest finds the last event after since, up to the present one, that matches a pattern. It is 0 if none
+// does.
 func (r *Run) latest(pattern string, since int) int {
 	for event := r.At(); event > since; event-- {
 		if r.shows(event, pattern) {

@@ -85,8 +85,8 @@ type Verdict struct {
 	Output   string   `json:"output,omitempty"` // Of the compiler or a test, shown as it is.
 	Question string   `json:"question,omitempty"`
 	Hints    []string `json:"hints,omitempty"`
-	// Link is the fragment of the run, at the event that differs. Sound is that of the sound part under the same
-	// schedule, which becomes a second branch. Both may be empty.
+	// Link is the fragment of the run, at the event that differs. Sound is that of the sound part under
+	// the same schedule, which becomes a second branch. Both may be empty.
 	Link  string `json:"link,omitempty"`
 	Sound string `json:"sound,omitempty"`
 }

@@ -94,7 +94,7 @@ func (d *Desk) Handle(q Request) (reply Reply) {
 // firstRun is the fragment that a page opens if it has no other.
 const firstRun = "run=paxos&level=consensus"
 
-var errCalm = errors.New("nothing more happens by itself: tap a process, or release an event that is held back")
+var errCalm = errors.New("nothing more happens by itself: tap a process, or release a held event")
 
 func (d *Desk) change(q Request) (err error) {
 	switch q.Op {
@@ -202,48 +202,6 @@ func (d *Desk) judge(v *Verdict) error {
 	return d.adopt(v.Sound, "a sound part")
 }
 
-// linked opens the run of a fragment. If that runs differently than the link says, it returns the run and an
-// error.
-func (l Library) linked(fragment string) (*Run, error) {
-	link, err := ParseLink(fragment)
-	if err != nil {
-		return nil, err
-	}
-	r, err := l.Follow(link)
-	if err == nil && link.Hash != "" && link.Hash != r.Hash() {
-		err = errors.New("this run differs from the one that was shared: the link comes from another " +
-			"version of the code, or was changed")
-	}
-	return r, err
-}
-
-// imported opens the run of a schedule's file, at its end.
-func (l Library) imported(file string) (*Run, error) {
-	s, err := sim.ReadSchedule(strings.NewReader(file))
-	if err != nil {
-		return nil, err
-	}
-	return l.Replay(s)
-}
-
-// Replay opens the run of a schedule, and goes to the end that Schedule.Play comes to.
-func (l Library) Replay(s sim.Schedule) (*Run, error) {
-	r, err := l.Open(s)
-	if err != nil {
-		return nil, err
-	}
-	r.Seek(int(r.subject.Open(s, nil).Finish().Steps))
-	if s.Events == 0 && len(r.session.Fallen()) > 0 { // A recorded run may go on to two values.
-		plain := func(int) bool {
-			return slices.ContainsFunc(r.session.Fallen(), func(p sim.Property) bool { return p.Plain() })
-		}
-		if !plain(0) {
-			r.until(plain)
-		}
-	}
-	return r, nil
-}
-
 func (d *Desk) adopt(fragment, name string) error {
 	r, err := d.Library.linked(fragment)
 	if r != nil {
@@ -319,7 +277,8 @@ func (d *Desk) search(q Request) (fragment string, err error) {
 		}.Find()
 	}
 	if !found {
-		return "", fmt.Errorf("no further property fell in %d random runs from here; another search tries others", huntRuns)
+		return "", fmt.Errorf("no further property fell in %d random runs from here; "+
+			"another search tries others", huntRuns)
 	}
 	if err != nil {
 		return "", err

@@ -84,7 +84,8 @@ func click(random *rand.Rand, v *teach.View) teach.Request {
 		fmt.Sprintf("client 1 broadcasts %s at p%d", v.Value, p), fmt.Sprintf("p%d reads", p),
 	}
 	for _, c := range v.Calls {
-		orders = append(orders, fmt.Sprintf("p%d %ss %s", p, c.Name, v.Value), fmt.Sprintf("p%d %ss X", q, c.Name))
+		orders = append(orders, fmt.Sprintf("p%d %ss %s", p, c.Name, v.Value),
+			fmt.Sprintf("p%d %ss X", q, c.Name))
 	}
 	for _, c := range v.Coming {
 		if len(c.Can) > 0 {
@@ -171,7 +172,10 @@ func TestHealSettlesWhatIsOwed(t *testing.T) {
 		}
 		return ""
 	}
-	for variant, end := range map[string]sim.Standing{"paxos": sim.Holds, "broken/last-decision-missed": sim.Fallen} {
+	for variant, end := range map[string]sim.Standing{
+		"paxos":                       sim.Holds,
+		"broken/last-decision-missed": sim.Fallen,
+	} {
 		d := open(t, variant+" all", "all elect p1", "p1 broadcasts m")
 		d.do("onward", "")
 		d.orders("lose DECISION to p3")
@@ -246,9 +250,12 @@ func TestMistakes(t *testing.T) {
 
 // FuzzLink shows that no link and no order does harm, and that a link is read as it was written.
 func FuzzLink(f *testing.F) {
-	f.Add("run=paxos&level=consensus&events=9&do=call,r1,p1,mpropose,k1,vX%20%C3%A4;crash,r2,p3&at=7", "p3 recovers")
-	f.Add("run=summer&disks=3&faults=9ms&do=cut,f2ms,l1-2:2-1;broadcast,p1,va,wb:c;vanish,r1,d1&at=40", "hold p1's")
-	f.Add("run=fall&level=all&do=elect,r1,b2;move,r1,mbeat,b1,o3;heal,r1&at=9", `client 1 broadcasts "a b" at p2`)
+	f.Add("run=paxos&level=consensus&events=9&do=call,r1,p1,mpropose,k1,vX%20%C3%A4;crash,r2,p3&at=7",
+		"p3 recovers")
+	f.Add("run=summer&disks=3&faults=9ms&do=cut,f2ms,l1-2:2-1;broadcast,p1,va,wb:c;vanish,r1,d1&at=40",
+		"hold p1's")
+	f.Add("run=fall&level=all&do=elect,r1,b2;move,r1,mbeat,b1,o3;heal,r1&at=9",
+		`client 1 broadcasts "a b" at p2`)
 	f.Fuzz(func(t *testing.T, fragment, order string) {
 		link, err := teach.ParseLink(fragment)
 		if err != nil {

@@ -25,6 +25,9 @@ type Section struct {
 	Rows  [][]string `json:"rows,omitempty"`
 }
 
+// mostRows is how many of the latest operations, and of the latest instances, are listed.
+const mostRows = 24
+
 func (s *Section) add(cells ...any) {
 	row := make([]string, len(cells))
 	for n, cell := range cells {
@@ -44,7 +47,10 @@ func (r *Run) explain(key string) ([]Section, error) {
 	case lane >= 0:
 		sections = []Section{
 			r.copies(p), r.operations(p), r.instances(p), r.detector(p), r.queues(p), r.records(p),
-			{Title: "All fields", Head: []string{"field", "value", "in the paper"}, Rows: fieldsOf(r.inside(p))},
+			{
+				Title: "All fields", Head: []string{"field", "value", "in the paper"},
+				Rows: fieldsOf(r.inside(p)),
+			},
 		}
 	case notArrow == nil && arrow >= 0 && arrow < len(arrows):
 		a := arrows[arrow]
@@ -81,21 +87,21 @@ func meanings() map[string]string {
 	const refusal = "The copy has seen a higher round, and names it. The operation aborts."
 	return map[string]string{
 		"READ":      "The sender asks a copy for its value, and for a promise to reject all lower rounds.",
-		"ackREAD":   "The copy promises to reject lower rounds. It reports its value with the round that wrote it.",
-		"WRITE":     "The sender asks a copy to accept a value. The copy does so unless it has seen a higher round.",
-		"ackWRITE":  "The copy has accepted the value. The write commits when a quorum has done so in this round.",
+		"ackREAD":   "The copy promises to reject lower rounds. It reports its value and its round.",
+		"WRITE":     "The sender asks a copy to accept a value. A higher round prevents that.",
+		"ackWRITE":  "The copy has accepted the value. The write commits when a quorum has done so.",
 		"nackREAD":  refusal,
 		"nackWRITE": refusal,
 		"FORWARD":   "The sender hands broadcast messages to the process that it elects.",
-		"DECISION":  "The instance is decided. The receiver delivers the value if it has it, and else pulls it.",
+		"DECISION":  "The instance is decided. A receiver that lacks the value pulls it.",
 		"PULL":      "The sender is behind, and asks for the batches that it lacks.",
 		"UPDATE":    "The sender answers a PULL with batches from its history.",
-		"HEARTBEAT": "The sender is up. It reports the processes that it hears, and how far it has delivered.",
+		"HEARTBEAT": "The sender is up. It reports the processes that it hears, and its progress.",
 		"ACK":       "The links acknowledge packets, so that their retransmission ends.",
 
-		sim.TimeOut:         "Ω suspects the process unless a heartbeat comes first. Safety never depends on this.",
+		sim.TimeOut:         "Ω suspects the process unless a heartbeat comes first.",
 		sim.Beat:            "Ω sends a heartbeat to all other processes.",
-		sim.Retransmission:  "The links send their queue again if it has not moved since this timer last fired.",
+		sim.Retransmission:  "The links send their queue again if it has not moved since the last time.",
 		sim.Acknowledgement: "The links send an ACK unless another packet has carried it.",
 		sim.Fsync:           "The record becomes durable. A crash before that may erase it.",
 	}
@@ -114,7 +120,7 @@ func (r *Run) copies(p process.ID) Section {
 			}
 		}
 		if both[l].Permitted {
-			cells[2] = fmt.Sprintf("L%d", uint64(l)+r.session.Schedule().Limits.Window)
+			cells[2] = fmt.Sprintf("L%d", uint64(l)+r.setting.Limits.Window)
 		}
 		s.add(fmt.Sprintf("L%d", l), cells[0], cells[1], cells[2])
 	}
@@ -125,7 +131,6 @@ func (r *Run) copies(p process.ID) Section {
 }
 
 func (r *Run) operations(p process.ID) Section {
-	const most = 8
 	s := Section{Title: "Operations", Head: []string{"operation", "acknowledged by", "outcome"}}
 	for _, op := range r.chart().spans {
 		if op.process != p || op.kind != "operation" || op.begin > r.At() {
@@ -137,13 +142,13 @@ func (r *Run) operations(p process.ID) Section {
 		}
 		s.add(labelled(op.text, op.instance), strings.Join(op.answered(r.At()), ", "), outcome)
 	}
-	s.Rows = s.Rows[max(0, len(s.Rows)-most):]
+	s.Rows = s.Rows[max(0, len(s.Rows)-mostRows):]
 	return s
 }
 
 func (r *Run) instances(p process.ID) Section {
 	s := Section{Title: "Instances", Head: []string{"instance", "state", "value", "client and sequence"}}
-	for _, square := range r.squares(p) {
+	for _, square := range r.squares(p, mostRows) {
 		var clients []string
 		if strings.HasPrefix(tob.Describe(square.value), "[") {
 			for m := range tob.Unpack(square.value) {
@@ -156,7 +161,10 @@ func (r *Run) instances(p process.ID) Section {
 }
 
 func (r *Run) detector(p process.ID) Section {
-	s := Section{Title: "Ω", Head: []string{"process", "is heard", "hears " + p.String(), "is fit", "epoch", "time-out"}}
+	s := Section{
+		Title: "Ω",
+		Head:  []string{"process", "is heard", "hears " + p.String(), "is fit", "epoch", "time-out"},
+	}
 	inside := r.inside(p).field("omega")
 	part := as[omega.Part](inside)
 	if part == nil || r.session.Ended() != nil {
@@ -183,7 +191,7 @@ func (r *Run) detector(p process.ID) Section {
 		}
 	}
 	switch {
-	case len(s.Rows) == 0:
+	case !inside.field("healthy").IsValid():
 	case !as[bool](inside.field("healthy")):
 		unfit = "its disk hangs"
 	case !as[bool](inside.field("Alone")) && !r.subject.Variant.Enough.Both(r.session.World().All(), heardBy):

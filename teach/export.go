@@ -52,7 +52,8 @@ func (d *Desk) export(kind string) ([]File, error) {
 	case "schedule", "test", "story":
 		return r.withSchedule(kind)
 	}
-	return nil, fmt.Errorf("the export %.20q: expected slide, slides, diagram, trace, shiviz, schedule, test or story", kind)
+	return nil, fmt.Errorf("the export %.20q: expected slide, slides, diagram, trace, "+
+		"shiviz, schedule, test or story", kind)
 }
 
 // Events is Trace as package draw takes it.
@@ -80,6 +81,9 @@ func pictures(name string, pages [][]byte, err error) (files []File, _ error) {
 func (r *Run) withSchedule(kind string) ([]File, error) {
 	const name = "schedule.json"
 	s, out := r.fork(r.At() == 0).session.Schedule(), &strings.Builder{}
+	if v := r.subject.Open(s, nil).Finish().Violation; v != nil { // A healed run goes on to its end.
+		s.Property, s.Detail = v.Property, v.Detail
+	}
 	if err := s.Write(out); err != nil {
 		return nil, err
 	}

@@ -174,7 +174,9 @@ func (l *lister) list(path, term string, v inside, depth int) {
 		l.listFields(path, term, v, depth)
 	case kind == reflect.Map:
 		keys := v.MapKeys()
-		slices.SortFunc(keys, func(a, b reflect.Value) int { return cmp.Compare(fmt.Sprintf("%9v", a), fmt.Sprintf("%9v", b)) })
+		slices.SortFunc(keys, func(a, b reflect.Value) int {
+			return cmp.Compare(fmt.Sprintf("%9v", a), fmt.Sprintf("%9v", b))
+		})
 		for _, key := range keys {
 			l.list(fmt.Sprintf("%s[%v]", path, key), term, inside{v.MapIndex(key)}, depth-1)
 		}
@@ -190,7 +192,8 @@ func (l *lister) list(path, term string, v inside, depth int) {
 func (l *lister) listFields(path, term string, v inside, depth int) {
 	t := v.Type()
 	self := [2]any{t, v.Addr().UnsafePointer()}
-	if l.seen[self] || t.Name() == "Config" || t.Name() == "Limits" || strings.HasPrefix(t.Name(), "Derived[") {
+	if l.seen[self] || t.Name() == "Config" || t.Name() == "Limits" ||
+		strings.HasPrefix(t.Name(), "Derived[") {
 		return
 	}
 	l.seen[self] = true

@@ -1,7 +1,10 @@
 package teach
 
 import (
+	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"paxon/seasons/catalog"
 	"paxon/sim"
@@ -51,7 +54,7 @@ func (l Library) Open(s sim.Schedule) (*Run, error) {
 	case err != nil:
 		return nil, err
 	case max(s.Processes, s.Disks) > MostProcesses:
-		return nil, fmt.Errorf("%d processes and %d disks: expected at most %d of each; paxon draw shows more",
+		return nil, fmt.Errorf("%d processes and %d disks: expected at most %d each; paxon draw shows more",
 			s.Processes, s.Disks, MostProcesses)
 	case s.Valid() != nil:
 		return nil, s.Valid()
@@ -80,7 +83,8 @@ func (l Library) begin(variant string, level sim.Level, processes, window int) (
 	}
 	if processes == 0 {
 		broken, _ := flawed.ByName(variant) // Zero for a sound one.
-		for processes = max(3, broken.Processes); processes < MostProcesses && u.Variant.Check(processes) != nil; {
+		processes = max(3, broken.Processes)
+		for processes < MostProcesses && u.Variant.Check(processes) != nil {
 			processes++
 		}
 	}
@@ -89,4 +93,46 @@ func (l Library) begin(variant string, level sim.Level, processes, window int) (
 		s.Limits.Window, s.Limits.Ahead = uint64(window), 2*uint64(window)
 	}
 	return l.Open(s)
+}
+
+// linked opens the run of a fragment. If that runs differently than the link says, it returns the run and an
+// error.
+func (l Library) linked(fragment string) (*Run, error) {
+	link, err := ParseLink(fragment)
+	if err != nil {
+		return nil, err
+	}
+	r, err := l.Follow(link)
+	if err == nil && link.Hash != "" && link.Hash != r.Hash() {
+		err = errors.New("this run differs from the one that was shared: the link comes from another " +
+			"version of the code, or was changed")
+	}
+	return r, err
+}
+
+// imported opens the run of a schedule's file, at its end.
+func (l Library) imported(file string) (*Run, error) {
+	s, err := sim.ReadSchedule(strings.NewReader(file))
+	if err != nil {
+		return nil, err
+	}
+	return l.Replay(s)
+}
+
+// Replay opens the run of a schedule, and goes to the end that Schedule.Play comes to.
+func (l Library) Replay(s sim.Schedule) (*Run, error) {
+	r, err := l.Open(s)
+	if err != nil {
+		return nil, err
+	}
+	r.Seek(int(r.subject.Open(s, nil).Finish().Steps))
+	if s.Events == 0 && len(r.session.Fallen()) > 0 { // A recorded run may go on to two values.
+		plain := func(int) bool {
+			return slices.ContainsFunc(r.session.Fallen(), func(p sim.Property) bool { return p.Plain() })
+		}
+		if !plain(0) {
+			r.until(plain)
+		}
+	}
+	return r, nil
 }

@@ -143,7 +143,8 @@ func escaped(text string) string {
 // ParseLink reads a fragment, or a whole URL. Library.Follow checks the schedule.
 func ParseLink(text string) (Link, error) {
 	if len(text) > mostLinkBytes {
-		return Link{}, fmt.Errorf("a link of %d bytes: expected at most %d; shorten the run", len(text), mostLinkBytes)
+		return Link{}, fmt.Errorf("a link of %d bytes: expected at most %d; shorten the run", len(text),
+			mostLinkBytes)
 	}
 	l := usualLink()
 	text = strings.TrimSpace(text[strings.IndexByte(text, '#')+1:])

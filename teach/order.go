@@ -70,7 +70,7 @@ func (r *Run) parse(line string) (i sim.Intervention, err error) {
 		if r.takesRound(f.call) && !strings.Contains(f.text, "round") {
 			i.Round = r.session.NextRound()
 		}
-		if most := r.session.Schedule().Limits.Payload; len(i.Payload) > most {
+		if most := r.setting.Limits.Payload; len(i.Payload) > most {
 			return i, fmt.Errorf("a value of %d bytes: expected at most %d", len(i.Payload), most)
 		}
 		return i, nil
@@ -79,8 +79,8 @@ func (r *Run) parse(line string) (i sim.Intervention, err error) {
 	for _, f := range r.forms(&i) {
 		expected = append(expected, f.text)
 	}
-	return i, fmt.Errorf("the order %.60q: expected now, lose, double, hold, move, cut, mend, until, finish, "+
-		"expect, or one of: %s", line, strings.Join(expected, "; "))
+	return i, fmt.Errorf("the order %.60q: expected now, lose, double, hold, move, cut, mend, "+
+		"until, finish, expect, or one of: %s", line, strings.Join(expected, "; "))
 }
 
 func (r *Run) takesRound(call string) bool {
@@ -208,7 +208,8 @@ func (r *Run) matching(pattern string) (found []sim.Coming, err error) {
 		others = append(others, describe(c))
 	}
 	if len(found) == 0 {
-		return nil, fmt.Errorf("no coming event is %.60q: expected one of: %s", pattern, strings.Join(others, "; "))
+		return nil, fmt.Errorf("no coming event is %.60q: expected one of: %s", pattern,
+			strings.Join(others, "; "))
 	}
 	return found, nil
 }

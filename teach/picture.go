@@ -4,10 +4,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
-
-	"paxon/sim"
-	"paxon/sim/tell"
 )
 
 // Picture is the part of a run's lanes that ends at the present event. Lanes count from 1. An X is in em from
@@ -68,7 +64,7 @@ func (r *Run) lanes() (names []string) {
 	for _, p := range r.session.World().All() {
 		names = append(names, p.String())
 	}
-	for disk := range r.session.Schedule().Disks {
+	for disk := range r.setting.Disks {
 		names = append(names, fmt.Sprintf("disk %d", disk+1))
 	}
 	return names
@@ -86,13 +82,18 @@ func (r *Run) picture(marked []int) Picture {
 		p.Columns = append(p.Columns, Column{
 			Event: min(o.last, now), X: tenths(o.x), Lane: o.lane, Shape: o.shape, Down: o.down,
 			Notes: c.shown(o.notes), Sent: c.shown(o.sent), Folded: o.first - c.columns[n-1].last - 1,
-			Marked: slices.ContainsFunc(marked, func(event int) bool { return event <= now && c.of[event] == n }),
+			Marked: slices.ContainsFunc(marked, func(event int) bool {
+				return event <= now && c.of[event] == n
+			}),
 		})
 	}
 	for n, a := range c.arrows {
 		if a.end <= now && c.of[a.end] >= first {
 			p.Arrows = append(p.Arrows,
-				Arrow{fmt.Sprint("arrow ", n), c.x(a.begin), c.x(a.end), a.from, a.to, kindOf(a.text), a.fate})
+				Arrow{
+					fmt.Sprint("arrow ", n), c.x(a.begin), c.x(a.end), a.from, a.to, kindOf(a.text),
+					a.fate,
+				})
 		}
 	}
 	for n, s := range c.spans {
@@ -132,81 +133,4 @@ func (c *chart) shown(labels []label) (all []Label) {
 		}
 	}
 	return all
-}
-
-// sentence tells the column of an event, up to that event. It tells a folded event alone.
-func (r *Run) sentence(event int) string {
-	c := r.chart()
-	o := &c.columns[c.of[event]]
-	if event == 0 {
-		return "Nothing has happened yet."
-	}
-	first := o.first
-	if event > o.last {
-		first = event
-	}
-	clauses := r.Clauses(first)
-	if t := &r.turns[first]; t.hand != nil && (len(t.hand.Links) > 0 || t.hand.Kept > 0) {
-		clauses = []string{t.hand.What()}
-	} else if len(clauses) == 0 {
-		clauses = []string{"nothing changes"}
-	}
-	clauses = clauses[:1]
-	for n := first; n <= event; n++ {
-		for _, e := range r.Of(n) {
-			if clause := c.consequence(n, e); clause != "" && !slices.Contains(clauses, clause) {
-				clauses = append(clauses, clause)
-			}
-		}
-	}
-	return c.say(joined(clauses))
-}
-
-// consequence tells a line of the trace if a listener needs it.
-func (c *chart) consequence(event int, e sim.TraceEvent) string {
-	switch e.Event {
-	case "send":
-		if !c.folded(e.Text, e.From, e.To) {
-			return fmt.Sprintf("%v sends %s", e.From, labelled(e.Text, tell.Instance(e.Text)))
-		}
-	case "put":
-		if c.loud[event] {
-			return tell.Sentence(e)
-		}
-	case "return":
-		if !strings.HasSuffix(e.Text, "commit") || c.run.session.Schedule().Level == sim.LevelRegister {
-			return tell.Sentence(e)
-		}
-	case "leader":
-		if c.run.turns[event].happened() {
-			return tell.Sentence(e)
-		}
-	case "deliver", "crash", "start":
-		return tell.Sentence(e)
-	}
-	return ""
-}
-
-// joined makes one sentence of clauses. A subject is not repeated.
-func joined(clauses []string) string {
-	const most = 5
-	text, subject := "", ""
-	for n, clause := range clauses[:min(len(clauses), most)] {
-		first, rest, _ := strings.Cut(clause, " ")
-		switch {
-		case n == 0:
-			text = clause
-		case first != subject:
-			text += "; " + clause
-		case n == len(clauses)-1:
-			text += " and " + rest
-		default:
-			text += ", " + rest
-		}
-		subject = first
-	}
-	if first, _, _ := strings.Cut(text, " "); slices.Contains([]string{"the", "all", "every", "disk", "nothing"}, first) {
-		text = strings.ToUpper(text[:1]) + text[1:]
-	}
-	return text + "."
 }

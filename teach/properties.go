@@ -46,8 +46,14 @@ func Promise(property string) (short, sentence string) {
 		{sim.Validity, "at most once", "A delivered message was broadcast, and has one position."},
 		{sim.ClientOrder, "client order", "The messages of one client are delivered in their order."},
 		{sim.Termination, "termination", "In the end, a process that stays up delivers its own messages."},
-		{sim.Agreement, "all catch up", "In the end, every process that is up delivers what any has delivered."},
-		{sim.EventualLeadership, "one leader", "In the end, all processes elect the same process that is up."},
+		{
+			sim.Agreement, "all catch up",
+			"In the end, every process that is up delivers what any has delivered.",
+		},
+		{
+			sim.EventualLeadership, "one leader",
+			"In the end, all processes elect the same process that is up.",
+		},
 		{sim.Progress, "progress", "In the end, every operation of a process that is up returns."},
 		{sim.NoPanic, "no panic", "No order of messages and crashes makes a part panic."},
 		{sim.NoLoop, "no endless loop", "The parts come to rest between two timers."},
@@ -89,8 +95,9 @@ func (r *Run) worded(p sim.Property) Property {
 	}
 	short, promise := Promise(p.Property)
 	shown := Property{
-		Name: p.Property, Short: say(short), Promise: say(cmp.Or(r.promises[p.Property], promise)), Standing: p.Standing,
-		Detail: say(tell.Pretty(p.Detail)),
+		Name: p.Property, Short: say(short), Promise: say(cmp.Or(r.promises[p.Property], promise)),
+		Standing: p.Standing,
+		Detail:   say(tell.Pretty(p.Detail)),
 	}
 	if p.Standing != sim.Fallen {
 		return shown

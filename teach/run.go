@@ -17,7 +17,8 @@ import (
 type Run struct {
 	subject sim.Subject
 	session *sim.Session
-	name    string // Of its branch.
+	setting sim.Schedule // As it was opened, for the fields that no intervention changes.
+	name    string       // Of its branch.
 
 	trace []sim.TraceEvent
 	turns []turn // By event. The first one has the starts of the processes.
@@ -54,6 +55,7 @@ func newRun(u sim.Subject, s sim.Schedule, promises map[string]string) *Run {
 }
 
 func (r *Run) open(s sim.Schedule) {
+	r.setting = s
 	r.session = r.subject.Open(s, sim.TraceTo(func(e sim.TraceEvent) { r.trace = append(r.trace, e) }))
 	if len(r.turns) > 0 {
 		r.trace = r.trace[:r.turns[r.seen()].end] // The starts are known.
@@ -176,8 +178,9 @@ func (r *Run) cut() {
 // fork makes a second run with the same beginning. It has the planned interventions only if keep is set.
 func (r *Run) fork(keep bool) *Run {
 	f := &Run{
-		subject: r.subject, promises: r.promises, style: r.style, fall: r.gravest(), reasons: map[string]tell.Reason{},
-		trace: slices.Clone(r.Trace()), turns: slices.Clone(r.turns[:r.At()+1]),
+		subject: r.subject, promises: r.promises, style: r.style, fall: r.gravest(),
+		reasons: map[string]tell.Reason{},
+		trace:   slices.Clone(r.Trace()), turns: slices.Clone(r.turns[:r.At()+1]),
 	}
 	f.open(r.session.Schedule())
 	f.session.Skip(r.At())
@@ -200,7 +203,7 @@ const patience = 320 * time.Millisecond
 func (r *Run) until(stop func(event int) bool) bool {
 	from, seen := r.At(), r.seen()
 	s := r.session
-	end := max(s.World().Now(), s.Schedule().Duration) + patience
+	end := max(s.World().Now(), r.setting.Duration) + patience
 	for s.World().Now() < end || r.At() < seen || len(s.Plans()) > 0 || s.Healed() && !s.Settled() {
 		if !r.Step() {
 			break

@@ -57,7 +57,8 @@ func (c *chart) follow(event int, e sim.TraceEvent) *span {
 		fresh.inner, fresh.of = slices.ContainsFunc(c.open, same), len(c.run.session.World().All())
 		return c.begin("operation", fresh)
 	case "return":
-		for _, s := range c.end(event, func(s *span) bool { return same(s) && tell.Name(s.text) == tell.Name(e.Text) }) {
+		returns := func(s *span) bool { return same(s) && tell.Name(s.text) == tell.Name(e.Text) }
+		for _, s := range c.end(event, returns) {
 			s.outcome = tell.Label(e.Text) + s.outcome
 			return s
 		}
@@ -78,7 +79,8 @@ func (c *chart) follow(event int, e sim.TraceEvent) *span {
 	case "crash":
 		kept := false
 		for _, s := range slices.Backward(c.end(event, func(s *span) bool { return own(s, "fsync") })) {
-			kept = kept || slices.Contains(c.run.turns[event].survived, fmt.Sprint(s.process, s.instance, s.text))
+			kept = kept ||
+				slices.Contains(c.run.turns[event].survived, fmt.Sprint(s.process, s.instance, s.text))
 			s.lost = !kept
 		}
 		c.end(event, func(s *span) bool { return own(s, "operation") })
@@ -120,7 +122,7 @@ func (c *chart) answer(event int, e sim.TraceEvent) *span {
 		ack := fmt.Sprintf("ack%s(L%d,%s", strings.ToUpper(tell.Name(s.text)), s.instance, roundOf(s.text))
 		switch {
 		case e.Process == s.process && e.Key == uint64(s.instance):
-			from, s.of = fmt.Sprintf("disk %d", e.Disk), c.run.session.Schedule().Disks
+			from, s.of = fmt.Sprintf("disk %d", e.Disk), c.run.setting.Disks
 		case e.To == s.process && strings.HasPrefix(e.Text, "n"+ack):
 			s.outcome = ", after a nack from " + from
 			continue

@@ -42,7 +42,8 @@ func (l Library) Stage(s Story) ([]Scene, error) {
 		scenes = append(scenes, scene)
 	}
 	if s.Task.From < 0 || s.Task.From >= len(scenes) {
-		return nil, fmt.Errorf("story %s: the task begins at step %d: expected 1 to %d", s.Name, s.Task.From+1, len(scenes))
+		return nil, fmt.Errorf("story %s: the task begins at step %d: expected 1 to %d", s.Name,
+			s.Task.From+1, len(scenes))
 	}
 	return scenes, nil
 }
@@ -162,7 +163,7 @@ func (l Library) Check(s Story) error {
 	idle := s.Task.attempt(scenes)
 	for n := 0; n < mostFinish && (n == 0 || idle.Next()); n++ {
 		if s.Task.missing(scenes, idle) == nil {
-			err = cmp.Or(err, errors.New("the goals are reached without any intervention: expected harder ones"))
+			err = cmp.Or(err, errors.New("the goals are reached without any intervention: expected others"))
 		}
 	}
 	if err != nil {

@@ -14,7 +14,10 @@ func short() teach.Story {
 		Steps: []teach.Step{
 			{Text: "Which copy?", Orders: []string{"open crash-stop consensus", "p1 proposes X"}},
 			{Text: "Two.", Orders: []string{"until p3 receives READ"}, Marks: []string{"p2", "p2 receives"}},
-			{Text: "Again.", Orders: []string{"fork p1 proposes", "name alone", "p1 crashes", "until p2 receives", "jump"}, Beside: true},
+			{Text: "Again.", Orders: []string{
+				"fork p1 proposes", "name alone", "p1 crashes",
+				"until p2 receives", "jump",
+			}, Beside: true},
 		},
 		Task: teach.Task{Goals: []string{"decides Y", "safe"}, Solution: []string{"p3 proposes Y", "finish"}},
 	}
@@ -56,7 +59,8 @@ func TestTask(t *testing.T) {
 	s := short()
 	require.NoError(t, teach.Library{}.Check(s))
 	for goal, expected := range map[string]string{
-		"decides Z": "has not happened", "decides": "without any intervention", "falls CA": "CA has not fallen",
+		"decides Z": "has not happened", "decides": "without any intervention",
+		"falls CA":          "CA has not fallen",
 		"never p3 proposes": "has happened in event 4", "within 0 interventions": "expected at most 0",
 		"settled": "have not healed",
 	} {

@@ -26,7 +26,7 @@ type View struct {
 	Coming     []Coming   `json:"coming,omitempty"`
 	Folded     int        `json:"folded,omitempty"` // Coming events that are not listed.
 	Properties []Property `json:"properties"`
-	Fall       *Property  `json:"fall,omitempty"` // The most important one that falls in the run as it was seen.
+	Fall       *Property  `json:"fall,omitempty"` // The gravest in the run as it was seen.
 	Branches   []string   `json:"branches"`
 	Branch     int        `json:"branch"`
 	Story      *Telling   `json:"story,omitempty"`
@@ -41,7 +41,7 @@ type View struct {
 
 func (d *Desk) view() *View {
 	r, s := d.run, d.run.session
-	schedule := s.Schedule()
+	schedule := r.setting
 	v := &View{
 		Variant: schedule.Variant, Level: cmp.Or(schedule.Level, sim.LevelAll), Processes: schedule.Processes,
 		Unfolded: d.style.unfolded, Event: r.At(), Seen: r.seen(), Time: r.turns[r.At()].at.String(),

@@ -34,12 +34,16 @@ func TestCards(t *testing.T) {
 	require.Contains(t, d.details("p1"), "p1 may write L2 without a read")
 
 	d = open(t, "summer consensus", "disk 3 fails", "p2 proposes X", "...")
-	require.Equal(t, []teach.Card{{Name: "disk 2", Copy: "promised 1, X@1"}, {Name: "disk 3", Down: true, Copy: "empty"}}, d.Cards[4:])
+	require.Equal(t, []teach.Card{
+		{Name: "disk 2", Copy: "promised 1, X@1"},
+		{Name: "disk 3", Down: true, Copy: "empty"},
+	}, d.Cards[4:])
 	require.Contains(t, d.details("disk 1"), "[L1 p2 promised 1.p2.1, X@1.p2.1]")
 }
 
 func TestAbortNamesItsNack(t *testing.T) {
-	d := open(t, "crash-stop register", "p2 reads in round 5", "lose READ to p1", "p1 writes X in round 1", "...")
+	d := open(t, "crash-stop register", "p2 reads in round 5", "lose READ to p1",
+		"p1 writes X in round 1", "...")
 	require.Contains(t, d.details("p1"), "abort by 5.p2.1, after a nack from p2")
 }
 
@@ -67,7 +71,8 @@ func TestOmega(t *testing.T) {
 
 // TestTerms shows that each field with a name from the paper exists, and that a hole is an empty square.
 func TestTerms(t *testing.T) {
-	d := open(t, "fall all 3 2", "...", "p1 broadcasts a", "hold READ to p2", "hold READ to p3", "p1 broadcasts b")
+	d := open(t, "fall all 3 2", "...", "p1 broadcasts a", "hold READ to p2", "hold READ to p3",
+		"p1 broadcasts b")
 	d.do("onward", "")
 	for term := range maps.Values(teach.Terms()) {
 		require.Contains(t, d.details("p1"), term+"]")
@@ -75,6 +80,7 @@ func TestTerms(t *testing.T) {
 	d.orders("now DECISION to p2")
 	require.Equal(t, "hole", d.Cards[1].Squares[0].State)
 	require.Equal(t, "decided", d.Cards[1].Squares[1].State)
+	require.Equal(t, "b", d.Cards[1].Squares[1].Text)
 }
 
 func TestUnknownPartShowsItsFields(t *testing.T) {
@@ -106,8 +112,8 @@ func TestEveryPropertyHasASentence(t *testing.T) {
 	}
 }
 
-// TestTypesOfThePage shows that each field of the front end's types is in the JSON, and is optional if the JSON
-// may lack it.
+// TestTypesOfThePage shows that each field of the front end's types is in the JSON, and is optional if the
+// JSON may lack it.
 func TestTypesOfThePage(t *testing.T) {
 	fields := map[string]bool{}
 	var collect func(t reflect.Type)

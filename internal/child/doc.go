@@ -1,2 +1,3 @@
-// Package child starts programs that may start others, such as the go command, and leaves none of them behind.
+// Package child starts programs that may start others, such as the go command, and leaves none of them
+// behind.
 package child

@@ -1,2 +1,3 @@
-// Package testfile writes the Go test that plays a schedule, for folders of violations and for the teaching page.
+// Package testfile writes the Go test that plays a schedule, for folders of violations and for the
+// teaching page.
 package testfile

@@ -71,7 +71,10 @@ func Build(ctx context.Context, dir, pkg string, flags ...string) (e Engine, err
 		return e, err
 	}
 	wasm := filepath.Join(work, wasmFile)
-	build := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", wasm}
+	build := []string{
+		"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", wasm,
+		"-gcflags=all=-l", "-gcflags=runtime=", // Without inlining, the download is 8 % smaller.
+	}
 	variables := []string{"GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0", "GOTMPDIR=" + work}
 	if _, err := runGo(ctx, dir, variables, slices.Concat(build, flags, []string{pkg})...); err != nil {
 		return e, fmt.Errorf("build %s for the browser: %w", pkg, err)

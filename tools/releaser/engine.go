@@ -21,7 +21,8 @@ func (r *release) makeEngine(ctx context.Context) error {
 	}
 	built := filepath.Join(r.work, "paxon.wasm")
 	_, err = command(ctx, r.tree, variables,
-		"go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", built, "./teach/wasm/paxon")
+		"go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", built,
+		"-gcflags=all=-l", "-gcflags=runtime=", "./teach/wasm/paxon") // The flags of page.Build.
 	if err != nil {
 		return err
 	}

@@ -26,7 +26,8 @@ function Answers({ answers }: { answers: Answer[] }) {
       ))}
       {chosen && (
         <p class="why">
-          <b class={chosen.right ? "holds" : "fallen"}>{chosen.right ? "✓ Yes." : "✗ No."}</b> {chosen.why}
+          <b class={chosen.right ? "holds" : "fallen"}>{chosen.right ? "✓ Right." : "✗ Wrong."}</b>{" "}
+          {chosen.why}
         </p>
       )}
     </>

@@ -26,14 +26,14 @@ function Head({ card }: { card: Card }) {
         <span class="arc" title="Until its next time-out" style={{ "--left": `${card.left}turn` }} />
       )}
       {card.permitted && <Key label="May skip the read" />}
-      {card.queued && (
-        <span class="queued" title="Messages that wait for an acknowledgement">
-          {card.queued} ↻
-        </span>
-      )}
       {card.cut && (
         <span class="fault" title="Its links to these are cut">
           ✂ {card.cut.join(" ")}
+        </span>
+      )}
+      {card.queued && (
+        <span class="queued" title="Messages that wait for an acknowledgement">
+          {card.queued} ↻
         </span>
       )}
     </span>
@@ -66,7 +66,7 @@ export function Cards() {
                 {s.text}
               </span>
             ))}
-            {card.operation}
+            <span class="doing">{card.operation}</span>
           </span>
         </Button>
       ))}

@@ -83,7 +83,7 @@ export function showExports() {
       {served && (
         <li class="row">
           <span>This page as a folder that works offline</span>
-          <a href="paxon-teach.zip" download>
+          <a href="paxon-teach.zip" download="">
             ZIP of the page
           </a>
         </li>

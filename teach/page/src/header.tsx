@@ -5,7 +5,7 @@ import { showExports, showLink } from "./exports";
 import { showHelp, showLabs, showStories } from "./menus";
 import { enlarge, invert, presenter, words } from "./settings";
 import { content, leave, send, variants, view } from "./state";
-import { Button } from "./widgets";
+import { Button, Kept } from "./widgets";
 
 function Choice(props: {
   label: string;
@@ -21,11 +21,13 @@ function Choice(props: {
       value={props.value}
       onChange={(event) => props.choose(event.currentTarget.value)}
     >
-      {[...new Set([...props.among, props.value])].map((value) => (
-        <option key={value} value={value}>
-          {props.caption?.(value) ?? value}
-        </option>
-      ))}
+      <Kept unless={[props.among, props.value]}>
+        {[...new Set([...props.among, props.value])].map((value) => (
+          <option key={value} value={value}>
+            {props.caption?.(value) ?? value}
+          </option>
+        ))}
+      </Kept>
     </select>
   );
 }

@@ -5,7 +5,7 @@ import { explain } from "./coming";
 import { Line, type Scale, Stretch, Turn } from "./shapes";
 import { order, seek, selected, send, view } from "./state";
 import type { Arrow, Picture } from "./types";
-import { drag } from "./widgets";
+import { drag, Kept } from "./widgets";
 
 /** The distance of two columns, and the size of a message's badge, in em. */
 const [columnWidth, badge] = [2.75, 1.5];
@@ -67,8 +67,10 @@ export function Lanes({ picture, still }: { picture: Picture; still?: boolean })
   const { ref, width, height, em, drop } = useBox();
   const [scissors, setScissors] = useState("");
   const dragged = useRef(false);
+  const gripped = useRef(false); // A finger is on a lane. Elsewhere it scrolls the page.
   const band = height / picture.lanes.length;
   const scale: Scale = { em, height, y: (lane) => (lane - 0.5) * band + drop * em };
+  const size = [em, height, band, drop];
   const badges = width < 30 * em ? 2 : 3;
   const shift = Math.min(-1.5 * em, width - (picture.now + (still ? 0 : badge * badges) + 0.6) * em);
   const inSight = (x: number) => (x + 14) * em + shift > 0;
@@ -81,6 +83,7 @@ export function Lanes({ picture, still }: { picture: Picture; still?: boolean })
     const { left, top } = (start.currentTarget as Element).getBoundingClientRect();
     const lane = (e: PointerEvent) =>
       Math.max(1, Math.min(picture.lanes.length, Math.ceil((e.clientY - top) / band)));
+    gripped.current = Math.abs(start.clientY - top - scale.y(lane(start))) <= 22;
     const point = (e: PointerEvent) => `${e.clientX - left} ${e.clientY - top}`;
     drag(
       (event) => setScissors(`M${point(start)}L${point(event)}`),
@@ -91,6 +94,7 @@ export function Lanes({ picture, still }: { picture: Picture; still?: boolean })
       },
     );
   };
+  const stay = (event: TouchEvent) => gripped.current && event.cancelable && event.preventDefault();
   const click = (event: MouseEvent) => dragged.current || tap(event.target as Element);
 
   return (
@@ -99,7 +103,7 @@ export function Lanes({ picture, still }: { picture: Picture; still?: boolean })
         <svg
           role="img"
           aria-label={`Space-time diagram: ${picture.name}`}
-          {...(!still && { onPointerDown: press, onClick: click })}
+          {...(!still && { onPointerDown: press, onClick: click, onTouchMove: stay })}
         >
           {picture.lanes.map((name, n) => (
             <path key={name} class="lane" d={`M0 ${scale.y(n + 1)}H${width}`} />
@@ -107,10 +111,14 @@ export function Lanes({ picture, still }: { picture: Picture; still?: boolean })
           <g class="past" style={{ transform: `translateX(${shift}px)` }}>
             <rect class="future" x={picture.now * em} width={width} height={height} />
             {picture.bars?.map((bar) => (
-              <Stretch key={bar.key} bar={bar} scale={scale} />
+              <Kept key={bar.key} unless={[bar, size]}>
+                <Stretch bar={bar} scale={scale} />
+              </Kept>
             ))}
             {[...past, ...flying].map((a) => (
-              <Line key={a.key} arrow={a} scale={scale} chosen={a.key === selected.value} />
+              <Kept key={a.key} unless={[a, size, selected.value]}>
+                <Line arrow={a} scale={scale} chosen={a.key === selected.value} />
+              </Kept>
             ))}
             <g class="now" transform={`translate(${picture.now * em})`}>
               <path d={`M0 0V${height}`} />
@@ -124,7 +132,9 @@ export function Lanes({ picture, still }: { picture: Picture; still?: boolean })
             {picture.columns
               ?.filter((c) => inSight(c.x))
               .map((c) => (
-                <Turn key={c.event} column={c} scale={scale} />
+                <Kept key={c.event} unless={[c, size]}>
+                  <Turn column={c} scale={scale} />
+                </Kept>
               ))}
             {flying.map((a) => (
               <g

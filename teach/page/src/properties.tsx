@@ -56,7 +56,7 @@ export function Fall() {
           <div>
             <p>
               <b class="fallen">
-                ✗ {fall.short} {later ? "will fall" : "has fallen"}.
+                ✗ “{fall.short}” {later ? "will fall" : "has fallen"}.
               </b>{" "}
               It promises: {fall.promise}
             </p>

@@ -1,12 +1,17 @@
 // Small components that all parts of the page use.
 
 import type { ButtonHTMLAttributes, ComponentChildren, VNode } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import { notice, sheet } from "./state";
 import type { Section } from "./types";
 
 export function Button(props: ButtonHTMLAttributes<HTMLButtonElement>) {
   return <button type="button" {...props} />;
+}
+
+/** Renders its children again only if a value has changed as JSON. Each view is new, but most of it is equal. */
+export function Kept({ unless, children }: { unless: unknown; children: ComponentChildren }) {
+  return <>{useMemo(() => children, [JSON.stringify(unless)])}</>;
 }
 
 /** A form that hands the values of its fields to a function. */
