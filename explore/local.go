@@ -198,7 +198,7 @@ func protected(run func()) (fault *sim.Violation) {
 }
 
 // NoPanic is the property that no message, order or crash makes a part panic.
-const NoPanic = "Hygiene: no panic"
+const NoPanic = sim.NoPanic
 
 // rebuild makes a host in a state that a process that is up was in.
 func (x *search) rebuild(l *local) *Host {

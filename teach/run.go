@@ -203,7 +203,7 @@ const patience = 320 * time.Millisecond
 func (r *Run) until(stop func(event int) bool) bool {
 	from, seen := r.At(), r.seen()
 	s := r.session
-	end := max(s.World().Now(), r.setting.Duration) + patience
+	end := max(s.World().Now(), s.Schedule().Duration) + patience
 	for s.World().Now() < end || r.At() < seen || len(s.Plans()) > 0 || s.Healed() && !s.Settled() {
 		if !r.Step() {
 			break

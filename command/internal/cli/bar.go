@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"time"
 
 	"github.com/schollz/progressbar/v3"
 	"golang.org/x/term"
@@ -66,5 +67,25 @@ func (b Bar) Turn() {
 func (b Bar) Clear() {
 	if b.bar != nil {
 		_ = b.bar.Clear()
+	}
+}
+
+// Spin shows the present step on a terminal, until stop.
+func Spin(notes io.Writer) (describe func(step string), stop func()) {
+	bar := NewBar(notes, -1, progressbar.OptionSetSpinnerChangeInterval(0))
+	stopping := make(chan struct{})
+	go func() {
+		for ticks := time.Tick(100 * time.Millisecond); ; {
+			select {
+			case <-ticks:
+				bar.Turn()
+			case <-stopping:
+				return
+			}
+		}
+	}()
+	return func(step string) { bar.Describe("%s", step) }, func() {
+		stopping <- struct{}{}
+		bar.Clear()
 	}
 }

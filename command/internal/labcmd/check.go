@@ -84,7 +84,7 @@ func (o Check) Run(ctx context.Context, out, notes io.Writer) error {
 
 // round judges one state of the folder, and reports the verdict. The site has an engine if a page is wanted.
 func (c *checking) round(ctx context.Context, s snapshot) (site page.Site, err error) {
-	describe, stop := spin(c.notes)
+	describe, stop := cli.Spin(c.notes)
 	r, err := c.judge(ctx, s, describe)
 	if err == nil && c.paged() && c.engine.Wasm == nil {
 		describe("the page")

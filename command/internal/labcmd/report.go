@@ -7,12 +7,9 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"github.com/jedib0t/go-pretty/v6/text"
-	"github.com/schollz/progressbar/v3"
 
-	"paxon/command/internal/cli"
 	"paxon/teach/labs/judge"
 )
 
@@ -69,26 +66,6 @@ func (c *checking) picture(b *strings.Builder, name, svg string) error {
 	}
 	fmt.Fprintf(b, "Picture: %s\n", path)
 	return nil
-}
-
-// spin shows the present step on a terminal, until stop.
-func spin(notes io.Writer) (describe func(step string), stop func()) {
-	bar := cli.NewBar(notes, -1, progressbar.OptionSetSpinnerChangeInterval(0))
-	stopping := make(chan struct{})
-	go func() {
-		for ticks := time.Tick(100 * time.Millisecond); ; {
-			select {
-			case <-ticks:
-				bar.Turn()
-			case <-stopping:
-				return
-			}
-		}
-	}()
-	return func(step string) { bar.Describe("%s", step) }, func() {
-		stopping <- struct{}{}
-		bar.Clear()
-	}
 }
 
 // plain removes the marks for code and emphasis.

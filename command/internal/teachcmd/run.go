@@ -6,9 +6,6 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"time"
-
-	"github.com/schollz/progressbar/v3"
 
 	"paxon/command/internal/cli"
 	"paxon/teach/page"
@@ -27,7 +24,8 @@ func (o *Options) Run(ctx context.Context, out, progress io.Writer) error {
 	if o.List {
 		return list(out, site.Content.Stories)
 	}
-	stop := spin(progress, "building the page; the first time may take a minute")
+	describe, stop := cli.Spin(progress)
+	describe("building the page; the first time may take a minute")
 	site.Engine, err = o.engine(ctx)
 	stop()
 	if err != nil {
@@ -84,25 +82,4 @@ func announce(out io.Writer, place, sentence string) {
 		sentence = "%s\n"
 	}
 	cli.Say(out, sentence, place)
-}
-
-// spin shows on a terminal that work goes on, until stop is called. Quick work shows nothing.
-func spin(progress io.Writer, text string) (stop func()) {
-	bar := cli.NewBar(progress, -1,
-		progressbar.OptionSetDescription(text), progressbar.OptionSetSpinnerChangeInterval(0))
-	stopped := make(chan struct{})
-	go func() {
-		for tick := time.Tick(200 * time.Millisecond); ; {
-			select {
-			case <-tick:
-				bar.Turn()
-			case <-stopped:
-				return
-			}
-		}
-	}()
-	return func() {
-		stopped <- struct{}{}
-		bar.Clear()
-	}
 }

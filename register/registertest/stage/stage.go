@@ -27,7 +27,7 @@ const (
 	Constructor   = "Hygiene: a constructor sends nothing" // The process cannot take an answer yet.
 	Deterministic = "Hygiene: deterministic"               // The same choices give the same events.
 	Duplicates    = "Hygiene: duplicates harmless"         // All holds if each message arrives twice.
-	NoPanic       = "Hygiene: no panic"                    // For any messages in any order.
+	NoPanic       = sim.NoPanic                            // For any messages in any order.
 )
 
 // Part is the array under test, as other processes reach it.
