@@ -81,6 +81,7 @@ func Entries() []Entry {
 	var all []Entry
 	for _, of := range []func() []Entry{
 		registers, consensuses, leaders, omegas, links, broadcasts, changes, compositions, reads, machines,
+		stores, memberships,
 	} {
 		all = append(all, of()...)
 	}

@@ -40,6 +40,9 @@ type Config struct {
 	// Peers are all processes, this one included, with the host:port that the others dial. The ids are from 1
 	// to MaxProcesses, and must stay the same after the first start. Addresses may change.
 	Peers map[process.ID]string `yaml:"peers"`
+	// Join is set for a process that the cluster began without. It waits until Node.Edit adds it. Peers are
+	// then this process and at least one member.
+	Join bool `yaml:"-"`
 	// Listen is the host:port where this process accepts connections of the others, by default its address in
 	// Peers.
 	Listen string `yaml:"listen"`

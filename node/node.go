@@ -118,7 +118,7 @@ func newNode(config Config, log logrus.FieldLogger) *Node {
 
 // start builds the process on its open storage, and runs it.
 func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
-	packets, err := wire.New(n.config.codec(), anys(variant.Messages())...)
+	packets, err := messageCodec(n.config.codec(), variant)
 	if err != nil {
 		return err
 	}
@@ -145,8 +145,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	}
 	config := link.Config{
 		Self: n.config.Process, Incarnation: n.storage.Incarnation(),
-		Cluster: n.config.Cluster, Codec: packets,
-		Types: packets.Types()[len(seasons.Messages()):],
+		Cluster: n.config.Cluster, Codec: packets, Types: ownTypes(packets),
 		// With the agreed options in the name, processes with other ones refuse each other.
 		Variant: n.config.Variant + ", " + agreed(variant.Roles, n.options),
 		Listen:  n.config.Listen, Peers: n.config.Peers, Network: n.config.network(), Log: n.log,

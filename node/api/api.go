@@ -2,6 +2,7 @@ package api
 
 import (
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -40,7 +41,7 @@ type route struct {
 }
 
 func (h *handler) routes() []route {
-	return []route{
+	return slices.Concat([]route{
 		{http.MethodPost, "/v1/clients", h.clients, false},
 		{http.MethodPost, broadcastPath, h.broadcast, false},
 		{http.MethodPost, "/v1/stream", h.stream, false},
@@ -48,7 +49,7 @@ func (h *handler) routes() []route {
 		{http.MethodGet, "/v1/status", h.status, true},
 		{http.MethodGet, "/healthz", h.health, true},
 		{http.MethodGet, "/readyz", h.ready, true},
-	}
+	}, h.memberRoutes(), h.backupRoutes())
 }
 
 // New returns the API of a process.

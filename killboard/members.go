@@ -1,0 +1,3 @@
+package killboard
+
+func memberships() []Entry { return nil }

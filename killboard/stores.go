@@ -1,0 +1,3 @@
+package killboard
+
+func stores() []Entry { return nil }
