@@ -33,5 +33,8 @@ func (n *Node) Batches(from register.Instance) ([]register.Value, error) {
 	return batches, err
 }
 
+// Config returns the configuration that the process was opened with. The caller must not change its maps.
+func (n *Node) Config() Config { return n.config }
+
 // Log returns the logger of the process.
 func (n *Node) Log() logrus.FieldLogger { return n.log }

@@ -50,6 +50,8 @@ type Variant struct {
 	MajorityLeads bool
 	// Permission makes registers give permission for fast writes: see register.Config.
 	Permission bool
+	// Fixed is the reason why the members of a cluster cannot change. It is empty if they can.
+	Fixed string
 
 	Registers func(h Host, net retransmit.Net[register.Message], c register.Config) register.Array
 	Consensus func(h Host, registers register.Array, c register.Config) consensus.Array
@@ -131,6 +133,10 @@ func Messages() []process.Message {
 	all = append(all, omega.Messages()...)
 	return append(all, tob.Messages()...)
 }
+
+// Added lists the types of message that every variant has got since the first release. The list only grows at
+// its end. A peer of an earlier build may not know them.
+func Added() []process.Message { return nil }
 
 // CrashStop is the variant of §4: a crashed process never runs again, and no decision waits for a disk.
 func CrashStop() Variant {
