@@ -1,0 +1,247 @@
+package secure
+
+import (
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/sirupsen/logrus"
+)
+
+// Files names the PEM files of one side of TLS connections. The zero value stands for no TLS.
+type Files struct {
+	// Cert has the certificate, followed by any intermediate certificates.
+	Cert string `yaml:"cert,omitempty"`
+	// Key has the private key of the certificate, not encrypted. It may be the same file as Cert.
+	Key string `yaml:"key,omitempty"`
+	// CA has one or more certificates. One of them must have signed the certificate of the other side.
+	CA string `yaml:"ca,omitempty"`
+}
+
+// FileError says why a file cannot be used.
+type FileError struct {
+	// Key is "cert", "key" or "ca". It is empty for a file of secrets.
+	Key string
+	// Came is what was found, with the file's path. Expected is what should have been, and what to do.
+	Came, Expected string
+	// Err is the error below, if there is one.
+	Err error
+}
+
+// Error says what came and what was expected.
+func (e *FileError) Error() string {
+	if e.Key == "" {
+		return fmt.Sprintf("%s, expected %s", e.Came, e.Expected)
+	}
+	return fmt.Sprintf("%s: %s, expected %s", e.Key, e.Came, e.Expected)
+}
+
+// Unwrap returns the error below.
+func (e *FileError) Unwrap() error { return e.Err }
+
+// IsZero says whether no file is named.
+func (f Files) IsZero() bool { return f == Files{} }
+
+// Check returns a *FileError if a server cannot use the files now. Cert and Key are required.
+func (f Files) Check() error {
+	_, err := f.Server(nil)
+	return err
+}
+
+// Expiry returns when the files, as they are now, stop working. That is when the first certificate in Cert
+// expires, or the last one in CA. The error is a *FileError; expired certificates are none.
+func (f Files) Expiry() (time.Time, error) {
+	var ends []time.Time
+	for _, source := range []file{{"cert", f.Cert}, {"ca", f.CA}} {
+		if source.path == "" {
+			continue
+		}
+		content, err := source.read()
+		if err != nil {
+			return time.Time{}, err
+		}
+		all, err := source.certificates(content)
+		if err != nil {
+			return time.Time{}, err
+		}
+		if source.key == "ca" {
+			all = []*x509.Certificate{longestLived(all)}
+		}
+		for _, c := range all {
+			ends = append(ends, c.NotAfter)
+		}
+	}
+	if len(ends) == 0 {
+		return time.Time{}, missing("cert")
+	}
+	return slices.MinFunc(ends, time.Time.Compare), nil
+}
+
+func longestLived(all []*x509.Certificate) *x509.Certificate {
+	return slices.MaxFunc(all, func(a, b *x509.Certificate) int { return a.NotAfter.Compare(b.NotAfter) })
+}
+
+// credentials are the contents of Files.
+type credentials struct {
+	own   tls.Certificate     // Empty without Cert.
+	chain []*x509.Certificate // Those of own.
+	roots *x509.CertPool      // Nil without CA.
+}
+
+// watch reads the files, and keeps them current. Fit may be nil; it rejects credentials for their purpose.
+func (f Files) watch(log logrus.FieldLogger, fit func(*credentials) error) (*watched[*credentials], error) {
+	switch {
+	case f.Cert == "" && f.Key != "":
+		return nil, missing("cert")
+	case f.Cert != "" && f.Key == "":
+		return nil, missing("key")
+	}
+	files := []file{{"cert", f.Cert}, {"key", f.Key}, {"ca", f.CA}}
+	return watch(files, log, func(contents []string) (*credentials, error) {
+		c := &credentials{}
+		var err error
+		if f.Cert != "" {
+			c.own, c.chain, err = keyPair(files[0], files[1], contents[0], contents[1])
+		}
+		if err == nil && f.CA != "" {
+			c.roots, err = files[2].roots(contents[2])
+		}
+		if err == nil && fit != nil {
+			err = fit(c)
+		}
+		return c, err
+	})
+}
+
+func missing(key string) *FileError {
+	what := map[string]string{"cert": "a certificate", "key": "a private key", "ca": "the CA's certificate"}
+	return &FileError{
+		Key: key, Came: "no file",
+		Expected: fmt.Sprintf("the path of %s: paxon certs makes one for tests", what[key]),
+	}
+}
+
+// keyPair parses a chain of certificates that is valid now, and its key.
+func keyPair(cert, key file, certPEM, keyPEM string) (tls.Certificate, []*x509.Certificate, error) {
+	var none tls.Certificate
+	chain, err := cert.certificates(certPEM)
+	if err != nil {
+		return none, nil, err
+	}
+	for _, c := range chain {
+		if err := cert.validNow(c); err != nil {
+			return none, nil, err
+		}
+	}
+	keys, err := key.blocks(keyPEM, "PRIVATE KEY")
+	if err != nil {
+		return none, nil, err
+	}
+	if keys[0].Type == "ENCRYPTED PRIVATE KEY" || keys[0].Headers["DEK-Info"] != "" {
+		return none, nil, key.wrong("has an encrypted key", "one without a passphrase: openssl pkey removes it")
+	}
+	pair, err := tls.X509KeyPair([]byte(certPEM), []byte(keyPEM))
+	if err != nil {
+		return none, nil, key.wrong(
+			fmt.Sprintf("does not match the certificate in %q (%v)", cert.path, err),
+			"the key that the certificate was issued for")
+	}
+	return pair, chain, nil
+}
+
+// roots parses the certificates of CAs. One at least must be valid now.
+func (f file) roots(content string) (*x509.CertPool, error) {
+	all, err := f.certificates(content)
+	if err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(all, func(c *x509.Certificate) bool { return f.validNow(c) == nil }) {
+		return nil, f.validNow(longestLived(all))
+	}
+	pool := x509.NewCertPool()
+	for _, c := range all {
+		pool.AddCert(c)
+	}
+	return pool, nil
+}
+
+// certificates parses one or more certificates.
+func (f file) certificates(content string) ([]*x509.Certificate, error) {
+	blocks, err := f.blocks(content, "CERTIFICATE")
+	if err != nil {
+		return nil, err
+	}
+	all := make([]*x509.Certificate, len(blocks))
+	for i, b := range blocks {
+		if all[i], err = x509.ParseCertificate(b.Bytes); err != nil {
+			return nil, f.wrong(fmt.Sprintf("has a damaged certificate (%v)", err), "X.509: issue it again")
+		}
+	}
+	return all, nil
+}
+
+// blocks returns the PEM blocks whose type ends with kind, at least one.
+func (f file) blocks(content, kind string) ([]*pem.Block, error) {
+	var found []*pem.Block
+	var types []string
+	for b, rest := pem.Decode([]byte(content)); b != nil; b, rest = pem.Decode(rest) {
+		types = append(types, b.Type)
+		if strings.HasSuffix(b.Type, kind) {
+			found = append(found, b)
+		}
+	}
+	expected := fmt.Sprintf("PEM with -----BEGIN %s-----", kind)
+	switch {
+	case strings.Count(content, "-----BEGIN ") > len(types):
+		return nil, f.wrong("has a PEM block that is cut off or damaged", expected+": copy the whole file")
+	case len(types) == 0:
+		return nil, f.wrong("is not PEM", expected)
+	case len(found) == 0:
+		return nil, f.wrong(fmt.Sprintf("has %.64q", types[0]), expected+": check which file is which")
+	}
+	return found, nil
+}
+
+// validNow returns a *FileError if the certificate has expired, or is not valid yet.
+func (f file) validNow(c *x509.Certificate) error {
+	if problem, remedy := outdated(c); problem != "" {
+		return f.wrong("has a certificate that "+problem, "a valid one: "+remedy)
+	}
+	return nil
+}
+
+// outdated says why a certificate is not valid now, and what to do. Both are empty if it is valid.
+func outdated(c *x509.Certificate) (problem, remedy string) {
+	switch now := time.Now(); {
+	case now.After(c.NotAfter):
+		return "expired at " + stamp(c.NotAfter), "renew it"
+	case now.Before(c.NotBefore):
+		return "is not valid before " + stamp(c.NotBefore), "check the clocks"
+	}
+	return "", ""
+}
+
+func stamp(t time.Time) string { return t.UTC().Format(time.RFC3339) }
+
+// verify checks that a trusted CA has signed a chain, for a usage and, if it is not empty, for a host.
+func (c *credentials) verify(chain []*x509.Certificate, usage x509.ExtKeyUsage, host string) error {
+	if len(chain) == 0 {
+		return errors.New("the other side has shown no certificate")
+	}
+	options := x509.VerifyOptions{
+		Roots: c.roots, Intermediates: x509.NewCertPool(), DNSName: host,
+		KeyUsages: []x509.ExtKeyUsage{usage},
+	}
+	for _, intermediate := range chain[1:] {
+		options.Intermediates.AddCert(intermediate)
+	}
+	if _, err := chain[0].Verify(options); err != nil {
+		return &tls.CertificateVerificationError{UnverifiedCertificates: chain, Err: err}
+	}
+	return nil
+}

@@ -1,0 +1,44 @@
+package secure
+
+import (
+	"crypto/x509"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	"paxon/process"
+)
+
+// scheme is that of the URIs that name processes.
+const scheme = "paxon"
+
+// ProcessName returns the name of a process in its certificate, such as paxon://p3/orders. It is a subject
+// alternative name of type URI. The cluster's name is the path, percent-encoded where a URI needs that.
+func ProcessName(cluster string, p process.ID) *url.URL {
+	return &url.URL{Scheme: scheme, Host: p.String(), Path: "/" + cluster}
+}
+
+// names says whether a certificate has the name of a process. It may have those of others, too.
+func names(c *x509.Certificate, cluster string, p process.ID) bool {
+	name := ProcessName(cluster, p).String()
+	return slices.ContainsFunc(c.URIs, func(u *url.URL) bool {
+		spelt := *u
+		spelt.RawPath = "" // Issuers differ in which characters they encode.
+		return spelt.String() == name
+	})
+}
+
+// named lists the processes that a certificate names, for a message.
+func named(c *x509.Certificate) string {
+	var all []string
+	for _, u := range c.URIs {
+		if u.Scheme == scheme {
+			all = append(all, u.String())
+		}
+	}
+	if len(all) == 0 {
+		return "no process"
+	}
+	return fmt.Sprintf("%.300s", strings.Join(all, " and "))
+}

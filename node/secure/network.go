@@ -1,0 +1,112 @@
+package secure
+
+import (
+	"context"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net"
+	"sync"
+
+	"github.com/sirupsen/logrus"
+
+	"paxon/node/link"
+	"paxon/process"
+)
+
+// CheckProcess returns a *FileError if a process cannot use the files for its links now. All three files are
+// required. The certificate must have the ProcessName, and the CA must have signed it for servers and
+// clients.
+func (f Files) CheckProcess(cluster string, self process.ID) error {
+	_, err := f.watchProcess(cluster, self, nil)
+	return err
+}
+
+func (f Files) watchProcess(
+	cluster string, self process.ID, log logrus.FieldLogger,
+) (*watched[*credentials], error) {
+	switch {
+	case f.Cert == "":
+		return nil, missing("cert")
+	case f.CA == "":
+		return nil, missing("ca")
+	}
+	cert := file{"cert", f.Cert}
+	return f.watch(log, func(c *credentials) error {
+		if !names(c.chain[0], cluster, self) {
+			return cert.wrong("names "+named(c.chain[0]), fmt.Sprintf(
+				"the subject alternative name URI:%v: use this process's certificate", ProcessName(cluster, self)))
+		}
+		for _, usage := range []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth} {
+			if err := c.verify(c.chain, usage, ""); err != nil {
+				return cert.wrong(fmt.Sprintf("is not accepted (%v)", errors.Unwrap(err)), fmt.Sprintf(
+					"a certificate that a CA in %q has signed, for serverAuth and clientAuth", f.CA))
+			}
+		}
+		return nil
+	})
+}
+
+// Network returns inner with mutual TLS 1.3, for the links of one process. Its connections are
+// link.SecureConns, which carry nothing if a wrapper hides that. So inner must have all other wrappers.
+//
+// The files are first read by Listen or Dial, which fail as CheckProcess does. Changes of the files are
+// logged; a nil log stands for the standard logger.
+func Network(
+	inner link.Network, files Files, cluster string, self process.ID, log logrus.FieldLogger,
+) link.Network {
+	return &network{
+		inner: inner, cluster: cluster, self: self,
+		open: sync.OnceValues(func() (*watched[*credentials], error) {
+			return files.watchProcess(cluster, self, log)
+		}),
+	}
+}
+
+type network struct {
+	inner   link.Network
+	cluster string
+	self    process.ID
+	open    func() (*watched[*credentials], error)
+}
+
+// Listen implements link.Network.
+func (n *network) Listen(address string) (net.Listener, error) {
+	files, err := n.open()
+	if err != nil {
+		return nil, err
+	}
+	inner, err := n.inner.Listen(address)
+	if err != nil {
+		return nil, err
+	}
+	return &listener{inner, n, files}, nil
+}
+
+// Dial implements link.Network.
+func (n *network) Dial(ctx context.Context, address string) (net.Conn, error) {
+	files, err := n.open()
+	if err != nil {
+		return nil, err
+	}
+	inner, err := n.inner.Dial(ctx, address)
+	if err != nil {
+		return nil, err
+	}
+	return &conn{Conn: inner, network: n, files: files, dialled: true}, nil
+}
+
+type listener struct {
+	net.Listener
+	network *network
+	files   *watched[*credentials]
+}
+
+// Accept implements net.Listener.
+func (l *listener) Accept() (net.Conn, error) {
+	inner, err := l.Listener.Accept()
+	if err != nil {
+		return nil, err
+	}
+	return &conn{Conn: inner, network: l.network, files: l.files}, nil
+}
