@@ -12,6 +12,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/node/link"
+	"paxon/node/secure"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/register"
@@ -37,21 +38,30 @@ type Config struct {
 	Composition *seasons.Variant `yaml:"-"`
 	// Dir is the directory of this process's stable storage. No other process may use it.
 	Dir string `yaml:"dir"`
-	// Peers are all processes, this one included, with the host:port that the others dial. The ids are from 1
-	// to MaxProcesses, and must stay the same after the first start. Addresses may change.
+	// Peers are the processes that the cluster began with, this one included, with the host:port that the
+	// others dial. There are at most MaxProcesses, with ids from 1 to MaxID. The ids must stay the same after
+	// the first start, also when Node.Edit changes the members. Addresses may change.
 	Peers map[process.ID]string `yaml:"peers"`
 	// Join is set for a process that the cluster began without. It waits until Node.Edit adds it. Peers are
 	// then this process and at least one member.
-	Join bool `yaml:"-"`
+	Join bool `yaml:"join"`
 	// Listen is the host:port where this process accepts connections of the others, by default its address in
 	// Peers.
 	Listen string `yaml:"listen"`
+	// TLS has the files for mutual TLS between the processes. All processes have it, or none.
+	TLS secure.Files `yaml:"tls"`
 	// Disks are the directories of the shared disks of a variant with summer, in the same order at all
 	// processes. disks.Format prepares them.
 	Disks []string `yaml:"disks"`
 	// API is the host:port of the HTTP API. This package does not serve it: see package node/api. It may be
 	// empty.
 	API string `yaml:"api"`
+	// APITLS has the files for TLS of the HTTP API. With a CA, clients need a certificate too.
+	APITLS secure.Files `yaml:"apiTLS"`
+	// APITokens are bearer tokens, and APITokenFile is a file with one on each line. If either is set, a
+	// request to the HTTP API needs one of these tokens.
+	APITokens    []string `yaml:"apiTokens" is:"secret"`
+	APITokenFile string   `yaml:"apiTokenFile"`
 	// Codec chooses the MessagePack library, by default wire.Vmihailenco.
 	Codec wire.Kind `yaml:"codec"`
 	// RetainBytes is how many bytes of the history are kept although every process has delivered them
@@ -64,8 +74,19 @@ type Config struct {
 	AbsentBytes int64 `yaml:"absentBytes"`
 	// Log is the least severe logrus level that is logged, by default info.
 	Log string `yaml:"log"`
+	// LogFormat is LogText, the default, or LogJSON.
+	LogFormat string `yaml:"logFormat"`
+	// OnLeader is what "paxon node" runs when the leader changes. This package does not run it: see
+	// LeaderChanged.
+	OnLeader Command `yaml:"onLeader"`
+	// Preset chooses the times for a kind of network: LAN, the default, or WAN.
+	Preset string `yaml:"preset"`
+	// Timeouts and Limits override single values of the preset.
+	Timeouts Timeouts `yaml:"timeouts"`
+	Limits   Limits   `yaml:"limits"`
 
-	// Options are the parameters of the parts, by default seasons.DefaultOptions.
+	// Options are the parameters of the parts, by default seasons.DefaultOptions. The three fields above
+	// override them: see EffectiveOptions.
 	Options *seasons.Options `yaml:"-"`
 	// Storage has the options of the storage. The variant sets Volatile.
 	Storage storage.Options `yaml:"-"`
@@ -81,18 +102,24 @@ type Config struct {
 	// will be delivered. With the season generalized it comes as soon as its order among conflicting messages
 	// is fixed. A message that was stable and not durably delivered comes again after a restart.
 	Stable func(m tob.Broadcast) `yaml:"-"`
+	// LeaderChanged is called, if it is set, when this process takes another one for the leader, or itself.
+	// The id is 0 if it knows of none. It runs on the event loop, under the rules of Deliver.
+	LeaderChanged func(leader process.ID) `yaml:"-"`
 	// Stream is called with each connection that a peer has made by Node.Dial, on a goroutine of its own,
 	// perhaps before Open returns. The connection is closed when Stream returns, or when the process stops.
 	// Close waits for Stream. Nil refuses all streams.
 	Stream func(from process.ID, conn net.Conn) `yaml:"-"`
-	// Logger is where the process logs, by default a new logrus logger to stderr at level Log.
+	// Logger is where the process logs, by default NewLogger of Log and LogFormat.
 	Logger logrus.FieldLogger `yaml:"-"`
 	// Network makes the connections, by default TCP. Tests use another one: see package node/nodetest.
 	Network link.Network `yaml:"-"`
 }
 
-// MaxProcesses is the highest id of a process, and so the most processes that a cluster can have.
+// MaxProcesses is the most processes that a cluster can have at a time.
 const MaxProcesses = 99
+
+// MaxID is the highest id of a process. The id of a removed process is never used again.
+const MaxID = 65535
 
 const (
 	maxName = 255
@@ -190,6 +217,9 @@ func (c Config) checkAssumptions(variant seasons.Variant) error {
 	if err := c.checkDisks(variant); err != nil {
 		return err
 	}
+	if c.Join {
+		return c.checkJoin(variant)
+	}
 	if err := variant.Check(len(c.Peers)); err != nil {
 		return &ConfigError{
 			Key: "peers", Came: err.Error(), Expected: "as many as " + variant.Name + " assumes", Err: err,
@@ -198,17 +228,40 @@ func (c Config) checkAssumptions(variant seasons.Variant) error {
 	return c.checkRoles(variant.Roles)
 }
 
+func (c Config) checkJoin(variant seasons.Variant) error {
+	wrong := &ConfigError{
+		Key: "join", Came: "the variant " + variant.Name, Expected: "one whose members can change",
+	}
+	switch {
+	case variant.Fixed != "":
+		wrong.Expected += ": " + variant.Fixed
+	case !variant.Recovers:
+		wrong.Expected += ": its processes do not recover"
+	case len(c.Peers) < 2:
+		wrong.Came, wrong.Expected = "no other process in peers", "this process and at least one member"
+	default:
+		return nil
+	}
+	return wrong
+}
+
 func (c Config) checkPeers() error {
 	if len(c.Peers) == 0 {
 		return &ConfigError{
 			Key: "peers", Came: "missing", Expected: "all processes, this one included, as id: host:port",
 		}
 	}
+	if len(c.Peers) > MaxProcesses {
+		return &ConfigError{
+			Key: "peers", Came: fmt.Sprintf("%d processes", len(c.Peers)),
+			Expected: fmt.Sprintf("at most %d", MaxProcesses),
+		}
+	}
 	for _, id := range c.ids() {
-		if id == 0 || id > MaxProcesses {
+		if id == 0 || id > MaxID {
 			return &ConfigError{
 				Key: "peers", Came: fmt.Sprintf("process %d", id),
-				Expected: fmt.Sprintf("ids from 1 to %d", MaxProcesses),
+				Expected: fmt.Sprintf("ids from 1 to %d", MaxID),
 			}
 		}
 	}
@@ -283,11 +336,8 @@ func (c Config) checkKnobs() error {
 			Expected: fmt.Sprintf("%q or %q", wire.Vmihailenco, wire.Hashicorp), Err: err,
 		}
 	}
-	if _, err := c.level(); err != nil {
-		return &ConfigError{
-			Key: "log", Came: strconv.Quote(c.Log), Expected: fmt.Sprintf("one of %v", logrus.AllLevels),
-			Err: err,
-		}
+	if _, err := NewLogger(c.Log, c.LogFormat); err != nil {
+		return err
 	}
 	if c.RetainBytes < 0 {
 		return &ConfigError{
@@ -301,12 +351,7 @@ func (c Config) checkKnobs() error {
 			Expected: "0 for no limit, or how many bytes to keep for a process that is down",
 		}
 	}
-	if c.Options != nil {
-		if err := c.Options.Check(); err != nil {
-			return &ConfigError{Key: "options", Came: err.Error(), Err: err}
-		}
-	}
-	return nil
+	return cmp.Or(c.checkSecurity(), c.checkTiming())
 }
 
 // Complete returns the configuration with defaults in the empty fields.
@@ -314,11 +359,16 @@ func (c Config) Complete() Config {
 	c.Variant, c.Codec = c.variant(), c.codec()
 	c.Listen = cmp.Or(c.Listen, c.Peers[c.Process])
 	c.Log = cmp.Or(c.Log, logrus.InfoLevel.String())
+	c.LogFormat, c.Preset = cmp.Or(c.LogFormat, LogText), cmp.Or(c.Preset, LAN)
 	return c
 }
 
-// network returns Network or its default.
-func (c Config) network() link.Network { return cmp.Or(c.Network, link.Network(link.TCP{})) }
+// Effective is Complete with all Timeouts and Limits that the process runs with. They override Options, so
+// the result is for display.
+func (c Config) Effective() Config {
+	c.Timeouts, c.Limits = c.timing()
+	return c.Complete()
+}
 
 // ids returns the processes in ascending order.
 func (c Config) ids() []process.ID { return slices.Sorted(maps.Keys(c.Peers)) }
@@ -346,25 +396,4 @@ func (c Config) codec() wire.Kind {
 		return wire.Vmihailenco
 	}
 	return c.Codec
-}
-
-func (c Config) level() (logrus.Level, error) {
-	if c.Log == "" {
-		return logrus.InfoLevel, nil
-	}
-	return logrus.ParseLevel(c.Log)
-}
-
-// logger returns Logger or its default.
-func (c Config) logger() (logrus.FieldLogger, error) {
-	if c.Logger != nil {
-		return c.Logger, nil
-	}
-	level, err := c.level()
-	if err != nil {
-		return nil, err
-	}
-	l := logrus.New()
-	l.SetLevel(level)
-	return l, nil
 }

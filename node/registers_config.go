@@ -6,6 +6,7 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/node/link"
+	"paxon/node/secure"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/seasons"
@@ -38,11 +39,19 @@ type RegistersConfig struct {
 	// Listen is the host:port where this process accepts connections of the others, by default its address in
 	// Peers.
 	Listen string
-	// Options are the parameters of the parts, by default caspaxos.DefaultOptions.
+	// TLS, LogFormat and Preset are those of Config.
+	TLS       secure.Files
+	LogFormat string
+	Preset    string
+	// Timeouts override the preset. Registers have no leader, so only Retransmit, RetransmitMax and Ack may
+	// be set.
+	Timeouts Timeouts
+	// Options are the parameters of the parts, by default caspaxos.DefaultOptions. The preset WAN and
+	// Timeouts override them.
 	Options *caspaxos.Options
 	// Storage has the options of the storage. Registers determines Volatile.
 	Storage storage.Options
-	// Logger is where the process logs, by default a new logrus logger to stderr at level Log.
+	// Logger is where the process logs, by default NewLogger of Log and LogFormat.
 	Logger logrus.FieldLogger
 	// Network makes the connections, by default TCP.
 	Network link.Network
@@ -52,8 +61,8 @@ type RegistersConfig struct {
 func (c RegistersConfig) Check() error {
 	as := c.config()
 	for _, check := range []func() error{
-		as.checkName, as.checkPeers, as.checkAddresses, as.checkKnobs, c.checkRegisters, c.checkQuorums,
-		c.checkOptions,
+		as.checkName, as.checkPeers, as.checkAddresses, c.checkTimeouts, as.checkKnobs, c.checkRegisters,
+		c.checkQuorums, c.checkOptions,
 	} {
 		if err := check(); err != nil {
 			return err
@@ -66,8 +75,20 @@ func (c RegistersConfig) Check() error {
 func (c RegistersConfig) config() Config {
 	return Config{
 		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Codec: c.Codec, Log: c.Log,
-		Logger: c.Logger, Listen: c.Listen, Network: c.Network,
+		Logger: c.Logger, Listen: c.Listen, Network: c.Network, TLS: c.TLS, LogFormat: c.LogFormat,
+		Preset: c.Preset, Timeouts: c.Timeouts,
 	}
+}
+
+func (c RegistersConfig) checkTimeouts() error {
+	const expected = "none: registers have no leader, and only retransmit, retransmitMax and ack"
+	t := c.Timeouts
+	return firstBroken("timeouts", []rule{
+		{"heartbeat", t.Heartbeat, t.Heartbeat == 0, expected},
+		{"suspect", t.Suspect, t.Suspect == 0, expected},
+		{"suspectIncrease", t.SuspectIncrease, t.SuspectIncrease == 0, expected},
+		{"suspectMax", t.SuspectMax, t.SuspectMax == 0, expected},
+	})
 }
 
 func (c RegistersConfig) checkRegisters() error {
@@ -150,10 +171,20 @@ func (c RegistersConfig) variant() string {
 }
 
 func (c RegistersConfig) options() caspaxos.Options {
+	o := caspaxos.DefaultOptions()
 	if c.Options != nil {
-		return *c.Options
+		o = *c.Options
 	}
-	return caspaxos.DefaultOptions()
+	as := c.config()
+	as.Options = &seasons.Options{Retransmit: o.Retransmit}
+	o.Retransmit = as.EffectiveOptions().Retransmit
+	return o
+}
+
+// EffectiveTimeouts returns the times that the process runs with.
+func (c RegistersConfig) EffectiveTimeouts() Timeouts {
+	r := c.options().Retransmit
+	return Timeouts{Retransmit: r.Interval, RetransmitMax: r.MaxInterval, Ack: r.AckDelay}
 }
 
 // initial returns the configuration that the cluster began with. A process that joins is not in it, and waits

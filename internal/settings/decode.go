@@ -31,11 +31,33 @@ func (e *Error) Error() string {
 // them. Fields of keys without a value stay as they are. The error is an *Error.
 func Decode(text string, into any) (map[string]int, error) {
 	text = straighten(text)
+	d := decoder{lines: map[string]int{}, anchors: map[string]ast.Node{}}
+	body, err := parse(text)
+	if err == nil {
+		err = d.decode(body, "", reflect.ValueOf(into).Elem())
+	}
+	return d.lines, conceal(err, text, reflect.TypeOf(into).Elem())
+}
+
+// KeysIn returns the outermost keys that a text has, in lower case. It returns none if the text is no YAML.
+func KeysIn(text string) []string {
+	var keys []string
+	if body, err := parse(straighten(text)); err == nil {
+		d := decoder{anchors: map[string]ast.Node{}}
+		_ = d.pairs(d.resolve(body), "", "", func(name scalar, _ ast.Node) error { // Decode reports mistakes.
+			keys = append(keys, strings.ToLower(name.text))
+			return nil
+		})
+	}
+	return keys
+}
+
+// parse returns the one document of a text.
+func parse(text string) (ast.Node, error) {
 	file, err := parser.ParseBytes([]byte(text), 0, parser.AllowDuplicateMapKey())
 	if err != nil {
 		return nil, syntaxError(text, err)
 	}
-	d := decoder{lines: map[string]int{}, anchors: map[string]ast.Node{}}
 	var body ast.Node
 	for _, document := range file.Docs {
 		switch {
@@ -52,7 +74,7 @@ func Decode(text string, into any) (map[string]int, error) {
 	if body == nil {
 		return nil, &Error{Came: "nothing in it", Expected: keyAndValue}
 	}
-	return d.lines, d.decode(body, "", reflect.ValueOf(into).Elem())
+	return body, nil
 }
 
 const keyAndValue = "lines of a key, a colon, a space and a value"
@@ -137,14 +159,20 @@ func (d *decoder) resolve(n ast.Node) ast.Node {
 func Keys(of reflect.Type) []string {
 	var keys []string
 	for _, f := range fields(of) {
-		keys = append(keys, f.Tag.Get("yaml"))
+		keys = append(keys, keyOf(f))
 	}
 	return keys
 }
 
+// keyOf returns the key of a field, without the options of its tag.
+func keyOf(f reflect.StructField) string {
+	key, _, _ := strings.Cut(f.Tag.Get("yaml"), ",")
+	return key
+}
+
 func fields(of reflect.Type) []reflect.StructField {
 	return slices.DeleteFunc(reflect.VisibleFields(of), func(f reflect.StructField) bool {
-		key := f.Tag.Get("yaml")
+		key := keyOf(f)
 		return key == "" || key == "-"
 	})
 }
@@ -160,8 +188,26 @@ func (d *decoder) decodeStruct(n ast.Node, outer string, into reflect.Value) err
 		if err := d.once(key, name.line); err != nil {
 			return err
 		}
-		return d.decode(value, key, into.FieldByIndex(all[i].Index))
+		field := into.FieldByIndex(all[i].Index)
+		if err := d.decode(value, key, field); err != nil {
+			return err
+		}
+		if empty(d.resolve(value)) && !secret(all[i]) {
+			return nil
+		}
+		return checkField(all[i], field, name.line, key)
 	})
+}
+
+// checkField applies the tag "is" of a field to a value that was given.
+func checkField(f reflect.StructField, v reflect.Value, line int, key string) error {
+	switch {
+	case secret(f):
+		return checkSecret(v, line, key)
+	case f.Tag.Get("is") == "positive" && v.Int() < 1:
+		return &Error{line, key, fmt.Sprint(v.Int()), "at least 1"}
+	}
+	return nil
 }
 
 func (d *decoder) decodeMap(n ast.Node, outer string, into reflect.Value) error {
@@ -187,6 +233,9 @@ func (d *decoder) decodeMap(n ast.Node, outer string, into reflect.Value) error 
 // pairs calls do for each key and its value.
 func (d *decoder) pairs(n ast.Node, outer, expected string, do func(scalar, ast.Node) error) error {
 	all, ok := n.(ast.MapNode)
+	if n == nil {
+		return nil
+	}
 	if !ok {
 		return &Error{line(n), outer, fmt.Sprintf("%.40q", strings.TrimSpace(n.String())), expected}
 	}

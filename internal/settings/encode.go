@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 )
 
 // marshaler is a type that says what stands for it.
@@ -14,26 +15,58 @@ type marshaler interface {
 	MarshalYAML() (any, error)
 }
 
-// Encode writes a struct as Decode reads it, without the keys that have no value. A comment marks a value as
-// the default if its key was not given.
+// Encode writes a struct as Decode reads it, without the keys that have no value. Secrets are replaced by a
+// text that Decode refuses. A comment marks a value as the default if its key was not given.
 func Encode(from any, given map[string]int) string {
+	return Annotate(from, func(key string) string {
+		if _, ok := given[key]; !ok {
+			return "default"
+		}
+		return ""
+	})
+}
+
+// Annotate is Encode with the comment that a function returns for each key, which may be empty.
+func Annotate(from any, comment func(key string) string) string {
+	return encodeStruct(reflect.ValueOf(from), "", comment)
+}
+
+func encodeStruct(of reflect.Value, outer string, comment func(key string) string) string {
 	var b strings.Builder
-	of := reflect.ValueOf(from)
 	for _, f := range fields(of.Type()) {
-		key := f.Tag.Get("yaml")
-		text := encode(of.FieldByIndex(f.Index))
-		if text == "" {
+		name, v := keyOf(f), of.FieldByIndex(f.Index)
+		key := below(outer, name)
+		if section(f.Type) {
+			if inner := encodeStruct(v, key, comment); inner != "" {
+				b.WriteString(name + ":\n")
+				for line := range strings.Lines(inner) {
+					b.WriteString("  " + line)
+				}
+			}
 			continue
 		}
-		if !strings.HasPrefix(text, "\n") {
-			text = " " + text
-			if _, ok := given[key]; !ok {
-				text += "  # default"
-			}
+		text := encode(v)
+		switch {
+		case text == "", f.Tag.Get("is") == "positive" && v.IsZero():
+			continue
+		case secret(f):
+			text = hidden(v)
 		}
-		fmt.Fprintf(&b, "%s:%s\n", key, text)
+		first, rest, several := strings.Cut(text, "\n")
+		b.WriteString(strings.TrimSpace(name + ": " + first))
+		if says := comment(key); says != "" {
+			b.WriteString("  # " + says)
+		}
+		if b.WriteString("\n"); several {
+			b.WriteString(rest + "\n")
+		}
 	}
 	return b.String()
+}
+
+// section reports whether a field has keys of its own.
+func section(t reflect.Type) bool {
+	return t.Kind() == reflect.Struct && !reflect.PointerTo(t).Implements(reflect.TypeFor[unmarshaler]())
 }
 
 // encode gives a value, nothing if there is none.
@@ -44,6 +77,12 @@ func encode(v reflect.Value) string {
 			return ""
 		}
 		v = reflect.ValueOf(instead)
+	}
+	if d, ok := reflect.TypeAssert[time.Duration](v); ok {
+		if d == 0 {
+			return ""
+		}
+		return d.String()
 	}
 	switch v.Kind() {
 	case reflect.Pointer:
@@ -59,7 +98,7 @@ func encode(v reflect.Value) string {
 		}
 		var all []string
 		for i := range v.Len() {
-			all = append(all, encode(v.Index(i)))
+			all = append(all, cmp.Or(encode(v.Index(i)), "''"))
 		}
 		return "[" + strings.Join(all, ", ") + "]"
 	case reflect.Map:

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
@@ -62,6 +63,12 @@ func (s scalar) decode(key string, into reflect.Value) error {
 			return wrong("true or false")
 		}
 		into.SetBool(b)
+	case into.Type() == reflect.TypeFor[time.Duration]():
+		d, err := time.ParseDuration(spaceBeforeUnit.ReplaceAllString(text, "$1$2"))
+		if err != nil || d <= 0 {
+			return wrong("a time above 0 with its unit, such as 300ms or 2s")
+		}
+		into.SetInt(int64(d))
 	case into.CanInt() || into.CanUint():
 		n, expected := whole(text, strings.HasSuffix(key, "Bytes"))
 		if expected != "" {
@@ -90,6 +97,8 @@ func truth(text string) (value, ok bool) {
 	}
 	return false, false
 }
+
+var spaceBeforeUnit = regexp.MustCompile(`([0-9])\p{Zs}(\pL)`)
 
 var (
 	leadingZero = regexp.MustCompile(`^[+-]?0[0-9_]+$`)

@@ -182,7 +182,7 @@ func TestEncodeWritesWhatDecodeReads(t *testing.T) {
 	}
 	text := Encode(want, map[string]int{"name": 1})
 	require.Contains(t, text, "id: 1  # default\n")
-	require.Contains(t, text, "peers:\n  2: b:1\n  10: '[::1]:1'\n")
+	require.Contains(t, text, "peers:  # default\n  2: b:1\n  10: '[::1]:1'\n")
 	require.Equal(t, want, read(t, text), text)
 }
 

@@ -4,12 +4,17 @@ import (
 	"cmp"
 	"errors"
 	"maps"
+	"net"
 	"slices"
+	"strconv"
+	"strings"
+	"time"
 
 	"github.com/sirupsen/logrus"
 
 	"paxon/caspaxos"
 	"paxon/node"
+	"paxon/node/secure"
 	"paxon/process"
 )
 
@@ -25,12 +30,22 @@ type Config struct {
 	// Listen is host:port where the links listen. By default it is this process's address in Peers, which
 	// the other processes dial.
 	Listen string `yaml:"listen"`
+	// TLS has the files for mutual TLS between the processes. All processes have it, or none.
+	TLS secure.Files `yaml:"tls"`
 	// Join says that the cluster began without this process, which waits until PAXON.MEMBERS adds it.
 	Join bool `yaml:"join"`
 	// Dir is the directory of this process's stable storage. No other process may use it.
 	Dir string `yaml:"dir"`
 	// Redis is host:port where the server for clients listens.
 	Redis string `yaml:"redis"`
+	// RedisTLS has the files for TLS of the server for clients. With a CA, clients need a certificate too.
+	RedisTLS secure.Files `yaml:"redisTLS"`
+	// RequirePass is the password that clients must give with AUTH. RequirePassFile is a file with one on
+	// each line. If both are set, a client may give any of these.
+	RequirePass     string `yaml:"requirepass" is:"secret"`
+	RequirePassFile string `yaml:"requirepassFile"`
+	// Metrics is host:port where /metrics is served for Prometheus, by default nowhere.
+	Metrics string `yaml:"metrics"`
 	// Engine replicates the items: DefaultEngine, or "generalized" with "=centered", "=unique" or neither
 	// (package kv/commuting). It is the same at all processes, and a directory keeps its engine for ever.
 	Engine string `yaml:"engine"`
@@ -42,7 +57,15 @@ type Config struct {
 	Fsync *bool `yaml:"fsync"`
 	// Log is the least severe logrus level that is logged, by default info.
 	Log string `yaml:"log"`
-	// Logger takes the log, by default a new logrus logger to stderr at level Log.
+	// LogFormat, Preset, Timeouts and Limits are those of node.Config. DefaultEngine takes no Limits, and the
+	// Timeouts of node.RegistersConfig.
+	LogFormat string        `yaml:"logFormat"`
+	Preset    string        `yaml:"preset"`
+	Timeouts  node.Timeouts `yaml:"timeouts"`
+	Limits    node.Limits   `yaml:"limits"`
+	// CommandTimeout is how long a command of a client may take, by default 2 s: see redis.Config.Timeout.
+	CommandTimeout time.Duration `yaml:"commandTimeout"`
+	// Logger takes the log, by default node.NewLogger of Log and LogFormat.
 	Logger logrus.FieldLogger `yaml:"-"`
 }
 
@@ -106,8 +129,60 @@ func (c Config) Check() error {
 			Key: "redis", Came: "missing", Expected: "host:port for clients, such as 127.0.0.1:6379",
 		}
 	}
-	return c.checkEngine()
+	if err := c.checkEngine(); err != nil {
+		return err
+	}
+	if c.onRegisters() && c.Limits != (node.Limits{}) {
+		return &node.ConfigError{
+			Key: "limits", Came: "the engine " + DefaultEngine,
+			Expected: "no limits: they are those of a broadcast, and this engine has none",
+		}
+	}
+	if c.CommandTimeout < 0 {
+		return &node.ConfigError{
+			Key: "commandTimeout", Came: c.CommandTimeout.String(), Expected: "more than 0",
+		}
+	}
+	return c.checkServers()
 }
+
+// checkServers checks the keys of the servers for clients and for metrics.
+func (c Config) checkServers() error {
+	used := map[string]string{cmp.Or(c.Listen, c.Peers[c.Process]): "the links"}
+	for _, server := range [][2]string{{"redis", c.Redis}, {"metrics", c.Metrics}} {
+		key, address := server[0], server[1]
+		if address == "" {
+			continue
+		}
+		if _, _, err := net.SplitHostPort(address); err != nil {
+			return &node.ConfigError{Key: key, Came: strconv.Quote(address), Expected: "host:port", Err: err}
+		}
+		if other := used[address]; other != "" && !strings.HasSuffix(address, ":0") {
+			return &node.ConfigError{
+				Key: key, Came: address, Expected: "an address of its own, not that of " + other,
+			}
+		}
+		used[address] = key
+	}
+	return node.CheckTLSKeys("redisTLS", c.RedisTLS)
+}
+
+// CheckFiles reads the files of TLS and of passwords, and returns a *node.ConfigError if the process cannot
+// use one now.
+func (c Config) CheckFiles() error {
+	if err := c.broadcast().CheckFiles(); err != nil {
+		return err
+	}
+	if !c.RedisTLS.IsZero() {
+		if err := c.RedisTLS.Check(); err != nil {
+			return node.AtKey("redisTLS", err)
+		}
+	}
+	_, err := secure.NewSecrets(nil, c.RequirePassFile, nil)
+	return node.AtKey("requirepassFile", err)
+}
+
+func (c Config) onRegisters() bool { return c.Engine == "" || c.Engine == DefaultEngine }
 
 // Complete returns the configuration with defaults in place of missing values.
 func (c Config) Complete() Config {
@@ -116,7 +191,9 @@ func (c Config) Complete() Config {
 	if c.Fsync == nil {
 		c.Fsync = new(true)
 	}
-	if c.Engine = cmp.Or(c.Engine, DefaultEngine); c.Engine != DefaultEngine {
+	c.LogFormat, c.Preset = cmp.Or(c.LogFormat, node.LogText), cmp.Or(c.Preset, node.LAN)
+	c.CommandTimeout = cmp.Or(c.CommandTimeout, 2*time.Second)
+	if c.Engine = cmp.Or(c.Engine, DefaultEngine); !c.onRegisters() {
 		return c
 	}
 	majority := Quorums{Least: len(c.Peers)/2 + 1}
@@ -129,14 +206,35 @@ func (c Config) Complete() Config {
 	return c
 }
 
+// Effective is Complete with all Timeouts and Limits that the process runs with, for display.
+func (c Config) Effective() Config {
+	if c.onRegisters() {
+		c.Timeouts = c.registers().EffectiveTimeouts()
+		return c.Complete()
+	}
+	all := c.broadcast().Effective()
+	all.Limits.PayloadBytes = c.Limits.PayloadBytes // Each engine has a default of its own.
+	c.Timeouts, c.Limits = all.Timeouts, all.Limits
+	return c.Complete()
+}
+
 // registers returns the configuration of the registers.
 func (c Config) registers() node.RegistersConfig {
 	ids := slices.Sorted(maps.Keys(c.Peers))
 	r := node.RegistersConfig{
 		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Join: c.Join,
 		Prepare: c.Prepare.of(ids), Accept: c.Accept.of(ids), Log: c.Log, Logger: c.Logger,
-		Listen: c.Listen,
+		Listen: c.Listen, TLS: c.TLS, LogFormat: c.LogFormat, Preset: c.Preset, Timeouts: c.Timeouts,
 	}
 	r.Storage.Unforced = c.Fsync != nil && !*c.Fsync
 	return r
+}
+
+// broadcast returns the configuration of the node under an engine other than DefaultEngine.
+func (c Config) broadcast() node.Config {
+	return node.Config{
+		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Join: c.Join, Listen: c.Listen,
+		TLS: c.TLS, Log: c.Log, LogFormat: c.LogFormat, Logger: c.Logger, Storage: c.registers().Storage,
+		Preset: c.Preset, Timeouts: c.Timeouts, Limits: c.Limits,
+	}
 }

@@ -69,6 +69,9 @@ prepare: 2  # default
 accept: [[1, 2], [1, 3], [2, 3]]
 fsync: true  # default
 log: info  # default
+logFormat: text  # default
+preset: lan  # default
+commandTimeout: 2s  # default
 `, text)
 	again, err := node.Explain[host.Config](write(t, text), "a kv.yaml")
 	require.NoError(t, err)

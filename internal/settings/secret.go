@@ -1,0 +1,81 @@
+package settings
+
+import (
+	"errors"
+	"reflect"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// placeholder stands for a secret in the output of Encode. Decode refuses it, so a copy of that output
+// neither runs without the secret nor with a known one.
+const placeholder = "(hidden)"
+
+// notShown is what an error says has come, if that may be a secret.
+const notShown = "a value that is not shown"
+
+// secret reports whether a field is a secret: a text or a list of texts.
+func secret(f reflect.StructField) bool { return f.Tag.Get("is") == "secret" }
+
+// hidden returns what Encode writes for a secret.
+func hidden(v reflect.Value) string {
+	if v.Kind() == reflect.Slice {
+		return "[" + strings.Join(slices.Repeat([]string{placeholder}, v.Len()), ", ") + "]"
+	}
+	return placeholder
+}
+
+// checkSecret refuses a secret that was given and is empty. YAML reads "#abc" and "*abc" as no value, and a
+// server would then admit everybody.
+func checkSecret(v reflect.Value, line int, key string) error {
+	all, ok := reflect.TypeAssert[[]string](v)
+	if !ok {
+		all = []string{v.String()}
+	}
+	switch {
+	case len(all) == 0, slices.Contains(all, ""):
+		return &Error{line, key, "empty", "a secret, in single quotes if it begins with a sign, or no such key"}
+	case slices.Contains(all, placeholder):
+		return &Error{line, key, placeholder, "the secret that this text stands for"}
+	}
+	return nil
+}
+
+// conceal removes what came from an error that may quote a secret of a text.
+func conceal(err error, text string, of reflect.Type) error {
+	e, ok := errors.AsType[*Error](err)
+	if !ok || slices.Contains([]string{"empty", placeholder}, e.Came) {
+		return err
+	}
+	for _, f := range fields(of) {
+		key := keyOf(f)
+		if !secret(f) {
+			continue
+		}
+		switch name := strings.ToLower(key); {
+		case e.Key == key && strings.HasPrefix(e.Came, "given on line"):
+		case e.Key == key, e.Key == "" && strings.Contains(strings.ToLower(entryAt(text, e.Line)), name):
+			expected := "the key, a colon, a space and a secret in single quotes"
+			if f.Type.Kind() == reflect.Slice {
+				expected = "a list of secrets in single quotes, such as ['a', 'b']"
+			}
+			return &Error{e.Line, key, notShown, expected}
+		case strings.Contains(strings.ToLower(e.Came), name): // A value that has swallowed the next lines.
+			return &Error{e.Line, e.Key, notShown, e.Expected}
+		}
+	}
+	return err
+}
+
+// entryAt returns the lines of a text from the last unindented key to a line, which counts from 1.
+func entryAt(text string, line int) string {
+	lines := strings.Split(text, "\n")
+	end := min(max(line, 1), len(lines))
+	begin := end - 1
+	for begin > 0 && (strings.IndexFunc(lines[begin], unicode.IsLetter) != 0 ||
+		!strings.Contains(lines[begin], ":")) {
+		begin--
+	}
+	return strings.Join(lines[begin:end], "\n")
+}

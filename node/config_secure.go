@@ -1,0 +1,78 @@
+package node
+
+import (
+	"cmp"
+	"errors"
+
+	"paxon/node/link"
+	"paxon/node/secure"
+)
+
+// network returns Network or its default, with TLS if that is configured.
+func (c Config) network() link.Network {
+	plain := cmp.Or(c.Network, link.Network(link.TCP{}))
+	if c.TLS.IsZero() {
+		return plain
+	}
+	log, err := c.logger()
+	if err != nil {
+		panic(err) // Open has checked the configuration.
+	}
+	return secure.Network(plain, c.TLS, c.Cluster, c.Process, log.WithField("process", c.Process.String()))
+}
+
+// checkSecurity checks that TLS has the keys that it needs. It reads no file.
+func (c Config) checkSecurity() error {
+	if !c.TLS.IsZero() && c.TLS.CA == "" {
+		return &ConfigError{
+			Key: "tls: ca", Came: "missing",
+			Expected: "the file of the CA that has signed the certificates of the processes",
+		}
+	}
+	return cmp.Or(CheckTLSKeys("tls", c.TLS), CheckTLSKeys("apiTLS", c.APITLS))
+}
+
+// CheckTLSKeys returns a *ConfigError if the section of a configuration with that key names some files, but
+// no certificate or no private key. It reads no file.
+func CheckTLSKeys(key string, f secure.Files) error {
+	if f.IsZero() {
+		return nil
+	}
+	return firstBroken(key, []rule{
+		{"cert", "missing", f.Cert != "", "the file of the certificate"},
+		{"key", "missing", f.Key != "", "the file of the private key"},
+	})
+}
+
+// CheckFiles reads the files of TLS and of tokens, and returns a *ConfigError if the process cannot use one
+// now. The certificate of the links must name this cluster and process.
+func (c Config) CheckFiles() error {
+	if !c.TLS.IsZero() {
+		if err := c.TLS.CheckProcess(c.Cluster, c.Process); err != nil {
+			return AtKey("tls", err)
+		}
+	}
+	if !c.APITLS.IsZero() {
+		if err := c.APITLS.Check(); err != nil {
+			return AtKey("apiTLS", err)
+		}
+	}
+	_, err := secure.NewSecrets(nil, c.APITokenFile, nil)
+	return AtKey("apiTokenFile", err)
+}
+
+// AtKey returns an error as a *ConfigError of a key, and nil for nil. The key of a *secure.FileError is put
+// below that key.
+func AtKey(key string, err error) error {
+	if err == nil {
+		return nil
+	}
+	wrong := &ConfigError{Key: key, Came: err.Error(), Err: err}
+	if file, ok := errors.AsType[*secure.FileError](err); ok {
+		wrong.Came, wrong.Expected = file.Came, file.Expected
+		if file.Key != "" {
+			wrong.Key += ": " + file.Key
+		}
+	}
+	return wrong
+}
