@@ -5,14 +5,9 @@ import (
 	"paxon/wire"
 )
 
-// messageCodec returns the codec for the messages of a variant. Those of seasons.Added have the same tags in
-// every variant and build.
+// messageCodec returns the codec for the messages of a variant.
 func messageCodec(kind wire.Kind, variant seasons.Variant) (*wire.Codec, error) {
-	types := anys(variant.Messages())
-	for i, m := range seasons.Added() {
-		types = append(types, wire.Added{Tag: wire.FirstAdded + wire.Tag(i), Type: m})
-	}
-	return wire.New(kind, types...)
+	return wire.New(kind, anys(variant.Messages())...)
 }
 
 // ownTypes describes the messages that not every variant has.

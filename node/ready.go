@@ -19,12 +19,19 @@ var ErrNoLeader = errors.New("node: the process knows no leader: check whether e
 // election tells the leader to goroutines outside the event loop.
 type election struct {
 	leader  atomic.Uint32
+	learned atomic.Uint64 // How often a leader has followed another one, or none.
 	changes feed
 }
 
 func (n *Node) leaderChanged(to process.ID, epoch process.Incarnation) {
+	if to != 0 {
+		n.election.learned.Add(1)
+	}
 	n.election.leader.Store(uint32(to))
 	n.election.changes.grown()
+	if n.config.LeaderChanged != nil {
+		defer n.config.LeaderChanged(to) // After the line in the log.
+	}
 	if to == 0 {
 		n.log.Warn("no leader")
 		return
@@ -34,6 +41,10 @@ func (n *Node) leaderChanged(to process.ID, epoch process.Incarnation) {
 
 // Leader returns the process that leads, as far as this one knows, or 0 if it knows none.
 func (n *Node) Leader() process.ID { return process.ID(n.election.leader.Load()) }
+
+// LeaderChanges counts how often the process has learned of a new leader since its start, the first one
+// included.
+func (n *Node) LeaderChanges() uint64 { return n.election.learned.Load() }
 
 // AwaitLeader waits until the process knows a leader. The error is ErrNoLeader if ctx ends first, ErrClosed,
 // or the failure of the process.

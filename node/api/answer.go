@@ -71,6 +71,7 @@ type failure struct {
 // has gone, that does not matter.
 func answerError(w http.ResponseWriter, err error) {
 	p := problemOf(err)
+	countError(w, p.status)
 	answer(w, p.code, failure{p.Error(), p.status, p.outcome})
 }
 

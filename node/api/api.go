@@ -9,6 +9,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"paxon/node"
+	"paxon/node/metrics"
 	"paxon/tob"
 )
 
@@ -18,8 +19,13 @@ const (
 	sequenceHeader = "Paxon-Sequence"
 )
 
-// broadcastPath is the path of the requests whose errors have an outcome.
-const broadcastPath = "/v1/broadcast"
+// Paths with rules of their own.
+const (
+	broadcastPath = "/v1/broadcast" // Its errors have an outcome.
+	streamPath    = "/v1/stream"
+	healthPath    = "/healthz" // The two probes need no credentials.
+	readyPath     = "/readyz"
+)
 
 // msgpackType is the media type of streams.
 const msgpackType = "application/msgpack"
@@ -28,6 +34,12 @@ const msgpackType = "application/msgpack"
 const bodyBytes = 64 << 20
 
 type handler struct {
+	http.Handler
+	monitor *metrics.Monitor
+	guard   *guard
+	meter   *meter
+
+	// These are nil for a server that only monitors.
 	node   *node.Node
 	bodies *semaphore.Weighted
 }
@@ -44,21 +56,57 @@ func (h *handler) routes() []route {
 	return slices.Concat([]route{
 		{http.MethodPost, "/v1/clients", h.clients, false},
 		{http.MethodPost, broadcastPath, h.broadcast, false},
-		{http.MethodPost, "/v1/stream", h.stream, false},
+		{http.MethodPost, streamPath, h.stream, false},
 		{http.MethodGet, "/v1/deliveries", h.deliveries, false},
-		{http.MethodGet, "/v1/status", h.status, true},
-		{http.MethodGet, "/healthz", h.health, true},
-		{http.MethodGet, "/readyz", h.ready, true},
-	}, h.memberRoutes(), h.backupRoutes())
+	}, h.monitorRoutes(), h.memberRoutes(), h.backupRoutes())
 }
 
-// New returns the API of a process.
-func New(n *node.Node) http.Handler {
-	h := &handler{n, semaphore.NewWeighted(max(bodyBytes, int64(n.PayloadLimit())))}
+// monitorRoutes are the routes of every kind of process.
+func (h *handler) monitorRoutes() []route {
+	return []route{
+		{http.MethodGet, "/v1/status", h.status, true},
+		{http.MethodGet, "/v1/log", h.level, true},
+		{http.MethodPut, "/v1/log", h.setLevel, true},
+		{http.MethodGet, "/metrics", h.monitor.Handler().ServeHTTP, true},
+		{http.MethodGet, healthPath, h.health, true},
+		{http.MethodGet, readyPath, h.ready, true},
+	}
+}
+
+// New returns the API of a process. It applies the keys apiTLS, apiTokens and apiTokenFile of the process's
+// configuration. With apiTLS it therefore rejects requests that have come without TLS. A server that is not
+// that of Serve must then request the certificates of clients, if they need some.
+func New(n *node.Node) http.Handler { return newAPI(n) }
+
+func newAPI(n *node.Node) *handler {
+	h := &handler{
+		monitor: metrics.OfNode(n), meter: newMeter(),
+		node: n, bodies: semaphore.NewWeighted(max(bodyBytes, int64(n.PayloadLimit()))),
+	}
+	h.meter.timeBroadcasts()
+	h.build(h.routes(), accessOf(n.Config()))
+	return h
+}
+
+// NewMonitor returns the part of the API that observes a process: /metrics, /healthz, /readyz, /v1/status and
+// /v1/log. It is for processes that do not serve the whole API, such as replicas and stores. It registers
+// metrics of its own, so a Monitor can be given to only one call of NewMonitor or ServeMonitor.
+func NewMonitor(m *metrics.Monitor, a Access) http.Handler { return newMonitoring(m, a) }
+
+func newMonitoring(m *metrics.Monitor, a Access) *handler {
+	h := &handler{monitor: m, meter: newMeter()}
+	h.build(h.monitorRoutes(), a)
+	return h
+}
+
+// build makes the handler serve routes.
+func (h *handler) build(routes []route, a Access) {
+	h.monitor.Register(h.meter.all...)
+	h.guard = newGuard(a, h.monitor.Log())
 	mux, methods := http.NewServeMux(), map[string][]string{}
 	var paths []string
-	for _, r := range h.routes() {
-		mux.HandleFunc(r.method+" "+r.path, refuseExcess(r))
+	for _, r := range routes {
+		mux.HandleFunc(r.method+" "+r.path, h.meter.counted(r.path, refuseExcess(r)))
 		methods[r.path] = append(methods[r.path], r.method)
 		if r.method == http.MethodGet {
 			methods[r.path] = append(methods[r.path], http.MethodHead)
@@ -68,10 +116,10 @@ func New(n *node.Node) http.Handler {
 	for path, allowed := range methods {
 		mux.HandleFunc(path, notAllowed(strings.Join(allowed, ", ")))
 	}
-	mux.HandleFunc("/", notFound(strings.Join(paths, ", ")))
+	mux.HandleFunc("/", notFound(strings.Join(slices.Compact(paths), ", ")))
 	origins := http.NewCrossOriginProtection()
 	origins.SetDenyHandler(http.HandlerFunc(foreign))
-	return origins.Handler(mux)
+	h.Handler = h.meter.before(h.guard.before(origins.Handler(mux)))
 }
 
 // foreign answers a browser that sends a request for a page of another origin.

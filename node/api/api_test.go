@@ -219,7 +219,7 @@ func TestPagesOfOthersAreRefused(t *testing.T) {
 func TestTheManualHasEveryRoute(t *testing.T) {
 	manual, err := os.ReadFile("../../docs/api.md")
 	require.NoError(t, err)
-	for _, r := range new(handler).routes() {
+	for _, r := range newAPI(openNode(t)).routes() {
 		require.Contains(t, string(manual), "| `"+r.method+" "+r.path+"` |")
 	}
 }
@@ -280,7 +280,7 @@ func serve(t testing.TB, n *node.Node) (url string) {
 	t.Helper()
 	l, err := Listen("127.0.0.1:0")
 	require.NoError(t, err)
-	s := newServer(n, l, 1000)
+	s := newServer(newAPI(n), l, 1000)
 	s.http.ErrorLog = newLog(failing{t})
 	go s.run()
 	t.Cleanup(func() {

@@ -86,7 +86,12 @@ func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.
 	if m.Payload, err = readBody(w, r, limit); err != nil {
 		return tob.Position{}, err
 	}
-	return h.deliver(r.Context(), m, timeout)
+	begun := time.Now()
+	at, err := h.deliver(r.Context(), m, timeout)
+	if err == nil {
+		h.meter.broadcast.Observe(time.Since(begun).Seconds())
+	}
+	return at, err
 }
 
 // deliver broadcasts a message and waits for its delivery.

@@ -1,12 +1,15 @@
 package api
 
 import (
-	"context"
-	"errors"
+	"crypto/tls"
 	"net"
 	"net/http"
 	"sync"
 	"sync/atomic"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/sirupsen/logrus"
 )
 
 // mostExcess is the most connections beyond those that are served.
@@ -22,13 +25,29 @@ type connections struct {
 	free     chan struct{} // Has an element for each connection that can still be opened.
 	closed   chan struct{}
 	once     sync.Once
+
+	tls        *tls.Config // Nil without TLS.
+	log        logrus.FieldLogger
+	handshakes prometheus.Counter // Those that have failed.
+	warned     atomic.Int64       // The second since 1970 in which the last of them was logged.
 }
 
-func limit(l net.Listener, most int, makeRoom func()) *connections {
+func limit(l net.Listener, most int, h *handler, makeRoom func()) *connections {
 	c := &connections{
 		Listener: l, most: most, makeRoom: makeRoom,
 		free: make(chan struct{}, most), closed: make(chan struct{}),
+		tls: h.guard.tls, log: h.monitor.Log(),
+		handshakes: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "paxon_api_failed_handshakes_total", Help: "TLS handshakes of HTTP clients that have failed.",
+		}),
 	}
+	h.monitor.Register(c.handshakes,
+		prometheus.NewGaugeFunc(prometheus.GaugeOpts{
+			Name: "paxon_api_connections", Help: "Open connections of HTTP clients.",
+		}, func() float64 { return float64(c.open.Load()) }),
+		prometheus.NewGaugeFunc(prometheus.GaugeOpts{
+			Name: "paxon_api_max_connections", Help: "Connections of HTTP clients that are served at most.",
+		}, func() float64 { return float64(c.served()) }))
 	for range most {
 		c.free <- struct{}{}
 	}
@@ -62,46 +81,27 @@ func (c *connections) Close() error {
 	return c.Listener.Close()
 }
 
-// connection makes room for another one when it is closed.
-type connection struct {
-	net.Conn
-	from   *connections
-	excess bool // It is beyond those that are served.
-	once   sync.Once
+// release makes room for another connection.
+func (c *connections) release() {
+	c.open.Add(-1)
+	c.free <- struct{}{}
 }
 
-func (c *connection) Close() error {
-	err := c.Conn.Close()
-	c.once.Do(func() {
-		c.from.open.Add(-1)
-		c.from.free <- struct{}{}
-	})
-	return err
-}
-
-// SetLinger is that of a TCP connection. breakOff needs it.
-func (c *connection) SetLinger(sec int) error {
-	if tcp, ok := c.Conn.(*net.TCPConn); ok {
-		return tcp.SetLinger(sec)
+// failed counts a handshake that has failed. It logs one a second at most, since strangers can cause them.
+func (c *connections) failed(conn net.Conn, err error) {
+	c.handshakes.Inc()
+	if now := time.Now().Unix(); c.warned.Swap(now) != now {
+		c.log.WithError(err).WithField("client", conn.RemoteAddr().String()).Warn(
+			"the TLS handshake of an HTTP client has failed")
 	}
-	return errors.ErrUnsupported
-}
-
-// excessKey marks the context of a request on an excess connection.
-type excessKey struct{}
-
-func markExcess(ctx context.Context, conn net.Conn) context.Context {
-	if c, ok := conn.(*connection); ok && c.excess {
-		return context.WithValue(ctx, excessKey{}, c.from.served())
-	}
-	return ctx
 }
 
 // refuseExcess rejects requests on excess connections, except those of routes that are always served. It
 // closes the connection after the answer.
 func refuseExcess(r route) http.HandlerFunc {
 	return func(w http.ResponseWriter, request *http.Request) {
-		served, excess := request.Context().Value(excessKey{}).(int)
+		c := connectionOf(request)
+		excess := c != nil && c.excess
 		if excess {
 			w.Header().Set("Connection", "close")
 		}
@@ -111,6 +111,6 @@ func refuseExcess(r route) http.HandlerFunc {
 		}
 		refuse(w, request, refusal(http.StatusServiceUnavailable, "too many connections",
 			"more than %d connections: close some, ask another process, or allow this one more file "+
-				"descriptors (ulimit -n, LimitNOFILE=)", served))
+				"descriptors (ulimit -n, LimitNOFILE=)", c.from.served()))
 	}
 }

@@ -15,7 +15,7 @@ func TestTooManyConnectionsAreTold(t *testing.T) {
 	n := openNode(t)
 	l, err := Listen("127.0.0.1:0")
 	require.NoError(t, err)
-	s := newServer(n, l, 8)
+	s := newServer(newAPI(n), l, 8)
 	go s.run()
 	url := "http://" + s.Addr().String()
 	defer func() {

@@ -4,12 +4,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log"
 	"net"
 	"net/http"
+	"strings"
 	"time"
+
+	"github.com/sirupsen/logrus"
 
 	"paxon/internal/ports"
 	"paxon/node"
+	"paxon/node/metrics"
 )
 
 const (
@@ -18,6 +23,8 @@ const (
 	headerBytes = 16 << 10
 	// idleTime is how long a connection stays open without a request.
 	idleTime = 2 * time.Minute
+	// monitorConnections is small, since it comes out of the file descriptors for the log and the links.
+	monitorConnections = 32
 )
 
 // Server serves the API of a process at an address.
@@ -49,24 +56,41 @@ func Listen(address string) (net.Listener, error) {
 	return l, nil
 }
 
-// Serve serves the API of a process on a listener, such as that of Listen. It limits the connections, so that
-// enough file descriptors are left for the rest of the process.
+// Serve serves the API of a process on a listener, such as that of Listen. It applies the keys apiTLS,
+// apiTokens and apiTokenFile of the process's configuration. It limits the connections, so that enough file
+// descriptors are left for the rest of the process.
 func Serve(n *node.Node, l net.Listener) *Server {
-	s := newServer(n, l, ports.Connections())
+	s := newServer(newAPI(n), l, ports.Connections())
 	go s.run()
 	return s
 }
 
-func newServer(n *node.Node, l net.Listener, most int) *Server {
+// ServeMonitor serves the routes of NewMonitor on a listener, to at most 32 connections at a time.
+func ServeMonitor(m *metrics.Monitor, l net.Listener, a Access) *Server {
+	s := newServer(newMonitoring(m, a), l, monitorConnections)
+	go s.run()
+	return s
+}
+
+func newServer(h *handler, l net.Listener, most int) *Server {
 	s := &Server{
 		http: &http.Server{
-			Handler: New(n), ReadHeaderTimeout: headerTime, MaxHeaderBytes: headerBytes,
-			IdleTimeout: idleTime, ConnContext: markExcess,
+			Handler: h, ReadHeaderTimeout: headerTime, MaxHeaderBytes: headerBytes,
+			IdleTimeout: idleTime, ConnContext: withConnection,
+			ErrorLog: log.New(warnings{h.monitor.Log()}, "", 0),
 		},
 		ended: make(chan error, 1),
 	}
-	s.listener = limit(l, most, s.closeIdle)
+	s.listener = limit(l, most, h, s.closeIdle)
 	return s
+}
+
+// warnings passes the log lines of package net/http to the logger of the process.
+type warnings struct{ log logrus.FieldLogger }
+
+func (w warnings) Write(line []byte) (int, error) {
+	w.log.Warn(strings.TrimSpace(string(line)))
+	return len(line), nil
 }
 
 func (s *Server) run() { s.ended <- s.http.Serve(s.listener) }

@@ -2,10 +2,14 @@ package api
 
 import (
 	"context"
+	"errors"
 	"net/http"
+	"slices"
 	"time"
 
+	"paxon/internal/version"
 	"paxon/node"
+	"paxon/process"
 )
 
 // healthTime is how long the event loop of a healthy process may take to answer.
@@ -33,6 +37,31 @@ type status struct {
 	Storage     storage `json:"storage"`
 	Disks       []disk  `json:"disks,omitempty"` // The shared disks.
 	Uptime      float64 `json:"uptime"`          // In seconds.
+
+	Version       string        `json:"version"`
+	Ready         bool          `json:"ready"`
+	Problem       string        `json:"problem,omitempty"` // Why it is not ready.
+	Configuration configuration `json:"configuration"`
+	Registers     *registers    `json:"registers,omitempty"` // For CASPaxos, without leader and instances.
+	Machine       *machine      `json:"machine,omitempty"`
+}
+
+type configuration struct {
+	Epoch       uint64       `json:"epoch"`
+	Members     []process.ID `json:"members"`
+	Learners    []process.ID `json:"learners,omitempty"`
+	Auxiliaries []process.ID `json:"auxiliaries,omitempty"`
+}
+
+type registers struct {
+	Copies    int          `json:"copies"`
+	Proposers []process.ID `json:"proposers"`
+}
+
+type machine struct {
+	Applied    uint64 `json:"applied"` // The first instance that is not applied.
+	ImageBytes int64  `json:"imageBytes"`
+	NeedsImage bool   `json:"needsImage"`
 }
 
 type disk struct {
@@ -69,12 +98,28 @@ type storage struct {
 }
 
 func (h *handler) status(w http.ResponseWriter, r *http.Request) {
-	s, err := h.node.Status(r.Context())
+	ctx, cancel := context.WithTimeoutCause(r.Context(), defaultTimeout, errors.New(
+		"the event loop does not answer: /metrics has the figures that do not need it"))
+	defer cancel()
+	s, err := h.monitor.Status(ctx)
 	if err != nil {
 		answerError(w, err)
 		return
 	}
-	answer(w, http.StatusOK, statusOf(s))
+	var out status
+	if s.Node != nil {
+		out = statusOf(*s.Node)
+	} else {
+		out = registersStatusOf(*s.Registers)
+	}
+	if s.Replica != nil {
+		out.Machine = &machine{uint64(s.Replica.Applied), s.Replica.ImageBytes, s.Replica.NeedsImage}
+	}
+	out.Version, out.Ready = version.String(), true
+	if err := h.monitor.Ready(ctx); err != nil {
+		out.Ready, out.Problem = false, err.Error()
+	}
+	answer(w, http.StatusOK, out)
 }
 
 func statusOf(s node.Status) status {
@@ -90,7 +135,8 @@ func statusOf(s node.Status) status {
 			s.Storage.Segments, s.Storage.Bytes, s.Storage.Records, s.Storage.RecordBytes,
 			s.Storage.Forces, s.Storage.Backlog,
 		},
-		Uptime: s.Uptime.Seconds(),
+		Uptime:        s.Uptime.Seconds(),
+		Configuration: configuration{Epoch: 1, Members: []process.ID{s.Process}},
 	}
 	for _, d := range s.Disks {
 		failure := ""
@@ -100,6 +146,7 @@ func statusOf(s node.Status) status {
 		out.Disks = append(out.Disks, disk{d.Path, failure, d.Waiting, d.Busy.Seconds()})
 	}
 	for _, p := range s.Peers {
+		out.Configuration.Members = append(out.Configuration.Members, p.ID)
 		out.Peers = append(out.Peers, peer{
 			ID: uint32(p.ID), Address: p.Address, Connected: p.Connected, Problem: p.Problem,
 			Epoch: uint64(p.Epoch), Next: uint64(p.Next), Kept: p.Kept, Connects: p.Connects,
@@ -108,13 +155,36 @@ func statusOf(s node.Status) status {
 			Dropped: p.Dropped, Broken: p.Broken,
 		})
 	}
+	slices.Sort(out.Configuration.Members)
+	return out
+}
+
+// registersStatusOf leaves the fields of a broadcast at zero.
+func registersStatusOf(s node.RegistersStatus) status {
+	c := s.Configuration
+	shared := node.Status{
+		Cluster: s.Cluster, Process: s.Process, Variant: s.Variant(), Incarnation: s.Incarnation,
+		Healthy: s.Healthy, Links: s.Links, Storage: s.Storage, Uptime: s.Uptime,
+	}
+	for _, id := range c.Members() {
+		if id != s.Process {
+			shared.Peers = append(shared.Peers,
+				node.Peer{ID: id, Address: s.Addresses[id], PeerStats: s.Links.Peers[id]})
+		}
+	}
+	out := statusOf(shared)
+	out.Registers = &registers{s.Copies, append([]process.ID{}, c.Proposers...)}
+	out.Configuration = configuration{Epoch: c.Epoch, Members: append([]process.ID{}, c.Acceptors()...)}
+	for _, l := range c.Learners {
+		out.Configuration.Learners = append(out.Configuration.Learners, l.Process)
+	}
 	return out
 }
 
 func (h *handler) health(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), healthTime)
 	defer cancel()
-	if err := h.node.Healthy(ctx); err != nil {
+	if err := h.monitor.Healthy(ctx); err != nil {
 		answerError(w, err)
 		return
 	}
@@ -124,12 +194,12 @@ func (h *handler) health(w http.ResponseWriter, r *http.Request) {
 func (h *handler) ready(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), healthTime)
 	defer cancel()
-	if err := h.node.Ready(ctx); err != nil {
+	if err := h.monitor.Ready(ctx); err != nil {
 		answerError(w, err)
 		return
 	}
 	answer(w, http.StatusOK, struct {
 		Status string `json:"status"`
-		Leader uint32 `json:"leader"`
-	}{"ready", uint32(h.node.Leader())})
+		Leader uint32 `json:"leader,omitempty"`
+	}{"ready", uint32(h.monitor.Leader())})
 }

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"github.com/vmihailenco/msgpack/v5"
 
 	"paxon/node"
@@ -19,10 +20,15 @@ import (
 // maxUnanswered is how many messages of one stream may be without a written answer.
 const maxUnanswered = 1 << 16
 
+// timedEvery is how many messages of a stream share one sample of the latency.
+const timedEvery = 64
+
 // stream is a request that is answered while its body is still being read.
 type stream struct {
-	node   *node.Node
-	client tob.Client
+	node    *node.Node
+	client  tob.Client
+	latency prometheus.Observer
+	count   uint64 // How many messages were submitted. It belongs to the reader.
 
 	mu         sync.Mutex
 	changed    sync.Cond
@@ -53,7 +59,7 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 		answerError(w, err)
 		return
 	}
-	s := &stream{node: h.node, client: client}
+	s := &stream{node: h.node, client: client, latency: h.meter.stream}
 	s.changed.L = &s.mu
 	ctx, cancel := context.WithCancel(r.Context())
 	context.AfterFunc(ctx, s.stop)
@@ -139,7 +145,16 @@ func (s *stream) readOne(ctx context.Context, d *msgpack.Decoder, in *bufio.Read
 		return err
 	}
 	m := tob.Broadcast{Client: s.client, Sequence: sequence, Payload: payload}
-	return s.node.Submit(ctx, m, func(o tob.Outcome) { s.answer(answered{sequence, o}) })
+	if s.count++; s.count%timedEvery != 1 {
+		return s.node.Submit(ctx, m, func(o tob.Outcome) { s.answer(answered{sequence, o}) })
+	}
+	begun := time.Now()
+	return s.node.Submit(ctx, m, func(o tob.Outcome) {
+		if o.Status == tob.Delivered {
+			s.latency.Observe(time.Since(begun).Seconds())
+		}
+		s.answer(answered{sequence, o})
+	})
 }
 
 // atOnce is the size up to which a payload gets its memory before it has arrived.

@@ -1,6 +1,10 @@
 package storage
 
-import "github.com/cockroachdb/pebble/v2/vfs"
+import (
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+)
 
 // forcedLog is the log while it is written. One goroutine at a time uses it.
 type forcedLog struct {
@@ -31,6 +35,8 @@ type forcedLog struct {
 	file     vfs.File // Of the active segment.
 	w        chunkWriter
 	inRecord bool // A record of w is open.
+
+	fsyncs fsyncTimer
 }
 
 // openLog recovers the log in dir. It changes nothing that can be read. The caller must call startWriting
@@ -51,6 +57,7 @@ func openLog(
 		files: &handles{fs: fs, dir: dir},
 		live:  r.live, first: r.first, active: &segment{},
 	}
+	l.fsyncs.origin = time.Now()
 	if n := len(r.segments); n > 0 {
 		l.sealed, l.active, l.remains = r.segments[:n-1], r.segments[n-1], r.remains
 		err := l.resume(r.proven)
@@ -126,9 +133,11 @@ func (l *forcedLog) sync() error {
 	if err := l.flush(); err != nil {
 		return err
 	}
+	begun := l.fsyncs.now()
 	if err := l.file.SyncData(); err != nil {
 		return err
 	}
+	l.fsyncs.add(l.fsyncs.now() - begun)
 	l.w.synced = l.w.position()
 	if !l.headerPending {
 		if l.checkpoint {

@@ -92,6 +92,8 @@ func (f *forcer) write(works []*work, force bool) (synced bool, err error) {
 }
 
 func (f *forcer) writeAll(works []*work, force bool) (synced bool, err error) {
+	f.log.fsyncs.begin()
+	defer f.log.fsyncs.end()
 	for _, w := range works {
 		if len(w.entries) == 0 {
 			continue

@@ -1,0 +1,61 @@
+package api
+
+import (
+	"encoding/json"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/sirupsen/logrus"
+)
+
+// levelBytes is the longest body that names a log level.
+const levelBytes = 256
+
+// logLevel is the JSON object of /v1/log.
+type logLevel struct {
+	Level string `json:"level"`
+}
+
+// logger returns the logger below all fields of the process.
+func (h *handler) logger() *logrus.Logger { return h.monitor.Log().WithFields(nil).Logger }
+
+func (h *handler) level(w http.ResponseWriter, _ *http.Request) {
+	answer(w, http.StatusOK, logLevel{h.logger().GetLevel().String()})
+}
+
+func (h *handler) setLevel(w http.ResponseWriter, r *http.Request) {
+	level, err := levelOf(w, r)
+	if err != nil {
+		answerError(w, err)
+		return
+	}
+	// The line is written under the more verbose of the two levels.
+	before := h.logger().GetLevel()
+	h.logger().SetLevel(max(before, level))
+	h.monitor.Log().WithFields(logrus.Fields{
+		"from": before.String(), "to": level.String(), "client": r.RemoteAddr,
+	}).Info("log level changed")
+	h.logger().SetLevel(level)
+	answer(w, http.StatusOK, logLevel{level.String()})
+}
+
+// levelOf reads a body that is the name of a level, or a logLevel.
+func levelOf(w http.ResponseWriter, r *http.Request) (logrus.Level, error) {
+	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTime)) // As in readBody.
+	body, err := io.ReadAll(io.LimitReader(r.Body, levelBytes))
+	if err != nil {
+		return 0, malformed("the body cannot be read: %w", err)
+	}
+	var wanted logLevel
+	if json.Unmarshal(body, &wanted) != nil || wanted.Level == "" {
+		wanted.Level = strings.TrimSpace(string(body))
+	}
+	level, err := logrus.ParseLevel(wanted.Level)
+	if err != nil {
+		return 0, malformed("level %.40q: expected trace, debug, info, warning, error, fatal or panic",
+			wanted.Level)
+	}
+	return level, nil
+}

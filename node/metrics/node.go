@@ -1,0 +1,63 @@
+package metrics
+
+import (
+	"context"
+
+	"paxon/node"
+	"paxon/node/secure"
+)
+
+// OfNode observes a process of total order broadcast.
+func OfNode(n *node.Node) *Monitor { return newMonitor(broadcaster{n}) }
+
+type broadcaster struct{ *node.Node }
+
+func (b broadcaster) status(ctx context.Context) (Status, error) {
+	s, err := b.Status(ctx)
+	if err != nil {
+		return Status{}, err
+	}
+	return Status{Node: &s}, nil
+}
+
+func (b broadcaster) certificates() map[string]secure.Files {
+	return map[string]secure.Files{"tls": b.Config().TLS, "apiTLS": b.Config().APITLS}
+}
+
+func (b broadcaster) collect(out emitter) {
+	leader := b.Leader()
+	out.gauge("paxon_leader", "Number of the process that leads, 0 if this one knows none.", float64(leader))
+	out.flag("paxon_is_leader", "1 if this process takes itself for the leader.", leader == b.ID())
+	out.counter("paxon_leader_changes_total", "Leaders that the process has learned of, the first included.",
+		b.LeaderChanges())
+}
+
+func collectNode(out emitter, s node.Status) {
+	collectIdentity(out, s.Cluster, s.Variant, s.Incarnation)
+	collectMembers(out, 1, len(s.Peers)+1, 0, 0)
+	out.counter("paxon_delivered_messages_total", "Messages that the process has delivered.", s.Delivered)
+	out.gauge("paxon_pending_messages", "Messages in flight: broadcast at this process, not yet delivered.",
+		float64(s.Pending))
+	out.gauge("paxon_first_instance", "Oldest instance in the history.", float64(s.FirstBatch))
+	out.gauge("paxon_next_instance", "First instance that is not delivered.", float64(s.NextBatch))
+	out.gauge("paxon_held_bytes", "History that is kept only for a peer that is behind.",
+		float64(s.HeldBytes))
+	out.flag("paxon_left_behind", "1 if the peers have dropped instances that this process lacks.",
+		s.LeftBehind > 0)
+	for _, p := range s.Peers {
+		collectConnected(out, p.ID, p.Connected)
+		out.gauge("paxon_peer_unacknowledged_messages", "Messages that are kept to be sent again to the peer.",
+			float64(p.Kept), "peer", p.ID.String())
+		if p.Next > 0 {
+			out.gauge("paxon_peer_lag_instances", "Instances that the peer lacked at its last heartbeat.",
+				float64(s.NextBatch-min(p.Next, s.NextBatch)), "peer", p.ID.String())
+		}
+	}
+	for _, d := range s.Disks {
+		out.flag("paxon_shared_disk_failing", "1 if the shared disk fails.", d.Err != nil, "disk", d.Path)
+		out.gauge("paxon_shared_disk_busy_seconds", "Time that the current operation on the disk has taken.",
+			d.Busy.Seconds(), "disk", d.Path)
+		out.counter("paxon_shared_disk_fsyncs_total", "Blocks that the process has written to the disk.",
+			d.Forces, "disk", d.Path)
+	}
+}

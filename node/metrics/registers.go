@@ -1,0 +1,47 @@
+package metrics
+
+import (
+	"context"
+
+	"paxon/node"
+	"paxon/node/secure"
+	"paxon/process"
+)
+
+// OfRegisters observes a process of CASPaxos.
+func OfRegisters(r *node.Registers) *Monitor { return newMonitor(registers{r}) }
+
+type registers struct{ *node.Registers }
+
+func (r registers) status(ctx context.Context) (Status, error) {
+	s, err := r.Status(ctx)
+	if err != nil {
+		return Status{}, err
+	}
+	return Status{Registers: &s}, nil
+}
+
+func (r registers) certificates() map[string]secure.Files {
+	return map[string]secure.Files{"tls": r.Config().TLS}
+}
+
+func (registers) Leader() process.ID { return 0 }
+
+func (registers) collect(emitter) {}
+
+func collectRegisters(out emitter, s node.RegistersStatus) {
+	c := s.Configuration
+	collectIdentity(out, s.Cluster, s.Variant(), s.Incarnation)
+	collectMembers(out, c.Epoch, len(c.Acceptors()), len(c.Learners), 0)
+	out.gauge("paxon_registers", "Registers that the process has a copy of, tombstones included.",
+		float64(s.Copies))
+	out.counter("paxon_register_collections_total", "Garbage collections that the process has completed.",
+		s.Collected)
+	out.counter("paxon_register_rejected_messages_total", "Messages that were rejected, to be retried.",
+		s.Refused)
+	for _, id := range c.Members() {
+		if id != s.Process {
+			collectConnected(out, id, s.Links.Peers[id].Connected)
+		}
+	}
+}

@@ -1,0 +1,68 @@
+package metrics
+
+import (
+	"context"
+	"fmt"
+
+	"paxon/node"
+	"paxon/register"
+)
+
+// Replica is the state of a replicated state machine at one process.
+type Replica struct {
+	// Applied is the first instance that is not applied, 0 without a valid state. Next is the first that is
+	// not delivered.
+	Applied, Next register.Instance
+	// ImageBytes is the size of the newest image. Written and Fetched count the images since the start.
+	ImageBytes       int64
+	Written, Fetched uint64
+	// NeedsImage says that the replica waits for an image, or restores one.
+	NeedsImage bool
+	// Blocked is set while one command takes too long.
+	Blocked error
+}
+
+// OfReplica observes a process with a state machine. Programs call machine.Replica.Monitor instead. The
+// process is Ready only while its machine is not blocked and needs no image.
+func OfReplica(n *node.Node, state func(ctx context.Context) (Replica, error)) *Monitor {
+	return newMonitor(replica{broadcaster{n}, state})
+}
+
+type replica struct {
+	broadcaster
+	state func(ctx context.Context) (Replica, error)
+}
+
+func (r replica) status(ctx context.Context) (Status, error) {
+	state, err := r.state(ctx)
+	if err != nil {
+		return Status{}, err
+	}
+	s, err := r.broadcaster.status(ctx)
+	s.Replica = &state
+	return s, err
+}
+
+func (r replica) Ready(ctx context.Context) error {
+	if err := r.broadcaster.Ready(ctx); err != nil {
+		return err
+	}
+	state, err := r.state(ctx)
+	if err != nil {
+		return err
+	}
+	if state.NeedsImage {
+		return &node.StalledError{What: fmt.Sprintf("%v waits for an image: use another one for now", r.ID())}
+	}
+	return state.Blocked
+}
+
+func collectReplica(out emitter, r Replica) {
+	out.gauge("paxon_machine_unapplied_instances", "Instances that are delivered and not yet applied.",
+		float64(r.Next-min(r.Applied, r.Next)))
+	out.flag("paxon_machine_blocked", "1 while one command takes longer than the patience.", r.Blocked != nil)
+	out.flag("paxon_image_needed", "1 while the replica waits for an image, or restores one.", r.NeedsImage)
+	out.gauge("paxon_image_size_bytes", "Size of the newest image, 0 without one.", float64(r.ImageBytes))
+	out.counter("paxon_images_written_total", "Images that the replica has written.", r.Written)
+	out.counter("paxon_images_fetched_total", "Images that the replica has fetched from peers.", r.Fetched)
+}

@@ -1,0 +1,67 @@
+package storage
+
+import (
+	"math/bits"
+	"sync/atomic"
+	"time"
+)
+
+const (
+	// shortestBound is the upper bound of the first bucket of Fsyncs. Each further bound is twice as long.
+	shortestBound = time.Millisecond / 16
+	// fsyncBuckets is the number of buckets with a bound. The last bound is 8.192 s.
+	fsyncBuckets = 18
+)
+
+// Fsyncs is a histogram of the durations of the log's fsyncs since Open.
+type Fsyncs struct {
+	// Buckets are in ascending order of their bounds. Count also includes the fsyncs beyond the last bound.
+	Buckets []FsyncBucket
+	Count   uint64
+	Sum     time.Duration
+	// Busy is how long the current write of the log has taken so far, with its fsync. It is 0 without one.
+	Busy time.Duration
+}
+
+// FsyncBucket counts the fsyncs that took at most Bound.
+type FsyncBucket struct {
+	Bound time.Duration
+	Count uint64
+}
+
+// Fsyncs returns the durations of fsyncs. It does not wait for the disk, and is safe for concurrent use.
+func (s *Storage) Fsyncs() Fsyncs { return s.forcer.log.fsyncs.read() }
+
+// fsyncTimer times one write at a time, without a lock or an allocation. Any goroutine may read it.
+type fsyncTimer struct {
+	origin time.Time
+	begun  atomic.Int64 // The time of the current write, 0 between writes.
+	sum    atomic.Int64
+	counts [fsyncBuckets + 1]atomic.Uint64
+}
+
+// now is above 0.
+func (t *fsyncTimer) now() time.Duration { return time.Since(t.origin) + 1 }
+
+func (t *fsyncTimer) begin() { t.begun.Store(int64(t.now())) }
+
+func (t *fsyncTimer) end() { t.begun.Store(0) }
+
+// add counts an fsync.
+func (t *fsyncTimer) add(took time.Duration) {
+	t.sum.Add(int64(took))
+	t.counts[min(bits.Len64(uint64(max(took-1, 0)/shortestBound)), fsyncBuckets)].Add(1)
+}
+
+func (t *fsyncTimer) read() Fsyncs {
+	f := Fsyncs{Sum: time.Duration(t.sum.Load())}
+	for i := range fsyncBuckets {
+		f.Count += t.counts[i].Load()
+		f.Buckets = append(f.Buckets, FsyncBucket{shortestBound << i, f.Count})
+	}
+	f.Count += t.counts[fsyncBuckets].Load()
+	if begun := t.begun.Load(); begun != 0 {
+		f.Busy = t.now() - time.Duration(begun)
+	}
+	return f
+}

@@ -1,0 +1,22 @@
+package node
+
+import (
+	"paxon/node/link"
+	"paxon/node/storage"
+)
+
+// Vitals are the figures of a process that need neither its event loop nor its disk.
+type Vitals struct {
+	Links   link.Stats
+	Storage storage.Stats
+	Fsyncs  storage.Fsyncs
+}
+
+// Vitals returns at once, also while the event loop is blocked and after the process has stopped.
+func (r *running) Vitals() Vitals {
+	return Vitals{Links: r.links.Stats(), Storage: r.storage.Stats(), Fsyncs: r.storage.Fsyncs()}
+}
+
+// Space returns how much room the directory of the process takes, and how much is left. It blocks while the
+// disk does. The error is that of the file system.
+func (r *running) Space() (storage.Space, error) { return r.storage.Space() }
