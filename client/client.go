@@ -28,13 +28,17 @@ const (
 
 // Client talks to one process. Its methods are safe for concurrent use.
 type Client struct {
-	base string
-	http *http.Client
+	base  string
+	token string
+	http  *http.Client
 }
 
 // New makes a Client for the process whose API has that URL, such as "http://127.0.0.1:7201". It does not
 // connect yet. The error is an *AddressError.
-func New(baseURL string) (*Client, error) {
+func New(baseURL string) (*Client, error) { return NewWith(baseURL, Options{}) }
+
+// parse reads the URL of an API. The error is an *AddressError.
+func parse(baseURL string) (*url.URL, error) {
 	u, err := url.Parse(baseURL)
 	switch {
 	case err != nil:
@@ -46,15 +50,20 @@ func New(baseURL string) (*Client, error) {
 	case u.RawQuery != "" || u.Fragment != "":
 		return nil, &AddressError{baseURL, "it has a query or a fragment"}
 	}
+	return u, nil
+}
+
+func newClient(baseURL string, o Options) *Client {
 	return &Client{
-		base: strings.TrimRight(baseURL, "/"),
+		base: strings.TrimRight(baseURL, "/"), token: o.Token,
 		http: &http.Client{Transport: &http.Transport{
 			Proxy:              http.ProxyFromEnvironment,
+			TLSClientConfig:    o.TLS,
 			DisableCompression: true,
 			WriteBufferSize:    bufferBytes,
 			ReadBufferSize:     bufferBytes,
 		}},
-	}, nil
+	}
 }
 
 // BaseURL returns the URL of the process's API, without a slash at the end.
@@ -64,7 +73,8 @@ func (c *Client) BaseURL() string { return c.base }
 func (c *Client) Close() { c.http.CloseIdleConnections() }
 
 // NewClient returns a new client, for messages that may be sent again: see BroadcastAs. It broadcasts
-// nothing. The error is an *UnreachableError, a *RefusedError or an *AnswerError.
+// nothing. The error is an *UnreachableError, a *RefusedError or an *AnswerError. If TLS has failed, the
+// *UnreachableError of any method wraps a *TLSError.
 func (c *Client) NewClient(ctx context.Context) (tob.Client, error) {
 	var answer struct {
 		Client string `json:"client"`
@@ -126,14 +136,7 @@ func (c *Client) Healthy(ctx context.Context) error {
 func (c *Client) call(
 	ctx context.Context, method, path string, header http.Header, body []byte, answer any,
 ) error {
-	request, err := http.NewRequestWithContext(ctx, method, c.base+path, bytes.NewReader(body))
-	if err != nil {
-		return &AddressError{c.base, err.Error()}
-	}
-	if header != nil {
-		request.Header = header
-	}
-	response, err := c.do(request)
+	response, err := c.Do(ctx, method, path, header, bytes.NewReader(body))
 	if err != nil {
 		return err
 	}
@@ -154,9 +157,12 @@ func (c *Client) call(
 // do sends a request. The error is a *RefusedError if the status is not 200, and an *UnreachableError without
 // an answer.
 func (c *Client) do(request *http.Request) (*http.Response, error) {
+	if c.token != "" {
+		request.Header.Set("Authorization", "Bearer "+c.token)
+	}
 	response, err := c.http.Do(request)
 	if err != nil {
-		return nil, &UnreachableError{c.base, err}
+		return nil, &UnreachableError{c.base, markTLS(err)}
 	}
 	if response.StatusCode == http.StatusOK {
 		return response, nil

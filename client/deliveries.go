@@ -61,13 +61,8 @@ func (c *Client) deliveries(
 		from = tob.Position{Instance: 1}
 	}
 	query := url.Values{"from": {from.String()}, "follow": {strconv.FormatBool(follow)}}
-	address := c.base + "/v1/deliveries?" + query.Encode()
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, http.NoBody)
-	if err != nil {
-		return nil, &AddressError{c.base, err.Error()}
-	}
-	request.Header.Set("Accept", typeMsgpack)
-	response, err := c.do(request)
+	response, err := c.Do(ctx, http.MethodGet, "/v1/deliveries?"+query.Encode(),
+		http.Header{"Accept": {typeMsgpack}}, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -1,6 +1,8 @@
 package client
 
 import (
+	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"net"
@@ -30,12 +32,50 @@ type UnreachableError struct {
 
 // Error names the address and what to do.
 func (e *UnreachableError) Error() string {
+	if failed, ok := errors.AsType[*TLSError](e.Err); ok {
+		return fmt.Sprintf("%s: %v", e.URL, failed)
+	}
 	return fmt.Sprintf("no complete answer from %s (%v): see whether the process runs, or ask another one",
 		e.URL, e.Err)
 }
 
 // Unwrap returns the cause.
 func (e *UnreachableError) Unwrap() error { return e.Err }
+
+// TLSError says that the process has no TLS, or that its certificate is not accepted. No request was sent.
+type TLSError struct{ Err error }
+
+// markTLS returns the error of a request as a *TLSError if it is one.
+func markTLS(err error) error {
+	if failed, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
+		return &TLSError{failed}
+	}
+	if errors.Is(err, http.ErrSchemeMismatch) {
+		return &TLSError{http.ErrSchemeMismatch}
+	}
+	return err
+}
+
+// Error says what is wrong, and what to do.
+func (e *TLSError) Error() string {
+	failed, ok := errors.AsType[*tls.CertificateVerificationError](e.Err)
+	switch {
+	case !ok:
+		return "the process has no TLS: use http://, or set apiTLS in its configuration"
+	case e.UnknownCA():
+		return "no trusted CA has signed the certificate of the process"
+	}
+	return fmt.Sprintf("the certificate of the process is not accepted: %v", failed.Err)
+}
+
+// Unwrap returns the cause.
+func (e *TLSError) Unwrap() error { return e.Err }
+
+// UnknownCA says whether the client does not trust the CA of the process's certificate.
+func (e *TLSError) UnknownCA() bool {
+	_, unknown := errors.AsType[x509.UnknownAuthorityError](e.Err)
+	return unknown
+}
 
 // RefusedError is an error that a process has answered with. docs/api.md lists them.
 type RefusedError struct {
@@ -88,8 +128,13 @@ func (e *NotDeliveredError) Error() string {
 }
 
 // Retryable says whether the request may succeed later, or at another process of the cluster. The process did
-// not answer, or not in time, or it has no leader, or it is stopping.
+// not answer, or not in time, or it has no leader, or it is stopping, or its certificate has expired. Other
+// failures of TLS are mistakes of the caller.
 func Retryable(err error) bool {
+	if _, failed := errors.AsType[*TLSError](err); failed {
+		invalid, ok := errors.AsType[x509.CertificateInvalidError](err)
+		return ok && invalid.Reason == x509.Expired
+	}
 	if _, unreachable := errors.AsType[*UnreachableError](err); unreachable {
 		return true
 	}
@@ -108,5 +153,6 @@ func MayBeDelivered(err error) bool {
 	if connection, ok := errors.AsType[*net.OpError](err); ok && connection.Op == "dial" {
 		return false // There was no connection, so the message was not sent.
 	}
-	return err != nil
+	_, unsent := errors.AsType[*TLSError](err)
+	return err != nil && !unsent
 }

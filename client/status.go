@@ -20,8 +20,48 @@ type Status struct {
 	NextBatch   register.Instance   `json:"nextBatch"` // The first instance that it has not delivered.
 	Delivered   uint64              `json:"delivered"` // Messages delivered since its start.
 	Pending     int                 `json:"pending"`   // Messages broadcast there and not delivered yet.
+	Version     string              `json:"version"`   // Empty for a build that does not tell it.
+	Uptime      float64             `json:"uptime"`    // In seconds.
+	Healthy     bool                `json:"healthy"`   // Its disk makes progress.
+	Ready       bool                `json:"ready"`     // It can serve.
+	Problem     string              `json:"problem"`   // Why it is not ready.
+	// Configuration is the newest that the process knows. Its Epoch is 0 for a build that does not tell it.
+	Configuration Configuration `json:"configuration"`
+	Peers         []Peer        `json:"peers"`
+	Storage       Storage       `json:"storage"`
+	// Registers is set for a process of CASPaxos, which has no leader and no instances.
+	Registers *Registers `json:"registers"`
 	// Raw is the whole answer, with the fields that Status does not have.
 	Raw json.RawMessage `json:"-"`
+}
+
+// Configuration is the processes of a cluster, each list in ascending order.
+type Configuration struct {
+	Epoch       uint64       `json:"epoch"`
+	Members     []process.ID `json:"members"`
+	Learners    []process.ID `json:"learners"`
+	Auxiliaries []process.ID `json:"auxiliaries"`
+}
+
+// Peer is what a process knows about another one.
+type Peer struct {
+	ID        process.ID        `json:"id"`
+	Address   string            `json:"address"` // Of its links, not of its API.
+	Connected bool              `json:"connected"`
+	Problem   string            `json:"problem"` // Why it is not connected.
+	Next      register.Instance `json:"next"`    // Its NextBatch, 0 before its first heartbeat.
+	Silence   float64           `json:"silence"` // Seconds since its last heartbeat.
+}
+
+// Storage describes the log of a process.
+type Storage struct {
+	Bytes int64 `json:"bytes"`
+}
+
+// Registers describes a process of CASPaxos.
+type Registers struct {
+	Copies    int          `json:"copies"` // Of registers, tombstones included.
+	Proposers []process.ID `json:"proposers"`
 }
 
 // Status returns the status of the process. The error is an *UnreachableError, a *RefusedError or an
@@ -33,6 +73,9 @@ func (c *Client) Status(ctx context.Context) (Status, error) {
 	}
 	if err := json.Unmarshal(s.Raw, &s); err != nil {
 		return Status{}, &AnswerError{c.base, err.Error(), "the status of a process"}
+	}
+	if s.Version == "" { // Such a build does not tell whether it is ready either.
+		s.Ready = s.Healthy && s.Leader != 0
 	}
 	return s, nil
 }

@@ -46,8 +46,7 @@ same message again, or with "-" the lines from that one on.`,
 		},
 	}
 	f := c.Flags()
-	f.StringArrayVar(&o.To, "to", []string{clientcmd.DefaultURL},
-		"`URL` of the HTTP API of a process; may be repeated, in case that one does not answer")
+	o.AddFlags(f, clientcmd.Fallback)
 	f.StringVar(&o.Client, "client", "",
 		"`CLIENT` that the messages belong to, with --sequence (default a new one)")
 	f.Uint64Var(&o.Sequence, "sequence", 0, "sequence number of the first message, with --client")
@@ -85,8 +84,7 @@ the position, the client, the sequence number and the payload in base64.`,
 		},
 	}
 	f := c.Flags()
-	f.StringArrayVar(&o.To, "to", []string{clientcmd.DefaultURL},
-		"`URL` of the HTTP API of a process; may be repeated, in case that one does not answer")
+	o.AddFlags(f, clientcmd.Fallback)
 	f.StringVar(&o.From, "from", "1/0", "position of the first message, as `INSTANCE/OFFSET`")
 	f.BoolVar(&o.NoFollow, "no-follow", false, "end after the messages that are delivered now")
 	f.StringVar(&o.Format, "format", "text", "`FORMAT` of the output: text or json")

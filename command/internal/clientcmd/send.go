@@ -17,8 +17,6 @@ import (
 )
 
 const (
-	// DefaultURL is where a process of an example has its API.
-	DefaultURL = "http://127.0.0.1:7201"
 	// retryPause is the time between two rounds of asking all processes.
 	retryPause = 200 * time.Millisecond
 	// noteAfter is how long a process may take to fail before its error is shown at once.
@@ -27,7 +25,7 @@ const (
 
 // Send has the flags of paxon send.
 type Send struct {
-	To       []string // URLs of processes.
+	Connection
 	Client   string
 	Sequence uint64
 	Attempts int
@@ -43,7 +41,7 @@ func (o Send) Text(ctx context.Context, text string, out io.Writer, note Note) e
 	if err != nil {
 		return err
 	}
-	return s.send(ctx, []byte(text), out)
+	return Advise(s.send(ctx, []byte(text), out))
 }
 
 // Lines broadcasts one line after the other, and prints the position of each.
@@ -52,7 +50,7 @@ func (o Send) Lines(ctx context.Context, in io.Reader, out io.Writer, note Note)
 	if err != nil {
 		return err
 	}
-	return s.lines(ctx, in, out)
+	return Advise(s.lines(ctx, in, out))
 }
 
 // sender broadcasts as one client, through the first process that answers.
@@ -86,20 +84,8 @@ func (o Send) sender(note Note) (*sender, error) {
 		s.name, s.named, s.sequence = name, true, o.Sequence
 	}
 	var err error
-	s.processes, err = clients(o.To)
+	s.processes, err = o.Clients()
 	return s, err
-}
-
-// clients gives a client for each process of --to.
-func clients(urls []string) (all []*client.Client, err error) {
-	for _, url := range urls {
-		c, err := client.New(url)
-		if err != nil {
-			return nil, cli.Usagef("--to: %w", err)
-		}
-		all = append(all, c)
-	}
-	return all, nil
 }
 
 // lines broadcasts one line after the other.

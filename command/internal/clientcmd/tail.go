@@ -15,8 +15,8 @@ import (
 
 // Tail has the flags of paxon tail.
 type Tail struct {
-	To       []string // URLs of processes.
-	From     string   // A position.
+	Connection
+	From     string // A position.
 	NoFollow bool
 	Format   string // "text" or "json".
 }
@@ -30,7 +30,7 @@ func (o Tail) Run(ctx context.Context, w io.Writer, note Note) error {
 	if o.Format != "text" && o.Format != "json" {
 		return cli.Usagef("--format %q: expected text or json", o.Format)
 	}
-	processes, err := clients(o.To)
+	processes, err := o.Clients()
 	if err != nil {
 		return err
 	}
@@ -45,7 +45,7 @@ func (o Tail) Run(ctx context.Context, w io.Writer, note Note) error {
 		}
 		failed++
 		if ctx.Err() != nil || !client.Retryable(err) || o.NoFollow && failed >= len(processes) {
-			return &cli.ResumableError{Err: err, How: "to continue: --from " + from.String()}
+			return &cli.ResumableError{Err: Advise(err), How: "to continue: --from " + from.String()}
 		}
 		if failed == 1 {
 			note("%v: continuing from %v as soon as a process answers", err, from)

@@ -1,0 +1,35 @@
+package client
+
+import (
+	"crypto/tls"
+	"errors"
+	"strings"
+	"unicode"
+)
+
+// Options are the credentials of a Client. The zero value has none, and trusts the system's CAs.
+type Options struct {
+	// Token is sent with each request, as a bearer token.
+	Token string
+	// TLS is for an https:// address. It has the CAs to trust, and the client certificate if the process
+	// needs one. secure.Files.Client makes it from files.
+	TLS *tls.Config
+}
+
+// ErrToken says that a token cannot be sent in a header.
+var ErrToken = errors.New("the token has a line break or another control character: expected one line of text")
+
+// NewWith is New with credentials. The error is ErrToken or an *AddressError. With Options.TLS the URL must
+// begin with https://, so that nothing is sent unencrypted by mistake.
+func NewWith(baseURL string, o Options) (*Client, error) {
+	u, err := parse(baseURL)
+	switch {
+	case err != nil:
+		return nil, err
+	case o.TLS != nil && u.Scheme != "https":
+		return nil, &AddressError{baseURL, "a CA or certificate is given, and it does not begin with https://"}
+	case strings.ContainsFunc(o.Token, unicode.IsControl):
+		return nil, ErrToken
+	}
+	return newClient(baseURL, o), nil
+}
