@@ -1,3 +1,75 @@
 package api
 
-func (h *handler) backupRoutes() []route { return nil }
+import (
+	"errors"
+	"net/http"
+	"strconv"
+	"time"
+
+	"paxon/node"
+)
+
+const (
+	// backupType is the media type of backups.
+	backupType = "application/octet-stream"
+	// backupSilence is how long a client may leave a block of a backup unread. History is kept for it meanwhile.
+	backupSilence = time.Minute
+)
+
+func (h *handler) backupRoutes() []route {
+	return []route{{method: http.MethodGet, path: "/v1/backup", serve: h.backup}}
+}
+
+func (h *handler) backup(w http.ResponseWriter, r *http.Request) {
+	options, err := backupOptionsOf(r)
+	if err != nil {
+		answerError(w, err)
+		return
+	}
+	w.Header().Set("Content-Type", backupType)
+	if r.Method == http.MethodHead {
+		return
+	}
+	out := &begun{Writer: impatient{w}}
+	_, err = h.node.Backup(r.Context(), out, options)
+	switch {
+	case err == nil:
+		_ = http.NewResponseController(w).SetWriteDeadline(time.Time{}) // The connection may be used again.
+	case out.yes:
+		breakOff(w, r)
+	case errors.Is(err, node.ErrNoQuorum):
+		answerError(w, refusal(http.StatusServiceUnavailable, "no quorum", "%w", err))
+	default:
+		answerError(w, err)
+	}
+}
+
+// impatient is a writer that fails if one write takes backupSilence.
+type impatient struct{ http.ResponseWriter }
+
+func (w impatient) Write(p []byte) (int, error) {
+	// Not every ResponseWriter has deadlines.
+	_ = http.NewResponseController(w.ResponseWriter).SetWriteDeadline(time.Now().Add(backupSilence))
+	return w.ResponseWriter.Write(p)
+}
+
+// backupOptionsOf reads the query of a request for a backup.
+func backupOptionsOf(r *http.Request) (o node.BackupOptions, err error) {
+	query := r.URL.Query()
+	for key, values := range query {
+		if len(values) != 1 || key != "stale" && key != "timeout" {
+			return o, malformed("query %s=%q: expected stale and timeout, each at most once", key, values)
+		}
+	}
+	if query.Has("stale") {
+		if o.Stale, err = strconv.ParseBool(query.Get("stale")); err != nil {
+			return o, malformed("query stale=%q: expected true or false", query.Get("stale"))
+		}
+	}
+	if query.Has("timeout") {
+		if o.Wait, err = time.ParseDuration(query.Get("timeout")); err != nil || o.Wait <= 0 {
+			return o, malformed("query timeout=%q: expected a time above 0, such as 30s", query.Get("timeout"))
+		}
+	}
+	return o, nil
+}

@@ -1,0 +1,137 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"paxon/node/backup"
+	"paxon/register"
+	"paxon/tob"
+)
+
+// BackupOptions are the settings of Node.Backup.
+type BackupOptions struct {
+	// Stale takes what this process has delivered, without a quorum. Acknowledged messages may be missing.
+	Stale bool
+	// Wait is how long the process may take to catch up with a quorum, by default 10 s.
+	Wait time.Duration
+}
+
+// ErrNoQuorum says that a process could not find out in time how far the cluster has come.
+var ErrNoQuorum = errors.New("node: the process has not caught up with a quorum in time: check whether " +
+	"enough processes run, or take a stale backup, which may lack acknowledged messages")
+
+// Backup writes the history that this process keeps. It has every message that was acknowledged before the
+// call, unless that was truncated. The history is not truncated ahead of the backup meanwhile. Restore begins
+// a new cluster on it. A process with a state machine needs the Backup of package machine instead.
+//
+// The error is ErrNoQuorum, a *NotLearnerError, that of ctx or w, ErrClosed or the failure of the process.
+func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup.Summary, error) {
+	if n.notLearner != nil {
+		return backup.Summary{}, n.notLearner
+	}
+	h := backup.Header{
+		Kind: backup.Broadcast, Source: backup.Process,
+		Cluster: n.config.Cluster, Process: n.config.Process, Variant: n.config.Variant,
+	}
+	if !o.Stale {
+		waiting, cancel := context.WithTimeoutCause(ctx, cmp.Or(o.Wait, 10*time.Second), ErrNoQuorum)
+		defer cancel()
+		if err := n.catchUp(waiting); err != nil {
+			return backup.Summary{}, err
+		}
+		h.Source = backup.Quorum
+	}
+	var needed atomic.Uint64
+	defer n.inbox.post(func() { n.loop.retention.pins().remove(&needed) })
+	_, err := ask(ctx, n.running, func() bool {
+		n.loop.retention.pins().add(&needed)
+		return true
+	})
+	if err != nil {
+		return backup.Summary{}, err
+	}
+	h.First, h.Next = n.Bounds()
+	h.Decided = h.Next
+	return backup.Write(ctx, w, h, func(to *backup.Writer) error { return n.copyHistory(to, h, &needed) })
+}
+
+// catchUp waits until this process has delivered all that any process had delivered before the call. It
+// broadcasts a message that every instance skips, because its client claims to be born later. That instance
+// was undecided at the call, and its readers see no message.
+func (n *Node) catchUp(ctx context.Context) error {
+	client, err := n.NewClient(ctx)
+	if err != nil {
+		return err
+	}
+	client.Born = math.MaxUint64
+	if _, err := n.BroadcastAs(ctx, tob.Broadcast{Client: client, Sequence: 1}); !errors.Is(err, ErrExpired) {
+		return err
+	}
+	return nil
+}
+
+// copyHistory adds the batches that a header names, and tells in needed how far it has come.
+func (n *Node) copyHistory(to *backup.Writer, h backup.Header, needed *atomic.Uint64) error {
+	for l := h.First; l < h.Next; needed.Store(uint64(l)) {
+		batches, err := n.Batches(l)
+		if err != nil {
+			return err
+		}
+		if len(batches) == 0 {
+			return fmt.Errorf("node: a state machine has dropped instance %d during the backup: "+
+				"take a backup of that machine instead", l)
+		}
+		for _, batch := range batches[:min(register.Instance(len(batches)), h.Next-l)] {
+			if err := to.Batch(batch); err != nil {
+				return err
+			}
+			l++
+		}
+	}
+	return nil
+}
+
+// pinned is a truncator that keeps the instances that backups still need. It belongs to the event loop.
+type pinned struct {
+	truncator
+	needed []*atomic.Uint64
+}
+
+// pins returns the truncator of the retention, which gets pins with the first backup.
+func (r *retention) pins() *pinned {
+	p, ok := r.history.(*pinned)
+	if !ok {
+		p = &pinned{truncator: r.history}
+		r.history = p
+	}
+	return p
+}
+
+func (p *pinned) add(needed *atomic.Uint64) { p.needed = append(p.needed, needed) }
+
+func (p *pinned) remove(needed *atomic.Uint64) {
+	p.needed = slices.DeleteFunc(p.needed, func(n *atomic.Uint64) bool { return n == needed })
+}
+
+func (p *pinned) limit(below register.Instance) register.Instance {
+	for _, needed := range p.needed {
+		below = min(below, register.Instance(needed.Load()))
+	}
+	return below
+}
+
+// Truncate implements truncator.
+func (p *pinned) Truncate(below register.Instance) register.Instance {
+	return p.truncator.Truncate(p.limit(below))
+}
+
+// Drop implements truncator.
+func (p *pinned) Drop(below register.Instance) register.Instance { return p.truncator.Drop(p.limit(below)) }

@@ -1,0 +1,170 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"iter"
+
+	"paxon/caspaxos"
+	"paxon/node/backup"
+	"paxon/node/storage"
+	"paxon/process"
+	"paxon/register"
+	"paxon/seasons"
+	"paxon/tob"
+	"paxon/wire"
+)
+
+// The spaces of records on the disk: see seasons.Records and caspaxos.Records.
+const (
+	copySpace byte = iota
+	checkpointSpace
+	cellSpace
+	standingSpace
+)
+
+// Restore prepares the empty directory of a process for a new cluster that continues a backup. Each process
+// that the cluster begins with needs it. The cluster may have other processes and another variant than the old
+// one. Its name must end in the ID of the backup: see backup.Header.Name.
+//
+// Messages keep their positions. The clients of the old cluster are expired.
+//
+// After an error the directory is as it was. The error is a *ConfigError, a *backup.NameError, or one of
+// backup.Read or storage.Create.
+func Restore(ctx context.Context, c Config, r io.Reader) (backup.Summary, error) {
+	return backup.Read(ctx, r, func(b *backup.Reader) error {
+		if err := b.Header().Admit(backup.Broadcast, c.Cluster); err != nil {
+			return err
+		}
+		return RestoreHistory(c, b.Header().First, b.Batches())
+	})
+}
+
+// RestoreHistory is Restore for layers that make the history themselves, from an instance on. All processes
+// must get the same batches.
+func RestoreHistory(c Config, first register.Instance, batches iter.Seq2[register.Value, error]) error {
+	if err := c.Check(); err != nil {
+		return err
+	}
+	variant, err := c.composition()
+	if err != nil {
+		return err
+	}
+	if err := checkRestorable(variant, c.Join); err != nil {
+		return err
+	}
+	records, err := wire.New(c.codec(), anys(variant.Records())...)
+	if err != nil {
+		return err
+	}
+	id := storage.Identity{Cluster: c.Cluster, Process: c.Process, Variant: variant.Name}
+	return storage.Create(c.Dir, id, c.Storage, func(s *storage.Storage) error {
+		next, keeps := first, variant.Roles.Keeps(c.Process)
+		if keeps {
+			s.History.Begin(first)
+		}
+		for batch, err := range batches {
+			if err != nil {
+				return err
+			}
+			if next++; keeps {
+				s.History.Append(batch, false)
+			}
+			if err := s.Err(); err != nil {
+				return err
+			}
+		}
+		// A kept client that has sent more since the backup would wait for ever for the messages between.
+		// The registers begin empty, so no process has permission for a fast write.
+		return put(s, records, checkpointSpace, 0, tob.Checkpoint{Next: next, Horizon: next})
+	})
+}
+
+// RestoreRegisters prepares the empty directory of a process of CASPaxos, as Restore does. All processes must
+// get the same items.
+func RestoreRegisters(c RegistersConfig, items iter.Seq2[backup.Item, error]) error {
+	if err := c.Check(); err != nil {
+		return err
+	}
+	variant, err := c.registers()
+	if err != nil {
+		return err
+	}
+	variant.Recovers = variant.Storage == seasons.Stable
+	if err := checkRestorable(variant, c.Join); err != nil {
+		return err
+	}
+	records, err := wire.New(c.codec(), anys(caspaxos.Records())...)
+	if err != nil {
+		return err
+	}
+	id := storage.Identity{Cluster: c.Cluster, Process: c.Process, Variant: c.variant()}
+	return storage.Create(c.Dir, id, c.Storage, func(s *storage.Storage) error {
+		slot, lowest := uint64(0), register.Round{Number: 1} // No process has the id 0.
+		for item, err := range items {
+			if err != nil {
+				return err
+			}
+			slot++
+			value := caspaxos.State{Version: item.Version, Exists: true, Value: item.Value}.Encode()
+			cell := caspaxos.Cell{Key: item.Key, Copy: register.Copy{Written: lowest, Value: value}}
+			if err := put(s, records, cellSpace, slot, cell); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func checkRestorable(variant seasons.Variant, join bool) error {
+	switch {
+	case join:
+		return &ConfigError{
+			Key: "join", Came: "true",
+			Expected: "a process that the new cluster begins with: one that joins needs no restore",
+		}
+	case !variant.Recovers:
+		return &ConfigError{
+			Key: "variant", Came: variant.Name, Expected: "a variant that reads its directory at a start",
+		}
+	}
+	return nil
+}
+
+// put stores a record, and waits for the disk if much is unwritten.
+func put(s *storage.Storage, records *wire.Codec, space byte, key uint64, record process.Record) error {
+	b, err := records.Append(nil, record)
+	if err != nil {
+		return err
+	}
+	if s.Put(space, key, b); s.Backlog() < maxBacklog {
+		return nil
+	}
+	forced := make(chan error, 1)
+	s.Force(func(err error) { forced <- err })
+	return <-forced
+}
+
+// checkRestored refuses a process that would begin a restored cluster without the backup.
+func checkRestored(cluster, dir string, join bool, options storage.Options) error {
+	id, _ := backup.Origin(cluster)
+	if id == "" || join {
+		return nil
+	}
+	if prepared, err := storage.Prepared(dir, options); err != nil || prepared {
+		return err
+	}
+	return &ConfigError{
+		Key: "dir", Came: fmt.Sprintf("%s is not restored, but the cluster continues the backup %s", dir, id),
+		Expected: "a directory that \"paxon restore\" has prepared, or join for a process that is added later",
+	}
+}
+
+// numberClients gives the clients of a restored cluster numbers of their own. The old cluster had processes
+// with the same ids and incarnations. Two clients of one name would lose each other's messages as duplicates.
+func (n *Node) numberClients() {
+	if id, number := backup.Origin(n.config.Cluster); id != "" {
+		n.loop.parts.TOB().NumberClients(1<<62 | number>>18<<32) // Each has room for 2³² clients.
+	}
+}

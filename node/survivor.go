@@ -1,0 +1,177 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"io"
+	"iter"
+	"strings"
+
+	"paxon/caspaxos"
+	"paxon/node/backup"
+	"paxon/node/storage"
+	"paxon/process"
+	"paxon/register"
+	"paxon/seasons"
+	"paxon/tob"
+	"paxon/wire"
+)
+
+// Survivor is the directory of a stopped process, for a backup after a majority is lost. It lacks whatever the
+// others have decided without this process.
+type Survivor struct {
+	// Identity says whose directory it is.
+	Identity storage.Identity
+	// First, Decided and Next are those of backup.Header. They are 0 for a process of CASPaxos.
+	First, Decided, Next register.Instance
+
+	stored   *storage.Stopped
+	records  *wire.Codec
+	accepted []register.Value // The batches from Decided on, without duplicates.
+}
+
+// OpenSurvivor opens a directory, and changes nothing in it. The caller must Close the result. The error is a
+// *RecordError, or one of storage.OpenStopped.
+func OpenSurvivor(dir string, options storage.Options) (*Survivor, error) {
+	stored, err := storage.OpenStopped(dir, options)
+	if err != nil {
+		return nil, err
+	}
+	s := &Survivor{Identity: stored.Identity, stored: stored}
+	if s.Registers() {
+		s.records, err = wire.New(wire.Vmihailenco, anys(caspaxos.Records())...)
+	} else if s.records, err = wire.New(wire.Vmihailenco, anys(seasons.Records())...); err == nil {
+		err = s.salvage()
+	}
+	if err != nil {
+		return nil, cmp.Or(err, stored.Close())
+	}
+	return s, nil
+}
+
+// Close frees the directory.
+func (s *Survivor) Close() error { return s.stored.Close() }
+
+// Registers reports whether the process is one of CASPaxos.
+func (s *Survivor) Registers() bool { return strings.HasPrefix(s.Identity.Variant, "caspaxos") }
+
+// Header returns the header of a backup from this directory.
+func (s *Survivor) Header(kind backup.Kind) backup.Header {
+	return backup.Header{
+		Kind: kind, Source: backup.Directory,
+		Cluster: s.Identity.Cluster, Process: s.Identity.Process, Variant: s.Identity.Variant,
+	}
+}
+
+// Backup writes the history of a process of total order broadcast, as Node.Backup does.
+func (s *Survivor) Backup(ctx context.Context, w io.Writer) (backup.Summary, error) {
+	if s.Registers() || strings.Contains(s.Identity.Variant, ", machine") {
+		return backup.Summary{}, fmt.Errorf("node: the directory is of %q, whose state is more than a "+
+			"history: its program takes the backup, by package machine or kv/host", s.Identity.Variant)
+	}
+	h := s.Header(backup.Broadcast)
+	h.First, h.Decided, h.Next = s.First, s.Decided, s.Next
+	return backup.Write(ctx, w, h, func(to *backup.Writer) error {
+		for batch, err := range s.Batches(s.First) {
+			if err == nil {
+				err = to.Batch(batch)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// Batches yields the batches from an instance on, which must not be below First.
+func (s *Survivor) Batches(from register.Instance) iter.Seq2[register.Value, error] {
+	return func(yield func(register.Value, error) bool) {
+		more := true
+		if err := s.stored.Batches(from, func(_ register.Instance, batch register.Value) bool {
+			more = yield(batch, nil)
+			return more
+		}); err != nil {
+			yield(nil, err)
+			return
+		}
+		for l := max(from, s.Decided); more && l < s.Next; l++ {
+			more = yield(s.accepted[l-s.Decided], nil)
+		}
+	}
+}
+
+// salvage finds the batches that follow the history. After a crash the history ends at about the last
+// checkpoint, and only the copies of the registers have the rest. It ends at the first copy without a batch.
+func (s *Survivor) salvage() error {
+	checkpoint := tob.Checkpoint{Next: 1}
+	if err := each(s, checkpointSpace, func(_ uint64, c tob.Checkpoint) { checkpoint = c }); err != nil {
+		return err
+	}
+	if s.First, s.Decided = s.stored.Bounds(); checkpoint.Next < s.First || checkpoint.Next > s.Decided {
+		return fmt.Errorf("node: %v has no history up to its checkpoint at instance %d: "+
+			"expected the directory of a learner", s.Identity.Process, checkpoint.Next)
+	}
+	limits := seasons.DefaultOptions().Limits // Directories of older builds do not name theirs.
+	_, _ = fmt.Sscanf(s.Identity.Limits, "window=%d client-idle=%d clients=%d",
+		&limits.Window, &limits.ClientIdle, &limits.Clients)
+	clients := tob.NewClients(limits, strings.Contains(s.Identity.Variant, "generalized"), checkpoint)
+	if err := s.stored.Batches(checkpoint.Next, func(_ register.Instance, batch register.Value) bool {
+		clients.Deliver(batch)
+		return true
+	}); err != nil {
+		return err
+	}
+	err := each(s, copySpace, func(l uint64, c register.Copy) {
+		if register.Instance(l) == clients.Next() && len(c.Value) > 0 && tob.Valid(c.Value) {
+			s.accepted = append(s.accepted, clients.Decide(c.Value))
+		}
+	})
+	s.Next = clients.Next()
+	return err
+}
+
+// Items returns the values that the copies of a process of CASPaxos have accepted last, in no order.
+func (s *Survivor) Items() ([]backup.Item, error) {
+	var standing caspaxos.Standing
+	if err := each(s, standingSpace, func(_ uint64, stored caspaxos.Standing) { standing = stored }); err != nil {
+		return nil, err
+	}
+	values := map[string]register.Value{}
+	if err := each(s, cellSpace, func(slot uint64, c caspaxos.Cell) {
+		if slot >= standing.Slots && len(c.Copy.Value) > 0 && !c.Reserved() {
+			values[c.Key] = c.Copy.Value // A copy that has moved counts in its later slot.
+		}
+	}); err != nil {
+		return nil, err
+	}
+	var items []backup.Item
+	for key, value := range values {
+		state, err := caspaxos.Decode(value)
+		if err != nil {
+			return nil, fmt.Errorf("key %.80q: %w", key, ErrUnreadable)
+		}
+		if state.Exists {
+			items = append(items, backup.Item{Key: key, Version: state.Version, Value: state.Value})
+		}
+	}
+	return items, nil
+}
+
+// each calls see with the records of a space, in ascending order of keys.
+func each[R any](s *Survivor, space byte, see func(key uint64, record R)) error {
+	var wrong error
+	err := s.stored.Records(space, func(key uint64, rec []byte) bool {
+		v, err := s.records.Decode(rec)
+		record, ok := v.(R)
+		if !ok {
+			err = cmp.Or(err, fmt.Errorf("it is a %T: expected a %T", v, record))
+			wrong = &RecordError{Space: process.Space(space), Key: key, Err: err}
+			return false
+		}
+		see(key, record)
+		return true
+	})
+	return cmp.Or(err, wrong)
+}

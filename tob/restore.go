@@ -1,0 +1,27 @@
+package tob
+
+import "paxon/register"
+
+// This file has what hosts need to take backups, and to begin a new cluster on one.
+
+// Valid reports whether bytes are a batch, so that Scan does not panic.
+func Valid(batch register.Value) bool { return len(batch) == 1 && batch[0] == packNil || valid(batch) }
+
+// Decide takes the batch that the next instance has decided, and returns the messages that it delivers.
+func (c *Clients) Decide(batch register.Value) (delivered register.Value) {
+	t := TOB{clients: c.clients, pool: newPool()}
+	delivered, messages := t.withoutDuplicates(c.next, batch)
+	if c.next++; c.clients.lazy && messages == 0 {
+		c.clients.prune(c.next - 1)
+		c.epoch = c.next
+	}
+	return delivered
+}
+
+// NumberClients makes this incarnation number its clients from first on. The host calls it before the first
+// broadcast. Clients of an earlier cluster, whose processes had the same ids, then keep their names to
+// themselves.
+func (t *TOB) NumberClients(first uint64) {
+	t.clientsNamed = first
+	t.newOwn()
+}
