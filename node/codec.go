@@ -5,9 +5,14 @@ import (
 	"paxon/wire"
 )
 
-// messageCodec returns the codec for the messages of a variant.
+// messageCodec returns the codec for the messages of a variant. Those of seasons.Added have the same tags in
+// every variant and build.
 func messageCodec(kind wire.Kind, variant seasons.Variant) (*wire.Codec, error) {
-	return wire.New(kind, anys(variant.Messages())...)
+	types := anys(variant.Messages())
+	for i, m := range seasons.Added() {
+		types = append(types, wire.Added{Tag: wire.FirstAdded + wire.Tag(i), Type: m})
+	}
+	return wire.New(kind, types...)
 }
 
 // ownTypes describes the messages that not every variant has.

@@ -23,7 +23,8 @@ const (
 type Codec struct {
 	library     library
 	tags        map[reflect.Type]uint64
-	types       []*prototype
+	types       []*prototype // By position.
+	added       map[Tag]*prototype
 	fingerprint string
 }
 
@@ -52,9 +53,9 @@ type scratch struct {
 }
 
 // New makes a codec for the types of the given values, which are structs. The position of a type in the list
-// is its tag in the encoding. The error is a *KindError or a *TypeError.
+// is its tag in the encoding, unless the type is Added or Tagged. The error is a *KindError or a *TypeError.
 func New(kind Kind, types ...any) (*Codec, error) {
-	c := &Codec{tags: make(map[reflect.Type]uint64, len(types))}
+	c := &Codec{tags: make(map[reflect.Type]uint64, len(types)), added: map[Tag]*prototype{}}
 	switch kind {
 	case Vmihailenco:
 		c.library = newVmihailenco()
@@ -65,27 +66,53 @@ func New(kind Kind, types ...any) (*Codec, error) {
 	}
 	var shape strings.Builder
 	shape.WriteString(packetShape)
-	for i, v := range types {
-		t := reflect.TypeOf(v)
-		name := fmt.Sprint(t)
-		if t == nil || t.Kind() != reflect.Struct {
-			return nil, &TypeError{Type: name, Reason: "it is not a struct: list the zero value of a struct"}
+	for _, v := range types {
+		if a, ok := added(v); ok {
+			if err := c.add(a); err != nil {
+				return nil, err
+			}
+			continue
 		}
-		if _, twice := c.tags[t]; twice {
-			return nil, &TypeError{Type: name, Reason: "it is in the list twice: list each type once"}
-		}
-		l, err := layoutOf(t, name)
+		p, err := c.enter(v, uint64(len(c.types)))
 		if err != nil {
 			return nil, err
 		}
-		c.tags[t] = uint64(i)
-		c.types = append(c.types, newPrototype(t, l))
-		fmt.Fprintf(&shape, "\n%s%v", name, l)
+		if c.types = append(c.types, p); len(c.types) > int(FirstAdded) {
+			return nil, &TypeError{
+				Type: p.layout.name, Reason: fmt.Sprintf("the list has only %d positions: use Added", FirstAdded),
+			}
+		}
+		fmt.Fprintf(&shape, "\n%v", p)
 	}
-	sum := sha256.Sum256([]byte(shape.String()))
-	c.fingerprint = hex.EncodeToString(sum[:8])
+	c.fingerprint = fingerprint(shape.String())
 	return c, nil
 }
+
+// enter checks the type of v, and notes its tag for encoding.
+func (c *Codec) enter(v any, tag uint64) (*prototype, error) {
+	t := reflect.TypeOf(v)
+	name := fmt.Sprint(t)
+	if t == nil || t.Kind() != reflect.Struct {
+		return nil, &TypeError{Type: name, Reason: "it is not a struct: list the zero value of a struct"}
+	}
+	if _, twice := c.tags[t]; twice {
+		return nil, &TypeError{Type: name, Reason: "it is in the list twice: list each type once"}
+	}
+	l, err := layoutOf(t, name)
+	if err != nil {
+		return nil, err
+	}
+	c.tags[t] = tag
+	return newPrototype(t, l), nil
+}
+
+func fingerprint(shape string) string {
+	sum := sha256.Sum256([]byte(shape))
+	return hex.EncodeToString(sum[:8])
+}
+
+// String gives the type's name and fields.
+func (p *prototype) String() string { return p.layout.name + p.layout.String() }
 
 func newPrototype(t reflect.Type, l *layout) *prototype {
 	return &prototype{layout: l, zero: reflect.Zero(t).Interface(), zeros: sync.Pool{New: func() any {
@@ -96,13 +123,15 @@ func newPrototype(t reflect.Type, l *layout) *prototype {
 
 // Fingerprint returns 16 hexadecimal digits. They are the same for two codecs only if the same bytes mean the
 // same to both. Then the lists of types are equal, with their names, order and fields. Kind does not matter.
+// Added types are left out.
 func (c *Codec) Fingerprint() string { return c.fingerprint }
 
-// Types returns the types of the codec in order, with their fields, such as "ask{Number:u64}".
+// Types returns the types of the codec in order, with their fields, such as "ask{Number:u64}". Added types
+// are left out.
 func (c *Codec) Types() []string {
 	all := make([]string, len(c.types))
 	for i, p := range c.types {
-		all[i] = p.layout.name + p.layout.String()
+		all[i] = p.String()
 	}
 	return all
 }
@@ -167,22 +196,35 @@ func (c *Codec) decode(b []byte, total, share int) (v any, shared bool, err erro
 		}).at("value", total-len(b))
 	}
 	tag, body, bad := readUint(rest)
-	if bad == nil && tag >= uint64(len(c.types)) {
-		bad = &DecodeError{
-			Came:     fmt.Sprintf("tag %d", tag),
-			Expected: fmt.Sprintf("a tag below %d", len(c.types)),
-		}
+	var p *prototype
+	if bad == nil {
+		p, bad = c.typeOf(tag)
 	}
 	if bad != nil {
 		return nil, false, bad.at("value", total-len(rest))
 	}
-	p := c.types[tag]
 	s := source{rest: body, share: share}
 	if v, ok := s.getByHand(p.zero); ok {
 		return v, s.shared, nil
 	}
 	v, err = c.decodeByLibrary(p, body, total)
 	return v, false, err
+}
+
+// typeOf returns the type that a tag stands for.
+func (c *Codec) typeOf(tag uint64) (*prototype, *DecodeError) {
+	if tag < uint64(len(c.types)) {
+		return c.types[tag], nil
+	}
+	later := tag >= uint64(FirstAdded) && tag <= math.MaxUint16
+	if p := c.added[Tag(tag)]; later && p != nil {
+		return p, nil
+	}
+	return nil, &DecodeError{
+		Came:     fmt.Sprintf("tag %d", tag),
+		Expected: fmt.Sprintf("a tag below %d, or that of an added type", len(c.types)),
+		Later:    later,
+	}
 }
 
 // decodeByLibrary decodes a body of one type.

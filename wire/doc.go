@@ -4,7 +4,8 @@
 //	Implements   the bytes of messages, records and packets
 //	Uses         one of two independent MessagePack libraries (Kind)
 //	Requests     New(kind, types), Append(v), Decode(b), AppendPacket(p), DecodePacket(b, share),
-//	             Fingerprint(), Types(); AppendApart and AppendPacketApart, which do not copy a long value
+//	             Fingerprint(), Types(), Added(), Tag(v); AppendApart and AppendPacketApart, which do not
+//	             copy a long value
 //
 // Properties:
 //
@@ -15,12 +16,14 @@
 //	                allocation out of proportion to the input
 //	W5 No alias     a value from Decode shares no memory with the input; in one from DecodePacket,
 //	                only byte slices of at least share bytes may do so, and a result says whether one does
+//	W6 Growth       an added type changes neither the fingerprint nor the bytes of any other type
 //
-// Assumptions: both sides list the same types in the same order. Equal fingerprints show that.
+// Assumptions: both sides list the same types in the same order. Equal fingerprints show that. Added types
+// are the exception: each has a fixed tag and a fingerprint of its own, and one side may lack it.
 //
 // The bytes:
 //
-//	value    [tag, body]                        tag: the position in the list of New
+//	value    [tag, body]                        tag: the position in the list of New, or that of Added
 //	body     [field, field, ...]                the fields of the struct, in order
 //	packet   [from, to, seq, base, ack, value]  or nil in the place of the value
 //

@@ -62,6 +62,8 @@ type DecodeError struct {
 	Offset int
 	// Came is what was found there, and Expected what should have been there.
 	Came, Expected string
+	// Later says that the tag is that of an added type which the codec lacks. A later build may have it.
+	Later bool
 }
 
 // Error says where the mistake is, what was expected, and what the cause may be.

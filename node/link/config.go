@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"net"
+	"strings"
 	"time"
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/build"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/wire"
@@ -24,11 +26,16 @@ type Config struct {
 	// bytes.
 	Cluster string
 	Variant string
-	// Codec encodes packets. Peers must have one with the same Fingerprint.
+	// Codec encodes packets. Peers must have one with the same Fingerprint. They may lack its added types.
 	Codec *wire.Codec
 	// Types are the types of message that only this Variant has. They appear in the reason when a peer is
 	// refused for another Fingerprint.
 	Types []string
+	// Version names this build for peers, which show it in their Stats. It has at most 255 bytes. The default
+	// is the version of Paxon in this program.
+	Version string
+	// Features name what this build can do, for the peers' Knows. Together they have at most 1 KiB.
+	Features []string
 	// Listen is the address to accept connections at, as host:port. Port 0 takes a free one.
 	Listen string
 	// Peers are the addresses of the other processes, as host:port. Self may be among them.
@@ -73,9 +80,9 @@ type Config struct {
 	// safe for concurrent use.
 	Recognize func(p process.ID, directory string) error
 	// Introduce returns what a peer is told about this process. Judge returns why the links must refuse a
-	// peer that has told this, or nil; the peer is told the reason. Give both, or neither for no
-	// introductions. Both must be safe for concurrent use, and may block for some seconds. A peer whose build
-	// has no introductions is not judged.
+	// peer that has told this, or nil; the peer is told the reason. Give both or neither. Both must
+	// be safe for concurrent use, and may block for some seconds. A peer without Introduce is not judged, nor
+	// is one whose build has no introductions.
 	Introduce func(to process.ID) Introduction
 	Judge     func(p process.ID, i Introduction) error
 	// Met is called, if it is set, when p and this process have agreed to talk. Packets are received only
@@ -100,6 +107,7 @@ const (
 	defaultBytes     = 32 << 20
 	defaultGreetings = 64
 	maxName          = 255
+	maxFeatures      = 1 << 10
 )
 
 // ConfigError says which field of a Config cannot be used, and why.
@@ -113,6 +121,7 @@ func (e *ConfigError) Error() string { return fmt.Sprintf("link: Config.%s %s", 
 // complete returns the configuration with defaults in place, or a ConfigError.
 func (c Config) complete() (Config, error) {
 	c.Network = cmp.Or(c.Network, Network(TCP{}))
+	c.Version = cmp.Or(c.Version, build.Short())
 	c.BackoffStart = cmp.Or(c.BackoffStart, 20*time.Millisecond)
 	c.BackoffMax = cmp.Or(c.BackoffMax, 2*time.Second)
 	c.GreetTimeout = cmp.Or(c.GreetTimeout, 5*time.Second)
@@ -131,6 +140,8 @@ func (c Config) complete() (Config, error) {
 		{len(c.Cluster) > maxName, "Cluster", tooLong(c.Cluster)},
 		{len(c.Variant) > maxName, "Variant", tooLong(c.Variant)},
 		{len(c.Directory) > maxName, "Directory", tooLong(c.Directory)},
+		{len(c.Version) > maxName, "Version", tooLong(c.Version)},
+		{len(strings.Join(c.Features, `","`)) > maxFeatures, "Features", "have more than 1 KiB"},
 		{c.Codec == nil, "Codec", "is missing"},
 		{c.Listen == "", "Listen", "is missing: give host:port"},
 		{c.Log == nil, "Log", "is missing"},

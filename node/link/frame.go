@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sync/atomic"
 
 	"paxon/retransmit"
 	"paxon/wire"
@@ -55,11 +56,13 @@ type frameReader struct {
 	largest    int    // About the size of the largest recent frame.
 	spare      []byte // A free buffer of readBuffer bytes, or nil.
 	batch      []retransmit.Packet
+	// unknown counts the frames that were skipped, because they have a message of a later build.
+	unknown *atomic.Uint64
 }
 
 func newFrameReader(in io.Reader, c *wire.Codec, maxFrame int) *frameReader {
 	buf := make([]byte, min(readBuffer, maxFrame))
-	return &frameReader{in: in, codec: c, maxFrame: maxFrame, buf: buf}
+	return &frameReader{in: in, codec: c, maxFrame: maxFrame, buf: buf, unknown: new(atomic.Uint64)}
 }
 
 // next returns the packets of all complete frames that have arrived, at least one, and their size in bytes.
@@ -107,6 +110,11 @@ func (r *frameReader) frame() (found bool, err error) {
 	whole := frameHeader + int(size)
 	p, shared, err := r.codec.DecodePacket(b[frameHeader:whole:whole], shareBytes)
 	if err != nil {
+		if bad, ok := errors.AsType[*wire.DecodeError](err); ok && bad.Later {
+			r.start += whole
+			r.unknown.Add(1)
+			return true, nil
+		}
 		return false, &FrameError{Came: err.Error(), Expected: "a packet", Err: err}
 	}
 	r.start += whole

@@ -1,6 +1,7 @@
 package link
 
 import (
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"io"
@@ -115,12 +116,22 @@ func readGreeting[T hello | answer | agreement](r io.Reader, c *wire.Codec) (T, 
 	return decodeGreeting[T](body, c)
 }
 
-// readHello is readGreeting of a hello, which may be that of a stream.
-func readHello(r io.Reader, c *wire.Codec) (h hello, stream bool, err error) {
-	came, body, err := readVersion(r, version, streamVersion)
-	if err == nil {
-		h, err = decodeGreeting[hello](body, c)
+// readHello is readGreeting of a hello, which may be that of a stream. Over TLS, a dialer that rejects the
+// acceptor's certificate sends a card with the reason instead. The error is then a *refusal.
+func readHello(r io.Reader, c *wire.Codec, secure bool) (h hello, stream bool, err error) {
+	versions := []byte{version, streamVersion}
+	if secure {
+		versions = append(versions, introductionVersion)
 	}
+	came, body, err := readVersion(r, versions...)
+	if err != nil {
+		return h, false, err
+	}
+	if came == introductionVersion {
+		rejection, err := decodeCard(body)
+		return h, false, cmp.Or(err, error(&refusal{rejection.Refusal}))
+	}
+	h, err = decodeGreeting[hello](body, c)
 	return h, came == streamVersion, err
 }
 
@@ -134,6 +145,7 @@ func readVersion(r io.Reader, expected ...byte) (came byte, body []byte, err err
 		return 0, nil, &GreetingError{
 			Came:     fmt.Sprintf("%q", came),
 			Expected: fmt.Sprintf("%q: one of the two sides is not a process of Paxon", magic),
+			Err:      skipTLS(r, header[:]),
 		}
 	}
 	came = header[len(magic)]

@@ -74,10 +74,13 @@ func FuzzGreeting(f *testing.F) {
 	require.NoError(f, writeGreeting(&agreed, c, agreement{}))
 	f.Add(agreed.Bytes())
 	f.Add([]byte("PAXON\x01\x00\x00"))
+	f.Add([]byte("PAXON\x04\x00\x16{\"added\":{\"1024\":\"a\"}}"))
+	f.Add([]byte("\x16\x03\x01\x00\x01abcd"))
 	f.Add([]byte("GET / HTTP/1.1\r\n"))
 	f.Fuzz(func(t *testing.T, b []byte) {
+		_, _, _ = readReply(bytes.NewReader(b), c) // JSON has many forms: it only must not panic.
 		var again bytes.Buffer
-		if h, _, err := readHello(bytes.NewReader(b), c); err == nil {
+		if h, stream, err := readHello(bytes.NewReader(b), c, len(b)%2 == 0); err == nil && !stream {
 			require.NoError(t, writeGreeting(&again, c, h))
 		}
 		if a, err := readGreeting[answer](bytes.NewReader(b), c); err == nil {

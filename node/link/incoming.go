@@ -5,9 +5,8 @@ import (
 	"io"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
-
-	"github.com/sirupsen/logrus"
 
 	"paxon/process"
 )
@@ -16,12 +15,19 @@ import (
 // this process could not find out.
 var ErrUnknown = errors.New("link: another directory than when the process was first seen")
 
-var errTooMany = errors.New("link: too many connections that have not greeted")
+var (
+	errTooMany    = errors.New("link: too many connections that have not greeted")
+	errSuperseded = errors.New("link: the peer has dialled again meanwhile")
+)
 
-// incoming is the newest connection that one peer has dialled and greeted on.
+// incoming is the newest connection that one peer has dialled and agreed on.
 type incoming struct {
+	// hellos numbers the peer's hellos. Of two connections, the one with the later hello is the newer one.
+	hellos atomic.Uint64
+
 	mu         sync.Mutex
 	conn       net.Conn
+	hello      uint64        // That of conn.
 	superseded chan struct{} // Closed when a newer connection takes the place of conn.
 	// serving has an element while a connection is served. Receive may still block the reader of an older
 	// one. The newer one then waits, so that there is one reader at most.
@@ -35,15 +41,21 @@ func newIncoming() *incoming {
 }
 
 // replace makes conn the connection from the peer, and closes the one before. The channel is closed when conn
-// is replaced.
-func (i *incoming) replace(conn net.Conn) <-chan struct{} {
+// is replaced. It is nil if a newer connection is there already.
+//
+// Only a complete greeting may replace a connection. The hello of an attempt that the peer has cancelled can
+// arrive after that of its next attempt.
+func (i *incoming) replace(conn net.Conn, hello uint64) <-chan struct{} {
 	i.mu.Lock()
 	defer i.mu.Unlock()
+	if hello < i.hello {
+		return nil
+	}
 	if i.conn != nil {
 		closeConn(i.conn)
 		close(i.superseded)
 	}
-	i.conn, i.superseded = conn, make(chan struct{})
+	i.conn, i.hello, i.superseded = conn, hello, make(chan struct{})
 	return i.superseded
 }
 
@@ -121,7 +133,7 @@ func (l *Links) host(conn net.Conn) {
 	case <-l.ctx.Done():
 		return
 	}
-	_ = l.peer(g.id).outgoing.serve(conn, g.Incarnation, !l.dials(g.id)) // serve has logged the error.
+	_ = l.peer(g.id).outgoing.serve(conn, g.acquaintance, !l.dials(g.id)) // serve has logged the error.
 	<-i.serving
 }
 
@@ -135,13 +147,17 @@ func (l *Links) welcome(conn net.Conn) (g guest, err error) {
 	if err := conn.SetDeadline(time.Now().Add(l.config.GreetTimeout)); err != nil {
 		return g, err
 	}
-	h, stream, err := readHello(conn, l.greetings)
+	if err := l.acceptTLS(conn); err != nil {
+		return g, err
+	}
+	h, stream, err := l.awaitHello(conn)
 	if err != nil {
-		// A dialer with another version of greetings finds this process's version in the answer's header.
-		_ = writeGreeting(conn, l.greetings, answer{Refusal: "the greeting was not understood"})
 		return g, err
 	}
 	g.id, g.Incarnation, g.directory = h.From, h.Incarnation, h.Directory
+	if err := certifies(conn, h.From); err != nil {
+		return g, l.turnDown(conn, err.Error())
+	}
 	a := answer{
 		Incarnation: l.config.Incarnation, Refusal: l.judge(h), Directory: l.config.Directory,
 	}
@@ -158,20 +174,44 @@ func (l *Links) welcome(conn net.Conn) (g guest, err error) {
 		_ = writeGreeting(conn, l.greetings, a) // If it is lost, the dialer sees that the connection closes.
 		return g, &refusal{a.Refusal}
 	}
-	a.Unknown = l.config.Introduce != nil // Offers introductions: see answer.
-	if !stream {
-		g.superseded = l.peer(h.From).incoming.replace(conn) // Now, so that the last hello counts.
-	}
+	a.Unknown = true // Offers introductions: see answer.
+	number := l.peer(h.From).incoming.hellos.Add(1)
 	if err := writeGreeting(conn, l.greetings, a); err != nil {
 		return g, err
 	}
-	if g.Lot, err = l.attend(conn, h.From); err != nil {
+	came, err := l.attend(conn, h.From)
+	if err != nil {
 		return g, err
 	}
+	g.Lot, g.abilities = came.Lot, came.abilities
 	if !stream {
+		if g.superseded = l.peer(h.From).incoming.replace(conn, number); g.superseded == nil {
+			return g, errSuperseded
+		}
 		l.peer(h.From).outgoing.hear(h.Incarnation)
 	}
 	return g, conn.SetDeadline(time.Time{})
+}
+
+// awaitHello reads a hello, and answers anything else. The error is that of welcome.
+func (l *Links) awaitHello(conn net.Conn) (h hello, stream bool, err error) {
+	_, secure := conn.(SecureConn)
+	h, stream, err = readHello(conn, l.greetings, secure)
+	if _, refused := errors.AsType[*refusal](err); err == nil || refused {
+		return h, stream, err
+	}
+	if errors.Is(err, errTLS) && !secure {
+		return h, false, l.turnDown(conn, mixed("the process that has dialled", l.config.Self))
+	}
+	// A dialer with another version of greetings finds this process's version in the answer's header.
+	_ = l.turnDown(conn, "the greeting was not understood")
+	return h, false, err
+}
+
+// turnDown answers a hello with a reason and nothing else. If that is lost, the dialer sees the end.
+func (l *Links) turnDown(conn net.Conn, reason string) error {
+	_ = writeGreeting(conn, l.greetings, answer{Refusal: reason})
+	return &refusal{reason}
 }
 
 // refusal is why this process has refused one that has greeted it.
@@ -181,13 +221,14 @@ func (e *refusal) Error() string { return e.reason }
 
 // unwelcome counts and logs an accepted connection whose greeting failed.
 func (l *Links) unwelcome(conn net.Conn, from process.ID, err error) {
-	entry := l.config.Log.WithFields(logrus.Fields{
-		"from": from.String(), "address": conn.RemoteAddr().String(),
-	})
+	entry := l.config.Log.WithField("address", conn.RemoteAddr().String())
+	if from != 0 {
+		entry = entry.WithField("from", from.String())
+	}
 	var own *refusal
 	var other *RefusedError
 	switch {
-	case l.ctx.Err() != nil:
+	case l.ctx.Err() != nil, errors.Is(err, errSuperseded):
 	case errors.As(err, &own):
 		l.refused.Add(1)
 		l.refusal.Store(&own.reason)
@@ -203,6 +244,7 @@ func (l *Links) unwelcome(conn net.Conn, from process.ID, err error) {
 func (l *Links) read(conn net.Conn, from process.ID) error {
 	counters := &l.peer(from).outgoing.counters
 	r := newFrameReader(conn, l.config.Codec, l.config.Limits.MaxFrame)
+	r.unknown = &counters.unknown
 	for {
 		batch, size, err := r.next()
 		if err != nil {

@@ -42,58 +42,85 @@ type Start struct {
 	Lot string `json:"lot,omitempty"`
 }
 
-// write writes the introduction in one call.
-func (i Introduction) write(w io.Writer) error {
-	i.Refusal = i.Refusal[:min(len(i.Refusal), maxRefusal)]
-	body, err := json.Marshal(i)
+// card is an Introduction as it travels, with what the links tell by themselves.
+type card struct {
+	Introduction
+	abilities
+	// Bare says that the sender has no Config.Introduce, and is not to be judged.
+	Bare bool `json:"bare,omitempty"`
+}
+
+// write writes the card in one call.
+func (c card) write(w io.Writer) error {
+	c.Refusal = c.Refusal[:min(len(c.Refusal), maxRefusal)]
+	body, err := json.Marshal(c)
 	if err != nil {
 		return err
 	}
 	return writeVersion(w, introductionVersion, body)
 }
 
-// readReply reads the dialer's reply to an answer or an Introduction. That is an agreement or, if may is
-// true, perhaps an Introduction.
-func readReply(r io.Reader, c *wire.Codec, may bool) (i Introduction, introduced bool, err error) {
-	versions := []byte{version}
-	if may {
-		versions = append(versions, introductionVersion)
-	}
-	came, body, err := readVersion(r, versions...)
+// refuse tells the other side why it is refused. If that is lost, it sees the end of the connection.
+func refuse(w io.Writer, reason error) {
+	_ = card{Introduction: Introduction{Refusal: reason.Error()}}.write(w)
+}
+
+// readReply reads the dialer's reply to an answer or a card: an agreement, or a card.
+func readReply(r io.Reader, codec *wire.Codec) (c card, introduced bool, err error) {
+	came, body, err := readVersion(r, version, introductionVersion)
 	if err != nil {
-		return i, false, err
+		return c, false, err
 	}
 	if came == version {
-		_, err := decodeGreeting[agreement](body, c)
-		return i, false, err
+		_, err := decodeGreeting[agreement](body, codec)
+		return c, false, err
 	}
-	i, err = decodeIntroduction(body)
-	return i, true, err
+	c, err = decodeCard(body)
+	return c, true, err
 }
 
-func decodeIntroduction(body []byte) (Introduction, error) {
-	var i Introduction
-	if err := json.Unmarshal(body, &i); err != nil {
-		return i, &GreetingError{Came: err.Error(), Expected: "an introduction as JSON", Err: err}
+func decodeCard(body []byte) (card, error) {
+	var c card
+	if err := json.Unmarshal(body, &c); err != nil {
+		return c, &GreetingError{Came: err.Error(), Expected: "an introduction as JSON", Err: err}
 	}
-	return i, nil
+	return c, nil
 }
 
-// attend is the acceptor's side after its answer: introductions, if the dialer's build has them, and an
-// agreement. It returns the dialer's lot. The error is that of welcome.
-func (l *Links) attend(conn net.Conn, from process.ID) (lot string, err error) {
-	came, introduced, err := readReply(conn, l.greetings, l.config.Introduce != nil)
+// card returns what a peer is told about this process.
+func (l *Links) card(to process.ID) card {
+	if l.config.Introduce == nil {
+		return card{abilities: l.abilities, Bare: true}
+	}
+	return card{Introduction: l.config.Introduce(to), abilities: l.abilities}
+}
+
+// judgeCard returns why the sender of a card must be refused, or nil.
+func (l *Links) judgeCard(from process.ID, c card) error {
+	if err := l.compare(from, c.abilities); err != nil {
+		return err
+	}
+	if c.Bare || l.config.Judge == nil {
+		return nil
+	}
+	return l.config.Judge(from, c.Introduction)
+}
+
+// attend is the acceptor's side after its answer: cards, if the dialer's build has them, and an agreement. It
+// returns the dialer's card. The error is that of welcome.
+func (l *Links) attend(conn net.Conn, from process.ID) (card, error) {
+	came, introduced, err := readReply(conn, l.greetings)
 	if err == nil && introduced {
-		if err := l.config.Judge(from, came); err != nil {
-			_ = Introduction{Refusal: err.Error()}.write(conn) // If it is lost, the dialer sees the end.
-			return "", &refusal{err.Error()}
+		if err := l.judgeCard(from, came); err != nil {
+			refuse(conn, err)
+			return came, &refusal{err.Error()}
 		}
-		if err := l.config.Introduce(from).write(conn); err != nil {
-			return "", err
+		if err := l.card(from).write(conn); err != nil {
+			return came, err
 		}
-		var last Introduction
-		if last, introduced, err = readReply(conn, l.greetings, true); introduced && err == nil {
-			return "", &RefusedError{Peer: from, Address: conn.RemoteAddr().String(), Reason: last.Refusal}
+		var last card
+		if last, introduced, err = readReply(conn, l.greetings); introduced && err == nil {
+			return came, &RefusedError{Peer: from, Address: conn.RemoteAddr().String(), Reason: last.Refusal}
 		}
 	}
 	if errors.Is(err, io.EOF) {
@@ -101,43 +128,45 @@ func (l *Links) attend(conn net.Conn, from process.ID) (lot string, err error) {
 			Peer: from, Address: conn.RemoteAddr().String(), Reason: "it has closed the connection",
 		}
 	}
-	return came.Lot, err
+	return came, err
 }
 
 // introduce is the dialer's side between the acceptor's answer and the agreement. It returns the acceptor's
-// lot.
-func (p *outgoing) introduce(conn net.Conn) (lot string, err error) {
-	if err := p.links.config.Introduce(p.id).write(conn); err != nil {
-		return "", err
+// card.
+func (p *outgoing) introduce(conn net.Conn) (came card, err error) {
+	if err := p.links.card(p.id).write(conn); err != nil {
+		return came, err
 	}
 	_, body, err := readVersion(conn, introductionVersion)
 	if err != nil {
-		return "", err
+		return came, err
 	}
-	came, err := decodeIntroduction(body)
-	if err != nil {
-		return "", err
+	if came, err = decodeCard(body); err != nil {
+		return came, err
 	}
 	if came.Refusal != "" {
-		return "", &RefusedError{Peer: p.id, Address: p.at(), Reason: came.Refusal}
+		return came, &RefusedError{Peer: p.id, Address: p.at(), Reason: came.Refusal}
 	}
-	if err := p.links.config.Judge(p.id, came); err != nil {
-		_ = Introduction{Refusal: err.Error()}.write(conn) // If it is lost, the acceptor sees the end.
-		return "", err
+	if err = p.links.judgeCard(p.id, came); err != nil {
+		refuse(conn, err)
 	}
-	return came.Lot, nil
+	return came, err
 }
 
 // meet tells the process that it and a peer have agreed to talk.
 func (l *Links) meet(p process.ID, who acquaintance) error {
-	if l.config.Met == nil {
-		return nil
+	if l.config.Met != nil {
+		if err := l.config.Met(p, who.directory, who.Start); err != nil {
+			return err
+		}
 	}
-	return l.config.Met(p, who.directory, who.Start)
+	l.peer(p).remember(&who)
+	return nil
 }
 
 // acquaintance is a peer as its greeting describes it.
 type acquaintance struct {
 	Start
+	abilities
 	directory string
 }

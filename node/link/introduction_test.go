@@ -57,8 +57,8 @@ func TestLK4Introduction(t *testing.T) {
 	}
 }
 
-// A process with introductions talks to one without, whichever of them dials.
-func TestEarlierBuildsAreNotIntroduced(t *testing.T) {
+// A process with Introduce talks to one without, whichever of them dials.
+func TestAProcessWithoutIntroduceIsNotJudged(t *testing.T) {
 	for _, earlier := range []process.ID{1, 2} {
 		met := make(chan Start, 1<<10)
 		r := newRelays(t, 2)
@@ -85,13 +85,13 @@ func TestLK4Unmet(t *testing.T) {
 // The reason that is sent to a peer has a limited length.
 func TestLongRefusal(t *testing.T) {
 	var b strings.Builder
-	require.NoError(t, Introduction{Refusal: strings.Repeat("\x00", 1<<20)}.write(&b))
+	refuse(&b, errors.New(strings.Repeat("\x00", 1<<20)))
 	_, body, err := readVersion(strings.NewReader(b.String()), introductionVersion)
 	require.NoError(t, err)
-	i, err := decodeIntroduction(body)
+	i, err := decodeCard(body)
 	require.NoError(t, err)
 	require.Len(t, i.Refusal, maxRefusal)
-	_, err = decodeIntroduction([]byte("{"))
+	_, err = decodeCard([]byte("{"))
 	var bad *GreetingError
 	require.ErrorAs(t, err, &bad)
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"net"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -19,6 +20,7 @@ import (
 // methods are safe for concurrent use.
 type Links struct {
 	config    Config
+	abilities abilities
 	greetings *wire.Codec
 	listener  net.Listener
 
@@ -74,6 +76,7 @@ func Listen(config Config) (*Links, error) {
 	}
 	l := &Links{
 		config:    config,
+		abilities: abilities{config.Version, slices.Clone(config.Features), config.Codec.Added()},
 		greetings: codec,
 		listener:  listener,
 		greeting:  make(chan struct{}, config.Limits.Greetings),
@@ -84,7 +87,7 @@ func Listen(config Config) (*Links, error) {
 	peers := make(map[process.ID]*peer, len(config.Peers))
 	for id, address := range config.Peers {
 		if id != config.Self {
-			peers[id] = &peer{newOutgoing(l, id, address), newIncoming()}
+			peers[id] = newPeer(l, id, address)
 		}
 	}
 	l.peers.Store(&peers)
@@ -99,6 +102,11 @@ func Listen(config Config) (*Links, error) {
 type peer struct {
 	outgoing *outgoing
 	incoming *incoming
+	last     atomic.Pointer[acquaintance] // The peer at its last greeting, nil before the first.
+}
+
+func newPeer(l *Links, id process.ID, address string) *peer {
+	return &peer{outgoing: newOutgoing(l, id, address), incoming: newIncoming()}
 }
 
 // peer returns nil if the process is not a peer.
@@ -121,7 +129,7 @@ func (l *Links) Add(id process.ID, address string) {
 		return
 	}
 	peers := maps.Clone(*l.peers.Load())
-	added := &peer{newOutgoing(l, id, address), newIncoming()}
+	added := newPeer(l, id, address)
 	peers[id] = added
 	l.peers.Store(&peers)
 	l.goroutines.Go(added.outgoing.run)
@@ -146,8 +154,8 @@ func (l *Links) Addr() net.Addr { return l.listener.Addr() }
 
 // Send queues p for a peer until the next Flush, or writes it at once if 128 KiB are queued. The packet may
 // be lost: see LK3. Send never blocks. It copies p, except for values of 2 KiB and more, which must not
-// change any more. It panics if p can never be sent: its receiver
-// is no peer, the codec does not know its type, or it is larger than Limits.MaxFrame.
+// change any more. It panics if p can never be sent: its receiver is no peer, the codec does not know its
+// type, or it is larger than Limits.MaxFrame.
 func (l *Links) Send(to process.ID, p retransmit.Packet) {
 	peer := l.send(to, p)
 	if !peer.unflushed {

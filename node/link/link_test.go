@@ -1,7 +1,6 @@
 package link
 
 import (
-	"context"
 	"net"
 	"testing"
 	"time"
@@ -12,33 +11,14 @@ import (
 	"paxon/retransmit"
 )
 
-// pair starts p1 and p2 and waits until both are connected. p2 dials only afterwards. Its greeting could make
-// p1 cancel a slow dial, whose late hello would then replace the connection and lose packets.
+// pair starts p1 and p2 and waits until both are connected.
 func pair(t testing.TB, change1, change2 func(c *Config)) (r *relays, p1, p2 *host) {
 	t.Helper()
 	r = newRelays(t, 2)
-	p1 = start(t, r, 1, change1)
-	connected := make(chan struct{})
-	defer close(connected)
-	p2 = start(t, r, 2, func(c *Config) {
-		if c.Network = (dialsLater{open: connected}); change2 != nil {
-			change2(c)
-		}
-	})
+	p1, p2 = start(t, r, 1, change1), start(t, r, 2, change2)
 	p1.awaitConnected(t, 2)
 	p2.awaitConnected(t, 1)
 	return r, p1, p2
-}
-
-// dialsLater is TCP whose dials wait for a channel.
-type dialsLater struct {
-	TCP
-	open <-chan struct{}
-}
-
-func (n dialsLater) Dial(ctx context.Context, address string) (net.Conn, error) {
-	<-n.open
-	return n.TCP.Dial(ctx, address)
 }
 
 func TestPacketsGoBothWaysInOrder(t *testing.T) {
@@ -178,9 +158,8 @@ func TestBackPressure(t *testing.T) {
 		p1.Flush()
 		sent++
 	}
-	for len(first) == 0 { // A newer connection may take the place of the first one, which then loses packets.
-		send()
-	}
+	send()
+	await(t, first, anything)
 	dropped := func() uint64 { return p1.Stats().Peers[2].Dropped }
 	for before := dropped(); dropped() == before; {
 		send()

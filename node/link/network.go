@@ -9,6 +9,8 @@ import (
 // Network makes connections. Processes use TCP. Tests give the links one of their own, which needs no ports
 // and can cut connections. A connection must support deadlines, and must lose nothing while both ends are
 // open.
+//
+// Package secure has a Network with TLS: see SecureConn.
 type Network interface {
 	// Listen accepts connections at an address.
 	Listen(address string) (net.Listener, error)
@@ -32,7 +34,7 @@ func (TCP) Dial(ctx context.Context, address string) (net.Conn, error) {
 // tune sets the options of a TCP connection, so that a dead peer is noticed. Other connections stay as they
 // are.
 func (l *Links) tune(c net.Conn) error {
-	tcp, ok := c.(*net.TCPConn)
+	tcp, ok := below(c).(*net.TCPConn)
 	if !ok {
 		return nil
 	}

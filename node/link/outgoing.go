@@ -13,6 +13,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/process"
+	"paxon/wire"
 )
 
 var (
@@ -72,6 +73,9 @@ type outgoing struct {
 	conn        net.Conn
 	raw         syscall.RawConn     // The socket of conn, nil if it has none.
 	incarnation process.Incarnation // The peer's on conn.
+	lacks       []wire.Tag          // The added types that the peer on conn does not know.
+	secure      SecureConn          // Conn, if it has TLS.
+	sealed      bool                // Unwritten is encrypted already.
 	// queued has the frames that wait to be written, and writing those that are being written: iovecs are
 	// their bytes, of which unwritten are left.
 	queued, writing   queue
@@ -175,7 +179,8 @@ func (p *outgoing) run() {
 func (p *outgoing) report(err error, reported *string) {
 	entry := p.links.config.Log.WithFields(logrus.Fields{"peer": p.id.String(), "address": p.at()})
 	reason := err.Error()
-	if op, ok := errors.AsType[*net.OpError](err); ok {
+	_, explained := errors.AsType[*HandshakeError](err)
+	if op, ok := errors.AsType[*net.OpError](err); ok && !explained {
 		reason = op.Err.Error() // The rest has a port that differs each time.
 	}
 	p.mu.Lock()
@@ -239,7 +244,7 @@ func (p *outgoing) dialAndServe(ctx context.Context) (greeted bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	return true, p.serve(conn, who.Incarnation, p.links.dials(p.id))
+	return true, p.serve(conn, who, p.links.dials(p.id))
 }
 
 // reach makes a connection to the peer's address.
@@ -273,6 +278,9 @@ func (p *outgoing) hail(conn net.Conn, version byte) (who acquaintance, err erro
 	if err := conn.SetDeadline(time.Now().Add(config.GreetTimeout)); err != nil {
 		return who, err
 	}
+	if err := p.dialTLS(conn); err != nil {
+		return who, err
+	}
 	err = writeAs(conn, p.links.greetings, version, hello{
 		Cluster:     config.Cluster,
 		Variant:     config.Variant,
@@ -299,13 +307,11 @@ func (p *outgoing) hail(conn net.Conn, version byte) (who acquaintance, err erro
 	if err := p.links.recognize(p.id, a.Directory); err != nil {
 		return who, err
 	}
-	who = acquaintance{Start{Incarnation: a.Incarnation}, a.Directory}
-	if a.Unknown && config.Introduce != nil { // Builds without introductions leave Unknown false.
-		if who.Lot, err = p.introduce(conn); err != nil {
-			return who, err
-		}
+	var came card
+	if a.Unknown { // Builds without introductions leave it false.
+		came, err = p.introduce(conn)
 	}
-	return who, nil
+	return acquaintance{Start{a.Incarnation, came.Lot}, came.abilities, a.Directory}, err
 }
 
 // agree ends the dialer's side of a greeting.
@@ -318,9 +324,9 @@ func (l *Links) agree(conn net.Conn) error {
 
 // serve keeps a connection that either side has dialled until it ends, and logs why. Only one of the pair's
 // two connections carries packets.
-func (p *outgoing) serve(conn net.Conn, incarnation process.Incarnation, packets bool) (err error) {
+func (p *outgoing) serve(conn net.Conn, who acquaintance, packets bool) (err error) {
 	if packets {
-		err = p.exchange(conn, incarnation)
+		err = p.exchange(conn, who)
 	} else {
 		err = untilEnd(conn)
 	}

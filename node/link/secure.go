@@ -1,6 +1,10 @@
 package link
 
 import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
 	"net"
 
 	"paxon/process"
@@ -44,3 +48,78 @@ func (e *HandshakeError) Error() string { return "link: " + e.Reason }
 
 // Unwrap returns the error of TLS.
 func (e *HandshakeError) Unwrap() error { return e.Err }
+
+// errTLS is below a GreetingError if the handshake of TLS came in place of a greeting.
+var errTLS = errors.New("link: the other side uses TLS")
+
+// skipTLS returns errTLS if the bytes read so far begin a handshake of TLS. It then reads the rest of that
+// record. Closing a connection with unread bytes would reset it, and the answer could be lost.
+func skipTLS(r io.Reader, read []byte) error {
+	const handshake, major, header = 0x16, 3, 5
+	if read[0] != handshake || read[1] != major {
+		return nil
+	}
+	size := header + int(binary.BigEndian.Uint16(read[header-2:]))
+	_, _ = io.CopyN(io.Discard, r, int64(size-len(read))) // The answer is worth trying anyway.
+	return errTLS
+}
+
+// mixed is the reason why a process with TLS and one without refuse each other.
+func mixed(with, without any) string {
+	return fmt.Sprintf("%v uses TLS, %v does not: configure tls for all processes, or for none", with, without)
+}
+
+// below returns the connection below TLS, or conn if it has no TLS.
+func below(conn net.Conn) net.Conn {
+	if secure, ok := conn.(SecureConn); ok {
+		return secure.NetConn()
+	}
+	return conn
+}
+
+// certifies is SecureConn.Certifies. Without TLS, the other side is taken at its word.
+func certifies(conn net.Conn, p process.ID) error {
+	if secure, ok := conn.(SecureConn); ok {
+		return secure.Certifies(p)
+	}
+	return nil
+}
+
+// acceptTLS is the acceptor's handshake, if the connection has TLS. The error is that of welcome.
+func (l *Links) acceptTLS(conn net.Conn) error {
+	secure, ok := conn.(SecureConn)
+	if !ok {
+		return nil
+	}
+	err := secure.Handshake()
+	if rejected, ok := errors.AsType[*HandshakeError](err); ok {
+		return &refusal{rejected.Reason}
+	}
+	if plain, ok := errors.AsType[*PlainError](err); ok && plain.Conn != nil {
+		h, _, err := readHello(plain.Conn, l.greetings, false)
+		if err != nil {
+			return err
+		}
+		return l.turnDown(plain.Conn, mixed(l.config.Self, h.From))
+	}
+	return err
+}
+
+// dialTLS is the dialer's handshake, if the connection has TLS. Only the peer itself gets a hello.
+func (p *outgoing) dialTLS(conn net.Conn) error {
+	secure, ok := conn.(SecureConn)
+	if !ok {
+		return nil
+	}
+	err := secure.Handshake()
+	if _, plain := errors.AsType[*PlainError](err); plain {
+		return &RefusedError{Peer: p.id, Address: p.at(), Reason: mixed(p.links.config.Self, p.id)}
+	}
+	if err != nil {
+		return err
+	}
+	if err = secure.Certifies(p.id); err != nil {
+		refuse(conn, err)
+	}
+	return err
+}

@@ -12,7 +12,8 @@ type Stats struct {
 	// Strangers counts the accepted connections that were closed without a valid greeting. It may have come
 	// too late or not at all, or there were too many such connections.
 	Strangers uint64
-	// Refused counts the greetings of processes that this one has refused.
+	// Refused counts the greetings of processes that this one has refused. It includes the accepted
+	// connections on which either side has rejected the other one's certificate.
 	Refused uint64
 	// Refusal is the reason for the last of these, empty if there was none.
 	Refusal string
@@ -25,6 +26,9 @@ type PeerStats struct {
 	// Problem is why the last attempt to connect failed, or its connection ended. It is empty while
 	// connected, and before the first attempt has ended.
 	Problem string
+	// Version is the peer's Config.Version at its last greeting. It is empty before the first one, and for
+	// builds that tell none.
+	Version string
 	// Connects counts the connections that carried packets: the first one and the reconnects.
 	Connects uint64
 	// PacketsSent and BytesSent were written to a connection.
@@ -33,6 +37,9 @@ type PeerStats struct {
 	PacketsReceived, BytesReceived uint64
 	// Dropped counts the packets that were not written, or not completely before the connection broke.
 	Dropped uint64
+	// Unknown counts the packets that were dropped because their receiver's build lacks their type of
+	// message. These are not in Dropped.
+	Unknown uint64
 	// Broken counts the connections with this peer that were closed because of invalid data.
 	Broken uint64
 }
@@ -41,7 +48,7 @@ type counters struct {
 	connects                       atomic.Uint64
 	packetsSent, bytesSent         atomic.Uint64
 	packetsReceived, bytesReceived atomic.Uint64
-	dropped, broken                atomic.Uint64
+	dropped, unknown, broken       atomic.Uint64
 }
 
 // Stats returns the present state. It is safe for concurrent use.
@@ -57,15 +64,21 @@ func (l *Links) Stats() Stats {
 	for id, known := range *l.peers.Load() {
 		p := known.outgoing
 		connected, problem := p.state()
+		version := ""
+		if last := known.last.Load(); last != nil {
+			version = last.Version
+		}
 		s.Peers[id] = PeerStats{
 			Connected:       connected,
 			Problem:         problem,
+			Version:         version,
 			Connects:        p.counters.connects.Load(),
 			PacketsSent:     p.counters.packetsSent.Load(),
 			BytesSent:       p.counters.bytesSent.Load(),
 			PacketsReceived: p.counters.packetsReceived.Load(),
 			BytesReceived:   p.counters.bytesReceived.Load(),
 			Dropped:         p.counters.dropped.Load(),
+			Unknown:         p.counters.unknown.Load(),
 			Broken:          p.counters.broken.Load(),
 		}
 	}

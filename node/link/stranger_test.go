@@ -141,7 +141,7 @@ func helloAs(t *testing.T, from process.ID, h *host, incarnation process.Incarna
 	}))
 	a, err := readGreeting[answer](conn, h.greetings)
 	require.NoError(t, err)
-	require.Equal(t, answer{Incarnation: 1}, a)
+	require.Equal(t, answer{Incarnation: 1, Unknown: true}, a)
 	return conn
 }
 
@@ -249,9 +249,22 @@ func TestALateAgreementIsNoNewerConnection(t *testing.T) {
 	older := helloAs(t, 1, p2, 1)
 	newer := greetAs(t, 1, p2, 2)
 	p2.awaitConnected(t, 1)
-	_ = writeGreeting(older, p2.greetings, agreement{}) // It is closed.
+	require.NoError(t, writeGreeting(older, p2.greetings, agreement{}))
 	awaitEnd(t, older)
 	_, err := newer.Write(frames(t, p2.config.Codec, packet(1, 10)))
+	require.NoError(t, err)
+	require.Equal(t, received{1, packet(1, 10)}, await(t, p2.received, anything))
+	require.EqualValues(t, 1, p2.Stats().Peers[1].Connects)
+}
+
+// p1 has cancelled an attempt, whose hello arrives when the next one has become the connection.
+func TestALateHelloLeavesTheConnectionAlone(t *testing.T) {
+	p2 := start(t, newRelays(t, 2), 2, nil)
+	conn := greetAs(t, 1, p2, 1)
+	p2.awaitConnected(t, 1)
+	closeConn(helloAs(t, 1, p2, 1))
+	p2.awaitLog(t, "ended the greeting")
+	_, err := conn.Write(frames(t, p2.config.Codec, packet(1, 10)))
 	require.NoError(t, err)
 	require.Equal(t, received{1, packet(1, 10)}, await(t, p2.received, anything))
 	require.EqualValues(t, 1, p2.Stats().Peers[1].Connects)

@@ -2,12 +2,12 @@ package link
 
 import (
 	"net"
+	"slices"
 	"syscall"
 	"time"
 
 	"github.com/sirupsen/logrus"
 
-	"paxon/process"
 	"paxon/retransmit"
 )
 
@@ -19,6 +19,13 @@ const writeAtOnce = 1 << 20
 // loop makes the next ones.
 const flushBytes = 128 << 10
 
+// sealInline is the most bytes that the event loop encrypts for one write, which takes some 20 µs. The writer
+// goroutine encrypts more, sealAtOnce at a time.
+const (
+	sealInline = 64 << 10
+	sealAtOnce = 256 << 10
+)
+
 // send queues a packet, or drops it. The error says that the packet can never be sent.
 func (p *outgoing) send(packet retransmit.Packet) error {
 	limits := p.links.config.Limits
@@ -27,6 +34,12 @@ func (p *outgoing) send(packet retransmit.Packet) error {
 	if p.write == disconnected {
 		p.counters.dropped.Add(1)
 		return nil
+	}
+	if len(p.lacks) > 0 {
+		if tag, _ := p.links.config.Codec.Tag(packet.Body); slices.Contains(p.lacks, tag) {
+			p.counters.unknown.Add(1)
+			return nil
+		}
 	}
 	full, err := p.queued.add(p.links.config.Codec, packet, limits.MaxFrame,
 		limits.OutBytes-p.queued.size-p.writing.size)
@@ -51,7 +64,7 @@ func (p *outgoing) writeQueued() {
 	if p.write != inline || !p.beginWrite() {
 		return
 	}
-	if p.raw != nil { // The writer goroutine meets any error again, and reports it.
+	if p.raw != nil && (p.secure == nil || p.seal()) { // The writer goroutine meets any error again.
 		if err := p.raw.Write(p.writeSome); err == nil && len(p.unwritten) == 0 {
 			p.endWrite()
 			return
@@ -61,6 +74,21 @@ func (p *outgoing) writeQueued() {
 	signal(p.wake)
 }
 
+// seal replaces the frames that are being written by their ciphertext, unless they are too many bytes.
+func (p *outgoing) seal() bool {
+	if p.writing.size > sealInline {
+		return false
+	}
+	sealed, err := p.secure.Seal(p.unwritten)
+	if err != nil {
+		return false
+	}
+	clear(p.iovecs)
+	p.iovecs = append(p.iovecs[:0], sealed)
+	p.unwritten, p.sealed = p.iovecs, true
+	return true
+}
+
 // beginWrite makes the queued frames those that are being written. It returns false if there are none.
 func (p *outgoing) beginWrite() bool {
 	if p.queued.packets == 0 {
@@ -68,7 +96,7 @@ func (p *outgoing) beginWrite() bool {
 	}
 	p.queued, p.writing = p.writing, p.queued
 	p.iovecs = p.writing.iovecs(p.iovecs[:0])
-	p.unwritten = p.iovecs
+	p.unwritten, p.sealed = p.iovecs, false
 	return true
 }
 
@@ -80,16 +108,18 @@ func (p *outgoing) endWrite() {
 }
 
 // exchange sends and receives packets on a connection until it breaks or the links close.
-func (p *outgoing) exchange(conn net.Conn, incarnation process.Incarnation) error {
+func (p *outgoing) exchange(conn net.Conn, who acquaintance) error {
+	secure, _ := conn.(SecureConn)
 	var raw syscall.RawConn
-	if c, ok := conn.(syscall.Conn); ok {
+	if c, ok := below(conn).(syscall.Conn); ok {
 		var err error
 		if raw, err = c.SyscallConn(); err != nil {
 			return err
 		}
 	}
 	p.mu.Lock()
-	p.write, p.conn, p.raw, p.incarnation = inline, conn, raw, incarnation
+	p.write, p.conn, p.raw, p.incarnation = inline, conn, raw, who.Incarnation
+	p.secure, p.lacks = secure, p.links.lacking(who.abilities)
 	p.mu.Unlock()
 	gone := make(chan struct{})
 	p.links.goroutines.Go(func() {
@@ -98,7 +128,8 @@ func (p *outgoing) exchange(conn net.Conn, incarnation process.Incarnation) erro
 	})
 	p.counters.connects.Add(1)
 	p.links.config.Log.WithFields(logrus.Fields{
-		"peer": p.id.String(), "address": p.at(), "incarnation": uint64(incarnation),
+		"peer": p.id.String(), "address": p.at(), "incarnation": uint64(who.Incarnation),
+		"version": who.Version, "tls": secure != nil,
 	}).Info("connected")
 	p.links.config.Connected(p.id)
 
@@ -108,7 +139,7 @@ func (p *outgoing) exchange(conn net.Conn, incarnation process.Incarnation) erro
 	<-gone
 	p.mu.Lock()
 	p.counters.dropped.Add(uint64(p.queued.packets + p.writing.packets))
-	p.write, p.conn, p.raw = disconnected, nil, nil
+	p.write, p.conn, p.raw, p.secure = disconnected, nil, nil, nil
 	p.queued, p.writing, p.unwritten = queue{}, queue{}, nil
 	p.mu.Unlock()
 	return err
@@ -156,20 +187,32 @@ func (p *outgoing) wrote() [][]byte {
 	return nil
 }
 
-// writeAll writes all bytes, at most writeAtOnce in a call.
+// writeAll writes all bytes, at most writeAtOnce in a call. It reads secure and sealed without the lock,
+// because no other goroutine changes them while the write is handed over.
 func (p *outgoing) writeAll(conn net.Conn, iovecs [][]byte) error {
+	most, seals := writeAtOnce, p.secure != nil && !p.sealed
+	if seals {
+		most = sealAtOnce
+	}
 	for len(iovecs) > 0 {
 		var together net.Buffers
-		for size := 0; size < writeAtOnce && len(iovecs) > 0; {
-			piece := iovecs[0][:min(len(iovecs[0]), writeAtOnce-size)]
+		for size := 0; size < most && len(iovecs) > 0; {
+			piece := iovecs[0][:min(len(iovecs[0]), most-size)]
 			together = append(together, piece)
 			size += len(piece)
 			iovecs = after(iovecs, len(piece))
 		}
+		if seals {
+			sealed, err := p.secure.Seal(together)
+			if err != nil {
+				return err
+			}
+			together = append(together[:0], sealed)
+		}
 		if err := conn.SetWriteDeadline(time.Now().Add(p.links.config.WriteTimeout)); err != nil {
 			return err
 		}
-		if _, err := together.WriteTo(conn); err != nil {
+		if _, err := together.WriteTo(below(conn)); err != nil {
 			return err
 		}
 	}

@@ -1,12 +1,14 @@
 package secure
 
 import (
+	"bufio"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"sync"
 
 	"paxon/node/link"
@@ -20,13 +22,15 @@ const (
 	handshakeRecord = 0x16
 	// recordBytes is the most plaintext in a record of TLS.
 	recordBytes = 16 << 10
+	// readBytes is the most that one system call reads.
+	readBytes = 64 << 10
 )
 
 var errNoHandshake = errors.New("secure: a connection is used without a handshake: " +
 	"give the result of secure.Network to the links, not a wrapper of it")
 
 // conn implements link.SecureConn. Close and the deadlines are those of the connection below. So Close sends
-// no alert, for which it could block.
+// no alert, for which it could block. One goroutine may read while another one writes.
 type conn struct {
 	net.Conn
 	network *network
@@ -40,15 +44,15 @@ type conn struct {
 
 // Handshake implements link.SecureConn.
 func (c *conn) Handshake() error {
-	c.below.Conn = c.Conn
+	c.below.Conn, c.below.in = c.Conn, bufio.NewReaderSize(c.Conn, readBytes)
 	side, usage := tls.Client, x509.ExtKeyUsageServerAuth
 	if !c.dialled {
 		side, usage = tls.Server, x509.ExtKeyUsageClientAuth
-		c.below.peeked = make([]byte, 1)
-		if _, err := io.ReadFull(c.Conn, c.below.peeked); err != nil {
+		first, err := c.below.in.Peek(1)
+		if err != nil {
 			return err
 		}
-		if c.below.peeked[0] != handshakeRecord {
+		if first[0] != handshakeRecord {
 			return &link.PlainError{Conn: &c.below}
 		}
 	}
@@ -118,12 +122,19 @@ func (c *conn) Certifies(p process.ID) error {
 		c.network.self, named(other), ProcessName(c.network.cluster, p))
 }
 
-// Read implements net.Conn.
+// Read implements net.Conn. TLS returns one record at a time. Read goes on with those that have arrived, so
+// that the links pass their packets on together.
 func (c *conn) Read(p []byte) (int, error) {
 	if c.tls == nil {
 		return 0, errNoHandshake
 	}
-	return c.tls.Read(p)
+	n, err := c.tls.Read(p)
+	c.below.polling = true
+	for more := n; more > 0 && n < len(p) && err == nil; n += more {
+		more, _ = c.tls.Read(p[n:]) // TLS repeats all errors but timeouts in the next call.
+	}
+	c.below.polling = false
+	return n, err
 }
 
 // Write implements net.Conn.
@@ -167,7 +178,8 @@ func (c *conn) Seal(pieces [][]byte) ([]byte, error) {
 // spool is the connection below TLS. After hold, it keeps what TLS writes, so that TLS never blocks on it.
 type spool struct {
 	net.Conn
-	peeked []byte // Read from Conn, and not yet from the spool.
+	in      *bufio.Reader // Reads Conn.
+	polling bool          // Read must not wait for Conn.
 
 	mu          sync.Mutex // The reader of TLS may write an alert.
 	holding     bool
@@ -176,12 +188,10 @@ type spool struct {
 
 // Read implements net.Conn.
 func (s *spool) Read(p []byte) (int, error) {
-	if len(s.peeked) == 0 {
-		return s.Conn.Read(p)
+	if s.polling && s.in.Buffered() == 0 {
+		return 0, os.ErrDeadlineExceeded
 	}
-	n := copy(p, s.peeked)
-	s.peeked = s.peeked[n:]
-	return n, nil
+	return s.in.Read(p)
 }
 
 // Write implements net.Conn.

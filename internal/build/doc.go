@@ -1,0 +1,5 @@
+// Package build tells which version of Paxon a program has.
+//
+//	Implements   Version, Short
+//	Used by      paxon --version, and the greeting of the links
+package build

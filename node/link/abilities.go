@@ -1,0 +1,64 @@
+package link
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"paxon/process"
+	"paxon/wire"
+)
+
+// abilities are what a build knows. Builds from before these fields leave them empty.
+type abilities struct {
+	Version  string   `json:"version,omitempty"`
+	Features []string `json:"features,omitempty"`
+	// Added is wire.Codec.Added.
+	Added map[wire.Tag]string `json:"added,omitempty"`
+}
+
+// Knows says whether p had a feature in its Config.Features at its last greeting with this process. Met says
+// whether there was such a greeting since Listen. The process itself counts as met.
+func (l *Links) Knows(p process.ID, feature string) (knows, met bool) {
+	if p == l.config.Self {
+		return slices.Contains(l.abilities.Features, feature), true
+	}
+	known := l.peer(p)
+	if known == nil {
+		return false, false
+	}
+	last := known.last.Load()
+	return last != nil && slices.Contains(last.Features, feature), last != nil
+}
+
+// remember notes a greeting, unless one with a later incarnation has overtaken it.
+func (p *peer) remember(who *acquaintance) {
+	for {
+		last := p.last.Load()
+		if last != nil && last.Incarnation > who.Incarnation || p.last.CompareAndSwap(last, who) {
+			return
+		}
+	}
+}
+
+// compare returns an error if a tag means different things to this process and a peer.
+func (l *Links) compare(p process.ID, other abilities) error {
+	for _, tag := range slices.Sorted(maps.Keys(l.abilities.Added)) {
+		if theirs, both := other.Added[tag]; both && theirs != l.abilities.Added[tag] {
+			return fmt.Errorf("%v (%s) and %v (%s) have different messages with the tag %d: "+
+				"run the same build everywhere",
+				l.config.Self, quoted(l.abilities.Version), p, quoted(other.Version), tag)
+		}
+	}
+	return nil
+}
+
+// lacking returns the tags of the added types that a peer does not know.
+func (l *Links) lacking(other abilities) (tags []wire.Tag) {
+	for tag := range l.abilities.Added {
+		if _, both := other.Added[tag]; !both {
+			tags = append(tags, tag)
+		}
+	}
+	return tags
+}
