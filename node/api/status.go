@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"paxon/internal/version"
+	"paxon/internal/build"
 	"paxon/node"
 	"paxon/process"
 )
@@ -115,7 +115,7 @@ func (h *handler) status(w http.ResponseWriter, r *http.Request) {
 	if s.Replica != nil {
 		out.Machine = &machine{uint64(s.Replica.Applied), s.Replica.ImageBytes, s.Replica.NeedsImage}
 	}
-	out.Version, out.Ready = version.String(), true
+	out.Version, out.Ready = build.Short(), true
 	if err := h.monitor.Ready(ctx); err != nil {
 		out.Ready, out.Problem = false, err.Error()
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"github.com/sirupsen/logrus"
 
-	"paxon/internal/version"
+	"paxon/internal/build"
 	"paxon/node"
 	"paxon/node/secure"
 	"paxon/node/storage"
@@ -151,7 +151,7 @@ func (m *Monitor) collect(out emitter) {
 	ends, _ := expiries.await(ctx)
 	collectExpiries(out, ends)
 	out.gauge("paxon_build_info", "Always 1. The labels name the build.", 1,
-		"version", version.String(), "goversion", runtime.Version())
+		"version", build.Short(), "goversion", runtime.Version())
 	collectVitals(out, m.subject.Vitals())
 	m.subject.collect(out)
 }
