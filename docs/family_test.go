@@ -18,13 +18,14 @@ func TestFamilyCombinations(t *testing.T) {
 	page, err := os.ReadFile("family.md")
 	require.NoError(t, err)
 	all := strings.Fields("winter spring summer fall quorums=n-1:2 multi two-votes votes roles thrifty " +
-		"told hash first-round fast generalized lease")
+		"told hash first-round fast generalized lease vertical")
 	var table strings.Builder
 	for _, one := range all[4:] {
 		var excluded []string
 		for _, other := range all {
 			if _, err := catalog.ByName(one + "+" + other); err != nil && other != one {
-				excluded = append(excluded, other)
+				name, _, _ := strings.Cut(other, "=")
+				excluded = append(excluded, name)
 			}
 		}
 		name, _, _ := strings.Cut(one, "=")
@@ -37,15 +38,19 @@ func TestFamilyCombinations(t *testing.T) {
 func TestFamilyTraps(t *testing.T) {
 	page, err := os.ReadFile("family.md")
 	require.NoError(t, err)
+	traps := strings.Fields("V1 V2 V3 V4 V5 V6 V7")
 	for q := 1; q <= 32; q++ {
-		row := regexp.MustCompile(fmt.Sprintf("(?m)^\\| Q%d\\b.*\\| `(.*)` \\|$", q))
+		traps = append(traps, fmt.Sprint("Q", q))
+	}
+	for _, trap := range traps {
+		row := regexp.MustCompile("(?m)^\\| " + trap + "\\b.*\\| `(.*)` \\|$")
 		rows := row.FindAllStringSubmatch(string(page), -1)
-		require.Equal(t, q != 30, len(rows) > 0, "Q%d", q)
+		require.Equal(t, trap != "Q30", len(rows) > 0, trap)
 		for _, found := range rows {
 			for name := range strings.SplitSeq(found[1], "`, `") {
 				c, err := flawed.ByName(name)
 				require.NoError(t, err)
-				require.Regexp(t, fmt.Sprintf(`Q%d\b`, q), c.Source, name)
+				require.Regexp(t, trap+`\b`, c.Source, name)
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"paxon/register"
 	"paxon/seasons"
 	"paxon/seasons/fast"
+	"paxon/seasons/vertical"
 	"paxon/sim"
 	"paxon/tob"
 )
@@ -152,6 +153,8 @@ func (b BroadcastBounds) beyond(m process.Message) bool {
 		return m.Round.Number > b.Rounds || uint64(m.Instance) > b.Instances
 	case register.ReadAll:
 		return m.Round.Number > b.Rounds || uint64(m.From) > b.Instances
+	case vertical.Master:
+		return m.Round.Number > b.Rounds
 	case fast.Offer:
 		return uint64(m.Instance) > b.Instances
 	case register.Write:

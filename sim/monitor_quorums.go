@@ -5,11 +5,14 @@ import (
 
 	"paxon/process"
 	"paxon/seasons"
+	"paxon/seasons/vertical"
 )
 
 // Assume tells the properties the quorums of a variant among all processes. RWC orders two reads only if
-// all read quorums meet, and two writes likewise. It always orders a read and a write.
+// all read quorums meet, and two writes likewise. It orders a read and a write, except that an ended
+// epoch of the season vertical may still read.
 func (p *Properties) Assume(v seasons.Variant, all []process.ID) {
+	p.readsLate = slices.Contains(v.Properties, vertical.Lineage)
 	if v.Enough == nil || v.Disks {
 		return
 	}

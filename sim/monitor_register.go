@@ -81,7 +81,7 @@ func (p *Properties) registerReturned(r *registerLog, o Observation, before regi
 		p.fail(ReadWriteCommit, "%s(%v) committed, but it began after the higher round %v had committed",
 			op, k, before)
 	case o.OK:
-		if o.Kind == ReturnWrite || !p.readsApart {
+		if !p.readsLate && (o.Kind == ReturnWrite || !p.readsApart) {
 			r.barsReads = r.barsReads.Max(k)
 		}
 		if o.Kind == ReturnRead || !p.writesApart {

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"math"
 	"slices"
 
 	"paxon/process"
@@ -43,6 +44,10 @@ func (p *Properties) suffixEmpty(by process.ID, f register.SuffixEmpty) {
 	read := Observation{Kind: ReturnRead, Process: by, Instance: f.Instance, Round: f.Round, OK: true}
 	p.registerReturned(r, read, r.readingAll.end(by))
 }
+
+// HighestReadAll is the highest round in which a READALL was invoked, zero if there is none. A proposer of
+// the season vertical begins such rounds by itself.
+func (m *Monitor) HighestReadAll() register.Round { return m.seen.suffix.highest(math.MaxUint64) }
 
 // ReadAllIn reports whether a READALL was invoked in round k.
 func (m *Monitor) ReadAllIn(k register.Round) bool { return slices.Contains(m.seen.suffix.rounds, k) }

@@ -21,6 +21,8 @@ type Properties struct {
 	violation *Violation
 	// These say that two read quorums, or two write quorums, need not meet.
 	readsApart, writesApart bool
+	// readsLate says that a read quorum need not meet the quorums of higher rounds.
+	readsLate bool
 	// each hears of every violation, with the values that its detail names. Then none is kept. It may be nil.
 	each func(v Violation, named []any)
 

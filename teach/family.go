@@ -6,6 +6,7 @@ import (
 	"paxon/seasons/generalized"
 	"paxon/seasons/roles"
 	"paxon/seasons/spare"
+	"paxon/seasons/vertical"
 )
 
 // familyPromise is Promise for the properties that the seasons of the Paxos family add.
@@ -39,6 +40,10 @@ func familyPromise(property string) (short, sentence string) {
 		return "stable first", "A message is stable at a process by the time of its delivery there."
 	case generalized.Delivery:
 		return "stable is final", "Stable messages are delivered, and conflicting ones keep their order."
+	case vertical.Lineage:
+		return "no epoch skipped", "A new epoch asks one member of each epoch since the last complete one."
+	case vertical.Handover:
+		return "safe handover", "An epoch is complete only after its members hold all earlier decisions."
 	}
 	return property, property + "."
 }
@@ -76,6 +81,20 @@ func familyMeaning(name string) string {
 		return "The leader begins a fast round with a history. The copy appends offered commands to it."
 	case "ACCEPTED":
 		return "The copy has appended commands. Each is stable once a fast quorum has it with the same past."
+	case "GET":
+		return "The leader reads the master's list of members. Its own members are the first that answer."
+	case "ackGET":
+		return "This copy of the master promises, and reports the members of earlier epochs."
+	case "SET":
+		return "The leader adds its members to the master's list. Once complete, it removes all others."
+	case "ackSET":
+		return "This copy of the master has stored the list."
+	case "nackGET", "nackSET":
+		return "This copy of the master has seen a higher round, and names it."
+	case "SYNC":
+		return "The leader asks a member to deliver and fsync all that earlier epochs may have decided."
+	case "ackSYNC":
+		return "The member holds all earlier decisions. With all such answers, the epoch is complete."
 	}
 	return ""
 }

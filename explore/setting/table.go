@@ -131,7 +131,8 @@ func Table() []Row {
 	four.Processes = 4
 	table = append(table, Row{fast, 569884, 1560314, 34, true}, Row{four, 3170, 35725, 17, false})
 	return slices.Concat(table, changes(),
-		ofQuorums(), ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofReads(), ofMachines())
+		ofQuorums(), ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofVertical(),
+		ofReads(), ofMachines())
 }
 
 // changes are the searches of CASPaxos: a key that several change, also after each other's, a collection, and

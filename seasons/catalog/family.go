@@ -19,6 +19,7 @@ import (
 	"paxon/seasons/thrifty"
 	"paxon/seasons/told"
 	"paxon/seasons/twovotes"
+	"paxon/seasons/vertical"
 	"paxon/seasons/votes"
 )
 
@@ -45,6 +46,7 @@ func relatives() []relative {
 		{"roles", rolesOf, []string{"roles=" + roles.Separate}},
 		{"generalized", generalizedOf, []string{"generalized", "generalized=centered", "generalized=unique"}},
 		{"lease", leaseOf, []string{"fall+lease+spring"}},
+		plain(vertical.Season(), "vertical"),
 	}
 }
 

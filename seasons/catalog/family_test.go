@@ -23,7 +23,7 @@ var (
 func forms() []string {
 	return strings.Fields(`winter spring summer fall quorums=n-1:2 quorums=grid2x2 quorums=3:3:p1.p2.p3 multi
 		two-votes first-round thrifty told hash votes fast fast=uncoordinated generalized generalized=centered
-		generalized=unique roles=pal.pal.al.a.c roles=a.a.a.pl.p.l.c lease=20ms`)
+		generalized=unique roles=pal.pal.al.a.c roles=a.a.a.pl.p.l.c lease=20ms vertical`)
 }
 
 // simulate runs a variant with each number of processes that it takes.
@@ -83,7 +83,8 @@ func TestOwnSeasonHidesARelative(t *testing.T) {
 }
 
 func TestCASPaxosRefusesRegistersOfTheBroadcast(t *testing.T) {
-	for name := range strings.FieldsSeq("multi two-votes thrifty told hash votes fast generalized roles") {
+	const names = "multi two-votes thrifty told hash votes fast generalized roles vertical"
+	for name := range strings.FieldsSeq(names) {
 		v, err := catalog.ByName(name)
 		require.NoError(t, err)
 		require.ErrorContains(t, caspaxos.Check(v), "on the registers of "+name)

@@ -30,7 +30,7 @@ func ofReadAll() []Composition {
 		Variant: promiseMoves(), Sound: "multi", Script: threeLeaders,
 	}, {
 		Flaw:    flaw("multi-promise-lost", "an acceptor forgets READALL in a crash", "trap Q29", safety()),
-		Variant: onSuffix(compose(multi.Season()), func(h *seasons.Host, _ *suffixNet) { h.Store = nil }),
+		Variant: onOwn(compose(multi.Season()), func(h *seasons.Host, _ *suffixNet) { h.Store = nil }),
 		Sound:   "multi", Seeds: 600,
 	}, {
 		Flaw: flaw("multi-uncounted", "a retry has a lower round than the write without a read", "trap Q29",
@@ -50,18 +50,6 @@ func ofReadAll() []Composition {
 }
 
 type suffixNet = retransmit.Net[register.SuffixMessage]
-
-// onSuffix changes the capabilities of the register.Suffix of a variant that has no other part of its own.
-func onSuffix(v seasons.Variant, change func(h *seasons.Host, net *suffixNet)) seasons.Variant {
-	part := v.Own[0].(seasons.OwnPart[register.SuffixMessage])
-	sound := part.New
-	part.New = func(h seasons.Host, net suffixNet) seasons.Receiver[register.SuffixMessage] {
-		change(&h, &net)
-		return sound(h, net)
-	}
-	v.Own = []seasons.Own{part}
-	return v
-}
 
 // onConfig changes the configuration of the registers with the help of their host.
 func onConfig(v seasons.Variant, change func(h seasons.Host, c *register.Config)) seasons.Variant {
@@ -86,7 +74,7 @@ func promiseMoves() seasons.Variant {
 			return promised(l)
 		}
 	}))
-	return onSuffix(v, func(h *seasons.Host, net *suffixNet) {
+	return onOwn(v, func(h *seasons.Host, net *suffixNet) {
 		last := seasons.Meet[lastPromise](*h)
 		last.suffixNet, *net = *net, last
 	})

@@ -11,14 +11,18 @@ import (
 // other text it is Name.
 func Like(text string) string {
 	switch name := Name(text); name {
-	case "READALL", "PREPARE", "SEAL", "ANY":
+	case "READALL", "PREPARE", "SEAL", "ANY", "GET":
 		return "READ"
-	case "ackREADALL", "PROMISE":
+	case "ackREADALL", "PROMISE", "ackGET":
 		return "ackREAD"
-	case "nackREADALL", "NACK":
+	case "nackREADALL", "NACK", "nackGET":
 		return "nackREAD"
-	case "START":
+	case "START", "SET", "SYNC":
 		return "WRITE"
+	case "ackSET", "ackSYNC":
+		return "ackWRITE"
+	case "nackSET":
+		return "nackWRITE"
 	case "ACCEPTED":
 		return "VOTE"
 	case "RESPONSE":
@@ -57,7 +61,10 @@ func fact(text string) (predicate string, redundant bool) {
 		return "starts to read all instances in round " + ballot(text), true
 	case "empty":
 		return "has read " + bottom + " in round " + ballot(text), true
-	case "responds", "offers", "recovers", "asks", "refers", "checkpoints", "releases", "delivers", "resumes":
+	case "completes":
+		return "completes the epoch of round " + ballot(text), true
+	case "responds", "offers", "recovers", "asks", "refers", "checkpoints", "releases", "delivers", "resumes",
+		"holds":
 		redundant = true
 	}
 	return "reports " + Pretty(text), redundant
@@ -82,6 +89,12 @@ func familyLabel(text string) string {
 	case "VOTE", "PREPARE", "PROMISE", "NACK", "START", "ACCEPTED", "learns":
 		if ballot(text) != "0" { // A season of your own may use these names too.
 			return with(name + " " + ballot(text))
+		}
+	case "GET", "ackGET", "nackGET", "SET", "ackSET", "nackSET", "SYNC", "ackSYNC", "master":
+		if ballot(text) != "0" {
+			_, members, _ := strings.Cut(text, `"`)
+			members, _, _ = strings.Cut(members, `"`)
+			return strings.TrimSuffix(name+" "+ballot(text)+": "+members, ": ")
 		}
 	case "promise":
 		return fmt.Sprintf("promised %s from L%d", ballot(text), Instance(text))
