@@ -3,12 +3,15 @@
 package command
 
 import (
+	"os"
+
 	"github.com/spf13/cobra"
 
 	"paxon/cmd/paxon/cluster"
 	"paxon/cmd/paxon/torture/journal"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/nodecmd"
+	"paxon/node"
 )
 
 func newNodeCommand(p cli.Program) *cobra.Command {
@@ -37,12 +40,24 @@ These keys are optional:
   codec: msgpack           # or hashicorp
   retainBytes: 10GB        # size of the history that is kept, by default all
   absentBytes: 50GB        # how much more is kept for a process that is down, by default no limit
-  log: info                # least severe level that is logged
+  join: true               # for a process that "paxon members add" adds later
+  tls: {cert: p1.pem, key: p1.key, ca: ca.pem}   # mutual TLS between the processes
+  apiTLS: {cert: p1.pem, key: p1.key}            # HTTPS
+  apiTokenFile: tokens     # bearer tokens of the API, one on each line
+  preset: lan              # or wan; timeouts and limits override single values
+  log: info                # least severe level that is logged; SIGHUP reads it again
+  logFormat: text          # or json
+  onLeader: [/usr/local/bin/notify]   # runs when the leader changes
+
+Each key has an environment variable that overrides the file, such as PAXON_DIR,
+PAXON_TLS_CA or PAXON_PEERS=1=10.0.0.1:7101,2=10.0.0.2:7101. With these, no file
+is needed.
 
 docs/configuration.md explains each key. A mistake in the configuration ends the
-command with exit status 2, and a failure with 1.`,
-		Example: `  # See how the configuration is understood, then start the process.
-  paxon node --config node.yaml --check
+command with exit status 2, and a failure with 1. A process that was removed from
+its cluster ends with 0.`,
+		Example: `  # Check the configuration, then start the process.
+  paxon check --config node.yaml
   paxon node --config node.yaml
 
   # Use it.
@@ -70,17 +85,23 @@ func addProcessFlags(c *cobra.Command, example string, p nodecmd.Process) {
 		return nil
 	}
 	c.RunE = func(c *cobra.Command, _ []string) error {
-		switch {
-		case config == "":
-			return cli.Usagef("no --config: expected the configuration of the process, such as %s", example)
-		case check:
-			return nodecmd.Check(p, config, c.OutOrStdout())
-		case untilStdinEnds:
-			return nodecmd.RunUntilEnd(c.Context(), p, config, c.InOrStdin())
+		from := node.Source{File: config}
+		if !untilStdinEnds { // The processes of "paxon cluster" must not share one PAXON_DIR.
+			from.Environment = os.Environ()
 		}
-		return p.Run(c.Context(), config)
+		switch {
+		case config == "" && !from.Has("cluster"):
+			return cli.Usagef("no --config: expected the configuration of the process, such as %s, or "+
+				"PAXON_CLUSTER and the other variables", example)
+		case check:
+			return nodecmd.Explain(p, from, c.OutOrStdout())
+		case untilStdinEnds:
+			return nodecmd.RunUntilEnd(c.Context(), p, from, c.InOrStdin(), c.ErrOrStderr())
+		}
+		return nodecmd.Run(c.Context(), p, from, c.ErrOrStderr())
 	}
-	c.Flags().StringVar(&config, "config", "", "configuration `FILE` of the process, in YAML")
+	c.Flags().StringVar(&config, "config", "",
+		"configuration `FILE` of the process, in YAML; PAXON_* variables override it")
 	c.Flags().BoolVar(&check, "check", false,
 		"print how the configuration is understood, and do not start the process")
 	c.Flags().BoolVar(&untilStdinEnds, cluster.UntilStdinEnds, false,

@@ -156,7 +156,7 @@ func TestHangUp(t *testing.T) {
 	}
 	reads("listening")
 	require.NoError(t, c.Process.Signal(syscall.SIGHUP))
-	reads("SIGHUP is ignored")
+	reads("configuration read again")
 	require.NoError(t, c.Process.Signal(syscall.SIGTERM))
 	reads("process stopped")
 	require.NoError(t, c.Wait())

@@ -3,35 +3,23 @@
 package command
 
 import (
-	"os"
 	"os/signal"
 	"syscall"
 
-	"github.com/sirupsen/logrus"
 	"github.com/spf13/cobra"
 )
 
-// staysOnHangUp marks a command that ignores SIGHUP.
+// staysOnHangUp marks a command that handles SIGHUP itself.
 const staysOnHangUp = "stays on SIGHUP"
 
 // heedHangUps makes a command stop on SIGHUP as on SIGTERM, because its terminal is closed. A process of a
-// cluster ignores SIGHUP instead: systemd sends it for a reload, and log rotation sends it too. If SIGHUP
-// is ignored from the start, as by nohup, it stays ignored.
+// cluster reads its configuration again instead: systemd sends SIGHUP for a reload. If SIGHUP is ignored from
+// the start, as by nohup, other commands go on ignoring it.
 func heedHangUps(c *cobra.Command, _ []string) {
-	if signal.Ignored(syscall.SIGHUP) {
+	if signal.Ignored(syscall.SIGHUP) || c.Annotations[staysOnHangUp] != "" {
 		return
 	}
-	if c.Annotations[staysOnHangUp] == "" {
-		// The command ends with the program, and so does the wait for the signal.
-		ctx, _ := signal.NotifyContext(c.Context(), syscall.SIGHUP)
-		c.SetContext(ctx)
-		return
-	}
-	hangUps := make(chan os.Signal, 1)
-	signal.Notify(hangUps, syscall.SIGHUP)
-	go func() { // Until the program exits.
-		for range hangUps {
-			logrus.Info("SIGHUP is ignored: to read the configuration again, restart the process")
-		}
-	}()
+	// The command ends with the program, and so does the wait for the signal.
+	ctx, _ := signal.NotifyContext(c.Context(), syscall.SIGHUP)
+	c.SetContext(ctx)
 }

@@ -45,6 +45,9 @@ type Config struct {
 	// Join is set for a process that the cluster began without. It waits until Node.Edit adds it. Peers are
 	// then this process and at least one member.
 	Join bool `yaml:"join"`
+	// JoinAs lets founders and later processes share one configuration. If Peers lacks this process, Joined
+	// adds it with this host:port, and sets Join. The functions that read a configuration call Joined.
+	JoinAs string `yaml:"joinAs"`
 	// Listen is the host:port where this process accepts connections of the others, by default its address in
 	// Peers.
 	Listen string `yaml:"listen"`
@@ -119,7 +122,7 @@ type Config struct {
 const MaxProcesses = 99
 
 // MaxID is the highest id of a process. The id of a removed process is never used again.
-const MaxID = 65535
+const MaxID = 999
 
 const (
 	maxName = 255
@@ -235,8 +238,6 @@ func (c Config) checkJoin(variant seasons.Variant) error {
 	switch {
 	case variant.Fixed != "":
 		wrong.Expected += ": " + variant.Fixed
-	case !variant.Recovers:
-		wrong.Expected += ": its processes do not recover"
 	case len(c.Peers) < 2:
 		wrong.Came, wrong.Expected = "no other process in peers", "this process and at least one member"
 	default:
@@ -291,6 +292,9 @@ func (c Config) checkAddresses() error {
 		}
 		user[address] = key
 		return nil
+	}
+	if err := checkAddress("joinAs", c.JoinAs); err != nil && c.JoinAs != "" {
+		return err
 	}
 	for _, id := range c.ids() {
 		key := fmt.Sprintf("peers: %d", id)

@@ -15,6 +15,11 @@ func ReadConfigIn(c *catalog.Catalog, path string) (Config, error) {
 	return config, err
 }
 
+// LoadConfigIn is ReadConfigIn for a file, an environment, or both.
+func LoadConfigIn(c *catalog.Catalog, from Source) (Loaded[Config], error) {
+	return Load(from, "a node.yaml", composed(c))
+}
+
 // ExplainConfigIn is Explain for a node.yaml that ReadConfigIn reads.
 func ExplainConfigIn(c *catalog.Catalog, path string) (string, error) {
 	config, given, err := readFile(path, "a node.yaml", composed(c))

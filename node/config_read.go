@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
+	"strings"
 
 	"paxon/internal/settings"
 	"paxon/internal/text"
@@ -17,6 +19,8 @@ type ConfigError struct {
 	File string
 	// Line is the line of the key in the file, from 1, or 0 if it has none.
 	Line int
+	// Variable is the environment variable with the mistake, empty if that is elsewhere.
+	Variable string
 	// Key is the key with the mistake, empty if that is in the file as a whole.
 	Key string
 	// Came is what was found, and Expected what should have been there. Expected is empty if Came says it.
@@ -36,6 +40,9 @@ func (e *ConfigError) Error() string {
 	if e.Key != "" {
 		where += ": " + e.Key
 	}
+	if e.Variable != "" {
+		where = e.Variable
+	}
 	if e.Expected == "" {
 		return where + ": " + e.Came
 	}
@@ -48,7 +55,8 @@ func (e *ConfigError) Unwrap() error { return e.Err }
 // maxConfigBytes is the largest size of a configuration file.
 const maxConfigBytes = 1 << 20
 
-// ReadConfig reads a node.yaml and checks it. The error is a *ConfigError.
+// ReadConfig reads a node.yaml and checks it. It ignores the environment: see LoadConfigIn. The error
+// is a *ConfigError.
 func ReadConfig(path string) (Config, error) { return ReadFile[Config](path, "a node.yaml") }
 
 // ReadFile reads a configuration and checks it. Its keys are the yaml names of C's fields. Errors call the
@@ -82,38 +90,73 @@ func Explain[C interface {
 // check.
 func readFile[C interface{ Check() error }](
 	path, what string, complete ...func(*C) error,
-) (c C, lines map[string]int, err error) {
+) (C, map[string]int, error) {
+	if path == "" { // To load, that is a source without a file.
+		var none C
+		return none, nil, &ConfigError{Came: "no path", Expected: what + " that can be read", Err: os.ErrNotExist}
+	}
+	c, origins, _, err := load(Source{File: path}, what, complete...)
+	return c, origins.lines, err
+}
+
+// load reads the file of a source, overrides it by the environment, completes it and checks it.
+func load[C interface{ Check() error }](
+	from Source, what string, complete ...func(*C) error,
+) (c C, o origins, ignored []string, err error) {
 	var none C
+	o.source = from
+	if from.File != "" {
+		if o.lines, err = decodeFile(from.File, what, &c); err != nil {
+			return none, o, nil, err
+		}
+	}
+	o.variables, ignored, err = from.environment().Override(&c)
+	if wrong, ok := errors.AsType[*settings.Error](err); ok {
+		return none, o, nil, &ConfigError{
+			Variable: wrong.Key, Came: wrong.Came, Expected: wrong.Expected, Err: err,
+		}
+	}
+	if j, ok := any(c).(joining[C]); ok {
+		c = j.Joined()
+	}
+	for _, step := range append(complete, func(c *C) error { return (*c).Check() }) {
+		if err := step(&c); err != nil {
+			return none, o, nil, o.Locate(err)
+		}
+	}
+	return c, o, ignored, nil
+}
+
+// decodeFile reads a file into a struct, and returns the line of each key. The error is a *ConfigError.
+func decodeFile(path, what string, into any) (map[string]int, error) {
 	content, err := readText(path)
 	if foreign, ok := errors.AsType[*text.EncodingError](err); ok {
-		return none, nil, &ConfigError{
+		return nil, &ConfigError{
 			File: path, Line: foreign.Line, Came: foreign.Came,
 			Expected: "UTF-8: save the file in that encoding", Err: err,
 		}
 	}
 	if err != nil {
-		return none, nil, &ConfigError{
-			File: path, Came: err.Error(), Expected: what + " that can be read", Err: err,
-		}
+		return nil, &ConfigError{File: path, Came: err.Error(), Expected: what + " that can be read", Err: err}
 	}
-	lines, err = settings.Decode(content, &c)
+	lines, err := settings.Decode(content, into)
 	if wrong, ok := errors.AsType[*settings.Error](err); ok {
-		return none, nil, &ConfigError{
+		return nil, &ConfigError{
 			File: path, Line: wrong.Line, Key: wrong.Key, Came: wrong.Came, Expected: wrong.Expected,
 			Err: err,
 		}
 	}
-	for _, step := range append(complete, func(c *C) error { return (*c).Check() }) {
-		err := step(&c)
-		if err == nil {
-			continue
-		}
-		if wrong, ok := errors.AsType[*ConfigError](err); ok {
-			wrong.File, wrong.Line = path, lines[wrong.Key]
-		}
-		return none, nil, err
+	return lines, nil
+}
+
+// Has reports whether a source has an outermost key, in its file or its environment. It checks nothing.
+func (s Source) Has(key string) bool {
+	name := s.environment().Name(key) + "="
+	if slices.ContainsFunc(s.Environment, func(v string) bool { return strings.HasPrefix(v, name) && v != name }) {
+		return true
 	}
-	return c, lines, nil
+	content, err := readText(s.File)
+	return err == nil && slices.Contains(settings.KeysIn(content), strings.ToLower(key))
 }
 
 func readText(path string) (string, error) {

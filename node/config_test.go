@@ -71,8 +71,8 @@ func TestMistakesInAConfig(t *testing.T) {
 		{"listens at a peer", "api:", "listen: 127.0.0.1:7102\napi:", []string{"listen", "peers: 2"}},
 		{"address twice", "7102", "7101", []string{"peers: 2", "peers: 1"}},
 		{"address of a peer", "7201", "7103", []string{"api", "peers: 3"}},
-		{"process 0", "  2:", "  0:", []string{"process 0", "1 to 65535"}},
-		{"process 65536", "  2:", "  65536:", []string{"process 65536", "1 to 65535"}},
+		{"process 0", "  2:", "  0:", []string{"process 0", "1 to 999"}},
+		{"process 1000", "  2:", "  1000:", []string{"process 1000", "1 to 999"}},
 		{"unknown codec", "api:", "codec: json\napi:", []string{`codec: "json"`, "msgpack", "hashicorp"}},
 		{
 			"negative retention", "api:", "retainBytes: -1\napi:",

@@ -1,8 +1,10 @@
 package settings
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -39,15 +41,22 @@ func Decode(text string, into any) (map[string]int, error) {
 	return d.lines, conceal(err, text, reflect.TypeOf(into).Elem())
 }
 
-// KeysIn returns the outermost keys that a text has, in lower case. It returns none if the text is no YAML.
+var keyOnLine = regexp.MustCompile(`(?m)^\w+`)
+
+// KeysIn returns the outermost keys that a text has, in lower case. If the text is no YAML, it returns the
+// words that begin a line.
 func KeysIn(text string) []string {
 	var keys []string
-	if body, err := parse(straighten(text)); err == nil {
+	body, err := parse(straighten(text))
+	if err == nil {
 		d := decoder{anchors: map[string]ast.Node{}}
-		_ = d.pairs(d.resolve(body), "", "", func(name scalar, _ ast.Node) error { // Decode reports mistakes.
+		err = d.pairs(d.resolve(body), "", "", func(name scalar, _ ast.Node) error {
 			keys = append(keys, strings.ToLower(name.text))
 			return nil
 		})
+	}
+	if err != nil {
+		return keyOnLine.FindAllString(strings.ToLower(text), -1)
 	}
 	return keys
 }
@@ -77,7 +86,10 @@ func parse(text string) (ast.Node, error) {
 	return body, nil
 }
 
-const keyAndValue = "lines of a key, a colon, a space and a value"
+const (
+	keyAndValue = "lines of a key, a colon, a space and a value"
+	unknownKey  = "an unknown key"
+)
 
 func empty(n ast.Node) bool {
 	switch n.(type) {
@@ -182,7 +194,8 @@ func (d *decoder) decodeStruct(n ast.Node, outer string, into reflect.Value) err
 	return d.pairs(n, outer, keyAndValue, func(name scalar, value ast.Node) error {
 		i := slices.IndexFunc(keys, func(key string) bool { return strings.EqualFold(key, name.text) })
 		if i < 0 {
-			return &Error{name.line, below(outer, name.text), "an unknown key", nearest(name.text, keys)}
+			expected := cmp.Or(sectionsWith(name.text, all), nearest(name.text, keys))
+			return &Error{name.line, below(outer, name.text), unknownKey, expected}
 		}
 		key := below(outer, keys[i])
 		if err := d.once(key, name.line); err != nil {
@@ -283,6 +296,20 @@ func below(outer, key string) string {
 		return key
 	}
 	return outer + ": " + key
+}
+
+// sectionsWith tells the sections that have a key, or nothing.
+func sectionsWith(name string, all []reflect.StructField) string {
+	var sections []string
+	for _, f := range all {
+		if section(f.Type) && slices.Contains(Keys(f.Type), name) {
+			sections = append(sections, keyOf(f))
+		}
+	}
+	if len(sections) == 0 {
+		return ""
+	}
+	return "it below " + strings.Join(sections, " or ") + ", indented"
 }
 
 // nearest tells the keys, the one first that was meant if that can be told.

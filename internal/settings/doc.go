@@ -1,6 +1,6 @@
 // Package settings reads a configuration that people write, in YAML, into a struct, and writes it again.
 //
-//	Implements   Decode, Encode, Keys, Quote
+//	Implements   Decode, Encode, Environment, Changed, Keys, Quote
 //	Uses         goccy/go-yaml for the syntax
 //	Used by      node, and through it kv/host
 //
@@ -11,6 +11,11 @@
 //	numbers    are whole: 12, 12.0 or 0x0C; 010 is refused, because YAML 1.1 reads it as 8
 //	...Bytes   are numbers or sizes: 10GB is 10·10⁹ bytes, 10GiB is 10·2³⁰
 //	bool       is true, yes or on; false, no or off
+//	times      are above 0 and have a unit: 300ms, 2s, 1m30s
+//	struct     has keys of its own, which errors name as "tls: cert"
+//
+// The tag is:"positive" refuses a number below 1. The tag is:"secret" is for a text or a list of texts at the
+// outermost level: it may not be empty, and neither Encode nor an error shows it.
 //
 // Decode refuses text that deceives its reader, and names the reason. Such are a ~ or $NAME that only a shell
 // replaces, typographic quotes, and unusual or invisible spaces within a text. Single quotes around the text

@@ -3,9 +3,12 @@ package settings
 import (
 	"errors"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/agnivade/levenshtein"
 )
 
 // placeholder stands for a secret in the output of Encode. Decode refuses it, so a copy of that output
@@ -42,30 +45,40 @@ func checkSecret(v reflect.Value, line int, key string) error {
 	return nil
 }
 
-// conceal removes what came from an error that may quote a secret of a text.
+// conceal removes from an error all that may quote a secret of a text.
 func conceal(err error, text string, of reflect.Type) error {
 	e, ok := errors.AsType[*Error](err)
-	if !ok || slices.Contains([]string{"empty", placeholder}, e.Came) {
+	if !ok || e.Came == "empty" || e.Came == placeholder || strings.HasPrefix(e.Came, "given on line") {
+		return err
+	}
+	if e.Came == unknownKey && word.FindString(e.Key) == e.Key {
 		return err
 	}
 	for _, f := range fields(of) {
 		key := keyOf(f)
-		if !secret(f) {
-			continue
-		}
-		switch name := strings.ToLower(key); {
-		case e.Key == key && strings.HasPrefix(e.Came, "given on line"):
-		case e.Key == key, e.Key == "" && strings.Contains(strings.ToLower(entryAt(text, e.Line)), name):
+		switch {
+		case !secret(f):
+		case e.Key == key, (e.Key == "" || e.Came == unknownKey) && mentions(entryAt(text, e.Line), key):
 			expected := "the key, a colon, a space and a secret in single quotes"
 			if f.Type.Kind() == reflect.Slice {
 				expected = "a list of secrets in single quotes, such as ['a', 'b']"
 			}
 			return &Error{e.Line, key, notShown, expected}
-		case strings.Contains(strings.ToLower(e.Came), name): // A value that has swallowed the next lines.
+		case mentions(e.Came, key): // A value that has swallowed the next lines.
 			return &Error{e.Line, e.Key, notShown, e.Expected}
 		}
 	}
 	return err
+}
+
+var word = regexp.MustCompile(`[A-Za-z_-]+`)
+
+// mentions reports whether a text has a key, perhaps with two wrong letters.
+func mentions(text, key string) bool {
+	text, key = strings.ToLower(text), strings.ToLower(key)
+	return strings.Contains(text, key) || slices.ContainsFunc(word.FindAllString(text, -1), func(w string) bool {
+		return levenshtein.ComputeDistance(w, key) <= 2
+	})
 }
 
 // entryAt returns the lines of a text from the last unindented key to a line, which counts from 1.

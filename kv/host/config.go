@@ -3,8 +3,10 @@ package host
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"maps"
 	"net"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -34,6 +36,8 @@ type Config struct {
 	TLS secure.Files `yaml:"tls"`
 	// Join says that the cluster began without this process, which waits until PAXON.MEMBERS adds it.
 	Join bool `yaml:"join"`
+	// JoinAs is that of node.Config.
+	JoinAs string `yaml:"joinAs"`
 	// Dir is the directory of this process's stable storage. No other process may use it.
 	Dir string `yaml:"dir"`
 	// Redis is host:port where the server for clients listens.
@@ -122,6 +126,18 @@ func ReadConfig(path string) (Config, error) {
 	return node.ReadFile[Config](path, "a kv.yaml")
 }
 
+// LoadConfig is ReadConfig for a file, an environment, or both.
+func LoadConfig(from node.Source) (node.Loaded[Config], error) {
+	return node.Load[Config](from, "a kv.yaml")
+}
+
+// Joined returns the configuration with JoinAs applied, as node.Config.Joined does.
+func (c Config) Joined() Config {
+	joined := node.Config{Process: c.Process, Peers: c.Peers, Join: c.Join, JoinAs: c.JoinAs}.Joined()
+	c.Peers, c.Join = joined.Peers, joined.Join
+	return c
+}
+
 // Check returns a *node.ConfigError if the configuration is invalid.
 func (c Config) Check() error {
 	if c.Redis == "" {
@@ -180,6 +196,36 @@ func (c Config) CheckFiles() error {
 	}
 	_, err := secure.NewSecrets(nil, c.RequirePassFile, nil)
 	return node.AtKey("requirepassFile", err)
+}
+
+// CheckDirectory returns a *node.ConfigError if Dir belongs to another process, cluster or engine. It changes
+// and locks nothing. The configuration must be valid.
+func (c Config) CheckDirectory() error {
+	if c.onRegisters() {
+		return c.registers().CheckDirectory()
+	}
+	return c.broadcast().CheckDirectoryOf(func(variant string) error {
+		if found := engineOf(variant); found != c.Engine {
+			return fmt.Errorf("%s belongs to %s, not to the engine %s: give this process its own directory",
+				c.Dir, cmp.Or(found, "the variant "+variant), c.Engine)
+		}
+		return nil
+	})
+}
+
+var commutingVariant = regexp.MustCompile(`\bgeneralized=(?:(\w+):)?by-kv\b`)
+
+// engineOf returns the engine that writes a variant's name into its directory, or nothing.
+func engineOf(variant string) string {
+	switch parts := commutingVariant.FindStringSubmatch(variant); {
+	case parts != nil:
+		return strings.TrimSuffix("generalized="+parts[1], "=")
+	case strings.Contains(variant, ", machine "):
+		return "ordered"
+	case variant == "caspaxos":
+		return DefaultEngine
+	}
+	return ""
 }
 
 func (c Config) onRegisters() bool { return c.Engine == "" || c.Engine == DefaultEngine }

@@ -89,3 +89,21 @@ func TestListen(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, p.Close())
 }
+
+func TestCheckDirectoryKnowsTheEngine(t *testing.T) {
+	engines := []string{host.DefaultEngine, "generalized", "generalized=unique"}
+	for _, wrote := range engines {
+		c := host.Config{
+			Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Engine: wrote,
+			Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", Log: "error",
+		}
+		require.NoError(t, c.CheckDirectory())
+		p, err := host.Open(c)
+		require.NoError(t, err)
+		for _, c.Engine = range engines {
+			err := c.CheckDirectory()
+			require.Equal(t, c.Engine == wrote, err == nil, "%s in a directory of %s: %v", c.Engine, wrote, err)
+		}
+		require.NoError(t, p.Close())
+	}
+}

@@ -1,3 +1,3 @@
-// Package nodecmd does the work of "paxon node" and "paxon kv node". It runs one process of a cluster from
-// its configuration file, or explains the file.
+// Package nodecmd does the work of "paxon node", "paxon kv node" and "paxon check". It runs one process of a
+// cluster from its configuration, or checks and explains configurations.
 package nodecmd

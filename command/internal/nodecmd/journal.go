@@ -18,7 +18,7 @@ func (n Node) runJournal(ctx context.Context, config node.Config, listener net.L
 	}
 	server := &http.Server{Handler: replica}
 	go func() { _ = server.Serve(listener) }() // The torture reports a server that stays silent.
-	if err := await(ctx, replica.Done()); err != nil {
+	if err := await(ctx, config.Logger, replica.Done()); err != nil {
 		return err
 	}
 	return errors.Join(replica.Close(), server.Close())

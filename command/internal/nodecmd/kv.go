@@ -2,8 +2,10 @@ package nodecmd
 
 import (
 	"context"
+	"fmt"
 
-	"paxon/command/internal/cli"
+	"github.com/sirupsen/logrus"
+
 	"paxon/kv/host"
 	"paxon/node"
 )
@@ -11,28 +13,44 @@ import (
 // KV is a process of the store, with the protocol of Redis.
 type KV struct{}
 
-// Run implements Process.
-func (KV) Run(ctx context.Context, path string) error {
-	config, err := host.ReadConfig(path)
+func (KV) load(from node.Source) (*configured, error) {
+	l, err := host.LoadConfig(from)
 	if err != nil {
-		return &cli.UsageError{Err: err}
+		return nil, err
 	}
+	c, err := configure(l, "kv node")
+	if err != nil {
+		return nil, err
+	}
+	all := l.Config.Effective()
+	c.common = node.Config{
+		Cluster: all.Cluster, Process: all.Process, Dir: all.Dir, Peers: all.Peers, Join: all.Join, TLS: all.TLS,
+		Log: all.Log, LogFormat: all.LogFormat, Preset: all.Preset, Timeouts: all.Timeouts, Limits: all.Limits,
+	}
+	c.shared = append([]setting{{key: "engine", value: all.Engine}}, sharedOf(c.common)...)
+	c.shared = append(c.shared,
+		setting{key: "prepare", value: quorums(all.Prepare), founders: true},
+		setting{key: "accept", value: quorums(all.Accept), founders: true})
+	c.checkFiles, c.checkMachine = l.Config.CheckFiles, l.Config.CheckDirectory
+	c.run = func(ctx context.Context, log *logrus.Logger) error { return runKV(ctx, l.Config, log) }
+	return c, nil
+}
+
+func quorums(q host.Quorums) string {
+	if len(q.Sets) > 0 {
+		return fmt.Sprintf("%d", q.Sets)
+	}
+	return fmt.Sprint(q.Least)
+}
+
+func runKV(ctx context.Context, config host.Config, log *logrus.Logger) error {
+	config.Logger = log
 	p, err := host.Open(config)
 	if err != nil {
 		return err
 	}
-	if err := await(ctx, p.Done()); err != nil {
+	if err := await(ctx, log.WithField("process", config.Process.String()), p.Done()); err != nil {
 		return err
 	}
 	return p.Close() // It has the reason if the process has failed.
-}
-
-// Explain implements Process.
-func (KV) Explain(path string) (dir, text string, err error) {
-	config, err := host.ReadConfig(path)
-	if err != nil {
-		return "", "", err
-	}
-	text, err = node.Explain[host.Config](path, "a kv.yaml")
-	return config.Dir, text, err
 }

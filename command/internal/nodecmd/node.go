@@ -1,8 +1,10 @@
 package nodecmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"github.com/sirupsen/logrus"
@@ -23,12 +25,39 @@ type Node struct {
 	Journal     string // The form of the state machine that it runs for paxon torture, empty for none.
 }
 
-// Run implements Process.
-func (n Node) Run(ctx context.Context, path string) error {
-	config, err := n.read(path)
+func (n Node) load(from node.Source) (*configured, error) {
+	l, err := node.LoadConfigIn(n.Program.Catalog, from)
 	if err != nil {
-		return &cli.UsageError{Err: err}
+		return nil, err
 	}
+	config := l.Config
+	if config.API == "" {
+		return nil, l.Locate(&node.ConfigError{
+			Key: "api", Came: "missing", Expected: "host:port, such as 127.0.0.1:7201",
+		})
+	}
+	c, err := configure(l, "node")
+	if err != nil {
+		return nil, err
+	}
+	variant, err := n.Program.Catalog.ByName(config.Complete().Variant) // For the order of its seasons.
+	if err != nil {
+		return nil, err
+	}
+	c.common = config.Effective()
+	c.shared = append([]setting{
+		{key: "variant", value: variant.Name},
+		{key: "disks", value: fmt.Sprint(len(config.Disks), " disks")},
+	}, sharedOf(c.common)...)
+	c.checkFiles = func() error { return cmp.Or(config.CheckFiles(), findProgram(config.OnLeader)) }
+	c.checkMachine = func() error { return cmp.Or(config.CheckDirectory(), findDisks(config.Disks)) }
+	c.run = func(ctx context.Context, log *logrus.Logger) error { return n.run(ctx, config, log) }
+	return c, nil
+}
+
+func (n Node) run(ctx context.Context, config node.Config, logger *logrus.Logger) error {
+	config.Logger = logger
+	log := logger.WithField("process", config.Process.String())
 	if n.SmallLimits {
 		config.Options = new(SmallOptions())
 	}
@@ -39,42 +68,26 @@ func (n Node) Run(ctx context.Context, path string) error {
 	if n.Journal != "" {
 		return n.runJournal(ctx, config, listener)
 	}
+	if len(config.OnLeader) > 0 {
+		h := startHook(config, log, hookTime)
+		defer h.stop()
+		config.LeaderChanged = h.leaderChanged
+	}
 	process, err := node.Open(config)
 	if err != nil {
 		return errors.Join(n.Program.ForeignVariant(err), listener.Close())
 	}
 	server := api.Serve(process, listener)
-	logrus.WithFields(logrus.Fields{
-		"process": config.Process.String(), "links": process.Addr().String(), "api": server.Addr().String(),
+	log.WithFields(logrus.Fields{
+		"links": process.Addr().String(), "api": server.Addr().String(),
 	}).Info("listening")
-	if err := await(ctx, process.Done()); err != nil {
+	if err := await(ctx, log, process.Done()); err != nil {
 		return err
 	}
 	err = process.Close() // It has the reason if the process has failed.
 	drain, cancel := context.WithTimeout(context.WithoutCancel(ctx), drainTime)
 	defer cancel()
 	return errors.Join(err, server.Close(drain))
-}
-
-// read reads the configuration of a process that serves the HTTP API.
-func (n Node) read(path string) (node.Config, error) {
-	config, err := node.ReadConfigIn(n.Program.Catalog, path)
-	if err == nil && config.API == "" {
-		err = &node.ConfigError{
-			File: path, Key: "api", Came: "missing", Expected: "host:port, such as 127.0.0.1:7201",
-		}
-	}
-	return config, err
-}
-
-// Explain implements Process.
-func (n Node) Explain(path string) (dir, text string, err error) {
-	config, err := n.read(path)
-	if err != nil {
-		return "", "", err
-	}
-	text, err = node.ExplainConfigIn(n.Program.Catalog, path)
-	return config.Dir, text, err
 }
 
 // SmallOptions are limits that a test of some seconds reaches.

@@ -3,75 +3,158 @@ package nodecmd
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"os"
-	"path/filepath"
+	"os/signal"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
 
 	"github.com/sirupsen/logrus"
 
 	"paxon/command/internal/cli"
+	"paxon/kv/host"
+	"paxon/node"
 )
 
-// Process is a process of a cluster: a Node or a KV.
+// Process is a kind of process: a Node or a KV.
 type Process interface {
-	// Run runs the process until ctx ends or the process fails.
-	Run(ctx context.Context, config string) error
-	// Explain gives the directory of the process, and its configuration as it is understood.
-	Explain(config string) (dir, text string, err error)
+	// load reads a configuration. The error is a *node.ConfigError.
+	load(from node.Source) (*configured, error)
+}
+
+// configured is a process with a valid configuration.
+type configured struct {
+	loaded
+	// common has the keys that both kinds of process have, with defaults.
+	common  node.Config
+	command string // Such as "kv node".
+	ignored []string
+	// shared are the values that must be the same at all processes of the cluster.
+	shared []setting
+
+	// checkFiles reads the files that the configuration names, and checkMachine looks at the rest.
+	checkFiles, checkMachine func() error
+	// changed returns the keys that differ in a later configuration of the same kind.
+	changed func(later *configured) []string
+	// run runs the process until ctx ends or the process stops.
+	run func(ctx context.Context, log *logrus.Logger) error
+}
+
+// loaded is a node.Loaded of either kind.
+type loaded interface {
+	Explain() string
+	Locate(err error) error
+}
+
+// configure returns the parts of a configured that do not depend on the kind of process.
+func configure[C node.Loadable[C]](l node.Loaded[C], command string) (*configured, error) {
+	// A password for the other kind of process would protect nothing.
+	for _, name := range l.Ignored {
+		if slices.Contains(slices.Concat(node.Variables[node.Config](), node.Variables[host.Config]()), name) {
+			return nil, &node.ConfigError{
+				Variable: name, Came: "a variable of the other kind of process",
+				Expected: "only those of " + command + ": unset it",
+			}
+		}
+	}
+	return &configured{
+		loaded: l, command: command, ignored: l.Ignored,
+		changed: func(later *configured) []string { return later.loaded.(node.Loaded[C]).Changed(l) },
+	}, nil
 }
 
 // errStdinEnded says that the parent of this process is gone.
 var errStdinEnded = errors.New("standard input has ended: this process ends with its parent")
 
+// Run runs a process until ctx ends or the process stops. Once the configuration is read, all output is in
+// the format of its log. A failure is then logged, and returned as a *cli.EndedError.
+func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) error {
+	hangUps := make(chan os.Signal, 1)
+	signal.Notify(hangUps, syscall.SIGHUP) // Until the program exits, or a late one would kill it.
+	c, err := p.load(from)
+	if err == nil {
+		err = c.Locate(c.checkFiles())
+	}
+	if err != nil {
+		return refuse(err, c, from, stderr)
+	}
+	log, err := newLog(c.common, stderr)
+	if err != nil {
+		return err
+	}
+	defer captureStandardLog(log)()
+	if len(c.ignored) > 0 {
+		log.WithField("variables", strings.Join(c.ignored, ", ")).Warn("unknown variables are ignored")
+	}
+	ended := make(chan struct{})
+	var reloads sync.WaitGroup
+	reloads.Go(func() {
+		for {
+			select {
+			case <-hangUps:
+				c.reload(p, from, log)
+			case <-ended:
+				return
+			}
+		}
+	})
+	err = c.run(ctx, log)
+	close(ended)
+	reloads.Wait()
+	return conclude(log.WithField("process", c.common.Process.String()), err)
+}
+
+// refuse reports a mistake in the configuration, as JSON if it is known that the log has that format.
+func refuse(err error, c *configured, from node.Source, stderr io.Writer) error {
+	err = &cli.UsageError{Err: err}
+	json := slices.Contains(from.Environment, "PAXON_LOG_FORMAT="+node.LogJSON)
+	if !json && (c == nil || c.common.LogFormat != node.LogJSON) {
+		return err
+	}
+	log, unexpected := newLog(node.Config{LogFormat: node.LogJSON}, stderr)
+	if unexpected != nil {
+		return errors.Join(err, unexpected)
+	}
+	return conclude(logrus.NewEntry(log), err)
+}
+
+// conclude logs why a process has ended, and returns its exit status as an error.
+func conclude(log *logrus.Entry, err error) error {
+	if err == nil {
+		return nil
+	}
+	status := 1
+	if _, ok := errors.AsType[*cli.UsageError](err); ok {
+		status = 2
+	}
+	log.Logger.SetLevel(max(log.Logger.GetLevel(), logrus.ErrorLevel))
+	log.WithError(err).WithField("status", status).Error("exiting")
+	return &cli.EndedError{Status: status}
+}
+
 // RunUntilEnd is Run that also ends, as in a crash, at the end of an input.
-func RunUntilEnd(ctx context.Context, p Process, config string, input io.Reader) error {
+func RunUntilEnd(ctx context.Context, p Process, from node.Source, input io.Reader, stderr io.Writer) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	go func() {
 		_, _ = io.Copy(io.Discard, input) // What ends the input does not matter.
 		cancel(errStdinEnded)
 	}()
-	return p.Run(ctx, config)
+	return Run(ctx, p, from, stderr)
 }
 
-// await waits until ctx ends or the process has failed. The error is errStdinEnded if nobody is left to
+// await waits until ctx ends or the process has stopped. The error is errStdinEnded if nobody is left to
 // finish requests for.
-func await(ctx context.Context, failed <-chan struct{}) error {
+func await(ctx context.Context, log logrus.FieldLogger, stopped <-chan struct{}) error {
 	select {
 	case <-ctx.Done():
 		if errors.Is(context.Cause(ctx), errStdinEnded) {
 			return errStdinEnded
 		}
-		logrus.Info("stopping")
-	case <-failed:
+		log.Info("stopping")
+	case <-stopped:
 	}
 	return nil
-}
-
-// Check prints how a configuration is understood, and starts nothing.
-func Check(p Process, config string, out io.Writer) error {
-	dir, text, err := p.Explain(config)
-	if err != nil {
-		return &cli.UsageError{Err: err}
-	}
-	state, err := stateOf(dir)
-	if err != nil {
-		return err
-	}
-	_, err = fmt.Fprintf(out, "# %s is valid.\n# %s\n%s", config, state, text)
-	return err
-}
-
-// stateOf says where the directory of a process is, which depends on the working directory, and whether it
-// exists.
-func stateOf(dir string) (string, error) {
-	dir, err := filepath.Abs(dir)
-	if err != nil {
-		return "", err
-	}
-	if _, err := os.Stat(dir); errors.Is(err, os.ErrNotExist) {
-		return fmt.Sprintf("The directory %q does not exist: the first start makes it.", dir), nil
-	}
-	return fmt.Sprintf("The directory %q exists.", dir), nil
 }

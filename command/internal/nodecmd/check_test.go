@@ -1,0 +1,115 @@
+package nodecmd
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/cli"
+	"paxon/node/secure"
+	"paxon/node/secure/securetest"
+)
+
+const (
+	three   = "cluster: c\ndir: d\npeers: {1: a:1, 2: b:1, 3: c:1}\n"
+	ofNode  = three + "api: a:2\n"
+	ofStore = three + "redis: a:2\n"
+)
+
+// check runs a check of texts, as the files 1.yaml and so on of the working directory.
+func check(t *testing.T, k Check, texts ...string) (string, error) {
+	t.Helper()
+	for i, text := range texts {
+		k.Files = append(k.Files, fmt.Sprintf("%d.yaml", i+1))
+		require.NoError(t, os.WriteFile(k.Files[i], []byte(text), 0o600))
+	}
+	k.Program.Name = "paxon"
+	var out strings.Builder
+	err := k.Run(&out)
+	if err != nil {
+		require.ErrorAs(t, err, new(*cli.UsageError))
+	}
+	return out.String(), err
+}
+
+func TestCheckTellsTheKind(t *testing.T) {
+	t.Chdir(t.TempDir())
+	out, err := check(t, Check{}, ofNode+"process: 1")
+	require.NoError(t, err)
+	assert.Contains(t, out, `process 1 of the cluster "c", for "paxon node"`)
+
+	out, err = check(t, Check{Environment: []string{"PAXON_REDIS=a:2", "PAXON_REQUIREPASS=hunter2"}},
+		three+"process: 2")
+	require.NoError(t, err)
+	assert.Contains(t, out, `for "paxon kv node"`)
+	assert.Contains(t, out, "requirepass: (hidden)  # from PAXON_REQUIREPASS\n")
+	assert.NoDirExists(t, "d")
+
+	_, err = check(t, Check{}, ofStore+"requirepass: @hunter2")
+	require.ErrorContains(t, err, "1.yaml:5: requirepass: a value that is not shown")
+	_, err = check(t, Check{Environment: []string{"PAXON_REQUIREPASS=a"}}, ofNode+"process: 1")
+	require.ErrorContains(t, err, "PAXON_REQUIREPASS: a variable of the other kind of process")
+}
+
+func TestCheckLooksAtTheMachine(t *testing.T) {
+	t.Chdir(t.TempDir())
+	ca := securetest.New(t)
+	tls := func(key string, f secure.Files) string {
+		return fmt.Sprintf("process: 1\n%s:\n  cert: %s\n  key: %s\n  ca: %s\n", key, f.Cert, f.Key, f.CA)
+	}
+	_, err := check(t, Check{}, ofNode+tls("tls", ca.Process("c", 1)))
+	require.NoError(t, err)
+	keyless := ca.Client()
+	keyless.Key = "none"
+	inFile := strings.Replace(ofNode, "dir: d", "dir: "+filepath.Join("1.yaml", "d"), 1)
+	for text, says := range map[string]string{
+		ofNode + tls("tls", ca.Process("c", 2)):               "1.yaml:7: tls: cert: ",
+		ofStore + tls("tls", ca.Process("other", 1)):          "paxon://p1/c",
+		ofNode + tls("apiTLS", keyless):                       "1.yaml:8: apiTLS: key: ",
+		ofStore + tls("redisTLS", keyless):                    "1.yaml:8: redisTLS: key: ",
+		ofNode + "process: 1\napiTokenFile: none":             "1.yaml:6: apiTokenFile: ",
+		ofStore + "process: 1\nrequirepassFile: none":         "1.yaml:6: requirepassFile: ",
+		ofNode + "process: 1\nonLeader: [./none]":             "1.yaml:6: onLeader: ",
+		ofNode + "process: 1\nvariant: summer\ndisks: [none]": "1.yaml:7: disks: ",
+		inFile + "process: 1":                                 "1.yaml:2: dir: ",
+	} {
+		_, err := check(t, Check{}, text)
+		assert.ErrorContains(t, err, says, text)
+		_, err = check(t, Check{KeysOnly: true}, text)
+		assert.NoError(t, err, text)
+	}
+}
+
+func TestCheckComparesFiles(t *testing.T) {
+	t.Chdir(t.TempDir())
+	k := Check{KeysOnly: true, Environment: []string{"PAXON_PROCESS=1"}}
+	second := ofNode + "process: 2\n"
+	out, err := check(t, k, ofNode+"process: 1", strings.Replace(second, "c:1", "proxy:1", 1)+"variant: spring+fall",
+		ofNode+"process: 4\njoinAs: d:1")
+	require.NoError(t, err)
+	assert.Contains(t, out, "Note: 2.yaml has process 3 at proxy:1, and 1.yaml at c:1.\n")
+	assert.Contains(t, out, "The 3 files agree")
+
+	for text, says := range map[string]string{
+		ofNode + "process: 1":                             "2.yaml:5: process: 1: expected an id of its own",
+		ofStore + "process: 2":                            "2.yaml: a file for kv node: expected one for node",
+		second + "variant: paxos":                         "2.yaml:6: variant: paxos: expected fall+spring, as in 1.yaml",
+		second + "limits: {window: 8}":                    "2.yaml:6: limits: window: 8: expected 16",
+		second + "tls: {cert: a, key: b, ca: c}":          "2.yaml:6: tls: TLS: expected no TLS",
+		second + "timeouts: {heartbeat: 1s, suspect: 9s}": "heartbeat: 1s: expected less than suspect of 1.yaml",
+		strings.Replace(second, "3:", "4:", 1):            "peers: the ids [1 2 4]: expected the ids [1 2 3]",
+		strings.Replace(second, "r: c", "r: x", 1):        `2.yaml:1: cluster: "x": expected "c"`,
+		second + "log: loud":                              `2.yaml:6: log: "loud"`,
+	} {
+		out, err := check(t, k, ofNode+"process: 1", text)
+		assert.ErrorContains(t, err, says, text)
+		assert.NotContains(t, out, "agree")
+	}
+	_, err = check(t, k, ofStore+"process: 1", ofStore+"process: 2\nprepare: 3\naccept: 1")
+	assert.ErrorContains(t, err, "2.yaml:6: prepare: 3: expected 2")
+}

@@ -1,0 +1,63 @@
+package nodecmd
+
+import (
+	"io"
+	stdlog "log" //nolint:depguard // Its output is redirected here.
+	"slices"
+	"strings"
+
+	"github.com/sirupsen/logrus"
+
+	"paxon/node"
+)
+
+// newLog returns the one logger of a process.
+func newLog(c node.Config, stderr io.Writer) (*logrus.Logger, error) {
+	log, err := node.NewLogger(c.Log, c.LogFormat)
+	if err == nil {
+		log.SetOutput(stderr)
+	}
+	return log, err
+}
+
+// captureStandardLog sends the lines of Go's package log to a logger. Libraries use it, such as net/http for
+// failed TLS handshakes.
+func captureStandardLog(log logrus.FieldLogger) (restore func()) {
+	out, flags := stdlog.Writer(), stdlog.Flags()
+	stdlog.SetOutput(warnings{log})
+	stdlog.SetFlags(0)
+	return func() {
+		stdlog.SetOutput(out)
+		stdlog.SetFlags(flags)
+	}
+}
+
+// warnings logs each write as a warning.
+type warnings struct{ log logrus.FieldLogger }
+
+func (w warnings) Write(line []byte) (int, error) {
+	w.log.Warn(strings.TrimSpace(string(line)))
+	return len(line), nil
+}
+
+// reload reads the configuration again, and applies its log level. It names the other keys that differ from
+// those that the process has started with.
+func (c *configured) reload(p Process, from node.Source, log *logrus.Logger) {
+	entry := log.WithField("process", c.common.Process.String())
+	later, err := p.load(from)
+	var level logrus.Level
+	if err == nil {
+		level, err = logrus.ParseLevel(later.common.Log)
+	}
+	if err != nil {
+		entry.WithError(err).Error("configuration not read again: the process goes on as it was")
+		return
+	}
+	// The answer to the signal is logged at the more verbose one of the two levels.
+	log.SetLevel(max(level, log.GetLevel()))
+	defer log.SetLevel(level)
+	if keys := slices.DeleteFunc(c.changed(later), func(key string) bool { return key == "log" }); len(keys) > 0 {
+		entry.WithField("keys", strings.Join(keys, ", ")).Warn("changed keys need a restart")
+	}
+	entry.WithField("log", level.String()).Info("configuration read again")
+}

@@ -1,0 +1,63 @@
+package node
+
+import (
+	"fmt"
+
+	"paxon/caspaxos"
+	"paxon/node/storage"
+	"paxon/wire"
+)
+
+// CheckDirectory returns a *ConfigError if Dir belongs to another process, or to a cluster with other members
+// or limits. It changes and locks nothing, so the process may be running. The configuration must be valid.
+func (c Config) CheckDirectory() error {
+	variant, err := c.composition()
+	if err != nil {
+		return err
+	}
+	records, err := wire.New(c.codec(), anys(variant.Records())...)
+	if err != nil {
+		return err
+	}
+	c.Storage.Volatile = !variant.Recovers
+	return c.inspect(variant.Name, records.Fingerprint())
+}
+
+// CheckDirectoryOf is CheckDirectory for a layer that chooses the composition itself. The function gets the
+// name of the variant in the directory, if there is one, and may refuse it.
+func (c Config) CheckDirectoryOf(accept func(variant string) error) error {
+	variant, err := storage.Inspect(c.Dir, storage.Identity{Cluster: c.Cluster, Process: c.Process}, c.Storage)
+	if err == nil && variant != "" {
+		err = accept(variant)
+	}
+	if err != nil {
+		return AtKey("dir", err)
+	}
+	return c.inspect(variant, "")
+}
+
+func (c Config) inspect(variant, records string) error {
+	_, err := storage.Inspect(c.Dir, storage.Identity{
+		Cluster: c.Cluster, Process: c.Process, Variant: variant, Records: records,
+		Members: names(c.ids()), Limits: c.EffectiveOptions().Agreed(),
+	}, c.Storage)
+	return AtKey("dir", err)
+}
+
+// CheckDirectory is Config.CheckDirectory for registers.
+func (c RegistersConfig) CheckDirectory() error {
+	variant, err := c.registers()
+	if err != nil {
+		return err
+	}
+	records, err := wire.New(c.codec(), anys(caspaxos.Records())...)
+	if err != nil {
+		return err
+	}
+	c.Storage.Volatile = !variant.Recovers
+	_, err = storage.Inspect(c.Dir, storage.Identity{
+		Cluster: c.Cluster, Process: c.Process, Variant: c.variant(),
+		Records: fmt.Sprint(caspaxos.Format, "-", records.Fingerprint()),
+	}, c.Storage)
+	return AtKey("dir", err)
+}
