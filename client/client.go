@@ -132,6 +132,11 @@ func (c *Client) Healthy(ctx context.Context) error {
 	return c.call(ctx, http.MethodGet, "/healthz", nil, nil, nil)
 }
 
+// Ready returns nil if the process can serve. The error is one of those of NewClient.
+func (c *Client) Ready(ctx context.Context) error {
+	return c.call(ctx, http.MethodGet, "/readyz", nil, nil, nil)
+}
+
 // call makes one request, and decodes the JSON of its answer unless answer is nil.
 func (c *Client) call(
 	ctx context.Context, method, path string, header http.Header, body []byte, answer any,

@@ -4,7 +4,7 @@
 //	Implements   Client, Stream
 //	Uses         the HTTP API of a process (package node/api), tob for names and positions
 //	Requests     New, NewWith; NewClient, Broadcast, BroadcastAs, Stream, Deliveries; Status, Healthy,
-//	             LogLevel, SetLogLevel; Call and Do for any route
+//	             Ready, LogLevel, SetLogLevel; Call and Do for any route
 //	Indications  answers of a Stream, in the order of delivery
 //
 // Properties:

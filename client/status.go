@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"net/http"
 
 	"paxon/process"
@@ -50,6 +51,7 @@ type Peer struct {
 	Connected bool              `json:"connected"`
 	Problem   string            `json:"problem"` // Why it is not connected.
 	Next      register.Instance `json:"next"`    // Its NextBatch, 0 before its first heartbeat.
+	Version   string            `json:"version"` // Of its build, empty if that is not known.
 	Silence   float64           `json:"silence"` // Seconds since its last heartbeat.
 }
 
@@ -73,6 +75,9 @@ func (c *Client) Status(ctx context.Context) (Status, error) {
 	}
 	if err := json.Unmarshal(s.Raw, &s); err != nil {
 		return Status{}, &AnswerError{c.base, err.Error(), "the status of a process"}
+	}
+	if s.Process == 0 {
+		return Status{}, &AnswerError{c.base, fmt.Sprintf("%.80q", s.Raw), "the status of a process"}
 	}
 	if s.Version == "" { // Such a build does not tell whether it is ready either.
 		s.Ready = s.Healthy && s.Leader != 0

@@ -2,6 +2,84 @@
 
 package command
 
-import "github.com/spf13/cobra"
+import (
+	"time"
 
-func statusCommands() []*cobra.Command { return nil }
+	"github.com/spf13/cobra"
+
+	"paxon/command/internal/cli"
+	"paxon/command/internal/clientcmd"
+)
+
+// askTime is how long the commands of this file wait for a process by default.
+const askTime = 3 * time.Second
+
+func statusCommands() []*cobra.Command { return []*cobra.Command{newStatusCommand(), newLogLevelCommand()} }
+
+func newStatusCommand() *cobra.Command {
+	var o clientcmd.Status
+	c := &cobra.Command{
+		Use:   "status",
+		Short: "Show all processes of a cluster in one table",
+		Long: `Ask each process of --to for its status, and show the whole cluster. For a store,
+--to is the address under the key metrics of its configuration.
+
+Processes do not know the addresses of each other's API. So a process that is
+not in --to, or does not answer, is shown as its peers see it:
+
+  ready, not ready   its own answer; the reason follows the table
+  connected          a process that has answered is connected to it
+  silent             the same, but its heartbeats have stopped: it may hang
+  unreachable        no process that has answered is connected to it
+
+NEXT is the first instance that a process has not delivered, and LAG how far
+that is behind the highest. PENDING counts its messages in flight.
+
+Exit status: 0 if a process of --to is ready, so that the cluster can serve, and
+1 otherwise.`,
+		Example: `  paxon status
+
+  export PAXON_TO=http://10.0.0.1:7201,http://10.0.0.2:7201,http://10.0.0.3:7201
+  paxon status --watch
+  paxon status --format json | jq '.processes[] | select(.state != "ready")'
+
+  # For the health check of a container.
+  paxon status --ready`,
+		Args: noArguments,
+		RunE: func(c *cobra.Command, _ []string) error { return o.Run(c.Context(), c.OutOrStdout()) },
+	}
+	f := c.Flags()
+	o.AddFlags(f, "repeat it for each process")
+	f.StringVar(&o.Format, "format", "text", "`FORMAT` of the output: text or json")
+	f.BoolVarP(&o.Watch, "watch", "w", false, "show the status again and again, until Ctrl-C")
+	f.DurationVar(&o.Interval, "interval", time.Second, "time between two rounds of --watch")
+	f.DurationVar(&o.Timeout, "timeout", askTime, "how long to wait for a process")
+	f.BoolVar(&o.Ready, "ready", false,
+		"ask only /readyz, which needs no credentials, and fail unless each --to is ready")
+	return c
+}
+
+func newLogLevelCommand() *cobra.Command {
+	var o clientcmd.LogLevel
+	c := &cobra.Command{
+		Use:   "log-level [LEVEL]",
+		Short: "Show or change the log level of running processes",
+		Long: `Print the log level of each process of --to. With LEVEL, change it first: trace,
+debug, info, warning or error. The change lasts until the process restarts.
+
+For a store, --to is the address under the key metrics of its configuration, and
+the token is its password.`,
+		Example: `  paxon log-level
+  paxon log-level debug --to http://10.0.0.1:7201 --to http://10.0.0.2:7201`,
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) > 1 {
+				return cli.Usagef("%d arguments: expected one level, or none", len(args))
+			}
+			return nil
+		},
+		RunE: func(c *cobra.Command, args []string) error { return o.Run(c.Context(), args, c.OutOrStdout()) },
+	}
+	o.AddFlags(c.Flags(), "repeat it for each process")
+	c.Flags().DurationVar(&o.Timeout, "timeout", askTime, "how long to wait for a process")
+	return c
+}

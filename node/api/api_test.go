@@ -220,7 +220,8 @@ func TestTheManualHasEveryRoute(t *testing.T) {
 	manual, err := os.ReadFile("../../docs/api.md")
 	require.NoError(t, err)
 	for _, r := range newAPI(openNode(t)).routes() {
-		require.Contains(t, string(manual), "| `"+r.method+" "+r.path+"` |")
+		row := "| `" + r.method + " " + r.path + "` |"
+		require.True(t, strings.Contains(string(manual), row), "docs/api.md lacks %s", row)
 	}
 }
 

@@ -1,10 +1,11 @@
 // Package api is the HTTP API of a process of total order broadcast, for programs in any language. The file
 // docs/api.md is the manual of its requests, answers and errors.
 //
-//	Implements   an http.Handler, by New, and a server for it, by Listen and Serve
-//	Uses         node.Node
-//	Requests     POST /v1/clients, POST /v1/broadcast, POST /v1/stream
-//	             GET /v1/deliveries, GET /v1/status, GET /healthz, GET /readyz
+//	Implements   an http.Handler, by New, and a server for it, by Listen and Serve; for stores and replicas
+//	             only the last line of requests, by NewMonitor and ServeMonitor
+//	Uses         node.Node, metrics.Monitor, node/secure
+//	Requests     POST /v1/clients, /v1/broadcast, /v1/stream; GET /v1/deliveries, /v1/backup; /v1/members
+//	             GET /v1/status, /metrics, /healthz, /readyz; GET and PUT /v1/log
 //	Indications  answers, and deliveries
 //
 // Properties:
@@ -16,7 +17,9 @@
 //	A4 No false end   an incomplete answer is broken off, and does not end like a complete one
 //	A5 In time        a broadcast is answered within the time that the request names, or 10 seconds
 //	A6 Room           connections leave the process the file descriptors that its log and links need
+//	A7 Guarded        no request is served without the configured TLS, and only the two probes without the
+//	                  configured certificate and token
 //
-// Assumptions: each program that can reach the address may broadcast and read; there is no authentication. A
-// browser does not broadcast for pages of other origins.
+// Assumptions: a client with valid credentials may use every route. Without any configured, so may each
+// program that reaches the address. A browser does not broadcast for pages of other origins.
 package api

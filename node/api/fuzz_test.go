@@ -19,6 +19,8 @@ func FuzzRequests(f *testing.F) {
 		{"POST", "/v1/stream", "", client, "", "application/msgpack", message(f, 1, "a") + "\x92"},
 		{"GET", "/v1/deliveries", "from=1/0&follow=false", "", "", "application/msgpack", ""},
 		{"GET", "/v1/status", "", "", "", "", ""},
+		{"PUT", "/v1/log", "", "", "", "", `{"level":"error"}`},
+		{"GET", "/metrics", "", "", "", "application/openmetrics-text", ""},
 		{"GET", "/healthz", "", "", "", "", ""},
 	} {
 		f.Add(seed.method, seed.path, seed.query, seed.client, seed.sequence, seed.kind, seed.body)

@@ -76,6 +76,7 @@ type peer struct {
 	Address         string `json:"address"`
 	Connected       bool   `json:"connected"`
 	Problem         string `json:"problem,omitempty"` // Why it is not connected.
+	Version         string `json:"version,omitempty"`
 	Epoch           uint64 `json:"epoch"`
 	Next            uint64 `json:"next"` // Its nextBatch, 0 before its first heartbeat.
 	Kept            int    `json:"kept"` // Messages that it has not acknowledged.
@@ -85,6 +86,7 @@ type peer struct {
 	PacketsReceived uint64 `json:"packetsReceived"`
 	BytesReceived   uint64 `json:"bytesReceived"`
 	Dropped         uint64 `json:"dropped"` // Packets.
+	Unknown         uint64 `json:"unknown"` // Packets of a type that one of the two builds lacks.
 	Broken          uint64 `json:"broken"`  // Connections closed because of invalid data.
 }
 
@@ -152,7 +154,7 @@ func statusOf(s node.Status) status {
 			Epoch: uint64(p.Epoch), Next: uint64(p.Next), Kept: p.Kept, Connects: p.Connects,
 			PacketsSent: p.PacketsSent, BytesSent: p.BytesSent,
 			PacketsReceived: p.PacketsReceived, BytesReceived: p.BytesReceived,
-			Dropped: p.Dropped, Broken: p.Broken,
+			Dropped: p.Dropped, Unknown: p.Unknown, Broken: p.Broken, Version: p.Version,
 		})
 	}
 	slices.Sort(out.Configuration.Members)

@@ -1,4 +1,3 @@
-// Package clientcmd does the work of "paxon send" and "paxon tail". It broadcasts messages through a
-// cluster, and prints those that the cluster delivers. When a process does not answer, it turns to another
-// one.
+// Package clientcmd does the work of the commands that talk to the HTTP API: "paxon send", "tail", "status"
+// and "log-level". Connection has the flags that all such commands share.
 package clientcmd

@@ -215,7 +215,7 @@ func (s *sender) try(ctx context.Context, ask func(context.Context, *client.Clie
 			}
 		}
 		asked, begun := s.processes[s.at], time.Now()
-		last = s.once(ctx, asked, ask)
+		last = within(ctx, s.timeout, asked, ask)
 		if last == nil || !client.Retryable(last) || ctx.Err() != nil {
 			return last
 		}
@@ -225,17 +225,4 @@ func (s *sender) try(ctx context.Context, ask func(context.Context, *client.Clie
 		}
 	}
 	return last
-}
-
-// once asks one process, and waits for the timeout at most.
-func (s *sender) once(
-	ctx context.Context, c *client.Client, ask func(context.Context, *client.Client) error,
-) error {
-	limited, cancel := context.WithTimeout(ctx, s.timeout)
-	defer cancel()
-	err := ask(limited, c)
-	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
-		return &client.UnreachableError{URL: c.BaseURL(), Err: fmt.Errorf("nothing within %v", s.timeout)}
-	}
-	return err
 }

@@ -1,0 +1,51 @@
+package clientcmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"paxon/client"
+)
+
+// answer is what one process has answered, or why it has not.
+type answer[T any] struct {
+	url   string
+	value T
+	err   error
+}
+
+// askAll asks all processes at the same time, and returns their answers in the same order.
+func askAll[T any](ctx context.Context, processes []*client.Client, timeout time.Duration,
+	ask func(*client.Client, context.Context) (T, error),
+) []answer[T] {
+	answers := make([]answer[T], len(processes))
+	var all sync.WaitGroup
+	for i, c := range processes {
+		a := &answers[i]
+		a.url = c.BaseURL()
+		all.Go(func() {
+			a.err = Advise(within(ctx, timeout, c, func(ctx context.Context, c *client.Client) (err error) {
+				a.value, err = ask(c, ctx)
+				return err
+			}))
+		})
+	}
+	all.Wait()
+	return answers
+}
+
+// within asks one process, and waits for the timeout at most.
+func within(ctx context.Context, timeout time.Duration, c *client.Client,
+	ask func(context.Context, *client.Client) error,
+) error {
+	limited, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	err := ask(limited, c)
+	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
+		return &client.UnreachableError{URL: c.BaseURL(), Err: fmt.Errorf("nothing within %v", timeout)}
+	}
+	return err
+}

@@ -1,0 +1,214 @@
+package clientcmd
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"paxon/client"
+	"paxon/process"
+	"paxon/register"
+)
+
+// The states of a process. It tells the first two itself, and its peers the others.
+const (
+	ready       = "ready"
+	notReady    = "not ready"
+	connected   = "connected"
+	silent      = "silent"
+	unreachable = "unreachable"
+)
+
+// longSilence is after how many seconds without a heartbeat a peer counts as silent.
+const longSilence = 3
+
+// overview is a cluster as the answers of some of its processes show it. It is the format json.
+type overview struct {
+	Time    time.Time `json:"time"`
+	Cluster string    `json:"cluster"`
+	Variant string    `json:"variant"`
+	// Serves says that a process has answered that it is ready.
+	Serves    bool       `json:"serves"`
+	Leader    process.ID `json:"leader"` // 0 if none is known.
+	Epoch     uint64     `json:"epoch"`  // Of the configuration.
+	Processes []row      `json:"processes"`
+	// Problems are those of no row, such as an address that has not answered.
+	Problems []string `json:"problems"`
+
+	registers bool // The processes run CASPaxos.
+}
+
+// row is one process.
+type row struct {
+	Process process.ID        `json:"process"`
+	Role    string            `json:"role"`
+	State   string            `json:"state"`
+	Problem string            `json:"problem,omitempty"`
+	Next    register.Instance `json:"next"` // 0 if it is not known.
+	Lag     register.Instance `json:"lag"`
+	Version string            `json:"version,omitempty"`
+	Address string            `json:"address,omitempty"` // Of its links.
+	// SeenBy are the processes that the row comes from, unless the process has answered at URL with Status.
+	SeenBy []process.ID    `json:"seenBy,omitempty"`
+	URL    string          `json:"url,omitempty"`
+	Status json.RawMessage `json:"status,omitempty"`
+
+	own *client.Status
+}
+
+func overviewOf(answers []answer[client.Status], now time.Time) overview {
+	v := overview{Time: now, Processes: []row{}, Problems: []string{}}
+	answers = v.usable(answers)
+	if len(answers) == 0 {
+		return v
+	}
+	newest := slices.MaxFunc(answers, func(a, b answer[client.Status]) int {
+		return cmp.Compare(a.value.Configuration.Epoch, b.value.Configuration.Epoch)
+	}).value
+	v.Cluster, v.Variant, v.Epoch = newest.Cluster, newest.Variant, newest.Configuration.Epoch
+	v.registers = newest.Registers != nil
+	v.findLeader(answers)
+	var ids []process.ID
+	for _, a := range answers {
+		ids = append(ids, a.value.Process)
+	}
+	for _, p := range newest.Peers {
+		ids = append(ids, p.ID)
+	}
+	highest := register.Instance(0)
+	for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
+		r := rowOf(id, answers)
+		r.Role = roleOf(id, v.Leader, newest)
+		v.Serves, highest = v.Serves || r.State == ready, max(highest, r.Next)
+		v.Processes = append(v.Processes, r)
+	}
+	for i, r := range v.Processes {
+		if r.Next > 0 {
+			v.Processes[i].Lag = highest - r.Next
+		}
+	}
+	return v
+}
+
+// usable returns the answers of the first cluster that has answered, and notes all others as problems.
+func (v *overview) usable(answers []answer[client.Status]) (kept []answer[client.Status]) {
+	for _, a := range answers {
+		switch {
+		case a.err != nil:
+			v.Problems = append(v.Problems, a.err.Error())
+		case len(kept) > 0 && a.value.Cluster != kept[0].value.Cluster:
+			v.Problems = append(v.Problems, fmt.Sprintf("%s belongs to the cluster %q, expected %q: check --to",
+				a.url, a.value.Cluster, kept[0].value.Cluster))
+		default:
+			kept = append(kept, a)
+		}
+	}
+	return kept
+}
+
+// findLeader takes the leader of a process that is ready, or else any.
+func (v *overview) findLeader(answers []answer[client.Status]) {
+	var leaders []process.ID
+	var views []string
+	for _, a := range answers {
+		s := a.value
+		if s.Leader == 0 {
+			continue
+		}
+		if v.Leader == 0 || s.Ready {
+			v.Leader = s.Leader
+		}
+		leaders, views = append(leaders, s.Leader), append(views, fmt.Sprintf("%v follows %v", s.Process, s.Leader))
+	}
+	if len(slices.Compact(leaders)) > 1 {
+		v.Problems = append(v.Problems, strings.Join(views, ", ")+": if that lasts, check the links between them")
+	}
+}
+
+// rowOf prefers the answer of a process to what its peers know.
+func rowOf(id process.ID, answers []answer[client.Status]) row {
+	r := row{Process: id, State: unreachable}
+	for _, a := range answers {
+		if i := slices.IndexFunc(a.value.Peers, func(p client.Peer) bool { return p.ID == id }); i >= 0 {
+			r.see(a.value.Process, a.value.Peers[i])
+		}
+	}
+	i := slices.IndexFunc(answers, func(a answer[client.Status]) bool { return a.value.Process == id })
+	if i < 0 {
+		return r
+	}
+	own := answers[i].value
+	r = row{
+		Process: id, State: notReady, Problem: strings.TrimPrefix(own.Problem, "node: "), Next: own.NextBatch,
+		Version: own.Version, Address: r.Address, URL: answers[i].url, Status: own.Raw, own: &own,
+	}
+	if own.Ready {
+		// The process serves, but perhaps with one failure less to spare than the table suggests.
+		r.State, r.Problem = ready, brokenLinks(own, answers)
+	}
+	return r
+}
+
+// see adds what a peer knows. The best view counts.
+func (r *row) see(by process.ID, p client.Peer) {
+	r.Next, r.Address, r.Version = max(r.Next, p.Next), p.Address, cmp.Or(r.Version, p.Version)
+	if !slices.Contains(r.SeenBy, by) {
+		r.SeenBy = append(r.SeenBy, by)
+	}
+	switch {
+	case r.State == connected:
+	case p.Connected && p.Silence < longSilence:
+		r.State, r.Problem = connected, ""
+	case p.Connected:
+		r.State, r.Problem = silent, fmt.Sprintf("%v has had no heartbeat of it for %.0f s", by, p.Silence)
+	case r.State == unreachable:
+		r.Problem = fmt.Sprintf("%v is not connected to it: %s", by, cmp.Or(p.Problem, "it still dials"))
+	}
+}
+
+// brokenLinks names the processes that have answered, and that a process is not connected to.
+func brokenLinks(own client.Status, answers []answer[client.Status]) string {
+	var broken []string
+	for _, p := range own.Peers {
+		runs := slices.ContainsFunc(answers, func(a answer[client.Status]) bool { return a.value.Process == p.ID })
+		if runs && !p.Connected {
+			broken = append(broken, fmt.Sprintf("not connected to %v: %s", p.ID, cmp.Or(p.Problem, "it still dials")))
+		}
+	}
+	return strings.Join(broken, "; ")
+}
+
+func roleOf(id, leader process.ID, s client.Status) string {
+	c := s.Configuration
+	member := slices.Contains(c.Members, id)
+	switch {
+	case id == leader:
+		return "leader"
+	case slices.Contains(c.Learners, id):
+		return "learner"
+	case slices.Contains(c.Auxiliaries, id):
+		return "auxiliary"
+	case member || s.Version == "": // Earlier builds have only members.
+		return "member"
+	case s.Registers != nil && slices.Contains(s.Registers.Proposers, id):
+		return "proposer"
+	}
+	return "no member"
+}
+
+// failure returns why the cluster cannot serve, or nil.
+func (v overview) failure() error {
+	switch {
+	case v.Serves:
+		return nil
+	case len(v.Processes) == 0:
+		return errors.New(printable(strings.Join(v.Problems, "\n")))
+	case slices.ContainsFunc(v.Processes, func(r row) bool { return r.State == connected }):
+		return errors.New("no process that has answered can serve: add the others to --to")
+	}
+	return errors.New("the cluster cannot serve")
+}

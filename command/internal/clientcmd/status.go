@@ -1,0 +1,83 @@
+package clientcmd
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"time"
+
+	"paxon/client"
+	"paxon/command/internal/cli"
+	"paxon/internal/wait"
+)
+
+// Status has the flags of paxon status.
+type Status struct {
+	Connection
+	Format            string // "text" or "json".
+	Watch, Ready      bool
+	Interval, Timeout time.Duration
+}
+
+// clearScreen makes a terminal begin again at its top.
+const clearScreen = "\x1b[H\x1b[2J"
+
+// Run prints the status of a cluster. It fails if the cluster cannot serve. With Watch it runs until ctx
+// ends.
+func (o Status) Run(ctx context.Context, w io.Writer) error {
+	if err := o.check(); err != nil {
+		return err
+	}
+	processes, err := o.Clients()
+	if err != nil {
+		return err
+	}
+	if o.Ready {
+		return printEach(w, askAll(ctx, processes, o.Timeout,
+			func(c *client.Client, ctx context.Context) (string, error) { return "ready", c.Ready(ctx) }))
+	}
+	for {
+		answers := askAll(ctx, processes, o.Timeout, (*client.Client).Status)
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+		v := overviewOf(answers, time.Now())
+		if err := o.print(w, v); err != nil {
+			return err
+		}
+		if !o.Watch {
+			return v.failure()
+		}
+		if err := wait.For(ctx, o.Interval); err != nil {
+			return err
+		}
+	}
+}
+
+func (o Status) check() error {
+	switch {
+	case o.Format != "text" && o.Format != "json":
+		return cli.Usagef("--format %q: expected text or json", o.Format)
+	case o.Ready && (o.Watch || o.Format != "text"):
+		return cli.Usagef("--ready with --watch or --format: expected only one of them")
+	}
+	return errors.Join(cli.CheckPositive("interval", o.Interval), cli.CheckPositive("timeout", o.Timeout))
+}
+
+func (o Status) print(w io.Writer, v overview) error {
+	if o.Format == "json" {
+		return json.NewEncoder(w).Encode(v)
+	}
+	text := v.text()
+	switch {
+	case o.Watch && cli.Terminal(w) != nil:
+		text = clearScreen + v.Time.Format(time.TimeOnly) + "\n" + text
+	case o.Watch:
+		text = v.Time.Format(time.TimeOnly) + "\n" + text + "\n"
+	case len(v.Processes) == 0:
+		return nil // The error has all that is known.
+	}
+	_, err := io.WriteString(w, text)
+	return err
+}

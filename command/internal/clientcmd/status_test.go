@@ -1,0 +1,143 @@
+package clientcmd
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/client"
+	"paxon/node/nodetest"
+	"paxon/process"
+)
+
+func statusOf(t *testing.T, urls ...string) Status {
+	t.Helper()
+	return Status{
+		Connection: connect(t, "--to="+strings.Join(urls, ",")), Format: "json",
+		Interval: time.Millisecond, Timeout: time.Minute,
+	}
+}
+
+func TestStatusFollowsACluster(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{})
+	o := statusOf(t, "http://"+serve(t, c.Node(1)), "http://"+serve(t, c.Node(2)))
+	await := func(want string) {
+		t.Helper()
+		c.Eventually(func() error {
+			var out strings.Builder
+			err := o.Run(t.Context(), &out)
+			var v overview
+			require.NoError(t, json.Unmarshal([]byte(out.String()), &v))
+			require.Equal(t, v.Serves, err == nil)
+			var got []string
+			for _, r := range v.Processes {
+				got = append(got, r.Role+" "+r.State)
+			}
+			if shown := fmt.Sprint(strings.Join(got, ", "), ": ", err); shown != want {
+				return fmt.Errorf("%s, not %s", want, shown)
+			}
+			return nil
+		})
+	}
+	await("leader ready, member ready, member connected: <nil>")
+	c.Kill(1)
+	await("member unreachable, leader ready, member connected: <nil>")
+
+	probe := o
+	probe.Format, probe.Ready = "text", true
+	var out strings.Builder
+	require.ErrorContains(t, probe.Run(t.Context(), &out), "answered 503", "each process must be ready")
+
+	c.Kill(3)
+	await("member unreachable, member not ready, member unreachable: the cluster cannot serve")
+}
+
+// rounds ends a watch after three rounds.
+type rounds struct {
+	count int
+	end   context.CancelFunc
+}
+
+func (r *rounds) Write(p []byte) (int, error) {
+	if r.count++; r.count == 3 {
+		r.end()
+	}
+	return len(p), nil
+}
+
+func TestAWatchOutlastsAClusterThatIsDown(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{Processes: 1})
+	o := statusOf(t, "http://"+serve(t, c.Node(1)))
+	c.Stop(1)
+	o.Watch, o.Format = true, "text"
+	ctx, cancel := context.WithCancel(t.Context())
+	out := &rounds{end: cancel}
+	require.ErrorIs(t, o.Run(ctx, out), context.Canceled)
+	require.Equal(t, 3, out.count)
+}
+
+func TestTheTable(t *testing.T) {
+	first := client.Status{
+		Process: 1, Cluster: "orders", Variant: "paxos", Leader: 1, NextBatch: 900, Pending: 7, Ready: true,
+		Version: "v1", Uptime: 90000, Storage: client.Storage{Bytes: 3 << 29},
+		Configuration: client.Configuration{
+			Epoch: 4, Members: []process.ID{1, 2, 3}, Learners: []process.ID{4}, Auxiliaries: []process.ID{5},
+		},
+		Peers: []client.Peer{
+			{ID: 2, Problem: "timeout"},
+			{ID: 3, Connected: true, Next: 880, Silence: 12},
+			{ID: 4, Connected: true, Next: 100, Version: "v2"},
+			{ID: 5, Problem: "refused\x1b[2J"},
+		},
+	}
+	second := client.Status{
+		Process: 2, Cluster: "orders", Leader: 3, NextBatch: 890, Version: "v1", Uptime: 61.5,
+		Problem: "node: p2 is not connected to the leader p3", Peers: []client.Peer{{ID: 3, Next: 885}},
+	}
+	v := overviewOf([]answer[client.Status]{
+		{url: "http://a", value: first},
+		{url: "http://b", value: second},
+		{url: "http://c", err: errors.New("no answer from http://c")},
+		{url: "http://d", value: client.Status{Process: 3, Cluster: "other", Ready: true}},
+	}, time.Time{})
+	require.NoError(t, v.failure())
+	require.Equal(t, `Cluster orders (paxos), configuration 4, leader p1: serving
+
+PROCESS  ROLE       STATE        NEXT  LAG  PENDING  LOG      UPTIME  VERSION  SOURCE
+p1       leader     ready        900   0    7        1.5 GiB  1d1h    v1       http://a
+p2       member     not ready    890   10   0        0.0 KiB  1m1s    v1       http://b
+p3       member     silent       885   15   -        -        -       -        seen by p1 p2
+p4       learner    connected    100   800  -        -        -       v2       seen by p1
+p5       auxiliary  unreachable  -     -    -        -        -       -        seen by p1
+
+p1: not connected to p2: timeout
+p2: p2 is not connected to the leader p3
+p3: p1 has had no heartbeat of it for 12 s
+p5: p1 is not connected to it: refused`+"\uFFFD"+`[2J
+no answer from http://c
+http://d belongs to the cluster "other", expected "orders": check --to
+p1 follows p1, p2 follows p3: if that lasts, check the links between them
+`, v.text())
+}
+
+// FuzzOverview takes any two answers.
+func FuzzOverview(f *testing.F) {
+	f.Add(`{"process":1,"ready":true,"peers":[{"id":2,"next":9}]}`, `{"process":2,"registers":{"copies":3}}`)
+	f.Fuzz(func(t *testing.T, first, second string) {
+		answers := make([]answer[client.Status], 2)
+		for i, text := range []string{first, second} {
+			answers[i].err = json.Unmarshal([]byte(text), &answers[i].value)
+		}
+		v := overviewOf(answers, time.Time{})
+		require.NotContains(t, v.text(), "\x1b")
+		if v.failure() == nil {
+			require.True(t, answers[0].value.Ready || answers[1].value.Ready)
+		}
+	})
+}
