@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -44,14 +45,14 @@ func Restore(ctx context.Context, c Config, r io.Reader) (backup.Summary, error)
 // RestoreHistory is Restore for layers that make the history themselves, from an instance on. All processes
 // must get the same batches.
 func RestoreHistory(c Config, first register.Instance, batches iter.Seq2[register.Value, error]) error {
-	if err := c.Check(); err != nil {
+	if err := cmp.Or(CheckFounder(c.Join), c.Check()); err != nil {
 		return err
 	}
 	variant, err := c.composition()
 	if err != nil {
 		return err
 	}
-	if err := checkRestorable(variant, c.Join); err != nil {
+	if err := checkRestorable(variant.Name, variant.Recovers); err != nil {
 		return err
 	}
 	records, err := wire.New(c.codec(), anys(variant.Records())...)
@@ -84,15 +85,14 @@ func RestoreHistory(c Config, first register.Instance, batches iter.Seq2[registe
 // RestoreRegisters prepares the empty directory of a process of CASPaxos, as Restore does. All processes must
 // get the same items.
 func RestoreRegisters(c RegistersConfig, items iter.Seq2[backup.Item, error]) error {
-	if err := c.Check(); err != nil {
+	if err := cmp.Or(CheckFounder(c.Join), c.Check()); err != nil {
 		return err
 	}
 	variant, err := c.registers()
 	if err != nil {
 		return err
 	}
-	variant.Recovers = variant.Storage == seasons.Stable
-	if err := checkRestorable(variant, c.Join); err != nil {
+	if err := checkRestorable(variant.Name, variant.Storage == seasons.Stable); err != nil {
 		return err
 	}
 	records, err := wire.New(c.codec(), anys(caspaxos.Records())...)
@@ -117,19 +117,23 @@ func RestoreRegisters(c RegistersConfig, items iter.Seq2[backup.Item, error]) er
 	})
 }
 
-func checkRestorable(variant seasons.Variant, join bool) error {
-	switch {
-	case join:
-		return &ConfigError{
-			Key: "join", Came: "true",
-			Expected: "a process that the new cluster begins with: one that joins needs no restore",
-		}
-	case !variant.Recovers:
-		return &ConfigError{
-			Key: "variant", Came: variant.Name, Expected: "a variant that reads its directory at a start",
-		}
+// CheckFounder returns a *ConfigError for a process with Join, which no backup is restored at.
+func CheckFounder(join bool) error {
+	if !join {
+		return nil
 	}
-	return nil
+	return &ConfigError{
+		Key: "join", Came: "true",
+		Expected: "a process that the new cluster begins with: one that joins needs no restore",
+	}
+}
+
+// checkRestorable refuses a variant whose processes do not read what a restore stores.
+func checkRestorable(variant string, reads bool) error {
+	if reads {
+		return nil
+	}
+	return &ConfigError{Key: "variant", Came: variant, Expected: "one that reads its directory at a start"}
 }
 
 // put stores a record, and waits for the disk if much is unwritten.

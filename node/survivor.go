@@ -8,6 +8,8 @@ import (
 	"iter"
 	"strings"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"paxon/caspaxos"
 	"paxon/node/backup"
 	"paxon/node/storage"
@@ -23,6 +25,9 @@ import (
 type Survivor struct {
 	// Identity says whose directory it is.
 	Identity storage.Identity
+	// Dir is the directory, on the file system FS.
+	Dir string
+	FS  vfs.FS
 	// First, Decided and Next are those of backup.Header. They are 0 for a process of CASPaxos.
 	First, Decided, Next register.Instance
 
@@ -38,7 +43,7 @@ func OpenSurvivor(dir string, options storage.Options) (*Survivor, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Survivor{Identity: stored.Identity, stored: stored}
+	s := &Survivor{Identity: stored.Identity, Dir: dir, FS: cmp.Or(options.FS, vfs.Default), stored: stored}
 	if s.Registers() {
 		s.records, err = wire.New(wire.Vmihailenco, anys(caspaxos.Records())...)
 	} else if s.records, err = wire.New(wire.Vmihailenco, anys(seasons.Records())...); err == nil {
@@ -56,6 +61,9 @@ func (s *Survivor) Close() error { return s.stored.Close() }
 // Registers reports whether the process is one of CASPaxos.
 func (s *Survivor) Registers() bool { return strings.HasPrefix(s.Identity.Variant, "caspaxos") }
 
+// Machine reports whether the process is a replica of package machine.
+func (s *Survivor) Machine() bool { return strings.Contains(s.Identity.Variant, ", machine") }
+
 // Header returns the header of a backup from this directory.
 func (s *Survivor) Header(kind backup.Kind) backup.Header {
 	return backup.Header{
@@ -66,9 +74,9 @@ func (s *Survivor) Header(kind backup.Kind) backup.Header {
 
 // Backup writes the history of a process of total order broadcast, as Node.Backup does.
 func (s *Survivor) Backup(ctx context.Context, w io.Writer) (backup.Summary, error) {
-	if s.Registers() || strings.Contains(s.Identity.Variant, ", machine") {
+	if s.Registers() || s.Machine() {
 		return backup.Summary{}, fmt.Errorf("node: the directory is of %q, whose state is more than a "+
-			"history: its program takes the backup, by package machine or kv/host", s.Identity.Variant)
+			"history: use machine.Salvage, or Salvage of kv/host", s.Identity.Variant)
 	}
 	h := s.Header(backup.Broadcast)
 	h.First, h.Decided, h.Next = s.First, s.Decided, s.Next
