@@ -101,7 +101,7 @@ func (r *release) generate(ctx context.Context) (tree, error) {
 	if err := t.rename(r.module); err != nil {
 		return nil, err
 	}
-	const name = "command/released.go"
+	const name = "internal/build/released.go"
 	f := t[name]
 	constant := regexp.MustCompile(`(?m)^const released = ".*"$`)
 	if !constant.MatchString(f.text) {

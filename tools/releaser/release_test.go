@@ -33,11 +33,15 @@ func main() { println(command.Version()) }
 // Package command: see small/command, and cmd/small/command.
 package command
 
-func Version() string { return released }
--- command/released.go --
-package command
+import "small/internal/build"
+
+func Version() string { return build.Version() }
+-- internal/build/released.go --
+package build
 
 const released = ""
+
+func Version() string { return released }
 -- teach/wasm/paxon/main_js.go --
 package main
 
