@@ -20,7 +20,7 @@
 //	propose in l     if one of those has used l: read(k), again at one member of each earlier epoch
 //	                 write(k, v) at all members
 //	hand over        SYNC(u) to the members, where u is the first instance that READALL found unused
-//	                 a member answers once it has delivered all instances below u, and has fsynced its history
+//	                 a member answers once it has delivered all below u, and has fsynced its history
 //	                 all have answered: SET(k, members), which the master refuses after a higher GET
 //	a propose takes longer than the patience: begin a new epoch
 //
@@ -38,9 +38,9 @@
 //	VP2 Handover   an epoch is complete only if each member has durably delivered all instances that an
 //	               earlier epoch may have decided
 //
-// SA1 of package spare holds: a DECISION to a spare process carries the value. CV, CA, CT, RWA, RC and WC hold
-// as in package multi. RWC holds for writes only. A read of an ended epoch may still commit, at a copy that
-// has not heard of the next epoch. Its write cannot.
+// SA1 of package spare holds: a DECISION to a spare process carries the value. CV, CA, CT, RWA, RC and WC
+// hold as in package multi. RWC holds for writes only. A read of an ended epoch may still commit, at a copy
+// that has not heard of the next epoch. Its write cannot.
 //
 // Assumptions: a correct majority, and stable storage. Registers that run without this consensus are those
 // of plain Paxos.

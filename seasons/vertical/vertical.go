@@ -35,7 +35,7 @@ func Season() seasons.Season {
 func apply(regular seasons.Variant) seasons.Variant {
 	v := regular
 	v.Entangled, v.Asymmetric = true, true
-	v.Fixed = "the master of vertical has its copies at the first processes for ever"
+	v.Fixed = "the master of vertical has a copy at each process, and these copies cannot move"
 	v.Properties = append(slices.Clip(v.Properties), Lineage, Handover)
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[register.SuffixMessage]{
 		Name: "vertical", Messages: register.SuffixMessages(), Records: []process.Record{register.Promise{}},

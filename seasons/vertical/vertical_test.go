@@ -1,6 +1,7 @@
 package vertical_test
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -10,6 +11,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/process"
+	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/internal/seasontest"
@@ -37,7 +39,7 @@ func TestSuites(t *testing.T) {
 func TestRandomRunsCompleteEpochs(t *testing.T) {
 	for n := 2; n <= 5; n++ {
 		traffictest.Runs(t, "spring+vertical", n, func() func(sim.TraceEvent) bool {
-			return func(e sim.TraceEvent) bool { return e.Event == "fact" && strings.HasPrefix(e.Text, "completes") }
+			return func(e sim.TraceEvent) bool { return strings.HasPrefix(e.Text, "completes(") }
 		})
 	}
 }
@@ -82,6 +84,23 @@ func TestMembersAreReplacedAfterThePatience(t *testing.T) {
 	require.Equal(t, 2*traffictest.Step, c.Broadcast(1))
 }
 
+// A write takes four times the patience. With a fixed patience, every epoch would end before its write.
+func TestThePatienceGrows(t *testing.T) {
+	o := seasons.DefaultOptions()
+	c := traffictest.Start(t, "vertical", 3, o)
+	since := map[register.Round]time.Duration{}
+	c.Lose = func(to process.ID, m process.Message) bool {
+		w, is := m.(register.Write)
+		if !is || to == 1 {
+			return false
+		}
+		since[w.Round] = cmp.Or(since[w.Round], c.Now())
+		return c.Now()-since[w.Round] < 4*o.Omega.Timeout
+	}
+	c.Broadcast(1)
+	require.Greater(t, len(since), 2)
+}
+
 // The decisions of the first epoch are erased at all copies. The new member p3 never gets them.
 func TestVP2AnEpochWaitsForAMemberThatLags(t *testing.T) {
 	o := seasons.DefaultOptions()
@@ -123,7 +142,8 @@ func TestAProcessFarBehindIsNoMember(t *testing.T) {
 
 func TestCosts(t *testing.T) {
 	for n, members := range map[int]int{3: 2, 4: 2, 5: 3} {
-		got, err := costs.Count(costs.Config{Variant: seasontest.Variant(t, "vertical"), Processes: n, Window: 1})
+		v := seasontest.Variant(t, "vertical")
+		got, err := costs.Count(costs.Config{Variant: v, Processes: n, Window: 1})
 		require.NoError(t, err)
 		assert.Equal(t, costs.Path{Steps: 2, Forced: 1}, got.Decision, n)
 		assert.Equal(t, costs.Path{Steps: 4, Forced: 1}, got.Delivery, n)

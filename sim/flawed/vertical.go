@@ -25,8 +25,8 @@ func ofVertical() []Composition {
 		Flaw:    flaw("vertical-last-only", "a new epoch asks only the epoch before it", "trap V1", lineage),
 		Variant: sending(sound, lastOnly), Processes: 4, Seeds: 100,
 	}, {
-		Flaw: flaw("vertical-completes-early", "an epoch is complete before its members have delivered", "trap V2",
-			handover),
+		Flaw: flaw("vertical-completes-early", "an epoch is complete before its members have delivered",
+			"trap V2", handover),
 		Variant: sending(sound, func(m vertical.Sync) vertical.Sync {
 			m.Below = 0
 			return m
@@ -40,8 +40,8 @@ func ofVertical() []Composition {
 		}),
 		Processes: 2, Seeds: 3000,
 	}, {
-		Flaw: flaw("vertical-master-forgets", "a copy of the master forgets the lineage in a crash", "trap V4",
-			lineage),
+		Flaw: flaw("vertical-master-forgets", "a copy of the master forgets the lineage in a crash",
+			"trap V4", lineage),
 		Variant: onOwn(sound, func(h *seasons.Host, _ *retransmit.Net[vertical.Master]) {
 			h.Store = altered{h.Store, func(process.Record) process.Record { return vertical.MasterCopy{} }}
 		}),
@@ -60,8 +60,8 @@ func ofVertical() []Composition {
 			[]string{sim.Termination, sim.Agreement}),
 		Variant: neverReplaces(sound), Seeds: 100,
 	}, {
-		Flaw: flaw("vertical-refers-the-spare", "a spare process gets a DECISION without the value", "trap V7",
-			[]string{spare.UsableDecision}),
+		Flaw: flaw("vertical-refers-the-spare", "a spare process gets a DECISION without the value",
+			"trap V7", []string{spare.UsableDecision}),
 		Variant: spare.Watch(onBroadcast(sound, func(_ *seasons.Host, parts *tob.Parts) {
 			parts.Net = rewritten[tob.Message]{parts.Net, byReference}
 		})),
@@ -101,7 +101,9 @@ type rewritten[M any] struct {
 
 func (n rewritten[M]) Send(to process.ID, m M) { n.Net.Send(to, n.change(m)) }
 
-func (n rewritten[M]) SSend(to process.ID, m M) retransmit.Ticket { return n.Net.SSend(to, n.change(m)) }
+func (n rewritten[M]) SSend(to process.ID, m M) retransmit.Ticket {
+	return n.Net.SSend(to, n.change(m))
+}
 
 func lastOnly(m vertical.Master) vertical.Master {
 	if m.Kind == vertical.AckGet {
