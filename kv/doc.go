@@ -2,7 +2,7 @@
 // Any linearizable engine can replicate them.
 //
 //	Implements   Value (what the bytes of an item mean), Expiry (deletes items after their TTL)
-//	Uses         Engine: what replicates the items
+//	Uses         Engine: what replicates the items; a Transactor also changes several keys at once
 //	Requests     NewExpiry, Run, Changed, Remaining, RemainingUnseen, Expired; Value.Encode, Decode
 //	Indications  none: an expired item is deleted by a change of the engine, like any other
 //

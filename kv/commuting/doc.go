@@ -3,10 +3,10 @@
 //
 //	Implements   kv.Engine, by Open
 //	Uses         node.Node with the seasons generalized, fall and spring
-//	Requests     those of kv.Engine; Close
+//	Requests     those of kv.Engine; Node, Close
 //	Indications  Done, Err
 //
-// Properties: KE1 to KE9 of package kv/kvtest.
+// Properties: KE1 to KE8 and KE10 of package kv/kvtest.
 //
 // The function of a change cannot be sent to other processes. So it runs on the local item, and the command
 // is a compare-and-set on that item's version. If another process has changed the key first, the function

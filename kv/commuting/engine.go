@@ -69,6 +69,9 @@ func Open(config node.Config, recovery generalized.Recovery) (*Engine, error) {
 	return e, nil
 }
 
+// Node is the process under the engine, for its status. The caller must not broadcast there.
+func (e *Engine) Node() *node.Node { return e.node }
+
 // Close stops the process: see node.Node.Close.
 func (e *Engine) Close() error { return e.node.Close() }
 

@@ -1,9 +1,9 @@
 // Package kvtest checks engines of package kv. It also has an engine in memory, for tests of users of an
 // engine.
 //
-//	Implements   Memory, a kv.Engine without replication; Run, a conformance suite
+//	Implements   Memory and Transactional, engines without replication; Run, a conformance suite
 //	Uses         kv.Engine
-//	Requests     NewMemory; Run(t, open)
+//	Requests     NewMemory, NewTransactional; Run(t, open)
 //	Indications  failures of t, each under the name of a property
 //
 // Properties that Run checks, in tests of the same names:
@@ -16,7 +16,12 @@
 //	KE6 Watch      see gets the items that exist when Watch is called, and every change after that
 //	KE7 Context    a call whose context has ended returns the context's error and changes nothing
 //	KE8 Order      changes of a key that are begun one after the other take effect in that order
-//	KE9 Info       the engine reports how many keys it has, approximately
+//	KE10 Info      the engine reports how many keys it has, approximately
+//
+// A kv.Transactor has two more:
+//
+//	KE9 Together   no caller sees a part of a ChangeAll, and each is applied exactly once
+//	KE11 Pipeline  the steps of a BeginAll take effect in their order, whichever keys they have
 //
 // Assumptions: the engine answers within the time that the tests have.
 package kvtest

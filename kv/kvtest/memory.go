@@ -44,11 +44,17 @@ func (m *Memory) Change(
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	item, known := m.items[key]
+	item := m.items[key]
 	next, result := f(item)
 	if item.Same(next) {
 		return item, result, nil
 	}
+	return m.store(key, next), result, nil
+}
+
+// store gives an item the next version of its key, and stores it. The caller holds the lock.
+func (m *Memory) store(key string, next kv.Item) kv.Item {
+	item, known := m.items[key]
 	next.Version = item.Version + 1
 	if !next.Exists {
 		next.Value = nil
@@ -60,7 +66,7 @@ func (m *Memory) Change(
 	if m.see != nil {
 		m.see(key, next)
 	}
-	return next, result, nil
+	return next
 }
 
 // Begin implements kv.Engine.

@@ -16,9 +16,10 @@ import (
 )
 
 // Run checks the properties of the package on an engine. Open returns an empty engine for each test, and
-// closes it by t.Cleanup. Watch must not have been called on it.
+// closes it by t.Cleanup. Watch must not have been called on it. A kv.Transactor is held to its properties, too.
 func Run(t *testing.T, open func(t *testing.T) kv.Engine) {
 	t.Helper()
+	transacts := false
 	for _, property := range []struct {
 		name  string
 		check func(*testing.T, kv.Engine)
@@ -31,9 +32,16 @@ func Run(t *testing.T, open func(t *testing.T) kv.Engine) {
 		{"KE6 Watch", watches},
 		{"KE7 Context", contexts},
 		{"KE8 Order", ordered},
-		{"KE9 Info", informs},
+		{"KE10 Info", informs},
 	} {
-		t.Run(property.name, func(t *testing.T) { property.check(t, open(t)) })
+		t.Run(property.name, func(t *testing.T) {
+			e := open(t)
+			_, transacts = e.(kv.Transactor)
+			property.check(t, e)
+		})
+	}
+	if transacts {
+		runTransactor(t, open)
 	}
 }
 
@@ -136,8 +144,8 @@ func once(t *testing.T, e kv.Engine) {
 
 // count adds one and returns the sum.
 func count(item kv.Item) (kv.Item, any) {
-	n, _ := strconv.Atoi(string(item.Value)) // 0 if there is no item.
-	return kv.Item{Exists: true, Value: strconv.AppendInt(nil, int64(n)+1, 10)}, n + 1
+	n := number(item) + 1
+	return numbered(n), n
 }
 
 // reads changes a key while others read it. No read is older than a change or read that ended before it

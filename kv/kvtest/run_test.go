@@ -11,3 +11,7 @@ import (
 func TestMemory(t *testing.T) {
 	kvtest.Run(t, func(*testing.T) kv.Engine { return kvtest.NewMemory() })
 }
+
+func TestTransactional(t *testing.T) {
+	kvtest.Run(t, func(*testing.T) kv.Engine { return kvtest.NewTransactional() })
+}

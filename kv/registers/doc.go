@@ -4,8 +4,8 @@
 //	Implements   kv.Engine
 //	Uses         node.Registers
 //
-// Properties: KE1 to KE9 of package kvtest, as far as those of package caspaxos hold. A deleted item may
-// be garbage-collected (§3.1). Its key then has version 0, like one that never existed. Later versions
+// Properties: KE1 to KE8 and KE10 of package kvtest, as far as those of package caspaxos hold. A deleted item
+// may be garbage-collected (§3.1). Its key then has version 0, like one that never existed. Later versions
 // are still higher than all earlier ones.
 //
 // # Cursors of a listing
