@@ -20,7 +20,8 @@ Redis clients. Values are strings, hashes and sorted sets. Process 1 listens at
 --port, the others at the ports after it. A client may use any process, and the
 store works as long as a majority of the processes runs. Commands on one key are
 linearizable, and a change is on the disks of a majority before it is
-acknowledged.
+acknowledged. With --engine ordered, commands and transactions on several keys
+are atomic too.
 
 The command runs until Ctrl-C. It does not restart a process that dies:
 "paxon kv node --config DIR/ID.yaml" does. A later run with the same --dir
@@ -32,6 +33,9 @@ docs/store.md is the manual for clients.`,
   # In another terminal, at any of the processes:
   redis-cli -p 6379 set greeting hello
   redis-cli -p 6380 get greeting
+
+  # A store with transactions over several keys, and a password.
+  PAXON_REQUIREPASS=secret paxon kv --engine ordered --dir bank
 
   # Which processes the store has.
   paxon kv members list`,
@@ -48,8 +52,8 @@ docs/store.md is the manual for clients.`,
 	f.BoolVar(&o.NoFsync, "no-fsync", false,
 		"do not wait for the disks: a crash of a machine may lose changes that were acknowledged")
 	f.StringVar(&o.Engine, "engine", "",
-		"replicate a new store by `ENGINE`: registers (the default), generalized, generalized=centered "+
-			"or generalized=unique")
+		"replicate a new store by `ENGINE`: registers (the default), ordered, generalized, "+
+			"generalized=centered or generalized=unique")
 	c.AddCommand(newKVNodeCommand(), newKVMembersCommand())
 	return c
 }
@@ -82,6 +86,7 @@ removed.`,
 	}
 	c.PersistentFlags().StringArrayVar(&m.To, "to", []string{"127.0.0.1:6379"},
 		"`ADDRESS` for clients of a process; may be repeated, in case that one does not answer")
+	m.AddFlags(c.PersistentFlags())
 	c.AddCommand(&cobra.Command{
 		Use: "list", Short: "List the processes and their roles",
 		Example: "  paxon kv members list", Args: noArguments,

@@ -19,7 +19,7 @@ process 1 of three:
   cluster: shop             # processes of different clusters refuse each other
   process: 1
   dir: ./data/1             # stable storage, for this process only
-  redis: 127.0.0.1:6379     # a client that reaches it may read and write
+  redis: 127.0.0.1:6379     # where clients connect
   peers:                    # id: host:port of the processes that the cluster begins with
     1: 10.0.0.1:7101
     2: 10.0.0.2:7101
@@ -31,8 +31,18 @@ These keys are optional:
   fsync: true               # false may lose acknowledged changes if a machine crashes
   prepare: 2                # size of a prepare quorum, or lists of ids; by default a majority
   accept: [[1, 2], [1, 3], [2, 3]]   # the same for accept quorums; each must meet every prepare quorum
-  engine: registers         # or generalized, for Generalized Paxos: see docs/store.md
+  engine: registers         # or ordered, for transactions over several keys; or generalized
+  requirepassFile: pass     # clients must give one of its lines; or requirepass: TEXT
+  redisTLS: {cert: p1.crt, key: p1.key}             # TLS for clients; with ca, they need certificates
+  tls: {cert: p1.crt, key: p1.key, ca: ca.crt}      # mutual TLS between the processes
+  metrics: 127.0.0.1:9101   # serves /metrics, /healthz and /readyz over HTTP
+  preset: lan               # or wan, with longer time-outs
   log: info                 # least severe level that is logged
+  logFormat: text           # or json
+
+Without a password, a client that reaches the port may read and write all keys.
+Each key has an environment variable that overrides the file, such as
+PAXON_REQUIREPASS or PAXON_TLS_CA.
 
 For a process that is added later, peers lists some of the members and the
 process itself. One more key makes it wait until "paxon kv members add" adds it:

@@ -1,9 +1,10 @@
 // Package host runs one process of a store of values by key. It joins CASPaxos, on sockets and a disk,
-// with a server for clients of Redis. Config.Engine may choose Generalized Paxos instead.
+// with a server for clients of Redis. Config.Engine may choose a replicated state machine instead, or
+// Generalized Paxos.
 //
 //	Implements   a process for programs, and for "paxon kv"
-//	Uses         node.Registers, kv/registers, kv/commuting, kv.Expiry, kv/redis
-//	Requests     ReadConfig, Open, Close, Clients
+//	Uses         node.Registers, kv/registers, kv/ordered, kv/commuting, kv.Expiry, kv/redis, node/api
+//	Requests     ReadConfig, Open, Close, Clients, Metrics
 //	Indications  Done, Err
 //
 // # Changing the members

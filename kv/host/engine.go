@@ -1,18 +1,27 @@
 package host
 
 import (
+	"context"
 	"strconv"
 
 	"paxon/kv"
 	"paxon/kv/commuting"
+	"paxon/kv/ordered"
 	"paxon/kv/redis"
 	"paxon/kv/registers"
+	"paxon/machine"
 	"paxon/node"
+	"paxon/node/metrics"
 	"paxon/seasons/generalized"
 )
 
-// DefaultEngine is the Config.Engine with a register of CASPaxos for each key.
-const DefaultEngine = "registers"
+// Some values of Config.Engine.
+const (
+	// DefaultEngine has a register of CASPaxos for each key.
+	DefaultEngine = "registers"
+	// OrderedEngine is a replicated state machine, with transactions over several keys.
+	OrderedEngine = "ordered"
+)
 
 // replica is the process under an engine.
 type replica interface {
@@ -33,12 +42,12 @@ func recoveryOf(engine string) (r generalized.Recovery, ok bool) {
 
 // CheckEngine returns a *node.ConfigError unless a name may be a Config.Engine.
 func CheckEngine(name string) error {
-	if _, ok := recoveryOf(name); ok || name == "" || name == DefaultEngine {
+	if _, ok := recoveryOf(name); ok || name == "" || name == DefaultEngine || name == OrderedEngine {
 		return nil
 	}
 	return &node.ConfigError{
 		Key: "engine", Came: strconv.Quote(name),
-		Expected: "registers, generalized, generalized=centered or generalized=unique",
+		Expected: "registers, ordered, generalized, generalized=centered or generalized=unique",
 	}
 }
 
@@ -47,43 +56,69 @@ func (c Config) checkEngine() error {
 	if err := CheckEngine(c.Engine); err != nil {
 		return err
 	}
-	if _, ok := recoveryOf(c.Engine); !ok {
+	switch {
+	case c.onRegisters():
 		return c.registers().Check()
-	}
-	if c.Join || !c.Prepare.none() || !c.Accept.none() {
+	case !c.Prepare.none() || !c.Accept.none():
 		return &node.ConfigError{
-			Key: "engine", Came: c.Engine + " with join, prepare or accept",
+			Key: "engine", Came: c.Engine + " with prepare or accept",
 			Expected: "none of these keys, or the engine registers",
 		}
+	case c.Join && c.Engine != OrderedEngine:
+		return &node.ConfigError{
+			Key: "engine", Came: c.Engine + " with join",
+			Expected: "no join, or the engine registers or ordered",
+		}
 	}
-	return c.node().Check()
+	return c.broadcast().Check()
 }
 
-// node returns the configuration of an engine on Generalized Paxos.
-func (c Config) node() node.Config {
-	return node.Config{
-		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Listen: c.Listen,
-		Log: c.Log, Logger: c.Logger, Storage: c.registers().Storage,
-	}
+// engine is a kv.Engine with what only some of them have.
+type engine struct {
+	kv.Engine
+	replica
+	monitor *metrics.Monitor
+	// members carries out PAXON.MEMBERS. It is nil if the members never change.
+	members func(ctx context.Context, args []string) ([]string, error)
 }
 
-// openEngine starts the engine. It also returns the commands that only this engine has.
-func (p *Process) openEngine(c Config) (kv.Engine, []redis.Command, error) {
+// openEngine starts the engine.
+func (p *Process) openEngine(c Config) (engine, error) {
 	if recovery, ok := recoveryOf(c.Engine); ok {
-		e, err := commuting.Open(c.node(), recovery)
-		p.replica = e
-		return e, nil, err
+		e, err := commuting.Open(c.broadcast(), recovery)
+		if err != nil {
+			return engine{}, err
+		}
+		return engine{Engine: e, replica: e, monitor: metrics.OfNode(e.Node())}, nil
+	}
+	if c.Engine == OrderedEngine {
+		e, err := ordered.Open(machine.Config{Node: c.broadcast()})
+		if err != nil {
+			return engine{}, err
+		}
+		return engine{Engine: e, replica: e, monitor: e.Monitor()}, nil
 	}
 	r, err := node.OpenRegisters(c.registers())
-	p.Registers, p.replica = r, r
-	return registers.New(r), []redis.Command{{
-		Name: "paxon.members", Summary: "List or change the members of the cluster", Run: p.members,
+	if err != nil {
+		return engine{}, err
+	}
+	p.Registers = r
+	return engine{registers.New(r), r, metrics.OfRegisters(r), p.members}, nil
+}
+
+// commands returns the commands that only some engines have.
+func (e engine) commands() []redis.Command {
+	if e.members == nil {
+		return nil
+	}
+	return []redis.Command{{
+		Name: "paxon.members", Summary: "List or change the members of the cluster", Run: e.members,
 		Timeout: membersTime,
-	}}, err
+	}}
 }
 
 // Done is closed when the process has stopped.
-func (p *Process) Done() <-chan struct{} { return p.replica.Done() }
+func (p *Process) Done() <-chan struct{} { return p.engine.Done() }
 
 // Err says why the process has stopped, and is nil while it runs.
-func (p *Process) Err() error { return p.replica.Err() }
+func (p *Process) Err() error { return p.engine.Err() }

@@ -33,7 +33,7 @@ func TestGeneralized(t *testing.T) {
 	_, err = host.Open(c)
 	require.ErrorContains(t, err, "generalized=by-kv")
 	c.Engine = "raft"
-	require.ErrorContains(t, c.Check(), "registers, generalized")
+	require.ErrorContains(t, c.Check(), "registers, ordered, generalized")
 	c.Engine, c.Join = "generalized", true
 	require.ErrorContains(t, c.Check(), "with join")
 }

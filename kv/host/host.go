@@ -13,6 +13,8 @@ import (
 	"paxon/kv"
 	"paxon/kv/redis"
 	"paxon/node"
+	"paxon/node/api"
+	"paxon/node/secure"
 )
 
 const (
@@ -29,8 +31,9 @@ const (
 type Process struct {
 	*node.Registers // Nil with another engine than DefaultEngine.
 
-	replica replica
+	engine  engine
 	server  *redis.Server
+	monitor *api.Server // Nil without Config.Metrics.
 	log     logrus.FieldLogger
 
 	stop    context.CancelFunc // Ends base, and with it the expiry of keys.
@@ -38,36 +41,34 @@ type Process struct {
 	base    context.Context
 }
 
-// Open starts a process, which the caller closes. The error is a *node.ConfigError, another one of
-// node.OpenRegisters or commuting.Open, or one of redis.Listen.
-func Open(config Config) (*Process, error) {
+// Open starts a process, which the caller closes. The error is a *node.ConfigError, another one of the
+// engine's Open, or says why a server cannot listen.
+func Open(config Config) (_ *Process, err error) {
 	if err := config.Check(); err != nil {
 		return nil, err
 	}
 	if config.Logger == nil {
-		level, err := logrus.ParseLevel(config.logLevel())
-		if err != nil {
-			return nil, err // Unreachable: Check has parsed the level.
+		if config.Logger, err = node.NewLogger(config.Log, config.LogFormat); err != nil {
+			return nil, err // Unreachable: Check has parsed both.
 		}
-		log := logrus.New()
-		log.SetLevel(level)
-		config.Logger = log
 	}
 	p := &Process{log: config.Logger.WithField("process", config.Process.String())}
-	engine, commands, err := p.openEngine(config)
+	serving, err := config.server(p.log)
 	if err != nil {
 		return nil, err
 	}
+	if p.engine, err = p.openEngine(config); err != nil {
+		return nil, err
+	}
 	p.base, p.stop = context.WithCancel(context.Background())
-	expiry := kv.NewExpiry(engine, expiryTime, p.log)
-	p.server, err = redis.Listen(redis.Config{
-		Address: config.Redis, Engine: engine, Expiry: expiry, Logger: p.log,
-		Limits:   redis.Limits{Connections: min(maxConnections, ports.Connections())},
-		Commands: commands,
-	})
-	if err != nil {
+	expiry := kv.NewExpiry(p.engine.Engine, expiryTime, p.log)
+	serving.Engine, serving.Expiry, serving.Commands = p.engine.Engine, expiry, p.engine.commands()
+	if p.server, err = redis.Listen(serving); err != nil {
 		p.stop()
-		return nil, errors.Join(err, p.replica.Close())
+		return nil, errors.Join(err, p.engine.Close())
+	}
+	if err := p.serveMetrics(config, expiry); err != nil {
+		return nil, errors.Join(err, p.Close())
 	}
 	p.running.Go(func() { expiry.Run(p.base) })
 	p.log.WithField("redis", p.server.Addr().String()).Info("serving")
@@ -77,18 +78,37 @@ func Open(config Config) (*Process, error) {
 // maxConnections is how many clients may be connected, if there are file descriptors for them.
 const maxConnections = 10_000
 
-func (c Config) logLevel() string {
-	if c.Log == "" {
-		return logrus.InfoLevel.String()
+// server returns the configuration of the server for clients, without an engine.
+func (c Config) server(log logrus.FieldLogger) (s redis.Config, err error) {
+	s = redis.Config{
+		Address: c.Redis, Logger: log, Timeout: c.CommandTimeout,
+		Limits: redis.Limits{Connections: min(maxConnections, ports.Connections())},
 	}
-	return c.Log
+	if !c.RedisTLS.IsZero() {
+		if s.TLS, err = c.RedisTLS.Server(log); err != nil {
+			return s, node.AtKey("redisTLS", err)
+		}
+	}
+	passwords, err := secure.NewSecrets(c.passwords(), c.RequirePassFile, log)
+	if passwords.Required() {
+		s.Password = passwords.Allows
+	}
+	return s, node.AtKey("requirepassFile", err)
+}
+
+// passwords returns RequirePass, if it is set.
+func (c Config) passwords() []string {
+	if c.RequirePass == "" {
+		return nil
+	}
+	return []string{c.RequirePass}
 }
 
 // Clients returns the address where the server for clients listens.
 func (p *Process) Clients() net.Addr { return p.server.Addr() }
 
-// Close waits up to two seconds for commands in flight, and stops the process. The error is that of
-// node.Registers.Close.
+// Close waits up to two seconds for commands in flight, and stops the process. The error is that of the
+// engine's Close.
 func (p *Process) Close() error {
 	ctx, cancel := context.WithTimeout(context.Background(), drainTime)
 	defer cancel()
@@ -96,7 +116,10 @@ func (p *Process) Close() error {
 		p.log.Warn("stopped while commands were in flight: their outcome is unknown")
 	}
 	p.stop()
-	err := p.replica.Close()
+	if p.monitor != nil {
+		_ = p.monitor.Close(ctx) // A scrape that is cut off loses nothing.
+	}
+	err := p.engine.Close()
 	p.running.Wait()
 	return err
 }

@@ -171,9 +171,9 @@ func ids(of []process.ID) string {
 
 func parseID(s string) (process.ID, error) {
 	id, err := strconv.ParseUint(s, 10, 32)
-	if err != nil || id == 0 || id > node.MaxProcesses {
+	if err != nil || id == 0 || id > node.MaxID {
 		return 0, &UsageError{
-			fmt.Sprintf("process %q", s), fmt.Sprintf("a number from 1 to %d", node.MaxProcesses),
+			fmt.Sprintf("process %q", s), fmt.Sprintf("a number from 1 to %d", node.MaxID),
 		}
 	}
 	return process.ID(id), nil

@@ -19,9 +19,9 @@ type about struct {
 }
 
 // note records the last command of a client. It is nil if the client sent an unknown one.
-func (a *about) note(d *command) {
+func (a *about) note(d *command, now time.Time) {
 	a.last.Store(d)
-	a.active.Store(time.Now().UnixNano())
+	a.active.Store(now.UnixNano())
 }
 
 // uncounted has the fields of CLIENT LIST that libraries expect, and that this server does not count.
@@ -238,7 +238,7 @@ func (c *call) kill(fits func(*client) bool) int {
 		if other == c.client {
 			c.quit = true
 		} else {
-			_ = other.conn.Close() // Even after an error nothing more is read.
+			_ = other.socket.Close() // Even after an error nothing more is read.
 		}
 	}
 	return len(found)

@@ -40,10 +40,10 @@ const (
 
 // told is the result that the engine returns from a change: what the change did, and its answer or error.
 type told struct {
-	kind   editKind
-	result any
-	err    error
-	parts  uint64 // The number of a spread set that is no longer at the key, or 0.
+	changed bool
+	result  any
+	err     error
+	parts   uint64 // The number of a spread set that is no longer at the key, or 0.
 }
 
 // change applies f to the value at the call's key, and then calls then with the new item and the result
@@ -73,49 +73,32 @@ func (c *call) change(
 func (c *call) beginChange(
 	key string, f func(current) (edit, any),
 ) (end func() (item kv.Item, told any, err error)) {
-	config := &c.server.config
 	if c.steps != nil {
-		ended := c.steps.add(f)
+		ended := c.steps.addOne(key, c.blind, f)
 		return func() (kv.Item, any, error) {
 			r := ended()
 			return kv.Item{}, r.told, r.err
 		}
 	}
-	mark := rand.Uint64()
-	ended := config.Engine.Begin(c.ctx, key, func(item kv.Item) (kv.Item, any) {
-		cur, err := look(item)
+	s, mark := c.server, rand.Uint64()
+	ended := c.operate(key, func(item kv.Item) (kv.Item, any) {
+		cur, err := s.toChange(key, item)
 		if err != nil {
 			return item, told{err: err}
-		}
-		over := config.Expiry.Expired(key, item)
-		if over {
-			cur = current{}
 		}
 		e, result := f(cur)
 		if err, failed := result.(error); failed {
 			return item, told{err: err}
 		}
-		if over && e.kind == keep {
-			e.kind = remove // f treated the item as deleted, so no later command may see it.
+		next, err := s.edited(item, cur.exists, e, mark)
+		if err != nil {
+			return item, told{err: err}
 		}
-		switch e.kind {
-		case keep:
-			return item, told{result: result}
-		case remove:
-			return kv.Item{}, told{kind: remove, result: result, parts: spreadOf(cur.value)}
-		case put:
+		t := told{changed: !item.Same(next), result: result}
+		if parts := spreadOf(cur.value); t.changed && parts != spreadOf(e.value) {
+			t.parts = parts
 		}
-		if n, limit := len(e.value.Data), config.Limits.Value; n > limit {
-			return item, told{err: errTooLong("value", n, limit)}
-		}
-		if e.value.TTL > 0 {
-			e.value.Mark = mark
-		}
-		parts := spreadOf(cur.value)
-		if parts == spreadOf(e.value) {
-			parts = 0
-		}
-		return kv.Item{Exists: true, Value: e.value.Encode()}, told{kind: put, result: result, parts: parts}
+		return next, t
 	})
 	return func() (kv.Item, any, error) {
 		c.waits()
@@ -125,15 +108,45 @@ func (c *call) beginChange(
 			return kv.Item{}, nil, err
 		}
 		t := result.(told)
-		if t.kind == keep {
-			config.Expiry.Remaining(key, item)
-		} else {
-			config.Expiry.Changed(key, item)
-		}
+		s.watchTTL(key, item, t.changed)
 		if t.parts != 0 {
 			c.removeParts(t.parts)
 		}
 		return item, t.result, t.err
+	}
+}
+
+// toChange returns the value that a change finds in an item. If its TTL has passed, there is none.
+func (s *Server) toChange(key string, item kv.Item) (current, error) {
+	if s.config.Expiry.Expired(key, item) {
+		return current{version: item.Version}, nil
+	}
+	return look(item)
+}
+
+// edited returns what an edit makes of an item. Found says that the change has found a value in it.
+func (s *Server) edited(item kv.Item, found bool, e edit, mark uint64) (kv.Item, error) {
+	switch {
+	case e.kind == keep && found == item.Exists:
+		return item, nil
+	case e.kind != put: // Also if the change has treated the item as expired: no later command may see it.
+		return kv.Item{}, nil
+	}
+	if n, limit := len(e.value.Data), s.config.Limits.Value; n > limit {
+		return item, errTooLong("value", n, limit)
+	}
+	if e.value.TTL > 0 {
+		e.value.Mark = mark
+	}
+	return kv.Item{Exists: true, Value: e.value.Encode()}, nil
+}
+
+// watchTTL tells the expiry of an item that a command has made, or seen.
+func (s *Server) watchTTL(key string, item kv.Item, made bool) {
+	if made {
+		s.config.Expiry.Changed(key, item)
+	} else {
+		s.config.Expiry.Remaining(key, item)
 	}
 }
 
@@ -191,7 +204,7 @@ func (c *call) beginRead(key string) (end func() (current, error)) {
 	var f func(kv.Item) (kv.Item, any)
 	switch {
 	case c.steps != nil:
-		ended := c.steps.add(nil)
+		ended := c.steps.addOne(key, false, nil)
 		return func() (current, error) { return ended().before, nil }
 	case c.access == nil:
 	case c.access.writes:
@@ -199,8 +212,7 @@ func (c *call) beginRead(key string) (end func() (current, error)) {
 	case c.access.read != nil:
 		return c.access.read
 	}
-	config := &c.server.config
-	ended := config.Engine.Begin(c.ctx, key, f)
+	ended := c.operate(key, f)
 	end = func() (current, error) {
 		c.waits()
 		item, _, err := ended()
@@ -208,7 +220,7 @@ func (c *call) beginRead(key string) (end func() (current, error)) {
 		if err != nil {
 			return current{}, err
 		}
-		config.Expiry.Remaining(key, item) // From now on this process watches the item.
+		c.server.watchTTL(key, item, false)
 		return look(item)
 	}
 	if c.access != nil {

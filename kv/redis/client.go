@@ -3,6 +3,7 @@ package redis
 import (
 	"bufio"
 	"context"
+	"crypto/tls"
 	"errors"
 	"net"
 	"time"
@@ -15,6 +16,7 @@ import (
 type client struct {
 	server *Server
 	conn   net.Conn
+	socket net.Conn // Below TLS, or else conn. Its Close never blocks.
 	id     int64
 	since  time.Time
 	about  about
@@ -32,14 +34,15 @@ type client struct {
 	mute  mute
 	quit  bool
 
-	batch batch
-	byKey bool // After PAXON.ORDER KEY: commands keep their order at each key, and not between keys.
+	batch   batch
+	pending *pipeline // The steps for a kv.Transactor that are not begun yet.
+	byKey   bool      // After PAXON.ORDER KEY: commands keep their order at each key, and not between keys.
 	// overdue is set when a command had no answer in time. Commands that arrived after it are not begun,
 	// because the client will soon give up on all of them.
 	overdue bool
 
 	multi    *transaction // The commands since MULTI; nil outside of a transaction.
-	watched  *watched
+	watched  *watches
 	tracking tracking
 }
 
@@ -51,10 +54,15 @@ const (
 )
 
 func newClient(s *Server, conn net.Conn) *client {
-	c := &client{server: s, conn: conn, id: s.ids.Add(1), since: time.Now()}
+	c := &client{server: s, conn: conn, socket: conn, id: s.ids.Add(1), since: time.Now()}
 	c.base, c.stop = context.WithCancel(s.base)
 	c.batch.keys = map[string]*access{}
-	c.in = reader{in: bufio.NewReaderSize(c, maxInline), limits: s.config.Limits}
+	c.in = reader{
+		in: bufio.NewReaderSize(c, maxInline), limits: s.config.Limits, stranger: s.config.Password != nil,
+	}
+	if s.config.TLS != nil {
+		c.conn = tls.Server(conn, s.config.TLS)
+	}
 	return c
 }
 
@@ -96,6 +104,9 @@ func (c *client) flush() error {
 // leaves answers unread, or because the server closes.
 func (c *client) serve() {
 	defer c.late.end()
+	if c.sendsTLS() {
+		return
+	}
 	for !c.quit && !c.server.isClosing() {
 		q, err := c.in.next()
 		if err == nil {
@@ -108,6 +119,7 @@ func (c *client) serve() {
 			return
 		}
 		if wrong, ok := errors.AsType[protocolError](err); ok {
+			c.server.counts.refused(refusedProtocol)
 			c.out = redcon.AppendError(c.out, wrong.Error())
 		}
 		break

@@ -17,6 +17,7 @@ type command struct {
 	lists   bool // It goes through all keys.
 	outside bool // It cannot be in a transaction.
 	now     bool // It runs at once, also after MULTI.
+	open    bool // It needs no password.
 	hidden  bool // It is not listed for clients.
 	typed   bool // Its key must have a value of the type holds, or none.
 	holds   kv.Type
@@ -27,6 +28,7 @@ type command struct {
 	summary           string
 	run               func(*call) error
 	subs              map[string]*command // Of a container.
+	usage             *usage
 }
 
 // admits reports whether the command takes n arguments, with its name.
@@ -53,7 +55,10 @@ type call struct {
 	access  *access // What the batch does with the only key; nil if the command has none, or several.
 
 	transaction *transaction // For EXEC: what it carries out.
-	steps       *steps       // For a command in a transaction: the steps of that.
+	blind       bool         // Its change puts values, whatever the keys had: see kv.Step.
+	began       time.Time    // When its batch began. It is zero for a command that is queued.
+
+	steps *steps // For a command in a transaction: the steps of that.
 }
 
 // find makes a call of a request. The call has an error if the command does not exist, or cannot be
@@ -90,6 +95,13 @@ func (s *Server) find(c *client, q request) *call {
 		}
 		return found
 	}
+	if c.in.stranger && !d.open {
+		found.err = errNoAuth
+		if d.name == "exec" {
+			found.err = errAborted(errNoAuth)
+		}
+		return found
+	}
 	found.keys = d.keys(args)
 	for _, key := range found.keys {
 		if limit := s.config.Limits.Key; len(key) > limit {
@@ -112,8 +124,11 @@ func (d *command) keys(args [][]byte) [][]byte {
 	if last < 0 {
 		last += len(args)
 	}
-	var keys [][]byte
-	for i := d.first; i <= last && i < len(args); i += d.step {
+	if last = min(last, len(args)-1); d.step == 1 {
+		return args[d.first : last+1]
+	}
+	keys := make([][]byte, 0, len(args)/d.step)
+	for i := d.first; i <= last; i += d.step {
 		keys = append(keys, args[i])
 	}
 	return keys

@@ -2,6 +2,7 @@ package redis
 
 import (
 	"context"
+	"crypto/tls"
 	"fmt"
 	"time"
 
@@ -13,9 +14,16 @@ import (
 // Config configures a server. Engine, Expiry and Logger are required.
 type Config struct {
 	Address string // TCP address to listen on, such as "127.0.0.1:6379"; port 0 takes a free one.
-	Engine  kv.Engine
-	Expiry  *kv.Expiry // Of the same engine. The caller calls its Run.
-	Logger  logrus.FieldLogger
+	// Engine keeps the items. If it is a kv.Transactor, commands and transactions on several keys are atomic.
+	Engine kv.Engine
+	Expiry *kv.Expiry // Of the same engine. The caller calls its Run.
+	Logger logrus.FieldLogger
+
+	// TLS is what all clients must connect with. Nil is for plain TCP.
+	TLS *tls.Config
+	// Password reports whether a client has given the right one, and should compare in constant time. If it
+	// is nil, clients need none.
+	Password func(given string) bool
 
 	// Timeout is how long one command may take, by default 2 s. After that its outcome is unknown.
 	//

@@ -2,7 +2,6 @@ package redis
 
 import (
 	"fmt"
-	"net"
 	"strconv"
 	"strings"
 	"time"
@@ -28,14 +27,22 @@ func (c *call) timeOfDay() error {
 }
 
 func (c *call) selectDB() error {
-	n, ok := parseInt(c.args[0])
+	if err := checkDatabase(c.args[0]); err != nil {
+		return err
+	}
+	return c.ok()
+}
+
+// checkDatabase accepts the number of the only database.
+func checkDatabase(arg []byte) error {
+	n, ok := parseInt(arg)
 	switch {
 	case !ok:
 		return errInteger
 	case n != 0:
 		return errDatabase
 	default:
-		return c.ok()
+		return nil
 	}
 }
 
@@ -47,23 +54,9 @@ func (c *call) quitConn() error {
 // reset puts the connection into the state of a new one.
 func (c *call) reset() error {
 	c.multi, c.watched, c.tracking, c.mute = nil, nil, tracking{}, mute{}
-	c.byKey, c.resp3 = false, false
+	c.byKey, c.resp3, c.in.stranger = false, false, c.server.config.Password != nil
 	c.tell(&c.about.name, "")
 	return c.status("RESET")
-}
-
-// auth answers like a Redis server without a password.
-func (c *call) auth() error {
-	switch {
-	case len(c.args) > 2:
-		return errSyntax
-	case len(c.args) == 1:
-		return errPassword
-	case string(c.args[0]) != "default":
-		return errWrongPass
-	default:
-		return c.ok()
-	}
 }
 
 // order is PAXON.ORDER, which chooses between the two orders of KR1.
@@ -104,8 +97,8 @@ func (c *call) hello() error {
 		option, more := strings.ToUpper(string(c.args[i])), len(c.args)-i-1
 		switch {
 		case option == "AUTH" && more >= 2:
-			if string(c.args[i+1]) != "default" {
-				return errWrongPass
+			if err := c.authenticate(string(c.args[i+1]), c.args[i+2]); err != nil {
+				return err
 			}
 			i += 2
 		case option == "SETNAME" && more >= 1:
@@ -117,6 +110,9 @@ func (c *call) hello() error {
 		default:
 			return replyError(fmt.Sprintf("ERR Syntax error in HELLO option '%s'", printable(c.args[i], 128)))
 		}
+	}
+	if c.in.stranger {
+		return errHelloAuth
 	}
 	c.resp3 = resp3
 	c.tell(&c.about.name, name)
@@ -138,10 +134,7 @@ func (c *call) hello() error {
 // address, with commands in its body. Commands that arrived after the first line are not carried out.
 func (c *call) foreign() error {
 	c.out, c.quit = c.out[:0], true
-	now := time.Now().Unix()
-	if before := c.server.warned.Swap(now); before != now { // At most one warning a second.
-		c.server.config.Logger.WithField("client", address(c.conn, net.Conn.RemoteAddr)).
-			Warn("closed a connection that sent an HTTP request: this port speaks only the protocol of Redis")
-	}
+	c.refuse(refusedHTTP, nil,
+		"closed a connection that sent an HTTP request: this port speaks only the protocol of Redis")
 	return nil
 }

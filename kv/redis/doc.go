@@ -1,8 +1,8 @@
 // Package redis serves the Redis protocol (RESP2 and RESP3) over an engine of package kv.
 //
 //	Implements   the commands of docs/store.md, with the answers and error texts of Redis 7.0
-//	Uses         kv.Engine, kv.Expiry; github.com/tidwall/redcon, to encode answers
-//	Requests     Listen(config), Addr, Close
+//	Uses         kv.Engine or kv.Transactor, kv.Expiry; github.com/tidwall/redcon, to encode answers
+//	Requests     Listen(config), Addr, Stats, Close
 //	Indications  answers, on the connection that sent the command
 //
 // Properties:
@@ -17,7 +17,9 @@
 //	               and one of Limits.Answer, whatever its client sends and however slowly it reads
 //	KR5 No panic   no bytes from a client end the process
 //	KR6 Farewell   Close waits until commands in flight have ended and are answered
-//	KR7 Whole      a transaction takes effect as one change, or not at all
+//	KR7 Whole      a transaction takes effect as one change, or not at all; with a kv.Transactor so
+//	               does each command on several keys
+//	KR8 Closed     with Config.Password, a client that has not given it reaches no key and no other client
 //
 // Every command on one key is linearizable, across all processes. A version stands for one value: if a
 // key is deleted and set again, its versions go on rising. docs/store.md is the manual for users. It has
@@ -56,6 +58,9 @@ package redis
 //     the process crashed between the two.
 //   - GET flag and GET x must not return the new flag and the old x.
 //
+// A kv.Transactor keeps the order between keys by itself. So consecutive commands on any keys are in flight
+// together, as the steps of one pipeline.
+//
 // A command with an unknown outcome may still take effect after those that follow it.
 //
 // After PAXON.ORDER KEY, commands take effect as if each key had a connection of its own. They are still
@@ -64,9 +69,9 @@ package redis
 //
 // # Transactions
 //
-// MULTI queues commands, and EXEC carries them out as one change of one register. All keys of a
-// transaction, and the key of WATCH, must therefore be the same. A command on another key is refused when
-// it is queued (CROSSSLOT, the error of Redis Cluster), and EXEC then does nothing.
+// MULTI queues commands, and EXEC carries them out as one change. With a kv.Transactor it may have any keys.
+// Otherwise all keys of a transaction, and the key of WATCH, must be the same. A command on another key is
+// then refused when it is queued (CROSSSLOT, the error of Redis Cluster), and EXEC does nothing.
 //
 // # SCAN
 //
@@ -78,17 +83,17 @@ package redis
 //
 // # Departures from Redis
 //
-//   - MGET, MSET, DEL, EXISTS, FLUSHALL, KEYS and DBSIZE are one operation for each key, because each key is
-//     a register of its own. They are not atomic together. A client may see a part of an MSET. If an MSET
-//     fails, a part of it may be done.
+//   - FLUSHALL, KEYS and DBSIZE are not atomic. Without a kv.Transactor, neither are MGET, MSET, DEL and
+//     EXISTS. A client may then see a part of an MSET. If an MSET fails, a part of it may be done.
 //   - Times of day (EXPIREAT, EXAT, EXPIRETIME) go by the clock of the process that gets the command. It
 //     turns them into durations, and package kv says how items expire. A change that keeps a TTL writes what
 //     remains of it by the clock of that process. The longest TTL is kv.MaxTTL.
 //   - There is one database, 0, and its values are strings, hashes and sorted sets.
-//   - The members of a large sorted set are spread over registers (sorted_set.go). Each changes by itself,
-//     and a range of them is no snapshot. While the key is being deleted, a read may return members that
-//     were deleted before.
-//   - WATCH compares versions. A key that did not exist, was set and was deleted again counts as unchanged.
+//   - Without a kv.Transactor, the members of a large sorted set are spread over registers (sorted_set.go).
+//     Each changes by itself, and a range of them is no snapshot. While the key is being deleted, a read may
+//     return members that were deleted before.
+//   - WATCH compares versions. A key that did not exist, was set and was deleted again counts as unchanged,
+//     unless a kv.Transactor still has the version of the deletion.
 //   - CLIENT TRACKING tells a client to forget each answer at once. Another process may change the key, and
 //     this one learns of it late.
 //   - An argument that is too long is answered by an error, and the connection continues.

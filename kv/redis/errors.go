@@ -61,7 +61,13 @@ const (
 		"with OPTIN or OPTOUT mode enabled")
 	errCachingYes = replyError("ERR CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode.")
 	errCachingNo  = replyError("ERR CLIENT CACHING NO is only valid when tracking is enabled in OPTOUT mode.")
-	errPassword   = replyError("ERR AUTH <password> called without any password configured for " +
+	errNoAuth     = replyError("NOAUTH Authentication required.")
+	errHelloAuth  = replyError("NOAUTH HELLO must be called with the client already authenticated, otherwise " +
+		"the HELLO AUTH <user> <pass> option can be used to authenticate the client and select the RESP " +
+		"protocol version at the same time")
+	errNoKey    = replyError("ERR no such key")
+	errSameKey  = replyError("ERR source and destination objects are the same")
+	errPassword = replyError("ERR AUTH <password> called without any password configured for " +
 		"the default user. Are you sure your configuration is correct?")
 )
 
@@ -71,6 +77,8 @@ const (
 	errOrder     = replyError("ERR PAXON.ORDER takes CONNECTION or KEY")
 	errCrossSlot = replyError("CROSSSLOT Keys in request don't hash to the same slot: a transaction is " +
 		"about one key, send commands on others outside of MULTI")
+	errNoTLS     = replyError("ERR this port has no TLS: turn it off in the client")
+	errPlain     = replyError("ERR this port expects TLS: turn it on in the client, as by redis-cli --tls")
 	errDigest    = replyError("ERR a digest is 16 hexadecimal digits, as DIGEST answers")
 	errBroadcast = replyError("ERR CLIENT TRACKING takes OPTIN, OPTOUT and NOLOOP: there are no broadcasts " +
 		"and no redirection")
@@ -131,6 +139,9 @@ func (c *call) outcome(err error) error {
 	if format, ok := errors.AsType[*kv.FormatError](err); ok {
 		return replyError("ERR " + format.Error())
 	}
+	if large, ok := errors.AsType[*kv.TooLargeError](err); ok {
+		return replyError("ERR " + large.Error())
+	}
 	code := "UNKNOWN"
 	if c.alone && !c.command.write {
 		code = "TRYAGAIN"
@@ -153,6 +164,11 @@ func errAborted(why error) error {
 func errTransaction(limit int) error {
 	return replyError(fmt.Sprintf("ERR the transaction reads and writes more than %d bytes, "+
 		"do less in it", limit))
+}
+
+func errWatches(l *Limits) error {
+	return replyError(fmt.Sprintf("ERR a connection may watch %d keys of %d bytes together",
+		l.Arguments, l.Request))
 }
 
 func errNotInMulti(name string) error {

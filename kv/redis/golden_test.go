@@ -44,23 +44,65 @@ func TestTypesAsRedis(t *testing.T) { asRedis(t, "testdata/types.txt") }
 // TestTypesAsRedis3 compares the answers to the same commands in RESP3.
 func TestTypesAsRedis3(t *testing.T) { asRedis(t, "testdata/types3.txt", "HELLO 3") }
 
-func asRedis(t *testing.T, file string, begin ...string) {
+// TestAtomicAsRedis compares answers about several keys, which need a kv.Transactor.
+func TestAtomicAsRedis(t *testing.T) { asRedis(t, atomicFile) }
+
+const atomicFile = "testdata/atomic.txt"
+
+// recorded returns the text of a file. With -rewrite it records the answers instead, and the test is done.
+func recorded(t *testing.T, file string, begin ...string) (text string, done bool) {
 	t.Helper()
-	text, err := os.ReadFile(file)
+	b, err := os.ReadFile(file)
 	require.NoError(t, err)
 	if *rewrite != "" {
-		now := compare(t, string(text), *rewrite, false, begin...)
+		now := compare(t, string(b), *rewrite, false, begin...)
 		require.NoError(t, os.WriteFile(file, []byte(now), 0o600))
+	}
+	return string(b), *rewrite != ""
+}
+
+func asRedis(t *testing.T, file string, begin ...string) {
+	t.Helper()
+	text, done := recorded(t, file, begin...)
+	if done {
 		return
 	}
 	for name, engine := range map[string]kv.Engine{
 		"memory": kvtest.NewMemory(), "retries": &retries{Memory: kvtest.NewMemory()},
-		"pipeline": newShuffled(),
+		"pipeline": newShuffled(), "transactor": retriesAll{kvtest.NewTransactional()},
+		"ordered pipeline": openOrdered(t, 1)[0],
 	} {
+		if _, atomic := engine.(kv.Transactor); !atomic && file == atomicFile {
+			continue
+		}
 		t.Run(name, func(t *testing.T) {
-			server := start(t, func(c *redis.Config) { c.Engine = engine })
-			compare(t, string(text), server.Addr().String(), name == "pipeline", begin...)
+			server := start(t, func(c *redis.Config) { c.Engine, c.Timeout = engine, patience })
+			compare(t, text, server.Addr().String(), strings.HasSuffix(name, "pipeline"), begin...)
 		})
+	}
+}
+
+// retriesAll is retries for a kv.Transactor.
+type retriesAll struct{ kvtest.Transactional }
+
+func (r retriesAll) BeginAll(ctx context.Context, steps []kv.Step) (end func() ([]kv.Outcome, error)) {
+	for _, step := range steps {
+		for _, item := range staleItems() {
+			if step.Change != nil {
+				step.Change(slices.Repeat([]kv.Item{item}, len(step.Keys)))
+			}
+		}
+	}
+	return r.Transactional.BeginAll(ctx, steps)
+}
+
+func staleItems() []kv.Item {
+	return []kv.Item{
+		{},
+		{Version: 1 << 40},
+		{Exists: true, Version: 1 << 40, Value: []byte("no value")},
+		{Exists: true, Version: 1 << 40, Value: kv.Value{Data: []byte("7")}.Encode()},
+		{Exists: true, Version: 1, Value: kv.Value{TTL: time.Second, Data: []byte("x")}.Encode()},
 	}
 }
 
@@ -71,11 +113,9 @@ type retries struct{ *kvtest.Memory }
 func (r *retries) Change(
 	ctx context.Context, key string, f func(kv.Item) (kv.Item, any),
 ) (kv.Item, any, error) {
-	f(kv.Item{})
-	f(kv.Item{Version: 1 << 40})
-	f(kv.Item{Exists: true, Version: 1 << 40, Value: []byte("no value")})
-	f(kv.Item{Exists: true, Version: 1 << 40, Value: kv.Value{Data: []byte("7")}.Encode()})
-	f(kv.Item{Exists: true, Version: 1, Value: kv.Value{TTL: time.Second, Data: []byte("x")}.Encode()})
+	for _, item := range staleItems() {
+		f(item)
+	}
 	return r.Memory.Change(ctx, key, f)
 }
 
@@ -130,7 +170,7 @@ func compare(t *testing.T, text, address string, pipeline bool, begin ...string)
 	require.Equal(t, "+OK\n", ask("FLUSHALL"))
 	require.Equal(t, "+OK\n", ask("CLIENT SETNAME golden"))
 
-	var recorded bytes.Buffer
+	var now bytes.Buffer
 	var question, want string
 	answer := func() {
 		kind, rest, _ := strings.Cut(question, " ")
@@ -141,7 +181,7 @@ func compare(t *testing.T, text, address string, pipeline bool, begin ...string)
 		case "<":
 			got = send(t, address, rest)
 		}
-		recorded.WriteString(got)
+		now.WriteString(got)
 		if *rewrite == "" {
 			assert.Equal(t, want, got, question)
 		}
@@ -151,13 +191,13 @@ func compare(t *testing.T, text, address string, pipeline bool, begin ...string)
 		if line != "" && strings.ContainsRune("><#", rune(line[0])) {
 			answer()
 			question, want = line, ""
-			fmt.Fprintln(&recorded, line)
+			fmt.Fprintln(&now, line)
 		} else {
 			want += line + "\n"
 		}
 	}
 	answer()
-	return recorded.String()
+	return now.String()
 }
 
 // send sends bytes, and then a last command in case the connection is still open. It returns the lines up

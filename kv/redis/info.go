@@ -63,6 +63,7 @@ func (c *call) info() error {
 			{Name: "total_commands_processed", Value: strconv.FormatInt(s.handled.Load(), 10)},
 			{Name: "watched_keys_with_ttl", Value: strconv.Itoa(s.config.Expiry.Len())},
 		}},
+		s.transactions(),
 		{Name: "Replication", Fields: []kv.Field{
 			{Name: "role", Value: "master"}, {Name: "connected_slaves", Value: "0"},
 		}},
@@ -86,6 +87,21 @@ func (c *call) info() error {
 		}
 	}
 	return c.verbatim(b.String())
+}
+
+// transactions reports what the engine lets a transaction do, and how the transactions have ended.
+func (s *Server) transactions() kv.Section {
+	keys, stats := "one", s.counts.transactions()
+	if s.transactor != nil {
+		keys = "any"
+	}
+	fields := []kv.Field{{Name: "transaction_keys", Value: keys}}
+	for _, outcome := range slices.Sorted(maps.Keys(stats)) {
+		fields = append(fields, kv.Field{
+			Name: "transactions_" + outcome, Value: strconv.FormatUint(stats[outcome], 10),
+		})
+	}
+	return kv.Section{Name: "Transactions", Fields: fields}
 }
 
 // memory reports the memory of the process, under the names of Redis.

@@ -76,6 +76,24 @@ func TestChangeAfterTTL(t *testing.T) {
 	})
 }
 
+// TestSeveralAfterTTL shows that commands on several keys treat each item by its own TTL.
+func TestSeveralAfterTTL(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := quietServer(t, kvtest.NewTransactional())
+		s.ask("SET a 1 PX 1000")
+		s.ask("SET b 2 PX 500")
+		<-time.After(600 * time.Millisecond)
+		assert.Equal(t, "-ERR no such key\r\n", s.ask("RENAME b c"))
+		assert.Equal(t, ":1\r\n", s.ask("RENAMENX a b"))
+		assert.Equal(t, ":400\r\n", s.ask("PTTL b"))
+		assert.Equal(t, ":0\r\n", s.ask("MSETNX a 1 b 2"))
+		<-time.After(400 * time.Millisecond)
+		assert.Equal(t, ":0\r\n", s.ask("DEL a b"))
+		assert.Equal(t, ":0\r\n", s.ask("EXISTS a b"))
+		assert.Zero(t, s.config.Expiry.Len())
+	})
+}
+
 // TestForeignLog shows that HTTP requests are logged once a second, however many there are.
 func TestForeignLog(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -102,8 +120,8 @@ func TestForeignLog(t *testing.T) {
 func TestManual(t *testing.T) {
 	text, err := os.ReadFile("../../docs/store.md")
 	require.NoError(t, err)
-	for _, d := range sortedCommands(table(nil)) {
-		assert.Contains(t, string(text), "`"+strings.ToUpper(d.name)+"`")
+	for _, d := range sortedCommands(table(nil, true)) {
+		assert.True(t, strings.Contains(string(text), "`"+strings.ToUpper(d.name)+"`"), d.name)
 	}
 }
 
@@ -314,21 +332,26 @@ func FuzzConnection(f *testing.F) {
 	} {
 		f.Add([]byte(text))
 	}
-	for name := range table(nil) {
+	for name := range table(nil, true) {
 		f.Add([]byte("MULTI\r\n" + name + " a\r\n" + name + " on\r\n" + name + " a 1\r\nEXEC\r\nPING\r\n"))
 		f.Add([]byte(name + " a 1 b 2\r\n" + name + "\r\n" + name + " a\r\n" + name + " a 1\r\n"))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
-		s := quietServer(t, kvtest.NewMemory())
-		conn := &stream{in: bytes.NewReader(text)}
-		c := newClient(s, conn)
-		c.serve()
-		c.stop()
-		for out := conn.out.Bytes(); len(out) > 0; {
-			rest, whole := behind(out)
-			require.True(t, whole, "%q", out)
-			out = rest
+		locked := quietServer(t, kvtest.NewTransactional())
+		locked.config.Password = func(given string) bool { return given == "a" }
+		for _, s := range []*Server{
+			quietServer(t, kvtest.NewMemory()), quietServer(t, kvtest.NewTransactional()), locked,
+		} {
+			conn := &stream{in: bytes.NewReader(text)}
+			c := newClient(s, conn)
+			c.serve()
+			c.stop()
+			for out := conn.out.Bytes(); len(out) > 0; {
+				rest, whole := behind(out)
+				require.True(t, whole, "%q", out)
+				out = rest
+			}
+			s.stop()
 		}
-		s.stop()
 	})
 }

@@ -11,8 +11,11 @@ import (
 )
 
 func (c *call) del() error {
-	return c.count(func(key string) func() (current, error) {
-		end := c.beginChange(key, removing)
+	if c.together() {
+		return c.delAll()
+	}
+	return c.count(func(i int) func() (current, error) {
+		end := c.beginChange(string(c.keys[i]), removing)
 		return func() (current, error) {
 			_, told, err := end()
 			before, _ := told.(current)
@@ -21,13 +24,13 @@ func (c *call) del() error {
 	})
 }
 
-func (c *call) exists() error { return c.count(c.beginRead) }
+func (c *call) exists() error { return c.count(c.reader()) }
 
-// count answers how many of the arguments are keys that exist, or existed before they were deleted.
-func (c *call) count(begin func(key string) (end func() (current, error))) error {
+// count answers how many of the keys exist, or existed before they were deleted.
+func (c *call) count(begin func(i int) (end func() (current, error))) error {
 	n := int64(0)
-	return c.each(len(c.args), func(i int) func() error {
-		end := begin(string(c.args[i]))
+	return c.each(len(c.keys), func(i int) func() error {
+		end := begin(i)
 		return func() error {
 			cur, err := end()
 			if err == nil && cur.exists {

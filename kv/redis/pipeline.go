@@ -14,7 +14,7 @@ import (
 type batch struct {
 	calls []*call
 	size  int                // Bytes of their arguments.
-	keys  map[string]*access // By key. Empty if the batch is one command with several keys, or none.
+	keys  map[string]*access // By key, of the commands with one key. It stays empty with a kv.Transactor.
 }
 
 // access says how the commands of a batch use one key.
@@ -41,8 +41,11 @@ func (c *client) take(q request) error {
 	b := &c.batch
 	b.calls = append(b.calls, next)
 	b.size += next.size
-	if !next.single {
+	if !next.shares() {
 		return c.carryOut()
+	}
+	if c.server.transactor != nil {
+		return nil
 	}
 	if b.keys[next.key] == nil {
 		b.keys[next.key] = &access{}
@@ -58,11 +61,19 @@ func (c *client) joins(next *call) bool {
 	switch {
 	case len(b.calls) == 0:
 		return true
-	case !next.single || len(b.calls) >= l.Pipeline || b.size+next.size > l.Request:
+	case !next.shares() || len(b.calls) >= l.Pipeline || b.size+next.size > l.Request:
 		return false
 	default:
-		return c.byKey || b.keys[next.key] != nil
+		return c.byKey || c.server.transactor != nil || b.keys[next.key] != nil
 	}
+}
+
+// shares reports whether a command may be in a batch with others.
+func (c *call) shares() bool {
+	if c.server.transactor == nil {
+		return c.single
+	}
+	return c.multi == nil && (len(c.keys) > 0 || c.transaction != nil)
 }
 
 // carryOut carries out the batch, and appends the answers. The error is one of writing answers.
@@ -74,14 +85,18 @@ func (c *client) carryOut() error {
 	defer func() {
 		clear(b.calls)
 		clear(b.keys)
-		b.calls, b.size = b.calls[:0], 0
+		b.calls, b.size, c.pending = b.calls[:0], 0, nil
 	}()
-	c.about.note(b.calls[len(b.calls)-1].command)
-	ctx, cancel := context.WithTimeout(c.base, b.calls[0].time())
+	now, longest := time.Now(), time.Duration(0)
+	c.about.note(b.calls[len(b.calls)-1].command, now)
+	for _, one := range b.calls {
+		longest = max(longest, one.time())
+	}
+	ctx, cancel := context.WithDeadline(c.base, now.Add(longest))
 	defer cancel()
 	c.begun = len(c.out)
 	for _, one := range b.calls {
-		one.ctx = ctx
+		one.ctx, one.began = ctx, now
 		if one.err == nil {
 			one.err = one.command.run(one)
 		}
@@ -101,7 +116,7 @@ func (c *client) carryOut() error {
 	return nil
 }
 
-// time returns how long a command may take. In a batch of several, each has one key, and so the same time.
+// time returns how long a command may take.
 func (c *call) time() time.Duration {
 	config := &c.server.config
 	switch {
@@ -125,8 +140,10 @@ func (c *client) settle(one *call, err error) error {
 	}
 	if err != nil {
 		c.overdue = c.overdue || errors.Is(err, context.DeadlineExceeded)
-		c.out = redcon.AppendError(c.out[:c.begun], one.outcome(err).Error())
+		err = one.outcome(err)
+		c.out = redcon.AppendError(c.out[:c.begun], err.Error())
 	}
+	c.server.counts.answered(one, err)
 	if c.mute.next() {
 		c.out = c.out[:c.begun]
 	}

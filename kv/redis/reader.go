@@ -24,6 +24,10 @@ const (
 	maxInline = 64 << 10  // Bytes of a line: a command as text, or a length.
 	maxBulk   = 512 << 20 // Bytes of an argument. A longer one ends the connection.
 	maxCount  = 1 << 20   // Arguments of a command. More end the connection.
+
+	// The same two before a client has given the password.
+	strangerBulk  = 16 << 10
+	strangerCount = 10
 )
 
 // chunk is the most memory that is allocated for an argument before its first byte has arrived.
@@ -34,6 +38,8 @@ const chunk = 64 << 10
 type reader struct {
 	in     *bufio.Reader
 	limits Limits
+	// stranger is set until the client has given the password. Its requests must be small.
+	stranger bool
 }
 
 // next reads a request. The error ends the connection: it is a protocolError, or the network's.
@@ -53,6 +59,9 @@ func (r *reader) next() (request, error) {
 		count, ok := parseInt(line[1:])
 		if !ok || count > maxCount {
 			return request{}, protocolError("invalid multibulk length")
+		}
+		if r.stranger && count > strangerCount {
+			return request{}, protocolError("unauthenticated multibulk length")
 		}
 		if count > 0 {
 			return r.multibulk(int(count))
@@ -75,6 +84,7 @@ func (r *reader) multibulk(count int) (request, error) {
 		q.err = errTooMany(count, r.limits.Arguments)
 	}
 	left := r.limits.Request
+	q.args = make([][]byte, 0, min(count, 32))
 	for range count {
 		size, err := r.bulkLength()
 		if err != nil {
@@ -122,6 +132,9 @@ func (r *reader) bulkLength() (int, error) {
 	size, ok := parseInt(line[1:])
 	if !ok || size < 0 || size > maxBulk {
 		return 0, protocolError("invalid bulk length")
+	}
+	if r.stranger && size > strangerBulk {
+		return 0, protocolError("unauthenticated bulk length")
 	}
 	return int(size), nil
 }

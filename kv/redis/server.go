@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"net"
 	"sync"
 	"sync/atomic"
@@ -12,15 +13,18 @@ import (
 	"github.com/tidwall/redcon"
 
 	"paxon/internal/ports"
+	"paxon/kv"
 )
 
 // Server answers clients. Listen starts it, and Close ends it.
 type Server struct {
 	config   Config
 	commands map[string]*command // By name, in lower case.
-	listener net.Listener
-	started  time.Time
-	spreadAt int // Bytes of a sorted set that is not spread.
+	// transactor is the engine if it changes several keys at once, and otherwise nil.
+	transactor kv.Transactor
+	listener   net.Listener
+	started    time.Time
+	spreadAt   int // Bytes of a sorted set that is not spread.
 
 	// base is the context of FLUSHALL and the parent of each client's context. It ends when Close stops
 	// waiting.
@@ -30,7 +34,7 @@ type Server struct {
 	running sync.WaitGroup // The goroutine that accepts, and one for each client.
 	ids     atomic.Int64
 	handled atomic.Int64 // Commands, for INFO.
-	warned  atomic.Int64 // When an HTTP request was last logged, in seconds since 1970.
+	counts  counts
 
 	mu      sync.Mutex
 	clients map[*client]struct{}
@@ -57,10 +61,12 @@ func newServer(config Config) (*Server, error) {
 		return nil, err
 	}
 	s := &Server{
-		config: config, commands: table(config.Commands), started: time.Now(),
-		spreadAt: spreadAt,
-		clients:  map[*client]struct{}{},
+		config: config, started: time.Now(), spreadAt: spreadAt, clients: map[*client]struct{}{},
 	}
+	if s.transactor, _ = config.Engine.(kv.Transactor); s.transactor != nil {
+		s.spreadAt = math.MaxInt // The parts of a spread set could be in no transaction.
+	}
+	s.commands = table(config.Commands, s.transactor != nil)
 	s.base, s.stop = context.WithCancel(context.Background())
 	return s, nil
 }
@@ -129,23 +135,28 @@ func (s *Server) accept() {
 func (s *Server) admit(conn net.Conn) {
 	c := newClient(s, conn)
 	s.mu.Lock()
+	defer s.mu.Unlock()
 	full := len(s.clients) >= s.config.Limits.Connections
-	if !full && !s.closing {
+	serves := !full && !s.closing
+	if serves {
 		s.clients[c] = struct{}{}
-		s.running.Go(func() {
-			defer s.leave(c)
+	}
+	s.running.Go(func() {
+		defer s.leave(c)
+		switch {
+		case full:
+			s.counts.refused(refusedFull)
+			c.lastWords(c.conn, errClients)
+		case serves && c.handshake():
 			c.serve()
-		})
-		s.mu.Unlock()
-		return
-	}
-	s.mu.Unlock()
-	if full {
-		_ = conn.SetWriteDeadline(time.Now().Add(farewell))
-		_, _ = conn.Write(redcon.AppendError(nil, errClients.Error())) // The connection ends in any case.
-	}
-	c.stop()
-	_ = conn.Close()
+		}
+	})
+}
+
+// lastWords writes an error to a connection that is about to be closed.
+func (c *client) lastWords(conn net.Conn, err error) {
+	_ = c.socket.SetDeadline(time.Now().Add(farewell))
+	_, _ = conn.Write(redcon.AppendError(nil, err.Error())) // The connection ends in any case.
 }
 
 func (s *Server) leave(c *client) {

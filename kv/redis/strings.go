@@ -65,6 +65,8 @@ func (c *call) set() error {
 	if err != nil {
 		return err
 	}
+	c.blind = !o.nx && !o.xx && !o.get && o.when.option == "" && o.lifetime.option != "KEEPTTL" &&
+		!o.lifetime.past
 	return c.change(func(cur current) (edit, any) {
 		if o.when.refuses(cur) || o.get && cur.exists && cur.value.Type != kv.String {
 			return edit{}, errWrongType
@@ -103,6 +105,7 @@ func (c *call) setFor(option string) error {
 	if err := l.resolve(c.command.name); err != nil {
 		return err
 	}
+	c.blind = true
 	return c.change(putting(c.args[2], l.ttl), func(kv.Item, any) error { return c.ok() })
 }
 
@@ -110,13 +113,14 @@ func (c *call) getSet() error { return c.change(putting(c.args[1], 0), c.before)
 
 func (c *call) getDel() error { return c.change(removing, c.before) }
 
-// mget reads each key by itself. For a value of another type it answers null. It fails as soon as the
-// values exceed the limit of an answer.
+// mget answers null for a value of another type. It fails as soon as the values exceed the limit of an
+// answer.
 func (c *call) mget() error {
 	found := make([]current, len(c.args))
 	size, limit := 0, c.server.config.Limits.Answer
+	read := c.reader()
 	return c.each(len(c.args), func(i int) func() error {
-		end := c.beginRead(string(c.args[i]))
+		end := read(i)
 		return func() error {
 			cur, err := end()
 			if err != nil {
@@ -139,10 +143,13 @@ func (c *call) mget() error {
 	})
 }
 
-// mset sets each key by itself. If a key is given twice, the last value counts.
+// mset lets the last value count if a key is given twice.
 func (c *call) mset() error {
 	if len(c.args)%2 != 0 {
 		return errArity(c.command.name)
+	}
+	if c.blind = true; c.server.transactor != nil {
+		return c.setAll(func([]current) bool { return true }, func(any) error { return c.ok() })
 	}
 	values := map[string][]byte{}
 	var keys []string

@@ -7,20 +7,32 @@ import (
 	"paxon/kv"
 )
 
-// table returns the commands by name, with those of the host.
-func table(more []Command) map[string]*command {
-	commands := map[string]*command{}
-	for _, d := range slices.Concat(
+// table returns the commands by name, with those of the host. Atomic says that the engine is a
+// kv.Transactor.
+func table(more []Command, atomic bool) map[string]*command {
+	all := slices.Concat(
 		setCommands(), stringCommands(), hashCommands(), sortedSetCommands(), keyCommands(),
 		transactionCommands(), adminCommands(),
-	) {
-		commands[d.name] = &d
+	)
+	if atomic {
+		all = append(all, atomicCommands()...)
 	}
 	for _, m := range more {
-		commands[m.Name] = &command{
+		all = append(all, command{
 			name: m.Name, arity: -1, summary: m.Summary, time: m.Timeout,
 			run: func(c *call) error { return c.runMore(m) },
+		})
+	}
+	commands := map[string]*command{}
+	for _, d := range all {
+		if atomic && !d.lists {
+			d.summary = strings.TrimSuffix(strings.TrimSuffix(d.summary, ", each by itself"), ", all of one key")
 		}
+		d.usage = &usage{}
+		for _, sub := range d.subs {
+			sub.usage = &usage{}
+		}
+		commands[d.name] = &d
 	}
 	return commands
 }
@@ -43,6 +55,12 @@ func local(name string, arity int, run func(*call) error, summary string) comman
 // now makes a command local, and makes it run at once, also after MULTI.
 func now(d command) command {
 	d.local, d.now = true, true
+	return d
+}
+
+// open marks a command that needs no password.
+func open(d command) command {
+	d.open = true
 	return d
 }
 
@@ -76,6 +94,12 @@ func typed(holds kv.Type, all ...command) []command {
 // keys marks a command whose arguments are keys: all of them, or every step-th one.
 func keys(step int, d command) command {
 	d.first, d.last, d.step = 1, -1, step
+	return d
+}
+
+// pair marks a command whose first two arguments are keys.
+func pair(d command) command {
+	d.first, d.last, d.step = 1, 2, 1
 	return d
 }
 
@@ -199,6 +223,16 @@ func keyCommands() []command {
 	}
 }
 
+// atomicCommands make sense only if all their keys change at once.
+func atomicCommands() []command {
+	return []command{
+		keys(2, writes("msetnx", -3, (*call).msetNX, "Set several values if none of the keys exists")),
+		pair(writes("rename", 3, (*call).rename, "Give a value another key")),
+		pair(writes("renamenx", 3, (*call).renameNX, "Give a value another key if that does not exist")),
+		pair(writes("copy", -3, (*call).copyKey, "Copy a value to another key")),
+	}
+}
+
 func transactionCommands() []command {
 	exec := now(writes("exec", 1, (*call).exec, "Carry out the commands since MULTI, all of one key"))
 	exec.local = false
@@ -212,7 +246,7 @@ func transactionCommands() []command {
 }
 
 func adminCommands() []command {
-	post := now(reads("post", -1, (*call).foreign, ""))
+	post := open(now(reads("post", -1, (*call).foreign, "")))
 	post.hidden = true
 	host := post
 	host.name = "host:"
@@ -222,10 +256,10 @@ func adminCommands() []command {
 		local("echo", 2, (*call).echo, "Answer a text"),
 		local("time", 1, (*call).timeOfDay, "The time of day of this process"),
 		local("select", 2, (*call).selectDB, "Choose the database 0"),
-		now(reads("quit", -1, (*call).quitConn, "Close the connection")),
-		now(reads("reset", 1, (*call).reset, "Have the connection be as a new one")),
-		local("auth", -2, (*call).auth, "Refused: there are no passwords"),
-		local("hello", -1, (*call).hello, "Agree on version 2 or 3 of the protocol"),
+		open(now(reads("quit", -1, (*call).quitConn, "Close the connection"))),
+		open(now(reads("reset", 1, (*call).reset, "Have the connection be as a new one"))),
+		open(local("auth", -2, (*call).auth, "Give the password")),
+		open(local("hello", -1, (*call).hello, "Agree on version 2 or 3 of the protocol")),
 		local("paxon.order", -1, (*call).order,
 			"Keep the order of this connection's commands, or that at each key: CONNECTION or KEY"),
 		local("info", -1, (*call).info, "What there is to know of the process"),

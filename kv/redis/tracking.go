@@ -100,8 +100,10 @@ func (c *client) forget(one *call) {
 	keeps := t.opt == "" || t.caching == (t.opt == "OPTIN")
 	t.caching = false
 	keys := one.keys
-	if one.transaction != nil && one.transaction.keyed {
-		keys = [][]byte{[]byte(one.transaction.key)}
+	if one.transaction != nil {
+		for _, key := range one.transaction.steps.keys {
+			keys = append(keys, []byte(key))
+		}
 	}
 	if !keeps || !c.resp3 || len(keys) == 0 || one.transaction == nil && one.command.write {
 		return

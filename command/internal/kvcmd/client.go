@@ -1,22 +1,34 @@
 package kvcmd
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"net"
+	"os"
+	"strings"
 	"time"
 
 	"github.com/redis/go-redis/v9"
+	"github.com/spf13/pflag"
+
+	"paxon/command/internal/cli"
+	"paxon/node/secure"
 )
 
 // answerTime is how long an answer may take: longer than a process has for a command.
 const answerTime = 12 * time.Second
 
-// NewClient is a client of one process. It does not retry: its callers do, and say so.
-func NewClient(address string) *redis.Client {
+// NewClient is a client of one process, without password and TLS. It does not retry: its callers do, and say
+// so.
+func NewClient(address string) *redis.Client { return redis.NewClient(options(address)) }
+
+func options(address string) *redis.Options {
 	redis.SetLogger(silent{})
-	return redis.NewClient(&redis.Options{
+	return &redis.Options{
 		Addr: address, Protocol: 2, DisableIdentity: true, MaxRetries: -1, DialerRetries: 1,
 		ReadTimeout: answerTime,
-	})
+	}
 }
 
 // silent drops what the client library logs: its errors are reported where they are handled.
@@ -24,3 +36,80 @@ type silent struct{}
 
 // Printf is for the library.
 func (silent) Printf(context.Context, string, ...any) {}
+
+// Access has the flags with which a command gets into a store. The environment stands in for absent ones.
+type Access struct {
+	Password, PasswordFile string
+	TLS                    bool
+	Files                  secure.Files
+}
+
+// AddFlags adds the flags to a command.
+func (a *Access) AddFlags(f *pflag.FlagSet) {
+	f.StringVar(&a.Password, "password", "",
+		"`PASSWORD` of the store; other users of this machine can see flags (or PAXON_REQUIREPASS)")
+	f.StringVar(&a.PasswordFile, "password-file", "",
+		"`FILE` whose first line is the password (or PAXON_REQUIREPASS_FILE)")
+	f.BoolVar(&a.TLS, "tls", false, "connect with TLS; --ca and --cert do so too")
+	f.StringVar(&a.Files.CA, "ca", "",
+		"`FILE` of the CA that has signed the store's certificate, if the system does not trust it (or PAXON_CA)")
+	f.StringVar(&a.Files.Cert, "cert", "", "`FILE` of a client certificate (or PAXON_CERT)")
+	f.StringVar(&a.Files.Key, "key", "", "`FILE` of the private key of --cert (or PAXON_KEY)")
+}
+
+// Client is NewClient with the password and TLS. The error is a *cli.UsageError.
+func (a Access) Client(address string) (_ *redis.Client, err error) {
+	o := options(address)
+	if o.Password, err = a.password(); err != nil {
+		return nil, err
+	}
+	files := secure.Files{
+		CA:   cmp.Or(a.Files.CA, os.Getenv("PAXON_CA")),
+		Cert: cmp.Or(a.Files.Cert, os.Getenv("PAXON_CERT")),
+		Key:  cmp.Or(a.Files.Key, os.Getenv("PAXON_KEY")),
+	}
+	if a.TLS || !files.IsZero() {
+		host, _, _ := net.SplitHostPort(address) // The dialer reports a malformed address.
+		if o.TLSConfig, err = files.Client(cmp.Or(host, "localhost"), nil); err != nil {
+			return nil, &cli.UsageError{Err: err}
+		}
+	}
+	return redis.NewClient(o), nil
+}
+
+// password returns the password, which may be empty. Either flag overrides both variables.
+func (a Access) password() (string, error) {
+	source := "--password-file"
+	switch {
+	case a.Password != "" && a.PasswordFile != "":
+		return "", cli.Usagef("--password and --password-file: expected only one of them")
+	case a.Password == "" && a.PasswordFile == "":
+		source = "PAXON_REQUIREPASS_FILE"
+		a.Password, a.PasswordFile = os.Getenv("PAXON_REQUIREPASS"), os.Getenv(source)
+	}
+	if a.Password != "" || a.PasswordFile == "" {
+		return a.Password, nil
+	}
+	password, err := secure.ReadSecret(a.PasswordFile)
+	if err != nil {
+		return "", cli.Usagef("%s: %w", source, err)
+	}
+	return password, nil
+}
+
+// advise names the flags that help against an error of a client. It returns other errors unchanged.
+func advise(err error) error {
+	for _, known := range [][2]string{
+		{"NOAUTH", "see --password-file and PAXON_REQUIREPASS"},
+		{"WRONGPASS", "see --password-file and PAXON_REQUIREPASS"},
+		{"expects TLS", "see --tls and --ca"},
+		{"x509:", "see --ca"},
+		{"remote error: tls:", "see --cert and --key"},
+		{"does not look like a TLS handshake", "expected no --tls and no --ca for a store without redisTLS"},
+	} {
+		if err != nil && strings.Contains(err.Error(), known[0]) {
+			return fmt.Errorf("%s: %s", strings.TrimSuffix(err.Error(), "."), known[1])
+		}
+	}
+	return err
+}

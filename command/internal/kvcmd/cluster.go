@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/redis/go-redis/v9"
 
 	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/cli"
@@ -207,8 +208,9 @@ func answers(ctx context.Context, child *cluster.Child, address string) error {
 	defer ticker.Stop()
 	for {
 		// Another program at this port would answer, too, while the child ends because the port is taken.
-		info, err := client.Info(ctx, "registers", "generalized").Result()
-		if err == nil && strings.Contains(info, "process:") {
+		info, err := client.Info(ctx, "registers", "ordered", "generalized").Result()
+		_, refused := errors.AsType[redis.Error](err) // The environment has given it a password, or TLS.
+		if refused || err == nil && strings.Contains(info, "process:") {
 			return nil
 		}
 		select {

@@ -22,6 +22,7 @@ const betweenLists = 200 * time.Millisecond
 // Members lists and changes the processes of a cluster while it serves.
 type Members struct {
 	To []string // Addresses for clients of processes. The next one is asked if one does not answer.
+	Access
 }
 
 // change is what a command wants: one process added, one removed, or both.
@@ -166,19 +167,23 @@ func (m membership) progress() (text string) {
 	return text
 }
 
-// ask sends PAXON.MEMBERS to one process after the other, until one answers. If the answer is a refusal, the
-// error is a redis.Error.
-func (m Members) ask(ctx context.Context, args ...any) (answer []string, err error) {
+// ask sends PAXON.MEMBERS to one process after the other, until one answers or refuses.
+func (m Members) ask(ctx context.Context, args ...any) ([]string, error) {
+	var failed error
 	for _, to := range m.To {
-		client := NewClient(to)
-		answer, err = client.Do(ctx, append([]any{"PAXON.MEMBERS"}, args...)...).StringSlice()
+		client, err := m.Client(to)
+		if err != nil {
+			return nil, err
+		}
+		answer, err := client.Do(ctx, append([]any{"PAXON.MEMBERS"}, args...)...).StringSlice()
 		_ = client.Close() // Nothing is left to be done with it.
 		if _, refused := errors.AsType[redis.Error](err); err == nil || refused {
-			return answer, err
+			return answer, advise(err)
 		}
+		failed = advise(err)
 	}
 	return nil, fmt.Errorf("no answer from %s: expected the address for clients of a running process: "+
-		"give it by --to: %w", strings.Join(m.To, ", "), err)
+		"give it by --to: %w", strings.Join(m.To, ", "), failed)
 }
 
 // List prints a line for each process.

@@ -1,0 +1,82 @@
+package host_test
+
+import (
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/ports"
+	"paxon/kv/host"
+	"paxon/node/secure/securetest"
+	"paxon/process"
+)
+
+// TestExposed runs each engine with TLS, a file of passwords and metrics.
+func TestExposed(t *testing.T) {
+	authority := securetest.New(t)
+	secured, err := authority.Client().Client("127.0.0.1", nil)
+	require.NoError(t, err)
+	for _, engine := range []string{host.DefaultEngine, host.OrderedEngine, "generalized"} {
+		t.Run(engine, func(t *testing.T) {
+			addresses, err := ports.Free(1)
+			require.NoError(t, err)
+			passwords := filepath.Join(t.TempDir(), "passwords")
+			require.NoError(t, os.WriteFile(passwords, []byte("old\r\n"), 0o600))
+			p, err := host.Open(host.Config{
+				Cluster: "test", Process: 1, Peers: map[process.ID]string{1: addresses[0]}, Log: "error",
+				Dir: t.TempDir(), Redis: "127.0.0.1:0", Metrics: "127.0.0.1:0", Engine: engine,
+				RedisTLS: authority.Process("test", 1), RequirePassFile: passwords, CommandTimeout: time.Minute,
+			})
+			require.NoError(t, err)
+			defer func() { require.NoError(t, p.Close()) }()
+			set := func(password string) error {
+				client := redis.NewClient(&redis.Options{
+					Addr: p.Clients().String(), TLSConfig: secured, Password: password, ReadTimeout: time.Minute,
+				})
+				defer client.Close()
+				return client.Set(t.Context(), "k", "v", time.Hour).Err()
+			}
+			require.NoError(t, set("old"))
+			require.NoError(t, os.WriteFile(passwords, []byte("newer\n"), 0o600))
+			require.ErrorContains(t, set("old"), "WRONGPASS")
+			require.NoError(t, set("newer"))
+
+			base := "http://" + p.Metrics().String()
+			_, text := fetch(t, http.MethodGet, base+"/metrics", "")
+			for _, want := range []string{
+				`info{engine="` + engine + `",process="p1"} 1`, `commands_total{command="set",process="p1"} 2`,
+				`command_duration_seconds_count{command="set",process="p1"} 2`, `keys{process="p1"} 1`,
+				`keys_expiring{process="p1"} 1`, `errors_total{code="UNKNOWN",process="p1"} 0`,
+			} {
+				assert.True(t, strings.Contains(text, "\npaxon_kv_"+want+"\n"), want)
+			}
+			code, _ := fetch(t, http.MethodGet, base+"/healthz", "")
+			assert.Equal(t, http.StatusOK, code)
+			code, _ = fetch(t, http.MethodPut, base+"/v1/log", "old")
+			assert.Equal(t, http.StatusUnauthorized, code)
+			code, text = fetch(t, http.MethodPut, base+"/v1/log", "newer")
+			assert.Equal(t, http.StatusOK, code, text)
+		})
+	}
+}
+
+func fetch(t *testing.T, method, url, token string) (code int, text string) {
+	t.Helper()
+	request, err := http.NewRequestWithContext(t.Context(), method, url, strings.NewReader(`{"level":"fatal"}`))
+	require.NoError(t, err)
+	request.Header.Set("Authorization", "Bearer "+token)
+	response, err := http.DefaultClient.Do(request)
+	require.NoError(t, err)
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
+	require.NoError(t, err)
+	return response.StatusCode, string(body)
+}

@@ -1,0 +1,135 @@
+package redis
+
+// steps are the changes and reads of a transaction, in their order. They run within one change of the
+// engine.
+type steps struct {
+	watched *watches
+	keys    []string       // Each once, the watched ones first.
+	places  map[string]int // In keys.
+	all     []step
+	// reads says that an outcome depends on a value, and writes that a step is a change.
+	reads, writes bool
+	results       []result // Once the change has ended.
+}
+
+// step is a change of the keys at some places, or a read of one key if f is nil.
+type step struct {
+	places []int
+	f      func([]current) ([]edit, any)
+}
+
+// result is the value that a step has found at its first key, and what it returned.
+type result struct {
+	before current
+	told   any
+	err    error
+}
+
+// size returns the most bytes of values that the answer to a step can have.
+func (r result) size() int {
+	switch told := r.told.(type) {
+	case nil, current:
+		return len(r.before.value.Data)
+	case setResult:
+		return len(told.before.value.Data)
+	default:
+		return 0
+	}
+}
+
+// begin prepares the steps for add.
+func (s *steps) begin() {
+	s.places = map[string]int{}
+	if s.reads = s.watched != nil; s.reads {
+		for _, key := range s.watched.keys {
+			s.place(key)
+		}
+	}
+}
+
+func (s *steps) place(key string) int {
+	i, known := s.places[key]
+	if !known {
+		i = len(s.keys)
+		s.places[key], s.keys = i, append(s.keys, key)
+	}
+	return i
+}
+
+// add adds a step. The function end returns its result, and is called after the transaction has ended.
+func (s *steps) add(keys []string, blind bool, f func([]current) ([]edit, any)) (end func() result) {
+	places := make([]int, len(keys))
+	for i, key := range keys {
+		places[i] = s.place(key)
+	}
+	i := len(s.all)
+	s.all = append(s.all, step{places, f})
+	s.reads, s.writes = s.reads || !blind, s.writes || f != nil
+	return func() result { return s.results[i] }
+}
+
+// addOne is add for one key.
+func (s *steps) addOne(key string, blind bool, f func(current) (edit, any)) (end func() result) {
+	if f == nil {
+		return s.add([]string{key}, blind, nil)
+	}
+	return s.add([]string{key}, blind, func(all []current) ([]edit, any) {
+		e, told := f(all[0])
+		return []edit{e}, told
+	})
+}
+
+// apply runs all steps, each on the values that those before it have left. Its result is a []result, or nil
+// if a watched key has changed. As in Redis, a step that fails changes nothing, and the other steps still
+// run.
+func (s *steps) apply(now []current, server *Server) ([]edit, any) {
+	if s.watched != nil {
+		for i, key := range s.watched.keys {
+			if !s.watched.found[key].still(now[i], server.transactor != nil) {
+				return nil, nil
+			}
+		}
+	}
+	results, last := make([]result, len(s.all)), make([]edit, len(now))
+	limits, held := &server.config.Limits, 0
+	for i, step := range s.all {
+		r := &results[i]
+		edits := step.run(now, r, limits)
+		// The results of all steps together are bounded, because they stay in memory until the engine has
+		// decided.
+		held += r.size()
+		for k, e := range edits {
+			held += len(e.value.Data)
+			if at := step.places[k]; e.kind != keep {
+				last[at] = e
+				now[at] = current{exists: e.kind == put, made: true, value: e.value, left: e.value.TTL}
+			}
+		}
+		if held > limits.Answer {
+			return nil, errTransaction(limits.Answer)
+		}
+	}
+	return last, results
+}
+
+// run fills in the result of a step, and returns its edits. A step that fails has none.
+func (s step) run(now []current, r *result, limits *Limits) (edits []edit) {
+	if r.before = now[s.places[0]]; s.f == nil {
+		return nil
+	}
+	found := make([]current, len(s.places))
+	for i, at := range s.places {
+		found[i] = now[at]
+	}
+	edits, r.told = s.f(found)
+	r.err, _ = r.told.(error)
+	for _, e := range edits {
+		if n := len(e.value.Data); n > limits.Value {
+			r.err = errTooLong("value", n, limits.Value)
+		}
+	}
+	if r.err != nil {
+		return nil
+	}
+	return edits
+}
