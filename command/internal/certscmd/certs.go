@@ -1,0 +1,133 @@
+package certscmd
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"paxon/command/internal/cli"
+	"paxon/node/secure"
+)
+
+// firstClient is the client that gets a certificate along with a new CA.
+const firstClient = "client"
+
+// Run makes the certificates, and tells what it has written. It writes nothing if a file is in the way.
+func Run(o Options, processes []string, out io.Writer) error {
+	requests, err := o.requests(processes)
+	if err != nil {
+		return err
+	}
+	hasCA := o.existing("ca") != ""
+	if !hasCA && len(o.Clients) == 0 {
+		requests = append(requests, request{name: firstClient})
+	}
+	for _, r := range requests {
+		if path := o.existing(r.name); path != "" && !o.Renew {
+			return fmt.Errorf("%s exists, so nothing was written: use --renew to replace it, or another --dir",
+				path)
+		}
+	}
+	if !hasCA {
+		if err := o.makeCA(out); err != nil {
+			return err
+		}
+	}
+	ca, err := secure.OpenAuthority(o.files("ca"))
+	if err != nil {
+		return fmt.Errorf("the CA in %s: %w", o.Dir, err)
+	}
+	until := slices.MinFunc([]time.Time{time.Now().AddDate(0, 0, o.Days), ca.Expiry()}, time.Time.Compare)
+	for _, r := range requests {
+		if err := o.issue(ca, r, until, out); err != nil {
+			return err
+		}
+	}
+	if first := requests[0]; first.process != 0 && !o.Renew {
+		cert, key := o.files(first.name)
+		root, _ := o.files("ca")
+		cli.Say(out, "\nIn the configuration of %s, and likewise of each process:\n\n"+
+			"  tls: {cert: %q, key: %q, ca: %q}\n", first.name, cert, key, root)
+	}
+	return nil
+}
+
+func (o Options) makeCA(out io.Writer) error {
+	if err := os.MkdirAll(o.Dir, 0o755); err != nil {
+		return fmt.Errorf("%w: choose another --dir", err)
+	}
+	now := time.Now()
+	until := now.AddDate(0, 0, caDays)
+	// The time tells an old and a new CA apart, in messages and for OpenSSL.
+	_, issued, err := secure.NewAuthority("Paxon test CA "+now.UTC().Format(time.RFC3339), until)
+	if err != nil {
+		return err
+	}
+	return o.save("ca", issued, "the CA, whose key no process needs", until, out)
+}
+
+func (o Options) issue(ca *secure.Authority, r request, until time.Time, out io.Writer) (err error) {
+	var issued secure.Issued
+	what := "a client"
+	if r.process == 0 {
+		issued, err = ca.Client(r.name, until)
+	} else {
+		what = fmt.Sprintf("%v at %s", secure.ProcessName(o.Cluster, r.process), strings.Join(r.hosts, " "))
+		issued, err = ca.Process(o.Cluster, r.process, r.hosts, until)
+	}
+	if err != nil {
+		return err
+	}
+	return o.save(r.name, issued, what, until, out)
+}
+
+// files returns the paths of a certificate and its key.
+func (o Options) files(name string) (cert, key string) {
+	return filepath.Join(o.Dir, name+".crt"), filepath.Join(o.Dir, name+".key")
+}
+
+// existing returns one of the two files that exists, or an empty string.
+func (o Options) existing(name string) string {
+	cert, key := o.files(name)
+	for _, path := range []string{cert, key} {
+		if _, err := os.Lstat(path); err == nil {
+			return path
+		}
+	}
+	return ""
+}
+
+func (o Options) save(name string, issued secure.Issued, what string, until time.Time, out io.Writer) error {
+	cert, key := o.files(name)
+	place := os.Link // It fails if another run has made the file meanwhile.
+	if o.Renew && name != "ca" {
+		place = os.Rename
+	}
+	if err := write(key, issued.Key, 0o600, place); err != nil {
+		return err
+	}
+	if err := write(cert, issued.Cert, 0o644, place); err != nil {
+		return err
+	}
+	_, err := fmt.Fprintf(out, "%s, %s: until %s, %s\n", cert, filepath.Base(key), until.Format(time.DateOnly), what)
+	return err
+}
+
+// write makes a whole file appear at once. It never has wider permissions than mode.
+func write(path string, content []byte, mode os.FileMode, place func(from, to string) error) error {
+	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+"-")
+	if err != nil {
+		return fmt.Errorf("cannot write %s: %w", path, errors.Unwrap(err))
+	}
+	defer os.Remove(f.Name()) //nolint:errcheck // It is gone if it was renamed.
+	_, err = f.Write(content)
+	if err := errors.Join(err, f.Chmod(mode), f.Sync(), f.Close()); err != nil {
+		return err
+	}
+	return place(f.Name(), path)
+}

@@ -1,0 +1,95 @@
+package certscmd
+
+import (
+	"crypto/tls"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/cli"
+	"paxon/node/secure"
+	"paxon/process"
+)
+
+func contents(t *testing.T, dir string) map[string]string {
+	t.Helper()
+	entries, err := os.ReadDir(dir)
+	require.NoError(t, err)
+	all := map[string]string{}
+	for _, e := range entries {
+		content, err := os.ReadFile(filepath.Join(dir, e.Name()))
+		require.NoError(t, err)
+		all[e.Name()] = string(content)
+		info, err := e.Info()
+		require.NoError(t, err)
+		assert.Equal(t, strings.HasSuffix(e.Name(), ".key"), info.Mode().Perm() == 0o600, e.Name())
+	}
+	return all
+}
+
+func TestACAGrowsAndNothingIsLost(t *testing.T) {
+	o := Options{Cluster: "bücher / 1", Dir: filepath.Join(t.TempDir(), "new", "certs"), Days: 2}
+	var out strings.Builder
+	require.NoError(t, Run(o, []string{"1", "p2=db2.example.com:7101,10.0.0.2"}, &out))
+	assert.Contains(t, out.String(), "tls: {cert: ")
+	first := contents(t, o.Dir)
+	require.Len(t, first, 8, "the CA, two processes and a client")
+
+	require.ErrorContains(t, Run(o, []string{"3", "1"}, io.Discard), "p1.crt exists")
+	require.Equal(t, first, contents(t, o.Dir))
+
+	require.NoError(t, Run(o, []string{"65535"}, io.Discard))
+	o.Renew = true
+	require.NoError(t, Run(o, []string{"1"}, io.Discard))
+	now := contents(t, o.Dir)
+	require.Len(t, now, 10)
+	for name, content := range first {
+		assert.Equal(t, strings.HasPrefix(name, "p1."), content != now[name], name)
+	}
+	root, rootKey := o.files("ca")
+	for _, p := range []process.ID{1, 2, 65535} {
+		cert, key := o.files(p.String())
+		require.NoError(t, secure.Files{Cert: cert, Key: key, CA: root}.CheckProcess(o.Cluster, p))
+	}
+	pair, err := tls.LoadX509KeyPair(o.files("p2"))
+	require.NoError(t, err)
+	for _, host := range []string{"db2.example.com", "10.0.0.2", "localhost", "127.0.0.1"} {
+		assert.NoError(t, pair.Leaf.VerifyHostname(host))
+	}
+
+	require.NoError(t, os.Remove(rootKey))
+	require.ErrorContains(t, Run(o, []string{"4"}, io.Discard), "ca.key\" cannot be read")
+	require.Equal(t, first["ca.crt"], contents(t, o.Dir)["ca.crt"])
+}
+
+func TestMistakesInTheCommandLine(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "certs")
+	refused := func(reason string, change func(o *Options), processes ...string) {
+		t.Helper()
+		o := Options{Cluster: "c", Dir: dir, Days: 1}
+		if change != nil {
+			change(&o)
+		}
+		err := Run(o, processes, io.Discard)
+		var usage *cli.UsageError
+		require.ErrorAs(t, err, &usage)
+		assert.ErrorContains(t, err, reason)
+		assert.NoDirExists(t, dir)
+	}
+	refused("no process", nil)
+	refused("the number of a process", nil, "0")
+	refused("the number of a process", nil, "1,2")
+	refused(`the host ""`, nil, "1=")
+	refused(`the host "https://a"`, nil, "1=https://a")
+	refused("p1 is given twice", nil, "1", "p1")
+	refused("--cluster is missing", func(o *Options) { o.Cluster = "" }, "1")
+	refused("--days 0", func(o *Options) { o.Days = 0 }, "1")
+	for _, name := range []string{"ca", "p1", "../up", ""} {
+		refused("--client", func(o *Options) { o.Clients = []string{name} })
+	}
+}
