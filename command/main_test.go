@@ -89,6 +89,7 @@ func TestBadInput(t *testing.T) {
 		want   string
 	}{
 		{"frobnicate", 2, `unknown command "frobnicate": expected one of `},
+		{"frobnicate", 2, "check, cluster, disks, "},
 		{"clustre", 2, `do you mean "cluster"?`},
 		{"--frobnicate", 2, "unknown flag --frobnicate: expected one that the help lists"},
 		{"cluster --proceses 3", 2, "unknown flag --proceses: do you mean --processes?"},

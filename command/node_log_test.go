@@ -62,7 +62,7 @@ func TestProcessesFromTheEnvironmentLogJSON(t *testing.T) {
 			says   string
 		}{"PAXON_LOG=panic": {1, "is in use"}, "PAXON_LOG=loud": {2, `PAXON_LOG: "loud"`}} {
 			second := startLogging(t, append([]string{more}, environment...), strings.Fields(command)...)
-			assert.Contains(t, second.until(t, "")["error"], want.says)
+			assert.Contains(t, second.until(t, "")["msg"], want.says)
 			require.Error(t, second.Wait())
 			assert.Equal(t, want.status, second.ProcessState.ExitCode())
 		}

@@ -125,6 +125,6 @@ func nodesOfOnesOwn(t *testing.T, ballot string) {
 	require.Contains(t, r.stderr, "another program, with seasons of its own, may know it")
 	r = paxon(t, "", "node", "--config", m.configs[0]) // It has a season votes too, which is another one.
 	require.Equal(t, statusUsage, r.status)
-	require.Contains(t, r.stderr, `belongs to variant "fall+votes=3.2.2", not to variant "fall+votes"`)
+	require.Contains(t, r.stderr, `belongs to variant \"fall+votes=3.2.2\", not to variant \"fall+votes\"`)
 	require.Contains(t, r.stderr, "paxon does not know fall+votes=3.2.2: another program, ")
 }

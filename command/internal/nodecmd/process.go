@@ -130,7 +130,7 @@ func conclude(log *logrus.Entry, err error) error {
 		status = 2
 	}
 	log.Logger.SetLevel(max(log.Logger.GetLevel(), logrus.ErrorLevel))
-	log.WithError(err).WithField("status", status).Error("exiting")
+	log.WithField("status", status).Error(err)
 	return &cli.EndedError{Status: status}
 }
 
