@@ -65,5 +65,10 @@ type Hooks struct {
 	// difference.
 	Cost func(p process.ID) uint64
 
+	// Roster gives the present configuration. With nil, all processes vote and may lead.
+	Roster func() Roster
+	// Subscribe is called by New, with the function to call whenever Roster or Net.All has changed.
+	Subscribe func(changed func())
+
 	tellers []teller // See WithTeller.
 }

@@ -80,11 +80,12 @@ type Detector struct {
 	hooks  Hooks
 
 	epochs  []process.Incarnation // By ID − 1. Sent heartbeats refer to it, so a change makes a copy.
-	others  []*other              // By ID − 1, nil for this process.
+	others  []*other              // By ID − 1, nil for this process and outside of Net.All.
 	hears   []process.ID          // The trust list, nil if it has to be made again. Heartbeats refer to it.
 	healthy bool                  // As of the last heartbeat.
 	trusted process.ID            // 0 if none.
 	outputs []process.ID          // The memory that Outputs returns.
+	hurry   hurry
 }
 
 // other is what this process knows of another one.
@@ -110,19 +111,11 @@ func New(
 	if hooks.Progress == nil {
 		config.Lag = 0 // There is nothing to compare.
 	}
-	all := net.All()
-	size := all[len(all)-1]
-	d := &Detector{
-		net: net, clock: clock, config: config, hooks: hooks,
-		epochs: make([]process.Incarnation, size), others: make([]*other, size),
-	}
+	d := &Detector{net: net, clock: clock, config: config, hooks: hooks}
+	d.enrol()
 	d.epochs[net.Self()-1] = incarnation
-	for _, p := range all {
-		if p != net.Self() {
-			o := &other{id: p, timeout: config.Timeout}
-			o.suspect = func() { d.suspect(o) }
-			d.others[p-1] = o
-		}
+	if hooks.Subscribe != nil {
+		hooks.Subscribe(d.reconfigured)
 	}
 	return d
 }
@@ -130,11 +123,17 @@ func New(
 // Start begins the heartbeats.
 func (d *Detector) Start() { d.beat() }
 
-// Trusted is the process with the smallest (epoch, cost, ID) among the fit ones on the trust list.
+// Trusted is one of the fit processes on the trust list: the preferred one, or else that with the smallest
+// (epoch, cost, ID).
 func (d *Detector) Trusted() (process.ID, bool) { return d.trusted, d.trusted != 0 }
 
 // Epoch is the last incarnation of p that heartbeats told of.
-func (d *Detector) Epoch(p process.ID) process.Incarnation { return d.epochs[p-1] }
+func (d *Detector) Epoch(p process.ID) process.Incarnation {
+	if int(p) > len(d.epochs) {
+		return 0
+	}
+	return d.epochs[p-1]
+}
 
 // Outputs are the outputs of Ω at this process and the others on the trust list.
 func (d *Detector) Outputs() []process.ID {
@@ -158,38 +157,58 @@ func (d *Detector) Sources() []process.ID {
 	return sources
 }
 
-// beat sends a heartbeat to all other processes, and calls itself again after Interval.
+// beat sends a heartbeat, and calls itself again after Interval.
 func (d *Detector) beat() {
 	d.healthy = d.hooks.Healthy == nil || d.hooks.Healthy()
-	d.update()
-	if d.healthy {
-		h := Heartbeat{
-			Epochs: d.epochs, Hears: d.trustList(), Fit: d.fit(), Trusts: d.trusted,
-			Extras: d.hooks.Tell(),
-		}
-		if d.hooks.Progress != nil {
-			h.Progress = d.hooks.Progress()
-		}
-		for _, p := range d.net.All() {
-			if p != d.net.Self() {
-				d.net.Send(p, h)
-			}
-		}
+	if d.hurry.beats--; d.hurry.beats <= 0 {
+		d.hurry = hurry{}
 	}
+	d.choose()
+	d.send()
 	d.clock.After(d.config.Interval, d.beat)
 }
 
+// send sends a heartbeat to all other processes, if the storage works.
+func (d *Detector) send() {
+	if !d.healthy {
+		return
+	}
+	h := Heartbeat{
+		Epochs: d.epochs, Hears: d.trustList(), Fit: d.fit(), Trusts: d.trusted, Extras: d.hooks.Tell(),
+	}
+	if d.hooks.Progress != nil {
+		h.Progress = d.hooks.Progress()
+	}
+	if d.hurry.beats > 0 {
+		d.hurry.fit, d.hurry.trusts = h.Fit, h.Trusts
+	}
+	for _, p := range d.net.All() {
+		if p != d.net.Self() {
+			d.net.Send(p, h)
+		}
+	}
+}
+
 // Receive takes a heartbeat. Its sender is up, and so gets onto the trust list, or stays there. Of each
-// epoch the higher one counts.
+// epoch the higher one counts. A sender outside of Net.All is never trusted, but its progress is passed on:
+// it may belong to a later configuration.
 func (d *Detector) Receive(from process.ID, h Heartbeat) {
+	if int(from) <= len(d.others) && d.others[from-1] != nil {
+		d.hear(d.others[from-1], h)
+	}
+	if d.hooks.Heard != nil {
+		d.hooks.Heard(from, h.Progress)
+	}
+}
+
+func (d *Detector) hear(o *other, h Heartbeat) {
 	for i, epoch := range h.Epochs[:min(len(h.Epochs), len(d.epochs))] {
 		if epoch > d.epochs[i] {
 			d.epochs = slices.Clone(d.epochs)
 			d.epochs[i] = epoch
 		}
 	}
-	o := d.others[from-1]
-	if !o.onList && o.suspected != 0 && o.suspected == d.epochs[from-1] {
+	if !o.onList && o.suspected != 0 && o.suspected == d.epochs[o.id-1] {
 		o.timeout = min(o.timeout+d.config.Increase, d.config.MaxTimeout)
 	}
 	if !o.onList {
@@ -201,11 +220,8 @@ func (d *Detector) Receive(from process.ID, h Heartbeat) {
 		o.stop()
 	}
 	o.stop = d.clock.After(o.timeout, o.suspect)
-	d.hooks.Hear(from, h)
+	d.hooks.Hear(o.id, h)
 	d.update()
-	if d.hooks.Heard != nil {
-		d.hooks.Heard(from, h.Progress)
-	}
 }
 
 // compare finds out from a heartbeat whether its sender hears this process, and whether it is ahead by
@@ -247,33 +263,45 @@ func (d *Detector) trustList() []process.ID {
 
 // fit reports whether this process is able to lead:
 //
-//   - Its storage makes progress.
-//   - Enough processes hear it, or Config.Alone says that none need to.
+//   - The roster lets it, and its storage makes progress.
+//   - Enough voters hear it, or Config.Alone says that none need to.
 //   - It lags behind no process that it hears and is heard by. From such a process it can get what it
 //     lacks.
 func (d *Detector) fit() bool {
-	heardBy := append(make([]process.ID, 0, len(d.others)), d.net.Self())
+	r := d.roster()
+	heardBy := append(make([]process.ID, 0, len(r.Voters)), d.net.Self())
 	for _, o := range d.others {
 		if o != nil && o.onList && o.hearsMe {
 			if o.ahead || d.hooks.Lags != nil && d.hooks.Lags(o.id) {
 				return false
 			}
-			heardBy = append(heardBy, o.id)
+			if slices.Contains(r.Voters, o.id) {
+				heardBy = append(heardBy, o.id)
+			}
 		}
 	}
-	return d.healthy && (d.config.Alone || d.hooks.Enough.Both(d.net.All(), heardBy))
+	return r.Leads && d.healthy && (d.config.Alone || d.hooks.Enough.Both(r.Voters, heardBy))
 }
 
 // before reports whether p should be trusted rather than q, which has a lower ID.
 func (d *Detector) before(p, q process.ID) bool {
+	if r := d.roster(); (r.Preferred == p || r.Preferred == q) && d.Epoch(r.Preferred) == r.PreferredEpoch {
+		return r.Preferred == p
+	}
 	if d.epochs[p-1] != d.epochs[q-1] || d.hooks.Cost == nil {
 		return d.epochs[p-1] < d.epochs[q-1]
 	}
 	return d.hooks.Cost(p) < d.hooks.Cost(q)
 }
 
-// update computes Trusted again, and reports a change.
+// update follows a change of the trust list.
 func (d *Detector) update() {
+	d.choose()
+	d.tellNews()
+}
+
+// choose computes Trusted again, and reports a change.
+func (d *Detector) choose() {
 	var best process.ID
 	for _, p := range d.net.All() {
 		o := d.others[p-1]

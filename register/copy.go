@@ -3,6 +3,7 @@ package register
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"paxon/process"
 	"paxon/retransmit"
@@ -32,10 +33,11 @@ func (r *Registers) refuses(l Instance, c *copyState, k Round) (higher Round, re
 type copyState struct {
 	Copy
 	stored  bool     // Some value of the copy is durable, so the copy may have acknowledged one.
-	answers []answer // By ID − 1, none before the first is given.
+	answers []answer // In ascending order of the processes.
 }
 
 type answer struct {
+	to      process.ID
 	round   Round
 	toWrite bool // The answer is to the WRITE of round, not to the READ before it.
 	attempt uint64
@@ -104,7 +106,7 @@ func (r *Registers) permits(l Instance, c *copyState) bool {
 	if !r.config.Permission || !c.Written.IsZero() {
 		return false
 	}
-	next := r.copies[l+Instance(r.config.Window)]
+	next := r.copies[l+r.config.WindowAt(l)]
 	return next == nil || next.Read.IsZero() && next.Written.IsZero()
 }
 
@@ -116,17 +118,19 @@ func (r *Registers) answer(to process.ID, m Message) {
 	if c == nil || m.instance() < r.next || r.config.Silent {
 		return
 	}
-	if int(to) > len(c.answers) { // At first, and when processes have been added.
-		all := r.net.All()
-		c.answers = append(make([]answer, 0, all[len(all)-1]), c.answers...)[:all[len(all)-1]]
+	i, found := slices.BinarySearchFunc(c.answers, to, func(a answer, to process.ID) int {
+		return cmp.Compare(a.to, to)
+	})
+	if !found {
+		c.answers = slices.Insert(c.answers, i, answer{to: to})
 	}
-	last, given := c.answers[to-1], answer{m.round(), isToWrite(m), m.attempt(), retransmit.Ticket{}}
+	last, given := c.answers[i], answer{to, m.round(), isToWrite(m), m.attempt(), retransmit.Ticket{}}
 	if last.after(given) {
 		return
 	}
 	r.net.Cancel(last.ticket)
 	given.ticket = r.net.SSend(to, m)
-	c.answers[to-1] = given
+	c.answers[i] = given
 }
 
 func isToWrite(m Message) bool {

@@ -54,7 +54,8 @@ type Array interface {
 // Config configures an array of registers.
 type Config struct {
 	// Members gives the processes that hold copies of an instance's register, in ascending order. The
-	// answer for an instance must be the same at all processes and at all times.
+	// answer must be the same at all processes that operate on the instance. Another process may not know
+	// the members yet, and gets a guess (tob.Configurations). Its copies answer all the same.
 	Members func(l Instance) []process.ID
 	// Ahead is the size of the admission window: how many instances, from the first that is not settled, a
 	// copy accepts messages for. It bounds the memory that copies take.
@@ -62,6 +63,9 @@ type Config struct {
 	// Window is W: a leader has at most this many instances in flight. Permission is for the instance W
 	// later, so with Permission all processes must have the same Window, also after a restart.
 	Window uint64
+	// WindowOf is the Window of an instance, where a configuration may change it. Nil is for Window always.
+	// The admission window is at least twice a larger one.
+	WindowOf func(l Instance) uint64
 	// Enough is the quorum rule. It reports whether the members in acked are enough for a read or for a
 	// write to commit. Nil is for a majority.
 	//
@@ -83,6 +87,23 @@ type Config struct {
 	Promised func(l Instance) Round
 }
 
+// WindowAt is W of instance l: permission for l + W comes with its write.
+func (c Config) WindowAt(l Instance) Instance {
+	if c.WindowOf == nil {
+		return Instance(c.Window)
+	}
+	return Instance(c.WindowOf(l))
+}
+
+// admits reports whether a copy takes part in instance l while all below next are settled.
+func (c Config) admits(l, next Instance) bool {
+	if l < next+Instance(c.Ahead) {
+		return true
+	}
+	w := c.WindowAt(l)
+	return w > Instance(c.Window) && l < next+2*w
+}
+
 // Quorum reports whether acked contains a quorum of the members of instance l, for a read or for a write.
 func (c Config) Quorum(l Instance, reading bool, acked ...process.ID) bool {
 	members := c.Members(l)
@@ -90,6 +111,10 @@ func (c Config) Quorum(l Instance, reading bool, acked ...process.ID) bool {
 	if slices.ContainsFunc(acked, outside) {
 		acked = slices.DeleteFunc(slices.Clone(acked), outside)
 	}
+	return c.enough(reading, members, acked)
+}
+
+func (c Config) enough(reading bool, members, acked []process.ID) bool {
 	if c.Enough == nil {
 		return majority(reading, members, acked)
 	}
@@ -233,7 +258,7 @@ func (r *Registers) Receive(from process.ID, m Message) bool {
 	if l < r.floor || l == 0 {
 		return true // Decided long ago: the sender learns the decision from the broadcast.
 	}
-	if l >= r.next+Instance(r.config.Ahead) {
+	if !r.config.admits(l, r.next) {
 		return false
 	}
 	r.highest = max(r.highest, l)

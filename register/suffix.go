@@ -19,11 +19,12 @@ type Suffix struct {
 	promise Promise
 	askers  map[process.ID]asker
 
-	request ReadAll                     // The last one of this process.
-	done    func(ok bool, higher Round) // Nil unless the request is in flight.
-	tickets []retransmit.Ticket         // By position among the members.
-	acks    []process.ID                // In ascending order. None after an abort.
-	unused  Instance                    // The highest that an acknowledgement has named.
+	request ReadAll                       // The last one of this process.
+	done    func(ok bool, higher Round)   // Nil unless the request is in flight.
+	members process.Derived[[]process.ID] // Those of its first instance, which may be settled by now.
+	tickets []retransmit.Ticket           // By position among the members.
+	acks    []process.ID                  // In ascending order. None after an abort.
+	unused  Instance                      // The highest that an acknowledgement has named.
 }
 
 // NewSuffix makes the Suffix of a process, with the promise that its disk holds. The disk is nil for
@@ -53,10 +54,14 @@ func (s *Suffix) Read(k Round, from Instance, done func(ok bool, higher Round)) 
 	s.stop()
 	s.request, s.done, s.acks, s.unused = ReadAll{from, k}, done, nil, from
 	s.witness.Note(SuffixInvoked(s.request))
-	for _, p := range s.config.Members(from) {
+	s.members.Value = s.config.Members(from)
+	for _, p := range s.members.Value {
 		s.tickets = append(s.tickets, s.net.SSend(p, s.request))
 	}
 }
+
+// Asks reports whether the last read went to the members of instance l. Other members may be gone for ever.
+func (s *Suffix) Asks(l Instance) bool { return slices.Equal(s.members.Value, s.config.Members(l)) }
 
 // Unused is the instance from which on the last read has found no vote. Earlier ones need a READ each.
 func (s *Suffix) Unused() Instance { return s.unused }
@@ -94,7 +99,7 @@ func (s *Suffix) Restarted(p process.ID) {
 	s.net.Cancel(s.askers[p].answer)
 	delete(s.askers, p)
 	if s.awaits(p) {
-		i := slices.Index(s.config.Members(s.request.From), p)
+		i := slices.Index(s.members.Value, p)
 		s.net.Cancel(s.tickets[i])
 		s.tickets[i] = s.net.SSend(p, s.request)
 	}
@@ -102,14 +107,13 @@ func (s *Suffix) Restarted(p process.ID) {
 
 // awaits reports whether a read is in flight that has asked p, and has no answer from it.
 func (s *Suffix) awaits(p process.ID) bool {
-	return s.done != nil && !slices.Contains(s.acks, p) &&
-		slices.Contains(s.config.Members(s.request.From), p)
+	return s.done != nil && !slices.Contains(s.acks, p) && slices.Contains(s.members.Value, p)
 }
 
 func (s *Suffix) acked(from process.ID, unused Instance) {
 	s.acks, s.unused = append(s.acks, from), max(s.unused, unused)
 	slices.Sort(s.acks)
-	if s.config.Quorum(s.request.From, true, s.acks...) {
+	if s.config.enough(true, s.members.Value, s.acks) {
 		s.finish(true, Round{})
 	}
 }

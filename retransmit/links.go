@@ -38,7 +38,8 @@ type Links struct {
 	clock       process.Clock
 	incarnation process.Incarnation
 	config      Config
-	peers       []*peer // By process.ID − 1, nil for this process.
+	peers       []*peer             // By process.ID − 1, nil for this process.
+	among       func() []process.ID // Nil for all.
 
 	receive   func(from process.ID, m process.Message) (accepted bool)
 	restarted func(p process.ID)
@@ -69,8 +70,19 @@ func (r *Links) Deliver(
 // Self is the process that these links belong to.
 func (r *Links) Self() process.ID { return r.net.Self() }
 
-// All is every process, in ascending order.
-func (r *Links) All() []process.ID { return r.net.All() }
+// All is every process, in ascending order, or the answer of the function that Among was given.
+func (r *Links) All() []process.ID {
+	if r.among != nil {
+		return r.among()
+	}
+	return r.net.All()
+}
+
+// Among makes All return only some processes, such as those of a configuration. The links to the others stay.
+func (r *Links) Among(some func() []process.ID) { r.among = some }
+
+// Widen raises Config.Window to a number, unless it is larger.
+func (r *Links) Widen(window int) { r.config.Window = max(r.config.Window, window) }
 
 // Send sends m once, and it may be lost. To this process itself it always arrives.
 func (r *Links) Send(to process.ID, m process.Message) {

@@ -39,6 +39,12 @@ type Host struct {
 	Options Options
 	// Witness takes the facts that a season's own properties speak of. It is nil on real hosts.
 	Witness process.Witness
+	// Configurations are new for each incarnation: see tob.Founding and tob.Joining. With nil, Build makes all
+	// processes of Net the founders. The parts get a Net whose All follows the configurations. The host's own
+	// Net must reach those processes once its subscription has been called.
+	Configurations *tob.Configurations
+	// Directory is tob.Editing.Directory. It may be nil.
+	Directory func(p process.ID) string
 
 	place place // See Meet.
 }
@@ -100,7 +106,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 	h = v.Needs(h)
 	o.Retransmit.Window += v.Waiting(o.Limits)
 	p := &Process{links: retransmit.New(h.Net, h.Clock, h.Incarnation, o.Retransmit)}
-	config := v.RegisterConfig(h.Net.All(), o.Limits)
+	h, config := v.configure(h, p.links)
 	p.own = v.BuildOwn(h, retransmit.For[process.Message](p.links))
 	p.registers = v.Registers(h, retransmit.For[register.Message](p.links), config)
 	p.consensus = v.Consensus(h, p.registers, config)
@@ -114,6 +120,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 			p.broadcast.Heard(from, progress)
 		},
 		Changed: h.LeaderChanged, Enough: v.Roles.following(h.Net.Self(), v.Enough),
+		Roster: h.roster, Subscribe: h.Configurations.Subscribe,
 	})
 	electing := h
 	electing.Enough = v.Roles.counting(v.Enough)
@@ -122,6 +129,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 		Net: retransmit.For[tob.Message](p.links), Incarnation: h.Incarnation,
 		Consensus: p.consensus, Leader: p.leader, History: h.History,
 		Limits: o.Limits, Deliver: h.Deliver, Stable: h.Stable,
+		Configurations: h.Configurations, Editing: v.editing(h, p.omega),
 	})
 	p.links.Deliver(p.route, p.restarted)
 	return p

@@ -24,6 +24,9 @@ type Season struct {
 	// need. Otherwise they need a majority of correct processes and stable storage, as in plain Paxos. Two
 	// seasons with Registers cannot be combined.
 	Registers bool
+	// Editable means that the members may change (tob.TOB.Edit). The parts of the season then keep no list of
+	// processes. They ask register.Config.Members for each instance, and Net.All anew each time.
+	Editable bool
 	// Check returns an error if the season cannot work with so many processes. Nil if it always can.
 	Check func(processes int) error
 	// Fits is a Check that also sees the whole composition, such as its quorums. It may be nil.
@@ -116,7 +119,9 @@ func Compose(seasons ...Season) (Variant, error) {
 				return Variant{}, &ContradictionError{other, s}
 			}
 		}
-		v = s.Apply(v)
+		if v = s.Apply(v); !s.Editable && v.Fixed == "" {
+			v.Fixed = "the season " + s.Name + " keeps the processes that the cluster began with"
+		}
 		if s.Check != nil {
 			v.checks = append(v.checks, func(_ Variant, processes int) error { return s.Check(processes) })
 		}

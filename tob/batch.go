@@ -9,6 +9,7 @@ import (
 )
 
 // A batch is the value that consensus decides in an instance: frames, one behind the other, or a no-op.
+// It may also be a configuration (configuration_bytes.go).
 // These are two runs, of message 5 and of messages 6 and 7 (frame.go has them byte by byte):
 //
 //	0                             10                                             26
@@ -92,7 +93,7 @@ type runScanner struct {
 }
 
 func scanRuns(batch register.Value) runScanner {
-	if len(batch) == 1 && batch[0] == packNil {
+	if len(batch) == 1 && batch[0] == packNil || IsEdit(batch) {
 		return runScanner{}
 	}
 	return runScanner{size: len(batch), rest: batch}
@@ -147,6 +148,9 @@ func Describe(batch register.Value) string {
 	}
 	if len(batch) == 1 && batch[0] == packNil {
 		return "no-op"
+	}
+	if c, ok := ParseConfiguration(batch); ok {
+		return c.String()
 	}
 	if !valid(batch) {
 		return batch.String()

@@ -22,7 +22,9 @@ import (
 type Checkpoint struct {
 	Next    register.Instance // All instances below are delivered durably.
 	Horizon register.Instance // With Clients, the table that tells duplicates, as of Next (clients.go).
-	Clients []ClientState     // The client that has been silent for longest comes first.
+	// Clients has the client that has been silent for longest first. Once the configuration has changed,
+	// rows with the configurations come before (configuration_bytes.go).
+	Clients []ClientState
 }
 
 // checkpointKey is the key of the only Checkpoint on the Disk.
@@ -54,25 +56,33 @@ func (t *TOB) retrieve() {
 		t.beginHistory(c.Next)
 	}
 	first, next := t.History.Bounds()
-	if next < c.Next || first > c.Next {
+	t.copying.tableless = first > c.Next && t.Configurations.Joins() && !t.Images
+	if next < c.Next || first > c.Next && !t.copying.tableless {
 		panic(fmt.Sprintf("tob: the history holds instances %d to %d, but the checkpoint says "+
 			"that all below %d were durable", first, next-1, c.Next))
 	}
 	t.adopt(c)
-	t.History.Stored(c.Next, func(l register.Instance, batch register.Value) bool {
-		t.withoutDuplicates(l, batch)
-		t.next = l + 1
-		return true
-	})
+	if t.copying.tableless {
+		t.next = next
+	} else {
+		t.History.Stored(c.Next, func(l register.Instance, batch register.Value) bool {
+			t.withoutDuplicates(l, batch)
+			t.next = l + 1
+			return true
+		})
+	}
 	t.checkpoint = checkpointing{stable: c.Next, from: c.Next}
 	t.Consensus.Forget(c.Next)
 	t.Consensus.Settle(t.next)
 }
 
-// adopt takes nextBatch, the table of clients and the epoch from a checkpoint.
+// adopt takes nextBatch, the table of clients, the configurations and the epoch from a checkpoint.
 func (t *TOB) adopt(c Checkpoint) {
 	before, table := Epoch{t}.First(), NewClients(t.Limits, t.Preorder != nil, c)
 	t.clients, t.next = table.clients, c.Next
+	if t.Configurations.adopt(table.configurations.decided); c.Edited() {
+		t.edited(c.Next)
+	}
 	if t.Preorder == nil {
 		return
 	}
@@ -93,14 +103,14 @@ func (t *TOB) CheckpointSoon() {
 func (t *TOB) checkpointIfDue() {
 	c := &t.checkpoint
 	delivered := uint64(t.next - c.from)
-	batches := t.Limits.checkpointInterval(min(len(t.clients.known), t.Limits.Clients))
+	batches := t.Limits.checkpointInterval(min(len(t.clients.known), t.clients.most))
 	due := c.bytes >= t.Limits.CheckpointBytes || delivered >= batches
-	if !due || c.busy || delivered == 0 || t.remote != nil {
+	if !due || c.busy || delivered == 0 || t.remote != nil || t.copying.covers(t.next) {
 		return
 	}
 	t.expireForgotten() // Messages whose predecessors never came would wait for ever.
 	c.busy, c.bytes, c.from = true, 0, t.next
-	record := (&Clients{t.clients, t.next, Epoch{t}.First()}).Checkpoint()
+	record := t.table().Checkpoint()
 	t.History.Force(func() { t.store(record) })
 }
 
@@ -135,8 +145,8 @@ func (t *TOB) Truncate(below register.Instance) register.Instance {
 // Slowest is the other process that has delivered the fewest instances durably, according to its last
 // heartbeat, and the first instance that it has not. The process is 0 if there is no other.
 func (t *TOB) Slowest() (slowest process.ID, stable register.Instance) {
-	for _, p := range t.Net.All() {
-		if o := t.peers[p]; p != t.self && (slowest == 0 || o.stable < stable) {
+	for _, p := range t.Configurations.All() {
+		if o := t.peer(p); p != t.self && (slowest == 0 || o.stable < stable) {
 			slowest, stable = p, o.stable
 		}
 	}

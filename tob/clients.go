@@ -51,6 +51,9 @@ func newClients(idle register.Instance, most int) *clients {
 	return c
 }
 
+// limit sets the limits that a configuration has.
+func (c *clients) limit(l Agreed) { c.idle, c.most = register.Instance(l.ClientIdle), l.Clients }
+
 // get is the state of a client, nil if the table does not have it.
 func (c *clients) get(client Client) *ClientState {
 	e := c.find(client)

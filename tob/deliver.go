@@ -16,7 +16,8 @@ type finished struct {
 
 // onDecision takes a decision, with its value or by reference (Fig. 9, line 37).
 func (t *TOB) onDecision(m Decision) {
-	if m.Instance < t.next+register.Instance(t.Limits.Ahead) {
+	ahead := t.Limits.With(t.Configurations.at(m.Instance).Limits).Ahead
+	if m.Instance < t.next+register.Instance(ahead) && !t.copying.covers(m.Instance) {
 		t.decided(m.Instance, decided{m.Round, len(m.Value) > 0, m.Value})
 	}
 }
@@ -70,6 +71,9 @@ func (t *TOB) deliver(l register.Instance, batch register.Value) {
 		}
 	}
 	t.History.Append(delivered)
+	if t.Configurations.changed {
+		t.Configurations.notify()
+	}
 	t.stabilize(delivered)
 	t.Deliver(l, delivered)
 	t.respond(l, delivered)
@@ -94,6 +98,9 @@ func (t *TOB) callDone() {
 func (t *TOB) withoutDuplicates(
 	l register.Instance, batch register.Value,
 ) (delivered register.Value, messages int) {
+	if t.copying.covers(l) {
+		return t.copied(l, batch)
+	}
 	t.clients.begin(l)
 	at := Position{Instance: l}
 	whole, read := true, 0
@@ -120,6 +127,10 @@ func (t *TOB) withoutDuplicates(
 	}
 	if whole && at.Offset > 0 {
 		delivered = batch
+	}
+	if t.Configurations.deliver(l, batch, t.clients) {
+		delivered = batch // The history keeps it, for processes that pull.
+		t.edited(t.Configurations.Latest().From)
 	}
 	if t.Preorder != nil {
 		t.advanceEpoch(l, int(at.Offset), len(delivered))

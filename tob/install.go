@@ -27,7 +27,7 @@ func (t *TOB) Install(c Checkpoint, done func()) (begun bool) {
 	t.checkpoint.busy = true
 	stored := func() {
 		if c.Next > t.next {
-			t.skipTo(c)
+			t.skipTo(c, c.Next)
 		}
 		t.checkpoint = checkpointing{stable: c.Next, from: c.Next, bytes: t.checkpoint.bytes}
 		t.Consensus.Forget(c.Next)
@@ -42,17 +42,27 @@ func (t *TOB) Install(c Checkpoint, done func()) (begun bool) {
 	return true
 }
 
-// skipTo replaces the state that follows from the delivered instances.
-func (t *TOB) skipTo(c Checkpoint) {
+// skipTo replaces the state that follows from the delivered instances. The history goes on at first, which is
+// at most c.Next.
+func (t *TOB) skipTo(c Checkpoint, first register.Instance) {
 	t.stopProposals()
-	t.beginHistory(c.Next)
+	if first > t.next {
+		t.beginHistory(first)
+	}
+	unheard := len(t.Configurations.Latest().Members) == 0 // This process has never known a leader.
 	t.adopt(c)
 	t.highest = max(t.highest, t.next-1)
 	maps.DeleteFunc(t.awaiting, func(l register.Instance, _ decided) bool { return l < t.next })
 	maps.DeleteFunc(t.lastRound, func(l register.Instance, _ uint64) bool { return l < t.next })
+	if t.next, t.copying = first, (copying{}); first < c.Next {
+		t.copying.until = c.Next
+	}
+	if t.Configurations.changed {
+		t.Configurations.notify()
+	}
 	// The skipped instances may have delivered the messages of a forgotten client. With renameOwn, they would
 	// be delivered again (trap A9, docs/machines.md).
-	if t.clients.forgotten(t.own) {
+	if t.clients.forgotten(t.own) && !unheard {
 		t.newOwn()
 	}
 	for _, q := range slices.Clone(t.pool.all) {
@@ -66,7 +76,7 @@ func (t *TOB) skipTo(c Checkpoint) {
 
 func (t *TOB) beginHistory(next register.Instance) {
 	h, ok := t.History.(Beginner)
-	if !ok || !t.Images {
+	if !ok || !t.Images && !t.Configurations.Joins() {
 		panic(fmt.Sprintf("tob: an image for a %T: expected Parts.Images and a Beginner", t.History))
 	}
 	h.Begin(next)

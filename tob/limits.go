@@ -4,9 +4,9 @@ package tob
 // of seasons.DefaultOptions. seasons.Options has all knobs in a table, with values for a WAN, and its
 // method Check finds limits that do not go together.
 //
-// Window, ClientIdle and Clients must be the same at all processes, and must never change in a cluster.
-// Processes with different ones refuse to talk to each other (seasons.Options.Agreed). The other limits may
-// differ.
+// Window, ClientIdle and Clients are those that the cluster begins with. They must be the same at all
+// processes, and only an Edit changes them later. Processes with different ones refuse to talk to each other
+// (seasons.Options.Agreed). The other limits may differ.
 type Limits struct {
 	// Payload is the longest payload that this process broadcasts, in bytes. Broadcast rejects a longer one
 	// as TooLarge. A long message holds up those behind it. On real machines a packet has 32 MiB at most
@@ -71,4 +71,13 @@ type Limits struct {
 	// been silent for longest. It trades the same as ClientIdle, and must be the same for the same reason.
 	// Default: 65,536 clients.
 	Clients int
+}
+
+// With returns the limits under a configuration. Ahead grows if a larger window needs it.
+func (l Limits) With(a Agreed) Limits {
+	if a.Window > l.Window {
+		l.Ahead = max(l.Ahead, 2*a.Window)
+	}
+	l.Window, l.ClientIdle, l.Clients = a.Window, a.ClientIdle, a.Clients
+	return l
 }

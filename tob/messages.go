@@ -35,16 +35,44 @@ type Update struct {
 	Next    register.Instance
 }
 
+// Amend is AMEND: the sender asks the leader to propose a configuration, given as a batch.
+type Amend struct{ Configuration register.Value }
+
+// Farewell is FAREWELL: the configuration, given as a batch, has retired the receiver.
+type Farewell struct{ Configuration register.Value }
+
+// PullBase is PULLBASE: the sender is a newcomer, and asks for a BASE.
+type PullBase struct{}
+
+// Base is BASE: the sender's history begins at First, and has reached the checkpoint.
+type Base struct {
+	First      register.Instance
+	Checkpoint Checkpoint
+}
+
+func (Amend) isTOB()    {}
+func (Farewell) isTOB() {}
+func (PullBase) isTOB() {}
+func (Base) isTOB()     {}
 func (Forward) isTOB()  {}
 func (Decision) isTOB() {}
 func (Pull) isTOB()     {}
 func (Update) isTOB()   {}
 
-// Messages lists this part's types of message, for the codec.
+// Messages lists this part's types of message for the codec, as far as every build knows them.
 func Messages() []process.Message {
 	return []process.Message{Forward{}, Decision{}, Pull{}, Update{}}
 }
 
+// EditMessages lists the types of message that only a change of the configuration needs.
+func EditMessages() []process.Message {
+	return []process.Message{Amend{}, Farewell{}, PullBase{}, Base{}}
+}
+
+func (m Amend) String() string   { return fmt.Sprintf("AMEND(%s)", Describe(m.Configuration)) }
+func (Farewell) String() string  { return "FAREWELL()" }
+func (PullBase) String() string  { return "PULLBASE()" }
+func (m Base) String() string    { return fmt.Sprintf("BASE(L%d,L%d)", m.First, m.Checkpoint.Next) }
 func (m Forward) String() string { return fmt.Sprintf("FORWARD(%d bytes)", len(m.Frames)) }
 func (m Pull) String() string    { return fmt.Sprintf("PULL(L%d)", m.Next) }
 

@@ -18,11 +18,25 @@ type proposal struct {
 // decides that value, and otherwise the no-op.
 func (t *TOB) fillHoles() {
 	t.highest = max(t.highest, t.Consensus.Highest())
-	for l := t.next; l <= t.highest && l < t.next+register.Instance(t.Limits.Window); l++ {
+	for l, limit := t.next, t.limit(); l <= t.highest && l < limit; l++ {
 		if t.open[l] == nil && !t.awaiting[l].known && (t.Offers == nil || !t.Offers.Awaits(l)) {
 			t.start(l, noop())
 		}
 	}
+}
+
+// limit is the first instance beyond the window.
+func (t *TOB) limit() register.Instance {
+	if t.copying.covers(t.next) {
+		return t.next
+	}
+	return t.Configurations.limit(t.next)
+}
+
+// free is the first instance that has not begun, and whether it is within the window.
+func (t *TOB) free() (l register.Instance, room bool) {
+	l = max(t.highest+1, t.next)
+	return l, l < t.limit()
 }
 
 // shortBatch is the most bytes in a batch while less than a quarter of the window is open. The other
@@ -32,16 +46,13 @@ const shortBatch = 256 << 10
 
 // propose starts instances while messages wait and the window has room (lines 22–25).
 func (t *TOB) propose() {
-	for {
-		l := max(t.highest+1, t.next)
-		if l >= t.next+register.Instance(t.Limits.Window) {
-			return
-		}
-		if len(t.pool.ready) == 0 {
+	for len(t.pool.ready) > 0 {
+		l, room := t.free()
+		if !room {
 			return
 		}
 		limit := t.Limits.Batch
-		if uint64(len(t.open)) < t.Limits.Window/4 {
+		if uint64(len(t.open)) < t.Configurations.Window(l)/4 {
 			limit = min(limit, shortBatch)
 		}
 		batch := t.pool.toPropose(limit, t.lastBatch.Value, t.clients)
@@ -96,8 +107,8 @@ func (t *TOB) isLeader() bool {
 	return now == t.self
 }
 
-// sendDecision sends a decision to all other processes (line 35). It goes by reference if they have
-// copies of the registers: those that accepted the value hold it there.
+// sendDecision sends a decision to all other processes (line 35). It goes by reference to those that have
+// copies of the register: they hold the value there if they have accepted it.
 func (t *TOB) sendDecision(l register.Instance, k register.Round, decision register.Value) {
 	if t.NoDecisions {
 		return
@@ -106,13 +117,15 @@ func (t *TOB) sendDecision(l register.Instance, k register.Round, decision regis
 		t.tellKeepers(Decision{l, k, decision})
 		return
 	}
-	if !t.SendValues {
-		decision = nil
-	}
-	var m Message = Decision{l, k, decision} // Made once, not for each process.
-	for _, p := range t.Net.All() {
-		if p != t.self {
-			t.Net.Send(p, m)
+	var reference Message = Decision{l, k, nil} // Made once, not for each process.
+	members := t.Configurations.Members(l)
+	for _, p := range t.Configurations.All() {
+		switch {
+		case p == t.self:
+		case t.SendValues || !slices.Contains(members, p):
+			t.Net.Send(p, Decision{l, k, decision})
+		default:
+			t.Net.Send(p, reference)
 		}
 	}
 }
@@ -180,7 +193,7 @@ func (t *TOB) onForward(m Forward) bool {
 	if !valid(m.Frames) {
 		return true // No process sends this. It would be the same if it came again.
 	}
-	if t.leader != t.self && t.pool.others.bytes >= t.Limits.PendingBytes*(len(t.Net.All())-1) {
+	if t.leader != t.self && t.pool.others.bytes >= t.Limits.PendingBytes*(len(t.Configurations.All())-1) {
 		return false
 	}
 	for s := scanRuns(m.Frames); s.next(); {

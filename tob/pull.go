@@ -1,6 +1,8 @@
 package tob
 
 import (
+	"slices"
+
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
@@ -30,6 +32,17 @@ type peer struct {
 	lags bool
 	// first is the oldest instance in its history, if it was asked for an older one.
 	first register.Instance
+	pace  pace // Only a leader with a target follows it.
+}
+
+// peer returns what a process has told. It may belong to a configuration that is not delivered here yet.
+func (t *TOB) peer(p process.ID) *peer {
+	o := t.peers[p]
+	if o == nil {
+		o = &peer{}
+		t.peers[p] = o
+	}
+	return o
 }
 
 // pulling is how this process catches up: from which process, and how many heartbeats of others it
@@ -43,12 +56,27 @@ type pulling struct {
 // ahead of it at the previous heartbeat already. Otherwise the missing decisions may still be in
 // flight.
 func (t *TOB) Heard(from process.ID, p omega.Progress) {
+	latest := &t.Configurations.view.Value.latest
+	if slices.Contains(latest.Retired, from) {
+		t.Net.Send(from, Farewell{latest.Batch()})
+		return
+	}
 	t.highest = max(t.highest, register.Instance(p.Highest))
-	o := t.peers[from]
+	o := t.peer(from)
 	before := o.next
 	o.next, o.stable = register.Instance(p.Next), register.Instance(p.Stable)
 	if t.remote != nil {
 		t.heardRemotely(from, p)
+		return
+	}
+	if from == t.leader {
+		t.amending.asked = false // The AMEND may be lost.
+	}
+	if latest.Target != nil && t.leader == t.self {
+		o.pace.heard(o.next, t.next)
+	}
+	if t.copying.tableless {
+		t.Net.Send(from, PullBase{})
 		return
 	}
 	if min(before, o.next) <= t.next {
@@ -64,13 +92,13 @@ func (t *TOB) Heard(from process.ID, p omega.Progress) {
 }
 
 func (t *TOB) pull(from process.ID) {
-	t.pulling = pulling{from, len(t.Net.All())}
+	t.pulling = pulling{from, len(t.Configurations.All())}
 	t.Net.Send(from, Pull{t.next})
 }
 
 // onPull sends another process what it lacks, as much as fits into an UPDATE (Fig. 9, line 41).
 func (t *TOB) onPull(from process.ID, m Pull) {
-	o := t.peers[from]
+	o := t.peer(from)
 	if m.Next >= t.next || o.serving {
 		return
 	}
@@ -90,13 +118,17 @@ func (t *TOB) onPull(from process.ID, m Pull) {
 // onUpdate delivers what this process has missed, and pulls the rest if there is more.
 func (t *TOB) onUpdate(from process.ID, m Update) {
 	if len(m.Batches) == 0 {
-		t.peers[from].first = m.First
+		t.peer(from).first = m.First
 		t.pulling.patience = 0 // Another process may have more.
+		if t.newcomer() && m.First > t.next {
+			t.Net.Send(from, PullBase{})
+		}
 		return
 	}
 	before := t.next
 	for i, batch := range m.Batches {
-		if l := m.First + register.Instance(i); l == t.next && valid(batch) {
+		if l := m.First + register.Instance(i); l == t.next && !t.copying.tableless &&
+			(valid(batch) || IsEdit(batch)) {
 			t.decided(l, decided{known: true, value: batch})
 			t.deliverAwaiting()
 		}
@@ -115,8 +147,11 @@ func (t *TOB) onUpdate(from process.ID, m Update) {
 // truncated the instance that this one has to deliver next. First is the oldest instance that any of
 // them keeps.
 func (t *TOB) LeftBehind() (first register.Instance, left bool) {
-	for _, p := range t.Net.All() {
-		o := t.peers[p]
+	if t.newcomer() {
+		return 0, false // It skips to a BASE.
+	}
+	for _, p := range t.Configurations.All() {
+		o := t.peer(p)
 		if o.next <= t.next {
 			continue
 		}

@@ -2,19 +2,22 @@ package tob
 
 import "paxon/register"
 
-// Clients follows the table of clients through delivered batches. An application that is behind the
-// broadcast keeps one, so that its image has the Checkpoint of its own position (trap A2).
+// Clients follows the table of clients and the configurations through delivered batches. An application that
+// is behind the broadcast keeps one, so that its image has the Checkpoint of its own position (trap A2).
 type Clients struct {
-	clients *clients
-	next    register.Instance
-	epoch   register.Instance // With a Preorder, the first instance of the epoch.
+	clients        *clients
+	configurations *Configurations
+	next           register.Instance
+	epoch          register.Instance // With a Preorder, the first instance of the epoch.
 }
 
 // NewClients begins at a checkpoint. Preordered says that the broadcast has a Parts.Preorder.
 func NewClients(l Limits, preordered bool, at Checkpoint) *Clients {
-	c := &Clients{newClients(register.Instance(l.ClientIdle), l.Clients), at.Next, at.Next}
+	c := &Clients{newClients(register.Instance(l.ClientIdle), l.Clients), Joining(0, l), at.Next, at.Next}
 	c.clients.lazy, c.clients.horizon = preordered, at.Horizon
-	rows := at.Clients
+	decided, rows := fromRows(at.Clients)
+	c.configurations.adopt(decided)
+	c.clients.limit(c.configurations.Current().Limits)
 	if last := len(rows) - 1; preordered && last >= 0 {
 		rows, c.epoch = rows[:last], rows[last].Position.Instance
 	}
@@ -35,6 +38,7 @@ func (c *Clients) Deliver(batch register.Value) {
 	for s := scanRuns(batch); s.next(); at = at.plus(s.run.count) {
 		c.clients.deliver(&s.run, at)
 	}
+	c.configurations.deliver(at.Instance, batch, c.clients)
 	if c.clients.lazy && at.Offset == 0 {
 		c.clients.prune(at.Instance)
 		c.epoch = c.next
@@ -45,8 +49,16 @@ func (c *Clients) Deliver(batch register.Value) {
 // position. A field of its own would change the records of all variants.
 func (c *Clients) Checkpoint() Checkpoint {
 	rows := c.clients.all()
+	if decided := c.configurations.decided; decided != nil {
+		rows = append(toRows(decided), rows...)
+	}
 	if c.clients.lazy {
 		rows = append(rows, ClientState{Position: Position{Instance: c.epoch}})
 	}
 	return Checkpoint{c.next, c.clients.horizon, rows}
+}
+
+// table is the table of the broadcast itself.
+func (t *TOB) table() *Clients {
+	return &Clients{t.clients, t.Configurations, t.next, Epoch{t}.First()}
 }

@@ -20,6 +20,10 @@ type Parts struct {
 	// Disk is the stable storage of Fig. 13. Without it, this is the crash-stop broadcast of Fig. 9.
 	Disk   process.Disk[Checkpoint]
 	Limits Limits
+	// Configurations are those that the other parts of this incarnation ask. With nil, all processes of Net
+	// are the founders. A process that joins needs a History that is a Beginner.
+	Configurations *Configurations
+	Editing        Editing
 	// Images says that the application may call Install. History must then be a Beginner.
 	Images bool
 	// SendValues makes a leader send decisions with their values. It is needed where the other
@@ -73,7 +77,9 @@ type TOB struct {
 	pulling    pulling
 	remote     *remote // Nil at a process that keeps the history.
 	catchingUp bool    // The last instances came from the history of another process, and more are to come.
+	copying    copying
 	checkpoint checkpointing
+	amending   amending
 	delivered  process.Derived[uint64]
 	finished   []finished // The outcomes that deliver has found, until it calls done with them.
 }
@@ -98,7 +104,10 @@ func New(parts Parts) *TOB {
 		lastRound: map[register.Instance]uint64{},
 		peers:     map[process.ID]*peer{},
 	}
-	for _, p := range t.Net.All() {
+	if t.Configurations == nil {
+		t.Configurations = Founding(t.self, Homeless(t.Net.All()), t.Limits)
+	}
+	for _, p := range t.Configurations.All() {
 		t.peers[p] = &peer{}
 	}
 	if t.Preorder != nil {
@@ -106,13 +115,16 @@ func New(parts Parts) *TOB {
 	}
 	t.retrieve()
 	t.newOwn()
+	if t.Configurations.changed {
+		t.Configurations.notify()
+	}
 	return t
 }
 
 // Client names a new client of this process. Any process may broadcast its messages.
 func (t *TOB) Client() Client {
 	t.clientsNamed++
-	return Client{t.self, t.Incarnation, t.clientsNamed - 1, t.next}
+	return Client{t.self, t.Incarnation, t.clientsNamed - 1, max(t.next, t.copying.until)}
 }
 
 // newOwn makes Broadcast use a new client.
@@ -132,6 +144,7 @@ func (t *TOB) Launch() {
 		t.leaderChanged()
 	}
 	if t.Preorder != nil {
+		t.amend()
 		t.launchPreordered()
 		return
 	}
@@ -139,10 +152,12 @@ func (t *TOB) Launch() {
 	if t.leader == t.self {
 		t.fillHoles()
 	}
+	t.amend()
 	switch {
 	case offers, t.leader == 0:
 	case t.leader == t.self:
 		t.propose()
+		t.hasten()
 	default:
 		t.forward()
 	}
@@ -153,6 +168,7 @@ func (t *TOB) Launch() {
 // process. A process that no longer leads ends its proposals.
 func (t *TOB) leaderChanged() {
 	t.cancelForwards()
+	t.amending.wanted, t.amending.asked = nil, false
 	if t.leader != t.self {
 		t.stopProposals()
 	}
@@ -174,6 +190,14 @@ func (t *TOB) Receive(from process.ID, m Message) (accepted bool) {
 		t.onPull(from, m)
 	case Update:
 		t.onUpdate(from, m)
+	case Amend:
+		t.onAmend(m)
+	case Farewell:
+		t.onFarewell(m)
+	case PullBase:
+		t.onPullBase(from)
+	case Base:
+		t.onBase(from, m)
 	}
 	return true
 }

@@ -55,6 +55,7 @@ type Part struct {
 	interval time.Duration
 	timeout  int // After so long without a REPORT, a peer counts as down.
 	silence  int // Config.Silence.
+	roles    *seasons.Roles
 	tob      *tob.TOB
 	config   Config
 	worker   Worker // Nil before Start.
@@ -84,11 +85,9 @@ func With(v seasons.Variant, built func(h seasons.Host, p *Part)) seasons.Varian
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
 			p, o := seasons.Meet[Part](h), h.Options.Omega
 			p.net, p.clock, p.interval, p.timeout = net, h.Clock, o.Interval, int(o.Timeout/o.Interval)+1
-			for _, id := range h.Roles.KeepersOf(net.All()) {
-				if id != net.Self() {
-					p.peers = append(p.peers, &peer{id: id})
-				}
-			}
+			p.roles = h.Roles
+			p.enrol()
+			h.Configurations.Subscribe(p.enrol)
 			return p
 		},
 	})
@@ -107,6 +106,22 @@ func With(v seasons.Variant, built func(h seasons.Host, p *Part)) seasons.Varian
 		return p.tob
 	}
 	return v
+}
+
+// enrol makes the peers those of the newest configuration.
+func (p *Part) enrol() {
+	replicas := p.roles.KeepersOf(p.net.All())
+	p.peers = slices.DeleteFunc(p.peers, func(q *peer) bool { return !slices.Contains(replicas, q.id) })
+	for _, id := range replicas {
+		p.meet(id)
+	}
+}
+
+// meet makes a replica a peer. It may belong to a configuration that only an image can bring here.
+func (p *Part) meet(id process.ID) {
+	if id != p.net.Self() && p.roles.Keeps(id) && p.peer(id) == nil {
+		p.peers = append(p.peers, &peer{id: id})
+	}
 }
 
 // TOB is the broadcast of the process.
@@ -192,6 +207,9 @@ func (p *Part) idle() {
 
 // Receive takes a message of this part.
 func (p *Part) Receive(from process.ID, m Message) (accepted bool) {
+	if r, ok := m.(Report); ok && r.Next > p.tob.Next() {
+		p.meet(from)
+	}
 	q := p.peer(from)
 	if q == nil || p.worker == nil {
 		return true

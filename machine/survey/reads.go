@@ -86,6 +86,21 @@ func (r *Reads) Restarted(process.ID) {
 	}
 }
 
+// reconfigured makes all reads begin again. Their instances may have been counted among the wrong members.
+// No read has returned on such a count: a configuration is delivered before its first instance.
+func (r *Reads) reconfigured() {
+	if r.method != BySurvey {
+		return
+	}
+	for i := range r.queue {
+		r.queue[i].next = unknown
+	}
+	if r.covered = 0; r.asking {
+		r.busy, r.asking = false, false
+	}
+	r.schedule()
+}
+
 // schedule sends BEGIN if reads wait for it. They cannot join a survey in flight: its answers may be older
 // than their calls.
 func (r *Reads) schedule() {

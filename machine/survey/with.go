@@ -32,6 +32,7 @@ func With(v seasons.Variant) seasons.Variant {
 				r.method = BySurvey
 			}
 		}
+		h.Configurations.Subscribe(r.reconfigured)
 		parts.Consensus = settling{parts.Consensus, r}
 		r.broadcast = broadcast(h, parts)
 		return r.broadcast

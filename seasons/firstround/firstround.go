@@ -10,6 +10,7 @@ import (
 func Season() seasons.Season {
 	return seasons.Season{
 		Name:        "first-round",
+		Editable:    true,
 		Assumes:     "that the first proposer leads a new cluster, for speed alone",
 		Contradicts: map[string]string{"fast": "the lowest round cannot belong to one proposer and to all"},
 		Apply: seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant {
@@ -25,7 +26,7 @@ func Season() seasons.Season {
 // New gives the lowest round to the first incarnation of the first proposer. All others keep their regular
 // consensus.
 func New(h seasons.Host, regular consensus.Array, r register.Array, c register.Config) consensus.Array {
-	if h.Incarnation != 1 || h.Net.Self() != h.Roles.ProposersOf(h.Net.All())[0] {
+	if h.Incarnation != 1 || h.Configurations.Joins() || h.Net.Self() != h.Roles.ProposersOf(h.Net.All())[0] {
 		return regular
 	}
 	return &owner{Array: regular, registers: r, config: c}

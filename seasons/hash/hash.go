@@ -37,8 +37,9 @@ func Is(v register.Value) bool {
 func Season() seasons.Season {
 	const offers = "hash needs a leader that picks the holders of a value, and fast rounds bypass the leader"
 	return seasons.Season{
-		Name:    "hash",
-		Assumes: "that SHA-256 has no collisions; that acceptors rarely fail, for speed alone",
+		Name:     "hash",
+		Editable: true,
+		Assumes:  "that SHA-256 has no collisions; that acceptors rarely fail, for speed alone",
 		Contradicts: seasons.NeedsAcceptors(map[string]string{
 			"thrifty":   "thrifty sends a spare acceptor no WRITE, and hash sends it one",
 			"two-votes": "two-votes decides by one follower's vote, which may be for a hash alone",

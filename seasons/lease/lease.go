@@ -54,8 +54,9 @@ func check(d time.Duration, text string) error {
 // one that Parse would refuse. The duration is in the variant's name, so a restart cannot shorten it.
 func Season(d time.Duration) seasons.Season {
 	s := seasons.Season{
-		Name:    "lease",
-		Assumes: "that all clocks run at the same rate within 10 %, also while a machine is stopped",
+		Name:     "lease",
+		Editable: true,
+		Assumes:  "that all clocks run at the same rate within 10 %, also while a machine is stopped",
 		Contradicts: seasons.NeedsAcceptors(map[string]string{
 			"fast": "a lease lets one process decide, and fast rounds let all",
 		}),

@@ -16,6 +16,7 @@ func Season() seasons.Season {
 	const both = "each has its own rule for writes without a read"
 	return seasons.Season{
 		Name:        "multi",
+		Editable:    true,
 		Assumes:     "that a leader stays for many instances, for speed alone",
 		Contradicts: seasons.NeedsAcceptors(map[string]string{"fall": both, "fast": both}),
 		Apply:       seasons.KeepSurveys(apply),

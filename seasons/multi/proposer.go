@@ -47,7 +47,7 @@ func (p *proposer) propose(o proposal) {
 	switch {
 	case !shares, p.reading && l <= p.Highest(): // An instance in use needs its READ: waiting gains nothing.
 		p.Array.At(l).Propose(o.round, o.value, o.done)
-	case p.reading:
+	case p.reading && p.suffix.Asks(l):
 		p.waiting = append(p.waiting, o)
 	case p.suffix.Empty(l):
 		consensus.Write(p.registers.At(l), o.round, o.value, o.done)

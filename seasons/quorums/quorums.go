@@ -11,6 +11,7 @@ import (
 func Season(s quorum.System) seasons.Season {
 	return seasons.Season{
 		Name: "quorums", Parameters: s.String(), Registers: true,
+		Editable:    true,
 		Assumes:     "stable storage that survives crashes, a correct read quorum and a correct write quorum",
 		Contradicts: seasons.NeedsAcceptors(nil),
 		Apply: func(v seasons.Variant) seasons.Variant {

@@ -1,6 +1,8 @@
 package spring
 
 import (
+	"slices"
+
 	"paxon/leader"
 	"paxon/omega"
 	"paxon/process"
@@ -10,12 +12,13 @@ import (
 // Season swaps the leader election of a variant for that of Fig. 17.
 func Season() seasons.Season {
 	return seasons.Season{
-		Name:    "spring",
-		Assumes: "a correct majority; the other processes may crash and recover for ever",
+		Name:     "spring",
+		Editable: true,
+		Assumes:  "a correct majority; the other processes may crash and recover for ever",
 		Apply: func(v seasons.Variant) seasons.Variant {
 			v.MajorityLeads = true
 			v.Leader = func(h seasons.Host, o omega.Part) leader.Leader {
-				return ElectBy(o, h.Net.All(), h.Enough)
+				return following{o, h}
 			}
 			return v
 		},
@@ -71,7 +74,7 @@ func (e quorate) Leader() (process.ID, bool) {
 	for _, candidate := range outputs {
 		var by []process.ID
 		for i, output := range outputs {
-			if output == candidate {
+			if output == candidate && slices.Contains(e.all, sources[i]) {
 				by = append(by, sources[i])
 			}
 		}
@@ -80,4 +83,19 @@ func (e quorate) Leader() (process.ID, bool) {
 		}
 	}
 	return 0, false
+}
+
+// following is the election among the members of the next instance.
+type following struct {
+	omega omega.Part
+	host  seasons.Host
+}
+
+func (e following) Leader() (process.ID, bool) {
+	members, enough := e.host.Members(), e.host.Enough
+	sourced, ok := e.omega.(omega.Sourced)
+	if !ok || enough == nil && slices.Equal(members, e.host.Net.All()) {
+		return election{e.omega, process.Majority(len(members))}.Leader()
+	}
+	return quorate{e.omega, sourced, members, enough}.Leader()
 }

@@ -160,7 +160,7 @@ func (i *instance) see(o *operation, disk int, blocks []process.Block[Block]) {
 
 // ahead is the instance that permission is for.
 func (i *instance) ahead() register.Instance {
-	return i.instance + register.Instance(i.array.config.Window)
+	return i.instance + i.array.config.WindowAt(i.instance)
 }
 
 // finishDisk counts a disk on which the operation is done.

@@ -12,6 +12,7 @@ import (
 func Season() seasons.Season {
 	return seasons.Season{
 		Name:        "told",
+		Editable:    true,
 		Assumes:     "that acceptors learn decisions, for speed alone",
 		Contradicts: map[string]string{"summer": "the acceptors of summer are disks, which learn nothing"},
 		Apply:       seasons.KeepSurveys(apply),

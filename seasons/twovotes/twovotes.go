@@ -16,8 +16,9 @@ import (
 // Season makes a follower learn from its own vote and that of the leader.
 func Season() seasons.Season {
 	return seasons.Season{
-		Name:    "two-votes",
-		Assumes: "that the leader and one follower are a write quorum",
+		Name:     "two-votes",
+		Editable: true,
+		Assumes:  "that the leader and one follower are a write quorum",
 		Contradicts: seasons.NeedsAcceptors(map[string]string{
 			"fast": "a fast round has no WRITE that could carry the vote of a leader",
 			"hash": "a follower that votes for a hash has no value to deliver",
@@ -33,7 +34,7 @@ func apply(regular seasons.Variant) seasons.Variant {
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {
 		n := seasons.Meet[links](h)
-		n.Net, n.pairs = reluctant.New(net), pairs{c, h.Roles.LearnersOf(net.All())}
+		n.Net, n.pairs = reluctant.New(net), pairs{c, h.Roles}
 		n.voted = map[register.Instance]register.Round{}
 		return registers{regular.Registers(h, n, c), n}
 	}
@@ -48,7 +49,7 @@ func apply(regular seasons.Variant) seasons.Variant {
 // fits refuses a composition without any pair. It would be safe, but no faster than without the season.
 func fits(v seasons.Variant, processes int) error {
 	all := quorum.Processes(processes)
-	p := pairs{v.RegisterConfig(all, tob.Limits{}), v.Roles.LearnersOf(all)}
+	p := pairs{v.RegisterConfig(all, tob.Limits{}), v.Roles}
 	for _, proposer := range v.Roles.ProposersOf(all) {
 		if slices.ContainsFunc(all, func(learner process.ID) bool { return p.has(1, proposer, learner) }) {
 			return nil
@@ -60,14 +61,14 @@ func fits(v seasons.Variant, processes int) error {
 
 // pairs is the rule that both ends of a link go by.
 type pairs struct {
-	config   register.Config
-	learners []process.ID
+	config register.Config
+	roles  *seasons.Roles
 }
 
 // has reports whether the votes of a proposer and another process let the latter learn instance l.
 func (p pairs) has(l register.Instance, proposer, learner process.ID) bool {
 	members := p.config.Members(l)
-	return proposer != learner && slices.Contains(p.learners, learner) &&
+	return proposer != learner && p.roles.Learns(learner) &&
 		slices.Contains(members, proposer) && slices.Contains(members, learner) &&
 		p.config.Quorum(l, false, proposer, learner)
 }

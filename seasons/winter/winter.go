@@ -8,6 +8,7 @@ import (
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"
+	"paxon/tob"
 )
 
 // Most is for Season: the largest number of faulty processes that the number of all processes allows, which
@@ -43,6 +44,7 @@ func Season(faulty int) seasons.Season {
 	}
 	return seasons.Season{
 		Name: "winter", Registers: true,
+		Editable: true,
 		Assumes: "processes without stable storage, " + some + " down for good or restarting for ever, and " +
 			more + " never down",
 		Excludes: []string{"summer"},
@@ -57,7 +59,7 @@ func Season(faulty int) seasons.Season {
 }
 
 func apply(v seasons.Variant, faulty int) seasons.Variant {
-	registers, detector := v.Registers, v.Omega
+	registers, detector, broadcast := v.Registers, v.Omega, v.Broadcast
 	v.Storage = seasons.None
 	v.Crashes = func(processes int) int { return processes - bounded(faulty, processes) - 1 }
 	v.Faulty = func(processes int) int { return bounded(faulty, processes) }
@@ -78,7 +80,25 @@ func apply(v seasons.Variant, faulty int) seasons.Variant {
 		hooks.Progress = nothingStable(hooks.Progress)
 		return detector(h, net, c, hooks)
 	}
+	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+		parts.Editing.Hold = hold(faulty)
+		return broadcast(h, parts)
+	}
 	return v
+}
+
+// hold is tob.Editing.Hold. Nothing is durable, so n − n_f members must have delivered the instances. One of
+// these never crashes.
+func hold(faulty int) func([]process.ID, func(process.ID) omega.Progress, register.Instance) bool {
+	return func(members []process.ID, progress func(process.ID) omega.Progress, below register.Instance) bool {
+		lacking := 0
+		for _, p := range members {
+			if progress(p).Next < uint64(below) {
+				lacking++
+			}
+		}
+		return lacking <= bounded(faulty, len(members))
+	}
 }
 
 // nothingStable makes heartbeats report that nothing delivered here is durable. So the other processes keep

@@ -1,0 +1,90 @@
+package seasons
+
+import (
+	"fmt"
+	"slices"
+
+	"paxon/omega"
+	"paxon/process"
+	"paxon/register"
+	"paxon/retransmit"
+	"paxon/tob"
+)
+
+// Members are those of the next instance to deliver. Without Configurations they are all processes.
+func (h Host) Members() []process.ID {
+	if h.Configurations == nil {
+		return h.Net.All()
+	}
+	return h.Configurations.Current().Members
+}
+
+// configured is links whose All are the processes of the newest configuration.
+type configured struct {
+	process.Net[retransmit.Packet]
+	configurations *tob.Configurations
+}
+
+func (n configured) All() []process.ID { return n.configurations.All() }
+
+// configure makes a host, its links and its registers follow the configurations.
+func (v Variant) configure(h Host, links *retransmit.Links) (Host, register.Config) {
+	limits := h.Options.Limits
+	if h.Configurations == nil {
+		h.Configurations = tob.Founding(h.Net.Self(), tob.Homeless(h.Net.All()), limits)
+	}
+	c := h.Configurations
+	h.Net = configured{h.Net, c}
+	links.Among(c.All)
+	c.Subscribe(func() {
+		for _, of := range []tob.Configuration{c.Current(), c.Latest()} {
+			l := limits.With(of.Limits)
+			links.Widen(RetransmitWindow(l) + v.Waiting(l))
+		}
+	})
+	config := v.RegisterConfig(h.Net.All(), limits)
+	if v.Roles == nil {
+		config.Members, config.WindowOf = c.Members, c.Window
+	}
+	return h, config
+}
+
+// roster is omega.Hooks.Roster.
+func (h Host) roster() omega.Roster {
+	c := h.Configurations.Current()
+	return omega.Roster{
+		Voters: c.Members, Leads: slices.Contains(c.Members, h.Net.Self()),
+		Preferred: c.Leader.Process, PreferredEpoch: c.Leader.Incarnation,
+	}
+}
+
+func (v Variant) editing(h Host, o omega.Part) tob.Editing {
+	e := tob.Editing{Fits: v.Fits, Enough: v.Enough, Incarnation: o.Epoch, Directory: h.Directory}
+	if sourced, ok := o.(omega.Sourced); ok {
+		e.Hears = sourced.Sources
+	}
+	return e
+}
+
+// Fits returns a *tob.EditError if the variant cannot run with a configuration that an edit has made.
+func (v Variant) Fits(c tob.Configuration) error {
+	if v.Fixed != "" {
+		return &tob.EditError{
+			Came:     fmt.Sprintf("an edit of a cluster of %s, where %s", v.Name, v.Fixed),
+			Expected: "another variant: restore a backup as a new cluster",
+		}
+	}
+	members := c.Goal()
+	err := v.Check(len(members))
+	if err == nil && v.Quorums != nil {
+		if err = v.Quorums.Check(members); err == nil && v.Permission {
+			err = v.Quorums.WritesMeet(members)
+		}
+	}
+	if err != nil {
+		return &tob.EditError{
+			Came: fmt.Sprintf("the members %v: %v", members, err), Expected: "members that fit " + v.Name,
+		}
+	}
+	return nil
+}

@@ -1,0 +1,180 @@
+package tob
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"paxon/process"
+	"paxon/register"
+)
+
+// The way of an edit. Here p3 replaces p2 by p4, and p1 leads:
+//
+//	p3 → p1   AMEND(epoch 1)    p4 is a learner, and the target is {p1, p3, p4}
+//	          L7 decides it     p3 repeats AMEND with each heartbeat of p1 until then
+//	          ...               p1 takes the steps of steps.go, as would any later leader
+//	p1 → p2   FAREWELL          the answer to a heartbeat of p2, which may have missed the last step
+//
+// If another configuration gets the epoch first, p3 applies its edit to that one, and asks again.
+
+// ErrRemoved ends the edits of a process that has left the cluster. They may still be made.
+var ErrRemoved = errors.New("this process was removed from the cluster")
+
+// editID identifies a call of Edit.
+type editID struct {
+	by     Run
+	number uint64
+}
+
+// editRequest is a call of Edit that has not ended.
+type editRequest struct {
+	edit  Edit
+	id    editID
+	epoch uint64 // Of the configuration that it has made, 0 before that is delivered.
+	done  func(c Configuration, err error)
+}
+
+// amending is the state of changing the configuration.
+type amending struct {
+	requests []*editRequest // Only the first one without an epoch is in flight.
+	count    uint64         // How many this incarnation has had.
+	asked    bool           // The leader was asked for it.
+	// wanted is the batch that a process has asked this leader for, nil if none. It has the next epoch.
+	wanted register.Value
+	// proposed is the last instance in which this leader has proposed a configuration.
+	proposed register.Instance
+	// farewell is the batch of a configuration that has retired this process, nil if none is known.
+	farewell register.Value
+}
+
+// Edit changes the configuration. Done is called once the edit is in force, and no removed process is needed
+// any more. It gets the newest configuration, in which a concurrent edit may have undone this one. The error is
+// an *EditError or ErrRemoved.
+//
+// Once the edit is decided, the leaders complete it without this process. After cancel, done is not called,
+// and the edit may still be made. The caller bounds the number of its edits.
+func (t *TOB) Edit(e Edit, done func(c Configuration, err error)) (cancel func()) {
+	a := &t.amending
+	a.count++
+	r := &editRequest{edit: e, id: editID{Run{t.self, t.Incarnation}, a.count}, done: done}
+	a.requests = append(a.requests, r)
+	return func() { a.drop(r) }
+}
+
+func (a *amending) drop(r *editRequest) {
+	a.requests = slices.DeleteFunc(a.requests, func(other *editRequest) bool { return other == r })
+	a.asked = false
+}
+
+// Removed reports whether this process has left the cluster. No process needs it any more.
+func (t *TOB) Removed() bool { return t.amending.farewell != nil }
+
+// request ends the edits that are over, and asks the leader for the next one.
+func (t *TOB) request() {
+	first := true
+	for _, r := range slices.Clone(t.amending.requests) {
+		c, over, err := t.outcome(r)
+		if !over && r.epoch == 0 && first {
+			err = t.askLeader(r)
+			over, first = err != nil, err != nil
+		}
+		if over {
+			t.amending.drop(r)
+			r.done(c, err)
+		}
+	}
+}
+
+// outcome reports whether an edit is over, and how it has ended.
+func (t *TOB) outcome(r *editRequest) (c Configuration, over bool, err error) {
+	if last, removed := ParseConfiguration(t.amending.farewell); removed {
+		if slices.Contains(r.edit.Remove, t.self) && without(r.edit.Remove, last.Retired) == nil &&
+			without(r.edit.Add, last.Members) == nil {
+			return last, true, nil
+		}
+		return Configuration{}, true, ErrRemoved
+	}
+	current, latest := t.Configurations.Current(), t.Configurations.Latest()
+	moves := func(p process.ID) bool {
+		member := slices.Contains(latest.Goal(), p)
+		return slices.Contains(latest.Leaving, p) ||
+			member != slices.Contains(current.Members, p) || member != slices.Contains(latest.Members, p)
+	}
+	if r.epoch == 0 || current.Epoch < r.epoch || slices.ContainsFunc(r.edit.named(), moves) {
+		return Configuration{}, false, nil
+	}
+	return latest, true, nil
+}
+
+// askLeader sends AMEND, unless it is in flight. The error says why the edit does not fit.
+func (t *TOB) askLeader(r *editRequest) error {
+	if t.amending.asked {
+		return nil
+	}
+	next, err := r.edit.Apply(t.Configurations.Latest())
+	if err == nil {
+		err = t.fits(r.edit, next)
+	}
+	if err != nil {
+		return err
+	}
+	next.edit, t.amending.asked = r.id, true
+	switch t.leader {
+	case 0:
+	case t.self:
+		t.onAmend(Amend{next.Batch()})
+	default:
+		t.Net.Send(t.leader, Amend{next.Batch()})
+	}
+	return nil
+}
+
+func (t *TOB) fits(e Edit, next Configuration) error {
+	l := next.Limits
+	if least := 2 * t.Limits.With(l).Ahead; e.Limits != (Agreed{}) && l.ClientIdle <= least {
+		return &EditError{
+			fmt.Sprintf("clients would be forgotten after %d instances, with a window of %d",
+				l.ClientIdle, l.Window),
+			fmt.Sprintf("more than %d, so that a message is decided before", least),
+		}
+	}
+	if t.Editing.Fits == nil {
+		return nil
+	}
+	return t.Editing.Fits(next)
+}
+
+// onAmend keeps a configuration for the leader to propose, if it has the next epoch.
+func (t *TOB) onAmend(m Amend) {
+	c, ok := ParseConfiguration(m.Configuration)
+	if ok && t.leader == t.self && t.amending.wanted == nil && c.Epoch == t.Configurations.Latest().Epoch+1 {
+		t.amending.wanted = m.Configuration
+	}
+}
+
+func (t *TOB) onFarewell(m Farewell) {
+	if c, ok := ParseConfiguration(m.Configuration); ok && slices.Contains(c.Retired, t.self) {
+		t.amending.farewell = m.Configuration
+	}
+}
+
+// edited follows a new epoch of Latest. Decisions from an instance on go: a part may have counted their votes
+// among the wrong members. This process pulls those that were right.
+func (t *TOB) edited(from register.Instance) {
+	a, latest := &t.amending, t.Configurations.Latest()
+	maps.DeleteFunc(t.awaiting, func(l register.Instance, _ decided) bool { return l >= from })
+	a.wanted, a.asked = nil, false
+	for _, r := range a.requests {
+		if r.id == latest.edit {
+			r.epoch = latest.Epoch
+		}
+	}
+	for _, p := range t.Configurations.All() {
+		t.peer(p).pace = pace{}
+	}
+	if slices.Contains(latest.Retired, t.self) {
+		a.farewell = latest.Batch()
+	}
+}

@@ -1,0 +1,67 @@
+package tob
+
+import (
+	"slices"
+
+	"paxon/process"
+	"paxon/register"
+)
+
+// A newcomer pulls the history from instance 1 on. If its beginning is dropped, the newcomer cannot compute
+// the table of clients and the configurations. With a machine it installs an image. Otherwise it gets both
+// from a peer, and copies the history that is left. Here p1 keeps instances 80 to 99:
+//
+//	p4 → p1   PULL(L1)
+//	p1 → p4   UPDATE(L80+0,next=L100)   p1 cannot help
+//	p4 → p1   PULLBASE
+//	p1 → p4   BASE(L80,L100)            the Checkpoint at 100; the history of p4 begins at 80
+//	p4 → p1   PULL(L80)                 delivered batches have no duplicates, so they need no table
+//
+// So the history survives the replacement of all processes. The table becomes durable with the first
+// checkpoint, from 100 on. A newcomer that crashes before has a history without a table, and asks again.
+
+// copying is the state of a newcomer whose table of clients is not that of nextBatch.
+type copying struct {
+	until     register.Instance // The table is that of this instance. It is 0 once the history has reached it.
+	tableless bool              // A crash has taken the table.
+}
+
+// covers reports whether instance l must come from a history, and not from a decision.
+func (c copying) covers(l register.Instance) bool { return c.tableless || l < c.until }
+
+// newcomer reports whether this process may skip instances without an image.
+func (t *TOB) newcomer() bool {
+	c := t.Configurations
+	return c.Joins() && !t.Images && !slices.Contains(c.Latest().Members, t.self)
+}
+
+func (t *TOB) onPullBase(from process.ID) {
+	if first, _ := t.History.Bounds(); !t.copying.covers(t.next) {
+		t.Net.Send(from, Base{first, t.table().Checkpoint()})
+	}
+}
+
+func (t *TOB) onBase(from process.ID, m Base) {
+	c := m.Checkpoint
+	decided, _ := fromRows(c.Clients)
+	_, _, sound := t.Configurations.parseDecided(decided)
+	needed := t.copying.tableless || t.newcomer() && m.First > t.next
+	if !needed || !sound || t.checkpoint.busy || c.Next < max(m.First, t.next, t.copying.until) {
+		return
+	}
+	t.skipTo(c, max(m.First, t.next))
+	t.Consensus.Settle(t.next)
+	t.CheckpointSoon()
+	t.pull(from)
+}
+
+// copied is withoutDuplicates for an instance below the table.
+func (t *TOB) copied(l register.Instance, batch register.Value) (delivered register.Value, messages int) {
+	for s := scanRuns(batch); s.next(); {
+		messages += int(s.run.count)
+	}
+	if l+1 == t.copying.until {
+		t.copying = copying{}
+	}
+	return batch, messages
+}

@@ -1,0 +1,163 @@
+package tob
+
+import (
+	"slices"
+
+	"paxon/omega"
+	"paxon/process"
+	"paxon/register"
+)
+
+// An edit only names a target. The leader gets there by two more configurations:
+//
+//  1. Once the learners of the target have caught up, the target becomes the members, in one step. The other
+//     members are leaving.
+//  2. Once the members hold all earlier instances, the leaving processes retire (trap B5, docs/members.md).
+
+// Editing is what changes of the configuration need from the other parts. Each field may be nil.
+type Editing struct {
+	// Fits returns an *EditError if the composition cannot run with a configuration.
+	Fits func(c Configuration) error
+	// Enough is the quorum rule. A target waits until the leader hears a quorum of it.
+	Enough process.Quorums
+	// Hears is the trust list of Ω. With nil, all processes count as heard.
+	Hears func() []process.ID
+	// Incarnation is the last one that this process has heard of.
+	Incarnation func(p process.ID) process.Incarnation
+	// Directory names the stable storage of a process, if this one has met it.
+	Directory func(p process.ID) string
+	// Hold reports whether the members keep all instances below one, under the faults that the variant
+	// allows. By default, processes that are Enough must have them durably.
+	Hold func(members []process.ID, progress func(p process.ID) omega.Progress, below register.Instance) bool
+}
+
+// pace tells whether a learner keeps up with the leader. Under load it is never within a window of it.
+type pace struct {
+	goal register.Instance // The leader's nextBatch at the learner's last heartbeat.
+	kept int               // So many heartbeats in a row have reached their goal, up to keptUp.
+}
+
+// keptUp is 2, because a learner may still pull at the first heartbeat that reaches its goal.
+const keptUp = 2
+
+func (p *pace) heard(learner, leader register.Instance) {
+	if p.kept = min(p.kept+1, keptUp); p.goal == 0 || learner < p.goal {
+		p.kept = 0
+	}
+	p.goal = leader
+}
+
+// amend does the work on configurations that is due. A leader proposes one at a time.
+func (t *TOB) amend() {
+	a, c := &t.amending, t.Configurations
+	if len(a.requests) > 0 {
+		t.request()
+	}
+	latest := &c.view.Value.latest
+	if c.pending() || a.wanted == nil && !latest.unfinished() {
+		return
+	}
+	if len(latest.Leaving) > 0 && t.checkpoint.from < latest.From {
+		t.CheckpointSoon()
+	}
+	l, room := t.free()
+	if t.leader != t.self || !room || t.open[a.proposed] != nil {
+		return
+	}
+	next, due := ParseConfiguration(a.wanted)
+	if !due {
+		next, due = t.step(*latest)
+	}
+	if due {
+		a.proposed = l
+		t.start(l, t.stamp(next).Batch())
+	}
+}
+
+// hasten fills the instances before a new configuration, so that it does not wait for traffic.
+func (t *TOB) hasten() {
+	if c := t.Configurations; c.pending() {
+		t.highest = max(t.highest, c.view.Value.latest.From-1)
+		t.fillHoles()
+	}
+}
+
+// step returns the next configuration on the way to the target, if one is due.
+func (t *TOB) step(c Configuration) (next Configuration, due bool) {
+	next = c.successor()
+	switch {
+	case c.Target != nil && t.ready(c):
+		next.Members, next.Target, next.Learners = c.Target, nil, without(c.Learners, c.Target)
+		next.Leaving = union(c.Leaving, without(c.Members, c.Target, next.Learners))
+		next.Leader = t.preferred(c)
+	case len(c.Leaving) > 0 && t.held(c):
+		next.Leaving, next.Retired = nil, union(c.Retired, c.Leaving)
+		next.Homes = slices.DeleteFunc(slices.Clone(c.Homes), func(h Home) bool {
+			return slices.Contains(c.Leaving, h.Process)
+		})
+	default:
+		return Configuration{}, false
+	}
+	return next, true
+}
+
+// ready reports whether the target can decide at once: its learners keep up, and a quorum of it is up.
+func (t *TOB) ready(c Configuration) bool {
+	lags := func(p process.ID) bool { return t.peer(p).pace.kept < keptUp || !t.hears(p) }
+	return !slices.ContainsFunc(without(c.Target, c.Members), lags) &&
+		t.Editing.Enough.Both(c.Target, those(c.Target, t.hears))
+}
+
+// held reports whether the members can do without all earlier ones.
+func (t *TOB) held(c Configuration) bool {
+	progress := func(p process.ID) omega.Progress {
+		if p == t.self {
+			return t.Progress()
+		}
+		return omega.Progress{Next: uint64(t.peer(p).next), Stable: uint64(t.peer(p).stable)}
+	}
+	if t.Editing.Hold != nil {
+		return t.Editing.Hold(c.Members, progress, c.From)
+	}
+	return t.Editing.Enough.Both(c.Members, those(c.Members, func(p process.ID) bool {
+		return progress(p).Stable >= uint64(c.From)
+	}))
+}
+
+// preferred is the leader to prefer among the target. Ω would take a newcomer, which has never restarted, and
+// every addition would cost a change of leaders.
+func (t *TOB) preferred(c Configuration) Run {
+	switch p := c.Leader.Process; {
+	case slices.Contains(c.Target, p) && t.hears(p) &&
+		(c.Leader.Incarnation == 0 || c.Leader.Incarnation == t.incarnationOf(p)):
+		return c.Leader
+	case slices.Contains(c.Target, t.self):
+		return Run{t.self, t.Incarnation}
+	}
+	return Run{}
+}
+
+// stamp adds what only the leader may know: the incarnation of the preferred leader, and directories.
+func (t *TOB) stamp(c Configuration) Configuration {
+	if c.Leader.Process != 0 && c.Leader.Incarnation == 0 {
+		c.Leader.Incarnation = t.incarnationOf(c.Leader.Process)
+	}
+	c.Homes = slices.Clone(c.Homes)
+	for i, h := range c.Homes {
+		if h.Directory == "" && t.Editing.Directory != nil {
+			c.Homes[i].Directory = t.Editing.Directory(h.Process)
+		}
+	}
+	return c
+}
+
+func (t *TOB) hears(p process.ID) bool {
+	return t.Editing.Hears == nil || slices.Contains(t.Editing.Hears(), p)
+}
+
+func (t *TOB) incarnationOf(p process.ID) process.Incarnation {
+	if t.Editing.Incarnation == nil {
+		return 0
+	}
+	return t.Editing.Incarnation(p)
+}
