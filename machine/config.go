@@ -9,7 +9,7 @@ import (
 
 	"paxon/machine/state"
 	"paxon/node"
-	"paxon/seasons"
+	"paxon/node/backup"
 	"paxon/seasons/catalog"
 )
 
@@ -43,7 +43,6 @@ type Config struct {
 func (c Config) complete() (Config, error) {
 	c.Node.RetainBytes = cmp.Or(c.Node.RetainBytes, 64<<20)
 	c.Node.Storage.FS = cmp.Or(c.Node.Storage.FS, vfs.Default)
-	c.Node.Options = cmp.Or(c.Node.Options, new(seasons.DefaultOptions()))
 	err := cmp.Or(
 		c.Node.Check(),
 		positive("ImageBytes", &c.ImageBytes, 64<<20), positive("ImageRate", &c.ImageRate, 64<<20),
@@ -51,8 +50,11 @@ func (c Config) complete() (Config, error) {
 		positive("Sessions", &c.Sessions, 1<<16),
 		positive("ResultBytes", &c.ResultBytes, 64<<10), positive("ReplyBytes", &c.ReplyBytes, 16<<20),
 	)
-	if err != nil || c.Node.Composition != nil {
+	if err != nil {
 		return c, err
+	}
+	if c.Node.Options = new(c.Node.EffectiveOptions()); c.Node.Composition != nil {
+		return c, nil
 	}
 	v, err := catalog.ByName(c.Node.Complete().Variant)
 	c.Node.Composition = &v
@@ -77,7 +79,7 @@ func (c Config) limits() state.Limits {
 func (c Config) name(origin string) string {
 	name := fmt.Sprintf("%s, machine sessions=%d result=%d reply=%d",
 		c.Node.Composition.Name, c.Sessions, c.ResultBytes, c.ReplyBytes)
-	if origin != "" {
+	if named, _ := backup.Origin(c.Node.Cluster); origin != "" && named == "" { // Else the cluster's name has it.
 		name += " backup=" + origin
 	}
 	return name

@@ -100,10 +100,10 @@ type memberChange struct {
 }
 
 func (m memberChange) check() error {
-	if len(m.ids) == 0 || m.ids[0] == 0 || m.ids[len(m.ids)-1] > MaxProcesses {
+	if len(m.ids) == 0 || m.ids[0] == 0 || m.ids[len(m.ids)-1] > MaxID {
 		return &ConfigError{
 			Key: "members", Came: fmt.Sprint(m.ids),
-			Expected: fmt.Sprintf("one or more processes from 1 to %d", MaxProcesses),
+			Expected: fmt.Sprintf("one or more processes from 1 to %d", MaxID),
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(m.addresses)) {

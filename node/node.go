@@ -75,6 +75,9 @@ func Open(config Config) (*Node, error) {
 	if err := tryListen(config.network(), config.Listen); err != nil {
 		return nil, err
 	}
+	if err := checkRestored(config.Cluster, config.Dir, config.Join, config.Storage); err != nil {
+		return nil, err
+	}
 	n := newNode(config, log)
 	n.notLearner = config.notLearner(variant.Roles)
 	records, err := wire.New(n.config.codec(), anys(variant.Records())...)
@@ -106,12 +109,9 @@ func tryListen(network link.Network, address string) error {
 
 func newNode(config Config, log logrus.FieldLogger) *Node {
 	n := &Node{
-		config: config, options: seasons.DefaultOptions(), feed: &feed{}, drain: drainTime,
+		config: config, options: config.EffectiveOptions(), feed: &feed{}, drain: drainTime,
 	}
 	n.running = newRunning(config.Process, log, n.closeParts)
-	if config.Options != nil {
-		n.options = *config.Options
-	}
 	n.room = newRoom(n.options.Limits)
 	return n
 }
@@ -210,6 +210,7 @@ func (n *Node) build(variant seasons.Variant) error {
 		variant.Enough = n.founding(variant.Enough)
 	}
 	n.loop.parts = variant.Build(host, n.options)
+	n.numberClients()
 	if s != nil && s.err != nil {
 		return s.err
 	}

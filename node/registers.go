@@ -94,6 +94,9 @@ func OpenRegisters(config RegistersConfig) (*Registers, error) {
 	if err := tryListen(config.config().network(), config.Listen); err != nil {
 		return nil, err
 	}
+	if err := checkRestored(config.Cluster, config.Dir, config.Join, config.Storage); err != nil {
+		return nil, err
+	}
 	r := newRegisters(config, log)
 	records, err := wire.New(r.config.codec(), anys(caspaxos.Records())...)
 	if err != nil {

@@ -45,7 +45,7 @@ type ContradictionError struct{ First, Second Season }
 
 func (e *ContradictionError) Error() string {
 	if reason := e.First.against(e.Second); reason != "" {
-		return fmt.Sprintf("%s and %s cannot be combined: %s; leave one of them out",
+		return fmt.Sprintf("%s and %s cannot be combined: %s",
 			e.First.Name, e.Second.Name, reason)
 	}
 	return fmt.Sprintf("%s and %s cannot be combined: %s assumes %s; %s assumes %s",

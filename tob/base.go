@@ -43,10 +43,8 @@ func (t *TOB) onPullBase(from process.ID) {
 
 func (t *TOB) onBase(from process.ID, m Base) {
 	c := m.Checkpoint
-	decided, _ := fromRows(c.Clients)
-	_, _, sound := t.Configurations.parseDecided(decided)
 	needed := t.copying.tableless || t.newcomer() && m.First > t.next
-	if !needed || !sound || t.checkpoint.busy || c.Next < max(m.First, t.next, t.copying.until) {
+	if !needed || !c.Sound() || t.checkpoint.busy || c.Next < max(m.First, t.next, t.copying.until) {
 		return
 	}
 	t.skipTo(c, max(m.First, t.next))
@@ -55,7 +53,7 @@ func (t *TOB) onBase(from process.ID, m Base) {
 	t.pull(from)
 }
 
-// copied is withoutDuplicates for an instance below the table.
+// copied is follow for an instance below the table.
 func (t *TOB) copied(l register.Instance, batch register.Value) (delivered register.Value, messages int) {
 	for s := scanRuns(batch); s.next(); {
 		messages += int(s.run.count)

@@ -66,7 +66,7 @@ func (t *TOB) retrieve() {
 		t.next = next
 	} else {
 		t.History.Stored(c.Next, func(l register.Instance, batch register.Value) bool {
-			t.withoutDuplicates(l, batch)
+			t.follow(l, batch)
 			t.next = l + 1
 			return true
 		})

@@ -133,6 +133,13 @@ const rowBytes = 8
 // wrong members, so a host must keep such a build from reading it.
 func (c Checkpoint) Edited() bool { return len(c.Clients) > 0 && c.Clients[0].carries() }
 
+// Sound reports whether the configurations of a checkpoint from outside can be read.
+func (c Checkpoint) Sound() bool {
+	decided, _ := fromRows(c.Clients)
+	_, _, ok := parseDecided(decided, Configuration{})
+	return ok
+}
+
 func (s ClientState) carries() bool { return s.Client == Client{} && s.Position.Instance == 0 }
 
 func toRows(b []byte) (rows []ClientState) {

@@ -152,9 +152,9 @@ func (c Configuration) appendDecided(b []byte) []byte {
 	return c.append(b)
 }
 
-// parseDecided reads the field decided.
-func (c *Configurations) parseDecided(b []byte) (current, latest Configuration, ok bool) {
-	current, ok = c.view.Value.founding, true
+// parseDecided reads Configurations.decided.
+func parseDecided(b []byte, founding Configuration) (current, latest Configuration, ok bool) {
+	current, ok = founding, true
 	switch {
 	case len(b) == 0:
 		return current, current, true
@@ -171,7 +171,7 @@ func (c *Configurations) parseDecided(b []byte) (current, latest Configuration, 
 
 // adopt takes the configurations of a checkpoint.
 func (c *Configurations) adopt(decided []byte) {
-	current, latest, ok := c.parseDecided(decided)
+	current, latest, ok := parseDecided(decided, c.view.Value.founding)
 	if !ok {
 		panic(fmt.Sprintf("tob: a checkpoint has %d bytes that are no configurations of format %d: "+
 			"run the build that has written it", len(decided), ConfigurationFormat))

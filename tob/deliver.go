@@ -59,7 +59,7 @@ func (t *TOB) deliverAwaiting() bool {
 
 // deliver is TO-Deliver of the batch decided in instance l, which is nextBatch (lines 8–11).
 func (t *TOB) deliver(l register.Instance, batch register.Value) {
-	delivered, messages := t.withoutDuplicates(l, batch)
+	delivered, messages := t.follow(l, batch)
 	t.delivered.Value += uint64(messages)
 	t.next = l + 1
 	delete(t.lastRound, l)
@@ -83,6 +83,20 @@ func (t *TOB) deliver(l register.Instance, batch register.Value) {
 	}
 }
 
+// follow applies the batch of instance l to the table of clients and to the configurations. It returns the
+// batch for the history, and the number of its messages.
+func (t *TOB) follow(l register.Instance, batch register.Value) (delivered register.Value, messages int) {
+	if t.copying.covers(l) {
+		return t.copied(l, batch)
+	}
+	delivered, messages = t.withoutDuplicates(l, batch)
+	if t.Configurations.deliver(l, batch, t.clients) {
+		t.edited(t.Configurations.Latest().From)
+		return batch, 0 // A process that pulls needs the configuration.
+	}
+	return delivered, messages
+}
+
 // callDone tells callers the outcomes that were found.
 func (t *TOB) callDone() {
 	for i, f := range t.finished {
@@ -98,9 +112,6 @@ func (t *TOB) callDone() {
 func (t *TOB) withoutDuplicates(
 	l register.Instance, batch register.Value,
 ) (delivered register.Value, messages int) {
-	if t.copying.covers(l) {
-		return t.copied(l, batch)
-	}
 	t.clients.begin(l)
 	at := Position{Instance: l}
 	whole, read := true, 0
@@ -127,10 +138,6 @@ func (t *TOB) withoutDuplicates(
 	}
 	if whole && at.Offset > 0 {
 		delivered = batch
-	}
-	if t.Configurations.deliver(l, batch, t.clients) {
-		delivered = batch // The history keeps it, for processes that pull.
-		t.edited(t.Configurations.Latest().From)
 	}
 	if t.Preorder != nil {
 		t.advanceEpoch(l, int(at.Offset), len(delivered))

@@ -127,8 +127,7 @@ func (t *TOB) onUpdate(from process.ID, m Update) {
 	}
 	before := t.next
 	for i, batch := range m.Batches {
-		if l := m.First + register.Instance(i); l == t.next && !t.copying.tableless &&
-			(valid(batch) || IsEdit(batch)) {
+		if l := m.First + register.Instance(i); l == t.next && !t.copying.tableless && Valid(batch) {
 			t.decided(l, decided{known: true, value: batch})
 			t.deliverAwaiting()
 		}

@@ -5,12 +5,15 @@ import "paxon/register"
 // This file has what hosts need to take backups, and to begin a new cluster on one.
 
 // Valid reports whether bytes are a batch, so that Scan does not panic.
-func Valid(batch register.Value) bool { return len(batch) == 1 && batch[0] == packNil || valid(batch) }
+func Valid(batch register.Value) bool {
+	return len(batch) == 1 && batch[0] == packNil || IsEdit(batch) || valid(batch)
+}
 
 // Decide takes the batch that the next instance has decided, and returns the messages that it delivers.
 func (c *Clients) Decide(batch register.Value) (delivered register.Value) {
 	t := TOB{clients: c.clients, pool: newPool()}
 	delivered, messages := t.withoutDuplicates(c.next, batch)
+	c.configurations.deliver(c.next, batch, c.clients)
 	if c.next++; c.clients.lazy && messages == 0 {
 		c.clients.prune(c.next - 1)
 		c.epoch = c.next

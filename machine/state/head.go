@@ -11,8 +11,11 @@ import (
 )
 
 // Format is the version of heads and marks, and their first byte. A Head in the encoding of package wire
-// follows.
-const Format = 1
+// follows. EditedFormat differs only in that Order carries configurations, which earlier builds would miss.
+const (
+	Format       = 1
+	EditedFormat = 2
+)
 
 // Head is all that a replica keeps beside the machine, as of the instance Order.Next.
 type Head struct {
@@ -38,7 +41,11 @@ var headCodec = sync.OnceValue(func() *wire.Codec {
 
 // Encode returns the bytes of the head.
 func (h Head) Encode() []byte {
-	b, err := headCodec().Append([]byte{Format}, h)
+	format := byte(Format)
+	if h.Order.Edited() {
+		format = EditedFormat
+	}
+	b, err := headCodec().Append([]byte{format}, h)
 	if err != nil {
 		panic(err)
 	}
@@ -47,14 +54,18 @@ func (h Head) Encode() []byte {
 
 // DecodeHead reads the bytes of a head or a mark.
 func DecodeHead(b []byte) (Head, error) {
-	if len(b) == 0 || b[0] != Format {
-		return Head{}, fmt.Errorf("its first byte is %#x: expected format %d: use the build that wrote it",
-			b[:min(1, len(b))], Format)
+	if len(b) == 0 || b[0] != Format && b[0] != EditedFormat {
+		return Head{}, fmt.Errorf("its first byte is %#x: expected format %d or %d: use the build that wrote it",
+			b[:min(1, len(b))], Format, EditedFormat)
 	}
 	v, err := headCodec().Decode(b[1:])
 	h, _ := v.(Head)
-	if err == nil && h.Order.Next == 0 {
+	switch {
+	case err != nil:
+	case h.Order.Next == 0:
 		err = errors.New("it is at instance 0: expected at least 1")
+	case h.Order.Edited() != (b[0] == EditedFormat) || !h.Order.Sound():
+		err = errors.New("its configurations are damaged: expected those of a broadcast, in format 2 only")
 	}
 	return h, err
 }

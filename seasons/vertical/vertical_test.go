@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/conformance"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -20,7 +19,6 @@ import (
 	"paxon/sim"
 	"paxon/sim/costs"
 	"paxon/tob"
-	"paxon/tob/tobtest"
 )
 
 const (
@@ -30,10 +28,8 @@ const (
 
 // Of four processes, the members of two epochs need not meet.
 func TestSuites(t *testing.T) {
-	v := seasontest.Variant(t, "vertical")
-	a := tobtest.Assumed(v, 4)
-	a.Seeds, a.Layers = 100, []string{conformance.Script, conformance.Seeds, conformance.Persistence}
-	tobtest.Run(t, func() seasons.Variant { return v }, a)
+	seasontest.Conforms(t, "vertical", 3)
+	seasontest.Conforms(t, "vertical", 4)
 }
 
 func TestRandomRunsCompleteEpochs(t *testing.T) {

@@ -278,7 +278,7 @@ func (s *Stage) NextRound(p process.ID, by uint64) register.Round {
 
 // highestRound is a new round of a process above all others.
 func (s *Stage) highestRound(p process.ID) register.Round {
-	return s.NextRound(p, s.highest+1-s.numbers[p-1])
+	return s.NextRound(p, max(s.highest, s.Monitor.HighestReadAll().Number)+1-s.numbers[p-1])
 }
 
 // value is a value that no operation had before.
