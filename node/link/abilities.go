@@ -41,8 +41,16 @@ func (p *peer) remember(who *acquaintance) {
 	}
 }
 
-// compare returns an error if a tag means different things to this process and a peer.
+// compare returns an error if a peer lacks a required feature, or if a tag means different things to the two.
 func (l *Links) compare(p process.ID, other abilities) error {
+	if l.config.Require != nil {
+		for _, feature := range l.config.Require() {
+			if !slices.Contains(other.Features, feature) {
+				return fmt.Errorf("the build of %v lacks the feature %q, which %v requires: upgrade %v",
+					p, feature, l.config.Self, p)
+			}
+		}
+	}
 	for _, tag := range slices.Sorted(maps.Keys(l.abilities.Added)) {
 		if theirs, both := other.Added[tag]; both && theirs != l.abilities.Added[tag] {
 			return fmt.Errorf("%v (%s) and %v (%s) have different messages with the tag %d: "+

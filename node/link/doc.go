@@ -6,7 +6,7 @@
 //	Implements   fair-lossy links (§2.2) between the processes of a cluster, for the host
 //	Uses         wire.Codec, TCP or another Network
 //	Requests     Listen(config), Send(to, packet), SendDelayed(to, packet), Flush(), Add(p, address),
-//	             StopDialing(p), Dial(ctx, to), Stats(), Addr(), Close()
+//	             StopDialing(p), Dial(ctx, to), Knows(p, feature), Stats(), Addr(), Close()
 //	Indications  Config.Receive(from, packets), Config.Connected(p), Config.Stream(from, conn)
 //
 // Properties:
@@ -14,16 +14,18 @@
 //	LK1 No creation   a packet received from p was sent by the process that greeted as p: TCP keeps it
 //	                  intact, and a frame that cannot be decoded closes the connection
 //	LK2 No doubling   a packet is received at most once
-//	LK3 Fair loss     a packet is lost only if there is no connection, if the connection breaks, or if
-//	                  Limits.OutBytes are waiting; packets that are not written are counted
+//	LK3 Fair loss     a packet is lost only if there is no connection, if the connection breaks, if
+//	                  Limits.OutBytes are waiting, or by LK6; packets that are not written are counted
 //	LK4 One cluster   two processes talk only if they belong together (see Greetings); otherwise both log
 //	                  the reason, whichever of them dials
 //	LK5 Bounded       per peer Limits.OutBytes to send, one frame to receive and 4 streams; for strangers
-//	                  Limits.Greetings connections of at most 8 KiB each
+//	                  Limits.Greetings connections of at most 8 KiB each, or a handshake of TLS
+//	LK6 Two builds    processes talk although one lacks added types of message (wire.Added); packets of
+//	                  such a type are dropped and counted, and the connection stays
 //
-// Assumptions: the network does not forge. There is no authentication and no encryption: a program that can
-// connect and knows the cluster's name passes for a process. Receive returns, at the latest when the host
-// closes down.
+// Assumptions: the network does not forge, or the Network has TLS (package secure). Without TLS, a program
+// that can connect and knows the cluster's name passes for a process. Receive returns, at the latest when the
+// host closes down.
 //
 // # The two connections of a pair
 //
@@ -34,7 +36,7 @@
 // Packets in both directions share a connection, so that TCP acknowledges a packet along with the answer to
 // it. The other connection only shows that p2 runs. When p2 is back after a crash, p1 hears it at once and
 // dials, instead of waiting for its back-off to pass. If a process has dialled several times, its newest
-// connection counts.
+// connection with a complete greeting counts.
 //
 // # Streams
 //
@@ -69,6 +71,9 @@ package link
 // The event loop writes what the socket takes without blocking, which wakes no goroutine. The peer's writer
 // goroutine writes the rest. Values of 2 KiB and more are written from where they are, without a copy.
 //
+// With TLS the event loop encrypts up to 64 KiB into memory, and writes that in the same way. The writer
+// goroutine encrypts larger writes. So TLS never waits for a socket on the event loop.
+//
 // A reader takes everything that has arrived in one call, and passes all complete packets to Receive
 // together. Values of 1 KiB and more stay in the buffer that they were read into. While Receive blocks,
 // nothing more is read from that peer, and TCP stops the sender.
@@ -77,24 +82,31 @@ package link
 //
 // The listener is the side that was dialled.
 //
+//	both       handshake      only with TLS; then the listener sends one byte, if it accepts the certificate
 //	dialer     hello          cluster, variant, fingerprint of the message types, own and expected
 //	                          number, incarnation, directory
 //	listener   answer         incarnation and directory, or why it refuses
-//	dialer     Introduction   members, shared disks, and what it knows of the listener's last start
+//	dialer     Introduction   members, shared disks, and what it knows of the listener's last start;
+//	                          version, features and added types of its build
 //	listener   Introduction   the same of the dialer, or why it refuses
 //	dialer     agreement      or an Introduction that says why it refuses
 //
 // The two processes talk if all of these hold:
 //
+//   - Both use TLS, or neither does. With TLS, each certificate names the process that its side greets as.
 //   - Cluster, variant and fingerprint are the same. The fingerprint covers the messages that only this
 //     variant has, and a refusal lists these.
-//   - The dialer has reached the process that it expects, and is one of that process's peers.
+//   - The dialer has reached the process that it expects, and is one of that process's peers. Config.Admit
+//     can make it one.
+//   - An added type that both know has the same fields, and each has the features that the other one requires.
 //   - Config.Recognize accepts the other side's directory, and Config.Judge its Introduction.
 //
 // Otherwise neither sends packets, and the dialer tries again after its back-off. Stats has the reason, too.
-// A process that is refused for its directory learns that by Config.Disowned.
+// A process that is refused for its directory learns that by Config.Disowned, and a removed one by
+// Config.Removed.
 //
-// Builds without introductions leave them out: the answer says whether the listener expects one.
+// Builds without introductions leave them out: the answer says whether the listener expects one. They know no
+// added type and no feature.
 //
 // # The bytes
 //

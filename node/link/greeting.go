@@ -73,6 +73,8 @@ type RefusedError struct {
 	Reason  string
 	// Unknown says that the peer has first seen this process with another directory.
 	Unknown bool
+	// Removed says that the peer's reason is ErrRemoved.
+	Removed bool
 }
 
 // Error gives the peer's reason.
@@ -190,7 +192,7 @@ func (l *Links) recognize(p process.ID, directory string) error {
 }
 
 // judge returns why the sender of a hello must be refused, or an empty string.
-func (l *Links) judge(h hello) string {
+func (l *Links) judge(h hello, stream bool) string {
 	self := l.config.Self
 	switch {
 	case h.Cluster != l.config.Cluster:
@@ -201,8 +203,8 @@ func (l *Links) judge(h hello) string {
 			h.From, h.To, self)
 	case h.From == self:
 		return fmt.Sprintf("%v is this process itself: give each process a number of its own", self)
-	case l.peer(h.From) == nil:
-		return fmt.Sprintf("%v is not among the peers of %v: check the list of processes", h.From, self)
+	case l.peer(h.From) == nil && (stream || l.config.Admit == nil || h.From == 0):
+		return l.noPeer(h.From)
 	case h.Variant != l.config.Variant:
 		return fmt.Sprintf("%v runs variant %q, %v variant %.*q: run the same variant everywhere, with the "+
 			"same parameters", self, l.config.Variant, h.From, maxName, h.Variant)

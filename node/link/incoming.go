@@ -5,7 +5,6 @@ import (
 	"io"
 	"net"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"paxon/process"
@@ -22,12 +21,9 @@ var (
 
 // incoming is the newest connection that one peer has dialled and agreed on.
 type incoming struct {
-	// hellos numbers the peer's hellos. Of two connections, the one with the later hello is the newer one.
-	hellos atomic.Uint64
-
 	mu         sync.Mutex
 	conn       net.Conn
-	hello      uint64        // That of conn.
+	hello      uint64        // That of conn: see Links.hellos.
 	superseded chan struct{} // Closed when a newer connection takes the place of conn.
 	// serving has an element while a connection is served. Receive may still block the reader of an older
 	// one. The newer one then waits, so that there is one reader at most.
@@ -159,11 +155,11 @@ func (l *Links) welcome(conn net.Conn) (g guest, err error) {
 		return g, l.turnDown(conn, err.Error())
 	}
 	a := answer{
-		Incarnation: l.config.Incarnation, Refusal: l.judge(h), Directory: l.config.Directory,
+		Incarnation: l.config.Incarnation, Refusal: l.judge(h, stream), Directory: l.config.Directory,
 	}
 	if a.Refusal == "" {
 		if err := l.recognize(h.From, h.Directory); err != nil {
-			a.Refusal, a.Unknown = err.Error(), errors.Is(err, ErrUnknown)
+			a.Refusal, a.Unknown = told(err), errors.Is(err, ErrUnknown)
 		}
 	}
 	if a.Refusal == "" && stream {
@@ -175,7 +171,7 @@ func (l *Links) welcome(conn net.Conn) (g guest, err error) {
 		return g, &refusal{a.Refusal}
 	}
 	a.Unknown = true // Offers introductions: see answer.
-	number := l.peer(h.From).incoming.hellos.Add(1)
+	number := l.hellos.Add(1)
 	if err := writeGreeting(conn, l.greetings, a); err != nil {
 		return g, err
 	}

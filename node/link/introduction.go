@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"slices"
 
 	"paxon/process"
 	"paxon/wire"
@@ -32,6 +33,17 @@ type Introduction struct {
 	Stable uint64 `json:"stable,omitempty"`
 	// Refusal is why the sender refuses the receiver, empty if it does not.
 	Refusal string `json:"refusal,omitempty"`
+	// Epoch is that of the newest configuration of members that the sender knows.
+	Epoch uint64 `json:"epoch,omitempty"`
+	// Address is where the sender can be dialled.
+	Address string `json:"address,omitempty"`
+
+	features *[]string // Those of the sender. A pointer keeps the type comparable.
+}
+
+// Knows says whether the sender of a received Introduction has a feature in its Config.Features.
+func (i Introduction) Knows(feature string) bool {
+	return i.features != nil && slices.Contains(*i.features, feature)
 }
 
 // Start is one start of a process.
@@ -62,7 +74,7 @@ func (c card) write(w io.Writer) error {
 
 // refuse tells the other side why it is refused. If that is lost, it sees the end of the connection.
 func refuse(w io.Writer, reason error) {
-	_ = card{Introduction: Introduction{Refusal: reason.Error()}}.write(w)
+	_ = card{Introduction: Introduction{Refusal: told(reason)}}.write(w)
 }
 
 // readReply reads the dialer's reply to an answer or a card: an agreement, or a card.
@@ -83,6 +95,9 @@ func decodeCard(body []byte) (card, error) {
 	var c card
 	if err := json.Unmarshal(body, &c); err != nil {
 		return c, &GreetingError{Came: err.Error(), Expected: "an introduction as JSON", Err: err}
+	}
+	if len(c.Features) > 0 {
+		c.features = &c.Features
 	}
 	return c, nil
 }
@@ -109,26 +124,43 @@ func (l *Links) judgeCard(from process.ID, c card) error {
 // attend is the acceptor's side after its answer: cards, if the dialer's build has them, and an agreement. It
 // returns the dialer's card. The error is that of welcome.
 func (l *Links) attend(conn net.Conn, from process.ID) (card, error) {
-	came, introduced, err := readReply(conn, l.greetings)
-	if err == nil && introduced {
-		if err := l.judgeCard(from, came); err != nil {
-			refuse(conn, err)
-			return came, &refusal{err.Error()}
-		}
-		if err := l.card(from).write(conn); err != nil {
-			return came, err
-		}
-		var last card
-		if last, introduced, err = readReply(conn, l.greetings); introduced && err == nil {
-			return came, &RefusedError{Peer: from, Address: conn.RemoteAddr().String(), Reason: last.Refusal}
-		}
+	came, introduced, err := l.awaitReply(conn, from)
+	if err != nil {
+		return came, err
 	}
-	if errors.Is(err, io.EOF) {
-		err = &RefusedError{
-			Peer: from, Address: conn.RemoteAddr().String(), Reason: "it has closed the connection",
+	came.Bare = came.Bare || !introduced
+	if err = l.admit(from, came); err == nil {
+		err = l.judgeCard(from, came)
+	}
+	if err != nil {
+		if introduced { // Otherwise the dialer reads frames already.
+			refuse(conn, err)
 		}
+		return came, &refusal{err.Error()}
+	}
+	if !introduced {
+		return came, nil
+	}
+	if err := l.card(from).write(conn); err != nil {
+		return came, err
+	}
+	if _, introduced, err = l.awaitReply(conn, from); err == nil && introduced {
+		err = &GreetingError{Came: "a second introduction", Expected: "an agreement"}
 	}
 	return came, err
+}
+
+// awaitReply is readReply. The error is a *RefusedError if the dialer gives a reason, or closes the
+// connection.
+func (l *Links) awaitReply(conn net.Conn, from process.ID) (c card, introduced bool, err error) {
+	c, introduced, err = readReply(conn, l.greetings)
+	if errors.Is(err, io.EOF) {
+		c.Refusal, err = "it has closed the connection", nil
+	}
+	if err == nil && c.Refusal != "" {
+		err = l.refusedBy(&RefusedError{Peer: from, Address: conn.RemoteAddr().String(), Reason: c.Refusal})
+	}
+	return c, introduced, err
 }
 
 // introduce is the dialer's side between the acceptor's answer and the agreement. It returns the acceptor's
@@ -145,7 +177,7 @@ func (p *outgoing) introduce(conn net.Conn) (came card, err error) {
 		return came, err
 	}
 	if came.Refusal != "" {
-		return came, &RefusedError{Peer: p.id, Address: p.at(), Reason: came.Refusal}
+		return came, p.links.refusedBy(&RefusedError{Peer: p.id, Address: p.at(), Reason: came.Refusal})
 	}
 	if err = p.links.judgeCard(p.id, came); err != nil {
 		refuse(conn, err)

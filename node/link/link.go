@@ -34,6 +34,8 @@ type Links struct {
 	delayed  *time.Timer
 	delaying atomic.Bool
 
+	// hellos numbers the hellos. Of two accepted connections, the one with the later hello is the newer one.
+	hellos atomic.Uint64
 	// greeting has an element for each accepted connection that has not greeted yet.
 	greeting           chan struct{}
 	strangers, refused atomic.Uint64
@@ -117,7 +119,7 @@ func (l *Links) peer(id process.ID) *peer { return (*l.peers.Load())[id] }
 func (l *Links) dials(peer process.ID) bool { return l.config.Self < peer }
 
 // Add adds a peer, or changes the address of one. A process that is not a peer is refused, and tries again
-// until it is added.
+// until it is added: see also Config.Admit.
 func (l *Links) Add(id process.ID, address string) {
 	l.adding.Lock()
 	defer l.adding.Unlock()

@@ -298,18 +298,20 @@ func (p *outgoing) hail(conn net.Conn, version byte) (who acquaintance, err erro
 		return who, err
 	}
 	if a.Refusal != "" {
-		err := &RefusedError{Peer: p.id, Address: p.at(), Reason: a.Refusal, Unknown: a.Unknown}
-		if err.Unknown && config.Disowned != nil {
-			config.Disowned(err)
-		}
-		return who, err
+		return who, p.links.refusedBy(
+			&RefusedError{Peer: p.id, Address: p.at(), Reason: a.Refusal, Unknown: a.Unknown})
 	}
 	if err := p.links.recognize(p.id, a.Directory); err != nil {
+		if a.Unknown && errors.Is(err, ErrRemoved) {
+			refuse(conn, err)
+		}
 		return who, err
 	}
 	var came card
 	if a.Unknown { // Builds without introductions leave it false.
 		came, err = p.introduce(conn)
+	} else {
+		err = p.links.compare(p.id, abilities{})
 	}
 	return acquaintance{Start{a.Incarnation, came.Lot}, came.abilities, a.Directory}, err
 }

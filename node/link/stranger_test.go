@@ -104,7 +104,7 @@ func TestLK4Directory(t *testing.T) {
 // A greeting with the process's own number is refused.
 func TestLK4SameNumber(t *testing.T) {
 	p1 := start(t, newRelays(t, 2), 1, nil)
-	require.Contains(t, p1.judge(hello{Cluster: "red", From: 1, To: 1}), "this process itself")
+	require.Contains(t, p1.judge(hello{Cluster: "red", From: 1, To: 1}, false), "this process itself")
 }
 
 // quotedIn is text as it stands within a quoted field of a log line.

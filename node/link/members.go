@@ -1,0 +1,53 @@
+package link
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"paxon/process"
+)
+
+// ErrRemoved is for Config.Recognize, Admit and Judge: their error is ErrRemoved if the peer has been removed
+// from the cluster. The peer's Config.Removed is then called.
+var ErrRemoved = errors.New("link: removed from the cluster")
+
+// removedMark begins a reason that is ErrRemoved. An answer has no field for it: its layout is released.
+const removedMark = "[removed] "
+
+// told returns the reason that a peer is told for an error.
+func told(err error) string {
+	if errors.Is(err, ErrRemoved) {
+		return removedMark + err.Error()
+	}
+	return err.Error()
+}
+
+// refusedBy is called when a peer has told a reason. It calls Config.Removed or Disowned if that is due.
+func (l *Links) refusedBy(err *RefusedError) error {
+	err.Reason, err.Removed = strings.CutPrefix(err.Reason, removedMark)
+	switch {
+	case err.Removed && l.config.Removed != nil:
+		l.config.Removed(err)
+	case err.Unknown && l.config.Disowned != nil:
+		l.config.Disowned(err)
+	}
+	return err
+}
+
+// admit returns why a dialer that has introduced itself is no peer, or nil if it is one by now.
+func (l *Links) admit(p process.ID, c card) error {
+	if l.peer(p) == nil && !c.Bare { // So Admit is set: judge refuses the hello otherwise.
+		if err := l.config.Admit(p, c.Introduction); err != nil {
+			return err
+		}
+	}
+	if l.peer(p) == nil {
+		return errors.New(l.noPeer(p))
+	}
+	return nil
+}
+
+func (l *Links) noPeer(p process.ID) string {
+	return fmt.Sprintf("%v is not among the peers of %v: check the list of processes", p, l.config.Self)
+}
