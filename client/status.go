@@ -26,7 +26,7 @@ type Status struct {
 	Healthy     bool                `json:"healthy"`   // Its disk makes progress.
 	Ready       bool                `json:"ready"`     // It can serve.
 	Problem     string              `json:"problem"`   // Why it is not ready.
-	// Configuration is the newest that the process knows. Its Epoch is 0 for a build that does not tell it.
+	// Configuration is the newest that the process knows. It is empty for a build that does not tell it.
 	Configuration Configuration `json:"configuration"`
 	Peers         []Peer        `json:"peers"`
 	Storage       Storage       `json:"storage"`

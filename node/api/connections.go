@@ -46,7 +46,7 @@ func limit(l net.Listener, most int, h *handler, makeRoom func()) *connections {
 			Name: "paxon_api_connections", Help: "Open connections of HTTP clients.",
 		}, func() float64 { return float64(c.open.Load()) }),
 		prometheus.NewGaugeFunc(prometheus.GaugeOpts{
-			Name: "paxon_api_max_connections", Help: "Connections of HTTP clients that are served at most.",
+			Name: "paxon_api_connections_limit", Help: "Connections of HTTP clients that are served at most.",
 		}, func() float64 { return float64(c.served()) }))
 	for range most {
 		c.free <- struct{}{}

@@ -63,6 +63,7 @@
 //	history/         where in the log each batch of the history is: a database of the library Pebble
 //	machine/         the images of a state machine; this package never reads them
 //	origin.json      belongs to the state machine too; a new directory may have these two
+//	restoring/       a directory that Create is building from a backup
 //
 // A file whose name ends in .tmp was being written at a crash.
 //

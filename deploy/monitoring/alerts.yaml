@@ -1,0 +1,140 @@
+# Alerts for Paxon. Each job is one cluster. docs/monitoring.md says what to do about each alert.
+groups:
+  - name: paxon
+    rules:
+      - alert: PaxonClusterUnavailable
+        expr: (sum by (job) (paxon_ready) or 0 * count by (job) (up{job=~".*paxon.*"})) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: No process of {{ $labels.job }} can serve.
+
+      - alert: PaxonProcessDown
+        expr: up{job=~".*paxon.*"} == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} of {{ $labels.job }} does not answer scrapes."
+
+      - alert: PaxonProcessStalled
+        expr: paxon_healthy == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The event loop or the disk of {{ $labels.process }} of {{ $labels.job }} is blocked.
+
+      - alert: PaxonProcessNotReady
+        expr: paxon_ready == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.process }} of {{ $labels.job }} cannot serve."
+
+      - alert: PaxonProcessLeftBehind
+        expr: paxon_left_behind == 1 unless on (job, process) paxon_image_needed
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.process }} of {{ $labels.job }} cannot catch up any more."
+
+      - alert: PaxonFrequentLeaderChanges
+        expr: max by (job) (increase(paxon_leader_changes_total[15m])) > 6
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The leader of {{ $labels.job }} has changed more than 6 times in 15 minutes.
+
+      - alert: PaxonPeerDisconnected
+        expr: paxon_peer_connected == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.process }} of {{ $labels.job }} has no connection to {{ $labels.peer }}."
+
+      - alert: PaxonPeerLagging
+        expr: max by (job, peer) (paxon_peer_lag_instances) > 10000
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.peer }} of {{ $labels.job }} is more than 10,000 instances behind."
+
+      - alert: PaxonPeersRefused
+        expr: rate(paxon_peer_refusals_total[2m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.process }} of {{ $labels.job }} keeps refusing another process."
+
+      - alert: PaxonSlowFsync
+        expr: >-
+          histogram_quantile(0.99,
+          sum by (job, process, le) (rate(paxon_fsync_duration_seconds_bucket[5m]))) > 0.128
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: More than 1% of the fsyncs of {{ $labels.process }} of {{ $labels.job }} take over 128 ms.
+
+      - alert: PaxonDiskFillingUp
+        expr: >-
+          predict_linear(paxon_disk_free_bytes[1h], 6 * 3600) < 0
+          and paxon_disk_free_bytes / paxon_disk_size_bytes < 0.5
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The disk of {{ $labels.process }} of {{ $labels.job }} will be full within 6 hours.
+
+      - alert: PaxonDiskAlmostFull
+        expr: paxon_disk_free_bytes / paxon_disk_size_bytes < 0.05
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Less than 5% of the disk of {{ $labels.process }} of {{ $labels.job }} is free.
+
+      - alert: PaxonSharedDiskFailing
+        expr: paxon_shared_disk_failing == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: The shared disk {{ $labels.disk }} fails for {{ $labels.process }} of {{ $labels.job }}.
+
+      - alert: PaxonMachineBlocked
+        expr: paxon_machine_blocked == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: One command blocks the state machine of {{ $labels.process }} of {{ $labels.job }}.
+
+      - alert: PaxonRequestsFailing
+        expr: >-
+          sum by (job, process)
+          (rate(paxon_api_errors_total{status=~"no leader|timeout|busy|failed|too many connections"}[2m])) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.process }} of {{ $labels.job }} keeps failing HTTP requests."
+
+      - alert: PaxonStoreCommandsFailing
+        expr: sum by (job, process) (rate(paxon_kv_errors_total{code=~"UNKNOWN|TRYAGAIN"}[2m])) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            Commands at {{ $labels.process }} of {{ $labels.job }} keep getting no answer from a quorum.
+
+      - alert: PaxonConnectionsNearLimit
+        expr: >-
+          paxon_kv_connections / paxon_kv_connections_limit > 0.8
+          or paxon_api_connections / paxon_api_connections_limit > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            Clients use more than 80% of the connections of {{ $labels.process }} of {{ $labels.job }}.
+
+      - alert: PaxonCertificateExpiring
+        expr: paxon_certificate_expiry_timestamp_seconds - time() < 14 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The files under {{ $labels.key }} of {{ $labels.process }} of {{ $labels.job }} expire within 14 days, or cannot be read.

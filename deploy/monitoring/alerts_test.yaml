@@ -1,0 +1,252 @@
+# Run with: promtool test rules alerts_test.yaml
+# Each alert stays quiet at first, and then fires. Series of p2 and of the job web never make it fire.
+rule_files: [alerts.yaml]
+evaluation_interval: 1m
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_ready{job="paxon", instance="a", process="p1"}', values: 1 1 1 0x10}
+      - {series: 'paxon_ready{job="paxon", instance="b", process="p2"}', values: 0x13}
+      - {series: 'up{job="paxon", instance="a"}', values: 1x13}
+      - {series: 'up{job="web", instance="c"}', values: 0x13}
+    alert_rule_test:
+      - {alertname: PaxonClusterUnavailable, eval_time: 3m}
+      - alertname: PaxonClusterUnavailable
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon}
+            exp_annotations:
+              summary: No process of paxon can serve.
+
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="paxon", instance="a"}', values: 1 0 1 0x10}
+      - {series: 'up{job="web", instance="c"}', values: 0x13}
+    alert_rule_test:
+      - {alertname: PaxonProcessDown, eval_time: 4m}
+      - alertname: PaxonProcessDown
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a}
+            exp_annotations:
+              summary: a of paxon does not answer scrapes.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_healthy{job="paxon", instance="a", process="p1"}', values: 1 0 1 0x10}
+    alert_rule_test:
+      - {alertname: PaxonProcessStalled, eval_time: 3m}
+      - alertname: PaxonProcessStalled
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: The event loop or the disk of p1 of paxon is blocked.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_ready{job="paxon", instance="a", process="p1"}', values: 1 0x10}
+    alert_rule_test:
+      - {alertname: PaxonProcessNotReady, eval_time: 5m}
+      - alertname: PaxonProcessNotReady
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: p1 of paxon cannot serve.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_left_behind{job="paxon", instance="a", process="p1"}', values: 0 0 1x10}
+      - {series: 'paxon_left_behind{job="paxon", instance="b", process="p2"}', values: 1x12}
+      - {series: 'paxon_image_needed{job="paxon", instance="b", process="p2"}', values: 1x12}
+    alert_rule_test:
+      - {alertname: PaxonProcessLeftBehind, eval_time: 2m}
+      - alertname: PaxonProcessLeftBehind
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: p1 of paxon cannot catch up any more.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_leader_changes_total{job="paxon", instance="a", process="p1"}', values: 1 2 3 4x16 5+1x20}
+    alert_rule_test:
+      - {alertname: PaxonFrequentLeaderChanges, eval_time: 16m}
+      - alertname: PaxonFrequentLeaderChanges
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon}
+            exp_annotations:
+              summary: The leader of paxon has changed more than 6 times in 15 minutes.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_peer_connected{job="paxon", instance="a", process="p1", peer="p2"}', values: 1 0x10}
+    alert_rule_test:
+      - {alertname: PaxonPeerDisconnected, eval_time: 5m}
+      - alertname: PaxonPeerDisconnected
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1, peer: p2}
+            exp_annotations:
+              summary: p1 of paxon has no connection to p2.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_peer_lag_instances{job="paxon", instance="a", process="p1", peer="p2"}', values: 0+4000x20}
+    alert_rule_test:
+      - {alertname: PaxonPeerLagging, eval_time: 12m}
+      - alertname: PaxonPeerLagging
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, peer: p2}
+            exp_annotations:
+              summary: p2 of paxon is more than 10,000 instances behind.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_peer_refusals_total{job="paxon", instance="a", process="p1"}', values: 0 1x8 2+9x10}
+    alert_rule_test:
+      - {alertname: PaxonPeersRefused, eval_time: 7m}
+      - alertname: PaxonPeersRefused
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: p1 of paxon keeps refusing another process.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_fsync_duration_seconds_bucket{job="paxon", instance="a", process="p1", le="0.128"}', values: 0x40}
+      - {series: 'paxon_fsync_duration_seconds_bucket{job="paxon", instance="a", process="p1", le="0.256"}', values: 0+60x40}
+      - {series: 'paxon_fsync_duration_seconds_bucket{job="paxon", instance="a", process="p1", le="+Inf"}', values: 0+60x40}
+      - {series: 'paxon_fsync_duration_seconds_bucket{job="paxon", instance="b", process="p2", le="0.128"}', values: 0+60x40}
+      - {series: 'paxon_fsync_duration_seconds_bucket{job="paxon", instance="b", process="p2", le="0.256"}', values: 0+60x40}
+      - {series: 'paxon_fsync_duration_seconds_bucket{job="paxon", instance="b", process="p2", le="+Inf"}', values: 0+60x40}
+    alert_rule_test:
+      - {alertname: PaxonSlowFsync, eval_time: 9m}
+      - alertname: PaxonSlowFsync
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, process: p1}
+            exp_annotations:
+              summary: More than 1% of the fsyncs of p1 of paxon take over 128 ms.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_disk_free_bytes{job="paxon", instance="a", process="p1"}', values: 600-4x60}
+      - {series: 'paxon_disk_size_bytes{job="paxon", instance="a", process="p1"}', values: 1000x60}
+      - {series: 'paxon_disk_free_bytes{job="paxon", instance="b", process="p2"}', values: 300x60}
+      - {series: 'paxon_disk_size_bytes{job="paxon", instance="b", process="p2"}', values: 1000x60}
+    alert_rule_test:
+      - {alertname: PaxonDiskFillingUp, eval_time: 30m}
+      - alertname: PaxonDiskFillingUp
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: The disk of p1 of paxon will be full within 6 hours.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_disk_free_bytes{job="paxon", instance="a", process="p1"}', values: 60 60 40x5}
+      - {series: 'paxon_disk_size_bytes{job="paxon", instance="a", process="p1"}', values: 1000x7}
+    alert_rule_test:
+      - {alertname: PaxonDiskAlmostFull, eval_time: 2m}
+      - alertname: PaxonDiskAlmostFull
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: Less than 5% of the disk of p1 of paxon is free.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_shared_disk_failing{job="paxon", instance="a", process="p1", disk="/mnt/a"}', values: 0 1x5}
+    alert_rule_test:
+      - {alertname: PaxonSharedDiskFailing, eval_time: 2m}
+      - alertname: PaxonSharedDiskFailing
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1, disk: /mnt/a}
+            exp_annotations:
+              summary: The shared disk /mnt/a fails for p1 of paxon.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_machine_blocked{job="paxon", instance="a", process="p1"}', values: 0 1x5}
+    alert_rule_test:
+      - {alertname: PaxonMachineBlocked, eval_time: 1m}
+      - alertname: PaxonMachineBlocked
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: One command blocks the state machine of p1 of paxon.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_api_errors_total{job="paxon", instance="a", process="p1", status="timeout"}', values: 0+5x10}
+      - {series: 'paxon_api_errors_total{job="paxon", instance="b", process="p2", status="malformed"}', values: 0+5x10}
+    alert_rule_test:
+      - {alertname: PaxonRequestsFailing, eval_time: 5m}
+      - alertname: PaxonRequestsFailing
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, process: p1}
+            exp_annotations:
+              summary: p1 of paxon keeps failing HTTP requests.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_kv_errors_total{job="paxon", instance="a", process="p1", code="UNKNOWN"}', values: 0+5x10}
+      - {series: 'paxon_kv_errors_total{job="paxon", instance="b", process="p2", code="WRONGTYPE"}', values: 0+5x10}
+    alert_rule_test:
+      - {alertname: PaxonStoreCommandsFailing, eval_time: 5m}
+      - alertname: PaxonStoreCommandsFailing
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, process: p1}
+            exp_annotations:
+              summary: Commands at p1 of paxon keep getting no answer from a quorum.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_api_connections{job="paxon", instance="a", process="p1"}', values: 80 81x10}
+      - {series: 'paxon_api_connections_limit{job="paxon", instance="a", process="p1"}', values: 100x11}
+      - {series: 'paxon_kv_connections{job="paxon", instance="a", process="p1"}', values: 1x11}
+      - {series: 'paxon_kv_connections_limit{job="paxon", instance="a", process="p1"}', values: 100x11}
+    alert_rule_test:
+      - {alertname: PaxonConnectionsNearLimit, eval_time: 5m}
+      - alertname: PaxonConnectionsNearLimit
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: Clients use more than 80% of the connections of p1 of paxon.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_certificate_expiry_timestamp_seconds{job="paxon", instance="a", process="p1", key="tls"}', values: 1209720x10}
+    alert_rule_test:
+      - {alertname: PaxonCertificateExpiring, eval_time: 7m}
+      - alertname: PaxonCertificateExpiring
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1, key: tls}
+            exp_annotations:
+              summary: The files under tls of p1 of paxon expire within 14 days, or cannot be read.
+
+  # No process answers, so there is no series paxon_ready at all.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="paxon", instance="a"}', values: 0x5}
+    alert_rule_test:
+      - alertname: PaxonClusterUnavailable
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon}
+            exp_annotations:
+              summary: No process of paxon can serve.
