@@ -120,8 +120,17 @@ func encode(v reflect.Value) string {
 var plain = regexp.MustCompile(`^[\pL\pN_./]([\pL\pM\pN_./:+-]*[\pL\pM\pN_/+-])?$`)
 
 func encodeText(text string) string {
-	if text == "" || plain.MatchString(text) && !strings.EqualFold(text, "null") {
+	if text == "" || plain.MatchString(text) && readsAsItself(text) {
 		return text
 	}
 	return Quote(text)
+}
+
+// readsAsItself reports whether a text needs no quotes. YAML takes 0123 for a number, and null for nothing.
+func readsAsItself(text string) bool {
+	var read struct {
+		Texts []string `yaml:"texts"`
+	}
+	_, err := Decode("texts: ["+text+"]", &read)
+	return err == nil && slices.Equal(read.Texts, []string{text})
 }
