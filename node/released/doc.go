@@ -13,7 +13,8 @@
 //	commit bdddd68   2                       1           1
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes
-// be upgraded one after the other.
+// be upgraded one after the other. testdata/tags.txt has the tag of every message. With the build tag
+// upgrade, a test builds earlier commits and upgrades running clusters: see docs/upgrade.md.
 //
 // The script write makes the directories anew with any build: node/released/write PAXON.
 package released
