@@ -17,7 +17,7 @@ type Options struct {
 }
 
 // ErrToken says that a token cannot be sent in a header.
-var ErrToken = errors.New("the token has a line break or another control character: expected one line of text")
+var ErrToken = errors.New("the token has a line break or control character: expected one line of text")
 
 // NewWith is New with credentials. The error is ErrToken or an *AddressError. With Options.TLS the URL must
 // begin with https://, so that nothing is sent unencrypted by mistake.
@@ -27,7 +27,7 @@ func NewWith(baseURL string, o Options) (*Client, error) {
 	case err != nil:
 		return nil, err
 	case o.TLS != nil && u.Scheme != "https":
-		return nil, &AddressError{baseURL, "a CA or certificate is given, and it does not begin with https://"}
+		return nil, &AddressError{baseURL, "a CA or certificate needs one that begins with https://"}
 	case strings.ContainsFunc(o.Token, unicode.IsControl):
 		return nil, ErrToken
 	}

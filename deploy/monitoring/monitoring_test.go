@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/goccy/go-yaml"
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -128,13 +127,16 @@ func panelQueries(t *testing.T) (all []string) {
 
 type rule struct{ Alert, Expr string }
 
-func rules(t *testing.T) []rule {
+// rules returns the alerts. In the file, each has its keys in the order alert, expr, for.
+func rules(t *testing.T) (all []rule) {
 	t.Helper()
-	var file struct{ Groups []struct{ Rules []rule } }
-	require.NoError(t, yaml.Unmarshal([]byte(read(t, "alerts.yaml")), &file))
-	require.Len(t, file.Groups, 1)
-	require.NotEmpty(t, file.Groups[0].Rules)
-	return file.Groups[0].Rules
+	text := read(t, "alerts.yaml")
+	pattern := regexp.MustCompile(`(?s)- alert: (\w+)\s+expr: (?:>-)?(.*?)\n +for: `)
+	for _, match := range pattern.FindAllStringSubmatch(text, -1) {
+		all = append(all, rule{match[1], strings.Join(strings.Fields(match[2]), " ")})
+	}
+	require.Len(t, all, strings.Count(text, "- alert: "))
+	return all
 }
 
 // names returns the first groups of all matches.

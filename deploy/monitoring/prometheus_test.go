@@ -57,11 +57,10 @@ func startPrometheus(t *testing.T, targets []string) string {
 // hasData says whether a query returns a number.
 func hasData(server, query string) bool {
 	text, err := get(server + "/api/v1/query?query=" + url.QueryEscape(query))
-	var answer struct {
-		Data struct{ Result []struct{ Value [2]any } }
-	}
+	type sample struct{ Value [2]any }
+	var answer struct{ Data struct{ Result []sample } }
 	return err == nil && json.Unmarshal([]byte(text), &answer) == nil &&
-		slices.ContainsFunc(answer.Data.Result, func(r struct{ Value [2]any }) bool { return r.Value[1] != "NaN" })
+		slices.ContainsFunc(answer.Data.Result, func(s sample) bool { return s.Value[1] != "NaN" })
 }
 
 func TestEveryQueryReturnsData(t *testing.T) {

@@ -136,7 +136,8 @@ func (g *guard) certificate(r *http.Request) error {
 	}
 	if err := g.verify(*state); err != nil {
 		return refusal(http.StatusForbidden, "certificate required",
-			"the client certificate is not accepted (%v): expected one that the CA of this API has signed", err)
+			"the client certificate is not accepted (%v): expected one that the CA of this API has signed",
+			err)
 	}
 	if c != nil {
 		c.verified = true

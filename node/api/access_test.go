@@ -62,7 +62,7 @@ func fetch(t *testing.T, config *tls.Config, method, url, body string) string {
 func TestA7EveryRouteButTheProbesNeedsAToken(t *testing.T) {
 	n := openWith(t, func(c *node.Config) { c.APITokens = []string{"first", "second"} })
 	for _, r := range newAPI(n).routes() {
-		for _, header := range []string{"", "Bearer", "Bearer ", "Bearer firs", "Bearer first second", "first"} {
+		for _, header := range []string{"", "Bearer", "Bearer ", "Bearer firs", "Bearer first x", "first"} {
 			w := do(n, r.method, r.path, "", "Authorization", header)
 			if r.path == healthPath || r.path == readyPath {
 				require.Equal(t, http.StatusOK, w.Code, r.path)

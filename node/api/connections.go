@@ -38,7 +38,7 @@ func limit(l net.Listener, most int, h *handler, makeRoom func()) *connections {
 		free: make(chan struct{}, most), closed: make(chan struct{}),
 		tls: h.guard.tls, log: h.monitor.Log(),
 		handshakes: prometheus.NewCounter(prometheus.CounterOpts{
-			Name: "paxon_api_failed_handshakes_total", Help: "TLS handshakes of HTTP clients that have failed.",
+			Name: "paxon_api_failed_handshakes_total", Help: "Failed TLS handshakes of HTTP clients.",
 		}),
 	}
 	h.monitor.Register(c.handshakes,

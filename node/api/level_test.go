@@ -21,7 +21,7 @@ func TestTheLogLevelChanges(t *testing.T) {
 		require.Equal(t, change[1], log.GetLevel().String())
 		require.Equal(t, change[1], lines.LastEntry().Data["to"], "both directions are logged")
 	}
-	for _, body := range []string{"", "loud", `{"levle":"info"}`} {
+	for _, body := range []string{"", "loud", `{"name":"info"}`} {
 		w := do(n, http.MethodPut, "/v1/log", body)
 		require.Equal(t, http.StatusBadRequest, w.Code)
 		require.Contains(t, w.Body.String(), "expected trace, debug")

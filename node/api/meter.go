@@ -28,7 +28,7 @@ func newMeter() *meter {
 			Name: "paxon_api_requests_total", Help: "HTTP requests that were admitted to a route.",
 		}, []string{"route"}),
 		errors: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "paxon_api_errors_total", Help: "HTTP requests that were answered with an error, but probes.",
+			Name: "paxon_api_errors_total", Help: "Errors of HTTP requests other than probes.",
 		}, []string{"status"}),
 	}
 	for _, status := range commonStatuses() {

@@ -42,6 +42,6 @@ func (c *certificates) expiries() (map[string]int64, error) {
 func collectExpiries(out emitter, ends map[string]int64) {
 	for key, end := range ends {
 		out.gauge("paxon_certificate_expiry_timestamp_seconds",
-			"When the certificate or its CA expires, 0 if the files cannot be read.", float64(end), "key", key)
+			"When the certificate or its CA expires, 0 if a file is unreadable.", float64(end), "key", key)
 	}
 }

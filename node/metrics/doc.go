@@ -11,7 +11,7 @@
 //	O1 Free      the process does nothing for a Monitor between two scrapes
 //	O2 Answers   a scrape answers although the event loop or the disk is blocked, without the metrics that
 //	             need them
-//	O3 Bounded   however many scrapes come, a blocked event loop or disk has one question of each kind waiting
+//	O3 Bounded   however many scrapes come, only one of them waits for a blocked event loop or disk
 //
 // Each metric of a process has the label process, such as p1. So one program can export several processes.
 package metrics

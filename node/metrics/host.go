@@ -65,7 +65,7 @@ func collectLink(out emitter, peer string, p link.PeerStats) {
 	count("paxon_peer_received_packets_total", "Packets received from the peer.", p.PacketsReceived)
 	count("paxon_peer_received_bytes_total", "Bytes received from the peer.", p.BytesReceived)
 	count("paxon_peer_dropped_packets_total", "Packets for the peer that were not sent.", p.Dropped)
-	count("paxon_peer_unknown_packets_total", "Packets dropped because one build lacks their type.", p.Unknown)
+	count("paxon_peer_unknown_packets_total", "Packets of a type that one of the builds lacks.", p.Unknown)
 	count("paxon_peer_broken_connections_total", "Connections closed because of invalid data.", p.Broken)
 }
 

@@ -46,7 +46,7 @@ func collectNode(out emitter, s node.Status) {
 		s.LeftBehind > 0)
 	for _, p := range s.Peers {
 		collectConnected(out, p.ID, p.Connected)
-		out.gauge("paxon_peer_unacknowledged_messages", "Messages that are kept to be sent again to the peer.",
+		out.gauge("paxon_peer_unacknowledged_messages", "Messages that are kept to be sent again.",
 			float64(p.Kept), "peer", p.ID.String())
 		if p.Next > 0 {
 			out.gauge("paxon_peer_lag_instances", "Instances that the peer lacked at its last heartbeat.",

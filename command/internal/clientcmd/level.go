@@ -26,7 +26,9 @@ func (o LogLevel) Run(ctx context.Context, args []string, w io.Writer) error {
 		if _, err := logrus.ParseLevel(args[0]); err != nil {
 			return cli.Usagef("level %q: expected trace, debug, info, warning or error", args[0])
 		}
-		ask = func(c *client.Client, ctx context.Context) (string, error) { return c.SetLogLevel(ctx, args[0]) }
+		ask = func(c *client.Client, ctx context.Context) (string, error) {
+			return c.SetLogLevel(ctx, args[0])
+		}
 	}
 	if err := cli.CheckPositive("timeout", o.Timeout); err != nil {
 		return err

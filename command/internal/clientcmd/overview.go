@@ -101,7 +101,8 @@ func (v *overview) usable(answers []answer[client.Status]) (kept []answer[client
 		case a.err != nil:
 			v.Problems = append(v.Problems, a.err.Error())
 		case len(kept) > 0 && a.value.Cluster != kept[0].value.Cluster:
-			v.Problems = append(v.Problems, fmt.Sprintf("%s belongs to the cluster %q, expected %q: check --to",
+			v.Problems = append(v.Problems, fmt.Sprintf(
+				"%s belongs to the cluster %q, expected %q: check --to",
 				a.url, a.value.Cluster, kept[0].value.Cluster))
 		default:
 			kept = append(kept, a)
@@ -122,10 +123,11 @@ func (v *overview) findLeader(answers []answer[client.Status]) {
 		if v.Leader == 0 || s.Ready {
 			v.Leader = s.Leader
 		}
-		leaders, views = append(leaders, s.Leader), append(views, fmt.Sprintf("%v follows %v", s.Process, s.Leader))
+		leaders = append(leaders, s.Leader)
+		views = append(views, fmt.Sprintf("%v follows %v", s.Process, s.Leader))
 	}
 	if len(slices.Compact(leaders)) > 1 {
-		v.Problems = append(v.Problems, strings.Join(views, ", ")+": if that lasts, check the links between them")
+		v.Problems = append(v.Problems, strings.Join(views, ", ")+": if that lasts, check their links")
 	}
 }
 
@@ -137,7 +139,7 @@ func rowOf(id process.ID, answers []answer[client.Status]) row {
 			r.see(a.value.Process, a.value.Peers[i])
 		}
 	}
-	i := slices.IndexFunc(answers, func(a answer[client.Status]) bool { return a.value.Process == id })
+	i := indexOf(id, answers)
 	if i < 0 {
 		return r
 	}
@@ -153,6 +155,14 @@ func rowOf(id process.ID, answers []answer[client.Status]) row {
 	return r
 }
 
+// indexOf finds the answer of a process, or returns -1.
+func indexOf(id process.ID, answers []answer[client.Status]) int {
+	return slices.IndexFunc(answers, func(a answer[client.Status]) bool { return a.value.Process == id })
+}
+
+// whyNot says why a peer is not connected.
+func whyNot(p client.Peer) string { return cmp.Or(p.Problem, "the first attempt has not ended") }
+
 // see adds what a peer knows. The best view counts.
 func (r *row) see(by process.ID, p client.Peer) {
 	r.Next, r.Address, r.Version = max(r.Next, p.Next), p.Address, cmp.Or(r.Version, p.Version)
@@ -166,7 +176,7 @@ func (r *row) see(by process.ID, p client.Peer) {
 	case p.Connected:
 		r.State, r.Problem = silent, fmt.Sprintf("%v has had no heartbeat of it for %.0f s", by, p.Silence)
 	case r.State == unreachable:
-		r.Problem = fmt.Sprintf("%v is not connected to it: %s", by, cmp.Or(p.Problem, "it still dials"))
+		r.Problem = fmt.Sprintf("%v is not connected to it: %s", by, whyNot(p))
 	}
 }
 
@@ -174,9 +184,8 @@ func (r *row) see(by process.ID, p client.Peer) {
 func brokenLinks(own client.Status, answers []answer[client.Status]) string {
 	var broken []string
 	for _, p := range own.Peers {
-		runs := slices.ContainsFunc(answers, func(a answer[client.Status]) bool { return a.value.Process == p.ID })
-		if runs && !p.Connected {
-			broken = append(broken, fmt.Sprintf("not connected to %v: %s", p.ID, cmp.Or(p.Problem, "it still dials")))
+		if !p.Connected && indexOf(p.ID, answers) >= 0 {
+			broken = append(broken, fmt.Sprintf("not connected to %v: %s", p.ID, whyNot(p)))
 		}
 	}
 	return strings.Join(broken, "; ")
@@ -201,7 +210,7 @@ func roleOf(id, leader process.ID, s client.Status) string {
 }
 
 // failure returns why the cluster cannot serve, or nil.
-func (v overview) failure() error {
+func (v *overview) failure() error {
 	switch {
 	case v.Serves:
 		return nil

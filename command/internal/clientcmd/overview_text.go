@@ -13,7 +13,7 @@ import (
 const none = "-"
 
 // text is the format text: a line about the cluster, a table of its processes, and the problems.
-func (v overview) text() string {
+func (v *overview) text() string {
 	var b strings.Builder
 	var problems []string
 	if len(v.Processes) > 0 {
@@ -38,7 +38,7 @@ func (v overview) text() string {
 	return printable(b.String())
 }
 
-func (v overview) headline() string {
+func (v *overview) headline() string {
 	parts := []string{fmt.Sprintf("Cluster %s (%s)", v.Cluster, v.Variant)}
 	if v.Epoch > 0 {
 		parts = append(parts, fmt.Sprint("configuration ", v.Epoch))
@@ -55,7 +55,7 @@ func (v overview) headline() string {
 	return strings.Join(parts, ", ") + ": NOT SERVING"
 }
 
-func (r row) cells(registers bool) []string {
+func (r *row) cells(registers bool) []string {
 	next, lag, pending, copies, log, uptime := none, none, none, none, none, none
 	if r.Next > 0 {
 		next, lag = fmt.Sprint(uint64(r.Next)), fmt.Sprint(uint64(r.Lag))

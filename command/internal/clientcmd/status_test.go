@@ -122,7 +122,7 @@ p3: p1 has had no heartbeat of it for 12 s
 p5: p1 is not connected to it: refused`+"\uFFFD"+`[2J
 no answer from http://c
 http://d belongs to the cluster "other", expected "orders": check --to
-p1 follows p1, p2 follows p3: if that lasts, check the links between them
+p1 follows p1, p2 follows p3: if that lasts, check their links
 `, v.text())
 }
 

@@ -55,8 +55,13 @@ func graph(p panel, all []series, last time.Duration) *plot.Plot {
 // colorOf returns the color of the i-th series. The colors differ for color-blind readers too.
 func colorOf(i int) color.Color {
 	palette := []color.RGBA{
-		{86, 180, 233, 255}, {230, 159, 0, 255}, {0, 0, 0, 255}, {204, 121, 167, 255}, {0, 158, 115, 255},
-		{213, 94, 0, 255}, {0, 114, 178, 255},
+		{86, 180, 233, 255},
+		{230, 159, 0, 255},
+		{0, 0, 0, 255},
+		{204, 121, 167, 255},
+		{0, 158, 115, 255},
+		{213, 94, 0, 255},
+		{0, 114, 178, 255},
 	}
 	return palette[i%len(palette)]
 }
