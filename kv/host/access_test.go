@@ -19,6 +19,9 @@ import (
 	"paxon/process"
 )
 
+// patience is a time limit that a busy machine does not reach.
+const patience = time.Minute
+
 // TestExposed runs each engine with TLS, a file of passwords and metrics.
 func TestExposed(t *testing.T) {
 	authority := securetest.New(t)
@@ -33,13 +36,13 @@ func TestExposed(t *testing.T) {
 			p, err := host.Open(host.Config{
 				Cluster: "test", Process: 1, Peers: map[process.ID]string{1: addresses[0]}, Log: "error",
 				Dir: t.TempDir(), Redis: "127.0.0.1:0", Metrics: "127.0.0.1:0", Engine: engine,
-				RedisTLS: authority.Process("test", 1), RequirePassFile: passwords, CommandTimeout: time.Minute,
+				RedisTLS: authority.Process("test", 1), RequirePassFile: passwords, CommandTimeout: patience,
 			})
 			require.NoError(t, err)
 			defer func() { require.NoError(t, p.Close()) }()
 			set := func(password string) error {
 				client := redis.NewClient(&redis.Options{
-					Addr: p.Clients().String(), TLSConfig: secured, Password: password, ReadTimeout: time.Minute,
+					Addr: p.Clients().String(), TLSConfig: secured, Password: password, ReadTimeout: patience,
 				})
 				defer client.Close()
 				return client.Set(t.Context(), "k", "v", time.Hour).Err()

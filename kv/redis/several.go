@@ -9,26 +9,38 @@ import (
 
 // These commands change several keys at once, and so need a kv.Transactor.
 
-// setAll sets the keys of MSET or MSETNX if a condition holds. The result says whether it does.
-func (c *call) setAll(when func([]current) bool, then func(told any) error) error {
-	edits := make([]edit, len(c.keys))
-	for i := range edits {
-		edits[i] = edit{put, kv.Value{Data: c.args[2*i+1]}}
-	}
-	return c.changeAll(c.keyNames(), func(all []current) ([]edit, any) {
-		if !when(all) {
-			return nil, false
+// msetAll is MSET outside of a transaction. It needs no values, so it makes the items at once.
+func (c *call) msetAll() (err error) {
+	keys, next := c.keyNames(), make([]kv.Item, len(c.keys))
+	for i := range next {
+		value := kv.Value{Data: c.args[2*i+1]}
+		if next[i], err = c.server.edited(kv.Item{}, false, edit{put, value}, 0); err != nil {
+			return err
 		}
-		return edits, true
-	}, then)
+	}
+	p, at := c.addStep(kv.Step{Keys: keys, Change: func([]kv.Item) ([]kv.Item, any) { return next, nil }})
+	c.then = func() error {
+		if o := c.awaitStep(p, at); o.Err != nil {
+			return o.Err
+		}
+		return c.ok() // The values have no TTL, and the engine's Watch tells the expiry so.
+	}
+	return nil
 }
 
 func (c *call) msetNX() error {
 	if len(c.args)%2 != 0 {
 		return errArity(c.command.name)
 	}
-	return c.setAll(func(all []current) bool {
-		return !slices.ContainsFunc(all, func(cur current) bool { return cur.exists })
+	edits := make([]edit, len(c.keys))
+	for i := range edits {
+		edits[i] = edit{put, kv.Value{Data: c.args[2*i+1]}}
+	}
+	return c.changeAll(c.keyNames(), func(all []current) ([]edit, any) {
+		if slices.ContainsFunc(all, func(cur current) bool { return cur.exists }) {
+			return nil, false
+		}
+		return edits, true
 	}, c.did)
 }
 

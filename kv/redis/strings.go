@@ -148,8 +148,8 @@ func (c *call) mset() error {
 	if len(c.args)%2 != 0 {
 		return errArity(c.command.name)
 	}
-	if c.blind = true; c.server.transactor != nil {
-		return c.setAll(func([]current) bool { return true }, func(any) error { return c.ok() })
+	if c.blind = true; c.together() {
+		return c.msetAll()
 	}
 	values := map[string][]byte{}
 	var keys []string

@@ -126,20 +126,27 @@ type entry struct {
 	version, number uint64
 	head, value     []byte // With patch, value is the middle.
 	front, back     uint64
+
+	hash uint64 // Of the key.
+	old  []byte // The value whose version was checked.
 }
 
-// fits reports whether an entry can be applied to the value whose version it has checked.
-func (e *entry) fits(old []byte) bool {
-	return e.flags&patch == 0 || uint64(len(e.head)) <= e.front && e.front+e.back <= uint64(len(old)) &&
+// fits reports whether an entry can be applied to the old value.
+func (e *entry) fits() bool {
+	return e.flags&patch == 0 || uint64(len(e.head)) <= e.front && e.front+e.back <= uint64(len(e.old)) &&
 		e.front+e.back+uint64(len(e.value)) <= MaxBytes
 }
 
-// valueAfter returns the value that an entry writes, in memory of its own.
-func (e *entry) valueAfter(old []byte) []byte {
-	if e.flags&patch == 0 {
-		return bytes.Clone(e.value)
+// cell returns what an entry writes, in memory of its own. Base is the version before the command.
+func (e *entry) cell(base uint64) cell {
+	var front, back []byte
+	if e.flags&patch != 0 {
+		front, back = e.old[len(e.head):e.front], e.old[len(e.old)-int(e.back):]
 	}
-	return bytes.Join([][]byte{e.head, old[len(e.head):e.front], e.value, old[len(old)-int(e.back):]}, nil)
+	return cell{
+		hash: e.hash, version: base + e.number, keyBytes: uint32(len(e.key)), exists: e.flags&remove == 0,
+		record: bytes.Join([][]byte{e.key, e.head, front, e.value, back}, nil),
+	}
 }
 
 // decode reads a command, and appends its entries. For any other bytes, ok is false.

@@ -9,7 +9,6 @@ import (
 	"io"
 	"slices"
 
-	"paxon/kv"
 	"paxon/machine/state"
 )
 
@@ -20,6 +19,7 @@ import (
 const (
 	imageMagic  = "paxon kv"
 	imageFormat = 1
+	maxVersion  = 1 << 62
 )
 
 // Snapshot implements machine.Machine.
@@ -30,16 +30,19 @@ func (s *State) Snapshot() (state.Image, error) {
 		defer release()
 		count := 0
 		for _, shard := range shards {
-			count += len(shard)
+			count += int(shard.used)
 		}
 		w := bufio.NewWriterSize(to, 64<<10)
 		b := append([]byte(imageMagic), imageFormat)
 		_, _ = w.Write(binary.AppendUvarint(binary.AppendUvarint(b, version), uint64(count))) // See Flush.
 		for _, shard := range shards {
-			for key, item := range shard {
-				b = binary.AppendUvarint(appendString(w.AvailableBuffer(), key), item.Version)
-				if item.Exists {
-					b = appendString(append(b, 1), item.Value)
+			for _, c := range shard.cells {
+				if !c.used() {
+					continue
+				}
+				b = binary.AppendUvarint(appendString(w.AvailableBuffer(), c.key()), c.version)
+				if c.exists {
+					b = appendString(append(b, 1), c.item().Value)
 				} else {
 					b = append(b, 0)
 				}
@@ -55,7 +58,7 @@ func (s *State) Snapshot() (state.Image, error) {
 // Restore implements machine.Machine.
 func (s *State) Restore(from io.Reader) error {
 	r := imageReader{in: bufio.NewReaderSize(from, 64<<10)}
-	if magic := r.read(uint64(len(imageMagic))); r.err == nil && string(magic) != imageMagic {
+	if magic := r.read(nil, uint64(len(imageMagic))); r.err == nil && string(magic) != imageMagic {
 		return fmt.Errorf("the image begins with %q, expected %q: it is not of a store", magic, imageMagic)
 	}
 	if format := r.number(); r.err == nil && format != imageFormat {
@@ -65,18 +68,15 @@ func (s *State) Restore(from io.Reader) error {
 	clear(s.table.shards[:])
 	s.keys.Store(0)
 	s.bytes.Store(0)
-	s.version, s.deleted = r.number(), nil
+	if s.version, s.deleted = r.number(), nil; s.version > maxVersion {
+		return fmt.Errorf("the image has %d changes, expected at most %d", s.version, uint64(maxVersion))
+	}
 	for count := r.number(); count > 0 && r.err == nil; count-- {
-		key, item := string(r.read(r.number())), kv.Item{Version: r.number(), Exists: r.number() != 0}
-		if item.Exists {
-			item.Value = r.read(r.number())
-		}
-		if r.err == nil {
-			shard := s.table.own(key)
-			s.store(shard, key, shard[key], item)
+		if c := r.cell(s.version); r.err == nil {
+			s.store(c)
 		}
 	}
-	slices.SortFunc(s.deleted, func(a, b deletion) int { return cmp.Compare(a.version, b.version) })
+	slices.SortFunc(s.deleted, func(a, b cell) int { return cmp.Compare(a.version, b.version) })
 	if errors.Is(r.err, io.EOF) {
 		return io.ErrUnexpectedEOF
 	}
@@ -86,6 +86,7 @@ func (s *State) Restore(from io.Reader) error {
 // imageReader reads the fields of an image. After an error it returns zero values.
 type imageReader struct {
 	in  *bufio.Reader
+	key []byte
 	err error
 }
 
@@ -96,14 +97,33 @@ func (r *imageReader) number() (n uint64) {
 	return n
 }
 
-func (r *imageReader) read(n uint64) []byte {
+// cell reads an item, whose version is at most newest.
+func (r *imageReader) cell(newest uint64) cell {
+	r.key = r.read(r.key[:0], r.number())
+	c := cell{
+		hash: hashOf(string(r.key)), keyBytes: uint32(len(r.key)), version: r.number(), exists: r.number() != 0,
+	}
+	if r.err == nil && (c.version == 0 || c.version > newest) {
+		r.err = fmt.Errorf("the image has an item of version %d, expected 1 to %d", c.version, newest)
+	}
+	var size uint64
+	if c.exists {
+		size = r.number()
+	}
+	c.record = r.read(append(make([]byte, 0, len(r.key)+int(min(size, MaxBytes))), r.key...), size)
+	return c
+}
+
+// read appends n bytes.
+func (r *imageReader) read(b []byte, n uint64) []byte {
 	if r.err == nil && n > MaxBytes {
 		r.err = fmt.Errorf("the image has a key or value of %d bytes, expected at most %d", n, MaxBytes)
 	}
 	if r.err != nil {
 		return nil
 	}
-	b := make([]byte, n)
-	_, r.err = io.ReadFull(r.in, b)
-	return b
+	end := len(b) + int(n)
+	b = slices.Grow(b, int(n))
+	_, r.err = io.ReadFull(r.in, b[len(b):end])
+	return b[:end]
 }

@@ -18,22 +18,18 @@ const Remembered = 1 << 18
 // State is all items at one replica. Its zero value is empty. Only Len and Bytes may be called concurrently
 // with Apply, Snapshot or Restore.
 type State struct {
-	// Changed is called with each item that Apply or Restore stores, unless it is nil.
+	// Changed is called with each item that Apply or Restore stores, unless it is nil. The key keeps the
+	// memory of the value.
 	Changed func(key string, item kv.Item)
 	// Contested is called for each command that is rejected or has a rank, unless it is nil.
 	Contested func(Contest)
 
 	table   table
-	version uint64     // Of the last change.
-	deleted []deletion // The oldest first. It only frees memory: Get ignores old deletions by itself.
-	entries []entry    // Memory for Apply.
+	version uint64  // Of the last change.
+	deleted []cell  // The oldest first. It only frees memory: Get ignores old deletions by itself.
+	entries []entry // Memory for Apply.
 
 	keys, bytes atomic.Int64
-}
-
-type deletion struct {
-	key     string
-	version uint64
 }
 
 // Contest tells all processes that a command competes for some keys.
@@ -88,7 +84,7 @@ func (s *State) Apply(c state.Command) []byte {
 	base := s.version
 	for i := range entries {
 		if e := &entries[i]; e.number > 0 {
-			s.write(e, base+e.number)
+			s.store(e.cell(base))
 		}
 	}
 	s.version += command.Versions
@@ -99,14 +95,21 @@ func (s *State) Apply(c state.Command) []byte {
 // check returns the first byte of a command's result.
 func (s *State) check(entries []entry) byte {
 	for i := range entries {
+		entries[i].hash = hashOf(text(entries[i].key))
+	}
+	if len(entries) > 1 {
+		s.table.warm(entries)
+	}
+	for i := range entries {
 		e := &entries[i]
 		if e.flags&checked == 0 {
 			continue
 		}
-		switch item := s.Get(string(e.key)); {
+		item := s.get(e.hash, text(e.key))
+		switch e.old = item.Value; {
 		case item.Version != e.version:
 			return rejected
-		case !e.fits(item.Value):
+		case !e.fits():
 			return invalid
 		}
 	}
@@ -126,66 +129,54 @@ func contest(c Command, entries []entry, at tob.Position, rejected bool) Contest
 	return found
 }
 
-func (s *State) write(e *entry, version uint64) {
-	key := string(e.key)
-	shard := s.table.own(key)
-	old, item := shard[key], kv.Item{Version: version}
-	if !e.fits(old.Value) {
-		return // The command has written this key before, which no process does.
+// store replaces the cell of a key.
+func (s *State) store(c cell) {
+	old := s.table.put(c)
+	switch {
+	case !c.exists:
+		s.deleted = append(s.deleted, c)
+		if old.exists {
+			s.keys.Add(-1)
+		}
+	case !old.exists:
+		s.keys.Add(1)
 	}
-	if e.flags&remove == 0 {
-		item.Exists, item.Value = true, e.valueAfter(old.Value)
-	}
-	s.store(shard, key, old, item)
-}
-
-// store replaces an item in its shard.
-func (s *State) store(shard map[string]kv.Item, key string, old, item kv.Item) {
-	shard[key] = item
-	keys, bytes := 0, len(item.Value)-len(old.Value)
-	if item.Exists {
-		keys++
-	} else {
-		s.deleted = append(s.deleted, deletion{key, item.Version})
-	}
-	if old.Exists {
-		keys--
-	}
-	if bytes += keys * len(key); keys != 0 || bytes != 0 {
-		s.keys.Add(int64(keys))
-		s.bytes.Add(int64(bytes))
+	if more := c.bytes() - old.bytes(); more != 0 {
+		s.bytes.Add(int64(more))
 	}
 	if s.Changed != nil {
-		s.Changed(key, item)
+		s.Changed(c.key(), c.item())
 	}
 }
 
 // forget frees the memory of old deletions.
 func (s *State) forget() {
 	for len(s.deleted) > 0 && s.deleted[0].version+Remembered <= s.version {
-		d := s.deleted[0]
-		if item := s.table.get(d.key); !item.Exists && item.Version == d.version {
-			s.table.remove(d.key)
+		d := &s.deleted[0]
+		if now := s.table.get(d.hash, d.key()); !now.exists && now.version == d.version {
+			s.table.remove(d.hash, d.key())
 		}
-		s.deleted[0], s.deleted = deletion{}, s.deleted[1:]
+		s.deleted[0], s.deleted = cell{}, s.deleted[1:]
 	}
 }
 
 // Get returns the item at a key.
-func (s *State) Get(key string) kv.Item {
-	item := s.table.get(key)
-	if !item.Exists && item.Version+Remembered <= s.version {
+func (s *State) Get(key string) kv.Item { return s.get(hashOf(key), key) }
+
+func (s *State) get(hash uint64, key string) kv.Item {
+	c := s.table.get(hash, key)
+	if !c.exists && c.version+Remembered <= s.version {
 		return kv.Item{}
 	}
-	return item
+	return c.item()
 }
 
 // All yields the items that exist, in no order.
 func (s *State) All() iter.Seq2[string, kv.Item] {
 	return func(yield func(string, kv.Item) bool) {
-		for _, shard := range &s.table.shards {
-			for key, item := range shard {
-				if item.Exists && !yield(key, item) {
+		for i := range s.table.shards {
+			for _, c := range s.table.shards[i].cells {
+				if c.exists && !yield(c.key(), c.item()) {
 					return
 				}
 			}
