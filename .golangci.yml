@@ -209,6 +209,7 @@ linters:
             - {pkg: paxon/retransmit/retransmittest/broken, desc: *broken}
             - {pkg: paxon/tob/tobtest/broken, desc: *broken}
             - {pkg: paxon/machine/machinetest/broken, desc: *broken}
+            - {pkg: paxon/kv/ordered/orderedtest/broken, desc: *broken}
             - {pkg: paxon/caspaxos/caspaxostest/broken, desc: *broken}
         heavy:
           files:

@@ -1,3 +1,21 @@
 package killboard
 
-func stores() []Entry { return nil }
+import (
+	"paxon/conformance"
+	"paxon/kv/ordered/orderedtest"
+	"paxon/kv/ordered/orderedtest/broken"
+)
+
+// stores are the broken versions of the store on a machine.
+func stores() []Entry {
+	var all []Entry
+	for _, p := range broken.Parts() {
+		a := conformance.CrashRecovery()
+		a.Layers = []string{conformance.Seeds}
+		all = append(all, Entry{
+			Flaw: p.Flaw, Part: Machine, assumptions: a,
+			suite: func(a conformance.Assumptions) error { return orderedtest.Check(p.Change, a) },
+		})
+	}
+	return all
+}
