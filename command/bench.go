@@ -49,6 +49,7 @@ the same order, each once.
 --table a table about the store. With --figure, --variant adds lines for
 variants of your choice, and --processes replaces the numbers of processes.
 --table regions simulates the latency of every variant between regions.
+--table engines compares the engine ordered of the store with the registers.
 
 Exit status: 0 only if the deliveries were correct, however slow they were.`,
 		Example: `  paxon bench --quick
@@ -134,10 +135,10 @@ func addFigureFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 
 func addTableFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	f.StringVar(&o.Table, "table", "",
-		"measure this table instead: wan, isolation, kv, regions or all")
+		"measure this table instead: wan, isolation, kv, regions, engines or all")
 	f.StringVar(&o.Etcd, "etcd", "", "with --table: `PROGRAM` that runs etcd; make it with "+
 		"go build -C bench/etcd -o PROGRAM")
 	f.IntSliceVar(&o.Clients, "clients", []int{1, 16, 64, 256},
-		"with --table kv: numbers of clients, a `LIST`")
-	f.IntVar(&o.Keys, "keys", 100_000, "with --table kv: number of keys")
+		"with --table kv or engines: numbers of clients, a `LIST`")
+	f.IntVar(&o.Keys, "keys", 100_000, "with --table kv or engines: number of keys")
 }

@@ -14,6 +14,7 @@
 //	isolation  §3.3: how long clients wait while a process other than their own is isolated
 //	kv         throughput and latencies of stores under redis-benchmark, or under workloads of YCSB
 //	regions    from broadcast to delivery for every variant, simulated and computed by package regions
+//	engines    throughput of the store's engine ordered, beside that of the registers
 //
 // Properties:
 //

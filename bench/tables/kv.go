@@ -75,7 +75,20 @@ func (r *runner) kv(ctx context.Context) (out Result, err error) {
 		return out, err
 	}
 	parts := r.parts()
-	err = r.in(func(dir string) (err error) {
+	err = r.with(ctx, rivals, func() error { return r.rounds(ctx, parts, rivals) })
+	if err != nil {
+		return out, err
+	}
+	for _, p := range parts {
+		out.Tables = append(out.Tables, r.stores(p, rivals))
+	}
+	out.Pictures = r.drawStores(parts, rivals)
+	return out, nil
+}
+
+// with opens and fills some stores, has something done, and closes them.
+func (r *runner) with(ctx context.Context, rivals []*rival, do func() error) error {
+	return r.in(func(dir string) (err error) {
 		defer func() {
 			for _, v := range rivals {
 				if v.store != nil {
@@ -88,16 +101,8 @@ func (r *runner) kv(ctx context.Context) (out Result, err error) {
 				return fmt.Errorf("%s: %w", v.name, err)
 			}
 		}
-		return r.rounds(ctx, parts, rivals)
+		return do()
 	})
-	if err != nil {
-		return out, err
-	}
-	for _, p := range parts {
-		out.Tables = append(out.Tables, r.stores(p, rivals))
-	}
-	out.Pictures = r.drawStores(parts, rivals)
-	return out, nil
 }
 
 // parts lists the workloads if there are any, and otherwise writes and reads.
@@ -122,20 +127,30 @@ func (r *runner) rounds(ctx context.Context, parts []part, rivals []*rival) erro
 		for _, p := range parts {
 			for _, clients := range r.Clients {
 				for _, v := range rivals {
-					if p.spread && (v.single || clients < Regions) {
-						continue
+					if err := r.measure(ctx, v, p.name(), p.load(r, clients)); err != nil {
+						return err
 					}
-					r.progress(fmt.Sprintf("%s, %s: %s", p.name(), count(clients), v.name))
-					s, err := v.store.Load(ctx, p.load(r, clients))
-					if err != nil {
-						return fmt.Errorf("%s, %s: %s: %w", p.name(), count(clients), v.name, err)
-					}
-					at := point{p.name(), clients}
-					v.speeds[at] = append(v.speeds[at], s)
 				}
 			}
 		}
 	}
+	return nil
+}
+
+// measure puts a load on a store, and keeps the speed under a name. It leaves out a load at all members if
+// there are too few members or clients.
+func (r *runner) measure(ctx context.Context, v *rival, name string, l Load) error {
+	if l.Spread && (v.single || l.Clients < Regions) {
+		return nil
+	}
+	what := fmt.Sprintf("%s, %s: %s", name, count(l.Clients), v.name)
+	r.progress(what)
+	s, err := v.store.Load(ctx, l)
+	if err != nil {
+		return fmt.Errorf("%s: %w", what, err)
+	}
+	at := point{name, l.Clients}
+	v.speeds[at] = append(v.speeds[at], s)
 	return nil
 }
 

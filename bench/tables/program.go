@@ -43,6 +43,10 @@ type Load struct {
 	// Workload is one of Workloads, or "" for writes or reads alone. A store runs it by Drive, with all
 	// clients at the first member. Distribution is one of Distributions.
 	Workload, Distribution string `json:",omitempty"`
+	// Test is a test of redis-benchmark, such as incr, instead of the one for Write. Pipeline is how many
+	// commands a client sends together, by default one. Only stores for clients of Redis take these two.
+	Test     string `json:",omitempty"`
+	Pipeline int    `json:",omitempty"`
 }
 
 // Speed is the result of a load.

@@ -108,7 +108,7 @@ func (s *redisStore) Load(ctx context.Context, l Load) (Speed, error) {
 	if l.Workload != "" {
 		return s.workload(ctx, l)
 	}
-	const few = 20
+	few := 20 * max(l.Pipeline, 1)
 	trial, err := s.run(ctx, l, few*l.Clients)
 	if err != nil {
 		return trial, err
@@ -178,6 +178,9 @@ func runBenchmark(
 	if l.Keys > 1 {
 		args = append(args, "-r", strconv.Itoa(l.Keys))
 	}
+	if l.Pipeline > 1 {
+		args = append(args, "-P", strconv.Itoa(l.Pipeline))
+	}
 	c := exec.CommandContext(ctx, path, args...)
 	var complaints bytes.Buffer
 	c.Stderr = &complaints
@@ -189,7 +192,10 @@ func runBenchmark(
 }
 
 func operation(l Load) string {
-	if l.Write {
+	switch {
+	case l.Test != "":
+		return l.Test
+	case l.Write:
 		return "set"
 	}
 	return "get"
@@ -214,7 +220,10 @@ func parseBenchmark(r io.Reader, test string) (s Speed, err error) {
 	if header < 0 {
 		return s, &BenchmarkError{fmt.Sprint(lines), "a line with rps, as versions from 6.2 on have"}
 	}
-	row := slices.IndexFunc(lines, func(line []string) bool { return strings.EqualFold(line[0], test) })
+	row := slices.IndexFunc(lines, func(line []string) bool {
+		name, _, _ := strings.Cut(line[0], " ") // As in "MSET (10 keys)".
+		return strings.EqualFold(name, test)
+	})
 	if row < 0 {
 		return s, &BenchmarkError{fmt.Sprint(lines), "a line for " + test}
 	}

@@ -40,13 +40,14 @@ func (r *runner) rivals() ([]*rival, error) {
 }
 
 // openPaxon starts three processes that keep values by key, each of the operating system's.
-func openPaxon(ctx context.Context, program, benchmark, dir string) (Store, error) {
+func openPaxon(ctx context.Context, program, benchmark, dir string, flags ...string) (Store, error) {
 	port, addresses, err := consecutive(Regions)
 	if err != nil {
 		return nil, err
 	}
 	c := exec.CommandContext(ctx, program, "kv", "--processes", strconv.Itoa(Regions), "--dir",
 		filepath.Join(dir, "kv"), "--port", strconv.Itoa(port))
+	c.Args = append(c.Args, flags...)
 	s, err := startStore(ctx, c, benchmark, addresses)
 	if err != nil {
 		return nil, err

@@ -40,8 +40,8 @@ type Config struct {
 	Etcd string
 	// Paxon is the program whose command "kv" is measured.
 	Paxon string
-	// Clients are the numbers of clients for the table kv. Keys is the number of keys, and Size the bytes
-	// of a value.
+	// Clients are the numbers of clients for the tables kv and engines. Keys is the number of keys, and Size
+	// the bytes of a value.
 	Clients    []int
 	Keys, Size int
 	// Workloads are those of YCSB that the table kv has, instead of writes and reads alone. Distribution is
@@ -53,7 +53,7 @@ type Config struct {
 }
 
 // Names lists the tables.
-func Names() []string { return []string{"wan", "isolation", "kv", regionsTable} }
+func Names() []string { return []string{"wan", "isolation", "kv", regionsTable, enginesTable} }
 
 // UnknownError reports a name that no table has.
 type UnknownError struct{ Name string }
@@ -132,6 +132,8 @@ func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 			out, err = r.isolation(ctx)
 		case "kv":
 			out, err = r.kv(ctx)
+		case enginesTable:
+			out, err = r.engines(ctx)
 		case regionsTable:
 			out, _, err = r.regions(ctx, r.surveys())
 		}

@@ -134,7 +134,7 @@ func TestByName(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, Names(), got)
 	_, err = ByName("lan")
-	require.EqualError(t, err, `table "lan": expected all or one of wan, isolation, kv, regions`)
+	require.EqualError(t, err, `table "lan": expected all or one of wan, isolation, kv, regions, engines`)
 }
 
 func TestCheck(t *testing.T) {
