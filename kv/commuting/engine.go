@@ -35,14 +35,21 @@ type Engine struct {
 // defaultPayload has room for a value of 8 MiB, the default limit of package kv/redis, with its key.
 const defaultPayload = 9 << 20
 
+// relation names the conflicts of commands.
+const relation = "kv"
+
+func compose(recovery generalized.Recovery) (seasons.Variant, error) {
+	return seasons.Compose(fall.Season(), spring.Season(), generalized.Season(generalized.Config{
+		Recovery: recovery, Relation: generalized.Relation{Name: relation, Conflict: conflict},
+	}))
+}
+
 // Open starts a process, and replays its history. It sets Composition, Stable and RetainBytes of the
 // configuration. The caller closes the engine. The error is one of node.Open or node.Cursor.Next.
 //
 // A key and its value must fit into one payload. Without Options in the configuration, that is 9 MiB.
 func Open(config node.Config, recovery generalized.Recovery) (*Engine, error) {
-	v, err := seasons.Compose(fall.Season(), spring.Season(), generalized.Season(generalized.Config{
-		Recovery: recovery, Relation: generalized.Relation{Name: "kv", Conflict: conflict},
-	}))
+	v, err := compose(recovery)
 	if err != nil {
 		return nil, err
 	}

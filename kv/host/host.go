@@ -33,6 +33,7 @@ type Process struct {
 
 	engine  engine
 	server  *redis.Server
+	backups *backups
 	monitor *api.Server // Nil without Config.Metrics.
 	log     logrus.FieldLogger
 
@@ -63,6 +64,8 @@ func Open(config Config) (_ *Process, err error) {
 	p.base, p.stop = context.WithCancel(context.Background())
 	expiry := kv.NewExpiry(p.engine.Engine, expiryTime, p.log)
 	serving.Engine, serving.Expiry, serving.Commands = p.engine.Engine, expiry, p.engine.commands()
+	p.backups = newBackups(config, p.engine.Engine, expiry)
+	serving.Commands = append(serving.Commands, p.backups.commands(p.base, &p.running)...)
 	if p.server, err = redis.Listen(serving); err != nil {
 		p.stop()
 		return nil, errors.Join(err, p.engine.Close())

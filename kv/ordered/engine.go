@@ -2,7 +2,6 @@ package ordered
 
 import (
 	"context"
-	"io"
 	"sync/atomic"
 
 	"paxon/kv"
@@ -11,7 +10,6 @@ import (
 	"paxon/node"
 	"paxon/node/metrics"
 	"paxon/seasons"
-	"paxon/tob"
 )
 
 // defaultPayload is half of the longest packet of the links.
@@ -73,15 +71,6 @@ func (e *Engine) Len() int64 { return e.state.Len() }
 
 // Retries counts the commands of this process that were retried after a conflict.
 func (e *Engine) Retries() uint64 { return e.writer.retries.Load() }
-
-// Backup writes all items as of one moment, with every change that was acknowledged before the call. It needs
-// a quorum. machine.Begin prepares the directories of a new cluster with it.
-func (e *Engine) Backup(ctx context.Context, w io.Writer) (tob.Position, error) {
-	if err := e.read(ctx, func(*items.State) {}); err != nil {
-		return tob.Position{}, err
-	}
-	return e.replica.Backup(ctx, w)
-}
 
 // Change implements kv.Engine.
 func (e *Engine) Change(
