@@ -35,8 +35,9 @@ type kvProcesses struct {
 	running      map[int]*exec.Cmd
 }
 
-// startKV starts the first three of some processes as a cluster. The others are to be added.
-func startKV(t *testing.T, all int) *kvProcesses {
+// startKV starts the first three of some processes as a cluster. The others are to be added. All get some
+// more lines in their configurations.
+func startKV(t *testing.T, all int, more ...string) *kvProcesses {
 	t.Helper()
 	const members = 3
 	addresses, err := ports.Free(2 * all)
@@ -59,6 +60,7 @@ func startKV(t *testing.T, all int) *kvProcesses {
 		if id > members {
 			text += fmt.Sprintf("  %d: %s\n", id, p.links[id-1])
 		}
+		text += strings.Join(more, "\n")
 		require.NoError(t, os.WriteFile(p.config(id), []byte(text), 0o600))
 	}
 	for id := 1; id <= members; id++ {
@@ -84,7 +86,9 @@ func (p *kvProcesses) start(id int) {
 	client := kvcmd.NewClient(p.redis[id-1])
 	defer client.Close()
 	require.Eventually(p.t, func() bool {
-		return client.Ping(p.t.Context()).Err() == nil
+		err := client.Ping(p.t.Context()).Err()
+		_, refused := errors.AsType[redis.Error](err) // It may want a password, or TLS.
+		return err == nil || refused
 	}, time.Minute, 10*time.Millisecond)
 }
 

@@ -38,7 +38,7 @@ func (c *client) line() string {
 	}
 	return fmt.Sprintf("id=%d addr=%s laddr=%s name=%s age=%d idle=%d flags=N db=0 sub=0 psub=0 ssub=0 "+
 		uncounted+"cmd=%s user=default redir=-1 lib-name=%s lib-ver=%s\n",
-		c.id, address(c.conn, net.Conn.RemoteAddr), address(c.conn, net.Conn.LocalAddr), c.about.name,
+		c.id, address(c.socket, net.Conn.RemoteAddr), address(c.socket, net.Conn.LocalAddr), c.about.name,
 		int(time.Since(c.since).Seconds()), int(idle.Seconds()), last,
 		c.about.library, c.about.libraryVersion)
 }
@@ -186,7 +186,7 @@ func (c *call) clientKill() error {
 			filters = append(filters, remote(string(arg)))
 		case "LADDR":
 			filters = append(filters, func(other *client) bool {
-				return address(other.conn, net.Conn.LocalAddr) == string(arg)
+				return address(other.socket, net.Conn.LocalAddr) == string(arg)
 			})
 		case "TYPE":
 			normal, err := isNormal(arg)
@@ -226,7 +226,7 @@ func (c *call) clientKill() error {
 }
 
 func remote(addr string) func(*client) bool {
-	return func(other *client) bool { return address(other.conn, net.Conn.RemoteAddr) == addr }
+	return func(other *client) bool { return address(other.socket, net.Conn.RemoteAddr) == addr }
 }
 
 // kill closes the connections that a filter accepts. The client's own connection ends after the answer.

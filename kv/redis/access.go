@@ -1,49 +1,77 @@
 package redis
 
 import (
-	"context"
+	"bytes"
 	"crypto/tls"
-	"errors"
 	"io"
 	"net"
 	"time"
+
+	"github.com/tidwall/redcon"
 )
 
 // defaultUser is the only user.
 const defaultUser = "default"
 
-// handshakeTime is how long a client may take for the handshake of TLS.
-const handshakeTime = 10 * time.Second
+const (
+	// handshakeTime is how long a client may take for the handshake of TLS.
+	handshakeTime = 10 * time.Second
+	// handshakeRecord is the first byte that a client of TLS sends. No request begins with it.
+	handshakeRecord = 0x16
+)
 
-// handshake reports whether the client has the TLS that the server wants, if any.
+// handshake reports whether the client may be served: it uses TLS if the server does, and otherwise not.
 func (c *client) handshake() bool {
-	conn, secured := c.conn.(*tls.Conn)
-	if !secured {
+	config := c.server.config.TLS
+	if config != nil {
+		defer time.AfterFunc(handshakeTime, func() { _ = c.socket.Close() }).Stop()
+	}
+	first, err := c.in.in.Peek(1)
+	switch {
+	case err != nil: // Probes connect, and send nothing.
+		return false
+	case config == nil && first[0] != handshakeRecord:
 		return true
-	}
-	ctx, cancel := context.WithTimeout(c.base, handshakeTime)
-	defer cancel()
-	err := conn.HandshakeContext(ctx)
-	if plain, is := errors.AsType[tls.RecordHeaderError](err); is && plain.Conn != nil {
-		c.lastWords(c.socket, errPlain)
-	}
-	if err != nil && !errors.Is(err, io.EOF) && !c.server.isClosing() { // Probes connect, and send nothing.
-		c.refuse(refusedTLS, err, "closed a connection whose TLS handshake has failed")
-	}
-	return err == nil
-}
-
-// sendsTLS refuses a client that begins a handshake at a port without TLS. It would wait for an answer until
-// its time-out.
-func (c *client) sendsTLS() bool {
-	const handshakeRecord = 0x16
-	first, _ := c.in.in.Peek(1) // The next read gets an error again.
-	if len(first) == 0 || first[0] != handshakeRecord {
+	case config == nil:
+		c.refuse(refusedTLS, nil, "closed a connection that began a TLS handshake: this port has no redisTLS")
+		c.lastWords(errNoTLS)
+		return false
+	case first[0] != handshakeRecord:
+		c.refuse(refusedTLS, nil, "refused a client without TLS")
+		c.refuseAll(errPlain)
 		return false
 	}
-	c.refuse(refusedTLS, nil, "closed a connection that began a TLS handshake: this port has no redisTLS")
-	c.lastWords(c.conn, errNoTLS)
+	arrived, _ := c.in.in.Peek(c.in.in.Buffered()) // These bytes are there.
+	conn := tls.Server(rewound{c.socket, io.MultiReader(bytes.NewReader(bytes.Clone(arrived)), c.socket)}, config)
+	c.in.in.Reset(c)
+	if err := conn.HandshakeContext(c.base); err != nil {
+		c.refuse(refusedTLS, err, "closed a connection whose TLS handshake has failed")
+		return false
+	}
+	c.conn = conn
 	return true
+}
+
+// rewound is a connection whose first bytes are read again.
+type rewound struct {
+	net.Conn
+	from io.Reader
+}
+
+func (r rewound) Read(p []byte) (int, error) { return r.from.Read(p) }
+
+// refuseAll answers a few requests with an error. Libraries ignore errors of the requests that they send
+// first, so the caller would see none if the connection ended at once.
+func (c *client) refuseAll(why error) {
+	const few = 16
+	c.in.stranger = true
+	for range few {
+		if _, err := c.in.next(); err != nil {
+			break
+		}
+		c.out = redcon.AppendError(c.out, why.Error())
+	}
+	_ = c.flush() // The connection ends in any case.
 }
 
 func (c *call) auth() error {
@@ -80,7 +108,7 @@ func (c *client) refuse(why refusal, cause error, message string) {
 	if c.server.counts.warned[why].Swap(now) == now {
 		return
 	}
-	log := c.server.config.Logger.WithField("client", address(c.conn, net.Conn.RemoteAddr))
+	log := c.server.config.Logger.WithField("client", address(c.socket, net.Conn.RemoteAddr))
 	if cause != nil {
 		log = log.WithError(cause)
 	}

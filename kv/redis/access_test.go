@@ -40,27 +40,30 @@ func TestPasswordOfLibrary(t *testing.T) {
 	assert.EqualValues(t, 2, stats.Commands["set"].Calls)
 }
 
-// TestTLS connects with a certificate, without one, and without TLS.
+// TestTLS connects with a certificate, without one, without TLS, and to a server without TLS.
 func TestTLS(t *testing.T) {
 	authority := securetest.New(t)
 	secured, err := authority.Process("test", 1).Server(quiet())
 	require.NoError(t, err)
 	server := start(t, func(c *redis.Config) { c.TLS = secured })
-	ping := func(files secure.Files) error {
-		config, err := files.Client("127.0.0.1", quiet())
-		require.NoError(t, err)
-		client := goredis.NewClient(&goredis.Options{
-			Addr: server.Addr().String(), TLSConfig: config, MaxRetries: -1,
+	ping := func(server *redis.Server, files secure.Files) error {
+		options := &goredis.Options{
+			Addr: server.Addr().String(), MaxRetries: -1, DialerRetries: 1,
 			DialTimeout: patience, ReadTimeout: patience,
-		})
+		}
+		if !files.IsZero() {
+			options.TLSConfig, err = files.Client("127.0.0.1", quiet())
+			require.NoError(t, err)
+		}
+		client := goredis.NewClient(options)
 		defer client.Close()
 		return client.Ping(t.Context()).Err()
 	}
 	files := authority.Client()
-	require.NoError(t, ping(files))
-	require.Error(t, ping(secure.Files{CA: files.CA}))
-	conn, in := raw(t, server)
-	write(t, conn, "PING\r\n")
-	assert.Contains(t, line(t, in), "-ERR this port expects TLS")
-	require.NoError(t, ping(files))
+	require.Error(t, ping(server, secure.Files{CA: files.CA}))
+	require.ErrorContains(t, ping(server, secure.Files{}), "ERR this port expects TLS")
+	require.NoError(t, ping(server, files))
+	plain := start(t, nil)
+	require.Error(t, ping(plain, files))
+	assert.Positive(t, plain.Stats().Refusals["tls"])
 }

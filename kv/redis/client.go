@@ -3,7 +3,6 @@ package redis
 import (
 	"bufio"
 	"context"
-	"crypto/tls"
 	"errors"
 	"net"
 	"time"
@@ -16,7 +15,7 @@ import (
 type client struct {
 	server *Server
 	conn   net.Conn
-	socket net.Conn // Below TLS, or else conn. Its Close never blocks.
+	socket net.Conn // Below TLS, or else conn. Other goroutines use only this.
 	id     int64
 	since  time.Time
 	about  about
@@ -60,9 +59,6 @@ func newClient(s *Server, conn net.Conn) *client {
 	c.in = reader{
 		in: bufio.NewReaderSize(c, maxInline), limits: s.config.Limits, stranger: s.config.Password != nil,
 	}
-	if s.config.TLS != nil {
-		c.conn = tls.Server(conn, s.config.TLS)
-	}
 	return c
 }
 
@@ -104,9 +100,6 @@ func (c *client) flush() error {
 // leaves answers unread, or because the server closes.
 func (c *client) serve() {
 	defer c.late.end()
-	if c.sendsTLS() {
-		return
-	}
 	for !c.quit && !c.server.isClosing() {
 		q, err := c.in.next()
 		if err == nil {

@@ -2,6 +2,7 @@ package redis
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"math"
@@ -82,7 +83,7 @@ func (s *Server) Close(ctx context.Context) error {
 	s.closing = true
 	for c := range s.clients {
 		// This ends the wait for the next request. Answers are still written.
-		_ = c.conn.SetReadDeadline(time.Unix(1, 0))
+		_ = c.socket.SetReadDeadline(time.Unix(1, 0))
 	}
 	s.mu.Unlock()
 	_ = s.listener.Close() // The error says that it is closed already.
@@ -101,7 +102,7 @@ func (s *Server) Close(ctx context.Context) error {
 	s.stop()
 	s.mu.Lock()
 	for c := range s.clients {
-		_ = c.conn.SetWriteDeadline(time.Now().Add(farewell))
+		_ = c.socket.SetWriteDeadline(time.Now().Add(farewell))
 	}
 	s.mu.Unlock()
 	<-done
@@ -146,7 +147,10 @@ func (s *Server) admit(conn net.Conn) {
 		switch {
 		case full:
 			s.counts.refused(refusedFull)
-			c.lastWords(c.conn, errClients)
+			if s.config.TLS != nil {
+				c.conn = tls.Server(conn, s.config.TLS)
+			}
+			c.lastWords(errClients)
 		case serves && c.handshake():
 			c.serve()
 		}
@@ -154,9 +158,9 @@ func (s *Server) admit(conn net.Conn) {
 }
 
 // lastWords writes an error to a connection that is about to be closed.
-func (c *client) lastWords(conn net.Conn, err error) {
+func (c *client) lastWords(err error) {
 	_ = c.socket.SetDeadline(time.Now().Add(farewell))
-	_, _ = conn.Write(redcon.AppendError(nil, err.Error())) // The connection ends in any case.
+	_, _ = c.conn.Write(redcon.AppendError(nil, err.Error())) // The connection ends in any case.
 }
 
 func (s *Server) leave(c *client) {
