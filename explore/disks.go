@@ -85,6 +85,9 @@ func (d disksOf) ask(disk int, o *diskOperation) (cancel func()) {
 // Forget is process.Disks. Blocks that nobody needs stay.
 func (d disksOf) Forget(uint64) {}
 
+// Share is process.Sharer. No block goes, so the processes do not matter.
+func (d disksOf) Share(process.Sharing) {}
+
 // completeDisk takes the outcome of an operation on a disk: what was read, or nothing.
 func (h *Host) completeDisk(in input, x *search) {
 	at, i := in.diskOperation()

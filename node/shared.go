@@ -12,6 +12,7 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
+	"paxon/tob"
 	"paxon/wire"
 )
 
@@ -41,7 +42,8 @@ func (n *Node) openDisks(variant seasons.Variant, records *wire.Codec) (err erro
 	n.disks, err = disks.Open(disks.Config[register.Copy]{
 		Cluster: n.config.Cluster, Process: n.config.Process, Processes: n.config.ids(),
 		Paths: n.config.Disks, Post: n.inbox.post, Report: n.diskChanged, Fenced: n.fenced,
-		Encode: func(dst []byte, b register.Copy) ([]byte, error) { return records.Append(dst, b) },
+		Changes: func(b register.Copy) bool { return tob.IsEdit(b.Value) },
+		Encode:  func(dst []byte, b register.Copy) ([]byte, error) { return records.Append(dst, b) },
 		Decode: func(encoded []byte) (register.Copy, error) {
 			v, err := records.Decode(encoded)
 			if err != nil {

@@ -285,7 +285,11 @@ func (d *Detector) fit() bool {
 
 // before reports whether p should be trusted rather than q, which has a lower ID.
 func (d *Detector) before(p, q process.ID) bool {
-	if r := d.roster(); (r.Preferred == p || r.Preferred == q) && d.Epoch(r.Preferred) == r.PreferredEpoch {
+	r := d.roster()
+	if d.config.Alone && slices.Contains(r.Voters, p) != slices.Contains(r.Voters, q) {
+		return slices.Contains(r.Voters, p) // A learner leads only if no member can.
+	}
+	if (r.Preferred == p || r.Preferred == q) && d.Epoch(r.Preferred) == r.PreferredEpoch {
 		return r.Preferred == p
 	}
 	if d.epochs[p-1] != d.epochs[q-1] || d.hooks.Cost == nil {

@@ -34,3 +34,23 @@ type Dropper interface {
 	// operation. Other Reads below the key may do the same.
 	Drop(below uint64)
 }
+
+// Sharer is Disks whose processes may change. A Read finds the blocks of all processes, also of those that the
+// reader has never heard of.
+type Sharer interface {
+	// Share takes the configurations of this process. A Forget must not pass a configuration that Share has
+	// not told.
+	Share(s Sharing)
+}
+
+// Sharing says which processes use the disks.
+type Sharing struct {
+	// Changed is false while Processes are the founders. Their blocks go without a trace, so a process that
+	// joins must not read a key from before the first change. All other blocks go like dropped ones.
+	Changed bool
+	// Processes need each block until they forget it.
+	Processes []ID
+	// Retired have no block from the key From on. The other processes remove their blocks.
+	Retired []ID
+	From    uint64
+}

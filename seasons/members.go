@@ -2,7 +2,6 @@ package seasons
 
 import (
 	"fmt"
-	"slices"
 
 	"paxon/omega"
 	"paxon/process"
@@ -50,16 +49,21 @@ func (v Variant) configure(h Host, links *retransmit.Links) (Host, register.Conf
 }
 
 // roster is omega.Hooks.Roster.
-func (h Host) roster() omega.Roster {
+func (v Variant) roster(h Host) omega.Roster {
 	c := h.Configurations.Current()
 	return omega.Roster{
-		Voters: c.Members, Leads: slices.Contains(c.Members, h.Net.Self()),
+		Voters: c.Members, Leads: c.MayLead(h.Net.Self(), v.alone()),
 		Preferred: c.Leader.Process, PreferredEpoch: c.Leader.Incarnation,
 	}
 }
 
+// alone is tob.Editing.Alone.
+func (v Variant) alone() bool { return v.Disks && !v.MajorityLeads }
+
 func (v Variant) editing(h Host, o omega.Part) tob.Editing {
-	e := tob.Editing{Fits: v.Fits, Enough: v.Enough, Incarnation: o.Epoch, Directory: h.Directory}
+	e := tob.Editing{
+		Fits: v.Fits, Enough: v.Enough, Alone: v.alone(), Incarnation: o.Epoch, Directory: h.Directory,
+	}
 	if sourced, ok := o.(omega.Sourced); ok {
 		e.Hears = sourced.Sources
 	}

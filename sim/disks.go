@@ -18,6 +18,7 @@ type Disks struct {
 	// latency decides how long an operation on a disk takes.
 	latency func(disk int) time.Duration
 	disks   []*sharedDisk
+	sharing map[process.ID]process.Sharing // What each process has told last.
 }
 
 // sharedDisk is one of the disks.
@@ -26,7 +27,7 @@ type sharedDisk struct {
 	lost   bool                                      // It never comes back.
 	blocks map[uint64][]process.Block[register.Copy] // By key, in ascending order of their owners.
 	floors []uint64                                  // By ID − 1: what each process has forgotten.
-	fences []uint64                                  // By ID − 1: the end of what each has dropped.
+	fences []uint64                                  // By ID − 1: below it, a block of each may be missing.
 	queues []diskQueue                               // By ID − 1.
 }
 
@@ -58,7 +59,7 @@ type diskOperation struct {
 // NewDisks makes empty disks for the processes of a world, and latency says how long operations
 // on each of them take.
 func NewDisks(w *World, count int, latency func(disk int) time.Duration) *Disks {
-	d := &Disks{world: w, latency: latency}
+	d := &Disks{world: w, latency: latency, sharing: map[process.ID]process.Sharing{}}
 	for range count {
 		d.disks = append(d.disks, &sharedDisk{
 			blocks: map[uint64][]process.Block[register.Copy]{},
@@ -160,12 +161,27 @@ func (d hostDisks) Read(
 	}})
 }
 
-// Forget is process.Disks.
+// Share is process.Sharer.
+func (d hostDisks) Share(s process.Sharing) { d.sharing[d.host.id] = s }
+
+// Forget is process.Disks. The blocks of all owners go at once. Without Share, all processes are founders.
 func (d hostDisks) Forget(below uint64) {
+	sharing, told := d.sharing[d.host.id]
+	if !told {
+		sharing.Processes = d.world.all
+	}
 	for _, s := range d.disks {
 		s.floors[d.host.id-1] = below
-		floor := slices.Min(s.floors)
-		maps.DeleteFunc(s.blocks, func(key uint64, _ []process.Block[register.Copy]) bool {
+		floor := below
+		for _, p := range sharing.Processes {
+			floor = min(floor, s.floors[p-1])
+		}
+		maps.DeleteFunc(s.blocks, func(key uint64, blocks []process.Block[register.Copy]) bool {
+			if key < floor && sharing.Changed {
+				for _, b := range blocks {
+					s.fences[b.Owner-1] = max(s.fences[b.Owner-1], key+1)
+				}
+			}
 			return key < floor
 		})
 	}
@@ -256,6 +272,7 @@ func (d *Disks) crash(p process.ID) {
 	if d == nil {
 		return
 	}
+	delete(d.sharing, p)
 	for _, s := range d.disks {
 		q := &s.queues[p-1]
 		writes := q.writes()

@@ -87,6 +87,11 @@ func (c Configuration) Goal() []process.ID {
 	return c.Members
 }
 
+// MayLead reports whether a process may begin the instances of the configuration. Alone is Editing.Alone.
+func (c Configuration) MayLead(p process.ID, alone bool) bool {
+	return slices.Contains(c.Members, p) || alone && slices.Contains(c.Target, p)
+}
+
 // Home returns the entry of a process in Homes. It is empty if there is none.
 func (c Configuration) Home(p process.ID) Home {
 	if i := slices.IndexFunc(c.Homes, func(h Home) bool { return h.Process == p }); i >= 0 {

@@ -2,7 +2,6 @@ package tob
 
 import (
 	"fmt"
-	"slices"
 
 	"paxon/process"
 	"paxon/register"
@@ -101,16 +100,16 @@ func (c *Configurations) pending() bool {
 }
 
 // limit is the first instance that this process may not begin, if it has delivered all below next. It begins
-// only instances whose members it knows, and is one of.
-func (c *Configurations) limit(next register.Instance) register.Instance {
+// only instances whose members it knows, and is one of. With Editing.Alone, the target counts as well.
+func (c *Configurations) limit(next register.Instance, alone bool) register.Instance {
 	v := &c.view.Value
 	limit := next + register.Instance(v.current.Limits.Window)
 	switch {
-	case !slices.Contains(v.current.Members, v.self):
+	case !v.current.MayLead(v.self, alone):
 		return next
 	case !c.pending():
 		return limit
-	case !slices.Contains(v.latest.Members, v.self):
+	case !v.latest.MayLead(v.self, alone):
 		return min(limit, v.latest.From)
 	}
 	return min(limit, v.latest.From+register.Instance(v.latest.Limits.Window)) // The window may shrink.

@@ -49,6 +49,9 @@ func newChanging(t *testing.T, variant string) *changing {
 	c.options.Limits.Window, c.options.Limits.CheckpointBatches = 4, 8
 	c.options.Limits.Ahead, c.options.Limits.Update = 8, 160
 	c.options.Retransmit.Window = seasons.RetransmitWindow(c.options.Limits)
+	if v.Disks {
+		c.Disks = sim.NewDisks(c.World, 3, func(int) time.Duration { return time.Millisecond })
+	}
 	c.Build = func(h *sim.Host) sim.Actor {
 		offer := h.Offer()
 		founders := ids{1, 2, 3}

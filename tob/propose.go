@@ -30,7 +30,7 @@ func (t *TOB) limit() register.Instance {
 	if t.copying.covers(t.next) {
 		return t.next
 	}
-	return t.Configurations.limit(t.next)
+	return t.Configurations.limit(t.next, t.Editing.Alone)
 }
 
 // free is the first instance that has not begun, and whether it is within the window.

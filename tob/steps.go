@@ -20,6 +20,10 @@ type Editing struct {
 	Fits func(c Configuration) error
 	// Enough is the quorum rule. A target waits until the leader hears a quorum of it.
 	Enough process.Quorums
+	// Alone says that any one member is enough, in the place of Enough (Summer). A learner of the target then
+	// becomes a member only once it has the target durably. It may also begin instances: after a crash, it may
+	// be the last member and not know it.
+	Alone bool
 	// Hears is the trust list of Ω. With nil, all processes count as heard.
 	Hears func() []process.ID
 	// Incarnation is the last one that this process has heard of.
@@ -57,7 +61,7 @@ func (t *TOB) amend() {
 	if c.pending() || a.wanted == nil && !latest.unfinished() {
 		return
 	}
-	if len(latest.Leaving) > 0 && t.checkpoint.from < latest.From {
+	if (len(latest.Leaving) > 0 || t.Editing.Alone) && t.checkpoint.from < latest.From {
 		t.CheckpointSoon()
 	}
 	l, room := t.free()
@@ -103,25 +107,35 @@ func (t *TOB) step(c Configuration) (next Configuration, due bool) {
 
 // ready reports whether the target can decide at once: its learners keep up, and a quorum of it is up.
 func (t *TOB) ready(c Configuration) bool {
-	lags := func(p process.ID) bool { return t.peer(p).pace.kept < keptUp || !t.hears(p) }
+	lags := func(p process.ID) bool {
+		return p != t.self && t.peer(p).pace.kept < keptUp || !t.hears(p) || t.Editing.Alone && !t.holds(p, c)
+	}
 	return !slices.ContainsFunc(without(c.Target, c.Members), lags) &&
-		t.Editing.Enough.Both(c.Target, those(c.Target, t.hears))
+		t.enough(c.Target, those(c.Target, t.hears))
+}
+
+func (t *TOB) enough(members, some []process.ID) bool {
+	return t.Editing.Alone && len(some) > 0 || t.Editing.Enough.Both(members, some)
 }
 
 // held reports whether the members can do without all earlier ones.
 func (t *TOB) held(c Configuration) bool {
-	progress := func(p process.ID) omega.Progress {
-		if p == t.self {
-			return t.Progress()
-		}
-		return omega.Progress{Next: uint64(t.peer(p).next), Stable: uint64(t.peer(p).stable)}
-	}
 	if t.Editing.Hold != nil {
-		return t.Editing.Hold(c.Members, progress, c.From)
+		return t.Editing.Hold(c.Members, t.progressOf, c.From)
 	}
-	return t.Editing.Enough.Both(c.Members, those(c.Members, func(p process.ID) bool {
-		return progress(p).Stable >= uint64(c.From)
-	}))
+	return t.enough(c.Members, those(c.Members, func(p process.ID) bool { return t.holds(p, c) }))
+}
+
+// holds reports whether a process has all instances before a configuration durably.
+func (t *TOB) holds(p process.ID, c Configuration) bool {
+	return t.progressOf(p).Stable >= uint64(c.From)
+}
+
+func (t *TOB) progressOf(p process.ID) omega.Progress {
+	if p == t.self {
+		return t.Progress()
+	}
+	return omega.Progress{Next: uint64(t.peer(p).next), Stable: uint64(t.peer(p).stable)}
 }
 
 // preferred is the leader to prefer among the target. Ω would take a newcomer, which has never restarted, and

@@ -7,7 +7,9 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strconv"
+	"strings"
 
 	"paxon/node/durable"
 	"paxon/process"
@@ -24,15 +26,14 @@ type attached struct {
 	found os.FileInfo // Of the root.
 	id    identity
 	self  process.ID
-	all   []process.ID // The processes that have blocks on the disk.
 	lock  *os.File
+
+	format int // At the last check.
 }
 
 // attach begins to use the disk at a path. It checks that the disk is the wanted one, and locks this
 // process's directory there.
-func attach(
-	path string, wanted identity, self process.ID, all []process.ID,
-) (*attached, error) {
+func attach(path string, wanted identity, self process.ID) (*attached, error) {
 	root, err := os.OpenRoot(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, &UnformattedError{path}
@@ -40,7 +41,7 @@ func attach(
 	if err != nil {
 		return nil, err
 	}
-	a := &attached{path: path, root: root, self: self, all: all, id: wanted}
+	a := &attached{path: path, root: root, self: self, id: wanted}
 	if err := a.begin(); err != nil {
 		a.close()
 		return nil, err
@@ -56,14 +57,18 @@ func (a *attached) begin() (err error) {
 	if err := a.check(); err != nil {
 		return err
 	}
-	own := dirOf(a.self)
-	if err := a.root.MkdirAll(own, 0o755); err != nil {
+	if err := a.root.MkdirAll(dirOf(a.self), 0o755); err != nil {
 		return err
 	}
 	if err := durable.SyncDirIn(a.root, "."); err != nil {
 		return err
 	}
-	name := path.Join(own, lockName)
+	return a.lockDir()
+}
+
+// lockDir locks the directory of self, until lock is closed.
+func (a *attached) lockDir() (err error) {
+	name := path.Join(dirOf(a.self), lockName)
 	if a.lock, err = a.root.OpenFile(name, os.O_RDWR|os.O_CREATE, 0o644); err != nil {
 		return err
 	}
@@ -91,6 +96,7 @@ func (a *attached) check() error {
 	if err != nil {
 		return err
 	}
+	a.format = id.Format
 	return id.check(a.path, a.id)
 }
 
@@ -104,6 +110,20 @@ func (a *attached) close() {
 // dirOf returns the directory that a process writes in.
 func dirOf(p process.ID) string { return p.String() }
 
+// owners lists the processes that have a directory, in ascending order. A directory is there before its first
+// block, and is never removed.
+func (a *attached) owners() (owners []process.ID, err error) {
+	names, err := list(a.root, ".")
+	for _, name := range names {
+		n, err := strconv.ParseUint(strings.TrimPrefix(name, "p"), 10, 32)
+		if p := process.ID(n); err == nil && p != 0 && name == dirOf(p) {
+			owners = append(owners, p)
+		}
+	}
+	slices.Sort(owners)
+	return owners, err
+}
+
 // write replaces this process's block of a key. The file was sealed.
 func (a *attached) write(key uint64, file []byte) error {
 	return durable.ReplaceIn(a.root, path.Join(dirOf(a.self), strconv.FormatUint(key, 10)), file)
@@ -111,8 +131,17 @@ func (a *attached) write(key uint64, file []byte) error {
 
 // read calls yield with each process's block of a key. If one of them may have been dropped, it returns the
 // fence of its owner, and otherwise 0.
-func (a *attached) read(key uint64, yield func(owner process.ID, encoded []byte) error) (uint64, error) {
-	for _, p := range a.all {
+func (a *attached) read(
+	key uint64, s process.Sharing, yield func(owner process.ID, encoded []byte) error,
+) (uint64, error) {
+	owners, err := a.owners()
+	if err != nil {
+		return 0, err
+	}
+	for _, p := range owners {
+		if key >= s.From && slices.Contains(s.Retired, p) {
+			continue
+		}
 		name := path.Join(dirOf(p), strconv.FormatUint(key, 10))
 		block, there, err := a.block(name, key, p)
 		if err != nil {

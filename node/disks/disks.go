@@ -12,7 +12,7 @@ import (
 type Config[B any] struct {
 	// Cluster is the name that the disks were formatted with.
 	Cluster string
-	// Process is the id of this process, and Processes has the ids of all, in ascending order.
+	// Process is the id of this process. Processes has the ids of all in ascending order, until Share is called.
 	Process   process.ID
 	Processes []process.ID
 	// Paths are the directories of the disks, in the order in which they were formatted.
@@ -21,6 +21,8 @@ type Config[B any] struct {
 	// are called on several goroutines.
 	Encode func(dst []byte, b B) ([]byte, error)
 	Decode func(encoded []byte) (B, error)
+	// Changes reports whether a block may decide a configuration. It may be nil.
+	Changes func(b B) bool
 	// Post runs a call on the caller's loop. It drops the call, and returns false, when the loop has
 	// ended.
 	Post func(call func()) bool
@@ -58,6 +60,7 @@ type Disks[B any] struct {
 	stop    func() // Ends the goroutines of all volumes, once.
 
 	floor, drop uint64 // The keys of Forget and Drop; drop is at most floor.
+	sharing     process.Sharing
 }
 
 // Open begins to use disks. Some may be missing or damaged: they are used once they are there. The error
@@ -77,14 +80,14 @@ func Open[B any](c Config[B]) (*Disks[B], error) {
 	if c.Retry == 0 {
 		c.Retry = defaultRetry
 	}
-	d := &Disks[B]{config: c}
+	d := &Disks[B]{config: c, sharing: process.Sharing{Processes: c.Processes}}
 	for i, path := range c.Paths {
 		report := func(error) {}
 		if c.Report != nil {
 			report = func(err error) { c.Report(i, path, err) }
 		}
 		v := &volume{
-			path: path, self: c.Process, all: c.Processes, retry: c.Retry, report: report,
+			path: path, self: c.Process, retry: c.Retry, report: report,
 			wanted: identity{formatVersion, c.Cluster, set, i + 1, len(c.Paths)},
 			wake:   make(chan struct{}, 1), closed: make(chan struct{}), ended: make(chan struct{}),
 		}
@@ -153,7 +156,13 @@ func (d *Disks[B]) Write(disk int, key uint64, block B, done func()) (cancel fun
 	}
 	seal(encoded)
 	v := d.volumes[disk]
+	changes := d.sharing.Changed || d.config.Changes != nil && d.config.Changes(block)
 	r := &request{try: func(a *attached) error {
+		if changes && a.format < editedVersion {
+			if err := a.raiseFormat(editedVersion); err != nil {
+				return err
+			}
+		}
 		err := a.write(key, encoded)
 		if err == nil {
 			v.forces.Add(1)
@@ -170,9 +179,10 @@ func (d *Disks[B]) Read(
 ) (cancel func()) {
 	var blocks []process.Block[B]
 	var fence uint64
+	sharing := d.sharing
 	r := &request{try: func(a *attached) (err error) {
 		blocks = nil
-		fence, err = a.read(key, func(owner process.ID, encoded []byte) error {
+		fence, err = a.read(key, sharing, func(owner process.ID, encoded []byte) error {
 			b, err := d.config.Decode(encoded)
 			blocks = append(blocks, process.Block[B]{Owner: owner, Block: b})
 			return err
@@ -203,7 +213,15 @@ func (d *Disks[B]) post(r *request, done func()) {
 func (d *Disks[B]) Forget(below uint64) {
 	d.floor = max(d.floor, below)
 	for _, v := range d.volumes {
-		v.forget(d.floor, d.drop)
+		v.forget(d.floor, d.drop, d.sharing)
+	}
+}
+
+// Share is process.Sharer.
+func (d *Disks[B]) Share(s process.Sharing) {
+	d.sharing = s
+	for _, v := range d.volumes {
+		v.edited.Store(s.Changed)
 	}
 }
 

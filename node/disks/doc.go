@@ -7,12 +7,13 @@
 //	d.Read(disk, key, done)                   // gives the blocks of all processes
 //	d.Forget(below)                           // this process no longer needs the keys below
 //	d.Drop(below)                             // its blocks below go, although another process needs them
+//	d.Share(sharing)                          // the processes have changed
 //
 // In the terms of the paper and of this repository:
 //
-//	Implements   process.Disks[B] and process.Dropper, by Open
+//	Implements   process.Disks[B], process.Dropper and process.Sharer, by Open
 //	Uses         the file system; one goroutine for each disk
-//	Requests     Format; Count, Write, Read, Forget, Drop, Status, Close
+//	Requests     Format; Count, Write, Read, Forget, Drop, Share, Status, Close
 //	Indications  done of each operation, by Config.Post; Config.Report, Config.Fenced
 //
 // Each process writes its blocks in a directory of its own. A disk has these files:
@@ -21,7 +22,7 @@
 //	p2/lock        is locked by p2 while it runs
 //	p2/17          p2's block of key 17
 //	p2/floor       the key below which p2 needs no block
-//	p2/fence       the key below which p2 may have dropped blocks
+//	p2/fence       the key below which blocks of p2 may be missing
 //
 // A block is written to a temporary file, which is fsynced and renamed. Then its directory is fsynced. So
 // a reader sees the old block or the new one. A block has a checksum, its key and its owner. If these do
@@ -48,4 +49,14 @@
 //  3. The block is removed.
 //
 // A read that finds no block of a process then reads its fence. Below the fence it never calls done.
+//
+// # Processes that change
+//
+// A read lists the directories of the disk, so it finds the blocks of processes that the reader has never heard
+// of. Earlier builds read only those of the founders. So the format becomes 3 before a block with a configuration
+// is written. Once that is decided, no majority of the disks works for such a build.
+//
+// From the first change on, every removal takes the three steps, because a newcomer or a removed process may
+// still read the key. The other processes remove the blocks and the floor of a retired process, once it has
+// stopped. Its empty lock and its fence stay, in case it runs again.
 package disks

@@ -13,6 +13,9 @@ import (
 
 const cluster = "test"
 
+// configuration is a block that may decide a configuration.
+const configuration = "configuration"
+
 // failure is what Report was told.
 type failure struct {
 	disk int
@@ -41,10 +44,11 @@ func format(t *testing.T, n int) []string {
 func config(self process.ID, paths []string) disks.Config[string] {
 	return disks.Config[string]{
 		Cluster: cluster, Process: self, Processes: []process.ID{1, 2, 3}, Paths: paths,
-		Encode: func(dst []byte, b string) ([]byte, error) { return append(dst, b...), nil },
-		Decode: func(b []byte) (string, error) { return string(b), nil },
-		Post:   func(func()) bool { return true },
-		Retry:  time.Millisecond,
+		Encode:  func(dst []byte, b string) ([]byte, error) { return append(dst, b...), nil },
+		Decode:  func(b []byte) (string, error) { return string(b), nil },
+		Post:    func(func()) bool { return true },
+		Changes: func(b string) bool { return b == configuration },
+		Retry:   time.Millisecond,
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 const (
 	formatVersion = 1
 	fencedVersion = 2 // From the first fence on.
+	editedVersion = 3 // From the first configuration on.
 )
 
 const identityName = "disk.json"
@@ -137,8 +138,8 @@ func (id identity) check(path string, wanted identity) error {
 	if wanted.Set == "" {
 		wanted.Set = id.Set
 	}
-	if id.Format == fencedVersion {
-		wanted.Format = fencedVersion
+	if id.known() {
+		wanted.Format = id.Format
 	}
 	for _, field := range []struct{ name, found, wanted string }{
 		{"format", strconv.Itoa(id.Format), strconv.Itoa(wanted.Format)},
@@ -153,11 +154,14 @@ func (id identity) check(path string, wanted identity) error {
 	return nil
 }
 
+// known reports whether this build knows the format of the disk.
+func (id identity) known() bool { return formatVersion <= id.Format && id.Format <= editedVersion }
+
 // differsInOneByte reports whether two identities differ in a single byte. Then one of them is damaged, or
 // the disks are in a wrong order. The random names of two sets differ in more.
 func (id identity) differsInOneByte(other identity) bool {
-	if id.Format == fencedVersion {
-		other.Format = fencedVersion
+	if id.known() {
+		other.Format = id.Format
 	}
 	a, b := id.text(), other.text()
 	if len(a) != len(b) {

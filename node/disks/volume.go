@@ -17,13 +17,13 @@ type volume struct {
 	path   string
 	wanted identity
 	self   process.ID
-	all    []process.ID
 	retry  time.Duration
 	report func(err error)
 
 	wake   chan struct{} // Holds a token when the queue has changed.
 	closed chan struct{}
 	forces atomic.Uint64 // Blocks written.
+	edited atomic.Bool   // The process knows of a configuration.
 	ended  chan struct{}
 
 	mu     sync.Mutex
@@ -63,9 +63,9 @@ func (v *volume) cancel(r *request) {
 
 // forget asks for the removal of blocks that no process needs, or that are dropped. It replaces an
 // earlier request that waits, in its place: at the end of a busy queue it would be put off for ever.
-func (v *volume) forget(floor, drop uint64) {
+func (v *volume) forget(floor, drop uint64, s process.Sharing) {
 	r := &request{
-		forgets: true, try: func(a *attached) error { return a.forget(floor, drop) }, done: func() {},
+		forgets: true, try: func(a *attached) error { return a.forget(floor, drop, s) }, done: func() {},
 	}
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -132,7 +132,11 @@ func (v *volume) next() *request {
 // attempt tries a request. It then checks that the disk was in place all the time.
 func (v *volume) attempt(r *request) error {
 	if v.attached == nil {
-		a, err := attach(v.path, v.wanted, v.self, v.all)
+		wanted := v.wanted
+		if v.edited.Load() {
+			wanted.Format = editedVersion
+		}
+		a, err := attach(v.path, wanted, v.self)
 		if err != nil {
 			return err
 		}

@@ -32,8 +32,8 @@ func Watch(r *Registers, clock process.Clock) {
 // Poll reads the disks for blocks of the first instance that this process does not know to be begun. If
 // such a poll is in flight, it goes on.
 func (r *Registers) Poll() {
-	l := max(r.highest+1, r.next)
-	if r.poll.instance == l {
+	l := max(r.highest+1, r.first())
+	if r.poll.instance == l || !r.admitted() {
 		return
 	}
 	r.poll.stop()

@@ -69,6 +69,19 @@
 // The price is progress. A process that lacks a dropped instance is no longer enough alone. It needs the
 // history or an image of another process first.
 //
+// # Members that change
+//
+// A proposer needs no vote, and a read sees the blocks of all processes. So agreement does not depend on the
+// members. They say which processes may lead, and for which the disks keep blocks.
+//
+//   - A block goes once all processes of the newest configuration have forgotten its instance. A removed process
+//     holds nothing back, and the others remove its blocks.
+//   - After the first edit, each block goes like a dropped one. So a removed process that runs again decides
+//     nothing anew.
+//   - A newcomer reads no disk until the configuration that adds it is in force there. Its surveys wait.
+//   - One process stays enough (tob.Editing.Alone). It can remove all the others after they have crashed. A learner
+//     becomes a member only once it can go on from the disks alone.
+//
 // # Properties
 //
 // RWA, RWC, RC and WC of package register. An operation returns, unless it is cancelled, if a majority of

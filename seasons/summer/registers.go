@@ -17,6 +17,8 @@ type Registers struct {
 	self   process.ID
 	disks  process.Disks[Block]
 	config register.Config
+	// configurations is nil without Follow.
+	configurations Configurations
 
 	instances map[register.Instance]*instance
 	floor     register.Instance // All instances below are forgotten.
@@ -84,7 +86,7 @@ func (r *Registers) Forget(below register.Instance) {
 	r.Settle(below)
 	if below > r.floor {
 		r.floor = below
-		r.disks.Forget(uint64(below))
+		r.release()
 	}
 }
 

@@ -16,6 +16,7 @@ func Season() seasons.Season {
 		Name:      "summer",
 		Assumes:   "one correct process and a majority of the shared disks",
 		Registers: true,
+		Editable:  true,
 		Excludes:  []string{"winter"},
 		Apply: seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant {
 			v.Disks = true
@@ -23,6 +24,9 @@ func Season() seasons.Season {
 				h seasons.Host, _ retransmit.Net[register.Message], c register.Config,
 			) register.Array {
 				r := NewRegisters(h.Net.Self(), h.Disks, c)
+				if h.Configurations != nil {
+					r.Follow(h.Configurations)
+				}
 				Watch(r, h.Clock)
 				seasons.Meet[seasons.Reading](h).Surveyor = r
 				return r
@@ -35,7 +39,7 @@ func Season() seasons.Season {
 				return omegaOf(h, net, c, hooks)
 			}
 			v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
-				parts.SendValues = true
+				parts.SendValues, parts.Editing = true, editing(parts.Editing, h.Disks)
 				disks, ok := h.Disks.(process.Dropper)
 				if !ok {
 					return broadcast(h, parts)

@@ -17,8 +17,8 @@ type survey struct {
 	low    register.Instance // The instance before it is held, or below from.
 	vacant register.Instance // The lowest that was found vacant, 0 at first.
 	done   func(register.Held)
-	reads  diskPoll
-	held   int // How many disks had a value of the instance that is being read.
+	reads  diskPoll // Its instance is 0 while the survey waits for a configuration.
+	held   int      // How many disks had a value of the instance that is being read.
 }
 
 // Survey implements register.Surveyor. It reads the disks, and writes nothing. The result proves only its Gap
@@ -27,9 +27,11 @@ func (r *Registers) Survey(from register.Instance, done func(register.Held)) {
 	if r.survey != nil {
 		r.survey.reads.stop()
 	}
-	from = max(from, r.next)
+	from = max(from, r.first())
 	r.survey = &survey{from: from, low: from, done: done}
-	r.probe(r.survey, from)
+	if r.admitted() {
+		r.probe(r.survey, from)
+	}
 }
 
 // Surveyed implements register.Surveyor. Each process reads the disks itself, and asks no other.
@@ -59,7 +61,7 @@ func (r *Registers) probe(s *survey, l register.Instance) {
 
 // skipSettled ends a probe of a settled instance. The disks may remove its blocks before they read them.
 func (r *Registers) skipSettled() {
-	if s := r.survey; s != nil && s.reads.instance < r.next {
+	if s := r.survey; s != nil && s.reads.instance != 0 && s.reads.instance < r.next {
 		r.probed(s, true)
 	}
 }
