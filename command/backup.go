@@ -3,9 +3,139 @@
 package command
 
 import (
-	"github.com/spf13/cobra"
+	"cmp"
+	"os"
+	"time"
 
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"paxon/command/internal/backupcmd"
 	"paxon/command/internal/cli"
+	"paxon/command/internal/clientcmd"
+	"paxon/node"
 )
 
-func backupCommands(cli.Program) []*cobra.Command { return nil }
+func backupCommands(p cli.Program) []*cobra.Command {
+	return []*cobra.Command{newBackupCommand(), newRestoreCommand(p)}
+}
+
+func newBackupCommand() *cobra.Command {
+	var b backupcmd.Backup
+	var verify bool
+	c := &cobra.Command{
+		Use:   "backup FILE",
+		Short: "Save the history of a cluster or the keys of a store, or verify a backup",
+		Long: `Save the history of a broadcast cluster, or the keys of a store, while it runs.
+The backup has everything that was acknowledged before it began. FILE appears
+once it is complete, and "-" is standard output. "paxon restore" begins a new
+cluster on it.
+
+For a store, --to is redis://HOST:PORT, or rediss:// for TLS. Only the engine
+ordered gives all keys as of one moment.
+
+If a majority is lost for good, stop a surviving process and give its directory
+to --dir. That backup lacks whatever the others have decided without it.
+
+docs/backup.md is the manual.`,
+		Example: `  paxon backup --to http://10.0.0.1:7201 demo.backup
+  paxon backup --to redis://10.0.0.1:6379 - | gzip > shop.backup.gz
+
+  # Check a file, and see what it holds.
+  paxon backup --verify demo.backup
+
+  # After the loss of a majority.
+  paxon backup --dir /var/lib/paxon demo.backup`,
+		Args: oneBackup,
+		RunE: func(c *cobra.Command, args []string) error {
+			if err := alone(c.Flags(), "verify", "dir"); err != nil {
+				return err
+			}
+			if verify {
+				return backupcmd.Verify(c.Context(), args[0], backupStreams(c))
+			}
+			if c.Flags().Changed("dir") && b.Dir == "" {
+				return cli.Usagef("--dir is empty: expected the directory of a stopped process")
+			}
+			if err := cmp.Or(cli.CheckDirectory("dir", b.Dir), cli.CheckPositive("timeout", b.Timeout)); err != nil {
+				return err
+			}
+			return b.Take(c.Context(), args[0], backupStreams(c))
+		},
+	}
+	f := c.Flags()
+	b.Connection.AddFlags(f, clientcmd.Fallback)
+	f.StringVar(&b.Password, "password", "",
+		"`PASSWORD` of a store; other users of this machine can see flags (or PAXON_REQUIREPASS)")
+	f.StringVar(&b.PasswordFile, "password-file", "",
+		"`FILE` whose first line is the password of a store (or PAXON_REQUIREPASS_FILE)")
+	f.StringVar(&b.Dir, "dir", "", "read the `DIRECTORY` of a stopped process instead, and change nothing in it")
+	f.BoolVar(&b.Stale, "stale", false,
+		"take what a process of a broadcast cluster has now, without a quorum: messages may be missing")
+	f.DurationVar(&b.Timeout, "timeout", 10*time.Second,
+		"how long a process of a broadcast cluster may take to catch up with a quorum")
+	f.BoolVar(&verify, "verify", false, "take no backup: read FILE, check all of it, and describe it")
+	return c
+}
+
+func newRestoreCommand(p cli.Program) *cobra.Command {
+	var config string
+	c := &cobra.Command{
+		Use:   "restore --config CONFIG FILE",
+		Short: "Prepare a process of a new cluster from a backup",
+		Long: `Prepare the directory of one process of a new cluster from the backup in FILE, or
+"-" for standard input. Do so for each process with the same file, and then start
+them as usual. The directory must be empty or missing. After a failure or an
+interruption it is as it was.
+
+The configuration is that of "paxon node" or "paxon kv node". The name of the
+cluster must end in the id of the backup, as "paxon backup" prints it. So its
+processes refuse the old cluster, and those of another backup. The number of
+processes, the variant and the engine may differ from the old ones.
+
+Never restore one process of a running cluster: it would forget its promises.
+Replace it instead, by "paxon members" or "paxon kv members".
+
+docs/backup.md is the manual.`,
+		Example: `  # With "cluster: demo-restored-4f2a9c1b07d3" in node.yaml, on each machine:
+  paxon restore --config node.yaml demo.backup
+  paxon node --config node.yaml
+
+  gunzip < shop.backup.gz | paxon restore --config kv.yaml -`,
+		Args: oneBackup,
+		RunE: func(c *cobra.Command, args []string) error {
+			from := node.Source{File: config, Environment: os.Environ()}
+			if config == "" && !from.Has("cluster") {
+				return cli.Usagef("no --config: expected the configuration of the new process, or " +
+					"PAXON_CLUSTER and the other variables")
+			}
+			return backupcmd.Restore(c.Context(), p, from, args[0], backupStreams(c))
+		},
+	}
+	c.Flags().StringVar(&config, "config", "",
+		"the `CONFIG` of the new process, in YAML; PAXON_* variables override it")
+	return c
+}
+
+func oneBackup(_ *cobra.Command, args []string) error {
+	if len(args) != 1 || args[0] == "" {
+		return cli.Usagef(`%d arguments: expected one: the file of the backup, or "-"`, len(args))
+	}
+	return nil
+}
+
+// alone refuses any other flag beside one of those named.
+func alone(f *pflag.FlagSet, names ...string) (err error) {
+	for _, name := range names {
+		f.Visit(func(other *pflag.Flag) {
+			if err == nil && f.Changed(name) && other.Name != name {
+				err = cli.Usagef("--%s with --%s: expected no other flag", name, other.Name)
+			}
+		})
+	}
+	return err
+}
+
+func backupStreams(c *cobra.Command) backupcmd.Streams {
+	return backupcmd.Streams{In: c.InOrStdin(), Out: c.OutOrStdout(), Notes: c.ErrOrStderr()}
+}

@@ -1,15 +1,168 @@
 package host
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
+	"io"
 	"sync"
+	"time"
 
 	"paxon/kv"
-	"paxon/kv/redis"
+	"paxon/kv/commuting"
+	"paxon/kv/ordered"
+	"paxon/machine"
+	"paxon/node"
+	"paxon/node/backup"
 )
 
-type backups struct{}
+const (
+	// backupPage is how many keys of registers are read at a time.
+	backupPage = 512
+	// backupSilence is how long a backup waits for a quorum at each step.
+	backupSilence = 10 * time.Second
+)
 
-func newBackups(Config, kv.Engine, *kv.Expiry) *backups { return &backups{} }
+// seeing takes the items of a backup.
+type seeing = func(key string, item kv.Item) error
 
-func (*backups) commands(context.Context, *sync.WaitGroup) []redis.Command { return nil }
+// backups takes the backups of a running process, one at a time.
+type backups struct {
+	header backup.Header
+	engine kv.Engine
+	expiry *kv.Expiry
+
+	taking   sync.Mutex
+	transfer transfers
+}
+
+func newBackups(c Config, engine kv.Engine, expiry *kv.Expiry) *backups {
+	_, snapshot := engine.(*ordered.Engine)
+	return &backups{engine: engine, expiry: expiry, header: backup.Header{
+		Kind: backup.Store, Source: backup.Quorum, Cluster: c.Cluster, Process: c.Process,
+		Variant: cmp.Or(c.Engine, DefaultEngine), Snapshot: snapshot,
+	}}
+}
+
+// Backup writes all items, each with the rest of its time to live. It needs a quorum, and has every change that
+// was acknowledged before the call. With the engine ordered, all items are of one moment. With the others,
+// each is of a moment during the call. Restore begins a new cluster on it.
+func (p *Process) Backup(ctx context.Context, w io.Writer) (backup.Summary, error) {
+	return p.backups.take(ctx, w)
+}
+
+func (b *backups) take(ctx context.Context, w io.Writer) (backup.Summary, error) {
+	b.taking.Lock()
+	defer b.taking.Unlock()
+	return backup.Write(ctx, w, b.header, func(to *backup.Writer) error {
+		return b.items(ctx, func(key string, item kv.Item) error {
+			if v, err := kv.Decode(item.Value); err == nil && v.TTL > 0 {
+				v.TTL = b.expiry.RemainingUnseen(key, item)
+				item.Value = v.Encode()
+			}
+			return to.Item(backup.Item{Key: key, Version: item.Version, Value: item.Value})
+		})
+	})
+}
+
+// items calls see with each item that exists.
+func (b *backups) items(ctx context.Context, see seeing) error {
+	if whole, ok := b.engine.(interface {
+		Items(ctx context.Context, see seeing) error
+	}); ok {
+		return patiently(ctx, func(ctx context.Context) error { return whole.Items(ctx, see) })
+	}
+	for cursor := uint64(0); ; {
+		var keys []string
+		var items []kv.Item
+		err := patiently(ctx, func(ctx context.Context) (err error) {
+			if keys, cursor, err = b.engine.List(ctx, cursor, backupPage); err == nil {
+				items, err = readAll(ctx, b.engine, keys)
+			}
+			return err
+		})
+		for i := 0; err == nil && i < len(items); i++ {
+			if items[i].Exists {
+				err = see(keys[i], items[i])
+			}
+		}
+		if err != nil || cursor == 0 {
+			return err
+		}
+	}
+}
+
+// patiently runs a step that needs a quorum, with a time-out.
+func patiently(ctx context.Context, step func(context.Context) error) error {
+	timed, cancel := context.WithTimeout(ctx, backupSilence)
+	defer cancel()
+	err := step(timed)
+	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
+		return fmt.Errorf("no answer from a quorum within %v: check whether enough processes run, or stop "+
+			"this one and take the backup from its directory", backupSilence)
+	}
+	return err
+}
+
+// readAll reads some keys concurrently.
+func readAll(ctx context.Context, e kv.Engine, keys []string) (items []kv.Item, err error) {
+	ends := make([]func() (kv.Item, any, error), len(keys))
+	for i, key := range keys {
+		ends[i] = e.Begin(ctx, key, nil)
+	}
+	for _, end := range ends {
+		item, _, failed := end()
+		items, err = append(items, item), cmp.Or(err, failed)
+	}
+	return items, err
+}
+
+// Owns reports whether a stopped process is one of a store, or may be.
+func Owns(s *node.Survivor) bool { return engineOf(s.Identity.Variant) != "" }
+
+// Salvage is Process.Backup for a stopped process. Changes that the others have decided without it are
+// missing, and each time to live begins anew. It holds all items in memory, as the process did.
+func Salvage(ctx context.Context, s *node.Survivor, w io.Writer) (backup.Summary, error) {
+	h := s.Header(backup.Store)
+	h.Variant = engineOf(s.Identity.Variant)
+	h.Snapshot = h.Variant == OrderedEngine
+	return backup.Write(ctx, w, h, func(to *backup.Writer) error {
+		see := func(key string, item kv.Item) error {
+			return to.Item(backup.Item{Key: key, Version: item.Version, Value: item.Value})
+		}
+		switch h.Variant {
+		case "":
+			return fmt.Errorf("the directory is of %q: expected one of a store", s.Identity.Variant)
+		case OrderedEngine:
+			return ordered.Salvage(ctx, s, see)
+		case DefaultEngine:
+			items, err := s.Items()
+			for i := 0; err == nil && i < len(items); i++ {
+				err = to.Item(items[i])
+			}
+			return err
+		}
+		return commuting.Salvage(s, see)
+	})
+}
+
+// Restore prepares the empty directory of a process for a new cluster with the items of a backup. The engine
+// may be another than before. The rules and the errors are those of node.Restore.
+func Restore(ctx context.Context, c Config, r io.Reader) (backup.Summary, error) {
+	if err := cmp.Or(node.CheckFounder(c.Join), c.Check()); err != nil {
+		return backup.Summary{}, err
+	}
+	return backup.Read(ctx, r, func(b *backup.Reader) error {
+		if err := b.Header().Admit(backup.Store, c.Cluster); err != nil {
+			return err
+		}
+		if recovery, ok := recoveryOf(c.Engine); ok {
+			return commuting.Restore(c.broadcast(), recovery, b.Items())
+		}
+		if c.onRegisters() {
+			return node.RestoreRegisters(c.registers(), b.Items())
+		}
+		return ordered.Restore(ctx, machine.Config{Node: c.broadcast()}, b.Items())
+	})
+}

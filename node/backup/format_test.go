@@ -82,7 +82,7 @@ func TestEveryCutAndFlipIsRefused(t *testing.T) {
 		for _, damaged := range [][]byte{whole[:i], flipped} {
 			_, err := Verify(t.Context(), bytes.NewReader(damaged))
 			require.ErrorAs(t, err, new(*InvalidError), "byte %d", i)
-			require.ErrorContains(t, err, "cut or damaged: from byte")
+			require.ErrorContains(t, err, "cut or damaged, or no backup: from byte")
 		}
 	}
 }

@@ -25,9 +25,10 @@ type InvalidError struct{ Err error }
 
 func (e *InvalidError) Error() string {
 	if _, what, found := strings.Cut(e.Err.Error(), state.ErrDamaged.Error()+": "); found {
-		return "this is no backup, or it is cut or damaged: " + what + ": use another copy or another backup"
+		return "it is cut or damaged, or no backup: " + strings.ReplaceAll(what, "image", "backup") +
+			": use another copy or another backup"
 	}
-	return "this is no usable backup: " + e.Err.Error()
+	return "it is no usable backup: " + e.Err.Error()
 }
 
 // Unwrap returns the reason.

@@ -1,0 +1,158 @@
+package backupcmd
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/cli"
+	"paxon/kv/host"
+	"paxon/node"
+	"paxon/node/api"
+	"paxon/node/backup"
+	"paxon/node/nodetest"
+	"paxon/process"
+)
+
+func command(t *testing.T, to ...string) *Backup {
+	t.Helper()
+	b := &Backup{Timeout: time.Minute}
+	f := pflag.NewFlagSet("backup", pflag.ContinueOnError)
+	b.Connection.AddFlags(f, "")
+	require.NoError(t, f.Set("to", strings.Join(to, ",")))
+	return b
+}
+
+func serve(t *testing.T, h http.Handler) (url string) {
+	t.Helper()
+	s := httptest.NewServer(h)
+	t.Cleanup(s.Close)
+	return s.URL
+}
+
+// broadcasting returns the API of a cluster with a history of two blocks.
+func broadcasting(t *testing.T) http.Handler {
+	t.Helper()
+	c := nodetest.New(t, nodetest.Config{Processes: 1})
+	c.Broadcast(1, make([]byte, 1500<<10))
+	return api.New(c.Node(1))
+}
+
+// piped returns a backup as standard output gets it.
+func piped(t *testing.T, b *Backup) ([]byte, backup.Summary) {
+	t.Helper()
+	var out, notes bytes.Buffer
+	require.NoError(t, b.Take(t.Context(), pipe, Streams{Out: &out, Notes: &notes}))
+	s, err := backup.Verify(t.Context(), bytes.NewReader(out.Bytes()))
+	require.NoError(t, err)
+	require.Contains(t, notes.String(), "cluster: "+s.Name(s.Cluster))
+	return out.Bytes(), s
+}
+
+func environment(cluster, dir, server string) node.Source {
+	return node.Source{Environment: []string{
+		"PAXON_CLUSTER=" + cluster, "PAXON_DIR=" + dir, "PAXON_PROCESS=1", "PAXON_PEERS=1=127.0.0.1:0", server,
+	}}
+}
+
+func TestAFileIsPrivateAndWhole(t *testing.T) {
+	working := broadcasting(t)
+	file := filepath.Join(t.TempDir(), "demo.backup")
+	var out bytes.Buffer
+	b := command(t, serve(t, http.NotFoundHandler()), serve(t, working))
+	require.NoError(t, b.Take(t.Context(), file, Streams{Out: &out}))
+	require.Contains(t, out.String(), "1 message in the instances 1 to 2")
+	info, err := os.Stat(file)
+	require.NoError(t, err)
+	require.EqualValues(t, 0o600, info.Mode().Perm())
+	whole, err := os.ReadFile(file)
+	require.NoError(t, err)
+
+	cut := serve(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_, _ = w.Write(whole[:len(whole)-1])
+	}))
+	err = command(t, cut, serve(t, working)).Take(t.Context(), file, Streams{})
+	require.ErrorContains(t, err, cut+" has sent no whole backup")
+	left, err := filepath.Glob(file + "*")
+	require.NoError(t, err)
+	require.Equal(t, []string{file}, left)
+	require.NoError(t, Verify(t.Context(), file, Streams{Out: io.Discard}))
+}
+
+func TestASilentProcessIsGivenUp(t *testing.T) {
+	s := source{"p1", func(ctx context.Context) (io.ReadCloser, error) {
+		<-ctx.Done()
+		return nil, ctx.Err()
+	}}
+	_, begun, err := s.copy(t.Context(), io.Discard, time.Millisecond)
+	require.ErrorContains(t, err, "p1 has sent nothing")
+	require.False(t, begun)
+}
+
+// stalled is a pipe whose writer has stopped, and a user who then presses Ctrl-C.
+type stalled struct {
+	interrupt func()
+	over      <-chan struct{}
+}
+
+func (s stalled) Read([]byte) (int, error) {
+	s.interrupt()
+	<-s.over
+	return 0, io.EOF
+}
+
+func TestRestoreAndTheBackupOfItsDirectory(t *testing.T) {
+	file, s := piped(t, command(t, serve(t, broadcasting(t))))
+	dir := filepath.Join(t.TempDir(), "d")
+	restore := func(ctx context.Context, cluster string, in io.Reader) error {
+		from := environment(cluster, dir, "PAXON_API=127.0.0.1:0")
+		return Restore(ctx, cli.Program{}, from, pipe, Streams{In: in, Out: io.Discard})
+	}
+	require.ErrorAs(t, restore(t.Context(), "new", bytes.NewReader(file)), new(*cli.UsageError))
+	ctx, interrupt := context.WithCancel(t.Context())
+	in := io.MultiReader(bytes.NewReader(file[:len(file)-1]), stalled{interrupt, t.Context().Done()})
+	require.ErrorIs(t, restore(ctx, s.Name("new"), in), context.Canceled)
+	require.NoDirExists(t, dir)
+	require.NoError(t, restore(t.Context(), s.Name("new"), bytes.NewReader(file)))
+
+	_, again := piped(t, &Backup{Dir: dir})
+	require.Equal(t, []any{backup.Directory, s.Next, s.Entries}, []any{again.Source, again.Next, again.Entries})
+}
+
+func TestAStoreWithAPassword(t *testing.T) {
+	config := host.Config{
+		Cluster: "shop", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
+		Redis: "127.0.0.1:0", RequirePass: "secret", Log: "error", CommandTimeout: time.Minute,
+	}
+	p, err := host.Open(config)
+	require.NoError(t, err)
+	defer func() { require.NoError(t, p.Close()) }()
+	client := redis.NewClient(&redis.Options{Addr: p.Clients().String(), Password: "secret", ReadTimeout: -1})
+	require.NoError(t, client.Set(t.Context(), "colour", "green", 0).Err())
+	require.NoError(t, client.Close())
+
+	b := command(t, fmt.Sprint("redis://", p.Clients()))
+	require.ErrorContains(t, b.Take(t.Context(), pipe, Streams{Out: io.Discard}), "see --password-file")
+	b.Password = "secret"
+	file, s := piped(t, b)
+	require.EqualValues(t, 1, s.Entries)
+	err = (&Backup{Dir: config.Dir}).Take(t.Context(), pipe, Streams{Out: io.Discard})
+	require.ErrorContains(t, err, "in use by a running process")
+
+	var out bytes.Buffer
+	from := environment(s.Name("shop"), t.TempDir(), "PAXON_REDIS=127.0.0.1:0")
+	require.NoError(t, Restore(t.Context(), cli.Program{}, from, pipe, Streams{In: bytes.NewReader(file), Out: &out}))
+	require.Contains(t, out.String(), "1 item of the backup "+s.ID)
+}

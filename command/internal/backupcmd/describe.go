@@ -1,0 +1,85 @@
+package backupcmd
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/schollz/progressbar/v3"
+
+	"paxon/command/internal/cli"
+	"paxon/node/backup"
+)
+
+// describe prints what a backup holds, what it may lack, and how to restore it.
+func describe(w io.Writer, s backup.Summary) error {
+	var b strings.Builder
+	line := func(key, format string, args ...any) {
+		fmt.Fprintf(&b, "%-9s%s\n", key, fmt.Sprintf(format, args...))
+	}
+	line("backup", "%s, %d bytes, taken %s", s.ID, s.Bytes, s.Taken.Format(time.RFC3339))
+	line("of", "%v of the %s cluster %q, %s", s.Process, s.Kind, s.Cluster, s.Variant)
+	line("holds", "%s", content(s))
+	if s.Source == backup.Quorum {
+		line("", "It has everything that was acknowledged before it began%s.", truncated(s))
+	} else {
+		line("lacks", "everything that the others decided without %v, even if it was acknowledged", s.Process)
+	}
+	if s.Source == backup.Directory && s.Kind == backup.Store {
+		line("", "It may have changes that were never acknowledged. Each time to live begins anew.")
+	}
+	if s.Decided < s.Next {
+		line("", "%v had only accepted the instances from %d on. The others may have decided other messages there.",
+			s.Process, s.Decided)
+	}
+	if s.Kind == backup.Store && !s.Snapshot {
+		line("", "It is no snapshot: different keys may be of different moments.")
+	}
+	line("restore", "with \"cluster: %s\" at all processes of the new cluster", s.Name(s.Cluster))
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+func content(s backup.Summary) string {
+	switch {
+	case s.Kind == backup.Store:
+		return counted(s.Entries, "item")
+	case s.First == s.Next:
+		return fmt.Sprintf("no message, and %d as the next instance", s.Next)
+	}
+	return fmt.Sprintf("%s in the instances %d to %d", counted(s.Entries, "message"), s.First, s.Next-1)
+}
+
+func counted(n uint64, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}
+
+func truncated(s backup.Summary) string {
+	if s.First <= 1 {
+		return ""
+	}
+	return ", except the truncated history"
+}
+
+// progress shows on a terminal how many bytes were written to it.
+type progress struct {
+	cli.Bar
+	bytes int64
+}
+
+// newProgress begins a bar. All is −1 if the size is unknown.
+func newProgress(notes io.Writer, what string, all int64) *progress {
+	return &progress{Bar: cli.NewBar(notes, all, progressbar.OptionSetDescription(what),
+		progressbar.OptionShowBytes(true), progressbar.OptionShowCount(),
+		progressbar.OptionSetSpinnerChangeInterval(0), progressbar.OptionThrottle(100*time.Millisecond))}
+}
+
+func (p *progress) Write(b []byte) (int, error) {
+	p.bytes += int64(len(b))
+	p.Set(p.bytes)
+	return len(b), nil
+}

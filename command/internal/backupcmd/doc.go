@@ -1,0 +1,2 @@
+// Package backupcmd is the work of paxon backup and paxon restore.
+package backupcmd

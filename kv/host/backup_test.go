@@ -1,0 +1,183 @@
+package host_test
+
+import (
+	"bytes"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/ports"
+	"paxon/kv/host"
+	"paxon/node"
+	"paxon/node/backup"
+	"paxon/node/storage"
+	"paxon/process"
+)
+
+// founders returns the configurations of a new cluster.
+func founders(t *testing.T, cluster, engine string, n int) (all []host.Config) {
+	t.Helper()
+	addresses, err := ports.Free(n)
+	require.NoError(t, err)
+	peers := map[process.ID]string{}
+	for i, address := range addresses {
+		peers[process.ID(i+1)] = address
+		all = append(all, host.Config{
+			Cluster: cluster, Process: process.ID(i + 1), Peers: peers, Engine: engine, Log: "error",
+			Dir: filepath.Join(t.TempDir(), "d"), Redis: "127.0.0.1:0", CommandTimeout: time.Minute,
+			Fsync: new(false),
+		})
+	}
+	return all
+}
+
+func serve(t *testing.T, c host.Config) (*host.Process, *redis.Client) {
+	t.Helper()
+	p, err := host.Open(c)
+	require.NoError(t, err)
+	client := redis.NewClient(&redis.Options{Addr: p.Clients().String(), MaxRetries: -1, ReadTimeout: -1})
+	t.Cleanup(func() {
+		require.NoError(t, client.Close())
+		require.NoError(t, p.Close())
+	})
+	return p, client
+}
+
+// Enough keys for several pages, and enough members for a set that is spread over several items.
+const plainKeys, largeSet = 600, 600
+
+// fillStore sets values of all types, and returns the answer to PAXON.GET of one.
+func fillStore(t *testing.T, c *redis.Client) (versioned any) {
+	t.Helper()
+	ctx := t.Context()
+	_, err := c.Pipelined(ctx, func(p redis.Pipeliner) error {
+		for i := range plainKeys {
+			p.Set(ctx, fmt.Sprint("key", i), i, 0)
+		}
+		for i := range largeSet {
+			p.ZAdd(ctx, "large", redis.Z{Score: float64(i), Member: fmt.Sprintf("%030d", i)})
+		}
+		p.Set(ctx, "key0", "again", 0)
+		p.Del(ctx, "key1")
+		p.Set(ctx, "session", "s", time.Hour)
+		p.HSet(ctx, "hash", "a", "1", "b", "2")
+		p.ZAdd(ctx, "small", redis.Z{Score: 2, Member: "b"}, redis.Z{Score: 1, Member: "a"})
+		return nil
+	})
+	require.NoError(t, err)
+	return c.Do(ctx, "PAXON.GET", "key0").Val()
+}
+
+// restoreStore begins a cluster of two processes on a backup, and checks that it has what fillStore has set.
+func restoreStore(t *testing.T, s backup.Summary, file []byte, engine string, versioned any) time.Duration {
+	t.Helper()
+	ctx := t.Context()
+	var clients []*redis.Client
+	for _, config := range founders(t, s.Name("new"), engine, 2) {
+		_, err := host.Open(config)
+		require.ErrorContains(t, err, "is not restored")
+		_, err = host.Restore(ctx, config, bytes.NewReader(file[:len(file)-1]))
+		require.ErrorAs(t, err, new(*backup.InvalidError))
+		require.NoDirExists(t, config.Dir)
+		_, err = host.Restore(ctx, config, bytes.NewReader(file))
+		require.NoError(t, err)
+		_, client := serve(t, config)
+		clients = append(clients, client)
+	}
+	c := clients[1]
+	require.Len(t, c.Keys(ctx, "*").Val(), plainKeys-1+4)
+	require.Equal(t, versioned, c.Do(ctx, "PAXON.GET", "key0").Val())
+	require.Equal(t, map[string]string{"a": "1", "b": "2"}, c.HGetAll(ctx, "hash").Val())
+	require.Equal(t, []string{"a", "b"}, c.ZRange(ctx, "small", 0, -1).Val())
+	require.EqualValues(t, largeSet, c.ZCard(ctx, "large").Val())
+	require.EqualValues(t, 8, clients[0].Incr(ctx, "key7").Val())
+	require.Equal(t, "8", c.Get(ctx, "key7").Val())
+	return c.PTTL(ctx, "session").Val()
+}
+
+// Each engine restores the backup of another one, and that of its own directory.
+func TestBackupAndRestore(t *testing.T) {
+	engines := []string{host.DefaultEngine, host.OrderedEngine, "generalized"}
+	for i, engine := range engines {
+		t.Run(engine, func(t *testing.T) {
+			config := founders(t, "old", engine, 1)[0]
+			p, client := serve(t, config)
+			versioned := fillStore(t, client)
+			left := client.PTTL(t.Context(), "session").Val()
+			var live bytes.Buffer
+			s, err := p.Backup(t.Context(), &live)
+			require.NoError(t, err)
+			require.Equal(t, engine == host.OrderedEngine, s.Snapshot)
+			require.True(t, s.Snapshot || s.Entries > plainKeys+100, "the large set has parts")
+			ttl := restoreStore(t, s, live.Bytes(), engines[(i+1)%len(engines)], versioned)
+			require.Positive(t, ttl)
+			require.LessOrEqual(t, ttl, left+time.Millisecond)
+
+			require.NoError(t, p.Close())
+			survivor, err := node.OpenSurvivor(config.Dir, storage.Options{})
+			require.NoError(t, err)
+			var salvaged bytes.Buffer
+			s, err = host.Salvage(t.Context(), survivor, &salvaged)
+			require.NoError(t, err)
+			require.NoError(t, survivor.Close())
+			require.Positive(t, restoreStore(t, s, salvaged.Bytes(), engine, versioned))
+		})
+	}
+}
+
+// A restored store has its items in an image alone, and no history of them.
+func TestSalvageReadsTheImageAndTheHistory(t *testing.T) {
+	p, client := serve(t, founders(t, "old", host.OrderedEngine, 1)[0])
+	require.NoError(t, client.Set(t.Context(), "first", 1, 0).Err())
+	var file bytes.Buffer
+	s, err := p.Backup(t.Context(), &file)
+	require.NoError(t, err)
+	config := founders(t, s.Name("new"), host.OrderedEngine, 1)[0]
+	_, err = host.Restore(t.Context(), config, &file)
+	require.NoError(t, err)
+	p, client = serve(t, config)
+	require.NoError(t, client.Set(t.Context(), "second", 2, 0).Err())
+	require.NoError(t, p.Close())
+
+	survivor, err := node.OpenSurvivor(config.Dir, storage.Options{})
+	require.NoError(t, err)
+	s, err = host.Salvage(t.Context(), survivor, &file)
+	require.NoError(t, err)
+	require.NoError(t, survivor.Close())
+	require.EqualValues(t, 2, s.Entries)
+}
+
+func TestOneTransferOfABackupAtATime(t *testing.T) {
+	_, client := serve(t, founders(t, "old", "", 1)[0])
+	require.NoError(t, client.Set(t.Context(), "large", strings.Repeat("v", 3<<20), 0).Err())
+	ask := func(args ...any) ([]string, error) {
+		return client.Do(t.Context(), append([]any{"PAXON.BACKUP"}, args...)...).StringSlice()
+	}
+	first, err := ask("BEGIN")
+	require.NoError(t, err)
+	_, err = ask("BEGIN")
+	require.ErrorContains(t, err, "sending another backup")
+	_, err = ask("END", first[0])
+	require.NoError(t, err)
+	second, err := ask("BEGIN")
+	require.NoError(t, err)
+	_, err = ask("NEXT", first[0])
+	require.ErrorContains(t, err, "given up")
+	_, err = ask("NEXT")
+	require.ErrorContains(t, err, "expected BEGIN")
+
+	var file bytes.Buffer
+	for part := []string{"more", ""}; part[0] == "more"; {
+		file.WriteString(part[1])
+		part, err = ask("NEXT", second[0])
+		require.NoError(t, err)
+	}
+	s, err := backup.Verify(t.Context(), &file)
+	require.NoError(t, err)
+	require.EqualValues(t, 1, s.Entries)
+}
