@@ -1,6 +1,6 @@
 # The process that paxon-kv.service runs. All keys are in /usr/share/doc/paxon/configuration.md.
 #
-#   paxon kv node --config /etc/paxon/kv.yaml --check   # how this file is understood
+#   paxon check --config /etc/paxon/kv.yaml             # whether a process can start on this file
 #   systemctl enable --now paxon-kv                     # start it, now and with the machine
 #
 # As it is, this file is a cluster of one process, to try things out. "paxon kv members" adds others while
@@ -21,11 +21,21 @@ peers:
 # Stable storage of this process alone, on a local disk. A process that has lost it must not start again.
 dir: /var/lib/paxon-kv
 
-# For clients of Redis. Programs that reach this address may read and write.
+# For clients of Redis. Programs that reach this address may read and write, unless requirepassFile is set.
 redis: 127.0.0.1:6379
+
+# HTTP for /metrics, the probes and "paxon status".
+#metrics: 127.0.0.1:7211
+
+# registers, or ordered for transactions over several keys. The same at all processes.
+#engine: registers
 
 # true for a process that "paxon kv members add" adds to a cluster.
 #join: false
 
+# Mutual TLS between the processes. "paxon certs" makes the files, which the user paxon must be able to read.
+#tls: {ca: /etc/paxon/ca.crt, cert: /etc/paxon/p1.crt, key: /etc/paxon/p1.key}
+
 # The least severe level that is logged. journalctl --unit paxon-kv shows the log.
+# systemctl reload paxon-kv applies a change.
 #log: info

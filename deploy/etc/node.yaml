@@ -1,10 +1,10 @@
 # The process that paxon.service runs. All keys are in /usr/share/doc/paxon/configuration.md.
 #
-#   paxon node --config /etc/paxon/node.yaml --check    # how this file is understood
+#   paxon check --config /etc/paxon/node.yaml           # whether a process can start on this file
 #   systemctl enable --now paxon                        # start it, now and with the machine
 #
 # As it is, this file is a cluster of one process, to try things out. Before the first start of a real one,
-# list all its processes: they stay those that the cluster begins with.
+# list all its processes. Later, "paxon members" changes them while the cluster runs.
 
 # The same at all processes of a cluster. Others are refused.
 cluster: demo
@@ -12,7 +12,7 @@ cluster: demo
 # Which of the peers this process is.
 process: 1
 
-# All processes of the cluster, this one included: id: host:port that the others dial.
+# The processes that the cluster begins with, this one included: id: host:port that the others dial.
 peers:
   1: 127.0.0.1:7101
 #  2: 10.0.0.2:7101
@@ -21,8 +21,11 @@ peers:
 # Stable storage of this process alone, on a local disk. A process that has lost it must not start again.
 dir: /var/lib/paxon
 
-# HTTP. Programs that reach this address may broadcast and read.
+# HTTP. Programs that reach this address may broadcast and read, unless apiTokenFile is set.
 api: 127.0.0.1:7201
+
+# true for a process that "paxon members add" adds to a cluster.
+#join: false
 
 # The composition: "paxon variants" lists all.
 #variant: fall+spring
@@ -34,5 +37,9 @@ api: 127.0.0.1:7201
 # Set it together with retainBytes. The log warns at half of it.
 #absentBytes: 50GB
 
+# Mutual TLS between the processes. "paxon certs" makes the files, which the user paxon must be able to read.
+#tls: {ca: /etc/paxon/ca.crt, cert: /etc/paxon/p1.crt, key: /etc/paxon/p1.key}
+
 # The least severe level that is logged. journalctl --unit paxon shows the log.
+# systemctl reload paxon applies a change.
 #log: info

@@ -1,0 +1,54 @@
+# Three processes of the store on one machine. docs/deploy.md is the manual.
+#
+#   docker compose --file deploy/compose/store.yaml up --build --wait
+#   redis-cli -p 6379 set colour green
+name: paxon-kv
+
+x-process: &process
+  build:
+    context: ../..
+    dockerfile: deploy/docker/Dockerfile
+  command: [kv, node]
+  restart: unless-stopped
+  stop_grace_period: 1m
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+
+x-cluster: &cluster
+  PAXON_CLUSTER: ${PAXON_CLUSTER:-shop}
+  PAXON_PEERS: 1=p1:7101,2=p2:7101,3=p3:7101
+  PAXON_REDIS: ":6379"
+  PAXON_METRICS: ":7201"
+  PAXON_ENGINE: registers # Or ordered, for transactions over several keys. Only a restore changes it.
+
+# The ports have no authentication and no TLS, so only this machine reaches them.
+services:
+  p1:
+    <<: *process
+    environment: {<<: *cluster, PAXON_PROCESS: 1}
+    volumes: ["p1:/var/lib/paxon"]
+    ports: ["127.0.0.1:6379:6379", "127.0.0.1:7211:7201"]
+  p2:
+    <<: *process
+    environment: {<<: *cluster, PAXON_PROCESS: 2}
+    volumes: ["p2:/var/lib/paxon"]
+    ports: ["127.0.0.1:6380:6379", "127.0.0.1:7212:7201"]
+  p3:
+    <<: *process
+    environment: {<<: *cluster, PAXON_PROCESS: 3}
+    volumes: ["p3:/var/lib/paxon"]
+    ports: ["127.0.0.1:6381:6379", "127.0.0.1:7213:7201"]
+  # It starts only if it is named, and waits for "paxon kv members add 4=p4:7101".
+  p4:
+    <<: *process
+    profiles: [joining]
+    environment: {<<: *cluster, PAXON_PROCESS: 4, PAXON_JOIN_AS: "p4:7101"}
+    volumes: ["p4:/var/lib/paxon"]
+    ports: ["127.0.0.1:6382:6379", "127.0.0.1:7214:7201"]
+
+volumes:
+  p1:
+  p2:
+  p3:
+  p4:

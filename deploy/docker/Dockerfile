@@ -1,0 +1,23 @@
+# From the root of the repository: docker build --file deploy/docker/Dockerfile --tag paxon .
+FROM --platform=$BUILDPLATFORM golang:1.26 AS build
+WORKDIR /src
+COPY go.mod go.sum ./
+RUN go mod download
+COPY . .
+ARG TARGETOS TARGETARCH
+RUN CGO_ENABLED=0 GOOS=$TARGETOS GOARCH=$TARGETARCH \
+    go build -trimpath -ldflags="-s -w" -o image/paxon ./cmd/paxon && mkdir image/volume
+
+# The program and an empty directory: no shell, no libraries.
+FROM scratch
+COPY --from=build /src/image/paxon /usr/bin/paxon
+COPY --from=build --chown=65532:65532 /src/image/volume /var/lib/paxon
+USER 65532:65532
+# The storage is below the mount point, which may have a lost+found.
+ENV PATH=/usr/bin PAXON_DIR=/var/lib/paxon/data PAXON_LISTEN=:7101
+VOLUME /var/lib/paxon
+# Links between processes, HTTP, and clients of Redis. The last two need PAXON_API, or PAXON_METRICS and PAXON_REDIS.
+EXPOSE 7101 7201 6379
+HEALTHCHECK --interval=10s --timeout=5s --start-period=5m CMD ["paxon", "status", "--ready"]
+ENTRYPOINT ["paxon"]
+CMD ["node"]
