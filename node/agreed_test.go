@@ -97,7 +97,7 @@ func TestLimitsStay(t *testing.T) {
 		require.ErrorAs(t, err, &agreed)
 		require.ErrorContains(t, err, "limits window=16 client-idle=1048576 clients=65536, not "+
 			c.configs[1].Options.Agreed())
-		require.ErrorContains(t, err, "begin a new cluster")
+		require.ErrorContains(t, err, `change them by "paxon members"`)
 	}
 	c.configs[1] = right
 	c.edit(1, func(c *Config) { c.Options.Limits.Batch /= 2 })

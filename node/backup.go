@@ -134,4 +134,6 @@ func (p *pinned) Truncate(below register.Instance) register.Instance {
 }
 
 // Drop implements truncator.
-func (p *pinned) Drop(below register.Instance) register.Instance { return p.truncator.Drop(p.limit(below)) }
+func (p *pinned) Drop(below register.Instance) register.Instance {
+	return p.truncator.Drop(p.limit(below))
+}

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"time"
+
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
@@ -17,11 +19,12 @@ type broadcasts struct {
 	feed  *feed
 	room  *room
 	log   func(leader process.ID, epoch process.Incarnation)
+	leave func() // Stops a process that was removed.
 
 	leader    process.ID
 	done      int64 // The room of the broadcasts that have ended in this iteration.
 	fed       bool  // This iteration has delivered something.
-	peerNext  map[process.ID]register.Instance
+	heard     map[process.ID]heartbeat
 	stable    stable
 	retention retention
 	behind    behind
@@ -31,9 +34,15 @@ type broadcasts struct {
 	over      []*submission // The broadcasts that have ended in this iteration.
 }
 
+// heartbeat is the last one of a peer.
+type heartbeat struct {
+	next register.Instance
+	at   time.Time
+}
+
 func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 	if h, ok := p.Body.(omega.Heartbeat); ok {
-		l.peerNext[from] = register.Instance(h.Progress.Next) // For Status.
+		l.heard[from] = heartbeat{register.Instance(h.Progress.Next), time.Now()}
 		l.stable.heard(from, h.Progress.Stable)
 		l.behind.look(l.parts.TOB())
 	}
@@ -59,6 +68,9 @@ func (l *broadcasts) ended() {
 	if now, _ := l.parts.Leader(); now != l.leader {
 		l.leader = now
 		l.log(now, l.epoch())
+	}
+	if l.parts.TOB().Removed() {
+		l.leave()
 	}
 }
 

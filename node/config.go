@@ -122,7 +122,7 @@ type Config struct {
 const MaxProcesses = 99
 
 // MaxID is the highest id of a process. The id of a removed process is never used again.
-const MaxID = 999
+const MaxID = tob.MaxID
 
 const (
 	maxName = 255

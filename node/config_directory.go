@@ -39,7 +39,7 @@ func (c Config) CheckDirectoryOf(accept func(variant string) error) error {
 func (c Config) inspect(variant, records string) error {
 	_, err := storage.Inspect(c.Dir, storage.Identity{
 		Cluster: c.Cluster, Process: c.Process, Variant: variant, Records: records,
-		Members: names(c.ids()), Limits: c.EffectiveOptions().Agreed(),
+		Members: c.founders(), Limits: c.EffectiveOptions().Agreed(),
 	}, c.Storage)
 	return AtKey("dir", err)
 }

@@ -64,13 +64,13 @@ type MembersError struct {
 }
 
 func (e *MembersError) Error() string {
-	return fmt.Sprintf("node: %v is in a cluster of %s, %v in one of %s: the members of a cluster do not "+
-		"change: give all processes the same list of peers",
+	return fmt.Sprintf("node: %v is in a cluster of %s, %v in one of %s: the members that a cluster began "+
+		"with do not change: give all founders the same list of peers, and later processes \"join: true\"",
 		e.Process, e.Members, e.Peer, e.Came)
 }
 
-// recognize makes the links refuse a peer with the wrong directory, or with other members. Members is empty
-// if they may change. If this process itself has the wrong directory, it stops. The error says what to do:
+// recognize makes the links refuse a peer with the wrong directory, or with other founders. Members is empty
+// if they are unknown. If this process itself has the wrong directory, it stops. The error says what to do:
 // bring back the right directory, or otherwise.
 func (r *running) recognize(
 	c *link.Config, variant seasons.Variant, members string, otherwise func(process.ID) string,
@@ -119,8 +119,13 @@ func (r *running) recognize(
 	}
 }
 
-// leaveDown is what to do if the directory of a process of total order broadcast is lost.
-const leaveDown = "leave it down: the members do not change here, and the others go on without it"
+// replaceOrLeave says what to do if a process of total order broadcast has lost its directory or its history.
+func replaceOrLeave(variant seasons.Variant, p process.ID) string {
+	if variant.Fixed != "" {
+		return "leave it down: the members do not change here, and the others go on without it"
+	}
+	return fmt.Sprintf("replace it by a process with another id: paxon members replace %d ID=HOST:PORT", p)
+}
 
 // restore says what to do about a wrong directory.
 func restore(otherwise string) string {

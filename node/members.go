@@ -8,6 +8,7 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/process"
+	"paxon/tob"
 )
 
 // UnledError says that a change of members was refused: no acceptor would be a proposer after it. Acceptors
@@ -48,15 +49,25 @@ func (r *Registers) ReconfigureProposers(
 	return err
 }
 
-// Edit is a change to the newest configuration. So edits that are requested at the same time, at any
-// processes, are all made.
+// Edit is a change to the newest configuration of a Node or of Registers. So edits that are requested at the
+// same time, at any processes, are all made.
 type Edit struct {
-	// Add become acceptors and proposers, and Remove neither.
+	// Add become members: acceptors and proposers. Remove leave the cluster.
 	Add, Remove []process.ID
 	// Propose become proposers, and Abstain stop being proposers. Whether they are acceptors does not change.
+	// Both are for Registers alone.
 	Propose, Abstain []process.ID
 	// Addresses are needed for processes that the cluster does not know, or whose address has changed.
 	Addresses map[process.ID]string
+
+	// The remaining fields are for a Node alone.
+
+	// Learn become or stay learners, which deliver and count for no quorum.
+	Learn []process.ID
+	// Leader is to lead until it restarts. 0 keeps the preference.
+	Leader process.ID
+	// Limits replace those that all processes share, except where they are 0.
+	Limits tob.Agreed
 }
 
 // Edit changes the members. It returns once a configuration with the edit is in force, and returns that
@@ -67,6 +78,12 @@ type Edit struct {
 // The error is an *UnledError or one of those of ReconfigureProposers. After ctx's, ErrClosed, the failure of
 // the process and a *NotMemberError, the edit may have been made.
 func (r *Registers) Edit(ctx context.Context, e Edit) (caspaxos.Configuration, error) {
+	if len(e.Learn) > 0 || e.Leader != 0 || e.Limits != (tob.Agreed{}) {
+		return caspaxos.Configuration{}, &ConfigError{
+			Key: "members", Came: "Learn, Leader or Limits, which are for a Node",
+			Expected: "Add, Remove, Propose or Abstain",
+		}
+	}
 	of := caspaxos.Edit{
 		Add: ascending(e.Add), Remove: ascending(e.Remove),
 		Propose: ascending(e.Propose), Abstain: ascending(e.Abstain),

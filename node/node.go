@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/sirupsen/logrus"
+	"golang.org/x/sync/semaphore"
 
 	"paxon/node/disks"
 	"paxon/node/link"
@@ -42,6 +43,8 @@ type Node struct {
 	loop     *broadcasts
 	feed     *feed
 	election election
+	roster   roster
+	editing  *semaphore.Weighted // Limits the edits in flight.
 	room     *room
 	pools    *pools
 
@@ -86,7 +89,7 @@ func Open(config Config) (*Node, error) {
 	}
 	id := storage.Identity{
 		Cluster: config.Cluster, Process: config.Process, Variant: config.Variant,
-		Records: records.Fingerprint(), Members: names(config.ids()), Limits: n.options.Agreed(),
+		Records: records.Fingerprint(), Members: config.founders(), Limits: n.options.Agreed(),
 	}
 	if err := n.openStorage(config.Dir, id, config.Storage, variant); err != nil {
 		return nil, err
@@ -112,7 +115,8 @@ func newNode(config Config, log logrus.FieldLogger) *Node {
 		config: config, options: config.EffectiveOptions(), feed: &feed{}, drain: drainTime,
 	}
 	n.running = newRunning(config.Process, log, n.closeParts)
-	n.room = newRoom(n.options.Limits)
+	n.room, n.editing = newRoom(n.options.Limits), semaphore.NewWeighted(maxEdits)
+	n.newRoster()
 	return n
 }
 
@@ -125,9 +129,8 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	n.inbox = newInbox(func() bool { return n.loop.store == nil || !n.loop.store.behind() })
 	n.loop = &broadcasts{
 		loop: &loop{inbox: n.inbox, atATime: int(n.options.Limits.Window)},
-		feed: n.feed, room: n.room, log: n.leaderChanged,
-		peerNext:  map[process.ID]register.Instance{},
-		stable:    newStable(n.config.ids()),
+		feed: n.feed, room: n.room, log: n.leaderChanged, leave: n.leave,
+		heard:     map[process.ID]heartbeat{},
 		retention: newRetention(n.config.RetainBytes, n.config.AbsentBytes, n.options, n.log),
 		behind:    behind{log: n.log},
 		indicate:  n.config.Deliver, batches: n.config.DeliverBatch,
@@ -143,26 +146,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	if err := n.openDisks(variant, records); err != nil {
 		return fmt.Errorf("node: the shared disks: %w", err)
 	}
-	config := link.Config{
-		Self: n.config.Process, Incarnation: n.storage.Incarnation(),
-		Cluster: n.config.Cluster, Codec: packets, Types: ownTypes(packets),
-		// With the agreed options in the name, processes with other ones refuse each other.
-		Variant: n.config.Variant + ", " + agreed(variant.Roles, n.options),
-		Listen:  n.config.Listen, Peers: n.config.Peers, Network: n.config.network(), Log: n.log,
-		Receive: n.loop.arrived, Connected: n.connected, Stream: n.config.Stream,
-	}
-	n.recognize(&config, variant, names(n.config.ids()), func(process.ID) string { return leaveDown })
-	if variant.Storage == seasons.Stable {
-		n.remind(&config)
-	}
-	if n.disks != nil {
-		n.compareDisks(&config)
-	}
-	if n.links, err = link.Listen(config); err != nil {
-		return err
-	}
-	n.loop.network = newNetwork(n.config.Process, n.config.ids(), n.links)
-	if err := n.build(variant); err != nil {
+	if err := n.connect(variant, packets); err != nil {
 		return err
 	}
 	if err := n.storage.Stamp(); err != nil {
@@ -182,6 +166,34 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	return nil
 }
 
+// connect starts the links, and builds the parts on them.
+func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error) {
+	defer close(n.roster.built)
+	config := link.Config{
+		Self: n.config.Process, Incarnation: n.storage.Incarnation(),
+		Cluster: n.config.Cluster, Codec: packets, Types: ownTypes(packets),
+		// With the agreed options in the name, processes with other ones refuse each other.
+		Variant: n.config.Variant + ", " + agreed(variant.Roles, n.options),
+		Listen:  n.config.Listen, Peers: n.config.Peers, Network: n.config.network(), Log: n.log,
+		Receive: n.loop.arrived, Connected: n.connected, Stream: n.config.Stream,
+	}
+	founders := names(n.roster.configurations.Latest().Members)
+	otherwise := func(p process.ID) string { return replaceOrLeave(variant, p) }
+	n.recognize(&config, variant, founders, otherwise)
+	n.admit(&config, otherwise)
+	if variant.Storage == seasons.Stable {
+		n.remind(&config, otherwise(n.id))
+	}
+	if n.disks != nil {
+		n.compareDisks(&config)
+	}
+	if n.links, err = link.Listen(config); err != nil {
+		return err
+	}
+	n.loop.network = newNetwork(n.config.Process, n.config.ids(), n.links)
+	return n.build(variant)
+}
+
 // build makes the parts from what the storage returns.
 func (n *Node) build(variant seasons.Variant) error {
 	h := &history{
@@ -191,6 +203,7 @@ func (n *Node) build(variant seasons.Variant) error {
 	host := seasons.Host{
 		Net: n.loop.network, Incarnation: n.storage.Incarnation(), Clock: newStopwatch(n.inbox.post),
 		History: h, Deliver: n.loop.deliver, Stable: n.config.Stable,
+		Configurations: n.roster.configurations, Directory: n.directoryOf,
 	}
 	s := n.loop.store
 	if s != nil {

@@ -43,7 +43,7 @@ func TestOlderCopy(t *testing.T) {
 		lost := c.nodes[3]
 		delete(c.nodes, 3)
 		_ = disowned(t, c.ctx.Done(), lost,
-			"p3 has come with another copy of its directory", "in start 2", "leave it down")
+			"p3 has come with another copy of its directory", "in start 2", "members replace 3")
 	}
 	sent += c.load("three", 1, 2)
 	right()
@@ -121,7 +121,7 @@ func TestCopyOfARunningProcess(t *testing.T) {
 	c.open(3)
 	lost := c.nodes[3]
 	delete(c.nodes, 3)
-	_ = disowned(t, c.ctx.Done(), lost, "p3 has come with an older copy", "below instance", "leave it down")
+	_ = disowned(t, c.ctx.Done(), lost, "p3 has come with an older copy", "below instance", "members replace 3")
 	config.Storage.FS = disk
 	c.configs[3] = config
 	c.open(3)

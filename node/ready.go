@@ -49,18 +49,27 @@ func (n *Node) LeaderChanges() uint64 { return n.election.learned.Load() }
 // AwaitLeader waits until the process knows a leader. The error is ErrNoLeader if ctx ends first, ErrClosed,
 // or the failure of the process.
 func (n *Node) AwaitLeader(ctx context.Context) error {
+	err := n.awaitLeader(ctx, func(p process.ID) bool { return p != 0 })
+	if err != nil && n.Err() == nil {
+		return ErrNoLeader
+	}
+	return err
+}
+
+// awaitLeader waits until the leader is a wanted one. The error is ctx's or that of a stopped process.
+func (n *Node) awaitLeader(ctx context.Context, wanted func(p process.ID) bool) error {
 	for {
 		changed := n.election.changes.watch()
 		if err := n.Err(); err != nil {
 			return err
 		}
-		if n.Leader() != 0 {
+		if wanted(n.Leader()) {
 			return nil
 		}
 		select {
 		case <-changed:
 		case <-ctx.Done():
-			return ErrNoLeader
+			return context.Cause(ctx)
 		case <-n.Done():
 		}
 	}
@@ -92,7 +101,7 @@ func (s Status) ready() error {
 	}
 	if s.LeftBehind > 0 {
 		return &StalledError{fmt.Sprintf("%v cannot catch up: it needs instance %d next, and the others "+
-			"have only those from %d on: leave it down, the others go on without it",
+			"have only those from %d on: replace it by \"paxon members replace\"",
 			s.Process, s.NextBatch, s.LeftBehind)}
 	}
 	for _, p := range s.Peers {

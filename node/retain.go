@@ -73,8 +73,8 @@ func (l *broadcasts) hindmost() (last process.ID, next register.Instance) {
 	t := l.parts.TOB()
 	for _, p := range t.Net.All() {
 		keeps := t.Roles == nil || slices.Contains(t.Roles.Keepers, p)
-		if keeps && p != t.Net.Self() && (last == 0 || l.peerNext[p] < next) {
-			last, next = p, l.peerNext[p]
+		if keeps && p != t.Net.Self() && (last == 0 || l.heard[p].next < next) {
+			last, next = p, l.heard[p].next
 		}
 	}
 	return last, next

@@ -17,18 +17,10 @@ const startTime = 4 * time.Second
 
 // stable has for each process below which instance it has delivered everything durably, by its heartbeats.
 // The event loop writes it, and any goroutine may read it.
-type stable map[process.ID]*atomic.Uint64
-
-func newStable(ids []process.ID) stable {
-	s := stable{}
-	for _, id := range ids {
-		s[id] = &atomic.Uint64{}
-	}
-	return s
-}
+type stable [MaxID + 1]atomic.Uint64
 
 // heard notes what a heartbeat says.
-func (s stable) heard(from process.ID, below uint64) {
+func (s *stable) heard(from process.ID, below uint64) {
 	if below > s[from].Load() {
 		s[from].Store(below)
 	}
@@ -49,8 +41,8 @@ func (e *backError) Error() string {
 
 // remind makes greetings tell each peer how far it had delivered durably. If this process hears that it had
 // come further than it is now, it stops. Its directory is a copy that was made while the process ran. Such a
-// copy has all starts, so that they do not show it.
-func (n *Node) remind(c *link.Config) {
+// copy has all starts, so that they do not show it. Otherwise is what to do without the right directory.
+func (n *Node) remind(c *link.Config, otherwise string) {
 	introduce, judge := c.Introduce, c.Judge
 	c.Introduce = func(to process.ID) link.Introduction {
 		i := introduce(to)
@@ -72,7 +64,7 @@ func (n *Node) remind(c *link.Config) {
 		}
 		err = &backError{
 			process: n.id, peer: p, told: register.Instance(i.Stable), holds: register.Instance(holds),
-			do: restore(leaveDown),
+			do: restore(otherwise),
 		}
 		n.inbox.post(func() { n.fail(&LostDirectoryError{Directory: c.Directory, Err: err}) })
 		return err

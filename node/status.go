@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/register"
+	"paxon/tob"
 )
 
 // Status is what a process knows about itself and the others.
@@ -35,7 +37,9 @@ type Status struct {
 	// LeftBehind is above 0 if this process cannot catch up. It is then the oldest instance that the others
 	// keep, which is beyond NextBatch.
 	LeftBehind register.Instance
-	// Peers are the other processes, by id.
+	// Configuration is the newest that this process has delivered.
+	Configuration tob.Configuration
+	// Peers are its other processes, by id.
 	Peers   []Peer
 	Links   link.Stats
 	Storage storage.Stats
@@ -50,6 +54,8 @@ type Peer struct {
 	Address string
 	// Next is the peer's NextBatch in its last heartbeat, 0 before the first.
 	Next register.Instance
+	// Silence is the time since that heartbeat, or since the start of this process if none has come.
+	Silence time.Duration
 	// Epoch is how often the peer has recovered.
 	Epoch process.Incarnation
 	// Kept counts the messages that are kept to be sent again, until the peer acknowledges them.
@@ -70,18 +76,17 @@ func (n *Node) status() Status {
 		Delivered: n.loop.parts.TOB().Delivered(), Pending: n.loop.parts.TOB().Waiting(),
 		Healthy: n.loop.store == nil || n.loop.store.healthy(),
 		Links:   n.links.Stats(), Storage: n.storage.Stats(), Uptime: time.Since(n.begun),
+		Configuration: n.roster.configurations.Latest(),
 	}
 	s.HeldBytes, s.HeldFor = n.loop.retention.held()
 	s.LeftBehind, _ = n.loop.behind.find(n.loop.parts.TOB())
 	if n.disks != nil {
 		s.Disks = n.disks.Status()
 	}
-	for _, id := range n.config.ids() {
-		if id == n.config.Process {
-			continue
-		}
+	for _, id := range n.peers() {
+		heard := n.loop.heard[id]
 		s.Peers = append(s.Peers, Peer{
-			ID: id, Address: n.config.Peers[id], Next: n.loop.peerNext[id],
+			ID: id, Address: n.roster.book[id], Next: heard.next, Silence: time.Since(cmp.Or(heard.at, n.begun)),
 			Epoch: n.loop.parts.Epoch(id), Kept: n.loop.parts.Kept(id), PeerStats: s.Links.Peers[id],
 		})
 	}

@@ -8,6 +8,7 @@ import (
 
 	"paxon/node/storage"
 	"paxon/process"
+	"paxon/tob"
 	"paxon/wire"
 )
 
@@ -69,9 +70,22 @@ func newStore(
 	return s
 }
 
+// editedMark stands before a checkpoint with configurations. It is no MessagePack, so a build that would miss
+// the configurations refuses the directory.
+const editedMark = 0xc1
+
+// decodeRecord reads a record that Put has stored.
+func decodeRecord(codec *wire.Codec, b []byte) (process.Record, error) {
+	return codec.Decode(bytes.TrimPrefix(b, []byte{editedMark}))
+}
+
 // Put implements process.Store.
 func (s *store) Put(space process.Space, key uint64, record process.Record, done func()) {
-	b, cut, value, err := s.codec.AppendApart(s.scratch[:0], record, 0)
+	b := s.scratch[:0]
+	if c, ok := record.(tob.Checkpoint); ok && c.Edited() {
+		b = append(b, editedMark)
+	}
+	b, cut, value, err := s.codec.AppendApart(b, record, 0)
 	if err != nil {
 		panic(fmt.Sprintf("node: a record of space %d cannot be stored: %v", space, err))
 	}
@@ -108,7 +122,7 @@ func (s *store) Forget(space process.Space, below uint64) {
 // Stored implements process.Store. It ends at a record that it cannot decode, and keeps the error for Open.
 func (s *store) Stored(space process.Space, yield func(key uint64, record process.Record) bool) {
 	s.log.Stored(byte(space), func(key uint64, rec []byte) bool {
-		record, err := s.codec.Decode(rec)
+		record, err := decodeRecord(s.codec, rec)
 		if err != nil {
 			s.err = &RecordError{Space: space, Key: key, Err: err}
 			return false

@@ -1,3 +1,160 @@
 package api
 
-func (h *handler) memberRoutes() []route { return nil }
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"io"
+	"net/http"
+	"slices"
+	"time"
+
+	"paxon/node"
+	"paxon/process"
+	"paxon/register"
+	"paxon/tob"
+)
+
+const (
+	membersPath = "/v1/members"
+	// editTime is how long a request waits for its edit by default.
+	editTime = time.Minute
+	// editBytes bounds the body of that request.
+	editBytes = 64 << 10
+)
+
+func (h *handler) memberRoutes() []route {
+	return []route{
+		{http.MethodGet, membersPath, h.members, true}, {http.MethodPost, membersPath, h.edit, true},
+	}
+}
+
+// members is the JSON of a configuration.
+type members struct {
+	Epoch     uint64            `json:"epoch"`
+	From      register.Instance `json:"from"`
+	Leader    process.ID        `json:"leader"`
+	Processes []member          `json:"processes"`
+	Retired   []process.ID      `json:"retired"`
+	Limits    limits            `json:"limits"`
+}
+
+type member struct {
+	ID        process.ID        `json:"id"`
+	Address   string            `json:"address"`
+	Role      string            `json:"role"`
+	Becomes   string            `json:"becomes,omitempty"`
+	Connected bool              `json:"connected"`
+	Next      register.Instance `json:"next"`
+}
+
+type limits struct {
+	Window     uint64 `json:"window"`
+	ClientIdle uint64 `json:"clientIdle"`
+	Clients    int    `json:"clients"`
+}
+
+// edit is the JSON of a node.Edit.
+type edit struct {
+	Add       []process.ID          `json:"add"`
+	Learn     []process.ID          `json:"learn"`
+	Remove    []process.ID          `json:"remove"`
+	Addresses map[process.ID]string `json:"addresses"`
+	Leader    process.ID            `json:"leader"`
+	Limits    limits                `json:"limits"`
+}
+
+func (h *handler) members(w http.ResponseWriter, r *http.Request) {
+	s, err := h.node.Status(r.Context())
+	if err != nil {
+		answerError(w, err)
+		return
+	}
+	answer(w, http.StatusOK, membersOf(s))
+}
+
+func membersOf(s node.Status) members {
+	c := s.Configuration
+	all := members{
+		Epoch: c.Epoch, From: c.From, Leader: s.Leader, Processes: []member{},
+		Retired: append([]process.ID{}, c.Retired...), Limits: limits(c.Limits),
+	}
+	for _, p := range c.Processes() {
+		m := member{ID: p, Address: c.Home(p).Address}
+		if m.Role, m.Becomes = c.Role(p); p == s.Process {
+			m.Connected, m.Next = true, s.NextBatch
+		}
+		if i := slices.IndexFunc(s.Peers, func(o node.Peer) bool { return o.ID == p }); i >= 0 {
+			m.Address, m.Connected, m.Next = s.Peers[i].Address, s.Peers[i].Connected, s.Peers[i].Next
+		}
+		all.Processes = append(all.Processes, m)
+	}
+	return all
+}
+
+func (h *handler) edit(w http.ResponseWriter, r *http.Request) {
+	e, wait, err := editOf(w, r)
+	if err != nil {
+		answerError(w, err)
+		return
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), wait)
+	defer cancel()
+	c, err := h.node.Edit(ctx, e)
+	if err != nil {
+		answerError(w, editProblem(err, wait))
+		return
+	}
+	s, _ := h.node.Status(r.Context()) // It is empty if the edit has removed this process.
+	s.Configuration = c
+	answer(w, http.StatusOK, membersOf(s))
+}
+
+// editOf reads a request for an edit, and how long it may wait.
+func editOf(w http.ResponseWriter, r *http.Request) (_ node.Edit, wait time.Duration, err error) {
+	wait = editTime
+	for key, values := range r.URL.Query() {
+		if wait, err = time.ParseDuration(values[0]); key != "timeout" || len(values) > 1 || err != nil || wait <= 0 {
+			return node.Edit{}, 0, malformed("query %.40s=%.40q: expected one timeout above 0, such as 30s",
+				key, values)
+		}
+	}
+	var e edit
+	body := json.NewDecoder(http.MaxBytesReader(w, r.Body, editBytes))
+	body.DisallowUnknownFields()
+	if err = body.Decode(&e); err == nil && !errors.Is(body.Decode(&e), io.EOF) {
+		err = errors.New("more follows the object")
+	}
+	if err == nil && len(e.Add)+len(e.Learn)+len(e.Remove)+len(e.Addresses) == 0 &&
+		e.Leader == 0 && e.Limits == (limits{}) {
+		err = errors.New("it changes nothing")
+	}
+	if err != nil {
+		return node.Edit{}, 0, malformed(`the body: %w: expected JSON with any of add, learn, remove, addresses, `+
+			`leader and limits, such as {"add":[4],"addresses":{"4":"10.0.0.4:7101"}}`, err)
+	}
+	return node.Edit{
+		Add: e.Add, Learn: e.Learn, Remove: e.Remove, Addresses: e.Addresses, Leader: e.Leader,
+		Limits: tob.Agreed(e.Limits),
+	}, wait, nil
+}
+
+func editProblem(err error, wait time.Duration) error {
+	var (
+		rejected *tob.EditError
+		wrong    *node.ConfigError
+		undone   *node.UndoneError
+	)
+	switch {
+	case errors.As(err, &rejected):
+		return refusal(http.StatusConflict, "rejected", "%w", err)
+	case errors.As(err, &wrong):
+		return refusal(http.StatusConflict, "rejected", "%s: %s: expected %s", wrong.Key, wrong.Came, wrong.Expected)
+	case errors.As(err, &undone):
+		return refusal(http.StatusConflict, "undone", "%w", err)
+	case errors.Is(err, context.DeadlineExceeded):
+		return refusal(http.StatusGatewayTimeout, "unfinished", "the edit is not in force after %v, and may "+
+			"go on: expected a majority and all new processes to run: repeat the request to wait again", wait)
+	}
+	return err
+}

@@ -53,14 +53,14 @@ func New(t testing.TB, config Config) *Cluster {
 	}
 	c := &Cluster{t: t, config: config, members: map[process.ID]*member{}}
 	c.disks = sync.OnceValues(func() ([]string, error) { return formatDisks(t.TempDir()) })
-	for i := range config.Processes {
+	for i := range config.Processes + config.Spares {
 		id := process.ID(i + 1)
 		c.ids = append(c.ids, id)
 		c.members[id] = &member{id: id, files: vfs.NewCrashableMem()}
 	}
 	c.network = newNetwork(c.ids)
 	t.Cleanup(c.close)
-	c.Start(c.ids...)
+	c.Start(c.ids[:config.Processes]...)
 	return c
 }
 
@@ -90,7 +90,11 @@ func (c *Cluster) Running() []process.ID {
 // errors.
 func (c *Cluster) Node(id process.ID) *node.Node {
 	c.t.Helper()
-	return c.member(id).now.Load().node
+	now := c.member(id).now.Load()
+	if now == nil {
+		c.t.Fatalf("nodetest: %v is a spare that has never run: call Start", id)
+	}
+	return now.node
 }
 
 // member finds a process.
@@ -144,7 +148,7 @@ func (m *member) lost() error {
 	if now == nil || now.awaited.Load() {
 		return nil
 	}
-	if err := now.node.Err(); err != nil && !errors.Is(err, node.ErrClosed) {
+	if err := now.node.Err(); err != nil && !errors.Is(err, node.ErrClosed) && !errors.Is(err, node.ErrRemoved) {
 		return fmt.Errorf("%v has ended by itself: %w", m.id, err)
 	}
 	return nil

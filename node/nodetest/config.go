@@ -19,6 +19,9 @@ import (
 type Config struct {
 	// Processes is the number of processes, by default 3. They are p1, p2 and so on.
 	Processes int
+	// Spares is the number of further processes, which follow these. They have node.Config.Join, and run once
+	// the test calls Start. Node.Edit adds them at their Address.
+	Spares int
 	// Variant and Composition are those of node.Config. Set one at most.
 	Variant     string
 	Composition *seasons.Variant
@@ -64,9 +67,10 @@ func (c *Cluster) configure(m *member, d *disk) (node.Config, error) {
 		Dir: m.id.String(), Peers: map[process.ID]string{}, Options: &options,
 		Network: endpoint{c.network, m.id},
 	}
-	for _, id := range c.ids {
-		config.Peers[id] = address(id).String()
+	for _, id := range append([]process.ID{m.id}, c.ids[:c.config.Processes]...) {
+		config.Peers[id] = Address(id)
 	}
+	config.Join = int(m.id) > c.config.Processes
 	config.Storage.FS, config.Storage.SegmentBytes = d, segmentBytes
 	if c.config.Configure != nil {
 		c.config.Configure(m.id, &config)
@@ -89,6 +93,9 @@ func (c *Cluster) configure(m *member, d *disk) (node.Config, error) {
 	}
 	return config, nil
 }
+
+// Address returns where the other processes reach one.
+func Address(id process.ID) string { return address(id).String() }
 
 // shares says whether the variant of a process has shared disks.
 func shares(config node.Config) bool {

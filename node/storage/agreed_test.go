@@ -34,8 +34,8 @@ func TestAgreed(t *testing.T) {
 		what  string
 		words []string
 	}{
-		{agreeing("p3", "window=2"), "members", []string{"of p1, p2, p3, not of p3", "new cluster"}},
-		{agreeing("p1, p2, p3", "window=1"), "limits", []string{"window=2, not window=1", "new cluster"}},
+		{agreeing("p3", "window=2"), "members", []string{"of p1, p2, p3, not of p3", "paxon members"}},
+		{agreeing("p1, p2, p3", "window=1"), "limits", []string{"window=2, not window=1", "paxon members"}},
 	} {
 		_, err := Open(testDir, test.id, testOptions(crashed))
 		var agreed *AgreedError

@@ -73,13 +73,13 @@ type AgreedError struct {
 
 func (e *AgreedError) Error() string {
 	if e.What == agreedMembers {
-		return fmt.Sprintf("%s belongs to the cluster of %s, not of %s: the members of a cluster do not "+
-			"change, or what was acknowledged could be lost: list those that it has, whose addresses may "+
-			"change, or begin a new cluster with another name and new directories", e.Dir, e.Found, e.Wanted)
+		return fmt.Sprintf("%s belongs to the cluster of %s, not of %s: the members that a cluster "+
+			"began with do not change: keep the keys peers and join as they were, except for addresses, and "+
+			"change members by \"paxon members\"", e.Dir, e.Found, e.Wanted)
 	}
 	return fmt.Sprintf("%s belongs to a cluster with the %s %s, not %s: they do not change, or an instance "+
-		"could be decided twice: start all processes with those that it has, or begin a new cluster with "+
-		"another name and new directories", e.Dir, e.What, e.Found, e.Wanted)
+		"could be decided twice: start all processes with those that it began with, and change "+
+		"them by \"paxon members\"", e.Dir, e.What, e.Found, e.Wanted)
 }
 
 // ForeignError reports a directory that is not empty and was not made by this package.

@@ -1,0 +1,63 @@
+package client
+
+import (
+	"context"
+	"net/http"
+
+	"paxon/process"
+	"paxon/register"
+)
+
+const membersPath = "/v1/members"
+
+// Members is the newest configuration that a process knows.
+type Members struct {
+	Epoch     uint64            `json:"epoch"`
+	From      register.Instance `json:"from"`   // The first instance of the configuration.
+	Leader    process.ID        `json:"leader"` // 0 if the process knows none.
+	Processes []Member          `json:"processes"`
+	Retired   []process.ID      `json:"retired"` // These numbers are never used again.
+	Limits    Limits            `json:"limits"`
+}
+
+// Member is one process of a configuration, as the process that answers sees it.
+type Member struct {
+	ID      process.ID `json:"id"`
+	Address string     `json:"address"` // Of its links, not of its API.
+	// Role is "member", "learner", "auxiliary" or "leaving". Becomes is its next role, empty if it stays.
+	Role      string            `json:"role"`
+	Becomes   string            `json:"becomes,omitempty"`
+	Connected bool              `json:"connected"`
+	Next      register.Instance `json:"next"` // The first instance that it has not delivered.
+}
+
+// Limits are those that all processes share. In an Edit, 0 keeps a limit.
+type Limits struct {
+	Window     uint64 `json:"window"`
+	ClientIdle uint64 `json:"clientIdle"`
+	Clients    int    `json:"clients"`
+}
+
+// Edit is a change of the configuration, as node.Edit is.
+type Edit struct {
+	Add       []process.ID          `json:"add,omitempty"`
+	Learn     []process.ID          `json:"learn,omitempty"`
+	Remove    []process.ID          `json:"remove,omitempty"`
+	Addresses map[process.ID]string `json:"addresses,omitempty"`
+	Leader    process.ID            `json:"leader,omitempty"`
+	Limits    Limits                `json:"limits,omitzero"`
+}
+
+// Members returns the configuration. The error is one of those of NewClient.
+func (c *Client) Members(ctx context.Context) (m Members, err error) {
+	err = c.Call(ctx, http.MethodGet, membersPath, nil, &m)
+	return m, err
+}
+
+// Edit changes the configuration, and returns it once the edit is in force. It may be repeated at any process.
+// The error is one of those of NewClient. The Status of a *RefusedError is "rejected" if nothing has changed,
+// and "unfinished" after a minute.
+func (c *Client) Edit(ctx context.Context, e Edit) (m Members, err error) {
+	err = c.Call(ctx, http.MethodPost, membersPath, e, &m)
+	return m, err
+}

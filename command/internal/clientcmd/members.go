@@ -1,0 +1,202 @@
+package clientcmd
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"time"
+
+	"paxon/client"
+	"paxon/command/internal/cli"
+	"paxon/process"
+)
+
+// lookTime is how long a process may take to list the members. A process that takes longer counts as down.
+const lookTime = 3 * time.Second
+
+// Members lists and changes the configuration of a broadcast cluster.
+type Members struct {
+	Connection
+	Format  string        // Of the result: text or json.
+	Timeout time.Duration // Of an edit, 0 for none.
+}
+
+// Named reads processes as ID, or as ID=HOST:PORT, and puts the addresses into an edit.
+func Named(e *client.Edit, processes ...string) (ids []process.ID, err error) {
+	for _, s := range processes {
+		id, err := cli.ParseID(s)
+		if strings.Contains(s, "=") {
+			var address string
+			if id, address, err = cli.ParseProcess(s); e.Addresses == nil {
+				e.Addresses = map[process.ID]string{}
+			}
+			e.Addresses[id] = address
+		}
+		if err != nil {
+			return nil, err
+		}
+		ids = append(ids, id)
+	}
+	return ids, nil
+}
+
+// List prints the configuration.
+func (m *Members) List(ctx context.Context, out io.Writer) error {
+	return m.atAny(ctx, func(_ *client.Client, now client.Members) error { return m.print(out, now) })
+}
+
+// Edit makes an edit, and prints the configuration once that is in force. A terminal shows what it waits for.
+func (m *Members) Edit(ctx context.Context, out, notes io.Writer, e client.Edit) error {
+	waiting := ctx
+	if m.Timeout > 0 {
+		var cancel context.CancelFunc
+		waiting, cancel = context.WithTimeout(ctx, m.Timeout)
+		defer cancel()
+	}
+	describe, stop := cli.Spin(notes)
+	var last, result client.Members
+	err := m.atAny(waiting, func(at *client.Client, now client.Members) (err error) {
+		last = now
+		result, err = follow(waiting, at, e, func(now client.Members) {
+			last = now
+			describe("waits for " + awaited(now))
+		})
+		return err
+	})
+	stop()
+	const how = "the cluster may still complete the change, and the same command waits for it again"
+	switch {
+	case ctx.Err() != nil:
+		return &cli.ResumableError{Err: context.Cause(ctx), How: how}
+	case err != nil && waiting.Err() != nil:
+		return fmt.Errorf("after %v the change still waits for %s: %s", m.Timeout, awaited(last), how)
+	case err != nil:
+		return err
+	}
+	return m.print(out, result)
+}
+
+// follow repeats an edit at one process until it is over. It shows the configuration meanwhile, and gives up a
+// process that hangs.
+func follow(
+	ctx context.Context, at *client.Client, e client.Edit, show func(client.Members),
+) (result client.Members, err error) {
+	ctx, cancel := context.WithCancel(ctx)
+	over := make(chan struct{})
+	go func() {
+		defer close(over)
+		for again := true; again; {
+			result, err = at.Edit(ctx, e)
+			refused, _ := errors.AsType[*client.RefusedError](err)
+			again = refused != nil && refused.Status == "unfinished"
+		}
+	}()
+	defer cancel()
+	ticker := time.NewTicker(200 * time.Millisecond)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-over:
+			return result, err
+		case <-ticker.C:
+		}
+		if now, failed := look(ctx, at); failed == nil {
+			show(now)
+		} else if errors.Is(failed, context.DeadlineExceeded) {
+			cancel()
+		}
+	}
+}
+
+func look(ctx context.Context, at *client.Client) (client.Members, error) {
+	ctx, cancel := context.WithTimeout(ctx, lookTime)
+	defer cancel()
+	return at.Members(ctx)
+}
+
+// atAny calls do at one process of --to after the other, until one serves or rejects it.
+func (m *Members) atAny(ctx context.Context, do func(at *client.Client, now client.Members) error) error {
+	if m.Format != "text" && m.Format != "json" {
+		return cli.Usagef("--format %q: expected text or json", m.Format)
+	}
+	clients, err := m.Clients()
+	if err != nil {
+		return err
+	}
+	var failed []error
+	for _, at := range clients {
+		defer at.Close()
+		now, err := look(ctx, at)
+		if err == nil && len(now.Processes) == 0 {
+			err = errors.New("a process of --to waits to be added: expected a member")
+		}
+		if err == nil {
+			err = do(at, now)
+		}
+		if refused, _ := errors.AsType[*client.RefusedError](err); refused != nil &&
+			refused.Code == http.StatusConflict {
+			return errors.New(refused.Message)
+		}
+		if err == nil || ctx.Err() != nil {
+			return err
+		}
+		failed = append(failed, Advise(err))
+	}
+	return errors.Join(failed...)
+}
+
+// awaited says what keeps an edit from its end.
+func awaited(now client.Members) string {
+	var front client.Member
+	for _, p := range now.Processes {
+		front.Next = max(front.Next, p.Next)
+	}
+	var reasons, down []string
+	for _, p := range now.Processes {
+		switch {
+		case p.Becomes == "member" && !p.Connected:
+			reasons = append(reasons, fmt.Sprintf("%v to run at %s, with \"join: true\"", p.ID, p.Address))
+		case p.Becomes == "member":
+			reasons = append(reasons, fmt.Sprintf("%v to catch up by %d instances", p.ID, front.Next-p.Next))
+		case p.Role == "member" && p.Becomes == "" && !p.Connected:
+			down = append(down, p.ID.String())
+		}
+	}
+	if len(reasons) == 0 {
+		reasons = append(reasons, "a quorum of the members")
+	}
+	if len(down) > 0 {
+		return fmt.Sprintf("%s (unreachable: %s)", strings.Join(reasons, ", "), strings.Join(down, " "))
+	}
+	return strings.Join(reasons, ", ")
+}
+
+func (m *Members) print(w io.Writer, now client.Members) error {
+	if m.Format == "json" {
+		return json.NewEncoder(w).Encode(now)
+	}
+	cli.Say(w, "epoch %d: window %d, clientIdle %d, clients %d\n",
+		now.Epoch, now.Limits.Window, now.Limits.ClientIdle, now.Limits.Clients)
+	for _, p := range now.Processes {
+		var notes []string
+		if p.ID == now.Leader {
+			notes = append(notes, "leader")
+		}
+		if p.Becomes != "" {
+			notes = append(notes, "next: "+p.Becomes)
+		}
+		if !p.Connected && now.Leader != 0 { // A process that was just removed tells of no connections.
+			notes = append(notes, "unreachable")
+		}
+		line := fmt.Sprintf("%3d  %-21s  %-9s  %s", p.ID, p.Address, p.Role, strings.Join(notes, ", "))
+		cli.Say(w, "%s\n", strings.TrimRight(line, " "))
+	}
+	if len(now.Retired) > 0 {
+		cli.Say(w, "retired: %s\n", strings.Trim(fmt.Sprintf("%d", now.Retired), "[]"))
+	}
+	return nil
+}

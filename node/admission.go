@@ -1,0 +1,89 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"paxon/node/link"
+	"paxon/process"
+	"paxon/tob"
+)
+
+// featureMembers is the feature of builds that know configurations.
+const featureMembers = "members"
+
+// removedError is why a peer is refused that the cluster has removed.
+type removedError struct{ process process.ID }
+
+func (e *removedError) Error() string {
+	return fmt.Sprintf("node: %v was removed from the cluster, and a number is never used again: "+
+		"add the machine with another number and an empty directory", e.process)
+}
+
+// Is makes the error a link.ErrRemoved.
+func (e *removedError) Is(target error) bool { return target == link.ErrRemoved }
+
+// newest returns the newest configuration to a greeting, once the stored ones are read.
+func (n *Node) newest() *tob.Configuration {
+	<-n.roster.built
+	return n.roster.latest.Load()
+}
+
+// admit makes greetings go by the newest configuration. Otherwise is what to do about a lost directory.
+func (n *Node) admit(c *link.Config, otherwise func(process.ID) string) {
+	introduce, recognize, judge := c.Introduce, c.Recognize, c.Judge
+	c.Features, c.Admit = []string{featureMembers}, n.admitStranger
+	c.Require = func() []string {
+		if n.newest().Epoch == 0 {
+			return nil
+		}
+		return []string{featureMembers}
+	}
+	c.Removed = func(*link.RefusedError) { n.inbox.post(n.leave) }
+	c.Introduce = func(to process.ID) link.Introduction {
+		i, latest := introduce(to), n.newest()
+		i.Epoch, i.Address = latest.Epoch, n.address(*latest, n.id)
+		return i
+	}
+	c.Recognize = func(p process.ID, directory string) error {
+		latest := n.newest()
+		if slices.Contains(latest.Retired, p) {
+			return &removedError{p}
+		}
+		// A newcomer has seen none of the others before, so only the configuration can tell it.
+		if first := latest.Home(p).Directory; first != "" && directory != "" && first != directory {
+			return &strangerError{process: p, came: directory, expected: first, do: restore(otherwise(p))}
+		}
+		return recognize(p, directory)
+	}
+	c.Judge = func(p process.ID, i link.Introduction) error {
+		err := judge(p, i)
+		for told := n.roster.told.Load(); err == nil && i.Epoch > told; told = n.roster.told.Load() {
+			n.roster.told.CompareAndSwap(told, i.Epoch)
+		}
+		return err
+	}
+}
+
+// admitStranger accepts a process that is no peer, if it knows a later configuration. So a process that was
+// away catches up, even if all others were replaced meanwhile.
+func (n *Node) admitStranger(p process.ID, i link.Introduction) error {
+	latest := n.newest()
+	switch {
+	case slices.Contains(latest.Retired, p):
+		return &removedError{p}
+	case i.Epoch <= latest.Epoch || p > MaxID || checkAddress("", i.Address) != nil:
+		return fmt.Errorf("%v is not among the peers of %v: check the list of processes, or add it by "+
+			"\"paxon members add %d=HOST:PORT\"", p, n.id, p)
+	}
+	ctx, cancel := context.WithTimeout(n.stopped, startTime)
+	defer cancel()
+	_, err := ask(ctx, n.running, func() bool {
+		if n.roster.book[p] == "" {
+			n.reach(p, i.Address)
+		}
+		return true
+	})
+	return err
+}

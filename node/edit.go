@@ -1,0 +1,181 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"paxon/process"
+	"paxon/tob"
+)
+
+// ErrRemoved says that the cluster has removed this process, which has stopped. No other process needs it any
+// more. Broadcasts that were pending here may still be delivered.
+var ErrRemoved = tob.ErrRemoved
+
+// UndoneError says that an edit was made, and that a concurrent one has reversed it.
+type UndoneError struct{ Configuration tob.Configuration }
+
+func (e *UndoneError) Error() string {
+	return fmt.Sprintf("node: another edit has undone this one, and the cluster is at %v: expected one "+
+		"operator to change these processes: ask again if this edit is the right one", e.Configuration)
+}
+
+// maxEdits is how many edits a process has in flight. More of them wait.
+const maxEdits = 16
+
+// Configuration returns the newest configuration that this process has delivered. It has no members while a
+// process with Join waits to be added. The error is ctx's, ErrClosed or the failure of the process.
+func (n *Node) Configuration(ctx context.Context) (tob.Configuration, error) {
+	return ask(ctx, n.running, n.roster.configurations.Latest)
+}
+
+// Edit changes the configuration while the cluster serves (docs/members.md). It returns the newest
+// configuration once the edit is in force. New members have caught up by then, and a new leader leads. Removed
+// processes are needed no more, and stop by themselves.
+//
+// A majority of the present members must be up, and one of the future members. Edit waits for each new member,
+// which must run with Config.Join. A repeated edit changes nothing, and waits again.
+//
+// After a *ConfigError or a *tob.EditError nothing has changed. The other errors are an *UndoneError, ctx's,
+// ErrRemoved, ErrClosed or the failure of the process. After those the cluster may still complete the edit.
+func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
+	if err := n.editing.Acquire(ctx, 1); err != nil {
+		return tob.Configuration{}, context.Cause(ctx)
+	}
+	defer n.editing.Release(1)
+	type outcome struct {
+		configuration tob.Configuration
+		err           error
+	}
+	answer, cancel := make(chan outcome, 1), func() {}
+	edit := e.ofBroadcast()
+	n.inbox.post(func() {
+		if err := n.checkEdit(e); err != nil {
+			answer <- outcome{err: err}
+			return
+		}
+		cancel = n.loop.parts.TOB().Edit(edit, func(c tob.Configuration, err error) { answer <- outcome{c, err} })
+	})
+	var o outcome
+	select {
+	case o = <-answer:
+	case <-ctx.Done():
+		n.inbox.post(func() { cancel() })
+		o.err = context.Cause(ctx)
+	case <-n.Done():
+		if o.err = n.Err(); len(answer) > 0 { // The edit may have removed this process.
+			o = <-answer
+		}
+	}
+	if o.err != nil {
+		return tob.Configuration{}, o.err
+	}
+	if !e.holds(o.configuration) {
+		return tob.Configuration{}, &UndoneError{o.configuration}
+	}
+	if e.Leader != 0 {
+		o.err = n.awaitLeader(ctx, func(p process.ID) bool { return p == e.Leader })
+	}
+	if errors.Is(o.err, ErrRemoved) {
+		o.err = nil
+	}
+	return o.configuration, o.err
+}
+
+// ofBroadcast returns a copy of the edit for the event loop.
+func (e Edit) ofBroadcast() tob.Edit {
+	return tob.Edit{
+		Add: ascending(e.Add), Learn: ascending(e.Learn), Remove: ascending(e.Remove),
+		Addresses: maps.Clone(e.Addresses), Leader: e.Leader, Limits: e.Limits,
+	}
+}
+
+// holds reports whether the processes of an edit have their roles in a configuration.
+func (e Edit) holds(c tob.Configuration) bool {
+	all := func(some, among []process.ID) bool {
+		return !slices.ContainsFunc(some, func(p process.ID) bool { return !slices.Contains(among, p) })
+	}
+	return all(e.Add, c.Members) && all(e.Learn, c.Learners) && all(e.Remove, c.Retired) &&
+		(e.Leader == 0 || e.Leader == c.Leader.Process)
+}
+
+// checkEdit returns the mistakes that only a host can find. It runs on the event loop.
+func (n *Node) checkEdit(e Edit) error {
+	if len(e.Propose)+len(e.Abstain) > 0 {
+		return &ConfigError{
+			Key: "members", Came: "Propose or Abstain, which are for Registers", Expected: "Add, Learn or Remove",
+		}
+	}
+	now := n.roster.configurations.Latest()
+	next, err := e.ofBroadcast().Apply(now)
+	if err != nil {
+		return err
+	}
+	staying := slices.DeleteFunc(next.Processes(), func(p process.ID) bool {
+		return slices.Contains(e.Remove, p) || slices.Contains(next.Leaving, p)
+	})
+	if len(staying) > MaxProcesses {
+		return &ConfigError{
+			Key: "members", Came: fmt.Sprintf("%d processes", len(staying)),
+			Expected: fmt.Sprintf("at most %d", MaxProcesses),
+		}
+	}
+	if err := n.checkHomes(e, next, staying); err != nil {
+		return err
+	}
+	links := n.links.Stats()
+	for _, p := range now.Processes() {
+		knows, met := n.links.Knows(p, featureMembers)
+		if met && !knows && (slices.Contains(staying, p) || links.Peers[p].Connected) {
+			return &tob.EditError{
+				Came:     fmt.Sprintf("the build of %v knows no changes of members", p),
+				Expected: "all processes to be upgraded first",
+			}
+		}
+	}
+	return nil
+}
+
+// checkHomes returns a *ConfigError unless each process that stays has an address of its own.
+func (n *Node) checkHomes(e Edit, next tob.Configuration, staying []process.ID) error {
+	for _, p := range slices.Sorted(maps.Keys(e.Addresses)) {
+		key, address := fmt.Sprintf("members: %d", p), e.Addresses[p]
+		if err := checkDialled(key, address); err != nil {
+			return err
+		}
+		if !slices.Contains(staying, p) {
+			return &ConfigError{Key: key, Came: "an address", Expected: fmt.Sprint("one only for ", staying)}
+		}
+		for _, other := range staying {
+			if other != p && n.address(next, other) == address {
+				return &ConfigError{
+					Key: key, Came: address, Expected: fmt.Sprintf("an address of its own, not that of %v", other),
+				}
+			}
+		}
+	}
+	for _, p := range staying {
+		if next.Home(p).Address == "" {
+			return &ConfigError{Key: fmt.Sprintf("members: %d", p), Came: "no address", Expected: "its host:port"}
+		}
+	}
+	return nil
+}
+
+// maxAddress bounds an address in a configuration: the longest name of DNS, and a port.
+const maxAddress = 253 + len(":65535")
+
+// checkDialled returns a *ConfigError unless processes can dial an address.
+func checkDialled(key, address string) error {
+	if len(address) > maxAddress || strings.HasSuffix(address, ":0") {
+		return &ConfigError{
+			Key: key, Came: fmt.Sprintf("%.80q", address),
+			Expected: fmt.Sprintf("host:port of at most %d bytes, with a port from 1 to 65535", maxAddress),
+		}
+	}
+	return checkAddress(key, address)
+}

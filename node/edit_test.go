@@ -1,0 +1,193 @@
+package node_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/node"
+	"paxon/node/nodetest"
+	"paxon/process"
+	"paxon/tob"
+)
+
+// adding is an edit that adds spares, and removes other processes.
+func adding(add []process.ID, remove ...process.ID) node.Edit {
+	e := node.Edit{Add: add, Remove: remove, Addresses: map[process.ID]string{}}
+	for _, id := range add {
+		e.Addresses[id] = nodetest.Address(id)
+	}
+	return e
+}
+
+func mustEdit(t *testing.T, n *node.Node, e node.Edit) tob.Configuration {
+	t.Helper()
+	c, err := n.Edit(t.Context(), e)
+	require.NoError(t, err)
+	return c
+}
+
+// payloadsOf reads all messages up to a position.
+func payloadsOf(t *testing.T, n *node.Node, last tob.Position) map[tob.Position]string {
+	t.Helper()
+	all := map[tob.Position]string{}
+	for d, err := range n.Deliveries(t.Context(), tob.Position{}) {
+		require.NoError(t, err)
+		if all[d.Position] = string(d.Payload); d.Position == last {
+			break
+		}
+	}
+	return all
+}
+
+// Three processes become five, two are replaced, the first three leave, and a lost disk is replaced.
+func TestMembersChangeUnderLoad(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{Spares: 6})
+	c.Start(4, 5)
+	acknowledged := map[tob.Position]string{}
+	stage := func(at process.ID, change func()) {
+		ctx, stop := context.WithCancel(t.Context())
+		var load sync.WaitGroup
+		load.Go(func() {
+			for n := c.Node(at); ctx.Err() == nil; {
+				payload := fmt.Sprint("m", len(acknowledged))
+				position, err := n.Broadcast(t.Context(), []byte(payload))
+				if err != nil {
+					t.Error(err)
+					return
+				}
+				acknowledged[position] = payload
+			}
+		})
+		defer load.Wait()
+		defer stop()
+		change()
+	}
+	stage(3, func() { mustEdit(t, c.Node(1), adding([]process.ID{4, 5})) })
+	stage(2, func() {
+		c.Start(6, 7)
+		mustEdit(t, c.Node(4), adding([]process.ID{6, 7}, 4, 5))
+	})
+	stage(6, func() {
+		c.Start(8)
+		require.Equal(t, []process.ID{6, 7, 8}, mustEdit(t, c.Node(7), adding([]process.ID{8}, 1, 2, 3)).Members)
+	})
+	for id := range process.ID(5) {
+		require.ErrorIs(t, c.AwaitEnd(id+1), node.ErrRemoved)
+	}
+	stage(7, func() {
+		c.Kill(6)
+		c.Start(9) // Its peers are the founders, which are gone.
+		mustEdit(t, c.Node(8), adding([]process.ID{9}, 6))
+	})
+	c.PowerFailure(7, 8, 9)
+	c.Start(8, 9)
+	last := c.Broadcast(9, []byte("last"))
+	acknowledged[last] = "last"
+	for _, id := range c.Running() {
+		require.Equal(t, acknowledged, payloadsOf(t, c.Node(id), last))
+	}
+}
+
+func TestMemberThatWasAwayMeetsOnlyStrangers(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{Spares: 2})
+	c.Stop(3)
+	c.Start(4, 5)
+	mustEdit(t, c.Node(1), adding([]process.ID{4, 5}, 1, 2))
+	require.ErrorIs(t, c.AwaitEnd(2), node.ErrRemoved)
+	c.Stop(5)
+	c.Start(3)
+	c.AwaitDelivered(c.Broadcast(3, []byte("needs p3 and p4")), 4)
+}
+
+func TestRemovedProcessStopsWhenItComesBack(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{})
+	c.Stop(1)
+	mustEdit(t, c.Node(2), node.Edit{Remove: []process.ID{1}})
+	c.Stop(2, 3) // They forget its address.
+	c.Start(1, 2, 3)
+	require.ErrorIs(t, c.AwaitEnd(1), node.ErrRemoved)
+	_, err := c.Node(2).Edit(t.Context(), adding([]process.ID{1}))
+	require.ErrorContains(t, err, "p1 was removed, and its promises may be lost")
+}
+
+// Trap B3. The newcomer has never met p3, so only the configuration has the name of its directory.
+func TestNewcomerRefusesAnEmptyDiskUnderAnOldNumber(t *testing.T) {
+	dir := "first"
+	c := nodetest.New(t, nodetest.Config{Spares: 1, Configure: func(_ process.ID, c *node.Config) { c.Dir = dir }})
+	c.AwaitDelivered(c.Broadcast(3, nil))
+	mustEdit(t, c.Node(1), node.Edit{Leader: 1})
+	c.Stop(3)
+	c.Start(4)
+	mustEdit(t, c.Node(1), adding([]process.ID{4}))
+	c.Stop(1, 2)
+	dir = "empty"
+	c.Start(3)
+	c.Eventually(func() error {
+		s, err := c.Node(4).Status(t.Context())
+		if err == nil && !strings.Contains(s.Peers[2].Problem, "p3 has come with the directory") {
+			err = fmt.Errorf("p4 sees %+v", s.Peers[2])
+		}
+		return err
+	})
+}
+
+func TestLeaderMovesAndLimitsStay(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{})
+	mustEdit(t, c.Node(2), node.Edit{Leader: 3, Limits: tob.Agreed{Window: 100}})
+	require.EqualValues(t, 3, c.Node(2).Leader())
+	c.AwaitDelivered(c.Broadcast(1, nil))
+	c.Stop(1, 2, 3)
+	c.Start(1)
+	now, err := c.Node(1).Configuration(t.Context())
+	require.NoError(t, err)
+	require.EqualValues(t, 100, now.Limits.Window)
+}
+
+func TestEditEndsWithItsContextAndGoesOn(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{Spares: 1})
+	ctx, cancel := context.WithCancel(t.Context())
+	ended := make(chan error)
+	go func() {
+		_, err := c.Node(2).Edit(ctx, adding([]process.ID{4}))
+		ended <- err
+	}()
+	until := func(holds func(tob.Configuration) bool) {
+		c.Eventually(func() error {
+			now, err := c.Node(1).Configuration(t.Context())
+			if err == nil && !holds(now) {
+				err = errors.New(now.String())
+			}
+			return err
+		})
+	}
+	until(func(now tob.Configuration) bool { return len(now.Learners) == 1 })
+	cancel()
+	require.ErrorIs(t, <-ended, context.Canceled)
+	c.Stop(2)
+	c.Start(4)
+	until(func(now tob.Configuration) bool { return len(now.Members) == 4 })
+}
+
+func TestEditsWithMistakes(t *testing.T) {
+	n := nodetest.New(t, nodetest.Config{}).Node(1)
+	at := func(id process.ID, address string) map[process.ID]string { return map[process.ID]string{id: address} }
+	four := []process.ID{4}
+	for want, e := range map[string]node.Edit{
+		"members: 4: no address: expected its host:port": {Add: four},
+		"expected host:port with a port":                 {Add: four, Addresses: at(4, "nowhere")},
+		"with a port from 1 to 65535":                    {Add: four, Addresses: at(4, "a:0")},
+		"an address of its own, not that of p2":          {Add: four, Addresses: at(4, nodetest.Address(2))},
+		"members: 4: an address: expected one only for":  {Addresses: at(4, "a:1")},
+		"which are for Registers":                        {Propose: four},
+		"no member would be left":                        {Remove: []process.ID{1, 2, 3}},
+	} {
+		_, err := n.Edit(t.Context(), e)
+		require.ErrorContains(t, err, want)
+	}
+}

@@ -1,0 +1,122 @@
+package node
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"sync/atomic"
+
+	"github.com/sirupsen/logrus"
+
+	"paxon/process"
+	"paxon/tob"
+)
+
+// roster makes the links follow the configurations.
+type roster struct {
+	configurations *tob.Configurations   // It belongs to the event loop, as book does.
+	book           map[process.ID]string // The address of each peer of the links.
+
+	latest atomic.Pointer[tob.Configuration]
+	// told is the highest epoch that a greeting has told of.
+	told atomic.Uint64
+	// built is closed once the stored configurations are read, or the start has failed.
+	built chan struct{}
+}
+
+// joined stands for the founders in the directory of a process with Join.
+const joined = "processes that it has joined"
+
+// founders returns the processes that the cluster began with, as text for the directory.
+func (c Config) founders() string {
+	if c.Join {
+		return joined
+	}
+	return names(c.ids())
+}
+
+func (n *Node) newRoster() {
+	var founders []tob.Home
+	for _, id := range n.config.ids() {
+		if !n.config.Join {
+			founders = append(founders, tob.Home{Process: id, Address: n.config.Peers[id]})
+		}
+	}
+	r := &n.roster
+	r.configurations = tob.Founding(n.id, founders, n.options.Limits)
+	r.book, r.built = maps.Clone(n.config.Peers), make(chan struct{})
+	r.latest.Store(new(r.configurations.Latest()))
+	r.configurations.Subscribe(n.configured)
+}
+
+// configured connects the links to the processes of a new configuration. It runs on the event loop.
+func (n *Node) configured() {
+	r := &n.roster
+	c := r.configurations.Latest()
+	n.loop.atATime = int(r.configurations.Current().Limits.Window)
+	if r.latest.Swap(&c).Epoch == c.Epoch {
+		return
+	}
+	for _, p := range c.Processes() {
+		// While this process catches up, the configuration may have an address that is long out of date.
+		if r.book[p] == "" || c.Epoch >= r.told.Load() {
+			n.reach(p, n.address(c, p))
+		}
+	}
+	for _, p := range c.Retired {
+		n.links.StopDialing(p)
+	}
+	fields := logrus.Fields{"epoch": c.Epoch, "from": uint64(c.From), "window": c.Limits.Window}
+	for name, ids := range map[string][]process.ID{
+		"members": c.Members, "learners": c.Learners, "auxiliaries": c.Auxiliaries, "target": c.Target,
+		"leaving": c.Leaving,
+	} {
+		if len(ids) > 0 {
+			fields[name] = fmt.Sprint(ids)
+		}
+	}
+	n.log.WithFields(fields).Info("configuration")
+}
+
+// address returns where a process is dialled. Config.Peers counts until an edit gives an address.
+func (n *Node) address(c tob.Configuration, p process.ID) string {
+	home, listed := c.Home(p), n.config.Peers[p]
+	if listed != "" && (home.Default || home.Address == "") {
+		return listed
+	}
+	return home.Address
+}
+
+// reach makes a process a peer of the links. It runs on the event loop.
+func (n *Node) reach(p process.ID, address string) {
+	n.roster.book[p] = address
+	n.loop.network.add(p)
+	n.links.Add(p, address)
+}
+
+// peers returns the other processes that this one should be connected to. It runs on the event loop.
+func (n *Node) peers() []process.ID {
+	all := n.roster.configurations.All()
+	if len(n.roster.configurations.Latest().Members) == 0 {
+		all = n.loop.network.all // It waits to be added.
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(p process.ID) bool { return p == n.id })
+}
+
+// directoryOf returns the name of the directory that a process was first seen with, empty if it never was.
+func (n *Node) directoryOf(p process.ID) string {
+	if p == n.id {
+		return n.storage.Directory()
+	}
+	first, _ := n.storage.Seen(p)
+	return first
+}
+
+// leave stops a process that the cluster has removed.
+func (n *Node) leave() {
+	if n.Err() == nil {
+		n.log.Info("this process was removed from the cluster, and stops: its directory may be deleted")
+		n.halt(ErrRemoved)
+		go n.release() //nolint:errcheck // Close gives the same error.
+	}
+}
