@@ -6,6 +6,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -56,6 +57,12 @@ func TestProcessesFromTheEnvironmentLogJSON(t *testing.T) {
 		p := startLogging(t, environment, strings.Fields(command)...)
 		assert.Equal(t, "PAXON_COLOUR", p.until(t, "unknown variables are ignored")["variables"])
 		p.until(t, server[1])
+
+		restored := startLogging(t, slices.Concat(environment, []string{
+			"PAXON_CLUSTER=c-restored-0123456789ab", "PAXON_DIR=" + t.TempDir(),
+		}), strings.Fields(command)...)
+		assert.EqualValues(t, statusUsage, restored.until(t, "")["status"], "a mistake that only a start finds")
+		require.Error(t, restored.Wait())
 
 		for more, want := range map[string]struct {
 			status int

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"fmt"
 
 	"paxon/caspaxos"
@@ -41,7 +42,7 @@ func (c Config) inspect(variant, records string) error {
 		Cluster: c.Cluster, Process: c.Process, Variant: variant, Records: records,
 		Members: c.founders(), Limits: c.EffectiveOptions().Agreed(),
 	}, c.Storage)
-	return AtKey("dir", err)
+	return cmp.Or(AtKey("dir", err), checkRestored(c.Cluster, c.Dir, c.Join, c.Storage))
 }
 
 // CheckDirectory is Config.CheckDirectory for registers.
@@ -59,5 +60,5 @@ func (c RegistersConfig) CheckDirectory() error {
 		Cluster: c.Cluster, Process: c.Process, Variant: c.variant(),
 		Records: fmt.Sprint(caspaxos.Format, "-", records.Fingerprint()),
 	}, c.Storage)
-	return AtKey("dir", err)
+	return cmp.Or(AtKey("dir", err), checkRestored(c.Cluster, c.Dir, c.Join, c.Storage))
 }

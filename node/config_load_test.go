@@ -95,6 +95,7 @@ func TestCheckDirectoryBesideARunningProcess(t *testing.T) {
 		`not to variant "paxos"`:  func(c *Config) { c.Variant = "paxos" },
 		"window=16":               func(c *Config) { c.Limits.Window = 8 },
 		"not of p1, p2":           func(c *Config) { c.Peers = map[process.ID]string{1: "a:1", 2: "b:1"} },
+		"is not restored":         func(c *Config) { c.Cluster, c.Dir = "c-restored-0123456789ab", t.TempDir() },
 		"is not the directory of": func(c *Config) { c.Dir = filepath.Dir(c.Dir) },
 	} {
 		other := c

@@ -221,7 +221,7 @@ func engineOf(variant string) string {
 	case parts != nil:
 		return strings.TrimSuffix("generalized="+parts[1], "=")
 	case strings.Contains(variant, ", machine "):
-		return "ordered"
+		return OrderedEngine
 	case variant == "caspaxos":
 		return DefaultEngine
 	}

@@ -37,12 +37,17 @@ func TestReadConfig(t *testing.T) {
 
 func TestMistakesInAConfig(t *testing.T) {
 	for text, says := range map[string]string{
-		"cluster: shop":             "kv.yaml: redis: missing: expected host:port",
-		three + "prepare: 0":        `kv.yaml:6: prepare: "0": expected a number of processes, 1 or more`,
-		three + "accept: [1, 2]":    `kv.yaml:6: accept: "[1, 2]": expected a number of processes`,
-		three + "prepare: 1":        "quorums",
-		three + "api: 127.0.0.1:80": "kv.yaml:6: api: an unknown key: expected one of cluster, process",
-		three + "listen: a":         `kv.yaml:6: listen: "a": expected host:port`,
+		"cluster: shop":                   "kv.yaml: redis: missing: expected host:port",
+		three + "prepare: 0":              `kv.yaml:6: prepare: "0": expected a number of processes, 1 or more`,
+		three + "accept: [1, 2]":          `kv.yaml:6: accept: "[1, 2]": expected a number of processes`,
+		three + "prepare: 1":              "quorums",
+		three + "api: 127.0.0.1:80":       "kv.yaml:6: api: an unknown key: expected one of cluster, process",
+		three + "metrics: a:1":            "kv.yaml:6: metrics: a:1: expected an address of its own, not that of the links",
+		three + "metrics: 9100":           `kv.yaml:6: metrics: "9100": expected host:port`,
+		three + "redisTLS: {ca: a}":       "kv.yaml:6: redisTLS: cert: missing",
+		three + "limits: {window: 4}":     "kv.yaml:6: limits: the engine registers: expected no limits",
+		three + "timeouts: {suspect: 1s}": "kv.yaml:6: timeouts: suspect: 1s: expected none: registers have no",
+		three + "listen: a":               `kv.yaml:6: listen: "a": expected host:port`,
 	} {
 		_, err := host.ReadConfig(write(t, text))
 		var wrong *node.ConfigError
@@ -91,7 +96,7 @@ func TestListen(t *testing.T) {
 }
 
 func TestCheckDirectoryKnowsTheEngine(t *testing.T) {
-	engines := []string{host.DefaultEngine, "generalized", "generalized=unique"}
+	engines := []string{host.DefaultEngine, host.OrderedEngine, "generalized", "generalized=unique"}
 	for _, wrote := range engines {
 		c := host.Config{
 			Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Engine: wrote,

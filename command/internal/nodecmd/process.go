@@ -101,6 +101,9 @@ func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) err
 		}
 	})
 	err = c.run(ctx, log)
+	if mistake, ok := errors.AsType[*node.ConfigError](err); ok {
+		err = &cli.UsageError{Err: c.Locate(mistake)}
+	}
 	close(ended)
 	reloads.Wait()
 	return conclude(log.WithField("process", c.common.Process.String()), err)
