@@ -91,12 +91,12 @@ func TestHangUpReadsTheLogLevel(t *testing.T) {
 		require.NoError(t, p.Process.Signal(syscall.SIGHUP))
 		return p.until(t, message)
 	}
-	assert.Contains(t, hangUp("log: loud", "configuration not read again: the process goes on as it was")["error"],
-		`:8: log: "loud"`)
+	const refused = "configuration not read again: the process goes on as it was"
+	assert.Contains(t, hangUp("log: loud", refused)["error"], `:8: log: "loud"`)
 	assert.Equal(t, "apiTokens, timeouts: suspect",
 		hangUp("log: error\ntimeouts: {suspect: 1s}\napiTokens: [a]", "changed keys need a restart")["keys"])
 	assert.Equal(t, "error", p.until(t, "configuration read again")["log"])
-	hangUp("log: loud", "configuration not read again: the process goes on as it was") // So the level is set.
+	hangUp("log: loud", refused) // So the level is set.
 
 	require.NoError(t, p.Process.Signal(syscall.SIGTERM))
 	assert.Nil(t, p.until(t, ""), "a stop logs no error")

@@ -27,7 +27,8 @@ func (c Config) CheckDirectory() error {
 // CheckDirectoryOf is CheckDirectory for a layer that chooses the composition itself. The function gets the
 // name of the variant in the directory, if there is one, and may refuse it.
 func (c Config) CheckDirectoryOf(accept func(variant string) error) error {
-	variant, err := storage.Inspect(c.Dir, storage.Identity{Cluster: c.Cluster, Process: c.Process}, c.Storage)
+	id := storage.Identity{Cluster: c.Cluster, Process: c.Process}
+	variant, err := storage.Inspect(c.Dir, id, c.Storage)
 	if err == nil && variant != "" {
 		err = accept(variant)
 	}

@@ -95,7 +95,7 @@ func TestCheckDirectoryBesideARunningProcess(t *testing.T) {
 		`not to variant "paxos"`:  func(c *Config) { c.Variant = "paxos" },
 		"window=16":               func(c *Config) { c.Limits.Window = 8 },
 		"not of p1, p2":           func(c *Config) { c.Peers = map[process.ID]string{1: "a:1", 2: "b:1"} },
-		"is not restored":         func(c *Config) { c.Cluster, c.Dir = "c-restored-0123456789ab", t.TempDir() },
+		"is not restored":         func(c *Config) { c.Cluster += "-restored-0123456789ab"; c.Dir += "2" },
 		"is not the directory of": func(c *Config) { c.Dir = filepath.Dir(c.Dir) },
 	} {
 		other := c
@@ -116,7 +116,8 @@ func FuzzLoad(f *testing.F) {
 	f.Add("tls: {cert: a, key: b, ca: c}\nonLeader: [a, '']\n", "PAXON_ON_LEADER=echo $A")
 	f.Add("joinAs: d:1\n", "PAXON_PROCESS=7")
 	f.Fuzz(func(t *testing.T, more, variable string) {
-		l, err := LoadConfigIn(nil, Source{File: writeConfig(t, goodConfig+more), Environment: []string{variable}})
+		from := Source{File: writeConfig(t, goodConfig+more), Environment: []string{variable}}
+		l, err := LoadConfigIn(nil, from)
 		if err != nil {
 			require.ErrorAs(t, err, new(*ConfigError))
 			return

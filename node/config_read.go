@@ -93,7 +93,7 @@ func readFile[C interface{ Check() error }](
 ) (C, map[string]int, error) {
 	if path == "" { // To load, that is a source without a file.
 		var none C
-		return none, nil, &ConfigError{Came: "no path", Expected: what + " that can be read", Err: os.ErrNotExist}
+		return none, nil, &ConfigError{Came: "no path", Expected: what, Err: os.ErrNotExist}
 	}
 	c, origins, _, err := load(Source{File: path}, what, complete...)
 	return c, origins.lines, err
@@ -137,7 +137,9 @@ func decodeFile(path, what string, into any) (map[string]int, error) {
 		}
 	}
 	if err != nil {
-		return nil, &ConfigError{File: path, Came: err.Error(), Expected: what + " that can be read", Err: err}
+		return nil, &ConfigError{
+			File: path, Came: err.Error(), Expected: what + " that can be read", Err: err,
+		}
 	}
 	lines, err := settings.Decode(content, into)
 	if wrong, ok := errors.AsType[*settings.Error](err); ok {
@@ -152,7 +154,8 @@ func decodeFile(path, what string, into any) (map[string]int, error) {
 // Has reports whether a source has an outermost key, in its file or its environment. It checks nothing.
 func (s Source) Has(key string) bool {
 	name := s.environment().Name(key) + "="
-	if slices.ContainsFunc(s.Environment, func(v string) bool { return strings.HasPrefix(v, name) && v != name }) {
+	set := func(v string) bool { return strings.HasPrefix(v, name) && v != name }
+	if slices.ContainsFunc(s.Environment, set) {
 		return true
 	}
 	content, err := readText(s.File)

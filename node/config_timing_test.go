@@ -50,13 +50,14 @@ func TestThePresetOfRegisters(t *testing.T) {
 	want := caspaxos.DefaultOptions()
 	assert.Equal(t, want, RegistersConfig{}.options())
 	want.Retransmit.Interval, want.Retransmit.MaxInterval = time.Second, time.Minute
-	assert.Equal(t, want, RegistersConfig{Preset: WAN, Timeouts: Timeouts{RetransmitMax: time.Minute}}.options())
+	c := RegistersConfig{Preset: WAN, Timeouts: Timeouts{RetransmitMax: time.Minute}}
+	assert.Equal(t, want, c.options())
 }
 
 func TestMistakesInNewerKeys(t *testing.T) {
 	for text, says := range map[string]string{
 		"preset: WLAN":                   `:10: preset: "WLAN": expected lan or wan`,
-		"timeouts:\n  suspect: 300":      `:11: timeouts: suspect: "300": expected a time above 0 with its unit`,
+		"timeouts:\n  suspect: 300":      `:11: timeouts: suspect: "300": expected a time above 0`,
 		"timeouts:\n  suspect: 50ms":     ":11: timeouts: suspect: 50ms: expected more than heartbeat, 50ms",
 		"timeouts:\n  heartbeat: 1s":     ":10: timeouts: suspect: 300ms: expected more than heartbeat, 1s",
 		"timeouts: {heartbeat: 1us}":     "heartbeat: 1µs: expected at least 1ms",

@@ -7,7 +7,6 @@ import (
 	"reflect"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
@@ -125,8 +124,9 @@ func leaves(of reflect.Type, outer string, index []int) []leaf {
 // Changed returns the keys whose values differ between two structs of one type.
 func Changed[T any](a, b T) []string {
 	var keys []string
-	for _, l := range leaves(reflect.TypeFor[T](), "", nil) {
-		if encode(reflect.ValueOf(a).FieldByIndex(l.index)) != encode(reflect.ValueOf(b).FieldByIndex(l.index)) {
+	x, y := reflect.ValueOf(a), reflect.ValueOf(b)
+	for _, l := range leaves(x.Type(), "", nil) {
+		if encode(x.FieldByIndex(l.index)) != encode(y.FieldByIndex(l.index)) {
 			keys = append(keys, l.key)
 		}
 	}
@@ -232,7 +232,7 @@ func (v variable) decodeMap(into reflect.Value) error {
 			return err
 		}
 		if before := into.MapIndex(key); before.IsValid() && !before.Equal(element) {
-			return variable{v.key, pair}.wrong("each id once: it is " + strconv.Quote(before.String()) + " too")
+			return variable{v.key, pair}.wrong(fmt.Sprintf("each id once: it is %q too", before))
 		}
 		into.SetMapIndex(key, element)
 	}

@@ -99,7 +99,8 @@ func TestChanged(t *testing.T) {
 // is read from there as the same.
 func FuzzOverride(f *testing.F) {
 	names := Environment{Prefix: "P_"}.Names(reflect.TypeFor[server]())
-	for i, value := range []string{"a", "1", "1GB", "no", "[a, 'b']", "1=a,2=b", "[1, 2]", "c", "d", "4", "1s"} {
+	values := []string{"a", "1", "1GB", "no", "[a, 'b']", "1=a,2=b", "[1, 2]", "c", "d", "4", "1s"}
+	for i, value := range values {
 		f.Add(uint8(i), value)
 	}
 	f.Fuzz(func(t *testing.T, which uint8, value string) {

@@ -38,7 +38,7 @@ func checkSecret(v reflect.Value, line int, key string) error {
 	}
 	switch {
 	case len(all) == 0, slices.Contains(all, ""):
-		return &Error{line, key, "empty", "a secret, in single quotes if it begins with a sign, or no such key"}
+		return &Error{line, key, "empty", "a secret in single quotes, or no such key"}
 	case slices.Contains(all, placeholder):
 		return &Error{line, key, placeholder, "the secret that this text stands for"}
 	}
@@ -76,9 +76,8 @@ var word = regexp.MustCompile(`[A-Za-z_-]+`)
 // mentions reports whether a text has a key, perhaps with two wrong letters.
 func mentions(text, key string) bool {
 	text, key = strings.ToLower(text), strings.ToLower(key)
-	return strings.Contains(text, key) || slices.ContainsFunc(word.FindAllString(text, -1), func(w string) bool {
-		return levenshtein.ComputeDistance(w, key) <= 2
-	})
+	near := func(w string) bool { return levenshtein.ComputeDistance(w, key) <= 2 }
+	return strings.Contains(text, key) || slices.ContainsFunc(word.FindAllString(text, -1), near)
 }
 
 // entryAt returns the lines of a text from the last unindented key to a line, which counts from 1.

@@ -14,7 +14,8 @@ func TestSectionsAndSecretsAreWritten(t *testing.T) {
 	lines, err := Decode("limits: {idle: 300 ms}\ntls:\n  cert: a\npassword: '#x'\napiTokens: [a, b]\n", &s)
 	require.NoError(t, err)
 	require.Equal(t, server{
-		TLS: files{"a"}, Limits: limits{Idle: 300 * time.Millisecond}, Password: "#x", Tokens: []string{"a", "b"},
+		TLS: files{"a"}, Limits: limits{Idle: 300 * time.Millisecond},
+		Password: "#x", Tokens: []string{"a", "b"},
 	}, s)
 	s.Limits.Window = 4
 	text := Encode(s, lines)

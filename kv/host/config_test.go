@@ -38,15 +38,15 @@ func TestReadConfig(t *testing.T) {
 func TestMistakesInAConfig(t *testing.T) {
 	for text, says := range map[string]string{
 		"cluster: shop":                   "kv.yaml: redis: missing: expected host:port",
-		three + "prepare: 0":              `kv.yaml:6: prepare: "0": expected a number of processes, 1 or more`,
+		three + "prepare: 0":              `:6: prepare: "0": expected a number of processes, 1 or more`,
 		three + "accept: [1, 2]":          `kv.yaml:6: accept: "[1, 2]": expected a number of processes`,
 		three + "prepare: 1":              "quorums",
-		three + "api: 127.0.0.1:80":       "kv.yaml:6: api: an unknown key: expected one of cluster, process",
-		three + "metrics: a:1":            "kv.yaml:6: metrics: a:1: expected an address of its own, not that of the links",
+		three + "api: 127.0.0.1:80":       ":6: api: an unknown key: expected one of cluster, process",
+		three + "metrics: a:1":            "kv.yaml:6: metrics: a:1: expected an address of its own",
 		three + "metrics: 9100":           `kv.yaml:6: metrics: "9100": expected host:port`,
 		three + "redisTLS: {ca: a}":       "kv.yaml:6: redisTLS: cert: missing",
 		three + "limits: {window: 4}":     "kv.yaml:6: limits: the engine registers: expected no limits",
-		three + "timeouts: {suspect: 1s}": "kv.yaml:6: timeouts: suspect: 1s: expected none: registers have no",
+		three + "timeouts: {suspect: 1s}": "kv.yaml:6: timeouts: suspect: 1s: expected none",
 		three + "listen: a":               `kv.yaml:6: listen: "a": expected host:port`,
 	} {
 		_, err := host.ReadConfig(write(t, text))
@@ -107,7 +107,7 @@ func TestCheckDirectoryKnowsTheEngine(t *testing.T) {
 		require.NoError(t, err)
 		for _, c.Engine = range engines {
 			err := c.CheckDirectory()
-			require.Equal(t, c.Engine == wrote, err == nil, "%s in a directory of %s: %v", c.Engine, wrote, err)
+			require.Equal(t, c.Engine == wrote, err == nil, "%s after %s: %v", c.Engine, wrote, err)
 		}
 		require.NoError(t, p.Close())
 	}

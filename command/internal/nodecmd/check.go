@@ -85,14 +85,16 @@ func (k Check) check(from node.Source) (c *configured, report string, err error)
 	kind := fmt.Sprintf("It is process %d of the cluster %q, for \"%s %s\".",
 		c.common.Process, c.common.Cluster, k.Program.Name, c.command)
 	if k.KeysOnly {
-		return c, c.report(from, kind), nil
+		report = c.report(from, kind)
+		return c, report, nil
 	}
 	err = errors.Join(c.Locate(c.checkFiles()), c.Locate(cmp.Or(writable(c.common.Dir), c.checkMachine())))
 	if err != nil {
 		return c, "", err
 	}
 	state, err := stateOf(c.common.Dir)
-	return c, c.report(from, kind, state), err
+	report = c.report(from, kind, state)
+	return c, report, err
 }
 
 // isKV reports whether a configuration is that of a store: it has a key that only a store has, and no api.

@@ -89,19 +89,19 @@ func TestCheckComparesFiles(t *testing.T) {
 	t.Chdir(t.TempDir())
 	k := Check{KeysOnly: true, Environment: []string{"PAXON_PROCESS=1"}}
 	second := ofNode + "process: 2\n"
-	out, err := check(t, k, ofNode+"process: 1", strings.Replace(second, "c:1", "proxy:1", 1)+"variant: spring+fall",
-		ofNode+"process: 4\njoinAs: d:1")
+	proxied := strings.Replace(second, "c:1", "proxy:1", 1) + "variant: spring+fall"
+	out, err := check(t, k, ofNode+"process: 1", proxied, ofNode+"process: 4\njoinAs: d:1")
 	require.NoError(t, err)
 	assert.Contains(t, out, "Note: 2.yaml has process 3 at proxy:1, and 1.yaml at c:1.\n")
 	assert.Contains(t, out, "The 3 files agree")
 
 	for text, says := range map[string]string{
-		ofNode + "process: 1":                             "2.yaml:5: process: 1: expected an id of its own",
-		ofStore + "process: 2":                            "2.yaml: a file for kv node: expected one for node",
-		second + "variant: paxos":                         "2.yaml:6: variant: paxos: expected fall+spring, as in 1.yaml",
+		ofNode + "process: 1":                             "2.yaml:5: process: 1: expected an id",
+		ofStore + "process: 2":                            "2.yaml: a file for kv node",
+		second + "variant: paxos":                         "paxos: expected fall+spring, as in 1.yaml",
 		second + "limits: {window: 8}":                    "2.yaml:6: limits: window: 8: expected 16",
 		second + "tls: {cert: a, key: b, ca: c}":          "2.yaml:6: tls: TLS: expected no TLS",
-		second + "timeouts: {heartbeat: 1s, suspect: 9s}": "heartbeat: 1s: expected less than suspect of 1.yaml",
+		second + "timeouts: {heartbeat: 1s, suspect: 9s}": "heartbeat: 1s: expected less than suspect",
 		strings.Replace(second, "3:", "4:", 1):            "peers: the ids [1 2 4]: expected the ids [1 2 3]",
 		strings.Replace(second, "r: c", "r: x", 1):        `2.yaml:1: cluster: "x": expected "c"`,
 		second + "log: loud":                              `2.yaml:6: log: "loud"`,

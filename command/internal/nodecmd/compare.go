@@ -102,7 +102,8 @@ func (f file) notesAgainst(o file) (notes []string) {
 		}
 	}
 	if own, other := f.common.Preset, o.common.Preset; own != other {
-		notes = append(notes, fmt.Sprintf("Note: %s has the preset %s, and %s has %s.", f.path, own, o.path, other))
+		notes = append(notes,
+			fmt.Sprintf("Note: %s has the preset %s, and %s has %s.", f.path, own, o.path, other))
 	}
 	return notes
 }

@@ -129,7 +129,7 @@ func findProgram(c node.Command) error {
 	if _, err := exec.LookPath(c[0]); err != nil {
 		return &node.ConfigError{
 			Key: "onLeader", Came: err.Error(), Err: err,
-			Expected: "a program that can be run; a text needs /bin/sh, and a list such as [/bin/notify] does not",
+			Expected: "a program that can be run; without /bin/sh, give a list such as [/bin/notify]",
 		}
 	}
 	return nil

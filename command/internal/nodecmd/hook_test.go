@@ -18,7 +18,8 @@ import (
 )
 
 func shell(line string, args ...string) node.Config {
-	return node.Config{Cluster: "c", Process: 2, OnLeader: append(node.Command{"/bin/sh", "-c", line}, args...)}
+	command := append(node.Command{"/bin/sh", "-c", line}, args...)
+	return node.Config{Cluster: "c", Process: 2, OnLeader: command}
 }
 
 func TestTheHookGetsTheLastLeaderAndThenNone(t *testing.T) {
@@ -27,7 +28,8 @@ func TestTheHookGetsTheLastLeaderAndThenNone(t *testing.T) {
 	require.NoError(t, syscall.Mkfifo(gate, 0o600))
 	log, logged := test.NewNullLogger()
 	h := startHook(shell(`[ $PAXON_LEADER = 0 ] || cat "$0"
-		echo $PAXON_CLUSTER $PAXON_PROCESS $PAXON_PREVIOUS_LEADER $PAXON_LEADER $PAXON_IS_LEADER $PAXON_API_TOKENS`,
+		echo $PAXON_CLUSTER $PAXON_PROCESS $PAXON_PREVIOUS_LEADER $PAXON_LEADER \
+			$PAXON_IS_LEADER $PAXON_API_TOKENS`,
 		gate), log, time.Hour)
 
 	h.leaderChanged(1)

@@ -24,8 +24,9 @@ func (KV) load(from node.Source) (*configured, error) {
 	}
 	all := l.Config.Effective()
 	c.common = node.Config{
-		Cluster: all.Cluster, Process: all.Process, Dir: all.Dir, Peers: all.Peers, Join: all.Join, TLS: all.TLS,
-		Log: all.Log, LogFormat: all.LogFormat, Preset: all.Preset, Timeouts: all.Timeouts, Limits: all.Limits,
+		Cluster: all.Cluster, Process: all.Process, Dir: all.Dir, Peers: all.Peers, Join: all.Join,
+		TLS: all.TLS, Log: all.Log, LogFormat: all.LogFormat, Preset: all.Preset,
+		Timeouts: all.Timeouts, Limits: all.Limits,
 	}
 	c.shared = append([]setting{{key: "engine", value: all.Engine}}, sharedOf(c.common)...)
 	c.shared = append(c.shared,

@@ -2,7 +2,7 @@ package nodecmd
 
 import (
 	"io"
-	stdlog "log" //nolint:depguard // Its output is redirected here.
+	stdlog "log"
 	"slices"
 	"strings"
 
@@ -56,7 +56,8 @@ func (c *configured) reload(p Process, from node.Source, log *logrus.Logger) {
 	// The answer to the signal is logged at the more verbose one of the two levels.
 	log.SetLevel(max(level, log.GetLevel()))
 	defer log.SetLevel(level)
-	if keys := slices.DeleteFunc(c.changed(later), func(key string) bool { return key == "log" }); len(keys) > 0 {
+	keys := slices.DeleteFunc(c.changed(later), func(key string) bool { return key == "log" })
+	if len(keys) > 0 {
 		entry.WithField("keys", strings.Join(keys, ", ")).Warn("changed keys need a restart")
 	}
 	entry.WithField("log", level.String()).Info("configuration read again")

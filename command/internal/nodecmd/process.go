@@ -51,8 +51,9 @@ type loaded interface {
 // configure returns the parts of a configured that do not depend on the kind of process.
 func configure[C node.Loadable[C]](l node.Loaded[C], command string) (*configured, error) {
 	// A password for the other kind of process would protect nothing.
+	known := slices.Concat(node.Variables[node.Config](), node.Variables[host.Config]())
 	for _, name := range l.Ignored {
-		if slices.Contains(slices.Concat(node.Variables[node.Config](), node.Variables[host.Config]()), name) {
+		if slices.Contains(known, name) {
 			return nil, &node.ConfigError{
 				Variable: name, Came: "a variable of the other kind of process",
 				Expected: "only those of " + command + ": unset it",
