@@ -44,8 +44,8 @@ The exit status is 0 if all is valid, and 2 after a mistake.`,
 			k.Files, k.Environment = append(k.Files, args...), os.Environ()
 			if slices.Contains(k.Files, "") ||
 				len(k.Files) == 0 && !(node.Source{Environment: k.Environment}).Has("cluster") {
-				return cli.Usagef("no --config: expected a node.yaml or a kv.yaml, or PAXON_CLUSTER and the " +
-					"other variables")
+				return cli.Usagef("no --config: expected a node.yaml or a kv.yaml, or PAXON_CLUSTER " +
+					"and the other variables")
 			}
 			return k.Run(c.OutOrStdout())
 		},

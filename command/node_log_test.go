@@ -61,7 +61,7 @@ func TestProcessesFromTheEnvironmentLogJSON(t *testing.T) {
 		restored := startLogging(t, slices.Concat(environment, []string{
 			"PAXON_CLUSTER=c-restored-0123456789ab", "PAXON_DIR=" + t.TempDir(),
 		}), strings.Fields(command)...)
-		assert.EqualValues(t, statusUsage, restored.until(t, "")["status"], "a mistake that only a start finds")
+		assert.EqualValues(t, statusUsage, restored.until(t, "")["status"], "only a start finds it")
 		require.Error(t, restored.Wait())
 
 		for more, want := range map[string]struct {

@@ -85,7 +85,10 @@ func (h *hook) run(previous, leader process.ID) {
 	c.WaitDelay = time.Second // A daemon that the command has started may keep the output open.
 	killWithChildren(c)
 	err := c.Run()
-	log := h.log.WithField("leader", uint32(leader))
+	log := h.log
+	if leader != 0 {
+		log = log.WithField("leader", leader.String())
+	}
 	if text := strings.TrimSpace(string(output)); text != "" {
 		log = log.WithField("output", text)
 	}
