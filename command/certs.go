@@ -21,7 +21,8 @@ The certificate of a process has its cluster and number, which the links check.
 It also serves for the HTTP API and the store, at localhost and the given hosts.
 
 Only their owner can read the keys. Files are replaced only with --renew, and
-the CA never is. For production, see docs/security.md.`,
+the CA never is. A renewed certificate keeps its hosts, unless others are given.
+For production, see docs/security.md.`,
 		Example: `  # Three processes on this machine.
   paxon certs --cluster demo 1 2 3
 

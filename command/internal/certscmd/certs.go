@@ -1,6 +1,8 @@
 package certscmd
 
 import (
+	"crypto/rand"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"io"
@@ -61,10 +63,9 @@ func (o Options) makeCA(out io.Writer) error {
 	if err := os.MkdirAll(o.Dir, 0o755); err != nil {
 		return fmt.Errorf("%w: choose another --dir", err)
 	}
-	now := time.Now()
-	until := now.AddDate(0, 0, caDays)
-	// The time tells an old and a new CA apart, in messages and for OpenSSL.
-	_, issued, err := secure.NewAuthority("Paxon test CA "+now.UTC().Format(time.RFC3339), until)
+	until := time.Now().AddDate(0, 0, caDays)
+	// The random part tells an old and a new CA apart, in messages and for OpenSSL.
+	_, issued, err := secure.NewAuthority("Paxon test CA "+rand.Text()[:8], until)
 	if err != nil {
 		return err
 	}
@@ -77,13 +78,31 @@ func (o Options) issue(ca *secure.Authority, r request, until time.Time, out io.
 	if r.process == 0 {
 		issued, err = ca.Client(r.name, until)
 	} else {
-		what = fmt.Sprintf("%v at %s", secure.ProcessName(o.Cluster, r.process), strings.Join(r.hosts, " "))
-		issued, err = ca.Process(o.Cluster, r.process, r.hosts, until)
+		hosts := o.hosts(r)
+		what = fmt.Sprintf("%v at %s", secure.ProcessName(o.Cluster, r.process), strings.Join(hosts, " "))
+		issued, err = ca.Process(o.Cluster, r.process, hosts, until)
 	}
 	if err != nil {
 		return err
 	}
 	return o.save(r.name, issued, what, until, out)
+}
+
+// hosts returns those that are given, or else those of the certificate that is renewed. It adds loopback.
+func (o Options) hosts(r request) []string {
+	hosts := slices.Clone(r.hosts)
+	if old, err := tls.LoadX509KeyPair(o.files(r.name)); err == nil && hosts == nil {
+		hosts = old.Leaf.DNSNames
+		for _, ip := range old.Leaf.IPAddresses {
+			hosts = append(hosts, ip.String())
+		}
+	}
+	for _, local := range []string{"localhost", "127.0.0.1", "::1"} {
+		if !slices.Contains(hosts, local) {
+			hosts = append(hosts, local)
+		}
+	}
+	return hosts
 }
 
 // files returns the paths of a certificate and its key.

@@ -45,11 +45,11 @@ func TestACAGrowsAndNothingIsLost(t *testing.T) {
 
 	require.NoError(t, Run(o, []string{"65535"}, io.Discard))
 	o.Renew = true
-	require.NoError(t, Run(o, []string{"1"}, io.Discard))
+	require.NoError(t, Run(o, []string{"2"}, io.Discard)) // It keeps its hosts.
 	now := contents(t, o.Dir)
 	require.Len(t, now, 10)
 	for name, content := range first {
-		assert.Equal(t, strings.HasPrefix(name, "p1."), content != now[name], name)
+		assert.Equal(t, strings.HasPrefix(name, "p2."), content != now[name], name)
 	}
 	root, rootKey := o.files("ca")
 	for _, p := range []process.ID{1, 2, 65535} {

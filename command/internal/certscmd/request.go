@@ -26,7 +26,7 @@ type Options struct {
 type request struct {
 	name    string // That of the files, without an extension.
 	process process.ID
-	hosts   []string
+	hosts   []string // As given; nil if none are.
 }
 
 var (
@@ -89,11 +89,6 @@ func parseProcess(argument string) (request, error) {
 					argument, host)
 			}
 			r.hosts = append(r.hosts, host)
-		}
-	}
-	for _, local := range []string{"localhost", "127.0.0.1", "::1"} {
-		if !slices.Contains(r.hosts, local) {
-			r.hosts = append(r.hosts, local)
 		}
 	}
 	return r, nil
