@@ -36,10 +36,13 @@ For production, see docs/security.md.`,
 		},
 	}
 	flags := c.Flags()
-	flags.StringVar(&o.Cluster, "cluster", "", "`NAME` of the cluster, as in the configurations of its processes")
+	flags.StringVar(&o.Cluster, "cluster", "",
+		"`NAME` of the cluster, as in the configurations of its processes")
 	flags.StringVar(&o.Dir, "dir", "certs", "`DIRECTORY` of the CA and the certificates")
-	flags.StringArrayVar(&o.Clients, "client", nil, "make a certificate for the client `NAME`; may be repeated")
+	flags.StringArrayVar(&o.Clients, "client", nil,
+		"make a certificate for the client `NAME`; may be repeated")
 	flags.IntVar(&o.Days, "days", 365, "the certificates are valid for `N` days")
-	flags.BoolVar(&o.Renew, "renew", false, "replace the certificates and keys of the given processes and clients")
+	flags.BoolVar(&o.Renew, "renew", false,
+		"replace the certificates and keys of the given processes and clients")
 	return []*cobra.Command{c}
 }

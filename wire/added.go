@@ -41,7 +41,8 @@ func (c *Codec) add(a Added) error {
 		return err
 	case a.Tag < FirstAdded:
 		return &TypeError{
-			Type: p.layout.name, Reason: fmt.Sprintf("its tag is %d: choose one from %d on", a.Tag, FirstAdded),
+			Type:   p.layout.name,
+			Reason: fmt.Sprintf("its tag is %d: choose one from %d on", a.Tag, FirstAdded),
 		}
 	case c.added[a.Tag] != nil:
 		return &TypeError{Type: p.layout.name, Reason: fmt.Sprintf(

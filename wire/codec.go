@@ -79,7 +79,8 @@ func New(kind Kind, types ...any) (*Codec, error) {
 		}
 		if c.types = append(c.types, p); len(c.types) > int(FirstAdded) {
 			return nil, &TypeError{
-				Type: p.layout.name, Reason: fmt.Sprintf("the list has only %d positions: use Added", FirstAdded),
+				Type:   p.layout.name,
+				Reason: fmt.Sprintf("the list has only %d positions: use Added", FirstAdded),
 			}
 		}
 		fmt.Fprintf(&shape, "\n%v", p)

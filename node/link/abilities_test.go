@@ -43,6 +43,7 @@ func TestLK6TwoBuilds(t *testing.T) {
 		earlier.awaitConnected(t, n)
 		require.Equal(t, [2]bool{false, true}, knows(later, o, "members"))
 		require.Equal(t, [2]bool{true, true}, knows(earlier, n, "members"))
+		require.Equal(t, [2]bool{false, true}, knows(earlier, n, "other"))
 		require.Equal(t, "v2", earlier.Stats().Peers[n].Version)
 		later.Send(o, news)
 		later.Send(o, packet(1, 1))
@@ -79,7 +80,8 @@ func TestLK6ReleasedBuildsKnowNothingAdded(t *testing.T) {
 func TestLK6AnUnknownTypeThatArrivesIsSkipped(t *testing.T) {
 	p2 := start(t, newRelays(t, 2), 2, nil)
 	news := retransmit.Packet{Body: novelty{strings.Repeat("long", readBuffer)}}
-	_, err := greetAs(t, 1, p2, 1).Write(frames(t, newCodec(t, novelty{}), news, packet(1, 1), news, packet(2, 1)))
+	sent := frames(t, newCodec(t, novelty{}), news, packet(1, 1), news, packet(2, 1))
+	_, err := greetAs(t, 1, p2, 1).Write(sent)
 	require.NoError(t, err)
 	require.Equal(t, received{1, packet(1, 1)}, await(t, p2.received, anything))
 	require.Equal(t, received{1, packet(2, 1)}, await(t, p2.received, anything))

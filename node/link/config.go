@@ -37,7 +37,8 @@ type Config struct {
 	// Features name what this build can do, for the peers' Knows. Together they have at most 1 KiB.
 	Features []string
 	// Require returns the features that a peer must have now. A peer that lacks one is refused at its next
-	// greeting, also if its build has no introductions. Nil requires none. It must be safe for concurrent use.
+	// greeting, also if its build has no introductions. Nil requires none. It must be safe for concurrent
+	// use.
 	Require func() []string
 	// Listen is the address to accept connections at, as host:port. Port 0 takes a free one.
 	Listen string
@@ -88,9 +89,9 @@ type Config struct {
 	// is one whose build has no introductions.
 	Introduce func(to process.ID) Introduction
 	Judge     func(p process.ID, i Introduction) error
-	// Admit is called before Judge for a dialer that is no peer. It calls Links.Add and returns nil, or returns
-	// why the dialer must be refused. Nil refuses all such dialers. Their streams are always refused. Admit must
-	// be safe for concurrent use.
+	// Admit is called before Judge for a dialer that is no peer. It calls Links.Add and returns nil, or
+	// returns why the dialer must be refused. Nil refuses all such dialers. Their streams are always refused.
+	// Admit must be safe for concurrent use.
 	Admit func(p process.ID, i Introduction) error
 	// Met is called, if it is set, when p and this process have agreed to talk. Packets are received only
 	// after it has returned nil; an error ends the connection. It may block for a write to the disk.

@@ -98,7 +98,8 @@ package link
 //     variant has, and a refusal lists these.
 //   - The dialer has reached the process that it expects, and is one of that process's peers. Config.Admit
 //     can make it one.
-//   - An added type that both know has the same fields, and each has the features that the other one requires.
+//   - An added type that both know has the same fields.
+//   - Each has the features of the other one's Config.Require.
 //   - Config.Recognize accepts the other side's directory, and Config.Judge its Introduction.
 //
 // Otherwise neither sends packets, and the dialer tries again after its back-off. Stats has the reason, too.

@@ -88,7 +88,8 @@ func TestARemovedProcessIsTold(t *testing.T) {
 				}))
 			}
 			err := await(t, removed, anything)
-			require.Equal(t, RefusedError{Peer: 1, Address: err.Address, Reason: gone.Error(), Removed: true}, *err)
+			expected := RefusedError{Peer: 1, Address: err.Address, Reason: gone.Error(), Removed: true}
+			require.Equal(t, expected, *err)
 		})
 	}
 }

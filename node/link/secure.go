@@ -66,7 +66,8 @@ func skipTLS(r io.Reader, read []byte) error {
 
 // mixed is the reason why a process with TLS and one without refuse each other.
 func mixed(with, without any) string {
-	return fmt.Sprintf("%v uses TLS, %v does not: configure tls for all processes, or for none", with, without)
+	return fmt.Sprintf("%v uses TLS, %v does not: configure tls for all processes, or for none",
+		with, without)
 }
 
 // below returns the connection below TLS, or conn if it has no TLS.

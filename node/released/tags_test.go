@@ -73,7 +73,8 @@ func TestTagsAreFixed(t *testing.T) {
 	}
 	fresh := slices.DeleteFunc(now, func(line string) bool { return slices.Contains(pinned, line) })
 	if *pin && !t.Failed() {
-		require.NoError(t, os.WriteFile(path, []byte(strings.Join(append(pinned, fresh...), "\n")+"\n"), 0o644))
+		all := strings.Join(append(pinned, fresh...), "\n") + "\n"
+		require.NoError(t, os.WriteFile(path, []byte(all), 0o644))
 		return
 	}
 	assert.Empty(t, fresh, "pin these: go test ./node/released -run TestTagsAreFixed -pin")

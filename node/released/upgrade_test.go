@@ -133,7 +133,8 @@ func store() service {
 	open := func(t *testing.T, address string) *redis.Client {
 		t.Helper()
 		c := redis.NewClient(&redis.Options{
-			Addr: address, Protocol: 2, DisableIdentity: true, MaxRetries: -1, DialerRetries: 1, ReadTimeout: guard,
+			Addr: address, Protocol: 2, DisableIdentity: true, MaxRetries: -1, DialerRetries: 1,
+			ReadTimeout: guard,
 		})
 		t.Cleanup(func() { assert.NoError(t, c.Close()) })
 		return c
@@ -262,8 +263,8 @@ func (l *load) call(t *testing.T, i, name int, add func(string) (string, bool, e
 func (l *load) progress(c *trio, step string) {
 	for i, p := range c.running {
 		if goal := l.answered[i].Load() + perStep; p != nil {
-			require.Eventually(c.t, func() bool { return l.answered[i].Load() >= goal }, guard, time.Millisecond,
-				"p%d does not serve after this step: %s", i+1, step)
+			require.Eventually(c.t, func() bool { return l.answered[i].Load() >= goal },
+				guard, time.Millisecond, "p%d does not serve after this step: %s", i+1, step)
 		}
 	}
 }

@@ -60,7 +60,8 @@ func (a *Authority) Expiry() time.Time { return a.cert.NotAfter }
 // which are names or IP addresses.
 func (a *Authority) Process(cluster string, p process.ID, hosts []string, until time.Time) (Issued, error) {
 	c := &x509.Certificate{
-		Subject: pkix.Name{CommonName: p.String()}, NotAfter: until, URIs: []*url.URL{ProcessName(cluster, p)},
+		Subject: pkix.Name{CommonName: p.String()}, NotAfter: until,
+		URIs:        []*url.URL{ProcessName(cluster, p)},
 		KeyUsage:    x509.KeyUsageDigitalSignature,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
 	}

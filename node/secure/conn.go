@@ -62,7 +62,9 @@ func (c *conn) Handshake() error {
 		SessionTicketsDisabled: true, DynamicRecordSizingDisabled: true,
 		Certificates: []tls.Certificate{own.own}, ClientAuth: tls.RequireAnyClientCert,
 		InsecureSkipVerify: true, // A process is known by its number, not by its host: see Certifies.
-		VerifyConnection:   func(s tls.ConnectionState) error { return own.verify(s.PeerCertificates, usage, "") },
+		VerifyConnection: func(s tls.ConnectionState) error {
+			return own.verify(s.PeerCertificates, usage, "")
+		},
 	})
 	// In TLS 1.3 a client is done before the server has judged it. One byte from the server is the verdict.
 	var err error
@@ -81,7 +83,8 @@ func (c *conn) Handshake() error {
 // explain puts a failed handshake into words. An alert tells little, so the own certificate is described.
 func (c *conn) explain(err error, own *x509.Certificate) error {
 	self := c.network.self
-	if header, ok := errors.AsType[tls.RecordHeaderError](err); ok && string(header.RecordHeader[:]) == "PAXON" {
+	header, notTLS := errors.AsType[tls.RecordHeaderError](err)
+	if notTLS && string(header.RecordHeader[:]) == "PAXON" {
 		return &link.PlainError{}
 	}
 	if bad, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {

@@ -10,7 +10,7 @@
 //
 //	SC1 Current     a handshake or comparison uses the files as they are then, also behind symbolic links
 //	SC2 Last good   files that cannot be used are logged, and the last good ones stay in use
-//	SC3 Named       a peer passes for process p only if the CA has signed ProcessName(cluster, p) for its key
+//	SC3 Named       a peer passes for process p only if the CA has signed the ProcessName of p for its key
 //	SC4 No oracle   the time of Secrets.Allows does not depend on how much of a secret was guessed
 //
 // Assumptions: only the process can read its key and its secrets. Clocks are right within the validity of a

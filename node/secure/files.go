@@ -143,7 +143,8 @@ func keyPair(cert, key file, certPEM, keyPEM string) (tls.Certificate, []*x509.C
 		return none, nil, err
 	}
 	if keys[0].Type == "ENCRYPTED PRIVATE KEY" || keys[0].Headers["DEK-Info"] != "" {
-		return none, nil, key.wrong("has an encrypted key", "one without a passphrase: openssl pkey removes it")
+		return none, nil, key.wrong("has an encrypted key",
+			"one without a passphrase: openssl pkey removes it")
 	}
 	pair, err := tls.X509KeyPair([]byte(certPEM), []byte(keyPEM))
 	if err != nil {

@@ -23,7 +23,9 @@ func TestCheckSaysWhatIsWrong(t *testing.T) {
 	expired := ca.Process("red", 1)
 	saved := func(content []byte) string { return write(t, filepath.Join(t.TempDir(), "file"), content) }
 	block, _ := pem.Decode(read(t, good.Cert))
-	as := func(kind string) string { return saved(pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: []byte{1}})) }
+	as := func(kind string) string {
+		return saved(pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: []byte{1}}))
+	}
 	for _, c := range []struct{ cert, key, ca, blamed, reason string }{
 		{"", good.Key, good.CA, "cert", "no file"},
 		{good.Cert, "", good.CA, "key", "no file"},
@@ -45,7 +47,8 @@ func TestCheckSaysWhatIsWrong(t *testing.T) {
 		{good.Cert, good.Key, securetest.New(t).Client().CA, "cert", "unknown authority"},
 	} {
 		var bad *secure.FileError
-		require.ErrorAs(t, secure.Files{Cert: c.cert, Key: c.key, CA: c.ca}.CheckProcess("red", 1), &bad, c.reason)
+		files := secure.Files{Cert: c.cert, Key: c.key, CA: c.ca}
+		require.ErrorAs(t, files.CheckProcess("red", 1), &bad, c.reason)
 		assert.Equal(t, c.blamed, bad.Key, c.reason)
 		assert.ErrorContains(t, bad, c.reason)
 	}

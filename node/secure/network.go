@@ -35,7 +35,8 @@ func (f Files) watchProcess(
 	return f.watch(log, func(c *credentials) error {
 		if !names(c.chain[0], cluster, self) {
 			return cert.wrong("names "+named(c.chain[0]), fmt.Sprintf(
-				"the subject alternative name URI:%v: use this process's certificate", ProcessName(cluster, self)))
+				"the subject alternative name URI:%v: use this process's certificate",
+				ProcessName(cluster, self)))
 		}
 		for _, usage := range []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth} {
 			if err := c.verify(c.chain, usage, ""); err != nil {

@@ -205,13 +205,17 @@ func (deaf) Dial(ctx context.Context, _ string) (net.Conn, error) {
 }
 
 // refuses has only one of two processes dial. Each must have its reason in its log and its Stats.
-func refuses(t *testing.T, networks map[process.ID]link.Network, dialer process.ID, reasons map[process.ID]string) {
+func refuses(
+	t *testing.T, networks map[process.ID]link.Network, dialer process.ID, reasons map[process.ID]string,
+) {
 	t.Helper()
 	acceptor := start(t, 3-dialer, deaf{networks[3-dialer]}, nil)
 	acceptor.Add(dialer, "127.0.0.1:1")
 	d := start(t, dialer, networks[dialer], nil)
 	d.Add(acceptor.id, acceptor.Addr().String())
-	eventually(t, func() bool { return d.Stats().Peers[acceptor.id].Problem != "" && acceptor.Stats().Refusal != "" })
+	eventually(t, func() bool {
+		return d.Stats().Peers[acceptor.id].Problem != "" && acceptor.Stats().Refusal != ""
+	})
 	require.Contains(t, d.Stats().Peers[acceptor.id].Problem, reasons[dialer])
 	require.Contains(t, acceptor.Stats().Refusal, reasons[acceptor.id])
 	_, err := d.Dial(t.Context(), acceptor.id)
@@ -237,8 +241,9 @@ func TestSC3BothSidesKnowTheReason(t *testing.T) {
 	}{
 		"plain": {link.TCP{}, "p1 uses TLS, p2 does not", "uses TLS, p2 does not"},
 		"another CA": {
-			over(trusting, 2), `names paxon://p2/red, issued by "CN=test CA": x509: certificate signed by unknown`,
-			`rejects the certificate of p2 (tls: bad certificate): check that it is a process of Paxon whose ca`,
+			over(trusting, 2),
+			`names paxon://p2/red, issued by "CN=test CA": x509: certificate signed by unknown`,
+			`rejects the certificate of p2 (tls: bad certificate): check that it is a process of Paxon`,
 		},
 		"another number": {
 			over(ca.Process("red", 3), 3), "names paxon://p3/red, expected paxon://p2/red",

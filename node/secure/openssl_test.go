@@ -24,7 +24,8 @@ func TestTheCommandsForOpenSSL(t *testing.T) {
 			strings.ReplaceAll(script, "p3/orders", "p3/"+encoded)).CombinedOutput()
 		require.NoError(t, err, "%s", out)
 		files := secure.Files{
-			Cert: filepath.Join(dir, "p3.crt"), Key: filepath.Join(dir, "p3.key"), CA: filepath.Join(dir, "ca.crt"),
+			Cert: filepath.Join(dir, "p3.crt"), Key: filepath.Join(dir, "p3.key"),
+			CA: filepath.Join(dir, "ca.crt"),
 		}
 		require.NoError(t, files.CheckProcess(cluster, 3))
 		require.ErrorContains(t, files.CheckProcess(cluster, 2), "expected the subject alternative name")

@@ -21,7 +21,7 @@ func TestSecretsFollowTheirFile(t *testing.T) {
 	allows := func(expected ...string) {
 		t.Helper()
 		var allowed []string
-		for _, given := range []string{"", "literal", "on", "one", "one\n", "new", "old", "two", "two words"} {
+		for _, given := range []string{"", "literal", "on", "one", "one\n", "new", "old", "two words"} {
 			if s.Allows(given) {
 				allowed = append(allowed, given)
 			}

@@ -79,13 +79,13 @@ func TestAServerWithACARequiresItsCertificates(t *testing.T) {
 		server, client secure.Files
 		accepted       bool
 	}{
-		"certificate":          {strict, own, true},
-		"no certificate":       {strict, secure.Files{CA: own.CA}, false},
-		"of another CA":        {strict, secure.Files{Cert: foreign.Cert, Key: foreign.Key, CA: own.CA}, false},
-		"none is required":     {open, secure.Files{CA: own.CA}, true},
-		"unknown server":       {open, foreign, false},
-		"the system's CAs":     {open, secure.Files{}, false},
-		"a client as a server": {secure.Files{Cert: own.Cert, Key: own.Key}, own, false},
+		"certificate":      {strict, own, true},
+		"no certificate":   {strict, secure.Files{CA: own.CA}, false},
+		"of another CA":    {strict, secure.Files{Cert: foreign.Cert, Key: foreign.Key, CA: own.CA}, false},
+		"none is required": {open, secure.Files{CA: own.CA}, true},
+		"unknown server":   {open, foreign, false},
+		"the system's CAs": {open, secure.Files{}, false},
+		"client as server": {secure.Files{Cert: own.Cert, Key: own.Key}, own, false},
 	} {
 		_, err := visitor(t, c.client, serve(t, c.server, nil))()
 		assert.Equal(t, c.accepted, err == nil, "%s: %v", name, err)

@@ -84,7 +84,9 @@ type watched[T any] struct {
 }
 
 // watch reads the files for the first time. A nil log stands for the standard logger.
-func watch[T any](files []file, log logrus.FieldLogger, parse func([]string) (T, error)) (*watched[T], error) {
+func watch[T any](
+	files []file, log logrus.FieldLogger, parse func([]string) (T, error),
+) (*watched[T], error) {
 	if log == nil {
 		log = logrus.StandardLogger()
 	}

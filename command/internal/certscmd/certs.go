@@ -31,8 +31,8 @@ func Run(o Options, processes []string, out io.Writer) error {
 	}
 	for _, r := range requests {
 		if path := o.existing(r.name); path != "" && !o.Renew {
-			return fmt.Errorf("%s exists, so nothing was written: use --renew to replace it, or another --dir",
-				path)
+			return fmt.Errorf(
+				"%s exists, so nothing was written: use --renew to replace it, or another --dir", path)
 		}
 	}
 	if !hasCA {
@@ -133,7 +133,8 @@ func (o Options) save(name string, issued secure.Issued, what string, until time
 	if err := write(cert, issued.Cert, 0o644, place); err != nil {
 		return err
 	}
-	_, err := fmt.Fprintf(out, "%s, %s: until %s, %s\n", cert, filepath.Base(key), until.Format(time.DateOnly), what)
+	_, err := fmt.Fprintf(out, "%s, %s: until %s, %s\n",
+		cert, filepath.Base(key), until.Format(time.DateOnly), what)
 	return err
 }
 

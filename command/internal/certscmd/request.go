@@ -75,13 +75,14 @@ func parseProcess(argument string) (request, error) {
 	number, hosts, hasHosts := strings.Cut(argument, "=")
 	n, err := strconv.ParseUint(strings.TrimPrefix(number, "p"), 10, 32)
 	if err != nil || n == 0 {
-		return request{}, cli.Usagef(
-			"%q: expected the number of a process from 1, perhaps with hosts: 4=db4.example.com,10.0.0.4", argument)
+		return request{}, cli.Usagef("%q: expected the number of a process from 1, "+
+			"perhaps with hosts: 4=db4.example.com,10.0.0.4", argument)
 	}
 	r := request{process: process.ID(n), name: process.ID(n).String()}
 	if hasHosts {
 		for host := range strings.SplitSeq(hosts, ",") {
-			if alone, port, err := net.SplitHostPort(host); err == nil && strings.Trim(port, "0123456789") == "" {
+			alone, port, err := net.SplitHostPort(host)
+			if err == nil && strings.Trim(port, "0123456789") == "" {
 				host = alone
 			}
 			if net.ParseIP(host) == nil && !hostName.MatchString(host) {
