@@ -102,3 +102,22 @@ func TestHangUpReadsTheLogLevel(t *testing.T) {
 	assert.Nil(t, p.until(t, ""), "a stop logs no error")
 	require.NoError(t, p.Wait())
 }
+
+func TestARemovedProcessExitsWithSuccess(t *testing.T) {
+	m := startMachines(t)
+	m.start(t, 0)
+	m.start(t, 1)
+	start := func() logging {
+		return startLogging(t, []string{"PAXON_LOG_FORMAT=json"}, "node", "--config", m.configs[2])
+	}
+	ends := func(p logging) {
+		assert.Equal(t, "exiting: the cluster has removed this process", p.until(t, "")["msg"])
+		require.NoError(t, p.Wait())
+	}
+	third := start()
+	third.until(t, "leader changed")
+	r := paxon(t, "", "members", "remove", "3", "--to", m.urls[0])
+	require.Zero(t, r.status, r.stderr)
+	ends(third)
+	ends(start())
+}

@@ -129,6 +129,10 @@ func conclude(log *logrus.Entry, err error) error {
 	if err == nil {
 		return nil
 	}
+	if errors.Is(err, node.ErrRemoved) { // It is no failure, so a supervisor must not restart the process.
+		log.WithField("status", 0).Warn("exiting: the cluster has removed this process")
+		return nil
+	}
 	status := 1
 	if _, ok := errors.AsType[*cli.UsageError](err); ok {
 		status = 2
