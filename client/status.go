@@ -26,6 +26,7 @@ type Status struct {
 	Healthy     bool                `json:"healthy"`   // Its disk makes progress.
 	Ready       bool                `json:"ready"`     // It can serve.
 	Problem     string              `json:"problem"`   // Why it is not ready.
+	NoHistory   bool                `json:"noHistory"` // It does not deliver, so NextBatch means nothing.
 	// Configuration is the newest that the process knows. It is empty for a build that does not tell it.
 	Configuration Configuration `json:"configuration"`
 	Peers         []Peer        `json:"peers"`
@@ -42,6 +43,8 @@ type Configuration struct {
 	Members     []process.ID `json:"members"`
 	Learners    []process.ID `json:"learners"`
 	Auxiliaries []process.ID `json:"auxiliaries"`
+	Target      []process.ID `json:"target"` // The next members, during a change.
+	Leaving     []process.ID `json:"leaving"`
 }
 
 // Peer is what a process knows about another one.

@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync/atomic"
 
 	"github.com/sirupsen/logrus"
 
 	"paxon/process"
+	"paxon/register"
 )
 
 // ErrNoLeader says that a process knows no leader. Usually it does not reach enough other processes: a
@@ -75,8 +77,9 @@ func (n *Node) awaitLeader(ctx context.Context, wanted func(p process.ID) bool) 
 	}
 }
 
-// Ready returns nil if the process can serve. It must be Healthy, connected to the leader, and not too far
-// behind to catch up. The error is that of Healthy, ErrNoLeader, or a *StalledError.
+// Ready returns nil if the process can serve. It must be Healthy, in the configuration, connected to the
+// leader, and not too far behind to catch up. A learner must have caught up. The error is that of Healthy,
+// ErrNoLeader, or a *StalledError.
 func (n *Node) Ready(ctx context.Context) error {
 	if n.closing.Load() {
 		return n.notTaken()
@@ -96,7 +99,14 @@ func (n *Node) Ready(ctx context.Context) error {
 
 // ready returns why a process cannot serve, or nil.
 func (s Status) ready() error {
-	if s.Leader == 0 {
+	c := s.Configuration
+	switch {
+	case slices.Contains(c.Leaving, s.Process) || slices.Contains(c.Retired, s.Process):
+		return &StalledError{fmt.Sprintf("%v is being removed from the cluster: use another one", s.Process)}
+	case !slices.Contains(c.Processes(), s.Process):
+		return &StalledError{fmt.Sprintf("%v waits to be added, or has not caught up to its addition: see "+
+			"paxon members", s.Process)}
+	case s.Leader == 0:
 		return ErrNoLeader
 	}
 	if s.LeftBehind > 0 {
@@ -104,11 +114,26 @@ func (s Status) ready() error {
 			"have only those from %d on: replace it by \"paxon members replace\"",
 			s.Process, s.NextBatch, s.LeftBehind)}
 	}
+	learner := slices.Contains(c.Learners, s.Process) && !slices.Contains(c.Members, s.Process)
 	for _, p := range s.Peers {
-		if p.ID == s.Leader && !p.Connected {
+		switch {
+		case p.ID != s.Leader:
+		case !p.Connected:
 			return &StalledError{fmt.Sprintf("%v is not connected to the leader %v: check whether its "+
 				"address %s can be reached from here", s.Process, p.ID, p.Address)}
+		// A heartbeat may overtake the decisions of one window.
+		case learner && p.Next > s.NextBatch+register.Instance(c.Limits.Window):
+			return &StalledError{fmt.Sprintf("%v is a learner, and still lacks %d instances: use another "+
+				"one for now", s.Process, p.Next-s.NextBatch)}
 		}
 	}
 	return nil
+}
+
+// KeepsHistory says whether the process delivers. An auxiliary does not, and with the season roles some
+// other processes do not either. Their Status.NextBatch means nothing.
+func (n *Node) KeepsHistory() bool {
+	variant, err := n.config.composition() // Open has checked it.
+	return err == nil && variant.Roles.Keeps(n.id) &&
+		!slices.Contains(n.roster.latest.Load().Auxiliaries, n.id)
 }

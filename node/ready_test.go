@@ -6,6 +6,9 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/process"
+	"paxon/tob"
 )
 
 func TestReadyWithALeaderOnly(t *testing.T) {
@@ -26,9 +29,21 @@ func TestReadyWithALeaderOnly(t *testing.T) {
 
 func TestReadyWhenItCanServe(t *testing.T) {
 	s := Status{Process: 1, Leader: 2, Peers: []Peer{{ID: 2}, {ID: 3}}}
+	require.ErrorContains(t, s.ready(), "p1 waits to be added")
+	s.Configuration = tob.Configuration{Members: []process.ID{2, 3}, Leaving: []process.ID{1}}
+	require.ErrorContains(t, s.ready(), "p1 is being removed")
+	s.Configuration = tob.Configuration{
+		Members: []process.ID{2, 3}, Learners: []process.ID{1}, Limits: tob.Agreed{Window: 4},
+	}
 	require.ErrorContains(t, s.ready(), "not connected to the leader p2")
 	s.Peers[0].Connected = true
 	require.NoError(t, s.ready())
+	s.NextBatch, s.Peers[0].Next = 10, 15
+	require.ErrorContains(t, s.ready(), "p1 is a learner, and still lacks 5 instances")
+	s.NextBatch++
+	require.NoError(t, s.ready())
+	s.NextBatch, s.Configuration.Members = 1, []process.ID{1, 2, 3}
+	require.NoError(t, s.ready(), "a member serves while it is behind")
 	s.LeftBehind = 7
 	require.ErrorContains(t, s.ready(), "cannot catch up")
 	s.Leader = 0

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"slices"
 	"time"
 
 	"paxon/internal/build"
@@ -40,7 +39,8 @@ type status struct {
 
 	Version       string        `json:"version"`
 	Ready         bool          `json:"ready"`
-	Problem       string        `json:"problem,omitempty"` // Why it is not ready.
+	Problem       string        `json:"problem,omitempty"`   // Why it is not ready.
+	NoHistory     bool          `json:"noHistory,omitempty"` // It does not deliver, so NextBatch means nothing.
 	Configuration configuration `json:"configuration"`
 	Registers     *registers    `json:"registers,omitempty"` // For CASPaxos, without leader and instances.
 	Machine       *machine      `json:"machine,omitempty"`
@@ -51,6 +51,8 @@ type configuration struct {
 	Members     []process.ID `json:"members"`
 	Learners    []process.ID `json:"learners,omitempty"`
 	Auxiliaries []process.ID `json:"auxiliaries,omitempty"`
+	Target      []process.ID `json:"target,omitempty"` // The next members, during a change.
+	Leaving     []process.ID `json:"leaving,omitempty"`
 }
 
 type registers struct {
@@ -72,22 +74,23 @@ type disk struct {
 }
 
 type peer struct {
-	ID              uint32 `json:"id"`
-	Address         string `json:"address"`
-	Connected       bool   `json:"connected"`
-	Problem         string `json:"problem,omitempty"` // Why it is not connected.
-	Version         string `json:"version,omitempty"`
-	Epoch           uint64 `json:"epoch"`
-	Next            uint64 `json:"next"` // Its nextBatch, 0 before its first heartbeat.
-	Kept            int    `json:"kept"` // Messages that it has not acknowledged.
-	Connects        uint64 `json:"connects"`
-	PacketsSent     uint64 `json:"packetsSent"`
-	BytesSent       uint64 `json:"bytesSent"`
-	PacketsReceived uint64 `json:"packetsReceived"`
-	BytesReceived   uint64 `json:"bytesReceived"`
-	Dropped         uint64 `json:"dropped"` // Packets.
-	Unknown         uint64 `json:"unknown"` // Packets of a type that one of the two builds lacks.
-	Broken          uint64 `json:"broken"`  // Connections closed because of invalid data.
+	ID              uint32  `json:"id"`
+	Address         string  `json:"address"`
+	Connected       bool    `json:"connected"`
+	Problem         string  `json:"problem,omitempty"` // Why it is not connected.
+	Version         string  `json:"version,omitempty"`
+	Epoch           uint64  `json:"epoch"`
+	Next            uint64  `json:"next"`    // Its nextBatch, 0 before its first heartbeat.
+	Silence         float64 `json:"silence"` // Seconds since its last heartbeat.
+	Kept            int     `json:"kept"`    // Messages that it has not acknowledged.
+	Connects        uint64  `json:"connects"`
+	PacketsSent     uint64  `json:"packetsSent"`
+	BytesSent       uint64  `json:"bytesSent"`
+	PacketsReceived uint64  `json:"packetsReceived"`
+	BytesReceived   uint64  `json:"bytesReceived"`
+	Dropped         uint64  `json:"dropped"` // Packets.
+	Unknown         uint64  `json:"unknown"` // Packets of a type that one of the two builds lacks.
+	Broken          uint64  `json:"broken"`  // Connections closed because of invalid data.
 }
 
 type storage struct {
@@ -117,7 +120,7 @@ func (h *handler) status(w http.ResponseWriter, r *http.Request) {
 	if s.Replica != nil {
 		out.Machine = &machine{uint64(s.Replica.Applied), s.Replica.ImageBytes, s.Replica.NeedsImage}
 	}
-	out.Version, out.Ready = build.Short(), true
+	out.Version, out.NoHistory, out.Ready = build.Short(), s.NoHistory, true
 	if err := h.monitor.Ready(ctx); err != nil {
 		out.Ready, out.Problem = false, err.Error()
 	}
@@ -125,6 +128,7 @@ func (h *handler) status(w http.ResponseWriter, r *http.Request) {
 }
 
 func statusOf(s node.Status) status {
+	c := s.Configuration
 	out := status{
 		Process: uint32(s.Process), Cluster: s.Cluster, Variant: s.Variant,
 		Incarnation: uint64(s.Incarnation), Leader: uint32(s.Leader), Epoch: uint64(s.Epoch),
@@ -137,8 +141,10 @@ func statusOf(s node.Status) status {
 			s.Storage.Segments, s.Storage.Bytes, s.Storage.Records, s.Storage.RecordBytes,
 			s.Storage.Forces, s.Storage.Backlog,
 		},
-		Uptime:        s.Uptime.Seconds(),
-		Configuration: configuration{Epoch: 1, Members: []process.ID{s.Process}},
+		Uptime: s.Uptime.Seconds(),
+		Configuration: configuration{
+			c.Epoch, append([]process.ID{}, c.Members...), c.Learners, c.Auxiliaries, c.Target, c.Leaving,
+		},
 	}
 	for _, d := range s.Disks {
 		failure := ""
@@ -148,16 +154,15 @@ func statusOf(s node.Status) status {
 		out.Disks = append(out.Disks, disk{d.Path, failure, d.Waiting, d.Busy.Seconds()})
 	}
 	for _, p := range s.Peers {
-		out.Configuration.Members = append(out.Configuration.Members, p.ID)
 		out.Peers = append(out.Peers, peer{
 			ID: uint32(p.ID), Address: p.Address, Connected: p.Connected, Problem: p.Problem,
 			Epoch: uint64(p.Epoch), Next: uint64(p.Next), Kept: p.Kept, Connects: p.Connects,
 			PacketsSent: p.PacketsSent, BytesSent: p.BytesSent,
 			PacketsReceived: p.PacketsReceived, BytesReceived: p.BytesReceived,
 			Dropped: p.Dropped, Unknown: p.Unknown, Broken: p.Broken, Version: p.Version,
+			Silence: p.Silence.Seconds(),
 		})
 	}
-	slices.Sort(out.Configuration.Members)
 	return out
 }
 
@@ -176,7 +181,9 @@ func registersStatusOf(s node.RegistersStatus) status {
 	}
 	out := statusOf(shared)
 	out.Registers = &registers{s.Copies, append([]process.ID{}, c.Proposers...)}
-	out.Configuration = configuration{Epoch: c.Epoch, Members: append([]process.ID{}, c.Acceptors()...)}
+	out.Configuration = configuration{
+		Epoch: c.Epoch, Members: append([]process.ID{}, c.Acceptors()...), Target: c.Target,
+	}
 	for _, l := range c.Learners {
 		out.Configuration.Learners = append(out.Configuration.Learners, l.Process)
 	}

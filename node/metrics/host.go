@@ -21,7 +21,7 @@ func collectMembers(out emitter, epoch uint64, members, learners, auxiliaries in
 	out.gauge("paxon_configuration_epoch", "Number of the newest configuration that the process knows.",
 		float64(epoch))
 	out.gauge("paxon_members", "Processes that vote.", float64(members))
-	out.gauge("paxon_learners", "Processes that catch up to become members.", float64(learners))
+	out.gauge("paxon_learners", "Processes that deliver, and do not vote.", float64(learners))
 	out.gauge("paxon_auxiliaries", "Processes that vote only while a member is down.", float64(auxiliaries))
 }
 

@@ -61,6 +61,8 @@ type Status struct {
 	Node      *node.Status
 	Registers *node.RegistersStatus
 	Replica   *Replica
+	// NoHistory is set beside Node if the process does not deliver: see node.Node.KeepsHistory.
+	NoHistory bool
 }
 
 // checkup is the answer of the event loop to a scrape.

@@ -98,6 +98,25 @@ func TestMetricsFollowACluster(t *testing.T) {
 	await(map[string]float64{"paxon_healthy": 0, "paxon_event_loop_responsive": 0})
 }
 
+func TestMetricsFollowTheConfiguration(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{Processes: 1, Spares: 1})
+	c.Start(2)
+	m := patient(OfNode(c.Node(2)))
+	require.NoError(t, shows(scrape(t, m), map[string]float64{
+		"paxon_healthy": 1, "paxon_ready": 0, "paxon_members": 0,
+	}))
+	made, err := c.Node(1).Edit(t.Context(), node.Edit{
+		Learn: []process.ID{2}, Addresses: map[process.ID]string{2: nodetest.Address(2)},
+	})
+	require.NoError(t, err)
+	c.Eventually(func() error {
+		return shows(scrape(t, m), map[string]float64{
+			"paxon_ready": 1, "paxon_members": 1, "paxon_learners": 1,
+			"paxon_configuration_epoch": float64(made.Epoch),
+		})
+	})
+}
+
 func TestO2AScrapeAnswersWhileTheEventLoopIsBlocked(t *testing.T) {
 	c := nodetest.New(t, nodetest.Config{Processes: 1})
 	c.Broadcast(1, []byte("a"))

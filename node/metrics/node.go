@@ -2,9 +2,11 @@ package metrics
 
 import (
 	"context"
+	"slices"
 
 	"paxon/node"
 	"paxon/node/secure"
+	"paxon/process"
 )
 
 // OfNode observes a process of total order broadcast.
@@ -17,7 +19,7 @@ func (b broadcaster) status(ctx context.Context) (Status, error) {
 	if err != nil {
 		return Status{}, err
 	}
-	return Status{Node: &s}, nil
+	return Status{Node: &s, NoHistory: !b.KeepsHistory()}, nil
 }
 
 func (b broadcaster) certificates() map[string]secure.Files {
@@ -34,7 +36,11 @@ func (b broadcaster) collect(out emitter) {
 
 func collectNode(out emitter, s node.Status) {
 	collectIdentity(out, s.Cluster, s.Variant, s.Incarnation)
-	collectMembers(out, 1, len(s.Peers)+1, 0, 0)
+	c := s.Configuration
+	learners := slices.DeleteFunc(slices.Clone(c.Learners), func(p process.ID) bool {
+		return slices.Contains(c.Members, p) // It becomes a learner later.
+	})
+	collectMembers(out, c.Epoch, len(c.Members), len(learners), len(c.Auxiliaries))
 	out.counter("paxon_delivered_messages_total", "Messages that the process has delivered.", s.Delivered)
 	out.gauge("paxon_pending_messages", "Messages in flight: broadcast at this process, not yet delivered.",
 		float64(s.Pending))
@@ -48,6 +54,8 @@ func collectNode(out emitter, s node.Status) {
 		collectConnected(out, p.ID, p.Connected)
 		out.gauge("paxon_peer_unacknowledged_messages", "Messages that are kept to be sent again.",
 			float64(p.Kept), "peer", p.ID.String())
+		out.gauge("paxon_peer_silence_seconds", "Time since the last heartbeat of the peer.",
+			p.Silence.Seconds(), "peer", p.ID.String())
 		if p.Next > 0 {
 			out.gauge("paxon_peer_lag_instances", "Instances that the peer lacked at its last heartbeat.",
 				float64(s.NextBatch-min(p.Next, s.NextBatch)), "peer", p.ID.String())

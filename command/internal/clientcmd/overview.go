@@ -32,10 +32,12 @@ type overview struct {
 	Cluster string    `json:"cluster"`
 	Variant string    `json:"variant"`
 	// Serves says that a process has answered that it is ready.
-	Serves    bool       `json:"serves"`
-	Leader    process.ID `json:"leader"` // 0 if none is known.
-	Epoch     uint64     `json:"epoch"`  // Of the configuration.
-	Processes []row      `json:"processes"`
+	Serves bool       `json:"serves"`
+	Leader process.ID `json:"leader"` // 0 if none is known.
+	Epoch  uint64     `json:"epoch"`  // Of the configuration.
+	// Target is the next members, while they change.
+	Target    []process.ID `json:"target,omitempty"`
+	Processes []row        `json:"processes"`
 	// Problems are those of no row, such as an address that has not answered.
 	Problems []string `json:"problems"`
 
@@ -67,10 +69,12 @@ func overviewOf(answers []answer[client.Status], now time.Time) overview {
 		return v
 	}
 	newest := slices.MaxFunc(answers, func(a, b answer[client.Status]) int {
-		return cmp.Compare(a.value.Configuration.Epoch, b.value.Configuration.Epoch)
+		x, y := a.value.Configuration, b.value.Configuration
+		// A process that waits to be added has epoch 0 too, but no members.
+		return cmp.Or(cmp.Compare(x.Epoch, y.Epoch), cmp.Compare(len(x.Members), len(y.Members)))
 	}).value
 	v.Cluster, v.Variant, v.Epoch = newest.Cluster, newest.Variant, newest.Configuration.Epoch
-	v.registers = newest.Registers != nil
+	v.Target, v.registers = newest.Configuration.Target, newest.Registers != nil
 	v.findLeader(answers)
 	var ids []process.ID
 	for _, a := range answers {
@@ -148,6 +152,9 @@ func rowOf(id process.ID, answers []answer[client.Status]) row {
 		Process: id, State: notReady, Problem: strings.TrimPrefix(own.Problem, "node: "), Next: own.NextBatch,
 		Version: own.Version, Address: r.Address, URL: answers[i].url, Status: own.Raw, own: &own,
 	}
+	if own.NoHistory {
+		r.Next = 0
+	}
 	if own.Ready {
 		// The process serves, but perhaps with one failure less to spare than the table suggests.
 		r.State, r.Problem = ready, brokenLinks(own, answers)
@@ -193,18 +200,21 @@ func brokenLinks(own client.Status, answers []answer[client.Status]) string {
 
 func roleOf(id, leader process.ID, s client.Status) string {
 	c := s.Configuration
-	member := slices.Contains(c.Members, id)
 	switch {
 	case id == leader:
 		return "leader"
+	case slices.Contains(c.Members, id) || s.Version == "": // Earlier builds have only members.
+		return "member"
+	case slices.Contains(c.Leaving, id):
+		return "leaving"
 	case slices.Contains(c.Learners, id):
 		return "learner"
 	case slices.Contains(c.Auxiliaries, id):
 		return "auxiliary"
-	case member || s.Version == "": // Earlier builds have only members.
-		return "member"
 	case s.Registers != nil && slices.Contains(s.Registers.Proposers, id):
 		return "proposer"
+	case len(c.Members) == 0: // Only a process that waits to be added has answered.
+		return "unknown"
 	}
 	return "no member"
 }

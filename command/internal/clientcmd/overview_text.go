@@ -41,7 +41,10 @@ func (v *overview) text() string {
 func (v *overview) headline() string {
 	parts := []string{fmt.Sprintf("Cluster %s (%s)", v.Cluster, v.Variant)}
 	if v.Epoch > 0 {
-		parts = append(parts, fmt.Sprint("configuration ", v.Epoch))
+		parts = append(parts, fmt.Sprint("epoch ", v.Epoch))
+	}
+	if len(v.Target) > 0 {
+		parts = append(parts, fmt.Sprint("changing to ", v.Target))
 	}
 	switch {
 	case v.Leader != 0:

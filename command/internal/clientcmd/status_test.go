@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
+	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
 )
@@ -24,30 +25,55 @@ func statusOf(t *testing.T, urls ...string) Status {
 	}
 }
 
+// awaitTable waits until status shows these roles and states, and ends with this error.
+func awaitTable(t *testing.T, c *nodetest.Cluster, o Status, want string) (v overview) {
+	t.Helper()
+	c.Eventually(func() error {
+		var out strings.Builder
+		err := o.Run(t.Context(), &out)
+		v = overview{}
+		require.NoError(t, json.Unmarshal([]byte(out.String()), &v))
+		require.Equal(t, v.Serves, err == nil)
+		var got []string
+		for _, r := range v.Processes {
+			got = append(got, r.Role+" "+r.State)
+		}
+		if shown := fmt.Sprint(strings.Join(got, ", "), ": ", err); shown != want {
+			return fmt.Errorf("%s, not %s", want, shown)
+		}
+		return nil
+	})
+	return v
+}
+
+func TestStatusFollowsANewcomer(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{Processes: 1, Spares: 1})
+	c.Start(2)
+	o := statusOf(t, "http://"+serve(t, c.Node(2)), "http://"+serve(t, c.Node(1)))
+	v := awaitTable(t, c, o, "leader ready, no member not ready: <nil>")
+	require.Contains(t, v.Processes[1].Problem, "p2 waits to be added")
+	_, err := c.Node(1).Edit(t.Context(), node.Edit{
+		Learn: []process.ID{2}, Addresses: map[process.ID]string{2: nodetest.Address(2)},
+	})
+	require.NoError(t, err)
+	awaitTable(t, c, o, "leader ready, learner ready: <nil>")
+}
+
+func TestAProcessWithoutHistoryHasNoLag(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{Processes: 3, Variant: "roles=pal.pal.a"})
+	c.Broadcast(1, []byte("a"))
+	o := statusOf(t, "http://"+serve(t, c.Node(1)), "http://"+serve(t, c.Node(3)))
+	v := awaitTable(t, c, o, "leader ready, member connected, member ready: <nil>")
+	require.Positive(t, v.Processes[0].Next)
+	require.Zero(t, v.Processes[2].Next+v.Processes[2].Lag)
+}
+
 func TestStatusFollowsACluster(t *testing.T) {
 	c := nodetest.New(t, nodetest.Config{})
 	o := statusOf(t, "http://"+serve(t, c.Node(1)), "http://"+serve(t, c.Node(2)))
-	await := func(want string) {
-		t.Helper()
-		c.Eventually(func() error {
-			var out strings.Builder
-			err := o.Run(t.Context(), &out)
-			var v overview
-			require.NoError(t, json.Unmarshal([]byte(out.String()), &v))
-			require.Equal(t, v.Serves, err == nil)
-			var got []string
-			for _, r := range v.Processes {
-				got = append(got, r.Role+" "+r.State)
-			}
-			if shown := fmt.Sprint(strings.Join(got, ", "), ": ", err); shown != want {
-				return fmt.Errorf("%s, not %s", want, shown)
-			}
-			return nil
-		})
-	}
-	await("leader ready, member ready, member connected: <nil>")
+	awaitTable(t, c, o, "leader ready, member ready, member connected: <nil>")
 	c.Kill(1)
-	await("member unreachable, leader ready, member connected: <nil>")
+	awaitTable(t, c, o, "member unreachable, leader ready, member connected: <nil>")
 
 	probe := o
 	probe.Format, probe.Ready = "text", true
@@ -55,7 +81,7 @@ func TestStatusFollowsACluster(t *testing.T) {
 	require.ErrorContains(t, probe.Run(t.Context(), &out), "answered 503", "each process must be ready")
 
 	c.Kill(3)
-	await("member unreachable, member not ready, member unreachable: the cluster cannot serve")
+	awaitTable(t, c, o, "member unreachable, member not ready, member unreachable: the cluster cannot serve")
 }
 
 // rounds ends a watch after three rounds.
@@ -88,6 +114,7 @@ func TestTheTable(t *testing.T) {
 		Version: "v1", Uptime: 90000, Storage: client.Storage{Bytes: 3 << 29},
 		Configuration: client.Configuration{
 			Epoch: 4, Members: []process.ID{1, 2, 3}, Learners: []process.ID{4}, Auxiliaries: []process.ID{5},
+			Target: []process.ID{1, 2, 4},
 		},
 		Peers: []client.Peer{
 			{ID: 2, Problem: "timeout"},
@@ -107,7 +134,7 @@ func TestTheTable(t *testing.T) {
 		{url: "http://d", value: client.Status{Process: 3, Cluster: "other", Ready: true}},
 	}, time.Time{})
 	require.NoError(t, v.failure())
-	require.Equal(t, `Cluster orders (paxos), configuration 4, leader p1: serving
+	require.Equal(t, `Cluster orders (paxos), epoch 4, changing to [p1 p2 p4], leader p1: serving
 
 PROCESS  ROLE       STATE        NEXT  LAG  PENDING  LOG      UPTIME  VERSION  SOURCE
 p1       leader     ready        900   0    7        1.5 GiB  1d1h    v1       http://a
