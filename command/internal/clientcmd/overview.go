@@ -226,8 +226,8 @@ func (v *overview) failure() error {
 		return nil
 	case len(v.Processes) == 0:
 		return errors.New(printable(strings.Join(v.Problems, "\n")))
-	case slices.ContainsFunc(v.Processes, func(r row) bool { return r.State == connected }):
-		return errors.New("no process that has answered can serve: add the others to --to")
+	case slices.ContainsFunc(v.Processes, func(r row) bool { return r.own == nil }):
+		return errors.New("no process that has answered can serve")
 	}
 	return errors.New("the cluster cannot serve")
 }

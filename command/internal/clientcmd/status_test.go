@@ -81,7 +81,8 @@ func TestStatusFollowsACluster(t *testing.T) {
 	require.ErrorContains(t, probe.Run(t.Context(), &out), "answered 503", "each process must be ready")
 
 	c.Kill(3)
-	awaitTable(t, c, o, "member unreachable, member not ready, member unreachable: the cluster cannot serve")
+	awaitTable(t, c, o, "member unreachable, member not ready, member unreachable: "+
+		"no process that has answered can serve")
 }
 
 // rounds ends a watch after three rounds.
