@@ -39,7 +39,6 @@ type Node struct {
 	notLearner error
 
 	disks    *disks.Disks[register.Copy] // Nil if the variant has no shared disks.
-	failing  failing                     // Those of the disks that fail.
 	loop     *broadcasts
 	feed     *feed
 	election election

@@ -2,7 +2,6 @@ package node
 
 import (
 	"fmt"
-	"sync"
 	"time"
 
 	"github.com/sirupsen/logrus"
@@ -85,39 +84,11 @@ func (n *Node) compareDisks(c *link.Config) {
 	}
 }
 
-// failing are the shared disks that fail now. It is safe for concurrent use.
-type failing struct {
-	mu    sync.Mutex
-	disks map[int]bool
-}
-
-// set notes whether a disk fails, and returns how many fail now.
-func (f *failing) set(disk int, fails bool) int {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.disks == nil {
-		f.disks = map[int]bool{}
-	}
-	if fails {
-		f.disks[disk] = true
-	} else {
-		delete(f.disks, disk)
-	}
-	return len(f.disks)
-}
-
-// count returns how many disks fail.
-func (f *failing) count() int {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return len(f.disks)
-}
-
 // diskChanged is called when a shared disk begins to fail, and when it works again.
 func (n *Node) diskChanged(disk int, path string, err error) {
-	fail := n.failing.set(disk, err != nil)
+	all, fail := usedDisks(n.disks.Status())
 	log := n.log.WithFields(logrus.Fields{
-		"disk": disk + 1, "of": len(n.config.Disks), "failing": fail, "path": path,
+		"disk": disk + 1, "of": all, "failing": fail, "path": path,
 	})
 	switch {
 	case err == nil:
@@ -133,8 +104,23 @@ const noMajority = "no majority of the shared disks works: nothing is decided un
 
 // majorityFails says whether too few shared disks work to decide anything. It is false if there are none.
 func (n *Node) majorityFails() bool {
-	all := len(n.config.Disks)
-	return all > 0 && all-n.failing.count() < process.Majority(all)
+	if n.disks == nil {
+		return false
+	}
+	all, failing := usedDisks(n.disks.Status())
+	return all-failing < process.Majority(all)
+}
+
+// usedDisks counts the disks of the newest configuration, and those of them that fail.
+func usedDisks(status []disks.Status) (all, failing int) {
+	for _, s := range status {
+		if s.State == process.DiskUsed {
+			if all++; s.Err != nil {
+				failing++
+			}
+		}
+	}
+	return all, failing
 }
 
 // checkDisks returns the mistake in the disks of a configuration as a *ConfigError, or nil.

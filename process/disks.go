@@ -5,6 +5,7 @@ package process
 // hangs, returns errors or is gone, it waits until the disk is back with its contents.
 type Disks[B any] interface {
 	// Count is how many disks there are, the same at all processes. They are numbered from 0.
+	// Disks that a Sharing adds have the next numbers, and are not counted.
 	Count() int
 	// Write replaces this process's block of key on a disk, and calls done once it is durable
 	// there. A read sees the old block or the new one. After a crash before done, either of them is
@@ -35,7 +36,7 @@ type Dropper interface {
 	Drop(below uint64)
 }
 
-// Sharer is Disks whose processes may change. A Read finds the blocks of all processes, also of those that the
+// Sharer is Disks whose processes and disks may change. A Read finds the blocks of all processes, also of those that the
 // reader has never heard of.
 type Sharer interface {
 	// Share takes the configurations of this process. A Forget must not pass a configuration that Share has
@@ -53,4 +54,29 @@ type Sharing struct {
 	// Retired have no block from the key From on. The other processes remove their blocks.
 	Retired []ID
 	From    uint64
+	// Disks has all disks that there have been, by their numbers. Nil is for those of Count.
+	Disks []SharedDisk
+}
+
+// SharedDisk is one of the Disks in a configuration.
+type SharedDisk struct {
+	// Name tells an added disk from all others, and Path says where it is. Only hosts give the texts a meaning.
+	// They are empty for the disks that the cluster began with.
+	Name, Path string
+	State      DiskState
+}
+
+// DiskState says whether a shared disk is needed.
+type DiskState uint8
+
+// The states of a shared disk, in the order in which it has them.
+const (
+	DiskUsed    DiskState = iota // It counts for the instances of the configuration.
+	DiskLeaving                  // It counts only for earlier instances, which some member still lacks.
+	DiskRetired                  // It is free.
+)
+
+// String is "used", "leaving" or "retired".
+func (s DiskState) String() string {
+	return [...]string{"used", "leaving", "retired"}[min(s, DiskRetired)]
 }

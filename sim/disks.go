@@ -17,6 +17,7 @@ type Disks struct {
 	world *World
 	// latency decides how long an operation on a disk takes.
 	latency func(disk int) time.Duration
+	count   int // Those that the processes begin with.
 	disks   []*sharedDisk
 	sharing map[process.ID]process.Sharing // What each process has told last.
 }
@@ -59,20 +60,28 @@ type diskOperation struct {
 // NewDisks makes empty disks for the processes of a world, and latency says how long operations
 // on each of them take.
 func NewDisks(w *World, count int, latency func(disk int) time.Duration) *Disks {
-	d := &Disks{world: w, latency: latency, sharing: map[process.ID]process.Sharing{}}
-	for range count {
+	d := &Disks{world: w, latency: latency, count: count, sharing: map[process.ID]process.Sharing{}}
+	for disk := range count {
+		d.at(disk)
+	}
+	return d
+}
+
+// at returns a disk. Those that edits add are there as soon as they are named.
+func (d *Disks) at(disk int) *sharedDisk {
+	for w := d.world; len(d.disks) <= disk; {
 		d.disks = append(d.disks, &sharedDisk{
 			blocks: map[uint64][]process.Block[register.Copy]{},
 			fences: make([]uint64, len(w.all)),
 			floors: make([]uint64, len(w.all)), queues: make([]diskQueue, len(w.all)),
 		})
 	}
-	return d
+	return d.disks[disk]
 }
 
 // Vanish takes a disk away, or gives it back with its blocks. Operations wait while it is gone.
 func (d *Disks) Vanish(disk int, gone bool) {
-	s := d.disks[disk]
+	s := d.at(disk)
 	s.gone = gone || s.lost
 	if s.gone {
 		d.world.Marks.Make(DiskGone)
@@ -87,17 +96,17 @@ func (d *Disks) Vanish(disk int, gone bool) {
 
 // Lose takes a disk away for good.
 func (d *Disks) Lose(disk int) {
-	d.disks[disk].lost = true
+	d.at(disk).lost = true
 	d.Vanish(disk, true)
 }
 
 // Gone says whether a disk is away.
-func (d *Disks) Gone(disk int) bool { return d.disks[disk].gone }
+func (d *Disks) Gone(disk int) bool { return d.at(disk).gone }
 
 // Blocks lists the blocks on a disk, by key and owner.
 func (d *Disks) Blocks(disk int) iter.Seq2[uint64, process.Block[register.Copy]] {
 	return func(yield func(uint64, process.Block[register.Copy]) bool) {
-		blocks := d.disks[disk].blocks
+		blocks := d.at(disk).blocks
 		for _, key := range slices.Sorted(maps.Keys(blocks)) {
 			for _, block := range blocks[key] {
 				if !yield(key, block) {
@@ -117,7 +126,7 @@ type hostDisks struct {
 }
 
 // Count is process.Disks.
-func (d hostDisks) Count() int { return len(d.disks) }
+func (d hostDisks) Count() int { return d.count }
 
 // Write is process.Disks.
 func (d hostDisks) Write(
@@ -170,7 +179,8 @@ func (d hostDisks) Forget(below uint64) {
 	if !told {
 		sharing.Processes = d.world.all
 	}
-	for _, s := range d.disks {
+	for disk := range max(d.count, len(sharing.Disks)) {
+		s := d.at(disk)
 		s.floors[d.host.id-1] = below
 		floor := below
 		for _, p := range sharing.Processes {
@@ -205,7 +215,7 @@ func (d hostDisks) Drop(below uint64) {
 }
 
 func (d hostDisks) ask(disk int, o *diskOperation) (cancel func()) {
-	s, p, now := d.disks[disk], d.host.id, d.world.now
+	s, p, now := d.at(disk), d.host.id, d.world.now
 	q := &s.queues[p-1]
 	q.pending = append(q.pending, o)
 	q.last = max(q.last, now+d.latency(disk))

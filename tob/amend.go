@@ -49,8 +49,8 @@ type amending struct {
 	farewell register.Value
 }
 
-// Edit changes the configuration. Done is called once the edit is in force, and no removed process is needed
-// any more. It gets the newest configuration, in which a concurrent edit may have undone this one. The error is
+// Edit changes the configuration. Done is called once the edit is in force, and no removed process or disk is
+// needed any more. It gets the newest configuration, in which a concurrent edit may have undone this one. The error is
 // an *EditError or ErrRemoved.
 //
 // Once the edit is decided, the leaders complete it without this process. After cancel, done is not called,
@@ -91,7 +91,7 @@ func (t *TOB) request() {
 func (t *TOB) outcome(r *editRequest) (c Configuration, over bool, err error) {
 	if last, removed := ParseConfiguration(t.amending.farewell); removed {
 		if slices.Contains(r.edit.Remove, t.self) && without(r.edit.Remove, last.Retired) == nil &&
-			without(r.edit.Add, last.Members) == nil {
+			without(r.edit.Add, last.Members) == nil && len(r.edit.AddDisks)+len(r.edit.RemoveDisks) == 0 {
 			return last, true, nil
 		}
 		return Configuration{}, true, ErrRemoved
@@ -102,7 +102,8 @@ func (t *TOB) outcome(r *editRequest) (c Configuration, over bool, err error) {
 		return slices.Contains(latest.Leaving, p) ||
 			member != slices.Contains(current.Members, p) || member != slices.Contains(latest.Members, p)
 	}
-	if r.epoch == 0 || current.Epoch < r.epoch || slices.ContainsFunc(r.edit.named(), moves) {
+	if r.epoch == 0 || current.Epoch < r.epoch || slices.ContainsFunc(r.edit.named(), moves) ||
+		r.edit.awaitsDisks(latest) {
 		return Configuration{}, false, nil
 	}
 	return latest, true, nil

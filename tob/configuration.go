@@ -38,6 +38,9 @@ type Configuration struct {
 	// Retired have left. Their numbers are never used again.
 	Retired []process.ID
 
+	// Disks are the shared disks of a variant with Summer, also the removed ones. Disk 1 is the first.
+	Disks []process.SharedDisk
+
 	// Homes has an entry for each of Processes, unless its host has neither addresses nor directories.
 	Homes []Home
 	// Leader is preferred to all other members, for as long as it runs as this incarnation.
@@ -101,7 +104,9 @@ func (c Configuration) Home(p process.ID) Home {
 }
 
 // unfinished reports whether the leader has a step to take.
-func (c Configuration) unfinished() bool { return c.Target != nil || len(c.Leaving) > 0 }
+func (c Configuration) unfinished() bool {
+	return c.Target != nil || len(c.Leaving) > 0 || c.freesDisks()
+}
 
 // String shows the configuration in traces, such as "epoch 2: members=[p1 p2] learners=[p3]".
 func (c Configuration) String() string {
@@ -115,6 +120,12 @@ func (c Configuration) String() string {
 	} {
 		if len(list.ids) > 0 {
 			fmt.Fprintf(&text, " %s=%v", list.name, list.ids)
+		}
+	}
+	if slices.ContainsFunc(c.Disks, func(d process.SharedDisk) bool { return d != process.SharedDisk{} }) {
+		text.WriteString(" disks=")
+		for i, d := range c.Disks {
+			fmt.Fprintf(&text, "%s%d:%v", strings.Repeat(",", min(i, 1)), i+1, d.State)
 		}
 	}
 	return text.String()

@@ -61,6 +61,12 @@ func (c Configuration) append(b []byte) []byte {
 		body = append(appendBinHeader(body, len(h.Address)), h.Address...)
 		body = append(appendBinHeader(body, len(h.Directory)), h.Directory...)
 	}
+	put(uint64(len(c.Disks)))
+	for _, d := range c.Disks {
+		put(uint64(d.State))
+		body = append(appendBinHeader(body, len(d.Name)), d.Name...)
+		body = append(appendBinHeader(body, len(d.Path)), d.Path...)
+	}
 	return append(appendBinHeader(append(b, packFixArray2, ConfigurationFormat), len(body)), body...)
 }
 
@@ -85,6 +91,10 @@ func parseConfiguration(b []byte) (c Configuration, rest []byte, ok bool) {
 		c.Homes = append(c.Homes,
 			Home{Process: f.process(), Default: f.number(1) == 1, Address: f.text(), Directory: f.text()})
 	}
+	for range f.number(MaxDisks) {
+		state := process.DiskState(f.number(uint64(process.DiskRetired)))
+		c.Disks = append(c.Disks, process.SharedDisk{State: state, Name: f.text(), Path: f.text()})
+	}
 	if f.bad || len(f.rest) > 0 || !c.sound() {
 		return Configuration{}, nil, false
 	}
@@ -94,7 +104,7 @@ func parseConfiguration(b []byte) (c Configuration, rest []byte, ok bool) {
 // sound reports whether a process can run with the configuration.
 func (c Configuration) sound() bool {
 	all := c.Processes()
-	return c.Epoch > 0 && len(c.Members) > 0 &&
+	return c.Epoch > 0 && len(c.Members) > 0 && (c.Disks == nil || c.DisksIn(process.DiskUsed) != nil) &&
 		c.Limits.Window > 0 && c.Limits.ClientIdle > 0 && c.Limits.Clients > 0 &&
 		without(c.Target, c.Members, c.Learners) == nil && len(without(all, c.Retired)) == len(all)
 }

@@ -16,6 +16,9 @@ type Edit struct {
 	Add, Learn, Remove []process.ID
 	// Addresses are for new processes, and for those that have moved.
 	Addresses map[process.ID]string
+	// AddDisks get the next numbers, unless their names are in use. RemoveDisks are numbers from 1.
+	AddDisks    []process.SharedDisk
+	RemoveDisks []int
 	// Leader is to lead until it restarts. 0 keeps the preference.
 	Leader process.ID
 	// Limits replace those of the cluster, except where they are 0.
@@ -35,7 +38,12 @@ func (e Edit) Apply(c Configuration) (Configuration, error) {
 	if err := e.check(c); err != nil {
 		return Configuration{}, err
 	}
+	disks, err := e.applyToDisks(c)
+	if err != nil {
+		return Configuration{}, err
+	}
 	next := c.successor()
+	next.Disks = disks
 	goal := without(union(c.Goal(), e.Add), e.Learn, e.Remove)
 	stay := without(c.Members, e.Learn)
 	next.Learners = without(union(c.Learners, e.Learn, without(e.Add, stay)),

@@ -81,3 +81,71 @@ func TestALearnerOfSummerLeavesTheLeadToMembers(t *testing.T) {
 	require.Equal(t, ids{4, 5}, c.at(4).Configurations.Current().Learners)
 	require.Equal(t, ids{1, 1}, ids{c.leader(1), c.leader(4)})
 }
+
+func newDisks(names ...string) (disks []process.SharedDisk) {
+	for _, name := range names {
+		disks = append(disks, process.SharedDisk{Name: name, Path: "/mnt/" + name})
+	}
+	return disks
+}
+
+func TestALostDiskIsReplaced(t *testing.T) {
+	for _, variant := range []string{"summer", "fall+spring+summer"} {
+		c := newChanging(t, variant)
+		c.load(3)
+		c.Disks.Lose(1)
+		e := tob.Edit{AddDisks: newDisks("d"), RemoveDisks: []int{2}}
+		result := c.edit(2, e)
+		require.Equal(t, "epoch 2: members=[p1 p2 p3] disks=1:used,2:retired,3:used,4:used", result.String())
+		require.Equal(t, result.Disks, c.edit(1, e).Disks, "it is repeated")
+		c.Disks.Lose(0)
+		c.restart(1, 2)
+		c.broadcast(1)
+		require.Equal(t, ids{1, 2, 3, 4}, c.edit(2, tob.Edit{Add: ids{4}}).Members)
+		c.broadcast(4)
+	}
+}
+
+// p3 needs the old disks for as long as it may be the last process, and lacks their instances.
+func TestADiskIsFreeOnceAllMembersHaveItsInstances(t *testing.T) {
+	c := newChanging(t, "fall+summer")
+	c.crash(3)
+	c.broadcasts(1, 10)
+	r := c.beginEdit(2, tob.Edit{AddDisks: newDisks("d", "e", "f"), RemoveDisks: []int{1, 2, 3}})
+	c.broadcasts(1, 30)
+	require.False(t, r.over)
+	from := c.at(1).Configurations.Current().From
+	for key := range c.Disks.Blocks(0) {
+		require.Less(t, key, uint64(from))
+	}
+	c.crash(1, 2)
+	c.Start(3)
+	c.broadcast(3)
+	c.Start(1)
+	c.Start(2)
+	c.edit(1, tob.Edit{RemoveDisks: []int{1, 2, 3}})
+	for disk := range 4 {
+		c.Disks.Lose(disk)
+	}
+	c.crash(1, 3)
+	c.restart(2)
+	c.broadcast(2)
+}
+
+func TestEditsOfDisksThatAreRejected(t *testing.T) {
+	_, err := newChanging(t, "paxos").tryEdit(1, tob.Edit{AddDisks: newDisks("d")})
+	require.EqualError(t, err, "an edit of shared disks: expected a cluster of a variant with summer")
+	c := newChanging(t, "summer")
+	c.edit(1, tob.Edit{AddDisks: newDisks("d")})
+	c.edit(1, tob.Edit{RemoveDisks: []int{4}})
+	for text, e := range map[string]tob.Edit{
+		"disk 5 is to be removed, and is unknown: expected 1 to 4": {RemoveDisks: []int{5}},
+		"disk 0 is to be removed":                                  {RemoveDisks: []int{0}},
+		"no disk would be left":                                    {RemoveDisks: []int{1, 2, 3}},
+		"disk 4 is to be added, and is removed":                    {AddDisks: newDisks("d")},
+		"a new disk without a name":                                {AddDisks: newDisks("")},
+	} {
+		_, err := c.tryEdit(2, e)
+		require.ErrorContains(t, err, text)
+	}
+}

@@ -61,7 +61,7 @@ func (t *TOB) amend() {
 	if c.pending() || a.wanted == nil && !latest.unfinished() {
 		return
 	}
-	if (len(latest.Leaving) > 0 || t.Editing.Alone) && t.checkpoint.from < latest.From {
+	if (len(latest.Leaving) > 0 || latest.freesDisks() || t.Editing.Alone) && t.checkpoint.from < latest.From {
 		t.CheckpointSoon()
 	}
 	l, room := t.free()
@@ -99,6 +99,8 @@ func (t *TOB) step(c Configuration) (next Configuration, due bool) {
 		next.Homes = slices.DeleteFunc(slices.Clone(c.Homes), func(h Home) bool {
 			return slices.Contains(c.Leaving, h.Process)
 		})
+	case t.disksFree(c):
+		next.Disks = c.retireDisks()
 	default:
 		return Configuration{}, false
 	}

@@ -90,7 +90,7 @@ func (a *attached) check() error {
 	}
 	id, err := readIdentity(a.root.FS(), a.path)
 	if corrupt, ok := errors.AsType[*CorruptError](err); ok {
-		corrupt.Remedy = fmt.Sprintf("if it is disk %s, write this line into the file: %s",
+		corrupt.Remedy = fmt.Sprintf("if its number is %s, write this line into the file: %s",
 			numberOf(a.id), a.dueIdentity().text())
 	}
 	if err != nil {

@@ -1,7 +1,6 @@
 package disks
 
 import (
-	"os"
 	"sync"
 	"time"
 
@@ -15,7 +14,8 @@ type Config[B any] struct {
 	// Process is the id of this process. Processes has the ids of all in ascending order, until Share is called.
 	Process   process.ID
 	Processes []process.ID
-	// Paths are the directories of the disks, in the order in which they were formatted.
+	// Paths are the directories of the disks, in the order in which they were formatted. After the first change
+	// of the configuration, any order will do. An added disk that is not listed is at the path of its Sharing.
 	Paths []string
 	// Encode appends a block to dst, and Decode reads one. Decode may keep the bytes that it gets. Both
 	// are called on several goroutines.
@@ -41,6 +41,9 @@ const defaultRetry = 200 * time.Millisecond
 // Status is the state of a disk.
 type Status struct {
 	Path string
+	// Number counts from 1, and State is used or leaving.
+	Number int
+	State  process.DiskState
 	// Err is why the disk fails, nil if it does not.
 	Err error
 	// Waiting is how many operations are not done.
@@ -52,12 +55,15 @@ type Status struct {
 	Busy time.Duration
 }
 
-// Disks implements process.Disks on directories. Only the loop may call its methods, except Status and
-// Close, which are safe for concurrent use.
+// Disks implements process.Disks on directories. Only the loop may call its methods, except Status, Prepare
+// and Close, which are safe for concurrent use.
 type Disks[B any] struct {
-	config  Config[B]
-	volumes []*volume
-	stop    func() // Ends the goroutines of all volumes, once.
+	config Config[B]
+	places places
+
+	mu      sync.Mutex // Only the loop changes volumes, so it reads them without the lock.
+	volumes []*volume  // By the numbers of the disks.
+	closed  bool
 
 	floor, drop uint64 // The keys of Forget and Drop; drop is at most floor.
 	sharing     process.Sharing
@@ -73,80 +79,23 @@ func Open[B any](c Config[B]) (*Disks[B], error) {
 	if err := checkDistinct(c.Paths); err != nil {
 		return nil, err
 	}
-	set, err := findSet(c.Cluster, c.Paths)
+	places, err := findPlaces(c.Cluster, c.Paths)
 	if err != nil {
 		return nil, err
 	}
 	if c.Retry == 0 {
 		c.Retry = defaultRetry
 	}
-	d := &Disks[B]{config: c, sharing: process.Sharing{Processes: c.Processes}}
-	for i, path := range c.Paths {
-		report := func(error) {}
-		if c.Report != nil {
-			report = func(err error) { c.Report(i, path, err) }
-		}
-		v := &volume{
-			path: path, self: c.Process, retry: c.Retry, report: report,
-			wanted: identity{formatVersion, c.Cluster, set, i + 1, len(c.Paths)},
-			wake:   make(chan struct{}, 1), closed: make(chan struct{}), ended: make(chan struct{}),
-		}
-		d.volumes = append(d.volumes, v)
-		go v.run()
-	}
-	d.stop = sync.OnceFunc(func() {
-		for _, v := range d.volumes {
-			close(v.closed)
-		}
-	})
+	d := &Disks[B]{config: c, places: places}
+	d.Share(process.Sharing{Processes: c.Processes, Disks: make([]process.SharedDisk, d.Count())})
 	return d, nil
 }
 
-// findSet reads the identities of the disks that are there. It returns the random name of the set that
-// most of them belong to, and an error if any disk is the wrong one. If there are more than two disks, one
-// whose identity is wrong in a single byte counts as damaged, and so as missing.
-func findSet(cluster string, paths []string) (set string, err error) {
-	found := map[int]identity{}
-	sets := map[string]int{}
-	var missing error
-	for i, path := range paths {
-		id, err := readIdentity(os.DirFS(path), path)
-		if err != nil {
-			if missing == nil || isUnformatted(missing) {
-				missing = err
-			}
-			continue
-		}
-		found[i] = id
-		if sets[id.Set]++; sets[id.Set] > sets[set] {
-			set = id.Set
-		}
-	}
-	if len(found) == 0 {
-		return "", missing
-	}
-	var wrong []error
-	damaged := false
-	for i, path := range paths {
-		wanted := identity{formatVersion, cluster, set, i + 1, len(paths)}
-		if id, there := found[i]; there {
-			if err := id.check(path, wanted); err != nil {
-				wrong = append(wrong, err)
-				damaged = id.differsInOneByte(wanted)
-			}
-		}
-	}
-	if len(wrong) == 0 || len(wrong) == 1 && damaged && len(found) > 2 {
-		return set, nil
-	}
-	return "", wrong[0]
-}
-
 // Set returns the random name that Format has given to these disks.
-func (d *Disks[B]) Set() string { return d.volumes[0].wanted.Set }
+func (d *Disks[B]) Set() string { return d.places.first.Set }
 
 // Count is process.Disks.
-func (d *Disks[B]) Count() int { return len(d.volumes) }
+func (d *Disks[B]) Count() int { return d.places.first.Of }
 
 // Write is process.Disks.
 func (d *Disks[B]) Write(disk int, key uint64, block B, done func()) (cancel func()) {
@@ -213,16 +162,47 @@ func (d *Disks[B]) post(r *request, done func()) {
 func (d *Disks[B]) Forget(below uint64) {
 	d.floor = max(d.floor, below)
 	for _, v := range d.volumes {
-		v.forget(d.floor, d.drop, d.sharing)
+		if v.state != process.DiskRetired {
+			v.forget(d.floor, d.drop, d.sharing)
+		}
 	}
 }
 
-// Share is process.Sharer.
+// Share is process.Sharer. It begins to use the added disks, and lets go of the retired ones.
 func (d *Disks[B]) Share(s process.Sharing) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	d.sharing = s
+	for i, disk := range s.Disks {
+		if i == len(d.volumes) {
+			d.volumes = append(d.volumes, d.newVolume(i, disk))
+		}
+		if d.volumes[i].state = disk.State; disk.State == process.DiskRetired || d.closed {
+			d.volumes[i].stop()
+		}
+	}
 	for _, v := range d.volumes {
 		v.edited.Store(s.Changed)
 	}
+}
+
+func (d *Disks[B]) newVolume(i int, disk process.SharedDisk) *volume {
+	v := &volume{
+		self: d.config.Process, retry: d.config.Retry,
+		wake: make(chan struct{}, 1), closed: make(chan struct{}), ended: make(chan struct{}),
+	}
+	v.wanted, v.paths = d.places.of(i, disk)
+	if len(v.paths) > 0 {
+		v.path = v.paths[0]
+	}
+	v.stop = sync.OnceFunc(func() { close(v.closed) })
+	v.report = func(path string, err error) {
+		if d.config.Report != nil {
+			d.config.Report(i, path, err)
+		}
+	}
+	go v.run()
+	return v
 }
 
 // Drop is process.Dropper.
@@ -233,11 +213,16 @@ func (d *Disks[B]) Drop(below uint64) {
 	}
 }
 
-// Status returns the state of each disk, in the order of the configuration.
+// Status returns the state of each disk that has not retired, in the order of their numbers.
 func (d *Disks[B]) Status() []Status {
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	var all []Status
-	for _, v := range d.volumes {
-		all = append(all, v.status())
+	for i, v := range d.volumes {
+		if s := v.status(); v.state != process.DiskRetired {
+			s.Number, s.State = i+1, v.state
+			all = append(all, s)
+		}
 	}
 	return all
 }
@@ -245,10 +230,16 @@ func (d *Disks[B]) Status() []Status {
 // Close ends the use of the disks. It waits for current operations, but no longer than patience. A disk
 // that hangs cannot be interrupted: it stays locked until it answers or the program ends.
 func (d *Disks[B]) Close(patience time.Duration) {
-	d.stop()
+	d.mu.Lock()
+	d.closed = true
+	volumes := d.volumes
+	d.mu.Unlock()
+	for _, v := range volumes {
+		v.stop()
+	}
 	timeout := time.NewTimer(patience)
 	defer timeout.Stop()
-	for _, v := range d.volumes {
+	for _, v := range volumes {
 		select {
 		case <-v.ended:
 		case <-timeout.C:

@@ -7,13 +7,14 @@
 //	d.Read(disk, key, done)                   // gives the blocks of all processes
 //	d.Forget(below)                           // this process no longer needs the keys below
 //	d.Drop(below)                             // its blocks below go, although another process needs them
-//	d.Share(sharing)                          // the processes have changed
+//	d.Share(sharing)                          // the processes or the disks have changed
+//	d.Prepare(path)                           // makes a disk that an edit may add
 //
 // In the terms of the paper and of this repository:
 //
 //	Implements   process.Disks[B], process.Dropper and process.Sharer, by Open
 //	Uses         the file system; one goroutine for each disk
-//	Requests     Format; Count, Write, Read, Forget, Drop, Share, Status, Close
+//	Requests     Format; Count, Write, Read, Forget, Drop, Share, Prepare, Status, Close
 //	Indications  done of each operation, by Config.Post; Config.Report, Config.Fenced
 //
 // Each process writes its blocks in a directory of its own. A disk has these files:
@@ -59,4 +60,9 @@
 // From the first change on, every removal takes the three steps, because a newcomer or a removed process may
 // still read the key. The other processes remove the blocks and the floor of a retired process, once it has
 // stopped. Its empty lock and its fence stay, in case it runs again.
+//
+// # Disks that change
+//
+// Prepare gives a new disk a random name, and the configuration gives that name a number. So a disk is known by its
+// disk.json, and may be mounted where a lost one was. A retired disk is closed, and its files stay.
 package disks

@@ -2,6 +2,7 @@ package disks_test
 
 import (
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -59,7 +60,8 @@ func open(t *testing.T, self process.ID, paths []string) (e *end, shut func()) {
 	c := config(self, paths)
 	c.Post = func(call func()) bool { e.calls <- call; return true }
 	c.Report = func(disk int, path string, err error) {
-		if path != paths[disk] {
+		reported := func(s disks.Status) bool { return s.Number == disk+1 && s.Path == path }
+		if !slices.ContainsFunc(e.Status(), reported) {
 			panic("the path reported is not that of the disk")
 		}
 		e.reports <- failure{disk, err}

@@ -30,6 +30,19 @@ type identity struct {
 	Set     string `json:"set"`  // Drawn at random for all disks that were formatted together.
 	Disk    int    `json:"disk"` // From 1.
 	Of      int    `json:"of"`
+	// Name is drawn at random for a disk that is added later. Its Disk is 0.
+	Name string `json:"name,omitempty"`
+}
+
+// founding returns the identity that Format gives to a disk, which is numbered from 0.
+func founding(cluster, set string, disk, of int) identity {
+	return identity{Format: formatVersion, Cluster: cluster, Set: set, Disk: disk + 1, Of: of}
+}
+
+// added returns the identity of a disk that is added to the set of this one.
+func (id identity) added(name string) identity {
+	id.Format, id.Disk, id.Name = editedVersion, 0, name
+	return id
 }
 
 // identityFile is the content of disk.json.
@@ -73,7 +86,7 @@ func Format(cluster string, paths []string) error {
 	}
 	set := rand.Text()
 	for i, path := range paths {
-		id := identity{formatVersion, cluster, set, i + 1, len(paths)}
+		id := founding(cluster, set, i, len(paths))
 		if err := writeIdentity(path, id); err != nil {
 			return err
 		}
@@ -176,7 +189,12 @@ func (id identity) differsInOneByte(other identity) bool {
 	return apart == 1
 }
 
-func numberOf(id identity) string { return fmt.Sprintf("%d of %d", id.Disk, id.Of) }
+func numberOf(id identity) string {
+	if id.Name != "" {
+		return "that of the added disk " + id.Name
+	}
+	return fmt.Sprintf("%d of %d", id.Disk, id.Of)
+}
 
 // checkDistinct returns a *DuplicateError if two of the directories are the same one.
 func checkDistinct(paths []string) error {

@@ -1,6 +1,8 @@
 package disks
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -14,11 +16,13 @@ import (
 // The goroutine attaches the disk before the first request. After any failure it detaches the disk, waits,
 // and attaches it again.
 type volume struct {
-	path   string
+	paths  []string // Where the disk may be.
 	wanted identity
 	self   process.ID
 	retry  time.Duration
-	report func(err error)
+	report func(path string, err error)
+	stop   func()            // Closes closed, once.
+	state  process.DiskState // The lock of Disks guards it.
 
 	wake   chan struct{} // Holds a token when the queue has changed.
 	closed chan struct{}
@@ -27,6 +31,7 @@ type volume struct {
 	ended  chan struct{}
 
 	mu     sync.Mutex
+	path   string     // Where the disk was found last, or else is expected.
 	queue  []*request // The first one is being tried if trying is set.
 	trying time.Time  // Since then; zero if no request is being tried.
 	err    error      // The last failure, nil once a request has succeeded.
@@ -132,20 +137,37 @@ func (v *volume) next() *request {
 // attempt tries a request. It then checks that the disk was in place all the time.
 func (v *volume) attempt(r *request) error {
 	if v.attached == nil {
-		wanted := v.wanted
-		if v.edited.Load() {
-			wanted.Format = editedVersion
-		}
-		a, err := attach(v.path, wanted, v.self)
-		if err != nil {
+		if err := v.attach(); err != nil {
 			return err
 		}
-		v.attached = a
 	}
 	if err := r.try(v.attached); err != nil {
 		return err
 	}
 	return v.attached.check()
+}
+
+// attach tries each path of the disk. The error is that of the first.
+func (v *volume) attach() (first error) {
+	wanted := v.wanted
+	if v.edited.Load() {
+		wanted.Format = editedVersion
+	}
+	for _, path := range v.paths {
+		a, err := attach(path, wanted, v.self)
+		if err == nil {
+			v.mu.Lock()
+			v.attached, v.path = a, path
+			v.mu.Unlock()
+			return nil
+		}
+		first = cmp.Or(first, err)
+	}
+	if first == nil {
+		return fmt.Errorf("disk %s is in none of the directories: list it under disks, unless it was removed",
+			numberOf(wanted))
+	}
+	return first
 }
 
 // finish takes account of a try. It removes the request if it has succeeded or was cancelled.
@@ -158,7 +180,7 @@ func (v *volume) finish(r *request, err error) {
 	}
 	v.mu.Unlock()
 	if changed {
-		v.report(err)
+		v.report(v.path, err)
 	}
 	if err == nil && !r.cancelled.Load() {
 		r.done()

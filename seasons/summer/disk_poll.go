@@ -1,6 +1,7 @@
 package summer
 
 import (
+	"slices"
 	"time"
 
 	"paxon/process"
@@ -16,7 +17,8 @@ const Interval = 50 * time.Millisecond
 // begun. Once that is found, the next one is polled.
 type diskPoll struct {
 	instance register.Instance // 0 if no poll is in flight.
-	empty    int               // How many disks had no block of it.
+	disks    []int
+	empty    int // How many disks had no block of it.
 	cancels  []func()
 }
 
@@ -33,12 +35,13 @@ func Watch(r *Registers, clock process.Clock) {
 // such a poll is in flight, it goes on.
 func (r *Registers) Poll() {
 	l := max(r.highest+1, r.first())
-	if r.poll.instance == l || !r.admitted() {
+	disks := r.disksOf(l)
+	if r.poll.asks(l, disks) || !r.admitted() {
 		return
 	}
 	r.poll.stop()
-	r.poll.instance = l
-	for disk := range r.disks.Count() {
+	r.poll.instance, r.poll.disks = l, disks
+	for _, disk := range disks {
 		r.poll.cancels = append(r.poll.cancels,
 			r.disks.Read(disk, uint64(l), func(blocks []process.Block[Block]) {
 				r.polled(l, len(blocks) > 0)
@@ -59,9 +62,13 @@ func (r *Registers) polled(l register.Instance, begun bool) {
 		r.Poll()
 		return
 	}
-	if r.poll.empty++; r.poll.empty == r.majority() {
+	if r.poll.empty++; r.poll.empty == majority(r.poll.disks) {
 		r.poll.stop()
 	}
+}
+
+func (p *diskPoll) asks(l register.Instance, disks []int) bool {
+	return p.instance == l && slices.Equal(p.disks, disks)
 }
 
 func (p *diskPoll) stop() {

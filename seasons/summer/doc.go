@@ -82,14 +82,23 @@
 //   - One process stays enough (tob.Editing.Alone). It can remove all the others after they have crashed. A learner
 //     becomes a member only once it can go on from the disks alone.
 //
+// # Disks that change
+//
+// Each instance has the disks of its configuration, and an operation needs a majority of these. So the argument
+// above holds for each instance, and no block is ever copied. A removed disk is free once every member has all
+// earlier instances durably.
+//
+// A survey may find an instance vacant before it knows the disks of that instance. It then waits for the deliveries
+// that settle them, and begins again if they are others.
+//
 // # Properties
 //
 // RWA, RWC, RC and WC of package register. An operation returns, unless it is cancelled, if a majority of
 // the disks works and no block of its instance was dropped.
 //
-// Assumptions: one correct process, and a majority of the disks. With Spring, whose election counts votes,
-// a majority of the processes. When a process restarts, its earlier writes have reached a disk or never
-// will. A late one could replace a newer block. The host sees to that (package process, Disks).
+// Assumptions: one correct member, and a majority of the disks of each instance. With Spring, whose election
+// counts votes, a majority of the members. When a process restarts, its earlier writes have reached a disk or
+// never will. A late one could replace a newer block. The host sees to that (package process, Disks).
 //
 // Costs of an operation: one forced write and one read on each disk, and no message. One more read is for
 // permission, or for the old block when the instance is new to the process.

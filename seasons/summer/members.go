@@ -39,9 +39,30 @@ func (r *Registers) first() register.Instance {
 
 func (r *Registers) reconfigured() {
 	r.release()
-	if s := r.survey; s != nil && s.reads.instance == 0 {
-		r.Survey(s.from, s.done)
+	r.resumeSurvey()
+}
+
+// disksOf returns the disks of an instance from first on. Unless the instance is known, they are a guess.
+func (r *Registers) disksOf(l register.Instance) []int {
+	var c tob.Configuration
+	if r.configurations != nil {
+		if c = r.configurations.Latest(); l < c.From {
+			c = r.configurations.Current()
+		}
 	}
+	if c.Disks == nil {
+		c.Disks = make([]process.SharedDisk, r.disks.Count())
+	}
+	return c.DisksIn(process.DiskUsed)
+}
+
+// known reports whether no later delivery can change the disks of an instance.
+func (r *Registers) known(l register.Instance) bool {
+	if r.configurations == nil {
+		return true
+	}
+	latest := r.configurations.Latest()
+	return l < max(r.next, latest.From)+register.Instance(latest.Limits.Window)
 }
 
 // release tells the disks which processes there are, and which blocks this one has forgotten. A restart forgets
@@ -54,7 +75,7 @@ func (r *Registers) release() {
 		latest := r.configurations.Latest()
 		disks.Share(process.Sharing{
 			Changed: latest.Epoch > 0, Processes: latest.Processes(),
-			Retired: latest.Retired, From: uint64(r.configurations.Current().From),
+			Retired: latest.Retired, From: uint64(r.configurations.Current().From), Disks: latest.Disks,
 		})
 	}
 	if r.floor > 1 {

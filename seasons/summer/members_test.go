@@ -7,6 +7,7 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/seasons/summer"
 	"paxon/tob"
 )
 
@@ -47,4 +48,69 @@ func TestANewcomerReadsNothingFromBeforeItsAdmission(t *testing.T) {
 	require.Equal(t, []uint64{3}, s.forgets)
 	s.run(0)
 	require.EqualValues(t, 20, held.Gap)
+}
+
+// moving is a cluster of p1 with disk 0, and its next configuration, which has disk 1 from instance 3 on.
+func moving() (before, after tob.Configuration) {
+	before = tob.Configuration{
+		From: 1, Members: []process.ID{1}, Limits: tob.Agreed{Window: 2}, Disks: make([]process.SharedDisk, 1),
+	}
+	after = before
+	after.Epoch, after.From = 1, 3
+	after.Disks = []process.SharedDisk{{State: process.DiskLeaving}, {Name: "new"}}
+	return before, after
+}
+
+// Instance 3 is vacant on the only disk that the process knows, and decided on the next one.
+func TestASurveyWaitsForTheDisksOfItsGap(t *testing.T) {
+	before, after := moving()
+	s, d := newShelf(1, 2), &delivered{current: before, latest: before}
+	for l, disk := range map[uint64]int{1: 0, 2: 0, 3: 1} {
+		s.put(disk, l, 2, register.Copy{Written: k(1, 2), Value: value("v")})
+	}
+	r := newRegisters(s, false)
+	r.Follow(d)
+	var held register.Held
+	r.Survey(1, func(h register.Held) { held = h })
+	s.run(0, 1)
+	require.Zero(t, held)
+	d.set(before, after)
+	r.Settle(2)
+	s.run(0, 1)
+	require.EqualValues(t, 4, held.Gap)
+}
+
+// The old disk never answers again.
+func TestPollsAndSurveysLeaveTheDisksThatTheyHaveGuessed(t *testing.T) {
+	before, after := moving()
+	s, d := newShelf(1, 2), &delivered{current: before, latest: before}
+	s.put(1, 3, 2, register.Copy{Read: k(1, 2)})
+	r := newRegisters(s, false)
+	r.Follow(d)
+	r.At(2).Read(k(1, 1), new(outcome).read)
+	var held register.Held
+	r.Survey(3, func(h register.Held) { held = h })
+	r.Poll()
+	d.set(before, after)
+	r.Poll()
+	s.run(1)
+	require.EqualValues(t, 3, held.Gap)
+	require.EqualValues(t, 3, r.Highest())
+}
+
+// Permission has found no block of instance 3 on the old disk. That says nothing of the new one.
+func TestPermissionRetrievesNothingFromOtherDisks(t *testing.T) {
+	before, after := moving()
+	s, d := newShelf(1, 2), &delivered{current: before, latest: before}
+	s.put(1, 3, 1, register.Copy{Read: k(1, 1), Written: k(1, 1), Value: value("old")})
+	r := summer.NewRegisters(1, s, register.Config{Window: 2, Permission: true})
+	r.Follow(d)
+	var o outcome
+	r.At(1).Write(k(1, 1), value("v"), o.write)
+	s.run(0)
+	require.True(t, r.At(1).Permitted())
+	d.set(before, after)
+	r.At(3).Read(k(2, 1), o.read)
+	s.run(1)
+	require.Equal(t, "old", o.value)
 }

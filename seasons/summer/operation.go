@@ -1,6 +1,8 @@
 package summer
 
 import (
+	"slices"
+
 	"paxon/process"
 	"paxon/register"
 )
@@ -11,7 +13,7 @@ type instance struct {
 	instance register.Instance
 
 	own       Block      // The block that this process wrote last on every disk, or is writing.
-	retrieved bool       // The blocks of earlier incarnations are merged into own.
+	retrieved []int      // The blocks of earlier incarnations on these disks are merged into own.
 	operation *operation // The operation in flight, nil if none.
 	permitted bool       // The last operation was a write that committed with permission.
 }
@@ -23,7 +25,8 @@ type operation struct {
 	value  register.Value // To write.
 	done   func(v register.Value, ok bool, higher register.Round)
 
-	disks     int      // How many disks have finished the present step.
+	disks     []int    // Those of the instance.
+	finished  int      // How many disks have finished the present step.
 	best      Block    // Of the blocks read, one with the highest write round.
 	permitted bool     // No disk so far has spoken against permission.
 	cancels   []func() // They cancel the requests to the disks.
@@ -67,8 +70,8 @@ func (o *operation) stop() {
 func (i *instance) begin(o *operation) {
 	i.Cancel()
 	i.array.highest = max(i.array.highest, i.instance)
-	i.operation, i.permitted = o, false
-	if i.retrieved {
+	i.operation, i.permitted, o.disks = o, false, i.array.disksOf(i.instance)
+	if slices.Equal(i.retrieved, o.disks) {
 		i.perform(o)
 		return
 	}
@@ -79,17 +82,17 @@ func (i *instance) begin(o *operation) {
 // own blocks on a majority of the disks. The highest read round and the highest write round may come from
 // different blocks.
 func (i *instance) retrieve(o *operation) {
-	for disk := range i.array.disks.Count() {
+	for _, disk := range o.disks {
 		i.read(o, disk, i.instance, func(blocks []process.Block[Block]) {
 			for _, b := range blocks {
 				if b.Owner == i.array.self {
 					i.own = merge(i.own, b.Block)
 				}
 			}
-			o.disks++
-			if o.disks == i.array.majority() {
+			o.finished++
+			if o.finished == majority(o.disks) {
 				o.stop()
-				o.disks, i.retrieved = 0, true
+				o.finished, i.retrieved = 0, o.disks
 				i.perform(o)
 			}
 		})
@@ -117,7 +120,7 @@ func (i *instance) perform(o *operation) {
 			i.own.Written, i.own.Value = o.round, o.value
 		}
 	}
-	for disk := range i.array.disks.Count() {
+	for _, disk := range o.disks {
 		cancel := i.array.disks.Write(disk, uint64(i.instance), i.own, func() {
 			i.read(o, disk, i.instance, func(blocks []process.Block[Block]) {
 				i.see(o, disk, blocks)
@@ -165,22 +168,24 @@ func (i *instance) ahead() register.Instance {
 
 // finishDisk counts a disk on which the operation is done.
 func (i *instance) finishDisk(o *operation) {
-	o.disks++
-	if o.disks == i.array.majority() {
+	o.finished++
+	if o.finished == majority(o.disks) {
 		i.finish(true, register.Round{})
 	}
 }
 
 // finish ends the operation in flight. With permission, a majority of the disks has no block of the
-// instance ahead, not even one of this process. So there is nothing to retrieve for that instance. An own
-// operation there may not have reached the disks yet, so it is asked for as well.
+// instance ahead, not even one of this process. So there is nothing to retrieve for that instance, unless it has
+// other disks. An own operation there may not have reached the disks yet, so it is asked for as well.
 func (i *instance) finish(ok bool, above register.Round) {
 	o := i.operation
 	i.Cancel()
 	if ok && o.permitted {
 		ahead := i.array.at(i.ahead())
 		i.permitted = highest(ahead.own).IsZero() && ahead.operation == nil
-		ahead.retrieved = ahead.retrieved || i.permitted
+		if i.permitted {
+			ahead.retrieved = o.disks
+		}
 	}
 	if !ok {
 		o.best = Block{}

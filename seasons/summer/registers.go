@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"paxon/process"
-	"paxon/quorum"
 	"paxon/register"
 )
 
@@ -77,7 +76,7 @@ func (r *Registers) Settle(next register.Instance) {
 		}
 	}
 	r.next = max(r.next, next)
-	r.skipSettled()
+	r.resumeSurvey()
 }
 
 // Forget tells that this process will not use any instance below the one given again. The disks remove
@@ -96,5 +95,5 @@ func (r *Registers) Receive(process.ID, register.Message) bool { return true }
 // Restarted does nothing: no operation waits for an answer of another process.
 func (r *Registers) Restarted(process.ID) {}
 
-// majority is the number of disks after which an operation is done.
-func (r *Registers) majority() int { return quorum.Majority().Least(quorum.Processes(r.disks.Count())) }
+// majority is the number of the disks of an instance after which an operation is done.
+func majority(disks []int) int { return process.Majority(len(disks)) }

@@ -25,6 +25,7 @@ func Season() seasons.Season {
 			) register.Array {
 				r := NewRegisters(h.Net.Self(), h.Disks, c)
 				if h.Configurations != nil {
+					h.Configurations.FoundDisks(h.Disks.Count())
 					r.Follow(h.Configurations)
 				}
 				Watch(r, h.Clock)

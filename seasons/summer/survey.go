@@ -16,8 +16,9 @@ type survey struct {
 	from   register.Instance
 	low    register.Instance // The instance before it is held, or below from.
 	vacant register.Instance // The lowest that was found vacant, 0 at first.
+	on     []int             // The disks on which it was found so.
 	done   func(register.Held)
-	reads  diskPoll // Its instance is 0 while the survey waits for a configuration.
+	reads  diskPoll // Its instance is 0 while the survey waits for deliveries.
 	held   int      // How many disks had a value of the instance that is being read.
 }
 
@@ -49,39 +50,65 @@ func (r *Registers) probe(s *survey, l register.Instance) {
 		} else {
 			s.reads.empty++
 		}
-		if s.held+s.reads.empty == r.majority() {
+		if s.held+s.reads.empty == majority(s.reads.disks) {
 			r.probed(s, s.held > 0)
 		}
 	}
-	s.reads.instance, s.held = l, 0
-	for disk := range r.disks.Count() {
+	s.reads.instance, s.reads.disks, s.held = l, r.disksOf(l), 0
+	for _, disk := range s.reads.disks {
 		s.reads.cancels = append(s.reads.cancels, r.disks.Read(disk, uint64(l), see))
 	}
 }
 
-// skipSettled ends a probe of a settled instance. The disks may remove its blocks before they read them.
-func (r *Registers) skipSettled() {
-	if s := r.survey; s != nil && s.reads.instance != 0 && s.reads.instance < r.next {
+// resumeSurvey follows deliveries. A probe may never end if its instance is settled, or if it reads the wrong
+// disks.
+func (r *Registers) resumeSurvey() {
+	s := r.survey
+	if s == nil {
+		return
+	}
+	switch l := s.reads.instance; {
+	case l == 0 && s.vacant == 0:
+		r.Survey(s.from, s.done)
+	case l == 0:
+		r.conclude(s)
+	case l < r.first():
 		r.probed(s, true)
+	case !s.reads.asks(l, r.disksOf(l)):
+		s.reads.stop()
+		r.probe(s, l)
+	}
+}
+
+// conclude ends a survey once the disks of its vacant instance are known. If they are others than those that it
+// has read, the instance may be decided, and the survey begins again.
+func (r *Registers) conclude(s *survey) {
+	switch {
+	case !r.known(s.vacant):
+	case r.configurations != nil && s.vacant < r.configurations.Current().From,
+		!slices.Equal(s.on, r.disksOf(s.vacant)):
+		r.Survey(s.from, s.done)
+	default:
+		r.survey = nil
+		s.done(register.Held{Gap: s.vacant})
 	}
 }
 
 func (r *Registers) probed(s *survey, held bool) {
-	l := s.reads.instance
+	l, disks := s.reads.instance, s.reads.disks
 	s.reads.stop()
 	if held {
 		s.low = l + 1
 		r.highest = max(r.highest, l) // So the leader completes a write whose proposer has crashed.
 	} else {
-		s.vacant = l
+		s.vacant, s.on = l, disks
 	}
-	s.low = max(s.low, r.next) // The read of a settled instance may never return.
+	s.low = max(s.low, r.first()) // The read of a settled instance may never return.
 	switch {
 	case s.vacant == 0:
 		r.probe(s, s.low+(l-s.from))
 	case s.vacant <= s.low:
-		r.survey = nil
-		s.done(register.Held{Gap: s.vacant})
+		r.conclude(s)
 	default:
 		r.probe(s, s.low+(s.vacant-s.low)/2)
 	}

@@ -1,0 +1,155 @@
+package disks
+
+import (
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+
+	"paxon/node/durable"
+	"paxon/process"
+)
+
+// places says where the disks were when the process started.
+type places struct {
+	first identity // That of disk 1.
+	paths []string
+	found map[int]identity // By the index of the path, if it was readable.
+	// edited says that the configuration has changed. Until then, the order of the paths gives the numbers.
+	edited bool
+}
+
+// findPlaces reads the identities of the disks that are there. It takes the set that most of them belong to, and
+// returns an error if any disk is the wrong one.
+func findPlaces(cluster string, paths []string) (places, error) {
+	p := places{paths: paths, found: map[int]identity{}}
+	sets, set, count := map[string]int{}, "", len(paths)
+	var missing error
+	for i, path := range paths {
+		id, err := readIdentity(os.DirFS(path), path)
+		if err != nil {
+			if missing == nil || isUnformatted(missing) {
+				missing = err
+			}
+			continue
+		}
+		p.found[i] = id
+		if sets[id.Set]++; sets[id.Set] > sets[set] {
+			set = id.Set
+		}
+	}
+	if len(p.found) == 0 {
+		return places{}, missing
+	}
+	for i := range paths {
+		if id := p.found[i]; id.Format == editedVersion && id.Set == set && id.Of > 0 && id.Of <= maxCount {
+			p.edited, count = true, id.Of
+		}
+	}
+	p.first = founding(cluster, set, 0, count)
+	return p, p.check()
+}
+
+// maxCount bounds the number of disks that an identity may claim.
+const maxCount = 999
+
+// check returns an error if a disk is the wrong one. If there are more than two disks, one whose identity is wrong
+// in a single byte counts as damaged, and so as missing.
+func (p places) check() error {
+	var wrong []error
+	damaged, seen := false, map[string]string{}
+	for i, path := range p.paths {
+		id, there := p.found[i]
+		if !there {
+			continue
+		}
+		wanted := p.first
+		if wanted.Disk = i + 1; p.edited {
+			wanted.Disk, wanted.Name = id.Disk, id.Name
+		}
+		if err := id.check(path, wanted); err != nil {
+			wrong, damaged = append(wrong, err), id.differsInOneByte(wanted)
+			continue
+		}
+		if other := seen[numberOf(id)]; other != "" {
+			return &DuplicateError{other, path}
+		}
+		seen[numberOf(id)] = path
+	}
+	if len(wrong) == 0 || len(wrong) == 1 && damaged && len(p.found) > 2 {
+		return nil
+	}
+	return wrong[0]
+}
+
+// of returns the identity of a disk, which is numbered from 0, and the paths where it may be. A disk that was not
+// found may come at any path that had none.
+func (p places) of(disk int, shared process.SharedDisk) (wanted identity, paths []string) {
+	wanted = p.first
+	switch wanted.Disk = disk + 1; {
+	case disk >= wanted.Of:
+		wanted, paths = wanted.added(shared.Name), []string{shared.Path}
+	case !p.edited:
+		return wanted, []string{p.paths[disk]}
+	}
+	for i, path := range p.paths {
+		switch id, there := p.found[i]; {
+		case there && id.check(path, wanted) == nil:
+			return wanted, []string{path}
+		case there || slices.Contains(paths, path):
+		case i == disk && wanted.Name == "":
+			paths = slices.Insert(paths, 0, path)
+		default:
+			paths = append(paths, path)
+		}
+	}
+	return wanted, paths
+}
+
+// Prepare makes an empty directory a disk that an edit may add, and returns it. It returns the same if the directory
+// is prepared already. The directory must exist, so that a mistyped path fails. The error is a *FormattedError or
+// one of the file system.
+func (d *Disks[B]) Prepare(path string) (process.SharedDisk, error) {
+	root, err := os.OpenRoot(path)
+	if err != nil {
+		return process.SharedDisk{}, err
+	}
+	defer root.Close() //nolint:errcheck // All that was written is durable before.
+	id, err := readIdentity(root.FS(), path)
+	if isUnformatted(err) {
+		if err = claim(root, d.places.first.added(rand.Text())); err == nil {
+			id, err = readIdentity(root.FS(), path)
+		}
+	}
+	if err != nil {
+		return process.SharedDisk{}, err
+	}
+	if id.Name == "" || id.check(path, d.places.first.added(id.Name)) != nil {
+		return process.SharedDisk{}, &FormattedError{path, id.Cluster}
+	}
+	return process.SharedDisk{Name: id.Name, Path: path}, durable.SyncDirIn(root, ".")
+}
+
+// claim gives an empty directory an identity. If several processes do so at once, the first identity stays.
+func claim(root *os.Root, id identity) error {
+	names, err := list(root, ".")
+	if err != nil {
+		return err
+	}
+	for _, name := range names {
+		if name != "lost+found" && !strings.HasPrefix(name, identityName) && !strings.HasPrefix(name, ".") {
+			return fmt.Errorf("%s has the file %s, expected an empty directory", root.Name(), name)
+		}
+	}
+	own := identityName + "." + id.Name
+	if err := durable.ReplaceIn(root, own, append(id.sealed(), '\n')); err != nil {
+		return err
+	}
+	if err = root.Link(own, identityName); errors.Is(err, fs.ErrExist) {
+		err = nil
+	}
+	return errors.Join(err, root.Remove(own))
+}
