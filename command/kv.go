@@ -77,7 +77,10 @@ a proposer). With --proposer a command changes only the second:
   - a process that is only an acceptor keeps copies, and refuses clients
 At least one process must do both: without any proposer the cluster cannot be
 changed any more. These changes are refused while members are being added or
-removed.`,
+removed.
+
+With the engine ordered, every process has all keys and serves clients. A
+proposer counts for no quorum there, and a removed process stops by itself.`,
 		Example: `  paxon kv members list
   paxon kv members add 4=10.0.0.4:7101
   paxon kv members remove 3`,

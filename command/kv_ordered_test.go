@@ -122,6 +122,37 @@ func TestKVTransfers(t *testing.T) {
 	b.close(p, 1, 2, 3)
 }
 
+// TestKVOrderedMembers adds a learner and a member during transactions, and replaces the first process, which
+// is lost. A removed process that runs ends by itself.
+func TestKVOrderedMembers(t *testing.T) {
+	p := startKV(t, 5, "engine: ordered")
+	members := func(args ...string) string { return p.members(append(args, "--to", p.redis[1])...) }
+	b := p.openBank(2, 4, 5)
+	b.more()
+	p.start(4)
+	assert.Equal(t, "members: 1 2 3, only proposers: 4\n", members("add", "--proposer", "4="+p.links[3]))
+	p.kill(1)
+	p.start(5)
+	assert.Equal(t, "members: 2 3 5, only proposers: 4\n", members("replace", "1", "5="+p.links[4]))
+	b.more()
+	assert.Equal(t, "members: 2 3 4 5\n", members("add", "4="+p.links[3]))
+	assert.Equal(t, "members: 2 4 5\n", members("remove", "3"))
+	removed := p.running[3]
+	delete(p.running, 3)
+	require.NoError(t, removed.Wait())
+	b.more()
+	b.close(p, 2, 4, 5)
+
+	for expected, args := range map[string][]string{
+		"expected REMOVE 4": {"remove", "--proposer", "4"},
+		"p1":                {"add", "1=" + p.links[0]},
+	} {
+		r := paxon(t, "", append([]string{"kv", "members", "--to", p.redis[1]}, args...)...)
+		assert.Equal(t, statusFailure, r.status)
+		assert.Contains(t, r.stderr, expected)
+	}
+}
+
 // TestKVAccess asks a store that wants a password and TLS, with and without the flags for them.
 func TestKVAccess(t *testing.T) {
 	files := securetest.New(t).Process("test", 1)

@@ -23,6 +23,9 @@
 // REMOVE does the same as REMOVE-PROPOSER. For a process that only keeps copies, ADD does the same as
 // ADD-PROPOSER.
 //
+// With the engine ordered every process has all keys. A proposer is then a learner of the broadcast: it
+// serves clients, and counts for no quorum. No process only keeps copies. A removed process stops by itself.
+//
 // A command names only the processes that should change. It is applied to the configuration that was
 // decided last, even if the process that gets the command does not know that one yet. Commands at several
 // processes at the same time therefore do not undo each other. A command that would leave no process that

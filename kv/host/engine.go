@@ -96,7 +96,7 @@ func (p *Process) openEngine(c Config) (engine, error) {
 		if err != nil {
 			return engine{}, err
 		}
-		return engine{Engine: e, replica: e, monitor: e.Monitor()}, nil
+		return engine{e, e, e.Monitor(), orderedMembers{e.Node()}.run}, nil
 	}
 	r, err := node.OpenRegisters(c.registers())
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/node"
+	"paxon/node/link"
 	"paxon/process"
 )
 
@@ -34,7 +35,7 @@ func (p *Process) members(ctx context.Context, args []string) ([]string, error) 
 		}
 		return listed(status), nil
 	}
-	e, err := p.edit(args)
+	e, err := parseEdit(args, p.ID())
 	if err != nil {
 		return nil, err
 	}
@@ -62,19 +63,19 @@ func (p *Process) members(ctx context.Context, args []string) ([]string, error) 
 	return nil, err
 }
 
-// edit returns the edit for a command. It names only the processes that the command names, because this
-// process may have outdated knowledge of the others.
-func (p *Process) edit(args []string) (e node.Edit, err error) {
+// parseEdit returns the edit for a command at the process self. It names only the processes that the command
+// names, because this process may have outdated knowledge of the others.
+func parseEdit(args []string, self process.ID) (e node.Edit, err error) {
 	var added, removed []process.ID
 	switch action := strings.ToUpper(args[0]); {
 	case action == "ADD" && len(args) == 3:
 		e.Addresses, added, err = place(args[1], args[2])
 		e.Add = added
 	case action == "REMOVE" && len(args) == 2:
-		removed, err = p.another(args[1])
+		removed, err = another(args[1], self)
 		e.Remove = removed
 	case action == "REPLACE" && len(args) == 4:
-		if removed, err = p.another(args[1]); err == nil {
+		if removed, err = another(args[1], self); err == nil {
 			e.Addresses, added, err = place(args[2], args[3])
 		}
 		e.Add, e.Remove = added, removed
@@ -82,7 +83,7 @@ func (p *Process) edit(args []string) (e node.Edit, err error) {
 		e.Addresses, added, err = place(args[1], args[2])
 		e.Propose = added
 	case action == "REMOVE-PROPOSER" && len(args) == 2:
-		removed, err = p.another(args[1])
+		removed, err = another(args[1], self)
 		e.Abstain = removed
 	default:
 		err = &UsageError{strings.Join(args, " "), membersUsage}
@@ -127,16 +128,21 @@ func listed(s node.RegistersStatus) []string {
 		lines = append(lines, fmt.Sprintf("rewritten %d of %d", s.Scanned, max(s.Scanned, s.Copies)))
 	}
 	for _, id := range slices.Sorted(maps.Keys(s.Addresses)) {
-		state := "unreachable"
-		switch {
-		case id == s.Process:
-			state = "here"
-		case s.Links.Peers[id].Connected:
-			state = "connected"
-		}
-		lines = append(lines, fmt.Sprintf("%s %d %s %s", part(c, id), id, s.Addresses[id], state))
+		lines = append(lines, line(part(c, id), id, s.Addresses[id], s.Process, s.Links))
 	}
 	return lines
+}
+
+// line describes a process in the answer to LIST, as the process self sees it.
+func line(part string, id process.ID, address string, self process.ID, links link.Stats) string {
+	state := "unreachable"
+	switch {
+	case id == self:
+		state = "here"
+	case links.Peers[id].Connected:
+		state = "connected"
+	}
+	return fmt.Sprintf("%s %d %s %s", part, id, address, state)
 }
 
 // part names what a process does in a configuration. A member keeps copies and proposes. An acceptor only
@@ -187,9 +193,9 @@ func place(id, address string) (map[process.ID]string, []process.ID, error) {
 
 // another parses a process to remove. It must not be this process, because a process that stays must
 // drive the last step of the change.
-func (p *Process) another(id string) ([]process.ID, error) {
+func another(id string, self process.ID) ([]process.ID, error) {
 	removed, err := parseID(id)
-	if err == nil && removed == p.ID() {
+	if err == nil && removed == self {
 		err = &UsageError{
 			fmt.Sprintf("process %d, which is asked itself", removed), "that one that stays is asked",
 		}
