@@ -87,7 +87,8 @@ func (b *bank) audit(ctx context.Context, client *redis.Client) error {
 func (b *bank) more() {
 	b.t.Helper()
 	enough := b.acknowledged.Load() + 50
-	require.Eventually(b.t, func() bool { return b.acknowledged.Load() >= enough }, time.Minute, time.Millisecond)
+	require.Eventually(b.t, func() bool { return b.acknowledged.Load() >= enough },
+		time.Minute, time.Millisecond)
 }
 
 // close stops the clients, and audits at some processes.
@@ -156,10 +157,12 @@ func TestKVOrderedMembers(t *testing.T) {
 // TestKVAccess asks a store that wants a password and TLS, with and without the flags for them.
 func TestKVAccess(t *testing.T) {
 	files := securetest.New(t).Process("test", 1)
-	p := startKV(t, 3, "requirepass: secret", fmt.Sprintf("redisTLS: {cert: %q, key: %q}", files.Cert, files.Key))
+	p := startKV(t, 3, "requirepass: secret",
+		fmt.Sprintf("redisTLS: {cert: %q, key: %q}", files.Cert, files.Key))
 	passwords := filepath.Join(p.dir, "passwords")
 	require.NoError(t, os.WriteFile(passwords, []byte("\ufeffsecret\r\n"), 0o600))
-	assert.Contains(t, p.members("list", "--to", p.redis[0], "--ca", files.CA, "--password-file", passwords), "here")
+	list := p.members("list", "--to", p.redis[0], "--ca", files.CA, "--password-file", passwords)
+	assert.Contains(t, list, "here")
 	for expected, flags := range map[string][]string{
 		"redis-cli --tls: see --tls and --ca":                 {"--password", "secret"},
 		"unknown authority":                                   {"--password", "secret", "--tls"},

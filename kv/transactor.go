@@ -21,7 +21,7 @@ type Transactor interface {
 	) ([]Item, any, error)
 
 	// BeginAll starts a pipeline of steps, and need not wait for its end. Each step is atomic, and takes
-	// effect after those before it, whichever keys they have. The caller must not change the steps afterwards.
+	// effect after those before it, whichever keys they have. The caller must not change the steps.
 	//
 	// The function end waits for all steps, and returns an outcome for each. It is called at most once. After
 	// an error, any number of the first steps may have taken effect, or may still do so.

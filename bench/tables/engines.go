@@ -65,12 +65,13 @@ func (r *runner) compareEngines(registers, ordered *rival) Table {
 	t := Table{
 		Name: enginesTable, Title: fmt.Sprintf("values of %d bytes, %d keys", r.Size, r.Keys),
 		Columns: []string{
-			"registers, commands/s", "ordered, commands/s", "ordered over registers", "ordered, keys/s over SET",
+			"registers, commands/s", "ordered, commands/s", "ordered over registers",
+			"ordered, keys/s over SET",
 		},
 		Conditions: []string{
 			r.real()[0],
-			"three processes for each engine, and each write is forced; redis-benchmark at the first member, " +
-				"or at all three; each ratio is of one round",
+			"three processes for each engine, and each write is forced; redis-benchmark at the first " +
+				"member, or at all three; each ratio is of one round",
 		},
 	}
 	loads := r.engineLoads()
@@ -90,7 +91,7 @@ func (r *runner) compareEngines(registers, ordered *rival) Table {
 				}
 			}
 			if len(ordered.speeds[at]) > 0 {
-				t.Rows = append(t.Rows, Row{Name: count(clients) + ", " + e.name, Source: Machine, Cells: cells})
+				t.Rows = append(t.Rows, Row{count(clients) + ", " + e.name, Machine, cells})
 			}
 		}
 	}

@@ -55,7 +55,8 @@ func TestExposed(t *testing.T) {
 			base := "http://" + p.Metrics().String()
 			_, text := fetch(t, http.MethodGet, base+"/metrics", "")
 			for _, want := range []string{
-				`info{engine="` + engine + `",process="p1"} 1`, `commands_total{command="set",process="p1"} 2`,
+				`info{engine="` + engine + `",process="p1"} 1`,
+				`commands_total{command="set",process="p1"} 2`,
 				`command_duration_seconds_count{command="set",process="p1"} 2`, `keys{process="p1"} 1`,
 				`keys_expiring{process="p1"} 1`, `errors_total{code="UNKNOWN",process="p1"} 0`,
 			} {
@@ -73,7 +74,8 @@ func TestExposed(t *testing.T) {
 
 func fetch(t *testing.T, method, url, token string) (code int, text string) {
 	t.Helper()
-	request, err := http.NewRequestWithContext(t.Context(), method, url, strings.NewReader(`{"level":"fatal"}`))
+	level := strings.NewReader(`{"level":"fatal"}`)
+	request, err := http.NewRequestWithContext(t.Context(), method, url, level)
 	require.NoError(t, err)
 	request.Header.Set("Authorization", "Bearer "+token)
 	response, err := http.DefaultClient.Do(request)

@@ -68,7 +68,8 @@ func load(b *testing.B, address, name string, keys int) {
 			for sent.Add(1) <= int64(b.N) {
 				request = redcon.AppendBulkString(redcon.AppendArray(request[:0], 1+keys*words), name)
 				for range keys {
-					request = strconv.AppendInt(append(request, "$10\r\nkey:"...), 100_000+rand.Int64N(100_000), 10)
+					request = append(request, "$10\r\nkey:"...)
+					request = strconv.AppendInt(request, 100_000+rand.Int64N(100_000), 10)
 					if request = append(request, "\r\n"...); words == 2 {
 						request = redcon.AppendBulk(request, value)
 					}

@@ -53,7 +53,7 @@ func withLearners(e node.Edit, c tob.Configuration) (node.Edit, error) {
 	isMember := func(p process.ID) bool { return slices.Contains(c.Goal(), p) }
 	if i := slices.IndexFunc(e.Abstain, isMember); i >= 0 {
 		return e, &UsageError{
-			fmt.Sprintf("process %d, a member, which always serves clients with the engine ordered", e.Abstain[i]),
+			fmt.Sprintf("process %d, a member of the engine ordered, which must serve clients", e.Abstain[i]),
 			fmt.Sprintf("REMOVE %d", e.Abstain[i]),
 		}
 	}

@@ -78,7 +78,7 @@ func (c collector) Collect(out chan<- prometheus.Metric) {
 		}
 	}
 	calls := describe("commands_total", "Commands that were answered.", "command")
-	times := describe("command_duration_seconds", "Time from the begin of a command to its answer.", "command")
+	times := describe("command_duration_seconds", "Time until a command is answered.", "command")
 	for name, command := range s.Commands {
 		counter(calls, command.Calls, name)
 		buckets := map[float64]uint64{}

@@ -16,7 +16,7 @@ import (
 )
 
 // Run checks the properties of the package on an engine. Open returns an empty engine for each test, and
-// closes it by t.Cleanup. Watch must not have been called on it. A kv.Transactor is held to its properties, too.
+// closes it by t.Cleanup. Watch must not have been called on it. A kv.Transactor gets further tests.
 func Run(t *testing.T, open func(t *testing.T) kv.Engine) {
 	t.Helper()
 	transacts := false

@@ -134,7 +134,9 @@ func pipeline(t *testing.T, e kv.Transactor) {
 		if !assert.NoError(t, err) || !assert.LessOrEqual(t, number(items[0]), number(items[1]), "flag, x") {
 			return false
 		}
-		_, _, err = e.Change(t.Context(), "x", func(x kv.Item) (kv.Item, any) { return numbered(number(x)), nil })
+		_, _, err = e.Change(t.Context(), "x", func(x kv.Item) (kv.Item, any) {
+			return numbered(number(x)), nil
+		})
 		return assert.NoError(t, err)
 	}
 	whileReading(t, inOrder, func() {

@@ -193,8 +193,8 @@ func TestLarge(t *testing.T) {
 	simulate(t, 0, func(t *testing.T, c *cluster) {
 		value := make([]byte, 110_000)
 		outcomes, err := c.at[2].BeginAll(t.Context(), []kv.Step{
-			kv.StepOf("n", increment), kv.StepOf("a", putting(value[:60_000])), kv.StepOf("b", putting(value)),
-			kv.StepOf("c", putting(value[:60_000])), kv.StepOf("n", increment),
+			kv.StepOf("n", increment), kv.StepOf("a", putting(value[:60_000])),
+			kv.StepOf("b", putting(value)), kv.StepOf("c", putting(value[:60_000])), kv.StepOf("n", increment),
 		})()
 		require.NoError(t, err)
 		require.ErrorAs(t, outcomes[2].Err, new(*kv.TooLargeError))
@@ -216,7 +216,8 @@ func TestNoQuorum(t *testing.T) {
 		require.ErrorIs(t, err, context.DeadlineExceeded)
 		inFlight, waiting := e.Begin(t.Context(), "m", increment), e.Begin(t.Context(), "n", increment)
 		require.NoError(t, e.Close())
-		for _, end := range []func() (kv.Item, any, error){inFlight, waiting, e.Begin(t.Context(), "n", increment)} {
+		late := e.Begin(t.Context(), "n", increment)
+		for _, end := range []func() (kv.Item, any, error){inFlight, waiting, late} {
 			_, _, err = end()
 			require.ErrorIs(t, err, node.ErrClosed)
 		}

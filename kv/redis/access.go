@@ -42,7 +42,8 @@ func (c *client) handshake() bool {
 		return false
 	}
 	arrived, _ := c.in.in.Peek(c.in.in.Buffered()) // These bytes are there.
-	conn := tls.Server(rewound{c.socket, io.MultiReader(bytes.NewReader(bytes.Clone(arrived)), c.socket)}, config)
+	all := io.MultiReader(bytes.NewReader(bytes.Clone(arrived)), c.socket)
+	conn := tls.Server(rewound{c.socket, all}, config)
 	c.in.in.Reset(c)
 	if err := conn.HandshakeContext(c.base); err != nil {
 		c.refuse(refusedTLS, err, "closed a connection whose TLS handshake has failed")

@@ -119,7 +119,8 @@ func TestLargeAtomic(t *testing.T) {
 	half := strings.Repeat("x", 1<<19)
 	require.ErrorContains(t, client.MSet(ctx, "a", half, "b", half).Err(), "ERR the change has 1048")
 	assert.Equal(t, []string{"board"}, client.Keys(ctx, "*").Val())
-	assert.Contains(t, client.Info(ctx, "transactions").Val(), "transaction_keys:any\r\ntransactions_committed:1")
+	assert.Contains(t, client.Info(ctx, "transactions").Val(),
+		"transaction_keys:any\r\ntransactions_committed:1")
 }
 
 // TestWatchLimit shows KR4 for the keys of WATCH.

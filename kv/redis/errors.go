@@ -62,9 +62,9 @@ const (
 	errCachingYes = replyError("ERR CLIENT CACHING YES is only valid when tracking is enabled in OPTIN mode.")
 	errCachingNo  = replyError("ERR CLIENT CACHING NO is only valid when tracking is enabled in OPTOUT mode.")
 	errNoAuth     = replyError("NOAUTH Authentication required.")
-	errHelloAuth  = replyError("NOAUTH HELLO must be called with the client already authenticated, otherwise " +
-		"the HELLO AUTH <user> <pass> option can be used to authenticate the client and select the RESP " +
-		"protocol version at the same time")
+	errHelloAuth  = replyError("NOAUTH HELLO must be called with the client already authenticated, " +
+		"otherwise the HELLO AUTH <user> <pass> option can be used to authenticate the client and select " +
+		"the RESP protocol version at the same time")
 	errNoKey    = replyError("ERR no such key")
 	errSameKey  = replyError("ERR source and destination objects are the same")
 	errPassword = replyError("ERR AUTH <password> called without any password configured for " +

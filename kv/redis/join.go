@@ -10,8 +10,8 @@ import (
 	"paxon/kv"
 )
 
-// Joiner makes one item of each sorted set that is spread over several. A kv.Transactor has no spread sets, so
-// items need this on their way from another engine. The zero value is ready.
+// Joiner makes one item of each sorted set that is spread over several. A kv.Transactor has no spread sets,
+// so items need this on their way from another engine. The zero value is ready.
 type Joiner struct {
 	sets  map[string]kv.Item // By key.
 	parts map[string][]byte  // Their data, by key.

@@ -26,7 +26,8 @@ func table(more []Command, atomic bool) map[string]*command {
 	commands := map[string]*command{}
 	for _, d := range all {
 		if atomic && !d.lists {
-			d.summary = strings.TrimSuffix(strings.TrimSuffix(d.summary, ", each by itself"), ", all of one key")
+			d.summary = strings.TrimSuffix(d.summary, ", each by itself")
+			d.summary = strings.TrimSuffix(d.summary, ", all of one key")
 		}
 		d.usage = &usage{}
 		for _, sub := range d.subs {

@@ -51,8 +51,8 @@ func (a *Access) AddFlags(f *pflag.FlagSet) {
 	f.StringVar(&a.PasswordFile, "password-file", "",
 		"`FILE` whose first line is the password (or PAXON_REQUIREPASS_FILE)")
 	f.BoolVar(&a.TLS, "tls", false, "connect with TLS; --ca and --cert do so too")
-	f.StringVar(&a.Files.CA, "ca", "",
-		"`FILE` of the CA that has signed the store's certificate, if the system does not trust it (or PAXON_CA)")
+	f.StringVar(&a.Files.CA, "ca", "", "`FILE` of the CA that has signed the store's certificate, "+
+		"if the system does not trust it (or PAXON_CA)")
 	f.StringVar(&a.Files.Cert, "cert", "", "`FILE` of a client certificate (or PAXON_CERT)")
 	f.StringVar(&a.Files.Key, "key", "", "`FILE` of the private key of --cert (or PAXON_KEY)")
 }

@@ -101,7 +101,8 @@ func (r *imageReader) number() (n uint64) {
 func (r *imageReader) cell(newest uint64) cell {
 	r.key = r.read(r.key[:0], r.number())
 	c := cell{
-		hash: hashOf(string(r.key)), keyBytes: uint32(len(r.key)), version: r.number(), exists: r.number() != 0,
+		hash: hashOf(string(r.key)), keyBytes: uint32(len(r.key)),
+		version: r.number(), exists: r.number() != 0,
 	}
 	if r.err == nil && (c.version == 0 || c.version > newest) {
 		r.err = fmt.Errorf("the image has an item of version %d, expected 1 to %d", c.version, newest)

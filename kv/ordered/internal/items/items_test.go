@@ -129,7 +129,8 @@ func TestPatch(t *testing.T) {
 	_, _ = rand.NewChaCha8([32]byte{}).Read(data)
 	s := &State{}
 	for i, next := range [][]byte{
-		data, slices.Concat(data, []byte("more")), slices.Concat(data[:500], data[510:], []byte("more")), data[:500],
+		data, slices.Concat(data, []byte("more")),
+		slices.Concat(data[:500], data[510:], []byte("more")), data[:500],
 	} {
 		after := kv.Item{Exists: true, Value: kv.Value{TTL: 1, Mark: uint64(i), Data: next}.Encode()}
 		command := encode(1, change(s, "k", after))
@@ -145,7 +146,8 @@ func TestFormat1(t *testing.T) {
 	if *rewrite {
 		s := &State{}
 		require.NoError(t, apply(s, encode(4,
-			Entry{Key: "long", Number: 1, After: value(long)}, Entry{Key: "goes", Number: 2, After: value("x")},
+			Entry{Key: "long", Number: 1, After: value(long)},
+			Entry{Key: "goes", Number: 2, After: value("x")},
 			Entry{Key: "gone", Number: 3}, Entry{Key: "", Number: 4, After: value("")})))
 		require.NoError(t, os.WriteFile("testdata/format1.image", imageOf(t, snapshot(t, s)), 0o600))
 		require.NoError(t, os.WriteFile("testdata/format1.command", encode(2,
@@ -156,8 +158,10 @@ func TestFormat1(t *testing.T) {
 	s := restored(t, fixture(t, "image"))
 	require.NoError(t, apply(s, fixture(t, "command")))
 	for key, want := range map[string]kv.Item{
-		"long": {Exists: true, Version: 5, Value: []byte(long + "!")}, "goes": {Version: 5}, "gone": {Version: 3},
-		"": {Exists: true, Version: 4, Value: []byte{}}, "new": {Exists: true, Version: 6, Value: []byte("y")},
+		"long": {Exists: true, Version: 5, Value: []byte(long + "!")},
+		"goes": {Version: 5}, "gone": {Version: 3},
+		"":    {Exists: true, Version: 4, Value: []byte{}},
+		"new": {Exists: true, Version: 6, Value: []byte("y")},
 	} {
 		assert.Equal(t, want, s.Get(key), key)
 	}

@@ -23,8 +23,8 @@ func Parts() []Part {
 			Properties: []string{orderedtest.Together},
 		}, halves},
 		{conformance.Flaw{
-			Name: "pipeline-overtakes", Broken: "each step of a pipeline is retried by itself", Source: "trap A6",
-			Properties: []string{orderedtest.Pipeline},
+			Name: "pipeline-overtakes", Broken: "each step of a pipeline is retried by itself",
+			Source: "trap A6", Properties: []string{orderedtest.Pipeline},
 		}, overtakes},
 	}
 }
@@ -43,7 +43,9 @@ func halves(begin orderedtest.Begin) orderedtest.Begin {
 			all[0] = next[0]
 			return all, result
 		}}
-		rest := kv.Step{Keys: whole.Keys[1:], Change: func([]kv.Item) ([]kv.Item, any) { return next[1:], nil }}
+		rest := kv.Step{Keys: whole.Keys[1:], Change: func([]kv.Item) ([]kv.Item, any) {
+			return next[1:], nil
+		}}
 		begin([]kv.Step{first}, func(outcomes []kv.Outcome) {
 			begin([]kv.Step{rest}, func([]kv.Outcome) { done(outcomes) })
 		})
