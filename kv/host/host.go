@@ -111,7 +111,7 @@ func (c Config) passwords() []string {
 func (p *Process) Clients() net.Addr { return p.server.Addr() }
 
 // Close waits up to two seconds for commands in flight, and stops the process. The error is that of the
-// engine's Close.
+// engine's Close. It is nil for a process that the cluster has removed, whose Err is node.ErrRemoved.
 func (p *Process) Close() error {
 	ctx, cancel := context.WithTimeout(context.Background(), drainTime)
 	defer cancel()
@@ -124,5 +124,8 @@ func (p *Process) Close() error {
 	}
 	err := p.engine.Close()
 	p.running.Wait()
+	if errors.Is(err, node.ErrRemoved) {
+		return nil
+	}
 	return err
 }
