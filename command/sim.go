@@ -35,6 +35,10 @@ Each run has some of the allowed kinds of fault:
   crashes     processes crash, and start again if the variant lets them
   disks       disks are slow, and stall for a time
 
+Every third run (seeds 2, 5, 8 and so on) also changes the members, if the variant
+allows it. It adds, replaces and removes processes, moves the leader, and changes
+the window. A process is switched off as soon as it is said to have left.
+
 --part runs a single part, over links and disks whose every step is random. Such
 runs are many times as fast, and reach rarer orders of events: register,
 consensus, or caspaxos (the algorithm of the store). "--variant all" and
@@ -103,6 +107,8 @@ func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
 	f.StringVar(&o.Replay, "replay", "", "run the schedule in `FILE` again, from the folder of a violation")
 	f.IntVar(&o.Broadcasts, "broadcasts", 24, "number of broadcasts per run")
 	f.IntVar(&o.Together, "together", 8, "maximum number of messages in one broadcast; 0 for one")
+	f.IntVar(&o.Edits, "edits", sim.DefaultEdits,
+		"maximum number of edits of the members, in every third run; 0 for none")
 	f.DurationVar(&o.Duration, "duration", 400*time.Millisecond, "virtual time with faults, per run")
 	f.BoolVar(&o.Coverage, "coverage", false,
 		"count rare situations, and fail if one never occurred that should")

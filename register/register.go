@@ -100,7 +100,7 @@ func (c Config) admits(l, next Instance) bool {
 	if l < next+Instance(c.Ahead) {
 		return true
 	}
-	w := c.WindowAt(l)
+	w := max(c.WindowAt(l), c.WindowAt(next)) // Before a window shrinks, a leader still uses the larger one.
 	return w > Instance(c.Window) && l < next+2*w
 }
 

@@ -12,6 +12,9 @@ type Noted struct{ process.Fact }
 
 // Event is the fact as an event of a trace.
 func (n Noted) Event() (e TraceEvent, ok bool) {
+	if _, silent := n.Fact.(uses); silent {
+		return TraceEvent{}, false
+	}
 	return TraceEvent{Event: "fact", Text: n.String()}, true
 }
 

@@ -141,8 +141,7 @@ func (r *runner) crash(p process.ID) {
 	if !r.world.Host(p).up || !r.mayCrash(p) {
 		return
 	}
-	r.world.Crash(p)
-	r.crashed[p] = true
+	r.fell(p)
 	if !r.config.Variant.Recovers {
 		r.record.note(Intervention{Act: ActCrash, Process: p})
 		return
@@ -152,10 +151,24 @@ func (r *runner) crash(p process.ID) {
 	r.recover(p, down)
 }
 
+// fell crashes a process, as a fault.
+func (r *runner) fell(p process.ID) {
+	r.world.Crash(p)
+	r.crashed[p] = true
+	if r.edits != nil && !r.config.Variant.Recovers {
+		r.gone[p] = true
+	}
+}
+
+// mayStart says whether a process is down, and not for good.
+func (r *runner) mayStart(p process.ID) bool {
+	return !r.world.Host(p).up && (r.edits == nil || !r.gone[p] && !r.edits.left[p])
+}
+
 // recover restarts a process after a while, unless the faults have healed before.
 func (r *runner) recover(p process.ID, down time.Duration) {
 	r.world.At(down, func() {
-		if !r.healed && !r.world.Host(p).up {
+		if !r.healed && r.mayStart(p) {
 			r.world.Start(p)
 		}
 	})
@@ -165,6 +178,9 @@ func (r *runner) recover(p process.ID, down time.Duration) {
 // mayCrash says whether the variant's assumptions still hold if p crashes.
 func (r *runner) mayCrash(p process.ID) bool {
 	v := r.config.Variant
+	if e := r.edits; e != nil {
+		return e.tolerated(e.possible(), e.outage().with(p, !v.Recovers))
+	}
 	if v.Crashes != nil && !r.crashed[p] && len(r.crashed) >= v.Crashes(r.config.Processes) {
 		return false
 	}
@@ -208,8 +224,9 @@ func (r *runner) cut(links []Link, length time.Duration) {
 func (r *runner) split(cut func(from, to process.ID)) {
 	side := r.random.Uint64()
 	oneWay := r.random.IntN(3) == 0
-	for _, p := range r.world.all {
-		for _, q := range r.world.all {
+	all := r.present()
+	for _, p := range all {
+		for _, q := range all {
 			if side>>p&1 == 1 && side>>q&1 == 0 {
 				cut(p, q)
 				if !oneWay {
@@ -228,8 +245,7 @@ func (r *runner) stall() {
 }
 
 // truncate drops delivered batches from the history of a process.
-func (r *runner) truncate() {
-	p := r.anyone()
+func (r *runner) truncate(p process.ID) {
 	r.record.note(Intervention{Act: ActTruncate, Process: p})
 	r.truncateAt(p)
 }
@@ -277,7 +293,8 @@ func (r *runner) heal() {
 		case up && r.gone[p] && r.mayCrash(p):
 			r.world.Crash(p)
 			r.crashed[p] = true
-		case !up && !r.gone[p] && r.config.Variant.Recovers:
+		case up || r.gone[p] || !r.edits.awaited(p):
+		case r.config.Variant.Recovers, r.edits != nil && !r.crashed[p]:
 			r.world.Start(p)
 		}
 	}

@@ -72,6 +72,9 @@ func (h *Host) turn() {
 		if h.world.Marks != nil && h.up {
 			h.world.markTurn(h)
 		}
+		if h.world.turned != nil && h.up {
+			h.world.turned(h)
+		}
 	}
 }
 

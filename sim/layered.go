@@ -23,6 +23,9 @@ func NewLayered(c Config, seed uint64, trace *Trace) *Layered {
 	c.Broadcasts = 0
 	r := newRunner(c, seed)
 	r.faults.truncations = 0
+	if r.edits != nil {
+		r.edits.layered = true
+	}
 	limits := r.limits()
 	limits.ClientIdle = 4 + limits.ClientIdle/6 // An absence often outlasts a client.
 	r.prepare(r, limits, trace)

@@ -31,7 +31,7 @@ func (t types) demand(v any, list string) {
 // process could not encode it.
 func listed(v seasons.Variant, h seasons.Host) seasons.Host {
 	if len(v.Own) > 0 {
-		h.Net = listedNet{h.Net, typesOf(v.Messages())}
+		h.Net = listedNet{h.Net, typesOf(append(v.Messages(), seasons.Added()...))}
 		h.Store = listedStore{h.Store, typesOf(v.Records())}
 	}
 	return h

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"slices"
-
 	"paxon/process"
 	"paxon/seasons"
 )
@@ -61,22 +59,10 @@ func (m MachineMark) String() string {
 func (MachineMark) Judge() process.Judge { return nil }
 
 // MachineMarks counts how often each MachineMark was made.
-type MachineMarks struct{ counts [machineMarks]uint64 }
-
-// Count is how often a mark was made.
-func (m *MachineMarks) Count(mark MachineMark) uint64 { return m.counts[mark] }
+type MachineMarks struct{ tally[MachineMark] }
 
 // Add adds the counts of o.
-func (m *MachineMarks) Add(o *MachineMarks) {
-	for i, n := range o.counts {
-		m.counts[i] += n
-	}
-}
-
-// Missing lists those of some marks that were never made.
-func (m *MachineMarks) Missing(of []MachineMark) []MachineMark {
-	return slices.DeleteFunc(slices.Clone(of), func(mark MachineMark) bool { return m.counts[mark] > 0 })
-}
+func (m *MachineMarks) Add(o *MachineMarks) { m.add(&o.tally) }
 
 func (m *MachineMarks) observe(o Observation) {
 	n, _ := o.Of.(Noted)

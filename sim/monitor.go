@@ -45,6 +45,7 @@ type Monitor struct {
 	last      *Violation     // The one that has ended the run.
 	most      uint64         // Events of the run, once there is a violation that does not end it.
 	verdict   *verdict       // Of a Session: it hears of each observation before that is checked.
+	edits     *editing       // Nil in a run without edits.
 }
 
 // NewMonitor makes a monitor of a world.
@@ -96,6 +97,7 @@ func (m *Monitor) observe(o Observation) {
 	if m.verdict != nil {
 		m.verdict.see(o)
 	}
+	m.edits.see(o)
 	m.seen.See(o)
 	if v := m.seen.violation; v != nil && m.last == nil {
 		m.seen.violation = nil // It keeps one only.
@@ -108,7 +110,7 @@ func (m *Monitor) led() bool {
 	var leader process.ID
 	for _, h := range m.world.hosts {
 		p, up := h.actor.(*seasons.Process)
-		if !up {
+		if !up || !m.edits.takesPart(h.id) {
 			continue
 		}
 		now, elected := p.Leader()
@@ -127,7 +129,7 @@ func (m *Monitor) demandLeader(fail failure) {
 	}
 	var elected []string
 	for _, h := range m.world.hosts {
-		if p, up := h.actor.(*seasons.Process); up {
+		if p, up := h.actor.(*seasons.Process); up && m.edits.takesPart(h.id) {
 			leader := "none"
 			if q, ok := p.Leader(); ok {
 				leader = q.String()
@@ -144,10 +146,16 @@ func (m *Monitor) Build(v seasons.Variant, o seasons.Options) func(h *Host) Acto
 	m.roles = v.Roles
 	m.Assume(v)
 	watched := watchVariant(v, m.observe)
+	if m.edits != nil {
+		watched = WatchMembers(watched, m.observe)
+	}
 	return func(h *Host) Actor {
 		var p *seasons.Process
 		offer := listed(v, h.Offer())
 		offer.Witness = m.WatchFacts(h.id)
+		if m.edits != nil {
+			m.edits.offer(h, &offer, o.Limits)
+		}
 		offer.LeaderChanged = func() {
 			if p != nil && m.world.Trace != nil {
 				now, _ := p.Leader()
@@ -179,7 +187,7 @@ func (m *Monitor) Broadcast(p process.ID, payload string, named bool) func(tob.O
 // Finished says whether all is delivered that must be in the end. At all processes that are up, this is
 // what any process has delivered. At an incarnation that is up, it is also what it has broadcast.
 func (m *Monitor) Finished() bool {
-	if _, behind := m.behind(); behind {
+	if _, behind := m.behind(); behind || m.edits != nil && !m.edits.owed(func(string, string, ...any) {}) {
 		return false
 	}
 	log := m.seen.broadcast
@@ -208,13 +216,17 @@ func (m *Monitor) demand(fail failure) {
 		fail(Agreement, "%v has delivered all below L%d, but another process all below L%d",
 			p, m.seen.broadcast.next[p], len(m.seen.broadcast.batches)+1)
 	}
+	if m.edits != nil {
+		m.edits.owed(fail)
+	}
 }
 
 // behind finds a process that is up, keeps the history, and has not delivered what another has.
 func (m *Monitor) behind() (process.ID, bool) {
 	for _, p := range m.world.all {
 		next := m.seen.broadcast.next[p]
-		if int(next) <= len(m.seen.broadcast.batches) && m.world.Host(p).up && m.roles.Keeps(p) {
+		if int(next) <= len(m.seen.broadcast.batches) && m.world.Host(p).up && m.roles.Keeps(p) &&
+			m.edits.takesPart(p) {
 			return p, true
 		}
 	}
@@ -224,7 +236,7 @@ func (m *Monitor) behind() (process.ID, bool) {
 // waits finds an incarnation that is up and has not delivered a message that it broadcast.
 func (m *Monitor) waits(b *broadcast) (process.ID, bool) {
 	for _, w := range b.waiting {
-		if h := m.world.Host(w.process); h.up && h.incarnation == w.incarnation {
+		if h := m.world.Host(w.process); h.up && h.incarnation == w.incarnation && m.edits.takesPart(h.id) {
 			return w.process, true
 		}
 	}

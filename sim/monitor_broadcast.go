@@ -29,6 +29,7 @@ type broadcastLog struct {
 	next      map[process.ID]register.Instance // That each process delivers next.
 	sequences map[tob.Client]uint64            // Delivered last.
 	carries   bool                             // See Carries.
+	skippers  process.Derived[uint64]          // A bit for each process that has skipped instances.
 }
 
 // broadcast is one message that was broadcast, perhaps at several processes.
@@ -150,7 +151,7 @@ func (p *Properties) checkOutcome(q process.ID, b *broadcast, o tob.Outcome) {
 		}
 	case tob.Expired:
 		b.expired = !b.delivered
-		if !b.named {
+		if !b.named && p.broadcast.skippers.Value>>q&1 == 0 { // Skipped instances may have forgotten its client.
 			p.fail(Termination, "%v was told that %q expired, which is a message of its own", q, b.payload)
 		}
 	case tob.Full, tob.TooLarge:

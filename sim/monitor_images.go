@@ -30,4 +30,5 @@ func (p *Properties) skipped(q process.ID, to register.Instance) {
 			q, log.next[q], to, len(log.batches))
 	}
 	log.next[q] = to
+	log.skippers.Value |= 1 << q
 }

@@ -1,7 +1,9 @@
 package sim
 
 import (
+	"cmp"
 	"slices"
+	"sync"
 
 	"paxon/process"
 	"paxon/seasons"
@@ -16,16 +18,26 @@ func (p *Properties) Assume(v seasons.Variant, all []process.ID) {
 	if v.Enough == nil || v.Disks {
 		return
 	}
-	members := v.Roles.AcceptorsOf(all)
-	two := func(reading bool) bool {
-		enough := func(set []process.ID) bool { return v.Enough(reading, members, set) }
-		return apart(enough, nil, nil, members)
+	var known sync.Map // The workers of a search share it.
+	p.apart = func(set uint64) (reads, writes bool) {
+		found, _ := known.Load(set)
+		both, is := found.([2]bool)
+		if !is {
+			members := processesOf(cmp.Or(set, bitsOf(v.Roles.AcceptorsOf(all))))
+			for i, reading := range []bool{true, false} {
+				enough := func(some []process.ID) bool { return v.Enough(reading, members, some) }
+				both[i] = apart(enough, nil, nil, members)
+			}
+			known.Store(set, both)
+		}
+		return both[0], both[1]
 	}
-	p.readsApart, p.writesApart = two(true), two(false)
 }
 
 // Assume is Properties.Assume. Build calls it.
-func (m *Monitor) Assume(v seasons.Variant) { m.seen.Assume(v, m.world.all) }
+func (m *Monitor) Assume(v seasons.Variant) {
+	m.seen.Assume(v, m.world.all[:len(m.world.all)-m.edits.spareCount()])
+}
 
 // apart reports whether the rest can be dealt to two sets so that both are enough.
 func apart(enough func(set []process.ID) bool, one, other, rest []process.ID) bool {

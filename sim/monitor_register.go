@@ -18,6 +18,7 @@ const (
 
 // registerLog is what the operations on one register have shown.
 type registerLog struct {
+	members        uint64         // A bit for each, if WatchMembers has told them.
 	highestInvoked register.Round // Of all operations.
 	barsReads      register.Round // The highest round that committed with a quorum which all reads meet.
 	barsWrites     register.Round // Likewise.
@@ -81,10 +82,14 @@ func (p *Properties) registerReturned(r *registerLog, o Observation, before regi
 		p.fail(ReadWriteCommit, "%s(%v) committed, but it began after the higher round %v had committed",
 			op, k, before)
 	case o.OK:
-		if !p.readsLate && (o.Kind == ReturnWrite || !p.readsApart) {
+		var readsApart, writesApart bool
+		if p.apart != nil {
+			readsApart, writesApart = p.apart(r.members)
+		}
+		if !p.readsLate && (o.Kind == ReturnWrite || !readsApart) {
 			r.barsReads = r.barsReads.Max(k)
 		}
-		if o.Kind == ReturnRead || !p.writesApart {
+		if o.Kind == ReturnRead || !writesApart {
 			r.barsWrites = r.barsWrites.Max(k)
 		}
 	}

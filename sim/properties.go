@@ -19,8 +19,9 @@ type Properties struct {
 	broadcast *broadcastLog
 	judges    map[[2]string]process.Judge // By the package and the name of their type.
 	violation *Violation
-	// These say that two read quorums, or two write quorums, need not meet.
-	readsApart, writesApart bool
+	// apart says whether two read quorums, or two write quorums, of some members need not meet. With nil
+	// they do. No members stands for the founders.
+	apart func(members uint64) (reads, writes bool)
 	// readsLate says that a read quorum need not meet the quorums of higher rounds.
 	readsLate bool
 	// each hears of every violation, with the values that its detail names. Then none is kept. It may be nil.
@@ -77,6 +78,8 @@ func (p *Properties) noted(of process.ID, f process.Fact) {
 		p.suffixInvoked(of, f)
 	case register.SuffixEmpty:
 		p.suffixEmpty(of, f)
+	case uses:
+		p.used(of, f)
 	case Carries:
 		p.broadcast.carries = true
 	case Skips:

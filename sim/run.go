@@ -39,6 +39,9 @@ type Config struct {
 	// Until says whether a violation ends the run; nil is for any. After another one the run goes on for a
 	// while.
 	Until func(v *Violation) bool
+	// Edits is how many edits of the configuration a run has at most: see Edited. Such a run has Processes
+	// founders, and spare processes that join.
+	Edits int
 }
 
 // DefaultConfig is a run with all kinds of fault.
@@ -60,6 +63,7 @@ type Result struct {
 	Marks     Marks      // Zero without Config.Coverage.
 	Time      time.Duration
 	Machine   MachineMarks // As Marks.
+	Edits     EditMarks    // Likewise.
 }
 
 // runner is one run: the driver, and what it does to the world.
@@ -82,6 +86,8 @@ type runner struct {
 	operations int       // Of storage, by all processes, while there are faults.
 	point      *point    // At which a process crashes right now.
 	record     *recorder // Nil if the run is not recorded.
+
+	edits *editing // Nil in a run without edits.
 
 	arrivals []time.Duration // Of the last Message.
 	memory   *Memory         // Nil if there is none of an earlier run.
@@ -111,12 +117,13 @@ func newRunner(c Config, seed uint64) *runner {
 	r.faults = c.Faults.draw(r.random)
 	r.drawPoints(seed)
 	r.drawTogether()
+	r.drawEdits(seed)
 	return r
 }
 
 // prepare makes the world of a run, without anything on its calendar.
 func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
-	r.world = NewWorld(r.config.Processes, driver)
+	r.world = NewWorld(r.config.Processes+r.edits.spareCount(), driver)
 	r.memory.give(&r.world.events)
 	r.world.Trace, r.world.roles = trace, r.config.Variant.Roles
 	if r.config.Coverage {
@@ -125,6 +132,9 @@ func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
 	r.world.Volatile = r.config.Variant.Storage == seasons.None
 	r.monitor = NewMonitor(r.world)
 	r.monitor.config = &r.config
+	if r.edits != nil {
+		r.edits.attach(limits)
+	}
 	r.world.Build = r.monitor.Build(r.config.Variant, options(limits))
 }
 
@@ -137,13 +147,21 @@ func (r *runner) run(driver Driver, limits tob.Limits, trace *Trace) Result {
 
 // plan puts the starts, the broadcasts and the faults on the calendar.
 func (r *runner) plan() {
-	for _, p := range r.world.all {
+	for _, p := range r.founders() {
 		at := r.within(min(10*time.Millisecond, r.config.Duration))
 		r.record.note(Intervention{Act: ActStart, At: at, Process: p})
-		r.world.At(at, func() { r.world.Start(p) })
+		r.world.At(at, func() {
+			if r.mayStart(p) {
+				r.world.Start(p)
+			}
+		})
 	}
 	r.schedule()
-	r.drawGone()
+	if r.edits == nil {
+		r.drawGone()
+	} else {
+		r.edits.plan()
+	}
 	if r.config.Variant.Disks {
 		r.shareDisks()
 	}
@@ -184,7 +202,7 @@ func (r *runner) result() Result {
 		Received: r.world.received,
 	}
 	if r.world.Marks != nil {
-		result.Marks, result.Machine = *r.world.Marks, r.world.machine
+		result.Marks, result.Machine, result.Edits = *r.world.Marks, r.world.machine, r.world.edits
 	}
 	for _, batch := range r.monitor.seen.broadcast.batches {
 		for range tob.Unpack(batch) {
@@ -254,11 +272,27 @@ func (r *runner) schedule() {
 		r.world.At(r.within(r.config.Duration), r.stall)
 	}
 	for range r.faults.truncations {
-		r.world.At(r.within(r.config.Duration), r.truncate)
+		r.world.At(r.within(r.config.Duration), func() { r.truncate(r.anyone()) })
 	}
 }
 
-func (r *runner) anyone() process.ID { return process.ID(1 + r.random.IntN(r.config.Processes)) }
+// founders are the processes that the cluster begins with.
+func (r *runner) founders() []process.ID { return r.world.all[:r.config.Processes:r.config.Processes] }
+
+// present are the processes that run, or are to run.
+func (r *runner) present() []process.ID {
+	if r.edits != nil {
+		if some := r.edits.those(r.edits.awaited); len(some) > 0 {
+			return some
+		}
+	}
+	return r.world.all
+}
+
+func (r *runner) anyone() process.ID {
+	all := r.present()
+	return all[r.random.IntN(len(all))]
+}
 
 // broadcast makes a process broadcast messages with its own client, or makes an outsider broadcast one.
 func (r *runner) broadcast() {

@@ -18,6 +18,7 @@ import (
 type Schedule struct {
 	Variant   string // The name of the composition.
 	Processes int
+	Spares    int           // The processes after those. Each joins by an ActEdit, and starts by ActStart or when the faults heal.
 	Disks     int           // Shared ones, if the composition has any.
 	Duration  time.Duration // As in Config: then all faults heal. In a Session, 0 waits for ActHeal.
 	Bound     time.Duration // As in Config.
@@ -66,6 +67,10 @@ const (
 	ActVanish Act = "vanish"
 	// ActTruncate drops all delivered batches from the history of Process.
 	ActTruncate Act = "truncate"
+	// ActEdit calls Edit at Process. A process that has left by an edit is switched off at once.
+	ActEdit Act = "edit"
+	// ActKill takes Process down for good at once.
+	ActKill Act = "kill"
 
 	// The kinds that follow change one event: the first one at At or later that matches their fields, or
 	// the Nth one if that is set.
@@ -106,7 +111,7 @@ const (
 // acts lists the kinds of intervention, the most important first: minimising removes the last ones first.
 func acts() []Act {
 	return []Act{
-		ActClient, ActBroadcast, ActCrash, ActKept, ActGone, ActHand, ActStart, ActCut,
+		ActEdit, ActClient, ActBroadcast, ActCrash, ActKept, ActGone, ActKill, ActHand, ActStart, ActCut,
 		ActVanish, ActStall, ActTruncate, ActLoss, ActCopy, ActDelay, ActDisk,
 	}
 }
@@ -135,6 +140,7 @@ type Intervention struct {
 	Sequence uint64
 	Payload  string
 	More     []string
+	Edit     tob.Edit // Without Addresses.
 
 	// Rank is above 0 if the intervention is done by hand in a Session. It then follows Rank − 1 events that
 	// happened by themselves at its time. Interventions by hand happen in the order of the schedule, and
@@ -149,6 +155,13 @@ type Intervention struct {
 // stepwise says whether the schedule is that of a Session.
 func (s Schedule) stepwise() bool {
 	return s.Level != "" || s.Events > 0 || slices.ContainsFunc(s.Interventions, Intervention.byHand)
+}
+
+// edited says whether the members may change.
+func (s Schedule) edited() bool {
+	return s.Spares > 0 || slices.ContainsFunc(s.Interventions, func(i Intervention) bool {
+		return i.Act == ActEdit || i.Act == ActKill
+	})
 }
 
 func (i Intervention) byHand() bool { return i.Rank > 0 }

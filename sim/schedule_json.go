@@ -18,6 +18,7 @@ import (
 const (
 	scheduleFormat  = "paxon schedule"
 	scheduleVersion = 1
+	editedVersion   = 2 // Of a schedule with spares, edits or kills.
 )
 
 // mostScheduleBytes is how long a schedule's file may be.
@@ -43,6 +44,7 @@ type jsonSchedule struct {
 	Version   int        `json:"version"`
 	Variant   string     `json:"variant"`
 	Processes int        `json:"processes"`
+	Spares    int        `json:"spares,omitempty"`
 	Disks     int        `json:"disks,omitempty"`
 	Duration  span       `json:"duration"`
 	Bound     span       `json:"bound"`
@@ -87,16 +89,31 @@ type jsonIntervention struct {
 	Place    int               `json:"place,omitempty"`
 	Payload  string            `json:"payload,omitempty"`
 	More     []string          `json:"more,omitempty"`
+	Edit     *jsonEdit         `json:"edit,omitempty"`
 	Kept     int               `json:"kept,omitempty"`
 	For      *span             `json:"for,omitempty"` // Nil for none; 0 is a time as well.
 }
 
 type jsonLink [2]process.ID
 
+type jsonEdit struct {
+	Add        []process.ID `json:"add,omitempty"`
+	Learn      []process.ID `json:"learn,omitempty"`
+	Remove     []process.ID `json:"remove,omitempty"`
+	Leader     process.ID   `json:"leader,omitempty"`
+	Window     uint64       `json:"window,omitempty"`
+	ClientIdle uint64       `json:"clientIdle,omitempty"`
+	Clients    int          `json:"clients,omitempty"`
+}
+
 // Write writes the schedule as JSON, with a line for each intervention.
 func (s Schedule) Write(out io.Writer) error {
+	version := scheduleVersion
+	if s.edited() {
+		version = editedVersion
+	}
 	head, err := encoded(jsonSchedule{
-		Format: scheduleFormat, Version: scheduleVersion, Variant: s.Variant,
+		Format: scheduleFormat, Version: version, Variant: s.Variant, Spares: s.Spares,
 		Processes: s.Processes, Disks: s.Disks, Duration: span(s.Duration), Bound: span(s.Bound),
 		Steps: s.Steps, Limits: jsonLimits(s.Limits), Seed: s.Seed, Property: s.Property,
 		Detail: s.Detail, Level: s.Level, Events: s.Events,
@@ -139,6 +156,11 @@ func (i Intervention) toJSON() jsonIntervention {
 	if length := span(i.For); length != 0 || i.lasts() {
 		j.For = &length
 	}
+	if e := i.Edit; i.Act == ActEdit {
+		j.Edit = &jsonEdit{
+			e.Add, e.Learn, e.Remove, e.Leader, e.Limits.Window, e.Limits.ClientIdle, e.Limits.Clients,
+		}
+	}
 	for _, l := range i.Links {
 		j.Links = append(j.Links, jsonLink{l.From, l.To})
 	}
@@ -165,11 +187,20 @@ func (j jsonIntervention) intervention() Intervention {
 	if j.For != nil {
 		i.For = time.Duration(*j.For)
 	}
+	if e := j.Edit; e != nil && j.Act == ActEdit {
+		i.Edit = tob.Edit{
+			Add: listOf(e.Add), Learn: listOf(e.Learn), Remove: listOf(e.Remove), Leader: e.Leader,
+			Limits: tob.Agreed{Window: e.Window, ClientIdle: e.ClientIdle, Clients: e.Clients},
+		}
+	}
 	for _, l := range j.Links {
 		i.Links = append(i.Links, Link{l[0], l[1]})
 	}
 	return i
 }
+
+// listOf is a copy of some processes, nil for none.
+func listOf(some []process.ID) []process.ID { return append([]process.ID(nil), some...) }
 
 // ReadSchedule reads what Write has written. Play does not panic with a composition for which Check returns
 // nil.
@@ -192,9 +223,9 @@ func ReadSchedule(in io.Reader) (Schedule, error) {
 	if kind.Format != scheduleFormat {
 		return Schedule{}, fmt.Errorf("schedule: format %q: expected %q", kind.Format, scheduleFormat)
 	}
-	if kind.Version != scheduleVersion {
-		return Schedule{}, fmt.Errorf("schedule: version %d: expected %d; "+
-			"play it with the paxon that wrote it", kind.Version, scheduleVersion)
+	if kind.Version != scheduleVersion && kind.Version != editedVersion {
+		return Schedule{}, fmt.Errorf("schedule: version %d: expected %d or %d; "+
+			"play it with the paxon that wrote it", kind.Version, scheduleVersion, editedVersion)
 	}
 	var file struct {
 		jsonSchedule
@@ -206,7 +237,7 @@ func ReadSchedule(in io.Reader) (Schedule, error) {
 		return Schedule{}, fmt.Errorf("schedule: %w", at(text, err))
 	}
 	s := Schedule{
-		Variant: file.Variant, Processes: file.Processes, Disks: file.Disks,
+		Variant: file.Variant, Processes: file.Processes, Spares: file.Spares, Disks: file.Disks,
 		Duration: time.Duration(file.Duration), Bound: time.Duration(file.Bound),
 		Steps: file.Steps, Limits: tob.Limits(file.Limits), Seed: file.Seed,
 		Property: file.Property, Detail: file.Detail, Level: file.Level, Events: file.Events,

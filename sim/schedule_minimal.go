@@ -173,11 +173,18 @@ func plainer() []func(s Schedule, v seasons.Variant) (Schedule, bool) {
 	}
 }
 
-// fewer takes the last process away.
+// fewer takes the last process away, unless an edit names it.
 func fewer(s Schedule, v seasons.Variant) (Schedule, bool) {
-	last := process.ID(s.Processes)
-	s.Processes--
-	if s.Processes < 1 || v.Check(s.Processes) != nil {
+	last := process.ID(s.Processes + s.Spares)
+	if s.Spares > 0 {
+		s.Spares--
+	} else {
+		s.Processes--
+	}
+	names := func(i Intervention) bool {
+		return i.Edit.Leader == last || slices.Contains(slices.Concat(i.Edit.Add, i.Edit.Learn, i.Edit.Remove), last)
+	}
+	if s.Processes < 1 || v.Check(s.Processes) != nil || slices.ContainsFunc(s.Interventions, names) {
 		return s, false
 	}
 	var kept []Intervention
@@ -282,6 +289,9 @@ func simpler(i Intervention) []Intervention {
 			add(func(i *Intervention) { i.Links = slices.Delete(slices.Clone(i.Links), n, n+1) })
 		}
 	}
+	for _, e := range simplerEdits(i.Edit) {
+		add(func(i *Intervention) { i.Edit = e })
+	}
 	if i.Kept > 1 {
 		add(func(i *Intervention) { i.Kept = 1 })
 	}
@@ -295,6 +305,23 @@ func simpler(i Intervention) []Intervention {
 			add(func(i *Intervention) { i.At = round })
 		}
 	}
+	return all
+}
+
+// simplerEdits lists the edits that lack one part of e.
+func simplerEdits(e tob.Edit) (all []tob.Edit) {
+	add := func(has bool, drop func(e *tob.Edit)) {
+		if without := e; has {
+			drop(&without)
+			all = append(all, without)
+		}
+	}
+	last := func(some []process.ID) []process.ID { return listOf(some[:len(some)-1]) }
+	add(e.Limits != tob.Agreed{}, func(e *tob.Edit) { e.Limits = tob.Agreed{} })
+	add(e.Limits.Clients != 0, func(e *tob.Edit) { e.Limits.Clients = 0 })
+	add(len(e.Add) > 0, func(e *tob.Edit) { e.Add = last(e.Add) })
+	add(len(e.Learn) > 0, func(e *tob.Edit) { e.Learn = last(e.Learn) })
+	add(len(e.Remove) > 0, func(e *tob.Edit) { e.Remove = last(e.Remove) })
 	return all
 }
 

@@ -85,6 +85,9 @@ func (s Schedule) player(v seasons.Variant, trace *Trace) *player {
 		faults:  drawn{stalled: map[process.ID]time.Duration{}},
 		crashed: map[process.ID]bool{}, gone: map[process.ID]bool{},
 	}
+	if s.edited() {
+		r.edits = newEditing(r, s.Spares)
+	}
 	p := newPlayer(r, s.Interventions)
 	r.prepare(p, s.Limits, trace)
 	if v.Disks {
@@ -119,7 +122,7 @@ func (p *player) calendar() {
 		if i.scheduled() {
 			order = append(order, n)
 		}
-		if i.Act == ActGone {
+		if i.Act == ActGone && p.edits == nil {
 			p.gone[i.Process], p.effective[n] = true, true
 		}
 	}
@@ -133,7 +136,7 @@ func (p *player) calendar() {
 		p.world.At(i.At, func() { p.effective[n] = p.happen(i) })
 		p.world.events.agenda.plan(i, n+1)
 	}
-	for _, id := range p.world.all {
+	for _, id := range p.founders() {
 		if !started[id] {
 			p.world.At(0, func() { p.start(id) })
 			p.world.events.agenda.plan(Intervention{Act: ActStart, Process: id}, 0)
@@ -142,7 +145,7 @@ func (p *player) calendar() {
 }
 
 func (p *player) start(id process.ID) bool {
-	if p.world.Host(id).up {
+	if !p.mayStart(id) {
 		return false
 	}
 	p.world.Start(id)
@@ -181,18 +184,21 @@ func (p *player) happen(i Intervention) bool {
 	}
 }
 
-// disturb carries out a fault.
+// disturb carries out a fault or an edit.
 func (p *player) disturb(i Intervention, up bool) bool {
 	switch i.Act {
 	case ActCrash:
 		if !up || !p.mayCrash(i.Process) {
 			return false
 		}
-		p.world.Crash(i.Process)
-		p.crashed[i.Process] = true
+		p.fell(i.Process)
 		if i.For > 0 && p.config.Variant.Recovers {
 			p.recover(i.Process, i.For)
 		}
+	case ActEdit:
+		return p.edits.edit(i.Process, i.Edit)
+	case ActKill:
+		return p.edits.kill(i.Process)
 	case ActCut:
 		p.cut(i.Links, i.For)
 	case ActStall:

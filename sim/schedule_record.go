@@ -18,7 +18,7 @@ func Record(c Config, seed uint64) (Schedule, Result) {
 	result := r.run(r.record, limits, nil)
 	s := Schedule{
 		Variant: c.Variant.Name, Processes: c.Processes, Duration: c.Duration, Bound: c.Bound,
-		Steps: c.Steps, Limits: limits, Seed: seed,
+		Steps: c.Steps, Limits: limits, Seed: seed, Spares: r.edits.spareCount(),
 	}
 	if c.Variant.Disks {
 		s.Disks = c.Disks

@@ -41,6 +41,10 @@ func (i Intervention) What() string {
 		return fmt.Sprintf("%v crashes, and recovers after %v", i.Process, i.For)
 	case ActGone:
 		return fmt.Sprintf("%v is down for good once the faults end", i.Process)
+	case ActEdit:
+		return fmt.Sprintf("%v edits: %s", i.Process, editText(i.Edit))
+	case ActKill:
+		return fmt.Sprintf("%v is down for good", i.Process)
 	case ActCut:
 		return fmt.Sprintf("%s broken for %v", linksAre(i.Links), i.For)
 	case ActTruncate:

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -24,6 +25,8 @@ func (s Schedule) Check(v seasons.Variant) error {
 	switch {
 	case v.Check(s.Processes) != nil:
 		return fmt.Errorf("schedule: %w", v.Check(s.Processes))
+	case s.edited() && v.Fixed != "":
+		return fmt.Errorf("schedule: edits: expected none in a run of %s, where %s", v.Name, v.Fixed)
 	case v.Disks && s.Disks == 0:
 		return fmt.Errorf("schedule: no disks: expected some, for %s shares them", v.Name)
 	case !v.Disks && s.Disks > 0:
@@ -38,6 +41,10 @@ func (s Schedule) Valid() error {
 	switch {
 	case s.Processes < 1 || s.Processes > mostScheduled:
 		return fmt.Errorf("schedule: processes %d: expected 1 to %d", s.Processes, mostScheduled)
+	case s.Spares < 0 || s.Spares > mostScheduled-s.Processes:
+		return fmt.Errorf("schedule: spares %d: expected 0 to %d", s.Spares, mostScheduled-s.Processes)
+	case s.edited() && s.Level != "":
+		return fmt.Errorf("schedule: edits at the level %.20q: expected no level", s.Level)
 	case s.Disks < 0 || s.Disks > mostScheduled:
 		return fmt.Errorf("schedule: disks %d: expected 0 to %d", s.Disks, mostScheduled)
 	case s.Events < 0 || s.Events > MostEvents:
@@ -52,6 +59,7 @@ func (s Schedule) Valid() error {
 		return fmt.Errorf("schedule: limits %+v: expected 1 to %d each, and ahead above window",
 			s.Limits, mostLimit)
 	}
+	s.Processes += s.Spares // An intervention may name a spare like any other process.
 	for n, i := range s.Interventions {
 		if err := s.validIntervention(i); err != nil {
 			return fmt.Errorf("schedule: intervention %d, %s: %w", n+1, i.Act, err)
@@ -120,6 +128,8 @@ func (s Schedule) validPlace(i Intervention) error {
 			return fmt.Errorf("process %d, disk %d: expected the one, 1 to %d, or the other, 1 to %d",
 				i.Process, i.Disk, s.Processes, s.Disks)
 		}
+	case ActEdit:
+		return s.validEdit(i)
 	case ActBroadcast:
 		if !s.has(i.Process) || slices.Contains(i.payloads(), "") {
 			return fmt.Errorf("payloads %q at process %d: expected payloads, at one of 1 to %d",
@@ -132,6 +142,16 @@ func (s Schedule) validPlace(i Intervention) error {
 	default:
 		if !s.has(i.Process) {
 			return fmt.Errorf("process %d: expected 1 to %d", i.Process, s.Processes)
+		}
+	}
+	return nil
+}
+
+func (s Schedule) validEdit(i Intervention) error {
+	e := i.Edit
+	for _, p := range slices.Concat(e.Add, e.Learn, e.Remove, []process.ID{i.Process, cmp.Or(e.Leader, 1)}) {
+		if !s.has(p) {
+			return fmt.Errorf("process %d: expected 1 to %d", p, s.Processes)
 		}
 	}
 	return nil

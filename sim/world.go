@@ -43,7 +43,9 @@ type World struct {
 	// Volatile says that a crash erases what a process has stored.
 	Volatile bool
 
-	machine MachineMarks // Counted beside Marks.
+	machine MachineMarks  // Counted beside Marks.
+	edits   EditMarks     // Likewise.
+	turned  func(h *Host) // Is called after each turn; it may be nil.
 
 	driver Driver
 	roles  *seasons.Roles // For the trace.

@@ -16,7 +16,8 @@ type finished struct {
 
 // onDecision takes a decision, with its value or by reference (Fig. 9, line 37).
 func (t *TOB) onDecision(m Decision) {
-	ahead := t.Limits.With(t.Configurations.at(m.Instance).Limits).Ahead
+	c := t.Configurations
+	ahead := max(t.Limits.With(c.at(m.Instance).Limits).Ahead, t.Limits.With(c.at(t.next).Limits).Ahead)
 	if m.Instance < t.next+register.Instance(ahead) && !t.copying.covers(m.Instance) {
 		t.decided(m.Instance, decided{m.Round, len(m.Value) > 0, m.Value})
 	}

@@ -38,7 +38,7 @@ func ofVertical() []Composition {
 		Variant: onOwn(sound, func(h *seasons.Host, _ *retransmit.Net[vertical.Sync]) {
 			h.History = unforcedHistory{h.History}
 		}),
-		Processes: 2, Seeds: 3000,
+		Processes: 2, Seeds: 2000,
 	}, {
 		Flaw: flaw("vertical-master-forgets", "a copy of the master forgets the lineage in a crash",
 			"trap V4", lineage),

@@ -20,6 +20,8 @@ type Kind struct {
 	Variant   seasons.Variant
 	Processes int
 	Part      sim.Part
+	// EditMarks lists the marks of edits that the runs must make.
+	EditMarks []sim.EditMark
 	// Do does the run of a seed, which determines it. Calls may overlap.
 	Do func(seed uint64, coverage bool) Result
 	// Trace does the same and writes a trace; it is nil for registers and consensus alone.
@@ -36,6 +38,7 @@ type Result struct {
 	Batches   uint64         // In how many instances.
 	Marks     sim.Marks      // Zero without coverage.
 	Machine   sim.MachineMarks
+	Edits     sim.EditMarks
 }
 
 // Broadcast is runs of total order broadcast.
@@ -67,10 +70,11 @@ func whole(c sim.Config, part sim.Part, do func(sim.Config, uint64, *sim.Trace) 
 		return Result{
 			Violation: r.Violation, Steps: r.Steps, Received: r.Received,
 			Delivered: uint64(r.Delivered), Batches: uint64(r.Batches), Marks: r.Marks, Machine: r.Machine,
+			Edits: r.Edits,
 		}
 	}
 	return Kind{
-		Variant: c.Variant, Processes: c.Processes, Part: part, Trace: run,
+		Variant: c.Variant, Processes: c.Processes, Part: part, Trace: run, EditMarks: sim.SometimesInEdits(c, part),
 		Do: func(seed uint64, coverage bool) Result { return run(seed, coverage, nil) },
 	}
 }

@@ -31,6 +31,7 @@ type Report struct {
 	Delivered uint64
 	Marks     sim.Marks
 	Machine   sim.MachineMarks
+	Edits     sim.EditMarks
 	Time      time.Duration // Of the wall clock.
 }
 
@@ -43,6 +44,7 @@ func (r *Report) Add(o Result) {
 	r.Delivered += o.Delivered
 	r.Marks.Add(&o.Marks)
 	r.Machine.Add(&o.Machine)
+	r.Edits.Add(&o.Edits)
 }
 
 // PerSecond is a count for each second of the wall clock.

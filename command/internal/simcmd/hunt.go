@@ -126,6 +126,9 @@ func (o *Options) again(h hunted) string {
 		what += " --part machine"
 	case sim.OfBroadcast:
 	}
+	if o.given("edits") {
+		what += fmt.Sprintf(" --edits %d", o.Edits)
+	}
 	return what + fmt.Sprintf(" --steps %d --faults %s --broadcasts %d --together %d --duration %v "+
 		"--trace run.ndjson", o.Steps, o.Faults, o.Broadcasts, o.Together, o.Duration)
 }
@@ -138,6 +141,9 @@ func demandMarks(all []hunted) (err error) {
 			missing = append(missing, mark)
 		}
 		for _, mark := range h.Machine.Missing(h.machineMarks()) {
+			missing = append(missing, mark)
+		}
+		for _, mark := range h.Edits.Missing(h.EditMarks) {
 			missing = append(missing, mark)
 		}
 		if len(missing) > 0 {

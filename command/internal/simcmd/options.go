@@ -31,6 +31,7 @@ type Options struct {
 	Faults        string
 	Broadcasts    int
 	Together      int
+	Edits         int
 	Duration      time.Duration
 	Coverage      bool
 	Trace         string // A file.
@@ -95,6 +96,8 @@ func (o *Options) checkNumbers() error {
 		return cli.Usagef("--seed %d --seeds %d: expected the last seed to fit into 64 bits", o.Seed, o.Seeds)
 	case o.Broadcasts < 0:
 		return cli.Usagef("--broadcasts %d: expected at least 0", o.Broadcasts)
+	case o.Edits < 0:
+		return cli.Usagef("--edits %d: expected at least 0", o.Edits)
 	case o.Together < 0:
 		return cli.Usagef("--together %d: expected at least 0", o.Together)
 	}
@@ -124,6 +127,7 @@ func (o *Options) fillIn() error {
 		"faults":     func() { o.Faults = runs.Faults.String() },
 		"broadcasts": func() { o.Broadcasts = runs.Broadcasts },
 		"together":   func() { o.Together = runs.Together },
+		"edits":      func() { o.Edits = runs.Edits },
 		"duration":   func() { o.Duration = runs.Duration },
 	} {
 		if !o.given(flag) {
@@ -138,7 +142,7 @@ func (o *Options) checkPart() error {
 	if o.Part == string(sim.OfBroadcast) || o.Part == string(sim.OfMachine) || o.Part == cli.Everything {
 		return nil
 	}
-	for _, flag := range []string{"steps", "faults", "broadcasts", "together", "duration"} {
+	for _, flag := range []string{"steps", "faults", "broadcasts", "together", "duration", "edits"} {
 		if o.given(flag) && !o.broken() {
 			return cli.Usagef("--%s with --part %s: it is for --part tob", flag, o.Part)
 		}
@@ -194,7 +198,7 @@ func (o *Options) variants(notes io.Writer) ([]seasons.Variant, error) {
 func (o *Options) config(v seasons.Variant, faults sim.Faults) sim.Config {
 	c := sim.DefaultConfig(v, v.Roles.Processes(o.Processes))
 	c.Faults, c.Broadcasts, c.Together = faults, o.Broadcasts, o.Together
-	c.Duration, c.Steps = o.Duration, o.Steps
+	c.Duration, c.Steps, c.Edits = o.Duration, o.Steps, o.Edits
 	return c
 }
 

@@ -109,8 +109,24 @@ func printCoverage(w io.Writer, all []hunted) error {
 		t.AppendRow(row)
 	}
 	t.AppendRows(machineRows(all))
+	t.AppendRows(editRows(all))
 	_, err := fmt.Fprintln(w, t.Render())
 	return err
+}
+
+// editRows has the marks that runs with edits must make. They belong to the first column.
+func editRows(all []hunted) (rows []table.Row) {
+	var sum sim.EditMarks
+	var must []sim.EditMark
+	for _, h := range all {
+		sum.Add(&h.Edits)
+		must = append(must, h.EditMarks...)
+	}
+	slices.Sort(must)
+	for _, mark := range slices.Compact(must) {
+		rows = append(rows, table.Row{mark, "yes", sum.Count(mark)})
+	}
+	return rows
 }
 
 // machineRows has the marks that runs of machines must make. No other part runs beside them.

@@ -1,0 +1,70 @@
+package sim
+
+import (
+	"math/bits"
+	"slices"
+
+	"paxon/process"
+	"paxon/seasons"
+	"paxon/tob"
+)
+
+// The assumptions of a variant must hold in each configuration that is needed, or may still come. A run makes
+// no crash and no edit after which they would not.
+
+// outage has a bit for each process that has ever crashed, and for each that is down for good.
+type outage struct{ crashed, dead uint64 }
+
+func (o outage) with(p process.ID, dead bool) outage {
+	if o.crashed |= 1 << p; dead {
+		o.dead |= 1 << p
+	}
+	return o
+}
+
+// outage is that of the run so far. A process that has left is no fault.
+func (e *editing) outage() (o outage) {
+	for _, p := range e.world.all {
+		if e.crashed[p] {
+			o = o.with(p, e.gone[p])
+		}
+	}
+	return o
+}
+
+// tolerates reports whether a variant is safe and live in one configuration.
+func tolerates(v seasons.Variant, c tob.Configuration, o outage) bool {
+	members := bitsOf(c.Members)
+	return (v.Crashes == nil || bits.OnesCount64(members&o.crashed) <= v.Crashes(len(c.Members))) &&
+		v.Progresses(c.Members, processesOf(members&^o.dead))
+}
+
+func (e *editing) tolerated(all []tob.Configuration, o outage) bool {
+	return !slices.ContainsFunc(all, func(c tob.Configuration) bool { return !tolerates(e.config.Variant, c, o) })
+}
+
+// mostOpen bounds the edits that may still be decided, because possible tries them in all orders.
+const mostOpen = 4
+
+// open lists the edits that may still be decided.
+func (e *editing) open() []*editCall {
+	return slices.DeleteFunc(slices.Clone(e.calls), func(c *editCall) bool { return c.closed })
+}
+
+// possible lists the configurations that are needed, and all that the open edits and some more may lead to.
+func (e *editing) possible(more ...*editCall) []tob.Configuration {
+	all := slices.Clone(e.chain.needed())
+	var visit func(c tob.Configuration, calls []*editCall)
+	visit = func(c tob.Configuration, calls []*editCall) {
+		reached := c
+		reached.Members = c.Goal()
+		all = append(all, reached)
+		for i, call := range calls {
+			if next, err := call.Apply(c); err == nil && e.config.Variant.Fits(next) == nil {
+				visit(next, slices.Delete(slices.Clone(calls), i, i+1))
+			}
+		}
+	}
+	visit(e.chain.latest(), append(e.open(), more...))
+	return all
+}

@@ -1,0 +1,108 @@
+package sim
+
+import (
+	"slices"
+
+	"paxon/process"
+	"paxon/seasons"
+	"paxon/tob"
+)
+
+// EditMark is a Mark of runs with edits.
+type EditMark uint8
+
+// The marks of edits.
+const (
+	EditAcknowledged EditMark = iota // An edit ended without an error.
+	EditRejected                     // An edit ended with a tob.EditError.
+	EditsConcurrent                  // An edit began while another was in flight.
+	EditOrphaned                     // A configuration was delivered after an editor had crashed.
+	RetiredNamed                     // An edit tried to add a process that had left.
+	MemberAdded                      // A learner became a member.
+	MemberDemoted                    // A member became a learner.
+	DeadReplaced                     // A member that was down for good was removed.
+	LeaderRemoved                    // A process that led was no member any more.
+	AllMoved                         // All members were replaced in one step.
+	LeaderPreferred                  // A configuration preferred another leader, among the same members.
+	WindowChanged                    // A configuration had another window.
+	ClientsChanged                   // A configuration remembered another number of clients.
+	ToldRemoved                      // A process found out by itself that it had left.
+	BaseTaken                        // A newcomer skipped the history that was truncated.
+	StartedTableless                 // It restarted before its first checkpoint.
+	editMarks
+)
+
+// String names what happened.
+func (m EditMark) String() string {
+	return [...]string{
+		EditAcknowledged: "edit acknowledged",
+		EditRejected:     "edit rejected",
+		EditsConcurrent:  "two edits in flight",
+		EditOrphaned:     "editor crashed",
+		RetiredNamed:     "retired number tried again",
+		MemberAdded:      "learner promoted",
+		MemberDemoted:    "member demoted",
+		DeadReplaced:     "dead member removed",
+		LeaderRemoved:    "leader removed",
+		AllMoved:         "all members replaced at once",
+		LeaderPreferred:  "leader moved",
+		WindowChanged:    "window changed",
+		ClientsChanged:   "limit of clients changed",
+		ToldRemoved:      "process heard of its removal",
+		BaseTaken:        "BASE taken",
+		StartedTableless: "start without a table",
+	}[m]
+}
+
+// EditMarks counts how often each EditMark was made.
+type EditMarks struct{ tally[EditMark] }
+
+// Add adds the counts of o.
+func (m *EditMarks) Add(o *EditMarks) { m.add(&o.tally) }
+
+// SometimesInEdits is Sometimes for the marks of edits. It is empty if the runs have none.
+func SometimesInEdits(c Config, part Part) (marks []EditMark) {
+	v := c.Variant
+	if c.Edits == 0 || v.Fixed != "" {
+		return nil
+	}
+	var never []EditMark
+	if v.Storage != seasons.Stable || part == OfMachine {
+		never = append(never, StartedTableless)
+	}
+	if v.Storage != seasons.Stable && v.Recovers || part == OfMachine { // No history is truncated.
+		never = append(never, BaseTaken)
+	}
+	if v.Quorums != nil { // They may fit only some processes.
+		never = append(never, MemberAdded, MemberDemoted, DeadReplaced, LeaderRemoved, AllMoved, RetiredNamed,
+			ToldRemoved, StartedTableless)
+	}
+	for mark := range editMarks {
+		if !slices.Contains(never, mark) {
+			marks = append(marks, mark)
+		}
+	}
+	return marks
+}
+
+// mark marks how a configuration differs from the one before.
+func (e *editing) mark(last, c tob.Configuration) {
+	before, now := bitsOf(last.Members), bitsOf(c.Members)
+	leads := func(p process.ID) bool { return e.world.Host(p).up && e.world.Host(p).leader == p }
+	orphaned := func(call *editCall) bool { return !call.closed && !call.ended && !e.waits(call) }
+	for mark, made := range [...]bool{
+		EditOrphaned:    slices.ContainsFunc(e.calls, orphaned),
+		MemberAdded:     now&^before != 0,
+		MemberDemoted:   before&^now&bitsOf(c.Learners) != 0,
+		DeadReplaced:    before&^now&e.outage().dead != 0,
+		LeaderRemoved:   slices.ContainsFunc(processesOf(before&^now), leads),
+		AllMoved:        before&now == 0,
+		LeaderPreferred: before == now && c.Leader.Process != last.Leader.Process,
+		WindowChanged:   c.Limits.Window != last.Limits.Window,
+		ClientsChanged:  c.Limits.Clients != last.Limits.Clients,
+	} {
+		if made {
+			e.world.edits.make(EditMark(mark))
+		}
+	}
+}
