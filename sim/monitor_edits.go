@@ -125,6 +125,9 @@ func (e *editing) demandFree(p process.ID) {
 			"L%d is next", p, e.next())
 		return
 	}
+	if e.config.Variant.Disks {
+		return // The disks keep the decisions. If a member cannot use them, TO1 or TO2 falls.
+	}
 	lost, keepers := e.outage(), []process.ID(nil)
 	for _, h := range e.world.hosts {
 		if h.id != p && !e.left[h.id] && h.keeps() >= end {

@@ -74,7 +74,7 @@ func WatchMembers(v seasons.Variant, observe Observer) seasons.Variant {
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {
 		registers := v.Registers(h, net, c)
-		if innermost := seasons.Meet[seasons.Reading](h).Surveyor; innermost != nil {
+		if innermost := seasons.Meet[seasons.Reading](h).Surveyor; innermost != nil && !v.Disks {
 			c = innermost.Surveyed() // A season may have changed it.
 		}
 		seasons.Meet[config](h).Config = c
