@@ -135,6 +135,9 @@ func TestNewcomerRefusesAnEmptyDiskUnderAnOldNumber(t *testing.T) {
 		}
 		return err
 	})
+	var lost *node.LostDirectoryError
+	require.ErrorAs(t, c.AwaitEnd(3), &lost)
+	require.ErrorContains(t, lost, "paxon members replace 3 ID=HOST:PORT")
 }
 
 func TestLeaderMovesAndLimitsStay(t *testing.T) {

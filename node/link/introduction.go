@@ -60,6 +60,8 @@ type card struct {
 	abilities
 	// Bare says that the sender has no Config.Introduce, and is not to be judged.
 	Bare bool `json:"bare,omitempty"`
+	// Unknown says that the Refusal is for the receiver's directory.
+	Unknown bool `json:"unknown,omitempty"`
 }
 
 // write writes the card in one call.
@@ -74,7 +76,8 @@ func (c card) write(w io.Writer) error {
 
 // refuse tells the other side why it is refused. If that is lost, it sees the end of the connection.
 func refuse(w io.Writer, reason error) {
-	_ = card{Introduction: Introduction{Refusal: told(reason)}}.write(w)
+	c := card{Introduction: Introduction{Refusal: told(reason)}, Unknown: errors.Is(reason, ErrUnknown)}
+	_ = c.write(w)
 }
 
 // readReply reads the dialer's reply to an answer or a card: an agreement, or a card.
@@ -158,7 +161,9 @@ func (l *Links) awaitReply(conn net.Conn, from process.ID) (c card, introduced b
 		c.Refusal, err = "it has closed the connection", nil
 	}
 	if err == nil && c.Refusal != "" {
-		err = l.refusedBy(&RefusedError{Peer: from, Address: conn.RemoteAddr().String(), Reason: c.Refusal})
+		err = l.refusedBy(&RefusedError{
+			Peer: from, Address: conn.RemoteAddr().String(), Reason: c.Refusal, Unknown: c.Unknown,
+		})
 	}
 	return c, introduced, err
 }

@@ -3,6 +3,7 @@ package link
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -106,4 +107,26 @@ func TestRequiredFeatures(t *testing.T) {
 	require.Equal(t, [2]bool{false, false}, knows(p1, 2, "members"))
 	start(t, r, 2, member(r, 1, nil))
 	p1.awaitConnected(t, 2)
+}
+
+// p2 has a new directory. It has never heard of p1, so it does not dial.
+func TestAnAcceptorIsDisowned(t *testing.T) {
+	r, disowned := newRelays(t, 2), make(chan *RefusedError, 1<<16)
+	start(t, r, 1, func(c *Config) { c.Recognize = func(process.ID, string) error { return ErrUnknown } })
+	start(t, r, 2, func(c *Config) {
+		c.Peers, c.Admit = nil, func(process.ID, Introduction) error { return nil }
+		c.Disowned = func(err *RefusedError) { disowned <- err }
+	})
+	require.Equal(t, ErrUnknown.Error(), await(t, disowned, anything).Reason)
+}
+
+func TestAPassivePeerMayGoWithoutAWarning(t *testing.T) {
+	_, p1, p2 := pair(t, nil, nil)
+	p1.StopDialing(2)
+	for len(p1.log) > 0 {
+		<-p1.log
+	}
+	p2.Close()
+	line := await(t, p1.log, func(line string) bool { return strings.Contains(line, "not connected") })
+	require.Contains(t, line, "level=debug")
 }

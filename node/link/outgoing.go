@@ -175,7 +175,8 @@ func (p *outgoing) run() {
 	}
 }
 
-// report logs why there is no connection. A reason that repeats is logged at level debug.
+// report logs why there is no connection. The level is debug for a reason that repeats, and for a passive
+// peer.
 func (p *outgoing) report(err error, reported *string) {
 	entry := p.links.config.Log.WithFields(logrus.Fields{"peer": p.id.String(), "address": p.at()})
 	reason := err.Error()
@@ -186,7 +187,7 @@ func (p *outgoing) report(err error, reported *string) {
 	p.mu.Lock()
 	p.problem = reason
 	p.mu.Unlock()
-	if reason == *reported || p.connected() { // By the connection that the peer has dialled.
+	if reason == *reported || p.passive.Load() || p.connected() { // By the peer's own dial.
 		entry.WithError(err).Debug("still not connected")
 		return
 	}
@@ -302,7 +303,7 @@ func (p *outgoing) hail(conn net.Conn, version byte) (who acquaintance, err erro
 			&RefusedError{Peer: p.id, Address: p.at(), Reason: a.Refusal, Unknown: a.Unknown})
 	}
 	if err := p.links.recognize(p.id, a.Directory); err != nil {
-		if a.Unknown && errors.Is(err, ErrRemoved) {
+		if a.Unknown && (errors.Is(err, ErrRemoved) || errors.Is(err, ErrUnknown)) { // It expects a card.
 			refuse(conn, err)
 		}
 		return who, err
