@@ -6,12 +6,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"iter"
 	"sync"
 	"time"
 
 	"paxon/kv"
 	"paxon/kv/commuting"
 	"paxon/kv/ordered"
+	"paxon/kv/redis"
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/backup"
@@ -163,6 +165,24 @@ func Restore(ctx context.Context, c Config, r io.Reader) (backup.Summary, error)
 		if c.onRegisters() {
 			return node.RestoreRegisters(c.registers(), b.Items())
 		}
-		return ordered.Restore(ctx, machine.Config{Node: c.broadcast()}, b.Items())
+		return ordered.Restore(ctx, machine.Config{Node: c.broadcast()}, joined(b.Items()))
 	})
+}
+
+// joined makes one item of each sorted set that has several. The engine ordered keeps no parts.
+func joined(all iter.Seq2[backup.Item, error]) iter.Seq2[backup.Item, error] {
+	return func(yield func(backup.Item, error) bool) {
+		var j redis.Joiner
+		for item, err := range all {
+			taken := err == nil && j.Takes(item.Key, kv.Item{Exists: true, Version: item.Version, Value: item.Value})
+			if !taken && (!yield(item, err) || err != nil) {
+				return
+			}
+		}
+		for key, item := range j.Joined() {
+			if !yield(backup.Item{Key: key, Version: item.Version, Value: item.Value}, nil) {
+				return
+			}
+		}
+	}
 }

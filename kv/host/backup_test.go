@@ -95,6 +95,9 @@ func restoreStore(t *testing.T, s backup.Summary, file []byte, engine string, ve
 	require.Equal(t, map[string]string{"a": "1", "b": "2"}, c.HGetAll(ctx, "hash").Val())
 	require.Equal(t, []string{"a", "b"}, c.ZRange(ctx, "small", 0, -1).Val())
 	require.EqualValues(t, largeSet, c.ZCard(ctx, "large").Val())
+	if engine == host.OrderedEngine {
+		require.True(t, c.Expire(ctx, "large", time.Hour).Val(), "the set is one item")
+	}
 	require.EqualValues(t, 8, clients[0].Incr(ctx, "key7").Val())
 	require.Equal(t, "8", c.Get(ctx, "key7").Val())
 	return c.PTTL(ctx, "session").Val()
