@@ -57,7 +57,8 @@ docs/backup.md is the manual.`,
 			if c.Flags().Changed("dir") && b.Dir == "" {
 				return cli.Usagef("--dir is empty: expected the directory of a stopped process")
 			}
-			if err := cmp.Or(cli.CheckDirectory("dir", b.Dir), cli.CheckPositive("timeout", b.Timeout)); err != nil {
+			err := cmp.Or(cli.CheckDirectory("dir", b.Dir), cli.CheckPositive("timeout", b.Timeout))
+			if err != nil {
 				return err
 			}
 			return b.Take(c.Context(), args[0], backupStreams(c))
@@ -69,7 +70,8 @@ docs/backup.md is the manual.`,
 		"`PASSWORD` of a store; other users of this machine can see flags (or PAXON_REQUIREPASS)")
 	f.StringVar(&b.PasswordFile, "password-file", "",
 		"`FILE` whose first line is the password of a store (or PAXON_REQUIREPASS_FILE)")
-	f.StringVar(&b.Dir, "dir", "", "read the `DIRECTORY` of a stopped process instead, and change nothing in it")
+	f.StringVar(&b.Dir, "dir", "",
+		"read the `DIRECTORY` of a stopped process instead, and change nothing in it")
 	f.BoolVar(&b.Stale, "stale", false,
 		"take what a process of a broadcast cluster has now, without a quorum: messages may be missing")
 	f.DurationVar(&b.Timeout, "timeout", 10*time.Second,

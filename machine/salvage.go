@@ -16,8 +16,8 @@ import (
 )
 
 // Salvage brings an empty machine to the last state of a stopped replica: its newest image, and the commands
-// that follow. It is for a cluster that has lost a majority. Commands that the others have decided without this
-// replica are missing. The machine must not be Durable. Nothing changes in the directory.
+// that follow. It is for a cluster that has lost a majority. Commands that the others have decided without
+// this replica are missing. The machine must not be Durable. Nothing changes in the directory.
 func Salvage(ctx context.Context, s *node.Survivor, m Machine) error {
 	c := state.Config{Order: seasons.DefaultOptions().Limits}
 	_, limits, _ := strings.Cut(s.Identity.Variant, ", machine ")

@@ -26,8 +26,8 @@ const (
 )
 
 // Restore prepares the empty directory of a process for a new cluster that continues a backup. Each process
-// that the cluster begins with needs it. The cluster may have other processes and another variant than the old
-// one. Its name must end in the ID of the backup: see backup.Header.Name.
+// that the cluster begins with needs it. The cluster may have other processes and another variant than the
+// old one. Its name must end in the ID of the backup: see backup.Header.Name.
 //
 // Messages keep their positions. The clients of the old cluster are expired.
 //
@@ -161,7 +161,7 @@ func checkRestored(cluster, dir string, join bool, options storage.Options) erro
 	}
 	return &ConfigError{
 		Key: "dir", Came: fmt.Sprintf("%s is not restored, but the cluster continues the backup %s", dir, id),
-		Expected: "a directory that \"paxon restore\" has prepared, or join for a process that is added later",
+		Expected: "a directory that \"paxon restore\" has prepared, or join for a later process",
 	}
 }
 

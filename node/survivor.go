@@ -20,8 +20,8 @@ import (
 	"paxon/wire"
 )
 
-// Survivor is the directory of a stopped process, for a backup after a majority is lost. It lacks whatever the
-// others have decided without this process.
+// Survivor is the directory of a stopped process, for a backup after a majority is lost. It lacks whatever
+// the others have decided without this process.
 type Survivor struct {
 	// Identity says whose directory it is.
 	Identity storage.Identity
@@ -143,7 +143,8 @@ func (s *Survivor) salvage() error {
 // Items returns the values that the copies of a process of CASPaxos have accepted last, in no order.
 func (s *Survivor) Items() ([]backup.Item, error) {
 	var standing caspaxos.Standing
-	if err := each(s, standingSpace, func(_ uint64, stored caspaxos.Standing) { standing = stored }); err != nil {
+	err := each(s, standingSpace, func(_ uint64, stored caspaxos.Standing) { standing = stored })
+	if err != nil {
 		return nil, err
 	}
 	values := map[string]register.Value{}

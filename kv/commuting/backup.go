@@ -71,7 +71,8 @@ func Restore(config node.Config, recovery generalized.Recovery, items iter.Seq2[
 				return
 			}
 			m.Sequence++
-			m.Payload = command{kind: set, key: item.Key, version: item.Version, value: string(item.Value)}.encode()
+			c := command{kind: set, key: item.Key, version: item.Version, value: string(item.Value)}
+			m.Payload = c.encode()
 			if batch = tob.AppendFrame(batch, m); len(batch) < restoredBatch {
 				continue
 			}

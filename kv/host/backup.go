@@ -47,9 +47,9 @@ func newBackups(c Config, engine kv.Engine, expiry *kv.Expiry) *backups {
 	}}
 }
 
-// Backup writes all items, each with the rest of its time to live. It needs a quorum, and has every change that
-// was acknowledged before the call. With the engine ordered, all items are of one moment. With the others,
-// each is of a moment during the call. Restore begins a new cluster on it.
+// Backup writes all items, each with the rest of its time to live. It needs a quorum, and has every change
+// that was acknowledged before the call. With the engine ordered, all items are of one moment. With the
+// others, each is of a moment during the call. Restore begins a new cluster on it.
 func (p *Process) Backup(ctx context.Context, w io.Writer) (backup.Summary, error) {
 	return p.backups.take(ctx, w)
 }
@@ -174,7 +174,8 @@ func joined(all iter.Seq2[backup.Item, error]) iter.Seq2[backup.Item, error] {
 	return func(yield func(backup.Item, error) bool) {
 		var j redis.Joiner
 		for item, err := range all {
-			taken := err == nil && j.Takes(item.Key, kv.Item{Exists: true, Version: item.Version, Value: item.Value})
+			stored := kv.Item{Exists: true, Version: item.Version, Value: item.Value}
+			taken := err == nil && j.Takes(item.Key, stored)
 			if !taken && (!yield(item, err) || err != nil) {
 				return
 			}

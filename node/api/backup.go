@@ -12,7 +12,7 @@ import (
 const (
 	// backupType is the media type of backups.
 	backupType = "application/octet-stream"
-	// backupSilence is how long a client may leave a block of a backup unread. History is kept for it meanwhile.
+	// backupSilence is how long a client may leave a block of a backup unread. Truncation waits meanwhile.
 	backupSilence = time.Minute
 )
 
@@ -68,7 +68,7 @@ func backupOptionsOf(r *http.Request) (o node.BackupOptions, err error) {
 	}
 	if query.Has("timeout") {
 		if o.Wait, err = time.ParseDuration(query.Get("timeout")); err != nil || o.Wait <= 0 {
-			return o, malformed("query timeout=%q: expected a time above 0, such as 30s", query.Get("timeout"))
+			return o, malformed("query timeout=%q: expected a time such as 30s", query.Get("timeout"))
 		}
 	}
 	return o, nil

@@ -7,6 +7,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 	"testing/iotest"
@@ -247,7 +248,8 @@ func TestACrashDuringARestore(t *testing.T) {
 		if op.Kind.ReadOrWrite() == errorfs.OpIsWrite {
 			mu.Lock()
 			defer mu.Unlock()
-			cfg := vfs.CrashCloneCfg{UnsyncedDataPercent: 50, RNG: rand.New(rand.NewPCG(1, uint64(len(crashes))))}
+			random := rand.New(rand.NewPCG(1, uint64(len(crashes))))
+			cfg := vfs.CrashCloneCfg{UnsyncedDataPercent: 50, RNG: random}
 			crashes = append(crashes, files.CrashClone(cfg))
 		}
 		return nil
@@ -313,4 +315,26 @@ func TestRestoreRefusesWrongConfigurations(t *testing.T) {
 		_, err := node.Restore(t.Context(), c, bytes.NewReader(b.file))
 		require.ErrorContains(t, err, want)
 	}
+}
+
+func TestARestoredClusterHasOnlyItsOwnMembers(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		old := nodetest.New(t, nodetest.Config{})
+		want := send(old, 1, 2, "before")
+		edited, err := old.Node(1).Edit(t.Context(), node.Edit{Remove: []process.ID{3}})
+		require.NoError(t, err)
+		require.Positive(t, edited.Epoch)
+		require.ErrorIs(t, old.AwaitEnd(3), node.ErrRemoved)
+		want = append(want, send(old, 1, 2, "after")...)
+
+		c := take(t, old.Node(2)).restore(t, nodetest.Config{})
+		want = append(want, send(c, 3, 1, "new")...)
+		require.Equal(t, want, history(t, c.Node(3)))
+		batches, err := c.Node(3).Batches(1)
+		require.NoError(t, err)
+		require.False(t, slices.ContainsFunc(batches, tob.IsEdit))
+		now, err := c.Node(3).Configuration(t.Context())
+		require.NoError(t, err)
+		require.Equal(t, []process.ID{1, 2, 3}, now.Members)
+	})
 }

@@ -126,7 +126,8 @@ func TestRecordsSpanBlocks(t *testing.T) {
 
 	_, err = Verify(t.Context(), bytes.NewReader(b.Bytes()[:b.Len()-100]))
 	require.ErrorContains(t, err, "an early end")
-	_, err = Verify(t.Context(), io.MultiReader(io.LimitReader(&b, 1<<20+100), iotest.ErrReader(os.ErrClosed)))
+	failing := io.MultiReader(io.LimitReader(&b, 1<<20+100), iotest.ErrReader(os.ErrClosed))
+	_, err = Verify(t.Context(), failing)
 	require.ErrorIs(t, err, os.ErrClosed, "a failure of the input is no damage")
 }
 

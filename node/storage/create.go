@@ -26,8 +26,8 @@ func (e *NotEmptyError) Error() string {
 }
 
 // Create makes the directory of a process that has not started yet, with the records and the history that
-// fill stores. After an error the directory is as empty as before. After a crash Open refuses it. The error is
-// a *LockedError, a *NotEmptyError, that of fill, or one of Open.
+// fill stores. After an error the directory is as empty as before. After a crash Open refuses it. The error
+// is a *LockedError, a *NotEmptyError, that of fill, or one of Open.
 func Create(dir string, id Identity, opts Options, fill func(*Storage) error) error {
 	opts.Unforced, opts.Volatile = false, false
 	return Stage(opts.withDefaults().FS, dir, func(staging string) error {

@@ -23,8 +23,8 @@ type Stopped struct {
 	closers []io.Closer
 }
 
-// OpenStopped opens a directory and changes nothing in it, so the file system may be read-only. It makes the index
-// of the history anew, in memory. The caller must Close the result. The error is a *LockedError, a
+// OpenStopped opens a directory and changes nothing in it, so the file system may be read-only. It makes the
+// index of the history anew, in memory. The caller must Close the result. The error is a *LockedError, a
 // *CorruptError, an *IdentityError, or one of the file system.
 func OpenStopped(dir string, opts Options) (*Stopped, error) {
 	opts = opts.withDefaults()

@@ -67,7 +67,7 @@ func (b *Backup) Take(ctx context.Context, file string, s Streams) error {
 // writePrivate is cli.WriteFile for a file that only its owner may read.
 func writePrivate(file string, write func(io.Writer) error) error {
 	if info, err := os.Stat(file); err == nil && info.IsDir() {
-		return cli.Usagef("%s is a directory: expected the file to write, or --dir for a stopped process", file)
+		return cli.Usagef("%s is a directory: expected the file to write, or --dir before it", file)
 	}
 	return cli.WriteFile(file, func(out io.Writer) error {
 		if err := os.Chmod(file+durable.TempSuffix, 0o600); err != nil && !errors.Is(err, os.ErrNotExist) {

@@ -63,7 +63,8 @@ func piped(t *testing.T, b *Backup) ([]byte, backup.Summary) {
 
 func environment(cluster, dir, server string) node.Source {
 	return node.Source{Environment: []string{
-		"PAXON_CLUSTER=" + cluster, "PAXON_DIR=" + dir, "PAXON_PROCESS=1", "PAXON_PEERS=1=127.0.0.1:0", server,
+		"PAXON_CLUSTER=" + cluster, "PAXON_DIR=" + dir, "PAXON_PROCESS=1",
+		"PAXON_PEERS=1=127.0.0.1:0", server,
 	}}
 }
 
@@ -128,7 +129,8 @@ func TestRestoreAndTheBackupOfItsDirectory(t *testing.T) {
 	require.NoError(t, restore(t.Context(), s.Name("new"), bytes.NewReader(file)))
 
 	_, again := piped(t, &Backup{Dir: dir})
-	require.Equal(t, []any{backup.Directory, s.Next, s.Entries}, []any{again.Source, again.Next, again.Entries})
+	require.Equal(t, backup.Directory, again.Source)
+	require.Equal(t, []any{s.Next, s.Entries}, []any{again.Next, again.Entries})
 }
 
 func TestAStoreWithAPassword(t *testing.T) {
@@ -153,6 +155,7 @@ func TestAStoreWithAPassword(t *testing.T) {
 
 	var out bytes.Buffer
 	from := environment(s.Name("shop"), t.TempDir(), "PAXON_REDIS=127.0.0.1:0")
-	require.NoError(t, Restore(t.Context(), cli.Program{}, from, pipe, Streams{In: bytes.NewReader(file), Out: &out}))
+	streams := Streams{In: bytes.NewReader(file), Out: &out}
+	require.NoError(t, Restore(t.Context(), cli.Program{}, from, pipe, streams))
 	require.Contains(t, out.String(), "1 item of the backup "+s.ID)
 }

@@ -30,7 +30,7 @@ func describe(w io.Writer, s backup.Summary) error {
 		line("", "It may have changes that were never acknowledged. Each time to live begins anew.")
 	}
 	if s.Decided < s.Next {
-		line("", "%v had only accepted the instances from %d on. The others may have decided other messages there.",
+		line("", "%v had only accepted the instances from %d on. The others may have decided otherwise.",
 			s.Process, s.Decided)
 	}
 	if s.Kind == backup.Store && !s.Snapshot {

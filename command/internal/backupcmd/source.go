@@ -47,7 +47,8 @@ func (b *Backup) sources() (all []source, err error) {
 		return nil, cli.Usagef("--stale with a store: without a quorum, stop the process and use --dir")
 	}
 	for _, address := range addresses {
-		s, err := overRedis(address, kvcmd.Access{Password: b.Password, PasswordFile: b.PasswordFile, Files: files})
+		access := kvcmd.Access{Password: b.Password, PasswordFile: b.PasswordFile, Files: files}
+		s, err := overRedis(address, access)
 		if err != nil {
 			return nil, err
 		}
@@ -75,7 +76,8 @@ func (s source) copy(
 		summary, err = backup.Verify(ctx, io.TeeReader(whole, out))
 	}
 	if _, cut := errors.AsType[*backup.InvalidError](err); cut {
-		err = fmt.Errorf("%s has sent no whole backup: see its log, and try again: %w", s.name, errors.Unwrap(err))
+		err = fmt.Errorf("%s has sent no whole backup: see its log, and try again: %w",
+			s.name, errors.Unwrap(err))
 	}
 	if err != nil {
 		err = cmp.Or(context.Cause(ctx), err)

@@ -41,7 +41,7 @@ func (t *transfer) ask(ctx context.Context, args ...any) ([]string, error) {
 		err = errors.New("an empty answer: expected a process of Paxon's store")
 	}
 	if err != nil && strings.Contains(err.Error(), "HTTP/1.") {
-		err = errors.New("it speaks HTTP: expected the address under the key redis, or http:// for a broadcast")
+		err = errors.New("it speaks HTTP: expected the port for clients of Redis, or http://")
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", t.client.Options().Addr, advise(err))
