@@ -15,7 +15,7 @@ import (
 
 // packaged is where the files of a Debian package come from, in the release.
 func packaged() map[string]string {
-	return map[string]string{
+	files := map[string]string{
 		"DEBIAN/postinst":                         "deploy/debian/postinst",
 		"DEBIAN/prerm":                            "deploy/debian/prerm",
 		"DEBIAN/postrm":                           "deploy/debian/postrm",
@@ -24,10 +24,17 @@ func packaged() map[string]string {
 		"usr/lib/systemd/system/paxon.service":    "deploy/systemd/paxon.service",
 		"usr/lib/systemd/system/paxon-kv.service": "deploy/systemd/paxon-kv.service",
 		"usr/share/lintian/overrides/paxon":       "deploy/debian/lintian-overrides",
-		"usr/share/doc/paxon/api.md":              "docs/api.md",
-		"usr/share/doc/paxon/configuration.md":    "docs/configuration.md",
-		"usr/share/doc/paxon/store.md":            "docs/store.md",
 	}
+	for _, page := range []string{
+		"api", "backup", "configuration", "deploy", "monitoring", "operations", "security", "store",
+		"upgrade",
+	} {
+		files["usr/share/doc/paxon/"+page+".md"] = "docs/" + page + ".md"
+	}
+	for _, name := range []string{"alerts.yaml", "dashboard.json", "prometheus.yaml"} {
+		files["usr/share/paxon/monitoring/"+name] = "deploy/monitoring/" + name
+	}
+	return files
 }
 
 // makePackages makes a Debian package for each platform that Debian and Go give the same name.
@@ -87,7 +94,7 @@ Version: %s
 Architecture: %s
 Maintainer: %s <%s>
 Installed-Size: %d
-Depends: adduser
+Depends: adduser, procps
 Section: database
 Priority: optional
 Homepage: https://%s

@@ -72,7 +72,14 @@ const requirement = "module small\n\nrequire small v0.0.0\n"
 -- docs/configuration.md --
 Run "go get small/command" or "go get MODULE".
 Run "go test -coverpkg=small/... small/command". See /opt/small/command.
+-- docs/backup.md --
+-- docs/deploy.md --
+-- docs/members.md --
+-- docs/monitoring.md --
+-- docs/operations.md --
+-- docs/security.md --
 -- docs/store.md --
+-- docs/upgrade.md --
 `
 
 // clone makes a repository with the small module, and the files in deploy of this one.
