@@ -33,6 +33,8 @@ Kinds of fault:
              refuses to start and names its storage, until the file is put back
   edit       like restart, with another cluster, variant or list of peers; the process must refuse to start
   full       the disk of a process is full for a time (Linux only)
+  members    an edit adds, removes or replaces processes, or moves the leader and changes the window; a
+             replaced process may have lost its disk (variants with stable storage whose members can change)
 
 The assumptions of a variant are kept: with crash-stop a minority is killed, for
 good, and with winter no more different processes than it allows.

@@ -43,7 +43,7 @@ type Local struct {
 	executable string
 	dir        string
 	config     localConfig
-	links, api []string // Addresses, by id − 1.
+	links, api []string // Addresses, by id − 1. Those of the spares follow those of the founders.
 	disks      []string // The shared disks, none if the variant has none.
 	enter      func(process.ID) []string
 	flags      []string // Further ones of "paxon node".
@@ -92,6 +92,20 @@ func NewLocal(executable, dir string, variant seasons.Variant, n int) (*Local, e
 	}
 	return l, nil
 }
+
+// AddSpares prepares so many more processes, which have node.Config.Join. Call it before Route and Place.
+func (l *Local) AddSpares(n int) error {
+	total := len(l.links) + n
+	addresses, err := ports.Free(2 * total)
+	if err != nil {
+		return err
+	}
+	l.links, l.api = addresses[:total], addresses[total:]
+	return l.Route(directly)
+}
+
+// Address is where a process listens for the others.
+func (l *Local) Address(id process.ID) string { return l.links[id-1] }
 
 // directly is the address where a process listens.
 func directly(_, _ process.ID, listens string) (string, error) { return listens, nil }
@@ -161,6 +175,9 @@ func (l *Local) yaml(id int, peers []string) string {
 	for i, address := range peers {
 		fmt.Fprintf(&b, "  %d: %s\n", i+1, address)
 	}
+	if id > len(peers) {
+		fmt.Fprintf(&b, "  %d: %s\njoin: true\n", id, l.links[id-1])
+	}
 	return b.String()
 }
 
@@ -169,8 +186,8 @@ func (l *Local) yaml(id int, peers []string) string {
 // Start.
 func (l *Local) Route(address func(from, to process.ID, listens string) (string, error)) error {
 	for from := range l.links {
-		peers := slices.Clone(l.links)
-		for to := range l.links {
+		peers := slices.Clone(l.links[:l.config.Processes])
+		for to := range peers {
 			if to == from {
 				continue
 			}
@@ -269,6 +286,9 @@ func Spawn(command []string, stderr string) (*Child, error) {
 	return m, nil
 }
 
+// ErrExited is the Err of a Child that has ended without a failure.
+var ErrExited = errors.New("exit status 0")
+
 // Child is a Machine that runs as a child of this program.
 type Child struct {
 	cmd    *exec.Cmd
@@ -319,7 +339,7 @@ func (m *Child) wait() {
 	defer close(m.done)
 	err := m.cmd.Wait()
 	if err == nil {
-		err = errors.New("exit status 0")
+		err = ErrExited
 	}
 	_ = m.file.Close() // The end of the output is in said.
 	m.err = fmt.Errorf("%w; the end of %s:\n%s", err, m.stderr, m.said.tail())

@@ -88,7 +88,7 @@ func (c *closer) describe() (lines string) {
 
 // absence checks SM5, if a replica is gone for good or the variant can do without one.
 func (c *closer) absence(ctx context.Context, alive []*member) error {
-	if len(alive) < len(c.keepers) {
+	if len(alive) < len(c.keepers) && c.Spares == 0 {
 		return c.flood(ctx, alive)
 	}
 	for i := range alive {
@@ -115,7 +115,10 @@ func (c *closer) absence(ctx context.Context, alive []*member) error {
 func (c *closer) dispensable(absent *member) bool {
 	var all, rest []process.ID
 	for _, m := range c.members {
-		if all = append(all, m.id); m != absent && m.alive() {
+		if m.alive() || c.Spares == 0 { // With spares, a process that is gone is no member.
+			all = append(all, m.id)
+		}
+		if m != absent && m.alive() {
 			rest = append(rest, m.id)
 		}
 	}

@@ -33,6 +33,9 @@ const (
 	Edit Kind = "edit"
 	// Full makes the disk of a process full for a time. The process may end, and starts again later.
 	Full Kind = "full"
+	// Members is an edit of the configuration: it adds, removes or replaces processes, or moves the leader
+	// and changes the window. A process that it replaces may have lost its disk.
+	Members Kind = "members"
 	// Empty is a Restart without the state of the process's machine: its images, its own data, or both.
 	Empty Kind = "empty"
 	// Image is a Restart with a damaged image, or a Durable machine's damaged head. The process must start.
@@ -40,7 +43,9 @@ const (
 )
 
 // Kinds lists the kinds of a Round.
-func Kinds() []Kind { return []Kind{Kill, Stop, Partition, Delay, Restart, Damage, Edit, Full} }
+func Kinds() []Kind {
+	return []Kind{Kill, Stop, Partition, Delay, Restart, Damage, Edit, Full, Members}
+}
 
 // MachineKinds lists the kinds of a MachineRound.
 func MachineKinds() []Kind { return append(Kinds(), Empty, Image) }
@@ -85,7 +90,7 @@ type fault struct {
 	kind   Kind
 	at     time.Duration // From the beginning of the round.
 	lasts  time.Duration // Of Kill: the time until the process starts again, if it does.
-	target process.ID    // Of all but Partition and Delay.
+	target process.ID    // Of all but Partition and Delay. A position among the processes that serve.
 	links  []arrow       // Of Partition and Delay.
 	hold   bool          // Of Partition: messages arrive afterwards, and are not lost.
 	delay  time.Duration
@@ -121,7 +126,7 @@ func schedule(random *rand.Rand, kinds []Kind, processes int, duration time.Dura
 			f.links, f.hold = drawLinks(random, processes), random.IntN(2) == 0
 		case Delay:
 			f.links, f.delay = drawLinks(random, processes), within(random, time.Millisecond, mostDelay)
-		case Kill, Stop, Restart, Damage, Edit, Full, Empty, Image:
+		case Kill, Stop, Restart, Damage, Edit, Full, Members, Empty, Image:
 		}
 		faults = append(faults, f)
 	}

@@ -103,6 +103,7 @@ func (f Files) damage(random *rand.Rand) (change string, restore func() error, e
 var (
 	clusterLine = regexp.MustCompile(`(?m)^cluster: .*$`)
 	variantLine = regexp.MustCompile(`(?m)^variant: .*$`)
+	joinLine    = regexp.MustCompile(`(?m)^join: true$`)
 	peersLine   = regexp.MustCompile(`(?m)^peers:$`)
 	peerLine    = regexp.MustCompile(`(?m)^  (\d+): .*\n`)
 )
@@ -122,7 +123,11 @@ func (f Files) edit(random *rand.Rand, self process.ID) (change string, restore 
 		}
 	}
 	var changed []byte
-	switch choice := random.IntN(4); {
+	choices := 4
+	if joinLine.Match(whole) {
+		choices = 2 // The peers of such a process are only its first contacts.
+	}
+	switch choice := random.IntN(choices); {
 	case choice == 0:
 		change, changed = "another cluster", clusterLine.ReplaceAll(whole, []byte("cluster: another"))
 	case choice == 1:

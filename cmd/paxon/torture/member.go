@@ -2,6 +2,7 @@ package torture
 
 import (
 	"context"
+	"errors"
 	"sync"
 
 	"paxon/client"
@@ -52,19 +53,48 @@ type member struct {
 	mu     sync.Mutex
 	now    *session // Nil while it is down.
 	starts int
-	gone   bool // It does not come back.
+	gone   bool // It does not come back, or is a spare that was not added.
+	leaves bool // An edit removes it, so it may end by itself.
 	// inOrder is the last start that was stopped in order, 0 if the storage was changed afterwards.
 	inOrder int
 }
 
-// start starts the process, for the first time or again.
-func (m *member) start(ctx context.Context) error {
-	machine, c, err := cluster.Connect(ctx, m.id, m.run)
-	if err != nil {
-		return err
-	}
+// enlist starts a spare.
+func (m *member) enlist(ctx context.Context) error {
+	m.mu.Lock()
+	m.gone = false
+	m.mu.Unlock()
+	return m.start(ctx)
+}
+
+// dismiss notes that an edit removes the process.
+func (m *member) dismiss() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	m.leaves = true
+}
+
+// left reports whether a process has ended because it was removed. The caller holds the lock.
+func (m *member) left(why error) bool { return m.leaves && errors.Is(why, cluster.ErrExited) }
+
+// start starts the process, for the first time or again, unless it is gone.
+func (m *member) start(ctx context.Context) error {
+	if !m.alive() {
+		return nil
+	}
+	machine, c, err := cluster.Connect(ctx, m.id, m.run)
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	switch {
+	case m.left(err):
+		return nil
+	case err != nil:
+		return err
+	case m.gone:
+		machine.Kill()
+		c.Close()
+		return nil
+	}
 	m.starts++
 	s := &session{process: m.id, start: m.starts, machine: machine, client: c}
 	s.ctx, s.end = context.WithCancel(m.ctx)
@@ -78,7 +108,7 @@ func (m *member) watch(s *session) {
 	<-s.machine.Done()
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.now == s && !s.full {
+	if m.now == s && !s.full && !m.left(s.machine.Err()) {
 		m.died(&cluster.DiedError{Process: m.id, Err: s.machine.Err()})
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"slices"
 	"sync"
 	"time"
 
@@ -35,6 +36,7 @@ type Proxies struct {
 	mu        sync.Mutex
 	listeners []net.Listener
 	links     map[arrow]*link
+	shared    []process.ID // See Share.
 }
 
 // NewProxies returns Proxies without any link.
@@ -56,6 +58,15 @@ func (n *Proxies) Add(from, to process.ID, listens string) (string, error) {
 	n.mu.Unlock()
 	n.group.Go(func() { p.accept(n.ctx, listener) })
 	return listener.Addr().String(), nil
+}
+
+// Share starts one proxy at which all processes with lower ids dial a process, because an edit gives all the
+// same address. Their links to it then break together.
+func (n *Proxies) Share(to process.ID, listens string) (string, error) {
+	n.mu.Lock()
+	n.shared = append(n.shared, to)
+	n.mu.Unlock()
+	return n.Add(0, to, listens)
 }
 
 // Close breaks all connections and returns once all proxies have ended.
@@ -97,6 +108,12 @@ func (n *Proxies) link(from, to process.ID) *link {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	a := arrow{from, to}
+	switch shared := slices.Contains(n.shared, max(from, to)); {
+	case shared && from < to:
+		a.from = 0
+	case shared:
+		a.to = 0
+	}
 	if n.links[a] == nil {
 		n.links[a] = &link{changed: make(chan struct{})}
 	}

@@ -73,7 +73,7 @@ func (m *member) startEdited(ctx context.Context, files Files, random *rand.Rand
 		return err
 	}
 	err = m.start(ctx)
-	if err == nil {
+	if err == nil && m.alive() {
 		return &StartError{m.id, "started with " + change, "a refusal"}
 	}
 	if _, refused := errors.AsType[*cluster.DiedError](err); !refused {

@@ -32,6 +32,10 @@ type Config struct {
 	Check     time.Duration // Maximum time for the checker.
 	// Start starts a process, for the first time or again, and returns once its API answers.
 	Start func(ctx context.Context, id process.ID) (Machine, error)
+	// Spares is the number of further processes that Members may add, and Address says where they are dialled.
+	// They follow the others, and have node.Config.Join. Without Address there is no fault Members.
+	Spares  int
+	Address func(id process.ID) string
 	// Network breaks links; it may be nil if Faults has no Partition and no Delay.
 	Network Network
 	// Files returns the files of a process; it may be nil if Faults has no Damage and no Edit.
@@ -99,6 +103,7 @@ type round struct {
 	recorder *recorder
 	members  []*member
 	work     workload
+	operator operator
 
 	mu      sync.Mutex
 	faults  map[Kind]int
@@ -153,8 +158,8 @@ func (r *round) close() {
 
 func (r *round) startAll(ctx context.Context, fail context.CancelCauseFunc) error {
 	group, started := errgroup.WithContext(ctx)
-	for i := range r.Processes {
-		m := &member{ctx: ctx, id: process.ID(i + 1), run: r.Start, died: fail}
+	for i := range r.Processes + r.Spares {
+		m := &member{ctx: ctx, id: process.ID(i + 1), run: r.Start, died: fail, gone: i >= r.Processes}
 		r.members = append(r.members, m)
 		group.Go(func() error { return m.start(started) })
 	}
@@ -170,7 +175,7 @@ func (r *round) suffer(ctx context.Context) error {
 		group.Go(func() error { return client(faulty) })
 	}
 	random := rand.New(rand.NewPCG(r.Seed, 0))
-	for _, f := range schedule(random, r.Faults, r.Processes, r.Duration) {
+	for _, f := range schedule(random, r.Faults, len(r.members), r.Duration) {
 		group.Go(func() error {
 			if !wait(faulty, f.at) {
 				return nil
@@ -199,7 +204,12 @@ func (r *round) show(ctx context.Context) {
 // inflict causes one fault, and ends it after its time or when faulty ends.
 func (r *round) inflict(ctx, faulty context.Context, f fault) error {
 	m := r.members[f.target-1]
+	if now := r.serving(); r.Spares > 0 {
+		m = now[int(f.target-1)%len(now)]
+	}
 	switch f.kind {
+	case Members:
+		return r.reconfigure(ctx, faulty, f)
 	case Kill:
 		return r.crash(ctx, faulty, m, f.lasts)
 	case Damage, Empty, Image:

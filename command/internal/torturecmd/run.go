@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -24,6 +25,9 @@ import (
 // patience is how long a client waits for an answer, at most. Many faults last longer, so that there are
 // calls of unknown outcome.
 const patience = 2 * time.Second
+
+// mostSpares bounds the processes that the edits of one history add.
+const mostSpares = 20
 
 // Run makes the histories and prints a table. With namespaces it runs this program again in a network of
 // its own: the error is then a *cli.EndedError if that program has failed.
@@ -126,15 +130,9 @@ func (o Options) round(ctx context.Context, dir string, v subject, kinds []tortu
 		round = torture.MachineRound
 		local.AddFlags("--"+journal.Flag, v.form)
 	}
-	network, remove, err := o.connect(ctx, local)
-	if err != nil {
-		return torture.Report{}, err
-	}
-	defer remove()
-	return round(ctx, torture.Config{
+	config := torture.Config{
 		Variant: v.Variant, Processes: o.Processes, Clients: o.Clients, Faults: kinds, Seed: seed,
-		Duration: o.Duration, Patience: patience, Settle: o.Settle, Check: o.Check,
-		Network: network, Progress: progress,
+		Duration: o.Duration, Patience: patience, Settle: o.Settle, Check: o.Check, Progress: progress,
 		Files: func(id process.ID) torture.Files {
 			storage, config := local.Files(id)
 			return torture.Files{Storage: storage, Config: config}
@@ -142,30 +140,43 @@ func (o Options) round(ctx context.Context, dir string, v subject, kinds []tortu
 		Start: func(ctx context.Context, id process.ID) (torture.Machine, error) {
 			return local.Run(ctx, id)
 		},
-	})
+	}
+	if slices.Contains(kinds, torture.Members) && torture.Editable(v.Variant) {
+		config.Spares, config.Address = min(2+int(o.Duration/(2*time.Second)), mostSpares), local.Address
+		if err := local.AddSpares(config.Spares); err != nil {
+			return torture.Report{}, err
+		}
+	}
+	remove, err := o.connect(ctx, local, &config)
+	if remove != nil {
+		defer remove()
+	}
+	if err != nil {
+		return torture.Report{}, err
+	}
+	return round(ctx, config)
 }
 
-// connect makes the network of a cluster, which remove removes.
-func (o Options) connect(ctx context.Context, local *cluster.Local) (
-	network torture.Network, remove func(), err error,
-) {
+// connect makes the network of a cluster. Remove removes it, also after an error, unless it is nil.
+func (o Options) connect(ctx context.Context, local *cluster.Local, c *torture.Config) (remove func(), err error) {
 	if o.Network == Namespaces {
-		namespaces, err := torture.NewNamespaces(ctx, o.Processes)
+		namespaces, err := torture.NewNamespaces(ctx, c.Processes+c.Spares)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
-		if err := local.Place(namespaces.Host, namespaces.Enter); err != nil {
-			namespaces.Close()
-			return nil, nil, err
+		c.Network = namespaces
+		return namespaces.Close, local.Place(namespaces.Host, namespaces.Enter)
+	}
+	proxies, shared := torture.NewProxies(), map[process.ID]string{}
+	for i := range c.Spares {
+		id := process.ID(c.Processes + i + 1)
+		if shared[id], err = proxies.Share(id, local.Address(id)); err != nil {
+			return proxies.Close, err
 		}
-		return namespaces, namespaces.Close, nil
+		c.Address = func(id process.ID) string { return shared[id] }
 	}
-	proxies := torture.NewProxies()
-	if err := local.Route(proxies.Add); err != nil {
-		proxies.Close()
-		return nil, nil, err
-	}
-	return proxies, proxies.Close, nil
+	c.Network = proxies
+	return proxies.Close, local.Route(proxies.Add)
 }
 
 // keep writes what a failed history leaves besides the processes' files.

@@ -49,7 +49,9 @@ func Open(process node.Config, form string, forgets bool) (*Server, error) {
 		return nil, errors.Join(err, s.journal.Close())
 	}
 	mux := http.NewServeMux()
-	mux.Handle("GET /", api.New(s.replica.Node()))
+	routes := api.New(s.replica.Node())
+	mux.Handle("GET /", routes)
+	mux.Handle("POST /v1/members", routes)
 	mux.HandleFunc("POST "+Path+"{kind}", s.serve)
 	s.Handler = mux
 	return s, nil

@@ -1,0 +1,131 @@
+package torture
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"os"
+	"slices"
+	"sync"
+
+	"paxon/client"
+	"paxon/process"
+	"paxon/seasons"
+	"paxon/tob"
+)
+
+// Editable reports whether the fault Members applies to a variant. Its members must be able to change, and
+// each of them to crash.
+func Editable(v seasons.Variant) bool {
+	return v.Fixed == "" && v.Roles == nil && v.Recovers && v.Crashes == nil
+}
+
+// operator makes the edits of a round, one at a time.
+type operator struct {
+	busy sync.Mutex
+	used int // So many spares were added.
+}
+
+// serving are the processes that belong to the cluster now.
+func (r *round) serving() []*member {
+	return slices.DeleteFunc(slices.Clone(r.members), func(m *member) bool { return !m.alive() })
+}
+
+// reconfigure makes one edit, unless the last one is still in flight. The other faults go on meanwhile.
+func (r *round) reconfigure(ctx, faulty context.Context, f fault) error {
+	if r.Address == nil || !r.operator.busy.TryLock() {
+		return nil
+	}
+	defer r.operator.busy.Unlock()
+	random := rand.New(rand.NewPCG(f.random, 0))
+	e, added, removed := r.drawEdit(random)
+	for _, m := range added {
+		if err := m.enlist(ctx); err != nil {
+			return err
+		}
+	}
+	for _, m := range removed {
+		m.dismiss()
+	}
+	if len(removed) == 1 && len(r.serving()) > 3 && r.Files != nil && random.IntN(2) == 0 {
+		if m := removed[0]; m.kill(true) { // Its machine is lost.
+			if err := os.RemoveAll(r.Files(m.id).Storage); err != nil {
+				return err
+			}
+		}
+	}
+	if err := r.insist(ctx, faulty, e, random); err != nil {
+		return err
+	}
+	for _, m := range removed {
+		m.kill(true) // The edit has said that no process needs it (TT7).
+	}
+	r.count(Members)
+	return nil
+}
+
+// drawEdit draws an edit that the variant allows: it adds, removes or replaces processes, or changes only the
+// leader and the window. The cluster never becomes smaller than it began.
+func (r *round) drawEdit(random *rand.Rand) (e client.Edit, added, removed []*member) {
+	now, spares := r.serving(), r.members[r.Processes+r.operator.used:]
+	random.Shuffle(len(now), func(i, j int) { now[i], now[j] = now[j], now[i] })
+	added = spares[:min(len(spares), []int{0, 1, 1, 1, 2, len(now)}[random.IntN(6)])]
+	surplus := min(len(now), len(now)+len(added)-r.Processes)
+	removed = now[:min(surplus, random.IntN(surplus+2))]
+	goal := idsOf(slices.Concat(now[len(removed):], added))
+	if r.Variant.Fits(tob.Configuration{Members: goal}) != nil {
+		added, removed, goal = nil, nil, idsOf(now)
+	}
+	r.operator.used += len(added)
+	e = client.Edit{Add: idsOf(added), Remove: idsOf(removed), Addresses: map[process.ID]string{}}
+	for _, m := range added {
+		e.Addresses[m.id] = r.Address(m.id)
+	}
+	if len(added)+len(removed) == 0 {
+		e.Leader, e.Limits.Window = goal[random.IntN(len(goal))], 1+random.Uint64N(32)
+	}
+	return e, added, removed
+}
+
+func idsOf(members []*member) (ids []process.ID) {
+	for _, m := range members {
+		ids = append(ids, m.id)
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+// insist repeats an edit at one process after the other. After the faults it must succeed in time (TT7).
+func (r *round) insist(ctx, faulty context.Context, e client.Edit, random *rand.Rand) error {
+	try := func() (amiss string, err error) {
+		all := r.serving()
+		s := all[random.IntN(len(all))].enter()
+		if s == nil {
+			return "no process had taken the edit", nil
+		}
+		defer s.leave()
+		waiting, cancel := context.WithTimeout(s.ctx, r.Patience)
+		defer cancel()
+		if now, err := s.client.Members(waiting); err != nil || now.Leader == 0 {
+			return fmt.Sprintf("%v had no leader for the edit", s.process), nil //nolint:nilerr // It is retried.
+		}
+		_, err = s.client.Edit(waiting, e)
+		refused, _ := errors.AsType[*client.RefusedError](err)
+		switch {
+		case err == nil:
+			return "", nil
+		case refused != nil && refused.Code == http.StatusBadRequest:
+			return "", err
+		}
+		// A process that is behind may reject the edit, because it lacks the last one.
+		return fmt.Sprintf("the edit %+v was not in force: %v", e, err), nil
+	}
+	for wait(faulty, betweenLooks) {
+		if amiss, err := try(); amiss == "" {
+			return err
+		}
+	}
+	return r.eventually(ctx, "that it is (TT7 Edited)", try)
+}
