@@ -62,20 +62,24 @@ func (dragonboatSystem) Open(_ context.Context, s bench.Setup) (bench.Member, er
 	}, nil
 }
 
-// openDragonboat starts a host with a replica of a machine.
+// openDragonboat starts a host with a replica of a machine. A replica beyond the first three joins as a
+// learner.
 func openDragonboat(s bench.Setup, m statemachine.IConcurrentStateMachine) (*dragonboat.NodeHost, error) {
 	dragonboatQuiet()
 	initial := map[uint64]dragonboat.Target{}
-	for i, a := range s.Addresses {
-		initial[uint64(i+1)] = a
+	joins := s.Member >= members
+	for i, a := range s.Addresses[:members] {
+		if !joins {
+			initial[uint64(i+1)] = a
+		}
 	}
 	host, err := dragonboat.NewNodeHost(dragonboatHost(s))
 	if err != nil {
 		return nil, err
 	}
 	create := func(uint64, uint64) statemachine.IConcurrentStateMachine { return m }
-	err = host.StartConcurrentReplica(initial, false, create, config.Config{
-		ReplicaID: uint64(s.Member + 1), ShardID: dragonboatShard, CheckQuorum: true,
+	err = host.StartConcurrentReplica(initial, joins, create, config.Config{
+		ReplicaID: uint64(s.Member + 1), ShardID: dragonboatShard, CheckQuorum: true, IsNonVoting: joins,
 		ElectionRTT:  uint64(s.Suspicion / dragonboatTick),
 		HeartbeatRTT: uint64(s.Suspicion / dragonboatTick / dragonboatBeats),
 	})

@@ -38,8 +38,31 @@ func (etcdReadySystem) Settings(fsync bool) string {
 }
 
 // Open implements System. The first member campaigns once all are connected.
-func (etcdReadySystem) Open(ctx context.Context, s bench.Setup) (_ bench.Member, err error) {
-	n := &etcdReady{
+func (etcdReadySystem) Open(ctx context.Context, s bench.Setup) (bench.Member, error) {
+	n, err := newEtcdReady(s)
+	if err != nil {
+		return nil, err
+	}
+	if n.network, err = connect(ctx, s); err != nil {
+		return nil, errors.Join(err, n.log.close())
+	}
+	c := etcdConfig(n.id)
+	c.Storage = n.storage
+	n.node = raft.RestartNode(c)
+	n.goroutines.Go(func() { n.run(n.ready) })
+	n.network.serve(n.receive, n.fail)
+	if s.Member == 0 {
+		err = n.node.Campaign(n.running)
+	}
+	if err != nil {
+		return nil, errors.Join(err, n.Close())
+	}
+	return n, nil
+}
+
+// newEtcdReady makes a member with its storage, and without a node or a network.
+func newEtcdReady(s bench.Setup) (n *etcdReady, err error) {
+	n = &etcdReady{
 		id: uint64(s.Member + 1), applied: s.Applied, storage: raft.NewMemoryStorage(),
 		ticks: s.Suspicion / etcdElection,
 	}
@@ -49,24 +72,8 @@ func (etcdReadySystem) Open(ctx context.Context, s bench.Setup) (_ bench.Member,
 	}}); err != nil {
 		return nil, err
 	}
-	if n.log, err = openEtcdLog(s.Dir, s.Fsync); err != nil {
-		return nil, err
-	}
-	if n.network, err = connect(ctx, s); err != nil {
-		return nil, errors.Join(err, n.log.close())
-	}
-	c := etcdConfig(n.id)
-	c.Storage = n.storage
-	n.node = raft.RestartNode(c)
-	n.goroutines.Go(n.run)
-	n.network.serve(n.receive, n.fail)
-	if s.Member == 0 {
-		err = n.node.Campaign(n.running)
-	}
-	if err != nil {
-		return nil, errors.Join(err, n.Close())
-	}
-	return n, nil
+	n.log, err = openEtcdLog(s.Dir, s.Fsync)
+	return n, err
 }
 
 // etcdReady is one member.
@@ -156,8 +163,8 @@ func (n *etcdReady) receive(batch []raftpb.Message) {
 	}
 }
 
-// run is the loop.
-func (n *etcdReady) run() {
+// run is the loop. It calls ready with each Ready.
+func (n *etcdReady) run(ready func(rd *raft.Ready) error) {
 	ticker := time.NewTicker(n.ticks)
 	defer ticker.Stop()
 	for {
@@ -165,7 +172,7 @@ func (n *etcdReady) run() {
 		case <-ticker.C:
 			n.node.Tick()
 		case rd := <-n.node.Ready():
-			if err := n.ready(&rd); err != nil {
+			if err := ready(&rd); err != nil {
 				n.fail(err)
 				return
 			}
@@ -178,21 +185,29 @@ func (n *etcdReady) run() {
 
 // ready handles a Ready.
 func (n *etcdReady) ready(rd *raft.Ready) error {
+	if err := n.persist(rd, n.send); err != nil {
+		return err
+	}
+	n.apply(rd.CommittedEntries)
+	return n.compact()
+}
+
+// persist saves a Ready, and sends its messages. A leader sends first.
+func (n *etcdReady) persist(rd *raft.Ready, send func([]raftpb.Message)) error {
 	if rd.SoftState != nil {
 		n.lead.Store(rd.Lead)
 	}
 	leads := n.lead.Load() == n.id
 	if leads {
-		n.send(rd.Messages)
+		send(rd.Messages)
 	}
 	if err := n.save(rd); err != nil {
 		return err
 	}
 	if !leads {
-		n.send(rd.Messages)
+		send(rd.Messages)
 	}
-	n.apply(rd.CommittedEntries)
-	return n.compact()
+	return nil
 }
 
 func (n *etcdReady) send(messages []raftpb.Message) {

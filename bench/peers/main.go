@@ -109,7 +109,7 @@ which; 2 for a mistake in the command line; 130 if interrupted.`,
 	}
 	c.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return &usageError{err} })
 	c.CompletionOptions.DisableDefaultCmd = true
-	c.AddCommand(newMachinesCommand())
+	c.AddCommand(newMachinesCommand(), newMembersCommand())
 	f := c.Flags()
 	f.StringSliceVar(&p.Systems, "systems", allNames(), "`NAMES` of what to measure")
 	f.StringVar(&fsync, "fsync", "both", "whether members force what they promise: on, off or both")
