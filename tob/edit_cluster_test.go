@@ -20,10 +20,12 @@ import (
 type ids = []process.ID
 
 // calm is a driver without faults: a message takes a millisecond, and so does an fsync.
-type calm struct{}
+type calm struct {
+	slower map[[2]process.ID]time.Duration // So much longer it takes on some links.
+}
 
-func (calm) Message(_, _ process.ID, _ retransmit.Packet) []time.Duration {
-	return []time.Duration{time.Millisecond}
+func (c calm) Message(from, to process.ID, _ retransmit.Packet) []time.Duration {
+	return []time.Duration{time.Millisecond + c.slower[[2]process.ID{from, to}]}
 }
 func (calm) Disk(process.ID) time.Duration { return time.Millisecond }
 func (calm) Survives(process.ID, int) int  { return 0 }
@@ -31,6 +33,7 @@ func (calm) Survives(process.ID, int) int  { return 0 }
 // changing is a simulated cluster that begins with p1 to p3. Four more processes wait to be added.
 type changing struct {
 	*sim.World
+	calm    calm
 	t       *testing.T
 	options seasons.Options
 	batches map[register.Instance]string // As the first process has delivered them.
@@ -42,8 +45,9 @@ func newChanging(t *testing.T, variant string) *changing {
 	t.Helper()
 	v, err := catalog.ByName(variant)
 	require.NoError(t, err)
+	driver := calm{map[[2]process.ID]time.Duration{}}
 	c := &changing{
-		World: sim.NewWorld(7, calm{}), t: t, options: seasons.DefaultOptions(),
+		World: sim.NewWorld(7, driver), calm: driver, t: t, options: seasons.DefaultOptions(),
 		batches: map[register.Instance]string{},
 	}
 	c.options.Limits.Window, c.options.Limits.CheckpointBatches = 4, 8

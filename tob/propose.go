@@ -199,7 +199,8 @@ func (t *TOB) onForward(m Forward) bool {
 	for s := scanRuns(m.Frames); s.next(); {
 		r := &s.run
 		last := t.clients.last(r.client)
-		if r.first > last+1 && !t.pool.has(r.client, r.first-1) && !t.clients.forgotten(r.client) {
+		if r.first > last+1 && !t.pool.has(r.client, r.first-1) && !t.clients.forgotten(r.client) &&
+			!t.handsOver() {
 			return false
 		}
 		if r.last() > last {
@@ -208,6 +209,11 @@ func (t *TOB) onForward(m Forward) bool {
 	}
 	return true
 }
+
+// handsOver reports whether an edit may move the leadership while decisions are in flight. The next leader may
+// then lack messages that their sender has delivered. It keeps those that follow them, because a rejection
+// would stall the sender until its retransmission.
+func (t *TOB) handsOver() bool { return t.Configurations.view.Value.latest.Epoch > 0 }
 
 // cancelForwards drops the FORWARDs that are in flight to a process that no longer leads, or has restarted.
 func (t *TOB) cancelForwards() {
