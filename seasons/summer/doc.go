@@ -78,7 +78,7 @@
 //     holds nothing back, and the others remove its blocks.
 //   - After the first edit, each block goes like a dropped one. So a removed process that runs again decides
 //     nothing anew.
-//   - A newcomer reads no disk until the configuration that adds it is in force there. Its surveys wait.
+//   - A newcomer reads no disk until the configuration that adds it is in force there. Its reads wait.
 //   - One process stays enough (tob.Editing.Alone). It can remove all the others after they have crashed. A learner
 //     becomes a member only once it can go on from the disks alone.
 //
@@ -88,8 +88,8 @@
 // above holds for each instance, and no block is ever copied. A removed disk is free once every member has all
 // earlier instances durably.
 //
-// A survey may find an instance vacant before it knows the disks of that instance. It then waits for the deliveries
-// that settle them, and begins again if they are others.
+// Polls and surveys guess the disks of instances beyond the window. The next poll corrects a wrong guess. A read
+// surveys again after each configuration, which it delivers before the first instance with other disks.
 //
 // # Properties
 //

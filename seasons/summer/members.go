@@ -19,7 +19,7 @@ type Configurations interface {
 // Follow makes the registers and their disks follow the configurations. It must come before any other call.
 func (r *Registers) Follow(c Configurations) {
 	r.configurations = c
-	c.Subscribe(r.reconfigured)
+	c.Subscribe(r.release)
 }
 
 // admitted reports whether this process may use the disks. A newcomer must first deliver the configuration that
@@ -37,12 +37,7 @@ func (r *Registers) first() register.Instance {
 	return max(r.next, r.configurations.Current().From)
 }
 
-func (r *Registers) reconfigured() {
-	r.release()
-	r.resumeSurvey()
-}
-
-// disksOf returns the disks of an instance from first on. Unless the instance is known, they are a guess.
+// disksOf returns the disks of an instance from first on. Beyond the window they are a guess.
 func (r *Registers) disksOf(l register.Instance) []int {
 	var c tob.Configuration
 	if r.configurations != nil {
@@ -54,15 +49,6 @@ func (r *Registers) disksOf(l register.Instance) []int {
 		c.Disks = make([]process.SharedDisk, r.disks.Count())
 	}
 	return c.DisksIn(process.DiskUsed)
-}
-
-// known reports whether no later delivery can change the disks of an instance.
-func (r *Registers) known(l register.Instance) bool {
-	if r.configurations == nil {
-		return true
-	}
-	latest := r.configurations.Latest()
-	return l < max(r.next, latest.From)+register.Instance(latest.Limits.Window)
 }
 
 // release tells the disks which processes there are, and which blocks this one has forgotten. A restart forgets

@@ -43,6 +43,7 @@ func TestANewcomerReadsNothingFromBeforeItsAdmission(t *testing.T) {
 	require.Empty(t, s.forgets)
 
 	d.set(added, added) // By a BASE, so the history is still to be copied.
+	r.Survey(1, func(h register.Held) { held = h })
 	r.Poll()
 	require.Equal(t, []string{"0: read L20", "0: read L20"}, s.took())
 	require.Equal(t, []uint64{3}, s.forgets)
@@ -61,37 +62,18 @@ func moving() (before, after tob.Configuration) {
 	return before, after
 }
 
-// Instance 3 is vacant on the only disk that the process knows, and decided on the next one.
-func TestASurveyWaitsForTheDisksOfItsGap(t *testing.T) {
-	before, after := moving()
-	s, d := newShelf(1, 2), &delivered{current: before, latest: before}
-	for l, disk := range map[uint64]int{1: 0, 2: 0, 3: 1} {
-		s.put(disk, l, 2, register.Copy{Written: k(1, 2), Value: value("v")})
-	}
-	r := newRegisters(s, false)
-	r.Follow(d)
-	var held register.Held
-	r.Survey(1, func(h register.Held) { held = h })
-	s.run(0, 1)
-	require.Zero(t, held)
-	d.set(before, after)
-	r.Settle(2)
-	s.run(0, 1)
-	require.EqualValues(t, 4, held.Gap)
-}
-
 // The old disk never answers again.
-func TestPollsAndSurveysLeaveTheDisksThatTheyHaveGuessed(t *testing.T) {
+func TestAPollLeavesTheDisksThatItHasGuessed(t *testing.T) {
 	before, after := moving()
 	s, d := newShelf(1, 2), &delivered{current: before, latest: before}
 	s.put(1, 3, 2, register.Copy{Read: k(1, 2)})
 	r := newRegisters(s, false)
 	r.Follow(d)
 	r.At(2).Read(k(1, 1), new(outcome).read)
-	var held register.Held
-	r.Survey(3, func(h register.Held) { held = h })
 	r.Poll()
 	d.set(before, after)
+	var held register.Held
+	r.Survey(3, func(h register.Held) { held = h })
 	r.Poll()
 	s.run(1)
 	require.EqualValues(t, 3, held.Gap)

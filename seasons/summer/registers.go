@@ -76,7 +76,7 @@ func (r *Registers) Settle(next register.Instance) {
 		}
 	}
 	r.next = max(r.next, next)
-	r.resumeSurvey()
+	r.skipSettled()
 }
 
 // Forget tells that this process will not use any instance below the one given again. The disks remove

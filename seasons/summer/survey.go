@@ -16,21 +16,23 @@ type survey struct {
 	from   register.Instance
 	low    register.Instance // The instance before it is held, or below from.
 	vacant register.Instance // The lowest that was found vacant, 0 at first.
-	on     []int             // The disks on which it was found so.
 	done   func(register.Held)
-	reads  diskPoll // Its instance is 0 while the survey waits for deliveries.
-	held   int      // How many disks had a value of the instance that is being read.
+	reads  diskPoll
+	held   int // How many disks had a value of the instance that is being read.
 }
 
 // Survey implements register.Surveyor. It reads the disks, and writes nothing. The result proves only its Gap
 // to be vacant, which is enough for a quorum of one process.
+//
+// The disks of a later instance are a guess, as its members are, and a newcomer does not answer. So the caller
+// must survey again after each change of the configurations.
 func (r *Registers) Survey(from register.Instance, done func(register.Held)) {
 	if r.survey != nil {
 		r.survey.reads.stop()
 	}
-	from = max(from, r.first())
-	r.survey = &survey{from: from, low: from, done: done}
-	if r.admitted() {
+	if r.survey = nil; r.admitted() {
+		from = max(from, r.first())
+		r.survey = &survey{from: from, low: from, done: done}
 		r.probe(r.survey, from)
 	}
 }
@@ -60,55 +62,29 @@ func (r *Registers) probe(s *survey, l register.Instance) {
 	}
 }
 
-// resumeSurvey follows deliveries. A probe may never end if its instance is settled, or if it reads the wrong
-// disks.
-func (r *Registers) resumeSurvey() {
-	s := r.survey
-	if s == nil {
-		return
-	}
-	switch l := s.reads.instance; {
-	case l == 0 && s.vacant == 0:
-		r.Survey(s.from, s.done)
-	case l == 0:
-		r.conclude(s)
-	case l < r.first():
+// skipSettled ends a probe of a settled instance. The disks may remove its blocks before they read them.
+func (r *Registers) skipSettled() {
+	if s := r.survey; s != nil && s.reads.instance < r.next {
 		r.probed(s, true)
-	case !s.reads.asks(l, r.disksOf(l)):
-		s.reads.stop()
-		r.probe(s, l)
-	}
-}
-
-// conclude ends a survey once the disks of its vacant instance are known. If they are others than those that it
-// has read, the instance may be decided, and the survey begins again.
-func (r *Registers) conclude(s *survey) {
-	switch {
-	case !r.known(s.vacant):
-	case r.configurations != nil && s.vacant < r.configurations.Current().From,
-		!slices.Equal(s.on, r.disksOf(s.vacant)):
-		r.Survey(s.from, s.done)
-	default:
-		r.survey = nil
-		s.done(register.Held{Gap: s.vacant})
 	}
 }
 
 func (r *Registers) probed(s *survey, held bool) {
-	l, disks := s.reads.instance, s.reads.disks
+	l := s.reads.instance
 	s.reads.stop()
 	if held {
 		s.low = l + 1
 		r.highest = max(r.highest, l) // So the leader completes a write whose proposer has crashed.
 	} else {
-		s.vacant, s.on = l, disks
+		s.vacant = l
 	}
-	s.low = max(s.low, r.first()) // The read of a settled instance may never return.
+	s.low = max(s.low, r.next) // The read of a settled instance may never return.
 	switch {
 	case s.vacant == 0:
 		r.probe(s, s.low+(l-s.from))
 	case s.vacant <= s.low:
-		r.conclude(s)
+		r.survey = nil
+		s.done(register.Held{Gap: s.vacant})
 	default:
 		r.probe(s, s.low+(s.vacant-s.low)/2)
 	}
