@@ -18,6 +18,15 @@ type Members struct {
 	Processes []Member          `json:"processes"`
 	Retired   []process.ID      `json:"retired"` // These numbers are never used again.
 	Limits    Limits            `json:"limits"`
+	Disks     []SharedDisk      `json:"disks,omitempty"` // Those of a variant with summer that have not retired.
+}
+
+// SharedDisk is one of the shared disks, as the process that answers sees it.
+type SharedDisk struct {
+	Number  int    `json:"number"`
+	Path    string `json:"path"`
+	State   string `json:"state"` // "used" or "leaving".
+	Failure string `json:"failure,omitempty"`
 }
 
 // Member is one process of a configuration, as the process that answers sees it.
@@ -46,6 +55,9 @@ type Edit struct {
 	Addresses map[process.ID]string `json:"addresses,omitempty"`
 	Leader    process.ID            `json:"leader,omitempty"`
 	Limits    Limits                `json:"limits,omitzero"`
+
+	AddDisks    []string `json:"addDisks,omitempty"`
+	RemoveDisks []int    `json:"removeDisks,omitempty"`
 }
 
 // Members returns the configuration. The error is one of those of NewClient.

@@ -4,26 +4,86 @@ package command
 
 import (
 	"fmt"
+	"slices"
+	"strconv"
 
 	"github.com/spf13/cobra"
 
+	"paxon/client"
 	"paxon/command/internal/cli"
+	"paxon/command/internal/clientcmd"
 	"paxon/node/disks"
 )
 
 func newDisksCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "disks",
-		Short: "Prepare the shared disks of a variant with summer",
+		Short: "Prepare, list and replace the shared disks of a variant with summer",
 		Long: `Processes of a variant with summer keep their decisions on disks that all of
 them share. Such a disk is a directory on a storage network or an NFS server, or
-for a trial on one machine.`,
-		Example: `  paxon disks format --cluster demo /mnt/a/paxon /mnt/b/paxon /mnt/c/paxon`,
-		Args:    noArguments,
-		RunE:    func(c *cobra.Command, _ []string) error { return c.Help() },
+for a trial on one machine.
+
+The disks can change while the cluster serves, if a majority of them works. A new
+disk is an empty directory, with the same absolute path at all processes. A
+removed disk is needed until every member has its instances, and the command
+waits for that. Afterwards, update "disks" in the configuration files.`,
+		Example: `  paxon disks format --cluster demo /mnt/a/paxon /mnt/b/paxon /mnt/c/paxon
+  paxon disks list
+  paxon disks replace 2 /mnt/d/paxon`,
+		Args: noArguments,
+		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
+	}
+	var m clientcmd.Members
+	for _, edit := range []*cobra.Command{
+		{
+			Use: "list", Short: "List the processes and the shared disks of a cluster that runs",
+			Example: "  paxon disks list", Args: noArguments,
+			RunE: func(c *cobra.Command, _ []string) error { return m.List(c.Context(), c.OutOrStdout()) },
+		},
+		editing(&m, &cobra.Command{
+			Use: "add DIRECTORY...", Short: "Add shared disks", Example: "  paxon disks add /mnt/d/paxon /mnt/e/paxon",
+		}, func(e *client.Edit, args []string) error {
+			e.AddDisks = args
+			return nil
+		}),
+		editing(&m, &cobra.Command{
+			Use: "remove NUMBER...", Short: "Remove shared disks, whether they work or not",
+			Example: "  paxon disks remove 4 5",
+		}, diskRemoval),
+		editing(&m, &cobra.Command{
+			Use: "replace NUMBER DIRECTORY...", Short: "Remove a shared disk and add another, or several such pairs",
+			Example: "  paxon disks replace 2 /mnt/d/paxon",
+		}, diskReplacement),
+	} {
+		addEditFlags(&m, edit.Flags())
+		c.AddCommand(edit)
 	}
 	c.AddCommand(newDisksFormatCommand())
 	return c
+}
+
+func diskRemoval(e *client.Edit, args []string) error {
+	for _, s := range args {
+		number, err := strconv.Atoi(s)
+		if err != nil || number < 1 {
+			return cli.Usagef("%q: expected the number of a disk, as \"paxon disks list\" shows it", s)
+		}
+		e.RemoveDisks = append(e.RemoveDisks, number)
+	}
+	return nil
+}
+
+func diskReplacement(e *client.Edit, args []string) error {
+	if len(args)%2 != 0 {
+		return cli.Usagef("%d arguments: expected pairs of NUMBER and DIRECTORY", len(args))
+	}
+	for pair := range slices.Chunk(args, 2) {
+		if err := diskRemoval(e, pair[:1]); err != nil {
+			return err
+		}
+		e.AddDisks = append(e.AddDisks, pair[1])
+	}
+	return nil
 }
 
 func newDisksFormatCommand() *cobra.Command {

@@ -4,6 +4,7 @@ package command
 
 import (
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"paxon/client"
 	"paxon/command/internal/cli"
@@ -34,10 +35,7 @@ For a store, see "paxon kv members".`,
 		Args: noArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
-	f := c.PersistentFlags()
-	m.AddFlags(f, clientcmd.Fallback)
-	f.StringVar(&m.Format, "format", "text", "`FORMAT` of the output: text or json")
-	f.DurationVar(&m.Timeout, "timeout", 0, "how long to wait for a change; 0 is for ever")
+	addEditFlags(&m, c.PersistentFlags())
 	c.AddCommand(&cobra.Command{
 		Use: "list", Short: "List the processes and their roles", Example: "  paxon members list", Args: noArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return m.List(c.Context(), c.OutOrStdout()) },
@@ -57,12 +55,18 @@ For a store, see "paxon kv members".`,
 	return c
 }
 
+func addEditFlags(m *clientcmd.Members, f *pflag.FlagSet) {
+	m.AddFlags(f, clientcmd.Fallback)
+	f.StringVar(&m.Format, "format", "text", "`FORMAT` of the output: text or json")
+	f.DurationVar(&m.Timeout, "timeout", 0, "how long to wait for a change; 0 is for ever")
+}
+
 // editing completes a command whose arguments make an edit.
 func editing(m *clientcmd.Members, c *cobra.Command, read func(e *client.Edit, args []string) error) *cobra.Command {
 	c.RunE = func(c *cobra.Command, args []string) error {
 		var e client.Edit
 		if len(args) == 0 && c.Args == nil {
-			return cli.Usagef("no process: expected %s", c.Use)
+			return cli.Usagef("no arguments: expected %s", c.Use)
 		}
 		if err := read(&e, args); err != nil {
 			return err

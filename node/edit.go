@@ -52,9 +52,12 @@ func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
 		err           error
 	}
 	answer, cancel := make(chan outcome, 1), func() {}
-	edit := e.ofBroadcast()
+	edit, err := e.ofBroadcast(), error(nil)
+	if edit.AddDisks, err = n.prepareDisks(ctx, e.AddDisks); err != nil {
+		return tob.Configuration{}, err
+	}
 	n.inbox.post(func() {
-		if err := n.checkEdit(e); err != nil {
+		if err := n.checkEdit(e, edit); err != nil {
 			answer <- outcome{err: err}
 			return
 		}
@@ -74,7 +77,7 @@ func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
 	if o.err != nil {
 		return tob.Configuration{}, o.err
 	}
-	if !e.holds(o.configuration) {
+	if !e.holds(o.configuration) || !usesDisks(o.configuration, edit.AddDisks) {
 		return tob.Configuration{}, &UndoneError{o.configuration}
 	}
 	if e.Leader != 0 {
@@ -91,6 +94,7 @@ func (e Edit) ofBroadcast() tob.Edit {
 	return tob.Edit{
 		Add: ascending(e.Add), Learn: ascending(e.Learn), Remove: ascending(e.Remove),
 		Addresses: maps.Clone(e.Addresses), Leader: e.Leader, Limits: e.Limits,
+		RemoveDisks: slices.Clone(e.RemoveDisks),
 	}
 }
 
@@ -104,14 +108,14 @@ func (e Edit) holds(c tob.Configuration) bool {
 }
 
 // checkEdit returns the mistakes that only a host can find. It runs on the event loop.
-func (n *Node) checkEdit(e Edit) error {
+func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 	if len(e.Propose)+len(e.Abstain) > 0 {
 		return &ConfigError{
 			Key: "members", Came: "Propose or Abstain, which are for Registers", Expected: "Add, Learn or Remove",
 		}
 	}
 	now := n.roster.configurations.Latest()
-	next, err := e.ofBroadcast().Apply(now)
+	next, err := edit.Apply(now)
 	if err != nil {
 		return err
 	}
@@ -125,6 +129,9 @@ func (n *Node) checkEdit(e Edit) error {
 		}
 	}
 	if err := n.checkHomes(e, next, staying); err != nil {
+		return err
+	}
+	if err := n.checkWorkingDisks(edit, next); err != nil {
 		return err
 	}
 	links := n.links.Stats()

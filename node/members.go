@@ -68,6 +68,10 @@ type Edit struct {
 	Leader process.ID
 	// Limits replace those that all processes share, except where they are 0.
 	Limits tob.Agreed
+	// AddDisks are the absolute paths of empty directories that become shared disks. RemoveDisks are numbers
+	// of shared disks, from 1. Both need a variant with summer.
+	AddDisks    []string
+	RemoveDisks []int
 }
 
 // Edit changes the members. It returns once a configuration with the edit is in force, and returns that
@@ -78,9 +82,9 @@ type Edit struct {
 // The error is an *UnledError or one of those of ReconfigureProposers. After ctx's, ErrClosed, the failure of
 // the process and a *NotMemberError, the edit may have been made.
 func (r *Registers) Edit(ctx context.Context, e Edit) (caspaxos.Configuration, error) {
-	if len(e.Learn) > 0 || e.Leader != 0 || e.Limits != (tob.Agreed{}) {
+	if len(e.Learn) > 0 || e.Leader != 0 || e.Limits != (tob.Agreed{}) || len(e.AddDisks)+len(e.RemoveDisks) > 0 {
 		return caspaxos.Configuration{}, &ConfigError{
-			Key: "members", Came: "Learn, Leader or Limits, which are for a Node",
+			Key: "members", Came: "Learn, Leader, Limits or disks, which are for a Node",
 			Expected: "Add, Remove, Propose or Abstain",
 		}
 	}

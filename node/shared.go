@@ -1,7 +1,10 @@
 package node
 
 import (
+	"context"
 	"fmt"
+	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/sirupsen/logrus"
@@ -121,6 +124,76 @@ func usedDisks(status []disks.Status) (all, failing int) {
 		}
 	}
 	return all, failing
+}
+
+// prepareDisks gives the new disks of an edit their names. It does not outlast ctx, even if a disk hangs.
+func (n *Node) prepareDisks(ctx context.Context, paths []string) ([]process.SharedDisk, error) {
+	if len(paths) == 0 {
+		return nil, nil
+	}
+	if n.disks == nil {
+		return nil, &ConfigError{Key: "disks", Came: "a new shared disk", Expected: "a variant with summer"}
+	}
+	prepared, over := make([]process.SharedDisk, len(paths)), make(chan error, 1)
+	go func() {
+		var err error
+		for i := 0; i < len(paths) && err == nil; i++ {
+			prepared[i], err = n.prepareDisk(paths[i])
+		}
+		over <- err
+	}()
+	select {
+	case err := <-over:
+		return prepared, err
+	case <-ctx.Done():
+		return nil, context.Cause(ctx)
+	}
+}
+
+func (n *Node) prepareDisk(path string) (process.SharedDisk, error) {
+	if !filepath.IsAbs(path) {
+		return process.SharedDisk{}, &ConfigError{
+			Key: "disks", Came: fmt.Sprintf("%.80q", path), Expected: "an absolute path, the same at all processes",
+		}
+	}
+	disk, err := n.disks.Prepare(filepath.Clean(path))
+	if err != nil {
+		return disk, &ConfigError{
+			Key: "disks", Came: err.Error(), Err: err,
+			Expected: fmt.Sprintf("an empty directory that all processes may write to, also %v", n.id),
+		}
+	}
+	return disk, nil
+}
+
+// checkWorkingDisks returns a *ConfigError if an edit of the disks would leave no majority that works here. No
+// later edit could be decided then.
+func (n *Node) checkWorkingDisks(e tob.Edit, next tob.Configuration) error {
+	if len(e.AddDisks)+len(e.RemoveDisks) == 0 {
+		return nil
+	}
+	var failing []int
+	used := next.DisksIn(process.DiskUsed)
+	for _, s := range n.disks.Status() {
+		if s.Err != nil && slices.Contains(used, s.Number-1) {
+			failing = append(failing, s.Number)
+		}
+	}
+	if len(used)-len(failing) >= process.Majority(len(used)) {
+		return nil
+	}
+	return &ConfigError{
+		Key: "disks", Came: fmt.Sprintf("%d would be left, of which %v fail", len(used), failing),
+		Expected: "a majority that works: remove the disks that fail first",
+	}
+}
+
+// usesDisks reports whether some disks count in a configuration.
+func usesDisks(c tob.Configuration, some []process.SharedDisk) bool {
+	return !slices.ContainsFunc(c.Disks, func(d process.SharedDisk) bool {
+		named := func(o process.SharedDisk) bool { return o.Name == d.Name }
+		return d.State != process.DiskUsed && slices.ContainsFunc(some, named)
+	})
 }
 
 // checkDisks returns the mistake in the disks of a configuration as a *ConfigError, or nil.

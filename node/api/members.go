@@ -37,6 +37,14 @@ type members struct {
 	Processes []member          `json:"processes"`
 	Retired   []process.ID      `json:"retired"`
 	Limits    limits            `json:"limits"`
+	Disks     []sharedDisk      `json:"disks,omitempty"`
+}
+
+type sharedDisk struct {
+	Number  int    `json:"number"`
+	Path    string `json:"path"`
+	State   string `json:"state"`
+	Failure string `json:"failure,omitempty"`
 }
 
 type member struct {
@@ -62,6 +70,9 @@ type edit struct {
 	Addresses map[process.ID]string `json:"addresses"`
 	Leader    process.ID            `json:"leader"`
 	Limits    limits                `json:"limits"`
+
+	AddDisks    []string `json:"addDisks"`
+	RemoveDisks []int    `json:"removeDisks"`
 }
 
 func (h *handler) members(w http.ResponseWriter, r *http.Request) {
@@ -88,6 +99,13 @@ func membersOf(s node.Status) members {
 			m.Address, m.Connected, m.Next = s.Peers[i].Address, s.Peers[i].Connected, s.Peers[i].Next
 		}
 		all.Processes = append(all.Processes, m)
+	}
+	for _, d := range s.Disks {
+		disk := sharedDisk{Number: d.Number, Path: d.Path, State: d.State.String()}
+		if d.Err != nil {
+			disk.Failure = d.Err.Error()
+		}
+		all.Disks = append(all.Disks, disk)
 	}
 	return all
 }
@@ -126,16 +144,17 @@ func editOf(w http.ResponseWriter, r *http.Request) (_ node.Edit, wait time.Dura
 		err = errors.New("more follows the object")
 	}
 	if err == nil && len(e.Add)+len(e.Learn)+len(e.Remove)+len(e.Addresses) == 0 &&
-		e.Leader == 0 && e.Limits == (limits{}) {
+		e.Leader == 0 && e.Limits == (limits{}) && len(e.AddDisks)+len(e.RemoveDisks) == 0 {
 		err = errors.New("it changes nothing")
 	}
 	if err != nil {
 		return node.Edit{}, 0, malformed(`the body: %w: expected JSON with any of add, learn, remove, addresses, `+
-			`leader and limits, such as {"add":[4],"addresses":{"4":"10.0.0.4:7101"}}`, err)
+			`leader, limits, addDisks and removeDisks, `+
+			`such as {"add":[4],"addresses":{"4":"10.0.0.4:7101"}}`, err)
 	}
 	return node.Edit{
 		Add: e.Add, Learn: e.Learn, Remove: e.Remove, Addresses: e.Addresses, Leader: e.Leader,
-		Limits: tob.Agreed(e.Limits),
+		Limits: tob.Agreed(e.Limits), AddDisks: e.AddDisks, RemoveDisks: e.RemoveDisks,
 	}, wait, nil
 }
 

@@ -141,7 +141,7 @@ func claim(root *os.Root, id identity) error {
 	}
 	for _, name := range names {
 		if name != "lost+found" && !strings.HasPrefix(name, identityName) && !strings.HasPrefix(name, ".") {
-			return fmt.Errorf("%s has the file %s, expected an empty directory", root.Name(), name)
+			return fmt.Errorf("%s is not empty: it has %s", root.Name(), name)
 		}
 	}
 	own := identityName + "." + id.Name

@@ -97,6 +97,6 @@ func TestPrepareRefuses(t *testing.T) {
 	require.ErrorIs(t, err, os.ErrNotExist)
 	require.NoError(t, os.WriteFile(filepath.Join(full, "notes"), nil, 0o644))
 	_, err = p1.Prepare(full)
-	require.EqualError(t, err, full+" has the file notes, expected an empty directory")
+	require.EqualError(t, err, full+" is not empty: it has notes")
 	require.Equal(t, []string{"notes"}, filesOf(t, full))
 }

@@ -1,6 +1,8 @@
 package metrics
 
 import (
+	"strconv"
+
 	"context"
 	"slices"
 
@@ -62,10 +64,11 @@ func collectNode(out emitter, s node.Status) {
 		}
 	}
 	for _, d := range s.Disks {
-		out.flag("paxon_shared_disk_failing", "1 if the shared disk fails.", d.Err != nil, "disk", d.Path)
+		labels := []string{"disk", d.Path, "number", strconv.Itoa(d.Number)} // A new disk may have an old path.
+		out.flag("paxon_shared_disk_failing", "1 if the shared disk fails.", d.Err != nil, labels...)
 		out.gauge("paxon_shared_disk_busy_seconds", "Time that the current operation on the disk has taken.",
-			d.Busy.Seconds(), "disk", d.Path)
+			d.Busy.Seconds(), labels...)
 		out.counter("paxon_shared_disk_fsyncs_total", "Blocks that the process has written to the disk.",
-			d.Forces, "disk", d.Path)
+			d.Forces, labels...)
 	}
 }

@@ -166,6 +166,11 @@ func awaited(now client.Members) string {
 			down = append(down, p.ID.String())
 		}
 	}
+	for _, d := range now.Disks {
+		if d.State == "leaving" {
+			reasons = append(reasons, fmt.Sprintf("all members to have the instances of disk %d", d.Number))
+		}
+	}
 	if len(reasons) == 0 {
 		reasons = append(reasons, "a quorum of the members")
 	}
@@ -197,6 +202,13 @@ func (m *Members) print(w io.Writer, now client.Members) error {
 	}
 	if len(now.Retired) > 0 {
 		cli.Say(w, "retired: %s\n", strings.Trim(fmt.Sprintf("%d", now.Retired), "[]"))
+	}
+	for _, d := range now.Disks {
+		line := fmt.Sprintf("disk %d  %-21s  %-7s", d.Number, d.Path, d.State)
+		if d.Failure != "" {
+			line += "  fails: " + d.Failure
+		}
+		cli.Say(w, "%s\n", strings.TrimRight(line, " "))
 	}
 	return nil
 }
