@@ -38,8 +38,8 @@ func called(root *cobra.Command, text string) string {
 	for _, c := range root.Commands() {
 		commands = append(commands, c.Name())
 	}
-	named := regexp.MustCompile(`\b` + original + ` (` + strings.Join(commands, "|") + `)\b`)
-	return named.ReplaceAllString(text, strings.ReplaceAll(root.Name(), "$", "$$")+" $1")
+	named := regexp.MustCompile(`(^|[^\w-])` + original + ` (` + strings.Join(commands, "|") + `)\b`)
+	return named.ReplaceAllString(text, "${1}"+strings.ReplaceAll(root.Name(), "$", "$$")+" $2")
 }
 
 // nameAll applies called to the help of a command, and of those below it.

@@ -20,7 +20,7 @@ import (
 func TestTorture(t *testing.T) {
 	for _, args := range []string{
 		"--variant summer", "--variant crash-stop --faults kill,stop",
-		"--faults restart,damage,edit,full",
+		"--faults restart,damage,edit,full", "--faults members --seed 2",
 	} {
 		dir := t.TempDir()
 		args += " --duration 800ms --clients 3 --dir " + dir

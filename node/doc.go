@@ -38,7 +38,8 @@
 //	           deliver the same messages in one order   atomically
 //	runs       any composition (seasons.Variant)        CASPaxos (package caspaxos)
 //	opened by  Open(Config)                             OpenRegisters(RegistersConfig)
-//	members    stay the same                            change while the cluster serves
+//	members    change by Edit, decided by the           change by Edit, step by step
+//	           broadcast (docs/members.md)
 //
 // # Duties of the caller
 //
@@ -58,8 +59,8 @@
 //	             broadcast and CASPaxos for programs
 //	Uses         seasons.Variant, caspaxos, node/link (TCP), node/storage (forced log, history),
 //	             node/disks (shared disks), wire
-//	Requests     Node: Broadcast, BroadcastAs, Submit, SubmitAll, NewClient, Truncate, Status, Healthy,
-//	             Ready, Fail, Close
+//	Requests     Node: Broadcast, BroadcastAs, Submit, SubmitAll, NewClient, Truncate, Edit,
+//	             Configuration, Backup, Status, Healthy, Ready, Fail, Close
 //	             Registers: Change, Begin, Read, Submit, List, Edit, Reconfigure, ReconfigureProposers,
 //	             Status, Fail, Close
 //	Indications  Node: Config.Deliver, Config.DeliverBatch, Deliveries, Cursor, Done
@@ -73,12 +74,12 @@
 //	N4 Bounded       one batch of packets from each peer waits for the loop, and Limits.PendingBytes of this
 //	                 program's broadcasts; more of them must wait, as peers do while the disk is behind
 //	N5 Same face     a message is in Deliveries at the position that Broadcast returned, at every process
-//	N6 Members       a process of CASPaxos sends to, and hears, all processes of each configuration that it
-//	                 has taken over, also after a crash, and whether it began with them or not
+//	N6 Members       a process sends to, and hears, all processes of each configuration that it has taken
+//	                 over, also after a crash, and whether it began with them or not
 //
 // Assumptions: those of the variant; the disk has made durable what its fsync covered.
 //
-// Below this comment, doc.go explains the event loop, and why members and directories stay as they are.
+// Below this comment, doc.go explains the event loop, and why founders and directories stay as they are.
 package node
 
 // # The event loop
@@ -108,18 +109,18 @@ package node
 //
 // Neither waits if the receiver has forwarded messages, because it waits for their decisions.
 //
-// # Members stay
+// # Founders stay
 //
-// The processes of a Node's cluster are those that it began with. Only their addresses may change. Two lists
-// of members have majorities that do not meet, and with two values of Limits.Window an instance could be
+// Config.Peers are the processes that a Node's cluster began with, and only Edit changes the members. Two lists
+// of founders have majorities that do not meet, and with two values of Limits.Window an instance could be
 // decided twice.
 //
-// So the directory keeps the members, the limits that all processes share (seasons.Options.Agreed) and the
+// So the directory keeps the founders, the limits that they began with (seasons.Options.Agreed) and the
 // set of shared disks. A start with others fails. A directory that does not have them yet gets those of its
 // next start. Greetings compare all three as well. Both sides refuse, with the reason in the log and in
 // Status.
 //
-// The members of Registers change by Edit and Reconfigure, and are not compared.
+// The founders of Registers are not compared, nor are those of a process with Join.
 //
 // # Directories stay
 //

@@ -6,6 +6,7 @@
 //	broadcast   p1 to p3 of fall+spring, with limits so small that there are checkpoints
 //	shared      p1 to p3 of summer, and its disks a to c
 //	store       p1 to p3 of "paxon kv node"
+//	edited      p4, which has replaced the founders; it has configurations of format 1
 //
 // p1 was stopped, and the others were killed. The versions of the formats are:
 //

@@ -1,0 +1,48 @@
+package clientcmd_test
+
+import (
+	"io"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/require"
+
+	"paxon/client"
+	"paxon/command/internal/clientcmd"
+	"paxon/node/api"
+	"paxon/node/nodetest"
+	"paxon/process"
+)
+
+func TestMembers(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{Spares: 1})
+	down, up := httptest.NewServer(nil), httptest.NewServer(api.New(c.Node(2)))
+	down.Close()
+	defer up.Close()
+	m, flags := clientcmd.Members{Format: "text"}, pflag.NewFlagSet("", pflag.ContinueOnError)
+	m.AddFlags(flags, "")
+	require.NoError(t, flags.Parse([]string{"--to", down.URL, "--to", up.URL}))
+
+	e := client.Edit{Remove: []process.ID{3}}
+	var err error
+	e.Add, err = clientcmd.Named(&e, "p4="+nodetest.Address(4))
+	require.NoError(t, err)
+
+	m.Timeout = time.Millisecond
+	require.ErrorContains(t, m.Edit(t.Context(), io.Discard, io.Discard, e), "the same command waits for it again")
+
+	c.Start(4)
+	var out strings.Builder
+	m.Timeout = 0
+	require.NoError(t, m.Edit(t.Context(), &out, io.Discard, e))
+	require.Regexp(t, `(?s)^epoch \d+: window 16, .*\n  4  p4:1 +member.*\nretired: 3\n$`, out.String())
+
+	err = m.Edit(t.Context(), io.Discard, io.Discard, client.Edit{Add: []process.ID{3}})
+	require.EqualError(t, err,
+		"p3 was removed, and its promises may be lost: expected a number that was never used, such as 5")
+	_, err = clientcmd.Named(&e, "4=nowhere")
+	require.ErrorContains(t, err, "expected ID=HOST:PORT")
+}
