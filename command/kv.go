@@ -35,7 +35,7 @@ docs/store.md is the manual for clients.`,
   redis-cli -p 6380 get greeting
 
   # A store with transactions over several keys, and a password.
-  PAXON_REQUIREPASS=secret paxon kv --engine ordered --dir bank
+  paxon kv --engine ordered --dir bank --password-file passwords
 
   # Which processes the store has.
   paxon kv members list`,
@@ -54,6 +54,7 @@ docs/store.md is the manual for clients.`,
 	f.StringVar(&o.Engine, "engine", "",
 		"replicate a new store by `ENGINE`: registers (the default), ordered, generalized, "+
 			"generalized=centered or generalized=unique")
+	f.StringVar(&o.PasswordFile, "password-file", "", "make clients give a line of `FILE` as their password")
 	c.AddCommand(newKVNodeCommand(), newKVMembersCommand())
 	return c
 }

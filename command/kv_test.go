@@ -410,10 +410,13 @@ func TestKVLocal(t *testing.T) {
 	addresses, err := ports.Free(3)
 	require.NoError(t, err)
 	port := portsInARow(t, addresses[0])
-	client := kvcmd.NewClient(fmt.Sprint("127.0.0.1:", port+1))
-	defer client.Close()
-	for start := range 2 {
-		c := exec.Command(program, "kv", "--dir", dir, "--port", fmt.Sprint(port))
+	passwords := filepath.Join(t.TempDir(), "passwords")
+	require.NoError(t, os.WriteFile(passwords, []byte("secret\n"), 0o600))
+	for start, file := range []string{"", passwords} {
+		client, err := kvcmd.Access{PasswordFile: file}.Client(fmt.Sprint("127.0.0.1:", port+1))
+		require.NoError(t, err)
+		defer client.Close()
+		c := exec.Command(program, "kv", "--dir", dir, "--port", fmt.Sprint(port), "--password-file", file)
 		out, err := c.StdoutPipe()
 		require.NoError(t, err)
 		require.NoError(t, c.Start())
@@ -427,6 +430,7 @@ func TestKVLocal(t *testing.T) {
 		n, err := client.Incr(t.Context(), "starts").Result()
 		require.NoError(t, err)
 		assert.EqualValues(t, start+1, n)
+		assert.Equal(t, file != "", client.Do(t.Context(), "AUTH", "secret").Err() == nil)
 		require.NoError(t, c.Process.Signal(syscall.SIGINT))
 		require.NoError(t, c.Wait())
 	}

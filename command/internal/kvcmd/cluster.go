@@ -41,6 +41,8 @@ type Cluster struct {
 	Dir       string // Has the storage and the configuration of each process.
 	NoFsync   bool
 	Engine    string // Empty for that of the directory, or host.DefaultEngine in a new one.
+	// PasswordFile has the passwords that clients must give one of. It is empty for none.
+	PasswordFile string
 }
 
 // directory is what a directory remembers between runs, in kv.json.
@@ -60,6 +62,9 @@ func (c Cluster) Run(ctx context.Context, out, notes io.Writer) error {
 	}
 	if err := host.CheckEngine(c.Engine); err != nil {
 		return &cli.UsageError{Err: err}
+	}
+	if err := c.checkPassword(notes); err != nil {
+		return err
 	}
 	executable, err := os.Executable()
 	if err != nil {
@@ -89,6 +94,20 @@ func (c Cluster) Run(ctx context.Context, out, notes io.Writer) error {
 	}
 	c.greet(out)
 	return c.watch(ctx, notes, children)
+}
+
+// checkPassword checks the file of passwords. It warns of a password in the environment, which the processes
+// ignore.
+func (c Cluster) checkPassword(notes io.Writer) error {
+	if c.PasswordFile == "" {
+		if os.Getenv("PAXON_REQUIREPASS")+os.Getenv("PAXON_REQUIREPASS_FILE") != "" {
+			cli.Say(notes, "%s: the store has no password: this command takes one only by --password-file\n",
+				c.Program)
+		}
+		return nil
+	}
+	_, err := Access{PasswordFile: c.PasswordFile}.password()
+	return err
 }
 
 // checkPorts refuses to start if another program listens at a port of a process.
@@ -138,6 +157,9 @@ func (c Cluster) prepare() error {
 		text := []byte(c.yaml(id, d.Links))
 		if d.Engine != "" {
 			text = fmt.Appendf(text, "engine: %s\n", d.Engine)
+		}
+		if c.PasswordFile != "" {
+			text = fmt.Appendf(text, "requirepassFile: %s\n", settings.Quote(c.PasswordFile))
 		}
 		if err := durable.Replace(vfs.Default, c.path(id, ".yaml"), text); err != nil {
 			return err
@@ -209,7 +231,7 @@ func answers(ctx context.Context, child *cluster.Child, address string) error {
 	for {
 		// Another program at this port would answer, too, while the child ends because the port is taken.
 		info, err := client.Info(ctx, "registers", "ordered", "generalized").Result()
-		_, refused := errors.AsType[redis.Error](err) // The environment has given it a password, or TLS.
+		_, refused := errors.AsType[redis.Error](err) // It wants a password.
 		if refused || err == nil && strings.Contains(info, "process:") {
 			return nil
 		}
