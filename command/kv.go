@@ -90,7 +90,7 @@ proposer counts for no quorum there, and a removed process stops by itself.`,
 	}
 	c.PersistentFlags().StringArrayVar(&m.To, "to", []string{"127.0.0.1:6379"},
 		"`ADDRESS` for clients of a process; may be repeated, in case that one does not answer")
-	m.AddFlags(c.PersistentFlags())
+	kvcmd.AddAccessFlags(c.PersistentFlags(), &m.Access)
 	c.AddCommand(&cobra.Command{
 		Use: "list", Short: "List the processes and their roles",
 		Example: "  paxon kv members list", Args: noArguments,

@@ -26,13 +26,14 @@ type cluster struct {
 	*nodetest.Cluster
 	kv.Transactor // The first one: Begin and Watch are about one process.
 	at            [4]*ordered.Engine
+	t             *testing.T
 	calls         atomic.Uint64
 }
 
 // open starts a cluster. With a limit, it keeps about so many bytes of history.
 func open(t *testing.T, limit int) *cluster {
 	t.Helper()
-	c := &cluster{}
+	c := &cluster{t: t}
 	c.Cluster = nodetest.New(t, nodetest.Config{Open: func(n node.Config) (*node.Node, error) {
 		if limit > 0 {
 			n.RetainBytes, n.Options.Limits.CheckpointBytes = int64(limit), limit
@@ -50,7 +51,7 @@ func open(t *testing.T, limit int) *cluster {
 }
 
 // simulate runs a test in virtual time, with links that take a millisecond.
-func simulate(t *testing.T, limit int, test func(t *testing.T, c *cluster)) {
+func simulate(t *testing.T, limit int, test func(*cluster)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		c := open(t, limit)
@@ -61,7 +62,7 @@ func simulate(t *testing.T, limit int, test func(t *testing.T, c *cluster)) {
 				}
 			}
 		}
-		test(t, c)
+		test(c)
 	})
 }
 
@@ -123,7 +124,8 @@ func mustRead(t *testing.T, e kv.Engine, key string) kv.Item {
 
 // TestFair shows KO1. The leader changes a key without a pause, and the others still get their turns.
 func TestFair(t *testing.T) {
-	simulate(t, 0, func(t *testing.T, c *cluster) {
+	simulate(t, 0, func(c *cluster) {
+		t := c.t
 		mustChange(t, c.at[1], "n", increment)
 		ctx, stop := context.WithCancel(t.Context())
 		var counts [4]int
@@ -151,7 +153,8 @@ func TestFair(t *testing.T) {
 // TestAway has a process catch up by an image, and then all restart from their images.
 func TestAway(t *testing.T) {
 	const keys = 60
-	simulate(t, 8000, func(t *testing.T, c *cluster) {
+	simulate(t, 8000, func(c *cluster) {
+		t := c.t
 		mustChange(t, c.at[3], "gone", increment)
 		c.Kill(3)
 		deleted := mustChange(t, c.at[1], "gone", func(kv.Item) (kv.Item, any) { return kv.Item{}, nil })
@@ -190,11 +193,13 @@ func status(t *testing.T, e *ordered.Engine) machine.Status {
 
 // TestLarge sends a pipeline that needs several commands, with one step that fits into none.
 func TestLarge(t *testing.T) {
-	simulate(t, 0, func(t *testing.T, c *cluster) {
+	simulate(t, 0, func(c *cluster) {
+		t := c.t
 		value := make([]byte, 110_000)
 		outcomes, err := c.at[2].BeginAll(t.Context(), []kv.Step{
 			kv.StepOf("n", increment), kv.StepOf("a", putting(value[:60_000])),
-			kv.StepOf("b", putting(value)), kv.StepOf("c", putting(value[:60_000])), kv.StepOf("n", increment),
+			kv.StepOf("b", putting(value)), kv.StepOf("c", putting(value[:60_000])),
+			kv.StepOf("n", increment),
 		})()
 		require.NoError(t, err)
 		require.ErrorAs(t, outcomes[2].Err, new(*kv.TooLargeError))
@@ -206,7 +211,8 @@ func TestLarge(t *testing.T) {
 
 // TestNoQuorum shows that callers wait only for their context, and that Close ends those that remain.
 func TestNoQuorum(t *testing.T) {
-	simulate(t, 0, func(t *testing.T, c *cluster) {
+	simulate(t, 0, func(c *cluster) {
+		t := c.t
 		e := c.at[1]
 		mustChange(t, e, "n", increment)
 		c.Isolate(1)
@@ -221,6 +227,5 @@ func TestNoQuorum(t *testing.T) {
 			_, _, err = end()
 			require.ErrorIs(t, err, node.ErrClosed)
 		}
-		c.AwaitEnd(1)
 	})
 }

@@ -159,7 +159,7 @@ func (c *call) beginChangeAll(keys []string, f func([]current) ([]edit, any)) (e
 		}
 		t := o.Result.(toldAll)
 		for i, item := range o.Items {
-			s.watchTTL(keys[i], item, t.edits != nil && t.edits[i].kind != keep)
+			s.watchTTL(keys[i], item, i < len(t.edits) && t.edits[i].kind != keep)
 		}
 		err, _ := t.result.(error)
 		return t.result, err

@@ -44,8 +44,8 @@ type Access struct {
 	Files                  secure.Files
 }
 
-// AddFlags adds the flags to a command.
-func (a *Access) AddFlags(f *pflag.FlagSet) {
+// AddAccessFlags adds the flags to a command.
+func AddAccessFlags(f *pflag.FlagSet, a *Access) {
 	f.StringVar(&a.Password, "password", "",
 		"`PASSWORD` of the store; other users of this machine can see flags (or PAXON_REQUIREPASS)")
 	f.StringVar(&a.PasswordFile, "password-file", "",

@@ -27,8 +27,9 @@ const (
 const (
 	// MaxBytes bounds a key and a value.
 	MaxBytes = 32 << 20
-	// HeadBytes and EntryBytes bound the bytes that a command, and each entry, needs beside keys and values.
-	HeadBytes  = 1 + 2*binary.MaxVarintLen64
+	// HeadBytes bounds the bytes of a command without its entries.
+	HeadBytes = 1 + 2*binary.MaxVarintLen64
+	// EntryBytes bounds the bytes of an entry without its key and value.
 	EntryBytes = 32
 
 	maxVersions = 1 << 32

@@ -98,7 +98,7 @@ func (g *Group) run(step kv.Step, slots []*slot, o *kv.Outcome, limit int) bool 
 	}
 	size := 0
 	for i, s := range slots {
-		if size += items.EntryBytes + len(s.Key); next != nil && !before[i].Same(next[i]) {
+		if size += items.EntryBytes + len(s.Key); i < len(next) && !before[i].Same(next[i]) {
 			size += len(next[i].Value)
 		}
 	}
@@ -112,7 +112,7 @@ func (g *Group) run(step kv.Step, slots []*slot, o *kv.Outcome, limit int) bool 
 	g.bytes += size
 	for i, s := range slots {
 		s.Checked = s.Checked || !step.Blind && s.Number == 0
-		if next != nil && !before[i].Same(next[i]) {
+		if i < len(next) && !before[i].Same(next[i]) {
 			g.write(s, next[i])
 		}
 	}
