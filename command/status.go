@@ -79,7 +79,9 @@ the token is its password.`,
 			}
 			return nil
 		},
-		RunE: func(c *cobra.Command, args []string) error { return o.Run(c.Context(), args, c.OutOrStdout()) },
+		RunE: func(c *cobra.Command, args []string) error {
+			return o.Run(c.Context(), args, c.OutOrStdout())
+		},
 	}
 	o.AddFlags(c.Flags(), "repeat it for each process")
 	c.Flags().DurationVar(&o.Timeout, "timeout", askTime, "how long to wait for a process")

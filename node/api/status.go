@@ -40,7 +40,7 @@ type status struct {
 	Version       string        `json:"version"`
 	Ready         bool          `json:"ready"`
 	Problem       string        `json:"problem,omitempty"`   // Why it is not ready.
-	NoHistory     bool          `json:"noHistory,omitempty"` // It does not deliver, so NextBatch means nothing.
+	NoHistory     bool          `json:"noHistory,omitempty"` // It does not deliver.
 	Configuration configuration `json:"configuration"`
 	Registers     *registers    `json:"registers,omitempty"` // For CASPaxos, without leader and instances.
 	Machine       *machine      `json:"machine,omitempty"`
