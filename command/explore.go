@@ -64,7 +64,7 @@ func addExploreFlags(f *pflag.FlagSet, o *explorecmd.Options) {
 	addProcessesFlag(f, &o.Processes, setting.MaxProcesses)
 	addVariantFlag(f, o.Program, &o.Variant)
 	f.StringVar(&o.Text.Part, "part", string(setting.Consensus),
-		"`PART` to search: register, consensus, broadcast, caspaxos or machine")
+		"`PART` to search: register, consensus, broadcast (or tob), caspaxos or machine")
 	f.IntVar(&o.Proposers, "proposers", 2, "number of processes that propose, or use registers")
 	f.StringVar(&o.Text.Rounds, "rounds", "1", "number of rounds of each proposer, or a `LIST` such as 2,1; "+
 		"with --part broadcast the highest round")
@@ -109,6 +109,10 @@ func addExploreBroadcastFlags(f *pflag.FlagSet, o *explorecmd.Options) {
 		"with --part broadcast: how often each process sees a new leader, a `LIST` such as 1,1")
 	f.StringVar(&o.Text.Reads, "reads", "",
 		"with --part broadcast: number of linearizable reads of each process, a `LIST` such as 0,0,2")
+	f.StringVar(&o.Edit, "edit", "", "with --part broadcast: a `CONFIGURATION` that p1 proposes, "+
+		"such as --edit=members=124,window=1")
+	f.Lookup("edit").NoOptDefVal = setting.DefaultEdit
+	f.IntVar(&o.Window, "window", 0, "with --edit: the window before the edit; 0 for 1")
 	f.StringVar(&o.Text.Beats, "beats", "",
 		"with --part broadcast: number of heartbeats that each process sends, a `LIST` such as 1,0")
 }
@@ -119,7 +123,7 @@ func addExploreStoreFlags(f *pflag.FlagSet, o *explorecmd.Options) {
 			strings.Join(setting.Kinds(), ", ")+"; cas=2 expects version 2, and members=12 makes p1 and p2 "+
 			"the acceptors; a process with an empty list proposes, one without a list only keeps copies")
 	f.IntVar(&o.Members, "members", 0,
-		"with --part caspaxos: number of acceptors at the beginning; 0 for all")
+		"with --part caspaxos or --edit: number of acceptors at the beginning; 0 for all")
 	f.StringVar(&o.Text.Quorums, "quorums", "",
 		"with --part caspaxos: sizes of a prepare and an accept quorum, a `LIST` such as 2,2 "+
 			"(default majorities)")

@@ -125,10 +125,15 @@ func buildBroadcaster(h *Host, v seasons.Variant, b BroadcastBounds) Part {
 
 func broadcasterOn(h *Host, host seasons.Host, v seasons.Variant, limits tob.Limits) *broadcaster {
 	own := v.BuildOwn(host, Links[process.Message](h))
-	array := sim.WatchConsensus(v.Consensus(host, registers(host, h, v), config(h, v)), h.Self(), h.Observe)
+	c := config(h, v)
+	if of := host.Configurations; of != nil {
+		c.Members, c.Window, c.WindowOf = of.Members, limits.Window, of.Window
+	}
+	copies := sim.WatchRegisters(v.Registers(host, Links[register.Message](h), c), h.Self(), h.Observe)
+	array := sim.WatchConsensus(v.Consensus(host, copies, c), h.Self(), h.Observe)
 	return &broadcaster{array, v.Broadcast(host, sim.WatchDeliveries(tob.Parts{
 		Net: Links[tob.Message](h), Incarnation: h.Incarnation(), Consensus: array, Leader: h,
-		History: h.History(), Limits: limits,
+		History: h.History(), Limits: limits, Configurations: host.Configurations,
 	}, h.Observe)), own, seasons.Meet[surveytest.Probe](host)}
 }
 

@@ -145,8 +145,11 @@ func answered(m process.Message, underWay []Operation) bool {
 	return true
 }
 
+// ahead is the admission window. No search reaches it.
+const ahead = 16
+
 func config(h *Host, v seasons.Variant) register.Config {
-	return v.RegisterConfig(h.All(), tob.Limits{Ahead: 16, Window: 1})
+	return v.RegisterConfig(h.All(), tob.Limits{Ahead: ahead, Window: 1})
 }
 
 func registers(host seasons.Host, h *Host, v seasons.Variant) register.Array {

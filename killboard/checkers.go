@@ -63,6 +63,9 @@ func checkers(oneByOne bool) []checker {
 
 // suite checks an entry with the suite of its part, and has a verdict for each layer.
 func suite(e Entry, b Budget) (verdicts []Verdict) {
+	if e.suite == nil {
+		return nil
+	}
 	a := e.assumptions
 	a.Until = e.Properties
 	a.Seeds, a.Schedules = cmp.Or(b.Seeds, a.Seeds), b.Schedules

@@ -69,7 +69,7 @@ const (
 // Parts lists the parts, in the order of Entries.
 func Parts() []string {
 	return []string{
-		Register, Consensus, Leader, Omega, Retransmit, TOB, CASPaxos, Composition, Reads, Machine,
+		Register, Consensus, Leader, Omega, Retransmit, TOB, CASPaxos, Composition, Reads, Machine, Members,
 	}
 }
 
@@ -201,6 +201,9 @@ func changes() []Entry {
 func compositions() []Entry {
 	var all []Entry
 	for _, c := range flawed.All() {
+		if c.Config().Edits > 0 {
+			continue // See memberships.
+		}
 		e := composed(c.Flaw, c.Variant, tobtest.Assumed(c.Variant, c.Processes), c.Config())
 		e.Part, e.seeds, e.search = Composition, c.Seeds, searched(c)
 		if c.Script != nil {

@@ -104,6 +104,7 @@ func (e *editing) release(p process.ID) {
 	}
 	e.demandFree(p)
 	e.left[p] = true
+	e.markStrangers()
 	e.world.At(0, func() { // The process may be in the middle of a turn.
 		if e.world.Host(p).up {
 			e.say(p, "has left, and is switched off")

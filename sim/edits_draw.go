@@ -16,7 +16,7 @@ func (r *runner) drawEdits(seed uint64) {
 	}
 	n := r.config.Processes
 	r.edits = newEditing(r, max(0, min(n+2, mostScheduled-n)))
-	r.edits.draws = rng(seed, 7)
+	r.edits.draws = rng(seed, 11)
 	r.edits.budget = r.config.Edits
 	if r.faults.down == 0 {
 		r.faults.down = time.Duration(1+r.edits.draws.IntN(60)) * time.Millisecond
@@ -113,6 +113,7 @@ func (e *editing) someEdit(c tob.Configuration) tob.Edit {
 		func() tob.Edit { return e.replace(e.dead(goal)) },
 		func() tob.Edit { return e.replace(goal) },
 		func() tob.Edit { return e.replace(e.leader(goal)) },
+		func() tob.Edit { return e.replace(e.allButExiled(goal)) },
 		func() tob.Edit { return tob.Edit{Remove: e.leader(goal)} },
 		func() tob.Edit { return tob.Edit{Learn: e.fresh(1)} },
 		func() tob.Edit { return tob.Edit{Learn: one(), Add: e.some(c.Learners, 1)} },
@@ -147,6 +148,21 @@ func (e *editing) dead(members []process.ID) []process.ID {
 	victim := e.some(members, 1)
 	e.perhapsKill(victim[0])
 	return victim
+}
+
+// allButExiled cuts a member off for a long time, if the faults allow it, and returns the others.
+func (e *editing) allButExiled(members []process.ID) []process.ID {
+	i := e.draws.IntN(len(members))
+	var links []Link
+	for _, p := range e.those(func(p process.ID) bool { return p != members[i] }) {
+		links = append(links, Link{p, members[i]}, Link{members[i], p})
+	}
+	if e.config.Faults.Partitions && len(links) > 0 {
+		length := time.Duration(e.draws.Int64N(int64(e.config.Duration)))
+		e.record.note(Intervention{Act: ActCut, Links: links, For: length})
+		e.cut(links, length)
+	}
+	return slices.Delete(slices.Clone(members), i, i+1)
 }
 
 // leader is a member that elects itself, or else any member.

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"paxon/process"
@@ -67,3 +68,36 @@ func (l *Layered) Fail(property, format string, args ...any) {
 
 // Result is what the run has shown so far.
 func (l *Layered) Result() Result { return l.runner.result() }
+
+// Present lists the processes that run, or are to run. With edits it lacks unused spares, and those that left.
+func (l *Layered) Present() []process.ID { return l.runner.present() }
+
+// TakesPart reports whether a process is a member or a learner of the latest configuration.
+func (l *Layered) TakesPart(p process.ID) bool { return l.runner.edits.takesPart(p) }
+
+// DemandEdits waits for the end of all edits, and reports whether they end within Config.Bound. Otherwise MC4
+// is violated.
+func (l *Layered) DemandEdits() (ended bool) {
+	e := l.runner.edits
+	return e == nil || l.Await(e.config.Bound, e.paid) || e.owed(l.runner.monitor.fail)
+}
+
+// CancelEdits drops the random edits of the run, so that a script can make its own.
+func (l *Layered) CancelEdits() {
+	if e := l.runner.edits; e != nil {
+		e.budget = 0
+	}
+}
+
+// Edit starts the newcomers of an edit, and calls it at a process. It reports whether it has. The seed must
+// be Config.Edited, and the faults so far must allow the edit.
+func (l *Layered) Edit(p process.ID, edit tob.Edit) (begun bool) {
+	e := l.runner.edits
+	if e == nil || !e.edit(p, edit) {
+		return false
+	}
+	for _, q := range slices.Concat(edit.Add, edit.Learn) {
+		e.join(q)
+	}
+	return true
+}

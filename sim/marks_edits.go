@@ -27,6 +27,7 @@ const (
 	WindowChanged                    // A configuration had another window.
 	ClientsChanged                   // A configuration remembered another number of clients.
 	ToldRemoved                      // A process found out by itself that it had left.
+	AmongStrangers                   // All processes that a member knows of have left.
 	BaseTaken                        // A newcomer skipped the history that was truncated.
 	StartedTableless                 // It restarted before its first checkpoint.
 	editMarks
@@ -49,6 +50,7 @@ func (m EditMark) String() string {
 		WindowChanged:    "window changed",
 		ClientsChanged:   "limit of clients changed",
 		ToldRemoved:      "process heard of its removal",
+		AmongStrangers:   "member away while all others left",
 		BaseTaken:        "BASE taken",
 		StartedTableless: "start without a table",
 	}[m]
@@ -75,7 +77,7 @@ func SometimesInEdits(c Config, part Part) (marks []EditMark) {
 	}
 	if v.Quorums != nil { // They may fit only some processes.
 		never = append(never, MemberAdded, MemberDemoted, DeadReplaced, LeaderRemoved, AllMoved, RetiredNamed,
-			ToldRemoved, StartedTableless)
+			ToldRemoved, AmongStrangers, StartedTableless)
 	}
 	for mark := range editMarks {
 		if !slices.Contains(never, mark) {
@@ -103,6 +105,18 @@ func (e *editing) mark(last, c tob.Configuration) {
 	} {
 		if made {
 			e.world.edits.make(EditMark(mark))
+		}
+	}
+}
+
+// markStrangers marks the members that must learn of all their peers from strangers.
+func (e *editing) markStrangers() {
+	for _, p := range e.chain.latest().Members {
+		if h := e.world.Host(p); h.up {
+			known := broadcastOf(h).Configurations.All()
+			if len(known) > 1 && !slices.ContainsFunc(known, func(q process.ID) bool { return q != p && !e.left[q] }) {
+				e.world.edits.make(AmongStrangers)
+			}
 		}
 	}
 }

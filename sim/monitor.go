@@ -187,7 +187,7 @@ func (m *Monitor) Broadcast(p process.ID, payload string, named bool) func(tob.O
 // Finished says whether all is delivered that must be in the end. At all processes that are up, this is
 // what any process has delivered. At an incarnation that is up, it is also what it has broadcast.
 func (m *Monitor) Finished() bool {
-	if _, behind := m.behind(); behind || m.edits != nil && !m.edits.owed(func(string, string, ...any) {}) {
+	if _, behind := m.behind(); behind || m.edits != nil && !m.edits.paid() {
 		return false
 	}
 	log := m.seen.broadcast

@@ -130,9 +130,9 @@ func (e *editing) demandFree(p process.ID) {
 	}
 	lost, keepers := e.outage(), []process.ID(nil)
 	for _, h := range e.world.hosts {
-		if h.id != p && !e.left[h.id] && h.keeps() >= end {
+		if h.id != p && !e.left[h.id] && e.keeps(h) >= end {
 			keepers = append(keepers, h.id)
-			lost = lost.with(h.id, !e.world.Volatile || !e.config.Variant.Recovers)
+			lost = lost.with(h.id, e.stores() || !e.config.Variant.Recovers)
 		}
 	}
 	if end > 1 && e.tolerated(e.chain.needed(), lost) {
@@ -141,9 +141,11 @@ func (e *editing) demandFree(p process.ID) {
 	}
 }
 
-// keeps is the first instance that the process does not keep under the faults of its variant.
-func (h *Host) keeps() register.Instance {
-	if h.world.Volatile {
+func (e *editing) stores() bool { return e.config.Variant.Storage == seasons.Stable }
+
+// keeps is the first instance that a process does not keep under the faults of its variant.
+func (e *editing) keeps(h *Host) register.Instance {
+	if !e.stores() {
 		_, next := h.History.Bounds()
 		return next
 	}
@@ -183,6 +185,9 @@ func (e *editing) owed(fail failure) (paid bool) {
 	return true
 }
 
+// paid reports whether MC4 holds by now.
+func (e *editing) paid() bool { return e.owed(func(string, string, ...any) {}) }
+
 // takesPart reports whether a process belongs to the cluster. Liveness is owed only to these.
 func (e *editing) takesPart(p process.ID) bool {
 	if e == nil {
@@ -212,7 +217,7 @@ func (e *editing) offer(h *Host, offer *seasons.Host, limits tob.Limits) {
 		return // The layer reports where it skips to.
 	}
 	offer.History = basing{h.History, e}
-	if first, _ := h.History.Bounds(); !h.world.Volatile && first > h.keeps() {
+	if first, _ := h.History.Bounds(); e.stores() && first > e.keeps(h) {
 		e.world.edits.make(StartedTableless)
 	}
 }

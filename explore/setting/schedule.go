@@ -120,6 +120,8 @@ func fields() []field {
 		list("elections", func(s *Schedule) *[]int { return &s.Setting.Elections }),
 		list("beats", func(s *Schedule) *[]int { return &s.Setting.Beats }),
 		list("reads", func(s *Schedule) *[]int { return &s.Setting.Reads }),
+		word("edit", func(s *Schedule) *string { return &s.Setting.Edit }),
+		some("window", func(s *Schedule) *int { return &s.Setting.Window }),
 		word("changes", func(s *Schedule) *string { return &s.Setting.Changes }),
 		some("members", func(s *Schedule) *int { return &s.Setting.Members }),
 		list("quorums", func(s *Schedule) *[]int { return &s.Setting.Quorums }),

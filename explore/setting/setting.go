@@ -71,6 +71,10 @@ type Setting struct {
 	Without []string
 	// Reads is how many linearizable reads each process, from p1 on, does beside total order broadcast.
 	Reads []int
+	// Edit is a configuration that p1 proposes in total order broadcast, such as "members=124,window=1". Members
+	// and Window are those before it; a Window of 0 is 1.
+	Edit   string
+	Window int
 }
 
 // Config is the search of a setting, by one worker. The error says what is wrong with the setting.
@@ -93,6 +97,9 @@ func (s Setting) Config() (explore.Config, error) {
 
 // model checks the setting, and returns its model.
 func (s Setting) model() (m explore.Model, err error) {
+	if name := s.given("edit", "window"); name != "" && (s.Part != Broadcast || s.Edit == "") {
+		return m, about(name, fmt.Errorf("%s of part %s: expected part broadcast, and an edit", name, s.Part))
+	}
 	if s.Part == Machine {
 		return s.machine()
 	}
@@ -115,6 +122,9 @@ func (s Setting) model() (m explore.Model, err error) {
 	}
 	if err == nil {
 		err = s.checkRounds()
+	}
+	if err == nil && s.Edit != "" {
+		return s.edited(v, s.broadcastBounds())
 	}
 	if err == nil {
 		err = about("processes", v.Check(s.Processes))
@@ -141,14 +151,18 @@ func about(field string, err error) error {
 	return &fieldError{field, err}
 }
 
+func (s Setting) broadcastBounds() explore.BroadcastBounds {
+	return explore.BroadcastBounds{
+		Processes: s.Processes, Broadcasts: s.Broadcasts, Elections: s.Elections, Beats: s.Beats,
+		Together: s.Together, Handed: process.ID(s.Handed),
+		Rounds: uint64(s.Rounds[0]), Instances: uint64(s.Instances),
+		Crashes: s.Crashes, Recoveries: s.Recoveries,
+	}
+}
+
 func (s Setting) modelOf(v seasons.Variant) explore.Model {
 	if s.Part == Broadcast {
-		b := explore.BroadcastBounds{
-			Processes: s.Processes, Broadcasts: s.Broadcasts, Elections: s.Elections, Beats: s.Beats,
-			Together: s.Together, Handed: process.ID(s.Handed),
-			Rounds: uint64(s.Rounds[0]), Instances: uint64(s.Instances),
-			Crashes: s.Crashes, Recoveries: s.Recoveries,
-		}
+		b := s.broadcastBounds()
 		if len(s.Reads) > 0 {
 			return explore.Reads(v, b, s.Reads)
 		}
@@ -211,6 +225,9 @@ func (s Setting) given(names ...string) string {
 
 // checkRounds rejects a setting that no search of registers, consensus or broadcast can have.
 func (s Setting) checkRounds() error {
+	if s.Edit != "" {
+		s.Members = 0 // An edit has founders.
+	}
 	if name := s.given("changes", "members", "quorums", "waits"); name != "" {
 		return about(name, fmt.Errorf("changes, members, quorums or waits of part %s: "+
 			"they are for part caspaxos", s.Part))

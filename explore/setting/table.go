@@ -42,6 +42,9 @@ func (r Row) Line(found explore.Result) string {
 	if len(r.Reads) > 0 {
 		rounds += ", " + Numbers(r.Reads) + " reads"
 	}
+	if r.Edit != "" {
+		rounds += fmt.Sprintf("; %d members, window %d, then `%s`", r.Members, r.Window, r.Edit)
+	}
 	if r.Timers {
 		rounds += "; timers"
 	}
@@ -132,7 +135,7 @@ func Table() []Row {
 	table = append(table, Row{fast, 569884, 1560314, 34, true}, Row{four, 3170, 35725, 17, false})
 	return slices.Concat(table, changes(),
 		ofQuorums(), ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofVertical(),
-		ofReads(), ofMachines())
+		ofReads(), ofMachines(), ofEdits())
 }
 
 // changes are the searches of CASPaxos: a key that several change, also after each other's, a collection, and

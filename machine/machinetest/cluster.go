@@ -3,6 +3,7 @@ package machinetest
 import (
 	"fmt"
 	"iter"
+	"slices"
 	"time"
 
 	"paxon/machine/machinetest/rig"
@@ -19,7 +20,7 @@ type cluster struct {
 	*sim.Layered
 	config   sim.Config
 	rig      rig.Config
-	keepers  []process.ID
+	keepers  []process.ID                       // With edits, only those of the last configuration count in the end.
 	replicas map[process.ID]*rig.Replica        // The last incarnations.
 	waiting  map[*rig.Replica]int               // Calls without an answer.
 	asked    map[*rig.Replica]register.Instance // The last argument of Truncate.
@@ -97,7 +98,10 @@ func (c *cluster) play(story func()) (result sim.Result) {
 	story()
 	c.Heal()
 	c.recall()
-	c.demand()
+	if c.DemandEdits() {
+		c.keepers = slices.DeleteFunc(slices.Clone(c.keepers), func(p process.ID) bool { return !c.TakesPart(p) })
+		c.demand()
+	}
 	return result
 }
 
@@ -106,7 +110,7 @@ func (c *cluster) play(story func()) (result sim.Result) {
 func (c *cluster) recall() {
 	for _, p := range c.keepers {
 		h := c.World.Host(p)
-		if first, _ := h.History.Bounds(); c.config.Variant.Disks && !h.Up() && first > c.delivered() {
+		if first, _ := h.History.Bounds(); c.config.Variant.Disks && !h.Up() && c.TakesPart(p) && first > c.delivered() {
 			c.World.Start(p)
 		}
 	}

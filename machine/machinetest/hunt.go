@@ -15,7 +15,11 @@ import (
 
 // Hunt does the random run of a seed. It has three calls for each of c.Broadcasts. The trace may be nil.
 func Hunt(c sim.Config, change rig.Change, seed uint64, trace *sim.Trace) sim.Result {
-	h := &hunt{cluster: newCluster(c, draw(seed, c.Processes, change), seed, trace)}
+	replicas := draw(seed, c.Processes, change)
+	if c.Edited(seed) {
+		replicas.Deviates = nil // Newcomers could copy the deviant, until it has a majority.
+	}
+	h := &hunt{cluster: newCluster(c, replicas, seed, trace)}
 	h.slowDown()
 	h.World.Volatile = h.World.Volatile && h.Random.IntN(2) == 0
 	h.sometimes(3*c.Broadcasts, h.call)
@@ -23,7 +27,7 @@ func Hunt(c sim.Config, change rig.Change, seed uint64, trace *sim.Trace) sim.Re
 	if c.Faults.Partitions {
 		h.sometimes(h.Random.IntN(3), h.exile)
 	}
-	if c.Faults.Disks && c.Variant.Storage == seasons.Stable && h.Random.IntN(3) == 0 {
+	if c.Faults.Disks && c.Variant.Storage == seasons.Stable && !c.Edited(seed) && h.Random.IntN(3) == 0 {
 		h.harm()
 	}
 	return h.play(func() { h.pass(c.Duration) })
@@ -61,7 +65,10 @@ func (h *hunt) within(most time.Duration) time.Duration {
 	return time.Duration(h.Random.Int64N(int64(max(most, 1))))
 }
 
-func (h *hunt) anyone() process.ID { return h.keepers[h.Random.IntN(len(h.keepers))] }
+func (h *hunt) anyone() process.ID {
+	keepers := h.config.Variant.Roles.KeepersOf(h.Present())
+	return keepers[h.Random.IntN(len(keepers))]
+}
 
 // sometimes calls do so many times before the faults heal, each time with some replica.
 func (h *hunt) sometimes(times int, do func(p process.ID)) {
@@ -76,7 +83,7 @@ func (h *hunt) sometimes(times int, do func(p process.ID)) {
 
 // slowDown draws the time of each kind of work at each process. In some runs, work provokes crashes.
 func (h *hunt) slowDown() {
-	most := make([][rig.GiveUp + 1]time.Duration, h.config.Processes)
+	most := make([][rig.GiveUp + 1]time.Duration, len(h.World.All()))
 	for p := range most {
 		for w := range most[p] {
 			most[p][w] = time.Millisecond + h.within(40*time.Millisecond)*time.Duration(h.Random.IntN(5)/4)
@@ -113,7 +120,8 @@ func (h *hunt) exile(p process.ID) {
 	})
 }
 
-// harm deletes and damages files, as long as one replica that stays can make up for them.
+// harm deletes and damages files, as long as one replica that stays can make up for them. With edits, none is
+// sure to stay.
 func (h *hunt) harm() {
 	spared := h.anyone()
 	survivable := func(r *rig.Replica) bool {

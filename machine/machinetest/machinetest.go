@@ -23,7 +23,7 @@ const (
 // may crash. The assumptions give the number of processes, the kinds of fault and the budget.
 func Run(t *testing.T, v seasons.Variant, a conformance.Assumptions) {
 	t.Helper()
-	check(v, rig.Change{}, a).Tell(t)
+	check(v, rig.Change{Edits: true}, a).Tell(t)
 }
 
 // Check is Run of replicas that may be changed. It joins a *conformance.Failure for each property and layer.
@@ -35,13 +35,16 @@ func check(v seasons.Variant, change rig.Change, a conformance.Assumptions) *con
 	a = a.WithDefaults()
 	c := sim.DefaultConfig(v, v.Roles.Processes(a.Processes))
 	c.Faults, c.Disks, c.Steps = a.Simulate().Faults, cmp.Or(a.Disks, c.Disks), 1_000_000
+	if change.Edits {
+		c.Edits = sim.DefaultEdits
+	}
 	if len(a.Until) > 0 {
 		c.Until = func(v *sim.Violation) bool { return slices.Contains(a.Until, v.Property) }
 	}
 	report := conformance.NewReport(a)
 	if scriptable(c) && report.Begin(conformance.Script) {
 		for _, s := range scripts() {
-			if !report.Over() {
+			if !report.Over() && (!s.edits || c.Edits > 0 && v.Fixed == "") {
 				report.Add(failure(s.run(c, change), conformance.Script, s.name))
 			}
 		}

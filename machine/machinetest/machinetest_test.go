@@ -53,6 +53,20 @@ func TestRunsMakeAllMarks(t *testing.T) {
 	require.Empty(t, missing)
 }
 
+func TestRunsWithEditsMakeAllMarks(t *testing.T) {
+	c := sim.DefaultConfig(seasons.Paxos(), 3)
+	c.Coverage, c.Edits = true, sim.DefaultEdits
+	missing, images := sim.SometimesInEdits(c, sim.OfMachine), uint64(0)
+	require.Contains(t, missing, sim.AmongStrangers)
+	for seed := uint64(2); seed < 1000 && len(missing) > 0; seed += 3 {
+		r := machinetest.Hunt(c, rig.Change{}, seed, nil)
+		require.Nil(t, r.Violation, "seed %d", seed)
+		missing, images = r.Edits.Missing(missing), images+r.Machine.Count(sim.ImageInstalled)
+	}
+	require.Empty(t, missing)
+	require.Positive(t, images)
+}
+
 // falls requires a property to fail in a layer.
 func falls(t *testing.T, change rig.Change, layer, property string) {
 	t.Helper()
@@ -65,7 +79,7 @@ func falls(t *testing.T, change rig.Change, layer, property string) {
 func TestBrokenPartsFallByTheirFirstProperty(t *testing.T) {
 	for _, p := range broken.Parts() {
 		t.Run(p.Name, func(t *testing.T) {
-			if p.Source != "" || p.Breaks(rig.Alone) {
+			if p.Source != "" || p.Breaks(rig.Alone) || p.Change.Edits {
 				falls(t, p.Change, conformance.Script, p.Properties[0])
 			} else {
 				falls(t, p.Change, conformance.Seeds, p.Properties[0])

@@ -9,6 +9,7 @@ import (
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/sim"
+	"paxon/tob"
 )
 
 // script is a story of three processes, which has no faults but its own. At its beginning p1 leads.
@@ -17,18 +18,20 @@ type script struct {
 	story func(c *cluster)
 	// deviates is rig.Config.Deviates.
 	deviates func(p process.ID, n int) bool
+	edits    bool // It changes the members.
 }
 
 func scripts() []script {
 	return []script{
-		{"trap A2: a retry meets an image that is behind the broadcast", retryAfterImage, nil},
-		{"trap A3: an emptied replica holds the only copy of a decision", emptiedWitness, nil},
-		{"trap A7: a command is retried at each process", retryEverywhere, nil},
+		{"trap A2: a retry meets an image that is behind the broadcast", retryAfterImage, nil, false},
+		{"trap A3: an emptied replica holds the only copy of a decision", emptiedWitness, nil, false},
+		{"trap A7: a command is retried at each process", retryEverywhere, nil, false},
 		{"trap A8: one machine has another result", deviate, func(p process.ID, n int) bool {
 			return p == 2 && n == 2
-		}},
-		{"trap A9: an image has forgotten the client of a waiting command", forgottenClient, nil},
-		{"a process stays down", stayDown, nil},
+		}, false},
+		{"trap A9: an image has forgotten the client of a waiting command", forgottenClient, nil, false},
+		{"a process stays down", stayDown, nil, false},
+		{"a process reads among members that were replaced", readAcrossChange, nil, true},
 	}
 }
 
@@ -44,11 +47,15 @@ const moment = 40 * time.Millisecond
 
 func (s script) run(config sim.Config, change rig.Change) sim.Result {
 	config.Faults = sim.Faults{}
+	var seed uint64
+	for s.edits && !config.Edited(seed) {
+		seed++
+	}
 	c := newCluster(config, rig.Config{
 		Limits: state.Limits{Sessions: 2, ResultBytes: 8, ReplyBytes: 8},
 		Change: change, Deviates: s.deviates,
 		Part: replica.Config{ImageBytes: 512, Silence: moment},
-	}, 0, nil)
+	}, seed, nil)
 	return c.play(func() {
 		c.pass(moment)
 		s.story(c)
@@ -158,4 +165,30 @@ func stayDown(c *cluster) {
 	c.World.Crash(3)
 	c.write(1, 2)
 	c.demand()
+}
+
+// readAcrossChange has p3 read among the old members, while the new ones go on without them. The old ones
+// stay as learners, and bring p3 up to the instance that they lack.
+func readAcrossChange(c *cluster) {
+	old, fresh := []process.ID{1, 2, 3}, []process.ID{4, 5, 6}
+	c.CancelEdits()
+	c.isolate(3, true)
+	c.Edit(1, tob.Edit{Add: fresh, Learn: old})
+	if c.pass(10 * moment); !c.TakesPart(4) {
+		return // The variant has rejected the edit.
+	}
+	c.isolate(3, false)
+	for _, p := range old {
+		for _, q := range fresh {
+			c.World.Cut(p, q, true)
+			c.World.Cut(q, p, true)
+		}
+	}
+	c.World.Cut(1, 3, true)
+	c.World.Cut(2, 3, true)
+	c.write(4, 1)
+	c.World.Cut(1, 3, false)
+	c.World.Cut(2, 3, false)
+	c.read(3)
+	c.pass(5 * moment)
 }

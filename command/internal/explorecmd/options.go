@@ -10,6 +10,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/explore"
 	"paxon/explore/setting"
+	"paxon/sim"
 	"paxon/sim/replay"
 )
 
@@ -80,6 +81,9 @@ func (o *Options) checkNumber() error {
 // read completes the setting with the flags that are given as text.
 func (o *Options) read() (err error) {
 	o.Catalog, o.Part = o.Program.Catalog, setting.Part(o.Text.Part)
+	if o.Text.Part == string(sim.OfBroadcast) { // The name that paxon sim has for it.
+		o.Part = setting.Broadcast
+	}
 	lists := []struct {
 		text string
 		to   *[]int
@@ -124,12 +128,31 @@ func (o *Options) fillIn() {
 			o.Rounds = nil
 		}
 	case setting.Broadcast:
-		if o.Text.Broadcasts == "" {
+		if o.Edit != "" {
+			o.fillInEdit()
+		} else if o.Text.Broadcasts == "" {
 			o.Broadcasts, o.Elections = []int{1}, []int{1}
 		}
 	case setting.Register, setting.Consensus:
 		if len(o.Rounds) == 1 {
 			o.Rounds = slices.Repeat(o.Rounds, o.Proposers)
 		}
+	}
+}
+
+// fillInEdit gives a search with an edit three founders, two proposers, and the first instance of the new
+// configuration.
+func (o *Options) fillInEdit() {
+	if !o.given("processes") && !o.given("members") {
+		o.Processes, o.Members = 4, 3
+	}
+	if !o.given("instances") {
+		o.Instances = max(o.Window, 1) + 1
+	}
+	if !o.given("broadcasts") {
+		o.Broadcasts = []int{0, 1}
+	}
+	if !o.given("elections") {
+		o.Elections = []int{0, 1}
 	}
 }

@@ -112,6 +112,9 @@ func (o *Options) fillIn() error {
 			return cli.Usagef("--variant %s with --part %s: expected --part machine", o.Variant, o.Part)
 		}
 		o.Part = string(sim.OfMachine)
+		if !o.given("edits") && !o.brokenMachine().Change.Edits {
+			o.Edits = 0
+		}
 		return nil
 	}
 	if !o.broken() {

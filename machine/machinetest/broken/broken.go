@@ -5,6 +5,7 @@ import (
 	"paxon/machine/machinetest/rig"
 	"paxon/process"
 	"paxon/register"
+	"paxon/seasons"
 	"paxon/sim"
 	"paxon/tob"
 )
@@ -28,6 +29,9 @@ func Parts() []Part {
 		forgetsPromises, rig.Same, sim.TotalOrder, sim.ConsensusAgreement,
 		sim.ReadWriteCommit, sim.WriteCommit)
 	forgets.Change.Variant = replaceable
+	goesOn := part("survey-ignores-change", "a read does not begin again when the members change", "",
+		nil, rig.Latest)
+	goesOn.Change.Whole, goesOn.Change.Edits = unsubscribed, true
 	return []Part{
 		part("image-older-clients", "an image has the clients and sessions of the image before it", "trap A2",
 			olderClients, rig.Imaged),
@@ -45,7 +49,18 @@ func Parts() []Part {
 		part("waits-for-absent", "the history stays until all processes have it", "",
 			waitsForAbsent, rig.Alone),
 		part("reads-unapplied", "a read does not wait for the applier", "", readsUnapplied, rig.Latest),
+		goesOn,
 	}
+}
+
+// unsubscribed hides the configurations from the reads, which then hear of no change.
+func unsubscribed(v seasons.Variant) seasons.Variant {
+	sound := v.Broadcast
+	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+		h.Configurations = nil
+		return sound(h, parts)
+	}
+	return v
 }
 
 func renames(r *rig.Replica, p *rig.Parts) {

@@ -38,6 +38,10 @@ type Change struct {
 	Variant func(v seasons.Variant) seasons.Variant
 	// Parts is called for each incarnation, once its broadcast is constructed.
 	Parts func(r *Replica, p *Parts)
+	// Whole gets the variant with the parts of a machine.
+	Whole func(v seasons.Variant) seasons.Variant
+	// Edits says that the change needs runs with edits.
+	Edits bool
 }
 
 // Parts are the capabilities of a Replica.
@@ -76,6 +80,9 @@ func With(v seasons.Variant, c Config) seasons.Variant {
 		h.Witness.Note(sim.Carries{})
 		parts.History = history{parts.History, h.Witness, Of(h).wake}
 		return broadcast(h, parts)
+	}
+	if c.Change.Whole != nil {
+		v = c.Change.Whole(v)
 	}
 	return v
 }

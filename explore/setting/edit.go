@@ -1,0 +1,108 @@
+package setting
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"paxon/explore"
+	"paxon/process"
+	"paxon/seasons"
+	"paxon/sim"
+	"paxon/sim/flawed"
+	"paxon/tob"
+)
+
+// DefaultEdit replaces p3 by p4.
+const DefaultEdit = "members=124"
+
+// edited is the model of total order broadcast with the edit of the setting.
+func (s Setting) edited(v seasons.Variant, bounds explore.BroadcastBounds) (m explore.Model, err error) {
+	b := explore.EditBounds{
+		BroadcastBounds: bounds, Founders: cmp.Or(s.Members, s.Processes), Window: uint64(cmp.Or(s.Window, 1)),
+	}
+	switch {
+	case len(s.Reads) > 0:
+		return m, about("reads", fmt.Errorf("reads %v with an edit: expected one of the two", s.Reads))
+	case b.Founders < 1 || b.Founders > s.Processes:
+		return m, about("members", fmt.Errorf("members %d: expected 0 to %d", s.Members, s.Processes))
+	case outside(0)(s.Window):
+		return m, about("window", fmt.Errorf("window %d: expected 0 to %d", s.Window, mostOfAll))
+	case v.Disks:
+		return m, about("edit", fmt.Errorf("an edit of %s: expected a variant whose members hold the copies",
+			v.Name))
+	}
+	for part := range strings.SplitSeq(s.Edit, ",") {
+		if !s.readEdit(part, &b) {
+			return m, about("edit", fmt.Errorf("edit %q: expected members= with some of the digits 1 to %d "+
+				"in ascending order, window= with 1 to %d, or both, such as members=124,window=1",
+				s.Edit, s.Processes, mostOfAll))
+		}
+	}
+	if err = v.Check(b.Founders); err == nil && b.Members != nil {
+		err = v.Fits(tob.Configuration{Members: b.Members})
+	}
+	if err == nil && v.Fixed != "" {
+		err = v.Fits(tob.Configuration{})
+	}
+	if err != nil {
+		return m, about("edit", err)
+	}
+	m = explore.Edit(v, b)
+	if v.Crashes != nil { // Each configuration must allow them.
+		m.Crashing = min(v.Crashes(b.Founders), v.Crashes(cmp.Or(len(b.Members), b.Founders)))
+	}
+	return m, nil
+}
+
+func (s Setting) readEdit(part string, b *explore.EditBounds) (ok bool) {
+	name, digits, _ := strings.Cut(part, "=")
+	if name == "window" {
+		n, err := strconv.Atoi(digits)
+		b.NewWindow = uint64(n)
+		return err == nil && !outside(1)(n)
+	}
+	b.Members = nil
+	for _, digit := range digits {
+		p := process.ID(digit - '0')
+		if digit < '1' || int(digit-'0') > s.Processes || len(b.Members) > 0 && p <= slices.Max(b.Members) {
+			return false
+		}
+		b.Members = append(b.Members, p)
+	}
+	return name == "members" && b.Members != nil
+}
+
+// editing is a search in which p1 proposes an edit, and p2 may lead as well. It reaches the first instance of
+// the new configuration.
+func editing(variant, edit string, processes, founders, window int, broadcasts ...int) Setting {
+	s := one(Broadcast, variant, 0, 0, 1)
+	s.Processes, s.Members, s.Window, s.Edit = processes, founders, window, edit
+	s.Instances, s.Broadcasts, s.Elections = window+1, broadcasts, []int{0, 1}[:len(broadcasts)]
+	return s
+}
+
+func (s Setting) crashing() Setting {
+	s.Crashes, s.Recoveries = 1, 1
+	return s
+}
+
+// shrinking is a search in which the instances 2 and 3 both have instance 4 one window later.
+func shrinking(variant string) Setting {
+	s := editing(variant, "window=1", 2, 2, 2, 1, 2)
+	s.Instances = 4
+	return s
+}
+
+// ofEdits are the searches with a new configuration.
+func ofEdits() []Row {
+	return []Row{}
+}
+
+func fallenOfEdits() []Fallen {
+	return []Fallen{}
+}
+
+var _, _ = sim.OneSet, flawed.Prefix
