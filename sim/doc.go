@@ -11,11 +11,16 @@
 //	RWA RWC RC WC       the register's properties      package register
 //	CV CA CT            round-based consensus          package consensus
 //	TO1 TO2 TO3 TO4 TO5 total order broadcast          package tob; TO5 is the clients' order
+//	MC1 MC2 MC3 MC4     members that change            package tob; in runs with edits
 //	OM1                 one leader in the end           package omega
 //	R1                  a round belongs to one proposal for ever
 //
-// TO1, TO2 and OM1 say "eventually": they must hold within Config.Bound of virtual time after the faults
+// TO1, TO2, MC4 and OM1 say "eventually": they must hold within Config.Bound of virtual time after the faults
 // have healed.
+//
+// With Config.Edits, every third run changes its members and limits. It starts spare processes that join, and
+// switches a process off as soon as that is said to have left. It makes no fault that a configuration of the
+// run would not tolerate.
 //
 // Record writes a run down as a Schedule, which lists the choices of the driver that
 // are not calm. In a calm run each message arrives once, after a fixed time, and nothing fails.

@@ -140,11 +140,14 @@ func (e *editing) kill(p process.ID) bool {
 	return true
 }
 
+// Operator begins the text of a fact about an edit. The rest is a predicate, such as "edits: add [p4]".
+const Operator = "operator: "
+
 // said is a step of the operator, for traces.
 type said string
 
 func (said) Judge() process.Judge { return nil }
-func (s said) String() string     { return string(s) }
+func (s said) String() string     { return Operator + string(s) }
 
 func (e *editing) say(p process.ID, format string, args ...any) {
 	e.monitor.WatchFacts(p).Note(said(fmt.Sprintf(format, args...)))

@@ -150,15 +150,15 @@ func (e *editing) dead(members []process.ID) []process.ID {
 	return victim
 }
 
-// allButExiled cuts a member off for a long time, if the faults allow it, and returns the others.
+// allButExiled cuts a member off until the faults heal, if they allow it, and returns the others.
 func (e *editing) allButExiled(members []process.ID) []process.ID {
 	i := e.draws.IntN(len(members))
 	var links []Link
 	for _, p := range e.those(func(p process.ID) bool { return p != members[i] }) {
 		links = append(links, Link{p, members[i]}, Link{members[i], p})
 	}
-	if e.config.Faults.Partitions && len(links) > 0 {
-		length := time.Duration(e.draws.Int64N(int64(e.config.Duration)))
+	if e.config.Faults.Partitions && len(links) > 0 && e.world.now < e.config.Duration {
+		length := e.config.Duration - e.world.now
 		e.record.note(Intervention{Act: ActCut, Links: links, For: length})
 		e.cut(links, length)
 	}

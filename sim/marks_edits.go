@@ -75,6 +75,9 @@ func SometimesInEdits(c Config, part Part) (marks []EditMark) {
 	if v.Storage != seasons.Stable && v.Recovers || part == OfMachine { // No history is truncated.
 		never = append(never, BaseTaken)
 	}
+	if v.Disks { // A member that is cut off reads the configurations there.
+		never = append(never, AmongStrangers)
+	}
 	if v.Quorums != nil { // They may fit only some processes.
 		never = append(never, MemberAdded, MemberDemoted, DeadReplaced, LeaderRemoved, AllMoved, RetiredNamed,
 			ToldRemoved, AmongStrangers, StartedTableless)

@@ -57,8 +57,11 @@ func NewMonitor(w *World) *Monitor {
 func (m *Monitor) Violation() *Violation { return m.violation }
 
 func (m *Monitor) fail(property, format string, args ...any) {
-	if m.last == nil {
-		m.violate(Violation{Property: property, Detail: fmt.Sprintf(format, args...)})
+	switch v := (Violation{Property: property, Detail: fmt.Sprintf(format, args...)}); {
+	case m.verdict != nil:
+		m.verdict.fall(v, nil)
+	case m.last == nil:
+		m.violate(v)
 	}
 }
 

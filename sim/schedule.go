@@ -157,8 +157,8 @@ func (s Schedule) stepwise() bool {
 	return s.Level != "" || s.Events > 0 || slices.ContainsFunc(s.Interventions, Intervention.byHand)
 }
 
-// edited says whether the members may change.
-func (s Schedule) edited() bool {
+// Edited reports whether the members may change in the run.
+func (s Schedule) Edited() bool {
 	return s.Spares > 0 || slices.ContainsFunc(s.Interventions, func(i Intervention) bool {
 		return i.Act == ActEdit || i.Act == ActKill
 	})

@@ -109,7 +109,7 @@ type jsonEdit struct {
 // Write writes the schedule as JSON, with a line for each intervention.
 func (s Schedule) Write(out io.Writer) error {
 	version := scheduleVersion
-	if s.edited() {
+	if s.Edited() {
 		version = editedVersion
 	}
 	head, err := encoded(jsonSchedule{

@@ -85,7 +85,7 @@ func (s Schedule) player(v seasons.Variant, trace *Trace) *player {
 		faults:  drawn{stalled: map[process.ID]time.Duration{}},
 		crashed: map[process.ID]bool{}, gone: map[process.ID]bool{},
 	}
-	if s.edited() {
+	if s.Edited() {
 		r.edits = newEditing(r, s.Spares)
 	}
 	p := newPlayer(r, s.Interventions)

@@ -25,7 +25,7 @@ func (s Schedule) Check(v seasons.Variant) error {
 	switch {
 	case v.Check(s.Processes) != nil:
 		return fmt.Errorf("schedule: %w", v.Check(s.Processes))
-	case s.edited() && v.Fixed != "":
+	case s.Edited() && v.Fixed != "":
 		return fmt.Errorf("schedule: edits: expected none in a run of %s, where %s", v.Name, v.Fixed)
 	case v.Disks && s.Disks == 0:
 		return fmt.Errorf("schedule: no disks: expected some, for %s shares them", v.Name)
@@ -43,7 +43,7 @@ func (s Schedule) Valid() error {
 		return fmt.Errorf("schedule: processes %d: expected 1 to %d", s.Processes, mostScheduled)
 	case s.Spares < 0 || s.Spares > mostScheduled-s.Processes:
 		return fmt.Errorf("schedule: spares %d: expected 0 to %d", s.Spares, mostScheduled-s.Processes)
-	case s.edited() && s.Level != "":
+	case s.Edited() && s.Level != "":
 		return fmt.Errorf("schedule: edits at the level %.20q: expected no level", s.Level)
 	case s.Disks < 0 || s.Disks > mostScheduled:
 		return fmt.Errorf("schedule: disks %d: expected 0 to %d", s.Disks, mostScheduled)

@@ -197,8 +197,12 @@ func (r whole) Properties() (always, eventually []string) {
 		return nil, []string{EventualLeadership}
 	}
 	below, _ := lower{level: LevelConsensus}.Properties()
-	return slices.Insert(below, 1, TotalOrder, Validity, ClientOrder),
-		[]string{Termination, Agreement, EventualLeadership}
+	always = slices.Insert(below, 1, TotalOrder, Validity, ClientOrder)
+	eventually = []string{Termination, Agreement, EventualLeadership}
+	if r.player.edits != nil {
+		return append(always, OneSet, Steps, Free), append(eventually, InTheEnd)
+	}
+	return always, eventually
 }
 
 func (whole) Violations() []Violation { return nil }

@@ -44,7 +44,9 @@ func (l Library) Names() (names []string) {
 		names = append(names, e.Name)
 	}
 	for _, c := range flawed.All() {
-		names = append(names, c.Variant.Name)
+		if c.Config().Edits == 0 { // The page makes no edits.
+			names = append(names, c.Variant.Name)
+		}
 	}
 	return names
 }
@@ -55,6 +57,8 @@ func (l Library) Open(s sim.Schedule) (*Run, error) {
 	switch {
 	case err != nil:
 		return nil, err
+	case s.Edited():
+		return nil, errors.New("a run with edits: expected members that stay; paxon draw shows its trace")
 	case max(s.Processes, s.Disks) > MostProcesses:
 		return nil, fmt.Errorf("%d processes and %d disks: expected at most %d each; paxon draw shows more",
 			s.Processes, s.Disks, MostProcesses)

@@ -21,6 +21,12 @@
 //	TO4 Total order    if p delivers m' before m and q delivers m, then q delivers m' before m
 //	TO5 Client order   messages of one client are delivered in the order of their sequences;
 //	                   the paper does not ask for this
+//	MC1 One set        all processes that begin an instance have the same members for it
+//	MC2 Steps          an acknowledged edit is in force, and stays so until another edit undoes it;
+//	                   the number of a process that has left never comes back
+//	MC3 Free           no process needs one that has left, as Edit or Removed has told
+//	MC4 In the end     an edit takes effect, also without traffic, if its newcomers and a quorum of
+//	                   both the old and the new members are correct
 //
 // Assumptions: those of consensus and of leader election. The Limits that say so are the same at all
 // processes.

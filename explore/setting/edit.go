@@ -15,7 +15,7 @@ import (
 	"paxon/tob"
 )
 
-// DefaultEdit replaces p3 by p4.
+// DefaultEdit replaces p3 by p4, or adds p4 to two founders.
 const DefaultEdit = "members=124"
 
 // edited is the model of total order broadcast with the edit of the setting.
@@ -84,25 +84,34 @@ func editing(variant, edit string, processes, founders, window int, broadcasts .
 	return s
 }
 
+// crashing adds a crash and a recovery, after which p1 may lead again.
 func (s Setting) crashing() Setting {
-	s.Crashes, s.Recoveries = 1, 1
-	return s
-}
-
-// shrinking is a search in which the instances 2 and 3 both have instance 4 one window later.
-func shrinking(variant string) Setting {
-	s := editing(variant, "window=1", 2, 2, 2, 1, 2)
-	s.Instances = 4
+	s.Crashes, s.Recoveries, s.Elections = 1, 1, []int{1}
 	return s
 }
 
 // ofEdits are the searches with a new configuration.
 func ofEdits() []Row {
-	return []Row{}
+	growing := editing("fall", "window=2", 2, 2, 1, 1, 1)
+	growing.Instances = 3
+	return []Row{
+		{editing("paxos", DefaultEdit, 4, 3, 1, 1), 3010, 6435, 27, false},
+		{editing("fall", DefaultEdit, 4, 3, 1, 1), 953, 1909, 21, false},
+		{editing("paxos", DefaultEdit, 4, 2, 1, 0, 1), 18510, 44407, 37, false},
+		{editing("fall", DefaultEdit, 4, 2, 1, 0, 1), 20469, 48904, 38, false},
+		{editing("paxos", "members=23", 3, 2, 1, 0, 1), 5125, 11428, 33, false},
+		{editing("fall", "members=23", 3, 2, 1, 0, 1), 2475, 5041, 31, false},
+		{editing("paxos", "members=13", 3, 2, 1, 1).crashing(), 7970, 25915, 38, false},
+		{editing("fall", "window=1", 2, 2, 2, 0, 1), 165355, 444017, 47, true},
+		{growing, 325817, 849920, 52, true},
+	}
 }
 
 func fallenOfEdits() []Fallen {
-	return []Fallen{}
+	fallen := func(name string, choices int, broadcasts ...int) Fallen {
+		return Fallen{editing(flawed.Prefix+name, DefaultEdit, 4, 3, 2, broadcasts...), sim.OneSet, choices, false}
+	}
+	return []Fallen{
+		fallen("effect-at-once", 12, 0, 1), fallen("alpha-below-window", 12, 0, 1), fallen("members-as-known", 19, 1),
+	}
 }
-
-var _, _ = sim.OneSet, flawed.Prefix

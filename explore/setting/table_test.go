@@ -17,7 +17,7 @@ func TestTable(t *testing.T) {
 		if row.Large {
 			continue
 		}
-		name := fmt.Sprintf("%s %s %v%s", row.Part, row.Variant, row.Rounds, row.Changes+row.Scene)
+		name := fmt.Sprintf("%s %s %v%s", row.Part, row.Variant, row.Rounds, row.Changes+row.Scene+row.Edit)
 		t.Run(name, func(t *testing.T) {
 			c, err := row.Config()
 			require.NoError(t, err)

@@ -45,6 +45,9 @@ func Redundant(e sim.TraceEvent) bool {
 
 // fact tells a fact, without the subject. The facts of unknown seasons are never redundant.
 func fact(text string) (predicate string, redundant bool) {
+	if step, is := strings.CutPrefix(text, sim.Operator); is {
+		return step, false
+	}
 	switch name := Name(text); name {
 	case "stable":
 		return "may apply " + carried(text), false

@@ -37,6 +37,9 @@ func (r *story) text() string {
 		fmt.Fprintf(&b, "%s\n\n", wrapped(r.why))
 	}
 	fmt.Fprintf(&b, "This is variant %s with %d processes.\n", r.Run.Variant.Name, s.Processes)
+	if s.Spares > 0 {
+		fmt.Fprintf(&b, "Edits may add %d more.\n", s.Spares)
+	}
 	if r.Broken != "" {
 		fmt.Fprintf(&b, "It is broken on purpose: %s.\n", r.Broken)
 	}
@@ -54,7 +57,7 @@ func (r *story) text() string {
 	})
 	by := finder{r.Program, r.Run.Variant.Name}
 	by.commands(&b, "sim --replay "+scheduleFile)
-	if max(s.Processes, s.Disks) <= teach.MostProcesses {
+	if max(s.Processes, s.Disks) <= teach.MostProcesses && !s.Edited() {
 		fmt.Fprintf(&b, "\nStep by step in a browser:\n\n    %s teach %s\n", by.name(), scheduleFile)
 	}
 	fmt.Fprintf(&b, "\nAnywhere:\n\n    %s\n", r.Command)

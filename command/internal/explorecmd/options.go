@@ -140,11 +140,11 @@ func (o *Options) fillIn() {
 	}
 }
 
-// fillInEdit gives a search with an edit three founders, two proposers, and the first instance of the new
+// fillInEdit gives a search with an edit two founders of four processes, two proposers, and the first instance of the new
 // configuration.
 func (o *Options) fillInEdit() {
 	if !o.given("processes") && !o.given("members") {
-		o.Processes, o.Members = 4, 3
+		o.Processes, o.Members = 4, 2
 	}
 	if !o.given("instances") {
 		o.Instances = max(o.Window, 1) + 1
