@@ -4,13 +4,16 @@ import (
 	"bytes"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim"
 	"paxon/sim/replay"
+	"paxon/tob"
 )
 
 // editable lists the variants of the catalog and of the family whose members may change.
@@ -110,4 +113,35 @@ func TestMendedEdits(t *testing.T) {
 	for _, file := range files {
 		replay.Holds(t, file)
 	}
+}
+
+func TestSchedulesWithWrongEdits(t *testing.T) {
+	for expected, change := range map[string]func(s *sim.Schedule){
+		"spares 61: expected 0 to 60": func(s *sim.Schedule) { s.Spares = 61 },
+		"process 4: expected 1 to 3":  func(s *sim.Schedule) { s.Spares = 0 },
+		"process 5: expected 1 to 4":  func(s *sim.Schedule) { s.Interventions[0].Edit.Leader = 5 },
+		"expected no level":           func(s *sim.Schedule) { s.Level = sim.LevelAll },
+	} {
+		s := sim.NewSchedule(seasons.Paxos(), "", 3)
+		s.Duration, s.Spares = time.Second, 1
+		s.Interventions = []sim.Intervention{{Act: sim.ActEdit, Process: 1, Edit: tob.Edit{Add: []process.ID{4}}}}
+		require.NoError(t, s.Valid())
+		require.Equal(t, "p1 edits: add [p4]", s.Interventions[0].What())
+		fixed := seasons.Paxos()
+		fixed.Fixed = "a test says so"
+		require.ErrorContains(t, s.Check(fixed), "where a test says so")
+		change(&s)
+		require.ErrorContains(t, s.Valid(), expected)
+	}
+}
+
+// The shortest schedule keeps the edit that shows the flaw, and a session sees the same violation.
+func TestMinimalWithEdits(t *testing.T) {
+	flaw, recorded, _ := broken(t, "released-early")
+	s, _, err := recorded.Minimal(flaw.Variant, 300, nil)
+	require.NoError(t, err)
+	require.Less(t, len(s.Interventions), 12)
+	require.Less(t, s.Spares, recorded.Spares)
+	require.Equal(t, sim.Free, s.Play(flaw.Variant, nil).Violation.Property)
+	require.Equal(t, sim.Free, s.Open(flaw.Variant, nil).Finish().Violation.Property)
 }

@@ -75,7 +75,7 @@ func SometimesInEdits(c Config, part Part) (marks []EditMark) {
 	if v.Storage != seasons.Stable && v.Recovers || part == OfMachine { // No history is truncated.
 		never = append(never, BaseTaken)
 	}
-	if v.Disks { // A member that is cut off reads the configurations there.
+	if v.Disks || v.Storage != seasons.Stable { // It is rare. With disks, a member reads the configurations there.
 		never = append(never, AmongStrangers)
 	}
 	if v.Quorums != nil { // They may fit only some processes.

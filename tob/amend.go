@@ -90,8 +90,7 @@ func (t *TOB) request() {
 // outcome reports whether an edit is over, and how it has ended.
 func (t *TOB) outcome(r *editRequest) (c Configuration, over bool, err error) {
 	if last, removed := ParseConfiguration(t.amending.farewell); removed {
-		if slices.Contains(r.edit.Remove, t.self) && without(r.edit.Remove, last.Retired) == nil &&
-			without(r.edit.Add, last.Members) == nil && len(r.edit.AddDisks)+len(r.edit.RemoveDisks) == 0 {
+		if slices.Contains(r.edit.Remove, t.self) && r.edit.completeIn(last) {
 			return last, true, nil
 		}
 		return Configuration{}, true, ErrRemoved
@@ -107,6 +106,15 @@ func (t *TOB) outcome(r *editRequest) (c Configuration, over bool, err error) {
 		return Configuration{}, false, nil
 	}
 	return latest, true, nil
+}
+
+// completeIn reports whether a configuration has all that the edit asks for. Another edit may have removed
+// the editor, and then this one was never made.
+func (e Edit) completeIn(c Configuration) bool {
+	next, err := e.Apply(c)
+	return err == nil && without(e.Remove, c.Retired) == nil && without(e.Add, c.Members) == nil &&
+		without(e.Learn, without(c.Learners, c.Members)) == nil && len(e.AddDisks)+len(e.RemoveDisks) == 0 &&
+		next.Limits == c.Limits && next.Leader.Process == c.Leader.Process && slices.Equal(next.Homes, c.Homes)
 }
 
 // askLeader sends AMEND, unless it is in flight. The error says why the edit does not fit.
