@@ -41,7 +41,8 @@ waits for that. Afterwards, update "disks" in the configuration files.`,
 			RunE: func(c *cobra.Command, _ []string) error { return m.List(c.Context(), c.OutOrStdout()) },
 		},
 		editing(&m, &cobra.Command{
-			Use: "add DIRECTORY...", Short: "Add shared disks", Example: "  paxon disks add /mnt/d/paxon /mnt/e/paxon",
+			Use: "add DIRECTORY...", Short: "Add shared disks",
+			Example: "  paxon disks add /mnt/d/paxon /mnt/e/paxon",
 		}, func(e *client.Edit, args []string) error {
 			e.AddDisks = args
 			return nil
@@ -51,7 +52,7 @@ waits for that. Afterwards, update "disks" in the configuration files.`,
 			Example: "  paxon disks remove 4 5",
 		}, diskRemoval),
 		editing(&m, &cobra.Command{
-			Use: "replace NUMBER DIRECTORY...", Short: "Remove a shared disk and add another, or several such pairs",
+			Use: "replace NUMBER DIRECTORY...", Short: "Replace a shared disk by another, or several",
 			Example: "  paxon disks replace 2 /mnt/d/paxon",
 		}, diskReplacement),
 	} {

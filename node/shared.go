@@ -153,7 +153,8 @@ func (n *Node) prepareDisks(ctx context.Context, paths []string) ([]process.Shar
 func (n *Node) prepareDisk(path string) (process.SharedDisk, error) {
 	if !filepath.IsAbs(path) {
 		return process.SharedDisk{}, &ConfigError{
-			Key: "disks", Came: fmt.Sprintf("%.80q", path), Expected: "an absolute path, the same at all processes",
+			Key: "disks", Came: fmt.Sprintf("%.80q", path),
+			Expected: "an absolute path, the same at all processes",
 		}
 	}
 	disk, err := n.disks.Prepare(filepath.Clean(path))
@@ -166,8 +167,8 @@ func (n *Node) prepareDisk(path string) (process.SharedDisk, error) {
 	return disk, nil
 }
 
-// checkWorkingDisks returns a *ConfigError if an edit of the disks would leave no majority that works here. No
-// later edit could be decided then.
+// checkWorkingDisks returns a *ConfigError if an edit of the disks would leave no majority that works here.
+// No later edit could be decided then.
 func (n *Node) checkWorkingDisks(e tob.Edit, next tob.Configuration) error {
 	if len(e.AddDisks)+len(e.RemoveDisks) == 0 {
 		return nil

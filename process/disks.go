@@ -36,8 +36,8 @@ type Dropper interface {
 	Drop(below uint64)
 }
 
-// Sharer is Disks whose processes and disks may change. A Read finds the blocks of all processes, also of those that the
-// reader has never heard of.
+// Sharer is Disks whose processes and disks may change. A Read finds the blocks of all processes, also of
+// those that the reader has never heard of.
 type Sharer interface {
 	// Share takes the configurations of this process. A Forget must not pass a configuration that Share has
 	// not told.
@@ -60,8 +60,8 @@ type Sharing struct {
 
 // SharedDisk is one of the Disks in a configuration.
 type SharedDisk struct {
-	// Name tells an added disk from all others, and Path says where it is. Only hosts give the texts a meaning.
-	// They are empty for the disks that the cluster began with.
+	// Name tells an added disk from all others, and Path says where it is. Only hosts give the texts a
+	// meaning. They are empty for the disks that the cluster began with.
 	Name, Path string
 	State      DiskState
 }

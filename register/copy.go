@@ -115,7 +115,7 @@ func (r *Registers) permits(l Instance, c *copyState) bool {
 // that began before that one is not sent.
 func (r *Registers) answer(to process.ID, m Message) {
 	c := r.copies[m.instance()]
-	if c == nil || m.instance() < r.next || r.config.Silent {
+	if silent, _ := r.config.silent(m.instance()); c == nil || m.instance() < r.next || silent {
 		return
 	}
 	i, found := slices.BinarySearchFunc(c.answers, to, func(a answer, to process.ID) int {

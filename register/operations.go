@@ -104,7 +104,7 @@ func (o *operations) acked(from process.ID, m AckRead) {
 	if o.best.Written.Less(m.Written) {
 		o.best = m
 	}
-	if _, reading := o.request.(Read); o.array.config.Enough(reading, o.members(), o.acks) {
+	if _, reading := o.request.(Read); o.array.config.enough(o.instance, reading, o.members(), o.acks) {
 		o.finish(o.best.Value, true, Round{})
 	}
 }

@@ -73,6 +73,8 @@ type Config struct {
 	// have lost its copy between the two. With Permission, any two quorums for writes must share a process
 	// as well.
 	Enough func(reading bool, members, acked []process.ID) bool
+	// EnoughAt is a quorum rule that depends on the instance. It counts only if Enough is nil.
+	EnoughAt func(l Instance, reading bool, members, acked []process.ID) bool
 	// Anew is called when process p has restarted. It reports whether Enough has changed by that. Each
 	// operation in flight then starts a new attempt, and answers to earlier attempts do not count. Nil is
 	// for never.
@@ -80,6 +82,9 @@ type Config struct {
 	// Silent keeps the copies of this process from answering, because they have lost what they promised and
 	// accepted before a restart. They store what is written from now on, for Written.
 	Silent bool
+	// Revived makes a Silent copy answer in the instances that began after its restart. While it is not known
+	// whether l is one of these, the copy stores each request, and rejects it. Nil is for none.
+	Revived func(l Instance) (revived, known bool)
 	// Permission makes copies give permission for fast writes (season Fall; see the package comment).
 	Permission bool
 	// Promised is a round that the copy of an instance has promised without a READ of its own: see Suffix.
@@ -111,14 +116,26 @@ func (c Config) Quorum(l Instance, reading bool, acked ...process.ID) bool {
 	if slices.ContainsFunc(acked, outside) {
 		acked = slices.DeleteFunc(slices.Clone(acked), outside)
 	}
-	return c.enough(reading, members, acked)
+	return c.enough(l, reading, members, acked)
 }
 
-func (c Config) enough(reading bool, members, acked []process.ID) bool {
-	if c.Enough == nil {
-		return majority(reading, members, acked)
+func (c Config) enough(l Instance, reading bool, members, acked []process.ID) bool {
+	switch {
+	case c.Enough != nil:
+		return c.Enough(reading, members, acked)
+	case c.EnoughAt != nil:
+		return c.EnoughAt(l, reading, members, acked)
 	}
-	return c.Enough(reading, members, acked)
+	return len(acked) >= process.Majority(len(members))
+}
+
+// silent reports whether the copy of an instance gives no answer now, and whether that is final.
+func (c Config) silent(l Instance) (silent, final bool) {
+	if !c.Silent || c.Revived == nil {
+		return c.Silent, true
+	}
+	revived, known := c.Revived(l)
+	return !revived, revived || known
 }
 
 // Registers implements Array with copies at the processes (Figs. 5, 12 and 15).
@@ -158,9 +175,6 @@ func New(net retransmit.Net[Message], disk process.Disk[Copy], config Config) *R
 }
 
 func newRegisters(net retransmit.Net[Message], store copyStore, config Config) *Registers {
-	if config.Enough == nil {
-		config.Enough = majority
-	}
 	if config.Anew == nil {
 		config.Anew = func(process.ID) bool { return false }
 	}
@@ -169,10 +183,6 @@ func newRegisters(net retransmit.Net[Message], store copyStore, config Config) *
 		copies: map[Instance]*copyState{}, operations: map[Instance]*operations{},
 		floor: 1, next: 1,
 	}
-}
-
-func majority(_ bool, members, acked []process.ID) bool {
-	return len(acked) >= process.Majority(len(members))
 }
 
 // memory is Fig. 5: there is nothing to store.
@@ -271,8 +281,10 @@ func (r *Registers) Receive(from process.ID, m Message) bool {
 		if o := r.operations[l]; o != nil {
 			o.onAnswer(from, m)
 		}
+		return true
 	}
-	return true
+	_, final := r.config.silent(l)
+	return final
 }
 
 // Restarted sends p the requests again that it has not answered. If the quorum rule has changed, all

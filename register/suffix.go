@@ -113,7 +113,7 @@ func (s *Suffix) awaits(p process.ID) bool {
 func (s *Suffix) acked(from process.ID, unused Instance) {
 	s.acks, s.unused = append(s.acks, from), max(s.unused, unused)
 	slices.Sort(s.acks)
-	if s.config.enough(true, s.members.Value, s.acks) {
+	if s.config.enough(s.unused, true, s.members.Value, s.acks) {
 		s.finish(true, Round{})
 	}
 }

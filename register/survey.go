@@ -39,10 +39,10 @@ func (h Held) End() Instance {
 // Survey implements Surveyor. A value counts only once it is durable, because the copy acknowledges it no
 // earlier. So a read does not wait for a write whose fsync is in flight.
 func (r *Registers) Survey(from Instance, done func(Held)) {
-	if r.config.Silent {
+	held := Held{Gap: max(from, r.next)}
+	if silent, _ := r.config.silent(held.Gap); silent {
 		return
 	}
-	held := Held{Gap: max(from, r.next)}
 	for l := held.Gap; l <= r.highest; l++ {
 		switch c := r.copies[l]; {
 		case c == nil || !c.stored:

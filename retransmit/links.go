@@ -81,6 +81,14 @@ func (r *Links) All() []process.ID {
 // Among makes All return only some processes, such as those of a configuration. The links to the others stay.
 func (r *Links) Among(some func() []process.ID) { r.among = some }
 
+// Heard is the last incarnation of a process that a packet has come from, 0 if none has.
+func (r *Links) Heard(p process.ID) process.Incarnation {
+	if p == r.net.Self() {
+		return r.incarnation
+	}
+	return r.peer(p).incarnation
+}
+
 // Widen raises Config.Window to a number, unless it is larger.
 func (r *Links) Widen(window int) { r.config.Window = max(r.config.Window, window) }
 

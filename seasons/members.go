@@ -33,7 +33,7 @@ func (v Variant) configure(h Host, links *retransmit.Links) (Host, register.Conf
 		h.Configurations = tob.Founding(h.Net.Self(), tob.Homeless(h.Net.All()), limits)
 	}
 	c := h.Configurations
-	h.Net = configured{h.Net, c}
+	h.Net, h.Heard = configured{h.Net, c}, links.Heard
 	links.Among(c.All)
 	c.Subscribe(func() {
 		for _, of := range []tob.Configuration{c.Current(), c.Latest()} {

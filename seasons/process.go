@@ -46,6 +46,9 @@ type Host struct {
 	// Directory is tob.Editing.Directory. It may be nil.
 	Directory func(p process.ID) string
 
+	// Heard is retransmit.Links.Heard. Build sets it. It may be nil in a suite.
+	Heard func(p process.ID) process.Incarnation
+
 	place place // See Meet.
 }
 

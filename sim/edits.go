@@ -28,6 +28,7 @@ type editing struct {
 	layered bool
 
 	chain  chain
+	held   int // The members of this epoch hold all earlier instances, as an edit has told.
 	calls  []*editCall
 	named  map[process.ID]bool // The spares that an edit has named.
 	left   map[process.ID]bool // They are switched off, or about to be.
@@ -52,6 +53,9 @@ func (e *editing) spareCount() int {
 // attach begins to follow the world of the runner.
 func (e *editing) attach(limits tob.Limits) {
 	e.chain = chain{{From: 1, Members: e.founders(), Limits: limits.Agreed()}}
+	if e.config.Variant.Disks {
+		e.chain[0].Disks = make([]process.SharedDisk, e.config.Disks)
+	}
 	e.monitor.edits = e
 	e.world.turned = func(h *Host) {
 		if p, is := h.actor.(*seasons.Process); is && p.TOB().Removed() && !e.left[h.id] {
@@ -164,6 +168,8 @@ func editText(e tob.Edit) string {
 	part("add", e.Add, len(e.Add) > 0)
 	part("learn", e.Learn, len(e.Learn) > 0)
 	part("remove", e.Remove, len(e.Remove) > 0)
+	part("new disks", len(e.AddDisks), len(e.AddDisks) > 0)
+	part("remove disks", e.RemoveDisks, len(e.RemoveDisks) > 0)
 	part("leader", e.Leader, e.Leader != 0)
 	part("window", e.Limits.Window, e.Limits.Window != 0)
 	part("client idle", e.Limits.ClientIdle, e.Limits.ClientIdle != 0)

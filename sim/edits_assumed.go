@@ -13,9 +13,13 @@ import (
 // no crash and no edit after which they would not.
 
 // outage has a bit for each process that has ever crashed, and for each that is down for good.
-type outage struct{ crashed, dead uint64 }
+type outage struct {
+	crashed, dead uint64
+	runs          [mostScheduled + 1]process.Incarnation // Of a process that has crashed, and is up again.
+}
 
 func (o outage) with(p process.ID, dead bool) outage {
+	o.runs[p] = 0
 	if o.crashed |= 1 << p; dead {
 		o.dead |= 1 << p
 	}
@@ -27,6 +31,9 @@ func (e *editing) outage() (o outage) {
 	for _, p := range e.world.all {
 		if e.crashed[p] {
 			o = o.with(p, e.gone[p])
+			if h := e.world.Host(p); h.up {
+				o.runs[p] = h.incarnation
+			}
 		}
 	}
 	return o
@@ -35,12 +42,18 @@ func (e *editing) outage() (o outage) {
 // tolerates reports whether a variant is safe and live in one configuration.
 func tolerates(v seasons.Variant, c tob.Configuration, o outage) bool {
 	members := bitsOf(c.Members)
+	for _, life := range c.Lives {
+		if o.runs[life.Process] == life.Incarnation {
+			o.crashed &^= 1 << life.Process
+		}
+	}
 	return (v.Crashes == nil || bits.OnesCount64(members&o.crashed) <= v.Crashes(len(c.Members))) &&
 		v.Progresses(c.Members, processesOf(members&^o.dead))
 }
 
 func (e *editing) tolerated(all []tob.Configuration, o outage) bool {
-	return !slices.ContainsFunc(all, func(c tob.Configuration) bool { return !tolerates(e.config.Variant, c, o) })
+	fails := func(c tob.Configuration) bool { return !tolerates(e.config.Variant, c, o) }
+	return e.disksSuffice(all) && !slices.ContainsFunc(all, fails)
 }
 
 // mostOpen bounds the edits that may still be decided, because possible tries them in all orders.
@@ -51,9 +64,13 @@ func (e *editing) open() []*editCall {
 	return slices.DeleteFunc(slices.Clone(e.calls), func(c *editCall) bool { return c.closed })
 }
 
+// needed is chain.needed, and the configuration before. That has the same members, but perhaps in earlier
+// lives. It ends at an epoch whose members are known to hold all earlier instances.
+func (e *editing) needed() chain { return e.chain[max(e.held, len(e.chain)-len(e.chain.needed())-1):] }
+
 // possible lists the configurations that are needed, and all that the open edits and some more may lead to.
 func (e *editing) possible(more ...*editCall) []tob.Configuration {
-	all := slices.Clone(e.chain.needed())
+	all := slices.Clone(e.needed())
 	var visit func(c tob.Configuration, calls []*editCall)
 	visit = func(c tob.Configuration, calls []*editCall) {
 		reached := c

@@ -104,6 +104,9 @@ func (e *editing) join(p process.ID) {
 
 // someEdit draws an edit of a configuration. The process that gets it may reject it.
 func (e *editing) someEdit(c tob.Configuration) tob.Edit {
+	if c.Disks != nil && e.oneIn(3) {
+		return e.diskEdit(c)
+	}
 	goal := c.Goal()
 	one := func() []process.ID { return e.some(goal, 1) }
 	kinds := []func() tob.Edit{

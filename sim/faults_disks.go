@@ -26,6 +26,7 @@ func (r *runner) shareDisks() {
 	}
 	for _, disk := range random.Perm(count)[:random.IntN(count-process.Majority(count)+1)] {
 		at := r.within(r.config.Duration)
+		r.doomed |= 1 << disk
 		r.record.note(Intervention{Act: ActVanish, At: at, Disk: disk + 1})
 		r.world.At(at, func() { r.world.Disks.Lose(disk) })
 	}
@@ -33,7 +34,7 @@ func (r *runner) shareDisks() {
 
 // makeDisks makes the shared disks, and latency says how long an operation takes.
 func (r *runner) makeDisks(count int, latency func(disk int) time.Duration) {
-	r.faults.stalledDisks = make([]time.Duration, count)
+	r.faults.stalledDisks = make([]time.Duration, max(count, mostScheduled)) // Edits add disks.
 	r.world.Disks = NewDisks(r.world, count, latency)
 }
 

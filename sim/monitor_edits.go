@@ -90,6 +90,10 @@ func (e *editing) ended(call *editCall, result tob.Configuration, err error) {
 			e.release(p)
 		}
 	}
+	if result.Lives != nil && !broadcastOf(e.world.Host(call.by.process)).Removed() {
+		e.held = max(e.held, int(result.Epoch))
+	}
+	e.freeDisks(call)
 	e.demandInForce(call, e.chain.at(e.next()))
 	e.demandInForce(call, e.chain.latest())
 }
@@ -135,7 +139,7 @@ func (e *editing) demandFree(p process.ID) {
 			lost = lost.with(h.id, e.stores() || !e.config.Variant.Recovers)
 		}
 	}
-	if end > 1 && e.tolerated(e.chain.needed(), lost) {
+	if end > 1 && e.tolerated(e.needed(), lost) {
 		e.monitor.fail(Free, "%v is said to have left, but only %v keep all instances below L%d, and may fail",
 			p, keepers, end)
 	}
@@ -167,16 +171,18 @@ func (e *editing) owed(fail failure) (paid bool) {
 	moves := func(p process.ID) bool {
 		return stuck && slices.Contains(c.Target, p) != slices.Contains(c.Members, p)
 	}
+	// A leaving disk waits for all members.
+	waits := slices.ContainsFunc(c.Members, func(p process.ID) bool { return e.gone[p] })
 	switch {
 	case c.From > e.next():
 		fail(InTheEnd, "%v is not in force: it begins at L%d, and L%d is next", c, c.From, e.next())
 		return false
-	case c.Target != nil && !stuck, len(c.Leaving) > 0:
+	case c.Target != nil && !stuck, len(c.Leaving) > 0, c.DisksIn(process.DiskLeaving) != nil && !waits:
 		fail(InTheEnd, "no leader takes the next step from %v", c)
 		return false
 	}
 	for _, call := range e.calls {
-		if e.waits(call) && e.takesPart(call.by.process) &&
+		if e.waits(call) && e.takesPart(call.by.process) && (!waits || call.RemoveDisks == nil) &&
 			!slices.ContainsFunc(call.named(), moves) {
 			fail(InTheEnd, "%v has not ended, at %v", call, c)
 			return false

@@ -87,7 +87,8 @@ type runner struct {
 	point      *point    // At which a process crashes right now.
 	record     *recorder // Nil if the run is not recorded.
 
-	edits *editing // Nil in a run without edits.
+	edits  *editing // Nil in a run without edits.
+	doomed uint64   // A bit for each shared disk that is lost, or will be.
 
 	arrivals []time.Duration // Of the last Message.
 	memory   *Memory         // Nil if there is none of an earlier run.

@@ -104,6 +104,9 @@ type jsonEdit struct {
 	Window     uint64       `json:"window,omitempty"`
 	ClientIdle uint64       `json:"clientIdle,omitempty"`
 	Clients    int          `json:"clients,omitempty"`
+
+	AddDisks    []string `json:"addDisks,omitempty"` // Their names.
+	RemoveDisks []int    `json:"removeDisks,omitempty"`
 }
 
 // Write writes the schedule as JSON, with a line for each intervention.
@@ -159,6 +162,10 @@ func (i Intervention) toJSON() jsonIntervention {
 	if e := i.Edit; i.Act == ActEdit {
 		j.Edit = &jsonEdit{
 			e.Add, e.Learn, e.Remove, e.Leader, e.Limits.Window, e.Limits.ClientIdle, e.Limits.Clients,
+			nil, e.RemoveDisks,
+		}
+		for _, d := range e.AddDisks {
+			j.Edit.AddDisks = append(j.Edit.AddDisks, d.Name)
 		}
 	}
 	for _, l := range i.Links {
@@ -190,7 +197,11 @@ func (j jsonIntervention) intervention() Intervention {
 	if e := j.Edit; e != nil && j.Act == ActEdit {
 		i.Edit = tob.Edit{
 			Add: listOf(e.Add), Learn: listOf(e.Learn), Remove: listOf(e.Remove), Leader: e.Leader,
-			Limits: tob.Agreed{Window: e.Window, ClientIdle: e.ClientIdle, Clients: e.Clients},
+			Limits:      tob.Agreed{Window: e.Window, ClientIdle: e.ClientIdle, Clients: e.Clients},
+			RemoveDisks: append([]int(nil), e.RemoveDisks...),
+		}
+		for _, name := range e.AddDisks {
+			i.Edit.AddDisks = append(i.Edit.AddDisks, process.SharedDisk{Name: name})
 		}
 	}
 	for _, l := range j.Links {

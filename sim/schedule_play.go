@@ -122,6 +122,9 @@ func (p *player) calendar() {
 		if i.scheduled() {
 			order = append(order, n)
 		}
+		if i.Act == ActVanish && i.For == 0 {
+			p.doomed |= 1 << (i.Disk - 1)
+		}
 		if i.Act == ActGone && p.edits == nil {
 			p.gone[i.Process], p.effective[n] = true, true
 		}

@@ -50,8 +50,8 @@ type amending struct {
 }
 
 // Edit changes the configuration. Done is called once the edit is in force, and no removed process or disk is
-// needed any more. It gets the newest configuration, in which a concurrent edit may have undone this one. The error is
-// an *EditError or ErrRemoved.
+// needed any more. It gets the newest configuration, in which a concurrent edit may have undone this one. The
+// error is an *EditError or ErrRemoved.
 //
 // Once the edit is decided, the leaders complete it without this process. After cancel, done is not called,
 // and the edit may still be made. The caller bounds the number of its edits.
@@ -105,7 +105,8 @@ func (t *TOB) outcome(r *editRequest) (c Configuration, over bool, err error) {
 		r.edit.awaitsDisks(latest) {
 		return Configuration{}, false, nil
 	}
-	return latest, true, nil
+	// The next restart may leave the earlier instances without a quorum, so these must be safe first.
+	return latest, latest.Lives == nil || t.held(latest) && current.Epoch == latest.Epoch, nil
 }
 
 // completeIn reports whether a configuration has all that the edit asks for. Another edit may have removed
@@ -129,6 +130,7 @@ func (t *TOB) askLeader(r *editRequest) error {
 	if err != nil {
 		return err
 	}
+	next = t.revive(next) // The leader may not have heard of a restart yet.
 	next.edit, t.amending.asked = r.id, true
 	switch t.leader {
 	case 0:

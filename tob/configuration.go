@@ -41,6 +41,8 @@ type Configuration struct {
 	// Disks are the shared disks of a variant with Summer, also the removed ones. Disk 1 is the first.
 	Disks []process.SharedDisk
 
+	// Lives has the processes that count in another incarnation than their first: see Life.
+	Lives []Run
 	// Homes has an entry for each of Processes, unless its host has neither addresses nor directories.
 	Homes []Home
 	// Leader is preferred to all other members, for as long as it runs as this incarnation.
@@ -121,6 +123,9 @@ func (c Configuration) String() string {
 		if len(list.ids) > 0 {
 			fmt.Fprintf(&text, " %s=%v", list.name, list.ids)
 		}
+	}
+	for _, r := range c.Lives {
+		fmt.Fprintf(&text, " %v=life%d", r.Process, r.Incarnation)
 	}
 	if slices.ContainsFunc(c.Disks, func(d process.SharedDisk) bool { return d != process.SharedDisk{} }) {
 		text.WriteString(" disks=")

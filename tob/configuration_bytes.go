@@ -12,7 +12,8 @@ import (
 
 // A configuration as bytes is a MessagePack array of ConfigurationFormat and a binary. The binary has the
 // fields in the order of Configuration.append, as unsigned integers and binaries. A list begins with its
-// length. These bytes are the whole batch of the instance that decides the configuration.
+// length, except Lives, which are the rest. These bytes are the whole batch of the instance that decides
+// the configuration.
 
 // ConfigurationFormat is the version of configurations in batches, checkpoints and messages.
 const ConfigurationFormat = 1
@@ -67,6 +68,9 @@ func (c Configuration) append(b []byte) []byte {
 		body = append(appendBinHeader(body, len(d.Name)), d.Name...)
 		body = append(appendBinHeader(body, len(d.Path)), d.Path...)
 	}
+	for _, r := range c.Lives {
+		put(uint64(r.Process), uint64(r.Incarnation))
+	}
 	return append(appendBinHeader(append(b, packFixArray2, ConfigurationFormat), len(body)), body...)
 }
 
@@ -94,6 +98,9 @@ func parseConfiguration(b []byte) (c Configuration, rest []byte, ok bool) {
 	for range f.number(MaxDisks) {
 		state := process.DiskState(f.number(uint64(process.DiskRetired)))
 		c.Disks = append(c.Disks, process.SharedDisk{State: state, Name: f.text(), Path: f.text()})
+	}
+	for !f.bad && len(f.rest) > 0 && len(c.Lives) < MaxID {
+		c.Lives = append(c.Lives, f.run())
 	}
 	if f.bad || len(f.rest) > 0 || !c.sound() {
 		return Configuration{}, nil, false

@@ -33,7 +33,7 @@ func (c Configuration) DisksIn(state process.DiskState) (disks []int) {
 
 // freesDisks reports whether a disk is leaving.
 func (c Configuration) freesDisks() bool {
-	return slices.ContainsFunc(c.Disks, func(d process.SharedDisk) bool { return d.State == process.DiskLeaving })
+	return c.DisksIn(process.DiskLeaving) != nil
 }
 
 // applyToDisks returns the Disks of the configuration that the edit makes of c.
@@ -48,21 +48,24 @@ func (e Edit) applyToDisks(c Configuration) ([]process.SharedDisk, error) {
 	for _, number := range e.RemoveDisks {
 		if number < 1 || number > len(c.Disks) {
 			return nil, &EditError{
-				fmt.Sprintf("disk %d is to be removed, and is unknown", number), fmt.Sprintf("1 to %d", len(c.Disks)),
+				fmt.Sprintf("disk %d is to be removed, and is unknown", number),
+				fmt.Sprintf("1 to %d", len(c.Disks)),
 			}
 		}
 		d := &next.Disks[number-1]
 		d.State = max(d.State, process.DiskLeaving)
 	}
 	for _, d := range e.AddDisks {
-		switch i := slices.IndexFunc(next.Disks, func(o process.SharedDisk) bool { return o.Name == d.Name }); {
+		i := slices.IndexFunc(next.Disks, func(o process.SharedDisk) bool { return o.Name == d.Name })
+		switch {
 		case d.Name == "":
 			return nil, &EditError{"a new disk without a name", "a name that no other disk has"}
 		case i < 0:
 			next.Disks = append(next.Disks, process.SharedDisk{Name: d.Name, Path: d.Path})
 		case next.Disks[i].State != process.DiskUsed:
 			return nil, &EditError{
-				fmt.Sprintf("disk %d is to be added, and is removed", i+1), "a new disk: empty it once it has retired",
+				fmt.Sprintf("disk %d is to be added, and is removed", i+1),
+				"a new disk: empty it once it has retired",
 			}
 		}
 	}
@@ -75,14 +78,17 @@ func (e Edit) applyToDisks(c Configuration) ([]process.SharedDisk, error) {
 	return next.Disks, nil
 }
 
-// awaitsDisks reports whether a disk that the edit removes is still needed in a configuration that follows it.
+// awaitsDisks reports whether a disk that the edit removes is still needed in a configuration that follows
+// it.
 func (e Edit) awaitsDisks(c Configuration) bool {
-	return slices.ContainsFunc(e.RemoveDisks, func(n int) bool { return c.Disks[n-1].State != process.DiskRetired })
+	needed := func(number int) bool { return c.Disks[number-1].State != process.DiskRetired }
+	return slices.ContainsFunc(e.RemoveDisks, needed)
 }
 
 // disksFree reports whether the leaving disks may retire.
 func (t *TOB) disksFree(c Configuration) bool {
-	return c.freesDisks() && !slices.ContainsFunc(c.Members, func(p process.ID) bool { return !t.holds(p, c) })
+	lacks := func(p process.ID) bool { return !t.holds(p, c) }
+	return c.freesDisks() && !slices.ContainsFunc(c.Members, lacks)
 }
 
 // retireDisks returns Disks without any that is leaving.

@@ -59,7 +59,9 @@ func TestAMemberOfSummerGoesOnAsALearner(t *testing.T) {
 	c := newChanging(t, "summer")
 	c.broadcasts(1, 20)
 	r := c.beginEdit(1, tob.Edit{Add: ids{4, 5}, Remove: ids{1, 2, 3}})
-	c.await("p5 is promoted", func() bool { return slices.Contains(c.at(1).Configurations.Latest().Members, 5) })
+	c.await("p5 is promoted", func() bool {
+		return slices.Contains(c.at(1).Configurations.Latest().Members, 5)
+	})
 	c.crash(5)
 	c.await("the edit ends", func() bool { return r.over })
 	require.NoError(t, r.err)

@@ -21,13 +21,15 @@ type Editing struct {
 	// Enough is the quorum rule. A target waits until the leader hears a quorum of it.
 	Enough process.Quorums
 	// Alone says that any one member is enough, in the place of Enough (Summer). A learner of the target then
-	// becomes a member only once it has the target durably. It may also begin instances: after a crash, it may
-	// be the last member and not know it.
+	// becomes a member only once it has the target durably. It may also begin instances: after a crash, it
+	// may be the last member and not know it.
 	Alone bool
 	// Hears is the trust list of Ω. With nil, all processes count as heard.
 	Hears func() []process.ID
 	// Incarnation is the last one that this process has heard of.
 	Incarnation func(p process.ID) process.Incarnation
+	// Lives makes each configuration name the incarnations that count (Winter).
+	Lives bool
 	// Directory names the stable storage of a process, if this one has met it.
 	Directory func(p process.ID) string
 	// Hold reports whether the members keep all instances below one, under the faults that the variant
@@ -61,7 +63,8 @@ func (t *TOB) amend() {
 	if c.pending() || a.wanted == nil && !latest.unfinished() {
 		return
 	}
-	if (len(latest.Leaving) > 0 || latest.freesDisks() || t.Editing.Alone) && t.checkpoint.from < latest.From {
+	durably := len(latest.Leaving) > 0 || latest.freesDisks() || t.Editing.Alone // A step waits for Stable.
+	if durably && t.checkpoint.from < latest.From {
 		t.CheckpointSoon()
 	}
 	l, room := t.free()
@@ -74,7 +77,7 @@ func (t *TOB) amend() {
 	}
 	if due {
 		a.proposed = l
-		t.start(l, t.stamp(next).Batch())
+		t.start(l, t.revive(t.stamp(next)).Batch())
 	}
 }
 

@@ -11,11 +11,13 @@ import (
 type Config[B any] struct {
 	// Cluster is the name that the disks were formatted with.
 	Cluster string
-	// Process is the id of this process. Processes has the ids of all in ascending order, until Share is called.
+	// Process is the id of this process. Processes has the ids of all in ascending order, until Share is
+	// called.
 	Process   process.ID
 	Processes []process.ID
-	// Paths are the directories of the disks, in the order in which they were formatted. After the first change
-	// of the configuration, any order will do. An added disk that is not listed is at the path of its Sharing.
+	// Paths are the directories of the disks, in the order in which they were formatted. After the first
+	// change of the configuration, any order will do. An added disk that is not listed is at the path of its
+	// Sharing.
 	Paths []string
 	// Encode appends a block to dst, and Decode reads one. Decode may keep the bytes that it gets. Both
 	// are called on several goroutines.

@@ -53,9 +53,9 @@
 //
 // # Processes that change
 //
-// A read lists the directories of the disk, so it finds the blocks of processes that the reader has never heard
-// of. Earlier builds read only those of the founders. So the format becomes 3 before a block with a configuration
-// is written. Once that is decided, no majority of the disks works for such a build.
+// A read lists the directories of the disk, so it finds the blocks of processes that the reader has never
+// heard of. Earlier builds read only those of the founders. So the format becomes 3 before a block with a
+// configuration is written. Once that is decided, no majority of the disks works for such a build.
 //
 // From the first change on, every removal takes the three steps, because a newcomer or a removed process may
 // still read the key. The other processes remove the blocks and the floor of a retired process, once it has
@@ -63,6 +63,6 @@
 //
 // # Disks that change
 //
-// Prepare gives a new disk a random name, and the configuration gives that name a number. So a disk is known by its
-// disk.json, and may be mounted where a lost one was. A retired disk is closed, and its files stay.
+// Prepare gives a new disk a random name, and the configuration gives that name a number. So a disk is known
+// by its disk.json, and may be mounted where a lost one was. A retired disk is closed, and its files stay.
 package disks

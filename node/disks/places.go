@@ -22,8 +22,8 @@ type places struct {
 	edited bool
 }
 
-// findPlaces reads the identities of the disks that are there. It takes the set that most of them belong to, and
-// returns an error if any disk is the wrong one.
+// findPlaces reads the identities of the disks that are there. It takes the set that most of them belong to,
+// and returns an error if any disk is the wrong one.
 func findPlaces(cluster string, paths []string) (places, error) {
 	p := places{paths: paths, found: map[int]identity{}}
 	sets, set, count := map[string]int{}, "", len(paths)
@@ -56,8 +56,8 @@ func findPlaces(cluster string, paths []string) (places, error) {
 // maxCount bounds the number of disks that an identity may claim.
 const maxCount = 999
 
-// check returns an error if a disk is the wrong one. If there are more than two disks, one whose identity is wrong
-// in a single byte counts as damaged, and so as missing.
+// check returns an error if a disk is the wrong one. If there are more than two disks, one whose identity is
+// wrong in a single byte counts as damaged, and so as missing.
 func (p places) check() error {
 	var wrong []error
 	damaged, seen := false, map[string]string{}
@@ -85,8 +85,8 @@ func (p places) check() error {
 	return wrong[0]
 }
 
-// of returns the identity of a disk, which is numbered from 0, and the paths where it may be. A disk that was not
-// found may come at any path that had none.
+// of returns the identity of a disk, which is numbered from 0, and the paths where it may be. A disk that was
+// not found may come at any path that had none.
 func (p places) of(disk int, shared process.SharedDisk) (wanted identity, paths []string) {
 	wanted = p.first
 	switch wanted.Disk = disk + 1; {
@@ -109,9 +109,9 @@ func (p places) of(disk int, shared process.SharedDisk) (wanted identity, paths 
 	return wanted, paths
 }
 
-// Prepare makes an empty directory a disk that an edit may add, and returns it. It returns the same if the directory
-// is prepared already. The directory must exist, so that a mistyped path fails. The error is a *FormattedError or
-// one of the file system.
+// Prepare makes an empty directory a disk that an edit may add, and returns it. It returns the same if the
+// directory is prepared already. The directory must exist, so that a mistyped path fails. The error is a
+// *FormattedError or one of the file system.
 func (d *Disks[B]) Prepare(path string) (process.SharedDisk, error) {
 	root, err := os.OpenRoot(path)
 	if err != nil {

@@ -20,8 +20,8 @@ const (
 	fenceName = "fence" // The process may lack blocks below.
 )
 
-// forget stores the floor of this process. It then removes the process's own blocks that no process needs, those
-// below drop, and the blocks of retired processes.
+// forget stores the floor of this process. It then removes the process's own blocks that no process needs,
+// those below drop, and the blocks of retired processes.
 func (a *attached) forget(floor, drop uint64, s process.Sharing) error {
 	if err := a.setBound(floorName, floor); err != nil {
 		return err
@@ -64,8 +64,8 @@ func (a *attached) remove(below, unfenced uint64, format int) error {
 	return nil
 }
 
-// sweep removes the floor of a retired process, and its blocks below a key. It holds the owner's lock, so that
-// the fence has one writer. If another process has the lock, a later call does the work.
+// sweep removes the floor of a retired process, and its blocks below a key. It holds the owner's lock, so
+// that the fence has one writer. If another process has the lock, a later call does the work.
 func (a *attached) sweep(p process.ID, below uint64) error {
 	owner := &attached{path: a.path, root: a.root, self: p}
 	names, _, err := owner.ownBlocks(below)
@@ -117,8 +117,8 @@ func (a *attached) raiseFence(to uint64, format int) error {
 	return a.setBound(fenceName, max(fence, to))
 }
 
-// raiseFormat makes builds of the earlier formats refuse the disk. Several processes may do so at once, so each
-// prepares the file in its own directory.
+// raiseFormat makes builds of the earlier formats refuse the disk. Several processes may do so at once, so
+// each prepares the file in its own directory.
 func (a *attached) raiseFormat(to int) error {
 	id, err := readIdentity(a.root.FS(), a.path)
 	if err != nil {
@@ -181,8 +181,8 @@ func (a *attached) bound(name string, p process.ID) (uint64, error) {
 	}
 	corrupt := &CorruptError{File: filepath.Join(a.path, dirOf(p), name), What: wrong}
 	if name == fenceName {
-		corrupt.Remedy = "never remove it: copy the file floor of the same directory over it, or replace the " +
-			"disk if its process was removed"
+		corrupt.Remedy = "never remove it: copy the file floor of the same directory over it, " +
+			"or replace the disk if its process was removed"
 	}
 	return 0, corrupt
 }

@@ -39,7 +39,8 @@ func TestAReadFindsTheBlocksOfStrangers(t *testing.T) {
 	for _, other := range []string{"lost+found", "p04", "p0", "4"} {
 		require.NoError(t, os.Mkdir(filepath.Join(paths[0], other), 0o755))
 	}
-	require.Equal(t, []process.Block[string]{{Owner: 4, Block: "p4"}, {Owner: 10, Block: "p10"}}, p1.read(0, 7))
+	want := []process.Block[string]{{Owner: 4, Block: "p4"}, {Owner: 10, Block: "p10"}}
+	require.Equal(t, want, p1.read(0, 7))
 }
 
 func TestTheFormatRisesBeforeAConfigurationIsWritten(t *testing.T) {
@@ -54,7 +55,7 @@ func TestTheFormatRisesBeforeAConfigurationIsWritten(t *testing.T) {
 
 	p1.Share(process.Sharing{Changed: true, Processes: ids{1}})
 	p1.write(1, 3, "v")
-	require.Contains(t, contentOf(t, paths[1], "disk.json"), `"format":3`, "it was away for the configuration")
+	require.Contains(t, contentOf(t, paths[1], "disk.json"), `"format":3`, "it has no configuration")
 }
 
 func TestBlocksWaitForANewcomer(t *testing.T) {

@@ -74,22 +74,22 @@
 // A proposer needs no vote, and a read sees the blocks of all processes. So agreement does not depend on the
 // members. They say which processes may lead, and for which the disks keep blocks.
 //
-//   - A block goes once all processes of the newest configuration have forgotten its instance. A removed process
-//     holds nothing back, and the others remove its blocks.
+//   - A block goes once all processes of the newest configuration have forgotten its instance. A removed
+//     process holds nothing back, and the others remove its blocks.
 //   - After the first edit, each block goes like a dropped one. So a removed process that runs again decides
 //     nothing anew.
 //   - A newcomer reads no disk until the configuration that adds it is in force there. Its reads wait.
-//   - One process stays enough (tob.Editing.Alone). It can remove all the others after they have crashed. A learner
-//     becomes a member only once it can go on from the disks alone.
+//   - One process stays enough (tob.Editing.Alone). It can remove all the others after they have crashed. A
+//     learner becomes a member only once it can go on from the disks alone.
 //
 // # Disks that change
 //
-// Each instance has the disks of its configuration, and an operation needs a majority of these. So the argument
-// above holds for each instance, and no block is ever copied. A removed disk is free once every member has all
-// earlier instances durably.
+// Each instance has the disks of its configuration, and an operation needs a majority of these. So the
+// argument above holds for each instance, and no block is ever copied. A removed disk is free once every
+// member has all earlier instances durably.
 //
-// Polls and surveys guess the disks of instances beyond the window. The next poll corrects a wrong guess. A read
-// surveys again after each configuration, which it delivers before the first instance with other disks.
+// Polls and surveys guess the disks of instances beyond the window. The next poll corrects a wrong guess. A
+// read surveys again after each configuration, which it delivers before the first instance with other disks.
 //
 // # Properties
 //

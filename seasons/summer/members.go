@@ -22,8 +22,8 @@ func (r *Registers) Follow(c Configurations) {
 	c.Subscribe(r.release)
 }
 
-// admitted reports whether this process may use the disks. A newcomer must first deliver the configuration that
-// adds it. Blocks of earlier instances are not kept for it, and may have gone without a fence.
+// admitted reports whether this process may use the disks. A newcomer must first deliver the configuration
+// that adds it. Blocks of earlier instances are not kept for it, and may have gone without a fence.
 func (r *Registers) admitted() bool {
 	return r.configurations == nil || slices.Contains(r.configurations.Current().Processes(), r.self)
 }
@@ -51,8 +51,8 @@ func (r *Registers) disksOf(l register.Instance) []int {
 	return c.DisksIn(process.DiskUsed)
 }
 
-// release tells the disks which processes there are, and which blocks this one has forgotten. A restart forgets
-// before the subscribers hear of the stored configurations, so they are asked anew each time.
+// release tells the disks which processes there are, and which blocks this one has forgotten. A restart
+// forgets before the subscribers hear of the stored configurations, so they are asked anew each time.
 func (r *Registers) release() {
 	if !r.admitted() {
 		return

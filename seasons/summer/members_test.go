@@ -54,7 +54,8 @@ func TestANewcomerReadsNothingFromBeforeItsAdmission(t *testing.T) {
 // moving is a cluster of p1 with disk 0, and its next configuration, which has disk 1 from instance 3 on.
 func moving() (before, after tob.Configuration) {
 	before = tob.Configuration{
-		From: 1, Members: []process.ID{1}, Limits: tob.Agreed{Window: 2}, Disks: make([]process.SharedDisk, 1),
+		From: 1, Members: []process.ID{1}, Limits: tob.Agreed{Window: 2},
+		Disks: make([]process.SharedDisk, 1),
 	}
 	after = before
 	after.Epoch, after.From = 1, 3

@@ -175,8 +175,8 @@ func (i *instance) finishDisk(o *operation) {
 }
 
 // finish ends the operation in flight. With permission, a majority of the disks has no block of the
-// instance ahead, not even one of this process. So there is nothing to retrieve for that instance, unless it has
-// other disks. An own operation there may not have reached the disks yet, so it is asked for as well.
+// instance ahead, not even one of this process. So there is nothing to retrieve for that instance, unless it
+// has other disks. An own operation there may not have reached the disks yet, so it is asked for as well.
 func (i *instance) finish(ok bool, above register.Round) {
 	o := i.operation
 	i.Cancel()

@@ -24,8 +24,8 @@ type survey struct {
 // Survey implements register.Surveyor. It reads the disks, and writes nothing. The result proves only its Gap
 // to be vacant, which is enough for a quorum of one process.
 //
-// The disks of a later instance are a guess, as its members are, and a newcomer does not answer. So the caller
-// must survey again after each change of the configurations.
+// The disks of a later instance are a guess, as its members are, and a newcomer does not answer. So the
+// caller must survey again after each change of the configurations.
 func (r *Registers) Survey(from register.Instance, done func(register.Held)) {
 	if r.survey != nil {
 		r.survey.reads.stop()

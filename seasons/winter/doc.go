@@ -13,7 +13,7 @@
 //
 // # What it changes
 //
-//   - The copies of a restarted process are silent: they answer no READ and no WRITE any more.
+//   - The copies of a restarted process are silent: they answer no READ and no WRITE, until an edit.
 //   - Each process keeps R, the set of processes that it knows to have restarted. Every packet tells the
 //     incarnation of its sender: how often it has started. An operation waits for max(n_f + 1, n − n_f −
 //     |R|) processes outside R, and not for a majority.
@@ -24,8 +24,22 @@
 //     durable; here no process reports any.
 //
 // A restarted process proposes and leads as before. It needs the copies of the others for that, not its
-// own. As elsewhere, a leader must be heard by a majority. No copy ever answers again after a restart: a
-// protocol that gives it its state back is known to be hard to get right, and is not offered.
+// own. As elsewhere, a leader must be heard by a majority. No copy gets its state back after a restart.
+//
+// # A second life
+//
+// Each new configuration names the incarnations that are known by then (tob.Configuration.Life). A process
+// counts for an instance in the incarnation that the configuration of the instance names. It is in R once a
+// later one is known. So any edit makes the restarted processes copies again, even one that adds a member
+// again.
+//
+// The earlier incarnations had ended before the configuration was decided, and its instances begin only after
+// that. So a revived copy has lost nothing of them, and the proof holds for each configuration by itself. The
+// bounds on crashes begin anew when the edit returns: n − n_f members have delivered all earlier instances by
+// then.
+//
+// A restarted process may get a request before it knows the configuration of the instance. It stores the
+// request, and rejects it. The request comes again, and is answered once the process knows that it counts.
 //
 // # Why it is safe
 //
@@ -59,5 +73,6 @@
 //   - A restarted copy is silent. The figure sets its rounds to infinity, so that it refuses everything.
 //   - Every packet has the incarnation of its sender, where the figure has a message RECOVERED. So a
 //     process learns of a restart before it reads the first packet of the new incarnation.
+//   - The paper has no second life.
 //   - The first refusal ends an operation (package register).
 package winter

@@ -3,6 +3,7 @@ package winter
 import (
 	"paxon/process"
 	"paxon/quorum"
+	"paxon/register"
 )
 
 // threshold is the rule of Fig. 15 (lines 12 and 23): an operation needs answers from
@@ -29,24 +30,32 @@ import (
 //  3. p3 writes in a lower round. p2 and p3 acknowledge, and the write commits.
 //  4. p2 crashes and restarts. p4 learns of this restart, but not of p1's. Now two answers are enough for p4.
 //  5. With the old answers of p1 and p4 its read would return ⊥, although the write has committed.
+//
+// Each instance has the processes of its configuration, in the incarnations that this names. There, a process
+// has restarted if it runs as a later incarnation. An earlier one had ended before the instance began.
 type threshold struct {
-	faulty    int
-	recovered map[process.ID]bool // R.
+	faulty int
+	// restarts has the last incarnation of each process that is known to have restarted.
+	restarts map[process.ID]process.Incarnation
+	life     func(l register.Instance, p process.ID) process.Incarnation
 }
 
-// restarted is "upon s-receive RECOVERED" (line 42). It reports whether R has grown.
-func (t *threshold) restarted(p process.ID) bool {
-	grown := !t.recovered[p]
-	t.recovered[p] = true
+// firstLives is threshold.life without configurations.
+func firstLives(register.Instance, process.ID) process.Incarnation { return 1 }
+
+// restarted is "upon s-receive RECOVERED" (line 42). It reports whether R may have grown.
+func (t *threshold) restarted(p process.ID, i process.Incarnation) bool {
+	grown := i > t.restarts[p]
+	t.restarts[p] = max(t.restarts[p], i)
 	return grown
 }
 
 // enough reports whether the threshold is reached. None of acked is in R: a process that is in R when an
 // attempt begins does not answer it.
-func (t *threshold) enough(_ bool, members, acked []process.ID) bool {
+func (t *threshold) enough(l register.Instance, _ bool, members, acked []process.ID) bool {
 	f, outside := bounded(t.faulty, len(members)), 0
 	for _, p := range members {
-		if !t.recovered[p] {
+		if i := t.restarts[p]; i == 0 || i <= t.life(l, p) {
 			outside++
 		}
 	}

@@ -32,16 +32,16 @@ func TestFig15Threshold(t *testing.T) {
 		{7, Most, 0, 4},
 		{7, Most, 3, 4},
 	} {
-		rule := threshold{faulty: c.faulty, recovered: map[process.ID]bool{}}
+		rule := threshold{faulty: c.faulty, restarts: map[process.ID]process.Incarnation{}, life: firstLives}
 		members := ids(c.processes)
 		for _, p := range members[c.processes-c.recovered:] {
-			require.True(t, rule.restarted(p))
-			require.False(t, rule.restarted(p), "R has grown already")
+			require.True(t, rule.restarted(p, 2))
+			require.False(t, rule.restarted(p, 2), "R has grown already")
 		}
-		rule.restarted(99) // It is no member.
+		rule.restarted(99, 2) // It is no member.
 		for _, reading := range []bool{true, false} {
-			require.False(t, rule.enough(reading, members, members[:c.want-1]), "%+v", c)
-			require.True(t, rule.enough(reading, members, members[:c.want]), "%+v", c)
+			require.False(t, rule.enough(1, reading, members, members[:c.want-1]), "%+v", c)
+			require.True(t, rule.enough(1, reading, members, members[:c.want]), "%+v", c)
 		}
 	}
 }
@@ -69,12 +69,12 @@ func TestThresholdsMeet(t *testing.T) {
 
 // needed finds the threshold of the rule.
 func needed(n, faulty, recovered int) int {
-	rule := threshold{faulty: faulty, recovered: map[process.ID]bool{}}
+	rule := threshold{faulty: faulty, restarts: map[process.ID]process.Incarnation{}, life: firstLives}
 	for p := range recovered {
-		rule.restarted(process.ID(p + 1))
+		rule.restarted(process.ID(p+1), 2)
 	}
 	for size := 1; ; size++ {
-		if rule.enough(true, ids(n), ids(size)) {
+		if rule.enough(1, true, ids(n), ids(size)) {
 			return size
 		}
 	}

@@ -66,13 +66,7 @@ func apply(v seasons.Variant, faulty int) seasons.Variant {
 	v.Registers = func(
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {
-		rule := &threshold{faulty: faulty, recovered: map[process.ID]bool{}}
-		if h.Incarnation > 1 {
-			c.Silent = true
-			rule.restarted(net.Self())
-		}
-		c.Enough, c.Anew = rule.enough, rule.restarted
-		return registers(h, net, c)
+		return registers(h, net, configure(h, net.Self(), c, faulty))
 	}
 	v.Omega = func(
 		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
@@ -81,10 +75,38 @@ func apply(v seasons.Variant, faulty int) seasons.Variant {
 		return detector(h, net, c, hooks)
 	}
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
-		parts.Editing.Hold = hold(faulty)
-		return broadcast(h, parts)
+		parts.Editing.Hold, parts.Editing.Lives = hold(faulty), revives(h)
+		own := seasons.Meet[incarnation](h)
+		own.broadcast = broadcast(h, parts)
+		return own.broadcast
 	}
 	return v
+}
+
+// incarnation is where the registers find the broadcast.
+type incarnation struct{ broadcast *tob.TOB }
+
+// revives reports whether a host has what a second life needs. Suites of single parts do not.
+func revives(h seasons.Host) bool { return h.Configurations != nil && h.Heard != nil }
+
+// configure gives the registers the quorum rule, and silences the copies of a restarted process.
+func configure(h seasons.Host, self process.ID, c register.Config, faulty int) register.Config {
+	rule := &threshold{faulty: faulty, restarts: map[process.ID]process.Incarnation{}, life: firstLives}
+	heard := func(process.ID) process.Incarnation { return 2 } // All later ones count alike.
+	if revives(h) {
+		own := seasons.Meet[incarnation](h)
+		heard, rule.life = h.Heard, h.Configurations.Life
+		c.Revived = func(l register.Instance) (revived, known bool) {
+			return h.Configurations.Counts(l, own.broadcast.Next(), h.Incarnation)
+		}
+	}
+	if h.Incarnation > 1 {
+		c.Silent = true
+		rule.restarted(self, heard(self))
+	}
+	c.Enough, c.EnoughAt = nil, rule.enough
+	c.Anew = func(p process.ID) bool { return rule.restarted(p, heard(p)) }
+	return c
 }
 
 // hold is tob.Editing.Hold. Nothing is durable, so n − n_f members must have delivered the instances. One of

@@ -10,6 +10,7 @@ import (
 	"paxon/seasons/fall"
 	"paxon/seasons/summer"
 	"paxon/sim"
+	"paxon/tob"
 )
 
 type disks = process.Disks[register.Copy]
@@ -47,6 +48,11 @@ func ofSummer() []Composition {
 		return summer.NewRegisters(net.Self(), h.Disks, c)
 	}
 	return append(all, Composition{
+		Flaw: flaw("summer-disks-at-once", "new disks count as soon as their configuration is delivered",
+			"trap B1", safety()),
+		Variant: disksAtOnce(plain), Sound: plain.Name, Seeds: 10000,
+		Narrow: func(c *sim.Config) { c.Edits = sim.DefaultEdits },
+	}, Composition{
 		Flaw: flaw("summer-nobody-looks",
 			"no process looks at the disks for decisions that another made alone",
 			"trap 5", []string{sim.Agreement}),
@@ -56,6 +62,29 @@ func ofSummer() []Composition {
 			[]string{sim.ConsensusAgreement, sim.TotalOrder, sim.WriteCommit}),
 		Variant: onRegisters(fast, generously), Seeds: 400,
 	})
+}
+
+// disksAtOnce gives all instances that are not delivered the disks of the latest configuration.
+func disksAtOnce(v seasons.Variant) seasons.Variant {
+	sound := v.Registers
+	v.Registers = func(
+		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
+	) register.Array {
+		r := sound(h, net, c)
+		if h.Configurations != nil {
+			r.(*summer.Registers).Follow(latestDisks{h.Configurations}) //nolint:forcetypeassert // Built so.
+		}
+		return r
+	}
+	return v
+}
+
+type latestDisks struct{ *tob.Configurations }
+
+func (h latestDisks) Current() tob.Configuration {
+	c := h.Configurations.Current()
+	c.Disks = h.Latest().Disks
+	return c
 }
 
 func showing(v seasons.Variant, show func(d disks, self process.ID) disks) seasons.Variant {

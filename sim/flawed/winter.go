@@ -72,7 +72,32 @@ func ofWinter() []Composition {
 			Seeds: 10000,
 		}, recount),
 		restarting,
+		{
+			Flaw: flaw("winter-any-life", "a revived process answers in all later incarnations", "", lost),
+			Variant: reviving(func(h seasons.Host, l register.Instance) bool {
+				return h.Configurations.Life(l, h.Net.Self()) > 1
+			}),
+			Sound: "winter", Seeds: 10000, Narrow: func(c *sim.Config) { c.Edits = sim.DefaultEdits },
+		},
 	}
+}
+
+// reviving is Winter with another rule for the instances in which a restarted process answers.
+func reviving(answers func(h seasons.Host, l register.Instance) bool) seasons.Variant {
+	v := seasons.Paxos()
+	copies := v.Registers
+	v.Registers = func(
+		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
+	) register.Array {
+		if sound := c.Revived; sound != nil {
+			c.Revived = func(l register.Instance) (revived, known bool) {
+				_, known = sound(l)
+				return answers(h, l), known
+			}
+		}
+		return copies(h, net, c)
+	}
+	return winter.Season(winter.Most).Apply(v)
 }
 
 func narrow(c *sim.Config) {
