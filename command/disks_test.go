@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/client"
 	"paxon/command/internal/cli"
 )
 
@@ -42,4 +43,13 @@ func TestDisksFormatUsage(t *testing.T) {
 	status, _, problems = formatted(t, "--cluster", "demo")
 	require.Equal(t, statusUsage, status)
 	require.Contains(t, problems, "no directories")
+}
+
+func TestEditsOfDisksCheckTheirArguments(t *testing.T) {
+	var e client.Edit
+	require.NoError(t, diskReplacement(&e, []string{"2", "/d", "3", "/e"}))
+	require.Equal(t, client.Edit{AddDisks: []string{"/d", "/e"}, RemoveDisks: []int{2, 3}}, e)
+	require.ErrorContains(t, diskReplacement(&e, []string{"2"}), "expected pairs")
+	require.ErrorContains(t, diskReplacement(&e, []string{"/d", "2"}), "expected the number of a disk")
+	require.ErrorContains(t, diskRemoval(&e, []string{"0"}), "expected the number of a disk")
 }

@@ -67,7 +67,7 @@ func (e *editing) freeDisks(call *editCall) {
 		}
 		end := e.chain[in(process.DiskLeaving)].From
 		for _, p := range e.chain[in(process.DiskRetired)].Members {
-			if kept := e.world.Host(p).keeps(); kept < end && !e.left[p] {
+			if kept := e.keeps(e.world.Host(p)); kept < end && !e.left[p] {
 				e.monitor.fail(Free, "disk %d is said to be free, but %v lacks L%d", number, p, kept)
 			}
 		}

@@ -59,7 +59,7 @@ func (s Schedule) Valid() error {
 		return fmt.Errorf("schedule: limits %+v: expected 1 to %d each, and ahead above window",
 			s.Limits, mostLimit)
 	}
-	if s.edited() && s.Disks > 0 {
+	if s.Edited() && s.Disks > 0 {
 		s.Disks = mostScheduled // Edits add disks.
 	}
 	s.Processes += s.Spares // An intervention may name a spare like any other process.

@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -99,4 +100,22 @@ func TestPrepareRefuses(t *testing.T) {
 	_, err = p1.Prepare(full)
 	require.EqualError(t, err, full+" is not empty: it has notes")
 	require.Equal(t, []string{"notes"}, filesOf(t, full))
+}
+
+// The fixture is disk 4 of a cluster whose p1 has retired.
+func TestADiskOfFormat3Opens(t *testing.T) {
+	path, calls := t.TempDir(), make(chan func(), 100)
+	require.NoError(t, os.CopyFS(path, os.DirFS("testdata/format3")))
+	c, fence := config(3, []string{path}), uint64(0)
+	c.Cluster, c.Fenced = "demo", func(below uint64) { fence = below }
+	c.Post = func(call func()) bool { calls <- call; return true }
+	d, err := disks.Open(c)
+	require.NoError(t, err)
+	defer d.Close(time.Minute)
+	d.Share(process.Sharing{Disks: []process.SharedDisk{3: {Name: "Y5CVFLMRK7GL4PYGJQRCKI4STQ"}}})
+	d.Read(3, 100, func([]process.Block[string]) { t.Error("it has missed a block of p1") })
+	blocks := (&end{Disks: d, calls: calls}).read(3, 179)
+	require.Len(t, blocks, 1)
+	require.Contains(t, blocks[0].Block, "three")
+	require.Greater(t, fence, uint64(100))
 }

@@ -38,7 +38,7 @@ func Create(dir string, id Identity, opts Options, fill func(*Storage) error) er
 		if err := errors.Join(closeAfter(fill(s), s), s.Err()); err != nil {
 			return err
 		}
-		// The first start must be incarnation 1: with Winter, a later one never counts.
+		// The first start must be incarnation 1: with Winter, a later one counts only after an edit.
 		if err := s.fs.Remove(s.path(startsName)); err != nil {
 			return err
 		}
