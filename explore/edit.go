@@ -28,8 +28,8 @@ type EditBounds struct {
 // p1 makes it lead, and propose the new configuration. That is the one step of an edit that changes quorums.
 // The steps before and after it wait for heartbeats, and package sim checks them.
 //
-// Only processes with elections are elected. Only those with broadcasts or elections get decisions. Another one would just stop answering, which
-// is the same as lost messages.
+// Only processes with elections are elected. Only those with broadcasts or elections get decisions. Another
+// one would just stop answering, which is the same as lost messages.
 func Edit(v seasons.Variant, b EditBounds) Model {
 	m := Broadcast(v, b.BroadcastBounds)
 	m.Symmetric = nil // Configurations are bytes, which no naming changes.
@@ -48,8 +48,9 @@ func Edit(v seasons.Variant, b EditBounds) Model {
 		return o.Kind == sim.Deliver && tob.IsEdit(o.Value)
 	}}}
 	if b.Instances > b.Window {
-		m.Sometimes = append(m.Sometimes, returns("an instance of the new configuration is decided",
-			sim.ReturnPropose, func(o sim.Observation, _ bool) bool { return o.OK && uint64(o.Instance) > b.Window }))
+		decides := func(o sim.Observation, _ bool) bool { return o.OK && uint64(o.Instance) > b.Window }
+		m.Sometimes = append(m.Sometimes,
+			returns("the new configuration decides", sim.ReturnPropose, decides))
 	}
 	return m
 }

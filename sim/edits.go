@@ -14,8 +14,8 @@ import (
 // DefaultEdits is the Config.Edits of paxon sim.
 const DefaultEdits = 5
 
-// Edited reports whether the run of a seed has edits. A third of the seeds do, those that leave 2 when divided
-// by 3. The others make the same runs as without Config.Edits.
+// Edited reports whether the run of a seed has edits. A third of the seeds do, those that leave 2 when
+// divided by 3. The others make the same runs as without Config.Edits.
 func (c Config) Edited(seed uint64) bool { return c.Edits > 0 && c.Variant.Fixed == "" && seed%3 == 2 }
 
 // editing is the part of a run that changes its members. It does as an operator does: it calls Edit, starts

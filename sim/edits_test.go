@@ -124,7 +124,8 @@ func TestSchedulesWithWrongEdits(t *testing.T) {
 	} {
 		s := sim.NewSchedule(seasons.Paxos(), "", 3)
 		s.Duration, s.Spares = time.Second, 1
-		s.Interventions = []sim.Intervention{{Act: sim.ActEdit, Process: 1, Edit: tob.Edit{Add: []process.ID{4}}}}
+		add := tob.Edit{Add: []process.ID{4}}
+		s.Interventions = []sim.Intervention{{Act: sim.ActEdit, Process: 1, Edit: add}}
 		require.NoError(t, s.Valid())
 		require.Equal(t, "p1 edits: add [p4]", s.Interventions[0].What())
 		fixed := seasons.Paxos()

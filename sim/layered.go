@@ -69,7 +69,8 @@ func (l *Layered) Fail(property, format string, args ...any) {
 // Result is what the run has shown so far.
 func (l *Layered) Result() Result { return l.runner.result() }
 
-// Present lists the processes that run, or are to run. With edits it lacks unused spares, and those that left.
+// Present lists the processes that run, or are to run. With edits it lacks unused spares, and those that
+// left.
 func (l *Layered) Present() []process.ID { return l.runner.present() }
 
 // TakesPart reports whether a process is a member or a learner of the latest configuration.

@@ -75,7 +75,7 @@ func SometimesInEdits(c Config, part Part) (marks []EditMark) {
 	if v.Storage != seasons.Stable && v.Recovers || part == OfMachine { // No history is truncated.
 		never = append(never, BaseTaken)
 	}
-	if v.Disks || v.Storage != seasons.Stable { // It is rare. With disks, a member reads the configurations there.
+	if v.Disks || v.Storage != seasons.Stable || len(v.Own) > 0 { // It is too rare with these.
 		never = append(never, AmongStrangers)
 	}
 	if v.Quorums != nil { // They may fit only some processes.
@@ -117,7 +117,8 @@ func (e *editing) markStrangers() {
 	for _, p := range e.chain.latest().Members {
 		if h := e.world.Host(p); h.up {
 			known := broadcastOf(h).Configurations.All()
-			if len(known) > 1 && !slices.ContainsFunc(known, func(q process.ID) bool { return q != p && !e.left[q] }) {
+			stays := func(q process.ID) bool { return q != p && !e.left[q] }
+			if len(known) > 1 && !slices.ContainsFunc(known, stays) {
 				e.world.edits.make(AmongStrangers)
 			}
 		}

@@ -151,7 +151,8 @@ func (p *Properties) checkOutcome(q process.ID, b *broadcast, o tob.Outcome) {
 		}
 	case tob.Expired:
 		b.expired = !b.delivered
-		if !b.named && p.broadcast.skippers.Value>>q&1 == 0 { // Skipped instances may have forgotten its client.
+		// Skipped instances may have forgotten the client.
+		if !b.named && p.broadcast.skippers.Value>>q&1 == 0 {
 			p.fail(Termination, "%v was told that %q expired, which is a message of its own", q, b.payload)
 		}
 	case tob.Full, tob.TooLarge:

@@ -125,8 +125,8 @@ func (e *editing) demandInForce(call *editCall, c tob.Configuration) {
 func (e *editing) demandFree(p process.ID) {
 	end := e.chain.end(p)
 	if end == 0 || end > e.next() {
-		e.monitor.fail(Free, "%v is said to have left, but it has copies of instances that are not delivered: "+
-			"L%d is next", p, e.next())
+		e.monitor.fail(Free, "%v is said to have left, but it has copies of instances that are "+
+			"not delivered: L%d is next", p, e.next())
 		return
 	}
 	if e.config.Variant.Disks {

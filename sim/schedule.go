@@ -18,7 +18,7 @@ import (
 type Schedule struct {
 	Variant   string // The name of the composition.
 	Processes int
-	Spares    int           // The processes after those. Each joins by an ActEdit, and starts by ActStart or when the faults heal.
+	Spares    int           // More processes, for edits. They start by ActStart, or when the faults heal.
 	Disks     int           // Shared ones, if the composition has any.
 	Duration  time.Duration // As in Config: then all faults heal. In a Session, 0 waits for ActHeal.
 	Bound     time.Duration // As in Config.

@@ -182,7 +182,8 @@ func fewer(s Schedule, v seasons.Variant) (Schedule, bool) {
 		s.Processes--
 	}
 	names := func(i Intervention) bool {
-		return i.Edit.Leader == last || slices.Contains(slices.Concat(i.Edit.Add, i.Edit.Learn, i.Edit.Remove), last)
+		e := i.Edit
+		return e.Leader == last || slices.Contains(slices.Concat(e.Add, e.Learn, e.Remove), last)
 	}
 	if s.Processes < 1 || v.Check(s.Processes) != nil || slices.ContainsFunc(s.Interventions, names) {
 		return s, false

@@ -115,7 +115,8 @@ func (e Edit) completeIn(c Configuration) bool {
 	next, err := e.Apply(c)
 	return err == nil && without(e.Remove, c.Retired) == nil && without(e.Add, c.Members) == nil &&
 		without(e.Learn, without(c.Learners, c.Members)) == nil && len(e.AddDisks)+len(e.RemoveDisks) == 0 &&
-		next.Limits == c.Limits && next.Leader.Process == c.Leader.Process && slices.Equal(next.Homes, c.Homes)
+		next.Limits == c.Limits && next.Leader.Process == c.Leader.Process &&
+		slices.Equal(next.Homes, c.Homes)
 }
 
 // askLeader sends AMEND, unless it is in flight. The error says why the edit does not fit.

@@ -21,7 +21,8 @@ const DefaultEdit = "members=124"
 // edited is the model of total order broadcast with the edit of the setting.
 func (s Setting) edited(v seasons.Variant, bounds explore.BroadcastBounds) (m explore.Model, err error) {
 	b := explore.EditBounds{
-		BroadcastBounds: bounds, Founders: cmp.Or(s.Members, s.Processes), Window: uint64(cmp.Or(s.Window, 1)),
+		BroadcastBounds: bounds, Founders: cmp.Or(s.Members, s.Processes),
+		Window: uint64(cmp.Or(s.Window, 1)),
 	}
 	switch {
 	case len(s.Reads) > 0:
@@ -109,9 +110,11 @@ func ofEdits() []Row {
 
 func fallenOfEdits() []Fallen {
 	fallen := func(name string, choices int, broadcasts ...int) Fallen {
-		return Fallen{editing(flawed.Prefix+name, DefaultEdit, 4, 3, 2, broadcasts...), sim.OneSet, choices, false}
+		s := editing(flawed.Prefix+name, DefaultEdit, 4, 3, 2, broadcasts...)
+		return Fallen{s, sim.OneSet, choices, false}
 	}
 	return []Fallen{
-		fallen("effect-at-once", 12, 0, 1), fallen("alpha-below-window", 12, 0, 1), fallen("members-as-known", 19, 1),
+		fallen("effect-at-once", 12, 0, 1), fallen("alpha-below-window", 12, 0, 1),
+		fallen("members-as-known", 19, 1),
 	}
 }

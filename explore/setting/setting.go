@@ -71,8 +71,8 @@ type Setting struct {
 	Without []string
 	// Reads is how many linearizable reads each process, from p1 on, does beside total order broadcast.
 	Reads []int
-	// Edit is a configuration that p1 proposes in total order broadcast, such as "members=124,window=1". Members
-	// and Window are those before it; a Window of 0 is 1.
+	// Edit is a configuration that p1 proposes in total order broadcast, such as "members=124,window=1".
+	// Members and Window are those before it; a Window of 0 is 1.
 	Edit   string
 	Window int
 }

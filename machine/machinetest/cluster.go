@@ -20,7 +20,7 @@ type cluster struct {
 	*sim.Layered
 	config   sim.Config
 	rig      rig.Config
-	keepers  []process.ID                       // With edits, only those of the last configuration count in the end.
+	keepers  []process.ID                       // In the end, those of the last configuration.
 	replicas map[process.ID]*rig.Replica        // The last incarnations.
 	waiting  map[*rig.Replica]int               // Calls without an answer.
 	asked    map[*rig.Replica]register.Instance // The last argument of Truncate.
@@ -99,7 +99,8 @@ func (c *cluster) play(story func()) (result sim.Result) {
 	c.Heal()
 	c.recall()
 	if c.DemandEdits() {
-		c.keepers = slices.DeleteFunc(slices.Clone(c.keepers), func(p process.ID) bool { return !c.TakesPart(p) })
+		outside := func(p process.ID) bool { return !c.TakesPart(p) }
+		c.keepers = slices.DeleteFunc(slices.Clone(c.keepers), outside)
 		c.demand()
 	}
 	return result
@@ -110,7 +111,8 @@ func (c *cluster) play(story func()) (result sim.Result) {
 func (c *cluster) recall() {
 	for _, p := range c.keepers {
 		h := c.World.Host(p)
-		if first, _ := h.History.Bounds(); c.config.Variant.Disks && !h.Up() && c.TakesPart(p) && first > c.delivered() {
+		first, _ := h.History.Bounds()
+		if c.config.Variant.Disks && !h.Up() && c.TakesPart(p) && first > c.delivered() {
 			c.World.Start(p)
 		}
 	}

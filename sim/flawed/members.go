@@ -21,13 +21,15 @@ import (
 func ofMembers() []Composition {
 	oneSet := append(safety(), sim.OneSet)
 	all := []Composition{{
-		Flaw: flaw("effect-at-once", "a configuration is in force as soon as it is delivered", "trap B1", oneSet),
+		Flaw: flaw("effect-at-once", "a configuration is in force as soon as it is delivered",
+			"trap B1", oneSet),
 		Variant: withMembers(func(c *tob.Configurations, _ register.Instance) []process.ID {
 			return c.Latest().Members
 		}),
 		Seeds: 100,
 	}, {
-		Flaw: flaw("alpha-below-window", "a configuration is in force one instance before a window has passed",
+		Flaw: flaw("alpha-below-window",
+			"a configuration is in force one instance before a window has passed",
 			"trap B2", oneSet),
 		Variant: withMembers(func(c *tob.Configurations, l register.Instance) []process.ID {
 			return c.Members(l + 1)
@@ -41,7 +43,8 @@ func ofMembers() []Composition {
 		}),
 		Seeds: 100,
 	}, {
-		Flaw: flaw("name-answers", "a retired number comes back with an empty disk, and its incarnations restart",
+		Flaw: flaw("name-answers",
+			"a retired number comes back with an empty disk, and its incarnations restart",
 			"trap B3", []string{sim.Steps}),
 		Variant: onBroadcast(seasons.Paxos(), forgetRetired), Seeds: 600,
 	}, {
@@ -58,15 +61,16 @@ func ofMembers() []Composition {
 		}),
 		Seeds: 100,
 	}, {
-		Flaw: flaw("checkpoint-one-configuration", "a checkpoint lacks the configuration that is still to come",
+		Flaw: flaw("checkpoint-one-configuration",
+			"a checkpoint lacks the configuration that is still to come",
 			"trap B6", oneSet),
 		Variant: onStore(seasons.Paxos(), func(h seasons.Host) process.Store {
 			return altered{h.Store, onlyCurrent}
 		}),
 		Seeds: 600,
 	}, {
-		Flaw: flaw("effect-waits-for-traffic", "the instances before a new configuration wait for messages", "",
-			[]string{sim.InTheEnd}),
+		Flaw: flaw("effect-waits-for-traffic", "the instances before a new configuration wait for messages",
+			"", []string{sim.InTheEnd}),
 		Variant: onConsensus(seasons.Paxos(), awaitTraffic), Seeds: 100,
 	}, {
 		Flaw: flaw("newcomer-counts-while-learning", "the answer of a learner counts for a quorum", "",
@@ -75,7 +79,7 @@ func ofMembers() []Composition {
 	}, {
 		Flaw: flaw("multi-old-members", "READALL of the old members counts for the new ones", "trap Q6",
 			safety()),
-		Variant: oldPromises(), Sound: "multi", Seeds: 2000,
+		Variant: oldPromises(), Sound: "multi", Script: stalePromises,
 	}}
 	for i := range all {
 		all[i].Narrow = func(c *sim.Config) { c.Edits = sim.DefaultEdits }
@@ -89,7 +93,9 @@ func ofMembers() []Composition {
 // reconfigured is configured for a change that needs the configurations. Suites of single parts have none.
 func reconfigured(v seasons.Variant, change func(h seasons.Host, c *register.Config)) seasons.Variant {
 	sound := v.Registers
-	v.Registers = func(h seasons.Host, net retransmit.Net[register.Message], c register.Config) register.Array {
+	v.Registers = func(
+		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
+	) register.Array {
 		if h.Configurations != nil {
 			change(h, &c)
 		}
@@ -155,7 +161,8 @@ func onlyCurrent(r process.Record) process.Record {
 	}
 	var both []byte
 	for c.Edited() {
-		both = append(both, binary.LittleEndian.AppendUint64(nil, c.Clients[0].Sequence)[:c.Clients[0].Position.Offset]...)
+		row := c.Clients[0]
+		both = append(both, binary.LittleEndian.AppendUint64(nil, row.Sequence)[:row.Position.Offset]...)
 		c.Clients = c.Clients[1:]
 	}
 	var rows []tob.ClientState

@@ -140,8 +140,8 @@ func (o *Options) fillIn() {
 	}
 }
 
-// fillInEdit gives a search with an edit two founders of four processes, two proposers, and the first instance of the new
-// configuration.
+// fillInEdit gives a search with an edit two founders of four processes, two proposers, and the first
+// instance of the new configuration.
 func (o *Options) fillInEdit() {
 	if !o.given("processes") && !o.given("members") {
 		o.Processes, o.Members = 4, 2
