@@ -75,7 +75,7 @@ func SometimesInEdits(c Config, part Part) (marks []EditMark) {
 	if v.Storage != seasons.Stable && v.Recovers || part == OfMachine { // No history is truncated.
 		never = append(never, BaseTaken)
 	}
-	if v.Disks || v.Storage != seasons.Stable || len(v.Own) > 0 { // It is too rare with these.
+	if v.Disks || v.Storage != seasons.Stable || len(v.Own) > 0 || part == OfMachine { // Too rare there.
 		never = append(never, AmongStrangers)
 	}
 	if v.Quorums != nil { // They may fit only some processes.

@@ -43,7 +43,7 @@ func (r Row) Line(found explore.Result) string {
 		rounds += ", " + Numbers(r.Reads) + " reads"
 	}
 	if r.Edit != "" {
-		rounds += fmt.Sprintf("; %d members, window %d, then `%s`", r.Members, r.Window, r.Edit)
+		rounds += fmt.Sprintf("; %d members, window %d, then %#q", r.Members, r.Window, r.Edit)
 	}
 	if r.Timers {
 		rounds += "; timers"

@@ -109,10 +109,10 @@ func (c *cluster) play(story func()) (result sim.Result) {
 // recall starts a process that was to stay down, if it has dropped instances from the shared disks that all
 // others lack. Only its image has them, so Summer needs that process for progress.
 func (c *cluster) recall() {
-	for _, p := range c.keepers {
+	for _, p := range c.config.Variant.Roles.KeepersOf(c.Present()) {
 		h := c.World.Host(p)
 		first, _ := h.History.Bounds()
-		if c.config.Variant.Disks && !h.Up() && c.TakesPart(p) && first > c.delivered() {
+		if c.config.Variant.Disks && !h.Up() && first > c.delivered() {
 			c.World.Start(p)
 		}
 	}

@@ -57,7 +57,7 @@ func TestRunsWithEditsMakeAllMarks(t *testing.T) {
 	c := sim.DefaultConfig(seasons.Paxos(), 3)
 	c.Coverage, c.Edits = true, sim.DefaultEdits
 	missing, images := sim.SometimesInEdits(c, sim.OfMachine), uint64(0)
-	require.Contains(t, missing, sim.AmongStrangers)
+	require.Contains(t, missing, sim.AllMoved)
 	for seed := uint64(2); seed < 1000 && len(missing) > 0; seed += 3 {
 		r := machinetest.Hunt(c, rig.Change{}, seed, nil)
 		require.Nil(t, r.Violation, "seed %d", seed)

@@ -32,6 +32,7 @@ func scripts() []script {
 		{"trap A9: an image has forgotten the client of a waiting command", forgottenClient, nil, false},
 		{"a process stays down", stayDown, nil, false},
 		{"a process reads among members that were replaced", readAcrossChange, nil, true},
+		{"a member is away while all others are replaced", amongStrangers, nil, true},
 	}
 }
 
@@ -191,4 +192,18 @@ func readAcrossChange(c *cluster) {
 	c.World.Cut(2, 3, false)
 	c.read(3)
 	c.pass(5 * moment)
+}
+
+// amongStrangers makes newcomers begin with an image. p3 then needs one from processes that it does not know.
+func amongStrangers(c *cluster) {
+	c.CancelEdits()
+	c.write(1, 2)
+	c.isolate(3, true)
+	c.write(1, 2)
+	c.truncateAll()
+	c.Edit(1, tob.Edit{Add: []process.ID{4, 5}, Remove: []process.ID{1, 2}})
+	if c.pass(15 * moment); c.TakesPart(4) {
+		c.write(4, 2)
+		c.truncateAll()
+	}
 }
