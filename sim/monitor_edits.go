@@ -140,7 +140,8 @@ func (e *editing) demandFree(p process.ID) {
 		}
 	}
 	if end > 1 && e.tolerated(e.needed(), lost) {
-		e.monitor.fail(Free, "%v is said to have left, but only %v keep all instances below L%d, and may fail",
+		e.monitor.fail(Free,
+			"%v is said to have left, but only %v keep all instances below L%d, and may fail",
 			p, keepers, end)
 	}
 }
