@@ -31,7 +31,7 @@ func (v Variant) Progresses(all, some []process.ID) bool {
 		return len(some) >= v.number(len(all))
 	}
 	return (v.Faulty == nil || len(all)-len(some) <= v.Faulty(len(all))) &&
-		v.Roles.counting(v.Enough).Both(all, some) && v.Roles.staffed(all, some)
+		(v.Roles.Assisted() || v.Roles.counting(v.Enough).Both(all, some)) && v.Roles.staffed(all, some)
 }
 
 // byNumber reports whether only the number of correct processes matters, and not which they are.

@@ -10,12 +10,13 @@ import (
 	"paxon/tob"
 )
 
-// Members are those of the next instance to deliver. Without Configurations they are all processes.
+// Members are the acceptors of the next instance to deliver: its members, and any auxiliaries that count.
+// Without Configurations they are all processes.
 func (h Host) Members() []process.ID {
 	if h.Configurations == nil {
 		return h.Net.All()
 	}
-	return h.Configurations.Current().Members
+	return h.Configurations.Current().Acceptors()
 }
 
 // configured is links whose All are the processes of the newest configuration.
@@ -42,8 +43,8 @@ func (v Variant) configure(h Host, links *retransmit.Links) (Host, register.Conf
 		}
 	})
 	config := v.RegisterConfig(h.Net.All(), limits)
-	if v.Roles == nil {
-		config.Members, config.WindowOf = c.Members, c.Window
+	if v.Roles == nil || v.Roles.Assisted() {
+		config.Members, config.WindowOf = c.Acceptors, c.Window
 	}
 	return h, config
 }
@@ -52,7 +53,7 @@ func (v Variant) configure(h Host, links *retransmit.Links) (Host, register.Conf
 func (v Variant) roster(h Host) omega.Roster {
 	c := h.Configurations.Current()
 	return omega.Roster{
-		Voters: c.Members, Leads: c.MayLead(h.Net.Self(), v.alone()),
+		Voters: c.Acceptors(), Leads: c.MayLead(h.Net.Self(), v.alone()),
 		Preferred: c.Leader.Process, PreferredEpoch: c.Leader.Incarnation,
 	}
 }

@@ -10,8 +10,13 @@ import (
 // Name names the roles of a process, as in "proposer+acceptor". A process that proposes, accepts and learns
 // is a "server". With nil Roles the name is empty.
 func (r *Roles) Name(p process.ID) string {
-	if r == nil {
+	switch {
+	case r == nil:
 		return ""
+	case r.Assists(p):
+		return "auxiliary"
+	case r.Assisted():
+		return "main"
 	}
 	var names []string
 	for i, list := range [][]process.ID{r.Clients, r.Proposers, r.Acceptors, r.Learners} {

@@ -58,6 +58,9 @@ type amending struct {
 func (t *TOB) Edit(e Edit, done func(c Configuration, err error)) (cancel func()) {
 	a := &t.amending
 	a.count++
+	if assist := those(e.Add, t.Roles.assists); assist != nil {
+		e.Add, e.Assist = without(e.Add, assist), union(e.Assist, assist)
+	}
 	r := &editRequest{edit: e, id: editID{Run{t.self, t.Incarnation}, a.count}, done: done}
 	a.requests = append(a.requests, r)
 	return func() { a.drop(r) }
@@ -151,6 +154,9 @@ func (t *TOB) fits(e Edit, next Configuration) error {
 				l.ClientIdle, l.Window),
 			fmt.Sprintf("more than %d, so that a message is decided before", least),
 		}
+	}
+	if err := t.fitsAuxiliaries(e, next); err != nil {
+		return err
 	}
 	if t.Editing.Fits == nil {
 		return nil

@@ -36,7 +36,11 @@ func (t *TOB) newcomer() bool {
 }
 
 func (t *TOB) onPullBase(from process.ID) {
-	if first, _ := t.History.Bounds(); !t.copying.covers(t.next) {
+	switch first, _ := t.History.Bounds(); {
+	case t.copying.covers(t.next):
+	case t.Roles.assists(from):
+		t.Net.Send(from, Base{first, t.Configurations.checkpoint(t.next)})
+	default:
 		t.Net.Send(from, Base{first, t.table().Checkpoint()})
 	}
 }

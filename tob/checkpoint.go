@@ -49,7 +49,7 @@ func (t *TOB) retrieve() {
 		})
 	}
 	if !t.Roles.keeps(t.self) {
-		t.retrieveFloor(c.Next)
+		t.retrieveFloor(c)
 		return
 	}
 	if _, next := t.History.Bounds(); t.Images && next < c.Next {
@@ -117,8 +117,10 @@ func (t *TOB) checkpointIfDue() {
 // checkpointInterval is the most instances between two checkpoints. A checkpoint stores all clients. The
 // more there are, the rarer it should be.
 func (l Limits) checkpointInterval(clients int) uint64 {
-	return max(l.CheckpointBatches, uint64(clients/16))
+	return max(l.CheckpointBatches, uint64(clients/clientsPerInstance))
 }
+
+const clientsPerInstance = 16
 
 // store makes a checkpoint durable, and then forgets the registers below it.
 func (t *TOB) store(record Checkpoint) {

@@ -29,9 +29,10 @@ type Configuration struct {
 	// Learners deliver and broadcast, and count for no quorum. A member in this list stays as a learner
 	// when Target drops it.
 	Learners []process.ID
-	// Auxiliaries hold copies only while a member fails.
+	// Auxiliaries hold copies only while a member fails. They keep no history: see Acceptors.
 	Auxiliaries []process.ID
 	// Target is the next Members, nil if they stay. The leader makes it so once its learners have caught up.
+	// With auxiliaries, a failed member becomes such a learner.
 	Target []process.ID
 	// Leaving are removed, but may hold the only trace of a decision. They must keep running.
 	Leaving []process.ID
@@ -82,6 +83,15 @@ func (l Limits) Agreed() Agreed { return Agreed{l.Window, l.ClientIdle, l.Client
 // Processes are all that take part in the configuration.
 func (c Configuration) Processes() []process.ID {
 	return union(c.Members, c.Learners, c.Auxiliaries, c.Leaving)
+}
+
+// Acceptors hold the copies of the registers: the members, and the first auxiliaries. These are fewer than the
+// members. So the members alone are a majority, and every majority has a member.
+func (c Configuration) Acceptors() []process.ID {
+	if len(c.Auxiliaries) == 0 {
+		return c.Members
+	}
+	return union(c.Members, c.Auxiliaries[:min(len(c.Auxiliaries), max(len(c.Members)-1, 0))])
 }
 
 // Goal is the members once no step is left: Target, or else Members.
@@ -155,4 +165,9 @@ func those(list []process.ID, meets func(p process.ID) bool) (some []process.ID)
 		}
 	}
 	return some
+}
+
+// in is the condition of being in a list.
+func in(list []process.ID) func(p process.ID) bool {
+	return func(p process.ID) bool { return slices.Contains(list, p) }
 }

@@ -27,6 +27,7 @@ type view struct {
 	self                      process.ID
 	founding, current, latest Configuration
 	all                       []process.ID
+	acceptors                 struct{ current, latest []process.ID }
 	subscribers               []func()
 }
 
@@ -45,6 +46,15 @@ func Founding(self process.ID, founders []Home, l Limits) *Configurations {
 	c.set(first, first)
 	c.changed = false
 	return c
+}
+
+// divide makes some of the founders auxiliaries. It must precede the first delivery.
+func (c *Configurations) divide(auxiliary func(p process.ID) bool) {
+	first := &c.view.Value.founding
+	first.Auxiliaries = those(first.Members, auxiliary)
+	first.Members = without(first.Members, first.Auxiliaries)
+	c.set(*first, *first)
+	c.changed = false
 }
 
 // Joining begins the configurations of a process that an Edit adds later. It knows no members until it
@@ -75,6 +85,14 @@ func (c *Configurations) All() []process.ID { return c.view.Value.all }
 // Members are those of an instance that is not delivered here. Beyond the window the answer is a guess, which
 // a later delivery may correct. A part that acts on a guess must Subscribe.
 func (c *Configurations) Members(l register.Instance) []process.ID { return c.at(l).Members }
+
+// Acceptors are those of an instance, with the same proviso as Members.
+func (c *Configurations) Acceptors(l register.Instance) []process.ID {
+	if v := &c.view.Value; l < v.latest.From {
+		return v.acceptors.current
+	}
+	return c.view.Value.acceptors.latest
+}
 
 // Window is that of an instance, with the same proviso as Members.
 func (c *Configurations) Window(l register.Instance) uint64 { return c.at(l).Limits.Window }
@@ -136,6 +154,7 @@ func (c *Configurations) deliver(l register.Instance, batch register.Value, tabl
 func (c *Configurations) set(current, latest Configuration) {
 	v := &c.view.Value
 	v.current, v.latest, v.all = current, latest, union(latest.Processes(), []process.ID{v.self})
+	v.acceptors.current, v.acceptors.latest = current.Acceptors(), latest.Acceptors()
 	c.decided, c.changed = nil, true
 	if latest.Epoch > 0 {
 		c.decided = current.appendDecided(nil)

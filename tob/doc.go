@@ -53,6 +53,7 @@
 //	How does it skip instances that the others have dropped?    install.go, table.go
 //	What is left after a crash? When may history be dropped?    checkpoint.go, history.go
 //	How does a process without a history broadcast?             roles.go, remote.go, respond.go, release.go
+//	What does an auxiliary know? When is a member demoted?      auxiliary.go, demote.go
 //
 // Below this comment, doc.go has the names of the figures, and the departures from the paper.
 package tob

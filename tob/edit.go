@@ -14,6 +14,8 @@ type Edit struct {
 	// Add become members, after they have caught up as learners. Learn become or stay learners. Remove leave
 	// the cluster for ever.
 	Add, Learn, Remove []process.ID
+	// Assist become auxiliaries. TOB.Edit moves those of Add here whose numbers Roles.Auxiliary names.
+	Assist []process.ID
 	// Addresses are for new processes, and for those that have moved.
 	Addresses map[process.ID]string
 	// AddDisks get the next numbers, unless their names are in use. RemoveDisks are numbers from 1.
@@ -31,7 +33,7 @@ type EditError struct{ Came, Expected string }
 func (e *EditError) Error() string { return fmt.Sprintf("%s: expected %s", e.Came, e.Expected) }
 
 // named are the processes whose roles the edit sets.
-func (e Edit) named() []process.ID { return union(e.Add, e.Learn, e.Remove) }
+func (e Edit) named() []process.ID { return union(e.Add, e.Learn, e.Remove, e.Assist) }
 
 // Apply returns the configuration that the edit makes of c. The error is an *EditError.
 func (e Edit) Apply(c Configuration) (Configuration, error) {
@@ -48,7 +50,7 @@ func (e Edit) Apply(c Configuration) (Configuration, error) {
 	stay := without(c.Members, e.Learn)
 	next.Learners = without(union(c.Learners, e.Learn, without(e.Add, stay)),
 		e.Remove, those(e.Add, func(p process.ID) bool { return slices.Contains(stay, p) }))
-	next.Auxiliaries = without(c.Auxiliaries, e.Remove)
+	next.Auxiliaries = without(union(c.Auxiliaries, e.Assist), e.Remove)
 	next.Leaving = union(c.Leaving, without(e.Remove, c.Members, c.Retired))
 	if next.Target = goal; slices.Equal(goal, c.Members) {
 		next.Target = nil
@@ -101,7 +103,7 @@ func (e Edit) check(c Configuration) error {
 	}
 	for _, p := range e.named() {
 		roles := 0
-		for _, list := range [][]process.ID{e.Add, e.Learn, e.Remove} {
+		for _, list := range [][]process.ID{e.Add, e.Learn, e.Remove, e.Assist} {
 			if slices.Contains(list, p) {
 				roles++
 			}
@@ -117,6 +119,10 @@ func (e Edit) check(c Configuration) error {
 			return &EditError{
 				fmt.Sprintf("%v was removed, and its promises may be lost", p),
 				fmt.Sprintf("a number that was never used, such as %d", slices.Max(union(known, gone))+1),
+			}
+		case slices.Contains(e.Assist, p):
+			if slices.Contains(without(known, c.Auxiliaries), p) {
+				return &EditError{fmt.Sprintf("%v keeps a history, and is to be an auxiliary", p), "a new process"}
 			}
 		case !removed && slices.Contains(c.Auxiliaries, p):
 			return &EditError{fmt.Sprintf("%v is an auxiliary, and has no history", p), "a new process"}

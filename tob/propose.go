@@ -113,7 +113,7 @@ func (t *TOB) sendDecision(l register.Instance, k register.Round, decision regis
 	if t.NoDecisions {
 		return
 	}
-	if t.Roles != nil {
+	if t.Roles != nil && !t.Roles.assisted() {
 		t.tellKeepers(Decision{l, k, decision})
 		return
 	}
@@ -121,7 +121,7 @@ func (t *TOB) sendDecision(l register.Instance, k register.Round, decision regis
 	members := t.Configurations.Members(l)
 	for _, p := range t.Configurations.All() {
 		switch {
-		case p == t.self:
+		case p == t.self, t.Roles.assists(p):
 		case t.SendValues || !slices.Contains(members, p):
 			t.Net.Send(p, Decision{l, k, decision})
 		default:

@@ -65,12 +65,12 @@ func (t *TOB) Heard(from process.ID, p omega.Progress) {
 	o := t.peer(from)
 	before := o.next
 	o.next, o.stable = register.Instance(p.Next), register.Instance(p.Stable)
+	if from == t.leader {
+		t.amending.asked = false // The AMEND may be lost.
+	}
 	if t.remote != nil {
 		t.heardRemotely(from, p)
 		return
-	}
-	if from == t.leader {
-		t.amending.asked = false // The AMEND may be lost.
 	}
 	if latest.Target != nil && t.leader == t.self {
 		o.pace.heard(o.next, t.next)

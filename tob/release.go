@@ -20,8 +20,13 @@ import (
 func (l Limits) RemoteAhead() uint64 { return l.Ahead + 2*l.checkpointInterval(l.Clients) }
 
 // retrieveFloor is RETRIEVE at a remote process.
-func (t *TOB) retrieveFloor(floor register.Instance) {
+func (t *TOB) retrieveFloor(c Checkpoint) {
+	floor := c.Next
 	t.remote = &remote{waits: map[Client]*wait{}}
+	if t.Roles.assisted() {
+		t.remote.auxiliary = auxiliary{known: floor, held: floor, outdated: true}
+		t.adoptConfigurations(c)
+	}
 	t.next, t.checkpoint.stable = floor, floor
 	t.Consensus.Forget(floor)
 	t.Consensus.Settle(floor)

@@ -27,6 +27,7 @@ import (
 type remote struct {
 	waits    map[Client]*wait // One for each queue of the pool.
 	requests []request
+	auxiliary
 }
 
 // request is a FORWARD in flight.
@@ -51,10 +52,10 @@ func (t *TOB) await(c Client) {
 
 // patience is one interval of heartbeats. It is 0 for a client whose receipts go to another process.
 func (t *TOB) patience(c Client) int {
-	if c.Process != t.self {
+	if c.Process != t.self || t.remote.outdated {
 		return 0
 	}
-	return len(t.Roles.Learners)
+	return len(those(t.Configurations.All(), t.Roles.learns))
 }
 
 // requested notes a FORWARD.
@@ -89,13 +90,20 @@ func (t *TOB) heardRemotely(from process.ID, p omega.Progress) {
 	if t.Roles.learns(from) {
 		t.ask(from, register.Instance(p.Next))
 	}
-	t.release()
+	if t.Roles.assisted() {
+		t.assist(from)
+	} else {
+		t.release()
+	}
 }
 
 // withholds reports whether this process is a remote acceptor whose leader lags. That leader rejects a
 // FORWARD which follows on messages that it lacks. The FORWARD would then block the answers behind it, and
-// the leader may have no other way to catch up.
-func (t *TOB) withholds() bool { return t.remote != nil && t.leader != 0 && t.peers[t.leader].lags }
+// the leader may have no other way to catch up. An auxiliary also withholds while it is outdated.
+func (t *TOB) withholds() bool {
+	r := t.remote
+	return r != nil && t.leader != 0 && (t.peer(t.leader).lags || r.outdated && r.waits[t.own] != nil)
+}
 
 // advance notes that all instances below next are decided. An acceptor does not settle them yet: see release.
 func (t *TOB) advance(next register.Instance) {
@@ -114,7 +122,7 @@ func (t *TOB) ask(learner process.ID, next register.Instance) {
 	for _, q := range t.pool.all {
 		w := t.remote.waits[q.client]
 		switch first, last := q.entries[0].first, q.entries[len(q.entries)-1].last(); {
-		case q.client == t.own && next <= w.since: // The learner cannot know more.
+		case q.client == t.own && next <= w.since && !t.remote.outdated: // The learner cannot know more.
 		case w.patience > 0:
 			w.patience--
 		case q.client == t.own: // The answer must also cover messages that are broadcast until it comes.
@@ -129,13 +137,15 @@ func (t *TOB) ask(learner process.ID, next register.Instance) {
 }
 
 // onResponse tells callers their outcomes.
-func (t *TOB) onResponse(m Response) {
+func (t *TOB) onResponse(from process.ID, m Response) {
 	for _, r := range m.Receipts {
 		t.onReceipt(r)
 	}
 	t.advance(m.Next)
 	for _, s := range m.Standings {
-		t.onStanding(s, m.First, m.Next)
+		if s.State.Client != t.own || t.updated(from) {
+			t.onStanding(s, m.First, m.Next)
+		}
 	}
 	t.endRequests()
 	t.callDone()

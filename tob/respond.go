@@ -55,7 +55,7 @@ type inquiry struct {
 // onAsk answers from the table of clients, which has only the last position of each. It reads the history
 // as well if a missing message may be delivered.
 func (t *TOB) onAsk(from process.ID, m Ask) {
-	if t.peers[from].inquiry != nil {
+	if t.peer(from).inquiry != nil {
 		return
 	}
 	q := &inquiry{from: t.next, missing: map[Client]Missing{}, response: Response{Next: t.next}}

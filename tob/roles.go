@@ -18,11 +18,26 @@ type Roles struct {
 	Learners []process.ID
 	// Acceptors hold the copies of the registers.
 	Acceptors []process.ID
+	// Auxiliary replaces the lists, unless it is nil. It tells the auxiliaries by their numbers, also those
+	// that join later (auxiliary.go). They are remote acceptors, and all other processes have all roles.
+	Auxiliary func(p process.ID) bool
 }
 
-func (r *Roles) keeps(p process.ID) bool   { return r == nil || slices.Contains(r.Keepers, p) }
-func (r *Roles) learns(p process.ID) bool  { return r == nil || slices.Contains(r.Learners, p) }
-func (r *Roles) accepts(p process.ID) bool { return r == nil || slices.Contains(r.Acceptors, p) }
+func (r *Roles) assisted() bool            { return r != nil && r.Auxiliary != nil }
+func (r *Roles) assists(p process.ID) bool { return r.assisted() && r.Auxiliary(p) }
+func (r *Roles) keeps(p process.ID) bool   { return r == nil || r.lists(r.Keepers, p) }
+func (r *Roles) learns(p process.ID) bool  { return r == nil || r.lists(r.Learners, p) }
+
+func (r *Roles) accepts(p process.ID) bool {
+	return r == nil || r.assisted() || slices.Contains(r.Acceptors, p)
+}
+
+func (r *Roles) lists(keepers []process.ID, p process.ID) bool {
+	if r.assisted() {
+		return !r.Auxiliary(p)
+	}
+	return slices.Contains(keepers, p)
+}
 
 // RoleMessage is a message between a remote process and a learner: Response or Ask.
 type RoleMessage interface{ isRole() }
@@ -79,7 +94,7 @@ func (t *TOB) ReceiveRole(from process.ID, m RoleMessage) {
 	switch m := m.(type) {
 	case Response:
 		if t.remote != nil && t.Roles.learns(from) {
-			t.onResponse(m)
+			t.onResponse(from, m)
 		}
 	case Ask:
 		if t.Roles.learns(t.self) && !t.Roles.keeps(from) {

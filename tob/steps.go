@@ -26,6 +26,9 @@ type Editing struct {
 	Alone bool
 	// Hears is the trust list of Ω. With nil, all processes count as heard.
 	Hears func() []process.ID
+	// Failed reports whether a member has been silent for so long that the auxiliaries should not stand in
+	// for it any more. With nil, no member is demoted.
+	Failed func(p process.ID) bool
 	// Incarnation is the last one that this process has heard of.
 	Incarnation func(p process.ID) process.Incarnation
 	// Lives makes each configuration name the incarnations that count (Winter).
@@ -60,11 +63,12 @@ func (t *TOB) amend() {
 		t.request()
 	}
 	latest := &c.view.Value.latest
-	if c.pending() || a.wanted == nil && !latest.unfinished() {
+	assisted := len(latest.Auxiliaries) > 0
+	if c.pending() || a.wanted == nil && !latest.unfinished() && !assisted {
 		return
 	}
 	durably := len(latest.Leaving) > 0 || latest.freesDisks() || t.Editing.Alone // A step waits for Stable.
-	if durably && t.checkpoint.from < latest.From {
+	if (durably || assisted) && t.checkpoint.from < latest.From {
 		t.CheckpointSoon()
 	}
 	l, room := t.free()
@@ -91,13 +95,13 @@ func (t *TOB) hasten() {
 
 // step returns the next configuration on the way to the target, if one is due.
 func (t *TOB) step(c Configuration) (next Configuration, due bool) {
-	next = c.successor()
-	switch {
+	switch members := t.serving(c); {
+	case members != nil:
+		next = t.among(c, members)
 	case c.Target != nil && t.ready(c):
-		next.Members, next.Target, next.Learners = c.Target, nil, without(c.Learners, c.Target)
-		next.Leaving = union(c.Leaving, without(c.Members, c.Target, next.Learners))
-		next.Leader = t.preferred(c)
+		next = t.among(c, c.Target)
 	case len(c.Leaving) > 0 && t.held(c):
+		next = c.successor()
 		next.Leaving, next.Retired = nil, union(c.Retired, c.Leaving)
 		next.Homes = slices.DeleteFunc(slices.Clone(c.Homes), func(h Home) bool {
 			return slices.Contains(c.Leaving, h.Process)
@@ -110,13 +114,36 @@ func (t *TOB) step(c Configuration) (next Configuration, due bool) {
 	return next, true
 }
 
+// among returns the successor of c with other members. The goal stays. A dropped member that is in the goal
+// becomes a learner.
+func (t *TOB) among(c Configuration, members []process.ID) Configuration {
+	next, goal := c.successor(), c.Goal()
+	next.Members, next.Learners = members, without(union(c.Learners, goal), those(members, in(goal)))
+	if next.Target = goal; slices.Equal(goal, members) {
+		next.Target = nil
+	}
+	next.Leaving = union(c.Leaving, without(c.Members, members, next.Learners))
+	next.Leader = t.preferred(c.Leader, members)
+	return next
+}
+
 // ready reports whether the target can decide at once: its learners keep up, and a quorum of it is up.
 func (t *TOB) ready(c Configuration) bool {
-	lags := func(p process.ID) bool {
+	return t.lagging(c) == nil && t.heardAmong(c, c.Target)
+}
+
+// lagging are the learners of the target that cannot be members yet.
+func (t *TOB) lagging(c Configuration) []process.ID {
+	return those(without(c.Target, c.Members), func(p process.ID) bool {
 		return p != t.self && t.peer(p).pace.kept < keptUp || !t.hears(p) || t.Editing.Alone && !t.holds(p, c)
-	}
-	return !slices.ContainsFunc(without(c.Target, c.Members), lags) &&
-		t.enough(c.Target, those(c.Target, t.hears))
+	})
+}
+
+// heardAmong reports whether this process would hear a quorum if c had other members.
+func (t *TOB) heardAmong(c Configuration, members []process.ID) bool {
+	c.Members = members
+	acceptors := c.Acceptors()
+	return t.enough(acceptors, those(acceptors, t.hears))
 }
 
 func (t *TOB) enough(members, some []process.ID) bool {
@@ -143,14 +170,14 @@ func (t *TOB) progressOf(p process.ID) omega.Progress {
 	return omega.Progress{Next: uint64(t.peer(p).next), Stable: uint64(t.peer(p).stable)}
 }
 
-// preferred is the leader to prefer among the target. Ω would take a newcomer, which has never restarted, and
+// preferred is the leader to prefer among new members. Ω would take a newcomer, which has never restarted, and
 // every addition would cost a change of leaders.
-func (t *TOB) preferred(c Configuration) Run {
-	switch p := c.Leader.Process; {
-	case slices.Contains(c.Target, p) && t.hears(p) &&
-		(c.Leader.Incarnation == 0 || c.Leader.Incarnation == t.incarnationOf(p)):
-		return c.Leader
-	case slices.Contains(c.Target, t.self):
+func (t *TOB) preferred(before Run, members []process.ID) Run {
+	switch p := before.Process; {
+	case slices.Contains(members, p) && t.hears(p) &&
+		(before.Incarnation == 0 || before.Incarnation == t.incarnationOf(p)):
+		return before
+	case slices.Contains(members, t.self):
 		return Run{t.self, t.Incarnation}
 	}
 	return Run{}

@@ -107,6 +107,9 @@ func New(parts Parts) *TOB {
 	if t.Configurations == nil {
 		t.Configurations = Founding(t.self, Homeless(t.Net.All()), t.Limits)
 	}
+	if t.Roles.assisted() {
+		t.Configurations.divide(t.Roles.Auxiliary)
+	}
 	for _, p := range t.Configurations.All() {
 		t.peers[p] = &peer{}
 	}
@@ -179,7 +182,8 @@ func (t *TOB) leaderChanged() {
 // later.
 func (t *TOB) Receive(from process.ID, m Message) (accepted bool) {
 	if t.remote != nil {
-		return true // These messages are for keepers.
+		t.receiveRemotely(m)
+		return true
 	}
 	switch m := m.(type) {
 	case Forward:
@@ -215,7 +219,7 @@ func (t *TOB) Restarted(p process.ID) {
 func (t *TOB) Progress() omega.Progress {
 	t.highest = max(t.highest, t.Consensus.Highest())
 	if t.remote != nil { // It has delivered nothing, so no process pulls from it.
-		return omega.Progress{Highest: uint64(t.highest), Stable: uint64(t.checkpoint.stable)}
+		return omega.Progress{Highest: uint64(t.highest), Stable: uint64(t.released())}
 	}
 	return omega.Progress{
 		Next: uint64(t.next), Highest: uint64(t.highest), Stable: uint64(t.checkpoint.stable),

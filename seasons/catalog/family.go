@@ -8,6 +8,7 @@ import (
 
 	"paxon/quorum"
 	"paxon/seasons"
+	"paxon/seasons/cheap"
 	"paxon/seasons/fast"
 	"paxon/seasons/firstround"
 	"paxon/seasons/generalized"
@@ -46,6 +47,7 @@ func relatives() []relative {
 		{"roles", rolesOf, []string{"roles=" + roles.Separate}},
 		{"generalized", generalizedOf, []string{"generalized", "generalized=centered", "generalized=unique"}},
 		{"lease", leaseOf, []string{"fall+lease+spring"}},
+		plain(cheap.Season(), "cheap", "cheap+fall+spring"),
 		plain(vertical.Season(), "vertical"),
 	}
 }

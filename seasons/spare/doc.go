@@ -1,5 +1,5 @@
 // Package spare sends a READ or WRITE to only as many acceptors as needed. The other acceptors are spare:
-// their requests are held back until a needed one fails. Seasons thrifty and hash are built on it.
+// their requests are held back until a needed one fails. Seasons thrifty, hash and cheap use it.
 //
 //	Implements   links for the registers (Ask) and for the broadcast (SendValues); Apply installs both
 //	Uses         reluctant.Net, process.Clock, and the trust list of Ω if it is omega.Sourced

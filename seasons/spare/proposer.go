@@ -38,6 +38,7 @@ type operation struct {
 	awaited    []process.ID      // The acceptors that were asked first, and have not acknowledged.
 	held       retransmit.Ticket // Of a request to a spare acceptor. The register cancels it when it returns.
 	stop       func()            // Cancels the time-out. Nil if no acceptor was spare.
+	doubts     process.Derived[[]process.ID]
 }
 
 func requestOf(m register.Message) (r request, ok bool) {
@@ -78,6 +79,7 @@ func (p *proposer) begin(r request, m register.Message) *operation {
 		return p.policy.Enough(p.config, r.instance, r.reading, some...)
 	})
 	o := &operation{request: r, spare: without(members, asked...), awaited: asked}
+	o.doubts.Value = p.order.avoided.Value
 	p.operations = append(p.operations, o)
 	if len(o.spare) == 0 {
 		return o
@@ -101,7 +103,7 @@ func (p *proposer) widen(o *operation) bool {
 	if len(o.spare) == 0 || !p.Waits(o.held) {
 		return false
 	}
-	o.spare = nil
+	o.spare, o.doubts.Value = nil, slices.Concat(o.doubts.Value, o.awaited)
 	p.Release(func(_ process.ID, m register.Message) bool {
 		r, _ := requestOf(m)
 		return r == o.request

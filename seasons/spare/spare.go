@@ -17,6 +17,8 @@ type Policy struct {
 	// Substitute makes the message that spare acceptors get while their WRITE is held back. It is sent
 	// without retransmission. Nil is for none.
 	Substitute func(m register.Write) register.Write
+	// Forgives restores the order of the acceptors as soon as Ω hears one more process.
+	Forgives bool
 }
 
 // Apply makes a variant spare acceptors by a policy.
@@ -54,6 +56,16 @@ func Ask(regular seasons.Variant, policy Policy) seasons.Variant {
 		return part
 	}
 	return v
+}
+
+// Doubts are the processes that the operation of a READ or WRITE does not rely on. They were avoided when it
+// began, or had not answered when it widened.
+func Doubts(h seasons.Host, m register.Message) []process.ID {
+	r, _ := requestOf(m)
+	if o := seasons.Meet[proposer](h).find(r); o != nil {
+		return o.doubts.Value
+	}
+	return nil
 }
 
 // registers shows the proposer the acknowledgements, and the instances that end.

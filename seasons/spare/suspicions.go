@@ -15,6 +15,7 @@ type suspicions struct {
 	proposer *proposer
 	// The order of acceptors is restored when period timers have fired. Nearly all are those of heartbeats.
 	period, fired int
+	heard         int // The length of the trust list at the last timer.
 }
 
 func (s *suspicions) After(d time.Duration, fire func()) (cancel func()) {
@@ -23,10 +24,12 @@ func (s *suspicions) After(d time.Duration, fire func()) (cancel func()) {
 		if s.omega == nil {
 			return
 		}
-		if s.fired++; s.fired >= s.period {
+		sources := s.omega.Sources()
+		if s.fired++; s.fired >= s.period || s.proposer.policy.Forgives && len(sources) > s.heard {
 			s.fired = 0
 			s.proposer.order.restore()
 		}
-		s.proposer.avoid(without(s.proposer.All(), s.omega.Sources()...))
+		s.heard = len(sources)
+		s.proposer.avoid(without(s.proposer.All(), sources...))
 	})
 }
