@@ -32,7 +32,7 @@ func excused(v seasons.Variant) (marks []Mark) {
 		marks = append(marks, RunWhole) // Each message has a frame of its own.
 	}
 	r := v.Roles
-	if r == nil {
+	if r == nil || r.Assisted() {
 		return marks
 	}
 	if len(r.Proposers) == 1 { // The leader has no rival, and must not fail.

@@ -2,6 +2,7 @@ package teach
 
 import (
 	"paxon/consensus/votes"
+	"paxon/seasons/cheap"
 	"paxon/seasons/fast"
 	"paxon/seasons/generalized"
 	"paxon/seasons/roles"
@@ -40,6 +41,10 @@ func familyPromise(property string) (short, sentence string) {
 		return "stable first", "A message is stable at a process by the time of its delivery there."
 	case generalized.Delivery:
 		return "stable is final", "Stable messages are delivered, and conflicting ones keep their order."
+	case cheap.Idle:
+		return "idle auxiliaries", "An auxiliary is asked only while a main process is late or suspected."
+	case cheap.Succession:
+		return "members hand over", "A demotion leaves a member, and a learner returns only after catching up."
 	case vertical.Lineage:
 		return "no epoch skipped", "A new epoch asks one member of each epoch since the last complete one."
 	case vertical.Handover:
@@ -63,6 +68,10 @@ func familyMeaning(name string) string {
 		return "The learner tells a client the positions of its delivered messages."
 	case "ASK":
 		return "The client lacks a RESPONSE, and asks a learner for it."
+	case "PULLBASE":
+		return "The sender has no history to compute the members from, and asks for them."
+	case "BASE":
+		return "The sender tells the members. An auxiliary may then drop the copies that they no longer need."
 	case "LEASE":
 		return "The leader asks a copy to answer no other proposer for a while."
 	case "GRANT":

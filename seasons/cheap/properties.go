@@ -65,7 +65,7 @@ func (n watchedRequests) SSend(to process.ID, m register.Message) retransmit.Tic
 	case register.Write:
 		l = m.Instance
 	}
-	if l != 0 && Auxiliary(to) {
+	if l != 0 && Auxiliary(to) && !Auxiliary(n.Self()) { // Only a suite makes an auxiliary propose.
 		main := func(p process.ID) bool { return !Auxiliary(p) }
 		n.witness.Note(wakes{to, l, slices.ContainsFunc(n.doubts(m), main)})
 	}

@@ -29,6 +29,10 @@ func Like(text string) string {
 		return "DECISION"
 	case "OFFER", "ASK":
 		return "FORWARD"
+	case "PULLBASE":
+		return "PULL"
+	case "BASE":
+		return "UPDATE"
 	default:
 		return name
 	}
@@ -67,7 +71,7 @@ func fact(text string) (predicate string, redundant bool) {
 	case "completes":
 		return "completes the epoch of round " + ballot(text), true
 	case "responds", "offers", "recovers", "asks", "refers", "checkpoints", "releases", "delivers", "resumes",
-		"holds":
+		"holds", "wakes", "floor", "knows":
 		redundant = true
 	}
 	return "reports " + Pretty(text), redundant
@@ -80,7 +84,7 @@ func familyLabel(text string) string {
 		return with("round " + ballot(strings.TrimSuffix(text, vote)))
 	}
 	switch name := Name(text); name {
-	case "RESPONSE", "ASK", "SEAL":
+	case "RESPONSE", "ASK", "SEAL", "PULLBASE", "BASE":
 		return name
 	case "ANY":
 		if strings.HasSuffix(text, "closed)") {

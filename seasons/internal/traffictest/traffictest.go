@@ -57,7 +57,7 @@ func Start(t *testing.T, name string, processes int, o seasons.Options) *Cluster
 	t.Helper()
 	v := seasontest.Variant(t, name)
 	var types []any
-	for _, m := range v.Messages() {
+	for _, m := range append(v.Messages(), seasons.Added()...) {
 		types = append(types, m)
 	}
 	codec, err := wire.New(wire.Vmihailenco, types...)

@@ -1,0 +1,168 @@
+package flawed
+
+import (
+	"math"
+	"slices"
+
+	"paxon/omega"
+	"paxon/process"
+	"paxon/register"
+	"paxon/retransmit"
+	"paxon/seasons"
+	"paxon/seasons/cheap"
+	"paxon/sim"
+	"paxon/tob"
+)
+
+// ofCheap are flaws of Cheap Paxos. Most need two main processes that cannot reach each other.
+func ofCheap() []Composition {
+	sound := compose(cheap.Season())
+	apart := func(c *sim.Config) { c.Faults = sim.Faults{Partitions: true, Crashes: true, Delay: true} }
+	all := []Composition{{
+		Flaw: flaw("cheap-at-once", "a demotion counts in instances that are open", "trap Q13", safety()),
+		Variant: withAcceptors(sound, func(of *tob.Configurations, c *register.Config) {
+			c.Members = func(register.Instance) []process.ID { return of.Latest().Acceptors() }
+		}),
+		Narrow: apart, Seeds: 3000,
+	}, {
+		Flaw: flaw("cheap-forgets", "an auxiliary answers for released instances as an empty copy",
+			"trap Q14", safety()),
+		Variant: forAuxiliaries(sound, answersAsNew(sound)), Narrow: apart, Seeds: 3000,
+	}, {
+		Flaw: flaw("cheap-floor-unforced", "an auxiliary drops its copies, and its floor is not durable",
+			"trap Q14", safety()),
+		Variant: losesFloor(sound), Narrow: apart, Seeds: 3000,
+	}, {
+		Flaw: flaw("cheap-unversioned", "a demotion that has lost its epoch is made in the next one",
+			"trap C1", []string{cheap.Succession}),
+		Variant: unversioned(sound), Narrow: apart, Seeds: 3000,
+	}, {
+		Flaw: flaw("cheap-stays-a-member", "the quorum shrinks, and the demoted process still counts in it",
+			"traps C2 and Q8", safety()),
+		Variant:   withAcceptors(sound, staysAMember),
+		Processes: 5, Narrow: apart, Seeds: 3000,
+	}, {
+		Flaw: flaw("cheap-adds-early", "a learner returns as soon as the leader hears it", "trap C3",
+			[]string{cheap.Succession}),
+		Variant: addsEarly(sound), Seeds: 3000,
+	}, {
+		Flaw: flaw("cheap-never-idle", "a proposer prefers the auxiliaries to main processes", "trap C4",
+			[]string{cheap.Idle}),
+		Variant: neverIdle(sound), Seeds: 10,
+	}}
+	for i := range all {
+		all[i].Sound = sound.Name
+	}
+	return all
+}
+
+// withAcceptors changes the configuration of the registers, by the configurations of the broadcast.
+func withAcceptors(
+	v seasons.Variant, change func(of *tob.Configurations, c *register.Config),
+) seasons.Variant {
+	sound := v.Registers
+	v.Registers = func(
+		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
+	) register.Array {
+		if h.Configurations != nil { // A suite builds the registers alone.
+			change(h.Configurations, &c)
+		}
+		return sound(h, net, c)
+	}
+	return v
+}
+
+// forAuxiliaries gives only the auxiliaries the registers of another variant.
+func forAuxiliaries(v, other seasons.Variant) seasons.Variant {
+	sound := v.Registers
+	v.Registers = func(
+		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
+	) register.Array {
+		if cheap.Auxiliary(net.Self()) {
+			return other.Registers(h, net, c)
+		}
+		return sound(h, net, c)
+	}
+	return v
+}
+
+// staysAMember takes the size of a quorum from the configuration, and counts the answers of all processes.
+func staysAMember(of *tob.Configurations, c *register.Config) {
+	c.Members = func(register.Instance) []process.ID { return of.All() }
+	c.Enough = func(_ bool, _, acked []process.ID) bool { return len(acked) >= len(of.Current().Members) }
+}
+
+// insisting is a proposer that asks the leader for its configuration until that is the latest one.
+type insisting struct {
+	tob    *tob.TOB
+	wanted tob.Configuration
+}
+
+func (i *insisting) through(_ register.Instance, sound propose) propose {
+	return func(k register.Round, v register.Value, done func(register.Value, bool, register.Round)) {
+		if c, is := tob.ParseConfiguration(v); is {
+			i.wanted = c
+		}
+		sound(k, v, done)
+	}
+}
+
+func (i *insisting) insist(to process.ID) {
+	latest := i.tob.Configurations.Latest()
+	if c := i.wanted; c.Epoch > 0 && c.Epoch == latest.Epoch && !slices.Equal(c.Members, latest.Members) {
+		c.Epoch++
+		i.tob.Net.Send(to, tob.Amend{Configuration: c.Batch()})
+	}
+}
+
+func unversioned(v seasons.Variant) seasons.Variant {
+	sound := v.Broadcast
+	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+		i := seasons.Meet[insisting](h)
+		parts.Consensus = proposing{parts.Consensus, i.through}
+		i.tob = sound(h, parts)
+		return i.tob
+	}
+	return onHeard(v, func(h seasons.Host, from process.ID, _ *omega.Progress) {
+		seasons.Meet[insisting](h).insist(from)
+	})
+}
+
+// addsEarly makes each main process take all others for ahead of it.
+func addsEarly(v seasons.Variant) seasons.Variant {
+	return onHeard(v, func(h seasons.Host, from process.ID, p *omega.Progress) {
+		if !cheap.Auxiliary(h.Net.Self()) && !slices.Contains(h.Configurations.Latest().Members, from) &&
+			!cheap.Auxiliary(from) {
+			p.Next = math.MaxInt32
+		}
+	})
+}
+
+// onHeard sees the progress of each heartbeat before the broadcast does, and may change it.
+func onHeard(v seasons.Variant, see func(h seasons.Host, from process.ID, p *omega.Progress)) seasons.Variant {
+	sound := v.Omega
+	v.Omega = func(
+		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, k omega.Hooks,
+	) omega.Part {
+		if heard := k.Heard; heard != nil && h.Configurations != nil {
+			k.Heard = func(from process.ID, p omega.Progress) {
+				see(h, from, &p)
+				heard(from, p)
+			}
+		}
+		return sound(h, net, c, k)
+	}
+	return v
+}
+
+// neverIdle hides the roles from the proposer, which then ranks the acceptors by their numbers.
+func neverIdle(v seasons.Variant) seasons.Variant {
+	sound := v.Registers
+	v.Registers = func(
+		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
+	) register.Array {
+		h.Roles = nil
+		return sound(h, net, c)
+	}
+	return v
+}

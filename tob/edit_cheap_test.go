@@ -1,0 +1,70 @@
+package tob_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/tob"
+)
+
+func TestAnAuxiliaryIsReplaced(t *testing.T) {
+	c := newChanging(t, "cheap+fall+spring")
+	c.truncate(1, 3)
+	after := c.edit(2, tob.Edit{Add: ids{4}, Remove: ids{2}})
+	require.Equal(t, [3]ids{{1, 3}, {4}, {2}}, [3]ids{after.Members, after.Auxiliaries, after.Retired})
+	c.crash(1, 2)
+	c.broadcast(3)
+	c.broadcast(4)
+}
+
+func TestAnAuxiliaryOutlivesAllFounders(t *testing.T) {
+	c := newChanging(t, "cheap+fall+spring")
+	c.crash(2)
+	c.edit(1, tob.Edit{Add: ids{5, 7}, Remove: ids{1, 3}})
+	c.crash(1, 3)
+	c.Start(2) // It knows neither p5 nor p7.
+	c.pass(time.Second)
+	c.crash(5)
+	c.restart(2)
+	require.Equal(t, ids{5, 7}, c.at(2).Configurations.Current().Members)
+	c.broadcast(7)
+}
+
+func TestADemotedMemberIsReplaced(t *testing.T) {
+	c := newChanging(t, "cheap")
+	c.crash(3)
+	c.await("p3 is demoted", func() bool { return c.at(1).Configurations.Current().Epoch == 1 })
+	after := c.edit(1, tob.Edit{Add: ids{5}, Remove: ids{3}})
+	require.Equal(t, [3]ids{{1, 5}, nil, {3}}, [3]ids{after.Members, after.Learners, after.Retired})
+}
+
+func TestALearnerByChoiceDoesNotReturn(t *testing.T) {
+	c := newChanging(t, "cheap")
+	c.edit(1, tob.Edit{Add: ids{4, 5}, Learn: ids{7}})
+	c.crash(3)
+	c.pass(2 * time.Second)
+	require.Equal(t, ids{3, 7}, c.at(1).Configurations.Current().Learners)
+	c.Start(3)
+	c.pass(2 * time.Second)
+	require.Equal(t, ids{1, 2, 3, 4, 5}, c.at(1).Configurations.Current().Acceptors())
+}
+
+func TestEditsThatDoNotFitAuxiliaries(t *testing.T) {
+	c := newChanging(t, "cheap")
+	for reason, e := range map[string]tob.Edit{
+		"fewer auxiliaries than members": {Add: ids{4}, Remove: ids{3}},
+		"have the numbers of auxiliaries": {Learn: ids{4}},
+		"are to be auxiliaries":           {Assist: ids{5}},
+		"p3 keeps a history":              {Assist: ids{3}},
+		"p2 is an auxiliary":              {Learn: ids{2}},
+		"p2 is to lead":                   {Leader: 2},
+		"checkpoints too rare":            {Limits: tob.Agreed{Clients: 1 << 20}},
+	} {
+		_, err := c.tryEdit(1, e)
+		require.ErrorContains(t, err, reason)
+	}
+	_, err := newChanging(t, "paxos").tryEdit(1, tob.Edit{Assist: ids{4}})
+	require.ErrorContains(t, err, "the season cheap")
+}
