@@ -103,8 +103,8 @@ func (e Edit) holds(c tob.Configuration) bool {
 	all := func(some, among []process.ID) bool {
 		return !slices.ContainsFunc(some, func(p process.ID) bool { return !slices.Contains(among, p) })
 	}
-	return all(e.Add, c.Members) && all(e.Learn, c.Learners) && all(e.Remove, c.Retired) &&
-		(e.Leader == 0 || e.Leader == c.Leader.Process)
+	return all(e.Add, slices.Concat(c.Members, c.Auxiliaries)) && all(e.Learn, c.Learners) &&
+		all(e.Remove, c.Retired) && (e.Leader == 0 || e.Leader == c.Leader.Process)
 }
 
 // checkEdit returns the mistakes that only a host can find. It runs on the event loop.
@@ -115,7 +115,7 @@ func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 		}
 	}
 	now := n.roster.configurations.Latest()
-	next, err := edit.Apply(now)
+	next, err := n.loop.parts.TOB().Roles.Assign(edit).Apply(now)
 	if err != nil {
 		return err
 	}

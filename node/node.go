@@ -181,7 +181,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 	n.recognize(&config, variant, founders, otherwise)
 	n.admit(&config, otherwise)
 	if variant.Storage == seasons.Stable {
-		n.remind(&config, otherwise(n.id))
+		n.remind(&config, variant.Roles, otherwise(n.id))
 	}
 	if n.disks != nil {
 		n.compareDisks(&config)

@@ -10,7 +10,7 @@ import (
 	"paxon/seasons"
 )
 
-// NotLearnerError says that a process was asked for deliveries, and is no learner (package seasons/roles).
+// NotLearnerError says that a process was asked for deliveries, and is no learner (seasons roles and cheap).
 type NotLearnerError struct {
 	Process process.ID
 	// Learners are the processes that have the deliveries. Addresses has the address of each in Config.Peers.
@@ -32,8 +32,8 @@ func (c Config) notLearner(r *seasons.Roles) error {
 	if r.Learns(c.Process) {
 		return nil
 	}
-	e := &NotLearnerError{Process: c.Process, Learners: slices.Clone(r.Learners)}
-	for _, p := range r.Learners {
+	e := &NotLearnerError{Process: c.Process, Learners: slices.Clone(r.LearnersOf(c.ids()))}
+	for _, p := range e.Learners {
 		e.Addresses = append(e.Addresses, c.Peers[p])
 	}
 	return e
@@ -41,7 +41,13 @@ func (c Config) notLearner(r *seasons.Roles) error {
 
 // checkRoles refuses processes without a role, and callbacks that would never be called.
 func (c Config) checkRoles(r *seasons.Roles) error {
-	if r != nil && !slices.Equal(c.ids(), quorum.Processes(len(c.Peers))) {
+	if r.Assisted() && !c.Join && len(r.LearnersOf(c.ids())) == 0 {
+		return &ConfigError{
+			Key: "peers", Came: fmt.Sprintf("the ids %d, which are all auxiliaries", c.ids()),
+			Expected: "odd numbers for the main processes, such as 1 and 3 with the auxiliary 2",
+		}
+	}
+	if r != nil && !r.Assisted() && !slices.Equal(c.ids(), quorum.Processes(len(c.Peers))) {
 		return &ConfigError{
 			Key: "peers", Came: fmt.Sprintf("the ids %d", c.ids()),
 			Expected: fmt.Sprintf("1 to %d, because roles are given by position", len(c.Peers)),
@@ -50,7 +56,7 @@ func (c Config) checkRoles(r *seasons.Roles) error {
 	if err := c.notLearner(r); err != nil && (c.Deliver != nil || c.DeliverBatch != nil || c.Stable != nil) {
 		return &ConfigError{
 			Key: "Deliver", Came: fmt.Sprintf("a callback at %v, which is no learner", c.Process),
-			Expected: fmt.Sprintf("Deliver, DeliverBatch and Stable only at the learners %v", r.Learners),
+			Expected: fmt.Sprintf("Deliver, DeliverBatch and Stable only at the learners %v", r.LearnersOf(c.ids())),
 			Err:      err,
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"paxon/node/link"
 	"paxon/process"
 	"paxon/register"
+	"paxon/seasons"
 )
 
 // startTime is how long a greeting waits for the event loop, which begins once the log is read. After that
@@ -42,11 +43,13 @@ func (e *backError) Error() string {
 // remind makes greetings tell each peer how far it had delivered durably. If this process hears that it had
 // come further than it is now, it stops. Its directory is a copy that was made while the process ran. Such a
 // copy has all starts, so that they do not show it. Otherwise is what to do without the right directory.
-func (n *Node) remind(c *link.Config, otherwise string) {
+func (n *Node) remind(c *link.Config, roles *seasons.Roles, otherwise string) {
 	introduce, judge := c.Introduce, c.Judge
 	c.Introduce = func(to process.ID) link.Introduction {
 		i := introduce(to)
-		i.Stable = n.loop.stable[to].Load()
+		if !roles.Assists(to) { // An auxiliary does not store the floor that it reports.
+			i.Stable = n.loop.stable[to].Load()
+		}
 		return i
 	}
 	c.Judge = func(p process.ID, i link.Introduction) error {

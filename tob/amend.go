@@ -58,10 +58,7 @@ type amending struct {
 func (t *TOB) Edit(e Edit, done func(c Configuration, err error)) (cancel func()) {
 	a := &t.amending
 	a.count++
-	if assist := those(e.Add, t.Roles.assists); assist != nil {
-		e.Add, e.Assist = without(e.Add, assist), union(e.Assist, assist)
-	}
-	r := &editRequest{edit: e, id: editID{Run{t.self, t.Incarnation}, a.count}, done: done}
+	r := &editRequest{edit: t.Roles.Assign(e), id: editID{Run{t.self, t.Incarnation}, a.count}, done: done}
 	a.requests = append(a.requests, r)
 	return func() { a.drop(r) }
 }

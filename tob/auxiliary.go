@@ -125,6 +125,14 @@ func (c *Configurations) checkpoint(next register.Instance) Checkpoint {
 	return Checkpoint{Next: next, Clients: toRows(c.decided)}
 }
 
+// Assign returns the edit with the auxiliaries of Add in Assist.
+func (r *Roles) Assign(e Edit) Edit {
+	if assist := those(e.Add, r.assists); assist != nil {
+		e.Add, e.Assist = without(e.Add, assist), union(e.Assist, assist)
+	}
+	return e
+}
+
 // fitsAuxiliaries rejects an edit that does not go with the auxiliaries.
 func (t *TOB) fitsAuxiliaries(e Edit, next Configuration) error {
 	l, assists := t.Limits, t.Roles.assists

@@ -14,7 +14,7 @@ type Edit struct {
 	// Add become members, after they have caught up as learners. Learn become or stay learners. Remove leave
 	// the cluster for ever.
 	Add, Learn, Remove []process.ID
-	// Assist become auxiliaries. TOB.Edit moves those of Add here whose numbers Roles.Auxiliary names.
+	// Assist become auxiliaries. TOB.Edit also takes them from Add: see Roles.Assign.
 	Assist []process.ID
 	// Addresses are for new processes, and for those that have moved.
 	Addresses map[process.ID]string

@@ -163,8 +163,11 @@ func (s Setting) broadcastBounds() explore.BroadcastBounds {
 func (s Setting) modelOf(v seasons.Variant) explore.Model {
 	if s.Part == Broadcast {
 		b := s.broadcastBounds()
-		if len(s.Reads) > 0 {
+		switch {
+		case len(s.Reads) > 0:
 			return explore.Reads(v, b, s.Reads)
+		case v.Roles.Assisted():
+			return explore.Demotions(v, b)
 		}
 		return explore.Broadcast(v, b)
 	}

@@ -134,7 +134,7 @@ func Table() []Row {
 	four.Processes = 4
 	table = append(table, Row{fast, 569884, 1560314, 34, true}, Row{four, 3170, 35725, 17, false})
 	return slices.Concat(table, changes(),
-		ofQuorums(), ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofVertical(),
+		ofQuorums(), ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofVertical(), ofCheap(),
 		ofReads(), ofMachines(), ofEdits())
 }
 

@@ -98,10 +98,14 @@ func (c *cluster) idle(leader process.ID, auxiliaries ...process.ID) {
 	c.broadcasts(leader, 40)
 	for _, p := range auxiliaries {
 		require.Zero(c.t, c.requests[p]+c.Puts[p], p)
+		floor := register.Instance(1)
 		durable, _ := c.Host(p).Store.Entries()
 		for _, e := range durable {
-			require.IsNotType(c.t, register.Copy{}, e.Record)
+			if stored, is := e.Record.(tob.Checkpoint); is {
+				floor = stored.Next
+			}
 		}
+		require.Less(c.t, c.Process(p).TOB().Consensus.Highest(), floor, "%v keeps copies", p)
 	}
 }
 

@@ -28,8 +28,13 @@ func watch(regular seasons.Variant) seasons.Variant {
 	v.Registers = func(
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {
-		if h.Witness != nil {
-			net = watchedRequests{net, h.Witness, func(m register.Message) []process.ID { return spare.Doubts(h, m) }}
+		switch {
+		case h.Witness == nil:
+		case Auxiliary(net.Self()):
+			return watchedCopies{regular.Registers(h, net, c), h.Witness}
+		default:
+			doubts := func(m register.Message) []process.ID { return spare.Doubts(h, m) }
+			net = watchedRequests{net, h.Witness, doubts}
 		}
 		return regular.Registers(h, net, c)
 	}
@@ -58,18 +63,36 @@ type watchedRequests struct {
 }
 
 func (n watchedRequests) SSend(to process.ID, m register.Message) retransmit.Ticket {
-	var l register.Instance
-	switch m := m.(type) {
-	case register.Read:
-		l = m.Instance
-	case register.Write:
-		l = m.Instance
-	}
-	if l != 0 && Auxiliary(to) && !Auxiliary(n.Self()) { // Only a suite makes an auxiliary propose.
+	if l := requested(m); l != 0 && Auxiliary(to) {
 		main := func(p process.ID) bool { return !Auxiliary(p) }
 		n.witness.Note(wakes{to, l, slices.ContainsFunc(n.doubts(m), main)})
 	}
 	return n.Net.SSend(to, m)
+}
+
+// requested is the instance of a READ or WRITE, and 0 for an answer.
+func requested(m register.Message) register.Instance {
+	switch m := m.(type) {
+	case register.Read:
+		return m.Instance
+	case register.Write:
+		return m.Instance
+	}
+	return 0
+}
+
+type watchedCopies struct {
+	register.Array
+	witness process.Witness
+}
+
+func (c watchedCopies) Receive(from process.ID, m register.Message) bool {
+	before := c.Highest()
+	accepted := c.Array.Receive(from, m)
+	if c.Highest() > before {
+		c.witness.Note(serves(c.Highest()))
+	}
+	return accepted
 }
 
 type watchedStore struct {
@@ -92,6 +115,9 @@ type wakes struct {
 	doubts    bool // A main process is late or suspected.
 }
 
+// serves is the fact that an auxiliary takes part in a higher instance than before.
+type serves register.Instance
+
 // stores is the fact that the floor of an auxiliary has become durable.
 type stores struct {
 	floor          register.Instance
@@ -99,9 +125,11 @@ type stores struct {
 }
 
 func (f wakes) String() string  { return fmt.Sprintf("wakes(%v,L%d)", f.auxiliary, f.instance) }
+func (f serves) String() string { return fmt.Sprintf("serves(L%d)", f) }
 func (f stores) String() string { return fmt.Sprintf("floor(L%d)", f.floor) }
 
 func (wakes) Judge() process.Judge  { return idleness{} }
+func (serves) Judge() process.Judge { return idleness{} }
 func (stores) Judge() process.Judge { return idleness{} }
 
 // idleness has the work of each auxiliary.
@@ -119,7 +147,8 @@ func (j idleness) See(p process.ID, fact process.Fact, fail func(property, forma
 			fail(Idle, "%v asks the auxiliary %v in L%d, but no main process is late or suspected",
 				p, f.auxiliary, f.instance)
 		}
-		j[f.auxiliary] = work{max(j[f.auxiliary].asked, f.instance), j[f.auxiliary].last}
+	case serves:
+		j[p] = work{max(j[p].asked, register.Instance(f)), j[p].last}
 	case stores:
 		w := j[p]
 		reconfigured := f.configurations != cmp.Or(w.last.configurations, "[]")

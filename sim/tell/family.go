@@ -71,7 +71,7 @@ func fact(text string) (predicate string, redundant bool) {
 	case "completes":
 		return "completes the epoch of round " + ballot(text), true
 	case "responds", "offers", "recovers", "asks", "refers", "checkpoints", "releases", "delivers", "resumes",
-		"holds", "wakes", "floor", "knows":
+		"holds", "wakes", "serves", "floor", "knows":
 		redundant = true
 	}
 	return "reports " + Pretty(text), redundant

@@ -99,14 +99,15 @@ func (c *Cluster) Process(p process.ID) *seasons.Process {
 func (c *Cluster) Broadcast(p process.ID) (took time.Duration) {
 	c.broadcasts++
 	payload, begin := fmt.Sprintf("%-1000d", c.broadcasts), c.Now()
+	ended := false
 	c.Call(p, func() {
 		note := c.monitor.Broadcast(p, payload, false)
 		c.Process(p).TOB().Broadcast([]byte(payload), func(o tob.Outcome) {
 			note(o)
-			took = c.Now() - begin
+			took, ended = c.Now()-begin, true
 		})
 	})
-	for took == 0 {
+	for !ended {
 		require.Less(c.t, c.Now()-begin, time.Minute, "the broadcast does not end")
 		c.Step()
 	}

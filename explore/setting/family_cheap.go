@@ -1,0 +1,4 @@
+package setting
+
+func ofCheap() []Row { return nil }
+func fallenOfCheap() []Fallen { return nil }
