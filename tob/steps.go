@@ -95,13 +95,13 @@ func (t *TOB) hasten() {
 
 // step returns the next configuration on the way to the target, if one is due.
 func (t *TOB) step(c Configuration) (next Configuration, due bool) {
+	next = c.successor()
 	switch members := t.serving(c); {
 	case members != nil:
 		next = t.among(c, members)
 	case c.Target != nil && t.ready(c):
 		next = t.among(c, c.Target)
 	case len(c.Leaving) > 0 && t.held(c):
-		next = c.successor()
 		next.Leaving, next.Retired = nil, union(c.Retired, c.Leaving)
 		next.Homes = slices.DeleteFunc(slices.Clone(c.Homes), func(h Home) bool {
 			return slices.Contains(c.Leaving, h.Process)

@@ -87,12 +87,10 @@ type watchedCopies struct {
 }
 
 func (c watchedCopies) Receive(from process.ID, m register.Message) bool {
-	before := c.Highest()
-	accepted := c.Array.Receive(from, m)
-	if c.Highest() > before {
-		c.witness.Note(serves(c.Highest()))
+	if l := requested(m); l != 0 {
+		c.witness.Note(serves(l))
 	}
-	return accepted
+	return c.Array.Receive(from, m)
 }
 
 type watchedStore struct {
@@ -115,7 +113,7 @@ type wakes struct {
 	doubts    bool // A main process is late or suspected.
 }
 
-// serves is the fact that an auxiliary takes part in a higher instance than before.
+// serves is the fact that an auxiliary gets a READ or WRITE of an instance.
 type serves register.Instance
 
 // stores is the fact that the floor of an auxiliary has become durable.

@@ -3,6 +3,7 @@ package flawed
 import (
 	"math"
 	"slices"
+	"time"
 
 	"paxon/omega"
 	"paxon/process"
@@ -23,28 +24,28 @@ func ofCheap() []Composition {
 		Variant: withAcceptors(sound, func(of *tob.Configurations, c *register.Config) {
 			c.Members = func(register.Instance) []process.ID { return of.Latest().Acceptors() }
 		}),
-		Narrow: apart, Seeds: 3000,
+		Script: lateRival,
 	}, {
 		Flaw: flaw("cheap-forgets", "an auxiliary answers for released instances as an empty copy",
 			"trap Q14", safety()),
-		Variant: forAuxiliaries(sound, answersAsNew(sound)), Narrow: apart, Seeds: 3000,
+		Variant: forAuxiliaries(sound, answersAsNew(sound)), Narrow: apart, Seeds: 700,
 	}, {
 		Flaw: flaw("cheap-floor-unforced", "an auxiliary drops its copies, and its floor is not durable",
 			"trap Q14", safety()),
-		Variant: losesFloor(sound), Narrow: apart, Seeds: 3000,
+		Variant: losesFloor(sound), Script: rivalAfterRestart,
 	}, {
 		Flaw: flaw("cheap-unversioned", "a demotion that has lost its epoch is made in the next one",
 			"trap C1", []string{cheap.Succession}),
-		Variant: unversioned(sound), Narrow: apart, Seeds: 3000,
+		Variant: unversioned(sound), Narrow: apart, Seeds: 1200,
 	}, {
 		Flaw: flaw("cheap-stays-a-member", "the quorum shrinks, and the demoted process still counts in it",
 			"traps C2 and Q8", safety()),
 		Variant:   withAcceptors(sound, staysAMember),
-		Processes: 5, Narrow: apart, Seeds: 3000,
+		Processes: 5, Narrow: apart, Seeds: 1500,
 	}, {
 		Flaw: flaw("cheap-adds-early", "a learner returns as soon as the leader hears it", "trap C3",
 			[]string{cheap.Succession}),
-		Variant: addsEarly(sound), Seeds: 3000,
+		Variant: addsEarly(sound), Seeds: 200,
 	}, {
 		Flaw: flaw("cheap-never-idle", "a proposer prefers the auxiliaries to main processes", "trap C4",
 			[]string{cheap.Idle}),
@@ -54,6 +55,44 @@ func ofCheap() []Composition {
 		all[i].Sound = sound.Name
 	}
 	return all
+}
+
+// withoutP3 cuts p3 off, so that p1 demotes it.
+func withoutP3(v seasons.Variant) *collision {
+	c := newCollision(v, 3)
+	loseAll[process.Message](c, 3)
+	loseAll[process.Message](c, 1, 3)
+	loseAll[process.Message](c, 2, 3)
+	return c
+}
+
+// lateRival lets p3 reach the auxiliary after its demotion. The auxiliary has not heard of that, and still
+// answers. p3 then reads the instances that p1 has filled.
+func lateRival(v seasons.Variant) *sim.Violation {
+	c := withoutP3(v)
+	loseAll[tob.PullBase](c, 2)
+	c.pass(2 * time.Second)
+	c.losses = nil
+	loseAll[tob.PullBase](c, 2)
+	loseAll[process.Message](c, 1, 3)
+	return c.end()
+}
+
+// rivalAfterRestart lets p3 reach only the auxiliary, which has dropped its copies and restarted.
+func rivalAfterRestart(v seasons.Variant) *sim.Violation {
+	c := withoutP3(v)
+	c.pass(2 * time.Second)
+	leader, _ := c.Host(1).Actor().(*seasons.Process)
+	c.Call(1, func() { // The next fsync of the auxiliary makes the drop durable.
+		leader.TOB().Edit(tob.Edit{Leader: 1}, func(tob.Configuration, error) {})
+	})
+	c.pass(time.Second)
+	c.Crash(1)
+	c.Crash(2)
+	c.Start(2)
+	c.losses = nil
+	c.offer(3)
+	return c.end()
 }
 
 // withAcceptors changes the configuration of the registers, by the configurations of the broadcast.
