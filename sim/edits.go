@@ -33,6 +33,8 @@ type editing struct {
 	named  map[process.ID]bool // The spares that an edit has named.
 	left   map[process.ID]bool // They are switched off, or about to be.
 	reused map[process.ID]bool // A new machine has taken their number.
+	// proposed are the configurations of the next epoch that leaders have proposed.
+	proposed []tob.Configuration
 }
 
 func newEditing(r *runner, spares int) *editing {
@@ -52,7 +54,11 @@ func (e *editing) spareCount() int {
 
 // attach begins to follow the world of the runner.
 func (e *editing) attach(limits tob.Limits) {
-	e.chain = chain{{From: 1, Members: e.founders(), Limits: limits.Agreed()}}
+	roles := e.config.Variant.Roles
+	e.chain = chain{{
+		From: 1, Members: roles.KeepersOf(e.founders()), Limits: limits.Agreed(),
+		Auxiliaries: e.those(func(p process.ID) bool { return e.awaited(p) && roles.Assists(p) }),
+	}}
 	if e.config.Variant.Disks {
 		e.chain[0].Disks = make([]process.SharedDisk, e.config.Disks)
 	}
@@ -75,6 +81,9 @@ func (e *editing) awaited(p process.ID) bool {
 func (e *editing) edit(p process.ID, edit tob.Edit) bool {
 	h := e.world.Host(p)
 	call := &editCall{Edit: edit, by: waiter{p, h.incarnation}, epoch: len(e.chain) - 1, rivals: e.open()}
+	if h.up {
+		call.Edit = broadcastOf(h).Roles.Assign(edit)
+	}
 	if !h.up || len(call.rivals) >= mostOpen || !e.tolerated(e.possible(call), e.outage()) {
 		return false
 	}
@@ -133,7 +142,7 @@ func (e *editing) reuse(p process.ID) {
 
 // kill takes a process down for good, if the assumptions allow it. It reports whether it has.
 func (e *editing) kill(p process.ID) bool {
-	if e.gone[p] || e.left[p] || !e.tolerated(e.possible(), e.outage().with(p, true)) {
+	if e.gone[p] || e.left[p] || !e.tolerated(e.possible(), e.outage().with(p, true)) || !e.succeeded(p) {
 		return false
 	}
 	e.record.note(Intervention{Act: ActKill, Process: p})
@@ -166,6 +175,7 @@ func editText(e tob.Edit) string {
 		}
 	}
 	part("add", e.Add, len(e.Add) > 0)
+	part("auxiliaries", e.Assist, len(e.Assist) > 0)
 	part("learn", e.Learn, len(e.Learn) > 0)
 	part("remove", e.Remove, len(e.Remove) > 0)
 	part("new disks", len(e.AddDisks), len(e.AddDisks) > 0)

@@ -41,6 +41,9 @@ func (e *editing) outage() (o outage) {
 
 // tolerates reports whether a variant is safe and live in one configuration.
 func tolerates(v seasons.Variant, c tob.Configuration, o outage) bool {
+	if v.Roles.Assisted() {
+		return assists(c, o)
+	}
 	members := bitsOf(c.Members)
 	for _, life := range c.Lives {
 		if o.runs[life.Process] == life.Incarnation {
@@ -75,7 +78,9 @@ func (e *editing) possible(more ...*editCall) []tob.Configuration {
 	visit = func(c tob.Configuration, calls []*editCall) {
 		reached := c
 		reached.Members = c.Goal()
-		all = append(all, reached)
+		if all = append(all, reached); e.config.Variant.Roles.Assisted() {
+			all = append(all, c) // Auxiliaries change before the members do.
+		}
 		for i, call := range calls {
 			if next, err := call.Apply(c); err == nil && e.config.Variant.Fits(next) == nil {
 				visit(next, slices.Delete(slices.Clone(calls), i, i+1))

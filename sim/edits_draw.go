@@ -79,7 +79,7 @@ func (e *editing) drawEdit() {
 			e.truncate(p)
 		}
 	}
-	editor := e.some(slices.Concat(c.Members, c.Learners), 1)[0]
+	editor := e.some(slices.Concat(c.Members, c.Learners, c.Auxiliaries), 1)[0]
 	if !e.edit(editor, edit) {
 		e.perhapsFollow()
 		return

@@ -82,6 +82,9 @@ func SometimesInEdits(c Config, part Part) (marks []EditMark) {
 		never = append(never, MemberAdded, MemberDemoted, DeadReplaced, LeaderRemoved, AllMoved, RetiredNamed,
 			ToldRemoved, AmongStrangers, StartedTableless)
 	}
+	if v.Roles.Assisted() { // Half of the spares are auxiliaries, so these are rare.
+		never = append(never, StartedTableless, AllMoved, RetiredNamed)
+	}
 	for mark := range editMarks {
 		if !slices.Contains(never, mark) {
 			marks = append(marks, mark)

@@ -27,7 +27,7 @@ func (c *editCall) String() string {
 }
 
 // named are the processes whose roles the edit sets.
-func (c *editCall) named() []process.ID { return slices.Concat(c.Add, c.Learn, c.Remove) }
+func (c *editCall) named() []process.ID { return slices.Concat(c.Add, c.Learn, c.Remove, c.Assist) }
 
 func naming(p process.ID) func(c *editCall) bool {
 	return func(c *editCall) bool { return slices.Contains(c.named(), p) }
@@ -58,7 +58,7 @@ func (e *editing) delivered(l register.Instance, c tob.Configuration) {
 			e.reuse(p)
 		}
 	}
-	e.chain = append(e.chain, c)
+	e.chain, e.proposed = append(e.chain, c), nil
 	e.mark(last, c)
 	for _, call := range e.calls {
 		call.closed = call.closed || !e.waits(call) // Its AMEND names an epoch that is taken now.
@@ -107,7 +107,9 @@ func (e *editing) demandInForce(call *editCall, c tob.Configuration) {
 		}
 	}
 	for _, p := range call.named() {
-		holds := slices.Contains(c.Members, p) == slices.Contains(call.Add, p) &&
+		demoted := e.config.Variant.Roles.Assisted() && slices.Contains(c.Target, p)
+		holds := (slices.Contains(c.Members, p) || demoted) == slices.Contains(call.Add, p) &&
+			slices.Contains(c.Auxiliaries, p) == slices.Contains(call.Assist, p) &&
 			(slices.Contains(call.Add, p) || slices.Contains(c.Learners, p) == slices.Contains(call.Learn, p))
 		demand(holds, naming(p), p)
 	}
@@ -201,23 +203,26 @@ func (e *editing) takesPart(p process.ID) bool {
 		return true
 	}
 	c := &e.chain[len(e.chain)-1]
-	return slices.Contains(c.Members, p) || slices.Contains(c.Learners, p)
+	return slices.Contains(c.Members, p) || slices.Contains(c.Learners, p) || slices.Contains(c.Auxiliaries, p)
 }
 
 // see follows an observation before the properties do.
 func (e *editing) see(o Observation) {
-	if e == nil || o.Kind != Deliver || o.Instance != e.next() {
+	if e == nil || o.Kind != Deliver && o.Kind != InvokePropose {
 		return
 	}
-	if c, is := tob.ParseConfiguration(o.Value); is {
+	switch c, is := tob.ParseConfiguration(o.Value); {
+	case is && o.Kind == Deliver && o.Instance == e.next():
 		e.delivered(o.Instance, c)
+	case is && o.Kind == InvokePropose && c.Epoch > e.chain.latest().Epoch:
+		e.proposed = append(e.proposed, c)
 	}
 }
 
 // offer adds what a process needs in a run with edits.
 func (e *editing) offer(h *Host, offer *seasons.Host, limits tob.Limits) {
 	offer.Configurations = tob.Joining(h.id, limits)
-	if founders := e.chain[0].Members; slices.Contains(founders, h.id) && !e.reused[h.id] {
+	if founders := e.founders(); slices.Contains(founders, h.id) && !e.reused[h.id] {
 		offer.Configurations = tob.Founding(h.id, tob.Homeless(founders), limits)
 	}
 	if e.layered {

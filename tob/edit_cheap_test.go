@@ -40,6 +40,14 @@ func TestADemotedMemberIsReplaced(t *testing.T) {
 	require.Equal(t, [3]ids{{1, 5}, nil, {3}}, [3]ids{after.Members, after.Learners, after.Retired})
 }
 
+func TestAnAuxiliaryThatStandsInStaysUntilTheDemotion(t *testing.T) {
+	c := newChanging(t, "cheap")
+	c.crash(3)
+	c.pass(c.options.Omega.Timeout + c.options.Omega.Interval)
+	require.Equal(t, ids{1}, c.edit(1, tob.Edit{Remove: ids{2, 3}}).Processes())
+	c.broadcast(1)
+}
+
 func TestALearnerByChoiceDoesNotReturn(t *testing.T) {
 	c := newChanging(t, "cheap")
 	c.edit(1, tob.Edit{Add: ids{4, 5}, Learn: ids{7}})

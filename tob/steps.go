@@ -76,7 +76,7 @@ func (t *TOB) amend() {
 		return
 	}
 	next, due := ParseConfiguration(a.wanted)
-	if !due {
+	if !due || assisted && !t.heardAmong(next, next.Members) { // An auxiliary that stands in must not go.
 		next, due = t.step(*latest)
 	}
 	if due {

@@ -1,0 +1,35 @@
+package sim
+
+import (
+	"math/bits"
+	"slices"
+
+	"paxon/process"
+	"paxon/tob"
+)
+
+// The assumptions of a variant with auxiliaries depend on the time of a failure. Any main process may be the
+// only member for a while. So a run without edits takes only auxiliaries down for good. A run with edits also
+// kills main processes, at moments when another one can take over.
+
+// assists is tolerates for a variant with auxiliaries. It holds for all members that demotions may leave.
+func assists(c tob.Configuration, o outage) bool {
+	dead := bits.OnesCount64((bitsOf(c.Members) | bitsOf(c.Target)) & o.dead)
+	return dead == 0 ||
+		bitsOf(c.Members)&^o.dead != 0 && dead <= len(c.Auxiliaries) && bitsOf(c.Auxiliaries)&o.dead == 0
+}
+
+// succeeded reports whether another main process can go on if p fails for good. The auxiliaries must still
+// answer for all that this heir lacks. The heir must be a member there, and in all that leaders have proposed.
+func (e *editing) succeeded(p process.ID) bool {
+	roles := e.config.Variant.Roles
+	if !roles.Assisted() || roles.Assists(p) {
+		return true
+	}
+	return slices.ContainsFunc(e.world.hosts, func(heir *Host) bool {
+		ahead := func(h *Host) bool { return h.keeps() > heir.keeps() }
+		without := func(c tob.Configuration) bool { return !slices.Contains(c.Members, heir.id) }
+		return heir.id != p && !e.gone[heir.id] && !slices.ContainsFunc(e.world.hosts, ahead) &&
+			!slices.ContainsFunc(slices.Concat(e.chain[e.chain.at(heir.keeps()).Epoch:], e.proposed), without)
+	})
+}
