@@ -13,12 +13,29 @@ import (
 	"paxon/sim/flawed"
 )
 
+// family has the seasons of the paper, and then the others.
+func family() []string {
+	return strings.Fields("winter spring summer fall quorums=n-1:2 multi two-votes votes roles thrifty " +
+		"told hash first-round fast generalized lease cheap vertical")
+}
+
+func TestFamilyEdits(t *testing.T) {
+	page, err := os.ReadFile("family.md")
+	require.NoError(t, err)
+	for _, season := range family() {
+		v, err := catalog.ByName(season)
+		require.NoError(t, err)
+		name, _, _ := strings.Cut(season, "=")
+		row := fmt.Sprintf("| `%s` | %s |", name, map[bool]string{true: "yes", false: "no"}[v.Fixed == ""])
+		require.True(t, strings.Contains(string(page), row), "expected in family.md: %s", row)
+	}
+}
+
 // The page lists exactly the pairs of seasons that are refused.
 func TestFamilyCombinations(t *testing.T) {
 	page, err := os.ReadFile("family.md")
 	require.NoError(t, err)
-	all := strings.Fields("winter spring summer fall quorums=n-1:2 multi two-votes votes roles thrifty " +
-		"told hash first-round fast generalized lease vertical")
+	all := family()
 	var table strings.Builder
 	for _, one := range all[4:] {
 		var excluded []string
@@ -38,7 +55,7 @@ func TestFamilyCombinations(t *testing.T) {
 func TestFamilyTraps(t *testing.T) {
 	page, err := os.ReadFile("family.md")
 	require.NoError(t, err)
-	traps := strings.Fields("V1 V2 V3 V4 V5 V6 V7")
+	traps := strings.Fields("C1 C2 C3 C4 V1 V2 V3 V4 V5 V6 V7")
 	for q := 1; q <= 32; q++ {
 		traps = append(traps, fmt.Sprint("Q", q))
 	}

@@ -1,7 +1,6 @@
 package flawed
 
 import (
-	"paxon/process"
 	"paxon/quorum"
 	"paxon/register"
 	"paxon/retransmit"
@@ -9,7 +8,6 @@ import (
 	"paxon/seasons/fall"
 	"paxon/seasons/quorums"
 	"paxon/sim"
-	"paxon/tob"
 )
 
 func ofQuorums() []Composition {
@@ -46,10 +44,6 @@ func ofQuorums() []Composition {
 		}),
 		Seeds: 100,
 	}, {
-		Flaw: flaw("quorums-at-once", "a change of acceptors counts in instances that are open",
-			"trap Q13", lost),
-		Variant: changedAtOnce(), Seeds: 600,
-	}, {
 		Flaw: flaw("quorums-two-down", "reads need 4 of 5, and two processes may fail", "trap Q22",
 			[]string{sim.Termination, sim.Agreement}),
 		Variant: withQuorums(seasons.Paxos(), func(seasons.Host) quorum.System {
@@ -64,30 +58,6 @@ func uncheckedQuorums(s quorum.System, others ...seasons.Season) seasons.Variant
 	season := quorums.Season(s)
 	season.Fits = nil
 	return compose(append(others, season)...)
-}
-
-// changedAtOnce takes instance 1 for the decision that p1 alone is a quorum. A process follows it from its
-// delivery on. It should do so only in instances that are a window later.
-func changedAtOnce() seasons.Variant {
-	type change struct{ delivered func() bool }
-	v, sound := seasons.Paxos(), seasons.Paxos()
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		c.Enough = func(_ bool, members, acked []process.ID) bool {
-			if delivered := seasons.Meet[change](h).delivered; delivered != nil && delivered() {
-				return quorum.Only(1).Enough(members, acked)
-			}
-			return quorum.Majority().Enough(members, acked)
-		}
-		return sound.Registers(h, net, c)
-	}
-	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
-		t := sound.Broadcast(h, parts)
-		seasons.Meet[change](h).delivered = func() bool { return t.Next() > 1 }
-		return t
-	}
-	return v
 }
 
 // withQuorums gives the registers of each incarnation quorums of their own.

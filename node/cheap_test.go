@@ -1,0 +1,90 @@
+package node_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/node"
+	"paxon/node/nodetest"
+	"paxon/process"
+	"paxon/tob"
+)
+
+// leaderWork broadcasts 100 messages of 64 KiB at the leader of a stable cluster. It returns the bytes that the
+// leader sends, and the fsyncs of p2.
+func leaderWork(t *testing.T, variant string) (sent, fsyncs uint64) {
+	t.Helper()
+	c := nodetest.New(t, nodetest.Config{Variant: variant, Configure: func(_ process.ID, c *node.Config) {
+		o := c.Options // No pause of the machine counts as a failure.
+		o.Omega.Timeout, o.Omega.MaxTimeout = time.Minute, time.Minute
+		o.Retransmit.Interval, o.Retransmit.MaxInterval = time.Minute, time.Minute
+	}})
+	work := func(messages int) (sent, fsyncs uint64) {
+		count := func() (sent, fsyncs uint64) {
+			leader, err := c.Node(1).Status(t.Context())
+			require.NoError(t, err)
+			second, err := c.Node(2).Status(t.Context())
+			require.NoError(t, err)
+			return leader.Links.Peers[2].BytesSent + leader.Links.Peers[3].BytesSent, second.Storage.Forces
+		}
+		sentBefore, fsyncsBefore := count()
+		for range messages {
+			c.AwaitDelivered(c.Broadcast(1, make([]byte, 64<<10)), 3)
+		}
+		sent, fsyncs = count()
+		return sent - sentBefore, fsyncs - fsyncsBefore
+	}
+	c.Eventually(func() error { // p1 may have begun with the auxiliary, before it has heard p3.
+		if work(70); c.AwaitLeader() != 1 {
+			return fmt.Errorf("%v leads", c.AwaitLeader())
+		}
+		return nil
+	})
+	work(70)
+	return work(100)
+}
+
+func TestCheapLeaderSendsHalfTheBytes(t *testing.T) {
+	usual, usualFsyncs := leaderWork(t, "fall+spring")
+	cheap, cheapFsyncs := leaderWork(t, "cheap+fall+spring")
+	t.Logf("the leader sends %d bytes with fall+spring, and %d with cheap; p2 fsyncs %d and %d times",
+		usual, cheap, usualFsyncs, cheapFsyncs)
+	require.InDelta(t, 0.5, float64(cheap)/float64(usual), 0.1)
+	require.Zero(t, cheapFsyncs)
+}
+
+func TestCheapClusterIsEditedAndDemotes(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{Variant: "cheap+fall+spring", Spares: 2})
+	members := func(at process.ID, want ...process.ID) {
+		c.Eventually(func() error {
+			now, err := c.Node(at).Configuration(t.Context())
+			if err == nil && !slices.Equal(now.Members, want) {
+				return fmt.Errorf("%v", now)
+			}
+			return err
+		})
+	}
+	c.Broadcast(2, []byte("at the auxiliary"))
+	_, err := c.Node(1).Edit(t.Context(), adding([]process.ID{4}, 3))
+	require.ErrorAs(t, err, new(*tob.EditError))
+
+	c.Start(4, 5)
+	require.Equal(t, []process.ID{4}, mustEdit(t, c.Node(1), adding([]process.ID{4}, 2)).Auxiliaries)
+	require.ErrorIs(t, c.AwaitEnd(2), node.ErrRemoved)
+	mustEdit(t, c.Node(4), adding([]process.ID{4, 5}, 3))
+	c.PowerFailure(4) // It has reported a floor that it has never stored.
+	c.Start(4)
+
+	c.Stop(1)
+	members(4, 5)
+	last := c.Broadcast(4, []byte("without p1"))
+	c.Start(1)
+	members(5, 1, 5)
+	c.AwaitDelivered(last, 1)
+	_, err = c.Node(4).Cursor(tob.Position{}).Next()
+	require.ErrorAs(t, err, new(*node.NotLearnerError))
+}
