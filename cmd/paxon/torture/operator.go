@@ -19,7 +19,7 @@ import (
 // Editable reports whether the fault Members applies to a variant. Its members must be able to change, and
 // each of them to crash.
 func Editable(v seasons.Variant) bool {
-	return v.Fixed == "" && v.Roles == nil && v.Recovers && v.Crashes == nil
+	return v.Fixed == "" && (v.Roles == nil || v.Roles.Assisted()) && v.Recovers && v.Crashes == nil
 }
 
 // operator makes the edits of a round, one at a time.
@@ -49,7 +49,9 @@ func (r *round) reconfigure(ctx, faulty context.Context, f fault) error {
 	for _, m := range removed {
 		m.dismiss()
 	}
-	if len(removed) == 1 && len(r.serving()) > 3 && r.Files != nil && random.IntN(2) == 0 {
+	// With auxiliaries, a main process may be the only member just now.
+	dispensable := len(removed) == 1 && len(r.serving()) > 3 && !r.Variant.Roles.Assisted()
+	if dispensable && r.Files != nil && random.IntN(2) == 0 {
 		if m := removed[0]; m.kill(true) { // Its machine is lost.
 			if err := os.RemoveAll(r.Files(m.id).Storage); err != nil {
 				return err
@@ -74,7 +76,13 @@ func (r *round) drawEdit(random *rand.Rand) (e client.Edit, added, removed []*me
 	added = spares[:min(len(spares), []int{0, 1, 1, 1, 2, len(now)}[random.IntN(6)])]
 	surplus := min(len(now), len(now)+len(added)-r.Processes)
 	removed = now[:min(surplus, random.IntN(surplus+2))]
-	goal := idsOf(slices.Concat(now[len(removed):], added))
+	if r.Variant.Roles.Assisted() {
+		removed = r.alike(now, added)
+		added = added[:len(removed)]
+	}
+	goal := slices.DeleteFunc(idsOf(slices.Concat(now, added)), func(p process.ID) bool {
+		return slices.Contains(idsOf(removed), p) || r.Variant.Roles.Assists(p)
+	})
 	if r.Variant.Fits(tob.Configuration{Members: goal}) != nil {
 		added, removed, goal = nil, nil, idsOf(now)
 	}
@@ -87,6 +95,20 @@ func (r *round) drawEdit(random *rand.Rand) (e client.Edit, added, removed []*me
 		e.Leader, e.Limits.Window = goal[random.IntN(len(goal))], 1+random.Uint64N(32)
 	}
 	return e, added, removed
+}
+
+// alike returns a process to be replaced by each added one, until no process with the same role is left.
+func (r *round) alike(now, added []*member) (removed []*member) {
+	for _, m := range added {
+		i := slices.IndexFunc(now, func(old *member) bool {
+			return !slices.Contains(removed, old) && r.Variant.Roles.Assists(old.id) == r.Variant.Roles.Assists(m.id)
+		})
+		if i < 0 {
+			break
+		}
+		removed = append(removed, now[i])
+	}
+	return removed
 }
 
 func idsOf(members []*member) (ids []process.ID) {
