@@ -44,7 +44,7 @@ func familyPromise(property string) (short, sentence string) {
 	case cheap.Idle:
 		return "idle auxiliaries", "An auxiliary is asked only while a main process is late or suspected."
 	case cheap.Succession:
-		return "members hand over", "A demotion leaves a member, and a learner returns only after catching up."
+		return "members hand over", "A demotion leaves a member, and only a learner that keeps up returns."
 	case vertical.Lineage:
 		return "no epoch skipped", "A new epoch asks one member of each epoch since the last complete one."
 	case vertical.Handover:

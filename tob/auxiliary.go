@@ -9,8 +9,8 @@ import (
 	"paxon/register"
 )
 
-// An auxiliary is a remote acceptor (remote.go, release.go) that stores nothing in a stable period. It delivers
-// no configurations, so it asks for them. Here p1 and p3 are the members, and p2 is the auxiliary:
+// An auxiliary is a remote acceptor (remote.go, release.go) that stores nothing in a stable period. It
+// delivers no configurations, so it asks for them. Here p1 and p3 are the members, and p2 is the auxiliary:
 //
 //	p1 → p2   HEARTBEAT, stable=1025    p2 knows the configurations only as of L1
 //	p2 → p1   PULLBASE
@@ -29,8 +29,8 @@ type auxiliary struct {
 	held     register.Instance // All members have the instances below durably.
 	unstored bool              // The last checkpoint has older configurations.
 	// outdated says that the leader has not answered an ASK of this incarnation. The keepers may have dropped
-	// history up to a floor that the crash has taken. Until then, wait.since is too low to prove that a dropped
-	// instance has not delivered the process's own messages. So these are withheld.
+	// history up to a floor that the crash has taken. Until then, wait.since is too low to prove that a
+	// dropped instance has not delivered the process's own messages. So these are withheld.
 	outdated bool
 }
 
@@ -143,7 +143,8 @@ func (t *TOB) fitsAuxiliaries(e Edit, next Configuration) error {
 		}
 	case learners != nil:
 		return &EditError{
-			fmt.Sprintf("%v are to be learners, and have the numbers of auxiliaries", learners), "odd numbers",
+			fmt.Sprintf("%v are to be learners, and have the numbers of auxiliaries", learners),
+			"odd numbers",
 		}
 	case e.Assist != nil && len(next.Auxiliaries) >= len(next.Goal()):
 		return &EditError{
@@ -152,7 +153,7 @@ func (t *TOB) fitsAuxiliaries(e Edit, next Configuration) error {
 		}
 	case t.Roles.assisted() && l.checkpointInterval(next.Limits.Clients) > l.checkpointInterval(l.Clients):
 		return &EditError{
-			fmt.Sprintf("%d clients, which make checkpoints too rare for the auxiliaries", next.Limits.Clients),
+			fmt.Sprintf("%d clients, which make checkpoints too rare for auxiliaries", next.Limits.Clients),
 			fmt.Sprintf("at most %d", clientsPerInstance*l.checkpointInterval(l.Clients)),
 		}
 	}

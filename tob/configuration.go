@@ -85,8 +85,8 @@ func (c Configuration) Processes() []process.ID {
 	return union(c.Members, c.Learners, c.Auxiliaries, c.Leaving)
 }
 
-// Acceptors hold the copies of the registers: the members, and the first auxiliaries. These are fewer than the
-// members. So the members alone are a majority, and every majority has a member.
+// Acceptors hold the copies of the registers: the members, and the first auxiliaries. These are fewer than
+// the members. So the members alone are a majority, and every majority has a member.
 func (c Configuration) Acceptors() []process.ID {
 	if len(c.Auxiliaries) == 0 {
 		return c.Members

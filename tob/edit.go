@@ -122,7 +122,7 @@ func (e Edit) check(c Configuration) error {
 			}
 		case slices.Contains(e.Assist, p):
 			if slices.Contains(without(known, c.Auxiliaries), p) {
-				return &EditError{fmt.Sprintf("%v keeps a history, and is to be an auxiliary", p), "a new process"}
+				return &EditError{fmt.Sprintf("%v keeps a history, and is no auxiliary", p), "a new process"}
 			}
 		case !removed && slices.Contains(c.Auxiliaries, p):
 			return &EditError{fmt.Sprintf("%v is an auxiliary, and has no history", p), "a new process"}

@@ -29,7 +29,7 @@ func Season() seasons.Season {
 			"demote a failed one, and a returning one must catch up, before the next fails for good",
 		Contradicts: seasons.NeedsAcceptors(map[string]string{
 			"thrifty": asks, "hash": asks, "vertical": asks, "fast": bypasses, "generalized": bypasses,
-			"quorums": "the main processes must be a quorum at every size, and cheap takes majorities for that",
+			"quorums": "the main processes must be a quorum at every size, as they are of majorities",
 			"roles":   "each gives the processes their roles",
 			"votes":   "its learners count the votes of fixed acceptors, and cheap demotes members",
 			"lease":   "the auxiliaries would grant leases all the time",
@@ -63,5 +63,6 @@ func apply(regular seasons.Variant) seasons.Variant {
 
 // allHold is tob.Editing.Hold. Any one member may be the last.
 func allHold(members []process.ID, progress func(p process.ID) omega.Progress, below register.Instance) bool {
-	return !slices.ContainsFunc(members, func(p process.ID) bool { return progress(p).Stable < uint64(below) })
+	lacks := func(p process.ID) bool { return progress(p).Stable < uint64(below) }
+	return !slices.ContainsFunc(members, lacks)
 }

@@ -22,14 +22,14 @@ type ids = []process.ID
 func TestSuites(t *testing.T) { seasontest.Conforms(t, "cheap+fall", 3) }
 
 func TestCosts(t *testing.T) {
+	v := seasontest.Variant(t, "cheap+fall+spring")
 	for f := 1; f <= 3; f++ {
 		for forwards, leader := range []bool{true, false} {
-			got, err := costs.Count(costs.Config{
-				Variant: seasontest.Variant(t, "cheap+fall+spring"), Processes: 2*f + 1, Window: 1, Leader: leader,
-			})
+			got, err := costs.Count(costs.Config{Variant: v, Processes: 2*f + 1, Window: 1, Leader: leader})
 			require.NoError(t, err)
 			require.Equal(t, costs.Path{Steps: 2 + 2*forwards, Forced: 1}, got.Delivery)
-			require.Equal(t, [2]float64{float64(3*f + forwards), float64(f + 1)}, [2]float64{got.Messages, got.Forced})
+			require.EqualValues(t, 3*f+forwards, got.Messages)
+			require.EqualValues(t, f+1, got.Forced)
 		}
 	}
 }
@@ -166,7 +166,7 @@ func TestAnAuxiliaryThatSleptStandsIn(t *testing.T) {
 	c.settles(ids{3}, 2, 3)
 }
 
-// The history is truncated up to a floor that the auxiliary has never stored. Its next client is born too early.
+// The history is truncated up to a floor that the auxiliary has never stored.
 func TestABroadcastAtARestartedAuxiliaryDoesNotExpire(t *testing.T) {
 	o := seasons.DefaultOptions()
 	o.Limits.Window, o.Limits.Ahead, o.Limits.CheckpointBatches = 1, 2, 4

@@ -1,9 +1,9 @@
 // Package cheap is Cheap Paxos (Lamport and Massa, 2004). F + 1 main processes decide alone. F auxiliaries
-// stand in for a failed one, until the leader has demoted it. Processes with even numbers are the auxiliaries.
+// stand in for a failed one, until the leader has demoted it. Auxiliaries have even numbers.
 //
 //	Implements   total order broadcast in which a leader sends each value to F processes instead of 2F
-//	Uses         tob.Configuration with Auxiliaries (tob/auxiliary.go, tob/demote.go); package spare, which holds
-//	             back the requests to auxiliaries; package remote, for processes without a history
+//	Uses         tob.Configuration with Auxiliaries (tob/auxiliary.go, tob/demote.go); package spare, which
+//	             holds back the requests to auxiliaries; package remote, for processes without a history
 //	Requests     the broadcasts and edits of tob, at any process
 //	Indications  the outcome of a broadcast, where it was called; deliveries, at main processes
 //
@@ -14,7 +14,7 @@
 //
 //	CP1 Idle         an auxiliary gets a READ or WRITE only while a main process is late or suspected; it
 //	                 fsyncs its floor only to drop copies, or with a new configuration
-//	CP2 Succession   a configuration keeps a member of the one before, unless that has named it as its target;
+//	CP2 Succession   a configuration keeps a member of the one before, or has its target as the members;
 //	                 a new member has delivered the configuration before
 //
 // Assumptions: stable storage. Safety needs nothing more. For progress, a main process fails for good only

@@ -151,7 +151,7 @@ func (j idleness) See(p process.ID, fact process.Fact, fail func(property, forma
 		w := j[p]
 		reconfigured := f.configurations != cmp.Or(w.last.configurations, "[]")
 		if w.asked < max(w.last.floor, 1) && !reconfigured {
-			fail(Idle, "the auxiliary %v fsyncs the floor L%d, but has no copy to drop and no new configuration",
+			fail(Idle, "the auxiliary %v fsyncs the floor L%d, without a copy to drop or a new epoch",
 				p, f.floor)
 		}
 		j[p] = work{w.asked, f}

@@ -22,7 +22,9 @@ type silence struct {
 	lasts    map[process.ID]time.Duration // Up to limit.
 }
 
-func (s *silence) start(clock process.Clock, net process.Net[omega.Heartbeat], o omega.Sourced, c omega.Config) {
+func (s *silence) start(
+	clock process.Clock, net process.Net[omega.Heartbeat], o omega.Sourced, c omega.Config,
+) {
 	*s = silence{clock, net, o, c.Interval, suspectedFor * c.Timeout, map[process.ID]time.Duration{}}
 	clock.After(s.interval, s.tick)
 }

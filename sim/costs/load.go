@@ -33,7 +33,7 @@ func Loads(v seasons.Variant, processes int) ([]Load, error) {
 	}
 	r := &run{world: w, monitor: m, broadcaster: v.Roles.ProposersOf(w.All())[0]}
 	until(w, settleTime)
-	for _, messages := range []int{2, counted} { // The first are for a leader that has to find out where it is.
+	for _, messages := range []int{2, counted} { // The first ones start the leader.
 		clear(loads)
 		r.load(1, messages)
 		until(w, w.Now()+quietTime)

@@ -20,11 +20,10 @@ func ofCheap() []Composition {
 	sound := compose(cheap.Season())
 	apart := func(c *sim.Config) { c.Faults = sim.Faults{Partitions: true, Crashes: true, Delay: true} }
 	all := []Composition{{
-		Flaw: flaw("cheap-at-once", "a demotion counts in instances that are open", "trap Q13", safety()),
-		Variant: withAcceptors(sound, func(of *tob.Configurations, c *register.Config) {
-			c.Members = func(register.Instance) []process.ID { return of.Latest().Acceptors() }
-		}),
-		Script: lateRival,
+		Flaw: flaw("cheap-at-once", "a demotion counts in instances that are open", "trap Q13",
+			append(safety(), sim.OneSet)),
+		Variant: demotesAtOnce(sound), Script: lateRival,
+		Narrow: func(c *sim.Config) { c.Edits = 1 }, Seeds: 300,
 	}, {
 		Flaw: flaw("cheap-forgets", "an auxiliary answers for released instances as an empty copy",
 			"trap Q14", safety()),
@@ -111,6 +110,14 @@ func withAcceptors(
 	return v
 }
 
+// demotesAtOnce sends all decisions with their values. Otherwise SA1 would fall first, and hide the harm.
+func demotesAtOnce(v seasons.Variant) seasons.Variant {
+	v = onBroadcast(v, func(_ *seasons.Host, parts *tob.Parts) { parts.SendValues = true })
+	return withAcceptors(v, func(of *tob.Configurations, c *register.Config) {
+		c.Members = func(register.Instance) []process.ID { return of.Latest().Acceptors() }
+	})
+}
+
 // forAuxiliaries gives only the auxiliaries the registers of another variant.
 func forAuxiliaries(v, other seasons.Variant) seasons.Variant {
 	sound := v.Registers
@@ -178,7 +185,9 @@ func addsEarly(v seasons.Variant) seasons.Variant {
 }
 
 // onHeard sees the progress of each heartbeat before the broadcast does, and may change it.
-func onHeard(v seasons.Variant, see func(h seasons.Host, from process.ID, p *omega.Progress)) seasons.Variant {
+func onHeard(
+	v seasons.Variant, see func(h seasons.Host, from process.ID, p *omega.Progress),
+) seasons.Variant {
 	sound := v.Omega
 	v.Omega = func(
 		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, k omega.Hooks,
