@@ -14,8 +14,8 @@ import (
 	"paxon/tob"
 )
 
-// leaderWork broadcasts 100 messages of 64 KiB at the leader of a stable cluster. It returns the bytes that the
-// leader sends, and the fsyncs of p2.
+// leaderWork broadcasts 100 messages of 64 KiB at the leader of a stable cluster. It returns the bytes that
+// the leader sends, and the fsyncs of p2.
 func leaderWork(t *testing.T, variant string) (sent, fsyncs uint64) {
 	t.Helper()
 	c := nodetest.New(t, nodetest.Config{Variant: variant, Configure: func(_ process.ID, c *node.Config) {

@@ -41,7 +41,8 @@ func (c Config) notLearner(r *seasons.Roles) error {
 
 // checkRoles refuses processes without a role, and callbacks that would never be called.
 func (c Config) checkRoles(r *seasons.Roles) error {
-	if r.Assisted() && !c.Join && len(r.LearnersOf(c.ids())) == 0 {
+	learners := r.LearnersOf(c.ids())
+	if r.Assisted() && !c.Join && len(learners) == 0 {
 		return &ConfigError{
 			Key: "peers", Came: fmt.Sprintf("the ids %d, which are all auxiliaries", c.ids()),
 			Expected: "odd numbers for the main processes, such as 1 and 3 with the auxiliary 2",
@@ -56,7 +57,7 @@ func (c Config) checkRoles(r *seasons.Roles) error {
 	if err := c.notLearner(r); err != nil && (c.Deliver != nil || c.DeliverBatch != nil || c.Stable != nil) {
 		return &ConfigError{
 			Key: "Deliver", Came: fmt.Sprintf("a callback at %v, which is no learner", c.Process),
-			Expected: fmt.Sprintf("Deliver, DeliverBatch and Stable only at the learners %v", r.LearnersOf(c.ids())),
+			Expected: fmt.Sprint("Deliver, DeliverBatch and Stable only at the learners ", learners),
 			Err:      err,
 		}
 	}

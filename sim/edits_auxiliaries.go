@@ -20,16 +20,16 @@ func assists(c tob.Configuration, o outage) bool {
 }
 
 // succeeded reports whether another main process can go on if p fails for good. The auxiliaries must still
-// answer for all that this heir lacks. The heir must be a member there, and in all that leaders have proposed.
+// answer for all that this heir lacks. The heir must be a member there, and in each proposed configuration.
 func (e *editing) succeeded(p process.ID) bool {
 	roles := e.config.Variant.Roles
 	if !roles.Assisted() || roles.Assists(p) {
 		return true
 	}
 	return slices.ContainsFunc(e.world.hosts, func(heir *Host) bool {
-		ahead := func(h *Host) bool { return h.keeps() > heir.keeps() }
+		ahead := func(h *Host) bool { return e.keeps(h) > e.keeps(heir) }
 		without := func(c tob.Configuration) bool { return !slices.Contains(c.Members, heir.id) }
 		return heir.id != p && !e.gone[heir.id] && !slices.ContainsFunc(e.world.hosts, ahead) &&
-			!slices.ContainsFunc(slices.Concat(e.chain[e.chain.at(heir.keeps()).Epoch:], e.proposed), without)
+			!slices.ContainsFunc(slices.Concat(e.chain[e.chain.at(e.keeps(heir)).Epoch:], e.proposed), without)
 	})
 }

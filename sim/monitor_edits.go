@@ -203,7 +203,8 @@ func (e *editing) takesPart(p process.ID) bool {
 		return true
 	}
 	c := &e.chain[len(e.chain)-1]
-	return slices.Contains(c.Members, p) || slices.Contains(c.Learners, p) || slices.Contains(c.Auxiliaries, p)
+	return slices.Contains(c.Members, p) || slices.Contains(c.Learners, p) ||
+		slices.Contains(c.Auxiliaries, p)
 }
 
 // see follows an observation before the properties do.

@@ -170,8 +170,8 @@ func (t *TOB) progressOf(p process.ID) omega.Progress {
 	return omega.Progress{Next: uint64(t.peer(p).next), Stable: uint64(t.peer(p).stable)}
 }
 
-// preferred is the leader to prefer among new members. Ω would take a newcomer, which has never restarted, and
-// every addition would cost a change of leaders.
+// preferred is the leader to prefer among new members. Ω would take a newcomer, which has never restarted,
+// and every addition would cost a change of leaders.
 func (t *TOB) preferred(before Run, members []process.ID) Run {
 	switch p := before.Process; {
 	case slices.Contains(members, p) && t.hears(p) &&

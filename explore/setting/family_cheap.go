@@ -1,7 +1,7 @@
 package setting
 
-// ofCheap has the searches of Cheap Paxos. A proposer asks the auxiliary p2 only when a timer fires. In a search
-// of the broadcast, each leader may demote the other main process.
+// ofCheap has the searches of Cheap Paxos. A proposer asks the auxiliary p2 only when a timer fires. In a
+// search of the broadcast, each leader may demote the other main process.
 func ofCheap() []Row {
 	timed := one(Consensus, "cheap", 0, 0, 1, 0, 1)
 	timed.Timers = true

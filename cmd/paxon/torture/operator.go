@@ -99,9 +99,10 @@ func (r *round) drawEdit(random *rand.Rand) (e client.Edit, added, removed []*me
 
 // alike returns a process to be replaced by each added one, until no process with the same role is left.
 func (r *round) alike(now, added []*member) (removed []*member) {
+	assists := r.Variant.Roles.Assists
 	for _, m := range added {
 		i := slices.IndexFunc(now, func(old *member) bool {
-			return !slices.Contains(removed, old) && r.Variant.Roles.Assists(old.id) == r.Variant.Roles.Assists(m.id)
+			return !slices.Contains(removed, old) && assists(old.id) == assists(m.id)
 		})
 		if i < 0 {
 			break
