@@ -62,7 +62,7 @@ func TestALearnerByChoiceDoesNotReturn(t *testing.T) {
 func TestEditsThatDoNotFitAuxiliaries(t *testing.T) {
 	c := newChanging(t, "cheap")
 	for reason, e := range map[string]tob.Edit{
-		"fewer auxiliaries than members": {Add: ids{4}, Remove: ids{3}},
+		"fewer auxiliaries than members":  {Add: ids{4}, Remove: ids{3}},
 		"have the numbers of auxiliaries": {Learn: ids{4}},
 		"are to be auxiliaries":           {Assist: ids{5}},
 		"p3 keeps a history":              {Assist: ids{3}},
