@@ -29,7 +29,8 @@ func (e *editing) succeeded(p process.ID) bool {
 	return slices.ContainsFunc(e.world.hosts, func(heir *Host) bool {
 		ahead := func(h *Host) bool { return e.keeps(h) > e.keeps(heir) }
 		without := func(c tob.Configuration) bool { return !slices.Contains(c.Members, heir.id) }
+		since := e.chain[e.chain.at(e.keeps(heir)).Epoch:]
 		return heir.id != p && !e.gone[heir.id] && !slices.ContainsFunc(e.world.hosts, ahead) &&
-			!slices.ContainsFunc(slices.Concat(e.chain[e.chain.at(e.keeps(heir)).Epoch:], e.proposed), without)
+			!slices.ContainsFunc(slices.Concat(since, e.proposed), without)
 	})
 }

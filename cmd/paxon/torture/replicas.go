@@ -102,7 +102,9 @@ func (*replicas) room() uint64 { return mostRoom / 8 }
 // spoil lets one replica at a time lose its state, if there is another one.
 func (r *replicas) spoil(m *member, fault func() error) error {
 	r.known.Lock()
-	free := r.spoiled == nil && len(r.keepers) > 1 && r.Variant.Roles.Keeps(m.id)
+	// With auxiliaries, the other replicas may be demoted and behind, or may leave at once.
+	free := r.spoiled == nil && len(r.keepers) > 1 && r.Variant.Roles.Keeps(m.id) &&
+		!r.Variant.Roles.Assisted()
 	if free {
 		r.spoiled, r.since = m, math.MaxInt64
 	}
