@@ -11,10 +11,10 @@ import (
 	"paxon/tob"
 )
 
-// owners counts the blocks of each process on a disk.
-func (c *changing) owners(disk int) map[process.ID]int {
+// owners counts the blocks of each process on the first disk.
+func (c *changing) owners() map[process.ID]int {
 	owners := map[process.ID]int{}
-	for _, b := range c.Disks.Blocks(disk) {
+	for _, b := range c.Disks.Blocks(0) {
 		owners[b.Owner]++
 	}
 	return owners
@@ -40,12 +40,12 @@ func TestARemovedProcessHoldsNoBlocksBack(t *testing.T) {
 	c := newChanging(t, "summer")
 	c.crash(1)
 	c.broadcasts(2, 40)
-	require.Equal(t, 40, c.owners(0)[2])
-	require.NotZero(t, c.owners(0)[1])
+	require.Equal(t, 40, c.owners()[2])
+	require.NotZero(t, c.owners()[1])
 	c.edit(2, tob.Edit{Remove: ids{1}})
 	c.broadcasts(2, 40)
-	require.Zero(t, c.owners(0)[1])
-	require.LessOrEqual(t, c.owners(0)[2], 8)
+	require.Zero(t, c.owners()[1])
+	require.LessOrEqual(t, c.owners()[2], 8)
 
 	c.crash(2, 3)
 	c.Start(1) // It leads alone, and finds no block where the others have decided.

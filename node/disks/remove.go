@@ -140,7 +140,7 @@ func (a *attached) raiseFormat(to int) error {
 // dueIdentity returns the identity that belongs into the disk's file now.
 func (a *attached) dueIdentity() identity {
 	id := a.id
-	owners, _ := a.owners() //nolint:errcheck // The report of the damaged file matters more.
+	owners, _ := a.owners() // The report of the damaged file matters more than an error.
 	for _, p := range owners {
 		if fence, err := a.bound(fenceName, p); fence > 0 || err != nil {
 			id.Format = max(id.Format, fencedVersion)
