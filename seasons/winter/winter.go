@@ -112,7 +112,9 @@ func configure(h seasons.Host, self process.ID, c register.Config, faulty int) r
 // hold is tob.Editing.Hold. Nothing is durable, so n − n_f members must have delivered the instances. One of
 // these never crashes.
 func hold(faulty int) func([]process.ID, func(process.ID) omega.Progress, register.Instance) bool {
-	return func(members []process.ID, progress func(process.ID) omega.Progress, below register.Instance) bool {
+	return func(
+		members []process.ID, progress func(process.ID) omega.Progress, below register.Instance,
+	) bool {
 		lacking := 0
 		for _, p := range members {
 			if progress(p).Next < uint64(below) {

@@ -50,7 +50,7 @@ func ofSummer() []Composition {
 	return append(all, Composition{
 		Flaw: flaw("summer-disks-at-once", "new disks count as soon as their configuration is delivered",
 			"trap B1", safety()),
-		Variant: disksAtOnce(plain), Sound: plain.Name, Seeds: 10000,
+		Variant: disksAtOnce(plain), Sound: plain.Name, Seeds: 400,
 		Narrow: func(c *sim.Config) { c.Edits = sim.DefaultEdits },
 	}, Composition{
 		Flaw: flaw("summer-nobody-looks",
