@@ -18,7 +18,7 @@ type Members struct {
 	Processes []Member          `json:"processes"`
 	Retired   []process.ID      `json:"retired"` // These numbers are never used again.
 	Limits    Limits            `json:"limits"`
-	Disks     []SharedDisk      `json:"disks,omitempty"` // Those of a variant with summer that have not retired.
+	Disks     []SharedDisk      `json:"disks,omitempty"` // Those of Summer that have not retired.
 }
 
 // SharedDisk is one of the shared disks, as the process that answers sees it.
@@ -66,9 +66,9 @@ func (c *Client) Members(ctx context.Context) (m Members, err error) {
 	return m, err
 }
 
-// Edit changes the configuration, and returns it once the edit is in force. It may be repeated at any process.
-// The error is one of those of NewClient. The Status of a *RefusedError is "rejected" if nothing has changed,
-// and "unfinished" after a minute.
+// Edit changes the configuration, and returns it once the edit is in force. It may be repeated at any
+// process. The error is one of those of NewClient. The Status of a *RefusedError is "rejected" if nothing has
+// changed, and "unfinished" after a minute.
 func (c *Client) Edit(ctx context.Context, e Edit) (m Members, err error) {
 	err = c.Call(ctx, http.MethodPost, membersPath, e, &m)
 	return m, err

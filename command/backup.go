@@ -16,10 +16,6 @@ import (
 	"paxon/node"
 )
 
-func backupCommands(p cli.Program) []*cobra.Command {
-	return []*cobra.Command{newBackupCommand(), newRestoreCommand(p)}
-}
-
 func newBackupCommand() *cobra.Command {
 	var b backupcmd.Backup
 	var verify bool

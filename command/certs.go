@@ -8,7 +8,7 @@ import (
 	"paxon/command/internal/certscmd"
 )
 
-func certsCommands() []*cobra.Command {
+func newCertsCommand() *cobra.Command {
 	var o certscmd.Options
 	c := &cobra.Command{
 		Use:   "certs --cluster NAME PROCESS[=HOST,...]...",
@@ -44,5 +44,5 @@ For production, see docs/security.md.`,
 	flags.IntVar(&o.Days, "days", 365, "the certificates are valid for `N` days")
 	flags.BoolVar(&o.Renew, "renew", false,
 		"replace the certificates and keys of the given processes and clients")
-	return []*cobra.Command{c}
+	return c
 }

@@ -13,7 +13,7 @@ import (
 	"paxon/node"
 )
 
-func checkCommands(p cli.Program) []*cobra.Command {
+func newCheckCommand(p cli.Program) *cobra.Command {
 	k := nodecmd.Check{Program: p}
 	c := &cobra.Command{
 		Use:   "check --config FILE...",
@@ -53,5 +53,5 @@ The exit status is 0 if all is valid, and 2 after a mistake.`,
 	c.Flags().StringArrayVar(&k.Files, "config", nil, "configuration `FILE`; more may follow")
 	c.Flags().BoolVar(&k.KeysOnly, "keys-only", false,
 		"do not look at directories and other files, because the process runs elsewhere")
-	return []*cobra.Command{c}
+	return c
 }

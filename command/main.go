@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-	"slices"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -129,8 +128,8 @@ or in a configuration file, 130 after an interruption.`,
 	addGroup(root, "Start here:", newClusterCommand(p), newKVCommand(p))
 	addGroup(root, "Run a cluster on several machines:",
 		newNodeCommand(p), newSendCommand(), newTailCommand(), newVariantsCommand(p), newDisksCommand())
-	addGroup(root, "Operate a cluster:", slices.Concat(
-		statusCommands(), memberCommands(), checkCommands(p), certsCommands(), backupCommands(p))...)
+	addGroup(root, "Operate a cluster:", newStatusCommand(), newLogLevelCommand(), newMembersCommand(),
+		newCheckCommand(p), newCertsCommand(), newBackupCommand(), newRestoreCommand(p))
 	addGroup(root, "Test and measure:",
 		newBenchCommand(p), newTortureCommand(p), newSimCommand(p), newExploreCommand(p),
 		newKillboardCommand(), newHistoryCommand(), newDrawCommand(), newExportCommand())

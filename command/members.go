@@ -11,8 +11,6 @@ import (
 	"paxon/command/internal/clientcmd"
 )
 
-func memberCommands() []*cobra.Command { return []*cobra.Command{newMembersCommand()} }
-
 func newMembersCommand() *cobra.Command {
 	var m clientcmd.Members
 	c := &cobra.Command{
@@ -37,13 +35,15 @@ For a store, see "paxon kv members".`,
 	}
 	addEditFlags(&m, c.PersistentFlags())
 	c.AddCommand(&cobra.Command{
-		Use: "list", Short: "List the processes and their roles", Example: "  paxon members list", Args: noArguments,
+		Use: "list", Short: "List the processes and their roles", Example: "  paxon members list",
+		Args: noArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return m.List(c.Context(), c.OutOrStdout()) },
 	}, newMembersAddCommand(&m), editing(&m, &cobra.Command{
 		Use: "remove ID...", Short: "Remove processes for ever, whether they run or not",
 		Example: "  paxon members remove 3",
 	}, removal), editing(&m, &cobra.Command{
-		Use: "replace OLD NEW=HOST:PORT...", Short: "Add process NEW and remove process OLD, or several such pairs",
+		Use:   "replace OLD NEW=HOST:PORT...",
+		Short: "Add process NEW and remove process OLD, or several such pairs",
 		Example: `  paxon members replace 3 4=10.0.0.4:7101
 
   # Move the whole cluster, in one step.
@@ -62,7 +62,9 @@ func addEditFlags(m *clientcmd.Members, f *pflag.FlagSet) {
 }
 
 // editing completes a command whose arguments make an edit.
-func editing(m *clientcmd.Members, c *cobra.Command, read func(e *client.Edit, args []string) error) *cobra.Command {
+func editing(
+	m *clientcmd.Members, c *cobra.Command, read func(e *client.Edit, args []string) error,
+) *cobra.Command {
 	c.RunE = func(c *cobra.Command, args []string) error {
 		var e client.Edit
 		if len(args) == 0 && c.Args == nil {
@@ -148,7 +150,7 @@ with, also those of processes that join later.`,
 	})
 	f := c.Flags()
 	f.Uint64Var(&limits.Window, "window", 0, "so many `INSTANCES` may be in flight")
-	f.Uint64Var(&limits.ClientIdle, "client-idle", 0, "a silent client is forgotten after so many `INSTANCES`")
+	f.Uint64Var(&limits.ClientIdle, "client-idle", 0, "a client may be silent for so many `INSTANCES`")
 	f.IntVar(&limits.Clients, "clients", 0, "so many `CLIENTS` are remembered")
 	return c
 }

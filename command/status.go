@@ -14,10 +14,6 @@ import (
 // askTime is how long the commands of this file wait for a process by default.
 const askTime = 3 * time.Second
 
-func statusCommands() []*cobra.Command {
-	return []*cobra.Command{newStatusCommand(), newLogLevelCommand()}
-}
-
 func newStatusCommand() *cobra.Command {
 	var o clientcmd.Status
 	c := &cobra.Command{

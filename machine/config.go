@@ -79,7 +79,8 @@ func (c Config) limits() state.Limits {
 func (c Config) name(origin string) string {
 	name := fmt.Sprintf("%s, machine sessions=%d result=%d reply=%d",
 		c.Node.Composition.Name, c.Sessions, c.ResultBytes, c.ReplyBytes)
-	if named, _ := backup.Origin(c.Node.Cluster); origin != "" && named == "" { // Else the cluster's name has it.
+	// The name of a restored cluster has the backup already, so its newcomers need no origin.
+	if named, _ := backup.Origin(c.Node.Cluster); origin != "" && named == "" {
 		name += " backup=" + origin
 	}
 	return name

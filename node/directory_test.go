@@ -29,7 +29,7 @@ func testLostDirectory(t *testing.T, variant string) {
 	c.open(3)
 	lost := c.nodes[3]
 	delete(c.nodes, 3)
-	advice := map[string]string{"fall+spring": "paxon members replace 3", "crash-stop": "leave it down"}[variant]
+	advice := map[string]string{"fall+spring": "members replace 3", "crash-stop": "leave it down"}[variant]
 	refused(t, c.ctx.Done(), lost, "p3 has come with the directory", advice)
 	c.load("after", 2, 5)
 }

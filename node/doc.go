@@ -111,9 +111,9 @@ package node
 //
 // # Founders stay
 //
-// Config.Peers are the processes that a Node's cluster began with, and only Edit changes the members. Two lists
-// of founders have majorities that do not meet, and with two values of Limits.Window an instance could be
-// decided twice.
+// Config.Peers are the processes that a Node's cluster began with, and only Edit changes the members. Two
+// lists of founders have majorities that do not meet, and with two values of Limits.Window an instance could
+// be decided twice.
 //
 // So the directory keeps the founders, the limits that they began with (seasons.Options.Agreed) and the
 // set of shared disks. A start with others fails. A directory that does not have them yet gets those of its
@@ -156,5 +156,4 @@ package node
 //
 // Processes of the released commit bdddd68 and of this build work together. The released ones send no
 // Introduction (package link), so only the names of their directories are compared. All checks are in force
-// once the last process is upgraded. Variants that do not survive a crash of each process, such as crash-stop
-// and those with Winter, cannot be upgraded one process after the other.
+// once the last process is upgraded. docs/upgrade.md has the steps, also for crash-stop and Winter.

@@ -34,11 +34,11 @@ func (n *Node) Configuration(ctx context.Context) (tob.Configuration, error) {
 }
 
 // Edit changes the configuration while the cluster serves (docs/members.md). It returns the newest
-// configuration once the edit is in force. New members have caught up by then, and a new leader leads. Removed
-// processes are needed no more, and stop by themselves.
+// configuration once the edit is in force. New members have caught up by then, and a new leader leads.
+// Removed processes are needed no more, and stop by themselves.
 //
-// A majority of the present members must be up, and one of the future members. Edit waits for each new member,
-// which must run with Config.Join. A repeated edit changes nothing, and waits again.
+// A majority of the present members must be up, and one of the future members. Edit waits for each new
+// member, which must run with Config.Join. A repeated edit changes nothing, and waits again.
 //
 // After a *ConfigError or a *tob.EditError nothing has changed. The other errors are an *UndoneError, ctx's,
 // ErrRemoved, ErrClosed or the failure of the process. After those the cluster may still complete the edit.
@@ -61,7 +61,8 @@ func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
 			answer <- outcome{err: err}
 			return
 		}
-		cancel = n.loop.parts.TOB().Edit(edit, func(c tob.Configuration, err error) { answer <- outcome{c, err} })
+		done := func(c tob.Configuration, err error) { answer <- outcome{c, err} }
+		cancel = n.loop.parts.TOB().Edit(edit, done)
 	})
 	var o outcome
 	select {
@@ -111,7 +112,8 @@ func (e Edit) holds(c tob.Configuration) bool {
 func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 	if len(e.Propose)+len(e.Abstain) > 0 {
 		return &ConfigError{
-			Key: "members", Came: "Propose or Abstain, which are for Registers", Expected: "Add, Learn or Remove",
+			Key: "members", Came: "Propose or Abstain, which are for Registers",
+			Expected: "Add, Learn or Remove",
 		}
 	}
 	now := n.roster.configurations.Latest()
@@ -160,14 +162,17 @@ func (n *Node) checkHomes(e Edit, next tob.Configuration, staying []process.ID) 
 		for _, other := range staying {
 			if other != p && n.address(next, other) == address {
 				return &ConfigError{
-					Key: key, Came: address, Expected: fmt.Sprintf("an address of its own, not that of %v", other),
+					Key: key, Came: address,
+					Expected: fmt.Sprintf("an address of its own, not that of %v", other),
 				}
 			}
 		}
 	}
 	for _, p := range staying {
 		if next.Home(p).Address == "" {
-			return &ConfigError{Key: fmt.Sprintf("members: %d", p), Came: "no address", Expected: "its host:port"}
+			return &ConfigError{
+				Key: fmt.Sprintf("members: %d", p), Came: "no address", Expected: "its host:port",
+			}
 		}
 	}
 	return nil

@@ -75,7 +75,8 @@ func TestMembersChangeUnderLoad(t *testing.T) {
 	})
 	stage(6, func() {
 		c.Start(8)
-		require.Equal(t, []process.ID{6, 7, 8}, mustEdit(t, c.Node(7), adding([]process.ID{8}, 1, 2, 3)).Members)
+		now := mustEdit(t, c.Node(7), adding([]process.ID{8}, 1, 2, 3))
+		require.Equal(t, []process.ID{6, 7, 8}, now.Members)
 	})
 	for id := range process.ID(5) {
 		require.ErrorIs(t, c.AwaitEnd(id+1), node.ErrRemoved)
@@ -119,7 +120,9 @@ func TestRemovedProcessStopsWhenItComesBack(t *testing.T) {
 // Trap B3. The newcomer has never met p3, so only the configuration has the name of its directory.
 func TestNewcomerRefusesAnEmptyDiskUnderAnOldNumber(t *testing.T) {
 	dir := "first"
-	c := nodetest.New(t, nodetest.Config{Spares: 1, Configure: func(_ process.ID, c *node.Config) { c.Dir = dir }})
+	c := nodetest.New(t, nodetest.Config{
+		Spares: 1, Configure: func(_ process.ID, c *node.Config) { c.Dir = dir },
+	})
 	c.AwaitDelivered(c.Broadcast(3, nil))
 	mustEdit(t, c.Node(1), node.Edit{Leader: 1})
 	c.Stop(3)
@@ -179,7 +182,7 @@ func TestEditEndsWithItsContextAndGoesOn(t *testing.T) {
 
 func TestEditsWithMistakes(t *testing.T) {
 	n := nodetest.New(t, nodetest.Config{}).Node(1)
-	at := func(id process.ID, address string) map[process.ID]string { return map[process.ID]string{id: address} }
+	at := func(id process.ID, a string) map[process.ID]string { return map[process.ID]string{id: a} }
 	four := []process.ID{4}
 	for want, e := range map[string]node.Edit{
 		"members: 4: no address: expected its host:port": {Add: four},

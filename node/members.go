@@ -82,7 +82,8 @@ type Edit struct {
 // The error is an *UnledError or one of those of ReconfigureProposers. After ctx's, ErrClosed, the failure of
 // the process and a *NotMemberError, the edit may have been made.
 func (r *Registers) Edit(ctx context.Context, e Edit) (caspaxos.Configuration, error) {
-	if len(e.Learn) > 0 || e.Leader != 0 || e.Limits != (tob.Agreed{}) || len(e.AddDisks)+len(e.RemoveDisks) > 0 {
+	if len(e.Learn) > 0 || e.Leader != 0 || e.Limits != (tob.Agreed{}) ||
+		len(e.AddDisks)+len(e.RemoveDisks) > 0 {
 		return caspaxos.Configuration{}, &ConfigError{
 			Key: "members", Came: "Learn, Leader, Limits or disks, which are for a Node",
 			Expected: "Add, Remove, Propose or Abstain",

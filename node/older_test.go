@@ -121,7 +121,7 @@ func TestCopyOfARunningProcess(t *testing.T) {
 	c.open(3)
 	lost := c.nodes[3]
 	delete(c.nodes, 3)
-	_ = disowned(t, c.ctx.Done(), lost, "p3 has come with an older copy", "below instance", "members replace 3")
+	_ = disowned(t, c.ctx.Done(), lost, "p3 has come with an older copy", "below instance", "replace 3")
 	config.Storage.FS = disk
 	c.configs[3] = config
 	c.open(3)

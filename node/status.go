@@ -86,8 +86,9 @@ func (n *Node) status() Status {
 	for _, id := range n.peers() {
 		heard := n.loop.heard[id]
 		s.Peers = append(s.Peers, Peer{
-			ID: id, Address: n.roster.book[id], Next: heard.next, Silence: time.Since(cmp.Or(heard.at, n.begun)),
-			Epoch: n.loop.parts.Epoch(id), Kept: n.loop.parts.Kept(id), PeerStats: s.Links.Peers[id],
+			ID: id, Address: n.roster.book[id], Next: heard.next,
+			Silence: time.Since(cmp.Or(heard.at, n.begun)),
+			Epoch:   n.loop.parts.Epoch(id), Kept: n.loop.parts.Kept(id), PeerStats: s.Links.Peers[id],
 		})
 	}
 	return s

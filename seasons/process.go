@@ -39,9 +39,9 @@ type Host struct {
 	Options Options
 	// Witness takes the facts that a season's own properties speak of. It is nil on real hosts.
 	Witness process.Witness
-	// Configurations are new for each incarnation: see tob.Founding and tob.Joining. With nil, Build makes all
-	// processes of Net the founders. The parts get a Net whose All follows the configurations. The host's own
-	// Net must reach those processes once its subscription has been called.
+	// Configurations are new for each incarnation: see tob.Founding and tob.Joining. With nil, Build makes
+	// all processes of Net the founders. The parts get a Net whose All follows the configurations. The host's
+	// own Net must reach those processes once its subscription has been called.
 	Configurations *tob.Configurations
 	// Directory is tob.Editing.Directory. It may be nil.
 	Directory func(p process.ID) string

@@ -22,7 +22,7 @@ import (
 
 // copying is the state of a newcomer whose table of clients is not that of nextBatch.
 type copying struct {
-	until     register.Instance // The table is that of this instance. It is 0 once the history has reached it.
+	until     register.Instance // The table is that of this instance, 0 once the history is there.
 	tableless bool              // A crash has taken the table.
 }
 

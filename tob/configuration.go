@@ -128,7 +128,8 @@ func (c Configuration) String() string {
 		name string
 		ids  []process.ID
 	}{
-		{"learners", c.Learners}, {"auxiliaries", c.Auxiliaries}, {"target", c.Target}, {"leaving", c.Leaving},
+		{"learners", c.Learners}, {"auxiliaries", c.Auxiliaries}, {"target", c.Target},
+		{"leaving", c.Leaving},
 	} {
 		if len(list.ids) > 0 {
 			fmt.Fprintf(&text, " %s=%v", list.name, list.ids)

@@ -138,7 +138,8 @@ func (f *fields) text() string {
 }
 
 func (f *fields) process() process.ID { return process.ID(f.number(MaxID)) }
-func (f *fields) run() Run            { return Run{f.process(), process.Incarnation(f.number(math.MaxUint64))} }
+
+func (f *fields) run() Run { return Run{f.process(), process.Incarnation(f.number(math.MaxUint64))} }
 
 // A Checkpoint carries configurations in its first rows, 8 bytes in each Sequence. These rows have no
 // client and instance 0, and their number of bytes as the offset. So every disk, image and message that

@@ -74,7 +74,7 @@ func (e Edit) Apply(c Configuration) (Configuration, error) {
 	}
 	switch {
 	case len(goal) == 0:
-		return Configuration{}, &EditError{"no member would be left", "at least one: add another in the same edit"}
+		return Configuration{}, &EditError{"no member would be left", "one: add another in the same edit"}
 	case e.Leader != 0 && !slices.Contains(goal, e.Leader):
 		return Configuration{}, &EditError{
 			fmt.Sprintf("%v is to lead", e.Leader), fmt.Sprintf("one of the members %v", goal),
@@ -114,7 +114,9 @@ func (e Edit) check(c Configuration) error {
 		case roles > 1:
 			return &EditError{fmt.Sprintf("%v has two roles in one edit", p), "one of add, learn and remove"}
 		case removed && !slices.Contains(known, p) && !slices.Contains(gone, p):
-			return &EditError{fmt.Sprintf("%v is to be removed, and is unknown", p), fmt.Sprint("one of ", known)}
+			return &EditError{
+				fmt.Sprintf("%v is to be removed, and is unknown", p), fmt.Sprint("one of ", known),
+			}
 		case !removed && slices.Contains(gone, p):
 			return &EditError{
 				fmt.Sprintf("%v was removed, and its promises may be lost", p),

@@ -10,8 +10,8 @@ import (
 	"paxon/tob"
 )
 
-// The next leader may lack a message that its sender has delivered. If it rejected the FORWARD that follows, the
-// sender would wait for a retransmission: 400 ms.
+// The next leader may lack a message that its sender has delivered. If it rejected the FORWARD that follows,
+// the sender would wait for a retransmission: 400 ms.
 func TestHandoverToALeaderThatLags(t *testing.T) {
 	for lag := range 6 { // With more, p3 stays over a window behind, and may not lead (OM2).
 		c := newChanging(t, "fall+spring")

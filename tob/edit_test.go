@@ -286,7 +286,8 @@ func FuzzParseConfiguration(f *testing.F) {
 	f.Add([]byte(tob.Configuration{
 		Epoch: 1, Members: ids{1, 2}, Learners: ids{300}, Target: ids{2, 300}, Retired: ids{3},
 		Homes:  []tob.Home{{Process: 1, Address: "a:1", Default: true, Directory: "d"}},
-		Leader: tob.Run{Process: 2, Incarnation: 7}, Limits: tob.Agreed{Window: 16, ClientIdle: 99, Clients: 4},
+		Leader: tob.Run{Process: 2, Incarnation: 7},
+		Limits: tob.Agreed{Window: 16, ClientIdle: 99, Clients: 4},
 	}.Batch()))
 	f.Fuzz(func(t *testing.T, batch []byte) {
 		c, ok := tob.ParseConfiguration(batch)

@@ -88,7 +88,9 @@ a mistake in the command line; 130 if interrupted.`,
 		Args:    noArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if p.before <= 0 || p.repeat < 1 {
-				return &usageError{fmt.Errorf("--before %v and --repeat %d: expected both above 0", p.before, p.repeat)}
+				return &usageError{
+					fmt.Errorf("--before %v and --repeat %d: expected both above 0", p.before, p.repeat),
+				}
 			}
 			return p.run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
 		},
@@ -96,7 +98,8 @@ a mistake in the command line; 130 if interrupted.`,
 	f := c.Flags()
 	f.DurationVar(&p.before, "before", 3*time.Second, "how long the load runs before each change")
 	f.IntVar(&p.repeat, "repeat", 3, "how often each system is measured")
-	f.StringVarP(&p.dir, "dir", "d", "", "where to make the directories of the members (default that of the system)")
+	f.StringVarP(&p.dir, "dir", "d", "",
+		"where to make the directories of the members (default that of the system)")
 	return c
 }
 
@@ -116,8 +119,8 @@ func (p editPlan) run(ctx context.Context, out, notes io.Writer) error {
 	}
 	finish()
 	var table strings.Builder
-	table.WriteString("| change | system | p99 before | longest gap before | longest gap | over p99 | takes | " +
-		"writes lost | wanted |\n|" + strings.Repeat(" --- |", 9) + "\n")
+	table.WriteString("| change | system | p99 before | longest gap before | longest gap | over p99 | " +
+		"takes | writes lost | wanted |\n|" + strings.Repeat(" --- |", 9) + "\n")
 	for i, step := range steps {
 		for _, s := range systems {
 			table.WriteString(editRow(step, s.name, rounds[s.name], i))
@@ -148,8 +151,9 @@ func editRow(step editStep, system string, rounds [][]stall, i int) string {
 	if wanted += map[bool]string{true: ": met", false: ": **missed**"}[met]; system != "paxon" {
 		wanted = ""
 	}
-	return fmt.Sprintf("| %s | %s | %.1f ms | %.1f ms | %.1f ms | %.1f | %.0f ms | %.0f | %s |\n", step.name, system,
-		ms(func(s stall) time.Duration { return s.p99 }), ms(func(s stall) time.Duration { return s.calmGap }),
+	return fmt.Sprintf("| %s | %s | %.1f ms | %.1f ms | %.1f ms | %.1f | %.0f ms | %.0f | %s |\n",
+		step.name, system, ms(func(s stall) time.Duration { return s.p99 }),
+		ms(func(s stall) time.Duration { return s.calmGap }),
 		gap, ratio, ms(func(s stall) time.Duration { return s.takes }),
 		median(func(s stall) float64 { return float64(s.lost) }), wanted)
 }

@@ -76,7 +76,8 @@ func (c *dragonboatEdits) request(ctx context.Context, leader, id int, r role) b
 		return false
 	}
 	_, gone := now.Removed[replica]
-	return map[role]bool{learner: now.NonVotings[replica] != "", voter: now.Nodes[replica] != "", removed: gone}[r]
+	learns, votes := now.NonVotings[replica] != "", now.Nodes[replica] != ""
+	return map[role]bool{learner: learns, voter: votes, removed: gone}[r]
 }
 
 func (c *dragonboatEdits) transfer(_ context.Context, leader, to int) {

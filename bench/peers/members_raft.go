@@ -96,7 +96,9 @@ func (c stepwise) lead(ctx context.Context, id int) error {
 }
 
 // insist repeats an attempt, whenever there is a leader, until it succeeds.
-func (c stepwise) insist(ctx context.Context, what string, try func(ctx context.Context, leader int) bool) error {
+func (c stepwise) insist(
+	ctx context.Context, what string, try func(ctx context.Context, leader int) bool,
+) error {
 	return bench.Until(ctx, what, func() (bool, error) {
 		ctx, cancel := context.WithTimeout(ctx, requestTime)
 		defer cancel()

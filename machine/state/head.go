@@ -55,7 +55,8 @@ func (h Head) Encode() []byte {
 // DecodeHead reads the bytes of a head or a mark.
 func DecodeHead(b []byte) (Head, error) {
 	if len(b) == 0 || b[0] != Format && b[0] != EditedFormat {
-		return Head{}, fmt.Errorf("its first byte is %#x: expected format %d or %d: use the build that wrote it",
+		return Head{}, fmt.Errorf(
+			"its first byte is %#x: expected format %d or %d: use the build that wrote it",
 			b[:min(1, len(b))], Format, EditedFormat)
 	}
 	v, err := headCodec().Decode(b[1:])

@@ -132,7 +132,8 @@ func (h *handler) edit(w http.ResponseWriter, r *http.Request) {
 func editOf(w http.ResponseWriter, r *http.Request) (_ node.Edit, wait time.Duration, err error) {
 	wait = editTime
 	for key, values := range r.URL.Query() {
-		if wait, err = time.ParseDuration(values[0]); key != "timeout" || len(values) > 1 || err != nil || wait <= 0 {
+		wait, err = time.ParseDuration(values[0])
+		if key != "timeout" || len(values) > 1 || err != nil || wait <= 0 {
 			return node.Edit{}, 0, malformed("query %.40s=%.40q: expected one timeout above 0, such as 30s",
 				key, values)
 		}
@@ -148,8 +149,8 @@ func editOf(w http.ResponseWriter, r *http.Request) (_ node.Edit, wait time.Dura
 		err = errors.New("it changes nothing")
 	}
 	if err != nil {
-		return node.Edit{}, 0, malformed(`the body: %w: expected JSON with any of add, learn, remove, addresses, `+
-			`leader, limits, addDisks and removeDisks, `+
+		return node.Edit{}, 0, malformed(`the body: %w: expected JSON with any of add, learn, remove, `+
+			`addresses, leader, limits, addDisks and removeDisks, `+
 			`such as {"add":[4],"addresses":{"4":"10.0.0.4:7101"}}`, err)
 	}
 	return node.Edit{
@@ -168,7 +169,8 @@ func editProblem(err error, wait time.Duration) error {
 	case errors.As(err, &rejected):
 		return refusal(http.StatusConflict, "rejected", "%w", err)
 	case errors.As(err, &wrong):
-		return refusal(http.StatusConflict, "rejected", "%s: %s: expected %s", wrong.Key, wrong.Came, wrong.Expected)
+		return refusal(http.StatusConflict, "rejected", "%s: %s: expected %s",
+			wrong.Key, wrong.Came, wrong.Expected)
 	case errors.As(err, &undone):
 		return refusal(http.StatusConflict, "undone", "%w", err)
 	case errors.Is(err, context.DeadlineExceeded):

@@ -29,8 +29,9 @@ func TestMembersThroughTheClient(t *testing.T) {
 
 	c.Start(4)
 	now, err = at.Edit(t.Context(), client.Edit{ // It removes the process that answers.
-		Learn: []process.ID{4}, Remove: []process.ID{2}, Addresses: map[process.ID]string{4: nodetest.Address(4)},
-		Limits: client.Limits{Window: 4},
+		Learn: []process.ID{4}, Remove: []process.ID{2},
+		Addresses: map[process.ID]string{4: nodetest.Address(4)},
+		Limits:    client.Limits{Window: 4},
 	})
 	require.NoError(t, err)
 	var roles []string
@@ -59,7 +60,8 @@ func TestEditsThatFail(t *testing.T) {
 		{"?timeout=1ms", `{"add":[4],"addresses":{"4":"p4:1"}}`, http.StatusGatewayTimeout, `"unfinished"`},
 	} {
 		w := httptest.NewRecorder()
-		handler.ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/v1/members"+test.query, strings.NewReader(test.body)))
+		body := strings.NewReader(test.body)
+		handler.ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/v1/members"+test.query, body))
 		require.Equal(t, test.code, w.Code, w.Body)
 		require.Contains(t, w.Body.String(), test.words)
 	}

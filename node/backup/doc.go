@@ -6,8 +6,8 @@
 //
 // Properties:
 //
-//	BK1 Checked   a reader gets no byte before its checksum is verified. Its records end without an error only
-//	              at the verified end of the input
+//	BK1 Checked   a reader gets no byte before its checksum is verified. Its records end without an error
+//	              only at the verified end of the input
 //	BK2 Bounded   a writer or reader holds one block and one record
 //	BK3 Apart     a restored cluster has the ID of its backup in its name
 //

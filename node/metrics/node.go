@@ -64,7 +64,8 @@ func collectNode(out emitter, s node.Status) {
 		}
 	}
 	for _, d := range s.Disks {
-		labels := []string{"disk", d.Path, "number", strconv.Itoa(d.Number)} // A new disk may have an old path.
+		// A new disk may have an old path.
+		labels := []string{"disk", d.Path, "number", strconv.Itoa(d.Number)}
 		out.flag("paxon_shared_disk_failing", "1 if the shared disk fails.", d.Err != nil, labels...)
 		out.gauge("paxon_shared_disk_busy_seconds", "Time that the current operation on the disk has taken.",
 			d.Busy.Seconds(), labels...)

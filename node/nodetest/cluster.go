@@ -148,7 +148,8 @@ func (m *member) lost() error {
 	if now == nil || now.awaited.Load() {
 		return nil
 	}
-	if err := now.node.Err(); err != nil && !errors.Is(err, node.ErrClosed) && !errors.Is(err, node.ErrRemoved) {
+	err := now.node.Err()
+	if err != nil && !errors.Is(err, node.ErrClosed) && !errors.Is(err, node.ErrRemoved) {
 		return fmt.Errorf("%v has ended by itself: %w", m.id, err)
 	}
 	return nil

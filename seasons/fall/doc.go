@@ -41,7 +41,8 @@
 //
 // W must be the same at all processes, also after a restart. With different ones, two processes could get
 // permission for one instance (TestWindowMustStay). An edit may change W, because it does so at one instance
-// for all. Permission counts only if W is the same in the instance that gave it and in the one that it is for.
+// for all. Permission counts only if W is the same in the instance that gave it and in the one that it is
+// for.
 //
 // # Properties
 //

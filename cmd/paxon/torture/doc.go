@@ -21,8 +21,8 @@
 //	                  as soon as it runs again
 //	TT6 Refused       a process refuses to start with an edited configuration; if it refuses to start with a
 //	                  damaged file, the error names its storage
-//	TT7 Edited        an edit of the members is in force after the faults at the latest; a process that it has
-//	                  removed is killed for good at once, and the properties above hold without it
+//	TT7 Edited        an edit of the members is in force after the faults at the latest; a process that it
+//	                  has removed is killed for good at once, and the properties above hold without it
 //
 // A call without an answer has an unknown outcome, and stays in the history as such.
 //

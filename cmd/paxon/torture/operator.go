@@ -131,8 +131,8 @@ func (r *round) insist(ctx, faulty context.Context, e client.Edit, random *rand.
 		defer s.leave()
 		waiting, cancel := context.WithTimeout(s.ctx, r.Patience)
 		defer cancel()
-		if now, err := s.client.Members(waiting); err != nil || now.Leader == 0 {
-			return fmt.Sprintf("%v had no leader for the edit", s.process), nil //nolint:nilerr // It is retried.
+		if now, _ := s.client.Members(waiting); now.Leader == 0 { // Also if it does not answer.
+			return fmt.Sprintf("%v had no leader for the edit", s.process), nil
 		}
 		_, err = s.client.Edit(waiting, e)
 		refused, _ := errors.AsType[*client.RefusedError](err)

@@ -32,8 +32,8 @@ type Config struct {
 	Check     time.Duration // Maximum time for the checker.
 	// Start starts a process, for the first time or again, and returns once its API answers.
 	Start func(ctx context.Context, id process.ID) (Machine, error)
-	// Spares is the number of further processes that Members may add, and Address says where they are dialled.
-	// They follow the others, and have node.Config.Join. Without Address there is no fault Members.
+	// Spares is the number of further processes that Members may add, and Address says where they are
+	// dialled. They follow the others, and have node.Config.Join. Without Address there is no fault Members.
 	Spares  int
 	Address func(id process.ID) string
 	// Network breaks links; it may be nil if Faults has no Partition and no Delay.

@@ -80,8 +80,8 @@ func (m *Members) Edit(ctx context.Context, out, notes io.Writer, e client.Edit)
 	return m.print(out, result)
 }
 
-// follow repeats an edit at one process until it is over. It shows the configuration meanwhile, and gives up a
-// process that hangs.
+// follow repeats an edit at one process until it is over. It shows the configuration meanwhile, and gives up
+// a process that hangs.
 func follow(
 	ctx context.Context, at *client.Client, e client.Edit, show func(client.Members),
 ) (result client.Members, err error) {
@@ -129,7 +129,6 @@ func (m *Members) atAny(ctx context.Context, do func(at *client.Client, now clie
 	}
 	var failed []error
 	for _, at := range clients {
-		defer at.Close()
 		now, err := look(ctx, at)
 		if err == nil && len(now.Processes) == 0 {
 			err = errors.New("a process of --to waits to be added: expected a member")
@@ -137,6 +136,7 @@ func (m *Members) atAny(ctx context.Context, do func(at *client.Client, now clie
 		if err == nil {
 			err = do(at, now)
 		}
+		at.Close()
 		if refused, _ := errors.AsType[*client.RefusedError](err); refused != nil &&
 			refused.Code == http.StatusConflict {
 			return errors.New(refused.Message)

@@ -32,7 +32,7 @@ func TestMembers(t *testing.T) {
 	require.NoError(t, err)
 
 	m.Timeout = time.Millisecond
-	require.ErrorContains(t, m.Edit(t.Context(), io.Discard, io.Discard, e), "the same command waits for it again")
+	require.ErrorContains(t, m.Edit(t.Context(), io.Discard, io.Discard, e), "the same command waits")
 
 	c.Start(4)
 	var out strings.Builder

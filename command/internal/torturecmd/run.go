@@ -158,7 +158,9 @@ func (o Options) round(ctx context.Context, dir string, v subject, kinds []tortu
 }
 
 // connect makes the network of a cluster. Remove removes it, also after an error, unless it is nil.
-func (o Options) connect(ctx context.Context, local *cluster.Local, c *torture.Config) (remove func(), err error) {
+func (o Options) connect(
+	ctx context.Context, local *cluster.Local, c *torture.Config,
+) (remove func(), err error) {
 	if o.Network == Namespaces {
 		namespaces, err := torture.NewNamespaces(ctx, c.Processes+c.Spares)
 		if err != nil {

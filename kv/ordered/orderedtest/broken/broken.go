@@ -1,4 +1,3 @@
-// Package broken has engines that are broken on purpose. Package orderedtest must find each of them.
 package broken
 
 import (
