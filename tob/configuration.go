@@ -128,7 +128,9 @@ func (c Configuration) String() string {
 		name string
 		ids  []process.ID
 	}{
-		{"learners", c.Learners}, {"auxiliaries", c.Auxiliaries}, {"target", c.Target},
+		{"learners", c.Learners},
+		{"auxiliaries", c.Auxiliaries},
+		{"target", c.Target},
 		{"leaving", c.Leaving},
 	} {
 		if len(list.ids) > 0 {

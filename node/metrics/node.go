@@ -1,10 +1,9 @@
 package metrics
 
 import (
-	"strconv"
-
 	"context"
 	"slices"
+	"strconv"
 
 	"paxon/node"
 	"paxon/node/secure"
