@@ -53,7 +53,7 @@ func TestRunCurves(t *testing.T) {
 	c.Duration, c.Repeat = 20*time.Millisecond, 2
 	r, err := RunCurves(t.Context(), withDir(t, c), Curve{})
 	require.NoError(t, err)
-	require.GreaterOrEqual(t, len(r.Points), 2)
+	require.InDelta(t, FirstRate, r.Points[0].Rate, 0) // How far the curve goes depends on the machine.
 	last := 0.
 	for _, p := range r.Points {
 		require.Greater(t, p.Rate, last, "in order")
@@ -66,6 +66,21 @@ func TestRunCurves(t *testing.T) {
 	require.InDelta(t, 500, r.Points[0].Rate, 0)
 	_, err = RunCurves(t.Context(), withDir(t, goodConfig()), Curve{})
 	require.ErrorContains(t, err, "expected settings with the rate 1000")
+}
+
+func TestCurveGoesOnWhileTheSystemKeepsUp(t *testing.T) {
+	const good = 4 * FirstRate
+	for name, end := range map[string]Repetition{
+		"too few messages": {Messages: 14_000, Elapsed: 1, P99: 1e-3},
+		"too high a p99":   {Messages: 16_000, Elapsed: 1, P99: 21e-3},
+	} {
+		c := climb{next: FirstRate}
+		c.goOn(Repetition{Messages: FirstRate, Elapsed: 1, P99: 1e-3})
+		c.goOn(Repetition{Messages: good, Elapsed: 1, P99: 19e-3})
+		require.Equal(t, climb{next: 4 * good, good: good, first: 1e-3}, c, name)
+		c.goOn(end)
+		require.Equal(t, climb{good: good, first: 1e-3}, c, name)
+	}
 }
 
 func withDir(t *testing.T, c Config) Config {

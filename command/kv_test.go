@@ -415,7 +415,7 @@ func TestKVLocal(t *testing.T) {
 	for start, file := range []string{"", passwords} {
 		client, err := kvcmd.Access{PasswordFile: file}.Client(fmt.Sprint("127.0.0.1:", port+1))
 		require.NoError(t, err)
-		defer client.Close()
+		t.Cleanup(func() { _ = client.Close() })
 		c := exec.Command(program, "kv", "--dir", dir, "--port", fmt.Sprint(port), "--password-file", file)
 		out, err := c.StdoutPipe()
 		require.NoError(t, err)

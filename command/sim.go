@@ -14,12 +14,7 @@ import (
 	"paxon/sim"
 )
 
-func newSimCommand(p cli.Program) *cobra.Command {
-	o := simcmd.Options{Program: p}
-	c := &cobra.Command{
-		Use:   "sim",
-		Short: "Run a variant in a simulated network with faults, and check every property",
-		Long: `Run a variant on simulated processes, in virtual time, and check all properties
+const simHelp = `Run a variant on simulated processes, in virtual time, and check all properties
 of its parts at every step. The seed determines everything in a run: faults,
 broadcasts, and the timing of links, disks and clocks. The same seed gives the
 same run. After --duration the faults end. All messages must then be delivered
@@ -60,7 +55,14 @@ Variants whose names begin with broken/ are broken on purpose: "paxon killboard"
 lists them. Flags that are not given then have values that find the mistake.
 
 Exit status: 1 if a property is violated. The command that repeats the run is
-printed.`,
+printed.`
+
+func newSimCommand(p cli.Program) *cobra.Command {
+	o := simcmd.Options{Program: p}
+	c := &cobra.Command{
+		Use:   "sim",
+		Short: "Run a variant in a simulated network with faults, and check every property",
+		Long:  simHelp,
 		Example: `  # Many random runs, on all cores.
   paxon sim --seeds 100000
   paxon sim --variant crash-stop --processes 5 --seeds 10000 --faults loss,partitions

@@ -26,7 +26,7 @@ func TestFamilyEdits(t *testing.T) {
 		v, err := catalog.ByName(season)
 		require.NoError(t, err)
 		name, _, _ := strings.Cut(season, "=")
-		row := fmt.Sprintf("| `%s` | %s |", name, map[bool]string{true: "yes", false: "no"}[v.Fixed == ""])
+		row := fmt.Sprintf("| %#q | %s |", name, map[bool]string{true: "yes", false: "no"}[v.Fixed == ""])
 		require.True(t, strings.Contains(string(page), row), "expected in family.md: %s", row)
 	}
 }

@@ -116,7 +116,7 @@ func (r *Reader) skip() error {
 }
 
 func lastError[T any](all iter.Seq2[T, error]) (err error) {
-	for _, err = range all { //nolint:revive // Only the last error counts.
+	for _, err = range all { // Only the last error counts.
 	}
 	return err
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strconv"
 	"syscall"
 
@@ -154,8 +155,8 @@ func (d *Stopped) Batches(
 
 // Close frees the directory.
 func (d *Stopped) Close() (err error) {
-	for last := len(d.closers) - 1; last >= 0; last-- {
-		err = closeAfter(err, d.closers[last])
+	for _, closer := range slices.Backward(d.closers) {
+		err = closeAfter(err, closer)
 	}
 	return err
 }

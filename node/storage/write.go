@@ -11,7 +11,7 @@ func (f *forcer) run() {
 	}()
 	if len(f.current) > 0 {
 		f.notify(f.failure.get())
-		f.finish(false)
+		f.finish()
 	}
 	for f.awaitWork() {
 		force := false
@@ -19,11 +19,14 @@ func (f *forcer) run() {
 			force = force || w.done != nil
 		}
 		synced, err := f.write(f.current, force)
+		f.mu.Lock()
+		f.publish(synced) // A caller that learns of a force finds it in Stats.
+		f.mu.Unlock()
 		f.notify(err)
 		if err == nil {
 			_ = f.maintain() // The next write reports a failure.
 		}
-		f.finish(synced)
+		f.finish()
 	}
 	ended = true
 	close(f.ended)
@@ -55,7 +58,7 @@ func (f *forcer) notify(err error) {
 const freeWork = 8
 
 // finish ends the current work.
-func (f *forcer) finish(synced bool) {
+func (f *forcer) finish() {
 	for _, w := range f.current {
 		w.reset()
 	}
@@ -65,7 +68,7 @@ func (f *forcer) finish(synced bool) {
 	clear(f.current)
 	f.current = f.current[:0]
 	f.writing = false
-	f.publish(synced)
+	f.publish(false)
 	f.drained.Broadcast()
 }
 
