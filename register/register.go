@@ -121,6 +121,8 @@ func (c Config) Quorum(l Instance, reading bool, acked ...process.ID) bool {
 
 func (c Config) enough(l Instance, reading bool, members, acked []process.ID) bool {
 	switch {
+	case len(members) == 0: // A process that joins knows none yet. A rule like n-1 would need no answer.
+		return false
 	case c.Enough != nil:
 		return c.Enough(reading, members, acked)
 	case c.EnoughAt != nil:

@@ -22,6 +22,15 @@ func TestAheadPushesBack(t *testing.T) {
 	e.receive(2, at(101))
 }
 
+func TestUnknownMembersHaveNoQuorum(t *testing.T) {
+	c := register.Config{
+		Members: func(register.Instance) []process.ID { return nil },
+		Enough:  func(_ bool, members, acked []process.ID) bool { return len(acked) >= len(members)-1 },
+	}
+	require.False(t, c.Quorum(1, true))
+	require.False(t, c.Quorum(1, false, 4))
+}
+
 func TestHighest(t *testing.T) {
 	e := newCrashStop(t)
 	require.Zero(t, e.Highest())

@@ -33,6 +33,15 @@ func TestEveryComposition(t *testing.T) {
 	}
 }
 
+// In this run, a new process that knew no members once took its own answer for a read quorum.
+func TestAProcessThatJoinsReadsNothingStale(t *testing.T) {
+	v, err := catalog.ByName("quorums=n-1:2")
+	require.NoError(t, err)
+	c := sim.DefaultConfig(v, 3)
+	c.Edits = sim.DefaultEdits
+	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 11, nil).Violation)
+}
+
 // In this run, the survey of a process that had installed an image once read a dropped block.
 func TestASurveyOfTheDisksOutlivesAnImage(t *testing.T) {
 	v, err := catalog.ByName("fall+spring+summer")

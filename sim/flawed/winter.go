@@ -40,7 +40,7 @@ func ofWinter() []Composition {
 	}
 	restarting := of(Composition{
 		Flaw: flaw("winter-rounds-restart", "without stable storage, incarnations share their rounds",
-			"trap 11", lost), Seeds: 10000,
+			"trap 11", lost), Seeds: 25000,
 	}, roundsRestart)
 	restarting.Processes = winterSize - 1
 	restarting.Narrow = func(c *sim.Config) {
