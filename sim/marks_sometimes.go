@@ -5,6 +5,7 @@ import (
 
 	"paxon/seasons"
 	"paxon/seasons/generalized"
+	"paxon/seasons/vertical"
 )
 
 // Part is the part of a composition that runs contain.
@@ -23,6 +24,9 @@ const (
 // fault and at least three processes: a thousand of them make each mark with near certainty.
 func Sometimes(v seasons.Variant, part Part) []Mark {
 	never := excused(v)
+	if part == OfConsensus && slices.Contains(v.Properties, vertical.Lineage) {
+		never = append(never, ReadRefused) // It is rare: the master or READALL rejects an old epoch first.
+	}
 	return slices.DeleteFunc(marksOf(v, part), func(m Mark) bool { return slices.Contains(never, m) })
 }
 
