@@ -140,6 +140,8 @@ func (t *TOB) store(record Checkpoint) {
 func (t *TOB) Truncate(below register.Instance) register.Instance {
 	if p, stable := t.Slowest(); p != 0 {
 		below = min(below, stable)
+	} else if t.Editing.Lives && t.Configurations.Latest().Epoch > 0 {
+		below = 0 // This process may restart without a history, and then needs all of it from a later member.
 	}
 	return t.Drop(below)
 }

@@ -11,6 +11,7 @@ import (
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"
+	"paxon/seasons/spring"
 	"paxon/seasons/winter"
 	"paxon/sim"
 	"paxon/tob"
@@ -24,6 +25,13 @@ func (prompt) Message(process.ID, process.ID, retransmit.Packet) []time.Duration
 }
 func (prompt) Disk(process.ID) time.Duration { return time.Millisecond }
 func (prompt) Survives(process.ID, int) int  { return 0 }
+
+// In this run, the last member once truncated, added a process, crashed, and could never catch up.
+func TestTheLastMemberKeepsItsHistory(t *testing.T) {
+	c := sim.DefaultConfig(compose(t, winter.Season(winter.Most), spring.Season()), 3)
+	c.Edits = sim.DefaultEdits
+	require.Nil(t, sim.Run(c, 3752, nil).Violation)
+}
 
 // Fig. 16: a process that lost everything in a crash asks the others for all that was delivered. They have
 // truncated nothing. Then the process goes on as a new incarnation.
