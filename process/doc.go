@@ -12,6 +12,7 @@
 //	               not invented; if it is sent again and again to a correct process, it arrives
 //	Disk    §2.1   a record that was reported durable survives every crash
 //	Disks   §6.3   the same, on disks that all processes share
+//	Memory         bytes that all processes share survive the crash of a process; a long write may be torn
 //	Clock          time-outs, but no bound that always holds; register, consensus and tob have no clock
 //	Rand           one source for each process, seeded so that a run can be replayed
 //

@@ -19,7 +19,9 @@ type Host struct {
 	// Store is the stable storage. Variants without stable storage ignore it.
 	Store process.Store
 	// Disks are the shared disks. Only variants with Variant.Disks use them.
-	Disks   process.Disks[register.Copy]
+	Disks process.Disks[register.Copy]
+	// Memory is one-sided memory, which package slots turns into Disks. It may be nil.
+	Memory  process.Memory
 	History tob.History
 	// Healthy reports whether the storage makes progress. Nil is for always.
 	Healthy func() bool
@@ -84,7 +86,7 @@ func (v Variant) Needs(h Host) Host {
 		h.Store = nil
 	}
 	if !v.Disks {
-		h.Disks = nil
+		h.Disks, h.Memory = nil, nil
 	}
 	return h
 }

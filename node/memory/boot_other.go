@@ -1,0 +1,6 @@
+//go:build !linux && !darwin
+
+package memory
+
+// boot is empty: this system does not name the present run of the machine.
+func boot() string { return "" }
