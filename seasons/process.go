@@ -23,6 +23,8 @@ type Host struct {
 	// Memory is one-sided memory, which package slots turns into Disks. It may be nil.
 	Memory  process.Memory
 	History tob.History
+	// Signer has the keys. Only variants with Variant.Liars need one.
+	Signer process.Signer
 	// Healthy reports whether the storage makes progress. Nil is for always.
 	Healthy func() bool
 	// Deliver gets the batches in order: see tob.Parts.

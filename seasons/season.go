@@ -38,6 +38,9 @@ type Season struct {
 	// Apply returns the changed variant. It must not change anything that another season changes, so that
 	// the order of the seasons does not matter.
 	Apply func(v Variant) Variant
+	// Finish is a second Apply, after those of all seasons. It is for a season that adapts to the others, and
+	// may be nil.
+	Finish func(v Variant) Variant
 }
 
 // ContradictionError says that two seasons cannot be combined.
@@ -129,6 +132,11 @@ func Compose(seasons ...Season) (Variant, error) {
 			v.checks = append(v.checks, s.Fits)
 		}
 		names = append(names, s.String())
+	}
+	for _, s := range sorted {
+		if s.Finish != nil {
+			v = s.Finish(v)
+		}
 	}
 	if err := v.checkOwn(); err != nil {
 		return Variant{}, err

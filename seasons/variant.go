@@ -26,6 +26,9 @@ type Variant struct {
 	// Faulty is how many of so many processes may be faulty: crash for good, or crash and restart for ever.
 	// Nil is for all that the registers and the leader can do without.
 	Faulty func(processes int) int
+	// Liars is how many of so many processes may send anything at all. They count as Faulty. Nil is for a
+	// variant that assumes none. Otherwise the host must have Host.Signer, and links that prove their sender.
+	Liars func(processes int) int
 	// Enough is the quorum rule: which processes are enough for a read and for a write. Nil is for
 	// majorities. It applies to the registers (register.Config.Enough), to Ω and to the leader election. A
 	// leader must be heard and elected by processes that are enough for both. All others may be faulty, but

@@ -33,7 +33,7 @@ func TestUnpack(t *testing.T) {
 		t.Fatal("there is nothing in a no-op")
 	}
 	require.PanicsWithValue(t, "tob: a batch of 11 bytes is damaged 3 bytes from its end: "+
-		"not a message frame: expected an array of 6 or 7", func() {
+		"not a message frame: expected an array of 6, 7 or 8", func() {
 		for range tob.Unpack(append(tob.AppendFrame(nil, tob.Broadcast{}), "abc"...)) {
 			continue
 		}

@@ -6,7 +6,7 @@ import "fmt"
 type Status int
 
 // When its call returns, a message is usually Pending. Its final status is one of the next three. A
-// rejected message has one of the last two at once.
+// rejected message has one of the last three at once.
 const (
 	Pending   Status = iota // It waits for its delivery. The caller's done gets the final outcome.
 	Delivered               // It is delivered, at Outcome.Position.
@@ -14,11 +14,12 @@ const (
 	Expired                 // Its client is forgotten. It may have been delivered, and will not be any more.
 	Full                    // Rejected: too many messages wait already. Try again later.
 	TooLarge                // Rejected: its payload is longer than Limits.Payload.
+	Unsigned                // Rejected: it lacks the signature of its client (Parts.Wary).
 )
 
 // String is the name of the status.
 func (s Status) String() string {
-	names := [...]string{"pending", "delivered", "forgotten", "expired", "full", "too large"}
+	names := [...]string{"pending", "delivered", "forgotten", "expired", "full", "too large", "unsigned"}
 	if s < 0 || int(s) >= len(names) {
 		return fmt.Sprintf("Status(%d)", int(s))
 	}
@@ -91,9 +92,13 @@ func (t *TOB) BroadcastAll(payloads [][]byte, done Done) (taken int, o Outcome) 
 		if n == 0 {
 			return taken, o
 		}
-		e := entry{first: t.sequence + 1, count: uint64(n), done: done.Shifted(taken), waits: n}
-		t.accept(t.own, e, payloads[taken:taken+n])
-		t.sequence += uint64(n)
+		if t.Wary != nil {
+			t.hold(payloads[taken:taken+n], done.Shifted(taken))
+		} else {
+			e := entry{first: t.sequence + 1, count: uint64(n), done: done.Shifted(taken), waits: n}
+			t.accept(t.own, e, payloads[taken:taken+n])
+			t.sequence += uint64(n)
+		}
 		taken += n
 	}
 	return taken, Outcome{Status: Pending}
@@ -127,31 +132,44 @@ func InOrder(
 // BroadcastAs broadcasts a message that has a client and a sequence already. The client may have handed
 // it to another process before, and not know whether it got through: it is delivered once. It waits
 // until the messages before it in its client's order are delivered, whichever processes broadcast them.
+//
+// With Parts.Wary, the client must be one of this process. Other clients need BroadcastSigned.
 func (t *TOB) BroadcastAs(m Broadcast, done func(Outcome)) Outcome {
+	if t.Wary != nil {
+		return t.signAndBroadcast(m, done)
+	}
+	o, accepted := t.admit(m, done)
+	if accepted {
+		t.accept(m.Client, entry{first: m.Sequence, count: 1, done: forOne(done), waits: 1}, [][]byte{m.Payload})
+	}
+	return o
+}
+
+// admit reports whether a message with a client may go into the pool. If not, the outcome is final.
+func (t *TOB) admit(m Broadcast, done func(Outcome)) (o Outcome, accepted bool) {
 	if done == nil {
 		panic(noDone)
 	}
 	if s := t.clients.get(m.Client); s != nil && m.Sequence <= s.Sequence {
-		return outcomeOfDelivered(s, m.Sequence)
+		return outcomeOfDelivered(s, m.Sequence), false
 	}
 	if m.Sequence == 0 || t.clients.forgotten(m.Client) {
-		return Outcome{Status: Expired}
+		return Outcome{Status: Expired}, false
 	}
-	payloads := [][]byte{m.Payload}
-	n, o := t.acceptable(payloads)
-	if n > 0 {
-		t.accept(m.Client, entry{first: m.Sequence, count: 1, done: forOne(done), waits: 1}, payloads)
-	}
-	return o
+	n, o := t.acceptable([][]byte{m.Payload})
+	return o, n > 0
 }
 
 // maxRun is the most bytes of payloads in one frame. A single payload may be longer.
 const maxRun = 256 << 10
 
+// runBytes is maxRun, or less if batches are short.
+func (t *TOB) runBytes() int { return min(maxRun, t.Limits.Batch-frameHeader-runHeader) }
+
 // acceptable is how many of some messages, from the first on, can be accepted in one frame. If it is 0,
 // the outcome says why.
 func (t *TOB) acceptable(payloads [][]byte) (n int, o Outcome) {
-	own, most := t.pool.own, min(maxRun, t.Limits.Batch-frameHeader-runHeader)
+	own, most := t.pool.own, t.runBytes()
 	for size := 0; n < len(payloads); n++ {
 		with := size + payloadHeader + len(payloads[n])
 		switch {

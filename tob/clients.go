@@ -34,6 +34,9 @@ type ClientState struct {
 //   - If it is forgotten at instance l because it was silent, its last message was delivered before l −
 //     idle, so it was born before l − idle, too. The horizon is then at least l − idle.
 //   - If it is forgotten at instance l because there were too many, the horizon becomes l + 1.
+//
+// A client that enters with a signed frame counts only against the other clients of its key, and each key has
+// such a horizon of its own (quota.go).
 type clients struct {
 	idle    register.Instance
 	most    int
@@ -41,6 +44,7 @@ type clients struct {
 	horizon register.Instance
 	known   map[Client]*list.Element // The elements of order, by client.
 	order   list.List                // Of *ClientState. The client that was silent for longest comes first.
+	quotas  quotas
 	// recent is the element that was looked up last. Messages of one client often follow each other.
 	recent process.Derived[*list.Element]
 }
@@ -93,7 +97,7 @@ func (c *clients) last(client Client) uint64 {
 
 // forgotten reports that no message of a client will ever be delivered again.
 func (c *clients) forgotten(client Client) bool {
-	return client.Born < c.horizon && c.find(client) == nil
+	return client.Born < c.horizonOf(client) && c.find(client) == nil
 }
 
 // follows reports whether m is the next message of its client: behind the delivered ones, and behind the
@@ -141,11 +145,13 @@ func (c *clients) forgetSilent(l register.Instance) {
 func (c *clients) deliver(r *run, at Position) (from uint64, some bool) {
 	e := c.find(r.client)
 	if e == nil {
-		if r.first != 1 || r.client.Born < c.horizon || r.client.Born > at.Instance {
+		if r.first != 1 || r.client.Born < c.horizonOf(r.client) || r.client.Born > at.Instance {
 			return 0, false
 		}
 		c.add(ClientState{r.client, r.count, at.plus(r.count - 1)})
-		if !c.lazy {
+		if r.signed > 0 {
+			c.forgetSurplusOf(r.client.Process, at.Instance)
+		} else if !c.lazy {
 			c.forgetSurplus(at.Instance)
 		}
 		return 1, true
@@ -160,7 +166,10 @@ func (c *clients) deliver(r *run, at Position) (from uint64, some bool) {
 	return from, true
 }
 
-func (c *clients) add(s ClientState) { c.known[s.Client] = c.order.PushBack(&s) }
+func (c *clients) add(s ClientState) {
+	c.known[s.Client] = c.order.PushBack(&s)
+	c.quotas.count(s.Client.Process, 1)
+}
 
 func (c *clients) forget(e *list.Element) {
 	if c.recent.Value == e {
@@ -168,6 +177,7 @@ func (c *clients) forget(e *list.Element) {
 	}
 	c.order.Remove(e)
 	delete(c.known, state(e).Client)
+	c.quotas.count(state(e).Client.Process, -1)
 }
 
 // all copies the table. The client that has been silent for longest comes first.

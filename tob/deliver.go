@@ -152,6 +152,7 @@ func (t *TOB) removeDelivered(r *run, at Position) {
 	if q == nil {
 		return
 	}
+	q.age = 0
 	// All messages before r are delivered, and have left the queue.
 	for len(q.entries) > 0 && q.entries[0].last() <= r.last() {
 		e := t.pool.remove(q)
@@ -188,12 +189,17 @@ func (t *TOB) skipped(r *run, l register.Instance) {
 	switch {
 	case q == nil || r.last() <= t.clients.last(r.client):
 	case t.clients.forgotten(r.client) || r.client.Born > l:
-		t.expire(q)
-		for len(q.entries) > 0 {
-			t.pool.remove(q) // The process that has forwarded it skips it in this instance as well.
-		}
+		t.discard(q) // A process that has forwarded them skips them in this instance as well.
 	default:
 		t.pool.rewind(q)
+	}
+}
+
+// discard empties a queue, after expire.
+func (t *TOB) discard(q *queue) {
+	t.expire(q)
+	for len(q.entries) > 0 {
+		t.pool.remove(q)
 	}
 }
 
@@ -231,7 +237,11 @@ func (t *TOB) renameOwn() {
 			panic("tob: the pool holds what is no frame: " + err.Error())
 		}
 		r.client, r.first = t.own, t.sequence+1
-		e.first, e.frame = r.first, r.append(nil)
+		if e.first = r.first; t.Wary != nil {
+			t.sign(&e, &r)
+		} else {
+			e.frame = r.append(nil)
+		}
 		t.sequence += r.count
 		t.pool.add(t.own, e)
 	}

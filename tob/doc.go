@@ -54,6 +54,7 @@
 //	What is left after a crash? When may history be dropped?    checkpoint.go, history.go
 //	How does a process without a history broadcast?             roles.go, remote.go, respond.go, release.go
 //	What does an auxiliary know? When is a member demoted?      auxiliary.go, demote.go
+//	What changes if processes may lie?                          signed.go, seal.go, overdue.go, testimony.go
 //
 // Below this comment, doc.go has the names of the figures, and the departures from the paper.
 package tob

@@ -64,15 +64,20 @@ func appendNumbers(b []byte, c Client, sequence, count uint64) []byte {
 	} else {
 		b = append(b, packFixArray7)
 	}
-	b = appendUint(b, uint64(c.Process))
-	b = appendUint(b, uint64(c.Incarnation))
-	b = appendUint(b, c.Number)
-	b = appendUint(b, uint64(c.Born))
-	b = appendUint(b, sequence)
+	b = appendName(b, c, sequence)
 	if count > 1 {
 		b = appendUint(b, count)
 	}
 	return b
+}
+
+// appendName appends the numbers that identify a message.
+func appendName(b []byte, c Client, sequence uint64) []byte {
+	b = appendUint(b, uint64(c.Process))
+	b = appendUint(b, uint64(c.Incarnation))
+	b = appendUint(b, c.Number)
+	b = appendUint(b, uint64(c.Born))
+	return appendUint(b, sequence)
 }
 
 // run is one or more messages of one client, with consecutive sequences, and their frame.
@@ -82,6 +87,7 @@ type run struct {
 	count    uint64 // The number of messages, at least 1.
 	payloads []byte // A binary for each payload, one behind the other.
 	frame    []byte
+	signed   uint8 // The bytes of the signature at the end of the frame, 0 without one (signed.go).
 }
 
 // last is the sequence of the last message.
@@ -100,7 +106,7 @@ func (r *run) tail(sequence uint64) run {
 	return rest
 }
 
-// append appends the frame of the run, made anew from its other fields.
+// append appends the frame of the run, made anew from its other fields. It has no signature.
 func (r *run) append(b []byte) []byte {
 	b = appendNumbers(b, r.client, r.first, r.count)
 	if r.count > 1 {
@@ -119,7 +125,7 @@ const wantPayload = "a payload that ends within the frame"
 // ParseFrame reads the frame that b begins with, which must be that of a single message, and returns
 // its length. The payload aliases b. The error is a *FrameError.
 func ParseFrame(b []byte) (m Broadcast, length int, err error) {
-	if len(b) > 0 && b[0] == packFixArray7 {
+	if len(b) > 0 && (b[0] == packFixArray7 || b[0] == packFixArray8) {
 		return Broadcast{}, 0, &FrameError{"an array of 6"}
 	}
 	r, err := parseRun(b)
@@ -146,8 +152,8 @@ func parseRun(b []byte) (r run, err error) {
 // parseClient reads the client of the frame that b begins with, and returns the index in b of the
 // sequence, which follows it.
 func (r *run) parseClient(b []byte) (sequence int, err error) {
-	if len(b) == 0 || b[0] != packFixArray6 && b[0] != packFixArray7 {
-		return 0, &FrameError{"an array of 6 or 7"}
+	if len(b) == 0 || b[0] < packFixArray6 || b[0] > packFixArray8 {
+		return 0, &FrameError{"an array of 6, 7 or 8"}
 	}
 	at := 1
 	var numbers [4]uint64
@@ -174,8 +180,11 @@ func (r *run) parseMessages(b []byte, sequence int) error {
 	if n == 0 {
 		return &FrameError{"an unsigned integer"}
 	}
-	r.first, r.count = first, 1
+	r.first, r.count, r.signed = first, 1, 0
 	at := sequence + n
+	if b[0] == packFixArray8 {
+		return r.parseSigned(b, at)
+	}
 	if b[0] == packFixArray7 {
 		if r.count, n = parseUint(b[at:]); n == 0 || r.count < 2 || first+r.count < first {
 			return &FrameError{"a number of messages, at least 2"}
@@ -191,6 +200,24 @@ func (r *run) parseMessages(b []byte, sequence int) error {
 	if b[0] == packFixArray7 {
 		r.payloads = payload
 	}
+	return nil
+}
+
+// parseSigned reads the rest of the signed frame that b begins with, from the index of its count on.
+func (r *run) parseSigned(b []byte, at int) error {
+	var n int
+	if r.count, n = parseUint(b[at:]); r.count == 0 || r.first+r.count < r.first {
+		return &FrameError{"a number of messages, at least 1"}
+	}
+	at += n
+	if r.payloads, n = parseBin(b[at:]); n == 0 {
+		return &FrameError{wantPayload}
+	}
+	at += n
+	if _, n = parseBin(b[at:]); n == 0 || n > signatureBytes {
+		return &FrameError{"a signature that ends within the frame"}
+	}
+	r.frame, r.signed = b[:at+n:at+n], uint8(n)
 	return nil
 }
 

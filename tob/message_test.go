@@ -95,7 +95,7 @@ func TestTraceForms(t *testing.T) {
 		"expired":               tob.Expired,
 		"full":                  tob.Full,
 		"too large":             tob.TooLarge,
-		"Status(6)":             tob.Status(6),
+		"Status(7)":             tob.Status(7),
 		"Status(-1)":            tob.Status(-1),
 	} {
 		require.Equal(t, want, m.String())

@@ -5,12 +5,13 @@ import (
 	"math"
 )
 
-// The first bytes of MessagePack's forms, as far as frames use them: arrays of 2, 6 and 7, nil, binaries and
+// The first bytes of MessagePack's forms, as far as frames use them: arrays of 2 and 6 to 8, nil, binaries and
 // unsigned integers. Integers up to packFixIntMax are a byte of their own.
 const (
 	packFixArray2 = 0x92
 	packFixArray6 = 0x96
 	packFixArray7 = 0x97
+	packFixArray8 = 0x98
 	packNil       = 0xc0
 	packBin8      = 0xc4
 	packBin16     = 0xc5

@@ -28,6 +28,7 @@ type pool struct {
 	ready  []*queue                 // The queues that may have something to send, in turn.
 
 	own, others usage
+	held        []usage // By the ID of the process that has forwarded the entries: see heldFor.
 }
 
 // usage is how much the pool holds: for callers at this process, or only for other processes.
@@ -39,6 +40,7 @@ type queue struct {
 	entries []entry
 	sent    uint64 // The highest sequence that was forwarded or proposed since the last rewind.
 	ready   bool   // The queue is in pool.ready.
+	age     int    // For how many ticks the first entry has been due (overdue.go).
 	index   int    // The queue's index in pool.all, −1 before it is there.
 	// memory is the whole slice that entries is the end of.
 	memory process.Derived[[]entry]
@@ -52,6 +54,10 @@ type entry struct {
 	done      Done // The callers at this process, nil if there are none. Index 0 is the first message.
 	waits     int  // How many outcomes done owes them. A message that was broadcast twice counts twice.
 	forwarded bool // Another process has forwarded the messages here, and waits for them.
+
+	// These two are for Parts.Wary.
+	signed uint8      // As in run.
+	from   process.ID // The process whose quota the entry counts against, 0 for none.
 }
 
 // last is the sequence of the last message.
@@ -71,7 +77,11 @@ func (p *pool) usage(e entry) *usage {
 func (p *pool) count(e entry, sign int) {
 	u := p.usage(e)
 	u.messages += sign * max(int(e.count), e.waits)
-	u.bytes += sign * len(e.frame)
+	u.bytes += sign * (len(e.frame) - int(e.signed))
+	if e.from != 0 {
+		u = p.heldFor(e.from)
+		u.messages, u.bytes = u.messages+sign*int(e.count), u.bytes+sign*len(e.frame)
+	}
 }
 
 // add puts an entry into the queue of its client, or merges it with an entry that has the same messages.

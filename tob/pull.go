@@ -33,6 +33,8 @@ type peer struct {
 	// first is the oldest instance in its history, if it was asked for an older one.
 	first register.Instance
 	pace  pace // Only a leader with a target follows it.
+	// update is its last UPDATE, while that waits for equal ones (testimony.go).
+	update Update
 }
 
 // peer returns what a process has told. It may belong to a configuration that is not delivered here yet.
@@ -50,6 +52,9 @@ func (t *TOB) peer(p process.ID) *peer {
 type pulling struct {
 	from     process.ID
 	patience int
+	// With Parts.Wary, so many PULLs for an instance have been in vain.
+	at   register.Instance
+	vain int
 }
 
 // Heard hears from a heartbeat how far another process has come. This process pulls if that one was
@@ -61,7 +66,9 @@ func (t *TOB) Heard(from process.ID, p omega.Progress) {
 		t.Net.Send(from, Farewell{latest.Batch()})
 		return
 	}
-	t.highest = max(t.highest, register.Instance(p.Highest))
+	if t.Wary == nil {
+		t.highest = max(t.highest, register.Instance(p.Highest))
+	}
 	o := t.peer(from)
 	before := o.next
 	o.next, o.stable = register.Instance(p.Next), register.Instance(p.Stable)
@@ -82,6 +89,10 @@ func (t *TOB) Heard(from process.ID, p omega.Progress) {
 	if min(before, o.next) <= t.next {
 		return
 	}
+	if t.Wary != nil {
+		t.pullWarily(from)
+		return
+	}
 	if from == t.pulling.from {
 		t.Net.Send(from, Pull{t.next}) // The PULL or the UPDATE may be lost. Patience does not grow again.
 		return
@@ -92,7 +103,7 @@ func (t *TOB) Heard(from process.ID, p omega.Progress) {
 }
 
 func (t *TOB) pull(from process.ID) {
-	t.pulling = pulling{from, len(t.Configurations.All())}
+	t.pulling = pulling{from: from, patience: len(t.Configurations.All())}
 	t.Net.Send(from, Pull{t.next})
 }
 
@@ -148,6 +159,9 @@ func (t *TOB) onUpdate(from process.ID, m Update) {
 func (t *TOB) LeftBehind() (first register.Instance, left bool) {
 	if t.newcomer() {
 		return 0, false // It skips to a BASE.
+	}
+	if t.Wary != nil {
+		return t.leftBehindWarily()
 	}
 	for _, p := range t.Configurations.All() {
 		o := t.peer(p)

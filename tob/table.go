@@ -1,6 +1,10 @@
 package tob
 
-import "paxon/register"
+import (
+	"slices"
+
+	"paxon/register"
+)
 
 // Clients follows the table of clients and the configurations through delivered batches. An application that
 // is behind the broadcast keeps one, so that its image has the Checkpoint of its own position (trap A2).
@@ -21,7 +25,7 @@ func NewClients(l Limits, preordered bool, at Checkpoint) *Clients {
 	if last := len(rows) - 1; preordered && last >= 0 {
 		rows, c.epoch = rows[:last], rows[last].Position.Instance
 	}
-	for _, s := range rows {
+	for _, s := range c.clients.quotas.adopt(rows) {
 		c.clients.add(s)
 	}
 	return c
@@ -48,7 +52,7 @@ func (c *Clients) Deliver(batch register.Value) {
 // Checkpoint is the table as of Next. With a Preorder, a last row has the beginning of the epoch as its
 // position. A field of its own would change the records of all variants.
 func (c *Clients) Checkpoint() Checkpoint {
-	rows := c.clients.all()
+	rows := slices.Insert(c.clients.all(), 0, c.clients.quotas.rows()...)
 	if decided := c.configurations.decided; decided != nil {
 		rows = append(toRows(decided), rows...)
 	}

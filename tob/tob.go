@@ -39,6 +39,8 @@ type Parts struct {
 	Ballot func() register.Round
 	// Preorder makes messages stable ahead of their delivery (preorder.go). It may be nil.
 	Preorder Preorder
+	// Wary is nil unless processes may lie.
+	Wary *Wary
 	// Stable is called once with each message, before its delivery; it may be nil. The message will be
 	// delivered, and all conflicting messages before it are stable here. Without a Preorder, the order is
 	// that of Deliver. After a restart the calls begin anew, behind the instances that History has.
@@ -60,6 +62,7 @@ type TOB struct {
 
 	pool      *pool
 	framer    framer
+	unsealed  unsealed
 	clients   *clients
 	leader    process.ID           // The leader at the last Launch, 0 if there was none.
 	lastBatch process.Derived[int] // The length of the last batch in bytes: the next is likely to be as long.
@@ -146,6 +149,7 @@ func (t *TOB) Launch() {
 		t.leader = now
 		t.leaderChanged()
 	}
+	t.seal()
 	if t.Preorder != nil {
 		t.amend()
 		t.launchPreordered()
@@ -184,6 +188,9 @@ func (t *TOB) Receive(from process.ID, m Message) (accepted bool) {
 	if t.remote != nil {
 		t.receiveRemotely(m)
 		return true
+	}
+	if t.Wary != nil {
+		return t.receiveWarily(from, m)
 	}
 	switch m := m.(type) {
 	case Forward:

@@ -1,0 +1,78 @@
+package tob
+
+import "slices"
+
+// A signature costs as much as some hundred messages. So with Parts.Wary the messages of Broadcast wait
+// outside of the pool, while enough frames of this process are in flight. Then they share one frame.
+
+// unsealed is the messages of Broadcast that have neither a sequence nor a frame yet.
+type unsealed struct {
+	payloads []byte // A binary for each.
+	calls    []call
+}
+
+// call is the messages that one call has broadcast.
+type call struct {
+	count, bytes int
+	done         Done
+}
+
+// hold keeps messages until seal.
+func (t *TOB) hold(payloads [][]byte, done Done) {
+	u := &t.unsealed
+	size := packedSize(payloads)
+	u.payloads = slices.Grow(u.payloads, size)
+	for _, p := range payloads {
+		u.payloads = append(appendBinHeader(u.payloads, len(p)), p...)
+	}
+	u.calls = append(u.calls, call{len(payloads), size, done})
+	t.pool.own.messages += len(payloads)
+	t.pool.own.bytes += size
+}
+
+// seal signs the messages that wait, if they fill a frame or if few frames are in flight.
+func (t *TOB) seal() {
+	u := &t.unsealed
+	if len(u.calls) > 0 && t.clients.forgotten(t.own) {
+		t.renameOwn()
+	}
+	for len(u.calls) > 0 {
+		q := t.pool.queueOf(t.own)
+		if q != nil && uint64(len(q.entries)) >= max(1, t.Limits.Window/sealedShare) &&
+			len(u.payloads) < t.runBytes() {
+			return
+		}
+		calls, count, size := 0, 0, 0
+		for _, c := range u.calls {
+			if calls > 0 && size+c.bytes > t.runBytes() {
+				break
+			}
+			calls, count, size = calls+1, count+c.count, size+c.bytes
+		}
+		e := entry{first: t.sequence + 1, count: uint64(count), waits: count, done: joined(u.calls[:calls])}
+		t.sign(&e, &run{client: t.own, first: e.first, count: e.count, payloads: u.payloads[:size]})
+		t.sequence += e.count
+		t.pool.own.messages -= count
+		t.pool.own.bytes -= size
+		t.pool.add(t.own, e)
+		if u.calls = u.calls[calls:]; len(u.calls) == 0 && size <= maxRun {
+			u.payloads = u.payloads[:0] // Its memory is used again.
+		} else {
+			u.payloads = u.payloads[size:]
+		}
+	}
+}
+
+// sealedShare divides Limits.Window into the number of short frames that a process has in flight.
+const sealedShare = 8
+
+// joined is the Done of the messages of several calls, one behind the other.
+func joined(calls []call) Done {
+	return func(first, count int, o Outcome) {
+		start := 0
+		for _, c := range calls {
+			both(nil, c.done, start, c.count)(first, count, o)
+			start += c.count
+		}
+	}
+}
