@@ -105,7 +105,7 @@ func (h *Host) Disks() process.Disks[register.Copy] {
 func (h *Host) Offer() seasons.Host {
 	return seasons.Host{
 		Net: h.Net(), Incarnation: h.Incarnation(), Clock: h.Clock(), Store: h.Store,
-		Disks: h.Disks(), History: h.History,
+		Disks: h.Disks(), History: h.History, Signer: Signer(h.id, len(h.world.all)),
 		Healthy: func() bool { return h.Store.Healthy(hanging) },
 	}
 }

@@ -99,6 +99,7 @@ type runner struct {
 type outsider struct {
 	number   int // From 1.
 	client   tob.Client
+	key      process.Signer // Nil unless processes may lie.
 	sequence uint64
 	payload  string
 	answered bool
@@ -368,12 +369,20 @@ func (r *runner) outsider(p process.ID, payload string) {
 	r.ask(c, p, payload)
 }
 
+// outsiderKeys is how many keys the outsiders share, where processes may lie.
+const outsiderKeys = 2
+
 // begin starts an outsider with a client that a process gives out.
 func (r *runner) begin(p process.ID, number int) *outsider {
 	r.begun = number
 	r.record.note(Intervention{Act: ActClient, Process: p, Client: number})
 	c := &outsider{
 		number: number, client: broadcastOf(r.world.Host(p)).Client(), answered: true,
+	}
+	if r.config.Variant.Liars != nil {
+		c.client.Process = process.FirstClientKey + process.ID(number%outsiderKeys)
+		c.client.Incarnation = process.Incarnation(number)
+		c.key = Signer(c.client.Process, len(r.world.all))
 	}
 	r.clients = append(r.clients, c)
 	return c
@@ -400,7 +409,11 @@ func (r *runner) hand(c *outsider, p process.ID) {
 			note(o)
 			c.answer(r, message.Sequence, o)
 		}
-		if o := broadcastOf(h).BroadcastAs(message, done); o.Status != tob.Pending {
+		var signature process.Signature
+		if c.key != nil {
+			signature = c.key.Sign(tob.Statement(message))
+		}
+		if o := broadcastOf(h).BroadcastSigned(message, signature, done); o.Status != tob.Pending {
 			done(o)
 		}
 	})
