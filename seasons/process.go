@@ -56,6 +56,15 @@ type Host struct {
 	place place // See Meet.
 }
 
+// Tap stands between the links of a host and the parts of a process. The parts send through it.
+type Tap interface {
+	process.Net[retransmit.Packet]
+	// Start is called after the parts have started.
+	Start(p *Process)
+	// Hear takes a packet that has arrived, and returns the packet that the parts get.
+	Hear(from process.ID, packet retransmit.Packet) retransmit.Packet
+}
+
 // Process is one incarnation of a process: the parts of a variant, put together.
 type Process struct {
 	links     *retransmit.Links
@@ -65,6 +74,7 @@ type Process struct {
 	leader    leader.Leader
 	broadcast *tob.TOB
 	own       *Owned
+	tap       Tap // Nil for a correct process.
 	refused   uint64
 }
 
@@ -112,7 +122,12 @@ func (v Variant) Build(h Host, o Options) *Process {
 	h.Options, h.Enough, h.place = o, v.Enough, nil
 	h = v.Needs(h)
 	o.Retransmit.Window += v.Waiting(o.Limits)
-	p := &Process{links: retransmit.New(h.Net, h.Clock, h.Incarnation, o.Retransmit)}
+	p := &Process{}
+	if v.Tap != nil {
+		p.tap = v.Tap(h)
+		h.Net = p.tap
+	}
+	p.links = retransmit.New(h.Net, h.Clock, h.Incarnation, o.Retransmit)
 	h, config := v.configure(h, p.links)
 	p.own = v.BuildOwn(h, retransmit.For[process.Message](p.links))
 	p.registers = v.Registers(h, retransmit.For[register.Message](p.links), config)
@@ -143,10 +158,18 @@ func (v Variant) Build(h Host, o Options) *Process {
 }
 
 // Start starts the heartbeats.
-func (p *Process) Start() { p.omega.Start() }
+func (p *Process) Start() {
+	p.omega.Start()
+	if p.tap != nil {
+		p.tap.Start(p)
+	}
+}
 
 // Receive takes a packet from another process, or from this one.
 func (p *Process) Receive(from process.ID, packet retransmit.Packet) {
+	if p.tap != nil {
+		packet = p.tap.Hear(from, packet)
+	}
 	p.links.Receive(from, packet)
 }
 

@@ -67,6 +67,9 @@ type Variant struct {
 	// v.Own = append(slices.Clip(v.Own), part).
 	Own []Own
 
+	// Tap makes a process faulty on purpose: see package sim/liar. It is nil for a correct process.
+	Tap func(h Host) Tap
+
 	checks     []func(v Variant, processes int) error // Those of the seasons.
 	surveyable string                                 // The deciders that are known to allow surveys.
 }
