@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sync"
 
+	"paxon/process"
 	"paxon/tob"
 )
 
@@ -22,6 +23,13 @@ type submission struct {
 	first    int                 // The index of the first message, for many.
 	ended    tob.Done            // The method end. It is made a value once, to save allocations.
 	endedOne func(o tob.Outcome) // The method endOne, likewise.
+	proof
+}
+
+// proof is the signature that a message came with.
+type proof struct {
+	signed    bool
+	signature process.Signature
 }
 
 // begin starts the broadcasts. It runs on the loop.
@@ -33,6 +41,7 @@ func (s *submission) end(i, count int, o tob.Outcome) {
 	if s.left -= count; s.left == 0 {
 		s.loop.done += s.room
 		s.message, s.payloads, s.done, s.many = tob.Broadcast{}, emptied(s.payloads), nil, nil
+		s.proof = proof{}
 		s.loop.over = append(s.loop.over, s)
 	}
 	if many != nil {
@@ -99,9 +108,25 @@ func (n *Node) Broadcast(ctx context.Context, payload []byte) (tob.Position, err
 // here or at another process, and is delivered once. The position is the same each time, or the error is
 // ErrForgotten if a later message of the client was delivered meanwhile. A message waits for those of its
 // client with lower sequences.
+//
+// With a Byzantine variant, only the process that has made the client can sign for it. At the others the
+// error is ErrUnsigned.
 func (n *Node) BroadcastAs(ctx context.Context, m tob.Broadcast) (tob.Position, error) {
+	return n.broadcast(ctx, m, proof{})
+}
+
+// BroadcastSigned is BroadcastAs for a client with a key of its own, whose ID is m.Client.Process. The
+// signature is that of tob.Statement(m): see secure.Signer. The error is ErrUnsigned if it is not valid. A
+// variant without liars ignores it.
+func (n *Node) BroadcastSigned(
+	ctx context.Context, m tob.Broadcast, s process.Signature,
+) (tob.Position, error) {
+	return n.broadcast(ctx, m, proof{n.signer != nil, s})
+}
+
+func (n *Node) broadcast(ctx context.Context, m tob.Broadcast, p proof) (tob.Position, error) {
 	w := n.pools.waiters.take()
-	if err := n.Submit(ctx, m, w.tell); err != nil {
+	if err := n.submit(ctx, m, p, w.tell); err != nil {
 		n.pools.waiters.give(w)
 		return tob.Position{}, err
 	}
@@ -123,6 +148,8 @@ func (n *Node) errorOf(o tob.Outcome, size int) error {
 		return ErrExpired
 	case tob.TooLarge:
 		return &TooLargeError{Size: size, Limit: n.PayloadLimit()}
+	case tob.Unsigned:
+		return ErrUnsigned
 	case tob.Pending, tob.Full:
 	}
 	panic(fmt.Sprintf("node: a broadcast ended with status %q", o.Status))
@@ -135,20 +162,31 @@ func (n *Node) PayloadLimit() int { return n.options.Limits.Payload }
 // messages are pending. A message without a client gets one of the process. Messages that one goroutine
 // submits keep their order.
 //
-// done is called once, with the outcome: Delivered, Forgotten, Expired or TooLarge. It runs on the event
-// loop, so it must not block, nor call methods of the Node. The payload must not change before. If the
-// process stops first, done is not called.
+// done is called once, with the outcome: Delivered, Forgotten, Expired, TooLarge or Unsigned. It runs on
+// the event loop, so it must not block, nor call methods of the Node. The payload must not change before. If
+// the process stops first, done is not called.
 //
 // The error is ctx's, ErrClosed or the failure of the process. The message was then not accepted, and done is
 // not called.
 func (n *Node) Submit(ctx context.Context, m tob.Broadcast, done func(tob.Outcome)) error {
+	return n.submit(ctx, m, proof{}, done)
+}
+
+// SubmitSigned is Submit for the messages of BroadcastSigned. The signature must not change before done.
+func (n *Node) SubmitSigned(
+	ctx context.Context, m tob.Broadcast, s process.Signature, done func(tob.Outcome),
+) error {
+	return n.submit(ctx, m, proof{n.signer != nil, s}, done)
+}
+
+func (n *Node) submit(ctx context.Context, m tob.Broadcast, p proof, done func(tob.Outcome)) error {
 	needs := n.room.needs(len(m.Payload))
 	if err := n.room.take(ctx, n.stopped, needs); err != nil {
 		return err
 	}
 	s := n.pools.take()
-	s.room, s.left, s.done = needs, 1, done
-	if s.message = m; m.Client == (tob.Client{}) {
+	s.room, s.left, s.done, s.proof = needs, 1, done, p
+	if s.message = m; m.Client == (tob.Client{}) && !p.signed {
 		s.message, s.payloads = tob.Broadcast{}, append(s.payloads, m.Payload)
 	}
 	if n.closing.Load() || !n.inbox.submit(s) {

@@ -85,7 +85,13 @@ func (l *broadcasts) epoch() process.Incarnation {
 // broadcast starts the broadcasts of a submission.
 func (l *broadcasts) broadcast(s *submission) {
 	if len(s.payloads) == 0 {
-		if o := l.parts.TOB().BroadcastAs(s.message, s.endedOne); o.Status != tob.Pending {
+		var o tob.Outcome
+		if s.signed {
+			o = l.parts.TOB().BroadcastSigned(s.message, s.signature, s.endedOne)
+		} else {
+			o = l.parts.TOB().BroadcastAs(s.message, s.endedOne)
+		}
+		if o.Status != tob.Pending {
 			l.refused(s, 0, o)
 		}
 		return

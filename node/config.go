@@ -53,6 +53,9 @@ type Config struct {
 	Listen string `yaml:"listen"`
 	// TLS has the files for mutual TLS between the processes. All processes have it, or none.
 	TLS secure.Files `yaml:"tls"`
+	// Keys has the files of the keys that sign. A Byzantine variant needs them, and TLS. Others ignore them.
+	// Open reads them once.
+	Keys secure.KeyFiles `yaml:"keys"`
 	// Disks are the directories of the shared disks of a variant with summer, in the same order at all
 	// processes. disks.Format prepares them.
 	Disks []string `yaml:"disks"`
@@ -355,7 +358,7 @@ func (c Config) checkKnobs() error {
 			Expected: "0 for no limit, or how many bytes to keep for a process that is down",
 		}
 	}
-	return cmp.Or(c.checkSecurity(), c.checkTiming())
+	return cmp.Or(c.checkSecurity(), c.checkKeys(), c.checkTiming())
 }
 
 // Complete returns the configuration with defaults in the empty fields.

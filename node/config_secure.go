@@ -44,13 +44,16 @@ func CheckTLSKeys(key string, f secure.Files) error {
 	})
 }
 
-// CheckFiles reads the files of TLS and of tokens, and returns a *ConfigError if the process cannot use one
-// now. The certificate of the links must name this cluster and process.
+// CheckFiles reads the files of TLS, keys and tokens, and returns a *ConfigError if the process cannot use
+// one now. The certificate of the links must name this cluster and process.
 func (c Config) CheckFiles() error {
 	if !c.TLS.IsZero() {
 		if err := c.TLS.CheckProcess(c.Cluster, c.Process); err != nil {
 			return AtKey("tls", err)
 		}
+	}
+	if _, err := c.signer(); err != nil {
+		return err
 	}
 	if !c.APITLS.IsZero() {
 		if err := c.APITLS.Check(); err != nil {

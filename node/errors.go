@@ -21,6 +21,11 @@ var (
 	// ErrForgotten says that the message was delivered earlier, at a position that is not known any more.
 	ErrForgotten = errors.New("node: the message was delivered before a later one of its client: " +
 		"its position is not known any more")
+	// ErrUnsigned says that a Byzantine variant has rejected a message. The key that its client names has not
+	// signed it for this cluster, or the process does not know that key.
+	ErrUnsigned = errors.New("node: the message lacks a valid signature of its client, which a Byzantine " +
+		"variant requires: sign it with a key that \"keys: public\" lists, or send it to the process that " +
+		"has made the client")
 )
 
 // TooLargeError says that a message was rejected because of its size.

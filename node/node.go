@@ -14,6 +14,7 @@ import (
 
 	"paxon/node/disks"
 	"paxon/node/link"
+	"paxon/node/secure"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/register"
@@ -37,6 +38,7 @@ type Node struct {
 	options seasons.Options
 	// notLearner is the error for readers of deliveries, nil at a learner.
 	notLearner error
+	signer     *secure.Signer // Nil if the variant has no liars.
 
 	disks    *disks.Disks[register.Copy] // Nil if the variant has no shared disks.
 	loop     *broadcasts
@@ -74,6 +76,10 @@ func Open(config Config) (*Node, error) {
 	if config.Listen == "" {
 		config.Listen = config.Peers[config.Process]
 	}
+	signer, err := config.signer()
+	if err != nil {
+		return nil, err
+	}
 	if err := tryListen(config.network(), config.Listen); err != nil {
 		return nil, err
 	}
@@ -82,13 +88,16 @@ func Open(config Config) (*Node, error) {
 	}
 	n := newNode(config, log)
 	n.notLearner = config.notLearner(variant.Roles)
+	if n.signer = signer; signer != nil {
+		n.liars = variant.Liars(len(config.Peers))
+	}
 	records, err := wire.New(n.config.codec(), anys(variant.Records())...)
 	if err != nil {
 		return nil, err
 	}
 	id := storage.Identity{
 		Cluster: config.Cluster, Process: config.Process, Variant: config.Variant,
-		Records: records.Fingerprint(), Members: config.founders(), Limits: n.options.Agreed(),
+		Records: records.Fingerprint(), Members: config.founders(), Limits: n.stored(),
 	}
 	if err := n.openStorage(config.Dir, id, config.Storage, variant); err != nil {
 		return nil, err
@@ -172,7 +181,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 		Self: n.config.Process, Incarnation: n.storage.Incarnation(),
 		Cluster: n.config.Cluster, Codec: packets, Types: ownTypes(packets),
 		// With the agreed options in the name, processes with other ones refuse each other.
-		Variant: n.config.Variant + ", " + agreed(variant.Roles, n.options),
+		Variant: n.config.Variant + ", " + agreed(variant.Roles, n.options) + vouched(variant, n.options),
 		Listen:  n.config.Listen, Peers: n.config.Peers, Network: n.config.network(), Log: n.log,
 		Receive: n.loop.arrived, Connected: n.connected, Stream: n.config.Stream,
 	}
@@ -185,6 +194,9 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 	}
 	if n.disks != nil {
 		n.compareDisks(&config)
+	}
+	if n.signer != nil {
+		n.compareKeys(&config)
 	}
 	if n.links, err = link.Listen(config); err != nil {
 		return err
@@ -217,6 +229,9 @@ func (n *Node) build(variant seasons.Variant) error {
 	}
 	if n.disks != nil {
 		host.Disks = n.disks
+	}
+	if n.signer != nil {
+		host.Signer = n.signer
 	}
 	if variant.Enough != nil {
 		variant.Enough = n.founding(variant.Enough)

@@ -21,6 +21,7 @@ import (
 type running struct {
 	id    process.ID
 	log   logrus.FieldLogger
+	liars int // How many processes may lie.
 	begun time.Time
 	now   func() time.Time
 

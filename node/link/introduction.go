@@ -24,6 +24,8 @@ type Introduction struct {
 	Members string `json:"members,omitempty"`
 	// Disks names the set of shared disks that the sender uses, empty if it uses none.
 	Disks string `json:"disks,omitempty"`
+	// Keys names the public keys that the sender has of the processes, empty if it signs nothing.
+	Keys string `json:"keys,omitempty"`
 	// Lot is random text that names this start of the sender.
 	Lot string `json:"lot,omitempty"`
 	// Seen is the last start of the receiver that the sender has talked to.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/internal/credentials"
 	"paxon/node"
 	"paxon/process"
 	"paxon/tob"
@@ -24,6 +25,8 @@ type Cluster struct {
 	members map[process.ID]*member
 	network *network
 	disks   func() ([]string, error) // The shared disks.
+
+	credentials func() (credentials.Dir, error) // The certificates and keys of a Byzantine variant.
 
 	changing sync.Mutex // Held while processes start or end.
 }
@@ -58,6 +61,7 @@ func New(t testing.TB, config Config) *Cluster {
 		c.ids = append(c.ids, id)
 		c.members[id] = &member{id: id, files: vfs.NewCrashableMem()}
 	}
+	c.credentials = sync.OnceValues(c.makeCredentials)
 	c.network = newNetwork(c.ids)
 	t.Cleanup(c.close)
 	c.Start(c.ids[:config.Processes]...)

@@ -17,7 +17,8 @@ import (
 
 // Config describes the cluster of a test. The zero value stands for three processes of the default variant.
 type Config struct {
-	// Processes is the number of processes, by default 3. They are p1, p2 and so on.
+	// Processes is the number of processes, by default 3, or as many as a Byzantine variant needs for one
+	// liar. They are p1, p2 and so on.
 	Processes int
 	// Spares is the number of further processes, which follow these. They have node.Config.Join, and run once
 	// the test calls Start. Node.Edit adds them at their Address.
@@ -51,7 +52,13 @@ const (
 )
 
 func (c Config) complete() Config {
-	c.Processes = cmp.Or(c.Processes, defaultProcesses)
+	if c.Processes == 0 {
+		c.Processes = defaultProcesses
+		v := variant(node.Config{Variant: c.Variant, Composition: c.Composition})
+		for v.Liars != nil && v.Liars(c.Processes) < 1 && c.Processes < node.MaxProcesses {
+			c.Processes++
+		}
+	}
 	c.Patience = cmp.Or(c.Patience, defaultPatience)
 	if c.Open == nil {
 		c.Open = node.Open
@@ -86,7 +93,14 @@ func (c *Cluster) configure(m *member, d *disk) (node.Config, error) {
 		logger.SetLevel(level)
 		config.Logger = logger
 	}
-	if shares(config) && len(config.Disks) == 0 {
+	if config.Byzantine() {
+		dir, err := c.credentials()
+		if err != nil {
+			return config, err
+		}
+		config.TLS, config.Keys = cmp.Or(config.TLS, dir.TLS(m.id)), cmp.Or(config.Keys, dir.Keys(m.id))
+	}
+	if variant(config).Disks && len(config.Disks) == 0 {
 		var err error
 		config.Disks, err = c.disks()
 		return config, err
@@ -97,13 +111,13 @@ func (c *Cluster) configure(m *member, d *disk) (node.Config, error) {
 // Address returns where the other processes reach one.
 func Address(id process.ID) string { return address(id).String() }
 
-// shares says whether the variant of a process has shared disks.
-func shares(config node.Config) bool {
+// variant returns that of a process, or the zero value if it is unknown.
+func variant(config node.Config) seasons.Variant {
 	if config.Composition != nil {
-		return config.Composition.Disks
+		return *config.Composition
 	}
-	v, err := catalog.ByName(cmp.Or(config.Variant, catalog.Default))
-	return err == nil && v.Disks // Open returns the error.
+	v, _ := catalog.ByName(cmp.Or(config.Variant, catalog.Default)) // Open returns the error.
+	return v
 }
 
 // formatDisks prepares the shared disks.

@@ -25,7 +25,7 @@ type Files struct {
 
 // FileError says why a file cannot be used.
 type FileError struct {
-	// Key is "cert", "key" or "ca". It is empty for a file of secrets.
+	// Key is "cert", "key", "ca", "private" or "public". It is empty for a file of secrets.
 	Key string
 	// Came is what was found, with the file's path. Expected is what should have been, and what to do.
 	Came, Expected string
@@ -119,7 +119,10 @@ func (f Files) watch(log logrus.FieldLogger, fit func(*credentials) error) (*wat
 }
 
 func missing(key string) *FileError {
-	what := map[string]string{"cert": "a certificate", "key": "a private key", "ca": "the CA's certificate"}
+	what := map[string]string{
+		"cert": "a certificate", "key": "a private key", "ca": "the CA's certificate",
+		"private": "a key that signs", "public": "a list of public keys",
+	}
 	return &FileError{
 		Key: key, Came: "no file",
 		Expected: fmt.Sprintf("the path of %s: paxon certs makes one for tests", what[key]),
@@ -138,13 +141,8 @@ func keyPair(cert, key file, certPEM, keyPEM string) (tls.Certificate, []*x509.C
 			return none, nil, err
 		}
 	}
-	keys, err := key.blocks(keyPEM, "PRIVATE KEY")
-	if err != nil {
+	if _, err := key.privateKey(keyPEM); err != nil {
 		return none, nil, err
-	}
-	if keys[0].Type == "ENCRYPTED PRIVATE KEY" || keys[0].Headers["DEK-Info"] != "" {
-		return none, nil, key.wrong("has an encrypted key",
-			"one without a passphrase: openssl pkey removes it")
 	}
 	pair, err := tls.X509KeyPair([]byte(certPEM), []byte(keyPEM))
 	if err != nil {
@@ -153,6 +151,18 @@ func keyPair(cert, key file, certPEM, keyPEM string) (tls.Certificate, []*x509.C
 			"the key that the certificate was issued for")
 	}
 	return pair, chain, nil
+}
+
+// privateKey returns the first private key, which must not be encrypted.
+func (f file) privateKey(content string) (*pem.Block, error) {
+	keys, err := f.blocks(content, "PRIVATE KEY")
+	if err != nil {
+		return nil, err
+	}
+	if keys[0].Type == "ENCRYPTED PRIVATE KEY" || keys[0].Headers["DEK-Info"] != "" {
+		return nil, f.wrong("has an encrypted key", "one without a passphrase: openssl pkey removes it")
+	}
+	return keys[0], nil
 }
 
 // roots parses the certificates of CAs. One at least must be valid now.

@@ -49,7 +49,7 @@ func (f file) read() (string, error) {
 	if limited.N == 0 {
 		return "", f.wrong("has more than 1 MiB", "a smaller file: check the path")
 	}
-	if _, binary := errors.AsType[*text.EncodingError](err); binary && f.key != "" {
+	if _, binary := errors.AsType[*text.EncodingError](err); binary && f.key != "" && f.key != "public" {
 		return "", f.wrong("is not PEM", "text: convert DER with openssl x509 or openssl pkey")
 	}
 	if err != nil {
