@@ -24,6 +24,16 @@ func (v Variant) Correct(processes int) int {
 	return processes - faulty + 1
 }
 
+// Usual is the number of processes that the variant runs with, where others run with so many. With Roles that
+// list processes it is their number. With Liars it is at least the number that tolerates one.
+func (v Variant) Usual(processes int) int {
+	const most = 64
+	for v.Liars != nil && processes < most && (v.Check(processes) != nil || v.Liars(processes) < 1) {
+		processes++
+	}
+	return v.Roles.Processes(processes)
+}
+
 // Progresses reports whether the variant makes progress if some of all processes are correct, and the
 // others faulty.
 func (v Variant) Progresses(all, some []process.ID) bool {

@@ -108,7 +108,7 @@ func (p Program) AcceptingOf(some []catalog.Entry, notes io.Writer, processes, m
 	var accepting []catalog.Entry
 	var refusals []*refusal
 	for _, e := range some {
-		err := CheckNumber(e.Variant, e.Variant.Roles.Processes(processes), most)
+		err := CheckNumber(e.Variant, e.Usual(processes), most)
 		if err == nil {
 			accepting = append(accepting, e)
 			continue
