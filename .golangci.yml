@@ -74,12 +74,15 @@ linters:
             - "${config-path}/retransmit/reluctant/*.go"
             - "${config-path}/consensus/votes/*.go"
             - "${config-path}/consensus/commands/*.go"
+            - "${config-path}/register/proven/*.go"
+            - "${config-path}/omega/views/*.go"
             - "!$test"
           allow:
             - $gostd
             - paxon/process$
             - paxon/quorum$
             - paxon/retransmit$
+            - paxon/omega$
             - paxon/register$
             - paxon/consensus
         tob:
@@ -131,6 +134,8 @@ linters:
             - paxon/retransmit/reluctant$
             - paxon/consensus/votes$
             - paxon/consensus/commands$
+            - paxon/register/proven$
+            - paxon/omega/views$
             - paxon/tob$
             - paxon/seasons
         sim:
@@ -148,6 +153,8 @@ linters:
             - paxon/retransmit/reluctant$
             - paxon/consensus/votes$
             - paxon/consensus/commands$
+            - paxon/register/proven$
+            - paxon/omega/views$
             - paxon/tob$
             - paxon/seasons
             - paxon/sim

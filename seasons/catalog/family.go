@@ -8,6 +8,7 @@ import (
 
 	"paxon/quorum"
 	"paxon/seasons"
+	"paxon/seasons/byzantine"
 	"paxon/seasons/cheap"
 	"paxon/seasons/fast"
 	"paxon/seasons/firstround"
@@ -49,6 +50,7 @@ func relatives() []relative {
 		{"lease", leaseOf, []string{"fall+lease+spring"}},
 		plain(cheap.Season(), "cheap", "cheap+fall+spring"),
 		plain(vertical.Season(), "vertical"),
+		{"byzantine", byzantine.Parse, nil},
 	}
 }
 

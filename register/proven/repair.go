@@ -1,0 +1,90 @@
+package proven
+
+import (
+	"slices"
+
+	"paxon/process"
+	"paxon/register"
+)
+
+// Nothing is s-sent: a liar never acknowledges, and a restart forgets what was acknowledged. Each process tells
+// how far it is. While one makes no progress, the others repeat their messages for the instances that it lacks.
+
+// Tick sends a STATUS, and repeats lost messages. The caller calls it at intervals of at least a round trip.
+func (r *Registers) Tick() {
+	status := Status{View: r.View(), Open: r.Open(), Next: r.next, Stable: r.own().stable}
+	for _, e := range r.standing.Evidence {
+		status.Liars = append(status.Liars, e.Liar(r.all))
+	}
+	r.sendOthers(status)
+	r.own().status, r.own().fresh = status, true
+	r.sendViewChange()
+	end := r.standing.Checkpoint.Next() + r.span()
+	lacked := end
+	for _, p := range r.peers {
+		if p.fresh && p.status.Next == p.before {
+			lacked = min(lacked, max(p.before, r.floor))
+		}
+	}
+	for i := range r.peers {
+		p := &r.peers[i]
+		if p.fresh {
+			r.repeatStanding(r.all[i], p.status)
+			r.repeatClaims(i, lacked, end) // Also to itself: a restart has emptied the tallies.
+		}
+		p.fresh, p.before = false, p.status.Next
+	}
+	for l := r.floor; l < end; l++ {
+		if s := r.slots[l]; s != nil {
+			if d := s.decision; s.old && l >= r.next && s.value(d.digest) != nil {
+				r.Decided(l, r.roundOf(d.view), s.value(d.digest)) // It may have been too far ahead before.
+			}
+			s.old = true
+		}
+	}
+}
+
+func (r *Registers) onStatus(i int, m Status) {
+	if len(m.Liars) <= len(r.all) && len(m.Stable.Signed.Signature) <= process.MaxSignature {
+		r.peers[i].status, r.peers[i].fresh = m, true
+		r.onStable(i, m.Stable)
+	}
+}
+
+// repeatStanding sends a process the evidence and the opening that it lacks.
+func (r *Registers) repeatStanding(to process.ID, has Status) {
+	for _, e := range r.standing.Evidence {
+		if !slices.Contains(has.Liars, e.Liar(r.all)) {
+			r.net.Send(to, e)
+		}
+	}
+	switch o, open := openingOf(r.View(), r.standing.Openings); {
+	case !r.leads() || to == r.self || has.View > r.View() || has.View == r.View() && has.Open:
+	case open:
+		r.net.Send(to, Open{o, r.standing.Checkpoint})
+	case r.opening != nil:
+		r.net.Send(to, r.opening.NewView)
+	}
+}
+
+// repeatClaims sends a member what this process has said of some instances in this view. The leader also repeats
+// up to a window of proposals that the member has not answered.
+func (r *Registers) repeatClaims(i int, from, end register.Instance) {
+	to, v, proposals := r.all[i], r.View(), r.Window
+	for l := from; l < end; l++ {
+		s := r.slots[l]
+		if s == nil || !s.old || s.storing > 0 {
+			continue
+		}
+		if s.Accept.View == v {
+			if r.leads() && s.first[i].view < v && proposals > 0 {
+				proposals--
+				r.net.Send(to, s.Accept)
+			}
+			r.net.Send(to, r.firstClaim(s))
+		}
+		if s.Vote.View == v && (s.Again || r.Steps == ThreeSteps) {
+			r.net.Send(to, s.secondClaim())
+		}
+	}
+}
