@@ -35,8 +35,12 @@ func (r Report) Benchstat(w io.Writer) error {
 
 // benchmark returns the name of a setting as a Go benchmark.
 func (s Setting) benchmark(cores int) string {
+	who := s.who()
+	if s.TLS {
+		who += "/tls=on"
+	}
 	return fmt.Sprintf("BenchmarkBroadcast/processes=%d/variant=%s/fsync=%s/inprocess=%s/window=%d/"+
-		"batch=%d/at=%s/size=%d/%s-%d", s.Processes, s.who(), onOff(s.Fsync), onOff(s.InProcess),
+		"batch=%d/at=%s/size=%d/%s-%d", s.Processes, who, onOff(s.Fsync), onOff(s.InProcess),
 		s.Window, s.Batch, s.At, s.Size, s.Load(), cores)
 }
 

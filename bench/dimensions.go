@@ -23,6 +23,7 @@ func (r Report) dimensions() (varying, constant dimensions) {
 		{name: "processes", of: func(s Setting) string { return strconv.Itoa(s.Processes) }},
 		{name: "variant", of: r.title},
 		{name: "fsync", of: Setting.fsync},
+		{name: "TLS", of: paxonOnly(func(s Setting) string { return onOff(s.TLS) })},
 		{name: "in one process", of: func(s Setting) string { return onOff(s.InProcess) }},
 		{name: "window", of: paxonOnly(func(s Setting) string { return strconv.FormatUint(s.Window, 10) })},
 		{name: "batch", of: paxonOnly(func(s Setting) string { return byteSize(s.Batch) })},

@@ -54,6 +54,9 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 			open.Peers[memberOf(id)] = reserved[i].Addresses[j]
 		}
 	}
+	if open.Credentials, err = makeCredentials(dir, c.setting); err != nil {
+		return open, err
+	}
 	if open.Disks, err = shareDisks(dir, c.setting, r.Catalog, again); err != nil || r.RoundTrip == nil {
 		return open, err
 	}
@@ -114,7 +117,7 @@ func (c *cluster) openClient(ctx context.Context, open openRequest, replies []re
 			return err
 		}
 	}
-	open.Gates, open.Peers, open.Reach, open.Disks = gates, nil, nil, nil
+	open.Gates, open.Peers, open.Reach, open.Disks, open.Credentials = gates, nil, nil, nil, nil
 	_, err := askOne(ctx, "the load", c.client, request{Do: doOpen, Open: &open})
 	return err
 }

@@ -50,6 +50,15 @@ func (s Setup) Node() (node.Config, error) {
 	for i, address := range s.Addresses {
 		config.Peers[idOf(i)] = address
 	}
+	if asked.Credentials != nil {
+		files, err := asked.writeCredentials(config.Process)
+		if err != nil {
+			return config, err
+		}
+		if config.TLS = files.TLS(config.Process); variant.Liars != nil {
+			config.Keys = files.Keys(config.Process)
+		}
+	}
 	config.Storage.Unforced = !setting.Fsync
 	if asked.Prepare {
 		config.RetainBytes = retainBytes

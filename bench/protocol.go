@@ -74,6 +74,8 @@ type openRequest struct {
 	RoundTrip time.Duration           `json:"roundTrip,omitempty"` // The longest between two members.
 	Again     bool                    `json:"again,omitempty"`     // On what was there, without a load.
 	Gates     []string                `json:"gates,omitempty"`     // Of all members, if this is their client.
+
+	Credentials map[string][]byte `json:"credentials,omitempty"` // See makeCredentials.
 }
 
 // reply answers a request. Of a failure it has the error, and nothing else.

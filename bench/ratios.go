@@ -45,7 +45,7 @@ func (s Setting) who() string { return cmp.Or(s.System, s.Variant) }
 // sameLoad says whether two settings differ in nothing but the system or variant, and what only one of them
 // has.
 func (s Setting) sameLoad(t Setting) bool {
-	t.System, t.Variant, t.Volatile = s.System, s.Variant, s.Volatile
+	t.System, t.Variant, t.Volatile, t.TLS = s.System, s.Variant, s.Volatile, s.TLS
 	t.Window, t.Batch = cmp.Or(t.Window, s.Window), cmp.Or(t.Batch, s.Batch)
 	s.Window, s.Batch = cmp.Or(s.Window, t.Window), cmp.Or(s.Batch, t.Batch)
 	return s == t

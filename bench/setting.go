@@ -32,6 +32,9 @@ type Setting struct {
 	Fsync bool `json:"fsync"`
 	// Volatile says that the variant stores nothing, so that there is nothing to fsync. Run sets it.
 	Volatile bool `json:"volatile,omitempty"`
+	// TLS links the processes by mutual TLS. Run sets it for a Byzantine variant, which also gets keys to sign
+	// with. Another System ignores it.
+	TLS bool `json:"tls,omitempty"`
 	// InProcess runs all processes of the cluster in one process of the operating system, still linked by
 	// TCP. Otherwise each has a process of its own.
 	InProcess bool `json:"inProcess"`
@@ -79,6 +82,7 @@ func (s Setting) withDefaults(of *catalog.Catalog) Setting {
 	if v, err := of.ByName(s.Variant); err == nil {
 		s.Variant = v.Name // In the order that all use.
 		s.Volatile = v.Storage != seasons.Stable && !v.Disks
+		s.TLS = s.TLS || v.Liars != nil
 	}
 	if s.Window == 0 {
 		s.Window = limits.Window
@@ -112,7 +116,7 @@ func (s Setting) String() string {
 	}
 	return fmt.Sprintf("processes=%d variant=%s fsync=%s window=%d batch=%d at=%s size=%d %s%s",
 		s.Processes, s.Variant, onOff(s.Fsync), s.Window, s.Batch, s.At, s.Size, s.Load(),
-		map[bool]string{true: " in-process"}[s.InProcess])
+		map[bool]string{true: " in-process"}[s.InProcess]+map[bool]string{true: " tls"}[s.TLS])
 }
 
 func onOff(on bool) string {
@@ -151,6 +155,7 @@ type Dimensions struct {
 	Rates        []float64 // and open ones after them.
 	Poisson      bool      // See Setting.
 	InProcess    bool
+	TLS          bool
 	// Catalog has the variants; nil means those of Paxon.
 	Catalog *catalog.Catalog
 }
@@ -159,7 +164,7 @@ type Dimensions struct {
 // the zero value. A variant that stores nothing appears only with Fsync false, and one with shared disks
 // only with true. The settings are not checked.
 func (d Dimensions) Settings() []Setting {
-	all := []Setting{{InProcess: d.InProcess}}
+	all := []Setting{{InProcess: d.InProcess, TLS: d.TLS}}
 	all = product(all, d.Processes, func(s *Setting, n int) { s.Processes = n })
 	all = product(all, d.Variants, func(s *Setting, v string) { s.Variant = v })
 	all = product(all, d.Fsync, func(s *Setting, on bool) { s.Fsync = on })

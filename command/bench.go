@@ -50,6 +50,8 @@ the same order, each once.
 variants of your choice, and --processes replaces the numbers of processes.
 --table regions simulates the latency of every variant between regions.
 --table engines compares the engine ordered of the store with the registers.
+--table byzantine compares the Byzantine variants with fall+spring, and times
+their recovery from a leader that lies.
 
 Exit status: 0 only if the deliveries were correct, however slow they were.`,
 		Example: `  paxon bench --quick
@@ -89,10 +91,12 @@ Exit status: 0 only if the deliveries were correct, however slow they were.`,
 func addBenchFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	d := &o.Dimensions
 	f.IntSliceVarP(&d.Processes, "processes", "n", []int{3},
-		fmt.Sprintf("numbers of processes, 1 to %d: a `LIST`", bench.MaxProcesses))
+		fmt.Sprintf("numbers of processes, 1 to %d: a `LIST`; more than 3 if a Byzantine variant needs them",
+			bench.MaxProcesses))
 	f.StringSliceVar(&d.Variants, "variant", []string{catalog.Default},
 		"variants of the algorithm: a `LIST`, or all, which leaves out the Paxos family; see paxon variants")
 	f.StringVar(&o.Fsync, "fsync", "both", "whether the processes fsync what they store: on, off or both")
+	f.BoolVar(&d.TLS, "tls", false, "link the processes by mutual TLS, as Byzantine variants always do")
 	f.BoolVar(&d.InProcess, "in-process", false,
 		"run all processes of a cluster in one process of the operating system")
 	f.IntSliceVar(&o.Windows, "window", nil,
@@ -135,7 +139,7 @@ func addFigureFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 
 func addTableFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	f.StringVar(&o.Table, "table", "",
-		"measure this table instead: wan, isolation, kv, regions, engines or all")
+		"measure this table instead: wan, isolation, kv, regions, engines, byzantine or all")
 	f.StringVar(&o.Etcd, "etcd", "", "with --table: `PROGRAM` that runs etcd; make it with "+
 		"go build -C bench/etcd -o PROGRAM")
 	f.IntSliceVar(&o.Clients, "clients", []int{1, 16, 64, 256},

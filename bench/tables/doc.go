@@ -15,6 +15,8 @@
 //	kv         throughput and latencies of stores under redis-benchmark, or under workloads of YCSB
 //	regions    from broadcast to delivery for every variant, simulated and computed by package regions
 //	engines    throughput of the store's engine ordered, beside that of the registers
+//	byzantine  throughput and latency of the Byzantine variants beside fall+spring, and the time from a
+//	           leader's lie to the next delivery
 //
 // Properties:
 //

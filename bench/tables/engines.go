@@ -79,19 +79,17 @@ func (r *runner) compareEngines(registers, ordered *rival) Table {
 		sets := ordered.speeds[point{loads[0].name, clients}]
 		for _, e := range loads {
 			at := point{e.name, clients}
-			cells := make([]Cell, len(t.Columns))
+			row := emptyRow(count(clients)+", "+e.name, t)
 			for round, s := range ordered.speeds[at] {
 				other := registers.speeds[at][round].PerSecond
 				values := []float64{other, s.PerSecond, s.PerSecond / other}
 				if e.keys > 0 {
 					values = append(values, float64(e.keys)*s.PerSecond/sets[round].PerSecond)
 				}
-				for i, v := range values {
-					cells[i].Values = append(cells[i].Values, v)
-				}
+				row.add(values...)
 			}
 			if len(ordered.speeds[at]) > 0 {
-				t.Rows = append(t.Rows, Row{count(clients) + ", " + e.name, Machine, cells})
+				t.Rows = append(t.Rows, row)
 			}
 		}
 	}

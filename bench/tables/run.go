@@ -53,7 +53,9 @@ type Config struct {
 }
 
 // Names lists the tables.
-func Names() []string { return []string{"wan", "isolation", "kv", regionsTable, enginesTable} }
+func Names() []string {
+	return []string{"wan", "isolation", "kv", regionsTable, enginesTable, byzantineTable}
+}
 
 // UnknownError reports a name that no table has.
 type UnknownError struct{ Name string }
@@ -105,11 +107,15 @@ func (c Config) Check() error {
 	case c.Size < 1 || c.Size > MaxSize:
 		return fmt.Errorf("size %d: expected 1 to %d bytes", c.Size, MaxSize)
 	}
+	if c.Size < bench.MinSize && slices.Contains(c.Tables, byzantineTable) {
+		return fmt.Errorf("size %d: expected %d bytes or more for the table byzantine", c.Size, bench.MinSize)
+	}
 	return c.checkWorkloads()
 }
 
 // Run measures the tables one after the other, and passes each to result when it is complete. The error
-// is one of a cluster or a program, one of result, or the cause of ctx.
+// is one of a cluster or a program, one of result, or the cause of ctx. For the table byzantine, the main
+// function of the program must call bench.ServeChild if bench.IsChild returns true.
 func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 	r := &runner{Config: c}
 	if slices.Contains(c.Tables, "kv") {
@@ -134,6 +140,8 @@ func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 			out, err = r.kv(ctx)
 		case enginesTable:
 			out, err = r.engines(ctx)
+		case byzantineTable:
+			out, err = r.byzantine(ctx, bench.Measure)
 		case regionsTable:
 			out, _, err = r.regions(ctx, r.surveys())
 		}

@@ -43,6 +43,16 @@ type Row struct {
 	Cells  []Cell `json:"cells"` // One for each column.
 }
 
+// emptyRow is a row that is measured here, before its first repetition.
+func emptyRow(name string, of Table) Row { return Row{name, Machine, make([]Cell, len(of.Columns))} }
+
+// add adds the values of one repetition to the first cells.
+func (r Row) add(values ...float64) {
+	for i, v := range values {
+		r.Cells[i].Values = append(r.Cells[i].Values, v)
+	}
+}
+
 // Cell has the values of all repetitions. An empty cell has none.
 type Cell struct {
 	Values []float64 `json:"values"`

@@ -134,7 +134,8 @@ func TestByName(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, Names(), got)
 	_, err = ByName("lan")
-	require.EqualError(t, err, `table "lan": expected all or one of wan, isolation, kv, regions, engines`)
+	require.EqualError(t, err,
+		`table "lan": expected all or one of wan, isolation, kv, regions, engines, byzantine`)
 }
 
 func TestCheck(t *testing.T) {

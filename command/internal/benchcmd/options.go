@@ -129,6 +129,9 @@ func (o *Options) planDimensions() error {
 	if slices.Equal(d.Variants, []string{cli.Everything}) {
 		d.Variants = o.Program.Catalog.Names()
 	}
+	if !o.given("processes") && !o.given("rtt") {
+		o.outnumberLiars()
+	}
 	for _, at := range o.At {
 		d.At = append(d.At, bench.At(at))
 	}
@@ -153,6 +156,20 @@ func (o *Options) planDimensions() error {
 		return cli.Usagef("--json - and --benchstat -: expected one of them to be a file")
 	}
 	return o.planRates()
+}
+
+// outnumberLiars raises the default number of processes until each Byzantine variant takes it.
+func (o *Options) outnumberLiars() {
+	d := &o.Dimensions
+	for _, name := range d.Variants {
+		v, err := o.Program.Catalog.ByName(name)
+		if err != nil || v.Liars == nil {
+			continue
+		}
+		for i, n := range d.Processes {
+			d.Processes[i] = v.Usual(n)
+		}
+	}
 }
 
 func (o *Options) planRates() error {

@@ -179,6 +179,9 @@ func (o *Options) addPeers(ctx context.Context, notes io.Writer) error {
 			}
 		}
 	}
+	if d.TLS {
+		return cli.Usagef("--peer and --tls: expected one of them, because the other systems run without TLS")
+	}
 	d.Variants, d.Windows, d.Batches = nil, nil, nil
 	for _, s := range d.Settings() {
 		for _, peer := range wanted {

@@ -1,0 +1,109 @@
+package tables
+
+import (
+	"context"
+	"fmt"
+
+	"paxon/bench"
+)
+
+const byzantineTable = "byzantine"
+
+// clusterRow is a cluster of the table byzantine.
+type clusterRow struct {
+	variant   string
+	processes int
+	tls       bool
+}
+
+func (c clusterRow) String() string {
+	text := fmt.Sprintf("%s, n = %d", c.variant, c.processes)
+	if c.tls {
+		text += ", TLS"
+	}
+	return text
+}
+
+// baselines is how many of the clusterRows the others are compared with.
+const baselines = 2
+
+// clusterRows begins with the baselines. Each of the clusters survives one faulty process.
+func clusterRows() []clusterRow {
+	return []clusterRow{
+		{"fall+spring", 3, false},
+		{"fall+spring", 4, false},
+		{"fall+spring", 4, true},
+		{"byzantine+fall", 4, true},
+		{"byzantine", 4, true},
+	}
+}
+
+// inFlight are the loads of the table.
+func inFlight() []int { return []int{1, 64, 1024} }
+
+// measurer is bench.Measure.
+type measurer func(ctx context.Context, c bench.Config, name string) (bench.Repetition, error)
+
+// byzantine is the table of what Byzantine variants cost, and that of their recovery from a lie.
+func (r *runner) byzantine(ctx context.Context, measure measurer) (Result, error) {
+	costs, err := r.byzantineCosts(ctx, measure)
+	if err != nil {
+		return Result{}, err
+	}
+	return Result{Tables: []Table{costs}}, nil
+}
+
+// benchOf is the configuration of one measurement.
+func (r *runner) benchOf(c clusterRow, at bench.At, outstanding int) bench.Config {
+	return bench.Config{
+		Settings: []bench.Setting{{
+			Processes: c.processes, Variant: c.variant, TLS: c.tls, Fsync: true,
+			At: at, Size: r.Size, Outstanding: outstanding,
+		}},
+		Duration: r.Times.Duration, WarmUp: r.Times.WarmUp, Repeat: 1, Dir: r.Dir, Catalog: r.Catalog,
+	}
+}
+
+// byzantineCosts puts each load on all clusters in turn, so that a ratio is of neighbours in time.
+func (r *runner) byzantineCosts(ctx context.Context, measure measurer) (Table, error) {
+	t := Table{
+		Name: byzantineTable, Title: fmt.Sprintf("broadcasts of %d bytes at the leader", r.Size),
+		Columns: []string{
+			"broadcasts/s", "p50, ms", "p99, ms", "CPU s per million", "% of n = 3", "% of n = 4",
+		},
+		Conditions: []string{
+			r.real()[0],
+			"all processes fsync; Byzantine ones sign with Ed25519, once for messages that are " +
+				"submitted together",
+			"the shares are of fall+spring without TLS, in the same round; CPU is that of all processes",
+		},
+	}
+	clusters := clusterRows()
+	for _, load := range inFlight() {
+		for _, c := range clusters {
+			t.Rows = append(t.Rows, emptyRow(fmt.Sprintf("%d in flight, %v", load, c), t))
+		}
+	}
+	for range r.Repeat {
+		for n, load := range inFlight() {
+			rows := t.Rows[n*len(clusters):]
+			var round []bench.Repetition
+			for i, c := range clusters {
+				r.progress(rows[i].Name)
+				m, err := measure(ctx, r.benchOf(c, bench.AtLeader, load), "")
+				if err != nil {
+					return t, fmt.Errorf("%s: %w", rows[i].Name, err)
+				}
+				round = append(round, m)
+			}
+			for i, m := range round {
+				values := []float64{m.PerSecond, m.P50 * 1e3, m.P99 * 1e3, m.CPU}
+				for _, baseline := range round[:baselines] {
+					values = append(values, 100*m.PerSecond/baseline.PerSecond)
+				}
+				rows[i].add(values...)
+			}
+		}
+	}
+	return t, nil
+}
