@@ -362,7 +362,7 @@ func (t *table) all() []*cell {
 // page is the copies from a place on that have changed after the moment since, as many as fit into most
 // bytes. Next is where the next page begins; its End is true after the last one.
 func (t *table) page(from Place, since uint64, bare bool, most int) (records []Record, next Place) {
-	for size := 0; !from.End(); from = (Place{At: (from.At/bucketSize + 1) * bucketSize, Whole: true}) {
+	for size := 0; !from.End(); from = t.nextBucket(from) {
 		b := t.bucket(uint32(from.At / bucketSize))
 		i, found := slices.BinarySearchFunc(b, from, byPlace)
 		if found {
@@ -386,6 +386,18 @@ func (t *table) page(from Place, since uint64, bare bool, most int) (records []R
 		}
 	}
 	return records, Place{At: Positions, Whole: true}
+}
+
+// nextBucket is the start of the first bucket after a place that has copies. Without one, its End is true.
+func (t *table) nextBucket(after Place) Place {
+	for n := after.At/bucketSize + 1; n < buckets; n++ {
+		if g := t.groups[n/groupSize]; g == nil {
+			n |= groupSize - 1
+		} else if len(g[n%groupSize]) > 0 {
+			return Place{At: n * bucketSize, Whole: true}
+		}
+	}
+	return Place{At: Positions, Whole: true}
 }
 
 // recordBytes is about the size of a record without its key and value.
