@@ -17,14 +17,18 @@ func TestFound(t *testing.T) {
 			t.Parallel()
 			a := p.Assumptions
 			a.Until, a.Seeds = p.Properties, caspaxostest.Seeds/10
-			a.Layers = []string{conformance.Script, conformance.Seeds, conformance.Hygiene}
-			failures := conformance.Failures(caspaxostest.Check(p.Factory, a))
-			found := false
-			for _, f := range failures {
-				found = found || p.Breaks(f.Property)
-				t.Log(f.Property, f.Tried)
+			var others []*conformance.Failure
+			for _, layer := range []string{conformance.Hygiene, conformance.Script, conformance.Seeds} {
+				a.Layers = []string{layer}
+				for _, f := range conformance.Failures(caspaxostest.Check(p.Factory, a)) {
+					if p.Breaks(f.Property) {
+						t.Log(layer, f.Property, f.Tried)
+						return
+					}
+					others = append(others, f)
+				}
 			}
-			require.True(t, found, "%v", failures)
+			require.Fail(t, "it survives", "%v", others)
 		})
 	}
 }
