@@ -49,12 +49,15 @@ func (v Variant) configure(h Host, links *retransmit.Links) (Host, register.Conf
 	return h, config
 }
 
-// roster is omega.Hooks.Roster.
-func (v Variant) roster(h Host) omega.Roster {
-	c := h.Configurations.Current()
-	return omega.Roster{
-		Voters: c.Acceptors(), Leads: c.MayLead(h.Net.Self(), v.alone()),
-		Preferred: c.Leader.Process, PreferredEpoch: c.Leader.Incarnation,
+// roster makes omega.Hooks.Roster. Every heartbeat calls that, so it copies neither the variant nor the host.
+func (v Variant) roster(h Host) func() omega.Roster {
+	configurations, self, alone := h.Configurations, h.Net.Self(), v.alone()
+	return func() omega.Roster {
+		c := configurations.Current()
+		return omega.Roster{
+			Voters: c.Acceptors(), Leads: c.MayLead(self, alone),
+			Preferred: c.Leader.Process, PreferredEpoch: c.Leader.Incarnation,
+		}
 	}
 }
 

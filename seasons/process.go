@@ -142,7 +142,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 			p.broadcast.Heard(from, progress)
 		},
 		Changed: h.LeaderChanged, Enough: v.Roles.following(h.Net.Self(), v.Enough),
-		Roster: func() omega.Roster { return v.roster(h) }, Subscribe: h.Configurations.Subscribe,
+		Roster: v.roster(h), Subscribe: h.Configurations.Subscribe,
 	})
 	electing := h
 	electing.Enough = v.Roles.counting(v.Enough)
