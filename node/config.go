@@ -117,7 +117,7 @@ type Config struct {
 	Stream func(from process.ID, conn net.Conn) `yaml:"-"`
 	// Logger is where the process logs, by default NewLogger of Log and LogFormat.
 	Logger logrus.FieldLogger `yaml:"-"`
-	// Network makes the connections, by default TCP. Tests use another one: see package node/nodetest.
+	// Network makes the connections, by default link.Sockets. Tests use another one: see package node/nodetest.
 	Network link.Network `yaml:"-"`
 }
 
@@ -323,6 +323,12 @@ func (c Config) checkAddresses() error {
 
 // checkAddress returns what is wrong with an address as a *ConfigError, or nil.
 func checkAddress(key, address string) error {
+	if _, unix, err := link.UnixPath(address); unix && key != "api" {
+		if err == nil {
+			return nil
+		}
+		return &ConfigError{Key: key, Came: strconv.Quote(address), Expected: err.Error(), Err: err}
+	}
 	_, port, err := net.SplitHostPort(address)
 	if err == nil {
 		_, err = strconv.ParseUint(port, 10, 16)

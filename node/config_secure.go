@@ -10,7 +10,7 @@ import (
 
 // network returns Network or its default, with TLS if that is configured.
 func (c Config) network() link.Network {
-	plain := cmp.Or(c.Network, link.Network(link.TCP{}))
+	plain := cmp.Or(c.Network, link.Network(link.Sockets{}))
 	if c.TLS.IsZero() {
 		return plain
 	}

@@ -44,7 +44,7 @@ type Config struct {
 	Listen string
 	// Peers are the addresses of the other processes, as host:port. Self may be among them.
 	Peers map[process.ID]string
-	// Network makes the connections, by default TCP.
+	// Network makes the connections, by default Sockets.
 	Network Network
 
 	Limits Limits
@@ -130,7 +130,7 @@ func (e *ConfigError) Error() string { return fmt.Sprintf("link: Config.%s %s", 
 
 // complete returns the configuration with defaults in place, or a ConfigError.
 func (c Config) complete() (Config, error) {
-	c.Network = cmp.Or(c.Network, Network(TCP{}))
+	c.Network = cmp.Or(c.Network, Network(Sockets{}))
 	c.Version = cmp.Or(c.Version, build.Short())
 	c.BackoffStart = cmp.Or(c.BackoffStart, 20*time.Millisecond)
 	c.BackoffMax = cmp.Or(c.BackoffMax, 2*time.Second)

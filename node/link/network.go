@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Network makes connections. Processes use TCP. Tests give the links one of their own, which needs no ports
+// Network makes connections. Processes use Sockets. Tests give the links one of their own, which needs no ports
 // and can cut connections. A connection must support deadlines, and must lose nothing while both ends are
 // open.
 //
