@@ -215,6 +215,7 @@ linters:
             - {pkg: paxon/omega/omegatest/broken, desc: *broken}
             - {pkg: paxon/retransmit/retransmittest/broken, desc: *broken}
             - {pkg: paxon/tob/tobtest/broken, desc: *broken}
+            - {pkg: paxon/seasons/table/tabletest/broken, desc: *broken}
             - {pkg: paxon/machine/machinetest/broken, desc: *broken}
             - {pkg: paxon/kv/ordered/orderedtest/broken, desc: *broken}
             - {pkg: paxon/caspaxos/caspaxostest/broken, desc: *broken}

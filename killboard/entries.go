@@ -70,6 +70,7 @@ const (
 func Parts() []string {
 	return []string{
 		Register, Consensus, Leader, Omega, Retransmit, TOB, CASPaxos, Composition, Reads, Machine, Members,
+		Table,
 	}
 }
 
@@ -81,7 +82,7 @@ func Entries() []Entry {
 	var all []Entry
 	for _, of := range []func() []Entry{
 		registers, consensuses, leaders, omegas, links, broadcasts, changes, compositions, reads, machines,
-		stores, memberships,
+		stores, memberships, tables,
 	} {
 		all = append(all, of()...)
 	}

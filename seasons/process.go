@@ -25,6 +25,8 @@ type Host struct {
 	History tob.History
 	// Signer has the keys. Only variants with Variant.Liars need one.
 	Signer process.Signer
+	// Rows is a table in one-sided memory. Only variants with Variant.Rows use it.
+	Rows process.WatchedRows
 	// Healthy reports whether the storage makes progress. Nil is for always.
 	Healthy func() bool
 	// Deliver gets the batches in order: see tob.Parts.

@@ -22,6 +22,7 @@ type Host struct {
 	incarnation process.Incarnation
 	up          bool
 	actor       Actor
+	row         row
 
 	leader  process.ID // For marks, as are those that follow: as of the last turn.
 	refused uint64     // Of the messages of the present incarnation.
@@ -106,7 +107,7 @@ func (h *Host) Offer() seasons.Host {
 	return seasons.Host{
 		Net: h.Net(), Incarnation: h.Incarnation(), Clock: h.Clock(), Store: h.Store,
 		Disks: h.Disks(), History: h.History, Signer: Signer(h.id, len(h.world.all)),
-		Healthy: func() bool { return h.Store.Healthy(hanging) },
+		Healthy: func() bool { return h.Store.Healthy(hanging) }, Rows: hostRows{h},
 	}
 }
 

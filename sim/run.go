@@ -132,6 +132,7 @@ func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
 		r.world.Marks = &Marks{}
 	}
 	r.world.Volatile = r.config.Variant.Storage == seasons.None
+	r.world.ring = ringFor(limits)
 	r.monitor = NewMonitor(r.world)
 	r.monitor.config = &r.config
 	if r.edits != nil {

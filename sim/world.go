@@ -49,6 +49,7 @@ type World struct {
 
 	driver Driver
 	roles  *seasons.Roles // For the trace.
+	ring   int            // The size of the ring of each row, 0 for the default.
 	hosts  []*Host
 	all    []process.ID
 	cut    [][]bool // From, to: no message gets through.

@@ -1,0 +1,72 @@
+package sim
+
+import (
+	"cmp"
+	"time"
+
+	"paxon/process"
+	"paxon/seasons/table"
+	"paxon/tob"
+)
+
+// defaultRing is the size of each ring in a world that sets none.
+const defaultRing = 1 << 20
+
+// ringFor is small, so that short runs go round it. A batch may exceed the limits by the header of a frame.
+func ringFor(l tob.Limits) int { return table.RingFor(max(l.Batch, l.Payload) + 48) }
+
+// row is a process's row of the table. Stores take effect at once, and the other processes notice them late.
+// Package tabletest has the stores that are late or torn.
+type row struct {
+	counters [process.Counters]uint64
+	ring     []byte // Nil before its first use.
+	changed  func() // Of the present incarnation, or nil.
+	ringing  bool   // A call of changed is on the calendar.
+}
+
+// hostRows implements process.WatchedRows.
+type hostRows struct{ host *Host }
+
+func (r hostRows) Self() process.ID  { return r.host.id }
+func (r hostRows) All() []process.ID { return r.host.world.all }
+func (r hostRows) Size() int         { return cmp.Or(r.host.world.ring, defaultRing) }
+
+func (r hostRows) Watch(changed func()) { r.host.row.changed, r.host.row.ringing = changed, false }
+
+func (r hostRows) Store(counter int, v uint64) {
+	if !r.host.up {
+		return // It has crashed within this turn.
+	}
+	r.host.row.counters[counter] = v
+	w := r.host.world
+	for _, h := range w.hosts {
+		if row := &h.row; h != r.host && h.up && row.changed != nil && !row.ringing {
+			row.ringing = true
+			// The delay varies without a choice of the driver, so schedules need not record it.
+			h.Clock().After(time.Duration(w.steps*(7919+uint64(h.id))%2000)*time.Microsecond, func() {
+				row.ringing = false
+				row.changed()
+			})
+		}
+	}
+}
+
+func (r hostRows) Load(p process.ID, counter int) uint64 {
+	return r.host.world.Host(p).row.counters[counter]
+}
+
+func (r hostRows) Write(offset int, b []byte) {
+	if r.host.up {
+		copy(r.ringOf(r.host.id)[offset:], b)
+	}
+}
+
+func (r hostRows) Read(p process.ID, offset int, b []byte) { copy(b, r.ringOf(p)[offset:]) }
+
+func (r hostRows) ringOf(p process.ID) []byte {
+	row := &r.host.world.Host(p).row
+	if row.ring == nil {
+		row.ring = make([]byte, r.Size())
+	}
+	return row.ring
+}
