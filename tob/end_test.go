@@ -20,6 +20,8 @@ type end struct {
 	t         *testing.T
 	limits    tob.Limits
 	images    bool
+	wary      *tob.Wary  // With it, there are 4 processes.
+	self      process.ID // With wary, the process if it is not p1.
 	links     *fake.Links
 	consensus *fakeConsensus
 	leader    process.ID
@@ -53,11 +55,15 @@ func (e *end) note(event string) { e.events = append(e.events, event) }
 // start builds an incarnation on what the storage has.
 func (e *end) start(incarnation process.Incarnation, disk process.Disk[tob.Checkpoint]) {
 	e.links = fake.NewLinks(1, 3)
+	if e.wary != nil {
+		e.links = fake.NewLinks(max(e.self, 1), 4)
+	}
 	e.consensus = &fakeConsensus{note: e.note, accepted: map[register.Instance]accepted{}}
 	e.delivered = nil
 	e.TOB = tob.New(tob.Parts{
 		Net: retransmit.For[tob.Message](e.links.Links), Incarnation: incarnation,
 		Consensus: e.consensus, Leader: e, History: e.history, Disk: disk, Limits: e.limits, Images: e.images,
+		Wary: e.wary,
 		Deliver: func(l register.Instance, batch register.Value) {
 			var offset uint32
 			for m := range tob.Unpack(batch) {

@@ -138,7 +138,7 @@ func TestParseFrameSaysWhatIsWrong(t *testing.T) {
 		require.ErrorAs(t, err, &frame, "the first %d bytes", n)
 	}
 	for want, b := range map[string][]byte{
-		"an array of 6, 7 or 8":                   {0x95, 1, 1, 1, 1, 1},
+		"an array of 6, 7 or 8":                {0x95, 1, 1, 1, 1, 1},
 		"an unsigned integer":                  {0x96, 1, 1, 0xff, 1, 1, 0xc4, 0},
 		"a process of at most 32 bits":         {0x96, 0xcf, 0, 0, 0, 1, 0, 0, 0, 0, 1, 1, 1, 1, 0xc4, 0},
 		"a payload that ends within the frame": {0x96, 1, 1, 1, 1, 1, 0xc4, 2, 'a'},

@@ -33,8 +33,11 @@ type peer struct {
 	// first is the oldest instance in its history, if it was asked for an older one.
 	first register.Instance
 	pace  pace // Only a leader with a target follows it.
-	// update is its last UPDATE, while that waits for equal ones (testimony.go).
-	update Update
+
+	// These are for Parts.Wary (testimony.go).
+	update Update            // Its last UPDATE, while that waits for equal ones.
+	pulled register.Instance // The instance that it was last asked for,
+	pulls  int               // and how often.
 }
 
 // peer returns what a process has told. It may belong to a configuration that is not delivered here yet.
@@ -52,9 +55,6 @@ func (t *TOB) peer(p process.ID) *peer {
 type pulling struct {
 	from     process.ID
 	patience int
-	// With Parts.Wary, so many PULLs for an instance have been in vain.
-	at   register.Instance
-	vain int
 }
 
 // Heard hears from a heartbeat how far another process has come. This process pulls if that one was
@@ -103,7 +103,7 @@ func (t *TOB) Heard(from process.ID, p omega.Progress) {
 }
 
 func (t *TOB) pull(from process.ID) {
-	t.pulling = pulling{from: from, patience: len(t.Configurations.All())}
+	t.pulling = pulling{from, len(t.Configurations.All())}
 	t.Net.Send(from, Pull{t.next})
 }
 

@@ -12,10 +12,11 @@ import (
 
 // pullWarily asks one of the processes that are ahead.
 func (t *TOB) pullWarily(from process.ID) {
-	if t.pulling.at != t.next {
-		t.pulling.at, t.pulling.vain = t.next, 0
+	o := t.peer(from)
+	if o.pulled != t.next {
+		o.pulled, o.pulls = t.next, 0
 	}
-	t.pulling.vain++
+	o.pulls++
 	t.Net.Send(from, Pull{t.next})
 }
 
@@ -87,19 +88,20 @@ func (t *TOB) ahead() register.Instance {
 }
 
 // leftBehindWarily is LeftBehind with Parts.Wary. A liar may claim a history and never send it. So one
-// truncated history counts, once several rounds of PULLs have brought nothing.
+// truncated history counts, once several PULLs from a correct process have brought nothing.
 func (t *TOB) leftBehindWarily() (first register.Instance, left bool) {
-	const rounds = 4
-	all := t.Configurations.All()
-	if first = t.ahead(); first <= t.next || t.pulling.at != t.next || t.pulling.vain < rounds*len(all) {
-		return 0, false
-	}
-	for _, p := range all {
-		if o := t.peer(p); o.first > t.next {
+	const patience = 4
+	first, vain := t.ahead(), 0
+	for _, p := range t.Configurations.All() {
+		o := t.peer(p)
+		if o.pulled == t.next && o.pulls >= patience {
+			vain++
+		}
+		if o.first > t.next {
 			first, left = min(first, o.first), true
 		}
 	}
-	if !left {
+	if !left || vain <= t.Wary.Liars || first <= t.next {
 		return 0, false
 	}
 	return first, true
