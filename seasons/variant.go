@@ -129,6 +129,10 @@ const (
 	ownSpace // The first one of Variant.Own.
 )
 
+// CopiesOf is the space of the registers, by instance. Registers with another type of copy than register.Copy
+// list it in OwnPart.Records as well. A real host writes a batch only once if the copy has it.
+func CopiesOf[R any](h Host) process.Disk[R] { return process.DiskOf[R](h.Store, registerSpace) }
+
 // Records lists the type of record of each space that every variant has, for codecs.
 func Records() []process.Record {
 	return []process.Record{registerSpace: register.Copy{}, broadcastSpace: tob.Checkpoint{}}
@@ -156,7 +160,7 @@ func CrashStop() Variant {
 			if h.Store == nil {
 				r = register.NewCrashStop(net, c)
 			} else {
-				r = register.New(net, process.DiskOf[register.Copy](h.Store, registerSpace), c)
+				r = register.New(net, CopiesOf[register.Copy](h), c)
 			}
 			Meet[Reading](h).Surveyor = r
 			return r

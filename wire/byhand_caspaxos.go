@@ -69,7 +69,7 @@ func (s *sink) putRegisters(v any) bool {
 		s.uint(uint64(v.Incarnation))
 		s.uint(v.Least)
 	default:
-		return false
+		return s.putProven(v)
 	}
 	return true
 }
@@ -132,7 +132,7 @@ func (s *source) getRegisters(zero any) (v any, ok bool) {
 			Incarnation: process.Incarnation(s.uint()), Least: s.uint(),
 		}
 	default:
-		return nil, false
+		return s.getProven(zero)
 	}
 	return v, true
 }

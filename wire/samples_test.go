@@ -12,6 +12,7 @@ import (
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
+	"paxon/register/proven"
 	"paxon/retransmit"
 	"paxon/tob"
 )
@@ -80,6 +81,10 @@ func typesByHand() []any {
 		caspaxos.Seen{},
 		caspaxos.Cell{},
 		caspaxos.Page{},
+		proven.Accept{},
+		proven.Verify{},
+		proven.Accepted{},
+		proven.Copy{},
 	}
 }
 

@@ -11,15 +11,14 @@ import (
 	"paxon/tob"
 )
 
-// The spaces of the season. Records on disks have these numbers.
+// The spaces of the season. Records on disks have these numbers. The copies are in that of the registers.
 const (
-	copySpace process.Space = iota
-	standingSpace
+	standingSpace process.Space = iota
 	wishSpace
 )
 
 func records() []process.Record {
-	return []process.Record{copySpace: proven.Copy{}, standingSpace: proven.Standing{}, wishSpace: views.Wish{}}
+	return []process.Record{standingSpace: proven.Standing{}, wishSpace: views.Wish{}, proven.Copy{}}
 }
 
 // Parts are the parts of the season in one incarnation. Only the event loop may use them.
@@ -60,7 +59,7 @@ func (c Changes) registers(
 	config := proven.Config{
 		Rules:  c.steps(regular.Permission).Rules(len(h.Net.All())),
 		Signer: h.Signer, Incarnation: h.Incarnation, Window: regular.Window, Witness: h.Witness,
-		Copies:   process.DiskOf[proven.Copy](p.store, copySpace),
+		Copies:   seasons.CopiesOf[proven.Copy](h),
 		Standing: process.DiskOf[proven.Standing](p.store, standingSpace),
 		Force:    func(done func()) { h.History.Force(done) },
 		Vouch:    func(v register.Value) proven.Digest { return proven.Digest(p.broadcast.Vouch(v)) },
