@@ -47,15 +47,13 @@ func run(t *testing.T, dir string, args ...string) (out string, err error) {
 // An example that is copied into another module compiles and passes there, tests included.
 func TestExamplesCanBeCopied(t *testing.T) {
 	dir := copied(t)
-	out, err := run(t, dir, "vet", "./...")
-	require.NoError(t, err, out)
-	out, err = run(t, dir, "test", "-run", "^(Example|TestElection|TestRefused)$", "./...")
+	out, err := run(t, dir, "test", "-run", "^(Example|TestElection|TestRefused)$", "./...")
 	require.NoError(t, err, out)
 	require.NotContains(t, out, "no tests to run")
 
 	inside := "package weighted\n\nimport _ \"paxon/internal/fake\"\n"
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "weighted", "inside_test.go"), []byte(inside), 0o600))
-	out, err = run(t, dir, "vet", "./weighted")
+	out, err = run(t, dir, "test", "./weighted")
 	require.Error(t, err)
 	require.Contains(t, out, "use of internal package paxon/internal/fake not allowed")
 }

@@ -61,11 +61,10 @@ func TestProtocolPackages(t *testing.T) {
 // TestBrowser builds the protocol packages and the simulator as a browser runs them.
 func TestBrowser(t *testing.T) {
 	patterns := append([]string{"paxon/sim"}, protocols...)
-	for _, pattern := range patterns {
-		load(t, pattern) // For go build takes a pattern without a match as done.
-	}
-	build := exec.CommandContext(t.Context(), "go", append([]string{"build"}, patterns...)...)
+	args := []string{"build", "-gcflags=all=-l", "-gcflags=runtime="} // The flags of page.Build.
+	build := exec.CommandContext(t.Context(), "go", append(args, patterns...)...)
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	out, err := build.CombinedOutput()
 	require.NoError(t, err, "%s", out)
+	require.NotContains(t, string(out), "matched no packages") // go build only warns of that.
 }

@@ -44,7 +44,8 @@ func TestUpgrade(t *testing.T) {
 	logging.Disable() // The client of Redis logs each dial of a process that is down.
 	for _, commit := range []string{"bdddd68", "9a53b85"} {
 		t.Run(commit, func(t *testing.T) {
-			earlier := build(t, checkOut(t, commit), "-gcflags=paxon/...=-N -l") // It compiles faster so.
+			// It compiles faster with these flags.
+			earlier := build(t, checkOut(t, commit), "-gcflags=paxon/...=-N -l -dwarf=false")
 			t.Run("broadcast", func(t *testing.T) { upgrade(t, earlier, today, broadcasts()) })
 			t.Run("store", func(t *testing.T) { upgrade(t, earlier, today, store()) })
 		})
