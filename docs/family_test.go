@@ -22,7 +22,7 @@ func family() []string {
 func TestFamilyEdits(t *testing.T) {
 	page, err := os.ReadFile("family.md")
 	require.NoError(t, err)
-	for _, season := range family() {
+	for _, season := range append(family(), "byzantine") {
 		v, err := catalog.ByName(season)
 		require.NoError(t, err)
 		name, _, _ := strings.Cut(season, "=")
@@ -49,6 +49,13 @@ func TestFamilyCombinations(t *testing.T) {
 		fmt.Fprintf(&table, "| `%s` | %s |\n", name, strings.Join(excluded, ", "))
 	}
 	require.True(t, strings.Contains(string(page), table.String()), "expected in family.md:\n%s", &table)
+}
+
+func TestByzantineCombinesWithFallAlone(t *testing.T) {
+	for _, other := range family() {
+		_, err := catalog.ByName("byzantine+" + other)
+		require.Equal(t, other == "fall", err == nil, other)
+	}
 }
 
 // Each trap has a broken composition, except Q30, which the design of the season fast rules out.
