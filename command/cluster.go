@@ -30,6 +30,10 @@ left.
 continues the cluster, but checks and writes only the new lines. The shared
 disks of a variant with summer are three directories next to that storage.
 
+With grant, or with summer and --memory, the processes share a segment of memory
+instead. It is a file next to the storage, or in a new directory below --memory.
+With --dir it stays, and DIR/memory leads to it.
+
 A line has up to 8 MiB, and may be empty or binary.
 
 Exit status: 0 only if all processes have delivered the same lines.`,
@@ -42,6 +46,9 @@ Exit status: 0 only if all processes have delivered the same lines.`,
   # Another number of processes, and another algorithm.
   paxon cluster --processes 5 --json a.txt b.txt
   paxon cluster --variant crash-stop --crash 2@50 words.txt
+
+  # One store into shared memory decides.
+  paxon cluster --variant grant --memory /dev/shm --crash 1@50 words.txt
 
   # Keep the cluster for the next run.
   seq 100000 | paxon cluster --dir data`,
@@ -59,6 +66,8 @@ Exit status: 0 only if all processes have delivered the same lines.`,
 		"write what each process delivers to the directory `OUT` (default DIR/out, or ./out without --dir)")
 	f.StringVarP(&o.Dir, "dir", "d", "",
 		"keep the storage of the processes in the directory `DIR` (default a temporary directory)")
+	f.StringVar(&o.Memory, "memory", "",
+		"keep the registers of summer or grant in shared memory below `DIR`, such as /dev/shm")
 	f.BoolVar(&o.JSON, "json", false, "print the result as JSON")
 	return c
 }

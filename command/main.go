@@ -127,7 +127,8 @@ or in a configuration file, 130 after an interruption.`,
 	root.SetFlagErrorFunc(flagMistake)
 	addGroup(root, "Start here:", newClusterCommand(p), newKVCommand(p))
 	addGroup(root, "Run a cluster on several machines:",
-		newNodeCommand(p), newSendCommand(), newTailCommand(), newVariantsCommand(p), newDisksCommand())
+		newNodeCommand(p), newSendCommand(), newTailCommand(), newVariantsCommand(p), newDisksCommand(),
+		newMemoryCommand(p))
 	addGroup(root, "Operate a cluster:", newStatusCommand(), newLogLevelCommand(), newMembersCommand(),
 		newCheckCommand(p), newCertsCommand(), newBackupCommand(), newRestoreCommand(p))
 	addGroup(root, "Test and measure:",

@@ -59,6 +59,9 @@ type Config struct {
 	// Disks are the directories of the shared disks of a variant with summer, in the same order at all
 	// processes. disks.Format prepares them.
 	Disks []string `yaml:"disks"`
+	// Memory is a directory of segments, which processes of one machine map in place of Disks. It is for the
+	// variants with summer or grant, and usually in /dev/shm. FormatMemory prepares it.
+	Memory string `yaml:"memory"`
 	// API is the host:port of the HTTP API. This package does not serve it: see package node/api. It may be
 	// empty.
 	API string `yaml:"api"`

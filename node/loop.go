@@ -1,6 +1,7 @@
 package node
 
 import (
+	"paxon/node/memory"
 	"paxon/process"
 	"paxon/retransmit"
 )
@@ -10,7 +11,8 @@ import (
 type loop struct {
 	inbox   *inbox
 	network *network
-	store   *store // Nil for variants that do not recover.
+	store   *store       // Nil for variants that do not recover.
+	card    *memory.Card // Nil without segments.
 	hosted  hosted
 	// atATime is after how many packets the guards are evaluated within an iteration, 0 for only at its end.
 	// A process may read more instances at a time than a leader may have open. There would be no room for the
@@ -84,12 +86,23 @@ func (l *loop) end() {
 		l.launch()
 	}
 	l.hosted.ended()
+	if l.card != nil && l.card.Waiting() > 0 {
+		l.inbox.post(func() {})
+	}
 }
 
-// launch evaluates the guards, handles what the process has sent to itself, and writes what it has sent to
-// others.
+// mostPolls is enough for a decision with a read. The bound keeps a duel of leaders from holding up the mail.
+const mostPolls = 8
+
+// launch evaluates the guards, handles what the process has sent to itself and the completions of its
+// card, and writes what it has sent to others.
 func (l *loop) launch() {
-	for l.hosted.guards(); l.network.deliverOwn(l.hosted.own); l.hosted.guards() {
+	for polls := 0; ; polls++ {
+		for l.hosted.guards(); l.network.deliverOwn(l.hosted.own); l.hosted.guards() {
+		}
+		if l.card == nil || polls == mostPolls || l.card.Poll() == 0 {
+			break
+		}
 	}
 	l.network.links.Flush()
 }

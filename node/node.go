@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -14,6 +13,7 @@ import (
 
 	"paxon/node/disks"
 	"paxon/node/link"
+	"paxon/node/memory"
 	"paxon/node/secure"
 	"paxon/node/storage"
 	"paxon/process"
@@ -41,6 +41,7 @@ type Node struct {
 	signer     *secure.Signer // Nil if the variant has no liars.
 
 	disks    *disks.Disks[register.Copy] // Nil if the variant has no shared disks.
+	segments *memory.Set                 // Nil without Config.Memory.
 	loop     *broadcasts
 	feed     *feed
 	election election
@@ -151,8 +152,8 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 		n.loop.store.pace, n.loop.store.records = newPace(n.log, n.now), n.storage.Stats().Records
 		n.loop.store.atOnce = n.config.Storage.Unforced
 	}
-	if err := n.openDisks(variant, records); err != nil {
-		return fmt.Errorf("node: the shared disks: %w", err)
+	if err := n.openShared(variant, records); err != nil {
+		return err
 	}
 	if err := n.connect(variant, packets); err != nil {
 		return err
@@ -192,7 +193,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 	if variant.Storage == seasons.Stable {
 		n.remind(&config, variant.Roles, otherwise(n.id))
 	}
-	if n.disks != nil {
+	if variant.Disks {
 		n.compareDisks(&config)
 	}
 	if n.signer != nil {
@@ -229,6 +230,9 @@ func (n *Node) build(variant seasons.Variant) error {
 	}
 	if n.disks != nil {
 		host.Disks = n.disks
+	}
+	if n.segments != nil {
+		variant = n.onSegments(&host, variant)
 	}
 	if n.signer != nil {
 		host.Signer = n.signer
@@ -272,9 +276,13 @@ func (n *Node) closeParts() error {
 	if n.disks != nil {
 		n.disks.Close(patience)
 	}
+	var unmapped error
+	if n.segments != nil {
+		unmapped = n.segments.Close()
+	}
 	n.reading.Lock()
 	defer n.reading.Unlock()
-	return n.storage.Close()
+	return cmp.Or(n.storage.Close(), unmapped)
 }
 
 // anys converts values for the codec.

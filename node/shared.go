@@ -31,16 +31,26 @@ type DisksError struct {
 
 func (e *DisksError) Error() string {
 	return fmt.Sprintf("node: %v uses the shared disks of the set %s, %v those of %s: processes with "+
-		"different disks could decide differently: list the same disks at all processes",
+		"different disks could decide differently: list the same disks or memory at all processes",
 		e.Process, e.Set, e.Peer, e.Came)
 }
 
-// openDisks opens the shared disks, if the variant has them. They must be those that the process has used
-// first.
-func (n *Node) openDisks(variant seasons.Variant, records *wire.Codec) (err error) {
-	if !variant.Disks {
+// openShared opens the shared disks or the segments, if the variant has them.
+func (n *Node) openShared(variant seasons.Variant, records *wire.Codec) error {
+	switch {
+	case !variant.Disks:
 		return nil
+	case n.config.Memory != "":
+		return n.openMemory()
 	}
+	if err := n.openDisks(records); err != nil {
+		return fmt.Errorf("node: the shared disks: %w", err)
+	}
+	return nil
+}
+
+// openDisks opens the shared disks. They must be those that the process has used first.
+func (n *Node) openDisks(records *wire.Codec) (err error) {
 	n.disks, err = disks.Open(disks.Config[register.Copy]{
 		Cluster: n.config.Cluster, Process: n.config.Process, Processes: n.config.ids(),
 		Paths: n.config.Disks, Post: n.inbox.post, Report: n.diskChanged, Fenced: n.fenced,
@@ -71,9 +81,14 @@ func (n *Node) fenced(below uint64) {
 	b.look(n.loop.parts.TOB())
 }
 
-// compareDisks makes greetings compare the sets of shared disks.
+// compareDisks makes greetings compare the sets of shared disks, or of segments.
 func (n *Node) compareDisks(c *link.Config) {
-	introduce, judge, set := c.Introduce, c.Judge, n.disks.Set()
+	introduce, judge, set := c.Introduce, c.Judge, ""
+	if n.segments != nil {
+		set = n.segments.Name()
+	} else {
+		set = n.disks.Set()
+	}
 	c.Introduce = func(to process.ID) link.Introduction {
 		i := introduce(to)
 		i.Disks = set
@@ -107,11 +122,8 @@ const noMajority = "no majority of the shared disks works: nothing is decided un
 
 // majorityFails says whether too few shared disks work to decide anything. It is false if there are none.
 func (n *Node) majorityFails() bool {
-	if n.disks == nil {
-		return false
-	}
-	all, failing := usedDisks(n.disks.Status())
-	return all-failing < process.Majority(all)
+	all, failing := usedDisks(n.sharedStatus())
+	return all > 0 && all-failing < process.Majority(all)
 }
 
 // usedDisks counts the disks of the newest configuration, and those of them that fail.
@@ -132,7 +144,7 @@ func (n *Node) prepareDisks(ctx context.Context, paths []string) ([]process.Shar
 		return nil, nil
 	}
 	if n.disks == nil {
-		return nil, &ConfigError{Key: "disks", Came: "a new shared disk", Expected: "a variant with summer"}
+		return nil, &ConfigError{Key: "disks", Came: "a new shared disk", Expected: "a cluster with the key disks"}
 	}
 	prepared, over := make([]process.SharedDisk, len(paths)), make(chan error, 1)
 	go func() {
@@ -200,10 +212,18 @@ func usesDisks(c tob.Configuration, some []process.SharedDisk) bool {
 // checkDisks returns the mistake in the disks of a configuration as a *ConfigError, or nil.
 func (c Config) checkDisks(variant seasons.Variant) error {
 	switch {
+	case c.Memory != "":
+		return c.checkMemory(variant)
+	case variant.Memory && len(c.Disks) == 0:
+		return &ConfigError{
+			Key: "memory", Came: "missing for " + variant.Name + ", which assumes shared memory",
+			Expected: "a directory such as /dev/shm/NAME, which \"paxon memory format\" has prepared",
+		}
 	case variant.Disks && len(c.Disks) == 0:
 		return &ConfigError{
 			Key: "disks", Came: "none for " + variant.Name + ", which assumes shared disks",
-			Expected: "the directories of the disks that all processes share: with 3, one may fail",
+			Expected: "the directories of the disks that all processes share: with 3, one may fail; " +
+				"or the key memory, on one machine",
 		}
 	case !variant.Disks && len(c.Disks) > 0:
 		return &ConfigError{

@@ -43,7 +43,7 @@ type Status struct {
 	Peers   []Peer
 	Links   link.Stats
 	Storage storage.Stats
-	// Disks are the shared disks, in the order of the configuration.
+	// Disks are the shared disks or the segments, in the order of the configuration.
 	Disks  []disks.Status
 	Uptime time.Duration
 }
@@ -80,9 +80,7 @@ func (n *Node) status() Status {
 	}
 	s.HeldBytes, s.HeldFor = n.loop.retention.held()
 	s.LeftBehind, _ = n.loop.behind.find(n.loop.parts.TOB())
-	if n.disks != nil {
-		s.Disks = n.disks.Status()
-	}
+	s.Disks = n.sharedStatus()
 	for _, id := range n.peers() {
 		heard := n.loop.heard[id]
 		s.Peers = append(s.Peers, Peer{
@@ -101,6 +99,8 @@ func (n *Node) Healthy(ctx context.Context) error {
 	switch {
 	case err == nil && !s.Healthy:
 		return &StalledError{"an fsync has not ended for seconds: check the disk"}
+	case err == nil && n.majorityFails() && n.segments != nil:
+		return &StalledError{"the files of the segments are gone, so no process can restart: take a backup now"}
 	case err == nil && n.majorityFails():
 		return &StalledError{noMajority}
 	case err != nil && ctx.Err() != nil && n.Err() == nil:

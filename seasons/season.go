@@ -61,11 +61,12 @@ func (s Season) against(other Season) string {
 }
 
 // NeedsAcceptors is the Season.Contradicts of a season that needs processes as acceptors, in fixed quorums.
-// It adds Winter and Summer to the others.
+// It adds Winter, Summer and Grant to the others.
 func NeedsAcceptors(others map[string]string) map[string]string {
 	all := map[string]string{
 		"winter": "the quorums of winter change while an operation is in flight",
 		"summer": "the acceptors of summer are disks, which send nothing and are all asked",
+		"grant":  "the acceptors of grant are regions of memory, which send nothing and are all asked",
 	}
 	maps.Copy(all, others)
 	return all

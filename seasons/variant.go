@@ -48,6 +48,8 @@ type Variant struct {
 	// Disks means that the registers are on shared disks, where one correct process is enough. The host
 	// must have Host.Disks.
 	Disks bool
+	// Memory means that these disks are in Host.Memory, if the host has one: see package slots.
+	Memory bool
 	// Rows means that a table of counters decides, and the registers are unused. The host must have Host.Rows.
 	Rows bool
 	// MajorityLeads means that the leader election needs a correct majority, or correct processes that are

@@ -30,6 +30,7 @@ type sharedDisk struct {
 	floors []uint64                                  // By ID − 1: what each process has forgotten.
 	fences []uint64                                  // By ID − 1: below it, a block of each may be missing.
 	queues []diskQueue                               // By ID − 1.
+	region *region                                   // Nil until the disk is used as memory.
 }
 
 // diskQueue is what one process has asked of one disk, in the order in which it happens.
@@ -41,21 +42,24 @@ type diskQueue struct {
 // writes lists the writes in flight.
 func (q *diskQueue) writes() (writes []*diskOperation) {
 	for _, o := range q.pending {
-		if o.block != nil {
+		if o.writes() {
 			writes = append(writes, o)
 		}
 	}
 	return writes
 }
 
-// diskOperation is one request of a process; a write has a block.
+// diskOperation is one request of a process; a write has a block, or a change of the memory.
 type diskOperation struct {
 	key       uint64
 	block     *register.Copy
+	change    func()
 	done      func(blocks []process.Block[register.Copy])
 	due       bool
 	cancelled bool
 }
+
+func (o *diskOperation) writes() bool { return o.block != nil || o.change != nil }
 
 // NewDisks makes empty disks for the processes of a world, and latency says how long operations
 // on each of them take.
@@ -233,7 +237,7 @@ func (d *Disks) proceed(p process.ID, s *sharedDisk) {
 	for len(q.pending) > 0 && q.pending[0].due && !s.gone {
 		o := q.pending[0]
 		q.pending = q.pending[1:]
-		if o.block != nil && (!o.cancelled || d.world.driver.Survives(p, 1) == 1) {
+		if o.writes() && (!o.cancelled || d.world.driver.Survives(p, 1) == 1) {
 			s.write(p, o)
 		}
 		if !o.cancelled && (o.block != nil || !s.fenced(o.key)) {
@@ -262,6 +266,10 @@ func (s *sharedDisk) find(key uint64, p process.ID) (int, bool) {
 }
 
 func (s *sharedDisk) write(p process.ID, o *diskOperation) {
+	if o.change != nil {
+		o.change()
+		return
+	}
 	blocks := s.blocks[o.key]
 	i, found := s.find(o.key, p)
 	if found {

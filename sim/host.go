@@ -102,11 +102,19 @@ func (h *Host) Disks() process.Disks[register.Copy] {
 	return h.world.Disks.Of(h)
 }
 
+// Memory is the shared disks as one-sided memory, nil if there are none.
+func (h *Host) Memory() process.Memory {
+	if h.world.Disks == nil {
+		return nil
+	}
+	return h.world.Disks.Memory(h)
+}
+
 // Offer is the capabilities of the present incarnation, for the parts of a process.
 func (h *Host) Offer() seasons.Host {
 	return seasons.Host{
 		Net: h.Net(), Incarnation: h.Incarnation(), Clock: h.Clock(), Store: h.Store,
-		Disks: h.Disks(), History: h.History, Signer: Signer(h.id, len(h.world.all)),
+		Disks: h.Disks(), Memory: h.Memory(), History: h.History, Signer: Signer(h.id, len(h.world.all)),
 		Healthy: func() bool { return h.Store.Healthy(hanging) }, Rows: hostRows{h},
 	}
 }

@@ -82,6 +82,8 @@ func registerMarks(v seasons.Variant) []Mark {
 		marks = append(marks, Blackout)
 	}
 	switch {
+	case v.Memory:
+		return append(marks, TornRead, StoreLate, StoreRefused)
 	case v.Disks:
 		return append(marks, OthersFound)
 	case v.Storage == seasons.Stable:

@@ -181,9 +181,12 @@ func (a *agenda) disk(name string, disk int, record process.Record) {
 
 // shared names the event added last as an operation on a shared disk.
 func (a *agenda) shared(disk int, o *diskOperation) {
-	if a != nil && o.block != nil {
+	switch {
+	case a != nil && o.block != nil:
 		a.disk(DiskWrite, disk, *o.block)
-	} else {
+	case o.writes():
+		a.disk(DiskWrite, disk, nil)
+	default:
 		a.disk(DiskRead, disk, nil)
 	}
 }

@@ -51,8 +51,20 @@ func (m words) truncate(t *testing.T, at ...*trio.Process) {
 
 func status(p *trio.Process) machine.Status { return trio.Must[machine.Status](p, "GET /status", "") }
 
-func TestKillTruncateEmpty(t *testing.T) {
-	all, said := trio.Start(t), words{}
+// clusters runs a test with the configurations as they are shipped, and with shared memory.
+func clusters(t *testing.T, test func(t *testing.T, all [3]*trio.Process)) {
+	t.Helper()
+	t.Run("shipped", func(t *testing.T) { test(t, trio.Start(t)) })
+	for _, variant := range []string{"grant", "fall+summer"} {
+		t.Run(variant, func(t *testing.T) { test(t, trio.StartOnMemory(t, variant)) })
+	}
+}
+
+func TestKillTruncateEmpty(t *testing.T) { clusters(t, killTruncateEmpty) }
+
+func killTruncateEmpty(t *testing.T, all [3]*trio.Process) {
+	t.Helper()
+	said := words{}
 	for i, p := range all {
 		said.say(t, "hello", all[:]...)
 		p.Kill()
@@ -84,8 +96,11 @@ func TestKillTruncateEmpty(t *testing.T) {
 }
 
 // TestAway keeps a replica away until the others have dropped the history that it lacks.
-func TestAway(t *testing.T) {
-	all, said := trio.Start(t), words{}
+func TestAway(t *testing.T) { clusters(t, keepAway) }
+
+func keepAway(t *testing.T, all [3]*trio.Process) {
+	t.Helper()
+	said := words{}
 	away, others := all[2], all[:2]
 	said.say(t, "hello", all[:]...)
 	away.Kill()

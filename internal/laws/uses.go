@@ -20,6 +20,7 @@ var allowedImports = map[string]bool{
 	"encoding/binary": true,
 	"errors":          true,
 	"fmt":             true,
+	"hash/crc32":      true,
 	"iter":            true,
 	"maps":            true,
 	"math":            true,

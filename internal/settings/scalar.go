@@ -139,3 +139,12 @@ func whole(text string, bytes bool) (n int64, expected string) {
 	}
 	return int64(f), ""
 }
+
+// Bytes reads a number of bytes as a configuration has it, such as 10GiB.
+func Bytes(text string) (int64, error) {
+	n, expected := whole(text, true)
+	if expected != "" {
+		return 0, fmt.Errorf("%q: expected %s", text, expected)
+	}
+	return n, nil
+}

@@ -80,6 +80,9 @@ func (c *Card) complete(done completion) {
 	}
 }
 
+// Waiting is the number of dones that the next Poll will call.
+func (c *Card) Waiting() int { return len(c.queue) }
+
 // Poll calls the dones of all operations so far, and returns their number. Operations that these begin wait
 // for the next Poll.
 func (c *Card) Poll() int {

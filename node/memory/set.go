@@ -29,6 +29,7 @@ type Config struct {
 
 // Set is the segments of a cluster, as one process has mapped them.
 type Set struct {
+	dir      string
 	header   header
 	segments []*Segment // Nil for one that could not be opened.
 	errs     []error    // Why.
@@ -38,26 +39,43 @@ type Set struct {
 // Open maps the segments of a directory. A minority of them may be missing or corrupt, and these stay unused.
 // The error is an *UnformattedError, a *MismatchError, a *CorruptError, durable.ErrLocked or one of the system.
 func Open(c Config) (*Set, error) {
-	if err := Supported(); err != nil {
+	s, err := openUnlocked(c)
+	if err != nil {
 		return nil, err
 	}
-	s := &Set{}
-	for number := 1; number <= MaxSegments; number++ {
-		segment, err := openSegment(segmentPath(c.Dir, number))
-		s.segments, s.errs = append(s.segments, segment), append(s.errs, err)
-	}
-	err := s.check(c)
-	if err == nil {
-		s.segments, s.errs = s.segments[:s.header.Segments], s.errs[:s.header.Segments]
-		path := filepath.Join(c.Dir, c.Process.String()+".lock")
-		if s.lock, err = durable.LockFile(vfs.Default, path); errors.Is(err, durable.ErrLocked) {
-			err = fmt.Errorf("another %v uses the segments: stop it, or give this process an id of its own: "+
-				"%s is %w", c.Process, path, err)
-		}
+	path := filepath.Join(c.Dir, c.Process.String()+".lock")
+	if s.lock, err = durable.LockFile(vfs.Default, path); errors.Is(err, durable.ErrLocked) {
+		err = fmt.Errorf("another %v uses the segments: stop it, or give this process an id of its own: %s is %w",
+			c.Process, path, err)
 	}
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
+	return s, nil
+}
+
+// Inspect returns the layout of the segments, or the error of Open. It locks nothing.
+func Inspect(c Config) (Layout, error) {
+	s, err := openUnlocked(c)
+	if err != nil {
+		return Layout{}, err
+	}
+	return s.Layout(), s.Close()
+}
+
+func openUnlocked(c Config) (*Set, error) {
+	if err := Supported(); err != nil {
+		return nil, err
+	}
+	s := &Set{dir: c.Dir}
+	for number := 1; number <= MaxSegments; number++ {
+		segment, err := openSegment(segmentPath(c.Dir, number))
+		s.segments, s.errs = append(s.segments, segment), append(s.errs, err)
+	}
+	if err := s.check(c); err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	s.segments, s.errs = s.segments[:s.header.Segments], s.errs[:s.header.Segments]
 	return s, nil
 }
 
@@ -126,15 +144,9 @@ type Status struct {
 
 // Status looks at the file of each segment. It is safe for concurrent use, also after Close.
 func (s *Set) Status() []Status {
-	var dir string
-	for _, segment := range s.segments {
-		if segment != nil {
-			dir = filepath.Dir(segment.path)
-		}
-	}
 	all := make([]Status, len(s.segments))
 	for i, segment := range s.segments {
-		if all[i] = (Status{segmentPath(dir, i+1), s.errs[i]}); segment == nil {
+		if all[i] = (Status{segmentPath(s.dir, i+1), s.errs[i]}); segment == nil {
 			continue
 		}
 		file, err := os.Stat(segment.path)

@@ -13,6 +13,7 @@ import (
 	"paxon/seasons/fast"
 	"paxon/seasons/firstround"
 	"paxon/seasons/generalized"
+	"paxon/seasons/grant"
 	"paxon/seasons/hash"
 	"paxon/seasons/lease"
 	"paxon/seasons/multi"
@@ -50,6 +51,7 @@ func relatives() []relative {
 		{"lease", leaseOf, []string{"fall+lease+spring"}},
 		plain(cheap.Season(), "cheap", "cheap+fall+spring"),
 		plain(vertical.Season(), "vertical"),
+		plain(grant.Season(), "grant"),
 		{"byzantine", byzantine.Parse, nil},
 	}
 }

@@ -72,7 +72,11 @@ func (r *Registers) release() {
 // editing adapts the edits to the disks of a host.
 func editing(e tob.Editing, disks process.Disks[Block]) tob.Editing {
 	if _, ok := disks.(process.Sharer); !ok {
-		e.Fits = func(tob.Configuration) error {
+		fits := e.Fits
+		e.Fits = func(c tob.Configuration) error {
+			if fits != nil && fits(c) != nil {
+				return fits(c)
+			}
 			return &tob.EditError{
 				Came: fmt.Sprintf("an edit on shared disks of type %T", disks), Expected: "a process.Sharer",
 			}

@@ -24,7 +24,7 @@ func share(v seasons.Variant, w *sim.World) seasons.Variant {
 	v.Registers = func(
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {
-		h.Disks = pacedDisks{h.Disks, &p}
+		h.Disks, h.Memory = pacedDisks{h.Disks, &p}, pacedMemory{h.Memory, &p}
 		return registers(h, net, c)
 	}
 	return v
@@ -51,4 +51,15 @@ func (d pacedDisks) Read(
 	d.pacer.reading = true
 	defer func() { d.pacer.reading = false }()
 	return d.Disks.Read(disk, key, done)
+}
+
+type pacedMemory struct {
+	process.Memory
+	pacer *pacer
+}
+
+func (m pacedMemory) Read(region int, offset uint64, into []byte, done func()) {
+	m.pacer.reading = true
+	defer func() { m.pacer.reading = false }()
+	m.Memory.Read(region, offset, into, done)
 }

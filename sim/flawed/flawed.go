@@ -48,7 +48,8 @@ func (c Composition) Kills(r sim.Result) bool {
 // All lists the compositions.
 func All() []Composition {
 	all := slices.Concat(paxos(), broadcasts(), ofWinter(), ofSummer(), ofFall(), ofQuorums(),
-		ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofCheap(), ofVertical(), ofMembers())
+		ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofCheap(), ofVertical(), ofMembers(),
+		ofGrant())
 	for i := range all {
 		all[i].Variant.Name = Prefix + all[i].Name
 		if all[i].Processes == 0 {

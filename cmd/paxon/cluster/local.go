@@ -45,6 +45,7 @@ type Local struct {
 	config     localConfig
 	links, api []string // Addresses, by id − 1. Those of the spares follow those of the founders.
 	disks      []string // The shared disks, none if the variant has none.
+	memory     string   // The directory of the segments in their place, or empty.
 	enter      func(process.ID) []string
 	flags      []string // Further ones of "paxon node".
 }
@@ -78,7 +79,10 @@ func NewLocal(executable, dir string, variant seasons.Variant, n int) (*Local, e
 		return nil, err
 	}
 	var err error
-	if l.disks, err = shareDisks(dir, variant); err != nil {
+	if l.memory, err = l.shareMemory(variant); err == nil && l.memory == "" {
+		l.disks, err = shareDisks(dir, variant)
+	}
+	if err != nil {
 		return nil, err
 	}
 	addresses, err := ports.Free(2 * n)
@@ -170,6 +174,9 @@ func (l *Local) yaml(id int, peers []string) string {
 			b.WriteString("disks:\n")
 		}
 		fmt.Fprintf(&b, "  - %s\n", settings.Quote(path))
+	}
+	if l.memory != "" {
+		fmt.Fprintf(&b, "memory: %s\n", settings.Quote(l.memory))
 	}
 	b.WriteString("peers:\n")
 	for i, address := range peers {

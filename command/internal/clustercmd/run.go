@@ -32,6 +32,7 @@ type Options struct {
 	Variant   string
 	Crashes   []string // Each as ID@PERCENT.
 	Out, Dir  string   // Directories.
+	Memory    string   // The parent of the directory of segments. It may be empty.
 	JSON      bool
 }
 
@@ -44,6 +45,10 @@ func (o Options) plan() (seasons.Variant, []cluster.Crash, error) {
 	variant, err := o.Program.Hosted(o.Variant, o.Processes)
 	if err != nil {
 		return seasons.Variant{}, nil, err
+	}
+	if o.Memory != "" && !variant.Disks {
+		return seasons.Variant{}, nil, cli.Usagef("--memory with %s: expected a --variant with summer or grant",
+			variant.Name)
 	}
 	var crashes []cluster.Crash
 	for _, s := range o.Crashes {
@@ -74,6 +79,15 @@ func (o Options) Run(ctx context.Context, files []string, in io.Reader, out, not
 		return err
 	}
 	defer func() { err = errors.Join(err, dirs.remove()) }()
+	if o.Memory != "" {
+		segments, failed := cluster.PlaceMemory(dirs.storage, o.Memory)
+		if failed != nil {
+			return failed
+		}
+		if o.Dir == "" {
+			defer func() { err = errors.Join(err, os.RemoveAll(segments)) }()
+		}
+	}
 	if len(crashes) > 0 && input.Size() < 0 {
 		copied, err := os.MkdirTemp(dirs.storage, "input")
 		if err != nil {

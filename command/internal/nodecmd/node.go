@@ -48,9 +48,12 @@ func (n Node) load(from node.Source) (*configured, error) {
 	c.shared = append([]setting{
 		{key: "variant", value: variant.Name},
 		{key: "disks", value: fmt.Sprint(len(config.Disks), " disks")},
+		{key: "memory", value: cmp.Or(config.Memory, "none")},
 	}, sharedOf(c.common)...)
 	c.checkFiles = func() error { return cmp.Or(config.CheckFiles(), findProgram(config.OnLeader)) }
-	c.checkMachine = func() error { return cmp.Or(config.CheckDirectory(), findDisks(config.Disks)) }
+	c.checkMachine = func() error {
+		return cmp.Or(config.CheckDirectory(), findDisks(config.Disks), config.CheckMemory())
+	}
 	c.run = func(ctx context.Context, log *logrus.Logger) error { return n.run(ctx, config, log) }
 	return c, nil
 }

@@ -88,6 +88,25 @@ func Start(t *testing.T) [3]*Process {
 	return all
 }
 
+// StartOnMemory is Start with two more keys in the configurations: a variant, and shared memory for it.
+func StartOnMemory(t *testing.T, variant string) [3]*Process {
+	t.Helper()
+	all, keys := Configure(t), fmt.Sprintf("variant: %s\nmemory: %q\n", variant, t.TempDir())
+	for _, p := range all {
+		text, err := os.ReadFile(p.File)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(p.File, append(text, keys...), 0o644))
+		p.Config, err = node.ReadConfig(p.File)
+		require.NoError(t, err)
+	}
+	_, err := all[0].Config.FormatMemory(1, 0)
+	require.NoError(t, err)
+	for _, p := range all {
+		p.Start()
+	}
+	return all
+}
+
 // Start starts the process and waits for its HTTP server. A failed test shows the end of its log.
 func (p *Process) Start() {
 	p.t.Helper()

@@ -1,0 +1,155 @@
+package node
+
+import (
+	"errors"
+	"fmt"
+	"sort"
+
+	"paxon/node/disks"
+	"paxon/node/memory"
+	"paxon/node/storage"
+	"paxon/process"
+	"paxon/seasons"
+	"paxon/seasons/slots"
+)
+
+// memoryPerProcess is the share of each process in a segment of the default size. A quarter of it holds the
+// longest value of the default limits.
+const memoryPerProcess = 36 << 20
+
+// batchOverhead bounds the bytes that a batch has besides Limits.Batch, or besides a single payload.
+const batchOverhead = 1 << 10
+
+// FormatMemory makes the segments of a cluster in the directory Memory. Call it once, before any process
+// starts. It uses only Cluster, Process, Peers, Memory and the limits.
+//
+// One segment is the usual number. Of three, one may be lost. Size is that of each in bytes. With 0 it is 36
+// MiB for each process, or more if the limits need it. The error is a *ConfigError or that of memory.Format.
+func (c Config) FormatMemory(segments int, size uint64) (memory.Layout, error) {
+	l := memory.Layout{
+		Cluster: c.Cluster, Content: slots.Content, Processes: c.ids(), Segments: segments, Size: size &^ 7,
+	}
+	if c.Memory == "" {
+		return l, &ConfigError{Key: "memory", Came: "missing", Expected: "a directory such as /dev/shm/NAME"}
+	}
+	if err := c.checkPeers(); err != nil {
+		return l, err
+	}
+	if size == 0 {
+		l.Size = max(memoryPerProcess*uint64(len(c.Peers)), c.leastMemory())
+	}
+	if err := c.fitsMemory(l.Size); err != nil {
+		return l, err
+	}
+	return l, memory.Format(c.Memory, l)
+}
+
+// leastMemory is the smallest segment for the limits, in whole MiB. It is above memory.MaxSize if there is none.
+func (c Config) leastMemory() uint64 {
+	const mib = 1 << 20
+	return mib * uint64(sort.Search(memory.MaxSize/mib+1, func(n int) bool { return c.holds(uint64(n) * mib) }))
+}
+
+// holds reports whether a segment of a size has room for the longest batch, and for the window.
+func (c Config) holds(size uint64) bool {
+	l := c.EffectiveOptions().Limits
+	layout, err := slots.Plan(size, len(c.Peers))
+	return err == nil && layout.MaxValue >= uint64(max(l.Payload, l.Batch))+batchOverhead && layout.Slots >= l.Window
+}
+
+func (c Config) fitsMemory(size uint64) error {
+	if c.holds(size) {
+		return nil
+	}
+	l := c.EffectiveOptions().Limits
+	return &ConfigError{
+		Key: "memory", Came: fmt.Sprintf("segments of %d bytes", size),
+		Expected: fmt.Sprintf("at least %d MiB, or lower limits than payloadBytes %d, batchBytes %d and window %d",
+			c.leastMemory()>>20, l.Payload, l.Batch, l.Window),
+	}
+}
+
+// checkMemory returns the mistake in a configuration with Memory as a *ConfigError, or nil.
+func (c Config) checkMemory(variant seasons.Variant) error {
+	wrong := &ConfigError{Key: "memory"}
+	switch err := memory.Supported(); {
+	case err != nil:
+		wrong.Came, wrong.Err = err.Error(), err
+	case !variant.Disks:
+		wrong.Came, wrong.Expected = "a directory for "+variant.Name, "none, or a variant with summer or grant"
+	case len(c.Disks) > 0:
+		wrong.Came, wrong.Expected = "a directory beside disks", "one of the two keys"
+	case c.Join:
+		wrong.Came, wrong.Expected = "a directory beside join", "a founder: segments have room for no others"
+	default:
+		return nil
+	}
+	return wrong
+}
+
+// CheckMemory returns a *ConfigError if a start would refuse the segments. It locks nothing. It returns nil
+// without Memory.
+func (c Config) CheckMemory() error {
+	if c.Memory == "" {
+		return nil
+	}
+	layout, err := memory.Inspect(c.memory())
+	if err != nil {
+		return AtKey("memory", err)
+	}
+	return c.fitsMemory(layout.Size)
+}
+
+func (c Config) memory() memory.Config {
+	return memory.Config{
+		Dir: c.Memory, Cluster: c.Cluster, Content: slots.Content, Processes: c.ids(), Process: c.Process,
+	}
+}
+
+// openMemory maps the segments. They must be those that the process has used first: trap D4 (docs/memory.md).
+func (n *Node) openMemory() (err error) {
+	if n.segments, err = memory.Open(n.config.memory()); err != nil {
+		return AtKey("memory", err)
+	}
+	if err := n.config.fitsMemory(n.segments.Layout().Size); err != nil {
+		return err
+	}
+	err = n.storage.Share(n.segments.Name())
+	if other, is := errors.AsType[*storage.AgreedError](err); is {
+		return &ConfigError{
+			Key: "memory", Came: fmt.Sprintf("the segments named %s", other.Wanted), Err: err,
+			Expected: fmt.Sprintf("%s, which %s has used: segments that were made anew have lost all promises: "+
+				"restore a backup into a new cluster", other.Found, other.Dir),
+		}
+	}
+	for _, s := range n.segments.Status() {
+		if s.Err != nil {
+			n.log.WithError(s.Err).Error("a segment is lost; a majority is left, so the process goes on")
+		}
+	}
+	return err
+}
+
+// onSegments gives a host the segments, and returns the variant that keeps its blocks there.
+func (n *Node) onSegments(host *seasons.Host, variant seasons.Variant) seasons.Variant {
+	n.loop.card = memory.NewCard(n.segments, nil)
+	host.Memory = n.loop.card
+	return slots.Under(variant, slots.Config{Overtaken: func(key uint64, _ process.ID) {
+		if leader, _ := n.loop.parts.Leader(); leader == n.id { // A follower catches up from its leader.
+			n.fenced(key + 1)
+		}
+	}})
+}
+
+// sharedStatus is the state of the shared disks or the segments, nil if there are none.
+func (n *Node) sharedStatus() (all []disks.Status) {
+	if n.disks != nil {
+		return n.disks.Status()
+	}
+	if n.segments != nil {
+		for i, s := range n.segments.Status() {
+			all = append(all, disks.Status{Path: s.Path, Number: i + 1, Err: s.Err})
+		}
+	}
+	return all
+}

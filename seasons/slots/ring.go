@@ -1,0 +1,45 @@
+package slots
+
+import "paxon/process"
+
+// ring hands out the extents of a heap, one behind the other. So old values stay readable for long.
+type ring struct {
+	size, next uint64
+	// taken has the extents from next to the end, and then those from the beginning to next.
+	taken  []taken
+	memory process.Derived[[]taken]
+}
+
+// taken is an extent, and the entry that it belongs to.
+type taken struct {
+	extent
+	key, sequence uint64
+}
+
+// take finds room for t.length bytes. It passes over the extents that are live, and frees the others.
+func (r *ring) take(t taken, live func(taken) bool) (offset uint64, ok bool) {
+	for laps := 0; laps < 2; {
+		end := r.size
+		if len(r.taken) > 0 && r.taken[0].offset >= r.next {
+			end = r.taken[0].offset
+		}
+		switch {
+		case end-r.next >= t.length:
+			t.offset = r.next
+			r.pass(t)
+			return t.offset, true
+		case end == r.size:
+			r.next, laps = 0, laps+1
+		default:
+			first := r.taken[0]
+			if r.taken = r.taken[1:]; live(first) {
+				r.pass(first)
+			}
+		}
+	}
+	return 0, false
+}
+
+func (r *ring) pass(t taken) {
+	r.taken, r.next = process.Push(r.taken, &r.memory, t), t.offset+t.length
+}
