@@ -227,13 +227,15 @@ func TestCluster(t *testing.T) {
 	want := numbered(2000)
 	text := strings.Join(want, "\n")
 	for name, args := range map[string][]string{
-		"three":           nil,
-		"five":            {"--processes", "5"},
-		"one":             {"--processes", "1"},
-		"crashes":         {"--crash", "1@30", "--crash", "2@60"},
-		"all crash":       {"--crash", "1@50", "--crash", "2@50", "--crash", "3@50"},
-		"crash-stop":      {"--variant", "crash-stop"},
-		"crash-stop dies": {"--variant", "crash-stop", "--crash", "1@50"},
+		"three":            nil,
+		"five":             {"--processes", "5"},
+		"one":              {"--processes", "1"},
+		"crashes":          {"--crash", "1@30", "--crash", "2@60"},
+		"all crash":        {"--crash", "1@50", "--crash", "2@50", "--crash", "3@50"},
+		"grant":            {"--variant", "grant", "--crash", "1@30", "--crash", "2@60", "--crash", "3@60"},
+		"summer in memory": {"--variant", "fall+summer", "--memory", t.TempDir(), "--crash", "1@50"},
+		"crash-stop":       {"--variant", "crash-stop"},
+		"crash-stop dies":  {"--variant", "crash-stop", "--crash", "1@50"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			report, sequences := clusterRun(t, text, append(args, "-")...)

@@ -28,6 +28,9 @@ func searched(c flawed.Composition) *explore.Config {
 	if known := fallen(setting.FamilyFallen(), c.Name); known != nil {
 		return known
 	}
+	if c.Variant.Memory {
+		return searchedInMemory(c)
+	}
 	inConsensus := false
 	for _, p := range []string{
 		sim.ReadWriteAbort, sim.ReadWriteCommit, sim.WriteCommit, sim.ConsensusAgreement,

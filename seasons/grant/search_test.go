@@ -30,9 +30,9 @@ func TestAllStatesOfOneRegion(t *testing.T) {
 		explore.Bounds
 		states uint64
 	}{
-		{explore.Bounds{Processes: 3, Rounds: []int{1, 1, 1}, Instances: 1}, 1},
-		{explore.Bounds{Processes: 2, Rounds: []int{2, 1}, Instances: 1, Crashes: 1, Recoveries: 1}, 1},
-		{explore.Bounds{Processes: 2, Rounds: []int{1, 1}, Instances: 2}, 1},
+		{explore.Bounds{Processes: 3, Rounds: []int{1, 1, 1}, Instances: 1}, 4491},
+		{explore.Bounds{Processes: 2, Rounds: []int{2, 1}, Instances: 1, Crashes: 1, Recoveries: 1}, 17531},
+		{explore.Bounds{Processes: 2, Rounds: []int{1, 1}, Instances: 2}, 105674},
 	} {
 		r := search(t, seasontest.Variant(t, "grant"), c.Bounds)
 		require.Nil(t, r.Violation)
@@ -47,6 +47,5 @@ func TestSearchFindsTheTraps(t *testing.T) {
 		r := search(t, c.Variant, explore.Bounds{Processes: 3, Rounds: []int{1, 1, 1}, Instances: 1})
 		require.NotNil(t, r.Violation, name)
 		assert.True(t, c.Breaks(r.Violation.Property), "%s: %v", name, r.Violation)
-		t.Log(name, r.States, len(r.Schedule), r.Violation)
 	}
 }
