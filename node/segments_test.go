@@ -102,7 +102,8 @@ func TestSegmentsThatAreMadeAnew(t *testing.T) {
 
 	_, err = Open(c.configs[2])
 	require.ErrorContains(t, err, "segments that were made anew")
-	require.ErrorContains(t, c.nodes[1].Healthy(c.ctx), "take a backup now")
+	require.ErrorContains(t, c.status(1).Disks[0].Err, "another file than this process has mapped")
+	require.NoError(t, c.nodes[1].Healthy(c.ctx), "a probe must not restart it")
 	c.open(3) // Its directory is new, so only the greeting can tell.
 	for _, id := range []process.ID{1, 3} {
 		c.until(id, func(s Status) bool {

@@ -122,8 +122,11 @@ const noMajority = "no majority of the shared disks works: nothing is decided un
 
 // majorityFails says whether too few shared disks work to decide anything. It is false if there are none.
 func (n *Node) majorityFails() bool {
-	all, failing := usedDisks(n.sharedStatus())
-	return all > 0 && all-failing < process.Majority(all)
+	if n.disks == nil {
+		return false
+	}
+	all, failing := usedDisks(n.disks.Status())
+	return all-failing < process.Majority(all)
 }
 
 // usedDisks counts the disks of the newest configuration, and those of them that fail.

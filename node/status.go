@@ -99,8 +99,6 @@ func (n *Node) Healthy(ctx context.Context) error {
 	switch {
 	case err == nil && !s.Healthy:
 		return &StalledError{"an fsync has not ended for seconds: check the disk"}
-	case err == nil && n.majorityFails() && n.segments != nil:
-		return &StalledError{"the files of the segments are gone, so no process can restart: take a backup now"}
 	case err == nil && n.majorityFails():
 		return &StalledError{noMajority}
 	case err != nil && ctx.Err() != nil && n.Err() == nil:
