@@ -57,7 +57,7 @@ func startTools(t *testing.T) *toolsSession {
 		_ = c.Wait() // It had processes die.
 	})
 	lines := bufio.NewScanner(out)
-	for lines.Scan() && !strings.Contains(lines.Text(), "Ctrl-C") { //nolint:revive // It waits for that.
+	for lines.Scan() && !strings.Contains(lines.Text(), "Ctrl-C") { // It waits for that.
 	}
 	for id := 1; id <= 3; id++ {
 		s.pids[id] = s.info(id, "process_id")
