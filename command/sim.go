@@ -12,6 +12,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/command/internal/simcmd"
 	"paxon/sim"
+	"paxon/sim/liar"
 )
 
 const simHelp = `Run a variant on simulated processes, in virtual time, and check all properties
@@ -111,6 +112,9 @@ func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
 	f.IntVar(&o.Together, "together", 8, "maximum number of messages in one broadcast; 0 for one")
 	f.IntVar(&o.Edits, "edits", sim.DefaultEdits,
 		"maximum number of edits of the members, in every third run; 0 for none")
+	f.IntVar(&o.Liars, "liars", 0, "number of processes that lie; for a Byzantine variant")
+	f.StringVar(&o.Lies, "lies", "all", "kinds of lie that runs may have: a `LIST` of "+
+		liar.Format(liar.Lies())+"; all, or none for twins only")
 	f.DurationVar(&o.Duration, "duration", 400*time.Millisecond, "virtual time with faults, per run")
 	f.BoolVar(&o.Coverage, "coverage", false,
 		"count rare situations, and fail if one never occurred that should")

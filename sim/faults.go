@@ -263,8 +263,8 @@ func (r *runner) drawGone() {
 		return
 	}
 	var spare []process.ID
-	left := r.world.all
-	for _, i := range r.random.Perm(len(left)) {
+	left := slices.DeleteFunc(slices.Clone(r.world.all), r.world.Lies)
+	for _, i := range r.random.Perm(len(r.world.all)) {
 		p := r.world.all[i]
 		without := slices.DeleteFunc(slices.Clone(left), func(q process.ID) bool { return q == p })
 		if r.config.Variant.Progresses(r.world.all, without) {

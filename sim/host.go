@@ -23,6 +23,7 @@ type Host struct {
 	up          bool
 	actor       Actor
 	row         row
+	lying       *lying // Nil for a correct process.
 
 	leader  process.ID // For marks, as are those that follow: as of the last turn.
 	refused uint64     // Of the messages of the present incarnation.
@@ -46,6 +47,9 @@ func (h *Host) start() {
 	h.up = true
 	h.leader, h.refused = 0, 0
 	h.markStart()
+	if h.incarnation > 1 || h.world.now > startsWithin {
+		h.world.disturb(0, h.id)
+	}
 	h.world.Trace.start(h.world.now, h.id, h.incarnation, h.world.roles)
 	h.actor = h.world.Build(h)
 	h.actor.Start()
@@ -54,6 +58,7 @@ func (h *Host) start() {
 
 func (h *Host) crash() {
 	h.up = false
+	h.world.disturb(0, h.id)
 	h.world.Trace.crash(h.world.now, h.id)
 	h.actor = nil
 	h.world.Disks.crash(h.id)
@@ -64,6 +69,10 @@ func (h *Host) crash() {
 	}
 	h.Store.crash()
 	h.History.crash()
+	if h.lying != nil && h.lying.twin != nil {
+		h.lying.twin.store.crash()
+		h.lying.twin.history.crash()
+	}
 }
 
 // turn ends an iteration of the process's event loop. The process may have crashed in it.

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"paxon/process"
+	"paxon/sim/liar"
 )
 
 // clientKeys is how many keys of outside clients a simulated cluster knows, from process.FirstClientKey on.
@@ -37,16 +38,11 @@ func (s signer) Check(key process.ID, statement []byte, signature process.Signat
 
 // keyedHash takes eight bytes at a time through the finalizer of SplitMix64.
 func keyedHash(key process.ID, b []byte) uint64 {
-	mix := func(h uint64) uint64 {
-		h = (h ^ h>>30) * 0xbf58476d1ce4e5b9
-		h = (h ^ h>>27) * 0x94d049bb133111eb
-		return h ^ h>>31
-	}
-	h := mix(uint64(key)<<32 | uint64(len(b)))
+	h := liar.Mix(uint64(key)<<32 | uint64(len(b)))
 	for ; len(b) >= 8; b = b[8:] {
-		h = mix(h ^ binary.LittleEndian.Uint64(b))
+		h = liar.Mix(h ^ binary.LittleEndian.Uint64(b))
 	}
 	var rest [8]byte
 	copy(rest[:], b)
-	return mix(h ^ binary.LittleEndian.Uint64(rest[:]))
+	return liar.Mix(h ^ binary.LittleEndian.Uint64(rest[:]))
 }

@@ -255,7 +255,11 @@ func (w *World) markSent(from, to process.ID, packet retransmit.Packet) {
 
 // markArrived marks a packet that a process has taken, and what that has done to it.
 func (w *World) markArrived(h *Host, e *event) {
+	if w.Lies(e.from) || w.Lies(e.to) {
+		return
+	}
 	w.Marks.Message(e.packet.Body)
+	w.lies.message(e.packet.Body)
 	if e.packet.From < w.Host(e.from).incarnation {
 		w.Marks.Make(Stale)
 	}
@@ -268,7 +272,7 @@ func (w *World) markArrived(h *Host, e *event) {
 // markTurn marks whom a process sees leading.
 func (w *World) markTurn(h *Host) {
 	p, ok := h.actor.(*seasons.Process)
-	if !ok {
+	if !ok || w.Lies(h.id) {
 		return
 	}
 	before := h.leader

@@ -46,6 +46,7 @@ type Monitor struct {
 	most      uint64         // Events of the run, once there is a violation that does not end it.
 	verdict   *verdict       // Of a Session: it hears of each observation before that is checked.
 	edits     *editing       // Nil in a run without edits.
+	reign     *reign         // Nil in a variant without Liars.
 }
 
 // NewMonitor makes a monitor of a world.
@@ -93,7 +94,8 @@ func (m *Monitor) observe(o Observation) {
 			m.world.Trace.Event(m.world.now, e)
 		}
 	}
-	if m.world.Marks != nil {
+	correct := !m.world.Lies(o.Process)
+	if m.world.Marks != nil && correct {
 		m.world.Marks.observe(o, m.seen)
 		m.world.machine.observe(o)
 	}
@@ -101,6 +103,9 @@ func (m *Monitor) observe(o Observation) {
 		m.verdict.see(o)
 	}
 	m.edits.see(o)
+	if m.reign != nil && correct {
+		m.reign.see(o)
+	}
 	m.seen.See(o)
 	if v := m.seen.violation; v != nil && m.last == nil {
 		m.seen.violation = nil // It keeps one only.
@@ -108,12 +113,17 @@ func (m *Monitor) observe(o Observation) {
 	}
 }
 
+// counts reports whether the properties owe a process anything: it is up, correct, and takes part.
+func (m *Monitor) counts(p process.ID) bool {
+	return m.world.Host(p).up && !m.world.Lies(p) && m.edits.takesPart(p)
+}
+
 // led says whether all processes that are up have one leader, which is up.
 func (m *Monitor) led() bool {
 	var leader process.ID
 	for _, h := range m.world.hosts {
 		p, up := h.actor.(*seasons.Process)
-		if !up || !m.edits.takesPart(h.id) {
+		if !up || !m.counts(h.id) {
 			continue
 		}
 		now, elected := p.Leader()
@@ -132,7 +142,7 @@ func (m *Monitor) demandLeader(fail failure) {
 	}
 	var elected []string
 	for _, h := range m.world.hosts {
-		if p, up := h.actor.(*seasons.Process); up && m.edits.takesPart(h.id) {
+		if p, up := h.actor.(*seasons.Process); up && m.counts(h.id) {
 			leader := "none"
 			if q, ok := p.Leader(); ok {
 				leader = q.String()
@@ -152,6 +162,9 @@ func (m *Monitor) Build(v seasons.Variant, o seasons.Options) func(h *Host) Acto
 	if m.edits != nil {
 		watched = WatchMembers(watched, m.observe)
 	}
+	if v.Liars != nil {
+		watched = m.watchViews(watched, o)
+	}
 	return func(h *Host) Actor {
 		var p *seasons.Process
 		offer := listed(v, h.Offer())
@@ -165,8 +178,13 @@ func (m *Monitor) Build(v seasons.Variant, o seasons.Options) func(h *Host) Acto
 				m.world.Trace.Event(m.world.now, TraceEvent{Event: "leader", Process: h.id, To: now})
 			}
 		}
-		p = watched.Build(offer, o)
-		return p
+		if h.lying == nil {
+			p = watched.Build(offer, o)
+			return p
+		}
+		actor := h.lying.build(h, watched, v, offer, o)
+		p, _ = actor.(*seasons.Process)
+		return actor
 	}
 }
 
@@ -193,6 +211,9 @@ func (m *Monitor) Finished() bool {
 	if _, behind := m.behind(); behind || m.edits != nil && !m.edits.paid() {
 		return false
 	}
+	if _, lacks := m.undelivered(); lacks {
+		return false
+	}
 	log := m.seen.broadcast
 	for len(log.waited) > 0 {
 		if _, waits := m.waits(log.waited[0]); waits {
@@ -210,6 +231,10 @@ func (m *Monitor) Demand() { m.demand(m.fail) }
 type failure func(property, format string, args ...any)
 
 func (m *Monitor) demand(fail failure) {
+	if p, lacks := m.undelivered(); lacks {
+		fail(ByzantineTermination, "L%d was decided, but %v has delivered only the instances below L%d",
+			m.seen.wary.decided, p, m.seen.broadcast.next[p])
+	}
 	for _, b := range m.seen.broadcast.waited {
 		if p, waits := m.waits(b); waits {
 			fail(Termination, "%v broadcast %q, but has not delivered it", p, b.payload)
@@ -228,8 +253,7 @@ func (m *Monitor) demand(fail failure) {
 func (m *Monitor) behind() (process.ID, bool) {
 	for _, p := range m.world.all {
 		next := m.seen.broadcast.next[p]
-		if int(next) <= len(m.seen.broadcast.batches) && m.world.Host(p).up && m.roles.Keeps(p) &&
-			m.edits.takesPart(p) {
+		if int(next) <= len(m.seen.broadcast.batches) && m.roles.Keeps(p) && m.counts(p) {
 			return p, true
 		}
 	}
@@ -239,7 +263,7 @@ func (m *Monitor) behind() (process.ID, bool) {
 // waits finds an incarnation that is up and has not delivered a message that it broadcast.
 func (m *Monitor) waits(b *broadcast) (process.ID, bool) {
 	for _, w := range b.waiting {
-		if h := m.world.Host(w.process); h.up && h.incarnation == w.incarnation && m.edits.takesPart(h.id) {
+		if m.world.Host(w.process).incarnation == w.incarnation && m.counts(w.process) {
 			return w.process, true
 		}
 	}

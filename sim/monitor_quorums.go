@@ -12,9 +12,12 @@ import (
 
 // Assume tells the properties the quorums of a variant among all processes. RWC orders two reads only if
 // all read quorums meet, and two writes likewise. It orders a read and a write, except that an ended
-// epoch of the season vertical may still read.
+// epoch of the season vertical may still read. A variant with Liars has other properties: see Distrust.
 func (p *Properties) Assume(v seasons.Variant, all []process.ID) {
 	p.readsLate = slices.Contains(v.Properties, vertical.Lineage)
+	if v.Liars != nil {
+		p.wary.tolerated = v.Liars(len(all))
+	}
 	if v.Enough == nil || v.Disks {
 		return
 	}

@@ -18,6 +18,7 @@ type Properties struct {
 	suffix    suffixLog
 	broadcast *broadcastLog
 	judges    map[[2]string]process.Judge // By the package and the name of their type.
+	wary      wariness
 	violation *Violation
 	// apart says whether two read quorums, or two write quorums, of some members need not meet. With nil
 	// they do. No members stands for the founders.
@@ -46,6 +47,9 @@ func (p *Properties) Violation() *Violation { return p.violation }
 
 // See takes the next observation.
 func (p *Properties) See(o Observation) {
+	if p.wary.tolerated > 0 && p.seeWarily(o) {
+		return
+	}
 	switch o.Kind {
 	case InvokeRead, InvokeWrite:
 		p.register(o.Instance).invoked(o)

@@ -11,6 +11,7 @@ import (
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/seasons"
+	"paxon/sim/liar"
 	"paxon/tob"
 )
 
@@ -42,6 +43,10 @@ type Config struct {
 	// Edits is how many edits of the configuration a run has at most: see Edited. Such a run has Processes
 	// founders, and spare processes that join.
 	Edits int
+	// Liars is how many processes lie: see CheckLiars. Each run draws which they are, and which have a twin.
+	Liars int
+	// Lies are the kinds of lie that the liars draw from. Nil is for all. If it is empty, all liars have twins.
+	Lies []liar.Lie
 }
 
 // DefaultConfig is a run with all kinds of fault.
@@ -64,6 +69,7 @@ type Result struct {
 	Time      time.Duration
 	Machine   MachineMarks // As Marks.
 	Edits     EditMarks    // Likewise.
+	Lies      LieMarks     // Likewise.
 }
 
 // runner is one run: the driver, and what it does to the world.
@@ -88,6 +94,7 @@ type runner struct {
 	record     *recorder // Nil if the run is not recorded.
 
 	edits  *editing // Nil in a run without edits.
+	plot   *plot    // Nil in a run without liars, and if a schedule is played.
 	doomed uint64   // A bit for each shared disk that is lost, or will be.
 
 	arrivals []time.Duration // Of the last Message.
@@ -120,12 +127,16 @@ func newRunner(c Config, seed uint64) *runner {
 	r.drawPoints(seed)
 	r.drawTogether()
 	r.drawEdits(seed)
+	r.drawLiars(seed)
 	return r
 }
 
 // prepare makes the world of a run, without anything on its calendar.
 func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
 	r.world = NewWorld(r.config.Processes+r.edits.spareCount(), driver)
+	if r.config.Variant.Liars != nil {
+		r.world.driver = timed{driver, r.world}
+	}
 	r.memory.give(&r.world.events)
 	r.world.Trace, r.world.roles = trace, r.config.Variant.Roles
 	if r.config.Coverage {
@@ -148,10 +159,14 @@ func (r *runner) run(driver Driver, limits tob.Limits, trace *Trace) Result {
 	return r.finish()
 }
 
+// startsWithin is the time within which the founders start.
+const startsWithin = 10 * time.Millisecond
+
 // plan puts the starts, the broadcasts and the faults on the calendar.
 func (r *runner) plan() {
+	r.planLies()
 	for _, p := range r.founders() {
-		at := r.within(min(10*time.Millisecond, r.config.Duration))
+		at := r.within(min(startsWithin, r.config.Duration))
 		r.record.note(Intervention{Act: ActStart, At: at, Process: p})
 		r.world.At(at, func() {
 			if r.mayStart(p) {
@@ -178,10 +193,16 @@ func (r *runner) finish() Result {
 		return r.result()
 	}
 	r.heal()
+	if r.world.liars != 0 {
+		r.loop(func() bool { return r.world.now >= c.Duration+encore })
+	}
 	r.loop(func() bool {
 		return r.world.now >= c.Duration+c.Bound ||
 			r.world.steps%8 == 0 && r.monitor.led() && r.monitor.Finished()
 	})
+	if reign := r.monitor.reign; reign != nil && reign.secure() {
+		r.world.lies.make(LeaderSecure)
+	}
 	r.monitor.Demand()
 	r.monitor.demandLeader(r.monitor.fail)
 	return r.result()
@@ -190,6 +211,9 @@ func (r *runner) finish() Result {
 // loop runs events until done says so or a property is violated.
 func (r *runner) loop(done func() bool) {
 	m := r.monitor
+	if r.world.liars != 0 {
+		defer m.survive()
+	}
 	for m.last == nil && !done() && (m.most == 0 || r.world.steps < m.most) && r.world.Step() {
 		if r.config.Steps > 0 && r.world.steps > r.config.Steps {
 			m.fail(Termination, "not all messages are delivered after %d events", r.world.steps)
@@ -206,6 +230,7 @@ func (r *runner) result() Result {
 	}
 	if r.world.Marks != nil {
 		result.Marks, result.Machine, result.Edits = *r.world.Marks, r.world.machine, r.world.edits
+		result.Lies = r.world.lies
 	}
 	for _, batch := range r.monitor.seen.broadcast.batches {
 		for range tob.Unpack(batch) {
@@ -335,6 +360,9 @@ func (r *runner) payload() string {
 func (r *runner) own(p process.ID, payloads []string) {
 	h := r.world.Host(p)
 	r.world.Call(p, func() {
+		if t, doubled := h.actor.(*twins); doubled {
+			t.both[1].TOB().Broadcast([]byte(payloads[0]+"'"), func(tob.Outcome) {})
+		}
 		t := broadcastOf(h)
 		all := func(payloads [][]byte, done tob.Done) (taken int, o tob.Outcome) {
 			taken, o = t.BroadcastAll(payloads, r.world.Marks.run(&taken, done))
@@ -351,6 +379,9 @@ func (r *runner) own(p process.ID, payloads []string) {
 }
 
 func broadcastOf(h *Host) *tob.TOB {
+	if t, doubled := h.actor.(*twins); doubled {
+		return t.both[0].TOB()
+	}
 	p, ok := h.actor.(*seasons.Process)
 	if !ok {
 		panic(fmt.Sprintf("sim: %v runs a %T, not a composition", h.id, h.actor))
@@ -408,7 +439,9 @@ func (r *runner) hand(c *outsider, p process.ID) {
 		}, r.monitor.observe)
 		done := func(o tob.Outcome) {
 			note(o)
-			c.answer(r, message.Sequence, o)
+			if !r.world.Lies(p) {
+				c.answer(r, message.Sequence, o)
+			}
 		}
 		var signature process.Signature
 		if c.key != nil {

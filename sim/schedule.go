@@ -6,6 +6,7 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/sim/liar"
 	"paxon/tob"
 )
 
@@ -72,6 +73,15 @@ const (
 	// ActKill takes Process down for good at once.
 	ActKill Act = "kill"
 
+	// ActLiar makes Process a liar from the beginning.
+	ActLiar Act = "liar"
+	// ActTwins lets each of the two twins of the liar Process exchange messages only with its list in Sees.
+	// A liar has a twin if the schedule has such an intervention.
+	ActTwins Act = "twins"
+	// ActLie makes the liar Process tell a Lie, which Seed decides in detail, for For. By hand it has neither.
+	// It then makes Process a liar that shows To, or all others if that is 0, Payload in place of each value.
+	ActLie Act = "lie"
+
 	// The kinds that follow change one event: the first one at At or later that matches their fields, or
 	// the Nth one if that is set.
 
@@ -111,8 +121,8 @@ const (
 // acts lists the kinds of intervention, the most important first: minimising removes the last ones first.
 func acts() []Act {
 	return []Act{
-		ActEdit, ActClient, ActBroadcast, ActCrash, ActKept, ActGone, ActKill, ActHand, ActStart, ActCut,
-		ActVanish, ActStall, ActTruncate, ActLoss, ActCopy, ActDelay, ActDisk,
+		ActLiar, ActEdit, ActClient, ActBroadcast, ActTwins, ActLie, ActCrash, ActKept, ActGone, ActKill,
+		ActHand, ActStart, ActCut, ActVanish, ActStall, ActTruncate, ActLoss, ActCopy, ActDelay, ActDisk,
 	}
 }
 
@@ -120,7 +130,7 @@ func acts() []Act {
 func handActs() []Act {
 	return []Act{
 		ActCall, ActBroadcast, ActHand, ActCrash, ActStart, ActElect, ActCut, ActVanish, ActMend, ActHeal,
-		ActNow, ActHold, ActMove, ActLoss, ActCopy,
+		ActNow, ActHold, ActMove, ActLoss, ActCopy, ActLie,
 	}
 }
 
@@ -141,6 +151,9 @@ type Intervention struct {
 	Payload  string
 	More     []string
 	Edit     tob.Edit // Without Addresses.
+	Lie      liar.Lie
+	Seed     uint64
+	Sees     [2][]process.ID
 
 	// Rank is above 0 if the intervention is done by hand in a Session. It then follows Rank − 1 events that
 	// happened by themselves at its time. Interventions by hand happen in the order of the schedule, and
@@ -164,6 +177,17 @@ func (s Schedule) Edited() bool {
 	})
 }
 
+// Liars lists the processes that lie in the run, in ascending order.
+func (s Schedule) Liars() []process.ID {
+	var liars uint64
+	for _, i := range s.Interventions {
+		if i.Act == ActLiar || i.Act == ActLie && i.byHand() {
+			liars |= 1 << i.Process
+		}
+	}
+	return processesOf(liars)
+}
+
 func (i Intervention) byHand() bool { return i.Rank > 0 }
 
 // aimed says whether an intervention by hand names a coming event.
@@ -178,7 +202,10 @@ func (i Intervention) payloads() []string { return append([]string{i.Payload}, i
 type Link struct{ From, To process.ID }
 
 // scheduled says whether the intervention happens at a time of its own, rather than to an event.
-func (i Intervention) scheduled() bool { return i.Act != ActGone && i.thing() == (thing{}) }
+func (i Intervention) scheduled() bool { return !i.timeless() && i.thing() == (thing{}) }
+
+// timeless says whether the time of an intervention has no meaning.
+func (i Intervention) timeless() bool { return i.Act == ActGone || i.Act == ActLiar }
 
 // thing names the events that an intervention can change.
 type thing struct {

@@ -11,6 +11,7 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/sim/liar"
 	"paxon/tob"
 )
 
@@ -19,6 +20,7 @@ const (
 	scheduleFormat  = "paxon schedule"
 	scheduleVersion = 1
 	editedVersion   = 2 // Of a schedule with spares, edits or kills.
+	lyingVersion    = 3 // Of a schedule with liars.
 )
 
 // mostScheduleBytes is how long a schedule's file may be.
@@ -90,6 +92,9 @@ type jsonIntervention struct {
 	Payload  string            `json:"payload,omitempty"`
 	More     []string          `json:"more,omitempty"`
 	Edit     *jsonEdit         `json:"edit,omitempty"`
+	Lie      liar.Lie          `json:"lie,omitempty"`
+	Seed     uint64            `json:"seed,omitempty"`
+	Sees     [2][]process.ID   `json:"sees,omitzero"`
 	Kept     int               `json:"kept,omitempty"`
 	For      *span             `json:"for,omitempty"` // Nil for none; 0 is a time as well.
 }
@@ -114,6 +119,9 @@ func (s Schedule) Write(out io.Writer) error {
 	version := scheduleVersion
 	if s.Edited() {
 		version = editedVersion
+	}
+	if len(s.Liars()) > 0 {
+		version = lyingVersion
 	}
 	head, err := encoded(jsonSchedule{
 		Format: scheduleFormat, Version: version, Variant: s.Variant, Spares: s.Spares,
@@ -155,6 +163,7 @@ func (i Intervention) toJSON() jsonIntervention {
 		Message: i.Message, Nth: i.Nth, Client: i.Client, Sequence: i.Sequence,
 		Payload: i.Payload, More: i.More, Kept: i.Kept,
 		Rank: i.Rank, Instance: i.Instance, Round: i.Round, Place: i.Place,
+		Lie: i.Lie, Seed: i.Seed, Sees: i.Sees,
 	}
 	if length := span(i.For); length != 0 || i.lasts() {
 		j.For = &length
@@ -190,6 +199,7 @@ func (j jsonIntervention) intervention() Intervention {
 		To: j.To, Message: j.Message, Nth: j.Nth, Client: j.Client, Sequence: j.Sequence,
 		Payload: j.Payload, More: j.More, Kept: j.Kept,
 		Rank: j.Rank, Instance: j.Instance, Round: j.Round, Place: j.Place,
+		Lie: j.Lie, Seed: j.Seed, Sees: [2][]process.ID{listOf(j.Sees[0]), listOf(j.Sees[1])},
 	}
 	if j.For != nil {
 		i.For = time.Duration(*j.For)
@@ -234,9 +244,9 @@ func ReadSchedule(in io.Reader) (Schedule, error) {
 	if kind.Format != scheduleFormat {
 		return Schedule{}, fmt.Errorf("schedule: format %q: expected %q", kind.Format, scheduleFormat)
 	}
-	if kind.Version != scheduleVersion && kind.Version != editedVersion {
-		return Schedule{}, fmt.Errorf("schedule: version %d: expected %d or %d; "+
-			"play it with the paxon that wrote it", kind.Version, scheduleVersion, editedVersion)
+	if kind.Version < scheduleVersion || kind.Version > lyingVersion {
+		return Schedule{}, fmt.Errorf("schedule: version %d: expected %d to %d; "+
+			"play it with the paxon that wrote it", kind.Version, scheduleVersion, lyingVersion)
 	}
 	var file struct {
 		jsonSchedule

@@ -189,6 +189,7 @@ func fewer(s Schedule, v seasons.Variant) (Schedule, bool) {
 		return s, false
 	}
 	var kept []Intervention
+	isLast := func(p process.ID) bool { return p == last }
 	for _, i := range s.Interventions {
 		links := slices.DeleteFunc(slices.Clone(i.Links), func(l Link) bool {
 			return l.From == last || l.To == last
@@ -196,18 +197,21 @@ func fewer(s Schedule, v seasons.Variant) (Schedule, bool) {
 		if i.Process != last && i.From != last && i.To != last &&
 			(len(links) > 0 || len(i.Links) == 0) {
 			i.Links = links
+			for number, peers := range i.Sees {
+				i.Sees[number] = listOf(slices.DeleteFunc(slices.Clone(peers), isLast))
+			}
 			kept = append(kept, i)
 		}
 	}
 	s.Interventions = kept
-	return s, true
+	return s, CheckLiars(v, s.Processes, len(s.Liars())) == nil
 }
 
 // shorter ends the faults when the last of them has happened.
 func shorter(s Schedule, _ seasons.Variant) (Schedule, bool) {
 	end := time.Duration(0)
 	for _, i := range s.Interventions {
-		if i.Act != ActGone {
+		if !i.timeless() {
 			end = max(end, i.At+i.For)
 		}
 	}
@@ -250,7 +254,9 @@ func (m *minimal) times() []time.Duration {
 // sooner moves all interventions from one time on to an earlier time.
 func (m *minimal) sooner(from, by time.Duration) Schedule {
 	s := m.Schedule
-	s.Duration -= by
+	if by < s.Duration { // Lies go on after the faults.
+		s.Duration -= by
+	}
 	s.Interventions = slices.Clone(s.Interventions)
 	for n, i := range s.Interventions {
 		if i.At >= from {
@@ -302,7 +308,7 @@ func simpler(i Intervention) []Intervention {
 		if round := i.For.Truncate(unit); round > 0 && round != i.For {
 			add(func(i *Intervention) { i.For = round })
 		}
-		if round := i.At.Truncate(unit); i.Act != ActGone && round != i.At {
+		if round := i.At.Truncate(unit); !i.timeless() && round != i.At {
 			add(func(i *Intervention) { i.At = round })
 		}
 	}

@@ -117,6 +117,7 @@ func newPlayer(r *runner, interventions []Intervention) *player {
 
 // calendar schedules all interventions that have a time of their own.
 func (p *player) calendar() {
+	p.cast()
 	var order []int
 	for n, i := range p.interventions {
 		if i.scheduled() {
@@ -143,6 +144,22 @@ func (p *player) calendar() {
 		if !started[id] {
 			p.world.At(0, func() { p.start(id) })
 			p.world.events.agenda.plan(Intervention{Act: ActStart, Process: id}, 0)
+		}
+	}
+}
+
+// cast makes the liars of the schedule, and their twins.
+func (p *player) cast() {
+	for n, i := range p.interventions {
+		if i.Act == ActLiar {
+			p.corrupt(i.Process)
+			p.effective[n] = true
+		}
+	}
+	for n, i := range p.interventions {
+		if i.Act == ActTwins && p.world.Lies(i.Process) {
+			p.world.Host(i.Process).double()
+			p.effective[n] = true
 		}
 	}
 }
@@ -182,6 +199,13 @@ func (p *player) happen(i Intervention) bool {
 	case ActTruncate:
 		p.truncateAt(i.Process)
 		return up
+	case ActTwins:
+		if p.world.Lies(i.Process) {
+			p.world.divide(i)
+		}
+		return p.world.Lies(i.Process)
+	case ActLie:
+		return p.world.lie(i)
 	default:
 		return !p.healed && p.disturb(i, up)
 	}

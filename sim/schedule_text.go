@@ -43,6 +43,8 @@ func (i Intervention) What() string {
 		return fmt.Sprintf("%v is down for good once the faults end", i.Process)
 	case ActEdit:
 		return fmt.Sprintf("%v edits: %s", i.Process, editText(i.Edit))
+	case ActLiar, ActTwins, ActLie:
+		return fmt.Sprintf("%v %s", i.Process, i.predicate())
 	case ActKill:
 		return fmt.Sprintf("%v is down for good", i.Process)
 	case ActCut:
@@ -91,6 +93,21 @@ func (i Intervention) whatByHand() string {
 		}[i.Act]
 	}
 	return ""
+}
+
+// predicate is What for the acts of a liar, without the subject.
+func (i Intervention) predicate() string {
+	switch {
+	case i.Act == ActLiar:
+		return "is a liar"
+	case i.Act == ActTwins:
+		return fmt.Sprintf("talks with %v, and its twin with %v", i.Sees[0], i.Sees[1])
+	case !i.byHand():
+		return i.plan().String()
+	case i.To == 0:
+		return fmt.Sprintf("tells all %q", i.Payload)
+	}
+	return fmt.Sprintf("tells %v %q", i.To, i.Payload)
 }
 
 func (i Intervention) election() string {

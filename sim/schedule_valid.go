@@ -10,6 +10,7 @@ import (
 
 	"paxon/process"
 	"paxon/seasons"
+	"paxon/sim/liar"
 	"paxon/tob"
 )
 
@@ -27,6 +28,8 @@ func (s Schedule) Check(v seasons.Variant) error {
 		return fmt.Errorf("schedule: %w", v.Check(s.Processes))
 	case s.Edited() && v.Fixed != "":
 		return fmt.Errorf("schedule: edits: expected none in a run of %s, where %s", v.Name, v.Fixed)
+	case CheckLiars(v, s.Processes, len(s.Liars())) != nil:
+		return fmt.Errorf("schedule: %w", CheckLiars(v, s.Processes, len(s.Liars())))
 	case v.Disks && s.Disks == 0:
 		return fmt.Errorf("schedule: no disks: expected some, for %s shares them", v.Name)
 	case !v.Disks && s.Disks > 0:
@@ -133,6 +136,8 @@ func (s Schedule) validPlace(i Intervention) error {
 		}
 	case ActEdit:
 		return s.validEdit(i)
+	case ActTwins, ActLie:
+		return s.validLie(i)
 	case ActBroadcast:
 		if !s.has(i.Process) || slices.Contains(i.payloads(), "") {
 			return fmt.Errorf("payloads %q at process %d: expected payloads, at one of 1 to %d",
@@ -156,6 +161,23 @@ func (s Schedule) validEdit(i Intervention) error {
 		if !s.has(p) {
 			return fmt.Errorf("process %d: expected 1 to %d", p, s.Processes)
 		}
+	}
+	return nil
+}
+
+func (s Schedule) validLie(i Intervention) error {
+	for _, p := range slices.Concat(i.Sees[0], i.Sees[1], []process.ID{i.Process}) {
+		if !s.has(p) {
+			return fmt.Errorf("process %d: expected 1 to %d", p, s.Processes)
+		}
+	}
+	switch {
+	case i.Act == ActTwins:
+	case i.byHand() && (i.Payload == "" || i.To == i.Process):
+		return fmt.Errorf("payload %q from %v to %v: expected a payload, for another process or for all",
+			i.Payload, i.Process, i.To)
+	case !i.byHand() && !slices.Contains(liar.Lies(), i.Lie):
+		return fmt.Errorf("lie %.20q: expected one of %v", i.Lie, liar.Lies())
 	}
 	return nil
 }

@@ -77,6 +77,11 @@ func (u Subject) Open(schedule Schedule, trace *Trace) *Session {
 	s.world.events.agenda = s.agenda
 	s.verdict.watch(s.player.monitor, s.agenda)
 	s.rig = s.rigOf(u)
+	if u.Variant.Liars != nil {
+		for _, h := range s.world.hosts {
+			h.lying = &lying{} // Any process may be made to lie by hand.
+		}
+	}
 	if schedule.Level == "" {
 		s.player.calendar()
 		return s

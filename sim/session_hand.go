@@ -63,6 +63,8 @@ func (s *Session) prepare(i Intervention) (do func(), err error) {
 		return s.prepareCall(i)
 	case i.Act == ActCrash:
 		return func() { s.crash(i) }, s.mayCrash(i.Process)
+	case i.Act == ActLie:
+		return func() { s.lie(i) }, s.mayLie(i.Process)
 	case i.Act == ActHeal:
 		return func() { s.heal(s.world.now) }, nil
 	case i.Act == ActElect && !s.Elects():
@@ -170,6 +172,22 @@ func (s *Session) mayCrash(p process.ID) error {
 	}
 	return fmt.Errorf("%s assumes that no more processes crash: cut the links of %v, or take paxos",
 		s.player.config.Variant.Name, p)
+}
+
+func (s *Session) mayLie(p process.ID) error {
+	if !s.Elects() {
+		return errors.New("this level has no liars: expected the level all")
+	}
+	liars := s.world.liars | 1<<p
+	return CheckLiars(s.player.config.Variant, s.schedule.Processes, len(processesOf(liars)))
+}
+
+func (s *Session) lie(i Intervention) {
+	s.player.corrupt(i.Process)
+	s.world.tellLie(i.Process, i.predicate())
+	for _, f := range s.world.Host(i.Process).lying.forgers {
+		f.Substitute(i.To, i.Payload)
+	}
 }
 
 func (s *Session) crash(i Intervention) {

@@ -42,7 +42,7 @@ func (t *Trace) Err() error { return t.err }
 //
 //	start, crash             Process, Incarnation; start has the roles as Text, if they are separate
 //	send, receive, lost      From, To, Message, Text; lost has Reason (link, cut, down), and so has
-//	                         a receive without effect (stale, duplicate, cancelled, rejected)
+//	                         a receive without effect (stale, duplicate, cancelled, rejected) and a forged send (lie)
 //	put, durable             Process, Key, Text
 //	write, written           Process, Message, Disk, Key; write has Text
 //	link                     From, To, Reason (broken, mended)
@@ -51,6 +51,7 @@ func (t *Trace) Err() error { return t.err }
 //	deliver                  Process, Instance, Text
 //	invoke, return           Process, Instance, Text
 //	leader                   Process, To (0 for none)
+//	liar                     Process, Text: a lie that begins; without Text, the process becomes a liar
 //	heal, violation          Text
 //	hand                     Text: an intervention in a Session that no other event shows
 type TraceEvent struct {
@@ -99,10 +100,13 @@ func (t *Trace) message(at time.Duration, name string, e event, reason string) {
 	})
 }
 
-func (t *Trace) send(at time.Duration, e event) {
-	if t != nil {
-		t.message(at, "send", e, "")
+// send writes that a message is sent. The trace must not be nil.
+func (t *Trace) send(at time.Duration, e event, forged bool) {
+	reason := ""
+	if forged {
+		reason = "lie"
 	}
+	t.message(at, "send", e, reason)
 }
 
 // receive writes that a message is received, and then what take does with it. Only take knows whether the

@@ -45,6 +45,7 @@ type World struct {
 
 	machine MachineMarks  // Counted beside Marks.
 	edits   EditMarks     // Likewise.
+	lies    LieMarks      // Likewise.
 	turned  func(h *Host) // Is called after each turn; it may be nil.
 
 	driver Driver
@@ -53,6 +54,9 @@ type World struct {
 	hosts  []*Host
 	all    []process.ID
 	cut    [][]bool // From, to: no message gets through.
+	liars  uint64   // A bit for each.
+	// disturbed is the end of the last fault of a correct process, or of a link between two of them.
+	disturbed time.Duration
 
 	now      time.Duration
 	events   calendar
@@ -182,6 +186,7 @@ func (w *World) arrive(e event) {
 		w.Trace.lost(w.now, e, "down")
 	case w.cut[e.from-1][e.to-1]:
 		w.Trace.lost(w.now, e, "cut")
+		w.disturb(0, e.from, e.to)
 	default:
 		w.received++
 		switch {
@@ -203,7 +208,9 @@ func (w *World) arrive(e event) {
 func (w *World) send(from, to process.ID, packet retransmit.Packet) {
 	w.messages++
 	e := event{kind: arrival, from: from, to: to, packet: packet, id: w.messages}
-	w.Trace.send(w.now, e)
+	if w.Trace != nil {
+		w.Trace.send(w.now, e, w.Host(from).forging())
+	}
 	if w.Marks != nil {
 		w.markSent(from, to, packet)
 	}

@@ -21,7 +21,7 @@ var protocols = []string{
 	"paxon/process", "paxon/retransmit", "paxon/omega", "paxon/leader", "paxon/register",
 	"paxon/consensus/...", "paxon/tob", "paxon/caspaxos", "paxon/seasons/...", "paxon/quorum",
 	"paxon/retransmit/reluctant", "paxon/machine/survey", "paxon/machine/replica",
-	"paxon/register/proven", "paxon/omega/views",
+	"paxon/register/proven", "paxon/omega/views", "paxon/sim/liar",
 }
 
 // load gives the packages of a pattern with syntax and types, at least one and none broken.

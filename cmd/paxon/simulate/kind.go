@@ -22,6 +22,8 @@ type Kind struct {
 	Part      sim.Part
 	// EditMarks lists the marks of edits that the runs must make.
 	EditMarks []sim.EditMark
+	// LieMarks lists the marks of the Byzantine variants that they must make.
+	LieMarks []sim.LieMark
 	// Do does the run of a seed, which determines it. Calls may overlap.
 	Do func(seed uint64, coverage bool) Result
 	// Trace does the same and writes a trace; it is nil for registers and consensus alone.
@@ -39,6 +41,7 @@ type Result struct {
 	Marks     sim.Marks      // Zero without coverage.
 	Machine   sim.MachineMarks
 	Edits     sim.EditMarks
+	Lies      sim.LieMarks
 }
 
 // Broadcast is runs of total order broadcast.
@@ -70,12 +73,12 @@ func whole(c sim.Config, part sim.Part, do func(sim.Config, uint64, *sim.Trace) 
 		return Result{
 			Violation: r.Violation, Steps: r.Steps, Received: r.Received,
 			Delivered: uint64(r.Delivered), Batches: uint64(r.Batches), Marks: r.Marks, Machine: r.Machine,
-			Edits: r.Edits,
+			Edits: r.Edits, Lies: r.Lies,
 		}
 	}
 	return Kind{
 		Variant: c.Variant, Processes: c.Processes, Part: part, Trace: run,
-		EditMarks: sim.SometimesInEdits(c, part),
+		EditMarks: sim.SometimesInEdits(c, part), LieMarks: sim.SometimesWithLiars(c, part),
 		Do:        func(seed uint64, coverage bool) Result { return run(seed, coverage, nil) },
 	}
 }

@@ -32,6 +32,7 @@ type Report struct {
 	Marks     sim.Marks
 	Machine   sim.MachineMarks
 	Edits     sim.EditMarks
+	Lies      sim.LieMarks
 	Time      time.Duration // Of the wall clock.
 }
 
@@ -45,6 +46,7 @@ func (r *Report) Add(o Result) {
 	r.Marks.Add(&o.Marks)
 	r.Machine.Add(&o.Machine)
 	r.Edits.Add(&o.Edits)
+	r.Lies.Add(&o.Lies)
 }
 
 // PerSecond is a count for each second of the wall clock.

@@ -129,6 +129,12 @@ func (o *Options) again(h hunted) string {
 	if o.given("edits") {
 		what += fmt.Sprintf(" --edits %d", o.Edits)
 	}
+	if o.Liars > 0 || o.given("liars") {
+		what += fmt.Sprintf(" --liars %d", o.Liars)
+	}
+	if o.given("lies") {
+		what += " --lies " + o.Lies
+	}
 	return what + fmt.Sprintf(" --steps %d --faults %s --broadcasts %d --together %d --duration %v "+
 		"--trace run.ndjson", o.Steps, o.Faults, o.Broadcasts, o.Together, o.Duration)
 }
@@ -144,6 +150,9 @@ func demandMarks(all []hunted) (err error) {
 			missing = append(missing, mark)
 		}
 		for _, mark := range h.Edits.Missing(h.EditMarks) {
+			missing = append(missing, mark)
+		}
+		for _, mark := range h.Lies.Missing(h.LieMarks) {
 			missing = append(missing, mark)
 		}
 		if len(missing) > 0 {

@@ -14,6 +14,7 @@ import (
 	"paxon/seasons"
 	"paxon/sim"
 	"paxon/sim/flawed"
+	"paxon/sim/liar"
 	"paxon/sim/replay"
 )
 
@@ -32,6 +33,8 @@ type Options struct {
 	Broadcasts    int
 	Together      int
 	Edits         int
+	Liars         int
+	Lies          string
 	Duration      time.Duration
 	Coverage      bool
 	Trace         string // A file.
@@ -39,12 +42,19 @@ type Options struct {
 	Replay        string // A file.
 	// Given names the flags that the command line has, in alphabetical order.
 	Given []string
+
+	lies []liar.Lie // Those that Lies names.
 }
 
 func (o *Options) given(flag string) bool { return slices.Contains(o.Given, flag) }
 
 // broken says whether the variant is one that is broken on purpose.
 func (o *Options) broken() bool { return strings.HasPrefix(o.Variant, flawed.Prefix) }
+
+// alone says whether the registers or consensus run without the other parts.
+func (o *Options) alone() bool {
+	return o.Part == string(sim.OfRegister) || o.Part == string(sim.OfConsensus)
+}
 
 // brokenMachine is the broken replica that the variant names, nil if it names none.
 func (o *Options) brokenMachine() *broken.Part {
@@ -71,12 +81,18 @@ func (o *Options) plan(notes io.Writer) ([]simulate.Kind, error) {
 	if err != nil {
 		return nil, cli.Usagef("--faults: %w", err)
 	}
+	if o.lies, err = liar.Parse(o.Lies); err != nil {
+		return nil, cli.Usagef("--lies: %w", err)
+	}
 	variants, err := o.variants(notes)
 	if err != nil {
 		return nil, err
 	}
 	var kinds []simulate.Kind
 	for _, v := range variants {
+		if o.Variant == cli.Everything && v.Liars != nil && o.alone() {
+			continue
+		}
 		of, err := o.kinds(v, faults)
 		if err != nil {
 			return nil, err
@@ -98,6 +114,10 @@ func (o *Options) checkNumbers() error {
 		return cli.Usagef("--broadcasts %d: expected at least 0", o.Broadcasts)
 	case o.Edits < 0:
 		return cli.Usagef("--edits %d: expected at least 0", o.Edits)
+	case o.Liars < 0:
+		return cli.Usagef("--liars %d: expected at least 0", o.Liars)
+	case o.Liars == 0 && o.given("lies"):
+		return cli.Usagef("--lies without liars: expected --liars 1 or more")
 	case o.Together < 0:
 		return cli.Usagef("--together %d: expected at least 0", o.Together)
 	}
@@ -131,6 +151,8 @@ func (o *Options) fillIn() error {
 		"broadcasts": func() { o.Broadcasts = runs.Broadcasts },
 		"together":   func() { o.Together = runs.Together },
 		"edits":      func() { o.Edits = runs.Edits },
+		"liars":      func() { o.Liars = runs.Liars },
+		"lies":       func() { o.Lies = liar.Format(runs.Lies) },
 		"duration":   func() { o.Duration = runs.Duration },
 	} {
 		if !o.given(flag) {
@@ -145,7 +167,7 @@ func (o *Options) checkPart() error {
 	if o.Part == string(sim.OfBroadcast) || o.Part == string(sim.OfMachine) || o.Part == cli.Everything {
 		return nil
 	}
-	for _, flag := range []string{"steps", "faults", "broadcasts", "together", "duration", "edits"} {
+	for _, flag := range []string{"steps", "faults", "broadcasts", "together", "duration", "edits", "liars"} {
 		if o.given(flag) && !o.broken() {
 			return cli.Usagef("--%s with --part %s: it is for --part tob", flag, o.Part)
 		}
@@ -188,20 +210,54 @@ func (o *Options) variants(notes io.Writer) ([]seasons.Variant, error) {
 		for _, e := range o.Program.Accepting(notes, o.Processes, MaxProcesses) {
 			all = append(all, e.Variant)
 		}
-		return all, nil
+		return o.tolerant(all)
 	}
 	v, err := replay.In(o.Program.Catalog).Variant(o.Variant)
 	if err != nil {
 		return nil, cli.Usagef("--variant: %w", err)
 	}
-	return []seasons.Variant{v}, cli.CheckNumber(v, o.Processes, MaxProcesses)
+	if !o.given("processes") {
+		o.Processes = o.enough(v)
+	}
+	if err := cli.CheckNumber(v, o.Processes, MaxProcesses); err != nil {
+		return nil, err
+	}
+	if err := sim.CheckLiars(v, o.Processes, o.Liars); err != nil {
+		return nil, cli.Usagef("--liars %d: %w", o.Liars, err)
+	}
+	return []seasons.Variant{v}, nil
+}
+
+// tolerant keeps the variants that tolerate the liars.
+func (o *Options) tolerant(all []seasons.Variant) ([]seasons.Variant, error) {
+	all = slices.DeleteFunc(all, func(v seasons.Variant) bool {
+		return sim.CheckLiars(v, o.enough(v), o.Liars) != nil
+	})
+	if len(all) == 0 {
+		return nil, cli.Usagef("--liars %d: no variant tolerates so many of %d processes: expected fewer, "+
+			"or more --processes", o.Liars, o.Processes)
+	}
+	return all, nil
+}
+
+// enough is the number of processes of a variant's runs. Without --processes it grows with the liars.
+func (o *Options) enough(v seasons.Variant) int {
+	n := o.Processes
+	if o.Variant == cli.Everything {
+		n = v.Usual(n)
+	}
+	for v.Liars != nil && !o.given("processes") && n < MaxProcesses && v.Liars(n) < o.Liars {
+		n++
+	}
+	return n
 }
 
 // config is the whole runs of one variant.
 func (o *Options) config(v seasons.Variant, faults sim.Faults) sim.Config {
-	c := sim.DefaultConfig(v, v.Roles.Processes(o.Processes))
+	c := sim.DefaultConfig(v, v.Roles.Processes(o.enough(v)))
 	c.Faults, c.Broadcasts, c.Together = faults, o.Broadcasts, o.Together
 	c.Duration, c.Steps, c.Edits = o.Duration, o.Steps, o.Edits
+	c.Liars, c.Lies = o.Liars, o.lies
 	return c
 }
 
@@ -217,6 +273,13 @@ func (o *Options) kinds(v seasons.Variant, faults sim.Faults) ([]simulate.Kind, 
 			change = p.Change
 		}
 		return []simulate.Kind{simulate.Machine(c, change)}, nil
+	}
+	if v.Liars != nil && o.alone() {
+		return nil, cli.Usagef("--part %s with --variant %s: its rounds are views, and its values are signed "+
+			"batches, so it needs the election and the broadcast: expected --part tob", o.Part, v.Name)
+	}
+	if v.Liars != nil && (o.Part == cli.Everything || o.Part == string(sim.OfBroadcast)) {
+		return []simulate.Kind{simulate.Broadcast(c)}, nil
 	}
 	all := []simulate.Kind{
 		simulate.Broadcast(c), simulate.Consensus(v, c.Processes, c.Disks),

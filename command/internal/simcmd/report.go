@@ -108,38 +108,37 @@ func printCoverage(w io.Writer, all []hunted) error {
 		}
 		t.AppendRow(row)
 	}
-	t.AppendRows(machineRows(all))
-	t.AppendRows(editRows(all))
+	t.AppendRows(rowsOf(all, func(h *hunted) ([]sim.MachineMark, counter[sim.MachineMark]) {
+		return h.machineMarks(), &h.Machine
+	}))
+	t.AppendRows(rowsOf(all, func(h *hunted) ([]sim.EditMark, counter[sim.EditMark]) {
+		return h.EditMarks, &h.Edits
+	}))
+	t.AppendRows(rowsOf(all, func(h *hunted) ([]sim.LieMark, counter[sim.LieMark]) {
+		return h.LieMarks, &h.Lies
+	}))
 	_, err := fmt.Fprintln(w, t.Render())
 	return err
 }
 
-// editRows has the marks that runs with edits must make. They belong to the first column.
-func editRows(all []hunted) (rows []table.Row) {
-	var sum sim.EditMarks
-	var must []sim.EditMark
-	for _, h := range all {
-		sum.Add(&h.Edits)
-		must = append(must, h.EditMarks...)
-	}
-	slices.Sort(must)
-	for _, mark := range slices.Compact(must) {
-		rows = append(rows, table.Row{mark, "yes", sum.Count(mark)})
-	}
-	return rows
-}
+// counter counts marks of one type.
+type counter[M any] interface{ Count(mark M) uint64 }
 
-// machineRows has the marks that runs of machines must make. No other part runs beside them.
-func machineRows(all []hunted) (rows []table.Row) {
-	var sum sim.MachineMarks
-	var must []sim.MachineMark
-	for _, h := range all {
-		sum.Add(&h.Machine)
-		must = append(must, h.machineMarks()...)
+// rowsOf has the marks of one type that some runs must make. They belong to the first column.
+func rowsOf[M ~uint8](all []hunted, of func(h *hunted) (must []M, made counter[M])) (rows []table.Row) {
+	var marks []M
+	for i := range all {
+		must, _ := of(&all[i])
+		marks = append(marks, must...)
 	}
-	slices.Sort(must)
-	for _, mark := range slices.Compact(must) {
-		rows = append(rows, table.Row{mark, "yes", sum.Count(mark)})
+	slices.Sort(marks)
+	for _, mark := range slices.Compact(marks) {
+		var sum uint64
+		for i := range all {
+			_, made := of(&all[i])
+			sum += made.Count(mark)
+		}
+		rows = append(rows, table.Row{mark, "yes", sum})
 	}
 	return rows
 }

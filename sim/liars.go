@@ -1,0 +1,161 @@
+package sim
+
+import (
+	"fmt"
+	"slices"
+
+	"paxon/process"
+	"paxon/register"
+	"paxon/retransmit"
+	"paxon/seasons"
+	"paxon/sim/liar"
+)
+
+// lying is the equipment of a process that lies, or that may begin to in a Session.
+type lying struct {
+	forgers []*liar.Forger // Of the present incarnation: one, or one for each twin.
+	twin    *twin          // Nil if the process has none.
+}
+
+// twin is the storage of a second process with the same key and ID. Both crash and restart together.
+type twin struct {
+	store   *Store
+	history *History
+	sees    [2][]process.ID // The peers of each of the two. At first the twin has none, and the other all.
+}
+
+// Lies reports whether a process is a liar. No property speaks of such a process.
+func (w *World) Lies(p process.ID) bool { return w.liars>>p&1 == 1 }
+
+// corrupt makes a process a liar for the rest of the run.
+func (r *runner) corrupt(p process.ID) {
+	w := r.world
+	if h := w.Host(p); h.lying == nil {
+		h.lying = &lying{}
+	}
+	if !w.Lies(p) {
+		w.liars |= 1 << p
+		r.monitor.seen.Distrust(p)
+		w.Trace.Event(w.now, TraceEvent{Event: "liar", Process: p})
+	}
+}
+
+// double gives a liar a twin. It must come before the liar starts.
+func (h *Host) double() {
+	if h.lying.twin == nil {
+		h.lying.twin = &twin{&Store{host: h}, &History{host: h, first: 1}, [2][]process.ID{h.world.all}}
+	}
+}
+
+// divide tells each twin of a liar which processes it exchanges messages with from now on.
+func (w *World) divide(i Intervention) {
+	w.Host(i.Process).lying.twin.sees = i.Sees
+	w.tellLie(i.Process, i.predicate())
+}
+
+// lie makes a liar begin a lie, and reports whether it is up. The seed picks one of two twins.
+func (w *World) lie(i Intervention) bool {
+	h := w.Host(i.Process)
+	if !h.up || !w.Lies(h.id) {
+		return false
+	}
+	w.Call(h.id, func() {
+		forgers := h.lying.forgers
+		forgers[i.Seed%uint64(len(forgers))].Tell(i.plan())
+	})
+	return true
+}
+
+func (i Intervention) plan() liar.Plan { return liar.Plan{Lie: i.Lie, Seed: i.Seed, For: i.For} }
+
+func (w *World) tellLie(p process.ID, text string) {
+	w.Trace.Event(w.now, TraceEvent{Event: "liar", Process: p, Text: text})
+}
+
+// forging reports whether the packet that a process is sending was made by its forger.
+func (h *Host) forging() bool {
+	return h.lying != nil && slices.ContainsFunc(h.lying.forgers, (*liar.Forger).Forging)
+}
+
+// build makes the actor of a liar. The monitor watches only the first twin, and only for the trace.
+func (l *lying) build(h *Host, watched, plain seasons.Variant, offer seasons.Host, o seasons.Options) Actor {
+	l.forgers = nil
+	watched.Tap = func(offer seasons.Host) seasons.Tap {
+		var told func(string)
+		if h.world.Trace != nil || h.world.skipping {
+			told = func(text string) { h.world.tellLie(h.id, text) }
+		}
+		l.forgers = append(l.forgers, liar.New(plain, offer, told))
+		return l.forgers[len(l.forgers)-1]
+	}
+	if l.twin == nil {
+		return watched.Build(offer, o)
+	}
+	t, second := &twins{host: h}, h.Offer()
+	offer.Net, second.Net = twinNet{offer.Net, t, 0}, twinNet{second.Net, t, 1}
+	second.Store, second.History, second.Healthy = l.twin.store, l.twin.history, nil
+	second.Deliver = func(register.Instance, register.Value) {}
+	plain.Tap = watched.Tap
+	t.both = [2]*seasons.Process{watched.Build(offer, o), plain.Build(second, o)}
+	return t
+}
+
+// twins is the actor of a liar with a twin. Each of the two follows the protocol on what it sees, so together
+// they equivocate (Bano et al., "Twins: BFT Systems Made Robust").
+type twins struct {
+	host *Host
+	both [2]*seasons.Process
+}
+
+func (t *twins) sees(number int, q process.ID) bool {
+	return slices.Contains(t.host.lying.twin.sees[number], q)
+}
+
+func (t *twins) Start() {
+	t.both[0].Start()
+	t.both[1].Start()
+}
+
+func (t *twins) Turn() {
+	t.both[0].Turn()
+	t.both[1].Turn()
+}
+
+func (t *twins) Receive(from process.ID, packet retransmit.Packet) {
+	for number, p := range t.both {
+		if from == t.host.id && number == 0 || from != t.host.id && t.sees(number, from) {
+			p.Receive(from, packet)
+		}
+	}
+}
+
+// twinNet is the links of one twin.
+type twinNet struct {
+	process.Net[retransmit.Packet]
+	twins  *twins
+	number int
+}
+
+func (n twinNet) Send(to process.ID, packet retransmit.Packet) {
+	switch self := n.Self(); {
+	case to == self && n.number == 1:
+		n.twins.host.Clock().After(0, func() { n.twins.both[1].Receive(self, packet) })
+	case to == self || n.twins.sees(n.number, to):
+		n.Net.Send(to, packet)
+	}
+}
+
+// CheckLiars returns an error if a variant does not tolerate so many liars among so many processes.
+func CheckLiars(v seasons.Variant, processes, liars int) error {
+	switch {
+	case liars == 0:
+		return nil
+	case v.Liars == nil:
+		return fmt.Errorf("%s assumes that no process lies: expected no liars, or a variant such as "+
+			"byzantine+fall", v.Name)
+	case liars < 0 || liars > v.Liars(processes):
+		return fmt.Errorf("%d of %d processes lie: expected 0 to %d for %s, or more processes",
+			liars, processes, v.Liars(processes), v.Name)
+	}
+	return nil
+}

@@ -1,0 +1,115 @@
+package sim
+
+import (
+	"slices"
+	"strings"
+
+	"paxon/process"
+	"paxon/register/proven"
+	"paxon/seasons"
+	"paxon/seasons/byzantine"
+	"paxon/tob"
+)
+
+// LieMark is a Mark of the Byzantine variants. Only correct processes make one.
+type LieMark uint8
+
+// The marks of the Byzantine variants. Those from LiarDeposed on need a liar.
+const (
+	ViewOpened      LieMark = iota // A process opened a view after the first.
+	ValueForced                    // The opening forced a value.
+	ValueFetched                   // A VALUE arrived from a correct process.
+	DecidedAgain                   // A process decided an instance that it had delivered.
+	PulledFromMany                 // A process delivered a batch on the word of f + 1 others.
+	VotesDropped                   // A process dropped votes below a checkpoint.
+	LeaderSecure                   // A run ended in a view that BL protects.
+	LiarDeposed                    // The view of a liar ended.
+	DeliveredInTime                // A client waited through that, in a run in which BT bounds the time.
+	Convicted                      // A process got evidence against a liar.
+	TwinsConvicted                 // That liar had a twin.
+	LiarDelivered                  // A message of a liar's own client was delivered.
+	VotedAgain                     // A second ACCEPTED arrived from a correct process (leaderless).
+	lieMarks
+)
+
+// String names what happened.
+func (m LieMark) String() string {
+	return [...]string{
+		ViewOpened: "view opened", ValueForced: "view opened with a forced value",
+		ValueFetched: "value fetched", DecidedAgain: "delivered instance decided again",
+		PulledFromMany: "batch pulled from f + 1", VotesDropped: "votes dropped below a checkpoint",
+		LeaderSecure: "correct leader kept its view", LiarDeposed: "lying leader deposed",
+		DeliveredInTime: "delivery in time after a lie", Convicted: "liar convicted by evidence",
+		TwinsConvicted: "liar with a twin convicted", LiarDelivered: "message of a liar delivered",
+		VotedAgain: "retry without the leader",
+	}[m]
+}
+
+// LieMarks counts how often each LieMark was made.
+type LieMarks struct{ tally[LieMark] }
+
+// Add adds the counts of o.
+func (m *LieMarks) Add(o *LieMarks) { m.add(&o.tally) }
+
+// SometimesWithLiars is Sometimes for the marks of the Byzantine variants. It is empty for other variants. It holds
+// for runs with all kinds of lie.
+func SometimesWithLiars(c Config, part Part) (marks []LieMark) {
+	if c.Variant.Liars == nil || part != OfBroadcast {
+		return nil
+	}
+	for mark := range lieMarks {
+		if (mark < LiarDeposed || c.Liars > 0) && (mark != VotedAgain || leaderless(c.Variant)) {
+			marks = append(marks, mark)
+		}
+	}
+	return marks
+}
+
+func leaderless(v seasons.Variant) bool {
+	return slices.Contains(strings.Split(v.Name, "+"), "byzantine="+byzantine.Leaderless)
+}
+
+// mark marks an observation of a correct process, before the properties see it.
+func (r *reign) mark(o Observation) {
+	marks := &r.world.lies
+	if o.Kind == Deliver {
+		if !r.decided[decision{o.Process, o.Instance}] {
+			marks.make(PulledFromMany)
+		}
+		for c := range tob.Frames(o.Value) {
+			if r.world.Lies(c.Process) {
+				marks.make(LiarDelivered)
+			}
+		}
+	}
+	n, _ := o.Of.(Noted)
+	switch f := n.Fact.(type) {
+	case proven.Opens:
+		if marks.make(ViewOpened); f.Forced > 0 {
+			marks.make(ValueForced)
+		}
+	case proven.Decides:
+		if r.decided[decision{o.Process, f.Instance}] = true; f.Instance < r.seen.broadcast.next[o.Process] {
+			marks.make(DecidedAgain)
+		}
+	case proven.Drops:
+		marks.make(VotesDropped)
+	case proven.Convicts:
+		marks.make(Convicted)
+		if l := r.world.Host(f.Liar).lying; l != nil && l.twin != nil {
+			marks.make(TwinsConvicted)
+		}
+	}
+}
+
+// message marks a message between two correct processes.
+func (m *LieMarks) message(body process.Message) {
+	switch b := body.(type) {
+	case proven.Fetched:
+		m.make(ValueFetched)
+	case proven.Accepted:
+		if b.Again {
+			m.make(VotedAgain)
+		}
+	}
+}

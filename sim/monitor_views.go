@@ -1,0 +1,206 @@
+package sim
+
+import (
+	"time"
+
+	"paxon/omega"
+	"paxon/process"
+	"paxon/register"
+	"paxon/retransmit"
+	"paxon/seasons"
+	"paxon/seasons/byzantine"
+	"paxon/tob"
+)
+
+// timely is the most that a message or an operation on a disk takes without counting as a fault.
+const timely = time.Millisecond
+
+// timed is a driver that tells its world of each fault. So a schedule is judged as the run that it came from.
+type timed struct {
+	Driver
+	world *World
+}
+
+func (d timed) Message(from, to process.ID, packet retransmit.Packet) []time.Duration {
+	arrivals := d.Driver.Message(from, to, packet)
+	if len(arrivals) == 0 {
+		d.world.disturb(0, from, to)
+	}
+	for _, delay := range arrivals {
+		if delay > timely {
+			d.world.disturb(delay, from, to)
+		}
+	}
+	return arrivals
+}
+
+func (d timed) Disk(p process.ID) time.Duration {
+	delay := d.Driver.Disk(p)
+	if delay > timely {
+		d.world.disturb(delay, p)
+	}
+	return delay
+}
+
+// disturb notes a fault of a process or a link that ends after a time. A fault of a liar is just another lie.
+func (w *World) disturb(length time.Duration, at ...process.ID) {
+	if bitsOf(at)&w.liars == 0 {
+		w.disturbed = max(w.disturbed, w.now+length, 1)
+	}
+}
+
+// reign checks the properties of a Byzantine variant that speak of time or of disks.
+type reign struct {
+	*Monitor
+	times omega.Config
+
+	view  process.View  // The highest one that a correct process has entered.
+	since time.Duration // When the first one did.
+	// waiting is since when a client has waited at a process for its next delivery.
+	waiting map[patient]*patience
+	decided map[decision]bool // For marks.
+}
+
+type decision struct {
+	process  process.ID
+	instance register.Instance
+}
+
+type patient struct {
+	process process.ID
+	client  tob.Client
+}
+
+type patience struct {
+	since    time.Duration
+	view     process.View // The highest one then.
+	messages int
+}
+
+// watchViews wraps a variant so that the monitor sees the views of its processes.
+func (m *Monitor) watchViews(v seasons.Variant, o seasons.Options) seasons.Variant {
+	m.reign = &reign{
+		Monitor: m, times: o.Omega, view: 1, waiting: map[patient]*patience{}, decided: map[decision]bool{},
+	}
+	regular := v.Omega
+	v.Omega = func(h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks) omega.Part {
+		parts, changed := byzantine.Of(h), hooks.Changed
+		hooks.Changed = func() {
+			changed()
+			if parts.Registers != nil && !m.world.Lies(net.Self()) {
+				m.reign.entered(net.Self(), parts.Registers.View())
+			}
+		}
+		return regular(h, net, c, hooks)
+	}
+	return v
+}
+
+// punctual reports whether the times of the run mean anything. In a Session, timers fire by hand.
+func (r *reign) punctual() bool { return r.config != nil && r.verdict == nil }
+
+// entered checks BL.
+func (r *reign) entered(p process.ID, v process.View) {
+	if v <= r.view {
+		return
+	}
+	leader := r.view.Leader(r.world.all)
+	switch {
+	case v > r.view+1:
+		r.fail(Tenure, "%v enters view %d, but no correct process has been in view %d", p, v, v-1)
+	case r.secure():
+		r.fail(Tenure, "%v leaves view %d, but its leader %v is correct, and only liars have been faulty since %v",
+			p, r.view, leader, r.world.disturbed)
+	case r.world.Lies(leader):
+		r.world.lies.make(LiarDeposed)
+	}
+	r.view, r.since = v, r.world.now
+}
+
+// secure reports whether the highest view must last. Its leader is correct, and it began a time-out after the last
+// fault, so that no correct process has a reason to wish for the next one.
+func (r *reign) secure() bool {
+	w, faulty := r.world, 0
+	for _, h := range w.hosts {
+		if w.Lies(h.id) || !h.up {
+			faulty++
+		}
+	}
+	leader := r.view.Leader(w.all)
+	return r.punctual() && !w.Lies(leader) && w.Host(leader).up && faulty <= r.seen.wary.tolerated &&
+		(w.disturbed == 0 || w.disturbed+r.timeout() <= r.since)
+}
+
+// timeout is the longest that a process waits for the leader of the highest view. It counts whole heartbeats, and
+// the first one may come at once.
+func (r *reign) timeout() time.Duration {
+	t := min(r.times.Timeout+time.Duration(r.view-1)*r.times.Increase, r.times.MaxTimeout)
+	return (t + 2*r.times.Interval - 1).Truncate(r.times.Interval)
+}
+
+// see takes an observation of a correct process.
+func (r *reign) see(o Observation) {
+	if r.world.Marks != nil {
+		r.mark(o)
+	}
+	switch o.Kind {
+	case Broadcast:
+		key := patient{o.Process, o.Client}
+		if w := r.waiting[key]; w == nil || w.messages == 0 {
+			r.waiting[key] = &patience{since: r.world.now, view: r.view}
+		}
+		r.waiting[key].messages++
+	case BroadcastEnds:
+		r.ended(o, r.waiting[patient{o.Process, o.Client}])
+	case Other:
+		if n, is := o.Of.(Noted); is {
+			r.seen.certified(o.Process, n.Fact, "fsynced", func(q process.ID) register.Instance {
+				h := r.world.Host(q).History
+				return h.first + register.Instance(h.forced)
+			})
+		}
+	case InvokeRead, ReturnRead, InvokeWrite, ReturnWrite, InvokePropose, ReturnPropose, Deliver, Recovered:
+	}
+}
+
+// ended checks the bound of BT: two time-outs for each lying leader since the client's last delivery.
+func (r *reign) ended(o Observation, w *patience) {
+	if w.messages--; o.Outcome.Status == tob.Full || o.Outcome.Status == tob.TooLarge {
+		return
+	}
+	lying := 0
+	for v := w.view; v <= r.view; v++ {
+		if r.world.Lies(v.Leader(r.world.all)) {
+			lying++
+		}
+	}
+	if r.punctual() && r.world.disturbed == 0 {
+		took, most := r.world.now-max(w.since, startsWithin), 2*time.Duration(max(1, lying))*r.timeout()
+		if took > most {
+			r.fail(ByzantineTermination, "%v waited %v for %q: expected at most %v, with %d lying leaders and "+
+				"no other fault", o.Process, took, o.Payload, most, lying)
+		}
+		if lying > 0 && w.view < r.view {
+			r.world.lies.make(DeliveredInTime)
+		}
+	}
+	w.since, w.view = r.world.now, r.view
+}
+
+// survive must be deferred. It makes a violation of a panic, since a liar must not be able to cause one.
+func (m *Monitor) survive() {
+	if r := recover(); r != nil {
+		m.config.Until = nil // The world cannot go on.
+		m.fail(NoPanic, "%v", r)
+	}
+}
+
+// undelivered finds a correct process that is up, and has not delivered an instance that was decided.
+func (m *Monitor) undelivered() (process.ID, bool) {
+	for _, p := range m.world.all {
+		if m.seen.broadcast.next[p] <= m.seen.wary.decided && m.counts(p) {
+			return p, true
+		}
+	}
+	return 0, false
+}
