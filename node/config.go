@@ -80,6 +80,7 @@ type Config struct {
 	// AbsentBytes is how many bytes beyond RetainBytes a process may lack that is down or behind. RetainBytes
 	// and Truncate keep no more for it, on shared disks too, and it can never catch up. The log warns at
 	// half of the limit. 0, the default, is no limit. One process that stays down then fills all disks.
+	// With a Byzantine variant, 0 stands for RetainBytes, and for at least 1 GiB.
 	AbsentBytes int64 `yaml:"absentBytes"`
 	// Log is the least severe logrus level that is logged, by default info.
 	Log string `yaml:"log"`

@@ -39,9 +39,10 @@ func (c Config) CheckDirectoryOf(accept func(variant string) error) error {
 }
 
 func (c Config) inspect(variant, records string) error {
+	signer, _ := c.signer() // CheckFiles returns the error.
 	_, err := storage.Inspect(c.Dir, storage.Identity{
 		Cluster: c.Cluster, Process: c.Process, Variant: variant, Records: records,
-		Members: c.founders(), Limits: c.EffectiveOptions().Agreed(),
+		Members: c.founders(), Limits: c.EffectiveOptions().Agreed(), Keys: fingerprint(signer),
 	}, c.Storage)
 	return cmp.Or(AtKey("dir", err), checkRestored(c.Cluster, c.Dir, c.Join, c.Storage))
 }

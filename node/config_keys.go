@@ -69,12 +69,12 @@ func (n *Node) Signer() *secure.Signer { return n.signer }
 // Liars returns how many processes may lie: 0 unless the variant is Byzantine.
 func (n *Node) Liars() int { return n.liars }
 
-// stored is the settings that the directory is bound to. Its votes and proofs are void under other keys.
-func (n *Node) stored() string {
-	if n.signer == nil {
-		return n.options.Agreed()
+// fingerprint names the public keys of the processes. It is empty without a signer.
+func fingerprint(s *secure.Signer) string {
+	if s == nil {
+		return ""
 	}
-	return n.options.Agreed() + " keys=" + n.signer.Keys().Fingerprint()
+	return s.Keys().Fingerprint()
 }
 
 // vouched is the limits by which a process judges a proposal. A correct leader with higher ones would be

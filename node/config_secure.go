@@ -18,7 +18,11 @@ func (c Config) network() link.Network {
 	if err != nil {
 		panic(err) // Open has checked the configuration.
 	}
-	return secure.Network(plain, c.TLS, c.Cluster, c.Process, log.WithField("process", c.Process.String()))
+	secured := secure.Network
+	if c.Byzantine() {
+		secured = secure.WaryNetwork
+	}
+	return secured(plain, c.TLS, c.Cluster, c.Process, log.WithField("process", c.Process.String()))
 }
 
 // checkSecurity checks that TLS has the keys that it needs. It reads no file.
@@ -48,7 +52,11 @@ func CheckTLSKeys(key string, f secure.Files) error {
 // one now. The certificate of the links must name this cluster and process.
 func (c Config) CheckFiles() error {
 	if !c.TLS.IsZero() {
-		if err := c.TLS.CheckProcess(c.Cluster, c.Process); err != nil {
+		check := c.TLS.CheckProcess
+		if c.Byzantine() {
+			check = c.TLS.CheckWaryProcess
+		}
+		if err := check(c.Cluster, c.Process); err != nil {
 			return AtKey("tls", err)
 		}
 	}

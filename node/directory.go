@@ -12,7 +12,8 @@ import (
 )
 
 // LostDirectoryError is why a process has stopped: its directory does not hold all promises that it has made.
-// It is another one than a peer has first seen, or an older copy than a peer has last seen.
+// It is another one than a peer has first seen, or an older copy than a peer has last seen. With a
+// Byzantine variant, more peers must say so than may lie.
 type LostDirectoryError struct {
 	// Directory is the name of the directory that the process has now.
 	Directory string
@@ -100,11 +101,14 @@ func (r *running) recognize(
 		if r.storage.Had(storage.Start(i.Seen)) {
 			return nil
 		}
-		err := errors.Join(&copyError{
-			process: r.id, peer: p, seen: i.Seen.Incarnation, do: do(r.id),
-		}, r.storage.Deny(storage.Start(i.Seen)))
-		r.inbox.post(func() { r.fail(&LostDirectoryError{Directory: c.Directory, Err: err}) })
-		return err
+		err := &copyError{process: r.id, peer: p, seen: i.Seen.Incarnation, do: do(r.id)}
+		if r.liars > 0 { // Deny would store the word of one peer, which may name a start that is still to come.
+			r.accused(p, err)
+			return err
+		}
+		denied := errors.Join(err, r.storage.Deny(storage.Start(i.Seen)))
+		r.accused(p, denied)
+		return denied
 	}
 	c.Met = func(p process.ID, directory string, s link.Start) error {
 		if directory != "" { // Some builds send none for variants without stable storage.
@@ -114,9 +118,7 @@ func (r *running) recognize(
 		}
 		return r.storage.Meet(p, storage.Start(s))
 	}
-	c.Disowned = func(err *link.RefusedError) {
-		r.inbox.post(func() { r.fail(&LostDirectoryError{Directory: c.Directory, Err: err}) })
-	}
+	c.Disowned = func(err *link.RefusedError) { r.accused(err.Peer, err) }
 }
 
 // replaceOrLeave says what to do if a process of total order broadcast has lost its directory or its history.

@@ -38,6 +38,9 @@ func (h *history) Force(done func()) {
 	})
 }
 
+// maxRead is the most batches of one Read. A wary peer would reject millions of no-ops: see link.Config.Wary.
+const maxRead = 1 << 16
+
 // Read implements tob.History.
 func (h *history) Read(
 	from register.Instance, maxBytes int, done func(batches []register.Value),
@@ -47,7 +50,7 @@ func (h *history) Read(
 			h.fail(err)
 			return
 		}
-		h.post(func() { done(batches) })
+		h.post(func() { done(batches[:min(len(batches), maxRead)]) })
 	})
 }
 

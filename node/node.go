@@ -98,7 +98,8 @@ func Open(config Config) (*Node, error) {
 	}
 	id := storage.Identity{
 		Cluster: config.Cluster, Process: config.Process, Variant: config.Variant,
-		Records: records.Fingerprint(), Members: config.founders(), Limits: n.stored(),
+		Records: records.Fingerprint(), Members: config.founders(), Limits: n.options.Agreed(),
+		Keys: fingerprint(signer),
 	}
 	if err := n.openStorage(config.Dir, id, config.Storage, variant); err != nil {
 		return nil, err
@@ -143,6 +144,9 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 		retention: newRetention(n.config.RetainBytes, n.config.AbsentBytes, n.options, n.log),
 		behind:    behind{log: n.log},
 		indicate:  n.config.Deliver, batches: n.config.DeliverBatch,
+	}
+	if n.signer != nil {
+		n.loop.retention.distrust()
 	}
 	n.loop.hosted = n.loop
 	n.pools = &pools{loop: n.loop}
@@ -189,7 +193,9 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 	founders := names(n.roster.configurations.Latest().Members)
 	otherwise := func(p process.ID) string { return replaceOrLeave(variant, p) }
 	n.recognize(&config, variant, founders, otherwise)
-	n.admit(&config, otherwise)
+	if n.signer == nil {
+		n.admit(&config, otherwise)
+	}
 	if variant.Storage == seasons.Stable {
 		n.remind(&config, variant.Roles, otherwise(n.id))
 	}
@@ -197,7 +203,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 		n.compareDisks(&config)
 	}
 	if n.signer != nil {
-		n.compareKeys(&config)
+		n.distrust(&config)
 	}
 	if n.links, err = link.Listen(config); err != nil {
 		return err

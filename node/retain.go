@@ -18,6 +18,8 @@ type retention struct {
 	sizes
 	keep   int64 // Config.RetainBytes; 0 keeps everything until Truncate.
 	absent int64 // Config.AbsentBytes: how much more a process may lack; 0 is no limit.
+	// implied says that Config.AbsentBytes is 0, and that absent comes from distrust.
+	implied bool
 	// lag is omega.Config.Lag. A process that lacks so few instances may lead. It is never left behind,
 	// because all would wait for it for ever.
 	lag register.Instance
@@ -45,6 +47,8 @@ const (
 	precision = 8
 	// heldWorth is how much must be held for a process before there is a warning, unless the limit is near.
 	heldWorth = 64 << 20
+	// waryAbsent is the least default of Config.AbsentBytes among processes that lie.
+	waryAbsent = 1 << 30
 )
 
 func newRetention(keep, absent int64, o seasons.Options, log logrus.FieldLogger) retention {
@@ -52,6 +56,14 @@ func newRetention(keep, absent int64, o seasons.Options, log logrus.FieldLogger)
 		sizes: sizes{step: min(cmp.Or(keep, absent, heldWorth), cmp.Or(absent, keep, heldWorth)) / precision},
 		keep:  keep, absent: min(absent, math.MaxInt64-keep), log: log,
 		lag: register.Instance(cmp.Or(o.Omega.Lag, o.Limits.Window)),
+	}
+}
+
+// distrust sets a limit if there is none. A liar may say for ever that it has delivered nothing. To ignore
+// the slowest process instead would leave a correct one behind whenever it is the slowest.
+func (r *retention) distrust() {
+	if r.absent == 0 {
+		r.absent, r.implied = min(max(r.keep, waryAbsent), math.MaxInt64-r.keep), true
 	}
 }
 
@@ -85,7 +97,7 @@ func (l *broadcasts) hindmost() (last process.ID, next register.Instance) {
 func (r *retention) held() (int64, process.ID) {
 	p, lacks := r.slowest()
 	held := r.since(lacks) - r.keep
-	if p == 0 || held <= 0 || r.absent == 0 && r.asked <= lacks {
+	if p == 0 || held <= 0 || (r.absent == 0 || r.implied) && r.asked <= lacks {
 		return 0, 0
 	}
 	return held, p

@@ -29,6 +29,8 @@ type running struct {
 	links   *link.Links
 	inbox   *inbox
 
+	accusations accusations
+
 	stopped context.Context // Ends when the process halts. The cause is the reason.
 	stop    context.CancelCauseFunc
 	ended   chan struct{} // Closed when the event loop has ended.

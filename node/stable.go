@@ -69,7 +69,7 @@ func (n *Node) remind(c *link.Config, roles *seasons.Roles, otherwise string) {
 			process: n.id, peer: p, told: register.Instance(i.Stable), holds: register.Instance(holds),
 			do: restore(otherwise),
 		}
-		n.inbox.post(func() { n.fail(&LostDirectoryError{Directory: c.Directory, Err: err}) })
+		n.accused(p, err)
 		return err
 	}
 }

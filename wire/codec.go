@@ -26,6 +26,7 @@ type Codec struct {
 	types       []*prototype // By position.
 	added       map[Tag]*prototype
 	fingerprint string
+	bound       int // See Bounded. 0 is none.
 }
 
 // library is a MessagePack implementation.
@@ -203,6 +204,9 @@ func (c *Codec) decode(b []byte, total, share int) (v any, shared bool, err erro
 	}
 	if bad != nil {
 		return nil, false, bad.at("value", total-len(rest))
+	}
+	if bad := c.overweight(p.layout, body, total); bad != nil {
+		return nil, false, bad
 	}
 	s := source{rest: body, share: share}
 	if v, ok := s.getByHand(p.zero); ok {

@@ -4,8 +4,8 @@
 //	Implements   the bytes of messages, records and packets
 //	Uses         one of two independent MessagePack libraries (Kind)
 //	Requests     New(kind, types), Append(v), Decode(b), AppendPacket(p), DecodePacket(b, share),
-//	             Fingerprint(), Types(), Added(), Tag(v); AppendApart and AppendPacketApart, which do not
-//	             copy a long value
+//	             Fingerprint(), Types(), Added(), Tag(v), Bounded(bytes); AppendApart and AppendPacketApart,
+//	             which do not copy a long value
 //
 // Properties:
 //

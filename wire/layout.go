@@ -28,6 +28,8 @@ type layout struct {
 	extra *layout
 	// elem is the element of a slice.
 	elem *layout
+	// size is the memory of that element. growth is the largest size within the type, 0 if it has no slice.
+	size, growth int
 }
 
 type field struct {
@@ -70,7 +72,8 @@ func layoutOf(t reflect.Type, name string, within ...reflect.Type) (*layout, err
 		if err != nil {
 			return nil, err
 		}
-		return &layout{name: name, shape: shapeSlice, elem: elem}, nil
+		size := int(t.Elem().Size())
+		return &layout{name: name, shape: shapeSlice, elem: elem, size: size, growth: max(size, elem.growth)}, nil
 	case reflect.Struct:
 		return layoutOfStruct(t, name, within)
 	default:
@@ -102,6 +105,7 @@ func layoutOfStruct(t reflect.Type, name string, within []reflect.Type) (*layout
 		if err != nil {
 			return nil, err
 		}
+		l.growth = max(l.growth, part.growth)
 		if t == reflect.TypeFor[omega.Heartbeat]() && f.Name == extrasOf && len(within) == 1 {
 			l.extra = part
 			continue

@@ -48,6 +48,8 @@ type Config struct {
 	Network Network
 
 	Limits Limits
+	// Wary bounds the cost of a peer that lies (LK7). The Network must have TLS.
+	Wary bool
 
 	// BackoffStart and BackoffMax bound the wait between attempts to connect, by default 20 ms and 2 s. The
 	// wait doubles from one to the other. A connection that lasted for BackoffMax resets it.
@@ -109,7 +111,8 @@ type Limits struct {
 	// OutBytes is the most bytes that wait to be written to one peer, by default 32 MiB and at least
 	// MaxFrame. Buffers take up to twice as much, until they are empty.
 	OutBytes int
-	// Greetings is how many accepted connections may be without a complete greeting, by default 64.
+	// Greetings is how many accepted connections may be without a complete greeting, by default 64. The
+	// hosts that they come from share these fairly.
 	Greetings int
 }
 
@@ -139,6 +142,9 @@ func (c Config) complete() (Config, error) {
 	c.MaxDelay = cmp.Or(c.MaxDelay, c.Patience, 500*time.Microsecond)
 	c.Limits.MaxFrame = cmp.Or(c.Limits.MaxFrame, defaultBytes)
 	c.Limits.OutBytes = cmp.Or(c.Limits.OutBytes, defaultBytes)
+	if c.Wary && c.Codec != nil {
+		c.Codec = c.Codec.Bounded(c.Limits.MaxFrame)
+	}
 	c.Limits.Greetings = cmp.Or(c.Limits.Greetings, defaultGreetings)
 
 	for _, rule := range []struct {

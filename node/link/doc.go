@@ -22,6 +22,9 @@
 //	                  Limits.Greetings connections of at most 8 KiB each, or a handshake of TLS
 //	LK6 Two builds    processes talk although one lacks added types of message (wire.Added); packets of
 //	                  such a type are dropped and counted, and the connection stays
+//	LK7 Wary          with Config.Wary, a peer greets at most 10 times a second; Receive gets at most 128
+//	                  packets; a packet keeps at most twice its frame, and Limits.MaxFrame for its lists;
+//	                  a packet that is too large to send is dropped
 //
 // Assumptions: the network does not forge, or the Network has TLS (package secure). Without TLS, a program
 // that can connect and knows the cluster's name passes for a process. Receive returns, at the latest when the

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"sync/atomic"
 
 	"paxon/retransmit"
@@ -58,6 +59,7 @@ type frameReader struct {
 	batch      []retransmit.Packet
 	// unknown counts the frames that were skipped, because they have a message of a later build.
 	unknown *atomic.Uint64
+	wary    bool // Config.Wary.
 }
 
 func newFrameReader(in io.Reader, c *wire.Codec, maxFrame int) *frameReader {
@@ -73,7 +75,7 @@ func (r *frameReader) next() (batch []retransmit.Packet, size int, err error) {
 	r.batch = r.batch[:0]
 	for {
 		begin := r.start
-		for err == nil {
+		for err == nil && (!r.wary || len(r.batch) < waryBatch) {
 			var whole bool
 			if whole, err = r.frame(); !whole {
 				break
@@ -108,7 +110,11 @@ func (r *frameReader) frame() (found bool, err error) {
 		return false, nil
 	}
 	whole := frameHeader + int(size)
-	p, shared, err := r.codec.DecodePacket(b[frameHeader:whole:whole], shareBytes)
+	share := shareBytes
+	if r.wary && 2*whole < len(r.buf) { // A short value would keep the whole buffer.
+		share = math.MaxInt
+	}
+	p, shared, err := r.codec.DecodePacket(b[frameHeader:whole:whole], share)
 	if err != nil {
 		if bad, ok := errors.AsType[*wire.DecodeError](err); ok && bad.Later {
 			r.start += whole

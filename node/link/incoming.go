@@ -84,10 +84,9 @@ func (l *Links) accept() {
 			continue
 		}
 		pace.reset()
-		select {
-		case l.greeting <- struct{}{}:
+		if l.lobby.enter(conn) {
 			l.goroutines.Go(func() { l.host(conn) })
-		default:
+		} else {
 			closeConn(conn)
 			l.stranger(conn, errTooMany)
 		}
@@ -106,13 +105,13 @@ type guest struct {
 func (l *Links) host(conn net.Conn) {
 	defer closeWith(l.ctx, conn)()
 	g, err := l.welcome(conn)
-	<-l.greeting
 	if g.stream {
 		defer func() { <-l.peer(g.id).incoming.streams }()
 	}
 	if err == nil {
 		err = l.meet(g.id, g.acquaintance)
 	}
+	l.lobby.leave(conn) // Not earlier: a peer may greet faster than Met writes to the disk.
 	if err != nil {
 		l.unwelcome(conn, g.id, err)
 		return
@@ -153,6 +152,9 @@ func (l *Links) welcome(conn net.Conn) (g guest, err error) {
 	g.id, g.Incarnation, g.directory = h.From, h.Incarnation, h.Directory
 	if err := certifies(conn, h.From); err != nil {
 		return g, l.turnDown(conn, err.Error())
+	}
+	if reason := l.hasty(h.From); reason != "" {
+		return g, l.turnDown(conn, reason)
 	}
 	a := answer{
 		Incarnation: l.config.Incarnation, Refusal: l.judge(h, stream), Directory: l.config.Directory,
@@ -240,7 +242,7 @@ func (l *Links) unwelcome(conn net.Conn, from process.ID, err error) {
 func (l *Links) read(conn net.Conn, from process.ID) error {
 	counters := &l.peer(from).outgoing.counters
 	r := newFrameReader(conn, l.config.Codec, l.config.Limits.MaxFrame)
-	r.unknown = &counters.unknown
+	r.unknown, r.wary = &counters.unknown, l.config.Wary
 	for {
 		batch, size, err := r.next()
 		if err != nil {

@@ -101,6 +101,7 @@ func decodeCard(body []byte) (card, error) {
 	if err := json.Unmarshal(body, &c); err != nil {
 		return c, &GreetingError{Came: err.Error(), Expected: "an introduction as JSON", Err: err}
 	}
+	c.Version, c.Refusal = oneLine(c.Version[:min(len(c.Version), maxName)]), oneLine(c.Refusal)
 	if len(c.Features) > 0 {
 		c.features = &c.Features
 	}

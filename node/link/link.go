@@ -36,8 +36,8 @@ type Links struct {
 
 	// hellos numbers the hellos. Of two accepted connections, the one with the later hello is the newer one.
 	hellos atomic.Uint64
-	// greeting has an element for each accepted connection that has not greeted yet.
-	greeting           chan struct{}
+
+	lobby              *lobby
 	strangers, refused atomic.Uint64
 	strange, unwanted  throttle               // Of the log lines about strangers, and about processes.
 	refusal            atomic.Pointer[string] // Why a process was refused last.
@@ -81,7 +81,7 @@ func Listen(config Config) (*Links, error) {
 		abilities: abilities{config.Version, slices.Clone(config.Features), config.Codec.Added()},
 		greetings: codec,
 		listener:  listener,
-		greeting:  make(chan struct{}, config.Limits.Greetings),
+		lobby:     newLobby(config.Limits.Greetings),
 	}
 	l.ctx, l.cancel = context.WithCancel(context.Background())
 	l.delayed = time.AfterFunc(time.Hour, l.flushDelayed)
@@ -105,6 +105,8 @@ type peer struct {
 	outgoing *outgoing
 	incoming *incoming
 	last     atomic.Pointer[acquaintance] // The peer at its last greeting, nil before the first.
+
+	greetings allowance
 }
 
 func newPeer(l *Links, id process.ID, address string) *peer {
@@ -157,7 +159,8 @@ func (l *Links) Addr() net.Addr { return l.listener.Addr() }
 // Send queues p for a peer until the next Flush, or writes it at once if 128 KiB are queued. The packet may
 // be lost: see LK3. Send never blocks. It copies p, except for values of 2 KiB and more, which must not
 // change any more. It panics if p can never be sent: its receiver is no peer, the codec does not know its
-// type, or it is larger than Limits.MaxFrame.
+// type, or it is larger than Limits.MaxFrame. With Config.Wary it drops the latter two, because a liar may
+// have supplied their content.
 func (l *Links) Send(to process.ID, p retransmit.Packet) {
 	peer := l.send(to, p)
 	if !peer.unflushed {
@@ -187,7 +190,12 @@ func (l *Links) send(to process.ID, p retransmit.Packet) *outgoing {
 	}
 	peer := known.outgoing
 	if err := peer.send(p); err != nil {
-		panic(fmt.Sprintf("link: a packet for %v with %T that cannot be sent: %v", to, p.Body, err))
+		problem := fmt.Sprintf("link: a packet for %v with %T that cannot be sent: %v", to, p.Body, err)
+		if !l.config.Wary {
+			panic(problem)
+		}
+		peer.counters.dropped.Add(1)
+		l.unwanted.warn(l.config.Log.WithField("reason", problem), "dropped a packet")
 	}
 	return peer
 }

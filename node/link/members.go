@@ -25,7 +25,7 @@ func told(err error) string {
 
 // refusedBy is called when a peer has told a reason. It calls Config.Removed or Disowned if that is due.
 func (l *Links) refusedBy(err *RefusedError) error {
-	err.Reason, err.Removed = strings.CutPrefix(err.Reason, removedMark)
+	err.Reason, err.Removed = strings.CutPrefix(oneLine(err.Reason), removedMark)
 	switch {
 	case err.Removed && l.config.Removed != nil:
 		l.config.Removed(err)

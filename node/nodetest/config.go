@@ -54,9 +54,8 @@ const (
 func (c Config) complete() Config {
 	if c.Processes == 0 {
 		c.Processes = defaultProcesses
-		v := variant(node.Config{Variant: c.Variant, Composition: c.Composition})
-		for v.Liars != nil && v.Liars(c.Processes) < 1 && c.Processes < node.MaxProcesses {
-			c.Processes++
+		if v := variant(node.Config{Variant: c.Variant, Composition: c.Composition}); v.Liars != nil {
+			c.Processes = v.Usual(defaultProcesses)
 		}
 	}
 	c.Patience = cmp.Or(c.Patience, defaultPatience)

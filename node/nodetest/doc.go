@@ -28,5 +28,6 @@
 // no real time. Time passes there only while all goroutines wait. So a test that sends without an end must
 // pause.
 //
-// The shared disks of variants with summer are directories of t.TempDir. No fault affects them.
+// The shared disks of variants with summer are directories of t.TempDir. No fault affects them. So are
+// the certificates and keys of a Byzantine variant, which the cluster makes by itself: see Cluster.Keys.
 package nodetest

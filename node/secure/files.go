@@ -91,6 +91,7 @@ type credentials struct {
 	own   tls.Certificate     // Empty without Cert.
 	chain []*x509.Certificate // Those of own.
 	roots *x509.CertPool      // Nil without CA.
+	wary  bool                // A certificate must be good for a single process.
 }
 
 // watch reads the files, and keeps them current. Fit may be nil; it rejects credentials for their purpose.
@@ -251,7 +252,11 @@ func (c *credentials) verify(chain []*x509.Certificate, usage x509.ExtKeyUsage, 
 	for _, intermediate := range chain[1:] {
 		options.Intermediates.AddCert(intermediate)
 	}
-	if _, err := chain[0].Verify(options); err != nil {
+	chains, err := chain[0].Verify(options)
+	if err == nil && c.wary {
+		err = single(chains)
+	}
+	if err != nil {
 		return &tls.CertificateVerificationError{UnverifiedCertificates: chain, Err: err}
 	}
 	return nil

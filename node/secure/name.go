@@ -29,14 +29,19 @@ func names(c *x509.Certificate, cluster string, p process.ID) bool {
 	})
 }
 
-// named lists the processes that a certificate names, for a message.
-func named(c *x509.Certificate) string {
-	var all []string
+// processesOf returns the names of processes in a certificate.
+func processesOf(c *x509.Certificate) (all []string) {
 	for _, u := range c.URIs {
 		if u.Scheme == scheme {
 			all = append(all, u.String())
 		}
 	}
+	return all
+}
+
+// named lists the processes that a certificate names, for a message.
+func named(c *x509.Certificate) string {
+	all := processesOf(c)
 	if len(all) == 0 {
 		return "no process"
 	}

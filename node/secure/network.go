@@ -18,13 +18,18 @@ import (
 // required. The certificate must have the ProcessName, and the CA must have signed it for servers and
 // clients.
 func (f Files) CheckProcess(cluster string, self process.ID) error {
-	_, err := f.watchProcess(cluster, self, nil)
+	_, err := f.watchProcess(identity{cluster: cluster, self: self}, nil)
 	return err
 }
 
-func (f Files) watchProcess(
-	cluster string, self process.ID, log logrus.FieldLogger,
-) (*watched[*credentials], error) {
+// identity is the process that uses some files.
+type identity struct {
+	cluster string
+	self    process.ID
+	wary    bool // See WaryNetwork.
+}
+
+func (f Files) watchProcess(of identity, log logrus.FieldLogger) (*watched[*credentials], error) {
 	switch {
 	case f.Cert == "":
 		return nil, missing("cert")
@@ -33,16 +38,23 @@ func (f Files) watchProcess(
 	}
 	cert := file{"cert", f.Cert}
 	return f.watch(log, func(c *credentials) error {
-		if !names(c.chain[0], cluster, self) {
+		if !names(c.chain[0], of.cluster, of.self) {
 			return cert.wrong("names "+named(c.chain[0]), fmt.Sprintf(
 				"the subject alternative name URI:%v: use this process's certificate",
-				ProcessName(cluster, self)))
+				ProcessName(of.cluster, of.self)))
 		}
 		for _, usage := range []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth} {
 			if err := c.verify(c.chain, usage, ""); err != nil {
 				return cert.wrong(fmt.Sprintf("is not accepted (%v)", errors.Unwrap(err)), fmt.Sprintf(
 					"a certificate that a CA in %q has signed, for serverAuth and clientAuth", f.CA))
 			}
+		}
+		if c.wary = of.wary; !c.wary {
+			return nil
+		}
+		if err := c.verify(c.chain, x509.ExtKeyUsageClientAuth, ""); err != nil {
+			return cert.wrong(fmt.Sprintf("lets one process pass for another (%v)", errors.Unwrap(err)),
+				"a certificate for this process alone, from a CA whose key no process has")
 		}
 		return nil
 	})
@@ -56,11 +68,13 @@ func (f Files) watchProcess(
 func Network(
 	inner link.Network, files Files, cluster string, self process.ID, log logrus.FieldLogger,
 ) link.Network {
+	return newNetwork(inner, files, identity{cluster: cluster, self: self}, log)
+}
+
+func newNetwork(inner link.Network, files Files, of identity, log logrus.FieldLogger) *network {
 	return &network{
-		inner: inner, cluster: cluster, self: self,
-		open: sync.OnceValues(func() (*watched[*credentials], error) {
-			return files.watchProcess(cluster, self, log)
-		}),
+		inner: inner, cluster: of.cluster, self: of.self,
+		open: sync.OnceValues(func() (*watched[*credentials], error) { return files.watchProcess(of, log) }),
 	}
 }
 

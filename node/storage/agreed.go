@@ -16,6 +16,7 @@ const AgreedVersion = 1
 const (
 	agreedMembers = "members"
 	agreedLimits  = "limits"
+	agreedKeys    = "public keys"
 	agreedDisks   = "shared disks"
 )
 
@@ -44,7 +45,12 @@ func (s *Storage) agree(id Identity) error {
 	if left := s.missing(id.Members); f.Agreed[agreedMembers] == "" && left != "" {
 		return &AgreedError{Dir: s.dir, What: agreedMembers, Found: left + " and others", Wanted: id.Members}
 	}
-	return s.compare(f, fact{agreedMembers, id.Members}, fact{agreedLimits, id.Limits})
+	return s.compare(f, id.facts()...)
+}
+
+// facts are the fields of an Identity that agreed.json has.
+func (id Identity) facts() []fact {
+	return []fact{{agreedMembers, id.Members}, {agreedLimits, id.Limits}, {agreedKeys, id.Keys}}
 }
 
 // Share compares the set of shared disks that the process uses with the one that the directory knows. If

@@ -53,7 +53,7 @@
 //	LOCK             is locked while a process uses the directory
 //	identity.json    whose directory it is: cluster, process, variant; its random name; the number of
 //	                 starts; the format of its records
-//	agreed.json      what all processes of the cluster have in common: members, limits, shared disks
+//	agreed.json      what all processes of the cluster have in common: members, limits, keys, disks
 //	peers.json       the names of the peers' directories, as they were when first seen
 //	starts.json      the last starts of this process, and the last start of each peer that it talked to
 //	newest           how far the log is known to be durable: a segment, and a position in it

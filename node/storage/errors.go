@@ -63,15 +63,20 @@ func (e *RecordsError) Error() string {
 		e.Dir, e.Found, e.Wanted)
 }
 
-// AgreedError reports a start with other members, limits or shared disks than the cluster has.
+// AgreedError reports a start with other members, limits, keys or shared disks than the cluster has.
 type AgreedError struct {
-	// Dir is the directory. What is "members", "limits" or "shared disks".
+	// Dir is the directory. What is "members", "limits", "public keys" or "shared disks".
 	Dir, What string
 	// Found is what the directory has, and Wanted what the process was started with.
 	Found, Wanted string
 }
 
 func (e *AgreedError) Error() string {
+	if e.What == agreedKeys {
+		return fmt.Sprintf("%s has signatures under the public keys with the fingerprint %s, not %s: the keys "+
+			"of processes do not change: bring back the old ones, or restore a backup as a new cluster",
+			e.Dir, e.Found, e.Wanted)
+	}
 	if e.What == agreedMembers {
 		return fmt.Sprintf("%s belongs to the cluster of %s, not of %s: the members that a cluster "+
 			"began with do not change: keep the keys peers and join as they were, except for addresses, and "+

@@ -25,6 +25,8 @@ type Identity struct {
 	// Members has the processes of the cluster, in ascending order and separated by ", ". Limits is a text
 	// with the limits that they have in common. Either may be empty: then it may change.
 	Members, Limits string
+	// Keys names the public keys of the processes. It is empty if they sign nothing.
+	Keys string
 }
 
 // identityFile is the content of identity.json.
