@@ -33,6 +33,8 @@ type Status struct {
 	Storage       Storage       `json:"storage"`
 	// Registers is set for a process of CASPaxos, which has no leader and no instances.
 	Registers *Registers `json:"registers"`
+	// Byzantine is set for a variant with liars. Like the rest, it is only the word of this process.
+	Byzantine *Byzantine `json:"byzantine"`
 	// Raw is the whole answer, with the fields that Status does not have.
 	Raw json.RawMessage `json:"-"`
 }

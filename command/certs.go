@@ -20,11 +20,17 @@ the same CA.
 The certificate of a process has its cluster and number, which the links check.
 It also serves for the HTTP API and the store, at localhost and the given hosts.
 
+A Byzantine variant also needs keys that sign. With --signing, each given process
+and client gets NAME.sign.key and a line in public.keys, unless it has these.
+
 Only their owner can read the keys. Files are replaced only with --renew, and
-the CA never is. A renewed certificate keeps its hosts, unless others are given.
-For production, see docs/security.md.`,
+the CA and keys that sign never are. A renewed certificate keeps its hosts, unless
+others are given. For production, see docs/security.md.`,
 		Example: `  # Three processes on this machine.
   paxon certs --cluster demo 1 2 3
+
+  # Four processes of a Byzantine variant.
+  paxon certs --cluster demo --dir wary --signing 1 2 3 4
 
   # Later: one more process, on another machine, and one more client.
   paxon certs --cluster demo --client grafana 4=db4.example.com,10.0.0.4
@@ -44,5 +50,6 @@ For production, see docs/security.md.`,
 	flags.IntVar(&o.Days, "days", 365, "the certificates are valid for `N` days")
 	flags.BoolVar(&o.Renew, "renew", false,
 		"replace the certificates and keys of the given processes and clients")
+	flags.BoolVar(&o.Signing, "signing", false, "also make Ed25519 keys, for a Byzantine variant")
 	return c
 }

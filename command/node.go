@@ -43,6 +43,7 @@ These keys are optional:
   absentBytes: 50GB        # how much more is kept for a process that is down, by default no limit
   join: true               # for a process that "paxon members add" adds later
   tls: {cert: p1.pem, key: p1.key, ca: ca.pem}   # mutual TLS between the processes
+  keys: {private: p1.sign.key, public: public.keys}   # Byzantine variants only
   apiTLS: {cert: p1.pem, key: p1.key}            # HTTPS
   apiTokenFile: tokens     # bearer tokens of the API, one on each line
   preset: lan              # or wan; timeouts and limits override single values

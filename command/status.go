@@ -33,6 +33,11 @@ not in --to, or does not answer, is shown as its peers see it:
 NEXT is the first instance that a process has not delivered, and LAG how far
 that is behind the highest. PENDING counts its messages in flight.
 
+With a Byzantine variant, the view, the lag and "serving" need the word of f + 1
+processes, if so many have answered. A leader that has signed two proposals for
+one instance is named, with both signatures. With --public-keys this command
+verifies them, and marks the process as a liar. Otherwise it is only accused.
+
 Exit status: 0 if a process of --to is ready, so that the cluster can serve, and
 1 otherwise.`,
 		Example: `  paxon status
@@ -40,6 +45,9 @@ Exit status: 0 if a process of --to is ready, so that the cluster can serve, and
   export PAXON_TO=http://10.0.0.1:7201,http://10.0.0.2:7201,http://10.0.0.3:7201
   paxon status --watch
   paxon status --format json | jq '.processes[] | select(.state != "ready")'
+
+  # Verify the evidence against a liar.
+  paxon status --public-keys certs/public.keys
 
   # For the health check of a container.
   paxon status --ready`,
@@ -52,6 +60,7 @@ Exit status: 0 if a process of --to is ready, so that the cluster can serve, and
 	f.BoolVarP(&o.Watch, "watch", "w", false, "show the status again and again, until Ctrl-C")
 	f.DurationVar(&o.Interval, "interval", time.Second, "time between two rounds of --watch")
 	f.DurationVar(&o.Timeout, "timeout", askTime, "how long to wait for a process")
+	f.StringVar(&o.PublicKeys, "public-keys", "", "verify evidence against liars with the keys in `FILE`")
 	f.BoolVar(&o.Ready, "ready", false,
 		"ask only /readyz, which needs no credentials, and fail unless each --to is ready")
 	return c

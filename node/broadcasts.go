@@ -28,6 +28,7 @@ type broadcasts struct {
 	stable    stable
 	retention retention
 	behind    behind
+	court     *court                                        // Nil if the variant has no liars.
 	indicate  func(d Delivery)                              // Config.Deliver, perhaps nil.
 	batches   func(in register.Instance, batch tob.Scanner) // Config.DeliverBatch, perhaps nil.
 	pools     *pools
@@ -45,6 +46,7 @@ func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 		l.heard[from] = heartbeat{register.Instance(h.Progress.Next), time.Now()}
 		l.stable.heard(from, h.Progress.Stable)
 		l.behind.look(l.parts.TOB())
+		l.court.look()
 	}
 	l.network.heard(from, p)
 	l.parts.Receive(from, p)

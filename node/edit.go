@@ -116,6 +116,12 @@ func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 			Expected: "Add, Learn or Remove",
 		}
 	}
+	if n.signer != nil {
+		return &tob.EditError{
+			Came:     fmt.Sprintf("an edit of a cluster of %s, whose members and keys are fixed", n.config.Variant),
+			Expected: "none: restore a backup as a new cluster",
+		}
+	}
 	now := n.roster.configurations.Latest()
 	next, err := n.loop.parts.TOB().Roles.Assign(edit).Apply(now)
 	if err != nil {

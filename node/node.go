@@ -242,6 +242,7 @@ func (n *Node) build(variant seasons.Variant) error {
 	}
 	if n.signer != nil {
 		host.Signer = n.signer
+		variant.Broadcast = n.observed(variant.Broadcast)
 	}
 	if variant.Enough != nil {
 		variant.Enough = n.founding(variant.Enough)

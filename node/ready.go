@@ -38,7 +38,11 @@ func (n *Node) leaderChanged(to process.ID, epoch process.Incarnation) {
 		n.log.Warn("no leader")
 		return
 	}
-	n.log.WithFields(logrus.Fields{"leader": to.String(), "epoch": uint64(epoch)}).Info("leader changed")
+	fields := logrus.Fields{"leader": to.String(), "epoch": uint64(epoch)}
+	if s := n.loop.court.status(); s != nil {
+		fields["view"] = uint64(s.View)
+	}
+	n.log.WithFields(fields).Info("leader changed")
 }
 
 // Leader returns the process that leads, as far as this one knows, or 0 if it knows none.

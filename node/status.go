@@ -46,6 +46,8 @@ type Status struct {
 	// Disks are the shared disks or the segments, in the order of the configuration.
 	Disks  []disks.Status
 	Uptime time.Duration
+	// Byzantine is nil unless the variant has liars.
+	Byzantine *ByzantineStatus
 }
 
 // Peer is what a process knows about another one.
@@ -80,7 +82,7 @@ func (n *Node) status() Status {
 	}
 	s.HeldBytes, s.HeldFor = n.loop.retention.held()
 	s.LeftBehind, _ = n.loop.behind.find(n.loop.parts.TOB())
-	s.Disks = n.sharedStatus()
+	s.Disks, s.Byzantine = n.sharedStatus(), n.loop.court.status()
 	for _, id := range n.peers() {
 		heard := n.loop.heard[id]
 		s.Peers = append(s.Peers, Peer{

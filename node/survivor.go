@@ -15,7 +15,9 @@ import (
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/register"
+	"paxon/register/proven"
 	"paxon/seasons"
+	"paxon/seasons/catalog"
 	"paxon/tob"
 	"paxon/wire"
 )
@@ -46,7 +48,7 @@ func OpenSurvivor(dir string, options storage.Options) (*Survivor, error) {
 	s := &Survivor{Identity: stored.Identity, Dir: dir, FS: cmp.Or(options.FS, vfs.Default), stored: stored}
 	if s.Registers() {
 		s.records, err = wire.New(wire.Vmihailenco, anys(caspaxos.Records())...)
-	} else if s.records, err = wire.New(wire.Vmihailenco, anys(seasons.Records())...); err == nil {
+	} else {
 		err = s.salvage()
 	}
 	if err != nil {
@@ -112,7 +114,15 @@ func (s *Survivor) Batches(from register.Instance) iter.Seq2[register.Value, err
 
 // salvage finds the batches that follow the history. After a crash the history ends at about the last
 // checkpoint, and only the copies of the registers have the rest. It ends at the first copy without a batch.
-func (s *Survivor) salvage() error {
+func (s *Survivor) salvage() (err error) {
+	records := seasons.Records()
+	name, _, _ := strings.Cut(s.Identity.Variant, ", ") // Without the machine.
+	if v, err := catalog.ByName(name); err == nil && v.Liars != nil {
+		records = v.Records()
+	}
+	if s.records, err = wire.New(wire.Vmihailenco, anys(records)...); err != nil {
+		return err
+	}
 	checkpoint := tob.Checkpoint{Next: 1}
 	if err := each(s, checkpointSpace, func(_ uint64, c tob.Checkpoint) { checkpoint = c }); err != nil {
 		return err
@@ -131,13 +141,28 @@ func (s *Survivor) salvage() error {
 	}); err != nil {
 		return err
 	}
-	err := each(s, copySpace, func(l uint64, c register.Copy) {
-		if register.Instance(l) == clients.Next() && len(c.Value) > 0 && tob.Valid(c.Value) {
-			s.accepted = append(s.accepted, clients.Decide(c.Value))
+	err = s.eachAccepted(func(l uint64, batch register.Value) {
+		if register.Instance(l) == clients.Next() && len(batch) > 0 && tob.Valid(batch) {
+			s.accepted = append(s.accepted, clients.Decide(batch))
 		}
 	})
 	s.Next = clients.Next()
 	return err
+}
+
+// eachAccepted calls see with the batch of each copy of a register.
+func (s *Survivor) eachAccepted(see func(l uint64, batch register.Value)) error {
+	return each(s, copySpace, func(l uint64, record process.Record) {
+		switch c := record.(type) {
+		case register.Copy:
+			see(l, c.Value)
+		case proven.Copy:
+			if len(c.Value) == 0 { // Otherwise it has voted for another value than the last proposal.
+				c.Value = c.Accept.Value
+			}
+			see(l, c.Value)
+		}
+	})
 }
 
 // Items returns the values that the copies of a process of CASPaxos have accepted last, in no order.

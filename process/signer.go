@@ -14,11 +14,15 @@ const MaxSignature = 128
 // FirstClientKey is the lowest ID of a key that belongs to a client. No process has such an ID.
 const FirstClientKey ID = 1000
 
-// Signer has the private key of one process or client, and the public keys of all. A key has the ID of its
-// owner. A signature is valid in one cluster only.
+// Signer has the private key of one process or client, and the public keys of all.
 type Signer interface {
 	// Sign signs a statement with the own key. The same statement always gets the same signature.
 	Sign(statement []byte) Signature
+	Verifier
+}
+
+// Verifier has the public keys. A key has the ID of its owner. A signature is valid in one cluster only.
+type Verifier interface {
 	// Check reports whether the owner of a key has signed a statement. It is false for an unknown key.
 	Check(key ID, statement []byte, s Signature) bool
 }

@@ -37,6 +37,16 @@ groups:
         annotations:
           summary: "{{ $labels.process }} of {{ $labels.job }} cannot catch up any more."
 
+      # A liar can export anything. So more processes must say this than may lie.
+      - alert: PaxonProcessLied
+        expr: >-
+          count by (job, peer) (max by (job, instance, peer) (paxon_peer_convicted) == 1)
+          > on (job) group_left quantile by (job) (0.5, max by (job, instance) (paxon_tolerated_liars))
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.peer }} of {{ $labels.job }} has signed two proposals for one instance."
+
       - alert: PaxonFrequentLeaderChanges
         expr: max by (job) (increase(paxon_leader_changes_total[15m])) > 6
         for: 1m

@@ -250,3 +250,21 @@ tests:
           - exp_labels: {severity: critical, job: paxon}
             exp_annotations:
               summary: No process of paxon can serve.
+
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_tolerated_liars{job="paxon", instance="a", process="p1"}', values: 1x12}
+      - {series: 'paxon_tolerated_liars{job="paxon", instance="b", process="p2"}', values: 1x12}
+      - {series: 'paxon_tolerated_liars{job="paxon", instance="c", process="p3"}', values: 0x12}
+      - {series: 'paxon_peer_convicted{job="paxon", instance="a", process="p1", peer="p3"}', values: 0 1x11}
+      - {series: 'paxon_peer_convicted{job="paxon", instance="b", process="p2", peer="p3"}', values: 0 0 0 0 1x8}
+      - {series: 'paxon_peer_convicted{job="paxon", instance="c", process="p3", peer="p2"}', values: 1x12}
+      - {series: 'paxon_peer_convicted{job="paxon", instance="c", process="p4", peer="p2"}', values: 1x12}
+    alert_rule_test:
+      - {alertname: PaxonProcessLied, eval_time: 3m}
+      - alertname: PaxonProcessLied
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon, peer: p3}
+            exp_annotations:
+              summary: p3 of paxon has signed two proposals for one instance.

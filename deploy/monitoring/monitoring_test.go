@@ -69,6 +69,9 @@ func deploy(t *testing.T) deployment {
 		return r.Node(), nil
 	}})
 
+	wary := nodetest.New(t, nodetest.Config{Variant: "byzantine"})
+	serve(func(l net.Listener) *api.Server { return api.Serve(wary.Node(1), l) })
+
 	store, err := host.Open(host.Config{
 		Cluster: "store", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
 		Redis: "127.0.0.1:0", Metrics: "127.0.0.1:0", Log: "error", Fsync: new(false),

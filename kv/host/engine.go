@@ -3,6 +3,7 @@ package host
 import (
 	"context"
 	"strconv"
+	"strings"
 
 	"paxon/kv"
 	"paxon/kv/commuting"
@@ -45,8 +46,12 @@ func CheckEngine(name string) error {
 	if _, ok := recoveryOf(name); ok || name == "" || name == DefaultEngine || name == OrderedEngine {
 		return nil
 	}
+	came := strconv.Quote(name)
+	if strings.Contains(name, "byzantine") {
+		came += ", which no store has: a client of Redis believes the one process that it talks to, even a liar"
+	}
 	return &node.ConfigError{
-		Key: "engine", Came: strconv.Quote(name),
+		Key: "engine", Came: came,
 		Expected: "registers, ordered, generalized, generalized=centered or generalized=unique",
 	}
 }

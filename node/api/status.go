@@ -44,6 +44,42 @@ type status struct {
 	Configuration configuration `json:"configuration"`
 	Registers     *registers    `json:"registers,omitempty"` // For CASPaxos, without leader and instances.
 	Machine       *machine      `json:"machine,omitempty"`
+	Byzantine     *byzantine    `json:"byzantine,omitempty"`
+}
+
+type byzantine struct {
+	Liars    int        `json:"liars"` // How many processes may lie.
+	View     uint64     `json:"view"`
+	Evidence []evidence `json:"evidence"`
+}
+
+// evidence is two proposals that the leader of a view has signed for one instance.
+type evidence struct {
+	Liar      process.ID  `json:"liar"`
+	View      uint64      `json:"view"`
+	Instance  uint64      `json:"instance"`
+	Proposals [2]proposal `json:"proposals"`
+}
+
+type proposal struct {
+	Digest    []byte `json:"digest"`
+	Text      []byte `json:"text"` // The bytes under the signature.
+	Signature []byte `json:"signature"`
+}
+
+func byzantineOf(s *node.ByzantineStatus) *byzantine {
+	if s == nil {
+		return nil
+	}
+	out := &byzantine{Liars: s.Liars, View: uint64(s.View), Evidence: []evidence{}}
+	for _, c := range s.Convictions {
+		e := c.Evidence
+		out.Evidence = append(out.Evidence, evidence{c.Liar, uint64(e.View), uint64(e.Instance), [2]proposal{
+			{[]byte(e.First.Digest), c.Texts[0], e.First.Signature},
+			{[]byte(e.Second.Digest), c.Texts[1], e.Second.Signature},
+		}})
+	}
+	return out
 }
 
 type configuration struct {
@@ -141,7 +177,7 @@ func statusOf(s node.Status) status {
 			s.Storage.Segments, s.Storage.Bytes, s.Storage.Records, s.Storage.RecordBytes,
 			s.Storage.Forces, s.Storage.Backlog,
 		},
-		Uptime: s.Uptime.Seconds(),
+		Uptime: s.Uptime.Seconds(), Byzantine: byzantineOf(s.Byzantine),
 		Configuration: configuration{
 			c.Epoch, append([]process.ID{}, c.Members...), c.Learners, c.Auxiliaries, c.Target, c.Leaving,
 		},

@@ -60,12 +60,14 @@ func (b taken) restore(t *testing.T, c nodetest.Config) *nodetest.Cluster {
 		require.NoError(t, disks.Format(b.Name("new"), shared))
 	}
 	restored := map[process.ID]bool{}
-	c.Configure = func(id process.ID, c *node.Config) {
-		if c.Cluster, c.Disks = b.Name("new"), shared; !restored[id] {
-			restored[id] = true
-			_, err := node.Restore(t.Context(), *c, bytes.NewReader(b.file))
+	c.Configure = func(_ process.ID, c *node.Config) { c.Cluster, c.Disks = b.Name("new"), shared }
+	c.Open = func(c node.Config) (*node.Node, error) {
+		if !restored[c.Process] {
+			restored[c.Process] = true
+			_, err := node.Restore(t.Context(), c, bytes.NewReader(b.file))
 			require.NoError(t, err)
 		}
+		return node.Open(c)
 	}
 	return nodetest.New(t, c)
 }
@@ -98,7 +100,7 @@ func send(c *nodetest.Cluster, at process.ID, n int, text string) (all []string)
 func TestRestoredClustersGoOnWithEachVariant(t *testing.T) {
 	for _, variant := range []string{
 		"paxos", "fall+spring", "fall+winter", "fall+summer", "multi", "fast", "generalized", "first-round",
-		"fall+hash", "lease", "roles=pa.ac.pal",
+		"fall+hash", "lease", "roles=pa.ac.pal", "byzantine", "byzantine+fall",
 	} {
 		t.Run(variant, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
@@ -213,9 +215,16 @@ func TestClientsOfTheOldClusterTakeNoMessageOfTheNewOne(t *testing.T) {
 }
 
 func TestASurvivorHasWhatItHadAcceptedAtACrash(t *testing.T) {
+	for _, variant := range []string{catalog.Default, "byzantine", "byzantine+fall"} {
+		t.Run(variant, func(t *testing.T) { testSurvivor(t, variant) })
+	}
+}
+
+func testSurvivor(t *testing.T, variant string) {
+	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		files := vfs.NewCrashableMem()
-		old := nodetest.New(t, nodetest.Config{Configure: func(id process.ID, c *node.Config) {
+		old := nodetest.New(t, nodetest.Config{Variant: variant, Configure: func(id process.ID, c *node.Config) {
 			if c.Options.Limits.CheckpointBatches = 8; id == 2 {
 				c.Storage.FS = files
 			}

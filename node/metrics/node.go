@@ -62,6 +62,7 @@ func collectNode(out emitter, s node.Status) {
 				float64(s.NextBatch-min(p.Next, s.NextBatch)), "peer", p.ID.String())
 		}
 	}
+	collectByzantine(out, s)
 	for _, d := range s.Disks {
 		// A new disk may have an old path.
 		labels := []string{"disk", d.Path, "number", strconv.Itoa(d.Number)}
@@ -70,5 +71,19 @@ func collectNode(out emitter, s node.Status) {
 			d.Busy.Seconds(), labels...)
 		out.counter("paxon_shared_disk_fsyncs_total", "Blocks that the process has written to the disk.",
 			d.Forces, labels...)
+	}
+}
+
+func collectByzantine(out emitter, s node.Status) {
+	b := s.Byzantine
+	if b == nil {
+		return
+	}
+	out.gauge("paxon_view", "View that the process is in.", float64(b.View))
+	out.gauge("paxon_tolerated_liars", "Processes that may lie without harm.", float64(b.Liars))
+	for _, p := range s.Peers {
+		out.flag("paxon_peer_convicted", "1 if the process has a proof that the peer has lied.",
+			slices.ContainsFunc(b.Convictions, func(c node.Conviction) bool { return c.Liar == p.ID }),
+			"peer", p.ID.String())
 	}
 }

@@ -11,7 +11,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
-	"paxon/internal/credentials"
 	"paxon/node"
 	"paxon/process"
 	"paxon/tob"
@@ -25,8 +24,7 @@ type Cluster struct {
 	members map[process.ID]*member
 	network *network
 	disks   func() ([]string, error) // The shared disks.
-
-	credentials func() (credentials.Dir, error) // The certificates and keys of a Byzantine variant.
+	keyring keyring
 
 	changing sync.Mutex // Held while processes start or end.
 }
@@ -61,7 +59,6 @@ func New(t testing.TB, config Config) *Cluster {
 		c.ids = append(c.ids, id)
 		c.members[id] = &member{id: id, files: vfs.NewCrashableMem()}
 	}
-	c.credentials = sync.OnceValues(c.makeCredentials)
 	c.network = newNetwork(c.ids)
 	t.Cleanup(c.close)
 	c.Start(c.ids[:config.Processes]...)

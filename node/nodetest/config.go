@@ -93,7 +93,7 @@ func (c *Cluster) configure(m *member, d *disk) (node.Config, error) {
 		config.Logger = logger
 	}
 	if config.Byzantine() {
-		dir, err := c.credentials()
+		dir, err := c.credentials(config.Cluster)
 		if err != nil {
 			return config, err
 		}

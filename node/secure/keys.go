@@ -130,8 +130,11 @@ func (f file) publicKeys(content string) (PublicKeys, error) {
 
 // parseKeyLine reads the words of a line, or says what is wrong with them.
 func parseKeyLine(words []string) (_ process.ID, _ ed25519.PublicKey, problem string) {
-	if len(words) != 2 {
-		return 0, nil, fmt.Sprintf("%d words", len(words))
+	if len(words) < 2 {
+		return 0, nil, "a word without an id or a key"
+	}
+	if len(words) > 2 {
+		return 0, nil, "more than an id and a key"
 	}
 	id, err := strconv.ParseUint(strings.TrimPrefix(words[0], "p"), 10, 32)
 	if err != nil || id == 0 {

@@ -62,7 +62,7 @@ func (s *Signer) Sign(statement []byte) process.Signature {
 	return ed25519.Sign(s.key, s.AppendText(text[:0], statement))
 }
 
-// Check implements that of process.Signer.
+// Check implements process.Verifier.
 func (v *Verifier) Check(key process.ID, statement []byte, s process.Signature) bool {
 	var text [shortText]byte
 	of := v.keys[key]

@@ -24,7 +24,7 @@ type Proposal struct {
 func (e Evidence) Liar(all []process.ID) process.ID { return e.View.Leader(all) }
 
 // Proves reports whether the evidence is true. It needs only the public key of the accused process.
-func (e Evidence) Proves(all []process.ID, keys process.Signer) bool {
+func (e Evidence) Proves(all []process.ID, keys process.Verifier) bool {
 	signed := func(p Proposal) bool {
 		return p.Digest.sound() &&
 			keys.Check(e.Liar(all), ProposalStatement(e.View, e.Instance, p.Digest), p.Signature)

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/credentials"
 	"paxon/node/secure"
 )
 
@@ -35,6 +36,12 @@ func Run(o Options, processes []string, out io.Writer) error {
 				"%s exists, so nothing was written: use --renew to replace it, or another --dir", path)
 		}
 	}
+	var ring *keyring
+	if o.Signing {
+		if ring, err = openKeyring(credentials.Dir(o.Dir)); err != nil {
+			return err
+		}
+	}
 	if !hasCA {
 		if err := o.makeCA(out); err != nil {
 			return err
@@ -46,17 +53,28 @@ func Run(o Options, processes []string, out io.Writer) error {
 	}
 	until := slices.MinFunc([]time.Time{time.Now().AddDate(0, 0, o.Days), ca.Expiry()}, time.Time.Compare)
 	for _, r := range requests {
-		if err := o.issue(ca, r, until, out); err != nil {
+		if err = o.issue(ca, r, until, out); err == nil && o.Signing {
+			err = ring.add(r, out)
+		}
+		if err != nil {
 			return err
 		}
 	}
 	if first := requests[0]; first.process != 0 && !o.Renew {
-		cert, key := o.files(first.name)
-		root, _ := o.files("ca")
-		cli.Say(out, "\nIn the configuration of %s, and likewise of each process:\n\n"+
-			"  tls: {cert: %q, key: %q, ca: %q}\n", first.name, cert, key, root)
+		o.advise(first.name, out)
 	}
 	return nil
+}
+
+// advise shows the lines for the configuration of a process.
+func (o Options) advise(name string, out io.Writer) {
+	cert, key := o.files(name)
+	root, _ := o.files("ca")
+	cli.Say(out, "\nIn the configuration of %s, and likewise of each process:\n\n"+
+		"  tls: {cert: %q, key: %q, ca: %q}\n", name, cert, key, root)
+	if dir := credentials.Dir(o.Dir); o.Signing {
+		cli.Say(out, "  keys: {private: %q, public: %q}\n", dir.Private(name), dir.Public())
+	}
 }
 
 func (o Options) makeCA(out io.Writer) error {

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/credentials"
 	"paxon/node/secure"
 	"paxon/process"
 )
@@ -92,4 +93,25 @@ func TestMistakesInTheCommandLine(t *testing.T) {
 	for _, name := range []string{"ca", "p1", "../up", ""} {
 		refused("--client", func(o *Options) { o.Clients = []string{name} })
 	}
+}
+
+func TestKeysThatSignAreAddedAndNeverReplaced(t *testing.T) {
+	o := Options{Cluster: "c", Dir: t.TempDir(), Days: 1, Signing: true}
+	var out strings.Builder
+	require.NoError(t, Run(o, []string{"1", "2"}, &out))
+	assert.Contains(t, out.String(), "keys: {private: ")
+	first := contents(t, o.Dir)
+
+	o.Renew, o.Clients = true, []string{"client", "shop"}
+	require.NoError(t, Run(o, []string{"2", "3"}, io.Discard))
+	now, dir := contents(t, o.Dir), credentials.Dir(o.Dir)
+	assert.True(t, strings.HasPrefix(now["public.keys"], first["public.keys"]))
+	assert.Equal(t, first["p2.sign.key"], now["p2.sign.key"])
+	for name, id := range map[string]process.ID{"p1": 1, "p2": 2, "p3": 3, "client": 1000, "shop": 1001} {
+		s, err := secure.KeyFiles{Private: dir.Private(name), Public: dir.Public()}.Open("c")
+		require.NoError(t, err)
+		assert.Equal(t, id, s.ID())
+		assert.Len(t, s.Keys(), 5)
+	}
+	require.ErrorContains(t, Run(o, []string{"1000"}, io.Discard), "where the keys of clients begin")
 }

@@ -20,6 +20,7 @@ type Options struct {
 	Clients      []string
 	Days         int
 	Renew        bool
+	Signing      bool // Also make keys that sign.
 }
 
 // request asks for one certificate: that of a process or, if process is 0, of a client.
@@ -53,12 +54,20 @@ func (o Options) requests(processes []string) ([]request, error) {
 		if err != nil {
 			return nil, err
 		}
+		if o.Signing && r.process >= process.FirstClientKey {
+			return nil, cli.Usagef("%q with --signing: expected a process below %d, where the keys of "+
+				"clients begin", argument, process.FirstClientKey)
+		}
 		all = append(all, r)
 	}
 	for _, name := range o.Clients {
 		if !clientName.MatchString(name) || reserved.MatchString(name) {
 			return nil, cli.Usagef("--client %q: expected up to 64 letters, digits or ._@-, "+
 				"and not the name of the CA or of a process", name)
+		}
+		if o.Signing && strings.HasSuffix(name, ".sign") {
+			return nil, cli.Usagef("--client %q: expected a name that does not end in .sign, as the files "+
+				"of keys that sign do", name)
 		}
 		all = append(all, request{name: name})
 	}

@@ -40,6 +40,8 @@ type overview struct {
 	Processes []row        `json:"processes"`
 	// Problems are those of no row, such as an address that has not answered.
 	Problems []string `json:"problems"`
+	// Byzantine is set for a variant with liars.
+	Byzantine *byzantine `json:"byzantine,omitempty"`
 
 	registers bool // The processes run CASPaxos.
 }
@@ -64,7 +66,7 @@ type row struct {
 
 func overviewOf(answers []answer[client.Status], now time.Time) overview {
 	v := overview{Time: now, Processes: []row{}, Problems: []string{}}
-	answers = v.usable(answers)
+	answers = v.usable(typicalFirst(answers))
 	if len(answers) == 0 {
 		return v
 	}
@@ -73,6 +75,9 @@ func overviewOf(answers []answer[client.Status], now time.Time) overview {
 		// A process that waits to be added has epoch 0 too, but no members.
 		return cmp.Or(cmp.Compare(x.Epoch, y.Epoch), cmp.Compare(len(x.Members), len(y.Members)))
 	}).value
+	if answers[0].value.Byzantine != nil { // The members are fixed, and a liar may claim any epoch.
+		newest = answers[0].value
+	}
 	v.Cluster, v.Variant, v.Epoch = newest.Cluster, newest.Variant, newest.Configuration.Epoch
 	v.Target, v.registers = newest.Configuration.Target, newest.Registers != nil
 	v.findLeader(answers)
@@ -90,9 +95,12 @@ func overviewOf(answers []answer[client.Status], now time.Time) overview {
 		v.Serves, highest = v.Serves || r.State == ready, max(highest, r.Next)
 		v.Processes = append(v.Processes, r)
 	}
+	if newest.Byzantine != nil {
+		highest = v.distrust(answers)
+	}
 	for i, r := range v.Processes {
 		if r.Next > 0 {
-			v.Processes[i].Lag = highest - r.Next
+			v.Processes[i].Lag = highest - min(r.Next, highest)
 		}
 	}
 	return v

@@ -35,6 +35,11 @@ func (v *overview) text() string {
 	if problems = append(problems, v.Problems...); len(problems) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", strings.Join(problems, "\n"))
 	}
+	if v.Byzantine != nil {
+		for _, a := range v.Byzantine.Accusations {
+			b.WriteString("\n" + a.text())
+		}
+	}
 	return printable(b.String())
 }
 
@@ -45,6 +50,9 @@ func (v *overview) headline() string {
 	}
 	if len(v.Target) > 0 {
 		parts = append(parts, fmt.Sprint("changing to ", v.Target))
+	}
+	if v.Byzantine != nil {
+		parts = append(parts, fmt.Sprint("view ", uint64(v.Byzantine.View)))
 	}
 	switch {
 	case v.Leader != 0:

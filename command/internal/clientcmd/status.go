@@ -5,11 +5,13 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"strings"
 	"time"
 
 	"paxon/client"
 	"paxon/command/internal/cli"
 	"paxon/internal/wait"
+	"paxon/node/secure"
 )
 
 // Status has the flags of paxon status.
@@ -18,6 +20,7 @@ type Status struct {
 	Format            string // "text" or "json".
 	Watch, Ready      bool
 	Interval, Timeout time.Duration
+	PublicKeys        string // The file with which evidence is verified. It may be empty.
 }
 
 // clearScreen makes a terminal begin again at its top.
@@ -33,6 +36,12 @@ func (o Status) Run(ctx context.Context, w io.Writer) error {
 	if err != nil {
 		return err
 	}
+	var keys secure.PublicKeys
+	if o.PublicKeys != "" {
+		if keys, err = secure.ReadPublicKeys(o.PublicKeys); err != nil {
+			return cli.Usagef("--public-keys: %s", strings.TrimPrefix(err.Error(), "public: "))
+		}
+	}
 	if o.Ready {
 		return printEach(w, askAll(ctx, processes, o.Timeout,
 			func(c *client.Client, ctx context.Context) (string, error) { return "ready", c.Ready(ctx) }))
@@ -43,6 +52,7 @@ func (o Status) Run(ctx context.Context, w io.Writer) error {
 			return context.Cause(ctx)
 		}
 		v := overviewOf(answers, time.Now())
+		v.weigh(keys)
 		if err := o.print(w, v); err != nil {
 			return err
 		}

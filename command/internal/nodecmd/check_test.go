@@ -11,8 +11,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/credentials"
 	"paxon/node/secure"
 	"paxon/node/secure/securetest"
+	"paxon/process"
 )
 
 const (
@@ -112,4 +114,22 @@ func TestCheckComparesFiles(t *testing.T) {
 	}
 	_, err = check(t, k, ofStore+"process: 1", ofStore+"process: 2\nprepare: 3\naccept: 1")
 	assert.ErrorContains(t, err, "2.yaml:6: prepare: 3: expected 2")
+}
+
+func TestCheckComparesTheKeysOfAByzantineVariant(t *testing.T) {
+	t.Chdir(t.TempDir())
+	text := func(dir credentials.Dir, p process.ID) string {
+		require.NoError(t, dir.Make("c", []process.ID{1, 2, 3, 4}, 0))
+		tls, keys := dir.TLS(p), dir.Keys(p)
+		return fmt.Sprintf("cluster: c\ndir: d\npeers: {1: a:1, 2: b:1, 3: c:1, 4: d:1}\napi: a:2\nprocess: %d\n"+
+			"variant: byzantine\ntls: {cert: %s, key: %s, ca: %s}\nkeys: {private: %s, public: %s}\n",
+			p, tls.Cert, tls.Key, tls.CA, keys.Private, keys.Public)
+	}
+	_, err := check(t, Check{}, text("a", 1), text("a", 2))
+	require.NoError(t, err)
+	_, err = check(t, Check{}, text("a", 1), text("b", 2)+"limits: {batchBytes: 5000}")
+	require.ErrorContains(t, err, "2.yaml:8: keys: public: keys of processes with the fingerprint")
+	require.ErrorContains(t, err, "2.yaml:9: limits: batchBytes: 5000")
+	_, err = check(t, Check{}, strings.Replace(text("a", 1), "p1.sign", "p2.sign", 1))
+	require.ErrorContains(t, err, "1.yaml:8: keys: private: ")
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"paxon/node"
+	"paxon/node/secure"
 )
 
 // setting is a value that must be the same at all processes of a cluster.
@@ -29,6 +30,20 @@ func sharedOf(c node.Config) []setting {
 		{key: "limits: clients", value: strconv.Itoa(c.Limits.Clients)},
 		{key: "limits: clientIdle", value: strconv.Itoa(c.Limits.ClientIdle)},
 	}
+}
+
+// vouchedOf returns the further settings of a Byzantine variant. The fingerprint of the keys is left out if
+// their file is not on this machine.
+func vouchedOf(c node.Config) []setting {
+	all := []setting{
+		{key: "limits: payloadBytes", value: strconv.Itoa(c.Limits.PayloadBytes)},
+		{key: "limits: batchBytes", value: strconv.Itoa(c.Limits.BatchBytes)},
+	}
+	if keys, err := secure.ReadPublicKeys(c.Keys.Public); err == nil {
+		all = append(all,
+			setting{key: "keys: public", value: "keys of processes with the fingerprint " + keys.Fingerprint()})
+	}
+	return all
 }
 
 // file is a valid configuration file.
@@ -64,7 +79,7 @@ func (f file) against(o file) []*node.ConfigError {
 		}}
 	}
 	var all []*node.ConfigError
-	for i, s := range f.shared {
+	for i, s := range f.shared[:min(len(f.shared), len(o.shared))] {
 		if other := o.shared[i]; s != other && (!s.founders || !f.common.Join && !o.common.Join) {
 			all = append(all, &node.ConfigError{
 				Key: s.key, Came: s.value, Expected: fmt.Sprintf("%s, as in %s", other.value, o.path),

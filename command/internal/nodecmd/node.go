@@ -50,6 +50,9 @@ func (n Node) load(from node.Source) (*configured, error) {
 		{key: "disks", value: fmt.Sprint(len(config.Disks), " disks")},
 		{key: "memory", value: cmp.Or(config.Memory, "none")},
 	}, sharedOf(c.common)...)
+	if config.Byzantine() {
+		c.shared = append(c.shared, vouchedOf(c.common)...)
+	}
 	c.checkFiles = func() error { return cmp.Or(config.CheckFiles(), findProgram(config.OnLeader)) }
 	c.checkMachine = func() error {
 		return cmp.Or(config.CheckDirectory(), findDisks(config.Disks), config.CheckMemory())
