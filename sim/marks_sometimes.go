@@ -35,6 +35,9 @@ func excused(v seasons.Variant) (marks []Mark) {
 	if slices.Contains(v.Properties, generalized.Stability) {
 		marks = append(marks, RunWhole) // Each message has a frame of its own.
 	}
+	if v.Liars != nil { // No copy rejects, every process counts the votes, and each view has a leader.
+		marks = append(marks, ReadRefused, WriteRefused, FastCommitted, FastAborted, DecisionReference, Leaderless)
+	}
 	r := v.Roles
 	if r == nil || r.Assisted() {
 		return marks

@@ -8,7 +8,7 @@ import (
 )
 
 // The names of the properties of the Byzantine variants (package register/proven). They speak only of correct
-// processes, and so do TO1 to TO5 and OM1 there.
+// processes, and so do CA, TO1 to TO5 and OM1 there.
 //
 // RWA, RWC, CT and R1 are not applied, because callers do not choose their rounds. BL takes their place. RC, WC
 // and CV are not applied, because a liar's writes are not observed. BV and BA take their place.
@@ -49,7 +49,12 @@ func (p *Properties) seeWarily(o Observation) (done bool) {
 		return o.Kind != Broadcast || !o.Named
 	}
 	switch o.Kind {
-	case InvokeRead, ReturnRead, InvokeWrite, ReturnWrite, InvokePropose, ReturnPropose:
+	case InvokeRead, ReturnRead, InvokeWrite, ReturnWrite, InvokePropose:
+		return true
+	case ReturnPropose:
+		if o.OK {
+			p.decided(p.instance(o.Instance), o)
+		}
 		return true
 	case Other:
 		if n, is := o.Of.(Noted); is {

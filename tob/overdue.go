@@ -83,7 +83,8 @@ func (t *TOB) onSignedForward(from process.ID, m Forward) (accepted bool) {
 		if r.last() <= t.clients.last(r.client) || r.client == t.own || overlaps && !displaces {
 			continue
 		}
-		if r.signed == 0 || len(r.frame) > t.longestFrame() {
+		// A run from sequence 0 would seem to be in turn, and no instance would ever deliver it.
+		if r.signed == 0 || r.first == 0 || r.last() < r.first || len(r.frame) > t.longestFrame() {
 			return true
 		}
 		if statement, signature := r.signature(); !t.Wary.Signer.Check(r.client.Process, statement, signature) {
