@@ -3,25 +3,29 @@ package client
 import (
 	"bytes"
 	"context"
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"io"
+	"math"
 	"net/http"
 	"net/url"
 	"strconv"
 	"strings"
 	"time"
 
+	"paxon/process"
 	"paxon/tob"
 )
 
 // Names and limits of the API.
 const (
-	headerClient   = "Paxon-Client"
-	headerSequence = "Paxon-Sequence"
-	typeMsgpack    = "application/msgpack"
-	maxErrorBytes  = 64 << 10 // The most that is read of an error.
-	bufferBytes    = 64 << 10
+	headerClient    = "Paxon-Client"
+	headerSequence  = "Paxon-Sequence"
+	headerSignature = "Paxon-Signature"
+	typeMsgpack     = "application/msgpack"
+	maxErrorBytes   = 64 << 10 // The most that is read of an error.
+	bufferBytes     = 64 << 10
 	// longestTimeout is the longest that a process waits for a delivery.
 	longestTimeout = 10 * time.Minute
 )
@@ -31,6 +35,7 @@ type Client struct {
 	base  string
 	token string
 	http  *http.Client
+	most  int64 // The most bytes of an answer that are read.
 }
 
 // New makes a Client for the process whose API has that URL, such as "http://127.0.0.1:7201". It does not
@@ -55,7 +60,7 @@ func parse(baseURL string) (*url.URL, error) {
 
 func newClient(baseURL string, o Options) *Client {
 	return &Client{
-		base: strings.TrimRight(baseURL, "/"), token: o.Token,
+		base: strings.TrimRight(baseURL, "/"), token: o.Token, most: math.MaxInt64,
 		http: &http.Client{Transport: &http.Transport{
 			Proxy:              http.ProxyFromEnvironment,
 			TLSClientConfig:    o.TLS,
@@ -101,10 +106,24 @@ func (c *Client) Broadcast(ctx context.Context, payload []byte) (tob.Position, e
 // also to another process, and is still delivered once. A *RefusedError with the Status "forgotten" says that
 // it was delivered, at a position that is no longer known.
 func (c *Client) BroadcastAs(ctx context.Context, m tob.Broadcast) (tob.Position, error) {
-	return c.broadcast(ctx, http.Header{
+	return c.broadcast(ctx, headerOf(m), m.Payload)
+}
+
+// BroadcastSigned is BroadcastAs for a client with a key of its own. The signature is that of
+// tob.Statement(m). The position is the word of this one process: see Quorum.
+func (c *Client) BroadcastSigned(
+	ctx context.Context, m tob.Broadcast, s process.Signature,
+) (tob.Position, error) {
+	header := headerOf(m)
+	header.Set(headerSignature, base64.StdEncoding.EncodeToString(s))
+	return c.broadcast(ctx, header, m.Payload)
+}
+
+func headerOf(m tob.Broadcast) http.Header {
+	return http.Header{
 		headerClient:   {m.Client.String()},
 		headerSequence: {strconv.FormatUint(m.Sequence, 10)},
-	}, m.Payload)
+	}
 }
 
 func (c *Client) broadcast(
@@ -146,7 +165,7 @@ func (c *Client) call(
 		return err
 	}
 	defer response.Body.Close() //nolint:errcheck // It was only read.
-	text, err := io.ReadAll(response.Body)
+	text, err := io.ReadAll(io.LimitReader(response.Body, c.most))
 	if err != nil {
 		return &UnreachableError{c.base, err}
 	}

@@ -1,10 +1,10 @@
 // Package client is the Go client of the HTTP API: it broadcasts messages through a running process, and
 // reads what the process delivers.
 //
-//	Implements   Client, Stream
+//	Implements   Client, Stream; Quorum, for a cluster in which processes may lie
 //	Uses         the HTTP API of a process (package node/api), tob for names and positions
-//	Requests     New, NewWith; NewClient, Broadcast, BroadcastAs, Stream, Deliveries; Status, Healthy,
-//	             Ready, LogLevel, SetLogLevel; Call and Do for any route
+//	Requests     New, NewWith; NewClient, Broadcast, BroadcastAs, BroadcastSigned, Stream, Deliveries;
+//	             Status, Healthy, Ready, LogLevel, SetLogLevel; Call and Do for any route
 //	Indications  answers of a Stream, in the order of delivery
 //
 // Properties:
@@ -14,9 +14,11 @@
 //	CL2 Order   the messages of one client are delivered in the order of their sequences
 //	CL3 Bound   a Stream holds one buffer of at most 64 KiB and the message that is being sent; while the
 //	            process accepts no more, Send waits
+//	CL4 True    a Quorum returns only positions, deliveries and refusals that a correct process has answered
+//	CL5 Live    liars that answer anything, or nothing, do not hold up a Quorum
 //
-// Assumptions: the process implements the API.
+// Assumptions: the process of a Client implements the API. So do all processes of a Quorum but its liars.
 //
-// The package never sends a message again by itself. After an *UnreachableError the message may have been
+// A Client never sends a message again by itself. After an *UnreachableError the message may have been
 // delivered. The caller can send it again, with the same client and sequence, to that process or another.
 package client

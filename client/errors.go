@@ -120,6 +120,9 @@ type NotDeliveredError struct {
 // Error names the message and the reason.
 func (e *NotDeliveredError) Error() string {
 	fate := "is not delivered: too large: send a smaller payload"
+	if e.Status == tob.Unsigned {
+		fate = "is not delivered: unsigned: sign it with the key of its client"
+	}
 	if e.Status == tob.Expired {
 		fate = "has expired: whether it was delivered is not known: look for it before you send it as a " +
 			"new client"
@@ -131,6 +134,9 @@ func (e *NotDeliveredError) Error() string {
 // not answer, or not in time, or it has no leader, or it is stopping, or its certificate has expired. Other
 // failures of TLS are mistakes of the caller.
 func Retryable(err error) bool {
+	if none, ok := errors.AsType[*NoQuorumError](err); ok {
+		return !none.final
+	}
 	if _, failed := errors.AsType[*TLSError](err); failed {
 		invalid, ok := errors.AsType[x509.CertificateInvalidError](err)
 		return ok && invalid.Reason == x509.Expired
@@ -144,6 +150,9 @@ func Retryable(err error) bool {
 
 // MayBeDelivered says whether the message of a failed broadcast may still be delivered, or may have been.
 func MayBeDelivered(err error) bool {
+	if _, ok := errors.AsType[*NoQuorumError](err); ok {
+		return true
+	}
 	if refused, ok := errors.AsType[*RefusedError](err); ok {
 		if refused.Outcome == "" {
 			return refused.Code >= http.StatusInternalServerError || refused.Status == tob.Expired.String()
@@ -154,5 +163,5 @@ func MayBeDelivered(err error) bool {
 		return false // There was no connection, so the message was not sent.
 	}
 	_, unsent := errors.AsType[*TLSError](err)
-	return err != nil && !unsent
+	return err != nil && !unsent && !errors.Is(err, ErrNoKey)
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vmihailenco/msgpack/v5"
 
+	"paxon/process"
 	"paxon/register"
 	"paxon/tob"
 )
@@ -73,11 +74,22 @@ func (s *Stream) begin(request *http.Request, pipe *io.PipeReader) {
 // Send adds a message to the stream. The message may stay in a buffer until Flush. Send waits while the
 // process accepts no more. The error is that of Receive, or an *UnreachableError.
 func (s *Stream) Send(sequence uint64, payload []byte) error {
-	if payload == nil {
-		payload = []byte{} // MessagePack has another form for nil.
-	}
 	return s.sent(errors.Join(
-		s.encode.EncodeArrayLen(2), s.encode.EncodeUint(sequence), s.encode.EncodeBytes(payload)))
+		s.encode.EncodeArrayLen(2), s.encode.EncodeUint(sequence), s.encode.EncodeBytes(notNil(payload))))
+}
+
+// SendSigned is Send for a client with a key of its own. The signature is that of Client.BroadcastSigned.
+func (s *Stream) SendSigned(sequence uint64, payload []byte, signature process.Signature) error {
+	return s.sent(errors.Join(s.encode.EncodeArrayLen(3), s.encode.EncodeUint(sequence),
+		s.encode.EncodeBytes(notNil(payload)), s.encode.EncodeBytes(notNil(signature))))
+}
+
+// notNil replaces nil, for which MessagePack has another form.
+func notNil(b []byte) []byte {
+	if b == nil {
+		return []byte{}
+	}
+	return b
 }
 
 // Flush sends the messages in the buffer. The error is that of Send.
@@ -120,7 +132,8 @@ func (s *Stream) Receive() (Answer, error) {
 	if r.err != nil {
 		return Answer{}, r.err
 	}
-	for _, known := range []tob.Status{tob.Delivered, tob.Forgotten, tob.Expired, tob.TooLarge} {
+	final := []tob.Status{tob.Delivered, tob.Forgotten, tob.Expired, tob.TooLarge, tob.Unsigned}
+	for _, known := range final {
 		if known.String() == status {
 			a.Status = known
 			return a, nil
@@ -133,7 +146,7 @@ func (s *Stream) Receive() (Answer, error) {
 	}
 	return Answer{}, &AnswerError{
 		s.client.base, fmt.Sprintf("status %q", status),
-		"delivered, forgotten, expired or too large",
+		"delivered, forgotten, expired, too large or unsigned",
 	}
 }
 

@@ -23,7 +23,11 @@ standard input.
 If the process does not answer in time, the command hands the same message to
 the next --to. The message is delivered once, however often it is sent: --client
 and --sequence name it. After a failure the command prints them, to send the
-same message again, or with "-" the lines from that one on.`,
+same message again, or with "-" the lines from that one on.
+
+In a Byzantine cluster any process may lie. With --signing-key the command signs
+each message, and hands it to all processes of --to. It prints only a position
+that more of them answer than may lie. Without a key it trusts one process.`,
 		Example: `  paxon send hello
   seq 10 | paxon send -
 
@@ -31,7 +35,11 @@ same message again, or with "-" the lines from that one on.`,
   paxon send --to http://10.0.0.1:7201 --to http://10.0.0.2:7201 hello
 
   # Send a message again that may be delivered already.
-  paxon send --client p1.2.3.17 --sequence 4 'once more'`,
+  paxon send --client p1.2.3.17 --sequence 4 'once more'
+
+  # Trust no single process of a Byzantine cluster.
+  paxon send --to "$ALL_FOUR" --signing-key certs/client.sign.key \
+    --public-keys certs/public.keys hello`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 {
 				return cli.Usagef("%d arguments: expected one text: put it in quotes", len(args))
@@ -47,6 +55,8 @@ same message again, or with "-" the lines from that one on.`,
 	}
 	f := c.Flags()
 	o.AddFlags(f, clientcmd.Fallback)
+	o.AddSigning(f)
+	o.AddLiars(f, "less than a third, with --signing-key")
 	f.StringVar(&o.Client, "client", "",
 		"`CLIENT` that the messages belong to, with --sequence (default a new one)")
 	f.Uint64Var(&o.Sequence, "sequence", 0, "sequence number of the first message, with --client")
@@ -68,7 +78,10 @@ that, it prints the position to continue from.
 
 The format text prints one payload a line. A payload that has a newline looks
 like two. The format json tells them apart: it prints one object a line, with
-the position, the client, the sequence number and the payload in base64.`,
+the position, the client, the sequence number and the payload in base64.
+
+With --liars the command reads from all processes of --to at once. It prints a
+message once more of them have sent it than may lie.`,
 		Example: `  paxon tail
 
   # What is delivered now, from a position on.
@@ -76,6 +89,9 @@ the position, the client, the sequence number and the payload in base64.`,
 
   # Turn to another process if the first one stops.
   paxon tail --to http://10.0.0.1:7201 --to http://10.0.0.2:7201
+
+  # Trust no single process of a Byzantine cluster.
+  paxon tail --to "$ALL_FOUR" --liars 1
 
   paxon tail --format json | jq -r '.payload | @base64d'`,
 		Args: noArguments,
@@ -85,6 +101,7 @@ the position, the client, the sequence number and the payload in base64.`,
 	}
 	f := c.Flags()
 	o.AddFlags(f, clientcmd.Fallback)
+	o.AddLiars(f, "trust one")
 	f.StringVar(&o.From, "from", "1/0", "position of the first message, as `INSTANCE/OFFSET`")
 	f.BoolVar(&o.NoFollow, "no-follow", false, "end after the messages that are delivered now")
 	f.StringVar(&o.Format, "format", "text", "`FORMAT` of the output: text or json")

@@ -1,6 +1,8 @@
 package api
 
 import (
+	"context"
+	"encoding/base64"
 	"net/http"
 	"slices"
 	"strconv"
@@ -10,6 +12,7 @@ import (
 
 	"paxon/node"
 	"paxon/node/metrics"
+	"paxon/process"
 	"paxon/tob"
 )
 
@@ -18,6 +21,9 @@ const (
 	clientHeader   = "Paxon-Client"
 	sequenceHeader = "Paxon-Sequence"
 )
+
+// signatureHeader has the signature of a client with a key of its own, in base64.
+const signatureHeader = "Paxon-Signature"
 
 // Paths with rules of their own.
 const (
@@ -168,4 +174,32 @@ func messageOf(r *http.Request) (tob.Broadcast, error) {
 			sequenceHeader, sequence)
 	}
 	return tob.Broadcast{Client: client, Sequence: number}, nil
+}
+
+// signatureOf reads the signature of a message, which is nil if the request has none.
+func signatureOf(r *http.Request, m tob.Broadcast) (process.Signature, error) {
+	text := r.Header.Get(signatureHeader)
+	if text == "" {
+		return nil, nil
+	}
+	signature, err := base64.StdEncoding.DecodeString(text)
+	switch {
+	case err != nil || len(signature) > process.MaxSignature:
+		return nil, malformed("header %s: %.100q: expected an Ed25519 signature in base64",
+			signatureHeader, text)
+	case m.Sequence == 0:
+		return nil, malformed("header %s alone: expected %s and %s too",
+			signatureHeader, clientHeader, sequenceHeader)
+	}
+	return signature, nil
+}
+
+// submit hands a message to the process, with its signature unless that is nil.
+func submit(
+	ctx context.Context, n *node.Node, m tob.Broadcast, s process.Signature, done func(tob.Outcome),
+) error {
+	if s == nil {
+		return n.Submit(ctx, m, done)
+	}
+	return n.SubmitSigned(ctx, m, s, done)
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"paxon/node"
+	"paxon/process"
 	"paxon/tob"
 )
 
@@ -65,6 +66,10 @@ func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.
 	if err != nil {
 		return tob.Position{}, err
 	}
+	signature, err := signatureOf(r, m)
+	if err != nil {
+		return tob.Position{}, err
+	}
 	timeout, err := timeoutOf(r)
 	if err != nil {
 		return tob.Position{}, err
@@ -87,7 +92,7 @@ func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.
 		return tob.Position{}, err
 	}
 	begun := time.Now()
-	at, err := h.deliver(r.Context(), m, timeout)
+	at, err := h.deliver(r.Context(), m, signature, timeout)
 	if err == nil {
 		h.meter.broadcast.Observe(time.Since(begun).Seconds())
 	}
@@ -95,7 +100,9 @@ func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.
 }
 
 // deliver broadcasts a message and waits for its delivery.
-func (h *handler) deliver(ctx context.Context, m tob.Broadcast, timeout time.Duration) (tob.Position, error) {
+func (h *handler) deliver(
+	ctx context.Context, m tob.Broadcast, s process.Signature, timeout time.Duration,
+) (tob.Position, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if m.Sequence == 0 {
@@ -105,7 +112,7 @@ func (h *handler) deliver(ctx context.Context, m tob.Broadcast, timeout time.Dur
 		}
 	}
 	ended := make(chan tob.Outcome, 1)
-	if err := h.node.Submit(ctx, m, func(o tob.Outcome) { ended <- o }); err != nil {
+	if err := submit(ctx, h.node, m, s, func(o tob.Outcome) { ended <- o }); err != nil {
 		if ctx.Err() != nil {
 			err = errBusy()
 		}
@@ -160,6 +167,8 @@ func errorOf(o tob.Outcome, size, limit int) error {
 		return node.ErrExpired
 	case tob.TooLarge:
 		return &node.TooLargeError{Size: size, Limit: limit}
+	case tob.Unsigned:
+		return node.ErrUnsigned
 	case tob.Pending, tob.Full:
 	}
 	panic(fmt.Sprintf("api: a broadcast ended with status %q", o.Status))

@@ -14,6 +14,7 @@ import (
 	"github.com/vmihailenco/msgpack/v5"
 
 	"paxon/node"
+	"paxon/process"
 	"paxon/tob"
 )
 
@@ -122,8 +123,9 @@ func (s *stream) readOne(ctx context.Context, d *msgpack.Decoder, in *bufio.Read
 	if err != nil {
 		return malformed("the body has no array where a message must begin: %w", err)
 	}
-	if n != 2 {
-		return malformed("an array of %d: expected one of 2, sequence and payload", n)
+	if n != 2 && n != 3 {
+		return malformed("an array of %d: expected one of 2, sequence and payload, or of 3 with a signature",
+			n)
 	}
 	sequence, err := d.DecodeUint64()
 	if err != nil {
@@ -137,24 +139,46 @@ func (s *stream) readOne(ctx context.Context, d *msgpack.Decoder, in *bufio.Read
 		if _, err := io.CopyN(io.Discard, in, int64(size)); err != nil {
 			return malformed("a payload that ends too early: %w", err)
 		}
-		s.answer(answered{sequence, tob.Outcome{Status: tob.TooLarge}})
-		return nil
+		if _, err = readSignature(d, in, n); err == nil {
+			s.answer(answered{sequence, tob.Outcome{Status: tob.TooLarge}})
+		}
+		return err
 	}
 	payload, err := readSized(in, size)
 	if err != nil {
 		return err
 	}
+	signature, err := readSignature(d, in, n)
+	if err != nil {
+		return err
+	}
 	m := tob.Broadcast{Client: s.client, Sequence: sequence, Payload: payload}
 	if s.count++; s.count%timedEvery != 1 {
-		return s.node.Submit(ctx, m, func(o tob.Outcome) { s.answer(answered{sequence, o}) })
+		return submit(ctx, s.node, m, signature, func(o tob.Outcome) { s.answer(answered{sequence, o}) })
 	}
 	begun := time.Now()
-	return s.node.Submit(ctx, m, func(o tob.Outcome) {
+	return submit(ctx, s.node, m, signature, func(o tob.Outcome) {
 		if o.Status == tob.Delivered {
 			s.latency.Observe(time.Since(begun).Seconds())
 		}
 		s.answer(answered{sequence, o})
 	})
+}
+
+// readSignature reads the last element of a message with so many, if that is a signature.
+func readSignature(d *msgpack.Decoder, in io.Reader, elements int) (process.Signature, error) {
+	if elements == 2 {
+		return nil, nil
+	}
+	size, err := d.DecodeBytesLen()
+	if err != nil || size < 0 || size > process.MaxSignature {
+		return nil, malformed("a third element that is no signature: expected a binary of 64 bytes")
+	}
+	signature := make(process.Signature, size)
+	if _, err := io.ReadFull(in, signature); err != nil {
+		return nil, malformed("a signature that ends too early: %w", err)
+	}
+	return signature, nil
 }
 
 // atOnce is the size up to which a payload gets its memory before it has arrived.

@@ -13,6 +13,7 @@ import (
 	"paxon/client"
 	"paxon/command/internal/cli"
 	"paxon/node/secure"
+	"paxon/tob"
 )
 
 // DefaultURL is where a process of an example has its API.
@@ -144,6 +145,8 @@ func Advise(err error) error {
 		return fmt.Errorf("%w: see --token-file and PAXON_TOKEN", err)
 	case refused != nil && refused.Status == "certificate required":
 		return fmt.Errorf("%w: see --cert and --key", err)
+	case refused != nil && refused.Status == tob.Unsigned.String():
+		return fmt.Errorf("%w: see --signing-key and --public-keys", err)
 	case failed != nil && failed.UnknownCA():
 		return fmt.Errorf("%w: see --ca", err)
 	}

@@ -53,10 +53,18 @@ func (o Send) Lines(ctx context.Context, in io.Reader, out io.Writer, note Note)
 	return Advise(s.lines(ctx, in, out))
 }
 
-// sender broadcasts as one client, through the first process that answers.
+// gateway is a process, or a quorum of them.
+type gateway interface {
+	NewClient(ctx context.Context) (tob.Client, error)
+	BroadcastAs(ctx context.Context, m tob.Broadcast) (tob.Position, error)
+}
+
+// sender broadcasts as one client: through the first process that answers, or with a key through all.
 type sender struct {
 	processes []*client.Client
-	at        int // Index of the one that answered last.
+	sign      signer         // Nil without a key.
+	quorum    *client.Quorum // The result of sign.
+	at        int            // Index of the one that answered last.
 	rounds    int
 	timeout   time.Duration
 	note      Note
@@ -84,7 +92,9 @@ func (o Send) sender(note Note) (*sender, error) {
 		s.name, s.named, s.sequence = name, true, o.Sequence
 	}
 	var err error
-	s.processes, err = o.Clients()
+	if s.processes, err = o.Clients(); err == nil {
+		s.sign, err = o.signing(s.processes)
+	}
 	return s, err
 }
 
@@ -152,7 +162,7 @@ func linesOf(ctx context.Context, r io.Reader) iter.Seq2[[]byte, error] {
 // send broadcasts one message and prints its position.
 func (s *sender) send(ctx context.Context, payload []byte, w io.Writer) error {
 	if !s.named {
-		err := s.try(ctx, func(ctx context.Context, c *client.Client) (err error) {
+		err := s.try(ctx, func(ctx context.Context, c gateway) (err error) {
 			s.name, err = c.NewClient(ctx)
 			return err
 		})
@@ -163,7 +173,7 @@ func (s *sender) send(ctx context.Context, payload []byte, w io.Writer) error {
 	}
 	s.doubt = false
 	var at tob.Position
-	err := s.try(ctx, func(ctx context.Context, c *client.Client) (err error) {
+	err := s.try(ctx, func(ctx context.Context, c gateway) (err error) {
 		at, err = c.BroadcastAs(ctx, tob.Broadcast{
 			Client: s.name, Sequence: s.sequence, Payload: payload,
 		})
@@ -174,7 +184,7 @@ func (s *sender) send(ctx context.Context, payload []byte, w io.Writer) error {
 	switch {
 	case errors.As(err, &refused) && refused.Status == tob.Forgotten.String():
 		_, err = fmt.Fprintln(w, "delivered before")
-	case err != nil && (client.Retryable(err) || ctx.Err() != nil):
+	case err != nil && (client.Retryable(err) || ctx.Err() != nil || s.doubt && isUnsigned(err)):
 		return s.resumable(brief(err))
 	case err != nil:
 		return fmt.Errorf("message %d of client %v: %w", s.sequence, s.name, err)
@@ -186,9 +196,15 @@ func (s *sender) send(ctx context.Context, payload []byte, w io.Writer) error {
 	return err
 }
 
+// isUnsigned reports whether a process has rejected a message that only another one can sign.
+func isUnsigned(err error) bool {
+	refused, ok := errors.AsType[*client.RefusedError](err)
+	return ok && refused.Status == tob.Unsigned.String()
+}
+
 // brief drops the advice to send a message again, because this program does.
 func brief(err error) error {
-	refused, ok := errors.AsType[*client.RefusedError](err)
+	refused, ok := err.(*client.RefusedError) //nolint:errorlint // The error of a quorum lists all answers.
 	if ok && refused.Outcome == "unknown" {
 		return fmt.Errorf("%s: not delivered there (%s)", refused.URL, refused.Status)
 	}
@@ -206,7 +222,10 @@ func (s *sender) resumable(err error) error {
 }
 
 // try asks one process after the other until one answers.
-func (s *sender) try(ctx context.Context, ask func(context.Context, *client.Client) error) error {
+func (s *sender) try(ctx context.Context, ask func(context.Context, gateway) error) error {
+	if s.sign != nil {
+		return s.tryAll(ctx, ask)
+	}
 	var last error
 	for attempt := range s.rounds * len(s.processes) {
 		if attempt > 0 && attempt%len(s.processes) == 0 {
@@ -215,7 +234,9 @@ func (s *sender) try(ctx context.Context, ask func(context.Context, *client.Clie
 			}
 		}
 		asked, begun := s.processes[s.at], time.Now()
-		last = within(ctx, s.timeout, asked, ask)
+		last = within(ctx, s.timeout, asked, func(ctx context.Context, c *client.Client) error {
+			return ask(ctx, c)
+		})
 		if last == nil || !client.Retryable(last) || ctx.Err() != nil {
 			return last
 		}
@@ -225,4 +246,21 @@ func (s *sender) try(ctx context.Context, ask func(context.Context, *client.Clie
 		}
 	}
 	return last
+}
+
+// tryAll asks all processes at once, until enough answer alike.
+func (s *sender) tryAll(ctx context.Context, ask func(context.Context, gateway) error) (err error) {
+	for round := 1; ; round++ {
+		limited, cancel := context.WithTimeout(ctx, s.timeout)
+		if s.quorum == nil {
+			s.quorum, err = s.sign(limited)
+		}
+		if s.quorum != nil {
+			err = ask(limited, s.quorum)
+		}
+		if cancel(); !client.Retryable(err) || ctx.Err() != nil || round == s.rounds {
+			return err
+		}
+		s.note("%v", err)
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"iter"
 
 	"paxon/client"
 	"paxon/command/internal/cli"
@@ -30,7 +31,7 @@ func (o Tail) Run(ctx context.Context, w io.Writer, note Note) error {
 	if o.Format != "text" && o.Format != "json" {
 		return cli.Usagef("--format %q: expected text or json", o.Format)
 	}
-	processes, err := o.Clients()
+	processes, err := o.sources()
 	if err != nil {
 		return err
 	}
@@ -58,9 +59,30 @@ func (o Tail) Run(ctx context.Context, w io.Writer, note Note) error {
 	}
 }
 
+// source is a process, or a quorum of them.
+type source interface {
+	Deliveries(ctx context.Context, from tob.Position, follow bool) iter.Seq2[client.Delivery, error]
+}
+
+// sources returns the processes, or with --liars their quorum.
+func (o Tail) sources() (all []source, err error) {
+	processes, err := o.Clients()
+	if err != nil {
+		return nil, err
+	}
+	if o.value("liars") != "" {
+		q, _, err := o.quorum(processes, 0)
+		return []source{q}, err
+	}
+	for _, c := range processes {
+		all = append(all, c)
+	}
+	return all, nil
+}
+
 // print prints deliveries from a position on, and returns the one after the last.
 func (o Tail) print(
-	ctx context.Context, c *client.Client, from tob.Position, w io.Writer,
+	ctx context.Context, c source, from tob.Position, w io.Writer,
 ) (tob.Position, error) {
 	out := bufio.NewWriter(w)
 	for d, err := range c.Deliveries(ctx, from, !o.NoFollow) {
