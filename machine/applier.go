@@ -92,6 +92,9 @@ func (h *host) applyFrom(l register.Instance) (more bool, err error) {
 		if err != nil || !more {
 			return false, err
 		}
+		if a.progress.atCut.Load() {
+			h.node.Post(h.part.Held)
+		}
 		h.outbox.answer(outcomes)
 		l++
 	}

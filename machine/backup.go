@@ -75,7 +75,7 @@ func Begin(c Config, backup io.Reader) error {
 	return writeOrigin(c.Node, fmt.Sprintf("%d/%08x", b.Next, uint32(b.Sum)))
 }
 
-// writeFirstImage stores the image of a backup, without the clients of the old cluster's broadcast.
+// writeFirstImage stores the image of a backup, without the clients and the cuts of the old cluster.
 func writeFirstImage(c node.Config, head []byte, body io.Reader) error {
 	h, err := state.DecodeHead(head)
 	if err != nil {
@@ -90,7 +90,7 @@ func writeFirstImage(c node.Config, head []byte, body io.Reader) error {
 	if err := writeOrigin(c, ""); err != nil {
 		return err
 	}
-	h.Order = tob.Checkpoint{Next: h.Order.Next}
+	h.Order, h.Wary.Cut, h.Wary.Askers = tob.Checkpoint{Next: h.Order.Next}, 0, nil
 	_, err = images.WriteImage(h.Order.Next, h.Encode(), func(w io.Writer) error {
 		_, err := io.Copy(w, body)
 		return err

@@ -11,7 +11,7 @@ import (
 //
 // The error matches ErrNoEffect, ErrUnknown or ErrResultGone. A caller that must retry needs a Session.
 func (h *host) Do(ctx context.Context, command []byte) (Result, error) {
-	return h.do(ctx, state.Entry{Command: command})
+	return h.do(ctx, entry{Entry: state.Entry{Command: command}})
 }
 
 // Submit is Do without the wait for the result. It waits only while too many commands are in flight. Commands
@@ -20,13 +20,23 @@ func (h *host) Do(ctx context.Context, command []byte) (Result, error) {
 // An error of Submit matches ErrNoEffect. Otherwise done is called exactly once, unless it is nil, also if
 // the replica stops. It runs on the applier's goroutine, so it must not wait for the Replica.
 func (h *host) Submit(ctx context.Context, command []byte, done func(Result, error)) error {
-	return h.outbox.submit(ctx, state.Entry{Command: command}, done)
+	return h.outbox.submit(ctx, entry{Entry: state.Entry{Command: command}}, done)
 }
 
 // CommandLimit is the most bytes of a command.
-func (h *host) CommandLimit() int { return h.config.Node.Options.Limits.Payload - state.Overhead }
+func (h *host) CommandLimit() int {
+	if h.hasLiars() {
+		return h.entryLimit() - state.GrantBytes
+	}
+	return h.entryLimit()
+}
 
-func (h *host) do(ctx context.Context, e state.Entry) (Result, error) {
+// entryLimit is the most bytes of a command with its grant.
+func (h *host) entryLimit() int { return h.config.Node.Options.Limits.Payload - state.Overhead }
+
+func (h *host) hasLiars() bool { return h.config.Node.Composition.Liars != nil }
+
+func (h *host) do(ctx context.Context, e entry) (Result, error) {
 	var answer struct {
 		result Result
 		err    error

@@ -14,7 +14,8 @@
 //	SM4 Image    a replica that is restored from an image equals one that has applied the history
 //	SM5 Alone    a process that is down makes no other one grow
 //
-// Assumptions: those of the variant, and a deterministic machine.
+// Assumptions: those of the variant, and a deterministic machine. If the variant has liars, the properties
+// hold for correct replicas, and the images must be deterministic too.
 //
 // The event loop never calls the machine. One goroutine, the applier, reads the history and applies it.
 // Images are written, sent and restored on further goroutines.

@@ -37,6 +37,8 @@ type (
 	PanicError = state.PanicError
 	// DiffersError is why a process has stopped whose results differ from those of a majority.
 	DiffersError = replica.DiffersError
+	// DisputeError is logged if a variant has liars, and the images of the machine are not deterministic.
+	DisputeError = replica.DisputeError
 )
 
 // BlockedError says that the applier makes no progress. The process still votes.

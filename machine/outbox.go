@@ -52,8 +52,14 @@ func (o *outbox) init(h *host) {
 	o.host, o.flush, o.maxCommands, o.maxBytes = h, o.broadcast, (l.Pending+1)/2, (l.PendingBytes+1)/2
 }
 
-func (o *outbox) submit(ctx context.Context, e state.Entry, done func(Result, error)) error {
-	limit := o.host.CommandLimit()
+// entry is an entry of a parcel. With a session that has a key, its grant goes before its command.
+type entry struct {
+	state.Entry
+	grant []byte
+}
+
+func (o *outbox) submit(ctx context.Context, e entry, done func(Result, error)) error {
+	limit := min(o.host.CommandLimit(), o.host.entryLimit()-len(e.grant))
 	switch {
 	case len(e.Command) > limit:
 		return fmt.Errorf("%w: %w", ErrNoEffect, &node.TooLargeError{Size: len(e.Command), Limit: limit})
@@ -61,6 +67,8 @@ func (o *outbox) submit(ctx context.Context, e state.Entry, done func(Result, er
 		return fmt.Errorf("%w: %w", ErrNoEffect, o.host.notReplica)
 	case ctx.Err() != nil:
 		return rejected(context.Cause(ctx))
+	case e.grant != nil:
+		e.Command = slices.Concat(e.grant, e.Command)
 	}
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -199,7 +207,7 @@ func (o *outbox) endSkipped(applied register.Instance) {
 			o.endFirst(gone(errSkipped))
 		case tob.Expired:
 			o.endFirst(unknown(errSkipped))
-		case tob.Full, tob.TooLarge:
+		case tob.Full, tob.TooLarge, tob.Unsigned:
 			o.endFirst(rejected(fmt.Errorf("the broadcast has rejected it as %v", status)))
 		}
 	}

@@ -11,7 +11,8 @@ import (
 
 // progress tells other goroutines how far the applier is, also while the machine blocks.
 type progress struct {
-	next atomic.Uint64 // trail.Next.
+	next  atomic.Uint64 // trail.Next.
+	atCut atomic.Bool   // trail.Held.
 
 	mu      sync.Mutex
 	trail   state.Trail
@@ -30,6 +31,7 @@ func (p *progress) follow(a *state.Applier) {
 	defer p.mu.Unlock()
 	p.trail.Follow(a)
 	p.next.Store(uint64(p.trail.Next))
+	p.atCut.Store(p.trail.Held)
 	p.changed.fire()
 	p.rounds = slices.DeleteFunc(p.rounds, func(r *round) bool {
 		reached := r.next() <= p.trail.Next

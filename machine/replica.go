@@ -122,7 +122,8 @@ func (h *host) start(m Machine, fromBackup bool) (err error) {
 	err = h.change(func() (err error) {
 		h.applier.state, err = state.Recover(state.Config{
 			Process: c.Node.Process, Incarnation: order.Incarnation, Limits: c.limits(), Order: order.Limits,
-			Preordered: order.Preorder != nil, FromBackup: fromBackup, Entering: h.applier.offset.Store,
+			Preordered: order.Preorder != nil, FromBackup: fromBackup, Askers: h.part.Askers(),
+			Entering: h.applier.offset.Store,
 		}, m, h.images)
 		return err
 	})
@@ -132,7 +133,7 @@ func (h *host) start(m Machine, fromBackup bool) (err error) {
 	h.spawn(h.apply)
 	limits := replica.Config{ImageBytes: c.ImageBytes, RetainBytes: c.Node.RetainBytes, Silence: c.Silence}
 	h.node.Post(func() {
-		h.part.Start(limits, worker{h}, func() { close(h.opened) })
+		h.part.StartWarily(limits, worker{h}, worker{h}, func() { close(h.opened) })
 	})
 	return h.await(context.Background(), h.opened)
 }

@@ -30,6 +30,8 @@ type Status struct {
 	Fetched uint64 `json:"fetched"`
 	// NeedsImage says that the replica waits for an image, or restores one.
 	NeedsImage bool `json:"needsImage"`
+	// ImagesDiffer says that the replica has logged a *DisputeError since its start.
+	ImagesDiffer bool `json:"imagesDiffer,omitempty"`
 	// Reads is how Read finds the latest state with this variant.
 	Reads survey.Method `json:"reads"`
 	// Blocked is set while one command takes longer than Config.Patience.
@@ -42,6 +44,7 @@ func (h *host) Status(ctx context.Context) (Status, error) {
 		return Status{}, h.notReplica
 	}
 	s := Status{Written: h.counts.written.Load(), Fetched: h.counts.fetched.Load(), Blocked: h.blocked()}
+	s.ImagesDiffer = h.counts.disputed.Load()
 	done := make(chan struct{})
 	h.node.Post(func() {
 		newest := h.images.Newest()

@@ -1,7 +1,9 @@
 package machine
 
 import (
+	"context"
 	"errors"
+	"net"
 	"sync/atomic"
 
 	"github.com/sirupsen/logrus"
@@ -16,7 +18,10 @@ import (
 type worker struct{ *host }
 
 // counts are the images since the start, for Status.
-type counts struct{ written, fetched atomic.Uint64 }
+type counts struct {
+	written, fetched atomic.Uint64
+	disputed         atomic.Bool
+}
 
 // run does some work, and then calls done on the event loop. Any error but a damaged image stops the process.
 func (w worker) run(done func(), work func() error) {
@@ -42,12 +47,16 @@ func (w worker) Fetched() int64              { return w.images.Fetched() }
 
 func (w worker) Snapshot(done func()) {
 	w.run(done, func() error {
-		w.applier.mu.Lock()
-		save, err := w.applier.state.Snapshot()
-		w.applier.mu.Unlock()
+		var save func(state.ImageWriter) (state.Base, error)
+		err := w.change(func() (err error) {
+			save, err = w.applier.state.Snapshot()
+			w.applier.state.Pass()
+			return err
+		})
 		if err != nil {
 			return err
 		}
+		w.applier.signal()
 		b, err := save(w.images.WriteImage)
 		if err == nil {
 			w.counts.written.Add(1)
@@ -79,11 +88,20 @@ func (w worker) Sync(done func()) {
 }
 
 func (w worker) Fetch(from process.ID, b state.Base, done func(ok bool)) {
+	w.fetch(from, b, done, func() error {
+		return w.dial(w.stopped, from, func(conn net.Conn) error {
+			return w.images.Fetch(w.stopped, conn, b)
+		})
+	})
+}
+
+// fetch runs a transfer, and logs it.
+func (w worker) fetch(from process.ID, b state.Base, done func(ok bool), transfer func() error) {
 	ok := false
 	w.run(func() { done(ok) }, func() error {
 		log := w.log(b).WithField("peer", from.String())
 		log.Info("fetching an image")
-		err := w.fetch(from, b)
+		err := transfer()
 		if ok = err == nil; ok {
 			w.counts.fetched.Add(1)
 		} else if w.Err() == nil {
@@ -93,13 +111,13 @@ func (w worker) Fetch(from process.ID, b state.Base, done func(ok bool)) {
 	})
 }
 
-func (w worker) fetch(from process.ID, b state.Base) error {
-	conn, err := w.node.Dial(w.stopped, from)
+func (w worker) dial(ctx context.Context, to process.ID, use func(net.Conn) error) error {
+	conn, err := w.node.Dial(ctx, to)
 	if err != nil {
 		return err
 	}
 	defer conn.Close() //nolint:errcheck // The image is checked by then.
-	return w.images.Fetch(w.stopped, conn, b)
+	return use(conn)
 }
 
 func (w worker) Checkpoint(b state.Base, done func(c tob.Checkpoint, ok bool)) {

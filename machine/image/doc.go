@@ -6,7 +6,7 @@
 //	Implements   state.Files
 //	Uses         a file system with fsync and atomic rename; a connection for each transfer
 //	Requests     Open, Newest, WriteImage, ReadImage, Prune, Head, SetHead, Serve, Fetch, Close;
-//	             Write and Read for backups
+//	             All, Prove, FetchProven, Abandon among processes that lie; Write and Read for backups
 //
 // Properties:
 //
@@ -16,8 +16,10 @@
 //	IM3 Resumed   a Fetch goes on behind the last whole block of the Fetch before it, if both have the same
 //	              base and the same Store
 //	IM4 Bounded   a writer, reader or transfer holds one block, besides the head
+//	IM5 Proven    FetchProven stores no image but that of its proof, and receives at most one block more
 //
-// Assumptions: one Store at a time uses a directory. The checksums detect accidents, not forgery.
+// Assumptions: one Store at a time uses a directory. The checksums detect accidents. Only a proof detects
+// forgery.
 //
 // # Files
 //

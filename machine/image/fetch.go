@@ -26,6 +26,11 @@ type partial struct {
 //
 // Fetches run one at a time. After a failure the next Fetch resumes if it has the same base, from any peer.
 func (s *Store) Fetch(ctx context.Context, conn net.Conn, b state.Base) error {
+	return s.fetch(ctx, conn, b, nil)
+}
+
+// fetch is Fetch with one more check of the whole file. Check may be nil.
+func (s *Store) fetch(ctx context.Context, conn net.Conn, b state.Base, check func(io.ReaderAt) error) error {
 	if b.Size <= preambleBytes {
 		return fmt.Errorf("image: fetching %v: expected the base of an image", b)
 	}
@@ -46,7 +51,7 @@ func (s *Store) Fetch(ctx context.Context, conn net.Conn, b state.Base) error {
 		})
 		if errors.Is(err, state.ErrDamaged) {
 			p = s.resume(p, b)
-			err = p.complete(line{conn, s.options.Silence, &s.fetched})
+			err = p.complete(line{conn, s.options.Silence, &s.fetched}, check)
 		}
 		return err
 	})
@@ -84,12 +89,15 @@ func (s *Store) dropPartial(unwanted func(state.Base) bool) {
 
 // complete receives the rest of the image, and adds it to the store. The file stays open only if another
 // connection may help.
-func (p *partial) complete(l line) error {
+func (p *partial) complete(l line, check func(io.ReaderAt) error) error {
 	err := p.receive(l)
 	if err != nil && p.err == nil && !errors.Is(err, state.ErrDamaged) {
 		return err
 	}
 	defer p.discard()
+	if err == nil && check != nil {
+		err = check(p.file)
+	}
 	if err != nil {
 		return err
 	}

@@ -23,12 +23,14 @@ const interval = 10 * time.Millisecond
 type cluster struct {
 	*sim.World
 	monitor  *sim.Monitor
-	replicas [4]*rig.Replica
+	replicas [5]*rig.Replica
 	commands int
 	toThird  []process.Message // All that p1 has sent to p3.
 }
 
-func newCluster(config rig.Config) *cluster {
+func newCluster(config rig.Config) *cluster { return newClusterOf(seasons.Paxos(), 3, config) }
+
+func newClusterOf(v seasons.Variant, processes int, config rig.Config) *cluster {
 	c, wrap := &cluster{}, config.Change.Parts
 	config.Part.Silence = 10 * interval
 	config.Later = func(h seasons.Host, w rig.Work, do func()) {
@@ -41,9 +43,9 @@ func newCluster(config rig.Config) *cluster {
 	}
 	o := seasons.DefaultOptions()
 	o.Omega.Interval, o.Omega.Timeout, o.Limits.CheckpointBatches = interval, 3*interval, 1
-	c.World = sim.NewWorld(3, c)
+	c.World = sim.NewWorld(processes, c)
 	c.monitor = sim.NewMonitor(c.World)
-	c.Build = c.monitor.Build(rig.With(seasons.Paxos(), config), o)
+	c.Build = c.monitor.Build(rig.With(v, config), o)
 	for _, p := range c.All() {
 		c.Start(p)
 	}

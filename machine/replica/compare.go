@@ -1,7 +1,9 @@
 package replica
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"paxon/machine/state"
 	"paxon/process"
@@ -119,8 +121,29 @@ func (p *Part) judge(c *comparison) {
 		}
 	}
 	e.Majority = len(e.Peers) >= process.Majority(len(p.peers)+1)
-	if e.Majority || !c.told {
-		c.told = true
+	news := e.Majority || !c.told
+	if c.told = true; news && (p.wary == nil || p.locateWarily(e)) {
 		p.worker.Differs(e)
 	}
+}
+
+// locateWarily sets the command of a difference, and reports whether a correct peer has shown one. A liar may
+// name any command. Among the f + 1 earliest, one is right.
+func (p *Part) locateWarily(e *DiffersError) bool {
+	var shown []comparison
+	for _, q := range p.peers {
+		if q.sums.different() && q.sums.told {
+			shown = append(shown, q.sums)
+		}
+	}
+	f := p.wary.liars
+	if len(shown) <= f {
+		return false
+	}
+	slices.SortFunc(shown, func(a, b comparison) int {
+		return cmp.Or(cmp.Compare(a.at.Instance, b.at.Instance), cmp.Compare(a.at.Offset, b.at.Offset))
+	})
+	e.At = shown[f].at
+	e.Exact = len(slices.DeleteFunc(shown, func(c comparison) bool { return c.at != e.At || !c.exact })) > f
+	return true
 }

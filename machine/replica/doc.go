@@ -3,8 +3,8 @@
 //
 //	Implements   Part, which With adds to a variant
 //	Uses         tob.TOB, process.Net, process.Clock; a Worker for all that takes long
-//	Requests     Start, Truncate
-//	Indications  the calls of the Worker
+//	Requests     Start, StartWarily, Held, Truncate
+//	Indications  the calls of the Worker and of the Notary
 //
 // Package machine states the properties. The part stores nothing. Each step follows from the history, the
 // newest image and the applier as they are, so a crash needs no code of its own.
@@ -16,6 +16,11 @@
 //	BASE      answer       fetch this image, which is durable; I keep the history behind it
 //	COMPARE   any → one    our sums differ: send yours from this entry on
 //	SUMS      answer       the sum after each of these entries
+//
+// With a variant that has liars, BASE is not used, WANT only keeps an image, and there are two more messages:
+//
+//	VOUCH     any → all    the proofs of my images, which are durable
+//	RENEW     any → all    ask for a cut
 //
 // The image itself takes another connection: see package machine/image.
 package replica

@@ -82,6 +82,9 @@ func (p *Part) needs(v view) register.Instance {
 
 // dropped reports whether some peers have delivered an instance, and none of them keeps it.
 func (p *Part) dropped(l register.Instance) bool {
+	if p.wary != nil {
+		return p.droppedWarily(l)
+	}
 	ahead := func(q *peer) bool { return q.up > 0 && q.report.Next > l }
 	helps := func(q *peer) bool { return ahead(q) && q.report.First <= l }
 	return slices.ContainsFunc(p.peers, ahead) && !slices.ContainsFunc(p.peers, helps)

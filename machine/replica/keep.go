@@ -76,6 +76,9 @@ func (p *Part) truncate(v view) {
 	k := &p.keeping
 	k.retain(size{v.applied.Next, v.applied.Bytes}, p.config.RetainBytes)
 	below := min(v.saved(), v.applied.Next, max(k.retained, k.asked))
+	if p.wary != nil {
+		below = min(below, p.wary.stable)
+	}
 	for _, q := range p.peers {
 		l, r := &q.loan, q.report
 		if l.least == 0 && min(r.Applied, r.Next) >= l.from { // The peer has restored the image.
@@ -92,10 +95,13 @@ func (p *Part) truncate(v view) {
 	}
 }
 
-// prune removes the images that are neither lent nor the newest. That one goes too if the history has passed
-// it.
+// prune removes the images that are neither lent, vouched for nor the newest. That one goes too if the
+// history has passed it.
 func (p *Part) prune(v view) {
 	var lent []state.Base
+	if p.wary != nil {
+		lent = p.keptImages(v)
+	}
 	for _, q := range p.peers {
 		if q.loan.image.Next > 0 {
 			lent = append(lent, q.loan.image)

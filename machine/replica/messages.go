@@ -34,12 +34,22 @@ type Sums struct {
 	Sums  []uint32
 }
 
+// Vouch is VOUCH: the sender has these images, in ascending order, and the history behind them.
+type Vouch struct{ Images []state.Proof }
+
+// Renew is RENEW: the sender needs a cut after this one.
+type Renew struct{ Cut register.Instance }
+
 func (Report) isReplica()  {}
 func (Want) isReplica()    {}
 func (Base) isReplica()    {}
 func (Compare) isReplica() {}
 func (Sums) isReplica()    {}
+func (Vouch) isReplica()   {}
+func (Renew) isReplica()   {}
 
+func (m Vouch) String() string   { return fmt.Sprintf("VOUCH%v", m.Images) }
+func (m Renew) String() string   { return fmt.Sprintf("RENEW(L%d)", m.Cut) }
 func (m Want) String() string    { return fmt.Sprintf("WANT(L%d)", m.Least) }
 func (m Base) String() string    { return fmt.Sprintf("BASE(%v)", m.Image) }
 func (m Compare) String() string { return fmt.Sprintf("COMPARE(%d)", m.From) }

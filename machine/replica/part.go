@@ -66,6 +66,7 @@ type Part struct {
 	syncing bool
 	source  source
 	keeping keeping
+	wary    *wary // Nil unless the variant has liars.
 }
 
 // peer is the knowledge about another replica.
@@ -76,12 +77,21 @@ type peer struct {
 	stuck  int // For so long it has applied nothing, although it could.
 	loan   loan
 	sums   comparison
+
+	// Only a variant with liars needs these.
+	vouched  []state.Proof // The last VOUCH.
+	term     term          // Of the loan.
+	compared bool          // A COMPARE was answered in this interval.
 }
 
 // With adds the part to a variant. Built is called once the broadcast of an incarnation is constructed.
 func With(v seasons.Variant, built func(h seasons.Host, p *Part)) seasons.Variant {
+	messages := []Message{Report{}, Want{}, Base{}, Compare{}, Sums{}}
+	if v.Liars != nil {
+		messages = append(messages, Vouch{}, Renew{})
+	}
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
-		Name: "machine", Messages: []Message{Report{}, Want{}, Base{}, Compare{}, Sums{}},
+		Name: "machine", Messages: messages,
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
 			p, o := seasons.Meet[Part](h), h.Options.Omega
 			p.net, p.clock, p.interval, p.timeout = net, h.Clock, o.Interval, int(o.Timeout/o.Interval)+1
@@ -129,7 +139,16 @@ func (p *Part) TOB() *tob.TOB { return p.tob }
 
 // Start begins the work at a process that keeps a history, after state.Recover. Started is called, perhaps at
 // once, when the broadcast has reached the newest image. The process must broadcast nothing before.
+//
+// A variant with liars needs StartWarily.
 func (p *Part) Start(c Config, w Worker, started func()) {
+	if p.tob.Wary != nil {
+		panic("replica: Start with a variant that has liars: expected StartWarily")
+	}
+	p.start(c, w, started)
+}
+
+func (p *Part) start(c Config, w Worker, started func()) {
 	p.config, p.worker, p.started, p.silence = c, w, started, int(c.Silence/p.interval)+1
 	if v := p.view(); c.RetainBytes > 0 {
 		p.measure(window{}, size{next: v.first}, size{min(v.applied.Next, v.next), v.applied.Bytes})
@@ -144,17 +163,26 @@ func (p *Part) tick() {
 		if q.report.Applied < q.report.Next {
 			q.stuck = min(q.stuck+1, p.silence)
 		}
-		q.loan.age()
+		if q.loan.age(); p.wary != nil {
+			p.ageWarily(q, p.view())
+		}
 		p.compare(q)
 	}
 	p.step()
 	v := p.view()
-	p.want(v)
-	report := Report{
-		v.first, v.next, v.applied.Next, v.applied.Entries, uint32(v.applied.Sum), p.worker.Fetched(),
+	if p.wary != nil {
+		p.tickWarily(v)
+	} else {
+		p.want(v)
 	}
+	p.sendAll(Report{
+		v.first, v.next, v.applied.Next, v.applied.Entries, uint32(v.applied.Sum), p.worker.Fetched(),
+	})
+}
+
+func (p *Part) sendAll(m Message) {
 	for _, q := range p.peers {
-		p.net.Send(q.id, report)
+		p.net.Send(q.id, m)
 	}
 }
 
@@ -182,11 +210,16 @@ func (p *Part) step() {
 	case p.busy:
 	case v.image.Next > v.next:
 		p.install(v.image)
+	case !v.stranded() && p.wary != nil:
+		p.snapshotAtCut(v)
 	case !v.stranded():
 		p.snapshotIfDue(v)
 	case v.image.Next >= v.first && !p.syncing:
 		p.busy, p.keeping.saved = true, v.applied.Bytes
 		p.worker.Restore(v.image, p.idle)
+	}
+	if p.wary != nil {
+		p.vouch(v)
 	}
 	if !v.stranded() {
 		p.syncIfDue(v)
@@ -212,6 +245,10 @@ func (p *Part) Receive(from process.ID, m Message) (accepted bool) {
 	}
 	q := p.peer(from)
 	if q == nil || p.worker == nil {
+		return true
+	}
+	if p.wary != nil {
+		p.receiveWarily(q, m)
 		return true
 	}
 	switch m := m.(type) {

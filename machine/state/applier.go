@@ -3,6 +3,7 @@ package state
 import (
 	"errors"
 	"io"
+	"slices"
 
 	"paxon/process"
 	"paxon/register"
@@ -19,6 +20,8 @@ type Config struct {
 	Preordered bool
 	// FromBackup says that the cluster has begun on an image. An empty machine is then no valid state.
 	FromBackup bool
+	// Askers is how many processes make a cut: one more than may lie. With 0 there are no cuts.
+	Askers int
 	// Entering is called with the offset of each command, before the machine gets it. It may be nil.
 	Entering func(offset uint32)
 }
@@ -31,7 +34,8 @@ type Applier struct {
 	files   Files
 
 	order    *tob.Clients // Nil while the machine has no valid state.
-	sessions *sessions
+	sessions tables
+	cuts     cuts
 	entries  uint64
 	last     tob.Position
 	sum      uint64
@@ -118,13 +122,15 @@ func (a *Applier) Head() Head { return a.head(0) }
 
 func (a *Applier) head(since uint64) Head {
 	h := Head{Order: a.order.Checkpoint(), Entries: a.entries, Last: a.last, Sum: a.sum, Since: since}
+	h.Wary.Cut, h.Wary.Askers = a.cuts.last, slices.Clone(a.cuts.askers)
 	a.sessions.describe(&h)
 	return h
 }
 
 func (a *Applier) adopt(h Head) {
 	a.order = tob.NewClients(a.config.Order, a.config.Preordered, h.Order)
-	a.sessions = newSessions(a.config.Limits, h)
+	a.sessions = newTables(a.config.Limits, h)
+	a.cuts = cuts{h.Wary.Cut, h.Wary.Askers, a.config.Askers > 0 && h.Wary.Cut == h.Order.Next}
 	a.entries, a.last, a.sum, a.sums = h.Entries, h.Last, h.Sum, nil
 }
 

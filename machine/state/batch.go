@@ -5,6 +5,7 @@ import (
 
 	"github.com/zeebo/xxh3"
 
+	"paxon/process"
 	"paxon/tob"
 )
 
@@ -42,6 +43,7 @@ type Batch struct {
 	applier  *Applier
 	messages tob.Scanner
 	parcel   parcel
+	sender   process.ID   // Its key has signed the parcel, if the variant has liars.
 	own      bool         // This incarnation has broadcast the parcel.
 	next     tob.Position // Of the next entry.
 	open     bool         // The current command has no result yet.
@@ -74,7 +76,8 @@ func (b *Batch) nextEntry() bool {
 			return false
 		}
 		m, c := b.messages.Message(), &b.applier.config
-		b.parcel = openParcel(m.Payload)
+		b.parcel, b.sender = openParcel(m.Payload), m.Client.Process
+		b.applier.hear(b.sender, m.Payload)
 		b.own = m.Client.Process == c.Process && m.Client.Incarnation == c.Incarnation
 	}
 	return true
@@ -85,11 +88,19 @@ func (b *Batch) admit() bool {
 	a, ticket := b.applier, b.parcel.ticket
 	if ticket.Sequence == 0 {
 		ticket.Session = a.entries
-		a.sessions.record(Session{Ticket: ticket, Used: a.entries, At: a.last}, nil)
+		a.sessions.open(b.sender, Session{Ticket: ticket, Used: a.entries, At: a.last}, b.parcel.command())
 		b.end(Applied, binary.BigEndian.AppendUint64(nil, ticket.Session), a.last)
 		return false
 	}
-	o, fresh := a.sessions.answer(ticket, b.parcel.command())
+	table, key := a.sessions.find(ticket.Session)
+	if key != nil {
+		if !key.admits(b.sender, b.parcel.command()) {
+			b.end(Expired, nil, tob.Position{})
+			return false
+		}
+		b.parcel.from += GrantBytes
+	}
+	o, fresh := table.answer(ticket, b.parcel.command())
 	if !fresh {
 		b.end(o.Status, o.Value, o.At)
 	}
@@ -109,7 +120,8 @@ func (b *Batch) Return(result []byte) {
 	a.sum = xxh3.HashSeed(result, a.sum+uint64(a.last.Instance)<<32+uint64(a.last.Offset))
 	if ticket := b.parcel.ticket; ticket != (Ticket{}) {
 		digest := xxh3.Hash(b.parcel.command())
-		a.sessions.record(Session{Ticket: ticket, Used: a.entries, At: a.last, Digest: digest}, result)
+		table, _ := a.sessions.find(ticket.Session)
+		table.record(Session{Ticket: ticket, Used: a.entries, At: a.last, Digest: digest}, result)
 	}
 	b.end(Applied, result, a.last)
 }

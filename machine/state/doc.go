@@ -3,7 +3,7 @@
 //
 //	Implements   Applier: commands, sessions, the sum of results, images, marks, recovery
 //	Uses         Machine, Files, tob.Clients
-//	Requests     Recover, Apply, Snapshot, Sync, Restore
+//	Requests     Recover, Apply, Snapshot, Pass, Sync, Restore
 //	Indications  the Outcome of each entry of this process; a Trail of the progress
 //
 // Package machine states the properties. The words, from small to large:
@@ -13,4 +13,5 @@
 //	head     all that a replica keeps beside the machine, as of one instance (head.go)
 //	mark     a head with only those sessions that have changed since the stored head (durable.go)
 //	image    a head, and the machine's state as of the same instance
+//	cut      an instance at which all replicas write an image, if the variant has liars (cut.go)
 package state

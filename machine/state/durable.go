@@ -61,7 +61,7 @@ func (a *Applier) openDurable() (empty bool, err error) {
 		return false, fmt.Errorf("machine: the stored head: %w", err)
 	}
 	if mark.Since <= head.Entries && head.Order.Next <= mark.Order.Next {
-		mark.Sessions = append(head.Sessions, mark.Sessions...)
+		complete(&mark, head)
 		a.adopt(mark)
 	}
 	return false, nil
@@ -116,5 +116,5 @@ func (a *Applier) Sync() (sync func() error, done func()) {
 	return sync, func() { a.synced, a.markBytes = synced{h.Order.Next, h.Entries}, 0 }
 }
 
-// Full reports whether Apply should wait for a Sync, so that marks stay bounded.
-func (a *Applier) Full() bool { return a.markBytes >= maxMarkBytes }
+// Full reports whether Apply should wait: for a Sync, so that marks stay bounded, or at a cut for Pass.
+func (a *Applier) Full() bool { return a.markBytes >= maxMarkBytes || a.cuts.held }

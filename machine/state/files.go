@@ -17,6 +17,14 @@ type Base struct {
 
 func (b Base) String() string { return fmt.Sprintf("L%d,%d bytes", b.Next, b.Size) }
 
+// Proof names an image so that no liar can make another one with the same name.
+type Proof struct {
+	Image  Base
+	Digest string // The SHA-256 of all its bytes.
+}
+
+func (p Proof) String() string { return fmt.Sprintf("L%d=%.4x", p.Image.Next, p.Digest) }
+
 // ErrDamaged matches the errors of files that are missing or fail their checksum.
 var ErrDamaged = errors.New("the file is damaged")
 

@@ -8,7 +8,8 @@ import "encoding/binary"
 //	entry    2 × length, command                                 without a session
 //	         2 × length + 1, session, nonce, sequence, command   with one
 //
-// All replicas ignore any other payload, and the rest of a parcel from a malformed entry on.
+// All replicas ignore any other payload but an ask (cut.go), and the rest of a parcel from a malformed
+// entry on.
 const parcelFormat = 0xc1
 
 // Overhead bounds the bytes that a parcel needs beside the command of one entry.

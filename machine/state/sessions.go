@@ -7,6 +7,7 @@ import (
 
 	"github.com/zeebo/xxh3"
 
+	"paxon/process"
 	"paxon/tob"
 )
 
@@ -38,6 +39,10 @@ type sessions struct {
 	order  list.List     // Of *Session, in ascending order of Used.
 	kept   *list.Element // The results of all sessions before it are dropped. Nil stands for the end.
 	bytes  int           // Of all results.
+
+	// Only a table of sessions with keys has these (keyed.go).
+	opener process.ID
+	keys   map[uint64]*sessionKey
 }
 
 func sessionOf(e *list.Element) *Session {
@@ -91,6 +96,7 @@ func (t *sessions) record(s Session, result []byte) {
 	}
 	t.add(s)
 	if len(t.known) > t.limits.Sessions {
+		delete(t.keys, sessionOf(t.order.Front()).Ticket.Session)
 		t.remove(t.order.Front())
 	}
 	for t.bytes > t.limits.ReplyBytes {

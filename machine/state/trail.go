@@ -17,6 +17,9 @@ type Progress struct {
 	// Synced is the instance of a Durable machine's stored head, and 0 for other machines.
 	Synced    register.Instance
 	MarkBytes int
+	// Cut is the last cut, 0 if there is none. With Held, the applier waits there for Applier.Pass.
+	Cut  register.Instance
+	Held bool
 }
 
 // Trail is the progress of an Applier, with the sum after each recent entry. It is a copy, so that the event
@@ -52,7 +55,9 @@ func (t *Trail) Follow(a *Applier) {
 		*t = Trail{first: a.entries, sums: []uint32{uint32(a.sum)}}
 	}
 	a.sums = a.sums[:0]
-	t.Progress = Progress{a.Next(), a.entries, a.sum, a.bytes, a.synced.next, a.markBytes}
+	t.Progress = Progress{
+		a.Next(), a.entries, a.sum, a.bytes, a.synced.next, a.markBytes, a.cuts.last, a.cuts.held,
+	}
 	if len(t.sums) >= trailEntries || len(t.starts) >= trailInstances {
 		t.starts = slices.Delete(t.starts, 0, len(t.starts)/2)
 		t.sums = slices.Delete(t.sums, 0, int(t.starts[0].entries-t.first))

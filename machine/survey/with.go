@@ -10,10 +10,10 @@ import (
 	"paxon/tob"
 )
 
-// With adds reads to a variant, and keeps its name. They go through the order unless v is Surveyable. So
-// wrappers that only watch the parts belong around the result.
+// With adds reads to a variant, and keeps its name. They go through the order unless v is Surveyable and
+// has no liars. So wrappers that only watch the parts belong around the result.
 func With(v seasons.Variant) seasons.Variant {
-	sound, broadcast := v.Surveyable(), v.Broadcast
+	sound, broadcast := v.Surveyable() && v.Liars == nil, v.Broadcast
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
 		Name: "survey", Messages: []Message{Survey{}, Held{}, Begin{}},
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {

@@ -53,6 +53,10 @@ func TestTagsAreFixed(t *testing.T) {
 	require.NoError(t, err)
 	variants := []seasons.Variant{replica.With(survey.With(plain), nil)}
 	variants[0].Name = "machine"
+	byzantine, err := catalog.ByName("byzantine")
+	require.NoError(t, err)
+	variants = append(variants, replica.With(survey.With(byzantine), nil))
+	variants[1].Name = "machine among liars"
 	for _, e := range slices.Concat(catalog.Variants(), catalog.Family()) {
 		variants = append(variants, e.Variant)
 	}

@@ -34,7 +34,7 @@ func (r *Replica) Submit(entries []state.Entry, done func(outcomes []state.Outco
 	r.calls++
 	p, payload := &parcel{number: r.calls, entries: entries, done: done}, state.BeginParcel(nil, r.calls)
 	for _, e := range entries {
-		payload = e.Append(payload)
+		payload = r.unlocked(e).Append(payload)
 	}
 	o := r.parts.Broadcast(payload, func(o tob.Outcome) {
 		p.below, p.status = r.part.TOB().Next(), o.Status
@@ -44,6 +44,24 @@ func (r *Replica) Submit(entries []state.Entry, done func(outcomes []state.Outco
 		r.parcels = append(r.parcels, p)
 	}
 	return o.Status == tob.Pending
+}
+
+// secret is that of all sessions, if the variant has liars. Liars do not use their own grants.
+func secret() state.Secret { return state.Secret{1} }
+
+// unlocked adds the key or the grant to an entry of a session, if the variant has liars.
+func (r *Replica) unlocked(e state.Entry) state.Entry {
+	switch {
+	case e.Ticket == (state.Ticket{}) || r.part.Askers() == 0:
+	case e.Ticket.Sequence == 0:
+		e.Command = secret().Opening()
+	default:
+		if r.grant.Value == nil {
+			r.grant.Value = secret().Grant(r.Self())
+		}
+		e.Command = slices.Concat(r.grant.Value, e.Command)
+	}
+	return e
 }
 
 // answer ends the parcels of an instance.

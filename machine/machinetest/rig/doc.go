@@ -1,7 +1,8 @@
 // Package rig runs a replicated machine on the capabilities of a seasons.Host alone. The simulator and the
 // search share it. It takes the place of the goroutines and files of packages machine and machine/image.
 //
-//	Implements   replica.Worker, state.Files, a machine that lists its commands, the judge of SM1 to SM5
+//	Implements   replica.Worker and Notary, state.Files, a machine that lists its commands, the judge of
+//	             SM1 to SM5, a replica that lies
 //	Uses         state.Applier, replica.Part, survey.Reads; the Store and the Witness of the host
 //	Requests     With, Of; Submit, Read, Damage, Audit
 //	Indications  facts (facts.go), and each sim.MachineMark

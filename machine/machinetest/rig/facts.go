@@ -90,6 +90,10 @@ type Differs struct {
 	Peers           int
 }
 
+// Disputes is a replica.DisputeError that is certain.
+type Disputes struct{ Cut register.Instance }
+
+func (f Disputes) String() string { return fmt.Sprintf("finds other images of L%d", f.Cut) }
 func (f Executes) String() string { return fmt.Sprintf("executes %s at %v", f.Command, f.At) }
 func (f Reaches) String() string  { return fmt.Sprintf("reaches L%d by %s", f.Next, f.From) }
 func (f Clients) String() string  { return fmt.Sprintf("clients(L%d,%016x)", f.Next, f.Hash) }
@@ -138,3 +142,6 @@ func (Keeps) Judge() process.Judge { return &judge{} }
 
 // Judge is process.Fact.
 func (Differs) Judge() process.Judge { return &judge{} }
+
+// Judge is process.Fact.
+func (Disputes) Judge() process.Judge { return &judge{} }

@@ -59,13 +59,7 @@ func first[K comparable, V any](m *map[K]V, key K, value V) V {
 func (j *judge) See(p process.ID, f process.Fact, fail failure) {
 	switch f := f.(type) {
 	case Executes:
-		if f.Deviates {
-			j.deviates, f.Deviates = f.At, false
-		}
-		if e := first(&j.executed, f.Command, f); e != f {
-			fail(Once, "%v executes %s at %v as command %d, but it was executed at %v as command %d",
-				p, f.Command, f.At, f.Number, e.At, e.Number)
-		}
+		j.executes(p, f, fail)
 	case Reaches:
 		j.reaches(p, f, fail)
 	case Clients:
@@ -97,6 +91,23 @@ func (j *judge) See(p process.ID, f process.Fact, fail failure) {
 		}
 	case Differs:
 		j.differs(p, f, fail)
+	case Disputes:
+		if len(j.stained) == 0 {
+			fail(Detection, "%v %v, but no machine has deviated", p, f)
+		}
+	}
+}
+
+func (j *judge) executes(p process.ID, f Executes, fail failure) {
+	if f.Deviates {
+		j.deviates, f.Deviates = f.At, false
+	}
+	if strings.Contains(f.Command, forged) {
+		fail(Once, "%v executes a command of a liar at %v, in the session of another", p, f.At)
+	}
+	if e := first(&j.executed, f.Command, f); e != f {
+		fail(Once, "%v executes %s at %v as command %d, but it was executed at %v as command %d",
+			p, f.Command, f.At, f.Number, e.At, e.Number)
 	}
 }
 

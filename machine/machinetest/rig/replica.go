@@ -18,6 +18,7 @@ type Replica struct {
 	config Config
 	parts  Parts
 	part   *replica.Part
+	liar   *liar // Nil for a correct replica.
 
 	files   files
 	machine machine
@@ -32,6 +33,7 @@ type Replica struct {
 	calls   uint64 // Numbers the parcels and the reads.
 	parcels []*parcel
 	reads   []read // Their surveys have ended.
+	grant   process.Derived[[]byte]
 }
 
 // Host is the host of the incarnation.
@@ -103,7 +105,7 @@ func (r *Replica) start() {
 	}
 	a, err := state.Recover(state.Config{
 		Process: r.Self(), Incarnation: t.Incarnation, Limits: r.parts.Limits,
-		Order: t.Limits, Preordered: t.Preorder != nil,
+		Order: t.Limits, Preordered: t.Preorder != nil, Askers: r.part.Askers(),
 	}, m, r.parts.Files)
 	must(err)
 	r.applier = a
@@ -120,7 +122,7 @@ func (r *Replica) start() {
 	}
 	f.then(func() {
 		r.unlock()
-		r.part.Start(r.config.Part, r.parts.Worker, func() { r.serving = true })
+		r.part.StartWarily(r.config.Part, r.parts.Worker, r.parts.Notary, func() { r.serving = true })
 	})
 }
 
@@ -166,7 +168,9 @@ func (r *Replica) apply() {
 	must(err)
 	r.reached(FromHistory)
 	r.answer(outcomes)
-	r.publish()
+	if r.publish(); r.trail.Held {
+		r.part.Held()
+	}
 }
 
 // reached shows the state to the judge.

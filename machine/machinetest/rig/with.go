@@ -2,6 +2,7 @@ package rig
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"slices"
 
 	"paxon/machine/replica"
@@ -30,6 +31,8 @@ type Config struct {
 	Emptied func(h seasons.Host) bool
 	// Deviates decides whether the machine of a process has another result for the n-th command.
 	Deviates func(p process.ID, n int) bool
+	// Lies returns the source of the lies of a replica, or nil for a correct one.
+	Lies func(h seasons.Host) *rand.Rand
 }
 
 // Change wraps capabilities, to break a replica on purpose. Its functions may be nil.
@@ -42,6 +45,8 @@ type Change struct {
 	Whole func(v seasons.Variant) seasons.Variant
 	// Edits says that the change needs runs with edits.
 	Edits bool
+	// Liars says that it needs a variant and runs with a liar.
+	Liars bool
 }
 
 // Parts are the capabilities of a Replica.
@@ -49,6 +54,7 @@ type Parts struct {
 	Disk      process.Disk[Folder] // Nil without stable storage.
 	Files     state.Files
 	Worker    replica.Worker
+	Notary    replica.Notary
 	Limits    state.Limits
 	Write     func(d Data) // One atomic write of a Durable machine.
 	Broadcast func(payload []byte, done func(tob.Outcome)) tob.Outcome
@@ -61,6 +67,9 @@ func With(v seasons.Variant, c Config) seasons.Variant {
 		v = c.Change.Variant(v)
 	}
 	v = replica.With(survey.With(v), func(h seasons.Host, p *replica.Part) { Of(h).built(p) })
+	if c.Lies != nil {
+		v = lying(v, c.Lies)
+	}
 	v.Properties = slices.Concat(v.Properties, Properties())
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
 		Name: "rig", Messages: []Message{Fetch{}, Image{}}, Records: []process.Record{Folder{}},
@@ -68,7 +77,7 @@ func With(v seasons.Variant, c Config) seasons.Variant {
 			r := Of(h)
 			w := &worker{Replica: r, net: net}
 			r.host.Value, r.config, r.files.replica, r.machine.replica = h, c, r, r
-			r.parts = Parts{Files: &r.files, Worker: w, Limits: c.Limits, Write: r.files.write}
+			r.parts = Parts{Files: &r.files, Worker: w, Notary: w, Limits: c.Limits, Write: r.files.write}
 			if h.Store != nil {
 				r.parts.Disk = process.DiskOf[Folder](h.Store, 0)
 			}

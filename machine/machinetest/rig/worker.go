@@ -50,7 +50,10 @@ type worker struct {
 	received int64
 }
 
-type fetch struct{ done func(ok bool) }
+type fetch struct {
+	done   func(ok bool)
+	digest string // Of a FetchProven.
+}
 
 // must ends the run at an error that would stop a real process. It returns false for a damaged image.
 func must(err error) bool {
@@ -80,6 +83,7 @@ func (w *worker) Snapshot(done func()) {
 		save, err := w.applier.Snapshot()
 		must(err)
 		w.image.Next = w.applier.Next()
+		w.pass()
 		w.later(Save, func() {
 			_, err := save(w.parts.Files.WriteImage)
 			must(err)
@@ -106,7 +110,7 @@ func (w *worker) Sync(done func()) {
 }
 
 func (w *worker) Fetch(from process.ID, b state.Base, done func(ok bool)) {
-	f := &fetch{done}
+	f := &fetch{done: done}
 	w.image, w.fetch = b, f
 	w.net.Send(from, Fetch{b})
 	w.later(GiveUp, func() {
@@ -126,6 +130,9 @@ func (w *worker) Receive(from process.ID, m Message) bool {
 			if w.serving {
 				i, _ = w.files.open(m.Image)
 			}
+			if w.liar != nil {
+				i = forge(i)
+			}
 			w.net.Send(from, i)
 		})
 	case Image:
@@ -139,6 +146,7 @@ func (w *worker) onImage(i Image) {
 	if f == nil || i.Base != w.image {
 		return
 	}
+	i.Damaged = i.Damaged || f.digest != "" && i.proof().Digest != f.digest
 	if w.fetch = nil; i.Damaged {
 		w.note(sim.FetchFailed)
 	} else {
