@@ -3,6 +3,7 @@
 package command
 
 import (
+	"errors"
 	"fmt"
 	"os"
 
@@ -62,11 +63,13 @@ The segments take all their memory at once, and never grow. The default size is
 			}
 			l, err := node.LoadConfigIn(p.Catalog, from)
 			if err != nil {
-				return err
+				return &cli.UsageError{Err: err}
 			}
 			layout, err := l.Config.FormatMemory(segments, uint64(bytes))
-			if err != nil {
-				return l.Locate(err)
+			if _, mistake := errors.AsType[*node.ConfigError](err); mistake {
+				return &cli.UsageError{Err: l.Locate(err)}
+			} else if err != nil {
+				return err
 			}
 			_, err = fmt.Fprintf(c.OutOrStdout(), "%s: %d × %.1f MiB for %v of cluster %s\n",
 				l.Config.Memory, layout.Segments, float64(layout.Size)/(1<<20), layout.Processes, layout.Cluster)

@@ -147,7 +147,7 @@ func (n *Node) prepareDisks(ctx context.Context, paths []string) ([]process.Shar
 		return nil, nil
 	}
 	if n.disks == nil {
-		return nil, &ConfigError{Key: "disks", Came: "a new shared disk", Expected: "a cluster with the key disks"}
+		return nil, &ConfigError{Key: "disks", Came: "a new shared disk", Expected: "a variant with summer, on disks"}
 	}
 	prepared, over := make([]process.SharedDisk, len(paths)), make(chan error, 1)
 	go func() {

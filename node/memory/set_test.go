@@ -18,7 +18,7 @@ func layout() Layout {
 	return Layout{Cluster: "c", Content: "test 1", Processes: []process.ID{1, 2, 5}, Segments: 3, Size: 4096}
 }
 
-func formatted(t *testing.T, l Layout) string {
+func formatted(t testing.TB, l Layout) string {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "memory")
 	require.NoError(t, Format(dir, l))
@@ -29,7 +29,7 @@ func config(dir string, l Layout, p process.ID) Config {
 	return Config{Dir: dir, Cluster: l.Cluster, Content: l.Content, Processes: l.Processes, Process: p}
 }
 
-func open(t *testing.T, dir string, l Layout, p process.ID) *Set {
+func open(t testing.TB, dir string, l Layout, p process.ID) *Set {
 	t.Helper()
 	s, err := Open(config(dir, l, p))
 	require.NoError(t, err)

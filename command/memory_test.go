@@ -1,0 +1,55 @@
+//go:build unix
+
+package command
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestMemoryFormat(t *testing.T) {
+	dir := t.TempDir()
+	file, segments := filepath.Join(dir, "node.yaml"), filepath.Join(dir, "memory")
+	require.NoError(t, os.WriteFile(file, []byte("cluster: demo\nprocess: 1\nvariant: grant\n"+
+		"dir: "+filepath.Join(dir, "1")+"\nmemory: "+segments+"\nlimits: {payloadBytes: 1MiB}\n"+
+		"api: 127.0.0.1:0\npeers: {1: \"127.0.0.1:0\"}\n"), 0o644))
+	for _, step := range []struct {
+		args   string
+		status int
+		says   string
+	}{
+		{"check --config " + file, statusUsage, "has no segments"},
+		{"memory format", statusUsage, "no --config"},
+		{"memory format --size much --config " + file, statusUsage, "expected a number of bytes"},
+		{"memory format --segments 0 --config " + file, statusUsage, "expected 1 to 9"},
+		{"memory format --size 1MiB --config " + file, statusUsage, "expected at least 5 MiB"},
+		{"memory format --size 5MiB --segments 3 --config " + file, 0, "3 × 5.0 MiB for [p1] of cluster demo"},
+		{"memory format --config " + file, statusFailure, "has segments already"},
+		{"check --config " + file, 0, segments},
+		{"cluster --memory " + dir, statusUsage, "expected a --variant with summer or grant"},
+	} {
+		r := paxon(t, "", strings.Fields(step.args)...)
+		require.Equal(t, step.status, r.status, "%s: %s", step.args, r.stderr)
+		require.Contains(t, r.stdout+r.stderr, step.says, step.args)
+	}
+}
+
+func TestClusterKeepsItsMemory(t *testing.T) {
+	dir, shared := t.TempDir(), t.TempDir()
+	clusterRun(t, "a\n", "--variant", "grant", "--memory", shared)
+	left, err := os.ReadDir(shared)
+	require.NoError(t, err)
+	require.Empty(t, left)
+
+	clusterRun(t, "a\n", "--variant", "summer", "--memory", shared, "--dir", dir)
+	_, sequences := clusterRun(t, "b\n", "--variant", "summer", "--dir", dir)
+	require.Equal(t, []string{"b"}, sequences[2])
+	require.NoError(t, os.RemoveAll(shared))
+	r := paxon(t, "c\n", "cluster", "--variant", "summer", "--dir", dir)
+	require.NotZero(t, r.status)
+	require.Contains(t, r.stderr, "has no segments")
+}
