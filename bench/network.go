@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"paxon/bench/links"
+	"paxon/node"
 	"paxon/node/disks"
 	"paxon/process"
 	"paxon/seasons/catalog"
@@ -55,6 +56,9 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 		}
 	}
 	if open.Credentials, err = makeCredentials(dir, c.setting); err != nil {
+		return open, err
+	}
+	if open.Memory, err = shareMemory(dir, c.setting, r.Catalog, again); err != nil {
 		return open, err
 	}
 	if open.Disks, err = shareDisks(dir, c.setting, r.Catalog, again); err != nil || r.RoundTrip == nil {
@@ -131,7 +135,7 @@ func shareDisks(dir string, s Setting, of *catalog.Catalog, again bool) ([]strin
 		return nil, nil
 	}
 	v, err := of.ByName(s.Variant)
-	if err != nil || !v.Disks {
+	if err != nil || !v.Disks || v.Memory {
 		return nil, err
 	}
 	paths := make([]string, sharedDisks)
@@ -142,4 +146,27 @@ func shareDisks(dir string, s Setting, of *catalog.Catalog, again bool) ([]strin
 		return paths, nil
 	}
 	return paths, disks.Format(benchCluster, paths)
+}
+
+// shareMemory makes the segment of a variant that assumes shared memory, unless it is there already.
+func shareMemory(dir string, s Setting, of *catalog.Catalog, again bool) (string, error) {
+	if s.System != "" {
+		return "", nil
+	}
+	v, err := of.ByName(s.Variant)
+	if err != nil || !v.Rows && !v.Memory {
+		return "", err
+	}
+	options := s.options(0, suspicion)
+	c := node.Config{
+		Cluster: benchCluster, Process: 1, Composition: &v, Options: &options,
+		Memory: filepath.Join(dir, "memory"), Peers: map[process.ID]string{},
+	}
+	for member := range s.Processes {
+		c.Peers[idOf(member)] = ""
+	}
+	if !again {
+		_, err = c.FormatMemory(1, 0)
+	}
+	return c.Memory, err
 }

@@ -59,6 +59,7 @@ func (s Setup) Node() (node.Config, error) {
 			config.Keys = files.Keys(config.Process)
 		}
 	}
+	config.Memory = asked.Memory
 	config.Storage.Unforced = !setting.Fsync
 	if asked.Prepare {
 		config.RetainBytes = retainBytes

@@ -67,6 +67,7 @@ type openRequest struct {
 	Reach     map[process.ID][]string `json:"reach,omitempty"`
 	Dir       string                  `json:"dir,omitempty"`
 	Disks     []string                `json:"disks,omitempty"`
+	Memory    string                  `json:"memory,omitempty"`    // The directory of a segment.
 	Prepare   bool                    `json:"prepare,omitempty"`   // As beside other systems.
 	Gate      string                  `json:"gate,omitempty"`      // The host of the gates, if there are any.
 	Repeats   bool                    `json:"repeats,omitempty"`   // Messages may come again.

@@ -30,9 +30,9 @@ left.
 continues the cluster, but checks and writes only the new lines. The shared
 disks of a variant with summer are three directories next to that storage.
 
-With grant, or with summer and --memory, the processes share a segment of memory
-instead. It is a file next to the storage, or in a new directory below --memory.
-With --dir it stays, and DIR/memory leads to it.
+With grant or table, or with summer and --memory, the processes share a segment
+of memory instead. It is a file next to the storage, or in a new directory below
+--memory. With --dir it stays, and DIR/memory leads to it.
 
 A line has up to 8 MiB, and may be empty or binary.
 
@@ -67,7 +67,7 @@ Exit status: 0 only if all processes have delivered the same lines.`,
 	f.StringVarP(&o.Dir, "dir", "d", "",
 		"keep the storage of the processes in the directory `DIR` (default a temporary directory)")
 	f.StringVar(&o.Memory, "memory", "",
-		"keep the registers of summer or grant in shared memory below `DIR`, such as /dev/shm")
+		"keep the decisions of summer, grant or table in shared memory below `DIR`, such as /dev/shm")
 	f.BoolVar(&o.JSON, "json", false, "print the result as JSON")
 	return c
 }

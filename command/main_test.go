@@ -232,6 +232,7 @@ func TestCluster(t *testing.T) {
 		"one":              {"--processes", "1"},
 		"crashes":          {"--crash", "1@30", "--crash", "2@60"},
 		"all crash":        {"--crash", "1@50", "--crash", "2@50", "--crash", "3@50"},
+		"table":            {"--variant", "table", "--crash", "1@30", "--crash", "2@60"},
 		"grant":            {"--variant", "grant", "--crash", "1@30", "--crash", "2@60", "--crash", "3@60"},
 		"summer in memory": {"--variant", "fall+summer", "--memory", t.TempDir(), "--crash", "1@50"},
 		"crash-stop":       {"--variant", "crash-stop"},

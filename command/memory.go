@@ -20,11 +20,12 @@ func newMemoryCommand(p cli.Program) *cobra.Command {
 		Use:   "memory",
 		Short: "Prepare shared memory for the processes of one machine",
 		Long: `Processes of one machine can keep their decisions in segments of shared memory.
-That is for the variants with summer or grant. The key "memory" of their
+That is for the variants with summer, grant or table. The key "memory" of their
 configurations names one directory, usually in /dev/shm.
 
 Such a cluster survives kill -9 of any process, and one process is enough to go
-on. It does not survive a restart of the machine. docs/memory.md is the manual.`,
+on, or a majority with table. It does not survive a restart of the machine.
+docs/memory.md is the manual.`,
 		Example: `  paxon memory format --config node1.yaml`,
 		Args:    noArguments,
 		RunE:    func(c *cobra.Command, _ []string) error { return c.Help() },

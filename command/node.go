@@ -36,7 +36,7 @@ These keys are optional:
 
   variant: fall+spring     # the same at all processes: see "paxon variants"
   disks: [/mnt/a, /mnt/b, /mnt/c]  # variants with summer only: the shared disks
-  memory: /dev/shm/demo    # in their place, or with grant: see "paxon memory"
+  memory: /dev/shm/demo    # in their place, or with grant or table: see "paxon memory"
   listen: 0.0.0.0:7101     # where the other processes connect, if not at the address in peers
   codec: msgpack           # or hashicorp
   retainBytes: 10GB        # size of the history that is kept, by default all

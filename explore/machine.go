@@ -36,6 +36,8 @@ type MachineBounds struct {
 // Check returns an error if the scene cannot be played with a variant.
 func (b MachineBounds) Check(v seasons.Variant) error {
 	switch {
+	case v.Rows:
+		return fmt.Errorf("a machine on %s: expected a variant without a table of counters", v.Name)
 	case v.Disks || !v.Symmetric():
 		return fmt.Errorf("a machine on %s: expected a variant without shared disks or unequal processes",
 			v.Name)

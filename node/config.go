@@ -60,7 +60,7 @@ type Config struct {
 	// processes. disks.Format prepares them.
 	Disks []string `yaml:"disks"`
 	// Memory is a directory of segments, which processes of one machine map in place of Disks. It is for the
-	// variants with summer or grant, and usually in /dev/shm. FormatMemory prepares it.
+	// variants with summer, grant or table, and usually in /dev/shm. FormatMemory prepares it.
 	Memory string `yaml:"memory"`
 	// API is the host:port of the HTTP API. This package does not serve it: see package node/api. It may be
 	// empty.

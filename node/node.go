@@ -14,6 +14,7 @@ import (
 	"paxon/node/disks"
 	"paxon/node/link"
 	"paxon/node/memory"
+	"paxon/node/rows"
 	"paxon/node/secure"
 	"paxon/node/storage"
 	"paxon/process"
@@ -42,6 +43,7 @@ type Node struct {
 
 	disks    *disks.Disks[register.Copy] // Nil if the variant has no shared disks.
 	segments *memory.Set                 // Nil without Config.Memory.
+	rows     *rows.Watched               // Nil without the season table.
 	loop     *broadcasts
 	feed     *feed
 	election election
@@ -199,7 +201,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 	if variant.Storage == seasons.Stable {
 		n.remind(&config, variant.Roles, otherwise(n.id))
 	}
-	if variant.Disks {
+	if variant.Disks || variant.Rows {
 		n.compareDisks(&config)
 	}
 	if n.signer != nil {
@@ -237,7 +239,11 @@ func (n *Node) build(variant seasons.Variant) error {
 	if n.disks != nil {
 		host.Disks = n.disks
 	}
-	if n.segments != nil {
+	if variant.Rows {
+		if err := n.onTable(&host); err != nil {
+			return err
+		}
+	} else if n.segments != nil {
 		variant = n.onSegments(&host, variant)
 	}
 	if n.signer != nil {
@@ -282,6 +288,9 @@ func (n *Node) closeParts() error {
 	}
 	if n.disks != nil {
 		n.disks.Close(patience)
+	}
+	if n.rows != nil {
+		n.rows.Close()
 	}
 	var unmapped error
 	if n.segments != nil {

@@ -7,6 +7,7 @@ import (
 
 	"paxon/node/disks"
 	"paxon/node/memory"
+	"paxon/node/rows"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/seasons"
@@ -21,7 +22,7 @@ const memoryPerProcess = 36 << 20
 const batchOverhead = 1 << 10
 
 // FormatMemory makes the segments of a cluster in the directory Memory. Call it once, before any process
-// starts. It uses only Cluster, Process, Peers, Memory and the limits.
+// starts. It uses only Cluster, Process, Peers, Memory, the variant and the limits.
 //
 // One segment is the usual number. Of three, one may be lost. Size is that of each in bytes. With 0 it is 36
 // MiB for each process, or more if the limits need it. The error is a *ConfigError or that of memory.Format.
@@ -41,6 +42,9 @@ func (c Config) FormatMemory(segments int, size uint64) (memory.Layout, error) {
 	if err := c.fitsMemory(l.Size); err != nil {
 		return l, err
 	}
+	if c.hasTable() {
+		return c.formatTable(segments, l.Size)
+	}
 	return l, memory.Format(c.Memory, l)
 }
 
@@ -52,6 +56,10 @@ func (c Config) leastMemory() uint64 {
 
 // holds reports whether a segment of a size has room for the longest batch, and for the window.
 func (c Config) holds(size uint64) bool {
+	if c.hasTable() {
+		_, fits := c.tableLayout(size)
+		return fits
+	}
 	l := c.EffectiveOptions().Limits
 	layout, err := slots.Plan(size, len(c.Peers))
 	return err == nil && layout.MaxValue >= uint64(max(l.Payload, l.Batch))+batchOverhead && layout.Slots >= l.Window
@@ -75,8 +83,8 @@ func (c Config) checkMemory(variant seasons.Variant) error {
 	switch err := memory.Supported(); {
 	case err != nil:
 		wrong.Came, wrong.Err = err.Error(), err
-	case !variant.Disks:
-		wrong.Came, wrong.Expected = "a directory for "+variant.Name, "none, or a variant with summer or grant"
+	case !variant.Disks && !variant.Rows:
+		wrong.Came, wrong.Expected = "a directory for "+variant.Name, "none, or a variant with summer, grant or table"
 	case len(c.Disks) > 0:
 		wrong.Came, wrong.Expected = "a directory beside disks", "one of the two keys"
 	case c.Join:
@@ -101,8 +109,12 @@ func (c Config) CheckMemory() error {
 }
 
 func (c Config) memory() memory.Config {
+	content := slots.Content
+	if c.hasTable() {
+		content = rows.Content
+	}
 	return memory.Config{
-		Dir: c.Memory, Cluster: c.Cluster, Content: slots.Content, Processes: c.ids(), Process: c.Process,
+		Dir: c.Memory, Cluster: c.Cluster, Content: content, Processes: c.ids(), Process: c.Process,
 	}
 }
 

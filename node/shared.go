@@ -38,7 +38,7 @@ func (e *DisksError) Error() string {
 // openShared opens the shared disks or the segments, if the variant has them.
 func (n *Node) openShared(variant seasons.Variant, records *wire.Codec) error {
 	switch {
-	case !variant.Disks:
+	case !variant.Disks && !variant.Rows:
 		return nil
 	case n.config.Memory != "":
 		return n.openMemory()
@@ -217,7 +217,7 @@ func (c Config) checkDisks(variant seasons.Variant) error {
 	switch {
 	case c.Memory != "":
 		return c.checkMemory(variant)
-	case variant.Memory && len(c.Disks) == 0:
+	case variant.Rows, variant.Memory && len(c.Disks) == 0:
 		return &ConfigError{
 			Key: "memory", Came: "missing for " + variant.Name + ", which assumes shared memory",
 			Expected: "a directory such as /dev/shm/NAME, which \"paxon memory format\" has prepared",

@@ -30,6 +30,8 @@ func (s Schedule) Check(v seasons.Variant) error {
 		return fmt.Errorf("schedule: edits: expected none in a run of %s, where %s", v.Name, v.Fixed)
 	case CheckLiars(v, s.Processes, len(s.Liars())) != nil:
 		return fmt.Errorf("schedule: %w", CheckLiars(v, s.Processes, len(s.Liars())))
+	case v.Rows && s.Level != LevelAll && s.Level != "":
+		return fmt.Errorf("schedule: level %s: expected %s, for %s has no registers", s.Level, LevelAll, v.Name)
 	case v.Disks && s.Disks == 0:
 		return fmt.Errorf("schedule: no disks: expected some, for %s shares them", v.Name)
 	case !v.Disks && s.Disks > 0:

@@ -38,12 +38,17 @@ func Check(m rtt.Matrix) error {
 // ErrDisks is why a variant with shared disks cannot run in places.
 var ErrDisks = errors.New("its shared disks are in none of the places: expected a variant without summer")
 
+// ErrTable is why a variant with a table of counters cannot.
+var ErrTable = errors.New("its processes share the memory of one machine: expected a variant without table")
+
 // Fits returns an error unless a variant can have equally many processes in each of so many places.
 func Fits(v seasons.Variant, places int) error {
 	processes := v.Roles.Processes(places)
 	switch {
 	case v.Disks:
 		return ErrDisks
+	case v.Rows:
+		return ErrTable
 	case processes%places != 0:
 		return fmt.Errorf("%d processes in %d places: expected equally many in each, as in %s", processes,
 			places, withClients(places))

@@ -55,7 +55,7 @@ func status(p *trio.Process) machine.Status { return trio.Must[machine.Status](p
 func clusters(t *testing.T, test func(t *testing.T, all [3]*trio.Process)) {
 	t.Helper()
 	t.Run("shipped", func(t *testing.T) { test(t, trio.Start(t)) })
-	for _, variant := range []string{"grant", "fall+summer"} {
+	for _, variant := range []string{"grant", "fall+summer", "table"} {
 		t.Run(variant, func(t *testing.T) { test(t, trio.StartOnMemory(t, variant)) })
 	}
 }

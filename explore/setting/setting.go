@@ -95,6 +95,9 @@ func (s Setting) Config() (explore.Config, error) {
 	}, nil
 }
 
+var errTable = errors.New("this search has no table of counters: expected another variant; " +
+	"go test ./seasons/table/tabletest searches the log of the season table")
+
 // model checks the setting, and returns its model.
 func (s Setting) model() (m explore.Model, err error) {
 	if name := s.given("edit", "window"); name != "" && (s.Part != Broadcast || s.Edit == "") {
@@ -116,6 +119,9 @@ func (s Setting) model() (m explore.Model, err error) {
 		return s.caspaxos()
 	}
 	v, err := s.composition()
+	if err == nil && v.Rows {
+		err = errTable
+	}
 	err = about("variant", err)
 	if err == nil {
 		err = s.check()

@@ -24,6 +24,7 @@ type Cluster struct {
 	members map[process.ID]*member
 	network *network
 	disks   func() ([]string, error) // The shared disks.
+	memory  func() string            // The directory of a table.
 	keyring keyring
 
 	changing sync.Mutex // Held while processes start or end.
@@ -53,6 +54,7 @@ func New(t testing.TB, config Config) *Cluster {
 		t.Fatalf("nodetest: %d processes: expected 1 to %d", config.Processes, node.MaxProcesses)
 	}
 	c := &Cluster{t: t, config: config, members: map[process.ID]*member{}}
+	c.memory = sync.OnceValue(t.TempDir)
 	c.disks = sync.OnceValues(func() ([]string, error) { return formatDisks(t.TempDir()) })
 	for i := range config.Processes + config.Spares {
 		id := process.ID(i + 1)

@@ -239,7 +239,8 @@ func TestVariants(t *testing.T) {
 	own.Name = "own"
 	for name, config := range map[string]nodetest.Config{
 		"summer": {Variant: "fall+spring+summer"}, "crash-stop": {Variant: "crash-stop"},
-		"own": {Composition: &own}, "alone": {Processes: 1},
+		"table": {Variant: "table"},
+		"own":   {Composition: &own}, "alone": {Processes: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := nodetest.New(t, config)

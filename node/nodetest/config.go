@@ -2,6 +2,7 @@ package nodetest
 
 import (
 	"cmp"
+	"errors"
 	"path/filepath"
 	"strconv"
 	"time"
@@ -10,6 +11,7 @@ import (
 
 	"paxon/node"
 	"paxon/node/disks"
+	"paxon/node/memory"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -98,6 +100,12 @@ func (c *Cluster) configure(m *member, d *disk) (node.Config, error) {
 			return config, err
 		}
 		config.TLS, config.Keys = cmp.Or(config.TLS, dir.TLS(m.id)), cmp.Or(config.Keys, dir.Keys(m.id))
+	}
+	if variant(config).Rows && config.Memory == "" {
+		config.Memory = c.memory()
+		if _, err := config.FormatMemory(1, 0); !errors.As(err, new(*memory.FormattedError)) {
+			return config, err
+		}
 	}
 	if variant(config).Disks && len(config.Disks) == 0 {
 		var err error

@@ -30,4 +30,5 @@
 //
 // The shared disks of variants with summer are directories of t.TempDir. No fault affects them. So are
 // the certificates and keys of a Byzantine variant, which the cluster makes by itself: see Cluster.Keys.
+// The segment of the season table is there as well.
 package nodetest

@@ -37,6 +37,11 @@ func Layout(cluster string, processes []process.ID, ring int) (memory.Layout, er
 	}, nil
 }
 
+// RingOf is the size of each ring in the largest table that fits into a segment. It is 0 if none does.
+func RingOf(size uint64, processes int) int {
+	return int(min(max(size/uint64(processes), ringAt)-ringAt, MaxRing)) / MinRing * MinRing
+}
+
 // Rows implements process.Rows. One goroutine at a time may call those methods. All others are safe for
 // concurrent use. None may be called after the set is closed.
 type Rows struct {
@@ -58,7 +63,7 @@ type row struct {
 func New(set *memory.Set, self process.ID) (*Rows, error) {
 	l, segment := set.Layout(), set.Segment(0)
 	stride := l.Size / uint64(len(l.Processes))
-	if want, err := Layout(l.Cluster, l.Processes, int(stride)-ringAt); err != nil ||
+	if want, err := Layout(l.Cluster, l.Processes, RingOf(l.Size, len(l.Processes))); err != nil ||
 		want.Size != l.Size || l.Segments != 1 {
 		return nil, fmt.Errorf("%d segments of %d bytes are no table of %d processes: format new ones",
 			l.Segments, l.Size, len(l.Processes))

@@ -103,7 +103,8 @@ func (s *Stream) admit(ctx context.Context, payloads [][]byte) error {
 				len(p), most)
 		}
 	}
-	if s.step(); s.log.Leader() == s.config.Process { // A replaced leader finds out before it appends.
+	// A replaced leader finds out before it appends, and a successor takes over now.
+	if s.step(); s.log.Leader() == s.config.Process {
 		s.calls.Add(1)
 	}
 	if err := ctx.Err(); err != nil {

@@ -42,25 +42,29 @@ func (s *Stream) detect() {
 			if missed[i] >= beatsPerTimeout {
 				silent |= 1 << i
 			}
-			if missed[i] == beatsPerTimeout && s.config.Suspected != nil {
+		}
+		before := s.silent.Swap(silent)
+		for i, p := range s.rows.All() {
+			if silent&^before&(1<<i) != 0 && s.config.Suspected != nil {
 				s.config.Suspected(p)
 			}
 		}
-		if s.silent.Swap(silent) != silent {
+		if before != silent {
 			s.rows.Wake()
 		}
 	}
 }
 
 // elect begins an epoch if there is no leader, and all processes before this one are suspected.
-func (s *Stream) elect() {
-	if leader := s.log.Leader(); leader != 0 && !s.suspects(leader) {
-		return
+func (s *Stream) elect() (began bool) {
+	if leader := s.log.Leader(); leader == s.config.Process || leader != 0 && !s.suspects(leader) {
+		return false
 	}
 	for p := process.ID(1); p < s.config.Process; p++ {
 		if !s.suspects(p) {
-			return
+			return false
 		}
 	}
 	s.log.Lead()
+	return true
 }

@@ -90,11 +90,7 @@ func (s *Stream) step() (changed bool) {
 		return true
 	}
 	changed = s.log.Poll()
-	if !changed {
-		before := s.log.Epoch()
-		s.elect()
-		changed = s.log.Epoch() != before
-	}
+	changed = s.elect() || changed
 	if leader := s.log.Leader(); leader != s.Leader() {
 		if s.leader.Store(uint32(leader)); s.config.LeaderChanged != nil {
 			s.config.LeaderChanged(leader)

@@ -19,6 +19,7 @@ import (
 	"paxon/seasons/multi"
 	"paxon/seasons/quorums"
 	"paxon/seasons/roles"
+	"paxon/seasons/table"
 	"paxon/seasons/thrifty"
 	"paxon/seasons/told"
 	"paxon/seasons/twovotes"
@@ -52,6 +53,7 @@ func relatives() []relative {
 		plain(cheap.Season(), "cheap", "cheap+fall+spring"),
 		plain(vertical.Season(), "vertical"),
 		plain(grant.Season(), "grant"),
+		plain(table.Season()), // Lists are for suites and searches of registers, which it lacks.
 		{"byzantine", byzantine.Parse, nil},
 	}
 }
@@ -104,8 +106,8 @@ func (c *Catalog) owns(part string) bool {
 // Family lists compositions of the Paxos family: see Catalog.Family.
 func Family() []Entry { return (*Catalog)(nil).Family() }
 
-// Family lists the usual compositions of the Paxos family, at least one for each of its seasons. ByName
-// takes every other combination that the assumptions allow.
+// Family lists the usual compositions of the Paxos family, at least one for each season but table.
+// ByName takes every other combination that the assumptions allow.
 func (c *Catalog) Family() []Entry {
 	var entries []Entry
 	for _, r := range relatives() {

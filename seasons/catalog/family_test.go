@@ -23,7 +23,8 @@ var (
 func forms() []string {
 	return strings.Fields(`winter spring summer fall quorums=n-1:2 quorums=grid2x2 quorums=3:3:p1.p2.p3 multi
 		two-votes first-round thrifty told hash votes fast fast=uncoordinated generalized generalized=centered
-		generalized=unique roles=pal.pal.al.a.c roles=a.a.a.pl.p.l.c lease=20ms vertical cheap grant`)
+		generalized=unique roles=pal.pal.al.a.c roles=a.a.a.pl.p.l.c lease=20ms vertical cheap grant
+		table`)
 }
 
 // simulate runs a variant with each number of processes that it takes.
@@ -103,5 +104,13 @@ func TestFamilyByName(t *testing.T) {
 	} {
 		_, err := catalog.ByName(name)
 		require.ErrorContains(t, err, want, name)
+	}
+}
+
+// A season that changes the registers would have no effect beside table.
+func TestTableTakesOnlySpring(t *testing.T) {
+	for _, form := range append(forms(), "byzantine") {
+		_, err := catalog.ByName("table+" + form)
+		require.Equal(t, form == "spring", err == nil, "%s: %v", form, err)
 	}
 }

@@ -23,6 +23,7 @@ type Log struct {
 type State struct {
 	own      row
 	released Position
+	leader   process.ID // Of own.promised.
 	source   process.ID // The process whose log this one copies in its epoch, 0 before it begins.
 	matched  Position   // Both logs are equal below it.
 	decided  Position
@@ -57,12 +58,13 @@ func (e *CorruptError) Error() string {
 func New(rows process.Rows, awaited func(p process.ID) bool) *Log {
 	all := rows.All()
 	l := &Log{
-		ring: &ring{Rows: rows, size: Position(rows.Size())},
+		ring: &ring{Rows: rows, id: rows.Self(), all: all, size: Position(rows.Size())},
 		self: slices.Index(all, rows.Self()), awaited: awaited,
 		seen: make([]row, len(all)), sorted: make([]Position, len(all)),
 	}
 	own, released := load(rows, rows.Self()), Position(rows.Load(rows.Self(), Released))
 	l.state = State{own: own, released: released, read: released, decided: max(released, own.first)}
+	l.state.leader = l.ownerOf(own.promised)
 	if own.held()-own.first > l.size || released > own.held() {
 		l.err = &CorruptError{rows.Self(), own.first}
 	}
@@ -79,18 +81,21 @@ func (l *Log) Err() error { return l.err }
 func (l *Log) Epoch() uint64 { return l.state.own.promised }
 
 // Leader is the process that the epoch belongs to, 0 before the first. It may still be taking over.
-func (l *Log) Leader() process.ID {
-	if l.Epoch() == 0 {
+func (l *Log) Leader() process.ID { return l.state.leader }
+
+// ownerOf is the process that an epoch belongs to.
+func (l *Log) ownerOf(epoch uint64) process.ID {
+	if epoch == 0 {
 		return 0
 	}
-	return l.All()[(l.Epoch()-1)%uint64(len(l.seen))]
+	return l.all[(epoch-1)%uint64(len(l.all))]
 }
 
 // Votes reports whether this process has taken over the log of its epoch. Until then it learns few decisions.
 func (l *Log) Votes() bool { return l.state.own.votes(l.Epoch()) }
 
 // Leads reports whether this process may append.
-func (l *Log) Leads() bool { return l.Votes() && l.Leader() == l.Self() }
+func (l *Log) Leads() bool { return l.Votes() && l.Leader() == l.id }
 
 // Held is the end of this process's log. The next entry of a leader gets this position.
 func (l *Log) Held() Position { return l.state.own.held() }
@@ -103,7 +108,7 @@ func (l *Log) Cursor() Position { return l.state.read }
 
 // Lead begins an epoch of this process, unless the present one is its own. Poll does the rest.
 func (l *Log) Lead() {
-	if l.Leader() != l.Self() && l.err == nil {
+	if l.Leader() != l.id && l.err == nil {
 		n := uint64(len(l.seen))
 		l.promise(l.Epoch() + 1 + (uint64(l.self)+n-l.Epoch()%n)%n)
 	}
@@ -112,6 +117,7 @@ func (l *Log) Lead() {
 // promise ends this row's votes in all earlier epochs.
 func (l *Log) promise(epoch uint64) {
 	l.state.own.promised, l.state.source, l.state.matched, l.state.free = epoch, 0, 0, 0
+	l.state.leader = l.ownerOf(epoch)
 	l.Store(Promised, epoch)
 }
 
@@ -178,10 +184,10 @@ func (l *Log) Next() (e Entry, ok bool) {
 	}
 	n := l.lengthAt(at)
 	if n > min(s.decided-at, l.size) {
-		l.err = &CorruptError{l.Self(), at}
+		l.err = &CorruptError{l.id, at}
 		return e, false
 	}
-	l.mine = l.get(l.Self(), at+Header, n-Header, l.mine)
+	l.mine = l.get(l.id, at+Header, n-Header, l.mine)
 	e, s.read = Entry{at, l.mine, uint64(at - s.read)}, at+n
 	return e, true
 }

@@ -16,7 +16,7 @@ func (l *Log) Poll() (changed bool) {
 		return false
 	}
 	before, epoch := l.state, l.Epoch()
-	for i, p := range l.All() {
+	for i, p := range l.all {
 		if l.seen[i] = l.state.own; i != l.self {
 			l.seen[i] = load(l.Rows, p)
 		}
@@ -28,10 +28,10 @@ func (l *Log) Poll() (changed bool) {
 	case epoch == 0:
 	case l.Leads():
 		l.state.free = l.releasedByAll()
-	case l.Leader() == l.Self():
+	case l.Leader() == l.id:
 		l.takeOver()
 	default:
-		if leader := slices.Index(l.All(), l.Leader()); l.seen[leader].votes(epoch) {
+		if leader := slices.Index(l.all, l.Leader()); l.seen[leader].votes(epoch) {
 			l.follow(leader)
 		}
 	}
@@ -62,13 +62,16 @@ func (l *Log) takeOver() {
 
 // follow brings this log closer to that of another row. Once they are equal, it accepts the epoch.
 func (l *Log) follow(index int) {
-	s, p, source := &l.state, l.All()[index], l.seen[index]
+	s, p, source := &l.state, l.all[index], l.seen[index]
 	if s.source != p {
 		if s.source, s.matched = p, s.decided; l.Votes() {
 			s.matched = l.Held()
 		}
 	}
 	s.decided = max(s.decided, min(source.first, s.matched))
+	if s.matched == source.held() && l.Votes() {
+		return // The usual poll finds nothing new.
+	}
 	from := max(s.matched, source.first)
 	if from > s.matched && max(s.read, s.own.first) < s.decided {
 		return // The user gets the decided entries before this process skips.
@@ -117,7 +120,7 @@ func (l *Log) fetch(p process.ID, from, end Position) (entries []byte, ok bool) 
 // decided by this row's vote, so it must not leave the row for a moment (trap D8).
 func (l *Log) compare(entries []byte) (rest []byte) {
 	s := &l.state
-	l.mine = l.get(l.Self(), s.matched, min(l.Held()-s.matched, Position(len(entries))), l.mine)
+	l.mine = l.get(l.id, s.matched, min(l.Held()-s.matched, Position(len(entries))), l.mine)
 	for mine := l.mine; len(entries) > 0; {
 		n := length(entries)
 		if !bytes.HasPrefix(mine, entries[:n]) {
@@ -160,7 +163,7 @@ func (l *Log) accept() {
 
 // count decides all that a majority holds in this epoch. A late counter only decides less.
 func (l *Log) count() {
-	if l.seen[l.self] = l.state.own; !l.Votes() {
+	if l.seen[l.self] = l.state.own; !l.Votes() || l.state.decided == l.Held() {
 		return
 	}
 	for i, r := range l.seen {
@@ -174,7 +177,7 @@ func (l *Log) count() {
 // releasedByAll is the position that a majority and all awaited processes have released.
 func (l *Log) releasedByAll() Position {
 	free := l.state.released
-	for i, p := range l.All() {
+	for i, p := range l.all {
 		if l.sorted[i] = Position(l.Load(p, Released)); l.awaited != nil && l.awaited(p) {
 			free = min(free, l.sorted[i])
 		}

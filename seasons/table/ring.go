@@ -17,6 +17,9 @@ func MaxPayload(size int) int { return size/2 - Header }
 // ring addresses the areas of the rows by positions.
 type ring struct {
 	process.Rows
+	// The constants of the rows. They save calls of the interface in each poll.
+	id   process.ID
+	all  []process.ID
 	size Position
 	// Buffers, without meaning between two calls.
 	header       [Header]byte
@@ -59,7 +62,7 @@ func (r *ring) putEntry(at Position, payload []byte) Position {
 
 // lengthAt is the length of this process's entry at a position, with its header.
 func (r *ring) lengthAt(at Position) Position {
-	return length(r.get(r.Self(), at, Header, r.header[:]))
+	return length(r.get(r.id, at, Header, r.header[:]))
 }
 
 // length is the length of the entry that b begins with. It is more than len(b) if b lacks a part of it.

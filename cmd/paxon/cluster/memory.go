@@ -51,7 +51,7 @@ func (l *Local) shareMemory(variant seasons.Variant) (string, error) {
 	c := node.Config{
 		Cluster: clusterName, Process: 1, Memory: filepath.Join(l.dir, memoryName), Peers: map[process.ID]string{},
 	}
-	if !variant.Memory && (!variant.Disks || !exists(c.Memory)) {
+	if c.Composition = &variant; !variant.Memory && !variant.Rows && (!variant.Disks || !exists(c.Memory)) {
 		return "", nil
 	}
 	for id := range l.config.Processes {

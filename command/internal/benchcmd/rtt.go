@@ -116,6 +116,9 @@ func (o *Options) checkPlaces(variant string) error {
 	if v.Disks {
 		return regions.ErrDisks
 	}
+	if v.Rows {
+		return regions.ErrTable
+	}
 	if err := v.Check(len(o.RoundTrips.Names)); err != nil {
 		return fmt.Errorf("%d places in %s: %w", len(o.RoundTrips.Names), o.RTT, err)
 	}

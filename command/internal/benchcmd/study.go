@@ -138,6 +138,9 @@ func (o *Options) refuseDisks() error {
 		if err == nil && v.Disks && !all {
 			return cli.Usagef("--variant %s: %w", name, regions.ErrDisks)
 		}
+		if err == nil && v.Rows {
+			return cli.Usagef("--variant %s: %w", name, regions.ErrTable)
+		}
 		if err != nil || !v.Disks {
 			kept = append(kept, name)
 		}

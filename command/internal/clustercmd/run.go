@@ -46,8 +46,8 @@ func (o Options) plan() (seasons.Variant, []cluster.Crash, error) {
 	if err != nil {
 		return seasons.Variant{}, nil, err
 	}
-	if o.Memory != "" && !variant.Disks {
-		return seasons.Variant{}, nil, cli.Usagef("--memory with %s: expected a --variant with summer or grant",
+	if o.Memory != "" && !variant.Disks && !variant.Rows {
+		return seasons.Variant{}, nil, cli.Usagef("--memory with %s: expected a --variant with summer, grant or table",
 			variant.Name)
 	}
 	var crashes []cluster.Crash

@@ -281,6 +281,12 @@ func (o *Options) kinds(v seasons.Variant, faults sim.Faults) ([]simulate.Kind, 
 	if v.Liars != nil && (o.Part == cli.Everything || o.Part == string(sim.OfBroadcast)) {
 		return []simulate.Kind{simulate.Broadcast(c)}, nil
 	}
+	if v.Rows && (o.Part == string(sim.OfBroadcast) || o.Part == cli.Everything) {
+		return []simulate.Kind{simulate.Broadcast(c)}, nil
+	}
+	if v.Rows {
+		return nil, cli.Usagef("--part %q of %s, which has no registers: expected tob or machine", o.Part, v.Name)
+	}
 	all := []simulate.Kind{
 		simulate.Broadcast(c), simulate.Consensus(v, c.Processes, c.Disks),
 		simulate.Registers(v, c.Processes, c.Disks),
