@@ -37,6 +37,9 @@ func ServeChildIn(of *catalog.Catalog) int { return serveChild(of, nil) }
 // ServeChildOf is ServeChild for a program that has other systems than Paxon. It is for Config.Peers.
 func ServeChildOf(systems []System) int { return serveChild(nil, systems) }
 
+// ServeChildWith is ServeChildIn and ServeChildOf in one.
+func ServeChildWith(of *catalog.Catalog, systems ...System) int { return serveChild(of, systems) }
+
 func serveChild(of *catalog.Catalog, systems []System) int {
 	signal.Ignore(os.Interrupt) // The parent ends this process, once it has said why.
 	if err := serve(os.Stdin, os.Stdout, of, systems); err != nil {

@@ -52,6 +52,8 @@ variants of your choice, and --processes replaces the numbers of processes.
 --table engines compares the engine ordered of the store with the registers.
 --table byzantine compares the Byzantine variants with fall+spring, and times
 their recovery from a leader that lies.
+--table memory compares shared memory with sockets on one machine, for messages of
+64 bytes unless --size is given.
 
 Exit status: 0 only if the deliveries were correct, however slow they were.`,
 		Example: `  paxon bench --quick
@@ -139,7 +141,7 @@ func addFigureFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 
 func addTableFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	f.StringVar(&o.Table, "table", "",
-		"measure this table instead: wan, isolation, kv, regions, engines, byzantine or all")
+		"measure this table instead: wan, isolation, kv, regions, engines, byzantine, memory or all")
 	f.StringVar(&o.Etcd, "etcd", "", "with --table: `PROGRAM` that runs etcd; make it with "+
 		"go build -C bench/etcd -o PROGRAM")
 	f.IntSliceVar(&o.Clients, "clients", []int{1, 16, 64, 256},

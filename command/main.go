@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"paxon/bench"
+	"paxon/bench/local"
 	"paxon/command/internal/cli"
 	"paxon/seasons"
 )
@@ -42,7 +43,7 @@ func execute(args []string, own []seasons.Season) (status int) {
 		return statusUsage
 	}
 	if bench.IsChild() {
-		return bench.ServeChildIn(p.Catalog)
+		return bench.ServeChildWith(p.Catalog, local.System())
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()

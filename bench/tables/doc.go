@@ -17,6 +17,7 @@
 //	engines    throughput of the store's engine ordered, beside that of the registers
 //	byzantine  throughput and latency of the Byzantine variants beside fall+spring, and the time from a
 //	           leader's lie to the next delivery
+//	memory     decisions between the processes of one machine, on shared memory and on sockets
 //
 // Properties:
 //

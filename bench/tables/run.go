@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"paxon/bench"
+	"paxon/bench/local"
 	"paxon/bench/rtt"
 	"paxon/seasons/catalog"
 )
@@ -54,7 +55,7 @@ type Config struct {
 
 // Names lists the tables.
 func Names() []string {
-	return []string{"wan", "isolation", "kv", regionsTable, enginesTable, byzantineTable}
+	return []string{"wan", "isolation", "kv", regionsTable, enginesTable, byzantineTable, MemoryTable}
 }
 
 // UnknownError reports a name that no table has.
@@ -107,15 +108,18 @@ func (c Config) Check() error {
 	case c.Size < 1 || c.Size > MaxSize:
 		return fmt.Errorf("size %d: expected 1 to %d bytes", c.Size, MaxSize)
 	}
-	if c.Size < bench.MinSize && slices.Contains(c.Tables, byzantineTable) {
-		return fmt.Errorf("size %d: expected %d bytes or more for the table byzantine", c.Size, bench.MinSize)
+	for _, name := range []string{byzantineTable, MemoryTable} {
+		if c.Size < bench.MinSize && slices.Contains(c.Tables, name) {
+			return fmt.Errorf("size %d: expected %d bytes or more for the table %s", c.Size, bench.MinSize, name)
+		}
 	}
 	return c.checkWorkloads()
 }
 
 // Run measures the tables one after the other, and passes each to result when it is complete. The error
 // is one of a cluster or a program, one of result, or the cause of ctx. For the table byzantine, the main
-// function of the program must call bench.ServeChild if bench.IsChild returns true.
+// function of the program must call bench.ServeChild if bench.IsChild returns true. For the table memory, it
+// must call bench.ServeChildWith with local.System instead.
 func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 	r := &runner{Config: c}
 	if slices.Contains(c.Tables, "kv") {
@@ -140,6 +144,8 @@ func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 			out, err = r.kv(ctx)
 		case enginesTable:
 			out, err = r.engines(ctx)
+		case MemoryTable:
+			out, err = r.memory(ctx, local.Measure)
 		case byzantineTable:
 			out, err = r.byzantine(ctx, bench.Measure)
 		case regionsTable:

@@ -135,7 +135,7 @@ func TestByName(t *testing.T) {
 	require.Equal(t, Names(), got)
 	_, err = ByName("lan")
 	require.EqualError(t, err,
-		`table "lan": expected all or one of wan, isolation, kv, regions, engines, byzantine`)
+		`table "lan": expected all or one of wan, isolation, kv, regions, engines, byzantine, memory`)
 }
 
 func TestCheck(t *testing.T) {

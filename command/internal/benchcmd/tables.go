@@ -64,7 +64,9 @@ func (o *Options) planTables(notes io.Writer) (c tables.Config, err error) {
 	if len(o.Dimensions.Sizes) != 1 {
 		return c, cli.Usagef("--size %v: expected one with --table", o.Dimensions.Sizes)
 	}
-	c.Size = o.Dimensions.Sizes[0]
+	if c.Size = o.Dimensions.Sizes[0]; o.Table == tables.MemoryTable && !o.given("size") {
+		c.Size = tables.MemorySize
+	}
 	if err := o.planWorkloads(&c); err != nil {
 		return c, err
 	}

@@ -1,0 +1,37 @@
+//go:build unix
+
+package local_test
+
+import (
+	"os"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/bench"
+	"paxon/bench/local"
+)
+
+func TestMain(m *testing.M) {
+	if bench.IsChild() {
+		os.Exit(bench.ServeChildWith(nil, local.System()))
+	}
+	os.Exit(m.Run())
+}
+
+func TestEachContender(t *testing.T) {
+	for _, contender := range local.Contenders() {
+		t.Run(contender.Name, func(t *testing.T) {
+			t.Parallel()
+			r, err := local.Measure(t.Context(), local.Config{
+				Contender: contender, Size: 64, Duration: 10 * time.Millisecond, Dir: t.TempDir(),
+			})
+			require.NoError(t, err)
+			require.Positive(t, r.One.Sent)
+			require.LessOrEqual(t, r.One.P50, r.One.P99)
+			require.Equal(t, !contender.Bare, r.Many.Sent >= r.One.Sent+1024)
+			require.Positive(t, r.Takeover)
+		})
+	}
+}
