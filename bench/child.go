@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"sync/atomic"
 	"syscall"
 
 	"golang.org/x/sync/errgroup"
@@ -63,6 +64,7 @@ type child struct {
 	opened  *openRequest // Nil before.
 	members []*member
 	loads   errgroup.Group
+	lie     atomic.Value  // See turncoat.
 	profile *bytes.Buffer // Nil while there is none.
 }
 
@@ -142,6 +144,9 @@ func (c *child) do(asked request) (reply, error) {
 		return reply{}, c.load(asked.At, asked.Seed)
 	case doBegin:
 		return c.begin(asked.Profile, asked.Slice)
+	case doLie:
+		c.lie.Store(asked.Lie)
+		return reply{}, nil
 	case doCount:
 		return c.count()
 	case doEnd:

@@ -96,9 +96,9 @@ func (c *cluster) close(ctx context.Context) error {
 	return err
 }
 
-// alive are the children with members that were not crashed on purpose.
+// alive are the children with members that were not crashed on purpose, and do not lie.
 func (c *cluster) alive() []*remote {
-	return slices.DeleteFunc(slices.Clone(c.children), func(r *remote) bool { return r.crashed })
+	return slices.DeleteFunc(slices.Clone(c.children), func(r *remote) bool { return r.crashed || r.lies })
 }
 
 // ask asks all children with members at once, and waits for their answers. A *StallError names what was

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -46,6 +47,8 @@ type Config struct {
 	LoadFrom Machine
 	// Kill crashes a process during each measurement, and sets Client.
 	Kill *Kill
+	// Lie makes the leader lie during each measurement.
+	Lie *Lie
 	// Messages is how many messages are measured instead of Duration, 0 for none. Then Repetition.Long is
 	// set.
 	Messages int64
@@ -109,7 +112,7 @@ func (c Config) Check() error {
 	case c.Suspicion < 0 || c.Suspicion > 0 && c.Suspicion < leastSuspicion:
 		return wrong("suspicion", c.Suspicion, fmt.Sprintf("at least %v", leastSuspicion))
 	}
-	return c.checkKill()
+	return cmp.Or(c.checkKill(), c.checkLie())
 }
 
 // maxSlices bounds a timeline. With leastSuspicion, a leader sends a heartbeat every 10 ms.

@@ -18,6 +18,7 @@
 //	Machines, LoadFrom   the processes and the load on other machines, by a command such as ssh
 //	Client               the load in a process of its own, which submits messages over TCP
 //	Kill                 a crash during the measurement: Gap is the longest time without an answer
+//	Lie                  the leader of a Byzantine variant lies during the measurement; Gap as with Kill
 //	Messages             a number of messages instead of a time, and the recovery after it: Long
 //	Timeline             throughput and latency in slices of the time
 //
@@ -29,7 +30,7 @@
 //	B2 Honest tail  each broadcaster is measured for one whole broadcast, however short Duration is,
 //	                so a cluster that hangs shows in the figures; in an open loop latencies count from
 //	                when a message was due, and messages that were due and never sent count too
-//	B3 Checked      every learner that was not killed applied each message of the run once, unaltered,
+//	B3 Checked      every correct learner applied each message of the run once, unaltered,
 //	                and in the same order as every other process; Paxon keeps the order of each
 //	                broadcaster, too. After a crash a load sends messages again: Repeated counts those
 //	                that were applied before, and they are ignored

@@ -41,7 +41,7 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 	r := c.run
 	open = openRequest{
 		Setting: c.setting, Again: again, Suspicion: r.Suspicion, Repeats: r.Kill != nil,
-		RoundTrip: r.longest(c.setting.Processes), Prepare: r.Prepare,
+		RoundTrip: r.longest(c.setting.Processes), Prepare: r.Prepare, MayLie: r.Lie != nil,
 		Peers: make([]string, c.setting.Processes),
 	}
 	reserved, err := c.ask(ctx, "addresses", 0, func(r *remote) request {

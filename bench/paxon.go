@@ -40,6 +40,9 @@ func (s Setup) Node() (node.Config, error) {
 	if err != nil {
 		return node.Config{}, err
 	}
+	if asked.MayLie {
+		variant = corruptible(variant, &s.child.lie)
+	}
 	options := setting.options(asked.RoundTrip, s.Suspicion)
 	log := logrus.New()
 	log.SetLevel(logrus.ErrorLevel)

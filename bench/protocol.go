@@ -20,6 +20,7 @@ import (
 //	call      pass a request on to the member, a Callee        any time after that
 //	load      begin to broadcast                               once
 //	begin     begin to measure
+//	lie       begin to lie                                     if it was opened for that
 //	count     tell how much was measured until now
 //	end       end to measure
 //	stop      end to broadcast, and wait for answers
@@ -34,6 +35,7 @@ const (
 	doCall     = "call"
 	doLoad     = "load"
 	doBegin    = "begin"
+	doLie      = "lie"
 	doCount    = "count"
 	doEnd      = "end"
 	doStop     = "stop"
@@ -56,6 +58,7 @@ type request struct {
 	Dir     string        `json:"dir,omitempty"`     // remove; describe: what to tell the file system of.
 
 	Call json.RawMessage `json:"call,omitempty"` // call.
+	Lie  LieKind         `json:"lie,omitempty"`  // lie.
 }
 
 // openRequest says what members to run.
@@ -77,6 +80,7 @@ type openRequest struct {
 	Gates     []string                `json:"gates,omitempty"`     // Of all members, if this is their client.
 
 	Credentials map[string][]byte `json:"credentials,omitempty"` // See makeCredentials.
+	MayLie      bool              `json:"mayLie,omitempty"`
 }
 
 // reply answers a request. Of a failure it has the error, and nothing else.

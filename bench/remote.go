@@ -25,6 +25,7 @@ type remote struct {
 	answers chan answer
 	said    lastWords
 	crashed bool          // On purpose.
+	lies    bool          // It was told to.
 	done    chan struct{} // Closed when it has ended.
 	err     error         // Why it ended, once done is closed.
 }

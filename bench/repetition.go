@@ -46,9 +46,12 @@ func (c *cluster) measure(
 	}); err != nil {
 		return m, err
 	}
-	if c.run.Messages > 0 {
+	switch {
+	case c.run.Messages > 0:
 		m.marks, err = c.passMessages(ctx, c.run.Messages)
-	} else {
+	case c.run.Lie != nil:
+		err = c.passLying(ctx, duration)
+	default:
 		m.crash, err = c.pass(ctx, duration)
 	}
 	if err != nil {

@@ -29,13 +29,12 @@ const baselines = 2
 
 // clusterRows begins with the baselines. Each of the clusters survives one faulty process.
 func clusterRows() []clusterRow {
-	return []clusterRow{
-		{"fall+spring", 3, false},
-		{"fall+spring", 4, false},
-		{"fall+spring", 4, true},
-		{"byzantine+fall", 4, true},
-		{"byzantine", 4, true},
-	}
+	crashes := []clusterRow{{"fall+spring", 3, false}, {"fall+spring", 4, false}, {"fall+spring", 4, true}}
+	return append(crashes, byzantineRows()...)
+}
+
+func byzantineRows() []clusterRow {
+	return []clusterRow{{"byzantine+fall", 4, true}, {"byzantine", 4, true}}
 }
 
 // inFlight are the loads of the table.
@@ -50,7 +49,8 @@ func (r *runner) byzantine(ctx context.Context, measure measurer) (Result, error
 	if err != nil {
 		return Result{}, err
 	}
-	return Result{Tables: []Table{costs}}, nil
+	lies, err := r.lies(ctx, measure)
+	return Result{Tables: []Table{costs, lies}}, err
 }
 
 // benchOf is the configuration of one measurement.
