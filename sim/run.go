@@ -139,6 +139,9 @@ func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
 	}
 	r.memory.give(&r.world.events)
 	r.world.Trace, r.world.roles = trace, r.config.Variant.Roles
+	if trace != nil && r.config.Variant.Liars != nil {
+		r.world.nameValues()
+	}
 	if r.config.Coverage {
 		r.world.Marks = &Marks{}
 	}

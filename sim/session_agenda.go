@@ -86,7 +86,8 @@ type Coming struct {
 	Held      bool
 	Blocked   bool // An older event of its queue must happen first.
 
-	body any // A message, a record or an Intervention.
+	values *valueNames
+	body   any // A message, a record or an Intervention.
 }
 
 // Text is the message or record as a trace shows it, or the intervention. It is empty for other events.
@@ -97,7 +98,7 @@ func (c Coming) Text() string {
 	if c.body == nil && c.Source != OfLink {
 		return ""
 	}
-	return text(c.body)
+	return c.values.name(text(c.body))
 }
 
 // ToSelf says whether the event is a message of a process to itself.
@@ -135,7 +136,7 @@ func (a *agenda) add(e *event) {
 	a.ids++
 	it := &item{slot: e.key.slot, Coming: Coming{
 		Target: Target{From: e.from, To: e.to}, ID: a.ids, Source: OfSchedule,
-		Since: a.world.now, At: e.key.at, Cause: a.event,
+		Since: a.world.now, At: e.key.at, Cause: a.event, values: a.world.values,
 	}}
 	if e.kind == arrival {
 		it.Source, it.Name, it.Message, it.body = OfLink, a.names.of(e.packet), e.id, e.packet.Body

@@ -186,7 +186,7 @@ func (s *Session) lie(i Intervention) {
 	s.player.corrupt(i.Process)
 	s.world.tellLie(i.Process, i.predicate())
 	for _, f := range s.world.Host(i.Process).lying.forgers {
-		f.Substitute(i.To, i.Payload)
+		s.world.values.note(anyInstance, f.Substitute(i.To, i.Payload))
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/register/proven"
 	"paxon/seasons"
 )
 
@@ -17,6 +18,8 @@ type Trace struct {
 	out  *func(e TraceEvent) // A pointer keeps Trace comparable.
 	err  error
 	held *[]TraceEvent // Those that wait for an earlier one; nil if none do.
+
+	values *valueNames // Of its world.
 }
 
 // NewTrace makes a trace that writes to out.
@@ -71,7 +74,7 @@ type TraceEvent struct {
 }
 
 func (t *Trace) write(at time.Duration, e TraceEvent) {
-	e.Nanoseconds = int64(at)
+	e.Nanoseconds, e.Text = int64(at), t.values.name(e.Text)
 	if t.held != nil {
 		*t.held = append(*t.held, e)
 		return
@@ -165,6 +168,9 @@ func (t *Trace) Event(at time.Duration, e TraceEvent) {
 func text(m any) string {
 	if m == nil {
 		return "ACK"
+	}
+	if proposal, is := m.(proven.Accept); is {
+		return proposalText(proposal)
 	}
 	_, says := m.(fmt.Stringer)
 	if t := reflect.TypeOf(m); !says && t.Kind() == reflect.Struct {

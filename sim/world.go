@@ -65,6 +65,7 @@ type World struct {
 	received uint64                   // Messages that processes have received.
 	links    []link                   // For marks, by the numbers of sender and receiver.
 	inboxes  map[[2]process.ID]*inbox // For the trace, by sender and receiver.
+	values   *valueNames              // For the trace of a Byzantine variant.
 	skipping bool                     // The trace goes on later, and needs the inboxes then.
 }
 
@@ -208,6 +209,9 @@ func (w *World) arrive(e event) {
 func (w *World) send(from, to process.ID, packet retransmit.Packet) {
 	w.messages++
 	e := event{kind: arrival, from: from, to: to, packet: packet, id: w.messages}
+	if w.values != nil {
+		w.values.see(packet.Body)
+	}
 	if w.Trace != nil {
 		w.Trace.send(w.now, e, w.Host(from).forging())
 	}

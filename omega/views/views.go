@@ -36,6 +36,8 @@ type Config struct {
 	Enter int
 	// Epoch is omega.Part.Epoch.
 	Epoch func(p process.ID) process.Incarnation
+	// Witness takes a Wishes for each wish that is told.
+	Witness process.Witness
 }
 
 // Wish is the durable state: the highest view that this process has wished for.
@@ -212,6 +214,7 @@ func (d *Detector) wish(v process.View) {
 	d.wished = v
 	d.disk.Put(0, Wish{v}, func() {
 		d.own.wish = v
+		d.config.Witness.Note(Wishes{v})
 		d.beat()
 		d.count()
 	})

@@ -83,6 +83,7 @@ func (c Changes) views(
 	times.Timeout = max(times.Timeout, 3*again) // A lost message must not cost the leader its view.
 	config := views.Config{
 		Config: times, Join: p.Registers.Liars + 1, Enter: 2*p.Registers.Liars + 1, Epoch: h.Heard,
+		Witness: h.Witness,
 	}
 	if c.Views != nil {
 		c.Views(h, &config)

@@ -84,14 +84,15 @@ func (f *Forger) Tell(p Plan) {
 
 // Substitute shows a process, or all others for 0, one batch in place of each value from now on. The batch has
 // a message of the liar with the payload.
-func (f *Forger) Substitute(to process.ID, payload string) {
-	batch := f.signed(f.client(uint64(len(f.stances)), f.next()), 1, payload)
+func (f *Forger) Substitute(to process.ID, payload string) (batch register.Value) {
+	batch = f.signed(f.client(uint64(len(f.stances)), f.next()), 1, payload)
 	f.stances = append(f.stances, &stance{say: func(q process.ID, m process.Message) process.Message {
 		if q == f.Self() || to != 0 && q != to {
 			return m
 		}
 		return f.showing(m, func(process.View, register.Instance) register.Value { return batch })
 	}})
+	return batch
 }
 
 // Forging reports whether the packet that is being sent has been made or changed by the forger.

@@ -8,6 +8,8 @@
 //	Words      the paper's terms, or Lamport's
 //	Like       the message of the paper that another is drawn like
 //	Redundant  the facts that a picture leaves out
+//	Periodic   the messages that are sent at intervals
+//	Lie        the beginning of a lie; Forged finds its messages
 //
 // The first four write whole rounds in the paper's terms. Rounds.Short and Words.Say apply to their results.
 // The package is part of a WebAssembly build, so it avoids large imports such as regexp.

@@ -11,13 +11,13 @@ import (
 // other text it is Name.
 func Like(text string) string {
 	switch name := Name(text); name {
-	case "READALL", "PREPARE", "SEAL", "ANY", "GET":
+	case "READALL", "PREPARE", "SEAL", "ANY", "GET", "NEWVIEW", "OPEN":
 		return "READ"
-	case "ackREADALL", "PROMISE", "ackGET":
+	case "ackREADALL", "PROMISE", "ackGET", "VIEWCHANGE", "COUNTERSIGN":
 		return "ackREAD"
 	case "nackREADALL", "NACK", "nackGET":
 		return "nackREAD"
-	case "START", "SET", "SYNC":
+	case "START", "SET", "SYNC", "ACCEPT!":
 		return "WRITE"
 	case "ackSET", "ackSYNC":
 		return "ackWRITE"
@@ -29,10 +29,12 @@ func Like(text string) string {
 		return "DECISION"
 	case "OFFER", "ASK":
 		return "FORWARD"
-	case "PULLBASE":
+	case "PULLBASE", "FETCH":
 		return "PULL"
-	case "BASE":
+	case "BASE", "VALUE":
 		return "UPDATE"
+	case "STATUS":
+		return "HEARTBEAT"
 	default:
 		return name
 	}
@@ -51,6 +53,9 @@ func Redundant(e sim.TraceEvent) bool {
 func fact(text string) (predicate string, redundant bool) {
 	if step, is := strings.CutPrefix(text, sim.Operator); is {
 		return step, false
+	}
+	if predicate, redundant = byzantineFact(text); predicate != "" {
+		return predicate, redundant
 	}
 	switch name := Name(text); name {
 	case "stable":

@@ -31,7 +31,7 @@ func Label(text string) string {
 		}
 		return "promised " + r.promised.String() + ", " + accepted(r.value, r.written.String())
 	}
-	if label := cmp.Or(messageLabel(text), familyLabel(text)); label != "" {
+	if label := cmp.Or(messageLabel(text), byzantineLabel(text), familyLabel(text)); label != "" {
 		return label
 	}
 	if strings.HasPrefix(text, `"`) || strings.HasPrefix(text, `["`) || text == "[]" {

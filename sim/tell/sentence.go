@@ -16,6 +16,9 @@ func Sentence(e sim.TraceEvent) string {
 	}
 	switch e.Event {
 	case "send":
+		if Forged(e) {
+			in += " as a lie"
+		}
 		return fmt.Sprintf("%v sends %s to %v%s", e.From, Label(e.Text), e.To, in)
 	case "receive":
 		return fmt.Sprintf("%v receives %s from %v%s%s", e.To, Label(e.Text), e.From, in, because(e))
@@ -80,6 +83,8 @@ func predicate(e sim.TraceEvent) string {
 		return "reports " + bare(e.Text, 2*longestUnknown)
 	case "deliver":
 		return "delivers " + Label(e.Text)
+	case "liar":
+		return Lie(e.Text)
 	case "fact":
 		told, _ := fact(e.Text)
 		return told
