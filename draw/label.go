@@ -120,7 +120,7 @@ func (c *scene) groups() []*group {
 		g.above = g.above || to >= from
 	}
 	for _, m := range c.messages {
-		add(c.laneOf(m.from), c.laneOf(m.to), c.column(m.sent), c.brief(m.text), "text-"+messageClass(m.text))
+		add(c.laneOf(m.from), c.laneOf(m.to), c.column(m.sent), c.brief(m.text), "text-"+m.class())
 	}
 	for _, u := range c.puts {
 		if u.disk != 0 {

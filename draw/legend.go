@@ -25,6 +25,7 @@ func signs() []sign {
 		{`class="message vote`, "vote to a learner", arrow(" vote")},
 		{`class="message nack`, "refusal", arrow(" nack")},
 		{`class="message decide`, "decision", arrow(" decide")},
+		{`class="message lie`, "message that a liar has made up", arrow(" lie")},
 		{` again"`, "the same message once more", arrow(" again")},
 		{`class="text-ignored`, "why the message has no effect", func(c *canvas, y float64) {
 			c.text("text-ignored", "start", 0, y+3, "word")
@@ -54,6 +55,7 @@ func signs() []sign {
 		{`class="leads`, "trusts itself as leader", func(c *canvas, y float64) {
 			c.rect("leads", 0, y-4, 26, 8)
 		}},
+		{`class="lies`, "liar", func(c *canvas, y float64) { c.rect("lies", 0, y-4, 26, 8) }},
 		{`class="mark broadcast`, "broadcast", func(c *canvas, y float64) {
 			markAt(c, broadcastMark, 13, y)
 		}},

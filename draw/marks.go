@@ -10,7 +10,7 @@ import (
 // allMessages draws the arrows.
 func (d pen) allMessages() {
 	for _, m := range d.messages {
-		class := " " + messageClass(m.text)
+		class := " " + m.class()
 		title := m.from.String() + " to " + m.to.String() + ": " + tell.Pretty(m.text)
 		from, to := d.laneOf(m.from), d.laneOf(m.to)
 		if len(m.arrivals) == 0 && d.during(m.sent, m.sent) {
@@ -250,6 +250,6 @@ func markAt(c *canvas, s shape, x, y float64) {
 		c.line("mark", x, y-6, x, y+6)
 	case crashMark:
 		c.cross("mark crash", x, y, 5)
-	case electMark, textMark:
+	case electMark, textMark, lieMark:
 	}
 }

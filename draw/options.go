@@ -17,7 +17,7 @@ type Kind string
 
 // The kinds.
 const (
-	Heartbeats Kind = "heartbeats" // Ω's messages.
+	Heartbeats Kind = "heartbeats" // Ω's messages, and STATUS.
 	Acks       Kind = "acks"       // Packets that acknowledge and carry nothing.
 	Self       Kind = "self"       // Messages of a process to itself.
 	Duplicates Kind = "duplicates" // Arrivals of a message after its first.

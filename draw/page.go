@@ -120,7 +120,8 @@ func (l *layout) page(head heading, strips []placed, number, of int) []byte {
 	}
 	legend := l.legend(d.String(), d.width)
 	var c canvas
-	c.open(l.options.Title, max(d.width, legend.width)+2*margin, d.height+legend.height+margin, pageZoom)
+	width, height := max(d.width, legend.width)+2*margin, d.height+legend.height+margin
+	c.open(l.options.Title, l.sheet(), width, height, pageZoom)
 	c.WriteString(d.String())
 	c.element(`<g transform="translate(%v %v)">`, margin, d.height)
 	c.WriteString(legend.String())

@@ -168,7 +168,7 @@ func kindsOf(e sim.TraceEvent, again bool) []Kind {
 // kindsOfMessage tells of which kinds a message is.
 func kindsOfMessage(text string, from, to process.ID) []Kind {
 	kinds := []Kind{Messages}
-	if tell.Name(text) == "HEARTBEAT" {
+	if tell.Periodic(text) {
 		kinds = append(kinds, Heartbeats)
 	}
 	if text == "ACK" {

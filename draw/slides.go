@@ -129,7 +129,7 @@ func (d *deck) slide(step int) []byte {
 	s, p := d.window(step)
 	sentence := d.sentence(step)
 	c := &drawn{height: slideMargin}
-	c.open(cmp.Or(sentence, d.options.Title), slideWidth, slideHeight, slideZoom)
+	c.open(cmp.Or(sentence, d.options.Title), d.sheet(), slideWidth, slideHeight, slideZoom)
 	c.paragraph("title", titleSize, d.title)
 	c.element(`<g transform="translate(%v %v)">`, margin, c.height+4-axisHeight)
 	c.rect("now", d.gutter+d.x[step]-s.edge-5, p.top, 10, p.bottom-p.top)

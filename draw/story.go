@@ -40,6 +40,7 @@ type message struct {
 	arrivals []arrival
 	text     string
 	instance register.Instance
+	forged   bool // A liar has made it up.
 }
 
 // arrival is where one copy of a message ends. Lost says why it did not get there, and ignored why it had no
@@ -79,6 +80,7 @@ type phaseKind int
 const (
 	isDown phaseKind = iota
 	isLeader
+	isLiar
 )
 
 // phase is a time during which a process is something.
@@ -201,6 +203,8 @@ func (t *teller) tell(e sim.TraceEvent) {
 			e.Instance = tell.Instance(e.Text)
 			t.mark(e, Facts, textMark, e.Text)
 		}
+	case "liar":
+		t.lie(e)
 	case "heal", "violation":
 		t.rules = append(t.rules, rule{at: t.now, violated: e.Event == "violation", text: e.Text})
 	}
@@ -212,12 +216,28 @@ func (t *teller) mark(e sim.TraceEvent, kind Kind, s shape, text string) {
 	})
 }
 
+// lie notes that a process is a liar from now on, or begins a lie.
+func (t *teller) lie(e sim.TraceEvent) {
+	if t.roles[e.Process] != liarRole {
+		t.roles[e.Process] = liarRole
+		t.phases = append(t.phases, &phase{kind: isLiar, process: e.Process, begin: t.now, end: never})
+	}
+	if e.Text != "" {
+		t.mark(e, "", lieMark, tell.Lie(e.Text))
+	}
+}
+
+// liarRole stands beside the name of a liar.
+const liarRole = "liar"
+
 // lifecycle notes a start, which ends the time down, or a crash, which ends all operations and puts in
 // flight.
 func (t *teller) lifecycle(e sim.TraceEvent) {
 	p := e.Process
 	if e.Event == "start" {
-		t.roles[p] = tell.Shorten(tell.Pretty(e.Text), maxLabel)
+		if t.roles[p] != liarRole {
+			t.roles[p] = tell.Shorten(tell.Pretty(e.Text), maxLabel)
+		}
 		text := "start"
 		if e.Incarnation > 1 {
 			text = "recover (" + number(e.Incarnation) + ")"
@@ -280,6 +300,7 @@ func (t *teller) message(e sim.TraceEvent) {
 	if m == nil || anew { // A receive without its send is drawn as if it was sent before the trace began.
 		m = &message{
 			from: e.From, to: e.To, sent: t.now, text: e.Text, instance: tell.Instance(e.Text),
+			forged: tell.Forged(e),
 		}
 		if e.Instance != 0 {
 			m.instance = e.Instance

@@ -198,7 +198,9 @@ func (d pen) names() {
 			class = "subtitle"
 		}
 		d.text(class, "start", 0, d.lines[i]+4, lane.name())
-		if role := d.roles[lane.process]; role != "" {
+		if role := d.roles[lane.process]; role == liarRole {
+			d.text("text-lie", "start", roleLeft, d.lines[i]+3, role)
+		} else if role != "" {
 			d.text("subtitle", "start", roleLeft, d.lines[i]+3, role)
 		}
 	}
@@ -221,7 +223,7 @@ func (d pen) cutLinks() {
 	}
 }
 
-// phasesOfLanes draws when processes are down and when they lead.
+// phasesOfLanes draws when processes are down, when they lead and when they lie.
 func (d pen) phasesOfLanes() {
 	for _, p := range d.phases {
 		begin, end := d.column(p.begin), d.column(p.end)
@@ -234,6 +236,9 @@ func (d pen) phasesOfLanes() {
 		}
 		if p.kind == isLeader {
 			class, half, title = "leads", 5.0, p.process.String()+" trusts itself as leader"
+		}
+		if p.kind == isLiar {
+			class, half, title = "lies", 7.0, p.process.String()+" is a liar"
 		}
 		left, right := d.left(d.strip, begin), d.right(d.strip, end)
 		y := d.lines[d.laneOf(p.process)]

@@ -80,6 +80,23 @@ line,path{fill:none}
 .text-heal{fill:#007354;font-weight:bold}
 `
 
+// liarSheet is added for a run with liars.
+const liarSheet = `.lies{fill:#6a1b9a;fill-opacity:.16;stroke:#6a1b9a;stroke-width:.8;stroke-dasharray:2 2}
+.message.lie{stroke:#6a1b9a;stroke-width:2.2;stroke-dasharray:2 2}
+.head.lie{fill:#6a1b9a}
+.text-lie{fill:#6a1b9a;font-weight:bold}
+`
+
+// sheet is the style sheet of a story's pictures.
+func (s *story) sheet() string {
+	for _, p := range s.phases {
+		if p.kind == isLiar {
+			return styleSheet + liarSheet
+		}
+	}
+	return styleSheet
+}
+
 // hatching is the pattern of time that a process is down.
 const hatching = `<pattern id="hatch" width="5" height="5" patternUnits="userSpaceOnUse" ` +
 	`patternTransform="rotate(45)"><rect width="5" height="5" fill="#f4f4f4"/>` +
@@ -94,8 +111,9 @@ const (
 	deliverMark
 	startMark
 	crashMark
-	electMark // This shape and the next are labels only.
+	electMark // This shape and the following ones are labels only.
 	textMark
+	lieMark
 )
 
 // style is the class of the mark's label.
@@ -109,9 +127,19 @@ func (s shape) style() string {
 		return "text-life"
 	case electMark:
 		return "text-elect"
+	case lieMark:
+		return "text-lie"
 	default:
 		return "call"
 	}
+}
+
+// class is the style of a message's arrow and label.
+func (m *message) class() string {
+	if m.forged {
+		return "lie"
+	}
+	return messageClass(m.text)
 }
 
 // messageClass tells messages apart by their first words.

@@ -52,7 +52,7 @@ func (c *canvas) element(format string, values ...any) {
 }
 
 // open begins a document on white paper. Zoom is the number of pixels in a unit of the layout.
-func (c *canvas) open(title string, width, height, zoom float64) {
+func (c *canvas) open(title, sheet string, width, height, zoom float64) {
 	c.element(`<?xml version="1.0" encoding="UTF-8"?>`)
 	width, height = math.Round(width*zoom), math.Round(height*zoom)
 	c.element(`<svg xmlns="http://www.w3.org/2000/svg" width="%v" height="%v" viewBox="0 0 %v %v">`,
@@ -60,7 +60,7 @@ func (c *canvas) open(title string, width, height, zoom float64) {
 	if title != "" {
 		c.element(`<title>%v</title>`, escape(title))
 	}
-	c.element(`<style>%v</style>`, styleSheet)
+	c.element(`<style>%v</style>`, sheet)
 	c.element(`<defs>%v</defs>`, hatching)
 	c.rect("paper", -1, -1, width/zoom+2, height/zoom+2)
 }
