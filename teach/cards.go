@@ -19,6 +19,7 @@ type Card struct {
 	Name   string `json:"name"`
 	Role   string `json:"role,omitempty"` // Empty unless the roles are separate.
 	Down   bool   `json:"down,omitempty"`
+	Liar   bool   `json:"liar,omitempty"`
 	Marked bool   `json:"marked,omitempty"`
 	Leader string `json:"leader,omitempty"`
 	// Left is the part of its next time-out that has not passed, 0 if there is none.
@@ -70,7 +71,7 @@ func (r *Run) cards() (cards []Card) {
 
 func (r *Run) card(p process.ID) Card {
 	s, w, c := r.session, r.session.World(), r.chart()
-	card := Card{Name: p.String(), Down: !w.Host(p).Up(), Unsynced: s.Unsynced(p)}
+	card := Card{Name: p.String(), Down: !w.Host(p).Up(), Liar: w.Lies(p), Unsynced: s.Unsynced(p)}
 	card.Role, card.Squares = r.subject.Variant.Roles.Name(p), r.squares(p, mostSquares)
 	stored, copies, links := r.stored(p), r.inside(p).copies(), r.inside(p).links()
 	if len(copies) == 0 {
@@ -83,6 +84,10 @@ func (r *Run) card(p process.ID) Card {
 	card.Copy, card.Permits, card.Permitted = text, copies[l].Permitted, len(r.permitted(p)) > 0
 	card.Volatile = !w.Volatile && w.Disks == nil &&
 		(copies[l].Read != stored[l].Read || copies[l].Written != stored[l].Written)
+	if r.byzantine() {
+		vote, durable := r.vote(p)
+		card.Copy, card.Volatile = vote, !durable
+	}
 	if r.subject.Rig != nil || len(s.Calls()) == 0 || !slices.Contains(r.acceptors(), p) {
 		card.Copy = "" // The level or the role has no use for copies.
 	}

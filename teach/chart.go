@@ -24,6 +24,7 @@ type chart struct {
 	open    []*span // Those that have not ended.
 	read    int     // The lines of the trace whose rounds are known.
 	known   map[string]bool
+	forged  map[uint64]bool    // By the number of the message.
 	free    map[[2]int]float64 // By lane and row: the end of its last label, before the last column.
 }
 
@@ -52,6 +53,7 @@ type arrow struct {
 	from, to   int // Lanes.
 	text       string
 	fate       string // "lost", "ignored", or empty.
+	kind       string // See kindOf.
 }
 
 // chart draws the events that are not drawn yet.
@@ -59,7 +61,7 @@ func (r *Run) chart() *chart {
 	if r.drawn == nil || r.drawn.learnRounds() {
 		r.drawn = &chart{
 			run: r, columns: []column{{}}, of: []int{0}, loud: []bool{false},
-			known: map[string]bool{}, free: map[[2]int]float64{},
+			known: map[string]bool{}, forged: map[uint64]bool{}, free: map[[2]int]float64{},
 		}
 		r.drawn.learnRounds()
 	}
@@ -116,7 +118,7 @@ func labelled(text string, l register.Instance) string {
 func (c *chart) folded(text string, from, to process.ID) bool {
 	name := tell.Name(text)
 	return !c.run.style.unfolded &&
-		(from == to || name == "HEARTBEAT" || name == "ACK" || name == "RECOVERED")
+		(from == to || tell.Periodic(text) || name == "ACK" || name == "RECOVERED")
 }
 
 // isLoud says whether an event is drawn.
@@ -215,11 +217,12 @@ func (c *chart) drawComing(o *column, t *turn) {
 		o.shape = "timer"
 	case coming.Name == sim.DiskWrite:
 		o.shape = "disk"
+		block := coming.Text()
 		c.arrows = append(c.arrows,
-			arrow{coming.Cause, o.last, o.lane, c.diskLane(coming.Disk), coming.Text(), ""})
+			arrow{coming.Cause, o.last, o.lane, c.diskLane(coming.Disk), block, "", kindOf(block)})
 	case coming.Name == sim.DiskRead:
 		c.arrows = append(c.arrows,
-			arrow{coming.Cause, o.last, c.diskLane(coming.Disk), o.lane, "blocks", ""})
+			arrow{coming.Cause, o.last, c.diskLane(coming.Disk), o.lane, "blocks", "", kindOf("blocks")})
 	case coming.Source == sim.OfDisk:
 		o.shape = "disk"
 	}
@@ -257,6 +260,11 @@ func (c *chart) draw(o *column, e sim.TraceEvent, op *span) {
 	case "leader":
 		o.notable = true
 		o.note("leader", "♛ "+leaderName(e.To))
+	case "liar":
+		o.shape = "hand"
+		if e.Text != "" {
+			o.note("lie", tell.Lie(e.Text))
+		}
 	case "crash", "start":
 		o.shape = e.Event
 	case "link":
@@ -290,7 +298,7 @@ func (c *chart) drawSend(o *column, e sim.TraceEvent) {
 	o.down = o.down || e.Disk > 0 || e.To > e.From
 	text := labelled(e.Text, tell.Instance(e.Text))
 	if !slices.ContainsFunc(o.sent, func(l label) bool { return l.text == text }) {
-		o.sent = append(o.sent, label{o.last, text, kindOf(e.Text)})
+		o.sent = append(o.sent, label{o.last, text, c.kindOf(e.Message, e.Text)})
 	}
 }
 
@@ -298,6 +306,7 @@ func (c *chart) drawSend(o *column, e sim.TraceEvent) {
 func (c *chart) drawEnd(o *column, e sim.TraceEvent) {
 	t := &c.run.turns[o.last]
 	a := arrow{begin: o.last, end: o.last, from: int(e.From), to: int(e.To), text: e.Text}
+	a.kind = c.kindOf(e.Message, e.Text)
 	switch {
 	case e.Event == "lost":
 		a.fate = "lost"
@@ -315,7 +324,15 @@ func (c *chart) drawEnd(o *column, e sim.TraceEvent) {
 	}
 }
 
-// kindOf is the style of a message's line.
+// kindOf is the style of a message that the chart has seen sent.
+func (c *chart) kindOf(message uint64, text string) string {
+	if c.forged[message] {
+		return "lie"
+	}
+	return kindOf(text)
+}
+
+// kindOf is the style of an honest message's line.
 func kindOf(text string) string {
 	switch tell.Like(text) {
 	case "READ", "ackREAD", "blocks":

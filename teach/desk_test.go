@@ -83,6 +83,9 @@ func click(random *rand.Rand, v *teach.View) teach.Request {
 		fmt.Sprintf("p%d elects p%d", p, q), fmt.Sprintf("cut p%d > p%d", p, q), "mend",
 		fmt.Sprintf("client 1 broadcasts %s at p%d", v.Value, p), fmt.Sprintf("p%d reads", p),
 	}
+	if v.Lies {
+		orders = append(orders, fmt.Sprintf("p%d tells p%d %s", p, q, v.Value))
+	}
 	for _, c := range v.Calls {
 		orders = append(orders, fmt.Sprintf("p%d %ss %s", p, c.Name, v.Value),
 			fmt.Sprintf("p%d %ss X", q, c.Name))

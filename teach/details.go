@@ -79,6 +79,9 @@ func (r *Run) explain(key string) ([]Section, error) {
 func (r *Run) origin(title, name string, cause int) Section {
 	s := Section{Title: title, Head: []string{"stage", "event", "time", "detail"}}
 	s.Text = cmp.Or(meanings()[name], familyMeaning(name))
+	if r.byzantine() {
+		s.Text = cmp.Or(byzantineMeaning(name), s.Text)
+	}
 	s.add("cause", cause, r.turns[cause].at, r.sentence(cause))
 	return s
 }
@@ -162,6 +165,9 @@ func (r *Run) instances(p process.ID) Section {
 }
 
 func (r *Run) detector(p process.ID) Section {
+	if r.byzantine() {
+		return r.views(p)
+	}
 	s := Section{
 		Title: "Ω",
 		Head:  []string{"process", "is heard", "hears " + p.String(), "is fit", "epoch", "time-out"},
@@ -239,7 +245,7 @@ func (r *Run) records(p process.ID) Section {
 	for n, e := range slices.Concat(durable, inFlight) {
 		text := "lower keys are forgotten"
 		if e.Record != nil {
-			text = tell.Label(fmt.Sprint(e.Record))
+			text = tell.Label(r.session.World().Text(e.Record))
 		}
 		s.add(fmt.Sprintf("%d/%d", e.Space, e.Key), text, yes(n < len(durable)))
 	}

@@ -50,7 +50,7 @@ func familyPromise(property string) (short, sentence string) {
 	case vertical.Handover:
 		return "safe handover", "An epoch is complete only after its members hold all earlier decisions."
 	}
-	return property, property + "."
+	return byzantinePromise(property)
 }
 
 // familyMeaning explains a message of the Paxos family. It is empty for any other name.

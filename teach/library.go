@@ -89,7 +89,7 @@ func (l Library) begin(variant string, level sim.Level, processes, window int) (
 	}
 	if processes == 0 {
 		broken, _ := flawed.ByName(variant) // Zero for a sound one.
-		processes = u.Variant.Roles.Processes(max(3, broken.Processes))
+		processes = u.Variant.Usual(max(3, broken.Processes))
 		for processes < MostProcesses && u.Variant.Check(processes) != nil {
 			processes++
 		}

@@ -106,6 +106,8 @@ func (r *Run) forms(i *sim.Intervention) []form {
 		{"P elects freely", sim.ActElect, "", []any{p}},
 		{"all elect P", sim.ActElect, "", []any{&i.To}},
 		{"all elect freely", sim.ActElect, "", nil},
+		{"P tells all VALUE", sim.ActLie, "", []any{p, &i.Payload}},
+		{"P tells P VALUE", sim.ActLie, "", []any{p, &i.To, &i.Payload}},
 		{"disk N fails", sim.ActVanish, "", []any{&i.Disk}},
 		{"disk N returns", sim.ActMend, "", []any{&i.Disk}},
 		{"client N broadcasts VALUE at P", sim.ActBroadcast, "", []any{&i.Client, &i.Payload, p}},

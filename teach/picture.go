@@ -48,7 +48,7 @@ type Arrow struct {
 	Fate  string  `json:"fate,omitempty"` // "lost", "ignored", "flying" or "held".
 }
 
-// Bar is an operation, a record on its way to the disk, a time in which a process is down, or a cut.
+// Bar is an operation, a record on its way to the disk, a time in which a process is down or lies, or a cut.
 type Bar struct {
 	Key   int     `json:"key"`
 	Begin float64 `json:"begin"`
@@ -94,8 +94,7 @@ func (r *Run) picture(marked []int) Picture {
 		if a.end <= now && c.of[a.end] >= first {
 			p.Arrows = append(p.Arrows,
 				Arrow{
-					fmt.Sprint("arrow ", n), c.x(a.begin), c.x(a.end), a.from, a.to, kindOf(a.text),
-					a.fate,
+					fmt.Sprint("arrow ", n), c.x(a.begin), c.x(a.end), a.from, a.to, a.kind, a.fate,
 				})
 		}
 	}

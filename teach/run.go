@@ -143,7 +143,7 @@ func (r *Run) record(done int) {
 		if e.Event == "crash" {
 			durable, _ := w.Host(e.Process).Store.Entries()
 			for _, entry := range durable {
-				t.survived = append(t.survived, fmt.Sprint(e.Process, entry.Key, fmt.Sprint(entry.Record)))
+				t.survived = append(t.survived, fmt.Sprint(e.Process, entry.Key, w.Text(entry.Record)))
 			}
 		}
 	}

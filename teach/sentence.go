@@ -56,7 +56,7 @@ func (c *chart) consequence(event int, e sim.TraceEvent) string {
 		if c.run.turns[event].happened() {
 			return tell.Sentence(e)
 		}
-	case "deliver", "crash", "start", "fact":
+	case "liar", "deliver", "crash", "start", "fact":
 		if !tell.Redundant(e) {
 			return tell.Sentence(e)
 		}

@@ -11,9 +11,9 @@ import (
 	"paxon/sim/tell"
 )
 
-// span is something that lasts: an operation, a record on its way to the disk, a crash, or a cut.
+// span is something that lasts: an operation, a record on its way to the disk, a crash, lying, or a cut.
 type span struct {
-	kind       string // "operation", "fsync", "down" or "cut".
+	kind       string // "operation", "fsync", "down", "liar" or "cut".
 	begin, end int    // Events. The end is 0 while it lasts.
 	process    process.ID
 	to         process.ID        // Of a cut.
@@ -55,6 +55,9 @@ func (c *chart) follow(event int, e sim.TraceEvent) *span {
 		proposes := tell.Name(e.Text) == "propose"
 		c.end(event, func(s *span) bool { return same(s) && (proposes || tell.Name(s.text) != "propose") })
 		fresh.inner, fresh.of = slices.ContainsFunc(c.open, same), len(c.run.acceptors())
+		if c.run.byzantine() {
+			fresh.of = 0 // Votes go to all, and answer no operation.
+		}
 		return c.begin("operation", fresh)
 	case "return":
 		returns := func(s *span) bool { return same(s) && tell.Name(s.text) == tell.Name(e.Text) }
@@ -68,6 +71,14 @@ func (c *chart) follow(event int, e sim.TraceEvent) *span {
 		c.end(event, func(s *span) bool { return own(s, "operation") && e.To != e.Process })
 	case "receive", "written":
 		return c.answer(event, e)
+	case "send":
+		if tell.Forged(e) {
+			c.forged[e.Message] = true
+		}
+	case "liar":
+		if e.Text == "" {
+			c.begin("liar", fresh)
+		}
 	case "put":
 		fresh.instance = register.Instance(e.Key)
 		c.begin("fsync", fresh)

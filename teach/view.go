@@ -35,6 +35,7 @@ type View struct {
 	// The operations of a process, with a value and a round that are not used yet.
 	Calls  []sim.Call `json:"calls,omitempty"`
 	Elects bool       `json:"elects,omitempty"`
+	Lies   bool       `json:"lies,omitempty"` // A process can be made to lie.
 	Value  string     `json:"value"`
 	Round  uint64     `json:"round"`
 }
@@ -47,7 +48,8 @@ func (d *Desk) view() *View {
 		Unfolded: d.style.unfolded, Event: r.At(), Seen: r.seen(), Time: r.turns[r.At()].at.String(),
 		Sentence: r.sentence(r.At()), Healed: s.Healed(), Cards: r.cards(), Properties: r.Properties(),
 		Branch: slices.Index(d.branches, r), Judged: d.judged != nil,
-		Calls: s.Calls(), Elects: s.Elects(), Value: s.NextValue(), Round: s.NextRound(),
+		Calls: s.Calls(), Value: s.NextValue(), Round: s.NextRound(),
+		Elects: s.Elects() && !r.byzantine(), Lies: s.Elects() && r.byzantine(),
 	}
 	for _, b := range d.branches {
 		v.Branches = append(v.Branches, d.style.words.Say(b.name))

@@ -28,8 +28,9 @@ func withoutLinks(trace []sim.TraceEvent) []sim.TraceEvent {
 	return slices.DeleteFunc(trace, func(e sim.TraceEvent) bool {
 		packet := sim.TraceEvent{From: e.From, To: e.To, Sequence: e.Sequence, Text: e.Text}
 		first[packet] = cmp.Or(first[packet], e.Message)
-		return e.Sequence != 0 && e.Message != first[packet] ||
-			slices.Contains([]string{"HEARTBEAT", "ACK", "RECOVERED"}, tell.Name(e.Text))
+		repeats := e.Sequence != 0 || tell.Name(e.Text) == "EVIDENCE"
+		return repeats && e.Message != first[packet] ||
+			tell.Periodic(e.Text) || slices.Contains([]string{"ACK", "RECOVERED"}, tell.Name(e.Text))
 	})
 }
 

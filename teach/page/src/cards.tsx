@@ -19,6 +19,7 @@ function Head({ card }: { card: Card }) {
     <span>
       <b>{card.name}</b>
       {card.role}
+      {card.liar && <span class="lie">liar</span>}
       {card.down && <span class="fault">✖ down</span>}
       {card.leader && (
         <span title="The leader that it elects">♛ {card.leader === card.name ? "leads" : card.leader}</span>

@@ -97,6 +97,7 @@ const keys = [
 const signs = [
   ["thin, double line", "READ (Prepare) and WRITE (Accept), with their acknowledgements"],
   ["dashed line with a bar, thick line", "a nack, a decision"],
+  ["shaded lane, dotted line", "a liar, a message that it has made up"],
   ["●, ○, ■, ✖, ▶", "a turn, an ignored message, the end of a disk operation, a crash, a recovery"],
   ["bar below a lane", "a record on its way to the disk; dashed if a crash erased it"],
   ["▣, ▢, X@2", "a copy (acceptor), one that is not durable yet, X accepted in round (ballot) 2"],

@@ -1,4 +1,4 @@
-// The sheets that act on a process: call, crash, recover, elect, cut.
+// The sheets that act on a process: call, crash, recover, elect, lie, cut.
 
 import { words } from "./settings";
 import { notice, order, send, view } from "./state";
@@ -148,6 +148,26 @@ function Elections({ card }: { card: Card }) {
   );
 }
 
+/** Makes a process put another value into its messages. */
+function Lie({ card }: { card: Card }) {
+  return (
+    <Form act={(field) => order(`${card.name} tells ${field("whom")} ${JSON.stringify(field("lie"))}`)}>
+      <button type="submit">lie</button>
+      <label>
+        tell{" "}
+        <select name="whom">
+          {[...processes().filter((p) => p !== card.name), "all"].map((p) => (
+            <option key={p}>{p}</option>
+          ))}
+        </select>
+      </label>
+      <label>
+        the value <input name="lie" required defaultValue="W" />
+      </label>
+    </Form>
+  );
+}
+
 export function showProcess(card: Card) {
   const works = !card.down && !isDisk(card);
   show(
@@ -162,6 +182,7 @@ export function showProcess(card: Card) {
         {card.cut && <Button onClick={() => order(`mend ${card.name}`)}>mend its links</Button>}
       </div>
       {works && view.value.elects && <Elections card={card} />}
+      {works && view.value.lies && <Lie card={card} />}
       <Sections sections={send({ op: "explain", text: card.name }).sections} />
     </>,
   );

@@ -37,6 +37,7 @@ export interface View {
   judged?: boolean;
   calls?: Call[];
   elects?: boolean;
+  lies?: boolean;
   value: string;
   round: number;
 }
@@ -90,6 +91,7 @@ export interface Bar {
 export interface Card {
   name: string;
   role?: string;
+  liar?: boolean;
   down?: boolean;
   marked?: boolean;
   leader?: string;
