@@ -1,6 +1,10 @@
 package proven
 
-import "paxon/register"
+import (
+	"slices"
+
+	"paxon/register"
+)
 
 // The failure flow of Fast Byzantine Paxos. The first ACCEPTEDs of a view differ, because the leader or an
 // acceptor lies. Each process then chooses from the n − f that it has, and votes once more.
@@ -38,8 +42,11 @@ func (r *Registers) retryWith(m Fetched) {
 // secondVote chooses the most frequent value among the first ACCEPTEDs, if the leader may have proposed it.
 func (r *Registers) secondVote(l register.Instance, s *slot) (vote Vote, chosen bool) {
 	v := r.View()
-	if r.Steps != Leaderless || s.decision.view == v || s.Again && s.Vote.View == v {
+	if r.Steps != Leaderless || s.Again && s.Vote.View == v {
 		return Vote{}, false
+	}
+	if s.decision.view == v && !slices.ContainsFunc(s.second, func(c claim) bool { return c.view == v }) {
+		return Vote{}, false // No other process seems to need it.
 	}
 	var digests []Digest
 	for _, c := range s.first {

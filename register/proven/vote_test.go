@@ -181,6 +181,18 @@ func TestTheLeaderlessRetryDecidesInTheSameView(t *testing.T) {
 	require.Equal(t, "b", *c.propose(2, 1, "c"))
 }
 
+// The liar's vote lets p2 decide at once. The others need the second vote of p2, because the liar is silent then.
+func TestAProcessThatHasDecidedJoinsTheRetry(t *testing.T) {
+	c := newCluster(t, proven.Leaderless, 6)
+	c.at(1).silent = true
+	a := c.accept(1, 1, "a")
+	c.say(1, proven.Accepted{View: 1, Instance: 1, Digest: "a", Proposal: a.Signature}, 2)
+	c.say(1, a, 2, 3, 4, 5)
+	require.Equal(t, "a----", c.decisions(1))
+	c.say(1, c.accept(1, 1, "b"), 6)
+	c.requireAll(1, "a")
+}
+
 // BC.
 func TestVotesAreDroppedOnlyBelowACheckpoint(t *testing.T) {
 	c := newCluster(t, proven.TwoSteps, 4)
