@@ -72,13 +72,14 @@ The segments take all their memory at once, and never grow. The default size is
 			} else if err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(c.OutOrStdout(), "%s: %d × %.1f MiB for %v of cluster %s\n",
-				l.Config.Memory, layout.Segments, float64(layout.Size)/(1<<20), layout.Processes, layout.Cluster)
+			_, err = fmt.Fprintf(c.OutOrStdout(), "%s: %d × %.1f MiB for %v of cluster %s\n", l.Config.Memory,
+				layout.Segments, float64(layout.Size)/(1<<20), layout.Processes, layout.Cluster)
 			return err
 		},
 	}
 	f := c.Flags()
-	f.StringVar(&file, "config", "", "configuration `FILE` of a process, in YAML; PAXON_* variables override it")
+	f.StringVar(&file, "config", "",
+		"configuration `FILE` of a process, in YAML; PAXON_* variables override it")
 	f.StringVar(&size, "size", "0", "`BYTES` of each segment, such as 64MiB; 0 is enough for the limits")
 	f.IntVar(&segments, "segments", 1, "`NUMBER` of segments; a majority of them must stay")
 	return c

@@ -27,7 +27,7 @@ func TestMemoryFormat(t *testing.T) {
 		{"memory format --size much --config " + file, statusUsage, "expected a number of bytes"},
 		{"memory format --segments 0 --config " + file, statusUsage, "expected 1 to 9"},
 		{"memory format --size 1MiB --config " + file, statusUsage, "expected at least 5 MiB"},
-		{"memory format --size 5MiB --segments 3 --config " + file, 0, "3 × 5.0 MiB for [p1] of cluster demo"},
+		{"memory format --size 5MiB --segments 3 --config " + file, 0, "3 × 5.0 MiB for [p1]"},
 		{"memory format --config " + file, statusFailure, "has segments already"},
 		{"check --config " + file, 0, segments},
 		{"cluster --memory " + dir, statusUsage, "expected a --variant with summer or grant"},

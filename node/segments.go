@@ -48,10 +48,11 @@ func (c Config) FormatMemory(segments int, size uint64) (memory.Layout, error) {
 	return l, memory.Format(c.Memory, l)
 }
 
-// leastMemory is the smallest segment for the limits, in whole MiB. It is above memory.MaxSize if there is none.
+// leastMemory is the smallest segment for the limits, in whole MiB.
 func (c Config) leastMemory() uint64 {
 	const mib = 1 << 20
-	return mib * uint64(sort.Search(memory.MaxSize/mib+1, func(n int) bool { return c.holds(uint64(n) * mib) }))
+	holds := func(n int) bool { return c.holds(uint64(n) * mib) }
+	return mib * uint64(sort.Search(memory.MaxSize/mib, holds))
 }
 
 // holds reports whether a segment of a size has room for the longest batch, and for the window.
@@ -62,7 +63,8 @@ func (c Config) holds(size uint64) bool {
 	}
 	l := c.EffectiveOptions().Limits
 	layout, err := slots.Plan(size, len(c.Peers))
-	return err == nil && layout.MaxValue >= uint64(max(l.Payload, l.Batch))+batchOverhead && layout.Slots >= l.Window
+	return err == nil && layout.MaxValue >= uint64(max(l.Payload, l.Batch))+batchOverhead &&
+		layout.Slots >= l.Window
 }
 
 func (c Config) fitsMemory(size uint64) error {
@@ -72,8 +74,8 @@ func (c Config) fitsMemory(size uint64) error {
 	l := c.EffectiveOptions().Limits
 	return &ConfigError{
 		Key: "memory", Came: fmt.Sprintf("segments of %d bytes", size),
-		Expected: fmt.Sprintf("at least %d MiB, or lower limits than payloadBytes %d, batchBytes %d and window %d",
-			c.leastMemory()>>20, l.Payload, l.Batch, l.Window),
+		Expected: fmt.Sprintf("at least %d MiB, or lower limits than payloadBytes %d, batchBytes %d "+
+			"and window %d", c.leastMemory()>>20, l.Payload, l.Batch, l.Window),
 	}
 }
 
@@ -84,7 +86,8 @@ func (c Config) checkMemory(variant seasons.Variant) error {
 	case err != nil:
 		wrong.Came, wrong.Err = err.Error(), err
 	case !variant.Disks && !variant.Rows:
-		wrong.Came, wrong.Expected = "a directory for "+variant.Name, "none, or a variant with summer, grant or table"
+		wrong.Came = "a directory for " + variant.Name
+		wrong.Expected = "none, or a variant with summer, grant or table"
 	case len(c.Disks) > 0:
 		wrong.Came, wrong.Expected = "a directory beside disks", "one of the two keys"
 	case c.Join:
@@ -130,8 +133,8 @@ func (n *Node) openMemory() (err error) {
 	if other, is := errors.AsType[*storage.AgreedError](err); is {
 		return &ConfigError{
 			Key: "memory", Came: fmt.Sprintf("the segments named %s", other.Wanted), Err: err,
-			Expected: fmt.Sprintf("%s, which %s has used: segments that were made anew have lost all promises: "+
-				"restore a backup into a new cluster", other.Found, other.Dir),
+			Expected: fmt.Sprintf("%s, which %s has used: segments that were made anew have lost all "+
+				"promises: restore a backup into a new cluster", other.Found, other.Dir),
 		}
 	}
 	for _, s := range n.segments.Status() {

@@ -118,11 +118,13 @@ func TestMistakesWithMemory(t *testing.T) {
 	c := onMemory(t, "fall+summer", 1)
 	for expected, spoil := range map[string]func(c *Config){
 		"expected none, or a variant with summer or grant": func(c *Config) { c.Variant = "paxos" },
-		"memory: missing for grant":                        func(c *Config) { c.Variant, c.Memory = "grant", "" },
-		"one of the two keys":                              func(c *Config) { c.Disks = []string{"a"} },
-		"room for no others":                               func(c *Config) { c.Join = true },
-		"expected at least 103 MiB, or lower limits":       func(c *Config) { c.Limits = Limits{} },
-		"has cluster test, expected other":                 func(c *Config) { c.Cluster = "other" },
+
+		"memory: missing for grant": func(c *Config) { c.Variant, c.Memory = "grant", "" },
+
+		"one of the two keys":                        func(c *Config) { c.Disks = []string{"a"} },
+		"room for no others":                         func(c *Config) { c.Join = true },
+		"expected at least 103 MiB, or lower limits": func(c *Config) { c.Limits = Limits{} },
+		"has cluster test, expected other":           func(c *Config) { c.Cluster = "other" },
 	} {
 		config := c.configs[1]
 		config.Dir = t.TempDir()

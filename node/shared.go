@@ -147,7 +147,9 @@ func (n *Node) prepareDisks(ctx context.Context, paths []string) ([]process.Shar
 		return nil, nil
 	}
 	if n.disks == nil {
-		return nil, &ConfigError{Key: "disks", Came: "a new shared disk", Expected: "a variant with summer, on disks"}
+		return nil, &ConfigError{
+			Key: "disks", Came: "a new shared disk", Expected: "a variant with summer, on disks",
+		}
 	}
 	prepared, over := make([]process.SharedDisk, len(paths)), make(chan error, 1)
 	go func() {

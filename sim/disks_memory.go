@@ -26,9 +26,9 @@ type region struct {
 
 // Memory gives the disks as one-sided memory to the present incarnation of a process.
 //
-// A read or a write of more than a word happens in two pieces, in either order. So reads meet torn writes, and
-// a crash may leave one. The driver decides whether a late write lands, as in shared memory, or is refused, as
-// by a card.
+// A read or a write of more than a word happens in two pieces, in either order. So reads meet torn writes,
+// and a crash may leave one. The driver decides whether a late write lands, as in shared memory, or is
+// refused, as by a card.
 func (d *Disks) Memory(h *Host) process.Memory { return hostMemory{hostDisks{d, h}} }
 
 type hostMemory struct{ disks hostDisks }

@@ -18,7 +18,9 @@ import (
 )
 
 func blockLayout(size uint64) Layout {
-	return Layout{Cluster: "c", Content: slots.Content, Processes: []process.ID{1, 2, 5}, Segments: 1, Size: size}
+	return Layout{
+		Cluster: "c", Content: slots.Content, Processes: []process.ID{1, 2, 5}, Segments: 1, Size: size,
+	}
 }
 
 // blocks is the slots of a process, with calls that wait for their completions.

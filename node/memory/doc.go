@@ -25,6 +25,7 @@
 // Assumptions: processes crash, and the machine does not. Segments are never fsynced, so Open refuses those
 // from before the last boot. No program shortens a segment: a process that touches the lost part gets SIGBUS.
 //
-// Shared memory cannot refuse a write. So Write stores its bytes, and then loads the permission. Revoke stores
-// the permission before any later Read loads bytes. Of a write and a revocation, at least one sees the other.
+// Shared memory cannot refuse a write. So Write stores its bytes, and then loads the permission. Revoke
+// stores the permission before any later Read loads bytes. So of a write and a revocation, at least one sees
+// the other.
 package memory

@@ -49,7 +49,8 @@ func (l Layout) check() error {
 		return fmt.Errorf("segments of %d bytes: expected a multiple of 8, from 8 to 1 TiB", l.Size)
 	case len(l.Processes) == 0 || l.Processes[0] == 0 || !slices.IsSorted(l.Processes) ||
 		len(slices.Compact(slices.Clone(l.Processes))) < len(l.Processes):
-		return fmt.Errorf("the processes %v: expected ids from 1 on, each once, in ascending order", l.Processes)
+		return fmt.Errorf("the processes %v: expected ids from 1 on, each once, in ascending order",
+			l.Processes)
 	}
 	return nil
 }
@@ -72,7 +73,7 @@ func (h header) encode() ([]byte, error) {
 	}
 	h.Checksum = durable.Checksum(text)
 	if text, err = json.Marshal(h); len(text) >= permissionAt {
-		return nil, fmt.Errorf("a header of %d bytes: expected fewer than %d: shorten the name of the cluster",
+		return nil, fmt.Errorf("a header of %d bytes: expected fewer than %d: shorten the cluster's name",
 			len(text), permissionAt)
 	}
 	return append(text, '\n'), err
@@ -85,9 +86,9 @@ func parseHeader(path string, beginning []byte) (h header, err error) {
 		return h, &CorruptError{path, "its first line is no header: " + err.Error()}
 	}
 	if sum := durable.ChecksumOf(line, h.Checksum); sum != h.Checksum {
-		return h, &CorruptError{path, fmt.Sprintf("its header has the checksum %q, expected %q", h.Checksum, sum)}
+		return h, &CorruptError{path, fmt.Sprintf("its checksum is %q, expected %q", h.Checksum, sum)}
 	}
-	if err := mismatch(path, "format", h.Format, FormatVersion, "use the build that has made it"); err != nil {
+	if err := mismatch(path, "format", h.Format, FormatVersion, "use a later build"); err != nil {
 		return h, err
 	}
 	if err := h.check(); err != nil {

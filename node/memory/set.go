@@ -37,7 +37,8 @@ type Set struct {
 }
 
 // Open maps the segments of a directory. A minority of them may be missing or corrupt, and these stay unused.
-// The error is an *UnformattedError, a *MismatchError, a *CorruptError, durable.ErrLocked or one of the system.
+// The error is an *UnformattedError, a *MismatchError, a *CorruptError, durable.ErrLocked or one of the
+// system.
 func Open(c Config) (*Set, error) {
 	s, err := openUnlocked(c)
 	if err != nil {
@@ -45,8 +46,8 @@ func Open(c Config) (*Set, error) {
 	}
 	path := filepath.Join(c.Dir, c.Process.String()+".lock")
 	if s.lock, err = durable.LockFile(vfs.Default, path); errors.Is(err, durable.ErrLocked) {
-		err = fmt.Errorf("another %v uses the segments: stop it, or give this process an id of its own: %s is %w",
-			c.Process, path, err)
+		err = fmt.Errorf("another %v uses the segments: stop it, or give this process an id of its own: "+
+			"%s is %w", c.Process, path, err)
 	}
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
@@ -83,7 +84,7 @@ func openUnlocked(c Config) (*Set, error) {
 func (s *Set) check(c Config) error {
 	first := slices.IndexFunc(s.segments, func(segment *Segment) bool { return segment != nil })
 	if first < 0 {
-		present := slices.DeleteFunc(slices.Clone(s.errs), func(e error) bool { return errors.Is(e, fs.ErrNotExist) })
+		present := slices.DeleteFunc(s.errs, func(e error) bool { return errors.Is(e, fs.ErrNotExist) })
 		return cmp.Or(errors.Join(present...), error(&UnformattedError{c.Dir}))
 	}
 	s.header = s.segments[first].header
@@ -103,8 +104,8 @@ func (s *Set) check(c Config) error {
 		}
 	}
 	if mapped < process.Majority(s.header.Segments) {
-		return fmt.Errorf("%d of %d segments are left, expected a majority: %s: %w", mapped, s.header.Segments,
-			anew, errors.Join(s.errs[:s.header.Segments]...))
+		return fmt.Errorf("%d of %d segments are left, expected a majority: %s: %w", mapped,
+			s.header.Segments, anew, errors.Join(s.errs[:s.header.Segments]...))
 	}
 	return s.header.fits(c)
 }

@@ -93,7 +93,7 @@ func TestOpenRefuses(t *testing.T) {
 		"has processes [p1 p2 p5]":     func(c *Config) { c.Processes = []process.ID{1, 2} },
 		"p3 is none of":                func(c *Config) { c.Process = 3 },
 		"has format 2, expected 1":     func(c *Config) { rewrite(c.Dir, func(h *header) { h.Format = 2 }) },
-		"a restart of the machine":     func(c *Config) { rewrite(c.Dir, func(h *header) { h.Boot = "old" }) },
+		"a restart of the machine":     func(c *Config) { rewrite(c.Dir, func(h *header) { h.Boot = "0" }) },
 		"segment2 has name": func(c *Config) {
 			require.NoError(t, os.Rename(segmentPath(other, 2), segmentPath(c.Dir, 2)))
 		},
@@ -126,10 +126,10 @@ func TestFormatRefuses(t *testing.T) {
 	require.NoError(t, os.Remove(segmentPath(dir, 1)))
 	require.ErrorAs(t, Format(dir, layout()), new(*FormattedError))
 	for expected, spoil := range map[string]func(l *Layout){
-		"0 segments":             func(l *Layout) { l.Segments = 0 },
-		"segments of 12 bytes":   func(l *Layout) { l.Size = 12 },
-		"the processes [p1 p1]":  func(l *Layout) { l.Processes = []process.ID{1, 1} },
-		"shorten the name of th": func(l *Layout) { l.Cluster = string(make([]byte, 1000)) },
+		"0 segments":            func(l *Layout) { l.Segments = 0 },
+		"segments of 12 bytes":  func(l *Layout) { l.Size = 12 },
+		"the processes [p1 p1]": func(l *Layout) { l.Processes = []process.ID{1, 1} },
+		"shorten the cluster":   func(l *Layout) { l.Cluster = string(make([]byte, 1000)) },
 	} {
 		l, dir := layout(), t.TempDir()
 		spoil(&l)

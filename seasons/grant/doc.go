@@ -45,8 +45,8 @@
 //
 // # Departures from Mu
 //
-//   - Each writer has a block of its own, and looks after its store. Mu has one log, and relies on a card that
-//     refuses late writes. Shared memory refuses nothing.
+//   - Each writer has a block of its own, and looks after its store. Mu has one log, and relies on a card
+//     that refuses late writes. Shared memory refuses nothing.
 //   - A new leader takes the permission by an atomic operation. In Mu it asks the owner of each memory.
 //   - A leader has a window of instances in flight, so a top bounds what a new leader must load.
 //   - Followers learn decisions by messages, as in Summer.

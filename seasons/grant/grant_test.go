@@ -25,7 +25,9 @@ func onDisks(t *testing.T) seasons.Variant {
 	t.Helper()
 	v := seasontest.Variant(t, "grant")
 	registers := v.Registers
-	v.Registers = func(h seasons.Host, net retransmit.Net[register.Message], c register.Config) register.Array {
+	v.Registers = func(
+		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
+	) register.Array {
 		h.Memory = nil
 		return registers(h, net, c)
 	}
@@ -41,7 +43,8 @@ func TestRegisters(t *testing.T) {
 
 func TestConformance(t *testing.T) {
 	layers := []string{conformance.Script, conformance.Seeds, conformance.Persistence, conformance.Hygiene}
-	for name, v := range map[string]seasons.Variant{"memory": seasontest.Variant(t, "grant"), "disks": onDisks(t)} {
+	hosts := map[string]seasons.Variant{"memory": seasontest.Variant(t, "grant"), "disks": onDisks(t)}
+	for name, v := range hosts {
 		t.Run(name, func(t *testing.T) {
 			a := registertest.Assumptions(v, 3, 3)
 			a.Seeds, a.Layers = 200, layers
@@ -71,16 +74,24 @@ func TestRunsMeetTornAndLateStores(t *testing.T) {
 }
 
 func TestOneStoreDecides(t *testing.T) {
-	c, err := costs.Count(costs.Config{Variant: seasontest.Variant(t, "grant"), Processes: 3, Window: 1, Leader: true})
+	count := func(name string) (costs.Costs, error) {
+		return costs.Count(costs.Config{
+			Variant: seasontest.Variant(t, name), Processes: 3, Window: 1, Leader: true,
+		})
+	}
+	c, err := count("grant")
 	require.NoError(t, err)
 	assert.Equal(t, costs.Path{Forced: 1}, c.Decision, "one store, no load and no message")
 	assert.GreaterOrEqual(t, c.Forced, 3.0, "a store in each region")
 	assert.LessOrEqual(t, c.Forced, 3.3, "the top rises at most 4 times in 40 instances")
 	assert.InDelta(t, 2, c.Messages, 1e-9, "a DECISION for each follower")
 
-	c, err = costs.Count(costs.Config{Variant: seasontest.Variant(t, "fall+summer"), Processes: 3, Window: 1})
+	c, err = count("fall+summer")
 	require.NoError(t, err)
 	assert.Equal(t, costs.Path{Forced: 1, Reads: 2}, c.Decision)
+	c, err = count("summer")
+	require.NoError(t, err)
+	assert.Equal(t, costs.Path{Forced: 2, Reads: 3}, c.Decision)
 }
 
 func TestOnlySpringGoesWithIt(t *testing.T) {

@@ -11,9 +11,11 @@ import (
 // Regions are shared disks with a permission each. Read is the load of the protocol.
 type Regions interface {
 	process.Disks[register.Copy]
-	// Revoke takes the permission of a region from all rounds below k. Done gets the round that has it. If that
-	// is k, no lower round has stored in time above the instance top. Key is a hint: that of the next Store.
-	Revoke(region int, key uint64, k register.Round, done func(holder register.Round, top uint64)) (cancel func())
+	// Revoke takes the permission of a region from all rounds below k. Done gets the round that has it. If
+	// that is k, no lower round has stored in time above the key top. The next Store is probably of key.
+	Revoke(
+		region int, key uint64, k register.Round, done func(holder register.Round, top uint64),
+	) (cancel func())
 	// Store replaces this process's block of a key. The round block.Written must have revoked in the region.
 	// Done gets the round that had the permission after the store. The store was in time if that is its own.
 	Store(region int, key uint64, block register.Copy, done func(holder register.Round)) (cancel func())
@@ -45,7 +47,7 @@ func (m inMemory) Store(
 	region int, key uint64, block register.Copy, done func(holder register.Round),
 ) (cancel func()) {
 	k := block.Written
-	return m.Slots.Store(region, key, block, epoch(k), func(permission uint64) { done(holder(permission, k)) })
+	return m.Slots.Store(region, key, block, epoch(k), func(p uint64) { done(holder(p, k)) })
 }
 
 // The bits of a round in an epoch. The number has the other 44.
@@ -60,7 +62,8 @@ func epoch(k register.Round) uint64 {
 	if k.Number>>(64-processBits-incarnationBits) != 0 || k.Process>>processBits != 0 {
 		panic(fmt.Sprintf("grant: the round %v does not fit into a word", k))
 	}
-	return (k.Number<<processBits|uint64(k.Process))<<incarnationBits | uint64(k.Incarnation)%(1<<incarnationBits)
+	incarnation := uint64(k.Incarnation) % (1 << incarnationBits)
+	return (k.Number<<processBits|uint64(k.Process))<<incarnationBits | incarnation
 }
 
 // holder is the round of a permission that an operation of round k has found.

@@ -31,8 +31,8 @@
 // other processes. A reader notices the reuse by a later key or by a checksum. Its Read then never returns,
 // as after process.Dropper.Drop. That process needs the history or an image of another one.
 //
-// A write without room waits for Forget, and Config.Crowded asks for one. The lowest key that is not forgotten
-// can always be written, because the spare areas are for its values alone. So a full region is no deadlock.
+// A write without room waits for Forget, and Config.Crowded asks for one. The lowest key that is not
+// forgotten can always be written, because the spare areas are for it alone. So a full region is no deadlock.
 //
 // Properties: those of process.Disks, for keys from 1 on and values of at most Layout.MaxValue bytes.
 //

@@ -77,7 +77,7 @@ func (e entry) encode(b *[entrySize]byte, sum func([]byte) uint64) []byte {
 	return b[:(end+wordSize-1)&^(wordSize-1)]
 }
 
-// decode reads an entry, whose value stays in b. The sequence is 0 if the entry was never written, or is torn.
+// decode reads an entry, whose value stays in b. The sequence is 0 if it was never written, or is torn.
 func (l Layout) decode(b []byte, sum func([]byte) uint64) (e entry, torn bool) {
 	le := binary.LittleEndian
 	flags, inline := le.Uint32(b[flagsAt:]), le.Uint32(b[inlineAt:])

@@ -68,7 +68,8 @@ func (q *read) see(row []byte) {
 			copy(value[e.extent.length:], e.block.Value)
 		}
 		if e.extent.length > 0 {
-			fetches = append(fetches, fetch{p, r.layout.heap(owner) + e.extent.offset, value[:e.extent.length], e.sum})
+			offset := r.layout.heap(owner) + e.extent.offset
+			fetches = append(fetches, fetch{p, offset, value[:e.extent.length], e.sum})
 		}
 		e.block.Value = value
 		blocks = append(blocks, process.Block[register.Copy]{Owner: p, Block: e.block})

@@ -67,8 +67,8 @@ func (s *Slots) Write(region int, key uint64, block register.Copy, done func()) 
 func (s *Slots) Store(
 	region int, key uint64, block register.Copy, epoch uint64, done func(permission uint64),
 ) (cancel func()) {
-	if uint64(len(block.Value)) > s.layout.MaxValue {
-		panic(fmt.Sprintf("slots: a value of %d bytes: expected at most %d", len(block.Value), s.layout.MaxValue))
+	if length := uint64(len(block.Value)); length > s.layout.MaxValue {
+		panic(fmt.Sprintf("slots: a value of %d bytes: expected at most %d", length, s.layout.MaxValue))
 	}
 	return s.regions[region].ask(key, &write{block: block, epoch: epoch, done: done})
 }

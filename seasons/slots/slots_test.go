@@ -57,8 +57,8 @@ func block(key, version uint64) register.Copy {
 		value = nil
 	}
 	return register.Copy{
-		Read: register.Round{Number: key, Process: 7, Incarnation: 9}, Written: register.Round{Number: version},
-		Value: value, Permitted: version%2 == 0,
+		Read:    register.Round{Number: key, Process: 7, Incarnation: 9},
+		Written: register.Round{Number: version}, Value: value, Permitted: version%2 == 0,
 	}
 }
 
@@ -108,7 +108,7 @@ func (r *trial) read(o *owner, key uint64) {
 			require.Equal(r.t, block(key, b.Block.Written.Number), b.Block)
 			r.seen["found"]++
 		}
-		require.True(r.t, found[0] >= least[0] && found[1] >= least[1], "%v, expected at least %v", found, least)
+		require.True(r.t, found[0] >= least[0] && found[1] >= least[1], "%v is below %v", found, least)
 	})
 }
 
@@ -122,7 +122,7 @@ func (r *trial) revoke(o *owner, then func()) {
 		}
 		for _, other := range r.owners {
 			for key := range other.written {
-				require.True(r.t, key <= top || other.epoch > epoch, "the key %d is above the top %d", key, top)
+				require.True(r.t, key <= top || other.epoch > epoch, "key %d, top %d", key, top)
 			}
 		}
 		o.epoch = epoch

@@ -10,8 +10,8 @@ import (
 	"paxon/tob"
 )
 
-// Under puts the shared disks of a variant into Host.Memory, at hosts that have one. It sets Config.Crowded to
-// ask the broadcast for a checkpoint. If it is applied again, the later Config counts.
+// Under puts the shared disks of a variant into Host.Memory, at hosts that have one. It sets Config.Crowded
+// to ask the broadcast for a checkpoint. If it is applied again, the later Config counts.
 func Under(v seasons.Variant, c Config) seasons.Variant {
 	type met struct{ slots *Slots }
 	return seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant {

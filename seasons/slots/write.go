@@ -43,7 +43,8 @@ func (w *write) begin(r *region, key uint64) bool {
 		return false
 	}
 	if r.top.Cover(key) {
-		r.memory.Write(r.number, r.layout.top(r.self), binary.LittleEndian.AppendUint64(nil, r.top.Key), 0, nil)
+		word := binary.LittleEndian.AppendUint64(nil, r.top.Key)
+		r.memory.Write(r.number, r.layout.top(r.self), word, 0, nil)
 	}
 	if e.block, e.block.Value = w.block, inline; len(outside) > 0 {
 		e.sum = r.config.Checksum(outside)

@@ -16,11 +16,13 @@ import (
 // ofGrant are flaws of one-sided memory: docs/memory.md has the traps.
 func ofGrant() []Composition {
 	sound := compose(grant.Season())
-	through := func(wrap func(grant.Regions) grant.Regions) seasons.Variant { return compose(grant.Through(wrap)) }
+	through := func(wrap func(grant.Regions) grant.Regions) seasons.Variant {
+		return compose(grant.Through(wrap))
+	}
 	of := func(name, broken, source string, v seasons.Variant, seeds uint64, also ...string) Composition {
 		return Composition{
-			Flaw: flaw("grant-"+name, broken, source, append(safety(), also...)), Variant: v, Sound: sound.Name,
-			Seeds: seeds,
+			Flaw:    flaw("grant-"+name, broken, source, append(safety(), also...)),
+			Variant: v, Sound: sound.Name, Seeds: seeds,
 		}
 	}
 	return []Composition{
@@ -65,7 +67,8 @@ func (r oneSlot) Read(region int, key uint64, done func(blocks)) func() {
 
 // storeAfter revokes with a round. It stores unless a higher round than the block's has the permission.
 func storeAfter(
-	r grant.Regions, k register.Round, region int, key uint64, b register.Copy, lost, stored func(register.Round),
+	r grant.Regions, k register.Round, region int, key uint64, b register.Copy,
+	lost, stored func(register.Round),
 ) func() {
 	var cancel func()
 	cancel = r.Revoke(region, key, k, func(holder register.Round, _ uint64) {
@@ -82,13 +85,16 @@ func storeAfter(
 type looksFirst struct{ grant.Regions }
 
 func (r looksFirst) Store(region int, key uint64, b register.Copy, done func(register.Round)) func() {
-	return storeAfter(r.Regions, register.Round{}, region, key, b, done, func(register.Round) { done(b.Written) })
+	inTime := func(register.Round) { done(b.Written) }
+	return storeAfter(r.Regions, register.Round{}, region, key, b, done, inTime)
 }
 
 // loadsFirst only looks where it should revoke, and revokes just before it stores.
 type loadsFirst struct{ grant.Regions }
 
-func (r loadsFirst) Revoke(region int, key uint64, k register.Round, done func(register.Round, uint64)) func() {
+func (r loadsFirst) Revoke(
+	region int, key uint64, k register.Round, done func(register.Round, uint64),
+) func() {
 	return r.Regions.Revoke(region, key, register.Round{}, func(holder register.Round, _ uint64) {
 		done(holder.Max(k), 1<<32) // Every instance is loaded.
 	})

@@ -24,7 +24,9 @@ func PlaceMemory(dir, parent string) (string, error) {
 		return link, nil
 	}
 	if exists(filepath.Join(dir, "cluster.json")) {
-		return "", &DirError{Dir: dir, Came: "has a cluster without shared memory", Expected: "a new directory"}
+		return "", &DirError{
+			Dir: dir, Came: "has a cluster without shared memory", Expected: "a new directory",
+		}
 	}
 	parent, err := filepath.Abs(parent)
 	if err != nil {
@@ -45,11 +47,12 @@ func exists(path string) bool {
 	return err == nil
 }
 
-// shareMemory returns the directory of the segments, which is empty for a cluster without any. It formats them
-// only before the first start: new segments under old processes are trap D4 (docs/memory.md).
+// shareMemory returns the directory of the segments, which is empty for a cluster without any. It formats
+// them only before the first start: new segments under old processes are trap D4 (docs/memory.md).
 func (l *Local) shareMemory(variant seasons.Variant) (string, error) {
 	c := node.Config{
-		Cluster: clusterName, Process: 1, Memory: filepath.Join(l.dir, memoryName), Peers: map[process.ID]string{},
+		Cluster: clusterName, Process: 1, Memory: filepath.Join(l.dir, memoryName),
+		Peers: map[process.ID]string{},
 	}
 	if c.Composition = &variant; !variant.Memory && !variant.Rows && (!variant.Disks || !exists(c.Memory)) {
 		return "", nil
