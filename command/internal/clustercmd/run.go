@@ -47,8 +47,8 @@ func (o Options) plan() (seasons.Variant, []cluster.Crash, error) {
 		return seasons.Variant{}, nil, err
 	}
 	if o.Memory != "" && !variant.Disks && !variant.Rows {
-		return seasons.Variant{}, nil, cli.Usagef("--memory with %s: expected a --variant with summer, grant or table",
-			variant.Name)
+		return seasons.Variant{}, nil, cli.Usagef(
+			"--memory with %s: expected a --variant with summer, grant or table", variant.Name)
 	}
 	var crashes []cluster.Crash
 	for _, s := range o.Crashes {
