@@ -10,7 +10,9 @@ import (
 
 func lyingConfig() Config {
 	return Config{
-		Settings: []Setting{{Processes: 4, Variant: "byzantine+fall", At: AtOthers, Size: 16, Outstanding: 2}},
+		Settings: []Setting{
+			{Processes: 4, Variant: "byzantine+fall", At: AtOthers, Size: 16, Outstanding: 2},
+		},
 		Duration: 20 * time.Millisecond, Repeat: 1, Lie: &Lie{Kind: Silence},
 	}
 }

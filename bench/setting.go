@@ -32,8 +32,8 @@ type Setting struct {
 	Fsync bool `json:"fsync"`
 	// Volatile says that the variant stores nothing, so that there is nothing to fsync. Run sets it.
 	Volatile bool `json:"volatile,omitempty"`
-	// TLS links the processes by mutual TLS. Run sets it for a Byzantine variant, which also gets keys to sign
-	// with. Another System ignores it.
+	// TLS links the processes by mutual TLS. Run sets it for a Byzantine variant, which also gets keys to
+	// sign with. Another System ignores it.
 	TLS bool `json:"tls,omitempty"`
 	// InProcess runs all processes of the cluster in one process of the operating system, still linked by
 	// TCP. Otherwise each has a process of its own.

@@ -152,3 +152,13 @@ func TestBenchInterrupt(t *testing.T) {
 	require.NoError(t, err)
 	assert.Empty(t, left)
 }
+
+// TestBenchByzantine gives the baseline four processes too, and no TLS.
+func TestBenchByzantine(t *testing.T) {
+	r := paxon(t, "", "bench", "--variant", "fall+spring,byzantine+fall", "--fsync", "on",
+		"--outstanding", "4", "--duration", "20ms", "--warm-up", "0s", "--repeat", "1", "--dir", t.TempDir())
+	require.Zero(t, r.status, r.stderr)
+	assert.Contains(t, r.stdout, "all points: processes 4")
+	assert.Regexp(t, `fall\+spring +│ off`, r.stdout)
+	assert.Regexp(t, `byzantine\+fall +│ on`, r.stdout)
+}

@@ -2,6 +2,7 @@ package teach
 
 import (
 	"fmt"
+	"slices"
 
 	"paxon/process"
 	"paxon/register/proven"
@@ -18,7 +19,7 @@ func (r *Run) vote(p process.ID) (text string, durable bool) {
 	stored, inFlight := r.session.World().Host(p).Store.Entries()
 	text, durable = "empty", true
 	var latest uint64
-	for n, e := range append(stored[:len(stored):len(stored)], inFlight...) {
+	for n, e := range slices.Concat(stored, inFlight) {
 		if c, is := e.Record.(proven.Copy); is && e.Key >= latest {
 			latest, text, durable = e.Key, tell.Label(r.session.World().Text(c)), n < len(stored)
 		}

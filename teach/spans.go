@@ -88,12 +88,7 @@ func (c *chart) follow(event int, e sim.TraceEvent) *span {
 			c.end(event, func(s *span) bool { return s == oldest })
 		}
 	case "crash":
-		kept := false
-		for _, s := range slices.Backward(c.end(event, func(s *span) bool { return own(s, "fsync") })) {
-			kept = kept ||
-				slices.Contains(c.run.turns[event].survived, fmt.Sprint(s.process, s.instance, s.text))
-			s.lost = !kept
-		}
+		c.lose(event, c.end(event, func(s *span) bool { return own(s, "fsync") }))
 		c.end(event, func(s *span) bool { return own(s, "operation") })
 		c.begin("down", fresh)
 	case "start":
@@ -105,6 +100,15 @@ func (c *chart) follow(event int, e sim.TraceEvent) *span {
 		}
 	}
 	return nil
+}
+
+// lose marks the records in flight that a crash has taken: those after the last one that survived.
+func (c *chart) lose(crash int, inFlight []*span) {
+	kept := false
+	for _, s := range slices.Backward(inFlight) {
+		kept = kept || slices.Contains(c.run.turns[crash].survived, fmt.Sprint(s.process, s.instance, s.text))
+		s.lost = !kept
+	}
 }
 
 func (c *chart) begin(kind string, s span) *span {

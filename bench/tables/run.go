@@ -110,7 +110,8 @@ func (c Config) Check() error {
 	}
 	for _, name := range []string{byzantineTable, MemoryTable} {
 		if c.Size < bench.MinSize && slices.Contains(c.Tables, name) {
-			return fmt.Errorf("size %d: expected %d bytes or more for the table %s", c.Size, bench.MinSize, name)
+			return fmt.Errorf("size %d: expected %d bytes or more for the table %s",
+				c.Size, bench.MinSize, name)
 		}
 	}
 	return c.checkWorkloads()
