@@ -30,7 +30,7 @@ func TestMemoryFormat(t *testing.T) {
 		{"memory format --size 5MiB --segments 3 --config " + file, 0, "3 × 5.0 MiB for [p1]"},
 		{"memory format --config " + file, statusFailure, "has segments already"},
 		{"check --config " + file, 0, segments},
-		{"cluster --memory " + dir, statusUsage, "expected a --variant with summer or grant"},
+		{"cluster --memory " + dir, statusUsage, "expected a --variant with summer"},
 	} {
 		r := paxon(t, "", strings.Fields(step.args)...)
 		require.Equal(t, step.status, r.status, "%s: %s", step.args, r.stderr)

@@ -117,7 +117,7 @@ func TestSegmentsThatAreMadeAnew(t *testing.T) {
 func TestMistakesWithMemory(t *testing.T) {
 	c := onMemory(t, "fall+summer", 1)
 	for expected, spoil := range map[string]func(c *Config){
-		"expected none, or a variant with summer or grant": func(c *Config) { c.Variant = "paxos" },
+		"expected none, or a variant with summer": func(c *Config) { c.Variant = "paxos" },
 
 		"memory: missing for grant": func(c *Config) { c.Variant, c.Memory = "grant", "" },
 

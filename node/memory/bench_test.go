@@ -61,6 +61,8 @@ func proposers(b *testing.B, variant string) (all [2]*proposer) {
 }
 
 // decide has an instance decided, and forgets it.
+//
+//nolint:thelper // Helper takes longer than a decision.
 func (p *proposer) decide(b *testing.B, l register.Instance, v register.Value) {
 	k, decided := p.round, false
 	if p.Permitted(l) {
