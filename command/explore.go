@@ -47,6 +47,9 @@ complete search that must happen in some run.`,
   # A replicated machine that fetches an image, and crashes at any step.
   paxon explore --part machine --scene fetch --machine durable --crashes 1 --recoveries 1
 
+  # A process that lies, and leads three views.
+  paxon explore --variant byzantine+fall --liar 1 --views 1,5,9
+
   # A variant that is broken on purpose.
   paxon explore --part caspaxos --variant broken/disjoint-quorums --changes 'append;cas'`,
 		Args:   noArguments,
@@ -76,6 +79,9 @@ func addExploreFlags(f *pflag.FlagSet, o *explorecmd.Options) {
 		"restart the rounds of consensus after a recovery, as the paper prints it: this loses agreement")
 	addExploreBroadcastFlags(f, o)
 	addExploreStoreFlags(f, o)
+	f.IntVar(&o.Liar, "liar", 0, "with a Byzantine variant: `ID` of the process that lies (default 1)")
+	f.StringVar(&o.Text.Views, "views", "", "with a Byzantine variant: the views that the processes enter, "+
+		"a `LIST` such as 1,2,3; p1 of four processes leads all of 1,5,9 (default 1,2)")
 	f.StringVar(&o.Scene, "scene", "", "with --part machine: the `SCENE` at which the search begins: "+
 		strings.Join(setting.Scenes(), ", ")+" (default fetch)")
 	f.StringVar(&o.Machine, "machine", "", "with --part machine: its `KIND`: memory, durable, or buffered, "+

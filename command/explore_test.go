@@ -100,6 +100,10 @@ func TestExploreUsage(t *testing.T) {
 		{"--part machine -n 4", "4 processes of part machine: expected 3"},
 		{"--part machine --variant summer", "expected a variant without shared disks"},
 		{"--part machine --variant crash-stop --scene emptied", "expected a variant whose processes restart"},
+		{"--liar 2", "liar of fall+spring: expected a Byzantine variant"},
+		{"--variant byzantine --part broadcast", "part broadcast of byzantine: expected part consensus"},
+		{"--variant byzantine --rounds 2", "rounds of byzantine: expected only a liar, views and crashes"},
+		{"--variant byzantine --views 2", "views [2]: expected up to 4, ascending from 1"},
 		{"--scene fetch", "scene of part consensus: it is for part machine"},
 		{"--part leader", `part "leader": expected register, consensus, broadcast, caspaxos or machine`},
 		{"--part caspaxos --changes sing", `unknown change "sing": expected some of append, `},
@@ -121,6 +125,13 @@ func TestExploreUsage(t *testing.T) {
 		require.Equal(t, statusUsage, status, c.args)
 		require.Contains(t, problems, c.expected)
 	}
+}
+
+// A Byzantine variant gets enough processes, a liar and two views.
+func TestExploreWithALiar(t *testing.T) {
+	status, out, _ := explored(t.Context(), t, "--variant", "byzantine+fall", "--crashes=1", "--recoveries=1")
+	require.Zero(t, status)
+	require.Contains(t, out, "complete: 1865 states")
 }
 
 // CASPaxos is searched on the registers of paxos, and by the changes that are asked for.

@@ -27,6 +27,9 @@
 //	script        calls whose effects follow in one fixed order: the prologue before a search, and the
 //	              epilogue from each of its states
 //	scene         a prologue and some calls, for a search of a replicated machine
+//	liar          a process of a Byzantine variant that runs no code, and sends all that it can sign
+//	stance        the storage of a correct process beside a liar, and all that it has said
+//	offer         the input of one choice beside a liar: a call, or a set of messages
 //	twins         two histories of a process after which its state has the same fingerprint
 //
 //	Implements   Run, a breadth-first search of a Model; Replay of the schedule it found

@@ -99,6 +99,8 @@ type Model struct {
 	// the process has stored: it is used only while no Put is in flight. It is called later, when the part
 	// has changed, so it must not refer to the part. A nil Past drops nothing.
 	Past func(p Part) func(m process.Message) bool
+
+	liar *liarModel // Nil unless Lying has made the model.
 }
 
 // Operation is an operation on a register that is under way at a process.

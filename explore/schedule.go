@@ -26,7 +26,7 @@ func (x *search) way(to Hash) []taken {
 		h = from
 	}
 	slices.Reverse(hashes)
-	s, _ := x.initial(nil)
+	s, _ := x.space.initial(nil)
 	all, found := x.along(s, hashes)
 	slices.Reverse(all)
 	if !found {
@@ -43,16 +43,16 @@ func (x *search) along(s state, hashes []Hash) (all []taken, found bool) {
 	if len(hashes) == 0 {
 		return nil, true
 	}
-	x.choices(s, func(c choice) {
+	x.space.choices(s, func(c choice) {
 		if found {
 			return
 		}
-		next, _ := x.after(s, c, nil)
-		if h, _ := x.hash(next, nil); h != hashes[0] {
+		next, _ := x.space.after(s, c, nil)
+		if h, _ := x.space.hash(next, nil); h != hashes[0] {
 			return
 		}
 		if all, found = x.along(next, hashes[1:]); found {
-			all = append(all, taken{s, c, x.text(s, c)})
+			all = append(all, taken{s, c, x.space.text(s, c)})
 		}
 	})
 	return all, found
@@ -78,7 +78,7 @@ func Replay(c Config, schedule []string, trace *sim.Trace) (*sim.Violation, erro
 	}
 	x := newSearch(c)
 	t := newTracer(trace, x.all)
-	s, violation := x.initial(t)
+	s, violation := x.space.initial(t)
 	for i, line := range schedule {
 		if violation != nil {
 			break
@@ -88,8 +88,8 @@ func Replay(c Config, schedule []string, trace *sim.Trace) (*sim.Violation, erro
 			err.Line = i + 1
 			return nil, err
 		}
-		x.show(s, chosen, t)
-		s, violation = x.after(s, chosen, nil)
+		x.space.show(s, chosen, t)
+		s, violation = x.space.after(s, chosen, nil)
 	}
 	if violation != nil {
 		t.violation(violation)
@@ -114,8 +114,8 @@ func (x *search) show(s state, c choice, t *tracer) {
 // find gives the choice that a line of a schedule names.
 func (x *search) find(s state, line string) (found choice, missing *ScheduleError) {
 	missing = &ScheduleError{Text: line}
-	x.choices(s, func(c choice) {
-		text := x.text(s, c)
+	x.space.choices(s, func(c choice) {
+		text := x.space.text(s, c)
 		if text == line && missing != nil {
 			found, missing = c, nil
 		} else if missing != nil {

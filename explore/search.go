@@ -64,6 +64,7 @@ type Result struct {
 
 // search is the state of a search.
 type search struct {
+	space      space // The search itself, unless a process lies.
 	model      *Model
 	config     Config
 	reductions Reductions
@@ -113,6 +114,9 @@ func newSearch(c Config) *search {
 	})
 	if id := x.disk(map[uint64]blocks{}); id != nothing {
 		panic("explore: the empty disk is not the first")
+	}
+	if x.space = x; c.Model.liar != nil {
+		x.space = newLying(x)
 	}
 	return x
 }
@@ -185,7 +189,7 @@ func Run(ctx context.Context, c Config) (r Result, err error) {
 	cut := x.watched(ctx)
 	r = Result{
 		States: x.visited.count(), Transitions: x.transitions.Load(), Depth: x.depth,
-		Locals: x.locals.size(), Cut: cut, Time: time.Since(begun), Bytes: inUse(),
+		Locals: x.space.localStates(), Cut: cut, Time: time.Since(begun), Bytes: inUse(),
 	}
 	for i, m := range c.Model.Sometimes {
 		if x.marks.Load()>>i&1 == 0 {
@@ -199,7 +203,7 @@ func Run(ctx context.Context, c Config) (r Result, err error) {
 			r.Schedule = append(r.Schedule, step.text)
 		}
 	}
-	if err := x.compareTwins(); err != nil {
+	if err := x.space.compareTwins(); err != nil {
 		return r, err
 	}
 	return r, ctx.Err()
@@ -242,8 +246,8 @@ func (c Config) check() error {
 
 // run searches level by level, and names the bound that cut it.
 func (x *search) run(ctx context.Context) (cut string) {
-	first, violation := x.initial(nil)
-	root, _ := x.hash(first, nil)
+	first, violation := x.space.initial(nil)
+	root, _ := x.space.hash(first, nil)
 	x.visited.add(root, root, 0)
 	if x.counts(violation) {
 		x.found = append(x.found, finding{root, violation})
@@ -316,13 +320,13 @@ type worker struct {
 
 func (w *worker) expand(s state) {
 	var parent Hash
-	parent, w.buf = w.hash(s, w.buf)
-	w.choices(s, func(c choice) {
+	parent, w.buf = w.space.hash(s, w.buf)
+	w.space.choices(s, func(c choice) {
 		w.transitions++
-		next, violation := w.after(s, c, w.scratch)
+		next, violation := w.space.after(s, c, w.scratch)
 		w.scratch = next
 		var h Hash
-		h, w.buf = w.hash(next, w.buf)
+		h, w.buf = w.space.hash(next, w.buf)
 		added := w.visited.add(h, parent, w.depth+1)
 		switch {
 		case violation != nil:

@@ -100,7 +100,7 @@ func (t *tracer) message(
 	if body != nil {
 		text = fmt.Sprint(body)
 	}
-	key := fmt.Sprintf("%v %v %v %#v", from, to, i, body)
+	key := messageKey(from, to, i, body)
 	if t.ids[key] == 0 {
 		t.last++
 		t.ids[key] = t.last
@@ -118,4 +118,21 @@ func (t *tracer) send(m *message) { t.message("send", m.from, m.to, m.incarnatio
 func (t *tracer) self(h *Host, body process.Message) {
 	t.message("send", h.self, h.self, h.incarnation, body)
 	t.message("receive", h.self, h.self, h.incarnation, body)
+}
+
+// departure is a message that a process beside a liar sends.
+func (t *tracer) departure(h *Host, to process.ID, body process.Message) {
+	t.message("send", h.self, to, 1, body)
+}
+
+// arrival is a message to a process beside a liar. The trace shows first that it is sent, if it has not yet.
+func (t *tracer) arrival(from process.ID, h *Host, body process.Message) {
+	if t != nil && t.ids[messageKey(from, h.self, 1, body)] == 0 {
+		t.message("send", from, h.self, 1, body)
+	}
+	t.message("receive", from, h.self, 1, body)
+}
+
+func messageKey(from, to process.ID, i process.Incarnation, body process.Message) string {
+	return fmt.Sprintf("%v %v %v %#v", from, to, i, body)
 }

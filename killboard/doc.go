@@ -10,7 +10,8 @@
 //
 //   - the layers of the suites;
 //   - sim: whole random runs of a composition that contains the part;
-//   - explore: a search of a composition's consensus, or of CASPaxos, within small bounds.
+//   - explore: a search of a composition's consensus, also beside a liar, or of CASPaxos, within small
+//     bounds.
 //
 // To add a checker, add it to checkers, and its name to Columns.
 package killboard

@@ -70,7 +70,7 @@ const (
 func Parts() []string {
 	return []string{
 		Register, Consensus, Leader, Omega, Retransmit, TOB, CASPaxos, Composition, Reads, Machine, Members,
-		Table,
+		Table, Byzantine,
 	}
 }
 
@@ -82,7 +82,7 @@ func Entries() []Entry {
 	var all []Entry
 	for _, of := range []func() []Entry{
 		registers, consensuses, leaders, omegas, links, broadcasts, changes, compositions, reads, machines,
-		stores, memberships, tables,
+		stores, memberships, tables, byzantine,
 	} {
 		all = append(all, of()...)
 	}
@@ -202,8 +202,8 @@ func changes() []Entry {
 func compositions() []Entry {
 	var all []Entry
 	for _, c := range flawed.All() {
-		if c.Config().Edits > 0 {
-			continue // See memberships.
+		if c.Config().Edits > 0 || c.Variant.Liars != nil {
+			continue // See memberships and byzantine.
 		}
 		e := composed(c.Flaw, c.Variant, tobtest.Assumed(c.Variant, c.Processes), c.Config())
 		e.Part, e.seeds, e.search = Composition, c.Seeds, searched(c)

@@ -14,7 +14,8 @@ type Fallen struct {
 	Setting
 	Violates string
 	Choices  int // In the shortest schedules that show it.
-	// Large says that the search takes longer than some seconds. Its schedule is in explore/testdata.
+	// Large says that the search takes longer than some seconds. Its schedule is in explore/testdata,
+	// or is that of Kept.
 	Large bool
 }
 

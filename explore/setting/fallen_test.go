@@ -65,7 +65,7 @@ func TestFallenLarge(t *testing.T) {
 }
 
 // falls checks that a search finds its violation, and that the schedule shows it again.
-func falls(t *testing.T, f setting.Fallen) {
+func falls(t *testing.T, f setting.Fallen) setting.Schedule {
 	t.Helper()
 	c, err := f.Config()
 	require.NoError(t, err)
@@ -77,4 +77,5 @@ func falls(t *testing.T, f setting.Fallen) {
 	violation, err := s.Replay(nil)
 	require.NoError(t, err)
 	require.Equal(t, r.Violation, violation)
+	return s
 }

@@ -16,7 +16,7 @@ func Properties() []string {
 		sim.ReadWriteAbort, sim.ReadWriteCommit, sim.ReadCommit, sim.WriteCommit,
 		sim.ConsensusValidity, sim.ConsensusAgreement, sim.ConsensusTermination, sim.RoundOnce,
 		sim.Termination, sim.Validity, sim.TotalOrder, sim.ClientOrder, explore.NoPanic, surveytest.Latest,
-		sim.OneSet,
+		sim.OneSet, sim.ByzantineValidity, sim.ByzantineAgreement, sim.Innocence,
 		rig.Same, rig.Once, rig.Imaged, rig.Alone, rig.Detection, explore.CatchingUp,
 	}, CASPaxosProperties()...)
 }

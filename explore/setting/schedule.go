@@ -122,6 +122,8 @@ func fields() []field {
 		list("reads", func(s *Schedule) *[]int { return &s.Setting.Reads }),
 		word("edit", func(s *Schedule) *string { return &s.Setting.Edit }),
 		some("window", func(s *Schedule) *int { return &s.Setting.Window }),
+		some("liar", func(s *Schedule) *int { return &s.Setting.Liar }),
+		list("views", func(s *Schedule) *[]int { return &s.Setting.Views }),
 		word("changes", func(s *Schedule) *string { return &s.Setting.Changes }),
 		some("members", func(s *Schedule) *int { return &s.Setting.Members }),
 		list("quorums", func(s *Schedule) *[]int { return &s.Setting.Quorums }),

@@ -75,6 +75,9 @@ type Setting struct {
 	// Members and Window are those before it; a Window of 0 is 1.
 	Edit   string
 	Window int
+	// Liar and Views are those of explore.LiarBounds. They are for the consensus of a Byzantine variant.
+	Liar  int
+	Views []int
 }
 
 // Config is the search of a setting, by one worker. The error says what is wrong with the setting.
@@ -102,6 +105,9 @@ var errTable = errors.New("this search has no table of counters: expected anothe
 func (s Setting) model() (m explore.Model, err error) {
 	if name := s.given("edit", "window"); name != "" && (s.Part != Broadcast || s.Edit == "") {
 		return m, about(name, fmt.Errorf("%s of part %s: expected part broadcast, and an edit", name, s.Part))
+	}
+	if v, err := s.composition(); err == nil && v.Liars != nil || s.given("liar", "views") != "" {
+		return s.lying()
 	}
 	if s.Part == Machine {
 		return s.machine()

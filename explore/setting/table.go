@@ -54,6 +54,9 @@ func (r Row) Line(found explore.Result) string {
 	if r.Part == Machine {
 		rounds, instances = r.Scene+"; "+r.Machine, ""
 	}
+	if r.Liar > 0 {
+		rounds = fmt.Sprintf("views %s; p%d lies", Numbers(r.Views), r.Liar)
+	}
 	if len(r.Without) > 0 {
 		rounds += "; without " + strings.Join(r.Without, ",")
 	}
@@ -135,7 +138,7 @@ func Table() []Row {
 	table = append(table, Row{fast, 569884, 1560314, 34, true}, Row{four, 3170, 35725, 17, false})
 	return slices.Concat(table, changes(),
 		ofQuorums(), ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofVertical(), ofCheap(),
-		ofGrant(), ofReads(), ofMachines(), ofEdits())
+		ofGrant(), ofReads(), ofMachines(), ofEdits(), ofLiars())
 }
 
 // changes are the searches of CASPaxos: a key that several change, also after each other's, a collection, and

@@ -18,6 +18,9 @@ func TestTable(t *testing.T) {
 			continue
 		}
 		name := fmt.Sprintf("%s %s %v%s", row.Part, row.Variant, row.Rounds, row.Changes+row.Scene+row.Edit)
+		if row.Liar > 0 {
+			name += fmt.Sprintf(" liar %d %v", row.Liar, row.Views)
+		}
 		t.Run(name, func(t *testing.T) {
 			c, err := row.Config()
 			require.NoError(t, err)

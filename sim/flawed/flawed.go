@@ -34,6 +34,9 @@ type Composition struct {
 // Config is the runs that show the flaw.
 func (c Composition) Config() sim.Config {
 	config := sim.DefaultConfig(c.Variant, c.Processes)
+	if c.Variant.Liars != nil {
+		config.Liars = c.Variant.Liars(c.Processes)
+	}
 	if c.Narrow != nil {
 		c.Narrow(&config)
 	}
@@ -49,7 +52,7 @@ func (c Composition) Kills(r sim.Result) bool {
 func All() []Composition {
 	all := slices.Concat(paxos(), broadcasts(), ofWinter(), ofSummer(), ofFall(), ofQuorums(),
 		ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofCheap(), ofVertical(), ofMembers(),
-		ofGrant())
+		ofGrant(), ofByzantine())
 	for i := range all {
 		all[i].Variant.Name = Prefix + all[i].Name
 		if all[i].Processes == 0 {

@@ -36,7 +36,7 @@ type Options struct {
 type Text struct {
 	Part, Property                                string
 	Rounds, Broadcasts, Elections, Beats, Quorums string // Lists of numbers.
-	Reads, Without                                string
+	Reads, Views, Without                         string
 }
 
 func (o *Options) given(flag string) bool { return slices.Contains(o.Given, flag) }
@@ -94,6 +94,7 @@ func (o *Options) read() (err error) {
 		{o.Text.Elections, &o.Elections, "elections"},
 		{o.Text.Beats, &o.Beats, "beats"},
 		{o.Text.Reads, &o.Reads, "reads"},
+		{o.Text.Views, &o.Views, "views"},
 		{o.Text.Quorums, &o.Quorums, "quorums"},
 	}
 	for _, l := range lists {
@@ -119,6 +120,10 @@ func (o *Options) fillIn() {
 	if (o.Part == setting.CASPaxos || o.Part == setting.Machine) && !o.given("variant") {
 		o.Variant = "paxos"
 	}
+	if v, err := replay.In(o.Catalog).Variant(o.Variant); err == nil && v.Liars != nil {
+		o.fillInLiar()
+		return
+	}
 	switch o.Part {
 	case setting.CASPaxos:
 		o.Rounds, o.Changes = nil, cmp.Or(o.Changes, "append;cas")
@@ -137,6 +142,19 @@ func (o *Options) fillIn() {
 		if len(o.Rounds) == 1 {
 			o.Rounds = slices.Repeat(o.Rounds, o.Proposers)
 		}
+	}
+}
+
+// fillInLiar gives a search of a Byzantine variant two views, of which the liar leads the first.
+func (o *Options) fillInLiar() {
+	if !o.given("rounds") && !o.given("proposers") {
+		o.Rounds = nil
+	}
+	if !o.given("liar") {
+		o.Liar = 1
+	}
+	if !o.given("views") {
+		o.Views = []int{1, 2}
 	}
 }
 

@@ -88,7 +88,7 @@ The letters name properties, which the doc.go of each part defines. The most fre
 runs, crashes at each fsync, and hygiene. Hygiene is, for example, that a seed gives the same run twice.
 *Progress* finds events that must happen in the end, and did not in a script. *Sim* does random runs of a
 whole composition with the part in it. *Explore* visits all states of a composition's consensus, of
-CASPaxos, of reads, of a replicated machine or of a change of members, within small bounds.
+CASPaxos, of reads, of a replicated machine, of a change of members or beside a liar, within small bounds.
 `
 
 // cell is a verdict in a few letters.
