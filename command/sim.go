@@ -35,11 +35,18 @@ Every third run (seeds 2, 5, 8 and so on) also changes the members, if the varia
 allows it. It adds, replaces and removes processes, moves the leader, and changes
 the window. A process is switched off as soon as it is said to have left.
 
+--liars makes processes of a Byzantine variant lie, also after the faults end.
+A liar drops, delays, replays and rewrites messages, and forges all that its key
+allows. A third of the liars have a twin: a second process with the same key,
+which talks with other peers. The properties speak of the correct processes.
+Without --processes, the runs have as many as the liars require.
+
 --part runs a single part, over links and disks whose every step is random. Such
 runs are many times as fast, and reach rarer orders of events: register,
 consensus, or caspaxos (the algorithm of the store). "--variant all" and
 "--part all" do the runs of every variant or part, one after the other, and
-print a table.
+print a table. The registers and consensus of a Byzantine variant do not run
+alone.
 
 --part machine runs a replicated state machine on the variant, with sessions,
 reads, images and lost files. It has three calls for each of --broadcasts.
@@ -77,6 +84,9 @@ func newSimCommand(p cli.Program) *cobra.Command {
 
   # A replicated state machine.
   paxon sim --part machine --variant winter --seeds 2000 --coverage
+
+  # One of four processes lies.
+  paxon sim --variant byzantine --liars 1 --seeds 1000
 
   # Everything.
   paxon sim --variant all --part all --seeds 300000 --coverage`,

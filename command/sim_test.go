@@ -110,8 +110,35 @@ func TestSimEverything(t *testing.T) {
 	for _, e := range all {
 		require.Contains(t, out, e.Name)
 	}
-	require.Equal(t, len(all), strings.Count(out, "register"))
-	require.Contains(t, out, strconv.Itoa(3*3*len(all)), "the sum of all runs is missing")
+	const whole = 3 // The Byzantine variants run no part alone.
+	require.Equal(t, len(all)-whole, strings.Count(out, "register"))
+	require.Contains(t, out, strconv.Itoa(3*(3*len(all)-2*whole)), "the sum of all runs is missing")
+}
+
+func TestSimLiars(t *testing.T) {
+	for args, expected := range map[string]string{
+		"--variant byzantine --liars 1 --seeds 3":         "3 runs of byzantine with 4 processes",
+		"--variant byzantine --liars 2 --lies mute,forge": "1 runs of byzantine with 7 processes",
+		"--variant byzantine+fall --lies none --liars 1":  "with 4 processes",
+		"--variant all --liars 1":                         "byzantine=leaderless+fall (6 processes)",
+	} {
+		status, out, problems := simulated(t, strings.Fields(args)...)
+		require.Zero(t, status, problems)
+		require.Contains(t, out, expected)
+	}
+	for args, expected := range map[string]string{
+		"--liars 1": "fall+spring assumes that no process lies",
+		"--variant byzantine --liars 2 --processes 6": "2 of 6 processes lie: expected 0 to 1",
+		"--variant byzantine --liars -1":              "--liars -1",
+		"--variant all --liars 2 --processes 4":       "no variant tolerates so many",
+		"--variant byzantine --lies mute":             "expected --liars 1 or more",
+		"--variant byzantine --liars 1 --lies fib":    `unknown lie "fib"`,
+		"--variant byzantine --part register":         "its rounds are views",
+	} {
+		status, _, problems := simulated(t, strings.Fields(args)...)
+		require.Equal(t, statusUsage, status, args)
+		require.Contains(t, problems, expected)
+	}
 }
 
 // A part alone that is broken is found, and the replay shows it again, with its last events.

@@ -2,7 +2,7 @@
 // makes every choice: what arrives, is lost or duplicated, when a record is durable, and which process
 // crashes. So a seed replays a run exactly. The parts are the same code as on the real host.
 //
-//	Implements   process.Net, Clock, Store and Disks, tob.History, for any number of processes
+//	Implements   process.Net, Clock, Store and Disks, tob.History, process.Signer, for any number of processes
 //	Uses         seasons, and through it every protocol package
 //
 // World is the machinery. Run drives a World with random choices from a seed: first with faults, and then,
@@ -21,6 +21,10 @@
 // With Config.Edits, every third run changes its members and limits. It starts spare processes that join, and
 // switches a process off as soon as that is said to have left. It makes no fault that a configuration of the
 // run would not tolerate.
+//
+// With Config.Liars, some processes of a Byzantine variant lie: see package sim/liar. A liar may also have a
+// twin, a second process with its key. The properties then speak of the correct processes. BV, BA, BC, BI, BT
+// and BL take the place of those of the register and of consensus: see ByzantineValidity.
 //
 // Record writes a run down as a Schedule, which lists the choices of the driver that
 // are not calm. In a calm run each message arrives once, after a fixed time, and nothing fails.

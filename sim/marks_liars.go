@@ -22,8 +22,8 @@ const (
 	DecidedAgain                   // A process decided an instance that it had delivered.
 	PulledFromMany                 // A process delivered a batch on the word of f + 1 others.
 	VotesDropped                   // A process dropped votes below a checkpoint.
-	LeaderSecure                   // A run ended in a view that BL protects.
 	LiarDeposed                    // The view of a liar ended.
+	LeaderSecure                   // A run ended in a view that BL protects.
 	DeliveredInTime                // A client waited through that, in a run in which BT bounds the time.
 	Convicted                      // A process got evidence against a liar.
 	TwinsConvicted                 // That liar had a twin.
@@ -51,8 +51,8 @@ type LieMarks struct{ tally[LieMark] }
 // Add adds the counts of o.
 func (m *LieMarks) Add(o *LieMarks) { m.add(&o.tally) }
 
-// SometimesWithLiars is Sometimes for the marks of the Byzantine variants. It is empty for other variants. It holds
-// for runs with all kinds of lie.
+// SometimesWithLiars is Sometimes for the marks of the Byzantine variants. It is empty for other variants. It
+// holds for runs with all kinds of lie.
 func SometimesWithLiars(c Config, part Part) (marks []LieMark) {
 	if c.Variant.Liars == nil || part != OfBroadcast {
 		return nil

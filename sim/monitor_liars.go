@@ -10,8 +10,8 @@ import (
 // The names of the properties of the Byzantine variants (package register/proven). They speak only of correct
 // processes, and so do CA, TO1 to TO5 and OM1 there.
 //
-// RWA, RWC, CT and R1 are not applied, because callers do not choose their rounds. BL takes their place. RC, WC
-// and CV are not applied, because a liar's writes are not observed. BV and BA take their place.
+// RWA, RWC, CT and R1 are not applied, because callers do not choose their rounds. BL takes their place. RC,
+// WC and CV are not applied, because a liar's writes are not observed. BV and BA take their place.
 const (
 	// ByzantineValidity says that a delivered message of a correct key was broadcast by its client.
 	ByzantineValidity = "BV Validity"
@@ -22,11 +22,13 @@ const (
 	Certificate = "BC Certificate"
 	// Innocence says that no correct process is convicted.
 	Innocence = "BI Innocence"
-	// ByzantineTermination says that all processes deliver each decided instance, within Config.Bound after the
-	// faults have healed. In a run without other faults, each lying leader holds a client up for two time-outs
-	// at most.
+	// ByzantineTermination says that all processes deliver each decided instance, within Config.Bound after
+	// the faults have healed. In a run without other faults, each lying leader holds a client up for two
+	// time-outs at most.
 	ByzantineTermination = "BT Termination"
-	// Tenure says that the liars alone end no view of a correct leader with timely links, and skip no view.
+	// Tenure says that the liars alone end no view of a correct leader with timely links, and skip no view. A
+	// leader is not timely if its backlog takes about a time-out, even if a flood by the liars has caused
+	// that.
 	Tenure = "BL Tenure"
 )
 
@@ -37,8 +39,8 @@ type wariness struct {
 	decided   register.Instance // The highest instance that a correct process has decided.
 }
 
-// Distrust makes a process a liar. Its observations are ignored from now on, except that outside clients hand it
-// messages.
+// Distrust makes a process a liar. Its observations are ignored from now on, except that outside clients hand
+// it messages.
 func (p *Properties) Distrust(liar process.ID) { p.wary.liars |= 1 << liar }
 
 func (w *wariness) lies(key process.ID) bool { return w.liars>>key&1 == 1 }
@@ -98,8 +100,8 @@ func (p *Properties) certified(
 		}
 	}
 	if have <= p.wary.tolerated {
-		p.fail(Certificate, "%v gives up the votes below L%d, but only %d correct processes have %s all of those",
-			of, below, have, verb)
+		p.fail(Certificate, "%v gives up the votes below L%d, but only %d correct processes have %s "+
+			"all of those", of, below, have, verb)
 	}
 }
 

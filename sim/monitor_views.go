@@ -59,6 +59,8 @@ type reign struct {
 	// waiting is since when a client has waited at a process for its next delivery.
 	waiting map[patient]*patience
 	decided map[decision]bool // For marks.
+	// The leader has delivered messages without a pause from busy until served.
+	busy, served time.Duration
 }
 
 type decision struct {
@@ -83,7 +85,9 @@ func (m *Monitor) watchViews(v seasons.Variant, o seasons.Options) seasons.Varia
 		Monitor: m, times: o.Omega, view: 1, waiting: map[patient]*patience{}, decided: map[decision]bool{},
 	}
 	regular := v.Omega
-	v.Omega = func(h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks) omega.Part {
+	v.Omega = func(
+		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
+	) omega.Part {
 		parts, changed := byzantine.Of(h), hooks.Changed
 		hooks.Changed = func() {
 			changed()
@@ -109,16 +113,16 @@ func (r *reign) entered(p process.ID, v process.View) {
 	case v > r.view+1:
 		r.fail(Tenure, "%v enters view %d, but no correct process has been in view %d", p, v, v-1)
 	case r.secure():
-		r.fail(Tenure, "%v leaves view %d, but its leader %v is correct, and only liars have been faulty since %v",
-			p, r.view, leader, r.world.disturbed)
+		r.fail(Tenure, "%v leaves view %d, but its leader %v is correct, and only liars have been "+
+			"faulty since %v", p, r.view, leader, r.world.disturbed)
 	case r.world.Lies(leader):
 		r.world.lies.make(LiarDeposed)
 	}
 	r.view, r.since = v, r.world.now
 }
 
-// secure reports whether the highest view must last. Its leader is correct, and it began a time-out after the last
-// fault, so that no correct process has a reason to wish for the next one.
+// secure reports whether the highest view must last. Its leader is correct, and it began a time-out after the
+// last fault, so that no correct process has a reason to wish for the next one.
 func (r *reign) secure() bool {
 	w, faulty := r.world, 0
 	for _, h := range w.hosts {
@@ -131,8 +135,8 @@ func (r *reign) secure() bool {
 		(w.disturbed == 0 || w.disturbed+r.timeout() <= r.since)
 }
 
-// timeout is the longest that a process waits for the leader of the highest view. It counts whole heartbeats, and
-// the first one may come at once.
+// timeout is the longest that a process waits for the leader of the highest view. It counts whole heartbeats,
+// and the first one may come at once.
 func (r *reign) timeout() time.Duration {
 	t := min(r.times.Timeout+time.Duration(r.view-1)*r.times.Increase, r.times.MaxTimeout)
 	return (t + 2*r.times.Interval - 1).Truncate(r.times.Interval)
@@ -152,6 +156,10 @@ func (r *reign) see(o Observation) {
 		r.waiting[key].messages++
 	case BroadcastEnds:
 		r.ended(o, r.waiting[patient{o.Process, o.Client}])
+	case Deliver:
+		if o.Process == r.view.Leader(r.world.all) && len(o.Value) > 0 {
+			r.serves()
+		}
 	case Other:
 		if n, is := o.Of.(Noted); is {
 			r.seen.certified(o.Process, n.Fact, "fsynced", func(q process.ID) register.Instance {
@@ -159,7 +167,20 @@ func (r *reign) see(o Observation) {
 				return h.first + register.Instance(h.forced)
 			})
 		}
-	case InvokeRead, ReturnRead, InvokeWrite, ReturnWrite, InvokePropose, ReturnPropose, Deliver, Recovered:
+	case InvokeRead, ReturnRead, InvokeWrite, ReturnWrite, InvokePropose, ReturnPropose, Recovered:
+	}
+}
+
+// serves notes that a correct leader delivers messages. A backlog that outlasts the time-out is a fault,
+// because the other processes cannot tell it from censorship. A message may reach the leader three heartbeats
+// late.
+func (r *reign) serves() {
+	now := r.world.now
+	if now-r.served > r.times.Interval/2 {
+		r.busy = now
+	}
+	if r.served = now; now-r.busy >= r.timeout()-3*r.times.Interval {
+		r.world.disturb(0)
 	}
 }
 
@@ -177,8 +198,8 @@ func (r *reign) ended(o Observation, w *patience) {
 	if r.punctual() && r.world.disturbed == 0 {
 		took, most := r.world.now-max(w.since, startsWithin), 2*time.Duration(max(1, lying))*r.timeout()
 		if took > most {
-			r.fail(ByzantineTermination, "%v waited %v for %q: expected at most %v, with %d lying leaders and "+
-				"no other fault", o.Process, took, o.Payload, most, lying)
+			r.fail(ByzantineTermination, "%v waited %v for %q: expected at most %v, with %d lying "+
+				"leaders and no other fault", o.Process, took, o.Payload, most, lying)
 		}
 		if lying > 0 && w.view < r.view {
 			r.world.lies.make(DeliveredInTime)

@@ -45,7 +45,8 @@ type Config struct {
 	Edits int
 	// Liars is how many processes lie: see CheckLiars. Each run draws which they are, and which have a twin.
 	Liars int
-	// Lies are the kinds of lie that the liars draw from. Nil is for all. If it is empty, all liars have twins.
+	// Lies are the kinds of lie that the liars draw from. Nil is for all. If it is empty, all liars have
+	// twins.
 	Lies []liar.Lie
 }
 

@@ -78,8 +78,9 @@ const (
 	// ActTwins lets each of the two twins of the liar Process exchange messages only with its list in Sees.
 	// A liar has a twin if the schedule has such an intervention.
 	ActTwins Act = "twins"
-	// ActLie makes the liar Process tell a Lie, which Seed decides in detail, for For. By hand it has neither.
-	// It then makes Process a liar that shows To, or all others if that is 0, Payload in place of each value.
+	// ActLie makes the liar Process tell a Lie, which Seed decides in detail, for For. By hand it has
+	// neither. It then makes Process a liar that shows To, or all others if that is 0, Payload in place of
+	// each value.
 	ActLie Act = "lie"
 
 	// The kinds that follow change one event: the first one at At or later that matches their fields, or

@@ -30,6 +30,9 @@ func (s Schedule) Check(v seasons.Variant) error {
 		return fmt.Errorf("schedule: edits: expected none in a run of %s, where %s", v.Name, v.Fixed)
 	case CheckLiars(v, s.Processes, len(s.Liars())) != nil:
 		return fmt.Errorf("schedule: %w", CheckLiars(v, s.Processes, len(s.Liars())))
+	case v.Liars != nil && (s.Level == LevelRegister || s.Level == LevelConsensus):
+		return fmt.Errorf("schedule: level %s of %s, whose rounds are views: expected the level leader "+
+			"or all", s.Level, v.Name)
 	case v.Rows && s.Level != LevelAll && s.Level != "":
 		return fmt.Errorf("schedule: level %s: expected %s, for %s has no registers", s.Level, LevelAll, v.Name)
 	case v.Disks && s.Disks == 0:

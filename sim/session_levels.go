@@ -200,7 +200,9 @@ func (r whole) Properties() (always, eventually []string) {
 	always = slices.Insert(below, 1, TotalOrder, Validity, ClientOrder)
 	eventually = []string{Termination, Agreement, EventualLeadership}
 	if r.player.config.Variant.Liars != nil { // BA is among those of the variant.
-		always = []string{TotalOrder, Validity, ClientOrder, ByzantineValidity, Certificate, Innocence, Tenure}
+		always = []string{
+			TotalOrder, Validity, ClientOrder, ByzantineValidity, Certificate, Innocence, Tenure,
+		}
 		return always, append(eventually, ByzantineTermination)
 	}
 	if r.player.edits != nil {

@@ -45,7 +45,8 @@ func (t *Trace) Err() error { return t.err }
 //
 //	start, crash             Process, Incarnation; start has the roles as Text, if they are separate
 //	send, receive, lost      From, To, Message, Text; lost has Reason (link, cut, down), and so has
-//	                         a receive without effect (stale, duplicate, cancelled, rejected) and a forged send (lie)
+//	                         a receive without effect (stale, duplicate, cancelled, rejected);
+//	                         a forged send has the Reason lie
 //	put, durable             Process, Key, Text
 //	write, written           Process, Message, Disk, Key; write has Text
 //	link                     From, To, Reason (broken, mended)

@@ -31,6 +31,11 @@ func TestFamilySurvivesClicksAtEveryLevel(t *testing.T) {
 	for _, e := range catalog.Family() {
 		require.Contains(t, teach.Library{}.Names(), e.Name)
 		for _, level := range sim.Levels() {
+			err := sim.NewSchedule(e.Variant, level, e.Usual(3)).Check(e.Variant)
+			if e.Liars != nil && err != nil {
+				assert.ErrorContains(t, err, "whose rounds are views")
+				continue
+			}
 			d := open(t, e.Name+" "+string(level))
 			for range 20 {
 				d.try(click(random, d.View))

@@ -16,7 +16,8 @@ func AppendSignedRun(b []byte, c Client, sequence uint64, payloads [][]byte, key
 	return appendSignature(append(b, unsigned...), key.Sign(statement(unsigned)))
 }
 
-// Frames iterates over the frames of a batch, each with its client. It ends at the first bytes that are no frame.
+// Frames iterates over the frames of a batch, each with its client. It ends at the first bytes that are no
+// frame.
 func Frames(batch []byte) iter.Seq2[Client, []byte] {
 	return func(yield func(Client, []byte) bool) {
 		for len(batch) > 0 {

@@ -50,7 +50,9 @@ func check(t *testing.T, v seasons.Variant) {
 func TestSM3BySurvey(t *testing.T) {
 	names := strings.Fields("winter=1 quorums=grid2x2 quorums=2:n-1 roles=pal.l.l roles=a.a.a.pl.p.l.c")
 	for _, e := range append(catalog.Variants(), catalog.Family()...) {
-		names = append(names, e.Name)
+		if e.Liars == nil { // A liar's answer to a survey proves nothing.
+			names = append(names, e.Name)
+		}
 	}
 	for _, name := range names {
 		require.True(t, variant(t, name).Surveyable(), name)

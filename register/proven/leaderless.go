@@ -40,9 +40,10 @@ func (r *Registers) retryWith(m Fetched) {
 }
 
 // secondVote chooses the most frequent value among the first ACCEPTEDs, if the leader may have proposed it.
+// It waits for this process's first vote, which it would rule out. A correct leader may need that one.
 func (r *Registers) secondVote(l register.Instance, s *slot) (vote Vote, chosen bool) {
 	v := r.View()
-	if r.Steps != Leaderless || s.Again && s.Vote.View == v {
+	if r.Steps != Leaderless || s.Accept.View != v || s.Again && s.Vote.View == v {
 		return Vote{}, false
 	}
 	if s.decision.view == v && !slices.ContainsFunc(s.second, func(c claim) bool { return c.view == v }) {

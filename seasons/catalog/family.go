@@ -54,7 +54,7 @@ func relatives() []relative {
 		plain(vertical.Season(), "vertical"),
 		plain(grant.Season(), "grant"),
 		plain(table.Season()), // Lists are for suites and searches of registers, which it lacks.
-		{"byzantine", byzantine.Parse, nil},
+		{"byzantine", byzantine.Parse, []string{"byzantine", "byzantine+fall", "byzantine=leaderless+fall"}},
 	}
 }
 

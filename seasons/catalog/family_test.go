@@ -23,6 +23,7 @@ var (
 func forms() []string {
 	return strings.Fields(`winter spring summer fall quorums=n-1:2 quorums=grid2x2 quorums=3:3:p1.p2.p3 multi
 		two-votes first-round thrifty told hash votes fast fast=uncoordinated generalized generalized=centered
+		byzantine byzantine=leaderless
 		generalized=unique roles=pal.pal.al.a.c roles=a.a.a.pl.p.l.c lease=20ms vertical cheap grant
 		table`)
 }

@@ -70,7 +70,7 @@ func (c *counter) event(e sim.TraceEvent) error {
 
 // paced says whether a packet is sent because of time.
 func paced(e sim.TraceEvent) bool {
-	return e.Text == "ACK" || strings.HasPrefix(e.Text, "HEARTBEAT")
+	return e.Text == "ACK" || strings.HasPrefix(e.Text, "HEARTBEAT") || strings.HasPrefix(e.Text, "STATUS(")
 }
 
 // progress notes an event in the life of a message.

@@ -7,7 +7,8 @@ import (
 	"paxon/process"
 )
 
-// dice are SplitMix64. Each lie has its own, so the removal of one lie from a schedule leaves the others alone.
+// dice are SplitMix64. Each lie has its own, so the removal of one lie from a schedule leaves the others
+// alone.
 type dice struct{ state uint64 }
 
 func (d *dice) roll() uint64 {
@@ -26,7 +27,9 @@ func (d *dice) below(n int) int { return int(d.roll() % uint64(n)) }
 
 func (d *dice) oneIn(n int) bool { return d.below(n) == 0 }
 
-func (d *dice) within(t time.Duration) time.Duration { return time.Duration(d.roll() % uint64(max(t, 1))) }
+func (d *dice) within(t time.Duration) time.Duration {
+	return time.Duration(d.roll() % uint64(max(t, 1)))
+}
 
 // pick is one of some things, and zero if there are none.
 func pick[T any](d *dice, some ...T) (one T) {

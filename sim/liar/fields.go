@@ -117,7 +117,8 @@ func (f forging) signature() process.Signature {
 	return pick(f.dice, pick(f.dice, f.memory.votes.all...).Proof...).Signature
 }
 
-// proof has so many signatures, mostly. The liar's own is valid. Those of others come from a list, if it has them.
+// proof has so many signatures, mostly. The liar's own is valid. Those of others come from a list, if it has
+// them.
 func (f forging) proof(size int, statement []byte, known []proven.Signed) []proven.Signed {
 	own := f.sign(statement)
 	switch f.below(8) {
@@ -129,13 +130,17 @@ func (f forging) proof(size int, statement []byte, known []proven.Signed) []prov
 		return pick(f.dice, f.memory.votes.all...).Proof
 	}
 	proof := []proven.Signed{own}
+	lacks := func(p process.ID) bool {
+		same := func(s proven.Signed) bool { return s.By == p }
+		return len(proof) < size && !slices.ContainsFunc(proof, same)
+	}
 	for _, s := range known {
-		if len(proof) < size && !slices.ContainsFunc(proof, func(o proven.Signed) bool { return o.By == s.By }) {
+		if lacks(s.By) {
 			proof = append(proof, s)
 		}
 	}
 	for _, p := range f.others {
-		if len(proof) < size && !slices.ContainsFunc(proof, func(o proven.Signed) bool { return o.By == p }) {
+		if lacks(p) {
 			proof = append(proof, proven.Signed{By: p, Signature: pick(f.dice, own.Signature, f.signature())})
 		}
 	}
@@ -230,7 +235,8 @@ func (f forging) falsify(m proven.ViewChange) proven.ViewChange {
 		m.Votes = slices.DeleteFunc(m.Votes, func(proven.Vote) bool { return !f.oneIn(4) })
 	case 2:
 		m.Checkpoint = f.checkpoint()
-		m.Votes = slices.DeleteFunc(m.Votes, func(v proven.Vote) bool { return v.Instance < m.Checkpoint.Next() })
+		from := m.Checkpoint.Next()
+		m.Votes = slices.DeleteFunc(m.Votes, func(v proven.Vote) bool { return v.Instance < from })
 	case 3:
 		l := max(f.next(), pick(f.dice, m.Votes...).Instance+1)
 		m.Votes = append(m.Votes, f.vote(register.Instance(f.near(uint64(l))), m.View))

@@ -112,7 +112,8 @@ func (f forging) newView(v process.View) proven.NewView {
 	for _, exact := range []bool{true, false} {
 		for _, c := range f.memory.changes.all {
 			same := func(o proven.ViewChange) bool { return o.Signed.By == c.Signed.By }
-			if len(m.Changes) < f.quorum() && (c.View == v || !exact) && !slices.ContainsFunc(m.Changes, same) {
+			if len(m.Changes) < f.quorum() && (c.View == v || !exact) &&
+				!slices.ContainsFunc(m.Changes, same) {
 				m.Changes = append(m.Changes, c)
 			}
 		}
@@ -146,7 +147,8 @@ func (f forging) accusation(v process.View, l register.Instance) proven.Evidence
 
 func (f forging) heartbeat(wish process.View) omega.Heartbeat {
 	h := omega.Heartbeat{
-		Hears: f.some(f.All(), 0, len(f.All())), Fit: f.oneIn(2), Trusts: process.ID(f.near(uint64(f.Self()))),
+		Hears: f.some(f.All(), 0, len(f.All())), Fit: f.oneIn(2),
+		Trusts: process.ID(f.near(uint64(f.Self()))),
 		Epochs: []process.Incarnation{process.Incarnation(f.near(1))},
 		Progress: omega.Progress{
 			Next: uint64(f.instance()), Highest: uint64(f.instance()), Stable: uint64(f.instance()),
@@ -161,7 +163,8 @@ func (f forging) heartbeat(wish process.View) omega.Heartbeat {
 
 // wishing replaces the wish of a heartbeat.
 func wishing(h omega.Heartbeat, v process.View) omega.Heartbeat {
-	h.Extras = slices.DeleteFunc(slices.Clone(h.Extras), func(e omega.Extra) bool { return e.Of == views.Extra })
+	isWish := func(e omega.Extra) bool { return e.Of == views.Extra }
+	h.Extras = slices.DeleteFunc(slices.Clone(h.Extras), isWish)
 	h.Extras = append(h.Extras, omega.Extra{Of: views.Extra, Bytes: strconv.AppendUint(nil, uint64(v), 10)})
 	return h
 }

@@ -43,7 +43,8 @@ type forging struct {
 	*dice
 }
 
-// New makes the forger of a process whose variant has Liars. Told hears of each lie that begins, and may be nil.
+// New makes the forger of a process whose variant has Liars. Told hears of each lie that begins, and may be
+// nil.
 func New(v seasons.Variant, h seasons.Host, told func(text string)) *Forger {
 	self, all := h.Net.Self(), h.Net.All()
 	return &Forger{
@@ -82,8 +83,8 @@ func (f *Forger) Tell(p Plan) {
 	}
 }
 
-// Substitute shows a process, or all others for 0, one batch in place of each value from now on. The batch has
-// a message of the liar with the payload.
+// Substitute shows a process, or all others for 0, one batch in place of each value from now on. The batch
+// has a message of the liar with the payload.
 func (f *Forger) Substitute(to process.ID, payload string) (batch register.Value) {
 	batch = f.signed(f.client(uint64(len(f.stances)), f.next()), 1, payload)
 	f.stances = append(f.stances, &stance{say: func(q process.ID, m process.Message) process.Message {

@@ -13,8 +13,8 @@ type Lie string
 
 // The lies that last for a time.
 const (
-	// Equivocate shows some processes another value in each ACCEPT!, VERIFY and ACCEPTED. As the leader the liar
-	// signs both, so Evidence arises.
+	// Equivocate shows some processes another value in each ACCEPT!, VERIFY and ACCEPTED. As the leader the
+	// liar signs both, so Evidence arises.
 	Equivocate Lie = "equivocate"
 	// Flatter answers each proposal and vote with votes for the same value, and countersigns each NEWVIEW.
 	Flatter Lie = "flatter"

@@ -18,7 +18,9 @@ func (f *Forger) lieOf(v process.View, l register.Instance) register.Value {
 }
 
 // misleading is the stance that shows other values to some processes.
-func (f *Forger) misleading(victims []process.ID, value func(process.View, register.Instance) register.Value) stance {
+func (f *Forger) misleading(
+	victims []process.ID, value func(process.View, register.Instance) register.Value,
+) stance {
 	return stance{say: func(to process.ID, m process.Message) process.Message {
 		if !slices.Contains(victims, to) {
 			return m
@@ -37,7 +39,7 @@ func impersonate(f forging) stance {
 	return f.misleading(f.others, func(process.View, register.Instance) register.Value { return value })
 }
 
-// flatter never answers a vote with one of the same type twice, so that two liars do not answer each other for
+// flatter answers a process once in each view and instance. Otherwise two liars would answer each other for
 // ever.
 func flatter(f forging) stance {
 	type flattery struct {
@@ -66,7 +68,8 @@ func flatter(f forging) stance {
 			}
 		case proven.NewView:
 			if open, against := (proven.Rules{Choose: proven.Choose}).Read(f.All(), m); against == nil {
-				f.send(proven.Countersign{View: m.View, Signature: f.sign(open.Opening.Statement()).Signature}, from)
+				signature := f.host.Signer.Sign(open.Opening.Statement())
+				f.send(proven.Countersign{View: m.View, Signature: signature}, from)
 			}
 		}
 		return m
@@ -122,14 +125,16 @@ func overrule(f forging) stance {
 	}
 }
 
-// withoutVotes falsifies a NEWVIEW so that it forces nothing, and returns its opening with the liar's signature.
+// withoutVotes falsifies a NEWVIEW so that it forces nothing, and returns its opening with the liar's
+// signature.
 func (f forging) withoutVotes(m proven.NewView) (proven.NewView, proven.Open) {
 	own := proven.ViewChange{View: m.View}
 	own.Signed = f.sign(own.Statement())
 	m.Changes = slices.Clone(m.Changes)
 	repeat := f.oneIn(2)
 	for i := range m.Changes {
-		if m.Changes[i].Votes, m.Changes[i].Openings = nil, nil; repeat || m.Changes[i].Signed.By == f.Self() {
+		m.Changes[i].Votes, m.Changes[i].Openings = nil, nil
+		if repeat || m.Changes[i].Signed.By == f.Self() {
 			m.Changes[i] = own
 		}
 	}

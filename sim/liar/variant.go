@@ -4,8 +4,8 @@ import "paxon/seasons"
 
 // Config configures a process that lies by itself.
 type Config struct {
-	// Lies are told all the time, from the start. With nil the process draws from all kinds, and changes its lies
-	// about twice in each time-out of the election.
+	// Lies are told all the time, from the start. With nil the process draws from all kinds, and changes its
+	// lies about twice in each time-out of the election.
 	Lies []Lie
 	Seed uint64
 	// Told hears of each lie that begins, on the event loop. It may be nil.
@@ -13,12 +13,12 @@ type Config struct {
 }
 
 // Equivocator is the lies of a process that signs two values for each instance that it leads. The correct
-// processes then get Evidence against it. One liar cannot depose a correct leader, so the caller has to: a leader
-// that restarts gives up its view.
+// processes then get Evidence against it. One liar cannot depose a correct leader, so the caller has to: a
+// leader that restarts gives up its view.
 func Equivocator() []Lie { return []Lie{Equivocate} }
 
-// Variant is a variant whose processes lie. It has the same name, messages and records, so such a process joins a
-// cluster of correct ones. The variant must have Liars.
+// Variant is a variant whose processes lie. It has the same name, messages and records, so such a process
+// joins a cluster of correct ones. The variant must have Liars.
 func Variant(v seasons.Variant, c Config) seasons.Variant {
 	lying := v
 	lying.Tap = func(h seasons.Host) seasons.Tap {

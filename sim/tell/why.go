@@ -39,7 +39,9 @@ func Why(trace []sim.TraceEvent) Reason {
 		return unknown()
 	}
 	var r Reason
-	if first, second := t.conflict(); first != nil {
+	if liars := t.liars(); len(liars) > 0 {
+		r = t.lied(liars)
+	} else if first, second := t.conflict(); first != nil {
 		r = t.cause(first, second).between(
 			fmt.Sprintf("%v %s.", first.process, t.did(first, true)),
 			fmt.Sprintf("%v then %s.", second.process, t.did(second, false)))

@@ -79,7 +79,7 @@ func whole(c sim.Config, part sim.Part, do func(sim.Config, uint64, *sim.Trace) 
 	return Kind{
 		Variant: c.Variant, Processes: c.Processes, Part: part, Trace: run,
 		EditMarks: sim.SometimesInEdits(c, part), LieMarks: sim.SometimesWithLiars(c, part),
-		Do:        func(seed uint64, coverage bool) Result { return run(seed, coverage, nil) },
+		Do: func(seed uint64, coverage bool) Result { return run(seed, coverage, nil) },
 	}
 }
 

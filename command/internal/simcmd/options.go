@@ -275,8 +275,8 @@ func (o *Options) kinds(v seasons.Variant, faults sim.Faults) ([]simulate.Kind, 
 		return []simulate.Kind{simulate.Machine(c, change)}, nil
 	}
 	if v.Liars != nil && o.alone() {
-		return nil, cli.Usagef("--part %s with --variant %s: its rounds are views, and its values are signed "+
-			"batches, so it needs the election and the broadcast: expected --part tob", o.Part, v.Name)
+		return nil, cli.Usagef("--part %s with --variant %s: its rounds are views, and its values are "+
+			"signed batches, so it needs all other parts: expected --part tob", o.Part, v.Name)
 	}
 	if v.Liars != nil && (o.Part == cli.Everything || o.Part == string(sim.OfBroadcast)) {
 		return []simulate.Kind{simulate.Broadcast(c)}, nil

@@ -1,0 +1,135 @@
+package tell
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"paxon/process"
+	"paxon/sim"
+)
+
+// liars are the processes that lie in the trace.
+func (t *tale) liars() (all []process.ID) {
+	for _, e := range t.events {
+		if e.Event == "liar" && !slices.Contains(all, e.Process) {
+			all = append(all, e.Process)
+		}
+	}
+	slices.Sort(all)
+	return all
+}
+
+// lied explains a violation in a run with liars. The reasons of the other runs assume that messages are true.
+func (t *tale) lied(liars []process.ID) Reason {
+	property, detail := t.violation()
+	end := len(t.events) - 1
+	who := list(names(liars)) + " lied."
+	if r := t.decidedTwice(liars); r.Cause >= 0 {
+		return r.between(who, "")
+	}
+	r := unknown()
+	for _, word := range strings.Fields(detail) { // The first process that the detail names has been misled.
+		if at := t.forgedFor(word, end); at >= 0 {
+			e := t.events[at]
+			r = reason(at, "The last forged message that %v received was %s from %v.", e.To, e.Text, e.From)
+			break
+		}
+	}
+	if at := t.find("liar", 0, end, func(e sim.TraceEvent) bool { return e.Text != "" }); at >= 0 {
+		who += fmt.Sprintf(" In the last lie, %v %s.", t.events[at].Process, t.events[at].Text)
+	}
+	if property == sim.ByzantineTermination || property == sim.Termination || property == sim.Agreement {
+		return r.between(who, t.alone().Text)
+	}
+	return r.between(who, "")
+}
+
+// forgedFor is the index at which the process of a name last received a forged message, and −1 if it never
+// did.
+func (t *tale) forgedFor(name string, before int) int {
+	forged := map[uint64]bool{}
+	for _, e := range t.events[:before] {
+		if e.Event == "send" && e.Reason == "lie" && e.To.String() == name {
+			forged[e.Message] = true
+		}
+	}
+	return t.find("receive", 0, before, func(e sim.TraceEvent) bool { return forged[e.Message] })
+}
+
+// decidedTwice tells the two decisions of an instance with their voters, and the correct processes among
+// both.
+func (t *tale) decidedTwice(liars []process.ID) Reason {
+	first, second := t.contradiction(liars)
+	if second < 0 {
+		return unknown()
+	}
+	var told []string
+	var voters [2][]process.ID
+	for i, at := range []int{first, second} {
+		l, view, value := claimOf(t.events[at].Text)
+		voters[i] = t.voters(at)
+		told = append(told, fmt.Sprintf("%v decided %s in %s, view %s, on the votes of %s.",
+			t.events[at].Process, value, l, strings.TrimPrefix(view, "v"), list(names(voters[i]))))
+	}
+	both := slices.DeleteFunc(voters[0], func(p process.ID) bool {
+		return slices.Contains(liars, p) || !slices.Contains(voters[1], p)
+	})
+	if len(both) == 0 {
+		return reason(second, "%s No correct process is in both quorums.", strings.Join(told, " "))
+	}
+	return reason(second, "%s %s voted for both without lying.", strings.Join(told, " "), list(names(both)))
+}
+
+// contradiction finds the first two decisions of correct processes that differ. Second is −1 if there are
+// none.
+func (t *tale) contradiction(liars []process.ID) (first, second int) {
+	firsts := map[string]int{}
+	for at, e := range t.events {
+		if e.Event != "fact" || Name(e.Text) != "decides" || slices.Contains(liars, e.Process) {
+			continue
+		}
+		l, _, value := claimOf(e.Text)
+		if _, known := firsts[l]; !known {
+			firsts[l] = at
+		}
+		if _, _, before := claimOf(t.events[firsts[l]].Text); before != value {
+			return firsts[l], at
+		}
+	}
+	return -1, -1
+}
+
+// voters are the processes whose ACCEPTED for a decision had arrived by then.
+func (t *tale) voters(decision int) (all []process.ID) {
+	d := t.events[decision]
+	l, view, value := claimOf(d.Text)
+	for _, e := range t.events[:decision] {
+		if e.Event != "receive" || e.To != d.Process || Name(e.Text) != "ACCEPTED" {
+			continue
+		}
+		if instance, v, voted := claimOf(e.Text); instance == l && v == view && voted == value {
+			all = append(all, e.From)
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// claimOf splits a text such as ACCEPTED(L1,v2,#3fa9). The value is the batch, if the trace names it.
+func claimOf(text string) (instance, view, value string) {
+	_, fields, _ := strings.Cut(text, "(")
+	instance, fields, _ = strings.Cut(fields, ",")
+	view, value, _ = strings.Cut(strings.TrimSuffix(strings.TrimSuffix(fields, ")"), ",again"), ",")
+	if _, batch, named := strings.Cut(value, "="); named {
+		value = batch
+	}
+	return instance, view, value
+}
+
+func names(some []process.ID) (all []string) {
+	for _, p := range some {
+		all = append(all, p.String())
+	}
+	return all
+}
