@@ -2,8 +2,8 @@ package process
 
 import "strconv"
 
-// View numbers the terms of leaders where processes may lie, from 1. The processes lead in turn, because a liar
-// could outbid every round that callers choose. Zero is no view.
+// View numbers the terms of leaders where processes may lie, from 1. The processes lead in turn, because a
+// liar could outbid every round that callers choose. Zero is no view.
 type View uint64
 
 // Leader is the process that a view belongs to.

@@ -50,7 +50,8 @@ type Variant struct {
 	Disks bool
 	// Memory means that these disks are in Host.Memory, if the host has one: see package slots.
 	Memory bool
-	// Rows means that a table of counters decides, and the registers are unused. The host must have Host.Rows.
+	// Rows means that a table of counters decides, and the registers are unused. The host must have
+	// Host.Rows.
 	Rows bool
 	// MajorityLeads means that the leader election needs a correct majority, or correct processes that are
 	// Enough, even if the registers need fewer.

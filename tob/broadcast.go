@@ -140,7 +140,8 @@ func (t *TOB) BroadcastAs(m Broadcast, done func(Outcome)) Outcome {
 	}
 	o, accepted := t.admit(m, done)
 	if accepted {
-		t.accept(m.Client, entry{first: m.Sequence, count: 1, done: forOne(done), waits: 1}, [][]byte{m.Payload})
+		e := entry{first: m.Sequence, count: 1, done: forOne(done), waits: 1}
+		t.accept(m.Client, e, [][]byte{m.Payload})
 	}
 	return o
 }

@@ -23,7 +23,8 @@ type Checkpoint struct {
 	Next    register.Instance // All instances below are delivered durably.
 	Horizon register.Instance // With Clients, the table that tells duplicates, as of Next (clients.go).
 	// Clients has the client that has been silent for longest first. Once the configuration has changed,
-	// rows with the configurations come before (configuration_bytes.go). So do the horizons of keys (quota.go).
+	// rows with the configurations come before (configuration_bytes.go). So do the horizons of keys
+	// (quota.go).
 	Clients []ClientState
 }
 

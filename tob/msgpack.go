@@ -5,8 +5,8 @@ import (
 	"math"
 )
 
-// The first bytes of MessagePack's forms, as far as frames use them: arrays of 2 and 6 to 8, nil, binaries and
-// unsigned integers. Integers up to packFixIntMax are a byte of their own.
+// The first bytes of MessagePack's forms, as far as frames use them: arrays of 2 and 6 to 8, nil, binaries
+// and unsigned integers. Integers up to packFixIntMax are a byte of their own.
 const (
 	packFixArray2 = 0x92
 	packFixArray6 = 0x96

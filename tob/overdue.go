@@ -8,8 +8,8 @@ import (
 )
 
 // A leader that lies may pass over a client. With Parts.Wary, a process whose message is late relays it to
-// all. Each of them relays it to the leader, and suspects the leader if the message stays late. Only a message
-// whose turn has come can be late. Otherwise a gap in a liar's sequences would depose every leader.
+// all. Each of them relays it to the leader, and suspects the leader if the message stays late. Only a
+// message whose turn has come can be late. Otherwise a gap in a liar's sequences would depose every leader.
 
 // Overdue ages the messages whose turn has come by one tick, and returns the greatest age. It relays each
 // message whose age is a multiple of patience, which is at least 1.
@@ -63,8 +63,8 @@ func (t *TOB) relay(frames [][]byte, to ...process.ID) {
 	}
 }
 
-// onSignedForward puts the signed frames of a FORWARD into the pool. Each sender has a quota there: twice what
-// a process may have pending, because it also relays.
+// onSignedForward puts the signed frames of a FORWARD into the pool. Each sender has a quota there: twice
+// what a process may have pending, because it also relays.
 func (t *TOB) onSignedForward(from process.ID, m Forward) (accepted bool) {
 	if !valid(m.Frames) {
 		return true
@@ -87,7 +87,8 @@ func (t *TOB) onSignedForward(from process.ID, m Forward) (accepted bool) {
 		if r.signed == 0 || r.first == 0 || r.last() < r.first || len(r.frame) > t.longestFrame() {
 			return true
 		}
-		if statement, signature := r.signature(); !t.Wary.Signer.Check(r.client.Process, statement, signature) {
+		statement, signature := r.signature()
+		if !t.Wary.Signer.Check(r.client.Process, statement, signature) {
 			return true
 		}
 		if displaces {
@@ -96,10 +97,11 @@ func (t *TOB) onSignedForward(from process.ID, m Forward) (accepted bool) {
 		}
 		frame := r.frame
 		if len(frame) < len(m.Frames)/2 {
-			frame = bytes.Clone(frame) // The quota counts the frame, so it must not keep a long FORWARD alive.
+			frame = bytes.Clone(frame) // The quota counts it alone, so it must not keep the FORWARD alive.
 		}
-		t.pool.add(r.client,
-			entry{first: r.first, count: r.count, frame: frame, forwarded: true, from: from, signed: r.signed})
+		t.pool.add(r.client, entry{
+			first: r.first, count: r.count, frame: frame, forwarded: true, from: from, signed: r.signed,
+		})
 	}
 	return true
 }

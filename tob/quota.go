@@ -10,7 +10,8 @@ import (
 
 // quotas keep the clients of one key from displacing those of the others. Each key may have Limits.Clients.
 type quotas struct {
-	// horizons has the keys that have had too many clients. No client of the key that was born earlier enters.
+	// horizons has the keys that have had too many clients. No client of the key that was born earlier
+	// enters.
 	horizons map[process.ID]register.Instance
 	// used is how many clients each key has in the table. It is nil until a signed frame needs it.
 	used process.Derived[map[process.ID]int]

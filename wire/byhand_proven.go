@@ -65,7 +65,8 @@ func (s *source) getProven(zero any) (v any, ok bool) {
 	case proven.Verify:
 		s.array(5)
 		return proven.Verify{
-			View: s.view(), Instance: s.instance(), Digest: s.digest(), Proposal: s.bytes(), Signature: s.bytes(),
+			View: s.view(), Instance: s.instance(), Digest: s.digest(),
+			Proposal: s.bytes(), Signature: s.bytes(),
 		}, true
 	case proven.Accepted:
 		s.array(5)

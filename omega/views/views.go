@@ -22,12 +22,13 @@ type Work interface {
 	Convicted(p process.ID) bool
 	// Begun is the highest instance that this process has delivered, or has a proposal of this view for.
 	Begun() uint64
-	// Tick is called once in each Config.Interval. It returns for how many ticks the oldest message has waited.
+	// Tick is called once in each Config.Interval. It returns for how many ticks the oldest message has
+	// waited.
 	Tick() (late int)
 }
 
-// Config has the times and the thresholds. Each view adds Increase to the time-out. Each MaxTimeout within one
-// view takes that off again.
+// Config has the times and the thresholds. Each view adds Increase to the time-out. Each MaxTimeout within
+// one view takes that off again.
 type Config struct {
 	omega.Config
 	// Join is f + 1: the claim of so many processes is that of a correct one.

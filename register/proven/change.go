@@ -9,8 +9,8 @@ import (
 	"paxon/register"
 )
 
-// report is a sound VIEWCHANGE at the leader of its view. It counts once the values of all its votes are here,
-// because a liar may report a vote whose value no process has.
+// report is a sound VIEWCHANGE at the leader of its view. It counts once the values of all its votes are
+// here, because a liar may report a vote whose value no process has.
 type report struct {
 	ViewChange
 	values []register.Value // As Votes, nil where one is missing.
@@ -107,7 +107,8 @@ func (r *Registers) onFetch(from process.ID, m Fetch) {
 func (r *Registers) onFetched(i int, m Fetched) {
 	r.retryWith(m)
 	if p := r.peers[i].report; p != nil {
-		if j, voted := p.find(m.Instance); voted && p.values[j] == nil && r.Vouch(m.Value) == p.Votes[j].Digest {
+		j, voted := p.find(m.Instance)
+		if voted && p.values[j] == nil && r.Vouch(m.Value) == p.Votes[j].Digest {
 			p.values[j] = m.Value
 			r.sendNewView()
 		}
@@ -193,8 +194,8 @@ func (rules Rules) Read(all []process.ID, m NewView) (Open, *Evidence) {
 	return open, nil
 }
 
-// onNewView countersigns the result of a sound NEWVIEW. The signatures then stand for it in later views. Without
-// them, each proof would have to contain the proofs of all views before.
+// onNewView countersigns the result of a sound NEWVIEW. The signatures then stand for it in later views.
+// Without them, each proof would have to contain the proofs of all views before.
 func (r *Registers) onNewView(from process.ID, m NewView) {
 	if !r.awaits(m.View) || from != m.View.Leader(r.all) || len(m.Changes) != r.Quorum {
 		return
@@ -209,8 +210,8 @@ func (r *Registers) onNewView(from process.ID, m NewView) {
 	}
 }
 
-// onCountersign opens the view once f + 1 processes have signed, and proposes the forced values. It does so even
-// in instances that are delivered here, because other processes may still need the votes.
+// onCountersign opens the view once f + 1 processes have signed, and proposes the forced values. It does so
+// even in instances that are delivered here, because other processes may still need the votes.
 func (r *Registers) onCountersign(from process.ID, m Countersign) {
 	pending := r.opening
 	if pending == nil || m.View != r.View() {

@@ -69,7 +69,8 @@ func TestLostMessagesOfAChangeAreRepeated(t *testing.T) {
 	}
 }
 
-// Trap C5: p2 and p3 have voted for a, p4 for b. With the liar's report of b, two of three votes would be for b.
+// Trap C5: p2 and p3 have voted for a, p4 for b. With the liar's report of b, two of three votes would be for
+// b.
 func TestALeaderThatSignedTwoValuesIsLeftOut(t *testing.T) {
 	c := newCluster(t, proven.TwoSteps, 4)
 	c.at(1).silent, c.lose = true, losing[proven.Message]()
@@ -99,7 +100,8 @@ func TestAVoteWithoutItsValueDoesNotStallTheLeader(t *testing.T) {
 	c := newCluster(t, proven.TwoSteps, 4)
 	c.at(1).silent = true
 	c.say(1, c.viewChange(1, proven.ViewChange{View: 2, Votes: []proven.Vote{{
-		Instance: 1, View: 1, Digest: "bad", Proof: []proven.Signed{{By: 1, Signature: c.accept(1, 1, "bad").Signature}},
+		Instance: 1, View: 1, Digest: "bad",
+		Proof: []proven.Signed{{By: 1, Signature: c.accept(1, 1, "bad").Signature}},
 	}}}), 2)
 	c.say(1, proven.Fetched{Instance: 1, Value: []byte("bad")}, 2)
 	c.enter(2)
@@ -156,9 +158,9 @@ func TestAnUnsoundNewViewIsNotCountersigned(t *testing.T) {
 			change(&v)
 			return with(proven.ViewChange{Votes: []proven.Vote{v}})
 		}
-		stable := proven.Stable{Next: 9, Signed: proven.Signed{
+		lone := proven.Checkpoint{{Next: 9, Signed: proven.Signed{
 			By: 4, Signature: c.key(4).Sign(proven.StableStatement(9)),
-		}}
+		}}}
 		stripped := slices.Clone(changes)
 		stripped[0].Votes = nil
 		client := c.viewChange(process.FirstClientKey, proven.ViewChange{View: 4})
@@ -172,8 +174,8 @@ func TestAnUnsoundNewViewIsNotCountersigned(t *testing.T) {
 			"another instance":  voting(func(v *proven.Vote) { v.Instance = 2 }),
 			"a later vote":      voting(func(v *proven.Vote) { v.View = 3 }),
 			"no proof":          voting(func(v *proven.Vote) { v.Proof = nil }),
-			"a lone checkpoint": with(proven.ViewChange{Checkpoint: proven.Checkpoint{stable}}),
-			"one STABLE thrice": with(proven.ViewChange{Checkpoint: proven.Checkpoint{stable, stable, stable}}),
+			"a lone checkpoint": with(proven.ViewChange{Checkpoint: lone}),
+			"one STABLE thrice": with(proven.ViewChange{Checkpoint: slices.Repeat(lone, 3)}),
 		} {
 			c.say(4, proven.NewView{View: 4, Changes: bent}, 1)
 			require.Empty(t, sentOf[proven.Countersign](c), name)
@@ -203,7 +205,8 @@ func TestAVoteNeedsTheOpeningOfItsView(t *testing.T) {
 func TestChoose(t *testing.T) {
 	votes := func(text string) (all []proven.Vote) {
 		for i := 0; i < len(text); i += 3 {
-			all = append(all, proven.Vote{View: process.View(text[i] - '0'), Digest: proven.Digest(text[i+1])})
+			v, d := process.View(text[i]-'0'), proven.Digest(text[i+1])
+			all = append(all, proven.Vote{View: v, Digest: d})
 		}
 		return all
 	}

@@ -14,7 +14,8 @@ func (r *Registers) interval() register.Instance { return 2 * register.Instance(
 // span is how many instances, from its checkpoint on, a process votes in. It bounds a VIEWCHANGE.
 func (r *Registers) span() register.Instance { return 4 * r.interval() }
 
-// lead is how many instances, from its checkpoint on, a leader begins. The checkpoints of others may be older.
+// lead is how many instances, from its checkpoint on, a leader begins. The checkpoints of others may be
+// older.
 func (r *Registers) lead() register.Instance { return r.span() - r.interval() }
 
 // signIfDue sends a STABLE, once the delivered instances are durable.
@@ -34,7 +35,8 @@ func (r *Registers) signIfDue() {
 }
 
 func (r *Registers) onStable(i int, m Stable) {
-	if p := &r.peers[i]; m.Next > max(p.stable.Next, r.standing.Checkpoint.Next()) && m.Signed.By == r.all[i] &&
+	p := &r.peers[i]
+	if m.Next > max(p.stable.Next, r.standing.Checkpoint.Next()) && m.Signed.By == r.all[i] &&
 		r.signs(m.Signed, StableStatement(m.Next)) {
 		p.stable = m
 		r.collect()
@@ -66,8 +68,8 @@ func (r *Registers) adopt(c Checkpoint) (newer bool) {
 	return true
 }
 
-// raiseFloor drops the copies below the checkpoint. A process that is only a little behind keeps those that it
-// has not delivered, and need not pull them.
+// raiseFloor drops the copies below the checkpoint. A process that is only a little behind keeps those that
+// it has not delivered, and need not pull them.
 func (r *Registers) raiseFloor() {
 	c := r.standing.Checkpoint.Next()
 	floor := max(min(c, r.next), c-min(c, r.span()))

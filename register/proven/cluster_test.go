@@ -16,8 +16,8 @@ import (
 	"paxon/sim"
 )
 
-// cluster is processes on links and disks that do nothing before the test says so. A value is its own digest, and
-// is valid unless it begins with "bad". The test speaks for the processes that it has silenced.
+// cluster is processes on links and disks that do nothing before the test says so. A value is its own digest,
+// and is valid unless it begins with "bad". The test speaks for the processes that it has silenced.
 type cluster struct {
 	t       *testing.T
 	rules   proven.Rules
@@ -50,8 +50,8 @@ func newCluster(t *testing.T, steps proven.Steps, n int) *cluster {
 	c := &cluster{t: t, rules: steps.Rules(n), members: make([]*member, n)}
 	for i := range n {
 		c.members[i] = &member{
-			id: process.ID(i + 1), copies: fake.NewDisk[proven.Copy](), standing: fake.NewDisk[proven.Standing](),
-			history: fake.NewHistory(),
+			id: process.ID(i + 1), history: fake.NewHistory(),
+			copies: fake.NewDisk[proven.Copy](), standing: fake.NewDisk[proven.Standing](),
 		}
 		c.start(process.ID(i + 1))
 	}

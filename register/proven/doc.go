@@ -1,5 +1,5 @@
-// Package proven is the round-based register among processes that lie. A read leaves a proof of its result, and
-// the copies accept only a write that the proof allows. docs/byzantine.md has the argument.
+// Package proven is the round-based register among processes that lie. A read leaves a proof of its result,
+// and the copies accept only a write that the proof allows. docs/byzantine.md has the argument.
 //
 //	Implements   register.Array: Registers, by New
 //	Uses         process.Net, process.Signer, process.Disk; views from outside (omega/views)
@@ -13,8 +13,8 @@
 //	BC Certificate   a process drops votes only below a checkpoint, which it can show to the others
 //	BT Termination   all processes decide, once they stay in the view of a correct leader with timely links
 //
-// Assumptions: at most Rules.Liars processes lie, or lose their storage. Links prove their sender. Signatures and
-// digests cannot be forged. The members and Config.Window are the same at all processes.
+// Assumptions: at most Rules.Liars processes lie, or lose their storage. Links prove their sender. Signatures
+// and digests cannot be forged. The members and Config.Window are the same at all processes.
 //
 // Messages (* is signed). All may be lost, and Tick sends them again:
 //

@@ -49,14 +49,15 @@ func (r *Registers) compare(s *slot, c claim) {
 	}
 }
 
-// equivocation finds two values among votes of one view and instance. Unless the votes are those of ThreeSteps,
-// their proofs are the leader's signatures.
+// equivocation finds two values among votes of one view and instance. Unless the votes are those of
+// ThreeSteps, their proofs are the leader's signatures.
 func equivocation(votes []Vote) (e Evidence, two bool) {
 	a := votes[0]
 	for _, b := range votes {
 		if b.Digest != a.Digest {
 			return Evidence{
-				a.View, a.Instance, Proposal{a.Digest, a.Proof[0].Signature}, Proposal{b.Digest, b.Proof[0].Signature},
+				a.View, a.Instance,
+				Proposal{a.Digest, a.Proof[0].Signature}, Proposal{b.Digest, b.Proof[0].Signature},
 			}, true
 		}
 	}

@@ -63,7 +63,8 @@ type decisions map[register.Instance]Digest
 func (j decisions) See(p process.ID, f process.Fact, fail func(property, format string, args ...any)) {
 	d, _ := f.(Decides)
 	if before, decided := j[d.Instance]; decided && before != d.Digest {
-		fail(Agreement, "L%d: %v decides %v in view %d, but %v was decided", d.Instance, p, d.Digest, d.View, before)
+		fail(Agreement, "L%d: %v decides %v in view %d, but %v was decided",
+			d.Instance, p, d.Digest, d.View, before)
 		return
 	}
 	j[d.Instance] = d.Digest

@@ -9,8 +9,8 @@ import (
 // The failure flow of Fast Byzantine Paxos. The first ACCEPTEDs of a view differ, because the leader or an
 // acceptor lies. Each process then chooses from the n − f that it has, and votes once more.
 //
-// With 5f + 1 processes, a value that n − f vote for has the majority of any n − f ACCEPTEDs. So all second votes
-// are for that value. Otherwise correct processes may choose differently, and the next view decides.
+// With 5f + 1 processes, a value that n − f vote for has the majority of any n − f ACCEPTEDs. So all second
+// votes are for that value. Otherwise correct processes may choose differently, and the next view decides.
 
 // retry votes a second time, or fetches the value for that.
 func (r *Registers) retry(l register.Instance, s *slot) {

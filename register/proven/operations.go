@@ -109,8 +109,8 @@ func (r *Registers) Highest() register.Instance {
 	return o.Forced[len(o.Forced)-1].Instance
 }
 
-// Settle implements register.Array. The copies go on voting until a checkpoint covers them. Otherwise a process
-// that has decided alone would leave the others without a quorum.
+// Settle implements register.Array. The copies go on voting until a checkpoint covers them. Otherwise a
+// process that has decided alone would leave the others without a quorum.
 func (r *Registers) Settle(next register.Instance) {
 	r.next = max(r.next, next)
 	maps.DeleteFunc(r.operations, func(l register.Instance, _ *operation) bool { return l < next })

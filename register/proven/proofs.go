@@ -28,9 +28,9 @@ type Signed struct {
 	Signature process.Signature
 }
 
-// Vote is the last ACCEPTED of a process for an instance, with the proof that its value was allowed (trap C2).
-// With ThreeSteps, the proof is n − f VERIFYs. Otherwise it is the leader's signature of the proposal, and the
-// Opening of the view belongs to it.
+// Vote is the last ACCEPTED of a process for an instance, with the proof that its value was allowed (trap
+// C2). With ThreeSteps, the proof is n − f VERIFYs. Otherwise it is the leader's signature of the proposal,
+// and the Opening of the view belongs to it.
 type Vote struct {
 	Instance register.Instance
 	View     process.View
@@ -69,8 +69,8 @@ func openingOf(v process.View, openings []Opening) (o Opening, found bool) {
 	return Opening{View: 1, From: 1}, v == 1
 }
 
-// Checkpoint is the STABLEs of n − f processes, in ascending order of the processes. So f + 1 correct ones have
-// delivered all instances below Next durably, and any process can pull these. It is empty at first.
+// Checkpoint is the STABLEs of n − f processes, in ascending order of the processes. So f + 1 correct ones
+// have delivered all instances below Next durably, and any process can pull these. It is empty at first.
 type Checkpoint []Stable
 
 // Next is the first instance that the checkpoint does not cover.

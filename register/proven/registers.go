@@ -103,8 +103,8 @@ func (r *Registers) View() process.View { return r.standing.View }
 
 func (r *Registers) leader() process.ID { return r.View().Leader(r.all) }
 
-// Resigned reports that this process must not propose in its own view, because it has restarted since the view
-// began. A second value for an instance would convict it.
+// Resigned reports that this process must not propose in its own view, because it has restarted since the
+// view began. A second value for an instance would convict it.
 func (r *Registers) Resigned() bool { return r.resigned }
 
 func (r *Registers) leads() bool { return r.leader() == r.self && !r.resigned && !r.entering }

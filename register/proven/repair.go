@@ -7,8 +7,9 @@ import (
 	"paxon/register"
 )
 
-// Nothing is s-sent: a liar never acknowledges, and a restart forgets what was acknowledged. Each process tells
-// how far it is. While one makes no progress, the others repeat their messages for the instances that it lacks.
+// Nothing is s-sent: a liar never acknowledges, and a restart forgets what was acknowledged. Each process
+// tells how far it is. While one makes no progress, the others repeat their messages for the instances that
+// it lacks.
 
 // Tick sends a STATUS, and repeats lost messages. The caller calls it at intervals of at least a round trip.
 func (r *Registers) Tick() {
@@ -67,8 +68,8 @@ func (r *Registers) repeatStanding(to process.ID, has Status) {
 	}
 }
 
-// repeatClaims sends a member what this process has said of some instances in this view. The leader also repeats
-// up to a window of proposals that the member has not answered.
+// repeatClaims sends a member what this process has said of some instances in this view. The leader also
+// repeats up to a window of proposals that the member has not answered.
 func (r *Registers) repeatClaims(i int, from, end register.Instance) {
 	to, v, proposals := r.all[i], r.View(), r.Window
 	for l := from; l < end; l++ {

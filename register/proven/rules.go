@@ -41,8 +41,9 @@ type Rules struct {
 	Deciders int
 	// Witnesses is f + 1: so many processes countersign an Opening.
 	Witnesses int
-	// Excludes keeps a leader out of a NEWVIEW whose last votes for an instance show that it signed two values.
-	// The other processes then have one liar less among them, which saves TwoSteps two processes (trap C5).
+	// Excludes keeps a leader out of a NEWVIEW whose last votes for an instance show that it signed two
+	// values. The other processes then have one liar less among them, which saves TwoSteps two processes
+	// (trap C5).
 	Excludes bool
 	// Choose is the value that votes for one instance force, or empty if any value is safe. There is at least
 	// one vote.
@@ -58,8 +59,9 @@ func (s Steps) Rules(processes int) Rules {
 	}
 }
 
-// Choose is the most frequent value among the votes of the highest view (traps C3, C6). A value that was decided
-// in that view has the majority of them. After a decision in a lower view, they are all for the decided value.
+// Choose is the most frequent value among the votes of the highest view (traps C3, C6). A value that was
+// decided in that view has the majority of them. After a decision in a lower view, they are all for the
+// decided value.
 func Choose(votes []Vote) Digest {
 	var digests []Digest
 	for _, v := range latest(votes) {

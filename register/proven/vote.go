@@ -22,7 +22,8 @@ type Copy struct {
 type slot struct {
 	Copy
 	storing int // Puts in flight.
-	// first has the VERIFYs with ThreeSteps, and otherwise the first ACCEPTEDs. Second has the other ACCEPTEDs.
+	// first has the VERIFYs with ThreeSteps, and otherwise the first ACCEPTEDs. Second has the other
+	// ACCEPTEDs.
 	first, second tally
 	decision      claim  // Zero until Config.Decided was called.
 	wanted        Digest // The value that a second vote waits for.
@@ -179,10 +180,12 @@ func (r *Registers) onVerify(i int, m Verify) {
 	}
 }
 
-// lock votes for the proposal of this view once n − f processes have verified it. No other value can get as many.
+// lock votes for the proposal of this view once n − f processes have verified it. No other value can get as
+// many.
 func (r *Registers) lock(l register.Instance, s *slot) {
 	v := r.View()
-	if r.Steps != ThreeSteps || s.Accept.View != v || s.Vote.View == v || s.first.count(v, s.Digest) < r.Quorum {
+	if r.Steps != ThreeSteps || s.Accept.View != v || s.Vote.View == v ||
+		s.first.count(v, s.Digest) < r.Quorum {
 		return
 	}
 	var proof []Signed

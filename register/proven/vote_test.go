@@ -181,7 +181,8 @@ func TestTheLeaderlessRetryDecidesInTheSameView(t *testing.T) {
 	require.Equal(t, "b", *c.propose(2, 1, "c"))
 }
 
-// The liar's vote lets p2 decide at once. The others need the second vote of p2, because the liar is silent then.
+// The liar's vote lets p2 decide at once. The others need the second vote of p2, because the liar is silent
+// then.
 func TestAProcessThatHasDecidedJoinsTheRetry(t *testing.T) {
 	c := newCluster(t, proven.Leaderless, 6)
 	c.at(1).silent = true

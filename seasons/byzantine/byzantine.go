@@ -26,8 +26,8 @@ func Parse(parameters string) (seasons.Season, error) {
 	return With(Changes{Leaderless: parameters == Leaderless}), nil
 }
 
-// Changes adapt the season, for variants of your own. Each function may be nil. It gets the configuration of a
-// part before the part is made.
+// Changes adapt the season, for variants of your own. Each function may be nil. It gets the configuration of
+// a part before the part is made.
 type Changes struct {
 	Leaderless bool
 	Registers  func(h seasons.Host, c *proven.Config)
@@ -84,7 +84,8 @@ func (c Changes) fits(v seasons.Variant, processes int) error {
 	}
 	switch {
 	case least > processes:
-		return fmt.Errorf("%d processes of %s tolerate no liar: expected at least %d", processes, v.Name, least)
+		return fmt.Errorf("%d processes of %s tolerate no liar: expected at least %d",
+			processes, v.Name, least)
 	case processes >= int(process.FirstClientKey):
 		return fmt.Errorf("%d processes: expected less than %d, where the keys of clients begin", processes,
 			process.FirstClientKey)
