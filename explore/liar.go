@@ -182,7 +182,8 @@ func (l *lying) outcomesOn(w *world, at *stance, t topic) []*outcome {
 
 func (l *lying) after(s state, c choice, room state) (state, *sim.Violation) {
 	o := l.outcomes.at(c.in.a)
-	next := append(room[:0], s...)
+	next := slices.Grow(room[:0], len(s))[:len(s)]
+	copy(next, s)
 	next[slices.Index(l.correct, c.process)] = o.to.id
 	decided, crashes := &next[len(l.correct)], &next[len(l.correct)+1]
 	if o.crash != survives {

@@ -39,8 +39,8 @@ const (
 // set has small numbers.
 type set uint32
 
-func (s set) has(i int) bool { return s>>i&1 == 1 }
-func (s *set) add(i int)     { *s |= 1 << i }
+func (s *set) has(i int) bool { return *s>>i&1 == 1 }
+func (s *set) add(i int)      { *s |= 1 << i }
 
 // letter is a message that may arrive, with all that tells it from others.
 type letter struct {
@@ -147,8 +147,8 @@ func (l *lying) texts(letters []letter) (texts []string) {
 }
 
 func (l *lying) letterText(m letter) string {
-	name := [...]string{"OPEN", "ACCEPT!", "VERIFY", "ACCEPTED", "ACCEPTED-AGAIN", "VIEWCHANGE", "NEWVIEW"}[m.kind]
-	return fmt.Sprintf("%s(%v, %s)", name, l.Views[m.view], l.content(m))
+	names := []string{"OPEN", "ACCEPT!", "VERIFY", "ACCEPTED", "ACCEPTED-AGAIN", "VIEWCHANGE", "NEWVIEW"}
+	return fmt.Sprintf("%s(%v, %s)", names[m.kind], l.Views[m.view], l.content(m))
 }
 
 func (l *lying) content(m letter) string {

@@ -9,12 +9,13 @@ import (
 	"paxon/explore/setting"
 )
 
-func lying(t *testing.T, variant string, processes, liar int, views ...int) explore.Config {
+// lying is a search of four processes.
+func lying(t *testing.T, variant string, liar int, views ...int) explore.Config {
 	t.Helper()
 	c, err := setting.Setting{
 		Variant:   variant,
 		Part:      setting.Consensus,
-		Processes: processes,
+		Processes: 4,
 		Instances: 1,
 		Liar:      liar,
 		Views:     views,
@@ -25,7 +26,7 @@ func lying(t *testing.T, variant string, processes, liar int, views ...int) expl
 
 func TestLiarsSymmetryVisitsEachOrbitOnce(t *testing.T) {
 	for _, c := range []explore.Config{
-		lying(t, "byzantine+fall", 4, 1, 1, 5), lying(t, "byzantine", 4, 1, 1),
+		lying(t, "byzantine+fall", 1, 1, 5), lying(t, "byzantine", 1, 1),
 	} {
 		states, orbits := explore.LyingOrbits(c)
 		r, err := explore.Run(t.Context(), c)
@@ -37,7 +38,7 @@ func TestLiarsSymmetryVisitsEachOrbitOnce(t *testing.T) {
 
 // A process behaves the same, whoever has signed the proofs in its records.
 func TestLiarsTwinsBehaveAlike(t *testing.T) {
-	c := lying(t, "byzantine+fall", 4, 1, 1, 2, 5)
+	c := lying(t, "byzantine+fall", 1, 1, 2, 5)
 	c.Twins, c.States = true, 2000
 	_, err := explore.Run(t.Context(), c)
 	require.NoError(t, err)
@@ -47,14 +48,14 @@ func TestLiarsTwinsBehaveAlike(t *testing.T) {
 // seen.
 func TestLiarsSearchCoversFreeRuns(t *testing.T) {
 	const seeds = 200
-	for _, c := range []explore.Config{lying(t, "byzantine", 4, 1, 1, 2), lying(t, "byzantine+fall", 4, 2, 1, 2)} {
+	for _, c := range []explore.Config{lying(t, "byzantine", 1, 1, 2), lying(t, "byzantine+fall", 2, 1, 2)} {
 		uncovered, decided := explore.Beyond(c, c, seeds)
 		require.Empty(t, uncovered)
 		require.Greater(t, decided, seeds/20)
 	}
 	uncovered, _ := explore.Beyond(
-		lying(t, "broken/client-unsigned", 4, 1, 1),
-		lying(t, "byzantine", 4, 1, 1),
+		lying(t, "broken/client-unsigned", 1, 1),
+		lying(t, "byzantine", 1, 1),
 		seeds,
 	)
 	require.NotEmpty(t, uncovered, "the runs of a broken variant")

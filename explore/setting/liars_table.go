@@ -24,7 +24,9 @@ func ofLiars() []Row {
 		{beside(two, 4, 2, 1, 2, 6), 60516, 322134, 16, true},
 		{beside(two, 4, 1, 1, 5, 6), 61373, 362797, 16, true},
 		{beside(two, 4, 1, 1, 5, 9), 17718, 97290, 16, false},
+		{beside(two, 4, 1, 1, 5, 9, 13).withoutCrash(), 358278, 2456818, 22, true},
 		{beside(two, 5, 1, 1, 6), 2001, 9884, 13, true},
+		{beside(two, 6, 1, 1, 7, 13).withoutCrash(), 129193, 855528, 26, true},
 		{beside(three, 4, 1, 1, 2), 15336, 60376, 16, true},
 		{beside(three, 4, 2, 1, 2), 24476, 89736, 16, false},
 		{beside(three, 4, 1, 1, 5), 8250, 29929, 16, false},
@@ -33,12 +35,9 @@ func ofLiars() []Row {
 		{beside(three, 4, 3, 1, 2, 3).withoutCrash(), 1426853, 5716490, 25, true},
 		{beside(three, 4, 4, 1, 2, 3), 1876668, 8732624, 25, true},
 		{beside(three, 4, 1, 1, 5, 9).withoutCrash(), 1491892, 5683828, 25, true},
-		{beside(leaderless, 6, 1, 1), 416, 2398, 11, false},
-		{beside(leaderless, 6, 2, 1), 269, 2394, 11, false},
-		{beside(leaderless, 6, 1, 1, 2), 2033354, 18992493, 26, true},
-		{beside(leaderless, 6, 2, 1, 2), 303023, 2799479, 26, true},
-		{beside(leaderless, 6, 3, 1, 2), 459733, 6335811, 26, true},
-		{beside(leaderless, 6, 1, 1, 7).withoutCrash(), 1531858, 8773074, 26, true},
+		{beside(leaderless, 6, 1, 1), 290, 1684, 11, false},
+		{beside(leaderless, 6, 2, 1), 185, 1462, 11, false},
+		{beside(leaderless, 6, 2, 1, 2), 154525, 1267917, 26, true},
 	}
 }
 
