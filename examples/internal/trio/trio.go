@@ -92,6 +92,10 @@ func Start(t *testing.T) [3]*Process {
 func StartOnMemory(t *testing.T, variant string) [3]*Process {
 	t.Helper()
 	all, keys := Configure(t), fmt.Sprintf("variant: %s\nmemory: %q\n", variant, t.TempDir())
+	var size uint64
+	if variant == "table" { // With rings of the default size, a process that was away would need no image.
+		keys, size = keys+"limits: {payloadBytes: 300KiB, batchBytes: 256KiB}\n", 4<<20
+	}
 	for _, p := range all {
 		text, err := os.ReadFile(p.File)
 		require.NoError(t, err)
@@ -99,7 +103,7 @@ func StartOnMemory(t *testing.T, variant string) [3]*Process {
 		p.Config, err = node.ReadConfig(p.File)
 		require.NoError(t, err)
 	}
-	_, err := all[0].Config.FormatMemory(1, 0)
+	_, err := all[0].Config.FormatMemory(1, size)
 	require.NoError(t, err)
 	for _, p := range all {
 		p.Start()
