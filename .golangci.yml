@@ -121,7 +121,7 @@ linters:
             - paxon/seasons$
         seasons:
           list-mode: strict
-          files: ["${config-path}/seasons/**.go", "!**test/*.go", "!$test"]
+          files: ["${config-path}/seasons/**.go", "!**test/*.go", "!**test/broken/*.go", "!$test"]
           allow:
             - $gostd
             - paxon/process$

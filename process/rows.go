@@ -7,7 +7,7 @@ const Counters = 7
 // its owner writes a row. The others read it without the owner's help, as through an RDMA card. A new row is
 // all zeros. No operation waits or fails.
 //
-//   - A process sees its own stores and writes at once. They survive its crash, which may tear the last Write.
+//   - A process sees its own stores and writes at once. They survive a crash, which may tear a Write.
 //   - Another process sees them late, but in their order. It never sees an earlier state again, not even
 //     after its own restart. It sees all of them in the end, if the owner is correct.
 //   - A Store is atomic. A Write is not: a Read beside it returns any mix of old and new bytes.

@@ -34,7 +34,8 @@ func (s Schedule) Check(v seasons.Variant) error {
 		return fmt.Errorf("schedule: level %s of %s, whose rounds are views: expected the level leader "+
 			"or all", s.Level, v.Name)
 	case v.Rows && s.Level != LevelAll && s.Level != "":
-		return fmt.Errorf("schedule: level %s: expected %s, for %s has no registers", s.Level, LevelAll, v.Name)
+		return fmt.Errorf("schedule: level %s: expected %s, for %s has no registers",
+			s.Level, LevelAll, v.Name)
 	case v.Disks && s.Disks == 0:
 		return fmt.Errorf("schedule: no disks: expected some, for %s shares them", v.Name)
 	case !v.Disks && s.Disks > 0:

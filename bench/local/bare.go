@@ -47,7 +47,9 @@ func (m *member) openBare() (contender, error) {
 		Set: set, card: memory.NewCard(set, nil),
 		round: register.Round{Number: 1, Process: m.self(), Incarnation: 1},
 	}
-	b.done = func(decision register.Value, _ bool, higher register.Round) { b.decision, b.lostTo = decision, higher }
+	b.done = func(decision register.Value, _ bool, higher register.Round) {
+		b.decision, b.lostTo = decision, higher
+	}
 	v = slots.Under(v, slots.Config{})
 	h := v.Needs(seasons.Host{
 		Net: mute[retransmit.Packet]{self: m.self()}, Incarnation: 1, Clock: net, Memory: b.card,

@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// Network makes connections. Processes use Sockets. Tests give the links one of their own, which needs no ports
-// and can cut connections. A connection must support deadlines, and must lose nothing while both ends are
-// open.
+// Network makes connections. Processes use Sockets. Tests give the links one of their own, which needs no
+// ports and can cut connections. A connection must support deadlines, and must lose nothing while both ends
+// are open.
 //
 // Package secure has a Network with TLS: see SecureConn.
 type Network interface {

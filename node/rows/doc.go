@@ -4,7 +4,7 @@
 //	Uses         node/memory; futexes on Linux, and short sleeps elsewhere
 //	Used by      node, for the season table; node/stream
 //
-// The segment has one row after the other, in the order of the processes. Words have the machine's byte order.
+// The segment has one row after the other, in the order of the processes. Words are in native byte order.
 //
 //	offset   written by
 //	0        the owner     process.Counters words

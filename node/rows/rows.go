@@ -29,7 +29,8 @@ const (
 // Layout is that of a table whose rings have so many bytes each.
 func Layout(cluster string, processes []process.ID, ring int) (memory.Layout, error) {
 	if ring < MinRing || ring > MaxRing || ring%MinRing != 0 {
-		return memory.Layout{}, fmt.Errorf("rings of %d bytes: expected a multiple of 4 KiB, up to 1 GiB", ring)
+		return memory.Layout{}, fmt.Errorf("rings of %d bytes: expected a multiple of 4 KiB, up to 1 GiB",
+			ring)
 	}
 	return memory.Layout{
 		Cluster: cluster, Content: Content, Processes: processes,

@@ -33,8 +33,8 @@ type Config struct {
 	Processes int
 	// Process is the id of this process, from 1 to Processes.
 	Process process.ID
-	// Timeout is how long a process may be silent before it is suspected, at least 1 ms. It should be the same
-	// at all processes. A process that calls Close is suspected at once.
+	// Timeout is how long a process may be silent before it is suspected, at least 1 ms. It should be the
+	// same at all processes. A process that calls Close is suspected at once.
 	Timeout time.Duration
 	// Spin is how long a process polls in vain before it sleeps. Waking it costs tens of microseconds. With a
 	// negative value it never spins.
@@ -45,8 +45,8 @@ type Config struct {
 	Deliver func(e table.Entry)
 	// LeaderChanged is called when Leader changes.
 	LeaderChanged func(leader process.ID)
-	// Suspected is called when a process has been silent for Timeout, on a goroutine of its own. It may be nil,
-	// and must not block.
+	// Suspected is called when a process has been silent for Timeout, on a goroutine of its own. It may be
+	// nil, and must not block.
 	Suspected func(p process.ID)
 }
 
@@ -58,7 +58,7 @@ func (c Config) withDefaults() (Config, error) {
 	case c.Process < 1 || c.Process > process.ID(c.Processes):
 		return c, fmt.Errorf("stream: process %d: expected 1 to %d", c.Process, c.Processes)
 	case c.Timeout < time.Millisecond:
-		return c, fmt.Errorf("stream: a timeout of %v: expected at least 1ms, or 0 for the default", c.Timeout)
+		return c, fmt.Errorf("stream: a timeout of %v: expected at least 1ms, or 0", c.Timeout)
 	}
 	return c, nil
 }
@@ -97,7 +97,7 @@ func (c Config) open() (*memory.Set, *rows.Rows, error) {
 		Dir: c.Dir, Cluster: cluster, Content: rows.Content, Processes: ids(c.Processes), Process: c.Process,
 	})
 	if _, missing := errors.AsType[*memory.UnformattedError](err); missing {
-		return nil, nil, fmt.Errorf("stream: %q has no stream: call Format first, once for all processes", c.Dir)
+		return nil, nil, fmt.Errorf("stream: %q has no stream: call Format first", c.Dir)
 	}
 	if err != nil {
 		return nil, nil, err

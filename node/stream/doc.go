@@ -21,8 +21,8 @@
 // # Duties of the caller
 //
 //   - Broadcast at the leader. Other processes return a *NotLeaderError, and do not forward.
-//   - Check table.Entry.Missed. The rings are the only history, and leaders do not wait for a suspected process.
-//     A process that was down or paused for a whole ring needs the application's state from another one.
+//   - Check table.Entry.Missed. The rings are the only history, and leaders do not wait for a suspected
+//     process. After a gap, a process needs the application's state from another one.
 //   - Expect the last entries again after a crash. Their positions tell duplicates.
 //   - Return soon from Config.Deliver. A process that stays in it stops all others once the rings are full.
 //

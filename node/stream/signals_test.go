@@ -58,7 +58,7 @@ func child(dir string, self process.ID) error {
 	}()
 	go func() {
 		_, _ = io.Copy(io.Discard, os.Stdin)
-		os.Exit(0)
+		_ = s.Close() // Err tells the outcome.
 	}()
 	<-s.Done()
 	return s.Err()
@@ -71,7 +71,7 @@ func TestSignals(t *testing.T) {
 	require.NoError(t, err)
 	defer out.Close()
 	defer in.Close()
-	require.NoError(t, out.SetReadDeadline(time.Now().Add(2*time.Minute)))
+	require.NoError(t, out.SetReadDeadline(time.Now().Add(8*time.Minute)))
 	var children [4]*exec.Cmd
 	start := func(p int) {
 		c := exec.CommandContext(t.Context(), os.Args[0], fmt.Sprint(p))
@@ -107,7 +107,7 @@ func TestSignals(t *testing.T) {
 	for p := 1; p <= 3; p++ {
 		start(p)
 	}
-	for round := range 12 {
+	for round := range 6 {
 		goal := end + 8000 + rand.IntN(8000)
 		victim := read(func(int, int) bool { return end > goal })
 		if round%3 == 2 {

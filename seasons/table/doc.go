@@ -34,8 +34,8 @@
 //     longest. It copies that log, and raises its Accepted.
 //  3. Each follower copies the leader's log in the same way, and raises its Accepted. Its row votes again.
 //
-// A copy leaves equal entries alone, and takes back the rest by raising Revoked. So a row that has voted for a
-// decided entry holds it at every store. An old leader may go on writing, but only into its own ring.
+// A copy leaves equal entries alone, and takes back the rest by raising Revoked. So a row that has voted for
+// a decided entry holds it at every store. An old leader may go on writing, but only into its own ring.
 //
 // Departures from Derecho: only the leader sends. A majority decides, not all members of a view. So a failed
 // follower stops nothing, and there is no membership protocol.

@@ -33,7 +33,7 @@ type instances struct {
 	entry     []byte // A buffer.
 
 	read      []decision        // Not delivered yet. The last one may be too far ahead for the broadcast.
-	lastRead  register.Instance // 0 if this incarnation has read none: then the history has all before the cursor.
+	lastRead  register.Instance // 0 if this incarnation has read none.
 	handed    int               // How many of read the broadcast has.
 	delivered Position          // All entries below are in the history.
 	forcing   bool

@@ -71,7 +71,7 @@ func TestAppendTakesWhatFits(t *testing.T) {
 	require.Zero(t, logs[0].Append(longest), "no majority has promised")
 	settle(logs...)
 	require.Zero(t, logs[1].Append(longest), "a follower")
-	require.Zero(t, logs[0].Append(append(longest, 0)), "too long")
+	require.Zero(t, logs[0].Append(make([]byte, len(longest)+1)), "too long")
 	require.Equal(t, 2, logs[0].Append(longest, longest, longest))
 	settle(logs[0], logs[1])
 	require.Equal(t, 1, logs[0].Append(longest, longest), "the last released entry stays")

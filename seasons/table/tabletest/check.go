@@ -26,8 +26,8 @@ func LargeScenes() []Scene {
 	}
 }
 
-// Check checks the log with a change, and joins the failures. Of the assumptions it uses Layers, Until, Tried,
-// FirstSeed and Seeds. Schedules bounds the states of each scene.
+// Check checks the log with a change, and joins the failures. Of the assumptions it uses Layers, Until,
+// Tried, FirstSeed and Seeds. Schedules bounds the states of each scene.
 func Check(change Change, a conformance.Assumptions) error {
 	report := conformance.NewReport(a)
 	if a.Seeds == 0 {

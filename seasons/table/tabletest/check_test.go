@@ -59,7 +59,8 @@ func TestSearchFindsTraps(t *testing.T) {
 		"counter-first": 0, "overwrites-first": 0, "copy-unchecked": 0,
 		"votes-across-promise": 1, "accepts-first": 1,
 	} {
-		p := broken.Parts()[slices.IndexFunc(broken.Parts(), func(p broken.Part) bool { return p.Name == name })]
+		parts := broken.Parts()
+		p := parts[slices.IndexFunc(parts, func(p broken.Part) bool { return p.Name == name })]
 		failure := tabletest.Search(p.Change, tabletest.Scenes()[scene], 0).Failure
 		require.NotNil(t, failure, name)
 		require.True(t, p.Breaks(failure.Property), "%s: %v", name, failure)

@@ -4,8 +4,8 @@
 //	Uses         table.Log, conformance
 //	Used by      the tests of package table, and the kill board
 //
-// The layers are conformance.Seeds and conformance.Exhaustive. Both check TB1 to TB4 of package table. A random
-// run also checks TB5.
+// The layers are conformance.Seeds and conformance.Exhaustive. Both check TB1 to TB4 of package table. A
+// random run also checks TB5.
 //
 // # The model
 //

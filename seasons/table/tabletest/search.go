@@ -89,7 +89,9 @@ func Search(change Change, scene Scene, limit int) Result {
 	s := &search{scene: scene, visited: map[xxh3.Uint128][]arrivals{}, numbers: map[table.State]uint64{}}
 	s.stage = stage{
 		size: scene.Ring * (table.Header + 1), change: change, arrive: s.choose,
-		tear: func(w Store) Store { return Store{Offset: w.Offset, Bytes: strings.Repeat("\xff", len(w.Bytes))} },
+		tear: func(w Store) Store {
+			return Store{Offset: w.Offset, Bytes: strings.Repeat("\xff", len(w.Bytes))}
+		},
 	}
 	s.prologue()
 	s.visit(scene.Budget, path{})
@@ -197,7 +199,8 @@ func (s *search) visit(left Budget, by path) {
 		now[i] = uint8(s.views[i].arrived)
 	}
 	hash := xxh3.Hash128(s.fingerprint(left))
-	if s.failure == nil && slices.ContainsFunc(s.visited[hash], func(a arrivals) bool { return a.covers(now) }) {
+	covers := func(a arrivals) bool { return a.covers(now) }
+	if s.failure == nil && slices.ContainsFunc(s.visited[hash], covers) {
 		return
 	}
 	s.visited[hash] = append(s.visited[hash], now)

@@ -54,7 +54,9 @@ func (s *stage) open(processes int) {
 }
 
 func (s *stage) fail(property, format string, args ...any) {
-	s.failure = cmp.Or(s.failure, &conformance.Failure{Property: property, Detail: fmt.Sprintf(format, args...)})
+	if s.failure == nil {
+		s.failure = &conformance.Failure{Property: property, Detail: fmt.Sprintf(format, args...)}
+	}
 }
 
 // plug begins a step of a process.
