@@ -5,7 +5,6 @@ import (
 	"paxon/explore/setting"
 	"paxon/machine/machinetest"
 	"paxon/machine/machinetest/broken"
-	"paxon/seasons"
 )
 
 func machines() []Entry {
@@ -14,7 +13,7 @@ func machines() []Entry {
 		all = append(all, Entry{
 			Flaw: p.Flaw, Part: Machine, assumptions: conformance.CrashRecovery(),
 			suite: func(a conformance.Assumptions) error {
-				return machinetest.Check(seasons.Paxos(), p.Change, a)
+				return machinetest.Check(p.Variant(), p.Change, a)
 			},
 			search: fallen(setting.MachineFallen(), p.Name),
 		})

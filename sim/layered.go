@@ -29,6 +29,9 @@ func NewLayered(c Config, seed uint64, trace *Trace) *Layered {
 	}
 	limits := r.limits()
 	limits.ClientIdle = 4 + limits.ClientIdle/6 // An absence often outlasts a client.
+	if c.Variant.Liars != nil {
+		limits.Payload, limits.PendingBytes = 1024, 2048 // The payloads of a layer may hold signatures.
+	}
 	r.prepare(r, limits, trace)
 	r.plan()
 	return &Layered{r.world, r.random, limits, r}

@@ -86,7 +86,13 @@ func SometimesInMachines(v seasons.Variant) []MachineMark {
 			CommandSkipped, CommandUnknown)
 	}
 	if keepers > 1 && stable {
-		marks = append(marks, ImageDamaged, BeginLost, StartedHalfRestored, StateEmptied)
+		marks = append(marks, BeginLost, StartedHalfRestored)
+	}
+	if v.Liars != nil { // A replica without a sound state is one fault too many beside a liar.
+		return marks
+	}
+	if keepers > 1 && stable {
+		marks = append(marks, ImageDamaged, StateEmptied)
 	}
 	if keepers > 2 {
 		marks = append(marks, ReplicaStopped)

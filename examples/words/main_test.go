@@ -95,6 +95,24 @@ func killTruncateEmpty(t *testing.T, all [3]*trio.Process) {
 	require.NoError(t, all[0].End())
 }
 
+// The images of this machine are in the order of a map, so they cannot be confirmed. All else works.
+func TestBesideALiar(t *testing.T) {
+	all, said := trio.BesideLiar(t, words{"hello": 7}), words{}
+	for _, p := range all {
+		p.Start()
+	}
+	for i := range 12 {
+		said.say(t, fmt.Sprint("word ", i), all[i%3])
+	}
+	said.say(t, "hello", all[:]...)
+	said.truncate(t, all[:]...)
+	require.Eventually(t, func() bool { return status(all[0]).ImagesDiffer }, time.Minute, 5*time.Millisecond)
+	all[0].Kill()
+	all[0].Start()
+	said.say(t, "hello", all[:]...)
+	said.agree(t, all[:]...)
+}
+
 // TestAway keeps a replica away until the others have dropped the history that it lacks.
 func TestAway(t *testing.T) { clusters(t, keepAway) }
 

@@ -16,7 +16,7 @@ import (
 )
 
 // TestReadme builds the README's application and runs it three times. The last process gets its word after
-// the input of the others has ended.
+// the input of the others has ended. Then it runs beside a liar.
 func TestReadme(t *testing.T) {
 	readme, err := os.ReadFile("../../README.md")
 	require.NoError(t, err)
@@ -30,7 +30,6 @@ func TestReadme(t *testing.T) {
 		CombinedOutput()
 	require.NoError(t, err, "%s", said)
 
-	all := trio.Configure(t)
 	start := func(p *trio.Process, input string) *bufio.Reader {
 		c := exec.CommandContext(t.Context(), program, p.File)
 		c.Stdin, c.Stderr = strings.NewReader(input), t.Output()
@@ -40,13 +39,23 @@ func TestReadme(t *testing.T) {
 		t.Cleanup(func() { require.ErrorContains(t, c.Wait(), "killed") })
 		return bufio.NewReader(out)
 	}
+	answer := func(out *bufio.Reader) (count int, counts string) {
+		_, err := fmt.Fscan(out, &count, &counts)
+		require.NoError(t, err)
+		return count, counts
+	}
+	all := trio.Configure(t)
 	start(all[0], "")
 	for i, p := range all[1:] {
-		var count int
-		var counts string
-		_, err := fmt.Fscan(start(p, "hello\n"), &count, &counts)
-		require.NoError(t, err)
+		count, counts := answer(start(p, "hello\n"))
 		require.Equal(t, i+1, count)
 		require.Equal(t, fmt.Sprintf("map[hello:%d]", i+1), counts)
 	}
+
+	all = trio.BesideLiar(t, words{"hello": 7})
+	start(all[0], "")
+	start(all[1], "")
+	count, counts := answer(start(all[2], "hello\n"))
+	require.Equal(t, 1, count)
+	require.Equal(t, "map[hello:1]", counts)
 }

@@ -41,7 +41,7 @@ func (s Setting) machine() (m explore.Model, err error) {
 		Crashes: s.Crashes, Recoveries: s.Recoveries,
 	}
 	for _, p := range broken.Parts() {
-		if s.Variant == flawed.Prefix+p.Name {
+		if s.Variant == flawed.Prefix+p.Name && !p.Change.Liars {
 			s.Variant, b.Change = "paxos", p.Change
 		}
 	}

@@ -3,6 +3,7 @@ package machinetest
 import (
 	"fmt"
 	"iter"
+	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -20,7 +21,7 @@ type cluster struct {
 	*sim.Layered
 	config   sim.Config
 	rig      rig.Config
-	keepers  []process.ID                       // In the end, those of the last configuration.
+	keepers  []process.ID                       // The correct ones. In the end, of the last configuration.
 	replicas map[process.ID]*rig.Replica        // The last incarnations.
 	waiting  map[*rig.Replica]int               // Calls without an answer.
 	asked    map[*rig.Replica]register.Instance // The last argument of Truncate.
@@ -57,6 +58,14 @@ func newCluster(config sim.Config, r rig.Config, seed uint64, trace *sim.Trace) 
 		h.Clock.After(delay, do)
 	}
 	r.Change.Parts = c.equip
+	if config.Liars > 0 {
+		r.Lies = func(h seasons.Host) *rand.Rand {
+			if !c.World.Lies(h.Net.Self()) {
+				return nil
+			}
+			return rand.New(rand.NewPCG(c.Random.Uint64(), 0))
+		}
+	}
 	config.Variant = rig.With(config.Variant, r)
 	broadcast := config.Variant.Broadcast
 	config.Variant.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
@@ -67,8 +76,13 @@ func newCluster(config sim.Config, r rig.Config, seed uint64, trace *sim.Trace) 
 		return broadcast(h, parts)
 	}
 	c.Layered = sim.NewLayered(config, seed, trace)
-	c.keepers = config.Variant.Roles.KeepersOf(c.World.All())
+	c.keepers = c.correct(c.World.All())
 	return c
+}
+
+// correct are the processes with a replica that does not lie.
+func (c *cluster) correct(among []process.ID) []process.ID {
+	return slices.DeleteFunc(slices.Clone(c.config.Variant.Roles.KeepersOf(among)), c.World.Lies)
 }
 
 // equip completes the capabilities of a replica. A real one has files even if its variant needs no storage.

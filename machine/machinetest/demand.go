@@ -2,6 +2,7 @@ package machinetest
 
 import (
 	"paxon/machine/machinetest/rig"
+	"paxon/machine/replica"
 	"paxon/machine/state"
 	"paxon/process"
 	"paxon/register"
@@ -24,6 +25,9 @@ func (c *cluster) demand() {
 	}
 	c.pass(moment / 2) // Each part notes the size of its history, as it does after an eighth of RetainBytes.
 	bytes := max(c.rig.Part.ImageBytes, c.rig.Part.RetainBytes, int64(c.commands))
+	if c.config.Variant.Liars != nil {
+		bytes = max(bytes, int64(len(c.World.All()))*replica.AskBytes)
+	}
 	if !c.grow(bytes, c.Limits.CheckpointBatches) {
 		return
 	}

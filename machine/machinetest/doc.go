@@ -19,11 +19,13 @@
 //
 // Beside the faults of package sim, a run has slow appliers, failing fetches, and crashes between file
 // operations. It deletes files and damages images while another replica has their content. Its machine is in
-// memory or Durable, and sometimes deviates at one process.
+// memory or Durable, and sometimes deviates at one process. A liar also lies in the messages of the machine,
+// forges images, and broadcasts parcels against the sessions of others.
 //
 // # Layers
 //
-//	script    the traps A2, A3, A7, A8 and A9 (docs/machines.md), and a process that stays down
+//	script    the traps A2, A3, A7, A8 and A9 (docs/machines.md), a process that stays down, and one
+//	          that comes back beside a liar
 //	seeds     random runs
 //	hygiene   one run, twice
 package machinetest

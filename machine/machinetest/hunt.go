@@ -2,6 +2,7 @@ package machinetest
 
 import (
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"paxon/machine/machinetest/rig"
@@ -19,7 +20,11 @@ func Hunt(c sim.Config, change rig.Change, seed uint64, trace *sim.Trace) sim.Re
 	if c.Edited(seed) {
 		replicas.Deviates = nil // Newcomers could copy the deviant, until it has a majority.
 	}
-	h := &hunt{cluster: newCluster(c, replicas, seed, trace)}
+	h := &hunt{}
+	if deviates := replicas.Deviates; deviates != nil {
+		replicas.Deviates = func(p process.ID, n int) bool { return h.spare() && deviates(p, n) }
+	}
+	h.cluster = newCluster(c, replicas, seed, trace)
 	h.slowDown()
 	h.World.Volatile = h.World.Volatile && h.Random.IntN(2) == 0
 	h.sometimes(3*c.Broadcasts, h.call)
@@ -61,12 +66,18 @@ type hunt struct {
 	sessions [3]state.Entry // The entry that each caller with a session repeats, until it hears the outcome.
 }
 
+// spare reports whether the run can bear a replica without a sound state. Among liars that counts as one
+// of the faults, because an image needs several replicas.
+func (h *hunt) spare() bool {
+	return h.config.Variant.Liars == nil || h.config.Liars == 0 && !slices.ContainsFunc(h.World.All(), h.Gone)
+}
+
 func (h *hunt) within(most time.Duration) time.Duration {
 	return time.Duration(h.Random.Int64N(int64(max(most, 1))))
 }
 
 func (h *hunt) anyone() process.ID {
-	keepers := h.config.Variant.Roles.KeepersOf(h.Present())
+	keepers := h.correct(h.Present())
 	return keepers[h.Random.IntN(len(keepers))]
 }
 
@@ -125,6 +136,9 @@ func (h *hunt) exile(p process.ID) {
 func (h *hunt) harm() {
 	spared := h.anyone()
 	survivable := func(r *rig.Replica) bool {
+		if h.config.Variant.Liars != nil { // Here all others are spared.
+			return r.Self() == spared && h.spare() && h.rig.Deviates == nil
+		}
 		lost := first(r)
 		for _, i := range r.Folder().Images {
 			lost = max(lost, i.Base.Next)

@@ -20,7 +20,8 @@ const (
 )
 
 // Run fails the test for each property that does not hold on a variant. The variant states which processes
-// may crash. The assumptions give the number of processes, the kinds of fault and the budget.
+// may crash. The assumptions give the number of processes, the kinds of fault and the budget. A variant with
+// liars gets as many as it tolerates.
 func Run(t *testing.T, v seasons.Variant, a conformance.Assumptions) {
 	t.Helper()
 	check(v, rig.Change{Edits: true}, a).Tell(t)
@@ -33,7 +34,10 @@ func Check(v seasons.Variant, change rig.Change, a conformance.Assumptions) erro
 
 func check(v seasons.Variant, change rig.Change, a conformance.Assumptions) *conformance.Report {
 	a = a.WithDefaults()
-	c := sim.DefaultConfig(v, v.Roles.Processes(a.Processes))
+	c := sim.DefaultConfig(v, v.Usual(a.Processes))
+	if v.Liars != nil {
+		c.Liars = v.Liars(c.Processes)
+	}
 	c.Faults, c.Disks, c.Steps = a.Simulate().Faults, cmp.Or(a.Disks, c.Disks), 1_000_000
 	if change.Edits {
 		c.Edits = sim.DefaultEdits
@@ -47,6 +51,12 @@ func check(v seasons.Variant, change rig.Change, a conformance.Assumptions) *con
 			if !report.Over() && (!s.edits || c.Edits > 0 && v.Fixed == "") {
 				report.Add(failure(s.run(c, change), conformance.Script, s.name))
 			}
+		}
+	}
+	if v.Liars != nil && c.Faults.Partitions && report.Begin(conformance.Script) {
+		for seed := uint64(0); seed < forgeries && !report.Over(); seed++ {
+			name := fmt.Sprintf("a replica comes back beside a liar, with the lies of seed %d", seed)
+			report.Add(failure(besideForger(c, change, seed), conformance.Script, name))
 		}
 	}
 	report.Storm(Deterministic, func(seed uint64, trace *sim.Trace) *conformance.Failure {

@@ -81,14 +81,14 @@ func falls(t *testing.T, change rig.Change, layer, property string) {
 	t.Helper()
 	a := conformance.CrashRecovery()
 	a.Layers, a.Until = []string{layer}, []string{property}
-	err := machinetest.Check(seasons.Paxos(), change, a)
+	err := machinetest.Check(broken.Part{Change: change}.Variant(), change, a)
 	require.Contains(t, conformance.Properties(err), property)
 }
 
 func TestBrokenPartsFallByTheirFirstProperty(t *testing.T) {
 	for _, p := range broken.Parts() {
 		t.Run(p.Name, func(t *testing.T) {
-			if p.Source != "" || p.Breaks(rig.Alone) || p.Change.Edits {
+			if p.Source != "" || p.Breaks(rig.Alone) || p.Change.Edits || p.Change.Liars {
 				falls(t, p.Change, conformance.Script, p.Properties[0])
 			} else {
 				falls(t, p.Change, conformance.Seeds, p.Properties[0])

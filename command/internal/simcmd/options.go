@@ -135,6 +135,9 @@ func (o *Options) fillIn() error {
 		if !o.given("edits") && !o.brokenMachine().Change.Edits {
 			o.Edits = 0
 		}
+		if !o.given("liars") && o.brokenMachine().Change.Liars {
+			o.Liars = 1
+		}
 		return nil
 	}
 	if !o.broken() {
@@ -201,9 +204,9 @@ func (o *Options) variants(notes io.Writer) ([]seasons.Variant, error) {
 		return []seasons.Variant{seasons.Paxos()}, nil
 	}
 	if o.brokenMachine() != nil {
-		v := seasons.Paxos()
+		v := o.brokenMachine().Variant()
 		v.Name = o.Variant
-		return []seasons.Variant{v}, nil
+		return o.sized(v)
 	}
 	if o.Variant == cli.Everything {
 		var all []seasons.Variant
@@ -216,6 +219,11 @@ func (o *Options) variants(notes io.Writer) ([]seasons.Variant, error) {
 	if err != nil {
 		return nil, cli.Usagef("--variant: %w", err)
 	}
+	return o.sized(v)
+}
+
+// sized checks the numbers of processes and liars for a single variant.
+func (o *Options) sized(v seasons.Variant) ([]seasons.Variant, error) {
 	if !o.given("processes") {
 		o.Processes = o.enough(v)
 	}

@@ -6,6 +6,7 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
+	"paxon/seasons/catalog"
 	"paxon/sim"
 	"paxon/tob"
 )
@@ -16,6 +17,18 @@ type Part struct {
 	Change rig.Change
 }
 
+// Variant is the variant that the part is meant for.
+func (p Part) Variant() seasons.Variant {
+	if !p.Change.Liars {
+		return seasons.Paxos()
+	}
+	v, err := catalog.ByName("byzantine+fall")
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
 func part(name, broken, source string, wrap func(*rig.Replica, *rig.Parts), properties ...string) Part {
 	return Part{
 		conformance.Flaw{Name: name, Broken: broken, Source: source, Properties: properties},
@@ -23,7 +36,7 @@ func part(name, broken, source string, wrap func(*rig.Replica, *rig.Parts), prop
 	}
 }
 
-// Parts lists the broken replicas. They are meant for the variant paxos.
+// Parts lists the broken replicas. Each is meant for its Variant.
 func Parts() []Part {
 	forgets := part("image-forgets-promises", "an image replaces the registers as well", "trap A3",
 		forgetsPromises, rig.Same, sim.TotalOrder, sim.ConsensusAgreement,
@@ -32,6 +45,9 @@ func Parts() []Part {
 	goesOn := part("survey-ignores-change", "a read does not begin again when the members change", "",
 		nil, rig.Latest)
 	goesOn.Change.Whole, goesOn.Change.Edits = unsubscribed, true
+	credulous := part("image-believes-one", "an image is installed on the word of one replica", "",
+		nil, rig.Imaged)
+	credulous.Change.Whole, credulous.Change.Liars = believesOne, true
 	return []Part{
 		part("image-older-clients", "an image has the clients and sessions of the image before it", "trap A2",
 			olderClients, rig.Imaged),
@@ -49,7 +65,7 @@ func Parts() []Part {
 		part("waits-for-absent", "the history stays until all processes have it", "",
 			waitsForAbsent, rig.Alone),
 		part("reads-unapplied", "a read does not wait for the applier", "", readsUnapplied, rig.Latest),
-		goesOn,
+		goesOn, credulous,
 	}
 }
 

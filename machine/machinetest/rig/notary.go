@@ -52,9 +52,10 @@ func (w *worker) FetchProven(from process.ID, p state.Proof, _ int, done func(ok
 	w.fetch.digest = p.Digest
 }
 
-// Disputes is a violation unless a machine has deviated: the images of a Ledger are deterministic.
+// Disputes is a violation unless a machine has deviated: the images of a Ledger are deterministic. An image
+// that is not restored yet is left to SM4.
 func (w *worker) Disputes(e *replica.DisputeError) {
-	if e.Certain {
+	if e.Certain && w.Applied() >= e.Cut {
 		w.note(Disputes{e.Cut})
 	}
 }
