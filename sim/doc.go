@@ -2,7 +2,7 @@
 // makes every choice: what arrives, is lost or duplicated, when a record is durable, and which process
 // crashes. So a seed replays a run exactly. The parts are the same code as on the real host.
 //
-//	Implements   process.Net, Clock, Store and Disks, tob.History, process.Signer, for any number of processes
+//	Implements   process.Net, Clock, Store and Disks, tob.History, process.Signer, for all processes
 //	Uses         seasons, and through it every protocol package
 //
 // World is the machinery. Run drives a World with random choices from a seed: first with faults, and then,

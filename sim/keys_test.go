@@ -17,7 +17,7 @@ func TestASignatureHoldsForOneKeyAndOneStatement(t *testing.T) {
 		assert.True(t, checker.Check(key, statement, signature))
 		assert.False(t, checker.Check(2, statement, signature), "another key")
 		assert.False(t, checker.Check(key, statement, signature[1:]), "a part of the signature")
-		assert.False(t, checker.Check(key, append(slices.Clone(statement), 0), signature), "a longer statement")
+		assert.False(t, checker.Check(key, append(slices.Clone(statement), 0), signature), "one more byte")
 		for bit := range 8 * len(statement) {
 			other := slices.Clone(statement)
 			other[bit/8] ^= 1 << (bit % 8)

@@ -40,8 +40,8 @@ func excused(v seasons.Variant) (marks []Mark) {
 		marks = append(marks, RunWhole) // Each message has a frame of its own.
 	}
 	if v.Liars != nil { // No copy rejects, every process counts the votes, and each view has a leader.
-		marks = append(marks, ReadRefused, WriteRefused, FastCommitted, FastAborted, DecisionReference)
-		marks = append(marks, Leaderless, NoOpDecided) // Holes are rare.
+		marks = append(marks, ReadRefused, WriteRefused, FastCommitted, FastAborted, DecisionReference,
+			Leaderless, NoOpDecided) // Holes are rare.
 	}
 	r := v.Roles
 	if r == nil || r.Assisted() {

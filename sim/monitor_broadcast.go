@@ -155,7 +155,7 @@ func (p *Properties) checkOutcome(q process.ID, b *broadcast, o tob.Outcome) {
 		if !b.named && p.broadcast.skippers.Value>>q&1 == 0 {
 			p.fail(Termination, "%v was told that %q expired, which is a message of its own", q, b.payload)
 		}
-	case tob.Full, tob.TooLarge:
+	case tob.Full, tob.TooLarge, tob.Unsigned:
 		b.rejected = b.sequence != 0
 	case tob.Pending:
 	}

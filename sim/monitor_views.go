@@ -208,9 +208,9 @@ func (r *reign) ended(o Observation, w *patience) {
 	w.since, w.view = r.world.now, r.view
 }
 
-// survive must be deferred. It makes a violation of a panic, since a liar must not be able to cause one.
-func (m *Monitor) survive() {
-	if r := recover(); r != nil {
+// panicked takes the result of recover. A panic is a violation, since a liar must not be able to cause one.
+func (m *Monitor) panicked(r any) {
+	if r != nil {
 		m.config.Until = nil // The world cannot go on.
 		m.fail(NoPanic, "%v", r)
 	}

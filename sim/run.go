@@ -216,7 +216,7 @@ func (r *runner) finish() Result {
 func (r *runner) loop(done func() bool) {
 	m := r.monitor
 	if r.world.liars != 0 {
-		defer m.survive()
+		defer func() { m.panicked(recover()) }()
 	}
 	for m.last == nil && !done() && (m.most == 0 || r.world.steps < m.most) && r.world.Step() {
 		if r.config.Steps > 0 && r.world.steps > r.config.Steps {

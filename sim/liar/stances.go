@@ -216,7 +216,8 @@ func censor(f forging) stance {
 
 func mute(f forging) stance {
 	victims := f.victims()
-	withheld := pick(f.dice, f.roll(), f.roll()&f.roll(), ^uint64(0), ^uint64(1<<aHeartbeat), 1<<anAccepted)
+	half := f.roll() // A bit for each type of message.
+	withheld := pick(f.dice, half, half&f.roll(), ^uint64(0), ^uint64(1<<aHeartbeat), 1<<anAccepted)
 	return stance{say: func(to process.ID, m process.Message) process.Message {
 		if slices.Contains(victims, to) && withheld>>typeOf(m)&1 == 1 {
 			return nil

@@ -29,7 +29,7 @@ func (t *tale) lied(liars []process.ID) Reason {
 		return r.between(who, "")
 	}
 	r := unknown()
-	for _, word := range strings.Fields(detail) { // The first process that the detail names has been misled.
+	for word := range strings.FieldsSeq(detail) { // The first process that it names has been misled.
 		if at := t.forgedFor(word, end); at >= 0 {
 			e := t.events[at]
 			r = reason(at, "The last forged message that %v received was %s from %v.", e.To, e.Text, e.From)
