@@ -37,7 +37,10 @@ func ofLiars() []Row {
 		{beside(three, 4, 1, 1, 5, 9).withoutCrash(), 1491892, 5683828, 25, true},
 		{beside(leaderless, 6, 1, 1), 290, 1684, 11, false},
 		{beside(leaderless, 6, 2, 1), 185, 1462, 11, false},
+		{beside(leaderless, 6, 1, 1, 2), 792494, 6702731, 26, true},
 		{beside(leaderless, 6, 2, 1, 2), 154525, 1267917, 26, true},
+		{beside(leaderless, 6, 3, 1, 2), 198053, 2427559, 26, true},
+		{beside(leaderless, 6, 1, 1, 7).withoutCrash(), 593350, 3466058, 26, true},
 	}
 }
 
