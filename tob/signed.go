@@ -84,6 +84,11 @@ func (t *TOB) BroadcastSigned(m Broadcast, s process.Signature, done func(Outcom
 	if !t.Wary.Signer.Check(m.Client.Process, Statement(m), s) {
 		return Outcome{Status: Unsigned}
 	}
+	return t.acceptSigned(m, s, done)
+}
+
+// acceptSigned puts a message with a valid signature into the pool, unless its outcome is known.
+func (t *TOB) acceptSigned(m Broadcast, s process.Signature, done func(Outcome)) Outcome {
 	o, accepted := t.admit(m, done)
 	if accepted {
 		e := entry{first: m.Sequence, count: 1, done: forOne(done), waits: 1}
@@ -98,7 +103,7 @@ func (t *TOB) signAndBroadcast(m Broadcast, done func(Outcome)) Outcome {
 	if m.Client.Process != t.self {
 		return Outcome{Status: Unsigned}
 	}
-	return t.BroadcastSigned(m, t.Wary.Signer.Sign(Statement(m)), done)
+	return t.acceptSigned(m, t.Wary.Signer.Sign(Statement(m)), done)
 }
 
 // DigestOf is the digest of a no-op or of signed frames. It is empty for all other bytes.

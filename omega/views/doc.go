@@ -13,7 +13,7 @@
 // Properties:
 //
 //	OM1 Eventual leadership   once links are timely, all correct processes stay in one view, which delivers
-//	BD Deposition             a process enters a view only if a correct process has given up the view before
+//	BL Tenure                 a process enters a view only if a correct process has given up the view before
 //
 // Assumptions: at most f of at least 3f + 1 processes lie or stay down. Config.MaxTimeout is enough for a
 // change of views and a decision.

@@ -107,7 +107,7 @@ func TestReasonsForAWish(t *testing.T) {
 	}
 }
 
-// BD.
+// BL.
 func TestALiarAloneChangesNothing(t *testing.T) {
 	e := newEnd()
 	for _, wish := range []any{uint64(1<<64 - 1), 7, -1, "x", ""} {

@@ -201,6 +201,24 @@ func TestAVoteNeedsTheOpeningOfItsView(t *testing.T) {
 	require.Equal(t, "a", *c.propose(1, 1, "c"))
 }
 
+// Copies of one opening could make a NEWVIEW too long to send.
+func TestAViewChangeHasEachOpeningOnce(t *testing.T) {
+	c := newCluster(t, proven.TwoSteps, 4)
+	c.enter(2)
+	c.propose(2, 1, "a")
+	c.propose(2, 2, "b")
+	c.at(4).silent, c.log = true, nil
+	c.enter(4)
+	changes := sentOf[proven.ViewChange](c)
+	once := changes[0].Openings
+	changes[0].Openings = slices.Repeat(once, 2)
+	c.say(4, proven.NewView{View: 4, Changes: changes}, 1)
+	require.Empty(t, sentOf[proven.Countersign](c))
+	changes[0].Openings = once
+	c.say(4, proven.NewView{View: 4, Changes: changes}, 1)
+	require.NotEmpty(t, sentOf[proven.Countersign](c))
+}
+
 // Traps C3 and C6.
 func TestChoose(t *testing.T) {
 	votes := func(text string) (all []proven.Vote) {

@@ -42,7 +42,7 @@ type ViewChange struct {
 	View       process.View
 	Checkpoint Checkpoint
 	Votes      []Vote    // All from the checkpoint on, in ascending order of instances.
-	Openings   []Opening // Those that the votes need.
+	Openings   []Opening // Those that the votes need, in ascending order of views.
 	Signed     Signed
 }
 

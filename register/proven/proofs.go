@@ -171,11 +171,14 @@ func (r *Registers) soundVote(v Vote, openings []Opening) bool {
 
 // soundViewChange checks a VIEWCHANGE and all proofs in it.
 func (r *Registers) soundViewChange(m ViewChange) bool {
-	unsound := func(o Opening) bool { return !r.soundOpening(o) }
 	if len(m.Openings) > len(m.Votes) || uint64(len(m.Votes)) > uint64(r.span()) ||
-		!r.signs(m.Signed, m.Statement()) || !r.soundCheckpoint(m.Checkpoint) ||
-		slices.ContainsFunc(m.Openings, unsound) {
+		!r.signs(m.Signed, m.Statement()) || !r.soundCheckpoint(m.Checkpoint) {
 		return false
+	}
+	for i, o := range m.Openings {
+		if i > 0 && o.View <= m.Openings[i-1].View || !r.soundOpening(o) {
+			return false
+		}
 	}
 	from := m.Checkpoint.Next()
 	for i, v := range m.Votes {
