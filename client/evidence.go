@@ -16,8 +16,8 @@ type Byzantine struct {
 	Evidence []Evidence   `json:"evidence"`
 }
 
-// Evidence says that the leader of a view has signed two proposals for one instance. The process that shows it
-// may lie itself: see Proves.
+// Evidence says that the leader of a view has signed two proposals for one instance. The process that
+// shows it may lie itself: see Proves.
 type Evidence struct {
 	Liar      process.ID        `json:"liar"`
 	View      process.View      `json:"view"`
@@ -37,7 +37,8 @@ func (e Evidence) Proves(keys *secure.Verifier) bool {
 	var both [2]proven.Proposal
 	for i, p := range e.Proposals {
 		both[i] = proven.Proposal{Digest: proven.Digest(p.Digest), Signature: p.Signature}
-		if !bytes.Equal(p.Text, keys.AppendText(nil, proven.ProposalStatement(e.View, e.Instance, both[i].Digest))) {
+		statement := proven.ProposalStatement(e.View, e.Instance, both[i].Digest)
+		if !bytes.Equal(p.Text, keys.AppendText(nil, statement)) {
 			return false
 		}
 	}

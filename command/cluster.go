@@ -26,6 +26,12 @@ yet go through another process, and are still delivered once. The process starts
 again a second later. With crash-stop it never does, and a majority must be
 left.
 
+A Byzantine variant gets enough processes for one liar, and certificates and keys
+in DIR/certs. --liar makes a process sign two proposals for each instance that it
+leads. The leaders before it are restarted, so that it leads when the first line
+is sent. Only correct processes get lines and are checked. The proof against the
+liar follows the table.
+
 --dir keeps the storage of the processes. The next run with the same directory
 continues the cluster, but checks and writes only the new lines. The shared
 disks of a variant with summer are three directories next to that storage.
@@ -50,6 +56,9 @@ Exit status: 0 only if all processes have delivered the same lines.`,
   # One store into shared memory decides.
   paxon cluster --variant grant --memory /dev/shm --crash 1@50 words.txt
 
+  # Four processes, of which one lies.
+  paxon cluster --variant byzantine+fall --liar 3 words.txt
+
   # Keep the cluster for the next run.
   seq 100000 | paxon cluster --dir data`,
 		PreRun: processesByRoles(p, &o.Variant, &o.Processes),
@@ -62,6 +71,7 @@ Exit status: 0 only if all processes have delivered the same lines.`,
 	addVariantFlag(f, p, &o.Variant)
 	f.StringArrayVar(&o.Crashes, "crash", nil,
 		"kill process ID when PERCENT of the input is broadcast: `ID@PERCENT`; may be repeated")
+	f.UintSliceVar(&o.Liars, "liar", nil, "make process `ID` of a Byzantine variant lie; may be repeated")
 	f.StringVarP(&o.Out, "out", "o", "",
 		"write what each process delivers to the directory `OUT` (default DIR/out, or ./out without --dir)")
 	f.StringVarP(&o.Dir, "dir", "d", "",

@@ -72,6 +72,8 @@ its cluster ends with 0.`,
 	hide(c, cluster.SmallLimits)
 	c.Flags().StringVar(&n.Journal, journal.Flag, "", "run the machine of paxon torture: memory or durable")
 	hide(c, journal.Flag)
+	c.Flags().StringVar(&n.Lies, cluster.Lies, "", "tell the lies of a `LIST`, such as equivocate, or all")
+	hide(c, cluster.Lies)
 	return c
 }
 

@@ -60,7 +60,8 @@ Exit status: 0 if a process of --to is ready, so that the cluster can serve, and
 	f.BoolVarP(&o.Watch, "watch", "w", false, "show the status again and again, until Ctrl-C")
 	f.DurationVar(&o.Interval, "interval", time.Second, "time between two rounds of --watch")
 	f.DurationVar(&o.Timeout, "timeout", askTime, "how long to wait for a process")
-	f.StringVar(&o.PublicKeys, "public-keys", "", "verify evidence against liars with the keys in `FILE`")
+	f.StringVar(&o.PublicKeys, "public-keys", "",
+		"verify evidence against liars with the keys in `FILE` (or PAXON_PUBLIC_KEYS)")
 	f.BoolVar(&o.Ready, "ready", false,
 		"ask only /readyz, which needs no credentials, and fail unless each --to is ready")
 	return c

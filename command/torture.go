@@ -12,6 +12,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/command/internal/torturecmd"
 	"paxon/node"
+	"paxon/sim/liar"
 )
 
 // tortureHelp is the long help of paxon torture.
@@ -38,6 +39,10 @@ Kinds of fault:
 
 The assumptions of a variant are kept: with crash-stop a minority is killed, for
 good, and with winter no more different processes than it allows.
+
+With a Byzantine variant, as many processes lie as it tolerates, also after the
+faults have ended. The seed chooses them. Clients call only the correct
+processes, and only these are judged. The log of a liar names its lies.
 
 Each history has a new cluster, and the next seed. A seed determines the faults
 and what clients choose, but not the timing, so another run with it is similar
@@ -83,6 +88,7 @@ func newTortureCommand(p cli.Program) *cobra.Command {
 
   paxon torture --variant all --histories 5
   paxon torture --machine --variant summer
+  paxon torture --variant byzantine+fall --histories 4
   paxon torture --variant winter+fall --processes 5 --faults kill,partition --duration 1m`,
 		Args:   noArguments,
 		PreRun: processesByRoles(p, &o.Variant, &o.Processes),
@@ -100,6 +106,8 @@ func newTortureCommand(p cli.Program) *cobra.Command {
 	f.DurationVar(&o.Duration, "duration", 10*time.Second, "time with faults, per history")
 	f.StringVar(&o.Faults, "faults", cli.Everything, "kinds of fault that histories may have: a `LIST` of "+
 		cli.List(torture.Kinds())+"; with --machine also empty, image; all or none")
+	f.StringVar(&o.Lies, "lies", "", "kinds of lie with a Byzantine variant: a `LIST` of "+
+		cli.List(liar.Lies())+"; all (the default) or none")
 	f.BoolVar(&o.Machine, "machine", false, "check a replicated state machine, in memory and Durable")
 	f.Uint64Var(&o.Seed, "seed", 1, "seed of the first history")
 	f.StringVarP(&o.Dir, "dir", "d", "",

@@ -21,7 +21,7 @@ func (c Config) CheckDirectory() error {
 		return err
 	}
 	c.Storage.Volatile = !variant.Recovers
-	return c.inspect(variant.Name, records.Fingerprint())
+	return c.inspect(variant.Name, recordFormat(variant, records))
 }
 
 // CheckDirectoryOf is CheckDirectory for a layer that chooses the composition itself. The function gets the

@@ -5,7 +5,9 @@ import (
 	"slices"
 
 	"paxon/node/secure"
+	"paxon/register/proven"
 	"paxon/seasons"
+	"paxon/wire"
 )
 
 // Byzantine reports whether the variant tolerates processes that lie. It is false for an unknown variant.
@@ -23,7 +25,8 @@ func (c Config) checkKeys() error {
 	if c.Byzantine() && c.TLS.IsZero() {
 		return &ConfigError{
 			Key: "tls", Came: "missing",
-			Expected: "cert, key and ca, because with " + c.variant() + " a link must prove its sender" + makes,
+			Expected: "cert, key and ca, because with " + c.variant() + " a link must prove its sender" +
+				makes,
 		}
 	}
 	if c.Keys.IsZero() {
@@ -34,7 +37,7 @@ func (c Config) checkKeys() error {
 	}
 	return firstBroken("keys", []rule{
 		{"private", "missing", c.Keys.Private != "", "the file of this process's Ed25519 key"},
-		{"public", "missing", c.Keys.Public != "", "the file of the public keys of all processes and clients"},
+		{"public", "missing", c.Keys.Public != "", "the file of the public keys of processes and clients"},
 	})
 }
 
@@ -77,11 +80,20 @@ func fingerprint(s *secure.Signer) string {
 	return s.Keys().Fingerprint()
 }
 
-// vouched is the limits by which a process judges a proposal. A correct leader with higher ones would be
-// taken for faulty.
+// recordFormat names the format of a variant's records for its directory.
+func recordFormat(v seasons.Variant, records *wire.Codec) string {
+	if v.Liars == nil {
+		return records.Fingerprint()
+	}
+	return fmt.Sprintf("%s, proofs %d", records.Fingerprint(), proven.Format)
+}
+
+// vouched is the format and the limits by which a process judges a proposal. A correct leader with other
+// ones would be taken for faulty.
 func vouched(v seasons.Variant, o seasons.Options) string {
 	if v.Liars == nil {
 		return ""
 	}
-	return fmt.Sprintf(" payload-bytes=%d batch-bytes=%d", o.Limits.Payload, o.Limits.Batch)
+	return fmt.Sprintf(" payload-bytes=%d batch-bytes=%d proofs=%d",
+		o.Limits.Payload, o.Limits.Batch, proven.Format)
 }

@@ -102,7 +102,7 @@ func (r *running) recognize(
 			return nil
 		}
 		err := &copyError{process: r.id, peer: p, seen: i.Seen.Incarnation, do: do(r.id)}
-		if r.liars > 0 { // Deny would store the word of one peer, which may name a start that is still to come.
+		if r.liars > 0 { // Deny would store the word of one peer, which may name a future start.
 			r.accused(p, err)
 			return err
 		}

@@ -118,7 +118,7 @@ func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 	}
 	if n.signer != nil {
 		return &tob.EditError{
-			Came:     fmt.Sprintf("an edit of a cluster of %s, whose members and keys are fixed", n.config.Variant),
+			Came:     "an edit of a cluster of " + n.config.Variant + ", whose members and keys are fixed",
 			Expected: "none: restore a backup as a new cluster",
 		}
 	}

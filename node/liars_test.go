@@ -78,7 +78,8 @@ func impostor(t *testing.T, c Config, victim *Node, change func(*link.Config)) *
 		Self: c.Process, Incarnation: 1, Cluster: c.Cluster, Codec: packets, Log: c.Logger,
 		Variant: variant.Name + ", " + agreed(nil, options) + vouched(variant, options),
 		Listen:  "127.0.0.1:0", Peers: map[process.ID]string{victim.id: victim.Addr().String()},
-		Network: c.network(), Receive: func(process.ID, []retransmit.Packet) {}, Connected: func(process.ID) {},
+		Network: c.network(), Receive: func(process.ID, []retransmit.Packet) {},
+		Connected: func(process.ID) {},
 		Introduce: saying(victim, link.Introduction{}),
 		Judge:     func(process.ID, link.Introduction) error { return nil },
 	}

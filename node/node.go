@@ -100,7 +100,7 @@ func Open(config Config) (*Node, error) {
 	}
 	id := storage.Identity{
 		Cluster: config.Cluster, Process: config.Process, Variant: config.Variant,
-		Records: records.Fingerprint(), Members: config.founders(), Limits: n.options.Agreed(),
+		Records: recordFormat(variant, records), Members: config.founders(), Limits: n.options.Agreed(),
 		Keys: fingerprint(signer),
 	}
 	if err := n.openStorage(config.Dir, id, config.Storage, variant); err != nil {
@@ -198,7 +198,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 	if n.signer == nil {
 		n.admit(&config, otherwise)
 	}
-	if variant.Storage == seasons.Stable {
+	if variant.Storage == seasons.Stable && variant.Tap == nil { // A liar is not held to its own heartbeats.
 		n.remind(&config, variant.Roles, otherwise(n.id))
 	}
 	if variant.Disks || variant.Rows {

@@ -73,7 +73,9 @@ func layoutOf(t reflect.Type, name string, within ...reflect.Type) (*layout, err
 			return nil, err
 		}
 		size := int(t.Elem().Size())
-		return &layout{name: name, shape: shapeSlice, elem: elem, size: size, growth: max(size, elem.growth)}, nil
+		return &layout{
+			name: name, shape: shapeSlice, elem: elem, size: size, growth: max(size, elem.growth),
+		}, nil
 	case reflect.Struct:
 		return layoutOfStruct(t, name, within)
 	default:

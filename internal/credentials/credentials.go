@@ -3,9 +3,10 @@ package credentials
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
+	"slices"
 	"time"
 
 	"paxon/node/secure"
@@ -20,7 +21,9 @@ const years = 10
 
 // TLS returns the files for the links of a process.
 func (d Dir) TLS(p process.ID) secure.Files {
-	return secure.Files{Cert: d.path(p.String() + ".crt"), Key: d.path(p.String() + ".key"), CA: d.path("ca.crt")}
+	return secure.Files{
+		Cert: d.path(p.String() + ".crt"), Key: d.path(p.String() + ".key"), CA: d.path("ca.crt"),
+	}
 }
 
 // Keys returns the files with which a process or a client signs. The first client is named "client".
@@ -29,7 +32,7 @@ func (d Dir) Keys(id process.ID) secure.KeyFiles {
 	if id == process.FirstClientKey {
 		name = "client"
 	} else if id > process.FirstClientKey {
-		name = "client" + strings.TrimPrefix((id-process.FirstClientKey+1).String(), "p")
+		name = fmt.Sprint("client", uint32(id-process.FirstClientKey+1))
 	}
 	return secure.KeyFiles{Private: d.Private(name), Public: d.Public()}
 }
@@ -54,7 +57,7 @@ func (d Dir) Make(cluster string, processes []process.ID, clients int) error {
 	if err := d.certify(cluster, processes); err != nil {
 		return err
 	}
-	ids := processes[:len(processes):len(processes)]
+	ids := slices.Clip(processes)
 	for i := range clients {
 		ids = append(ids, process.FirstClientKey+process.ID(i))
 	}
@@ -83,7 +86,8 @@ func (d Dir) certify(cluster string, processes []process.ID) error {
 		if err != nil {
 			return err
 		}
-		if err := errors.Join(write(d.TLS(p).Cert, issued.Cert), write(d.TLS(p).Key, issued.Key)); err != nil {
+		files := d.TLS(p)
+		if err := errors.Join(write(files.Cert, issued.Cert), write(files.Key, issued.Key)); err != nil {
 			return err
 		}
 	}

@@ -48,7 +48,8 @@ func CheckEngine(name string) error {
 	}
 	came := strconv.Quote(name)
 	if strings.Contains(name, "byzantine") {
-		came += ", which no store has: a client of Redis believes the one process that it talks to, even a liar"
+		came += ", which no store has: a client of Redis believes the one process that it talks to, " +
+			"even a liar"
 	}
 	return &node.ConfigError{
 		Key: "engine", Came: came,

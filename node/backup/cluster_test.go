@@ -224,11 +224,12 @@ func testSurvivor(t *testing.T, variant string) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		files := vfs.NewCrashableMem()
-		old := nodetest.New(t, nodetest.Config{Variant: variant, Configure: func(id process.ID, c *node.Config) {
+		configure := func(id process.ID, c *node.Config) {
 			if c.Options.Limits.CheckpointBatches = 8; id == 2 {
 				c.Storage.FS = files
 			}
-		}})
+		}
+		old := nodetest.New(t, nodetest.Config{Variant: variant, Configure: configure})
 		want := send(old, 2, 13, "m")
 		synctest.Wait()
 		crashed := files.CrashClone(vfs.CrashCloneCfg{})

@@ -10,6 +10,8 @@ import (
 
 	"paxon/process"
 	"paxon/retransmit"
+	"paxon/tob"
+	"paxon/wire"
 )
 
 func wary(c *Config) { c.Wary = true }
@@ -78,12 +80,13 @@ func TestLK7GreetingsArePaced(t *testing.T) {
 }
 
 func TestLK7BatchesAreShortAndKeepNoBuffer(t *testing.T) {
-	c := newCodec(t)
+	c, err := wire.New(wire.Vmihailenco, tob.Forward{}) // A type whose bytes may stay in the buffer.
+	require.NoError(t, err)
 	many := make([]retransmit.Packet, 3*waryBatch)
 	for i := range many {
-		many[i] = packet(uint64(i), 1)
+		many[i] = retransmit.Packet{Seq: uint64(i)}
 	}
-	many[0] = packet(0, 2*shareBytes)
+	many[0].Body = tob.Forward{Frames: make([]byte, 2*shareBytes)}
 	r := newFrameReader(bytes.NewReader(frames(t, c, many...)), c, 1<<20)
 	r.wary = true
 	for i := range 3 {

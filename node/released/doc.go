@@ -7,6 +7,7 @@
 //	shared      p1 to p3 of summer, and its disks a to c
 //	store       p1 to p3 of "paxon kv node"
 //	edited      p4, which has replaced the founders; it has configurations of format 1
+//	byzantine, byzantine+fall   1, 2 and 4 after "paxon cluster --liar 3", with their keys; proven.Format 1
 //
 // p1 was stopped, and the others were killed. The versions of the formats are:
 //

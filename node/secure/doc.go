@@ -1,7 +1,7 @@
 // Package secure has what makes a process safe to expose: TLS from files that are read again when they
 // change, secrets that are compared in constant time, and keys that sign.
 //
-//	Implements   link.Network with mutual TLS; TLS for the servers and clients of the HTTP API and the store;
+//	Implements   link.Network with mutual TLS; TLS for servers and clients of the HTTP API and the store;
 //	             process.Signer
 //	Uses         crypto/tls, crypto/ed25519, PEM files, another link.Network
 //	Requests     Files.Check, CheckProcess, Server, Client, Dialer, Expiry; Network; NewSecrets, ReadSecret;

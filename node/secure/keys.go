@@ -39,7 +39,8 @@ func (f KeyFiles) Open(cluster string) (*Signer, error) {
 	}
 	if keys.owner(public(key)) == 0 {
 		return nil, file{"private", f.Private}.wrong(fmt.Sprintf("has a key that %q does not list", f.Public),
-			fmt.Sprintf("the key of one of %d: copy both files from where paxon certs has made them", keys.IDs()))
+			fmt.Sprintf("the key of one of %d: copy both files from where paxon certs has made them",
+				keys.IDs()))
 	}
 	return NewSigner(cluster, key, keys)
 }
@@ -93,7 +94,8 @@ func ReadPublicKeys(path string) (PublicKeys, error) {
 	return f.publicKeys(content)
 }
 
-const keyLine = "lines of an id and a public key, such as 1 MCowBQYDK2VwAyEA…: paxon certs --signing writes them"
+const keyLine = "lines of an id and a public key, such as 1 MCowBQYDK2VwAyEA…: " +
+	"paxon certs --signing writes them"
 
 func (f file) publicKeys(content string) (PublicKeys, error) {
 	if strings.Contains(content, "-----BEGIN ") { // It may be a private key, which must not be quoted.

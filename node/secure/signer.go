@@ -11,7 +11,7 @@ import (
 const (
 	// domain begins all that is signed, so that a signature means nothing to another program.
 	domain = "paxon\x00"
-	// shortText is the size up to which a text is put together on the stack. Statements hold digests, not values.
+	// shortText is the size up to which a text is put together on the stack. Statements hold only digests.
 	shortText = 512
 )
 
@@ -43,12 +43,13 @@ func NewSigner(cluster string, key ed25519.PrivateKey, keys PublicKeys) (*Signer
 		return nil, err
 	}
 	if len(key) != ed25519.PrivateKeySize {
-		return nil, fmt.Errorf("secure: a private key of %d bytes: expected %d", len(key), ed25519.PrivateKeySize)
+		return nil, fmt.Errorf("secure: a private key of %d bytes: expected %d",
+			len(key), ed25519.PrivateKeySize)
 	}
 	id := keys.owner(public(key))
 	if id == 0 {
-		return nil, fmt.Errorf("secure: a private key whose public key is not listed: expected that of one of %d",
-			keys.IDs())
+		return nil, fmt.Errorf(
+			"secure: a private key whose public key is not listed: expected that of one of %d", keys.IDs())
 	}
 	return &Signer{*v, id, key}, nil
 }

@@ -73,8 +73,9 @@ type AgreedError struct {
 
 func (e *AgreedError) Error() string {
 	if e.What == agreedKeys {
-		return fmt.Sprintf("%s has signatures under the public keys with the fingerprint %s, not %s: the keys "+
-			"of processes do not change: bring back the old ones, or restore a backup as a new cluster",
+		return fmt.Sprintf("%s has signatures under the public keys with the fingerprint %s, not %s: "+
+			"the keys of processes do not change: bring back the old ones, or restore a backup as a new "+
+			"cluster",
 			e.Dir, e.Found, e.Wanted)
 	}
 	if e.What == agreedMembers {

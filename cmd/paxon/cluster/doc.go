@@ -24,4 +24,7 @@
 //
 // With Config.Roles, lines are broadcast at the processes with the role client, and only learners have
 // sequences.
+//
+// With Config.Keys, the clients sign their lines. The properties then hold for the processes outside of
+// Config.Liars. One of these leads when the first line is sent, and the Report has evidence against each.
 package cluster

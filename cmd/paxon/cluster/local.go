@@ -48,6 +48,9 @@ type Local struct {
 	memory     string   // The directory of the segments in their place, or empty.
 	enter      func(process.ID) []string
 	flags      []string // Further ones of "paxon node".
+
+	keys *Keys
+	lies map[process.ID][]string // The flags of each liar.
 }
 
 // localConfig is what a directory remembers between runs, in cluster.json.
@@ -84,6 +87,11 @@ func NewLocal(executable, dir string, variant seasons.Variant, n int) (*Local, e
 	}
 	if err != nil {
 		return nil, err
+	}
+	if variant.Liars != nil {
+		if err := l.makeKeys(); err != nil {
+			return nil, err
+		}
 	}
 	addresses, err := ports.Free(2 * n)
 	if err != nil {
@@ -178,7 +186,7 @@ func (l *Local) yaml(id int, peers []string) string {
 	if l.memory != "" {
 		fmt.Fprintf(&b, "memory: %s\n", settings.Quote(l.memory))
 	}
-	b.WriteString("peers:\n")
+	b.WriteString(l.secured(process.ID(id)) + "peers:\n")
 	for i, address := range peers {
 		fmt.Fprintf(&b, "  %d: %s\n", i+1, address)
 	}
@@ -256,7 +264,7 @@ func (l *Local) Start(ctx context.Context, id process.ID) (Machine, error) {
 func (l *Local) Run(ctx context.Context, id process.ID) (*Child, error) {
 	command := append(l.enter(id),
 		l.executable, "node", "--config", l.path(int(id), ".yaml"), "--"+UntilStdinEnds)
-	command = append(command, l.flags...)
+	command = slices.Concat(command, l.flags, l.lies[id])
 	m, err := Spawn(command, l.path(int(id), ".stderr"))
 	if err != nil {
 		return nil, err

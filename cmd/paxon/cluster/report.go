@@ -6,6 +6,7 @@ import (
 	"io"
 	"time"
 
+	"paxon/client"
 	"paxon/process"
 )
 
@@ -14,7 +15,9 @@ type Report struct {
 	Lines   uint64
 	Bytes   int64 // Of the input.
 	Elapsed time.Duration
-	Members []MemberReport
+	Members []MemberReport // Without the liars.
+	// Evidence is that of a correct process. Run has verified it.
+	Evidence []client.Evidence
 }
 
 // MemberReport is the result of one process.

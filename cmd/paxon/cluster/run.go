@@ -1,11 +1,13 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -30,6 +32,8 @@ type Config struct {
 	Roles     *seasons.Roles // Those of the variant: clients broadcast, and learners are checked.
 	Recovers  bool           // A process that has crashed starts again.
 	Crashes   []Crash        // As PlanCrashes leaves them; Input.Size must be known for them.
+	Keys      *Keys          // Those of a Byzantine variant, else nil.
+	Liars     []process.ID   // Start makes them equivocate. They get no lines, and are not checked.
 	Input     *Input
 	Out       string // An existing directory for the sequences.
 	Window    Window
@@ -82,6 +86,13 @@ func Run(ctx context.Context, config Config) (Report, error) {
 	if err := r.startAll(ctx, fail); err != nil {
 		return Report{}, err
 	}
+	if len(r.Liars) > 0 {
+		promoting, cancel := r.patiently(ctx)
+		defer cancel()
+		if err := r.promote(promoting); err != nil {
+			return Report{}, cmp.Or(context.Cause(promoting), err)
+		}
+	}
 	if err := r.prepare(ctx); err != nil {
 		return Report{}, err
 	}
@@ -91,7 +102,18 @@ func Run(ctx context.Context, config Config) (Report, error) {
 	if err := r.check(ctx); err != nil {
 		return Report{}, err
 	}
-	return r.report(), nil
+	if r.Keys == nil {
+		return r.report(), nil
+	}
+	exposing, cancel := r.patiently(ctx)
+	defer cancel()
+	evidence, err := r.expose(exposing)
+	if err != nil {
+		return Report{}, cmp.Or(context.Cause(exposing), err)
+	}
+	report := r.report()
+	report.Evidence = evidence
+	return report, nil
 }
 
 // close kills all processes and removes incomplete files.
@@ -126,7 +148,11 @@ func (r *run) prepare(ctx context.Context) error {
 	var from tob.Position
 	clocks := map[tob.Client]*times{}
 	all, _ := split(r.Processes, nil)
-	for _, id := range r.Roles.ClientsOf(all) {
+	var trusted []*member
+	for _, id := range r.correct(all) {
+		trusted = append(trusted, r.members[id-1])
+	}
+	for _, id := range r.correct(r.Roles.ClientsOf(all)) {
 		c, err := r.members[id-1].up(ctx)
 		if err != nil {
 			return err
@@ -138,10 +164,14 @@ func (r *run) prepare(ctx context.Context) error {
 		if at := (tob.Position{Instance: max(name.Born, 1)}); from.Instance == 0 || at.Less(from) {
 			from = at
 		}
+		if r.Keys != nil {
+			name = r.Keys.Adopt(name)
+		}
 		names, clocks[name] = append(names, name), &times{begun: r.begun}
-		r.sessions = append(r.sessions, newSession(name, r.members, int(id-1), r.Window, clocks[name]))
+		s := newSession(name, trusted, slices.Index(trusted, r.members[id-1]), r.Window, clocks[name])
+		s.keys, r.sessions = r.Keys, append(r.sessions, s)
 	}
-	for _, id := range r.Roles.LearnersOf(all) {
+	for _, id := range r.correct(r.Roles.LearnersOf(all)) {
 		f, err := newFollower(r.members[id-1], newLedger(id, names), r.Out, clocks)
 		if err != nil {
 			return err
@@ -321,7 +351,7 @@ func (r *run) check(ctx context.Context) error {
 	}
 	// An earlier run with more processes, or with other learners, may have left more sequences.
 	for _, m := range r.members {
-		if !r.Roles.Learns(m.id) {
+		if !r.Roles.Learns(m.id) || slices.Contains(r.Liars, m.id) {
 			_ = os.Remove(sequencePath(r.Out, m.id)) // Usually there is none.
 		}
 	}

@@ -32,6 +32,7 @@ type session struct {
 	window  Window
 	given   *account
 	times   *times
+	keys    *Keys // Nil if lines are not signed.
 
 	mu       sync.Mutex
 	changed  *sync.Cond
@@ -182,7 +183,7 @@ func (s *session) send(ctx context.Context, stream *client.Stream) error {
 		}
 		for _, l := range lines {
 			s.times.stamp(l.sequence)
-			if err := stream.Send(l.sequence, l.payload); err != nil {
+			if err := s.write(stream, l); err != nil {
 				return err
 			}
 		}
@@ -190,6 +191,14 @@ func (s *session) send(ctx context.Context, stream *client.Stream) error {
 			return err
 		}
 	}
+}
+
+func (s *session) write(stream *client.Stream, l line) error {
+	if s.keys == nil {
+		return stream.Send(l.sequence, l.payload)
+	}
+	m := tob.Broadcast{Client: s.name, Sequence: l.sequence, Payload: l.payload}
+	return stream.SendSigned(l.sequence, l.payload, s.keys.Sign(m))
 }
 
 // take waits for lines to send. It returns none when the stream must end.

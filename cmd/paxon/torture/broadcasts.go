@@ -22,7 +22,7 @@ func (r *broadcasts) clients() (all []func(context.Context) error) {
 		c := newCaller(r.round, i)
 		r.callers, all = append(r.callers, c), append(all, c.run)
 	}
-	for _, m := range r.members {
+	for _, m := range r.correct() {
 		if r.Variant.Roles.Learns(m.id) {
 			reader := newReader(r.round, m)
 			r.readers, all = append(r.readers, reader), append(all, reader.run)

@@ -33,7 +33,7 @@ type caller struct {
 }
 
 func newCaller(r *round, number int) *caller {
-	return &caller{chooser: newChooser(r, number, r.members), named: number%2 == 1}
+	return &caller{chooser: newChooser(r, number, r.correct()), named: number%2 == 1}
 }
 
 // run broadcasts until ctx ends, and waits for the last call.
@@ -103,10 +103,13 @@ func (c *caller) rename(ctx context.Context) bool {
 	stop := context.AfterFunc(s.ctx, cancel)
 	defer stop()
 	name, err := s.client.NewClient(ctx)
-	if err == nil {
-		c.name, c.sequence = name, 0
+	if err != nil {
+		return false
 	}
-	return err == nil
+	if c.name, c.sequence = name, 0; c.round.Keys != nil {
+		c.name = c.round.Keys.Adopt(name)
+	}
+	return true
 }
 
 // try makes one call in a session and records it in a lane. The error is not nil if no fault explains it.
@@ -118,12 +121,13 @@ func (c *caller) try(s *session, lane int, value string, named bool, timeout tim
 		Call: c.round.recorder.now(),
 	}
 	var err error
-	if named {
-		o.At, err = s.client.BroadcastAs(ctx, tob.Broadcast{
-			Client: c.name, Sequence: c.sequence + 1, Payload: payloadOf(value),
-		})
-	} else {
-		o.At, err = s.client.Broadcast(ctx, payloadOf(value))
+	switch m := (tob.Broadcast{Client: c.name, Sequence: c.sequence + 1, Payload: payloadOf(value)}); {
+	case !named:
+		o.At, err = s.client.Broadcast(ctx, m.Payload)
+	case c.round.Keys == nil:
+		o.At, err = s.client.BroadcastAs(ctx, m)
+	default:
+		o.At, err = s.client.BroadcastSigned(ctx, m, c.round.Keys.Sign(m))
 	}
 	o.Return = c.round.recorder.now()
 	if o.Unknown, err = unknown(err); err != nil {

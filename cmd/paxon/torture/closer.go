@@ -118,7 +118,7 @@ func (c *closer) dispensable(absent *member) bool {
 		if m.alive() || c.Spares == 0 { // With spares, a process that is gone is no member.
 			all = append(all, m.id)
 		}
-		if m != absent && m.alive() {
+		if m != absent && m.alive() && !slices.Contains(c.Liars, m.id) {
 			rest = append(rest, m.id)
 		}
 	}

@@ -24,6 +24,8 @@
 //	TT7 Edited        an edit of the members is in force after the faults at the latest; a process that it
 //	                  has removed is killed for good at once, and the properties above hold without it
 //
+// With Config.Liars, TT1 to TT3 and TT5 hold for the correct processes. Named clients then sign.
+//
 // A call without an answer has an unknown outcome, and stays in the history as such.
 //
 // # State machines

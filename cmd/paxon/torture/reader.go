@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"paxon/client"
@@ -48,6 +49,7 @@ func (r *reader) run(ctx context.Context) error {
 }
 
 // read reads the messages since the last read, or all of them in a new session, and records the read.
+// The record lacks the messages of liars, which may broadcast as any client may. The result has them.
 func (r *reader) read(s *session, timeout time.Duration) ([]history.Entry, error) {
 	ctx, cancel := context.WithTimeout(s.ctx, timeout)
 	defer cancel()
@@ -62,12 +64,15 @@ func (r *reader) read(s *session, timeout time.Duration) ([]history.Entry, error
 		Call: r.round.recorder.now(),
 	}
 	next := r.next
+	var all []history.Entry
 	for d, err := range s.client.Deliveries(ctx, r.next, false) {
 		if err != nil {
 			return nil, err
 		}
-		o.Entries = append(o.Entries, history.Entry{At: d.Position, Value: valueOf(d.Payload)})
-		next = d.Next()
+		e := history.Entry{At: d.Position, Value: valueOf(d.Payload)}
+		if all, next = append(all, e), d.Next(); !slices.Contains(r.round.Liars, d.Client.Process) {
+			o.Entries = append(o.Entries, e)
+		}
 	}
 	o.Return = r.round.recorder.now()
 	r.round.recorder.add(o)
@@ -76,7 +81,7 @@ func (r *reader) read(s *session, timeout time.Duration) ([]history.Entry, error
 		return nil, &ForgottenError{r.member.id, r.least, next}
 	}
 	r.least = tob.Position{}
-	return o.Entries, nil
+	return all, nil
 }
 
 // whole reads all messages again, and returns their number and hash.

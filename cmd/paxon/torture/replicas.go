@@ -70,7 +70,7 @@ func MachineRound(ctx context.Context, config Config) (Report, error) {
 }
 
 func (r *replicas) clients() (all []func(context.Context) error) {
-	for _, m := range r.members {
+	for _, m := range r.correct() {
 		if r.Variant.Roles.Keeps(m.id) {
 			r.keepers = append(r.keepers, m)
 			all = append(all, func(ctx context.Context) error { return r.watch(ctx, m) })

@@ -25,11 +25,16 @@ type Config struct {
 	Processes int
 	Clients   int
 	Faults    []Kind
-	Seed      uint64        // Determines the faults and the choices of the clients, but not the timing.
-	Duration  time.Duration // Of the phase with faults.
-	Patience  time.Duration // Maximum time that a call waits for its answer, during faults.
-	Settle    time.Duration // Maximum time after the faults until all processes have delivered everything.
-	Check     time.Duration // Maximum time for the checker.
+	// Keys are those of a Byzantine variant, else nil. Liars are the processes that Start makes lie. They
+	// suffer faults like the others. No client calls them, so only correct processes are judged.
+	Keys  *cluster.Keys
+	Liars []process.ID
+
+	Seed     uint64        // Determines the faults and the choices of the clients, but not the timing.
+	Duration time.Duration // Of the phase with faults.
+	Patience time.Duration // Maximum time that a call waits for its answer, during faults.
+	Settle   time.Duration // Maximum time after the faults until all processes have delivered everything.
+	Check    time.Duration // Maximum time for the checker.
 	// Start starts a process, for the first time or again, and returns once its API answers.
 	Start func(ctx context.Context, id process.ID) (Machine, error)
 	// Spares is the number of further processes that Members may add, and Address says where they are
@@ -145,6 +150,12 @@ func (r *round) run(ctx context.Context, work workload) error {
 	}
 	err := work.settle(ctx)
 	return cmp.Or(context.Cause(ctx), err)
+}
+
+// correct returns the processes that do not lie.
+func (r *round) correct() []*member {
+	lies := func(m *member) bool { return slices.Contains(r.Liars, m.id) }
+	return slices.DeleteFunc(slices.Clone(r.members), lies)
 }
 
 // close kills all processes.

@@ -58,7 +58,8 @@ func (k *keyring) add(r request, out io.Writer) error {
 	if err := write(k.dir.Public(), []byte(k.text), 0o644, os.Rename); err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(out, "%s: signs with the id %d, whose public key is in %s\n", path, id, k.dir.Public())
+	_, err = fmt.Fprintf(out, "%s: signs with the id %d, whose public key is in %s\n",
+		path, id, k.dir.Public())
 	return err
 }
 

@@ -127,7 +127,8 @@ func (b *byzantine) find(accused process.ID, verdict string) int {
 func (b *byzantine) add(e client.Evidence, verdict string, by process.ID) {
 	i := b.find(e.Liar, verdict)
 	if i < 0 {
-		i, b.Accusations = len(b.Accusations), append(b.Accusations, accusation{Evidence: e, Verdict: verdict})
+		i = len(b.Accusations)
+		b.Accusations = append(b.Accusations, accusation{Evidence: e, Verdict: verdict})
 	}
 	if a := &b.Accusations[i]; !slices.Contains(a.By, by) {
 		a.By = append(a.By, by)
@@ -149,11 +150,13 @@ func (a accusation) text() string {
 
 // Proof puts evidence into words that the caller has verified.
 func Proof(e client.Evidence) string {
-	text := fmt.Sprintf("%v has lied: as the leader of view %d it has signed two proposals for instance %d.\n"+
-		"Both signatures are verified with its public key:\n", e.Liar, uint64(e.View), uint64(e.Instance))
+	var b strings.Builder
+	fmt.Fprintf(&b, "%v has lied: as the leader of view %d it has signed two proposals for instance %d.\n",
+		e.Liar, uint64(e.View), uint64(e.Instance))
+	b.WriteString("Both signatures are verified with its public key:\n")
 	for _, p := range e.Proposals {
 		encode := base64.StdEncoding.EncodeToString
-		text += fmt.Sprintf("  digest    %s\n  signature %s\n", encode(p.Digest), encode(p.Signature))
+		fmt.Fprintf(&b, "  digest    %s\n  signature %s\n", encode(p.Digest), encode(p.Signature))
 	}
-	return text
+	return b.String()
 }

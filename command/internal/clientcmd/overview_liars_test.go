@@ -25,14 +25,16 @@ func TestStatusBelievesNoSingleProcess(t *testing.T) {
 		e := client.Evidence{Liar: against, View: v, Instance: 7}
 		for i, d := range []proven.Digest{"a", "b"} {
 			s := proven.ProposalStatement(v, 7, d)
-			e.Proposals[i] = client.Proposal{Digest: []byte(d), Text: p3.AppendText(nil, s), Signature: p3.Sign(s)}
+			e.Proposals[i] = client.Proposal{
+				Digest: []byte(d), Text: p3.AppendText(nil, s), Signature: p3.Sign(s),
+			}
 		}
 		return []client.Evidence{e}
 	}
 	answering := func(p process.ID, change func(s *client.Status)) string {
 		s := client.Status{
-			Process: p, Cluster: "c", Variant: "byzantine", Version: "v", Leader: 4, NextBatch: 9, Ready: true,
-			Configuration: client.Configuration{Members: all}, Peers: []client.Peer{{ID: 4}},
+			Process: p, Cluster: "c", Variant: "byzantine", Version: "v", Leader: 4, NextBatch: 9,
+			Ready: true, Configuration: client.Configuration{Members: all}, Peers: []client.Peer{{ID: 4}},
 			Byzantine: &client.Byzantine{Liars: 1, View: 4, Evidence: signedByP3(3, 3)},
 		}
 		change(&s)
@@ -60,7 +62,7 @@ func TestStatusBelievesNoSingleProcess(t *testing.T) {
 	require.Contains(t, out, "Cluster c (byzantine), view 4, leader p4: serving")
 	require.Regexp(t, `p1 +member +ready +9 +0 `, out)
 	require.Regexp(t, `p3 +liar `, out)
-	require.Contains(t, out, "p3 has lied: as the leader of view 3 it has signed two proposals for instance 7")
+	require.Contains(t, out, "p3 has lied: as the leader of view 3 it has signed two proposals")
 	require.Contains(t, out, "The evidence of p3 against p1 is not valid")
 	require.Contains(t, out, "The evidence of p3 against p2 is not valid")
 	require.Equal(t, 1, strings.Count(out, "has lied"))

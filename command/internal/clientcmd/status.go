@@ -1,6 +1,7 @@
 package clientcmd
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -37,9 +38,9 @@ func (o Status) Run(ctx context.Context, w io.Writer) error {
 		return err
 	}
 	var keys secure.PublicKeys
-	if o.PublicKeys != "" {
-		if keys, err = secure.ReadPublicKeys(o.PublicKeys); err != nil {
-			return cli.Usagef("--public-keys: %s", strings.TrimPrefix(err.Error(), "public: "))
+	if path := cmp.Or(o.PublicKeys, o.value("public-keys")); path != "" {
+		if keys, err = secure.ReadPublicKeys(path); err != nil {
+			return o.wrong("public-keys", errors.New(strings.TrimPrefix(err.Error(), "public: ")))
 		}
 	}
 	if o.Ready {

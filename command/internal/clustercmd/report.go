@@ -8,12 +8,15 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/table"
 
+	"paxon/client"
 	"paxon/cmd/paxon/cluster"
+	"paxon/command/internal/clientcmd"
+	"paxon/process"
 	"paxon/seasons"
 )
 
 // printTable prints what came of a run for people.
-func printTable(w io.Writer, variant seasons.Variant, r cluster.Report) error {
+func printTable(w io.Writer, variant seasons.Variant, liars []process.ID, r cluster.Report) error {
 	t := table.NewWriter()
 	t.SetStyle(table.StyleLight)
 	t.AppendHeader(table.Row{"process", "delivered", "sha-256", "messages/s", "p50", "p99", "restarts"})
@@ -28,12 +31,21 @@ func printTable(w io.Writer, variant seasons.Variant, r cluster.Report) error {
 		})
 	}
 	checked := "process"
+	for _, id := range liars {
+		checked = "correct process"
+		t.AppendRow(table.Row{id, "", "lies, and is not checked", "", "", "", ""})
+	}
 	if variant.Roles != nil {
 		checked = "learner"
 	}
 	_, err := fmt.Fprintf(w, "%s\n%d lines, %d bytes, %s, %v: every %s that is up delivered "+
 		"each line once, in one order\nsequences: %s\n",
 		t.Render(), r.Lines, r.Bytes, variant.Name, r.Elapsed.Round(time.Millisecond), checked, files(r))
+	for _, e := range r.Evidence {
+		if err == nil {
+			_, err = io.WriteString(w, "\n"+clientcmd.Proof(e))
+		}
+	}
 	return err
 }
 
@@ -51,6 +63,9 @@ type Report struct {
 	Bytes     int64    `json:"bytes"`
 	Seconds   float64  `json:"seconds"`
 	Processes []Member `json:"processes"`
+	// Liars are the processes that were told to lie. Evidence is verified.
+	Liars    []process.ID      `json:"liars,omitempty"`
+	Evidence []client.Evidence `json:"evidence,omitempty"`
 }
 
 // Member is what one process has delivered.
@@ -67,9 +82,10 @@ type Member struct {
 }
 
 // printJSON prints what came of a run for programs.
-func printJSON(w io.Writer, variant string, r cluster.Report) error {
+func printJSON(w io.Writer, variant string, liars []process.ID, r cluster.Report) error {
 	result := Report{
 		Variant: variant, Lines: r.Lines, Bytes: r.Bytes, Seconds: r.Elapsed.Seconds(),
+		Liars: liars, Evidence: r.Evidence,
 	}
 	for _, m := range r.Members {
 		result.Processes = append(result.Processes, Member{

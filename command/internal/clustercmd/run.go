@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
 	"time"
@@ -14,7 +15,9 @@ import (
 	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/cli"
 	"paxon/node"
+	"paxon/process"
 	"paxon/seasons"
+	"paxon/sim/liar"
 )
 
 // Limits of a run.
@@ -31,8 +34,9 @@ type Options struct {
 	Processes int
 	Variant   string
 	Crashes   []string // Each as ID@PERCENT.
-	Out, Dir  string   // Directories.
-	Memory    string   // The parent of the directory of segments. It may be empty.
+	Liars     []uint
+	Out, Dir  string // Directories.
+	Memory    string // The parent of the directory of segments. It may be empty.
 	JSON      bool
 }
 
@@ -50,6 +54,9 @@ func (o Options) plan() (seasons.Variant, []cluster.Crash, error) {
 		return seasons.Variant{}, nil, cli.Usagef(
 			"--memory with %s: expected a --variant with summer, grant or table", variant.Name)
 	}
+	if err := cluster.CheckLiars(variant, o.Processes, o.liars()); err != nil {
+		return seasons.Variant{}, nil, cli.Usagef("--liar: %w", err)
+	}
 	var crashes []cluster.Crash
 	for _, s := range o.Crashes {
 		crash, err := cluster.ParseCrash(s)
@@ -62,6 +69,13 @@ func (o Options) plan() (seasons.Variant, []cluster.Crash, error) {
 		return seasons.Variant{}, nil, cli.Usagef("--crash: %w", err)
 	}
 	return variant, crashes, nil
+}
+
+func (o Options) liars() (all []process.ID) {
+	for _, id := range o.Liars {
+		all = append(all, process.ID(min(id, math.MaxUint32)))
+	}
+	return all
 }
 
 // Run broadcasts the lines of the files through a new cluster, and prints what each process has delivered.
@@ -106,11 +120,14 @@ func (o Options) Run(ctx context.Context, files []string, in io.Reader, out, not
 	if err != nil {
 		return o.Program.ForeignVariant(err)
 	}
+	for _, id := range o.liars() {
+		local.Lie(id, liar.Format(liar.Equivocator()))
+	}
 	bar := cli.NewBar(notes, input.Size(), progressbar.OptionShowBytes(true),
 		progressbar.OptionSetDescription("broadcasting"))
 	report, err := cluster.Run(ctx, cluster.Config{
 		Processes: o.Processes, Roles: variant.Roles, Recovers: variant.Recovers, Crashes: crashes,
-		Input: input, Out: dirs.sequences, Start: local.Start,
+		Input: input, Out: dirs.sequences, Start: local.Start, Keys: local.Keys(), Liars: o.liars(),
 		Progress: func(p cluster.Progress) {
 			bar.Describe("%d lines delivered everywhere", p.Delivered)
 			bar.Set(p.Read)
@@ -123,9 +140,9 @@ func (o Options) Run(ctx context.Context, files []string, in io.Reader, out, not
 		return err
 	}
 	if o.JSON {
-		return printJSON(out, variant.Name, report)
+		return printJSON(out, variant.Name, o.liars(), report)
 	}
-	return printTable(out, variant, report)
+	return printTable(out, variant, o.liars(), report)
 }
 
 // directories are those of a run.

@@ -121,8 +121,9 @@ func TestCheckComparesTheKeysOfAByzantineVariant(t *testing.T) {
 	text := func(dir credentials.Dir, p process.ID) string {
 		require.NoError(t, dir.Make("c", []process.ID{1, 2, 3, 4}, 0))
 		tls, keys := dir.TLS(p), dir.Keys(p)
-		return fmt.Sprintf("cluster: c\ndir: d\npeers: {1: a:1, 2: b:1, 3: c:1, 4: d:1}\napi: a:2\nprocess: %d\n"+
-			"variant: byzantine\ntls: {cert: %s, key: %s, ca: %s}\nkeys: {private: %s, public: %s}\n",
+		return fmt.Sprintf("cluster: c\ndir: d\npeers: {1: a:1, 2: b:1, 3: c:1, 4: d:1}\n"+
+			"api: a:2\nprocess: %d\nvariant: byzantine\n"+
+			"tls: {cert: %s, key: %s, ca: %s}\nkeys: {private: %s, public: %s}\n",
 			p, tls.Cert, tls.Key, tls.CA, keys.Private, keys.Public)
 	}
 	_, err := check(t, Check{}, text("a", 1), text("a", 2))

@@ -40,8 +40,9 @@ func vouchedOf(c node.Config) []setting {
 		{key: "limits: batchBytes", value: strconv.Itoa(c.Limits.BatchBytes)},
 	}
 	if keys, err := secure.ReadPublicKeys(c.Keys.Public); err == nil {
-		all = append(all,
-			setting{key: "keys: public", value: "keys of processes with the fingerprint " + keys.Fingerprint()})
+		all = append(all, setting{
+			key: "keys: public", value: "keys of processes with the fingerprint " + keys.Fingerprint(),
+		})
 	}
 	return all
 }

@@ -23,6 +23,7 @@ type Node struct {
 	Program     cli.Program
 	SmallLimits bool   // It takes checkpoints and forgets clients all the time, for tests.
 	Journal     string // The form of the state machine that it runs for paxon torture, empty for none.
+	Lies        string // The lies that it tells in tests, as liar.Parse reads them. It is empty for none.
 }
 
 func (n Node) load(from node.Source) (*configured, error) {
@@ -66,6 +67,9 @@ func (n Node) run(ctx context.Context, config node.Config, logger *logrus.Logger
 	log := logger.WithField("process", config.Process.String())
 	if n.SmallLimits {
 		config.Options = new(SmallOptions())
+	}
+	if err := n.corrupt(&config, log); err != nil {
+		return err
 	}
 	listener, err := api.Listen(config.API)
 	if err != nil {

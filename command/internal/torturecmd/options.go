@@ -1,6 +1,7 @@
 package torturecmd
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"slices"
@@ -9,7 +10,9 @@ import (
 	"paxon/cmd/paxon/torture"
 	"paxon/command/internal/cli"
 	"paxon/node"
+	"paxon/process"
 	"paxon/seasons"
+	"paxon/sim/liar"
 )
 
 // MaxClients bounds the clients: the time that the checker takes grows fast with their number.
@@ -35,6 +38,7 @@ type Options struct {
 	Dir           string
 	Network       string
 	Machine       bool
+	Lies          string // Those of the liars of a Byzantine variant, as liar.Parse reads them. Empty is all.
 }
 
 // Plan checks the flags, and gives the variants and the kinds of fault that they name. The notes say which
@@ -55,6 +59,9 @@ func (o Options) Plan(notes io.Writer) ([]seasons.Variant, []torture.Kind, error
 	if err := o.checkNumbers(); err != nil {
 		return nil, nil, err
 	}
+	if _, err := liar.Parse(o.lies()); err != nil {
+		return nil, nil, cli.Usagef("--lies: %w", err)
+	}
 	if o.Network == Namespaces {
 		if o.Faults != cli.Everything && slices.Contains(kinds, torture.Delay) {
 			return nil, nil, cli.Usagef("--faults %s: expected no delay with --network %s",
@@ -64,6 +71,9 @@ func (o Options) Plan(notes io.Writer) ([]seasons.Variant, []torture.Kind, error
 	}
 	if o.Variant != cli.Everything {
 		v, err := o.Program.Hosted(o.Variant, o.Processes)
+		if err == nil && v.Liars == nil && o.Lies != "" {
+			err = cli.Usagef("--lies with %s: expected a Byzantine variant, such as byzantine+fall", v.Name)
+		}
 		return []seasons.Variant{v}, kinds, err
 	}
 	var variants []seasons.Variant
@@ -71,6 +81,20 @@ func (o Options) Plan(notes io.Writer) ([]seasons.Variant, []torture.Kind, error
 		variants = append(variants, e.Variant)
 	}
 	return variants, kinds, nil
+}
+
+func (o Options) lies() string { return cmp.Or(o.Lies, cli.Everything) }
+
+// liars returns as many processes as may lie. Those of seed 1 begin with the first leader.
+func (o Options) liars(v seasons.Variant, seed uint64) (all []process.ID) {
+	if v.Liars == nil || o.Lies == "none" {
+		return nil
+	}
+	n := uint64(o.Processes)
+	for i := range uint64(v.Liars(o.Processes)) {
+		all = append(all, process.ID(((seed-1)%n+i)%n+1))
+	}
+	return all
 }
 
 func (o Options) checkNumbers() error {

@@ -48,6 +48,9 @@ func (o Options) Run(ctx context.Context, out, notes io.Writer) error {
 	var rows []*tortured
 	for _, s := range subjects {
 		row := &tortured{variant: s.String(), faults: map[torture.Kind]int{}}
+		if liars := len(o.among(s).liars(s.Variant, s.seed)); liars > 0 {
+			row.variant += fmt.Sprintf(", %d lying", liars)
+		}
 		rows = append(rows, row)
 		for i := range uint64(o.Histories) {
 			bar.begin(s.String())
@@ -90,11 +93,17 @@ func (o Options) subjects(variants []seasons.Variant) (all []subject) {
 	return all
 }
 
+// among returns the options with the number of processes that a subject runs with.
+func (o Options) among(s subject) Options {
+	o.Processes = s.Usual(o.Processes)
+	return o
+}
+
 // history makes one history. At a failure its directory is kept.
 func (o Options) history(ctx context.Context, v subject, kinds []torture.Kind, seed uint64,
 	progress func(time.Duration),
 ) (torture.Report, error) {
-	o.Processes = v.Roles.Processes(o.Processes)
+	o = o.among(v)
 	if o.Dir != "" {
 		if err := os.MkdirAll(o.Dir, 0o755); err != nil {
 			return torture.Report{}, err
@@ -133,6 +142,7 @@ func (o Options) round(ctx context.Context, dir string, v subject, kinds []tortu
 	config := torture.Config{
 		Variant: v.Variant, Processes: o.Processes, Clients: o.Clients, Faults: kinds, Seed: seed,
 		Duration: o.Duration, Patience: patience, Settle: o.Settle, Check: o.Check, Progress: progress,
+		Keys: local.Keys(), Liars: o.liars(v.Variant, seed),
 		Files: func(id process.ID) torture.Files {
 			storage, config := local.Files(id)
 			return torture.Files{Storage: storage, Config: config}
@@ -140,6 +150,9 @@ func (o Options) round(ctx context.Context, dir string, v subject, kinds []tortu
 		Start: func(ctx context.Context, id process.ID) (torture.Machine, error) {
 			return local.Run(ctx, id)
 		},
+	}
+	for _, id := range config.Liars {
+		local.Lie(id, o.lies())
 	}
 	if slices.Contains(kinds, torture.Members) && torture.Editable(v.Variant) {
 		config.Spares, config.Address = min(2+int(o.Duration/(2*time.Second)), mostSpares), local.Address
