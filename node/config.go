@@ -121,7 +121,8 @@ type Config struct {
 	Stream func(from process.ID, conn net.Conn) `yaml:"-"`
 	// Logger is where the process logs, by default NewLogger of Log and LogFormat.
 	Logger logrus.FieldLogger `yaml:"-"`
-	// Network makes the connections, by default link.Sockets. Tests use another one: see package node/nodetest.
+	// Network makes the connections, by default link.Sockets. Tests use another one: see package
+	// node/nodetest.
 	Network link.Network `yaml:"-"`
 }
 

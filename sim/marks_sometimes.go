@@ -33,7 +33,8 @@ func Sometimes(v seasons.Variant, part Part) []Mark {
 // excused are the marks that a season of the variant rules out, or makes rare.
 func excused(v seasons.Variant) (marks []Mark) {
 	if v.Rows { // It has no registers, sends no decisions, and its log has no holes.
-		marks = append(marks, CopiesRetrieved, ReadRefused, WriteRefused, ReadFound, ReadAborted, WriteAborted,
+		marks = append(marks, CopiesRetrieved, ReadRefused, WriteRefused, ReadFound,
+			ReadAborted, WriteAborted,
 			ProposeAborted, DecisionReference, NoOpDecided, PassedOver)
 	}
 	if slices.Contains(v.Properties, generalized.Stability) {

@@ -293,7 +293,8 @@ func (o *Options) kinds(v seasons.Variant, faults sim.Faults) ([]simulate.Kind, 
 		return []simulate.Kind{simulate.Broadcast(c)}, nil
 	}
 	if v.Rows {
-		return nil, cli.Usagef("--part %q of %s, which has no registers: expected tob or machine", o.Part, v.Name)
+		return nil, cli.Usagef("--part %q of %s, which has no registers: expected tob or machine",
+			o.Part, v.Name)
 	}
 	all := []simulate.Kind{
 		simulate.Broadcast(c), simulate.Consensus(v, c.Processes, c.Disks),
