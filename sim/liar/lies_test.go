@@ -24,6 +24,15 @@ func TestParseReadsWhatFormatWrites(t *testing.T) {
 	}
 }
 
+// In this run, a liar once panicked on the NEWVIEW of the other one.
+func TestALiarSurvivesAnother(t *testing.T) {
+	v, err := catalog.ByName("byzantine")
+	require.NoError(t, err)
+	c := sim.DefaultConfig(v, 7)
+	c.Liars = 2
+	assert.Nil(t, sim.Run(c, 50160, nil).Violation)
+}
+
 func TestForgeriesHaveEveryTypeOfMessage(t *testing.T) {
 	v, err := catalog.ByName("byzantine")
 	require.NoError(t, err)

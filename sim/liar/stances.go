@@ -67,6 +67,9 @@ func flatter(f forging) stance {
 				agree(from, m.View, m.Instance, m.Digest, m.Proposal)
 			}
 		case proven.NewView:
+			if slices.ContainsFunc(m.Changes, unproved) {
+				break // Another liar has made it, and Read takes only votes with a proof.
+			}
 			if open, against := (proven.Rules{Choose: proven.Choose}).Read(f.All(), m); against == nil {
 				signature := f.host.Signer.Sign(open.Opening.Statement())
 				f.send(proven.Countersign{View: m.View, Signature: signature}, from)
@@ -74,6 +77,10 @@ func flatter(f forging) stance {
 		}
 		return m
 	}}
+}
+
+func unproved(c proven.ViewChange) bool {
+	return slices.ContainsFunc(c.Votes, func(v proven.Vote) bool { return len(v.Proof) == 0 })
 }
 
 func perjure(f forging) stance {
