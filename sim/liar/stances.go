@@ -39,19 +39,24 @@ func impersonate(f forging) stance {
 	return f.misleading(f.others, func(process.View, register.Instance) register.Value { return value })
 }
 
-// flatter answers a process once in each view and instance. Otherwise two liars would answer each other for
-// ever.
+// flatter answers a process once in each view and instance. It also bounds its answers between two
+// deliveries. Otherwise two liars would answer each other for ever.
 func flatter(f forging) stance {
 	type flattery struct {
 		to       process.ID
 		view     process.View
 		instance register.Instance
 	}
-	var done ring[flattery]
+	var done []flattery // Since the liar has reached next.
+	var next register.Instance
 	victims := f.victims()
 	agree := func(to process.ID, v process.View, l register.Instance, d proven.Digest, s process.Signature) {
-		if slices.Contains(victims, to) && !slices.Contains(done.all, flattery{to, v, l}) && !f.oneIn(8) {
-			done.add(flattery{to, v, l})
+		if next != f.next() {
+			next, done = f.next(), done[:0]
+		}
+		if len(done) < remembered*len(victims) && slices.Contains(victims, to) &&
+			!slices.Contains(done, flattery{to, v, l}) && !f.oneIn(8) {
+			done = append(done, flattery{to, v, l})
 			f.send(f.verify(v, l, d, s), to)
 			for _, again := range []bool{false, true} {
 				f.send(proven.Accepted{View: v, Instance: l, Digest: d, Proposal: s, Again: again}, to)
