@@ -57,7 +57,8 @@ func equivocation(votes []Vote) (e Evidence, two bool) {
 		if b.Digest != a.Digest {
 			return Evidence{
 				a.View, a.Instance,
-				Proposal{a.Digest, a.Proof[0].Signature}, Proposal{b.Digest, b.Proof[0].Signature},
+				Proposal{a.Digest, a.Proof[0].Signature},
+				Proposal{b.Digest, b.Proof[0].Signature},
 			}, true
 		}
 	}

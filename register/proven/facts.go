@@ -37,6 +37,7 @@ type Convicts struct {
 func (f Decides) String() string {
 	return fmt.Sprintf("decides(L%d,%v,%v)", f.Instance, f.View, f.Digest)
 }
+
 func (f Opens) String() string {
 	return fmt.Sprintf("opens(%v,L%d,%d forced)", f.View, f.From, f.Forced)
 }

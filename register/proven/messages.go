@@ -111,8 +111,19 @@ func (Resume) isProven()      {}
 // Messages lists this part's types of message, for the codec.
 func Messages() []Message {
 	return []Message{
-		Accept{}, Verify{}, Accepted{}, ViewChange{}, Fetch{}, Fetched{}, NewView{}, Countersign{}, Open{},
-		Stable{}, Evidence{}, Status{}, Resume{},
+		Accept{},
+		Verify{},
+		Accepted{},
+		ViewChange{},
+		Fetch{},
+		Fetched{},
+		NewView{},
+		Countersign{},
+		Open{},
+		Stable{},
+		Evidence{},
+		Status{},
+		Resume{},
 	}
 }
 
