@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"paxon/internal/credentials"
+	"paxon/node/secure/credentials"
 	"paxon/process"
 )
 

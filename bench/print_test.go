@@ -30,7 +30,7 @@ func TestDimensions(t *testing.T) {
 	r := sampleReport()
 	varying, constant := r.dimensions()
 	require.Equal(t, []string{"load"}, varying.names())
-	require.Len(t, constant, 8)
+	require.Len(t, constant, 9)
 	r.Points[1].At, r.Points[1].InProcess, r.Points[1].Batch = AtAll, true, 1
 	varying, constant = r.dimensions()
 	require.Equal(t, []string{"in one process", "batch", "at", "load"}, varying.names())

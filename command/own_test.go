@@ -128,6 +128,10 @@ func TestVariantsWithANumberOfTheirOwn(t *testing.T) {
 			require.Positive(t, v.Leader.Messages)
 		case strings.Contains(v.Name, "roles"):
 			require.Equal(t, 7, v.Processes)
+		case strings.Contains(v.Name, "leaderless"):
+			require.Equal(t, 6, v.Processes)
+		case strings.Contains(v.Name, "byzantine"):
+			require.Equal(t, 4, v.Processes)
 		default:
 			require.Equal(t, 3, v.Processes)
 		}

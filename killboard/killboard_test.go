@@ -186,6 +186,7 @@ func TestPage(t *testing.T) {
 // and what finds them sooner.
 func slow() map[string]string {
 	return map[string]string{
+		"grant-one-slot":        "a script of registertest, and a search in package grant",
 		"winter-any-life":       "a search of package explore",
 		"winter-recount":        "a script of registertest",
 		"winter-rounds-restart": "a script of consensustest, on trap 1 with stable storage",

@@ -70,19 +70,18 @@ func TestAReplicaCatchesUpWhileTheLiarIsSilent(t *testing.T) {
 	})
 }
 
-// slowImages is a file system on which no image opens while slow is set.
+// slowImages is a file system on which no image opens once slow is set, until freed is closed.
 type slowImages struct {
 	vfs.FS
 	slow   *atomic.Bool
+	freed  <-chan struct{}
 	opened *atomic.Int32
 }
 
 func (fs slowImages) Open(name string, o ...vfs.OpenOption) (vfs.File, error) {
 	if fs.slow.Load() && strings.HasSuffix(name, ".image") {
 		fs.opened.Add(1)
-		for fs.slow.Load() {
-			time.Sleep(time.Second) // In virtual time.
-		}
+		<-fs.freed
 	}
 	return fs.FS.Open(name, o...)
 }
@@ -90,15 +89,16 @@ func (fs slowImages) Open(name string, o ...vfs.OpenOption) (vfs.File, error) {
 func TestALiarThatServesNoImageCostsARetry(t *testing.T) {
 	var slow atomic.Bool
 	var opened atomic.Int32
+	var freed chan struct{}
 	run(t, byzantine(), func(config *machine.Config, _ *counter) {
 		if config.Silence = time.Second; config.Node.Process == 1 {
-			config.Node.Storage.FS = slowImages{config.Node.Storage.FS, &slow, &opened}
+			freed = make(chan struct{})
+			config.Node.Storage.FS = slowImages{config.Node.Storage.FS, &slow, freed, &opened}
 		}
 	}, func(c *cluster) {
 		c.leaveThirdBehind()
 		slow.Store(true)
-		defer time.Sleep(time.Second)
-		defer slow.Store(false)
+		defer close(freed)
 		c.Start(3)
 		require.NoError(t, c.at[3].Read(c.within(30*time.Second), func(*counter) {}))
 		c.agree(map[string]int{"a": 1, "b": 20})

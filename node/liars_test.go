@@ -13,10 +13,10 @@ import (
 	logtest "github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/credentials"
 	"paxon/internal/ports"
 	"paxon/node/link"
 	"paxon/node/secure"
+	"paxon/node/secure/credentials"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/retransmit"

@@ -86,7 +86,8 @@ func TestAPeerThatIsNeverSilentForLongEndsWithTheContext(t *testing.T) {
 		proof := state.Proof{Image: state.Base{Next: 7, Size: 1 << 30}}
 		err := fetchProven(ctx, open(t, vfs.NewMem()), proof, func(conn net.Conn) (err error) {
 			_, _ = conn.Read(make([]byte, 64))
-			for _, err = conn.Write([]byte("C\x00\x10\x00\x00")); err == nil; time.Sleep(20 * time.Second) {
+			for _, err = conn.Write([]byte("C\x00\x10\x00\x00")); err == nil; {
+				<-time.After(20 * time.Second) // In virtual time.
 				_, err = conn.Write([]byte{0})
 			}
 			return err

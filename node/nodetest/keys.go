@@ -3,8 +3,8 @@ package nodetest
 import (
 	"sync"
 
-	"paxon/internal/credentials"
 	"paxon/node/secure"
+	"paxon/node/secure/credentials"
 	"paxon/process"
 )
 

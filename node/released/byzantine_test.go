@@ -6,10 +6,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/credentials"
 	"paxon/internal/ports"
 	"paxon/node"
 	"paxon/node/released"
+	"paxon/node/secure/credentials"
 	"paxon/process"
 	"paxon/tob"
 )

@@ -14,9 +14,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/credentials"
 	"paxon/node/link"
 	"paxon/node/secure"
+	"paxon/node/secure/credentials"
 	"paxon/process"
 )
 

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"paxon/internal/credentials"
 	"paxon/internal/settings"
 	"paxon/node/secure"
+	"paxon/node/secure/credentials"
 	"paxon/process"
 	"paxon/tob"
 )

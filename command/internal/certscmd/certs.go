@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"paxon/command/internal/cli"
-	"paxon/internal/credentials"
 	"paxon/node/secure"
+	"paxon/node/secure/credentials"
 )
 
 // firstClient is the client that gets a certificate along with a new CA.

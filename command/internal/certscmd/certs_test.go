@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
-	"paxon/internal/credentials"
 	"paxon/node/secure"
+	"paxon/node/secure/credentials"
 	"paxon/process"
 )
 

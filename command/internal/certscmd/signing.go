@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/internal/credentials"
 	"paxon/internal/text"
 	"paxon/node/secure"
+	"paxon/node/secure/credentials"
 	"paxon/process"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
-	"paxon/internal/credentials"
+	"paxon/node/secure/credentials"
 	"paxon/process"
 	"paxon/register/proven"
 )

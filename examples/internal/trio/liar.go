@@ -8,9 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/credentials"
 	"paxon/machine"
 	"paxon/node"
+	"paxon/node/secure/credentials"
 	"paxon/process"
 	"paxon/seasons/catalog"
 	"paxon/sim/liar"

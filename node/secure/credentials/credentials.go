@@ -1,4 +1,3 @@
-// Package credentials makes the certificates and the signing keys of a short-lived cluster on one machine.
 package credentials
 
 import (
