@@ -52,7 +52,7 @@ func (m hostMemory) Read(number int, offset uint64, into []byte, done func()) {
 	for i, p := range all {
 		m.disks.ask(number, &diskOperation{done: func([]process.Block[register.Copy]) {
 			if r.move(p, false); w.Marks != nil && r.tears(p) {
-				w.Marks.Make(TornRead)
+				w.markMemory(TornRead)
 			}
 			if i == len(all)-1 {
 				done()
@@ -78,10 +78,10 @@ func (m hostMemory) Write(number int, offset uint64, data []byte, epoch uint64, 
 			if epoch != 0 && epoch < r.permission {
 				if epoch <= r.refused[self] || w.driver.Survives(self, 1) == 0 {
 					r.refused[self] = max(r.refused[self], epoch)
-					w.Marks.Make(StoreRefused)
+					w.markMemory(StoreRefused)
 					return
 				}
-				w.Marks.Make(StoreLate)
+				w.markMemory(StoreLate)
 			}
 			if r.move(p, true); last {
 				delete(r.torn, whole)

@@ -22,7 +22,7 @@ type Host struct {
 	incarnation process.Incarnation
 	up          bool
 	actor       Actor
-	row         row
+	row         *row   // A pointer keeps Host comparable.
 	lying       *lying // Nil for a correct process.
 
 	leader  process.ID // For marks, as are those that follow: as of the last turn.
@@ -30,7 +30,7 @@ type Host struct {
 }
 
 func newHost(w *World, p process.ID) *Host {
-	h := &Host{world: w, id: p}
+	h := &Host{world: w, id: p, row: &row{}}
 	h.erase()
 	return h
 }

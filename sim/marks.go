@@ -67,12 +67,6 @@ const (
 	AddedCollects    // An added proposer took part in a collection.
 	CopyAsksToBury   // A copy asked a proposer without copies to collect.
 	TombstoneKept    // A tombstone stayed, because a copy had promised a round since.
-
-	// Of runs on one-sided memory alone.
-
-	TornRead     // A read met a write of which only a part had landed.
-	StoreLate    // A write landed after its permission was revoked.
-	StoreRefused // Such a write was refused.
 	marks
 )
 
@@ -105,7 +99,6 @@ func (m Mark) String() string {
 		AddedCollects:  "added proposer in a collection",
 		CopyAsksToBury: "collection asked for by a copy",
 		TombstoneKept:  "tombstone kept: promised since",
-		TornRead:       "torn write read", StoreLate: "late store landed", StoreRefused: "late store refused",
 	}
 	return names[m]
 }

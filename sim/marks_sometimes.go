@@ -92,7 +92,7 @@ func registerMarks(v seasons.Variant) []Mark {
 	}
 	switch {
 	case v.Memory:
-		return append(marks, TornRead, StoreLate, StoreRefused)
+		return marks // See SometimesInMemory.
 	case v.Disks:
 		return append(marks, OthersFound)
 	case v.Storage == seasons.Stable:

@@ -4,7 +4,7 @@ import "slices"
 
 // tally counts the marks of one type.
 type tally[M ~uint8] struct {
-	counts [max(uint8(machineMarks), uint8(editMarks), uint8(lieMarks))]uint64
+	counts [max(uint8(machineMarks), uint8(editMarks), uint8(lieMarks), uint8(memoryMarks))]uint64
 }
 
 // Count is how often a mark was made.

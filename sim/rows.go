@@ -40,7 +40,7 @@ func (r hostRows) Store(counter int, v uint64) {
 	r.host.row.counters[counter] = v
 	w := r.host.world
 	for _, h := range w.hosts {
-		if row := &h.row; h != r.host && h.up && row.changed != nil && !row.ringing {
+		if row := h.row; h != r.host && h.up && row.changed != nil && !row.ringing {
 			row.ringing = true
 			// The delay varies without a choice of the driver, so schedules need not record it.
 			h.Clock().After(time.Duration(w.steps*(7919+uint64(h.id))%2000)*time.Microsecond, func() {
@@ -64,7 +64,7 @@ func (r hostRows) Write(offset int, b []byte) {
 func (r hostRows) Read(p process.ID, offset int, b []byte) { copy(b, r.ringOf(p)[offset:]) }
 
 func (r hostRows) ringOf(p process.ID) []byte {
-	row := &r.host.world.Host(p).row
+	row := r.host.world.Host(p).row
 	if row.ring == nil {
 		row.ring = make([]byte, r.Size())
 	}

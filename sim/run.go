@@ -71,6 +71,7 @@ type Result struct {
 	Machine   MachineMarks // As Marks.
 	Edits     EditMarks    // Likewise.
 	Lies      LieMarks     // Likewise.
+	Memory    MemoryMarks  // Likewise.
 }
 
 // runner is one run: the driver, and what it does to the world.
@@ -234,7 +235,7 @@ func (r *runner) result() Result {
 	}
 	if r.world.Marks != nil {
 		result.Marks, result.Machine, result.Edits = *r.world.Marks, r.world.machine, r.world.edits
-		result.Lies = r.world.lies
+		result.Lies, result.Memory = r.world.lies, r.world.memory
 	}
 	for _, batch := range r.monitor.seen.broadcast.batches {
 		for range tob.Unpack(batch) {

@@ -46,6 +46,7 @@ type World struct {
 	machine MachineMarks  // Counted beside Marks.
 	edits   EditMarks     // Likewise.
 	lies    LieMarks      // Likewise.
+	memory  MemoryMarks   // Likewise.
 	turned  func(h *Host) // Is called after each turn; it may be nil.
 
 	driver Driver

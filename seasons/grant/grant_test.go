@@ -62,13 +62,16 @@ func TestRunsMeetTornAndLateStores(t *testing.T) {
 		c := sim.DefaultConfig(seasontest.Variant(t, name), 3)
 		c.Coverage = true
 		var marks sim.Marks
+		var memory sim.MemoryMarks
 		for seed := range uint64(100) {
 			r := sim.Run(c, seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", name, seed)
 			marks.Add(&r.Marks)
+			memory.Add(&r.Memory)
 		}
-		for _, m := range []sim.Mark{sim.TornRead, sim.StoreLate, sim.StoreRefused, sim.ReadFound} {
-			assert.Positive(t, marks[m], "%s: %v", name, m)
+		assert.Positive(t, marks[sim.ReadFound], name)
+		for _, m := range []sim.MemoryMark{sim.TornRead, sim.StoreLate, sim.StoreRefused} {
+			assert.Positive(t, memory.Count(m), "%s: %v", name, m)
 		}
 	}
 }

@@ -27,7 +27,7 @@ func TestSummerOnMemory(t *testing.T) {
 		for seed := range uint64(50) {
 			r := sim.Run(c, seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", name, seed)
-			torn += r.Marks[sim.TornRead]
+			torn += r.Memory.Count(sim.TornRead)
 		}
 		require.Positive(t, torn)
 	}

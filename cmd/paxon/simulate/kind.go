@@ -42,6 +42,7 @@ type Result struct {
 	Machine   sim.MachineMarks
 	Edits     sim.EditMarks
 	Lies      sim.LieMarks
+	Memory    sim.MemoryMarks
 }
 
 // Broadcast is runs of total order broadcast.
@@ -73,7 +74,7 @@ func whole(c sim.Config, part sim.Part, do func(sim.Config, uint64, *sim.Trace) 
 		return Result{
 			Violation: r.Violation, Steps: r.Steps, Received: r.Received,
 			Delivered: uint64(r.Delivered), Batches: uint64(r.Batches), Marks: r.Marks, Machine: r.Machine,
-			Edits: r.Edits, Lies: r.Lies,
+			Edits: r.Edits, Lies: r.Lies, Memory: r.Memory,
 		}
 	}
 	return Kind{
@@ -138,5 +139,6 @@ func salted(seed uint64, v seasons.Variant) uint64 {
 func result(o stage.Outcome) Result {
 	return Result{
 		Violation: o.Violation, Log: o.Log, Steps: o.Events, Received: o.Received, Marks: o.Marks,
+		Memory: o.Memory,
 	}
 }

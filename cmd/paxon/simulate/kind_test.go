@@ -31,13 +31,15 @@ func makesMarks(t *testing.T, kind simulate.Kind) {
 	var marks sim.Marks
 	missing := sim.Sometimes(kind.Variant, kind.Part)
 	require.NotEmpty(t, missing)
-	for seed := uint64(0); seed < 1000 && len(missing) > 0; seed++ {
+	inMemory := sim.SometimesInMemory(kind.Variant, kind.Part)
+	for seed := uint64(0); seed < 1000 && len(missing)+len(inMemory) > 0; seed++ {
 		r := kind.Do(seed, true)
 		require.Nil(t, r.Violation)
 		marks.Add(&r.Marks)
-		missing = marks.Missing(missing)
+		missing, inMemory = marks.Missing(missing), r.Memory.Missing(inMemory)
 	}
 	require.Empty(t, missing)
+	require.Empty(t, inMemory)
 }
 
 // TestPartsOfVariantsDiffer shows that variants with the same registers do other runs of them.

@@ -33,6 +33,7 @@ type Report struct {
 	Machine   sim.MachineMarks
 	Edits     sim.EditMarks
 	Lies      sim.LieMarks
+	Memory    sim.MemoryMarks
 	Time      time.Duration // Of the wall clock.
 }
 
@@ -47,6 +48,7 @@ func (r *Report) Add(o Result) {
 	r.Machine.Add(&o.Machine)
 	r.Edits.Add(&o.Edits)
 	r.Lies.Add(&o.Lies)
+	r.Memory.Add(&o.Memory)
 }
 
 // PerSecond is a count for each second of the wall clock.

@@ -155,6 +155,9 @@ func demandMarks(all []hunted) (err error) {
 		for _, mark := range h.Lies.Missing(h.LieMarks) {
 			missing = append(missing, mark)
 		}
+		for _, mark := range h.Memory.Missing(sim.SometimesInMemory(h.Variant, h.Part)) {
+			missing = append(missing, mark)
+		}
 		if len(missing) > 0 {
 			err = errors.Join(err, fmt.Errorf("%d runs of %s never showed: %v; expected each within "+
 				"a thousand runs of three processes with all faults",

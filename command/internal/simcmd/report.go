@@ -117,6 +117,9 @@ func printCoverage(w io.Writer, all []hunted) error {
 	t.AppendRows(rowsOf(all, func(h *hunted) ([]sim.LieMark, counter[sim.LieMark]) {
 		return h.LieMarks, &h.Lies
 	}))
+	t.AppendRows(rowsOf(all, func(h *hunted) ([]sim.MemoryMark, counter[sim.MemoryMark]) {
+		return sim.SometimesInMemory(h.Variant, h.Part), &h.Memory
+	}))
 	_, err := fmt.Fprintln(w, t.Render())
 	return err
 }

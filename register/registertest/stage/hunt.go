@@ -12,11 +12,12 @@ import (
 
 // Outcome is the result of a whole random run.
 type Outcome struct {
-	Violation *sim.Violation // Nil if all properties held.
-	Events    uint64         // Messages that arrived, and events of storage.
-	Received  uint64         // Messages that arrived.
-	Log       string         // The last events of the shortest run found with such a violation.
-	Marks     sim.Marks      // Zero without coverage.
+	Violation *sim.Violation  // Nil if all properties held.
+	Events    uint64          // Messages that arrived, and events of storage.
+	Received  uint64          // Messages that arrived.
+	Log       string          // The last events of the shortest run found with such a violation.
+	Marks     sim.Marks       // Zero without coverage.
+	Memory    sim.MemoryMarks // Likewise.
 }
 
 // Hunt does a whole random run. At first processes begin operations while there are faults, of kinds that
@@ -33,6 +34,7 @@ func Hunt(subject Subject, a conformance.Assumptions, seed uint64, coverage bool
 	}
 	h.run(subject, a, seed)
 	o.Events, o.Received = h.World.Steps()+h.received, h.received
+	o.Memory = h.World.MemoryMarks()
 	if h.failed() {
 		o.Violation = h.Monitor.Violation()
 		if o.Violation == nil {

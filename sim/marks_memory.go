@@ -1,0 +1,44 @@
+package sim
+
+import "paxon/seasons"
+
+// MemoryMark is a Mark of runs on one-sided memory. Marks itself cannot grow, because programs use its length.
+type MemoryMark uint8
+
+// The marks of one-sided memory.
+const (
+	TornRead     MemoryMark = iota // A read met a write of which only a part had landed.
+	StoreLate                      // A write landed after its permission was revoked.
+	StoreRefused                   // Such a write was refused.
+	memoryMarks
+)
+
+// String names what happened.
+func (m MemoryMark) String() string {
+	return [...]string{
+		TornRead: "torn write read", StoreLate: "late store landed", StoreRefused: "late store refused",
+	}[m]
+}
+
+// MemoryMarks counts how often each MemoryMark was made.
+type MemoryMarks struct{ tally[MemoryMark] }
+
+// Add adds the counts of o.
+func (m *MemoryMarks) Add(o *MemoryMarks) { m.add(&o.tally) }
+
+// MemoryMarks returns the counts so far. They are zero without World.Marks.
+func (w *World) MemoryMarks() MemoryMarks { return w.memory }
+
+func (w *World) markMemory(mark MemoryMark) {
+	if w.Marks != nil {
+		w.memory.make(mark)
+	}
+}
+
+// SometimesInMemory is Sometimes for the marks of one-sided memory. It is empty for variants without it.
+func SometimesInMemory(v seasons.Variant, part Part) []MemoryMark {
+	if !v.Memory || part == OfMachine || part == OfCASPaxos {
+		return nil
+	}
+	return []MemoryMark{TornRead, StoreLate, StoreRefused}
+}
