@@ -238,7 +238,7 @@ func (t *TOB) renameOwn() {
 		}
 		r.client, r.first = t.own, t.sequence+1
 		if e.first = r.first; t.Wary != nil {
-			t.sign(&e, &r)
+			e.frame, e.signed = r.signedBy(t.Wary.Signer)
 		} else {
 			e.frame = r.append(nil)
 		}

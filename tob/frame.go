@@ -42,6 +42,11 @@ func AppendRun(b []byte, c Client, sequence uint64, payloads [][]byte) []byte {
 	if len(payloads) > 1 {
 		b = appendBinHeader(b, packedSize(payloads))
 	}
+	return appendPayloads(b, payloads...)
+}
+
+// appendPayloads appends a binary for each payload.
+func appendPayloads(b []byte, payloads ...[]byte) []byte {
 	for _, p := range payloads {
 		b = append(appendBinHeader(b, len(p)), p...)
 	}

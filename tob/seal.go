@@ -21,10 +21,7 @@ type call struct {
 func (t *TOB) hold(payloads [][]byte, done Done) {
 	u := &t.unsealed
 	size := packedSize(payloads)
-	u.payloads = slices.Grow(u.payloads, size)
-	for _, p := range payloads {
-		u.payloads = append(appendBinHeader(u.payloads, len(p)), p...)
-	}
+	u.payloads = appendPayloads(slices.Grow(u.payloads, size), payloads...)
 	u.calls = append(u.calls, call{len(payloads), size, done})
 	t.pool.own.messages += len(payloads)
 	t.pool.own.bytes += size
@@ -50,7 +47,8 @@ func (t *TOB) seal() {
 			calls, count, size = calls+1, count+c.count, size+c.bytes
 		}
 		e := entry{first: t.sequence + 1, count: uint64(count), waits: count, done: joined(u.calls[:calls])}
-		t.sign(&e, &run{client: t.own, first: e.first, count: e.count, payloads: u.payloads[:size]})
+		r := run{client: t.own, first: e.first, count: e.count, payloads: u.payloads[:size]}
+		e.frame, e.signed = r.signedBy(t.Wary.Signer)
 		t.sequence += e.count
 		t.pool.own.messages -= count
 		t.pool.own.bytes -= size

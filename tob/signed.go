@@ -27,7 +27,7 @@ const DigestBytes = sha256.Size
 
 // Statement is the text that a client signs for BroadcastSigned.
 func Statement(m Broadcast) []byte {
-	return statement(appendUnsigned(nil, single(m)))
+	return statement(appendUnsigned(nil, runOf(m.Client, m.Sequence, m.Payload)))
 }
 
 // statement is the text that is signed for a frame, given up to its signature.
@@ -36,15 +36,15 @@ func statement(unsigned []byte) []byte {
 	return append([]byte("request "), sum[:]...)
 }
 
-// single is the run of one message, without a frame.
-func single(m Broadcast) *run {
-	payloads := append(appendBinHeader(nil, len(m.Payload)), m.Payload...)
-	return &run{client: m.Client, first: m.Sequence, count: 1, payloads: payloads}
+// runOf is the run of some messages, without a frame.
+func runOf(c Client, first uint64, payloads ...[]byte) *run {
+	packed := appendPayloads(nil, payloads...)
+	return &run{client: c, first: first, count: uint64(len(payloads)), payloads: packed}
 }
 
 // AppendSigned appends the frame of a message with a signature of its Statement.
 func AppendSigned(b []byte, m Broadcast, s process.Signature) []byte {
-	return appendSignature(appendUnsigned(b, single(m)), s)
+	return appendSignature(appendUnsigned(b, runOf(m.Client, m.Sequence, m.Payload)), s)
 }
 
 // appendUnsigned appends a signed frame up to its signature.
@@ -68,11 +68,11 @@ func (r *run) signature() ([]byte, process.Signature) {
 	return statement(r.frame[:end]), s
 }
 
-// sign makes the frame of an entry from the other fields of a run of this process.
-func (t *TOB) sign(e *entry, r *run) {
+// signedBy makes the frame from the other fields of a run. Signed is as in run.
+func (r *run) signedBy(key process.Signer) (frame []byte, signed uint8) {
 	unsigned := appendUnsigned(nil, r)
-	e.frame = appendSignature(unsigned, t.Wary.Signer.Sign(statement(unsigned)))
-	e.signed = uint8(len(e.frame) - len(unsigned))
+	frame = appendSignature(unsigned, key.Sign(statement(unsigned)))
+	return frame, uint8(len(frame) - len(unsigned))
 }
 
 // BroadcastSigned is BroadcastAs for a client with a key of its own. The signature is that of Statement(m).

@@ -8,12 +8,8 @@ import (
 
 // AppendSignedRun is AppendRun with Parts.Wary. The key must be that of the client.
 func AppendSignedRun(b []byte, c Client, sequence uint64, payloads [][]byte, key process.Signer) []byte {
-	r := &run{client: c, first: sequence, count: uint64(len(payloads))}
-	for _, p := range payloads {
-		r.payloads = append(appendBinHeader(r.payloads, len(p)), p...)
-	}
-	unsigned := appendUnsigned(nil, r)
-	return appendSignature(append(b, unsigned...), key.Sign(statement(unsigned)))
+	frame, _ := runOf(c, sequence, payloads...).signedBy(key)
+	return append(b, frame...)
 }
 
 // Frames iterates over the frames of a batch, each with its client. It ends at the first bytes that are no
