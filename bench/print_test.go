@@ -35,7 +35,7 @@ func TestDimensions(t *testing.T) {
 	varying, constant = r.dimensions()
 	require.Equal(t, []string{"in one process", "batch", "at", "load"}, varying.names())
 	require.Equal(t, []any{"on", "1 B", "all", "rate=100000"}, []any(varying.row(r.Points[1].Setting)))
-	require.Len(t, constant, 5)
+	require.Len(t, constant, 6)
 }
 
 // TestJSON wants lines that are complete each by itself.

@@ -15,6 +15,24 @@ import (
 	"paxon/seasons/catalog"
 )
 
+const benchExamples = `  paxon bench --quick
+
+  # Combinations of loads, sizes and places.
+  paxon bench --outstanding 1,64,1024 --size 16,1024,65536 --at leader,all --fsync on
+  paxon bench --rate 1000,10000,100000 --processes 3,5,7 --json results.ndjson --plots plots
+  paxon bench --variant fall+spring,paxos,crash-stop --window 1,16 --batch 1,1048576
+
+  # The figures of the paper, and the store beside etcd and Redis.
+  paxon bench --figure all --scale paper --plots plots
+  paxon bench --figure 23a --scale paper --variant spring,fall+spring
+  go build -C bench/etcd -o /tmp/paxon-etcd . && paxon bench --table all --etcd /tmp/paxon-etcd
+
+  # Compare the figures with what the paper claims.
+  paxon bench --figure all --scale paper --check
+
+  # Compare two versions.
+  paxon bench --benchstat new.txt && benchstat old.txt new.txt`
+
 func newBenchCommand(p cli.Program) *cobra.Command {
 	o := benchcmd.Options{Program: p}
 	o.Bench.Catalog, o.Dimensions.Catalog = p.Catalog, p.Catalog
@@ -56,24 +74,8 @@ their recovery from a leader that lies.
 64 bytes unless --size is given.
 
 Exit status: 0 only if the deliveries were correct, however slow they were.`,
-		Example: `  paxon bench --quick
-
-  # Combinations of loads, sizes and places.
-  paxon bench --outstanding 1,64,1024 --size 16,1024,65536 --at leader,all --fsync on
-  paxon bench --rate 1000,10000,100000 --processes 3,5,7 --json results.ndjson --plots plots
-  paxon bench --variant fall+spring,paxos,crash-stop --window 1,16 --batch 1,1048576
-
-  # The figures of the paper, and the store beside etcd and Redis.
-  paxon bench --figure all --scale paper --plots plots
-  paxon bench --figure 23a --scale paper --variant spring,fall+spring
-  go build -C bench/etcd -o /tmp/paxon-etcd . && paxon bench --table all --etcd /tmp/paxon-etcd
-
-  # Compare the figures with what the paper claims.
-  paxon bench --figure all --scale paper --check
-
-  # Compare two versions.
-  paxon bench --benchstat new.txt && benchstat old.txt new.txt`,
-		Args: noArguments,
+		Example: benchExamples,
+		Args:    noArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
 			o.Given = givenFlags(c)
 			return o.Run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())

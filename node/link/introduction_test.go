@@ -52,9 +52,11 @@ func TestLK4Introduction(t *testing.T) {
 	p2 := start(t, r, 2, introducing("p1, p2", "two", met))
 	p1.awaitConnected(t, 2)
 	p2.awaitConnected(t, 1)
-	for _, lot := range []string{"one", "two"} {
-		await(t, met, func(s Start) bool { return s == Start{1, lot} })
-	}
+	missing := map[Start]bool{{1, "one"}: true, {1, "two"}: true} // They come in any order.
+	await(t, met, func(s Start) bool {
+		delete(missing, s)
+		return len(missing) == 0
+	})
 }
 
 // A process with Introduce talks to one without, whichever of them dials.

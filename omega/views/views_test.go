@@ -149,13 +149,13 @@ func TestAWishIsSharedOnceDurable(t *testing.T) {
 
 func TestTheTimeoutGrowsWithViewsAndShrinksWithin(t *testing.T) {
 	e := newEnd()
-	for i, want := range []time.Duration{4, 5, 5} {
+	for i, want := range []time.Duration{4 * interval, 5 * interval, 5 * interval} {
 		e.Enter(process.View(2 + i))
-		require.Equal(t, want*interval, e.Timeout())
+		require.Equal(t, want, e.Timeout())
 	}
-	for _, want := range []time.Duration{4, 3, 3} {
+	for _, want := range []time.Duration{4 * interval, 3 * interval, 3 * interval} {
 		e.pass(5, 4)
-		require.Equal(t, want*interval, e.Timeout())
+		require.Equal(t, want, e.Timeout())
 	}
 	require.Equal(t, "4", e.wish())
 }

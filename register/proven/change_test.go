@@ -14,7 +14,7 @@ import (
 func TestADecisionOutlastsViewsAndRestarts(t *testing.T) {
 	eachKind(t, func(t *testing.T, c *cluster) {
 		t.Helper()
-		c.lose = func(from, to process.ID, m proven.Message) bool {
+		c.lose = func(_, to process.ID, m proven.Message) bool {
 			_, vote := m.(proven.Accepted)
 			return to == 2 || vote && to != 3
 		}
@@ -34,6 +34,7 @@ func TestADecisionOutlastsViewsAndRestarts(t *testing.T) {
 		require.Equal(t, "a", *c.propose(4, 1, "b"))
 		require.Equal(t, "c", *c.propose(4, 2, "c"))
 		c.requireAll(1, "a")
+		c.requireAll(2, "c")
 	})
 }
 

@@ -156,6 +156,6 @@ func (m Fetched) String() string     { return fmt.Sprintf("VALUE(L%d,%d bytes)",
 func (m NewView) String() string     { return fmt.Sprintf("NEWVIEW(%v)", m.View) }
 func (m Countersign) String() string { return fmt.Sprintf("COUNTERSIGN(%v)", m.View) }
 func (m Stable) String() string      { return fmt.Sprintf("STABLE(L%d)", m.Next) }
-func (m Evidence) String() string    { return fmt.Sprintf("EVIDENCE(L%d,%v)", m.Instance, m.View) }
+func (e Evidence) String() string    { return fmt.Sprintf("EVIDENCE(L%d,%v)", e.Instance, e.View) }
 func (m Status) String() string      { return fmt.Sprintf("STATUS(%v,next=L%d)", m.View, m.Next) }
 func (Resume) String() string        { return "RESUME()" }

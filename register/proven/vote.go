@@ -70,12 +70,12 @@ func (r *Registers) slot(l register.Instance) *slot {
 }
 
 // value is the value of a digest, nil if the copy does not have it.
-func (c *Copy) value(d Digest) register.Value {
+func (s *slot) value(d Digest) register.Value {
 	switch d {
-	case c.Digest:
-		return c.Accept.Value
-	case c.Vote.Digest:
-		return c.Value
+	case s.Digest:
+		return s.Accept.Value
+	case s.Vote.Digest:
+		return s.Value
 	}
 	return nil
 }
