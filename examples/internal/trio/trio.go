@@ -88,14 +88,12 @@ func Start(t *testing.T) [3]*Process {
 	return all
 }
 
-// StartOnMemory is Start with two more keys in the configurations: a variant, and shared memory for it.
+// StartOnMemory is Start with a variant on a small shared memory.
 func StartOnMemory(t *testing.T, variant string) [3]*Process {
 	t.Helper()
-	all, keys := Configure(t), fmt.Sprintf("variant: %s\nmemory: %q\n", variant, t.TempDir())
-	var size uint64
-	if variant == "table" { // With rings of the default size, a process that was away would need no image.
-		keys, size = keys+"limits: {payloadBytes: 300KiB, batchBytes: 256KiB}\n", 4<<20
-	}
+	// With memory of the default size, a process that was away could catch up without an image.
+	const size, limits = 5 << 20, "limits: {payloadBytes: 300KiB, batchBytes: 256KiB}\n"
+	all, keys := Configure(t), fmt.Sprintf("variant: %s\nmemory: %q\n%s", variant, t.TempDir(), limits)
 	for _, p := range all {
 		text, err := os.ReadFile(p.File)
 		require.NoError(t, err)
