@@ -2,7 +2,7 @@ package sim
 
 import "paxon/seasons"
 
-// MemoryMark is a Mark of runs on one-sided memory. Marks itself cannot grow, because programs use its length.
+// MemoryMark is a Mark of runs on one-sided memory. Marks cannot grow, because programs use its length.
 type MemoryMark uint8
 
 // The marks of one-sided memory.
