@@ -38,6 +38,9 @@ type Editing struct {
 	// Hold reports whether the members keep all instances below one, under the faults that the variant
 	// allows. By default, processes that are Enough must have them durably.
 	Hold func(members []process.ID, progress func(p process.ID) omega.Progress, below register.Instance) bool
+	// HasState reports whether the application of a member can reach an instance from its own storage. A
+	// history does not tell that once its beginning is dropped. With nil, the history is all that counts.
+	HasState func(p process.ID, at register.Instance) bool
 }
 
 // pace tells whether a learner keeps up with the leader. Under load it is never within a window of it.
@@ -150,12 +153,25 @@ func (t *TOB) enough(members, some []process.ID) bool {
 	return t.Editing.Alone && len(some) > 0 || t.Editing.Enough.Both(members, some)
 }
 
-// held reports whether the members can do without all earlier ones.
+// held reports whether the members can do without all earlier ones. A member without the state of its
+// application holds nothing.
 func (t *TOB) held(c Configuration) bool {
-	if t.Editing.Hold != nil {
-		return t.Editing.Hold(c.Members, t.progressOf, c.From)
+	lacking := those(c.Members, func(p process.ID) bool {
+		return t.Editing.HasState != nil && !t.Editing.HasState(p, c.From)
+	})
+	if t.Editing.Alone && slices.ContainsFunc(lacking, t.hears) { // Any member that is up may be the last.
+		return false
 	}
-	return t.enough(c.Members, those(c.Members, func(p process.ID) bool { return t.holds(p, c) }))
+	if t.Editing.Hold == nil {
+		holding := those(without(c.Members, lacking), func(p process.ID) bool { return t.holds(p, c) })
+		return t.enough(c.Members, holding)
+	}
+	return t.Editing.Hold(c.Members, func(p process.ID) omega.Progress {
+		if slices.Contains(lacking, p) {
+			return omega.Progress{}
+		}
+		return t.progressOf(p)
+	}, c.From)
 }
 
 // holds reports whether a process has all instances before a configuration durably.

@@ -77,6 +77,8 @@ type peer struct {
 	stuck  int // For so long it has applied nothing, although it could.
 	loan   loan
 	sums   comparison
+	// reaches is the instance that its state and history reach in this incarnation, 0 if that is unknown.
+	reaches register.Instance
 
 	// Only a variant with liars needs these.
 	vouched  []state.Proof // The last VOUCH.
@@ -111,6 +113,7 @@ func With(v seasons.Variant, built func(h seasons.Host, p *Part)) seasons.Varian
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		p := seasons.Meet[Part](h)
 		parts.Images = true
+		parts.Editing.HasState = p.hasState
 		p.tob = broadcast(h, parts)
 		built(h, p)
 		return p.tob
@@ -273,12 +276,13 @@ func (p *Part) onReport(q *peer, m Report) {
 	q.loan.extend(q.report, m, p.silence)
 	q.report, q.up = m, p.timeout
 	q.sums.offer(m)
+	p.noteState(q, m)
 }
 
-// Restarted forgets the sums of a peer, which may have another state now.
+// Restarted forgets the sums of a peer, which may have another state now, or none.
 func (p *Part) Restarted(id process.ID) {
 	if q := p.peer(id); q != nil {
-		q.sums = comparison{}
+		q.sums, q.reaches = comparison{}, 0
 	}
 }
 
