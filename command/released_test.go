@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -27,7 +28,7 @@ import (
 	"paxon/process"
 )
 
-// releasedFiles are the files of that name in the folders of testdata/released, by folder. A folder is a
+// releasedFiles are the files with such a name in the folders of testdata/released. A folder is a
 // released commit. It has the commands and flags, all keys of configurations, the requests with the keys of
 // their answers, and a program. These files never change.
 func releasedFiles(t *testing.T, name string) map[string]string {
@@ -37,7 +38,7 @@ func releasedFiles(t *testing.T, name string) map[string]string {
 	require.NotEmpty(t, paths)
 	files := map[string]string{}
 	for _, path := range paths {
-		files[filepath.Base(filepath.Dir(path))] = path
+		files[strings.TrimPrefix(path, "testdata/released/")] = path
 	}
 	return files
 }
@@ -75,6 +76,7 @@ func corrected() map[string]string {
 		// It is three quarters of the memory of the machine.
 		"paxon explore --max-memory uint64 18078": fmt.Sprint("paxon explore --max-memory uint64 ",
 			explorecmd.DefaultMemory()>>20),
+		"paxon explore --workers int 2": fmt.Sprint("paxon explore --workers int ", runtime.GOMAXPROCS(0)),
 	}
 }
 
@@ -98,7 +100,7 @@ func TestReleasedCommands(t *testing.T) {
 
 // TestReleasedConfigurations demands that every key of released commits is read as it was.
 func TestReleasedConfigurations(t *testing.T) {
-	for name, command := range map[string]string{"node.yaml": "node", "kv.yaml": "kv node"} {
+	for name, command := range map[string]string{"node*.yaml": "node", "kv*.yaml": "kv node"} {
 		for commit, path := range releasedFiles(t, name) {
 			t.Run(commit, func(t *testing.T) {
 				var out, problems bytes.Buffer
@@ -109,7 +111,7 @@ func TestReleasedConfigurations(t *testing.T) {
 				require.Zero(t, status, "%s\nConfigurations of released commits have it: read it as it was.",
 					problems.String())
 				for _, line := range releasedLines(t, path) {
-					assert.Contains(t, out.String(), line)
+					assert.Contains(t, out.String(), strings.Replace(line, "secret", "(hidden)", 1))
 				}
 			})
 		}

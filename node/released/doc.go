@@ -3,20 +3,28 @@
 //
 //	dir := released.Unpack(t, "broadcast")  // a copy of the directories, for one test
 //
+// Commit bdddd68 has written:
+//
 //	broadcast   p1 to p3 of fall+spring, with limits so small that there are checkpoints
 //	shared      p1 to p3 of summer, and its disks a to c
 //	store       p1 to p3 of "paxon kv node"
-//	edited      p4, which has replaced the founders; it has configurations of format 1
-//	byzantine, byzantine+fall   1, 2 and 4 after "paxon cluster --liar 3", with their keys; proven.Format 1
 //
-// p1 was stopped, and the others were killed. The versions of the formats are:
+// These have the formats of commit 3c37db8e:
 //
-//	released         storage.FormatVersion   disk.json   caspaxos.Format
-//	commit bdddd68   2                       1           1
+//	edited        p4, which has replaced the founders
+//	fenced        as shared, after blocks were dropped that p3 lacks
+//	restored      a backup, and p1 to p3 of the cluster that has continued it
+//	family        what "paxon cluster" leaves of each variant whose seasons store records of their own
+//	registers, ordered   p4 of that engine, which has replaced the founders; all types of value, and a backup
+//	generalized   the same keys at p1 to p3 of that engine, and a backup
+//	byzantine, byzantine+fall   1, 2 and 4 after "paxon cluster --liar 3", with their keys
+//
+// Most processes were killed. docs/design.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes
 // be upgraded one after the other. testdata/tags.txt has the tag of every message. With the build tag
 // upgrade, a test builds earlier commits and upgrades running clusters: see docs/upgrade.md.
 //
-// The script write makes the directories anew with any build: node/released/write PAXON.
+// The script write makes an archive, except the Byzantine ones: node/released/write PAXON NAME. The archive
+// of a released build never changes.
 package released

@@ -1,6 +1,7 @@
 package released_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -11,12 +12,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/redis/go-redis/v9"
 	"github.com/sirupsen/logrus"
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/ports"
-	"paxon/kv/host"
 	"paxon/node"
 	"paxon/node/released"
 	"paxon/process"
@@ -24,7 +23,11 @@ import (
 	"paxon/tob"
 )
 
-const processes = 3
+const (
+	processes = 3
+	// restoredName is the name of the cluster in the archive restored. Its file cluster has it too.
+	restoredName = "released-restored-936932223029"
+)
 
 // message is a line of the file messages.
 type message struct {
@@ -66,6 +69,35 @@ func small() *seasons.Options {
 	return &o
 }
 
+// messages reads the file messages of a directory.
+func messages(t *testing.T, dir string) (all []message) {
+	t.Helper()
+	for _, line := range lines(t, filepath.Join(dir, "messages")) {
+		var m message
+		require.NoError(t, json.Unmarshal([]byte(line), &m))
+		all = append(all, m)
+	}
+	return all
+}
+
+func disks(dir string) []string {
+	return []string{filepath.Join(dir, "a"), filepath.Join(dir, "b"), filepath.Join(dir, "c")}
+}
+
+// open starts some of three founders. The directory of each is in dir: a prefix, and its number.
+func open(t *testing.T, config node.Config, dir, prefix string, ids ...process.ID) (nodes []*node.Node) {
+	t.Helper()
+	config.Peers, config.Logger = peers(t), quiet()
+	for _, id := range ids {
+		config.Process, config.Dir = id, filepath.Join(dir, fmt.Sprintf("%s%d", prefix, id))
+		n, err := node.Open(config)
+		require.NoError(t, err)
+		t.Cleanup(func() { _ = n.Close() })
+		nodes = append(nodes, n)
+	}
+	return nodes
+}
+
 // Every message that a released build has delivered is there, at its position, and more follow.
 func TestBroadcast(t *testing.T) {
 	for name, written := range map[string]struct {
@@ -74,32 +106,18 @@ func TestBroadcast(t *testing.T) {
 	}{
 		"broadcast": {800, node.Config{Variant: "fall+spring", Options: small()}},
 		"shared":    {80, node.Config{Variant: "summer"}},
+		"restored":  {80, node.Config{Cluster: restoredName}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			config := written.config
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			defer cancel()
 			dir := released.Unpack(t, name)
-			config.Cluster, config.Peers, config.Logger = "released", peers(t), quiet()
+			config.Cluster = cmp.Or(config.Cluster, "released")
 			if config.Variant == "summer" {
-				for _, disk := range []string{"a", "b", "c"} {
-					config.Disks = append(config.Disks, filepath.Join(dir, disk))
-				}
+				config.Disks = disks(dir)
 			}
-			var nodes []*node.Node
-			for id := process.ID(1); id <= processes; id++ {
-				config.Process, config.Dir = id, filepath.Join(dir, id.String())
-				n, err := node.Open(config)
-				require.NoError(t, err)
-				t.Cleanup(func() { _ = n.Close() })
-				nodes = append(nodes, n)
-			}
-			var expected []message
-			for _, line := range lines(t, filepath.Join(dir, "messages")) {
-				var m message
-				require.NoError(t, json.Unmarshal([]byte(line), &m))
-				expected = append(expected, m)
-			}
+			nodes, expected := open(t, config, dir, "p", 1, 2, 3), messages(t, dir)
 			require.Len(t, expected, written.messages)
 			for i, n := range nodes {
 				payload := fmt.Appendf(nil, "new at %d", i+1)
@@ -129,44 +147,66 @@ func requireDelivers(ctx context.Context, t *testing.T, n *node.Node, expected [
 	require.Equal(t, expected, found)
 }
 
-// Every key that a released build has stored is there, and can be changed.
-func TestStore(t *testing.T) {
-	dir, all := released.Unpack(t, "store"), peers(t)
-	var clients []*redis.Client
-	for id := process.ID(1); id <= processes; id++ {
-		p, err := host.Open(host.Config{
-			Cluster: "released", Process: id, Dir: filepath.Join(dir, id.String()), Peers: all,
-			Redis: "127.0.0.1:0", Logger: quiet(),
-		})
-		require.NoError(t, err)
-		t.Cleanup(func() { require.NoError(t, p.Close()) })
-		c := redis.NewClient(&redis.Options{
-			Addr: p.Clients().String(), Protocol: 2, DisableIdentity: true, MaxRetries: -1,
-		})
-		t.Cleanup(func() { _ = c.Close() })
-		clients = append(clients, c)
+// The backup of a released build has the first messages of the cluster that was restored from it.
+func TestBackup(t *testing.T) {
+	dir := released.Unpack(t, "restored")
+	file, err := os.Open(filepath.Join(dir, "backup"))
+	require.NoError(t, err)
+	defer file.Close()
+	config := node.Config{
+		Cluster: restoredName, Process: 1, Dir: t.TempDir(), Logger: quiet(),
+		Peers: map[process.ID]string{1: "127.0.0.1:0"},
 	}
-	keys := lines(t, filepath.Join(dir, "keys"))
-	require.Len(t, keys, 33)
-	for _, c := range clients {
-		for _, line := range keys {
-			key, value, _ := strings.Cut(line, "=")
-			found, err := c.Get(t.Context(), key).Result()
-			if value == "" {
-				require.ErrorIs(t, err, redis.Nil, key)
-				continue
+	_, err = node.Restore(t.Context(), config, file)
+	require.NoError(t, err)
+	n, err := node.Open(config)
+	require.NoError(t, err)
+	defer n.Close()
+	requireDelivers(t.Context(), t, n, messages(t, dir)[:40])
+}
+
+// Shared disks of format 2 have the last message, and their cluster goes on behind it.
+func TestFenced(t *testing.T) {
+	dir := released.Unpack(t, "fenced")
+	require.Contains(t, lines(t, filepath.Join(dir, "a", "disk.json"))[0], `"format":2`)
+	config := node.Config{Cluster: "released", Variant: "summer", Options: small(), Disks: disks(dir)}
+	var last tob.Position
+	_, err := fmt.Sscanf(lines(t, filepath.Join(dir, "last"))[0], "%d/%d", &last.Instance, &last.Offset)
+	require.NoError(t, err)
+	for _, n := range open(t, config, dir, "p", 1, 2) {
+		at, err := n.Broadcast(t.Context(), []byte("more"))
+		require.NoError(t, err)
+		require.Greater(t, at.Instance, last.Instance)
+		delivered, err := n.Cursor(last).Next()
+		require.NoError(t, err)
+		require.Equal(t, "last", string(delivered[0].Payload))
+	}
+}
+
+// The directories of seasons with records of their own have their messages, and go on.
+func TestFamily(t *testing.T) {
+	all := released.Unpack(t, "family")
+	variants, err := os.ReadDir(all)
+	require.NoError(t, err)
+	require.Len(t, variants, 7)
+	for _, v := range variants {
+		t.Run(v.Name(), func(t *testing.T) {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+			defer cancel()
+			dir := filepath.Join(all, v.Name())
+			n := open(t, node.Config{Cluster: "local", Variant: v.Name()}, dir, "", 1, 2, 3)[0]
+			_, err := n.Broadcast(ctx, []byte("more"))
+			require.NoError(t, err)
+			var found []string
+			for d, err := range n.Deliveries(ctx, tob.Position{}) {
+				require.NoError(t, err)
+				if string(d.Payload) == "more" {
+					break
+				}
+				found = append(found, string(d.Payload))
 			}
-			require.NoError(t, err, key)
-			require.Equal(t, value, found, key)
-		}
-		left, err := c.TTL(t.Context(), "session").Result()
-		require.NoError(t, err)
-		require.Positive(t, left)
-	}
-	for i, c := range clients {
-		count, err := c.Incr(t.Context(), "count").Result()
-		require.NoError(t, err)
-		require.EqualValues(t, 31+i, count)
-		require.NoError(t, c.Set(t.Context(), "gone", "back", 0).Err())
+			require.Len(t, found, 40)
+			require.Equal(t, lines(t, filepath.Join(dir, "out", "1.log")), found)
+		})
 	}
 }

@@ -42,12 +42,20 @@ const (
 func TestUpgrade(t *testing.T) {
 	today := build(t, "../..")
 	logging.Disable() // The client of Redis logs each dial of a process that is down.
-	for _, commit := range []string{"bdddd68", "9a53b85"} {
+	for _, commit := range []string{"bdddd68", "9a53b85", "3c37db8e"} {
 		t.Run(commit, func(t *testing.T) {
 			// It compiles faster with these flags.
 			earlier := build(t, checkOut(t, commit), "-gcflags=paxon/...=-N -l -dwarf=false")
 			t.Run("broadcast", func(t *testing.T) { upgrade(t, earlier, today, broadcasts()) })
 			t.Run("store", func(t *testing.T) { upgrade(t, earlier, today, store()) })
+			if commit == "bdddd68" || commit == "9a53b85" {
+				return // These have no other engine, and no shared memory.
+			}
+			ordered := store().with("engine: ordered")
+			t.Run("ordered", func(t *testing.T) { upgrade(t, earlier, today, ordered) })
+			for _, variant := range []string{"grant", "table"} {
+				t.Run(variant, func(t *testing.T) { upgrade(t, earlier, today, inMemory(t, variant)) })
+			}
 		})
 	}
 }
@@ -78,11 +86,29 @@ func build(t *testing.T, source string, flags ...string) (program string) {
 type service struct {
 	command []string
 	key     string // That of the clients' address in the configuration.
+	more    string // Further lines of the configuration.
+	// prepare is a command of the earlier build that runs before the first start, with p1's configuration.
+	prepare []string
 	// caller returns a client's function to add a token. After an error it returns whether the same token may
 	// be tried again.
 	caller func(t *testing.T, address string) func(token string) (place string, again bool, err error)
 	// read returns the tokens that a process has, by place. It has at least those that were acknowledged.
 	read func(t *testing.T, address string, acknowledged map[string]string) map[string]string
+}
+
+func (s service) with(lines ...string) service {
+	s.more = strings.Join(lines, "\n") + "\n"
+	return s
+}
+
+// inMemory is a broadcast on segments that the earlier build has formatted. Segments never outlast a boot, so
+// no archive can stand in for them.
+func inMemory(t *testing.T, variant string) service {
+	t.Helper()
+	dir := filepath.Join(t.TempDir(), "memory")
+	s := broadcasts().with("variant: "+variant, fmt.Sprintf("memory: %q", dir))
+	s.prepare = []string{"memory", "format"}
+	return s
 }
 
 func broadcasts() service {
@@ -186,7 +212,7 @@ func newTrio(t *testing.T, s service) *trio {
 	for i := range 3 {
 		text := fmt.Sprintf("cluster: upgrade\nprocess: %d\ndir: %q\n%s: %s\npeers: {1: %q, 2: %q, 3: %q}\n",
 			i+1, c.file(i, ""), s.key, c.clients[i], addresses[0], addresses[1], addresses[2])
-		require.NoError(t, os.WriteFile(c.file(i, ".yaml"), []byte(text), 0o600))
+		require.NoError(t, os.WriteFile(c.file(i, ".yaml"), []byte(text+s.more), 0o600))
 	}
 	t.Cleanup(func() {
 		for i := range 3 {
@@ -275,6 +301,9 @@ func upgrade(t *testing.T, earlier, today string, s service) {
 	t.Helper()
 	c, l := newTrio(t, s), &load{acknowledged: map[string]string{}}
 	t.Cleanup(l.running.Wait)
+	if s.prepare != nil {
+		run(t, c.dir, earlier, slices.Concat(s.prepare, []string{"--config", c.file(0, ".yaml")})...)
+	}
 	for i := range 3 {
 		c.start(i, earlier)
 		for k := range callers {

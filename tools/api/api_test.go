@@ -47,6 +47,7 @@ type Number float64
 const (Typed Number = 3; Untyped = 3.0; Text = "a\n"; Third = 1.0 / 3)
 var Err = io.EOF
 type Alias = List[int]
+type Generic[T comparable] = func(List[T]) T
 func Map[K comparable, V any](m map[K]V, more ...K) (one V, err error) { return }
 -- internal/free/free.go --
 package free

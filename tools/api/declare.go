@@ -81,8 +81,9 @@ func (d *declaration) object(object types.Object) {
 	case *types.Func:
 		d.write("func %s%s\n", o.Name(), d.signature(o))
 	case *types.TypeName:
-		if o.IsAlias() {
-			d.write("type %s = %s\n", o.Name(), d.string(types.Unalias(o.Type())))
+		if alias, ok := o.Type().(*types.Alias); ok {
+			parameters := d.parameters(alias.TypeParams())
+			d.write("type %s%s = %s\n", o.Name(), parameters, d.string(types.Unalias(alias)))
 			return
 		}
 		d.named(o.Type().(*types.Named))
@@ -122,16 +123,20 @@ func (d *declaration) constant(c *types.Const) {
 	d.write("const %s %s = %s\n", c.Name(), t, value)
 }
 
+// parameters is the list of type parameters in brackets, or nothing.
+func (d *declaration) parameters(list *types.TypeParamList) string {
+	var all []string
+	for p := range list.TypeParams() {
+		all = append(all, p.Obj().Name()+" "+d.string(p.Constraint()))
+	}
+	if all == nil {
+		return ""
+	}
+	return "[" + strings.Join(all, ", ") + "]"
+}
+
 func (d *declaration) named(t *types.Named) {
-	var parameters []string
-	for p := range t.TypeParams().TypeParams() {
-		parameters = append(parameters, p.Obj().Name()+" "+d.string(p.Constraint()))
-	}
-	list := ""
-	if parameters != nil {
-		list = "[" + strings.Join(parameters, ", ") + "]"
-	}
-	d.write("\ntype %s%s ", t.Obj().Name(), list)
+	d.write("\ntype %s%s ", t.Obj().Name(), d.parameters(t.TypeParams()))
 	switch u := t.Underlying().(type) {
 	case *types.Struct:
 		d.structure(u)

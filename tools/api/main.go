@@ -4,8 +4,8 @@
 //	git worktree add DIR COMMIT
 //	go -C tools run ./api DIR > tools/api/testdata/COMMIT.txtar
 //
-// A file in testdata never changes. It is text of 0.4 MB, where the export data that apidiff writes takes
-// 1.9 MB and cannot be read by people.
+// A file in testdata never changes. It is text, where the export data that apidiff writes is several times
+// as large and cannot be read by people.
 package main
 
 import (
