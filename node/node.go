@@ -253,8 +253,8 @@ func (n *Node) build(variant seasons.Variant) error {
 	if variant.Enough != nil {
 		variant.Enough = n.founding(variant.Enough)
 	}
+	variant.Broadcast = n.continuing(variant.Broadcast)
 	n.loop.parts = variant.Build(host, n.options)
-	n.numberClients()
 	if s != nil && s.err != nil {
 		return s.err
 	}

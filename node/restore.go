@@ -43,7 +43,8 @@ func Restore(ctx context.Context, c Config, r io.Reader) (backup.Summary, error)
 }
 
 // RestoreHistory is Restore for layers that make the history themselves, from an instance on. All processes
-// must get the same batches.
+// must get the same batches. If members are to be added, the cluster needs a name as for Restore: newcomers
+// learn from it that the table of clients does not follow from the history.
 func RestoreHistory(c Config, first register.Instance, batches iter.Seq2[register.Value, error]) error {
 	if err := cmp.Or(CheckFounder(c.Join), c.Check()); err != nil {
 		return err
@@ -165,10 +166,24 @@ func checkRestored(cluster, dir string, join bool, options storage.Options) erro
 	}
 }
 
-// numberClients gives the clients of a restored cluster numbers of their own. The old cluster had processes
-// with the same ids and incarnations. Two clients of one name would lose each other's messages as duplicates.
-func (n *Node) numberClients() {
-	if id, number := backup.Origin(n.config.Cluster); id != "" {
-		n.loop.parts.TOB().NumberClients(1<<62 | number>>18<<32) // Each has room for 2³² clients.
+// continuing returns the constructor of the broadcast, adapted to a restored cluster if this is one. Its
+// clients get numbers of their own: the old cluster had processes with the same ids and incarnations. Two
+// clients of one name would lose each other's messages as duplicates.
+func (n *Node) continuing(
+	broadcast func(seasons.Host, tob.Parts) *tob.TOB,
+) func(seasons.Host, tob.Parts) *tob.TOB {
+	id, number := backup.Origin(n.config.Cluster)
+	if id == "" {
+		return broadcast
+	}
+	return func(h seasons.Host, parts tob.Parts) *tob.TOB {
+		parts.Restored = true
+		t := broadcast(h, parts)
+		t.NumberClients(1<<62 | number>>18<<32) // Each has room for 2³² clients.
+		if t.Replayed() {
+			n.log.Warn("an earlier build has added this process to a restored cluster, so it may skip " +
+				`other messages than the founders: replace it by "paxon members replace"`)
+		}
+		return t
 	}
 }

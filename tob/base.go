@@ -19,12 +19,19 @@ import (
 //
 // So the history survives the replacement of all processes. The table becomes durable with the first
 // checkpoint, from 100 on. A newcomer that crashes before has a history without a table, and asks again.
+//
+// A cluster that continues a backup begins with a table that does not follow from its history. Its newcomers
+// take a BASE even if the history is whole: see Parts.Restored.
 
 // copying is the state of a newcomer whose table of clients is not that of nextBatch.
 type copying struct {
 	until     register.Instance // The table is that of this instance, 0 once the history is there.
-	tableless bool              // A crash has taken the table.
+	tableless bool              // A crash has taken the table, or the history cannot give it.
+	refusals  int               // So many more times a BASE without a horizon is refused.
 }
+
+// baseRefusals lets each of a few peers offer its BASE at several heartbeats.
+const baseRefusals = 64
 
 // covers reports whether instance l must come from a history, and not from a decision.
 func (c copying) covers(l register.Instance) bool { return c.tableless || l < c.until }
@@ -51,7 +58,12 @@ func (t *TOB) onBase(from process.ID, m Base) {
 	if !needed || !c.Sound() || t.checkpoint.busy || c.Next < max(m.First, t.next, t.copying.until) {
 		return
 	}
+	if c.Horizon == 0 && t.copying.refusals > 0 { // The sender has replayed a restored history.
+		t.copying.refusals--
+		return
+	}
 	t.skipTo(c, max(m.First, t.next))
+	t.checkpoint.base = c.Next
 	t.Consensus.Settle(t.next)
 	t.CheckpointSoon()
 	t.pull(from)

@@ -37,6 +37,7 @@ type checkpointing struct {
 	bytes  int               // Delivered since the last checkpoint began.
 	from   register.Instance // nextBatch when the last checkpoint began.
 	busy   bool              // A checkpoint has begun, and has not ended.
+	base   register.Instance // The table of clients comes from a BASE at this instance, 0 if it does not.
 }
 
 // retrieve is RETRIEVE (Fig. 13): it restores the checkpoint, and then what the history holds beyond
@@ -57,7 +58,11 @@ func (t *TOB) retrieve() {
 		t.beginHistory(c.Next)
 	}
 	first, next := t.History.Bounds()
-	t.copying.tableless = first > c.Next && t.Configurations.Joins() && !t.Images
+	if t.Configurations.Joins() && !t.Images {
+		if t.copying.tableless = first > c.Next; t.Restored && c.Next == 1 {
+			t.copying = copying{tableless: true, refusals: baseRefusals}
+		}
+	}
 	if next < c.Next || first > c.Next && !t.copying.tableless {
 		panic(fmt.Sprintf("tob: the history holds instances %d to %d, but the checkpoint says "+
 			"that all below %d were durable", first, next-1, c.Next))

@@ -21,6 +21,12 @@ func (c *Clients) Decide(batch register.Value) (delivered register.Value) {
 	return delivered
 }
 
+// Replayed reports whether the table of clients is known to come from a restored history, and not from the
+// founders: see Parts.Restored. Newcomers of earlier builds have stored such tables.
+func (t *TOB) Replayed() bool {
+	return t.Restored && !t.Images && t.remote == nil && !t.copying.tableless && t.clients.horizon == 0
+}
+
 // NumberClients makes this incarnation number its clients from first on. The host calls it before the first
 // broadcast. Clients of an earlier cluster, whose processes had the same ids, then keep their names to
 // themselves.

@@ -26,6 +26,10 @@ type Parts struct {
 	Editing        Editing
 	// Images says that the application may call Install. History must then be a Beginner.
 	Images bool
+	// Restored says that the cluster continues a backup. Its founders begin with a horizon, and without the
+	// clients and configurations of their history. A newcomer that replayed that history would skip other
+	// messages than they do. So it delivers nothing before it has a BASE.
+	Restored bool
 	// SendValues makes a leader send decisions with their values. It is needed where the other
 	// processes hold no copies of the registers to look them up in (§6.3: Summer).
 	SendValues bool
@@ -228,9 +232,11 @@ func (t *TOB) Progress() omega.Progress {
 	if t.remote != nil { // It has delivered nothing, so no process pulls from it.
 		return omega.Progress{Highest: uint64(t.highest), Stable: uint64(t.released())}
 	}
-	return omega.Progress{
-		Next: uint64(t.next), Highest: uint64(t.highest), Stable: uint64(t.checkpoint.stable),
+	p := omega.Progress{Next: uint64(t.next), Highest: uint64(t.highest), Stable: uint64(t.checkpoint.stable)}
+	if t.checkpoint.stable < t.checkpoint.base && t.newcomer() {
+		p.Next = p.Stable // A crash would take its table, so the leader must not make it a member yet.
 	}
+	return p
 }
 
 // Next is nextBatch: the first instance that is not delivered here.

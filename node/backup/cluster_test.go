@@ -60,9 +60,14 @@ func (b taken) restore(t *testing.T, c nodetest.Config) *nodetest.Cluster {
 		require.NoError(t, disks.Format(b.Name("new"), shared))
 	}
 	restored := map[process.ID]bool{}
-	c.Configure = func(_ process.ID, c *node.Config) { c.Cluster, c.Disks = b.Name("new"), shared }
+	configure := c.Configure
+	c.Configure = func(id process.ID, c *node.Config) {
+		if c.Cluster, c.Disks = b.Name("new"), shared; configure != nil {
+			configure(id, c)
+		}
+	}
 	c.Open = func(c node.Config) (*node.Node, error) {
-		if !restored[c.Process] {
+		if !restored[c.Process] && !c.Join {
 			restored[c.Process] = true
 			_, err := node.Restore(t.Context(), c, bytes.NewReader(b.file))
 			require.NoError(t, err)
