@@ -27,7 +27,7 @@ func (t *TOB) serving(c Configuration) []process.ID {
 	} else if c.Target != nil && !t.ready(c) {
 		members = union(c.Members, without(c.Target, t.lagging(c)))
 	}
-	if members == nil || slices.Equal(members, c.Members) || !t.heardAmong(c, members) {
+	if members == nil || slices.Equal(members, c.Members) || !t.quorate(c, members, t.hears) {
 		return nil
 	}
 	return members

@@ -132,6 +132,27 @@ func TestTargetWaitsUntilItCanDecide(t *testing.T) {
 	}
 }
 
+// Trap B7: p1 is heard, and can never catch up.
+func TestTargetDoesNotCountAMemberThatIsLeftBehind(t *testing.T) {
+	c := newChanging(t, "fall+spring")
+	c.crash(1)
+	for range 40 {
+		c.broadcast(2)
+	}
+	for _, p := range (ids{2, 3}) {
+		c.Call(p, func() { c.at(p).Drop(30) })
+	}
+	c.Start(1)
+	removal := c.beginEdit(3, tob.Edit{Remove: ids{2}})
+	c.pass(2 * time.Second)
+	_, left := c.at(1).LeftBehind()
+	require.True(t, left)
+	require.False(t, removal.over)
+	c.broadcast(3)
+	require.Equal(t, ids{3, 4}, c.edit(3, tob.Edit{Add: ids{4}, Remove: ids{1, 2}}).Members)
+	c.broadcast(4)
+}
+
 func TestRemovingADeadLearnerUndoesItsAddition(t *testing.T) {
 	c := newChanging(t, "fall+spring")
 	c.crash(4)

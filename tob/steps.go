@@ -10,15 +10,15 @@ import (
 
 // An edit only names a target. The leader gets there by two more configurations:
 //
-//  1. Once the learners of the target have caught up, the target becomes the members, in one step. The other
-//     members are leaving.
+//  1. Once the learners of the target and a quorum of it keep up, the target becomes the members, in one
+//     step. The other members are leaving.
 //  2. Once the members hold all earlier instances, the leaving processes retire (trap B5, docs/members.md).
 
 // Editing is what changes of the configuration need from the other parts. Each field may be nil.
 type Editing struct {
 	// Fits returns an *EditError if the composition cannot run with a configuration.
 	Fits func(c Configuration) error
-	// Enough is the quorum rule. A target waits until the leader hears a quorum of it.
+	// Enough is the quorum rule. A target waits until a quorum of it keeps up with the leader.
 	Enough process.Quorums
 	// Alone says that any one member is enough, in the place of Enough (Summer). A learner of the target then
 	// becomes a member only once it has the target durably. It may also begin instances: after a crash, it
@@ -43,7 +43,7 @@ type Editing struct {
 	HasState func(p process.ID, at register.Instance) bool
 }
 
-// pace tells whether a learner keeps up with the leader. Under load it is never within a window of it.
+// pace tells whether a process keeps up with the leader. Under load it is never within a window of it.
 type pace struct {
 	goal register.Instance // The leader's nextBatch at the learner's last heartbeat.
 	kept int               // So many heartbeats in a row have reached their goal, up to keptUp.
@@ -79,7 +79,7 @@ func (t *TOB) amend() {
 		return
 	}
 	next, due := ParseConfiguration(a.wanted)
-	if !due || assisted && !t.heardAmong(next, next.Members) { // An auxiliary that stands in must not go.
+	if !due || assisted && !t.quorate(next, next.Members, t.hears) { // An auxiliary that stands in must not go.
 		next, due = t.step(*latest)
 	}
 	if due {
@@ -130,23 +130,34 @@ func (t *TOB) among(c Configuration, members []process.ID) Configuration {
 	return next
 }
 
-// ready reports whether the target can decide at once: its learners keep up, and a quorum of it is up.
+// ready reports whether the target can decide at once: its learners keep up, and so does a quorum of it. A
+// member that is far behind sends heartbeats, and takes part in no instance (trap B7, docs/members.md).
 func (t *TOB) ready(c Configuration) bool {
-	return t.lagging(c) == nil && t.heardAmong(c, c.Target)
+	return t.lagging(c) == nil && t.quorate(c, c.Target, t.keepsUp)
 }
 
 // lagging are the learners of the target that cannot be members yet.
 func (t *TOB) lagging(c Configuration) []process.ID {
 	return those(without(c.Target, c.Members), func(p process.ID) bool {
-		return p != t.self && t.peer(p).pace.kept < keptUp || !t.hears(p) || t.Editing.Alone && !t.holds(p, c)
+		return !t.keepsUp(p) || t.Editing.Alone && !t.holds(p, c)
 	})
 }
 
-// heardAmong reports whether this process would hear a quorum if c had other members.
-func (t *TOB) heardAmong(c Configuration, members []process.ID) bool {
+func (t *TOB) keepsUp(p process.ID) bool {
+	return (p == t.self || t.peer(p).pace.kept >= keptUp) && t.hears(p)
+}
+
+// quorate reports whether c would have a quorum with other members, of which only some count. An auxiliary
+// delivers nothing, so it counts if it is heard.
+func (t *TOB) quorate(c Configuration, members []process.ID, counts func(p process.ID) bool) bool {
 	c.Members = members
 	acceptors := c.Acceptors()
-	return t.enough(acceptors, those(acceptors, t.hears))
+	return t.enough(acceptors, those(acceptors, func(p process.ID) bool {
+		if slices.Contains(c.Auxiliaries, p) {
+			return t.hears(p)
+		}
+		return counts(p)
+	}))
 }
 
 func (t *TOB) enough(members, some []process.ID) bool {
