@@ -84,7 +84,7 @@ func (e *editing) edit(p process.ID, edit tob.Edit) bool {
 	if h.up {
 		call.Edit = broadcastOf(h).Roles.Assign(edit)
 	}
-	if !h.up || len(call.rivals) >= mostOpen || !e.tolerated(e.possible(call), e.outage()) {
+	if !h.up || len(call.rivals) >= mostOpen || !e.permitted(call) {
 		return false
 	}
 	e.record.note(Intervention{Act: ActEdit, Process: p, Edit: edit})

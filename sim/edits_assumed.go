@@ -59,6 +59,11 @@ func (e *editing) tolerated(all []tob.Configuration, o outage) bool {
 	return e.disksSuffice(all) && !slices.ContainsFunc(all, fails)
 }
 
+// permitted reports whether the faults so far allow every configuration that may come of an edit.
+func (e *editing) permitted(call *editCall) bool {
+	return e.waitsForDemotions(call) || e.tolerated(e.possible(call), e.outage())
+}
+
 // mostOpen bounds the edits that may still be decided, because possible tries them in all orders.
 const mostOpen = 4
 

@@ -19,6 +19,15 @@ func assists(c tob.Configuration, o outage) bool {
 		bitsOf(c.Members)&^o.dead != 0 && dead <= len(c.Auxiliaries) && bitsOf(c.Auxiliaries)&o.dead == 0
 }
 
+// waitsForDemotions reports whether an edit only removes auxiliaries, while no other one is under way. No
+// earlier death rules it out: the leader must keep an auxiliary for as long as that stands in.
+func (e *editing) waitsForDemotions(call *editCall) bool {
+	c := e.chain.latest()
+	return len(call.Remove) > 0 && len(call.named()) == len(call.Remove) &&
+		bitsOf(call.Remove)&^bitsOf(c.Auxiliaries) == 0 && len(call.rivals) == 0 && e.proposed == nil &&
+		bitsOf(c.Members)&^bitsOf(c.Goal()) == 0
+}
+
 // succeeded reports whether another main process can go on if p fails for good. The auxiliaries must still
 // answer for all that this heir lacks. The heir must be a member there, and in each proposed configuration.
 func (e *editing) succeeded(p process.ID) bool {

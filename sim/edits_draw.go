@@ -108,6 +108,10 @@ func (e *editing) someEdit(c tob.Configuration) tob.Edit {
 		return e.diskEdit(c)
 	}
 	goal := c.Goal()
+	if c.Auxiliaries != nil && e.oneIn(6) { // Perhaps right after a death.
+		e.dead(goal)
+		return tob.Edit{Remove: c.Auxiliaries}
+	}
 	one := func() []process.ID { return e.some(goal, 1) }
 	kinds := []func() tob.Edit{
 		func() tob.Edit { return tob.Edit{Add: e.fresh(1 + e.draws.IntN(2))} },

@@ -43,6 +43,8 @@ type amending struct {
 	asked    bool           // The leader was asked for it.
 	// wanted is the batch that a process has asked this leader for, nil if none. It has the next epoch.
 	wanted register.Value
+	// probe is the no-op that shows which members are up while wanted waits, 0 if none: see mayAssist.
+	probe register.Instance
 	// proposed is the last instance in which this leader has proposed a configuration.
 	proposed register.Instance
 	// farewell is the batch of a configuration that has retired this process, nil if none is known.
@@ -161,11 +163,16 @@ func (t *TOB) fits(e Edit, next Configuration) error {
 	return t.Editing.Fits(next)
 }
 
-// onAmend keeps a configuration for the leader to propose, if it has the next epoch.
+// onAmend keeps a configuration for the leader to propose, if it has the next epoch. A change of auxiliaries
+// that waits does not hold up other edits.
 func (t *TOB) onAmend(m Amend) {
+	a := &t.amending
 	c, ok := ParseConfiguration(m.Configuration)
-	if ok && t.leader == t.self && t.amending.wanted == nil && c.Epoch == t.Configurations.Latest().Epoch+1 {
-		t.amending.wanted = m.Configuration
+	if !ok || t.leader != t.self || c.Epoch != t.Configurations.Latest().Epoch+1 {
+		return
+	}
+	if a.wanted == nil || a.probe != 0 && t.keepsAcceptors(c) {
+		a.wanted, a.probe = m.Configuration, 0
 	}
 }
 

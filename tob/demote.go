@@ -32,3 +32,20 @@ func (t *TOB) serving(c Configuration) []process.ID {
 	}
 	return members
 }
+
+// mayAssist reports whether the leader may propose the auxiliaries of a configuration. They change without a
+// step, so the new acceptors must have a quorum at once: an auxiliary that stands in must not go. Ω hears a
+// dead member for one more time-out. So a member counts only if it has delivered the probe, which the leader
+// began after the request.
+func (t *TOB) mayAssist(next Configuration) bool {
+	probe := t.amending.probe
+	return t.keepsAcceptors(next) || t.quorate(next, next.Members, func(p process.ID) bool {
+		return p == t.self || probe != 0 && t.peer(p).next > probe && t.hears(p)
+	})
+}
+
+// keepsAcceptors reports whether the same auxiliaries hold copies in a configuration as in the latest one.
+func (t *TOB) keepsAcceptors(next Configuration) bool {
+	latest := t.Configurations.Latest()
+	return slices.Equal(without(next.Acceptors(), next.Members), without(latest.Acceptors(), latest.Members))
+}

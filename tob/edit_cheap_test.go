@@ -48,6 +48,32 @@ func TestAnAuxiliaryThatStandsInStaysUntilTheDemotion(t *testing.T) {
 	c.broadcast(1)
 }
 
+// Ω still hears the dead p3 when the edit comes.
+func TestAnAuxiliaryDoesNotGoRightAfterADeath(t *testing.T) {
+	for after := time.Duration(0); after < 400*time.Millisecond; after += 45 * time.Millisecond {
+		c := newChanging(t, "cheap+fall+spring")
+		c.pass(time.Second)
+		c.crash(3)
+		c.pass(after)
+		require.Equal(t, ids{1}, c.edit(1, tob.Edit{Remove: ids{2}}).Acceptors())
+		c.broadcast(1)
+	}
+}
+
+// Beside the auxiliary p4, which is down, p1 and p3 would be no quorum. That edit waits, and lets another one pass.
+func TestAnAuxiliaryThatWouldTakeTheQuorumWaits(t *testing.T) {
+	c := newChanging(t, "cheap")
+	c.edit(1, tob.Edit{Add: ids{5}, Remove: ids{2}})
+	c.crash(4, 5)
+	addition := c.beginEdit(1, tob.Edit{Add: ids{4}})
+	c.pass(2 * time.Second)
+	require.False(t, addition.over)
+	c.broadcast(1)
+	c.edit(3, tob.Edit{Add: ids{7}, Remove: ids{5}})
+	c.await("the addition ends", func() bool { return addition.over })
+	c.broadcast(7)
+}
+
 func TestALearnerByChoiceDoesNotReturn(t *testing.T) {
 	c := newChanging(t, "cheap")
 	c.edit(1, tob.Edit{Add: ids{4, 5}, Learn: ids{7}})

@@ -79,12 +79,17 @@ func (t *TOB) amend() {
 		return
 	}
 	next, due := ParseConfiguration(a.wanted)
-	if !due || assisted && !t.quorate(next, next.Members, t.hears) { // An auxiliary that stands in must not go.
+	waits := due && !t.mayAssist(next)
+	if !due || waits {
 		next, due = t.step(*latest)
 	}
-	if due {
+	switch {
+	case due:
 		a.proposed = l
 		t.start(l, t.revive(t.stamp(next)).Batch())
+	case waits && a.probe == 0:
+		a.probe = l
+		t.start(l, noop())
 	}
 }
 
