@@ -22,6 +22,9 @@ type Edit struct {
 	Propose, Abstain []process.ID
 	// At are addresses that replace those in the configuration. Known are added where it has none.
 	At, Known []Address
+	// Cancel first calls off the change of acceptors that is under way: the present ones stay, and learners
+	// are given up. So does an edit that removes a learner of a replacement, and adds no other in its place.
+	Cancel bool
 }
 
 // lists are all lists of processes of the edit.
@@ -40,7 +43,7 @@ func (e Edit) sensible() bool {
 		named += min(len(ids), 1)
 	}
 	in, out := union(e.Add, e.Propose), union(e.Remove, e.Abstain)
-	return named > 0 && count(in, out) == 0 && (!e.absolute() || named == 1)
+	return (named > 0 || e.Cancel) && count(in, out) == 0 && (!e.absolute() || named == 1 && !e.Cancel)
 }
 
 // absolute reports whether the edit replaces the present acceptors or proposers.
@@ -48,7 +51,8 @@ func (e Edit) absolute() bool { return len(e.Target)+len(e.Proposers) > 0 }
 
 // equal reports whether two edits ask for the same. Known does not matter.
 func (e Edit) equal(o Edit) bool {
-	return slices.EqualFunc(e.lists(), o.lists(), slices.Equal) && slices.Equal(e.At, o.At)
+	return slices.EqualFunc(e.lists(), o.lists(), slices.Equal) && slices.Equal(e.At, o.At) &&
+		e.Cancel == o.Cancel
 }
 
 // on applies the edit to a configuration. The status is Pending with the next configuration, Done if the
@@ -71,6 +75,12 @@ func (e Edit) on(c Configuration) (next Configuration, status Status) {
 	return next, Pending
 }
 
+// Goal returns the acceptors that the edit leads to from a configuration.
+func (e Edit) Goal(c Configuration) []process.ID {
+	target, _ := e.target(c)
+	return target
+}
+
 // target are the acceptors at the end of the change, and whether the edit changes them.
 func (e Edit) target(c Configuration) (target []process.ID, changes bool) {
 	if len(e.Target) > 0 {
@@ -80,8 +90,19 @@ func (e Edit) target(c Configuration) (target []process.ID, changes bool) {
 	if len(now) == 0 {
 		now = c.Acceptors()
 	}
-	target = lacking(union(now, e.Add), e.Remove)
+	from := now
+	if accepting := c.accepting(); e.Cancel || e.givesUp(accepting, now) {
+		from = accepting
+	}
+	target = lacking(union(from, e.Add), e.Remove)
 	return target, !slices.Equal(target, now)
+}
+
+// givesUp reports whether the edit takes a newcomer out of a replacement, and does not name all that it
+// replaces.
+func (e Edit) givesUp(accepting, target []process.ID) bool {
+	replaced := lacking(accepting, union(target, union(e.Add, e.Remove)))
+	return len(replaced) > 0 && count(lacking(target, accepting), e.Remove) > len(lacking(e.Add, target))
 }
 
 // proposers are those of the next configuration. Processes that become acceptors, or stop being acceptors,
@@ -107,6 +128,11 @@ func (e Edit) proposers(c Configuration) []process.ID {
 // accepts reports whether a process is an acceptor, and not a learner any more.
 func (c Configuration) accepts(p process.ID) bool {
 	return has(c.Acceptors(), p) && c.learner(p) == 0
+}
+
+// accepting are the processes that accept.
+func (c Configuration) accepting() []process.ID {
+	return slices.DeleteFunc(slices.Clone(c.Acceptors()), func(p process.ID) bool { return c.learner(p) != 0 })
 }
 
 // led reports whether there are proposers, and whether one of them will be an acceptor. Proposers that are

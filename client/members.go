@@ -55,6 +55,7 @@ type Edit struct {
 	Addresses map[process.ID]string `json:"addresses,omitempty"`
 	Leader    process.ID            `json:"leader,omitempty"`
 	Limits    Limits                `json:"limits,omitzero"`
+	Cancel    bool                  `json:"cancel,omitempty"`
 
 	AddDisks    []string `json:"addDisks,omitempty"`
 	RemoveDisks []int    `json:"removeDisks,omitempty"`

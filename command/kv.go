@@ -67,7 +67,8 @@ func newKVMembersCommand() *cobra.Command {
 		Long: `List, add and remove the processes of a store while it serves. A majority must
 be up. A command that adds or removes waits until the change is complete. After
 an interruption the cluster completes the change by itself, and the same command
-waits for it again. Several of these commands may run at once.
+waits for it again, or "cancel" calls it off. Several of these commands may run
+at once.
 
 To add a process, first start it with "join: true" in its configuration: see
 "paxon kv node --help". Stop a removed process only after the command has ended.
@@ -100,6 +101,12 @@ proposer counts for no quorum there, and a removed process stops by itself.`,
 		Example: "  paxon kv members replace 3 4=10.0.0.4:7101 --to 10.0.0.1:6379", Args: arguments(2),
 		RunE: func(c *cobra.Command, args []string) error {
 			return m.Replace(c.Context(), c.OutOrStdout(), c.ErrOrStderr(), args[0], args[1])
+		},
+	}, &cobra.Command{
+		Use: "cancel", Short: "Call off the change of members that waits: the present members stay",
+		Example: "  paxon kv members cancel --to 10.0.0.1:6379", Args: noArguments,
+		RunE: func(c *cobra.Command, _ []string) error {
+			return m.Cancel(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
 		},
 	})
 	return c

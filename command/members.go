@@ -19,7 +19,8 @@ func newMembersCommand() *cobra.Command {
 		Long: `List, add and remove the processes of a broadcast cluster while it serves. A
 majority must be up. A command waits until its change is in force. After an
 interruption the cluster completes the change by itself, and the same command
-waits for it again. Several of these commands may run at once.
+waits for it again, or "cancel" calls it off. Several of these commands may run
+at once.
 
 A new process needs a number that the cluster has never had, an empty directory,
 and "join: true" in its configuration. It counts for no quorum until it has
@@ -51,7 +52,16 @@ For a store, see "paxon kv members".`,
 	}, replacement), editing(&m, &cobra.Command{
 		Use: "lead ID", Short: "Make a member lead until it restarts, as before maintenance of the leader",
 		Example: "  paxon members lead 2",
-	}, leadership), newMembersSetCommand(&m))
+	}, leadership), newMembersSetCommand(&m), editing(&m, &cobra.Command{
+		Use: "cancel", Short: "Call off the change of members that waits",
+		Long: `Call off the change of members that waits. The present members stay. The new
+processes of that change are removed, and their numbers are never used again.
+An earlier learner stays a learner. A step that is decided is not undone.`,
+		Example: "  paxon members cancel", Args: noArguments,
+	}, func(e *client.Edit, _ []string) error {
+		e.Cancel = true
+		return nil
+	}))
 	return c
 }
 

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"paxon/process"
 	"paxon/tob"
@@ -38,7 +39,8 @@ func (n *Node) Configuration(ctx context.Context) (tob.Configuration, error) {
 // Removed processes are needed no more, and stop by themselves.
 //
 // A majority of the present members must be up, and one of the future members. Edit waits for each new
-// member, which must run with Config.Join. A repeated edit changes nothing, and waits again.
+// member, which must run with Config.Join. A repeated edit changes nothing, and waits again. A change of
+// members goes on waiting after ctx has ended: Edit.Cancel calls it off.
 //
 // After a *ConfigError or a *tob.EditError nothing has changed. The other errors are an *UndoneError, ctx's,
 // ErrRemoved, ErrClosed or the failure of the process. After those the cluster may still complete the edit.
@@ -47,15 +49,40 @@ func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
 		return tob.Configuration{}, context.Cause(ctx)
 	}
 	defer n.editing.Release(1)
+	edit, err := e.ofBroadcast(), error(nil)
+	if edit.AddDisks, err = n.prepareDisks(ctx, e.AddDisks); err != nil {
+		return tob.Configuration{}, err
+	}
+	var c tob.Configuration
+	for again := true; again; {
+		epoch := n.roster.latest.Load().Epoch
+		c, err = n.attempt(ctx, e, edit)
+		if again = rejects(err) && n.outdated(ctx, epoch); again && ctx.Err() != nil {
+			return tob.Configuration{}, context.Cause(ctx)
+		}
+	}
+	if err != nil {
+		return tob.Configuration{}, err
+	}
+	if !e.holds(c) || !usesDisks(c, edit.AddDisks) {
+		return tob.Configuration{}, &UndoneError{c}
+	}
+	if e.Leader != 0 {
+		err = n.awaitLeader(ctx, func(p process.ID) bool { return p == e.Leader })
+	}
+	if errors.Is(err, ErrRemoved) {
+		err = nil
+	}
+	return c, err
+}
+
+// attempt checks an edit against the configuration of this process, and waits for its end.
+func (n *Node) attempt(ctx context.Context, e Edit, edit tob.Edit) (tob.Configuration, error) {
 	type outcome struct {
 		configuration tob.Configuration
 		err           error
 	}
 	answer, cancel := make(chan outcome, 1), func() {}
-	edit, err := e.ofBroadcast(), error(nil)
-	if edit.AddDisks, err = n.prepareDisks(ctx, e.AddDisks); err != nil {
-		return tob.Configuration{}, err
-	}
 	n.inbox.post(func() {
 		if err := n.checkEdit(e, edit); err != nil {
 			answer <- outcome{err: err}
@@ -75,19 +102,55 @@ func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
 			o = <-answer
 		}
 	}
-	if o.err != nil {
-		return tob.Configuration{}, o.err
-	}
-	if !e.holds(o.configuration) || !usesDisks(o.configuration, edit.AddDisks) {
-		return tob.Configuration{}, &UndoneError{o.configuration}
-	}
-	if e.Leader != 0 {
-		o.err = n.awaitLeader(ctx, func(p process.ID) bool { return p == e.Leader })
-	}
-	if errors.Is(o.err, ErrRemoved) {
-		o.err = nil
-	}
 	return o.configuration, o.err
+}
+
+// rejects reports whether an error says that an edit does not fit a configuration.
+func rejects(err error) bool {
+	_, unfit := errors.AsType[*tob.EditError](err)
+	_, wrong := errors.AsType[*ConfigError](err)
+	return unfit || wrong
+}
+
+// outdated reports whether the cluster has a later configuration than that of an epoch. A process that lags
+// must not call a right edit wrong. It waits for the heartbeats of its peers, and then until it has their
+// epochs. Peers that stay silent for some time-outs do not count.
+func (n *Node) outdated(ctx context.Context, epoch uint64) bool {
+	begun, tick := time.Now(), time.NewTicker(n.options.Omega.Interval)
+	defer tick.Stop()
+	for {
+		s, err := n.Status(ctx)
+		c := s.Configuration
+		switch waited := time.Since(begun); {
+		case err != nil:
+			return ctx.Err() != nil && n.roster.told.Load() > epoch
+		case len(c.Members) == 0 || n.fixed:
+			return false
+		case n.roster.told.Load() > c.Epoch && s.LeftBehind == 0:
+		case c.Epoch > epoch:
+			return true
+		case s.current(waited) || waited > outdatedTimeouts*n.options.Omega.Timeout:
+			return false
+		}
+		select {
+		case <-tick.C:
+		case <-ctx.Done():
+		}
+	}
+}
+
+// outdatedTimeouts covers the first connections of a process that has just started.
+const outdatedTimeouts = 8
+
+// current reports whether a majority of the members has told of no further instance within some time.
+func (s Status) current(within time.Duration) bool {
+	members := s.Configuration.Members
+	level := slices.DeleteFunc(slices.Clone(members), func(p process.ID) bool {
+		return p != s.Process && !slices.ContainsFunc(s.Peers, func(o Peer) bool {
+			return o.ID == p && o.Silence < within && 0 < o.Next && o.Next <= s.NextBatch
+		})
+	})
+	return len(level) >= process.Majority(len(members))
 }
 
 // ofBroadcast returns a copy of the edit for the event loop.
@@ -95,7 +158,7 @@ func (e Edit) ofBroadcast() tob.Edit {
 	return tob.Edit{
 		Add: ascending(e.Add), Learn: ascending(e.Learn), Remove: ascending(e.Remove),
 		Addresses: maps.Clone(e.Addresses), Leader: e.Leader, Limits: e.Limits,
-		RemoveDisks: slices.Clone(e.RemoveDisks),
+		RemoveDisks: slices.Clone(e.RemoveDisks), Cancel: e.Cancel,
 	}
 }
 

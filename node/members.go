@@ -59,6 +59,9 @@ type Edit struct {
 	Propose, Abstain []process.ID
 	// Addresses are needed for processes that the cluster does not know, or whose address has changed.
 	Addresses map[process.ID]string
+	// Cancel first calls off the change of members that waits, if there is one. The present members stay, and
+	// the new processes of that change are removed. A step that is decided already is not undone.
+	Cancel bool
 
 	// The remaining fields are for a Node alone.
 
@@ -79,8 +82,9 @@ type Edit struct {
 // this process stops. An edit that was made already changes nothing. Concurrent edits at one process are made
 // one after the other.
 //
-// The error is an *UnledError or one of those of ReconfigureProposers. After ctx's, ErrClosed, the failure of
-// the process and a *NotMemberError, the edit may have been made.
+// The error is an *UnledError, a *tob.EditError for a removal after which no majority would be up, or one of
+// those of ReconfigureProposers. After ctx's, ErrClosed, the failure of the process and a *NotMemberError,
+// the edit may have been made.
 func (r *Registers) Edit(ctx context.Context, e Edit) (caspaxos.Configuration, error) {
 	if len(e.Learn) > 0 || e.Leader != 0 || e.Limits != (tob.Agreed{}) ||
 		len(e.AddDisks)+len(e.RemoveDisks) > 0 {
@@ -91,7 +95,7 @@ func (r *Registers) Edit(ctx context.Context, e Edit) (caspaxos.Configuration, e
 	}
 	of := caspaxos.Edit{
 		Add: ascending(e.Add), Remove: ascending(e.Remove),
-		Propose: ascending(e.Propose), Abstain: ascending(e.Abstain),
+		Propose: ascending(e.Propose), Abstain: ascending(e.Abstain), Cancel: e.Cancel,
 	}
 	in, out := slices.Concat(e.Add, e.Propose), slices.Concat(e.Remove, e.Abstain)
 	for _, id := range in {
@@ -105,6 +109,9 @@ func (r *Registers) Edit(ctx context.Context, e Edit) (caspaxos.Configuration, e
 		return caspaxos.Configuration{}, ErrReconfiguring
 	}
 	defer r.editing.Release(1)
+	if err := r.awaitStaying(ctx, of); err != nil {
+		return caspaxos.Configuration{}, err
+	}
 	return r.edit(ctx, of, ascending(slices.Concat(in, out)), e.Addresses, nil)
 }
 
@@ -122,7 +129,8 @@ type memberChange struct {
 }
 
 func (m memberChange) check() error {
-	if len(m.ids) == 0 || m.ids[0] == 0 || m.ids[len(m.ids)-1] > MaxID {
+	outside := func(id process.ID) bool { return id == 0 || id > MaxID }
+	if len(m.ids) == 0 && !m.edit.Cancel || slices.ContainsFunc(m.ids, outside) {
 		return &ConfigError{
 			Key: "members", Came: fmt.Sprint(m.ids),
 			Expected: fmt.Sprintf("one or more processes from 1 to %d", MaxID),

@@ -40,6 +40,7 @@ type Node struct {
 	// notLearner is the error for readers of deliveries, nil at a learner.
 	notLearner error
 	signer     *secure.Signer // Nil if the variant has no liars.
+	fixed      bool           // The members of the variant cannot change.
 
 	disks    *disks.Disks[register.Copy] // Nil if the variant has no shared disks.
 	segments *memory.Set                 // Nil without Config.Memory.
@@ -90,7 +91,7 @@ func Open(config Config) (*Node, error) {
 		return nil, err
 	}
 	n := newNode(config, log)
-	n.notLearner = config.notLearner(variant.Roles)
+	n.notLearner, n.fixed = config.notLearner(variant.Roles), variant.Fixed != ""
 	if n.signer = signer; signer != nil {
 		n.liars = variant.Liars(len(config.Peers))
 	}

@@ -3,6 +3,7 @@ package sim
 import (
 	"errors"
 	"fmt"
+	"math/bits"
 	"slices"
 
 	"paxon/process"
@@ -20,6 +21,8 @@ type editCall struct {
 	ended  bool
 	acked  bool
 	closed bool // No further configuration can come of it.
+	// undone are the processes whose change of role a rival has called off, by giving up a newcomer.
+	undone []process.ID
 }
 
 func (c *editCall) String() string {
@@ -58,6 +61,7 @@ func (e *editing) delivered(l register.Instance, c tob.Configuration) {
 			e.reuse(p)
 		}
 	}
+	e.followCallOff(last, c)
 	e.chain, e.proposed = append(e.chain, c), nil
 	e.mark(last, c)
 	for _, call := range e.calls {
@@ -65,6 +69,27 @@ func (e *editing) delivered(l register.Instance, c tob.Configuration) {
 		if call.acked {
 			e.demandInForce(call, c)
 		}
+	}
+}
+
+// followCallOff notes the roles that a configuration restores, if it gives up a newcomer of a replacement.
+// It checks that the members then stay, unless an edit names them again.
+func (e *editing) followCallOff(last, c tob.Configuration) {
+	joiners, leavers := bitsOf(last.Target)&^bitsOf(last.Members), bitsOf(last.Members)&^bitsOf(last.Goal())
+	givenUp, added := joiners&^bitsOf(c.Goal()), bitsOf(c.Goal())&^bitsOf(last.Goal())&^leavers
+	if leavers == 0 || bits.OnesCount64(givenUp) <= bits.OnesCount64(added) {
+		return
+	}
+	for _, p := range processesOf(leavers &^ bitsOf(c.Goal())) {
+		again := func(call *editCall) bool {
+			return naming(p)(call) && (bitsOf(call.Remove)|bitsOf(call.Learn))&givenUp != 0
+		}
+		if !slices.ContainsFunc(e.calls, again) {
+			e.monitor.fail(Steps, "%v gives up a newcomer of %v, and still drops %v", c, last, p)
+		}
+	}
+	for _, call := range e.calls {
+		call.undone = append(call.undone, processesOf(givenUp|leavers&bitsOf(c.Goal()))...)
 	}
 }
 
@@ -86,7 +111,7 @@ func (e *editing) ended(call *editCall, result tob.Configuration, err error) {
 	}
 	for _, p := range call.Remove {
 		stays := slices.Contains(slices.Concat(result.Members, result.Learners), p)
-		if !stays || !slices.ContainsFunc(call.rivals, naming(p)) {
+		if !stays || !slices.ContainsFunc(call.rivals, naming(p)) && !slices.Contains(call.undone, p) {
 			e.release(p)
 		}
 	}
@@ -111,7 +136,7 @@ func (e *editing) demandInForce(call *editCall, c tob.Configuration) {
 		holds := (slices.Contains(c.Members, p) || demoted) == slices.Contains(call.Add, p) &&
 			slices.Contains(c.Auxiliaries, p) == slices.Contains(call.Assist, p) &&
 			(slices.Contains(call.Add, p) || slices.Contains(c.Learners, p) == slices.Contains(call.Learn, p))
-		demand(holds, naming(p), p)
+		demand(holds || slices.Contains(call.undone, p), naming(p), p)
 	}
 	asked, has := call.Limits, c.Limits
 	demand(asked.Window == 0 || asked.Window == has.Window,

@@ -45,6 +45,8 @@ type amending struct {
 	wanted register.Value
 	// probe is the no-op that shows which members are up while wanted waits, 0 if none: see mayAssist.
 	probe register.Instance
+	// beats counts the heartbeats that have come while the latest target waits, up to blockedLimit.
+	beats int
 	// proposed is the last instance in which this leader has proposed a configuration.
 	proposed register.Instance
 	// farewell is the batch of a configuration that has retired this process, nil if none is known.
@@ -104,7 +106,7 @@ func (t *TOB) outcome(r *editRequest) (c Configuration, over bool, err error) {
 			member != slices.Contains(current.Members, p) || member != slices.Contains(latest.Members, p)
 	}
 	if r.epoch == 0 || current.Epoch < r.epoch || slices.ContainsFunc(r.edit.named(), moves) ||
-		r.edit.awaitsDisks(latest) {
+		r.edit.awaitsDisks(latest) || r.edit.Cancel && latest.Leaving != nil {
 		return Configuration{}, false, nil
 	}
 	// The next restart may leave the earlier instances without a quorum, so these must be safe first.
@@ -117,7 +119,7 @@ func (e Edit) completeIn(c Configuration) bool {
 	next, err := e.Apply(c)
 	return err == nil && without(e.Remove, c.Retired) == nil && without(e.Add, c.Members) == nil &&
 		without(e.Learn, without(c.Learners, c.Members)) == nil && len(e.AddDisks)+len(e.RemoveDisks) == 0 &&
-		next.Limits == c.Limits && next.Leader.Process == c.Leader.Process &&
+		!e.Cancel && next.Limits == c.Limits && next.Leader.Process == c.Leader.Process &&
 		slices.Equal(next.Homes, c.Homes)
 }
 
@@ -131,6 +133,9 @@ func (t *TOB) askLeader(r *editRequest) error {
 		err = t.fits(r.edit, next)
 	}
 	if err != nil {
+		return err
+	}
+	if waits, err := t.unblocks(r.edit, next); waits {
 		return err
 	}
 	next = t.revive(next) // The leader may not have heard of a restart yet.
@@ -187,7 +192,7 @@ func (t *TOB) onFarewell(m Farewell) {
 func (t *TOB) edited(from register.Instance) {
 	a, latest := &t.amending, t.Configurations.Latest()
 	maps.DeleteFunc(t.awaiting, func(l register.Instance, _ decided) bool { return l >= from })
-	a.wanted, a.asked = nil, false
+	a.wanted, a.asked, a.beats = nil, false, 0
 	for _, r := range a.requests {
 		if r.id == latest.edit {
 			r.epoch = latest.Epoch

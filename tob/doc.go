@@ -49,6 +49,7 @@
 //	How do messages get to the leader?                          propose.go: forward, onForward
 //	What happens to a decision?                                 deliver.go
 //	Which messages are duplicates?                              clients.go
+//	How is a change of members called off?                      cancel.go
 //	How does a follower catch up?                               pull.go
 //	How does it skip instances that the others have dropped?    install.go, table.go
 //	What is left after a crash? When may history be dropped?    checkpoint.go, history.go

@@ -25,6 +25,9 @@ type Edit struct {
 	Leader process.ID
 	// Limits replace those of the cluster, except where they are 0.
 	Limits Agreed
+	// Cancel first calls off the change of members that waits, if there is one. The members stay. Processes
+	// that were new to the cluster are removed. Those with a Home.Directory are not new, and stay learners.
+	Cancel bool
 }
 
 // EditError says why an edit is rejected. Nothing has changed.
@@ -43,6 +46,12 @@ func (e Edit) Apply(c Configuration) (Configuration, error) {
 	disks, err := e.applyToDisks(c)
 	if err != nil {
 		return Configuration{}, err
+	}
+	if e.Cancel {
+		e.Remove = union(e.Remove, without(c.strangers(), e.named()))
+	}
+	if e.callsOff(c) {
+		c = c.calledOff()
 	}
 	next := c.successor()
 	next.Disks = disks

@@ -75,6 +75,9 @@ func (t *TOB) Heard(from process.ID, p omega.Progress) {
 	if from == t.leader {
 		t.amending.asked = false // The AMEND may be lost.
 	}
+	if latest.Target != nil {
+		t.amending.beats = min(t.amending.beats+1, t.blockedLimit())
+	}
 	if t.remote != nil {
 		t.heardRemotely(from, p)
 		return

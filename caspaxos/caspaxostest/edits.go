@@ -52,6 +52,23 @@ func edited(of []process.ID, e caspaxos.Edit) []process.ID {
 	})
 }
 
+// origin are the acceptors that an edit applies to. An edit that gives up the newcomer of a replacement calls
+// the replacement off.
+func origin(c caspaxos.Configuration, e caspaxos.Edit) []process.ID {
+	present := slices.DeleteFunc(slices.Clone(c.Acceptors()), func(p process.ID) bool {
+		return slices.ContainsFunc(c.Learners, func(l caspaxos.Learner) bool { return l.Process == p })
+	})
+	outside := func(some []process.ID, others ...[]process.ID) int {
+		return len(edited(some, caspaxos.Edit{Remove: slices.Concat(others...)}))
+	}
+	goal := wanted(c)
+	givenUp := outside(goal, present) - outside(goal, present, e.Remove)
+	if e.Cancel || outside(present, goal, e.Add, e.Remove) > 0 && givenUp > outside(e.Add, goal) {
+		return present
+	}
+	return goal
+}
+
 // follows demands that no configuration leads to other acceptors than the one before, unless a single change
 // that was asked for explains the difference.
 func (s *stage) follows() {
@@ -65,7 +82,7 @@ func (s *stage) follows() {
 		from, to := wanted(before), wanted(c)
 		if !slices.Equal(from, to) && !slices.ContainsFunc(s.changes, func(c *reconfiguration) bool {
 			return c.kind == ofMembers && slices.Equal(c.target, to) ||
-				c.kind == ofEdit && slices.Equal(edited(from, c.edit), to)
+				c.kind == ofEdit && slices.Equal(edited(origin(before, c.edit), c.edit), to)
 		}) {
 			s.fail(Membership, "epoch %d leads to the acceptors %v, not to %v: nobody asked for that",
 				epoch, to, from)

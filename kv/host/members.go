@@ -21,7 +21,7 @@ type UsageError struct{ Came, Expected string }
 func (e *UsageError) Error() string { return e.Came + ": expected " + e.Expected }
 
 const membersUsage = "LIST, ADD ID HOST:PORT, REMOVE ID, REPLACE OLD NEW HOST:PORT, " +
-	"ADD-PROPOSER ID HOST:PORT, or REMOVE-PROPOSER ID"
+	"ADD-PROPOSER ID HOST:PORT, REMOVE-PROPOSER ID, or CANCEL"
 
 // members carries out PAXON.MEMBERS.
 func (p *Process) members(ctx context.Context, args []string) ([]string, error) {
@@ -85,6 +85,8 @@ func parseEdit(args []string, self process.ID) (e node.Edit, err error) {
 	case action == "REMOVE-PROPOSER" && len(args) == 2:
 		removed, err = another(args[1], self)
 		e.Abstain = removed
+	case action == "CANCEL" && len(args) == 1:
+		e.Cancel = true
 	default:
 		err = &UsageError{strings.Join(args, " "), membersUsage}
 	}

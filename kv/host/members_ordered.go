@@ -71,7 +71,7 @@ func (m orderedMembers) begin(ctx context.Context, e node.Edit) (tob.Configurati
 		if cancel(); !errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil {
 			return c, err
 		}
-		if c, err = m.node.Configuration(ctx); err != nil || changing(c) && leadsTo(c, e) {
+		if c, err = m.node.Configuration(ctx); err != nil || !e.Cancel && changing(c) && leadsTo(c, e) {
 			return c, err
 		}
 	}

@@ -70,6 +70,7 @@ type edit struct {
 	Addresses map[process.ID]string `json:"addresses"`
 	Leader    process.ID            `json:"leader"`
 	Limits    limits                `json:"limits"`
+	Cancel    bool                  `json:"cancel"`
 
 	AddDisks    []string `json:"addDisks"`
 	RemoveDisks []int    `json:"removeDisks"`
@@ -144,18 +145,18 @@ func editOf(w http.ResponseWriter, r *http.Request) (_ node.Edit, wait time.Dura
 	if err = body.Decode(&e); err == nil && !errors.Is(body.Decode(&e), io.EOF) {
 		err = errors.New("more follows the object")
 	}
-	if err == nil && len(e.Add)+len(e.Learn)+len(e.Remove)+len(e.Addresses) == 0 &&
+	if err == nil && len(e.Add)+len(e.Learn)+len(e.Remove)+len(e.Addresses) == 0 && !e.Cancel &&
 		e.Leader == 0 && e.Limits == (limits{}) && len(e.AddDisks)+len(e.RemoveDisks) == 0 {
 		err = errors.New("it changes nothing")
 	}
 	if err != nil {
 		return node.Edit{}, 0, malformed(`the body: %w: expected JSON with any of add, learn, remove, `+
-			`addresses, leader, limits, addDisks and removeDisks, `+
+			`addresses, leader, limits, cancel, addDisks and removeDisks, `+
 			`such as {"add":[4],"addresses":{"4":"10.0.0.4:7101"}}`, err)
 	}
 	return node.Edit{
 		Add: e.Add, Learn: e.Learn, Remove: e.Remove, Addresses: e.Addresses, Leader: e.Leader,
-		Limits: tob.Agreed(e.Limits), AddDisks: e.AddDisks, RemoveDisks: e.RemoveDisks,
+		Limits: tob.Agreed(e.Limits), AddDisks: e.AddDisks, RemoveDisks: e.RemoveDisks, Cancel: e.Cancel,
 	}, wait, nil
 }
 
@@ -175,7 +176,8 @@ func editProblem(err error, wait time.Duration) error {
 		return refusal(http.StatusConflict, "undone", "%w", err)
 	case errors.Is(err, context.DeadlineExceeded):
 		return refusal(http.StatusGatewayTimeout, "unfinished", "the edit is not in force after %v, and may "+
-			"go on: expected a majority and all new processes to run: repeat the request to wait again", wait)
+			"go on: expected a majority and all new processes to run: repeat the request to wait again, "+
+			`or call the change off by {"cancel":true}`, wait)
 	}
 	return err
 }

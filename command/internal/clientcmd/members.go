@@ -7,12 +7,14 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
 	"paxon/client"
 	"paxon/command/internal/cli"
 	"paxon/process"
+	"paxon/register"
 )
 
 // lookTime is how long a process may take to list the members. A process that takes longer counts as down.
@@ -59,8 +61,9 @@ func (m *Members) Edit(ctx context.Context, out, notes io.Writer, e client.Edit)
 	}
 	describe, stop := cli.Spin(notes)
 	var last, result client.Members
+	waited := false // A change of members waited at the beginning.
 	err := m.atAny(waiting, func(at *client.Client, now client.Members) (err error) {
-		last = now
+		last, waited = now, waited || waits(now)
 		result, err = follow(waiting, at, e, func(now client.Members) {
 			last = now
 			describe("waits for " + awaited(now))
@@ -68,7 +71,10 @@ func (m *Members) Edit(ctx context.Context, out, notes io.Writer, e client.Edit)
 		return err
 	})
 	stop()
-	const how = "the cluster may still complete the change, and the same command waits for it again"
+	how := "the cluster may still complete the change, and the same command waits for it again"
+	if waits(last) && !e.Cancel {
+		how += `, or "paxon members cancel" calls it off`
+	}
 	switch {
 	case ctx.Err() != nil:
 		return &cli.ResumableError{Err: context.Cause(ctx), How: how}
@@ -76,8 +82,15 @@ func (m *Members) Edit(ctx context.Context, out, notes io.Writer, e client.Edit)
 		return fmt.Errorf("after %v the change still waits for %s: %s", m.Timeout, awaited(last), how)
 	case err != nil:
 		return err
+	case e.Cancel && !waited:
+		cli.Say(notes, "no change of members was waiting\n")
 	}
 	return m.print(out, result)
+}
+
+// waits reports whether a change of members has not taken its decisive step.
+func waits(now client.Members) bool {
+	return slices.ContainsFunc(now.Processes, func(p client.Member) bool { return p.Becomes != "" })
 }
 
 // follow repeats an edit at one process until it is over. It shows the configuration meanwhile, and gives up
@@ -156,6 +169,7 @@ func awaited(now client.Members) string {
 		front.Next = max(front.Next, p.Next)
 	}
 	var reasons, down []string
+	window := register.Instance(now.Limits.Window)
 	for _, p := range now.Processes {
 		switch {
 		case p.Becomes == "member" && !p.Connected:
@@ -164,6 +178,9 @@ func awaited(now client.Members) string {
 			reasons = append(reasons, fmt.Sprintf("%v to catch up by %d instances", p.ID, front.Next-p.Next))
 		case p.Role == "member" && p.Becomes == "" && !p.Connected:
 			down = append(down, p.ID.String())
+		case p.Role == "member" && p.Becomes == "" && waits(now) && front.Next-p.Next > window:
+			reasons = append(reasons, fmt.Sprintf("the member %v to catch up by %d instances",
+				p.ID, front.Next-p.Next))
 		}
 	}
 	for _, d := range now.Disks {

@@ -70,6 +70,11 @@ func (m Members) Replace(ctx context.Context, out, notes io.Writer, removed, add
 	return m.change(ctx, out, notes, change{added: id, removed: old}, "REPLACE", old, id, address)
 }
 
+// Cancel calls off the change of members that waits. It returns once the members stay as they are.
+func (m Members) Cancel(ctx context.Context, out, notes io.Writer) error {
+	return m.change(ctx, out, notes, change{}, "CANCEL")
+}
+
 // parseProcess reads ID=HOST:PORT.
 func parseProcess(s string) (id, address string, err error) {
 	id, address, _ = strings.Cut(s, "=")
