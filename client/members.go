@@ -33,6 +33,8 @@ type SharedDisk struct {
 type Member struct {
 	ID      process.ID `json:"id"`
 	Address string     `json:"address"` // Of its links, not of its API.
+	// Announced is the address that an edit has given the process, if that is another one.
+	Announced string `json:"announced,omitempty"`
 	// Role is "member", "learner", "auxiliary" or "leaving". Becomes is its next role, empty if it stays.
 	Role      string            `json:"role"`
 	Becomes   string            `json:"becomes,omitempty"`

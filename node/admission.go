@@ -1,9 +1,11 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"paxon/node/link"
 	"paxon/process"
@@ -58,12 +60,27 @@ func (n *Node) admit(c *link.Config, otherwise func(process.ID) string) {
 		return recognize(p, directory)
 	}
 	c.Judge = func(p process.ID, i link.Introduction) error {
-		err := judge(p, i)
+		err := cmp.Or(judge(p, i), n.checkFounder(p, i))
 		for told := n.roster.told.Load(); err == nil && i.Epoch > told; told = n.roster.told.Load() {
 			n.roster.told.CompareAndSwap(told, i.Epoch)
 		}
 		return err
 	}
+}
+
+// checkFounder refuses a peer that says that it has founded the cluster, and has not. A process that has
+// joined does not know the founders. But it is none itself, and nor is a learner that an edit has brought in.
+func (n *Node) checkFounder(p process.ID, i link.Introduction) error {
+	if !n.config.Join || i.Members == "" {
+		return nil
+	}
+	latest := n.newest()
+	home := latest.Home(p)
+	newcomer := slices.Contains(latest.Learners, p) && !home.Default && home.Directory == ""
+	if !newcomer && !slices.Contains(strings.Split(i.Members, ", "), n.id.String()) {
+		return nil
+	}
+	return &MembersError{Process: n.id, Peer: p, Members: "other founders", Came: i.Members}
 }
 
 // admitStranger accepts a process that is no peer, if it knows a later configuration. So a process that was

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -236,7 +237,7 @@ type RegistersStatus struct {
 	Incarnation process.Incarnation
 	// Configuration is the newest that the process knows.
 	Configuration caspaxos.Configuration
-	// Addresses are the known addresses of processes.
+	// Addresses are where the processes have answered, or else where they are dialled first.
 	Addresses map[process.ID]string
 	// Copies is how many registers the process has a copy of, tombstones included.
 	Copies int
@@ -258,16 +259,21 @@ type RegistersStatus struct {
 // Status returns the present state. The error is ctx's, ErrClosed or the failure of the process.
 func (r *Registers) Status(ctx context.Context) (RegistersStatus, error) {
 	return ask(ctx, r.running, func() RegistersStatus {
+		links, addresses := r.links.Stats(), maps.Clone(r.loop.book)
+		for p, known := range addresses {
+			addresses[p] = cmp.Or(links.Peers[p].Answered, known)
+		}
+		addresses[r.id] = r.config.config().own(addresses[r.id])
 		return RegistersStatus{
 			Cluster: r.config.Cluster, Process: r.id, Registers: r.config.Registers,
 			Incarnation:   r.storage.Incarnation(),
-			Configuration: r.loop.parts.Configuration(), Addresses: maps.Clone(r.loop.book),
+			Configuration: r.loop.parts.Configuration(), Addresses: addresses,
 			Copies: r.loop.parts.Copies(),
 			Phase:  r.loop.parts.MembershipPhase(), Scanned: r.loop.parts.Scanned(),
 			Collected: r.loop.parts.Collected(),
 			Refused:   r.loop.parts.Refused(),
 			Healthy:   r.loop.store == nil || r.loop.store.healthy(),
-			Links:     r.links.Stats(), Storage: r.storage.Stats(), Uptime: time.Since(r.begun),
+			Links:     links, Storage: r.storage.Stats(), Uptime: time.Since(r.begun),
 		}
 	})
 }

@@ -40,8 +40,11 @@ type Config struct {
 	Dir string `yaml:"dir"`
 	// Peers are the processes that the cluster began with, this one included, with the host:port that the
 	// others dial. There are at most MaxProcesses, with ids from 1 to MaxID. The ids must stay the same after
-	// the first start, also when Node.Edit changes the members. Addresses may change.
+	// the first start, also when Node.Edit changes the members. Their addresses may change.
 	Peers map[process.ID]string `yaml:"peers"`
+	// Addresses are the host:port of any processes, also of those that Peers cannot list. They are tried before
+	// those of Peers and of edits. So an operator corrects an address without a quorum. They add no process.
+	Addresses map[process.ID]string `yaml:"addresses"`
 	// Join is set for a process that the cluster began without. It waits until Node.Edit adds it. Peers are
 	// then this process and at least one member.
 	Join bool `yaml:"join"`
@@ -314,6 +317,9 @@ func (c Config) checkAddresses() error {
 				Key: key, Came: c.Peers[id], Expected: "the port that the process listens on, 1 to 65535",
 			}
 		}
+	}
+	if err := c.checkCorrections(); err != nil {
+		return err
 	}
 	if c.Listen != "" && c.Listen != c.Peers[c.Process] {
 		if err := check("listen", c.Listen); err != nil {

@@ -66,7 +66,8 @@ type MembersError struct {
 
 func (e *MembersError) Error() string {
 	return fmt.Sprintf("node: %v is in a cluster of %s, %v in one of %s: the members that a cluster began "+
-		"with do not change: give all founders the same list of peers, and later processes \"join: true\"",
+		"with do not change: give all founders the same list of peers, and later processes \"join: true\" "+
+		"and an empty directory",
 		e.Process, e.Members, e.Peer, e.Came)
 }
 

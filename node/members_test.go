@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"errors"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -55,4 +56,57 @@ func TestEditsAtOneProcess(t *testing.T) {
 	cancel()
 	_, err := c.running[1].Edit(ctx, Edit{Remove: []process.ID{6}})
 	require.ErrorIs(t, err, ErrReconfiguring, "it has not begun")
+}
+
+// settled waits until no change of acceptors is under way at p1, and returns the acceptors.
+func (c *registersCluster) settled() []process.ID {
+	c.t.Helper()
+	for {
+		now, err := c.running[1].Configuration(c.ctx)
+		require.NoError(c.t, err)
+		if len(now.Target) == 0 {
+			return now.Acceptors()
+		}
+	}
+}
+
+// The newcomer p4 never runs.
+func TestAReplacementOfAnAcceptorIsCalledOff(t *testing.T) {
+	for _, e := range []Edit{{Cancel: true}, {Remove: []process.ID{4}}} {
+		c := newRegistersCluster(t, nil)
+		_, err := c.running[1].Edit(c.ctx, Edit{
+			Add: []process.ID{4}, Remove: []process.ID{3},
+			Addresses: map[process.ID]string{4: c.relays[4].address()},
+		})
+		require.NoError(t, err)
+		_, err = c.running[1].Edit(c.ctx, e)
+		require.NoError(t, err)
+		require.Equal(t, c.members, c.settled())
+	}
+}
+
+func TestARemovalThatWouldLeaveNoMajorityIsRefused(t *testing.T) {
+	c := newRegistersCluster(t, nil)
+	require.NoError(t, c.running[3].Close())
+	for connected := true; connected; {
+		connected = c.running[1].links.Stats().Peers[3].Connected
+	}
+	_, err := c.running[1].Edit(c.ctx, Edit{Remove: []process.ID{2}})
+	require.ErrorContains(t, err, "of the acceptors [p1 p3] that would stay, p1 reaches only [p1]")
+	_, err = c.running[1].Edit(c.ctx, Edit{Remove: []process.ID{3}})
+	require.NoError(t, err)
+	require.Equal(t, []process.ID{1, 2}, c.settled())
+}
+
+// An edit has stored the addresses of all. Then p2 moves while p3 is down, and only its own file says so.
+func TestAnAcceptorMovesWithoutAQuorum(t *testing.T) {
+	c := newRegistersCluster(t, nil)
+	at := map[process.ID]string{4: c.relays[4].address()}
+	_, err := c.running[1].Edit(c.ctx, Edit{Propose: []process.ID{4}, Addresses: at})
+	require.NoError(t, err)
+	require.NoError(t, errors.Join(c.running[2].Close(), c.running[3].Close()))
+	c.relays[2] = c.relays[5]
+	c.open(2)
+	_, err = c.running[1].Edit(c.ctx, Edit{Abstain: []process.ID{4}})
+	require.NoError(t, err)
 }

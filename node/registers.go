@@ -1,10 +1,10 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"math/rand/v2"
 	"slices"
 	"sync"
@@ -138,7 +138,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 	}
 	r.inbox = newInbox(func() bool { return r.loop.store == nil || !r.loop.store.behind() })
 	r.loop = &changes{
-		loop: &loop{inbox: r.inbox}, room: r.room, book: maps.Clone(r.config.Peers),
+		loop: &loop{inbox: r.inbox}, room: r.room, book: r.config.config().corrected(),
 	}
 	r.loop.hosted = r.loop
 	if variant.Recovers {
@@ -149,8 +149,8 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 	config := link.Config{
 		Self: r.config.Process, Incarnation: r.storage.Incarnation(),
 		Cluster: r.config.Cluster, Codec: packets, Variant: r.config.variant(),
-		Listen: r.config.Listen, Peers: r.config.Peers, Network: r.config.config().network(), Log: r.log,
-		Receive: r.loop.arrived, Connected: r.connected,
+		Listen: r.config.Listen, Peers: r.config.config().corrected(), Network: r.config.config().network(),
+		Log: r.log, Receive: r.loop.arrived, Connected: r.connected,
 	}
 	r.recognize(&config, variant, "", func(p process.ID) string {
 		return fmt.Sprintf("replace it by a process with another id: "+
@@ -208,7 +208,7 @@ func (r *Registers) build(variant seasons.Variant) error {
 // it names. Once a change of members is complete, the members stop dialling those that have left.
 func (r *Registers) configured(c caspaxos.Configuration) {
 	for _, a := range c.Addresses {
-		r.loop.book[a.Process] = a.At
+		r.loop.book[a.Process] = cmp.Or(r.config.Addresses[a.Process], a.At)
 	}
 	r.members.Store(&c.Proposers)
 	members := c.Members()

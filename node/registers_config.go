@@ -27,8 +27,10 @@ type RegistersConfig struct {
 	// "winter". With the last two there is no list of keys, no garbage collection and no change of members.
 	Registers string
 	// Peers are the processes that the cluster began with, this one included, with the host:port that the
-	// others dial. Addresses in the cluster's own configuration take precedence.
+	// others dial. An address in the cluster's own configuration is tried first.
 	Peers map[process.ID]string
+	// Addresses are those of Config.
+	Addresses map[process.ID]string
 	// Join is set for a process that is added to the cluster later, and waits for that. Peers are then this
 	// process and at least one member.
 	Join bool
@@ -76,7 +78,7 @@ func (c RegistersConfig) config() Config {
 	return Config{
 		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Codec: c.Codec, Log: c.Log,
 		Logger: c.Logger, Listen: c.Listen, Network: c.Network, TLS: c.TLS, LogFormat: c.LogFormat,
-		Preset: c.Preset, Timeouts: c.Timeouts,
+		Preset: c.Preset, Timeouts: c.Timeouts, Addresses: c.Addresses,
 	}
 }
 

@@ -146,7 +146,7 @@ func (r *retention) warn() {
 		return
 	}
 	r.warned = held
-	log := r.log.WithFields(logrus.Fields{"process": p.String(), "bytes": held})
+	log := r.log.WithFields(logrus.Fields{"peer": p.String(), "bytes": held})
 	if r.absent == 0 {
 		log.Warn(
 			"the history grows, because it is kept for a process that is behind: start it or set absentBytes")
@@ -160,7 +160,7 @@ func (r *retention) warn() {
 func (r *retention) leave() {
 	if p, lacks := r.slowest(); lacks < r.first && p != r.left {
 		r.left = p
-		r.log.WithFields(logrus.Fields{"process": p.String(), "absentBytes": r.absent}).Error(
+		r.log.WithFields(logrus.Fields{"peer": p.String(), "absentBytes": r.absent}).Error(
 			"a process is left behind: it lacks more than absentBytes keeps, and cannot catch up here")
 	}
 }

@@ -1,8 +1,8 @@
 package node
 
 import (
+	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"sync/atomic"
 
@@ -44,7 +44,7 @@ func (n *Node) newRoster() {
 	}
 	r := &n.roster
 	r.configurations = tob.Founding(n.id, founders, n.options.Limits)
-	r.book, r.built = maps.Clone(n.config.Peers), make(chan struct{})
+	r.book, r.built = n.config.corrected(), make(chan struct{})
 	r.latest.Store(new(r.configurations.Latest()))
 	r.configurations.Subscribe(n.configured)
 }
@@ -78,17 +78,9 @@ func (n *Node) configured() {
 	n.log.WithFields(fields).Info("configuration")
 }
 
-// address returns where a process is dialled. Config.Peers counts until an edit gives an address.
-func (n *Node) address(c tob.Configuration, p process.ID) string {
-	home, listed := c.Home(p), n.config.Peers[p]
-	if listed != "" && (home.Default || home.Address == "") {
-		return listed
-	}
-	return home.Address
-}
-
 // reach makes a process a peer of the links. It runs on the event loop.
 func (n *Node) reach(p process.ID, address string) {
+	address = cmp.Or(n.config.Addresses[p], address)
 	n.roster.book[p] = address
 	n.loop.network.add(p)
 	n.links.Add(p, address)

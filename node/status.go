@@ -19,6 +19,8 @@ type Status struct {
 	Process     process.ID
 	Variant     string
 	Incarnation process.Incarnation
+	// Address is where the others reach this process, by its own configuration.
+	Address string
 	// Leader is 0 if this process knows none. Epoch is how often the leader has recovered.
 	Leader process.ID
 	Epoch  process.Incarnation
@@ -52,7 +54,8 @@ type Status struct {
 
 // Peer is what a process knows about another one.
 type Peer struct {
-	ID      process.ID
+	ID process.ID
+	// Address is where the peer has answered, or else where it is dialled first.
 	Address string
 	// Next is the peer's NextBatch in its last heartbeat, 0 before the first.
 	Next register.Instance
@@ -80,13 +83,14 @@ func (n *Node) status() Status {
 		Links:   n.links.Stats(), Storage: n.storage.Stats(), Uptime: time.Since(n.begun),
 		Configuration: n.roster.configurations.Latest(),
 	}
+	s.Address = n.config.own(s.Configuration.Home(n.id).Address)
 	s.HeldBytes, s.HeldFor = n.loop.retention.held()
 	s.LeftBehind, _ = n.loop.behind.find(n.loop.parts.TOB())
 	s.Disks, s.Byzantine = n.sharedStatus(), n.loop.court.status()
 	for _, id := range n.peers() {
 		heard := n.loop.heard[id]
 		s.Peers = append(s.Peers, Peer{
-			ID: id, Address: n.roster.book[id], Next: heard.next,
+			ID: id, Address: cmp.Or(s.Links.Peers[id].Answered, n.roster.book[id]), Next: heard.next,
 			Silence: time.Since(cmp.Or(heard.at, n.begun)),
 			Epoch:   n.loop.parts.Epoch(id), Kept: n.loop.parts.Kept(id), PeerStats: s.Links.Peers[id],
 		})

@@ -29,6 +29,8 @@ type Config struct {
 	// Peers are the processes that the cluster began with, this one included, each with host:port of its
 	// links. With Join they are this process and at least one member.
 	Peers map[process.ID]string `yaml:"peers"`
+	// Addresses are those of node.Config.
+	Addresses map[process.ID]string `yaml:"addresses"`
 	// Listen is host:port where the links listen. By default it is this process's address in Peers, which
 	// the other processes dial.
 	Listen string `yaml:"listen"`
@@ -271,6 +273,7 @@ func (c Config) registers() node.RegistersConfig {
 		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Join: c.Join,
 		Prepare: c.Prepare.of(ids), Accept: c.Accept.of(ids), Log: c.Log, Logger: c.Logger,
 		Listen: c.Listen, TLS: c.TLS, LogFormat: c.LogFormat, Preset: c.Preset, Timeouts: c.Timeouts,
+		Addresses: c.Addresses,
 	}
 	r.Storage.Unforced = c.Fsync != nil && !*c.Fsync
 	return r
@@ -281,6 +284,6 @@ func (c Config) broadcast() node.Config {
 	return node.Config{
 		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Join: c.Join, Listen: c.Listen,
 		TLS: c.TLS, Log: c.Log, LogFormat: c.LogFormat, Logger: c.Logger, Storage: c.registers().Storage,
-		Preset: c.Preset, Timeouts: c.Timeouts, Limits: c.Limits,
+		Preset: c.Preset, Timeouts: c.Timeouts, Limits: c.Limits, Addresses: c.Addresses,
 	}
 }

@@ -107,7 +107,7 @@ func listedOrdered(s node.Status) []string {
 		if part == "learner" && becomes == "" {
 			part = "proposer"
 		}
-		address := c.Home(id).Address
+		address := s.Address
 		if i := slices.IndexFunc(s.Peers, func(p node.Peer) bool { return p.ID == id }); i >= 0 {
 			address = s.Peers[i].Address
 		}

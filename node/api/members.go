@@ -50,6 +50,7 @@ type sharedDisk struct {
 type member struct {
 	ID        process.ID        `json:"id"`
 	Address   string            `json:"address"`
+	Announced string            `json:"announced,omitempty"`
 	Role      string            `json:"role"`
 	Becomes   string            `json:"becomes,omitempty"`
 	Connected bool              `json:"connected"`
@@ -94,10 +95,13 @@ func membersOf(s node.Status) members {
 	for _, p := range c.Processes() {
 		m := member{ID: p, Address: c.Home(p).Address}
 		if m.Role, m.Becomes = c.Role(p); p == s.Process {
-			m.Connected, m.Next = true, s.NextBatch
+			m.Address, m.Connected, m.Next = s.Address, true, s.NextBatch
 		}
 		if i := slices.IndexFunc(s.Peers, func(o node.Peer) bool { return o.ID == p }); i >= 0 {
 			m.Address, m.Connected, m.Next = s.Peers[i].Address, s.Peers[i].Connected, s.Peers[i].Next
+		}
+		if home := c.Home(p); !home.Default && home.Address != m.Address {
+			m.Announced = home.Address
 		}
 		all.Processes = append(all.Processes, m)
 	}

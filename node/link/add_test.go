@@ -1,7 +1,6 @@
 package link
 
 import (
-	"net"
 	"testing"
 	"time"
 
@@ -50,20 +49,40 @@ func TestAddMoves(t *testing.T) {
 	require.EqualValues(t, 1, p1.Stats().Peers[2].Connects)
 }
 
-// p2 gets another address for p1. The connection that p1 has dialled, which carries the packets, stays.
-func TestTheHigherNumberMoves(t *testing.T) {
-	_, p1, p2 := pair(t, nil, nil)
-	elsewhere, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	defer elsewhere.Close()
-	p2.Add(1, elsewhere.Addr().String())
-	conn, err := elsewhere.Accept()
-	require.NoError(t, err)
-	closeConn(conn)
+// Both get a wrong address of the other one. The connections stay, and after a break they come back.
+func TestLK8AWrongAddressEndsNoConnection(t *testing.T) {
+	r := newRelays(t, 3)
+	p1, p2 := start(t, r, 1, only(r, 1)), start(t, r, 2, only(r, 2))
+	p1.Add(2, r.addresses()[2])
+	p2.Add(1, r.addresses()[1])
+	p1.awaitConnected(t, 2)
+	p2.awaitConnected(t, 1)
+	eventually(t, func() bool { return p2.Stats().Peers[1].Answered != "" })
+	before := p1.Stats().Peers[2].Connects
+	p1.Add(2, r.addresses()[3])
+	p2.Add(1, r.addresses()[3])
 	p2.Send(1, packet(1, 1))
 	p2.Flush()
 	require.Equal(t, received{2, packet(1, 1)}, await(t, p1.received, anything))
-	require.EqualValues(t, 1, p2.Stats().Peers[1].Connects)
+	require.Equal(t, before, p1.Stats().Peers[2].Connects)
+	require.Equal(t, r.addresses()[2], p1.Stats().Peers[2].Answered)
+
+	p2.Close()
+	start(t, r, 2, func(c *Config) {
+		c.Incarnation, c.Peers = 2, map[process.ID]string{1: r.addresses()[3]}
+	}).awaitConnected(t, 1)
+}
+
+// One of the two has a wrong address of the other one, and learns the right one from its greeting.
+func TestLK8EitherKnowsTheWay(t *testing.T) {
+	for _, lost := range []process.ID{1, 2} {
+		r := newRelays(t, 3)
+		p := start(t, r, lost, func(c *Config) {
+			c.Peers = map[process.ID]string{lost: r.addresses()[lost], 3 - lost: r.addresses()[3]}
+		})
+		start(t, r, 3-lost, only(r, 1, 2)).awaitConnected(t, lost)
+		p.awaitLog(t, "answers at another address", r.addresses()[3-lost])
+	}
 }
 
 // A passive peer hangs until its connection is closed. Once it goes on, the two are connected again.

@@ -42,7 +42,8 @@ type Config struct {
 	Require func() []string
 	// Listen is the address to accept connections at, as host:port. Port 0 takes a free one.
 	Listen string
-	// Peers are the addresses of the other processes, as host:port. Self may be among them.
+	// Peers are the addresses of the other processes, as host:port. Self may be among them: greetings tell
+	// its address.
 	Peers map[process.ID]string
 	// Network makes the connections, by default Sockets.
 	Network Network

@@ -25,6 +25,8 @@
 //	LK7 Wary          with Config.Wary, a peer greets at most 10 times a second; Receive gets at most 128
 //	                  packets; a packet keeps at most twice its frame, and Limits.MaxFrame for its lists;
 //	                  a packet that is too large to send is dropped
+//	LK8 Found         two peers connect if either has a right address of the other one, and both have
+//	                  their own in Config.Peers; no new address ends a connection
 //
 // Assumptions: the network does not forge, or the Network has TLS (package secure). Without TLS, a program
 // that can connect and knows the cluster's name passes for a process. Receive returns, at the latest when the
@@ -53,11 +55,15 @@ package link
 
 // # The life of a peer
 //
-//	          both agree            it breaks, or the address changes
+//	          both agree                      it breaks
 //	dialing ────────────► dialled ────────────────────────────────────► idle
 //	 ▲   │                                                              ▲  │
 //	 │   └────────────── unreachable, refused or too slow ──────────────┘  │
 //	 └────────────── the back-off has passed, or the peer greets ──────────┘
+//
+// An attempt tries each address that is known of the peer: that of Add, that of Config.Peers, the one that
+// has last answered, and those in the peer's own greeting. So two processes meet if either knows where the
+// other one is. With Config.Wary, a greeting gives no address.
 //
 // Peers can be added, and get another address, at any time. A peer that has left the cluster becomes passive
 // (StopDialing): then only its greeting leads from idle to dialing. It is not forgotten, because it may have

@@ -186,7 +186,7 @@ func (l *Links) welcome(conn net.Conn) (g guest, err error) {
 		if g.superseded = l.peer(h.From).incoming.replace(conn, number); g.superseded == nil {
 			return g, errSuperseded
 		}
-		l.peer(h.From).outgoing.hear(h.Incarnation)
+		l.peer(h.From).outgoing.hear(h.Incarnation, came)
 	}
 	return g, conn.SetDeadline(time.Time{})
 }

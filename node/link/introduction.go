@@ -60,6 +60,8 @@ type Start struct {
 type card struct {
 	Introduction
 	abilities
+	// Listed is the sender's own address in its Config.Peers.
+	Listed string `json:"listed,omitempty"`
 	// Bare says that the sender has no Config.Introduce, and is not to be judged.
 	Bare bool `json:"bare,omitempty"`
 	// Unknown says that the Refusal is for the receiver's directory.
@@ -110,10 +112,11 @@ func decodeCard(body []byte) (card, error) {
 
 // card returns what a peer is told about this process.
 func (l *Links) card(to process.ID) card {
-	if l.config.Introduce == nil {
-		return card{abilities: l.abilities, Bare: true}
+	c := card{abilities: l.abilities, Listed: l.config.Peers[l.config.Self], Bare: l.config.Introduce == nil}
+	if !c.Bare {
+		c.Introduction = l.config.Introduce(to)
 	}
-	return card{Introduction: l.config.Introduce(to), abilities: l.abilities}
+	return c
 }
 
 // judgeCard returns why the sender of a card must be refused, or nil.

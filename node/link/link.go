@@ -120,8 +120,8 @@ func (l *Links) peer(id process.ID) *peer { return (*l.peers.Load())[id] }
 // one that the peer dials does.
 func (l *Links) dials(peer process.ID) bool { return l.config.Self < peer }
 
-// Add adds a peer, or changes the address of one. A process that is not a peer is refused, and tries again
-// until it is added: see also Config.Admit.
+// Add adds a peer, or gives one an address that is tried first from now on. A connection that works stays. A
+// process that is not a peer is refused, and tries again until it is added: see also Config.Admit.
 func (l *Links) Add(id process.ID, address string) {
 	l.adding.Lock()
 	defer l.adding.Unlock()

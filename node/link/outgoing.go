@@ -31,7 +31,7 @@ const (
 	// dialing: an attempt runs, until both sides have agreed to talk. If it has taken longer than
 	// BackoffStart, the peer's greeting cancels it: it may wait for a machine that is gone.
 	dialing
-	// dialled: both sides have agreed. The connection lasts until it breaks or Add changes the address.
+	// dialled: both sides have agreed. The connection lasts until it breaks.
 	dialled
 )
 
@@ -62,7 +62,9 @@ type outgoing struct {
 	passive atomic.Bool
 
 	mu      sync.Mutex // Guards everything below.
-	address string
+	book    addresses
+	address string              // See at.
+	reached process.Incarnation // The peer's at the last answer to an attempt.
 	dial    dialState
 	since   time.Time          // When the last attempt began.
 	cancel  context.CancelFunc // Ends that attempt, or the connection that came of it. Nil before the first.
@@ -87,6 +89,7 @@ func newOutgoing(l *Links, id process.ID, address string) *outgoing {
 	p := &outgoing{
 		links:   l,
 		id:      id,
+		book:    addresses{given: address, listed: l.config.Peers[id]},
 		address: address,
 		wake:    make(chan struct{}, 1),
 		heard:   make(chan struct{}, 1),
@@ -115,8 +118,12 @@ func (p *outgoing) state() (connected bool, problem string) {
 
 // hear is called when the peer has greeted this process in an incarnation. So the peer is up, and a
 // connection to an earlier incarnation is dead, even if the system has not noticed.
-func (p *outgoing) hear(incarnation process.Incarnation) {
+func (p *outgoing) hear(incarnation process.Incarnation, c card) {
 	p.mu.Lock()
+	p.tell(incarnation, c)
+	if p.dial == dialled && p.reached < incarnation {
+		p.cancel()
+	}
 	if p.conn != nil && p.incarnation < incarnation {
 		closeConn(p.conn)
 	}
@@ -125,27 +132,6 @@ func (p *outgoing) hear(incarnation process.Incarnation) {
 	}
 	p.mu.Unlock()
 	signal(p.heard)
-}
-
-// move sets the address of the peer, and ends its being passive.
-func (p *outgoing) move(address string) {
-	p.mu.Lock()
-	moved := p.address != address
-	if moved && p.cancel != nil {
-		p.cancel()
-	}
-	p.address = address
-	p.mu.Unlock()
-	if p.passive.Swap(false) || moved {
-		signal(p.heard)
-	}
-}
-
-// at is the peer's address.
-func (p *outgoing) at() string {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.address
 }
 
 // run dials the peer again and again until the links close.
@@ -214,14 +200,14 @@ func (p *outgoing) wait(d time.Duration) bool {
 	}
 }
 
-// connect makes one attempt to dial, and keeps the connection until it ends. The error is the reason.
+// connect makes one round of attempts to dial, and keeps the connection until it ends. The error is the reason.
 func (p *outgoing) connect() (greeted bool, err error) {
 	ctx, cancel := context.WithCancel(p.links.ctx)
 	defer cancel()
 	p.mu.Lock()
 	p.dial, p.since, p.cancel = dialing, time.Now(), cancel
 	p.mu.Unlock()
-	greeted, err = p.dialAndServe(ctx)
+	greeted, err = p.dialRound(ctx)
 	p.mu.Lock()
 	p.dial = idle
 	p.mu.Unlock()
@@ -231,9 +217,9 @@ func (p *outgoing) connect() (greeted bool, err error) {
 	return greeted, err
 }
 
-// dialAndServe is connect until ctx ends.
-func (p *outgoing) dialAndServe(ctx context.Context) (greeted bool, err error) {
-	conn, err := p.reach(ctx)
+// dialAndServe is one attempt, and its connection until ctx ends. The limit is for connecting.
+func (p *outgoing) dialAndServe(ctx context.Context, limit time.Duration) (greeted bool, err error) {
+	conn, err := p.reach(ctx, limit)
 	if err != nil {
 		return false, err
 	}
@@ -243,16 +229,13 @@ func (p *outgoing) dialAndServe(ctx context.Context) (greeted bool, err error) {
 		err = p.links.meet(p.id, who)
 	}
 	if err != nil {
+		p.mu.Lock()
+		p.dial = dialing
+		p.mu.Unlock()
 		return false, err
 	}
+	p.answered()
 	return true, p.serve(conn, who, p.links.dials(p.id))
-}
-
-// reach makes a connection to the peer's address.
-func (p *outgoing) reach(ctx context.Context) (net.Conn, error) {
-	ctx, cancel := context.WithTimeout(ctx, p.links.config.GreetTimeout)
-	defer cancel()
-	return p.links.config.Network.Dial(ctx, p.at())
 }
 
 // greet is the dialer's side of a greeting. It returns who has answered.
@@ -261,7 +244,7 @@ func (p *outgoing) greet(ctx context.Context, conn net.Conn) (who acquaintance, 
 		return who, err
 	}
 	p.mu.Lock()
-	p.dial = dialled
+	p.dial, p.reached = dialled, who.Incarnation
 	err = ctx.Err() // From here on hear does not cancel it.
 	p.mu.Unlock()
 	if err != nil {

@@ -23,6 +23,8 @@ type Stats struct {
 type PeerStats struct {
 	// Connected says whether packets for this peer go out now.
 	Connected bool
+	// Answered is the address at which the peer has answered, while the connection made there lasts.
+	Answered string
 	// Problem is why the last attempt to connect failed, or its connection ended. It is empty while
 	// connected, and before the first attempt has ended.
 	Problem string
@@ -70,6 +72,7 @@ func (l *Links) Stats() Stats {
 		}
 		s.Peers[id] = PeerStats{
 			Connected:       connected,
+			Answered:        p.answering(),
 			Problem:         problem,
 			Version:         version,
 			Connects:        p.counters.connects.Load(),

@@ -52,7 +52,7 @@ func (l *Links) dialStream(ctx context.Context, p *outgoing) (net.Conn, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	defer context.AfterFunc(l.ctx, func() { cancel(net.ErrClosed) })()
-	conn, err := p.reach(ctx)
+	conn, err := p.reach(ctx, l.config.GreetTimeout)
 	if err != nil {
 		return nil, cmp.Or(context.Cause(ctx), err)
 	}

@@ -81,7 +81,8 @@ func (e *AgreedError) Error() string {
 	if e.What == agreedMembers {
 		return fmt.Sprintf("%s belongs to the cluster of %s, not of %s: the members that a cluster "+
 			"began with do not change: keep the keys peers and join as they were, except for addresses, and "+
-			"change members by \"paxon members\"", e.Dir, e.Found, e.Wanted)
+			"change members by \"paxon members\"; if this process was never a member, empty its directory",
+			e.Dir, e.Found, e.Wanted)
 	}
 	return fmt.Sprintf("%s belongs to a cluster with the %s %s, not %s: they do not change, or an instance "+
 		"could be decided twice: start all processes with those that it began with, and change "+

@@ -211,6 +211,9 @@ func (m *Members) print(w io.Writer, now client.Members) error {
 		if p.Becomes != "" {
 			notes = append(notes, "next: "+p.Becomes)
 		}
+		if p.Announced != "" {
+			notes = append(notes, "announced: "+p.Announced)
+		}
 		if !p.Connected && now.Leader != 0 { // A process that was just removed tells of no connections.
 			notes = append(notes, "unreachable")
 		}
