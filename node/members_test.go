@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"errors"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -87,7 +86,7 @@ func TestAReplacementOfAnAcceptorIsCalledOff(t *testing.T) {
 
 func TestARemovalThatWouldLeaveNoMajorityIsRefused(t *testing.T) {
 	c := newRegistersCluster(t, nil)
-	require.NoError(t, c.running[3].Close())
+	c.close(3)
 	for connected := true; connected; {
 		connected = c.running[1].links.Stats().Peers[3].Connected
 	}
@@ -104,7 +103,7 @@ func TestAnAcceptorMovesWithoutAQuorum(t *testing.T) {
 	at := map[process.ID]string{4: c.relays[4].address()}
 	_, err := c.running[1].Edit(c.ctx, Edit{Propose: []process.ID{4}, Addresses: at})
 	require.NoError(t, err)
-	require.NoError(t, errors.Join(c.running[2].Close(), c.running[3].Close()))
+	c.close(2, 3)
 	c.relays[2] = c.relays[5]
 	c.open(2)
 	_, err = c.running[1].Edit(c.ctx, Edit{Abstain: []process.ID{4}})

@@ -58,7 +58,7 @@ func (a *absentee) deliver(batches, bytes int) {
 // logged returns the levels of the entries about p3 since the last call.
 func logged(hook *logtest.Hook) (levels []logrus.Level) {
 	for _, e := range hook.AllEntries() {
-		if e.Data["process"] == "p3" {
+		if e.Data["peer"] == "p3" {
 			levels = append(levels, e.Level)
 		}
 	}
