@@ -34,14 +34,17 @@ func (t *TOB) serving(c Configuration) []process.ID {
 }
 
 // mayAssist reports whether the leader may propose the auxiliaries of a configuration. They change without a
-// step, so the new acceptors must have a quorum at once: an auxiliary that stands in must not go. Ω hears a
-// dead member for one more time-out. So a member counts only if it has delivered the probe, which the leader
-// began after the request.
+// step, so the new acceptors must have a quorum at once. An auxiliary goes only while all members are up: it
+// may be needed to demote one. Ω hears a dead member for one more time-out. So a member counts only if it has
+// delivered the probe, which the leader began after the request.
 func (t *TOB) mayAssist(next Configuration) bool {
+	if t.keepsAcceptors(next) {
+		return true
+	}
 	probe := t.amending.probe
-	return t.keepsAcceptors(next) || t.quorate(next, next.Members, func(p process.ID) bool {
-		return p == t.self || probe != 0 && t.peer(p).next > probe && t.hears(p)
-	})
+	up := func(p process.ID) bool { return p == t.self || probe != 0 && t.peer(p).next > probe && t.hears(p) }
+	drops := without(t.Configurations.Latest().Auxiliaries, next.Auxiliaries) != nil
+	return t.quorate(next, next.Members, up) && (!drops || slices.Equal(those(next.Members, up), next.Members))
 }
 
 // keepsAcceptors reports whether the same auxiliaries hold copies in a configuration as in the latest one.

@@ -60,6 +60,14 @@ func TestAnAuxiliaryDoesNotGoRightAfterADeath(t *testing.T) {
 	}
 }
 
+// p1 and p3 are a majority without auxiliaries, but these retire only once all members hold the instances.
+func TestAuxiliariesStayUntilADeadMemberIsDemoted(t *testing.T) {
+	c := newChanging(t, "cheap")
+	c.edit(1, tob.Edit{Add: ids{4, 5}})
+	c.crash(5)
+	require.Equal(t, ids{1, 3}, c.edit(1, tob.Edit{Remove: ids{2, 4}}).Acceptors())
+}
+
 // Beside the auxiliary p4, which is down, p1 and p3 would be no quorum. That edit waits, and lets another one pass.
 func TestAnAuxiliaryThatWouldTakeTheQuorumWaits(t *testing.T) {
 	c := newChanging(t, "cheap")
