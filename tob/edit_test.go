@@ -132,7 +132,7 @@ func TestTargetWaitsUntilItCanDecide(t *testing.T) {
 	}
 }
 
-// Trap B7: p1 is heard, and can never catch up.
+// p1 is heard, and can never catch up.
 func TestTargetDoesNotCountAMemberThatIsLeftBehind(t *testing.T) {
 	c := newChanging(t, "fall+spring")
 	c.crash(1)

@@ -136,7 +136,7 @@ func (t *TOB) among(c Configuration, members []process.ID) Configuration {
 }
 
 // ready reports whether the target can decide at once: its learners keep up, and so does a quorum of it. A
-// member that is far behind sends heartbeats, and takes part in no instance (trap B7, docs/members.md).
+// member that is far behind sends heartbeats, and takes part in no instance.
 func (t *TOB) ready(c Configuration) bool {
 	return t.lagging(c) == nil && t.quorate(c, c.Target, t.keepsUp)
 }
