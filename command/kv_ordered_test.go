@@ -154,6 +154,19 @@ func TestKVOrderedMembers(t *testing.T) {
 	}
 }
 
+// TestKVCancel calls off a replacement whose newcomer never runs.
+func TestKVCancel(t *testing.T) {
+	for _, engine := range []string{"registers", "ordered"} {
+		t.Run(engine, func(t *testing.T) {
+			p := startKV(t, 4, "engine: "+engine)
+			c := redis.NewClient(&redis.Options{Addr: p.redis[0], ReadTimeout: -1})
+			defer c.Close()
+			require.NoError(t, c.Do(t.Context(), "PAXON.MEMBERS", "REPLACE", 3, 4, p.links[3]).Err())
+			assert.Equal(t, "members: 1 2 3\n", p.members("cancel", "--to", p.redis[1]))
+		})
+	}
+}
+
 // TestKVAccess asks a store that wants a password and TLS, with and without the flags for them.
 func TestKVAccess(t *testing.T) {
 	files := securetest.New(t).Process("test", 1)

@@ -1,6 +1,7 @@
 package clientcmd_test
 
 import (
+	"errors"
 	"io"
 	"net/http/httptest"
 	"strings"
@@ -45,4 +46,36 @@ func TestMembers(t *testing.T) {
 		"p3 was removed, and its promises may be lost: expected a number that was never used, such as 5")
 	_, err = clientcmd.Named(&e, "4=nowhere")
 	require.ErrorContains(t, err, "expected ID=HOST:PORT")
+}
+
+func TestCancel(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{Spares: 1})
+	up := httptest.NewServer(api.New(c.Node(2)))
+	defer up.Close()
+	m, flags := clientcmd.Members{Format: "text"}, pflag.NewFlagSet("", pflag.ContinueOnError)
+	m.AddFlags(flags, "")
+	require.NoError(t, flags.Parse([]string{"--to", up.URL}))
+
+	undone := make(chan error)
+	go func() {
+		undone <- m.Edit(t.Context(), io.Discard, io.Discard, client.Edit{
+			Add: []process.ID{4}, Remove: []process.ID{3},
+			Addresses: map[process.ID]string{1: "typo:1", 4: nodetest.Address(4)},
+		})
+	}()
+	c.Eventually(func() error {
+		var out strings.Builder
+		if err := m.List(t.Context(), &out); err != nil || strings.Contains(out.String(), "next: leaving") {
+			return err
+		}
+		return errors.New(out.String())
+	})
+	for _, note := range []string{"", "no change of members was waiting\n"} {
+		var out, notes strings.Builder
+		require.NoError(t, m.Edit(t.Context(), &out, &notes, client.Edit{Cancel: true}))
+		require.Regexp(t, `(?s)\n  1  p1:1 +member .*announced: typo:1\n.*\n  3  p3:1 +member\nretired: 4\n$`,
+			out.String())
+		require.Equal(t, note, notes.String())
+	}
+	require.ErrorContains(t, <-undone, "another edit has undone this one")
 }
