@@ -108,7 +108,7 @@ func (e *editing) someEdit(c tob.Configuration) tob.Edit {
 		return e.diskEdit(c)
 	}
 	goal := c.Goal()
-	if c.Auxiliaries != nil && e.oneIn(6) { // Perhaps right after a death.
+	if len(c.Auxiliaries) > 0 && e.oneIn(6) { // Perhaps right after a death.
 		e.dead(goal)
 		return tob.Edit{Remove: c.Auxiliaries}
 	}
