@@ -4,7 +4,7 @@
 //	Uses         seasons/catalog, which combines the seasons; cobra; and the packages that do the work
 //	Requests     Main(seasons...), by the function main of a program
 //	Indications  the exit status: 0 for success, 1 for a failure, 2 for a mistake in the command line, in a
-//	             configuration or in the seasons, 130 after an interruption
+//	             configuration or in the seasons, 130 after an interruption; SIGABRT after a crash
 //	Used by      cmd/paxon, without seasons
 //
 // This package has the flags and the help of each command. The work is done elsewhere:

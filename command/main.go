@@ -9,12 +9,14 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"slices"
 	"syscall"
 
 	"github.com/spf13/cobra"
 
 	"paxon/bench"
 	"paxon/bench/local"
+	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/cli"
 	"paxon/seasons"
 )
@@ -44,6 +46,9 @@ func execute(args []string, own []seasons.Season) (status int) {
 	}
 	if bench.IsChild() {
 		return bench.ServeChildWith(p.Catalog, local.System())
+	}
+	if !slices.Contains(args, "--"+cluster.UntilStdinEnds) { // A parent shows the end of a short trace.
+		abortOnCrash()
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
@@ -102,7 +107,7 @@ To begin, broadcast the lines of a file through three processes on this machine:
   paxon cluster FILE
 
 Exit status: 0 for success, 1 for a failure, 2 for a mistake in the command line
-or in a configuration file, 130 after an interruption.`,
+or in a configuration file, 130 after an interruption. A crash ends by SIGABRT.`,
 		Example: `  # Broadcast a file through three processes on this machine, and crash two of them.
   paxon cluster --crash 1@30 --crash 2@60 words.txt
 

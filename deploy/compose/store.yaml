@@ -9,7 +9,7 @@ x-process: &process
     context: ../..
     dockerfile: deploy/docker/Dockerfile
   command: [kv, node]
-  restart: unless-stopped
+  restart: on-failure # A removed member ends with status 0, and stays down.
   stop_grace_period: 1m
   read_only: true
   cap_drop: [ALL]

@@ -48,6 +48,9 @@ spec:
   replicas: 3
   ordinals: {start: 1} # The number of a pod is the id of its process.
   podManagementPolicy: Parallel # The first pod is not ready alone.
+  # A rolling update of parallel pods takes one down although another is down already. So pods are deleted by
+  # hand: see "Upgrade, or change the settings" in docs/deploy.md.
+  updateStrategy: {type: OnDelete}
   minReadySeconds: 10
   selector:
     matchLabels: {app.kubernetes.io/name: paxon-kv}
