@@ -20,7 +20,7 @@ func TestRegionsAdvice(t *testing.T) {
 	require.Zero(t, r.status, r.stderr)
 	var a regions.Advice
 	require.NoError(t, json.Unmarshal([]byte(r.stdout), &a))
-	assert.Equal(t, "fall+votes", a.Best.Variant, "as fast as two-votes, with one fsync less")
+	assert.Equal(t, "fall+spring+two-votes", a.Best.Variant, "as fast as votes, and its members can change")
 	assert.Equal(t, []string{"b", "c", "a"}, a.Best.Places)
 }
 

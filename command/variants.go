@@ -43,12 +43,14 @@ func newVariantsCommand(p cli.Program) *cobra.Command {
 	var latency string
 	c := &cobra.Command{
 		Use:   "variants",
-		Short: "List the variants of the algorithm, with their assumptions and costs",
+		Short: "List the variants of the algorithm, with their grades, assumptions and costs",
 		Long: fmt.Sprintf(`List the variants that --variant takes. A variant is a set of algorithms, named
 by the seasons that it combines. All combinations of the four seasons of the
 paper "Deconstructing Paxos" come first. The usual ones of the Paxos family
-follow (docs/family.md). Each row has its assumptions and its costs:
+follow (docs/family.md). Each row has its grade, its assumptions and its costs:
 
+  grade         production, experimental or for teaching: the lowest of its seasons
+                (docs/grades.md)
   decision      what the leader waits for, from its proposal to the decision
   delivery      what another process waits for, from its broadcast to its delivery
                 (stable: until the application may act, if that is earlier)
@@ -63,9 +65,10 @@ decide %d instances at a time. For a variant that refuses %d processes, the next
 larger number that it takes stands below its name.
 
 --latency says which variant is fastest with a process in each of 2 to %d places,
-where its leader belongs, and what it costs. It simulates the variants with each
-leader. The file has the round trips in milliseconds, as a table or in lines
-such as "Paris,Tokyo,217" (docs/benchmarks.md).`,
+where its leader belongs, and what it costs. It prefers a variant whose members
+can change. It simulates the variants with each leader. The file has the round
+trips in milliseconds, as a table or in lines such as
+"Paris,Tokyo,217" (docs/benchmarks.md).`,
 			countedProcesses, countedWindow, countedProcesses, regions.MaxPlaces),
 		Example: `  paxon variants
 
@@ -103,6 +106,9 @@ type jsonVariant struct {
 	Name    string   `json:"name"`
 	Default bool     `json:"default"`
 	Assumes []string `json:"assumes"`
+	// Grade is the lowest of its seasons.
+	Grade    catalog.Grade `json:"grade"`
+	Editable bool          `json:"membersCanChange"`
 	// Processes is how many the costs are counted with, 0 if Uncounted says why they are not.
 	Processes int         `json:"processes"`
 	Uncounted string      `json:"uncounted,omitempty"`
@@ -114,7 +120,10 @@ type jsonVariant struct {
 func listVariants(c *catalog.Catalog) []jsonVariant {
 	var all []jsonVariant
 	for _, e := range c.All() {
-		v := jsonVariant{Name: e.Name, Default: e.Name == catalog.Default, Assumes: e.Assumes}
+		v := jsonVariant{
+			Name: e.Name, Default: e.Name == catalog.Default, Assumes: e.Assumes,
+			Grade: c.Grade(e.Name).Grade, Editable: e.Fixed == "",
+		}
 		if err := v.count(e.Variant); err != nil {
 			v.Processes, v.Uncounted = 0, err.Error()
 		}
@@ -152,10 +161,10 @@ func printVariants(w io.Writer, variants []jsonVariant) error {
 	t.SetStyle(table.StyleLight)
 	t.Style().Options.SeparateRows = true
 	t.SetColumnConfigs([]table.ColumnConfig{
-		{Number: 2, WidthMax: widest, WidthMaxEnforcer: text.WrapSoft},
+		{Number: 3, WidthMax: widest, WidthMaxEnforcer: text.WrapSoft},
 	})
 	t.AppendHeader(table.Row{
-		"variant", "assumes", "decision", "delivery", "messages", "forced\nlogs",
+		"variant", "grade", "assumes", "decision", "delivery", "messages", "forced\nlogs",
 	})
 	for _, v := range variants {
 		name := v.Name
@@ -164,7 +173,7 @@ func printVariants(w io.Writer, variants []jsonVariant) error {
 		}
 		assumes := strings.Join(v.Assumes, ";\n")
 		if v.Uncounted != "" {
-			t.AppendRow(table.Row{name, assumes + "\n(not counted: " + v.Uncounted + ")"})
+			t.AppendRow(table.Row{name, v.Grade, assumes + "\n(not counted: " + v.Uncounted + ")"})
 			continue
 		}
 		if v.Processes != countedProcesses {
@@ -175,7 +184,7 @@ func printVariants(w io.Writer, variants []jsonVariant) error {
 			delivery += "\nstable: " + stable.String()
 		}
 		t.AppendRow(table.Row{
-			name, assumes, v.Leader.Decision, delivery, v.Another.Messages, v.Another.Forced,
+			name, v.Grade, assumes, v.Leader.Decision, delivery, v.Another.Messages, v.Another.Forced,
 		})
 	}
 	_, err := fmt.Fprintln(w, t.Render())

@@ -33,6 +33,9 @@ func TestVariantsForPeople(t *testing.T) {
 	require.Contains(t, out, "2 steps, 1 force ")
 	require.Contains(t, out, "stable: 2 steps, 1 force")
 	require.Contains(t, out, "(default)")
+	require.Regexp(t, `│ fall\+spring +│ production `, out)
+	require.Regexp(t, `│ cheap\+fall\+spring +│ experimental `, out)
+	require.Regexp(t, `│ vertical +│ for teaching `, out)
 }
 
 func TestVariantsForPrograms(t *testing.T) {
@@ -41,6 +44,7 @@ func TestVariantsForPrograms(t *testing.T) {
 	require.Len(t, variants, len(catalog.Names())+len(catalog.Family()))
 	for _, v := range variants {
 		require.Empty(t, v.Uncounted, v.Name)
+		require.Equal(t, v.Editable && v.Name != "crash-stop", v.Grade != catalog.ForTeaching, v.Name)
 	}
 	for i, name := range catalog.Names() {
 		require.Equal(t, name, variants[i].Name)

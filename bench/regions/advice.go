@@ -20,11 +20,13 @@ type Advice struct {
 	Rate    float64 `json:"rate"` // Of the load: see Load.
 	Keys    int     `json:"keys"`
 	Default Option  `json:"default"`
-	// Best has the least mean latency under the load, of the variants whose broadcasts cannot collide. It is
-	// the default unless it gains more than 5 %.
+	// Best has the least mean latency under the load, of the variants whose members can change and whose
+	// broadcasts cannot collide. It is the default unless it gains more than 5 %.
 	Best Option `json:"best"`
 	// Tolerant is the best of those that tolerate as many failures as the default.
 	Tolerant Option `json:"bestWithSameFailures"`
+	// Fixed is the best of those whose members cannot change. It is nil unless it gains 5 % on Best.
+	Fixed *Option `json:"bestWithFixedMembers,omitempty"`
 	// Faster has all variants that gain more than 5 % for a broadcast alone, by their mean under the load.
 	Faster []Option `json:"faster"`
 	// Left says which variants were not measured, and why.
@@ -44,6 +46,9 @@ type Option struct {
 	Fsyncs   int     `json:"fsyncsOnPath"`      // One after the other, at the place that has most.
 	// PaysUpTo is Result.PaysUpTo against the default. Only variants with the season fast have it.
 	PaysUpTo *float64 `json:"paysUpToPerSecond,omitempty"`
+	// Editable means that the members can change, so that a lost machine can be replaced.
+	Editable bool          `json:"membersCanChange"`
+	Grade    catalog.Grade `json:"grade"`
 }
 
 // worthwhile is the share of the default's latency that another variant must stay below.
@@ -58,7 +63,7 @@ func Advise(ctx context.Context, c *catalog.Catalog, m rtt.Matrix, names ...stri
 	a := Advice{Rate: Usual().Rate, Keys: Usual().Keys}
 	byDefault, err := survey(m, variants[0], math.Inf(1))
 	if err == nil {
-		a.Default, err = byDefault.option(ctx, 0)
+		a.Default, err = byDefault.option(ctx, c, 0)
 	}
 	if err != nil {
 		return Advice{}, err
@@ -74,7 +79,7 @@ func Advise(ctx context.Context, c *catalog.Catalog, m rtt.Matrix, names ...stri
 	var group errgroup.Group
 	for i, r := range faster {
 		group.Go(func() (err error) {
-			if a.Faster[i], err = r.option(ctx, a.Default.Alone); err != nil {
+			if a.Faster[i], err = r.option(ctx, c, a.Default.Alone); err != nil {
 				return fmt.Errorf("%s: %w", r.Cluster.Variant.Name, err)
 			}
 			return nil
@@ -86,24 +91,31 @@ func Advise(ctx context.Context, c *catalog.Catalog, m rtt.Matrix, names ...stri
 	slices.SortStableFunc(a.Faster, func(a, b Option) int {
 		return cmp.Or(cmp.Compare(a.Mean, b.Mean), cmp.Compare(a.Fsyncs, b.Fsyncs))
 	})
-	a.Best, a.Tolerant = a.best(0), a.best(a.Default.Failures)
+	a.Best = a.best(a.Default, func(o Option) bool { return o.Editable })
+	a.Tolerant = a.best(a.Default, func(o Option) bool {
+		return o.Editable && o.Failures >= a.Default.Failures
+	})
+	if fixed := a.best(a.Best, func(o Option) bool { return !o.Editable }); !fixed.Editable {
+		a.Fixed = &fixed
+	}
 	return a, nil
 }
 
-// best is the best option that tolerates so many failures.
-func (a Advice) best(failures int) Option {
+// best is the best wanted option that gains more than 5 % on another one, or else that one.
+func (a Advice) best(other Option, wanted func(Option) bool) Option {
 	for _, o := range a.Faster {
-		if o.PaysUpTo == nil && !o.Early && o.Failures >= failures && o.Mean < worthwhile*a.Default.Mean {
+		if o.PaysUpTo == nil && !o.Early && wanted(o) && o.Mean < worthwhile*other.Mean {
 			return o
 		}
 	}
-	return a.Default
+	return other
 }
 
-func (r Result) option(ctx context.Context, toBeat float64) (Option, error) {
+func (r Result) option(ctx context.Context, known *catalog.Catalog, toBeat float64) (Option, error) {
 	c, n := r.Cluster, len(r.Cluster.Layout.Order)
 	o := Option{
 		Variant: c.Variant.Name, Early: r.Alone.Early(), Failures: n - c.Variant.Correct(n),
+		Editable: c.Variant.Fixed == "", Grade: known.Grade(c.Variant.Name).Grade,
 		Alone: r.Alone.Stable.Mean(), Mean: r.Under.Stable.Mean(), P99: r.Under.Stable.P99(),
 	}
 	c.fsync = time.Nanosecond // A latency grows by as many nanoseconds as it has fsyncs.

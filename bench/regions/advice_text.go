@@ -13,8 +13,9 @@ import (
 
 // operating says how to follow the advice.
 const operating = `The process with the fewest restarts leads, and of several the lowest.
-So the lead moves on when p1 restarts. To move it back, restart the others one at
-a time, until each has restarted as often.
+So the lead moves on when p1 restarts. "paxon members lead 1" moves it back.
+A variant with fixed members refuses that command: restart the others one at a
+time there, until each has restarted as often.
 examples/preferred is an election by a fixed list, for variants without spring.
 A directory belongs to one variant, so another variant needs a new cluster.`
 
@@ -23,6 +24,9 @@ func (a Advice) Text(w io.Writer) error {
 	parts := []string{a.describe("Best", a.Best)}
 	if a.Tolerant.Variant != a.Best.Variant {
 		parts = append(parts, a.describe("Best that tolerates as many failures as the default", a.Tolerant))
+	}
+	if a.Fixed != nil {
+		parts = append(parts, a.describe("Faster, but with fixed members", *a.Fixed))
 	}
 	parts = append(parts, operating, a.table(), a.legend())
 	_, err := fmt.Fprintln(w, strings.Join(parts, "\n\n"))
@@ -47,6 +51,12 @@ func (a Advice) describe(title string, o Option) string {
 		add("", "keep the default if an fsync takes more than about %s ms",
 			digits((d.Mean-o.Mean)/float64(more), 2))
 	}
+	if o.Editable {
+		add("members", "can change")
+	} else {
+		add("members", "cannot change: a lost machine means a new cluster from a backup")
+	}
+	add("grade", "%s (docs/grades.md)", o.Grade)
 	var numbered []string
 	for i, place := range o.Places {
 		numbered = append(numbered, fmt.Sprintf("p%d in %s", i+1, place))
@@ -61,10 +71,10 @@ func (a Advice) table() string {
 	t.Style().Format.Header = text.FormatDefault
 	t.AppendHeader(table.Row{
 		"variant", "leader", "alone\nms", "mean\nms", "p99\nms", "failures\ntolerated", "fsyncs\non path",
-		"pays\nup to",
+		"pays\nup to", "members\ncan change", "grade",
 	})
 	for i, o := range slices.Concat([]Option{a.Default}, a.Faster) {
-		name, pays := o.Variant, ""
+		name, pays, editable := o.Variant, "", "no"
 		if i == 0 {
 			name += " (default)"
 		}
@@ -74,9 +84,12 @@ func (a Advice) table() string {
 		if o.PaysUpTo != nil {
 			pays = digits(*o.PaysUpTo, 2) + "/s"
 		}
+		if o.Editable {
+			editable = "yes"
+		}
 		t.AppendRow(table.Row{
 			name, o.Places[0], digits(o.Alone, 3), digits(o.Mean, 3), digits(o.P99, 3),
-			o.Failures, o.Fsyncs, pays,
+			o.Failures, o.Fsyncs, pays, editable, o.Grade,
 		})
 	}
 	return t.Render()

@@ -13,6 +13,7 @@ import (
 	"paxon/omega"
 	"paxon/process"
 	"paxon/seasons"
+	"paxon/seasons/catalog"
 )
 
 func TestStatistics(t *testing.T) {
@@ -65,6 +66,7 @@ func TestAdviceNamesThePrice(t *testing.T) {
 	require.Equal(t, Option{
 		Variant: TwoVotes, Places: []string{"Paris", "Mumbai", "California", "Cape Town", "Tokyo"},
 		Alone: 145.6, Mean: 145.6, P99: 217, Failures: 1, Fsyncs: 2,
+		Editable: true, Grade: catalog.Experimental,
 	}, a.Best)
 	require.Len(t, a.Faster, 3)
 	require.InDelta(t, 1.5, *a.Faster[2].PaysUpTo, 0.5)
@@ -73,7 +75,31 @@ func TestAdviceNamesThePrice(t *testing.T) {
 	require.NoError(t, a.Text(&text))
 	require.Contains(t, text.String(), "146 ms in the mean, 0.57 of the default's 254 ms")
 	require.Contains(t, text.String(), "tolerates 1, the default 2")
-	require.Contains(t, text.String(), "as the default: --variant fall+votes, with the leader in Mumbai")
+	require.Contains(t, text.String(), "as the default: --variant fall+spring, with the leader in")
+	require.Regexp(t, `fall\+votes +│ Mumbai .*│ no +│ for teaching`, text.String())
+	require.Contains(t, text.String(), "paxon members lead 1")
+	require.Nil(t, a.Fixed)
+}
+
+func TestAdvicePrefersMembersThatCanChange(t *testing.T) {
+	places, err := rtt.Read(strings.NewReader("A,B,25\nA,C,203\nB,C,178\n"))
+	require.NoError(t, err)
+	a, err := Advise(t.Context(), nil, places, "fall+votes", "fall+spring+two-votes")
+	require.NoError(t, err)
+	require.Equal(t, "fall+votes", a.Faster[0].Variant, "it has one fsync less")
+	require.Equal(t, "fall+spring+two-votes", a.Best.Variant)
+	require.Equal(t, a.Best, a.Tolerant)
+	require.Nil(t, a.Fixed)
+
+	// Without such a rival, the faster variant is named with its price.
+	a, err = Advise(t.Context(), nil, places, "fall+votes")
+	require.NoError(t, err)
+	require.Equal(t, a.Default, a.Best)
+	var text strings.Builder
+	require.NoError(t, a.Text(&text))
+	require.Regexp(t, `(?s)^Best: --variant fall\+spring,.*members +can change.*grade +production.*`+
+		`with fixed members: --variant fall\+votes,.*members +cannot change.*grade +for teaching`,
+		text.String())
 }
 
 func TestTheDefaultStaysWithoutAGain(t *testing.T) {

@@ -24,6 +24,7 @@ import (
 	"paxon/kv/host"
 	"paxon/node"
 	"paxon/node/durable"
+	"paxon/seasons/catalog"
 )
 
 const (
@@ -73,7 +74,7 @@ func (c Cluster) Run(ctx context.Context, out, notes io.Writer) error {
 	if err := c.checkPorts(); err != nil {
 		return err
 	}
-	if err := c.prepare(); err != nil {
+	if err := c.prepare(notes); err != nil {
 		return err
 	}
 	var children []*cluster.Child
@@ -144,14 +145,18 @@ func (c Cluster) greet(w io.Writer) {
 }
 
 // prepare makes the directory, or checks that an earlier run with as many processes has made it, and writes
-// the configurations.
-func (c Cluster) prepare() error {
+// the configurations. It notes an engine whose grade is below production.
+func (c Cluster) prepare(notes io.Writer) error {
 	if err := os.MkdirAll(c.Dir, 0o755); err != nil {
 		return err
 	}
 	d, err := c.remember()
 	if err != nil {
 		return err
+	}
+	g := catalog.GradeIn(catalog.EngineGrades(), cmp.Or(d.Engine, host.DefaultEngine))
+	if g.Grade != catalog.Production {
+		cli.Say(notes, "%s: the engine %v (docs/grades.md)\n", c.Program, g)
 	}
 	for id := 1; id <= c.Processes; id++ {
 		text := []byte(c.yaml(id, d.Links))

@@ -8,6 +8,7 @@ import (
 
 	"paxon/kv/host"
 	"paxon/node"
+	"paxon/seasons/catalog"
 )
 
 // KV is a process of the store, with the protocol of Redis.
@@ -28,6 +29,7 @@ func (KV) load(from node.Source) (*configured, error) {
 		TLS: all.TLS, Log: all.Log, LogFormat: all.LogFormat, Preset: all.Preset,
 		Timeouts: all.Timeouts, Limits: all.Limits,
 	}
+	c.grade = catalog.GradeIn(catalog.EngineGrades(), all.Engine)
 	c.shared = append([]setting{{key: "engine", value: all.Engine}}, sharedOf(c.common)...)
 	c.shared = append(c.shared,
 		setting{key: "prepare", value: quorums(all.Prepare), founders: true},

@@ -13,6 +13,7 @@ import (
 	"paxon/node"
 	"paxon/node/api"
 	"paxon/seasons"
+	"paxon/seasons/catalog"
 )
 
 // drainTime is how long requests that run have to end when the process stops.
@@ -45,7 +46,10 @@ func (n Node) load(from node.Source) (*configured, error) {
 	if err != nil {
 		return nil, err
 	}
-	c.common = config.Effective()
+	c.common, c.grade = config.Effective(), n.Program.Catalog.Grade(variant.Name)
+	if config.Memory != "" {
+		c.grade = catalog.Lowest(c.grade, catalog.GradeIn(catalog.FeatureGrades(), catalog.SharedMemory))
+	}
 	c.shared = append([]setting{
 		{key: "variant", value: variant.Name},
 		{key: "disks", value: fmt.Sprint(len(config.Disks), " disks")},

@@ -16,6 +16,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/kv/host"
 	"paxon/node"
+	"paxon/seasons/catalog"
 )
 
 // Process is a kind of process: a Node or a KV.
@@ -33,6 +34,8 @@ type configured struct {
 	ignored []string
 	// shared are the values that must be the same at all processes of the cluster.
 	shared []setting
+	// grade is the part with the lowest grade.
+	grade catalog.Graded
 
 	// checkFiles reads the files that the configuration names, and checkMachine looks at the rest.
 	checkFiles, checkMachine func() error
@@ -88,6 +91,11 @@ func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) err
 	defer captureStandardLog(log)()
 	if len(c.ignored) > 0 {
 		log.WithField("variables", strings.Join(c.ignored, ", ")).Warn("unknown variables are ignored")
+	}
+	if g := c.grade; g.Grade != catalog.Production {
+		log.WithFields(logrus.Fields{
+			"process": c.common.Process.String(), "part": g.Name, "grade": string(g.Grade), "limit": g.Limit,
+		}).Warn("not graded for production: see docs/grades.md")
 	}
 	ended := make(chan struct{})
 	var reloads sync.WaitGroup
