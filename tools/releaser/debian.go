@@ -26,8 +26,8 @@ func packaged() map[string]string {
 		"usr/share/lintian/overrides/paxon":       "deploy/debian/lintian-overrides",
 	}
 	for _, page := range []string{
-		"api", "backup", "configuration", "deploy", "members", "monitoring", "operations", "security",
-		"store", "upgrade",
+		"api", "backup", "configuration", "deploy", "grades", "members", "monitoring", "operations",
+		"security", "store", "upgrade",
 	} {
 		files["usr/share/doc/paxon/"+page+".md"] = "docs/" + page + ".md"
 	}

@@ -74,6 +74,7 @@ Run "go get small/command" or "go get MODULE".
 Run "go test -coverpkg=small/... small/command". See /opt/small/command.
 -- docs/backup.md --
 -- docs/deploy.md --
+-- docs/grades.md --
 -- docs/members.md --
 -- docs/monitoring.md --
 -- docs/operations.md --
