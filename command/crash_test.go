@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// single is the environment of a cluster of one process, which logs JSON. It returns the message of its start.
+// single is the environment of a cluster of one process that logs JSON, and the message of its start.
 func single(t *testing.T, command string, more ...string) (environment []string, started string) {
 	t.Helper()
 	address, started := "PAXON_API", "listening"
