@@ -152,6 +152,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 	p.broadcast = v.Broadcast(h, tob.Parts{
 		Net: retransmit.For[tob.Message](p.links), Incarnation: h.Incarnation,
 		Consensus: p.consensus, Leader: p.leader, History: h.History,
+		Volatile: v.Recovers && v.Storage == None, Backoff: backoff(h.Clock, o.Omega.Interval),
 		Limits: o.Limits, Deliver: h.Deliver, Stable: h.Stable,
 		Configurations: h.Configurations, Editing: v.editing(h, p.omega),
 	})

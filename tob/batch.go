@@ -23,8 +23,8 @@ import (
 // is not empty, because an empty value is ⊥.
 func noop() register.Value { return register.Value{packNil} }
 
-// Unpack iterates over the messages of a batch in order. It panics on bytes that are not a batch:
-// nothing but batches is ever proposed.
+// Unpack iterates over the messages of a batch in order. It panics on bytes that are not Valid.
+// The broadcast delivers no such bytes.
 func Unpack(batch register.Value) iter.Seq[Broadcast] {
 	return func(yield func(Broadcast) bool) {
 		for s := Scan(batch); s.Next(); {
@@ -131,12 +131,10 @@ func (s *runScanner) damaged(err error) {
 
 // valid reports whether bytes that another process has sent are whole frames, one behind the other.
 func valid(frames []byte) bool {
-	for len(frames) > 0 {
-		r, err := parseRun(frames)
-		if err != nil || !r.complete() {
+	for s := (runScanner{rest: frames}); len(s.rest) > 0; s.rest = s.rest[len(s.run.frame):] {
+		if s.parse() != nil || !s.run.complete() {
 			return false
 		}
-		frames = frames[len(r.frame):]
 	}
 	return true
 }

@@ -142,14 +142,34 @@ func (t *TOB) store(record Checkpoint) {
 }
 
 // Truncate drops the history below an instance. It keeps what some process has not yet delivered
-// durably, so that every process can catch up from the others. It returns where the history begins now.
+// durably, so that every process can catch up from the others. This process counts as well: with
+// Parts.Volatile, it may need the whole history from a member that joins later. Truncate returns where the
+// history begins now.
 func (t *TOB) Truncate(below register.Instance) register.Instance {
+	if t.Volatile {
+		below = 0
+	}
 	if p, stable := t.Slowest(); p != 0 {
 		below = min(below, stable)
-	} else if t.Editing.Lives && t.Configurations.Latest().Epoch > 0 {
-		below = 0 // This process may restart without a history, and then needs all of it from a later member.
 	}
 	return t.Drop(below)
+}
+
+// StableAtMajority is the instance below which a majority of the members has delivered all durably, according
+// to the last heartbeats. While a configuration is pending, that holds for the old and the new members.
+func (t *TOB) StableAtMajority() register.Instance {
+	among := func(members []process.ID) register.Instance {
+		stable := make([]register.Instance, len(members))
+		for i, p := range members {
+			if p != t.self {
+				stable[i] = t.peer(p).stable
+			} else if !t.Volatile {
+				stable[i] = t.checkpoint.stable
+			}
+		}
+		return process.Reached(process.Majority(len(members)), stable)
+	}
+	return min(among(t.Configurations.Current().Members), among(t.Configurations.Latest().Members))
 }
 
 // Slowest is the other process that has delivered the fewest instances durably, according to its last

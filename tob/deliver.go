@@ -58,17 +58,27 @@ func (t *TOB) deliverAwaiting() bool {
 	return true
 }
 
-// deliver is TO-Deliver of the batch decided in instance l, which is nextBatch (lines 8–11).
+// deliver is TO-Deliver of the batch decided in instance l, which is nextBatch (lines 8–11). Consensus
+// decides any bytes that a peer writes. A value that is no batch counts as a no-op, at all processes alike.
 func (t *TOB) deliver(l register.Instance, batch register.Value) {
+	p := t.open[l]
+	won := p != nil && bytes.Equal(p.batch, batch)
+	if !won && !Valid(batch) { // An own proposal is a batch.
+		batch = noop()
+		t.malformed.Value++
+	}
 	delivered, messages := t.follow(l, batch)
 	t.delivered.Value += uint64(messages)
+	if messages > 0 {
+		t.duel.Value.losses = 0
+	}
 	t.next = l + 1
 	delete(t.lastRound, l)
 	t.checkpoint.bytes += len(delivered)
-	if p := t.open[l]; p != nil { // Line 38: stop propose.
+	if p != nil { // Line 38: stop propose.
 		delete(t.open, l)
-		if !bytes.Equal(p.batch, batch) {
-			t.resend(p.batch)
+		if !won {
+			t.lost(p)
 		}
 	}
 	t.History.Append(delivered)

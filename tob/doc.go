@@ -31,6 +31,9 @@
 // Assumptions: those of consensus and of leader election. The Limits that say so are the same at all
 // processes.
 //
+// A decided value that is no batch delivers nothing, like a no-op. So no history holds such a value, and an
+// UPDATE with one is ignored from there on.
+//
 // Messages (* is s-sent, which means again and again until it is received):
 //
 //	FORWARD*   any → leader      messages that the sender has broadcast and not delivered
@@ -46,6 +49,7 @@
 //	How much may wait, and how long is a batch?                 limits.go
 //	Where do messages wait, and which of them go next?          pool.go
 //	When does a leader propose? What does a new leader fill?    propose.go
+//	What ends a duel of leaders?                                duel.go
 //	How do messages get to the leader?                          propose.go: forward, onForward
 //	What happens to a decision?                                 deliver.go
 //	Which messages are duplicates?                              clients.go

@@ -128,7 +128,7 @@ func (t *TOB) launchPreordered() {
 	case t.leader == 0:
 	case t.leader != t.self:
 		t.forward()
-	case t.vacant():
+	case t.vacant() && !t.duel.Value.paused:
 		if batch := t.planned(plan); len(batch) > 0 {
 			t.start(t.next, batch)
 		}

@@ -3,6 +3,7 @@ package tob
 import (
 	"slices"
 
+	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
 )
@@ -11,6 +12,7 @@ import (
 type proposal struct {
 	instance register.Instance
 	batch    register.Value
+	failures process.Derived[failures]
 }
 
 // fillHoles proposes a no-op for every open instance up to the highest one that is known to have begun
@@ -33,10 +35,10 @@ func (t *TOB) limit() register.Instance {
 	return t.Configurations.limit(t.next, t.Editing.Alone)
 }
 
-// free is the first instance that has not begun, and whether it is within the window.
+// free is the first instance that has not begun, and whether this process may begin it now.
 func (t *TOB) free() (l register.Instance, room bool) {
 	l = max(t.highest+1, t.next)
-	return l, l < t.limit()
+	return l, l < t.limit() && !t.duel.Value.paused
 }
 
 // shortBatch is the most bytes in a batch while less than a quarter of the window is open. The other
@@ -68,6 +70,7 @@ func (t *TOB) propose() {
 func (t *TOB) start(l register.Instance, batch register.Value) {
 	t.highest = max(t.highest, l)
 	p := &proposal{instance: l, batch: batch}
+	p.failures.Value.losses = t.duel.Value.losses
 	t.open[l] = p
 	t.attempt(p, register.Round{})
 }
@@ -91,10 +94,8 @@ func (t *TOB) attempt(p *proposal, won register.Round) {
 		func(decision register.Value, ok bool, higher register.Round) {
 			switch {
 			case t.open[p.instance] != p:
-			case !ok && t.isLeader():
-				t.attempt(p, higher)
 			case !ok:
-				t.abandon(p)
+				t.aborted(p, higher)
 			default:
 				t.sendDecision(p.instance, round, decision)
 				t.decided(p.instance, decided{known: true, value: decision})

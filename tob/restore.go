@@ -9,8 +9,12 @@ func Valid(batch register.Value) bool {
 	return len(batch) == 1 && batch[0] == packNil || IsEdit(batch) || valid(batch)
 }
 
-// Decide takes the batch that the next instance has decided, and returns the messages that it delivers.
+// Decide takes the batch that the next instance has decided, and returns the messages that it delivers. A
+// value that is not Valid counts as a no-op, as in the broadcast.
 func (c *Clients) Decide(batch register.Value) (delivered register.Value) {
+	if !Valid(batch) {
+		batch = noop()
+	}
 	t := TOB{clients: c.clients, pool: newPool()}
 	delivered, messages := t.withoutDuplicates(c.next, batch)
 	c.configurations.deliver(c.next, batch, c.clients)

@@ -62,6 +62,16 @@ func (c *Clients) Checkpoint() Checkpoint {
 	return Checkpoint{c.next, c.clients.horizon, rows}
 }
 
+// Preordered reports whether the checkpoint has the row of an epoch. Each one does that a broadcast with a
+// Preorder has taken.
+func (c Checkpoint) Preordered() bool {
+	if len(c.Clients) == 0 {
+		return false
+	}
+	last := c.Clients[len(c.Clients)-1]
+	return last == ClientState{Position: Position{Instance: last.Position.Instance}} && !last.carries()
+}
+
 // table is the table of the broadcast itself.
 func (t *TOB) table() *Clients {
 	return &Clients{t.clients, t.Configurations, t.next, Epoch{t}.First()}

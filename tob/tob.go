@@ -18,8 +18,13 @@ type Parts struct {
 	History     History
 	Roles       *Roles // Nil if all processes have all roles.
 	// Disk is the stable storage of Fig. 13. Without it, this is the crash-stop broadcast of Fig. 9.
-	Disk   process.Disk[Checkpoint]
-	Limits Limits
+	Disk process.Disk[Checkpoint]
+	// Volatile says that this process may restart without its history. Truncate then drops nothing.
+	Volatile bool
+	// Backoff makes a leader pause in a duel (duel.go). It calls resume later, and the later, the more pauses
+	// came before. With nil, a leader always tries again at once.
+	Backoff func(pauses int, resume func())
+	Limits  Limits
 	// Configurations are those that the other parts of this incarnation ask. With nil, all processes of Net
 	// are the founders. A process that joins needs a History that is a Beginner.
 	Configurations *Configurations
@@ -78,6 +83,7 @@ type TOB struct {
 	lastRound map[register.Instance]uint64
 	highest   register.Instance // The highest instance that is known to have begun.
 	offering  offering
+	duel      process.Derived[duel]
 	epoch     epoch
 
 	peers      map[process.ID]*peer
@@ -88,6 +94,7 @@ type TOB struct {
 	checkpoint checkpointing
 	amending   amending
 	delivered  process.Derived[uint64]
+	malformed  process.Derived[uint64]
 	finished   []finished // The outcomes that deliver has found, until it calls done with them.
 }
 
@@ -244,6 +251,10 @@ func (t *TOB) Next() register.Instance { return t.next }
 
 // Delivered is how many messages were delivered here since construction.
 func (t *TOB) Delivered() uint64 { return t.delivered.Value }
+
+// Malformed is how many decided values were no batch, since construction. Each has counted as a no-op. No
+// correct process proposes such a value.
+func (t *TOB) Malformed() uint64 { return t.malformed.Value }
 
 // Waiting is how many messages this process has broadcast that are not delivered yet.
 func (t *TOB) Waiting() int { return t.pool.own.messages }

@@ -110,13 +110,11 @@ func TestRestoredClustersGoOnWithEachVariant(t *testing.T) {
 		t.Run(variant, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				old := nodetest.New(t, nodetest.Config{Variant: variant})
-				old.AwaitLeader() // While leaders abort each other, the clock stands, and no heartbeat comes.
 				want := send(old, 1, 20, "old")
 				b := take(t, old.Node(3))
 				require.Equal(t, want, history(t, old.Node(3)), "readers see nothing of the backup")
 
 				c := b.restore(t, nodetest.Config{Variant: variant})
-				c.AwaitLeader()
 				want = append(want, send(c, 1, 20, "new")...)
 				c.Stop(3)
 				c.Start(3)

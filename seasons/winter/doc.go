@@ -21,7 +21,8 @@
 //     and answers to earlier attempts do not count.
 //   - A restarted process fetches all that was delivered from the others, from instance 1 on (Fig. 16). So
 //     every process keeps its whole history. Elsewhere a process drops instances that all others report as
-//     durable; here no process reports any.
+//     durable; here no process reports any. A single process keeps its history for itself: it may add
+//     members, and then restart.
 //
 // A restarted process proposes and leads as before. It needs the copies of the others for that, not its
 // own. As elsewhere, a leader must be heard by a majority. No copy gets its state back after a restart.

@@ -33,6 +33,13 @@ func TestTheLastMemberKeepsItsHistory(t *testing.T) {
 	require.Nil(t, sim.Run(c, 3752, nil).Violation)
 }
 
+// In this run, the only founder tries to truncate before its first edit. It adds processes, and crashes.
+func TestASingleFounderKeepsItsHistory(t *testing.T) {
+	c := sim.DefaultConfig(compose(t, winter.Season(winter.Most)), 1)
+	c.Edits = sim.DefaultEdits
+	require.Nil(t, sim.Run(c, 11500145, nil).Violation)
+}
+
 // Fig. 16: a process that lost everything in a crash asks the others for all that was delivered. They have
 // truncated nothing. Then the process goes on as a new incarnation.
 func TestFig16Recovery(t *testing.T) {
