@@ -104,6 +104,11 @@ func (d *Disks) Lose(disk int) {
 	d.Vanish(disk, true)
 }
 
+// Fenced says whether some disk may have dropped a block of this key or a later one.
+func (d *Disks) Fenced(key uint64) bool {
+	return slices.ContainsFunc(d.disks, func(s *sharedDisk) bool { return slices.Max(s.fences) > key })
+}
+
 // Gone says whether a disk is away.
 func (d *Disks) Gone(disk int) bool { return d.at(disk).gone }
 

@@ -111,8 +111,9 @@ func (c *cluster) play(story func()) (result sim.Result) {
 	}()
 	story()
 	c.Heal()
-	c.recall()
-	if c.DemandEdits() {
+	if c.outlived() {
+		c.pass(c.config.Duration) // The others must decide nothing anew.
+	} else if c.DemandEdits() {
 		outside := func(p process.ID) bool { return !c.TakesPart(p) }
 		c.keepers = slices.DeleteFunc(slices.Clone(c.keepers), outside)
 		c.demand()
@@ -120,16 +121,24 @@ func (c *cluster) play(story func()) (result sim.Result) {
 	return result
 }
 
-// recall starts a process that was to stay down, if it has dropped instances from the shared disks that all
-// others lack. Only its image has them, so Summer needs that process for progress.
-func (c *cluster) recall() {
-	for _, p := range c.config.Variant.Roles.KeepersOf(c.Present()) {
-		h := c.World.Host(p)
-		first, _ := h.History.Bounds()
-		if c.config.Variant.Disks && !h.Up() && first > c.delivered() {
-			c.World.Start(p)
-		}
+// outlived reports whether the run has left the assumptions of Summer. A majority of the members stays down
+// with instances that all others lack, and the shared disks have dropped these.
+func (c *cluster) outlived() bool {
+	next := c.delivered()
+	if !c.config.Variant.Disks || !c.World.Disks.Fenced(uint64(next)) {
+		return false
 	}
+	lacks := func(p process.ID) bool {
+		r := c.replicas[p]
+		return r == nil || r.Part().TOB().Progress().Stable <= uint64(next)
+	}
+	return slices.ContainsFunc(c.World.All(), func(p process.ID) bool {
+		if lacks(p) {
+			return false
+		}
+		members := c.replicas[p].Part().TOB().Configurations.Current().Members
+		return len(slices.DeleteFunc(slices.Clone(members), lacks)) >= process.Majority(len(members))
+	})
 }
 
 // pass lets some time pass.

@@ -49,6 +49,16 @@ func TestASurveyOfTheDisksOutlivesAnImage(t *testing.T) {
 	require.Nil(t, machinetest.Hunt(sim.DefaultConfig(v, 3), rig.Change{}, 1023, nil).Violation)
 }
 
+// In these runs, a process truncates instances that all others lack, and stays down.
+func TestTheDisksKeepWhatNoMajorityHas(t *testing.T) {
+	v, err := catalog.ByName("summer")
+	require.NoError(t, err)
+	for seed, processes := range map[uint64]int{0: 3, 224: 3, 41: 2, 99: 2} {
+		r := machinetest.Hunt(sim.DefaultConfig(v, processes), rig.Change{}, seed, nil)
+		require.Nil(t, r.Violation, "seed %d", seed)
+	}
+}
+
 func TestRunsMakeAllMarks(t *testing.T) {
 	c := sim.DefaultConfig(seasons.Paxos(), 3)
 	c.Coverage = true

@@ -60,14 +60,16 @@
 //
 // Blocks stay while some process has not delivered their instance durably. A process that drops such
 // instances from its history (tob.TOB.Drop) drops its own blocks of them as well, if the disks are a
-// process.Dropper. So the limit of the history also bounds the disks.
+// process.Dropper. It waits until a majority of the members has the instances durably. So the limit of the
+// history also bounds the disks while a majority keeps up, and every majority has a process that can go on.
 //
 // A reader must not take a dropped block for one that was never written: it would decide the instance again.
 // So that read never returns. Every read that returns has the result that it would have had without the drop.
 // For these instances the disk merely hangs, and safety never depends on an answer.
 //
 // The price is progress. A process that lacks a dropped instance is no longer enough alone. It needs the
-// history or an image of another process first.
+// history or an image of another process first. Bounded disks cannot avoid this: a process may lack any
+// number of instances, and the disks hold instances, not the state of an application.
 //
 // # Members that change
 //
@@ -97,8 +99,9 @@
 // the disks works and no block of its instance was dropped.
 //
 // Assumptions: one correct member, and a majority of the disks of each instance. With Spring, whose election
-// counts votes, a majority of the members. When a process restarts, its earlier writes have reached a disk or
-// never will. A late one could replace a newer block. The host sees to that (package process, Disks).
+// counts votes, a majority of the members. One correct member must have all dropped instances; a correct
+// majority always includes one. When a process restarts, its earlier writes have reached a disk or never
+// will. A late one could replace a newer block. The host sees to that (package process, Disks).
 //
 // Costs of an operation: one forced write and one read on each disk, and no message. One more read is for
 // permission, or for the old block when the instance is new to the process.

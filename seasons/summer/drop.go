@@ -14,8 +14,12 @@ type dropping struct {
 }
 
 // Truncate implements tob.History. Instances that all processes have need no Drop: Forget removes them.
+//
+// The blocks of an instance stay until a majority of the members has it. Until then they may be all that is
+// left of it when this process fails. A later Truncate drops them.
 func (d *dropping) Truncate(below register.Instance) {
 	d.History.Truncate(below)
+	below = min(below, d.broadcast.StableAtMajority())
 	if p, stable := d.broadcast.Slowest(); p != 0 && stable < below {
 		d.disks.Drop(uint64(below))
 	}
