@@ -59,6 +59,7 @@ func (w *World) lie(i Intervention) bool {
 	if !h.up || !w.Lies(h.id) {
 		return false
 	}
+	w.flooded = w.flooded || i.Lie == liar.Flood
 	w.Call(h.id, func() {
 		forgers := h.lying.forgers
 		forgers[i.Seed%uint64(len(forgers))].Tell(i.plan())

@@ -24,7 +24,7 @@ const (
 	Innocence = "BI Innocence"
 	// ByzantineTermination says that all processes deliver each decided instance, within Config.Bound after
 	// the faults have healed. In a run without other faults, each lying leader holds a client up for two
-	// time-outs at most.
+	// time-outs at most, unless the client waits while a flood gives a correct leader a long backlog.
 	ByzantineTermination = "BT Termination"
 	// Tenure says that the liars alone end no view of a correct leader with timely links, and skip no view. A
 	// leader is not timely if its backlog takes about a time-out, even if a flood by the liars has caused

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"paxon/consensus"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -59,7 +60,8 @@ func (p *Properties) used(by process.ID, u uses) {
 }
 
 // WatchMembers wraps a variant so that Properties can check MC1. A process reports the members that its
-// registers have for an instance: at each operation, and when it has delivered the instance before.
+// registers have for an instance: at each propose and operation, and when it has delivered the instance
+// before.
 func WatchMembers(v seasons.Variant, observe Observer) seasons.Variant {
 	type config struct{ register.Config }
 	report := func(h seasons.Host, l register.Instance) {
@@ -80,6 +82,13 @@ func WatchMembers(v seasons.Variant, observe Observer) seasons.Variant {
 		seasons.Meet[config](h).Config = c
 		return WatchRegisters(registers, net.Self(), func(o Observation) {
 			if o.Kind == InvokeRead || o.Kind == InvokeWrite {
+				report(h, o.Instance)
+			}
+		})
+	}
+	watched.Consensus = func(h seasons.Host, r register.Array, c register.Config) consensus.Array {
+		return WatchConsensus(v.Consensus(h, r, c), h.Net.Self(), func(o Observation) {
+			if o.Kind == InvokePropose { // A READALL may commit for it, without an operation on its register.
 				report(h, o.Instance)
 			}
 		})

@@ -36,3 +36,22 @@ func TestRWCFollowsTheQuorums(t *testing.T) {
 		}
 	}
 }
+
+// In these runs, edits leave two members whose read quorums do not meet. A READALL is the first to commit in
+// one of their instances.
+func TestRWCJudgesAReadAllByTheMembersOfTheInstance(t *testing.T) {
+	for _, run := range []struct {
+		variant          string
+		processes, edits int
+		seed             uint64
+	}{
+		{"multi+quorums=n-1:2+told", 5, sim.DefaultEdits, 7497047},
+		{"multi+quorums=n-1:2+two-votes", 3, 8, 42900854},
+	} {
+		v, err := catalog.ByName(run.variant)
+		require.NoError(t, err)
+		c := sim.DefaultConfig(v, run.processes)
+		c.Edits = run.edits
+		require.Nil(t, sim.Run(c, run.seed, nil).Violation, run.variant)
+	}
+}

@@ -61,6 +61,9 @@ type reign struct {
 	decided map[decision]bool // For marks.
 	// The leader has delivered messages without a pause from busy until served.
 	busy, served time.Duration
+	spam         bool // These messages include some of a liar that has flooded.
+	// The last times at which the leader had a long backlog: any, and one with spam. Each is 0 before.
+	backlog, flood time.Duration
 }
 
 type decision struct {
@@ -114,7 +117,7 @@ func (r *reign) entered(p process.ID, v process.View) {
 		r.fail(Tenure, "%v enters view %d, but no correct process has been in view %d", p, v, v-1)
 	case r.secure():
 		r.fail(Tenure, "%v leaves view %d, but its leader %v is correct, and only liars have been "+
-			"faulty since %v", p, r.view, leader, r.world.disturbed)
+			"faulty since %v", p, r.view, leader, max(r.world.disturbed, r.backlog))
 	case r.world.Lies(leader):
 		r.world.lies.make(LiarDeposed)
 	}
@@ -130,9 +133,9 @@ func (r *reign) secure() bool {
 			faulty++
 		}
 	}
-	leader := r.view.Leader(w.all)
+	leader, disturbed := r.view.Leader(w.all), max(w.disturbed, r.backlog)
 	return r.punctual() && !w.Lies(leader) && w.Host(leader).up && faulty <= r.seen.wary.tolerated &&
-		(w.disturbed == 0 || w.disturbed+r.timeout() <= r.since)
+		(disturbed == 0 || disturbed+r.timeout() <= r.since)
 }
 
 // timeout is the longest that a process waits for the leader of the highest view. It counts whole heartbeats,
@@ -158,7 +161,7 @@ func (r *reign) see(o Observation) {
 		r.ended(o, r.waiting[patient{o.Process, o.Client}])
 	case Deliver:
 		if o.Process == r.view.Leader(r.world.all) && len(o.Value) > 0 {
-			r.serves()
+			r.serves(o.Value)
 		}
 	case Other:
 		if n, is := o.Of.(Noted); is {
@@ -171,20 +174,26 @@ func (r *reign) see(o Observation) {
 	}
 }
 
-// serves notes that a correct leader delivers messages. A backlog that outlasts the time-out is a fault,
+// serves notes that a correct leader delivers a batch. A backlog that outlasts the time-out may end its view,
 // because the other processes cannot tell it from censorship. A message may reach the leader three heartbeats
 // late.
-func (r *reign) serves() {
+func (r *reign) serves(batch register.Value) {
 	now := r.world.now
 	if now-r.served > r.times.Interval/2 {
-		r.busy = now
+		r.busy, r.spam = now, false
+	}
+	for s := tob.Scan(batch); r.world.flooded && !r.spam && s.Next(); {
+		r.spam = r.world.Lies(s.Message().Client.Process)
 	}
 	if r.served = now; now-r.busy >= r.timeout()-3*r.times.Interval {
-		r.world.disturb(0)
+		if r.backlog = now; r.spam {
+			r.flood = now
+		}
 	}
 }
 
-// ended checks the bound of BT: two time-outs for each lying leader since the client's last delivery.
+// ended checks the bound of BT: two time-outs for each lying leader since the client's last delivery. The
+// bound does not hold for a client that waited during the backlog of a flood.
 func (r *reign) ended(o Observation, w *patience) {
 	if w.messages--; o.Outcome.Status == tob.Full || o.Outcome.Status == tob.TooLarge {
 		return
@@ -195,7 +204,7 @@ func (r *reign) ended(o Observation, w *patience) {
 			lying++
 		}
 	}
-	if r.punctual() && r.world.disturbed == 0 {
+	if r.punctual() && r.world.disturbed == 0 && (r.flood == 0 || r.flood < w.since) {
 		took, most := r.world.now-max(w.since, startsWithin), 2*time.Duration(max(1, lying))*r.timeout()
 		if took > most {
 			r.fail(ByzantineTermination, "%v waited %v for %q: expected at most %v, with %d lying "+

@@ -58,6 +58,7 @@ type World struct {
 	liars  uint64   // A bit for each.
 	// disturbed is the end of the last fault of a correct process, or of a link between two of them.
 	disturbed time.Duration
+	flooded   bool // A liar has told the lie liar.Flood.
 
 	now      time.Duration
 	events   calendar
