@@ -28,6 +28,7 @@ type broadcasts struct {
 	stable    stable
 	retention retention
 	behind    behind
+	malformed malformed
 	court     *court                                        // Nil if the variant has no liars.
 	indicate  func(d Delivery)                              // Config.Deliver, perhaps nil.
 	batches   func(in register.Instance, batch tob.Scanner) // Config.DeliverBatch, perhaps nil.
@@ -113,6 +114,9 @@ func (l *broadcasts) refused(s *submission, i int, o tob.Outcome) {
 // deliver is called for each batch that was added to the history. It passes the messages on.
 func (l *broadcasts) deliver(in register.Instance, batch register.Value) {
 	l.fed = true
+	if len(batch) == 0 {
+		l.malformed.look(in, l.parts.TOB())
+	}
 	messages := tob.Scan(batch)
 	if l.batches != nil {
 		l.batches(in, messages)

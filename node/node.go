@@ -146,6 +146,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 		heard:     map[process.ID]heartbeat{},
 		retention: newRetention(n.config.RetainBytes, n.config.AbsentBytes, n.options, n.log),
 		behind:    behind{log: n.log},
+		malformed: malformed{log: n.log},
 		indicate:  n.config.Deliver, batches: n.config.DeliverBatch,
 	}
 	if n.signer != nil {
@@ -165,7 +166,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	if err := n.connect(variant, packets); err != nil {
 		return err
 	}
-	if err := n.storage.Stamp(); err != nil {
+	if err := n.stamp(); err != nil {
 		return err
 	}
 	n.log.WithFields(logrus.Fields{

@@ -61,7 +61,7 @@ func OpenSurvivor(dir string, options storage.Options) (*Survivor, error) {
 func (s *Survivor) Close() error { return s.stored.Close() }
 
 // Registers reports whether the process is one of CASPaxos.
-func (s *Survivor) Registers() bool { return strings.HasPrefix(s.Identity.Variant, "caspaxos") }
+func (s *Survivor) Registers() bool { return holdsRegisters(s.Identity) }
 
 // Machine reports whether the process is a replica of package machine.
 func (s *Survivor) Machine() bool { return strings.Contains(s.Identity.Variant, ", machine") }
@@ -113,14 +113,10 @@ func (s *Survivor) Batches(from register.Instance) iter.Seq2[register.Value, err
 }
 
 // salvage finds the batches that follow the history. After a crash the history ends at about the last
-// checkpoint, and only the copies of the registers have the rest. It ends at the first copy without a batch.
+// checkpoint, and only the copies of the registers have the rest. It ends at the first copy without a value.
 func (s *Survivor) salvage() (err error) {
-	records := seasons.Records()
-	name, _, _ := strings.Cut(s.Identity.Variant, ", ") // Without the machine.
-	if v, err := catalog.ByName(name); err == nil && v.Liars != nil {
-		records = v.Records()
-	}
-	if s.records, err = wire.New(wire.Vmihailenco, anys(records)...); err != nil {
+	var like seasons.Variant
+	if like, s.records, err = storedBy(s.Identity); err != nil {
 		return err
 	}
 	checkpoint := tob.Checkpoint{Next: 1}
@@ -134,7 +130,9 @@ func (s *Survivor) salvage() (err error) {
 	limits := seasons.DefaultOptions().Limits // Directories of older builds do not name theirs.
 	_, _ = fmt.Sscanf(s.Identity.Limits, "window=%d client-idle=%d clients=%d",
 		&limits.Window, &limits.ClientIdle, &limits.Clients)
-	clients := tob.NewClients(limits, strings.Contains(s.Identity.Variant, "generalized"), checkpoint)
+	// In a directory of an older build, only the checkpoint or the format of the records tells of a preorder.
+	preordered := s.stored.Preordered || checkpoint.Preordered() || like.Preordered
+	clients := tob.NewClients(limits, preordered, checkpoint)
 	if err := s.stored.Batches(checkpoint.Next, func(_ register.Instance, batch register.Value) bool {
 		clients.Deliver(batch)
 		return true
@@ -142,7 +140,7 @@ func (s *Survivor) salvage() (err error) {
 		return err
 	}
 	err = s.eachAccepted(func(l uint64, batch register.Value) {
-		if register.Instance(l) == clients.Next() && len(batch) > 0 && tob.Valid(batch) {
+		if register.Instance(l) == clients.Next() && len(batch) > 0 && !catalog.StandsIn(batch) {
 			s.accepted = append(s.accepted, clients.Decide(batch))
 		}
 	})

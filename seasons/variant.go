@@ -58,6 +58,8 @@ type Variant struct {
 	MajorityLeads bool
 	// Permission makes registers give permission for fast writes: see register.Config.
 	Permission bool
+	// Preordered means that the broadcast has a tob.Preorder, which changes its table of clients.
+	Preordered bool
 	// Fixed is the reason why the members of a cluster cannot change. It is empty if they can.
 	Fixed string
 

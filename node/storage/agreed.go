@@ -18,6 +18,7 @@ const (
 	agreedLimits  = "limits"
 	agreedKeys    = "public keys"
 	agreedDisks   = "shared disks"
+	agreedOrder   = "order"
 )
 
 // agreedRemedy says what to do about a damaged file.
@@ -61,6 +62,18 @@ func (s *Storage) Share(disks string) error {
 		return err
 	}
 	return s.compare(f, fact{agreedDisks, disks})
+}
+
+// preordered is the value of agreedOrder for Preorder.
+const preordered = "preordered"
+
+// Preorder writes down that the broadcast has a tob.Preorder, for readers of the stopped directory.
+func (s *Storage) Preorder() error {
+	f, err := s.readAgreed()
+	if err != nil {
+		return err
+	}
+	return s.compare(f, fact{agreedOrder, preordered})
 }
 
 // readAgreed reads agreed.json. Directories of older builds do not have it.

@@ -19,6 +19,8 @@ import (
 type Stopped struct {
 	// Identity says whose directory it is. Members and Limits are empty in directories of older builds.
 	Identity Identity
+	// Preordered says that Storage.Preorder was called. Older builds never did.
+	Preordered bool
 
 	storage *Storage
 	closers []io.Closer
@@ -59,7 +61,7 @@ func (d *Stopped) identify() error {
 		return err
 	}
 	agreed, err := s.readAgreed()
-	s.identity.file = f
+	s.identity.file, d.Preordered = f, agreed.Agreed[agreedOrder] == preordered
 	d.Identity = Identity{
 		Cluster: f.Cluster, Process: f.Process, Variant: f.Variant, Records: f.Records,
 		Members: agreed.Agreed[agreedMembers], Limits: agreed.Agreed[agreedLimits],

@@ -127,6 +127,7 @@ func SeasonBy(c Config, r Rules) seasons.Season {
 
 func apply(v seasons.Variant, c Config, r Rules) seasons.Variant {
 	sound := c.Rules()
+	v.Preordered = true
 	v.Asymmetric = v.Asymmetric || c.Recovery == Unique
 	v.Properties = append(slices.Clip(v.Properties),
 		Nontriviality, Stability, Consistency, Liveness, Delivery)
