@@ -200,11 +200,16 @@ func TestPanicIsAProperty(t *testing.T) {
 	require.Equal(t, sim.Violation{Property: sim.NoPanic, Detail: "not written"}, s.Fallen()[0].Violation)
 }
 
-// TestEndlessLoop lets a leader reject its own rounds for ever, in no time.
+// TestEndlessLoop lets a leader without a backoff reject its own rounds for ever, in no time.
 func TestEndlessLoop(t *testing.T) {
 	f, err := flawed.ByName("winter-nacks")
 	require.NoError(t, err)
-	s := open(f.Variant, sim.LevelAll)
+	v := f.Variant
+	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+		parts.Backoff = nil
+		return f.Variant.Broadcast(h, parts)
+	}
+	s := open(v, sim.LevelAll)
 	for _, act := range []sim.Act{sim.ActCrash, sim.ActStart, sim.ActElect, sim.ActBroadcast} {
 		require.NoError(t, s.Do(sim.Intervention{Act: act, Process: 1, To: 1, Payload: "m"}))
 	}
