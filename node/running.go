@@ -88,7 +88,7 @@ func (r *running) Fail(why error) { r.fail(why) }
 // fail stops the process because of an error.
 func (r *running) fail(err error) {
 	r.halt(fmt.Errorf("node: %v has stopped: %w", r.id, err))
-	if !errors.Is(r.Err(), ErrClosed) {
+	if !errors.Is(r.Err(), ErrClosed) && !errors.Is(r.Err(), ErrRemoved) { // After those, err is an effect.
 		r.log.WithError(err).Error("process failed")
 	}
 	go r.release() //nolint:errcheck // Close gives the same error.

@@ -1,8 +1,6 @@
 package tob
 
 import (
-	"slices"
-
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
@@ -61,11 +59,10 @@ type pulling struct {
 // ahead of it at the previous heartbeat already. Otherwise the missing decisions may still be in
 // flight.
 func (t *TOB) Heard(from process.ID, p omega.Progress) {
-	latest := &t.Configurations.view.Value.latest
-	if slices.Contains(latest.Retired, from) {
-		t.Net.Send(from, Farewell{latest.Batch()})
+	if t.Dismiss(from) {
 		return
 	}
+	latest := &t.Configurations.view.Value.latest
 	if t.Wary == nil {
 		t.highest = max(t.highest, register.Instance(p.Highest))
 	}
@@ -113,7 +110,7 @@ func (t *TOB) pull(from process.ID) {
 // onPull sends another process what it lacks, as much as fits into an UPDATE (Fig. 9, line 41).
 func (t *TOB) onPull(from process.ID, m Pull) {
 	o := t.peer(from)
-	if m.Next >= t.next || o.serving {
+	if t.Dismiss(from) || m.Next >= t.next || o.serving {
 		return
 	}
 	if first, _ := t.History.Bounds(); m.Next < first {

@@ -135,6 +135,7 @@ func New(parts Parts) *TOB {
 	if t.Configurations.changed {
 		t.Configurations.notify()
 	}
+	t.dismissNewcomers()
 	return t
 }
 
@@ -217,7 +218,9 @@ func (t *TOB) Receive(from process.ID, m Message) (accepted bool) {
 	case Farewell:
 		t.onFarewell(m)
 	case PullBase:
-		t.onPullBase(from)
+		if !t.Dismiss(from) {
+			t.onPullBase(from)
+		}
 	case Base:
 		t.onBase(from, m)
 	}

@@ -243,6 +243,9 @@ func (p *Part) idle() {
 
 // Receive takes a message of this part.
 func (p *Part) Receive(from process.ID, m Message) (accepted bool) {
+	if p.tob.Dismiss(from) {
+		return true
+	}
 	if r, ok := m.(Report); ok && r.Next > p.tob.Next() {
 		p.meet(from)
 	}
