@@ -26,6 +26,8 @@ import (
 type counter struct {
 	counts map[string]int
 	before func(c machine.Command) // May be nil.
+	// snapshot may replace the results of Snapshot, unless it is nil.
+	snapshot func(image machine.Image) (machine.Image, error)
 }
 
 func (m *counter) Apply(c machine.Command) []byte {
@@ -38,7 +40,11 @@ func (m *counter) Apply(c machine.Command) []byte {
 
 func (m *counter) Snapshot() (machine.Image, error) {
 	counts := maps.Clone(m.counts)
-	return func(w io.Writer) error { return json.NewEncoder(w).Encode(counts) }, nil
+	image := func(w io.Writer) error { return json.NewEncoder(w).Encode(counts) }
+	if m.snapshot != nil {
+		return m.snapshot(image)
+	}
+	return image, nil
 }
 
 func (m *counter) Restore(r io.Reader) error {

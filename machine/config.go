@@ -24,7 +24,8 @@ type Config struct {
 	ImageBytes int64
 	// ImageRate limits the writing and the sending of an image, in bytes a second. The default is 64 MiB.
 	ImageRate int64
-	// Silence is how long a transfer of an image may make no progress, by default 30 s.
+	// Silence is how long a transfer of an image may make no progress, by default 30 s. It also bounds the
+	// pause after an image that could not be written or fetched.
 	Silence time.Duration
 	// Patience is how long one command may take before a *BlockedError names it, by default 10 s.
 	Patience time.Duration

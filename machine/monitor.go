@@ -16,7 +16,7 @@ func (h *host) Monitor() *metrics.Monitor {
 		s, err := h.Status(ctx)
 		r := metrics.Replica{
 			Applied: s.Applied, Next: s.Next, ImageBytes: s.ImageSize, Written: s.Written, Fetched: s.Fetched,
-			NeedsImage: s.NeedsImage,
+			NeedsImage: s.NeedsImage, Failed: s.Failed,
 		}
 		if s.Blocked != nil {
 			r.Blocked = s.Blocked

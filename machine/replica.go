@@ -44,6 +44,8 @@ type host struct {
 	outbox  outbox
 	readers readers
 	counts  counts
+	// fetchPause has followed the last fetch of an image. Fetches run one at a time.
+	fetchPause time.Duration
 
 	opened   chan struct{} // Closed when the replica serves.
 	stopped  context.Context

@@ -28,6 +28,8 @@ type Status struct {
 	// Written and Fetched count the images since the start.
 	Written uint64 `json:"written"`
 	Fetched uint64 `json:"fetched"`
+	// Failed counts the images since the start that could not be written.
+	Failed uint64 `json:"failed,omitempty"`
 	// NeedsImage says that the replica waits for an image, or restores one.
 	NeedsImage bool `json:"needsImage"`
 	// ImagesDiffer says that the replica has logged a *DisputeError since its start.
@@ -44,7 +46,7 @@ func (h *host) Status(ctx context.Context) (Status, error) {
 		return Status{}, h.notReplica
 	}
 	s := Status{Written: h.counts.written.Load(), Fetched: h.counts.fetched.Load(), Blocked: h.blocked()}
-	s.ImagesDiffer = h.counts.disputed.Load()
+	s.ImagesDiffer, s.Failed = h.counts.disputed.Load(), h.counts.failed.Load()
 	done := make(chan struct{})
 	h.node.Post(func() {
 		newest := h.images.Newest()

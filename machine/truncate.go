@@ -2,14 +2,15 @@ package machine
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"paxon/register"
 )
 
 // Truncate saves the machine now, and drops all history that is applied. It returns the first instance that
-// is left. It waits for a peer that catches up by an image. Replicas also truncate by themselves.
-// A crash may bring the dropped history back for a while.
+// is left. It waits for a peer that catches up by an image, and for the retry of an image that has failed.
+// Replicas also truncate by themselves. A crash may bring the dropped history back for a while.
 func (h *host) Truncate(ctx context.Context) (first register.Instance, err error) {
 	if h.notReplica != nil {
 		return 0, h.notReplica
@@ -24,6 +25,9 @@ func (h *host) Truncate(ctx context.Context) (first register.Instance, err error
 			time.AfterFunc(h.config.Node.Options.Omega.Interval, func() { close(later) })
 		})
 		err = h.await(ctx, later)
+	}
+	if unwritten := h.counts.unwritten.Load(); err != nil && unwritten != nil {
+		err = fmt.Errorf("%w (the last image has failed: %w)", err, *unwritten)
 	}
 	return first, err
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"sync/atomic"
+	"time"
 
 	"github.com/sirupsen/logrus"
 
@@ -19,8 +20,10 @@ type worker struct{ *host }
 
 // counts are the images since the start, for Status.
 type counts struct {
-	written, fetched atomic.Uint64
-	disputed         atomic.Bool
+	written, fetched, failed atomic.Uint64
+	disputed                 atomic.Bool
+	// unwritten is why the last image could not be written, nil after a success.
+	unwritten atomic.Pointer[error]
 }
 
 // run does some work, and then calls done on the event loop. Any error but a damaged image stops the process.
@@ -45,25 +48,39 @@ func (w worker) Look(see func(*state.Trail)) { w.applier.progress.look(see) }
 func (w worker) Newest() state.Base          { return w.images.Newest() }
 func (w worker) Fetched() int64              { return w.images.Fetched() }
 
+// Snapshot stops the process only for a panic. Any other failure leaves the state and the history intact.
 func (w worker) Snapshot(done func()) {
 	w.run(done, func() error {
-		var save func(state.ImageWriter) (state.Base, error)
-		err := w.change(func() (err error) {
-			save, err = w.applier.state.Snapshot()
-			w.applier.state.Pass()
-			return err
-		})
-		if err != nil {
-			return err
-		}
-		w.applier.signal()
-		b, err := save(w.images.WriteImage)
-		if err == nil {
+		b, err := w.writeImage()
+		switch _, panicked := errors.AsType[*PanicError](err); {
+		case err == nil:
 			w.counts.written.Add(1)
+			w.counts.unwritten.Store(nil)
 			w.log(b).Debug("image written")
+		case panicked, w.Err() != nil:
+			return err
+		default:
+			w.counts.failed.Add(1)
+			w.counts.unwritten.Store(&err)
+			w.node.Log().WithError(err).Warn("writing an image has failed, and will be retried: " +
+				"the history grows until then: make room on the disk, or correct the machine")
 		}
+		return nil
+	})
+}
+
+func (w worker) writeImage() (state.Base, error) {
+	var save func(state.ImageWriter) (state.Base, error)
+	err := w.change(func() (err error) {
+		save, err = w.applier.state.Snapshot()
+		w.applier.state.Pass()
 		return err
 	})
+	if err != nil {
+		return state.Base{}, err
+	}
+	w.applier.signal()
+	return save(w.images.WriteImage)
 }
 
 func (w worker) Sync(done func()) {
@@ -95,20 +112,38 @@ func (w worker) Fetch(from process.ID, b state.Base, done func(ok bool)) {
 	})
 }
 
-// fetch runs a transfer, and logs it.
+// fetch runs a transfer, and logs it. A failure is told after a pause.
 func (w worker) fetch(from process.ID, b state.Base, done func(ok bool), transfer func() error) {
 	ok := false
 	w.run(func() { done(ok) }, func() error {
 		log := w.log(b).WithField("peer", from.String())
 		log.Info("fetching an image")
+		kept := w.images.Resumable()
 		err := transfer()
 		if ok = err == nil; ok {
 			w.counts.fetched.Add(1)
+			w.fetchPause = 0
 		} else if w.Err() == nil {
-			log.WithError(err).Warn("the fetch of an image has failed, and will be retried")
+			pause := w.nextFetchPause(w.images.Resumable() > kept)
+			log.WithError(err).WithField("pause", pause).
+				Warn("the fetch of an image has failed, and will be retried")
+			select {
+			case <-time.After(pause):
+			case <-w.Done():
+			}
 		}
 		return nil
 	})
+}
+
+// nextFetchPause doubles the pause after a failed fetch, unless that has come further than the last one. The
+// pause stays below Silence, for which the peer keeps the image.
+func (w worker) nextFetchPause(advanced bool) time.Duration {
+	if advanced {
+		w.fetchPause = 0
+	}
+	w.fetchPause = min(max(2*w.fetchPause, w.config.Node.Options.Omega.Interval), w.config.Silence/2)
+	return w.fetchPause
 }
 
 func (w worker) dial(ctx context.Context, to process.ID, use func(net.Conn) error) error {
@@ -140,7 +175,12 @@ func (w worker) Restore(b state.Base, done func()) {
 }
 
 func (w worker) Prune(below register.Instance, keep []state.Base, done func()) {
-	w.run(done, func() error { return w.images.Prune(below, keep) })
+	w.run(done, func() error {
+		if err := w.images.Prune(below, keep); err != nil && w.Err() == nil {
+			w.node.Log().WithError(err).Warn("removing an old image has failed: it stays until the next start")
+		}
+		return nil
+	})
 }
 
 func (w worker) Differs(e *DiffersError) {

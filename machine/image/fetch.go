@@ -61,6 +61,19 @@ func (s *Store) fetch(ctx context.Context, conn net.Conn, b state.Base, check fu
 // Fetched returns how many bytes all calls of Fetch have received so far. It never waits.
 func (s *Store) Fetched() int64 { return s.fetched.Load() }
 
+// Resumable returns how many bytes of a failed Fetch the next one can go on from. It is 0 while one runs.
+func (s *Store) Resumable() (bytes int64) {
+	select {
+	case p := <-s.partial:
+		if p != nil && p.file != nil {
+			bytes = p.size
+		}
+		s.partial <- p
+	default:
+	}
+	return bytes
+}
+
 // resume returns p if that is an open part of b. Otherwise it begins a file in the place of p.
 func (s *Store) resume(p *partial, b state.Base) *partial {
 	if p != nil {

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"fmt"
+	"syscall"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -40,9 +42,25 @@ func (t *temp) Write(p []byte) (n int, err error) {
 	// The last page is left out, or the next write would wait for it.
 	if whole := t.size / contentBytes * contentBytes; t.err == nil && whole > t.written {
 		t.written = whole
-		_, t.err = t.file.SyncTo(whole)
+		if _, t.err = t.file.SyncTo(whole); t.err == nil {
+			t.err = t.leaveRoom()
+		}
 	}
 	return n, t.err
+}
+
+// reserveBytes is the room that a large image leaves to the log, where a full disk stops the process.
+const reserveBytes = 64 << 20
+
+// leaveRoom fails if the disk is nearly full. A small image needs only its own size to be left, because it
+// lets the history go. A file system that does not tell its room counts as large.
+func (t *temp) leaveRoom() error {
+	least := uint64(min(t.size, reserveBytes))
+	if usage, err := t.store.fs.GetDiskUsage(t.store.dir); err == nil && usage.AvailBytes < least {
+		return fmt.Errorf("%d bytes are free after %d of the image, expected %d for the log: %w",
+			usage.AvailBytes, t.size, least, syscall.ENOSPC)
+	}
+	return nil
 }
 
 // finish makes the content durable, and closes the file.

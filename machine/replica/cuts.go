@@ -98,7 +98,7 @@ func (p *Part) tickWarily(v view) {
 		w.rest, w.quiet = max(w.rest-1, 0), min(w.quiet+1, p.silence)
 	}
 	p.sendAll(Vouch{slices.Clone(w.proofs)})
-	if !p.busy && !v.stranded() && p.cutDue(v) && p.needs(v) == 0 {
+	if !p.busy && !p.pause.lasts() && !v.stranded() && p.cutDue(v) && p.needs(v) == 0 {
 		p.ask(v)
 		p.sendAll(Renew{v.applied.Cut})
 	}
@@ -161,10 +161,12 @@ func (p *Part) snapshotAtCut(v view) {
 		w.notary.Pass(p.idle)
 		return
 	}
+	before := w.imaged
 	w.imaged, w.writing, w.rest, w.quiet = v.applied.Bytes, true, p.timeout, 0
-	p.worker.Snapshot(func() {
-		w.writing = false
-		p.idle()
+	p.snapshot(v, func(ok bool) {
+		if w.writing = false; !ok {
+			w.imaged = before
+		}
 	})
 }
 

@@ -13,7 +13,7 @@
 //
 //	REPORT    any → all    the bounds of my history, how far I have applied, and my sum
 //	WANT      any → one    I need an image at instance N or later
-//	BASE      answer       fetch this image, which is durable; I keep the history behind it
+//	BASE      answer       fetch this image, which is durable; I keep the history behind it; or: I have none
 //	COMPARE   any → one    our sums differ: send yours from this entry on
 //	SUMS      answer       the sum after each of these entries
 //

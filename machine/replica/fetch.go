@@ -131,6 +131,10 @@ func (p *Part) want(v view) {
 func (p *Part) onWant(q *peer, m Want) {
 	v := p.view()
 	if least := max(m.Least, v.first); v.image.Next < least {
+		if p.pause.lasts() {
+			p.decline(q)
+			return
+		}
 		q.loan = loan{from: v.first, least: least, left: p.silence}
 		p.step()
 		return
@@ -142,6 +146,9 @@ func (p *Part) onWant(q *peer, m Want) {
 }
 
 func (p *Part) onBase(q *peer, m Base) {
+	if m.Image.Next == 0 && q.id == p.source.id { // The peer cannot write an image.
+		p.source.failures = maxFailures
+	}
 	v := p.view()
 	if least := p.needs(v); p.busy || least <= v.image.Next || m.Image.Next < least {
 		return

@@ -50,13 +50,18 @@ func (p *Part) snapshotIfDue(v view) {
 	wanted := slices.ContainsFunc(p.peers, func(q *peer) bool {
 		return v.image.Next < q.loan.least && q.loan.least <= v.applied.Next
 	})
-	if !wanted && (v.durable() || !p.due(v, max(p.config.ImageBytes, v.image.Size))) {
+	if p.pause.lasts() || !wanted && (v.durable() || !p.due(v, max(p.config.ImageBytes, v.image.Size))) {
 		return
 	}
-	if p.busy = true; !v.durable() {
+	before := p.keeping.saved
+	if !v.durable() {
 		p.keeping.saved = v.applied.Bytes
 	}
-	p.worker.Snapshot(p.idle)
+	p.snapshot(v, func(ok bool) {
+		if !ok && !v.durable() {
+			p.keeping.saved = before
+		}
+	})
 }
 
 func (p *Part) syncIfDue(v view) {

@@ -22,7 +22,7 @@ type Report struct {
 // Want is WANT: the sender needs an image whose Next is at least Least.
 type Want struct{ Least register.Instance }
 
-// Base is BASE: the receiver may fetch this image.
+// Base is BASE: the receiver may fetch this image. The zero image says that the sender cannot write one.
 type Base struct{ Image state.Base }
 
 // Compare is COMPARE: it asks for sums, beginning with the one after From entries.

@@ -20,7 +20,7 @@ type Worker interface {
 	Look(see func(t *state.Trail))
 	// Newest is state.Files.Newest.
 	Newest() state.Base
-	// Snapshot stores an image of the machine.
+	// Snapshot stores an image of the machine. Done is also called if that has failed, which Newest shows.
 	Snapshot(done func())
 	// Sync is state.Applier.Sync.
 	Sync(done func())
@@ -44,7 +44,8 @@ type Config struct {
 	ImageBytes int64
 	// RetainBytes is how much of the newest history stays, although an image has it.
 	RetainBytes int64
-	// Silence is how long the history is kept for a peer that fetches an image, and makes no progress.
+	// Silence is how long the history is kept for a peer that fetches an image, and makes no progress. It
+	// is also the longest pause after an image that could not be written.
 	Silence time.Duration
 }
 
@@ -64,6 +65,7 @@ type Part struct {
 	peers   []*peer // The other replicas.
 	busy    bool    // An image is being written, fetched, installed or restored.
 	syncing bool
+	pause   pause
 	source  source
 	keeping keeping
 	wary    *wary // Nil unless the variant has liars.
@@ -161,6 +163,7 @@ func (p *Part) start(c Config, w Worker, started func()) {
 
 func (p *Part) tick() {
 	p.clock.After(p.interval, p.tick)
+	p.pause.age()
 	for _, q := range p.peers {
 		q.up = max(q.up-1, 0)
 		if q.report.Applied < q.report.Next {

@@ -209,3 +209,26 @@ func TestAProcessThatFetchesAnImageDoesNotLead(t *testing.T) {
 	}
 	require.True(t, c.replicas[1].Part().Lacks())
 }
+
+// unable writes no image.
+type unable struct {
+	replica.Worker
+	clock process.Clock
+}
+
+func (w unable) Snapshot(done func()) { w.clock.After(0, done) }
+
+// p2 is asked first, because it does not lead.
+func TestAPeerThatCannotWriteAnImageIsPassedOver(t *testing.T) {
+	c := judged(t, rig.Config{Durable: true, Change: rig.Change{Parts: func(r *rig.Replica, p *rig.Parts) {
+		if r.Self() == 2 {
+			p.Worker = unable{p.Worker, r.Host().Clock}
+		}
+	}}})
+	c.Crash(3)
+	c.write(5)
+	c.Start(3)
+	c.write(15)
+	require.Equal(t, c.replicas[1].Ledger(), c.replicas[3].Ledger())
+	require.Less(t, c.kept(2), 3, "p2 keeps no history for an image that never comes")
+}

@@ -27,7 +27,7 @@ type Config struct {
 }
 
 // Applier drives a machine. Its methods must not be called concurrently. After an error other than
-// ErrDamaged, the process must stop.
+// ErrDamaged, the process must stop. An error of Snapshot or of its save changes nothing.
 type Applier struct {
 	config  Config
 	machine Machine

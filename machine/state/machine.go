@@ -14,15 +14,18 @@ type Machine interface {
 	// a clock, randomness or map order. An invalid command gets a result that says so. The result must not
 	// change afterwards. Apply need not make anything durable.
 	Apply(c Command) (result []byte)
-	// Snapshot captures the state, and should return quickly.
+	// Snapshot captures the state, and should return quickly. An error must leave the state intact. The
+	// replica then logs it, keeps its history, and calls Snapshot again after a pause.
 	Snapshot() (Image, error)
-	// Restore replaces the whole state by the bytes that an Image has written, at any process. After an error
-	// or a crash, it is called again before any command.
+	// Restore replaces the whole state by the bytes that an Image has written, at any process. An error stops
+	// the process, unless the image was damaged. After an error or a crash, it is called again before any
+	// command.
 	Restore(r io.Reader) error
 }
 
 // Image writes a captured state, and releases it. It is called once, concurrently with the methods of the
-// machine and with other images. The writer fails if the image is no longer needed.
+// machine and with other images. The writer fails if the image is no longer needed, or the disk is full. An
+// error has the same effect as one of Snapshot.
 type Image func(w io.Writer) error
 
 // Command is a command at its place in the total order.
@@ -44,7 +47,7 @@ type Durable interface {
 	// effects and Batch.Mark in one atomic write, which needs no fsync. It panics if the write fails.
 	ApplyAll(b *Batch)
 	// Sync makes all earlier ApplyAll and Restore calls durable. It may run concurrently with ApplyAll and
-	// Snapshot.
+	// Snapshot. An error stops the process, as a failed fsync does.
 	Sync() error
 }
 

@@ -170,11 +170,12 @@ func TestO2AScrapeShowsADiskThatHangs(t *testing.T) {
 func TestAReplicaIsReadyWithAMachineThatWorks(t *testing.T) {
 	c := nodetest.New(t, nodetest.Config{Processes: 1})
 	c.AwaitLeader()
-	state := Replica{Applied: 4, Next: 7, Written: 2, Fetched: 1, ImageBytes: 9}
+	state := Replica{Applied: 4, Next: 7, Written: 2, Fetched: 1, Failed: 5, ImageBytes: 9}
 	m := patient(OfReplica(c.Node(1), func(context.Context) (Replica, error) { return state, nil }))
 	require.NoError(t, shows(scrape(t, m), map[string]float64{
 		"paxon_ready": 1, "paxon_machine_unapplied_instances": 3, "paxon_images_written_total": 2,
 		"paxon_images_fetched_total": 1, "paxon_image_size_bytes": 9, "paxon_leader": 1,
+		"paxon_images_failed_total": 5,
 	}))
 	state.Blocked = errors.New("blocked")
 	require.Equal(t, state.Blocked, m.Ready(t.Context()))

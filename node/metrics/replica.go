@@ -20,6 +20,8 @@ type Replica struct {
 	NeedsImage bool
 	// Blocked is set while one command takes too long.
 	Blocked error
+	// Failed counts the images since the start that could not be written.
+	Failed uint64
 }
 
 // OfReplica observes a process with a state machine. Programs call machine.Replica.Monitor instead. The
@@ -64,5 +66,6 @@ func collectReplica(out emitter, r Replica) {
 	out.flag("paxon_image_needed", "1 while the replica waits for an image, or restores one.", r.NeedsImage)
 	out.gauge("paxon_image_size_bytes", "Size of the newest image, 0 without one.", float64(r.ImageBytes))
 	out.counter("paxon_images_written_total", "Images that the replica has written.", r.Written)
+	out.counter("paxon_images_failed_total", "Images that the replica could not write.", r.Failed)
 	out.counter("paxon_images_fetched_total", "Images that the replica has fetched from peers.", r.Fetched)
 }

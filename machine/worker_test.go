@@ -1,0 +1,136 @@
+package machine_test
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
+	"github.com/sirupsen/logrus"
+	logged "github.com/sirupsen/logrus/hooks/test"
+	"github.com/stretchr/testify/require"
+
+	"paxon/machine"
+	"paxon/node/nodetest"
+)
+
+var errBusy = errors.New("busy, try later")
+
+// failing makes one kind of operation fail in the folder of the images, while broken holds.
+func failing(kind errorfs.OpKind, config *machine.Config, broken *atomic.Bool) {
+	config.Node.Storage.FS = errorfs.Wrap(config.Node.Storage.FS, errorfs.InjectorFunc(func(op errorfs.Op) error {
+		if broken.Load() && op.Kind == kind && strings.Contains(op.Path, "/machine/") {
+			return syscall.ENOSPC
+		}
+		return nil
+	}))
+}
+
+func TestAFailedImageIsRetriedAfterAGrowingPause(t *testing.T) {
+	var broken atomic.Bool
+	onDisk := func(kind errorfs.OpKind) func(*machine.Config, *counter) {
+		return func(config *machine.Config, _ *counter) { failing(kind, config, &broken) }
+	}
+	inMachine := func(image machine.Image, err error) func(*machine.Config, *counter) {
+		return func(_ *machine.Config, m *counter) {
+			m.snapshot = func(usual machine.Image) (machine.Image, error) {
+				if broken.Load() {
+					return image, err
+				}
+				return usual, nil
+			}
+		}
+	}
+	for _, k := range []struct {
+		name    string
+		cluster nodetest.Config
+		prepare func(*machine.Config, *counter)
+		cause   error
+	}{
+		{"Snapshot", nodetest.Config{}, inMachine(nil, errBusy), errBusy},
+		{"Snapshot among liars", byzantine(), inMachine(nil, errBusy), errBusy},
+		{"Image", nodetest.Config{}, inMachine(func(io.Writer) error { return errBusy }, nil), errBusy},
+		{"create", nodetest.Config{}, onDisk(errorfs.OpCreate), syscall.ENOSPC},
+		{"write", nodetest.Config{}, onDisk(errorfs.OpFileWrite), syscall.ENOSPC},
+		{"fsync", nodetest.Config{}, onDisk(errorfs.OpFileSync), syscall.ENOSPC},
+		{"rename", nodetest.Config{}, onDisk(errorfs.OpRename), syscall.ENOSPC},
+	} {
+		t.Run(k.name, func(t *testing.T) {
+			run(t, k.cluster, func(config *machine.Config, m *counter) {
+				config.ImageBytes, config.Silence = 2000, 4*time.Second
+				k.prepare(config, m)
+			}, func(c *cluster) {
+				broken.Store(true)
+				word := strings.Repeat("a", 2000)
+				c.do(c.at[1], word, 1)
+				time.Sleep(8 * time.Second)
+				s := c.status(2)
+				require.True(c.t, 3 <= s.Failed && s.Failed <= 12 && s.Written == 0 && s.First == 1, "%+v", s)
+				c.do(c.at[2], word, 2)
+				_, err := c.at[3].Truncate(c.within(time.Second))
+				require.ErrorIs(c.t, err, k.cause)
+
+				broken.Store(false)
+				time.Sleep(5 * time.Second)
+				require.Positive(c.t, c.status(2).Written, "no further command is needed")
+				c.truncate(2)
+				c.Stop(2)
+				c.Start(2)
+				c.agree(map[string]int{word: 2})
+			})
+		})
+	}
+}
+
+func TestAPanicInAnImageStopsTheProcess(t *testing.T) {
+	run(t, nodetest.Config{Processes: 1}, func(config *machine.Config, m *counter) {
+		config.ImageBytes = 1
+		m.snapshot = func(machine.Image) (machine.Image, error) {
+			return func(io.Writer) error { panic("wrong") }, nil
+		}
+	}, func(c *cluster) {
+		c.submit(1, "a")
+		require.ErrorAs(c.t, c.AwaitEnd(1), new(*machine.PanicError))
+	})
+}
+
+func TestAnOldImageThatStaysStopsNoProcess(t *testing.T) {
+	var broken atomic.Bool
+	run(t, nodetest.Config{Processes: 1}, func(config *machine.Config, _ *counter) {
+		failing(errorfs.OpRemove, config, &broken)
+	}, func(c *cluster) {
+		broken.Store(true)
+		for i := range 3 {
+			c.do(c.at[1], "a", i+1)
+			c.truncate(1)
+		}
+	})
+}
+
+func TestAFailedFetchIsRetriedAfterAGrowingPause(t *testing.T) {
+	var full atomic.Bool
+	logger, log := logged.NewNullLogger()
+	run(t, nodetest.Config{}, func(config *machine.Config, _ *counter) {
+		if config.Node.Process == 3 {
+			config.Node.Logger = logger
+			failing(errorfs.OpFileWrite, config, &full)
+		}
+	}, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.truncate(1, 2, 3)
+		full.Store(true)
+		c.empty(3)
+		time.Sleep(8 * time.Second)
+		fetches := slices.DeleteFunc(log.AllEntries(), func(e *logrus.Entry) bool {
+			return e.Message != "fetching an image"
+		})
+		require.InDelta(c.t, 7, len(fetches), 2)
+		full.Store(false)
+		c.agree(map[string]int{"a": 1})
+	})
+}
