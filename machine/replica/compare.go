@@ -20,7 +20,8 @@ type DiffersError struct {
 	// At is the first command with different results. Without Exact, that command is at or before At.
 	At    tob.Position
 	Exact bool
-	// Majority says that Peers are a majority of the replicas. The process then stops.
+	// Majority says that Peers have a majority of the members with a replica, and at least two. The process
+	// then stops.
 	Majority bool
 }
 
@@ -120,11 +121,23 @@ func (p *Part) judge(c *comparison) {
 			e.Peers = append(e.Peers, q.id)
 		}
 	}
-	e.Majority = len(e.Peers) >= process.Majority(len(p.peers)+1)
+	e.Majority = p.outvote(e.Peers)
 	news := e.Majority || !c.told
 	if c.told = true; news && (p.wary == nil || p.locateWarily(e)) {
 		p.worker.Differs(e)
 	}
+}
+
+// outvote reports whether some peers are enough to stop this replica. Only members count, because learners
+// may all have copied one wrong replica. A single member is no better witness than its learner.
+func (p *Part) outvote(peers []process.ID) bool {
+	members, against := p.roles.KeepersOf(p.tob.Configurations.Latest().Members), 0
+	for _, id := range peers {
+		if slices.Contains(members, id) {
+			against++
+		}
+	}
+	return against >= max(process.Majority(len(members)), 2)
 }
 
 // locateWarily sets the command of a difference, and reports whether a correct peer has shown one. A liar may
