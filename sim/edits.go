@@ -33,6 +33,8 @@ type editing struct {
 	named  map[process.ID]bool // The spares that an edit has named.
 	left   map[process.ID]bool // They are switched off, or about to be.
 	reused map[process.ID]bool // A new machine has taken their number.
+	// protected are never killed: see Layered.Protect.
+	protected []process.ID
 	// proposed are the configurations of the next epoch that leaders have proposed.
 	proposed []tob.Configuration
 }
@@ -142,6 +144,9 @@ func (e *editing) reuse(p process.ID) {
 
 // kill takes a process down for good, if the assumptions allow it. It reports whether it has.
 func (e *editing) kill(p process.ID) bool {
+	if slices.Contains(e.protected, p) {
+		return false
+	}
 	if e.gone[p] || e.left[p] || !e.tolerated(e.possible(), e.outage().with(p, true)) || !e.succeeded(p) {
 		return false
 	}

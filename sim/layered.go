@@ -105,3 +105,10 @@ func (l *Layered) Edit(p process.ID, edit tob.Edit) (begun bool) {
 	}
 	return true
 }
+
+// Protect keeps the edits of a run from taking a process down for good. It may still crash, and leave.
+func (l *Layered) Protect(p process.ID) {
+	if e := l.runner.edits; e != nil {
+		e.protected = append(e.protected, p)
+	}
+}

@@ -1,6 +1,8 @@
 package machinetest
 
 import (
+	"slices"
+
 	"paxon/machine/machinetest/rig"
 	"paxon/machine/replica"
 	"paxon/machine/state"
@@ -89,15 +91,16 @@ func (c *cluster) delivered() (next register.Instance) {
 	return next
 }
 
-// outvoted reports whether a replica runs, although a majority has other results.
+// outvoted reports whether a replica runs, although a majority of the members has other results. One
+// member alone is too few.
 func (c *cluster) outvoted(r *rig.Replica) bool {
-	others := 0
+	members, others := c.correct(r.Part().TOB().Configurations.Latest().Members), 0
 	for o := range c.up() {
-		if o.Ledger().Stained() != r.Ledger().Stained() {
+		if slices.Contains(members, o.Self()) && o.Ledger().Stained() != r.Ledger().Stained() {
 			others++
 		}
 	}
-	return !r.Stopped() && others >= process.Majority(len(c.keepers))
+	return !r.Stopped() && others >= max(process.Majority(len(members)), 2)
 }
 
 // first is the oldest instance in the history of a replica.

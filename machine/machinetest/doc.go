@@ -18,9 +18,10 @@
 // With shared disks, progress needs a correct process that has the instances which were dropped from them.
 //
 // Beside the faults of package sim, a run has slow appliers, failing fetches, and crashes between file
-// operations. It deletes files and damages images while another replica has their content. Its machine is in
-// memory or Durable, and sometimes deviates at one process. A liar also lies in the messages of the machine,
-// forges images, and broadcasts parcels against the sessions of others.
+// operations. It deletes files and damages images while another replica has their content. An edit may remove
+// that replica at once. The machine is in memory or Durable, and sometimes deviates at one process. A liar
+// also lies in the messages of the machine, forges images, and broadcasts parcels against the sessions of
+// others.
 //
 // # Layers
 //

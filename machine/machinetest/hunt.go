@@ -17,10 +17,7 @@ import (
 // Hunt does the random run of a seed. It has three calls for each of c.Broadcasts. The trace may be nil.
 func Hunt(c sim.Config, change rig.Change, seed uint64, trace *sim.Trace) sim.Result {
 	replicas := draw(seed, c.Processes, change)
-	if c.Edited(seed) {
-		replicas.Deviates = nil // Newcomers could copy the deviant, until it has a majority.
-	}
-	h := &hunt{}
+	h := &hunt{edited: c.Edited(seed)}
 	if deviates := replicas.Deviates; deviates != nil {
 		replicas.Deviates = func(p process.ID, n int) bool { return h.spare() && deviates(p, n) }
 	}
@@ -32,7 +29,7 @@ func Hunt(c sim.Config, change rig.Change, seed uint64, trace *sim.Trace) sim.Re
 	if c.Faults.Partitions {
 		h.sometimes(h.Random.IntN(3), h.exile)
 	}
-	if c.Faults.Disks && c.Variant.Storage == seasons.Stable && !c.Edited(seed) && h.Random.IntN(3) == 0 {
+	if c.Faults.Disks && c.Variant.Storage == seasons.Stable && h.Random.IntN(3) == 0 {
 		h.harm()
 	}
 	return h.play(func() { h.pass(c.Duration) })
@@ -64,6 +61,8 @@ func draw(seed uint64, processes int, change rig.Change) rig.Config {
 type hunt struct {
 	*cluster
 	sessions [3]state.Entry // The entry that each caller with a session repeats, until it hears the outcome.
+	edited   bool
+	lost     register.Instance // In a run with edits, harm has taken states up to this instance.
 }
 
 // spare reports whether the run can bear a replica without a sound state. Among liars that counts as one
@@ -131,8 +130,7 @@ func (h *hunt) exile(p process.ID) {
 	})
 }
 
-// harm deletes and damages files, as long as one replica that stays can make up for them. With edits, none is
-// sure to stay.
+// harm deletes and damages files, as long as one replica that stays can make up for them.
 func (h *hunt) harm() {
 	spared := h.anyone()
 	survivable := func(r *rig.Replica) bool {
@@ -143,20 +141,51 @@ func (h *hunt) harm() {
 		for _, i := range r.Folder().Images {
 			lost = max(lost, i.Base.Next)
 		}
-		return r.Self() != spared && !h.Gone(spared) && h.World.Host(spared).Up() &&
-			register.Instance(h.replicas[spared].Part().TOB().Progress().Stable) >= lost
+		if h.edited {
+			return h.findDonor(r, lost)
+		}
+		return r.Self() != spared && h.covers(spared, lost)
 	}
+	// A replica in memory reads its image only at a start. The last other state may leave before that.
+	latent := h.edited && !h.rig.Durable
 	h.emptied = func(r *rig.Replica) bool {
-		return r.Host().Incarnation > 1 && h.Random.IntN(2) == 0 && survivable(r)
+		harmed := r.Host().Incarnation > 1 && h.Random.IntN(2) == 0 && survivable(r)
+		if harmed && latent && h.Random.IntN(2) == 0 {
+			r.Damage()
+			return false
+		}
+		return harmed
 	}
 	h.sometimes(2, h.Crash)
 	h.sometimes(h.Random.IntN(12), func(p process.ID) {
 		h.at(p, func(r *rig.Replica) {
-			if survivable(r) {
+			if latent {
+				h.World.At(0, func() { h.Crash(p) })
+			} else if survivable(r) {
 				r.Damage()
 			}
 		})
 	})
+}
+
+// covers reports whether a process is up, and has all instances below one durably.
+func (h *hunt) covers(p process.ID, below register.Instance) bool {
+	return !h.Gone(p) && h.World.Host(p).Up() &&
+		register.Instance(h.replicas[p].Part().TOB().Progress().Stable) >= below
+}
+
+// findDonor reports whether another replica has a state that makes up for a lost one. That replica then never
+// dies. An edit may remove it at once, so the members must keep it for as long as they need it (MC3).
+func (h *hunt) findDonor(r *rig.Replica, lost register.Instance) (found bool) {
+	lost = max(lost, h.lost)
+	for _, p := range h.correct(h.Present()) {
+		if o := h.replicas[p]; o != r && h.TakesPart(p) && h.covers(p, lost) && o.Applied() >= first(o) {
+			h.lost = lost
+			h.Protect(p)
+			return true
+		}
+	}
+	return false
 }
 
 // call is a read, a parcel of commands, or an attempt of a session.

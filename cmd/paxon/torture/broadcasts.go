@@ -36,6 +36,8 @@ func (*broadcasts) room() uint64 { return mostRoom }
 // spoil allows every fault, because a process with damaged storage loses nothing or refuses to start.
 func (*broadcasts) spoil(_ *member, fault func() error) error { return fault() }
 
+func (*broadcasts) copied(*member) bool { return true }
+
 // settle is the phase without faults (TT2, TT3).
 func (r *broadcasts) settle(ctx context.Context) error {
 	var group errgroup.Group

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 
@@ -102,9 +103,7 @@ func (*replicas) room() uint64 { return mostRoom / 8 }
 // spoil lets one replica at a time lose its state, if there is another one.
 func (r *replicas) spoil(m *member, fault func() error) error {
 	r.known.Lock()
-	// With auxiliaries, the other replicas may be demoted and behind, or may leave at once.
-	free := r.spoiled == nil && len(r.keepers) > 1 && r.Variant.Roles.Keeps(m.id) &&
-		!r.Variant.Roles.Assisted()
+	free := r.spoiled == nil && len(r.keepers) > 1 && r.Variant.Roles.Keeps(m.id)
 	if free {
 		r.spoiled, r.since = m, math.MaxInt64
 	}
@@ -117,6 +116,25 @@ func (r *replicas) spoil(m *member, fault func() error) error {
 	defer r.known.Unlock()
 	r.since = r.recorder.now()
 	return err
+}
+
+// copied reports whether another replica has all that a stopped one has. With auxiliaries, the stopped one may
+// have been the only member. A read at another replica shows that it was not.
+func (r *replicas) copied(stopped *member) bool {
+	return !r.Variant.Roles.Assisted() || slices.ContainsFunc(r.keepers, func(m *member) bool {
+		if m == stopped {
+			return false
+		}
+		s := m.enter()
+		if s == nil {
+			return false
+		}
+		defer s.leave()
+		ctx, cancel := context.WithTimeout(s.ctx, longestRead)
+		defer cancel()
+		reply, err := journal.Call(ctx, r.http, s.machine.URL(), journal.Request{Kind: journals.Read})
+		return err == nil && reply.Outcome == journals.Done
+	})
 }
 
 // request is a journal.Request whose command is given by its value.

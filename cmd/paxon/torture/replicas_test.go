@@ -19,6 +19,7 @@ import (
 	"paxon/history/journals"
 	"paxon/process"
 	"paxon/seasons"
+	"paxon/seasons/catalog"
 	"paxon/tob"
 )
 
@@ -114,6 +115,15 @@ func TestOneSpoiled(t *testing.T) {
 	require.False(t, spoils(r.keepers[1]))
 	read(1, r.recorder.now()+1)
 	require.True(t, spoils(r.keepers[1]))
+}
+
+// With auxiliaries a state may be lost too, but only if another replica answers a read.
+func TestAMainProcessIsSpoiled(t *testing.T) {
+	v, err := catalog.ByName("cheap+fall+spring")
+	require.NoError(t, err)
+	r := &replicas{round: newRound(Config{Variant: v}), keepers: []*member{{id: 1}, {id: 3}}}
+	require.ErrorIs(t, r.spoil(r.keepers[0], func() error { return io.EOF }), io.EOF)
+	require.False(t, r.copied(r.keepers[0]), "p3 does not run")
 }
 
 func TestMachineFiles(t *testing.T) {

@@ -47,6 +47,9 @@ func (r *round) restart(ctx, faulty context.Context, m *member, f fault) error {
 	defer func() { r.count(f.kind) }()
 	wait(faulty, f.lasts)
 	random := rand.New(rand.NewPCG(f.random, 0))
+	if f.kind != Restart && f.kind != Edit && !r.work.copied(m) {
+		f.kind = Restart
+	}
 	switch f.kind {
 	case Edit:
 		return m.startEdited(ctx, r.Files(m.id), random)

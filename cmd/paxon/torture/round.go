@@ -100,6 +100,8 @@ type workload interface {
 	room() uint64
 	// spoil runs a fault that may destroy the state of a process, unless the cluster cannot afford that now.
 	spoil(m *member, fault func() error) error
+	// copied reports whether the other processes can make up for the state of one that is stopped.
+	copied(stopped *member) bool
 }
 
 // round is one round as it runs.
