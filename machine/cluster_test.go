@@ -2,7 +2,6 @@ package machine_test
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -39,18 +38,14 @@ func (m *counter) Apply(c machine.Command) []byte {
 }
 
 func (m *counter) Snapshot() (machine.Image, error) {
-	counts := maps.Clone(m.counts)
-	image := func(w io.Writer) error { return json.NewEncoder(w).Encode(counts) }
+	image := machine.MapImage(m.counts)
 	if m.snapshot != nil {
 		return m.snapshot(image)
 	}
 	return image, nil
 }
 
-func (m *counter) Restore(r io.Reader) error {
-	clear(m.counts)
-	return json.NewDecoder(r).Decode(&m.counts)
-}
+func (m *counter) Restore(r io.Reader) error { return machine.RestoreMap(m.counts, r) }
 
 func newCounter() *counter { return &counter{counts: map[string]int{}} }
 

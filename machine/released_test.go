@@ -2,6 +2,8 @@ package machine_test
 
 import (
 	"archive/zip"
+	"encoding/json"
+	"io"
 	"os"
 	"testing"
 
@@ -9,6 +11,11 @@ import (
 
 	"paxon/machine"
 )
+
+// inJSON reads the images of the counter that has made the fixtures.
+type inJSON struct{ *counter }
+
+func (m inJSON) Restore(r io.Reader) error { return json.NewDecoder(r).Decode(&m.counts) }
 
 // TestReleasedDirectory opens directories of released builds. Each has four commands "a".
 //
@@ -22,7 +29,7 @@ func TestReleasedDirectory(t *testing.T) {
 			defer archive.Close()
 			config := alone(t)
 			require.NoError(t, os.CopyFS(config.Node.Dir, archive))
-			r, err := machine.Open(config, newCounter())
+			r, err := machine.Open(config, inJSON{newCounter()})
 			require.NoError(t, err)
 			defer r.Close()
 			s, err := r.Resume([]byte(archive.Comment)) // The ticket of the second command.

@@ -177,7 +177,7 @@ func (w worker) Restore(b state.Base, done func()) {
 func (w worker) Prune(below register.Instance, keep []state.Base, done func()) {
 	w.run(done, func() error {
 		if err := w.images.Prune(below, keep); err != nil && w.Err() == nil {
-			w.node.Log().WithError(err).Warn("removing an old image has failed: it stays until the next start")
+			w.node.Log().WithError(err).Warn("removing an old image has failed: it stays until a restart")
 		}
 		return nil
 	})

@@ -23,7 +23,8 @@ var errBusy = errors.New("busy, try later")
 
 // failing makes one kind of operation fail in the folder of the images, while broken holds.
 func failing(kind errorfs.OpKind, config *machine.Config, broken *atomic.Bool) {
-	config.Node.Storage.FS = errorfs.Wrap(config.Node.Storage.FS, errorfs.InjectorFunc(func(op errorfs.Op) error {
+	storage := &config.Node.Storage
+	storage.FS = errorfs.Wrap(storage.FS, errorfs.InjectorFunc(func(op errorfs.Op) error {
 		if broken.Load() && op.Kind == kind && strings.Contains(op.Path, "/machine/") {
 			return syscall.ENOSPC
 		}

@@ -13,7 +13,7 @@ import (
 //     and no heartbeats.
 //   - It goes to a newcomer once, unasked. That one may have heard too little to ask for anything.
 //
-// The last one may be lost with its connection. A host then refuses the next connection, and gives the reason.
+// That last FAREWELL may be lost with its connection. A host then refuses the next one, and gives the reason.
 
 // Dismiss sends FAREWELL to a process if that has retired, and reports whether it has. A part above the
 // broadcast calls it for the sender of a request.

@@ -1,11 +1,12 @@
 package main
 
 import (
+	"bytes"
+	"encoding/binary"
 	"encoding/gob"
 	"encoding/json"
 	"fmt"
 	"io"
-	"maps"
 
 	"paxon/machine"
 )
@@ -94,16 +95,30 @@ func (m *locks) refusal(q request) string {
 	return ""
 }
 
-// Snapshot copies the locks, because Apply goes on while the image is written.
+// Snapshot copies the locks, because Apply goes on while the image is written. The image has a zero byte,
+// Changes, and the locks in the order of their names. So all replicas write the same bytes.
 func (m *locks) Snapshot() (machine.Image, error) {
-	fixed := locks{maps.Clone(m.Held), m.Changes}
-	return func(w io.Writer) error { return gob.NewEncoder(w).Encode(fixed) }, nil
+	head, held := binary.BigEndian.AppendUint64([]byte{0}, m.Changes), machine.MapImage(m.Held)
+	return func(w io.Writer) error {
+		if _, err := w.Write(head); err != nil {
+			return err
+		}
+		return held(w)
+	}, nil
 }
 
-// Restore replaces the locks by those of an image.
+// Restore replaces the locks by those of an image. One without the zero byte is an earlier build's, in gob.
 func (m *locks) Restore(r io.Reader) error {
 	*m = *newLocks()
-	return gob.NewDecoder(r).Decode(m)
+	var head [9]byte
+	if _, err := io.ReadFull(r, head[:]); err != nil {
+		return err
+	}
+	if head[0] != 0 {
+		return gob.NewDecoder(io.MultiReader(bytes.NewReader(head[:]), r)).Decode(m)
+	}
+	m.Changes = binary.BigEndian.Uint64(head[1:])
+	return machine.RestoreMap(m.Held, r)
 }
 
 func encode[T request | result](value T) []byte {

@@ -2,10 +2,12 @@ package main
 
 import (
 	"bytes"
+	"encoding/gob"
 	"encoding/json"
 	"net/http"
 	"net/url"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -76,4 +78,23 @@ func FuzzRequest(f *testing.F) {
 			require.Equal(t, q, decoded)
 		}
 	})
+}
+
+func TestAnImageInGobIsRestoredAndWrittenInOrder(t *testing.T) {
+	m := newLocks()
+	for name := range strings.SplitSeq("abcdefghijklmnop", "") {
+		apply(t, m, encode(request{Verb: acquire, Name: name, Owner: "ann"}))
+	}
+	var old bytes.Buffer
+	require.NoError(t, gob.NewEncoder(&old).Encode(m))
+	restored := newLocks()
+	require.NoError(t, restored.Restore(&old))
+	require.Equal(t, m, restored)
+	var images [2]bytes.Buffer
+	for i, of := range []*locks{m, restored} {
+		write, err := of.Snapshot()
+		require.NoError(t, err)
+		require.NoError(t, write(&images[i]))
+	}
+	require.Equal(t, images[0].Bytes(), images[1].Bytes())
 }

@@ -95,7 +95,7 @@ func killTruncateEmpty(t *testing.T, all [3]*trio.Process) {
 	require.NoError(t, all[0].End())
 }
 
-// The images of this machine are in the order of a map, so they cannot be confirmed. All else works.
+// The correct replicas write equal images, so one of them comes back by an image of the others.
 func TestBesideALiar(t *testing.T) {
 	all, said := trio.BesideLiar(t, words{"hello": 7}), words{}
 	for _, p := range all {
@@ -106,11 +106,13 @@ func TestBesideALiar(t *testing.T) {
 	}
 	said.say(t, "hello", all[:]...)
 	said.truncate(t, all[:]...)
-	require.Eventually(t, func() bool { return status(all[0]).ImagesDiffer }, time.Minute, 5*time.Millisecond)
-	all[0].Kill()
+	require.NoError(t, all[0].End()) // A crash might bring back the history.
+	require.NoError(t, os.RemoveAll(filepath.Join(all[0].Config.Dir, "machine")))
 	all[0].Start()
 	said.say(t, "hello", all[:]...)
 	said.agree(t, all[:]...)
+	require.Positive(t, status(all[0]).Fetched)
+	require.False(t, status(all[1]).ImagesDiffer)
 }
 
 // TestAway keeps a replica away until the others have dropped the history that it lacks.

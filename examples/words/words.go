@@ -1,10 +1,8 @@
 package main
 
 import (
-	"encoding/gob"
 	"fmt"
 	"io"
-	"maps"
 
 	"paxon/machine"
 )
@@ -20,14 +18,9 @@ func (m words) Apply(c machine.Command) []byte {
 	return fmt.Append(nil, m[string(c.Bytes)])
 }
 
-// Snapshot copies the counts, because Apply goes on while the image is written.
-func (m words) Snapshot() (machine.Image, error) {
-	fixed := maps.Clone(m)
-	return func(w io.Writer) error { return gob.NewEncoder(w).Encode(fixed) }, nil
-}
+// Snapshot copies the counts, because Apply goes on while the image is written. The image is sorted, so all
+// replicas write the same bytes.
+func (m words) Snapshot() (machine.Image, error) { return machine.MapImage(m), nil }
 
 // Restore replaces the counts by those of an image.
-func (m words) Restore(r io.Reader) error {
-	clear(m)
-	return gob.NewDecoder(r).Decode(&m)
-}
+func (m words) Restore(r io.Reader) error { return machine.RestoreMap(m, r) }

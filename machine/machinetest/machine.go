@@ -17,7 +17,8 @@ import (
 //   - Restore replaces the whole state.
 //
 // Empty returns a new machine, at most 60 times. States are compared by the results of the commands, so these
-// should show the state. The check calls only the methods of Machine, also on a Durable one.
+// should show the state. One should have bytes that are no UTF-8, which an image in JSON loses. The check
+// calls only the methods of Machine, also on a Durable one.
 func CheckMachine(empty func() state.Machine, commands [][]byte) error {
 	if len(commands) == 0 {
 		return errors.New("machinetest: no commands: expected some whose results show the state")

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/machine"
 	"paxon/machine/machinetest"
 	"paxon/machine/state"
 )
@@ -21,12 +22,21 @@ func (m words) Apply(c state.Command) []byte {
 	return fmt.Append(nil, m[string(c.Bytes)])
 }
 
-func (m words) write(w io.Writer) error        { return json.NewEncoder(w).Encode(m) }
-func (m words) Snapshot() (state.Image, error) { return maps.Clone(m).write, nil }
+func (m words) Snapshot() (state.Image, error) { return machine.MapImage(m), nil }
+func (m words) Restore(r io.Reader) error      { return machine.RestoreMap(m, r) }
+func (m words) write(w io.Writer) error        { return machine.MapImage(m)(w) }
 
-func (m words) Restore(r io.Reader) error {
-	clear(m)
-	return merging{m}.Restore(r)
+// inJSON loses the bytes of a word that are no UTF-8.
+type inJSON struct{ words }
+
+func (m inJSON) Snapshot() (state.Image, error) {
+	fixed := maps.Clone(m.words)
+	return func(w io.Writer) error { return json.NewEncoder(w).Encode(fixed) }, nil
+}
+
+func (m inJSON) Restore(r io.Reader) error {
+	clear(m.words)
+	return json.NewDecoder(r).Decode(&m.words)
 }
 
 type (
@@ -41,7 +51,13 @@ type (
 	}
 )
 
-func (m merging) Restore(r io.Reader) error      { return json.NewDecoder(r).Decode(&m.words) }
+func (m merging) Restore(r io.Reader) error {
+	read := words{}
+	err := read.Restore(r)
+	maps.Copy(m.words, read)
+	return err
+}
+
 func (m sharing) Snapshot() (state.Image, error) { return m.write, nil }
 func (forgetful) Snapshot() (state.Image, error) { return words{}.write, nil }
 func (failing) Restore(io.Reader) error          { return io.ErrUnexpectedEOF }
@@ -49,7 +65,7 @@ func (scribbler) Apply(c state.Command) []byte   { return append(c.Bytes[:0], 0)
 func (m reusing) Apply(c state.Command) []byte   { return append(m.buffer[:0], m.words.Apply(c)...) }
 
 func ExampleCheckMachine() {
-	commands := bytes.Fields([]byte("to be or not to be"))
+	commands := bytes.Fields([]byte("to be or not to be \xff"))
 	fmt.Println(machinetest.CheckMachine(func() state.Machine { return words{} }, commands))
 	// Output: <nil>
 }
@@ -67,5 +83,7 @@ func TestCheckMachineNamesTheMistake(t *testing.T) {
 	} {
 		require.ErrorContains(t, machinetest.CheckMachine(empty, bytes.Fields([]byte("a b"))), text)
 	}
+	err := machinetest.CheckMachine(func() state.Machine { return inJSON{words{}} }, [][]byte{{0xff}})
+	require.ErrorContains(t, err, "must bring back all")
 	require.ErrorContains(t, machinetest.CheckMachine(nil, nil), "no commands")
 }

@@ -118,8 +118,8 @@ func (r *replicas) spoil(m *member, fault func() error) error {
 	return err
 }
 
-// copied reports whether another replica has all that a stopped one has. With auxiliaries, the stopped one may
-// have been the only member. A read at another replica shows that it was not.
+// copied reports whether another replica has all that a stopped one has. With auxiliaries, the stopped one
+// may have been the only member. A read at another replica shows that it was not.
 func (r *replicas) copied(stopped *member) bool {
 	return !r.Variant.Roles.Assisted() || slices.ContainsFunc(r.keepers, func(m *member) bool {
 		if m == stopped {
