@@ -31,7 +31,9 @@ func salvaged(t *testing.T, v seasons.Variant, story func(c *nodetest.Cluster)) 
 			c.Deliver = func(d node.Delivery) { delivered = append(delivered, string(d.Payload)) }
 		}
 	}
-	story(nodetest.New(t, nodetest.Config{Processes: v.Usual(3), Configure: configure}))
+	c := nodetest.New(t, nodetest.Config{Processes: v.Usual(3), Configure: configure})
+	c.AwaitLeader() // Among rival leaders, p2 may refuse a WRITE that the others decide.
+	story(c)
 	synctest.Wait()
 	s, err := node.OpenSurvivor("p2", storage.Options{FS: files.CrashClone(vfs.CrashCloneCfg{})})
 	require.NoError(t, err)
