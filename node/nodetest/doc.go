@@ -3,8 +3,8 @@
 // cause faults.
 //
 //	Uses       node, node/storage, node/disks; vfs.MemFS for the disks
-//	Requests   New(t, config); Kill, PowerFailure, Stop, Start; Cut, Isolate, Delay, Heal; StallDisk,
-//	           ResumeDisk, FailDisk; Broadcast; AwaitLeader, AwaitDelivered, AwaitEnd, Eventually
+//	Requests   New(t, config); Kill, PowerFailure, Stop, Start, TryStart; Cut, Isolate, Delay, Heal; StallDisk,
+//	           ResumeDisk, FailDisk, Files; Broadcast; AwaitLeader, AwaitDelivered, AwaitEnd, Eventually
 //
 // Properties:
 //
@@ -23,6 +23,8 @@
 // A call that cannot do what it promises ends the test, as t.Fatal does, and reports the status of every
 // process. All methods are safe for concurrent use. Like t.Fatal, they end only the goroutine that has called
 // them.
+//
+// A process listens at any host:port that Config.Configure gives it, so it can move between two starts.
 //
 // In a bubble of testing/synctest the cluster uses the clock of the bubble, so that time-outs and delays take
 // no real time. Time passes there only while all goroutines wait. So a test that sends without an end must

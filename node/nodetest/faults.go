@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"paxon/node"
 	"paxon/process"
 )
@@ -23,6 +25,32 @@ func (c *Cluster) Start(ids ...process.ID) {
 			c.config.Started(n)
 		}
 	}
+}
+
+// TryStart is Start of one process that may refuse to start. The error is that of Config.Open.
+func (c *Cluster) TryStart(id process.ID) error {
+	c.t.Helper()
+	m := c.member(id)
+	c.changing.Lock()
+	n, err := c.start(m)
+	c.changing.Unlock()
+	if err == nil && c.config.Started != nil {
+		c.config.Started(n)
+	}
+	return err
+}
+
+// Files returns the file system of a process that does not run. Its directory there is named as the process.
+// A test may restore a backup into it, take one from it, or delete files. The result is valid until Start.
+func (c *Cluster) Files(id process.ID) vfs.FS {
+	c.t.Helper()
+	c.changing.Lock()
+	defer c.changing.Unlock()
+	m := c.member(id)
+	if m.runs() {
+		c.fatal(fmt.Errorf("%v runs: end it before its files are used", id))
+	}
+	return m.files
 }
 
 func (c *Cluster) startAll(ids []process.ID) (started []*node.Node) {

@@ -69,6 +69,9 @@ func (e endpoint) Dial(ctx context.Context, at string) (net.Conn, error) {
 		return nil, syscall.ECONNREFUSED
 	}
 	there, back := e.lanes[direction{e.self, l.self}], e.lanes[direction{l.self, e.self}]
+	if l.self == e.self { // The process has moved to the former address of a peer.
+		there, back = newLane(), newLane()
+	}
 	for _, way := range []*lane{there, back} {
 		if err := way.open(ctx); err != nil {
 			return nil, err

@@ -1,0 +1,27 @@
+// Package walk is an operator's random walk on the real host. It draws steps from the manual, and carries
+// them out on a cluster of package nodetest, in virtual time. It reaches what the simulator lacks:
+// addresses, restores, retention and the files of a machine.
+//
+//	Uses       node/nodetest, machine, kv/ordered; sim/shrink
+//	Requests   Draw(t, seed); Script.Play, Script.Shorten
+//
+// Properties, which are judged after each step that the operator waits for:
+//
+//	OW1 One order  all processes and backups have the same order, with everything that was acknowledged
+//	OW2 Serves     a majority that runs with its data serves, and no command takes the service away
+//	OW3 As asked   a process retires only if a command has named it, and that command was not given up
+//	OW4 Ends       a command ends if the processes that it needs are up; a retired process stops
+//	OW5 Runs       a process starts, and ends by itself only after its removal
+//
+// A walk ends with the start of all processes that still have a directory. The cluster must then serve.
+// The directory of a process is deleted as soon as it stops after its removal. So OW2 also fails if that
+// process had the only state of a machine.
+//
+// The operator keeps the rules of the manual. A majority keeps its disks, and one replica its state. The file
+// of a process that has moved has the addresses of all others.
+//
+// A seed fixes the setting and the choices, but not the order of goroutines. So a failure that depends on
+// timing may take several plays. The variants are those with majorities and stable storage.
+//
+//	go test ./internal/walk -run TestWalks -walk.first 1000 -walk.count 5000
+package walk

@@ -1,0 +1,143 @@
+package walk
+
+import (
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"paxon/process"
+)
+
+// A walk draws so many steps.
+const fewestSteps, mostSteps = 5, 14
+
+// drawer draws the steps of a walk, each from those that are possible after the last.
+type drawer struct {
+	*rand.Rand
+	left  int
+	urn   []Kind // Each kind as often as its weight.
+	ahead []Step // The rest of a story.
+}
+
+func pick[T any](d *drawer, from ...T) (one T) {
+	if len(from) > 0 {
+		one = from[d.IntN(len(from))]
+	}
+	return one
+}
+
+// setting draws the cluster, and the kinds of this walk. Each walk lacks some, so that rare mixtures occur.
+func (d *drawer) setting() Setting {
+	weights := [kinds]int{
+		Start: 1, Stop: 2, Kill: 4, PowerCut: 4, Lose: 2, Empty: 6, Flood: 4, Truncate: 2,
+		Add: 5, Learn: 2, Replace: 6, Remove: 6, Cancel: 1, Lead: 2, Window: 1, Clients: 1,
+		Announce: 1, Mistype: 3, Move: 3, MoveAll: 2, Backup: 2, Salvage: 1, Restore: 2,
+	}
+	for kind, weight := range weights {
+		if Kind(kind) == MoveAll || d.IntN(4) > 0 { // MoveAll is always possible.
+			d.urn = append(d.urn, slices.Repeat([]Kind{Kind(kind)}, weight)...)
+		}
+	}
+	d.left = fewestSteps + d.IntN(mostSteps-fewestSteps+1)
+	s := Setting{
+		Subject:  pick(d, Broadcast, Broadcast, Machine, Store),
+		Founders: pick(d, 1, 2, 2, 3, 3, 3, 3, 3, 4, 5), Retain: d.IntN(2) == 0,
+	}
+	if s.Subject != Store && d.IntN(3) == 0 {
+		s.Variant = pick(d, variants()...)
+	}
+	return s
+}
+
+// variants are editable compositions with majorities and stable storage, besides the default.
+func variants() []string {
+	return []string{
+		"fall", "spring", "multi", "first-round+multi", "fall+first-round", "fall+lease+spring", "fall+hash",
+		"multi+thrifty", "multi+told",
+	}
+}
+
+// next draws a step.
+func (d *drawer) next(o *operator) (s Step, more bool) {
+	if d.left--; len(d.ahead) > 0 {
+		s, d.ahead = d.ahead[0], d.ahead[1:]
+		return s, true
+	}
+	for o.look(); d.left >= 0; {
+		if s = d.step(o); o.can(s) {
+			return d.story(o, s), true
+		}
+	}
+	return Step{}, false
+}
+
+// step draws a step, which may be impossible. An operator tends to mend what is wrong.
+func (d *drawer) step(o *operator) Step {
+	down := o.those(o.staying(), func(h *host) bool { return !h.runs() && !h.gone })
+	switch {
+	case len(down) > 0 && (d.IntN(5) == 0 || !o.owes() && d.IntN(4) > 0):
+		return Step{Do: Start, P: pick(d, down...), Haste: d.haste()}
+	case o.now.Target != nil && d.IntN(3) == 0:
+		absent := o.those(o.now.Target, func(h *host) bool { return !h.reached() })
+		return pick(d, Step{Do: Cancel}, Step{Do: Remove, P: pick(d, absent...)})
+	}
+	fresh := process.ID(len(o.hosts) + 1)
+	s := Step{Do: pick(d, d.urn...), P: pick(d, o.staying()...), Haste: d.haste()}
+	if s.Do >= Add && s.Do <= Move {
+		s.At = pick(d, o.staying()...)
+	}
+	switch arrival := pick(d, Comes, Comes, Comes, Sparse, Sparse, Late, Late, Mistyped); s.Do {
+	case Start:
+		s.P = pick(d, o.all()...).id
+	case Kill, PowerCut:
+		s.P = pick(d, s.P, s.P, s.P, 0)
+	case Add, Learn:
+		if s.N = Known; d.IntN(4) > 0 {
+			s.P, s.N = fresh, arrival
+		}
+	case Replace:
+		s.Q, s.N = fresh, arrival
+	case Window, Clients:
+		s.P, s.N = 0, 1+d.IntN(2*window)
+	case Move:
+		s.N = d.IntN(2)
+	case MoveAll:
+		s.P, s.N = 0, d.IntN(2)
+	case Restore:
+		s.P, s.N = 0, pick(d, 1, 1, 2, 3)
+	case Flood, Truncate, Cancel:
+		s.P = 0
+	default:
+	}
+	return s
+}
+
+// haste is mostly 0. Otherwise it ends within a round trip, or within the heartbeats of an edit.
+func (d *drawer) haste() time.Duration {
+	if d.IntN(5) > 0 {
+		return 0
+	}
+	return pick(d, linkDelay, heartbeat/2) * time.Duration(1+d.IntN(10))
+}
+
+// story lets half of some steps begin a longer story of the manual. It returns the first step.
+func (d *drawer) story(o *operator, s Step) Step {
+	if d.IntN(2) == 0 {
+		return s
+	}
+	other := pick(d, o.those(o.now.Members, func(h *host) bool { return h.id != s.P })...)
+	fresh := process.ID(len(o.hosts) + 1)
+	switch founders := pick(d, 1, 1, 2, 3); {
+	case (s.Do == Kill || s.Do == Stop) && s.P != 0 && o.Retain: // It stays away for long.
+		s.Haste, d.ahead = 0, []Step{{Do: Flood}, {Do: Start, P: s.P, Haste: d.haste()}}
+	case s.Do == Lose:
+		d.ahead = []Step{{Do: Replace, P: s.P, Q: fresh, Haste: d.haste()}}
+	case s.Do == Empty: // The operator goes on while it fetches an image.
+		s.Haste = linkDelay
+		d.ahead = []Step{s, pick(d, Step{Do: Remove, P: other}, Step{Do: Replace, P: other, Q: fresh})}
+		return Step{Do: pick(d, Flood, Truncate)}
+	case s.Do == Backup || s.Do == Salvage:
+		d.ahead = []Step{{Do: Restore, N: founders}, {Do: Add, P: process.ID(founders + 1)}}
+	}
+	return s
+}

@@ -1,0 +1,167 @@
+package walk
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"paxon/process"
+)
+
+// able reports whether a process runs with the history that it needs.
+func (h *host) able() bool { return h.runs() && h.status.LeftBehind == 0 }
+
+// sound reports whether a process is able, or would be after a start.
+func (h *host) sound() bool { return h.started && !h.gone && !h.missed }
+
+// reached reports whether a process is able, and the cluster can know where it is.
+func (h *host) reached() bool { return h.able() && !(h.newcomer && h.mistyped) }
+
+func (s *site) majority(ids []process.ID, quality func(*host) bool) bool {
+	return 2*len(s.those(ids, quality)) > len(ids)
+}
+
+// staying are the members and the learners.
+func (s *site) staying() []process.ID {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(s.now.Members, s.now.Learners))))
+}
+
+// owes reports whether a majority runs with its data. During a change that holds for the old members too.
+func (s *site) owes() bool {
+	short := func(members []process.ID) bool { return !s.majority(members, (*host).able) }
+	holders := s.those(s.staying(), func(h *host) bool { return h.reached() && h.hasState })
+	return !slices.ContainsFunc(s.quorums, short) && len(holders) > 0
+}
+
+// ready reports whether some processes have all that they need to become the members.
+func (s *site) ready(goal []process.ID) bool {
+	absent := s.those(goal, func(h *host) bool { return !slices.Contains(s.now.Members, h.id) && !h.reached() })
+	return len(absent) == 0 && s.majority(goal, (*host).able)
+}
+
+// quiet reports whether the cluster serves, and the operator knows all changes that may come.
+func (s *site) quiet() bool { return s.served && s.lurks <= s.now.Epoch }
+
+// judge waits until the cluster has done all that it owes. With must, it owes service whoever runs.
+func (o *operator) judge(must bool) {
+	o.served = false
+	for begun := time.Now(); ; time.Sleep(heartbeat) {
+		o.look()
+		owed := must || o.owes()
+		if !owed && !o.majority(o.now.Members, (*host).able) {
+			return
+		}
+		property, err := Serves, o.probe()
+		if err != nil && !owed {
+			return
+		}
+		if o.look(); err == nil {
+			property, err = Ends, o.unfinished()
+		}
+		if err == nil {
+			o.settle()
+			return
+		}
+		if time.Since(begun) > patience {
+			o.fail(property, "after %v, %v", patience, err)
+		}
+	}
+}
+
+// probe writes and reads at each process that should serve, and judges OW1.
+func (o *operator) probe() error {
+	ids := o.those(o.staying(), (*host).reached)
+	if len(ids) == 0 {
+		return errors.New("no member runs with its history")
+	}
+	for _, id := range ids {
+		h := o.hosts[id]
+		if err := o.write(h, 0); err != nil {
+			return fmt.Errorf("%v answers no write: %w", id, err)
+		}
+		ctx, cancel := o.within(glance)
+		v, err := h.program.read(ctx)
+		if cancel(); err != nil {
+			return fmt.Errorf("%v answers no read: %w", id, err)
+		}
+		o.compare(id.String(), v)
+		h.proven = true
+	}
+	return nil
+}
+
+func (o *operator) compare(who string, v view) {
+	if err := o.ledger.compare(who, v); err != nil {
+		o.fail(OneOrder, "%v", err)
+	}
+	if v.first > 1 && !o.Retain && !o.truncated {
+		o.fail(OneOrder, "%s lacks the instances below %d, and nothing was truncated", who, v.first)
+	}
+}
+
+// write writes a new value at a process, filled up to a size.
+func (o *operator) write(h *host, size int) error {
+	ctx, cancel := o.within(glance)
+	defer cancel()
+	o.names++
+	value := fmt.Sprintf("v%d", o.names)
+	at, err := h.program.write(ctx, fmt.Appendf(nil, "%-*s", size, value))
+	if err == nil {
+		o.ledger.acknowledge(at, value)
+	}
+	return err
+}
+
+// unfinished returns what a cluster that serves has still to do by itself, or nil.
+func (o *operator) unfinished() error {
+	switch c := o.now; {
+	case len(c.Leaving) > 0:
+		return fmt.Errorf("%v have not retired", c.Leaving)
+	case c.Target != nil && o.ready(c.Target):
+		return fmt.Errorf("%v have not become the members", c.Target)
+	}
+	for _, id := range o.those(o.now.Retired, (*host).runs) {
+		for _, p := range o.hosts[id].status.Peers {
+			peer := o.hosts[p.ID]
+			if peer.able() && slices.Contains(o.now.Members, p.ID) && o.hosts[id].file[p.ID] == peer.address {
+				return fmt.Errorf("%v is retired and can reach %v, and has not stopped", id, p.ID)
+			}
+		}
+	}
+	return nil
+}
+
+// settle notes what follows from a cluster that serves, and has nothing to do.
+func (o *operator) settle() {
+	o.served, o.quorums = true, [][]process.ID{o.now.Members}
+	for _, h := range o.all() {
+		if h.runs() && !h.able() && !h.wasDown && !h.mistyped && !h.newcomer {
+			o.fail(Serves, "%v is left behind, and was never down", h.id)
+		}
+		h.missed = h.missed && !h.proven
+		if !o.quiet() || slices.Contains(o.now.Retired, h.id) {
+			continue
+		}
+		switch goal := slices.Contains(o.now.Goal(), h.id); {
+		case goal:
+			h.dismissed, h.successor = false, nil
+		case slices.Contains(o.now.Learners, h.id):
+			h.dismissed, h.successor, h.newcomer = false, nil, false
+		case !slices.Contains(o.now.Members, h.id): // The command that was to add it has had no effect.
+			o.crash(o.cluster.Kill, h.id)
+			h.gone = true
+		}
+	}
+}
+
+// heal starts all processes that can start, and judges the cluster for the last time.
+func (o *operator) heal() {
+	o.look()
+	for _, h := range o.all() {
+		if h.started && !h.gone && !h.runs() {
+			o.start(h)
+		}
+	}
+	o.judge(true)
+}

@@ -1,0 +1,29 @@
+package walk
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/tob"
+)
+
+func TestTheLedgerFindsEachBreakOfOneOrder(t *testing.T) {
+	for expected, v := range map[string]view{
+		"p2 has [] at 2, and p1 has [b c]":          {1, [][]string{{"a"}, nil, {"d"}}},
+		"p2 has [c b] at 2, and p1 has [b c]":       {2, [][]string{{"c", "b"}, {"d"}}},
+		"p2 has [x] at 1, and the backup has [a]":   {1, [][]string{{"x"}}},
+		"p2 has a at 4/0, which is at 1/0 already":  {3, [][]string{{"d"}, {"a"}}},
+		"p2 lacks d, which was acknowledged at 3/0": {2, [][]string{{"b", "c"}}},
+		"": {3, [][]string{{"d"}, {"e"}}},
+	} {
+		l := newLedger(listed([]string{"a"}))
+		require.NoError(t, l.compare("p1", view{1, [][]string{{"a"}, {"b", "c"}}}))
+		l.acknowledge(tob.Position{Instance: 3}, "d")
+		if err := l.compare("p2", v); expected == "" {
+			require.NoError(t, err)
+		} else {
+			require.EqualError(t, err, expected)
+		}
+	}
+}

@@ -1,0 +1,343 @@
+package walk
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"paxon/node"
+	"paxon/node/nodetest"
+	"paxon/process"
+	"paxon/tob"
+)
+
+const (
+	clusterName = "walk"
+	// lastID is the highest number of a process in one cluster.
+	lastID = 12
+
+	retainBytes, absentBytes = 2 << 10, 16 << 10
+	floodWrites, floodBytes  = 14, 2 << 10
+	window                   = 4
+
+	// Idle time costs heartbeats, so they are rare.
+	heartbeat, suspect = 400 * time.Millisecond, 1500 * time.Millisecond
+	linkDelay          = time.Millisecond
+	// patience is the wait for what must happen, and glance the wait for what may.
+	patience, glance = 2 * time.Minute, 6 * time.Second
+)
+
+// operator carries out steps, and keeps what an operator would know of the cluster.
+type operator struct {
+	Setting
+	t       *testing.T
+	subject subject
+	backup  *saved // The last one.
+	names   int    // So many values and addresses were made up.
+	*site
+}
+
+// site is one cluster. A restore begins another.
+type site struct {
+	trial    *trial
+	cluster  *nodetest.Cluster
+	origin   *saved // The backup that it has begun on, or nil.
+	founders int
+	hosts    map[process.ID]*host
+	ledger   *ledger
+
+	// now is the newest configuration that a process has shown.
+	now tob.Configuration
+	// quorums are the sets of members whose majorities may still be needed. The last is now.Members.
+	quorums [][]process.ID
+	// served says that the cluster has served after the last step, and has done all that it can.
+	served bool
+	// lurks is the highest epoch that an interrupted command may still get.
+	lurks uint64
+	// refiled says that addresses in the configuration may be wrong, so a new file needs all of them.
+	refiled   bool
+	truncated bool
+}
+
+// host is the machine of one process.
+type host struct {
+	id      process.ID
+	address string
+	file    map[process.ID]string // The addresses in its file, nil before that is written.
+	program program               // Nil while it is down.
+
+	started  bool // It has run.
+	gone     bool // Its directory is deleted.
+	wasDown  bool // It was stopped at some time, so it may be left behind.
+	missed   bool // It was down during a Flood.
+	proven   bool // It has served since its start.
+	newcomer bool // It was never more than the learner of a waiting change.
+	mistyped bool // The last address that a command has given for it is wrong.
+
+	// dismissed says that a command may retire it. With a successor, that one must have run first.
+	dismissed bool
+	successor *host
+
+	// The last look has shown these.
+	status   node.Status
+	hasState bool
+}
+
+func newOperator(t *testing.T, s Setting) *operator {
+	t.Helper()
+	subjects := map[Subject]subject{Broadcast: &broadcasts{}, Machine: &machines{}, Store: stores{}}
+	return &operator{Setting: s, t: t, subject: subjects[s.Subject]}
+}
+
+// fail ends the walk.
+func (o *operator) fail(p Property, format string, args ...any) {
+	panic(&Failure{Property: p, What: fmt.Sprintf(format, args...)})
+}
+
+// end closes the cluster. It returns the failure that play has recovered, or nil.
+func (o *operator) end(recovered any) *Failure {
+	f, failed := recovered.(*Failure)
+	if recovered != nil && !failed {
+		panic(recovered)
+	}
+	if o.trial.failed = failed; failed {
+		f.Details = o.describe()
+	}
+	if o.close(); failed {
+		f.Details += o.trial.log
+	}
+	return f
+}
+
+func (s *site) close() {
+	s.trial.close()
+	for _, h := range s.all() {
+		h.release()
+	}
+}
+
+// release frees the program of a process that has ended.
+func (h *host) release() {
+	if h.program != nil {
+		_ = h.program.Close() // The error is why it has ended.
+	}
+	h.program, h.proven, h.wasDown = nil, false, true
+}
+
+// found starts a cluster, on a backup unless that is nil.
+func (o *operator) found(founders int, origin *saved) {
+	o.site = &site{
+		trial: &trial{TB: o.t}, origin: origin, founders: founders, hosts: map[process.ID]*host{},
+		ledger: newLedger(view{}),
+	}
+	if origin != nil {
+		o.ledger, o.truncated = newLedger(origin.content), origin.content.first > 1
+	}
+	for id := range process.ID(founders) {
+		o.now.Members = append(o.now.Members, o.newHost(id+1).id)
+	}
+	o.quorums = [][]process.ID{o.now.Members}
+	o.cluster = nodetest.New(o.trial, nodetest.Config{
+		Processes: founders, Spares: lastID - founders, Variant: o.Variant,
+		Configure: o.configure, Open: o.open,
+	})
+	for _, from := range o.cluster.Processes() {
+		for _, to := range o.cluster.Processes() {
+			if from != to {
+				o.cluster.Delay(from, to, linkDelay)
+			}
+		}
+	}
+}
+
+func (o *operator) newHost(id process.ID) *host {
+	o.hosts[id] = &host{id: id, address: o.newAddress("host")}
+	return o.hosts[id]
+}
+
+func (o *operator) newAddress(prefix string) string {
+	o.names++
+	return fmt.Sprintf("%s%d:1", prefix, o.names)
+}
+
+// all returns the hosts in the order of their numbers.
+func (s *site) all() (all []*host) {
+	for _, id := range slices.Sorted(maps.Keys(s.hosts)) {
+		all = append(all, s.hosts[id])
+	}
+	return all
+}
+
+// those returns the processes with a quality.
+func (s *site) those(ids []process.ID, quality func(*host) bool) []process.ID {
+	return slices.DeleteFunc(slices.Clone(ids), func(id process.ID) bool { return !quality(s.hosts[id]) })
+}
+
+// refile writes the present addresses into the file of a process, for its next start.
+func (s *site) refile(h *host) {
+	h.file = map[process.ID]string{}
+	for _, other := range s.all() {
+		founders := int(h.id) <= s.founders && int(other.id) <= s.founders
+		if founders || other == h || !other.gone && !slices.Contains(s.now.Retired, other.id) {
+			h.file[other.id] = other.address
+		}
+	}
+	if len(h.file) == 1 { // A file with join must list another process, even if none is left.
+		h.file[1] = s.hosts[1].address
+	}
+}
+
+// configure makes the configuration of a start from the file.
+func (o *operator) configure(id process.ID, c *node.Config) {
+	h := o.hosts[id]
+	if h.file == nil {
+		o.refile(h)
+	}
+	c.Cluster, c.Peers = clusterName, map[process.ID]string{}
+	for p, address := range h.file {
+		if c.Join || int(p) <= o.founders {
+			c.Peers[p] = address
+		} else {
+			further(c, p, address)
+		}
+	}
+	if o.origin != nil {
+		c.Cluster = o.origin.cluster
+	}
+	if o.Retain {
+		c.RetainBytes, c.AbsentBytes = retainBytes, absentBytes
+	}
+	c.Timeouts = node.Timeouts{Heartbeat: heartbeat, Suspect: suspect, Retransmit: time.Second}
+	c.Limits = node.Limits{Window: window, CheckpointBytes: 2 * floodBytes, CheckpointBatches: 32}
+	small(&c.Storage)
+}
+
+// open starts a process. Before its first start, it restores the directory if the cluster is a restored one.
+func (o *operator) open(c node.Config) (*node.Node, error) {
+	h := o.hosts[c.Process]
+	if !h.started && o.origin != nil {
+		if err := o.subject.restore(o.t.Context(), c, o.origin); err != nil {
+			return nil, fmt.Errorf("the restore: %w", err)
+		}
+	}
+	h.started = true
+	p, err := o.subject.open(c)
+	if err != nil {
+		return nil, err
+	}
+	h.program = p
+	return p.Node(), nil
+}
+
+func (o *operator) start(h *host) {
+	if err := o.cluster.TryStart(h.id); err != nil {
+		o.ended(h, err)
+	}
+}
+
+func (o *operator) stop(h *host) {
+	if !h.runs() {
+		return
+	}
+	if err := h.program.Close(); err != nil {
+		o.ended(h, err)
+	}
+	h.release()
+}
+
+// crash ends those of some processes that run, at once.
+func (o *operator) crash(how func(...process.ID), ids ...process.ID) {
+	o.look()
+	if ids = o.those(ids, (*host).runs); len(ids) > 0 {
+		how(ids...)
+	}
+	for _, id := range ids {
+		o.hosts[id].release()
+	}
+}
+
+// ended follows a process that has stopped by itself. Its log says that its directory may be deleted.
+func (o *operator) ended(h *host, why error) {
+	if !errors.Is(why, node.ErrRemoved) {
+		o.fail(Runs, "%v has ended: %v", h.id, why)
+	}
+	o.mayLeave(h)
+	h.release()
+	h.gone = true
+}
+
+func (h *host) runs() bool { return h.program != nil }
+
+// look asks all processes for their status. It takes no virtual time.
+func (o *operator) look() {
+	synctest.Wait()
+	for _, h := range o.all() {
+		if !h.runs() {
+			continue
+		}
+		var err error
+		if h.status, err = h.program.Node().Status(o.t.Context()); err != nil {
+			o.ended(h, err)
+			continue
+		}
+		h.hasState = h.program.hasState(o.t.Context())
+		o.see(h.status.Configuration)
+	}
+}
+
+// see notes a configuration, and judges OW3.
+func (o *operator) see(c tob.Configuration) {
+	if c.Epoch <= o.now.Epoch {
+		return
+	}
+	if !slices.Equal(c.Members, o.now.Members) {
+		o.quorums = append(o.quorums, c.Members)
+	}
+	o.now = c
+	for _, id := range slices.Concat(c.Leaving, c.Retired) {
+		o.mayLeave(o.hosts[id])
+	}
+	for _, id := range c.Members {
+		o.hosts[id].newcomer = false
+	}
+}
+
+func (o *operator) mayLeave(h *host) {
+	switch {
+	case !h.dismissed:
+		o.fail(AsAsked, "%v is removed, and no command has asked for that, or it was given up", h.id)
+	case h.successor != nil && !h.successor.started:
+		o.fail(AsAsked, "%v is removed, and %v has never come to replace it", h.id, h.successor.id)
+	}
+}
+
+// within returns a context that ends after a time.
+func (o *operator) within(d time.Duration) (context.Context, context.CancelFunc) {
+	return context.WithTimeout(o.t.Context(), d)
+}
+
+// describe tells the state of all processes at the last look.
+func (o *operator) describe() string {
+	text := fmt.Sprintf("the newest configuration is %v\n", o.now)
+	for _, h := range o.all() {
+		text += fmt.Sprintf("%v at %s ", h.id, h.address)
+		if s := h.status; h.runs() {
+			text += fmt.Sprintf("follows %v, has epoch %d and the instances %d to %d; left behind: %t; state: %t",
+				s.Leader, s.Configuration.Epoch, s.FirstBatch, s.NextBatch-1, s.LeftBehind > 0, h.hasState)
+			for _, p := range s.Peers {
+				if !p.Connected {
+					text += fmt.Sprintf("\n    no link to %v at %s: %s", p.ID, p.Address, p.Problem)
+				}
+			}
+		} else {
+			text += fmt.Sprintf("is down; directory: %t", h.started && !h.gone)
+		}
+		text += "\n"
+	}
+	return text
+}

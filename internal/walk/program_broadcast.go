@@ -1,0 +1,117 @@
+package walk
+
+import (
+	"context"
+	"errors"
+
+	"paxon/node"
+	"paxon/node/backup"
+	"paxon/register"
+	"paxon/tob"
+)
+
+// broadcasts is the subject Broadcast. Every third write is by a named client, which outlives processes and
+// restores.
+type broadcasts struct {
+	writes int
+	last   tob.Broadcast // Of the named client. It is zero if there is none.
+}
+
+type broadcaster struct {
+	*broadcasts
+	node *node.Node
+}
+
+func (b *broadcasts) open(c node.Config) (program, error) {
+	n, err := node.Open(c)
+	return broadcaster{b, n}, err
+}
+
+func (*broadcasts) restore(ctx context.Context, c node.Config, b *saved) (err error) {
+	if !c.Join {
+		_, err = node.Restore(ctx, c, b.reader())
+	}
+	return err
+}
+
+func (*broadcasts) salvage(ctx context.Context, s *node.Survivor) (*saved, error) {
+	b := &saved{}
+	if _, err := s.Backup(ctx, &b.file); err != nil {
+		return nil, err
+	}
+	return b, b.readHistory(ctx)
+}
+
+func (b broadcaster) Node() *node.Node            { return b.node }
+func (b broadcaster) Close() error                { return b.node.Close() }
+func (broadcaster) hasState(context.Context) bool { return true }
+
+func (b broadcaster) write(ctx context.Context, payload []byte) (at tob.Position, err error) {
+	if b.writes++; b.writes%3 != 0 {
+		return b.node.Broadcast(ctx, payload)
+	}
+	if b.last.Sequence == 0 {
+		if b.last.Client, err = b.node.NewClient(ctx); err != nil {
+			return at, err
+		}
+	}
+	b.last.Sequence, b.last.Payload = b.last.Sequence+1, payload
+	if at, err = b.node.BroadcastAs(ctx, b.last); err != nil {
+		b.last = tob.Broadcast{}
+	}
+	return at, err
+}
+
+func (b broadcaster) read(context.Context) (view, error) {
+	first, next := b.node.Bounds()
+	v := view{first: first}
+	for in := first; in < next; in = first + register.Instance(len(v.instances)) {
+		batches, err := b.node.Batches(in)
+		if err != nil {
+			return v, err
+		}
+		if len(batches) == 0 {
+			return v, errors.New("the history was truncated during the read")
+		}
+		for _, batch := range batches {
+			v.instances = append(v.instances, valuesOf(batch))
+		}
+	}
+	return v, nil
+}
+
+func valuesOf(batch register.Value) (values []string) {
+	for s := tob.Scan(batch); s.Next(); {
+		values = append(values, valueOf(s.Message().Payload))
+	}
+	return values
+}
+
+func (b broadcaster) truncate(ctx context.Context) error {
+	_, next := b.node.Bounds()
+	_, err := b.node.Truncate(ctx, next)
+	return err
+}
+
+func (b broadcaster) backup(ctx context.Context) (*saved, error) {
+	s := &saved{}
+	if _, err := b.node.Backup(ctx, &s.file, node.BackupOptions{Wait: patience}); err != nil {
+		return nil, err
+	}
+	return s, s.readHistory(ctx)
+}
+
+// readHistory sets the other fields from the file.
+func (s *saved) readHistory(ctx context.Context) error {
+	_, err := backup.Read(ctx, s.reader(), func(r *backup.Reader) error {
+		s.cluster, s.content.first = r.Header().Name(clusterName), r.Header().First
+		for batch, err := range r.Batches() {
+			if err != nil {
+				return err
+			}
+			s.content.instances = append(s.content.instances, valuesOf(batch))
+		}
+		return nil
+	})
+	return err
+}

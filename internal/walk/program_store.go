@@ -1,0 +1,82 @@
+package walk
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"paxon/kv"
+	"paxon/kv/ordered"
+	"paxon/node"
+	"paxon/node/backup"
+	"paxon/register"
+	"paxon/tob"
+)
+
+// A write appends its value to one key, and stores its payload at another.
+const listKey, payloadKey = "list", "payload"
+
+// stores is the subject Store. It is the engine without package kv/host, whose server needs a real port.
+type stores struct{}
+
+type store struct{ *ordered.Engine }
+
+func (stores) open(c node.Config) (program, error) {
+	e, err := ordered.Open(replicated(c))
+	return store{e}, err
+}
+
+func (stores) restore(ctx context.Context, c node.Config, b *saved) (err error) {
+	if !c.Join {
+		_, err = backup.Read(ctx, b.reader(), func(r *backup.Reader) error {
+			return ordered.Restore(ctx, replicated(c), r.Items())
+		})
+	}
+	return err
+}
+
+func (stores) salvage(ctx context.Context, s *node.Survivor) (*saved, error) {
+	return saveItems(ctx, backup.Directory, func(see seeing) error { return ordered.Salvage(ctx, s, see) })
+}
+
+func (s store) backup(ctx context.Context) (*saved, error) {
+	return saveItems(ctx, backup.Quorum, func(see seeing) error { return s.Items(ctx, see) })
+}
+
+type seeing = func(key string, item kv.Item) error
+
+func saveItems(ctx context.Context, source backup.Source, each func(seeing) error) (*saved, error) {
+	s := &saved{content: listed(nil)}
+	h := backup.Header{Kind: backup.Store, Source: source, Cluster: clusterName, Process: 1, Variant: "ordered"}
+	summary, err := backup.Write(ctx, &s.file, h, func(to *backup.Writer) error {
+		return each(func(key string, item kv.Item) error {
+			if key == listKey {
+				s.content = listed(strings.Fields(string(item.Value)))
+			}
+			return to.Item(backup.Item{Key: key, Version: item.Version, Value: item.Value})
+		})
+	})
+	s.cluster = summary.Header.Name(clusterName)
+	return s, err
+}
+
+func (s store) write(ctx context.Context, payload []byte) (tob.Position, error) {
+	after, _, err := s.ChangeAll(ctx, []string{listKey, payloadKey}, func(now []kv.Item) ([]kv.Item, any) {
+		longer := slices.Concat(now[0].Value, []byte(" "+valueOf(payload)))
+		return []kv.Item{{Exists: true, Value: longer}, {Exists: true, Value: payload}}, nil
+	})
+	if err != nil {
+		return tob.Position{}, err
+	}
+	return tob.Position{Instance: register.Instance(strings.Count(string(after[0].Value), " "))}, nil
+}
+
+func (s store) read(ctx context.Context) (view, error) {
+	item, err := s.Read(ctx, listKey)
+	return listed(strings.Fields(string(item.Value))), err
+}
+
+func (store) truncate(context.Context) error { return errors.ErrUnsupported }
+
+func (s store) hasState(ctx context.Context) bool { return stateful(s.Status(ctx)) }

@@ -1,0 +1,159 @@
+package walk
+
+import (
+	"cmp"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	"paxon/seasons/catalog"
+	"paxon/sim/shrink"
+)
+
+// Subject is what a cluster runs.
+type Subject string
+
+// The subjects of a walk.
+const (
+	Broadcast Subject = "plain broadcast"
+	Machine   Subject = "a machine"
+	Store     Subject = "the store (ordered)"
+)
+
+// Setting is the cluster that a walk begins with.
+type Setting struct {
+	Subject  Subject
+	Variant  string // Empty for the default.
+	Founders int
+	// Retain sets small values of retainBytes and absentBytes, so that a Flood truncates the history.
+	Retain bool
+}
+
+// Script is a walk that can be played again.
+type Script struct {
+	Setting
+	Steps []Step
+}
+
+// String lists the steps for an operator.
+func (s Script) String() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "   0. start %d founders of %s, variant %s", s.Founders, s.Subject,
+		cmp.Or(s.Variant, catalog.Default))
+	if s.Retain {
+		fmt.Fprintf(&b, ", retainBytes %d, absentBytes %d", retainBytes, absentBytes)
+	}
+	for i, step := range s.Steps {
+		fmt.Fprintf(&b, "\n  %2d. %v", i+1, step)
+	}
+	return b.String()
+}
+
+// Property is one of those in the comment of the package.
+type Property string
+
+// The properties of a walk.
+const (
+	OneOrder Property = "OW1 One order"
+	Serves   Property = "OW2 Serves"
+	AsAsked  Property = "OW3 As asked"
+	Ends     Property = "OW4 Ends"
+	Runs     Property = "OW5 Runs"
+)
+
+// Failure is a property that a walk has broken.
+type Failure struct {
+	Property Property
+	What     string
+	// Details has the status and the last log lines of each process.
+	Details string
+}
+
+func (f *Failure) Error() string { return fmt.Sprintf("%s: %s", f.Property, f.What) }
+
+// Draw takes the walk of a seed. It returns the steps up to the failure, which is nil if there is none.
+func Draw(t *testing.T, seed uint64) (Script, *Failure) {
+	t.Helper()
+	d := drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
+	return play(t, d.setting(), d.next)
+}
+
+// Play carries out a script. It returns the steps that were possible, up to the failure.
+func (s Script) Play(t *testing.T) (Script, *Failure) {
+	t.Helper()
+	left := s.Steps
+	return play(t, s.Setting, func(*operator) (next Step, more bool) {
+		if more = len(left) > 0; more {
+			next, left = left[0], left[1:]
+		}
+		return next, more
+	})
+}
+
+// shortenPlays bounds the plays of each of the two passes of Shorten.
+const shortenPlays = 150
+
+// Shorten returns the fewest steps of a failed script that break the same property, and their failure. It
+// returns its arguments if the failure does not come again.
+func (s Script) Shorten(t *testing.T, f *Failure) (Script, *Failure) {
+	t.Helper()
+	fails := func(candidate Script) bool {
+		played, again := candidate.Play(t)
+		if again == nil || again.Property != f.Property {
+			return false
+		}
+		s, f = played, again
+		return true
+	}
+	for range 2 { // A simpler setting may need fewer steps, and a play may miss a failure of timing.
+		task := shrink.Task[Step]{
+			Schedule: s.Steps, Budget: shortenPlays, Simpler: simpler,
+			Play: func(steps []Step) ([]Step, bool) {
+				failed := fails(Script{s.Setting, steps})
+				return s.Steps, failed
+			},
+		}
+		_, _, _ = task.Minimal() // The function fails has kept the result, if there is one.
+		for _, simplify := range []func(*Setting){
+			func(s *Setting) { s.Variant = "" },
+			func(s *Setting) { s.Retain = false },
+			func(s *Setting) { s.Founders = min(s.Founders, 3) },
+		} {
+			candidate := s
+			if simplify(&candidate.Setting); candidate.Setting != s.Setting {
+				fails(candidate)
+			}
+		}
+	}
+	return s, f
+}
+
+// simpler lists the step without its options.
+func simpler(s Step) []Step {
+	patient, anywhere := s, s
+	patient.Haste, anywhere.At = 0, 0
+	return slices.DeleteFunc([]Step{patient, anywhere}, func(other Step) bool { return other == s })
+}
+
+// play takes steps in a bubble of virtual time, until next has no more.
+func play(t *testing.T, s Setting, next func(*operator) (Step, bool)) (played Script, f *Failure) {
+	t.Helper()
+	played.Setting = s
+	synctest.Test(t, func(t *testing.T) {
+		o := newOperator(t, s)
+		defer func() { f = o.end(recover()) }()
+		o.found(s.Founders, nil)
+		o.judge(true)
+		for step, more := next(o); more; step, more = next(o) {
+			if o.look(); o.can(step) {
+				played.Steps = append(played.Steps, step)
+				o.take(step)
+			}
+		}
+		o.heal()
+	})
+	return played, f
+}

@@ -1,0 +1,134 @@
+package walk
+
+import (
+	"fmt"
+	"time"
+
+	"paxon/process"
+)
+
+// Kind is a kind of step.
+type Kind int
+
+// The kinds of steps. P, Q and N are the fields of Step.
+const (
+	Start    Kind = iota // Start P.
+	Stop                 // Stop P in order.
+	Kill                 // Kill P, or all if P is 0.
+	PowerCut             // Cut the power of P, or of all if P is 0.
+	Lose                 // P loses its disk.
+	Empty                // Restart P without the state of its machine.
+	Flood                // Write more than absentBytes.
+	Truncate             // Drop the history at all processes.
+	Add                  // Make the newcomer or learner P a member. N is an Arrival.
+	Learn                // Make the newcomer or member P a learner. N is an Arrival.
+	Replace              // Replace P by the newcomer Q. N is an Arrival.
+	Remove               // Remove P.
+	Cancel               // Call off the change of members that waits.
+	Lead                 // Make P the leader.
+	Window               // Set the window to N.
+	Clients              // Set the size of the table of clients to N.
+	Announce             // Announce the right address of P.
+	Mistype              // Announce a wrong address of P.
+	Move                 // Stop P, announce a new address, and start it there. With N = 1 it stops second.
+	MoveAll              // Give all processes new addresses in their files. With N = 1 they swap the old ones.
+	Backup               // Take a backup at P.
+	Salvage              // Kill P, and take a backup from its directory.
+	Restore              // Begin a cluster of N founders on the last backup.
+	kinds
+)
+
+// Arrivals say how a newcomer comes.
+const (
+	Comes    = iota // It starts before the command, and its file lists all processes.
+	Sparse          // Its file lists one member.
+	Late            // It does not start with the command, and perhaps never.
+	Mistyped        // It starts, and the command has a wrong address.
+	Known           // It is no newcomer, and only its role changes.
+)
+
+// Step is one thing that an operator does, or that happens to a cluster.
+type Step struct {
+	Do   Kind
+	P, Q process.ID
+	N    int
+	// At takes the command. If it cannot, the first process that can does.
+	At process.ID
+	// Haste is the time after which the operator interrupts a command, and takes the next step. With 0 the
+	// operator waits, and the cluster is judged.
+	Haste time.Duration
+}
+
+// String tells an operator what to do.
+func (s Step) String() string {
+	words := s.fault()
+	if words == "" {
+		words = s.command()
+	}
+	if s.At != 0 {
+		words += fmt.Sprintf(" (at %v)", s.At)
+	}
+	if s.Haste > 0 {
+		words += fmt.Sprintf("; go on after %v", s.Haste)
+	}
+	return words
+}
+
+// fault describes a step that is no edit, and is empty for an edit.
+func (s Step) fault() string {
+	who := "all processes"
+	if s.P != 0 {
+		who = s.P.String()
+	}
+	addresses := "new addresses"
+	if s.N == 1 {
+		addresses = "each other's addresses"
+	}
+	return map[Kind]string{
+		Start: "start " + who, Stop: "stop " + who, Kill: "kill -9 " + who,
+		PowerCut: "cut the power of " + who,
+		Lose:     "kill -9 " + who + ", and delete its directory",
+		Empty:    "stop " + who + ", delete machine/ in its directory, and start it",
+		Flood:    fmt.Sprintf("write %d messages of %d bytes", floodWrites, floodBytes),
+		Truncate: "truncate the history at all processes",
+		MoveAll:  "stop all processes, write " + addresses + " into all files, and start those that ran",
+		Backup:   "paxon backup --to " + who,
+		Salvage:  "kill -9 " + who + "; paxon backup --dir " + who,
+		Restore:  fmt.Sprintf("stop all processes; paxon restore the last backup at %d new founders", s.N),
+	}[s.Do]
+}
+
+// command describes an edit.
+func (s Step) command() string {
+	newcomer, before, address := s.P, "", "ADDRESS"
+	if s.Do == Replace {
+		newcomer = s.Q
+	}
+	switch s.N {
+	case Comes, Mistyped:
+		before = fmt.Sprintf("start %v; ", newcomer)
+	case Sparse:
+		before = fmt.Sprintf("start %v with one member in its file; ", newcomer)
+	}
+	if s.N == Mistyped {
+		address = "TYPO"
+	}
+	const members = "paxon members "
+	move := fmt.Sprintf("stop %v; %sadd %d=NEW", s.P, members, s.P)
+	if s.N == 1 {
+		move = fmt.Sprintf("%sadd %d=NEW; stop %v", members, s.P, s.P)
+	}
+	return map[Kind]string{
+		Add:      fmt.Sprintf("%s%sadd %d=%s", before, members, s.P, address),
+		Learn:    fmt.Sprintf("%s%sadd --learner %d=%s", before, members, s.P, address),
+		Replace:  fmt.Sprintf("%s%sreplace %d %d=%s", before, members, s.P, s.Q, address),
+		Remove:   fmt.Sprintf("%sremove %d", members, s.P),
+		Cancel:   members + "cancel",
+		Lead:     fmt.Sprintf("%slead %d", members, s.P),
+		Window:   fmt.Sprintf("%sset --window %d", members, s.N),
+		Clients:  fmt.Sprintf("%sset --clients %d", members, s.N),
+		Announce: fmt.Sprintf("%sadd %d=ADDRESS", members, s.P),
+		Mistype:  fmt.Sprintf("%sadd %d=TYPO", members, s.P),
+		Move:     move + "; start it there with an updated file",
+	}[s.Do]
+}

@@ -1,0 +1,71 @@
+package walk
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+// story requires that all steps are possible with each subject, and that no property breaks.
+func story(t *testing.T, s Setting, subjects []Subject, steps ...Step) {
+	t.Helper()
+	for _, s.Subject = range subjects {
+		t.Run(string(s.Subject), func(t *testing.T) {
+			played, failure := Script{s, steps}.Play(t)
+			if failure != nil {
+				t.Fatalf("%v\n%v\n\n%s", failure, played, failure.Details)
+			}
+			require.Equal(t, steps, played.Steps)
+		})
+	}
+}
+
+var (
+	everything = []Subject{Broadcast, Machine, Store}
+	withState  = []Subject{Machine, Store}
+)
+
+func TestANewcomerOfARestoredClusterHasTheFoundersOrder(t *testing.T) {
+	story(t, Setting{Founders: 3}, everything,
+		Step{Do: Backup, P: 1}, Step{Do: Restore, N: 1}, Step{Do: Add, P: 2})
+}
+
+func TestAllProcessesMoveAfterAReplacement(t *testing.T) {
+	story(t, Setting{Founders: 2}, everything, Step{Do: Replace, P: 2, Q: 3}, Step{Do: MoveAll})
+}
+
+func TestAProcessFindsAMemberThatHasMovedInItsAbsence(t *testing.T) {
+	story(t, Setting{Founders: 2}, everything,
+		Step{Do: Add, P: 3}, Step{Do: Kill, P: 1}, Step{Do: Move, P: 3, N: 1}, Step{Do: Kill, P: 2},
+		Step{Do: Start, P: 1})
+}
+
+func TestAMistypedAddressTakesNoServiceAway(t *testing.T) {
+	story(t, Setting{Founders: 2}, everything, Step{Do: Mistype, P: 2}, Step{Do: Announce, P: 2})
+}
+
+func TestARemovalWaitsBesideAMemberThatIsLeftBehind(t *testing.T) {
+	story(t, Setting{Founders: 3, Retain: true}, []Subject{Broadcast},
+		Step{Do: Kill, P: 1}, Step{Do: Flood}, Step{Do: Start, P: 1}, Step{Do: Remove, P: 2})
+}
+
+func TestARemovalWaitsBesideAMemberThatHasJustDied(t *testing.T) {
+	story(t, Setting{Founders: 3}, everything, Step{Do: PowerCut, P: 3}, Step{Do: Remove, P: 2})
+}
+
+func TestTheOnlyStateOutlivesTheRemovalOfItsProcess(t *testing.T) {
+	story(t, Setting{Founders: 2, Retain: true}, withState,
+		Step{Do: Flood}, Step{Do: Empty, P: 2, Haste: time.Millisecond}, Step{Do: Remove, P: 1})
+}
+
+func TestAReplacementThatIsGivenUpKeepsTheOldMember(t *testing.T) {
+	for _, giveUp := range []Step{{Do: Remove, P: 4}, {Do: Cancel}} {
+		story(t, Setting{Founders: 3}, everything, Step{Do: Replace, P: 3, Q: 4, N: Late}, giveUp)
+	}
+}
+
+func TestARemovalCompletesNoOtherThatWaits(t *testing.T) {
+	story(t, Setting{Founders: 3}, everything,
+		Step{Do: Kill, P: 3}, Step{Do: Remove, P: 2}, Step{Do: Remove, P: 3})
+}

@@ -1,0 +1,209 @@
+package walk
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"paxon/node"
+	"paxon/node/storage"
+	"paxon/process"
+)
+
+// can reports whether a step is possible now, and within the rules of the manual.
+func (o *operator) can(s Step) bool {
+	h := o.hosts[s.P]
+	runs := h != nil && h.runs()
+	switch s.Do {
+	case Start:
+		return h != nil && !h.runs() && !h.gone
+	case Stop:
+		return runs
+	case Kill, PowerCut:
+		return runs || s.P == 0
+	case Lose:
+		return h != nil && h.started && !h.gone && o.quiet() && o.spares(h)
+	case Empty:
+		return runs && o.Subject != Broadcast && o.otherHolds(h)
+	case Flood:
+		return o.served
+	case Truncate:
+		return o.served && o.Subject != Store
+	case MoveAll:
+		return true
+	case Backup:
+		return o.served && runs && h.proven && slices.Contains(o.staying(), s.P) && h.able()
+	case Salvage:
+		return runs && h.proven && h.hasState && o.Subject != Machine && slices.Contains(o.now.Members, s.P)
+	case Restore:
+		return o.backup != nil
+	default:
+		return o.canEdit(s)
+	}
+}
+
+// spares reports whether the cluster keeps a majority and its state without the directory of a process.
+func (o *operator) spares(h *host) bool {
+	others := func(other *host) bool { return other != h && other.sound() }
+	return o.majority(o.now.Members, others) && o.majority(o.now.Goal(), others) && o.otherHolds(h)
+}
+
+// otherHolds reports whether another member has the present state, and is to stay.
+func (o *operator) otherHolds(h *host) bool {
+	return len(o.those(o.now.Members, func(other *host) bool {
+		return other != h && other.proven && other.hasState && !other.dismissed
+	})) > 0
+}
+
+// take carries out a step, and judges the cluster unless the operator is in haste.
+func (o *operator) take(s Step) {
+	must, begun := o.served, time.Now()
+	switch s.Do {
+	case Start, Stop, Kill, PowerCut, Lose, Empty:
+		must = must && s.Do == Start
+		o.suffer(s)
+	case Flood:
+		o.flood()
+	case Truncate:
+		o.truncate()
+	case MoveAll:
+		o.moveAll(s.N == 1)
+	case Backup:
+		o.takeBackup(o.hosts[s.P])
+	case Salvage:
+		must = false
+		o.salvage(o.hosts[s.P])
+	case Restore:
+		must = true
+		o.close()
+		o.found(s.N, o.backup)
+	default:
+		o.edit(s)
+	}
+	if o.served = false; s.Haste > 0 {
+		time.Sleep(s.Haste - time.Since(begun))
+		return
+	}
+	o.judge(must)
+}
+
+// suffer starts or ends processes.
+func (o *operator) suffer(s Step) {
+	h, ids := o.hosts[s.P], []process.ID{s.P}
+	if s.P == 0 {
+		ids = slices.Sorted(maps.Keys(o.hosts))
+	}
+	switch s.Do {
+	case Start:
+		o.start(h)
+	case Stop:
+		o.stop(h)
+	case PowerCut:
+		o.crash(o.cluster.PowerFailure, ids...)
+	case Empty:
+		if o.stop(h); h.gone {
+			return
+		}
+		files := o.cluster.Files(h.id)
+		if err := files.RemoveAll(files.PathJoin(h.id.String(), "machine")); err != nil {
+			o.fail(Runs, "the state of %v cannot be deleted: %v", h.id, err)
+		}
+		o.start(h)
+	default:
+		o.crash(o.cluster.Kill, ids...)
+		if s.Do == Lose {
+			h.gone = true
+		}
+	}
+}
+
+// flood writes so much that a process which is down is left behind, or needs an image.
+func (o *operator) flood() {
+	at := o.taker(0)
+	if at == nil {
+		return
+	}
+	_, before := at.program.Node().Bounds()
+	for range floodWrites {
+		if o.write(at, floodBytes) != nil {
+			break // The judge tries again.
+		}
+		time.Sleep(heartbeat / 4) // Replicas measure their history once a heartbeat.
+	}
+	for _, h := range o.all() {
+		h.missed = h.missed || o.Retain && o.Subject == Broadcast && !h.runs()
+	}
+	if !o.Retain || o.Subject == Broadcast {
+		return
+	}
+	keeps := func(h *host) bool { return h.proven && h.status.FirstBatch <= before }
+	for begun := time.Now(); time.Since(begun) < 3*glance; time.Sleep(heartbeat) {
+		if o.look(); len(o.those(o.staying(), keeps)) == 0 {
+			return // The replicas have written their images, and have truncated.
+		}
+	}
+}
+
+func (o *operator) truncate() {
+	o.truncated = true
+	for _, id := range o.those(o.staying(), func(h *host) bool { return h.proven && h.able() }) {
+		ctx, cancel := o.within(patience)
+		err := o.hosts[id].program.truncate(ctx)
+		if cancel(); err != nil {
+			o.fail(Ends, "%v does not truncate: %v", id, err)
+		}
+	}
+}
+
+// moveAll moves all processes that have a directory by their files alone.
+func (o *operator) moveAll(swap bool) {
+	var moved, ran []*host
+	for _, h := range o.all() {
+		if h.runs() {
+			ran = append(ran, h)
+		}
+		if o.stop(h); h.started && !h.gone {
+			moved = append(moved, h)
+		}
+	}
+	for i, h := range moved {
+		if swap {
+			h.address, moved[0].address = moved[0].address, moved[i].address
+		} else {
+			h.address = o.newAddress("host")
+		}
+	}
+	o.refiled = true
+	for _, h := range moved {
+		o.refile(h)
+	}
+	for _, h := range ran {
+		if !h.gone {
+			o.start(h)
+		}
+	}
+}
+
+func (o *operator) takeBackup(h *host) {
+	ctx, cancel := o.within(patience)
+	defer cancel()
+	b, err := h.program.backup(ctx)
+	if err != nil {
+		o.fail(Ends, "%v takes no backup: %v", h.id, err)
+	}
+	o.compare("the backup", b.content)
+	o.backup = b
+}
+
+// salvage takes a backup that may lack acknowledged writes. So only the restored cluster is compared with it.
+func (o *operator) salvage(h *host) {
+	o.crash(o.cluster.Kill, h.id)
+	s, err := node.OpenSurvivor(h.id.String(), storage.Options{FS: o.cluster.Files(h.id)})
+	if err == nil {
+		o.backup, err = o.subject.salvage(o.t.Context(), s)
+		_ = s.Close() // Nothing was written.
+	}
+	if err != nil {
+		o.fail(Ends, "the directory of %v gives no backup: %v", h.id, err)
+	}
+}

@@ -1,0 +1,35 @@
+package walk
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+)
+
+// trial is the testing.TB of one cluster. Its failures do not fail the test, which has to shorten them first.
+// Fatalf panics with a *Failure, which play recovers.
+type trial struct {
+	testing.TB
+	failed   bool
+	log      string
+	cleanups []func()
+}
+
+func (t *trial) Fatalf(format string, args ...any) {
+	panic(&Failure{Property: Runs, What: fmt.Sprintf(format, args...)})
+}
+
+// Errorf only logs. The cluster calls it for a process that has ended, which the operator has seen before.
+func (t *trial) Errorf(format string, args ...any) { t.Log(fmt.Sprintf(format, args...)) }
+
+func (t *trial) Failed() bool     { return t.failed }
+func (t *trial) Log(args ...any)  { t.log += fmt.Sprintln(args...) }
+func (t *trial) Cleanup(f func()) { t.cleanups = append(t.cleanups, f) }
+
+// close ends the cluster.
+func (t *trial) close() {
+	for _, cleanup := range slices.Backward(t.cleanups) {
+		cleanup()
+	}
+	t.cleanups = nil
+}
