@@ -36,6 +36,10 @@ Kinds of fault:
   full       the disk of a process is full for a time (Linux only)
   members    an edit adds, removes or replaces processes, or moves the leader and changes the window; a
              replaced process may have lost its disk (variants with stable storage whose members can change)
+  move       kill -9 of all processes, which start at new addresses with updated files (variants that survive
+             the crash of all processes)
+  restore    a backup, and a new cluster on it, which adds a member if it can; the history goes on (not with
+             crash-stop or --machine)
 
 The assumptions of a variant are kept: with crash-stop a minority is killed, for
 good, and with winter no more different processes than it allows.
@@ -105,7 +109,7 @@ func newTortureCommand(p cli.Program) *cobra.Command {
 	f.IntVar(&o.Histories, "histories", 1, "number of histories of each variant")
 	f.DurationVar(&o.Duration, "duration", 10*time.Second, "time with faults, per history")
 	f.StringVar(&o.Faults, "faults", cli.Everything, "kinds of fault that histories may have: a `LIST` of "+
-		cli.List(torture.Kinds())+"; with --machine also empty, image; all or none")
+		cli.List(torture.Kinds())+"; with --machine empty and image in place of restore; all or none")
 	f.StringVar(&o.Lies, "lies", "", "kinds of lie with a Byzantine variant: a `LIST` of "+
 		cli.List(liar.Lies())+"; all (the default) or none")
 	f.BoolVar(&o.Machine, "machine", false, "check a replicated state machine, in memory and Durable")

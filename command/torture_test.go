@@ -34,6 +34,20 @@ func TestTorture(t *testing.T) {
 	}
 }
 
+// TestTortureMovesAndRestores wants each of the two faults to occur, and a newcomer after a restore.
+func TestTortureMovesAndRestores(t *testing.T) {
+	for args, counts := range map[string]string{
+		"--faults move":                                   `[1-9]\d*`,
+		"--faults restore,members --seed 2":               `[1-9]\d* │ +[1-9]\d*`,
+		"--faults restore --variant summer --processes 2": `[1-9]\d*`,
+	} {
+		args += " --duration 900ms --clients 3 --dir " + t.TempDir()
+		r := paxon(t, "", append([]string{"torture"}, strings.Fields(args)...)...)
+		require.Zero(t, r.status, r.stderr)
+		require.Regexp(t, ` `+counts+` │ ok `, r.stdout, args)
+	}
+}
+
 // TestTortureMachine wants images, truncations, installs and a check of SM5, for both forms of the machine.
 func TestTortureMachine(t *testing.T) {
 	r := paxon(t, "", "torture", "--machine", "--faults", "empty,image,kill", "--duration", "800ms",

@@ -14,7 +14,7 @@ import (
 	"paxon/tob"
 )
 
-// A write appends its value to one key, and stores its payload at another.
+// A write appends its value to one key, and one of a Flood stores its payload at another.
 const listKey, payloadKey = "list", "payload"
 
 // stores is the subject Store. It is the engine without package kv/host, whose server needs a real port.
@@ -64,6 +64,9 @@ func saveItems(ctx context.Context, source backup.Source, each func(seeing) erro
 func (s store) write(ctx context.Context, payload []byte) (tob.Position, error) {
 	after, _, err := s.ChangeAll(ctx, []string{listKey, payloadKey}, func(now []kv.Item) ([]kv.Item, any) {
 		longer := slices.Concat(now[0].Value, []byte(" "+valueOf(payload)))
+		if len(payload) < floodBytes {
+			return []kv.Item{{Exists: true, Value: longer}, now[1]}, nil
+		}
 		return []kv.Item{{Exists: true, Value: longer}, {Exists: true, Value: payload}}, nil
 	})
 	if err != nil {

@@ -77,7 +77,9 @@ func (m *member) status() string {
 func (c *Cluster) lastWords() string {
 	var all strings.Builder
 	for _, id := range c.ids {
-		fmt.Fprintf(&all, "\nnodetest: %v logged last:\n%s", id, c.members[id].said.text())
+		if said := c.members[id].said.text(); said != "" {
+			fmt.Fprintf(&all, "\nnodetest: %v logged last:\n%s", id, said)
+		}
 	}
 	return all.String()
 }

@@ -32,7 +32,7 @@ func TestSharedDisks(t *testing.T) {
 }
 
 func TestNoSharedDisks(t *testing.T) {
-	paths, err := shareDisks(t.TempDir(), seasons.Paxos())
+	paths, err := shareDisks(t.TempDir(), clusterName, seasons.Paxos())
 	require.NoError(t, err)
 	require.Empty(t, paths)
 }

@@ -37,12 +37,12 @@ func (l *Local) credentials() credentials.Dir { return credentials.Dir(filepath.
 // makeKeys makes the certificates and keys, unless an earlier run has.
 func (l *Local) makeKeys() error {
 	all, _ := split(l.config.Processes, nil)
-	if err := l.credentials().Make(clusterName, all, len(all)); err != nil {
+	if err := l.credentials().Make(l.name, all, len(all)); err != nil {
 		return err
 	}
 	l.keys = &Keys{}
 	for i := range all {
-		s, err := l.credentials().Keys(process.FirstClientKey + process.ID(i)).Open(clusterName)
+		s, err := l.credentials().Keys(process.FirstClientKey + process.ID(i)).Open(l.name)
 		if err != nil {
 			return err
 		}

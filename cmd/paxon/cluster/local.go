@@ -42,12 +42,15 @@ const (
 type Local struct {
 	executable string
 	dir        string
+	name       string // Of the cluster.
+	variant    seasons.Variant
 	config     localConfig
 	links, api []string // Addresses, by id − 1. Those of the spares follow those of the founders.
 	disks      []string // The shared disks, none if the variant has none.
 	memory     string   // The directory of the segments in their place, or empty.
 	enter      func(process.ID) []string
 	flags      []string // Further ones of "paxon node".
+	moved      bool     // The addresses that edits have given are out of date.
 
 	keys *Keys
 	lies map[process.ID][]string // The flags of each liar.
@@ -76,14 +79,20 @@ func (e *DirError) Error() string {
 // the directory of an earlier run, it continues that cluster. The error is a *DirError if the directory
 // belongs to another cluster. Otherwise the directory cannot be written to, or there are no free ports.
 func NewLocal(executable, dir string, variant seasons.Variant, n int) (*Local, error) {
-	l := &Local{executable: executable, dir: dir, config: localConfig{variant.Name, n}}
+	return newLocal(executable, dir, clusterName, variant, n)
+}
+
+func newLocal(executable, dir, name string, variant seasons.Variant, n int) (*Local, error) {
+	l := &Local{
+		executable: executable, dir: dir, name: name, variant: variant, config: localConfig{variant.Name, n},
+	}
 	all, _ := split(n, nil)
 	if err := l.remember(variant.Recovers && Survives(variant, n, all)); err != nil {
 		return nil, err
 	}
 	var err error
 	if l.memory, err = l.shareMemory(variant); err == nil && l.memory == "" {
-		l.disks, err = shareDisks(dir, variant)
+		l.disks, err = shareDisks(dir, name, variant)
 	}
 	if err != nil {
 		return nil, err
@@ -176,7 +185,7 @@ func (l *Local) path(id int, suffix string) string {
 func (l *Local) yaml(id int, peers []string) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "cluster: %s\nprocess: %d\nvariant: %s\ndir: %s\napi: %s\n",
-		clusterName, id, l.config.Variant, settings.Quote(l.path(id, "")), l.api[id-1])
+		l.name, id, l.config.Variant, settings.Quote(l.path(id, "")), l.api[id-1])
 	for i, path := range l.disks {
 		if i == 0 {
 			b.WriteString("disks:\n")
@@ -186,7 +195,9 @@ func (l *Local) yaml(id int, peers []string) string {
 	if l.memory != "" {
 		fmt.Fprintf(&b, "memory: %s\n", settings.Quote(l.memory))
 	}
-	b.WriteString(l.secured(process.ID(id)) + "peers:\n")
+	founders := min(len(peers), l.config.Processes)
+	b.WriteString(l.secured(process.ID(id)) + furtherAddresses(id, founders, peers) + "peers:\n")
+	peers = peers[:founders]
 	for i, address := range peers {
 		fmt.Fprintf(&b, "  %d: %s\n", i+1, address)
 	}
@@ -202,6 +213,9 @@ func (l *Local) yaml(id int, peers []string) string {
 func (l *Local) Route(address func(from, to process.ID, listens string) (string, error)) error {
 	for from := range l.links {
 		peers := slices.Clone(l.links[:l.config.Processes])
+		if l.moved {
+			peers = slices.Clone(l.links)
+		}
 		for to := range peers {
 			if to == from {
 				continue

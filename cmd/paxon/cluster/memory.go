@@ -51,7 +51,7 @@ func exists(path string) bool {
 // them only before the first start: new segments under old processes are trap D4 (docs/memory.md).
 func (l *Local) shareMemory(variant seasons.Variant) (string, error) {
 	c := node.Config{
-		Cluster: clusterName, Process: 1, Memory: filepath.Join(l.dir, memoryName),
+		Cluster: l.name, Process: 1, Memory: filepath.Join(l.dir, memoryName),
 		Peers: map[process.ID]string{},
 	}
 	if c.Composition = &variant; !variant.Memory && !variant.Rows && (!variant.Disks || !exists(c.Memory)) {

@@ -23,6 +23,10 @@
 //	                  damaged file, the error names its storage
 //	TT7 Edited        an edit of the members is in force after the faults at the latest; a process that it
 //	                  has removed is killed for good at once, and the properties above hold without it
+//	TT8 Continued     the properties above hold for the whole history, across a Move and a Restore
+//
+// Move and Restore concern the whole cluster. The other faults and the calls end before each, and begin again
+// after it. So a backup has all that a client has seen.
 //
 // With Config.Liars, TT1 to TT3 and TT5 hold for the correct processes. Named clients then sign.
 //

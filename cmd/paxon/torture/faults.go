@@ -40,15 +40,22 @@ const (
 	Empty Kind = "empty"
 	// Image is a Restart with a damaged image, or a Durable machine's damaged head. The process must start.
 	Image Kind = "image"
+	// Move kills all processes, and starts them at new addresses, which only their files tell.
+	Move Kind = "move"
+	// Restore takes a backup, destroys the cluster, and begins a new one on the backup. That one adds a
+	// member if it can. A MachineRound lacks this fault.
+	Restore Kind = "restore"
 )
 
 // Kinds lists the kinds of a Round.
 func Kinds() []Kind {
-	return []Kind{Kill, Stop, Partition, Delay, Restart, Damage, Edit, Full, Members}
+	return []Kind{Kill, Stop, Partition, Delay, Restart, Damage, Edit, Full, Members, Move, Restore}
 }
 
 // MachineKinds lists the kinds of a MachineRound.
-func MachineKinds() []Kind { return append(Kinds(), Empty, Image) }
+func MachineKinds() []Kind {
+	return append(slices.DeleteFunc(Kinds(), func(k Kind) bool { return k == Restore }), Empty, Image)
+}
 
 // ParseFaults reads a list of kinds, "all" or "none".
 func ParseFaults(list string) ([]Kind, error) { return parseFaults(list, Kinds()) }
@@ -126,7 +133,7 @@ func schedule(random *rand.Rand, kinds []Kind, processes int, duration time.Dura
 			f.links, f.hold = drawLinks(random, processes), random.IntN(2) == 0
 		case Delay:
 			f.links, f.delay = drawLinks(random, processes), within(random, time.Millisecond, mostDelay)
-		case Kill, Stop, Restart, Damage, Edit, Full, Members, Empty, Image:
+		case Kill, Stop, Restart, Damage, Edit, Full, Members, Empty, Image, Move, Restore:
 		}
 		faults = append(faults, f)
 	}

@@ -69,6 +69,10 @@ func (n *Proxies) Share(to process.ID, listens string) (string, error) {
 	return n.Add(0, to, listens)
 }
 
+// Abandon breaks all connections, and all later ones at once. The ports stay taken until Close, so a process
+// that dials an outdated address reaches no other program.
+func (n *Proxies) Abandon() { n.cancel() }
+
 // Close breaks all connections and returns once all proxies have ended.
 func (n *Proxies) Close() {
 	n.cancel()

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"math/rand/v2"
 	"slices"
 	"sync"
@@ -45,6 +46,12 @@ type Config struct {
 	Network Network
 	// Files returns the files of a process; it may be nil if Faults has no Damage and no Edit.
 	Files func(process.ID) Files
+	// Move gives all processes, which are down, new addresses in their files. It updates the fields of the
+	// round's configuration that change. Without it there is no fault Move.
+	Move func(c *Config) error
+	// Restore prepares a new cluster on a backup, with as many founders and spares. It updates the
+	// configuration as Move does. Without it there is no fault Restore.
+	Restore func(ctx context.Context, c *Config, backup io.Reader) error
 	// Progress is called from time to time with the time since the round began; it may be nil.
 	Progress func(time.Duration)
 }
@@ -181,22 +188,35 @@ func (r *round) startAll(ctx context.Context, fail context.CancelCauseFunc) erro
 
 // suffer is the phase with faults. It returns when all faults and the last calls have ended.
 func (r *round) suffer(ctx context.Context) error {
+	clients, random := r.work.clients(), rand.New(rand.NewPCG(r.Seed, 0))
+	for _, e := range r.eras(schedule(random, r.Faults, len(r.members), r.Duration)) {
+		if err := r.endure(ctx, e, clients); err != nil {
+			return err
+		}
+		if err := r.upheave(ctx, e.ends); err != nil {
+			return cmp.Or(context.Cause(ctx), err)
+		}
+	}
+	return nil
+}
+
+// endure is suffer for one era.
+func (r *round) endure(ctx context.Context, e era, clients []func(context.Context) error) error {
 	group, all := errgroup.WithContext(ctx)
-	faulty, heal := context.WithTimeout(all, r.Duration)
+	faulty, heal := context.WithTimeout(all, e.ends.at-e.begins)
 	defer heal()
-	for _, client := range r.work.clients() {
+	for _, client := range clients {
 		group.Go(func() error { return client(faulty) })
 	}
-	random := rand.New(rand.NewPCG(r.Seed, 0))
-	for _, f := range schedule(random, r.Faults, len(r.members), r.Duration) {
+	for _, f := range e.faults {
 		group.Go(func() error {
-			if !wait(faulty, f.at) {
+			if !wait(faulty, f.at-e.begins) {
 				return nil
 			}
 			return r.inflict(all, faulty, f)
 		})
 	}
-	r.show(faulty)
+	r.show(faulty, e.begins)
 	err := group.Wait()
 	if cause := context.Cause(ctx); cause != nil {
 		return cause // It is the reason for all other errors.
@@ -205,8 +225,8 @@ func (r *round) suffer(ctx context.Context) error {
 }
 
 // show reports the progress of the phase with faults.
-func (r *round) show(ctx context.Context) {
-	begun := time.Now()
+func (r *round) show(ctx context.Context, passed time.Duration) {
+	begun := time.Now().Add(-passed)
 	for wait(ctx, 10*betweenLooks) {
 		if r.Progress != nil {
 			r.Progress(time.Since(begun))
@@ -240,6 +260,8 @@ func (r *round) inflict(ctx, faulty context.Context, f fault) error {
 		wait(faulty, f.lasts)
 		resume()
 		return nil
+	case Move, Restore:
+		return nil // They end an era.
 	case Partition, Delay:
 	}
 	return r.disturb(faulty, f)

@@ -18,7 +18,6 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/history"
 	"paxon/history/journals"
-	"paxon/process"
 	"paxon/seasons"
 )
 
@@ -139,59 +138,29 @@ func (o Options) round(ctx context.Context, dir string, v subject, kinds []tortu
 		round = torture.MachineRound
 		local.AddFlags("--"+journal.Flag, v.form)
 	}
+	s := &site{dir: dir, local: local}
+	defer s.close()
 	config := torture.Config{
 		Variant: v.Variant, Processes: o.Processes, Clients: o.Clients, Faults: kinds, Seed: seed,
 		Duration: o.Duration, Patience: patience, Settle: o.Settle, Check: o.Check, Progress: progress,
-		Keys: local.Keys(), Liars: o.liars(v.Variant, seed),
-		Files: func(id process.ID) torture.Files {
-			storage, config := local.Files(id)
-			return torture.Files{Storage: storage, Config: config}
-		},
-		Start: func(ctx context.Context, id process.ID) (torture.Machine, error) {
-			return local.Run(ctx, id)
-		},
+		Liars: o.liars(v.Variant, seed), Move: s.move, Restore: s.restore,
 	}
 	for _, id := range config.Liars {
 		local.Lie(id, o.lies())
 	}
-	if slices.Contains(kinds, torture.Members) && torture.Editable(v.Variant) {
-		config.Spares, config.Address = min(2+int(o.Duration/(2*time.Second)), mostSpares), local.Address
-		if err := local.AddSpares(config.Spares); err != nil {
+	grows := slices.Contains(kinds, torture.Members) || slices.Contains(kinds, torture.Restore)
+	if grows && torture.Editable(v.Variant) {
+		config.Spares = min(2+int(o.Duration/(2*time.Second)), mostSpares)
+	}
+	if o.Network == Namespaces {
+		if s.namespaces, err = torture.NewNamespaces(ctx, config.Processes+config.Spares); err != nil {
 			return torture.Report{}, err
 		}
 	}
-	remove, err := o.connect(ctx, local, &config)
-	if remove != nil {
-		defer remove()
-	}
-	if err != nil {
+	if err := s.prepare(&config); err != nil {
 		return torture.Report{}, err
 	}
 	return round(ctx, config)
-}
-
-// connect makes the network of a cluster. Remove removes it, also after an error, unless it is nil.
-func (o Options) connect(
-	ctx context.Context, local *cluster.Local, c *torture.Config,
-) (remove func(), err error) {
-	if o.Network == Namespaces {
-		namespaces, err := torture.NewNamespaces(ctx, c.Processes+c.Spares)
-		if err != nil {
-			return nil, err
-		}
-		c.Network = namespaces
-		return namespaces.Close, local.Place(namespaces.Host, namespaces.Enter)
-	}
-	proxies, shared := torture.NewProxies(), map[process.ID]string{}
-	for i := range c.Spares {
-		id := process.ID(c.Processes + i + 1)
-		if shared[id], err = proxies.Share(id, local.Address(id)); err != nil {
-			return proxies.Close, err
-		}
-		c.Address = func(id process.ID) string { return shared[id] }
-	}
-	c.Network = proxies
-	return proxies.Close, local.Route(proxies.Add)
 }
 
 // keep writes what a failed history leaves besides the processes' files.
