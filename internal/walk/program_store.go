@@ -1,6 +1,7 @@
 package walk
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"slices"
@@ -14,7 +15,7 @@ import (
 	"paxon/tob"
 )
 
-// A write appends its value to one key, and one of a Flood stores its payload at another.
+// A write appends its value to one key, and one of a Flood fills another.
 const listKey, payloadKey = "list", "payload"
 
 // stores is the subject Store. It is the engine without package kv/host, whose server needs a real port.
@@ -67,7 +68,9 @@ func (s store) write(ctx context.Context, payload []byte) (tob.Position, error) 
 		if len(payload) < floodBytes {
 			return []kv.Item{{Exists: true, Value: longer}, now[1]}, nil
 		}
-		return []kv.Item{{Exists: true, Value: longer}, {Exists: true, Value: payload}}, nil
+		// A command has only the bytes that change, so spaces would fill no history.
+		filler := bytes.Repeat([]byte(valueOf(payload)), floodBytes/2)[:floodBytes]
+		return []kv.Item{{Exists: true, Value: longer}, {Exists: true, Value: filler}}, nil
 	})
 	if err != nil {
 		return tob.Position{}, err
