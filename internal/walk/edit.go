@@ -109,7 +109,7 @@ func (o *operator) prepare(s Step) (e node.Edit) {
 	case Remove:
 		e.Remove = p
 	case Cancel:
-		e = o.cancelEdit()
+		e.Cancel = true
 	case Lead:
 		e.Leader = s.P
 	case Window:

@@ -198,12 +198,12 @@ func (o *operator) configure(id process.ID, c *node.Config) {
 	if h.file == nil {
 		o.refile(h)
 	}
-	c.Cluster, c.Peers = clusterName, map[process.ID]string{}
+	c.Cluster, c.Peers, c.Addresses = clusterName, map[process.ID]string{}, map[process.ID]string{}
 	for p, address := range h.file {
 		if c.Join || int(p) <= o.founders {
 			c.Peers[p] = address
 		} else {
-			further(c, p, address)
+			c.Addresses[p] = address
 		}
 	}
 	if o.origin != nil {
