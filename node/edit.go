@@ -68,7 +68,7 @@ func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
 		return tob.Configuration{}, &UndoneError{c}
 	}
 	if e.Leader != 0 {
-		err = n.awaitLeader(ctx, func(p process.ID) bool { return p == e.Leader })
+		c, err = n.awaitPreferred(ctx, c)
 	}
 	if errors.Is(err, ErrRemoved) {
 		err = nil

@@ -1,0 +1,37 @@
+package node
+
+import (
+	"context"
+	"errors"
+
+	"paxon/process"
+	"paxon/tob"
+)
+
+// awaitPreferred waits until the preferred leader of a configuration leads, and returns the configuration by
+// which it does. A preference names an incarnation. That is outdated if the process was down, or had just
+// restarted, when the leader proposed it. The edit is then made again.
+func (n *Node) awaitPreferred(ctx context.Context, c tob.Configuration) (tob.Configuration, error) {
+	for p := c.Leader.Process; ; {
+		waiting, cancel := context.WithTimeout(ctx, n.options.Omega.Timeout)
+		err := n.awaitLeader(waiting, func(leader process.ID) bool { return leader == p })
+		if cancel(); !errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil {
+			return c, err
+		}
+		outdated, err := ask(ctx, n.running, func() bool {
+			now := n.roster.configurations.Latest().Leader
+			return now.Process == p && now.Incarnation < n.loop.parts.Epoch(p)
+		})
+		if err != nil {
+			return c, err
+		}
+		if !outdated {
+			continue
+		}
+		again, err := n.attempt(ctx, Edit{Leader: p}, tob.Edit{Leader: p})
+		if err != nil {
+			return c, err
+		}
+		c = again
+	}
+}
