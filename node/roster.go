@@ -54,6 +54,11 @@ func (n *Node) configured() {
 	r := &n.roster
 	c := r.configurations.Latest()
 	n.loop.atATime = int(r.configurations.Current().Limits.Window)
+	if c.Epoch > 0 {
+		// The history beyond a checkpoint may not survive a crash. A process that fell back to an earlier
+		// configuration would need a quorum of the earlier members, and would refuse the later ones.
+		n.inbox.post(func() { n.loop.parts.TOB().CheckpointSoon() })
+	}
 	if r.latest.Swap(&c).Epoch == c.Epoch {
 		return
 	}
