@@ -78,7 +78,7 @@ func (d *drawer) step(o *operator) Step {
 	case len(down) > 0 && (d.IntN(5) == 0 || !o.owes() && d.IntN(4) > 0):
 		return Step{Do: Start, P: pick(d, down...), Haste: d.haste()}
 	case o.now.Target != nil && d.IntN(3) == 0:
-		absent := o.those(o.now.Target, func(h *host) bool { return !h.reached() })
+		absent := o.those(o.now.Target, func(h *host) bool { return !h.able() })
 		return pick(d, Step{Do: Cancel}, Step{Do: Remove, P: pick(d, absent...)})
 	}
 	fresh := process.ID(len(o.hosts) + 1)

@@ -12,7 +12,7 @@ import (
 
 // taker returns the process that takes a command: the wanted one, or else the first that can. It may be nil.
 func (o *operator) taker(wanted process.ID) *host {
-	ids := o.those(o.staying(), func(h *host) bool { return h.reached() && !h.newcomer })
+	ids := o.those(o.staying(), func(h *host) bool { return h.able() && !h.newcomer })
 	if slices.Contains(ids, wanted) {
 		return o.hosts[wanted]
 	}
@@ -74,18 +74,13 @@ func (o *operator) edit(s Step) {
 	if _, wrong := errors.AsType[*node.ConfigError](err); !refused && !wrong {
 		o.dismiss(s)
 	}
-	if err != nil && due {
+	o.see(c)
+	if o.look(); err != nil && due {
 		o.fail(Ends, "%v, given at %v, fails although all that it needs is up: %v", s, at.id, err)
 	}
-	o.see(c)
-	o.look()
 	decided := quiet && s.Haste == 0 && o.now.Epoch > before.Epoch
 	if (errors.Is(err, context.DeadlineExceeded) || errors.Is(err, node.ErrRemoved)) && !decided {
 		o.lurks = o.now.Epoch + 1
-	}
-	for id, address := range e.Addresses {
-		h := o.hosts[id]
-		h.mistyped = address != h.address || h.mistyped && err != nil
 	}
 	if quiet && err == nil && (s.Do == Remove || s.Do == Cancel) {
 		o.sparesOthers(before, s)
@@ -154,7 +149,7 @@ func (o *operator) welcome(id process.ID, arrival int) map[process.ID]string {
 // mistype returns a wrong address of a process. Its file is right at its next start.
 func (o *operator) mistype(h *host) map[process.ID]string {
 	o.refile(h)
-	o.refiled, h.mistyped = true, true
+	o.refiled = true
 	return map[process.ID]string{h.id: o.newAddress("typo")}
 }
 

@@ -15,9 +15,6 @@ func (h *host) able() bool { return h.runs() && h.status.LeftBehind == 0 }
 // sound reports whether a process is able, or would be after a start.
 func (h *host) sound() bool { return h.started && !h.gone && !h.missed }
 
-// reached reports whether a process is able, and the cluster can know where it is.
-func (h *host) reached() bool { return h.able() && !(h.newcomer && h.mistyped) }
-
 func (s *site) majority(ids []process.ID, quality func(*host) bool) bool {
 	return 2*len(s.those(ids, quality)) > len(ids)
 }
@@ -30,13 +27,13 @@ func (s *site) staying() []process.ID {
 // owes reports whether a majority runs with its data. During a change that holds for the old members too.
 func (s *site) owes() bool {
 	short := func(members []process.ID) bool { return !s.majority(members, (*host).able) }
-	holders := s.those(s.staying(), func(h *host) bool { return h.reached() && h.hasState })
+	holders := s.those(s.staying(), func(h *host) bool { return h.able() && h.hasState })
 	return !slices.ContainsFunc(s.quorums, short) && len(holders) > 0
 }
 
 // ready reports whether some processes have all that they need to become the members.
 func (s *site) ready(goal []process.ID) bool {
-	absent := s.those(goal, func(h *host) bool { return !slices.Contains(s.now.Members, h.id) && !h.reached() })
+	absent := s.those(goal, func(h *host) bool { return !slices.Contains(s.now.Members, h.id) && !h.able() })
 	return len(absent) == 0 && s.majority(goal, (*host).able)
 }
 
@@ -71,7 +68,7 @@ func (o *operator) judge(must bool) {
 
 // probe writes and reads at each process that should serve, and judges OW1.
 func (o *operator) probe() error {
-	ids := o.those(o.staying(), (*host).reached)
+	ids := o.those(o.staying(), (*host).able)
 	if len(ids) == 0 {
 		return errors.New("no member runs with its history")
 	}
@@ -136,7 +133,7 @@ func (o *operator) unfinished() error {
 func (o *operator) settle() {
 	o.served, o.quorums = true, [][]process.ID{o.now.Members}
 	for _, h := range o.all() {
-		if h.runs() && !h.able() && !h.wasDown && !h.mistyped && !h.newcomer {
+		if h.runs() && !h.able() && !h.wasDown && !h.newcomer {
 			o.fail(Serves, "%v is left behind, and was never down", h.id)
 		}
 		h.missed = h.missed && !h.proven

@@ -77,7 +77,6 @@ type host struct {
 	missed   bool // It was down during a Flood.
 	proven   bool // It has served since its start.
 	newcomer bool // It was never more than the learner of a waiting change.
-	mistyped bool // The last address that a command has given for it is wrong.
 
 	// dismissed says that a command may retire it. With a successor, that one must have run first.
 	dismissed bool

@@ -13,8 +13,10 @@ import (
 // broadcasts is the subject Broadcast. Every third write is by a named client, which outlives processes and
 // restores.
 type broadcasts struct {
-	writes int
-	last   tob.Broadcast // Of the named client. It is zero if there is none.
+	// pause is the number of plain writes before the next named one. It is long after an error, because a
+	// small table may expire each named client.
+	pause int
+	last  tob.Broadcast // Of the named client. It is zero if there is none.
 }
 
 type broadcaster struct {
@@ -47,9 +49,10 @@ func (b broadcaster) Close() error                { return b.node.Close() }
 func (broadcaster) hasState(context.Context) bool { return true }
 
 func (b broadcaster) write(ctx context.Context, payload []byte) (at tob.Position, err error) {
-	if b.writes++; b.writes%3 != 0 {
+	if b.pause--; b.pause >= 0 {
 		return b.node.Broadcast(ctx, payload)
 	}
+	b.pause = 2
 	if b.last.Sequence == 0 {
 		if b.last.Client, err = b.node.NewClient(ctx); err != nil {
 			return at, err
@@ -57,7 +60,7 @@ func (b broadcaster) write(ctx context.Context, payload []byte) (at tob.Position
 	}
 	b.last.Sequence, b.last.Payload = b.last.Sequence+1, payload
 	if at, err = b.node.BroadcastAs(ctx, b.last); err != nil {
-		b.last = tob.Broadcast{}
+		b.last, b.pause = tob.Broadcast{}, lastID
 	}
 	return at, err
 }

@@ -69,3 +69,16 @@ func TestARemovalCompletesNoOtherThatWaits(t *testing.T) {
 	story(t, Setting{Founders: 3}, everything,
 		Step{Do: Kill, P: 3}, Step{Do: Remove, P: 2}, Step{Do: Remove, P: 3})
 }
+
+func TestAMajorityOfTheNewMembersServesAfterACrashOfAll(t *testing.T) {
+	for _, crash := range []Kind{Kill, PowerCut} {
+		story(t, Setting{Founders: 4}, everything,
+			Step{Do: Lose, P: 1}, Step{Do: Add, P: 5}, Step{Do: Lose, P: 3}, Step{Do: crash})
+	}
+}
+
+func TestAProcessLeadsThatHasJustRestarted(t *testing.T) {
+	story(t, Setting{Founders: 2}, withState, Step{Do: Empty, P: 2}, Step{Do: Lead, P: 2})
+	story(t, Setting{Founders: 2}, everything,
+		Step{Do: Stop, P: 2}, Step{Do: Start, P: 2}, Step{Do: Lead, P: 2})
+}

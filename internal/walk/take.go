@@ -57,7 +57,8 @@ func (o *operator) otherHolds(h *host) bool {
 
 // take carries out a step, and judges the cluster unless the operator is in haste.
 func (o *operator) take(s Step) {
-	must, begun := o.served, time.Now()
+	// A change that waits may complete just after one of its members has ended, before any time-out.
+	must, begun := o.served && o.now.Target == nil, time.Now()
 	switch s.Do {
 	case Start, Stop, Kill, PowerCut, Lose, Empty:
 		must = must && s.Do == Start
@@ -78,6 +79,7 @@ func (o *operator) take(s Step) {
 		o.close()
 		o.found(s.N, o.backup)
 	default:
+		must = o.served
 		o.edit(s)
 	}
 	if o.served = false; s.Haste > 0 {
