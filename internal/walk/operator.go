@@ -326,7 +326,7 @@ func (o *operator) describe() string {
 	for _, h := range o.all() {
 		text += fmt.Sprintf("%v at %s ", h.id, h.address)
 		if s := h.status; h.runs() {
-			text += fmt.Sprintf("follows %v, has epoch %d and the instances %d to %d; left behind: %t; state: %t",
+			text += fmt.Sprintf("follows %v, has epoch %d, instances %d to %d; left behind: %t; state: %t",
 				s.Leader, s.Configuration.Epoch, s.FirstBatch, s.NextBatch-1, s.LeftBehind > 0, h.hasState)
 			for _, p := range s.Peers {
 				if !p.Connected {

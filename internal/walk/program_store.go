@@ -49,7 +49,9 @@ type seeing = func(key string, item kv.Item) error
 
 func saveItems(ctx context.Context, source backup.Source, each func(seeing) error) (*saved, error) {
 	s := &saved{content: listed(nil)}
-	h := backup.Header{Kind: backup.Store, Source: source, Cluster: clusterName, Process: 1, Variant: "ordered"}
+	h := backup.Header{
+		Kind: backup.Store, Source: source, Cluster: clusterName, Process: 1, Variant: "ordered",
+	}
 	summary, err := backup.Write(ctx, &s.file, h, func(to *backup.Writer) error {
 		return each(func(key string, item kv.Item) error {
 			if key == listKey {

@@ -7,15 +7,22 @@ import (
 	"paxon/internal/walk"
 )
 
+// usual walks must have each kind of step.
+const usual = 60
+
 var (
 	first   = flag.Uint64("walk.first", 1, "the seed of the first walk")
-	count   = flag.Uint64("walk.count", 40, "the number of walks")
-	shorten = flag.Bool("walk.shorten", true, "shorten a walk that fails, and print the state of its processes")
+	count   = flag.Uint64("walk.count", usual, "the number of walks")
+	shorten = flag.Bool("walk.shorten", true, "stop at the first walk that fails, and shorten it")
 )
 
 func TestWalks(t *testing.T) {
+	taken := map[walk.Kind]int{}
 	for seed := *first; seed < *first+*count; seed++ {
 		script, failure := walk.Draw(t, seed)
+		for _, step := range script.Steps {
+			taken[step.Do]++
+		}
 		switch {
 		case failure == nil:
 		case *shorten:
@@ -24,6 +31,12 @@ func TestWalks(t *testing.T) {
 				"-walk.count 1", seed, failure, script, failure.Details, seed)
 		default:
 			t.Errorf("seed %d: %v\n%v", seed, failure, script)
+		}
+	}
+	for kind := walk.Start; kind <= walk.Restore; kind++ {
+		example := walk.Step{Do: kind, P: 1, Q: 2, N: 1}
+		if t.Logf("%6d steps such as: %v", taken[kind], example); taken[kind] == 0 && *count >= usual {
+			t.Errorf("no walk has a step such as: %v", example)
 		}
 	}
 }

@@ -3,8 +3,9 @@
 // cause faults.
 //
 //	Uses       node, node/storage, node/disks; vfs.MemFS for the disks
-//	Requests   New(t, config); Kill, PowerFailure, Stop, Start, TryStart; Cut, Isolate, Delay, Heal; StallDisk,
-//	           ResumeDisk, FailDisk, Files; Broadcast; AwaitLeader, AwaitDelivered, AwaitEnd, Eventually
+//	Requests   New(t, config); Kill, PowerFailure, Stop, Start, TryStart; Cut, Isolate, Delay, Heal;
+//	           StallDisk, ResumeDisk, FailDisk, Files; Broadcast;
+//	           AwaitLeader, AwaitDelivered, AwaitEnd, Eventually
 //
 // Properties:
 //

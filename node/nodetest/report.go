@@ -77,7 +77,7 @@ func (m *member) status() string {
 func (c *Cluster) lastWords() string {
 	var all strings.Builder
 	for _, id := range c.ids {
-		if said := c.members[id].said.text(); said != "" {
+		if said := c.members[id].said.text(); said != "" || int(id) <= c.config.Processes {
 			fmt.Fprintf(&all, "\nnodetest: %v logged last:\n%s", id, said)
 		}
 	}
