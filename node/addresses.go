@@ -7,6 +7,7 @@ import (
 	"net"
 	"slices"
 
+	"paxon/node/link"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -29,6 +30,13 @@ func (c Config) corrected() map[process.ID]string {
 		peers[p] = cmp.Or(c.Addresses[p], listed)
 	}
 	return peers
+}
+
+// correct makes links try the corrections first.
+func (c Config) correct(links *link.Links) {
+	for p, address := range c.corrected() {
+		links.Add(p, address)
+	}
 }
 
 // own returns the address of this process in its configuration. If that only tells where to listen, the

@@ -105,6 +105,17 @@ func TestAMemberMovesWhileAnotherIsDown(t *testing.T) {
 	})
 }
 
+func TestOutdatedCorrectionsHideNoRightFile(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var f files
+		c := f.cluster(t)
+		c.Stop(1, 2, 3)
+		f.addresses[1], f.addresses[2] = book{2: "old:2"}, book{1: "old:1"}
+		c.Start(1, 2)
+		c.Broadcast(1, nil)
+	})
+}
+
 func TestWrongCorrectionsAreRefused(t *testing.T) {
 	for want, addresses := range map[string]book{
 		"addresses: process 0":                 {0: "a:1"},
@@ -131,22 +142,25 @@ func TestALaggingProcessTakesARightEdit(t *testing.T) {
 	})
 }
 
-// p4 has been a learner, and p5 never comes.
+// p4 has been a learner. p5 is new and runs, and p6 never comes. The command is repeated once.
 func TestCancelLeavesTheClusterAsItWas(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := nodetest.New(t, nodetest.Config{Spares: 2})
-		c.Start(4)
+		c := nodetest.New(t, nodetest.Config{Spares: 3})
+		c.Start(4, 5)
 		mustEdit(t, c.Node(1), node.Edit{Learn: ids{4}, Addresses: book{4: nodetest.Address(4)}})
-		c.AwaitDelivered(c.Broadcast(4, nil))
-		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-		defer cancel()
-		_, err := c.Node(1).Edit(ctx, adding(ids{4, 5}, 2, 3))
-		require.ErrorIs(t, err, context.DeadlineExceeded)
+		c.Broadcast(4, nil)
+		for range 2 {
+			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+			_, err := c.Node(1).Edit(ctx, adding(ids{4, 5, 6}, 2, 3))
+			cancel()
+			require.ErrorIs(t, err, context.DeadlineExceeded)
+		}
 		for range 2 {
 			now := mustEdit(t, c.Node(2), node.Edit{Cancel: true})
-			require.Equal(t, [4]ids{{1, 2, 3}, {4}, nil, {5}},
+			require.Equal(t, [4]ids{{1, 2, 3}, {4}, nil, {5, 6}},
 				[4]ids{now.Members, now.Learners, now.Target, now.Retired})
 		}
+		require.ErrorIs(t, c.AwaitEnd(5), node.ErrRemoved)
 	})
 }
 

@@ -42,8 +42,8 @@ type Config struct {
 	// others dial. There are at most MaxProcesses, with ids from 1 to MaxID. The ids must stay the same after
 	// the first start, also when Node.Edit changes the members. Their addresses may change.
 	Peers map[process.ID]string `yaml:"peers"`
-	// Addresses are the host:port of any processes, also of those that Peers cannot list. They are tried before
-	// those of Peers and of edits. So an operator corrects an address without a quorum. They add no process.
+	// Addresses are the host:port of any processes, also of those that Peers cannot list. Each replaces
+	// the address of an edit, and is tried before that of Peers. They add no process.
 	Addresses map[process.ID]string `yaml:"addresses"`
 	// Join is set for a process that the cluster began without. It waits until Node.Edit adds it. Peers are
 	// then this process and at least one member.

@@ -118,6 +118,7 @@ func rejects(err error) bool {
 func (n *Node) outdated(ctx context.Context, epoch uint64) bool {
 	begun, tick := time.Now(), time.NewTicker(n.options.Omega.Interval)
 	defer tick.Stop()
+	patient := outdatedTimeouts * n.options.Omega.Timeout
 	for {
 		s, err := n.Status(ctx)
 		c := s.Configuration
@@ -126,10 +127,10 @@ func (n *Node) outdated(ctx context.Context, epoch uint64) bool {
 			return ctx.Err() != nil && n.roster.told.Load() > epoch
 		case len(c.Members) == 0 || n.fixed:
 			return false
-		case n.roster.told.Load() > c.Epoch && s.LeftBehind == 0:
+		case n.roster.told.Load() > c.Epoch && (waited < patient || s.catchesUp(patient)):
 		case c.Epoch > epoch:
 			return true
-		case s.current(waited) || waited > outdatedTimeouts*n.options.Omega.Timeout:
+		case s.current(waited) || waited >= patient:
 			return false
 		}
 		select {
@@ -141,6 +142,12 @@ func (n *Node) outdated(ctx context.Context, epoch uint64) bool {
 
 // outdatedTimeouts covers the first connections of a process that has just started.
 const outdatedTimeouts = 8
+
+// catchesUp reports whether a peer has told of further instances within some time, and can give them.
+func (s Status) catchesUp(within time.Duration) bool {
+	return s.LeftBehind == 0 &&
+		slices.ContainsFunc(s.Peers, func(o Peer) bool { return o.Silence < within && o.Next > s.NextBatch })
+}
 
 // current reports whether a majority of the members has told of no further instance within some time.
 func (s Status) current(within time.Duration) bool {

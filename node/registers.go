@@ -149,7 +149,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 	config := link.Config{
 		Self: r.config.Process, Incarnation: r.storage.Incarnation(),
 		Cluster: r.config.Cluster, Codec: packets, Variant: r.config.variant(),
-		Listen: r.config.Listen, Peers: r.config.config().corrected(), Network: r.config.config().network(),
+		Listen: r.config.Listen, Peers: r.config.Peers, Network: r.config.config().network(),
 		Log: r.log, Receive: r.loop.arrived, Connected: r.connected,
 	}
 	r.recognize(&config, variant, "", func(p process.ID) string {
@@ -159,6 +159,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 	if r.links, err = link.Listen(config); err != nil {
 		return err
 	}
+	r.config.config().correct(r.links)
 	r.loop.network = newNetwork(r.config.Process, r.config.ids(), r.links)
 	if err := r.build(variant); err != nil {
 		return err

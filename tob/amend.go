@@ -34,6 +34,8 @@ type editRequest struct {
 	id    editID
 	epoch uint64 // Of the configuration that it has made, 0 before that is delivered.
 	done  func(c Configuration, err error)
+	// givenUp are the processes that it has made leave at once.
+	givenUp []process.ID
 }
 
 // amending is the state of changing the configuration.
@@ -63,7 +65,11 @@ func (t *TOB) Edit(e Edit, done func(c Configuration, err error)) (cancel func()
 	a := &t.amending
 	a.count++
 	r := &editRequest{edit: t.Roles.Assign(e), id: editID{Run{t.self, t.Incarnation}, a.count}, done: done}
-	a.requests = append(a.requests, r)
+	if e.Cancel { // An earlier request may wait for ever.
+		a.requests, a.asked = slices.Insert(a.requests, 0, r), false
+	} else {
+		a.requests = append(a.requests, r)
+	}
 	return func() { a.drop(r) }
 }
 
@@ -106,7 +112,7 @@ func (t *TOB) outcome(r *editRequest) (c Configuration, over bool, err error) {
 			member != slices.Contains(current.Members, p) || member != slices.Contains(latest.Members, p)
 	}
 	if r.epoch == 0 || current.Epoch < r.epoch || slices.ContainsFunc(r.edit.named(), moves) ||
-		r.edit.awaitsDisks(latest) || r.edit.Cancel && latest.Leaving != nil {
+		r.edit.awaitsDisks(latest) || slices.ContainsFunc(r.givenUp, in(latest.Leaving)) {
 		return Configuration{}, false, nil
 	}
 	// The next restart may leave the earlier instances without a quorum, so these must be safe first.
@@ -140,6 +146,7 @@ func (t *TOB) askLeader(r *editRequest) error {
 	}
 	next = t.revive(next) // The leader may not have heard of a restart yet.
 	next.edit, t.amending.asked = r.id, true
+	r.givenUp = without(next.Leaving, t.Configurations.Latest().Leaving)
 	switch t.leader {
 	case 0:
 	case t.self:

@@ -27,7 +27,7 @@ import (
 type copying struct {
 	until     register.Instance // The table is that of this instance, 0 once the history is there.
 	tableless bool              // A crash has taken the table, or the history cannot give it.
-	refusals  int               // So many more times a BASE without a horizon is refused.
+	refusals  int               // So many more times a doubtful BASE is refused.
 }
 
 // baseRefusals lets each of a few peers offer its BASE at several heartbeats.
@@ -58,7 +58,7 @@ func (t *TOB) onBase(from process.ID, m Base) {
 	if !needed || !c.Sound() || t.checkpoint.busy || c.Next < max(m.First, t.next, t.copying.until) {
 		return
 	}
-	if c.Horizon == 0 && t.copying.refusals > 0 { // The sender has replayed a restored history.
+	if t.copying.refusals > 0 && c.doubtful(from) {
 		t.copying.refusals--
 		return
 	}
@@ -67,6 +67,15 @@ func (t *TOB) onBase(from process.ID, m Base) {
 	t.Consensus.Settle(t.next)
 	t.CheckpointSoon()
 	t.pull(from)
+}
+
+// doubtful reports whether the BASE of a restored cluster may have a replayed table, as newcomers of earlier
+// builds do. Such a table begins without a horizon. A founder's table is never replayed.
+func (c Checkpoint) doubtful(from process.ID) bool {
+	decided, _ := fromRows(c.Clients)
+	_, latest, _ := parseDecided(decided, Configuration{})
+	founder := func(h Home) bool { return h.Default }
+	return c.Horizon == 0 || !founder(latest.Home(from)) && slices.ContainsFunc(latest.Homes, founder)
 }
 
 // copied is follow for an instance below the table.

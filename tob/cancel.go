@@ -40,8 +40,8 @@ func (c Configuration) calledOff() Configuration {
 	return c
 }
 
-// strangers are the joiners that no leader had met when the configuration was proposed. The others had a role
-// before the change, such as that of a learner.
+// strangers are the joiners that the change has brought in. A leader stamps the directory of a joiner only if
+// that had a role before, such as that of a learner.
 func (c Configuration) strangers() []process.ID {
 	return those(c.joiners(), func(p process.ID) bool {
 		h := c.Home(p)
@@ -64,7 +64,8 @@ func (t *TOB) unblocks(e Edit, next Configuration) (does bool, err error) {
 	counts := func(p process.ID) bool {
 		return p == t.self || !slices.Contains(c.Members, p) || t.hears(p) && t.peer(p).next >= c.From
 	}
-	if does = !t.quorate(c, c.Target, counts); !does || t.amending.beats < t.blockedLimit() {
+	alone := t.leader == t.self && !slices.ContainsFunc(without(c.Processes(), []process.ID{t.self}), t.hears)
+	if does = !t.quorate(c, c.Target, counts); !does || !alone && t.amending.beats < t.blockedLimit() {
 		return does, nil
 	}
 	return true, &EditError{

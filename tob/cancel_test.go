@@ -77,3 +77,23 @@ func TestCancelKeepsEarlierRoles(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, ids{1, 2, 3, 4}, c.Target)
 }
+
+// With Summer p1 leads alone, and no heartbeat comes.
+func TestALeaderThatHearsNoneRejectsAtOnce(t *testing.T) {
+	c := newChanging(t, "summer")
+	c.crash(2, 3)
+	c.beginEdit(1, tob.Edit{Remove: ids{1}})
+	c.pass(time.Second)
+	_, err := c.tryEdit(1, tob.Edit{Add: ids{4}, Remove: ids{2}})
+	require.ErrorContains(t, err, "the removal of [p1] waits")
+}
+
+func TestCancelOvertakesARequestThatWaits(t *testing.T) {
+	c := newChanging(t, "cheap")
+	c.edit(1, tob.Edit{Add: ids{5}, Remove: ids{2}})
+	c.crash(4, 5)
+	addition := c.beginEdit(1, tob.Edit{Add: ids{4}})
+	c.pass(time.Second)
+	c.edit(1, tob.Edit{Cancel: true})
+	require.False(t, addition.over)
+}

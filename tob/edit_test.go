@@ -132,6 +132,18 @@ func TestTargetWaitsUntilItCanDecide(t *testing.T) {
 	}
 }
 
+// Each heartbeat of the others is more than an interval out of date.
+func TestEditsEndUnderLoadOnSlowLinks(t *testing.T) {
+	c := newChanging(t, "fall+spring")
+	for _, p := range (ids{2, 3, 4}) {
+		c.calm.slower[[2]process.ID{1, p}] = 40 * time.Millisecond
+		c.calm.slower[[2]process.ID{p, 1}] = 40 * time.Millisecond
+	}
+	c.load(1)
+	require.Equal(t, ids{1, 2}, c.edit(1, tob.Edit{Remove: ids{3}}).Members)
+	require.Equal(t, ids{1, 2, 4}, c.edit(1, tob.Edit{Add: ids{4}}).Members)
+}
+
 // p1 is heard, and can never catch up.
 func TestTargetDoesNotCountAMemberThatIsLeftBehind(t *testing.T) {
 	c := newChanging(t, "fall+spring")

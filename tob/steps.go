@@ -45,18 +45,27 @@ type Editing struct {
 
 // pace tells whether a process keeps up with the leader. Under load it is never within a window of it.
 type pace struct {
-	goal register.Instance // The leader's nextBatch at the learner's last heartbeat.
-	kept int               // So many heartbeats in a row have reached their goal, up to keptUp.
+	goal   register.Instance // The leader's nextBatch at an earlier heartbeat of the process.
+	missed int               // So many heartbeats since then have not reached the goal.
+	kept   int               // So many goals in a row were reached, up to keptUp.
 }
 
-// keptUp is 2, because a learner may still pull at the first heartbeat that reaches its goal.
-const keptUp = 2
+const (
+	// keptUp is 2, because a learner may still pull at the first heartbeat that reaches its goal.
+	keptUp = 2
+	// goalBeats is how many heartbeats a process has to reach a goal. Each one is a round trip out of date.
+	goalBeats = 4
+)
 
-func (p *pace) heard(learner, leader register.Instance) {
-	if p.kept = min(p.kept+1, keptUp); p.goal == 0 || learner < p.goal {
-		p.kept = 0
+func (p *pace) heard(follower, leader register.Instance) {
+	switch {
+	case p.goal != 0 && follower >= p.goal:
+		*p = pace{goal: leader, kept: min(p.kept+1, keptUp)}
+	case p.goal != 0 && p.missed+1 < goalBeats:
+		p.missed++
+	default:
+		*p = pace{goal: leader}
 	}
-	p.goal = leader
 }
 
 // amend does the work on configurations that is due. A leader proposes one at a time.
@@ -220,9 +229,11 @@ func (t *TOB) stamp(c Configuration) Configuration {
 	if c.Leader.Process != 0 && c.Leader.Incarnation == 0 {
 		c.Leader.Incarnation = t.incarnationOf(c.Leader.Process)
 	}
+	latest := t.Configurations.Latest()
+	strangers := without(c.joiners(), without(latest.Processes(), latest.joiners())) // Cancel must know them.
 	c.Homes = slices.Clone(c.Homes)
 	for i, h := range c.Homes {
-		if h.Directory == "" && t.Editing.Directory != nil {
+		if h.Directory == "" && t.Editing.Directory != nil && !slices.Contains(strangers, h.Process) {
 			c.Homes[i].Directory = t.Editing.Directory(h.Process)
 		}
 	}

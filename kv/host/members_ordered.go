@@ -37,7 +37,7 @@ func (m orderedMembers) run(ctx context.Context, args []string) ([]string, error
 	if e, err = withLearners(e, s.Configuration); err != nil {
 		return nil, err
 	}
-	c, err := m.begin(ctx, e)
+	c, err := m.begin(ctx, e, s.Configuration.Epoch)
 	switch {
 	case err == nil:
 		serving := slices.Sorted(slices.Values(slices.Concat(c.Goal(), c.Learners)))
@@ -63,15 +63,17 @@ func withLearners(e node.Edit, c tob.Configuration) (node.Edit, error) {
 }
 
 // begin returns a configuration that has the edit, or leads to it. A new member may need minutes to catch up,
-// and the cluster completes the edit by itself.
-func (m orderedMembers) begin(ctx context.Context, e node.Edit) (tob.Configuration, error) {
+// and the cluster completes the edit by itself. The epoch is that before the edit.
+func (m orderedMembers) begin(ctx context.Context, e node.Edit, epoch uint64) (tob.Configuration, error) {
 	for {
 		attempt, cancel := context.WithTimeout(ctx, lookTime)
 		c, err := m.node.Edit(attempt, e)
 		if cancel(); !errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil {
 			return c, err
 		}
-		if c, err = m.node.Configuration(ctx); err != nil || !e.Cancel && changing(c) && leadsTo(c, e) {
+		c, err = m.node.Configuration(ctx)
+		cancelled := c.Epoch > epoch && c.Target == nil
+		if err != nil || e.Cancel && cancelled || !e.Cancel && changing(c) && leadsTo(c, e) {
 			return c, err
 		}
 	}

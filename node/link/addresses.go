@@ -22,12 +22,13 @@ const maxAddress = 512
 type addresses struct {
 	given    string // The last one of Links.Add, or else that of Config.Peers.
 	listed   string // That of Config.Peers.
-	answered string // The peer has last answered here.
-	// told are those of the peer's own greeting. They come last, and an answer ends them: a proxy between
-	// the processes must not be passed by.
+	answered string // The last of these two at which the peer has answered.
+	// told are those of the peer's own greeting. They come last, and an answer at another address ends them.
+	// So a proxy between the processes is passed by only if it fails while the peer greets.
 	told [2]string
 	// greeted says that the peer has told them since the last round began.
 	greeted bool
+	logged  string // The address of the last answer.
 }
 
 // round returns the addresses in the order of the attempts.
@@ -133,8 +134,11 @@ func (p *outgoing) aim(address string) {
 // answered notes that the peer has answered the present attempt. It logs an address that is not the given one.
 func (p *outgoing) answered() {
 	p.mu.Lock()
-	address, given, before := p.address, p.book.given, p.book.answered
-	p.book.answered, p.book.told = address, [2]string{}
+	b := &p.book
+	address, given, before := p.address, b.given, b.logged
+	if b.logged = address; address == b.given || address == b.listed || address == b.answered {
+		b.answered, b.told = address, [2]string{}
+	}
 	p.mu.Unlock()
 	if address != given && address != before {
 		p.links.config.Log.WithFields(logrus.Fields{
