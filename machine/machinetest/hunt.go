@@ -12,6 +12,7 @@ import (
 	"paxon/register"
 	"paxon/seasons"
 	"paxon/sim"
+	"paxon/tob"
 )
 
 // Hunt does the random run of a seed. It has three calls for each of c.Broadcasts. The trace may be nil.
@@ -182,10 +183,22 @@ func (h *hunt) findDonor(r *rig.Replica, lost register.Instance) (found bool) {
 		if o := h.replicas[p]; o != r && h.TakesPart(p) && h.covers(p, lost) && o.Applied() >= first(o) {
 			h.lost = lost
 			h.Protect(p)
+			h.perhapsRemove(p)
 			return true
 		}
 	}
 	return false
+}
+
+// perhapsRemove may remove a process soon.
+func (h *hunt) perhapsRemove(p process.ID) {
+	if h.Random.IntN(2) == 0 {
+		h.World.At(h.within(5*time.Millisecond), func() {
+			if !h.Healed() && h.TakesPart(p) {
+				h.Edit(p, tob.Edit{Remove: []process.ID{p}})
+			}
+		})
+	}
 }
 
 // call is a read, a parcel of commands, or an attempt of a session.

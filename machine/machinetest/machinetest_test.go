@@ -86,6 +86,22 @@ func TestRunsWithEditsMakeAllMarks(t *testing.T) {
 	require.Positive(t, images)
 }
 
+// The leader here retires a process by the checkpoints of the broadcast alone.
+func TestRunsWithEditsFindAStateThatLeaves(t *testing.T) {
+	c := sim.DefaultConfig(seasons.Paxos(), 2)
+	c.Edits = sim.DefaultEdits
+	blind := rig.Change{Parts: func(r *rig.Replica, _ *rig.Parts) { r.Part().TOB().Editing.HasState = nil }}
+	for seed := uint64(2); seed < 6000; seed += 3 {
+		if v := machinetest.Hunt(c, blind, seed, nil).Violation; v != nil {
+			t.Log(seed, v.Detail)
+			require.Equal(t, machinetest.Progress, v.Property)
+			require.Nil(t, machinetest.Hunt(c, rig.Change{}, seed, nil).Violation)
+			return
+		}
+	}
+	require.Fail(t, "no run has lost the state")
+}
+
 // falls requires a property to fail in a layer.
 func falls(t *testing.T, change rig.Change, layer, property string) {
 	t.Helper()
