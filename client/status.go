@@ -58,6 +58,16 @@ type Peer struct {
 	Next      register.Instance `json:"next"`    // Its NextBatch, 0 before its first heartbeat.
 	Version   string            `json:"version"` // Of its build, empty if that is not known.
 	Silence   float64           `json:"silence"` // Seconds since its last heartbeat.
+	// Same has instances in which both processes are known to have delivered the same. Differs is the first
+	// interval in which they have not.
+	Same    Interval `json:"same,omitzero"`
+	Differs Interval `json:"differs,omitzero"`
+}
+
+// Interval is the instances from First to Last, both included. The zero Interval has none.
+type Interval struct {
+	First register.Instance `json:"first"`
+	Last  register.Instance `json:"last"`
 }
 
 // Storage describes the log of a process.

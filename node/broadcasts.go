@@ -3,6 +3,7 @@ package node
 import (
 	"time"
 
+	"paxon/node/internal/digest"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
@@ -29,6 +30,7 @@ type broadcasts struct {
 	retention retention
 	behind    behind
 	malformed malformed
+	order     *order
 	court     *court                                        // Nil if the variant has no liars.
 	indicate  func(d Delivery)                              // Config.Deliver, perhaps nil.
 	batches   func(in register.Instance, batch tob.Scanner) // Config.DeliverBatch, perhaps nil.
@@ -43,6 +45,10 @@ type heartbeat struct {
 }
 
 func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
+	if r, ok := p.Body.(digest.Report); ok {
+		l.order.hear(from, r)
+		return
+	}
 	if h, ok := p.Body.(omega.Heartbeat); ok {
 		l.heard[from] = heartbeat{register.Instance(h.Progress.Next), time.Now()}
 		l.stable.heard(from, h.Progress.Stable)

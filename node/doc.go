@@ -76,6 +76,8 @@
 //	N5 Same face     a message is in Deliveries at the position that Broadcast returned, at every process
 //	N6 Members       a process sends to, and hears, all processes of each configuration that it has taken
 //	                 over, also after a crash, and whether it began with them or not
+//	N7 Compared      processes compare their deliveries, and Status has each difference; a process that
+//	                 differs from a majority of the members stops with a *DivergedError
 //
 // Assumptions: those of the variant; the disk has made durable what its fsync covered.
 //

@@ -11,6 +11,7 @@ type history struct {
 	*storage.History
 	store     *store // nil in crash-stop.
 	retention *retention
+	order     *order
 	post      func(call func()) bool
 	fail      func(err error)
 	err       error // Why the stored history cannot be read. Open returns it.
@@ -21,6 +22,9 @@ func (h *history) Append(batch register.Value) {
 	_, next := h.Bounds()
 	h.retention.add(next, len(batch))
 	h.History.Append(batch, h.store != nil && h.store.took(uint64(next), batch))
+	if _, after := h.Bounds(); after > next { // A storage that has failed stays at its instance.
+		h.order.delivered(next, batch)
+	}
 }
 
 // Begin implements tob.Beginner.

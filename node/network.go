@@ -3,6 +3,7 @@ package node
 import (
 	"slices"
 
+	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -29,6 +30,8 @@ type network struct {
 	// last answer to a WRITE came after the decision, so that a quorum was complete without them.
 	decided register.Instance
 	slow    map[process.ID]bool
+	// beat is called after each heartbeat to another process. It may be nil.
+	beat func(to process.ID)
 }
 
 func newNetwork(self process.ID, all []process.ID, links sender) *network {
@@ -85,6 +88,9 @@ func (n *network) Send(to process.ID, p retransmit.Packet) {
 		return
 	}
 	n.links.Send(to, p)
+	if _, heartbeat := p.Body.(omega.Heartbeat); heartbeat && n.beat != nil {
+		n.beat(to)
+	}
 }
 
 // canWait says whether a message is sent with the next one to the process, or after a short delay. That is so

@@ -219,9 +219,11 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 
 // build makes the parts from what the storage returns.
 func (n *Node) build(variant seasons.Variant) error {
+	n.loop.order = newOrder(n, variant.Roles)
+	n.loop.network.beat = n.loop.order.report
 	h := &history{
 		History: n.storage.History, store: n.loop.store, retention: &n.loop.retention,
-		post: n.inbox.post, fail: n.fail,
+		order: n.loop.order, post: n.inbox.post, fail: n.fail,
 	}
 	host := seasons.Host{
 		Net: n.loop.network, Incarnation: n.storage.Incarnation(), Clock: newStopwatch(n.inbox.post),

@@ -65,6 +65,9 @@ type Peer struct {
 	Epoch process.Incarnation
 	// Kept counts the messages that are kept to be sent again, until the peer acknowledges them.
 	Kept int
+	// Same has instances in which the peer is known to have delivered the same as this process. Differs is
+	// the first interval in which it has not. Both are zero for a peer of a build that does not compare.
+	Same, Differs Interval
 	link.PeerStats
 }
 
@@ -88,11 +91,12 @@ func (n *Node) status() Status {
 	s.LeftBehind, _ = n.loop.behind.find(n.loop.parts.TOB())
 	s.Disks, s.Byzantine = n.sharedStatus(), n.loop.court.status()
 	for _, id := range n.peers() {
-		heard := n.loop.heard[id]
+		heard, compared := n.loop.heard[id], n.loop.order.comparison.With(id)
 		s.Peers = append(s.Peers, Peer{
 			ID: id, Address: cmp.Or(s.Links.Peers[id].Answered, n.roster.book[id]), Next: heard.next,
 			Silence: time.Since(cmp.Or(heard.at, n.begun)),
 			Epoch:   n.loop.parts.Epoch(id), Kept: n.loop.parts.Kept(id), PeerStats: s.Links.Peers[id],
+			Same: intervalOf(compared.Same), Differs: intervalOf(compared.Differs),
 		})
 	}
 	return s

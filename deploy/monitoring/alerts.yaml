@@ -37,6 +37,15 @@ groups:
         annotations:
           summary: "{{ $labels.process }} of {{ $labels.job }} cannot catch up any more."
 
+      - alert: PaxonOrdersDiffer
+        expr: paxon_peer_differs_first_instance > 0
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ $labels.process }} and {{ $labels.peer }} of {{ $labels.job }} have delivered different messages,
+            from instance {{ printf "%.0f" $value }} on.
+
       # A liar can export anything. So more processes must say this than may lie.
       - alert: PaxonProcessLied
         expr: >-

@@ -71,6 +71,19 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'paxon_peer_differs_first_instance{job="paxon", instance="a", process="p2", peer="p1"}', values: 0 0 12345678x5}
+      - {series: 'paxon_peer_differs_first_instance{job="paxon", instance="a", process="p2", peer="p3"}', values: 0x7}
+    alert_rule_test:
+      - {alertname: PaxonOrdersDiffer, eval_time: 1m}
+      - alertname: PaxonOrdersDiffer
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon, instance: a, process: p2, peer: p1}
+            exp_annotations:
+              summary: p2 and p1 of paxon have delivered different messages, from instance 12345678 on.
+
+  - interval: 1m
+    input_series:
       - {series: 'paxon_leader_changes_total{job="paxon", instance="a", process="p1"}', values: 1 2 3 4x16 5+1x20}
     alert_rule_test:
       - {alertname: PaxonFrequentLeaderChanges, eval_time: 16m}

@@ -9,6 +9,7 @@ import (
 	"paxon/internal/build"
 	"paxon/node"
 	"paxon/process"
+	"paxon/register"
 )
 
 // healthTime is how long the event loop of a healthy process may take to answer.
@@ -127,6 +128,14 @@ type peer struct {
 	Dropped         uint64  `json:"dropped"` // Packets.
 	Unknown         uint64  `json:"unknown"` // Packets of a type that one of the two builds lacks.
 	Broken          uint64  `json:"broken"`  // Connections closed because of invalid data.
+
+	Same    interval `json:"same,omitzero"`    // Both processes have delivered the same there.
+	Differs interval `json:"differs,omitzero"` // The first in which they have not.
+}
+
+type interval struct {
+	First register.Instance `json:"first"`
+	Last  register.Instance `json:"last"`
 }
 
 type storage struct {
@@ -196,7 +205,7 @@ func statusOf(s node.Status) status {
 			PacketsSent: p.PacketsSent, BytesSent: p.BytesSent,
 			PacketsReceived: p.PacketsReceived, BytesReceived: p.BytesReceived,
 			Dropped: p.Dropped, Unknown: p.Unknown, Broken: p.Broken, Version: p.Version,
-			Silence: p.Silence.Seconds(),
+			Silence: p.Silence.Seconds(), Same: interval(p.Same), Differs: interval(p.Differs),
 		})
 	}
 	return out

@@ -57,6 +57,7 @@ func collectNode(out emitter, s node.Status) {
 			float64(p.Kept), "peer", p.ID.String())
 		out.gauge("paxon_peer_silence_seconds", "Time since the last heartbeat of the peer.",
 			p.Silence.Seconds(), "peer", p.ID.String())
+		collectOrder(out, p)
 		if p.Next > 0 {
 			out.gauge("paxon_peer_lag_instances", "Instances that the peer lacked at its last heartbeat.",
 				float64(s.NextBatch-min(p.Next, s.NextBatch)), "peer", p.ID.String())
@@ -72,6 +73,15 @@ func collectNode(out emitter, s node.Status) {
 		out.counter("paxon_shared_disk_fsyncs_total", "Blocks that the process has written to the disk.",
 			d.Forces, labels...)
 	}
+}
+
+func collectOrder(out emitter, p node.Peer) {
+	out.gauge("paxon_peer_differs_first_instance",
+		"Start of the first interval in which the peer has delivered other messages, 0 if there is none.",
+		float64(p.Differs.First), "peer", p.ID.String())
+	out.gauge("paxon_peer_differs_last_instance",
+		"End of the first interval in which the peer has delivered other messages, 0 if there is none.",
+		float64(p.Differs.Last), "peer", p.ID.String())
 }
 
 func collectByzantine(out emitter, s node.Status) {

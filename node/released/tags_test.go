@@ -14,6 +14,7 @@ import (
 	"paxon/caspaxos"
 	"paxon/machine/replica"
 	"paxon/machine/survey"
+	"paxon/node/internal/digest"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -48,6 +49,7 @@ func TestTagsAreFixed(t *testing.T) {
 	for i, m := range seasons.Added() {
 		common = append(common, wire.Added{Tag: wire.FirstAdded + wire.Tag(i), Type: m})
 	}
+	common = append(common, digest.Report{})
 	now := slices.Concat(tags(t, "every variant", common, 0), tags(t, "CASPaxos", caspaxos.Messages(), 0))
 	plain, err := catalog.ByName(catalog.Default)
 	require.NoError(t, err)

@@ -40,6 +40,8 @@ type overview struct {
 	Processes []row        `json:"processes"`
 	// Problems are those of no row, such as an address that has not answered.
 	Problems []string `json:"problems"`
+	// Differences are the pairs of processes that have delivered different messages.
+	Differences []difference `json:"differences,omitempty"`
 	// Byzantine is set for a variant with liars.
 	Byzantine *byzantine `json:"byzantine,omitempty"`
 
@@ -81,6 +83,7 @@ func overviewOf(answers []answer[client.Status], now time.Time) overview {
 	v.Cluster, v.Variant, v.Epoch = newest.Cluster, newest.Variant, newest.Configuration.Epoch
 	v.Target, v.registers = newest.Configuration.Target, newest.Registers != nil
 	v.findLeader(answers)
+	v.findDifferences(answers)
 	var ids []process.ID
 	for _, a := range answers {
 		ids = append(ids, a.value.Process)

@@ -35,6 +35,7 @@ func (v *overview) text() string {
 	if problems = append(problems, v.Problems...); len(problems) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", strings.Join(problems, "\n"))
 	}
+	b.WriteString(v.differencesText())
 	if v.Byzantine != nil {
 		for _, a := range v.Byzantine.Accusations {
 			b.WriteString("\n" + a.text())
@@ -59,6 +60,9 @@ func (v *overview) headline() string {
 		parts = append(parts, fmt.Sprint("leader ", v.Leader))
 	case !v.registers:
 		parts = append(parts, "no leader")
+	}
+	if len(v.Differences) > 0 {
+		parts = append(parts, "ORDERS DIFFER")
 	}
 	if v.Serves {
 		return strings.Join(parts, ", ") + ": serving"

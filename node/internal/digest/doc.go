@@ -1,0 +1,31 @@
+// Package digest finds out whether two processes have delivered the same messages at the same positions. It
+// has no goroutine, clock or I/O.
+//
+//	Implements   the comparison of orders, for package node
+//	Requests     Ledger: Add, Prepend; Comparison: Report, Hear, With, Outvoted
+//
+// Properties:
+//
+//	DG1 No false alarm   processes with equal batches find no difference, whichever instances each one has
+//	DG2 Found            processes that exchange reports find the first interval between two common marks in
+//	                     which their batches differ, also if they are never at the same instance
+//	DG3 Outvoted         a process is outvoted only by a majority of the members that agree with each other
+//	                     on an interval, and that have each found a difference themselves
+//	DG4 Bounded          a Ledger takes at most 256 KiB, and a report has at most maxMarks marks
+//
+// Assumptions: a change of a batch changes its 64-bit xxh3. That holds against bugs, and not against liars.
+//
+// Messages, which may be lost:
+//
+//	REPORT   any → any   my running sum at some instances that we both have
+//
+// Each instance has a hash, and a Ledger adds them up. A mark is the running sum before an instance. Two
+// processes begin their sums at different instances, so only the difference between two marks is compared. It
+// is the digest of the interval between them. Here p1 and p2 differ in instance 21:
+//
+//	p1 → p2   marks 1 16 32 40             p2 finds that 16 to 31 differ
+//	p2 → p1   differs 16 to 31
+//	p1 → p2   marks 1 16 17 18 … 32 40     p2 finds that 21 differs
+//
+// Each report spans all instances that both have. So a lost report or a restart leaves no gap.
+package digest

@@ -1,0 +1,166 @@
+package node
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/sirupsen/logrus"
+
+	"paxon/internal/wait"
+	"paxon/node/internal/digest"
+	"paxon/process"
+	"paxon/register"
+	"paxon/retransmit"
+	"paxon/seasons"
+)
+
+// Interval is the instances from First to Last, both included. The zero Interval has none.
+type Interval struct{ First, Last register.Instance }
+
+func intervalOf(i digest.Interval) Interval {
+	if i.Empty() {
+		return Interval{}
+	}
+	return Interval{i.From, i.To - 1}
+}
+
+func (i Interval) String() string {
+	switch i.First {
+	case 0:
+		return "no instance"
+	case i.Last:
+		return fmt.Sprintf("instance %d", i.First)
+	}
+	return fmt.Sprintf("the instances %d to %d", i.First, i.Last)
+}
+
+// DivergedError is why a process stops: it has delivered other messages than a majority of the members.
+type DivergedError struct {
+	Process process.ID
+	// Majority are the members that agree with each other.
+	Majority []process.ID
+	// In is the first interval in which Process is known to differ from them.
+	In Interval
+}
+
+func (e *DivergedError) Error() string {
+	return fmt.Sprintf("node: %v has delivered other messages in %v than %v, a majority of the members: "+
+		"expected one order: do not start it again, keep its directory, save its messages by \"paxon backup "+
+		"--dir\", and replace it: see %s", e.Process, e.In, e.Majority, orderManual)
+}
+
+const (
+	orderManual = `"The orders differ" in docs/operations.md`
+	// reportEvery is the least time between two reports to a peer, unless the two search for a difference.
+	reportEvery = 200 * time.Millisecond
+	// maxDifferenceLines bounds the lines in the log about one peer. A liar may show ever new differences.
+	maxDifferenceLines = 16
+	// scanRate is how many bytes of the history from before the start are read in a second. Each batch counts
+	// scanOverhead more, because it may take a system call.
+	scanRate     = 32 << 20
+	scanOverhead = 256
+)
+
+// order compares what this process has delivered with what its peers have. It belongs to the event loop.
+type order struct {
+	node       *Node
+	roles      *seasons.Roles
+	comparison digest.Comparison
+	peers      map[process.ID]orderPeer
+	// unscanned is the end of the history from before the start, 0 once its scan has begun.
+	unscanned register.Instance
+	off       bool // Only BenchmarkDigests sets it.
+}
+
+type orderPeer struct {
+	reported time.Time
+	logged   digest.Interval // The difference in the last line of the log.
+	lines    int
+}
+
+func newOrder(n *Node, roles *seasons.Roles) *order {
+	_, next := n.Bounds()
+	return &order{node: n, roles: roles, peers: map[process.ID]orderPeer{}, unscanned: next}
+}
+
+// delivered takes a batch that the history has got.
+func (o *order) delivered(l register.Instance, batch register.Value) {
+	if !o.off {
+		o.comparison.Add(l, batch)
+	}
+}
+
+// report sends a report behind a heartbeat, in the same write. The links drop it for an earlier build.
+func (o *order) report(to process.ID) {
+	n, p := o.node, o.peers[to]
+	due := time.Since(p.reported) >= reportEvery || o.comparison.Searching(to)
+	if !due || o.off || !o.roles.Keeps(n.id) || !o.roles.Keeps(to) {
+		return
+	}
+	p.reported = time.Now()
+	o.peers[to] = p
+	n.links.Send(to, retransmit.Packet{From: n.storage.Incarnation(), Body: o.comparison.Report(to)})
+}
+
+// hear takes the report of a peer. It stops the process if that differs from a majority.
+func (o *order) hear(from process.ID, r digest.Report) {
+	n := o.node
+	if first, _ := n.Bounds(); first < o.unscanned { // Without a peer that compares, a scan has no use.
+		go n.scan(o.unscanned)
+	}
+	o.unscanned = 0
+	o.comparison.Hear(from, r)
+	result := o.comparison.With(from)
+	if result.Differs.Empty() || n.Err() != nil {
+		return
+	}
+	o.log(from, result)
+	members := slices.DeleteFunc(slices.Clone(n.roster.configurations.Latest().Members),
+		func(p process.ID) bool { return !o.roles.Keeps(p) })
+	if by, in := o.comparison.Outvoted(members, n.liars); by != nil {
+		n.fail(&DivergedError{Process: n.id, Majority: by, In: intervalOf(in)})
+	}
+}
+
+// log tells of a difference at once, and again when the search has narrowed it.
+func (o *order) log(peer process.ID, r digest.Result) {
+	p := o.peers[peer]
+	if p.logged == r.Differs || p.lines > 0 && !r.Settled || p.lines == maxDifferenceLines {
+		return
+	}
+	p.logged, p.lines = r.Differs, p.lines+1
+	o.peers[peer] = p
+	in := intervalOf(r.Differs)
+	o.node.log.WithFields(logrus.Fields{
+		"peer": peer.String(), "first": uint64(in.First), "last": uint64(in.Last),
+	}).Error("the orders differ: a peer has delivered other messages in these instances: see " + orderManual)
+}
+
+// scan adds the instances below next, which are from before the start, to the comparison. It runs beside the
+// event loop, at scanRate. It ends when the process stops.
+func (n *Node) scan(next register.Instance) {
+	var older digest.Ledger
+	var pause time.Duration
+	for l, _ := n.Bounds(); l < next; {
+		if wait.For(n.stopped, pause) != nil {
+			return
+		}
+		batches, err := n.Batches(l)
+		if err != nil {
+			if n.Err() == nil {
+				n.log.WithError(err).Error("the history from before the start is not compared with the peers")
+			}
+			return
+		}
+		pause = 0
+		for _, batch := range batches[:min(register.Instance(len(batches)), next-l)] {
+			older.Add(l, batch)
+			pause += time.Duration(len(batch)+scanOverhead) * time.Second / scanRate
+			l++
+		}
+		first, _ := n.Bounds()
+		l = max(l, first)
+	}
+	n.inbox.post(func() { n.loop.order.comparison.Prepend(&older) })
+}

@@ -1,0 +1,242 @@
+package node_test
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/sirupsen/logrus"
+	"github.com/sirupsen/logrus/hooks/test"
+	"github.com/stretchr/testify/require"
+
+	"paxon/node"
+	"paxon/node/nodetest"
+	"paxon/process"
+	"paxon/register"
+	"paxon/seasons"
+	"paxon/seasons/catalog"
+	"paxon/tob"
+)
+
+// fewSeconds is the virtual time within which a difference must show.
+const fewSeconds = 3 * time.Second
+
+// falsifying is a history that stores "wrong" in place of "right".
+type falsifying struct {
+	tob.History
+	tob.Beginner
+}
+
+func (f falsifying) Append(batch register.Value) {
+	f.History.Append(bytes.ReplaceAll(batch, []byte("right"), []byte("wrong")))
+}
+
+// withOdd describes a cluster in which one process has a falsifying history.
+func withOdd(t *testing.T, variant string, processes int, odd process.ID) nodetest.Config {
+	t.Helper()
+	v, err := catalog.ByName(variant)
+	require.NoError(t, err)
+	broadcast := v.Broadcast
+	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+		if h.Net.Self() == odd {
+			parts.History = falsifying{parts.History, parts.History.(tob.Beginner)}
+		}
+		return broadcast(h, parts)
+	}
+	return nodetest.Config{Composition: &v, Processes: processes}
+}
+
+func peerOf(t *testing.T, n *node.Node, id process.ID) node.Peer {
+	t.Helper()
+	s, err := n.Status(t.Context())
+	require.NoError(t, err)
+	return s.Peers[slices.IndexFunc(s.Peers, func(p node.Peer) bool { return p.ID == id })]
+}
+
+func only(at tob.Position) node.Interval { return node.Interval{First: at.Instance, Last: at.Instance} }
+
+// requireDiverged requires that a process has stopped, and that the majority still reports it.
+func requireDiverged(t *testing.T, c *nodetest.Cluster, want node.DivergedError) {
+	t.Helper()
+	var got *node.DivergedError
+	require.ErrorAs(t, c.Node(want.Process).Err(), &got)
+	require.Error(t, c.AwaitEnd(want.Process))
+	require.Equal(t, want, *got)
+	for _, id := range want.Majority {
+		require.Equal(t, want.In, peerOf(t, c.Node(id), want.Process).Differs)
+	}
+}
+
+// requireOneOrder requires that some processes have compared a position, and have found no difference.
+func requireOneOrder(t *testing.T, c *nodetest.Cluster, at tob.Position, ids ...process.ID) {
+	t.Helper()
+	time.Sleep(fewSeconds)
+	for _, id := range ids {
+		for _, other := range ids {
+			if other != id {
+				p := peerOf(t, c.Node(id), other)
+				require.Zero(t, p.Differs, "%v about %v", id, other)
+				require.True(t, p.Same.First <= at.Instance && at.Instance <= p.Same.Last,
+					"%v has compared %v with %v, and not %v", id, p.Same, other, at)
+			}
+		}
+	}
+}
+
+// Each cluster compares equal orders across a restart first. Then p1, which leads, differs in one message.
+func TestN7AProcessThatDiffersFromAMajorityStops(t *testing.T) {
+	for variant, x := range map[string]struct {
+		processes int
+		keepers   []process.ID
+	}{
+		"fall+spring": {}, "crash-stop": {}, "winter": {}, "summer": {}, "multi": {}, "fast": {},
+		"generalized": {}, "thrifty": {}, "vertical": {}, "fall+lease+spring": {}, "grant": {},
+		"byzantine":             {4, []process.ID{1, 2, 3, 4}},
+		"cheap+fall+spring":     {5, []process.ID{1, 3, 5}},
+		"roles=pal.a.al.a.l.ca": {6, []process.ID{1, 3, 5}},
+	} {
+		if x.processes == 0 {
+			x.processes, x.keepers = 3, []process.ID{1, 2, 3}
+		}
+		t.Run(variant, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				c := nodetest.New(t, withOdd(t, variant, x.processes, 1))
+				first := c.Broadcast(1, []byte("first"))
+				if variant != "crash-stop" {
+					c.PowerFailure(3)
+					c.Start(3)
+				}
+				requireOneOrder(t, c, first, x.keepers...)
+				at := c.Broadcast(1, []byte("right"))
+				c.Broadcast(1, []byte("third"))
+				time.Sleep(fewSeconds)
+				requireDiverged(t, c, node.DivergedError{Process: 1, Majority: x.keepers[1:], In: only(at)})
+			})
+		})
+	}
+}
+
+// A table waits in a system call, so this test has no virtual time.
+func TestN7AProcessOfATableStops(t *testing.T) {
+	c := nodetest.New(t, withOdd(t, "table", 3, 3))
+	c.AwaitDelivered(c.Broadcast(1, []byte("first")))
+	at := c.Broadcast(1, []byte("right"))
+	require.Error(t, c.AwaitEnd(3))
+	requireDiverged(t, c, node.DivergedError{Process: 3, Majority: []process.ID{1, 2}, In: only(at)})
+}
+
+func TestN7ADifferenceShowsUnderLoad(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		config := withOdd(t, catalog.Default, 3, 2)
+		config.Configure = func(_ process.ID, c *node.Config) {
+			c.RetainBytes, c.Options.Limits.CheckpointBatches = 256, 8
+		}
+		c := nodetest.New(t, config)
+		c.Delay(1, 2, 13*time.Millisecond)
+		c.Delay(1, 3, 31*time.Millisecond)
+		c.Broadcast(1, []byte("first"))
+		at := c.Broadcast(1, []byte("right"))
+		for begun := time.Now(); time.Since(begun) < fewSeconds; {
+			c.Broadcast(1, []byte("load"))
+		}
+		requireDiverged(t, c, node.DivergedError{Process: 2, Majority: []process.ID{1, 3}, In: only(at)})
+	})
+}
+
+func TestN7WithoutAMajorityAllReportAndNoneStops(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		logger, log := test.NewNullLogger()
+		config := withOdd(t, catalog.Default, 2, 2)
+		config.Spares = 1
+		config.Configure = func(_ process.ID, c *node.Config) { c.Logger = logger }
+		c := nodetest.New(t, config)
+		c.Start(3)
+		mustEdit(t, c.Node(1), node.Edit{
+			Learn: []process.ID{3}, Addresses: map[process.ID]string{3: nodetest.Address(3)},
+		})
+		at := c.Broadcast(1, []byte("right"))
+		time.Sleep(fewSeconds)
+		require.Equal(t, []process.ID{1, 2, 3}, c.Running(), "the learner p3 makes no majority")
+		last := map[string]string{}
+		for _, e := range log.AllEntries() {
+			if e.Level == logrus.ErrorLevel && strings.HasPrefix(e.Message, "the orders differ") {
+				d := e.Data
+				last[fmt.Sprint(d["process"], d["peer"])] = fmt.Sprint(d["first"], d["last"])
+			}
+		}
+		in := fmt.Sprintf("%d %d", at.Instance, at.Instance)
+		require.Equal(t, map[string]string{"p1p2": in, "p2p1": in, "p2p3": in, "p3p2": in}, last)
+
+		mustEdit(t, c.Node(1), adding([]process.ID{3}))
+		time.Sleep(fewSeconds)
+		requireDiverged(t, c, node.DivergedError{Process: 2, Majority: []process.ID{1, 3}, In: only(at)})
+	})
+}
+
+// The histories are on the disks before the first start. They take several reads, and nothing is broadcast.
+func TestN7TheHistoryFromBeforeTheStartIsCompared(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		const first, odd, next = 11, 300, 600
+		c := nodetest.New(t, nodetest.Config{Open: func(c node.Config) (*node.Node, error) {
+			require.NoError(t, node.RestoreHistory(c, first, func(yield func(register.Value, error) bool) {
+				for l := uint64(first); l < next; l++ {
+					batch := tob.AppendRun(nil, tob.Client{Process: 1}, l, [][]byte{make([]byte, 4096)})
+					if c.Process == 1 && l >= odd && l%100 == 0 {
+						batch = nil
+					}
+					if !yield(batch, nil) {
+						return
+					}
+				}
+			}))
+			return node.Open(c)
+		}})
+		time.Sleep(fewSeconds)
+		requireDiverged(t, c, node.DivergedError{
+			Process: 1, Majority: []process.ID{2, 3}, In: node.Interval{First: odd, Last: odd},
+		})
+		require.Equal(t, node.Interval{First: first, Last: next - 1}, peerOf(t, c.Node(2), 3).Same)
+	})
+}
+
+func TestN7NoFalseAlarmAfterTruncationsNewcomersAndCrashes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{Spares: 2, Configure: func(_ process.ID, c *node.Config) {
+			c.Options.Limits.CheckpointBatches = 8
+		}})
+		send := func(at process.ID) (last tob.Position) {
+			for range 21 {
+				last = c.Broadcast(at, []byte("message"))
+			}
+			return last
+		}
+		at := send(2)
+		c.Start(4)
+		mustEdit(t, c.Node(1), adding([]process.ID{4})) // It replays the whole history.
+		requireOneOrder(t, c, at, 1, 2, 3, 4)
+		at = send(4)
+		time.Sleep(time.Second)
+		for id := range process.ID(4) {
+			first, err := c.Node(id+1).Truncate(t.Context(), at.Instance-10-register.Instance(id))
+			require.NoError(t, err)
+			require.Greater(t, int(first), 1)
+		}
+		c.Start(5)
+		mustEdit(t, c.Node(1), adding([]process.ID{5})) // It takes a BASE, and copies the rest.
+		requireOneOrder(t, c, at, c.Running()...)
+		for _, id := range c.Processes() {
+			send(id)
+			c.PowerFailure(id)
+			send(id%5 + 1)
+			c.Start(id)
+		}
+		c.PowerFailure()
+		c.Start()
+		send(1)
+		requireOneOrder(t, c, at, c.Running()...)
+	})
+}
