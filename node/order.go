@@ -116,9 +116,10 @@ func (o *order) hear(from process.ID, r digest.Report) {
 		return
 	}
 	o.log(from, result)
-	members := slices.DeleteFunc(slices.Clone(n.roster.configurations.Latest().Members),
+	c := n.roster.configurations.Latest()
+	members := slices.DeleteFunc(slices.Clone(c.Members),
 		func(p process.ID) bool { return !o.roles.Keeps(p) })
-	if by, in := o.comparison.Outvoted(members, n.liars); by != nil {
+	if by, in := o.comparison.Outvoted(members, c.From, n.liars); by != nil {
 		n.fail(&DivergedError{Process: n.id, Majority: by, In: intervalOf(in)})
 	}
 }

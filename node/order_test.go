@@ -158,6 +158,7 @@ func TestN7WithoutAMajorityAllReportAndNoneStops(t *testing.T) {
 		mustEdit(t, c.Node(1), node.Edit{
 			Learn: []process.ID{3}, Addresses: map[process.ID]string{3: nodetest.Address(3)},
 		})
+		c.AwaitDelivered(c.Broadcast(1, []byte("first"))) // Otherwise p3 may pull the next message from p2.
 		at := c.Broadcast(1, []byte("right"))
 		time.Sleep(fewSeconds)
 		require.Equal(t, []process.ID{1, 2, 3}, c.Running(), "the learner p3 makes no majority")

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"paxon/process"
+	"paxon/register"
 )
 
 // Result is what a process has found out about one peer.
@@ -89,10 +90,14 @@ func (r Result) with(same, differs Interval) Result {
 //
 // To differ from each of a majority is not enough: two members may be wrong in different instances. A member
 // counts only once it has found the difference itself, so that it goes on reporting if this process stops.
-func (c *Comparison) Outvoted(members []process.ID, liars int) (by []process.ID, in Interval) {
+// It must also have reached from, the first instance of these members. Earlier instances have other quorums,
+// which may need this process.
+func (c *Comparison) Outvoted(
+	members []process.ID, from register.Instance, liars int,
+) (by []process.ID, in Interval) {
 	var against []process.ID
 	for _, p := range members {
-		if o := c.peers[p]; o.Settled && o.told.Settled {
+		if o := c.peers[p]; o.Settled && o.told.Settled && o.told.Has.To >= from {
 			against = append(against, p)
 		}
 	}

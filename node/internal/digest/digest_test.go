@@ -58,7 +58,7 @@ func (c cluster) exchange(rounds int) {
 // outvoted returns the processes that would stop.
 func (c cluster) outvoted(liars int, members ...process.ID) (ids []process.ID) {
 	for i, p := range c {
-		if by, _ := p.Outvoted(members, liars); by != nil {
+		if by, _ := p.Outvoted(members, 1, liars); by != nil {
 			ids = append(ids, process.ID(i+1))
 		}
 	}
@@ -210,9 +210,21 @@ func TestDG3TheMajorityKnowsBeforeAProcessStops(t *testing.T) {
 	require.True(t, c[0].With(2).Settled && c[0].With(3).Settled)
 	require.Empty(t, c.outvoted(0, 1, 2, 3))
 	c.exchange(enough)
-	by, in := c[0].Outvoted([]process.ID{1, 2, 3}, 0)
+	by, in := c[0].Outvoted([]process.ID{1, 2, 3}, 1, 0)
 	require.Equal(t, []process.ID{2, 3}, by)
 	require.Equal(t, Interval{50, 51}, in)
+}
+
+// p3 is a member from instance 210 on. Until then, the quorum of p1 and p2 needs p1.
+func TestDG3NobodyIsOutvotedBeforeTheMembersAreInForce(t *testing.T) {
+	c := clusterOf(ledger(1, 210, 50), ledger(1, 209), ledger(1, 210))
+	c.exchange(enough)
+	by, _ := c[0].Outvoted([]process.ID{1, 2, 3}, 210, 0)
+	require.Empty(t, by)
+	extend(&c[1].Ledger, 209, 210)
+	c.exchange(1)
+	by, _ = c[0].Outvoted([]process.ID{1, 2, 3}, 210, 0)
+	require.Equal(t, []process.ID{2, 3}, by)
 }
 
 func TestDG3LiarsOutvoteNobody(t *testing.T) {
