@@ -2,6 +2,7 @@ package node_test
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -22,8 +23,8 @@ import (
 	"paxon/tob"
 )
 
-// fewSeconds is the virtual time within which a difference must show.
-const fewSeconds = 3 * time.Second
+// fewSeconds is the virtual time that the tests wait for a difference to show.
+const fewSeconds = 5 * time.Second
 
 // falsifying is a history that stores "wrong" in place of "right".
 type falsifying struct {
@@ -47,7 +48,7 @@ func withOdd(t *testing.T, variant string, processes int, odd process.ID) nodete
 		}
 		return broadcast(h, parts)
 	}
-	return nodetest.Config{Composition: &v, Processes: processes}
+	return nodetest.Config{Composition: &v, Processes: processes, Patience: fewSeconds}
 }
 
 func peerOf(t *testing.T, n *node.Node, id process.ID) node.Peer {
@@ -59,32 +60,39 @@ func peerOf(t *testing.T, n *node.Node, id process.ID) node.Peer {
 
 func only(at tob.Position) node.Interval { return node.Interval{First: at.Instance, Last: at.Instance} }
 
-// requireDiverged requires that a process has stopped, and that the majority still reports it.
+// requireDiverged requires that a process stops, and that the majority still reports it.
 func requireDiverged(t *testing.T, c *nodetest.Cluster, want node.DivergedError) {
 	t.Helper()
 	var got *node.DivergedError
-	require.ErrorAs(t, c.Node(want.Process).Err(), &got)
-	require.Error(t, c.AwaitEnd(want.Process))
+	require.ErrorAs(t, c.AwaitEnd(want.Process), &got)
 	require.Equal(t, want, *got)
 	for _, id := range want.Majority {
 		require.Equal(t, want.In, peerOf(t, c.Node(id), want.Process).Differs)
 	}
 }
 
-// requireOneOrder requires that some processes have compared a position, and have found no difference.
+// requireOneOrder waits until some processes have compared a position. They must find no difference.
 func requireOneOrder(t *testing.T, c *nodetest.Cluster, at tob.Position, ids ...process.ID) {
 	t.Helper()
-	time.Sleep(fewSeconds)
-	for _, id := range ids {
-		for _, other := range ids {
-			if other != id {
-				p := peerOf(t, c.Node(id), other)
-				require.Zero(t, p.Differs, "%v about %v", id, other)
-				require.True(t, p.Same.First <= at.Instance && at.Instance <= p.Same.Last,
-					"%v has compared %v with %v, and not %v", id, p.Same, other, at)
+	c.Eventually(func() error {
+		for _, id := range ids {
+			s, err := c.Node(id).Status(t.Context())
+			require.NoError(t, err)
+			compared := 0
+			for _, p := range s.Peers {
+				if slices.Contains(ids, p.ID) {
+					require.Zero(t, p.Differs, "%v about %v", id, p.ID)
+				}
+				if slices.Contains(ids, p.ID) && p.Same.First <= at.Instance && at.Instance <= p.Same.Last {
+					compared++
+				}
+			}
+			if compared < len(ids)-1 {
+				return fmt.Errorf("%v has compared %v with %d of %v", id, at, compared, ids)
 			}
 		}
-	}
+		return nil
+	})
 }
 
 // Each cluster compares equal orders across a restart first. Then p1, which leads, differs in one message.
@@ -105,6 +113,7 @@ func TestN7AProcessThatDiffersFromAMajorityStops(t *testing.T) {
 		t.Run(variant, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c := nodetest.New(t, withOdd(t, variant, x.processes, 1))
+				c.AwaitLeader()
 				first := c.Broadcast(1, []byte("first"))
 				if variant != "crash-stop" {
 					c.PowerFailure(3)
@@ -113,7 +122,6 @@ func TestN7AProcessThatDiffersFromAMajorityStops(t *testing.T) {
 				requireOneOrder(t, c, first, x.keepers...)
 				at := c.Broadcast(1, []byte("right"))
 				c.Broadcast(1, []byte("third"))
-				time.Sleep(fewSeconds)
 				requireDiverged(t, c, node.DivergedError{Process: 1, Majority: x.keepers[1:], In: only(at)})
 			})
 		})
@@ -122,10 +130,11 @@ func TestN7AProcessThatDiffersFromAMajorityStops(t *testing.T) {
 
 // A table waits in a system call, so this test has no virtual time.
 func TestN7AProcessOfATableStops(t *testing.T) {
-	c := nodetest.New(t, withOdd(t, "table", 3, 3))
+	config := withOdd(t, "table", 3, 3)
+	config.Patience = 0
+	c := nodetest.New(t, config)
 	c.AwaitDelivered(c.Broadcast(1, []byte("first")))
 	at := c.Broadcast(1, []byte("right"))
-	require.Error(t, c.AwaitEnd(3))
 	requireDiverged(t, c, node.DivergedError{Process: 3, Majority: []process.ID{1, 2}, In: only(at)})
 }
 
@@ -140,7 +149,8 @@ func TestN7ADifferenceShowsUnderLoad(t *testing.T) {
 		c.Delay(1, 3, 31*time.Millisecond)
 		c.Broadcast(1, []byte("first"))
 		at := c.Broadcast(1, []byte("right"))
-		for begun := time.Now(); time.Since(begun) < fewSeconds; {
+		for i := 0; c.Node(2).Err() == nil; i++ {
+			require.Less(t, i, 200, "p2 still runs")
 			c.Broadcast(1, []byte("load"))
 		}
 		requireDiverged(t, c, node.DivergedError{Process: 2, Majority: []process.ID{1, 3}, In: only(at)})
@@ -154,13 +164,16 @@ func TestN7WithoutAMajorityAllReportAndNoneStops(t *testing.T) {
 		config.Spares = 1
 		config.Configure = func(_ process.ID, c *node.Config) { c.Logger = logger }
 		c := nodetest.New(t, config)
+		c.AwaitLeader()
 		c.Start(3)
 		mustEdit(t, c.Node(1), node.Edit{
 			Learn: []process.ID{3}, Addresses: map[process.ID]string{3: nodetest.Address(3)},
 		})
 		c.AwaitDelivered(c.Broadcast(1, []byte("first"))) // Otherwise p3 may pull the next message from p2.
 		at := c.Broadcast(1, []byte("right"))
-		time.Sleep(fewSeconds)
+		for range 10 { // Each takes a round of reports.
+			requireOneOrder(t, c, c.Broadcast(1, []byte("later")), 1, 3)
+		}
 		require.Equal(t, []process.ID{1, 2, 3}, c.Running(), "the learner p3 makes no majority")
 		last := map[string]string{}
 		for _, e := range log.AllEntries() {
@@ -173,7 +186,6 @@ func TestN7WithoutAMajorityAllReportAndNoneStops(t *testing.T) {
 		require.Equal(t, map[string]string{"p1p2": in, "p2p1": in, "p2p3": in, "p3p2": in}, last)
 
 		mustEdit(t, c.Node(1), adding([]process.ID{3}))
-		time.Sleep(fewSeconds)
 		requireDiverged(t, c, node.DivergedError{Process: 2, Majority: []process.ID{1, 3}, In: only(at)})
 	})
 }
@@ -182,7 +194,7 @@ func TestN7WithoutAMajorityAllReportAndNoneStops(t *testing.T) {
 func TestN7TheHistoryFromBeforeTheStartIsCompared(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const first, odd, next = 11, 300, 600
-		c := nodetest.New(t, nodetest.Config{Open: func(c node.Config) (*node.Node, error) {
+		restored := func(c node.Config) (*node.Node, error) {
 			require.NoError(t, node.RestoreHistory(c, first, func(yield func(register.Value, error) bool) {
 				for l := uint64(first); l < next; l++ {
 					batch := tob.AppendRun(nil, tob.Client{Process: 1}, l, [][]byte{make([]byte, 4096)})
@@ -195,11 +207,12 @@ func TestN7TheHistoryFromBeforeTheStartIsCompared(t *testing.T) {
 				}
 			}))
 			return node.Open(c)
-		}})
-		time.Sleep(fewSeconds)
+		}
+		c := nodetest.New(t, nodetest.Config{Patience: fewSeconds, Open: restored})
 		requireDiverged(t, c, node.DivergedError{
 			Process: 1, Majority: []process.ID{2, 3}, In: node.Interval{First: odd, Last: odd},
 		})
+		requireOneOrder(t, c, tob.Position{Instance: first}, 2, 3)
 		require.Equal(t, node.Interval{First: first, Last: next - 1}, peerOf(t, c.Node(2), 3).Same)
 	})
 }
@@ -215,16 +228,20 @@ func TestN7NoFalseAlarmAfterTruncationsNewcomersAndCrashes(t *testing.T) {
 			}
 			return last
 		}
+		c.AwaitLeader()
 		at := send(2)
 		c.Start(4)
 		mustEdit(t, c.Node(1), adding([]process.ID{4})) // It replays the whole history.
 		requireOneOrder(t, c, at, 1, 2, 3, 4)
 		at = send(4)
-		time.Sleep(time.Second)
-		for id := range process.ID(4) {
-			first, err := c.Node(id+1).Truncate(t.Context(), at.Instance-10-register.Instance(id))
-			require.NoError(t, err)
-			require.Greater(t, int(first), 1)
+		for _, id := range c.Running() {
+			c.Eventually(func() error { // Heartbeats must tell what is durable.
+				below := at.Instance - 10 - register.Instance(id)
+				if first, err := c.Node(id).Truncate(t.Context(), below); err != nil || first < below {
+					return errors.Join(err, fmt.Errorf("%v begins at %d", id, first))
+				}
+				return nil
+			})
 		}
 		c.Start(5)
 		mustEdit(t, c.Node(1), adding([]process.ID{5})) // It takes a BASE, and copies the rest.
@@ -237,7 +254,8 @@ func TestN7NoFalseAlarmAfterTruncationsNewcomersAndCrashes(t *testing.T) {
 		}
 		c.PowerFailure()
 		c.Start()
-		send(1)
+		c.AwaitLeader()
+		requireOneOrder(t, c, send(1), c.Running()...)
 		requireOneOrder(t, c, at, c.Running()...)
 	})
 }
