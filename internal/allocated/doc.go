@@ -1,0 +1,2 @@
+// Package allocated counts memory, for tests that show a bound on it.
+package allocated
