@@ -113,9 +113,24 @@ func (c *call) clientSetInfo() error {
 
 func (c *call) clientInfo() error {
 	c.server.mu.Lock()
-	line := c.line()
-	c.server.mu.Unlock()
-	return c.verbatim(line)
+	defer c.server.mu.Unlock()
+	return c.lines([]*client{c.client})
+}
+
+// lines answers a line for each of some clients. The caller holds the server's lock.
+func (c *client) lines(all []*client) error {
+	size := 0
+	for _, other := range all {
+		a := &other.about
+		if size += len(uncounted) + len(a.name) + len(a.library) + len(a.libraryVersion); !c.fits(size) {
+			return nil
+		}
+	}
+	var b strings.Builder
+	for _, other := range all {
+		b.WriteString(other.line())
+	}
+	return c.verbatim(b.String())
 }
 
 // clientList answers a line for each client, or for those of a TYPE or with some IDs.
@@ -142,13 +157,9 @@ func (c *call) clientList() error {
 	default:
 		return errSyntax
 	}
-	var b strings.Builder
 	c.server.mu.Lock()
-	for _, other := range c.server.others(fits) {
-		b.WriteString(other.line())
-	}
-	c.server.mu.Unlock()
-	return c.verbatim(b.String())
+	defer c.server.mu.Unlock()
+	return c.lines(c.server.others(fits))
 }
 
 // isNormal reports whether a type of clients is "normal". This server has no other clients.

@@ -9,7 +9,8 @@ import (
 )
 
 // These methods append an answer to those of the client. They encode it in the version of the protocol
-// that the client has chosen. RESP3 has some forms that RESP2 lacks.
+// that the client has chosen. RESP3 has some forms that RESP2 lacks. They leave out a string that has no
+// room, and settle then answers with an error.
 
 func (c *client) ok() error {
 	c.out = redcon.AppendOK(c.out)
@@ -52,18 +53,22 @@ func (c *client) boolean(is bool) error {
 }
 
 func (c *client) bulk(b []byte) error {
-	c.out = redcon.AppendBulk(c.out, b)
+	if c.fits(len(b)) {
+		c.out = redcon.AppendBulk(c.out, b)
+	}
 	return nil
 }
 
 func (c *client) text(s string) error {
-	c.out = redcon.AppendBulkString(c.out, s)
+	if c.fits(len(s)) {
+		c.out = redcon.AppendBulkString(c.out, s)
+	}
 	return nil
 }
 
 // verbatim answers a text for people. RESP3 marks it as such.
 func (c *client) verbatim(s string) error {
-	if !c.resp3 {
+	if !c.resp3 || !c.fits(len(s)) {
 		return c.text(s)
 	}
 	c.header('=', len("txt:")+len(s))
@@ -114,7 +119,7 @@ func (c *client) pairs(all ...string) error {
 
 func (c *client) strings(all []string) error {
 	for _, s := range all {
-		c.out = redcon.AppendBulkString(c.out, s)
+		_ = c.text(s)
 	}
 	return nil
 }

@@ -27,23 +27,27 @@ func (c *call) getRange() error {
 	return c.read(func(cur current) error { return c.bulk(between(cur.value.Data, first, last)) })
 }
 
-// between returns a part by its first and last index, as GETRANGE and ZRANGE have them.
-func between[T any](data []T, first, last int64) []T {
-	size := int64(len(data))
+// between returns the bytes of GETRANGE. Unlike byIndex, it takes an index before the beginning for 0.
+func between(data []byte, first, last int64) []byte {
 	if first < 0 && last < 0 && first > last {
 		return nil
 	}
-	place := func(i int64) int64 {
-		if i < 0 {
-			i += size
-		}
-		return max(i, 0)
+	return byIndex(data, first, max(last, -int64(len(data))))
+}
+
+// byIndex returns a part by its first and last index. Negative indexes count from the end.
+func byIndex[T any](all []T, first, last int64) []T {
+	size := int64(len(all))
+	if first < 0 {
+		first = max(first+size, 0)
 	}
-	first, last = place(first), min(place(last), size-1)
-	if first > last {
+	if last < 0 {
+		last += size
+	}
+	if last = min(last, size-1); first > last {
 		return nil
 	}
-	return data[first : last+1]
+	return all[first : last+1]
 }
 
 // setRange overwrites a part of a value. If the value is shorter than the offset, zeros fill the gap.
@@ -114,7 +118,7 @@ func (c *call) add(n int64) error {
 func (c *call) incrByFloat() error {
 	n, ok := parseFloat(c.args[1])
 	if !ok {
-		return errFloat
+		return c.read(func(current) error { return errFloat }) // Redis checks the type first.
 	}
 	return c.change(func(cur current) (edit, any) {
 		old := newFloat()
@@ -150,12 +154,13 @@ func addFloats(a, b *big.Float) (*big.Float, error) {
 const (
 	floatPrecision = 64
 	floatExponent  = 1 << 14
-	floatLength    = 256 // The most bytes of a number that is read.
+	floatLeast     = -16444    // The exponent of the least number above 0.
+	floatLength    = 5<<10 - 1 // The most bytes of a number that is read.
 )
 
 func newFloat() *big.Float { return new(big.Float).SetPrec(floatPrecision) }
 
-// parseFloat reads a decimal number, or an infinity.
+// parseFloat reads a decimal or hexadecimal number, or an infinity.
 func parseFloat(b []byte) (*big.Float, bool) {
 	text := string(b)
 	if len(text) == 0 || len(text) > floatLength {
@@ -165,14 +170,18 @@ func parseFloat(b []byte) (*big.Float, bool) {
 	case "inf", "infinity":
 		return newFloat().SetInf(text[0] == '-'), strings.Count(text, "-")+strings.Count(text, "+") < 2
 	}
-	if strings.Trim(text, "0123456789+-.eE") != "" {
+	base, letters := 10, "0123456789+-.eE"
+	if isHexNumber(text) {
+		base, letters = 0, "0123456789+-.abcdefABCDEFxXpP"
+	}
+	if strings.Trim(text, letters) != "" {
 		return nil, false
 	}
-	f, _, err := newFloat().Parse(text, 10)
-	if err != nil || f.IsInf() {
+	f, _, err := newFloat().Parse(text, base)
+	if err != nil || f.IsInf() || f.Sign() == 0 && !isZero(text) {
 		return nil, false
 	}
-	if exponent := f.MantExp(nil); exponent > floatExponent || exponent < -floatExponent {
+	if exponent := f.MantExp(nil); exponent > floatExponent || exponent < floatLeast {
 		return nil, false
 	}
 	return f, true

@@ -108,6 +108,7 @@ func (c *call) beginChange(
 			return kv.Item{}, nil, err
 		}
 		t := result.(told)
+		c.batch.copies.note(key, item)
 		s.watchTTL(key, item, t.changed)
 		if t.parts != 0 {
 			c.removeParts(t.parts)

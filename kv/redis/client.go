@@ -29,6 +29,7 @@ type client struct {
 
 	out   []byte // Answers that are not written yet.
 	begun int    // Where in out the current answer begins.
+	room  room
 	late  late
 	mute  mute
 	quit  bool
@@ -74,6 +75,7 @@ func (c *client) Read(p []byte) (int, error) {
 	if !c.more {
 		c.overdue = false
 	}
+	c.batch.copies.forget()
 	n, err := c.conn.Read(p)
 	c.more = n == len(p)
 	return n, err

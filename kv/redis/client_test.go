@@ -3,6 +3,7 @@ package redis_test
 import (
 	"context"
 	"fmt"
+	"math"
 	"strconv"
 	"testing"
 	"time"
@@ -110,8 +111,29 @@ func TestRefused(t *testing.T) {
 	assert.ErrorContains(t, err, "ERR DB index is out of range")
 	err = c.Do(t.Context(), "client", "tracking", "on", "bcast").Err()
 	assert.ErrorContains(t, err, "ERR CLIENT TRACKING takes OPTIN, OPTOUT and NOLOOP")
-	err = c.Do(t.Context(), "setex", "a", 9223372037, "b").Err()
-	assert.ErrorContains(t, err, "ERR invalid expire time in 'setex'", "some 292 years")
+}
+
+// TestLongestLifetime shows that a lifetime beyond kv.MaxTTL is cut to that, and that nothing overflows.
+func TestLongestLifetime(t *testing.T) {
+	c := dial(t, start(t, nil))
+	const year9999, year = 253402300799, 365 * 24 * 3600
+	for _, command := range [][]any{
+		{"expireat", "a", year9999},
+		{"pexpireat", "a", math.MaxInt64},
+		{"expire", "a", year9999},
+		{"setex", "a", 9223372037, "1"},
+		{"set", "a", "1", "exat", year9999},
+		{"getex", "a", "pxat", 1000 * year9999},
+	} {
+		require.NoError(t, c.Set(t.Context(), "a", "1", 0).Err())
+		require.NoError(t, c.Do(t.Context(), command...).Err(), command)
+		require.NoError(t, c.Incr(t.Context(), "a").Err()) // It keeps the lifetime.
+		assert.Equal(t, "2", c.Get(t.Context(), "a").Val(), command)
+		left, _ := c.Do(t.Context(), "ttl", "a").Int64()
+		assert.EqualValues(t, 292, left/year, command)
+		end, _ := c.Do(t.Context(), "expiretime", "a").Int64()
+		assert.EqualValues(t, 292, (end-time.Now().Unix())/year, command)
+	}
 }
 
 // TestScan walks through more keys than come at a time.

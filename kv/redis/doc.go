@@ -14,7 +14,8 @@
 //	               no client takes for "not carried out", so no client sends the change again
 //	KR4 Bounded    a connection holds requests of at most Limits.Request bytes together and one more,
 //	               for at most Limits.Pipeline commands a value each, and answers of at most 64 KiB
-//	               and one of Limits.Answer, whatever its client sends and however slowly it reads
+//	               and one of Limits.Answer, whatever its client sends and however slowly it reads;
+//	               the answer to EXEC may also have a short answer or an error for each command
 //	KR5 No panic   no bytes from a client end the process
 //	KR6 Farewell   Close waits until commands in flight have ended and are answered
 //	KR7 Whole      a transaction takes effect as one change, or not at all; with a kv.Transactor so
@@ -50,6 +51,9 @@ package redis
 // Consecutive commands on the same key are in flight together, because no client can see the difference.
 // The register makes several changes in one round. If none of the commands changes the key, they share
 // one read.
+//
+// Changes such as APPEND and HSET each make a copy of the value. Only as many of them are in flight as
+// Limits.Answer has room for (copies.go).
 //
 // Before a command on another key begins, the ones before it must have ended. Each key is a register of
 // its own, and programs rely on the order between keys:
@@ -87,7 +91,7 @@ package redis
 //     EXISTS. A client may then see a part of an MSET. If an MSET fails, a part of it may be done.
 //   - Times of day (EXPIREAT, EXAT, EXPIRETIME) go by the clock of the process that gets the command. It
 //     turns them into durations, and package kv says how items expire. A change that keeps a TTL writes what
-//     remains of it by the clock of that process. The longest TTL is kv.MaxTTL.
+//     remains of it by the clock of that process. A longer TTL is cut to kv.MaxTTL.
 //   - There is one database, 0, and its values are strings, hashes and sorted sets.
 //   - Without a kv.Transactor, the members of a large sorted set are spread over registers (sorted_set.go).
 //     Each changes by itself, and a range of them is no snapshot. While the key is being deleted, a read may

@@ -42,6 +42,8 @@ const (
 	errMinMax        = replyError("ERR min or max is not a float")
 	errLimit         = replyError("ERR syntax error, LIMIT is only supported in combination with either " +
 		"BYSCORE or BYLEX")
+	errLexBound  = replyError("ERR min or max not valid string range item")
+	errLexScores = replyError("ERR syntax error, WITHSCORES not supported in combination with BYLEX")
 	errHashFloat = replyError("ERR hash value is not a float")
 	errNested    = replyError("ERR MULTI calls can not be nested")
 	errExec      = replyError("ERR EXEC without MULTI")
@@ -83,7 +85,6 @@ const (
 	errBroadcast = replyError("ERR CLIENT TRACKING takes OPTIN, OPTOUT and NOLOOP: there are no broadcasts " +
 		"and no redirection")
 	errVersion = replyError("ERR version is not an integer or out of range")
-	errByLex   = replyError("ERR BYLEX is not supported, use BYSCORE or indexes")
 	errSpread  = replyError("ERR the sorted set is large, so its members are registers of their own: " +
 		"no transaction, WATCH or lifetime can have it")
 )
@@ -127,6 +128,11 @@ func errTooLong(what string, came, limit int) error {
 
 func errAnswer(limit int) error {
 	return replyError(fmt.Sprintf("ERR the answer would have more than %d bytes, ask for less", limit))
+}
+
+func errLeftOut(done string, limit int) error {
+	return replyError(fmt.Sprintf("ERR %s was carried out, but this answer is left out: "+
+		"the limit is %d bytes", done, limit))
 }
 
 // outcome turns an error into the one that the client gets. Clients take TRYAGAIN to mean that the

@@ -44,6 +44,9 @@ func TestTypesAsRedis(t *testing.T) { asRedis(t, "testdata/types.txt") }
 // TestTypesAsRedis3 compares the answers to the same commands in RESP3.
 func TestTypesAsRedis3(t *testing.T) { asRedis(t, "testdata/types3.txt", "HELLO 3") }
 
+// TestEdgesAsRedis compares answers to unusual indexes, options, numbers and lifetimes.
+func TestEdgesAsRedis(t *testing.T) { asRedis(t, "testdata/edges.txt") }
+
 // TestAtomicAsRedis compares answers about several keys, which need a kv.Transactor.
 func TestAtomicAsRedis(t *testing.T) { asRedis(t, atomicFile) }
 

@@ -17,8 +17,15 @@ func (c *client) found(h *hash, name []byte) error {
 	return c.null()
 }
 
+// hmget adds up the values first, because a short request may name a long one many times.
 func (c *call) hmget() error {
 	return c.readHash(func(h *hash) error {
+		size := 0
+		for _, name := range c.args[1:] {
+			if size += len(h.get(name)); !c.fits(size) {
+				return nil
+			}
+		}
 		c.array(len(c.args) - 1)
 		for _, name := range c.args[1:] {
 			_ = c.found(h, name)

@@ -62,22 +62,21 @@ func (l *lifetime) resolve(name string) error {
 
 // in sets the lifetime to n units from now. With at set, n is a time of day: units since 1970, by the
 // clock of this process. Like Redis, it refuses numbers that overflow in milliseconds, also if they are
-// negative.
+// negative. It cuts a lifetime to kv.MaxTTL, because programs give the year 9999 for "never".
 func (l *lifetime) in(n int64, unit time.Duration, at bool, name string) error {
 	const most = int64(kv.MaxTTL / time.Millisecond)
 	if n < math.MinInt64/int64(unit/time.Millisecond) || n > math.MaxInt64/int64(unit/time.Millisecond) {
 		return errExpireTime(name)
 	}
 	ms := n * int64(unit/time.Millisecond)
-	now := time.Now()
-	if at && ms > 0 {
-		ms -= now.UnixMilli()
-	}
-	if ms > most {
+	switch now := time.Now().UnixMilli(); {
+	case at && ms > 0:
+		ms -= now
+	case ms > math.MaxInt64-now:
 		return errExpireTime(name)
 	}
 	l.past = ms <= 0
-	l.ttl = time.Duration(max(ms, 0)) * time.Millisecond
+	l.ttl = time.Duration(min(max(ms, 0), most)) * time.Millisecond
 	return nil
 }
 
@@ -152,24 +151,24 @@ func (c *call) persist() error {
 	}, c.whether)
 }
 
-func (c *call) ttl() error  { return c.timeLeft(seconds) }
+func (c *call) ttl() error {
+	return c.timeLeft(func(left time.Duration) int64 { return seconds(left.Milliseconds()) })
+}
+
 func (c *call) pttl() error { return c.timeLeft(time.Duration.Milliseconds) }
 
 func (c *call) expireTime() error {
 	return c.timeLeft(func(left time.Duration) int64 { return seconds(sinceEpoch(left)) })
 }
 
-func (c *call) pexpireTime() error {
-	return c.timeLeft(func(left time.Duration) int64 { return sinceEpoch(left).Milliseconds() })
-}
+func (c *call) pexpireTime() error { return c.timeLeft(sinceEpoch) }
 
-func seconds(d time.Duration) int64 { return d.Round(time.Second).Milliseconds() / 1000 }
+// seconds rounds milliseconds to seconds.
+func seconds(ms int64) int64 { return (ms + 500) / 1000 }
 
-// sinceEpoch returns the time of day when a remaining lifetime ends, by the clock of this process.
-func sinceEpoch(left time.Duration) time.Duration {
-	now := time.Duration(time.Now().UnixNano())
-	return now + min(left, math.MaxInt64-now)
-}
+// sinceEpoch returns when a remaining lifetime ends, in milliseconds since 1970 by the clock of this process.
+// A time.Duration since 1970 would end in the year 2262.
+func sinceEpoch(left time.Duration) int64 { return time.Now().Add(left).UnixMilli() }
 
 func (c *call) timeLeft(in func(time.Duration) int64) error {
 	return c.read(func(cur current) error {
@@ -198,7 +197,12 @@ func (c *call) getEx() error {
 		return c.get()
 	}
 	if err := l.resolve(c.command.name); err != nil {
-		return err
+		return c.read(func(cur current) error { // Redis checks the key first.
+			if !cur.exists {
+				return c.null()
+			}
+			return err
+		})
 	}
 	return c.change(func(cur current) (edit, any) {
 		if !cur.exists || l.option == "PERSIST" && cur.value.TTL == 0 {

@@ -148,20 +148,26 @@ func (c *call) exec() error {
 	return c.changeAll(s.keys, apply, answer)
 }
 
-// answers appends the answers to all commands of a transaction. Commands without a key run here.
+// answers appends the answers to all commands of a transaction. Commands without a key run here. The
+// transaction has taken effect, so an answer that has no room fails alone.
 func (c *call) answers(calls []*call) error {
 	c.array(len(calls))
 	for _, one := range calls {
 		before := len(c.out)
+		c.keepRoom()
 		switch {
 		case len(one.keys) == 0:
 			one.err = one.command.run(one)
 		case one.err == nil:
 			one.err = one.then()
 		}
+		if one.err == nil && !c.fits(0) {
+			one.err = one.errNoRoom(true)
+		}
 		if one.err != nil {
 			c.out = redcon.AppendError(c.out[:before], one.outcome(one.err).Error())
 		}
 	}
+	c.keepRoom()
 	return nil
 }

@@ -12,9 +12,10 @@ import (
 // after the other, and answered in order. A batch has only commands that have arrived already: it never
 // waits for more.
 type batch struct {
-	calls []*call
-	size  int                // Bytes of their arguments.
-	keys  map[string]*access // By key, of the commands with one key. It stays empty with a kv.Transactor.
+	calls  []*call
+	size   int                // Bytes of their arguments.
+	keys   map[string]*access // By key, of the commands with one key. It stays empty with a kv.Transactor.
+	copies copies
 }
 
 // access says how the commands of a batch use one key.
@@ -39,6 +40,7 @@ func (c *client) take(q request) error {
 		next.err = errNotBegun
 	}
 	b := &c.batch
+	b.countCopy(next)
 	b.calls = append(b.calls, next)
 	b.size += next.size
 	if !next.shares() {
@@ -63,6 +65,8 @@ func (c *client) joins(next *call) bool {
 		return true
 	case !next.shares() || len(b.calls) >= l.Pipeline || b.size+next.size > l.Request:
 		return false
+	case b.copies.bytes+b.copyBytes(next) > l.Answer:
+		return false
 	default:
 		return c.byKey || c.server.transactor != nil || b.keys[next.key] != nil
 	}
@@ -85,6 +89,7 @@ func (c *client) carryOut() error {
 	defer func() {
 		clear(b.calls)
 		clear(b.keys)
+		b.copies.next(b.size)
 		b.calls, b.size, c.pending = b.calls[:0], 0, nil
 	}()
 	now, longest := time.Now(), time.Duration(0)
@@ -135,9 +140,10 @@ const listTimes = 5
 // settle completes the answer to a command. The answer is what c.out has from c.begun on, or the error
 // that was passed. The error that settle returns is one of writing answers.
 func (c *client) settle(one *call, err error) error {
-	if limit := c.server.config.Limits.Answer; err == nil && len(c.out)-c.begun > limit {
-		err = errAnswer(limit)
+	if err == nil && !c.fits(0) {
+		err = one.errNoRoom(false)
 	}
+	c.room = room{}
 	if err != nil {
 		c.overdue = c.overdue || errors.Is(err, context.DeadlineExceeded)
 		err = one.outcome(err)

@@ -42,9 +42,9 @@ func (c *call) readScores(members [][]byte, then func([]float64) error) error {
 	})
 }
 
-// readMembers reads all members whose score fits, in no order. Those of a spread set are not read at one
+// readMembers reads all members that fit, in no order. Those of a spread set are not read at one
 // time: another client may see a change of one member, and this one a later change of another.
-func (c *call) readMembers(fits func(float64) bool, then func([]scored) error) error {
+func (c *call) readMembers(fits func(scored) bool, then func([]scored) error) error {
 	return c.read(func(cur current) error {
 		s := openSortedSet(cur)
 		if s.spread != 0 && c.steps != nil {
@@ -55,7 +55,7 @@ func (c *call) readMembers(fits func(float64) bool, then func([]scored) error) e
 		add := func(h *hash, above map[string]bool) {
 			for _, f := range h.fields {
 				score, is := decodeScore(f.value)
-				if is && fits(score) && !above[string(f.name)] {
+				if is && fits(scored{f.name, score}) && !above[string(f.name)] {
 					all = append(all, scored{f.name, score})
 					size += len(f.name)
 				}
@@ -94,7 +94,7 @@ func (c *call) readMembers(fits func(float64) bool, then func([]scored) error) e
 	})
 }
 
-func anyScore(float64) bool { return true }
+func anyMember(scored) bool { return true }
 
 func (c *call) zscore() error {
 	return c.readScores(c.args[1:], func(scores []float64) error {
@@ -113,7 +113,7 @@ func (c *call) zmscore() error {
 }
 
 func (c *call) zcard() error {
-	return c.readMembers(anyScore, func(all []scored) error { return c.integer(int64(len(all))) })
+	return c.readMembers(anyMember, func(all []scored) error { return c.integer(int64(len(all))) })
 }
 
 func (c *call) zcount() error {
@@ -128,7 +128,7 @@ func (c *call) zscan() error {
 	if _, ok := parseCursor(c.args[1]); !ok {
 		return errCursor
 	}
-	return c.readMembers(anyScore, func(all []scored) error {
+	return c.readMembers(anyMember, func(all []scored) error {
 		var pairs [][]byte
 		for _, m := range sorted(all) {
 			pairs = append(pairs, m.member, appendDouble(nil, m.score))
@@ -137,24 +137,10 @@ func (c *call) zscan() error {
 	})
 }
 
-// parseBounds reads two bounds of scores. A bound with ( in front is not included.
-func parseBounds(least, most []byte) (within func(float64) bool, err error) {
-	low, ok1 := strings.CutPrefix(string(least), "(")
-	high, ok2 := strings.CutPrefix(string(most), "(")
-	from, isFrom := parseDouble([]byte(low))
-	to, isTo := parseDouble([]byte(high))
-	if !isFrom || !isTo {
-		return nil, errMinMax
-	}
-	return func(score float64) bool {
-		return (score > from || score == from && !ok1) && (score < to || score == to && !ok2)
-	}, nil
-}
-
 // ranged says which members a command wants.
 type ranged struct {
-	byScore, down, scores bool
-	offset, count         int64 // Count is negative for all.
+	byScore, byName, down, scores bool
+	offset, count                 int64 // Count is negative for all.
 }
 
 func (c *call) zrange() error           { return c.zrangeOf(ranged{}, true) }
@@ -166,7 +152,6 @@ func (c *call) zrevRangeByScore() error { return c.zrangeOf(ranged{byScore: true
 // have some of them in their names.
 func (c *call) zrangeOf(r ranged, all bool) error {
 	r.count = -1
-	limited := false
 	for args := c.args[3:]; len(args) > 0; args = args[1:] {
 		switch option := strings.ToUpper(string(args[0])); {
 		case option == "WITHSCORES":
@@ -178,40 +163,44 @@ func (c *call) zrangeOf(r ranged, all bool) error {
 			if !ok1 || !ok2 {
 				return errInteger
 			}
-			limited = true
 			args = args[2:]
-		case option == "REV" && all:
+		case option == "REV" && all && !r.down:
 			r.down = true
-		case option == "BYSCORE" && all:
+		case option == "BYSCORE" && all && !r.byScore && !r.byName:
 			r.byScore = true
-		case option == "BYLEX" && all:
-			return errByLex
+		case option == "BYLEX" && all && !r.byScore && !r.byName:
+			r.byName = true
 		default:
 			return errSyntax
 		}
 	}
-	if limited && !r.byScore {
+	switch {
+	case r.byName && r.scores:
+		return errLexScores
+	case r.byName:
+		return c.rangeWithin(r, parseNameBounds)
+	case r.byScore:
+		return c.rangeWithin(r, parseBounds)
+	case r.count != -1: // Redis takes this count for no LIMIT, and ignores the offset.
 		return errLimit
-	}
-	if r.byScore {
-		return c.rangeByScore(r)
 	}
 	first, ok1 := parseInt(c.args[1])
 	last, ok2 := parseInt(c.args[2])
 	if !ok1 || !ok2 {
 		return errInteger
 	}
-	return c.readMembers(anyScore, func(all []scored) error {
-		return c.members(between(r.order(all), first, last), r.scores)
+	return c.readMembers(anyMember, func(all []scored) error {
+		return c.members(byIndex(r.order(all), first, last), r.scores)
 	})
 }
 
-func (c *call) rangeByScore(r ranged) error {
+// rangeWithin answers the members between two bounds.
+func (c *call) rangeWithin(r ranged, parse func(least, most []byte) (func(scored) bool, error)) error {
 	least, most := c.args[1], c.args[2]
 	if r.down {
 		least, most = most, least
 	}
-	within, err := parseBounds(least, most)
+	within, err := parse(least, most)
 	if err != nil {
 		return err
 	}

@@ -2,7 +2,6 @@ package redis
 
 import (
 	"math"
-	"strconv"
 	"strings"
 )
 
@@ -60,13 +59,20 @@ func (c *call) zadd() error {
 	return c.addMembers(o, pairs)
 }
 
-func (c *call) zincrBy() error { return c.addMembers(addOptions{incr: true}, c.args[1:]) }
+// zincrBy is ZADD with INCR. As in Redis, an option in the place of the number is a syntax error.
+func (c *call) zincrBy() error {
+	_, pairs, err := parseAdd(c.args[1:])
+	if err != nil {
+		return err
+	}
+	return c.addMembers(addOptions{incr: true}, pairs)
+}
 
 func (c *call) addMembers(o addOptions, pairs [][]byte) error {
 	members, scores := make([][]byte, len(pairs)/2), make([]float64, len(pairs)/2)
 	for i := range members {
 		var ok bool
-		if scores[i], ok = parseDouble(pairs[2*i]); !ok {
+		if scores[i], ok = parseScore(pairs[2*i]); !ok {
 			return errFloat
 		}
 		members[i] = pairs[2*i+1]
@@ -103,16 +109,6 @@ func (c *call) zrem() error {
 		}
 		return c.integer(n)
 	})
-}
-
-// parseDouble reads a number as strtod does, which Redis uses for scores.
-func parseDouble(b []byte) (float64, bool) {
-	text := string(b)
-	if strings.Contains(text, "_") {
-		return 0, false
-	}
-	f, err := strconv.ParseFloat(text, 64)
-	return f, err == nil && !math.IsNaN(f)
 }
 
 // double answers a number with a fraction.

@@ -184,7 +184,7 @@ func sortedSetCommands() []command {
 		key(reads("zmscore", -3, (*call).zmscore, "Get the scores of members")),
 		key(reads("zcard", 2, (*call).zcard, "How many members a sorted set has")),
 		key(reads("zcount", 4, (*call).zcount, "How many members have a score within bounds")),
-		key(reads("zrange", -4, (*call).zrange, "Get members by index, or by score")),
+		key(reads("zrange", -4, (*call).zrange, "Get members by index, by score or by name")),
 		key(reads("zrevrange", -4, (*call).zrevRange, "Get members by index, from the highest score on")),
 		key(reads("zrangebyscore", -4, (*call).zrangeByScore, "Get members by score")),
 		key(reads("zrevrangebyscore", -4, (*call).zrevRangeByScore,

@@ -1,6 +1,10 @@
 package redis
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/tidwall/redcon"
+)
 
 // tracking has the options of CLIENT TRACKING. In Redis, a client with a cache is told when a key has
 // changed. Here another process may have changed the key, and this one may learn of it late. So the
@@ -109,10 +113,10 @@ func (c *client) forget(one *call) {
 		return
 	}
 	c.header('>', 2)
-	_ = c.text("invalidate")
+	c.out = redcon.AppendBulkString(c.out, "invalidate") // This is no answer, and needs no room.
 	c.array(len(keys))
 	for _, key := range keys {
-		_ = c.bulk(key)
+		c.out = redcon.AppendBulk(c.out, key)
 	}
 	c.begun = len(c.out)
 }
