@@ -8,8 +8,6 @@ import (
 	"strconv"
 	"strings"
 
-	"golang.org/x/sync/semaphore"
-
 	"paxon/node"
 	"paxon/node/metrics"
 	"paxon/process"
@@ -36,7 +34,7 @@ const (
 // msgpackType is the media type of streams.
 const msgpackType = "application/msgpack"
 
-// bodyBytes is the most bytes that the bodies of all broadcast requests take together.
+// bodyBytes is the most bytes that the payloads of all broadcast requests and streams take together.
 const bodyBytes = 64 << 20
 
 type handler struct {
@@ -47,7 +45,7 @@ type handler struct {
 
 	// These are nil for a server that only monitors.
 	node   *node.Node
-	bodies *semaphore.Weighted
+	bodies *budget
 }
 
 // route is one kind of request. docs/api.md describes each.
@@ -87,7 +85,7 @@ func New(n *node.Node) http.Handler { return newAPI(n) }
 func newAPI(n *node.Node) *handler {
 	h := &handler{
 		monitor: metrics.OfNode(n), meter: newMeter(),
-		node: n, bodies: semaphore.NewWeighted(max(bodyBytes, int64(n.PayloadLimit()))),
+		node: n, bodies: &budget{free: max(bodyBytes, n.PayloadLimit()+1)},
 	}
 	h.meter.timeBroadcasts()
 	h.build(h.routes(), accessOf(n.Config()))

@@ -3,9 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"time"
 
@@ -15,8 +13,6 @@ import (
 )
 
 const (
-	// bodyTime is how long the body of a broadcast may take to arrive.
-	bodyTime = 30 * time.Second
 	// defaultTimeout is how long a broadcast waits for its delivery unless the request names a time, and
 	// longestTimeout the longest that it may name.
 	defaultTimeout = 10 * time.Second
@@ -74,23 +70,31 @@ func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.
 	if err != nil {
 		return tob.Position{}, err
 	}
-	limit := int64(h.node.PayloadLimit())
-	size := limit
-	if r.ContentLength >= 0 {
-		size = r.ContentLength
+	limit := h.node.PayloadLimit()
+	if r.ContentLength > int64(limit) {
+		return tob.Position{}, &node.TooLargeError{Size: int(r.ContentLength), Limit: limit}
 	}
-	if size > limit {
-		return tob.Position{}, &node.TooLargeError{Size: int(size), Limit: int(limit)}
+	most := int(r.ContentLength)
+	if most < 0 {
+		most = limit + 1 // One more byte shows that a body of unknown length is too long.
 	}
 	waiting, cancel := context.WithTimeout(r.Context(), timeout)
 	defer cancel()
-	if h.bodies.Acquire(waiting, size) != nil {
-		return tob.Position{}, errBusy()
+	body := h.bodies.arrive(http.NewResponseController(w).SetReadDeadline, r.Body, most)
+	defer body.release()
+	switch m.Payload, err = body.payload(waiting); {
+	case err != nil:
+	case len(m.Payload) > limit:
+		err = &node.TooLargeError{Size: len(m.Payload), Limit: limit}
+	case int64(len(m.Payload)) < r.ContentLength:
+		err = malformed("a body of %d bytes: expected %d, as in Content-Length", len(m.Payload), most)
 	}
-	defer h.bodies.Release(size)
-	if m.Payload, err = readBody(w, r, limit); err != nil {
+	if err != nil {
+		// Otherwise the server would wait for the rest of the body before it sends the answer.
+		w.Header().Set("Connection", "close")
 		return tob.Position{}, err
 	}
+	body.until(time.Time{})
 	begun := time.Now()
 	at, err := h.deliver(r.Context(), m, signature, timeout)
 	if err == nil {
@@ -172,20 +176,4 @@ func errorOf(o tob.Outcome, size, limit int) error {
 	case tob.Pending, tob.Full:
 	}
 	panic(fmt.Sprintf("api: a broadcast ended with status %q", o.Status))
-}
-
-func readBody(w http.ResponseWriter, r *http.Request, limit int64) ([]byte, error) {
-	// This fails only without a connection, in tests. Then no client can be slow either.
-	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTime))
-	payload, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
-	var tooLarge *http.MaxBytesError
-	switch {
-	case errors.As(err, &tooLarge):
-		// The request has not said the length. It is at least one byte above the limit.
-		return nil, &node.TooLargeError{Size: int(limit) + 1, Limit: int(limit)}
-	case err != nil:
-		return nil, malformed("the body cannot be read: %w", err)
-	}
-	_ = http.NewResponseController(w).SetReadDeadline(time.Time{})
-	return payload, nil
 }

@@ -28,15 +28,18 @@ const timedEvery = 64
 type stream struct {
 	node    *node.Node
 	client  tob.Client
+	bodies  *budget
+	control *http.ResponseController
 	latency prometheus.Observer
 	count   uint64 // How many messages were submitted. It belongs to the reader.
 
-	mu         sync.Mutex
-	changed    sync.Cond
-	unanswered int // How many messages were read and have no written answer.
-	answers    []answered
-	end        error // Why reading has ended: io.EOF at the end of the body. Nil before.
-	stopped    bool  // No more is written.
+	mu          sync.Mutex
+	changed     sync.Cond
+	unanswered  int // How many messages were read and have no written answer.
+	answers     []answered
+	end         error // Why reading has ended: io.EOF at the end of the body. Nil before.
+	stopped     bool  // No more is written.
+	interrupted bool  // The deadline of reads has passed for good.
 }
 
 // answered is the outcome of a message.
@@ -60,7 +63,7 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 		answerError(w, err)
 		return
 	}
-	s := &stream{node: h.node, client: client, latency: h.meter.stream}
+	s := &stream{node: h.node, client: client, bodies: h.bodies, control: control, latency: h.meter.stream}
 	s.changed.L = &s.mu
 	ctx, cancel := context.WithCancel(r.Context())
 	context.AfterFunc(ctx, s.stop)
@@ -77,8 +80,12 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	gone := r.Context().Err() != nil
 	// No more can be answered, so reading ends.
 	cancel()
-	_ = control.SetReadDeadline(time.Now()) // It fails only without a connection, where no read blocks.
+	s.interrupt()
 	helpers.Wait()
+	if !whole && errors.Is(s.end, errSlow) {
+		// The server ends the context of a request whose read has failed, but this client has not gone.
+		whole, gone = s.writeEnd(w, control.Flush), false
+	}
 	if !whole && !gone {
 		breakOff(w, r)
 	}
@@ -144,11 +151,15 @@ func (s *stream) readOne(ctx context.Context, d *msgpack.Decoder, in *bufio.Read
 		}
 		return err
 	}
-	payload, err := readSized(in, size)
-	if err != nil {
-		return err
+	var payload []byte
+	var signature process.Signature
+	if size <= atOnce {
+		payload, signature, err = readShort(d, in, size, n)
+	} else {
+		long := s.bodies.arrive(s.setDeadline, in, size)
+		defer long.release() // After submit, the limits of the process count the payload.
+		payload, signature, err = readLong(ctx, d, long, n)
 	}
-	signature, err := readSignature(d, in, n)
 	if err != nil {
 		return err
 	}
@@ -181,26 +192,58 @@ func readSignature(d *msgpack.Decoder, in io.Reader, elements int) (process.Sign
 	return signature, nil
 }
 
-// atOnce is the size up to which a payload gets its memory before it has arrived.
+// atOnce is the size up to which a payload gets its memory before it has arrived, and without a share of the
+// budget. A stream holds one such payload at a time.
 const atOnce = 64 << 10
 
-// readSized reads size bytes. For a long payload its memory grows with the bytes that arrive.
-func readSized(in io.Reader, size int) ([]byte, error) {
-	if size <= atOnce {
-		payload := make([]byte, size)
-		if _, err := io.ReadFull(in, payload); err != nil {
-			return nil, malformed("a payload that ends too early: %w", err)
-		}
-		return payload, nil
+// readShort reads a payload and the rest of a message with so many elements.
+func readShort(d *msgpack.Decoder, in io.Reader, size, elements int) ([]byte, process.Signature, error) {
+	payload := make([]byte, size)
+	if _, err := io.ReadFull(in, payload); err != nil {
+		return nil, nil, malformed("a payload that ends too early: %w", err)
 	}
-	payload, err := io.ReadAll(io.LimitReader(in, int64(size)))
-	if err == nil && len(payload) < size {
-		err = io.ErrUnexpectedEOF
+	signature, err := readSignature(d, in, elements)
+	return payload, signature, err
+}
+
+// readLong is readShort within the budget, and within bodyTime.
+func readLong(
+	ctx context.Context, d *msgpack.Decoder, a *arrival, elements int,
+) ([]byte, process.Signature, error) {
+	payload, err := a.payload(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(payload) < a.most {
+		return nil, nil, malformed("a payload that ends too early: %w", io.ErrUnexpectedEOF)
+	}
+	signature, err := readSignature(d, a.in, elements)
+	if err != nil && a.late() {
+		err = malformed("the signature cannot be read: %w", errSlow)
 	}
 	if err != nil {
-		return nil, malformed("a payload that ends too early: %w", err)
+		return nil, nil, err
 	}
-	return payload, nil
+	a.until(time.Time{})
+	return payload, signature, nil
+}
+
+// setDeadline sets the deadline of reads, unless the stream is interrupted.
+func (s *stream) setDeadline(t time.Time) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.interrupted {
+		return nil
+	}
+	return s.control.SetReadDeadline(t)
+}
+
+// interrupt makes the current read fail, and all later ones.
+func (s *stream) interrupt() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.interrupted = true
+	_ = s.control.SetReadDeadline(time.Now()) // It fails only without a connection, where no read blocks.
 }
 
 // begin waits until one more message may be read. It returns false if the stream has stopped.
@@ -260,13 +303,19 @@ func (s *stream) write(w io.Writer, flush func() error) bool {
 			return false
 		}
 	}
+	return s.writeEnd(w, flush)
+}
+
+// writeEnd tells the client of its mistake, if one has ended the stream. Its result is that of write.
+func (s *stream) writeEnd(w io.Writer, flush func() error) bool {
 	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.end == nil || problemOf(s.end).code != http.StatusBadRequest {
-		return s.end == io.EOF && s.unanswered == 0 //nolint:errorlint // As in finish.
+	end, unanswered := s.end, s.unanswered
+	s.mu.Unlock()
+	if end == nil || problemOf(end).code != http.StatusBadRequest {
+		return end == io.EOF && unanswered == 0 //nolint:errorlint // As in finish.
 	}
-	err := encodeAnswer(e, 0, problemOf(s.end).status+": "+s.end.Error(), tob.Position{})
-	return errors.Join(err, buffer.Flush(), flush()) == nil
+	err := encodeAnswer(msgpack.NewEncoder(w), 0, problemOf(end).status+": "+end.Error(), tob.Position{})
+	return errors.Join(err, flush()) == nil
 }
 
 // take waits for answers, and exchanges them for an empty slice. It returns none if no more will come.

@@ -1,0 +1,85 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"sync"
+)
+
+// budget bounds the memory of the payloads that requests hold together (A2). A payload takes its share step
+// by step, as its bytes arrive.
+//
+// Half-arrived payloads cannot block each other for ever. A payload gets a step only if all that it may
+// still need is free. So the payload that got the last step can arrive whole, and its share then lets the
+// one before it arrive. This is the banker's algorithm for one resource.
+//
+// A payload without a share does not overtake one that waits, so short payloads do not starve a long one.
+type budget struct {
+	mu      sync.Mutex
+	free    int
+	waiting []*step // In the order of their calls.
+}
+
+// share is the part of a budget that one payload holds. It belongs to one goroutine.
+type share struct {
+	budget *budget
+	most   int // The most that it will hold, which is at most the whole budget.
+	held   int
+}
+
+// step is a share's request for more bytes.
+type step struct {
+	share   *share
+	bytes   int
+	granted chan struct{}
+}
+
+// grow makes the share hold so many bytes in all. It returns false if ctx ends while it waits for them.
+func (s *share) grow(ctx context.Context, to int) bool {
+	b, next := s.budget, &step{s, to - s.held, make(chan struct{})}
+	b.mu.Lock()
+	b.waiting = append(b.waiting, next)
+	b.grant()
+	b.mu.Unlock()
+	select {
+	case <-next.granted:
+		return true
+	case <-ctx.Done():
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	i := slices.Index(b.waiting, next)
+	if i < 0 {
+		return true
+	}
+	b.waiting = slices.Delete(b.waiting, i, i+1)
+	b.grant()
+	return false
+}
+
+// release returns all that the share holds.
+func (s *share) release() {
+	if s.held == 0 {
+		return
+	}
+	b := s.budget
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.free, s.held = b.free+s.held, 0
+	b.grant()
+}
+
+// grant ends the wait of each step that is safe. The caller holds the lock.
+func (b *budget) grant() {
+	behind := false // An earlier step still waits.
+	b.waiting = slices.DeleteFunc(b.waiting, func(next *step) bool {
+		s := next.share
+		if s.most-s.held > b.free || behind && s.held == 0 {
+			behind = true
+			return false
+		}
+		b.free, s.held = b.free-next.bytes, s.held+next.bytes
+		close(next.granted)
+		return true
+	})
+}
