@@ -233,6 +233,7 @@ linters:
             - "!${config-path}/machine/image/*.go"
             - "!${config-path}/examples/pebbled/*.go"
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.
+            - "!${config-path}/internal/yamltree/*.go" # Parses them, and lectures.
             - "!${config-path}/teach/stories/*.go" # Reads lectures; not in the WebAssembly.
             - "!${config-path}/tob/frame_test.go" # Checks frames against both codecs.
           deny:

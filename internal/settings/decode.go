@@ -10,7 +10,8 @@ import (
 
 	"github.com/agnivade/levenshtein"
 	"github.com/goccy/go-yaml/ast"
-	"github.com/goccy/go-yaml/parser"
+
+	"paxon/internal/yamltree"
 )
 
 // Error says which value of a text cannot be used.
@@ -63,7 +64,7 @@ func KeysIn(text string) []string {
 
 // parse returns the one document of a text.
 func parse(text string) (ast.Node, error) {
-	file, err := parser.ParseBytes([]byte(text), 0, parser.AllowDuplicateMapKey())
+	file, err := yamltree.Parse(text)
 	if err != nil {
 		return nil, syntaxError(text, err)
 	}
@@ -109,6 +110,31 @@ func line(n ast.Node) int {
 type decoder struct {
 	lines   map[string]int
 	anchors map[string]ast.Node
+	decoded int // Bytes of the values so far, each time that an alias repeats them.
+}
+
+// Aliases let a short text repeat long values many times, so the decoder counts what it decodes.
+const (
+	mostDecoded = 2 << 20
+	valueBytes  = 16 // What a value counts beside its text.
+)
+
+// count notes a value that is decoded, and returns an error if there are too many.
+func (d *decoder) count(n ast.Node, key string) error {
+	d.decoded += valueBytes
+	if literal, is := n.(*ast.LiteralNode); is {
+		n = literal.Value
+	}
+	if n != nil {
+		d.decoded += len(n.GetToken().Value)
+	}
+	if d.decoded > mostDecoded {
+		return &Error{
+			d.lines[key], key, fmt.Sprintf("more than %d MiB of values", mostDecoded>>20),
+			"less: an alias counts as all that it repeats",
+		}
+	}
+	return nil
 }
 
 // unmarshaler is a type that reads itself.
@@ -118,13 +144,16 @@ type unmarshaler interface {
 
 func (d *decoder) decode(n ast.Node, key string, into reflect.Value) error {
 	n = d.resolve(n)
-	if empty(n) {
-		return nil
+	if err := d.count(n, key); err != nil || empty(n) {
+		return err
 	}
 	if custom, ok := reflect.TypeAssert[unmarshaler](into.Addr()); ok {
 		read := func(to any) error { return d.decode(n, key, reflect.ValueOf(to).Elem()) }
 		if err := custom.UnmarshalYAML(read); err != nil {
-			return &Error{line(n), key, fmt.Sprintf("%.40q", strings.TrimSpace(n.String())), err.Error()}
+			if err := d.count(nil, key); err != nil { // The type may have hidden this error.
+				return err
+			}
+			return &Error{line(n), key, fmt.Sprintf("%.40q", yamltree.Excerpt(n)), err.Error()}
 		}
 		return nil
 	}
@@ -250,7 +279,7 @@ func (d *decoder) pairs(n ast.Node, outer, expected string, do func(scalar, ast.
 		return nil
 	}
 	if !ok {
-		return &Error{line(n), outer, fmt.Sprintf("%.40q", strings.TrimSpace(n.String())), expected}
+		return &Error{line(n), outer, fmt.Sprintf("%.40q", yamltree.Excerpt(n)), expected}
 	}
 	for pairs := all.MapRange(); pairs.Next(); {
 		name, ok := scalarOf(d.resolve(pairs.Key()))
@@ -268,7 +297,7 @@ func (d *decoder) decodeSlice(n ast.Node, key string, into reflect.Value) error 
 	list, ok := n.(ast.ArrayNode)
 	if !ok {
 		return &Error{
-			line(n), key, fmt.Sprintf("%.40q", strings.TrimSpace(n.String())), "a list, such as [a, b]",
+			line(n), key, fmt.Sprintf("%.40q", yamltree.Excerpt(n)), "a list, such as [a, b]",
 		}
 	}
 	into.SetLen(0)
@@ -315,6 +344,7 @@ func sectionsWith(name string, all []reflect.StructField) string {
 // nearest tells the keys, the one first that was meant if that can be told.
 func nearest(name string, keys []string) string {
 	all := "one of " + strings.Join(keys, ", ")
+	name = name[:min(len(name), len(all))] // A longer one is near no key, and the distance takes time.
 	distance := func(key string) int {
 		return levenshtein.ComputeDistance(strings.ToLower(key), strings.ToLower(name))
 	}

@@ -1,7 +1,7 @@
 // Package settings reads a configuration that people write, in YAML, into a struct, and writes it again.
 //
 //	Implements   Decode, Encode, Environment, Changed, Keys, Quote
-//	Uses         goccy/go-yaml for the syntax
+//	Uses         internal/yamltree and goccy/go-yaml for the syntax
 //	Used by      node, and through it kv/host
 //
 // The keys are the yaml names of the struct's fields, in upper or lower case. The field's type alone decides

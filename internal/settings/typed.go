@@ -10,6 +10,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/goccy/go-yaml"
+
+	"paxon/internal/yamltree"
 )
 
 // unseen are characters without a width, which text copied from web pages and chats has.
@@ -83,12 +85,15 @@ var bracketedHost = regexp.MustCompile(`: *\[[0-9a-fA-F:.]+\]:[0-9]+`)
 
 // syntaxError says where a text is not YAML, and what the reason may be.
 func syntaxError(text string, err error) error {
-	e := &Error{Came: err.Error(), Expected: "YAML"}
+	if limit, is := errors.AsType[*yamltree.LimitError](err); is {
+		return &Error{Line: limit.Line, Came: limit.Came, Expected: limit.Expected}
+	}
 	var syntax *yaml.SyntaxError
 	if !errors.As(err, &syntax) || syntax.Token == nil {
-		return e
+		return &Error{Came: err.Error(), Expected: "YAML"}
 	}
-	e.Line = syntax.Token.Position.Line
+	// The text of err has the lines around the token, and takes quadratic memory for long ones.
+	e := &Error{Line: syntax.Token.Position.Line, Came: syntax.Message, Expected: "YAML"}
 	lines := strings.Split(text, "\n")
 	if e.Line < 1 || e.Line > len(lines) {
 		return e

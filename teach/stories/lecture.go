@@ -9,8 +9,8 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
-	"github.com/goccy/go-yaml/parser"
 
+	"paxon/internal/yamltree"
 	"paxon/teach"
 )
 
@@ -96,7 +96,7 @@ func named(name string, known []teach.Story) (teach.Story, error) {
 
 // document parses a text that has one YAML document.
 func document(source string) (ast.Node, error) {
-	file, err := parser.ParseBytes([]byte(source), 0, parser.AllowDuplicateMapKey())
+	file, err := yamltree.Parse(source)
 	if syntax, is := errors.AsType[yaml.Error](err); is && syntax.GetToken() != nil {
 		return nil, atLine(syntax.GetToken().Position.Line,
 			"%s: expected YAML; indent with spaces, and quote a text that has a colon", syntax.GetMessage())

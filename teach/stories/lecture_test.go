@@ -90,3 +90,11 @@ func FuzzReadLecture(f *testing.F) {
 		}
 	})
 }
+
+func TestADeepLectureIsRefused(t *testing.T) {
+	text := "title: " + strings.Repeat("[", 5000) + strings.Repeat("]", 5000)
+	_, err := stories.ReadLecture("deep.yaml", []byte(text), nil)
+	if want := "deep.yaml: line 1: more than 64 levels"; err == nil || !strings.HasPrefix(err.Error(), want) {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}

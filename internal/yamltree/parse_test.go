@@ -1,0 +1,112 @@
+package yamltree
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/goccy/go-yaml/ast"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/allocated"
+)
+
+func TestRefusedInLittleMemory(t *testing.T) {
+	r := strings.Repeat
+	var stairs strings.Builder
+	for i := range 1000 {
+		stairs.WriteString(r(" ", i) + "a:\n")
+	}
+	for name, c := range map[string]struct{ text, want string }{
+		"brackets":    {"a: " + r("[", 30000) + r("]", 30000), "line 1: more than 64 levels"},
+		"braces":      {r("{a: ", 4000), "levels"},
+		"dashes":      {r("- ", 30000) + "a", "levels"},
+		"questions":   {r("? ", 30000) + "a", "levels"},
+		"tags":        {r("!a ", 30000) + "a", "levels"},
+		"tagged keys": {r("a: !a\n", 4000), "levels"},
+		"flat dashes": {r("a:\n-\n", 4000), "levels"},
+		"stairs":      {stairs.String(), "line 65: more than 64 levels"},
+		"long key":    {r("k", 50000) + ": [" + r("1,", 20000) + "]", "long or deeply nested keys"},
+		"keys":        {r("a:\n", 30000), "line 4097: more than 4096 keys"},
+		"tokens":      {"a: [" + r("1,", 500_000) + "]", "more than 65536 words"},
+	} {
+		var err error
+		assert.Less(t, allocated.By(func() { _, err = Parse(c.text) }), 64<<20, name)
+		var limit *LimitError
+		require.ErrorAs(t, err, &limit, name)
+		assert.ErrorContains(t, err, c.want, name)
+	}
+}
+
+func TestLongFlatTextsPass(t *testing.T) {
+	r := strings.Repeat
+	for _, text := range []string{
+		"a: [" + r("[1, 2], ", 5000) + "]",
+		"a: [" + r("{b: 1, c: [2]},\n  ", 1000) + "]",
+		"a:\n" + r("- b: 1\n  c:\n  - 2\n", 1000),
+		r("a: &x\n  b: !!str 1\nc: *x\n", 1000),
+		r("- &x\n  - 1\n", 1000),
+		r("# "+r("[,", 1000)+"\n", 200) + "a: 1",
+		"a: '" + r("[,", 200_000) + "'",
+		"a: |\n" + r("  - [ a: {\n", 20000),
+	} {
+		_, err := Parse(text)
+		assert.NoError(t, err, "%.40q", text)
+	}
+}
+
+// deepest finds the depth of a tree.
+type deepest struct {
+	depth int
+	most  *int
+}
+
+func (d deepest) Visit(ast.Node) ast.Visitor {
+	*d.most = max(*d.most, d.depth)
+	return deepest{d.depth + 1, d.most}
+}
+
+// TestNoTextIsDeeperThanItsShape compares shape with the parser, on texts that repeat a random motif.
+func TestNoTextIsDeeperThanItsShape(t *testing.T) {
+	parts := []string{
+		"a:", "a:", "a: b", "-", "-", "?", ":", "!t", "!!map", "!!seq", "&x", "*x", "[", "]", "{", "}", ",",
+		"a", "'a':", "# c", "|", "<<:", "}<<:", "---",
+	}
+	const repeats = 4 * mostDepth
+	random, parsed := rand.New(rand.NewPCG(1, 1)), 0
+	some := func(most int) string {
+		var text strings.Builder
+		for range random.IntN(most + 1) {
+			text.WriteString(parts[random.IntN(len(parts))])
+			text.WriteString([]string{" ", " ", "\n", "\n", "\n", "\n ", "\n  "}[random.IntN(7)])
+		}
+		return text.String()
+	}
+	for range 1500 {
+		begin, motif, end := some(1), some(4), some(1)
+		file, err := Parse(begin + strings.Repeat(motif, repeats) + end)
+		if err != nil {
+			continue
+		}
+		parsed++
+		depth := 0
+		for _, document := range file.Docs {
+			if document.Body != nil {
+				ast.Walk(deepest{most: &depth}, document.Body)
+			}
+		}
+		assert.Less(t, depth, repeats-2, "%q, then %q repeated, then %q", begin, motif, end)
+	}
+	assert.Greater(t, parsed, 100)
+}
+
+func TestExcerpt(t *testing.T) {
+	file, err := Parse("[a, {b: 1}]")
+	require.NoError(t, err)
+	assert.Equal(t, "[a, {b: 1}]", Excerpt(file.Docs[0].Body))
+	file, err = Parse(fmt.Sprintf("%50000s%s]", "[", strings.Repeat("a: 1, ", 4000)))
+	require.NoError(t, err)
+	assert.Less(t, allocated.By(func() { assert.Equal(t, "[", Excerpt(file.Docs[0].Body)) }), 1<<20)
+}
