@@ -23,23 +23,47 @@ const (
 
 // line is an operation as it is written.
 type line struct {
-	Op      string      `json:"op"`
-	Client  int         `json:"client"`
-	Process process.ID  `json:"process"`
-	Start   int         `json:"start"`
-	Call    int64       `json:"call"`
-	Return  *int64      `json:"return,omitempty"`
-	Result  string      `json:"result"`
-	Value   *string     `json:"value,omitempty"`
-	At      string      `json:"at,omitempty"`
-	From    string      `json:"from,omitempty"`
-	To      string      `json:"to,omitempty"`
-	Entries []entryLine `json:"entries,omitempty"`
+	Op      string     `json:"op"`
+	Client  int        `json:"client"`
+	Process process.ID `json:"process"`
+	Start   int        `json:"start"`
+	Call    int64      `json:"call"`
+	Return  *int64     `json:"return,omitempty"`
+	Result  string     `json:"result"`
+	Value   *string    `json:"value,omitempty"`
+	At      string     `json:"at,omitempty"`
+	From    string     `json:"from,omitempty"`
+	To      string     `json:"to,omitempty"`
+	Entries entryLines `json:"entries,omitempty"`
 }
 
 type entryLine struct {
 	At    string `json:"at"`
 	Value string `json:"value"`
+}
+
+// entryLines are the entries of a read.
+type entryLines []entryLine
+
+// UnmarshalJSON stops after an entry without a position, which operation then refuses. Package json would
+// first make an entry for each {} of a long line.
+func (l *entryLines) UnmarshalJSON(text []byte) error {
+	if text[0] != '[' {
+		return json.Unmarshal(text, (*[]entryLine)(l))
+	}
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	decoder.DisallowUnknownFields()
+	_, _ = decoder.Token() // It is the bracket.
+	for *l = nil; decoder.More(); {
+		var e entryLine
+		if err := decoder.Decode(&e); err != nil {
+			return err
+		}
+		if *l = append(*l, e); e.At == "" {
+			break
+		}
+	}
+	return nil
 }
 
 // Write writes a history as NDJSON.

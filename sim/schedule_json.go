@@ -224,7 +224,7 @@ func (j jsonIntervention) intervention() Intervention {
 func listOf(some []process.ID) []process.ID { return append([]process.ID(nil), some...) }
 
 // ReadSchedule reads what Write has written. Play does not panic with a composition for which Check returns
-// nil.
+// nil. A file has at most 64 MiB, and 1,048,576 interventions.
 func ReadSchedule(in io.Reader) (Schedule, error) {
 	text, err := io.ReadAll(io.LimitReader(in, mostScheduleBytes+1))
 	if err != nil {
@@ -250,7 +250,7 @@ func ReadSchedule(in io.Reader) (Schedule, error) {
 	}
 	var file struct {
 		jsonSchedule
-		Interventions []jsonIntervention `json:"interventions"`
+		Interventions json.RawMessage `json:"interventions"`
 	}
 	decoder := json.NewDecoder(bytes.NewReader(text))
 	decoder.DisallowUnknownFields()
@@ -263,8 +263,8 @@ func ReadSchedule(in io.Reader) (Schedule, error) {
 		Steps: file.Steps, Limits: tob.Limits(file.Limits), Seed: file.Seed,
 		Property: file.Property, Detail: file.Detail, Level: file.Level, Events: file.Events,
 	}
-	for _, j := range file.Interventions {
-		s.Interventions = append(s.Interventions, j.intervention())
+	if s.Interventions, err = s.readInterventions(text, file.Interventions); err != nil {
+		return Schedule{}, fmt.Errorf("schedule: %w", err)
 	}
 	return s, s.Valid()
 }

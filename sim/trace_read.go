@@ -15,6 +15,26 @@ import (
 // maxTraceLine is how long a line of a trace may be, in bytes.
 const maxTraceLine = 1 << 20
 
+// mostPlaces is how many processes and disks a trace may name together. A run has half as many at most. The
+// memory of a diagram, or of vector clocks, grows with the square of their number.
+const mostPlaces = 256
+
+// places are the processes of a trace, and its disks as negative numbers.
+type places map[int]bool
+
+// add notes those of an event, and returns an error if they are too many.
+func (p places) add(e TraceEvent) error {
+	for _, place := range [...]int{int(e.Process), int(e.From), int(e.To), -e.Disk} {
+		if place != 0 {
+			p[place] = true
+		}
+	}
+	if len(p) > mostPlaces {
+		return fmt.Errorf("%d processes and disks so far: expected at most %d", len(p), mostPlaces)
+	}
+	return nil
+}
+
 // TraceError says what is wrong with a line of a trace.
 type TraceError struct {
 	Name   string // Of the file.
@@ -30,11 +50,12 @@ func (e *TraceError) Unwrap() error { return e.Reason }
 // ReadTrace gives the events of a trace, one at a time, as Trace wrote them. It ends with a
 // *TraceError at the first line that is no event, or with an error of reading. Name stands in
 // errors for where the trace comes from. Lines have at most 1 MiB, and times never go back.
+// A trace names at most 256 processes and disks.
 func ReadTrace(from io.Reader, name string) iter.Seq2[TraceEvent, error] {
 	return func(yield func(TraceEvent, error) bool) {
 		lines := bufio.NewScanner(from)
 		lines.Buffer(nil, maxTraceLine)
-		number, last := 0, int64(0)
+		number, last, named := 0, int64(0), places{}
 		bad := func(reason error) {
 			yield(TraceEvent{}, &TraceError{Name: name, Line: number, Reason: reason})
 		}
@@ -43,6 +64,9 @@ func ReadTrace(from io.Reader, name string) iter.Seq2[TraceEvent, error] {
 			e, err := parseEvent(lines.Bytes())
 			if err == nil && e.Nanoseconds < last {
 				err = fmt.Errorf("t is %d: expected at least %d, as on the line before", e.Nanoseconds, last)
+			}
+			if err == nil {
+				err = named.add(e)
 			}
 			if err != nil {
 				bad(err)

@@ -195,6 +195,12 @@ func read(value any, text string) error {
 }
 
 func readList[T any](list *[]T, text, separator string, one func(*T, string) error) error {
+	// One byte of a link can ask for an element of some hundred bytes. No session uses more of them.
+	n := strings.Count(text, separator) + 1
+	if len(*list)+n > sim.MostEvents {
+		return fmt.Errorf("a list of %d entries: expected at most %d", len(*list)+n, sim.MostEvents)
+	}
+	*list = slices.Grow(*list, n)
 	for part := range strings.SplitSeq(text, separator) {
 		*list = append(*list, *new(T))
 		if err := one(&(*list)[len(*list)-1], part); err != nil {

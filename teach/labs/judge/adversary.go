@@ -48,8 +48,18 @@ func Lab6(answer string) Result {
 	return r
 }
 
+// The grader replays an answer in its own process, where no limit of --memory applies. These bound it.
+const (
+	mostAnswerBytes   = 1 << 20
+	mostInterventions = 10_000
+)
+
 // readAnswer takes only the interventions of an answer, and its length. All else is as in labs.Target.
 func readAnswer(answer string) (u sim.Subject, s sim.Schedule, err error) {
+	if len(answer) > mostAnswerBytes {
+		return u, s, fmt.Errorf("%d bytes: expected at most %d; shorten the run",
+			len(answer), mostAnswerBytes)
+	}
 	var link teach.Link
 	if strings.HasPrefix(strings.TrimSpace(answer), "{") {
 		link.Schedule, err = sim.ReadSchedule(strings.NewReader(answer))
@@ -59,6 +69,10 @@ func readAnswer(answer string) (u sim.Subject, s sim.Schedule, err error) {
 	target, unknown := teach.ParseLink(labs.Target)
 	if err = cmp.Or(err, unknown); err != nil {
 		return u, s, err
+	}
+	if n := len(link.Schedule.Interventions); n > mostInterventions {
+		return u, s, fmt.Errorf("%d interventions: expected at most %d; shorten the run",
+			n, mostInterventions)
 	}
 	setting := func(s sim.Schedule) string {
 		return fmt.Sprintf("%q with %d processes at the level %q", s.Variant, s.Processes, s.Level)
