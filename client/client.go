@@ -26,6 +26,9 @@ const (
 	typeMsgpack     = "application/msgpack"
 	maxErrorBytes   = 64 << 10 // The most that is read of an error.
 	bufferBytes     = 64 << 10
+	// knownBytes bounds the answers of the routes that this package has methods for. The longest of them, a
+	// status, has some hundred bytes for each process.
+	knownBytes = 1 << 20
 	// longestTimeout is the longest that a process waits for a delivery.
 	longestTimeout = 10 * time.Minute
 )
@@ -84,7 +87,7 @@ func (c *Client) NewClient(ctx context.Context) (tob.Client, error) {
 	var answer struct {
 		Client string `json:"client"`
 	}
-	if err := c.call(ctx, http.MethodPost, "/v1/clients", nil, nil, &answer); err != nil {
+	if err := c.known().call(ctx, http.MethodPost, "/v1/clients", nil, nil, &answer); err != nil {
 		return tob.Client{}, err
 	}
 	name, err := tob.ParseClient(answer.Client)
@@ -131,7 +134,7 @@ func (c *Client) broadcast(
 ) (tob.Position, error) {
 	var answer tob.Position
 	path := "/v1/broadcast?timeout=" + timeoutOf(ctx).String()
-	err := c.call(ctx, http.MethodPost, path, header, payload, &answer)
+	err := c.known().call(ctx, http.MethodPost, path, header, payload, &answer)
 	return answer, err
 }
 
@@ -148,12 +151,19 @@ func timeoutOf(ctx context.Context) time.Duration {
 
 // Healthy returns nil if the process works. The error is one of those of NewClient.
 func (c *Client) Healthy(ctx context.Context) error {
-	return c.call(ctx, http.MethodGet, "/healthz", nil, nil, nil)
+	return c.known().call(ctx, http.MethodGet, "/healthz", nil, nil, nil)
 }
 
 // Ready returns nil if the process can serve. The error is one of those of NewClient.
 func (c *Client) Ready(ctx context.Context) error {
-	return c.call(ctx, http.MethodGet, "/readyz", nil, nil, nil)
+	return c.known().call(ctx, http.MethodGet, "/readyz", nil, nil, nil)
+}
+
+// known returns the client for a route whose answer is short. JSON may decode to a hundred times its size.
+func (c *Client) known() *Client {
+	short := *c
+	short.most = knownBytes
+	return &short
 }
 
 // call makes one request, and decodes the JSON of its answer unless answer is nil.
@@ -171,6 +181,9 @@ func (c *Client) call(
 	}
 	if answer == nil {
 		return nil
+	}
+	if int64(len(text)) == c.most {
+		return &AnswerError{c.base, fmt.Sprintf("%d bytes or more", c.most), "a shorter answer of " + path}
 	}
 	if err := json.Unmarshal(text, answer); err != nil {
 		return &AnswerError{c.base, fmt.Sprintf("%.80q", text), "JSON of " + path}

@@ -50,8 +50,28 @@ func (r *reader) array(want int) {
 }
 
 func (r *reader) uint64() uint64 { return element(r, r.d.DecodeUint64) }
-func (r *reader) string() string { return element(r, r.d.DecodeString) }
-func (r *reader) bytes() []byte  { return element(r, r.d.DecodeBytes) }
+func (r *reader) string() string { return string(r.sized(maxErrorBytes)) }
+func (r *reader) bytes() []byte  { return r.sized(answerBytes) }
+
+// sized reads a binary or a string of at most so many bytes. Its memory grows with the bytes that arrive.
+// DecodeBytes of the library would allocate the 4 GiB that five bytes can announce.
+func (r *reader) sized(most int) []byte {
+	size := element(r, r.d.DecodeBytesLen)
+	if size > most {
+		r.err = &AnswerError{r.url, fmt.Sprintf("a value of %d bytes", size), fmt.Sprintf("at most %d", most)}
+	}
+	if r.err != nil || size < 0 {
+		return nil
+	}
+	b := make([]byte, min(size, bufferBytes))
+	for read := 0; ; {
+		if r.fail(r.d.ReadFull(b[read:])); r.err != nil || len(b) == size {
+			return b
+		}
+		grown := make([]byte, min(size, 4*len(b)))
+		read, b = copy(grown, b), grown
+	}
+}
 
 func (r *reader) uint32() uint32 {
 	v := r.uint64()

@@ -13,7 +13,7 @@ type logLevel struct {
 // LogLevel returns the least severe level that the process logs. The error is one of those of NewClient.
 func (c *Client) LogLevel(ctx context.Context) (string, error) {
 	var answer logLevel
-	err := c.Call(ctx, http.MethodGet, "/v1/log", nil, &answer)
+	err := c.known().Call(ctx, http.MethodGet, "/v1/log", nil, &answer)
 	return answer.Level, err
 }
 
@@ -21,6 +21,6 @@ func (c *Client) LogLevel(ctx context.Context) (string, error) {
 // is one of those of NewClient.
 func (c *Client) SetLogLevel(ctx context.Context, level string) (string, error) {
 	var answer logLevel
-	err := c.Call(ctx, http.MethodPut, "/v1/log", logLevel{level}, &answer)
+	err := c.known().Call(ctx, http.MethodPut, "/v1/log", logLevel{level}, &answer)
 	return answer.Level, err
 }

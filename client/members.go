@@ -65,7 +65,7 @@ type Edit struct {
 
 // Members returns the configuration. The error is one of those of NewClient.
 func (c *Client) Members(ctx context.Context) (m Members, err error) {
-	err = c.Call(ctx, http.MethodGet, membersPath, nil, &m)
+	err = c.known().Call(ctx, http.MethodGet, membersPath, nil, &m)
 	return m, err
 }
 
@@ -73,6 +73,6 @@ func (c *Client) Members(ctx context.Context) (m Members, err error) {
 // process. The error is one of those of NewClient. The Status of a *RefusedError is "rejected" if nothing has
 // changed, and "unfinished" after a minute.
 func (c *Client) Edit(ctx context.Context, e Edit) (m Members, err error) {
-	err = c.Call(ctx, http.MethodPost, membersPath, e, &m)
+	err = c.known().Call(ctx, http.MethodPost, membersPath, e, &m)
 	return m, err
 }

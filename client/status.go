@@ -85,7 +85,7 @@ type Registers struct {
 // *AnswerError.
 func (c *Client) Status(ctx context.Context) (Status, error) {
 	var s Status
-	if err := c.call(ctx, http.MethodGet, "/v1/status", nil, nil, &s.Raw); err != nil {
+	if err := c.known().call(ctx, http.MethodGet, "/v1/status", nil, nil, &s.Raw); err != nil {
 		return Status{}, err
 	}
 	if err := json.Unmarshal(s.Raw, &s); err != nil {

@@ -74,14 +74,23 @@ func (s *Stream) begin(request *http.Request, pipe *io.PipeReader) {
 // Send adds a message to the stream. The message may stay in a buffer until Flush. Send waits while the
 // process accepts no more. The error is that of Receive, or an *UnreachableError.
 func (s *Stream) Send(sequence uint64, payload []byte) error {
-	return s.sent(errors.Join(
+	return s.added(payload, errors.Join(
 		s.encode.EncodeArrayLen(2), s.encode.EncodeUint(sequence), s.encode.EncodeBytes(notNil(payload))))
 }
 
 // SendSigned is Send for a client with a key of its own. The signature is that of Client.BroadcastSigned.
 func (s *Stream) SendSigned(sequence uint64, payload []byte, signature process.Signature) error {
-	return s.sent(errors.Join(s.encode.EncodeArrayLen(3), s.encode.EncodeUint(sequence),
+	return s.added(payload, errors.Join(s.encode.EncodeArrayLen(3), s.encode.EncodeUint(sequence),
 		s.encode.EncodeBytes(notNil(payload)), s.encode.EncodeBytes(notNil(signature))))
+}
+
+// added ends a Send. The end of a long message does not stay in the buffer, because the process waits for it
+// only for a time.
+func (s *Stream) added(payload []byte, err error) error {
+	if err == nil && len(payload) > bufferBytes {
+		return s.Flush()
+	}
+	return s.sent(err)
 }
 
 // notNil replaces nil, for which MessagePack has another form.

@@ -124,7 +124,7 @@ func linesOf(ctx context.Context, r io.Reader) iter.Seq2[[]byte, error] {
 	go func() {
 		in := bufio.NewReader(r)
 		for {
-			line, err := in.ReadBytes('\n')
+			line, err := readLine(in)
 			select {
 			case lines <- read{line, err}:
 			case <-ctx.Done():
@@ -155,6 +155,23 @@ func linesOf(ctx context.Context, r io.Reader) iter.Seq2[[]byte, error] {
 			if !yield(bytes.TrimSuffix(next.line, []byte("\n")), nil) || ended {
 				return
 			}
+		}
+	}
+}
+
+// longestLine is the greatest limit for a message that a process can have.
+const longestLine = 16 << 20
+
+// readLine reads a line with its end. It gives up on one that no process would accept.
+func readLine(in *bufio.Reader) (line []byte, _ error) {
+	for {
+		part, err := in.ReadSlice('\n')
+		if line = append(line, part...); len(bytes.TrimSuffix(line, []byte("\n"))) > longestLine {
+			return nil, fmt.Errorf("a line of more than %d MiB: expected one message on each line: split it",
+				longestLine>>20)
+		}
+		if !errors.Is(err, bufio.ErrBufferFull) {
+			return line, err
 		}
 	}
 }
