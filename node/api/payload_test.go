@@ -91,7 +91,7 @@ func (p *pipes) send(pause time.Duration, parts ...string) sender {
 	p.senders.Go(func() {
 		for i, part := range parts {
 			if i > 0 {
-				time.Sleep(pause)
+				<-time.After(pause) // By the clock of the bubble.
 			}
 			if _, err := io.WriteString(near, part); err != nil {
 				return
@@ -240,7 +240,7 @@ func TestSharesOfAnyOrderEnd(t *testing.T) {
 						b.mu.Lock()
 						assert.GreaterOrEqual(t, b.free, 0)
 						b.mu.Unlock()
-						time.Sleep(time.Duration(random.IntN(50)))
+						<-time.After(time.Duration(random.IntN(50))) // By the clock of the bubble.
 					}
 				})
 			}

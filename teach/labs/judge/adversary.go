@@ -51,7 +51,7 @@ func Lab6(answer string) Result {
 // The grader replays an answer in its own process, where no limit of --memory applies. These bound it.
 const (
 	mostAnswerBytes   = 1 << 20
-	mostInterventions = 10_000
+	mostInterventions = 1000
 )
 
 // readAnswer takes only the interventions of an answer, and its length. All else is as in labs.Target.

@@ -34,7 +34,7 @@ func TestAdversary(t *testing.T) {
 		{changed("=41", "=36"), "breaks its promise here, but the run ends without", 0},
 		{changed("promise-lost", "minority"), `a run of "broken/minority"`, 0},
 		{changed("r4,p2", "r4,p7"), "process 7: expected 1 to 3", 0},
-		{right + strings.Repeat(";heal,r1", 10_000), "10005 interventions: expected at most 10000", 0},
+		{right + strings.Repeat(";heal,r1", 1000), "1005 interventions: expected at most 1000", 0},
 		{file.String() + strings.Repeat(" ", 1<<20), "bytes: expected at most 1048576", 0},
 		{"hello", "copy the whole link again", 0},
 	} {
