@@ -268,7 +268,10 @@ func (n *Node) build(variant seasons.Variant) error {
 
 // connected is called by the links when a peer is connected, also again.
 func (n *Node) connected(p process.ID) {
-	n.inbox.post(func() { n.loop.parts.Reconnected(p) })
+	n.inbox.post(func() {
+		n.loop.parts.Reconnected(p)
+		n.loop.parts.TOB().Dismiss(p) // It may have retired during the greeting, and missed the FAREWELL.
+	})
 }
 
 // Close accepts no more broadcasts, waits up to 5 s until the pending ones are delivered, stops the process,

@@ -82,3 +82,11 @@ func TestAProcessLeadsThatHasJustRestarted(t *testing.T) {
 	story(t, Setting{Founders: 2}, everything,
 		Step{Do: Stop, P: 2}, Step{Do: Start, P: 2}, Step{Do: Lead, P: 2})
 }
+
+// The FAREWELL of the second command leaves while the connection to the newcomer is not yet made.
+func TestANewcomerStopsThatIsGivenUpWhileItConnects(t *testing.T) {
+	for haste := range 8 {
+		story(t, Setting{Founders: 1}, []Subject{Broadcast, Machine},
+			Step{Do: Replace, P: 1, Q: 2, Haste: time.Duration(haste+1) * linkDelay / 2}, Step{Do: Cancel})
+	}
+}
