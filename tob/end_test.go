@@ -16,6 +16,8 @@ import (
 
 // end is process p1 of 3 with its broadcast, on parts that do nothing before the test says so.
 type end struct {
+	more int // Processes beyond three.
+
 	*tob.TOB
 	t         *testing.T
 	limits    tob.Limits
@@ -54,7 +56,7 @@ func (e *end) note(event string) { e.events = append(e.events, event) }
 
 // start builds an incarnation on what the storage has.
 func (e *end) start(incarnation process.Incarnation, disk process.Disk[tob.Checkpoint]) {
-	e.links = fake.NewLinks(1, 3)
+	e.links = fake.NewLinks(1, 3+e.more)
 	if e.wary != nil {
 		e.links = fake.NewLinks(max(e.self, 1), 4)
 	}

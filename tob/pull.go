@@ -97,10 +97,14 @@ func (t *TOB) Heard(from process.ID, p omega.Progress) {
 		t.Net.Send(from, Pull{t.next}) // The PULL or the UPDATE may be lost. Patience does not grow again.
 		return
 	}
-	if t.pulling.patience--; t.pulling.patience <= 0 {
+	// Processes that have dropped the instance could take turns for ever, if heartbeats arrive together.
+	if t.pulling.patience--; t.pulling.patience <= 0 || t.dropped(t.pulling.from) && !t.dropped(from) {
 		t.pull(from)
 	}
 }
+
+// dropped reports whether a process has told that it lacks the instance that this one has to deliver next.
+func (t *TOB) dropped(p process.ID) bool { return t.peer(p).first > t.next }
 
 func (t *TOB) pull(from process.ID) {
 	t.pulling = pulling{from, len(t.Configurations.All())}

@@ -1,6 +1,7 @@
 package tob_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -198,4 +199,25 @@ func TestLeftBehind(t *testing.T) {
 	e.Receive(3, tob.Update{First: 1, Batches: noops(3), Next: 9})
 	require.EqualValues(t, 4, e.Next())
 	require.Zero(t, left(), "p3 has what comes next")
+}
+
+// Heartbeats may arrive together, always in the same order. Two processes that have dropped an instance must
+// not take turns for ever, while a third one has it.
+func TestEachProcessIsAskedForAnInstanceThatOthersHaveDropped(t *testing.T) {
+	e := newEnd(t)
+	e.more = 1
+	e.start(1, e.disk)
+	var asked []string
+	for range 5 {
+		e.heard(2, 9)
+		e.heard(3, 9)
+		e.heard(4, 9)
+		asked = append(asked, e.sent()...)
+		for _, p := range []process.ID{2, 3} {
+			if slices.Contains(asked, p.String()+" PULL(L1)") {
+				e.Receive(p, tob.Update{First: 5, Next: 9})
+			}
+		}
+	}
+	require.Contains(t, asked, "p4 PULL(L1)")
 }
