@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/internal/output"
 	"paxon/process"
 )
 
@@ -208,7 +209,7 @@ func (r *run) keepProfiles(m measurement, name string) error {
 			of = child.nodes[0].String()
 		}
 		path := filepath.Join(r.Profiles, fmt.Sprintf("%s-%s.pprof", name, of))
-		if err := os.WriteFile(path, after.Profile, 0o600); err != nil {
+		if err := output.WriteBytes(path, output.Private, after.Profile); err != nil {
 			return err
 		}
 	}

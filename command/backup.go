@@ -65,7 +65,7 @@ docs/backup.md is the manual.`,
 	f.StringVar(&b.Password, "password", "",
 		"`PASSWORD` of a store; other users of this machine can see flags (or PAXON_REQUIREPASS)")
 	f.StringVar(&b.PasswordFile, "password-file", "",
-		"`FILE` whose first line is the password of a store (or PAXON_REQUIREPASS_FILE)")
+		"`FILE` with the password of a store (or PAXON_REQUIREPASS_FILE)")
 	f.StringVar(&b.Dir, "dir", "",
 		"read the `DIRECTORY` of a stopped process instead, and change nothing in it")
 	f.BoolVar(&b.Stale, "stale", false,

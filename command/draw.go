@@ -18,6 +18,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/draw"
+	"paxon/internal/output"
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
@@ -155,10 +156,14 @@ func runDraw(c *cobra.Command, trace string, o drawOptions) error {
 		return err
 	}
 	out := cmp.Or(o.out, strings.TrimSuffix(trace, filepath.Ext(trace))+".svg")
-	for i, name := range draw.PageNames(out, len(pages)) {
-		if err := os.WriteFile(name, pages[i], 0o644); err != nil {
-			return fmt.Errorf("write the diagram: %w", err)
-		}
+	names, files := draw.PageNames(out, len(pages)), map[string]output.Content{}
+	for i, name := range names {
+		files[name] = output.Content{Bytes: pages[i], Mode: output.Public}
+	}
+	if err := output.WriteAll(files); err != nil {
+		return fmt.Errorf("write the diagram: %w", err)
+	}
+	for _, name := range names {
 		if _, err := fmt.Fprintln(c.OutOrStdout(), name); err != nil {
 			return err
 		}

@@ -52,14 +52,16 @@ func execute(args []string, own []seasons.Season) (status int) {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	return run(ctx, newRootCommand(p), args[min(1, len(args)):])
+	root := newRootCommand(p)
+	root.SetOut(cli.Guard(os.Stdout))
+	return run(ctx, root, args[min(1, len(args)):])
 }
 
 // run runs a command line and returns the exit status.
 func run(ctx context.Context, root *cobra.Command, args []string) int {
 	root.SetArgs(args)
 	say := func(format string, args ...any) {
-		root.PrintErr(root.Name() + ": " + called(root, fmt.Sprintf(format, args...)) + "\n")
+		cli.Say(root.ErrOrStderr(), "%s: %s\n", root.Name(), called(root, fmt.Sprintf(format, args...)))
 	}
 	command, err := root.ExecuteContextC(ctx)
 	var usage *cli.UsageError

@@ -62,6 +62,6 @@ func givenFlags(c *cobra.Command) (names []string) {
 // notes shows the user messages while a command goes on.
 func notes(c *cobra.Command) func(format string, args ...any) {
 	return func(format string, args ...any) {
-		c.PrintErrln(c.Root().Name() + ": " + fmt.Sprintf(format, args...))
+		cli.Say(c.ErrOrStderr(), "%s: %s\n", c.Root().Name(), fmt.Sprintf(format, args...))
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
 
+	"paxon/internal/dirs"
 	"paxon/machine/image"
 	"paxon/machine/state"
 	"paxon/node"
@@ -57,10 +57,10 @@ func Begin(c Config, backup io.Reader) error {
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	names = slices.DeleteFunc(names, func(name string) bool { return name == "lost+found" })
+	names = dirs.Contents(names)
 	if len(names) > 0 {
 		return fmt.Errorf("machine: %s holds %s: expected an empty directory for a backup: choose another",
-			dir, slices.Min(names))
+			dir, names[0])
 	}
 	b, err := image.Read(backup, func(of string, _ register.Instance, head []byte, body io.Reader) error {
 		if of == c.Node.Cluster {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/text"
 	"paxon/node/link"
 	"paxon/node/secure"
 	"paxon/node/storage"
@@ -334,6 +335,9 @@ func (c Config) checkAddresses() error {
 
 // checkAddress returns what is wrong with an address as a *ConfigError, or nil.
 func checkAddress(key, address string) error {
+	if !text.IsPlain(address) {
+		return &ConfigError{Key: key, Came: strconv.Quote(address), Expected: "no control character"}
+	}
 	if _, unix, err := link.UnixPath(address); unix && key != "api" {
 		if err == nil {
 			return nil

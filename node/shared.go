@@ -9,6 +9,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/text"
 	"paxon/node/disks"
 	"paxon/node/link"
 	"paxon/process"
@@ -168,10 +169,10 @@ func (n *Node) prepareDisks(ctx context.Context, paths []string) ([]process.Shar
 }
 
 func (n *Node) prepareDisk(path string) (process.SharedDisk, error) {
-	if !filepath.IsAbs(path) {
+	if !filepath.IsAbs(path) || !text.IsPlain(path) {
 		return process.SharedDisk{}, &ConfigError{
 			Key: "disks", Came: fmt.Sprintf("%.80q", path),
-			Expected: "an absolute path, the same at all processes",
+			Expected: "an absolute path without control characters, the same at all processes",
 		}
 	}
 	disk, err := n.disks.Prepare(filepath.Clean(path))

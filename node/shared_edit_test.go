@@ -68,6 +68,7 @@ func TestEditsOfDisksThatANodeRefuses(t *testing.T) {
 	for text, e := range map[string]node.Edit{
 		"2 would be left, of which [2] fail": {RemoveDisks: []int{3}},
 		"expected an absolute path":          {AddDisks: []string{"d"}},
+		"without control characters":         {AddDisks: []string{"/d\x1b[2J"}},
 		"no such file or directory":          {AddDisks: (*paths)[1:2]},
 		`a disk of cluster "summer" already`: {AddDisks: (*paths)[:1]},
 	} {

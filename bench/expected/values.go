@@ -11,10 +11,8 @@ import (
 	"path/filepath"
 	"strconv"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
+	"paxon/internal/output"
 	"paxon/internal/text"
-	"paxon/node/durable"
 )
 
 //go:embed *.csv
@@ -82,7 +80,7 @@ func Read(from fs.FS, name string) (points []Point, err error) {
 // Write writes the file of a chart or a table into an existing directory. It replaces an older one when it is
 // complete.
 func Write(dir, name string, points []Point) error {
-	return durable.ReplaceBy(vfs.Default, filepath.Join(dir, name+".csv"), func(to io.Writer) error {
+	return output.Write(filepath.Join(dir, name+".csv"), output.Public, func(to io.Writer) error {
 		lines := csv.NewWriter(to)
 		for _, p := range points {
 			fields := []string{p.Line, p.At}

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
+
+	"paxon/internal/output"
 )
 
 // linesFile is a file that is written under another name, and gets its own when it is finished.
 type linesFile struct {
-	path    string
-	file    *os.File
+	file    *output.File
 	written bool // Whether there is anything in it.
 }
 
@@ -24,11 +24,11 @@ func createLines(path string) (*linesFile, error) {
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return nil, err
 	}
-	f, err := os.CreateTemp(filepath.Dir(path), filepath.Base(path)+".*")
+	f, err := output.Begin(path, output.Public)
 	if err != nil {
 		return nil, err
 	}
-	return &linesFile{path: path, file: f}, nil
+	return &linesFile{file: f}, nil
 }
 
 // Write implements io.Writer.
@@ -41,10 +41,9 @@ func (l *linesFile) Write(p []byte) (int, error) {
 // finish gives the file its name, also after an interruption, because each line tells all that is
 // needed to understand it. If nothing was measured, what was there stays.
 func (l *linesFile) finish() error {
-	const mode = 0o644
-	err := errors.Join(l.file.Chmod(mode), l.file.Close())
-	if err != nil || !l.written {
-		return errors.Join(err, os.Remove(l.file.Name()))
+	defer l.file.Discard()
+	if !l.written {
+		return nil
 	}
-	return os.Rename(l.file.Name(), l.path)
+	return l.file.Keep()
 }

@@ -7,11 +7,14 @@ import (
 	"io"
 	"strconv"
 	"strings"
+
+	"paxon/internal/text"
 )
 
 // CSV writes the values of the picture. The columns are the series, the value or the group along X, the
 // value along Y, and the lowest and the highest one. The header has the labels of the axes. Low and high
-// are empty for a value without spread. Levels have no X, and marks no Y.
+// are empty for a value without spread. Levels have no X, and marks no Y. A name that a spreadsheet would
+// take for a formula gets an apostrophe before it.
 func (p Picture) CSV(to io.Writer) error {
 	if err := p.Check(); err != nil {
 		return err
@@ -20,9 +23,9 @@ func (p Picture) CSV(to io.Writer) error {
 	if len(p.Bars) > 0 {
 		along = cmp.Or(p.X.Label, "group")
 	}
-	rows := [][]string{{"series", along, cmp.Or(p.Y.Label, "y"), "low", "high"}}
+	rows := [][]string{{"series", text.Inert(along), text.Inert(cmp.Or(p.Y.Label, "y")), "low", "high"}}
 	add := func(series, x string, y, low, high float64) {
-		row := []string{series, x, number(y), "", ""}
+		row := []string{text.Inert(series), x, number(y), "", ""}
 		if low != 0 || high != 0 {
 			row[3], row[4] = number(low), number(high)
 		}
@@ -36,7 +39,7 @@ func (p Picture) CSV(to io.Writer) error {
 	for _, b := range p.Bars {
 		for i, v := range b.Values {
 			if v != (Value{}) {
-				add(b.Name, p.Groups[i], v.Y, v.Low, v.High)
+				add(b.Name, text.Inert(p.Groups[i]), v.Y, v.Low, v.High)
 			}
 		}
 	}
@@ -44,7 +47,7 @@ func (p Picture) CSV(to io.Writer) error {
 		add(l.Name, "", l.Y, 0, 0)
 	}
 	for _, m := range p.Marks {
-		rows = append(rows, []string{m.Name, number(m.X), "", "", ""})
+		rows = append(rows, []string{text.Inert(m.Name), number(m.X), "", "", ""})
 	}
 	return csv.NewWriter(to).WriteAll(rows)
 }

@@ -2,16 +2,16 @@ package plot
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/vgimg"
 	"gonum.org/v1/plot/vg/vgsvg"
+
+	"paxon/internal/output"
 )
 
 // Style says how pictures are drawn. The zero Style is for a screen: 800 pixels wide, with a title.
@@ -54,7 +54,7 @@ func (s Style) Save(dir, name string, p Picture) error {
 		write  func(Picture, io.Writer) error
 	}{{".svg", s.svg}, {".png", s.png}, {".pdf", s.pdf}, {".csv", Picture.CSV}, {".txt", Picture.caption}} {
 		write := func(to io.Writer) error { return format.write(p, to) }
-		if err := replace(filepath.Join(dir, name+format.ending), write); err != nil {
+		if err := output.Write(filepath.Join(dir, name+format.ending), output.Public, write); err != nil {
 			return err
 		}
 	}
@@ -100,20 +100,4 @@ func (s Style) png(p Picture, to io.Writer) error {
 	l.draw(draw.New(canvas))
 	_, err = canvas.WriteTo(to)
 	return err
-}
-
-// replace writes a file under another name first, so that nobody sees half of it.
-func replace(name string, write func(io.Writer) error) error {
-	file, err := os.CreateTemp(filepath.Dir(name), "."+filepath.Base(name)+"-*")
-	if err != nil {
-		return err
-	}
-	err = errors.Join(write(file), file.Chmod(0o644), file.Close())
-	if err == nil {
-		err = os.Rename(file.Name(), name)
-	}
-	if err != nil {
-		return errors.Join(err, os.Remove(file.Name()))
-	}
-	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -97,4 +98,15 @@ func TestMarksHaveTheirNamesInThePicture(t *testing.T) {
 	for _, m := range p.Marks {
 		require.Contains(t, svg(t, p), m.Name)
 	}
+}
+
+func TestNamesAreNoFormulas(t *testing.T) {
+	p := plot.Picture{
+		Title: "t", Groups: []string{"=1+1"},
+		Bars: []plot.Bars{{Name: "@A1", Values: []plot.Value{{Y: 1}}}},
+	}
+	p.Y.Label = "+y"
+	var out strings.Builder
+	require.NoError(t, p.CSV(&out))
+	require.Equal(t, "series,group,'+y,low,high\n'@A1,'=1+1,1,,\n", out.String())
 }

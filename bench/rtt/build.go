@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"golang.org/x/text/unicode/norm"
+
+	"paxon/internal/text"
 )
 
 // builder gathers the times of a file.
@@ -28,6 +30,8 @@ func (b *builder) add(r row, column int) error {
 	switch {
 	case name == "":
 		return r.fault(column, "an empty cell", "the name of a place")
+	case !text.IsPlain(name):
+		return r.fault(column, fmt.Sprintf("%.40q", name), "the name of a place, without control characters")
 	case len(b.names) == MaxPlaces:
 		return r.fault(column, fmt.Sprintf("%.40q as place %d", name, MaxPlaces+1),
 			fmt.Sprintf("%d to %d places", MinPlaces, MaxPlaces))

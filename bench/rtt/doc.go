@@ -24,7 +24,8 @@
 //
 // Cells are separated by commas, semicolons or tabs. A decimal comma is possible where the separator is
 // another one. Times are milliseconds, or have a unit: 12.3ms, 200us, 0.1s. Empty lines and lines that
-// begin with # are ignored.
+// begin with # are ignored. So are a title of one cell, a line "sep=;" above the cells, and all that lies
+// outside a Markdown fence. The name of a place has no control characters.
 //
 // Properties:
 //

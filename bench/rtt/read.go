@@ -51,13 +51,22 @@ func Read(from io.Reader) (m Matrix, err error) {
 	if err != nil {
 		return m, err
 	}
-	rows, err := split(all)
+	all, separator := unframe(all)
+	if m, err = readCells(all, separator); err != nil {
+		err = blameTitle(all, separator, err)
+	}
+	return m, err
+}
+
+// readCells reads a text that has nothing but round trips and comments. A separator of 0 is guessed.
+func readCells(all string, separator rune) (m Matrix, err error) {
+	rows, err := split(all, separator)
 	if err != nil {
 		return m, err
 	}
 	if len(rows) == 0 {
 		return m, &Error{1, 0, "no round trip", "a table with places in the first row and column, or lines " +
-			"with from, to and ms"}
+			"with from, to and ms, with commas, semicolons or tabs between the cells"}
 	}
 	if isList(rows) {
 		return readList(rows)

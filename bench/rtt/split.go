@@ -1,6 +1,7 @@
 package rtt
 
 import (
+	"cmp"
 	"encoding/csv"
 	"errors"
 	"fmt"
@@ -31,9 +32,9 @@ func (r row) trimmed(least int) row {
 }
 
 // split splits a text into rows. It leaves out empty ones and comments.
-func split(all string) (rows []row, err error) {
+func split(all string, named rune) (rows []row, err error) {
 	r := csv.NewReader(strings.NewReader(all))
-	r.Comma, r.Comment = separator(all), '#'
+	r.Comma, r.Comment = cmp.Or(named, separator(all)), '#'
 	r.FieldsPerRecord, r.TrimLeadingSpace = -1, true
 	if r.Comma == '\t' {
 		r.TrimLeadingSpace = false // It would take an empty first cell for space.
@@ -59,14 +60,13 @@ func split(all string) (rows []row, err error) {
 	}
 }
 
-// separator finds the one of a text: that in the first line that has any. A tab or a semicolon is preferred,
-// because commas are also in numbers.
+// separator finds the one of a text: that in the first line that has any.
 func separator(all string) rune {
 	for line := range strings.Lines(all) {
 		if strings.HasPrefix(strings.TrimSpace(line), "#") {
 			continue
 		}
-		for _, s := range "\t;," {
+		for _, s := range separators {
 			if strings.ContainsRune(line, s) {
 				return s
 			}

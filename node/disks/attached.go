@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 
+	"paxon/internal/dirs"
 	"paxon/node/durable"
 	"paxon/process"
 )
@@ -49,6 +50,15 @@ func attach(path string, wanted identity, self process.ID) (*attached, error) {
 	return a, nil
 }
 
+// modeBelow returns the permissions of a process's directory on a disk. The other processes must read it.
+// They may run as other users only if the disk lets those write.
+func modeBelow(disk os.FileInfo) os.FileMode {
+	if owner, known := dirs.Owner(disk); known && owner == os.Geteuid() && disk.Mode()&0o022 == 0 {
+		return 0o700
+	}
+	return 0o755
+}
+
 // begin checks the disk, and makes and locks this process's directory.
 func (a *attached) begin() (err error) {
 	if a.found, err = a.root.Stat("."); err != nil {
@@ -57,7 +67,7 @@ func (a *attached) begin() (err error) {
 	if err := a.check(); err != nil {
 		return err
 	}
-	if err := a.root.MkdirAll(dirOf(a.self), 0o755); err != nil {
+	if err := a.root.MkdirAll(dirOf(a.self), modeBelow(a.found)); err != nil {
 		return err
 	}
 	if err := durable.SyncDirIn(a.root, "."); err != nil {

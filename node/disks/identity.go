@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"strconv"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"paxon/node/durable"
 )
 
@@ -62,15 +64,15 @@ func (id identity) text() []byte {
 }
 
 // Format makes directories the shared disks of a cluster. This is done once for all processes, which must
-// name the same disks in the same order. Format makes directories that are missing. The error is a
-// *FormattedError if one of them is a shared disk already, a *CountError, a *DuplicateError, or one of the
-// file system.
+// name the same disks in the same order. Format makes directories that are missing, for their owner alone.
+// The error is a *FormattedError if one of them is a shared disk already, a *CountError, a *DuplicateError,
+// or one of the file system.
 func Format(cluster string, paths []string) error {
 	if len(paths) == 0 {
 		return &CountError{0}
 	}
 	for _, path := range paths {
-		if err := os.MkdirAll(path, 0o755); err != nil {
+		if err := durable.MakeDir(vfs.Default, path); err != nil {
 			return err
 		}
 		found, err := readIdentity(os.DirFS(path), path)

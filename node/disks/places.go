@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/dirs"
 	"paxon/node/durable"
 	"paxon/process"
 )
@@ -140,7 +141,7 @@ func claim(root *os.Root, id identity) error {
 		return err
 	}
 	for _, name := range names {
-		if name != "lost+found" && !strings.HasPrefix(name, identityName) && !strings.HasPrefix(name, ".") {
+		if !dirs.Reserved(name) && !strings.HasPrefix(name, identityName) && !strings.HasPrefix(name, ".") {
 			return fmt.Errorf("%s is not empty: it has %s", root.Name(), name)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path"
+	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
@@ -28,15 +29,23 @@ func ReplaceIn(root *os.Root, name string, content []byte) error {
 	return replace(rootFS{root}, name, writing(content))
 }
 
-// MakeDir makes dir and the missing directories above it, durably.
+// MakeDir makes dir and the missing directories above it, durably. Only the owner may enter a new dir,
+// whatever the umask is. A directory that exists keeps its permissions.
 func MakeDir(fs vfs.FS, dir string) error {
+	if trimmed := strings.TrimRight(dir, "/"); trimmed != "" {
+		dir = trimmed // Otherwise dir would be its own parent.
+	}
+	return makeDir(fs, dir, 0o700)
+}
+
+func makeDir(fs vfs.FS, dir string, mode os.FileMode) error {
 	parent := fs.PathDir(dir)
 	if _, err := fs.Stat(dir); errors.Is(err, os.ErrNotExist) && parent != dir {
-		if err := MakeDir(fs, parent); err != nil {
+		if err := makeDir(fs, parent, 0o755); err != nil {
 			return err
 		}
 	}
-	if err := fs.MkdirAll(dir, 0o755); err != nil || parent == dir {
+	if err := fs.MkdirAll(dir, mode); err != nil || parent == dir {
 		return err
 	}
 	return SyncDir(fs, parent)

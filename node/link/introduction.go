@@ -7,6 +7,7 @@ import (
 	"net"
 	"slices"
 
+	"paxon/internal/text"
 	"paxon/process"
 	"paxon/wire"
 )
@@ -103,7 +104,7 @@ func decodeCard(body []byte) (card, error) {
 	if err := json.Unmarshal(body, &c); err != nil {
 		return c, &GreetingError{Came: err.Error(), Expected: "an introduction as JSON", Err: err}
 	}
-	c.Version, c.Refusal = oneLine(c.Version[:min(len(c.Version), maxName)]), oneLine(c.Refusal)
+	c.Version, c.Refusal = text.OneLine(c.Version[:min(len(c.Version), maxName)]), text.OneLine(c.Refusal)
 	if len(c.Features) > 0 {
 		c.features = &c.Features
 	}

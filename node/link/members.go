@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"paxon/internal/text"
 	"paxon/process"
 )
 
@@ -25,7 +26,7 @@ func told(err error) string {
 
 // refusedBy is called when a peer has told a reason. It calls Config.Removed or Disowned if that is due.
 func (l *Links) refusedBy(err *RefusedError) error {
-	err.Reason, err.Removed = strings.CutPrefix(oneLine(err.Reason), removedMark)
+	err.Reason, err.Removed = strings.CutPrefix(text.OneLine(err.Reason), removedMark)
 	switch {
 	case err.Removed && l.config.Removed != nil:
 		l.config.Removed(err)

@@ -2,10 +2,8 @@ package link
 
 import (
 	"fmt"
-	"strings"
 	"sync"
 	"time"
-	"unicode"
 
 	"paxon/process"
 )
@@ -46,15 +44,4 @@ func (l *Links) hasty(from process.ID) string {
 	}
 	return fmt.Sprintf("%v greets %v more than %d times a second: try again later",
 		from, l.config.Self, time.Second/greetEvery)
-}
-
-// oneLine returns a text of a peer without control characters. It cannot then pass for further lines or
-// columns of a report.
-func oneLine(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) {
-			return ' '
-		}
-		return r
-	}, text)
 }

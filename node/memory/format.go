@@ -10,20 +10,22 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/internal/dirs"
 	"paxon/node/durable"
 )
 
 // Format makes a set of empty segments in a directory, which it creates if necessary. It writes every page,
 // so a full file system is an error here and not a SIGBUS later. The error is a *FormattedError if the
-// directory has a segment already. After any other error it has none.
+// directory has a segment already. After any other error it has none. Format refuses a directory of another
+// user, who could read and replace the segments.
 func Format(dir string, l Layout) (err error) {
 	if err := errors.Join(Supported(), l.check()); err != nil {
 		return err
 	}
-	if err := os.MkdirAll(dir, 0o750); err != nil {
+	if err := claim(dir); err != nil {
 		return err
 	}
-	lock, err := durable.LockFile(vfs.Default, filepath.Join(dir, "format.lock"))
+	lock, err := durable.LockFile(vfs.Default, filepath.Join(dir, formatLock))
 	if err != nil {
 		return fmt.Errorf("%s cannot be formatted now: %w", dir, err)
 	}
@@ -47,6 +49,27 @@ func Format(dir string, l Layout) (err error) {
 	return err
 }
 
+// formatLock is the file that Format locks.
+const formatLock = "format.lock"
+
+// claim makes the directory if it is missing, and checks that it is this user's.
+func claim(dir string) error {
+	if err := dirs.CheckOwner(dir, os.Geteuid()); err != nil {
+		return err
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	if err := dirs.CheckOwner(dir, os.Geteuid()); err != nil { // Another user may have been quicker.
+		return err
+	}
+	lock := filepath.Join(dir, formatLock)
+	if info, err := os.Lstat(lock); err == nil && !info.Mode().IsRegular() {
+		return fmt.Errorf("%s is a link or a special file, expected a plain file or none: remove it", lock)
+	}
+	return nil
+}
+
 func segmentPath(dir string, number int) string {
 	return filepath.Join(dir, "segment"+strconv.Itoa(number))
 }
@@ -56,7 +79,8 @@ func writeEmpty(path string, h header) error {
 	if err != nil {
 		return err
 	}
-	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o660)
+	_ = os.Remove(path) // A killed Format may have left it. If it stays, O_EXCL fails, and follows no link.
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o660)
 	if err != nil {
 		return err
 	}

@@ -166,3 +166,13 @@ func FuzzHeader(f *testing.F) {
 		}
 	})
 }
+
+func TestFormatFollowsNoLink(t *testing.T) {
+	dir, other := t.TempDir(), filepath.Join(t.TempDir(), "other")
+	require.NoError(t, os.Symlink(other, filepath.Join(dir, formatLock)))
+	require.ErrorContains(t, Format(dir, layout()), "format.lock is a link")
+	require.NoError(t, os.Rename(filepath.Join(dir, formatLock), filepath.Join(dir, "segment1.new")))
+	require.NoError(t, Format(dir, layout()))
+	require.NoFileExists(t, other)
+	open(t, dir, layout(), 1)
+}

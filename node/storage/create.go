@@ -8,6 +8,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/internal/dirs"
 	"paxon/node/durable"
 )
 
@@ -82,7 +83,7 @@ func Stage(fs vfs.FS, dir string, build func(staging string) error) error {
 
 // refuseFull returns an error if the directory has more than a Stage leaves that was killed while it built.
 func (s *Storage) refuseFull(names []string) error {
-	for _, name := range slices.Sorted(slices.Values(names)) {
+	for _, name := range dirs.Contents(names) {
 		if name != lockName && name != stagingName {
 			return &NotEmptyError{Dir: s.dir, File: name}
 		}
@@ -132,7 +133,7 @@ func (s *Storage) empty(itself bool) error {
 		return s.fs.RemoveAll(s.dir)
 	}
 	names, err := s.fs.List(s.dir)
-	for _, name := range names {
+	for _, name := range dirs.Contents(names) {
 		err = errors.Join(err, s.fs.RemoveAll(s.path(name)))
 	}
 	return err

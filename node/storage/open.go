@@ -5,10 +5,10 @@ import (
 	"crypto/rand"
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/internal/dirs"
 	"paxon/node/durable"
 )
 
@@ -52,15 +52,13 @@ func (s *Storage) refuseForeign() error {
 		return err
 	}
 	foreign := ""
-	for _, name := range names {
+	for _, name := range dirs.Contents(names) {
 		switch name {
 		case identityName:
 			return nil
 		case lockName, identityName + tempSuffix, machineName, originName, originName + tempSuffix:
 		default:
-			if foreign == "" || strings.Compare(name, foreign) < 0 {
-				foreign = name
-			}
+			foreign = cmp.Or(foreign, name)
 		}
 	}
 	has := func(name string) bool { return slices.Contains(names, name) }

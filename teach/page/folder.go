@@ -12,6 +12,9 @@ import (
 	"path/filepath"
 	"slices"
 	"time"
+
+	"paxon/internal/dirs"
+	"paxon/internal/output"
 )
 
 // CheckFolder returns an error unless Write takes dir: a new name, an empty folder, or one that Write made.
@@ -21,6 +24,7 @@ func CheckFolder(dir string) error {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%w: %s", err, expected)
 	}
+	entries = slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return dirs.Reserved(e.Name()) })
 	script, _ := os.ReadFile(filepath.Join(dir, engineFile)) // Empty for any other folder.
 	if len(entries) > 0 && !bytes.HasPrefix(script, []byte(engineStart)) {
 		return fmt.Errorf("%s has other files, such as %s: %s", dir, entries[0].Name(), expected)
@@ -42,11 +46,11 @@ func (s Site) Write(dir string) error {
 }
 
 func writeFolder(dir string, files map[string][]byte) (err error) {
-	_, missing := os.Stat(dir)
-	near := dir // An existing folder keeps its place: it may be a mount point, or the working directory.
-	if missing != nil {
-		near = filepath.Dir(dir)
+	// An existing folder keeps its place: it may be a mount point, or the working directory.
+	if _, err := os.Stat(dir); err == nil {
+		return output.WriteAll(output.Below(dir, files))
 	}
+	near := filepath.Dir(dir)
 	if err := os.MkdirAll(near, 0o755); err != nil {
 		return err
 	}
@@ -55,21 +59,11 @@ func writeFolder(dir string, files map[string][]byte) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(partial)) }()
-	for name, data := range files {
-		if err := os.WriteFile(filepath.Join(partial, name), data, 0o644); err != nil {
-			return err
-		}
+	if err := output.WriteAll(output.Below(partial, files)); err != nil {
+		return err
 	}
-	if missing != nil {
-		_ = os.Chmod(partial, 0o755) // Some file systems have no modes, such as FAT.
-		return os.Rename(partial, dir)
-	}
-	for name := range files {
-		if err := os.Rename(filepath.Join(partial, name), filepath.Join(dir, name)); err != nil {
-			return err
-		}
-	}
-	return nil
+	_ = os.Chmod(partial, 0o755) // Some file systems have no modes, such as FAT.
+	return os.Rename(partial, dir)
 }
 
 // writeZip writes the folder as an archive.

@@ -3,7 +3,6 @@ package machines
 import (
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -12,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"paxon/bench"
+	"paxon/internal/output"
 	"paxon/internal/wait"
 )
 
@@ -116,7 +116,7 @@ func (c *cluster) after(ctx context.Context, d time.Duration, do step, point str
 		}
 		if point != "" && p.Profile != nil {
 			path := filepath.Join(c.Profiles, fmt.Sprintf("%s-p%d.pprof", c.name(point), m+1))
-			if err := os.WriteFile(path, p.Profile, 0o600); err != nil {
+			if err := output.WriteBytes(path, output.Private, p.Profile); err != nil {
 				return t, err
 			}
 		}

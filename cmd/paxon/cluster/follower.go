@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"hash"
-	"os"
 	"path/filepath"
 	"sync/atomic"
 	"time"
@@ -16,6 +15,7 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 
 	"paxon/client"
+	"paxon/internal/output"
 	"paxon/internal/wait"
 	"paxon/process"
 	"paxon/tob"
@@ -29,7 +29,7 @@ type follower struct {
 	next   tob.Position // Where to continue when the process is back.
 
 	path   string // Of the sequence, once it is complete.
-	file   *os.File
+	file   *output.File
 	buffer *bufio.Writer
 	hash   hash.Hash // Of the file.
 	bytes  int64
@@ -42,7 +42,7 @@ type follower struct {
 
 // newFollower opens a temporary file in the directory of the sequence.
 func newFollower(m *member, l *ledger, out string, times map[tob.Client]*times) (*follower, error) {
-	file, err := os.CreateTemp(out, fmt.Sprintf(".%d.*.tmp", uint32(m.id)))
+	file, err := output.Begin(sequencePath(out, m.id), output.Public)
 	if err != nil {
 		return nil, err
 	}
@@ -134,15 +134,11 @@ func (f *follower) flush() error { return f.buffer.Flush() }
 
 // keep completes the file and gives it its name.
 func (f *follower) keep() error {
-	err := errors.Join(f.flush(), f.file.Chmod(0o644), f.file.Close())
-	if err != nil {
+	if err := f.flush(); err != nil {
 		return err
 	}
-	return os.Rename(f.file.Name(), f.path)
+	return f.file.Keep()
 }
 
 // discard removes the file, unless keep has renamed it.
-func (f *follower) discard() {
-	_ = f.file.Close()           // It may be closed already, and
-	_ = os.Remove(f.file.Name()) // renamed.
-}
+func (f *follower) discard() { f.file.Discard() }

@@ -10,15 +10,18 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
+	"paxon/internal/output"
 	"paxon/kv/host"
 	"paxon/node"
 	"paxon/node/backup"
-	"paxon/node/durable"
 	"paxon/node/storage"
 )
 
 // pipe is the name of standard input or output as a file.
 const pipe = "-"
+
+// abandonedAfter is how long a temporary file lies unchanged until it counts as that of a killed backup.
+const abandonedAfter = time.Hour
 
 // Streams are standard input, output and error.
 type Streams struct {
@@ -38,6 +41,9 @@ type Backup struct {
 
 // Take writes a backup to a file, which appears once it is complete.
 func (b *Backup) Take(ctx context.Context, file string, s Streams) error {
+	if output.StandsFor(file, cli.Unguarded(s.Out)) {
+		file = pipe // The description must not follow the backup there.
+	}
 	if file == pipe && cli.Terminal(s.Out) != nil {
 		return cli.Usagef("standard output is a terminal: expected a pipe, or the name of a file")
 	}
@@ -69,12 +75,8 @@ func writePrivate(file string, write func(io.Writer) error) error {
 	if info, err := os.Stat(file); err == nil && info.IsDir() {
 		return cli.Usagef("%s is a directory: expected the file to write, or --dir before it", file)
 	}
-	return cli.WriteFile(file, func(out io.Writer) error {
-		if err := os.Chmod(file+durable.TempSuffix, 0o600); err != nil && !errors.Is(err, os.ErrNotExist) {
-			return err
-		}
-		return write(out)
-	})
+	output.RemoveAbandoned(file, abandonedAfter)
+	return output.Write(file, output.Private, write)
 }
 
 // fetch copies a backup from the first process that gives one, and verifies it on the way.

@@ -159,3 +159,47 @@ func TestAStoreWithAPassword(t *testing.T) {
 	require.NoError(t, Restore(t.Context(), cli.Program{}, from, pipe, streams))
 	require.Contains(t, out.String(), "1 item of the backup "+s.ID)
 }
+
+// A second backup begins while the first is in the middle, and fails after the first has ended.
+func TestOverlappingBackups(t *testing.T) {
+	whole, _ := piped(t, command(t, serve(t, broadcasting(t))))
+	file := filepath.Join(t.TempDir(), "night.backup")
+	begun, first, second := make(chan struct{}), make(chan struct{}), make(chan error)
+	failing := command(t, serve(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		close(begun)
+		<-first
+		_, _ = w.Write(whole[:100])
+	})))
+	slow := command(t, serve(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		go func() { second <- failing.Take(t.Context(), file, Streams{}) }()
+		<-begun
+		_, _ = w.Write(whole)
+	})))
+	err := slow.Take(t.Context(), file, Streams{Out: io.Discard})
+	close(first)
+	require.Error(t, <-second)
+	require.NoError(t, err)
+	require.NoError(t, Verify(t.Context(), file, Streams{Out: io.Discard}))
+}
+
+func TestALinkToStandardOutputGetsTheBackupAlone(t *testing.T) {
+	t.Chdir(t.TempDir())
+	out, err := os.Create("demo.backup")
+	require.NoError(t, err)
+	defer out.Close()
+	require.NoError(t, os.Symlink(fmt.Sprint("/dev/fd/", out.Fd()), "stdout"))
+	var notes bytes.Buffer
+	b := command(t, serve(t, broadcasting(t)))
+	require.NoError(t, b.Take(t.Context(), "stdout", Streams{Out: out, Notes: &notes}))
+	require.Contains(t, notes.String(), "1 message")
+	require.NoError(t, Verify(t.Context(), "demo.backup", Streams{Out: io.Discard}))
+}
+
+func TestTheNamesInABackupStayText(t *testing.T) {
+	var s backup.Summary
+	s.Cluster, s.Variant = "demo\x1b]0;title\a", "paxos\nholds\x1b[2J"
+	var out strings.Builder
+	require.NoError(t, describe(&out, s))
+	require.NotRegexp(t, "[\x1b\a]|paxos\n", out.String())
+	require.Contains(t, out.String(), `cluster: "demo\x1b]0;title\a-restored-`)
+}

@@ -3,12 +3,14 @@ package backupcmd
 import (
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/schollz/progressbar/v3"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/text"
 	"paxon/node/backup"
 )
 
@@ -16,7 +18,7 @@ import (
 func describe(w io.Writer, s backup.Summary) error {
 	var b strings.Builder
 	line := func(key, format string, args ...any) {
-		fmt.Fprintf(&b, "%-9s%s\n", key, fmt.Sprintf(format, args...))
+		fmt.Fprintf(&b, "%-9s%s\n", key, text.OneLine(fmt.Sprintf(format, args...)))
 	}
 	line("backup", "%s, %d bytes, taken %s", s.ID, s.Bytes, s.Taken.Format(time.RFC3339))
 	line("of", "%v of the %s cluster %q, %s", s.Process, s.Kind, s.Cluster, s.Variant)
@@ -36,7 +38,11 @@ func describe(w io.Writer, s backup.Summary) error {
 	if s.Kind == backup.Store && !s.Snapshot {
 		line("", "It is no snapshot: different keys may be of different moments.")
 	}
-	line("restore", "with \"cluster: %s\" at all processes of the new cluster", s.Name(s.Cluster))
+	name := s.Name(s.Cluster)
+	if text.OneLine(name) != name {
+		name = strconv.Quote(name) // YAML has these escapes too.
+	}
+	line("restore", "with \"cluster: %s\" at all processes of the new cluster", name)
 	_, err := io.WriteString(w, b.String())
 	return err
 }

@@ -78,7 +78,7 @@ func (o *Options) runFigures(ctx context.Context, out, notes io.Writer) (err err
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, results.discard()) }()
+	defer results.discard()
 	bar := cli.NewBar(notes, 1, progressbar.OptionShowCount(), progressbar.OptionSetPredictTime(true))
 	config.Progress = func(done, all int, chart string) {
 		bar.SetAll(int64(all))

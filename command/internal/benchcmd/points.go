@@ -11,6 +11,7 @@ import (
 
 	"paxon/bench"
 	"paxon/command/internal/cli"
+	"paxon/internal/output"
 )
 
 // runPoints measures every combination of the dimensions.
@@ -22,7 +23,7 @@ func (o *Options) runPoints(ctx context.Context, out, notes io.Writer) (err erro
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, reports.discard()) }()
+	defer reports.discard()
 	bar := cli.NewBar(notes, int64(o.Bench.Repeat*len(o.Bench.Settings)),
 		progressbar.OptionSetDescription("measuring"), progressbar.OptionShowCount(),
 		progressbar.OptionSetPredictTime(true))
@@ -64,7 +65,7 @@ type reports struct {
 
 // reportFile is a file that gets the results in one form.
 type reportFile struct {
-	*cli.PendingFile
+	*output.File
 	write func(bench.Report, io.Writer) error
 }
 
@@ -83,9 +84,10 @@ func (o *Options) reports() (*reports, error) {
 		case "-":
 			all.out = form.write
 		default:
-			f, err := cli.NewPendingFile(form.path)
+			f, err := output.Begin(form.path, output.Public)
 			if err != nil {
-				return nil, errors.Join(err, all.discard())
+				all.discard()
+				return nil, err
 			}
 			all.files = append(all.files, reportFile{f, form.write})
 		}
@@ -105,9 +107,8 @@ func (a *reports) write(out io.Writer, r bench.Report) error {
 	return a.out(r, out)
 }
 
-func (a *reports) discard() (err error) {
+func (a *reports) discard() {
 	for _, f := range a.files {
-		err = errors.Join(err, f.Discard())
+		f.Discard()
 	}
-	return err
 }

@@ -3,7 +3,7 @@ package benchcmd
 import (
 	"io"
 
-	"paxon/command/internal/cli"
+	"paxon/internal/output"
 )
 
 // results prints figures or tables, one after the other, as text or as lines of JSON. With a file, the
@@ -11,14 +11,14 @@ import (
 type results struct {
 	out   io.Writer
 	lines bool
-	file  *cli.PendingFile // Nil if there is none.
+	file  *output.File // Nil if there is none.
 }
 
 // newResults begins the file, unless path is "" or "-" for standard output.
 func newResults(path string, out io.Writer) (r *results, err error) {
 	r = &results{out: out, lines: path == "-"}
 	if path != "" && !r.lines {
-		r.file, err = cli.NewPendingFile(path)
+		r.file, err = output.Begin(path, output.Public)
 	}
 	return r, err
 }
@@ -48,9 +48,8 @@ func (r *results) keep() error {
 	return r.file.Keep()
 }
 
-func (r *results) discard() error {
-	if r.file == nil {
-		return nil
+func (r *results) discard() {
+	if r.file != nil {
+		r.file.Discard()
 	}
-	return r.file.Discard()
 }

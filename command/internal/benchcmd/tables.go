@@ -110,7 +110,7 @@ func (o *Options) runTables(ctx context.Context, out, notes io.Writer) (err erro
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, results.discard()) }()
+	defer results.discard()
 	bar := cli.NewBar(notes, -1)
 	config.Progress = func(next string) {
 		bar.Describe("%s", next)

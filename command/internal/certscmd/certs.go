@@ -3,7 +3,6 @@ package certscmd
 import (
 	"crypto/rand"
 	"crypto/tls"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -13,6 +12,7 @@ import (
 	"time"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/output"
 	"paxon/node/secure"
 	"paxon/node/secure/credentials"
 )
@@ -26,6 +26,10 @@ func Run(o Options, processes []string, out io.Writer) error {
 	if err != nil {
 		return err
 	}
+	if err := os.MkdirAll(o.Dir, 0o755); err != nil {
+		return fmt.Errorf("%w: choose another --dir", err)
+	}
+	defer output.TakeTurn(o.Dir)() // Two runs at once would mix their keys and certificates.
 	hasCA := o.existing("ca") != ""
 	if !hasCA && len(o.Clients) == 0 {
 		requests = append(requests, request{name: firstClient})
@@ -78,9 +82,6 @@ func (o Options) advise(name string, out io.Writer) {
 }
 
 func (o Options) makeCA(out io.Writer) error {
-	if err := os.MkdirAll(o.Dir, 0o755); err != nil {
-		return fmt.Errorf("%w: choose another --dir", err)
-	}
 	until := time.Now().AddDate(0, 0, caDays)
 	// The random part tells an old and a new CA apart, in messages and for OpenSSL.
 	_, issued, err := secure.NewAuthority("Paxon test CA "+rand.Text()[:8], until)
@@ -141,31 +142,14 @@ func (o Options) existing(name string) string {
 
 func (o Options) save(name string, issued secure.Issued, what string, until time.Time, out io.Writer) error {
 	cert, key := o.files(name)
-	place := os.Link // It fails if another run has made the file meanwhile.
-	if o.Renew && name != "ca" {
-		place = os.Rename
-	}
-	if err := write(key, issued.Key, 0o600, place); err != nil {
-		return err
-	}
-	if err := write(cert, issued.Cert, 0o644, place); err != nil {
+	fresh := !o.Renew || name == "ca"
+	if err := output.WriteAll(map[string]output.Content{
+		key:  {Bytes: issued.Key, Mode: output.Private, New: fresh},
+		cert: {Bytes: issued.Cert, Mode: output.Public, New: fresh},
+	}); err != nil {
 		return err
 	}
 	_, err := fmt.Fprintf(out, "%s, %s: until %s, %s\n",
 		cert, filepath.Base(key), until.Format(time.DateOnly), what)
 	return err
-}
-
-// write makes a whole file appear at once. It never has wider permissions than mode.
-func write(path string, content []byte, mode os.FileMode, place func(from, to string) error) error {
-	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+"-")
-	if err != nil {
-		return fmt.Errorf("cannot write %s: %w", path, errors.Unwrap(err))
-	}
-	defer os.Remove(f.Name()) //nolint:errcheck // It is gone if it was renamed.
-	_, err = f.Write(content)
-	if err := errors.Join(err, f.Chmod(mode), f.Sync(), f.Close()); err != nil {
-		return err
-	}
-	return place(f.Name(), path)
 }

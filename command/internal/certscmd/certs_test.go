@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -114,4 +115,16 @@ func TestKeysThatSignAreAddedAndNeverReplaced(t *testing.T) {
 		assert.Len(t, s.Keys(), 5)
 	}
 	require.ErrorContains(t, Run(o, []string{"1000"}, io.Discard), "where the keys of clients begin")
+}
+
+func TestRunsAtOnceLoseNoKey(t *testing.T) {
+	o := Options{Cluster: "c", Dir: t.TempDir(), Days: 2, Signing: true}
+	var runs sync.WaitGroup
+	for _, p := range []string{"1", "2", "3", "4"} {
+		runs.Go(func() { assert.NoError(t, Run(o, []string{p}, io.Discard)) })
+	}
+	runs.Wait()
+	keys, err := secure.ReadPublicKeys(credentials.Dir(o.Dir).Public())
+	require.NoError(t, err)
+	require.Equal(t, []process.ID{1, 2, 3, 4, process.FirstClientKey}, keys.IDs())
 }

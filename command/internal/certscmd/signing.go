@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/output"
 	"paxon/internal/text"
 	"paxon/node/secure"
 	"paxon/node/secure/credentials"
@@ -55,7 +56,7 @@ func (k *keyring) add(r request, out io.Writer) error {
 	}
 	k.keys[id] = public
 	k.text += fmt.Sprintf("%s  # %s\n", k.keys.Line(id), r.name)
-	if err := write(k.dir.Public(), []byte(k.text), 0o644, os.Rename); err != nil {
+	if err := output.WriteBytes(k.dir.Public(), output.Public, []byte(k.text)); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(out, "%s: signs with the id %d, whose public key is in %s\n",
@@ -80,5 +81,6 @@ func ownKey(path string) (ed25519.PublicKey, error) {
 	if err != nil {
 		return nil, err
 	}
-	return public, write(path, private, 0o600, os.Link)
+	content := output.Content{Bytes: private, Mode: output.Private, New: true}
+	return public, output.WriteAll(map[string]output.Content{path: content})
 }

@@ -3,21 +3,12 @@ package cli
 import (
 	"fmt"
 	"io"
-	"os"
 	"time"
 
 	"github.com/schollz/progressbar/v3"
-	"golang.org/x/term"
-)
 
-// Terminal gives the file behind a writer if that is a terminal, and nil otherwise.
-func Terminal(w io.Writer) *os.File {
-	file, ok := w.(*os.File)
-	if !ok || !term.IsTerminal(int(file.Fd())) {
-		return nil
-	}
-	return file
-}
+	"paxon/internal/text"
+)
 
 // Bar shows progress on a terminal, and nothing elsewhere. The zero Bar shows nothing. Failures to draw it
 // are ignored: they are no reason to stop.
@@ -25,10 +16,11 @@ type Bar struct{ bar *progressbar.ProgressBar }
 
 // NewBar makes a bar that is full at all, which is −1 if that is not known.
 func NewBar(w io.Writer, all int64, options ...progressbar.Option) Bar {
-	if Terminal(w) == nil {
+	file := Terminal(w)
+	if file == nil {
 		return Bar{}
 	}
-	common := []progressbar.Option{progressbar.OptionSetWriter(w), progressbar.OptionClearOnFinish()}
+	common := []progressbar.Option{progressbar.OptionSetWriter(file), progressbar.OptionClearOnFinish()}
 	return Bar{progressbar.NewOptions64(all, append(common, options...)...)}
 }
 
@@ -38,7 +30,7 @@ func (b Bar) Shown() bool { return b.bar != nil }
 // Describe changes the text beside the bar.
 func (b Bar) Describe(format string, args ...any) {
 	if b.bar != nil {
-		b.bar.Describe(fmt.Sprintf(format, args...))
+		b.bar.Describe(text.OneLine(fmt.Sprintf(format, args...)))
 	}
 }
 

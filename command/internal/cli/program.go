@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"paxon/cmd/paxon/cluster"
+	"paxon/internal/text"
 	"paxon/node"
 	"paxon/node/storage"
 	"paxon/seasons"
@@ -133,8 +134,11 @@ func (p Program) AcceptingOf(some []catalog.Entry, notes io.Writer, processes, m
 	return accepting
 }
 
-// Say tells the user something that nothing depends on: a failure to write it is ignored.
-func Say(w io.Writer, format string, args ...any) { _, _ = fmt.Fprintf(w, format, args...) }
+// Say tells the user something that nothing depends on: a failure to write it is ignored. The text is made
+// printable, because it may quote others.
+func Say(w io.Writer, format string, args ...any) {
+	_, _ = io.WriteString(w, text.Printable(fmt.Sprintf(format, args...)))
+}
 
 // List writes words as flags take them.
 func List[T ~string](words []T) string {

@@ -11,6 +11,7 @@ import (
 
 	"paxon/client"
 	"paxon/command/internal/cli"
+	"paxon/internal/text"
 )
 
 // LogLevel has the flags of paxon log-level.
@@ -44,7 +45,7 @@ func (o LogLevel) Run(ctx context.Context, args []string, w io.Writer) error {
 func printEach(w io.Writer, answers []answer[string]) (failed error) {
 	for _, a := range answers {
 		if a.err == nil {
-			_, a.err = fmt.Fprintf(w, "%s %s\n", a.url, printable(a.value))
+			_, a.err = fmt.Fprintf(w, "%s %s\n", a.url, text.Printable(a.value))
 		}
 		failed = errors.Join(failed, a.err)
 	}

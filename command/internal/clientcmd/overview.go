@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"paxon/client"
+	"paxon/internal/text"
 	"paxon/process"
 	"paxon/register"
 )
@@ -236,7 +237,7 @@ func (v *overview) failure() error {
 	case v.Serves:
 		return nil
 	case len(v.Processes) == 0:
-		return errors.New(printable(strings.Join(v.Problems, "\n")))
+		return errors.New(text.Printable(strings.Join(v.Problems, "\n")))
 	case slices.ContainsFunc(v.Processes, func(r row) bool { return r.own == nil }):
 		return errors.New("no process that has answered can serve")
 	}

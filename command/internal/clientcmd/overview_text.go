@@ -6,7 +6,8 @@ import (
 	"strings"
 	"text/tabwriter"
 	"time"
-	"unicode"
+
+	"paxon/internal/text"
 )
 
 // none fills a cell whose value is not known.
@@ -41,7 +42,7 @@ func (v *overview) text() string {
 			b.WriteString("\n" + a.text())
 		}
 	}
-	return printable(b.String())
+	return text.Printable(b.String())
 }
 
 func (v *overview) headline() string {
@@ -109,14 +110,4 @@ func age(d time.Duration) string {
 		return fmt.Sprintf("%dh%dm", d/time.Hour, d%time.Hour/time.Minute)
 	}
 	return d.Truncate(time.Second).String()
-}
-
-// printable replaces the control characters but newlines, so that no answer can command the terminal.
-func printable(text string) string {
-	return strings.Map(func(r rune) rune {
-		if r != '\n' && unicode.IsControl(r) {
-			return unicode.ReplacementChar
-		}
-		return r
-	}, text)
 }

@@ -83,6 +83,7 @@ func (o Status) print(w io.Writer, v overview) error {
 	text := v.text()
 	switch {
 	case o.Watch && cli.Terminal(w) != nil:
+		w = cli.Terminal(w) // The text is printable.
 		text = clearScreen + v.Time.Format(time.TimeOnly) + "\n" + text
 	case o.Watch:
 		text = v.Time.Format(time.TimeOnly) + "\n" + text + "\n"

@@ -49,7 +49,7 @@ func AddAccessFlags(f *pflag.FlagSet, a *Access) {
 	f.StringVar(&a.Password, "password", "",
 		"`PASSWORD` of the store; other users of this machine can see flags (or PAXON_REQUIREPASS)")
 	f.StringVar(&a.PasswordFile, "password-file", "",
-		"`FILE` whose first line is the password (or PAXON_REQUIREPASS_FILE)")
+		"`FILE` with the password (or PAXON_REQUIREPASS_FILE)")
 	f.BoolVar(&a.TLS, "tls", false, "connect with TLS; --ca and --cert do so too")
 	f.StringVar(&a.Files.CA, "ca", "", "`FILE` of the CA that has signed the store's certificate, "+
 		"if the system does not trust it (or PAXON_CA)")

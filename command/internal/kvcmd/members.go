@@ -14,6 +14,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/text"
 )
 
 // betweenLists is how often a process is asked for the progress of a change.
@@ -263,4 +264,4 @@ func undone(made uint64, now membership) error {
 }
 
 // show replaces the line that shows the progress.
-func show(w io.Writer, line string) { cli.Say(w, "\r\x1b[K%s", line) }
+func show(w io.Writer, line string) { _, _ = io.WriteString(w, "\r\x1b[K"+text.OneLine(line)) }

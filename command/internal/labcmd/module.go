@@ -12,6 +12,7 @@ import (
 	"golang.org/x/mod/modfile"
 	"golang.org/x/mod/module"
 
+	"paxon/internal/output"
 	"paxon/teach/labs"
 	"paxon/teach/page"
 )
@@ -20,16 +21,13 @@ import (
 type files map[string][]byte
 
 func (f files) write(dir string) error {
-	for name, content := range f {
-		path := filepath.Join(dir, filepath.FromSlash(name))
+	all := output.Below(dir, f)
+	for path := range all {
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 			return err
 		}
-		if err := os.WriteFile(path, content, 0o644); err != nil {
-			return err
-		}
 	}
-	return nil
+	return output.WriteAll(all)
 }
 
 // moduleOf makes go.mod and go.sum of a lab, or nothing for a lab without code. They have all requirements

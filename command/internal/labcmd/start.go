@@ -13,6 +13,7 @@ import (
 	"strconv"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/dirs"
 	"paxon/teach/labs"
 )
 
@@ -38,7 +39,8 @@ func Start(ctx context.Context, p cli.Program, number, dir string, out io.Writer
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return cli.Usagef("%v: %s", err, expected)
 	}
-	if n := slices.IndexFunc(entries, func(e fs.DirEntry) bool { return e.Name()[0] != '.' }); n >= 0 {
+	counts := func(e fs.DirEntry) bool { return e.Name()[0] != '.' && !dirs.Reserved(e.Name()) }
+	if n := slices.IndexFunc(entries, counts); n >= 0 {
 		return cli.Usagef("%s has files, such as %s: %s", dir, entries[n].Name(), expected)
 	}
 	all, err := moduleOf(ctx, l)

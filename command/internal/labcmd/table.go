@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"text/tabwriter"
-	"unicode"
 
+	"paxon/internal/text"
 	"paxon/teach/labs"
 	"paxon/teach/labs/judge"
 )
@@ -43,40 +43,20 @@ func rank(rows []row) {
 // cells are the headings and the cells of a row.
 func (r row) cells() (headings, cells []string) {
 	add := func(heading, cell string) { headings, cells = append(headings, heading), append(cells, cell) }
-	add("submission", inert(r.Submission))
+	add("submission", text.Inert(r.Submission))
 	add("lab", strconv.Itoa(r.Lab))
 	add("points", strconv.Itoa(r.Points))
 	add("of", strconv.Itoa(r.Most))
 	for _, m := range r.Marks {
-		add(fmt.Sprintf("%s (%d)", m.Name, m.Most), strconv.Itoa(m.Points))
+		add(text.Inert(fmt.Sprintf("%s (%d)", m.Name, m.Most)), strconv.Itoa(m.Points))
 	}
 	if labs.All()[r.Lab-1].Link != "" { // An empty cell sorts last, and a zero first.
 		add("interventions", strings.TrimPrefix(strconv.Itoa(r.Interventions), "0"))
 		add("rank", strings.TrimPrefix(strconv.Itoa(r.Rank), "0"))
 	}
 	add("hints", strconv.Itoa(r.Hints))
-	add("note", inert(r.Note))
+	add("note", text.Inert(r.Note))
 	return headings, cells
-}
-
-// inert keeps a spreadsheet from taking a learner's text for a formula. Some split cells at semicolons.
-func inert(cell string) string {
-	parts := strings.Split(printable(cell), ";")
-	for n, part := range parts {
-		if strings.IndexAny(strings.TrimLeft(part, ` "`), "=+-@") == 0 {
-			parts[n] = "'" + part
-		}
-	}
-	return strings.Join(parts, ";")
-}
-
-func printable(s string) string {
-	return strings.Map(func(r rune) rune {
-		if !unicode.IsPrint(r) {
-			return ' '
-		}
-		return r
-	}, s)
 }
 
 func writeCSV(out io.Writer, rows []row) error {
@@ -102,7 +82,8 @@ func writeJSON(out io.Writer, rows []row) error {
 func writeSummary(out io.Writer, rows []row) error {
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	for _, r := range rows {
-		line := fmt.Sprintf("%s\t%3d of %d  %s", printable(r.Submission), r.Points, r.Most, printable(r.Note))
+		line := fmt.Sprintf("%s\t%3d of %d  %s",
+			text.OneLine(r.Submission), r.Points, r.Most, text.OneLine(r.Note))
 		if _, err := fmt.Fprintln(table, strings.TrimSpace(line)); err != nil {
 			return err
 		}

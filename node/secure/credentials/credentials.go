@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/internal/output"
 	"paxon/node/secure"
 	"paxon/process"
 )
@@ -93,4 +94,6 @@ func (d Dir) certify(cluster string, processes []process.ID) error {
 	return write(d.TLS(0).CA, root.Cert)
 }
 
-func write(path string, content []byte) error { return os.WriteFile(path, content, 0o600) }
+func write(path string, content []byte) error {
+	return output.WriteBytes(path, output.Private, content)
+}

@@ -1,0 +1,44 @@
+package command
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"golang.org/x/sys/unix"
+
+	"paxon/client/clienttest"
+)
+
+// onTerminal runs the program with a new pseudo terminal as its standard output, and returns what that shows.
+func onTerminal(t *testing.T, args ...string) string {
+	t.Helper()
+	outer, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
+	require.NoError(t, err)
+	defer outer.Close()
+	require.NoError(t, unix.IoctlSetPointerInt(int(outer.Fd()), unix.TIOCSPTLCK, 0))
+	number, err := unix.IoctlGetUint32(int(outer.Fd()), unix.TIOCGPTN)
+	require.NoError(t, err)
+	inner, err := os.OpenFile(fmt.Sprint("/dev/pts/", number), os.O_RDWR|unix.O_NOCTTY, 0)
+	require.NoError(t, err)
+	c := exec.CommandContext(t.Context(), program, args...)
+	c.Stdout = inner
+	require.NoError(t, c.Run())
+	require.NoError(t, inner.Close())
+	shown, err := io.ReadAll(outer)
+	require.ErrorIs(t, err, unix.EIO, "the end of a terminal")
+	return string(shown)
+}
+
+func TestAPayloadCommandsNoTerminal(t *testing.T) {
+	cluster := clienttest.New()
+	defer cluster.Close()
+	to, payload := cluster.Start(1).URL(), "Zoë\x1b]0;title\a"
+	require.Zero(t, paxon(t, "", "send", "--to", to, payload).status)
+	require.Equal(t, "Zoë�]0;title�\r\n", onTerminal(t, "tail", "--no-follow", "--to", to))
+	require.Equal(t, payload+"\n", paxon(t, "", "tail", "--no-follow", "--to", to).stdout)
+	require.NotContains(t, paxon(t, "", "draw", payload).stderr, "\x1b", "an error quotes the name")
+}

@@ -1,0 +1,8 @@
+//go:build !unix
+
+package dirs
+
+import "io/fs"
+
+// Owner knows no owner: this system has no ids of users.
+func Owner(fs.FileInfo) (user int, known bool) { return 0, false }

@@ -1,0 +1,17 @@
+//go:build unix
+
+package dirs
+
+import (
+	"io/fs"
+	"syscall"
+)
+
+// Owner returns the id of the user that a file belongs to, if the file system has one.
+func Owner(info fs.FileInfo) (user int, known bool) {
+	stat, known := info.Sys().(*syscall.Stat_t)
+	if !known {
+		return 0, false
+	}
+	return int(stat.Uid), true
+}

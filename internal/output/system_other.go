@@ -1,0 +1,15 @@
+//go:build !unix
+
+package output
+
+import (
+	"errors"
+	"os"
+)
+
+func duplicate(int, string) (*os.File, error) { return nil, errors.ErrUnsupported }
+
+func syncDir(string) error { return nil }
+
+// TakeTurn does not wait: this system has no locks on directories.
+func TakeTurn(string) (end func()) { return func() {} }
