@@ -25,6 +25,16 @@ func (c Config) network() link.Network {
 	return secured(plain, c.TLS, c.Cluster, c.Process, log.WithField("process", c.Process.String()))
 }
 
+// watched returns the network for the links, and keeps the Watch of its files.
+func (r *running) watched(c Config) link.Network {
+	network := c.network()
+	r.files = secure.WatchOf(network)
+	return network
+}
+
+// LinkFiles observes the files of TLS that the links use. It is nil without TLS.
+func (r *running) LinkFiles() *secure.Watch { return r.files }
+
 // checkSecurity checks that TLS has the keys that it needs. It reads no file.
 func (c Config) checkSecurity() error {
 	if !c.TLS.IsZero() && c.TLS.CA == "" {

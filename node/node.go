@@ -191,7 +191,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 		Cluster: n.config.Cluster, Codec: packets, Types: ownTypes(packets),
 		// With the agreed options in the name, processes with other ones refuse each other.
 		Variant: n.config.Variant + ", " + agreed(variant.Roles, n.options) + vouched(variant, n.options),
-		Listen:  n.config.Listen, Peers: n.config.Peers, Network: n.config.network(), Log: n.log,
+		Listen:  n.config.Listen, Peers: n.config.Peers, Network: n.watched(n.config), Log: n.log,
 		Receive: n.loop.arrived, Connected: n.connected, Stream: n.config.Stream,
 	}
 	founders := names(n.roster.configurations.Latest().Members)

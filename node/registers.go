@@ -149,7 +149,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 	config := link.Config{
 		Self: r.config.Process, Incarnation: r.storage.Incarnation(),
 		Cluster: r.config.Cluster, Codec: packets, Variant: r.config.variant(),
-		Listen: r.config.Listen, Peers: r.config.Peers, Network: r.config.config().network(),
+		Listen: r.config.Listen, Peers: r.config.Peers, Network: r.watched(r.config.config()),
 		Log: r.log, Receive: r.loop.arrived, Connected: r.connected,
 	}
 	r.recognize(&config, variant, "", func(p process.ID) string {

@@ -11,6 +11,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/node/link"
+	"paxon/node/secure"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/seasons"
@@ -27,6 +28,7 @@ type running struct {
 
 	storage *storage.Storage
 	links   *link.Links
+	files   *secure.Watch // Of the links, nil without TLS.
 	inbox   *inbox
 
 	accusations accusations

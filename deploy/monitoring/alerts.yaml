@@ -156,4 +156,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: >-
-            The files under {{ $labels.key }} of {{ $labels.process }} of {{ $labels.job }} expire within 14 days, or cannot be read.
+            The certificates in use under {{ $labels.key }} of {{ $labels.process }} of {{ $labels.job }} expire within 14 days.
+
+      - alert: PaxonFilesRefused
+        expr: paxon_files_refused == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            {{ $labels.process }} of {{ $labels.job }} cannot use the files under {{ $labels.key }}, and would not start with them.

@@ -250,7 +250,20 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: paxon, instance: a, process: p1, key: tls}
             exp_annotations:
-              summary: The files under tls of p1 of paxon expire within 14 days, or cannot be read.
+              summary: The certificates in use under tls of p1 of paxon expire within 14 days.
+
+  # A renewal whose key comes a minute late, and one whose key never comes.
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_files_refused{job="paxon", instance="a", process="p1", key="tls"}', values: 0 1 0 1x10}
+    alert_rule_test:
+      - {alertname: PaxonFilesRefused, eval_time: 7m}
+      - alertname: PaxonFilesRefused
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1, key: tls}
+            exp_annotations:
+              summary: p1 of paxon cannot use the files under tls, and would not start with them.
 
   # No process answers, so there is no series paxon_ready at all.
   - interval: 1m

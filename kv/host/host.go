@@ -40,6 +40,8 @@ type Process struct {
 	stop    context.CancelFunc // Ends base, and with it the expiry of keys.
 	running sync.WaitGroup
 	base    context.Context
+
+	redisTLS, passwords *secure.Watch // Nil without files.
 }
 
 // Open starts a process, which the caller closes. The error is a *node.ConfigError, another one of the
@@ -54,7 +56,7 @@ func Open(config Config) (_ *Process, err error) {
 		}
 	}
 	p := &Process{log: config.Logger.WithField("process", config.Process.String())}
-	serving, err := config.server(p.log)
+	serving, err := p.serverOf(config)
 	if err != nil {
 		return nil, err
 	}
@@ -74,6 +76,11 @@ func Open(config Config) (_ *Process, err error) {
 		return nil, errors.Join(err, p.Close())
 	}
 	p.running.Go(func() { expiry.Run(p.base) })
+	p.running.Go(func() {
+		stop := secure.Poll(p.redisTLS, p.passwords)
+		<-p.base.Done()
+		stop()
+	})
 	p.log.WithField("redis", p.server.Addr().String()).Info("serving")
 	return p, nil
 }
@@ -81,19 +88,20 @@ func Open(config Config) (_ *Process, err error) {
 // maxConnections is how many clients may be connected, if there are file descriptors for them.
 const maxConnections = 10_000
 
-// server returns the configuration of the server for clients, without an engine.
-func (c Config) server(log logrus.FieldLogger) (s redis.Config, err error) {
+// serverOf returns the configuration of the server for clients, without an engine. It keeps the watches of
+// its files.
+func (p *Process) serverOf(c Config) (s redis.Config, err error) {
 	s = redis.Config{
-		Address: c.Redis, Logger: log, Timeout: c.CommandTimeout,
+		Address: c.Redis, Logger: p.log, Timeout: c.CommandTimeout,
 		Limits: redis.Limits{Connections: min(maxConnections, ports.Connections())},
 	}
 	if !c.RedisTLS.IsZero() {
-		if s.TLS, err = c.RedisTLS.Server(log); err != nil {
+		if s.TLS, p.redisTLS, err = c.RedisTLS.WatchedServer(p.log); err != nil {
 			return s, node.AtKey("redisTLS", err)
 		}
 	}
-	passwords, err := secure.NewSecrets(c.passwords(), c.RequirePassFile, log)
-	if passwords.Required() {
+	passwords, err := secure.NewSecrets(c.passwords(), c.RequirePassFile, p.log)
+	if p.passwords = passwords.Watch(); passwords.Required() {
 		s.Password = passwords.Allows
 	}
 	return s, node.AtKey("requirepassFile", err)

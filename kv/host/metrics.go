@@ -24,9 +24,10 @@ func (p *Process) serveMetrics(c Config, expiry *kv.Expiry) error {
 	}
 	m := p.engine.monitor
 	m.Register(collector{cmp.Or(c.Engine, DefaultEngine), p.engine.Engine, expiry, p.server})
-	m.WatchCertificate("redisTLS", c.RedisTLS)
+	m.WatchFiles("redisTLS", p.redisTLS)
 	p.monitor = api.ServeMonitor(m, listener, api.Access{
-		PublicReads: true, Tokens: c.passwords(), TokenFile: c.RequirePassFile,
+		PublicReads: true, Tokens: c.passwords(),
+		TokenFile: c.RequirePassFile, TokenFileKey: "requirepassFile",
 	})
 	p.log.WithField("metrics", p.monitor.Addr().String()).Info("serving")
 	return nil

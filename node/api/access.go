@@ -21,6 +21,8 @@ type Access struct {
 	// one of these tokens.
 	Tokens    []string
 	TokenFile string
+	// TokenFileKey is the key of TokenFile in the configuration, for metrics. The default is apiTokenFile.
+	TokenFileKey string
 	// PublicReads lets every client make GET requests. Only other requests then need a certificate or token.
 	PublicReads bool
 }
@@ -33,6 +35,7 @@ func accessOf(c node.Config) Access {
 type guard struct {
 	tls         *tls.Config                     // Nil without TLS.
 	verify      func(tls.ConnectionState) error // Nil if clients need no certificate.
+	files       *secure.Watch                   // Of tls.
 	tokens      *secure.Secrets
 	publicReads bool
 	broken      bool // The files could not be read at the start, so no request is admitted.
@@ -43,7 +46,7 @@ func newGuard(a Access, log logrus.FieldLogger) *guard {
 	var tokensErr, tlsErr error
 	g.tokens, tokensErr = secure.NewSecrets(a.Tokens, a.TokenFile, log)
 	if !a.TLS.IsZero() {
-		g.tls, tlsErr = a.TLS.Server(log)
+		g.tls, g.files, tlsErr = a.TLS.WatchedServer(log)
 	}
 	if err := errors.Join(tokensErr, tlsErr); err != nil {
 		g.broken = true

@@ -15,6 +15,7 @@ import (
 	"paxon/internal/ports"
 	"paxon/node"
 	"paxon/node/metrics"
+	"paxon/node/secure"
 )
 
 const (
@@ -32,6 +33,7 @@ type Server struct {
 	http     *http.Server
 	listener net.Listener
 	ended    chan error
+	guard    *guard
 }
 
 // ListenError says that the API cannot be served at an address.
@@ -79,7 +81,7 @@ func newServer(h *handler, l net.Listener, most int) *Server {
 			IdleTimeout: idleTime, ConnContext: withConnection,
 			ErrorLog: log.New(warnings{h.monitor.Log()}, "", 0),
 		},
-		ended: make(chan error, 1),
+		ended: make(chan error, 1), guard: h.guard,
 	}
 	s.listener = limit(l, most, h, s.closeIdle)
 	return s
@@ -93,7 +95,12 @@ func (w warnings) Write(line []byte) (int, error) {
 	return len(line), nil
 }
 
-func (s *Server) run() { s.ended <- s.http.Serve(s.listener) }
+func (s *Server) run() {
+	stop := secure.Poll(s.guard.files, s.guard.tokens.Watch())
+	err := s.http.Serve(s.listener)
+	stop()
+	s.ended <- err
+}
 
 // closeIdle closes the connections without a request.
 func (s *Server) closeIdle() {

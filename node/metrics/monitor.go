@@ -30,7 +30,7 @@ type Monitor struct {
 	patience time.Duration
 	loop     question[checkup]
 	disk     question[storage.Space]
-	expiries question[map[string]int64]
+	files    question[map[string]filesState]
 
 	certificates certificates
 }
@@ -42,6 +42,7 @@ type host interface {
 	Healthy(ctx context.Context) error
 	Ready(ctx context.Context) error
 	Vitals() node.Vitals
+	LinkFiles() *secure.Watch
 	Space() (storage.Space, error)
 }
 
@@ -50,8 +51,8 @@ type subject interface {
 	host
 	Leader() process.ID
 	status(ctx context.Context) (Status, error)
-	// certificates returns the files of TLS in the configuration, by key.
-	certificates() map[string]secure.Files
+	// apiTLS returns that key of the configuration.
+	apiTLS() secure.Files
 	// collect emits the metrics of this kind that need no event loop.
 	collect(out emitter)
 }
@@ -74,11 +75,10 @@ type checkup struct {
 func newMonitor(s subject) *Monitor {
 	m := &Monitor{subject: s, registry: prometheus.NewRegistry(), patience: patience}
 	m.labelled = prometheus.WrapRegistererWith(prometheus.Labels{"process": s.ID().String()}, m.registry)
-	m.certificates.files = map[string]secure.Files{}
-	m.disk.ask, m.expiries.ask = s.Space, m.certificates.expiries
-	for key, files := range s.certificates() {
-		m.WatchCertificate(key, files)
-	}
+	m.certificates.files = map[string]func() filesState{}
+	m.disk.ask, m.files.ask = s.Space, m.certificates.states
+	m.WatchFiles("tls", s.LinkFiles())
+	m.WatchCertificate("apiTLS", s.apiTLS()) // Until a server tells what it uses.
 	m.loop.ask = func() (checkup, error) {
 		ctx := context.Background() // The calls end with the process.
 		status, err := s.status(ctx)
@@ -132,7 +132,7 @@ func (m *Monitor) Status(ctx context.Context) (Status, error) { return m.subject
 func (m *Monitor) collect(out emitter) {
 	ctx, cancel := context.WithTimeout(context.Background(), m.patience)
 	defer cancel()
-	loop, disk, expiries := m.loop.pose(), m.disk.pose(), m.expiries.pose()
+	loop, disk, files := m.loop.pose(), m.disk.pose(), m.files.pose()
 	c, answered := loop.await(ctx)
 	out.flag("paxon_event_loop_responsive", "1 if the event loop has answered this scrape within 2 s.",
 		answered)
@@ -150,8 +150,8 @@ func (m *Monitor) collect(out emitter) {
 	if space, answered := disk.await(ctx); answered {
 		collectSpace(out, space)
 	}
-	ends, _ := expiries.await(ctx)
-	collectExpiries(out, ends)
+	states, _ := files.await(ctx)
+	collectFiles(out, states)
 	out.gauge("paxon_build_info", "Always 1. The labels name the build.", 1,
 		"version", build.Short(), "goversion", runtime.Version())
 	collectVitals(out, m.subject.Vitals())

@@ -23,9 +23,7 @@ func (b broadcaster) status(ctx context.Context) (Status, error) {
 	return Status{Node: &s, NoHistory: !b.KeepsHistory()}, nil
 }
 
-func (b broadcaster) certificates() map[string]secure.Files {
-	return map[string]secure.Files{"tls": b.Config().TLS, "apiTLS": b.Config().APITLS}
-}
+func (b broadcaster) apiTLS() secure.Files { return b.Config().APITLS }
 
 func (b broadcaster) collect(out emitter) {
 	leader := b.Leader()

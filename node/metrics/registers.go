@@ -21,9 +21,7 @@ func (r registers) status(ctx context.Context) (Status, error) {
 	return Status{Registers: &s}, nil
 }
 
-func (r registers) certificates() map[string]secure.Files {
-	return map[string]secure.Files{"tls": r.Config().TLS}
-}
+func (registers) apiTLS() secure.Files { return secure.Files{} }
 
 func (registers) Leader() process.ID { return 0 }
 

@@ -54,10 +54,14 @@ func (f Files) Check() error {
 }
 
 // Expiry returns when the files, as they are now, stop working. That is when the first certificate in Cert
-// expires, or the last one in CA. The error is a *FileError; expired certificates are none.
+// expires, or the one in CA that has signed them. If none has, the last one in CA counts. The error is a
+// *FileError; expired certificates are none. A process may use older files: see Watch.
 func (f Files) Expiry() (time.Time, error) {
-	var ends []time.Time
-	for _, source := range []file{{"cert", f.Cert}, {"ca", f.CA}} {
+	if f.Cert == "" && f.CA == "" {
+		return time.Time{}, missing("cert")
+	}
+	var all [2][]*x509.Certificate
+	for i, source := range []file{{"cert", f.Cert}, {"ca", f.CA}} {
 		if source.path == "" {
 			continue
 		}
@@ -65,25 +69,11 @@ func (f Files) Expiry() (time.Time, error) {
 		if err != nil {
 			return time.Time{}, err
 		}
-		all, err := source.certificates(content)
-		if err != nil {
+		if all[i], err = source.certificates(content); err != nil {
 			return time.Time{}, err
 		}
-		if source.key == "ca" {
-			all = []*x509.Certificate{longestLived(all)}
-		}
-		for _, c := range all {
-			ends = append(ends, c.NotAfter)
-		}
 	}
-	if len(ends) == 0 {
-		return time.Time{}, missing("cert")
-	}
-	return slices.MinFunc(ends, time.Time.Compare), nil
-}
-
-func longestLived(all []*x509.Certificate) *x509.Certificate {
-	return slices.MaxFunc(all, func(a, b *x509.Certificate) int { return a.NotAfter.Compare(b.NotAfter) })
+	return endOf(all[0], all[1]), nil
 }
 
 // credentials are the contents of Files.
@@ -91,6 +81,7 @@ type credentials struct {
 	own   tls.Certificate     // Empty without Cert.
 	chain []*x509.Certificate // Those of own.
 	roots *x509.CertPool      // Nil without CA.
+	end   time.Time           // When they stop working.
 	wary  bool                // A certificate must be good for a single process.
 }
 
@@ -105,13 +96,15 @@ func (f Files) watch(log logrus.FieldLogger, fit func(*credentials) error) (*wat
 	files := []file{{"cert", f.Cert}, {"key", f.Key}, {"ca", f.CA}}
 	return watch(files, log, func(contents []string) (*credentials, error) {
 		c := &credentials{}
+		var trusted []*x509.Certificate
 		var err error
 		if f.Cert != "" {
 			c.own, c.chain, err = keyPair(files[0], files[1], contents[0], contents[1])
 		}
 		if err == nil && f.CA != "" {
-			c.roots, err = files[2].roots(contents[2])
+			c.roots, trusted, err = files[2].roots(contents[2])
 		}
+		c.end = endOf(c.chain, trusted)
 		if err == nil && fit != nil {
 			err = fit(c)
 		}
@@ -167,19 +160,19 @@ func (f file) privateKey(content string) (*pem.Block, error) {
 }
 
 // roots parses the certificates of CAs. One at least must be valid now.
-func (f file) roots(content string) (*x509.CertPool, error) {
+func (f file) roots(content string) (*x509.CertPool, []*x509.Certificate, error) {
 	all, err := f.certificates(content)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if !slices.ContainsFunc(all, func(c *x509.Certificate) bool { return f.validNow(c) == nil }) {
-		return nil, f.validNow(longestLived(all))
+		return nil, nil, f.validNow(longestLived(all))
 	}
 	pool := x509.NewCertPool()
 	for _, c := range all {
 		pool.AddCert(c)
 	}
-	return pool, nil
+	return pool, all, nil
 }
 
 // certificates parses one or more certificates.

@@ -64,7 +64,7 @@ func (f Files) watchProcess(of identity, log logrus.FieldLogger) (*watched[*cred
 // link.SecureConns, which carry nothing if a wrapper hides that. So inner must have all other wrappers.
 //
 // The files are first read by Listen or Dial, which fail as CheckProcess does. Changes of the files are
-// logged; a nil log stands for the standard logger.
+// logged, within a second while a listener is open; a nil log stands for the standard logger.
 func Network(
 	inner link.Network, files Files, cluster string, self process.ID, log logrus.FieldLogger,
 ) link.Network {
@@ -95,7 +95,7 @@ func (n *network) Listen(address string) (net.Listener, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &listener{inner, n, files}, nil
+	return &listener{inner, n, files, Poll(watchOf(files))}, nil
 }
 
 // Dial implements link.Network.
@@ -115,6 +115,13 @@ type listener struct {
 	net.Listener
 	network *network
 	files   *watched[*credentials]
+	stop    func() // Ends the polling of the files.
+}
+
+// Close implements net.Listener.
+func (l *listener) Close() error {
+	defer l.stop()
+	return l.Listener.Close()
 }
 
 // Accept implements net.Listener.

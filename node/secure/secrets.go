@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/sirupsen/logrus"
 )
@@ -20,8 +21,9 @@ type Secrets struct {
 type digest = [sha256.Size]byte
 
 // NewSecrets accepts the literal secrets, and those in the file at path, which is read again when it changes.
-// The file has one secret on each line; empty lines and spaces around a secret are ignored. NewSecrets
-// returns nil if there are no literals and the path is empty. A nil log stands for the standard logger.
+// The file has one secret on each line. Empty lines, lines that begin with #, and spaces around a secret are
+// ignored. NewSecrets returns nil if there are no literals and the path is empty. A nil log stands for the
+// standard logger.
 //
 // An empty literal is an error. A file that cannot be read or has no secret is a *FileError.
 func NewSecrets(literal []string, path string, log logrus.FieldLogger) (*Secrets, error) {
@@ -82,10 +84,18 @@ func ReadSecret(path string) (string, error) {
 // secrets returns the secrets in a file, at least one.
 func (f file) secrets(content string) ([]string, error) {
 	var all []string
+	comments := false
 	for line := range strings.Lines(content) {
-		if secret := strings.TrimSpace(line); secret != "" {
+		// Files that were joined have a byte order mark at the beginning of each.
+		secret := strings.TrimFunc(line, func(r rune) bool { return unicode.IsSpace(r) || r == '\uFEFF' })
+		if strings.HasPrefix(secret, "#") {
+			comments = true
+		} else if secret != "" {
 			all = append(all, secret)
 		}
+	}
+	if len(all) == 0 && comments {
+		return nil, f.wrong("has only comments", "a secret on a line that does not begin with #")
 	}
 	if len(all) == 0 {
 		return nil, f.wrong("is empty", "one secret on each line: openssl rand -hex 32 makes one")

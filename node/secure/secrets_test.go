@@ -55,3 +55,22 @@ func TestNoSecretIsNeverAnEmptyOne(t *testing.T) {
 	_, err = secure.NewSecrets([]string{"a"}, empty, nil)
 	require.ErrorContains(t, err, "is empty")
 }
+
+func TestACommentIsNoSecret(t *testing.T) {
+	path := write(t, filepath.Join(t.TempDir(), "tokens"),
+		[]byte("\uFEFF# team A\r\n  #retired\r\none\r\n\uFEFF# team B\n\uFEFF\n#\nmy # 1 pass#word\n"))
+	s, err := secure.NewSecrets([]string{"#literal"}, path, nil)
+	require.NoError(t, err)
+	for given, allowed := range map[string]bool{
+		"one": true, "my # 1 pass#word": true, "#literal": true, "my": false, "": false, "#": false,
+		"# team A": false, "#retired": false, "retired": false, "\uFEFF# team B": false, "\uFEFF": false,
+	} {
+		assert.Equal(t, allowed, s.Allows(given), "%q", given)
+	}
+	first, err := secure.ReadSecret(path)
+	require.NoError(t, err)
+	assert.Equal(t, "one", first)
+
+	_, err = secure.NewSecrets(nil, write(t, path, []byte("# none yet\n")), nil)
+	assert.ErrorContains(t, err, "has only comments, expected a secret on a line that does not begin with #")
+}

@@ -14,12 +14,18 @@ import (
 // If CA is set, every client must show a certificate that it has signed. Changes of the files are logged; a
 // nil log stands for the standard logger. The error is a *FileError.
 func (f Files) Server(log logrus.FieldLogger) (*tls.Config, error) {
+	config, _, err := f.WatchedServer(log)
+	return config, err
+}
+
+// WatchedServer is Server, and also returns the Watch of the files that the server uses.
+func (f Files) WatchedServer(log logrus.FieldLogger) (*tls.Config, *Watch, error) {
 	if f.Cert == "" {
-		return nil, missing("cert")
+		return nil, nil, missing("cert")
 	}
 	w, err := f.watch(log, nil)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	config := &tls.Config{
 		MinVersion:     tls.VersionTLS12,
@@ -32,7 +38,7 @@ func (f Files) Server(log logrus.FieldLogger) (*tls.Config, error) {
 			return w.current().verify(s.PeerCertificates, x509.ExtKeyUsageClientAuth, "")
 		}
 	}
-	return config, nil
+	return config, watchOf(w), nil
 }
 
 // Client returns the configuration for connections to one host, which is a name or an IP address. The

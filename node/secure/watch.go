@@ -80,7 +80,7 @@ type watched[T any] struct {
 	contents []string      // Those that value was parsed from.
 	seen     []fs.FileInfo // Of the files just before they were last read; nil for a missing one.
 	readAt   time.Time
-	problem  string // Why the files could not be used when they were last read, or empty.
+	problem  error // Why the files could not be used when they were last read, or nil.
 }
 
 // watch reads the files for the first time. A nil log stands for the standard logger.
@@ -105,25 +105,34 @@ func watch[T any](
 
 // current returns the value of the files as they are now, or the last good one.
 func (w *watched[T]) current() T {
+	value, _ := w.look()
+	return value
+}
+
+// look is current, and also returns why the files cannot be used.
+func (w *watched[T]) look() (_ T, refused error) {
 	infos := w.stat()
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if time.Since(w.readAt) < trustFor && slices.EqualFunc(w.seen, infos, w.unchanged) {
-		return w.value
+		return w.value, w.problem
 	}
 	changed, err := w.load(infos)
-	if err != nil {
-		if err.Error() != w.problem {
-			w.log.WithError(err).Warn("files cannot be used: the last good ones stay in use")
-		}
-		w.problem = err.Error()
-		return w.value
-	}
-	if changed || w.problem != "" {
+	switch {
+	case err == nil && (changed || w.problem != nil):
 		w.log.Info("files were read again")
+	case err != nil && (w.problem == nil || !sameProblem(err, w.problem)):
+		w.log.WithError(err).Warn("files cannot be used: the last good ones stay in use")
 	}
-	w.problem = ""
-	return w.value
+	w.problem = err
+	return w.value, err
+}
+
+// sameProblem compares two errors, up to the present time that crypto/x509 puts into some.
+func sameProblem(a, b error) bool {
+	first, _, _ := strings.Cut(a.Error(), "current time")
+	second, _, _ := strings.Cut(b.Error(), "current time")
+	return first == second
 }
 
 // stat follows symbolic links, so it shows when Kubernetes swaps them.

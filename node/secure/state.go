@@ -1,0 +1,120 @@
+package secure
+
+import (
+	"bytes"
+	"crypto/x509"
+	"slices"
+	"sync"
+	"time"
+
+	"paxon/node/link"
+)
+
+// State tells of files that a process uses.
+type State struct {
+	// Expiry is when the certificates in use stop working. It is zero for secrets, and if none is in use.
+	Expiry time.Time
+	// Refused is the *FileError of the files as they are now. The last good ones are then in use.
+	Refused error
+}
+
+// Watch observes the files behind a Network, a server or Secrets. Nil stands for no files. It is safe for
+// concurrent use.
+type Watch struct{ look func() State }
+
+// State looks at the files as a new connection does. So it takes new files into use, or logs why not. It
+// blocks while the disk does.
+func (w *Watch) State() State {
+	if w == nil {
+		return State{}
+	}
+	return w.look()
+}
+
+// pollEvery is the time between two looks of Poll.
+const pollEvery = time.Second
+
+// Poll looks at files every second, so that the log tells of refused ones without a connection. Stop waits
+// for its goroutine, and may be called again.
+func Poll(watches ...*Watch) (stop func()) {
+	watches = slices.DeleteFunc(slices.Clone(watches), func(w *Watch) bool { return w == nil })
+	if len(watches) == 0 {
+		return func() {}
+	}
+	stopping := make(chan struct{})
+	var polling sync.WaitGroup
+	polling.Go(func() {
+		for ticks := time.Tick(pollEvery); ; {
+			select {
+			case <-ticks:
+			case <-stopping:
+				return
+			}
+			for _, w := range watches {
+				w.look()
+			}
+		}
+	})
+	return sync.OnceFunc(func() {
+		close(stopping)
+		polling.Wait()
+	})
+}
+
+// WatchOf returns the Watch of a result of Network or WaryNetwork, and nil for any other network.
+func WatchOf(n link.Network) *Watch {
+	secured, ok := n.(*network)
+	if !ok {
+		return nil
+	}
+	return &Watch{func() State {
+		files, err := secured.open()
+		if err != nil {
+			return State{Refused: err}
+		}
+		return watchOf(files).look()
+	}}
+}
+
+func watchOf(files *watched[*credentials]) *Watch {
+	return &Watch{func() State {
+		c, refused := files.look()
+		return State{c.end, refused}
+	}}
+}
+
+// Watch returns the Watch of the file of secrets, and nil if there is none.
+func (s *Secrets) Watch() *Watch {
+	if s == nil || s.accepted.files[0].path == "" {
+		return nil
+	}
+	return &Watch{func() State {
+		_, refused := s.accepted.look()
+		return State{Refused: refused}
+	}}
+}
+
+// endOf returns when a chain stops working, with some trusted CAs. One of the two may be empty. The CAs that
+// have signed the chain count, and of several the one that lasts longest. If none has, the CAs are only for
+// the other side, and all count.
+func endOf(chain, trusted []*x509.Certificate) time.Time {
+	signers := slices.DeleteFunc(slices.Clone(trusted), func(ca *x509.Certificate) bool {
+		return !slices.ContainsFunc(chain, func(c *x509.Certificate) bool {
+			return c.Equal(ca) || bytes.Equal(c.RawIssuer, ca.RawSubject) && c.CheckSignatureFrom(ca) == nil
+		})
+	})
+	if len(signers) == 0 {
+		signers = trusted
+	}
+	if len(signers) > 0 {
+		chain = append(slices.Clip(chain), longestLived(signers))
+	}
+	if len(chain) == 0 {
+		return time.Time{}
+	}
+	return slices.MinFunc(chain, byEnd).NotAfter
+}
+
+func longestLived(all []*x509.Certificate) *x509.Certificate { return slices.MaxFunc(all, byEnd) }
+
+func byEnd(a, b *x509.Certificate) int { return a.NotAfter.Compare(b.NotAfter) }
