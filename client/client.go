@@ -39,6 +39,7 @@ type Client struct {
 	token string
 	http  *http.Client
 	most  int64 // The most bytes of an answer that are read.
+	pin   *Pin  // Nil if any cluster will do.
 }
 
 // New makes a Client for the process whose API has that URL, such as "http://127.0.0.1:7201". It does not
@@ -197,11 +198,18 @@ func (c *Client) do(request *http.Request) (*http.Response, error) {
 	if c.token != "" {
 		request.Header.Set("Authorization", "Bearer "+c.token)
 	}
+	if name := c.pin.Cluster(); name != "" {
+		request.Header.Set(headerCluster, url.PathEscape(name))
+	}
 	response, err := c.http.Do(request)
 	if err != nil {
 		return nil, &UnreachableError{c.base, markTLS(err)}
 	}
 	if response.StatusCode == http.StatusOK {
+		if err := c.checkCluster(request, response); err != nil {
+			_ = response.Body.Close() // It is not read.
+			return nil, err
+		}
 		return response, nil
 	}
 	defer response.Body.Close() //nolint:errcheck // It was only read.

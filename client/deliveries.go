@@ -27,7 +27,8 @@ func (d Delivery) Next() tob.Position {
 // Deliveries yields the messages that the process delivers, in order, from a position on. The zero Position
 // is the first. With follow it waits for more at the end, until ctx ends or the process stops. Otherwise it
 // ends after the messages that are delivered now. The last element may be an error: an *UnreachableError, a
-// *RefusedError (Code 410 if from is truncated) or an *AnswerError.
+// *RefusedError (Code 410 if from is truncated) or an *AnswerError. A caller that continues after an error
+// needs a Pin.
 func (c *Client) Deliveries(
 	ctx context.Context, from tob.Position, follow bool,
 ) iter.Seq2[Delivery, error] {

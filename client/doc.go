@@ -3,7 +3,7 @@
 //
 //	Implements   Client, Stream; Quorum, for a cluster in which processes may lie
 //	Uses         the HTTP API of a process (package node/api), tob for names and positions
-//	Requests     New, NewWith; NewClient, Broadcast, BroadcastAs, BroadcastSigned, Stream, Deliveries;
+//	Requests     New, NewWith, Pinned; NewClient, Broadcast, BroadcastAs, BroadcastSigned, Stream, Deliveries;
 //	             Status, Healthy, Ready, LogLevel, SetLogLevel; Call and Do for any route
 //	Indications  answers of a Stream, in the order of delivery
 //
@@ -16,6 +16,7 @@
 //	            process accepts no more, Send waits
 //	CL4 True    a Quorum returns only positions, deliveries and refusals that a correct process has answered
 //	CL5 Live    liars that answer anything, or nothing, do not hold up a Quorum
+//	CL6 Same    Clients with one Pin yield deliveries of one cluster, and so does one call of a Quorum
 //
 // Assumptions: the process of a Client implements the API. So do all processes of a Quorum but its liars.
 //

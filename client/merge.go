@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"errors"
 	"io"
 	"iter"
 	"sync"
@@ -24,13 +25,14 @@ const (
 
 // Deliveries is Client.Deliveries of all processes. It yields a message once a correct process has sent it as
 // the next one. So no liar can add, change, repeat or hide one. A process that fails is asked again.
+// All messages are of one cluster: a restored one is refused, as with a Pin.
 //
 // Without follow it ends behind the messages that all processes but the liars have delivered now. The last
 // element may be an error: that of ctx, or one of BroadcastAs.
 func (q *Quorum) Deliveries(ctx context.Context, from tob.Position, follow bool) iter.Seq2[Delivery, error] {
 	return func(yield func(Delivery, error) bool) {
 		m := &merge{quorum: q, follow: follow, from: from, sources: make([]source, len(q.members))}
-		m.changed.L = &m.mu
+		m.changed.L, m.pin = &m.mu, cmp.Or(q.pin, NewPin(""))
 		var readers sync.WaitGroup
 		defer readers.Wait()
 		ctx, cancel := context.WithCancel(ctx)
@@ -52,6 +54,7 @@ func (q *Quorum) Deliveries(ctx context.Context, from tob.Position, follow bool)
 type merge struct {
 	quorum *Quorum
 	follow bool
+	pin    *Pin // It gets its name once a correct process has told it.
 
 	mu      sync.Mutex
 	changed sync.Cond
@@ -61,11 +64,12 @@ type merge struct {
 
 // source is what one process has sent.
 type source struct {
-	queue []Delivery
-	bytes int           // Of the queue.
-	next  tob.Position  // Behind the last delivery that it has sent.
-	end   *tob.Position // Without follow: behind those that it had at the beginning, once it has sent them.
-	err   error         // Of the last request, until the next one is accepted.
+	queue   []Delivery
+	bytes   int           // Of the queue.
+	next    tob.Position  // Behind the last delivery that it has sent.
+	end     *tob.Position // Without follow: behind those that it had at the beginning, once it has sent them.
+	cluster string        // The first name that it has told.
+	err     error         // Of the last request, until the next one is accepted.
 }
 
 func (m *merge) change(do func()) {
@@ -101,12 +105,15 @@ func (m *merge) read(ctx context.Context, c *Client, s *source) {
 
 // request reads one answer into a source.
 func (m *merge) request(ctx context.Context, c *Client, s *source, from tob.Position, follow bool) error {
-	body, err := c.deliveries(ctx, from, follow)
+	own := NewPin(cmp.Or(m.pin.Cluster(), s.cluster))
+	body, err := c.Pinned(own).deliveries(ctx, from, follow)
 	if err != nil {
 		return err
 	}
 	defer body.Close() //nolint:errcheck // It was only read.
-	m.change(func() { s.err = nil })
+	if !m.admits(s, own.Cluster()) {
+		return c.otherCluster(s.cluster, m.pin)
+	}
 	limited := &io.LimitedReader{R: body}
 	for r := (deliveryReader{r: newReader(limited, c.base)}); ctx.Err() == nil; {
 		limited.N = c.most
@@ -122,6 +129,31 @@ func (m *merge) request(ctx context.Context, c *Client, s *source, from tob.Posi
 		})
 	}
 	return ctx.Err()
+}
+
+// admits notes the name that a source has told, and tells whether the source may be of the cluster.
+func (m *merge) admits(s *source, cluster string) (admitted bool) {
+	m.change(func() {
+		s.cluster = cmp.Or(s.cluster, cluster)
+		same := 0
+		for _, o := range m.sources {
+			if o.cluster == s.cluster {
+				same++
+			}
+		}
+		if same > m.quorum.liars {
+			m.pin.admits(s.cluster)
+		}
+		if admitted = m.counts(*s); admitted {
+			s.err = nil
+		}
+	})
+	return admitted
+}
+
+// counts tells whether a source has told no other name than that of the cluster.
+func (m *merge) counts(s source) bool {
+	return s.cluster == "" || s.cluster == cmp.Or(m.pin.Cluster(), s.cluster)
 }
 
 // next waits for the next delivery. At the end the error is io.EOF.
@@ -174,7 +206,7 @@ func (m *merge) believed() (Delivery, bool) {
 	for i, s := range m.sources {
 		same := 0
 		for _, o := range m.sources[i:] {
-			if len(s.queue) > 0 && len(o.queue) > 0 && s.queue[0].equals(o.queue[0]) {
+			if len(s.queue) > 0 && len(o.queue) > 0 && m.counts(o) && s.queue[0].equals(o.queue[0]) {
 				same++
 			}
 		}
@@ -191,14 +223,21 @@ func (d Delivery) equals(o Delivery) bool {
 }
 
 // count describes the sources. Ended are those whose end is reached, and failed the others with an error.
+// Those of another cluster count as silent, as long as all of them may be liars.
 func (m *merge) count() (votes []vote[tob.Position], failed, ended int) {
+	strangers := 0
 	for i, s := range m.sources {
 		votes = append(votes, vote[tob.Position]{i, len(s.queue) > 0, s.next, s.err})
 		if s.end != nil && !m.from.Less(*s.end) {
 			ended++
+		} else if r, ok := errors.AsType[*RefusedError](s.err); ok && r.Status == OtherCluster {
+			strangers++
 		} else if s.err != nil {
 			failed++
 		}
+	}
+	if strangers > m.quorum.liars {
+		failed += strangers
 	}
 	return votes, failed, ended
 }

@@ -33,6 +33,7 @@ type Quorum struct {
 	members []member
 	liars   int
 	key     Key
+	pin     *Pin // That of the first Client, or nil.
 }
 
 // member is one process of a Quorum.
@@ -54,6 +55,8 @@ var ErrNoKey = errors.New("the client has no key: expected one that the processe
 
 // NewQuorum makes a Quorum of at least 3 × liars + 1 processes. Each Client must reach another process: a
 // liar with two addresses has two votes. A caller that only reads needs no key, and passes nil.
+//
+// The Pin of the first Client holds for all. Without a name, Deliveries gives it that of a correct process.
 func NewQuorum(processes []*Client, liars int, key Key) (*Quorum, error) {
 	switch {
 	case liars < 0:
@@ -65,13 +68,16 @@ func NewQuorum(processes []*Client, liars int, key Key) (*Quorum, error) {
 		return nil, fmt.Errorf("the key of the process %v: expected that of a client, with an id from %d on",
 			key.ID(), process.FirstClientKey)
 	}
-	q := &Quorum{liars: liars, key: key}
+	q := &Quorum{liars: liars, key: key, pin: processes[0].pin}
 	for _, c := range processes {
 		if slices.ContainsFunc(q.members, func(m member) bool { return strings.EqualFold(m.base, c.base) }) {
 			return nil, fmt.Errorf("%s is named twice: expected each process once", c.base)
 		}
 		wary := *c
-		wary.most = answerBytes
+		wary.most, wary.pin = answerBytes, nil
+		if q.pin.Cluster() != "" { // Otherwise a liar could answer first, and name the cluster.
+			wary.pin = q.pin
+		}
 		wary.http = &http.Client{ // A liar must not send the client elsewhere.
 			Transport:     c.http.Transport,
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },

@@ -55,6 +55,7 @@ that more of them answer than may lie. Without a key it trusts one process.`,
 	}
 	f := c.Flags()
 	o.AddFlags(f, clientcmd.Fallback)
+	o.AddCluster(f)
 	o.AddSigning(f)
 	o.AddLiars(f, "less than a third, with --signing-key")
 	f.StringVar(&o.Client, "client", "",
@@ -74,11 +75,13 @@ func newTailCommand() *cobra.Command {
 		Long: `Print the messages that a process has delivered, from a position on, and then
 new ones as they are delivered. If the process stops, the command continues with
 the next --to, or waits until a process is back. When the command ends before
-that, it prints the position to continue from.
+that, it prints the position to continue from. It stops at a cluster of another
+name, such as a restored one, whose positions may belong to other messages.
 
 The format text prints one payload a line. A payload that has a newline looks
 like two. The format json tells them apart: it prints one object a line, with
-the position, the client, the sequence number and the payload in base64.
+the position, the client, the sequence number and the payload in base64. On a
+terminal, control characters are replaced. A pipe gets the bytes as they are.
 
 With --liars the command reads from all processes of --to at once. It prints a
 message once more of them have sent it than may lie.`,
@@ -101,6 +104,7 @@ message once more of them have sent it than may lie.`,
 	}
 	f := c.Flags()
 	o.AddFlags(f, clientcmd.Fallback)
+	o.AddCluster(f)
 	o.AddLiars(f, "trust one")
 	f.StringVar(&o.From, "from", "1/0", "position of the first message, as `INSTANCE/OFFSET`")
 	f.BoolVar(&o.NoFollow, "no-follow", false, "end after the messages that are delivered now")

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"net/http"
@@ -107,6 +108,8 @@ func newMonitoring(m *metrics.Monitor, a Access) *handler {
 func (h *handler) build(routes []route, a Access) {
 	h.monitor.Register(h.meter.all...)
 	h.guard = newGuard(a, h.monitor.Log())
+	h.monitor.WatchFiles("apiTLS", h.guard.files)
+	h.monitor.WatchFiles(cmp.Or(a.TokenFileKey, "apiTokenFile"), h.guard.tokens.Watch())
 	mux, methods := http.NewServeMux(), map[string][]string{}
 	var paths []string
 	for _, r := range routes {
@@ -123,7 +126,7 @@ func (h *handler) build(routes []route, a Access) {
 	mux.HandleFunc("/", notFound(strings.Join(slices.Compact(paths), ", ")))
 	origins := http.NewCrossOriginProtection()
 	origins.SetDenyHandler(http.HandlerFunc(foreign))
-	h.Handler = h.meter.before(h.guard.before(origins.Handler(mux)))
+	h.Handler = h.meter.before(h.guard.before(origins.Handler(h.named(mux))))
 }
 
 // foreign answers a browser that sends a request for a page of another origin.

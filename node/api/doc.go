@@ -20,6 +20,7 @@
 //	A6 Room           connections leave the process the file descriptors that its log and links need
 //	A7 Guarded        no request is served without the configured TLS, and only the two probes without the
 //	                  configured certificate and token
+//	A8 Named          a request under /v1/ that names another cluster has no effect
 //
 // Assumptions: a client with valid credentials may use every route. Without any configured, so may each
 // program that reaches the address. A browser does not broadcast for pages of other origins.

@@ -25,8 +25,9 @@ const Fallback = "may be repeated, in case that one does not answer"
 // Connection has the flags with which a command reaches the HTTP API of processes. A flag that is not given
 // is read from the environment: PAXON_TOKEN_FILE stands for --token-file, and so on.
 type Connection struct {
-	flags *pflag.FlagSet
-	to    []string
+	flags   *pflag.FlagSet
+	to      []string
+	cluster string
 }
 
 // AddFlags adds the flags to a command. Several says what it does with more than one --to.
@@ -36,7 +37,7 @@ func (c *Connection) AddFlags(f *pflag.FlagSet, several string) {
 		"`URL` of the HTTP API of a process; "+several+" (or PAXON_TO, with commas)")
 	for _, flag := range [][2]string{
 		{"token", "bearer `TOKEN` for the API; other users of this machine can see flags"},
-		{"token-file", "`FILE` whose first line is the token"},
+		{"token-file", "`FILE` whose first line that is no comment is the token"},
 		{"ca", "`FILE` of the CA that has signed the API's certificate, if the system does not trust it"},
 		{"cert", "`FILE` of a client certificate"},
 		{"key", "`FILE` of the private key of --cert"},

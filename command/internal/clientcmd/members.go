@@ -13,6 +13,7 @@ import (
 
 	"paxon/client"
 	"paxon/command/internal/cli"
+	"paxon/internal/text"
 	"paxon/process"
 	"paxon/register"
 )
@@ -136,7 +137,7 @@ func (m *Members) atAny(ctx context.Context, do func(at *client.Client, now clie
 	if m.Format != "text" && m.Format != "json" {
 		return cli.Usagef("--format %q: expected text or json", m.Format)
 	}
-	clients, err := m.Clients()
+	clients, err := m.pinned()
 	if err != nil {
 		return err
 	}
@@ -218,7 +219,7 @@ func (m *Members) print(w io.Writer, now client.Members) error {
 			notes = append(notes, "unreachable")
 		}
 		line := fmt.Sprintf("%3d  %-21s  %-9s  %s", p.ID, p.Address, p.Role, strings.Join(notes, ", "))
-		cli.Say(w, "%s\n", strings.TrimRight(line, " "))
+		cli.Say(w, "%s\n", text.OneLine(strings.TrimRight(line, " ")))
 	}
 	if len(now.Retired) > 0 {
 		cli.Say(w, "retired: %s\n", strings.Trim(fmt.Sprintf("%d", now.Retired), "[]"))
@@ -228,7 +229,7 @@ func (m *Members) print(w io.Writer, now client.Members) error {
 		if d.Failure != "" {
 			line += "  fails: " + d.Failure
 		}
-		cli.Say(w, "%s\n", strings.TrimRight(line, " "))
+		cli.Say(w, "%s\n", text.OneLine(strings.TrimRight(line, " ")))
 	}
 	return nil
 }

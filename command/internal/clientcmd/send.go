@@ -92,7 +92,7 @@ func (o Send) sender(note Note) (*sender, error) {
 		s.name, s.named, s.sequence = name, true, o.Sequence
 	}
 	var err error
-	if s.processes, err = o.Clients(); err == nil {
+	if s.processes, err = o.pinned(); err == nil {
 		s.sign, err = o.signing(s.processes)
 	}
 	return s, err
@@ -197,11 +197,13 @@ func (s *sender) send(ctx context.Context, payload []byte, w io.Writer) error {
 		s.doubt = s.doubt || client.MayBeDelivered(err)
 		return err
 	})
-	var refused *client.RefusedError
+	unsigned := refusedAs(err, tob.Unsigned.String()) // Only another process can sign the message.
 	switch {
-	case errors.As(err, &refused) && refused.Status == tob.Forgotten.String():
+	case refusedAs(err, tob.Forgotten.String()):
 		_, err = fmt.Fprintln(w, "delivered before")
-	case err != nil && (client.Retryable(err) || ctx.Err() != nil || s.doubt && isUnsigned(err)):
+	case s.doubt && refusedAs(err, client.OtherCluster):
+		return fmt.Errorf("message %d of client %v may have been delivered: %w", s.sequence, s.name, err)
+	case err != nil && (client.Retryable(err) || ctx.Err() != nil || s.doubt && unsigned):
 		return s.resumable(brief(err))
 	case err != nil:
 		return fmt.Errorf("message %d of client %v: %w", s.sequence, s.name, err)
@@ -211,12 +213,6 @@ func (s *sender) send(ctx context.Context, payload []byte, w io.Writer) error {
 	s.sequence++
 	s.doubt = false
 	return err
-}
-
-// isUnsigned reports whether a process has rejected a message that only another one can sign.
-func isUnsigned(err error) bool {
-	refused, ok := errors.AsType[*client.RefusedError](err)
-	return ok && refused.Status == tob.Unsigned.String()
 }
 
 // brief drops the advice to send a message again, because this program does.

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"regexp"
 
 	"paxon/client"
 	"paxon/command/internal/cli"
@@ -35,28 +36,82 @@ func (o Tail) Run(ctx context.Context, w io.Writer, note Note) error {
 	if err != nil {
 		return err
 	}
-	failed := 0 // Number of processes in a row without a new message.
-	for at := 0; ; at = (at + 1) % len(processes) {
-		next, err := o.print(ctx, processes[at], from, w)
+	return o.follow(ctx, processes, from, w, note)
+}
+
+// follow reads from one process after the other.
+func (o Tail) follow(ctx context.Context, all []source, from tob.Position, w io.Writer, note Note) error {
+	failed := 0        // Number of processes in a row without a new message.
+	var truncated *gap // The smallest one among those.
+	for at := 0; ; at = (at + 1) % len(all) {
+		next, err := o.print(ctx, all[at], from, w)
 		if err == nil {
 			return nil
 		}
 		if next != from {
-			from, failed = next, 0
+			from, failed, truncated = next, 0, nil
 		}
 		failed++
-		if ctx.Err() != nil || !client.Retryable(err) || o.NoFollow && failed >= len(processes) {
-			return &cli.ResumableError{Err: Advise(err), How: "to continue: --from " + from.String()}
+		g := gapOf(err, from)
+		if g != nil && (truncated == nil || g.first.Less(truncated.first)) {
+			truncated = g
 		}
-		if failed == 1 {
+		switch {
+		case ctx.Err() != nil:
+			return resumeAt(from, err)
+		case refusedAs(err, client.OtherCluster):
+			return fmt.Errorf("stopped before %v: %w: to read the other cluster, begin again, or at a "+
+				"position that its backup has", from, err)
+		case truncated != nil && failed >= len(all):
+			return truncated.advice(from)
+		case g != nil: // Another process may have kept more.
+			continue
+		case !client.Retryable(err) || o.NoFollow && failed >= len(all):
+			return resumeAt(from, Advise(err))
+		case failed == 1:
 			note("%v: continuing from %v as soon as a process answers", err, from)
 		}
-		if failed >= len(processes) {
+		if failed >= len(all) {
 			if err := wait.For(ctx, retryPause); err != nil {
-				return &cli.ResumableError{Err: err, How: "to continue: --from " + from.String()}
+				return resumeAt(from, err)
 			}
 		}
 	}
+}
+
+func resumeAt(from tob.Position, err error) error {
+	return &cli.ResumableError{Err: err, How: "to continue: --from " + from.String()}
+}
+
+// gap is the answer of a process that has truncated a position.
+type gap struct {
+	err   error
+	first tob.Position // The first that it has kept, zero if it has not told that.
+}
+
+// gapOf returns nil for any other error. Every build names the first position in its reason. The reason of a
+// quorum may quote several processes. Then the lowest position counts, so that no liar makes a reader skip.
+func gapOf(err error, from tob.Position) *gap {
+	if !refusedAs(err, "truncated") {
+		return nil
+	}
+	g := &gap{err: err}
+	named := regexp.MustCompile(`expected (\S+) or later`)
+	for _, found := range named.FindAllStringSubmatch(err.Error(), -1) {
+		first, wrong := tob.ParsePosition(found[1])
+		if wrong == nil && from.Less(first) && (g.first.Instance == 0 || first.Less(g.first)) {
+			g.first = first
+		}
+	}
+	return g
+}
+
+// advice says how to go on behind the gap.
+func (g *gap) advice(from tob.Position) error {
+	if g.first.Instance == 0 {
+		return g.err
+	}
+	return resumeAt(g.first, fmt.Errorf("%w; that skips the messages from %v up to there", g.err, from))
 }
 
 // source is a process, or a quorum of them.
@@ -66,7 +121,7 @@ type source interface {
 
 // sources returns the processes, or with --liars their quorum.
 func (o Tail) sources() (all []source, err error) {
-	processes, err := o.Clients()
+	processes, err := o.pinned()
 	if err != nil {
 		return nil, err
 	}

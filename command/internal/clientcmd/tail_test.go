@@ -1,0 +1,151 @@
+package clientcmd
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/spf13/pflag"
+	"github.com/stretchr/testify/require"
+
+	"paxon/node"
+	"paxon/node/api"
+	"paxon/node/nodetest"
+	"paxon/process"
+	"paxon/register"
+	"paxon/tob"
+)
+
+// delivering returns the API of a cluster that has delivered some messages. An earlier build knows no header
+// with the name.
+func delivering(t *testing.T, name string, earlier bool, messages ...string) http.Handler {
+	t.Helper()
+	c := nodetest.New(t, nodetest.Config{
+		Processes: 1, Configure: func(_ process.ID, c *node.Config) { c.Cluster = name },
+	})
+	for _, m := range messages {
+		c.Broadcast(1, []byte(m))
+	}
+	h := api.New(c.Node(1))
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if earlier {
+			r.Header.Del("Paxon-Cluster")
+			w = nameless{w}
+		}
+		h.ServeHTTP(w, r)
+	})
+}
+
+type nameless struct{ http.ResponseWriter }
+
+func (n nameless) Unwrap() http.ResponseWriter { return n.ResponseWriter }
+
+func (n nameless) Header() http.Header {
+	n.ResponseWriter.Header().Del("Paxon-Cluster")
+	return n.ResponseWriter.Header()
+}
+
+// restoring is standard output. At the first write, another cluster takes the place of all processes.
+type restoring struct {
+	shown    strings.Builder
+	servers  []*httptest.Server
+	restored atomic.Bool
+}
+
+func newRestoring(t *testing.T, processes int, old, restored http.Handler) *restoring {
+	t.Helper()
+	r := &restoring{}
+	for range processes {
+		s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
+			map[bool]http.Handler{false: old, true: restored}[r.restored.Load()].ServeHTTP(w, request)
+		}))
+		t.Cleanup(s.Close)
+		r.servers = append(r.servers, s)
+	}
+	return r
+}
+
+func (r *restoring) Write(p []byte) (int, error) {
+	if strings.Contains(string(p), "new") {
+		return 0, fmt.Errorf("%q of the restored cluster", p)
+	}
+	if !r.restored.Swap(true) {
+		for _, s := range r.servers {
+			s.CloseClientConnections()
+		}
+	}
+	return r.shown.Write(p)
+}
+
+func (r *restoring) urls() (all []string) {
+	for _, s := range r.servers {
+		all = append(all, s.URL)
+	}
+	return all
+}
+
+func aim(t *testing.T, c *Connection, to []string, flags ...string) {
+	t.Helper()
+	f := pflag.NewFlagSet("", pflag.ContinueOnError)
+	c.AddFlags(f, "")
+	c.AddCluster(f)
+	c.AddLiars(f, "")
+	c.AddSigning(f)
+	require.NoError(t, f.Parse(append(flags, "--to", strings.Join(to, ","))))
+}
+
+func TestTailStopsAtARestoredCluster(t *testing.T) {
+	for _, earlier := range []bool{false, true} {
+		old := delivering(t, "demo", earlier, "old")
+		restored := delivering(t, "demo 2", earlier, "new0", "new1")
+		for processes, flags := range map[int][]string{1: nil, 2: nil, 4: {"--liars", "1"}} {
+			r, o := newRestoring(t, processes, old, restored), &Tail{From: "1/0", Format: "text"}
+			aim(t, &o.Connection, r.urls(), flags...)
+			err := o.Run(t.Context(), r, t.Logf)
+			require.ErrorContains(t, err, `this is the cluster "demo 2", expected "demo"`)
+			require.NotContains(t, err.Error(), "to continue")
+			require.Equal(t, "old\n", r.shown.String())
+
+			aim(t, &o.Connection, r.urls(), append(flags, "--cluster", "demo")...)
+			require.ErrorContains(t, o.Run(t.Context(), r, t.Logf), `expected "demo"`)
+		}
+	}
+}
+
+func TestSendStopsAtARestoredCluster(t *testing.T) {
+	r := newRestoring(t, 1, delivering(t, "demo", false), delivering(t, "demo 2", false))
+	o := &Send{Attempts: 3, Timeout: time.Minute}
+	aim(t, &o.Connection, r.urls())
+	err := o.Lines(t.Context(), strings.NewReader("a\nb\n"), r, t.Logf)
+	require.ErrorContains(t, err, `this is the cluster "demo 2", expected "demo"`)
+	require.ErrorContains(t, err, "message 2 of")
+}
+
+func TestTailFromATruncatedPosition(t *testing.T) {
+	serve := func(h http.Handler) string {
+		s := httptest.NewServer(h)
+		t.Cleanup(s.Close)
+		return s.URL
+	}
+	keeping := func(first register.Instance) string {
+		return serve(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			w.WriteHeader(http.StatusGone)
+			reason := &node.TruncatedError{From: tob.Position{Instance: 1}, First: first}
+			_, _ = fmt.Fprintf(w, `{"error":%q,"status":"truncated"}`, reason)
+		}))
+	}
+	o := &Tail{From: "1/0", Format: "text", NoFollow: true}
+	aim(t, &o.Connection, []string{keeping(60), keeping(53), keeping(70)})
+	require.ErrorContains(t, o.Run(t.Context(), io.Discard, t.Logf),
+		"skips the messages from 1/0 up to there: to continue: --from 53/0")
+
+	var out strings.Builder
+	aim(t, &o.Connection, []string{keeping(53), serve(delivering(t, "demo", false, "kept"))})
+	require.NoError(t, o.Run(t.Context(), &out, t.Logf))
+	require.Equal(t, "kept\n", out.String())
+}
