@@ -9,6 +9,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/text"
 	"paxon/process"
 )
 
@@ -53,7 +54,7 @@ func (p *outgoing) tell(incarnation process.Incarnation, c card) {
 	p.book.told, p.book.greeted = [2]string{}, true
 	for i, address := range [...]string{c.Listed, c.Address} {
 		if _, port, _ := net.SplitHostPort(address); len(address) <= maxAddress && port != "0" &&
-			address == oneLine(address) {
+			address == text.OneLine(address) {
 			p.book.told[i] = address
 		}
 	}
