@@ -44,8 +44,8 @@ func (p *Pin) admits(name string) bool {
 // Pinned returns a Client of the same process that talks only to the cluster of a Pin. Any other cluster
 // gives a *RefusedError with the Status OtherCluster. The two Clients share their connections.
 //
-// A process of an earlier build does not compare the name. Then only NewClient, Deliveries and Members do, by
-// asking for its status.
+// A process of an earlier build does not compare the name. Then only Deliveries and Members do, by asking for
+// its status.
 func (c *Client) Pinned(p *Pin) *Client {
 	pinned := *c
 	pinned.pin = p
@@ -76,10 +76,10 @@ func (c *Client) checkCluster(request *http.Request, response *http.Response) er
 	return c.otherCluster(name, c.pin)
 }
 
-// begins tells whether a request is one with which a reader, a sender or an operator begins at a process.
+// begins tells whether a request is one with which a reader or an operator begins at a process.
 func begins(r *http.Request) bool {
 	route := r.Method + " " + path.Base(r.URL.Path)
-	return route == "GET deliveries" || route == "POST clients" || route == "GET members"
+	return route == "GET deliveries" || route == "GET members"
 }
 
 func (c *Client) otherCluster(name string, expected *Pin) *RefusedError {
