@@ -14,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/wait"
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/link"
@@ -247,4 +248,10 @@ func alone(t *testing.T) machine.Config {
 	}
 	c.Storage.SegmentBytes = 1 << 18
 	return machine.Config{Node: c}
+}
+
+// pass lets virtual time pass. No real time does, because run has a bubble of synctest.
+func (c *cluster) pass(d time.Duration) {
+	c.t.Helper()
+	require.NoError(c.t, wait.For(c.t.Context(), d))
 }

@@ -31,7 +31,7 @@ func withWrongLearners(t *testing.T, members int, learners []process.ID, test fu
 			require.NoError(c.t, c.at[id].Read(c.ctx, func(*counter) {}))
 		}
 		c.do(c.at[1], "a", 1)
-		time.Sleep(2 * time.Second)
+		c.pass(2 * time.Second)
 		test(c)
 	})
 }

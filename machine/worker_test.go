@@ -69,7 +69,7 @@ func TestAFailedImageIsRetriedAfterAGrowingPause(t *testing.T) {
 				broken.Store(true)
 				word := strings.Repeat("a", 2000)
 				c.do(c.at[1], word, 1)
-				time.Sleep(8 * time.Second)
+				c.pass(8 * time.Second)
 				s := c.status(2)
 				require.True(c.t, 3 <= s.Failed && s.Failed <= 12 && s.Written == 0 && s.First == 1, "%+v", s)
 				c.do(c.at[2], word, 2)
@@ -77,7 +77,7 @@ func TestAFailedImageIsRetriedAfterAGrowingPause(t *testing.T) {
 				require.ErrorIs(c.t, err, k.cause)
 
 				broken.Store(false)
-				time.Sleep(5 * time.Second)
+				c.pass(5 * time.Second)
 				require.Positive(c.t, c.status(2).Written, "no further command is needed")
 				c.truncate(2)
 				c.Stop(2)
@@ -126,7 +126,7 @@ func TestAFailedFetchIsRetriedAfterAGrowingPause(t *testing.T) {
 		c.truncate(1, 2, 3)
 		full.Store(true)
 		c.empty(3)
-		time.Sleep(8 * time.Second)
+		c.pass(8 * time.Second)
 		fetches := slices.DeleteFunc(log.AllEntries(), func(e *logrus.Entry) bool {
 			return e.Message != "fetching an image"
 		})
