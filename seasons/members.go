@@ -1,6 +1,8 @@
 package seasons
 
 import (
+	"slices"
+
 	"fmt"
 
 	"paxon/omega"
@@ -26,6 +28,15 @@ type configured struct {
 }
 
 func (n configured) All() []process.ID { return n.configurations.All() }
+
+// Linked reports whether the host can send to a process. One that another process names may belong to a
+// configuration that is not delivered here yet.
+func (h Host) Linked(p process.ID) bool {
+	if c, ok := h.Net.(configured); ok {
+		return slices.Contains(c.Net.All(), p)
+	}
+	return slices.Contains(h.Net.All(), p)
+}
 
 // configure makes a host, its links and its registers follow the configurations.
 func (v Variant) configure(h Host, links *retransmit.Links) (Host, register.Config) {

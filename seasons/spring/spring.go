@@ -91,7 +91,15 @@ type following struct {
 	host  seasons.Host
 }
 
+// Leader is none while the others name a newcomer that this process has no link to yet.
 func (e following) Leader() (process.ID, bool) {
+	if p, ok := e.named(); ok && e.host.Linked(p) {
+		return p, true
+	}
+	return 0, false
+}
+
+func (e following) named() (process.ID, bool) {
 	members, enough := e.host.Members(), e.host.Enough
 	sourced, ok := e.omega.(omega.Sourced)
 	if !ok || enough == nil && slices.Equal(members, e.host.Net.All()) {

@@ -6,8 +6,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/fake"
 	"paxon/omega"
 	"paxon/process"
+	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/spring"
 	"paxon/sim"
@@ -85,5 +87,16 @@ func TestRuns(t *testing.T) {
 	require.Equal(t, "spring", v.Name)
 	for seed := range uint64(300) {
 		require.Nil(t, sim.Run(sim.DefaultConfig(v, 3), seed, nil).Violation, "seed %d", seed)
+	}
+}
+
+// A process that lags knows only the founders. The others may trust a newcomer, to which it cannot send.
+func TestAProcessWithoutALinkIsNoLeader(t *testing.T) {
+	h := seasons.Host{Net: fake.NewNet[retransmit.Packet](1, 3)}
+	for trusted, leader := range map[process.ID]process.ID{3: 3, 4: 0} {
+		o := sourced{outputs{of: []process.ID{1, trusted, trusted}}, []process.ID{1, 2, 3}}
+		elected, ok := spring.Season().Apply(seasons.Paxos()).Leader(h, o).Leader()
+		require.Equal(t, leader, elected)
+		require.Equal(t, leader != 0, ok)
 	}
 }
