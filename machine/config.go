@@ -16,7 +16,8 @@ import (
 // Config describes a replica. A zero field stands for its default.
 type Config struct {
 	// Node describes the process. Its RetainBytes is the history that stays for followers, by default 64 MiB.
-	// A follower that lacks more gets an image, so AbsentBytes is ignored.
+	// A follower that lacks more gets an image, so AbsentBytes is ignored. Its Stream gets all streams but
+	// those that begin with the byte image.FetchTag.
 	Node node.Config
 
 	// ImageBytes is the least history between two images, by default 64 MiB. A larger state makes the

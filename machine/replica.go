@@ -3,7 +3,6 @@ package machine
 import (
 	"context"
 	"errors"
-	"net"
 	"sync"
 	"time"
 
@@ -12,7 +11,6 @@ import (
 	"paxon/machine/state"
 	"paxon/machine/survey"
 	"paxon/node"
-	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
 	"paxon/tob"
@@ -39,6 +37,9 @@ type host struct {
 	images *image.Store
 	// notReplica is the error of a process whose roles keep no history, and nil otherwise.
 	notReplica error
+	// plain says that the host is that of a Follower. Table is then that of the broadcast at its start.
+	plain bool
+	table tob.Checkpoint
 
 	applier applier
 	outbox  outbox
@@ -64,6 +65,14 @@ type host struct {
 //
 // The error is that of node.Open, of a file, or of the machine.
 func Open[M Machine](c Config, m M) (*Replica[M], error) {
+	h, err := open(c, m, false)
+	if err != nil {
+		return nil, err
+	}
+	return &Replica[M]{h, m}, nil
+}
+
+func open(c Config, m Machine, plain bool) (*host, error) {
 	c, err := c.complete()
 	if err != nil {
 		return nil, err
@@ -72,7 +81,7 @@ func Open[M Machine](c Config, m M) (*Replica[M], error) {
 	if err != nil {
 		return nil, err
 	}
-	h := &host{config: c, opened: make(chan struct{})}
+	h := &host{config: c, plain: plain, opened: make(chan struct{})}
 	h.stopped, h.stop = context.WithCancelCause(context.Background())
 	h.close = sync.OnceValue(h.closeAll)
 	h.applier.wake = make(chan struct{}, 1)
@@ -85,7 +94,7 @@ func Open[M Machine](c Config, m M) (*Replica[M], error) {
 		_ = h.close() // Its error would be the same, or a consequence.
 		return nil, err
 	}
-	return &Replica[M]{h, m}, nil
+	return h, nil
 }
 
 // nodeConfig adds the parts of a machine to the process.
@@ -94,6 +103,9 @@ func (h *host) nodeConfig(origin string) node.Config {
 	v := replica.With(survey.With(*c.Composition), func(on seasons.Host, p *replica.Part) {
 		h.part, h.readers.survey = p, survey.Of(on)
 	})
+	if v.Name = h.config.name(origin); h.plain {
+		v = h.following(*c.Composition)
+	}
 	broadcast := v.Broadcast
 	v.Broadcast = func(on seasons.Host, parts tob.Parts) *tob.TOB {
 		deliver := parts.Deliver
@@ -103,7 +115,6 @@ func (h *host) nodeConfig(origin string) node.Config {
 		}
 		return broadcast(on, parts)
 	}
-	v.Name = h.config.name(origin)
 	c.Variant, c.Composition, c.RetainBytes, c.AbsentBytes, c.Stream = "", &v, 0, 0, h.serve
 	return c
 }
@@ -125,10 +136,13 @@ func (h *host) start(m Machine, fromBackup bool) (err error) {
 		h.applier.state, err = state.Recover(state.Config{
 			Process: c.Node.Process, Incarnation: order.Incarnation, Limits: c.limits(), Order: order.Limits,
 			Preordered: order.Preorder != nil, FromBackup: fromBackup, Askers: h.part.Askers(),
-			Entering: h.applier.offset.Store,
+			Entering: h.applier.offset.Store, Plain: h.plain, Table: h.table,
 		}, m, h.images)
 		return err
 	})
+	if err == nil {
+		err = h.replay()
+	}
 	if err != nil {
 		return err
 	}
@@ -138,17 +152,6 @@ func (h *host) start(m Machine, fromBackup bool) (err error) {
 		h.part.StartWarily(limits, worker{h}, worker{h}, func() { close(h.opened) })
 	})
 	return h.await(context.Background(), h.opened)
-}
-
-// serve sends an image to a peer.
-func (h *host) serve(to process.ID, conn net.Conn) {
-	select {
-	case <-h.opened:
-		if err := h.images.Serve(conn); err != nil && h.Err() == nil {
-			h.node.Log().WithField("peer", to.String()).WithError(err).Warn("sending an image has failed")
-		}
-	default:
-	}
 }
 
 // enter adds a task that Close waits for, unless the replica has stopped.

@@ -25,16 +25,29 @@ func Salvage(ctx context.Context, s *node.Survivor, m Machine) error {
 		&c.Limits.Sessions, &c.Limits.ResultBytes, &c.Limits.ReplyBytes); err != nil {
 		return fmt.Errorf("machine: %s is of %q: expected a replica", s.Dir, s.Identity.Variant)
 	}
+	return salvage(ctx, s, c, m)
+}
+
+// SalvageFollower is Salvage for the directory of a Follower.
+func SalvageFollower(ctx context.Context, s *node.Survivor, m Machine) error {
+	return salvage(ctx, s, state.Config{Order: seasons.DefaultOptions().Limits, Plain: true}, m)
+}
+
+func salvage(ctx context.Context, s *node.Survivor, c state.Config, m Machine) error {
 	if _, durable := m.(Durable); durable {
 		return errors.New("machine: Salvage of a Durable machine: expected one that keeps no state itself")
 	}
-	images, err := image.Open(untouched{s.FS}, s.FS.PathJoin(s.Dir, folder),
-		image.Options{Cluster: s.Identity.Cluster})
-	if err != nil {
-		return err
+	var files state.Files = noImages{} // The directory of a Follower may be one of node.Open.
+	dir := s.FS.PathJoin(s.Dir, folder)
+	if _, err := s.FS.Stat(dir); !errors.Is(err, os.ErrNotExist) || !c.Plain {
+		images, err := image.Open(untouched{s.FS}, dir, image.Options{Cluster: s.Identity.Cluster})
+		if err != nil {
+			return err
+		}
+		defer images.Close()
+		files = images
 	}
-	defer images.Close()
-	a, err := state.Recover(c, m, images)
+	a, err := state.Recover(c, m, files)
 	if err != nil {
 		return err
 	}
@@ -52,6 +65,11 @@ func Salvage(ctx context.Context, s *node.Survivor, m Machine) error {
 	}
 	return nil
 }
+
+// noImages is the files of a directory without images, as far as a machine that is not Durable reads them.
+type noImages struct{ state.Files }
+
+func (noImages) Newest() state.Base { return state.Base{} }
 
 // untouched is a file system on which image.Open removes and makes nothing.
 type untouched struct{ vfs.FS }

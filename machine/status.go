@@ -53,7 +53,9 @@ func (h *host) Status(ctx context.Context) (Status, error) {
 		s.First, s.Next = h.node.Bounds()
 		s.Image, s.ImageSize, s.NeedsImage = newest.Next, newest.Size, h.part.Lacks()
 		h.applier.progress.look(func(t *state.Trail) { s.Applied, s.Sum = t.Next, t.Sum })
-		s.Reads = h.readers.survey.Method()
+		if !h.plain {
+			s.Reads = h.readers.survey.Method()
+		}
 		close(done)
 	})
 	if err := h.await(ctx, done); err != nil {

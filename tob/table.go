@@ -62,6 +62,9 @@ func (c *Clients) Checkpoint() Checkpoint {
 	return Checkpoint{c.next, c.clients.horizon, rows}
 }
 
+// Table returns the table of clients and the configurations as of Next.
+func (t *TOB) Table() Checkpoint { return t.table().Checkpoint() }
+
 // Preordered reports whether the checkpoint has the row of an epoch. Each one does that a broadcast with a
 // Preorder has taken.
 func (c Checkpoint) Preordered() bool {

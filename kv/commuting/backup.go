@@ -3,9 +3,9 @@ package commuting
 import (
 	"context"
 	"iter"
-	"maps"
 
 	"paxon/kv"
+	"paxon/machine"
 	"paxon/node"
 	"paxon/node/backup"
 	"paxon/register"
@@ -19,10 +19,7 @@ func (e *Engine) Items(ctx context.Context, see func(key string, item kv.Item) e
 	if _, err := e.execute(ctx, ctx, command{kind: list}); err != nil {
 		return err
 	}
-	e.replica.mu.Lock()
-	items := maps.Clone(e.replica.items)
-	e.replica.mu.Unlock()
-	return existing(items, see)
+	return existing(e.replica.all(), see)
 }
 
 func existing(items map[string]kv.Item, see func(key string, item kv.Item) error) error {
@@ -39,16 +36,11 @@ func existing(items map[string]kv.Item, see func(key string, item kv.Item) error
 
 // Salvage is Items of a stopped process.
 func Salvage(s *node.Survivor, see func(key string, item kv.Item) error) error {
-	r := replica{items: map[string]kv.Item{}}
-	for batch, err := range s.Batches(s.First) {
-		if err != nil {
-			return err
-		}
-		for m := range tob.Unpack(batch) {
-			r.apply(decode(string(m.Payload)))
-		}
+	r := newReplica()
+	if err := machine.SalvageFollower(context.Background(), s, r); err != nil {
+		return err
 	}
-	return existing(r.items, see)
+	return existing(r.delivered, see)
 }
 
 // restoredBatch is about the length of a batch in a restored history.

@@ -42,6 +42,14 @@ func swap(key string, from, to kv.Item) command {
 
 func (c command) writes() bool { return c.kind == set || c.kind == remove }
 
+// item is the item that a write puts.
+func (c command) item() kv.Item {
+	if c.kind == set {
+		return kv.Item{Exists: true, Version: c.version, Value: []byte(c.value)}
+	}
+	return kv.Item{Version: c.version}
+}
+
 func (c command) encode() []byte {
 	b := append(make([]byte, 0, headerBytes+len(c.key)+len(c.value)), c.kind)
 	for _, n := range []uint64{c.id, c.expected, c.version, uint64(len(c.key))} {

@@ -13,7 +13,9 @@ import (
 	"github.com/zeebo/xxh3"
 
 	"paxon/kv"
+	"paxon/machine"
 	"paxon/node"
+	"paxon/node/metrics"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/seasons/generalized"
@@ -23,9 +25,10 @@ import (
 
 // Engine is a kv.Engine at one process.
 type Engine struct {
+	follower    *machine.Follower
 	node        *node.Node
 	about       []kv.Field
-	replica     replica
+	replica     *replica
 	undelivered atomic.Int64 // The commands of this process that have no position yet.
 
 	mu     sync.Mutex
@@ -44,8 +47,11 @@ func compose(recovery generalized.Recovery) (seasons.Variant, error) {
 	}))
 }
 
-// Open starts a process, and replays its history. It sets Composition, Stable and RetainBytes of the
-// configuration. The caller closes the engine. The error is one of node.Open or node.Cursor.Next.
+// Open starts a process, restores its snapshot, and replays the history behind it. It sets Composition and
+// Stable of the configuration. The caller closes the engine. The error is one of machine.Follow.
+//
+// RetainBytes is the history that stays for the peers, and the least history between two snapshots. The
+// default is 64 MiB.
 //
 // A key and its value must fit into one payload. Without Options in the configuration, that is 9 MiB.
 func Open(config node.Config, recovery generalized.Recovery) (*Engine, error) {
@@ -59,28 +65,35 @@ func Open(config node.Config, recovery generalized.Recovery) (*Engine, error) {
 			{Name: "process", Value: config.Process.String()},
 			{Name: "variant", Value: v.Name},
 		},
-		replica: replica{items: map[string]kv.Item{}, callers: map[uint64]chan<- kv.Item{}},
+		replica: newReplica(),
 		queues:  map[string][]*operation{},
 	}
-	config.Composition, config.Stable, config.RetainBytes = &v, e.replica.stable, 0
+	g := &gate{replica: e.replica}
+	config.Composition, config.Stable = new(g.watching(v)), g.stable
 	if config.Options == nil {
 		config.Options = new(seasons.DefaultOptions())
 		config.Options.Limits.Payload = defaultPayload
 	}
-	if e.node, err = node.Open(config); err != nil {
+	e.follower, err = machine.Follow(machine.Config{Node: config, ImageBytes: config.RetainBytes}, e.replica)
+	if err != nil {
 		return nil, err
 	}
-	if err := e.replica.replay(e.node.Cursor(tob.Position{})); err != nil {
-		return nil, errors.Join(err, e.Close())
-	}
+	e.node = e.follower.Node()
+	g.follower.Store(e.follower)
 	return e, nil
 }
 
 // Node is the process under the engine, for its status. The caller must not broadcast there.
 func (e *Engine) Node() *node.Node { return e.node }
 
+// Status returns the state of the history and the snapshots.
+func (e *Engine) Status(ctx context.Context) (machine.Status, error) { return e.follower.Status(ctx) }
+
+// Monitor returns a new observer of the process, for metrics and probes.
+func (e *Engine) Monitor() *metrics.Monitor { return e.follower.Monitor() }
+
 // Close stops the process: see node.Node.Close.
-func (e *Engine) Close() error { return e.node.Close() }
+func (e *Engine) Close() error { return e.follower.Close() }
 
 // Done is closed when the process has stopped.
 func (e *Engine) Done() <-chan struct{} { return e.node.Done() }
@@ -133,7 +146,19 @@ func (e *Engine) Info() []kv.Section {
 // execute broadcasts a command, and returns the item that it has found when it became stable. The first
 // context bounds the wait for room, and the second one the wait for the result.
 func (e *Engine) execute(submit, await context.Context, c command) (kv.Item, error) {
-	c.id = rand.Uint64()
+	for {
+		if found, err := e.attempt(submit, await, c); c.writes() || !errors.Is(err, errSkipped) {
+			return found, err
+		}
+	}
+}
+
+// errSkipped says that this process has not applied its own command, and never will.
+var errSkipped = errors.New("the process has caught up by a snapshot, which may have the change: " +
+	"read the key")
+
+func (e *Engine) attempt(submit, await context.Context, c command) (kv.Item, error) {
+	c.id = max(rand.Uint64(), noCaller+1)
 	payload := c.encode()
 	if limit := e.node.PayloadLimit(); len(payload) > limit {
 		return kv.Item{}, &node.TooLargeError{Size: len(payload), Limit: limit}
@@ -144,7 +169,11 @@ func (e *Engine) execute(submit, await context.Context, c command) (kv.Item, err
 	found, cancel := e.replica.expect(c.id)
 	defer cancel()
 	e.undelivered.Add(1)
-	err := e.node.Submit(submit, tob.Broadcast{Payload: payload}, func(tob.Outcome) { e.undelivered.Add(-1) })
+	ended := make(chan tob.Outcome, 1)
+	err := e.node.Submit(submit, tob.Broadcast{Payload: payload}, func(o tob.Outcome) {
+		e.undelivered.Add(-1)
+		ended <- o
+	})
 	if err != nil {
 		e.undelivered.Add(-1)
 		return kv.Item{}, err
@@ -152,9 +181,23 @@ func (e *Engine) execute(submit, await context.Context, c command) (kv.Item, err
 	select {
 	case item := <-found:
 		return item, nil
+	case o := <-ended:
+		return e.late(await, o, found)
 	case <-await.Done():
 		return kv.Item{}, await.Err()
 	case <-e.Done():
 		return kv.Item{}, e.Err()
 	}
+}
+
+// late returns the item that a command has found, after its broadcast has ended.
+func (e *Engine) late(ctx context.Context, o tob.Outcome, found <-chan kv.Item) (kv.Item, error) {
+	var err error
+	if len(found) == 0 && o.Status == tob.Delivered {
+		err = e.follower.Await(ctx, o.Position.Instance)
+	}
+	if len(found) > 0 {
+		return <-found, nil
+	}
+	return kv.Item{}, cmp.Or(e.Err(), err, errSkipped)
 }

@@ -13,9 +13,12 @@ import (
 	"paxon/machine/state"
 )
 
+// FetchTag is the first byte that a fetcher sends on its connection.
+const FetchTag = 'F'
+
 // The first bytes of the messages.
 const (
-	tagFetch = 'F'
+	tagFetch = FetchTag
 	tagChunk = 'C'
 	tagGone  = 'G'
 )

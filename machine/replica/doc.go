@@ -1,7 +1,7 @@
 // Package replica is the part of a replicated machine that runs on the event loop. It decides when to write,
 // fetch and install an image, and how much history to keep. It also compares the sums of the replicas.
 //
-//	Implements   Part, which With adds to a variant
+//	Implements   Part, which With or Retrofit adds to a variant
 //	Uses         tob.TOB, process.Net, process.Clock; a Worker for all that takes long
 //	Requests     Start, StartWarily, Held, Truncate
 //	Indications  the calls of the Worker and of the Notary

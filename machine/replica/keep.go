@@ -76,7 +76,8 @@ func (p *Part) syncIfDue(v view) {
 	})
 }
 
-// truncate drops the history that neither a restart nor a loan needs. Other peers do not count (SM5).
+// truncate drops the history that neither a restart nor a loan needs, nor a peer that cannot fetch an
+// image. Other peers do not count (SM5).
 func (p *Part) truncate(v view) {
 	k := &p.keeping
 	k.retain(size{v.applied.Next, v.applied.Bytes}, p.config.RetainBytes)
@@ -93,6 +94,9 @@ func (p *Part) truncate(v view) {
 		}
 		if l.open() {
 			below = min(below, l.needs(r))
+		}
+		if q.build.earlier() {
+			below = min(below, q.build.stable)
 		}
 	}
 	if p.tob.Drop(below) < min(below, k.asked) { // The machine may have been ahead of the broadcast.

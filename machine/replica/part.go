@@ -79,6 +79,7 @@ type peer struct {
 	stuck  int // For so long it has applied nothing, although it could.
 	loan   loan
 	sums   comparison
+	build  build
 	// reaches is the instance that its state and history reach in this incarnation, 0 if that is unknown.
 	reaches register.Instance
 

@@ -24,6 +24,11 @@ type Config struct {
 	Askers int
 	// Entering is called with the offset of each command, before the machine gets it. It may be nil.
 	Entering func(offset uint32)
+	// Plain says that each message is one command, and no parcel. There are no sessions, cuts or outcomes.
+	Plain bool
+	// Table is that of the broadcast at some instance, or zero. The Applier adopts it there. A restored
+	// history does not tell the table that its cluster began with.
+	Table tob.Checkpoint
 }
 
 // Applier drives a machine. Its methods must not be called concurrently. After an error other than
@@ -87,7 +92,9 @@ func (a *Applier) Apply(batch register.Value) ([]Outcome, error) {
 	clear(a.outcomes)
 	a.sums, a.outcomes = a.sums[:0], a.outcomes[:0]
 	a.batch = Batch{applier: a, messages: tob.Scan(batch), next: tob.Position{Instance: a.Next()}}
-	a.order.Deliver(batch)
+	if a.order.Deliver(batch); a.order.Next() == a.config.Table.Next {
+		a.order = tob.NewClients(a.config.Order, a.config.Preordered, a.config.Table)
+	}
 	a.bytes += int64(len(batch)) + InstanceBytes
 	err := a.run()
 	return a.outcomes, err

@@ -71,6 +71,14 @@ func (b *Batch) Next() bool {
 }
 
 func (b *Batch) nextEntry() bool {
+	if b.applier.config.Plain {
+		if !b.messages.Next() {
+			return false
+		}
+		payload := b.messages.Message().Payload
+		b.parcel = parcel{bytes: payload, to: len(payload)}
+		return true
+	}
 	for !b.parcel.next() {
 		if !b.messages.Next() {
 			return false

@@ -59,6 +59,8 @@ func TestTagsAreFixed(t *testing.T) {
 	require.NoError(t, err)
 	variants = append(variants, replica.With(survey.With(byzantine), nil))
 	variants[1].Name = "machine among liars"
+	variants = append(variants, replica.Retrofit(plain, nil))
+	variants[len(variants)-1].Name = "follower"
 	for _, e := range slices.Concat(catalog.Variants(), catalog.Family()) {
 		variants = append(variants, e.Variant)
 	}

@@ -1,0 +1,75 @@
+package machine
+
+import (
+	"context"
+	"errors"
+
+	"paxon/machine/replica"
+	"paxon/node"
+	"paxon/node/metrics"
+	"paxon/register"
+	"paxon/seasons"
+)
+
+// Follower is a machine whose commands are the messages of a plain broadcast. The program broadcasts at Node.
+// A Follower has the images and the truncation of a Replica, and no sessions or reads. Its methods are safe
+// for concurrent use.
+type Follower struct{ host *host }
+
+// Follow is Open for a Follower. It returns once the stored history is applied.
+//
+// The directory may be one of node.Open, and so may the peers. Such a peer cannot fetch an image. Once it has
+// been heard, the history that it lacks is kept. The variant must have no liars.
+func Follow(c Config, m Machine) (*Follower, error) {
+	if c.Node.Byzantine() {
+		return nil, errors.New("machine: Follow with a variant that has liars: expected Open")
+	}
+	h, err := open(c, m, true)
+	if err != nil {
+		return nil, err
+	}
+	return &Follower{h}, nil
+}
+
+// following adds the part of a Follower to a variant.
+func (h *host) following(v seasons.Variant) seasons.Variant {
+	return replica.Retrofit(v, func(_ seasons.Host, p *replica.Part) { h.part, h.table = p, p.TOB().Table() })
+}
+
+// replay applies the history that a Follower has started with. An image of an earlier instance might have
+// another table of clients than the broadcast had.
+func (h *host) replay() (err error) {
+	for more := true; more && h.applier.progress.applied() < h.table.Next; {
+		more, err = h.applyFrom(h.applier.progress.applied())
+	}
+	return err
+}
+
+// Node is the process under the machine. The caller must not truncate there.
+func (f *Follower) Node() *node.Node { return f.host.node }
+
+// Applied is the first instance that is not applied, or 0 without a valid state.
+func (f *Follower) Applied() register.Instance { return f.host.applier.progress.applied() }
+
+// Await waits until an instance is applied, or an image has replaced it. The error is that of ctx, or of a
+// process that has stopped.
+func (f *Follower) Await(ctx context.Context, l register.Instance) error {
+	for {
+		changed := f.host.applier.progress.watch()
+		if f.Applied() > l {
+			return nil
+		}
+		if err := f.host.await(ctx, changed); err != nil {
+			return err
+		}
+	}
+}
+
+// Status is Replica.Status, without Reads.
+func (f *Follower) Status(ctx context.Context) (Status, error) { return f.host.Status(ctx) }
+
+// Monitor is Replica.Monitor.
+func (f *Follower) Monitor() *metrics.Monitor { return f.host.Monitor() }
+
+// Close is Replica.Close.
+func (f *Follower) Close() error { return f.host.Close() }
