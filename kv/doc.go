@@ -3,18 +3,21 @@
 //
 //	Implements   Value (what the bytes of an item mean), Expiry (deletes items after their TTL)
 //	Uses         Engine: what replicates the items; a Transactor also changes several keys at once
-//	Requests     NewExpiry, Run, Changed, Remaining, RemainingUnseen, Expired; Value.Encode, Decode
+//	Requests     NewExpiry, Run, Changed, Kept, Remaining, RemainingUnseen, Expired, Lifetimes, Learn;
+//	             Value.Encode, Value.Continuing, Decode
 //	Indications  none: an expired item is deleted by a change of the engine, like any other
 //
 // Properties:
 //
-//	KV1 Never early   an item is deleted no sooner than its TTL after the request that set it; at the
-//	                  process that served the request, no sooner than its TTL after the answer
+//	KV1 Never early   an item is deleted no sooner than its TTL after the request that set it; the process
+//	                  that served the request counts the TTL from the answer
 //	KV2 Agreed        an item expires for all clients at once, by a change of its register
-//	KV3 Exactly it    only the version that was watched expires, and no value that was put since
+//	KV3 Exactly it    only the lifetime that was watched expires, and no value that was put with another
 //	KV4 In the end    an item expires if a process runs that has seen it, and nothing newer of its key:
 //	                  at most a TTL and 1.5 s after that process saw it, once changes succeed
-//	KV5 Bounded       Expiry keeps one entry for each key with a TTL
+//	KV5 Bounded       Expiry keeps at most two entries for a key, each until the end of its TTL
+//	KV6 Handed over   after Learn, KV4 holds with the time that the other process has told
+//	KV7 Not renewed   a change that keeps the TTL moves its end at no process to a later time
 //
 // Assumptions: the clocks of all processes run at about the right rate. They need not agree, because no
 // time of day is stored or sent. Linux stops these clocks while a machine sleeps. If all machines sleep,
@@ -24,12 +27,10 @@
 //
 // The header of a value carries its TTL as a duration. Every process counts it on its own monotonic clock:
 //
-//   - The process where the item was set counts from the engine's acknowledgement. It then deletes the item
+//   - The process where the TTL was set counts from the engine's acknowledgement. It then deletes the item
 //     if that is still at the same version.
-//   - Every other process counts from when its copy accepted the item, and waits 0.5 to 1.5 s longer.
-//     Normally it finds the item deleted. If the first process has crashed, one of the others deletes it.
-//   - A process that starts counts from its start. If all processes have crashed, or no running one has
-//     seen the item, it may live for up to another TTL.
+//   - Every other process counts from when it first saw the item, and waits 0.5 to 1.5 s longer. Normally
+//     it finds the item deleted. If the first process has stopped since, one of the others deletes it.
 //
 // Until the deletion is decided, all clients see the item. Any other change of the key may find earlier, by
 // Expired, that the TTL has passed at this process. It then treats the item as deleted, and one decision
@@ -42,6 +43,15 @@
 // cost a read each time. If the newest was never decided, this process does not expire the older one. A
 // process that holds or reads only the older one does.
 //
-// A change that keeps the TTL, such as an increment, makes a new version. Its TTL is what remains by the
-// clock of the process that makes the change. If that process has not seen the item, it is the full TTL.
+// # Lifetimes
+//
+// A process sees an item late after a start, in an image, or as a newcomer. Its own count is then too long.
+// No count is ever too short, so the earliest end that any process knows is right. Lifetimes yields the
+// remaining times of one process, and Learn keeps the earlier end at another. Package kv/host connects the
+// two. Once no running process knows the end, the TTL in the header counts again in full.
+//
+// A change that keeps the TTL, such as an increment, makes a new version by Value.Continuing. Its TTL is what
+// remains by the count of its process. Its Mark is chosen so that Mark plus TTL stays the same. This sum is
+// the ID of the lifetime. A process that sees the same ID again keeps the earlier end. So the format of
+// values has no field for it, and builds that draw a Mark for each change read all values.
 package kv

@@ -19,25 +19,40 @@ type Expiry struct {
 
 	mu      sync.Mutex
 	watches map[string]*watch // By key. A watch that is being expired is here, and not in due.
+	heard   map[string]*watch // Likewise, for items that only other processes have seen: see Learn.
 	due     dueHeap
 	wake    chan struct{} // Of one element: another watch is the first that is due.
 }
 
-// watch is one version of a key with a TTL, as this process has seen it.
+// watch is one version of a key with a TTL.
 type watch struct {
-	key     string
-	version uint64
-	mark    uint64
-	ttl     time.Duration
-	seen    time.Time // When the TTL begins at this process: see the package comment.
-	own     bool      // This process made the change, which is therefore decided.
-	due     time.Time // When to expire it: seen + ttl, and later if another process made the change.
-	index   int       // Its place in Expiry.due, -1 while it is being expired.
+	key      string
+	version  uint64
+	lifetime uint64    // See Lifetime.ID.
+	end      time.Time // The earliest end of the lifetime that this process knows.
+	role     role
+	decided  bool      // This process made this version, and has the acknowledgement.
+	due      time.Time // When to expire it: at end, and later for a witness.
+	index    int       // Its place in Expiry.due, -1 while it is being expired.
 }
 
-// A process that did not set the TTL waits longer, by patience and a random part of spread. Normally it
-// then finds the item deleted. If the process that set the TTL has crashed, the others do not all try at
-// once. A failed attempt is repeated after the same time.
+// role is the part that a process has in a lifetime.
+type role uint8
+
+const (
+	witness role = iota
+	keeper       // It has made a change that keeps the lifetime.
+	setter       // It has made the change that began the lifetime.
+)
+
+// covers reports whether an item has the lifetime that w watches. A nil watch covers none.
+func (w *watch) covers(version, lifetime uint64) bool {
+	return w != nil && w.lifetime == lifetime && (w.version == version || lifetime >= leastLifetime)
+}
+
+// A witness waits longer, by patience and a random part of spread. Normally it then finds the item deleted.
+// If the process that set the TTL has crashed, the others do not all try at once. A failed attempt is
+// repeated after the same time.
 const (
 	patience = 500 * time.Millisecond
 	spread   = time.Second
@@ -51,25 +66,28 @@ const expiring = 64
 func NewExpiry(engine Engine, timeout time.Duration, log logrus.FieldLogger) *Expiry {
 	x := &Expiry{
 		engine: engine, log: log, timeout: timeout,
-		watches: map[string]*watch{}, wake: make(chan struct{}, 1),
+		watches: map[string]*watch{}, heard: map[string]*watch{}, wake: make(chan struct{}, 1),
 	}
-	engine.Watch(func(key string, item Item) { x.note(key, item, false) })
+	engine.Watch(func(key string, item Item) { x.note(key, item, witness) })
 	return x
 }
 
 // Changed records the item that a change of this process has put. Call it after the engine has acknowledged
 // the change: the TTL begins now.
-func (x *Expiry) Changed(key string, item Item) { x.note(key, item, true) }
+func (x *Expiry) Changed(key string, item Item) { x.note(key, item, setter) }
+
+// Kept is Changed for an item whose value is one of Value.Continuing. Its TTL does not begin again.
+func (x *Expiry) Kept(key string, item Item) { x.note(key, item, keeper) }
 
 // Remaining returns how long a current item still lives by the clock of this process: at least 1 ms, or 0
-// if it lives for ever. If this process has not seen the item before, its TTL begins now.
+// if it lives for ever. If this process knows nothing of the item, its TTL begins now.
 func (x *Expiry) Remaining(key string, item Item) time.Duration {
-	x.note(key, item, false)
+	x.note(key, item, witness)
 	return x.RemainingUnseen(key, item)
 }
 
 // RemainingUnseen is Remaining without a side effect, for functions that are passed to Engine.Change. For
-// an item that this process has not seen before it returns the full TTL, which does not begin.
+// an item that this process knows nothing of, it returns the full TTL, which does not begin.
 func (x *Expiry) RemainingUnseen(key string, item Item) time.Duration {
 	left, limited := x.untilExpired(key, item)
 	if !limited {
@@ -78,10 +96,10 @@ func (x *Expiry) RemainingUnseen(key string, item Item) time.Duration {
 	return max(left, time.Millisecond)
 }
 
-// Expired reports whether the TTL of an item has passed since this process saw it. A change may then
-// treat the item as deleted: delete it, or put another in its place. Without this rule a key that is
-// changed all the time and keeps its TTL would never expire. Each change makes a new version, which Run
-// has to watch again.
+// Expired reports whether this process knows that the TTL of an item has passed. A change may then treat
+// the item as deleted: delete it, or put another in its place. Without this rule a key that is changed all
+// the time and keeps its TTL might never expire. Each change makes a new version, which Run has to watch
+// again.
 func (x *Expiry) Expired(key string, item Item) bool {
 	left, limited := x.untilExpired(key, item)
 	return limited && left <= 0
@@ -113,13 +131,16 @@ func (x *Expiry) untilExpired(key string, item Item) (left time.Duration, limite
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if w := x.watches[key]; w != nil && w.version == item.Version && w.mark == v.Mark {
-		return w.ttl - time.Since(w.seen), true
+	left = v.TTL
+	for _, w := range [...]*watch{x.watches[key], x.heard[key]} {
+		if w.covers(item.Version, v.lifetime()) {
+			left = min(left, time.Until(w.end))
+		}
 	}
-	return v.TTL, true
+	return left, true
 }
 
-// Len returns how many keys are watched.
+// Len returns how many keys with a TTL this process has seen.
 func (x *Expiry) Len() int {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -127,37 +148,70 @@ func (x *Expiry) Len() int {
 }
 
 // note updates the watch of a key to an item that this process has seen.
-func (x *Expiry) note(key string, item Item, own bool) {
+func (x *Expiry) note(key string, item Item, as role) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.noteLocked(key, item, as)
+}
+
+func (x *Expiry) noteLocked(key string, item Item, as role) {
 	var v Value
 	if item.Exists {
 		v, _ = Decode(item.Value) // Without a valid header there is no TTL.
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	w := x.watches[key]
+	w, lifetime := x.watches[key], v.lifetime()
+	known := v.TTL > 0 && w.covers(item.Version, lifetime)
 	switch {
-	case w == nil && v.TTL == 0, w != nil && item.Version < w.version:
+	case w == nil, item.Version > w.version:
+	case item.Version < w.version && known && as == setter:
+		x.move(w, time.Now().Add(v.TTL), setter) // A change that keeps the TTL has overtaken the answer.
 		return
-	case w != nil && item.Version == w.version && w.own:
-		return // The watched item is decided, so this one is the same, or was never decided.
-	case w != nil && item.Version == w.version && w.mark == v.Mark && !own:
-		return // Seen before.
+	case item.Version < w.version, known && as == witness:
+		return
+	case w.decided:
+		return // This item is the same, or was never decided.
 	}
-	if w != nil {
-		x.drop(w)
+	heard := x.heard[key]
+	if heard != nil && heard.version <= item.Version {
+		x.drop(x.heard, heard)
 	}
 	if v.TTL == 0 {
+		if w != nil {
+			x.drop(x.watches, w)
+		}
 		return
 	}
-	w = &watch{
-		key: key, version: item.Version, mark: v.Mark, ttl: v.TTL, seen: time.Now(), own: own,
+	next := &watch{
+		key: key, version: item.Version, lifetime: lifetime,
+		end: time.Now().Add(v.TTL), role: as, decided: as != witness,
 	}
-	w.due = w.seen.Add(w.ttl)
-	if !own {
+	for _, earlier := range [...]*watch{w, heard} {
+		if as != setter && earlier.covers(item.Version, lifetime) {
+			if next.role = max(next.role, earlier.role); earlier.end.Before(next.end) {
+				next.end = earlier.end
+			}
+		}
+	}
+	x.put(x.watches, next)
+}
+
+// put schedules a watch, in the place of the one that its key has in a table.
+func (x *Expiry) put(table map[string]*watch, w *watch) {
+	if old := table[w.key]; old != nil && old.index >= 0 {
+		heap.Remove(&x.due, old.index)
+	}
+	if w.due = w.end; w.role == witness {
 		w.due = w.due.Add(patience + rand.N(spread))
 	}
-	x.watches[key] = w
+	table[w.key] = w
 	x.push(w)
+}
+
+// move replaces a watch in Expiry.watches by one with another end.
+func (x *Expiry) move(w *watch, end time.Time, as role) {
+	moved := *w
+	moved.end, moved.role = end, as
+	x.put(x.watches, &moved)
 }
 
 func (x *Expiry) push(w *watch) {
@@ -170,8 +224,8 @@ func (x *Expiry) push(w *watch) {
 	}
 }
 
-func (x *Expiry) drop(w *watch) {
-	delete(x.watches, w.key)
+func (x *Expiry) drop(table map[string]*watch, w *watch) {
+	delete(table, w.key)
 	if w.index >= 0 {
 		heap.Remove(&x.due, w.index)
 	}
@@ -227,7 +281,7 @@ func (x *Expiry) expire(ctx context.Context, w *watch) {
 	defer cancel()
 	item, _, err := x.engine.Change(ctx, w.key, func(item Item) (Item, any) {
 		if v, err := Decode(item.Value); item.Exists && err == nil &&
-			item.Version == w.version && v.Mark == w.mark {
+			item.Version == w.version && v.lifetime() == w.lifetime {
 			return Item{}, nil
 		}
 		return item, nil
@@ -236,19 +290,29 @@ func (x *Expiry) expire(ctx context.Context, w *watch) {
 		x.log.WithError(err).WithField("key", w.key).Debug("a key did not expire, will try again")
 	}
 	x.mu.Lock()
-	if x.watches[w.key] != w {
-		x.mu.Unlock()
-		return // The process has seen a newer item meanwhile.
-	}
-	if err != nil {
+	defer x.mu.Unlock()
+	switch {
+	case x.watches[w.key] != w && x.heard[w.key] != w: // The process has learned more meanwhile.
+	case err != nil:
 		w.due = time.Now().Add(patience + rand.N(spread))
 		x.push(w)
-		x.mu.Unlock()
-		return
+	default:
+		x.settle(w, item)
 	}
-	delete(x.watches, w.key)
-	x.mu.Unlock()
-	x.note(w.key, item, false) // The key may have another item, which this process has not seen.
+}
+
+// settle ends a watch whose attempt has left an item at its key. That item may be a new one, or another
+// version with the same lifetime.
+func (x *Expiry) settle(w *watch, item Item) {
+	if x.heard[w.key] == w {
+		delete(x.heard, w.key)
+	} else {
+		delete(x.watches, w.key)
+	}
+	x.noteLocked(w.key, item, witness)
+	if now := x.watches[w.key]; now.covers(w.version, w.lifetime) && w.end.Before(now.end) {
+		x.move(now, w.end, max(now.role, w.role))
+	}
 }
 
 // dueHeap is a heap of watches, with the one that is due first at its top.

@@ -11,8 +11,9 @@ type Value struct {
 	Type Type
 	// TTL is how long the item lives, in whole milliseconds; 0 means for ever.
 	TTL time.Duration
-	// Mark is a random number that tells apart two changes with a TTL that were proposed for the same
-	// version. Only one of them is decided. Without a TTL it is 0.
+	// Mark is a random number, drawn by the change that sets a TTL. It tells apart two changes that were
+	// proposed for the same version. Only one of them is decided. A change that keeps the TTL gets its Mark
+	// from Continuing. Without a TTL it is 0.
 	Mark uint64
 	Data []byte
 }
@@ -62,15 +63,44 @@ func (v Value) Encode() []byte {
 		b := make([]byte, 0, 1+len(v.Data))
 		return append(append(b, 2*byte(v.Type)+formatPlain), v.Data...)
 	}
+	b := make([]byte, 0, headerTTL+len(v.Data))
+	b = append(b, 2*byte(v.Type)+formatTTL)
+	b = binary.BigEndian.AppendUint64(b, v.milliseconds())
+	b = binary.BigEndian.AppendUint64(b, v.Mark)
+	return append(b, v.Data...)
+}
+
+// milliseconds is the TTL as Encode stores it.
+func (v Value) milliseconds() uint64 {
 	ms := v.TTL / time.Millisecond
 	if v.TTL%time.Millisecond > 0 && v.TTL < MaxTTL {
 		ms++
 	}
-	b := make([]byte, 0, headerTTL+len(v.Data))
-	b = append(b, 2*byte(v.Type)+formatTTL)
-	b = binary.BigEndian.AppendUint64(b, uint64(ms))
-	b = binary.BigEndian.AppendUint64(b, v.Mark)
-	return append(b, v.Data...)
+	return uint64(ms)
+}
+
+// leastLifetime is the least ID that several versions may share. A smaller Mark is not random.
+const leastLifetime = 1 << 32
+
+// lifetime returns Lifetime.ID. The TTL is a part of it, because a change that is retried has the same Mark,
+// and may have found another TTL.
+func (v Value) lifetime() uint64 {
+	if v.Mark < leastLifetime {
+		return v.Mark
+	}
+	return v.Mark + v.milliseconds()
+}
+
+// Continuing returns v with the lifetime of an earlier value of its key. Left is the time that remains of
+// it, as Expiry.RemainingUnseen tells. Processes that know an earlier end of this lifetime keep that end.
+//
+// If the Mark of the result is 0, the caller draws one, as for a new TTL.
+func (v Value) Continuing(earlier Value, left time.Duration) Value {
+	v.TTL, v.Mark = left, 0
+	if id := earlier.lifetime(); left > 0 && id >= leastLifetime {
+		v.Mark = id - v.milliseconds()
+	}
+	return v
 }
 
 // Decode reads what Encode wrote. Data shares the memory of b. The error is a *FormatError.

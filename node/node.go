@@ -268,6 +268,7 @@ func (n *Node) build(variant seasons.Variant) error {
 
 // connected is called by the links when a peer is connected, also again.
 func (n *Node) connected(p process.ID) {
+	n.connects.grown()
 	n.inbox.post(func() {
 		n.loop.parts.Reconnected(p)
 		n.loop.parts.TOB().Dismiss(p) // It may have retired during the greeting, and missed the FAREWELL.

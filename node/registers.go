@@ -150,7 +150,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 		Self: r.config.Process, Incarnation: r.storage.Incarnation(),
 		Cluster: r.config.Cluster, Codec: packets, Variant: r.config.variant(),
 		Listen: r.config.Listen, Peers: r.config.Peers, Network: r.watched(r.config.config()),
-		Log: r.log, Receive: r.loop.arrived, Connected: r.connected,
+		Log: r.log, Receive: r.loop.arrived, Connected: r.connected, Stream: r.config.Stream,
 	}
 	r.recognize(&config, variant, "", func(p process.ID) string {
 		return fmt.Sprintf("replace it by a process with another id: "+

@@ -2,6 +2,7 @@ package node
 
 import (
 	"fmt"
+	"net"
 	"slices"
 
 	"paxon/caspaxos"
@@ -57,6 +58,8 @@ type RegistersConfig struct {
 	Logger logrus.FieldLogger
 	// Network makes the connections, by default TCP.
 	Network link.Network
+	// Stream is that of Config.
+	Stream func(from process.ID, conn net.Conn)
 }
 
 // Check returns the first mistake in the configuration as a *ConfigError, or nil.

@@ -32,6 +32,7 @@ type running struct {
 	inbox   *inbox
 
 	accusations accusations
+	connects    feed // Grows whenever a peer is connected.
 
 	stopped context.Context // Ends when the process halts. The cause is the reason.
 	stop    context.CancelCauseFunc

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net"
 
+	"paxon/node/link"
 	"paxon/process"
 )
 
@@ -12,9 +13,16 @@ import (
 //
 // The context bounds only the call. The caller must close the connection. It is also closed when the process
 // stops. The error is a *link.RefusedError if the peer refuses the stream.
-func (n *Node) Dial(ctx context.Context, to process.ID) (net.Conn, error) {
-	if err := n.Err(); err != nil {
+func (r *running) Dial(ctx context.Context, to process.ID) (net.Conn, error) {
+	if err := r.Err(); err != nil {
 		return nil, err
 	}
-	return n.links.Dial(ctx, to)
+	return r.links.Dial(ctx, to)
+}
+
+// PeerLinks returns the state of the link to each peer, and a channel that is closed when the next
+// connection to a peer is made.
+func (r *running) PeerLinks() (peers map[process.ID]link.PeerStats, connected <-chan struct{}) {
+	connected = r.connects.watch()
+	return r.links.Stats().Peers, connected
 }

@@ -3,7 +3,8 @@
 // Generalized Paxos.
 //
 //	Implements   a process for programs, and for "paxon kv"
-//	Uses         node.Registers, kv/registers, kv/ordered, kv/commuting, kv.Expiry, kv/redis, node/api
+//	Uses         node.Registers, kv/registers, kv/ordered, kv/commuting, kv.Expiry, kv/redis, node/api;
+//	             kv/internal/handover, which tells peers the remaining lifetimes
 //	Requests     ReadConfig, Open, Close, Clients, Metrics
 //	Indications  Done, Err
 //

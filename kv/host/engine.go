@@ -7,6 +7,7 @@ import (
 
 	"paxon/kv"
 	"paxon/kv/commuting"
+	"paxon/kv/internal/handover"
 	"paxon/kv/ordered"
 	"paxon/kv/redis"
 	"paxon/kv/registers"
@@ -83,6 +84,7 @@ func (c Config) checkEngine() error {
 type engine struct {
 	kv.Engine
 	replica
+	peers   handover.Peers
 	monitor *metrics.Monitor
 	// members carries out PAXON.MEMBERS. It is nil if the members never change.
 	members func(ctx context.Context, args []string) ([]string, error)
@@ -90,26 +92,28 @@ type engine struct {
 
 // openEngine starts the engine.
 func (p *Process) openEngine(c Config) (engine, error) {
+	broadcast, ofRegisters := c.broadcast(), c.registers()
+	broadcast.Stream, ofRegisters.Stream = p.lifetimes.Serve, p.lifetimes.Serve
 	if recovery, ok := recoveryOf(c.Engine); ok {
-		e, err := commuting.Open(c.broadcast(), recovery)
+		e, err := commuting.Open(broadcast, recovery)
 		if err != nil {
 			return engine{}, err
 		}
-		return engine{Engine: e, replica: e, monitor: metrics.OfNode(e.Node())}, nil
+		return engine{Engine: e, replica: e, peers: e.Node(), monitor: e.Monitor()}, nil
 	}
 	if c.Engine == OrderedEngine {
-		e, err := ordered.Open(machine.Config{Node: c.broadcast()})
+		e, err := ordered.Open(machine.Config{Node: broadcast})
 		if err != nil {
 			return engine{}, err
 		}
-		return engine{e, e, e.Monitor(), orderedMembers{e.Node()}.run}, nil
+		return engine{e, e, e.Node(), e.Monitor(), orderedMembers{e.Node()}.run}, nil
 	}
-	r, err := node.OpenRegisters(c.registers())
+	r, err := node.OpenRegisters(ofRegisters)
 	if err != nil {
 		return engine{}, err
 	}
 	p.Registers = r
-	return engine{registers.New(r), r, metrics.OfRegisters(r), p.members}, nil
+	return engine{registers.New(r), r, r, metrics.OfRegisters(r), p.members}, nil
 }
 
 // commands returns the commands that only some engines have.

@@ -11,6 +11,7 @@ import (
 
 	"paxon/internal/ports"
 	"paxon/kv"
+	"paxon/kv/internal/handover"
 	"paxon/kv/redis"
 	"paxon/node"
 	"paxon/node/api"
@@ -37,6 +38,8 @@ type Process struct {
 	monitor *api.Server // Nil without Config.Metrics.
 	log     logrus.FieldLogger
 
+	lifetimes handover.Server
+
 	stop    context.CancelFunc // Ends base, and with it the expiry of keys.
 	running sync.WaitGroup
 	base    context.Context
@@ -46,6 +49,9 @@ type Process struct {
 
 // Open starts a process, which the caller closes. The error is a *node.ConfigError, another one of the
 // engine's Open, or says why a server cannot listen.
+//
+// Open asks the peers for the remaining lifetimes of keys before it serves. It waits up to 2 s for a peer
+// that is silent.
 func Open(config Config) (_ *Process, err error) {
 	if err := config.Check(); err != nil {
 		return nil, err
@@ -65,11 +71,16 @@ func Open(config Config) (_ *Process, err error) {
 	}
 	p.base, p.stop = context.WithCancel(context.Background())
 	expiry := kv.NewExpiry(p.engine.Engine, expiryTime, p.log)
+	p.lifetimes.Offer(expiry)
+	asked := make(chan struct{})
+	p.running.Go(func() { handover.Run(p.base, p.engine.peers, expiry, p.log, func() { close(asked) }) })
+	<-asked
 	serving.Engine, serving.Expiry, serving.Commands = p.engine.Engine, expiry, p.engine.commands()
 	p.backups = newBackups(config, p.engine.Engine, expiry)
 	serving.Commands = append(serving.Commands, p.backups.commands(p.base, &p.running)...)
 	if p.server, err = redis.Listen(serving); err != nil {
 		p.stop()
+		p.running.Wait()
 		return nil, errors.Join(err, p.engine.Close())
 	}
 	if err := p.serveMetrics(config, expiry); err != nil {

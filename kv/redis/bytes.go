@@ -13,7 +13,7 @@ import (
 func (c *call) appendTo() error {
 	return c.change(func(cur current) (edit, any) {
 		data := slices.Concat(cur.value.Data, c.args[1])
-		return edit{put, kv.Value{TTL: c.left(cur), Data: data}}, int64(len(data))
+		return c.keeping(cur, kv.Value{Data: data}), int64(len(data))
 	}, c.number)
 }
 
@@ -71,7 +71,7 @@ func (c *call) setRange() error {
 		data := make([]byte, max(len(old), int(offset)+len(part)))
 		copy(data, old)
 		copy(data[offset:], part)
-		return edit{put, kv.Value{TTL: c.left(cur), Data: data}}, int64(len(data))
+		return c.keeping(cur, kv.Value{Data: data}), int64(len(data))
 	}, c.number)
 }
 
@@ -111,7 +111,7 @@ func (c *call) add(n int64) error {
 			return edit{}, errOverflow
 		}
 		data := strconv.AppendInt(nil, sum, 10)
-		return edit{put, kv.Value{TTL: c.left(cur), Data: data}}, sum
+		return c.keeping(cur, kv.Value{Data: data}), sum
 	}, c.number)
 }
 
@@ -133,7 +133,7 @@ func (c *call) incrByFloat() error {
 			return edit{}, err
 		}
 		data := appendFloat(sum)
-		return edit{put, kv.Value{TTL: c.left(cur), Data: data}}, data
+		return c.keeping(cur, kv.Value{Data: data}), data
 	}, c.data)
 }
 

@@ -27,8 +27,11 @@ type current struct {
 // edit is the effect of a change: keep the value, put another one, or remove it.
 type edit struct {
 	kind  editKind
-	value kv.Value // For put. beginChange sets its Mark.
+	value kv.Value // For put. Unless it continues a lifetime, edited sets its Mark.
 }
+
+// continues reports whether the edit puts a value that keeps the lifetime of its key.
+func (e edit) continues() bool { return e.kind == put && e.value.Mark != 0 }
 
 type editKind int
 
@@ -41,6 +44,7 @@ const (
 // told is the result that the engine returns from a change: what the change did, and its answer or error.
 type told struct {
 	changed bool
+	kept    bool // See edit.continues.
 	result  any
 	err     error
 	parts   uint64 // The number of a spread set that is no longer at the key, or 0.
@@ -94,7 +98,7 @@ func (c *call) beginChange(
 		if err != nil {
 			return item, told{err: err}
 		}
-		t := told{changed: !item.Same(next), result: result}
+		t := told{changed: !item.Same(next), kept: e.continues(), result: result}
 		if parts := spreadOf(cur.value); t.changed && parts != spreadOf(e.value) {
 			t.parts = parts
 		}
@@ -108,8 +112,8 @@ func (c *call) beginChange(
 			return kv.Item{}, nil, err
 		}
 		t := result.(told)
+		s.watchChange(key, item, t.changed, t.kept)
 		c.batch.copies.note(key, item)
-		s.watchTTL(key, item, t.changed)
 		if t.parts != 0 {
 			c.removeParts(t.parts)
 		}
@@ -136,20 +140,26 @@ func (s *Server) edited(item kv.Item, found bool, e edit, mark uint64) (kv.Item,
 	if n, limit := len(e.value.Data), s.config.Limits.Value; n > limit {
 		return item, errTooLong("value", n, limit)
 	}
-	if e.value.TTL > 0 {
+	if e.value.TTL > 0 && !e.continues() {
 		e.value.Mark = mark
 	}
 	return kv.Item{Exists: true, Value: e.value.Encode()}, nil
 }
 
-// watchTTL tells the expiry of an item that a command has made, or seen.
-func (s *Server) watchTTL(key string, item kv.Item, made bool) {
-	if made {
+// watchChange tells the expiry of an item that a change has made, or has left as it was.
+func (s *Server) watchChange(key string, item kv.Item, made, continues bool) {
+	switch {
+	case made && continues:
+		s.config.Expiry.Kept(key, item)
+	case made:
 		s.config.Expiry.Changed(key, item)
-	} else {
-		s.config.Expiry.Remaining(key, item)
+	default:
+		s.watchTTL(key, item)
 	}
 }
+
+// watchTTL tells the expiry of an item that a command has seen.
+func (s *Server) watchTTL(key string, item kv.Item) { s.config.Expiry.Remaining(key, item) }
 
 // beginOnly begins a change whose result does not matter, only its error.
 func (c *call) beginOnly(key string, f func(current) (edit, any)) (end func() error) {
@@ -160,7 +170,12 @@ func (c *call) beginOnly(key string, f func(current) (edit, any)) (end func() er
 	}
 }
 
-// left returns the remaining TTL of cur, for a change that keeps it.
+// keeping returns the edit that replaces cur by a value with the same lifetime.
+func (c *call) keeping(cur current, v kv.Value) edit {
+	return edit{put, v.Continuing(cur.value, c.left(cur))}
+}
+
+// left returns the remaining TTL of cur.
 func (c *call) left(cur current) time.Duration {
 	if cur.made {
 		return cur.left
@@ -221,7 +236,7 @@ func (c *call) beginRead(key string) (end func() (current, error)) {
 		if err != nil {
 			return current{}, err
 		}
-		c.server.watchTTL(key, item, false)
+		c.server.watchTTL(key, item)
 		return look(item)
 	}
 	if c.access != nil {

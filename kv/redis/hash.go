@@ -129,7 +129,7 @@ func (c *call) changeHash(f func(*hash) any, then func(kv.Item, any) error) erro
 	return c.change(func(cur current) (edit, any) {
 		h := openHash(cur.value.Data)
 		result := f(h)
-		return edit{put, kv.Value{Type: kv.Hash, TTL: c.left(cur), Data: h.data()}}, result
+		return c.keeping(cur, kv.Value{Type: kv.Hash, Data: h.data()}), result
 	}, then)
 }
 
@@ -160,7 +160,7 @@ func (c *call) hsetNX() error {
 			return edit{}, false
 		}
 		h.set(c.args[1], c.args[2])
-		return edit{put, kv.Value{Type: kv.Hash, TTL: c.left(cur), Data: h.data()}}, true
+		return c.keeping(cur, kv.Value{Type: kv.Hash, Data: h.data()}), true
 	}, c.whether)
 }
 
@@ -180,7 +180,7 @@ func (c *call) hdel() error {
 		case int(n) == len(h.fields):
 			return edit{kind: remove}, n
 		}
-		return edit{put, kv.Value{Type: kv.Hash, TTL: c.left(cur), Data: h.data()}}, n
+		return c.keeping(cur, kv.Value{Type: kv.Hash, Data: h.data()}), n
 	}, c.number)
 }
 

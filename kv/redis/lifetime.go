@@ -86,7 +86,7 @@ func (l *lifetime) put(c *call, cur current, data []byte) edit {
 	case l.past:
 		return edit{kind: remove}
 	case l.option == "KEEPTTL":
-		return edit{put, kv.Value{TTL: c.left(cur), Data: data}}
+		return c.keeping(cur, kv.Value{Data: data})
 	default:
 		return edit{put, kv.Value{TTL: l.ttl, Data: data}}
 	}

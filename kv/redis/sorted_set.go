@@ -161,8 +161,7 @@ func (c *call) rescore(members [][]byte, at func(i int) scoring, then func([]res
 		if !changed {
 			return edit{}, results
 		}
-		v := s.value()
-		v.TTL = c.left(cur)
+		v := s.value().Continuing(cur.value, c.left(cur))
 		large := len(v.Data) > c.server.spreadAt && len(v.Data) > len(before.Data)
 		switch {
 		case len(v.Data) <= 8:

@@ -85,7 +85,7 @@ func (c *call) reader() func(i int) (end func() (current, error)) {
 			if o.Err != nil {
 				return current{}, o.Err
 			}
-			c.server.watchTTL(keys[i], o.Items[i], false)
+			c.server.watchTTL(keys[i], o.Items[i])
 			return look(o.Items[i])
 		}
 	}
@@ -159,7 +159,8 @@ func (c *call) beginChangeAll(keys []string, f func([]current) ([]edit, any)) (e
 		}
 		t := o.Result.(toldAll)
 		for i, item := range o.Items {
-			s.watchTTL(keys[i], item, i < len(t.edits) && t.edits[i].kind != keep)
+			made := i < len(t.edits) && t.edits[i].kind != keep
+			s.watchChange(keys[i], item, made, made && t.edits[i].continues())
 		}
 		err, _ := t.result.(error)
 		return t.result, err

@@ -1,0 +1,66 @@
+package host_test
+
+import (
+	"bytes"
+	"maps"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/redis/go-redis/v9"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/ports"
+	"paxon/kv/host"
+)
+
+// TestLifetimeIsHandedOver follows a key of 1,000 hours, of which only p2 knows that one is left.
+func TestLifetimeIsHandedOver(t *testing.T) {
+	for _, engine := range []string{host.DefaultEngine, host.OrderedEngine, "generalized=unique"} {
+		t.Run(engine, func(t *testing.T) {
+			ctx, configs := t.Context(), founders(t, "test", engine, 3)
+			processes, clients := make([]*host.Process, 3), make([]*redis.Client, 3)
+			for i, c := range configs {
+				processes[i], clients[i] = serve(t, c)
+			}
+			short := func(c *redis.Client) bool {
+				left, err := c.TTL(ctx, "n").Result()
+				require.NoError(t, err)
+				require.Positive(t, left)
+				return left <= time.Hour
+			}
+			require.NoError(t, clients[0].Set(ctx, "n", 1, 1000*time.Hour).Err())
+			require.False(t, short(clients[1]))
+			processes[1].Age(time.Hour)
+
+			for _, i := range []int{2, 0, 1} {
+				require.NoError(t, processes[i].Close())
+				processes[i], clients[i] = serve(t, configs[i])
+				require.True(t, short(clients[i]), "after the restart of p%d", i+1)
+			}
+			var file bytes.Buffer
+			summary, err := processes[1].Backup(ctx, &file)
+			require.NoError(t, err)
+			restored := founders(t, summary.Name("new"), engine, 1)[0]
+			_, err = host.Restore(ctx, restored, &file)
+			require.NoError(t, err)
+			_, client := serve(t, restored)
+			require.True(t, short(client), "after a restore")
+
+			if engine == "generalized=unique" {
+				return // Its members never change.
+			}
+			address, err := ports.Free(1)
+			require.NoError(t, err)
+			c := configs[0]
+			c.Process, c.Join, c.Peers, c.Dir = 4, true, maps.Clone(c.Peers), filepath.Join(t.TempDir(), "d")
+			c.Peers[4] = address[0]
+			_, newcomer := serve(t, c)
+			require.NoError(t, clients[0].Do(ctx, "PAXON.MEMBERS", "ADD", 4, address[0]).Err())
+			require.Eventually(t, func() bool {
+				left, err := newcomer.TTL(ctx, "n").Result()
+				return err == nil && 0 < left && left <= time.Hour
+			}, time.Minute, 10*time.Millisecond)
+		})
+	}
+}

@@ -1,0 +1,22 @@
+// Package handover copies the remaining lifetimes of keys between the processes of a store. It is the same
+// for all engines, and stores nothing.
+//
+//	Uses       kv.Expiry; streams to the peers
+//	Requests   Run; Server.Offer, Server.Serve
+//
+// A process asks each peer at its start, after each new connection, and every 10 s. The last covers items
+// that it has seen late. A long transfer makes that pause longer, so that transfers take 1 % of the time.
+//
+// Builds without this package refuse or close the stream. They are asked again after a new connection, or
+// after an hour. After other failures the pause doubles, up to 5 minutes.
+//
+// # Format 1
+//
+//	request    header, filled with zeros to 64 bytes
+//	answer     header, entries, the byte 0
+//	header     "LIFETIMES", format (1)
+//	entry      the byte 1, version (8), ID (8), nanoseconds left (8), length of the key (4), key
+//
+// Integers are big-endian. The request is longer than a FETCH of package machine/image, so that a replica
+// that expects one rejects it at once.
+package handover
