@@ -71,7 +71,7 @@ func readImage(r *bufio.Reader) (map[string]kv.Item, error) {
 		case err != nil:
 			return nil, err
 		case length > maxEntry:
-			return nil, fmt.Errorf("the image has an entry of %d bytes, expected at most %d", length, maxEntry)
+			return nil, fmt.Errorf("an image entry has %d bytes, expected at most %d", length, maxEntry)
 		}
 		entry := make([]byte, length)
 		if _, err := io.ReadFull(r, entry); err != nil {
