@@ -230,6 +230,7 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 
 // connected is called by the links when a peer is connected, also again.
 func (r *Registers) connected(p process.ID) {
+	r.connects.grown()
 	r.inbox.post(func() { r.loop.parts.Reconnected(p) })
 }
 
