@@ -13,7 +13,14 @@ import (
 //
 // The context bounds only the call. The caller must close the connection. It is also closed when the process
 // stops. The error is a *link.RefusedError if the peer refuses the stream.
-func (r *running) Dial(ctx context.Context, to process.ID) (net.Conn, error) {
+func (n *Node) Dial(ctx context.Context, to process.ID) (net.Conn, error) { return n.dial(ctx, to) }
+
+// Dial is Node.Dial.
+func (r *Registers) Dial(ctx context.Context, to process.ID) (net.Conn, error) {
+	return r.dial(ctx, to)
+}
+
+func (r *running) dial(ctx context.Context, to process.ID) (net.Conn, error) {
 	if err := r.Err(); err != nil {
 		return nil, err
 	}

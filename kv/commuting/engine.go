@@ -79,7 +79,7 @@ func Open(config node.Config, recovery generalized.Recovery) (*Engine, error) {
 		return nil, err
 	}
 	e.node = e.follower.Node()
-	g.follower.Store(e.follower)
+	g.applied.Store(new(e.follower.Applied))
 	return e, nil
 }
 

@@ -3,7 +3,6 @@ package commuting
 import (
 	"sync/atomic"
 
-	"paxon/machine"
 	"paxon/register"
 	"paxon/seasons"
 	"paxon/tob"
@@ -12,9 +11,9 @@ import (
 // gate holds stable commands back while the replica lacks earlier ones. Those are the commands that were
 // delivered before the start, or that an image has replaced. The gate belongs to the event loop.
 type gate struct {
-	replica  *replica
-	follower atomic.Pointer[machine.Follower] // Nil during Open.
-	history  tob.History
+	replica *replica
+	applied atomic.Pointer[func() register.Instance] // That of the follower; nil during Open.
+	history tob.History
 	// from is the instance that the follower must reach. The replica or held has all later commands.
 	from register.Instance
 	held []command // They belong to one epoch.
@@ -26,10 +25,8 @@ func (g *gate) watching(v seasons.Variant) seasons.Variant {
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		deliver := parts.Deliver
 		parts.Deliver = func(l register.Instance, batch register.Value) {
-			// An empty batch ends an epoch, whose stable commands are all in the history then.
-			if deliver(l, batch); len(batch) == 0 && !g.open() {
-				g.from, g.held = l+1, nil
-			}
+			deliver(l, batch)
+			g.delivered(l, batch)
 		}
 		t := broadcast(h, parts)
 		g.history, g.from = t.History, t.Next()
@@ -38,12 +35,20 @@ func (g *gate) watching(v seasons.Variant) seasons.Variant {
 	return v
 }
 
+// delivered bounds the held commands. An empty batch ends an epoch, whose stable commands are all in the
+// history then.
+func (g *gate) delivered(l register.Instance, batch register.Value) {
+	if len(batch) == 0 && !g.open() {
+		g.from, g.held = l+1, nil
+	}
+}
+
 // open reports whether the replica has all commands but those that are held. The history begins above the
 // follower only after the installation of an image.
 func (g *gate) open() bool {
-	f := g.follower.Load()
+	applied := g.applied.Load()
 	first, _ := g.history.Bounds()
-	return f != nil && f.Applied() >= max(g.from, first)
+	return applied != nil && (*applied)() >= max(g.from, first)
 }
 
 // stable is node.Config.Stable.

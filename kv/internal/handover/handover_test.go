@@ -48,7 +48,7 @@ type store struct {
 	deaf    process.ID // This one serves no lifetimes, and asks for none, as an earlier build.
 }
 
-func each(t *testing.T, deaf process.ID, test func(t *testing.T, s *store)) {
+func each(t *testing.T, deaf process.ID, test func(s *store)) {
 	t.Helper()
 	for name, open := range engines {
 		t.Run(name, func(t *testing.T) {
@@ -58,7 +58,7 @@ func each(t *testing.T, deaf process.ID, test func(t *testing.T, s *store)) {
 					Open: func(c node.Config) (*node.Node, error) { return s.open(c, open) },
 				})
 				s.AwaitLeader()
-				test(t, s)
+				test(s)
 			})
 		})
 	}
@@ -118,7 +118,8 @@ func (s *store) endsAt(end time.Time) {
 }
 
 func TestRollingRestart(t *testing.T) {
-	each(t, 0, func(t *testing.T, s *store) { //nolint:thelper // It is the test.
+	each(t, 0, func(s *store) {
+		t := s.t
 		item, end := s.set("lock", kv.Value{TTL: ttl, Mark: mark}), time.Now().Add(ttl)
 		<-time.After(ttl / 2)
 		for _, p := range s.Processes() {
@@ -134,7 +135,8 @@ func TestRollingRestart(t *testing.T) {
 // in an image. Otherwise its connections stall, and no new one makes it ask.
 func TestAway(t *testing.T) {
 	for _, down := range []bool{true, false} {
-		each(t, 0, func(t *testing.T, s *store) { //nolint:thelper // It is the test.
+		each(t, 0, func(s *store) {
+			t := s.t
 			if s.Isolate(3); down {
 				s.Kill(3)
 			}
@@ -161,7 +163,7 @@ func TestAway(t *testing.T) {
 
 // TestBesideEarlierBuild restarts the two processes that can tell lifetimes, and stops the third one.
 func TestBesideEarlierBuild(t *testing.T) {
-	each(t, 2, func(_ *testing.T, s *store) {
+	each(t, 2, func(s *store) {
 		s.set("lock", kv.Value{TTL: ttl, Mark: mark})
 		end := time.Now().Add(ttl)
 		<-time.After(ttl / 2)
