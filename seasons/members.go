@@ -1,9 +1,8 @@
 package seasons
 
 import (
-	"slices"
-
 	"fmt"
+	"slices"
 
 	"paxon/omega"
 	"paxon/process"
