@@ -235,8 +235,8 @@ func (t *TOB) expireForgotten() {
 	t.callDone()
 }
 
-// renameOwn gives Broadcast a new client, because the current one is forgotten, and gives the new one
-// the messages that wait. None of them was delivered under the old name, or ever will be.
+// renameOwn gives Broadcast a new client, because the current one is forgotten or fading, and gives the new
+// one the messages that wait. None of them was delivered under the old name, or ever will be.
 func (t *TOB) renameOwn() {
 	q := t.pool.queueOf(t.own)
 	t.newOwn()

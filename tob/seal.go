@@ -30,7 +30,7 @@ func (t *TOB) hold(payloads [][]byte, done Done) {
 // seal signs the messages that wait, if they fill a frame or if few frames are in flight.
 func (t *TOB) seal() {
 	u := &t.unsealed
-	if len(u.calls) > 0 && t.clients.forgotten(t.own) {
+	if len(u.calls) > 0 && (t.clients.forgotten(t.own) || t.fading()) {
 		t.renameOwn()
 	}
 	for len(u.calls) > 0 {
@@ -59,6 +59,17 @@ func (t *TOB) seal() {
 			u.payloads = u.payloads[size:]
 		}
 	}
+}
+
+// fading reports whether the client of Broadcast has no frame in flight, and has been silent for more than
+// half of Limits.ClientIdle. A leader that lies could let it expire with a late message. The other processes
+// would then drop that message, and time the one under the new name from the start (overdue.go).
+func (t *TOB) fading() bool {
+	heard := t.own.Born
+	if s := t.clients.get(t.own); s != nil {
+		heard = s.Position.Instance
+	}
+	return t.next > heard+t.clients.idle/2 && t.pool.queueOf(t.own) == nil
 }
 
 // sealedShare divides Limits.Window into the number of short frames that a process has in flight.

@@ -269,6 +269,40 @@ func TestARenamedClientSignsAgain(t *testing.T) {
 	require.Equal(t, delivered(5, 0), *o[0])
 }
 
+// BT: however long a process has been silent, its message keeps one name for half of ClientIdle. So the
+// other processes go on timing it.
+func TestAMessageKeepsItsNameForHalfOfClientIdle(t *testing.T) {
+	const idle = 10
+	for _, known := range []bool{false, true} {
+		for silent := range 2 * idle {
+			e := newWary(t, func(l *tob.Limits) { l.ClientIdle = idle })
+			pass := func(instances int) {
+				for range instances {
+					e.decided(register.Value{0xc0})
+				}
+			}
+			e.lead(2)
+			if known {
+				e.broadcast("earlier")
+				e.decided(signed(e.own(), 1, "earlier"))
+			}
+			pass(silent)
+			o := e.broadcast("a")
+			for age := 1; age <= idle/2; age++ {
+				pass(1)
+				require.Equal(t, age, e.Overdue(idle), "known %v, silent for %d", known, silent)
+			}
+			e.lead(1)
+			p := e.consensus.last()
+			for c := range tob.Frames(p.value) {
+				require.Equal(t, silent < idle/2 || !known && silent == idle/2, c == e.own())
+			}
+			e.decide(p)
+			require.Equal(t, tob.Delivered, o[0].Status)
+		}
+	}
+}
+
 // A batch that Vouch accepts can be delivered, and no FORWARD or UPDATE panics.
 func FuzzSigned(f *testing.F) {
 	f.Add([]byte(signed(stranger(0), 1, "a", "b")))
