@@ -65,6 +65,16 @@ func TestLiesThatOnceWorked(t *testing.T) {
 	}
 }
 
+// The leader censors p3, and a flood makes it decide ClientIdle instances again and again.
+func TestALeaderThatOutrunsAClient(t *testing.T) {
+	v, err := seasons.Compose(byzantine.With(byzantine.Changes{}))
+	require.NoError(t, err)
+	c := sim.DefaultConfig(v, 7)
+	c.Liars, c.Steps, c.Faults = 2, 1_000_000, sim.Faults{}
+	c.Lies = []liar.Lie{liar.Flood, liar.Censor, liar.Forge, liar.Replay}
+	require.Nil(t, sim.Run(c, 0, nil).Violation)
+}
+
 func TestARunWithLiarsReplaysFromItsSeedAndFromItsFile(t *testing.T) {
 	v := twoSteps(t, byzantine.Changes{})
 	acts := map[sim.Act]bool{}

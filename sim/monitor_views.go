@@ -53,12 +53,16 @@ func (w *World) disturb(length time.Duration, at ...process.ID) {
 type reign struct {
 	*Monitor
 	times omega.Config
+	idle  register.Instance // Limits.ClientIdle.
 
 	view  process.View  // The highest one that a correct process has entered.
 	since time.Duration // When the first one did.
 	// waiting is since when a client has waited at a process for its next delivery.
 	waiting map[patient]*patience
 	decided map[decision]bool // For marks.
+	// delivered is when each process has delivered each instance, and latest is its last delivery.
+	delivered map[decision]time.Duration
+	latest    map[process.ID]Observation
 	// The leader has delivered messages without a pause from busy until served.
 	busy, served time.Duration
 	spam         bool // These messages include some of a liar that has flooded.
@@ -78,7 +82,8 @@ type patient struct {
 
 type patience struct {
 	since    time.Duration
-	view     process.View // The highest one then.
+	view     process.View      // The highest one then.
+	next     register.Instance // The one that the process was to deliver then.
 	messages int
 }
 
@@ -86,6 +91,8 @@ type patience struct {
 func (m *Monitor) watchViews(v seasons.Variant, o seasons.Options) seasons.Variant {
 	m.reign = &reign{
 		Monitor: m, times: o.Omega, view: 1, waiting: map[patient]*patience{}, decided: map[decision]bool{},
+		idle: register.Instance(o.Limits.ClientIdle), delivered: map[decision]time.Duration{},
+		latest: map[process.ID]Observation{},
 	}
 	regular := v.Omega
 	v.Omega = func(
@@ -154,12 +161,14 @@ func (r *reign) see(o Observation) {
 	case Broadcast:
 		key := patient{o.Process, o.Client}
 		if w := r.waiting[key]; w == nil || w.messages == 0 {
-			r.waiting[key] = &patience{since: r.world.now, view: r.view}
+			next := r.latest[o.Process].Instance + 1
+			r.waiting[key] = &patience{since: r.world.now, view: r.view, next: next}
 		}
 		r.waiting[key].messages++
 	case BroadcastEnds:
 		r.ended(o, r.waiting[patient{o.Process, o.Client}])
 	case Deliver:
+		r.latest[o.Process], r.delivered[decision{o.Process, o.Instance}] = o, r.world.now
 		if o.Process == r.view.Leader(r.world.all) && len(o.Value) > 0 {
 			r.serves(o.Value)
 		}
@@ -205,7 +214,11 @@ func (r *reign) ended(o Observation, w *patience) {
 		}
 	}
 	if r.punctual() && r.world.disturbed == 0 && (r.flood == 0 || r.flood < w.since) {
-		took, most := r.world.now-max(w.since, startsWithin), 2*time.Duration(max(1, lying))*r.timeout()
+		since := max(w.since, startsWithin)
+		took, most := r.world.now-since, 2*time.Duration(max(1, lying))*r.timeout()
+		if from, until, is := r.outrun(o, w); is && lying > 0 {
+			took = max(from-since, r.world.now-max(until, since))
+		}
 		if took > most {
 			r.fail(ByzantineTermination, "%v waited %v for %q: expected at most %v, with %d lying "+
 				"leaders and no other fault", o.Process, took, o.Payload, most, lying)
@@ -214,7 +227,23 @@ func (r *reign) ended(o Observation, w *patience) {
 			r.world.lies.make(DeliveredInTime)
 		}
 	}
-	w.since, w.view = r.world.now, r.view
+	w.since, w.view, w.next = r.world.now, r.view, r.latest[o.Process].Instance+1
+}
+
+// outrun reports whether a message has outlived its client, after it had waited for more than half of
+// Limits.ClientIdle. BT does not bound the time from that half until the message got its last name. It bounds
+// the time before, and the time after.
+func (r *reign) outrun(o Observation, w *patience) (from, until time.Duration, is bool) {
+	latest, half, at := r.latest[o.Process], w.next+r.idle/2, o.Outcome.Position
+	if o.Outcome.Status != tob.Delivered || at.Instance != latest.Instance || len(latest.Value) == 0 {
+		return 0, 0, false
+	}
+	for s, offset := tob.Scan(latest.Value), uint64(0); s.Next(); offset++ {
+		if born := s.Message().Client.Born; offset == uint64(at.Offset) && born > half {
+			return r.delivered[decision{o.Process, half}], r.delivered[decision{o.Process, born - 1}], true
+		}
+	}
+	return 0, 0, false
 }
 
 // panicked takes the result of recover. A panic is a violation, since a liar must not be able to cause one.

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/process"
+	"paxon/register"
 	"paxon/seasons"
 	"paxon/tob"
 )
@@ -41,6 +42,49 @@ func TestOnlyAFloodExcusesTheBoundOfBT(t *testing.T) {
 			}
 		}
 		m.reign.see(Observation{Kind: BroadcastEnds, Process: 2, Outcome: tob.Outcome{Status: tob.Delivered}})
+		if c.excused {
+			require.Nil(t, m.Violation(), name)
+		} else {
+			require.ErrorContains(t, m.Violation(), ByzantineTermination, name)
+		}
+	}
+}
+
+// A client of p2 waits from 50 ms on, and ClientIdle is 8. The bound is 80 ms. Instance 10 has the message.
+func TestOnlyTheTimeBetweenTwoNamesIsOutsideTheBoundOfBT(t *testing.T) {
+	const ms = time.Millisecond
+	for name, c := range map[string]struct {
+		liar              process.ID
+		born              register.Instance
+		half, named, ends time.Duration // When instances 1 to 5, 6 to 9, and 10 are delivered.
+		excused           bool
+	}{
+		"a new name":                     {1, 10, 100 * ms, 300 * ms, 350 * ms, true},
+		"the first name":                 {1, 1, 100 * ms, 300 * ms, 350 * ms, false},
+		"a new name before the half":     {1, 5, 100 * ms, 100 * ms, 150 * ms, false},
+		"too long until the half":        {1, 10, 200 * ms, 300 * ms, 350 * ms, false},
+		"too long under the last name":   {1, 10, 100 * ms, 200 * ms, 350 * ms, false},
+		"a new name, no leader who lies": {4, 10, 100 * ms, 300 * ms, 350 * ms, false},
+	} {
+		w := NewWorld(4, nil)
+		w.liars, w.now = bitsOf([]process.ID{c.liar}), 50*ms
+		m := NewMonitor(w)
+		m.config = &Config{}
+		m.watchViews(seasons.Variant{}, options(tob.Limits{ClientIdle: 8}))
+		m.reign.see(Observation{Kind: Broadcast, Process: 2})
+		for l := register.Instance(1); l < 10; l++ {
+			if w.now = c.half; l > 5 {
+				w.now = c.named
+			}
+			m.reign.see(Observation{Kind: Deliver, Process: 2, Instance: l})
+		}
+		w.now = c.ends
+		batch := tob.AppendFrame(nil, tob.Broadcast{Client: tob.Client{Process: 3, Born: 10}, Sequence: 1})
+		own := tob.Client{Process: 2, Born: c.born}
+		batch = tob.AppendFrame(batch, tob.Broadcast{Client: own, Sequence: 1})
+		m.reign.see(Observation{Kind: Deliver, Process: 2, Instance: 10, Value: batch})
+		outcome := tob.Outcome{Status: tob.Delivered, Position: tob.Position{Instance: 10, Offset: 1}}
+		m.reign.see(Observation{Kind: BroadcastEnds, Process: 2, Outcome: outcome})
 		if c.excused {
 			require.Nil(t, m.Violation(), name)
 		} else {
