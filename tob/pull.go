@@ -1,6 +1,9 @@
 package tob
 
 import (
+	"maps"
+	"slices"
+
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
@@ -167,7 +170,12 @@ func (t *TOB) LeftBehind() (first register.Instance, left bool) {
 	if t.Wary != nil {
 		return t.leftBehindWarily()
 	}
-	for _, p := range t.Configurations.All() {
+	all := t.Configurations.All()
+	if from := t.pulling.from; from != 0 && t.dropped(from) && !t.Images {
+		// All that are ahead may have joined in instances that this process lacks.
+		all = without(slices.Sorted(maps.Keys(t.peers)), t.Configurations.Latest().Retired)
+	}
+	for _, p := range all {
 		o := t.peer(p)
 		if o.next <= t.next {
 			continue
