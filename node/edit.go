@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -235,8 +236,11 @@ func (n *Node) checkHomes(e Edit, next tob.Configuration, staying []process.ID) 
 		if !slices.Contains(staying, p) {
 			return &ConfigError{Key: key, Came: "an address", Expected: fmt.Sprint("one only for ", staying)}
 		}
+		// After a move by files, the configuration may still have the address for its former owner.
+		confirmed := cmp.Or(n.config.Addresses[p], n.config.Peers[p]) == address
 		for _, other := range staying {
-			if other != p && n.address(next, other) == address {
+			_, given := e.Addresses[other]
+			if other != p && n.address(next, other) == address && (given || !confirmed) {
 				return &ConfigError{
 					Key: key, Came: address,
 					Expected: fmt.Sprintf("an address of its own, not that of %v", other),
