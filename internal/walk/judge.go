@@ -112,7 +112,11 @@ func (o *operator) write(h *host, size int) error {
 
 // unfinished returns what a cluster that serves has still to do by itself, or nil.
 func (o *operator) unfinished() error {
+	early := func(h *host) bool { return h.able() && h.status.NextBatch < o.now.From }
+	before := o.those(o.now.Members, early)
 	switch c := o.now; {
+	case len(before) > 0:
+		return fmt.Errorf("epoch %d is not in force at %v", c.Epoch, before)
 	case len(c.Leaving) > 0:
 		return fmt.Errorf("%v have not retired", c.Leaving)
 	case c.Target != nil && o.ready(c.Target):

@@ -90,3 +90,14 @@ func TestANewcomerStopsThatIsGivenUpWhileItConnects(t *testing.T) {
 			Step{Do: Replace, P: 1, Q: 2, Haste: time.Duration(haste+1) * linkDelay / 2}, Step{Do: Cancel})
 	}
 }
+
+func TestAProcessKnowsThatItIsLeftBehindByStrangers(t *testing.T) {
+	story(t, Setting{Founders: 3, Retain: true}, []Subject{Broadcast},
+		Step{Do: Kill, P: 1}, Step{Do: Replace, P: 2, Q: 4}, Step{Do: Replace, P: 3, Q: 5}, Step{Do: Flood})
+}
+
+func TestAnAddressIsAnnouncedThatAnotherMemberHasLeft(t *testing.T) {
+	story(t, Setting{Founders: 2}, []Subject{Broadcast},
+		Step{Do: Add, P: 3}, Step{Do: Add, P: 4}, Step{Do: MoveAll, N: 1},
+		Step{Do: Announce, P: 4, At: 3}, Step{Do: Announce, P: 3, At: 4})
+}
