@@ -30,7 +30,7 @@ const (
 	Clients              // Set the size of the table of clients to N.
 	Announce             // Announce the right address of P.
 	Mistype              // Announce a wrong address of P.
-	Move                 // Stop P, announce a new address (first, if N = 1), and start it there.
+	Move                 // Stop P, announce a new address (first, if N = 1), start it there.
 	MoveAll              // Give all processes new addresses in their files. With N = 1 they swap the old ones.
 	Backup               // Take a backup at P.
 	Salvage              // Kill P, and take a backup from its directory.
