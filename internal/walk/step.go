@@ -31,7 +31,7 @@ const (
 	Announce             // Announce the right address of P.
 	Mistype              // Announce a wrong address of P.
 	Move                 // Stop P, announce a new address (first, if N = 1), start it there.
-	MoveAll              // Give all processes new addresses in their files. With N = 1 they swap the old ones.
+	MoveAll              // Give all processes new addresses in their files. With N = 1 they swap.
 	Backup               // Take a backup at P.
 	Salvage              // Kill P, and take a backup from its directory.
 	Restore              // Begin a cluster of N founders on the last backup.
