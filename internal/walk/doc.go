@@ -8,8 +8,10 @@
 // Properties, which are judged after each step that the operator waits for:
 //
 //	OW1 One order  all processes and backups have the same order, with everything that was acknowledged
-//	OW2 Serves     a majority that runs with its data serves, and no command takes the service away
-//	OW3 As asked   a process retires only if a command has named it, and that command was not given up
+//	OW2 Serves     a majority that runs with its data serves, and no command takes the service away;
+//	               each process serves then, unless plain broadcast has dropped the history that it needs
+//	OW3 As asked   a process retires only if a command has named it, and that command was not given up;
+//	               a command that succeeds has its effect
 //	OW4 Ends       a command ends if the processes that it needs are up; a retired process stops
 //	OW5 Runs       a process starts, and ends by itself only after its removal
 //
@@ -21,7 +23,8 @@
 // of a process that has moved has the addresses of all others.
 //
 // A seed fixes the setting and the choices, but not the order of goroutines. So a failure that depends on
-// timing may take several plays. The variants are those with majorities and stable storage.
+// timing may take several plays. The variants are those with majorities and stable storage. The store runs
+// with the engine ordered only. The test prints each seed before its walk, so a panic follows its seed.
 //
 //	go test ./internal/walk -run TestWalks -walk.first 1000 -walk.count 5000
 package walk

@@ -30,7 +30,7 @@ func pick[T any](d *drawer, from ...T) (one T) {
 func (d *drawer) setting() Setting {
 	weights := [kinds]int{
 		Start: 1, Stop: 2, Kill: 4, PowerCut: 4, Lose: 2, Empty: 6, Flood: 4, Truncate: 2,
-		Add: 5, Learn: 2, Replace: 6, Remove: 6, Cancel: 1, Lead: 2, Window: 1, Clients: 1,
+		Add: 5, Learn: 2, Replace: 6, ReplaceAll: 2, Remove: 6, Cancel: 1, Lead: 2, Window: 1, Clients: 1,
 		Announce: 1, Mistype: 3, Move: 3, MoveAll: 2, Backup: 2, Salvage: 1, Restore: 2,
 	}
 	for kind, weight := range weights {
@@ -73,28 +73,40 @@ func (d *drawer) next(o *operator) (s Step, more bool) {
 
 // step draws a step, which may be impossible. An operator tends to mend what is wrong.
 func (d *drawer) step(o *operator) Step {
+	fresh := process.ID(len(o.hosts) + 1)
+	arrival := pick(d, Comes, Comes, Comes, Sparse, Sparse, Late, Late, Mistyped)
 	down := o.those(o.staying(), func(h *host) bool { return !h.runs() && !h.gone })
 	switch {
 	case len(down) > 0 && (d.IntN(5) == 0 || !o.owes() && d.IntN(4) > 0):
 		return Step{Do: Start, P: pick(d, down...), Haste: d.haste()}
-	case o.now.Target != nil && d.IntN(3) == 0:
+	case o.now.Target != nil && d.IntN(5) < 2:
 		absent := o.those(o.now.Target, func(h *host) bool { return !h.able() })
-		return pick(d, Step{Do: Cancel}, Step{Do: Remove, P: pick(d, absent...)})
+		p := pick(d, absent...)
+		another := Step{Do: Replace, P: p, Q: fresh, N: arrival}
+		return pick(d, Step{Do: Cancel}, Step{Do: Remove, P: p}, another)
 	}
-	fresh := process.ID(len(o.hosts) + 1)
 	s := Step{Do: pick(d, d.urn...), P: pick(d, o.staying()...), Haste: d.haste()}
 	if s.Do >= Add && s.Do <= Move {
-		s.At = pick(d, o.staying()...)
+		s.At, s.Busy = pick(d, o.staying()...), d.busy()
 	}
-	switch arrival := pick(d, Comes, Comes, Comes, Sparse, Sparse, Late, Late, Mistyped); s.Do {
+	switch s.Do {
 	case Start:
 		s.P = pick(d, o.all()...).id
 	case Kill, PowerCut:
-		s.P = pick(d, s.P, s.P, s.P, 0)
+		if s.P, s.Busy = pick(d, s.P, s.P, s.P, 0), d.busy(); s.Busy > 0 {
+			s.At = pick(d, o.staying()...)
+		}
 	case Add, Learn:
 		if s.N = Known; d.IntN(4) > 0 {
 			s.P, s.N = fresh, arrival
 		}
+		if s.Do == Add && s.P == fresh {
+			s.Q = pick(d, 0, 0, fresh+1)
+		}
+	case Remove:
+		s.Q = pick(d, 0, 0, pick(d, o.staying()...))
+	case ReplaceAll:
+		s.P, s.Q, s.N = 0, fresh, arrival
 	case Replace:
 		s.Q, s.N = fresh, arrival
 	case Window, Clients:
@@ -118,6 +130,14 @@ func (d *drawer) haste() time.Duration {
 		return 0
 	}
 	return pick(d, linkDelay, heartbeat/2) * time.Duration(1+d.IntN(10))
+}
+
+// busy is mostly 0. Otherwise it ends within the first two writes.
+func (d *drawer) busy() time.Duration {
+	if d.IntN(3) > 0 {
+		return 0
+	}
+	return linkDelay / 2 * time.Duration(1+d.IntN(16))
 }
 
 // story lets half of some steps begin a longer story of the manual. It returns the first step.

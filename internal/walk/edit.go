@@ -3,6 +3,7 @@ package walk
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 
 	"paxon/node"
@@ -32,13 +33,19 @@ func (o *operator) canEdit(s Step) bool {
 	}
 	switch s.Do {
 	case Add:
-		return fresh(s.P) && s.N != Known || stays && s.N == Known && !slices.Contains(o.now.Members, s.P)
+		learner := stays && !slices.Contains(o.now.Members, s.P)
+		return (fresh(s.P) && s.N != Known || learner && s.N == Known) && (s.Q == 0 || fresh(s.Q))
 	case Learn:
 		return fresh(s.P) && s.N != Known || member && s.N == Known && len(goal) > 1
 	case Replace:
-		return member && fresh(s.Q)
+		return slices.Contains(goal, s.P) && fresh(s.Q)
+	case ReplaceAll:
+		return o.now.Target == nil && !slices.ContainsFunc(o.relief(s), func(id process.ID) bool {
+			return !fresh(id)
+		})
 	case Remove:
-		return stays && !slices.Equal(goal, []process.ID{s.P})
+		second := s.Q == 0 || s.Q != s.P && slices.Contains(o.staying(), s.Q)
+		return stays && second && len(without(goal, s.P, s.Q)) > 0
 	case Cancel:
 		return o.now.Target != nil
 	case Lead, Announce, Mistype:
@@ -50,6 +57,18 @@ func (o *operator) canEdit(s Step) bool {
 	default:
 		return true
 	}
+}
+
+func without(all []process.ID, some ...process.ID) []process.ID {
+	return slices.DeleteFunc(slices.Clone(all), func(id process.ID) bool { return slices.Contains(some, id) })
+}
+
+// relief returns the newcomers of a ReplaceAll.
+func (o *operator) relief(s Step) (ids []process.ID) {
+	for range o.now.Members {
+		ids = append(ids, s.Q+process.ID(len(ids)))
+	}
+	return ids
 }
 
 // edit gives a command of "paxon members".
@@ -72,7 +91,7 @@ func (o *operator) edit(s Step) {
 	c, err := at.program.Node().Edit(ctx, e)
 	_, refused := errors.AsType[*tob.EditError](err)
 	if _, wrong := errors.AsType[*node.ConfigError](err); !refused && !wrong {
-		o.dismiss(s)
+		o.dismiss(e, before)
 	}
 	o.see(c)
 	if o.look(); err != nil && due {
@@ -82,8 +101,8 @@ func (o *operator) edit(s Step) {
 	if (errors.Is(err, context.DeadlineExceeded) || errors.Is(err, node.ErrRemoved)) && !decided {
 		o.lurks = o.now.Epoch + 1
 	}
-	if quiet && err == nil && (s.Do == Remove || s.Do == Cancel) {
-		o.sparesOthers(before, s)
+	if quiet && err == nil {
+		o.hasEffect(s, e, before)
 	}
 	if s.Do == Move {
 		o.stop(o.hosts[s.P])
@@ -96,13 +115,17 @@ func (o *operator) prepare(s Step) (e node.Edit) {
 	p := []process.ID{s.P}
 	switch s.Do {
 	case Add:
-		e.Add, e.Addresses = p, o.welcome(s.P, s.N)
+		e.Add = without([]process.ID{s.P, s.Q}, 0)
+		e.Addresses = o.welcomeAll(e.Add, s.N)
 	case Learn:
 		e.Learn, e.Addresses = p, o.welcome(s.P, s.N)
 	case Replace:
 		e.Remove, e.Add, e.Addresses = p, []process.ID{s.Q}, o.welcome(s.Q, s.N)
+	case ReplaceAll:
+		e.Remove, e.Add = o.now.Members, o.relief(s)
+		e.Addresses = o.welcomeAll(e.Add, s.N)
 	case Remove:
-		e.Remove = p
+		e.Remove = without([]process.ID{s.P, s.Q}, 0)
 	case Cancel:
 		e.Cancel = true
 	case Lead:
@@ -127,6 +150,15 @@ func (o *operator) prepare(s Step) (e node.Edit) {
 	return e
 }
 
+// welcomeAll is welcome of several processes. The arrival is that of the first, and the others come.
+func (o *operator) welcomeAll(ids []process.ID, arrival int) map[process.ID]string {
+	addresses := o.welcome(ids[0], arrival)
+	for _, id := range ids[1:] {
+		maps.Copy(addresses, o.welcome(id, Comes))
+	}
+	return addresses
+}
+
 // welcome sets up a process if it is new, and returns the addresses of the command that adds it.
 func (o *operator) welcome(id process.ID, arrival int) map[process.ID]string {
 	if arrival == Known {
@@ -134,7 +166,7 @@ func (o *operator) welcome(id process.ID, arrival int) map[process.ID]string {
 	}
 	member, h := o.taker(0), o.newHost(id)
 	h.newcomer = true
-	if arrival == Sparse && !o.refiled {
+	if arrival == Sparse && !o.refiled && member != nil {
 		h.file = map[process.ID]string{id: h.address, member.id: member.address}
 	}
 	if arrival != Late {
@@ -162,42 +194,64 @@ func (o *operator) due(s Step, e node.Edit) bool {
 		return o.hosts[s.P].able() && o.now.Target == nil
 	case s.Do == Cancel || s.Do == Window || s.Do == Clients:
 		return true
-	case o.now.Target != nil:
-		return false
+	case o.now.Target != nil: // Only another newcomer gets past it, unless a removal lacks its quorum.
+		counts := func(h *host) bool { return h.able() || !slices.Contains(o.now.Members, h.id) }
+		if s.Do != Replace || slices.Contains(o.now.Members, s.P) || !o.majority(o.now.Target, counts) {
+			return false
+		}
 	}
-	goal := slices.DeleteFunc(slices.Concat(o.now.Members, e.Add), func(id process.ID) bool {
-		return slices.Contains(e.Remove, id) || slices.Contains(e.Learn, id)
-	})
-	return o.ready(slices.Compact(slices.Sorted(slices.Values(goal))))
+	return o.ready(goalOf(e, o.now))
 }
 
-// dismiss notes the processes that a command may retire.
-func (o *operator) dismiss(s Step) {
-	switch h := o.hosts[s.P]; s.Do {
-	case Remove:
-		h.dismissed, h.successor = true, nil
-		if !h.newcomer {
-			return
+// goalOf returns the members that an edit asks for, unless it calls off a change.
+func goalOf(e node.Edit, c tob.Configuration) []process.ID {
+	goal := without(slices.Concat(c.Goal(), e.Add), slices.Concat(e.Remove, e.Learn)...)
+	return slices.Compact(slices.Sorted(slices.Values(goal)))
+}
+
+// dismiss notes the processes that an edit of a configuration may retire.
+func (o *operator) dismiss(e node.Edit, c tob.Configuration) {
+	for i, id := range e.Remove {
+		h, before := o.hosts[id], o.hosts[id].dismissed
+		if h.dismissed, h.successors = true, nil; len(e.Add) == 0 {
+			continue
 		}
-	case Replace:
-		if h.successor = nil; !h.dismissed {
-			h.dismissed, h.successor = true, o.hosts[s.Q]
+		successor := o.hosts[e.Add[i]]
+		if !before && slices.Contains(c.Members, id) {
+			h.successors = []*host{successor}
 		}
-		return
+		for _, other := range o.all() { // A replacement that waits for h gets another newcomer.
+			if slices.Contains(other.successors, h) {
+				other.successors = append(other.successors, successor)
+			}
+		}
+	}
+	for _, h := range o.all() {
+		h.dismissed = h.dismissed || e.Cancel && h.newcomer
+	}
+}
+
+// hasEffect judges OW3 after a command that has succeeded, and that no other has overlapped.
+func (o *operator) hasEffect(s Step, e node.Edit, before tob.Configuration) {
+	c, done := o.now, true
+	switch s.Do {
 	case Cancel:
+		done = c.Target == nil
+	case Window:
+		done = c.Limits.Window == e.Limits.Window
+	case Clients:
+		done = c.Limits.Clients == e.Limits.Clients
+	case Add, Replace, ReplaceAll:
+		done = slices.Equal(c.Goal(), goalOf(e, before))
 	default:
+	}
+	if !done {
+		o.fail(AsAsked, "%v succeeds, and the cluster is at %v with the limits %+v", s, c, c.Limits)
+	}
+	if s.Do != Remove && s.Do != Cancel {
 		return
 	}
-	for _, h := range o.all() { // The change is given up, with all its newcomers.
-		h.dismissed = h.dismissed || h.newcomer
-	}
-}
-
-// sparesOthers judges OW3 after a command: it must not complete a waiting removal that it does not name.
-func (o *operator) sparesOthers(before tob.Configuration, s Step) {
-	for _, id := range before.Members {
-		if id != s.P && !slices.Contains(o.staying(), id) {
-			o.fail(AsAsked, "%v is removed by a command that does not name it: %v", id, s)
-		}
+	if gone := without(before.Members, slices.Concat(e.Remove, o.staying())...); len(gone) > 0 {
+		o.fail(AsAsked, "%v are removed by a command that does not name them: %v", gone, s)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/node"
 	"paxon/process"
 )
 
@@ -14,6 +15,12 @@ func (h *host) able() bool { return h.runs() && h.status.LeftBehind == 0 }
 
 // sound reports whether a process is able, or would be after a start.
 func (h *host) sound() bool { return h.started && !h.gone && !h.missed }
+
+// excused reports whether a process is left behind for good, as the manual says. A replica fetches an image.
+func (o *operator) excused(h *host) bool {
+	dropped := o.truncated || o.Retain && o.flooded
+	return !h.able() && o.Subject == Broadcast && dropped && (h.wasDown || h.newcomer)
+}
 
 func (s *site) majority(ids []process.ID, quality func(*host) bool) bool {
 	return 2*len(s.those(ids, quality)) > len(ids)
@@ -68,13 +75,15 @@ func (o *operator) judge(must bool) {
 
 // probe writes and reads at each process that should serve, and judges OW1.
 func (o *operator) probe() error {
-	ids := o.those(o.staying(), (*host).able)
+	ids := o.those(o.staying(), func(h *host) bool { return h.runs() && !o.excused(h) })
 	if len(ids) == 0 {
 		return errors.New("no member runs with its history")
 	}
 	for _, id := range ids {
 		h := o.hosts[id]
-		if err := o.write(h, 0); err != nil {
+		if err := o.write(h, 0); err != nil && !h.able() {
+			return fmt.Errorf("%v is left behind: %w", id, err)
+		} else if err != nil {
 			return fmt.Errorf("%v answers no write: %w", id, err)
 		}
 		ctx, cancel := o.within(glance)
@@ -97,17 +106,46 @@ func (o *operator) compare(who string, v view) {
 	}
 }
 
-// write writes a new value at a process, filled up to a size.
-func (o *operator) write(h *host, size int) error {
-	ctx, cancel := o.within(glance)
-	defer cancel()
-	o.names++
-	value := fmt.Sprintf("v%d", o.names)
-	at, err := h.program.write(ctx, fmt.Appendf(nil, "%-*s", size, value))
-	if err == nil {
-		o.ledger.acknowledge(at, value)
+// write writes a new value at a process, filled up to a size. Two expiries in a row can be right. A full
+// table forgets the old client, and refuses a new one of a process that had not delivered that instance.
+func (o *operator) write(h *host, size int) (err error) {
+	for range 3 {
+		if err = o.writeOnce(h, size); !errors.Is(err, node.ErrExpired) {
+			break
+		}
 	}
 	return err
+}
+
+func (o *operator) writeOnce(h *host, size int) error {
+	ctx, cancel := o.within(glance)
+	defer cancel()
+	value := o.newValue()
+	at, err := h.program.write(ctx, fmt.Appendf(nil, "%-*s", size, value))
+	o.note(answer{receipt{at, value}, h.id, err})
+	return err
+}
+
+func (o *operator) newValue() string {
+	o.names++
+	return fmt.Sprintf("v%d", o.names)
+}
+
+// answer is the end of a write.
+type answer struct {
+	receipt
+	by  process.ID
+	err error
+}
+
+// note enters an answer into the ledger. Only a small table of clients or a restore may expire a client.
+func (o *operator) note(a answer) {
+	if a.err == nil {
+		o.ledger.acknowledge(a.at, a.value)
+	}
+	if errors.Is(a.err, node.ErrExpired) && !o.fewClients && o.origin == nil {
+		o.fail(Serves, "%v expires a client, and the table has room for all", a.by)
+	}
 }
 
 // unfinished returns what a cluster that serves has still to do by itself, or nil.
@@ -146,9 +184,9 @@ func (o *operator) settle() {
 		}
 		switch goal := slices.Contains(o.now.Goal(), h.id); {
 		case goal:
-			h.dismissed, h.successor = false, nil
+			h.dismissed, h.successors = false, nil
 		case slices.Contains(o.now.Learners, h.id):
-			h.dismissed, h.successor, h.newcomer = false, nil, false
+			h.dismissed, h.successors, h.newcomer = false, nil, false
 		case !slices.Contains(o.now.Members, h.id): // The command that was to add it has had no effect.
 			o.crash(o.cluster.Kill, h.id)
 			h.gone = true

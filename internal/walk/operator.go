@@ -62,6 +62,9 @@ type site struct {
 	// refiled says that addresses in the configuration may be wrong, so a new file needs all of them.
 	refiled   bool
 	truncated bool
+	flooded   bool
+	// fewClients says that a command may have made the table of clients small.
+	fewClients bool
 }
 
 // host is the machine of one process.
@@ -78,9 +81,9 @@ type host struct {
 	proven   bool // It has served since its start.
 	newcomer bool // It was never more than the learner of a waiting change.
 
-	// dismissed says that a command may retire it. With a successor, that one must have run first.
-	dismissed bool
-	successor *host
+	// dismissed says that a command may retire it. With successors, one of them must have run first.
+	dismissed  bool
+	successors []*host
 
 	// The last look has shown these.
 	status   node.Status
@@ -310,8 +313,8 @@ func (o *operator) mayLeave(h *host) {
 	switch {
 	case !h.dismissed:
 		o.fail(AsAsked, "%v is removed, and no command has asked for that, or it was given up", h.id)
-	case h.successor != nil && !h.successor.started:
-		o.fail(AsAsked, "%v is removed, and %v has never come to replace it", h.id, h.successor.id)
+	case h.successors != nil && !slices.ContainsFunc(h.successors, func(s *host) bool { return s.started }):
+		o.fail(AsAsked, "%v is removed, and %v has never come to replace it", h.id, h.successors[0].id)
 	}
 }
 

@@ -10,28 +10,29 @@ import (
 	"paxon/tob"
 )
 
-// broadcasts is the subject Broadcast. Every third write is by a named client, which outlives processes and
-// restores.
+// broadcasts is the subject Broadcast. The first write at each process is by a named client, and then every
+// third. That client outlives processes and restores.
 type broadcasts struct {
-	// pause is the number of plain writes before the next named one. It is long after an error, because a
-	// small table may expire each named client.
-	pause int
-	last  tob.Broadcast // Of the named client. It is zero if there is none.
+	last       tob.Broadcast // Of the named client. It is zero if there is none.
+	unanswered bool          // The client must send last again.
+	inherited  bool          // The client has sent nothing to this cluster, which may lack its last messages.
 }
 
 type broadcaster struct {
 	*broadcasts
-	node *node.Node
+	node  *node.Node
+	plain int // The number of plain writes before the next named one. Only a success raises it.
 }
 
 func (b *broadcasts) open(c node.Config) (program, error) {
 	n, err := node.Open(c)
-	return broadcaster{b, n}, err
+	return &broadcaster{broadcasts: b, node: n}, err
 }
 
-func (*broadcasts) restore(ctx context.Context, c node.Config, b *saved) (err error) {
+func (b *broadcasts) restore(ctx context.Context, c node.Config, from *saved) (err error) {
 	if !c.Join {
-		_, err = node.Restore(ctx, c, b.reader())
+		b.inherited = true
+		_, err = node.Restore(ctx, c, from.reader())
 	}
 	return err
 }
@@ -44,28 +45,42 @@ func (*broadcasts) salvage(ctx context.Context, s *node.Survivor) (*saved, error
 	return b, b.readHistory(ctx)
 }
 
-func (b broadcaster) Node() *node.Node            { return b.node }
-func (b broadcaster) Close() error                { return b.node.Close() }
-func (broadcaster) hasState(context.Context) bool { return true }
+func (b *broadcaster) Node() *node.Node            { return b.node }
+func (b *broadcaster) Close() error                { return b.node.Close() }
+func (*broadcaster) hasState(context.Context) bool { return true }
 
-func (b broadcaster) write(ctx context.Context, payload []byte) (at tob.Position, err error) {
-	if b.pause--; b.pause >= 0 {
+func (b *broadcaster) write(ctx context.Context, payload []byte) (tob.Position, error) {
+	if b.plain > 0 {
+		b.plain--
 		return b.node.Broadcast(ctx, payload)
 	}
-	b.pause = 2
-	if b.last.Sequence == 0 {
-		if b.last.Client, err = b.node.NewClient(ctx); err != nil {
-			return at, err
-		}
+	at, err := b.writeNamed(ctx, payload)
+	if err == nil {
+		b.plain = 2
+	} else if b.inherited || errors.Is(err, node.ErrExpired) { // The operator judges an expiry.
+		b.last, b.unanswered = tob.Broadcast{}, false
 	}
-	b.last.Sequence, b.last.Payload = b.last.Sequence+1, payload
-	if at, err = b.node.BroadcastAs(ctx, b.last); err != nil {
-		b.last, b.pause = tob.Broadcast{}, lastID
-	}
+	b.inherited = false
 	return at, err
 }
 
-func (b broadcaster) read(context.Context) (view, error) {
+// writeNamed sends the next message of the named client, after its last one if that has had no answer.
+func (b *broadcaster) writeNamed(ctx context.Context, payload []byte) (at tob.Position, err error) {
+	if b.unanswered {
+		_, err = b.node.BroadcastAs(ctx, b.last)
+	} else if b.last.Sequence == 0 {
+		b.last.Client, err = b.node.NewClient(ctx)
+	}
+	if err != nil {
+		return at, err
+	}
+	b.last.Sequence, b.last.Payload = b.last.Sequence+1, payload
+	at, err = b.node.BroadcastAs(ctx, b.last)
+	b.unanswered = err != nil
+	return at, err
+}
+
+func (b *broadcaster) read(context.Context) (view, error) {
 	first, next := b.node.Bounds()
 	v := view{first: first}
 	for in := first; in < next; in = first + register.Instance(len(v.instances)) {
@@ -90,13 +105,13 @@ func valuesOf(batch register.Value) (values []string) {
 	return values
 }
 
-func (b broadcaster) truncate(ctx context.Context) error {
+func (b *broadcaster) truncate(ctx context.Context) error {
 	_, next := b.node.Bounds()
 	_, err := b.node.Truncate(ctx, next)
 	return err
 }
 
-func (b broadcaster) backup(ctx context.Context) (*saved, error) {
+func (b *broadcaster) backup(ctx context.Context) (*saved, error) {
 	s := &saved{}
 	if _, err := b.node.Backup(ctx, &s.file, node.BackupOptions{Wait: patience}); err != nil {
 		return nil, err

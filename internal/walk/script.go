@@ -133,9 +133,9 @@ func (s Script) Shorten(t *testing.T, f *Failure) (Script, *Failure) {
 
 // simpler lists the step without its options.
 func simpler(s Step) []Step {
-	patient, anywhere := s, s
-	patient.Haste, anywhere.At = 0, 0
-	return slices.DeleteFunc([]Step{patient, anywhere}, func(other Step) bool { return other == s })
+	patient, anywhere, idle := s, s, s
+	patient.Haste, anywhere.At, idle.Busy = 0, 0, 0
+	return slices.DeleteFunc([]Step{patient, anywhere, idle}, func(other Step) bool { return other == s })
 }
 
 // play takes steps in a bubble of virtual time, until next has no more.

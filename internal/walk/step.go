@@ -12,29 +12,30 @@ type Kind int
 
 // The kinds of steps. P, Q and N are the fields of Step.
 const (
-	Start    Kind = iota // Start P.
-	Stop                 // Stop P in order.
-	Kill                 // Kill P, or all if P is 0.
-	PowerCut             // Cut the power of P, or of all if P is 0.
-	Lose                 // P loses its disk.
-	Empty                // Restart P without the state of its machine.
-	Flood                // Write more than absentBytes.
-	Truncate             // Drop the history at all processes.
-	Add                  // Make the newcomer or learner P a member. N is an Arrival.
-	Learn                // Make the newcomer or member P a learner. N is an Arrival.
-	Replace              // Replace P by the newcomer Q. N is an Arrival.
-	Remove               // Remove P.
-	Cancel               // Call off the change of members that waits.
-	Lead                 // Make P the leader.
-	Window               // Set the window to N.
-	Clients              // Set the size of the table of clients to N.
-	Announce             // Announce the right address of P.
-	Mistype              // Announce a wrong address of P.
-	Move                 // Stop P, announce a new address (first, if N = 1), start it there.
-	MoveAll              // Give all processes new addresses in their files. With N = 1 they swap.
-	Backup               // Take a backup at P.
-	Salvage              // Kill P, and take a backup from its directory.
-	Restore              // Begin a cluster of N founders on the last backup.
+	Start      Kind = iota // Start P.
+	Stop                   // Stop P in order.
+	Kill                   // Kill P, or all if P is 0.
+	PowerCut               // Cut the power of P, or of all if P is 0.
+	Lose                   // P loses its disk.
+	Empty                  // Restart P without the state of its machine.
+	Flood                  // Write more than absentBytes.
+	Truncate               // Drop the history at all processes.
+	Add                    // Add the newcomer or learner P, whose Arrival is N, and the newcomer Q if any.
+	Learn                  // Make the newcomer or member P a learner. N is an Arrival.
+	Replace                // Replace the member or waiting newcomer P by the newcomer Q. N is an Arrival.
+	ReplaceAll             // Replace all members by the newcomers from Q on. N is the Arrival of Q.
+	Remove                 // Remove P, and Q unless that is 0.
+	Cancel                 // Call off the change of members that waits.
+	Lead                   // Make P the leader.
+	Window                 // Set the window to N.
+	Clients                // Set the size of the table of clients to N.
+	Announce               // Announce the right address of P.
+	Mistype                // Announce a wrong address of P.
+	Move                   // Stop P, announce a new address, and start it there. N = 1 announces first.
+	MoveAll                // Give all processes new addresses in their files. N = 1 swaps the old ones.
+	Backup                 // Take a backup at P.
+	Salvage                // Kill P, and take a backup from its directory.
+	Restore                // Begin a cluster of N founders on the last backup.
 	kinds
 )
 
@@ -57,6 +58,8 @@ type Step struct {
 	// Haste is the time after which the operator interrupts a command, and takes the next step. With 0 the
 	// operator waits, and the cluster is judged.
 	Haste time.Duration
+	// Busy is the time by which a client's writes at At precede the step. With 0 no write is in flight.
+	Busy time.Duration
 }
 
 // String tells an operator what to do.
@@ -67,6 +70,9 @@ func (s Step) String() string {
 	}
 	if s.At != 0 {
 		words += fmt.Sprintf(" (at %v)", s.At)
+	}
+	if s.Busy > 0 {
+		words += fmt.Sprintf(", %v after a client has begun to write there", s.Busy)
 	}
 	if s.Haste > 0 {
 		words += fmt.Sprintf("; go on after %v", s.Haste)
@@ -101,7 +107,7 @@ func (s Step) fault() string {
 // command describes an edit.
 func (s Step) command() string {
 	newcomer, before, address := s.P, "", "ADDRESS"
-	if s.Do == Replace {
+	if s.Do == Replace || s.Do == ReplaceAll {
 		newcomer = s.Q
 	}
 	switch s.N {
@@ -118,11 +124,18 @@ func (s Step) command() string {
 	if s.N == 1 {
 		move = fmt.Sprintf("%sadd %d=NEW; stop %v", members, s.P, s.P)
 	}
+	add := fmt.Sprintf("%s%sadd %d=%s", before, members, s.P, address)
+	remove := fmt.Sprintf("%sremove %d", members, s.P)
+	if s.Q != 0 {
+		add, remove = fmt.Sprintf("start %v; %s %d=ADDRESS", s.Q, add, s.Q), fmt.Sprintf("%s %d", remove, s.Q)
+	}
 	return map[Kind]string{
-		Add:      fmt.Sprintf("%s%sadd %d=%s", before, members, s.P, address),
-		Learn:    fmt.Sprintf("%s%sadd --learner %d=%s", before, members, s.P, address),
-		Replace:  fmt.Sprintf("%s%sreplace %d %d=%s", before, members, s.P, s.Q, address),
-		Remove:   fmt.Sprintf("%sremove %d", members, s.P),
+		Add:     add,
+		Learn:   fmt.Sprintf("%s%sadd --learner %d=%s", before, members, s.P, address),
+		Replace: fmt.Sprintf("%s%sreplace %d %d=%s", before, members, s.P, s.Q, address),
+		ReplaceAll: fmt.Sprintf("start a newcomer after %v for each member but one; %s%sreplace FIRST %d=%s "+
+			"and all other pairs", s.Q, before, members, s.Q, address),
+		Remove:   remove,
 		Cancel:   members + "cancel",
 		Lead:     fmt.Sprintf("%slead %d", members, s.P),
 		Window:   fmt.Sprintf("%sset --window %d", members, s.N),

@@ -101,3 +101,18 @@ func TestAnAddressIsAnnouncedThatAnotherMemberHasLeft(t *testing.T) {
 		Step{Do: Add, P: 3}, Step{Do: Add, P: 4}, Step{Do: MoveAll, N: 1},
 		Step{Do: Announce, P: 4, At: 3}, Step{Do: Announce, P: 3, At: 4})
 }
+
+func TestAReplacementGetsAnotherNewcomer(t *testing.T) {
+	story(t, Setting{Founders: 3}, everything,
+		Step{Do: Replace, P: 3, Q: 4, N: Late}, Step{Do: Replace, P: 4, Q: 5})
+}
+
+func TestTheOtherNewcomerOfAChangeThatIsGivenUpStays(t *testing.T) {
+	story(t, Setting{Founders: 2}, everything,
+		Step{Do: ReplaceAll, Q: 3, N: Late}, Step{Do: Remove, P: 3}, Step{Do: Add, P: 4, N: Known})
+}
+
+func TestAWholeClusterMovesWhileAClientWrites(t *testing.T) {
+	story(t, Setting{Founders: 3, Retain: true}, everything,
+		Step{Do: Flood}, Step{Do: ReplaceAll, Q: 4, Busy: linkDelay}, Step{Do: PowerCut, Busy: 5 * linkDelay})
+}

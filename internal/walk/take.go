@@ -58,7 +58,10 @@ func (o *operator) otherHolds(h *host) bool {
 // take carries out a step, and judges the cluster unless the operator is in haste.
 func (o *operator) take(s Step) {
 	// A change that waits may complete just after one of its members has ended, before any time-out.
-	must, begun := o.served && o.now.Target == nil, time.Now()
+	must, begun := o.served && o.now.Target == nil, time.Now().Add(s.Busy)
+	o.fewClients = o.fewClients || s.Do == Clients
+	f := o.launch(s)
+	defer f.abandon()
 	switch s.Do {
 	case Start, Stop, Kill, PowerCut, Lose, Empty:
 		must = must && s.Do == Start
@@ -84,9 +87,14 @@ func (o *operator) take(s Step) {
 	}
 	if o.served = false; s.Haste > 0 {
 		time.Sleep(s.Haste - time.Since(begun))
-		return
+		f.abandon()
 	}
-	o.judge(must)
+	for _, a := range f.await() {
+		o.note(a)
+	}
+	if s.Haste == 0 {
+		o.judge(must)
+	}
 }
 
 // suffer starts or ends processes.
@@ -125,6 +133,7 @@ func (o *operator) flood() {
 	if at == nil {
 		return
 	}
+	o.flooded = true
 	_, before := at.program.Node().Bounds()
 	for range floodWrites {
 		if o.write(at, floodBytes) != nil {

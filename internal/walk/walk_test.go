@@ -2,6 +2,8 @@ package walk_test
 
 import (
 	"flag"
+	"fmt"
+	"os"
 	"testing"
 
 	"paxon/internal/walk"
@@ -19,6 +21,8 @@ var (
 func TestWalks(t *testing.T) {
 	taken := map[walk.Kind]int{}
 	for seed := *first; seed < *first+*count; seed++ {
+		// A panic in a goroutine of the cluster ends the program at once, and t.Log would be lost.
+		fmt.Fprintln(os.Stderr, "the walk of seed", seed, "begins")
 		script, failure := walk.Draw(t, seed)
 		for _, step := range script.Steps {
 			taken[step.Do]++
