@@ -29,6 +29,9 @@ func (n *Node) awaitPreferred(ctx context.Context, c tob.Configuration) (tob.Con
 			continue
 		}
 		again, err := n.attempt(ctx, Edit{Leader: p}, tob.Edit{Leader: p})
+		if rejects(err) { // The first attempt was made, so the error must not say that nothing has changed.
+			return tob.Configuration{}, &UndoneError{*n.roster.latest.Load()}
+		}
 		if err != nil {
 			return c, err
 		}

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -153,6 +155,28 @@ func TestLeaderMovesAndLimitsStay(t *testing.T) {
 	now, err := c.Node(1).Configuration(t.Context())
 	require.NoError(t, err)
 	require.EqualValues(t, 100, now.Limits.Window)
+}
+
+// The edit is made while p3 is down, and is repeated after its start. By then p3 is about to be replaced.
+func TestALeaderThatIsRejectedAfterItsRestartIsUndone(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{Spares: 1})
+		c.AwaitDelivered(c.Broadcast(1, nil))
+		c.Kill(3)
+		time.Sleep(5 * time.Second) // The others suspect it.
+		n, ended := c.Node(1), make(chan error, 2)
+		for _, e := range []node.Edit{{Leader: 3}, adding([]process.ID{4}, 3)} {
+			go func() {
+				_, err := n.Edit(t.Context(), e)
+				ended <- err
+			}()
+			time.Sleep(5 * time.Second)
+		}
+		c.Start(3)
+		var undone *node.UndoneError
+		require.ErrorAs(t, <-ended, &undone)
+		require.Equal(t, []process.ID{1, 2, 4}, undone.Configuration.Target)
+	})
 }
 
 func TestEditEndsWithItsContextAndGoesOn(t *testing.T) {
