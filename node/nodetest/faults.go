@@ -30,10 +30,7 @@ func (c *Cluster) Start(ids ...process.ID) {
 // TryStart is Start of one process that may refuse to start. The error is that of Config.Open.
 func (c *Cluster) TryStart(id process.ID) error {
 	c.t.Helper()
-	m := c.member(id)
-	c.changing.Lock()
-	n, err := c.start(m)
-	c.changing.Unlock()
+	n, err := c.startOne(c.member(id))
 	if err == nil && c.config.Started != nil {
 		c.config.Started(n)
 	}
@@ -51,6 +48,12 @@ func (c *Cluster) Files(id process.ID) vfs.FS {
 		c.fatal(fmt.Errorf("%v runs: end it before its files are used", id))
 	}
 	return m.files
+}
+
+func (c *Cluster) startOne(m *member) (*node.Node, error) {
+	c.changing.Lock()
+	defer c.changing.Unlock() // Config.Open may end the test.
+	return c.start(m)
 }
 
 func (c *Cluster) startAll(ids []process.ID) (started []*node.Node) {

@@ -28,3 +28,20 @@ func TestTheFilesOfAProcessThatHasEndedCanBeReadAndChanged(t *testing.T) {
 		c.Broadcast(1, []byte("b"))
 	})
 }
+
+// The cleanup of the cluster needs the lock that TryStart holds during Config.Open.
+func TestOpenMayEndTheTestDuringTryStart(t *testing.T) {
+	require.Equal(t, "no second start", outcome(func(t testing.TB) {
+		t.Helper()
+		started := false
+		c := nodetest.New(t, nodetest.Config{Processes: 1, Open: func(c node.Config) (*node.Node, error) {
+			if started {
+				t.Fatalf("no second start")
+			}
+			started = true
+			return node.Open(c)
+		}})
+		c.Stop(1)
+		_ = c.TryStart(1)
+	}))
+}
