@@ -12,6 +12,10 @@ import (
 	"paxon/process"
 )
 
+// keptProxies is how many abandoned sets of proxies keep their ports. Processes may still dial those, and
+// must reach no other program there. A set has a listener for each link, so a long history cannot keep all.
+const keptProxies = 3
+
 // site is the processes and the network of one history. The faults move and restore replace them.
 type site struct {
 	dir        string
@@ -46,6 +50,10 @@ func (s *site) prepare(c *torture.Config) error {
 func (s *site) route(c *torture.Config) (err error) {
 	for _, old := range s.proxies {
 		old.Abandon()
+	}
+	for len(s.proxies) > keptProxies {
+		s.proxies[0].Close()
+		s.proxies = s.proxies[1:]
 	}
 	proxies, shared := torture.NewProxies(), map[process.ID]string{}
 	s.proxies, c.Network = append(s.proxies, proxies), proxies
