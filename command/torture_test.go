@@ -34,14 +34,15 @@ func TestTorture(t *testing.T) {
 	}
 }
 
-// TestTortureMovesAndRestores wants each of the two faults to occur, and a newcomer after a restore.
+// TestTortureMovesAndRestores wants each of the two faults to occur, and a newcomer after a restore. The
+// seed draws one fault for each row, after 600 ms of traffic. So the edit of members is that of the restore.
 func TestTortureMovesAndRestores(t *testing.T) {
 	for args, counts := range map[string]string{
-		"--faults move":                                   `[1-9]\d*`,
-		"--faults restore,members --seed 2":               `[1-9]\d* │ +[1-9]\d*`,
-		"--faults restore --variant summer --processes 2": `[1-9]\d*`,
+		"--faults move":                                   `1`,
+		"--faults restore,members":                        `1 │ +1`,
+		"--faults restore --variant summer --processes 2": `1`,
 	} {
-		args += " --duration 900ms --clients 3 --dir " + t.TempDir()
+		args += " --seed 21 --duration 900ms --clients 3 --dir " + t.TempDir()
 		r := paxon(t, "", append([]string{"torture"}, strings.Fields(args)...)...)
 		require.Zero(t, r.status, r.stderr)
 		require.Regexp(t, ` `+counts+` │ ok `, r.stdout, args)

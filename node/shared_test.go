@@ -145,6 +145,7 @@ func TestSharedDisksHaveALimit(t *testing.T) {
 	c.open(1, 2)
 	for dropped := false; !dropped; {
 		last := c.broadcast(1, "early")[0]
+		require.Less(t, int(last.Instance), 1000, "the disk keeps all blocks")
 		blocks, err := filepath.Glob(filepath.Join(paths[0], "p[12]", "[0-9]*"))
 		require.NoError(t, err)
 		dropped = len(blocks) < int(last.Instance)-10
