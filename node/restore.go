@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"iter"
 
@@ -168,7 +169,8 @@ func checkRestored(cluster, dir string, join bool, options storage.Options) erro
 
 // continuing returns the constructor of the broadcast, adapted to a restored cluster if this is one. Its
 // clients get numbers of their own: the old cluster had processes with the same ids and incarnations. Two
-// clients of one name would lose each other's messages as duplicates.
+// clients of one name would lose each other's messages as duplicates. One backup may be restored twice, so
+// the numbers also depend on the random name of the directory.
 func (n *Node) continuing(
 	broadcast func(seasons.Host, tob.Parts) *tob.TOB,
 ) func(seasons.Host, tob.Parts) *tob.TOB {
@@ -179,7 +181,8 @@ func (n *Node) continuing(
 	return func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		parts.Restored = true
 		t := broadcast(h, parts)
-		t.NumberClients(1<<62 | number>>18<<32) // Each has room for 2³² clients.
+		own := uint64(crc32.ChecksumIEEE([]byte(n.storage.Directory())) >> 2)
+		t.NumberClients(1<<62 | (number>>18^own)<<32) // Each has room for 2³² clients.
 		if t.Replayed() {
 			n.log.Warn("an earlier build has added this process to a restored cluster, so it may skip " +
 				`other messages than the founders: replace it by "paxon members replace"`)

@@ -116,3 +116,9 @@ func TestAWholeClusterMovesWhileAClientWrites(t *testing.T) {
 	story(t, Setting{Founders: 3, Retain: true}, everything,
 		Step{Do: Flood}, Step{Do: ReplaceAll, Q: 4, Busy: linkDelay}, Step{Do: PowerCut, Busy: 5 * linkDelay})
 }
+
+// The named client of the first restored cluster goes on in the second one.
+func TestTwoRestoresOfOneBackupShareNoClient(t *testing.T) {
+	story(t, Setting{Founders: 3}, []Subject{Broadcast},
+		Step{Do: Backup, P: 1}, Step{Do: Restore, N: 1}, Step{Do: Add, P: 2}, Step{Do: Restore, N: 3})
+}
