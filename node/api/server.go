@@ -112,8 +112,9 @@ func (s *Server) closeIdle() {
 func (s *Server) Addr() net.Addr { return s.listener.Addr() }
 
 // Close accepts no more requests and waits for those in progress. It breaks off the ones that last beyond the
-// end of ctx. After it no goroutine of the server is left. Close the Node first: that answers the pending
-// broadcasts and ends the deliveries.
+// end of ctx. After it no goroutine of the server is left, except one that a blocked file system holds. Close
+// waits a second for that one. Close the Node first: that answers the pending broadcasts and ends the
+// deliveries.
 func (s *Server) Close(ctx context.Context) error {
 	err := s.http.Shutdown(ctx)
 	if err != nil {

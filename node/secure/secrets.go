@@ -25,7 +25,8 @@ type digest = [sha256.Size]byte
 // ignored. NewSecrets returns nil if there are no literals and the path is empty. A nil log stands for the
 // standard logger.
 //
-// An empty literal is an error. A file that cannot be read or has no secret is a *FileError.
+// An empty literal is an error. A file that cannot be read or has no secret is a *FileError. A file that
+// later has only comments revokes its secrets, and a secret stays required.
 func NewSecrets(literal []string, path string, log logrus.FieldLogger) (*Secrets, error) {
 	if len(literal) == 0 && path == "" {
 		return nil, nil
@@ -34,10 +35,16 @@ func NewSecrets(literal []string, path string, log logrus.FieldLogger) (*Secrets
 		return nil, errors.New("an empty secret, expected some text: openssl rand -hex 32 makes one")
 	}
 	literal = slices.Clone(literal)
-	f := file{path: path}
+	if log == nil {
+		log = logrus.StandardLogger()
+	}
+	f, started := file{path: path}, false
 	accepted, err := watch([]file{f}, log, func(contents []string) ([]digest, error) {
 		filed, err := f.secrets(contents[0])
-		if err != nil && path != "" {
+		if started && errors.Is(err, errOnlyComments) {
+			log.WithField("files", path).Warn("a file has only comments: its secrets are revoked, " +
+				"and the process cannot start again until it has one")
+		} else if err != nil && path != "" {
 			return nil, err
 		}
 		var all []digest
@@ -49,6 +56,7 @@ func NewSecrets(literal []string, path string, log logrus.FieldLogger) (*Secrets
 	if err != nil {
 		return nil, err
 	}
+	started = true
 	return &Secrets{accepted}, nil
 }
 
@@ -81,6 +89,9 @@ func ReadSecret(path string) (string, error) {
 	return all[0], nil
 }
 
+// errOnlyComments tells a file whose secrets were commented out from an empty one, which may be half written.
+var errOnlyComments = errors.New("only comments")
+
 // secrets returns the secrets in a file, at least one.
 func (f file) secrets(content string) ([]string, error) {
 	var all []string
@@ -95,7 +106,9 @@ func (f file) secrets(content string) ([]string, error) {
 		}
 	}
 	if len(all) == 0 && comments {
-		return nil, f.wrong("has only comments", "a secret on a line that does not begin with #")
+		wrong := f.wrong("has only comments", "a secret on a line that does not begin with #")
+		wrong.Err = errOnlyComments
+		return nil, wrong
 	}
 	if len(all) == 0 {
 		return nil, f.wrong("is empty", "one secret on each line: openssl rand -hex 32 makes one")

@@ -74,3 +74,23 @@ func TestACommentIsNoSecret(t *testing.T) {
 	_, err = secure.NewSecrets(nil, write(t, path, []byte("# none yet\n")), nil)
 	assert.ErrorContains(t, err, "has only comments, expected a secret on a line that does not begin with #")
 }
+
+func TestCommentingOutTheLastSecretRevokesIt(t *testing.T) {
+	for _, literal := range [][]string{nil, {"literal"}} {
+		path := write(t, filepath.Join(t.TempDir(), "tokens"), []byte("leaked\n"))
+		log, logged := test.NewNullLogger()
+		s, err := secure.NewSecrets(literal, path, log)
+		require.NoError(t, err)
+		for _, content := range []string{"#leaked\n", ""} {
+			write(t, path, []byte(content))
+			for _, given := range []string{"leaked", "#leaked", ""} {
+				require.False(t, s.Allows(given), "%q", given)
+			}
+			require.True(t, s.Required())
+			require.Equal(t, literal != nil, s.Allows("literal"))
+		}
+		require.Contains(t, logged.AllEntries()[0].Message, "revoked")
+		write(t, path, []byte("#leaked\nnew\n"))
+		require.True(t, s.Allows("new"))
+	}
+}

@@ -31,19 +31,24 @@ func (w *Watch) State() State {
 	return w.look()
 }
 
-// pollEvery is the time between two looks of Poll.
-const pollEvery = time.Second
+const (
+	// pollEvery is the time between two looks of Poll.
+	pollEvery = time.Second
+	// stopTime is how long the end of Poll waits for a look.
+	stopTime = time.Second
+)
 
 // Poll looks at files every second, so that the log tells of refused ones without a connection. Stop waits
-// for its goroutine, and may be called again.
+// for its goroutine, but a second at most: on a blocked file system the goroutine ends once its look returns.
+// Stop may be called again.
 func Poll(watches ...*Watch) (stop func()) {
 	watches = slices.DeleteFunc(slices.Clone(watches), func(w *Watch) bool { return w == nil })
 	if len(watches) == 0 {
 		return func() {}
 	}
-	stopping := make(chan struct{})
-	var polling sync.WaitGroup
-	polling.Go(func() {
+	stopping, stopped := make(chan struct{}), make(chan struct{})
+	go func() {
+		defer close(stopped)
 		for ticks := time.Tick(pollEvery); ; {
 			select {
 			case <-ticks:
@@ -54,10 +59,13 @@ func Poll(watches ...*Watch) (stop func()) {
 				w.look()
 			}
 		}
-	})
+	}()
 	return sync.OnceFunc(func() {
 		close(stopping)
-		polling.Wait()
+		select {
+		case <-stopped:
+		case <-time.After(stopTime):
+		}
 	})
 }
 
