@@ -45,6 +45,9 @@ func isTitle(line string, separator rune) bool {
 		between = string(separator)
 	}
 	line = strings.TrimRight(line, between+" ")
+	if strings.HasPrefix(line, `"`) && strings.Count(line, `"`)%2 == 1 {
+		return false // The cell goes on in the next line.
+	}
 	quoted := strings.Count(line, `"`) == 2 && line[0] == '"' && line[len(line)-1] == '"'
 	return quoted || !strings.ContainsAny(line, between) || strings.HasPrefix(strings.TrimSpace(line), "#")
 }

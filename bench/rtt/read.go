@@ -51,6 +51,9 @@ func Read(from io.Reader) (m Matrix, err error) {
 	if err != nil {
 		return m, err
 	}
+	if m, err = readCells(all, 0); err == nil { // A line within a quoted cell may look like a frame.
+		return m, nil
+	}
 	all, separator := unframe(all)
 	if m, err = readCells(all, separator); err != nil {
 		err = blameTitle(all, separator, err)
