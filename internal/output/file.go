@@ -38,6 +38,8 @@ type Content struct {
 	Mode  fs.FileMode
 	// New makes the name fail with fs.ErrExist if it is taken.
 	New bool
+	// Exact gives the file its Mode, whatever the umask and the older file allow.
+	Exact bool
 }
 
 // Below returns public files of a directory, for WriteAll. Their names have slashes.
@@ -54,9 +56,11 @@ func WriteBytes(name string, mode fs.FileMode, content []byte) error {
 	return WriteAll(map[string]Content{name: {Bytes: content, Mode: mode}})
 }
 
-// WriteAll writes files that belong together. None appears or changes before all are on the disk.
+// WriteAll writes files that belong together. None appears or changes before all are on the disk. A file that
+// may be written but not replaced is overwritten in place, after the others.
 func WriteAll(contents map[string]Content) error {
 	var files []*File
+	var inPlace []string
 	defer func() {
 		for _, f := range files {
 			f.Discard()
@@ -64,23 +68,44 @@ func WriteAll(contents map[string]Content) error {
 	}()
 	for _, name := range slices.Sorted(maps.Keys(contents)) {
 		f, err := Begin(name, contents[name].Mode)
-		if err != nil {
+		if contents[name].goesInPlace(name, err) {
+			inPlace = append(inPlace, name)
+			continue
+		} else if err != nil {
 			return err
 		}
-		files, f.exclusive = append(files, f), contents[name].New
-		if _, err := f.Write(contents[name].Bytes); err != nil {
-			return err
-		}
-		if err := f.finish(); err != nil {
+		files = append(files, f)
+		if err := f.fill(contents[name]); err != nil {
 			return err
 		}
 	}
 	for _, f := range files {
-		if err := f.place(); err != nil {
+		if err := f.place(); contents[f.name].goesInPlace(f.name, err) {
+			inPlace = append(inPlace, f.name)
+		} else if err != nil {
+			return err
+		}
+	}
+	for _, name := range inPlace {
+		if err := contents[name].overwrite(name); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// fill writes all of a file, and finishes it.
+func (f *File) fill(c Content) error {
+	f.exclusive = c.New
+	if c.Exact && f.temp != "" {
+		if err := f.file.Chmod(c.Mode); err != nil {
+			return f.wrong("chmod", err)
+		}
+	}
+	if _, err := f.Write(c.Bytes); err != nil {
+		return err
+	}
+	return f.finish()
 }
 
 // File is a file that is being written. It ends by Keep or Discard.

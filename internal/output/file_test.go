@@ -156,3 +156,30 @@ func TestRemoveAbandoned(t *testing.T) {
 	require.Error(t, killed.Keep())
 	require.Equal(t, "running", read(t, "a"))
 }
+
+// The directory 0555 refuses the temporary file. The sticky one refuses the rename, if the file is root's.
+func TestOU5AFileThatCannotBeReplaced(t *testing.T) {
+	for _, mode := range []fs.FileMode{0o555, os.ModeSticky | 0o777} {
+		t.Run(mode.String(), func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			write(t, "a", "old and long")
+			require.NoError(t, os.Chmod("a", 0o666))
+			require.NoError(t, os.Chmod(".", mode))
+			defer os.Chmod(".", 0o700)
+			if os.Geteuid() == 0 { // Permissions do not hold for root.
+				require.NoError(t, syscall.Seteuid(4711))
+				defer syscall.Seteuid(0)
+			}
+			next := output.Content{Bytes: []byte("new"), Mode: output.Public}
+			require.Error(t, output.WriteAll(map[string]output.Content{"a": next, "none/b": next}))
+			require.Equal(t, "old and long", read(t, "a"))
+			write(t, "a", "new")
+			require.Equal(t, "new", read(t, "a"))
+			require.Equal(t, []string{"a"}, files(t))
+			if mode == 0o555 {
+				require.ErrorIs(t, output.WriteBytes("a", output.Private, nil), fs.ErrPermission)
+				require.ErrorIs(t, output.WriteBytes("b", output.Public, nil), fs.ErrPermission)
+			}
+		})
+	}
+}

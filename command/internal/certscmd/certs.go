@@ -140,12 +140,15 @@ func (o Options) existing(name string) string {
 	return ""
 }
 
+// readable is the mode of certificates and public keys, which the processes of other users read.
+const readable = 0o644
+
 func (o Options) save(name string, issued secure.Issued, what string, until time.Time, out io.Writer) error {
 	cert, key := o.files(name)
 	fresh := !o.Renew || name == "ca"
 	if err := output.WriteAll(map[string]output.Content{
-		key:  {Bytes: issued.Key, Mode: output.Private, New: fresh},
-		cert: {Bytes: issued.Cert, Mode: output.Public, New: fresh},
+		key:  {Bytes: issued.Key, Mode: output.Private, Exact: true, New: fresh},
+		cert: {Bytes: issued.Cert, Mode: readable, Exact: true, New: fresh},
 	}); err != nil {
 		return err
 	}

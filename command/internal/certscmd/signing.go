@@ -56,7 +56,8 @@ func (k *keyring) add(r request, out io.Writer) error {
 	}
 	k.keys[id] = public
 	k.text += fmt.Sprintf("%s  # %s\n", k.keys.Line(id), r.name)
-	if err := output.WriteBytes(k.dir.Public(), output.Public, []byte(k.text)); err != nil {
+	content := output.Content{Bytes: []byte(k.text), Mode: readable, Exact: true}
+	if err := output.WriteAll(map[string]output.Content{k.dir.Public(): content}); err != nil {
 		return err
 	}
 	_, err = fmt.Fprintf(out, "%s: signs with the id %d, whose public key is in %s\n",
@@ -81,6 +82,6 @@ func ownKey(path string) (ed25519.PublicKey, error) {
 	if err != nil {
 		return nil, err
 	}
-	content := output.Content{Bytes: private, Mode: output.Private, New: true}
+	content := output.Content{Bytes: private, Mode: output.Private, Exact: true, New: true}
 	return public, output.WriteAll(map[string]output.Content{path: content})
 }
