@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sort"
 
+	"paxon/internal/dirs"
 	"paxon/node/disks"
 	"paxon/node/memory"
 	"paxon/node/rows"
@@ -22,7 +23,7 @@ const memoryPerProcess = 36 << 20
 const batchOverhead = 1 << 10
 
 // FormatMemory makes the segments of a cluster in the directory Memory. Call it once, before any process
-// starts. It uses only Cluster, Process, Peers, Memory, the variant and the limits.
+// starts. It uses only Cluster, Process, Peers, Memory, the variant, the limits and the owner of Dir.
 //
 // One segment is the usual number. Of three, one may be lost. Size is that of each in bytes. With 0 it is 36
 // MiB for each process, or more if the limits need it. The error is a *ConfigError or that of memory.Format.
@@ -45,7 +46,12 @@ func (c Config) FormatMemory(segments int, size uint64) (memory.Layout, error) {
 	if c.hasTable() {
 		return c.formatTable(segments, l.Size)
 	}
-	return l, memory.Format(c.Memory, l)
+	return l, c.format(l)
+}
+
+// format makes the segments. The owner of Dir is the user of the processes.
+func (c Config) format(l memory.Layout) error {
+	return memory.FormatFor(dirs.Keeper(c.Dir), c.Memory, l)
 }
 
 // leastMemory is the smallest segment for the limits, in whole MiB.

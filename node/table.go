@@ -32,7 +32,7 @@ func (c Config) formatTable(segments int, size uint64) (memory.Layout, error) {
 			Expected: "1: it has a row for each process",
 		}
 	}
-	return l, memory.Format(c.Memory, l)
+	return l, c.format(l)
 }
 
 // onTable gives a host the rows of the segment.

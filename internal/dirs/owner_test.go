@@ -3,6 +3,7 @@
 package dirs_test
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"testing"
@@ -28,4 +29,18 @@ func TestCheckOwner(t *testing.T) {
 		require.NoError(t, dirs.CheckOwner(dir, owner))
 		require.ErrorContains(t, dirs.CheckOwner(dir, owner+1), filepath.Join(shm, ""))
 	}
+}
+
+func TestKeeper(t *testing.T) {
+	above := t.TempDir()
+	dir, user := filepath.Join(above, "data"), cmp.Or(os.Geteuid(), 4711)
+	require.NoError(t, os.Mkdir(dir, 0o700))
+	require.NoError(t, os.Chown(dir, user, -1))
+	if dirs.CheckPlanted(above, 0) != nil { // The temporary directory of a user is in /tmp.
+		user = 0
+	}
+	require.Equal(t, user, dirs.Keeper(dir))
+	require.Equal(t, user, dirs.Keeper(filepath.Join(dir, "not", "yet")))
+	require.NoError(t, os.Chmod(above, os.ModeSticky|0o777))
+	require.Zero(t, dirs.Keeper(dir))
 }

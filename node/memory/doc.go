@@ -10,7 +10,7 @@
 //
 //	Implements   process.Memory, by NewCard
 //	Uses         mmap; no goroutine
-//	Requests     Format, Open, Close; Read, Write, Revoke, Poll
+//	Requests     Format, FormatFor, Open, Close; Read, Write, Revoke, Poll
 //	Indications  done of each operation, in Poll
 //
 // The directory has these files:

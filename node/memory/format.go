@@ -16,13 +16,19 @@ import (
 
 // Format makes a set of empty segments in a directory, which it creates if necessary. It writes every page,
 // so a full file system is an error here and not a SIGBUS later. The error is a *FormattedError if the
-// directory has a segment already. After any other error it has none. Format refuses a directory of another
-// user, who could read and replace the segments.
-func Format(dir string, l Layout) (err error) {
+// directory has a segment already. After any other error it has none.
+//
+// Format refuses a directory of another user, who could read and replace the segments. For root it refuses
+// only one that anybody could have planted, as in /dev/shm.
+func Format(dir string, l Layout) error { return FormatFor(0, dir, l) }
+
+// FormatFor is Format for the processes of a user. If root calls it, that user may own the directory
+// anywhere. The segments belong to the caller.
+func FormatFor(user int, dir string, l Layout) (err error) {
 	if err := errors.Join(Supported(), l.check()); err != nil {
 		return err
 	}
-	if err := claim(dir); err != nil {
+	if err := claim(dir, os.Geteuid(), user); err != nil {
 		return err
 	}
 	lock, err := durable.LockFile(vfs.Default, filepath.Join(dir, formatLock))
@@ -52,15 +58,19 @@ func Format(dir string, l Layout) (err error) {
 // formatLock is the file that Format locks.
 const formatLock = "format.lock"
 
-// claim makes the directory if it is missing, and checks that it is this user's.
-func claim(dir string) error {
-	if err := dirs.CheckOwner(dir, os.Geteuid()); err != nil {
+// claim makes the directory if it is missing, and checks that the caller may format it for a user.
+func claim(dir string, caller, user int) error {
+	check := dirs.CheckPlanted
+	if caller != 0 {
+		check, user = dirs.CheckOwner, caller
+	}
+	if err := check(dir, user); err != nil {
 		return err
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	if err := dirs.CheckOwner(dir, os.Geteuid()); err != nil { // Another user may have been quicker.
+	if err := check(dir, user); err != nil { // Another user may have been quicker.
 		return err
 	}
 	lock := filepath.Join(dir, formatLock)

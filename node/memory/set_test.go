@@ -3,6 +3,7 @@
 package memory
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"testing"
@@ -175,4 +176,22 @@ func TestFormatFollowsNoLink(t *testing.T) {
 	require.NoError(t, Format(dir, layout()))
 	require.NoFileExists(t, other)
 	open(t, dir, layout(), 1)
+}
+
+func TestRootFormatsForAnotherUser(t *testing.T) {
+	above, user := t.TempDir(), cmp.Or(os.Geteuid(), 4711)
+	dir, link := filepath.Join(above, "memory"), filepath.Join(t.TempDir(), "link")
+	require.NoError(t, os.Mkdir(dir, 0o700))
+	require.NoError(t, os.Chown(dir, user, -1))
+	require.NoError(t, os.Symlink(dir, link))
+	// Unless root runs the test, the temporary directory is itself a folder that anybody could have made.
+	require.NoError(t, claim(dir, 0, os.Geteuid()))
+	require.NoError(t, Format(dir, layout()))
+	require.ErrorContains(t, claim(dir, user+1, user), "belongs to user")
+
+	require.NoError(t, os.Chmod(above, os.ModeSticky|0o777)) // It is like /dev/shm.
+	for _, path := range []string{dir, link, filepath.Join(link, "new")} {
+		require.ErrorContains(t, claim(path, 0, 0), "sudo -u USER")
+		require.NoError(t, claim(path, 0, user))
+	}
 }
