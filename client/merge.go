@@ -7,6 +7,8 @@ import (
 	"errors"
 	"io"
 	"iter"
+	"net/http"
+	"slices"
 	"sync"
 	"time"
 
@@ -172,18 +174,27 @@ func (m *merge) next(ctx context.Context) (Delivery, error) {
 		if refused = cmp.Or(refused, time.Now()); final <= m.quorum.liars {
 			refused = time.Time{}
 		}
+		refusal := believedRefusal(m.quorum, votes)
+		unsure := refusal != nil && refusal.Code == http.StatusGone && m.mayBeKept(votes)
 		switch correct := len(votes) - m.quorum.liars; {
 		case ended > m.quorum.liars && ended+failed >= correct:
 			return Delivery{}, io.EOF
-		case failed >= correct, !refused.IsZero() && time.Since(refused) > refusedTime:
-			if r := believedRefusal(m.quorum, votes); r != nil {
-				return Delivery{}, r
+		case failed >= correct && !unsure, !refused.IsZero() && time.Since(refused) > refusedTime:
+			if refusal != nil && !unsure {
+				return Delivery{}, refusal
 			}
 			return Delivery{}, noQuorum(m.quorum, votes, last)
 		}
 		m.changed.Wait() // A process that refuses is asked again, which ends this wait.
 	}
 	return Delivery{}, context.Cause(ctx)
+}
+
+// mayBeKept tells whether enough processes could still confirm a delivery, once those that are down are back.
+func (m *merge) mayBeKept(votes []vote[tob.Position]) bool {
+	final, _ := finalErrors(votes)
+	return len(votes)-final > m.quorum.liars &&
+		slices.ContainsFunc(votes, func(v vote[tob.Position]) bool { return Retryable(v.err) })
 }
 
 // dropBelieved removes the deliveries before the next one from all queues.
@@ -202,11 +213,16 @@ func (m *merge) dropBelieved() {
 }
 
 // believed returns a delivery that more queues begin with than there are liars.
+//
+// Until the pin has a name, those sources must also agree on the name. Their agreement names the pin,
+// unless they tell none. So a liar cannot keep the pin empty, and a cluster without a name stays readable.
 func (m *merge) believed() (Delivery, bool) {
+	named := m.pin.Cluster() != ""
 	for i, s := range m.sources {
 		same := 0
 		for _, o := range m.sources[i:] {
-			if len(s.queue) > 0 && len(o.queue) > 0 && m.counts(o) && s.queue[0].equals(o.queue[0]) {
+			counts := m.counts(o) && (named || o.cluster == s.cluster)
+			if len(s.queue) > 0 && len(o.queue) > 0 && counts && s.queue[0].equals(o.queue[0]) {
 				same++
 			}
 		}

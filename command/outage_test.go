@@ -22,9 +22,9 @@ import (
 // resumed finds the flags that a failed command prints to continue with.
 func resumed(t *testing.T, stderr string) []string {
 	t.Helper()
-	flags := regexp.MustCompile(`--client (\S+) --sequence (\d+)\n`).FindStringSubmatch(stderr)
-	require.Len(t, flags, 3, stderr)
-	return []string{"--client", flags[1], "--sequence", flags[2]}
+	flags := regexp.MustCompile(`--client \S+ --sequence \d+( --cluster \S+)?\n`).FindString(stderr)
+	require.NotEmpty(t, flags, stderr)
+	return strings.Fields(flags)
 }
 
 // TestSendDuringOutages sends to a process that is frozen, and without a majority: each message is
@@ -128,7 +128,7 @@ func TestTailGoesOn(t *testing.T) {
 	}
 	said := tail.interrupted(t, os.Interrupt)
 	assert.Contains(t, said, "continuing from 1/2 as soon as a process answers\n")
-	assert.True(t, strings.HasSuffix(said, "paxon: interrupted: to continue: --from 1/3\n"), said)
+	assert.Regexp(t, "paxon: interrupted: to continue: --from 1/3 --cluster fake\n$", said)
 
 	r := paxon(t, "", "tail", "--no-follow", "--to", first.URL(), "--to", second.URL(), "--from", "1/2")
 	require.Zero(t, r.status, r.stderr)

@@ -11,12 +11,9 @@ import (
 const clusterHeader = "Paxon-Cluster"
 
 // named returns a handler that tells the name of the cluster, and passes only requests for it to next. The
-// probes tell no name, because they need no credentials.
+// probes tell no name, because they need no credentials. Nor does the refusal of a stranger.
 func (h *handler) named(next http.Handler) http.Handler {
-	if h.node == nil {
-		return next
-	}
-	name := h.node.Config().Cluster
+	name := h.monitor.Cluster()
 	encoded := url.PathEscape(name)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if strings.HasPrefix(r.URL.Path, "/v1/") {

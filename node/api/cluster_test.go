@@ -2,11 +2,13 @@ package api
 
 import (
 	"net/http"
+	"net/http/httptest"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"paxon/node"
+	"paxon/node/metrics"
 )
 
 func TestA8ARequestForAnotherClusterHasNoEffect(t *testing.T) {
@@ -21,6 +23,26 @@ func TestA8ARequestForAnotherClusterHasNoEffect(t *testing.T) {
 		require.Empty(t, w.Body.String())
 	}
 	require.Empty(t, do(n, http.MethodGet, healthPath, "").Header().Get(clusterHeader))
+}
+
+func TestA8AMonitorComparesTheName(t *testing.T) {
+	n := openWith(t, func(c *node.Config) { c.Cluster = "new" })
+	h := NewMonitor(metrics.OfNode(n), Access{Tokens: []string{"secret"}})
+	for _, c := range []struct {
+		token, expected, told string
+		code                  int
+	}{
+		{"secret", "new", "new", http.StatusOK},
+		{"secret", "old", "new", http.StatusPreconditionFailed},
+		{"wrong", "old", "", http.StatusUnauthorized},
+	} {
+		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, "/v1/log", http.NoBody)
+		r.Header.Set("Authorization", "Bearer "+c.token)
+		r.Header.Set(clusterHeader, c.expected)
+		h.ServeHTTP(w, r)
+		require.Equal(t, c.code, w.Code)
+		require.Equal(t, c.told, w.Header().Get(clusterHeader))
+	}
 }
 
 func TestAnAddressHasNoControlCharacters(t *testing.T) {

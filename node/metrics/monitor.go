@@ -51,6 +51,7 @@ type subject interface {
 	host
 	Leader() process.ID
 	status(ctx context.Context) (Status, error)
+	cluster() string
 	// apiTLS returns that key of the configuration.
 	apiTLS() secure.Files
 	// collect emits the metrics of this kind that need no event loop.
@@ -116,6 +117,9 @@ func (w warnings) Println(v ...any) { w.log.Warnln(v...) }
 
 // Log returns the logger of the process.
 func (m *Monitor) Log() logrus.FieldLogger { return m.subject.Log() }
+
+// Cluster returns the name of the cluster.
+func (m *Monitor) Cluster() string { return m.subject.cluster() }
 
 // Leader returns the process that leads, or 0 if none is known. CASPaxos has none.
 func (m *Monitor) Leader() process.ID { return m.subject.Leader() }

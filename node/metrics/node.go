@@ -23,6 +23,8 @@ func (b broadcaster) status(ctx context.Context) (Status, error) {
 	return Status{Node: &s, NoHistory: !b.KeepsHistory()}, nil
 }
 
+func (b broadcaster) cluster() string { return b.Config().Cluster }
+
 func (b broadcaster) apiTLS() secure.Files { return b.Config().APITLS }
 
 func (b broadcaster) collect(out emitter) {

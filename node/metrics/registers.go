@@ -21,6 +21,8 @@ func (r registers) status(ctx context.Context) (Status, error) {
 	return Status{Registers: &s}, nil
 }
 
+func (r registers) cluster() string { return r.Config().Cluster }
+
 func (registers) apiTLS() secure.Files { return secure.Files{} }
 
 func (registers) Leader() process.ID { return 0 }

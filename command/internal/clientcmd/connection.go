@@ -27,7 +27,8 @@ const Fallback = "may be repeated, in case that one does not answer"
 type Connection struct {
 	flags   *pflag.FlagSet
 	to      []string
-	cluster string
+	cluster string      // That of the flag, or the one that a key signs for.
+	pin     *client.Pin // Nil before pinned.
 }
 
 // AddFlags adds the flags to a command. Several says what it does with more than one --to.

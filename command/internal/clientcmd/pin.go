@@ -1,7 +1,10 @@
 package clientcmd
 
 import (
+	"cmp"
 	"errors"
+	"regexp"
+	"strings"
 
 	"github.com/spf13/pflag"
 
@@ -18,11 +21,24 @@ func (c *Connection) AddCluster(f *pflag.FlagSet) {
 // pinned is Clients for a command that reconnects by itself. All of them talk to one cluster.
 func (c *Connection) pinned() ([]*client.Client, error) {
 	all, err := c.Clients()
-	pin := client.NewPin(c.cluster)
+	c.pin = client.NewPin(c.cluster)
 	for i := range all {
-		all[i] = all[i].Pinned(pin)
+		all[i] = all[i].Pinned(c.pin)
 	}
 	return all, err
+}
+
+// clusterFlag returns the flag that holds a later command to the same cluster, behind a space and quoted for
+// a shell. It is empty as long as no name is known.
+func (c *Connection) clusterFlag() string {
+	name := cmp.Or(c.pin.Cluster(), c.cluster)
+	if name == "" {
+		return ""
+	}
+	if !regexp.MustCompile(`^[\w.-]+$`).MatchString(name) {
+		name = "'" + strings.ReplaceAll(name, "'", `'\''`) + "'"
+	}
+	return " --cluster " + name
 }
 
 // refusedAs reports whether a process has refused a request with that status.

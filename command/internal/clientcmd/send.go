@@ -68,6 +68,7 @@ type sender struct {
 	rounds    int
 	timeout   time.Duration
 	note      Note
+	cluster   func() string // See Connection.clusterFlag.
 	name      tob.Client
 	named     bool
 	sequence  uint64 // Of the next message.
@@ -75,7 +76,7 @@ type sender struct {
 }
 
 func (o Send) sender(note Note) (*sender, error) {
-	s := &sender{rounds: o.Attempts, timeout: o.Timeout, note: note, sequence: 1}
+	s := &sender{rounds: o.Attempts, timeout: o.Timeout, note: note, cluster: o.clusterFlag, sequence: 1}
 	switch {
 	case o.Attempts < 1:
 		return nil, cli.Usagef("--attempts %d: expected at least 1", o.Attempts)
@@ -230,7 +231,7 @@ func (s *sender) resumable(err error) error {
 	if s.doubt {
 		how = "the message may be delivered: to send it again without a duplicate"
 	}
-	how += fmt.Sprintf(": --client %v --sequence %d", s.name, s.sequence)
+	how += fmt.Sprintf(": --client %v --sequence %d%s", s.name, s.sequence, s.cluster())
 	return &cli.ResumableError{Err: err, How: how}
 }
 

@@ -32,55 +32,76 @@ func (o Tail) Run(ctx context.Context, w io.Writer, note Note) error {
 	if o.Format != "text" && o.Format != "json" {
 		return cli.Usagef("--format %q: expected text or json", o.Format)
 	}
-	processes, err := o.sources()
+	processes, err := o.pinned()
 	if err != nil {
 		return err
 	}
-	return o.follow(ctx, processes, from, w, note)
+	all, err := o.sources(processes)
+	if err != nil {
+		return err
+	}
+	return o.follow(ctx, all, from, w, note)
 }
 
-// follow reads from one process after the other.
+// follow reads from one process after the other. It advises a skip only once all of them in a row have
+// answered that they have truncated the position.
 func (o Tail) follow(ctx context.Context, all []source, from tob.Position, w io.Writer, note Note) error {
-	failed := 0        // Number of processes in a row without a new message.
-	var truncated *gap // The smallest one among those.
+	var failed failures
 	for at := 0; ; at = (at + 1) % len(all) {
 		next, err := o.print(ctx, all[at], from, w)
 		if err == nil {
 			return nil
 		}
 		if next != from {
-			from, failed, truncated = next, 0, nil
+			from, failed = next, failures{}
 		}
-		failed++
-		g := gapOf(err, from)
-		if g != nil && (truncated == nil || g.first.Less(truncated.first)) {
-			truncated = g
-		}
+		g, noted := gapOf(err, from), failed.other != nil
+		failed.add(err, g)
 		switch {
 		case ctx.Err() != nil:
-			return resumeAt(from, err)
+			return o.resumeAt(from, err)
 		case refusedAs(err, client.OtherCluster):
 			return fmt.Errorf("stopped before %v: %w: to read the other cluster, begin again, or at a "+
 				"position that its backup has", from, err)
-		case truncated != nil && failed >= len(all):
-			return truncated.advice(from)
-		case g != nil: // Another process may have kept more.
-			continue
-		case !client.Retryable(err) || o.NoFollow && failed >= len(all):
-			return resumeAt(from, Advise(err))
-		case failed == 1:
+		case failed.gaps == len(all):
+			return o.skip(from, failed.least)
+		case g == nil && !client.Retryable(err), o.NoFollow && failed.count >= len(all):
+			return o.resumeAt(from, Advise(failed.other))
+		case g == nil && !noted:
 			note("%v: continuing from %v as soon as a process answers", err, from)
+		case g != nil && failed.count > len(all) && failed.count <= 2*len(all): // Once for each process.
+			note("%v: waiting for a process that may have kept %v", err, from)
 		}
-		if failed >= len(all) {
+		if failed.count >= len(all) {
 			if err := wait.For(ctx, retryPause); err != nil {
-				return resumeAt(from, err)
+				return o.resumeAt(from, err)
 			}
 		}
 	}
 }
 
-func resumeAt(from tob.Position, err error) error {
-	return &cli.ResumableError{Err: err, How: "to continue: --from " + from.String()}
+// failures are the answers since the last new message.
+type failures struct {
+	count int
+	other error // The last one that was no gap, or nil.
+	gaps  int   // The number of those after it.
+	least *gap  // The smallest of them.
+}
+
+// add notes an answer and its gap, which may be nil.
+func (f *failures) add(err error, g *gap) {
+	f.count++
+	if g == nil {
+		f.other, f.gaps, f.least = err, 0, nil
+		return
+	}
+	if f.gaps++; f.least == nil || g.first.Less(f.least.first) {
+		f.least = g
+	}
+}
+
+func (o Tail) resumeAt(from tob.Position, err error) error {
+	return &cli.ResumableError{Err: err, How: "to continue: --from " + from.String() + o.clusterFlag()}
 }
 
 // gap is the answer of a process that has truncated a position.
@@ -106,12 +127,12 @@ func gapOf(err error, from tob.Position) *gap {
 	return g
 }
 
-// advice says how to go on behind the gap.
-func (g *gap) advice(from tob.Position) error {
+// skip says how to go on behind a gap.
+func (o Tail) skip(from tob.Position, g *gap) error {
 	if g.first.Instance == 0 {
 		return g.err
 	}
-	return resumeAt(g.first, fmt.Errorf("%w; that skips the messages from %v up to there", g.err, from))
+	return o.resumeAt(g.first, fmt.Errorf("%w; that skips the messages from %v up to there", g.err, from))
 }
 
 // source is a process, or a quorum of them.
@@ -120,11 +141,7 @@ type source interface {
 }
 
 // sources returns the processes, or with --liars their quorum.
-func (o Tail) sources() (all []source, err error) {
-	processes, err := o.pinned()
-	if err != nil {
-		return nil, err
-	}
+func (o Tail) sources(processes []*client.Client) (all []source, err error) {
 	if o.value("liars") != "" {
 		q, _, err := o.quorum(processes, 0)
 		return []source{q}, err

@@ -1,18 +1,23 @@
 package clientcmd
 
 import (
+	"context"
 	"fmt"
 	"io"
+	"iter"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/iotest"
+	"testing/synctest"
 	"time"
 
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
 
+	"paxon/client"
 	"paxon/node"
 	"paxon/node/api"
 	"paxon/node/nodetest"
@@ -126,26 +131,95 @@ func TestSendStopsAtARestoredCluster(t *testing.T) {
 	require.ErrorContains(t, err, "message 2 of")
 }
 
+func serving(t *testing.T, h http.Handler) string {
+	t.Helper()
+	s := httptest.NewServer(h)
+	t.Cleanup(s.Close)
+	return s.URL
+}
+
+// keeping returns the URL of a process that has truncated what lies before an instance.
+func keeping(t *testing.T, first register.Instance) string {
+	t.Helper()
+	return serving(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(http.StatusGone)
+		reason := &node.TruncatedError{From: tob.Position{Instance: 1}, First: first}
+		_, _ = fmt.Fprintf(w, `{"error":%q,"status":"truncated"}`, reason)
+	}))
+}
+
 func TestTailFromATruncatedPosition(t *testing.T) {
-	serve := func(h http.Handler) string {
-		s := httptest.NewServer(h)
-		t.Cleanup(s.Close)
-		return s.URL
-	}
-	keeping := func(first register.Instance) string {
-		return serve(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-			w.WriteHeader(http.StatusGone)
-			reason := &node.TruncatedError{From: tob.Position{Instance: 1}, First: first}
-			_, _ = fmt.Fprintf(w, `{"error":%q,"status":"truncated"}`, reason)
-		}))
-	}
 	o := &Tail{From: "1/0", Format: "text", NoFollow: true}
-	aim(t, &o.Connection, []string{keeping(60), keeping(53), keeping(70)})
+	aim(t, &o.Connection, []string{keeping(t, 60), keeping(t, 53), keeping(t, 70)})
 	require.ErrorContains(t, o.Run(t.Context(), io.Discard, t.Logf),
 		"skips the messages from 1/0 up to there: to continue: --from 53/0")
 
 	var out strings.Builder
-	aim(t, &o.Connection, []string{keeping(53), serve(delivering(t, "demo", false, "kept"))})
+	aim(t, &o.Connection, []string{keeping(t, 53), serving(t, delivering(t, "demo", false, "kept"))})
 	require.NoError(t, o.Run(t.Context(), &out, t.Logf))
 	require.Equal(t, "kept\n", out.String())
+}
+
+// answering is a source whose requests get these errors. The next one gets a message, and ends well.
+type answering []error
+
+func (a *answering) Deliveries(context.Context, tob.Position, bool) iter.Seq2[client.Delivery, error] {
+	var err error
+	if len(*a) > 0 {
+		err, *a = (*a)[0], (*a)[1:]
+	}
+	d := client.Delivery{Position: tob.Position{Instance: 1}}
+	d.Payload = []byte("kept")
+	return func(yield func(client.Delivery, error) bool) { yield(d, err) }
+}
+
+func TestTailSkipsOnlyWhatAllHaveTruncated(t *testing.T) {
+	gone := &client.RefusedError{Code: http.StatusGone, Status: "truncated", Message: "expected 9/0 or later"}
+	down := &client.UnreachableError{Err: io.ErrUnexpectedEOF}
+	denied := &client.RefusedError{Code: http.StatusUnauthorized}
+	_, closed := io.Pipe()
+	require.NoError(t, closed.Close())
+	for _, c := range []struct {
+		other    answering
+		noFollow bool
+		out      io.Writer
+		err      error
+		from     string
+	}{
+		{answering{down, down}, false, io.Discard, nil, ""},
+		{answering{down, gone}, false, io.Discard, gone, "9/0"},
+		{answering{down}, true, io.Discard, down, "1/0"},
+		{answering{denied}, false, io.Discard, denied, "1/0"},
+		{nil, false, closed, io.ErrClosedPipe, "1/0"},
+	} {
+		for first := range 2 {
+			synctest.Test(t, func(t *testing.T) {
+				all := []source{&answering{gone, gone, gone}, new(c.other)}
+				all[0], all[first] = all[first], all[0]
+				o := Tail{NoFollow: c.noFollow}
+				err := o.follow(t.Context(), all, tob.Position{Instance: 1}, c.out, t.Logf)
+				require.ErrorIs(t, err, c.err)
+				if c.err != nil {
+					require.ErrorContains(t, err, "to continue: --from "+c.from)
+				}
+			})
+		}
+	}
+}
+
+func TestTheAdviceToResumeNamesTheCluster(t *testing.T) {
+	for name, flag := range map[string]string{"demo-1": "demo-1", "it's $x": `'it'\''s $x'`} {
+		to := []string{serving(t, delivering(t, name, false, "a"))}
+		_, closed := io.Pipe()
+		require.NoError(t, closed.Close())
+		tail := &Tail{From: "1/0", Format: "text"}
+		aim(t, &tail.Connection, to)
+		require.ErrorContains(t, tail.Run(t.Context(), closed, t.Logf), "--from 1/0 --cluster "+flag)
+
+		send := &Send{Attempts: 1, Timeout: time.Minute}
+		aim(t, &send.Connection, to)
+		in := io.MultiReader(strings.NewReader("b\n"), iotest.ErrReader(io.ErrClosedPipe))
+		err := send.Lines(t.Context(), in, io.Discard, t.Logf)
+		require.ErrorContains(t, err, "--sequence 2 --cluster "+flag)
+	}
 }

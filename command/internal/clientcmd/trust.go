@@ -83,6 +83,7 @@ func (c *Connection) signing(processes []*client.Client) (signer, error) {
 		if err != nil {
 			return nil, err
 		}
+		c.cluster = cluster
 		return open(cluster)
 	}, nil
 }
