@@ -132,7 +132,8 @@ func (c Configuration) accepts(p process.ID) bool {
 
 // accepting are the processes that accept.
 func (c Configuration) accepting() []process.ID {
-	return slices.DeleteFunc(slices.Clone(c.Acceptors()), func(p process.ID) bool { return c.learner(p) != 0 })
+	learns := func(p process.ID) bool { return c.learner(p) != 0 }
+	return slices.DeleteFunc(slices.Clone(c.Acceptors()), learns)
 }
 
 // led reports whether there are proposers, and whether one of them will be an acceptor. Proposers that are

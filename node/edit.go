@@ -50,10 +50,12 @@ func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
 		return tob.Configuration{}, context.Cause(ctx)
 	}
 	defer n.editing.Release(1)
-	edit, err := e.ofBroadcast(), error(nil)
-	if edit.AddDisks, err = n.prepareDisks(ctx, e.AddDisks); err != nil {
+	disks, err := n.prepareDisks(ctx, e.AddDisks)
+	if err != nil {
 		return tob.Configuration{}, err
 	}
+	edit := e.ofBroadcast()
+	edit.AddDisks = disks
 	var c tob.Configuration
 	for again := true; again; {
 		epoch := n.roster.latest.Load().Epoch

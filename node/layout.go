@@ -24,8 +24,8 @@ func (n *Node) stamp() error {
 	return n.storage.Stamp()
 }
 
-// holdsRegisters reports whether a directory has the records of CASPaxos. Only a directory that no process has
-// stamped is judged by its variant.
+// holdsRegisters reports whether a directory has the records of CASPaxos. Only a directory that no process
+// has stamped is judged by its variant.
 func holdsRegisters(id storage.Identity) bool {
 	if id.Records == "" {
 		return strings.HasPrefix(id.Variant, "caspaxos")

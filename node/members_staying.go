@@ -17,9 +17,9 @@ const (
 	stayingLook = 20 * time.Millisecond
 )
 
-// awaitStaying returns a *tob.EditError unless a majority of the acceptors that a removal leaves is connected.
-// CASPaxos would decide such a removal, and then nothing more. A new acceptor counts, because the removal
-// waits for it.
+// awaitStaying returns a *tob.EditError unless a majority of the acceptors that a removal leaves is
+// connected. CASPaxos would decide such a removal, and then nothing more. A new acceptor counts, because the
+// removal waits for it.
 func (r *Registers) awaitStaying(ctx context.Context, e caspaxos.Edit) error {
 	begun, tick := time.Now(), time.NewTicker(stayingLook)
 	defer tick.Stop()
@@ -32,13 +32,15 @@ func (r *Registers) awaitStaying(ctx context.Context, e caspaxos.Edit) error {
 		up := slices.DeleteFunc(slices.Clone(staying), func(p process.ID) bool {
 			return p != r.id && slices.Contains(acceptors, p) && !s.Links.Peers[p].Connected
 		})
-		removes := slices.ContainsFunc(e.Remove, func(p process.ID) bool { return slices.Contains(acceptors, p) })
+		accepts := func(p process.ID) bool { return slices.Contains(acceptors, p) }
+		removes := slices.ContainsFunc(e.Remove, accepts)
 		if !removes || len(staying) == 0 || len(up) >= process.Majority(len(staying)) {
 			break
 		}
 		if time.Since(begun) > stayingTime {
 			return &tob.EditError{
-				Came:     fmt.Sprintf("of the acceptors %v that would stay, %v reaches only %v", staying, r.id, up),
+				Came: fmt.Sprintf("of the acceptors %v that would stay, %v reaches only %v",
+					staying, r.id, up),
 				Expected: "a majority: start the others, or remove those that are down first",
 			}
 		}

@@ -23,8 +23,8 @@ import (
 	"paxon/tob"
 )
 
-// fewSeconds is the virtual time that the tests wait for a difference to show.
-const fewSeconds = 5 * time.Second
+// soon is the virtual time that the tests wait for a difference to show.
+const soon = 5 * time.Second
 
 // falsifying is a history that stores "wrong" in place of "right".
 type falsifying struct {
@@ -48,7 +48,7 @@ func withOdd(t *testing.T, variant string, processes int, odd process.ID) nodete
 		}
 		return broadcast(h, parts)
 	}
-	return nodetest.Config{Composition: &v, Processes: processes, Patience: fewSeconds}
+	return nodetest.Config{Composition: &v, Processes: processes, Patience: soon}
 }
 
 func peerOf(t *testing.T, n *node.Node, id process.ID) node.Peer {
@@ -208,7 +208,7 @@ func TestN7TheHistoryFromBeforeTheStartIsCompared(t *testing.T) {
 			}))
 			return node.Open(c)
 		}
-		c := nodetest.New(t, nodetest.Config{Patience: fewSeconds, Open: restored})
+		c := nodetest.New(t, nodetest.Config{Patience: soon, Open: restored})
 		requireDiverged(t, c, node.DivergedError{
 			Process: 1, Majority: []process.ID{2, 3}, In: node.Interval{First: odd, Last: odd},
 		})

@@ -55,7 +55,7 @@ func (s Schedule) readInterventions(text []byte, list json.RawMessage) ([]Interv
 			break
 		}
 	}
-	return all, nil
+	return all, nil //nolint:nilerr // Valid reports the last intervention, with its number.
 }
 
 // countInterventions returns the length of a valid list in JSON, or 1 if it is empty. It allocates nothing.

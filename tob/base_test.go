@@ -12,8 +12,8 @@ import (
 	"paxon/tob"
 )
 
-// restoredNewcomer is p3 of a restored cluster, which the founder p1 and the later member p2 have added. Offer
-// gives it their BASE with a horizon, and reports whether it has taken that.
+// restoredNewcomer is p3 of a restored cluster, which the founder p1 and the later member p2 have added.
+// Offer gives it their BASE with a horizon, and reports whether it has taken that.
 func restoredNewcomer() (t *tob.TOB, offer func(from process.ID, horizon register.Instance) bool) {
 	v, options := seasons.Paxos(), seasons.DefaultOptions()
 	broadcast := v.Broadcast

@@ -34,7 +34,8 @@ func (e Edit) callsOff(c Configuration) bool {
 // auxiliaries they stay in the target, because they may be demoted members.
 func (c Configuration) calledOff() Configuration {
 	c.Learners = without(c.Learners, c.Members)
-	if c.Target = union(c.Members, c.joiners()); len(c.Auxiliaries) == 0 || slices.Equal(c.Target, c.Members) {
+	c.Target = union(c.Members, c.joiners())
+	if len(c.Auxiliaries) == 0 || slices.Equal(c.Target, c.Members) {
 		c.Target = nil
 	}
 	return c

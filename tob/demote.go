@@ -44,7 +44,8 @@ func (t *TOB) mayAssist(next Configuration) bool {
 	probe := t.amending.probe
 	up := func(p process.ID) bool { return p == t.self || probe != 0 && t.peer(p).next > probe && t.hears(p) }
 	drops := without(t.Configurations.Latest().Auxiliaries, next.Auxiliaries) != nil
-	return t.quorate(next, next.Members, up) && (!drops || slices.Equal(those(next.Members, up), next.Members))
+	all := slices.Equal(those(next.Members, up), next.Members)
+	return t.quorate(next, next.Members, up) && (all || !drops)
 }
 
 // keepsAcceptors reports whether the same auxiliaries hold copies in a configuration as in the latest one.

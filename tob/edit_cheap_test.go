@@ -68,7 +68,8 @@ func TestAuxiliariesStayUntilADeadMemberIsDemoted(t *testing.T) {
 	require.Equal(t, ids{1, 3}, c.edit(1, tob.Edit{Remove: ids{2, 4}}).Acceptors())
 }
 
-// Beside the auxiliary p4, which is down, p1 and p3 would be no quorum. That edit waits, and lets another one pass.
+// Beside the auxiliary p4, which is down, p1 and p3 would be no quorum. That edit waits, and lets another
+// one pass.
 func TestAnAuxiliaryThatWouldTakeTheQuorumWaits(t *testing.T) {
 	c := newChanging(t, "cheap")
 	c.edit(1, tob.Edit{Add: ids{5}, Remove: ids{2}})

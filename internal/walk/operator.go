@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -325,21 +326,22 @@ func (o *operator) within(d time.Duration) (context.Context, context.CancelFunc)
 
 // describe tells the state of all processes at the last look.
 func (o *operator) describe() string {
-	text := fmt.Sprintf("the newest configuration is %v\n", o.now)
+	var text strings.Builder
+	fmt.Fprintf(&text, "the newest configuration is %v\n", o.now)
 	for _, h := range o.all() {
-		text += fmt.Sprintf("%v at %s ", h.id, h.address)
+		fmt.Fprintf(&text, "%v at %s ", h.id, h.address)
 		if s := h.status; h.runs() {
-			text += fmt.Sprintf("follows %v, has epoch %d, instances %d to %d; left behind: %t; state: %t",
+			fmt.Fprintf(&text, "follows %v, has epoch %d, instances %d to %d; left behind: %t; state: %t",
 				s.Leader, s.Configuration.Epoch, s.FirstBatch, s.NextBatch-1, s.LeftBehind > 0, h.hasState)
 			for _, p := range s.Peers {
 				if !p.Connected {
-					text += fmt.Sprintf("\n    no link to %v at %s: %s", p.ID, p.Address, p.Problem)
+					fmt.Fprintf(&text, "\n    no link to %v at %s: %s", p.ID, p.Address, p.Problem)
 				}
 			}
 		} else {
-			text += fmt.Sprintf("is down; directory: %t", h.started && !h.gone)
+			fmt.Fprintf(&text, "is down; directory: %t", h.started && !h.gone)
 		}
-		text += "\n"
+		text.WriteString("\n")
 	}
-	return text
+	return text.String()
 }

@@ -42,7 +42,8 @@ func (*broadcasts) salvage(ctx context.Context, s *node.Survivor) (*saved, error
 	if _, err := s.Backup(ctx, &b.file); err != nil {
 		return nil, err
 	}
-	return b, b.readHistory(ctx)
+	err := b.readHistory(ctx)
+	return b, err
 }
 
 func (b *broadcaster) Node() *node.Node            { return b.node }
@@ -116,7 +117,8 @@ func (b *broadcaster) backup(ctx context.Context) (*saved, error) {
 	if _, err := b.node.Backup(ctx, &s.file, node.BackupOptions{Wait: patience}); err != nil {
 		return nil, err
 	}
-	return s, s.readHistory(ctx)
+	err := s.readHistory(ctx)
+	return s, err
 }
 
 // readHistory sets the other fields from the file.

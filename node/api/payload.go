@@ -59,7 +59,7 @@ func (a *arrival) payload(ctx context.Context) ([]byte, error) {
 		}
 		n, err := a.in.Read(payload[len(payload):cap(payload)])
 		payload = payload[:len(payload)+n]
-		if err == io.EOF { //nolint:errorlint // A reader returns that very error.
+		if err == io.EOF {
 			break
 		}
 		if err != nil {

@@ -52,7 +52,8 @@ func TestNewcomersOfARestoredClusterHaveTheFoundersOrder(t *testing.T) {
 				old := nodetest.New(t, nodetest.Config{Spares: 1})
 				want := send(old, 1, 3, "old")
 				add(t, old, 1, 4, 3)
-				c := take(t, old.Node(1)).restore(t, nodetest.Config{Processes: 1, Spares: 4, Variant: variant})
+				config := nodetest.Config{Processes: 1, Spares: 4, Variant: variant}
+				c := take(t, old.Node(1)).restore(t, config)
 				add(t, c, 1, 3)
 				want = requireOneOrder(t, c, want, 3, 1)
 				add(t, c, 3, 5, 1) // The table outlives the founder, and a restart.

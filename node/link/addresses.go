@@ -132,7 +132,7 @@ func (p *outgoing) aim(address string) {
 	p.address = address
 }
 
-// answered notes that the peer has answered the present attempt. It logs an address that is not the given one.
+// answered notes that the peer has answered the present attempt. It logs an unexpected address.
 func (p *outgoing) answered() {
 	p.mu.Lock()
 	b := &p.book

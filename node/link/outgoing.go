@@ -200,7 +200,8 @@ func (p *outgoing) wait(d time.Duration) bool {
 	}
 }
 
-// connect makes one round of attempts to dial, and keeps the connection until it ends. The error is the reason.
+// connect makes one round of attempts to dial, and keeps the connection until it ends. The error says
+// why.
 func (p *outgoing) connect() (greeted bool, err error) {
 	ctx, cancel := context.WithCancel(p.links.ctx)
 	defer cancel()

@@ -2,6 +2,7 @@ package catalog_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -111,7 +112,7 @@ type garbled struct{ consensus.Consensus }
 func (g garbled) Propose(
 	k register.Round, v register.Value, done func(register.Value, bool, register.Round),
 ) {
-	g.Consensus.Propose(k, append(v[:len(v):len(v)], "junk"...), done)
+	g.Consensus.Propose(k, append(slices.Clip(v), "junk"...), done)
 }
 
 // The value reaches the others by WRITE, OFFER, shared disks or memory.

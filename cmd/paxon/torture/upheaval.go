@@ -150,7 +150,7 @@ func (r *round) grow(ctx context.Context, random *rand.Rand) error {
 	if r.Address == nil || r.Spares == 0 || r.Variant.Roles.Assisted() {
 		return nil
 	}
-	if r.Variant.Fits(tob.Configuration{Members: idsOf(r.members[:r.Processes+1])}) != nil {
+	if fits := r.Variant.Fits(tob.Configuration{Members: idsOf(r.members[:r.Processes+1])}) == nil; !fits {
 		return nil
 	}
 	m := r.members[r.Processes]
