@@ -116,6 +116,21 @@ func TestOutdatedCorrectionsHideNoRightFile(t *testing.T) {
 	})
 }
 
+// The file of p1 still has the first address of p2, where p4 runs by now.
+func TestAnOutdatedFileConfirmsNoAddressInUse(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var f files
+		c := f.cluster(t)
+		first := nodetest.Address(2)
+		c.Stop(2)
+		f.peers[2], f.peers[4] = book{2: "new2:1"}, book{2: "new2:1", 4: first}
+		c.Start(2, 4)
+		mustEdit(t, c.Node(1), node.Edit{Add: ids{4}, Addresses: book{2: "new2:1", 4: first}})
+		_, err := c.Node(1).Edit(t.Context(), node.Edit{Addresses: book{2: first}})
+		require.ErrorContains(t, err, "an address of its own, not that of p4")
+	})
+}
+
 func TestWrongCorrectionsAreRefused(t *testing.T) {
 	for want, addresses := range map[string]book{
 		"addresses: process 0":                 {0: "a:1"},

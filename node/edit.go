@@ -230,6 +230,7 @@ func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 
 // checkHomes returns a *ConfigError unless each process that stays has an address of its own.
 func (n *Node) checkHomes(e Edit, next tob.Configuration, staying []process.ID) error {
+	links := n.links.Stats()
 	for _, p := range slices.Sorted(maps.Keys(e.Addresses)) {
 		key, address := fmt.Sprintf("members: %d", p), e.Addresses[p]
 		if err := checkDialled(key, address); err != nil {
@@ -242,7 +243,8 @@ func (n *Node) checkHomes(e Edit, next tob.Configuration, staying []process.ID) 
 		confirmed := cmp.Or(n.config.Addresses[p], n.config.Peers[p]) == address
 		for _, other := range staying {
 			_, given := e.Addresses[other]
-			if other != p && n.address(next, other) == address && (given || !confirmed) {
+			there := links.Peers[other].Answered == address || other == n.id && n.config.own("") == address
+			if other != p && n.address(next, other) == address && (given || there || !confirmed) {
 				return &ConfigError{
 					Key: key, Came: address,
 					Expected: fmt.Sprintf("an address of its own, not that of %v", other),

@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/wait"
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
@@ -163,14 +164,16 @@ func TestALeaderThatIsRejectedAfterItsRestartIsUndone(t *testing.T) {
 		c := nodetest.New(t, nodetest.Config{Spares: 1})
 		c.AwaitDelivered(c.Broadcast(1, nil))
 		c.Kill(3)
-		time.Sleep(5 * time.Second) // The others suspect it.
+		require.NoError(t, wait.For(t.Context(), 5*time.Second)) // The others suspect it, in virtual time.
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
 		n, ended := c.Node(1), make(chan error, 2)
 		for _, e := range []node.Edit{{Leader: 3}, adding([]process.ID{4}, 3)} {
 			go func() {
-				_, err := n.Edit(t.Context(), e)
+				_, err := n.Edit(ctx, e)
 				ended <- err
 			}()
-			time.Sleep(5 * time.Second)
+			require.NoError(t, wait.For(ctx, 5*time.Second))
 		}
 		c.Start(3)
 		var undone *node.UndoneError

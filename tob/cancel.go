@@ -65,7 +65,8 @@ func (t *TOB) unblocks(e Edit, next Configuration) (does bool, err error) {
 	counts := func(p process.ID) bool {
 		return p == t.self || !slices.Contains(c.Members, p) || t.hears(p) && t.peer(p).next >= c.From
 	}
-	alone := t.leader == t.self && !slices.ContainsFunc(without(c.Processes(), []process.ID{t.self}), t.hears)
+	others := without(c.Processes(), []process.ID{t.self})
+	alone := t.Editing.Alone && t.leader == t.self && !slices.ContainsFunc(others, t.hears) // No beat comes.
 	if does = !t.quorate(c, c.Target, counts); !does || !alone && t.amending.beats < t.blockedLimit() {
 		return does, nil
 	}

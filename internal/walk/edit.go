@@ -245,6 +245,9 @@ func (o *operator) hasEffect(s Step, e node.Edit, before tob.Configuration) {
 		done = slices.Equal(c.Goal(), goalOf(e, before))
 	default:
 	}
+	for p, address := range e.Addresses {
+		done = done && c.Home(p).Address == address
+	}
 	if !done {
 		o.fail(AsAsked, "%v succeeds, and the cluster is at %v with the limits %+v", s, c, c.Limits)
 	}

@@ -37,7 +37,7 @@ func (m orderedMembers) run(ctx context.Context, args []string) ([]string, error
 	if e, err = withLearners(e, s.Configuration); err != nil {
 		return nil, err
 	}
-	c, err := m.begin(ctx, e, s.Configuration.Epoch)
+	c, err := m.begin(ctx, e)
 	switch {
 	case err == nil:
 		serving := slices.Sorted(slices.Values(slices.Concat(c.Goal(), c.Learners)))
@@ -63,16 +63,21 @@ func withLearners(e node.Edit, c tob.Configuration) (node.Edit, error) {
 }
 
 // begin returns a configuration that has the edit, or leads to it. A new member may need minutes to catch up,
-// and the cluster completes the edit by itself. The epoch is that before the edit.
-func (m orderedMembers) begin(ctx context.Context, e node.Edit, epoch uint64) (tob.Configuration, error) {
-	for {
+// and the cluster completes the edit by itself.
+func (m orderedMembers) begin(ctx context.Context, e node.Edit) (tob.Configuration, error) {
+	for waited := false; ; { // A change has been seen to wait.
+		before, err := m.node.Configuration(ctx)
+		if err != nil {
+			return before, err
+		}
+		waited = waited || before.Target != nil
 		attempt, cancel := context.WithTimeout(ctx, lookTime)
 		c, err := m.node.Edit(attempt, e)
 		if cancel(); !errors.Is(err, context.DeadlineExceeded) || ctx.Err() != nil {
 			return c, err
 		}
 		c, err = m.node.Configuration(ctx)
-		cancelled := c.Epoch > epoch && c.Target == nil
+		cancelled := waited && c.Target == nil
 		if err != nil || e.Cancel && cancelled || !e.Cancel && changing(c) && leadsTo(c, e) {
 			return c, err
 		}
