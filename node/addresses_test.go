@@ -157,6 +157,16 @@ func TestALaggingProcessTakesARightEdit(t *testing.T) {
 	})
 }
 
+// p4 is added, and has not heard of it yet.
+func TestANewcomerTakesAnEditRightAfterItsAddition(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{Spares: 1})
+		mustEdit(t, c.Node(1), node.Edit{Learn: ids{4}, Addresses: book{4: nodetest.Address(4)}})
+		c.Start(4)
+		require.Equal(t, ids{1, 2, 3, 4}, mustEdit(t, c.Node(4), node.Edit{Add: ids{4}}).Members)
+	})
+}
+
 // p4 has been a learner. p5 is new and runs, and p6 never comes. The command is repeated once.
 func TestCancelLeavesTheClusterAsItWas(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -128,7 +128,7 @@ func (n *Node) outdated(ctx context.Context, epoch uint64) bool {
 		switch waited := time.Since(begun); {
 		case err != nil:
 			return ctx.Err() != nil && n.roster.told.Load() > epoch
-		case len(c.Members) == 0 || n.fixed:
+		case n.fixed:
 			return false
 		case n.roster.told.Load() > c.Epoch && (waited < patient || s.catchesUp(patient)):
 		case c.Epoch > epoch:
