@@ -172,8 +172,9 @@ func (t *TOB) LeftBehind() (first register.Instance, left bool) {
 	}
 	all := t.Configurations.All()
 	if from := t.pulling.from; from != 0 && t.dropped(from) && !t.Images {
-		// All that are ahead may have joined in instances that this process lacks.
-		all = without(slices.Sorted(maps.Keys(t.peers)), t.Configurations.Latest().Retired)
+		// All that are ahead may have joined in instances that this process lacks. Such a stranger counts
+		// only once it has answered: it may have left again, which this process would never learn.
+		all = union(all, those(slices.Sorted(maps.Keys(t.peers)), t.dropped))
 	}
 	for _, p := range all {
 		o := t.peer(p)

@@ -122,3 +122,10 @@ func TestTwoRestoresOfOneBackupShareNoClient(t *testing.T) {
 	story(t, Setting{Founders: 3}, []Subject{Broadcast},
 		Step{Do: Backup, P: 1}, Step{Do: Restore, N: 1}, Step{Do: Add, P: 2}, Step{Do: Restore, N: 3})
 }
+
+// p1 hears the newcomer once, and never learns of its removal.
+func TestAStrangerThatHasLeftGivesNoHopeOfCatchingUp(t *testing.T) {
+	story(t, Setting{Founders: 3, Retain: true}, []Subject{Broadcast},
+		Step{Do: Kill, P: 1}, Step{Do: Flood}, Step{Do: Start, P: 1},
+		Step{Do: Learn, P: 4, Haste: 6 * time.Millisecond}, Step{Do: Remove, P: 4})
+}
