@@ -3,8 +3,8 @@
 //
 //	Implements   a replicated state machine on any variant
 //	Uses         node; machine/state, machine/replica, machine/survey, machine/image
-//	Requests     Open, Do, Submit, Session, Resume; Read, View, Wait; Truncate, Backup, Begin; Status, Close;
-//	             Follow, for a machine on the messages of a plain broadcast
+//	Requests     Open, Do, Submit, Session, Resume; Read, View, Wait; Truncate, Backup, Begin; Status,
+//	             Close; Follow, for a machine on the messages of a plain broadcast
 //	Helpers      MapImage and RestoreMap, for a state that is a map
 //	Indications  the methods of the Machine
 //

@@ -12,8 +12,8 @@
 //	OU3 Streams   a pipe, a device or an open descriptor, such as /dev/stdout, is written to directly
 //	OU4 Private   a file never has wider permissions than its mode, the umask and the older file allow,
 //	              unless its mode is Exact
-//	OU5 In place  WriteAll overwrites a writable file that cannot be replaced, such as a mount point or one in
-//	              a read-only directory; OU1 does not hold for it
+//	OU5 In place  WriteAll overwrites a writable file that cannot be replaced, such as a mount point or one
+//	              in a read-only directory; OU1 does not hold for it
 //
 // Assumptions: a rename is atomic. For Write and File, the user may write to the directory of the file. A
 // program that is killed leaves a hidden temporary file: see RemoveAbandoned.

@@ -165,10 +165,10 @@ func TestOU5AFileThatCannotBeReplaced(t *testing.T) {
 			write(t, "a", "old and long")
 			require.NoError(t, os.Chmod("a", 0o666))
 			require.NoError(t, os.Chmod(".", mode))
-			defer os.Chmod(".", 0o700)
+			defer func() { require.NoError(t, os.Chmod(".", 0o700)) }()
 			if os.Geteuid() == 0 { // Permissions do not hold for root.
 				require.NoError(t, syscall.Seteuid(4711))
-				defer syscall.Seteuid(0)
+				defer func() { require.NoError(t, syscall.Seteuid(0)) }()
 			}
 			next := output.Content{Bytes: []byte("new"), Mode: output.Public}
 			require.Error(t, output.WriteAll(map[string]output.Content{"a": next, "none/b": next}))

@@ -15,7 +15,7 @@
 //	fenced        as shared, after blocks were dropped that p3 lacks
 //	restored      a backup, and p1 to p3 of the cluster that has continued it
 //	family        what "paxon cluster" leaves of each variant whose seasons store records of their own
-//	registers, ordered   p4 of that engine, which has replaced the founders; all types of value, and a backup
+//	registers, ordered   p4 of that engine, which has replaced the founders; all types of value; a backup
 //	generalized   the same keys at p1 to p3 of that engine, and a backup
 //	byzantine, byzantine+fall   1, 2 and 4 after "paxon cluster --liar 3", with their keys
 //
