@@ -87,11 +87,27 @@ func (e *editing) possible(more ...*editCall) []tob.Configuration {
 			all = append(all, c) // Auxiliaries change before the members do.
 		}
 		for i, call := range calls {
-			if next, err := call.Apply(c); err == nil && e.config.Variant.Fits(next) == nil {
-				visit(next, slices.Delete(slices.Clone(calls), i, i+1))
+			for _, next := range outcomes(call.Edit, c) {
+				if e.config.Variant.Fits(next) == nil {
+					visit(next, slices.Delete(slices.Clone(calls), i, i+1))
+				}
 			}
 		}
 	}
 	visit(e.chain.latest(), append(e.open(), more...))
 	return all
+}
+
+// outcomes lists what an edit may make of a configuration. The removal of a newcomer calls a replacement off,
+// unless the leader has completed that first. It then removes a member, and leads to other members.
+func outcomes(edit tob.Edit, c tob.Configuration) []tob.Configuration {
+	early, err := edit.Apply(c)
+	if err != nil {
+		return nil
+	}
+	c.Members, c.Learners, c.Target = c.Goal(), processesOf(bitsOf(c.Learners)&^bitsOf(c.Target)), nil
+	if late, err := edit.Apply(c); err == nil && !slices.Equal(late.Goal(), early.Goal()) {
+		return []tob.Configuration{early, late}
+	}
+	return []tob.Configuration{early}
 }

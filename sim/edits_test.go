@@ -75,6 +75,13 @@ func TestEditsMakeTheirMarks(t *testing.T) {
 	require.Empty(t, missing)
 }
 
+// A newcomer is removed after it has become a member. The run must then have killed none of the others.
+func TestTheAssumptionsCoverALateRemovalOfANewcomer(t *testing.T) {
+	c := sim.DefaultConfig(seasons.CrashStop(), 3)
+	c.Edits = sim.DefaultEdits
+	require.Nil(t, sim.Run(c, 2984, nil).Violation)
+}
+
 func TestOtherRunsStayTheSame(t *testing.T) {
 	c, plain := withEdits(seasons.Paxos(), 3), sim.DefaultConfig(seasons.Paxos(), 3)
 	for seed := range uint64(9) {

@@ -73,20 +73,24 @@ func (e *editing) delivered(l register.Instance, c tob.Configuration) {
 }
 
 // followCallOff notes the roles that a configuration restores, if it gives up a newcomer of a replacement.
-// It checks that the members then stay, unless an edit names them again.
+// It checks that the members then stay, unless an edit names them again. An old member that an edit adds
+// takes the place of a newcomer, as another newcomer does.
 func (e *editing) followCallOff(last, c tob.Configuration) {
 	joiners, leavers := bitsOf(last.Target)&^bitsOf(last.Members), bitsOf(last.Members)&^bitsOf(last.Goal())
 	givenUp, added := joiners&^bitsOf(c.Goal()), bitsOf(c.Goal())&^bitsOf(last.Goal())&^leavers
 	if leavers == 0 || bits.OnesCount64(givenUp) <= bits.OnesCount64(added) {
 		return
 	}
-	for _, p := range processesOf(leavers &^ bitsOf(c.Goal())) {
-		again := func(call *editCall) bool {
-			return naming(p)(call) && (bitsOf(call.Remove)|bitsOf(call.Learn))&givenUp != 0
+	var named, kept uint64 // By the edits that give up one of these newcomers.
+	for _, call := range e.calls {
+		if (bitsOf(call.Remove)|bitsOf(call.Learn))&givenUp != 0 {
+			named, kept = named|bitsOf(call.named()), kept|bitsOf(call.Add)&leavers
 		}
-		if !slices.ContainsFunc(e.calls, again) {
-			e.monitor.fail(Steps, "%v gives up a newcomer of %v, and still drops %v", c, last, p)
-		}
+	}
+	dropped := leavers &^ bitsOf(c.Goal()) &^ named
+	if dropped != 0 && bits.OnesCount64(givenUp) > bits.OnesCount64(added|kept) {
+		e.monitor.fail(Steps, "%v gives up a newcomer of %v, and still drops %v",
+			c, last, processesOf(dropped))
 	}
 	for _, call := range e.calls {
 		call.undone = append(call.undone, processesOf(givenUp|leavers&bitsOf(c.Goal()))...)
