@@ -151,6 +151,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 		Cluster: r.config.Cluster, Codec: packets, Variant: r.config.variant(),
 		Listen: r.config.Listen, Peers: r.config.Peers, Network: r.watched(r.config.config()),
 		Log: r.log, Receive: r.loop.arrived, Connected: r.connected, Stream: r.config.Stream,
+		Features: []string{featureStreams}, StreamFeature: featureStreams,
 	}
 	r.recognize(&config, variant, "", func(p process.ID) string {
 		return fmt.Sprintf("replace it by a process with another id: "+

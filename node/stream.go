@@ -15,7 +15,10 @@ import (
 // stops. The error is a *link.RefusedError if the peer refuses the stream.
 func (n *Node) Dial(ctx context.Context, to process.ID) (net.Conn, error) { return n.dial(ctx, to) }
 
-// Dial is Node.Dial.
+// featureStreams is the feature of builds whose Registers can serve streams.
+const featureStreams = "streams"
+
+// Dial is Node.Dial. It does not call a peer whose build has no streams.
 func (r *Registers) Dial(ctx context.Context, to process.ID) (net.Conn, error) {
 	return r.dial(ctx, to)
 }

@@ -79,6 +79,9 @@ type Config struct {
 	// Stream is called with each connection that a peer has made by Dial, on a goroutine of its own. The
 	// connection is closed when Stream returns, or when the links close. Nil refuses all streams.
 	Stream func(from process.ID, conn net.Conn)
+	// StreamFeature is a feature that a peer must have told before Dial calls it, or empty. A build without
+	// streams would log and count each call as a refused process.
+	StreamFeature string
 
 	// Directory is the name of the process's stable storage, at most 255 bytes. Empty means that it has none.
 	Directory string
