@@ -87,8 +87,14 @@ func (m orderedMembers) begin(ctx context.Context, e node.Edit) (tob.Configurati
 // changing reports whether steps are left after a configuration.
 func changing(c tob.Configuration) bool { return c.Target != nil || len(c.Leaving) > 0 }
 
-// leadsTo reports whether the processes of an edit have their roles once the steps are done.
+// leadsTo reports whether the processes of an edit have their addresses, and their roles once the steps are
+// done.
 func leadsTo(c tob.Configuration, e node.Edit) bool {
+	for p, address := range e.Addresses {
+		if c.Home(p).Address != address {
+			return false
+		}
+	}
 	member := func(p process.ID) bool { return slices.Contains(c.Goal(), p) }
 	learner := func(p process.ID) bool { return slices.Contains(c.Learners, p) }
 	return !slices.ContainsFunc(e.Add, func(p process.ID) bool { return !member(p) }) &&
