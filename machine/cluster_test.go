@@ -125,6 +125,18 @@ func (c *cluster) severThird() {
 	}
 }
 
+// outrunThird truncates five commands that p3 has missed. Then p3 returns, and applies a command.
+func (c *cluster) outrunThird() {
+	c.do(c.at[3], "a", 1)
+	c.severThird()
+	for i := range 5 {
+		c.do(c.at[1], "b", i+1)
+	}
+	c.truncate(1, 2)
+	c.Heal()
+	c.do(c.session(3), "a", 2)
+}
+
 func (c *cluster) within(d time.Duration) context.Context {
 	ctx, cancel := context.WithTimeout(c.t.Context(), d)
 	c.t.Cleanup(cancel)

@@ -12,14 +12,7 @@ import (
 // A replica that has skipped instances by an image compares the later ones, and finds no difference.
 func TestAnImageIsNoDifferenceOfOrders(t *testing.T) {
 	run(t, nodetest.Config{}, nil, func(c *cluster) {
-		c.do(c.at[3], "a", 1)
-		c.severThird()
-		for i := range 5 {
-			c.do(c.at[1], "b", i+1)
-		}
-		c.truncate(1, 2)
-		c.Heal()
-		c.do(c.session(3), "a", 2)
+		c.outrunThird()
 		c.do(c.at[1], "b", 6)
 		require.EqualValues(c.t, 1, c.status(3).Fetched)
 		c.Eventually(func() error {

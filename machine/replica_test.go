@@ -21,14 +21,7 @@ func TestComesBackByImage(t *testing.T) {
 	} {
 		t.Run(variant, func(t *testing.T) {
 			run(t, nodetest.Config{Variant: variant}, nil, func(c *cluster) {
-				c.do(c.at[3], "a", 1)
-				c.severThird()
-				for i := range 5 {
-					c.do(c.at[1], "b", i+1)
-				}
-				c.truncate(1, 2)
-				c.Heal()
-				c.do(c.session(3), "a", 2)
+				c.outrunThird()
 				c.agree(map[string]int{"a": 2, "b": 5})
 				if variant != "fall+summer" { // There p3 may follow by the disks.
 					require.EqualValues(c.t, 1, c.status(3).Fetched)
