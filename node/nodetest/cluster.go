@@ -12,6 +12,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"paxon/node"
+	"paxon/node/secure/credentials"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -24,7 +25,7 @@ type Cluster struct {
 	members map[process.ID]*member
 	network *network
 	disks   func() ([]string, error) // The shared disks.
-	memory  func() string            // The directory of a table.
+	memory  string                   // The directory of a table.
 	keyring keyring
 
 	changing sync.Mutex // Held while processes start or end.
@@ -54,8 +55,10 @@ func New(t testing.TB, config Config) *Cluster {
 		t.Fatalf("nodetest: %d processes: expected 1 to %d", config.Processes, node.MaxProcesses)
 	}
 	c := &Cluster{t: t, config: config, members: map[process.ID]*member{}}
-	c.memory = sync.OnceValue(t.TempDir)
-	c.disks = sync.OnceValues(func() ([]string, error) { return formatDisks(t.TempDir()) })
+	// Cleanups run in reverse order. So the directories outlast close, which ends the processes.
+	disks := t.TempDir()
+	c.memory, c.keyring.dir = t.TempDir(), credentials.Dir(t.TempDir())
+	c.disks = sync.OnceValues(func() ([]string, error) { return formatDisks(disks) })
 	for i := range config.Processes + config.Spares {
 		id := process.ID(i + 1)
 		c.ids = append(c.ids, id)
@@ -79,6 +82,11 @@ func (c *Cluster) close() {
 	c.changing.Lock()
 	defer c.changing.Unlock()
 	kill(c.thatRun(nil))
+	for _, m := range c.members { // One that has stopped by itself may still be closing its files.
+		if now := m.now.Load(); now != nil {
+			now.end()
+		}
+	}
 }
 
 // Processes returns all processes, whether they run or not.

@@ -102,7 +102,7 @@ func (c *Cluster) configure(m *member, d *disk) (node.Config, error) {
 		config.TLS, config.Keys = cmp.Or(config.TLS, dir.TLS(m.id)), cmp.Or(config.Keys, dir.Keys(m.id))
 	}
 	if variant(config).Rows && config.Memory == "" {
-		config.Memory = c.memory()
+		config.Memory = c.memory
 		if _, err := config.FormatMemory(1, 0); !errors.As(err, new(*memory.FormattedError)) {
 			return config, err
 		}

@@ -23,7 +23,7 @@ type keyring struct {
 func (c *Cluster) credentials(cluster string) (credentials.Dir, error) {
 	k := &c.keyring
 	k.once.Do(func() {
-		k.dir, k.cluster = credentials.Dir(c.t.TempDir()), cluster
+		k.cluster = cluster
 		k.err = k.dir.Make(cluster, c.ids[:c.config.Processes], ClientKeys)
 	})
 	return k.dir, k.err
