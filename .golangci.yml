@@ -3,6 +3,9 @@
 # internal/laws.
 version: "2"
 
+run:
+  build-tags: [long, hunt, redistools, upgrade, openssl, prometheus, containers]
+
 linters:
   default: none
   enable:

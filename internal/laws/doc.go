@@ -1,9 +1,9 @@
 // Package laws holds the source of Paxon to the laws that make one code run the same on real
 // machines, in the simulator and in a browser. Its own tests use it, and so does paxon lab.
 //
-//	Implements   Analyzer and Learner, over type-checked source; Tidy, over the text of all Go files
+//	Implements   Analyzer and Learner, over type-checked source; Tidy and Hidden, over the text of Go files
 //	Uses         golang.org/x/tools/go/analysis
-//	Requests     Analyzer on a package without its tests, Tidy on a file tree
+//	Requests     Analyzer on a package without its tests, Tidy and Hidden on a file tree
 //	Indications  findings, each with its position and what to do
 //
 // Analyzer is for the protocol packages, whose parts are state machines on one loop:
@@ -31,6 +31,12 @@
 //	TM Marks        no notes of work that is left
 //	TD Docs         every package says in doc.go what it is, a command in any file
 //	TI Idling       no test sleeps or is skipped
+//
+// Hidden is for the tests, which have three depths (CONTRIBUTING.md):
+//
+//	HS Scripts      a script runs every test, whatever its build tag and its module
+//	HQ Quick        a package with tagged tests has a test without a tag
+//	HF Flags        the build tag is the only switch: no Boolean flag, and no -short
 //
 // Assumptions: which package of Paxon imports which is depguard's matter, in .golangci.yml. A
 // comparison given to slices.SortedFunc tells any two keys apart. A condition that is one return

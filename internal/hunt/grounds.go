@@ -1,0 +1,189 @@
+//go:build unix
+
+package main
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"paxon/internal/compositions"
+	"paxon/internal/laws"
+	"paxon/seasons"
+	"paxon/seasons/catalog"
+)
+
+// grounds lists all grounds. The jobs of each depend only on the seed and on the clone.
+func grounds(clone string, seed uint64) ([]*ground, error) {
+	tests, err := laws.Tests(os.DirFS(clone))
+	if err != nil {
+		return nil, err
+	}
+	var fuzzed, searched []string // Folders of packages.
+	for _, t := range tests {
+		switch {
+		case strings.HasPrefix(t.Name, "Fuzz") && !slices.Contains(fuzzed, t.Dir):
+			fuzzed = append(fuzzed, t.Dir)
+		case t.Tag == laws.HuntTag && !slices.Contains(searched, t.Dir):
+			searched = append(searched, t.Dir)
+		}
+	}
+	all := compositions.All()
+	var listed []string
+	for _, e := range append(catalog.Variants(), catalog.Family()...) {
+		listed = append(listed, e.Name)
+	}
+	var drawers uint64
+	draw := func() *drawer {
+		drawers++
+		return &drawer{rand.New(rand.NewPCG(seed, drawers)), seed}
+	}
+	of := func(unit string, all []string) string { return fmt.Sprintf("%s; there are %d", unit, len(all)) }
+	scripts := filepath.Join(clone, ".ci")
+	return []*ground{
+		{name: "compositions", share: 9, unit: of("compositions", all), next: draw().parts(all, 10)},
+		{name: "listed", share: 2, unit: of("compositions", listed), next: draw().parts(listed, 500)},
+		{name: "machines", share: 3, unit: "runs", next: draw().machines(all, listed)},
+		{name: "liars", share: 2, unit: "runs", next: draw().liars(all)},
+		{name: "caspaxos", share: 1, unit: "runs", next: draw().caspaxos()},
+		{name: "walk", share: 2, unit: "walks", next: draw().walks()},
+		{name: "torture", share: 3, unit: "histories", next: draw().torture(listed)},
+		{name: "fuzz", share: 4, unit: of("packages", fuzzed), next: draw().fuzz(scripts, fuzzed)},
+		{name: "searches", share: 6, unit: of("packages", searched), next: searches(scripts, searched)},
+	}, nil
+}
+
+// drawer makes the random choices of one ground.
+type drawer struct {
+	*rand.Rand
+	unused uint64 // The first seed that no job has had.
+}
+
+// seeds returns the first of n seeds that no job of the ground has had.
+func (d *drawer) seeds(n int) uint64 {
+	d.unused += uint64(n)
+	return d.unused - uint64(n)
+}
+
+func pick[T any](d *drawer, of []T) T { return of[d.IntN(len(of))] }
+
+// rounds returns all names in a random order, and then again in another.
+func (d *drawer) rounds(names []string) func() string {
+	var order []int
+	return func() string {
+		if len(order) == 0 {
+			order = d.Perm(len(names))
+		}
+		next := names[order[0]]
+		order = order[1:]
+		return next
+	}
+}
+
+// variants returns the variants in rounds, each with a number of processes that it takes. It leaves out those
+// that take none of 3 to 5, such as a grid of four acceptors beside roles with three.
+func (d *drawer) variants(names []string) func() (seasons.Variant, int) {
+	next := d.rounds(names)
+	return func() (seasons.Variant, int) {
+		for {
+			v, err := catalog.ByName(next())
+			if err != nil {
+				panic(fmt.Sprint("hunt: the catalog refuses a composition whose pairs it accepts: ", err))
+			}
+			if sizes := compositions.Sizes(v, 3, 5); len(sizes) > 0 {
+				return v, pick(d, sizes)
+			}
+		}
+	}
+}
+
+func commandf(format string, args ...any) []string {
+	return strings.Fields(fmt.Sprintf(format, args...))
+}
+
+// sim is a job of so many runs of paxon sim.
+func (d *drawer) sim(runs int, format string, args ...any) job {
+	flags := fmt.Sprintf(format, args...)
+	return job{commandf("paxon sim %s --seed %d --seeds %d", flags, d.seeds(runs), runs), runs, true}
+}
+
+// parts simulates the broadcast, the consensus and the registers of one variant after the other.
+func (d *drawer) parts(names []string, runs int) func() (job, bool) {
+	next := d.variants(names)
+	return func() (job, bool) {
+		v, n := next()
+		j := d.sim(runs, "--variant %s --processes %d --part all", v.Name, n)
+		j.units = 1
+		return j, true
+	}
+}
+
+// machines simulates a replicated machine. Every third run has edits, if the variant allows them.
+func (d *drawer) machines(all, listed []string) func() (job, bool) {
+	sources := []func() (seasons.Variant, int){d.variants(all), d.variants(listed)}
+	return func() (job, bool) {
+		v, n := pick(d, sources)()
+		return d.sim(30, "--variant %s --processes %d --part machine", v.Name, n), true
+	}
+}
+
+// liars simulates the broadcast and a machine with as few processes as the liars require.
+func (d *drawer) liars(names []string) func() (job, bool) {
+	next := d.rounds(slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		return !strings.Contains(name, "byzantine")
+	}))
+	return func() (job, bool) {
+		liars, part := pick(d, []int{1, 1, 2}), pick(d, []string{"tob", "tob", "machine"})
+		return d.sim(30, "--variant %s --liars %d --part %s", next(), liars, part), true
+	}
+}
+
+// caspaxos has large jobs, because most faults of CASPaxos show in one run of 20,000 to 100,000.
+func (d *drawer) caspaxos() func() (job, bool) {
+	return func() (job, bool) { return d.sim(40_000, "--part caspaxos --processes 5"), true }
+}
+
+// walks runs the operator's walk, whose test .ci/hunt has built.
+func (d *drawer) walks() func() (job, bool) {
+	const count = 30
+	return func() (job, bool) {
+		const command = "walk.test -test.run ^TestWalks$ -walk.first %d -walk.count %d"
+		return job{args: commandf(command, d.seeds(count), count), units: count}, true
+	}
+}
+
+func (d *drawer) torture(names []string) func() (job, bool) {
+	next := d.variants(names)
+	return func() (job, bool) {
+		v, n := next()
+		args := commandf("paxon torture --variant %s --processes %d --seed %d --duration 4s --dir .",
+			v.Name, v.Usual(n), d.seeds(1))
+		if d.IntN(3) == 0 {
+			return job{args: append(args, "--machine"), units: 2}, true
+		}
+		return job{args: args, units: 1}, true
+	}
+}
+
+// fuzz runs the fuzz targets of one package after the other. Their corpus grows from hunt to hunt.
+func (d *drawer) fuzz(scripts string, packages []string) func() (job, bool) {
+	next := d.rounds(packages)
+	return func() (job, bool) {
+		return job{[]string{"bash", filepath.Join(scripts, "fuzz"), "20000x", next()}, 1, true}, true
+	}
+}
+
+// searches runs the tests that are too long for .ci/run. They have no seed, so each runs once.
+func searches(scripts string, packages []string) func() (job, bool) {
+	return func() (job, bool) {
+		if len(packages) == 0 {
+			return job{}, false
+		}
+		j := job{[]string{"bash", filepath.Join(scripts, "tagged"), laws.HuntTag, packages[0]}, 1, true}
+		packages = packages[1:]
+		return j, true
+	}
+}

@@ -1,0 +1,204 @@
+//go:build unix
+
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"github.com/jedib0t/go-pretty/v6/table"
+
+	"paxon/internal/child"
+)
+
+// mostFindings closes a ground: more findings are most likely the same faults again.
+const mostFindings = 20
+
+// job is one command line.
+type job struct {
+	args  []string
+	units int  // How many of its ground's unit it does.
+	alone bool // It only computes, and gets one core.
+}
+
+// ground is one kind of check.
+type ground struct {
+	name, unit string
+	share      int // Its part of the time, relative to the other grounds.
+	// next draws the next job. The second result is false if the ground has no more.
+	next func() (job, bool)
+
+	closed                  bool
+	running                 int
+	passed, units, findings int
+	spent                   time.Duration
+}
+
+// hunt gives the time to the grounds by their shares.
+type hunt struct {
+	grounds  []*ground
+	workers  int
+	duration time.Duration // No job begins later.
+	grace    time.Duration // Running jobs get this much more time.
+	patience time.Duration // A job that takes longer hangs, which is a finding.
+	folder   string        // Of the findings. It exists afterwards only if there is one.
+	out      io.Writer
+	progress io.Writer
+
+	mu       sync.Mutex
+	end      time.Time
+	findings int
+}
+
+// run does the jobs and prints a table. The error reports findings, or a folder that cannot be written.
+func (h *hunt) run(ctx context.Context) error {
+	h.end = time.Now().Add(h.duration)
+	ctx, cancel := context.WithDeadline(ctx, h.end.Add(h.grace))
+	defer cancel()
+	if err := os.MkdirAll(h.folder, 0o755); err != nil {
+		return err
+	}
+	errs := make([]error, h.workers)
+	var workers sync.WaitGroup
+	for i := range errs {
+		workers.Go(func() {
+			for ctx.Err() == nil && errs[i] == nil {
+				g, j := h.take()
+				if g == nil {
+					return
+				}
+				errs[i] = h.do(ctx, g, j)
+			}
+		})
+	}
+	workers.Wait()
+	h.printTable()
+	if h.findings > 0 {
+		return errors.Join(append(errs, fmt.Errorf("findings: %d, in %s", h.findings, h.folder))...)
+	}
+	_ = os.Remove(h.folder) // It stays if an earlier hunt with this seed left findings.
+	return errors.Join(errs...)
+}
+
+// take draws a job of the ground that is furthest behind its share. The ground is nil at the end of the hunt.
+func (h *hunt) take() (*ground, job) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for time.Now().Before(h.end) {
+		open := slices.DeleteFunc(slices.Clone(h.grounds), func(g *ground) bool { return g.closed })
+		if len(open) == 0 {
+			break
+		}
+		g := slices.MinFunc(open, func(a, b *ground) int {
+			return cmp.Or(cmp.Compare(a.running*b.share, b.running*a.share),
+				cmp.Compare(a.spent/time.Duration(a.share), b.spent/time.Duration(b.share)))
+		})
+		if j, ok := g.next(); ok {
+			g.running++
+			_, _ = fmt.Fprintf(h.progress, "\r\x1b[K%v left, %d findings; now: %s",
+				time.Until(h.end).Round(time.Second), h.findings, g.name)
+			return g, j
+		}
+		g.closed = true
+	}
+	return nil, job{}
+}
+
+// do runs a job in a new folder, which stays if the job fails.
+func (h *hunt) do(ctx context.Context, g *ground, j job) error {
+	dir, err := os.MkdirTemp(h.folder, g.name+"-")
+	if err != nil {
+		return err
+	}
+	begun := time.Now()
+	failure := h.execute(ctx, j, dir)
+	command := strings.Join(j.args, " ")
+
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	g.running--
+	g.spent += time.Since(begun)
+	switch {
+	case failure == nil:
+		g.passed++
+		g.units += j.units
+	case ctx.Err() != nil:
+		h.say("Cut off, without a result: %s\n", command)
+	default:
+		h.findings++
+		g.findings++
+		h.say("Finding in %s: %s: %v\n", dir, command, failure)
+		if g.findings == mostFindings {
+			g.closed = true
+			h.say("The ground %s is closed after %d findings.\n", g.name, mostFindings)
+		}
+		text := fmt.Sprintf("%s\n# %v\n", command, failure)
+		return os.WriteFile(filepath.Join(dir, "command.txt"), []byte(text), 0o644)
+	}
+	return os.RemoveAll(dir)
+}
+
+// execute runs a job in dir, and leaves no process and no temporary file behind.
+func (h *hunt) execute(ctx context.Context, j job, dir string) (err error) {
+	output, err := os.Create(filepath.Join(dir, "output.txt"))
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, output.Close()) }()
+	tmp, err := os.MkdirTemp("", "hunt") // Its path is short, for Unix sockets.
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(tmp) //nolint:errcheck // The job has its result already.
+
+	patient, cancel := context.WithTimeout(ctx, h.patience)
+	defer cancel()
+	c := child.Command(patient, dir, j.args[0], j.args[1:]...)
+	c.Stdout, c.Stderr, c.Env = output, output, append(os.Environ(), "TMPDIR="+tmp)
+	if j.alone {
+		c.Env = append(c.Env, "GOMAXPROCS=1")
+	}
+	kill := c.Cancel
+	c.WaitDelay = 5 * time.Second
+	c.Cancel = func() error {
+		if ctx.Err() != nil {
+			return syscall.Kill(-c.Process.Pid, syscall.SIGINT) // The job removes its shared memory.
+		}
+		return syscall.Kill(-c.Process.Pid, syscall.SIGQUIT) // The job prints its goroutines.
+	}
+	if err := c.Start(); err != nil {
+		return err
+	}
+	err = c.Wait()
+	_ = kill() // It fails if the job has left no process.
+	if err != nil && ctx.Err() == nil && patient.Err() != nil {
+		return fmt.Errorf("no end after %v", h.patience)
+	}
+	return err
+}
+
+// say prints in place of the line of progress.
+func (h *hunt) say(format string, args ...any) {
+	_, _ = io.WriteString(h.progress, "\r\x1b[K")
+	_, _ = fmt.Fprintf(h.out, format, args...) // The folders and the exit status tell the result, too.
+}
+
+func (h *hunt) printTable() {
+	t := table.NewWriter()
+	t.SetStyle(table.StyleLight)
+	t.AppendHeader(table.Row{"ground", "time", "jobs passed", "with", "", "findings"})
+	for _, g := range h.grounds {
+		t.AppendRow(table.Row{g.name, g.spent.Round(time.Second), g.passed, g.units, g.unit, g.findings})
+	}
+	h.say("%s\n", t.Render())
+}

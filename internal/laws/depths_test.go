@@ -1,0 +1,97 @@
+package laws_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/laws"
+)
+
+func TestEveryTestIsRunByAScript(t *testing.T) {
+	found, err := laws.Hidden(os.DirFS("../.."))
+	require.NoError(t, err)
+	for _, f := range found {
+		assert.Fail(t, f.String())
+	}
+}
+
+// TestHidden shows that each way to hide a test is found.
+func TestHidden(t *testing.T) {
+	const test = "package p\nfunc TestX() {}\n"
+	tagged := func(condition string) string { return "//go:build " + condition + "\n\n" + test }
+	for name, c := range map[string]struct {
+		file, text string
+		want       string // A part of the one finding, empty if there is none.
+	}{
+		"long":             {"p/x_test.go", tagged("long"), ""},
+		"long, on Unix":    {"p/x_test.go", tagged("unix && long"), ""},
+		"hunt":             {"p/x_test.go", tagged("hunt"), ""},
+		"not with race":    {"p/x_test.go", tagged("!race"), ""},
+		"known module":     {"known/x_test.go", test, ""},
+		"harmless flag":    {"p/x_test.go", test + `var _ = flag.Bool` + `("rewrite", false, "")`, ""},
+		"misspelt tag":     {"p/x_test.go", tagged("lon"), `p/x_test.go:4: TestX never runs: add a stage with "tagged lon"`},
+		"tag in a comment": {"p/x_test.go", tagged("slow"), `"tagged slow"`},
+		"other system":     {"p/x_test.go", tagged("darwin"), `"tagged darwin"`},
+		"two tags":         {"p/x_test.go", tagged("long && hunt"), "needs several build tags"},
+		"unknown module":   {"unknown/x/x_test.go", test, `"module unknown"`},
+		"only long tests":  {"q/x_test.go", tagged("long"), "like all tests of its package"},
+		"flag":             {"p/x_test.go", test + `var _ = flag.Bool` + `("large", false, "")`, ":3: a switch"},
+		"short":            {"p/x_test.go", test + "var _ = testing.Short" + "()", ":3: a switch"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			found, err := laws.Hidden(fstest.MapFS{
+				c.file:            {Data: []byte(c.text)},
+				"p/quick_test.go": {Data: []byte(test)},
+				".ci/run":         {Data: []byte("a() { tagged long; }\n# tagged slow\nmodule known\n")},
+				"known/go.mod":    {},
+				"unknown/go.mod":  {},
+			})
+			require.NoError(t, err)
+			if c.want == "" {
+				assert.Empty(t, found)
+				return
+			}
+			require.Len(t, found, 1)
+			assert.Contains(t, found[0].String(), c.want)
+		})
+	}
+}
+
+// The script .ci/tagged finds tests by their text. A go command that only prints shows which it would run.
+func TestTheScriptFindsEveryTaggedTest(t *testing.T) {
+	tests, err := laws.Tests(os.DirFS("../.."))
+	require.NoError(t, err)
+	bin := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(bin, "go"), []byte("#!/bin/sh\necho \"$@\"\n"), 0o700))
+	commands := map[string][]string{} // By tag.
+	for _, test := range tests {
+		if test.Tag == "" {
+			continue
+		}
+		if commands[test.Tag] == nil {
+			c := exec.CommandContext(t.Context(), "bash", "../../.ci/tagged", test.Tag)
+			c.Env = append(os.Environ(), "PATH="+bin+string(filepath.ListSeparator)+os.Getenv("PATH"))
+			out, err := c.CombinedOutput()
+			require.NoError(t, err, "%s", out)
+			commands[test.Tag] = strings.Split(string(out), "\n")
+		}
+		dir, err := filepath.Rel(test.Module, test.Dir)
+		require.NoError(t, err)
+		assert.True(t, slices.ContainsFunc(commands[test.Tag], func(line string) bool {
+			args := strings.Fields(line)
+			after := func(flag string) string { return args[slices.Index(args, flag)+1] }
+			return slices.Contains(args, "./"+dir) && after("-C") == test.Module && after("-tags") == test.Tag &&
+				regexp.MustCompile(after("-run")).MatchString(test.Name)
+		}), "%s of %s is not in %q", test.Name, test.Dir, commands[test.Tag])
+	}
+	require.NotEmpty(t, commands)
+}
