@@ -102,12 +102,19 @@ func Votes() Assumptions {
 	return a
 }
 
-// Suffice says whether these processes make progress while all others are down.
+// Suffice says whether these processes make progress while all others are down. Enough counts only the
+// acceptors of Within.
 func (a Assumptions) Suffice(up []process.ID) bool {
 	if a.Enough == nil {
 		return len(up) >= cmp.Or(a.Needed, process.Majority(a.WithDefaults().Processes))
 	}
-	return a.Enough.Both(a.others(0), up)
+	acceptors := a.others(0)
+	if a.Within != nil {
+		acceptors = a.Within.Roles.AcceptorsOf(acceptors)
+	}
+	return a.Enough.Both(acceptors, slices.DeleteFunc(slices.Clone(up), func(p process.ID) bool {
+		return !slices.Contains(acceptors, p)
+	}))
 }
 
 // Spares says whether the others make progress while a process is down.

@@ -25,11 +25,14 @@ func (v Variant) Correct(processes int) int {
 }
 
 // Usual is the number of processes that the variant runs with, where others run with so many. With Roles that
-// list processes it is their number. With Liars it is at least the number that tolerates one.
+// list processes it is their number. With Liars it is at least the number that tolerates one, if the
+// variant takes such a number.
 func (v Variant) Usual(processes int) int {
 	const most = 64
-	for v.Liars != nil && processes < most && (v.Check(processes) != nil || v.Liars(processes) < 1) {
-		processes++
+	for n := processes; v.Liars != nil && n < most; n++ {
+		if v.Check(n) == nil && v.Liars(n) >= 1 {
+			return v.Roles.Processes(n)
+		}
 	}
 	return v.Roles.Processes(processes)
 }

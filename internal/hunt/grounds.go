@@ -83,8 +83,8 @@ func (d *drawer) rounds(names []string) func() string {
 	}
 }
 
-// variants returns the variants in rounds, each with a number of processes that it takes. It leaves out those
-// that take none of 3 to 5, such as a grid of four acceptors beside roles with three.
+// variants returns the variants in rounds, each with up to two processes more than usual. It leaves out those
+// that take no such number, such as a grid of four acceptors beside roles with three.
 func (d *drawer) variants(names []string) func() (seasons.Variant, int) {
 	next := d.rounds(names)
 	return func() (seasons.Variant, int) {
@@ -93,7 +93,7 @@ func (d *drawer) variants(names []string) func() (seasons.Variant, int) {
 			if err != nil {
 				panic(fmt.Sprint("hunt: the catalog refuses a composition whose pairs it accepts: ", err))
 			}
-			if sizes := compositions.Sizes(v, 3, 5); len(sizes) > 0 {
+			if sizes := compositions.Sizes(v, v.Usual(3), v.Usual(3)+2); len(sizes) > 0 {
 				return v, pick(d, sizes)
 			}
 		}
@@ -132,12 +132,13 @@ func (d *drawer) machines(all, listed []string) func() (job, bool) {
 
 // liars simulates the broadcast and a machine with as few processes as the liars require.
 func (d *drawer) liars(names []string) func() (job, bool) {
-	next := d.rounds(slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+	next := d.variants(slices.DeleteFunc(slices.Clone(names), func(name string) bool {
 		return !strings.Contains(name, "byzantine")
 	}))
 	return func() (job, bool) {
+		v, _ := next()
 		liars, part := pick(d, []int{1, 1, 2}), pick(d, []string{"tob", "tob", "machine"})
-		return d.sim(30, "--variant %s --liars %d --part %s", next(), liars, part), true
+		return d.sim(30, "--variant %s --liars %d --part %s", v.Name, liars, part), true
 	}
 }
 
@@ -160,7 +161,7 @@ func (d *drawer) torture(names []string) func() (job, bool) {
 	return func() (job, bool) {
 		v, n := next()
 		args := commandf("paxon torture --variant %s --processes %d --seed %d --duration 4s --dir .",
-			v.Name, v.Usual(n), d.seeds(1))
+			v.Name, n, d.seeds(1))
 		if d.IntN(3) == 0 {
 			return job{args: append(args, "--machine"), units: 2}, true
 		}
