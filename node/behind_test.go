@@ -10,6 +10,7 @@ import (
 // Two processes drop the history that a third one lacks. The third one reports that it cannot catch up, and
 // the two go on.
 func TestAProcessIsGivenUp(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, "fall+spring", func(c *Config) {
 		c.RetainBytes, c.AbsentBytes = 1<<18, 1<<18
 		c.Options.Limits.CheckpointBytes = 1 << 16

@@ -48,6 +48,7 @@ func votes(t *testing.T, of ...int) *seasons.Variant {
 
 // The name of such a composition is stored and compared like one of the catalog.
 func TestCompositionOfOnesOwn(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, "", func(config *Config) { config.Composition = votes(t, 1, 1, 1) })
 	c.open()
 	sent := c.load("before", 1, 2)

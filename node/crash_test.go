@@ -2,7 +2,6 @@ package node
 
 import (
 	"errors"
-	"fmt"
 	"sync"
 	"testing"
 
@@ -12,43 +11,8 @@ import (
 
 	"paxon/node/link"
 	"paxon/node/storage"
-	"paxon/process"
 	"paxon/tob"
 )
-
-func TestAProcessThatWasDownCatchesUpAndCostsTheOthersLittle(t *testing.T) {
-	c := newCluster(t, 3, "paxos", func(c *Config) { c.Options.Limits.CheckpointBytes = 1 << 20 })
-	c.open()
-	c.broadcast(3, "before")
-	c.close(3)
-	const size = 64 << 10
-	count := 0
-	send := func() {
-		count++
-		c.broadcast(process.ID(1+count%2), large(fmt.Sprint(count), size))
-	}
-	for count < 200 {
-		send()
-	}
-	for _, n := range []*Node{c.nodes[1], c.nodes[2]} {
-		status := func() Status {
-			s, err := n.Status(c.ctx)
-			require.NoError(t, err)
-			return s
-		}
-		for status().Storage.RecordBytes > 4<<20 {
-			send() // The next fsync drops the registers that a checkpoint has made unnecessary.
-		}
-		for _, p := range status().Peers {
-			require.LessOrEqual(t, p.Kept, n.options.Retransmit.Window)
-		}
-		require.Zero(t, status().Pending)
-	}
-	c.open(3)
-	c.requireSame(count + 1)
-	c.broadcast(3, "after")
-	c.requireSame(count + 2)
-}
 
 // full is a disk that the test can make full.
 type full struct {
@@ -76,6 +40,7 @@ func (f *full) MaybeError(op errorfs.Op) error {
 }
 
 func TestAFullDiskStopsTheProcessAndNotTheOthers(t *testing.T) {
+	t.Parallel()
 	disk := &full{}
 	c := newCluster(t, 3, "paxos", func(c *Config) {
 		c.Storage.FS = vfs.NewMem()

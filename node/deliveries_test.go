@@ -98,6 +98,7 @@ func TestTruncatedDeliveriesAreRefused(t *testing.T) {
 // Config.Deliver gets the messages that a Cursor reads, in the same order. Config.DeliverBatch gets those of
 // an instance before.
 func TestDeliverIsToldInOrder(t *testing.T) {
+	t.Parallel()
 	told := map[process.ID]chan Delivery{}
 	c := newCluster(t, 3, "paxos", func(c *Config) {
 		all := make(chan Delivery, 1000)

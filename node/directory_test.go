@@ -14,6 +14,7 @@ import (
 // A process restarts with an empty directory. It stops, with the reason and what to do, and the others go on.
 // So does a crash-stop process, which must not restart at all.
 func TestLostDirectory(t *testing.T) {
+	t.Parallel()
 	for _, variant := range []string{"fall+spring", "crash-stop"} {
 		t.Run(variant, func(t *testing.T) { testLostDirectory(t, variant) })
 	}
@@ -36,6 +37,7 @@ func testLostDirectory(t *testing.T, variant string) {
 
 // The same happens with Registers. The process is then replaced.
 func TestRegistersLostDirectory(t *testing.T) {
+	t.Parallel()
 	c := newRegistersCluster(t, nil)
 	c.fill(100, "a")
 	c.close(3)

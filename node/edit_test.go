@@ -50,6 +50,7 @@ func payloadsOf(t *testing.T, n *node.Node, last tob.Position) map[tob.Position]
 
 // Three processes become five, two are replaced, the first three leave, and a lost disk is replaced.
 func TestMembersChangeUnderLoad(t *testing.T) {
+	t.Parallel()
 	c := nodetest.New(t, nodetest.Config{Spares: 6})
 	c.Start(4, 5)
 	acknowledged := map[tob.Position]string{}
@@ -99,6 +100,7 @@ func TestMembersChangeUnderLoad(t *testing.T) {
 }
 
 func TestMemberThatWasAwayMeetsOnlyStrangers(t *testing.T) {
+	t.Parallel()
 	c := nodetest.New(t, nodetest.Config{Spares: 2})
 	c.Stop(3)
 	c.Start(4, 5)
@@ -110,6 +112,7 @@ func TestMemberThatWasAwayMeetsOnlyStrangers(t *testing.T) {
 }
 
 func TestRemovedProcessStopsWhenItComesBack(t *testing.T) {
+	t.Parallel()
 	c := nodetest.New(t, nodetest.Config{})
 	c.Stop(1)
 	mustEdit(t, c.Node(2), node.Edit{Remove: []process.ID{1}})
@@ -183,6 +186,7 @@ func TestALeaderThatIsRejectedAfterItsRestartIsUndone(t *testing.T) {
 }
 
 func TestEditEndsWithItsContextAndGoesOn(t *testing.T) {
+	t.Parallel()
 	c := nodetest.New(t, nodetest.Config{Spares: 1})
 	ctx, cancel := context.WithCancel(t.Context())
 	ended := make(chan error)
@@ -208,6 +212,7 @@ func TestEditEndsWithItsContextAndGoesOn(t *testing.T) {
 }
 
 func TestEditsWithMistakes(t *testing.T) {
+	t.Parallel()
 	n := nodetest.New(t, nodetest.Config{}).Node(1)
 	at := func(id process.ID, a string) map[process.ID]string { return map[process.ID]string{id: a} }
 	four := []process.ID{4}

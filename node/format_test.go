@@ -12,6 +12,7 @@ import (
 // Two directories of other builds are refused: one names the format of its records, and an older one does
 // not.
 func TestEarlierBuild(t *testing.T) {
+	t.Parallel()
 	for form, check := range map[string]func(t *testing.T, err error){
 		"0-abc": func(t *testing.T, err error) {
 			t.Helper()

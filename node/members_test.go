@@ -34,6 +34,7 @@ func TestRefusedEdit(t *testing.T) {
 
 // Concurrent edits at one process are made one after the other.
 func TestEditsAtOneProcess(t *testing.T) {
+	t.Parallel()
 	c := newRegistersCluster(t, nil)
 	c.open(4, 5, 6)
 	var g errgroup.Group
@@ -82,19 +83,6 @@ func TestAReplacementOfAnAcceptorIsCalledOff(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, c.members, c.settled())
 	}
-}
-
-func TestARemovalThatWouldLeaveNoMajorityIsRefused(t *testing.T) {
-	c := newRegistersCluster(t, nil)
-	c.close(3)
-	for connected := true; connected; {
-		connected = c.running[1].links.Stats().Peers[3].Connected
-	}
-	_, err := c.running[1].Edit(c.ctx, Edit{Remove: []process.ID{2}})
-	require.ErrorContains(t, err, "of the acceptors [p1 p3] that would stay, p1 reaches only [p1]")
-	_, err = c.running[1].Edit(c.ctx, Edit{Remove: []process.ID{3}})
-	require.NoError(t, err)
-	require.Equal(t, []process.ID{1, 2}, c.settled())
 }
 
 // An edit has stored the addresses of all. Then p2 moves while p3 is down, and only its own file says so.

@@ -9,6 +9,7 @@ import (
 )
 
 func TestAllProcessesDeliverTheSame(t *testing.T) {
+	t.Parallel()
 	for _, variant := range []string{"paxos", "crash-stop", "spring+fall"} {
 		t.Run(variant, func(t *testing.T) {
 			c := newCluster(t, 3, variant, nil)
@@ -44,6 +45,7 @@ func TestBroadcastReturnsWhereItIsDelivered(t *testing.T) {
 }
 
 func TestNothingIsLostOrReorderedWhenAllAreReopened(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, "paxos", nil)
 	c.open()
 	sent := c.load("a", 4, 25)

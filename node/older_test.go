@@ -28,6 +28,7 @@ func saveDir(t *testing.T, dir string) (restore func()) {
 // A process is started on an older copy of its directory, several times. It stops each time, with the reason
 // and what to do. The others go on, and so does the process once it has the right directory.
 func TestOlderCopy(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, "fall+spring", nil)
 	c.open()
 	sent := c.load("one", 1, 2)
@@ -71,6 +72,7 @@ func TestRegistersOlderCopy(t *testing.T) {
 // A process starts while the others are down, and is killed at once. Another one misses some of these starts.
 // Neither directory is taken for a copy.
 func TestStartsThatNobodyHeardOf(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, "fall+spring", nil)
 	c.open()
 	sent := c.load("before", 1, 2)
@@ -99,6 +101,7 @@ func TestStartsThatNobodyHeardOf(t *testing.T) {
 // A process restarts on a snapshot of its disk that was taken while it ran. The copy has all its starts, but
 // not everything that the process had reported as durable.
 func TestCopyOfARunningProcess(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, "fall+spring", func(config *Config) {
 		config.Storage.FS = vfs.NewCrashableMem()
 		config.Options.Limits.CheckpointBytes = 1

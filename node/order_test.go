@@ -97,6 +97,7 @@ func requireOneOrder(t *testing.T, c *nodetest.Cluster, at tob.Position, ids ...
 
 // Each cluster compares equal orders across a restart first. Then p1, which leads, differs in one message.
 func TestN7AProcessThatDiffersFromAMajorityStops(t *testing.T) {
+	t.Parallel()
 	for variant, x := range map[string]struct {
 		processes int
 		keepers   []process.ID
@@ -130,6 +131,7 @@ func TestN7AProcessThatDiffersFromAMajorityStops(t *testing.T) {
 
 // A table waits in a system call, so this test has no virtual time.
 func TestN7AProcessOfATableStops(t *testing.T) {
+	t.Parallel()
 	config := withOdd(t, "table", 3, 3)
 	config.Patience = 0
 	c := nodetest.New(t, config)

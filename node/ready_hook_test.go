@@ -11,6 +11,7 @@ import (
 )
 
 func TestLeaderChangedTellsEachLeaderAndItsLoss(t *testing.T) {
+	t.Parallel()
 	var told atomic.Uint32
 	c := nodetest.New(t, nodetest.Config{Configure: func(id process.ID, c *node.Config) {
 		if id == 3 {

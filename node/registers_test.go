@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
@@ -106,11 +105,17 @@ func (c *registersCluster) fill(n int, value string) {
 // holds requires that a process reads a value at each of the first keys.
 func (c *registersCluster) holds(id process.ID, value string) {
 	c.t.Helper()
+	var g errgroup.Group // A read that meets another proposer's round backs off, so the reads overlap.
 	for i := range 100 {
-		s, err := c.running[id].Read(c.ctx, strconv.Itoa(i))
-		require.NoError(c.t, err)
-		require.Equal(c.t, value, string(s.Value), "%d at %v", i, id)
+		g.Go(func() error {
+			s, err := c.running[id].Read(c.ctx, strconv.Itoa(i))
+			if err == nil && string(s.Value) != value {
+				return fmt.Errorf("%d at %v is %q, expected %q", i, id, s.Value, value)
+			}
+			return err
+		})
 	}
+	require.NoError(c.t, g.Wait())
 }
 
 // keys lists the keys that exist.
@@ -146,6 +151,7 @@ func TestRegisters(t *testing.T) {
 
 // A process that was down reads what was changed meanwhile. After all were down, all read everything.
 func TestRegistersRestart(t *testing.T) {
+	t.Parallel()
 	c := newRegistersCluster(t, nil)
 	c.fill(100, "a")
 	c.close(3)
@@ -165,33 +171,10 @@ func TestRegistersRestart(t *testing.T) {
 	require.Equal(t, "cd", string(s.Value))
 }
 
-// Deleted keys are garbage-collected, also at a process that was down.
-func TestRegistersCollect(t *testing.T) {
-	c := newRegistersCluster(t, func(c *RegistersConfig) {
-		o := caspaxos.DefaultOptions()
-		o.Limits.Collect = 50 * time.Millisecond
-		c.Options = &o
-	})
-	c.fill(300, "a")
-	c.close(3)
-	for i := range 300 {
-		_, err := c.running[1].Change(c.ctx, strconv.Itoa(i), caspaxos.Delete{})
-		require.NoError(t, err)
-	}
-	c.open(3)
-	for _, id := range c.members {
-		require.Eventually(t, func() bool {
-			s, err := c.running[id].Status(c.ctx)
-			require.NoError(t, err)
-			return s.Copies == 0
-		}, guard, time.Millisecond)
-	}
-	require.Empty(t, c.keys(1))
-}
-
 // The cluster grows by processes that it did not know, one of them while a member is down, and shrinks again.
 // A restarted process knows members that its configuration file does not list.
 func TestRegistersMembership(t *testing.T) {
+	t.Parallel()
 	c := newRegistersCluster(t, nil)
 	c.fill(100, "a")
 	targets := [][]process.ID{{1, 2, 3, 4}, {1, 2, 3, 4, 5}, {2, 3, 4, 5}, {2, 4, 5}, {2, 4, 5, 6}}
@@ -249,6 +232,7 @@ func TestRegistersNotMember(t *testing.T) {
 
 // The registers of crash-stop and of Winter offer changes and reads, and nothing else.
 func TestRegistersWithoutStorage(t *testing.T) {
+	t.Parallel()
 	for _, registers := range []string{"crash-stop", "winter"} {
 		t.Run(registers, func(t *testing.T) {
 			c := newRegistersCluster(t, func(c *RegistersConfig) { c.Registers = registers })

@@ -165,6 +165,7 @@ func TestTheLimitOutlastsARestart(t *testing.T) {
 
 // Winter reports nothing as durable. Its status names the process that is down nevertheless.
 func TestTheLimitInWinter(t *testing.T) {
+	t.Parallel()
 	c := newCluster(t, 3, "winter", func(c *Config) {
 		c.RetainBytes, c.AbsentBytes, c.Options.Limits.CheckpointBatches = 100, 1<<20, 2
 	})
@@ -177,6 +178,7 @@ func TestTheLimitInWinter(t *testing.T) {
 
 // Three processes drop their history by themselves, and use its files again.
 func TestHistoryIsRetained(t *testing.T) {
+	t.Parallel()
 	const keep = 1 << 20
 	c := newCluster(t, 3, "paxos", func(c *Config) {
 		c.RetainBytes = keep

@@ -24,6 +24,7 @@ func summerCluster(t *testing.T) (*nodetest.Cluster, *[]string) {
 }
 
 func TestSummerReplacesAllDisksAndAllProcesses(t *testing.T) {
+	t.Parallel()
 	c, paths := summerCluster(t)
 	acknowledged := map[tob.Position]string{}
 	broadcast := func(at process.ID, payload string) tob.Position {

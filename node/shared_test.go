@@ -2,7 +2,6 @@ package node
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -25,43 +24,6 @@ func shareDisks(t testing.TB, n int) []string {
 	}
 	require.NoError(t, disks.Format("test", paths))
 	return paths
-}
-
-// One process and a majority of the disks are enough. Without that majority nothing is decided. When a disk
-// is back the process goes on, and nothing is lost.
-func TestSummer(t *testing.T) {
-	for _, variant := range []string{"summer", "fall+summer"} {
-		t.Run(variant, func(t *testing.T) {
-			paths := shareDisks(t, 3)
-			c := newCluster(t, 3, variant, func(c *Config) { c.Disks = paths })
-			c.open()
-			for _, id := range c.ids() {
-				c.broadcast(id, fmt.Sprintf("from %v", id))
-			}
-			c.close(1, 2)
-			c.broadcast(3, "alone")
-			require.NoError(t, os.Rename(paths[0], paths[0]+".away"))
-			c.broadcast(3, "with two disks")
-			require.NoError(t, os.Rename(paths[1], paths[1]+".away"))
-
-			sent := make(chan error, 1)
-			go func() {
-				_, err := c.nodes[3].Broadcast(c.ctx, []byte("at last"))
-				sent <- err
-			}()
-			for c.nodes[3].disks.Status()[1].Err == nil {
-				_, err := c.nodes[3].Status(c.ctx)
-				require.NoError(t, err)
-			}
-			require.Empty(t, sent, "it went on with one disk of three")
-			require.NoError(t, os.Rename(paths[0]+".away", paths[0]))
-			require.NoError(t, <-sent)
-
-			c.open(1)
-			require.Equal(t, c.payloads(3, 6), c.payloads(1, 6))
-			require.Equal(t, "at last", c.payloads(1, 6)[5])
-		})
-	}
 }
 
 // payloads returns the payloads of the first deliveries of a process.
@@ -120,6 +82,7 @@ func TestProcessesWithOtherDisksAreRefused(t *testing.T) {
 
 // p1 runs alone, drops its history, and stays down. The others find all instances on the disks.
 func TestSharedDisksKeepWhatOneProcessAloneHas(t *testing.T) {
+	t.Parallel()
 	paths := shareDisks(t, 1)
 	c := newCluster(t, 3, "fall+summer", func(c *Config) {
 		if c.Disks = paths; c.Process == 1 {
@@ -138,6 +101,7 @@ func TestSharedDisksKeepWhatOneProcessAloneHas(t *testing.T) {
 
 // The blocks that p3 lacks are dropped. It returns alone, decides nothing, and reports why.
 func TestSharedDisksHaveALimit(t *testing.T) {
+	t.Parallel()
 	paths := shareDisks(t, 1)
 	c := newCluster(t, 3, "fall+summer", func(c *Config) {
 		c.Disks, c.RetainBytes, c.AbsentBytes, c.Options.Limits.CheckpointBatches = paths, 100, 100, 2

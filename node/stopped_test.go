@@ -24,6 +24,7 @@ func TestAStoppedProcessHasItsHistoryAlone(t *testing.T) {
 
 // An application whose state is wrong stops its process, and the others go on.
 func TestAnApplicationFailsItsProcess(t *testing.T) {
+	t.Parallel()
 	wrong := errors.New("the accounts do not add up")
 	var failing atomic.Pointer[Node]
 	c := newCluster(t, 3, "paxos", func(c *Config) {

@@ -48,6 +48,7 @@ func (a *acknowledgements) send(t *testing.T, n *node.Node, name string) {
 
 // All machines lose their power in the middle of broadcasts, several times.
 func TestWhatWasBroadcastSurvivesPowerFailuresOfAll(t *testing.T) {
+	t.Parallel()
 	c := nodetest.New(t, nodetest.Config{Variant: "paxos"})
 	acknowledged := acknowledgements{at: map[string]tob.Position{}}
 	for round := range 3 {

@@ -25,6 +25,7 @@ func tableCluster(t *testing.T) *cluster {
 }
 
 func TestTableOutlastsItsProcesses(t *testing.T) {
+	t.Parallel()
 	c := tableCluster(t)
 	c.open()
 	sent := c.load("a", 2, 10)

@@ -9,18 +9,21 @@ import (
 	"paxon/internal/walk"
 )
 
-// usual walks must have each kind of step.
-const usual = 60
+// A change gets the first few walks, and a landing the usual ones. These must have each kind of step.
+const few, usual = 8, 60
 
 var (
 	first   = flag.Uint64("walk.first", 1, "the seed of the first walk")
-	count   = flag.Uint64("walk.count", usual, "the number of walks")
+	count   = flag.Uint64("walk.count", few, "the number of walks")
 	shorten = flag.Bool("walk.shorten", true, "stop at the first walk that fails, and shorten it")
 )
 
-func TestWalks(t *testing.T) {
+func TestWalks(t *testing.T) { walks(t, *first, *count) }
+
+func walks(t *testing.T, first, count uint64) {
+	t.Helper()
 	taken := map[walk.Kind]int{}
-	for seed := *first; seed < *first+*count; seed++ {
+	for seed := first; seed < first+count; seed++ {
 		// A panic in a goroutine of the cluster ends the program at once, and t.Log would be lost.
 		fmt.Fprintln(os.Stderr, "the walk of seed", seed, "begins")
 		script, failure := walk.Draw(t, seed)
@@ -39,7 +42,7 @@ func TestWalks(t *testing.T) {
 	}
 	for kind := walk.Start; kind <= walk.Restore; kind++ {
 		example := walk.Step{Do: kind, P: 1, Q: 2, N: 1}
-		if t.Logf("%6d steps such as: %v", taken[kind], example); taken[kind] == 0 && *count >= usual {
+		if t.Logf("%6d steps such as: %v", taken[kind], example); taken[kind] == 0 && count >= usual {
 			t.Errorf("no walk has a step such as: %v", example)
 		}
 	}

@@ -67,6 +67,9 @@ func openProcesses(tb testing.TB, unforced bool) (all []*node.Registers) {
 			Cluster: "test", Process: id, Dir: filepath.Join(dir, id.String()), Peers: peers, Logger: log,
 		}
 		config.Storage.Unforced = unforced
+		if _, test := tb.(*testing.T); test {
+			config.Storage.SegmentBytes = 1 << 20 // Each segment is filled with zeros first.
+		}
 		r, err := node.OpenRegisters(config)
 		require.NoError(tb, err)
 		tb.Cleanup(func() { require.NoError(tb, r.Close()) })

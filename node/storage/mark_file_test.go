@@ -7,7 +7,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 
@@ -190,51 +189,6 @@ func TestNewestSurvivesWritesThatFail(t *testing.T) {
 	s = openTest(t, fs)
 	require.Len(t, contents(s, 1), 100)
 	require.NoError(t, s.Close())
-}
-
-// A first Open ends at one of its writes. The machine crashes at a write of the second. The third finds
-// nothing damaged.
-func TestOpenIsCrashedAfterOneThatEnded(t *testing.T) {
-	rng := rand.New(rand.NewPCG(7, 7))
-	isOurs := func(op errorfs.Op) bool {
-		return op.Kind.ReadOrWrite() == errorfs.OpIsWrite && !strings.Contains(op.Path, historyName)
-	}
-	for ends := int64(1); ; ends++ {
-		inject := &failFrom{}
-		inject.left.Store(ends + 1)
-		fs := vfs.NewCrashableMem()
-		s, err := Open(testDir, testIdentity, testOptions(errorfs.Wrap(fs, errorfs.InjectorFunc(
-			func(op errorfs.Op) error {
-				if isOurs(op) {
-					return inject.MaybeError(op)
-				}
-				return nil
-			}))))
-		if err == nil {
-			inject.left.Store(1000)
-			require.NoError(t, s.Close())
-			require.Greater(t, ends, int64(20))
-			return
-		}
-		var mu sync.Mutex
-		var crashed []*vfs.MemFS
-		s, err = Open(testDir, testIdentity, testOptions(errorfs.Wrap(fs, errorfs.InjectorFunc(
-			func(op errorfs.Op) error {
-				mu.Lock()
-				defer mu.Unlock()
-				for i := 0; isOurs(op) && i < 4; i++ {
-					crashed = append(crashed, crash(fs, rng))
-				}
-				return nil
-			}))))
-		require.NoError(t, err, "the first ended at write %d", ends)
-		require.NoError(t, s.Close())
-		for _, after := range crashed {
-			s, err := Open(testDir, testIdentity, testOptions(after))
-			require.NoError(t, err, "the first ended at write %d", ends)
-			require.NoError(t, s.Close())
-		}
-	}
 }
 
 func FuzzNewest(f *testing.F) {

@@ -64,26 +64,6 @@ func (f *fake) strict(t *testing.T, config *Config, says func(path string) error
 	}
 }
 
-// TestRestarts has processes end and start again in each way.
-func TestRestarts(t *testing.T) {
-	for _, kind := range []Kind{Restart, Damage, Edit, Full} {
-		t.Run(string(kind), func(t *testing.T) {
-			f := newFake(t)
-			config := f.config(kind)
-			config.Duration = 2 * longestGap
-			refused := false
-			f.strict(t, &config, func(path string) error {
-				refused = true
-				return fmt.Errorf("%s is changed", path)
-			})
-			report, err := Round(t.Context(), config)
-			require.NoError(t, err)
-			require.Positive(t, report.Faults[kind])
-			require.Equal(t, kind == Damage || kind == Edit, refused)
-		})
-	}
-}
-
 // TestStartsEdited has processes that do not mind another configuration.
 func TestStartsEdited(t *testing.T) {
 	f := newFake(t)

@@ -129,13 +129,18 @@ type round struct {
 // client. The report has what is known until then, also with an error.
 func Round(ctx context.Context, config Config) (Report, error) {
 	r := newRound(config)
-	err := r.run(ctx, &broadcasts{round: r})
+	return r.judge(ctx, &broadcasts{round: r})
+}
+
+// judge runs the round, and checks its history of broadcasts.
+func (r *round) judge(ctx context.Context, work workload) (Report, error) {
+	err := r.run(ctx, work)
 	report := Report{History: r.recorder.all(), Faults: r.faults}
 	if ctx.Err() != nil {
 		return report, err
 	}
 	var wrong error
-	report.Result, wrong = history.Check(report.History, config.Check)
+	report.Result, wrong = history.Check(report.History, r.Check)
 	if wrong == nil && report.Result.Verdict != history.OK {
 		wrong = &ViolationError{report.Result.Verdict, report.Result.Reason}
 	}

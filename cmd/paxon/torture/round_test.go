@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+	"golang.org/x/sync/errgroup"
 
 	"paxon/client"
 	"paxon/client/clienttest"
@@ -101,6 +102,7 @@ func (f *fake) config(faults ...Kind) Config {
 }
 
 func TestRound(t *testing.T) {
+	t.Parallel()
 	f := newFake(t)
 	config := f.config(Kill, Stop)
 	config.Duration = 2 * longestGap
@@ -123,11 +125,35 @@ func delivered(r Report) int {
 	return r.Result.Counts.Messages - r.Result.Counts.Unknown + r.Result.Counts.UnknownSeen
 }
 
+// untilWrong keeps the clients going after the time of the round, until the history is wrong. So a slow
+// machine shows the same faults as a fast one. It gives up after a minute.
+type untilWrong struct{ *broadcasts }
+
+func (u untilWrong) clients() []func(context.Context) error {
+	all := u.broadcasts.clients()
+	return []func(context.Context) error{func(timed context.Context) error {
+		ctx, stop := context.WithTimeout(context.WithoutCancel(timed), time.Minute)
+		defer stop()
+		var group errgroup.Group
+		for _, client := range all {
+			group.Go(func() error { return client(ctx) })
+		}
+		for <-timed.Done(); wait(ctx, betweenLooks); {
+			result, err := history.Check(u.recorder.all(), u.Check)
+			if err == nil && result.Verdict == history.Violation {
+				stop()
+			}
+		}
+		return group.Wait()
+	}}
+}
+
 // requireViolation wants the history of a round refused.
 func requireViolation(t *testing.T, config Config) {
 	t.Helper()
 	config.Settle = 200 * time.Millisecond // What is broken may never settle.
-	report, err := Round(t.Context(), config)
+	r := newRound(config)
+	report, err := r.judge(t.Context(), untilWrong{&broadcasts{round: r}})
 	var violation *ViolationError
 	require.ErrorAs(t, err, &violation)
 	require.Equal(t, history.Violation, violation.Verdict)
@@ -137,6 +163,7 @@ func requireViolation(t *testing.T, config Config) {
 
 // TestBrokenProcess has one process show something else than what was delivered.
 func TestBrokenProcess(t *testing.T) {
+	t.Parallel()
 	for name, tamper := range map[string]func(client.Delivery) []client.Delivery{
 		"lost": func(client.Delivery) []client.Delivery { return nil },
 		"doubled": func(d client.Delivery) []client.Delivery {
@@ -168,6 +195,7 @@ func TestBrokenProcess(t *testing.T) {
 
 // TestOtherOrder has one process show two messages in each other's place.
 func TestOtherOrder(t *testing.T) {
+	t.Parallel()
 	f := newFake(t)
 	f.each = func(m *clienttest.Member) {
 		if m.ID != 2 {
@@ -186,6 +214,7 @@ func TestOtherOrder(t *testing.T) {
 // TestBrokenAnswers stands between clients and processes and loses, or doubles, one broadcast that it
 // answers.
 func TestBrokenAnswers(t *testing.T) {
+	t.Parallel()
 	const nth = 4
 	for name, handle := range map[string]func(w http.ResponseWriter, again func() http.ResponseWriter){
 		"acknowledged and lost": func(w http.ResponseWriter, _ func() http.ResponseWriter) {
@@ -225,6 +254,7 @@ func TestBrokenAnswers(t *testing.T) {
 
 // TestUnsettled has a process deliver nothing of what is broadcast at it: its clients wait in vain.
 func TestUnsettled(t *testing.T) {
+	t.Parallel()
 	f := newFake(t)
 	f.each = (*clienttest.Member).Stall
 	config := f.config()
@@ -240,6 +270,7 @@ func TestUnsettled(t *testing.T) {
 
 // TestUnequal has one process that never shows the end: its history is allowed, as it may be behind.
 func TestUnequal(t *testing.T) {
+	t.Parallel()
 	f := newFake(t)
 	f.each = func(m *clienttest.Member) {
 		if m.ID == 2 {
@@ -258,6 +289,7 @@ func TestUnequal(t *testing.T) {
 }
 
 func TestUndecided(t *testing.T) {
+	t.Parallel()
 	config := newFake(t).config()
 	config.Check = time.Nanosecond
 	_, err := Round(t.Context(), config)

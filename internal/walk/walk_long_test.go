@@ -1,0 +1,7 @@
+//go:build long
+
+package walk_test
+
+import "testing"
+
+func TestTheUsualWalks(t *testing.T) { walks(t, 1, usual) }
