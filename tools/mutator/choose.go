@@ -41,7 +41,8 @@ func since(ctx context.Context, root, commit string, mutants []mutant) ([]mutant
 	var changed []mutant
 	for _, m := range mutants {
 		if _, ok := hunks[m.file]; !ok {
-			diff, err := output(ctx, root, "git", "diff", "--no-color", "--no-ext-diff", "-U0", commit, "--", m.file)
+			diff, err := output(ctx, root,
+				"git", "diff", "--no-color", "--no-ext-diff", "-U0", commit, "--", m.file)
 			if err != nil {
 				return nil, err
 			}

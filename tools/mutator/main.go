@@ -92,7 +92,8 @@ func mutate(ctx context.Context, o options, scores map[string]score, out io.Writ
 		if fresh[dir], err = l.score(ctx, o, dir, scores[dir]); err != nil {
 			return err
 		}
-		l.printf("== %s: done in %.0f s; not viable: %d\n", dir, time.Since(start).Seconds(), fresh[dir].NotViable)
+		l.printf("== %s: done in %.0f s; not viable: %d\n",
+			dir, time.Since(start).Seconds(), fresh[dir].NotViable)
 		if o.again || !o.partial() {
 			if err := record(o.root, map[string]score{dir: fresh[dir]}); err != nil {
 				return err

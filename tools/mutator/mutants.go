@@ -10,6 +10,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"golang.org/x/tools/go/packages"
@@ -25,7 +26,12 @@ type mutant struct {
 	to     token.Token
 }
 
-func (m mutant) String() string { return fmt.Sprintf("%s line %d: %s", m.name, m.line, m.change) }
+// excerpt matches a replacement and the code next to it.
+var excerpt = regexp.MustCompile(`.{0,50}\[\S+ → \S+\].{0,50}`)
+
+func (m mutant) String() string {
+	return fmt.Sprintf("%s line %d: %s", m.name, m.line, excerpt.FindString(m.change))
+}
 
 // source is a package with its mutants.
 type source struct {
@@ -66,7 +72,8 @@ func replacements(op token.Token) []token.Token {
 
 // load finds the mutants of the package in the folder dir of the module at root.
 func load(ctx context.Context, root, dir string) (*source, error) {
-	found, err := packages.Load(&packages.Config{Context: ctx, Dir: root, Mode: packages.LoadSyntax}, "./"+dir)
+	config := packages.Config{Context: ctx, Dir: root, Mode: packages.LoadSyntax}
+	found, err := packages.Load(&config, "./"+dir)
 	if err != nil {
 		return nil, err
 	}

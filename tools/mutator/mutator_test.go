@@ -99,7 +99,8 @@ func TestAnInterruptedRunLeavesNothing(t *testing.T) {
 	t.Setenv("TMPDIR", temp)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	assert.Equal(t, exitInterrupted, run(ctx, []string{"--root", root, "small"}, interrupter(cancel), io.Discard))
+	code := run(ctx, []string{"--root", root, "small"}, interrupter(cancel), io.Discard)
+	assert.Equal(t, exitInterrupted, code)
 	assert.NoFileExists(t, filepath.Join(root, scoresFile))
 	left, err := os.ReadDir(temp)
 	require.NoError(t, err)
@@ -148,6 +149,8 @@ func TestBatchesGrowAndKeepTheBudget(t *testing.T) {
 	assert.Equal(t, [][]test{tests[:1], tests[:1], tests[:2], tests[:4]}, batches(tests, 0))
 	assert.Equal(t, [][]test{tests[:1], tests[:1], tests[:1]}, batches(tests, 3*time.Second))
 	assert.Equal(t, [][]test{tests[:1]}, batches(tests, time.Millisecond))
+	tests[7].dir = "other"
+	assert.Equal(t, [][]test{tests[:1], tests[7:]}, batches(tests, time.Millisecond))
 }
 
 func TestTheManualShowsTheRecordedScores(t *testing.T) {

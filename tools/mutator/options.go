@@ -43,7 +43,7 @@ func parse(args []string, out io.Writer) (options, error) {
 	f.Usage = func() { _, _ = fmt.Fprint(out, usage, f.FlagUsages()) }
 	f.IntVar(&o.plan.Sample, "sample", 0, "try `N` mutants of each package; 0 is all")
 	f.Uint64Var(&o.plan.Seed, "seed", 0, "draw the sample by seed `N`")
-	f.Float64Var(&o.plan.Budget, "budget", 0, "give a mutant the quickest `SECONDS` of its tests; 0 is all")
+	f.Float64Var(&o.plan.Budget, "budget", 0, "give a mutant `SECONDS` of each package's tests; 0 is all")
 	f.StringSliceVar(&o.plan.With, "with", nil, "run the tests of these `PACKAGES` after a package's own")
 	f.StringVar(&o.plan.Skip, "skip", "", "leave out the tests that match `REGEXP`")
 	f.BoolVar(&o.again, "again", false, "try the recorded survivors, and correct the score")
@@ -51,7 +51,7 @@ func parse(args []string, out io.Writer) (options, error) {
 	f.StringVar(&o.since, "since", "", "try the lines that changed since `COMMIT`; only --again records them")
 	f.BoolVar(&o.table, "table", false, "write the table from the recorded scores, and try nothing")
 	f.IntVar(&o.workers, "workers", 1, "try `N` mutants at a time")
-	f.DurationVar(&o.patience, "patience", 10*time.Second, "wait this long, plus 10 times a test's usual time")
+	f.DurationVar(&o.patience, "patience", 10*time.Second, "give a test this long, plus 10 usual times")
 	f.StringVar(&o.root, "root", ".", "the `FOLDER` of the module")
 	err := f.Parse(args)
 	if err != nil {
@@ -88,7 +88,7 @@ func (o options) check() error {
 	for _, dir := range slices.Concat(o.packages, o.plan.With) {
 		files, _ := filepath.Glob(filepath.Join(o.root, dir, "*.go"))
 		if len(files) == 0 || !filepath.IsLocal(dir) {
-			return fmt.Errorf("%s is no package of this module: expected one such as register or seasons/fall", dir)
+			return fmt.Errorf("%s is no package of this module: expected one such as seasons/fall", dir)
 		}
 	}
 	return nil

@@ -89,7 +89,7 @@ func (w worker) measure(ctx context.Context, t *test) (verdict, error) {
 }
 
 // try runs the tests that reach a mutant until one fails. The tests come quickest first.
-// A budget other than 0 bounds the sum of their usual times.
+// A budget other than 0 bounds the sum of their usual times in each package.
 func (w worker) try(ctx context.Context, m mutant, tests []test, budget time.Duration) (verdict, error) {
 	tests = slices.DeleteFunc(slices.Clone(tests), func(t test) bool { return !t.reaches(m) })
 	if len(tests) == 0 {
@@ -110,15 +110,18 @@ func (w worker) try(ctx context.Context, m mutant, tests []test, budget time.Dur
 }
 
 // batches groups tests into processes. A process runs its tests in the order of the source, so a batch is
-// at most as long as all batches before it, or has one test. The first test is within every budget.
+// at most as long as the batches of its program before it, or has one test.
+// The budget applies to each program. The first test of a program is within every budget.
 func batches(tests []test, budget time.Duration) [][]test {
 	var all [][]test
 	var before, sum time.Duration
 	for i, t := range tests {
-		if i > 0 && budget > 0 && sum+t.wall > budget {
-			break
-		}
-		if i == 0 || t.program != tests[i-1].program || sum+t.wall > 2*before {
+		switch {
+		case i == 0 || t.program != tests[i-1].program:
+			all, before, sum = append(all, nil), 0, 0
+		case budget > 0 && sum+t.wall > budget:
+			continue
+		case sum+t.wall > 2*before:
 			all, before = append(all, nil), sum
 		}
 		all[len(all)-1] = append(all[len(all)-1], t)
@@ -127,16 +130,10 @@ func batches(tests []test, budget time.Duration) [][]test {
 	return all
 }
 
-// quickestFirst sorts the tests of the package own before those of other packages.
-func quickestFirst(tests []test, own string) {
-	rank := func(t test) int {
-		if t.dir == own {
-			return 0
-		}
-		return 1
-	}
+// quickestFirst sorts the tests of each package by their times. The packages come in the order of dirs.
+func quickestFirst(tests []test, dirs []string) {
 	slices.SortFunc(tests, func(a, b test) int {
-		return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.wall, b.wall))
+		return cmp.Or(slices.Index(dirs, a.dir)-slices.Index(dirs, b.dir), cmp.Compare(a.wall, b.wall))
 	})
 }
 
@@ -163,8 +160,8 @@ func (w worker) run(
 	limited, cancel := context.WithTimeout(ctx, wall)
 	defer cancel()
 	limits := fmt.Sprintf(`ulimit -c 0; ulimit -d %d; ulimit -t %d; exec "$@"`, memoryKiB, cpu/time.Second+1)
-	cmd := command(limited, dir, "sh", "-c", limits, "sh",
-		tests[0].path, "-test.failfast", "-test.paniconexit0", "-test.run", "^("+strings.Join(names, "|")+")$")
+	cmd := command(limited, dir, "sh", "-c", limits, "sh", tests[0].path,
+		"-test.failfast", "-test.paniconexit0", "-test.run", "^("+strings.Join(names, "|")+")$")
 	cmd.Env = append(cmd.Environ(), variable, "TMPDIR="+temp)
 	err = cmd.Run()
 	switch {

@@ -99,7 +99,8 @@ func (l *laboratory) prepare(ctx context.Context, s *source, dir string, p plan)
 		}
 	}
 	var tests []test
-	for _, from := range append([]string{dir}, p.With...) {
+	dirs := append([]string{dir}, p.With...)
+	for _, from := range dirs {
 		listed, err := compile(ctx, l.workers[0].root, from, overlay, skip)
 		if err != nil {
 			return nil, err
@@ -113,7 +114,7 @@ func (l *laboratory) prepare(ctx context.Context, s *source, dir string, p plan)
 		}
 		return err
 	})
-	quickestFirst(tests, dir)
+	quickestFirst(tests, dirs)
 	return slices.DeleteFunc(tests, func(t test) bool { return t.reached == nil }), err
 }
 
