@@ -1,0 +1,78 @@
+package machine_test
+
+import (
+	"context"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/machine"
+	"paxon/node"
+	"paxon/node/nodetest"
+	"paxon/node/storage"
+	"paxon/register"
+)
+
+// survivorOf opens the directory of p1, which has ended.
+func survivorOf(t *testing.T, c *nodetest.Cluster) *node.Survivor {
+	t.Helper()
+	s, err := node.OpenSurvivor("p1", storage.Options{FS: c.Files(1)})
+	require.NoError(t, err)
+	t.Cleanup(func() { require.NoError(t, s.Close()) })
+	return s
+}
+
+func TestSalvageAppliesTheHistoryBehindTheImage(t *testing.T) {
+	run(t, nodetest.Config{Processes: 1}, nil, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.truncate(1)
+		c.do(c.at[1], "b", 1)
+		c.Stop(1)
+		s, m := survivorOf(c.t, c.Cluster), newCounter()
+		require.NoError(c.t, machine.Salvage(c.ctx, s, m))
+		require.Equal(c.t, map[string]int{"a": 1, "b": 1}, m.counts)
+		require.ErrorIs(c.t, machine.Salvage(c.within(0), s, newCounter()), context.DeadlineExceeded)
+
+		require.NoError(c.t, s.FS.RemoveAll("p1/machine"))
+		require.NoError(c.t, s.FS.MkdirAll("p1/machine", 0o700))
+		require.ErrorContains(c.t, machine.Salvage(c.ctx, s, newCounter()), "has no whole image")
+	})
+}
+
+func TestAFollowerHasItsHistoryAppliedAtItsStart(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var f *machine.Follower
+		var applied register.Instance
+		open := func(n node.Config) (_ *node.Node, err error) {
+			if f, err = machine.Follow(machine.Config{Node: n}, newCounter()); err != nil {
+				return nil, err
+			}
+			applied = f.Applied()
+			return f.Node(), nil
+		}
+		c := nodetest.New(t, nodetest.Config{Processes: 1, Open: open})
+		c.Broadcast(1, []byte("a"))
+		at := c.Broadcast(1, []byte("a"))
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		require.NoError(t, f.Await(ctx, at.Instance))
+		require.ErrorIs(t, f.Await(ctx, at.Instance+1), context.DeadlineExceeded)
+		c.Stop(1)
+		c.Start(1)
+		require.Equal(t, at.Instance+1, applied)
+	})
+}
+
+func TestSalvageFollowerReadsADirectoryWithoutImages(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{Processes: 1})
+		c.Broadcast(1, []byte("a"))
+		c.Stop(1)
+		s, m := survivorOf(t, c), newCounter()
+		require.ErrorContains(t, machine.Salvage(t.Context(), s, m), "expected a replica")
+		require.NoError(t, machine.SalvageFollower(t.Context(), s, m))
+		require.Equal(t, map[string]int{"a": 1}, m.counts)
+	})
+}
