@@ -47,6 +47,7 @@ type BandwidthProber struct {
 	next     []int64 // Where each log is written next.
 	block    []byte
 	from, to []byte
+	each     time.Duration // How long one bandwidth is measured.
 
 	forcedOne, forcedEach, loopback, copied, crc32c, xxh3 []float64
 }
@@ -55,7 +56,7 @@ type BandwidthProber struct {
 func NewBandwidthProber(dir string, logs int) (*BandwidthProber, error) {
 	p := &BandwidthProber{
 		block: make([]byte, ForcedBlock), next: make([]int64, logs),
-		from: make([]byte, memoryBytes), to: make([]byte, memoryBytes),
+		from: make([]byte, memoryBytes), to: make([]byte, memoryBytes), each: bandwidthTime,
 	}
 	for i := range p.from {
 		p.from[i] = byte(i * 167)
@@ -91,16 +92,16 @@ func (p *BandwidthProber) Measure(ctx context.Context) error {
 		{&p.forcedEach, func() (float64, error) { return p.force(ctx, len(p.logs)) }},
 		{&p.loopback, func() (float64, error) { return p.stream(ctx) }},
 		{&p.copied, func() (float64, error) {
-			return perSecond(ctx, func() (int, error) { return copy(p.to, p.from), nil })
+			return p.perSecond(ctx, func() (int, error) { return copy(p.to, p.from), nil })
 		}},
 		{&p.crc32c, func() (float64, error) {
-			return perSecond(ctx, func() (int, error) {
+			return p.perSecond(ctx, func() (int, error) {
 				sum += uint64(crc32.Checksum(p.from, table))
 				return len(p.from), nil
 			})
 		}},
 		{&p.xxh3, func() (float64, error) {
-			return perSecond(ctx, func() (int, error) {
+			return p.perSecond(ctx, func() (int, error) {
 				sum += xxh3.Hash(p.from)
 				return len(p.from), nil
 			})
@@ -117,7 +118,7 @@ func (p *BandwidthProber) Measure(ctx context.Context) error {
 }
 
 // perSecond repeats an operation, and returns how many bytes a second it moved.
-func perSecond(ctx context.Context, once func() (int, error)) (float64, error) {
+func (p *BandwidthProber) perSecond(ctx context.Context, once func() (int, error)) (float64, error) {
 	begun, moved := time.Now(), 0
 	for {
 		n, err := once()
@@ -128,7 +129,7 @@ func perSecond(ctx context.Context, once func() (int, error)) (float64, error) {
 			return 0, err
 		}
 		moved += n
-		if took := time.Since(begun); took >= bandwidthTime {
+		if took := time.Since(begun); took >= p.each {
 			return float64(moved) / took.Seconds(), nil
 		}
 	}
@@ -140,7 +141,7 @@ func (p *BandwidthProber) force(ctx context.Context, n int) (float64, error) {
 	each := make([]float64, n)
 	for i := range n {
 		group.Go(func() (err error) {
-			each[i], err = perSecond(ctx, func() (int, error) { return p.forceOnce(i) })
+			each[i], err = p.perSecond(ctx, func() (int, error) { return p.forceOnce(i) })
 			return err
 		})
 	}
@@ -176,7 +177,7 @@ func (p *BandwidthProber) stream(ctx context.Context) (perS float64, err error) 
 	if err != nil {
 		return 0, err
 	}
-	perS, err = perSecond(ctx, func() (int, error) { return c.Write(p.from[:streamBlock]) })
+	perS, err = p.perSecond(ctx, func() (int, error) { return c.Write(p.from[:streamBlock]) })
 	if err = errors.Join(err, c.Close()); err != nil {
 		return 0, err
 	}

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -13,6 +14,8 @@ func TestBandwidths(t *testing.T) {
 	dir := t.TempDir()
 	p, err := NewBandwidthProber(dir, 2)
 	require.NoError(t, err)
+	require.Equal(t, bandwidthTime, p.each)
+	p.each = time.Millisecond
 	require.NoError(t, p.Measure(t.Context()))
 	b := p.Bandwidths()
 	require.Equal(t, 2, b.Logs)
@@ -35,4 +38,13 @@ func TestBandwidths(t *testing.T) {
 	require.Error(t, p.Measure(t.Context()), "a file that is closed")
 	_, err = NewBandwidthProber(filepath.Join(dir, "missing"), 1)
 	require.ErrorIs(t, err, os.ErrNotExist)
+}
+
+func TestNoBandwidthIsMeasuredForLongerThanARepetition(t *testing.T) {
+	for repetition, want := range map[time.Duration]time.Duration{1: 1, time.Hour: bandwidthTime} {
+		p, err := newProbes("", repetition).newBandwidthProber(t.TempDir(), 1)
+		require.NoError(t, err)
+		require.Equal(t, want, p.each)
+		require.NoError(t, p.Close())
+	}
 }

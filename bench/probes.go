@@ -6,12 +6,14 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+	"time"
 )
 
 // probes measure the limits with which settings are compared, each once in a round. Latencies depend on
 // the size of messages, bandwidths on the number of logs.
 type probes struct {
 	dir        string
+	longest    time.Duration // No bandwidth is measured for longer.
 	latencies  map[int]*probe[*Prober]
 	bandwidths map[int]*probe[*BandwidthProber]
 }
@@ -27,8 +29,8 @@ type probe[P prober] struct {
 	rounds int
 }
 
-func newProbes(dir string) *probes {
-	return &probes{dir, map[int]*probe[*Prober]{}, map[int]*probe[*BandwidthProber]{}}
+func newProbes(dir string, longest time.Duration) *probes {
+	return &probes{dir, longest, map[int]*probe[*Prober]{}, map[int]*probe[*BandwidthProber]{}}
 }
 
 // measure measures what a setting is compared with, unless this was done in this round, from 0.
@@ -36,7 +38,15 @@ func (p *probes) measure(ctx context.Context, round int, s Setting) error {
 	return errors.Join(
 		measureOnce(ctx, p.latencies, s.Size, round, filepath.Join(p.dir, "latency"), NewProber),
 		measureOnce(ctx, p.bandwidths, s.Processes, round, filepath.Join(p.dir, "bandwidth"),
-			NewBandwidthProber))
+			p.newBandwidthProber))
+}
+
+func (p *probes) newBandwidthProber(dir string, logs int) (*BandwidthProber, error) {
+	made, err := NewBandwidthProber(dir, logs)
+	if err == nil {
+		made.each = min(made.each, p.longest)
+	}
+	return made, err
 }
 
 // measureOnce measures what belongs to a key, with a prober that is made if there is none.

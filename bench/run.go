@@ -58,7 +58,7 @@ func reported(ctx context.Context, config Config, measure func(r *run) error) (r
 		if len(systems)+len(machines)+len(trips) > 0 {
 			report.Conditions.Others = &Others{systems, machines, trips}
 		}
-		r.probes = newProbes(r.Dir)
+		r.probes = newProbes(r.Dir, r.WarmUp+r.Duration)
 		processors := read("/proc/stat")
 		if err := errors.Join(measure(r), r.probes.close()); err != nil {
 			return err
