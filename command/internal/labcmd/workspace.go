@@ -88,8 +88,9 @@ func newWorkspace(l labs.Lab, limits Limits, module, sources files) (*workspace,
 
 func (w *workspace) remove() { _ = os.RemoveAll(w.dir) } // A temporary file that stays changes no verdict.
 
-// buildFlags make the results in Go's cache independent of the workspace.
-func buildFlags() []string { return []string{"-trimpath", "-buildvcs=false", "-mod=readonly"} }
+// buildFlags change nothing in compiled packages. So Go's cache already has most of them from the build of
+// this program, or from a learner's go test. The flag -trimpath would have them all compiled again.
+func buildFlags() []string { return []string{"-buildvcs=false", "-mod=readonly"} }
 
 // compile runs go build or go test. The complaints are empty after a success.
 func (w *workspace) compile(ctx context.Context, verb string, args ...string) (complaints string, err error) {
