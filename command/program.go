@@ -31,7 +31,7 @@ func newProgram(args []string, own []seasons.Season) (cli.Program, error) {
 
 // called replaces "paxon" in a text by the name of the program, wherever a command follows it.
 func called(root *cobra.Command, text string) string {
-	if root.Name() == original {
+	if root.Name() == original || !strings.Contains(text, original+" ") {
 		return text
 	}
 	var commands []string
