@@ -9,6 +9,7 @@ import (
 )
 
 func TestBenchFigure(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	lines := filepath.Join(dir, "lines.ndjson")
 	r := paxon(t, "", "bench", "--figure", "27", "--scale", "paper", "--seeds", "1", "--plots", dir,

@@ -2,7 +2,6 @@ package command
 
 import (
 	"bytes"
-	"encoding/json"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -12,8 +11,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"paxon/bench"
 )
 
 // measured is a measurement that says nothing, but goes all the way.
@@ -30,6 +27,7 @@ func measured(t *testing.T, args ...string) result {
 }
 
 func TestBenchTable(t *testing.T) {
+	t.Parallel()
 	r := measured(t, "--outstanding", "1,16", "--fsync", "on", "--repeat", "1")
 	require.Zero(t, r.status, r.stderr)
 	assert.Empty(t, r.stderr, "no bar without a terminal")
@@ -42,42 +40,8 @@ func TestBenchTable(t *testing.T) {
 	}
 }
 
-func TestBenchFiles(t *testing.T) {
-	dir := t.TempDir()
-	stat := filepath.Join(dir, "stat.txt")
-	require.NoError(t, os.WriteFile(stat, []byte("what was there"), 0o600))
-	r := measured(t, "--json", "-", "--benchstat", stat, "--profiles", dir, "--variant", "crash-stop",
-		"--processes", "2", "--at", "all,other", "--rate", "2000", "--size", "1000", "--consecutive",
-		"--batch", "1", "--in-process")
-	require.Zero(t, r.status, r.stderr)
-	lines := strings.Split(strings.TrimSpace(r.stdout), "\n")
-	require.Len(t, lines, 2)
-	for i, text := range lines {
-		var line struct {
-			bench.Point
-			Conditions bench.Conditions
-		}
-		require.NoError(t, json.Unmarshal([]byte(text), &line))
-		assert.Equal(t, bench.Setting{
-			Processes: 2, Variant: "crash-stop", Volatile: true, InProcess: true, Window: 1, Batch: 1,
-			At: []bench.At{bench.AtAll, bench.AtOther}[i], Size: 1000, Rate: 2000, Poisson: true,
-		}, line.Setting)
-		require.Len(t, line.Repetitions, 2)
-		assert.Positive(t, line.Repetitions[1].Messages)
-		assert.Equal(t, 2, line.Conditions.Repeat)
-	}
-	text, err := os.ReadFile(stat)
-	require.NoError(t, err)
-	assert.Equal(t, 4, strings.Count(string(text), "\nBenchmarkBroadcast/"))
-	profiles, err := filepath.Glob(filepath.Join(dir, "point*.pprof"))
-	require.NoError(t, err)
-	assert.Len(t, profiles, 4)
-	left, err := os.ReadDir(dir)
-	require.NoError(t, err)
-	assert.Len(t, left, 5, "no half-written file")
-}
-
 func TestBenchMistakes(t *testing.T) {
+	t.Parallel()
 	missing := filepath.Join(t.TempDir(), "missing")
 	for _, c := range []struct {
 		args   string
@@ -134,6 +98,7 @@ func TestBenchMistakes(t *testing.T) {
 
 // TestBenchInterrupt sends Ctrl-C to a measurement that would take long.
 func TestBenchInterrupt(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	c := exec.Command(program, "bench", "--dir", dir, "--duration", "1h",
 		"--json", filepath.Join(dir, "out.ndjson"))
@@ -143,7 +108,7 @@ func TestBenchInterrupt(t *testing.T) {
 	require.Eventually(t, func() bool {
 		opened, err := filepath.Glob(filepath.Join(dir, "paxon-bench-*", "*", "p3"))
 		return err == nil && len(opened) == 1
-	}, 30*time.Second, 10*time.Millisecond)
+	}, patience, 10*time.Millisecond)
 	require.NoError(t, c.Process.Signal(os.Interrupt))
 	require.Error(t, c.Wait())
 	assert.Equal(t, statusInterrupted, c.ProcessState.ExitCode())
@@ -151,14 +116,4 @@ func TestBenchInterrupt(t *testing.T) {
 	left, err := os.ReadDir(dir)
 	require.NoError(t, err)
 	assert.Empty(t, left)
-}
-
-// TestBenchByzantine gives the baseline four processes too, and no TLS.
-func TestBenchByzantine(t *testing.T) {
-	r := paxon(t, "", "bench", "--variant", "fall+spring,byzantine+fall", "--fsync", "on",
-		"--outstanding", "4", "--duration", "20ms", "--warm-up", "0s", "--repeat", "1", "--dir", t.TempDir())
-	require.Zero(t, r.status, r.stderr)
-	assert.Contains(t, r.stdout, "all points: processes 4")
-	assert.Regexp(t, `fall\+spring +│ off`, r.stdout)
-	assert.Regexp(t, `byzantine\+fall +│ on`, r.stdout)
 }

@@ -23,6 +23,7 @@ func single(t *testing.T, command string, more ...string) (environment []string,
 
 // SIGQUIT stands for each panic and fatal error: Go ends all of them in the same way.
 func TestACrashIsNoMistakeInTheConfiguration(t *testing.T) {
+	t.Parallel()
 	for _, command := range []string{"node", "kv node"} {
 		for _, traceback := range []string{"", "all"} {
 			environment, started := single(t, command, "GOTRACEBACK="+traceback)

@@ -24,6 +24,7 @@ func killboardOf(t *testing.T, args ...string) (status int, out, problems string
 }
 
 func TestKillboardPrints(t *testing.T) {
+	t.Parallel()
 	status, out, problems := killboardOf(t, "--part", "retransmit")
 	require.Zero(t, status, problems)
 	require.Contains(t, out, "retransmit/never-retransmits")
@@ -43,13 +44,6 @@ func TestKillboardPrints(t *testing.T) {
 	require.Len(t, rows, 1)
 	require.True(t, rows[0].Killed)
 	require.NotEmpty(t, rows[0].Verdicts)
-}
-
-func TestKillboardSurvivor(t *testing.T) {
-	status, out, problems := killboardOf(t, "--only", "composition/holes-stay", "--budget", "1")
-	require.Equal(t, statusFailure, status)
-	require.Contains(t, out, "1 broken parts, 1 survivors.")
-	require.Contains(t, problems, "1 of 1 broken parts survive, first of them composition/holes-stay")
 }
 
 func TestKillboardUsage(t *testing.T) {

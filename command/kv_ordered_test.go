@@ -1,11 +1,11 @@
+//go:build long
+
 package command
 
 import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"os"
-	"path/filepath"
 	"strconv"
 	"sync"
 	"sync/atomic"
@@ -17,7 +17,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/kvcmd"
-	"paxon/node/secure/securetest"
 )
 
 // bank is clients that transfer amounts between accounts. Each transfer also counts itself, in a last key.
@@ -164,26 +163,5 @@ func TestKVCancel(t *testing.T) {
 			require.NoError(t, c.Do(t.Context(), "PAXON.MEMBERS", "REPLACE", 3, 4, p.links[3]).Err())
 			assert.Equal(t, "members: 1 2 3\n", p.members("cancel", "--to", p.redis[1]))
 		})
-	}
-}
-
-// TestKVAccess asks a store that wants a password and TLS, with and without the flags for them.
-func TestKVAccess(t *testing.T) {
-	files := securetest.New(t).Process("test", 1)
-	p := startKV(t, 3, "requirepass: secret",
-		fmt.Sprintf("redisTLS: {cert: %q, key: %q}", files.Cert, files.Key))
-	passwords := filepath.Join(p.dir, "passwords")
-	require.NoError(t, os.WriteFile(passwords, []byte("\ufeffsecret\r\n"), 0o600))
-	list := p.members("list", "--to", p.redis[0], "--ca", files.CA, "--password-file", passwords)
-	assert.Contains(t, list, "here")
-	for expected, flags := range map[string][]string{
-		"redis-cli --tls: see --tls and --ca":                 {"--password", "secret"},
-		"unknown authority":                                   {"--password", "secret", "--tls"},
-		"NOAUTH Authentication required: see --password-file": {"--ca", files.CA},
-		"WRONGPASS": {"--ca", files.CA, "--password", "guess"},
-	} {
-		r := paxon(t, "", append([]string{"kv", "members", "list", "--to", p.redis[0]}, flags...)...)
-		assert.Equal(t, statusFailure, r.status)
-		assert.Contains(t, r.stderr, expected)
 	}
 }

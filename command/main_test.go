@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"os/signal"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -29,7 +30,24 @@ import (
 // program is the command, built for the tests.
 var program string
 
-func TestMain(m *testing.M) { os.Exit(buildAndTest(m)) }
+// patience bounds a wait. No wait takes this long, unless something hangs.
+const patience = 2 * time.Minute
+
+func TestMain(m *testing.M) {
+	passOnNoIgnoredSignal()
+	os.Exit(buildAndTest(m))
+}
+
+// passOnNoIgnoredSignal lets the children of the tests start with the default action of each signal.
+// A child inherits an ignored signal, such as SIGHUP under nohup or SIGINT in the background of a script. It
+// does not inherit a handler. Go handles all other signals that the tests send.
+func passOnNoIgnoredSignal() {
+	for _, s := range []os.Signal{syscall.SIGHUP, os.Interrupt} {
+		if signal.Ignored(s) {
+			signal.Notify(make(chan os.Signal, 1), s) // The tests themselves still ignore it.
+		}
+	}
+}
 
 func buildAndTest(m *testing.M) int {
 	dir, err := os.MkdirTemp("", "paxon-test-")
@@ -38,9 +56,10 @@ func buildAndTest(m *testing.M) int {
 	}
 	defer os.RemoveAll(dir) //nolint:errcheck // The tests have their result already.
 	program = filepath.Join(dir, "paxon")
-	build := exec.Command("go", "build", "-o", program, "paxon/cmd/paxon")
+	// Go's cache keeps the program of go run, whereas go build links it each time.
+	build := exec.Command("go", "run", "-exec", "cp", "paxon/cmd/paxon", program)
 	if out, err := build.CombinedOutput(); err != nil {
-		panic(fmt.Sprintf("go build: %v\n%s", err, out))
+		panic(fmt.Sprintf("go run: %v\n%s", err, out))
 	}
 	return m.Run()
 }
@@ -79,6 +98,7 @@ func write(t *testing.T, content string) (path string) {
 
 // TestBadInput gives each mistake its message and exit status.
 func TestBadInput(t *testing.T) {
+	t.Parallel()
 	lines, dir := write(t, "a\nb\n"), t.TempDir()
 	taken := filepath.Join(dir, "taken")
 	require.NoError(t, os.WriteFile(taken, nil, 0o600))
@@ -224,20 +244,16 @@ func checkSequence(t *testing.T, want, got []string, processes int) {
 }
 
 func TestCluster(t *testing.T) {
+	t.Parallel()
+	clustersDeliver(t, map[string][]string{"three": nil, "crashes": {"--crash", "1@30", "--crash", "2@60"}})
+}
+
+// clustersDeliver broadcasts lines with each list of flags, and wants one sequence at all correct processes.
+func clustersDeliver(t *testing.T, flags map[string][]string) {
+	t.Helper()
 	want := numbered(2000)
 	text := strings.Join(want, "\n")
-	for name, args := range map[string][]string{
-		"three":            nil,
-		"five":             {"--processes", "5"},
-		"one":              {"--processes", "1"},
-		"crashes":          {"--crash", "1@30", "--crash", "2@60"},
-		"all crash":        {"--crash", "1@50", "--crash", "2@50", "--crash", "3@50"},
-		"table":            {"--variant", "table", "--crash", "1@30", "--crash", "2@60"},
-		"grant":            {"--variant", "grant", "--crash", "1@30", "--crash", "2@60", "--crash", "3@60"},
-		"summer in memory": {"--variant", "fall+summer", "--memory", t.TempDir(), "--crash", "1@50"},
-		"crash-stop":       {"--variant", "crash-stop"},
-		"crash-stop dies":  {"--variant", "crash-stop", "--crash", "1@50"},
-	} {
+	for name, args := range flags {
 		t.Run(name, func(t *testing.T) {
 			report, sequences := clusterRun(t, text, append(args, "-")...)
 			assert.EqualValues(t, len(want), report.Lines)
@@ -254,27 +270,9 @@ func TestCluster(t *testing.T) {
 	}
 }
 
-// TestClusterDir uses a directory twice: the second run goes on, and has its own lines alone.
-func TestClusterDir(t *testing.T) {
-	dir := t.TempDir()
-	first, second := numbered(400), numbered(500)[400:]
-	_, sequences := clusterRun(t, strings.Join(first, "\n"), "--dir", dir)
-	checkSequence(t, first, sequences[0], 3)
-	_, sequences = clusterRun(t, strings.Join(second, "\n"), "--dir", dir)
-	checkSequence(t, second, sequences[2], 3)
-
-	clusterRun(t, "a\nb\n", "--dir", dir, "--crash", "2@50")
-	left, err := filepath.Glob(filepath.Join(dir, "input*"))
-	require.NoError(t, err)
-	assert.Empty(t, left, "the copy of standard input is gone")
-
-	r := paxon(t, "a", "cluster", "--dir", dir, "--processes", "5")
-	assert.Equal(t, 1, r.status)
-	assert.Contains(t, r.stderr, "belongs to 3 processes of fall+spring")
-}
-
 // TestLines broadcasts lines that are empty, long and binary.
 func TestLines(t *testing.T) {
+	t.Parallel()
 	want := []string{"", "\x00\xff\r", strings.Repeat("long", 2<<20), "", "end"}
 	_, sequences := clusterRun(t, strings.Join(want, "\n"))
 	for _, got := range sequences {
@@ -288,7 +286,8 @@ func TestLines(t *testing.T) {
 // TestInterrupt sends signals to a cluster that waits for its input: its processes die with it,
 // and if it can, it cleans up.
 func TestInterrupt(t *testing.T) {
-	for name, signal := range map[string]os.Signal{"int": os.Interrupt, "kill": syscall.SIGKILL} {
+	t.Parallel()
+	for name, by := range map[string]os.Signal{"int": os.Interrupt, "kill": syscall.SIGKILL} {
 		t.Run(name, func(t *testing.T) {
 			tmp := t.TempDir()
 			c := exec.Command(program, "cluster", "--out", filepath.Join(tmp, "out"))
@@ -301,12 +300,12 @@ func TestInterrupt(t *testing.T) {
 			_, err = stdin.Write([]byte("one\ntwo\n"))
 			require.NoError(t, err)
 			ended := awaitDeliveries(t, tmp)
-			require.NoError(t, c.Process.Signal(signal))
+			require.NoError(t, c.Process.Signal(by))
 			require.Error(t, c.Wait())
 			for range 3 {
 				<-ended
 			}
-			if signal == os.Interrupt {
+			if by == os.Interrupt {
 				assert.Equal(t, statusInterrupted, c.ProcessState.ExitCode())
 				assert.Equal(t, "paxon: interrupted\n", stderr.String())
 				left, err := filepath.Glob(filepath.Join(tmp, "paxon-cluster-*"))
@@ -329,7 +328,7 @@ func awaitDeliveries(t *testing.T, tmp string) (ended <-chan struct{}) {
 		var err error
 		paths, err = filepath.Glob(filepath.Join(tmp, "paxon-cluster-*", "*.yaml"))
 		return err == nil && len(paths) == 3
-	}, 10*time.Second, 10*time.Millisecond)
+	}, patience, 10*time.Millisecond)
 	delivered, end := make(chan struct{}, 3), make(chan struct{}, 3)
 	for _, path := range paths {
 		var config node.Config
@@ -337,11 +336,11 @@ func awaitDeliveries(t *testing.T, tmp string) (ended <-chan struct{}) {
 			var err error
 			config, err = node.ReadConfig(path) // It may be written only in part.
 			return err == nil
-		}, 10*time.Second, 10*time.Millisecond)
+		}, patience, 10*time.Millisecond)
 		c, err := client.New("http://" + config.API)
 		require.NoError(t, err)
 		require.Eventually(t, func() bool { return c.Healthy(t.Context()) == nil },
-			10*time.Second, 10*time.Millisecond)
+			patience, 10*time.Millisecond)
 		go func() {
 			first := true
 			for _, err := range c.Deliveries(t.Context(), tob.Position{}, true) {

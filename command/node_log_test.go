@@ -46,6 +46,7 @@ func (l logging) until(t *testing.T, message string) (fields map[string]any) {
 }
 
 func TestProcessesFromTheEnvironmentLogJSON(t *testing.T) {
+	t.Parallel()
 	for command, server := range map[string][2]string{
 		"node": {"PAXON_API", "listening"}, "kv node": {"PAXON_REDIS", "serving"},
 	} {
@@ -104,6 +105,7 @@ func TestHangUpReadsTheLogLevel(t *testing.T) {
 }
 
 func TestARemovedProcessExitsWithSuccess(t *testing.T) {
+	t.Parallel()
 	m := startMachines(t)
 	m.start(t, 0)
 	m.start(t, 1)

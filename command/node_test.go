@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -18,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
+	"paxon/internal/ports"
 )
 
 // machines are three real processes, each with its configuration.
@@ -30,17 +30,9 @@ type machines struct {
 
 func startMachines(t *testing.T) *machines {
 	t.Helper()
-	dir, addresses := t.TempDir(), make([]string, 6)
-	var listeners []net.Listener // All are open at once, so that no port is given twice.
-	for i := range addresses {
-		l, err := net.Listen("tcp", "127.0.0.1:0")
-		require.NoError(t, err)
-		addresses[i] = l.Addr().String()
-		listeners = append(listeners, l)
-	}
-	for _, l := range listeners {
-		require.NoError(t, l.Close())
-	}
+	dir := t.TempDir()
+	addresses, err := ports.Free(6)
+	require.NoError(t, err)
 	m := &machines{program: program}
 	for i := range 3 {
 		m.urls[i] = "http://" + addresses[3+i]
@@ -70,12 +62,12 @@ func (m *machines) start(t *testing.T, i int) {
 	c, err := client.New(m.urls[i])
 	require.NoError(t, err)
 	defer c.Close()
-	require.Eventually(t, func() bool { return c.Healthy(t.Context()) == nil },
-		10*time.Second, 10*time.Millisecond)
+	require.Eventually(t, func() bool { return c.Healthy(t.Context()) == nil }, patience, 10*time.Millisecond)
 }
 
 // TestNode runs processes, broadcasts at each, reads at each, crashes one and stops another.
 func TestNode(t *testing.T) {
+	t.Parallel()
 	m := startMachines(t)
 	for i := range 3 {
 		m.start(t, i)
@@ -118,7 +110,7 @@ func TestNode(t *testing.T) {
 			r := paxon(t, "", "tail", "--no-follow", "--to", m.urls[i])
 			assert.Zero(c, r.status, r.stderr)
 			assert.Equal(c, strings.Join(want, "\n")+"\n", r.stdout)
-		}, 10*time.Second, 20*time.Millisecond, "a process may still be catching up")
+		}, patience, 20*time.Millisecond, "a process may still be catching up")
 	}
 	r = paxon(t, "", "tail", "--no-follow", "--format", "json", "--to", m.urls[0])
 	assert.Contains(t, r.stdout, `"sequence":1,"payload":"YXQgMA=="}`+"\n")
@@ -131,6 +123,7 @@ func TestNode(t *testing.T) {
 
 // TestSendSafely sends one message twice under one client and sequence.
 func TestSendSafely(t *testing.T) {
+	t.Parallel()
 	m := startMachines(t)
 	for i := range 3 {
 		m.start(t, i)

@@ -27,32 +27,6 @@ func resumed(t *testing.T, stderr string) []string {
 	return strings.Fields(flags)
 }
 
-// TestSendDuringOutages sends to a process that is frozen, and without a majority: each message is
-// delivered once.
-func TestSendDuringOutages(t *testing.T) {
-	m := startMachines(t)
-	for i := range 3 {
-		m.start(t, i)
-	}
-	require.NoError(t, m.running[0].Process.Signal(syscall.SIGSTOP))
-	r := paxon(t, "", "send", "--timeout", "1s", "--to", m.urls[0], "--to", m.urls[1], "frozen")
-	require.Zero(t, r.status, "the other process is asked: %s", r.stderr)
-
-	require.NoError(t, m.running[1].Process.Signal(syscall.SIGSTOP))
-	r = paxon(t, "", "send", "--timeout", "300ms", "--attempts", "2", "--to", m.urls[2], "alone")
-	assert.Equal(t, 1, r.status)
-	flags := resumed(t, r.stderr)
-	for i := range 2 {
-		require.NoError(t, m.running[i].Process.Signal(syscall.SIGCONT))
-	}
-	for range 2 {
-		r = paxon(t, "", append([]string{"send", "--to", m.urls[2], "alone"}, flags...)...)
-		require.Zero(t, r.status, r.stderr)
-	}
-	r = paxon(t, "", "tail", "--no-follow", "--to", m.urls[2])
-	assert.Equal(t, "frozen\nalone\n", r.stdout)
-}
-
 // running is a command that ends when a test interrupts it.
 type running struct {
 	*exec.Cmd
@@ -110,6 +84,17 @@ func TestInterruptedSend(t *testing.T) {
 	stderr := send.interrupted(t, syscall.SIGHUP)
 	assert.True(t, strings.HasPrefix(stderr, "paxon: interrupted: to continue: --client "), stderr)
 	assert.Equal(t, "2", resumed(t, stderr)[3])
+}
+
+// The tests send signals with effect, even if they were started by nohup or in the background of a script.
+func TestSignalsThatAreIgnoredAtTheStart(t *testing.T) {
+	t.Parallel()
+	tests, err := os.Executable()
+	require.NoError(t, err)
+	out, err := exec.CommandContext(t.Context(), "sh", "-c", `trap '' HUP INT QUIT; exec "$@"`, "sh", tests,
+		"-test.v", "-test.run=^TestInterruptedSend$", "-test.timeout="+patience.String()).CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	require.Contains(t, string(out), "--- PASS: TestInterruptedSend")
 }
 
 // TestTailGoesOn follows a process that stops in good order, and another one from there on.

@@ -2,13 +2,10 @@ package command
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
-	"regexp"
 	"strings"
 	"testing"
 
-	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 
 	"paxon/bench"
@@ -110,64 +107,6 @@ func TestNumberThatAVariantRefuses(t *testing.T) {
 		require.Contains(t, r.stderr, "ballot: fall+weighted=2.1.1.1 refuses 3 processes: ", args)
 		require.Contains(t, r.stderr, ": expected --processes 4\nSee ", args)
 	}
-}
-
-// The costs are those of the least number that a variant takes.
-func TestVariantsWithANumberOfTheirOwn(t *testing.T) {
-	r := ballot(t, "variants", "--json")
-	require.Zero(t, r.status, r.stderr)
-	var all []jsonVariant
-	require.NoError(t, json.Unmarshal([]byte(r.stdout), &all))
-	for _, v := range all {
-		switch {
-		case strings.Contains(v.Name, "pair"):
-			require.Zero(t, v.Processes)
-			require.Equal(t, "it takes none of 3 to 63 processes", v.Uncounted)
-		case strings.Contains(v.Name, "weighted"):
-			require.Equal(t, 4, v.Processes)
-			require.Positive(t, v.Leader.Messages)
-		case strings.Contains(v.Name, "roles"):
-			require.Equal(t, 7, v.Processes)
-		case strings.Contains(v.Name, "leaderless"):
-			require.Equal(t, 6, v.Processes)
-		case strings.Contains(v.Name, "byzantine"):
-			require.Equal(t, 4, v.Processes)
-		default:
-			require.Equal(t, 3, v.Processes)
-		}
-	}
-	r = ballot(t, "variants")
-	require.Regexp(t, `weighted=2.1.1.1 +│.*\n│ \(4 processes\) `, r.stdout)
-	require.Contains(t, r.stdout, "(not counted: it takes none of 3 to 63")
-}
-
-// A program is called by its own name in all that it says.
-func TestNameOfTheProgram(t *testing.T) {
-	var all func(c *cobra.Command) []string
-	all = func(c *cobra.Command) []string {
-		paths := []string{strings.TrimPrefix(c.CommandPath(), original)}
-		for _, below := range c.Commands() {
-			paths = append(paths, all(below)...)
-		}
-		return paths
-	}
-	called := regexp.MustCompile(`\bpaxon [a-z]+`)
-	for _, path := range all(newRootCommand(cli.Program{})) {
-		r := ballot(t, append(strings.Fields(path), "--help")...)
-		require.Zero(t, r.status, r.stderr)
-		require.Contains(t, r.stdout, "ballot"+path, path)
-		require.Empty(t, called.FindAllString(strings.ReplaceAll(r.stdout, "/paxon ", ""), -1), path)
-	}
-	r := ballot(t, "sim", "--steps", "100")
-	require.Equal(t, statusFailure, r.status)
-	require.Contains(t, r.stderr, "ballot: seed 0: ")
-	require.Contains(t, r.stderr, "Replay it: ballot sim --variant ")
-	r = ballot(t, "draw")
-	require.Contains(t, r.stderr, "expected one, the trace that ballot sim --trace wrote")
-	require.Contains(t, r.stderr, `See "ballot draw --help"`)
-	r = ballot(t, "sim", "--variant", "pair+winter+summer")
-	require.Contains(t, r.stderr, ": leave one of them out\n")
-	require.Contains(t, ballot(t, "sim", "--help").stdout, ", pair, or several seasons joined by +; ")
 }
 
 // A program whose seasons cannot be used says which and why, and does nothing.

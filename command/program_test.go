@@ -1,3 +1,5 @@
+//go:build long
+
 package command
 
 import (
@@ -112,7 +114,7 @@ func nodesOfOnesOwn(t *testing.T, ballot string) {
 		return resultOf(t, c, "").stdout
 	}
 	require.Eventually(t, func() bool { return tail() == "before\nmeanwhile\n" },
-		10*time.Second, 20*time.Millisecond)
+		patience, 20*time.Millisecond)
 
 	require.NoError(t, m.running[0].Process.Kill())
 	require.Error(t, m.running[0].Wait())

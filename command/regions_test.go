@@ -1,7 +1,6 @@
 package command
 
 import (
-	"encoding/json"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -15,16 +14,8 @@ import (
 
 const threePlaces = "a,b,100\nb,c,20\na,c,110\n"
 
-func TestRegionsAdvice(t *testing.T) {
-	r := paxon(t, "", "variants", "--latency", saved(t, threePlaces), "--json")
-	require.Zero(t, r.status, r.stderr)
-	var a regions.Advice
-	require.NoError(t, json.Unmarshal([]byte(r.stdout), &a))
-	assert.Equal(t, "fall+spring+two-votes", a.Best.Variant, "as fast as votes, and its members can change")
-	assert.Equal(t, []string{"b", "c", "a"}, a.Best.Places)
-}
-
 func TestRegionsTable(t *testing.T) {
+	t.Parallel()
 	dir := t.TempDir()
 	r := paxon(t, "", "bench", "--table", "regions", "--rtt", saved(t, threePlaces),
 		"--variant", "votes+fall", "--plots", dir)

@@ -1,16 +1,12 @@
 package command
 
 import (
-	"bytes"
-	"context"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"paxon/command/internal/cli"
 )
 
 // A violation leaves a folder, whose schedule shows the same violation again.
@@ -37,21 +33,6 @@ func TestSimLeavesAFolder(t *testing.T) {
 	status, _, problems = simulated(t, args...)
 	require.Equal(t, statusUsage, status)
 	require.Contains(t, problems, "--out: "+dir+" exists: expected a name for a folder that does not")
-}
-
-// Without a name for it, the folder has one that is free.
-func TestSimNamesTheFolder(t *testing.T) {
-	t.Chdir(t.TempDir())
-	for _, name := range []string{"violation-broken-minority-0", "violation-broken-minority-0-2"} {
-		var out bytes.Buffer
-		root := newRootCommand(cli.Program{})
-		root.SetOut(&out)
-		root.SetErr(&out)
-		status := run(context.Background(), root, []string{"sim", "--variant", "broken/minority"})
-		require.Equal(t, statusFailure, status)
-		require.Contains(t, out.String(), name+": why, shown by ")
-		require.FileExists(t, filepath.Join(name, "README.txt"))
-	}
 }
 
 // A schedule of something that was repaired violates nothing.

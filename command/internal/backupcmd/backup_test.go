@@ -115,6 +115,7 @@ func (s stalled) Read([]byte) (int, error) {
 }
 
 func TestRestoreAndTheBackupOfItsDirectory(t *testing.T) {
+	t.Parallel()
 	file, s := piped(t, command(t, serve(t, broadcasting(t))))
 	dir := filepath.Join(t.TempDir(), "d")
 	restore := func(ctx context.Context, cluster string, in io.Reader) error {
@@ -134,6 +135,7 @@ func TestRestoreAndTheBackupOfItsDirectory(t *testing.T) {
 }
 
 func TestAStoreWithAPassword(t *testing.T) {
+	t.Parallel()
 	config := host.Config{
 		Cluster: "shop", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Dir: t.TempDir(),
 		Redis: "127.0.0.1:0", RequirePass: "secret", Log: "error", CommandTimeout: time.Minute,

@@ -1,0 +1,37 @@
+//go:build long
+
+package command
+
+import (
+	"syscall"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// TestSendDuringOutages sends to a process that is frozen, and without a majority: each message is
+// delivered once.
+func TestSendDuringOutages(t *testing.T) {
+	m := startMachines(t)
+	for i := range 3 {
+		m.start(t, i)
+	}
+	require.NoError(t, m.running[0].Process.Signal(syscall.SIGSTOP))
+	r := paxon(t, "", "send", "--timeout", "1s", "--to", m.urls[0], "--to", m.urls[1], "frozen")
+	require.Zero(t, r.status, "the other process is asked: %s", r.stderr)
+
+	require.NoError(t, m.running[1].Process.Signal(syscall.SIGSTOP))
+	r = paxon(t, "", "send", "--timeout", "300ms", "--attempts", "2", "--to", m.urls[2], "alone")
+	assert.Equal(t, 1, r.status)
+	flags := resumed(t, r.stderr)
+	for i := range 2 {
+		require.NoError(t, m.running[i].Process.Signal(syscall.SIGCONT))
+	}
+	for range 2 {
+		r = paxon(t, "", append([]string{"send", "--to", m.urls[2], "alone"}, flags...)...)
+		require.Zero(t, r.status, r.stderr)
+	}
+	r = paxon(t, "", "tail", "--no-follow", "--to", m.urls[2])
+	assert.Equal(t, "frozen\nalone\n", r.stdout)
+}

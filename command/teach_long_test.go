@@ -1,0 +1,102 @@
+//go:build long
+
+package command
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/teach"
+)
+
+// taught lets a program serve its page, fetches the content and the engine, and presses Ctrl-C.
+func taught(t *testing.T, program string, args ...string) (content teach.Content, wasm []byte) {
+	t.Helper()
+	args = append([]string{"teach", "--no-browser", "--port=0"}, args...)
+	c := exec.CommandContext(t.Context(), program, args...)
+	var problems bytes.Buffer
+	c.Stderr, c.Env = &problems, append(os.Environ(), "GOWORK=off")
+	out, err := c.StdoutPipe()
+	require.NoError(t, err)
+	require.NoError(t, c.Start())
+	var url string
+	if _, err := fmt.Fscanln(out, &url); err != nil {
+		t.Fatal(c.Wait(), problems.String())
+	}
+	fetch := func(name string) []byte {
+		answer, err := http.Get(url + name)
+		require.NoError(t, err)
+		defer answer.Body.Close()
+		data, err := io.ReadAll(answer.Body)
+		require.NoError(t, err)
+		return data
+	}
+	_, value, _ := bytes.Cut(fetch("content.js"), []byte("="))
+	require.NoError(t, json.NewDecoder(bytes.NewReader(value)).Decode(&content))
+	wasm = fetch("paxon.wasm")
+	require.NoError(t, c.Process.Signal(os.Interrupt))
+	require.NoError(t, c.Wait())
+	require.Empty(t, problems.String(), "no progress without a terminal")
+	return content, wasm
+}
+
+func TestTeachServes(t *testing.T) {
+	content, wasm := taught(t, program, "duelling-proposers")
+	require.Equal(t, "story=duelling-proposers", content.Start)
+	require.NotEmpty(t, content.Lecture.Parts)
+	require.NotEmpty(t, content.Labs)
+	require.True(t, bytes.Contains(wasm, []byte("paxonHandle")))
+}
+
+func TestTeachWritesACourse(t *testing.T) {
+	clone, err := filepath.Abs("..")
+	require.NoError(t, err)
+	dir := course(t)
+	r := teachIn(t, program, dir, "alone --stories mine --lecture lecture.yaml --out page",
+		"PAXON_SOURCE="+clone)
+	require.Equal(t, result{stdout: "page/index.html\n"}, r)
+	for name, want := range map[string]string{"content.js": `"story=alone"`, "handout.html": "Week one"} {
+		text, err := os.ReadFile(filepath.Join(dir, "page", name))
+		require.NoError(t, err)
+		require.Contains(t, string(text), want)
+	}
+}
+
+// pageOfOnesOwn lets a program build itself for the browser, and then takes away what it needs for that.
+func pageOfOnesOwn(t *testing.T, ballot string) {
+	t.Helper()
+	content, wasm := taught(t, ballot)
+	require.Equal(t, "run=votes%3D3.2.2&level=all", content.Start)
+	for text, has := range map[string]bool{
+		"paxonHandle": true, "more than half of the votes": true, "spf13/cobra": false, "net/http.": false,
+	} {
+		require.Equal(t, has, bytes.Contains(wasm, []byte(text)), text)
+	}
+
+	dir := course(t)
+	fails := func(status int, want, args string, variables ...string) {
+		t.Helper()
+		r := teachIn(t, filepath.Join(dir, "ballot"), dir,
+			"--stories mine --lecture lecture.yaml --out page "+args, append(variables, "GOWORK=off")...)
+		require.Equal(t, status, r.status, r.stderr)
+		require.Regexp(t, want, r.stderr)
+		require.NoDirExists(t, filepath.Join(dir, "page"))
+	}
+	require.NoError(t, os.Rename(ballot, filepath.Join(dir, "ballot")))
+	require.NoError(t, os.Rename(filepath.Dir(ballot), filepath.Join(dir, "moved")))
+	fails(statusFailure, "install Go", "", "PATH=")
+	fails(statusFailure, "found no source of this program.* --source", "")
+	fails(statusUsage, "--source mine: expected the main package", "--source mine")
+	native := []byte("package main\n\nimport \"syscall\"\n\nvar _ = syscall.Flock\n")
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "moved", "lock.go"), native, 0o600))
+	fails(statusFailure, `undefined: syscall.Flock\n.*//go:build !js`, "--source moved")
+}
