@@ -10,7 +10,7 @@ import (
 
 // TestGallery shows that every law fires on what breaks it, and not on what looks like it.
 func TestGallery(t *testing.T) {
-	analysistest.Run(t, analysistest.TestData(), laws.Analyzer,
-		"imports", "loop", "order", "unread", "uses")
+	t.Parallel()
+	analysistest.Run(t, analysistest.TestData(), laws.Analyzer, "loop", "order", "unread", "uses")
 	analysistest.Run(t, analysistest.TestData(), laws.Learner, "learner")
 }

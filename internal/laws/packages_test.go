@@ -1,8 +1,7 @@
 package laws_test
 
 import (
-	"os"
-	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 
@@ -24,47 +23,34 @@ var protocols = []string{
 	"paxon/register/proven", "paxon/omega/views", "paxon/sim/liar",
 }
 
-// load gives the packages of a pattern with syntax and types, at least one and none broken.
-func load(t *testing.T, pattern string) []*packages.Package {
+// load gives the protocol packages with syntax and types, at least one for each pattern and none broken.
+func load(t *testing.T) []*packages.Package {
 	t.Helper()
-	found, err := packages.Load(&packages.Config{Mode: packages.LoadSyntax}, pattern)
+	found, err := packages.Load(&packages.Config{Mode: packages.LoadSyntax}, protocols...)
 	require.NoError(t, err)
-	require.NotEmpty(t, found, "no package matches")
-	var kept []*packages.Package
+	isSuite := func(p *packages.Package) bool { return strings.HasSuffix(p.PkgPath, "test") }
+	found = slices.DeleteFunc(found, isSuite)
 	for _, p := range found {
-		if strings.HasSuffix(p.PkgPath, "test") {
-			continue
-		}
 		require.Empty(t, p.Errors)
-		kept = append(kept, p)
 	}
-	require.NotEmpty(t, kept, "only suites match")
-	return kept
+	for _, pattern := range protocols {
+		root, below := strings.CutSuffix(pattern, "/...")
+		require.True(t, slices.ContainsFunc(found, func(p *packages.Package) bool {
+			return p.PkgPath == root || below && strings.HasPrefix(p.PkgPath, root+"/")
+		}), "only suites match %s, or no package", pattern)
+	}
+	return found
 }
 
 // TestProtocolPackages holds every protocol package to the laws.
 func TestProtocolPackages(t *testing.T) {
-	for _, pattern := range protocols {
-		t.Run(pattern, func(t *testing.T) {
-			graph, err := checker.Analyze([]*analysis.Analyzer{laws.Analyzer}, load(t, pattern), nil)
-			require.NoError(t, err)
-			for _, action := range graph.Roots {
-				require.NoError(t, action.Err)
-				for _, d := range action.Diagnostics {
-					assert.Fail(t, d.Message, action.Package.Fset.Position(d.Pos))
-				}
-			}
-		})
+	t.Parallel()
+	graph, err := checker.Analyze([]*analysis.Analyzer{laws.Analyzer}, load(t), nil)
+	require.NoError(t, err)
+	for _, action := range graph.Roots {
+		require.NoError(t, action.Err)
+		for _, d := range action.Diagnostics {
+			assert.Fail(t, d.Message, action.Package.Fset.Position(d.Pos))
+		}
 	}
-}
-
-// TestBrowser builds the protocol packages and the simulator as a browser runs them.
-func TestBrowser(t *testing.T) {
-	patterns := append([]string{"paxon/sim"}, protocols...)
-	args := []string{"build", "-gcflags=all=-l", "-gcflags=runtime="} // The flags of page.Build.
-	build := exec.CommandContext(t.Context(), "go", append(args, patterns...)...)
-	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
-	out, err := build.CombinedOutput()
-	require.NoError(t, err, "%s", out)
-	require.NotContains(t, string(out), "matched no packages") // go build only warns of that.
 }

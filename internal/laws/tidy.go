@@ -78,7 +78,7 @@ func read(tree fs.FS) ([]source, error) {
 			return err
 		}
 		fset := token.NewFileSet()
-		syntax, err := parser.ParseFile(fset, name, text, parser.ParseComments)
+		syntax, err := parser.ParseFile(fset, name, text, parser.ParseComments|parser.SkipObjectResolution)
 		sources = append(sources, source{name, text, fset, syntax})
 		return err
 	})

@@ -14,6 +14,7 @@ import (
 
 // TestRepository holds all Go files of the repository to the laws of text.
 func TestRepository(t *testing.T) {
+	t.Parallel()
 	found, err := laws.Tidy(os.DirFS("../.."))
 	require.NoError(t, err)
 	for _, f := range found {
