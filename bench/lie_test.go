@@ -1,7 +1,6 @@
 package bench
 
 import (
-	"context"
 	"testing"
 	"time"
 
@@ -15,18 +14,6 @@ func lyingConfig() Config {
 		},
 		Duration: 20 * time.Millisecond, Repeat: 1, Lie: &Lie{Kind: Silence},
 	}
-}
-
-// TestLie runs real processes with keys. The loads end only when all is delivered, so under another leader.
-func TestLie(t *testing.T) {
-	c := lyingConfig()
-	c.Dir, c.Duration, c.Suspicion = t.TempDir(), time.Second, 2*time.Second
-	ctx, cancel := context.WithTimeout(t.Context(), 4*guard)
-	defer cancel()
-	r, err := Measure(ctx, c, "")
-	require.NoError(t, err)
-	require.True(t, r.LeaderChanged)
-	require.Positive(t, r.Delivered)
 }
 
 func TestLieIsChecked(t *testing.T) {

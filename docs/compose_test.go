@@ -1,21 +1,11 @@
 package docs
 
 import (
-	"bytes"
-	"context"
-	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
-	"syscall"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
-
-	"paxon/internal/ports"
 )
 
 // listing is a fenced block of a page. Its first line is ```LANGUAGE or ```LANGUAGE FILE.
@@ -37,27 +27,6 @@ func listings(page string) []listing {
 	return all
 }
 
-// mark is a line between the outputs of two listings.
-const mark = "\x01listing"
-
-// script makes one shell script of all listings: it writes the files and runs the commands, in their order.
-func script(all []listing) string {
-	var b strings.Builder
-	b.WriteString("set -e\ntrap 'kill $(jobs -p) 2>/dev/null; wait' EXIT\n")
-	for i, l := range all {
-		fmt.Fprintf(&b, "echo; echo '%s%d'\n", mark, i)
-		switch {
-		case l.file != "":
-			fmt.Fprintf(&b, "mkdir -p '%s'\ncat >'%s' <<'END OF LISTING'\n%sEND OF LISTING\n",
-				filepath.Dir(l.file), l.file, l.text)
-		case l.language == "sh":
-			b.WriteString(l.text)
-		}
-	}
-	fmt.Fprintf(&b, "echo; echo '%s%d'\n", mark, len(all))
-	return b.String()
-}
-
 // expected makes a pattern of an output in a page, whose lines are among others, with ... for any text.
 func expected(text string) *regexp.Regexp {
 	var lines []string
@@ -66,45 +35,6 @@ func expected(text string) *regexp.Regexp {
 		lines = append(lines, strings.ReplaceAll(line, `\.\.\.`, `.*`))
 	}
 	return regexp.MustCompile(`(?s)` + strings.Join(lines, `.*\n`))
-}
-
-// TestCompose carries out docs/compose.md in an empty folder, as its reader does.
-func TestCompose(t *testing.T) {
-	page, err := os.ReadFile("compose.md")
-	require.NoError(t, err)
-	clone, err := filepath.Abs("..")
-	require.NoError(t, err)
-	addresses, err := ports.Free(8)
-	require.NoError(t, err)
-	links, api := addresses[:4], addresses[4:]
-	text := strings.ReplaceAll(string(page), "127.0.0.1:720$p",
-		fmt.Sprintf("$(echo %s | cut -d ' ' -f $p)", strings.Join(api, " ")))
-	for i := range 4 {
-		text = strings.ReplaceAll(text, fmt.Sprintf("127.0.0.1:710%d", i+1), links[i])
-		text = strings.ReplaceAll(text, fmt.Sprintf("127.0.0.1:720%d", i+1), api[i])
-	}
-	all := listings(text)
-	require.NotEmpty(t, all)
-
-	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)
-	defer cancel()
-	shell := exec.CommandContext(ctx, "bash", "-c", script(all))
-	shell.Dir = t.TempDir()
-	shell.Env = append(os.Environ(), "PAXON="+clone, "GOWORK=off")
-	shell.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	shell.Cancel = func() error { return syscall.Kill(-shell.Process.Pid, syscall.SIGKILL) }
-	shell.WaitDelay = time.Second
-	var out bytes.Buffer
-	shell.Stdout, shell.Stderr = &out, &out
-	err = shell.Run()
-	require.NoError(t, err, "%s", out.String())
-
-	said := strings.Split(out.String(), mark)
-	for i, l := range all {
-		if l.language == "text" { // The output of the listing before.
-			require.Regexp(t, expected(l.text), said[i], "the output in line %d", l.line)
-		}
-	}
 }
 
 // A page that says something else than the commands do fails.

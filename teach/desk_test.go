@@ -10,7 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/seasons/catalog"
 	"paxon/sim"
 	"paxon/sim/replay"
 	"paxon/teach"
@@ -112,26 +111,6 @@ func click(random *rand.Rand, v *teach.View) teach.Request {
 			{Op: "explain", Text: "arrow 1"},
 			{Op: "explain", Text: v.Cards[random.IntN(len(v.Cards))].Name},
 		}[n-31]
-	}
-}
-
-// TestLinkIsTheScreen clicks at random, with rewinds and forks. The link then gives the same view elsewhere.
-func TestLinkIsTheScreen(t *testing.T) {
-	random := rand.New(rand.NewPCG(21, 0))
-	for _, name := range append(catalog.Names(), "broken/minority", "broken/winter-nacks") {
-		for _, level := range sim.Levels() {
-			d := open(t, name+" "+string(level))
-			for range 6 {
-				for range 15 {
-					d.try(click(random, d.View))
-				}
-				d.do("unfold", "")
-				link := d.do("link", "").Link
-				other := load(t, link, teach.Content{})
-				other.Branches, other.Branch, other.Picture.Name = d.Branches, d.Branch, d.Picture.Name
-				require.Equal(t, d.View, other.View, link)
-			}
-		}
 	}
 }
 

@@ -20,8 +20,11 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-func TestEachContender(t *testing.T) {
-	for _, contender := range local.Contenders() {
+func TestFirstContender(t *testing.T) { measure(t, local.Contenders()[:1]) }
+
+func measure(t *testing.T, contenders []local.Contender) {
+	t.Helper()
+	for _, contender := range contenders {
 		t.Run(contender.Name, func(t *testing.T) {
 			t.Parallel()
 			r, err := local.Measure(t.Context(), local.Config{

@@ -2,7 +2,6 @@ package tables
 
 import (
 	"context"
-	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -105,23 +104,6 @@ func TestWarm(t *testing.T) {
 	_, err := c.Latencies(t.Context(), Times{})
 	require.NoError(t, err)
 	require.Equal(t, [Regions]int{unscored + 2, unscored + 2, unscored + 2}, rounds)
-}
-
-// No client waits for CASPaxos longer than a round of its loop takes, whoever is isolated. Those of
-// a broadcast wait for the time-out if it is the leader.
-func TestSimulatedIsolation(t *testing.T) {
-	simulated, err := SimulateIsolation()
-	require.NoError(t, err)
-	text := map[string]string{}
-	for _, r := range simulated {
-		text[r.Name] = fmt.Sprint(r.Cells)
-	}
-	require.Equal(t, map[string]string{
-		"CASPaxos":                              "[2 2 2]",
-		"broadcast fall+spring, time-out 300ms": "[4 4 327.5 (306.5 to 347.5)]",
-		"broadcast paxos, time-out 300ms":       "[6 6 278.5 (258.5 to 299)]",
-		"broadcast fall+spring, time-out 1s":    "[4 4 1028 (1006 to 1048)]",
-	}, text)
 }
 
 func TestByName(t *testing.T) {

@@ -36,7 +36,11 @@ func compose(t *testing.T, s System, others ...seasons.Season) seasons.Variant {
 	return v
 }
 
-func TestRuns(t *testing.T) {
+func TestRuns(t *testing.T) { runs(t, 20) }
+
+// runs wants no violation with the first seeds.
+func runs(t *testing.T, seeds uint64) {
+	t.Helper()
 	for _, c := range []struct {
 		variant   seasons.Variant
 		processes int
@@ -46,7 +50,7 @@ func TestRuns(t *testing.T) {
 		{compose(t, wheel(), fall.Season(), spring.Season()), 4},
 	} {
 		require.NoError(t, c.variant.Check(c.processes))
-		for seed := range uint64(300) {
+		for seed := range seeds {
 			r := sim.Run(sim.DefaultConfig(c.variant, c.processes), seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", c.variant.Name, seed)
 		}

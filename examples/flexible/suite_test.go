@@ -1,3 +1,5 @@
+//go:build long
+
 package flexible
 
 import (
@@ -19,3 +21,6 @@ func TestConformance(t *testing.T) {
 		tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 4))
 	})
 }
+
+// TestManyRuns is TestRuns with more seeds.
+func TestManyRuns(t *testing.T) { runs(t, 300) }

@@ -26,12 +26,16 @@ func compose(t testing.TB, others ...seasons.Season) seasons.Variant {
 	return v
 }
 
-func TestRuns(t *testing.T) {
+func TestRuns(t *testing.T) { runs(t, 20) }
+
+// runs wants no violation with the first seeds.
+func runs(t *testing.T, seeds uint64) {
+	t.Helper()
 	for _, others := range [][]seasons.Season{
 		nil, {fall.Season(), spring.Season()}, {winter.Season(winter.Most)}, {summer.Season()},
 	} {
 		v := compose(t, others...)
-		for seed := range uint64(200) {
+		for seed := range seeds {
 			r := sim.Run(sim.DefaultConfig(v, 3), seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", v.Name, seed)
 		}

@@ -1,3 +1,5 @@
+//go:build long
+
 package nearest
 
 import (
@@ -50,3 +52,6 @@ func TestConformance(t *testing.T) {
 		tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 3))
 	})
 }
+
+// TestManyRuns is TestRuns with more seeds.
+func TestManyRuns(t *testing.T) { runs(t, 200) }

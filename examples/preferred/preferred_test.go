@@ -15,12 +15,16 @@ import (
 	"paxon/sim"
 )
 
-func TestRuns(t *testing.T) {
+func TestRuns(t *testing.T) { runs(t, 20) }
+
+// runs wants no violation with the first seeds.
+func runs(t *testing.T, seeds uint64) {
+	t.Helper()
 	for _, others := range [][]seasons.Season{nil, {fall.Season()}} {
 		v, err := seasons.Compose(append(others, Season(3, 1, 2))...)
 		require.NoError(t, err)
 		require.NoError(t, v.Check(3))
-		for seed := range uint64(300) {
+		for seed := range seeds {
 			r := sim.Run(sim.DefaultConfig(v, 3), seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", v.Name, seed)
 		}

@@ -25,7 +25,11 @@ func compose(t *testing.T, votes []int, others ...seasons.Season) seasons.Varian
 	return v
 }
 
-func TestRuns(t *testing.T) {
+func TestRuns(t *testing.T) { runs(t, 20) }
+
+// runs wants no violation with the first seeds.
+func runs(t *testing.T, seeds uint64) {
+	t.Helper()
 	for _, v := range []struct {
 		votes  []int
 		others []seasons.Season
@@ -37,7 +41,7 @@ func TestRuns(t *testing.T) {
 		{[]int{1, 3, 1}, []seasons.Season{spring.Season()}},
 	} {
 		composed := compose(t, v.votes, v.others...)
-		for seed := range uint64(300) {
+		for seed := range seeds {
 			r := sim.Run(sim.DefaultConfig(composed, len(v.votes)), seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", composed.Name, seed)
 		}

@@ -18,5 +18,5 @@
 //
 // This test keeps a process away for 1 GB of history, with the default limits:
 //
-//	go test ./examples/words -run Away -v -history 1000000000
+//	go test -tags long ./examples/words -run Away -v -history 1000000000
 package main

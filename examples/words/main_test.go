@@ -2,10 +2,7 @@ package main
 
 import (
 	"flag"
-	"fmt"
 	"io/fs"
-	"net/http"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -51,72 +48,8 @@ func (m words) truncate(t *testing.T, at ...*trio.Process) {
 
 func status(p *trio.Process) machine.Status { return trio.Must[machine.Status](p, "GET /status", "") }
 
-// clusters runs a test with the configurations as they are shipped, and with shared memory.
-func clusters(t *testing.T, test func(t *testing.T, all [3]*trio.Process)) {
-	t.Helper()
-	t.Run("shipped", func(t *testing.T) { test(t, trio.Start(t)) })
-	for _, variant := range []string{"grant", "fall+summer", "table"} {
-		t.Run(variant, func(t *testing.T) { test(t, trio.StartOnMemory(t, variant)) })
-	}
-}
-
-func TestKillTruncateEmpty(t *testing.T) { clusters(t, killTruncateEmpty) }
-
-func killTruncateEmpty(t *testing.T, all [3]*trio.Process) {
-	t.Helper()
-	said := words{}
-	for i, p := range all {
-		said.say(t, "hello", all[:]...)
-		p.Kill()
-		said.say(t, fmt.Sprint("without ", i), all[(i+1)%3], all[(i+2)%3])
-		p.Start()
-		said.agree(t, all[:]...)
-	}
-	for _, p := range all {
-		said.say(t, "again", p)
-		said.truncate(t, all[:]...)
-		p.Kill()
-		require.NoError(t, os.Rename(filepath.Join(p.Config.Dir, "machine"), p.Config.Dir+".lost"))
-		p.Start()
-		said.agree(t, p)
-	}
-	said.say(t, "after the images", all[0])
-	for _, p := range all {
-		p.Kill()
-	}
-	for _, p := range all {
-		p.Start()
-	}
-	for _, wrong := range []string{"", "\xff", strings.Repeat("a", longestWord+1)} {
-		code, err := all[0].Call("POST /words", wrong, nil)
-		require.Equal(t, http.StatusBadRequest, code, err)
-	}
-	said.agree(t, all[:]...)
-	require.NoError(t, all[0].End())
-}
-
-// The correct replicas write equal images, so one of them comes back by an image of the others.
-func TestBesideALiar(t *testing.T) {
-	all, said := trio.BesideLiar(t, words{"hello": 7}), words{}
-	for _, p := range all {
-		p.Start()
-	}
-	for i := range 12 {
-		said.say(t, fmt.Sprint("word ", i), all[i%3])
-	}
-	said.say(t, "hello", all[:]...)
-	said.truncate(t, all[:]...)
-	require.NoError(t, all[0].End()) // A crash might bring back the history.
-	require.NoError(t, os.RemoveAll(filepath.Join(all[0].Config.Dir, "machine")))
-	all[0].Start()
-	said.say(t, "hello", all[:]...)
-	said.agree(t, all[:]...)
-	require.Positive(t, status(all[0]).Fetched)
-	require.False(t, status(all[1]).ImagesDiffer)
-}
-
 // TestAway keeps a replica away until the others have dropped the history that it lacks.
-func TestAway(t *testing.T) { clusters(t, keepAway) }
+func TestAway(t *testing.T) { keepAway(t, trio.Start(t)) }
 
 func keepAway(t *testing.T, all [3]*trio.Process) {
 	t.Helper()

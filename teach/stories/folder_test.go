@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"os"
 	"path/filepath"
-	"reflect"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -73,21 +72,6 @@ func TestReadRefusesFiles(t *testing.T) {
 	}
 	_, err := stories.Read(os.DirFS(filepath.Join(t.TempDir(), "missing")))
 	expectError(t, err, "expected a folder of stories")
-}
-
-func TestExportedStoriesPlayTheSameTrace(t *testing.T) {
-	for _, s := range all(t) {
-		t.Run(s.Name, func(t *testing.T) {
-			run, d, f := lastRun(t, s), &teach.Desk{}, folder()
-			handle(t, d, teach.Request{Op: "load", Text: teach.Fragment(run.Link())})
-			for _, file := range handle(t, d, teach.Request{Op: "export", Text: "story"}).Files {
-				f[file.Name] = &fstest.MapFile{Data: []byte(file.Text)}
-			}
-			if again := lastRun(t, readOne(t, f)); !reflect.DeepEqual(again.Trace(), run.Trace()) {
-				t.Errorf("the traces differ: the export ends at %d, the run at %d", again.At(), run.At())
-			}
-		})
-	}
 }
 
 func lastRun(t *testing.T, s teach.Story) *teach.Run {

@@ -1,6 +1,8 @@
 package judge_test
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -48,4 +50,23 @@ func TestAdversary(t *testing.T) {
 		})
 		assert.Empty(t, opened.Notice)
 	}
+}
+
+func read(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(name)
+	require.NoError(t, err)
+	return string(text)
+}
+
+func points(r judge.Result, lab int) (sum int) {
+	for _, m := range r.Marks(lab) {
+		sum += m.Points
+	}
+	return sum
+}
+
+func solution(t *testing.T, l labs.Lab) string {
+	t.Helper()
+	return read(t, filepath.Join("..", "testdata", l.Package(), l.File))
 }

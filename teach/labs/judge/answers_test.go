@@ -1,3 +1,5 @@
+//go:build long
+
 package judge_test
 
 // answer is the solution of a lab with some replacements.

@@ -1,3 +1,5 @@
+//go:build long
+
 package judge_test
 
 import (
@@ -28,13 +30,6 @@ type judged struct {
 type program struct {
 	dir            string
 	imports, exams []string
-}
-
-func read(t *testing.T, name string) string {
-	t.Helper()
-	text, err := os.ReadFile(name)
-	require.NoError(t, err)
-	return string(text)
 }
 
 func (p *program) write(t *testing.T, name, text string) {
@@ -78,18 +73,6 @@ func (p *program) judge(t *testing.T, part int) (j judged) {
 	require.NoError(t, json.Unmarshal(out, &j))
 	t.Log(j.Verdict.Text, j.Verdict.Question, j.Verdict.Output, j.Steps)
 	return j
-}
-
-func points(r judge.Result, lab int) (sum int) {
-	for _, m := range r.Marks(lab) {
-		sum += m.Points
-	}
-	return sum
-}
-
-func solution(t *testing.T, l labs.Lab) string {
-	t.Helper()
-	return read(t, filepath.Join("..", "testdata", l.Package(), l.File))
 }
 
 // TestAnswers judges the solution, the skeleton and the wrong answers of each lab that has code.

@@ -1,0 +1,11 @@
+//go:build unix && long
+
+package local_test
+
+import (
+	"testing"
+
+	"paxon/bench/local"
+)
+
+func TestEachContender(t *testing.T) { measure(t, local.Contenders()) }

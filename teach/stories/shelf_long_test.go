@@ -1,0 +1,9 @@
+//go:build long
+
+package stories_test
+
+import (
+	"testing"
+)
+
+func TestEveryStoryPlaysToItsSolvedTask(t *testing.T) { playToTheSolvedTask(t, all(t)) }
