@@ -67,10 +67,17 @@ func (e *encoder) fingerprint(values ...any) Hash {
 
 // any writes a value with its type: messages of two types may have the same fields.
 func (e *encoder) any(v any) {
-	if v != nil {
-		e.word(planOf(reflect.TypeOf(v)).name)
+	if v == nil {
+		e.word(0)
+		return
 	}
-	e.value(reflect.ValueOf(v))
+	e.named(reflect.ValueOf(v))
+}
+
+func (e *encoder) named(v reflect.Value) {
+	p := planOf(v.Type())
+	e.word(p.name)
+	e.value(v, p)
 }
 
 func (e *encoder) word(w uint64) { e.buf = binary.LittleEndian.AppendUint64(e.buf, w) }
@@ -80,10 +87,9 @@ func (e *encoder) bytes(b []byte) {
 	e.buf = append(e.buf, b...)
 }
 
-func (e *encoder) value(v reflect.Value) {
+// value writes v, whose type has the plan p.
+func (e *encoder) value(v reflect.Value, p *plan) {
 	switch v.Kind() {
-	case reflect.Invalid:
-		e.word(0)
 	case reflect.Bool:
 		if v.Bool() {
 			e.buf = append(e.buf, 1)
@@ -93,20 +99,20 @@ func (e *encoder) value(v reflect.Value) {
 	case reflect.Int, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:
 		e.word(uint64(v.Int()))
 	case reflect.Uint, reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64, reflect.Uintptr:
-		e.unsigned(v)
+		e.unsigned(v, p)
 	case reflect.Float32, reflect.Float64:
 		e.word(math.Float64bits(v.Float()))
 	case reflect.String:
 		e.word(uint64(v.Len()))
 		e.buf = append(e.buf, v.String()...)
 	case reflect.Slice, reflect.Array:
-		e.list(v)
+		e.list(v, p)
 	case reflect.Map:
-		e.entries(v)
+		e.entries(v, p)
 	case reflect.Struct:
-		e.fields(v)
+		e.fields(v, p)
 	case reflect.Pointer:
-		e.pointer(v)
+		e.pointer(v, p)
 	case reflect.Interface:
 		e.dynamic(v)
 	case reflect.Func:
@@ -118,79 +124,86 @@ func (e *encoder) value(v reflect.Value) {
 	}
 }
 
-func (e *encoder) unsigned(v reflect.Value) {
+func (e *encoder) unsigned(v reflect.Value, p *plan) {
 	w := v.Uint()
-	if e.as != nil && v.Type() == typeOfID() && w < uint64(len(e.as)) {
+	if p.id && w < uint64(len(e.as)) {
 		w = uint64(e.as[w])
 	}
 	e.word(w)
 }
 
-func (e *encoder) list(v reflect.Value) {
-	if v.Kind() == reflect.Slice && v.Type().Elem().Kind() == reflect.Uint8 {
+func (e *encoder) list(v reflect.Value, p *plan) {
+	if p.bytes {
 		e.bytes(v.Bytes())
 		return
 	}
 	e.word(uint64(v.Len()))
 	for i := range v.Len() {
-		e.value(v.Index(i))
+		e.value(v.Index(i), p.elem)
 	}
 }
 
-func (e *encoder) entries(v reflect.Value) {
+func (e *encoder) entries(v reflect.Value, p *plan) {
 	e.word(uint64(v.Len()))
+	if v.Len() == 0 {
+		return
+	}
 	start, written := len(e.buf), len(e.written)
-	var entries [][]byte
+	entries := make([][]byte, 0, 8)
 	for iter := v.MapRange(); iter.Next(); {
-		e.value(iter.Key())
-		e.value(iter.Value())
-		entries = append(entries, bytes.Clone(e.buf[start:]))
-		e.buf, e.written = e.buf[:start], e.written[:written] // No entry may depend on the order.
+		from := len(e.buf)
+		e.value(iter.Key(), p.key)
+		e.value(iter.Value(), p.elem)
+		entries = append(entries, e.buf[from:])
+		e.written = e.written[:written] // No entry may depend on the order.
 	}
 	slices.SortFunc(entries, bytes.Compare)
+	unsorted := len(e.buf)
 	for _, entry := range entries {
 		e.bytes(entry)
 	}
+	e.buf = slices.Delete(e.buf, start, unsorted)
 }
 
-func (e *encoder) fields(v reflect.Value) {
-	switch plan := planOf(v.Type()); {
-	case plan.opaque:
+func (e *encoder) fields(v reflect.Value, p *plan) {
+	switch {
+	case p.opaque:
 		return
-	case plan.cause:
+	case p.cause:
 		if v = v.Field(0); v.Len() == 0 {
 			return
 		}
-		v = v.Index(e.naming)
+		v, p = v.Index(e.naming), p.fields[0].elem
 	}
-	for i := range v.NumField() { //nolint:modernize // Value.Fields describes each field too, which is slow.
-		e.value(v.Field(i))
+	for i, field := range p.fields {
+		e.value(v.Field(i), field)
 	}
 }
 
-func (e *encoder) pointer(v reflect.Value) {
+func (e *encoder) pointer(v reflect.Value, p *plan) {
 	if v.IsNil() {
 		e.word(0)
 		return
 	}
 	at := v.UnsafePointer()
-	if i := slices.Index(e.path, at); i >= 0 && v.Type().Elem().Size() > 0 {
+	if i := slices.Index(e.path, at); i >= 0 && p.elem.sized {
 		e.word(uint64(len(e.path)-i) + 1)
 		return
 	}
-	if p := (pointer{at, v.Type()}); e.tangled && v.Type().Elem().Size() > 0 {
-		if i := slices.Index(e.written, p); i >= 0 {
+	if e.tangled && p.elem.sized {
+		this := pointer{at, v.Type()}
+		if i := slices.Index(e.written, this); i >= 0 {
 			e.word(^uint64(i))
 			return
 		}
-		e.written = append(e.written, p)
+		e.written = append(e.written, this)
 	}
 	e.word(1)
-	if planOf(v.Type()).opaque {
+	if p.opaque {
 		return
 	}
 	e.path = append(e.path, at)
-	e.value(v.Elem())
+	e.value(v.Elem(), p.elem)
 	e.path = e.path[:len(e.path)-1]
 }
 
@@ -199,8 +212,7 @@ func (e *encoder) dynamic(v reflect.Value) {
 		e.word(0)
 		return
 	}
-	e.word(planOf(v.Elem().Type()).name)
-	e.value(v.Elem())
+	e.named(v.Elem())
 }
 
 func (e *encoder) function(v reflect.Value) {
@@ -211,11 +223,18 @@ func (e *encoder) function(v reflect.Value) {
 	e.word(functionName(v.Pointer()))
 }
 
-// plan is what is known of a type.
+// plan is what is known of a type. It leads to the plans of its parts, so that only a value in an interface
+// needs a look-up.
 type plan struct {
 	name   uint64 // A hash of the type's name.
 	opaque bool   // It is a capability, or derived.
 	cause  bool   // It is a cause.
+	id     bool   // It is process.ID.
+	bytes  bool   // It is a slice of bytes.
+	sized  bool   // Its values take memory.
+
+	key, elem *plan
+	fields    []*plan
 }
 
 func typeOfID() reflect.Type { return reflect.TypeFor[process.ID]() }
@@ -225,16 +244,43 @@ func typeOfID() reflect.Type { return reflect.TypeFor[process.ID]() }
 //nolint:gochecknoglobals // Caches of what never changes while the program runs.
 var plans, functions sync.Map
 
-func planOf(t reflect.Type) plan {
+func planOf(t reflect.Type) *plan {
 	if p, ok := plans.Load(t); ok {
-		return p.(plan) //nolint:forcetypeassert // Nothing else is stored.
+		return p.(*plan) //nolint:forcetypeassert // Nothing else is stored.
 	}
-	p := plan{
+	made := map[reflect.Type]*plan{}
+	p := newPlan(t, made)
+	for t, p := range made { // Other goroutines see only whole plans.
+		plans.Store(t, p)
+	}
+	return p
+}
+
+// newPlan adds the plans of a type and of its parts to made.
+func newPlan(t reflect.Type, made map[reflect.Type]*plan) *plan {
+	if p, ok := made[t]; ok {
+		return p
+	}
+	p := &plan{
 		name:   xxh3.HashString(t.PkgPath() + " " + t.String()),
 		opaque: t.Implements(reflect.TypeFor[capability]()) && ours(t) || derived(t),
 		cause:  t == reflect.TypeFor[cause](),
+		id:     t == typeOfID(),
+		bytes:  t.Kind() == reflect.Slice && t.Elem().Kind() == reflect.Uint8,
+		sized:  t.Size() > 0,
 	}
-	plans.Store(t, p)
+	made[t] = p
+	switch t.Kind() {
+	case reflect.Map:
+		p.key, p.elem = newPlan(t.Key(), made), newPlan(t.Elem(), made)
+	case reflect.Slice, reflect.Array, reflect.Pointer:
+		p.elem = newPlan(t.Elem(), made)
+	case reflect.Struct:
+		for field := range t.Fields() {
+			p.fields = append(p.fields, newPlan(field.Type, made))
+		}
+	default:
+	}
 	return p
 }
 
