@@ -3,6 +3,8 @@ package flawed
 import (
 	"time"
 
+	"paxon/leader"
+	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -40,12 +42,14 @@ func ofWinter() []Composition {
 	}
 	restarting := of(Composition{
 		Flaw: flaw("winter-rounds-restart", "without stable storage, incarnations share their rounds",
-			"trap 11", lost), Seeds: 25000,
+			"trap 11", lost), Seeds: 3000,
 	}, roundsRestart)
 	restarting.Processes = winterSize - 1
+	restarting.Variant = leadsAtOnce(restarting.Variant)
 	restarting.Narrow = func(c *sim.Config) {
 		narrow(c)
-		c.Faults.Old = true
+		c.Duration, c.Broadcasts = 20*time.Millisecond, 4 // The first answers are still under way.
+		c.Faults = sim.Faults{Duplicates: true, Delay: true, Old: true, Crashes: true}
 	}
 	return []Composition{
 		of(Composition{
@@ -80,6 +84,27 @@ func ofWinter() []Composition {
 			Sound: "winter", Seeds: 10000, Narrow: func(c *sim.Config) { c.Edits = sim.DefaultEdits },
 		},
 	}
+}
+
+// leadsAtOnce lets a process lead while its Ω trusts no process, as after a start. That is no flaw, because
+// safety holds with any leaders. A shared round needs two incarnations that both propose, and Ω alone hardly
+// ever elects a restarted process.
+func leadsAtOnce(v seasons.Variant) seasons.Variant {
+	sound := v.Leader
+	v.Leader = func(h seasons.Host, o omega.Part) leader.Leader { return orSelf{sound(h, o), h.Net.Self()} }
+	return v
+}
+
+type orSelf struct {
+	elected leader.Leader
+	self    process.ID
+}
+
+func (l orSelf) Leader() (process.ID, bool) {
+	if p, ok := l.elected.Leader(); ok {
+		return p, true
+	}
+	return l.self, true
 }
 
 // reviving is Winter with another rule for the instances in which a restarted process answers.
