@@ -170,11 +170,13 @@ func initials(most int) []caspaxos.Configuration {
 	return append(all, grid)
 }
 
+func TestEveryStepAmongFiveMeets(t *testing.T) { stepsMeet(t, 5) }
+
 // Of any two configurations that can be in force at a time the quorums meet, both ways; a value that
 // was acknowledged is seen by all who prepare, and where all values are said to be valid they are; and
 // the chain ends at the target.
-func TestEveryStepMeets(t *testing.T) {
-	const most = 7
+func stepsMeet(t *testing.T, most int) {
+	t.Helper()
 	for _, initial := range initials(most) {
 		for s := range subsets(1<<(most+1) - 2) {
 			if s == 0 {

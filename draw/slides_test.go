@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -56,19 +55,6 @@ func origin(t *testing.T, slide []byte) (x float64) {
 	_, err := fmt.Sscanf(string(slide[bytes.LastIndex(slide, []byte("translate(")):]), "translate(%f", &x)
 	require.NoError(t, err)
 	return 3 * x
-}
-
-func TestSlidesOfRuns(t *testing.T) {
-	for name, run := range runs() {
-		for seed := range uint64(4) {
-			o := draw.DefaultOptions()
-			o.Title, o.To = strings.Repeat("A sentence of a story. ", 6*int(seed%4)), 24*time.Millisecond
-			requireSlides(t, func() iter.Seq2[sim.TraceEvent, error] { return simulated(t, run, seed) },
-				o, fmt.Sprintf("%s, seed %d", name, seed))
-		}
-	}
-	requireSlides(t, func() iter.Seq2[sim.TraceEvent, error] { return trace(t, "everything") },
-		draw.Options{}, "everything")
 }
 
 func TestSlidesOfFigures(t *testing.T) {

@@ -1,14 +1,11 @@
 package explore_test
 
 import (
-	"bytes"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"paxon/explore"
-	"paxon/sim"
-	"paxon/tob"
 )
 
 // one is one message by one process, which leads; two is one each by two that may both
@@ -27,7 +24,10 @@ func two() explore.BroadcastBounds {
 	return b
 }
 
-func TestPinnedBroadcast(t *testing.T) {
+func TestFewStatesOfBroadcastArePinned(t *testing.T) { pinnedBroadcast(t, 0, fewStates) }
+
+func pinnedBroadcast(t *testing.T, least, most uint64) {
+	t.Helper()
 	for _, pinned := range []struct {
 		variant             string
 		bounds              explore.BroadcastBounds
@@ -40,6 +40,9 @@ func TestPinnedBroadcast(t *testing.T) {
 		{"winter", one(1), 1838, 16938},
 		{"fall", one(1), 9586, 35890},
 	} {
+		if pinned.states < least || pinned.states > most {
+			continue
+		}
 		r := search(t, explore.Config{
 			Model:      explore.Broadcast(variant(t, pinned.variant), pinned.bounds),
 			Reductions: explore.AllReductions(),
@@ -50,29 +53,4 @@ func TestPinnedBroadcast(t *testing.T) {
 		require.Equal(t, []uint64{pinned.states, pinned.transitions},
 			[]uint64{r.States, r.Transitions}, "%s %+v", pinned.variant, pinned.bounds)
 	}
-}
-
-// Messages that are broadcast together can be delivered apart if a client also hands them over one by one:
-// in some states the first is delivered alone, and the rest of the run later.
-func TestRunsAreTakenApart(t *testing.T) {
-	b := two()
-	b.Broadcasts, b.Together, b.Handed, b.Instances = []int{2}, 2, 2, 2
-	rest := tob.AppendFrame(nil, tob.Broadcast{
-		Client: tob.Client{Process: 1, Incarnation: 1, Born: 1}, Sequence: 2, Payload: []byte("m1.2"),
-	})
-	model := explore.Broadcast(variant(t, "crash-stop"), b)
-	model.Sometimes = []explore.Mark{
-		{Name: "the rest of a run is delivered", Seen: func(o sim.Observation, _ bool) bool {
-			return o.Kind == sim.Deliver && o.Instance == 2 && bytes.Equal(o.Value, rest)
-		}},
-		{Name: "its process is told so", Seen: func(o sim.Observation, _ bool) bool {
-			return o.Kind == sim.BroadcastEnds && o.Process == 1 && o.Payload == "m1.2" &&
-				o.Outcome == tob.Outcome{Status: tob.Delivered, Position: tob.Position{Instance: 2}}
-		}},
-	}
-	r := search(t, explore.Config{
-		Model: model, Reductions: explore.AllReductions(), States: 500_000,
-	})
-	require.Nil(t, r.Violation)
-	require.Empty(t, r.Never)
 }

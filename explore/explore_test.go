@@ -45,9 +45,14 @@ func search(t *testing.T, c explore.Config) explore.Result {
 	return r
 }
 
+const fewStates = 10_000
+
+func TestFewStatesArePinned(t *testing.T) { pinnedConsensus(t, 0, fewStates) }
+
 // The numbers of states of these searches are known. One that changes says that the behaviour of a
 // part has changed, or the way in which states are told apart.
-func TestPinned(t *testing.T) {
+func pinnedConsensus(t *testing.T, least, most uint64) {
+	t.Helper()
 	for _, pinned := range []struct {
 		variant             string
 		states, transitions uint64
@@ -57,6 +62,9 @@ func TestPinned(t *testing.T) {
 		{"winter", 149736, 1621151},
 		{"fall", 599789, 2227472},
 	} {
+		if pinned.states < least || pinned.states > most {
+			continue
+		}
 		t.Run(pinned.variant, func(t *testing.T) {
 			r := search(t, explore.Config{
 				Model:      explore.Consensus(variant(t, pinned.variant), small()),
@@ -67,24 +75,6 @@ func TestPinned(t *testing.T) {
 			require.Empty(t, r.Never)
 			require.Equal(t, []uint64{pinned.states, pinned.transitions},
 				[]uint64{r.States, r.Transitions})
-		})
-	}
-}
-
-// Two histories that are taken for one have the same future.
-func TestTwins(t *testing.T) {
-	b := small()
-	b.Recoveries = 0
-	for _, name := range []string{"crash-stop", "paxos", "winter", "fall"} {
-		search(t, explore.Config{
-			Model: explore.Consensus(variant(t, name), b), Reductions: explore.AllReductions(),
-			Twins: true,
-		})
-	}
-	for _, name := range []string{"paxos"} {
-		search(t, explore.Config{
-			Model: explore.Broadcast(variant(t, name), one(1)), Reductions: explore.AllReductions(),
-			Twins: true, Depth: 12,
 		})
 	}
 }

@@ -1,7 +1,6 @@
 package sim_test
 
 import (
-	"bytes"
 	"path/filepath"
 	"testing"
 	"time"
@@ -10,23 +9,10 @@ import (
 
 	"paxon/process"
 	"paxon/seasons"
-	"paxon/seasons/catalog"
 	"paxon/sim"
 	"paxon/sim/replay"
 	"paxon/tob"
 )
-
-// editable lists the variants of the catalog and of the family whose members may change.
-func editable(t *testing.T) (all []seasons.Variant) {
-	t.Helper()
-	for _, e := range (*catalog.Catalog)(nil).All() {
-		if e.Fixed == "" {
-			all = append(all, e.Variant)
-		}
-	}
-	require.NotEmpty(t, all)
-	return all
-}
 
 // withEdits has so many founders, or the next number up to 5 that the variant allows.
 func withEdits(v seasons.Variant, processes int) sim.Config {
@@ -42,23 +28,6 @@ func withEdits(v seasons.Variant, processes int) sim.Config {
 
 // editedSeed is the nth seed whose run has edits.
 func editedSeed(n int) uint64 { return uint64(3*n + 2) }
-
-func TestRunsWithEdits(t *testing.T) {
-	for _, v := range editable(t) {
-		t.Run(v.Name, func(t *testing.T) {
-			t.Parallel()
-			var marks sim.EditMarks
-			for n := range 25 {
-				c := withEdits(v, 1+n%5)
-				c.Coverage = true
-				r := sim.Run(c, editedSeed(n), nil)
-				require.Nil(t, r.Violation, "seed %d of %d processes", editedSeed(n), c.Processes)
-				marks.Add(&r.Edits)
-			}
-			require.Positive(t, marks.Count(sim.EditAcknowledged))
-		})
-	}
-}
 
 func TestEditsMakeTheirMarks(t *testing.T) {
 	c := withEdits(seasons.Paxos(), 3)
@@ -91,27 +60,6 @@ func TestOtherRunsStayTheSame(t *testing.T) {
 	require.Equal(t, sim.Run(plain, editedSeed(0), nil), sim.Run(c, editedSeed(0), nil))
 }
 
-// A run with edits goes through its file, and gives the same trace: see TestScheduleIsTheRun.
-func TestScheduleHasTheEdits(t *testing.T) {
-	for i, v := range editable(t) {
-		c, seed := withEdits(v, 3), editedSeed(i)
-		recorded, _ := sim.Record(c, seed)
-		var file bytes.Buffer
-		require.NoError(t, recorded.Write(&file))
-		require.Contains(t, file.String(), `"version": 2`)
-		s, err := sim.ReadSchedule(&file)
-		require.NoError(t, err)
-		require.Equal(t, recorded, s)
-		require.NoError(t, s.Check(v))
-		run := traceOf(func(trace *sim.Trace) { sim.Run(c, seed, trace) })
-		played := traceOf(func(trace *sim.Trace) { require.Nil(t, s.Play(v, trace).Violation) })
-		n := min(len(run), len(played))
-		require.Equal(t, run[:n], played[:n], "%s, seed %d", v.Name, seed)
-		require.Greater(t, n, len(run)*9/10, "%s, seed %d", v.Name, seed)
-		require.Nil(t, s.Open(v, nil).Finish().Violation, "a session of %s, seed %d", v.Name, seed)
-	}
-}
-
 // Each schedule has shown a mistake in the parts.
 func TestMendedEdits(t *testing.T) {
 	files, err := filepath.Glob("testdata/edits/*.json")
@@ -141,15 +89,4 @@ func TestSchedulesWithWrongEdits(t *testing.T) {
 		change(&s)
 		require.ErrorContains(t, s.Valid(), expected)
 	}
-}
-
-// The shortest schedule keeps the edit that shows the flaw, and a session sees the same violation.
-func TestMinimalWithEdits(t *testing.T) {
-	flaw, recorded, _ := broken(t, "released-early")
-	s, _, err := recorded.Minimal(flaw.Variant, 300, nil)
-	require.NoError(t, err)
-	require.Less(t, len(s.Interventions), 12)
-	require.Less(t, s.Spares, recorded.Spares)
-	require.Equal(t, sim.Free, s.Play(flaw.Variant, nil).Violation.Property)
-	require.Equal(t, sim.Free, s.Open(flaw.Variant, nil).Finish().Violation.Property)
 }

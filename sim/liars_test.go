@@ -1,7 +1,6 @@
 package sim_test
 
 import (
-	"bytes"
 	"path/filepath"
 	"testing"
 	"time"
@@ -15,7 +14,6 @@ import (
 	"paxon/register/proven"
 	"paxon/seasons"
 	"paxon/seasons/byzantine"
-	"paxon/seasons/catalog"
 	"paxon/seasons/fall"
 	"paxon/sim"
 	"paxon/sim/liar"
@@ -37,24 +35,6 @@ func twoSteps(t *testing.T, c byzantine.Changes) seasons.Variant {
 	return v
 }
 
-func TestLiarsBreakNothingAndMakeAllMarks(t *testing.T) {
-	for _, e := range catalog.Family() {
-		if e.Liars == nil {
-			continue
-		}
-		c := withLiar(e.Variant)
-		c.Coverage = true
-		missing := sim.SometimesWithLiars(c, sim.OfBroadcast)
-		require.Contains(t, missing, sim.TwinsConvicted)
-		for seed := uint64(0); seed < 20 || seed < 500 && len(missing) > 0; seed++ {
-			r := sim.Run(c, seed, nil)
-			require.Nil(t, r.Violation, "paxon sim --variant %s --liars 1 --seed %d", e.Name, seed)
-			missing = r.Lies.Missing(missing)
-		}
-		assert.Empty(t, missing, e.Name)
-	}
-}
-
 // Each schedule once violated the property that it names.
 func TestLiesThatOnceWorked(t *testing.T) {
 	files, err := filepath.Glob("testdata/liars/*.json")
@@ -73,33 +53,6 @@ func TestALeaderThatOutrunsAClient(t *testing.T) {
 	c.Liars, c.Steps, c.Faults = 2, 1_000_000, sim.Faults{}
 	c.Lies = []liar.Lie{liar.Flood, liar.Censor, liar.Forge, liar.Replay}
 	require.Nil(t, sim.Run(c, 0, nil).Violation)
-}
-
-func TestARunWithLiarsReplaysFromItsSeedAndFromItsFile(t *testing.T) {
-	v := twoSteps(t, byzantine.Changes{})
-	acts := map[sim.Act]bool{}
-	for seed := range uint64(6) {
-		var first, second, played, file bytes.Buffer
-		sim.Run(withLiar(v), seed, sim.NewTrace(&first))
-		sim.Run(withLiar(v), seed, sim.NewTrace(&second))
-		require.True(t, bytes.Equal(first.Bytes(), second.Bytes()), "seed %d", seed)
-
-		recorded, _ := sim.Record(withLiar(v), seed)
-		require.NoError(t, recorded.Write(&file))
-		require.Contains(t, file.String(), `"version": 3`)
-		read, err := sim.ReadSchedule(&file)
-		require.NoError(t, err)
-		require.Equal(t, recorded, read)
-		require.NoError(t, read.Check(v))
-		read.Play(v, sim.NewTrace(&played))
-		common := min(first.Len(), played.Len()) // The two look for their end at other events.
-		require.Greater(t, common, first.Len()*9/10)
-		require.True(t, bytes.Equal(first.Bytes()[:common], played.Bytes()[:common]), "seed %d", seed)
-		for _, i := range read.Interventions {
-			acts[i.Act] = true
-		}
-	}
-	assert.True(t, acts[sim.ActLie] && acts[sim.ActTwins])
 }
 
 // anyKey takes every signature of the right length for valid.

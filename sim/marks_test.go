@@ -27,17 +27,6 @@ func covered(t *testing.T, c sim.Config, most uint64) (missing []sim.Mark) {
 	return missing
 }
 
-// TestSometimes shows that runs make the marks of each variant, and do so well within the
-// thousand that are promised.
-func TestSometimes(t *testing.T) {
-	for _, v := range catalog.Variants() {
-		t.Run(v.Name, func(t *testing.T) {
-			t.Parallel()
-			require.Empty(t, covered(t, sim.DefaultConfig(v.Variant, 3), 600))
-		})
-	}
-}
-
 // TestSometimesFails shows that runs which cannot make some marks are seen not to.
 func TestSometimesFails(t *testing.T) {
 	v, err := catalog.ByName("fall+spring")

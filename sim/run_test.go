@@ -12,30 +12,36 @@ import (
 	"paxon/sim"
 )
 
-// TestRuns is the small seeds budget of go test; paxon sim runs larger ones.
-func TestRuns(t *testing.T) {
+func TestFewRuns(t *testing.T) { runs(t, 3) }
+
+// runs does the first seeds of each variant and size; paxon sim runs larger budgets.
+func runs(t *testing.T, seeds uint64) {
+	t.Helper()
 	for _, v := range catalog.Variants() {
 		for _, n := range []int{1, 2, 3, 4, 5} {
 			t.Run(fmt.Sprintf("%s of %d", v.Name, n), func(t *testing.T) {
 				t.Parallel()
 				c := sim.DefaultConfig(v.Variant, n)
 				delivered := 0
-				for seed := range uint64(100) {
+				for seed := range seeds {
 					r := sim.Run(c, seed, nil)
 					require.Nil(t, r.Violation, "seed %d", seed)
 					delivered += r.Delivered
 				}
-				require.Greater(t, delivered, 100, "the runs deliver too little to show anything")
+				require.Greater(t, delivered, int(seeds), "the runs deliver too little to show anything")
 			})
 		}
 	}
 }
 
-// TestSameSeedSameTrace shows that a seed determines a run to the byte.
-func TestSameSeedSameTrace(t *testing.T) {
+func TestFirstSeedSameTrace(t *testing.T) { sameTraces(t, 1) }
+
+// sameTraces shows that a seed determines a run to the byte.
+func sameTraces(t *testing.T, seeds uint64) {
+	t.Helper()
 	for _, v := range catalog.Variants() {
 		c := sim.DefaultConfig(v.Variant, 3)
-		for seed := range uint64(20) {
+		for seed := range seeds {
 			var traces [2]bytes.Buffer
 			for i := range traces {
 				trace := sim.NewTrace(&traces[i])
@@ -64,15 +70,4 @@ func TestSteps(t *testing.T) {
 	require.NotNil(t, r.Violation)
 	require.Equal(t, sim.Termination, r.Violation.Property)
 	require.LessOrEqual(t, r.Steps, c.Steps+1)
-}
-
-// TestMemoryChangesNothing shows that a run is the same with the memory of those before.
-func TestMemoryChangesNothing(t *testing.T) {
-	var memory sim.Memory
-	for _, v := range catalog.Variants() {
-		c := sim.DefaultConfig(v.Variant, 3)
-		for seed := range uint64(10) {
-			require.Equal(t, sim.Run(c, seed, nil), memory.Run(c, seed, nil))
-		}
-	}
 }

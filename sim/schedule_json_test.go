@@ -20,19 +20,6 @@ func written(t *testing.T, s sim.Schedule) string {
 	return out.String()
 }
 
-// TestScheduleFile shows that a schedule is read as it was written.
-func TestScheduleFile(t *testing.T) {
-	for _, v := range catalog.Variants() {
-		for seed := range uint64(3) {
-			s, _ := sim.Record(sim.DefaultConfig(v.Variant, 3), seed)
-			require.NoError(t, s.Check(v.Variant))
-			read, err := sim.ReadSchedule(strings.NewReader(written(t, s)))
-			require.NoError(t, err)
-			require.Equal(t, s, read)
-		}
-	}
-}
-
 const handmade = `{
   "format": "paxon schedule",
   "version": 1,

@@ -32,11 +32,14 @@ func randomByHand(t *testing.T, r *rand.Rand) []any {
 	return values
 }
 
+func TestFewByHandAsTheLibraries(t *testing.T) { byHandAsTheLibraries(t, 20) }
+
 // Each library reads what is encoded by hand, and the other way round.
-func TestByHandAsTheLibraries(t *testing.T) {
+func byHandAsTheLibraries(t *testing.T, samples int) {
+	t.Helper()
 	r := rand.New(rand.NewSource(5))
 	libraries := []library{newVmihailenco(), newHashicorp()}
-	for range 200 {
+	for range samples {
 		for _, v := range randomByHand(t, r) {
 			s := sink{apart: math.MaxInt}
 			require.True(t, s.putByHand(v), "%T", v)
@@ -112,11 +115,14 @@ func TestHeartbeatInsideOfAMessage(t *testing.T) {
 	}
 }
 
+func TestFewByHandStrict(t *testing.T) { byHandStrict(t, 20) }
+
 // On damaged bytes the decoding by hand agrees with the check of the layout: both accept an input, or
 // neither.
-func TestByHandStrict(t *testing.T) {
+func byHandStrict(t *testing.T, samples int) {
+	t.Helper()
 	r := rand.New(rand.NewSource(6))
-	for range 300 {
+	for range samples {
 		for _, v := range randomByHand(t, r) {
 			l, err := layoutOf(reflect.TypeOf(v), "v")
 			require.NoError(t, err)

@@ -9,10 +9,13 @@ import (
 	"paxon/conformance"
 )
 
+func TestOursBriefly(t *testing.T) { ours(t, 20) }
+
 // The processes of package caspaxos have all properties. "paxon sim --part caspaxos" does more runs.
-func TestOurs(t *testing.T) {
+func ours(t *testing.T, seeds int) {
+	t.Helper()
 	a := conformance.CrashRecovery()
-	a.Processes, a.Seeds = 5, 500
+	a.Processes, a.Seeds = 5, seeds
 	a.Layers = []string{conformance.Script, conformance.Seeds, conformance.Hygiene}
 	caspaxostest.Run(t, caspaxostest.Ours, a)
 }

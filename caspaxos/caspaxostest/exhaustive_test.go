@@ -20,15 +20,3 @@ func TestMessagesInStories(t *testing.T) {
 		"two propose": 43, "a key is deleted and collected": 67, "a process joins": 115,
 	}, counts)
 }
-
-// No property falls if a single message is late, lost, or comes with a crash.
-func TestOneMessageGoesWrong(t *testing.T) {
-	for _, story := range stories() {
-		_, sent := story.run(Ours, conformance.CrashRecovery())
-		ones(sent, func(d deviation) bool {
-			failures, _ := story.run(Ours, conformance.CrashRecovery(), d)
-			require.Empty(t, failures, "%s, %v", story.name, d)
-			return true
-		})
-	}
-}

@@ -1,7 +1,6 @@
 package consensustest_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -22,8 +21,15 @@ func compose(t *testing.T, parts ...seasons.Season) seasons.Variant {
 	return v
 }
 
+func TestOursBriefly(t *testing.T) {
+	ours(t, func(_ string, a *conformance.Assumptions) {
+		a.Seeds, a.Layers = 20, []string{conformance.Script, conformance.Seeds, conformance.Hygiene}
+	})
+}
+
 // All consensus of ours holds its properties over all registers of ours.
-func TestOurs(t *testing.T) {
+func ours(t *testing.T, budget func(name string, a *conformance.Assumptions)) {
+	t.Helper()
 	memory := conformance.CrashRecovery()
 	memory.Storage, memory.Crashes, memory.Processes = conformance.None, 2, 4
 	disks := conformance.CrashRecovery()
@@ -42,19 +48,9 @@ func TestOurs(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if !strings.HasPrefix(name, "paxos") {
-				of.assumptions.Seeds = 300
-			}
+			budget(name, &of.assumptions)
 			consensustest.RunOver(t, consensustest.Of(of.variant), registertest.Of(of.variant),
 				of.assumptions)
 		})
 	}
-}
-
-// The registers that the suite brings along suffice.
-func TestOverOurRegisters(t *testing.T) {
-	recovery, stop := conformance.CrashRecovery(), conformance.CrashStop()
-	recovery.Seeds, stop.Seeds = 300, 300
-	consensustest.Run(t, consensustest.Of(seasons.Paxos()), recovery)
-	consensustest.Run(t, consensustest.Of(compose(t, fall.Season())), stop)
 }

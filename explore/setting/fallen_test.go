@@ -11,13 +11,19 @@ import (
 	"paxon/sim/flawed"
 )
 
+// soon says whether a search finds its violation in a moment.
+func soon(f setting.Fallen) bool { return f.Part == setting.CASPaxos && f.Choices <= 12 }
+
+func TestFallenSoon(t *testing.T) { searchFallen(t, soon) }
+
 // Searches of flaws find a violation after the known number of choices, and a replay shows it again. The
 // first states of the same searches of the sound variants show none.
-func TestFallen(t *testing.T) {
+func searchFallen(t *testing.T, chosen func(f setting.Fallen) bool) {
+	t.Helper()
 	all := map[string]bool{}
 	for _, f := range append(setting.AllFallen(), setting.FamilyFallen()...) {
 		all[f.Violates] = true
-		if f.Large {
+		if !chosen(f) {
 			continue
 		}
 		t.Run(strings.TrimPrefix(f.Variant, flawed.Prefix), func(t *testing.T) {

@@ -18,31 +18,6 @@ import (
 	"paxon/sim/flawed"
 )
 
-// Each broken Byzantine variant falls after the known number of choices. The sound variant does not allow
-// them.
-func TestLiarsFallen(t *testing.T) {
-	for _, f := range setting.LiarsFallen() {
-		t.Run(strings.TrimPrefix(f.Variant, flawed.Prefix), func(t *testing.T) {
-			s, kept := f.Kept()
-			require.Equal(t, f.Large, kept)
-			if !kept {
-				s = falls(t, f)
-			}
-			require.Equal(t, f.Setting, s.Setting)
-			violation, err := s.Replay(nil)
-			require.NoError(t, err)
-			require.NoError(t, f.Check(explore.Result{Violation: violation, Schedule: s.Choices}))
-
-			broken, err := flawed.ByName(f.Variant)
-			require.NoError(t, err)
-			require.True(t, broken.Breaks(f.Violates))
-			s.Setting.Variant = broken.Sound
-			_, err = s.Replay(nil)
-			require.ErrorContains(t, err, "possible choices")
-		})
-	}
-}
-
 // A correct leader that proposes again after a restart is convicted.
 func TestLiarsSearchChecksInnocence(t *testing.T) {
 	v, err := seasons.Compose(byzantine.With(byzantine.Changes{

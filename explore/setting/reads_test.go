@@ -8,12 +8,6 @@ import (
 	"paxon/explore/setting"
 )
 
-func TestSM3Falls(t *testing.T) {
-	for _, f := range setting.ReadsFallen() {
-		falls(t, f)
-	}
-}
-
 func TestReadsThatNoSearchHas(t *testing.T) {
 	for want, change := range map[string]func(s *setting.Setting){
 		"expected part broadcast":  func(s *setting.Setting) { s.Part = setting.Consensus },

@@ -14,7 +14,7 @@ type Row struct {
 	Setting
 	States, Transitions uint64
 	Depth               int
-	// Large says that the search takes minutes. The others are tests.
+	// Large says that the search takes too long for the tests of each change. The hunt does some of these.
 	Large bool
 }
 

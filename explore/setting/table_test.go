@@ -10,11 +10,17 @@ import (
 	"paxon/explore/setting"
 )
 
+// small says whether a search takes a moment. A state of a machine is slow to build.
+func small(row setting.Row) bool { return row.States < 2000 && row.Part != setting.Machine }
+
+func TestSmallRows(t *testing.T) { searchRows(t, small) }
+
 // A number of states that changes says that the behaviour of a part has changed, or the way in
 // which states are told apart.
-func TestTable(t *testing.T) {
+func searchRows(t *testing.T, chosen func(row setting.Row) bool) {
+	t.Helper()
 	for _, row := range setting.Table() {
-		if row.Large {
+		if !chosen(row) {
 			continue
 		}
 		name := fmt.Sprintf("%s %s %v%s", row.Part, row.Variant, row.Rounds, row.Changes+row.Scene+row.Edit)

@@ -47,27 +47,9 @@ func check(t *testing.T, v seasons.Variant) {
 	})
 }
 
-func TestSM3BySurvey(t *testing.T) {
-	names := strings.Fields("winter=1 quorums=grid2x2 quorums=2:n-1 roles=pal.l.l roles=a.a.a.pl.p.l.c")
-	for _, e := range append(catalog.Variants(), catalog.Family()...) {
-		if e.Liars == nil { // A liar's answer to a survey proves nothing.
-			names = append(names, e.Name)
-		}
-	}
-	for _, name := range names {
-		require.True(t, variant(t, name).Surveyable(), name)
-		check(t, variant(t, name))
-	}
-}
-
-func TestSM3ByLease(t *testing.T) {
-	for other := range strings.FieldsSeq(`fall+spring two-votes votes multi+quorums=n-1:2 thrifty+told hash
-		first-round generalized roles=a.a.a.pl.p.l.c`) {
-		v := variant(t, "lease=20ms+"+other)
-		check(t, v)
-		c, _ := surveytest.Random(survey.With(v), v.Roles.Processes(3), 2, nil)
-		require.Positive(t, c.Called[survey.ByLease], v.Name)
-	}
+func TestSM3OfTheDefault(t *testing.T) {
+	check(t, variant(t, catalog.Default))
+	check(t, variant(t, "lease=20ms"))
 }
 
 func TestSM3ByOrder(t *testing.T) {

@@ -10,14 +10,17 @@ import (
 	"paxon/seasons/catalog"
 )
 
-// TestHunt is a small budget of whole random runs; paxon sim does larger ones.
-func TestHunt(t *testing.T) {
+func TestShortHunt(t *testing.T) { hunts(t, 10) }
+
+// hunts does a small budget of whole random runs; paxon sim does larger ones.
+func hunts(t *testing.T, seeds uint64) {
+	t.Helper()
 	for _, v := range catalog.Variants() {
 		for _, n := range []int{1, 2, 3, 4, 5} {
 			t.Run(fmt.Sprintf("%s of %d", v.Name, n), func(t *testing.T) {
 				t.Parallel()
 				a := registertest.Assumptions(v.Variant, n, 3)
-				for seed := range uint64(100) {
+				for seed := range seeds {
 					o := registertest.Hunt(registertest.Of(v.Variant), a, seed, false)
 					require.Nil(t, o.Violation, "seed %d: %v\n%s", seed, o.Violation, o.Log)
 					again := registertest.Hunt(registertest.Of(v.Variant), a, seed, false)

@@ -1,7 +1,6 @@
 package registertest_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -21,8 +20,15 @@ func compose(t *testing.T, parts ...seasons.Season) seasons.Variant {
 	return v
 }
 
+func TestOursBriefly(t *testing.T) {
+	ours(t, func(_ string, a *conformance.Assumptions) {
+		a.Seeds, a.Layers = 20, []string{conformance.Script, conformance.Seeds, conformance.Hygiene}
+	})
+}
+
 // The registers of all variants hold their properties.
-func TestOurs(t *testing.T) {
+func ours(t *testing.T, budget func(name string, a *conformance.Assumptions)) {
+	t.Helper()
 	memory := conformance.CrashRecovery()
 	memory.Storage, memory.Crashes, memory.Processes = conformance.None, 2, 4
 	smaller := memory
@@ -47,9 +53,7 @@ func TestOurs(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if !strings.HasPrefix(name, "paxos") {
-				of.assumptions.Seeds = 300
-			}
+			budget(name, &of.assumptions)
 			registertest.Run(t, registertest.Of(of.variant), of.assumptions)
 		})
 	}

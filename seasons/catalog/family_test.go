@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos"
+	"paxon/internal/compositions"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim"
@@ -19,22 +20,13 @@ var (
 	mixes = flag.Int("mixes", 40, "number of random combinations of three or more seasons")
 )
 
-// forms has each season in each of its forms.
-func forms() []string {
-	return strings.Fields(`winter spring summer fall quorums=n-1:2 quorums=grid2x2 quorums=3:3:p1.p2.p3 multi
-		two-votes first-round thrifty told hash votes fast fast=uncoordinated generalized generalized=centered
-		byzantine byzantine=leaderless
-		generalized=unique roles=pal.pal.al.a.c roles=a.a.a.pl.p.l.c lease=20ms vertical cheap grant
-		table`)
-}
-
 // simulate runs a variant with each number of processes that it takes.
 func simulate(t *testing.T, v seasons.Variant) {
 	t.Helper()
 	t.Run(v.Name, func(t *testing.T) {
 		t.Parallel()
-		for n := v.Roles.Processes(3); n <= v.Roles.Processes(5); n++ {
-			for seed := uint64(0); seed < *seeds && v.Check(n) == nil; seed++ {
+		for _, n := range compositions.Sizes(v, 3, 5) {
+			for seed := range *seeds {
 				require.Nil(t, sim.Run(sim.DefaultConfig(v, n), seed, nil).Violation,
 					"paxon sim --variant %s -n %d --seed %d", v.Name, n, seed)
 			}
@@ -42,26 +34,15 @@ func simulate(t *testing.T, v seasons.Variant) {
 	})
 }
 
-// Any two seasons work together, or are refused with a reason.
-func TestPairs(t *testing.T) {
-	for i, one := range forms() {
-		for _, other := range forms()[:i] {
-			v, err := catalog.ByName(one + "+" + other)
-			if err != nil {
-				require.Regexp(t, "cannot be combined: .+|is there twice", err.Error())
-				continue
-			}
-			simulate(t, v)
-		}
-	}
-}
+func TestFewMixes(t *testing.T) { simulateMixes(t, 4) }
 
-func TestMixes(t *testing.T) {
+func simulateMixes(t *testing.T, count int) {
+	t.Helper()
 	r := rand.New(rand.NewPCG(22, 0))
-	for done := 0; done < *mixes; {
+	for done := 0; done < count; {
 		var names []string
-		for _, i := range r.Perm(len(forms()))[:3+done%4] {
-			names = append(names, forms()[i])
+		for _, i := range r.Perm(len(compositions.Forms()))[:3+done%4] {
+			names = append(names, compositions.Forms()[i])
 		}
 		if v, err := catalog.ByName(strings.Join(names, "+")); err == nil {
 			simulate(t, v)
@@ -110,7 +91,7 @@ func TestFamilyByName(t *testing.T) {
 
 // A season that changes the registers would have no effect beside table.
 func TestTableTakesOnlySpring(t *testing.T) {
-	for _, form := range append(forms(), "byzantine") {
+	for _, form := range append(compositions.Forms(), "byzantine") {
 		_, err := catalog.ByName("table+" + form)
 		require.Equal(t, form == "spring", err == nil, "%s: %v", form, err)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/compositions"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/seasons"
@@ -17,7 +18,7 @@ import (
 
 // A name gives an error, or a variant whose own name gives it again.
 func FuzzByName(f *testing.F) {
-	for _, name := range forms() {
+	for _, name := range compositions.Forms() {
 		f.Add("spring+" + name)
 	}
 	f.Fuzz(func(t *testing.T, name string) {

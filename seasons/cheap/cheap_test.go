@@ -19,7 +19,7 @@ import (
 
 type ids = []process.ID
 
-func TestSuites(t *testing.T) { seasontest.Conforms(t, "cheap+fall", 3) }
+func TestBriefConformance(t *testing.T) { seasontest.ConformsBriefly(t, "cheap+fall", 3) }
 
 func TestCosts(t *testing.T) {
 	v := seasontest.Variant(t, "cheap+fall+spring")

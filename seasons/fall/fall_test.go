@@ -11,13 +11,16 @@ import (
 	"paxon/sim"
 )
 
-func TestRuns(t *testing.T) {
+func TestFewRuns(t *testing.T) { runs(t, 30) }
+
+func runs(t *testing.T, seeds uint64) {
+	t.Helper()
 	for _, seasonsOf := range [][]seasons.Season{
 		{fall.Season()}, {fall.Season(), spring.Season()},
 	} {
 		v, err := seasons.Compose(seasonsOf...)
 		require.NoError(t, err)
-		for seed := range uint64(300) {
+		for seed := range seeds {
 			require.Nil(t, sim.Run(sim.DefaultConfig(v, 3), seed, nil).Violation,
 				"%s, seed %d", v.Name, seed)
 		}

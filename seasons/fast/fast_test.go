@@ -19,11 +19,7 @@ import (
 	"paxon/sim/costs"
 )
 
-func TestConformance(t *testing.T) {
-	for _, name := range []string{"fast", "fast=uncoordinated+quorums=3:2:p1.p2"} {
-		seasontest.Conforms(t, name, 4)
-	}
-}
+func TestBriefConformance(t *testing.T) { seasontest.ConformsBriefly(t, "fast", 4) }
 
 func TestNames(t *testing.T) {
 	require.Equal(t, "fast", seasontest.Variant(t, "fast=coordinated").Name)

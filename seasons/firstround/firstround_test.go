@@ -13,10 +13,7 @@ import (
 
 const atOnce = "WRITE ackWRITE DECISION"
 
-func TestConformance(t *testing.T) {
-	seasontest.Conforms(t, "first-round+multi", 3)
-	seasontest.Conforms(t, "fall+first-round", 3)
-}
+func TestBriefConformance(t *testing.T) { seasontest.ConformsBriefly(t, "first-round+multi", 3) }
 
 func TestTheFirstLeaderNeverReads(t *testing.T) {
 	const instances = 20 // More than the window, after which Fall takes over.

@@ -110,9 +110,12 @@ func linearize(t *testing.T, v seasons.Variant, seed uint64) (reason string) {
 	return reason
 }
 
-func TestLinearizable(t *testing.T) {
+func TestFewRunsAreLinearizable(t *testing.T) { runsAreLinearizable(t, 3) }
+
+func runsAreLinearizable(t *testing.T, seeds uint64) {
+	t.Helper()
 	for _, name := range recoveries() {
-		for seed := range uint64(15) {
+		for seed := range seeds {
 			require.Empty(t, linearize(t, seasontest.Variant(t, name), seed), "%s, seed %d", name, seed)
 		}
 	}

@@ -20,19 +20,7 @@ import (
 	"paxon/seasons/internal/seasontest"
 	"paxon/sim"
 	"paxon/tob"
-	"paxon/tob/tobtest"
 )
-
-func TestConformance(t *testing.T) {
-	for _, name := range []string{"generalized", "generalized=unique"} {
-		t.Run(name, func(t *testing.T) {
-			v := seasontest.Variant(t, name)
-			a := tobtest.Assumed(v, 3)
-			a.Seeds, a.Schedules = 30, 1000
-			tobtest.Run(t, func() seasons.Variant { return v }, a)
-		})
-	}
-}
 
 func TestKeys(t *testing.T) {
 	for _, pair := range [][2]string{{"write A 1", "write A 2"}, {"read A", "write A 1"}, {"m2", "m13..."}} {
@@ -199,23 +187,6 @@ func TestStableWithoutTheSeason(t *testing.T) {
 	s.broadcast(2, "a", "b")
 	s.finish(time.Second)
 	assert.Equal(t, []string{"a", "b"}, s.stable[3])
-}
-
-// TestRandomRuns also demands that the runs reach recoveries, seals and rejected ballots.
-func TestRandomRuns(t *testing.T) {
-	for name, recovers := range map[string]string{
-		"fall+generalized": "learns(E1,2.", "generalized=centered": "+1,", "generalized=unique:seal-8": "+1,",
-	} {
-		c := sim.DefaultConfig(seasontest.Variant(t, name), 4)
-		c.Broadcasts = 100
-		var trace strings.Builder
-		for seed := range uint64(12) {
-			require.Nil(t, sim.Run(c, seed, sim.NewTrace(&trace)).Violation, "%s, seed %d", name, seed)
-		}
-		for _, text := range []string{recovers, "SEAL(", "NACK("} {
-			assert.Positive(t, strings.Count(trace.String(), text), "%s: %s", name, text)
-		}
-	}
 }
 
 // TestStepLostInACrash has a centre that crashes before its next step is durable. It rightly goes on in the

@@ -34,24 +34,20 @@ func onDisks(t *testing.T) seasons.Variant {
 	return v
 }
 
-func TestRegisters(t *testing.T) {
-	v := seasontest.Variant(t, "grant")
-	a := registertest.Assumptions(v, 3, 3)
-	a.Seeds = 300
-	registertest.Run(t, registertest.Of(v), a)
-}
+func TestBriefConformance(t *testing.T) { conforms(t, 5, conformance.Script, conformance.Seeds) }
 
-func TestConformance(t *testing.T) {
-	layers := []string{conformance.Script, conformance.Seeds, conformance.Persistence, conformance.Hygiene}
+// conforms runs some layers of the suites. The registers and the consensus get four times the seeds.
+func conforms(t *testing.T, seeds int, layers ...string) {
+	t.Helper()
 	hosts := map[string]seasons.Variant{"memory": seasontest.Variant(t, "grant"), "disks": onDisks(t)}
 	for name, v := range hosts {
 		t.Run(name, func(t *testing.T) {
 			a := registertest.Assumptions(v, 3, 3)
-			a.Seeds, a.Layers = 200, layers
+			a.Seeds, a.Layers = 4*seeds, layers
 			registertest.Run(t, registertest.Of(v), a)
 			consensustest.RunOver(t, consensustest.Of(v), registertest.Of(v), a)
 			a = tobtest.Assumed(v, 3)
-			a.Seeds, a.Layers = 50, layers
+			a.Seeds, a.Layers = seeds, layers
 			tobtest.Run(t, func() seasons.Variant { return v }, a)
 		})
 	}

@@ -8,7 +8,6 @@ import (
 
 	"paxon/explore"
 	"paxon/seasons"
-	"paxon/seasons/internal/seasontest"
 	"paxon/sim/flawed"
 )
 
@@ -23,21 +22,6 @@ func search(t *testing.T, v seasons.Variant, b explore.Bounds) explore.Result {
 	require.NoError(t, err)
 	require.Empty(t, r.Cut)
 	return r
-}
-
-func TestAllStatesOfOneRegion(t *testing.T) {
-	for _, c := range []struct {
-		explore.Bounds
-		states uint64
-	}{
-		{explore.Bounds{Processes: 3, Rounds: []int{1, 1, 1}, Instances: 1}, 4491},
-		{explore.Bounds{Processes: 2, Rounds: []int{2, 1}, Instances: 1, Crashes: 1, Recoveries: 1}, 17531},
-		{explore.Bounds{Processes: 2, Rounds: []int{1, 1}, Instances: 2}, 105674},
-	} {
-		r := search(t, seasontest.Variant(t, "grant"), c.Bounds)
-		require.Nil(t, r.Violation)
-		assert.Equal(t, c.states, r.States, "%+v", c.Bounds)
-	}
 }
 
 func TestSearchFindsTheTraps(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"paxon/sim/costs"
 )
 
-func TestSuites(t *testing.T) { seasontest.Conforms(t, "fall+hash", 4) }
+func TestBriefConformance(t *testing.T) { seasontest.ConformsBriefly(t, "fall+hash", 4) }
 
 func TestRandomRunsReadHashes(t *testing.T) {
 	for name, n := range map[string]int{

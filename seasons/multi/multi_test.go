@@ -21,7 +21,7 @@ const (
 	steady = "WRITE ackWRITE DECISION"                    // No PULL: the reference to the ballot is enough.
 )
 
-func TestConformance(t *testing.T) { seasontest.Conforms(t, "multi", 3) }
+func TestBriefConformance(t *testing.T) { seasontest.ConformsBriefly(t, "multi", 3) }
 
 func TestOnlyTheFirstRequestPrepares(t *testing.T) {
 	b := seasontest.Broadcast(1)

@@ -13,7 +13,7 @@ import (
 	"paxon/sim/costs"
 )
 
-func TestSuites(t *testing.T) { seasontest.Conforms(t, "fall+thrifty", 3) }
+func TestBriefConformance(t *testing.T) { seasontest.ConformsBriefly(t, "fall+thrifty", 3) }
 
 func TestRandomRunsWiden(t *testing.T) {
 	for name, n := range map[string]int{

@@ -18,7 +18,7 @@ import (
 	"paxon/tob"
 )
 
-func TestSuites(t *testing.T) { seasontest.Conforms(t, "told", 3) }
+func TestBriefConformance(t *testing.T) { seasontest.ConformsBriefly(t, "told", 3) }
 
 func TestTD1(t *testing.T) {
 	k := register.Round{Number: 9, Process: 3, Incarnation: 1}

@@ -11,10 +11,7 @@ import (
 
 const ofThree, ofMore = "fall+spring+two-votes", "multi+quorums=n-1:2+two-votes"
 
-func TestConformance(t *testing.T) {
-	seasontest.Conforms(t, ofThree, 3)
-	seasontest.Conforms(t, ofMore, 4)
-}
+func TestBriefConformance(t *testing.T) { seasontest.ConformsBriefly(t, ofThree, 3) }
 
 func TestCosts(t *testing.T) {
 	for n, name := range map[int]string{3: ofThree, 4: ofMore, 5: ofMore} {

@@ -10,11 +10,7 @@ import (
 	"paxon/sim/costs"
 )
 
-func TestConformance(t *testing.T) {
-	for _, name := range []string{"fall+spring+votes", "multi+quorums=3:2+votes"} {
-		seasontest.Conforms(t, name, 4)
-	}
-}
+func TestBriefConformance(t *testing.T) { seasontest.ConformsBriefly(t, "fall+spring+votes", 4) }
 
 func TestCosts(t *testing.T) {
 	for _, name := range []string{"fall+votes", "multi+votes"} {

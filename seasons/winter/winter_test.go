@@ -20,7 +20,10 @@ func compose(t *testing.T, all ...seasons.Season) seasons.Variant {
 	return v
 }
 
-func TestRuns(t *testing.T) {
+func TestFewRuns(t *testing.T) { runs(t, 4) }
+
+func runs(t *testing.T, seeds uint64) {
+	t.Helper()
 	for n, faulty := range map[int]int{1: 0, 3: winter.Most, 4: 1, 5: 2, 6: 1, 7: 2} {
 		for _, others := range [][]seasons.Season{
 			{}, {spring.Season()}, {fall.Season()}, {fall.Season(), spring.Season()},
@@ -29,7 +32,7 @@ func TestRuns(t *testing.T) {
 			t.Run(fmt.Sprintf("%s of %d", v.Name, n), func(t *testing.T) {
 				t.Parallel()
 				require.NoError(t, v.Check(n))
-				for seed := range uint64(100) {
+				for seed := range seeds {
 					require.Nil(t, sim.Run(sim.DefaultConfig(v, n), seed, nil).Violation, "seed %d", seed)
 				}
 			})

@@ -1,23 +1,27 @@
 package flawed_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"paxon/seasons"
 	"paxon/seasons/catalog"
-	"paxon/seasons/winter"
 	"paxon/sim"
 	"paxon/sim/flawed"
 )
 
-// TestFalls shows that the monitors see each flaw.
-func TestFalls(t *testing.T) {
+const fewSeeds = 100
+
+func TestFrequentFlawsFall(t *testing.T) { fall(t, 1, fewSeeds) }
+
+// fall shows that the monitors see each flaw whose Seeds are in a range. A script or a search shows a flaw
+// without seeds.
+func fall(t *testing.T, least, most uint64) {
+	t.Helper()
 	for _, c := range flawed.All() {
-		if c.Seeds == 0 {
-			continue // A script or a search shows it.
+		if c.Seeds < least || c.Seeds > most {
+			continue
 		}
 		t.Run(c.Name, func(t *testing.T) {
 			t.Parallel()
@@ -32,44 +36,16 @@ func TestFalls(t *testing.T) {
 	}
 }
 
-// TestSoundWinter shows that the runs which are narrower than the default find nothing in what is
-// sound.
-func TestSoundWinter(t *testing.T) {
-	sound, err := seasons.Compose(winter.Season(1))
-	require.NoError(t, err)
-	narrowed := 0
+// A script shows its flaw, and finds nothing in the composition without it.
+func TestScripts(t *testing.T) {
 	for _, c := range flawed.All() {
-		if c.Narrow == nil || c.Sound != "" {
+		if c.Script == nil {
 			continue
 		}
-		narrowed++
-		require.True(t, strings.HasPrefix(c.Name, "winter-"), c.Name)
-		config := c.Config()
-		config.Variant = sound
-		for seed := range uint64(150) {
-			require.Nil(t, sim.Run(config, seed, nil).Violation, "%s, seed %d", c.Name, seed)
-		}
-	}
-	require.Positive(t, narrowed)
-}
-
-// The scripts and the runs that show a flaw find nothing in the composition without it.
-func TestSoundFamily(t *testing.T) {
-	for _, c := range flawed.All() {
-		if c.Script != nil {
-			require.True(t, c.Kills(sim.Result{Violation: c.Script(c.Variant)}), c.Name)
-		} else if c.Sound == "" {
-			continue
-		}
+		require.True(t, c.Kills(sim.Result{Violation: c.Script(c.Variant)}), c.Name)
 		sound, err := catalog.ByName(c.Sound)
 		require.NoError(t, err, c.Name)
-		if c.Script != nil {
-			require.Nil(t, c.Script(sound), c.Name)
-		}
-		c.Variant = sound
-		for seed := uint64(0); c.Narrow != nil && seed < min(c.Seeds, 40); seed++ {
-			require.Nil(t, sim.Run(c.Config(), seed, nil).Violation, "%s, seed %d", c.Name, seed)
-		}
+		require.Nil(t, c.Script(sound), c.Name)
 	}
 }
 

@@ -1,3 +1,5 @@
+//go:build long
+
 package broken_test
 
 import (

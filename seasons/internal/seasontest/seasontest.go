@@ -25,18 +25,35 @@ func Variant(t *testing.T, name string) seasons.Variant {
 	return v
 }
 
-// Conforms runs the suites of register, consensus and broadcast, except their searches. Package
-// explore/setting has those of each season.
+// Conforms runs the suites of register, consensus and broadcast, except their searches.
 func Conforms(t *testing.T, name string, processes int) {
 	t.Helper()
+	suites(t, name, processes, 100,
+		conformance.Script, conformance.Seeds, conformance.Persistence, conformance.Hygiene)
+}
+
+// ConformsBriefly runs the scripts and the first seeds of these suites.
+func ConformsBriefly(t *testing.T, name string, processes int) {
+	t.Helper()
+	suites(t, name, processes, 5, conformance.Script, conformance.Seeds)
+}
+
+// ConformsInSearches runs the searches of these suites.
+func ConformsInSearches(t *testing.T, name string, processes int) {
+	t.Helper()
+	suites(t, name, processes, 0, conformance.Exhaustive)
+}
+
+// suites runs some layers. The registers and the consensus get three times the seeds of the broadcast.
+func suites(t *testing.T, name string, processes, seeds int, layers ...string) {
+	t.Helper()
 	v := Variant(t, name)
-	layers := []string{conformance.Script, conformance.Seeds, conformance.Persistence, conformance.Hygiene}
 	a := registertest.Assumptions(v, processes, 0)
-	a.Seeds, a.Layers = 300, layers
+	a.Seeds, a.Layers = 3*seeds, layers
 	registertest.Run(t, registertest.Of(v), a)
 	consensustest.RunOver(t, consensustest.Of(v), registertest.Of(v), a)
 	a = tobtest.Assumed(v, processes)
-	a.Seeds, a.Layers = 100, layers
+	a.Seeds, a.Layers = seeds, layers
 	tobtest.Run(t, func() seasons.Variant { return v }, a)
 }
 

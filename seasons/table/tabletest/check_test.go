@@ -1,7 +1,6 @@
 package tabletest_test
 
 import (
-	"flag"
 	"slices"
 	"testing"
 
@@ -15,13 +14,10 @@ import (
 	"paxon/seasons/table/tabletest/broken"
 )
 
-var large = flag.Bool("large", false, "search the large scenes as well, and do 20,000 random runs")
+func TestFewRandomRuns(t *testing.T) { randomRuns(t, 50) }
 
-func TestRandomRuns(t *testing.T) {
-	seeds := uint64(400)
-	if *large {
-		seeds = 20_000
-	}
+func randomRuns(t *testing.T, seeds uint64) {
+	t.Helper()
 	var sum tabletest.Marks
 	for seed := range seeds {
 		m, failure := tabletest.Random(tabletest.Change{}, seed)
@@ -34,14 +30,13 @@ func TestRandomRuns(t *testing.T) {
 	require.Greater(t, min(sum.Drops, sum.Skips, sum.Revokes, sum.Tears), int(seeds), "%+v", sum)
 }
 
-func TestSearches(t *testing.T) {
+func TestFirstScene(t *testing.T) { searchScenes(t, tabletest.Scenes()[:1]) }
+
+func searchScenes(t *testing.T, scenes []tabletest.Scene) {
+	t.Helper()
 	states := map[string]int{
 		"lap": 3009, "change": 6692, "change-in-full-rings": 1793,
 		"lap-two-crashes": 17244, "change-and-lap": 6300, "return": 27702, "two-changes": 25310,
-	}
-	scenes := tabletest.Scenes()
-	if *large {
-		scenes = append(scenes, tabletest.LargeScenes()...)
 	}
 	for _, scene := range scenes {
 		r := tabletest.Search(tabletest.Change{}, scene, 0)

@@ -1,0 +1,32 @@
+//go:build long
+
+package leadertest_test
+
+import (
+	"testing"
+
+	"paxon/conformance"
+	"paxon/leader"
+	"paxon/leader/leadertest"
+	"paxon/leader/leadertest/broken"
+	"paxon/omega"
+	"paxon/process"
+	"paxon/seasons"
+	"paxon/seasons/catalog"
+	"paxon/seasons/spring"
+)
+
+func TestSound(t *testing.T) { variantsConform(t, catalog.Variants()[2:]) }
+
+func TestBroken(t *testing.T) { partsFail(t, broken.Parts()[2:]) }
+
+func TestSoundAtLength(t *testing.T) {
+	a := conformance.CrashRecovery()
+	leadertest.Run(t, func(_ seasons.Host, o omega.Part) leader.Leader { return leader.New(o) }, a)
+	leadertest.Run(t, func(_ seasons.Host, o omega.Part) leader.Leader {
+		return spring.Elect(o, process.Majority(3))
+	}, a)
+	leadertest.Run(t, func(h seasons.Host, o omega.Part) leader.Leader {
+		return spring.ElectBy(o, h.Net.All(), h.Enough)
+	}, conformance.Votes())
+}

@@ -1,0 +1,47 @@
+//go:build long
+
+package machinetest_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/machine/machinetest"
+	"paxon/machine/machinetest/rig"
+	"paxon/seasons"
+	"paxon/sim"
+)
+
+func TestEveryComposition(t *testing.T) {
+	compositionsConform(t, func(name string) bool { return name != "paxos" })
+}
+
+// The leader here retires a process by the checkpoints of the broadcast alone.
+func TestRunsWithEditsFindAStateThatLeaves(t *testing.T) {
+	c := sim.DefaultConfig(seasons.Paxos(), 2)
+	c.Edits = sim.DefaultEdits
+	blind := rig.Change{Parts: func(r *rig.Replica, _ *rig.Parts) { r.Part().TOB().Editing.HasState = nil }}
+	for seed := uint64(2); seed < 6000; seed += 3 {
+		if v := machinetest.Hunt(c, blind, seed, nil).Violation; v != nil {
+			t.Log(seed, v.Detail)
+			require.Equal(t, machinetest.Progress, v.Property)
+			require.Nil(t, machinetest.Hunt(c, rig.Change{}, seed, nil).Violation)
+			return
+		}
+	}
+	require.Fail(t, "no run has lost the state")
+}
+
+func TestRunsMakeAllMarks(t *testing.T) {
+	c := sim.DefaultConfig(seasons.Paxos(), 3)
+	c.Coverage = true
+	missing := sim.SometimesInMachines(c.Variant)
+	require.Contains(t, missing, sim.StartedHalfRestored)
+	for seed := uint64(0); seed < 500 && len(missing) > 0; seed++ {
+		r := machinetest.Hunt(c, rig.Change{}, seed, nil)
+		require.Nil(t, r.Violation, "seed %d", seed)
+		missing = r.Machine.Missing(missing)
+	}
+	require.Empty(t, missing)
+}

@@ -1,0 +1,9 @@
+//go:build long
+
+package summer_test
+
+import (
+	"testing"
+)
+
+func TestRuns(t *testing.T) { runs(t, 300) }

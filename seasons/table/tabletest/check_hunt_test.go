@@ -1,0 +1,13 @@
+//go:build hunt
+
+package tabletest_test
+
+import (
+	"testing"
+
+	"paxon/seasons/table/tabletest"
+)
+
+func TestManyRandomRuns(t *testing.T) { randomRuns(t, 20_000) }
+
+func TestLargeScenes(t *testing.T) { searchScenes(t, tabletest.LargeScenes()) }

@@ -1,0 +1,9 @@
+//go:build long
+
+package winter_test
+
+import (
+	"testing"
+)
+
+func TestRuns(t *testing.T) { runs(t, 100) }

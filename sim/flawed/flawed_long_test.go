@@ -1,0 +1,68 @@
+//go:build long
+
+package flawed_test
+
+import (
+	"math"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/seasons"
+	"paxon/seasons/catalog"
+	"paxon/seasons/winter"
+	"paxon/sim"
+	"paxon/sim/flawed"
+)
+
+func TestFalls(t *testing.T) { fall(t, fewSeeds+1, math.MaxUint64) }
+
+// The leaders of winter-rounds-restart do no harm: with distinct rounds, all of its seeds pass.
+func TestSoundWinterWithLeadersAtOnce(t *testing.T) {
+	c, err := flawed.ByName("winter-rounds-restart")
+	require.NoError(t, err)
+	config := c.Config()
+	config.Variant, err = seasons.Compose(winter.Season(1))
+	require.NoError(t, err)
+	config.Variant.Leader = c.Variant.Leader
+	for seed := range c.Seeds {
+		require.Nil(t, sim.Run(config, seed, nil).Violation, "seed %d", seed)
+	}
+}
+
+// TestSoundWinter shows that the runs which are narrower than the default find nothing in what is
+// sound.
+func TestSoundWinter(t *testing.T) {
+	sound, err := seasons.Compose(winter.Season(1))
+	require.NoError(t, err)
+	narrowed := 0
+	for _, c := range flawed.All() {
+		if c.Narrow == nil || c.Sound != "" {
+			continue
+		}
+		narrowed++
+		require.True(t, strings.HasPrefix(c.Name, "winter-"), c.Name)
+		config := c.Config()
+		config.Variant = sound
+		for seed := range uint64(150) {
+			require.Nil(t, sim.Run(config, seed, nil).Violation, "%s, seed %d", c.Name, seed)
+		}
+	}
+	require.Positive(t, narrowed)
+}
+
+// The runs that show a flaw find nothing in the composition without it.
+func TestSoundFamily(t *testing.T) {
+	for _, c := range flawed.All() {
+		if c.Sound == "" {
+			continue
+		}
+		sound, err := catalog.ByName(c.Sound)
+		require.NoError(t, err, c.Name)
+		c.Variant = sound
+		for seed := uint64(0); c.Narrow != nil && seed < min(c.Seeds, 40); seed++ {
+			require.Nil(t, sim.Run(c.Config(), seed, nil).Violation, "%s, seed %d", c.Name, seed)
+		}
+	}
+}

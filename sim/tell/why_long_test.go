@@ -1,0 +1,9 @@
+//go:build long
+
+package tell_test
+
+import (
+	"testing"
+)
+
+func TestWhy(t *testing.T) { namesMistakes(t, func(name string) bool { return !frequent(name) }) }

@@ -1,0 +1,52 @@
+//go:build long
+
+package tobtest_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/conformance"
+	"paxon/seasons"
+	"paxon/seasons/catalog"
+	"paxon/tob/tobtest"
+	"paxon/tob/tobtest/broken"
+)
+
+func TestSound(t *testing.T) { variantsConform(t, catalog.Variants()[2:]) }
+
+func TestBroken(t *testing.T) { partsFail(t, broken.Parts()[2:]) }
+
+func TestSoundAtLength(t *testing.T) {
+	tobtest.Run(t, seasons.Paxos, conformance.CrashRecovery())
+	tobtest.Run(t, seasons.CrashStop, conformance.CrashStop())
+	v, err := catalog.ByName(catalog.Default)
+	require.NoError(t, err)
+	tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 5))
+}
+
+// TestExhaustive shows which of the gallery a search finds that has no schedule given.
+func TestExhaustive(t *testing.T) {
+	var found []string
+	for _, part := range broken.Parts() {
+		a := conformance.CrashRecovery()
+		a.Layers = []string{conformance.Exhaustive}
+		if slices.ContainsFunc(conformance.Properties(part.Check(a)), part.Breaks) {
+			found = append(found, part.Name)
+		}
+	}
+	require.Equal(t, []string{"delivers-twice", "invents", "drops", "shifts", "mute"}, found)
+}
+
+// TestAssumptions shows that crash-stop does not hold where processes recover, and Winter not where
+// more crash than it assumes.
+func TestAssumptions(t *testing.T) {
+	require.Error(t, tobtest.Check(seasons.CrashStop, conformance.CrashRecovery()))
+	winter, err := catalog.ByName("winter")
+	require.NoError(t, err)
+	a := tobtest.Assumed(winter, 3)
+	a.Crashes = -1
+	require.Error(t, tobtest.Check(func() seasons.Variant { return winter }, a))
+}
