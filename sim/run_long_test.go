@@ -4,6 +4,7 @@ package sim_test
 
 import (
 	"testing"
+
 	"github.com/stretchr/testify/require"
 
 	"paxon/seasons/catalog"
