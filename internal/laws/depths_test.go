@@ -17,6 +17,7 @@ import (
 )
 
 func TestEveryTestIsRunByAScript(t *testing.T) {
+	t.Parallel()
 	found, err := laws.Hidden(os.DirFS("../.."))
 	require.NoError(t, err)
 	for _, f := range found {
@@ -68,6 +69,7 @@ func TestHidden(t *testing.T) {
 
 // The script .ci/tagged finds tests by their text. A go command that only prints shows which it would run.
 func TestTheScriptFindsEveryTaggedTest(t *testing.T) {
+	t.Parallel()
 	tests, err := laws.Tests(os.DirFS("../.."))
 	require.NoError(t, err)
 	bin := t.TempDir()
