@@ -9,6 +9,7 @@ package main
 import (
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -16,8 +17,6 @@ import (
 	"slices"
 	"syscall"
 	"time"
-
-	"github.com/spf13/pflag"
 )
 
 // The exit codes. Survivors are no failure.
@@ -40,7 +39,7 @@ func run(ctx context.Context, args []string, out, errs io.Writer) int {
 		return code
 	}
 	o, err := parse(args, out)
-	if errors.Is(err, pflag.ErrHelp) {
+	if errors.Is(err, flag.ErrHelp) {
 		return 0
 	}
 	if err != nil {
@@ -50,7 +49,7 @@ func run(ctx context.Context, args []string, out, errs io.Writer) int {
 	if err != nil {
 		return fail(exitFailed, err)
 	}
-	if err := o.complete(scores); err != nil {
+	if o.packages, err = o.chosen(scores); err != nil {
 		return fail(exitUsage, err)
 	}
 	if o.since != "" {

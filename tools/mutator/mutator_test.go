@@ -60,7 +60,7 @@ func TestEachVerdictReachesThePage(t *testing.T) {
 	assert.Contains(t, out, "not viable: 2")
 	assert.Contains(t, out, "TestBroken of small: it fails without a mutant")
 	assert.Contains(t, read(t, root, pageFile), "| `small` | 4 | 4 | 1 | 1 | 1 | 1 | 50.0 % | 0 | 2 |  |\n")
-	assert.NoDirExists(t, filepath.Join(root, "small/litter"))
+	assert.NoDirExists(t, filepath.Join(root, "small", "litter"))
 
 	_, rest, _ := strings.Cut(out, "\nlived ")
 	write(t, root, pageFile, read(t, root, pageFile)+"`"+strings.Fields(rest)[0]+"` is equivalent.\n")
@@ -113,7 +113,7 @@ func TestUsageErrors(t *testing.T) {
 		"":                        "name a package",
 		"absent":                  "absent is no package",
 		"small --with absent":     "absent is no package",
-		"small --fast":            "unknown flag",
+		"small --fast":            "not defined",
 		"small --workers 0":       "expected at least 1",
 		"small --sample -1":       "expected at least 0",
 		"small --budget NaN":      "expected seconds",

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"errors"
+	"flag"
 	"fmt"
 	"io"
 	"maps"
@@ -10,8 +12,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/spf13/pflag"
 )
 
 const usage = `usage: bash tools/mutate [options] [package ...]
@@ -32,19 +32,18 @@ type options struct {
 	again    bool
 	table    bool
 	plan     plan
-	given    func(flag string) bool
+	given    map[string]bool // By the names of the flags.
 }
 
-// parse reads the command line. It returns pflag.ErrHelp after it has printed the usage.
+// parse reads the command line. It returns flag.ErrHelp after it has printed the usage.
 func parse(args []string, out io.Writer) (options, error) {
 	var o options
-	f := pflag.NewFlagSet("mutate", pflag.ContinueOnError)
-	f.SortFlags = false
-	f.Usage = func() { _, _ = fmt.Fprint(out, usage, f.FlagUsages()) }
+	f := flag.NewFlagSet("mutate", flag.ContinueOnError)
+	f.SetOutput(io.Discard)
 	f.IntVar(&o.plan.Sample, "sample", 0, "try `N` mutants of each package; 0 is all")
 	f.Uint64Var(&o.plan.Seed, "seed", 0, "draw the sample by seed `N`")
 	f.Float64Var(&o.plan.Budget, "budget", 0, "give a mutant `SECONDS` of each package's tests; 0 is all")
-	f.StringSliceVar(&o.plan.With, "with", nil, "run the tests of these `PACKAGES` after a package's own")
+	with := f.String("with", "", "run the tests of these `PACKAGES` after a package's own")
 	f.StringVar(&o.plan.Skip, "skip", "", "leave out the tests that match `REGEXP`")
 	f.BoolVar(&o.again, "again", false, "try the recorded survivors, and correct the score")
 	only := f.String("only", "", "try the mutants whose names match `REGEXP`; only --again records them")
@@ -54,13 +53,20 @@ func parse(args []string, out io.Writer) (options, error) {
 	f.DurationVar(&o.patience, "patience", 10*time.Second, "give a test this long, plus 10 usual times")
 	f.StringVar(&o.root, "root", ".", "the `FOLDER` of the module")
 	err := f.Parse(args)
+	for ; err == nil && f.NArg() > 0; err = f.Parse(f.Args()[1:]) { // Options may follow a package.
+		o.packages = append(o.packages, path.Clean(f.Arg(0)))
+	}
+	if errors.Is(err, flag.ErrHelp) {
+		_, _ = fmt.Fprint(out, usage)
+		f.SetOutput(out)
+		f.PrintDefaults()
+	}
 	if err != nil {
 		return o, err
 	}
-	o.given = f.Changed
-	for _, dir := range f.Args() {
-		o.packages = append(o.packages, path.Clean(dir))
-	}
+	o.given = map[string]bool{}
+	f.Visit(func(given *flag.Flag) { o.given[given.Name] = true })
+	o.plan.With = strings.FieldsFunc(*with, func(r rune) bool { return r == ',' })
 	if o.only, err = regexp.Compile(*only); err != nil {
 		return o, fmt.Errorf("--only: %w", err)
 	}
@@ -82,7 +88,7 @@ func (o options) check() error {
 		return fmt.Errorf("--patience %v: expected at least 0s", o.patience)
 	case strings.HasPrefix(o.since, "-"):
 		return fmt.Errorf("--since %s: expected a commit", o.since)
-	case o.again && (o.given("sample") || o.given("seed")):
+	case o.again && (o.given["sample"] || o.given["seed"]):
 		return fmt.Errorf("--again takes the sample of %s: leave out --sample and --seed", scoresFile)
 	}
 	for _, dir := range slices.Concat(o.packages, o.plan.With) {
@@ -94,40 +100,40 @@ func (o options) check() error {
 	return nil
 }
 
-// complete fills in the default packages.
-func (o *options) complete(scores map[string]score) error {
+// chosen returns the packages of the command line, or else those that have a score.
+func (o options) chosen(scores map[string]score) ([]string, error) {
 	if len(o.packages) == 0 {
 		o.packages = slices.Sorted(maps.Keys(scores))
 	}
 	if len(o.packages) == 0 {
-		return fmt.Errorf("%s has no scores: name a package", scoresFile)
+		return nil, fmt.Errorf("%s has no scores: name a package", scoresFile)
 	}
 	for _, dir := range o.packages {
 		if _, ok := scores[dir]; o.again && !ok {
-			return fmt.Errorf("--again: %s has no score: run it without --again first", dir)
+			return nil, fmt.Errorf("--again: %s has no score: run it without --again first", dir)
 		}
 	}
-	return nil
+	return o.packages, nil
 }
 
 // partial reports whether a run leaves out mutants of the plan.
-func (o options) partial() bool { return o.since != "" || o.given("only") }
+func (o options) partial() bool { return o.since != "" || o.given["only"] }
 
 // amend returns a recorded plan with the fields that the command line gives.
 func (o options) amend(p plan) plan {
-	if o.given("sample") || o.partial() && !o.again {
+	if o.given["sample"] || o.partial() && !o.again {
 		p.Sample = o.plan.Sample
 	}
-	if o.given("seed") {
+	if o.given["seed"] {
 		p.Seed = o.plan.Seed
 	}
-	if o.given("budget") {
+	if o.given["budget"] {
 		p.Budget = o.plan.Budget
 	}
-	if o.given("with") {
+	if o.given["with"] {
 		p.With = o.plan.With
 	}
-	if o.given("skip") {
+	if o.given["skip"] {
 		p.Skip = o.plan.Skip
 	}
 	return p
