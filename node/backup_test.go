@@ -88,3 +88,17 @@ func TestASurvivorHasEveryAcknowledgedMessage(t *testing.T) {
 		require.Equal(t, []string{"a", "b", "new"}, payloads)
 	})
 }
+
+// The registers still have the instances since the last checkpoint.
+func TestASurvivorRepeatsNoInstanceOfItsHistory(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{Processes: 1})
+		at := c.Broadcast(1, []byte("a"))
+		c.Stop(1)
+		s, err := node.OpenSurvivor("p1", storage.Options{FS: c.Files(1)})
+		require.NoError(t, err)
+		defer s.Close()
+		require.Equal(t, at.Instance+1, s.Decided)
+		require.Equal(t, s.Decided, s.Next)
+	})
+}

@@ -57,3 +57,13 @@ func TestOnlyARefusalOfTheCurrentReadAllEndsIt(t *testing.T) {
 	p.Receive(2, register.NackReadAll{To: m, Higher: round(9, 2)})
 	require.Equal(t, 1, ends)
 }
+
+func TestARepeatedReadAllIsNotPromisedAgain(t *testing.T) {
+	p := newPromiser(fake.NewDisk[register.Promise]())
+	p.Receive(2, readAll(1, 1, 2))
+	p.disk.ForceAll()
+	require.Len(t, p.links.Take(), 1)
+	p.Receive(2, readAll(1, 1, 2))
+	p.disk.ForceAll()
+	require.Empty(t, p.links.Take())
+}

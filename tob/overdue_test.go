@@ -47,3 +47,19 @@ func TestTheLongestMessageOfACorrectProcessIsVouchedFor(t *testing.T) {
 func TestAnUnsignedFrameHasNoDigest(t *testing.T) {
 	require.Empty(t, tob.DigestOf(batch(stranger(0), 1, "a")))
 }
+
+// The messages that wait for a signature share memory with those that are sealed before them.
+func TestMessagesThatWaitBehindASealedFrameKeepTheirOrder(t *testing.T) {
+	e := newWary(t)
+	e.lead(2)
+	e.broadcast("a")
+	e.broadcast("12345678", "12345678", "12345678", "12345678", "abcdefgh", "z")
+	e.decided(signed(e.own(), 1, "a"))
+	e.lead(1)
+	for len(e.consensus.proposals) > 0 {
+		p := e.consensus.proposals[0]
+		e.consensus.proposals = e.consensus.proposals[1:]
+		e.decide(p)
+	}
+	require.Equal(t, []string{"3/0 abcdefgh", "3/1 z"}, e.delivered[5:])
+}

@@ -157,3 +157,27 @@ func TestAnEpochShowsWhatWaits(t *testing.T) {
 	messages, _ := o.epoch.Backlog()
 	require.Equal(t, 6, messages)
 }
+
+// Parts.Stable is called once with each message, also if an image replaces some instances of its epoch.
+func TestAnInstallWithinAnEpochKeepsItsStableMessages(t *testing.T) {
+	o := newPreordering(t)
+	o.rebuild(func(p *tob.Parts) { p.Images = true })
+	o.learned = []tob.Broadcast{ofStranger(1, "a"), ofStranger(2, "b")}
+	o.Launch()
+	table := tob.NewClients(o.limits, true, tob.Checkpoint{Next: 1})
+	table.Deliver(batch(stranger(0), 1, "a"))
+	o.install(table.Checkpoint())
+	o.disk.Force()
+	o.decided(batch(stranger(0), 2, "b"))
+	require.Equal(t, []string{"a", "b"}, o.stable)
+}
+
+func TestTheBroadcastOfAForgottenClientExpiresWithTheEpoch(t *testing.T) {
+	o := newPreordering(t, func(l *tob.Limits) { l.Clients = 1 })
+	var outcome tob.Outcome
+	o.BroadcastAs(ofStranger(3, "gap"), once(t, &outcome))
+	o.decided(join(batch(stranger(0), 1, "a"), batch(stranger(1), 1, "b")))
+	require.Equal(t, tob.Pending, outcome.Status)
+	o.decided(register.Value{0xc0})
+	require.Equal(t, tob.Expired, outcome.Status)
+}

@@ -1,6 +1,7 @@
 package state_test
 
 import (
+	"io"
 	"slices"
 	"testing"
 
@@ -117,4 +118,19 @@ func TestATrailCountsBytesAndFindsEntries(t *testing.T) {
 	for n, l := range []register.Instance{2, 2, 4} {
 		require.Equal(t, tob.Position{Instance: l}, trail.Position(uint64(n)))
 	}
+}
+
+func TestAnImageThatIsNoNewerIsNotRestored(t *testing.T) {
+	a := recovered(t, &echo{restore: io.ErrUnexpectedEOF}, &files{})
+	require.NoError(t, a.Restore(state.Base{Next: a.Next()}))
+}
+
+// unsynced is a Durable machine whose disk has failed.
+type unsynced struct{ echo }
+
+func (*unsynced) Sync() error { return io.ErrShortWrite }
+
+func TestAFailedSyncFailsTheStart(t *testing.T) {
+	_, err := state.Recover(config, &unsynced{}, &files{})
+	require.ErrorIs(t, err, io.ErrShortWrite)
 }
