@@ -85,3 +85,11 @@ func TestAPeerThatIsLevelLeavesNoProcessBehind(t *testing.T) {
 	require.True(t, left)
 	require.Equal(t, register.Instance(5), first)
 }
+
+func TestARestartAtACheckpointKeepsTheHistory(t *testing.T) {
+	e, a := withImages(t), batch(stranger(0), 1, "a")
+	e.learn(1, a)
+	e.disk.Durable[0] = tableAfter(a)
+	e.start(2, e.disk)
+	require.Equal(t, []register.Value{a}, e.history.Batches)
+}

@@ -134,3 +134,8 @@ func TestAFailedSyncFailsTheStart(t *testing.T) {
 	_, err := state.Recover(config, &unsynced{}, &files{})
 	require.ErrorIs(t, err, io.ErrShortWrite)
 }
+
+func TestASessionWithAKeyTakesAnEmptyCommand(t *testing.T) {
+	w := newWary(t, &echo{}, &files{})
+	require.Equal(t, state.Applied, w.do(w.open(1), "").Status)
+}
