@@ -5,8 +5,6 @@ package storage
 import (
 	"testing"
 
-	"testing"
-
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 )

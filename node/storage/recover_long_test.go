@@ -6,9 +6,6 @@ import (
 	"slices"
 	"testing"
 
-	"slices"
-	"testing"
-
 	"github.com/stretchr/testify/require"
 )
 
