@@ -47,9 +47,11 @@ func TestARestoredClusterContinuesItsBackup(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := nodetest.New(t, nodetest.Config{Processes: 1})
 		c.Broadcast(1, []byte("a"))
+		_, err := c.Node(1).Backup(t.Context(), io.Discard, node.BackupOptions{Stale: true})
+		require.NoError(t, err)
 		c.Broadcast(1, []byte("b"))
 		var b bytes.Buffer
-		_, err := c.Node(1).Backup(t.Context(), &b, node.BackupOptions{})
+		_, err = c.Node(1).Backup(t.Context(), &b, node.BackupOptions{})
 		require.NoError(t, err)
 		_, full := io.Pipe()
 		require.NoError(t, full.Close())

@@ -11,8 +11,12 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/node/backup"
+	"paxon/node/storage"
 	"paxon/process"
+	"paxon/seasons"
+	"paxon/seasons/catalog"
 	"paxon/tob"
+	"paxon/wire"
 )
 
 // A late heartbeat must not hide that a peer has come back with an older directory.
@@ -90,4 +94,25 @@ func TestRestoredRegistersServeAndSurvive(t *testing.T) {
 
 func TestAConfigErrorWithoutALineNamesNone(t *testing.T) {
 	require.NotContains(t, (&ConfigError{File: "node.yaml", Key: "dir"}).Error(), ":0")
+}
+
+// A correct leader with other limits would be taken for faulty.
+func TestOnlyProcessesAmongLiarsMustAgreeOnTheLimitsOfAProposal(t *testing.T) {
+	byzantine, err := catalog.ByName("byzantine")
+	require.NoError(t, err)
+	require.Contains(t, vouched(byzantine, seasons.DefaultOptions()), "batch-bytes=")
+	require.Empty(t, vouched(seasons.Paxos(), seasons.DefaultOptions()))
+}
+
+func TestADirectoryIsReadByTheFormatOfItsRecords(t *testing.T) {
+	require.True(t, holdsRegisters(storage.Identity{Variant: "caspaxos"}))
+	require.False(t, holdsRegisters(storage.Identity{Variant: "caspaxos", Records: "of a broadcast"}))
+
+	byzantine, err := catalog.ByName("byzantine")
+	require.NoError(t, err)
+	records, err := wire.New(wire.Vmihailenco, anys(byzantine.Records())...)
+	require.NoError(t, err)
+	like, _, err := storedBy(storage.Identity{Variant: "unknown", Records: recordFormat(byzantine, records)})
+	require.NoError(t, err)
+	require.NotNil(t, like.Liars)
 }
