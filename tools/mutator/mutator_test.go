@@ -53,7 +53,7 @@ func succeed(t *testing.T, root string, args ...string) string {
 func TestEachVerdictReachesThePage(t *testing.T) {
 	t.Parallel()
 	root := fixture(t)
-	out := succeed(t, root, "small", "--patience", "2s")
+	out := succeed(t, root, "small", "--patience", "1m")
 	assert.Regexp(t, `lived +small/small.go:Clamp:\w{6} line 8: n \[> → >=\] limit`, out)
 	assert.Regexp(t, `unreached +small/small.go:Double:`, out)
 	assert.Regexp(t, `timed out +small/small.go:Signal:`, out)
@@ -72,7 +72,7 @@ func TestEachVerdictReachesThePage(t *testing.T) {
 
 func TestEveryOperatorIsSwitched(t *testing.T) {
 	t.Parallel()
-	out := succeed(t, fixture(t), "operators", "--workers", "2")
+	out := succeed(t, fixture(t), "operators", "--workers", "2", "--patience", "1m")
 	assert.Contains(t, out, "| `operators` | 50 | 50 | 50 | 0 | 0 | 0 | 100.0 % |")
 }
 
@@ -105,6 +105,16 @@ func TestAnInterruptedRunLeavesNothing(t *testing.T) {
 	left, err := os.ReadDir(temp)
 	require.NoError(t, err)
 	assert.Empty(t, left)
+}
+
+func TestABlockedTestTimesOut(t *testing.T) {
+	root := t.TempDir()
+	write(t, root, "blocked", "#!/bin/sh\nsleep 3600\n")
+	require.NoError(t, os.Chmod(filepath.Join(root, "blocked"), 0o700))
+	blocked := []test{{program: program{path: "./blocked"}}}
+	v, _, err := worker{root: root}.run(t.Context(), blocked, "MUTANT=0", 100*time.Millisecond, time.Hour)
+	require.NoError(t, err)
+	assert.Equal(t, timedOut, v)
 }
 
 func TestUsageErrors(t *testing.T) {

@@ -167,6 +167,8 @@ func (w worker) run(
 	switch {
 	case ctx.Err() != nil:
 		return "", 0, ctx.Err()
+	case err != nil && limited.Err() != nil:
+		return timedOut, 0, nil
 	case cmd.ProcessState == nil:
 		return "", 0, err
 	case err == nil:
@@ -174,7 +176,7 @@ func (w worker) run(
 	case cmd.ProcessState.Exited():
 		return killed, 0, nil
 	}
-	return timedOut, 0, nil // Both limits of time end the process by a signal.
+	return timedOut, 0, nil // The limit of processor time ends the process by a signal.
 }
 
 // sweep removes what a test process left behind, so that the next mutant does not meet it.
