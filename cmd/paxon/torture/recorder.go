@@ -37,8 +37,12 @@ func (r *recorder) add(o history.Operation) {
 	r.history = append(r.history, o)
 }
 
-// all is the history. Call it once add is not called any more.
-func (r *recorder) all() []history.Operation { return r.history }
+// all is the history so far.
+func (r *recorder) all() []history.Operation {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.history // Later calls of add change none of these operations.
+}
 
 // A value stands for a message in the history. It has the size of the payload, so that the history stays
 // small.
