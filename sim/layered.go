@@ -28,7 +28,7 @@ func NewLayered(c Config, seed uint64, trace *Trace) *Layered {
 		r.edits.layered = true
 	}
 	limits := r.limits()
-	limits.ClientIdle = 4 + limits.ClientIdle/6 // An absence often outlasts a client.
+	limits.ClientIdle = r.leastIdle() + limits.ClientIdle/6 // An absence often outlasts a client.
 	if c.Variant.Liars != nil {
 		limits.Payload, limits.PendingBytes = 1024, 2048 // The payloads of a layer may hold signatures.
 	}

@@ -252,13 +252,24 @@ func (r *runner) limits() tob.Limits {
 		Batch: 32 + r.random.IntN(128), Window: 1 + uint64(r.random.IntN(4)),
 		Update:          32 + r.random.IntN(256),
 		CheckpointBytes: 128 + r.random.IntN(512), CheckpointBatches: 2 + uint64(r.random.IntN(8)),
-		ClientIdle: 4 + uint64(r.random.IntN(60)), Clients: 3 + r.random.IntN(6),
+		ClientIdle: r.leastIdle() + uint64(r.random.IntN(60)), Clients: 3 + r.random.IntN(6),
 	}
 	if r.most > 0 {
 		limits.Batch += 64 * r.runs.IntN(4) // A frame of many messages takes some room.
 	}
 	limits.Ahead = limits.Window * (2 + uint64(r.random.IntN(2)))
 	return limits
+}
+
+// leastIdle is the least Limits.ClientIdle of a run. A small batch may hold only one frame, so the frames of
+// many processes wait for many instances. If all of them expire meanwhile, their senders repeat them under
+// new names, and the queue never gets shorter.
+func (r *runner) leastIdle() uint64 {
+	const few = 7
+	if n := r.config.Processes; n > few {
+		return 2 * uint64(n)
+	}
+	return 4
 }
 
 // ackDelay is how long links wait for a packet that can carry an acknowledgement.

@@ -6,8 +6,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/cmd/paxon/simulate"
+	"paxon/machine/machinetest/rig"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
+	"paxon/sim"
+	"paxon/sim/liar"
 )
 
 // The seeds of this file are findings of .ci/hunt.
@@ -25,8 +28,15 @@ func TestOnlyAcceptorsMakeAQuorumAfterTheFaults(t *testing.T) {
 	require.Nil(t, simulate.Consensus(v, 5, 0).Do(654, false).Violation)
 }
 
-// No number of processes suits this variant. The error must then be about the variant.
+// No number of processes suits the first variant. A number above the limit would hide that reason.
 func TestAVariantThatTakesNoNumberKeepsTheUsualOne(t *testing.T) {
 	require.Equal(t, 3, byName(t, "byzantine=leaderless").Usual(3))
 	require.Equal(t, 6, byName(t, "byzantine=leaderless+fall").Usual(3))
+}
+
+// With a ClientIdle below the number of processes, the frames of this run expired at the leader for seconds.
+func TestFramesOfManyProcessesDoNotExpireInTheQueue(t *testing.T) {
+	c := sim.DefaultConfig(byName(t, "byzantine=leaderless+fall"), 11)
+	c.Liars, c.Lies, c.Steps = 2, liar.Lies(), 1_000_000
+	require.Nil(t, simulate.Machine(c, rig.Change{}).Do(1798274160000702, false).Violation)
 }
