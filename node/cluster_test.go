@@ -89,7 +89,7 @@ func (c *cluster) open(ids ...process.ID) {
 		n, err := Open(c.configs[id])
 		require.NoError(c.t, err)
 		c.nodes[id] = n
-		c.relays[id].to(n.Addr().String())
+		c.relays[id].to(n.Addr().String(), n.ended)
 	}
 }
 
@@ -199,6 +199,7 @@ type relay struct {
 	listener net.Listener
 	mu       sync.Mutex
 	target   string
+	ended    <-chan struct{} // After the end of the process, another test may have its port.
 }
 
 func newRelay(t testing.TB) *relay {
@@ -214,8 +215,13 @@ func newRelay(t testing.TB) *relay {
 				return
 			}
 			r.mu.Lock()
-			target := r.target
+			target, ended := r.target, r.ended
 			r.mu.Unlock()
+			select {
+			case <-ended:
+				target = ""
+			default:
+			}
 			out, err := net.Dial("tcp", target)
 			if err != nil {
 				_ = in.Close()
@@ -240,10 +246,10 @@ func pass(to, from net.Conn) {
 
 func (r *relay) address() string { return r.listener.Addr().String() }
 
-func (r *relay) to(address string) {
+func (r *relay) to(address string, ended <-chan struct{}) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.target = address
+	r.target, r.ended = address, ended
 }
 
 func payloads(deliveries []Delivery) []string {

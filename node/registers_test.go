@@ -71,7 +71,7 @@ func (c *registersCluster) open(ids ...process.ID) {
 		r, err := OpenRegisters(config)
 		require.NoError(c.t, err)
 		c.running[id] = r
-		c.relays[id].to(r.Addr().String())
+		c.relays[id].to(r.Addr().String(), r.ended)
 	}
 }
 

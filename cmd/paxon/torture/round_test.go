@@ -108,7 +108,7 @@ func TestRound(t *testing.T) {
 	config.Duration = 2 * longestGap
 	shown := false
 	config.Progress = func(time.Duration) { shown = true }
-	report, err := Round(t.Context(), config)
+	report, err := roundUntil(t, config, func(r history.Result) bool { return r.Counts.Reads > 0 })
 	require.NoError(t, err)
 	require.Equal(t, history.OK, report.Result.Verdict)
 	require.Positive(t, report.Result.Counts.Reads)
@@ -125,12 +125,15 @@ func delivered(r Report) int {
 	return r.Result.Counts.Messages - r.Result.Counts.Unknown + r.Result.Counts.UnknownSeen
 }
 
-// untilWrong keeps the clients going after the time of the round, until the history is wrong. So a slow
-// machine shows the same faults as a fast one. It gives up after a minute.
-type untilWrong struct{ *broadcasts }
+// prolonged keeps the clients going after the time of the round, until the history has enough. So a slow
+// machine shows as much as a fast one. It gives up after a minute.
+type prolonged struct {
+	*broadcasts
+	enough func(history.Result) bool
+}
 
-func (u untilWrong) clients() []func(context.Context) error {
-	all := u.broadcasts.clients()
+func (p prolonged) clients() []func(context.Context) error {
+	all := p.broadcasts.clients()
 	return []func(context.Context) error{func(timed context.Context) error {
 		ctx, stop := context.WithTimeout(context.WithoutCancel(timed), time.Minute)
 		defer stop()
@@ -139,8 +142,7 @@ func (u untilWrong) clients() []func(context.Context) error {
 			group.Go(func() error { return client(ctx) })
 		}
 		for <-timed.Done(); wait(ctx, betweenLooks); {
-			result, err := history.Check(u.recorder.all(), u.Check)
-			if err == nil && result.Verdict == history.Violation {
+			if result, err := history.Check(p.recorder.all(), time.Minute); err == nil && p.enough(result) {
 				stop()
 			}
 		}
@@ -148,12 +150,18 @@ func (u untilWrong) clients() []func(context.Context) error {
 	}}
 }
 
+// roundUntil is Round with prolonged clients.
+func roundUntil(t *testing.T, config Config, enough func(history.Result) bool) (Report, error) {
+	t.Helper()
+	r := newRound(config)
+	return r.judge(t.Context(), prolonged{&broadcasts{round: r}, enough})
+}
+
 // requireViolation wants the history of a round refused.
 func requireViolation(t *testing.T, config Config) {
 	t.Helper()
 	config.Settle = 200 * time.Millisecond // What is broken may never settle.
-	r := newRound(config)
-	report, err := r.judge(t.Context(), untilWrong{&broadcasts{round: r}})
+	report, err := roundUntil(t, config, func(r history.Result) bool { return r.Verdict == history.Violation })
 	var violation *ViolationError
 	require.ErrorAs(t, err, &violation)
 	require.Equal(t, history.Violation, violation.Verdict)
@@ -259,7 +267,7 @@ func TestUnsettled(t *testing.T) {
 	f.each = (*clienttest.Member).Stall
 	config := f.config()
 	config.Settle = 50 * time.Millisecond
-	report, err := Round(t.Context(), config)
+	report, err := roundUntil(t, config, func(r history.Result) bool { return r.Counts.Unknown > 0 })
 	var settle *SettleError
 	require.ErrorAs(t, err, &settle)
 	require.ErrorContains(t, err, "had not answered the broadcast")
