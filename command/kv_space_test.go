@@ -368,7 +368,7 @@ func (s *space) reclaimed(most int64, processes ...int) {
 // process keeps anything of the keys. No value comes back, also not from a process that was down all the
 // time. With more keys it takes longer:
 //
-//	go test ./command -run TestKVSpace -v -timeout 2h -kv-keys 1000000
+//	go test -tags long ./command -run TestKVSpace -v -timeout 2h -kv-keys 1000000
 func TestKVSpace(t *testing.T) {
 	s := &space{kvProcesses: startKV(t, 5), keys: *spaceKeys, begun: time.Now()}
 	s.each("set", func(pipe redis.Pipeliner, i int) {

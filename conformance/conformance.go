@@ -102,8 +102,8 @@ func Votes() Assumptions {
 	return a
 }
 
-// Suffice says whether these processes make progress while all others are down. Enough counts only the
-// acceptors of Within.
+// Suffice says whether these processes make progress while all others are down. With a rule in Enough,
+// only the acceptors of Within count.
 func (a Assumptions) Suffice(up []process.ID) bool {
 	if a.Enough == nil {
 		return len(up) >= cmp.Or(a.Needed, process.Majority(a.WithDefaults().Processes))

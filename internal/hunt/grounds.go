@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"paxon/internal/compositions"
 	"paxon/internal/laws"
@@ -43,16 +44,20 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 	}
 	of := func(unit string, all []string) string { return fmt.Sprintf("%s; there are %d", unit, len(all)) }
 	scripts := filepath.Join(clone, ".ci")
+	const short, long = 10 * time.Minute, 30 * time.Minute // That is many times the usual time of a job.
+	g := func(name string, share int, patience time.Duration, unit string, next func() (job, bool)) *ground {
+		return &ground{name: name, share: share, patience: patience, unit: unit, next: next}
+	}
 	return []*ground{
-		{name: "compositions", share: 9, unit: of("compositions", all), next: draw().parts(all, 10)},
-		{name: "listed", share: 2, unit: of("compositions", listed), next: draw().parts(listed, 500)},
-		{name: "machines", share: 3, unit: "runs", next: draw().machines(all, listed)},
-		{name: "liars", share: 2, unit: "runs", next: draw().liars(all)},
-		{name: "caspaxos", share: 1, unit: "runs", next: draw().caspaxos()},
-		{name: "walk", share: 2, unit: "walks", next: draw().walks()},
-		{name: "torture", share: 3, unit: "histories", next: draw().torture(listed)},
-		{name: "fuzz", share: 4, unit: of("packages", fuzzed), next: draw().fuzz(scripts, fuzzed)},
-		{name: "searches", share: 6, unit: of("packages", searched), next: searches(scripts, searched)},
+		g("compositions", 9, short, of("compositions", all), draw().parts(all, 10)),
+		g("listed", 2, short, of("compositions", listed), draw().parts(listed, 500)),
+		g("machines", 3, short, "runs", draw().machines(all, listed)),
+		g("liars", 2, short, "runs", draw().liars(all)),
+		g("caspaxos", 1, long, "runs", draw().caspaxos()),
+		g("walk", 2, short, "walks", draw().walks()),
+		g("torture", 3, short, "histories", draw().torture(listed)),
+		g("fuzz", 4, long, of("packages", fuzzed), draw().fuzz(scripts, fuzzed)),
+		g("searches", 6, long, of("packages", searched), draw().searches(scripts, searched)),
 	}, nil
 }
 
@@ -177,14 +182,14 @@ func (d *drawer) fuzz(scripts string, packages []string) func() (job, bool) {
 	}
 }
 
-// searches runs the tests that are too long for .ci/run. They have no seed, so each runs once.
-func searches(scripts string, packages []string) func() (job, bool) {
+// searches runs the tests that are too long for .ci/run. They have no seed, so each runs at most once.
+func (d *drawer) searches(scripts string, packages []string) func() (job, bool) {
+	next, left := d.rounds(packages), len(packages)
 	return func() (job, bool) {
-		if len(packages) == 0 {
+		if left == 0 {
 			return job{}, false
 		}
-		j := job{[]string{"bash", filepath.Join(scripts, "tagged"), laws.HuntTag, packages[0]}, 1, true}
-		packages = packages[1:]
-		return j, true
+		left--
+		return job{[]string{"bash", filepath.Join(scripts, "tagged"), laws.HuntTag, next()}, 1, true}, true
 	}
 }

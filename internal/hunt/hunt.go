@@ -35,6 +35,8 @@ type job struct {
 type ground struct {
 	name, unit string
 	share      int // Its part of the time, relative to the other grounds.
+	// patience bounds a job. A job that takes longer hangs, which is a finding.
+	patience time.Duration
 	// next draws the next job. The second result is false if the ground has no more.
 	next func() (job, bool)
 
@@ -48,9 +50,7 @@ type ground struct {
 type hunt struct {
 	grounds  []*ground
 	workers  int
-	duration time.Duration // No job begins later.
-	grace    time.Duration // Running jobs get this much more time.
-	patience time.Duration // A job that takes longer hangs, which is a finding.
+	duration time.Duration // Only the first job of a ground begins later.
 	folder   string        // Of the findings. It exists afterwards only if there is one.
 	out      io.Writer
 	progress io.Writer
@@ -63,8 +63,6 @@ type hunt struct {
 // run does the jobs and prints a table. The error reports findings, or a folder that cannot be written.
 func (h *hunt) run(ctx context.Context) error {
 	h.end = time.Now().Add(h.duration)
-	ctx, cancel := context.WithDeadline(ctx, h.end.Add(h.grace))
-	defer cancel()
 	if err := os.MkdirAll(h.folder, 0o755); err != nil {
 		return err
 	}
@@ -94,10 +92,13 @@ func (h *hunt) run(ctx context.Context) error {
 func (h *hunt) take() (*ground, job) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	for time.Now().Before(h.end) {
-		open := slices.DeleteFunc(slices.Clone(h.grounds), func(g *ground) bool { return g.closed })
+	for {
+		left := max(time.Until(h.end), 0)
+		open := slices.DeleteFunc(slices.Clone(h.grounds), func(g *ground) bool {
+			return g.closed || left == 0 && (g.running > 0 || g.spent > 0)
+		})
 		if len(open) == 0 {
-			break
+			return nil, job{}
 		}
 		g := slices.MinFunc(open, func(a, b *ground) int {
 			return cmp.Or(cmp.Compare(a.running*b.share, b.running*a.share),
@@ -106,12 +107,11 @@ func (h *hunt) take() (*ground, job) {
 		if j, ok := g.next(); ok {
 			g.running++
 			_, _ = fmt.Fprintf(h.progress, "\r\x1b[K%v left, %d findings; now: %s",
-				time.Until(h.end).Round(time.Second), h.findings, g.name)
+				left.Round(time.Second), h.findings, g.name)
 			return g, j
 		}
 		g.closed = true
 	}
-	return nil, job{}
 }
 
 // do runs a job in a new folder, which stays if the job fails.
@@ -121,7 +121,7 @@ func (h *hunt) do(ctx context.Context, g *ground, j job) error {
 		return err
 	}
 	begun := time.Now()
-	failure := h.execute(ctx, j, dir)
+	failure := execute(ctx, j, dir, g.patience)
 	command := strings.Join(j.args, " ")
 
 	h.mu.Lock()
@@ -133,7 +133,7 @@ func (h *hunt) do(ctx context.Context, g *ground, j job) error {
 		g.passed++
 		g.units += j.units
 	case ctx.Err() != nil:
-		h.say("Cut off, without a result: %s\n", command)
+		h.say("Interrupted, without a result: %s\n", command)
 	default:
 		h.findings++
 		g.findings++
@@ -142,14 +142,15 @@ func (h *hunt) do(ctx context.Context, g *ground, j job) error {
 			g.closed = true
 			h.say("The ground %s is closed after %d findings.\n", g.name, mostFindings)
 		}
-		text := fmt.Sprintf("%s\n# %v\n", command, failure)
+		text := fmt.Sprintf("%s\n# %v\n# The programs paxon and walk.test are in the folder hunt-bin.\n",
+			command, failure)
 		return os.WriteFile(filepath.Join(dir, "command.txt"), []byte(text), 0o644)
 	}
 	return os.RemoveAll(dir)
 }
 
 // execute runs a job in dir, and leaves no process and no temporary file behind.
-func (h *hunt) execute(ctx context.Context, j job, dir string) (err error) {
+func execute(ctx context.Context, j job, dir string, patience time.Duration) (err error) {
 	output, err := os.Create(filepath.Join(dir, "output.txt"))
 	if err != nil {
 		return err
@@ -161,7 +162,7 @@ func (h *hunt) execute(ctx context.Context, j job, dir string) (err error) {
 	}
 	defer os.RemoveAll(tmp) //nolint:errcheck // The job has its result already.
 
-	patient, cancel := context.WithTimeout(ctx, h.patience)
+	patient, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	c := child.Command(patient, dir, j.args[0], j.args[1:]...)
 	c.Stdout, c.Stderr, c.Env = output, output, append(os.Environ(), "TMPDIR="+tmp)
@@ -182,7 +183,7 @@ func (h *hunt) execute(ctx context.Context, j job, dir string) (err error) {
 	err = c.Wait()
 	_ = kill() // It fails if the job has left no process.
 	if err != nil && ctx.Err() == nil && patient.Err() != nil {
-		return fmt.Errorf("no end after %v", h.patience)
+		return fmt.Errorf("no end after %v", patience)
 	}
 	return err
 }

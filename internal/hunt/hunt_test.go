@@ -18,7 +18,7 @@ import (
 
 // scripted is a ground that runs each script once.
 func scripted(name string, scripts ...string) *ground {
-	return &ground{name: name, unit: "scripts", share: 1, next: func() (job, bool) {
+	return &ground{name: name, unit: "scripts", share: 1, patience: time.Hour, next: func() (job, bool) {
 		if len(scripts) == 0 {
 			return job{}, false
 		}
@@ -32,7 +32,7 @@ func newHunt(t *testing.T, grounds ...*ground) (*hunt, *strings.Builder) {
 	t.Helper()
 	out := new(strings.Builder)
 	return &hunt{
-		grounds: grounds, workers: 2, duration: time.Hour, patience: time.Hour,
+		grounds: grounds, workers: 2, duration: time.Hour,
 		folder: filepath.Join(t.TempDir(), "findings"), out: out, progress: io.Discard,
 	}, out
 }
@@ -49,7 +49,7 @@ func TestAFindingLeavesAFolderAndTheHuntGoesOn(t *testing.T) {
 	} {
 		text, err := os.ReadFile(filepath.Join(folders[0], name))
 		require.NoError(t, err)
-		assert.Equal(t, want, string(text))
+		assert.Contains(t, string(text), want)
 	}
 	assert.Contains(t, out.String(), "Finding in "+folders[0])
 	assert.Regexp(t, `good +│.*│ +2 │ +4 │ scripts │ +0 │`, out.String())
@@ -72,19 +72,19 @@ func TestAGroundClosesAfterManyFindings(t *testing.T) {
 
 func TestAJobThatHangsIsAFinding(t *testing.T) {
 	h, out := newHunt(t, scripted("stuck", "ulimit -c 0; exec sleep 1000"))
-	h.patience = 50 * time.Millisecond
+	h.duration, h.grounds[0].patience = 0, 50*time.Millisecond // The time of the hunt is up long before.
 	require.Error(t, h.run(t.Context()))
 	assert.Contains(t, out.String(), "no end after 50ms")
 }
 
 func TestAnInterruptedJobIsNoFinding(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
-	h, out := newHunt(t, &ground{name: "endless", share: 1, next: func() (job, bool) {
+	h, out := newHunt(t, &ground{name: "endless", share: 1, patience: time.Hour, next: func() (job, bool) {
 		time.AfterFunc(20*time.Millisecond, interrupt)
 		return job{args: []string{"sleep", "1000"}}, true
 	}})
 	require.NoError(t, h.run(ctx))
-	assert.Contains(t, out.String(), "Cut off, without a result: sleep 1000")
+	assert.Contains(t, out.String(), "Interrupted, without a result: sleep 1000")
 	assert.NoDirExists(t, h.folder)
 }
 
@@ -100,7 +100,7 @@ func TestGroundsGetTheirShares(t *testing.T) {
 
 	h.end = time.Now()
 	g, _ := h.take()
-	assert.Nil(t, g, "no job begins after the end")
+	assert.Nil(t, g, "no further job begins after the end")
 }
 
 func TestTheSeedDeterminesTheJobs(t *testing.T) {

@@ -33,7 +33,11 @@ const (
 )
 
 func main() {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
+	if !signal.Ignored(syscall.SIGHUP) { // It is under nohup.
+		signals = append(signals, syscall.SIGHUP)
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), signals...)
 	var progress io.Writer = io.Discard
 	if term.IsTerminal(int(os.Stderr.Fd())) {
 		progress = os.Stderr
@@ -66,7 +70,6 @@ func run(ctx context.Context, args []string, seedText string, out, progress io.W
 	}
 	h := hunt{
 		grounds: chosen, workers: runtime.GOMAXPROCS(0), duration: duration,
-		grace: 2 * time.Minute, patience: 20 * time.Minute,
 		folder: filepath.Join(clone, fmt.Sprint("hunt-", seed)), out: out, progress: progress,
 	}
 	h.say("The first seed is %d. To draw the same jobs again: SEED=%[1]d bash .ci/hunt %s\n",
