@@ -107,3 +107,17 @@ func TestEachMajorityOfAcceptorsHasAMember(t *testing.T) {
 	c.Members = ids{1}
 	require.Equal(t, ids{1}, c.Acceptors())
 }
+
+func TestEditsThatDoNotGoWithAuxiliariesAreRejected(t *testing.T) {
+	for want, edit := range map[string]tob.Edit{
+		"fewer auxiliaries than members": {Assist: ids{4}},
+		"at most 160":                    {Limits: tob.Agreed{Clients: 1000}},
+	} {
+		c := newAuxiliary(t)
+		c.Roles.Auxiliary = func(p process.ID) bool { return p == 1 || p == 4 }
+		var err error
+		c.Edit(edit, func(_ tob.Configuration, given error) { err = given })
+		c.Launch()
+		require.ErrorContains(t, err, want)
+	}
+}

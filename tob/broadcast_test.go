@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/process"
 	"paxon/register"
 	"paxon/tob"
 )
@@ -133,4 +134,49 @@ func TestLateMessagesAreRelayedInBatches(t *testing.T) {
 	}
 	e.Overdue(1)
 	require.Equal(t, []string{"p3 FORWARD[a b]", "p3 FORWARD[cc]"}, e.sent())
+}
+
+func TestBroadcastEachRejectsOnlyMessagesThatExist(t *testing.T) {
+	var rejected []int
+	full := func([][]byte, tob.Done) (int, tob.Outcome) { return 0, tob.Outcome{Status: tob.Full} }
+	tob.BroadcastEach(full, longest(2), nil, func(i int, _ tob.Outcome) { rejected = append(rejected, i) })
+	require.Equal(t, []int{0, 1}, rejected)
+}
+
+func TestARejectedMessageOfAClientDoesNotWait(t *testing.T) {
+	e := newEnd(t)
+	require.Equal(t, tob.TooLarge, e.BroadcastAs(ofStranger(1, "too large"), func(tob.Outcome) {}).Status)
+	require.Zero(t, e.Waiting())
+}
+
+func TestPendingBytesEndACallWithinAFrame(t *testing.T) {
+	e := newEnd(t, func(l *tob.Limits) { l.PendingBytes = 20 })
+	taken, o := e.BroadcastAll(longest(5), func(int, int, tob.Outcome) {})
+	require.Equal(t, tob.Full, o.Status)
+	require.Equal(t, 2, taken)
+}
+
+func TestMessagesOfOneCallShareAFrameUntilItIsFull(t *testing.T) {
+	e, all := newEnd(t), slices.Repeat([][]byte{[]byte("123456")}, 5)
+	e.BroadcastAll(all, func(int, int, tob.Outcome) {})
+	e.lead(1)
+	want := tob.AppendRun(tob.AppendRun(nil, e.own(), 1, all[:4]), e.own(), 5, all[4:])
+	require.EqualValues(t, want, e.consensus.last().value)
+}
+
+func TestARunHasAtLeastTwoMessages(t *testing.T) {
+	require.True(t, tob.Valid(register.Value{0x97, 1, 1, 0, 1, 1, 2, 0xc4, 4, 0xc4, 0, 0xc4, 0}))
+	require.False(t, tob.Valid(register.Value{0x97, 1, 1, 0, 1, 1, 1, 0xc4, 2, 0xc4, 0}))
+}
+
+func TestARunHoldsPayloadsAtTheBoundsOfTheirHeaders(t *testing.T) {
+	for _, n := range []int{math.MaxUint8, math.MaxUint8 + 1, math.MaxUint16, math.MaxUint16 + 1} {
+		require.True(t, tob.Valid(tob.AppendRun(nil, stranger(0), 1, [][]byte{make([]byte, n), nil})), n)
+	}
+}
+
+func TestASignatureHasAtMostMaxSignatureBytes(t *testing.T) {
+	m := ofStranger(1, "a")
+	require.True(t, tob.Valid(tob.AppendSigned(nil, m, make([]byte, process.MaxSignature))))
+	require.False(t, tob.Valid(tob.AppendSigned(nil, m, make([]byte, process.MaxSignature+1))))
 }

@@ -229,3 +229,37 @@ func TestANewcomerCopiesTheHistoryUpToItsTable(t *testing.T) {
 	require.Equal(t, []string{"2/0 b", "2/1 c", "3/0 d"}, e.delivered)
 	require.EqualValues(t, 3, e.Delivered())
 }
+
+func TestASoundTextDoesNotHideANumberOutOfRange(t *testing.T) {
+	c := ofEpoch(1)
+	c.Homes = []tob.Home{{Process: tob.MaxID + 1, Address: "there"}}
+	_, ok := tob.ParseConfiguration(c.Batch())
+	require.False(t, ok)
+}
+
+func TestAConfigurationShowsItsDisksOnceTheyHaveChanged(t *testing.T) {
+	c := ofEpoch(1)
+	c.Disks = make([]process.SharedDisk, 1)
+	require.NotContains(t, c.String(), "disks=")
+	c.Disks[0].Name = "named"
+	require.Contains(t, c.String(), "disks=1:")
+}
+
+func TestAStartWithoutStoredConfigurationsTellsNoSubscriber(t *testing.T) {
+	newEnd(t).rebuild(func(p *tob.Parts) {
+		p.Configurations = tob.Founding(1, tob.Homeless(ids{1, 2, 3}), p.Limits)
+		p.Configurations.Subscribe(func() { t.Error("nothing has changed") })
+	})
+}
+
+// A crash would take the table, so the leader must not make the newcomer a member before.
+func TestANewcomerReportsItsProgressOnceItsTableIsDurable(t *testing.T) {
+	e := newEnd(t).rebuild(func(p *tob.Parts) { p.Configurations = tob.Joining(1, p.Limits) })
+	e.Receive(2, tob.Base{First: 3, Checkpoint: tob.Checkpoint{Next: 3}})
+	e.Launch()
+	require.EqualValues(t, 1, e.Progress().Next)
+	e.history.Forced()
+	e.disk.ForceAll()
+	e.decided(register.Value{0xc0})
+	require.EqualValues(t, 4, e.Progress().Next)
+}

@@ -72,3 +72,24 @@ func TestABallotServesOneAttempt(t *testing.T) {
 	require.Equal(t, []string{"L1 in 5.p1.1: [a]", "L1 in 6.p1.1: [a]", "L1 in 10.p1.1: [a]"},
 		e.consensus.take())
 }
+
+func TestANoOpDuringAPauseDoesNotEndADuel(t *testing.T) {
+	e, b := newDuelling(t)
+	for range 18 {
+		e.decided(register.Value{0xc0})
+	}
+	b.resume()
+	e.Launch()
+	e.decided(register.Value{0xc0})
+	require.Equal(t, []int{0, 1}, b.pauses)
+}
+
+func TestLostNoOpsAreNoDuel(t *testing.T) {
+	e, b := newDuelling(t)
+	e.decide(e.consensus.last())
+	e.consensus.highest = 100
+	for range 60 {
+		e.decided(batch(stranger(0), 2, "skipped"))
+	}
+	require.Empty(t, b.pauses)
+}

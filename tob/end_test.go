@@ -217,7 +217,7 @@ func (c *fakeConsensus) Accepted(l register.Instance, k register.Round) (registe
 func (c *fakeConsensus) Permitted(register.Instance) bool { return false }
 
 func (c *fakeConsensus) Highest() register.Instance    { return c.highest }
-func (c *fakeConsensus) Settle(next register.Instance) { c.settled = next }
+func (c *fakeConsensus) Settle(next register.Instance) { c.settled = max(c.settled, next) }
 func (c *fakeConsensus) Forget(below register.Instance) {
 	c.note(fmt.Sprintf("forget below %d", below))
 }

@@ -77,3 +77,9 @@ func TestInstallRenamesNoMessage(t *testing.T) {
 	e.lead(1)
 	require.Equal(t, []string{"L9 in 1.p1.1: [b]"}, e.consensus.take())
 }
+
+func TestAnInstallNeedsImages(t *testing.T) {
+	e := newEnd(t)
+	e.install(tob.Checkpoint{Next: 9})
+	require.Panics(t, func() { e.disk.Force() })
+}

@@ -88,3 +88,26 @@ func TestTwoLostOffersInARowPauseTheFastRound(t *testing.T) {
 	require.True(t, f.closed)
 	require.Equal(t, []string{"p2 FORWARD[b]"}, e.sent())
 }
+
+func TestAWonOfferClearsTheLossesAlthoughTheNextFollowsAtOnce(t *testing.T) {
+	e, f := newOffering(t)
+	e.broadcast("a")
+	e.decided(register.Value{0xc0})
+	e.broadcast("b")
+	e.decide(e.consensus.last())
+	e.decided(register.Value{0xc0})
+	require.False(t, f.closed)
+}
+
+func TestABatchWhoseMessagesAreDeliveredIsNoLoss(t *testing.T) {
+	e, f := newOffering(t)
+	e.lead(1)
+	for i := range uint64(2) {
+		forwarded := batch(stranger(0), i+1, "a")
+		e.Receive(2, tob.Forward{Frames: forwarded})
+		e.Launch()
+		e.decided(join(forwarded, batch(stranger(1), i+1, "b")))
+	}
+	require.Len(t, e.consensus.take(), 2)
+	require.False(t, f.closed)
+}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/register"
 	"paxon/tob"
 )
 
@@ -62,4 +63,62 @@ func TestMessagesThatWaitBehindASealedFrameKeepTheirOrder(t *testing.T) {
 		e.decide(p)
 	}
 	require.Equal(t, []string{"3/0 abcdefgh", "3/1 z"}, e.delivered[5:])
+}
+
+func TestAForgottenClientHidesNoLateMessage(t *testing.T) {
+	e := newWary(t, func(l *tob.Limits) { l.ClientIdle = 2 })
+	e.Receive(2, tob.Forward{Frames: signed(stranger(0), 2, "gap")})
+	for range 4 {
+		e.decided(register.Value{0xc0})
+	}
+	e.Receive(2, tob.Forward{Frames: signed(tob.Client{Process: 2, Born: e.Next()}, 1, "a")})
+	require.Equal(t, 1, e.Overdue(9))
+}
+
+func TestASignedMessageThatIsLongerThanABatchGoesAlone(t *testing.T) {
+	e := newWary(t, func(l *tob.Limits) { l.Batch = 1 })
+	e.lead(2)
+	e.broadcast("a")
+	require.Equal(t, []string{"p2 FORWARD[a]"}, e.sent())
+	e.Overdue(1)
+	require.Equal(t, []string{"p2 FORWARD[a]", "p3 FORWARD[a]", "p4 FORWARD[a]"}, e.sent())
+}
+
+func TestMessagesThatJustFillAFrameAreSealedTogetherAtOnce(t *testing.T) {
+	e := newWary(t)
+	e.lead(2)
+	e.broadcast("a")
+	e.broadcast("12345678", "12345678", "12345678", "12345678", "12")
+	require.Equal(t, []string{"p2 FORWARD[a]", "p2 FORWARD[12345678 12345678 12345678 12345678 12]"},
+		e.sent())
+}
+
+func TestEachMessageOfARunCountsForTheQuotaOfItsSender(t *testing.T) {
+	e := newWary(t)
+	run := tob.AppendSignedRun(nil, stranger(0), 1, longest(2*e.limits.Pending), key(2))
+	require.True(t, e.Receive(2, tob.Forward{Frames: run}))
+	require.False(t, e.Receive(2, tob.Forward{Frames: signed(stranger(1), 1, "a")}))
+}
+
+func TestPendingBytesDoNotCountSignatures(t *testing.T) {
+	m, none := ofStranger(1, "a"), func(tob.Outcome) {}
+	for _, first := range []func(e *end){
+		func(e *end) { e.broadcast("a") },
+		func(e *end) { e.BroadcastSigned(m, key(2).Sign(tob.Statement(m)), none) },
+	} {
+		e := newWary(t)
+		first(e)
+		e.Limits.PendingBytes = len(tob.AppendSigned(nil, m, nil)) - 2 // The empty binary.
+		require.Equal(t, tob.Full, e.Broadcast(nil, none).Status)
+		e.Limits.PendingBytes++
+		require.Equal(t, tob.Pending, e.Broadcast(nil, none).Status)
+	}
+}
+
+// TO4: a table that follows the history tells the clients of a key by their signatures.
+func TestAFrameBehindADuplicateKeepsItsSignature(t *testing.T) {
+	e, a, b := newWary(t), signed(stranger(0), 1, "a"), signed(stranger(1), 1, "b")
+	e.decided(a)
+	e.decided(join(a, b))
+	require.Equal(t, []register.Value{a, b}, e.history.Batches)
 }

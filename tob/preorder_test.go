@@ -181,3 +181,48 @@ func TestTheBroadcastOfAForgottenClientExpiresWithTheEpoch(t *testing.T) {
 	o.decided(register.Value{0xc0})
 	require.Equal(t, tob.Expired, outcome.Status)
 }
+
+func TestABacklogHasTheBytesOfOwnAndForwardedMessages(t *testing.T) {
+	o, forwarded := newPreordering(t), batch(stranger(0), 1, "forwarded")
+	o.Receive(2, tob.Forward{Frames: forwarded})
+	o.broadcast("own")
+	_, bytes := o.epoch.Backlog()
+	require.Equal(t, len(forwarded)+len(batch(o.own(), 1, "own")), bytes)
+}
+
+func TestASealedEpochGoesOnBehindABatchFromThePool(t *testing.T) {
+	o := newPreordering(t)
+	o.plan.Sealed = true
+	o.broadcast("a")
+	o.decide(o.consensus.last())
+	require.Equal(t, []string{"L1 in 1.p1.1: [a]"}, o.consensus.take())
+}
+
+func TestThePoolFillsTheRoomThatStableMessagesLeave(t *testing.T) {
+	o := newPreordering(t, func(l *tob.Limits) { l.Batch = 4 * len(batch(stranger(0), 1, "a")) })
+	o.plan = tob.Plan{Sealed: true, Rest: []tob.Broadcast{ofStranger(1, "a"), ofStranger(2, "b")}}
+	o.broadcast("x", "y", "z")
+	require.Equal(t, []string{"L1 in 1.p1.1: [a b x y]"}, o.consensus.take())
+}
+
+func TestAStableMessageThatIsLongerThanABatchGoesAlone(t *testing.T) {
+	o := newPreordering(t, func(l *tob.Limits) { l.Batch = 1 })
+	o.learned = []tob.Broadcast{ofStranger(1, "a"), ofStranger(2, "b")}
+	o.Launch()
+	require.Equal(t, []string{"L1 in 1.p1.1: [a]"}, o.consensus.take())
+}
+
+// Trap 4.
+func TestADeliveredStableMessageHidesNoHole(t *testing.T) {
+	o := newPreordering(t)
+	o.learned = []tob.Broadcast{ofStranger(1, "a")}
+	o.Launch()
+	o.decide(o.consensus.last())
+	o.consensus.highest = o.Next()
+	require.True(t, o.epoch.Hole())
+}
+
+func TestTheEpochOfATableWithoutClientsIsNoClient(t *testing.T) {
+	c := tob.NewClients(limits(), true, tob.Checkpoint{Next: 4}).Checkpoint()
+	require.Equal(t, c, tob.NewClients(limits(), true, c).Checkpoint())
+}

@@ -221,3 +221,39 @@ func TestEachProcessIsAskedForAnInstanceThatOthersHaveDropped(t *testing.T) {
 	}
 	require.Contains(t, asked, "p4 PULL(L1)")
 }
+
+// All that are ahead may have joined in instances that this process lacks.
+func TestAStrangerLeavesAProcessBehindOnlyByItsAnswer(t *testing.T) {
+	for _, images := range []bool{false, true} {
+		e := newEnd(t)
+		e.more, e.images = 2, images
+		e.start(1, e.disk)
+		founding := tob.Founding(1, tob.Homeless(ids{1, 2, 3}), e.limits)
+		e.rebuild(func(p *tob.Parts) { p.Configurations = founding })
+		e.heard(4, 9)
+		e.heard(4, 9)
+		e.Receive(4, tob.Update{First: 5, Next: 9})
+		_, left := e.LeftBehind()
+		require.Equal(t, !images, left)
+		e.heard(5, 9)
+		e.heard(5, 9)
+		_, left = e.LeftBehind()
+		require.False(t, left, "p5 has not answered yet")
+	}
+}
+
+func TestAPeerWhoseHistoryBeginsAtTheNextInstanceKeepsItsTurn(t *testing.T) {
+	e := newEnd(t)
+	e.Receive(2, tob.Update{First: 2, Next: 9})
+	e.Receive(2, tob.Update{First: 1, Batches: []register.Value{nil}, Next: 9})
+	e.heard(3, 9)
+	e.heard(3, 9)
+	require.Equal(t, []string{"p2 PULL(L2)"}, e.sent())
+}
+
+func TestANewcomerAsksForABaseOnlyIfItsNextInstanceIsDropped(t *testing.T) {
+	e := newEnd(t).rebuild(func(p *tob.Parts) { p.Configurations = tob.Joining(1, p.Limits) })
+	e.Receive(2, tob.Update{First: 1, Next: 9})
+	e.Receive(3, tob.Update{First: 2, Next: 9})
+	require.Equal(t, []string{"p3 PULLBASE()"}, e.sent())
+}

@@ -227,3 +227,37 @@ func TestAKeeperWithoutACopyGetsTheValueOfADecision(t *testing.T) {
 		"p2 DECISION(L1,1.p1.1)", fmt.Sprintf("p3 DECISION(L1,1.p1.1,%d bytes)", len(p.value)),
 	}, c.sent())
 }
+
+func TestAStandingMayLieBehindAllMessagesThatWait(t *testing.T) {
+	c := newRemote(t)
+	var o tob.Outcome
+	c.BroadcastAs(ofStranger(1, "a"), once(t, &o))
+	c.ReceiveRole(2, tob.Response{Next: 9, Standings: []tob.Standing{
+		{State: tob.ClientState{Client: stranger(0), Sequence: 3}},
+	}})
+	require.Equal(t, tob.Forgotten, o.Status)
+}
+
+func TestARemoteProcessRemembersItsOwnClientAndTheNewestOthers(t *testing.T) {
+	c := newCast(t, tob.Roles{Keepers: ids{2, 3}, Learners: ids{2}}, func(l *tob.Limits) { l.Clients = 1 })
+	broadcast := func(of tob.Client) tob.Status {
+		return c.BroadcastAs(tob.Broadcast{Client: of, Sequence: 1}, func(tob.Outcome) {}).Status
+	}
+	for _, of := range []tob.Client{c.own(), stranger(0), stranger(1)} {
+		broadcast(of)
+		c.receipt(of, 1, 1, c.Next())
+	}
+	require.Equal(t, []tob.Status{tob.Delivered, tob.Pending, tob.Delivered},
+		[]tob.Status{broadcast(c.own()), broadcast(stranger(0)), broadcast(stranger(1))})
+}
+
+func TestTheReceiptsOfAnAnswerEndWhereItsStandingsAre(t *testing.T) {
+	far := tob.Client{Process: 3, Born: 1}
+	c := newCast(t, tob.Roles{Keepers: ids{1, 2}, Learners: ids{1}})
+	c.learn(1, batch(far, 1, "a"))
+	c.ReceiveRole(3, tob.Ask{Missing: []tob.Missing{{Client: far, First: 1, Last: 9, Since: 1}}})
+	c.learn(2, batch(far, 2, "b"))
+	c.told()
+	c.history.Serve()
+	require.Equal(t, []string{"p3 RESPONSE([#1 at 1/0],next=L2)"}, c.told())
+}

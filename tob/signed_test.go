@@ -329,3 +329,36 @@ func FuzzSigned(f *testing.F) {
 type credulous struct{ process.Signer }
 
 func (credulous) Check(process.ID, []byte, process.Signature) bool { return true }
+
+func TestMessagesGoOutAgainOnceTheTestimoniesHaveEnded(t *testing.T) {
+	for next, want := range map[register.Instance][]string{
+		2: {"p2 FORWARD[x]"}, 3: {"p2 PULL(L2)", "p3 PULL(L2)"},
+	} {
+		e := newWary(t)
+		e.lead(2)
+		e.broadcast("x")
+		e.sent()
+		update := tob.Update{First: 1, Batches: []register.Value{signed(stranger(0), 1, "a")}, Next: next}
+		e.Receive(2, update)
+		e.Receive(3, update)
+		e.Launch()
+		require.Equal(t, want, e.sent())
+	}
+}
+
+func TestAmongLiarsAProcessIsLeftBehindAfterFourVainPulls(t *testing.T) {
+	e := newWary(t)
+	leftAfter := func(next uint64) bool {
+		e.heard(2, next)
+		e.heard(3, next)
+		_, left := e.LeftBehind()
+		return left
+	}
+	e.Receive(2, tob.Update{First: 5, Next: 9})
+	e.Receive(3, tob.Update{First: 1, Next: 9}) // It claims the history, and sends none.
+	for range 4 {
+		require.False(t, leftAfter(9))
+	}
+	require.True(t, leftAfter(9))
+	require.False(t, leftAfter(1), "no correct process is ahead any more")
+}

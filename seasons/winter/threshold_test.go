@@ -5,7 +5,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/omega"
 	"paxon/process"
+	"paxon/register"
+	"paxon/seasons"
+	"paxon/tob"
 )
 
 func ids(n int) []process.ID {
@@ -78,4 +82,32 @@ func needed(n, faulty, recovered int) int {
 			return size
 		}
 	}
+}
+
+// One of n − n_f members never crashes.
+func TestInstancesAreHeldOnceAllButTheFaultyHaveDeliveredThem(t *testing.T) {
+	for lacking, want := range []bool{true, true, false, false} {
+		progress := func(p process.ID) omega.Progress {
+			if int(p) <= lacking {
+				return omega.Progress{Next: 6}
+			}
+			return omega.Progress{Next: 7}
+		}
+		require.Equal(t, want, hold(1)(ids(5), progress, 7), lacking)
+	}
+}
+
+func TestAProcessCountsAgainInTheLifeThatItsConfigurationNames(t *testing.T) {
+	for life, want := range map[process.Incarnation]bool{1: true, 2: false} {
+		rule := threshold{faulty: 1, restarts: map[process.ID]process.Incarnation{5: 2}}
+		rule.life = func(register.Instance, process.ID) process.Incarnation { return life }
+		require.Equal(t, want, rule.enough(1, true, ids(5), ids(3)), life)
+	}
+}
+
+func TestASecondLifeNeedsConfigurationsAndIncarnations(t *testing.T) {
+	c, heard := tob.Joining(1, tob.Limits{}), func(process.ID) process.Incarnation { return 1 }
+	require.True(t, revives(seasons.Host{Configurations: c, Heard: heard}))
+	require.False(t, revives(seasons.Host{Configurations: c}))
+	require.False(t, revives(seasons.Host{Heard: heard}))
 }
