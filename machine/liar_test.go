@@ -178,3 +178,22 @@ func TestASessionNeedsItsSecret(t *testing.T) {
 		require.ErrorIs(t, err, machine.ErrNoEffect)
 	})
 }
+
+// Images of different instances would never confirm each other.
+func TestAReplicaThatLagsWaitsAtTheCut(t *testing.T) {
+	var release chan struct{}
+	run(t, byzantine(), func(config *machine.Config, m *counter) {
+		if config.Node.Process == 3 {
+			release = make(chan struct{})
+			m.before = func(machine.Command) { <-release }
+		}
+	}, func(c *cluster) {
+		c.do(c.at[2], "a", 1)
+		c.truncate(1, 2, 4)
+		c.do(c.at[2], "a", 2)
+		c.pass(100 * time.Millisecond)
+		close(release)
+		c.agree(map[string]int{"a": 2})
+		require.Equal(t, c.status(2).Image, c.status(3).Image)
+	})
+}

@@ -120,3 +120,16 @@ func TestOpenRefuses(t *testing.T) {
 		require.ErrorContains(t, err, want)
 	}
 }
+
+func TestAMonitorShowsAReplicaOnlyWhereThereIsOne(t *testing.T) {
+	run(t, nodetest.Config{Variant: "roles=pal.pal.a"}, nil, func(c *cluster) {
+		at := c.do(c.at[1], "a", 1).At
+		s, err := c.at[1].Monitor().Status(c.ctx)
+		require.NoError(c.t, err)
+		require.Greater(c.t, s.Replica.Applied, at.Instance)
+		require.NoError(c.t, s.Replica.Blocked)
+		s, err = c.at[3].Monitor().Status(c.ctx)
+		require.NoError(c.t, err)
+		require.Nil(c.t, s.Replica)
+	})
+}

@@ -76,3 +76,42 @@ func TestSalvageFollowerReadsADirectoryWithoutImages(t *testing.T) {
 		require.Equal(t, map[string]int{"a": 1}, m.counts)
 	})
 }
+
+func TestAFollowerNeedsItsImageOnceItHasTruncated(t *testing.T) {
+	const stranded = "waits for a peer that has one"
+	synctest.Test(t, func(t *testing.T) {
+		var f *machine.Follower
+		open := func(n node.Config) (_ *node.Node, err error) {
+			n.RetainBytes, n.Options.Limits.CheckpointBatches = 1, 1
+			if f, err = machine.Follow(machine.Config{Node: n, ImageBytes: 1}, newCounter()); err != nil {
+				return nil, err
+			}
+			return f.Node(), nil
+		}
+		c := nodetest.New(t, nodetest.Config{Processes: 1, Open: open})
+		giveUp := func() string {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+			defer cancel()
+			err := f.Await(ctx, 9)
+			require.ErrorIs(t, err, context.DeadlineExceeded)
+			return err.Error()
+		}
+		require.NotContains(t, giveUp(), stranded)
+		for range 2 {
+			c.Broadcast(1, []byte("a"))
+			giveUp()
+		}
+		c.Stop(1)
+		s, err := node.OpenSurvivor("p1", storage.Options{FS: c.Files(1)})
+		require.NoError(t, err)
+		require.Greater(t, s.First, register.Instance(1))
+		m := newCounter()
+		require.NoError(t, machine.SalvageFollower(t.Context(), s, m))
+		require.Equal(t, map[string]int{"a": 2}, m.counts)
+		require.NoError(t, s.Close())
+
+		require.NoError(t, c.Files(1).RemoveAll("p1/machine"))
+		c.Start(1)
+		require.Contains(t, giveUp(), stranded)
+	})
+}

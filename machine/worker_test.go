@@ -1,6 +1,7 @@
 package machine_test
 
 import (
+	"context"
 	"errors"
 	"io"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
@@ -16,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/machine"
+	"paxon/node"
 	"paxon/node/nodetest"
 )
 
@@ -134,4 +137,82 @@ func TestAFailedFetchIsRetriedAfterAGrowingPause(t *testing.T) {
 		full.Store(false)
 		c.agree(map[string]int{"a": 1})
 	})
+}
+
+func TestOnlyACommandThatOutlastsThePatienceIsBlocked(t *testing.T) {
+	var release chan struct{}
+	run(t, nodetest.Config{Processes: 1}, func(c *machine.Config, m *counter) {
+		c.Patience, release = time.Second, make(chan struct{})
+		m.before = func(machine.Command) { <-release }
+	}, func(c *cluster) {
+		defer close(release)
+		c.pass(2500 * time.Millisecond)
+		require.Nil(c.t, c.status(1).Blocked, "the machine is idle")
+		c.submit(1, "a")
+		c.pass(900 * time.Millisecond)
+		require.Nil(c.t, c.status(1).Blocked)
+		c.pass(time.Second)
+		require.NotNil(c.t, c.status(1).Blocked)
+	})
+}
+
+func TestTruncateEndsWithItsContext(t *testing.T) {
+	run(t, nodetest.Config{Processes: 1}, nil, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		_, err := c.at[1].Truncate(c.within(0))
+		require.ErrorIs(c.t, err, context.DeadlineExceeded)
+	})
+}
+
+// syncing is a Durable machine that keeps nothing. Its Sync fails while broken holds.
+type syncing struct {
+	*counter
+	broken atomic.Bool
+}
+
+func (*syncing) Open() ([]byte, error) { return nil, nil }
+
+func (*syncing) ApplyAll(b *machine.Batch) {
+	for b.Next() {
+		b.Return(nil)
+	}
+	b.Mark()
+}
+
+func (s *syncing) Sync() error {
+	if s.broken.Load() {
+		return errBusy
+	}
+	return nil
+}
+
+func TestTheHistoryOfADurableMachineGoesOnlyBehindASync(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m := &syncing{counter: newCounter()}
+		var r *machine.Replica[*syncing]
+		open := func(n node.Config) (_ *node.Node, err error) {
+			if r, err = machine.Open(machine.Config{Node: n}, m); err != nil {
+				return nil, err
+			}
+			return r.Node(), nil
+		}
+		c := nodetest.New(t, nodetest.Config{Processes: 1, Open: open})
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		for _, want := range []error{nil, errBusy} {
+			m.broken.Store(want != nil)
+			_, err := r.Do(ctx, nil)
+			require.NoError(t, err)
+			_, err = r.Truncate(ctx)
+			require.ErrorIs(t, err, want)
+		}
+		require.ErrorIs(t, c.AwaitEnd(1), errBusy)
+	})
+}
+
+func TestAMachineThatCannotRecoverFailsOpen(t *testing.T) {
+	m := &syncing{counter: newCounter()}
+	m.broken.Store(true)
+	_, err := machine.Open(alone(t), m)
+	require.ErrorIs(t, err, errBusy)
 }

@@ -2,12 +2,15 @@ package node
 
 import (
 	"context"
+	"errors"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
+	"golang.org/x/sync/semaphore"
 
 	"paxon/caspaxos"
 	"paxon/node/backup"
@@ -115,4 +118,86 @@ func TestADirectoryIsReadByTheFormatOfItsRecords(t *testing.T) {
 	like, _, err := storedBy(storage.Identity{Variant: "unknown", Records: recordFormat(byzantine, records)})
 	require.NoError(t, err)
 	require.NotNil(t, like.Liars)
+}
+
+func TestAnAddressThatOnlyTellsWhereToListenYieldsToTheAnnouncedOne(t *testing.T) {
+	for listed, want := range map[string]string{"a:0": "b:2", ":1": "b:2", "0.0.0.0:1": "b:2", "a:1": "a:1"} {
+		require.Equal(t, want, Config{Process: 1, Peers: map[process.ID]string{1: listed}}.own("b:2"))
+	}
+}
+
+func TestTheLongestHostNameMayHaveTheHighestPort(t *testing.T) {
+	longest := strings.Repeat("a.", 126) + "a:65535"
+	require.NoError(t, checkDialled("peers", longest))
+	require.Error(t, checkDialled("peers", "a"+longest))
+}
+
+func TestDeliverGetsTheOffsetsOfABatch(t *testing.T) {
+	var at []tob.Position
+	l := &broadcasts{indicate: func(d Delivery) { at = append(at, d.Position) }}
+	l.deliver(3, tob.AppendRun(nil, tob.Client{}, 1, make([][]byte, 2)))
+	require.Equal(t, []tob.Position{{Instance: 3}, {Instance: 3, Offset: 1}}, at)
+}
+
+func TestTheNewestBytesBeginAtAMarkThatHasJustAsMany(t *testing.T) {
+	var s sizes
+	s.add(1, 10)
+	s.add(2, 10)
+	require.EqualValues(t, 2, s.newest(10))
+}
+
+func TestTimeoutsMayHaveTheirLeastValues(t *testing.T) {
+	const ms = time.Millisecond
+	least := Timeouts{Heartbeat: ms, Retransmit: ms, RetransmitMax: ms, Suspect: 2 * ms, SuspectMax: 2 * ms}
+	require.NoError(t, least.check())
+}
+
+func TestACommandIsAListThatBeginsWithAProgram(t *testing.T) {
+	for list, valid := range map[string]bool{"[echo, hi]": true, "[]": true, `["", hi]`: false} {
+		_, err := ReadConfig(writeConfig(t, goodConfig+"onLeader: "+list+"\n"))
+		require.Equal(t, valid, err == nil, "%s: %v", list, err)
+	}
+}
+
+func TestExplainNamesJoinAsOnlyIfItIsGiven(t *testing.T) {
+	l, err := loadWith("PAXON_PROCESS=3")
+	require.NoError(t, err)
+	require.NotContains(t, l.Explain(), "by joinAs")
+}
+
+func TestALayerJudgesOnlyTheVariantOfADirectoryThatHasOne(t *testing.T) {
+	c, refusal := newCluster(t, 1, "paxos", nil), errors.New("another variant")
+	refuse := func(string) error { return refusal }
+	require.NoError(t, c.configs[1].CheckDirectoryOf(refuse))
+	c.open(1)
+	require.ErrorIs(t, c.configs[1].CheckDirectoryOf(refuse), refusal)
+}
+
+// stall holds up the event loop until the test ends, and returns a context that has ended.
+func stall(t *testing.T, r *running) context.Context {
+	t.Helper()
+	r.inbox.post(func() { <-t.Context().Done() })
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	return ctx
+}
+
+func TestAProcessWhoseEventLoopDoesNotAnswerIsStalled(t *testing.T) {
+	_, n := lonely(t, nil)
+	require.ErrorAs(t, n.Healthy(stall(t, n.running)), new(*StalledError))
+}
+
+func TestRegistersTellAStallFromTheirEnd(t *testing.T) {
+	c := newRegistersCluster(t, nil)
+	stalled, closed := c.running[1], c.running[2]
+	require.ErrorAs(t, stalled.Healthy(stall(t, stalled.running)), new(*StalledError))
+	c.close(2)
+	require.ErrorIs(t, closed.Healthy(t.Context()), ErrClosed)
+}
+
+func TestAChangeThatWaitsForRoomEndsWithItsContext(t *testing.T) {
+	r := &Registers{running: newRunning(1, testLogger(), nil), room: semaphore.NewWeighted(0)}
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	require.ErrorIs(t, r.wait(ctx), context.Canceled)
 }

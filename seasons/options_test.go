@@ -2,6 +2,7 @@ package seasons_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -110,4 +111,10 @@ func TestCheckAtItsBounds(t *testing.T) {
 	}
 	o.Omega = omega.Config{Interval: 1, Timeout: 2, Increase: 1, MaxTimeout: 2}
 	require.NoError(t, o.Check())
+}
+
+func TestALongRoundTripDoublesIntoTheLongestWaits(t *testing.T) {
+	o := seasons.OptionsFor(time.Minute)
+	require.Equal(t, 2*time.Minute, o.Retransmit.Interval)
+	require.Equal(t, 2*time.Minute, o.Omega.MaxTimeout)
 }

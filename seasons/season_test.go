@@ -7,7 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/quorum"
 	"paxon/seasons"
+	"paxon/tob"
 )
 
 // season is a season that adds 1 to the variant's number of crashes, to show that it was applied.
@@ -108,4 +110,32 @@ func TestParametersAreInTheName(t *testing.T) {
 		require.ErrorAs(t, err, &parameters, odd)
 		require.ErrorContains(t, err, "expected at most 100 letters, digits and any of")
 	}
+}
+
+func unchanged(v seasons.Variant) seasons.Variant { return v }
+
+func TestParametersMayHaveAllLettersAndDigits(t *testing.T) {
+	_, err := seasons.Compose(seasons.Season{Name: "a", Parameters: "azAZ09", Apply: unchanged})
+	require.NoError(t, err)
+}
+
+func TestAnEditFitsOnlyEditableSeasonsAndTheirChecks(t *testing.T) {
+	odd := seasons.Season{Name: "odd", Editable: true, Apply: unchanged, Check: func(n int) error {
+		if n%2 == 0 {
+			return errors.New("an even number")
+		}
+		return nil
+	}}
+	three, two := tob.Configuration{Members: processes{1, 2, 3}}, tob.Configuration{Members: processes{1, 2}}
+	v, err := seasons.Compose(odd)
+	require.NoError(t, err)
+	require.NoError(t, v.Fits(three))
+	require.ErrorContains(t, v.Fits(two), "an even number")
+	v.Quorums = &quorum.System{}
+	require.NoError(t, v.Fits(three))
+	require.ErrorContains(t, v.Fits(two), "an even number")
+
+	v, err = seasons.Compose(odd, seasons.Season{Name: "fixed", Apply: unchanged})
+	require.NoError(t, err)
+	require.ErrorContains(t, v.Fits(three), "the season fixed keeps the processes")
 }

@@ -1,0 +1,42 @@
+package node
+
+import (
+	"errors"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/node/link"
+	"paxon/process"
+	"paxon/seasons"
+)
+
+func TestAPeerThatRemembersProgressIsRefusedForOtherReasons(t *testing.T) {
+	_, n := lonely(t, nil)
+	refusal := errors.New("other founders")
+	c := link.Config{Judge: func(process.ID, link.Introduction) error { return refusal }}
+	n.remind(&c, nil, "")
+	for stable := range uint64(2) {
+		require.ErrorIs(t, c.Judge(2, link.Introduction{Stable: stable}), refusal)
+	}
+}
+
+// Two greetings with different directories may both pass Recognize, before either is stored.
+func TestOnlyTheFirstDirectoryOfAPeerIsMet(t *testing.T) {
+	_, n := lonely(t, nil)
+	var c link.Config
+	n.recognize(&c, seasons.Paxos(), "", func(process.ID) string { return "" })
+	require.NoError(t, c.Met(2, "first", link.Start{}))
+	require.ErrorIs(t, c.Met(2, "other", link.Start{}), link.ErrUnknown)
+	require.NoError(t, c.Met(2, "first", link.Start{}))
+}
+
+func TestAStrangerNeedsALaterEpochAnIDAndAnAddress(t *testing.T) {
+	_, n := lonely(t, nil)
+	address, refusal := newRelay(t).address(), "is not among the peers"
+	require.ErrorContains(t, n.admitStranger(4, link.Introduction{Address: address}), refusal)
+	require.ErrorContains(t, n.admitStranger(4, link.Introduction{Epoch: 1}), refusal)
+	later := link.Introduction{Epoch: 1, Address: address}
+	require.ErrorContains(t, n.admitStranger(MaxID+1, later), refusal)
+	require.NoError(t, n.admitStranger(MaxID, later))
+}
