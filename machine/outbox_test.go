@@ -68,7 +68,7 @@ func TestCommandsThatArriveTogetherShareAMessageIfTheyFit(t *testing.T) {
 		release := make(chan struct{})
 		c.Node(1).Post(func() { <-release })
 		long := strings.Repeat("x", c.at[1].CommandLimit())
-		ends := []<-chan error{c.submit(1, "a"), c.submit(1, "b"), c.submit(1, long)}
+		ends := []<-chan error{c.submit(1, "a"), c.submit(1, "b"), c.submit(1, "c"), c.submit(1, long)}
 		close(release)
 		for _, end := range ends {
 			require.NoError(c.t, <-end)

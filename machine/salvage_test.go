@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/wait"
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/nodetest"
@@ -46,7 +47,9 @@ func TestAFollowerHasItsHistoryAppliedAtItsStart(t *testing.T) {
 		var f *machine.Follower
 		var applied register.Instance
 		open := func(n node.Config) (_ *node.Node, err error) {
-			if f, err = machine.Follow(machine.Config{Node: n}, newCounter()); err != nil {
+			slow := newCounter() // Otherwise the applier might be done in time by chance.
+			slow.before = func(machine.Command) { _ = wait.For(t.Context(), time.Millisecond) }
+			if f, err = machine.Follow(machine.Config{Node: n}, slow); err != nil {
 				return nil, err
 			}
 			applied = f.Applied()

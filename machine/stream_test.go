@@ -15,6 +15,9 @@ import (
 func TestTheStreamsOfAProgramPassBesideThoseOfImages(t *testing.T) {
 	echo := func(_ process.ID, conn net.Conn) { _, _ = io.CopyN(conn, conn, 5) }
 	run(t, nodetest.Config{}, func(c *machine.Config, _ *counter) { c.Node.Stream = echo }, func(c *cluster) {
+		empty, err := c.Node(1).Dial(c.ctx, 2)
+		require.NoError(c.t, err)
+		require.NoError(c.t, empty.Close())
 		conn, err := c.Node(1).Dial(c.ctx, 2)
 		require.NoError(c.t, err)
 		defer conn.Close()

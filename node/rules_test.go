@@ -14,8 +14,10 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/node/backup"
+	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
+	"paxon/register"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/tob"
@@ -200,4 +202,33 @@ func TestAChangeThatWaitsForRoomEndsWithItsContext(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	require.ErrorIs(t, r.wait(ctx), context.Canceled)
+}
+
+func TestTheSuccessorOfAMemberMayTakeItsAddress(t *testing.T) {
+	c, n := lonely(t, nil)
+	e := Edit{
+		Add: []process.ID{4}, Remove: []process.ID{3},
+		Addresses: map[process.ID]string{4: c.relays[3].address()},
+	}
+	refusal, err := ask(c.ctx, n.running, func() error { return n.checkEdit(e, e.ofBroadcast()) })
+	require.NoError(t, err)
+	require.NoError(t, refusal)
+}
+
+func TestMarksOfSizesAreAStepApart(t *testing.T) {
+	s := sizes{step: 10}
+	for l := range register.Instance(110) {
+		s.add(l+1, 1)
+	}
+	require.Len(t, s.marks, 11)
+}
+
+func TestTheOnlyAccusationIsTheReasonOfALostDirectory(t *testing.T) {
+	_, n := lonely(t, nil)
+	refusal := &link.RefusedError{Peer: 2}
+	n.accused(2, refusal)
+	<-n.Done()
+	var lost *LostDirectoryError
+	require.ErrorAs(t, n.Err(), &lost)
+	require.Same(t, refusal, lost.Err)
 }

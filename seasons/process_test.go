@@ -7,7 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/fake"
 	"paxon/process"
+	"paxon/quorum"
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"
@@ -216,4 +218,59 @@ func TestUnknownMessagesAreABug(t *testing.T) {
 		"seasons: a message of type string, which no part of the composition knows", func() {
 			c.process(t, 1).Receive(1, retransmit.Packet{Body: "what?"})
 		})
+}
+
+// partsOf returns the parts from which a variant builds the broadcast of p1.
+func partsOf(v seasons.Variant, clock process.Clock) (parts tob.Parts) {
+	broadcast := v.Broadcast
+	v.Broadcast = func(h seasons.Host, given tob.Parts) *tob.TOB {
+		parts = given
+		return broadcast(h, given)
+	}
+	v.Build(seasons.Host{
+		Net: fake.NewNet[retransmit.Packet](1, 3), Incarnation: 1, Clock: clock, History: fake.NewHistory(),
+	}, seasons.DefaultOptions())
+	return parts
+}
+
+func TestThePauseInADuelDoublesUpToAnInterval(t *testing.T) {
+	clock := &fake.Clock{}
+	backoff := partsOf(variant(t, "crash-stop"), clock).Backoff
+	for pauses, share := range []time.Duration{16, 8, 4, 2, 1, 1} {
+		resumed := false
+		backoff(pauses, func() { resumed = true })
+		clock.Advance(seasons.DefaultOptions().Omega.Interval/share - 1)
+		require.False(t, resumed, pauses)
+		clock.Advance(1)
+		require.True(t, resumed, pauses)
+	}
+}
+
+func variant(t *testing.T, name string) seasons.Variant {
+	t.Helper()
+	v, err := catalog.ByName(name)
+	require.NoError(t, err)
+	return v
+}
+
+func TestOnlyAProcessThatRecoversWithoutStorageIsVolatile(t *testing.T) {
+	require.True(t, partsOf(variant(t, "winter"), &fake.Clock{}).Volatile)
+	parts := partsOf(variant(t, "crash-stop"), &fake.Clock{})
+	require.False(t, parts.Volatile)
+	require.False(t, parts.Editing.Alone, "without shared disks, one member is not enough")
+}
+
+func TestAHostHasTheRuleOfItsVariantAndTheMembersOfItsConfiguration(t *testing.T) {
+	h := seasons.Variant{Enough: quorum.System{}.Classic}.Needs(seasons.Host{})
+	require.NotNil(t, h.Enough)
+	h.Net = fake.NewNet[retransmit.Packet](1, 3)
+	require.Equal(t, processes{1, 2, 3}, h.Members())
+	h.Configurations = tob.Founding(1, tob.Homeless(processes{1, 2}), h.Options.Limits)
+	require.Equal(t, processes{1, 2}, h.Members())
+}
+
+func TestTheWaitingMessagesOfOwnPartsAddUp(t *testing.T) {
+	var v seasons.Variant
+	v.Own = append(v.Own, seasons.OwnPart[int]{Waiting: 1}, seasons.OwnPart[int]{Waiting: 2, WaitingEach: 3})
+	require.Equal(t, 1+2+3*10, v.Waiting(tob.Limits{Ahead: 10}))
 }

@@ -114,8 +114,9 @@ func TestParametersAreInTheName(t *testing.T) {
 
 func unchanged(v seasons.Variant) seasons.Variant { return v }
 
-func TestParametersMayHaveAllLettersAndDigits(t *testing.T) {
-	_, err := seasons.Compose(seasons.Season{Name: "a", Parameters: "azAZ09", Apply: unchanged})
+func TestParametersMayHaveAHundredLettersAndDigits(t *testing.T) {
+	longest := strings.Repeat("azAZ09.:_-", 10)
+	_, err := seasons.Compose(seasons.Season{Name: "a", Parameters: longest, Apply: unchanged})
 	require.NoError(t, err)
 }
 
@@ -134,6 +135,10 @@ func TestAnEditFitsOnlyEditableSeasonsAndTheirChecks(t *testing.T) {
 	v.Quorums = &quorum.System{}
 	require.NoError(t, v.Fits(three))
 	require.ErrorContains(t, v.Fits(two), "an even number")
+	v.Quorums = new(quorum.Sizes(3, 1, 3))
+	require.NoError(t, v.Fits(three))
+	v.Permission = true
+	require.Error(t, v.Fits(three), "two writes may not meet")
 
 	v, err = seasons.Compose(odd, seasons.Season{Name: "fixed", Apply: unchanged})
 	require.NoError(t, err)

@@ -71,6 +71,8 @@ func TestAConfigurationThatNoEditMakesIsRejected(t *testing.T) {
 	}
 	later := ofEpoch(1).Batch()
 	later[1]++
+	_, ok = tob.ParseConfiguration(later)
+	require.False(t, ok, "the format is a later one")
 	_, ok = tob.ParseConfiguration(later[2:])
 	require.False(t, ok, "the format is missing")
 }

@@ -31,6 +31,7 @@ type working struct {
 	fetched func(bool) // Of the last fetch of a proven image.
 	pruned  []string
 	started bool
+	trail   state.Trail
 }
 
 // idleParts is a consensus that decides nothing, and an election that p4 has won.
@@ -98,6 +99,11 @@ func (w *working) FetchProven(_ process.ID, _ state.Proof, round int, done func(
 func (w *working) Prune(below register.Instance, keep []state.Base, done func()) {
 	w.pruned = append(w.pruned, fmt.Sprintf("below %d, except %d", below, len(keep)))
 	done()
+}
+
+func (w *working) Look(see func(*state.Trail)) {
+	w.trail.Progress = w.progress
+	see(&w.trail)
 }
 
 // written ends a snapshot with an image of all that is applied.
@@ -278,4 +284,25 @@ func TestAReportShowsAStateOnlyAfterAnEditAndWithinTheHistory(t *testing.T) {
 		require.Equal(t, i == 1, w.part.hasState(2, 8))
 		require.False(t, w.part.hasState(3, 8))
 	}
+}
+
+func TestTheWindowFollowsRetainBytesWithFewSizes(t *testing.T) {
+	var w window
+	for l := range int64(1000) {
+		w.retain(size{register.Instance(l), l}, 100)
+		require.LessOrEqual(t, len(w.sizes), sizesKept+1)
+	}
+	require.LessOrEqual(t, w.retained, register.Instance(999-100))
+	require.GreaterOrEqual(t, w.retained, register.Instance(999-100-100/sizesKept))
+}
+
+func TestAStartMeasuresTheHistoryThatIsApplied(t *testing.T) {
+	w := newWorking(nil)
+	history := w.part.tob.History.(*fake.History)
+	history.Serve()
+	w.part.keeping.window, w.progress.Next = window{}, 7
+	w.part.Start(Config{RetainBytes: 3 * state.InstanceBytes, ImageBytes: 100}, w, nil)
+	history.Serve()
+	require.Equal(t, []size{{5, -2 * state.InstanceBytes}, {6, -state.InstanceBytes}, {7, 0}},
+		w.part.keeping.sizes)
 }

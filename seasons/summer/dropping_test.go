@@ -9,6 +9,7 @@ import (
 	"paxon/consensus"
 	"paxon/internal/fake"
 	"paxon/omega"
+	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/tob"
@@ -50,4 +51,36 @@ func TestDisksThatCannotShareRefuseEachEdit(t *testing.T) {
 	require.ErrorIs(t, fitting(refusal), refusal)
 	require.ErrorContains(t, fitting(nil), "a process.Sharer")
 	require.ErrorContains(t, editing(tob.Editing{}, nil).Fits(tob.Configuration{}), "a process.Sharer")
+}
+
+// sharer notes what the registers tell their disks.
+type sharer struct {
+	process.Disks[Block]
+	shared  []process.Sharing
+	forgets []uint64
+}
+
+func (s *sharer) Share(told process.Sharing) { s.shared = append(s.shared, told) }
+func (s *sharer) Forget(below uint64)        { s.forgets = append(s.forgets, below) }
+
+// edited is configurations that the test sets.
+type edited struct {
+	tob.Configuration
+	changed func()
+}
+
+func (e *edited) Current() tob.Configuration { return e.Configuration }
+func (e *edited) Latest() tob.Configuration  { return e.Configuration }
+func (e *edited) Subscribe(changed func())   { e.changed = changed }
+
+// Blocks of the founders go without a fence.
+func TestTheDisksHearWhetherTheProcessesAreTheFounders(t *testing.T) {
+	disks, c := &sharer{}, &edited{Configuration: tob.Configuration{Members: []process.ID{1}}}
+	NewRegisters(1, disks, register.Config{}).Follow(c)
+	for epoch := range uint64(2) {
+		c.Epoch = epoch
+		c.changed()
+		require.Equal(t, epoch > 0, disks.shared[epoch].Changed)
+	}
+	require.Empty(t, disks.forgets)
 }
