@@ -20,7 +20,8 @@ const (
 type commander struct {
 	chooser
 	replicas *replicas
-	ticket   string // Empty without a session.
+	ticket   string  // Empty without a session.
+	last     request // The last command of a session.
 }
 
 func (c *commander) run(ctx context.Context) (err error) {
@@ -28,10 +29,13 @@ func (c *commander) run(ctx context.Context) (err error) {
 		switch {
 		case c.number%2 == 0:
 			_, err = c.once(request{kind: journals.Do, value: c.value()})
+		case c.ticket != "" && c.ticket == c.last.ticket:
+			err = c.retry(ctx, c.last) // An era has ended before its answer, and the ticket is for it alone.
 		case c.ticket == "" || c.random.IntN(oneInLast) == 0:
 			c.ticket, err = c.once(request{kind: journal.Session})
 		default:
-			err = c.retry(ctx, request{journals.Do, c.value(), c.ticket})
+			c.last = request{journals.Do, c.value(), c.ticket}
+			err = c.retry(ctx, c.last)
 		}
 		if err == nil {
 			_, err = c.once(request{kind: journals.Read})

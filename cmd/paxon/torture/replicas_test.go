@@ -1,6 +1,7 @@
 package torture
 
 import (
+	"context"
 	"encoding/json"
 	"io"
 	"math/rand/v2"
@@ -8,6 +9,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -139,4 +141,41 @@ func TestMachineFiles(t *testing.T) {
 	require.NoError(t, f.empty(random))
 	require.NoDirExists(t, f.images())
 	require.FileExists(t, promises)
+}
+
+// A move ends an era while commands wait for their answers. The next era must not give their tickets to
+// other commands.
+func TestACommandKeepsItsTicketInTheNextEra(t *testing.T) {
+	var mu sync.Mutex
+	var commands []string
+	var endEra context.CancelFunc
+	f := newFake(t)
+	f.front = func(http.Handler) http.Handler {
+		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			mu.Lock()
+			defer mu.Unlock()
+			if command, err := io.ReadAll(r.Body); err == nil && r.URL.Query().Get("ticket") != "" {
+				commands = append(commands, string(command))
+				endEra()
+			}
+			reply := journal.Reply{Ticket: "the first"}
+			reply.Outcome = journals.Unknown
+			_ = json.NewEncoder(w).Encode(reply)
+		})
+	}
+	r := &replicas{round: newRound(f.config()), http: &http.Client{}}
+	defer r.close()
+	require.NoError(t, r.startAll(t.Context(), func(error) {}))
+	c := &commander{chooser: newChooser(r.round, 1, r.members), replicas: r}
+	for range 2 {
+		era, end := context.WithCancel(t.Context())
+		mu.Lock()
+		endEra = end
+		mu.Unlock()
+		require.NoError(t, c.run(era))
+	}
+	mu.Lock()
+	defer mu.Unlock()
+	require.GreaterOrEqual(t, len(commands), 2)
+	require.Len(t, slices.Compact(commands), 1)
 }
