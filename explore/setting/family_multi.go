@@ -20,7 +20,7 @@ func ofMulti() []Row {
 		{ofTwo(2, one(Consensus, "multi", 0, 0, 1, 1)), 38024, 128582, 37, false},
 		{ofTwo(2, leading(one(Broadcast, "multi", 1, 1, 1), twice, []int{1})), 2272, 6623, 26, false},
 		// The same search finds broken/two-votes-unforced.
-		{leading(one(Broadcast, "fall+two-votes", 1, 1, 1), twice, twice), 86205, 304786, 30, true},
+		{leading(one(Broadcast, "fall+two-votes", 1, 1, 1), twice, twice), 86205, 304786, 30, false},
 		{leading(one(Broadcast, "first-round+two-votes", 0, 0, 1), each, each), 10154, 27344, 22, false},
 		{one(Consensus, "first-round", 0, 0, 1, 1), 4759, 12229, 22, false},
 		{one(Consensus, "first-round", 1, 1, 2), 13715, 37229, 25, false},
