@@ -182,7 +182,7 @@ func (n *network) newContainer(t *testing.T, id int) *container {
 		namespace: newNamespace(t), id: id, image: n.image, root: n.image.unpack(t), user: n.image.user,
 	}
 	require.NoError(t, os.Mkdir(filepath.Join(c.root, "etc"), 0o755))
-	require.NoError(t, os.WriteFile(filepath.Join(c.root, "etc/hosts"), []byte(n.hosts), 0o644))
+	require.NoError(t, os.WriteFile(filepath.Join(c.root, "etc", "hosts"), []byte(n.hosts), 0o644))
 	n.ip(t, "link add veth%d type veth peer name eth0 netns %d\nlink set veth%[1]d master hub up",
 		id, c.thread)
 	c.ip(t, "address add %s/24 dev eth0\nlink set eth0 up", address(id))

@@ -136,7 +136,7 @@ func (n *network) get(t *testing.T, id int, port int32, path string) (string, er
 	if err != nil {
 		return "", err
 	}
-	defer response.Body.Close() //nolint:errcheck // It was only read.
+	defer response.Body.Close()
 	body, err := io.ReadAll(response.Body)
 	if response.StatusCode != http.StatusOK {
 		return "", fmt.Errorf("%s of container %d: %s: %s", path, id, response.Status, body)
@@ -198,7 +198,7 @@ func (c *cluster) redis(t *testing.T, id int, command string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	defer conn.Close() //nolint:errcheck // The server has ended it.
+	defer conn.Close()
 	if _, err := io.WriteString(conn, command+"\r\nQUIT\r\n"); err != nil {
 		return "", err
 	}
