@@ -200,3 +200,9 @@ func TestOneMore(t *testing.T) {
 	require.Equal(t, []process.Message{"n"}, e.got)
 	require.Zero(t, e.Kept(4))
 }
+
+func TestAProcessHasHeardOfItsOwnIncarnationAlone(t *testing.T) {
+	e := newEnd(3)
+	require.EqualValues(t, 3, e.Heard(1))
+	require.Zero(t, e.Heard(2))
+}
