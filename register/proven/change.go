@@ -30,6 +30,7 @@ func (r *Registers) Enter(v process.View) {
 		return
 	}
 	r.standing.View, r.entering, r.resigned, r.opening, r.begun = v, true, false, nil, 0
+	r.early = slices.DeleteFunc(r.early, func(m Accept) bool { return m.View < v })
 	r.storeStanding(func() {
 		if r.View() == v {
 			r.entering = false
@@ -242,6 +243,7 @@ func (r *Registers) onOpen(from process.ID, m Open) {
 		r.soundOpening(o) && r.soundCheckpoint(m.Checkpoint) {
 		r.Enter(o.View)
 		r.open(m)
+		r.acceptEarly()
 	}
 }
 

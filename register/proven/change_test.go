@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/process"
+	"paxon/register"
 	"paxon/register/proven"
 )
 
@@ -67,6 +68,58 @@ func TestLostMessagesOfAChangeAreRepeated(t *testing.T) {
 			c.tick()
 			require.Equal(t, "a", *result)
 		})
+	}
+}
+
+// BL: p1 is silent, so the decision needs the vote of p4. No process repeats a message.
+func TestAProposalThatOvertakesItsOpeningCounts(t *testing.T) {
+	for _, entered := range []bool{true, false} {
+		eachKind(t, func(t *testing.T, c *cluster) {
+			t.Helper()
+			c.lose = func(_, to process.ID, m proven.Message) bool {
+				_, opens := m.(proven.Open)
+				return opens && to == 4
+			}
+			for _, m := range c.members {
+				if entered || m.id != 4 {
+					m.Enter(2)
+				}
+			}
+			c.run()
+			c.at(1).silent = true
+			c.propose(2, 1, "a")
+			require.Empty(t, c.at(4).decided)
+			c.say(2, sentOf[proven.Open](c)[0], 4)
+			c.requireAll(1, "a")
+		})
+	}
+}
+
+// The liar p2 leads views 2 and 6. The window is 1, so p4 keeps 8 proposals of a view.
+func TestProposalsBeforeAnOpeningAreBounded(t *testing.T) {
+	const span = 8
+	for name, k := range map[string]struct {
+		from    process.ID
+		view    process.View
+		value   string
+		apart   register.Instance // Of the instances of these proposals.
+		count   register.Instance
+		dropped bool // The proposal that follows them gets no vote.
+	}{
+		"one less than the bound": {2, 2, "b", 1, span - 1, false},
+		"the bound":               {2, 2, "b", 1, span, true},
+		"of one instance":         {2, 2, "b", 0, span, false},
+		"invalid values":          {2, 2, "bad", 1, span, false},
+		"of another process":      {3, 2, "b", 1, span, false},
+		"of a far view":           {2, 6, "b", 1, 0, true},
+	} {
+		c := newCluster(t, proven.TwoSteps, 4)
+		for l := range k.count {
+			c.say(k.from, c.accept(k.view, 100+l*k.apart, k.value), 4)
+		}
+		c.say(2, c.accept(k.view, 1, "a"), 4)
+		c.enter(k.view)
+		require.Equal(t, k.dropped, len(sentOf[proven.Accepted](c)) == 0, name)
 	}
 }
 

@@ -56,6 +56,7 @@ type Registers struct {
 	floor register.Instance // The instances below have no slots. It never decreases, not even in a crash.
 	slots map[register.Instance]*slot
 	begun register.Instance // The highest instance with a proposal of this view.
+	early []Accept          // The proposals of this view and the next that wait for their OPEN.
 
 	operations map[register.Instance]*operation
 	resuming   bool // A RESUME is in flight.

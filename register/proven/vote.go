@@ -97,6 +97,7 @@ func (r *Registers) propose(l register.Instance, v register.Value, d Digest) (se
 func (r *Registers) onAccept(from process.ID, m Accept) {
 	o, open := openingOf(r.View(), r.standing.Openings)
 	if m.View != r.View() || from != r.leader() || !open {
+		r.keepEarly(from, m)
 		return
 	}
 	s := r.slot(m.Instance)
@@ -110,6 +111,36 @@ func (r *Registers) onAccept(from process.ID, m Accept) {
 	case s.Vote.View < m.View && o.Allows(m.Instance, d) &&
 		r.Signer.Check(from, ProposalStatement(m.View, m.Instance, d), m.Signature):
 		r.accept(s, m, d)
+	}
+}
+
+// keepEarly keeps a proposal that has overtaken the OPEN of its view. A repetition takes some Ticks, and that
+// delay could end the view of a correct leader (BL). The leaders of this view and the next get a span each.
+func (r *Registers) keepEarly(from process.ID, m Accept) {
+	if !r.awaits(m.View) || m.View-r.View() > 1 || from != m.View.Leader(r.all) ||
+		len(m.Signature) > process.MaxSignature {
+		return
+	}
+	room := r.span()
+	for _, e := range r.early {
+		if e.View != m.View {
+			continue
+		}
+		if room--; room == 0 || e.Instance == m.Instance {
+			return
+		}
+	}
+	if r.Vouch(m.Value) != "" {
+		r.early = append(r.early, m)
+	}
+}
+
+// acceptEarly takes the proposals that have waited for the opening, as if they arrived now.
+func (r *Registers) acceptEarly() {
+	early := r.early
+	r.early = nil
+	for _, m := range early {
+		r.onAccept(m.View.Leader(r.all), m)
 	}
 }
 

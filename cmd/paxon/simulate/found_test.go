@@ -40,3 +40,10 @@ func TestFramesOfManyProcessesDoNotExpireInTheQueue(t *testing.T) {
 	c.Liars, c.Lies, c.Steps = 2, liar.Lies(), 1_000_000
 	require.Nil(t, simulate.Machine(c, rig.Change{}).Do(1798274160000702, false).Violation)
 }
+
+// The first ACCEPT! of view 4 overtakes its OPEN. Without that proposal, the correct leader loses its view.
+func TestAProposalBeforeItsOpeningCostsNoView(t *testing.T) {
+	c := sim.DefaultConfig(byName(t, "byzantine"), 7)
+	c.Liars, c.Lies, c.Steps = 2, liar.Lies(), 1_000_000
+	require.Nil(t, simulate.Machine(c, rig.Change{}).Do(1798274160001284, false).Violation)
+}
