@@ -14,9 +14,8 @@ import (
 	"strings"
 	"sync"
 	"syscall"
+	"text/tabwriter"
 	"time"
-
-	"github.com/jedib0t/go-pretty/v6/table"
 
 	"paxon/internal/child"
 )
@@ -82,7 +81,7 @@ func (h *hunt) run(ctx context.Context) error {
 	workers.Wait()
 	h.printTable()
 	if h.findings > 0 {
-		return errors.Join(append(errs, fmt.Errorf("findings: %d, in %s", h.findings, h.folder))...)
+		return errors.Join(errors.Join(errs...), fmt.Errorf("findings: %d, in %s", h.findings, h.folder))
 	}
 	_ = os.Remove(h.folder) // It stays if an earlier hunt with this seed left findings.
 	return errors.Join(errs...)
@@ -195,11 +194,13 @@ func (h *hunt) say(format string, args ...any) {
 }
 
 func (h *hunt) printTable() {
-	t := table.NewWriter()
-	t.SetStyle(table.StyleLight)
-	t.AppendHeader(table.Row{"ground", "time", "jobs passed", "with", "", "findings"})
+	var text strings.Builder
+	columns := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	_, _ = fmt.Fprintln(columns, "ground\ttime\tfindings\tjobs passed\twith") // A Builder never fails.
 	for _, g := range h.grounds {
-		t.AppendRow(table.Row{g.name, g.spent.Round(time.Second), g.passed, g.units, g.unit, g.findings})
+		_, _ = fmt.Fprintf(columns, "%s\t%v\t%d\t%d\t%d %s\n",
+			g.name, g.spent.Round(time.Second), g.findings, g.passed, g.units, g.unit)
 	}
-	h.say("%s\n", t.Render())
+	_ = columns.Flush()
+	h.say("\n%s", &text)
 }

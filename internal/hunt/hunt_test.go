@@ -52,8 +52,8 @@ func TestAFindingLeavesAFolderAndTheHuntGoesOn(t *testing.T) {
 		assert.Contains(t, string(text), want)
 	}
 	assert.Contains(t, out.String(), "Finding in "+folders[0])
-	assert.Regexp(t, `good +│.*│ +2 │ +4 │ scripts │ +0 │`, out.String())
-	assert.Regexp(t, `bad +│.*│ +1 │ +2 │ scripts │ +1 │`, out.String())
+	assert.Regexp(t, `good +\S+ +0 +2 +4 scripts`, out.String())
+	assert.Regexp(t, `bad +\S+ +1 +1 +2 scripts`, out.String())
 }
 
 func TestAHuntWithoutFindingsLeavesNothing(t *testing.T) {

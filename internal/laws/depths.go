@@ -64,7 +64,7 @@ var (
 	word      = regexp.MustCompile(`\w+`)
 )
 
-// tag returns the one build tag that the file needs on Linux. The second result is false if one is not enough.
+// tag returns the one build tag that the file needs on Linux. The second result says that one is enough.
 func (s source) tag() (string, bool) {
 	line := buildLine.FindSubmatch(s.text[:s.fset.Position(s.syntax.Package).Offset])
 	if line == nil {
@@ -75,7 +75,8 @@ func (s source) tag() (string, bool) {
 		return "", false
 	}
 	for _, tag := range append([]string{""}, word.FindAllString(string(line[1]), -1)...) {
-		if condition.Eval(func(name string) bool { return name == tag || name == "linux" || name == "unix" }) {
+		set := []string{tag, "linux", "unix"}
+		if condition.Eval(func(name string) bool { return slices.Contains(set, name) }) {
 			return tag, true
 		}
 	}
@@ -107,7 +108,7 @@ func Hidden(tree fs.FS) ([]Finding, error) {
 		case t.Tag != HuntTag && !runs("tagged "+t.Tag):
 			t.at.Message = fmt.Sprintf("never runs: add a stage with \"tagged %s\" to .ci/run", t.Tag)
 		case !slices.ContainsFunc(tests, func(o Test) bool { return o.Dir == t.Dir && o.Tag == "" }):
-			t.at.Message = "needs a build tag, like all tests of its package: keep one for the main job without"
+			t.at.Message = "needs a build tag, like all tests of its package: keep a quick one for its main job"
 		}
 		if t.at.Message != "" {
 			t.at.Message = t.Name + " " + t.at.Message
@@ -130,7 +131,7 @@ var harmless = []string{"rewrite", "pin", "walk.shorten"}
 
 func (s source) checkSwitches() (found []Finding) {
 	for i, line := range strings.Split(string(s.text), "\n") {
-		if m := otherSwitch.FindStringSubmatch(line); m != nil && !slices.Contains(harmless, m[1]) {
+		if m := otherSwitch.FindStringSubmatch(line); len(m) > 1 && !slices.Contains(harmless, m[1]) {
 			found = append(found, Finding{
 				s.name, i + 1,
 				"a switch that no script sets: put the long test into a file with the build tag long or hunt",

@@ -39,13 +39,13 @@ func TestHidden(t *testing.T) {
 		"not with race":    {"p/x_test.go", tagged("!race"), ""},
 		"known module":     {"known/x_test.go", test, ""},
 		"harmless flag":    {"p/x_test.go", test + `var _ = flag.Bool` + `("rewrite", false, "")`, ""},
-		"misspelt tag":     {"p/x_test.go", tagged("lon"), `p/x_test.go:4: TestX never runs: add a stage with "tagged lon"`},
+		"misspelt tag":     {"p/x_test.go", tagged("lon"), "p/x_test.go:4: TestX never runs: add a stage"},
 		"tag in a comment": {"p/x_test.go", tagged("slow"), `"tagged slow"`},
 		"other system":     {"p/x_test.go", tagged("darwin"), `"tagged darwin"`},
 		"two tags":         {"p/x_test.go", tagged("long && hunt"), "needs several build tags"},
 		"unknown module":   {"unknown/x/x_test.go", test, `"module unknown"`},
 		"only long tests":  {"q/x_test.go", tagged("long"), "like all tests of its package"},
-		"flag":             {"p/x_test.go", test + `var _ = flag.Bool` + `("large", false, "")`, ":3: a switch"},
+		"flag":             {"p/x_test.go", test + `var _ = flag.Bool` + `("all", true, "")`, ":3: a switch"},
 		"short":            {"p/x_test.go", test + "var _ = testing.Short" + "()", ":3: a switch"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -91,8 +91,8 @@ func TestTheScriptFindsEveryTaggedTest(t *testing.T) {
 		assert.True(t, slices.ContainsFunc(commands[test.Tag], func(line string) bool {
 			args := strings.Fields(line)
 			after := func(flag string) string { return args[slices.Index(args, flag)+1] }
-			return slices.Contains(args, "./"+dir) && after("-C") == test.Module && after("-tags") == test.Tag &&
-				regexp.MustCompile(after("-run")).MatchString(test.Name)
+			return slices.Contains(args, "./"+dir) && after("-C") == test.Module &&
+				after("-tags") == test.Tag && regexp.MustCompile(after("-run")).MatchString(test.Name)
 		}), "%s of %s is not in %q", test.Name, test.Dir, commands[test.Tag])
 	}
 	require.NotEmpty(t, commands)

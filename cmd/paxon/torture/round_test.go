@@ -161,7 +161,8 @@ func roundUntil(t *testing.T, config Config, enough func(history.Result) bool) (
 func requireViolation(t *testing.T, config Config) {
 	t.Helper()
 	config.Settle = 200 * time.Millisecond // What is broken may never settle.
-	report, err := roundUntil(t, config, func(r history.Result) bool { return r.Verdict == history.Violation })
+	wrong := func(r history.Result) bool { return r.Verdict == history.Violation }
+	report, err := roundUntil(t, config, wrong)
 	var violation *ViolationError
 	require.ErrorAs(t, err, &violation)
 	require.Equal(t, history.Violation, violation.Verdict)
