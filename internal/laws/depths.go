@@ -108,7 +108,7 @@ func Hidden(tree fs.FS) ([]Finding, error) {
 		case t.Tag != HuntTag && !runs("tagged "+t.Tag):
 			t.at.Message = fmt.Sprintf("never runs: add a stage with \"tagged %s\" to .ci/run", t.Tag)
 		case !slices.ContainsFunc(tests, func(o Test) bool { return o.Dir == t.Dir && o.Tag == "" }):
-			t.at.Message = "needs a build tag, like all tests of its package: keep a quick one for its main job"
+			t.at.Message = "needs a build tag, like all tests of its package: keep a quick one"
 		}
 		if t.at.Message != "" {
 			t.at.Message = t.Name + " " + t.at.Message
