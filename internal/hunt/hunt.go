@@ -23,6 +23,9 @@ import (
 // mostFindings closes a ground: more findings are most likely the same faults again.
 const mostFindings = 20
 
+// programs says how to get those that the command of a finding names.
+const programs = "go build ./cmd/paxon makes paxon, and go test -c ./internal/walk makes walk.test."
+
 // job is one command line.
 type job struct {
 	args  []string
@@ -141,8 +144,7 @@ func (h *hunt) do(ctx context.Context, g *ground, j job) error {
 			g.closed = true
 			h.say("The ground %s is closed after %d findings.\n", g.name, mostFindings)
 		}
-		text := fmt.Sprintf("%s\n# %v\n# The programs paxon and walk.test are in the folder hunt-bin.\n",
-			command, failure)
+		text := fmt.Sprintf("%s\n# %v\n# %s\n", command, failure, programs)
 		return os.WriteFile(filepath.Join(dir, "command.txt"), []byte(text), 0o644)
 	}
 	return os.RemoveAll(dir)
@@ -176,11 +178,10 @@ func execute(ctx context.Context, j job, dir string, patience time.Duration) (er
 		}
 		return syscall.Kill(-c.Process.Pid, syscall.SIGQUIT) // The job prints its goroutines.
 	}
-	if err := c.Start(); err != nil {
-		return err
+	if err = c.Start(); err == nil {
+		err = c.Wait()
+		_ = kill() // It fails if the job has left no process.
 	}
-	err = c.Wait()
-	_ = kill() // It fails if the job has left no process.
 	if err != nil && ctx.Err() == nil && patient.Err() != nil {
 		return fmt.Errorf("no end after %v", patience)
 	}

@@ -153,7 +153,8 @@ func awaitEnd(t *testing.T, conn net.Conn) {
 }
 
 func TestGarbageAtThePeerPort(t *testing.T) {
-	_, p1, p2 := pair(t, nil, nil)
+	r := newRelays(t, 2)
+	p1 := start(t, r, 1, nil) // A peer that gives up an attempt to connect would count as a stranger, too.
 	for i, garbage := range []string{
 		"GET / HTTP/1.1\r\nHost: x\r\n\r\n", "PAXON\x01\x00\x00", "PAXON\x03\xff\xff",
 	} {
@@ -164,6 +165,8 @@ func TestGarbageAtThePeerPort(t *testing.T) {
 		eventually(t, func() bool { return p1.Stats().Strangers == uint64(i+1) })
 	}
 	p1.awaitLog(t, "did not greet")
+	p2 := start(t, r, 2, nil)
+	p2.awaitConnected(t, 1)
 	p2.Send(1, packet(1, 1))
 	p2.Flush()
 	require.Equal(t, received{2, packet(1, 1)}, await(t, p1.received, anything))
