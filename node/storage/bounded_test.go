@@ -40,7 +40,10 @@ func (o *openedSegments) MaybeError(op errorfs.Op) error {
 }
 
 // A start reads only segments that may have live records, however long the history is.
-func TestRecoveryReadsWhatIsLive(t *testing.T) {
+func TestRecoveryReadsWhatIsLive(t *testing.T) { synctest.Test(t, recoveryReadsWhatIsLive) }
+
+func recoveryReadsWhatIsLive(t *testing.T) {
+	t.Helper()
 	fs := vfs.NewMem()
 	s := openDelivering(t, fs)
 	var reads []int
@@ -52,6 +55,7 @@ func TestRecoveryReadsWhatIsLive(t *testing.T) {
 			if l%10 == 0 {
 				require.NoError(t, forceHistory(s.History))
 				s.Forget(BatchSpace, l)
+				synctest.Wait() // The flush of the index keeps up, as its records stay live until it ends.
 			}
 		}
 		require.NoError(t, forceHistory(s.History))
@@ -76,7 +80,10 @@ func TestRecoveryReadsWhatIsLive(t *testing.T) {
 }
 
 // After a truncation, segments are used again together with the records in them.
-func TestTruncationFreesSegments(t *testing.T) {
+func TestTruncationFreesSegments(t *testing.T) { synctest.Test(t, truncationFreesSegments) }
+
+func truncationFreesSegments(t *testing.T) {
+	t.Helper()
 	for _, volatile := range []bool{false, true} {
 		fs := vfs.NewMem()
 		opts := testOptions(fs)
@@ -94,6 +101,7 @@ func TestTruncationFreesSegments(t *testing.T) {
 			if l%20 == 0 && l > 100 {
 				s.History.Truncate(register.Instance(l - 100))
 				require.NoError(t, forceHistory(s.History))
+				synctest.Wait() // The table is flushed.
 				most = max(most, files())
 			}
 		}
