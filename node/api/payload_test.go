@@ -214,7 +214,7 @@ func TestHalfArrivedPayloadsAllArrive(t *testing.T) {
 				p.send(time.Second, chunkedHead+chunk(part), chunk(longPayload-part)+chunk(0)))
 		}
 		for _, s := range all {
-			assert.Regexp(t, "delivered.{0,9}$|instance", <-s.answer)
+			assert.Regexp(t, "(?s)delivered.{0,9}$|instance", <-s.answer)
 		}
 	})
 }
