@@ -16,8 +16,8 @@ import (
 
 func TestPinnedBroadcast(t *testing.T) { pinnedBroadcast(t, fewStates+1, math.MaxUint64) }
 
-// Messages that are broadcast together can be delivered apart if a client also hands them over one by one:
-// in some states the first is delivered alone, and the rest of the run later.
+// Messages that are broadcast together can be delivered apart if a client also hands them over one by one.
+// In some states the first is delivered alone, and the rest of the run later.
 func TestRunsAreTakenApart(t *testing.T) {
 	b := two()
 	b.Broadcasts, b.Together, b.Handed, b.Instances = []int{2}, 2, 2, 2
