@@ -1,0 +1,90 @@
+package compositions_test
+
+import (
+	"crypto/sha256"
+	"flag"
+	"fmt"
+	"hash"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/compositions"
+	"paxon/seasons/catalog"
+	"paxon/sim"
+)
+
+var rewrite = flag.Bool("rewrite", false, "rewrite the expected hashes in testdata")
+
+// A change that only moves code must keep every trace. A change of a protocol shows here which compositions
+// it reaches.
+func TestTracesOfEachSeason(t *testing.T) {
+	names := append(compositions.Forms(), "crash-stop", "paxos", "fall+spring")
+	pin(t, "seasons.txt", alone(names), runs{seeds: []uint64{0, 1, 2}, shorter: 1})
+}
+
+// runs are those of one composition.
+type runs struct {
+	seeds   []uint64
+	shorter int // So many times shorter than those of paxon sim.
+}
+
+// alone makes a group of each composition.
+func alone(names []string) map[string][]string {
+	groups := map[string][]string{}
+	for _, name := range names {
+		groups[name] = []string{name}
+	}
+	return groups
+}
+
+// pin compares a hash of the traces of each group of compositions with a file.
+func pin(t *testing.T, file string, groups map[string][]string, r runs) {
+	t.Helper()
+	var lines []string
+	for _, group := range slices.Sorted(maps.Keys(groups)) {
+		sum := sha256.New()
+		for _, name := range groups[group] {
+			r.trace(t, sum, name)
+		}
+		lines = append(lines, fmt.Sprintf("%x %s\n", sum.Sum(nil)[:8], group))
+	}
+	path := filepath.Join("testdata", file)
+	if *rewrite {
+		require.NoError(t, os.WriteFile(path, []byte(strings.Join(lines, "")), 0o600))
+	}
+	expected, err := os.ReadFile(path)
+	require.NoError(t, err)
+	assert.Equal(t, string(expected), strings.Join(lines, ""),
+		"traces have changed: if the change is meant, run this test with -rewrite")
+}
+
+// trace writes the events of some runs with all faults. Every third seed edits the members, and every second
+// one has a liar, if the composition allows that.
+func (r runs) trace(t *testing.T, to hash.Hash, name string) {
+	t.Helper()
+	v, err := catalog.ByName(name)
+	require.NoError(t, err)
+	sizes := compositions.Sizes(v, 3, 5)
+	if len(sizes) == 0 {
+		return
+	}
+	for _, seed := range r.seeds {
+		c := sim.DefaultConfig(v, sizes[seed%uint64(len(sizes))])
+		c.Edits, c.Broadcasts = sim.DefaultEdits, c.Broadcasts/r.shorter
+		c.Duration /= time.Duration(r.shorter)
+		if sim.CheckLiars(v, c.Processes, 1) == nil {
+			c.Liars = int(seed % 2)
+		}
+		trace := sim.NewTrace(to)
+		require.Nil(t, sim.Run(c, seed, trace).Violation, "%s, seed %d", name, seed)
+		require.NoError(t, trace.Err())
+	}
+}
