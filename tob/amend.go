@@ -64,7 +64,7 @@ type amending struct {
 func (t *TOB) Edit(e Edit, done func(c Configuration, err error)) (cancel func()) {
 	a := &t.amending
 	a.count++
-	r := &editRequest{edit: t.Roles.Assign(e), id: editID{Run{t.self, t.Incarnation}, a.count}, done: done}
+	r := &editRequest{edit: e.assigned(t.assists), id: editID{Run{t.self, t.Incarnation}, a.count}, done: done}
 	if e.Cancel { // An earlier request may wait for ever.
 		a.requests, a.asked = slices.Insert(a.requests, 0, r), false
 	} else {

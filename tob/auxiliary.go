@@ -1,7 +1,6 @@
 package tob
 
 import (
-	"fmt"
 	"math"
 	"slices"
 
@@ -88,14 +87,15 @@ func (t *TOB) raiseFloor() {
 	}
 }
 
-// receiveRemotely is Receive at a remote process. All other messages are for keepers.
-func (t *TOB) receiveRemotely(m Message) {
+// receive takes only configurations. All other messages are for keepers.
+func (s historyless) receive(_ process.ID, m Message) (accepted bool) {
+	t := s.t
 	switch m := m.(type) {
 	case Farewell:
 		t.onFarewell(m)
 	case Base:
 		if !t.Roles.assisted() || !m.Checkpoint.Sound() {
-			return
+			return true
 		}
 		a := &t.remote.auxiliary
 		if t.adoptConfigurations(m.Checkpoint) {
@@ -107,6 +107,7 @@ func (t *TOB) receiveRemotely(m Message) {
 		t.advance(a.known)
 		t.raiseFloor()
 	}
+	return true
 }
 
 // adoptConfigurations takes those of a checkpoint, if they are newer.
@@ -120,42 +121,5 @@ func (t *TOB) adoptConfigurations(c Checkpoint) (newer bool) {
 	return newer
 }
 
-// checkpoint is a Checkpoint with the configurations, and without clients.
-func (c *Configurations) checkpoint(next register.Instance) Checkpoint {
-	return Checkpoint{Next: next, Clients: toRows(c.decided)}
-}
-
 // Assign returns the edit with the auxiliaries of Add in Assist.
-func (r *Roles) Assign(e Edit) Edit {
-	if assist := those(e.Add, r.assists); assist != nil {
-		e.Add, e.Assist = without(e.Add, assist), union(e.Assist, assist)
-	}
-	return e
-}
-
-// fitsAuxiliaries rejects an edit that does not go with the auxiliaries.
-func (t *TOB) fitsAuxiliaries(e Edit, next Configuration) error {
-	l, assists := t.Limits, t.Roles.assists
-	switch others, learners := without(e.Assist, those(e.Assist, assists)), those(e.Learn, assists); {
-	case others != nil:
-		return &EditError{
-			fmt.Sprintf("%v are to be auxiliaries", others), "the season cheap, and even numbers",
-		}
-	case learners != nil:
-		return &EditError{
-			fmt.Sprintf("%v are to be learners, and have the numbers of auxiliaries", learners),
-			"odd numbers",
-		}
-	case e.Assist != nil && len(next.Auxiliaries) >= len(next.Goal()):
-		return &EditError{
-			fmt.Sprintf("the auxiliaries %v for the members %v", next.Auxiliaries, next.Goal()),
-			"fewer auxiliaries than members: a main process has an odd number, and an auxiliary an even one",
-		}
-	case t.Roles.assisted() && l.checkpointInterval(next.Limits.Clients) > l.checkpointInterval(l.Clients):
-		return &EditError{
-			fmt.Sprintf("%d clients, which make checkpoints too rare for auxiliaries", next.Limits.Clients),
-			fmt.Sprintf("at most %d", clientsPerInstance*l.checkpointInterval(l.Clients)),
-		}
-	}
-	return nil
-}
+func (r *Roles) Assign(e Edit) Edit { return e.assigned(r.assists) }

@@ -45,7 +45,7 @@ func (t *TOB) newcomer() bool {
 func (t *TOB) onPullBase(from process.ID) {
 	switch first, _ := t.History.Bounds(); {
 	case t.copying.covers(t.next):
-	case t.Roles.assists(from):
+	case t.assists(from):
 		t.Net.Send(from, Base{first, t.Configurations.checkpoint(t.next)})
 	default:
 		t.Net.Send(from, Base{first, t.table().Checkpoint()})
@@ -87,4 +87,9 @@ func (t *TOB) copied(l register.Instance, batch register.Value) (delivered regis
 		t.copying = copying{}
 	}
 	return batch, messages
+}
+
+// checkpoint is a Checkpoint with the configurations, and without clients.
+func (c *Configurations) checkpoint(next register.Instance) Checkpoint {
+	return Checkpoint{Next: next, Clients: toRows(c.decided)}
 }

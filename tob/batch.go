@@ -19,9 +19,9 @@ import (
 //
 // If instance 9 decides this batch and no message is a duplicate, their positions are 9/0, 9/1 and 9/2.
 
-// noop is the batch for an instance that must be decided though no message waits: the MessagePack nil. It
+// Noop is the batch for an instance that must be decided though no message waits: the MessagePack nil. It
 // is not empty, because an empty value is ⊥.
-func noop() register.Value { return register.Value{packNil} }
+func Noop() register.Value { return register.Value{packNil} }
 
 // Unpack iterates over the messages of a batch in order. It panics on bytes that are not Valid.
 // The broadcast delivers no such bytes.

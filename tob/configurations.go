@@ -112,8 +112,8 @@ func (c *Configurations) at(l register.Instance) *Configuration {
 	return &c.view.Value.latest
 }
 
-// pending reports whether Latest is not in force yet.
-func (c *Configurations) pending() bool {
+// Pending reports whether Latest is not in force yet.
+func (c *Configurations) Pending() bool {
 	return c.view.Value.current.Epoch != c.view.Value.latest.Epoch
 }
 
@@ -125,7 +125,7 @@ func (c *Configurations) limit(next register.Instance, alone bool) register.Inst
 	switch {
 	case !v.current.MayLead(v.self, alone):
 		return next
-	case !c.pending():
+	case !c.Pending():
 		return limit
 	case !v.latest.MayLead(v.self, alone):
 		return min(limit, v.latest.From)
@@ -137,14 +137,14 @@ func (c *Configurations) limit(next register.Instance, alone bool) register.Inst
 // of clients gets the limits of the instance after l.
 func (c *Configurations) deliver(l register.Instance, batch register.Value, table *clients) (counts bool) {
 	v := &c.view.Value
-	if IsEdit(batch) && !c.pending() {
+	if IsEdit(batch) && !c.Pending() {
 		next, ok := ParseConfiguration(batch)
 		if counts = ok && next.Epoch == v.latest.Epoch+1; counts {
 			next.From = l + register.Instance(v.latest.Limits.Window)
 			c.set(v.current, next)
 		}
 	}
-	if c.pending() && v.latest.From == l+1 {
+	if c.Pending() && v.latest.From == l+1 {
 		c.set(v.latest, v.latest)
 		table.limit(v.latest.Limits)
 	}

@@ -1,6 +1,7 @@
 package tob
 
 import (
+	"fmt"
 	"slices"
 
 	"paxon/process"
@@ -52,4 +53,42 @@ func (t *TOB) mayAssist(next Configuration) bool {
 func (t *TOB) keepsAcceptors(next Configuration) bool {
 	latest := t.Configurations.Latest()
 	return slices.Equal(without(next.Acceptors(), next.Members), without(latest.Acceptors(), latest.Members))
+}
+
+// assists reports whether a process has the number of an auxiliary.
+func (t *TOB) assists(p process.ID) bool { return t.auxiliary != nil && t.auxiliary(p) }
+
+// assigned returns the edit with the auxiliaries of Add in Assist.
+func (e Edit) assigned(assists func(p process.ID) bool) Edit {
+	if assist := those(e.Add, assists); assist != nil {
+		e.Add, e.Assist = without(e.Add, assist), union(e.Assist, assist)
+	}
+	return e
+}
+
+// fitsAuxiliaries rejects an edit that does not go with the auxiliaries.
+func (t *TOB) fitsAuxiliaries(e Edit, next Configuration) error {
+	l, assists := t.Limits, t.assists
+	switch others, learners := without(e.Assist, those(e.Assist, assists)), those(e.Learn, assists); {
+	case others != nil:
+		return &EditError{
+			fmt.Sprintf("%v are to be auxiliaries", others), "the season cheap, and even numbers",
+		}
+	case learners != nil:
+		return &EditError{
+			fmt.Sprintf("%v are to be learners, and have the numbers of auxiliaries", learners),
+			"odd numbers",
+		}
+	case e.Assist != nil && len(next.Auxiliaries) >= len(next.Goal()):
+		return &EditError{
+			fmt.Sprintf("the auxiliaries %v for the members %v", next.Auxiliaries, next.Goal()),
+			"fewer auxiliaries than members: a main process has an odd number, and an auxiliary an even one",
+		}
+	case t.auxiliary != nil && l.checkpointInterval(next.Limits.Clients) > l.checkpointInterval(l.Clients):
+		return &EditError{
+			fmt.Sprintf("%d clients, which make checkpoints too rare for auxiliaries", next.Limits.Clients),
+			fmt.Sprintf("at most %d", clientsPerInstance*l.checkpointInterval(l.Clients)),
+		}
+	}
+	return nil
 }

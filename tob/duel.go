@@ -39,17 +39,14 @@ func (t *TOB) pauses(failed int, resume func()) bool {
 	return true
 }
 
+func (t *TOB) isLeader() bool {
+	now, _ := t.Leader.Leader()
+	return now == t.self
+}
+
 // aborted goes on with a proposal that has lost to a higher round.
 func (t *TOB) aborted(p *proposal, won register.Round) {
-	retry := func() {
-		switch {
-		case t.open[p.instance] != p:
-		case t.isLeader():
-			t.attempt(p, won)
-		default:
-			t.abandon(p)
-		}
-	}
+	retry := func() { t.retry(p, won) }
 	if p.failures.Value.aborts++; !t.pauses(p.failures.Value.aborts, retry) {
 		retry()
 	}
@@ -58,7 +55,7 @@ func (t *TOB) aborted(p *proposal, won register.Round) {
 // lost ends a proposal whose instance has decided another value.
 func (t *TOB) lost(p *proposal) {
 	t.resend(p.batch)
-	if d := &t.duel.Value; !d.paused && !bytes.Equal(p.batch, noop()) {
+	if d := &t.duel.Value; !d.paused && !bytes.Equal(p.batch, Noop()) {
 		d.losses = max(d.losses, p.failures.Value.losses+1)
 		d.paused = t.pauses(d.losses, func() { d.paused = false })
 	}

@@ -45,7 +45,9 @@ func (t *TOB) Install(c Checkpoint, done func()) (begun bool) {
 // skipTo replaces the state that follows from the delivered instances. The history goes on at first, which is
 // at most c.Next.
 func (t *TOB) skipTo(c Checkpoint, first register.Instance) {
-	t.stopProposals()
+	for l := t.next; l <= t.highest && len(t.open) > 0; l++ {
+		t.cancel(l)
+	}
 	if first > t.next {
 		t.beginHistory(first)
 	}

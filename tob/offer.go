@@ -1,11 +1,11 @@
 package tob
 
 import (
-	"slices"
-
 	"paxon/process"
 	"paxon/register"
 )
+
+// This file uses only exported names, as a sequencer outside of this package would.
 
 // Offers is what the broadcast needs of a consensus with a fast round (season fast). Every process may
 // propose in that round. Such a propose is an offer: it never aborts, and may decide another batch.
@@ -24,72 +24,73 @@ type Offers interface {
 // maxLosses is how many batches a process loses before it pauses, and takes classic rounds.
 const maxLosses = 2
 
-// offering is the state of a process that offers.
+// offering is the Sequencer of Parts.Offers.
 type offering struct {
-	proposal     // The offer in flight. Its batch is nil if there is none.
-	losses   int // The batches that were lost since an offer won.
+	Leading
+	parts *Parts
+
+	instance register.Instance // Of the offer in flight.
+	batch    register.Value    // Nil if there is none.
+	losses   int               // The batches that were lost since an offer won.
 }
 
-// offer proposes the messages that wait in the fast round, if it can. It reports whether an offer is in
-// flight. Otherwise the messages take the classic way.
+func newOffering(parts *Parts) *offering {
+	awaits := func(l register.Instance) bool { return parts.Offers.Awaits(l) }
+	return &offering{Leading: Leading{Awaits: awaits}, parts: parts}
+}
+
+// Turn offers the messages that wait, if it can. Otherwise they take the classic way.
+func (o *offering) Turn(log Log) {
+	o.Resign(log)
+	o.parts.Offers.Elected(log.Leader())
+	if o.instance >= log.Next() || o.offer(log) {
+		o.Tend(log)
+	} else {
+		o.Leading.Turn(log)
+	}
+}
+
+// Returned counts a loss, also of a classic proposal.
+func (o *offering) Returned(log Log, batch register.Value) {
+	if log.Undelivered(batch) {
+		o.losses++
+	}
+}
+
+// offer proposes in the fast round, and reports whether it has.
 //
 // An offer is the only batch that its process has in flight. A later batch could win while an earlier one
 // loses. Its messages would then be out of their clients' order, and skipped (trap Q20, docs/family.md).
-func (t *TOB) offer() (inFlight bool) {
-	if t.Offers == nil {
+func (o *offering) offer(log Log) bool {
+	if o.end(log); o.losses >= maxLosses {
+		o.losses = 0
+		o.parts.Offers.Pause()
+	}
+	k, open := o.parts.Offers.Round()
+	l := max(log.Highest()+1, log.Next())
+	if !open || l >= log.Next()+register.Instance(log.Limits().Window) || !log.Waits() ||
+		log.Underway() || log.Leads() && log.Forwarded() {
 		return false
 	}
-	t.Offers.Elected(t.leader)
-	if t.offering.instance >= t.next {
-		return true
-	}
-	t.endOffer()
-	if t.offering.losses >= maxLosses {
-		t.offering.losses = 0
-		t.Offers.Pause()
-	}
-	k, open := t.Offers.Round()
-	l := max(t.highest+1, t.Consensus.Highest()+1, t.next)
-	if !open || l >= t.next+register.Instance(t.Limits.Window) || len(t.pool.ready) == 0 ||
-		slices.ContainsFunc(t.pool.all, t.classic) {
-		return false
-	}
-	batch := t.pool.toForward(t.Limits.Batch, 0, t.clients)
+	batch := log.Take(Own, log.Limits().Batch)
 	if len(batch) == 0 {
 		return false
 	}
-	t.framer.batched(len(batch))
-	t.highest, t.offering.proposal = l, proposal{instance: l, batch: batch}
-	t.Consensus.At(l).Propose(k, batch, func(decision register.Value, _ bool, _ register.Round) {
-		t.Receive(t.self, Decision{Instance: l, Value: decision})
+	o.instance, o.batch = l, batch
+	log.Begin(l)
+	o.parts.Consensus.At(l).Propose(k, batch, func(decision register.Value, _ bool, _ register.Round) {
+		log.Learn(l, decision)
 	})
 	return true
 }
 
-// classic reports whether a queue has messages on the classic way. They were forwarded or proposed by this
-// process, or wait for it as the leader.
-func (t *TOB) classic(q *queue) bool {
-	return q.sent >= q.entries[0].first ||
-		t.leader == t.self && slices.ContainsFunc(q.entries, func(e entry) bool { return e.forwarded })
-}
-
-// endOffer ends an offer whose instance is delivered.
-func (t *TOB) endOffer() {
-	batch := t.offering.batch
-	t.offering.proposal = proposal{}
-	if t.waits(batch) {
-		t.resend(batch)
+// end ends an offer whose instance is delivered.
+func (o *offering) end(log Log) {
+	batch := o.batch
+	o.instance, o.batch = 0, nil
+	if log.Undelivered(batch) {
+		log.Return(batch)
 	} else if batch != nil {
-		t.offering.losses = 0
+		o.losses = 0
 	}
-}
-
-// waits reports whether a message of a batch is still in the pool.
-func (t *TOB) waits(batch register.Value) bool {
-	for s := scanRuns(batch); s.next(); {
-		if t.pool.has(s.run.client, s.run.last()) {
-			return true
-		}
-	}
-	return false
 }

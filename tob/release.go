@@ -19,9 +19,8 @@ import (
 // intervals between checkpoints: one that is being released, and one that is being decided meanwhile.
 func (l Limits) RemoteAhead() uint64 { return l.Ahead + 2*l.checkpointInterval(l.Clients) }
 
-// retrieveFloor is RETRIEVE at a remote process.
-func (t *TOB) retrieveFloor(c Checkpoint) {
-	floor := c.Next
+func (s historyless) retrieve(c Checkpoint) {
+	t, floor := s.t, c.Next
 	t.remote = &remote{waits: map[Client]*wait{}}
 	if t.Roles.assisted() {
 		t.remote.auxiliary = auxiliary{known: floor, held: floor, outdated: true}

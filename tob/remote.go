@@ -30,6 +30,14 @@ type remote struct {
 	auxiliary
 }
 
+// remotePeer is what roles add to a peer.
+type remotePeer struct {
+	inquiry *inquiry // Its ASK for which the history is being read, nil if none.
+	// A remote acceptor expects the next heartbeat to report due. Otherwise the process lags: see withholds.
+	due  register.Instance
+	lags bool
+}
+
 // request is a FORWARD in flight.
 type request struct {
 	ticket retransmit.Ticket
@@ -43,9 +51,46 @@ type wait struct {
 	early    []Receipt         // Those that have overtaken another one, in the order of their sequences.
 }
 
+// asking is the intake of a remote process.
+type asking struct{ plain }
+
+func (s asking) accept(payloads [][]byte, done Done) {
+	s.plain.accept(payloads, done)
+	s.t.await(s.t.own)
+}
+
+func (s asking) acceptAs(m Broadcast, done func(Outcome)) Outcome {
+	o := s.plain.acceptAs(m, done)
+	if o.Status == Pending {
+		s.t.await(m.Client)
+	}
+	return o
+}
+
+func (s asking) forward() {
+	for t := s.t; !t.withholds(); {
+		frames := t.forward()
+		if frames == nil {
+			return
+		}
+		t.endRequests()
+		t.remote.requests = append(t.remote.requests, request{t.forwards[len(t.forwards)-1], frames})
+	}
+}
+
+// historyless is the learner of a remote process.
+type historyless struct{ trusting }
+
+func (historyless) checkpoint() {}
+
+// progress has no Next, so that no process pulls from this one.
+func (s historyless) progress() omega.Progress {
+	return omega.Progress{Highest: uint64(s.t.highest), Stable: uint64(s.t.released())}
+}
+
 // await begins to wait for the receipts of a client, unless this process does so already.
 func (t *TOB) await(c Client) {
-	if t.remote != nil && t.remote.waits[c] == nil {
+	if t.remote.waits[c] == nil {
 		t.remote.waits[c] = &wait{since: t.next, patience: t.patience(c)}
 	}
 }
@@ -56,14 +101,6 @@ func (t *TOB) patience(c Client) int {
 		return 0
 	}
 	return len(those(t.Configurations.All(), t.Roles.learns))
-}
-
-// requested notes a FORWARD.
-func (t *TOB) requested(ticket retransmit.Ticket, frames []byte) {
-	if t.remote != nil {
-		t.endRequests()
-		t.remote.requests = append(t.remote.requests, request{ticket, frames})
-	}
 }
 
 // endRequests cancels each FORWARD whose messages have their outcomes. The leader sends a client no message
@@ -77,8 +114,9 @@ func (t *TOB) endRequests() {
 	})
 }
 
-// heardRemotely is Heard at a remote process.
-func (t *TOB) heardRemotely(from process.ID, p omega.Progress) {
+func (s historyless) heard(from process.ID, _ register.Instance, p omega.Progress) {
+	t := s.t
+	t.highest = max(t.highest, register.Instance(p.Highest))
 	t.advance(register.Instance(p.Next))
 	if o := t.peers[from]; t.Roles.accepts(t.self) {
 		o.due, o.lags = t.next, o.next < o.due
@@ -102,7 +140,7 @@ func (t *TOB) heardRemotely(from process.ID, p omega.Progress) {
 // the leader may have no other way to catch up. An auxiliary also withholds while it is outdated.
 func (t *TOB) withholds() bool {
 	r := t.remote
-	return r != nil && t.leader != 0 && (t.peer(t.leader).lags || r.outdated && r.waits[t.own] != nil)
+	return t.leader != 0 && (t.peer(t.leader).lags || r.outdated && r.waits[t.own] != nil)
 }
 
 // advance notes that all instances below next are decided. An acceptor does not settle them yet: see release.

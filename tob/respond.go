@@ -22,9 +22,24 @@ func Receipts(l register.Instance, delivered register.Value) []Receipt {
 	return all
 }
 
-// respond sends each remote process the receipts of the clients that it has named.
-func (t *TOB) respond(l register.Instance, delivered register.Value) {
-	if t.Roles == nil || !t.responds() {
+// byRole is the announcer of Parts.Roles.
+type byRole struct {
+	t         *TOB
+	viaLeader bool // Every message reaches its batch through the leader.
+}
+
+func (s byRole) decided(d Decision) {
+	if t := s.t; t.Roles.assisted() {
+		t.tell(d, those(t.Configurations.All(), t.Roles.keeps))
+	} else {
+		t.tellKeepers(d)
+	}
+}
+
+// delivered sends each remote process the receipts of the clients that it has named.
+func (s byRole) delivered(l register.Instance, delivered register.Value) {
+	t := s.t
+	if !s.responds() {
 		return
 	}
 	all := Receipts(l, delivered)
@@ -40,9 +55,10 @@ func (t *TOB) respond(l register.Instance, delivered register.Value) {
 }
 
 // responds reports whether this process responds without an ASK. A leader that learns responds for all
-// learners, because it has taken the request. With offers it has not.
-func (t *TOB) responds() bool {
-	return t.Roles.learns(t.self) && (t.leader == t.self || !t.Roles.learns(t.leader) || t.Offers != nil)
+// learners, if it has taken the request.
+func (s byRole) responds() bool {
+	t := s.t
+	return t.Roles.learns(t.self) && (t.leader == t.self || !t.Roles.learns(t.leader) || !s.viaLeader)
 }
 
 // inquiry is an ASK for which the history is being read.

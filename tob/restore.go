@@ -13,7 +13,7 @@ func Valid(batch register.Value) bool {
 // value that is not Valid counts as a no-op, as in the broadcast.
 func (c *Clients) Decide(batch register.Value) (delivered register.Value) {
 	if !Valid(batch) {
-		batch = noop()
+		batch = Noop()
 	}
 	t := TOB{clients: c.clients, pool: newPool()}
 	delivered, messages := t.withoutDuplicates(c.next, batch)
@@ -28,7 +28,7 @@ func (c *Clients) Decide(batch register.Value) (delivered register.Value) {
 // Replayed reports whether the table of clients is known to come from a restored history, and not from the
 // founders: see Parts.Restored. Newcomers of earlier builds have stored such tables.
 func (t *TOB) Replayed() bool {
-	return t.Restored && !t.Images && t.remote == nil && !t.copying.tableless && t.clients.horizon == 0
+	return t.Restored && !t.Images && t.delivers && !t.copying.tableless && t.clients.horizon == 0
 }
 
 // NumberClients makes this incarnation number its clients from first on. The host calls it before the first

@@ -15,6 +15,6 @@ func TestDecideSkipsWhatTheBroadcastWouldSkip(t *testing.T) {
 	a, b, d := []byte("a"), []byte("b"), []byte("d")
 	require.Equal(t, `["a"]`, Describe(c.Decide(run(1, a))))
 	require.Equal(t, `["b"]`, Describe(c.Decide(slices.Concat(run(1, a, b), run(4, d)))))
-	require.Empty(t, c.Decide(noop()))
+	require.Empty(t, c.Decide(Noop()))
 	require.EqualValues(t, 4, c.Next())
 }

@@ -17,9 +17,14 @@ type call struct {
 	done         Done
 }
 
-// hold keeps messages until seal.
-func (t *TOB) hold(payloads [][]byte, done Done) {
-	u := &t.unsealed
+// signing is the intake of Parts.Wary.
+type signing struct{ plain }
+
+func (s signing) reframe(r run) (frame []byte, signed uint8) { return r.signedBy(s.t.Wary.Signer) }
+
+// accept keeps messages until flush.
+func (s signing) accept(payloads [][]byte, done Done) {
+	t, u := s.t, &s.t.unsealed
 	size := packedSize(payloads)
 	u.payloads = appendPayloads(slices.Grow(u.payloads, size), payloads...)
 	u.calls = append(u.calls, call{len(payloads), size, done})
@@ -27,9 +32,9 @@ func (t *TOB) hold(payloads [][]byte, done Done) {
 	t.pool.own.bytes += size
 }
 
-// seal signs the messages that wait, if they fill a frame or if few frames are in flight.
-func (t *TOB) seal() {
-	u := &t.unsealed
+// flush signs the messages that wait, if they fill a frame or if few frames are in flight.
+func (s signing) flush() {
+	t, u := s.t, &s.t.unsealed
 	if len(u.calls) > 0 && (t.clients.forgotten(t.own) || t.fading()) {
 		t.renameOwn()
 	}

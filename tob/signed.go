@@ -98,8 +98,9 @@ func (t *TOB) acceptSigned(m Broadcast, s process.Signature, done func(Outcome))
 	return o
 }
 
-// signAndBroadcast is BroadcastAs with Parts.Wary. A process has only the key of its own clients.
-func (t *TOB) signAndBroadcast(m Broadcast, done func(Outcome)) Outcome {
+// acceptAs signs the message. A process has only the key of its own clients.
+func (s signing) acceptAs(m Broadcast, done func(Outcome)) Outcome {
+	t := s.t
 	if m.Client.Process != t.self {
 		return Outcome{Status: Unsigned}
 	}
@@ -127,7 +128,7 @@ func digest(batch register.Value, sound func(r *run, statement []byte, s process
 	if len(batch) == 0 {
 		return ""
 	}
-	if bytes.Equal(batch, noop()) {
+	if bytes.Equal(batch, Noop()) {
 		batch = nil
 	}
 	var parts []byte
@@ -152,8 +153,11 @@ func (t *TOB) longestFrame() int {
 	return frameHeader + runHeader + max(maxRun, payloadHeader+t.Limits.Payload) + signatureBytes
 }
 
-// receiveWarily is Receive with Parts.Wary. No other process is believed on its word.
-func (t *TOB) receiveWarily(from process.ID, m Message) (accepted bool) {
+// doubting is the learner of Parts.Wary. No other process is believed on its word.
+type doubting struct{ trusting }
+
+func (s doubting) receive(from process.ID, m Message) (accepted bool) {
+	t := s.t
 	switch m := m.(type) {
 	case Forward:
 		return t.onSignedForward(from, m)

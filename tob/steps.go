@@ -68,24 +68,23 @@ func (p *pace) heard(follower, leader register.Instance) {
 	}
 }
 
-// amend does the work on configurations that is due. A leader proposes one at a time.
-func (t *TOB) amend() {
+// amend is Log.Amendment. A leader proposes one configuration at a time.
+func (t *TOB) amend(free register.Instance) (batch register.Value) {
 	a, c := &t.amending, t.Configurations
 	if len(a.requests) > 0 {
 		t.request()
 	}
 	latest := &c.view.Value.latest
 	assisted := len(latest.Auxiliaries) > 0
-	if c.pending() || a.wanted == nil && !latest.unfinished() && !assisted {
-		return
+	if c.Pending() || a.wanted == nil && !latest.unfinished() && !assisted {
+		return nil
 	}
 	durably := len(latest.Leaving) > 0 || latest.freesDisks() || t.Editing.Alone // A step waits for Stable.
 	if (durably || assisted) && t.checkpoint.from < latest.From {
 		t.CheckpointSoon()
 	}
-	l, room := t.free()
-	if t.leader != t.self || !room || t.open[a.proposed] != nil {
-		return
+	if t.leader != t.self || free == 0 || t.open[a.proposed] != nil {
+		return nil
 	}
 	next, due := ParseConfiguration(a.wanted)
 	waits := due && !t.mayAssist(next)
@@ -94,20 +93,13 @@ func (t *TOB) amend() {
 	}
 	switch {
 	case due:
-		a.proposed = l
-		t.start(l, t.revive(t.stamp(next)).Batch())
+		a.proposed = free
+		return t.revive(t.stamp(next)).Batch()
 	case waits && a.probe == 0:
-		a.probe = l
-		t.start(l, noop())
+		a.probe = free
+		return Noop()
 	}
-}
-
-// hasten fills the instances before a new configuration, so that it does not wait for traffic.
-func (t *TOB) hasten() {
-	if c := t.Configurations; c.pending() {
-		t.highest = max(t.highest, c.view.Value.latest.From-1)
-		t.fillHoles()
-	}
+	return nil
 }
 
 // step returns the next configuration on the way to the target, if one is due.

@@ -3,12 +3,27 @@ package tob
 import (
 	"bytes"
 
+	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
 )
 
 // With Parts.Wary, a process that is behind pulls from all processes that are ahead. It delivers a batch once
 // it has the same one from more processes than may lie. Of each process it keeps only the last UPDATE.
+
+// doubtedPeer is what a process has answered to PULLs.
+type doubtedPeer struct {
+	update Update            // Its last UPDATE, while that waits for equal ones.
+	pulled register.Instance // The instance that it was last asked for,
+	pulls  int               // and how often.
+}
+
+// heard ignores which instances the sender claims to have begun.
+func (s doubting) heard(from process.ID, before register.Instance, _ omega.Progress) {
+	if s.t.behind(from, before) {
+		s.t.pullWarily(from)
+	}
+}
 
 // pullWarily asks one of the processes that are ahead.
 func (t *TOB) pullWarily(from process.ID) {
@@ -87,10 +102,11 @@ func (t *TOB) ahead() register.Instance {
 	return process.Reached(t.Wary.Liars+1, claims)
 }
 
-// leftBehindWarily is LeftBehind with Parts.Wary. A liar may claim a history and never send it. So one
-// truncated history counts, once several PULLs from a correct process have brought nothing.
-func (t *TOB) leftBehindWarily() (first register.Instance, left bool) {
+// leftBehind expects that a liar may claim a history and never send it. So one truncated history counts, once
+// several PULLs from a correct process have brought nothing.
+func (s doubting) leftBehind() (first register.Instance, left bool) {
 	const patience = 4
+	t := s.t
 	first, vain := t.ahead(), 0
 	for _, p := range t.Configurations.All() {
 		o := t.peer(p)

@@ -1,0 +1,65 @@
+package tob
+
+import (
+	"paxon/consensus"
+	"paxon/leader"
+	"paxon/process"
+	"paxon/register"
+	"paxon/retransmit"
+)
+
+// Parts are what total order broadcast is built from.
+type Parts struct {
+	Net         retransmit.Net[Message]
+	Incarnation process.Incarnation
+	Consensus   consensus.Array
+	Leader      leader.Leader
+	History     History
+	Roles       *Roles // Nil if all processes have all roles.
+	// Disk is the stable storage of Fig. 13. Without it, this is the crash-stop broadcast of Fig. 9.
+	Disk process.Disk[Checkpoint]
+	// Volatile says that this process may restart without its history. Truncate then drops nothing.
+	Volatile bool
+	// Backoff makes a leader pause in a duel (duel.go). It calls resume later, and the later, the more pauses
+	// came before. With nil, a leader always tries again at once.
+	Backoff func(pauses int, resume func())
+	Limits  Limits
+	// Configurations are those that the other parts of this incarnation ask. With nil, all processes of Net
+	// are the founders. A process that joins needs a History that is a Beginner.
+	Configurations *Configurations
+	Editing        Editing
+	// Images says that the application may call Install. History must then be a Beginner.
+	Images bool
+	// Restored says that the cluster continues a backup. Its founders begin with a horizon, and without the
+	// clients and configurations of their history. A newcomer that replayed that history would skip other
+	// messages than they do. So it delivers nothing before it has a BASE.
+	Restored bool
+	// SendValues makes a leader send decisions with their values. It is needed where the other
+	// processes hold no copies of the registers to look them up in (§6.3: Summer).
+	SendValues bool
+	// NoDecisions keeps a leader from sending decisions. It is for learners that count votes, and hand each
+	// Decision to the Receive of their own process.
+	NoDecisions bool
+	// Sequencer decides who proposes what, in which instance. Nil is for Leading. Offers and Preorder bring
+	// their own, so they must be nil if this is not.
+	Sequencer Sequencer
+	// Learned is called with each Log.Learn, for the checkers. It may be nil.
+	Learned func(l register.Instance, batch register.Value)
+	// Offers lets every process propose in a fast round of Consensus. It is nil if there is no such round.
+	Offers Offers
+	// Ballot is a round of this process that Log.Round returns wherever it can, so that instances share
+	// their phase 1. With nil, each instance counts its rounds from 1.
+	Ballot func() register.Round
+	// Preorder makes messages stable ahead of their delivery (preorder.go). It may be nil.
+	Preorder Preorder
+	// Wary is nil unless processes may lie.
+	Wary *Wary
+	// Stable is called once with each message, before its delivery; it may be nil. The message will be
+	// delivered, and all conflicting messages before it are stable here. Without a Preorder, the order is
+	// that of Deliver. After a restart the calls begin anew, behind the instances that History has.
+	Stable func(m Broadcast)
+	// Deliver is TO-Deliver of all messages that an instance delivers. Unpack finds them in batch, at
+	// offsets 0, 1 and so on. It is called once for each instance, in order. The first call is for the
+	// instance after those that History had at construction.
+	Deliver func(l register.Instance, batch register.Value)
+}
