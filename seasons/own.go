@@ -54,10 +54,15 @@ type Receiver[M any] interface {
 	Restarted(p process.ID)
 }
 
+// Turner is a Receiver that is also called at the end of each iteration of the event loop, before the
+// broadcast delivers and proposes.
+type Turner interface{ Turn() }
+
 // receiver is a Receiver of any type of message.
 type receiver interface {
 	// receive reports whether the message is for this part, and whether the part accepted it.
 	receive(from process.ID, m process.Message) (own, accepted bool)
+	turner() (t Turner, is bool)
 	Restarted(p process.ID)
 }
 
@@ -66,6 +71,11 @@ type receiverOf[M any] struct{ Receiver[M] }
 func (r receiverOf[M]) receive(from process.ID, m process.Message) (own, accepted bool) {
 	of, own := m.(M)
 	return own, own && r.Receive(from, of)
+}
+
+func (r receiverOf[M]) turner() (t Turner, is bool) {
+	t, is = r.Receiver.(Turner)
+	return t, is
 }
 
 func (o OwnPart[M]) name() string              { return o.Name }

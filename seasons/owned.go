@@ -10,7 +10,10 @@ import (
 )
 
 // Owned is the parts of Variant.Own in one incarnation of a process.
-type Owned struct{ parts []receiver }
+type Owned struct {
+	parts   []receiver
+	turners process.Derived[[]Turner] // Some of the parts.
+}
 
 // BuildOwn makes the parts of Variant.Own, for hosts that build the other parts themselves. Host h is the
 // result of Needs, which the other constructors must get as well.
@@ -23,7 +26,11 @@ func (v Variant) BuildOwn(h Host, net retransmit.Net[process.Message]) *Owned {
 			offer.Store = ownStore{h.Store, o.name(), first, spaces}
 		}
 		first += process.Space(spaces)
-		all.parts = append(all.parts, o.build(offer, net))
+		part := o.build(offer, net)
+		all.parts = append(all.parts, part)
+		if t, turns := part.turner(); turns {
+			all.turners.Value = append(all.turners.Value, t)
+		}
 	}
 	return all
 }
@@ -45,6 +52,13 @@ func (o *Owned) Receive(from process.ID, m process.Message) (accepted bool) {
 		}
 	}
 	panic(fmt.Sprintf("seasons: a message of type %T, which no part of the composition knows", m))
+}
+
+// Turn calls each part that is a Turner.
+func (o *Owned) Turn() {
+	for _, t := range o.turners.Value {
+		t.Turn()
+	}
 }
 
 // Restarted tells all parts that another process runs as a new incarnation.

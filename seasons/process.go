@@ -16,6 +16,8 @@ type Host struct {
 	Net         process.Net[retransmit.Packet]
 	Incarnation process.Incarnation
 	Clock       process.Clock
+	// Rand is the randomness of this incarnation. In the simulator it follows from the seed.
+	Rand process.Rand
 	// Store is the stable storage. Variants without stable storage ignore it.
 	Store process.Store
 	// Disks are the shared disks. Only variants with Variant.Disks use them.
@@ -54,6 +56,9 @@ type Host struct {
 
 	// Heard is retransmit.Links.Heard. Build sets it. It may be nil in a suite.
 	Heard func(p process.ID) process.Incarnation
+	// Suspects reports whether Ω does not trust a process now. Build sets it. Parts may call it once all are
+	// built. In a search it follows a choice.
+	Suspects func(p process.ID) bool
 
 	place place // See Meet.
 }
@@ -181,7 +186,10 @@ func (p *Process) Reconnected(to process.ID) { p.links.Reconnected(to) }
 
 // Turn delivers and proposes whatever is possible now. The host calls it at the end of each iteration of
 // its event loop.
-func (p *Process) Turn() { p.broadcast.Launch() }
+func (p *Process) Turn() {
+	p.own.Turn()
+	p.broadcast.Launch()
+}
 
 // TOB is the total order broadcast of this process.
 func (p *Process) TOB() *tob.TOB { return p.broadcast }

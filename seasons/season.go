@@ -31,6 +31,15 @@ type Season struct {
 	Check func(processes int) error
 	// Fits is a Check that also sees the whole composition, such as its quorums. It may be nil.
 	Fits func(v Variant, processes int) error
+	// Takes are the claims in which the season departs from plain Paxos. Needs are those in which no other
+	// season may.
+	Takes, Needs []Claim
+	// Layer orders the wrappers. A season of a higher layer is applied later, so its parts wrap those of the
+	// lower layers. The names order the seasons of one layer.
+	Layer int
+	// With makes the season for the parameters in a variant's name, such as "3" in "coded=3". It is nil for a
+	// season that takes none.
+	With func(parameters string) (Season, error)
 	// Excludes names the seasons whose assumptions contradict this one's.
 	Excludes []string
 	// Contradicts excludes more seasons by their names, each with the reason.

@@ -45,6 +45,8 @@ type Variant struct {
 	Entangled bool
 	// Properties names the properties that the judges of the seasons check: see process.Fact.
 	Properties []string
+	// Relaxes lists the promises of plain Paxos that the variant does not make.
+	Relaxes []Relaxation
 	// Disks means that the registers are on shared disks, where one correct process is enough. The host
 	// must have Host.Disks.
 	Disks bool

@@ -1,0 +1,17 @@
+package seasons
+
+// Relaxation names a promise of plain Paxos that a variant does not make. The checkers then do not demand it.
+// No relaxation touches agreement or a property of the broadcast.
+type Relaxation string
+
+// The relaxations. There are no others.
+const (
+	// LateReads lets a read commit after a higher round has. RWC then holds for writes only.
+	LateReads Relaxation = "late reads"
+	// SharedRounds lets processes propose in rounds that are not their own. R1 and CT exempt such rounds.
+	SharedRounds Relaxation = "shared rounds"
+	// NoopIsValid lets an instance decide a no-op that nobody has proposed. CV exempts it.
+	NoopIsValid Relaxation = "a no-op is valid"
+	// NoLeader says that the variant needs no leader. No property of Ω or the election is demanded.
+	NoLeader Relaxation = "no leader"
+)
