@@ -115,15 +115,6 @@ func (n *Node) BroadcastAs(ctx context.Context, m tob.Broadcast) (tob.Position, 
 	return n.broadcast(ctx, m, proof{})
 }
 
-// BroadcastSigned is BroadcastAs for a client with a key of its own, whose ID is m.Client.Process. The
-// signature is that of tob.Statement(m): see secure.Signer. The error is ErrUnsigned if it is not valid. A
-// variant without liars ignores it.
-func (n *Node) BroadcastSigned(
-	ctx context.Context, m tob.Broadcast, s process.Signature,
-) (tob.Position, error) {
-	return n.broadcast(ctx, m, proof{n.signer != nil, s})
-}
-
 func (n *Node) broadcast(ctx context.Context, m tob.Broadcast, p proof) (tob.Position, error) {
 	w := n.pools.waiters.take()
 	if err := n.submit(ctx, m, p, w.tell); err != nil {
@@ -170,13 +161,6 @@ func (n *Node) PayloadLimit() int { return n.options.Limits.Payload }
 // not called.
 func (n *Node) Submit(ctx context.Context, m tob.Broadcast, done func(tob.Outcome)) error {
 	return n.submit(ctx, m, proof{}, done)
-}
-
-// SubmitSigned is Submit for the messages of BroadcastSigned. The signature must not change before done.
-func (n *Node) SubmitSigned(
-	ctx context.Context, m tob.Broadcast, s process.Signature, done func(tob.Outcome),
-) error {
-	return n.submit(ctx, m, proof{n.signer != nil, s}, done)
 }
 
 func (n *Node) submit(ctx context.Context, m tob.Broadcast, p proof, done func(tob.Outcome)) error {

@@ -22,16 +22,16 @@ type broadcasts struct {
 	log   func(leader process.ID, epoch process.Incarnation)
 	leave func() // Stops a process that was removed.
 
+	attachments attachments
+
 	leader    process.ID
 	done      int64 // The room of the broadcasts that have ended in this iteration.
 	fed       bool  // This iteration has delivered something.
 	heard     map[process.ID]heartbeat
-	stable    stable
 	retention retention
 	behind    behind
 	malformed malformed
 	order     *order
-	court     *court                                        // Nil if the variant has no liars.
 	indicate  func(d Delivery)                              // Config.Deliver, perhaps nil.
 	batches   func(in register.Instance, batch tob.Scanner) // Config.DeliverBatch, perhaps nil.
 	pools     *pools
@@ -51,9 +51,10 @@ func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 	}
 	if h, ok := p.Body.(omega.Heartbeat); ok {
 		l.heard[from] = heartbeat{register.Instance(h.Progress.Next), time.Now()}
-		l.stable.heard(from, h.Progress.Stable)
 		l.behind.look(l.parts.TOB())
-		l.court.look()
+		for _, a := range l.attachments {
+			a.heard(from, h.Progress)
+		}
 	}
 	l.network.heard(from, p)
 	l.parts.Receive(from, p)

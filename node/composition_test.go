@@ -94,7 +94,9 @@ func TestQuorumsOfOnesOwnBeginWithAMajority(t *testing.T) {
 	c := newCluster(t, 3, "", func(config *Config) { config.Composition = votes(t, 3, 1, 1) })
 	c.open(1)
 	members := c.ids()
-	enough := c.nodes[1].founding(c.configs[1].Composition.Enough)
+	v := *c.configs[1].Composition
+	require.NoError(t, (&founding{node: c.nodes[1]}).host(nil, &v))
+	enough := v.Enough
 	require.False(t, enough(true, members, members[:1]), "p1 has met no other process")
 	require.True(t, enough(true, members, members[:2]))
 	c.open(2)

@@ -229,7 +229,7 @@ func (c Config) checkVariant() error {
 }
 
 func (c Config) checkAssumptions(variant seasons.Variant) error {
-	if err := c.checkDisks(variant); err != nil {
+	if err := c.checkShared(variant); err != nil {
 		return err
 	}
 	if c.Join {
@@ -240,7 +240,7 @@ func (c Config) checkAssumptions(variant seasons.Variant) error {
 			Key: "peers", Came: err.Error(), Expected: "as many as " + variant.Name + " assumes", Err: err,
 		}
 	}
-	return c.checkRoles(variant.Roles)
+	return c.checkRoles(variant)
 }
 
 func (c Config) checkJoin(variant seasons.Variant) error {

@@ -18,11 +18,7 @@ func (c Config) network() link.Network {
 	if err != nil {
 		panic(err) // Open has checked the configuration.
 	}
-	secured := secure.Network
-	if c.Byzantine() {
-		secured = secure.WaryNetwork
-	}
-	return secured(plain, c.TLS, c.Cluster, c.Process, log.WithField("process", c.Process.String()))
+	return c.secured(plain, log.WithField("process", c.Process.String()))
 }
 
 // watched returns the network for the links, and keeps the Watch of its files.
@@ -62,11 +58,7 @@ func CheckTLSKeys(key string, f secure.Files) error {
 // one now. The certificate of the links must name this cluster and process.
 func (c Config) CheckFiles() error {
 	if !c.TLS.IsZero() {
-		check := c.TLS.CheckProcess
-		if c.Byzantine() {
-			check = c.TLS.CheckWaryProcess
-		}
-		if err := check(c.Cluster, c.Process); err != nil {
+		if err := c.checkCertificate(); err != nil {
 			return AtKey("tls", err)
 		}
 	}

@@ -4,12 +4,17 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/seasons"
 )
+
+// startTime is how long a greeting waits for the event loop, which begins once the log is read. After that
+// the peer tries again.
+const startTime = 4 * time.Second
 
 // LostDirectoryError is why a process has stopped: its directory does not hold all promises that it has made.
 // It is another one than a peer has first seen, or an older copy than a peer has last seen. With a
@@ -122,12 +127,15 @@ func (r *running) recognize(
 	c.Disowned = func(err *link.RefusedError) { r.accused(err.Peer, err) }
 }
 
-// replaceOrLeave says what to do if a process of total order broadcast has lost its directory or its history.
-func replaceOrLeave(variant seasons.Variant, p process.ID) string {
-	if variant.Fixed != "" {
-		return "leave it down: the members do not change here, and the others go on without it"
+// replaceOrLeave returns the advice for a process of total order broadcast that has lost its directory.
+func replaceOrLeave(variant seasons.Variant) func(process.ID) string {
+	return func(p process.ID) string {
+		if variant.Fixed != "" {
+			return "leave it down: the members do not change here, and the others go on without it"
+		}
+		return fmt.Sprintf("replace it by a process with another id: "+
+			"paxon members replace %d ID=HOST:PORT", p)
 	}
-	return fmt.Sprintf("replace it by a process with another id: paxon members replace %d ID=HOST:PORT", p)
 }
 
 // restore says what to do about a wrong directory.

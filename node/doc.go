@@ -81,7 +81,7 @@
 //
 // Assumptions: those of the variant; the disk has made durable what its fsync covered.
 //
-// Below this comment, doc.go explains the event loop, and why founders and directories stay as they are.
+// Below this comment, doc.go explains the event loop, the attachments, and why founders and directories stay.
 package node
 
 // # The event loop
@@ -110,6 +110,21 @@ package node
 //     followers one is enough, and the writes and fsyncs of the other must not delay it.
 //
 // Neither waits if the receiver has forwarded messages, because it waits for their decisions.
+//
+// # Attachments
+//
+// What only some variants need of a Node is an attachment. The file attachments.go has the interface, and
+// lists those of a variant. No file but that one and with_*.go chooses by season.
+//
+//	attachment   of a variant with    what it does
+//	admission    no liars             greetings follow the configurations
+//	reminders    stable storage       greetings find out a snapshot of a running process's disk
+//	roles        Roles                only learners serve deliveries; edits name auxiliaries
+//	sharedDisks  Disks                Host.Disks from Config.Disks; edits of the disks
+//	memoryDisks  Disks, in memory     Host.Memory from Config.Memory
+//	rowTable     Rows                 Host.Rows from Config.Memory
+//	keys         Liars                Host.Signer from Config.Keys; links that distrust; evidence
+//	founding     Enough               quorums are majorities too, until a majority was met
 //
 // # Founders stay
 //

@@ -26,6 +26,9 @@ func (e *UndoneError) Error() string {
 		"operator to change these processes: ask again if this edit is the right one", e.Configuration)
 }
 
+// featureMembers is the feature of builds that know configurations.
+const featureMembers = "members"
+
 // maxEdits is how many edits a process has in flight. More of them wait.
 const maxEdits = 16
 
@@ -50,12 +53,10 @@ func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
 		return tob.Configuration{}, context.Cause(ctx)
 	}
 	defer n.editing.Release(1)
-	disks, err := n.prepareDisks(ctx, e.AddDisks)
+	edit, err := n.prepareEdit(ctx, e)
 	if err != nil {
 		return tob.Configuration{}, err
 	}
-	edit := e.ofBroadcast()
-	edit.AddDisks = disks
 	var c tob.Configuration
 	for again := true; again; {
 		epoch := n.roster.latest.Load().Epoch
@@ -77,6 +78,18 @@ func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
 		err = nil
 	}
 	return c, err
+}
+
+// prepareEdit returns the edit for the event loop, with the new shared disks that an attachment has prepared.
+func (n *Node) prepareEdit(ctx context.Context, e Edit) (tob.Edit, error) {
+	edit := e.ofBroadcast()
+	err := n.attachments.each(func(a attachment) error { return a.prepareEdit(ctx, e, &edit) })
+	if err == nil && len(edit.AddDisks) < len(e.AddDisks) {
+		err = &ConfigError{
+			Key: "disks", Came: "a new shared disk", Expected: "a variant with summer, on disks",
+		}
+	}
+	return edit, err
 }
 
 // attempt checks an edit against the configuration of this process, and waits for its end.
@@ -181,6 +194,14 @@ func (e Edit) holds(c tob.Configuration) bool {
 		all(e.Remove, c.Retired) && (e.Leader == 0 || e.Leader == c.Leader.Process)
 }
 
+// usesDisks reports whether some disks count in a configuration.
+func usesDisks(c tob.Configuration, some []process.SharedDisk) bool {
+	return !slices.ContainsFunc(c.Disks, func(d process.SharedDisk) bool {
+		named := func(o process.SharedDisk) bool { return o.Name == d.Name }
+		return d.State != process.DiskUsed && slices.ContainsFunc(some, named)
+	})
+}
+
 // checkEdit returns the mistakes that only a host can find. It runs on the event loop.
 func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 	if len(e.Propose)+len(e.Abstain) > 0 {
@@ -189,14 +210,11 @@ func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 			Expected: "Add, Learn or Remove",
 		}
 	}
-	if n.signer != nil {
-		return &tob.EditError{
-			Came:     "an edit of a cluster of " + n.config.Variant + ", whose members and keys are fixed",
-			Expected: "none: restore a backup as a new cluster",
-		}
+	if err := n.attachments.each(func(a attachment) error { return a.adaptEdit(&edit) }); err != nil {
+		return err
 	}
 	now := n.roster.configurations.Latest()
-	next, err := n.loop.parts.TOB().Roles.Assign(edit).Apply(now)
+	next, err := edit.Apply(now)
 	if err != nil {
 		return err
 	}
@@ -212,7 +230,7 @@ func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 	if err := n.checkHomes(e, next, staying); err != nil {
 		return err
 	}
-	if err := n.checkWorkingDisks(edit, next); err != nil {
+	if err := n.attachments.each(func(a attachment) error { return a.checkEdit(edit, next) }); err != nil {
 		return err
 	}
 	links := n.links.Stats()

@@ -15,7 +15,7 @@ func TestAPeerThatRemembersProgressIsRefusedForOtherReasons(t *testing.T) {
 	_, n := lonely(t, nil)
 	refusal := errors.New("other founders")
 	c := link.Config{Judge: func(process.ID, link.Introduction) error { return refusal }}
-	n.remind(&c, nil, "")
+	attached[*reminders](t, n).links(&c)
 	for stable := range uint64(2) {
 		require.ErrorIs(t, c.Judge(2, link.Introduction{Stable: stable}), refusal)
 	}
@@ -33,10 +33,11 @@ func TestOnlyTheFirstDirectoryOfAPeerIsMet(t *testing.T) {
 
 func TestAStrangerNeedsALaterEpochAnIDAndAnAddress(t *testing.T) {
 	_, n := lonely(t, nil)
+	a := attached[*admission](t, n)
 	address, refusal := newRelay(t).address(), "is not among the peers"
-	require.ErrorContains(t, n.admitStranger(4, link.Introduction{Address: address}), refusal)
-	require.ErrorContains(t, n.admitStranger(4, link.Introduction{Epoch: 1}), refusal)
+	require.ErrorContains(t, a.admitStranger(4, link.Introduction{Address: address}), refusal)
+	require.ErrorContains(t, a.admitStranger(4, link.Introduction{Epoch: 1}), refusal)
 	later := link.Introduction{Epoch: 1, Address: address}
-	require.ErrorContains(t, n.admitStranger(MaxID+1, later), refusal)
-	require.NoError(t, n.admitStranger(MaxID, later))
+	require.ErrorContains(t, a.admitStranger(MaxID+1, later), refusal)
+	require.NoError(t, a.admitStranger(MaxID, later))
 }

@@ -16,10 +16,8 @@ import (
 
 // stamp writes down the layout of the directory, once the parts have read it.
 func (n *Node) stamp() error {
-	if n.loop.parts.TOB().Preorder != nil {
-		if err := n.storage.Preorder(); err != nil {
-			return err
-		}
+	if err := n.stampPreorder(); err != nil {
+		return err
 	}
 	return n.storage.Stamp()
 }

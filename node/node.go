@@ -11,14 +11,10 @@ import (
 	"github.com/sirupsen/logrus"
 	"golang.org/x/sync/semaphore"
 
-	"paxon/node/disks"
 	"paxon/node/link"
-	"paxon/node/memory"
-	"paxon/node/rows"
 	"paxon/node/secure"
 	"paxon/node/storage"
 	"paxon/process"
-	"paxon/register"
 	"paxon/seasons"
 	"paxon/tob"
 	"paxon/wire"
@@ -37,14 +33,13 @@ type Node struct {
 	*running
 	config  Config
 	options seasons.Options
-	// notLearner is the error for readers of deliveries, nil at a learner.
-	notLearner error
-	signer     *secure.Signer // Nil if the variant has no liars.
-	fixed      bool           // The members of the variant cannot change.
+	fixed   bool                    // The members of the variant cannot change.
+	keeps   func(p process.ID) bool // Whether a process keeps a history.
 
-	disks    *disks.Disks[register.Copy] // Nil if the variant has no shared disks.
-	segments *memory.Set                 // Nil without Config.Memory.
-	rows     *rows.Watched               // Nil without the season table.
+	attachments attachments
+	notLearner  error          // The error for readers of deliveries. Only roles sets it.
+	signer      *secure.Signer // Only keys sets it.
+
 	loop     *broadcasts
 	feed     *feed
 	election election
@@ -80,8 +75,8 @@ func Open(config Config) (*Node, error) {
 	if config.Listen == "" {
 		config.Listen = config.Peers[config.Process]
 	}
-	signer, err := config.signer()
-	if err != nil {
+	n := newNode(config, variant, log)
+	if err := n.attach(variant); err != nil {
 		return nil, err
 	}
 	if err := tryListen(config.network(), config.Listen); err != nil {
@@ -90,11 +85,6 @@ func Open(config Config) (*Node, error) {
 	if err := checkRestored(config.Cluster, config.Dir, config.Join, config.Storage); err != nil {
 		return nil, err
 	}
-	n := newNode(config, log)
-	n.notLearner, n.fixed = config.notLearner(variant.Roles), variant.Fixed != ""
-	if n.signer = signer; signer != nil {
-		n.liars = variant.Liars(len(config.Peers))
-	}
 	records, err := wire.New(n.config.codec(), anys(variant.Records())...)
 	if err != nil {
 		return nil, err
@@ -102,7 +92,7 @@ func Open(config Config) (*Node, error) {
 	id := storage.Identity{
 		Cluster: config.Cluster, Process: config.Process, Variant: config.Variant,
 		Records: recordFormat(variant, records), Members: config.founders(), Limits: n.options.Agreed(),
-		Keys: fingerprint(signer),
+		Keys: fingerprint(n.signer),
 	}
 	if err := n.openStorage(config.Dir, id, config.Storage, variant); err != nil {
 		return nil, err
@@ -123,9 +113,10 @@ func tryListen(network link.Network, address string) error {
 	return l.Close()
 }
 
-func newNode(config Config, log logrus.FieldLogger) *Node {
+func newNode(config Config, variant seasons.Variant, log logrus.FieldLogger) *Node {
 	n := &Node{
 		config: config, options: config.EffectiveOptions(), feed: &feed{}, drain: drainTime,
+		fixed: variant.Fixed != "", keeps: keepers(variant),
 	}
 	n.running = newRunning(config.Process, log, n.closeParts)
 	n.room, n.editing = newRoom(n.options.Limits), semaphore.NewWeighted(maxEdits)
@@ -142,15 +133,12 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	n.inbox = newInbox(func() bool { return n.loop.store == nil || !n.loop.store.behind() })
 	n.loop = &broadcasts{
 		loop: &loop{inbox: n.inbox, atATime: int(n.options.Limits.Window)},
-		feed: n.feed, room: n.room, log: n.leaderChanged, leave: n.leave,
+		feed: n.feed, room: n.room, log: n.leaderChanged, leave: n.leave, attachments: n.attachments,
 		heard:     map[process.ID]heartbeat{},
 		retention: newRetention(n.config.RetainBytes, n.config.AbsentBytes, n.options, n.log),
 		behind:    behind{log: n.log},
 		malformed: malformed{log: n.log},
 		indicate:  n.config.Deliver, batches: n.config.DeliverBatch,
-	}
-	if n.signer != nil {
-		n.loop.retention.distrust()
 	}
 	n.loop.hosted = n.loop
 	n.pools = &pools{loop: n.loop}
@@ -160,7 +148,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 		n.loop.store.pace, n.loop.store.records = newPace(n.log, n.now), n.storage.Stats().Records
 		n.loop.store.atOnce = n.config.Storage.Unforced
 	}
-	if err := n.openShared(variant, records); err != nil {
+	if err := n.attachments.each(func(a attachment) error { return a.open(records) }); err != nil {
 		return err
 	}
 	if err := n.connect(variant, packets); err != nil {
@@ -190,24 +178,14 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 		Self: n.config.Process, Incarnation: n.storage.Incarnation(),
 		Cluster: n.config.Cluster, Codec: packets, Types: ownTypes(packets),
 		// With the agreed options in the name, processes with other ones refuse each other.
-		Variant: n.config.Variant + ", " + agreed(variant.Roles, n.options) + vouched(variant, n.options),
+		Variant: n.config.Variant + ", " + n.options.Agreed(),
 		Listen:  n.config.Listen, Peers: n.config.Peers, Network: n.watched(n.config), Log: n.log,
 		Receive: n.loop.arrived, Connected: n.connected, Stream: n.config.Stream,
 	}
 	founders := names(n.roster.configurations.Latest().Members)
-	otherwise := func(p process.ID) string { return replaceOrLeave(variant, p) }
-	n.recognize(&config, variant, founders, otherwise)
-	if n.signer == nil {
-		n.admit(&config, otherwise)
-	}
-	if variant.Storage == seasons.Stable && variant.Tap == nil { // A liar is not held to its own heartbeats.
-		n.remind(&config, variant.Roles, otherwise(n.id))
-	}
-	if variant.Disks || variant.Rows {
-		n.compareDisks(&config)
-	}
-	if n.signer != nil {
-		n.distrust(&config)
+	n.recognize(&config, variant, founders, replaceOrLeave(variant))
+	for _, a := range n.attachments {
+		a.links(&config)
 	}
 	if n.links, err = link.Listen(config); err != nil {
 		return err
@@ -219,7 +197,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 
 // build makes the parts from what the storage returns.
 func (n *Node) build(variant seasons.Variant) error {
-	n.loop.order = newOrder(n, variant.Roles)
+	n.loop.order = newOrder(n)
 	n.loop.network.beat = n.loop.order.report
 	h := &history{
 		History: n.storage.History, store: n.loop.store, retention: &n.loop.retention,
@@ -241,22 +219,8 @@ func (n *Node) build(variant seasons.Variant) error {
 			return broadcast(h, parts)
 		}
 	}
-	if n.disks != nil {
-		host.Disks = n.disks
-	}
-	if variant.Rows {
-		if err := n.onTable(&host); err != nil {
-			return err
-		}
-	} else if n.segments != nil {
-		variant = n.onSegments(&host, variant)
-	}
-	if n.signer != nil {
-		host.Signer = n.signer
-		variant.Broadcast = n.observed(variant.Broadcast)
-	}
-	if variant.Enough != nil {
-		variant.Enough = n.founding(variant.Enough)
+	if err := n.attachments.each(func(a attachment) error { return a.host(&host, &variant) }); err != nil {
+		return err
 	}
 	variant.Broadcast = n.continuing(variant.Broadcast)
 	n.loop.parts = variant.Build(host, n.options)
@@ -290,24 +254,18 @@ func (n *Node) Close() error {
 	return n.release()
 }
 
-// closeParts closes the links and the storage. The inbox is closed.
+// closeParts closes the links, the attachments and the storage. The inbox is closed.
 func (n *Node) closeParts() error {
 	if n.links != nil {
 		n.links.Close()
 	}
-	if n.disks != nil {
-		n.disks.Close(patience)
-	}
-	if n.rows != nil {
-		n.rows.Close()
-	}
-	var unmapped error
-	if n.segments != nil {
-		unmapped = n.segments.Close()
+	var failed error
+	for _, a := range n.attachments {
+		failed = cmp.Or(failed, a.close())
 	}
 	n.reading.Lock()
 	defer n.reading.Unlock()
-	return cmp.Or(n.storage.Close(), unmapped)
+	return cmp.Or(n.storage.Close(), failed)
 }
 
 // anys converts values for the codec.

@@ -115,7 +115,7 @@ func TestCopyOfARunningProcess(t *testing.T) {
 	next := c.status(3).NextBatch
 	sent += c.load("after", 1, 5)
 	for _, id := range []process.ID{1, 2} {
-		told := &c.nodes[id].loop.stable[3]
+		told := &attached[*reminders](t, c.nodes[id]).durable[3]
 		require.Eventually(t, func() bool { return told.Load() > uint64(next) }, guard, time.Millisecond)
 	}
 	c.close(3)

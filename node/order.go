@@ -12,7 +12,6 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
-	"paxon/seasons"
 )
 
 // Interval is the instances from First to Last, both included. The zero Interval has none.
@@ -65,7 +64,6 @@ const (
 // order compares what this process has delivered with what its peers have. It belongs to the event loop.
 type order struct {
 	node       *Node
-	roles      *seasons.Roles
 	comparison digest.Comparison
 	peers      map[process.ID]orderPeer
 	// unscanned is the end of the history from before the start, 0 once its scan has begun.
@@ -79,9 +77,9 @@ type orderPeer struct {
 	lines    int
 }
 
-func newOrder(n *Node, roles *seasons.Roles) *order {
+func newOrder(n *Node) *order {
 	_, next := n.Bounds()
-	return &order{node: n, roles: roles, peers: map[process.ID]orderPeer{}, unscanned: next}
+	return &order{node: n, peers: map[process.ID]orderPeer{}, unscanned: next}
 }
 
 // delivered takes a batch that the history has got.
@@ -95,7 +93,7 @@ func (o *order) delivered(l register.Instance, batch register.Value) {
 func (o *order) report(to process.ID) {
 	n, p := o.node, o.peers[to]
 	due := time.Since(p.reported) >= reportEvery || o.comparison.Searching(to)
-	if !due || o.off || !o.roles.Keeps(n.id) || !o.roles.Keeps(to) {
+	if !due || o.off || !n.keeps(n.id) || !n.keeps(to) {
 		return
 	}
 	p.reported = time.Now()
@@ -117,8 +115,7 @@ func (o *order) hear(from process.ID, r digest.Report) {
 	}
 	o.log(from, result)
 	c := n.roster.configurations.Latest()
-	members := slices.DeleteFunc(slices.Clone(c.Members),
-		func(p process.ID) bool { return !o.roles.Keeps(p) })
+	members := slices.DeleteFunc(slices.Clone(c.Members), func(p process.ID) bool { return !n.keeps(p) })
 	if by, in := o.comparison.Outvoted(members, c.From, n.liars); by != nil {
 		n.fail(&DivergedError{Process: n.id, Majority: by, In: intervalOf(in)})
 	}

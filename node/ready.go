@@ -39,8 +39,8 @@ func (n *Node) leaderChanged(to process.ID, epoch process.Incarnation) {
 		return
 	}
 	fields := logrus.Fields{"leader": to.String(), "epoch": uint64(epoch)}
-	if s := n.loop.court.status(); s != nil {
-		fields["view"] = uint64(s.View)
+	for _, a := range n.attachments {
+		a.elected(fields)
 	}
 	n.log.WithFields(fields).Info("leader changed")
 }
@@ -137,7 +137,5 @@ func (s Status) ready() error {
 // KeepsHistory says whether the process delivers. An auxiliary does not, and with the season roles some
 // other processes do not either. Their Status.NextBatch means nothing.
 func (n *Node) KeepsHistory() bool {
-	variant, err := n.config.composition() // Open has checked it.
-	return err == nil && variant.Roles.Keeps(n.id) &&
-		!slices.Contains(n.roster.latest.Load().Auxiliaries, n.id)
+	return n.keeps(n.id) && !slices.Contains(n.roster.latest.Load().Auxiliaries, n.id)
 }

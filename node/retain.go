@@ -3,7 +3,6 @@ package node
 import (
 	"cmp"
 	"math"
-	"slices"
 
 	"github.com/sirupsen/logrus"
 
@@ -47,8 +46,6 @@ const (
 	precision = 8
 	// heldWorth is how much must be held for a process before there is a warning, unless the limit is near.
 	heldWorth = 64 << 20
-	// waryAbsent is the least default of Config.AbsentBytes among processes that lie.
-	waryAbsent = 1 << 30
 )
 
 func newRetention(keep, absent int64, o seasons.Options, log logrus.FieldLogger) retention {
@@ -59,20 +56,12 @@ func newRetention(keep, absent int64, o seasons.Options, log logrus.FieldLogger)
 	}
 }
 
-// distrust sets a limit if there is none. A liar may say for ever that it has delivered nothing. To ignore
-// the slowest process instead would leave a correct one behind whenever it is the slowest.
-func (r *retention) distrust() {
-	if r.absent == 0 {
-		r.absent, r.implied = min(max(r.keep, waryAbsent), math.MaxInt64-r.keep), true
-	}
-}
-
 // startRetention connects the retention to the parts, before the event loop runs.
 func (n *Node) startRetention(variant seasons.Variant) {
 	r, t := &n.loop.retention, n.loop.parts.TOB()
 	r.history, r.slowest = t, t.Slowest
 	if variant.Recovers && variant.Storage == seasons.None && r.absent > 0 {
-		r.slowest = n.loop.hindmost // Winter reports nothing as durable, so all processes would seem absent.
+		r.slowest = n.hindmost // Winter reports nothing as durable, so all processes would seem absent.
 	}
 	if r.keep > 0 || r.absent > 0 {
 		_, next := n.Bounds()
@@ -81,12 +70,10 @@ func (n *Node) startRetention(variant seasons.Variant) {
 }
 
 // hindmost returns the other process with the shortest history, and its nextBatch.
-func (l *broadcasts) hindmost() (last process.ID, next register.Instance) {
-	t := l.parts.TOB()
-	for _, p := range t.Net.All() {
-		keeps := t.Roles == nil || slices.Contains(t.Roles.Keepers, p)
-		if keeps && p != t.Net.Self() && (last == 0 || l.heard[p].next < next) {
-			last, next = p, l.heard[p].next
+func (n *Node) hindmost() (last process.ID, next register.Instance) {
+	for _, p := range n.loop.parts.TOB().Net.All() {
+		if heard := n.loop.heard[p]; n.keeps(p) && p != n.id && (last == 0 || heard.next < next) {
+			last, next = p, heard.next
 		}
 	}
 	return last, next

@@ -16,9 +16,9 @@ import (
 	"paxon/node/backup"
 	"paxon/node/link"
 	"paxon/node/storage"
+	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
-	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/tob"
 	"paxon/wire"
@@ -26,10 +26,10 @@ import (
 
 // A late heartbeat must not hide that a peer has come back with an older directory.
 func TestTheDurableProgressOfAPeerNeverFalls(t *testing.T) {
-	var s stable
-	s.heard(2, 9)
-	s.heard(2, 4)
-	require.EqualValues(t, 9, s[2].Load())
+	var r reminders
+	r.heard(2, omega.Progress{Stable: 9})
+	r.heard(2, omega.Progress{Stable: 4})
+	require.EqualValues(t, 9, r.durable[2].Load())
 }
 
 func TestAProcessIsCurrentWithABareMajority(t *testing.T) {
@@ -99,14 +99,6 @@ func TestRestoredRegistersServeAndSurvive(t *testing.T) {
 
 func TestAConfigErrorWithoutALineNamesNone(t *testing.T) {
 	require.NotContains(t, (&ConfigError{File: "node.yaml", Key: "dir"}).Error(), ":0")
-}
-
-// A correct leader with other limits would be taken for faulty.
-func TestOnlyProcessesAmongLiarsMustAgreeOnTheLimitsOfAProposal(t *testing.T) {
-	byzantine, err := catalog.ByName("byzantine")
-	require.NoError(t, err)
-	require.Contains(t, vouched(byzantine, seasons.DefaultOptions()), "batch-bytes=")
-	require.Empty(t, vouched(seasons.Paxos(), seasons.DefaultOptions()))
 }
 
 func TestADirectoryIsReadByTheFormatOfItsRecords(t *testing.T) {

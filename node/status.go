@@ -89,7 +89,9 @@ func (n *Node) status() Status {
 	s.Address = n.config.own(s.Configuration.Home(n.id).Address)
 	s.HeldBytes, s.HeldFor = n.loop.retention.held()
 	s.LeftBehind, _ = n.loop.behind.find(n.loop.parts.TOB())
-	s.Disks, s.Byzantine = n.sharedStatus(), n.loop.court.status()
+	for _, a := range n.attachments {
+		a.status(&s)
+	}
 	for _, id := range n.peers() {
 		heard, compared := n.loop.heard[id], n.loop.order.comparison.With(id)
 		s.Peers = append(s.Peers, Peer{
@@ -109,9 +111,9 @@ func (n *Node) Healthy(ctx context.Context) error {
 	switch {
 	case err == nil && !s.Healthy:
 		return &StalledError{"an fsync has not ended for seconds: check the disk"}
-	case err == nil && n.majorityFails():
-		return &StalledError{noMajority}
-	case err != nil && ctx.Err() != nil && n.Err() == nil:
+	case err == nil:
+		return n.attachments.each(attachment.healthy)
+	case ctx.Err() != nil && n.Err() == nil:
 		return &StalledError{"the event loop does not answer: it is overloaded, or the disk blocks it"}
 	}
 	return err

@@ -130,9 +130,7 @@ func (s *Survivor) salvage() (err error) {
 	limits := seasons.DefaultOptions().Limits // Directories of older builds do not name theirs.
 	_, _ = fmt.Sscanf(s.Identity.Limits, "window=%d client-idle=%d clients=%d",
 		&limits.Window, &limits.ClientIdle, &limits.Clients)
-	// In a directory of an older build, only the checkpoint or the format of the records tells of a preorder.
-	preordered := s.stored.Preordered || checkpoint.Preordered() || like.Preordered
-	clients := tob.NewClients(limits, preordered, checkpoint)
+	clients := tob.NewClients(limits, s.preordered(checkpoint, like), checkpoint)
 	if err := s.stored.Batches(checkpoint.Next, func(_ register.Instance, batch register.Value) bool {
 		clients.Deliver(batch)
 		return true

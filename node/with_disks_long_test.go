@@ -33,7 +33,7 @@ func TestSummer(t *testing.T) {
 				_, err := c.nodes[3].Broadcast(c.ctx, []byte("at last"))
 				sent <- err
 			}()
-			for c.nodes[3].disks.Status()[1].Err == nil {
+			for attached[*sharedDisks](t, c.nodes[3]).all.Status()[1].Err == nil {
 				_, err := c.nodes[3].Status(c.ctx)
 				require.NoError(t, err)
 			}

@@ -5,10 +5,43 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/node/link"
 	"paxon/process"
 	"paxon/quorum"
 	"paxon/seasons"
+	"paxon/tob"
 )
+
+// roles is the attachment of a variant in which some processes only accept, only learn or only broadcast.
+type roles struct {
+	inert
+	node *Node
+	of   *seasons.Roles
+}
+
+func newRoles(n *Node, of *seasons.Roles) *roles {
+	n.notLearner = n.config.notLearner(of)
+	return &roles{node: n, of: of}
+}
+
+// links makes peers compare the interval between checkpoints. An acceptor sizes its admission window by that
+// of other processes: see tob.Limits.RemoteAhead.
+func (r *roles) links(c *link.Config) {
+	c.Variant += fmt.Sprintf(" checkpoint-batches=%d", r.node.options.Limits.CheckpointBatches)
+	introduce := c.Introduce
+	c.Introduce = func(to process.ID) link.Introduction {
+		i := introduce(to)
+		if r.of.Assists(to) { // An auxiliary does not store the floor that it reports.
+			i.Stable = 0
+		}
+		return i
+	}
+}
+
+func (r *roles) adaptEdit(e *tob.Edit) error {
+	*e = r.node.loop.parts.TOB().Roles.Assign(*e)
+	return nil
+}
 
 // NotLearnerError says that a process was asked for deliveries, and is no learner (seasons roles and cheap).
 type NotLearnerError struct {
@@ -40,7 +73,8 @@ func (c Config) notLearner(r *seasons.Roles) error {
 }
 
 // checkRoles refuses processes without a role, and callbacks that would never be called.
-func (c Config) checkRoles(r *seasons.Roles) error {
+func (c Config) checkRoles(v seasons.Variant) error {
+	r := v.Roles
 	learners := r.LearnersOf(c.ids())
 	if r.Assisted() && !c.Join && len(learners) == 0 {
 		return &ConfigError{
@@ -62,13 +96,4 @@ func (c Config) checkRoles(r *seasons.Roles) error {
 		}
 	}
 	return nil
-}
-
-// agreed is the options that peers compare. With roles, an acceptor sizes its admission window by the
-// interval between the checkpoints of other processes: see tob.Limits.RemoteAhead.
-func agreed(r *seasons.Roles, o seasons.Options) string {
-	if r == nil {
-		return o.Agreed()
-	}
-	return fmt.Sprintf("%s checkpoint-batches=%d", o.Agreed(), o.Limits.CheckpointBatches)
 }

@@ -12,8 +12,13 @@ import (
 	"paxon/tob"
 )
 
-// featureMembers is the feature of builds that know configurations.
-const featureMembers = "members"
+// admission is the attachment that makes greetings go by the newest configuration. They admit a new process,
+// refuse a removed one, and tell this process of its own removal.
+type admission struct {
+	inert
+	node      *Node
+	otherwise func(process.ID) string // What to do about a lost directory.
+}
 
 // removedError is why a peer is refused that the cluster has removed.
 type removedError struct{ process process.ID }
@@ -27,40 +32,39 @@ func (e *removedError) Error() string {
 func (e *removedError) Is(target error) bool { return target == link.ErrRemoved }
 
 // newest returns the newest configuration to a greeting, once the stored ones are read.
-func (n *Node) newest() *tob.Configuration {
-	<-n.roster.built
-	return n.roster.latest.Load()
+func (a *admission) newest() *tob.Configuration {
+	<-a.node.roster.built
+	return a.node.roster.latest.Load()
 }
 
-// admit makes greetings go by the newest configuration. Otherwise is what to do about a lost directory.
-func (n *Node) admit(c *link.Config, otherwise func(process.ID) string) {
-	introduce, recognize, judge := c.Introduce, c.Recognize, c.Judge
-	c.Features, c.Admit = []string{featureMembers}, n.admitStranger
+func (a *admission) links(c *link.Config) {
+	n, introduce, recognize, judge := a.node, c.Introduce, c.Recognize, c.Judge
+	c.Features, c.Admit = []string{featureMembers}, a.admitStranger
 	c.Require = func() []string {
-		if n.newest().Epoch == 0 {
+		if a.newest().Epoch == 0 {
 			return nil
 		}
 		return []string{featureMembers}
 	}
 	c.Removed = func(*link.RefusedError) { n.inbox.post(n.leave) }
 	c.Introduce = func(to process.ID) link.Introduction {
-		i, latest := introduce(to), n.newest()
+		i, latest := introduce(to), a.newest()
 		i.Epoch, i.Address = latest.Epoch, n.address(*latest, n.id)
 		return i
 	}
 	c.Recognize = func(p process.ID, directory string) error {
-		latest := n.newest()
+		latest := a.newest()
 		if slices.Contains(latest.Retired, p) {
 			return &removedError{p}
 		}
 		// A newcomer has seen none of the others before, so only the configuration can tell it.
 		if first := latest.Home(p).Directory; first != "" && directory != "" && first != directory {
-			return &strangerError{process: p, came: directory, expected: first, do: restore(otherwise(p))}
+			return &strangerError{process: p, came: directory, expected: first, do: restore(a.otherwise(p))}
 		}
 		return recognize(p, directory)
 	}
 	c.Judge = func(p process.ID, i link.Introduction) error {
-		err := cmp.Or(judge(p, i), n.checkFounder(p, i))
+		err := cmp.Or(judge(p, i), a.checkFounder(p, i))
 		for told := n.roster.told.Load(); err == nil && i.Epoch > told; told = n.roster.told.Load() {
 			n.roster.told.CompareAndSwap(told, i.Epoch)
 		}
@@ -70,11 +74,12 @@ func (n *Node) admit(c *link.Config, otherwise func(process.ID) string) {
 
 // checkFounder refuses a peer that says that it has founded the cluster, and has not. A process that has
 // joined does not know the founders. But it is none itself, and nor is a learner that an edit has brought in.
-func (n *Node) checkFounder(p process.ID, i link.Introduction) error {
+func (a *admission) checkFounder(p process.ID, i link.Introduction) error {
+	n := a.node
 	if !n.config.Join || i.Members == "" {
 		return nil
 	}
-	latest := n.newest()
+	latest := a.newest()
 	home := latest.Home(p)
 	newcomer := slices.Contains(latest.Learners, p) && !home.Default && home.Directory == ""
 	if !newcomer && !slices.Contains(strings.Split(i.Members, ", "), n.id.String()) {
@@ -85,8 +90,8 @@ func (n *Node) checkFounder(p process.ID, i link.Introduction) error {
 
 // admitStranger accepts a process that is no peer, if it knows a later configuration. So a process that was
 // away catches up, even if all others were replaced meanwhile.
-func (n *Node) admitStranger(p process.ID, i link.Introduction) error {
-	latest := n.newest()
+func (a *admission) admitStranger(p process.ID, i link.Introduction) error {
+	n, latest := a.node, a.newest()
 	switch {
 	case slices.Contains(latest.Retired, p):
 		return &removedError{p}

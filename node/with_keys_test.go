@@ -23,9 +23,9 @@ import (
 	"paxon/tob"
 )
 
-// waryConfigs returns the configurations of four processes of a Byzantine variant, and their files. These
-// include a certificate of p5, which is no member.
-func waryConfigs(t *testing.T) (map[process.ID]Config, credentials.Dir) {
+// byzantineConfigs returns the configurations of four processes of a Byzantine variant, and their files.
+// These include a certificate of p5, which is no member.
+func byzantineConfigs(t *testing.T) (map[process.ID]Config, credentials.Dir) {
 	t.Helper()
 	dir := credentials.Dir(t.TempDir())
 	require.NoError(t, dir.Make("wary", []process.ID{1, 2, 3, 4, 5}, 1))
@@ -58,7 +58,7 @@ func writeKeys(t *testing.T, path string, keys secure.PublicKeys) {
 	require.NoError(t, os.WriteFile(path, []byte(lines.String()), 0o600))
 }
 
-func openWary(t *testing.T, c Config) *Node {
+func openByzantine(t *testing.T, c Config) *Node {
 	t.Helper()
 	n, err := Open(c)
 	require.NoError(t, err)
@@ -76,7 +76,7 @@ func impostor(t *testing.T, c Config, victim *Node, change func(*link.Config)) *
 	options := c.EffectiveOptions()
 	config := link.Config{
 		Self: c.Process, Incarnation: 1, Cluster: c.Cluster, Codec: packets, Log: c.Logger,
-		Variant: variant.Name + ", " + agreed(nil, options) + vouched(variant, options),
+		Variant: variant.Name + ", " + options.Agreed() + vouched(options),
 		Listen:  "127.0.0.1:0", Peers: map[process.ID]string{victim.id: victim.Addr().String()},
 		Network: c.network(), Receive: func(process.ID, []retransmit.Packet) {},
 		Connected: func(process.ID) {},
@@ -130,10 +130,10 @@ func TestALostDirectoryNeedsMoreAccusersThanLiars(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			configs, _ := waryConfigs(t)
+			configs, _ := byzantineConfigs(t)
 			own := configs[1]
 			log := logOf(&own)
-			n := openWary(t, own)
+			n := openByzantine(t, own)
 			impostor(t, configs[3], n, func(c *link.Config) { accuse(c, n) })
 			awaitLine(t, log, "the peer may lie")
 			_, err := n.Status(t.Context()) // A failure would have been posted before.
@@ -142,17 +142,17 @@ func TestALostDirectoryNeedsMoreAccusersThanLiars(t *testing.T) {
 			impostor(t, configs[4], n, func(c *link.Config) { accuse(c, n) })
 			<-n.Done()
 			require.ErrorAs(t, n.Close(), new(*LostDirectoryError))
-			again := openWary(t, own)
+			again := openByzantine(t, own)
 			require.True(t, again.storage.Had(storage.Start{Incarnation: 2}), "no word of a peer is stored")
 		})
 	}
 }
 
 func TestNoGreetingRemovesAProcessOrAdmitsOne(t *testing.T) {
-	configs, dir := waryConfigs(t)
+	configs, dir := byzantineConfigs(t)
 	own := configs[1]
 	log := logOf(&own)
-	n := openWary(t, own)
+	n := openByzantine(t, own)
 	impostor(t, configs[3], n, func(c *link.Config) { refusing(link.ErrRemoved)(c, n) })
 	awaitLine(t, log, "removed from the cluster")
 
@@ -170,8 +170,8 @@ func TestNoGreetingRemovesAProcessOrAdmitsOne(t *testing.T) {
 }
 
 func TestAMemberCannotGreetAsAnother(t *testing.T) {
-	configs, _ := waryConfigs(t)
-	n := openWary(t, configs[1])
+	configs, _ := byzantineConfigs(t)
+	n := openByzantine(t, configs[1])
 	l := impostor(t, configs[3], n, func(c *link.Config) { c.Self = 2 })
 	require.Eventually(t, func() bool {
 		return strings.Contains(l.Stats().Peers[1].Problem, "names paxon://p3/wary, expected paxon://p2/wary")
@@ -190,11 +190,11 @@ func TestProcessesThatWouldJudgeDifferentlyRefuseEachOther(t *testing.T) {
 			writeKeys(t, c.Keys.Public, keys)
 		},
 	} {
-		configs, _ := waryConfigs(t)
+		configs, _ := byzantineConfigs(t)
 		first, other := configs[1], configs[2]
 		change(&other)
 		logs := []*logtest.Hook{logOf(&first), logOf(&other)}
-		a, b := openWary(t, first), openWary(t, other)
+		a, b := openByzantine(t, first), openByzantine(t, other)
 		for _, log := range logs {
 			awaitLine(t, log, reason)
 		}
@@ -204,7 +204,7 @@ func TestProcessesThatWouldJudgeDifferentlyRefuseEachOther(t *testing.T) {
 }
 
 func TestAByzantineVariantNeedsItsKeys(t *testing.T) {
-	configs, dir := waryConfigs(t)
+	configs, dir := byzantineConfigs(t)
 	for reason, change := range map[string]func(c *Config){
 		"tls: missing: expected cert, key and ca": func(c *Config) { c.TLS = secure.Files{} },
 		"keys: missing: expected private and":     func(c *Config) { c.Keys = secure.KeyFiles{} },
@@ -225,7 +225,7 @@ func TestAByzantineVariantNeedsItsKeys(t *testing.T) {
 	}
 
 	c := configs[1]
-	require.NoError(t, openWary(t, c).Close())
+	require.NoError(t, openByzantine(t, c).Close())
 	keys, err := secure.ReadPublicKeys(dir.Public())
 	require.NoError(t, err)
 	keys[1001] = keys[1000]
@@ -240,9 +240,9 @@ func TestAByzantineVariantNeedsItsKeys(t *testing.T) {
 }
 
 func TestOnlySignedMessagesAreDeliveredAndNoEdits(t *testing.T) {
-	configs, dir := waryConfigs(t)
-	p1, p2 := openWary(t, configs[1]), openWary(t, configs[2])
-	openWary(t, configs[3])
+	configs, dir := byzantineConfigs(t)
+	p1, p2 := openByzantine(t, configs[1]), openByzantine(t, configs[2])
+	openByzantine(t, configs[3])
 	sign := func(cluster string, m tob.Broadcast) process.Signature {
 		s, err := dir.Keys(process.FirstClientKey).Open(cluster)
 		require.NoError(t, err)
@@ -282,8 +282,8 @@ func TestALiarHoldsNoMoreThanAbsentBytes(t *testing.T) {
 		a := newAbsentee(keep, 0)
 		a.distrust()
 		a.deliver(1000, batch)
-		require.InDelta(t, keep+waryAbsent, int64(a.next-a.oldest)*batch, heldWorth)
+		require.InDelta(t, keep+byzantineAbsent, int64(a.next-a.oldest)*batch, heldWorth)
 	}
-	configs, _ := waryConfigs(t)
-	require.EqualValues(t, waryAbsent, openWary(t, configs[1]).loop.retention.absent)
+	configs, _ := byzantineConfigs(t)
+	require.EqualValues(t, byzantineAbsent, openByzantine(t, configs[1]).loop.retention.absent)
 }

@@ -9,6 +9,29 @@ import (
 	"paxon/seasons/table"
 )
 
+// rowTable is the attachment of a variant in which a table of counters decides. The table is one segment.
+type rowTable struct {
+	segments
+	watched *rows.Watched // Nil until the parts are built.
+}
+
+func (t *rowTable) host(h *seasons.Host, _ *seasons.Variant) error {
+	r, err := rows.New(t.set, t.node.id)
+	if err != nil {
+		return AtKey("memory", err)
+	}
+	t.watched = r.Watching(t.node.inbox.post)
+	h.Rows = t.watched
+	return nil
+}
+
+func (t *rowTable) close() error {
+	if t.watched != nil {
+		t.watched.Close()
+	}
+	return t.segments.close()
+}
+
 // hasTable reports whether the segment of the configuration is a table of counters.
 func (c Config) hasTable() bool {
 	v, err := c.composition()
@@ -33,15 +56,4 @@ func (c Config) formatTable(segments int, size uint64) (memory.Layout, error) {
 		}
 	}
 	return l, c.format(l)
-}
-
-// onTable gives a host the rows of the segment.
-func (n *Node) onTable(host *seasons.Host) error {
-	r, err := rows.New(n.segments, n.id)
-	if err != nil {
-		return AtKey("memory", err)
-	}
-	n.rows = r.Watching(n.inbox.post)
-	host.Rows = n.rows
-	return nil
 }

@@ -1,16 +1,12 @@
 package node
 
 import (
-	"errors"
 	"fmt"
 	"sort"
 
 	"paxon/internal/dirs"
-	"paxon/node/disks"
 	"paxon/node/memory"
 	"paxon/node/rows"
-	"paxon/node/storage"
-	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/slots"
 )
@@ -125,52 +121,4 @@ func (c Config) memory() memory.Config {
 	return memory.Config{
 		Dir: c.Memory, Cluster: c.Cluster, Content: content, Processes: c.ids(), Process: c.Process,
 	}
-}
-
-// openMemory maps the segments. They must be those that the process has used first: trap D4 (docs/memory.md).
-func (n *Node) openMemory() (err error) {
-	if n.segments, err = memory.Open(n.config.memory()); err != nil {
-		return AtKey("memory", err)
-	}
-	if err := n.config.fitsMemory(n.segments.Layout().Size); err != nil {
-		return err
-	}
-	err = n.storage.Share(n.segments.Name())
-	if other, is := errors.AsType[*storage.AgreedError](err); is {
-		return &ConfigError{
-			Key: "memory", Came: fmt.Sprintf("the segments named %s", other.Wanted), Err: err,
-			Expected: fmt.Sprintf("%s, which %s has used: segments that were made anew have lost all "+
-				"promises: restore a backup into a new cluster", other.Found, other.Dir),
-		}
-	}
-	for _, s := range n.segments.Status() {
-		if s.Err != nil {
-			n.log.WithError(s.Err).Error("a segment is lost; a majority is left, so the process goes on")
-		}
-	}
-	return err
-}
-
-// onSegments gives a host the segments, and returns the variant that keeps its blocks there.
-func (n *Node) onSegments(host *seasons.Host, variant seasons.Variant) seasons.Variant {
-	n.loop.card = memory.NewCard(n.segments, nil)
-	host.Memory = n.loop.card
-	return slots.Under(variant, slots.Config{Overtaken: func(key uint64, _ process.ID) {
-		if leader, _ := n.loop.parts.Leader(); leader == n.id { // A follower catches up from its leader.
-			n.fenced(key + 1)
-		}
-	}})
-}
-
-// sharedStatus is the state of the shared disks or the segments, nil if there are none.
-func (n *Node) sharedStatus() (all []disks.Status) {
-	if n.disks != nil {
-		return n.disks.Status()
-	}
-	if n.segments != nil {
-		for i, s := range n.segments.Status() {
-			all = append(all, disks.Status{Path: s.Path, Number: i + 1, Err: s.Err})
-		}
-	}
-	return all
 }

@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/sirupsen/logrus"
+
+	"paxon/node/link"
 	"paxon/node/secure"
 	"paxon/register/proven"
 	"paxon/seasons"
@@ -41,6 +44,22 @@ func (c Config) checkKeys() error {
 	})
 }
 
+// secured puts TLS on a network. Among liars, no certificate may let one process pass for another.
+func (c Config) secured(plain link.Network, log logrus.FieldLogger) link.Network {
+	if c.Byzantine() {
+		return secure.WaryNetwork(plain, c.TLS, c.Cluster, c.Process, log)
+	}
+	return secure.Network(plain, c.TLS, c.Cluster, c.Process, log)
+}
+
+// checkCertificate returns why secured would refuse the files of this process, or nil.
+func (c Config) checkCertificate() error {
+	if c.Byzantine() {
+		return c.TLS.CheckWaryProcess(c.Cluster, c.Process)
+	}
+	return c.TLS.CheckProcess(c.Cluster, c.Process)
+}
+
 // signer reads the keys. It returns nil if the variant has no liars. The error is a *ConfigError.
 func (c Config) signer() (*secure.Signer, error) {
 	if !c.Byzantine() {
@@ -65,13 +84,6 @@ func (c Config) signer() (*secure.Signer, error) {
 	return s, nil
 }
 
-// Signer returns the keys of the process, or nil if the variant has no liars. Its signature of a statement
-// counts as that of the process: a layer must begin its statements with a word of its own.
-func (n *Node) Signer() *secure.Signer { return n.signer }
-
-// Liars returns how many processes may lie: 0 unless the variant is Byzantine.
-func (n *Node) Liars() int { return n.liars }
-
 // fingerprint names the public keys of the processes. It is empty without a signer.
 func fingerprint(s *secure.Signer) string {
 	if s == nil {
@@ -86,14 +98,4 @@ func recordFormat(v seasons.Variant, records *wire.Codec) string {
 		return records.Fingerprint()
 	}
 	return fmt.Sprintf("%s, proofs %d", records.Fingerprint(), proven.Format)
-}
-
-// vouched is the format and the limits by which a process judges a proposal. A correct leader with other
-// ones would be taken for faulty.
-func vouched(v seasons.Variant, o seasons.Options) string {
-	if v.Liars == nil {
-		return ""
-	}
-	return fmt.Sprintf(" payload-bytes=%d batch-bytes=%d proofs=%d",
-		o.Limits.Payload, o.Limits.Batch, proven.Format)
 }

@@ -4,26 +4,28 @@ import (
 	"context"
 	"fmt"
 	"sync/atomic"
-	"time"
 
 	"paxon/node/link"
+	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
-	"paxon/seasons"
 )
 
-// startTime is how long a greeting waits for the event loop, which begins once the log is read. After that
-// the peer tries again.
-const startTime = 4 * time.Second
+// reminders is the attachment that makes greetings tell each peer how far it had delivered durably. If this
+// process hears that it had come further than it is now, it stops. Its directory is a copy that was made
+// while the process ran. Such a copy has all starts, so that they do not show it.
+type reminders struct {
+	inert
+	node      *Node
+	otherwise string // What to do without the right directory.
+	// durable has for each process below which instance it has delivered everything durably, by its
+	// heartbeats. The event loop writes it, and greetings read it.
+	durable [MaxID + 1]atomic.Uint64
+}
 
-// stable has for each process below which instance it has delivered everything durably, by its heartbeats.
-// The event loop writes it, and any goroutine may read it.
-type stable [MaxID + 1]atomic.Uint64
-
-// heard notes what a heartbeat says.
-func (s *stable) heard(from process.ID, below uint64) {
-	if below > s[from].Load() {
-		s[from].Store(below)
+func (r *reminders) heard(from process.ID, p omega.Progress) {
+	if p.Stable > r.durable[from].Load() {
+		r.durable[from].Store(p.Stable)
 	}
 }
 
@@ -40,16 +42,11 @@ func (e *backError) Error() string {
 		"process must not forget what it has promised: %s", e.process, e.peer, e.told, e.holds, e.do)
 }
 
-// remind makes greetings tell each peer how far it had delivered durably. If this process hears that it had
-// come further than it is now, it stops. Its directory is a copy that was made while the process ran. Such a
-// copy has all starts, so that they do not show it. Otherwise is what to do without the right directory.
-func (n *Node) remind(c *link.Config, roles *seasons.Roles, otherwise string) {
-	introduce, judge := c.Introduce, c.Judge
+func (r *reminders) links(c *link.Config) {
+	n, introduce, judge := r.node, c.Introduce, c.Judge
 	c.Introduce = func(to process.ID) link.Introduction {
 		i := introduce(to)
-		if !roles.Assists(to) { // An auxiliary does not store the floor that it reports.
-			i.Stable = n.loop.stable[to].Load()
-		}
+		i.Stable = r.durable[to].Load()
 		return i
 	}
 	c.Judge = func(p process.ID, i link.Introduction) error {
@@ -67,7 +64,7 @@ func (n *Node) remind(c *link.Config, roles *seasons.Roles, otherwise string) {
 		}
 		err = &backError{
 			process: n.id, peer: p, told: register.Instance(i.Stable), holds: register.Instance(holds),
-			do: restore(otherwise),
+			do: restore(r.otherwise),
 		}
 		n.accused(p, err)
 		return err

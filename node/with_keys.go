@@ -1,0 +1,129 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"math"
+
+	"paxon/node/link"
+	"paxon/node/secure"
+	"paxon/process"
+	"paxon/register/proven"
+	"paxon/seasons"
+	"paxon/seasons/byzantine"
+	"paxon/tob"
+	"paxon/wire"
+)
+
+// keys is the attachment of a variant with liars. It signs, distrusts peers, and reports evidence.
+type keys struct {
+	inert
+	node   *Node
+	parts  *byzantine.Parts // Nil until the parts are built.
+	logged int              // How many convictions the log has.
+}
+
+// newKeys reads the keys. The error is a *ConfigError.
+func newKeys(n *Node, v seasons.Variant) (*keys, error) {
+	signer, err := n.config.signer()
+	if err != nil {
+		return nil, err
+	}
+	n.signer, n.liars = signer, v.Liars(len(n.config.Peers))
+	return &keys{node: n}, nil
+}
+
+func (k *keys) open(*wire.Codec) error {
+	k.node.loop.retention.distrust()
+	return nil
+}
+
+// byzantineAbsent is the least default of Config.AbsentBytes among processes that lie.
+const byzantineAbsent = 1 << 30
+
+// distrust sets a limit if there is none. A liar may say for ever that it has delivered nothing. To ignore
+// the slowest process instead would leave a correct one behind whenever it is the slowest.
+func (r *retention) distrust() {
+	if r.absent == 0 {
+		r.absent, r.implied = min(max(r.keep, byzantineAbsent), math.MaxInt64-r.keep), true
+	}
+}
+
+// KeysError is why two processes refuse each other: their public keys of processes differ.
+type KeysError struct {
+	// Process is the process that has found it out, and Peer the other one.
+	Process, Peer process.ID
+	// Keys is the secure.PublicKeys.Fingerprint of Process, and Came that of Peer.
+	Keys, Came string
+}
+
+func (e *KeysError) Error() string {
+	return fmt.Sprintf("node: the public keys of processes have the fingerprint %s at %v, and %.32q at %v: "+
+		"give all processes the same file as \"keys: public\"", e.Keys, e.Process, e.Came, e.Peer)
+}
+
+// links prepares the links for peers that lie. They refuse a peer with other public keys of processes.
+func (k *keys) links(c *link.Config) {
+	n := k.node
+	c.Wary, c.Variant = true, c.Variant+vouched(n.options)
+	introduce, judge, own := c.Introduce, c.Judge, fingerprint(n.signer)
+	c.Introduce = func(to process.ID) link.Introduction {
+		i := introduce(to)
+		i.Keys = own
+		return i
+	}
+	c.Judge = func(p process.ID, i link.Introduction) error {
+		if i.Keys != own {
+			return &KeysError{Process: n.id, Peer: p, Keys: own, Came: i.Keys}
+		}
+		return judge(p, i)
+	}
+}
+
+// vouched is the format and the limits by which a process judges a proposal. A correct leader with other
+// ones would be taken for faulty.
+func vouched(o seasons.Options) string {
+	return fmt.Sprintf(" payload-bytes=%d batch-bytes=%d proofs=%d",
+		o.Limits.Payload, o.Limits.Batch, proven.Format)
+}
+
+// host gives the parts the signer. It wraps a constructor, because only one can find the parts of a season.
+func (k *keys) host(h *seasons.Host, v *seasons.Variant) error {
+	h.Signer = k.node.signer
+	broadcast := v.Broadcast
+	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+		k.parts = byzantine.Of(h)
+		return broadcast(h, parts)
+	}
+	return nil
+}
+
+func (k *keys) adaptEdit(*tob.Edit) error {
+	return &tob.EditError{
+		Came:     "an edit of a cluster of " + k.node.config.Variant + ", whose members and keys are fixed",
+		Expected: "none: restore a backup as a new cluster",
+	}
+}
+
+// Signer returns the keys of the process, or nil if the variant has no liars. Its signature of a statement
+// counts as that of the process: a layer must begin its statements with a word of its own.
+func (n *Node) Signer() *secure.Signer { return n.signer }
+
+// Liars returns how many processes may lie: 0 unless the variant is Byzantine.
+func (n *Node) Liars() int { return n.liars }
+
+// BroadcastSigned is BroadcastAs for a client with a key of its own, whose ID is m.Client.Process. The
+// signature is that of tob.Statement(m): see secure.Signer. The error is ErrUnsigned if it is not valid. A
+// variant without liars ignores it.
+func (n *Node) BroadcastSigned(
+	ctx context.Context, m tob.Broadcast, s process.Signature,
+) (tob.Position, error) {
+	return n.broadcast(ctx, m, proof{n.signer != nil, s})
+}
+
+// SubmitSigned is Submit for the messages of BroadcastSigned. The signature must not change before done.
+func (n *Node) SubmitSigned(
+	ctx context.Context, m tob.Broadcast, s process.Signature, done func(tob.Outcome),
+) error {
+	return n.submit(ctx, m, proof{n.signer != nil, s}, done)
+}

@@ -1,0 +1,79 @@
+package node
+
+import (
+	"errors"
+	"fmt"
+
+	"paxon/node/disks"
+	"paxon/node/link"
+	"paxon/node/memory"
+	"paxon/node/storage"
+	"paxon/process"
+	"paxon/seasons"
+	"paxon/seasons/slots"
+	"paxon/wire"
+)
+
+// segments is what the two attachments on Config.Memory share: memoryDisks and rowTable.
+type segments struct {
+	inert
+	node *Node
+	set  *memory.Set // Nil until the segments are mapped.
+}
+
+// open maps the segments. They must be those that the process has used first: trap D4 (docs/memory.md).
+func (m *segments) open(*wire.Codec) (err error) {
+	n := m.node
+	if m.set, err = memory.Open(n.config.memory()); err != nil {
+		return AtKey("memory", err)
+	}
+	if err := n.config.fitsMemory(m.set.Layout().Size); err != nil {
+		return err
+	}
+	err = n.storage.Share(m.set.Name())
+	if other, is := errors.AsType[*storage.AgreedError](err); is {
+		return &ConfigError{
+			Key: "memory", Came: fmt.Sprintf("the segments named %s", other.Wanted), Err: err,
+			Expected: fmt.Sprintf("%s, which %s has used: segments that were made anew have lost all "+
+				"promises: restore a backup into a new cluster", other.Found, other.Dir),
+		}
+	}
+	for _, s := range m.set.Status() {
+		if s.Err != nil {
+			n.log.WithError(s.Err).Error("a segment is lost; a majority is left, so the process goes on")
+		}
+	}
+	return err
+}
+
+func (m *segments) links(c *link.Config) { compareSet(c, m.set.Name()) }
+
+func (m *segments) status(s *Status) {
+	for i, segment := range m.set.Status() {
+		s.Disks = append(s.Disks, disks.Status{Path: segment.Path, Number: i + 1, Err: segment.Err})
+	}
+}
+
+func (m *segments) close() error {
+	if m.set == nil {
+		return nil
+	}
+	return m.set.Close()
+}
+
+// memoryDisks is the attachment of a variant whose shared disks are segments.
+type memoryDisks struct{ segments }
+
+// host gives the parts a card for the segments, which the event loop polls. The variant keeps its blocks
+// there.
+func (m *memoryDisks) host(h *seasons.Host, v *seasons.Variant) error {
+	n := m.node
+	n.loop.card = memory.NewCard(m.set, nil)
+	h.Memory = n.loop.card
+	*v = slots.Under(*v, slots.Config{Overtaken: func(key uint64, _ process.ID) {
+		if leader, _ := n.loop.parts.Leader(); leader == n.id { // A follower catches up from its leader.
+			n.fenced(key + 1)
+		}
+	}})
+	return nil
+}
