@@ -55,8 +55,8 @@
 //
 // # Contract
 //
-//	Implements   process.Net, process.Clock, process.Store and tob.History for the parts; total order
-//	             broadcast and CASPaxos for programs
+//	Implements   process.Net, process.Clock, process.Rand, process.Store and tob.History for the parts;
+//	             total order broadcast and CASPaxos for programs
 //	Uses         seasons.Variant, caspaxos, node/link (TCP), node/storage (forced log, history),
 //	             node/disks (shared disks), wire
 //	Requests     Node: Broadcast, BroadcastAs, Submit, SubmitAll, NewClient, Truncate, Edit,

@@ -205,7 +205,7 @@ func (n *Node) build(variant seasons.Variant) error {
 	}
 	host := seasons.Host{
 		Net: n.loop.network, Incarnation: n.storage.Incarnation(), Clock: newStopwatch(n.inbox.post),
-		History: h, Deliver: n.loop.deliver, Stable: n.config.Stable,
+		Rand: newRand(), History: h, Deliver: n.loop.deliver, Stable: n.config.Stable,
 		Configurations: n.roster.configurations, Directory: n.directoryOf,
 	}
 	s := n.loop.store

@@ -186,3 +186,37 @@ func TestRecordsOfOnesOwnStay(t *testing.T) {
 	var records *storage.RecordsError
 	require.ErrorAs(t, err, &records)
 }
+
+// dice is a part that draws a number in its first turn.
+type dice struct {
+	rand  process.Rand
+	drawn chan<- uint64
+}
+
+func (*dice) Receive(process.ID, reply) bool { return true }
+func (*dice) Restarted(process.ID)           {}
+
+func (d *dice) Turn() {
+	if d.drawn != nil {
+		d.drawn <- d.rand.Uint64()
+		d.drawn = nil
+	}
+}
+
+func TestAnOwnPartHasTurnsAndEachIncarnationItsOwnRandomness(t *testing.T) {
+	drawn, v := make(chan uint64, 3), seasons.Paxos()
+	v.Own = append(v.Own, seasons.OwnPart[reply]{
+		Name: "dice", Messages: []reply{{}},
+		New: func(h seasons.Host, _ retransmit.Net[reply]) seasons.Receiver[reply] {
+			return &dice{h.Rand, drawn}
+		},
+	})
+	c := newCluster(t, 2, "", func(config *Config) { config.Composition = &v })
+	c.open()
+	c.broadcast(1, "both have had a turn")
+	c.close(1)
+	c.open(1)
+	c.broadcast(1, "and the second incarnation too")
+	require.Len(t, drawn, 3)
+	require.Len(t, map[uint64]bool{<-drawn: true, <-drawn: true, <-drawn: true}, 3)
+}

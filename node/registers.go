@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -185,6 +184,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 func (r *Registers) build(variant seasons.Variant) error {
 	host := seasons.Host{
 		Net: r.loop.network, Incarnation: r.storage.Incarnation(), Clock: clock{r.inbox.post},
+		Rand: newRand(),
 	}
 	s := r.loop.store
 	if s != nil {
@@ -192,8 +192,7 @@ func (r *Registers) build(variant seasons.Variant) error {
 	}
 	r.keeps = variant.Needs(host).Store != nil
 	r.loop.parts = caspaxos.Build(variant, host, r.options, caspaxos.Setting{
-		Initial: r.config.initial(), Configured: r.configured,
-		Rand: rand.New(rand.NewPCG(rand.Uint64(), rand.Uint64())),
+		Initial: r.config.initial(), Configured: r.configured, Rand: host.Rand,
 		Watch: func(key string, s caspaxos.State) {
 			if r.loop.watch != nil {
 				r.loop.watch(key, s)
