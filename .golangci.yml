@@ -127,6 +127,7 @@ linters:
           files: ["${config-path}/seasons/**.go", "!**test/*.go", "!**test/broken/*.go", "!$test"]
           allow:
             - $gostd
+            - paxon/internal/fixedrand$
             - paxon/process$
             - paxon/retransmit$
             - paxon/omega$

@@ -157,6 +157,14 @@ func (d *Detector) Sources() []process.ID {
 	return sources
 }
 
+// Suspects reports whether a process is missing from Sources.
+func (d *Detector) Suspects(p process.ID) bool {
+	if p == d.net.Self() {
+		return false
+	}
+	return p == 0 || int(p) > len(d.others) || d.others[p-1] == nil || !d.others[p-1].onList
+}
+
 // beat sends a heartbeat, and calls itself again after Interval.
 func (d *Detector) beat() {
 	d.healthy = d.hooks.Healthy == nil || d.hooks.Healthy()

@@ -16,7 +16,8 @@ type Host struct {
 	Net         process.Net[retransmit.Packet]
 	Incarnation process.Incarnation
 	Clock       process.Clock
-	// Rand is the randomness of this incarnation. In the simulator it follows from the seed.
+	// Rand is the randomness of this incarnation. In the simulator it follows from the seed. If the host has
+	// none, Needs sets one that follows from the process and its incarnation.
 	Rand process.Rand
 	// Store is the stable storage. Variants without stable storage ignore it.
 	Store process.Store
@@ -56,7 +57,9 @@ type Host struct {
 
 	// Heard is retransmit.Links.Heard. Build sets it. It may be nil in a suite.
 	Heard func(p process.ID) process.Incarnation
-	// Suspects reports whether Ω does not trust a process now. Build sets it. Parts may call it once all are
+	// Suspects reports whether a process is missing from the trust list of Ω now. That includes a process
+	// that has not been heard yet. Without an Ω that is omega.Sourced, also below its wrappers, no process is
+	// suspected. Build sets it, and so does Needs if the host has none. Parts may call it once all are
 	// built. In a search it follows a choice.
 	Suspects func(p process.ID) bool
 
@@ -85,11 +88,17 @@ type Process struct {
 	refused   uint64
 }
 
-// Needs returns the host without the storage and the disks that the variant does not use. All constructors
-// of one incarnation must get the same result, so that they can Meet.
+// Needs returns the host without the storage and the disks that the variant does not use, and with Rand and
+// Suspects. All constructors of one incarnation must get the same result, so that they can Meet.
 func (v Variant) Needs(h Host) Host {
 	if h.place == nil {
 		h.place = place{}
+	}
+	if h.Rand == nil {
+		h.Rand = fixedRand(h)
+	}
+	if h.Suspects == nil {
+		h.Suspects = Meet[trust](h).suspects
 	}
 	h.Roles = v.Roles
 	if v.Enough != nil {
@@ -126,7 +135,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 		o.Limits.Ahead = o.Limits.RemoteAhead()
 		o.Retransmit.Window = max(o.Retransmit.Window, RetransmitWindow(o.Limits))
 	}
-	h.Options, h.Enough, h.place = o, v.Enough, nil
+	h.Options, h.Enough, h.Suspects, h.place = o, v.Enough, nil, nil
 	h = v.Needs(h)
 	o.Retransmit.Window += v.Waiting(o.Limits)
 	p := &Process{}
@@ -151,6 +160,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 		Changed: h.LeaderChanged, Enough: v.Roles.following(h.Net.Self(), v.Enough),
 		Roster: v.roster(h), Subscribe: h.Configurations.Subscribe,
 	})
+	Meet[trust](h).follow(p.omega)
 	electing := h
 	electing.Enough = v.Roles.counting(v.Enough)
 	p.leader = v.Leader(electing, p.omega)

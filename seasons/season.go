@@ -22,7 +22,7 @@ type Season struct {
 	Assumes string
 	// Registers means that the season has registers or quorums of its own, and that Assumes says what they
 	// need. Otherwise they need a majority of correct processes and stable storage, as in plain Paxos. Two
-	// seasons with Registers cannot be combined.
+	// seasons with Registers cannot be combined, nor can one of them and one that takes MajorityQuorums.
 	Registers bool
 	// Editable means that the members may change (tob.TOB.Edit). The parts of the season then keep no list of
 	// processes. They ask register.Config.Members for each instance, and Net.All anew each time.
@@ -32,20 +32,25 @@ type Season struct {
 	// Fits is a Check that also sees the whole composition, such as its quorums. It may be nil.
 	Fits func(v Variant, processes int) error
 	// Takes are the claims in which the season departs from plain Paxos. Needs are those in which no other
-	// season may.
+	// season may. Compose refuses two seasons whose claims overlap, unless both only need them.
 	Takes, Needs []Claim
+	// Departs says what the season does with the claims that it takes, for the error of Compose. It is a
+	// sentence without a full stop, and may be empty.
+	Departs string
 	// Layer orders the wrappers. A season of a higher layer is applied later, so its parts wrap those of the
-	// lower layers. The names order the seasons of one layer.
+	// lower layers. The names order the seasons of one layer. All built-in seasons are in layer 0. So a
+	// season that replaces a part takes -1, and one whose wrappers must be the outermost takes 1. The
+	// layer does not change the order of Variant.Own, and so moves no record on a disk.
 	Layer int
 	// With makes the season for the parameters in a variant's name, such as "3" in "coded=3". It is nil for a
 	// season that takes none.
 	With func(parameters string) (Season, error)
-	// Excludes names the seasons whose assumptions contradict this one's.
+	// Excludes names the seasons whose assumptions contradict this one's, where no claim says so.
 	Excludes []string
 	// Contradicts excludes more seasons by their names, each with the reason.
 	Contradicts map[string]string
-	// Apply returns the changed variant. It must not change anything that another season changes, so that
-	// the order of the seasons does not matter.
+	// Apply returns the changed variant. It may wrap the constructors of other seasons. What else it changes
+	// must be a claim that it takes, or no concern of other seasons.
 	Apply func(v Variant) Variant
 	// Finish is a second Apply, after those of all seasons. It is for a season that adapts to the others, and
 	// may be nil.
@@ -56,12 +61,31 @@ type Season struct {
 type ContradictionError struct{ First, Second Season }
 
 func (e *ContradictionError) Error() string {
-	if reason := e.First.against(e.Second); reason != "" {
-		return fmt.Sprintf("%s and %s cannot be combined: %s",
-			e.First.Name, e.Second.Name, reason)
+	a, b := e.First, e.Second
+	reason := a.against(b)
+	if reason == "" && !a.excludes(b) {
+		reason = dispute(a, b)
 	}
-	return fmt.Sprintf("%s and %s cannot be combined: %s assumes %s; %s assumes %s",
-		e.First.Name, e.Second.Name, e.First.Name, e.First.Assumes, e.Second.Name, e.Second.Assumes)
+	if reason == "" {
+		reason = fmt.Sprintf("%s assumes %s; %s assumes %s", a.Name, a.Assumes, b.Name, b.Assumes)
+	}
+	return fmt.Sprintf("%s and %s cannot be combined: %s", a.Name, b.Name, reason)
+}
+
+// contradicts reports whether two seasons cannot be combined.
+func (s Season) contradicts(other Season) bool {
+	return s.excludes(other) || s.against(other) != "" || dispute(s, other) != "" ||
+		s.Registers && other.hasQuorums() || other.Registers && s.hasQuorums()
+}
+
+// hasQuorums reports whether the season has registers or quorums of its own.
+func (s Season) hasQuorums() bool {
+	return s.Registers || slices.ContainsFunc(s.Takes, MajorityQuorums.covers)
+}
+
+// excludes reports whether either season has the other in its Excludes.
+func (s Season) excludes(other Season) bool {
+	return slices.Contains(s.Excludes, other.Name) || slices.Contains(other.Excludes, s.Name)
 }
 
 // against is the reason that either season gives for excluding the other, empty if there is none.
@@ -70,7 +94,8 @@ func (s Season) against(other Season) string {
 }
 
 // NeedsAcceptors is the Season.Contradicts of a season that needs processes as acceptors, in fixed quorums.
-// It adds Winter, Summer and Grant to the others.
+// It adds Winter, Summer and Grant to the others. The claim Acceptors in Season.Needs says the same, and
+// also covers seasons that are not built in.
 func NeedsAcceptors(others map[string]string) map[string]string {
 	all := map[string]string{
 		"winter": "the quorums of winter change while an operation is in flight",
@@ -111,38 +136,30 @@ func (s Season) checkParameters() error {
 	return nil
 }
 
-// Compose applies seasons to plain Paxos. The name of the variant consists of their names in alphabetical
-// order. The error is a *ContradictionError, a *ParametersError, a *MessageError, or another one if a
-// season is named twice.
+// Compose applies seasons to plain Paxos, by layer and then by name. The name of the variant consists of
+// their names in alphabetical order. The error is a *ContradictionError, a *ParametersError, a *MessageError,
+// or another one if a season is named twice.
 func Compose(seasons ...Season) (Variant, error) {
 	sorted := slices.Clone(seasons)
 	slices.SortStableFunc(sorted, func(a, b Season) int { return strings.Compare(a.Name, b.Name) })
-	v := Paxos()
 	var names []string
 	for i, s := range sorted {
-		if err := s.checkParameters(); err != nil {
+		if err := s.checkBeside(sorted[:i]); err != nil {
 			return Variant{}, err
-		}
-		for _, other := range sorted[:i] {
-			switch {
-			case other.Name == s.Name:
-				return Variant{}, errors.New(s.Name + " is there twice: expected each season once")
-			case s.Registers && other.Registers, s.against(other) != "",
-				slices.Contains(s.Excludes, other.Name), slices.Contains(other.Excludes, s.Name):
-				return Variant{}, &ContradictionError{other, s}
-			}
-		}
-		if v = s.Apply(v); !s.Editable && v.Fixed == "" {
-			v.Fixed = "the season " + s.Name + " keeps the processes that the cluster began with"
-		}
-		if s.Check != nil {
-			v.checks = append(v.checks, func(_ Variant, processes int) error { return s.Check(processes) })
-		}
-		if s.Fits != nil {
-			v.checks = append(v.checks, s.Fits)
 		}
 		names = append(names, s.String())
 	}
+	slices.SortStableFunc(sorted, func(a, b Season) int { return cmp.Compare(a.Layer, b.Layer) })
+	v := Paxos()
+	var owners []string // The season of each part in v.Own.
+	for _, s := range sorted {
+		v = s.applyTo(v)
+		for len(owners) < len(v.Own) {
+			owners = append(owners, s.Name)
+		}
+		owners = owners[:len(v.Own)]
+	}
+	v.Own = byOwner(v.Own, owners)
 	for _, s := range sorted {
 		if s.Finish != nil {
 			v = s.Finish(v)
@@ -155,4 +172,48 @@ func Compose(seasons ...Season) (Variant, error) {
 		v.Name = strings.Join(names, "+")
 	}
 	return v, nil
+}
+
+// checkBeside returns an error if the season cannot join the others.
+func (s Season) checkBeside(others []Season) error {
+	if err := s.checkParameters(); err != nil {
+		return err
+	}
+	for _, other := range others {
+		switch {
+		case other.Name == s.Name:
+			return errors.New(s.Name + " is there twice: expected each season once")
+		case s.contradicts(other):
+			return &ContradictionError{other, s}
+		}
+	}
+	return nil
+}
+
+// applyTo is Apply, and gives the variant the season's checks.
+func (s Season) applyTo(v Variant) Variant {
+	if v = s.Apply(v); !s.Editable && v.Fixed == "" {
+		v.Fixed = "the season " + s.Name + " keeps the processes that the cluster began with"
+	}
+	if s.Check != nil {
+		v.checks = append(v.checks, func(_ Variant, processes int) error { return s.Check(processes) })
+	}
+	if s.Fits != nil {
+		v.checks = append(v.checks, s.Fits)
+	}
+	return v
+}
+
+// byOwner sorts parts by the names of their seasons. Their order gives them their spaces in the Store, so it
+// must follow from the variant's name, which a directory remembers.
+func byOwner(parts []Own, owners []string) []Own {
+	var sorted []Own
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(owners))) {
+		for i, owner := range owners {
+			if owner == name {
+				sorted = append(sorted, parts[i])
+			}
+		}
+	}
+	return sorted
 }

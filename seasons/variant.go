@@ -178,7 +178,9 @@ func CrashStop() Variant {
 		Omega: func(
 			h Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
 		) omega.Part {
-			return omega.New(net, h.Clock, h.Incarnation, c, hooks)
+			o := omega.New(net, h.Clock, h.Incarnation, c, hooks)
+			Meet[trust](h).follow(o)
+			return o
 		},
 		Leader: func(_ Host, o omega.Part) leader.Leader { return leader.New(o) },
 		Broadcast: func(h Host, parts tob.Parts) *tob.TOB {

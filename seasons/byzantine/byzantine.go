@@ -39,6 +39,14 @@ func With(c Changes) seasons.Season {
 	s := seasons.Season{
 		Name: "byzantine", Registers: true, Contradicts: contradictions(),
 		Assumes: "stable storage, keys, and that at most f of 3f + 1 processes lie; of 5f − 1 with fall",
+		Takes: []seasons.Claim{
+			seasons.Acceptors, seasons.MajorityQuorums, seasons.Sequencing,
+			seasons.LowestRound.Part("in a view"),
+		},
+		Needs: []seasons.Claim{
+			seasons.StableStorage, seasons.WholeValues, seasons.AskingAll, seasons.FixedAcceptors,
+		},
+		Departs: "the acceptors of byzantine check signatures and proofs, and follow the leader of a view",
 		Apply:   c.apply, Finish: c.finish, Fits: c.fits,
 	}
 	if c.Leaderless {

@@ -18,23 +18,19 @@ func Auxiliary(p process.ID) bool { return p%2 == 0 }
 
 // Season makes every second process an auxiliary.
 func Season() seasons.Season {
-	const (
-		asks     = "each has its own rule for the acceptors that a proposer asks"
-		bypasses = "its commands bypass the leader, and would keep the auxiliaries busy"
-	)
 	return seasons.Season{
 		Name:     "cheap",
 		Editable: true,
 		Assumes: "that the main processes, which have odd numbers, fail one at a time: the others must " +
 			"demote a failed one, and a returning one must catch up, before the next fails for good",
-		Contradicts: seasons.NeedsAcceptors(map[string]string{
-			"thrifty": asks, "hash": asks, "vertical": asks, "fast": bypasses, "generalized": bypasses,
-			"quorums": "the main processes must be a quorum at every size, as they are of majorities",
-			"roles":   "each gives the processes their roles",
-			"votes":   "its learners count the votes of fixed acceptors, and cheap demotes members",
-			"lease":   "the auxiliaries would grant leases all the time",
-		}),
-		Apply: seasons.KeepSurveys(apply),
+		Takes: []seasons.Claim{seasons.AskingAll, seasons.FixedAcceptors, seasons.Proposers},
+		// The main processes must be a quorum at every size, as they are of majorities.
+		Needs: []seasons.Claim{
+			seasons.Acceptors, seasons.MajorityQuorums, seasons.WholeValues, seasons.OneLeader,
+		},
+		Departs:     "cheap asks the main processes alone, lets only them lead, and demotes one that fails",
+		Contradicts: map[string]string{"lease": "the auxiliaries would grant leases all the time"},
+		Apply:       seasons.KeepSurveys(apply),
 	}
 }
 

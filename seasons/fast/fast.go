@@ -6,7 +6,6 @@ import (
 
 	"paxon/consensus"
 	"paxon/consensus/votes"
-	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -64,9 +63,12 @@ func (rules Rules) Season(recovery Recovery) seasons.Season {
 	s.Check = func(int) error { return err }
 	s.Name, s.Parameters = "fast", string(recovery)
 	s.Assumes = "that a fast quorum is up and broadcasts rarely overlap, for speed alone"
-	s.Contradicts["fall"] = "fall lets one process write without a read, and fast lets all"
-	s.Contradicts["votes"] = "the acceptors of fast tell all learners already"
-	s.Contradicts["generalized"] = "both take a broadcast straight to the acceptors, each in its own way"
+	s.Takes = []seasons.Claim{seasons.LowestRound, seasons.Phase1, seasons.OneLeader, seasons.Ballots}
+	s.Departs = "fast lets all processes write in the lowest round, without the leader"
+	s.Contradicts = map[string]string{
+		"votes":       "the acceptors of fast tell all learners already",
+		"generalized": "both take a broadcast straight to the acceptors, each in its own way",
+	}
 	s.Apply = seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant {
 		v = base.Apply(withParts(v))
 		v.Properties = append(slices.Clip(v.Properties), OneOffer, OneRecovery)
@@ -94,22 +96,13 @@ func withParts(v seasons.Variant) seasons.Variant {
 		copies, ok := array.(register.Voter)
 		if !ok {
 			panic(fmt.Sprintf("fast: the registers are a %T: expected a register.Voter; wrap them in "+
-				"a season whose name comes after fast", array))
+				"a season of a higher Layer", array))
 		}
 		p.acceptor.copies = copies
 		return newRegisters(p.view, array)
 	}
 	v.Consensus = func(h seasons.Host, r register.Array, c register.Config) consensus.Array {
 		return newProposer(classic.Consensus(h, r, c), r, seasons.Meet[parts](h).coordinator)
-	}
-	v.Omega = func(
-		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, k omega.Hooks,
-	) omega.Part {
-		detector := classic.Omega(h, net, c, k)
-		if p := seasons.Meet[parts](h); p.view != nil { // The suite of Ω builds no other part.
-			p.view.trusted, _ = detector.(omega.Sourced)
-		}
-		return detector
 	}
 	v.Broadcast = func(h seasons.Host, from tob.Parts) *tob.TOB {
 		p := seasons.Meet[parts](h)

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"paxon/consensus/votes"
-	"paxon/omega"
 	"paxon/process"
 	"paxon/quorum"
 	"paxon/register"
@@ -22,17 +21,17 @@ type view struct {
 	rules   Rules
 	witness process.Witness
 
-	learner *votes.Learner
-	next    func() register.Instance // TOB.Next, for FP1. Nil without a broadcast.
-	trusted omega.Sourced            // Nil if Ω does not list the processes that it trusts.
-	told    map[process.ID]Any       // The last ANY of each process.
-	leader  process.ID               // The last leader, or else the sender of the first ANY.
+	learner  *votes.Learner
+	next     func() register.Instance // TOB.Next, for FP1. Nil without a broadcast.
+	suspects func(p process.ID) bool
+	told     map[process.ID]Any // The last ANY of each process.
+	leader   process.ID         // The last leader, or else the sender of the first ANY.
 }
 
 func newView(h seasons.Host, net retransmit.Net[Message], rules Rules) *view {
 	return &view{
 		net: net, roles: h.Roles, quorums: h.Quorums, rules: rules, witness: h.Witness,
-		learner: voting.Of(h).Learner, told: map[process.ID]Any{},
+		learner: voting.Of(h).Learner, suspects: h.Suspects, told: map[process.ID]Any{},
 	}
 }
 
@@ -51,10 +50,5 @@ func (v *view) acceptors() []process.ID { return v.roles.AcceptorsOf(v.net.All()
 
 // up lists the acceptors that Ω does not suspect.
 func (v *view) up() []process.ID {
-	if v.trusted == nil {
-		return v.acceptors()
-	}
-	trusted := v.trusted.Sources()
-	suspected := func(a process.ID) bool { return !slices.Contains(trusted, a) }
-	return slices.DeleteFunc(slices.Clone(v.acceptors()), suspected)
+	return slices.DeleteFunc(slices.Clone(v.acceptors()), v.suspects)
 }

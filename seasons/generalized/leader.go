@@ -3,7 +3,6 @@ package generalized
 import (
 	"slices"
 
-	"paxon/omega"
 	"paxon/process"
 	"paxon/quorum"
 	"paxon/register"
@@ -15,7 +14,7 @@ type leader struct {
 	*cluster
 	incarnation process.Incarnation
 	classic     process.Quorums
-	omega       omega.Sourced // Nil if the failure detector has no trust list.
+	suspects    func(p process.ID) bool
 	watchdog    watchdog
 	requests    latest
 
@@ -76,11 +75,9 @@ func (l *leader) works(collided Ballot, trusted []process.ID) bool {
 
 // trusted is the processes that seem to be up, this one first.
 func (l *leader) trusted() []process.ID {
-	self, up := l.net.Self(), l.net.All()
-	if l.omega != nil {
-		up = l.omega.Sources()
-	}
-	others := slices.DeleteFunc(slices.Clone(up), func(p process.ID) bool { return p == self })
+	self := l.net.Self()
+	skipped := func(p process.ID) bool { return p == self || l.suspects(p) }
+	others := slices.DeleteFunc(slices.Clone(l.net.All()), skipped)
 	return slices.Insert(others, 0, self)
 }
 

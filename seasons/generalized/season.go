@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"paxon/omega"
 	"paxon/process"
 	"paxon/quorum"
 	"paxon/retransmit"
@@ -117,9 +116,12 @@ func SeasonBy(c Config, r Rules) seasons.Season {
 		Name: "generalized", Parameters: c.parameters(),
 		Assumes: "that messages commute unless they are declared to conflict; a message is stable in " +
 			"two steps while a fast quorum is up and no conflicting message is in flight",
-		Contradicts: seasons.NeedsAcceptors(map[string]string{
+		Takes:   []seasons.Claim{seasons.Sequencing.Part("in which order")},
+		Needs:   []seasons.Claim{seasons.Acceptors, seasons.FixedAcceptors, seasons.OneLeader},
+		Departs: "the leader of generalized proposes messages in the order in which they are stable",
+		Contradicts: map[string]string{
 			"fast": "fast lets any process propose any batch, which could reorder stable messages",
-		}),
+		},
 		Fits:  c.fits,
 		Apply: seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant { return apply(v, c, r) }),
 	}
@@ -138,17 +140,11 @@ func apply(v seasons.Variant, c Config, r Rules) seasons.Variant {
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
 			p := seasons.Meet[part](h)
 			p.build(h, newCluster(h, net, c, r, &sound))
+			p.leader.suspects = h.Suspects
 			return p
 		},
 	})
-	detect, broadcast := v.Omega, v.Broadcast
-	v.Omega = func(
-		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
-	) omega.Part {
-		o := detect(h, net, c, hooks)
-		seasons.Meet[part](h).leader.omega, _ = o.(omega.Sourced)
-		return o
-	}
+	broadcast := v.Broadcast
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		parts.Preorder = seasons.Meet[part](h)
 		return broadcast(h, witness{h.Witness, &sound}.watch(parts))

@@ -15,16 +15,17 @@ func Season() seasons.Season { return Through(func(r Regions) Regions { return r
 
 // Through is Season with a wrapper around the regions of each incarnation.
 func Through(wrap func(Regions) Regions) seasons.Season {
-	const both = "each has its own rule for writes without a read"
 	return seasons.Season{
 		Name:      "grant",
 		Assumes:   "one correct process and a majority of the regions of shared memory",
 		Registers: true,
-		Contradicts: map[string]string{
-			"summer": "grant includes summer: name grant alone",
-			"fall":   both, "first-round": both, "multi": both,
-			"told": "the acceptors of grant are regions of memory, which learn nothing",
+		Takes: []seasons.Claim{
+			seasons.Acceptors, seasons.MajorityQuorums, seasons.Phase1, seasons.Ballots,
 		},
+		Needs: []seasons.Claim{seasons.LowestRound, seasons.WholeValues, seasons.OneLeader},
+		Departs: "the acceptors of grant are regions of memory, which send nothing and are all asked, " +
+			"and its leader writes by their permission",
+		Contradicts: map[string]string{"summer": "grant includes summer: name grant alone"},
 		Apply: seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant {
 			return slots.Under(apply(summer.Season().Apply(v), wrap), slots.Config{})
 		}),

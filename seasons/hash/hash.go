@@ -35,17 +35,14 @@ func Is(v register.Value) bool {
 
 // Season makes a proposer send a value to as few acceptors as is safe, and its hash to the others.
 func Season() seasons.Season {
-	const offers = "hash needs a leader that picks the holders of a value, and fast rounds bypass the leader"
 	return seasons.Season{
 		Name:     "hash",
 		Editable: true,
 		Assumes:  "that SHA-256 has no collisions; that acceptors rarely fail, for speed alone",
-		Contradicts: seasons.NeedsAcceptors(map[string]string{
-			"thrifty":   "thrifty sends a spare acceptor no WRITE, and hash sends it one",
-			"two-votes": "two-votes decides by one follower's vote, which may be for a hash alone",
-			"fast":      offers,
-		}),
-		Apply: seasons.KeepSurveys(apply),
+		Takes:    []seasons.Claim{seasons.WholeValues, seasons.AskingAll},
+		Needs:    []seasons.Claim{seasons.Acceptors},
+		Departs:  "hash sends a value to some acceptors, and only its hash to the others",
+		Apply:    seasons.KeepSurveys(apply),
 	}
 }
 

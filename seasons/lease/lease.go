@@ -57,9 +57,8 @@ func Season(d time.Duration) seasons.Season {
 		Name:     "lease",
 		Editable: true,
 		Assumes:  "that all clocks run at the same rate within 10 %, also while a machine is stopped",
-		Contradicts: seasons.NeedsAcceptors(map[string]string{
-			"fast": "a lease lets one process decide, and fast rounds let all",
-		}),
+		// A lease lets one process decide.
+		Needs: []seasons.Claim{seasons.Acceptors, seasons.OneLeader},
 		Check: func(int) error { return check(d, d.String()) },
 		Apply: seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant { return apply(v, d) }),
 	}
@@ -70,7 +69,7 @@ func Season(d time.Duration) seasons.Season {
 }
 
 // apply must come before the seasons that learn from an ackWRITE on the links, two-votes and votes. They then
-// see it only after its release. The alphabetical order of Compose does that.
+// see it only after its release. All three are in one layer, which Compose orders by name.
 func apply(regular seasons.Variant, d time.Duration) seasons.Variant {
 	v := regular
 	v.Entangled = true

@@ -13,13 +13,14 @@ import (
 
 // Season makes the instances of a leader share one phase 1.
 func Season() seasons.Season {
-	const both = "each has its own rule for writes without a read"
 	return seasons.Season{
-		Name:        "multi",
-		Editable:    true,
-		Assumes:     "that a leader stays for many instances, for speed alone",
-		Contradicts: seasons.NeedsAcceptors(map[string]string{"fall": both, "fast": both}),
-		Apply:       seasons.KeepSurveys(apply),
+		Name:     "multi",
+		Editable: true,
+		Assumes:  "that a leader stays for many instances, for speed alone",
+		Takes:    []seasons.Claim{seasons.Phase1, seasons.Ballots},
+		Needs:    []seasons.Claim{seasons.Acceptors},
+		Departs:  "the leader of multi reads all instances at once, and writes them in one round",
+		Apply:    seasons.KeepSurveys(apply),
 	}
 }
 

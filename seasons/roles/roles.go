@@ -35,7 +35,9 @@ func Season(cast string) (seasons.Season, error) {
 		Name: "roles", Parameters: canonical,
 		Assumes: "that only acceptors count in majorities and quorums; a correct proposer and a correct " +
 			"learner; if an acceptor is neither, a correct majority of all proposers and learners",
-		Contradicts: seasons.NeedsAcceptors(nil),
+		Takes:   []seasons.Claim{seasons.Proposers},
+		Needs:   []seasons.Claim{seasons.Acceptors, seasons.FixedAcceptors},
+		Departs: "roles gives each process its roles",
 		Check: func(processes int) error {
 			if n := r.Processes(processes); n != processes {
 				return fmt.Errorf("roles=%s with %d processes: expected %d, one for each word",

@@ -17,7 +17,11 @@ func Season() seasons.Season {
 		Assumes:   "one correct process and a majority of the shared disks",
 		Registers: true,
 		Editable:  true,
-		Excludes:  []string{"winter"},
+		Takes:     []seasons.Claim{seasons.Acceptors, seasons.MajorityQuorums},
+		// A process that no other hears must be able to decide every instance, and read it from the disks.
+		Needs:    []seasons.Claim{seasons.OneLeader, seasons.WholeValues},
+		Departs:  "the acceptors of summer are disks, which send nothing and are all asked",
+		Excludes: []string{"winter"},
 		Apply: seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant {
 			v.Disks = true
 			v.Registers = func(

@@ -10,17 +10,16 @@ import (
 // Season decides the instances of a variant in a Log. The links still carry heartbeats, forwarded messages
 // and the history for a process that has skipped. The host must have Host.Rows, with rings of RingFor.
 func Season() seasons.Season {
-	contradicts := map[string]string{}
-	for _, name := range []string{
-		"fall", "quorums", "multi", "two-votes", "first-round", "thrifty", "told", "hash", "votes", "fast",
-		"roles", "generalized", "lease", "cheap", "vertical",
-	} {
-		contradicts[name] = "table decides by counters, and uses no registers that " + name + " could change"
-	}
 	return seasons.Season{
 		Name:      "table",
 		Assumes:   "a majority of correct processes, and shared memory that outlasts them",
-		Registers: true, Contradicts: contradicts,
+		Registers: true,
+		Takes: []seasons.Claim{
+			seasons.Acceptors, seasons.MajorityQuorums, seasons.Sequencing, seasons.LowestRound,
+			seasons.Phase1, seasons.WholeValues, seasons.AskingAll,
+		},
+		Needs:   []seasons.Claim{seasons.FixedAcceptors},
+		Departs: "table decides by counters, and uses no registers",
 		Apply: func(v seasons.Variant) seasons.Variant {
 			v.Rows, v.Entangled = true, true
 			v.Consensus = func(h seasons.Host, _ register.Array, _ register.Config) consensus.Array {

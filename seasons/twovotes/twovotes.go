@@ -19,10 +19,11 @@ func Season() seasons.Season {
 		Name:     "two-votes",
 		Editable: true,
 		Assumes:  "that the leader and one follower are a write quorum",
-		Contradicts: seasons.NeedsAcceptors(map[string]string{
+		// A follower delivers the value that it has voted for.
+		Needs: []seasons.Claim{seasons.Acceptors, seasons.WholeValues},
+		Contradicts: map[string]string{
 			"fast": "a fast round has no WRITE that could carry the vote of a leader",
-			"hash": "a follower that votes for a hash has no value to deliver",
-		}),
+		},
 		Fits: fits, Apply: seasons.KeepSurveys(apply),
 	}
 }

@@ -14,20 +14,22 @@ import (
 
 // Season gives each ballot its own acceptors.
 func Season() seasons.Season {
-	const (
-		fixed   = "the acceptors of vertical change with each ballot, and the other season needs fixed ones"
-		phase1  = "each has its own rule for writes without a read"
-		chooses = "each has its own rule for the acceptors that get a value"
-	)
+	const fixed = "the acceptors of vertical change with each ballot, and the other season needs fixed ones"
 	return seasons.Season{
 		Name:      "vertical",
 		Assumes:   "a correct majority, and stable storage; writes pause when one of f + 1 members fails",
 		Registers: true,
-		Contradicts: seasons.NeedsAcceptors(map[string]string{
-			"fall": phase1, "multi": phase1, "first-round": phase1, "thrifty": chooses, "hash": chooses,
-			"quorums": fixed, "roles": fixed, "votes": fixed, "two-votes": fixed, "fast": fixed,
-			"generalized": fixed, "lease": fixed,
-		}),
+		Takes: []seasons.Claim{
+			seasons.FixedAcceptors, seasons.MajorityQuorums, seasons.AskingAll,
+			seasons.Phase1, seasons.Ballots,
+		},
+		Needs: []seasons.Claim{
+			seasons.Acceptors, seasons.LowestRound, seasons.WholeValues, seasons.OneLeader,
+		},
+		Departs: "each ballot of vertical has its own acceptors, and reads all instances at once",
+		// These two follow the edits of an operator, so they do not need FixedAcceptors.
+		Contradicts: map[string]string{"two-votes": fixed, "lease": fixed},
+
 		Apply: seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant { return spare.Watch(apply(v)) }),
 	}
 }

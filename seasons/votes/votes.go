@@ -16,13 +16,13 @@ import (
 
 // Season makes the acceptors of a variant tell all learners.
 func Season() seasons.Season {
-	const byReference = "a VOTE refers to the value of a WRITE, which %s does not send to every acceptor"
 	return seasons.Season{
 		Name:    "votes",
 		Assumes: "that a communication step costs more than n² messages, for speed alone",
-		Contradicts: seasons.NeedsAcceptors(map[string]string{
-			"thrifty": fmt.Sprintf(byReference, "thrifty"), "hash": fmt.Sprintf(byReference, "hash"),
-		}),
+		// A VOTE refers to the value of a WRITE, which every acceptor must get.
+		Needs: []seasons.Claim{
+			seasons.Acceptors, seasons.FixedAcceptors, seasons.AskingAll, seasons.WholeValues,
+		},
 		Apply: seasons.KeepSurveys(apply), Fits: fits,
 	}
 }

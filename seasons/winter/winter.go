@@ -47,6 +47,12 @@ func Season(faulty int) seasons.Season {
 		Editable: true,
 		Assumes: "processes without stable storage, " + some + " down for good or restarting for ever, and " +
 			more + " never down",
+		Takes: []seasons.Claim{
+			seasons.StableStorage, seasons.MajorityQuorums, seasons.Acceptors.Part("after a restart"),
+		},
+		// A restarted process has forgotten its proposals, and gets all values from the others.
+		Needs:    []seasons.Claim{seasons.OneLeader, seasons.WholeValues},
+		Departs:  "winter has no stable storage, and its quorums change while an operation is in flight",
 		Excludes: []string{"summer"},
 		Check: func(processes int) error {
 			if f := bounded(faulty, processes); f < 0 || processes-f <= f {

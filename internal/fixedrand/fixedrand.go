@@ -1,0 +1,28 @@
+// Package fixedrand is the randomness of a host that has none of its own. It follows from the process and its
+// incarnation, so every run can be replayed. A protocol package makes no generator, and so this one is apart.
+package fixedrand
+
+import (
+	"math/rand/v2"
+
+	"paxon/process"
+)
+
+// New makes the randomness of one incarnation.
+func New(self process.ID, i process.Incarnation) process.Rand {
+	return rand.New(&source{self: self, incarnation: i})
+}
+
+// source seeds its generator at the first draw. Until then, a search can rename the process.
+type source struct {
+	self        process.ID
+	incarnation process.Incarnation
+	generator   *rand.PCG
+}
+
+func (s *source) Uint64() uint64 {
+	if s.generator == nil {
+		s.generator = rand.NewPCG(uint64(s.self), uint64(s.incarnation))
+	}
+	return s.generator.Uint64()
+}
