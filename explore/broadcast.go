@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,8 +12,6 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
-	"paxon/seasons/fast"
-	"paxon/seasons/vertical"
 	"paxon/sim"
 	"paxon/tob"
 )
@@ -30,6 +29,8 @@ type BroadcastBounds struct {
 	// Elections is how often each process, from p1 on, is told of another leader. All proposers in this
 	// list may be elected.
 	Elections []int
+	// Suspicions is Model.Suspicions. 0 is for one, and a negative number for none.
+	Suspicions int
 	// Beats is how often each process, from p1 on, tells the others how much it has delivered.
 	Beats []int
 	// Rounds and Instances are the highest ones whose messages arrive. With the season generalized and
@@ -72,7 +73,10 @@ func (b *broadcaster) Restarted(p process.ID) {
 	b.own.Restarted(p)
 }
 
-func (b *broadcaster) Turn() { b.tob.Launch() }
+func (b *broadcaster) Turn() {
+	b.own.Turn()
+	b.tob.Launch()
+}
 
 // Broadcast is the model of a variant's total order broadcast. Processes broadcast messages of their own,
 // and elect the leader that they are told.
@@ -85,7 +89,7 @@ func Broadcast(v seasons.Variant, b BroadcastBounds) Model {
 		m.Dead = nil // An answer to an earlier incarnation tells of an instance to fill.
 	}
 	m.Build = func(h *Host) Part { return buildBroadcaster(h, v, b) }
-	m.Leaders = b.Elections
+	m.Leaders, m.Suspicions = b.Elections, max(0, cmp.Or(b.Suspicions, m.Suspicions))
 	for i := range b.Elections {
 		if p := process.ID(i + 1); v.Roles.Proposes(p) {
 			m.Candidates = append(m.Candidates, p)
@@ -158,10 +162,9 @@ func (b BroadcastBounds) beyond(m process.Message) bool {
 		return m.Round.Number > b.Rounds || uint64(m.Instance) > b.Instances
 	case register.ReadAll:
 		return m.Round.Number > b.Rounds || uint64(m.From) > b.Instances
-	case vertical.Master:
-		return m.Round.Number > b.Rounds
-	case fast.Offer:
-		return uint64(m.Instance) > b.Instances
+	case register.Bounded:
+		l, round := m.Bound()
+		return round > b.Rounds || uint64(l) > b.Instances
 	case register.Write:
 		return m.Round.Number > b.Rounds || uint64(m.Instance) > b.Instances
 	}

@@ -113,6 +113,7 @@ func buildCASPaxos(h *Host, over Over, b CASPaxosBounds) Part {
 	limits.Collect = 2 * long
 	host := seasons.Host{
 		Net: packets{h}, Incarnation: h.Incarnation(), Clock: clock, Store: copies{h.Store(), h},
+		Rand: h.Rand(),
 	}
 	part := over(base)(host, caspaxos.Options{Limits: limits}, caspaxos.Setting{
 		Initial: b.Initial, Rand: rand.New(always{}),

@@ -3,6 +3,7 @@ package explore
 import (
 	"cmp"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -22,13 +23,14 @@ type Host struct {
 	incarnation process.Incarnation
 	part        Part
 
-	known    map[process.ID]process.Incarnation // Heard of.
-	leader   process.ID
-	store    store
-	history  history
-	disks    [][]*diskOperation // Asked of each disk and not done.
-	timers   []*timer
-	underWay []Operation
+	known     map[process.ID]process.Incarnation // Heard of.
+	leader    process.ID
+	suspected map[process.ID]bool // Has only those that a part has asked about.
+	store     store
+	history   history
+	disks     [][]*diskOperation // Asked of each disk and not done.
+	timers    []*timer
+	underWay  []Operation
 
 	cause  cause // What is being taken.
 	outbox []outgoing
@@ -77,8 +79,44 @@ func (h *Host) Clock() process.Clock { return clockOf{h} }
 // Leader is the process that this one believes to lead (leader.Leader).
 func (h *Host) Leader() (process.ID, bool) { return h.leader, h.leader != 0 }
 
+// Suspects is seasons.Host.Suspects. It is false until the search chooses otherwise: see Model.Suspicions.
+func (h *Host) Suspects(p process.ID) bool {
+	if _, asked := h.suspected[p]; !asked && p != h.self {
+		if h.suspected == nil {
+			h.suspected = map[process.ID]bool{}
+		}
+		h.suspected[p] = false
+	}
+	return h.suspected[p]
+}
+
+// Rand is seasons.Host.Rand. A part may hold it, but its first draw ends the search with an
+// *UnsearchableError.
+func (*Host) Rand() process.Rand { return rand.New(undrawable{}) } //nolint:gosec // It gives no number.
+
+type undrawable struct{}
+
+func (undrawable) Uint64() uint64 {
+	panic(&UnsearchableError{
+		"a part draws from Host.Rand, and a search cannot try every number: expected parts that draw " +
+			"nothing: search them with a fixed choice in its place, or simulate them",
+	})
+}
+
+// repeats reports whether an observation is a sim.Learns of what a propose has returned in this step.
+func (h *Host) repeats(o sim.Observation) bool {
+	noted, _ := o.Of.(sim.Noted)
+	_, learns := noted.Fact.(sim.Learns)
+	return learns && slices.ContainsFunc(h.seen, func(s sim.Observation) bool {
+		return s.Kind == sim.ReturnPropose && s.OK && s.Instance == o.Instance && slices.Equal(s.Value, o.Value)
+	})
+}
+
 // Observe takes an observation (sim.Observer).
 func (h *Host) Observe(o sim.Observation) {
+	if h.repeats(o) {
+		return
+	}
 	o.Incarnation = h.incarnation
 	h.note(o)
 	h.trace.observation(o)
@@ -164,6 +202,10 @@ func (h *Host) take(in input, x *search) {
 	case lead:
 		h.leader = process.ID(in.a)
 		h.trace.lead(h)
+	case suspect:
+		p := process.ID(in.a)
+		h.suspected[p] = !h.suspected[p]
+		h.trace.suspicion(h, p)
 	case fire:
 		t := h.timers[in.a]
 		h.timers = slices.Delete(h.timers, int(in.a), int(in.a)+1)

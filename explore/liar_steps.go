@@ -239,7 +239,11 @@ func (s *liarStep) end(crash int) *outcome {
 		}
 		o.to = s.intern(to)
 	}
-	id, _ := s.outcomes.intern(s.x.hashes(o.to.id, o.decides, o.crash, o.fault)[0], func(id uint32) *outcome {
+	var fault string // Without its stack.
+	if o.fault != nil {
+		fault = o.fault.Error()
+	}
+	id, _ := s.outcomes.intern(s.x.hashes(o.to.id, o.decides, o.crash, fault)[0], func(id uint32) *outcome {
 		o.id = id
 		return &o
 	})

@@ -32,6 +32,7 @@ type local struct {
 	busy          bool
 	past          func(m process.Message) bool // Nil for none.
 	leader        process.ID
+	suspected     map[process.ID]bool
 	known         map[process.ID]process.Incarnation
 	underWay      []Operation
 	disks         [][]diskRequest
@@ -72,8 +73,9 @@ const (
 	disk                     // a is the operation, b what it read or, for a write, whether it happens.
 	crash                    // a operations of the store, and b unforced batches, survive.
 	start
-	act // a is its number in both scripts together.
-	end // The epilogue is played. It is an input of all processes.
+	act     // a is its number in both scripts together.
+	end     // The epilogue is played. It is an input of all processes.
+	suspect // a is the process that is suspected from now on, or no longer.
 )
 
 // onDisk is an input of kind disk.
@@ -194,14 +196,12 @@ func (x *search) failed(from *local, in input, fault *sim.Violation) *local {
 }
 
 // protected turns a panic of a part into a violation.
-func protected(run func()) (fault *sim.Violation) {
-	defer func() {
-		if p := recover(); p != nil {
-			fault = &sim.Violation{Property: NoPanic, Detail: fmt.Sprint(p)}
-		}
-	}()
-	run()
-	return nil
+func protected(run func()) *sim.Violation {
+	fault, value := sim.Guard(run)
+	if refusal, is := value.(*UnsearchableError); is {
+		panic(refusal)
+	}
+	return fault
 }
 
 // NoPanic is the property that no message, order or crash makes a part panic.
@@ -266,7 +266,7 @@ func (x *search) localOf(from *local, in input, h *Host) *local {
 		process: h.self, incarnation: h.incarnation, up: true, from: from, via: in,
 		puts: h.store.puts(), storing: len(h.store.pending),
 		forcing: len(h.history.pending), unforced: len(h.history.batches) - h.history.forced,
-		leader: h.leader, underWay: h.underWay,
+		leader: h.leader, underWay: h.underWay, suspected: maps.Clone(h.suspected),
 		known: maps.Clone(h.known), disks: make([][]diskRequest, len(h.disks)),
 	}
 	for at, operations := range h.disks {
@@ -282,7 +282,7 @@ func (x *search) localOf(from *local, in input, h *Host) *local {
 		l.past = x.model.Past(h.part)
 	}
 	to := x.intern(l, h.self, h.incarnation, h.part, h.known, h.leader, h.store, h.history,
-		h.disks, h.timers, h.underWay)
+		h.disks, h.timers, h.underWay, h.suspected)
 	h.trace = nil
 	if to == l || x.config.Twins {
 		l.live.Store(h)
@@ -339,6 +339,8 @@ func (x *search) causeOf(in input) cause {
 	switch in.kind {
 	case receive:
 		return cause{x.messages.at(in.a).hashes}
+	case suspect: // The process is renamed with all others.
+		return cause{x.hashes(in.kind, process.ID(in.a))}
 	case disk:
 		if in.b > 0 && in.b != dropped {
 			return cause{x.reads.at(in.b).hashes}

@@ -53,6 +53,9 @@ type Model struct {
 	// processes that may be named. Until then a process has no leader.
 	Leaders    []int
 	Candidates []process.ID
+	// Suspicions is how often processes may begin or cease to suspect another one, all together. It is a
+	// choice only for a process whose part has asked Host.Suspects about that one.
+	Suspicions int
 	// Timers says that a timer may fire at any time after it was set; otherwise timers never fire. Fires is
 	// how often they may, of all processes together; 0 for no bound.
 	Timers bool

@@ -95,7 +95,7 @@ func (r *replicated) tick() {
 }
 
 func (r *replicated) Turn() {
-	r.tob.Launch()
+	r.broadcaster.Turn()
 	for jobs := 0; len(r.soon) > 0; jobs++ {
 		if jobs == mostOfAct {
 			panic("explore: the jobs of a replica never end")
@@ -103,7 +103,7 @@ func (r *replicated) Turn() {
 		do := r.soon[0]
 		r.soon = r.soon[1:]
 		do()
-		r.tob.Launch()
+		r.broadcaster.Turn()
 	}
 	r.mark()
 }

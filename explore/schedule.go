@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -71,11 +72,12 @@ func (e *ScheduleError) Error() string {
 }
 
 // Replay makes the choices of a schedule, and writes the events to a trace, which may be nil. The error is a
-// *ScheduleError.
-func Replay(c Config, schedule []string, trace *sim.Trace) (*sim.Violation, error) {
+// *ScheduleError, or an *UnsearchableError.
+func Replay(c Config, schedule []string, trace *sim.Trace) (_ *sim.Violation, err error) {
 	if err := c.check(); err != nil {
 		return nil, err
 	}
+	defer func() { err = cmp.Or(refusal(recover()), err) }()
 	x := newSearch(c)
 	t := newTracer(trace, x.all)
 	s, violation := x.space.initial(t)

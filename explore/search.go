@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -89,9 +90,10 @@ type search struct {
 	depth       int
 	level       atomic.Pointer[level]
 
-	mu    sync.Mutex
-	found []finding // Violations at the present depth.
-	twins []twins
+	mu      sync.Mutex
+	found   []finding // Violations at the present depth.
+	twins   []twins
+	refused error // The first *UnsearchableError of a worker.
 }
 
 // finding is a violation, and the state in which it was seen.
@@ -153,6 +155,7 @@ func (x *search) initial(trace *tracer) (state, *sim.Violation) {
 	s := make(state, x.at.messages)
 	b := budget{crashes: uint8(x.model.Crashes), recoveries: uint8(x.model.Recoveries)}
 	s[x.at.budget], s[x.at.fires] = b.word(), uint32(x.model.Fires)
+	s[x.at.suspicions] = uint32(x.model.Suspicions)
 	s[x.at.properties] = x.verdict(&verdict{}, x.unseen()).id
 	for i, p := range x.all {
 		s[i] = x.down(p, 0, &snapshot{history: history{first: 1}}).id
@@ -175,18 +178,13 @@ func Run(ctx context.Context, c Config) (r Result, err error) {
 	if err := c.check(); err != nil {
 		return Result{}, err
 	}
-	defer func() {
-		switch p := recover().(type) {
-		case nil:
-		case *UnsearchableError:
-			err = p
-		default:
-			panic(p)
-		}
-	}()
+	defer func() { err = cmp.Or(refusal(recover()), err) }()
 	begun := time.Now()
 	x := newSearch(c)
 	cut := x.watched(ctx)
+	if x.refused != nil {
+		return Result{}, x.refused
+	}
 	r = Result{
 		States: x.visited.count(), Transitions: x.transitions.Load(), Depth: x.depth,
 		Locals: x.space.localStates(), Cut: cut, Time: time.Since(begun), Bytes: inUse(),
@@ -209,11 +207,23 @@ func Run(ctx context.Context, c Config) (r Result, err error) {
 	return r, ctx.Err()
 }
 
-// UnsearchableError says why parts cannot be searched: they are not deterministic, or they hold a value
-// that has no fingerprint, such as a channel.
+// UnsearchableError says why parts cannot be searched: they are not deterministic, they draw random numbers,
+// or they hold a value that has no fingerprint, such as a channel.
 type UnsearchableError struct{ Reason string }
 
 func (e *UnsearchableError) Error() string { return "explore: " + e.Reason }
+
+// refusal takes the result of recover, and returns it if it is an *UnsearchableError. Other panics go on.
+func refusal(recovered any) error {
+	switch p := recovered.(type) {
+	case nil:
+		return nil
+	case *UnsearchableError:
+		return p
+	default:
+		panic(p)
+	}
+}
 
 func (c Config) check() error {
 	m := c.Model
@@ -226,6 +236,8 @@ func (c Config) check() error {
 		return fmt.Errorf("%d crashes and %d recoveries: expected 0 to 255", m.Crashes, m.Recoveries)
 	case m.Fires < 0 || m.Fires > math.MaxInt32:
 		return fmt.Errorf("timers that fire %d times: expected 0 to %d", m.Fires, math.MaxInt32)
+	case m.Suspicions < 0 || m.Suspicions > 255:
+		return fmt.Errorf("%d suspicions: expected 0 to 255", m.Suspicions)
 	case len(m.Sometimes) > 64:
 		return fmt.Errorf("%d marks: expected at most 64", len(m.Sometimes))
 	case len(m.Calls) != m.Processes:
@@ -258,7 +270,7 @@ func (x *search) run(ctx context.Context) (cut string) {
 		switch {
 		case ctx.Err() != nil:
 			return context.Cause(ctx).Error()
-		case len(x.found) > 0 || len(next) == 0 && !x.full():
+		case x.refused != nil || len(x.found) > 0 || len(next) == 0 && !x.full():
 			return ""
 		}
 		frontier = next
@@ -288,6 +300,7 @@ func (x *search) expand(ctx context.Context, states []state) []state {
 	var workers sync.WaitGroup
 	for range x.config.Workers {
 		workers.Go(func() {
+			defer func() { x.refuse(refusal(recover())) }()
 			w := worker{search: x}
 			for ctx.Err() == nil && !x.full() {
 				from := int(l.taken.Add(grain)) - grain
@@ -307,6 +320,13 @@ func (x *search) expand(ctx context.Context, states []state) []state {
 	}
 	workers.Wait()
 	return all
+}
+
+// refuse ends the search with an error, unless that is nil.
+func (x *search) refuse(err error) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.refused = cmp.Or(x.refused, err)
 }
 
 // worker expands states.

@@ -50,7 +50,10 @@ func TestPanicOnReceipt(t *testing.T) {
 	m.Calls[0] = []explore.Call{tell("hello")}
 	c := explore.Config{Model: m, Reductions: explore.AllReductions()}
 	r := search(t, c)
-	require.Equal(t, &sim.Violation{Property: explore.NoPanic, Detail: "what is this?"}, r.Violation)
+	require.Equal(t, &sim.Violation{
+		Property: explore.NoPanic, Detail: "what is this?", Stack: r.Violation.Stack,
+	}, r.Violation)
+	require.Regexp(t, `^paxon/explore_test.TestPanicOnReceipt.*\n\t.*sound_test.go:\d+\n`, r.Violation.Stack)
 	require.Equal(t, []string{"p1 is asked to tell hello", "p2 receives hello from p1"}, r.Schedule)
 	again, err := explore.Replay(c1(c), r.Schedule, nil)
 	require.NoError(t, err)

@@ -18,7 +18,7 @@ import (
 //   - the state of each disk;
 //   - the state of the properties;
 //   - what is left of the bounds;
-//   - how often timers may still fire;
+//   - how often timers may still fire, and how often suspicions may still change;
 //   - for each process, how many calls are over and how many leaders it may still be told of;
 //   - all messages that were sent, in ascending order.
 type state []uint32
@@ -36,13 +36,14 @@ func (b budget) word() uint32 {
 func budgetOf(w uint32) budget { return budget{uint8(w >> 24), uint8(w >> 16), uint16(w)} }
 
 // layout is where things are in a state.
-type layout struct{ disks, properties, budget, fires, users, messages int }
+type layout struct{ disks, properties, budget, fires, suspicions, users, messages int }
 
 func layoutOf(m *Model) layout {
 	l := layout{disks: m.Processes, properties: m.Processes + m.Disks}
 	l.budget = l.properties + 1
 	l.fires = l.budget + 1
-	l.users = l.fires + 1
+	l.suspicions = l.fires + 1
+	l.users = l.suspicions + 1
 	l.messages = l.users + m.Processes
 	return l
 }
@@ -128,6 +129,13 @@ func (x *search) localChoices(s state, l *local, can func(kind inputKind, a, b u
 		for _, p := range x.model.Candidates {
 			if p != l.leader {
 				can(lead, uint32(p), 0)
+			}
+		}
+	}
+	if len(l.suspected) > 0 && s[x.at.suspicions] > 0 {
+		for _, p := range x.all {
+			if _, asked := l.suspected[p]; asked {
+				can(suspect, uint32(p), 0)
 			}
 		}
 	}
@@ -218,6 +226,8 @@ func (x *search) spend(next state, l *local, c choice) {
 		u.calls = uint8(c.in.a) + 1
 	case lead:
 		u.leaders--
+	case suspect:
+		next[x.at.suspicions]--
 	case fire:
 		if x.model.Fires > 0 {
 			next[x.at.fires]--
@@ -317,6 +327,7 @@ func (x *search) hashNamed(s state, naming int, buf []byte) (Hash, []byte) {
 	b.crashed = crashed
 	buf = binary.LittleEndian.AppendUint32(buf, b.word())
 	buf = binary.LittleEndian.AppendUint32(buf, s[x.at.fires])
+	buf = binary.LittleEndian.AppendUint32(buf, s[x.at.suspicions])
 	var sum Hash // The order of the messages depends on their numbers; a sum does not.
 	for _, id := range s[x.at.messages:] {
 		h := x.messages.at(id).hashes[naming]
@@ -355,6 +366,8 @@ func (x *search) inputText(l *local, c choice) string {
 		return fmt.Sprintf("%v is asked to %s", c.process, x.model.Calls[c.process-1][in.a].Name)
 	case lead:
 		return fmt.Sprintf("%v elects %v", c.process, process.ID(in.a))
+	case suspect:
+		return fmt.Sprintf("%v %s", c.process, suspicionText(process.ID(in.a), !l.suspected[process.ID(in.a)]))
 	case fire:
 		if name := l.timers[in.a]; name != "" {
 			return fmt.Sprintf("%v does job %d: %s", c.process, in.a+1, name)

@@ -69,7 +69,9 @@ func TestInspect(t *testing.T) {
 
 	m.Inspect = func(explore.Part) *sim.Violation { panic("seen enough") }
 	r = search(t, explore.Config{Model: m})
-	require.Equal(t, &sim.Violation{Property: explore.NoPanic, Detail: "seen enough"}, r.Violation)
+	require.Equal(t, &sim.Violation{
+		Property: explore.NoPanic, Detail: "seen enough", Stack: r.Violation.Stack,
+	}, r.Violation)
 	require.Empty(t, r.Schedule)
 }
 

@@ -76,6 +76,19 @@ func (t *tracer) lead(h *Host) {
 	t.event(sim.TraceEvent{Event: "leader", Process: h.self, To: h.leader})
 }
 
+func (t *tracer) suspicion(h *Host, p process.ID) {
+	if t != nil {
+		t.event(sim.TraceEvent{Event: "fact", Process: h.self, Text: suspicionText(p, h.suspected[p])})
+	}
+}
+
+func suspicionText(p process.ID, suspects bool) string {
+	if suspects {
+		return fmt.Sprintf("suspects %v", p)
+	}
+	return fmt.Sprintf("trusts %v again", p)
+}
+
 func (t *tracer) observation(o sim.Observation) {
 	if t == nil {
 		return

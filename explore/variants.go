@@ -49,7 +49,7 @@ func (r reg) Restarted(p process.ID) {
 	r.own.Restarted(p)
 }
 
-func (reg) Turn() {}
+func (r reg) Turn() { r.own.Turn() }
 
 // con is an array of consensus as a Part, likewise.
 type con struct {
@@ -73,7 +73,7 @@ func (c con) Restarted(p process.ID) {
 	c.own.Restarted(p)
 }
 
-func (con) Turn() {}
+func (c con) Turn() { c.own.Turn() }
 
 // hostOf is what a variant's constructors are given.
 func hostOf(h *Host, v seasons.Variant) seasons.Host {
@@ -82,6 +82,7 @@ func hostOf(h *Host, v seasons.Variant) seasons.Host {
 	return v.Needs(seasons.Host{
 		Net: nowhere{h}, Incarnation: h.Incarnation(), Clock: h.Clock(), History: h.History(),
 		Store: h.Store(), Disks: h.Disks(), Options: options, Witness: sim.WatchFacts(h.Self(), h.Observe),
+		Rand: h.Rand(), Suspects: h.Suspects,
 	})
 }
 
@@ -97,6 +98,7 @@ func model(v seasons.Variant, b Bounds) Model {
 	m := Model{
 		Processes: b.Processes, Volatile: v.Storage != seasons.Stable,
 		Crashes: b.Crashes, Crashing: -1, Calls: make([][]Call, b.Processes), Dead: answered,
+		Suspicions: 1,
 	}
 	m.Properties = func(only string) Properties {
 		p := sim.NewProperties(b.Processes)

@@ -40,9 +40,11 @@ func (x *search) watched(asked context.Context) (cut string) {
 			}
 		}
 	}()
+	defer func() {
+		close(done)
+		<-stopped
+	}()
 	cut = x.run(ctx)
-	close(done)
-	<-stopped
 	if asked.Err() != nil && cut != "" {
 		return "interrupted"
 	}

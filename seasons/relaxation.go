@@ -1,5 +1,10 @@
 package seasons
 
+import (
+	"fmt"
+	"slices"
+)
+
 // Relaxation names a promise of plain Paxos that a variant does not make. The checkers then do not demand it.
 // No relaxation touches agreement or a property of the broadcast.
 type Relaxation string
@@ -15,3 +20,11 @@ const (
 	// NoLeader says that the variant needs no leader. No property of Ω or the election is demanded.
 	NoLeader Relaxation = "no leader"
 )
+
+// Check returns an error unless the relaxation is one of these.
+func (r Relaxation) Check() error {
+	if all := []Relaxation{LateReads, SharedRounds, NoopIsValid, NoLeader}; !slices.Contains(all, r) {
+		return fmt.Errorf("Variant.Relaxes has %q: expected only some of %q", r, all)
+	}
+	return nil
+}

@@ -47,6 +47,12 @@ type Variant struct {
 	Properties []string
 	// Relaxes lists the promises of plain Paxos that the variant does not make.
 	Relaxes []Relaxation
+	// Stride is how many instances the variant may spend on one batch among so many processes, as when they
+	// own the instances in turn. Nil is for one. The simulator then remembers clients for longer.
+	Stride func(processes int) int
+	// Rare names the coverage marks that runs of the variant make never or seldom, such as "FORWARD
+	// received". The simulator does not demand them: see sim.Sometimes.
+	Rare []string
 	// Disks means that the registers are on shared disks, where one correct process is enough. The host
 	// must have Host.Disks.
 	Disks bool
@@ -114,6 +120,11 @@ func (v Variant) Complete() error {
 
 // Check returns an error if the variant cannot run with so many processes.
 func (v Variant) Check(processes int) error {
+	for _, r := range v.Relaxes {
+		if err := r.Check(); err != nil {
+			return err
+		}
+	}
 	for _, check := range v.checks {
 		if err := check(v, processes); err != nil {
 			return err

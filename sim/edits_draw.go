@@ -138,6 +138,7 @@ func (e *editing) someLimits() tob.Agreed {
 	if e.oneIn(2) {
 		l.Clients = 2 + e.draws.IntN(7)
 	}
+	l.ClientIdle = fairIdle(e.config.Variant, len(e.world.all), e.monitor.options.Limits.With(l))
 	return l
 }
 

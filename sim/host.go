@@ -22,8 +22,9 @@ type Host struct {
 	incarnation process.Incarnation
 	up          bool
 	actor       Actor
-	row         *row   // A pointer keeps Host comparable.
-	lying       *lying // Nil for a correct process.
+	random      process.Rand // Nil until the present incarnation is offered it.
+	row         *row         // A pointer keeps Host comparable.
+	lying       *lying       // Nil for a correct process.
 
 	leader  process.ID // For marks, as are those that follow: as of the last turn.
 	refused uint64     // Of the messages of the present incarnation.
@@ -44,7 +45,7 @@ func (h *Host) erase() {
 func (h *Host) start() {
 	h.life++
 	h.incarnation++
-	h.up = true
+	h.up, h.random = true, nil
 	h.leader, h.refused = 0, 0
 	h.markStart()
 	if h.incarnation > 1 || h.world.now > startsWithin {
@@ -119,12 +120,26 @@ func (h *Host) Memory() process.Memory {
 	return h.world.Disks.Memory(h)
 }
 
+// Rand is the randomness of the present incarnation. It depends only on World.Seed, the process and the
+// incarnation. So a part that draws changes no choice of the driver, and draws the same in a replay.
+func (h *Host) Rand() process.Rand {
+	if h.random == nil {
+		h.random = rng(h.world.Seed, uint64(h.id)<<32|uint64(h.incarnation))
+	}
+	return h.random
+}
+
+// Suspects takes the place of Ω where parts run without it. It reports whether a process is down, or its link
+// to this one is cut.
+func (h *Host) Suspects(p process.ID) bool { return !h.world.Host(p).up || h.world.Broken(p, h.id) }
+
 // Offer is the capabilities of the present incarnation, for the parts of a process.
 func (h *Host) Offer() seasons.Host {
 	return seasons.Host{
 		Net: h.Net(), Incarnation: h.Incarnation(), Clock: h.Clock(), Store: h.Store,
 		Disks: h.Disks(), Memory: h.Memory(), History: h.History, Signer: Signer(h.id, len(h.world.all)),
 		Healthy: func() bool { return h.Store.Healthy(hanging) }, Rows: hostRows{h},
+		Rand: h.Rand(), Suspects: h.Suspects,
 	}
 }
 

@@ -29,6 +29,7 @@ func NewLayered(c Config, seed uint64, trace *Trace) *Layered {
 	}
 	limits := r.limits()
 	limits.ClientIdle = r.leastIdle() + limits.ClientIdle/6 // An absence often outlasts a client.
+	limits.ClientIdle = fairIdle(c.Variant, c.Processes, limits)
 	if c.Variant.Liars != nil {
 		limits.Payload, limits.PendingBytes = 1024, 2048 // The payloads of a layer may hold signatures.
 	}
@@ -40,15 +41,20 @@ func NewLayered(c Config, seed uint64, trace *Trace) *Layered {
 // Await runs events until done holds, and reports whether it does. A time or a violation ends it.
 func (l *Layered) Await(most time.Duration, done func() bool) (held bool) {
 	end := l.World.now + most
-	l.runner.loop(func() bool {
-		held = done()
-		return held || l.World.now >= end
+	l.Guard(func() {
+		l.runner.loop(func() bool {
+			held = done()
+			return held || l.World.now >= end
+		})
 	})
 	return held
 }
 
+// Guard runs code of the layer that calls parts. A panic ends it, and violates NoPanic.
+func (l *Layered) Guard(run func()) { l.runner.monitor.guard(run) }
+
 // Heal ends all faults, as Run does after Config.Duration.
-func (l *Layered) Heal() { l.runner.heal() }
+func (l *Layered) Heal() { l.Guard(l.runner.heal) }
 
 // Healed reports whether Heal was called.
 func (l *Layered) Healed() bool { return l.runner.healed }

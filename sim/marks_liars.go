@@ -1,11 +1,10 @@
 package sim
 
 import (
-	"slices"
-	"strings"
-
 	"paxon/process"
+	"paxon/register"
 	"paxon/register/proven"
+	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/byzantine"
 	"paxon/tob"
@@ -65,8 +64,21 @@ func SometimesWithLiars(c Config, part Part) (marks []LieMark) {
 	return marks
 }
 
-func leaderless(v seasons.Variant) bool {
-	return slices.Contains(strings.Split(v.Name, "+"), "byzantine="+byzantine.Leaderless)
+// leaderless builds a process of a Byzantine variant, and reports whether its registers vote a second time.
+func leaderless(v seasons.Variant) (is bool) {
+	regular := v.Registers
+	v.Registers = func(
+		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
+	) register.Array {
+		array := regular(h, net, c)
+		r := byzantine.Of(h).Registers
+		is = r != nil && r.Steps == proven.Leaderless
+		return array
+	}
+	h := NewWorld(v.Usual(3), nil).Host(1)
+	h.incarnation = 1
+	v.Build(h.Offer(), seasons.DefaultOptions())
+	return is
 }
 
 // mark marks an observation of a correct process, before the properties see it.

@@ -4,8 +4,6 @@ import (
 	"slices"
 
 	"paxon/seasons"
-	"paxon/seasons/generalized"
-	"paxon/seasons/vertical"
 )
 
 // Part is the part of a composition that runs contain.
@@ -24,10 +22,12 @@ const (
 // fault and at least three processes: a thousand of them make each mark with near certainty.
 func Sometimes(v seasons.Variant, part Part) []Mark {
 	never := excused(v)
-	if part == OfConsensus && slices.Contains(v.Properties, vertical.Lineage) {
+	if part == OfConsensus && slices.Contains(v.Relaxes, seasons.LateReads) {
 		never = append(never, ReadRefused) // It is rare: the master or READALL rejects an old epoch first.
 	}
-	return slices.DeleteFunc(marksOf(v, part), func(m Mark) bool { return slices.Contains(never, m) })
+	return slices.DeleteFunc(marksOf(v, part), func(m Mark) bool {
+		return slices.Contains(never, m) || slices.Contains(v.Rare, m.String())
+	})
 }
 
 // excused are the marks that a season of the variant rules out, or makes rare.
@@ -37,12 +37,15 @@ func excused(v seasons.Variant) (marks []Mark) {
 			ReadAborted, WriteAborted,
 			ProposeAborted, DecisionReference, NoOpDecided, PassedOver)
 	}
-	if slices.Contains(v.Properties, generalized.Stability) {
+	if v.Preordered {
 		marks = append(marks, RunWhole) // Each message has a frame of its own.
 	}
 	if v.Liars != nil { // No copy rejects, every process counts the votes, and each view has a leader.
 		marks = append(marks, ReadRefused, WriteRefused, FastCommitted, FastAborted, DecisionReference,
 			Leaderless, NoOpDecided) // Holes are rare.
+	}
+	if slices.Contains(v.Relaxes, seasons.NoLeader) {
+		marks = append(marks, Forwarded, LeaderChanged, Leaderless, SplitLeadership, StalledLeading)
 	}
 	r := v.Roles
 	if r == nil || r.Assisted() {

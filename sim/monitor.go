@@ -23,6 +23,9 @@ type Violation struct {
 	// Values are the two that were decided, or delivered, for one instance, as Detail shows them. Other
 	// violations have none.
 	Values [2]string
+	// Stack has the calls that led to a panic, the last one first, on two lines each. It is empty unless a
+	// part has panicked. Traces, schedules and Error leave it out, because it depends on the build.
+	Stack string
 }
 
 // Plain says whether both Values hold messages: no-ops hold none. Such a violation shows its harm by itself.
@@ -40,13 +43,14 @@ type Monitor struct {
 	world     *World
 	seen      *Properties
 	violation *Violation
-	roles     *seasons.Roles // Of the variant that Build was given.
-	config    *Config        // Of the run, nil outside of Run.
-	last      *Violation     // The one that has ended the run.
-	most      uint64         // Events of the run, once there is a violation that does not end it.
-	verdict   *verdict       // Of a Session: it hears of each observation before that is checked.
-	edits     *editing       // Nil in a run without edits.
-	reign     *reign         // Nil in a variant without Liars.
+	roles     *seasons.Roles  // Of the variant that Build was given.
+	options   seasons.Options // Likewise.
+	config    *Config         // Of the run, nil outside of Run.
+	last      *Violation      // The one that has ended the run.
+	most      uint64          // Events of the run, once there is a violation that does not end it.
+	verdict   *verdict        // Of a Session: it hears of each observation before that is checked.
+	edits     *editing        // Nil in a run without edits.
+	reign     *reign          // Nil in a variant without Liars.
 }
 
 // NewMonitor makes a monitor of a world.
@@ -73,7 +77,7 @@ const mostAfter = 20_000
 // violate notes a violation, unless it is neither the first nor ends the run.
 func (m *Monitor) violate(v Violation) {
 	v.At = m.world.now
-	ends := m.config == nil || m.config.Until == nil || m.config.Until(&v)
+	ends := m.config == nil || m.config.Until == nil || v.Property == NoPanic || m.config.Until(&v)
 	if m.violation != nil && !ends {
 		return
 	}
@@ -88,6 +92,9 @@ func (m *Monitor) violate(v Violation) {
 
 // observe is an Observer.
 func (m *Monitor) observe(o Observation) {
+	if m.seen.repeats(o) {
+		return
+	}
 	o.Incarnation = m.world.Host(o.Process).incarnation
 	if m.world.Trace != nil {
 		if e, ok := o.Event(); ok {
@@ -118,8 +125,11 @@ func (m *Monitor) counts(p process.ID) bool {
 	return m.world.Host(p).up && !m.world.Lies(p) && m.edits.takesPart(p)
 }
 
-// led says whether all processes that are up have one leader, which is up.
+// led says whether all processes that are up have one leader, which is up, or need none.
 func (m *Monitor) led() bool {
+	if m.seen.relaxed.leader {
+		return true
+	}
 	var leader process.ID
 	for _, h := range m.world.hosts {
 		p, up := h.actor.(*seasons.Process)
@@ -156,7 +166,7 @@ func (m *Monitor) demandLeader(fail failure) {
 
 // Build is for World.Build: each process runs the variant, and the monitor observes it.
 func (m *Monitor) Build(v seasons.Variant, o seasons.Options) func(h *Host) Actor {
-	m.roles = v.Roles
+	m.roles, m.options = v.Roles, o
 	m.Assume(v)
 	watched := watchVariant(v, m.observe)
 	if m.edits != nil {
@@ -237,7 +247,7 @@ func (m *Monitor) demand(fail failure) {
 	}
 	for _, b := range m.seen.broadcast.waited {
 		if p, waits := m.waits(b); waits {
-			fail(Termination, "%v broadcast %q, but has not delivered it", p, b.payload)
+			fail(Termination, "%v broadcast %q, but has not delivered it%s", p, b.payload, m.doubtLimits())
 		}
 	}
 	if p, behind := m.behind(); behind {

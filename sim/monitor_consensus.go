@@ -6,6 +6,7 @@ import (
 
 	"paxon/consensus/votes"
 	"paxon/register"
+	"paxon/tob"
 )
 
 // The names of the properties of round-based consensus (package consensus), and of the rule
@@ -20,10 +21,12 @@ const (
 // consensusLog is what the proposes of one instance have shown.
 type consensusLog struct {
 	rounds           []register.Round // All that were proposed in, in ascending order.
+	shared           []register.Round // Those that seasons.SharedRounds exempts, in ascending order.
 	proposed         []register.Value // In ascending order, each once.
 	underWay         underWay
 	decision         register.Value
-	decidedIn        register.Round // The lowest round known, zero if there is no decision.
+	decidedIn        register.Round // The lowest round known, zero if no propose has decided.
+	learned          bool           // The decision is known, but only from Learns.
 	highestCommitted register.Round
 }
 
@@ -36,9 +39,16 @@ func (p *Properties) instance(l register.Instance) *consensusLog {
 	return c
 }
 
+// shares reports whether a process has proposed in a round of another, and may do so.
+func (c *consensusLog) shares(k register.Round) bool { return slices.Contains(c.shared, k) }
+
 func (p *Properties) proposed(c *consensusLog, o Observation) {
+	if p.relaxed.rounds && o.Round.Process != o.Process && !c.shares(o.Round) {
+		c.shared = append(c.shared, o.Round)
+		slices.SortFunc(c.shared, register.Round.Compare)
+	}
 	i, twice := slices.BinarySearchFunc(c.rounds, o.Round, register.Round.Compare)
-	if twice && !votes.Fast(o.Round) { // A fast round belongs to all processes.
+	if twice && !votes.Fast(o.Round) && !c.shares(o.Round) { // A fast round belongs to all processes.
 		p.fail(RoundOnce, "L%d: a second propose in round %v", o.Instance, o.Round)
 	} else if !twice {
 		c.rounds = slices.Insert(c.rounds, i, o.Round)
@@ -53,13 +63,14 @@ func (p *Properties) proposed(c *consensusLog, o Observation) {
 func (p *Properties) proposeReturned(c *consensusLog, o Observation) {
 	l, k, before := o.Instance, o.Round, c.underWay.end(o.Process)
 	if !o.OK {
-		if highest := c.rounds[len(c.rounds)-1].Max(p.suffix.highest(l)); !k.Less(highest) {
+		highest := c.rounds[len(c.rounds)-1].Max(p.suffix.highest(l))
+		if !k.Less(highest) && !c.shares(k) {
 			p.fail(ConsensusTermination, "L%d: round %v aborted, but the highest round is %v",
 				l, k, highest)
 		}
 		return
 	}
-	if k.Less(before) && !votes.Fast(k) { // An offer returns the decision of whichever round.
+	if k.Less(before) && !votes.Fast(k) && !c.shares(k) { // An offer returns the decision of whichever round.
 		p.fail(ConsensusTermination, "L%d: round %v committed, but it began after the higher round %v had "+
 			"committed", l, k, before)
 	}
@@ -67,17 +78,25 @@ func (p *Properties) proposeReturned(c *consensusLog, o Observation) {
 		c.highestCommitted = k
 	}
 	p.decided(c, o)
-	same := func(v register.Value) bool { return bytes.Equal(v, o.Value) }
-	if !slices.ContainsFunc(c.proposed, same) {
-		p.fail(ConsensusValidity, "L%d: %s was decided, but never proposed", l, shown(o.Value))
+	p.demandProposed(c, l, o.Value)
+}
+
+// demandProposed checks CV.
+func (p *Properties) demandProposed(c *consensusLog, l register.Instance, decision register.Value) {
+	same := func(v register.Value) bool { return bytes.Equal(v, decision) }
+	if !slices.ContainsFunc(c.proposed, same) && !(p.relaxed.noop && same(tob.Noop())) {
+		p.fail(ConsensusValidity, "L%d: %s was decided, but never proposed", l, shown(decision))
 	}
 }
 
 // decided checks a decision against the one known.
 func (p *Properties) decided(c *consensusLog, o Observation) {
 	switch {
+	case c.learned && !bytes.Equal(c.decision, o.Value):
+		p.differ(ConsensusAgreement, c.decision, o.Value, "L%d: %s was learned, and round %v decided %s",
+			o.Instance, shown(c.decision), o.Round, shown(o.Value))
 	case c.decidedIn.IsZero():
-		c.decision, c.decidedIn = o.Value, o.Round
+		c.decision, c.decidedIn, c.learned = o.Value, o.Round, false
 	case !bytes.Equal(c.decision, o.Value):
 		p.differ(ConsensusAgreement, c.decision, o.Value, "L%d: round %v decided %s, and round %v decided %s",
 			o.Instance, c.decidedIn, shown(c.decision), o.Round, shown(o.Value))

@@ -7,14 +7,28 @@ import (
 
 	"paxon/process"
 	"paxon/seasons"
-	"paxon/seasons/vertical"
 )
 
-// Assume tells the properties the quorums of a variant among all processes. RWC orders two reads only if
-// all read quorums meet, and two writes likewise. It orders a read and a write, except that an ended
-// epoch of the season vertical may still read. A variant with Liars has other properties: see Distrust.
+// relaxed says which relaxations a variant has: LateReads, SharedRounds, NoopIsValid and NoLeader.
+type relaxed struct{ reads, rounds, noop, leader bool }
+
+func relaxedBy(all []seasons.Relaxation) relaxed {
+	for _, r := range all {
+		if err := r.Check(); err != nil {
+			panic("sim: " + err.Error())
+		}
+	}
+	has := func(r seasons.Relaxation) bool { return slices.Contains(all, r) }
+	return relaxed{
+		has(seasons.LateReads), has(seasons.SharedRounds), has(seasons.NoopIsValid), has(seasons.NoLeader),
+	}
+}
+
+// Assume tells the properties the relaxations of a variant, and its quorums among all processes. RWC orders
+// two reads only if all read quorums meet, and two writes likewise. A variant with Liars has other
+// properties: see Distrust. Assume panics on a relaxation that Variant.Check refuses.
 func (p *Properties) Assume(v seasons.Variant, all []process.ID) {
-	p.readsLate = slices.Contains(v.Properties, vertical.Lineage)
+	p.relaxed = relaxedBy(v.Relaxes)
 	if v.Liars != nil {
 		p.wary.tolerated = v.Liars(len(all))
 	}

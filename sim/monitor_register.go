@@ -86,7 +86,7 @@ func (p *Properties) registerReturned(r *registerLog, o Observation, before regi
 		if p.apart != nil {
 			readsApart, writesApart = p.apart(r.members)
 		}
-		if !p.readsLate && (o.Kind == ReturnWrite || !readsApart) {
+		if !p.relaxed.reads && (o.Kind == ReturnWrite || !readsApart) {
 			r.barsReads = r.barsReads.Max(k)
 		}
 		if o.Kind == ReturnRead || !writesApart {

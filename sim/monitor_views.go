@@ -246,14 +246,6 @@ func (r *reign) outrun(o Observation, w *patience) (from, until time.Duration, i
 	return 0, 0, false
 }
 
-// panicked takes the result of recover. A panic is a violation, since a liar must not be able to cause one.
-func (m *Monitor) panicked(r any) {
-	if r != nil {
-		m.config.Until = nil // The world cannot go on.
-		m.fail(NoPanic, "%v", r)
-	}
-}
-
 // undelivered finds a correct process that is up, and has not delivered an instance that was decided.
 func (m *Monitor) undelivered() (process.ID, bool) {
 	for _, p := range m.world.all {

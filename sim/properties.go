@@ -22,9 +22,8 @@ type Properties struct {
 	violation *Violation
 	// apart says whether two read quorums, or two write quorums, of some members need not meet. With nil
 	// they do. No members stands for the founders.
-	apart func(members uint64) (reads, writes bool)
-	// readsLate says that a read quorum need not meet the quorums of higher rounds.
-	readsLate bool
+	apart   func(members uint64) (reads, writes bool)
+	relaxed relaxed
 	// each hears of every violation, with the values that its detail names. Then none is kept. It may be nil.
 	each func(v Violation, named []any)
 
@@ -84,6 +83,8 @@ func (p *Properties) noted(of process.ID, f process.Fact) {
 		p.suffixEmpty(of, f)
 	case uses:
 		p.used(of, f)
+	case Learns:
+		p.learned(of, f)
 	case Carries:
 		p.broadcast.carries = true
 	case Skips:

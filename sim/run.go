@@ -38,7 +38,7 @@ type Config struct {
 	// Coverage says whether to count Marks.
 	Coverage bool
 	// Until says whether a violation ends the run; nil is for any. After another one the run goes on for a
-	// while.
+	// while. A panic always ends it.
 	Until func(v *Violation) bool
 	// Edits is how many edits of the configuration a run has at most: see Edited. Such a run has Processes
 	// founders, and spare processes that join.
@@ -77,6 +77,7 @@ type Result struct {
 // runner is one run: the driver, and what it does to the world.
 type runner struct {
 	config  Config
+	seed    uint64
 	world   *World
 	monitor *Monitor
 	random  *rand.Rand
@@ -122,7 +123,7 @@ func Run(c Config, seed uint64, trace *Trace) Result {
 // newRunner begins a run, and draws which faults it has.
 func newRunner(c Config, seed uint64) *runner {
 	r := &runner{
-		config: c, random: rng(seed, 1), runs: rng(seed, 5),
+		config: c, seed: seed, random: rng(seed, 1), runs: rng(seed, 5),
 		crashed: map[process.ID]bool{}, gone: map[process.ID]bool{},
 	}
 	r.faults = c.Faults.draw(r.random)
@@ -139,6 +140,7 @@ func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
 	if r.config.Variant.Liars != nil {
 		r.world.driver = timed{driver, r.world}
 	}
+	r.world.Seed = r.seed
 	r.memory.give(&r.world.events)
 	r.world.Trace, r.world.roles = trace, r.config.Variant.Roles
 	if trace != nil && r.config.Variant.Liars != nil {
@@ -192,10 +194,16 @@ func (r *runner) plan() {
 
 // finish runs all events until the faults have healed and all messages are delivered, or until a violation.
 func (r *runner) finish() Result {
+	r.monitor.guard(r.phases)
+	return r.result()
+}
+
+// phases runs the phase with faults, and then the one without.
+func (r *runner) phases() {
 	c := r.config
 	r.loop(func() bool { return r.world.now >= c.Duration })
 	if r.monitor.last != nil {
-		return r.result()
+		return
 	}
 	r.heal()
 	if r.world.liars != 0 {
@@ -210,18 +218,15 @@ func (r *runner) finish() Result {
 	}
 	r.monitor.Demand()
 	r.monitor.demandLeader(r.monitor.fail)
-	return r.result()
 }
 
 // loop runs events until done says so or a property is violated.
 func (r *runner) loop(done func() bool) {
 	m := r.monitor
-	if r.world.liars != 0 {
-		defer func() { m.panicked(recover()) }()
-	}
 	for m.last == nil && !done() && (m.most == 0 || r.world.steps < m.most) && r.world.Step() {
 		if r.config.Steps > 0 && r.world.steps > r.config.Steps {
-			m.fail(Termination, "not all messages are delivered after %d events", r.world.steps)
+			m.fail(Termination, "not all messages are delivered after %d events%s", r.world.steps,
+				m.doubtLimits())
 			return
 		}
 	}
@@ -243,33 +248,6 @@ func (r *runner) result() Result {
 		}
 	}
 	return result
-}
-
-// limits are small, so that short runs reach them.
-func (r *runner) limits() tob.Limits {
-	limits := tob.Limits{
-		Payload: 64, Pending: 6, PendingBytes: 512,
-		Batch: 32 + r.random.IntN(128), Window: 1 + uint64(r.random.IntN(4)),
-		Update:          32 + r.random.IntN(256),
-		CheckpointBytes: 128 + r.random.IntN(512), CheckpointBatches: 2 + uint64(r.random.IntN(8)),
-		ClientIdle: r.leastIdle() + uint64(r.random.IntN(60)), Clients: 3 + r.random.IntN(6),
-	}
-	if r.most > 0 {
-		limits.Batch += 64 * r.runs.IntN(4) // A frame of many messages takes some room.
-	}
-	limits.Ahead = limits.Window * (2 + uint64(r.random.IntN(2)))
-	return limits
-}
-
-// leastIdle is the least Limits.ClientIdle of a run. A small batch may hold only one frame, so the frames of
-// many processes wait for many instances. If all of them expire meanwhile, their senders repeat them under
-// new names, and the queue never gets shorter.
-func (r *runner) leastIdle() uint64 {
-	const few = 7
-	if n := r.config.Processes; n > few {
-		return 2 * uint64(n)
-	}
-	return 4
 }
 
 // ackDelay is how long links wait for a packet that can carry an acknowledgement.

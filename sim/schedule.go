@@ -10,9 +10,9 @@ import (
 	"paxon/tob"
 )
 
-// Schedule is a run written down: every choice of the driver that is not the calm one. It replays without
-// the seed. So one choice can be removed and all others stay, and a schedule stays valid when the simulator
-// draws in another way.
+// Schedule is a run written down: every choice of the driver that is not the calm one. The driver of a
+// replay draws nothing. So one choice can be removed and all others stay, and a schedule stays valid when the
+// simulator draws in another way.
 //
 // All else is calm. Processes start at once. Each message arrives once, and each operation on a disk ends,
 // after Calm. Operations in flight at a crash are lost.
@@ -25,7 +25,7 @@ type Schedule struct {
 	Bound     time.Duration // As in Config.
 	Steps     uint64        // As in Config.
 	Limits    tob.Limits
-	Seed      uint64 // Of the run that was recorded.
+	Seed      uint64 // Of the run that was recorded. It is the World.Seed of a replay.
 	// Property is the one that the run violates, and Detail what was seen; both are empty if it violates
 	// none.
 	Property, Detail string

@@ -134,7 +134,9 @@ func FuzzSchedule(f *testing.F) {
 		require.Equal(t, s, again)
 		if s.Check(seasons.Paxos()) == nil {
 			s.Steps, s.Duration, s.Bound = 2000, 50*time.Millisecond, 50*time.Millisecond
-			s.Play(seasons.Paxos(), nil)
+			if v := s.Play(seasons.Paxos(), nil).Last; v != nil {
+				require.NotEqual(t, sim.NoPanic, v.Property, "%s\n%s", v.Detail, v.Stack)
+			}
 		}
 	})
 }

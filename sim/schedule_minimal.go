@@ -29,7 +29,7 @@ func (s Schedule) MinimalPlain(
 ) (Schedule, shrink.Report, error) {
 	var r Result
 	if !s.stepwise() {
-		_, r = s.tried(v, (*Violation).Plain)
+		r, _ = s.play(v, nil, (*Violation).Plain)
 	}
 	return s.minimal(&minimal{
 		Schedule: s, variant: v, budget: budget, progress: progress,
@@ -84,9 +84,9 @@ func (m *minimal) last() {
 
 // try says whether a schedule has the violation, and which of its interventions had an effect.
 func (m *minimal) try(s Schedule) (effective []Intervention, falls bool) {
-	effective, r := s.tried(m.variant, m.until)
+	r, effective := s.play(m.variant, nil, m.until)
 	return effective, r.Last != nil && r.Violation.Property == m.Property &&
-		(m.until == nil || r.Steps <= m.most)
+		(m.until == nil || m.until(r.Last) && r.Steps <= m.most)
 }
 
 // shorten leaves out interventions and makes them simpler.
@@ -156,10 +156,11 @@ func (m *minimal) plainer() bool {
 
 // plainer lists the changes that make a schedule simpler as a whole. Each says whether it changed anything.
 func plainer() []func(s Schedule, v seasons.Variant) (Schedule, bool) {
-	limit := func(set func(l *tob.Limits)) func(s Schedule, _ seasons.Variant) (Schedule, bool) {
-		return func(s Schedule, _ seasons.Variant) (Schedule, bool) {
+	limit := func(set func(l *tob.Limits)) func(s Schedule, v seasons.Variant) (Schedule, bool) {
+		return func(s Schedule, v seasons.Variant) (Schedule, bool) {
 			before := s.Limits
 			set(&s.Limits)
+			s.Limits.ClientIdle = fairIdle(v, s.Processes, s.Limits)
 			return s, s.Limits != before
 		}
 	}

@@ -37,25 +37,11 @@ func (s Schedule) Play(v seasons.Variant, trace *Trace) Result {
 		return s.Open(v, trace).Finish()
 	}
 	var until func(v *Violation) bool
-	if _, r := s.tried(v, (*Violation).Plain); r.Last != nil {
+	if r, _ := s.play(v, nil, (*Violation).Plain); r.Last != nil && r.Last.Plain() {
 		until = (*Violation).Plain
 	}
 	result, _ := s.play(v, trace, until)
 	return result
-}
-
-// tried does the run and lists the interventions that changed anything. A panic of a broken part is another
-// failure: then there is no violation.
-func (s Schedule) tried(
-	v seasons.Variant, until func(v *Violation) bool,
-) (effective []Intervention, r Result) {
-	defer func() {
-		if recover() != nil {
-			effective, r = nil, Result{}
-		}
-	}()
-	r, effective = s.play(v, nil, until)
-	return effective, r
 }
 
 // play does the run and lists the interventions that changed anything.
@@ -82,6 +68,7 @@ func (s Schedule) player(v seasons.Variant, trace *Trace) *player {
 			Variant: v, Processes: s.Processes, Disks: s.Disks, Duration: s.Duration,
 			Bound: s.Bound, Steps: s.Steps,
 		},
+		seed:    s.Seed,
 		faults:  drawn{stalled: map[process.ID]time.Duration{}},
 		crashed: map[process.ID]bool{}, gone: map[process.ID]bool{},
 	}

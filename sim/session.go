@@ -24,6 +24,7 @@ func NewSchedule(v seasons.Variant, level Level, processes int) Schedule {
 			CheckpointBytes: 640, CheckpointBatches: 10, ClientIdle: 64, Clients: 9,
 		},
 	}
+	s.Limits.ClientIdle = fairIdle(v, processes, s.Limits)
 	if v.Disks {
 		s.Disks = c.Disks
 	}
@@ -275,10 +276,14 @@ func (s *Session) byItself(do func()) {
 	s.event(do)
 	switch most := 100*len(s.world.all)*len(s.world.all) + len(s.done) + len(s.schedule.Interventions); {
 	case len(s.agenda.items) > most:
-		s.verdict.stop(NoLoop, fmt.Sprintf("%d messages and timers are in flight", len(s.agenda.items)))
+		s.loops("%d messages and timers are in flight", len(s.agenda.items))
 	case s.rank > 2*most:
-		s.verdict.stop(NoLoop, fmt.Sprintf("%d events have followed each other while no time passed", s.rank))
+		s.loops("%d events have followed each other while no time passed", s.rank)
 	}
+}
+
+func (s *Session) loops(format string, events int) {
+	s.verdict.stop(Violation{Property: NoLoop, Detail: fmt.Sprintf(format, events)})
 }
 
 // event does one event.
@@ -290,14 +295,14 @@ func (s *Session) event(do func()) {
 
 // guarded runs code of the parts, and notes the properties that fall.
 func (s *Session) guarded(do func()) {
-	defer func() {
-		if r := recover(); r != nil {
-			s.verdict.stop(NoPanic, fmt.Sprint(r))
+	panicked, _ := Guard(func() {
+		do()
+		for _, v := range s.rig.Violations() {
+			s.verdict.fall(v, nil)
 		}
-	}()
-	do()
-	for _, v := range s.rig.Violations() {
-		s.verdict.fall(v, nil)
+	})
+	if panicked != nil {
+		s.verdict.stop(*panicked)
 	}
 }
 

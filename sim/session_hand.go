@@ -29,7 +29,12 @@ func (s *Session) Do(i Intervention) error {
 	do, err := s.prepare(i)
 	if err == nil {
 		s.done = append(s.done, i)
-		s.event(do)
+		s.event(func() {
+			do()
+			if r, is := s.rig.(lower); is {
+				r.turn()
+			}
+		})
 	}
 	return err
 }

@@ -193,12 +193,15 @@ func noSuchCall(r Rig, i Intervention) error {
 }
 
 func (r whole) Properties() (always, eventually []string) {
+	if !r.player.monitor.seen.relaxed.leader {
+		eventually = []string{EventualLeadership}
+	}
 	if !r.broadcasts {
-		return nil, []string{EventualLeadership}
+		return nil, eventually
 	}
 	below, _ := lower{level: LevelConsensus}.Properties()
 	always = slices.Insert(below, 1, TotalOrder, Validity, ClientOrder)
-	eventually = []string{Termination, Agreement, EventualLeadership}
+	eventually = slices.Insert(eventually, 0, Termination, Agreement)
 	if r.player.config.Variant.Liars != nil { // BA is among those of the variant.
 		always = []string{
 			TotalOrder, Validity, ClientOrder, ByzantineValidity, Certificate, Innocence, Tenure,

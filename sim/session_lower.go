@@ -72,7 +72,14 @@ func (c *caller) Start() {
 	}
 }
 
-func (*caller) Turn() {}
+func (c *caller) Turn() { c.own.Turn() }
+
+// turn gives each process a turn after an intervention, which may have changed whom it suspects.
+func (r lower) turn() {
+	for _, h := range r.world.hosts {
+		h.turn()
+	}
+}
 
 func (c *caller) Receive(from process.ID, packet retransmit.Packet) { c.links.Receive(from, packet) }
 

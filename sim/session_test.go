@@ -178,7 +178,8 @@ func TestPanicIsAProperty(t *testing.T) {
 	v.Broadcast = func(seasons.Host, tob.Parts) *tob.TOB { panic("not written") }
 	s := open(v, sim.LevelAll)
 	require.False(t, s.Step())
-	require.Equal(t, sim.Violation{Property: sim.NoPanic, Detail: "not written"}, s.Fallen()[0].Violation)
+	require.EqualError(t, &s.Fallen()[0].Violation, sim.NoPanic+" is violated after 0s: not written")
+	require.Contains(t, s.Fallen()[0].Stack, "session_test.go")
 }
 
 // TestEndlessLoop lets a leader without a backoff reject its own rounds for ever, in no time.

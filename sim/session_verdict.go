@@ -6,9 +6,8 @@ import (
 	"paxon/register"
 )
 
-// The properties that a Session checks besides those of Monitor. The first two end the session.
+// The properties that a Session checks besides those of Monitor. NoLoop ends the session, as NoPanic does.
 const (
-	NoPanic  = "Hygiene: no panic"
 	NoLoop   = "Hygiene: no endless loop" // The parts let time pass, and their messages do not multiply.
 	Progress = "Progress"                 // In the end, each operation of a live process returns.
 )
@@ -77,9 +76,9 @@ func (v *verdict) fall(violation Violation, witnesses []Witness) {
 	w.Trace.Event(w.now, TraceEvent{Event: "violation", Text: violation.Property + ": " + violation.Detail})
 }
 
-func (v *verdict) stop(property, detail string) {
+func (v *verdict) stop(violation Violation) {
 	v.stopped = true
-	v.fall(Violation{Property: property, Detail: detail}, nil)
+	v.fall(violation, nil)
 }
 
 // witnesses are the last observation, and the earlier one that it contradicts, if there is one.
@@ -105,6 +104,8 @@ func contradicts(last, earlier Observation, named []any) bool {
 		return false
 	case last.Kind == Deliver:
 		return differs
+	case last.learns() || earlier.learns():
+		return last.decides() && earlier.decides() && !slices.Equal(earlier.Value, last.Value)
 	case last.Kind == InvokePropose:
 		return earlier.Kind == InvokePropose && isNamed
 	}

@@ -30,7 +30,7 @@ func NewStorm(c Config, seed uint64, trace *Trace) *Storm {
 	r.faults = c.Faults.draw(r.random)
 	r.faults.truncations = 0
 	r.world = NewWorld(c.Processes, r)
-	r.world.Trace = trace
+	r.world.Trace, r.world.Seed = trace, seed
 	r.world.Volatile = c.Variant.Storage == seasons.None
 	return &Storm{World: r.world, Random: r.random, runner: r}
 }

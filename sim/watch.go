@@ -28,13 +28,23 @@ func watchVariant(v seasons.Variant, observe Observer) seasons.Variant {
 	return watched
 }
 
-// WatchDeliveries reports the first instance that a process delivers, and then each delivery.
+// WatchDeliveries reports the first instance that a process delivers, and then each delivery. It
+// also reports each decision that the process learns without a propose.
 func WatchDeliveries(parts tob.Parts, observe Observer) tob.Parts {
 	deliver, p := parts.Deliver, parts.Net.Self()
 	parts.Deliver = func(l register.Instance, batch register.Value) {
 		observe(Observation{Kind: Deliver, Process: p, Instance: l, Value: batch})
 		if deliver != nil {
 			deliver(l, batch)
+		}
+	}
+	learned := parts.Learned
+	parts.Learned = func(l register.Instance, batch register.Value) {
+		observe(Observation{
+			Kind: Other, Process: p, Instance: l, Value: batch, Of: Noted{Learns{l, string(batch)}},
+		})
+		if learned != nil {
+			learned(l, batch)
 		}
 	}
 	_, next := parts.History.Bounds()

@@ -42,6 +42,8 @@ type World struct {
 	Disks *Disks
 	// Volatile says that a crash erases what a process has stored.
 	Volatile bool
+	// Seed decides the randomness of the parts: see Host.Rand.
+	Seed uint64
 
 	machine MachineMarks  // Counted beside Marks.
 	edits   EditMarks     // Likewise.

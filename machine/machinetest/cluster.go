@@ -102,14 +102,15 @@ func (c *cluster) equip(r *rig.Replica, p *rig.Parts) {
 }
 
 // play runs a story, heals all faults, and demands progress.
-func (c *cluster) play(story func()) (result sim.Result) {
-	defer func() {
-		if p := recover(); p != nil {
-			c.Fail(NoPanic, "%v", p)
-		}
-		result = c.Result()
-	}()
-	story()
+func (c *cluster) play(story func()) sim.Result {
+	c.Guard(func() {
+		story()
+		c.finish()
+	})
+	return c.Result()
+}
+
+func (c *cluster) finish() {
 	c.Heal()
 	if c.outlived() {
 		c.pass(c.config.Duration) // The others must decide nothing anew.
@@ -118,7 +119,6 @@ func (c *cluster) play(story func()) (result sim.Result) {
 		c.keepers = slices.DeleteFunc(slices.Clone(c.keepers), outside)
 		c.demand()
 	}
-	return result
 }
 
 // outlived reports whether the run has left the assumptions of Summer. A majority of the members stays down

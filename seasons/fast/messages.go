@@ -30,6 +30,9 @@ type Offer struct {
 	Value    register.Value
 }
 
+// Bound is register.Bounded.
+func (m Offer) Bound() (l register.Instance, round uint64) { return m.Instance, 0 }
+
 func (Any) isFast()   {}
 func (Offer) isFast() {}
 

@@ -28,6 +28,9 @@ type Master struct {
 	Next  register.Instance // In GET: the first instance that the sender has not delivered.
 }
 
+// Bound is register.Bounded.
+func (m Master) Bound() (l register.Instance, round uint64) { return 0, m.Round.Number }
+
 // MasterCopy is the record of one copy of the master's register.
 type MasterCopy register.Copy
 

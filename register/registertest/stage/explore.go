@@ -47,6 +47,7 @@ func variant(a conformance.Assumptions) seasons.Variant {
 	v := seasons.Variant{Name: "part", Recovers: a.Recovers, Disks: a.Disks > 0, Enough: a.Enough}
 	if w := a.Within; w != nil {
 		v.Own, v.Quorums, v.Roles, v.Properties = w.Own, w.Quorums, w.Roles, w.Properties
+		v.Relaxes = w.Relaxes
 	}
 	if a.Storage == conformance.Stable {
 		v.Storage = seasons.Stable

@@ -101,7 +101,7 @@ type member struct {
 }
 
 func (*member) Start()                                {}
-func (*member) Turn()                                 {}
+func (m *member) Turn()                               { m.own.Turn() }
 func (*member) Receive(process.ID, retransmit.Packet) {}
 
 func (m *member) receive(from process.ID, body process.Message) (accepted bool) {
