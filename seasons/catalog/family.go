@@ -16,6 +16,7 @@ import (
 	"paxon/seasons/grant"
 	"paxon/seasons/hash"
 	"paxon/seasons/lease"
+	"paxon/seasons/mencius"
 	"paxon/seasons/multi"
 	"paxon/seasons/quorums"
 	"paxon/seasons/roles"
@@ -55,6 +56,7 @@ func relatives() []relative {
 		plain(grant.Season(), "grant"),
 		plain(table.Season()), // Lists are for suites and searches of registers, which it lacks.
 		{"byzantine", byzantine.Parse, []string{"byzantine", "byzantine+fall", "byzantine=leaderless+fall"}},
+		plain(mencius.Season()),
 	}
 }
 

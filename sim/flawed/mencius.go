@@ -1,0 +1,142 @@
+package flawed
+
+import (
+	"slices"
+	"time"
+
+	"paxon/consensus"
+	"paxon/process"
+	"paxon/register"
+	"paxon/retransmit"
+	"paxon/seasons"
+	"paxon/seasons/mencius"
+	"paxon/sim"
+	"paxon/tob"
+)
+
+// ofMencius are flaws of Mencius.
+func ofMencius() []Composition {
+	sound := compose(mencius.Season())
+	onHost := func(change func(h *seasons.Host)) seasons.Variant {
+		return onOwn(sound, func(h *seasons.Host, _ *retransmit.Net[mencius.Message]) { change(h) })
+	}
+	all := []Composition{{
+		Flaw: flaw("mencius-usurps", "the leader proposes its messages in the instance of another owner",
+			"trap M1", safety()),
+		Variant: mencius.Season().Apply(onBroadcast(seasons.Paxos(), func(_ *seasons.Host, p *tob.Parts) {
+			p.Sequencer = usurper{p.Sequencer}
+		})),
+		Seeds: 100,
+	}, {
+		Flaw:    flaw("mencius-fifo", "a SKIP covers earlier instances without a suggestion", "trap M2", safety()),
+		Variant: implying(sound, false), Seeds: 100,
+	}, {
+		Flaw: flaw("mencius-silence", "a SKIP covers earlier instances whose suggestion was refused",
+			"trap M3", safety()),
+		Variant: implying(sound, true), Seeds: 2000,
+	}, {
+		Flaw: flaw("mencius-never-late", "the leader revokes only the instances of suspects", "trap M4",
+			[]string{sim.Termination, sim.Agreement}),
+		Variant: onHost(func(h *seasons.Host) { h.Options.Omega.Timeout = time.Hour }), Seeds: 100,
+	}, {
+		Flaw: flaw("mencius-forgets", "a restart forgets which instances were used", "trap M5",
+			append(safety(), mencius.OneUse)),
+		Variant: onHost(func(h *seasons.Host) {
+			h.Store = altered{h.Store, func(process.Record) process.Record { return mencius.Reserved{Below: 1} }}
+		}),
+		Seeds: 100,
+	}, {
+		Flaw: flaw("mencius-hasty", "an instance is used before its reservation is durable", "trap M5",
+			safety()),
+		// It has no judge of ME1, so a checker must bring about the harm: two decisions in one instance.
+		Variant: onHost(func(h *seasons.Host) { h.Store, h.Witness = hastyStore{h.Store}, nil }),
+		Seeds:   2000,
+	}}
+	for i := range all {
+		all[i].Sound = sound.Name
+	}
+	return all
+}
+
+// usurper proposes the messages of the leader in the next instance, if that holds up the others.
+type usurper struct{ tob.Sequencer }
+
+func (s usurper) Turn(log tob.Log) {
+	if l := log.Next(); log.Leads() && l <= log.Highest() && log.State(l) == tob.Vacant &&
+		mencius.Owner(l, log.Configurations().Members(l)) != log.Self() {
+		if batch := log.Take(tob.Own, log.Limits().Batch); len(batch) > 0 {
+			log.Propose(l, log.Round(l, register.Round{}), batch)
+		}
+	}
+	s.Sequencer.Turn(log)
+}
+
+// hastyStore reports each record as durable at once.
+type hastyStore struct{ process.Store }
+
+func (s hastyStore) Put(space process.Space, key uint64, r process.Record, done func()) {
+	s.Store.Put(space, key, r, func() {})
+	done()
+}
+
+// implying makes a SKIP cover the earlier instances of its sender in which the receiver has accepted no
+// suggestion. With ordered, it covers only those whose suggestion has arrived, as on links that keep their
+// order.
+func implying(v seasons.Variant, ordered bool) seasons.Variant {
+	sound := v
+	v.Own = slices.Clone(v.Own)
+	for i, own := range v.Own {
+		if part, is := own.(seasons.OwnPart[mencius.Message]); is {
+			build := part.New
+			part.New = func(h seasons.Host, net retransmit.Net[mencius.Message]) seasons.Receiver[mencius.Message] {
+				r := seasons.Meet[implier](h)
+				r.Receiver, r.ordered = build(h, net), ordered
+				return r
+			}
+			v.Own[i] = part
+		}
+	}
+	v.Consensus = func(h seasons.Host, r register.Array, c register.Config) consensus.Array {
+		s := &seasons.Meet[implier](h).suggestions
+		*s = suggestions{sound.Consensus(h, r, c), 1, map[register.Instance]bool{}}
+		return s
+	}
+	return v
+}
+
+type implier struct {
+	seasons.Receiver[mencius.Message]
+	suggestions suggestions
+	ordered     bool
+}
+
+func (r *implier) Receive(from process.ID, m mencius.Message) bool {
+	if skip, is := m.(mencius.Skip); is {
+		for l := r.suggestions.next; l < skip.From; l++ {
+			if accepted, arrived := r.suggestions.accepted[l]; !accepted && (arrived || !r.ordered) {
+				r.Receiver.Receive(from, mencius.Skip{From: l, Below: l + 1})
+			}
+		}
+	}
+	return r.Receiver.Receive(from, m)
+}
+
+// suggestions notes the suggestions that arrive, and whether the copy has a value then.
+type suggestions struct {
+	consensus.Array
+	next     register.Instance
+	accepted map[register.Instance]bool
+}
+
+func (s *suggestions) Receive(from process.ID, m register.Message) bool {
+	taken := s.Array.Receive(from, m)
+	if w, is := m.(register.Write); is && taken && w.Round.Number == 0 {
+		_, s.accepted[w.Instance] = s.Accepted(w.Instance, w.Round)
+	}
+	return taken
+}
+
+func (s *suggestions) Settle(next register.Instance) {
+	s.next = next
+	s.Array.Settle(next)
+}
