@@ -72,8 +72,8 @@ func TestMembersStay(t *testing.T) {
 			"belongs to the cluster of p1, p2, p3, not of "+names(c.configs[3].ids()))
 	}
 	c.configs[3] = right
-	moved.to(c.nodes[1].Addr().String(), c.nodes[1].ended)
-	c.edit(3, func(c *Config) { c.Peers[1] = moved.address() })
+	moved.Point(c.nodes[1].Addr().String(), c.nodes[1].ended)
+	c.edit(3, func(c *Config) { c.Peers[1] = moved.Address() })
 	c.open(3)
 	c.requireSame(6 + c.load("after", 1, 2))
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"path/filepath"
 	"sync"
 	"testing"
@@ -15,6 +14,7 @@ import (
 	"github.com/sirupsen/logrus"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/proxy"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/tob"
@@ -28,7 +28,7 @@ const guard = 2 * time.Minute
 type cluster struct {
 	t       testing.TB
 	ctx     context.Context
-	relays  map[process.ID]*relay
+	relays  map[process.ID]*proxy.Relay
 	configs map[process.ID]Config
 	nodes   map[process.ID]*Node
 }
@@ -39,13 +39,13 @@ func newCluster(t testing.TB, n int, variant string, change func(c *Config)) *cl
 	ctx, cancel := context.WithTimeout(context.Background(), guard)
 	t.Cleanup(cancel)
 	c := &cluster{
-		t: t, ctx: ctx, relays: map[process.ID]*relay{}, configs: map[process.ID]Config{},
+		t: t, ctx: ctx, relays: map[process.ID]*proxy.Relay{}, configs: map[process.ID]Config{},
 		nodes: map[process.ID]*Node{},
 	}
 	peers := map[process.ID]string{}
 	for id := process.ID(1); int(id) <= n; id++ {
 		c.relays[id] = newRelay(t)
-		peers[id] = c.relays[id].address()
+		peers[id] = c.relays[id].Address()
 	}
 	dir := t.TempDir()
 	for id := range peers {
@@ -89,7 +89,7 @@ func (c *cluster) open(ids ...process.ID) {
 		n, err := Open(c.configs[id])
 		require.NoError(c.t, err)
 		c.nodes[id] = n
-		c.relays[id].to(n.Addr().String(), n.ended)
+		c.relays[id].Point(n.Addr().String(), n.ended)
 	}
 }
 
@@ -194,62 +194,13 @@ func (c *cluster) kill(id process.ID) {
 	delete(c.nodes, id)
 }
 
-// relay accepts connections at its own address, and forwards them to where a process listens now.
-type relay struct {
-	listener net.Listener
-	mu       sync.Mutex
-	target   string
-	ended    <-chan struct{} // After the end of the process, another test may have its port.
-}
-
-func newRelay(t testing.TB) *relay {
+// newRelay returns the fixed address of a process.
+func newRelay(t testing.TB) *proxy.Relay {
 	t.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	r, err := proxy.NewRelay()
 	require.NoError(t, err)
-	r := &relay{listener: listener}
-	var all sync.WaitGroup
-	all.Go(func() {
-		for {
-			in, err := listener.Accept()
-			if err != nil {
-				return
-			}
-			r.mu.Lock()
-			target, ended := r.target, r.ended
-			r.mu.Unlock()
-			select {
-			case <-ended:
-				target = ""
-			default:
-			}
-			out, err := net.Dial("tcp", target)
-			if err != nil {
-				_ = in.Close()
-				continue
-			}
-			all.Go(func() { pass(in, out) })
-			all.Go(func() { pass(out, in) })
-		}
-	})
-	t.Cleanup(func() {
-		_ = listener.Close()
-		all.Wait()
-	})
+	t.Cleanup(r.Close)
 	return r
-}
-
-// pass copies until one side ends, and ends both.
-func pass(to, from net.Conn) {
-	_, _ = io.Copy(to, from)
-	_, _ = to.Close(), from.Close()
-}
-
-func (r *relay) address() string { return r.listener.Addr().String() }
-
-func (r *relay) to(address string, ended <-chan struct{}) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.target, r.ended = address, ended
 }
 
 func payloads(deliveries []Delivery) []string {

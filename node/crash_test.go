@@ -75,7 +75,7 @@ func TestAFullDiskStopsTheProcessAndNotTheOthers(t *testing.T) {
 func TestACrashStopProcessStartsOnce(t *testing.T) {
 	c := newCluster(t, 1, "crash-stop", nil)
 	taken := c.configs[1]
-	taken.Listen = c.relays[1].address()
+	taken.Listen = c.relays[1].Address()
 	_, err := Open(taken)
 	var inUse *link.ListenError
 	require.ErrorAs(t, err, &inUse)

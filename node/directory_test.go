@@ -47,7 +47,7 @@ func TestRegistersLostDirectory(t *testing.T) {
 	delete(c.running, 3)
 	refused(t, c.ctx.Done(), lost, "p3 has come with the directory", "paxon kv members replace 3 ")
 	c.open(4)
-	addresses := map[process.ID]string{4: c.relays[4].address()}
+	addresses := map[process.ID]string{4: c.relays[4].Address()}
 	require.NoError(t, c.running[1].Reconfigure(c.ctx, []process.ID{1, 2, 4}, addresses))
 	c.close(1)
 	c.holds(4, "a")

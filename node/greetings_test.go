@@ -34,7 +34,7 @@ func TestOnlyTheFirstDirectoryOfAPeerIsMet(t *testing.T) {
 func TestAStrangerNeedsALaterEpochAnIDAndAnAddress(t *testing.T) {
 	_, n := lonely(t, nil)
 	a := attached[*admission](t, n)
-	address, refusal := newRelay(t).address(), "is not among the peers"
+	address, refusal := newRelay(t).Address(), "is not among the peers"
 	require.ErrorContains(t, a.admitStranger(4, link.Introduction{Address: address}), refusal)
 	require.ErrorContains(t, a.admitStranger(4, link.Introduction{Epoch: 1}), refusal)
 	later := link.Introduction{Epoch: 1, Address: address}

@@ -40,7 +40,7 @@ func TestEditsAtOneProcess(t *testing.T) {
 	var g errgroup.Group
 	for id := process.ID(4); id <= 6; id++ {
 		g.Go(func() error {
-			addresses := map[process.ID]string{id: c.relays[id].address()}
+			addresses := map[process.ID]string{id: c.relays[id].Address()}
 			_, err := c.running[1].Edit(c.ctx, Edit{Add: []process.ID{id}, Addresses: addresses})
 			return err
 		})
@@ -76,7 +76,7 @@ func TestAReplacementOfAnAcceptorIsCalledOff(t *testing.T) {
 		c := newRegistersCluster(t, nil)
 		_, err := c.running[1].Edit(c.ctx, Edit{
 			Add: []process.ID{4}, Remove: []process.ID{3},
-			Addresses: map[process.ID]string{4: c.relays[4].address()},
+			Addresses: map[process.ID]string{4: c.relays[4].Address()},
 		})
 		require.NoError(t, err)
 		_, err = c.running[1].Edit(c.ctx, e)
@@ -88,7 +88,7 @@ func TestAReplacementOfAnAcceptorIsCalledOff(t *testing.T) {
 // An edit has stored the addresses of all. Then p2 moves while p3 is down, and only its own file says so.
 func TestAnAcceptorMovesWithoutAQuorum(t *testing.T) {
 	c := newRegistersCluster(t, nil)
-	at := map[process.ID]string{4: c.relays[4].address()}
+	at := map[process.ID]string{4: c.relays[4].Address()}
 	_, err := c.running[1].Edit(c.ctx, Edit{Propose: []process.ID{4}, Addresses: at})
 	require.NoError(t, err)
 	c.close(2, 3)

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"paxon/caspaxos"
+	"paxon/internal/proxy"
 	"paxon/process"
 )
 
@@ -20,7 +21,7 @@ type registersCluster struct {
 	t       testing.TB
 	ctx     context.Context
 	dir     string
-	relays  map[process.ID]*relay
+	relays  map[process.ID]*proxy.Relay
 	members []process.ID // The cluster began with them.
 	change  func(c *RegistersConfig)
 	running map[process.ID]*Registers
@@ -33,7 +34,7 @@ func newRegistersCluster(t testing.TB, change func(c *RegistersConfig)) *registe
 	ctx, cancel := context.WithTimeout(context.Background(), guard)
 	t.Cleanup(cancel)
 	c := &registersCluster{
-		t: t, ctx: ctx, dir: t.TempDir(), relays: map[process.ID]*relay{}, change: change,
+		t: t, ctx: ctx, dir: t.TempDir(), relays: map[process.ID]*proxy.Relay{}, change: change,
 		running: map[process.ID]*Registers{},
 	}
 	for id := process.ID(1); id <= 6; id++ {
@@ -57,11 +58,11 @@ func (c *registersCluster) open(ids ...process.ID) {
 	for _, id := range ids {
 		config := RegistersConfig{
 			Cluster: "test", Process: id, Dir: filepath.Join(c.dir, id.String()),
-			Peers: map[process.ID]string{id: c.relays[id].address()}, Join: true,
+			Peers: map[process.ID]string{id: c.relays[id].Address()}, Join: true,
 			Listen: "127.0.0.1:0", Logger: testLogger(),
 		}
 		for _, member := range c.members {
-			config.Peers[member] = c.relays[member].address()
+			config.Peers[member] = c.relays[member].Address()
 			config.Join = config.Join && member != id
 		}
 		config.Storage.SegmentBytes = 4 << 20
@@ -71,7 +72,7 @@ func (c *registersCluster) open(ids ...process.ID) {
 		r, err := OpenRegisters(config)
 		require.NoError(c.t, err)
 		c.running[id] = r
-		c.relays[id].to(r.Addr().String(), r.ended)
+		c.relays[id].Point(r.Addr().String(), r.ended)
 	}
 }
 
@@ -183,7 +184,7 @@ func TestRegistersMembership(t *testing.T) {
 		for _, id := range target {
 			if c.running[id] == nil {
 				c.open(id)
-				addresses[id] = c.relays[id].address()
+				addresses[id] = c.relays[id].Address()
 			}
 		}
 		down := target[len(target)-2]

@@ -200,7 +200,7 @@ func TestTheSuccessorOfAMemberMayTakeItsAddress(t *testing.T) {
 	c, n := lonely(t, nil)
 	e := Edit{
 		Add: []process.ID{4}, Remove: []process.ID{3},
-		Addresses: map[process.ID]string{4: c.relays[3].address()},
+		Addresses: map[process.ID]string{4: c.relays[3].Address()},
 	}
 	refusal, err := ask(c.ctx, n.running, func() error { return n.checkEdit(e, e.ofBroadcast()) })
 	require.NoError(t, err)

@@ -17,27 +17,23 @@ type connection struct {
 	source atomic.Int64 // Process that it is from.
 }
 
-// join joins a connection with one to the target, until either ends. While the link is held, the target
-// is not connected.
-func (k link) join(dialer net.Conn) {
-	defer dialer.Close() //nolint:errcheck // It only carries bytes.
+func (k link) connection() *connection {
 	c := &connection{link: k}
 	c.source.Store(int64(k.from))
-	if !c.admit(k.links.ctx) {
-		return
+	return c
+}
+
+// reach returns the address of the target. While the link is held, the target is not connected.
+func (k link) reach(ctx context.Context) string {
+	if !k.connection().admit(ctx) {
+		return ""
 	}
-	var d net.Dialer
-	target, err := d.DialContext(k.links.ctx, "tcp", k.target)
-	if err != nil {
-		return
-	}
-	defer target.Close() //nolint:errcheck // As above.
-	ctx, end := context.WithCancel(k.links.ctx)
-	defer end()
-	defer context.AfterFunc(ctx, func() {
-		_ = dialer.Close() // As above.
-		_ = target.Close()
-	})()
+	return k.target
+}
+
+// carry delays the bytes of a connection in both directions, until either ends.
+func (k link) carry(ctx context.Context, end func(), dialer, target net.Conn) {
+	c := k.connection()
 	var group sync.WaitGroup
 	pass := func(from, to net.Conn, identify func(b []byte) (int, bool)) {
 		q := newQueue()

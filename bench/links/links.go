@@ -1,13 +1,10 @@
 package links
 
 import (
-	"context"
-	"errors"
-	"net"
 	"sync"
 	"time"
 
-	"paxon/internal/wait"
+	"paxon/internal/proxy"
 )
 
 // Links stand between processes that reach each other over TCP, one for each ordered pair. Each delays
@@ -15,20 +12,16 @@ import (
 // no bytes through until it is released. To TCP it looks like a network that loses all packets meanwhile.
 // The methods are safe for concurrent use.
 type Links struct {
-	ctx   context.Context
-	stop  context.CancelFunc
-	group sync.WaitGroup
+	proxy *proxy.Proxy
 
-	mu        sync.Mutex
-	listeners []net.Listener
-	held      map[int]bool  // Processes whose links are held.
-	changed   chan struct{} // Closed at the next change of held.
+	mu      sync.Mutex
+	held    map[int]bool  // Processes whose links are held.
+	changed chan struct{} // Closed at the next change of held.
 }
 
 // New returns Links without any link.
 func New() *Links {
-	ctx, stop := context.WithCancel(context.Background())
-	return &Links{ctx: ctx, stop: stop, held: map[int]bool{}, changed: make(chan struct{})}
+	return &Links{proxy: proxy.New(), held: map[int]bool{}, changed: make(chan struct{})}
 }
 
 // Add makes the link from one process to another one, which listens at an address. It returns the address
@@ -49,16 +42,8 @@ func (l *Links) AddShared(
 }
 
 func (l *Links) listen(k link) (string, error) {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return "", err
-	}
 	k.links = l
-	l.mu.Lock()
-	l.listeners = append(l.listeners, listener)
-	l.mu.Unlock()
-	l.group.Go(func() { k.accept(listener) })
-	return listener.Addr().String(), nil
+	return l.proxy.Listen(proxy.Route{Target: k.reach, Carry: k.carry})
 }
 
 // Isolate holds all links of a process, or releases them.
@@ -71,15 +56,7 @@ func (l *Links) Isolate(process int, isolated bool) {
 }
 
 // Close ends all connections, and returns when all goroutines of the links have ended.
-func (l *Links) Close() {
-	l.stop()
-	l.mu.Lock()
-	for _, listener := range l.listeners {
-		_ = listener.Close() // It was for accepting only.
-	}
-	l.mu.Unlock()
-	l.group.Wait()
-}
+func (l *Links) Close() { l.proxy.Close() }
 
 // link is that of one pair, or of all others to one.
 type link struct {
@@ -88,19 +65,4 @@ type link struct {
 	target   string
 	delay    func(from int) time.Duration
 	identify func(b []byte) (from int, ok bool) // nil if from is known.
-}
-
-func (k link) accept(listener net.Listener) {
-	const pause = 10 * time.Millisecond // After an error, such as too many open files.
-	for {
-		c, err := listener.Accept()
-		switch {
-		case errors.Is(err, net.ErrClosed):
-			return
-		case err != nil:
-			_ = wait.For(k.links.ctx, pause) // Close also closes the listener.
-		default:
-			k.links.group.Go(func() { k.join(c) })
-		}
-	}
 }

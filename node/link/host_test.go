@@ -2,15 +2,14 @@ package link
 
 import (
 	"io"
-	"net"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/sirupsen/logrus"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/proxy"
 	"paxon/process"
 	"paxon/retransmit"
 )
@@ -121,98 +120,38 @@ func (h *host) awaitLog(t testing.TB, words ...string) {
 
 // relays are fixed addresses, one for each process. They forward connections to the port where the process
 // listens now.
-type relays struct {
-	listeners map[process.ID]net.Listener
-	running   sync.WaitGroup
-
-	mu      sync.Mutex
-	targets map[process.ID]string
-	conns   map[net.Conn]bool
-	closed  bool
-}
+type relays struct{ of map[process.ID]*proxy.Relay }
 
 func newRelays(t testing.TB, n int) *relays {
 	t.Helper()
-	r := &relays{
-		listeners: make(map[process.ID]net.Listener),
-		targets:   make(map[process.ID]string),
-		conns:     make(map[net.Conn]bool),
-	}
+	r := &relays{of: map[process.ID]*proxy.Relay{}}
 	for i := range n {
-		id := process.ID(i + 1)
-		listener, err := net.Listen("tcp", "127.0.0.1:0")
+		relay, err := proxy.NewRelay()
 		require.NoError(t, err)
-		r.listeners[id] = listener
-		r.running.Go(func() { r.accept(id, listener) })
+		t.Cleanup(relay.Close)
+		r.of[process.ID(i+1)] = relay
 	}
-	t.Cleanup(r.close)
 	return r
 }
 
 func (r *relays) addresses() map[process.ID]string {
 	all := make(map[process.ID]string)
-	for id, l := range r.listeners {
-		all[id] = l.Addr().String()
+	for id, relay := range r.of {
+		all[id] = relay.Address()
 	}
 	return all
 }
 
-// point makes the relay of a process forward to target.
+// point makes the relay of a process forward to target. A stranger has no relay.
 func (r *relays) point(id process.ID, target string) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.targets[id] = target
-}
-
-func (r *relays) accept(id process.ID, listener net.Listener) {
-	for {
-		near, err := listener.Accept()
-		if err != nil {
-			return
-		}
-		r.mu.Lock()
-		target := r.targets[id]
-		r.mu.Unlock()
-		far, err := net.Dial("tcp", target)
-		if err != nil {
-			closeConn(near)
-			continue
-		}
-		r.running.Go(func() { r.pass(near, far) })
-		r.running.Go(func() { r.pass(far, near) })
+	if relay := r.of[id]; relay != nil {
+		relay.Point(target, nil)
 	}
-}
-
-// pass copies from one connection to the other until either ends.
-func (r *relays) pass(from, to net.Conn) {
-	r.mu.Lock()
-	r.conns[from] = true
-	if r.closed {
-		closeConn(from)
-	}
-	r.mu.Unlock()
-	_, _ = io.Copy(to, from)
-	closeConn(from)
-	closeConn(to)
-}
-
-func (r *relays) close() {
-	for _, l := range r.listeners {
-		_ = l.Close()
-	}
-	r.mu.Lock()
-	r.closed = true
-	r.mu.Unlock()
-	r.cut()
-	r.running.Wait()
 }
 
 // cut breaks all connections.
 func (r *relays) cut() {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	for c := range r.conns {
-		closeConn(c)
-		delete(r.conns, c)
+	for _, relay := range r.of {
+		relay.Cut()
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"paxon/internal/proxy"
 	"paxon/process"
 )
 
@@ -29,35 +30,31 @@ const dialTime = 2 * time.Second
 // direction is a link of its own: its bytes can be dropped, held or delayed. A connection that has lost
 // bytes ends when the link is mended, because the rest of the stream would make no sense.
 type Proxies struct {
-	ctx    context.Context
-	cancel context.CancelFunc
-	group  sync.WaitGroup
+	proxy *proxy.Proxy
 
-	mu        sync.Mutex
-	listeners []net.Listener
-	links     map[arrow]*link
-	shared    []process.ID // See Share.
+	mu     sync.Mutex
+	links  map[arrow]*link
+	shared []process.ID // See Share.
 }
 
 // NewProxies returns Proxies without any link.
 func NewProxies() *Proxies {
-	ctx, cancel := context.WithCancel(context.Background())
-	return &Proxies{ctx: ctx, cancel: cancel, links: map[arrow]*link{}}
+	return &Proxies{proxy: proxy.New(), links: map[arrow]*link{}}
 }
 
 // Add starts the proxy for connections that a process dials to another one, which listens at an address. It
 // returns the address to dial instead. Do not call it after Close.
 func (n *Proxies) Add(from, to process.ID, listens string) (string, error) {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return "", err
-	}
-	p := &proxy{target: listens, there: n.link(from, to), back: n.link(to, from)}
-	n.mu.Lock()
-	n.listeners = append(n.listeners, listener)
-	n.mu.Unlock()
-	n.group.Go(func() { p.accept(n.ctx, listener) })
-	return listener.Addr().String(), nil
+	there, back := n.link(from, to), n.link(to, from)
+	return n.proxy.Listen(proxy.Route{
+		Target: func(context.Context) string { return listens }, DialTime: dialTime, Reset: true,
+		Carry: func(ctx context.Context, end func(), dialer, target net.Conn) {
+			var group sync.WaitGroup
+			group.Go(func() { copyBytes(ctx, end, there, target, dialer) })
+			group.Go(func() { copyBytes(ctx, end, back, dialer, target) })
+			group.Wait()
+		},
+	})
 }
 
 // Share starts one proxy at which all processes with lower ids dial a process, because an edit gives all the
@@ -71,18 +68,10 @@ func (n *Proxies) Share(to process.ID, listens string) (string, error) {
 
 // Abandon breaks all connections, and all later ones at once. The ports stay taken until Close, so a process
 // that dials an outdated address reaches no other program.
-func (n *Proxies) Abandon() { n.cancel() }
+func (n *Proxies) Abandon() { n.proxy.Abandon() }
 
 // Close breaks all connections and returns once all proxies have ended.
-func (n *Proxies) Close() {
-	n.cancel()
-	n.mu.Lock()
-	for _, l := range n.listeners {
-		_ = l.Close() // It was for accepting only.
-	}
-	n.mu.Unlock()
-	n.group.Wait()
-}
+func (n *Proxies) Close() { n.proxy.Close() }
 
 // Cut implements Network.
 func (n *Proxies) Cut(from, to process.ID, hold bool) (func() error, error) {
@@ -172,56 +161,6 @@ func (l *link) admit(ctx context.Context, end func()) bool {
 			return false
 		}
 	}
-}
-
-// proxy forwards the connections that one process dials to another one.
-type proxy struct {
-	target      string
-	there, back *link // From the dialer to the target, and back.
-}
-
-func (p *proxy) accept(ctx context.Context, listener net.Listener) {
-	var group sync.WaitGroup
-	defer group.Wait()
-	for {
-		c, err := listener.Accept()
-		if errors.Is(err, net.ErrClosed) {
-			return
-		}
-		if err == nil {
-			group.Go(func() { p.forward(ctx, c) })
-		}
-	}
-}
-
-// forward joins a connection with one to the target, until either ends.
-func (p *proxy) forward(ctx context.Context, dialer net.Conn) {
-	defer reset(dialer)
-	d := net.Dialer{Timeout: dialTime}
-	target, err := d.DialContext(ctx, "tcp", p.target)
-	if err != nil {
-		return
-	}
-	defer reset(target)
-	both, end := context.WithCancel(ctx)
-	defer end()
-	stop := context.AfterFunc(both, func() {
-		reset(dialer)
-		reset(target)
-	})
-	defer stop()
-	var group sync.WaitGroup
-	group.Go(func() { copyBytes(both, end, p.there, target, dialer) })
-	group.Go(func() { copyBytes(both, end, p.back, dialer, target) })
-	group.Wait()
-}
-
-// reset closes a connection at once, and drops what is not sent yet.
-func reset(c net.Conn) {
-	if tcp, ok := c.(*net.TCPConn); ok {
-		_ = tcp.SetLinger(0) // It fails only if the connection is closed already.
-	}
-	_ = c.Close()
 }
 
 // copyBytes forwards the bytes of one direction as its link admits them. At the end of either connection it
