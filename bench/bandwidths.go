@@ -3,22 +3,19 @@ package bench
 import (
 	"context"
 	"errors"
-	"fmt"
 	"hash/crc32"
 	"io"
 	"net"
-	"path/filepath"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/zeebo/xxh3"
-	"golang.org/x/sync/errgroup"
+
+	"paxon/bench/internal/gauge"
 )
 
 const (
 	// ForcedBlock is how many bytes are written before each force when its bandwidth is measured.
 	ForcedBlock   = 256 << 10
-	logBytes      = 16 << 20 // Of each log, overwritten round and round.
 	streamBlock   = 256 << 10
 	memoryBytes   = 32 << 20 // More than caches hold.
 	bandwidthTime = 250 * time.Millisecond
@@ -43,8 +40,7 @@ type Bandwidths struct {
 
 // BandwidthProber measures the Bandwidths. It belongs to one goroutine.
 type BandwidthProber struct {
-	logs     []vfs.File
-	next     []int64 // Where each log is written next.
+	logs     gauge.Logs
 	block    []byte
 	from, to []byte
 	each     time.Duration // How long one bandwidth is measured.
@@ -54,31 +50,22 @@ type BandwidthProber struct {
 
 // NewBandwidthProber creates one or more logs in dir, which must have no files of their names yet.
 func NewBandwidthProber(dir string, logs int) (*BandwidthProber, error) {
+	files, err := gauge.NewLogs(dir, logs)
+	if err != nil {
+		return nil, err
+	}
 	p := &BandwidthProber{
-		block: make([]byte, ForcedBlock), next: make([]int64, logs),
+		logs: files, block: make([]byte, ForcedBlock),
 		from: make([]byte, memoryBytes), to: make([]byte, memoryBytes), each: bandwidthTime,
 	}
 	for i := range p.from {
 		p.from[i] = byte(i * 167)
 	}
-	for i := range logs {
-		file, err := zeroFile(filepath.Join(dir, fmt.Sprintf("limits-log%d", i+1)), logBytes)
-		if err != nil {
-			return nil, errors.Join(err, p.Close())
-		}
-		p.logs = append(p.logs, file)
-	}
 	return p, nil
 }
 
 // Close closes the logs.
-func (p *BandwidthProber) Close() error {
-	var err error
-	for _, l := range p.logs {
-		err = errors.Join(err, l.Close())
-	}
-	return err
-}
+func (p *BandwidthProber) Close() error { return p.logs.Close() }
 
 // Measure measures each bandwidth once. The error is the cause of ctx, or one of a log or a connection.
 func (p *BandwidthProber) Measure(ctx context.Context) error {
@@ -88,20 +75,20 @@ func (p *BandwidthProber) Measure(ctx context.Context) error {
 		to      *[]float64
 		measure func() (float64, error)
 	}{
-		{&p.forcedOne, func() (float64, error) { return p.force(ctx, 1) }},
-		{&p.forcedEach, func() (float64, error) { return p.force(ctx, len(p.logs)) }},
+		{&p.forcedOne, func() (float64, error) { return p.logs[:1].Bandwidth(ctx, p.block, p.each) }},
+		{&p.forcedEach, func() (float64, error) { return p.logs.Bandwidth(ctx, p.block, p.each) }},
 		{&p.loopback, func() (float64, error) { return p.stream(ctx) }},
 		{&p.copied, func() (float64, error) {
-			return p.perSecond(ctx, func() (int, error) { return copy(p.to, p.from), nil })
+			return gauge.PerSecond(ctx, p.each, func() (int, error) { return copy(p.to, p.from), nil })
 		}},
 		{&p.crc32c, func() (float64, error) {
-			return p.perSecond(ctx, func() (int, error) {
+			return gauge.PerSecond(ctx, p.each, func() (int, error) {
 				sum += uint64(crc32.Checksum(p.from, table))
 				return len(p.from), nil
 			})
 		}},
 		{&p.xxh3, func() (float64, error) {
-			return p.perSecond(ctx, func() (int, error) {
+			return gauge.PerSecond(ctx, p.each, func() (int, error) {
 				sum += xxh3.Hash(p.from)
 				return len(p.from), nil
 			})
@@ -117,53 +104,6 @@ func (p *BandwidthProber) Measure(ctx context.Context) error {
 	return nil
 }
 
-// perSecond repeats an operation, and returns how many bytes a second it moved.
-func (p *BandwidthProber) perSecond(ctx context.Context, once func() (int, error)) (float64, error) {
-	begun, moved := time.Now(), 0
-	for {
-		n, err := once()
-		if err == nil && ctx.Err() != nil {
-			err = context.Cause(ctx)
-		}
-		if err != nil {
-			return 0, err
-		}
-		moved += n
-		if took := time.Since(begun); took >= p.each {
-			return float64(moved) / took.Seconds(), nil
-		}
-	}
-}
-
-// force writes the first n logs side by side, with fsyncs, and returns the mean bandwidth of one.
-func (p *BandwidthProber) force(ctx context.Context, n int) (float64, error) {
-	group, ctx := errgroup.WithContext(ctx)
-	each := make([]float64, n)
-	for i := range n {
-		group.Go(func() (err error) {
-			each[i], err = p.perSecond(ctx, func() (int, error) { return p.forceOnce(i) })
-			return err
-		})
-	}
-	if err := group.Wait(); err != nil {
-		return 0, err
-	}
-	sum := 0.0
-	for _, b := range each {
-		sum += b
-	}
-	return sum / float64(n), nil
-}
-
-func (p *BandwidthProber) forceOnce(log int) (int, error) {
-	n, err := p.logs[log].WriteAt(p.block, p.next[log])
-	if err != nil {
-		return n, err
-	}
-	p.next[log] = (p.next[log] + ForcedBlock) % logBytes
-	return n, p.logs[log].SyncData()
-}
-
 // stream sends over a connection to this process itself, whose other end only reads.
 func (p *BandwidthProber) stream(ctx context.Context) (perS float64, err error) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -177,7 +117,7 @@ func (p *BandwidthProber) stream(ctx context.Context) (perS float64, err error) 
 	if err != nil {
 		return 0, err
 	}
-	perS, err = p.perSecond(ctx, func() (int, error) { return c.Write(p.from[:streamBlock]) })
+	perS, err = gauge.PerSecond(ctx, p.each, func() (int, error) { return c.Write(p.from[:streamBlock]) })
 	if err = errors.Join(err, c.Close()); err != nil {
 		return 0, err
 	}

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/bench/internal/gauge"
 )
 
 func TestBandwidths(t *testing.T) {
@@ -23,13 +25,14 @@ func TestBandwidths(t *testing.T) {
 		require.Positive(t, s.Median)
 		require.Equal(t, s.Min, s.Max)
 	}
-	p.next[0] = logBytes - ForcedBlock
-	_, err = p.forceOnce(0)
-	require.NoError(t, err)
-	require.Zero(t, p.next[0], "it goes round")
+	next := int64(gauge.LogBytes - ForcedBlock)
+	for range 2 {
+		require.NoError(t, p.logs[0].Force(p.block, &next))
+	}
+	require.EqualValues(t, ForcedBlock, next, "it goes round")
 	info, err := os.Stat(filepath.Join(dir, "limits-log1"))
 	require.NoError(t, err)
-	require.EqualValues(t, logBytes, info.Size(), "the file must not grow")
+	require.EqualValues(t, gauge.LogBytes, info.Size(), "the file must not grow")
 
 	ctx, cancel := context.WithCancelCause(t.Context())
 	cancel(os.ErrProcessDone)

@@ -8,16 +8,13 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
-	"paxon/node/storage"
+	"paxon/bench/internal/gauge"
 )
 
 const (
-	limitFileBytes = 16 << 20               // Of the file that is overwritten round and round.
-	limitSamples   = 200                    // How often each thing is done at most,
-	limitTime      = 200 * time.Millisecond // unless that takes longer.
-	page           = 4 << 10                // The bytes of the larger forced write.
+	limitSamples = 200                    // How often each thing is done at most,
+	limitTime    = 200 * time.Millisecond // unless that takes longer.
+	page         = 4 << 10                // The bytes of the larger forced write.
 )
 
 // Limits are the lowest latencies that the machine allows, in seconds. Each is the spread of the medians
@@ -34,7 +31,7 @@ type Limits struct {
 // Prober measures the Limits for messages of one size. It belongs to one goroutine.
 type Prober struct {
 	size int
-	file vfs.File
+	file gauge.Log
 	conn net.Conn
 	echo net.Listener
 
@@ -43,7 +40,7 @@ type Prober struct {
 
 // NewProber creates the file, in dir, and the connection.
 func NewProber(dir string, size int) (*Prober, error) {
-	file, err := zeroFile(filepath.Join(dir, "limits"), limitFileBytes)
+	file, err := gauge.NewLog(filepath.Join(dir, "limits"))
 	if err != nil {
 		return nil, err
 	}
@@ -56,14 +53,6 @@ func NewProber(dir string, size int) (*Prober, error) {
 		return nil, errors.Join(err, p.Close())
 	}
 	return p, nil
-}
-
-// zeroFile creates a file whose blocks are all allocated, so that an fsync has no metadata to write.
-func zeroFile(path string, size int) (vfs.File, error) {
-	if err := storage.Fill(vfs.Default, path, int64(size)); err != nil {
-		return nil, err
-	}
-	return vfs.Default.OpenReadWrite(path, vfs.WriteCategoryUnspecified)
 }
 
 // echo sends back what comes on one connection, size bytes at a time, until that ends.
@@ -105,8 +94,8 @@ func (p *Prober) Measure(ctx context.Context) error {
 		medians *[]float64
 		once    func() error
 	}{
-		{&p.forcedWrite, func() error { return p.force(message, &nextMessage) }},
-		{&p.forcedPage, func() error { return p.force(whole, &nextPage) }},
+		{&p.forcedWrite, func() error { return p.file.Force(message, &nextMessage) }},
+		{&p.forcedPage, func() error { return p.file.Force(whole, &nextPage) }},
 		{&p.roundTrip, func() error { return p.trip(message) }},
 	} {
 		median, err := medianOf(ctx, limit.once)
@@ -134,18 +123,6 @@ func medianOf(ctx context.Context, once func() error) (float64, error) {
 		}
 	}
 	return Quantile(h, 50), nil
-}
-
-// force writes at next, or at the beginning if the file ends before that, and moves next on.
-func (p *Prober) force(b []byte, next *int64) error {
-	if *next+int64(len(b)) > limitFileBytes {
-		*next = 0
-	}
-	if _, err := p.file.WriteAt(b, *next); err != nil {
-		return err
-	}
-	*next += int64(len(b))
-	return p.file.SyncData()
 }
 
 func (p *Prober) trip(b []byte) error {

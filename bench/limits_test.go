@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/bench/internal/gauge"
 )
 
 func TestProber(t *testing.T) {
@@ -24,14 +26,14 @@ func TestProber(t *testing.T) {
 		require.LessOrEqual(t, s.Median, s.Max)
 	}
 
-	next := int64(limitFileBytes - 128)
+	next := int64(gauge.LogBytes - 128)
 	for range 2 {
-		require.NoError(t, p.force(make([]byte, 128), &next))
+		require.NoError(t, p.file.Force(make([]byte, 128), &next))
 	}
 	require.EqualValues(t, 128, next, "it goes round")
 	info, err := os.Stat(filepath.Join(dir, "limits"))
 	require.NoError(t, err)
-	require.EqualValues(t, limitFileBytes, info.Size(), "the file must not grow")
+	require.EqualValues(t, gauge.LogBytes, info.Size(), "the file must not grow")
 
 	ctx, cancel := context.WithCancelCause(t.Context())
 	cancel(os.ErrProcessDone)

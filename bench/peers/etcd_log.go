@@ -9,9 +9,11 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"go.etcd.io/raft/v3/raftpb"
 	"golang.org/x/sys/unix"
 
-	"go.etcd.io/raft/v3/raftpb"
+	"paxon/node/storage"
 )
 
 const (
@@ -195,4 +197,13 @@ func (l *etcdLog) close() error {
 		}
 	}
 	return err
+}
+
+// zeroFile makes a file as Paxon's log overwrites them. Its zeros are forced even where nothing else is, or
+// they are written behind the back of the load.
+func zeroFile(path string, size int64) (*os.File, error) {
+	if err := storage.Fill(vfs.Default, path, size); err != nil {
+		return nil, err
+	}
+	return os.OpenFile(path, os.O_RDWR, 0)
 }

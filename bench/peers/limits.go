@@ -4,17 +4,14 @@ import (
 	"context"
 	"errors"
 	"os"
-	"path/filepath"
 	"slices"
 	"sync/atomic"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
 	"golang.org/x/sync/errgroup"
-	"golang.org/x/sys/unix"
 
 	"paxon/bench"
-	"paxon/node/storage"
+	"paxon/bench/internal/gauge"
 )
 
 // limits are the limits of the machine, measured at one time. Times are in seconds.
@@ -54,20 +51,20 @@ func measureLimits(
 		ForcedWrite: found.ForcedWrite.Median, ForcedPage: found.ForcedPage.Median,
 		RoundTrip: found.RoundTrip.Median,
 	}
-	logs, err := makeLogs(dir, members)
-	defer func() { err = errors.Join(err, logs.close()) }()
-	if err == nil {
-		l.Decision, err = logs.decision(ctx, size)
+	files, err := gauge.NewLogs(dir, members)
+	if err != nil {
+		return l, err
 	}
-	if err == nil {
-		l.Logs, err = logs.bandwidth(ctx)
+	defer func() { err = errors.Join(err, files.Close()) }()
+	if l.Decision, err = logs(files).decision(ctx, size); err == nil {
+		l.Logs, err = files.Bandwidth(ctx, blockOf(bench.ForcedBlock), logTime)
 	}
-	outstanding = min(outstanding, logBytes/size)
+	outstanding = min(outstanding, gauge.LogBytes/size)
 	// Whether it is better to force all at once or in parts depends on the disk.
 	for _, parts := range []int{1, rateParts} {
 		if err == nil && parts <= outstanding {
 			var rate float64
-			rate, err = logs.rate(ctx, size*outstanding/parts, parts)
+			rate, err = logs(files).rate(ctx, size*outstanding/parts, parts)
 			l.Rate = max(l.Rate, rate*float64(outstanding))
 		}
 	}
@@ -75,56 +72,27 @@ func measureLimits(
 }
 
 const (
-	logBytes  = 16 << 20               // Of each log, which is overwritten round and round.
-	logBlock  = 256 << 10              // Written before each force.
-	logTime   = 300 * time.Millisecond // How long they are written.
+	logTime   = 300 * time.Millisecond // How long the logs are written.
 	decisions = 200                    // Of which the median counts.
 	rateParts = 4                      // In which the messages in flight are forced, if not at once.
 )
 
-// logs are files that were filled with zeros before, one for each member.
-type logs []*os.File
-
-func makeLogs(dir string, n int) (made logs, err error) {
-	for i := range n {
-		f, err := zeroFile(filepath.Join(dir, "log-"+string(rune('1'+i))), logBytes)
-		if err != nil {
-			return made, err
-		}
-		made = append(made, f)
-	}
-	return made, nil
-}
-
-// zeroFile makes a file as Paxon's log overwrites them. Its zeros are forced even where nothing else is, or
-// they are written behind the back of the load.
-func zeroFile(path string, size int64) (*os.File, error) {
-	if err := storage.Fill(vfs.Default, path, size); err != nil {
-		return nil, err
-	}
-	return os.OpenFile(path, os.O_RDWR, 0)
-}
-
-func (l logs) close() (err error) {
-	for _, f := range l {
-		err = errors.Join(err, f.Close())
-	}
-	return err
-}
+// logs are those of the members.
+type logs gauge.Logs
 
 // decision is how long it takes until a majority has forced so many bytes, in seconds.
 func (l logs) decision(ctx context.Context, size int) (float64, error) {
 	block, took := blockOf(size), make([]float64, 0, decisions)
-	each := make([]float64, len(l))
-	for round := range decisions {
+	each, next := make([]float64, len(l)), make([]int64, len(l))
+	for range decisions {
 		if ctx.Err() != nil {
 			return 0, context.Cause(ctx)
 		}
 		var all errgroup.Group
-		at, begun := int64(round*size)%(logBytes-int64(size)), time.Now()
+		begun := time.Now()
 		for i, f := range l {
 			all.Go(func() error {
-				err := force(f, block, at)
+				err := f.Force(block, &next[i])
 				each[i] = time.Since(begun).Seconds()
 				return err
 			})
@@ -180,7 +148,7 @@ func (l logs) rate(ctx context.Context, size, parts int) (float64, error) {
 
 // forceWaiting writes a block for each who waits, forces all together, and answers, until waiting is
 // closed. After an error it answers with that.
-func forceWaiting(f *os.File, block []byte, waiting <-chan chan<- error) (err error) {
+func forceWaiting(f gauge.Log, block []byte, waiting <-chan chan<- error) (err error) {
 	at := int64(0)
 	for first := range waiting {
 		answers := []chan<- error{first}
@@ -188,57 +156,18 @@ func forceWaiting(f *os.File, block []byte, waiting <-chan chan<- error) (err er
 			answers = append(answers, <-waiting)
 		}
 		for range answers {
-			if at+int64(len(block)) > logBytes {
-				at = 0
-			}
 			if err == nil {
-				_, err = f.WriteAt(block, at)
+				err = f.Put(block, &at)
 			}
-			at += int64(len(block))
 		}
 		if err == nil {
-			err = unix.Fdatasync(int(f.Fd()))
+			err = f.SyncData()
 		}
 		for _, answer := range answers {
 			answer <- err
 		}
 	}
 	return err
-}
-
-// bandwidth is how many bytes a second each log gets if all are written side by side.
-func (l logs) bandwidth(ctx context.Context) (float64, error) {
-	total := make([]int64, len(l))
-	begun := time.Now()
-	all, ctx := errgroup.WithContext(ctx)
-	for i, f := range l {
-		all.Go(func() (err error) {
-			total[i], err = forceBlocks(ctx, f, begun.Add(logTime))
-			return err
-		})
-	}
-	err := all.Wait()
-	elapsed := time.Since(begun).Seconds()
-	sum := int64(0)
-	for _, n := range total {
-		sum += n
-	}
-	return float64(sum) / elapsed / float64(len(l)), err
-}
-
-// forceBlocks writes and forces blocks until a time, and tells how many bytes.
-func forceBlocks(ctx context.Context, f *os.File, end time.Time) (total int64, err error) {
-	block := blockOf(logBlock)
-	for time.Now().Before(end) {
-		if ctx.Err() != nil {
-			return total, context.Cause(ctx)
-		}
-		if err := force(f, block, total%logBytes); err != nil {
-			return total, err
-		}
-		total += logBlock
-	}
-	return total, nil
 }
 
 // blockOf is so many bytes that are not zeros, which a disk may treat in another way.
@@ -248,12 +177,4 @@ func blockOf(size int) []byte {
 		block[i] = byte(i*167+i>>8) | 1
 	}
 	return block
-}
-
-// force writes a block at a place, and has it durable.
-func force(f *os.File, block []byte, at int64) error {
-	if _, err := f.WriteAt(block, at); err != nil {
-		return err
-	}
-	return unix.Fdatasync(int(f.Fd()))
 }

@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/bench/internal/gauge"
 )
 
 // fakePlan measures nothing: paxon makes 300 messages a second, and others 100.
@@ -278,14 +280,15 @@ func TestPictures(t *testing.T) {
 
 // TestRate goes on after a majority, and stops for an error.
 func TestRate(t *testing.T) {
-	l, err := makeLogs(t.TempDir(), members)
+	files, err := gauge.NewLogs(t.TempDir(), members)
 	require.NoError(t, err)
+	l := logs(files)
 	for _, parts := range []int{1, rateParts} {
 		rate, err := l.rate(t.Context(), 128, parts)
 		require.NoError(t, err)
 		require.Positive(t, rate)
 	}
-	require.NoError(t, l.close())
+	require.NoError(t, files.Close())
 	_, err = l.rate(t.Context(), 128, rateParts)
 	require.ErrorIs(t, err, os.ErrClosed)
 	ctx, cancel := context.WithCancel(t.Context())

@@ -217,7 +217,7 @@ func (r report) limitsTable() string {
 	}
 	logs := of(func(l limits) float64 { return l.Logs / 1e6 })
 	t.AppendRow(table.Row{
-		fmt.Sprintf("each of %d logs side by side, %d KiB a force", members, logBlock>>10),
+		fmt.Sprintf("each of %d logs side by side, %d KiB a force", members, bench.ForcedBlock>>10),
 		fmt.Sprintf("%.0f MB/s (%.0f to %.0f MB/s)", logs.Median, logs.Min, logs.Max),
 	})
 	for _, p := range r.plan.points() {
