@@ -236,6 +236,7 @@ linters:
             - "!${config-path}/machine/*.go"
             - "!${config-path}/machine/image/*.go"
             - "!${config-path}/examples/pebbled/*.go"
+            - "!${config-path}/internal/launch/*.go" # Writes configurations, for commands.
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.
             - "!${config-path}/internal/yamltree/*.go" # Parses them, and lectures.
             - "!${config-path}/teach/stories/*.go" # Reads lectures; not in the WebAssembly.

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -9,9 +10,8 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"strings"
-	"sync"
 
+	"paxon/internal/launch"
 	"paxon/process"
 )
 
@@ -23,7 +23,7 @@ type remote struct {
 	cmd     *exec.Cmd
 	stdin   io.WriteCloser // The child ends when this does, even if this program is killed.
 	answers chan answer
-	said    lastWords
+	said    launch.Tail
 	crashed bool          // On purpose.
 	lies    bool          // It was told to.
 	done    chan struct{} // Closed when it has ended.
@@ -75,7 +75,7 @@ func (r *remote) follow(stdout io.Reader) {
 	if err == nil {
 		err = errors.New("exit status 0")
 	}
-	r.err = &DiedError{r.nodes, fmt.Errorf("%w: %s", err, r.said.text())}
+	r.err = &DiedError{r.nodes, fmt.Errorf("%w: %s", err, cmp.Or(r.said.String(), "it said nothing"))}
 }
 
 // ask has the child carry out a request. The error is what it says, a *DiedError or the cause of
@@ -123,30 +123,4 @@ func (r *remote) kill() {
 			return
 		}
 	}
-}
-
-// lastWords keeps the end of what a child says.
-type lastWords struct {
-	mu  sync.Mutex
-	end []byte
-}
-
-const lastBytes = 2000
-
-// Write keeps the end of p.
-func (l *lastWords) Write(p []byte) (int, error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.end = append(l.end, p[max(0, len(p)-lastBytes):]...)
-	l.end = l.end[max(0, len(l.end)-lastBytes):]
-	return len(p), nil
-}
-
-func (l *lastWords) text() string {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if text := strings.TrimSpace(string(l.end)); text != "" {
-		return text
-	}
-	return "it said nothing"
 }

@@ -1,10 +1,8 @@
 package cluster
 
 import (
-	"fmt"
 	"path/filepath"
 
-	"paxon/internal/settings"
 	"paxon/node/secure"
 	"paxon/node/secure/credentials"
 	"paxon/process"
@@ -53,16 +51,6 @@ func (l *Local) makeKeys() error {
 
 // Keys returns nil unless the variant is Byzantine.
 func (l *Local) Keys() *Keys { return l.keys }
-
-// secured returns the lines of a configuration that name the certificates and keys, if there are any.
-func (l *Local) secured(id process.ID) string {
-	if l.keys == nil {
-		return ""
-	}
-	tls, keys, quote := l.credentials().TLS(id), l.credentials().Keys(id), settings.Quote
-	return fmt.Sprintf("tls:\n  cert: %s\n  key: %s\n  ca: %s\nkeys:\n  private: %s\n  public: %s\n",
-		quote(tls.Cert), quote(tls.Key), quote(tls.CA), quote(keys.Private), quote(keys.Public))
-}
 
 // Lie makes a process tell the lies of a list, as liar.Parse reads it. Call it before the first Start.
 func (l *Local) Lie(id process.ID, lies string) {

@@ -11,25 +11,16 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strconv"
-	"strings"
 	"syscall"
-	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"paxon/client"
+	"paxon/internal/launch"
 	"paxon/internal/ports"
-	"paxon/internal/settings"
 	"paxon/node/durable"
 	"paxon/process"
 	"paxon/seasons"
-)
-
-const (
-	startTime = 30 * time.Second // Maximum time until a process is healthy.
-	askAgain  = 20 * time.Millisecond
-	tailBytes = 2000 // Length of the end of its output that an error shows.
 )
 
 // Hidden flags of "paxon node".
@@ -178,34 +169,7 @@ func (l *Local) remember(survives bool) error {
 }
 
 // path is the file of one process with a suffix, or its storage directory without one.
-func (l *Local) path(id int, suffix string) string {
-	return filepath.Join(l.dir, strconv.Itoa(id)+suffix)
-}
-
-func (l *Local) yaml(id int, peers []string) string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "cluster: %s\nprocess: %d\nvariant: %s\ndir: %s\napi: %s\n",
-		l.name, id, l.config.Variant, settings.Quote(l.path(id, "")), l.api[id-1])
-	for i, path := range l.disks {
-		if i == 0 {
-			b.WriteString("disks:\n")
-		}
-		fmt.Fprintf(&b, "  - %s\n", settings.Quote(path))
-	}
-	if l.memory != "" {
-		fmt.Fprintf(&b, "memory: %s\n", settings.Quote(l.memory))
-	}
-	founders := min(len(peers), l.config.Processes)
-	b.WriteString(l.secured(process.ID(id)) + furtherAddresses(id, founders, peers) + "peers:\n")
-	peers = peers[:founders]
-	for i, address := range peers {
-		fmt.Fprintf(&b, "  %d: %s\n", i+1, address)
-	}
-	if id > len(peers) {
-		fmt.Fprintf(&b, "  %d: %s\njoin: true\n", id, l.links[id-1])
-	}
-	return b.String()
-}
+func (l *Local) path(id int, suffix string) string { return launch.Path(l.dir, id, suffix) }
 
 // Route makes the processes reach each other through other addresses, such as those of proxies. address
 // returns the one at which from dials to, which itself listens at listens. Call Route before the first
@@ -262,7 +226,24 @@ func (l *Local) AddFlags(flags ...string) { l.flags = append(l.flags, flags...) 
 
 // configure writes the configuration of a process that dials the others at peers.
 func (l *Local) configure(id int, peers []string) error {
-	return durable.Replace(vfs.Default, l.path(id, ".yaml"), []byte(l.yaml(id, peers)))
+	c := launch.Config{
+		Cluster: l.name, Process: id, Variant: l.config.Variant, API: l.api[id-1], Disks: l.disks,
+		Memory: l.memory, Peers: map[int]string{}, Addresses: map[int]string{}, Join: id > l.config.Processes,
+	}
+	if l.keys != nil {
+		c.TLS, c.Keys = new(l.credentials().TLS(process.ID(id))), new(l.credentials().Keys(process.ID(id)))
+	}
+	for i, address := range peers {
+		if i < l.config.Processes {
+			c.Peers[i+1] = address
+		} else if i+1 != id { // Another spare.
+			c.Addresses[i+1] = address
+		}
+	}
+	if c.Join {
+		c.Peers[id] = l.links[id-1]
+	}
+	return c.Write(l.dir)
 }
 
 // Start starts a process and returns once it is healthy.
@@ -300,7 +281,7 @@ func Spawn(command []string, stderr string) (*Child, error) {
 	if err != nil {
 		return nil, err
 	}
-	m.said.file = m.file
+	m.said.File = m.file
 	m.cmd = exec.Command(command[0], command[1:]...)
 	m.cmd.Stdout, m.cmd.Stderr = &m.said, &m.said
 	// A process group of its own, so that Ctrl-C reaches this program alone.
@@ -324,7 +305,7 @@ type Child struct {
 	url    string
 	stderr string   // Path.
 	file   *os.File // What stderr names.
-	said   said
+	said   launch.Tail
 	stdin  io.WriteCloser // Closes when this program ends, even by kill -9; the process then ends as well.
 	done   chan struct{}
 	err    error
@@ -371,7 +352,7 @@ func (m *Child) wait() {
 		err = ErrExited
 	}
 	_ = m.file.Close() // The end of the output is in said.
-	m.err = fmt.Errorf("%w; the end of %s:\n%s", err, m.stderr, m.said.tail())
+	m.err = fmt.Errorf("%w; the end of %s:\n%s", err, m.stderr, &m.said)
 }
 
 // healthy waits until the process answers that it is.
@@ -381,22 +362,17 @@ func (m *Child) healthy(ctx context.Context, id process.ID) error {
 		return err
 	}
 	defer c.Close()
-	ctx, cancel := context.WithTimeout(ctx, startTime)
-	defer cancel()
-	ticker := time.NewTicker(askAgain)
-	defer ticker.Stop()
-	for {
-		last := c.Healthy(ctx)
-		if last == nil {
-			return nil
-		}
-		select {
-		case <-m.done:
-			return &DiedError{id, m.err}
-		case <-ctx.Done():
-			return fmt.Errorf("%v is not healthy after %v: %w; the end of %s:\n%s",
-				id, startTime, last, m.stderr, m.said.tail())
-		case <-ticker.C:
-		}
+	var last error
+	err = launch.Await(ctx, m.done, func(ctx context.Context) bool {
+		last = c.Healthy(ctx)
+		return last == nil
+	})
+	switch {
+	case errors.Is(err, launch.ErrEnded):
+		return &DiedError{id, m.err}
+	case err != nil:
+		return fmt.Errorf("%v is not healthy after %v: %w; the end of %s:\n%s",
+			id, launch.StartTime, last, m.stderr, &m.said)
 	}
+	return nil
 }

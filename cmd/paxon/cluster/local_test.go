@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/launch"
 	"paxon/node"
 	"paxon/process"
 	"paxon/seasons"
@@ -96,7 +97,7 @@ func TestLocalAgain(t *testing.T) {
 func TestProcessThatEnds(t *testing.T) {
 	dir := t.TempDir()
 	program := filepath.Join(dir, "program")
-	script := "#!/bin/sh\necho '" + strings.Repeat("x", 2*tailBytes) + "the end' >&2\nexit 3\n"
+	script := "#!/bin/sh\necho '" + strings.Repeat("x", 2*launch.TailBytes) + "the end' >&2\nexit 3\n"
 	require.NoError(t, os.WriteFile(program, []byte(script), 0o700))
 	l, err := NewLocal(program, dir, seasons.Paxos(), 1)
 	require.NoError(t, err)
@@ -105,5 +106,5 @@ func TestProcessThatEnds(t *testing.T) {
 	require.ErrorAs(t, err, &died)
 	assert.ErrorContains(t, err, "exit status 3")
 	assert.ErrorContains(t, err, "the end")
-	assert.Less(t, len(err.Error()), tailBytes+500)
+	assert.Less(t, len(err.Error()), launch.TailBytes+500)
 }

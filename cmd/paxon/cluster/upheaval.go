@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"paxon/internal/ports"
-	"paxon/internal/settings"
 	"paxon/node/backup"
 )
 
@@ -36,20 +35,6 @@ func (l *Local) Move() error {
 func portOf(address string) string {
 	_, port, _ := net.SplitHostPort(address) // All addresses of a Local have a port.
 	return port
-}
-
-// furtherAddresses returns the line of a configuration with the addresses of the other spares, if any.
-func furtherAddresses(id, founders int, all []string) string {
-	var pairs []string
-	for i := founders; i < len(all); i++ {
-		if i+1 != id {
-			pairs = append(pairs, fmt.Sprintf("%d: %s", i+1, settings.Quote(all[i])))
-		}
-	}
-	if len(pairs) == 0 {
-		return ""
-	}
-	return "addresses: {" + strings.Join(pairs, ", ") + "}\n"
 }
 
 // Restored prepares an existing, empty directory for a new cluster that continues the backup in a file. That

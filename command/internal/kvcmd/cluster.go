@@ -19,19 +19,16 @@ import (
 
 	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/cli"
+	"paxon/internal/launch"
 	"paxon/internal/ports"
-	"paxon/internal/settings"
 	"paxon/kv/host"
 	"paxon/node"
 	"paxon/node/durable"
 	"paxon/seasons/catalog"
 )
 
-const (
-	startTime = 30 * time.Second // How long a process has until it answers.
-	stopTime  = 10 * time.Second // How long it has to end.
-	askAgain  = 50 * time.Millisecond
-)
+// stopTime is how long a process has to end.
+const stopTime = 10 * time.Second
 
 // Cluster is a cluster of the store on this machine. Its processes are children of this program, and end
 // with it.
@@ -131,9 +128,7 @@ func (c Cluster) address(id int) string {
 	return net.JoinHostPort("127.0.0.1", strconv.Itoa(c.Port+id-1))
 }
 
-func (c Cluster) path(id int, suffix string) string {
-	return filepath.Join(c.Dir, strconv.Itoa(id)+suffix)
-}
+func (c Cluster) path(id int, suffix string) string { return launch.Path(c.Dir, id, suffix) }
 
 // greet says how to connect.
 func (c Cluster) greet(w io.Writer) {
@@ -158,15 +153,16 @@ func (c Cluster) prepare(notes io.Writer) error {
 	if g.Grade != catalog.Production {
 		cli.Say(notes, "%s: the engine %v (docs/grades.md)\n", c.Program, g)
 	}
+	peers := map[int]string{}
+	for i, address := range d.Links {
+		peers[i+1] = address
+	}
 	for id := 1; id <= c.Processes; id++ {
-		text := []byte(c.yaml(id, d.Links))
-		if d.Engine != "" {
-			text = fmt.Appendf(text, "engine: %s\n", d.Engine)
+		config := launch.Config{
+			Cluster: "kv", Process: id, Redis: c.address(id), Fsync: new(!c.NoFsync), Peers: peers,
+			Engine: d.Engine, RequirepassFile: c.PasswordFile,
 		}
-		if c.PasswordFile != "" {
-			text = fmt.Appendf(text, "requirepassFile: %s\n", settings.Quote(c.PasswordFile))
-		}
-		if err := durable.Replace(vfs.Default, c.path(id, ".yaml"), text); err != nil {
+		if err := config.Write(c.Dir); err != nil {
 			return err
 		}
 	}
@@ -215,39 +211,23 @@ func (c Cluster) remember() (d directory, err error) {
 	return d, nil
 }
 
-func (c Cluster) yaml(id int, links []string) string {
-	var b strings.Builder
-	fmt.Fprintf(&b, "cluster: kv\nprocess: %d\ndir: %s\nredis: %s\nfsync: %t\npeers:\n",
-		id, settings.Quote(c.path(id, "")), c.address(id), !c.NoFsync)
-	for i, address := range links {
-		fmt.Fprintf(&b, "  %d: %s\n", i+1, address)
-	}
-	return b.String()
-}
-
 // answers waits until a process answers clients.
 func answers(ctx context.Context, child *cluster.Child, address string) error {
 	client := NewClient(address)
 	defer client.Close() //nolint:errcheck // Nothing is left to be done with it.
-	ctx, cancel := context.WithTimeout(ctx, startTime)
-	defer cancel()
-	ticker := time.NewTicker(askAgain)
-	defer ticker.Stop()
-	for {
+	err := launch.Await(ctx, child.Done(), func(ctx context.Context) bool {
 		// Another program at this port would answer, too, while the child ends because the port is taken.
 		info, err := client.Info(ctx, "registers", "ordered", "generalized").Result()
 		_, refused := errors.AsType[redis.Error](err) // It wants a password.
-		if refused || err == nil && strings.Contains(info, "process:") {
-			return nil
-		}
-		select {
-		case <-child.Done():
-			return child.Err()
-		case <-ctx.Done():
-			return fmt.Errorf("no answer at %s: %w", address, ctx.Err())
-		case <-ticker.C:
-		}
+		return refused || err == nil && strings.Contains(info, "process:")
+	})
+	switch {
+	case errors.Is(err, launch.ErrEnded):
+		return child.Err()
+	case err != nil:
+		return fmt.Errorf("no answer at %s: %w", address, err)
 	}
+	return nil
 }
 
 // watch reports each process that ends, and returns when ctx ends or no process is left.
