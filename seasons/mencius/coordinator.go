@@ -154,14 +154,10 @@ func (c *coordinator) revoke(log tob.Log) {
 		}
 	}
 	for l := next; log.Leads() && l < min(due, limit); l++ {
-		if log.State(l) == tob.Vacant && (l < c.late || c.suspected(Owner(l, c.net.All()))) {
+		if log.State(l) == tob.Vacant && (l < c.late || c.suspects(Owner(l, c.net.All()))) {
 			proposeNoop(log, l)
 		}
 	}
-}
-
-func (c *coordinator) suspected(p process.ID) bool {
-	return p != c.net.Self() && c.suspects != nil && c.suspects(p)
 }
 
 func proposeNoop(log tob.Log, l register.Instance) {

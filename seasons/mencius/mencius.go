@@ -17,11 +17,9 @@ func Season() seasons.Season {
 		Name:    "mencius",
 		Assumes: "that all processes are up and broadcast about equally often, for speed alone",
 		Takes:   []seasons.Claim{seasons.Sequencing, seasons.LowestRound},
-		Excludes: []string{
-			"winter", "summer", "fall", "multi", "first-round", "fast", "generalized", "roles", "cheap",
-			"vertical", "lease", "grant", "table", "byzantine",
-		},
-		Apply: apply,
+		Needs:   []seasons.Claim{seasons.Acceptors, seasons.FixedAcceptors, seasons.StableStorage},
+		Departs: "mencius gives each instance to an owner, who writes there without a read",
+		Apply:   apply,
 	}
 }
 
@@ -32,7 +30,7 @@ func Owner(l register.Instance, all []process.ID) process.ID {
 
 func apply(regular seasons.Variant) seasons.Variant {
 	v := regular
-	v.Asymmetric = true
+	v.Asymmetric, v.Stride = true, func(processes int) int { return processes }
 	v.Properties = append(slices.Clip(v.Properties), OneUse)
 	v.Relaxes = append(slices.Clip(v.Relaxes), seasons.NoopIsValid)
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{

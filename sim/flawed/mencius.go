@@ -37,7 +37,7 @@ func ofMencius() []Composition {
 	}, {
 		Flaw: flaw("mencius-never-late", "the leader revokes only the instances of suspects", "trap M4",
 			[]string{sim.Termination, sim.Agreement}),
-		Variant: onHost(func(h *seasons.Host) { h.Options.Omega.Timeout = time.Hour }), Seeds: 100,
+		Variant: onHost(func(h *seasons.Host) { h.Options.Omega.Timeout = time.Hour }), Seeds: 300,
 	}, {
 		Flaw: flaw("mencius-forgets", "a restart forgets which instances were used", "trap M5",
 			append(safety(), mencius.OneUse)),
