@@ -10,7 +10,8 @@ import (
 // Net is the links of one part. Besides the plain send of process.Net they have s-send.
 type Net[M any] interface {
 	process.Net[M]
-	// SSend sends m to a process again and again, until it is received there or cancelled.
+	// SSend sends m to a process again and again, until it is received there or cancelled. A message
+	// to this process itself has the zero Ticket.
 	SSend(to process.ID, m M) Ticket
 	// Cancel ends the sending of a message. It does nothing for the zero Ticket, or for a message that
 	// does not wait any more.
@@ -40,6 +41,7 @@ type Links struct {
 	config      Config
 	peers       []*peer             // By process.ID − 1, nil for this process.
 	among       func() []process.ID // Nil for all.
+	rejected    []process.Message   // What this process has s-sent to itself and rejected, the oldest first.
 
 	receive   func(from process.ID, m process.Message) (accepted bool)
 	restarted func(p process.ID)
@@ -104,13 +106,12 @@ func (r *Links) Send(to process.ID, m process.Message) {
 // SSend is s-send (Fig. 11, line 4).
 func (r *Links) SSend(to process.ID, m process.Message) Ticket {
 	if to == r.net.Self() {
-		r.Send(to, m) // Lines 10–11: a message to the process itself needs no retransmission.
+		r.ssendToSelf(m)
 		return Ticket{}
 	}
 	p := r.peer(to)
 	if p.live == r.config.Window {
-		panic(fmt.Sprintf("retransmit: %d messages wait for %v, as many as Config.Window allows; "+
-			"their owners must cancel what they no longer need", p.live, to))
+		panic(p.overflow(m))
 	}
 	return p.keep(m)
 }
@@ -125,7 +126,7 @@ func (r *Links) Cancel(t Ticket) {
 // Receive takes a packet from the links (Fig. 11, line 12).
 func (r *Links) Receive(from process.ID, packet Packet) {
 	if from == r.net.Self() {
-		r.receive(from, packet.Body)
+		r.receiveFromSelf(packet)
 		return
 	}
 	r.peer(from).receive(packet)
@@ -150,7 +151,7 @@ func (r *Links) Waits(t Ticket) bool {
 // Kept is how many messages wait for p.
 func (r *Links) Kept(p process.ID) int {
 	if p == r.net.Self() {
-		return 0
+		return len(r.rejected)
 	}
 	return r.peer(p).live
 }

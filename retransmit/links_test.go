@@ -148,8 +148,12 @@ func TestRT4Bounded(t *testing.T) {
 		last = e.SSend(2, "a")
 	}
 	require.Equal(t, 4, e.Kept(2))
-	require.PanicsWithValue(t, "retransmit: 4 messages wait for p2, as many as Config.Window allows; "+
-		"their owners must cancel what they no longer need", func() { e.SSend(2, "b") })
+	require.PanicsWithValue(t,
+		"retransmit: one more int for p2, where 4 messages wait (the oldest: string): "+
+			"expected at most 4, retransmit.Config.Window: cancel messages that are no longer needed, "+
+			"or send them from a seasons.OwnPart, whose Waiting widens the window; the window follows from "+
+			"tob.Limits (seasons.RetransmitWindow), and the simulator draws a Limits.Window of only 1 to 4",
+		func() { e.SSend(2, 5) })
 	e.SSend(3, "to another")
 	e.Cancel(last)
 	e.SSend(2, "b")

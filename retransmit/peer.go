@@ -2,6 +2,7 @@ package retransmit
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"time"
 
@@ -75,6 +76,23 @@ func (p *peer) keep(m process.Message) Ticket {
 		p.startTimer()
 	}
 	return Ticket{p.id, seq}
+}
+
+// overflow describes a message that does not fit into the window.
+func (p *peer) overflow(m process.Message) string {
+	return fmt.Sprintf("retransmit: one more %T for %v, where %d messages wait (the oldest: %T): "+
+		"expected at most %d, retransmit.Config.Window: cancel messages that are no longer needed, or send "+
+		"them from a seasons.OwnPart, whose Waiting widens the window; the window follows from tob.Limits "+
+		"(seasons.RetransmitWindow), and the simulator draws a Limits.Window of only 1 to 4",
+		m, p.id, p.live, p.oldest(), p.links.config.Window)
+}
+
+// oldest is the first message that waits, nil if none does.
+func (p *peer) oldest() process.Message {
+	if len(p.queue) == 0 {
+		return nil
+	}
+	return p.queue[0].body
 }
 
 // find is the index in queue of the message with a number.
