@@ -29,8 +29,8 @@ const (
 )
 
 // Main runs the command line of the program and exits with the exit status. It does not return. The program
-// knows the four seasons of the paper and those given here, in every combination that their assumptions
-// allow. See catalog.New for what a season needs.
+// knows the built-in seasons and those given here, in every combination that their claims allow. A season
+// with Season.With takes parameters, as in --variant coded=3. See catalog.New for what a season needs.
 //
 // The command teach builds the program for js/wasm, and runs main again in a browser. So main must arrive at
 // the same seasons without files, arguments and environment variables.

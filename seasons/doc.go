@@ -8,6 +8,9 @@
 // A host builds a Process from a Variant and starts it. In each iteration of its event loop it hands over
 // all packets that have arrived, and then calls Turn.
 //
+// Compose refuses seasons whose claims overlap (Claim), and nests the wrappers of the others by Season.Layer.
+// docs/compose.md shows how to write a season.
+//
 // The seasons of the paper are packages of their own, each with a page on what it changes and why this is
 // safe:
 //

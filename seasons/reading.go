@@ -11,7 +11,7 @@ import (
 type Reading struct {
 	// Surveyor is the registers that hold the values, below all wrappers. Their constructor sets it.
 	Surveyor register.Surveyor
-	// Lease is nil without the season lease.
+	// Lease is nil unless a season grants leases.
 	Lease Lease
 }
 

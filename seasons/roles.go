@@ -12,8 +12,8 @@ import (
 // Roles every process has all of them.
 type Roles struct {
 	Clients, Proposers, Acceptors, Learners []process.ID
-	// Auxiliary replaces the lists, unless it is nil. It tells the auxiliaries of the season cheap by their
-	// numbers. They only accept, and all other processes have all roles.
+	// Auxiliary replaces the lists, unless it is nil. It tells the auxiliaries by their numbers. They only
+	// accept, and all other processes have all roles.
 	Auxiliary func(p process.ID) bool
 }
 

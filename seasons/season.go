@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 )
@@ -43,7 +42,8 @@ type Season struct {
 	// layer does not change the order of Variant.Own, and so moves no record on a disk.
 	Layer int
 	// With makes the season for the parameters in a variant's name, such as "3" in "coded=3". It is nil for a
-	// season that takes none.
+	// season that takes none. The result has the same Name. Its Parameters may be another spelling, which With
+	// must take as well. If they are empty, the catalog fills them in.
 	With func(parameters string) (Season, error)
 	// Excludes names the seasons whose assumptions contradict this one's, where no claim says so.
 	Excludes []string
@@ -91,19 +91,6 @@ func (s Season) excludes(other Season) bool {
 // against is the reason that either season gives for excluding the other, empty if there is none.
 func (s Season) against(other Season) string {
 	return cmp.Or(s.Contradicts[other.Name], other.Contradicts[s.Name])
-}
-
-// NeedsAcceptors is the Season.Contradicts of a season that needs processes as acceptors, in fixed quorums.
-// It adds Winter, Summer and Grant to the others. The claim Acceptors in Season.Needs says the same, and
-// also covers seasons that are not built in.
-func NeedsAcceptors(others map[string]string) map[string]string {
-	all := map[string]string{
-		"winter": "the quorums of winter change while an operation is in flight",
-		"summer": "the acceptors of summer are disks, which send nothing and are all asked",
-		"grant":  "the acceptors of grant are regions of memory, which send nothing and are all asked",
-	}
-	maps.Copy(all, others)
-	return all
 }
 
 // String is the name of the season in that of a variant.

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -17,8 +18,8 @@ import (
 // Default is the name of the composition that hosts run if their configuration has none.
 const Default = "fall+spring"
 
-// Catalog has the four seasons of the paper and any of your own, in every combination that their
-// assumptions allow. Nil is the catalog without any of your own.
+// Catalog has the seasons of the paper, those of the Paxos family and any of your own, in every combination
+// that their claims allow. Nil is the catalog without any of your own.
 type Catalog struct{ own []seasons.Season }
 
 // SeasonError reports why a season cannot be in a catalog.
@@ -31,38 +32,39 @@ func (e *SeasonError) Error() string {
 	return fmt.Sprintf("season %q: %s: expected %s", e.Name, e.Came, e.Expected)
 }
 
-// maxOwn bounds the number of seasons besides the four, because each doubles the number of combinations.
-const maxOwn = 6
-
-// New makes a catalog of the four seasons and others. The error is a *SeasonError, or one of
+// New makes a catalog of the built-in seasons and others. The error is a *SeasonError, or one of
 // seasons.Compose.
 func New(own ...seasons.Season) (*Catalog, error) {
 	c := &Catalog{own: slices.Clone(own)}
 	taken := []string{seasons.CrashStop().Name, seasons.Paxos().Name}
-	for i, s := range c.seasons() {
-		var came, expected string
-		switch {
-		case i >= len(paper())+maxOwn:
-			came = fmt.Sprintf("%d seasons of your own", len(own))
-			expected = fmt.Sprintf("at most %d", maxOwn)
-		case !named(s.Name):
-			came, expected = "the name", `small letters, digits and "-", beginning with a letter`
-		case slices.Contains(taken, s.Name):
-			came, expected = "the name is there twice", "each season once, and names of their own"
-		case s.Assumes == "":
-			came, expected = "Assumes is empty", "what must hold for its parts to work"
-		case s.Apply == nil:
-			came, expected = "Apply is nil", "the function that changes a variant"
-		default:
-			if _, err := seasons.Compose(s); err != nil {
-				return nil, err
+	for _, s := range c.seasons() {
+		if slices.Contains(taken, s.Name) {
+			return nil, &SeasonError{
+				s.Name, "the name is there twice", "each season once, and names of their own",
 			}
-			taken = append(taken, s.Name)
-			continue
 		}
-		return nil, &SeasonError{s.Name, came, expected}
+		if err := check(s); err != nil {
+			return nil, err
+		}
+		if _, err := seasons.Compose(s); err != nil {
+			return nil, err
+		}
+		taken = append(taken, s.Name)
 	}
 	return c, nil
+}
+
+// check returns a *SeasonError if a season lacks something.
+func check(s seasons.Season) error {
+	switch {
+	case !named(s.Name):
+		return &SeasonError{s.Name, "the name", `small letters, digits and "-", beginning with a letter`}
+	case s.Assumes == "":
+		return &SeasonError{s.Name, "Assumes is empty", "what must hold for its parts to work"}
+	case s.Apply == nil:
+		return &SeasonError{s.Name, "Apply is nil", "the function that changes a variant"}
+	}
+	return nil
 }
 
 // named reports whether a text can be the name of a season.
@@ -105,7 +107,8 @@ func ByName(name string) (seasons.Variant, error) { return (*Catalog)(nil).ByNam
 
 // ByName finds a composition: "crash-stop", "paxos", or names of seasons joined by "+" in any order.
 // "winter=2" is Winter with at most 2 faulty processes; "winter" allows as many as possible. A season of
-// your own may be named with or without its parameters. It hides a season of the family with the same name.
+// your own may be named with or without its parameters, and with others if it has Season.With. It hides a
+// season of the family with the same name.
 //
 // The error is an *UnknownError, which lists the names that exist, or that of seasons.Compose. This is a
 // *seasons.ContradictionError if the assumptions of two seasons contradict each other.
@@ -141,19 +144,37 @@ func (c *Catalog) season(name, part string) (seasons.Season, error) {
 	if s, ok := numbered(part); ok {
 		return s, nil
 	}
+	before, parameters, _ := strings.Cut(part, "=")
 	for _, s := range c.seasons() {
-		if s.Name == part || s.String() == part {
+		switch {
+		case s.Name == part || s.String() == part:
 			return s, nil
+		case s.Name == before && s.With != nil && parameters != "":
+			return with(s, parameters)
 		}
 	}
 	for _, r := range c.relatives() {
-		if before, parameters, _ := strings.Cut(part, "="); before == r.name {
+		if before == r.name {
 			if s, err := r.season(parameters); !errors.Is(err, errors.ErrUnsupported) {
 				return s, err
 			}
 		}
 	}
 	return seasons.Season{}, &UnknownError{name, part, c}
+}
+
+// with makes a season for other parameters. They always get into the variant's name. Otherwise processes with
+// different ones would accept each other.
+func with(s seasons.Season, parameters string) (seasons.Season, error) {
+	made, err := s.With(parameters)
+	switch {
+	case err != nil:
+		return made, fmt.Errorf("%s=%s: %w", s.Name, parameters, err)
+	case made.Name != s.Name:
+		return made, &SeasonError{s.Name, fmt.Sprintf("With returns a season %q", made.Name), "the same name"}
+	}
+	made.Parameters = cmp.Or(made.Parameters, parameters)
+	return made, check(made)
 }
 
 // numbered returns the season for a name such as "winter=2".

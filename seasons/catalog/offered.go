@@ -1,6 +1,10 @@
 package catalog
 
-import "strings"
+import (
+	"strings"
+
+	"paxon/seasons"
+)
 
 // Offered lists the names that ByName takes, for people. If the catalog has seasons of your own, it lists
 // single seasons and no combinations, because there can be hundreds.
@@ -16,14 +20,14 @@ func (c *Catalog) Offered() string {
 }
 
 func (c *Catalog) enumerated() string {
-	names := c.Names()
 	if c == nil || len(c.own) == 0 {
-		return strings.Join(names, ", ")
+		return strings.Join(c.Names(), ", ")
 	}
-	var single []string
-	for _, name := range names {
-		if !strings.Contains(name, "+") {
-			single = append(single, name)
+	single := []string{seasons.CrashStop().Name, seasons.Paxos().Name}
+	for _, s := range c.seasons() {
+		single = append(single, s.String())
+		if s.With != nil {
+			single = append(single, s.Name+"=…")
 		}
 	}
 	return strings.Join(single, ", ") + ", or several seasons joined by +"

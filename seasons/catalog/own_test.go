@@ -1,6 +1,7 @@
 package catalog_test
 
 import (
+	"errors"
 	"strconv"
 	"testing"
 
@@ -60,10 +61,6 @@ func TestSeasonsThatCannotBeInACatalog(t *testing.T) {
 		change(&s)
 		return []seasons.Season{s}
 	}
-	var many []seasons.Season
-	for i := range 7 {
-		many = append(many, with(func(s *seasons.Season) { s.Name += strconv.Itoa(i) })...)
-	}
 	for _, c := range []struct {
 		want string
 		own  []seasons.Season
@@ -79,9 +76,80 @@ func TestSeasonsThatCannotBeInACatalog(t *testing.T) {
 		{`season "near": Assumes is empty`, with(func(s *seasons.Season) { s.Assumes = "" })},
 		{`season "near": Apply is nil`, with(func(s *seasons.Season) { s.Apply = nil })},
 		{`near has the parameters "a b"`, with(func(s *seasons.Season) { s.Parameters = "a b" })},
-		{`season "near6": 7 seasons of your own: expected at most 6`, many},
 	} {
 		_, err := catalog.New(c.own...)
 		require.ErrorContains(t, err, c.want)
+	}
+}
+
+func TestManySeasonsOfOnesOwn(t *testing.T) {
+	var many []seasons.Season
+	for i := range 100 {
+		s := near()
+		s.Name += strconv.Itoa(i)
+		many = append(many, s)
+	}
+	const all, withoutSpring = 12, 6 // The combinations of the paper's seasons.
+	for own, want := range map[int]int{6: 1<<6 - 1, 7: 7, 100: 100} {
+		c, err := catalog.New(many[:own]...)
+		require.NoError(t, err)
+		require.Len(t, c.Names(), 1+all+withoutSpring*want)
+		v, err := c.ByName("near5+fall+near0")
+		require.NoError(t, err)
+		require.Equal(t, "fall+near0+near5", v.Name)
+	}
+}
+
+// coded is a season that takes a number of shares. That number is the least of its processes.
+func coded(shares int) seasons.Season {
+	s := near()
+	s.Name = "coded"
+	s.Check = func(processes int) error {
+		if processes < shares {
+			return errors.New("too few")
+		}
+		return nil
+	}
+	s.With = func(parameters string) (seasons.Season, error) {
+		n, err := strconv.Atoi(parameters)
+		switch n {
+		case 7:
+			return near(), nil
+		case 8:
+			return seasons.Season{Name: "coded", Assumes: "nothing"}, nil
+		case 9:
+			spelled := coded(n)
+			spelled.Parameters = "9"
+			return spelled, nil
+		}
+		return coded(n), err
+	}
+	return s
+}
+
+func TestParametersOfASeasonOfOnesOwn(t *testing.T) {
+	c, err := catalog.New(coded(2))
+	require.NoError(t, err)
+	require.Contains(t, c.Offered(), "fall, coded, coded=…, or several")
+	for name, want := range map[string]struct {
+		name  string
+		least int
+	}{"coded": {"coded", 2}, "fall+coded=3": {"coded=3+fall", 3}, "coded=09": {"coded=9", 9}} {
+		v, err := c.ByName(name)
+		require.NoError(t, err)
+		require.Equal(t, want.name, v.Name)
+		require.NoError(t, v.Check(want.least))
+		require.Error(t, v.Check(want.least-1))
+	}
+	for name, want := range map[string]string{
+		"coded=":          "unknown variant",
+		"coded=x":         "coded=x: strconv.Atoi",
+		"coded=7":         `season "coded": With returns a season "near": expected the same name`,
+		"coded=8":         `season "coded": Apply is nil`,
+		"coded=3+coded=4": "coded is there twice",
+		"coded=3+spring":  "cannot be combined",
+	} {
+		_, err := c.ByName(name)
+		require.ErrorContains(t, err, want, name)
 	}
 }

@@ -1,7 +1,7 @@
 package catalog
 
 import (
-	"math/bits"
+	"slices"
 
 	"paxon/seasons"
 )
@@ -28,39 +28,39 @@ func (c *Catalog) Names() []string {
 // Variants lists the compositions of the paper's seasons: see Catalog.Variants.
 func Variants() []Entry { return (*Catalog)(nil).Variants() }
 
-// Variants lists all compositions: crash-stop, then plain Paxos, then those with one season, with two, and
-// so on. Among these, seasons of the paper come first, in its order.
+// mostCombined is the most seasons of your own that Variants combines with each other. Each one may double
+// the length of the list.
+const mostCombined = 6
+
+// Variants lists the compositions of the paper's seasons and your own: crash-stop, then plain Paxos, then
+// those with one season, with two, and so on. Among these, seasons of the paper come first, in its order. If
+// there are more than six seasons of your own, each composition has at most one of them. ByName takes the
+// other combinations as well.
 func (c *Catalog) Variants() []Entry {
+	plain, _ := compose(nil)
 	entries := []Entry{{seasons.CrashStop(), []string{
 		"that a majority does not crash, and that a process which crashed never runs again",
-	}}}
-	all := c.seasons()
-	for size := range len(all) + 1 {
-		for _, chosen := range subsets(all, size) {
-			if e, ok := compose(chosen); ok {
-				entries = append(entries, e)
+	}}, plain}
+	all, firstOwn := c.seasons(), len(paper())
+	// A set is extended by the seasons from an index on. No extension mends a contradiction.
+	type set struct {
+		chosen []seasons.Season
+		from   int
+	}
+	for queue := []set{{}}; len(queue) > 0; queue = queue[1:] {
+		for i := queue[0].from; i < len(all); i++ {
+			chosen := append(slices.Clip(queue[0].chosen), all[i])
+			e, ok := compose(chosen)
+			if !ok {
+				continue
+			}
+			entries = append(entries, e)
+			if i < firstOwn || len(all)-firstOwn <= mostCombined {
+				queue = append(queue, set{chosen, i + 1})
 			}
 		}
 	}
 	return entries
-}
-
-// subsets lists the subsets of a size. Subsets with earlier elements of all come first.
-func subsets(all []seasons.Season, size int) [][]seasons.Season {
-	var found [][]seasons.Season
-	for set := 1<<len(all) - 1; set >= 0; set-- { // The highest bit is the first element.
-		if bits.OnesCount(uint(set)) != size {
-			continue
-		}
-		var subset []seasons.Season
-		for i, s := range all {
-			if set>>(len(all)-1-i)&1 == 1 {
-				subset = append(subset, s)
-			}
-		}
-		found = append(found, subset)
-	}
-	return found
 }
 
 // compose makes an entry of seasons, unless they contradict each other.
