@@ -33,13 +33,13 @@ func apply(regular seasons.Variant) seasons.Variant {
 	v.Registers = func(
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {
-		suffix := seasons.Meet[proposer](h).suffix
+		suffix := seasons.Meet[proposer](h).Suffix
 		c.Promised = suffix.Promised
 		return suffix.Over(regular.Registers(h, net, c), c)
 	}
 	v.Consensus = func(h seasons.Host, r register.Array, c register.Config) consensus.Array {
 		p := seasons.Meet[proposer](h)
-		p.Array, p.registers = regular.Consensus(h, r, c), r
+		p.Array, p.Registers, p.Rule = regular.Consensus(h, r, c), r, p
 		p.ballot = register.Round{Process: h.Net.Self(), Incarnation: h.Incarnation}
 		return p
 	}
@@ -58,6 +58,6 @@ func newSuffix(
 		disk = process.DiskOf[register.Promise](h.Store, 0)
 	}
 	p := seasons.Meet[proposer](h)
-	p.suffix = register.NewSuffix(net, disk, h.Witness)
-	return p.suffix
+	p.Suffix = register.NewSuffix(net, disk, h.Witness)
+	return p.Suffix
 }

@@ -51,16 +51,16 @@ func apply(regular seasons.Variant) seasons.Variant {
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {
 		p, majorities := seasons.Meet[proposer](h), c
-		c.Enough, c.Promised = p.epoch.enough, p.suffix.Promised
+		c.Enough, c.Promised = p.epoch.enough, p.Suffix.Promised
 		registers := regular.Registers(h, addressed[register.Message]{net, p}, c)
 		if reading := seasons.Meet[seasons.Reading](h); reading.Surveyor != nil {
 			reading.Surveyor = surveyor{reading.Surveyor, majorities}
 		}
-		return p.suffix.Over(registers, c)
+		return p.Suffix.Over(registers, c)
 	}
 	v.Consensus = func(h seasons.Host, r register.Array, c register.Config) consensus.Array {
 		p := seasons.Meet[proposer](h)
-		p.Array, p.registers = regular.Consensus(h, r, c), r
+		p.Array, p.Registers, p.Rule = regular.Consensus(h, r, c), r, p
 		p.clock, p.witness, p.timeout = h.Clock, h.Witness, h.Options.Omega.Timeout
 		p.epoch.ballot = register.Round{Process: h.Net.Self(), Incarnation: h.Incarnation}
 		return p
@@ -77,9 +77,9 @@ func newSuffix(
 	h seasons.Host, net retransmit.Net[register.SuffixMessage],
 ) seasons.Receiver[register.SuffixMessage] {
 	p := seasons.Meet[proposer](h)
-	p.suffix = register.NewSuffix(addressed[register.SuffixMessage]{net, p},
+	p.Suffix = register.NewSuffix(addressed[register.SuffixMessage]{net, p},
 		process.DiskOf[register.Promise](h.Store, 0), h.Witness)
-	return p.suffix
+	return p.Suffix
 }
 
 // addressed is links that take a request only to the processes that the epoch needs for it.
