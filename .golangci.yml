@@ -90,9 +90,12 @@ linters:
             - paxon/consensus
         tob:
           list-mode: strict
-          files: ["${config-path}/tob/*.go", "!$test"]
+          files: ["${config-path}/tob/**.go", "!${config-path}/tob/tobtest/**.go", "!$test"]
           allow:
             - $gostd
+            - paxon/tob/frame$
+            - paxon/tob/members$
+            - paxon/tob/internal
             - paxon/process$
             - paxon/retransmit$
             - paxon/omega$
@@ -240,7 +243,7 @@ linters:
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.
             - "!${config-path}/internal/yamltree/*.go" # Parses them, and lectures.
             - "!${config-path}/teach/stories/*.go" # Reads lectures; not in the WebAssembly.
-            - "!${config-path}/tob/frame_test.go" # Checks frames against both codecs.
+            - "!${config-path}/tob/frame/frame_test.go" # Checks frames against both codecs.
           deny:
             - {pkg: github.com/HdrHistogram, desc: &heavy "only wire, node, client, bench and cmd have heavy dependencies"}
             - {pkg: github.com/anishathalye, desc: "only history checks with it"}

@@ -15,7 +15,7 @@
 // Properties:
 //
 //	TO1 Termination    if a process broadcasts m and does not crash, it delivers m; a message of a client
-//	                   that was forgotten may expire instead (clients.go)
+//	                   that was forgotten may expire instead (Limits.ClientIdle)
 //	TO2 Agreement      if a process delivers m, every correct process does
 //	TO3 Validity       only broadcast messages are delivered, and each at most once
 //	TO4 Total order    if p delivers m' before m and q delivers m, then q delivers m' before m
@@ -42,40 +42,60 @@
 //	PULL       any → any         I am behind: send what you have delivered from instance L on
 //	UPDATE     any → any         the batches that I have delivered from instance L on
 //
-// # Where to look
-//
-//	What are a run, a frame and a batch?                        message.go has the words; frame.go, batch.go
-//	When is a broadcast rejected? What does its caller hear?    broadcast.go
-//	How much may wait, and how long is a batch?                 limits.go
-//	Where do messages wait, and which of them go next?          pool.go
-//	When does a leader propose? What does a new leader fill?    propose.go
-//	What ends a duel of leaders?                                duel.go
-//	How do messages get to the leader?                          propose.go: forward, onForward
-//	What happens to a decision?                                 deliver.go
-//	Which messages are duplicates?                              clients.go
-//	How is a change of members called off?                      cancel.go
-//	How does a follower catch up?                               pull.go
-//	How does it skip instances that the others have dropped?    install.go, table.go
-//	What is left after a crash? When may history be dropped?    checkpoint.go, history.go
-//	How does a process without a history broadcast?             roles.go, remote.go, respond.go, release.go
-//	What does an auxiliary know? When is a member demoted?      auxiliary.go, demote.go
-//	What changes if processes may lie?                          signed.go, seal.go, overdue.go, testimony.go
-//
-// Below this comment, doc.go has the names of the figures, and the departures from the paper.
-package tob
 
-// # The figures
+// # The way of a message
 //
-// These names of Figs. 9 and 13 are here under other names, or elsewhere:
+// The files of the core follow Fig. 9. Here p2 broadcasts m, and p1 leads:
 //
-//	Received                pool
-//	TO_delivered            History
+//	line    at   what happens                               function                file
+//	5–6     p2   m gets a sequence, and joins Received      BroadcastAll, accept    broadcast.go
+//	15      p2   the task launch finds m                    Launch, Leading.Turn    tob.go, leading.go
+//	27      p2   FORWARD takes m to the leader              forward                 propose.go
+//	36      p1   m joins Received                           Receive, onForward      tob.go, propose.go
+//	21–25   p1   a batch with m gets the free instance L    Leading.propose         leading.go
+//	28–34   p1   the task propose tries round after round   start, attempt, retry   propose.go
+//	35      p1   DECISION goes to all                       toAll.decided           propose.go
+//	37, 43  p2   the decision waits until L is nextBatch    onDecision, decided     deliver.go
+//	12–14   all  the next Launch finds it                   deliverAwaiting         deliver.go
+//	7–11    all  duplicates go, and m is TO-Delivered       deliver                 deliver.go
+//	39–41   any  a process that has missed L asks for it    Heard, onPull           pull.go
+//
+// Leading acts through a Log, whose methods (sequencer.go) are one step away from propose.go. A call through
+// t.intake, t.announcer or t.learner goes to the method of plain, toAll or trusting in these same files. A
+// call through t.epochs does nothing that the figure has. Fig. 13 adds STORE and RETRIEVE, in checkpoint.go.
+//
+// The variables of the figures have these names:
+//
+//	Received                TOB.pool, without the delivered messages
+//	TO_delivered            History; TOB.clients tells duplicates without reading it
+//	TO_undelivered          the result of Log.Take
 //	AwaitingToBeDelivered   TOB.awaiting
 //	nextBatch               TOB.next
-//	task launch             TOB.Launch; the host calls it at the end of each iteration of the event loop
-//	task propose            proposal
-//	STORE, RETRIEVE         checkpoint.go
+//	the tasks propose       TOB.open
 //
+// # Beyond the figures
+//
+//	What are a run, a frame and a batch?                        package frame
+//	How much may wait, and how long is a batch?                 limits.go
+//	Which messages go next? Which are duplicates?               package internal/pool, table.go
+//	What ends a duel of leaders?                                duel.go
+//	How does a process skip instances that were dropped?        install.go
+//	When may history be dropped?                                checkpoint.go, history.go
+//	How do the members change?                                  package members, members_*.go
+//
+// # Seasons
+//
+// A season replaces a job of the figure: one of the interfaces in seams.go, or the Sequencer. Only compose.go
+// chooses among them. The default variant runs no line of these files:
+//
+//	Parts.Offers     every process proposes in a fast round      with_offers.go
+//	Parts.Preorder   messages are stable before their delivery   with_preorder.go
+//	Parts.Roles      some processes keep no history              with_remote*.go
+//	Parts.Wary       processes may be Byzantine                  with_signed*.go
+//
+// Below this comment, doc.go has the departures from the paper.
+package tob
+
 // # Departures from the paper
 //
 // docs/paper.md has them in full. The numbers are those of docs/traps.md, which lists the places where

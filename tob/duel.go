@@ -1,9 +1,8 @@
 package tob
 
 import (
-	"bytes"
-
 	"paxon/register"
+	"paxon/tob/frame"
 )
 
 // Until Ω settles, several processes may lead. The paper tries again at once, so they can duel in two ways:
@@ -55,7 +54,7 @@ func (t *TOB) aborted(p *proposal, won register.Round) {
 // lost ends a proposal whose instance has decided another value.
 func (t *TOB) lost(p *proposal) {
 	t.resend(p.batch)
-	if d := &t.duel.Value; !d.paused && !bytes.Equal(p.batch, Noop()) {
+	if d := &t.duel.Value; !d.paused && !frame.IsNoop(p.batch) {
 		d.losses = max(d.losses, p.failures.Value.losses+1)
 		d.paused = t.pauses(d.losses, func() { d.paused = false })
 	}

@@ -8,14 +8,14 @@ import (
 	"paxon/register"
 )
 
-// A process cannot pull instances that the others have dropped. Its application may get an image instead:
-// the effect of all instances below N, with the Checkpoint at N. The image must be durable first. Then:
+// A process cannot pull instances that the others have dropped. Its application may get a snapshot instead:
+// the effect of all instances below N, with the Checkpoint at N. The snapshot must be durable first. Then:
 //
 //  1. The Checkpoint is stored.
 //  2. The history begins at N. After a crash, retrieve repeats this step.
 //  3. The registers below N are forgotten. All others keep their promises.
 
-// Install skips to the checkpoint of an image, and then calls done. It needs Parts.Images. It returns false
+// Install skips to the checkpoint of a snapshot, and then calls done. It needs Parts.Images. It returns false
 // and does nothing while another checkpoint is in flight, or if nothing is left to skip.
 //
 // Deliver is not called for the skipped instances. A waiting message that they have delivered ends as
@@ -29,7 +29,7 @@ func (t *TOB) Install(c Checkpoint, done func()) (begun bool) {
 		if c.Next > t.next {
 			t.skipTo(c, c.Next)
 		}
-		t.checkpoint = checkpointing{stable: c.Next, from: c.Next, bytes: t.checkpoint.bytes}
+		t.checkpoint = checkpointing{durable: c.Next, from: c.Next, bytes: t.checkpoint.bytes}
 		t.Consensus.Forget(c.Next)
 		t.Consensus.Settle(t.next)
 		done()
@@ -64,13 +64,13 @@ func (t *TOB) skipTo(c Checkpoint, first register.Instance) {
 	}
 	// The skipped instances may have delivered the messages of a forgotten client. With renameOwn, they would
 	// be delivered again (trap A9, docs/machines.md).
-	if t.clients.forgotten(t.own) && !unheard {
+	if t.clients.Forgotten(t.own) && !unheard {
 		t.newOwn()
 	}
-	for _, q := range slices.Clone(t.pool.all) {
-		for len(q.entries) > 0 && q.entries[0].last() <= t.clients.last(q.client) {
-			e := t.pool.remove(q)
-			t.finish(e, e.first, Outcome{Status: Forgotten})
+	for _, q := range slices.Clone(t.pool.All) {
+		for len(q.Entries) > 0 && q.Entries[0].Last() <= t.clients.Last(q.Client) {
+			e := t.pool.Remove(q)
+			t.finish(e, e.First, Outcome{Status: Forgotten})
 		}
 	}
 	t.caughtUp()
@@ -79,7 +79,7 @@ func (t *TOB) skipTo(c Checkpoint, first register.Instance) {
 func (t *TOB) beginHistory(next register.Instance) {
 	h, ok := t.History.(Beginner)
 	if !ok || !t.Images && !t.Configurations.Joins() {
-		panic(fmt.Sprintf("tob: an image for a %T: expected Parts.Images and a Beginner", t.History))
+		panic(fmt.Sprintf("tob: a snapshot for a %T: expected Parts.Images and a Beginner", t.History))
 	}
 	h.Begin(next)
 }

@@ -76,7 +76,7 @@ func (s Leading) fillHoles(log Log) {
 // matter. Later batches may have Limits.Batch, so that the window does not bound the throughput.
 const shortBatch = 256 << 10
 
-// propose starts instances while messages wait and the window has room (lines 22–25).
+// propose starts instances while messages wait and the window has room (lines 21–25).
 func (s Leading) propose(log Log) {
 	for log.Waits() {
 		l := log.Free()

@@ -81,3 +81,8 @@ func (l Limits) With(a Agreed) Limits {
 	l.Window, l.ClientIdle, l.Clients = a.Window, a.ClientIdle, a.Clients
 	return l
 }
+
+// Agreed returns the limits that must be the same at all processes.
+func (l Limits) Agreed() Agreed {
+	return Agreed{Window: l.Window, ClientIdle: l.ClientIdle, Clients: l.Clients}
+}

@@ -5,6 +5,7 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/tob/frame"
 )
 
 // Message is a message that total order broadcast sends from one process to another. A message that clients
@@ -35,7 +36,7 @@ type Update struct {
 	Next    register.Instance
 }
 
-// Amend is AMEND: the sender asks the leader to propose a configuration, given as a batch.
+// Amend is AMEND: a request for a reconfiguration. The leader is to propose the batch.
 type Amend struct{ Configuration register.Value }
 
 // Farewell is FAREWELL: the configuration, given as a batch, has retired the receiver.
@@ -64,7 +65,7 @@ func Messages() []process.Message {
 	return []process.Message{Forward{}, Decision{}, Pull{}, Update{}}
 }
 
-// EditMessages lists the types of message that only a change of the configuration needs.
+// EditMessages lists the types of message that only a reconfiguration needs.
 func EditMessages() []process.Message {
 	return []process.Message{Amend{}, Farewell{}, PullBase{}, Base{}}
 }
@@ -85,4 +86,25 @@ func (m Decision) String() string {
 
 func (m Update) String() string {
 	return fmt.Sprintf("UPDATE(L%d+%d,next=L%d)", m.First, len(m.Batches), m.Next)
+}
+
+// Describe shows a batch in traces: its payloads in order, or its bytes if it is not a batch.
+func Describe(batch register.Value) string {
+	if len(batch) == 0 {
+		return "[]"
+	}
+	if frame.IsNoop(batch) {
+		return "no-op"
+	}
+	if c, ok := ParseConfiguration(batch); ok {
+		return c.String()
+	}
+	if !frame.Whole(batch) {
+		return batch.String()
+	}
+	var payloads []register.Value
+	for m := range Unpack(batch) {
+		payloads = append(payloads, m.Payload)
+	}
+	return fmt.Sprint(payloads)
 }

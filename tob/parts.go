@@ -8,7 +8,8 @@ import (
 	"paxon/retransmit"
 )
 
-// Parts are what total order broadcast is built from.
+// Parts are what total order broadcast is built from. A caller may wrap a field after New, and may set or
+// clear Sequencer, Offers and Wary. Whether there are Roles or a Preorder is fixed by New.
 type Parts struct {
 	Net         retransmit.Net[Message]
 	Incarnation process.Incarnation
@@ -28,7 +29,8 @@ type Parts struct {
 	// are the founders. A process that joins needs a History that is a Beginner.
 	Configurations *Configurations
 	Editing        Editing
-	// Images says that the application may call Install. History must then be a Beginner.
+	// Images says that the application has snapshots, and may call Install. History must then be a
+	// Beginner.
 	Images bool
 	// Restored says that the cluster continues a backup. Its founders begin with a horizon, and without the
 	// clients and configurations of their history. A newcomer that replayed that history would skip other
@@ -50,9 +52,9 @@ type Parts struct {
 	// Ballot is a round of this process that Log.Round returns wherever it can, so that instances share
 	// their phase 1. With nil, each instance counts its rounds from 1.
 	Ballot func() register.Round
-	// Preorder makes messages stable ahead of their delivery (preorder.go). It may be nil.
+	// Preorder makes messages stable ahead of their delivery (with_preorder.go). It may be nil.
 	Preorder Preorder
-	// Wary is nil unless processes may lie.
+	// Wary is nil unless processes may be Byzantine.
 	Wary *Wary
 	// Stable is called once with each message, before its delivery; it may be nil. The message will be
 	// delivered, and all conflicting messages before it are stable here. Without a Preorder, the order is

@@ -6,19 +6,21 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/tob/internal/pool"
 )
 
 // Sequencer decides which batches its process proposes, in which instances, and in which rounds. The default
 // is Leading. Another sequencer usually embeds Leading, and replaces some methods.
 //
-// Consensus keeps TO3 to TO5, whatever a sequencer proposes in the rounds of Log.Round. A sequencer answers
-// for progress: each message must reach some batch, and each instance that has begun must be decided. It
-// also answers for all other rounds that it uses, and for Log.Learn.
+// TO3 to TO5 hold wherever a sequencer proposes the batches of Log.Take in the rounds of Log.Round. It
+// answers for progress: each message must reach some batch, and each instance that has begun must be decided.
+// It also answers for all other rounds that it uses, and for Log.Learn.
 type Sequencer interface {
 	// Turn is called at each Launch, after the deliveries.
 	Turn(log Log)
 	// Retry is called when a proposal has lost to a higher round. It returns the round of the next attempt.
-	// If again is false, the proposal ends, and its messages return to the pool.
+	// If again is false, the proposal ends, and its messages return to the pool. Only the leader pauses in
+	// a duel (Parts.Backoff). Another process that always tries again may keep a rival from committing.
 	Retry(log Log, l register.Instance, lostTo register.Round) (k register.Round, again bool)
 	// Returned is called before the messages of a batch return to the pool.
 	Returned(log Log, batch register.Value)
@@ -104,14 +106,21 @@ const (
 )
 
 // Waits reports whether Take may find a message.
-func (g Log) Waits() bool { return len(g.t.pool.ready) > 0 }
+func (g Log) Waits() bool { return len(g.t.pool.Ready) > 0 }
 
 // Take makes a batch of the messages that have not gone out, each client's in order. It is empty if there are
 // none. Only a batch of one frame can exceed maxBytes.
 //
 // The messages stay in the pool until they are delivered. Take finds them again after Return, after their
 // proposal has failed, and after a change of the leader.
-func (g Log) Take(whose Whose, maxBytes int) register.Value { return g.t.take(whose, maxBytes) }
+//
+// Own, and so Forward, passes over the forwarded messages of a client. All finds those again only with a
+// further message of that client, or after a change of the leader. So a process keeps to one selection for
+// as long as the leader stays.
+func (g Log) Take(whose Whose, maxBytes int) register.Value {
+	g.t.taken.Value = g.t.take(whose, maxBytes)
+	return g.t.taken.Value
+}
 
 // Return makes the messages of a batch from Take go out again. A batch that goes to Propose needs no Return.
 func (g Log) Return(batch register.Value) { g.t.resend(batch) }
@@ -125,20 +134,20 @@ func (g Log) Forward() {
 
 // Underway reports whether a message has gone out by Take or Forward, and is neither delivered nor returned.
 func (g Log) Underway() bool {
-	return slices.ContainsFunc(g.t.pool.all, func(q *queue) bool { return q.sent >= q.entries[0].first })
+	return slices.ContainsFunc(g.t.pool.All, func(q *pool.Queue) bool { return q.Sent >= q.Entries[0].First })
 }
 
 // Forwarded reports whether the pool has a message that another process has forwarded.
 func (g Log) Forwarded() bool {
-	return slices.ContainsFunc(g.t.pool.all, func(q *queue) bool {
-		return slices.ContainsFunc(q.entries, func(e entry) bool { return e.forwarded })
+	return slices.ContainsFunc(g.t.pool.All, func(q *pool.Queue) bool {
+		return slices.ContainsFunc(q.Entries, func(e pool.Entry) bool { return e.Forwarded })
 	})
 }
 
 // Undelivered reports whether a message of a batch is still in the pool.
-func (g Log) Undelivered(batch register.Value) bool { return g.t.waits(batch) }
+func (g Log) Undelivered(batch register.Value) bool { return g.t.undelivered(batch) }
 
-// Round is the next round of this process in an instance (line 31). It is not below lostTo, which is zero
+// Round is the next round of this process in an instance (line 34). It is not below lostTo, which is zero
 // for a first attempt. The round is that of Parts.Ballot wherever possible. A first attempt has the number 0
 // if consensus permits that.
 func (g Log) Round(l register.Instance, lostTo register.Round) register.Round {
@@ -159,13 +168,21 @@ func (g Log) Round(l register.Instance, lostTo register.Round) register.Round {
 // Propose starts the task propose in round k (lines 28–35). The decision goes to the other processes by the
 // rules of the variant. If it is another batch, the messages return to the pool.
 //
-// Propose panics unless the instance is Vacant and within the Window.
+// Propose panics unless the instance is Vacant and within the Window, and the batch is Valid and not empty.
 func (g Log) Propose(l register.Instance, k register.Round, batch register.Value) {
-	if next, limit := g.Window(); l >= limit || g.State(l) != Vacant || len(batch) == 0 {
+	if next, limit := g.Window(); l >= limit || g.State(l) != Vacant || !g.t.proposable(batch) {
 		panic(fmt.Sprintf("tob: a sequencer proposes %d bytes in L%d: expected a batch or Noop, and an "+
-			"instance that is Vacant and in the Window, from L%d on and below L%d", len(batch), l, next, limit))
+			"instance that is Vacant and in the Window, from L%d on and below L%d",
+			len(batch), l, next, limit))
 	}
 	g.t.start(l, k, batch)
+}
+
+// proposable reports whether a value is a batch. The result of Take needs no look at each message.
+func (t *TOB) proposable(batch register.Value) bool {
+	taken := t.taken.Value
+	t.taken.Value = nil
+	return len(batch) > 0 && (len(batch) == len(taken) && &batch[0] == &taken[0] || Valid(batch))
 }
 
 // Cancel ends the proposal in an instance, if there is one. Its messages return to the pool. The instance may
@@ -173,7 +190,8 @@ func (g Log) Propose(l register.Instance, k register.Round, batch register.Value
 func (g Log) Cancel(l register.Instance) { g.t.cancel(l) }
 
 // Learn decides an instance at this process alone, without a proposal. The caller must know that no other
-// batch can be decided there. An instance that is more than Limits.Ahead in front is ignored.
+// batch can be decided there. The next Launch delivers it, if its turn has come. An instance that is
+// Limits.Ahead or more beyond Next is ignored.
 func (g Log) Learn(l register.Instance, batch register.Value) {
 	if len(batch) == 0 {
 		panic(fmt.Sprintf("tob: a sequencer learns an empty value in L%d: expected a batch, or Noop", l))
@@ -184,7 +202,7 @@ func (g Log) Learn(l register.Instance, batch register.Value) {
 	g.t.Receive(g.t.self, Decision{Instance: l, Value: batch})
 }
 
-// Amendment does the work on configurations that is due (TOB.Edit). A sequencer that allows edits calls it in
-// each turn, at every process. Free is where the leader could propose now, 0 if nowhere. If the result is not
-// empty, the caller must propose it there.
-func (g Log) Amendment(free register.Instance) register.Value { return g.t.amend(free) }
+// Amendment does the work on reconfigurations that is due (TOB.Edit). A sequencer that allows them calls it
+// in each turn, at every process. Free is where the leader could propose now, 0 if nowhere. If the result is
+// not empty, the caller must propose it there.
+func (g Log) Amendment(free register.Instance) register.Value { return g.t.reconfigure(free) }

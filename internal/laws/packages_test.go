@@ -20,7 +20,8 @@ var protocols = []string{
 	"paxon/process", "paxon/retransmit", "paxon/omega", "paxon/leader", "paxon/register",
 	"paxon/consensus/...", "paxon/tob", "paxon/caspaxos", "paxon/seasons/...", "paxon/quorum",
 	"paxon/retransmit/reluctant", "paxon/machine/survey", "paxon/machine/replica",
-	"paxon/register/proven", "paxon/omega/views", "paxon/sim/liar",
+	"paxon/register/proven", "paxon/omega/views", "paxon/sim/liar", "paxon/tob/frame",
+	"paxon/tob/members", "paxon/tob/internal/...",
 }
 
 // load gives the protocol packages with syntax and types, at least one for each pattern and none broken.

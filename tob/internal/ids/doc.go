@@ -1,0 +1,2 @@
+// Package ids treats lists of processes as sets.
+package ids

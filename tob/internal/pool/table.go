@@ -1,0 +1,252 @@
+package pool
+
+import (
+	"container/list"
+	"slices"
+
+	"paxon/process"
+	"paxon/register"
+	"paxon/tob/frame"
+	"paxon/tob/members"
+)
+
+// Table tells which decided messages are delivered and which are skipped, as
+// duplicates or because a message before them is missing. It depends on the decided batches alone, so
+// all processes skip the same messages.
+//
+// Of each client the table holds only the last sequence (trap 6). The next message of the client is
+// delivered, and no other. The table forgets a client that had no message in the last Limits.ClientIdle
+// instances (the field Idle). If it has more than Limits.Clients (the field Most), it forgets the client that
+// was silent for longest.
+//
+// No message of a forgotten client is ever delivered again. Client.Born is the instance that was next when
+// the client was made. A client that is not in the table gets in only with its first message, and only if
+// Born is at Horizon or later. The horizon never goes back. Every forgotten client was born before it, so
+// all of them are refused without being remembered:
+//
+//   - A client gets into the table when an instance delivers its first message, and only if it was born at
+//     that instance or before.
+//   - If it is forgotten at instance l because it was silent, its last message was delivered before l −
+//     idle, so it was born before l − idle, too. The horizon is then at least l − idle.
+//   - If it is forgotten at instance l because there were too many, the horizon becomes l + 1.
+//
+// A client that enters with a signed frame counts only against the other clients of its key, and each key has
+// such a horizon of its own (quota.go).
+type Table struct {
+	Idle    register.Instance
+	Most    int
+	Lazy    bool // Only an instance that delivers nothing forgets clients.
+	Horizon register.Instance
+	known   map[frame.Client]*list.Element // The elements of order, by client.
+	order   list.List                      // Of *frame.ClientState, the longest silent first.
+	quotas  quotas
+	// recent is the element that was looked up last. Messages of one client often follow each other.
+	recent process.Derived[*list.Element]
+}
+
+// NewTable makes an empty table.
+func NewTable(idle register.Instance, most int) *Table {
+	c := &Table{Idle: idle, Most: most, known: map[frame.Client]*list.Element{}}
+	c.order.Init()
+	return c
+}
+
+// Limit sets the limits that a configuration has.
+func (c *Table) Limit(l members.Agreed) { c.Idle, c.Most = register.Instance(l.ClientIdle), l.Clients }
+
+// Get is the state of a client, nil if the table does not have it.
+func (c *Table) Get(client frame.Client) *frame.ClientState {
+	e := c.find(client)
+	if e == nil {
+		return nil
+	}
+	return state(e)
+}
+
+// find is the element of a client in order, nil if the table does not have it.
+func (c *Table) find(client frame.Client) *list.Element {
+	if e := c.recent.Value; e != nil && state(e).Client == client {
+		return e
+	}
+	e := c.known[client]
+	if e != nil {
+		c.recent.Value = e
+	}
+	return e
+}
+
+func state(e *list.Element) *frame.ClientState {
+	s, ok := e.Value.(*frame.ClientState)
+	if !ok {
+		panic("tob: the list of clients holds something else")
+	}
+	return s
+}
+
+// Last is the sequence of a client's last delivered message, 0 if the table does not have the client.
+func (c *Table) Last(client frame.Client) uint64 {
+	if s := c.Get(client); s != nil {
+		return s.Sequence
+	}
+	return 0
+}
+
+// Forgotten reports that no message of a client will ever be delivered again.
+func (c *Table) Forgotten(client frame.Client) bool {
+	return client.Born < c.horizonOf(client) && c.find(client) == nil
+}
+
+// Follows reports whether m is the next message of its client: behind the delivered ones, and behind the
+// client's sequence in ahead.
+func (c *Table) Follows(m frame.Broadcast, ahead map[frame.Client]uint64) bool {
+	return m.Sequence == max(c.Last(m.Client), ahead[m.Client])+1 && !c.Forgotten(m.Client)
+}
+
+// Judgement hears of each run of a batch, as soon as the table has judged it. A delivered run is without its
+// duplicates, and begins at the position.
+type Judgement func(r frame.Run, at frame.Position, delivered bool)
+
+// Apply decides which messages of the batch of instance l are delivered. It returns these as a batch, and
+// their number. If they are all, that is the batch itself, not a copy. Judged may be nil.
+func (c *Table) Apply(
+	l register.Instance, batch register.Value, judged Judgement,
+) (delivered register.Value, messages int) {
+	c.begin(l)
+	at := frame.Position{Instance: l}
+	whole, read := true, 0
+	for s := frame.ScanRuns(batch); s.Next(); {
+		r := s.Run
+		from, some := c.deliver(&r, at)
+		if whole && (!some || from > r.First) {
+			whole = false
+			delivered = append(delivered, batch[:read]...)
+		}
+		read += len(r.Frame)
+		if some && from > r.First {
+			r = r.Tail(from)
+		}
+		if judged != nil {
+			judged(r, at, some)
+		}
+		if !some {
+			continue
+		}
+		at = at.Plus(r.Count)
+		if !whole {
+			delivered = append(delivered, r.Frame...)
+		}
+	}
+	switch {
+	case at.Offset > 0 && whole:
+		delivered = batch
+	case at.Offset == 0 && c.Lazy:
+		c.forgetSilent(l)
+		c.forgetSurplus(l)
+	}
+	return delivered, int(at.Offset)
+}
+
+// begin is called before instance l is delivered.
+func (c *Table) begin(l register.Instance) {
+	if !c.Lazy {
+		c.forgetSilent(l)
+	}
+}
+
+// forgetSurplus forgets clients at instance l until there are at most as many as allowed.
+func (c *Table) forgetSurplus(l register.Instance) {
+	for len(c.known) > c.Most {
+		c.forget(c.order.Front())
+		c.Horizon = l + 1
+	}
+}
+
+// forgetSilent moves the horizon on, and forgets the clients that have been silent for idle instances.
+func (c *Table) forgetSilent(l register.Instance) {
+	if l <= c.Idle {
+		return
+	}
+	c.Horizon = max(c.Horizon, l-c.Idle)
+	for e := c.order.Front(); e != nil && state(e).Position.Instance < l-c.Idle; {
+		next := e.Next()
+		c.forget(e)
+		e = next
+	}
+}
+
+// deliver decides which messages of a run are delivered: those from a sequence on, or none. The first
+// of them gets the position at. All others are skipped.
+func (c *Table) deliver(r *frame.Run, at frame.Position) (from uint64, some bool) {
+	e := c.find(r.Client)
+	if e == nil {
+		if r.First != 1 || r.Client.Born < c.horizonOf(r.Client) || r.Client.Born > at.Instance {
+			return 0, false
+		}
+		c.add(frame.ClientState{Client: r.Client, Sequence: r.Count, Position: at.Plus(r.Count - 1)})
+		if r.Signed > 0 {
+			c.forgetSurplusOf(r.Client.Process, at.Instance)
+		} else if !c.Lazy {
+			c.forgetSurplus(at.Instance)
+		}
+		return 1, true
+	}
+	s := state(e)
+	from = s.Sequence + 1
+	if from < r.First || from > r.Last() {
+		return 0, false
+	}
+	s.Sequence, s.Position = r.Last(), at.Plus(r.Last()-from)
+	c.order.MoveToBack(e)
+	return from, true
+}
+
+func (c *Table) add(s frame.ClientState) {
+	c.known[s.Client] = c.order.PushBack(&s)
+	c.quotas.count(s.Client.Process, 1)
+}
+
+func (c *Table) forget(e *list.Element) {
+	if c.recent.Value == e {
+		c.recent.Value = nil
+	}
+	c.order.Remove(e)
+	delete(c.known, state(e).Client)
+	c.quotas.count(state(e).Client.Process, -1)
+}
+
+// all copies the table. The client that has been silent for longest comes first.
+func (c *Table) all() []frame.ClientState {
+	states := make([]frame.ClientState, 0, len(c.known))
+	for e := c.order.Front(); e != nil; e = e.Next() {
+		states = append(states, *state(e))
+	}
+	return states
+}
+
+// Len is the number of clients in the table.
+func (c *Table) Len() int { return len(c.known) }
+
+// Rows is the table in a checkpoint: the horizons of keys, and then all clients.
+func (c *Table) Rows() []frame.ClientState { return slices.Insert(c.all(), 0, c.quotas.rows()...) }
+
+// Adopt fills an empty table with the result of Rows.
+func (c *Table) Adopt(rows []frame.ClientState) {
+	for _, s := range c.quotas.adopt(rows) {
+		c.add(s)
+	}
+}
+
+// Cache notes the last delivered message of a client, in a table that follows no batches. The table keeps the
+// client own, and at most Most others.
+func (c *Table) Cache(s frame.ClientState, own frame.Client) {
+	if e := c.find(s.Client); e != nil {
+		c.forget(e)
+	}
+	c.add(s)
+	if e := c.find(own); e != nil {
+		c.order.MoveToBack(e)
+	}
+	if len(c.known) > c.Most+1 {
+		c.forget(c.order.Front())
+	}
+}
