@@ -168,6 +168,8 @@ func (c *Catalog) season(name, part string) (seasons.Season, error) {
 func with(s seasons.Season, parameters string) (seasons.Season, error) {
 	made, err := s.With(parameters)
 	switch {
+	case err != nil && strings.HasPrefix(err.Error(), s.Name):
+		return made, err
 	case err != nil:
 		return made, fmt.Errorf("%s=%s: %w", s.Name, parameters, err)
 	case made.Name != s.Name:

@@ -113,6 +113,8 @@ func coded(shares int) seasons.Season {
 	s.With = func(parameters string) (seasons.Season, error) {
 		n, err := strconv.Atoi(parameters)
 		switch n {
+		case 6:
+			return seasons.Season{}, errors.New("coded=6: too many")
 		case 7:
 			return near(), nil
 		case 8:
@@ -152,4 +154,6 @@ func TestParametersOfASeasonOfOnesOwn(t *testing.T) {
 		_, err := c.ByName(name)
 		require.ErrorContains(t, err, want, name)
 	}
+	_, err = c.ByName("coded=6")
+	require.EqualError(t, err, "coded=6: too many", "an error that names its season needs no prefix")
 }
