@@ -25,7 +25,7 @@ func TestClaimsAloneDecideWhatAnOwnSeasonJoins(t *testing.T) {
 		},
 		"erasure codes": {
 			[]seasons.Claim{seasons.WholeValues, seasons.MajorityQuorums},
-			"spring fall multi first-round told generalized roles lease",
+			"spring fall multi first-round told generalized roles lease mencius",
 		},
 	} {
 		for _, name := range []string{"a", "z"} {
