@@ -226,6 +226,7 @@ linters:
             - {pkg: paxon/machine/machinetest/broken, desc: *broken}
             - {pkg: paxon/kv/ordered/orderedtest/broken, desc: *broken}
             - {pkg: paxon/caspaxos/caspaxostest/broken, desc: *broken}
+            - {pkg: paxon/examples/coded/broken, desc: *broken}
         heavy:
           files:
             - "!${config-path}/wire/**.go"

@@ -1,0 +1,116 @@
+package coded
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/process"
+	"paxon/quorum"
+	"paxon/register"
+	"paxon/retransmit"
+	"paxon/seasons"
+)
+
+// outbox is the links of p1 among five processes. It keeps the last message to each.
+type outbox struct {
+	retransmit.Net[register.Message]
+	last map[process.ID]register.Message
+}
+
+func (outbox) Cancel(retransmit.Ticket) {}
+
+func (o outbox) SSend(to process.ID, m register.Message) retransmit.Ticket {
+	o.last[to] = m
+	return retransmit.Ticket{}
+}
+
+// registersOfFive makes the registers of p1. Three shares give a value, and four answers are a quorum.
+func registersOfFive(t *testing.T) (register.Array, outbox) {
+	t.Helper()
+	season, err := Season(3)
+	require.NoError(t, err)
+	v, err := seasons.Compose(season)
+	require.NoError(t, err)
+	o := outbox{last: map[process.ID]register.Message{}}
+	config := v.RegisterConfig(quorum.Processes(5), seasons.DefaultOptions().Limits)
+	return v.Registers(seasons.Host{}, o, config), o
+}
+
+func round(number uint64) register.Round {
+	return register.Round{Number: number, Process: 1, Incarnation: 1}
+}
+
+func TestEachCopyGetsItsShare(t *testing.T) {
+	r, o := registersOfFive(t)
+	v := make(register.Value, 3000)
+	r.At(1).Write(round(1), v, func(bool, register.Round) {})
+	require.Len(t, o.last, 5)
+	for p, m := range o.last {
+		require.Equal(t, split(v, 3, byte(p)).bytes(), m.(register.Write).Value)
+		require.Len(t, m.(register.Write).Value, 1000+headerSize+checksumSize)
+	}
+}
+
+func TestRead(t *testing.T) {
+	type answer struct {
+		from    process.ID
+		written uint64
+		value   string
+		short   bool
+	}
+	for name, c := range map[string]struct {
+		answers []answer
+		want    string // Empty if the read must not return.
+	}{
+		"shares of three rounds": {
+			[]answer{{1, 1, "a", false}, {2, 2, "a", false}, {3, 3, "a", false}, {from: 4}}, `"a"`,
+		},
+		"a higher round with too few shares": {
+			[]answer{{1, 1, "a", false}, {2, 1, "a", false}, {3, 1, "a", false}, {4, 2, "b", false}}, `"a"`,
+		},
+		"too few shares of each value": {
+			[]answer{{1, 1, "a", false}, {2, 1, "a", false}, {3, 2, "b", false}, {4, 2, "b", false}}, "⊥",
+		},
+		"a duplicate is no further share": {
+			[]answer{{1, 1, "a", false}, {2, 1, "a", false}, {2, 1, "a", false}, {from: 3}, {from: 4}}, "⊥",
+		},
+		"a short share is no answer": {
+			[]answer{{1, 1, "a", false}, {2, 1, "a", false}, {3, 1, "a", true}, {from: 4}}, "",
+		},
+		"another copy makes up for a short share": {
+			[]answer{
+				{1, 1, "a", false}, {2, 1, "a", false}, {3, 1, "a", true}, {from: 4}, {5, 1, "a", false},
+			}, `"a"`,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, _ := registersOfFive(t)
+			var got string
+			r.At(1).Read(round(9), func(v register.Value, _ bool, _ register.Round) { got = v.String() })
+			for _, a := range c.answers {
+				m := register.AckRead{Instance: 1, Round: round(9)}
+				if a.written > 0 {
+					m.Written = round(a.written)
+					m.Value = split(register.Value(a.value), 3, byte(a.from)).bytes()
+				}
+				if a.short {
+					m.Value = m.Value[:5]
+				}
+				require.True(t, r.Receive(a.from, m))
+			}
+			require.Equal(t, c.want, got)
+		})
+	}
+}
+
+func TestSettledInstancesKeepNoShares(t *testing.T) {
+	r, _ := registersOfFive(t)
+	for l := range register.Instance(3) {
+		r.At(l+1).Read(round(1), func(register.Value, bool, register.Round) {})
+	}
+	r.Settle(2)
+	require.Len(t, r.(registers).reads, 2)
+	r.Forget(4)
+	require.Empty(t, r.(registers).reads)
+}
