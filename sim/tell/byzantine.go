@@ -73,7 +73,7 @@ func byzantineLabel(text string) string {
 // byzantineFact is fact for the Byzantine variants. The predicate is empty for other texts.
 func byzantineFact(text string) (predicate string, redundant bool) {
 	switch v := parseViewed(text); {
-	case v.name == "drops":
+	case strings.HasPrefix(text, "drops(below L"):
 		return "drops its old votes", true
 	case v.view == "":
 	case v.name == "decides":

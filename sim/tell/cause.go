@@ -6,14 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
 )
 
 // cause says why one operation did not prevent another that contradicts it.
 func (t *tale) cause(first, second *operation) Reason {
-	if r := t.reused(first.instance); r.Cause >= 0 {
+	if r := t.reused(func(o *operation) bool { return o.instance == first.instance }); r.Cause >= 0 {
 		return r
 	}
 	if first.name == "read" || first.name == "write" {
@@ -23,6 +22,9 @@ func (t *tale) cause(first, second *operation) Reason {
 		if r.Cause >= 0 {
 			return r
 		}
+	}
+	if first.name != "deliver" && second.name != "deliver" {
+		return unknown()
 	}
 	return t.diverged(first.instance)
 }
@@ -44,28 +46,36 @@ func (t *tale) diverged(l register.Instance) Reason {
 	return unknown()
 }
 
-// reused finds a round that a process took over from an earlier incarnation. Instance 0 stands for all.
-func (t *tale) reused(l register.Instance) Reason {
-	r := unknown()
-	current := map[process.ID]process.Incarnation{}
-	var last register.Round // Of the reason.
-	for at, e := range t.events {
-		if e.Event == "start" {
-			current[e.Process] = e.Incarnation
+const usedAfterCrash = "%v crashed, restarted, and used round %v, which belongs to its run before the crash."
+
+// reused finds the first of some operations whose process had used its round before a crash, in the same
+// instance.
+func (t *tale) reused(among func(o *operation) bool) Reason {
+	for i, o := range t.operations {
+		before := func(b *operation) bool {
+			return b.round == o.round && b.process == o.process && b.instance == o.instance &&
+				t.crash(o.process, b.begin, o.begin) >= 0
 		}
-		c, ok := parseCall(e.Text)
-		if ok && e.Event == "invoke" && (l == 0 || l == e.Instance) && c.round != last &&
-			c.round.Process == e.Process && max(c.round.Incarnation, 1) < current[e.Process] {
-			last = c.round
-			r = reason(at,
-				"%v crashed, restarted, and used round %v, which belongs to its run before the crash. "+
-					"Old and new messages of that round look alike.", e.Process, c.round)
-			if _, detail := t.violation(); roundOf(detail).IsZero() || roundOf(detail) == last {
-				break
-			}
+		if o.round.Process == o.process && among(o) && slices.ContainsFunc(t.operations[:i], before) {
+			return reason(o.begin, usedAfterCrash+" Old and new messages of that round look alike.",
+				o.process, o.round)
 		}
 	}
-	return r
+	return unknown()
+}
+
+// outdated finds the first operation whose round names an earlier incarnation of its process.
+func (t *tale) outdated() Reason {
+	for _, o := range t.operations {
+		if o.round.Process != o.process || o.round.Incarnation == 0 {
+			continue
+		}
+		start := t.find("start", 0, o.begin, func(e sim.TraceEvent) bool { return e.Process == o.process })
+		if start >= 0 && o.round.Incarnation < t.events[start].Incarnation {
+			return reason(o.begin, usedAfterCrash, o.process, o.round)
+		}
+	}
+	return unknown()
 }
 
 // overwritten follows the proof of agreement. It takes the lowest round that wrote another value after a
@@ -86,7 +96,7 @@ func (t *tale) overwritten(first, second *operation) Reason {
 		return o.is("read", l) && o.round == other.round && o.end < other.begin
 	})
 	switch {
-	case read == nil && t.reported("empty", other.process, l, other.begin+1):
+	case read == nil && t.foundEmpty(other):
 		return reason(other.begin, "%v found no value by its READALL, and wrote %s in round %v.",
 			other.process, other.value, other.round)
 	case read == nil:
@@ -107,93 +117,21 @@ func (t *tale) overwritten(first, second *operation) Reason {
 	return t.missed(chosen, read).between(before, after)
 }
 
-// missed says why the quorums of two reads or writes did not tell one of the other.
-func (t *tale) missed(a, b *operation) Reason {
-	ofA, ofB := t.answers(a), t.answers(b)
-	for _, crashed := range []bool{true, false} { // A crash between two answers explains most.
-		for _, one := range ofA {
-			switch other := answerOf(ofB, one.from); {
-			case other < 0, crashed && t.crash(one.from, min(one.at, other), max(one.at, other)) < 0:
-			case other > one.at:
-				return t.forgot(one.from, a, b, one.at, other)
-			default:
-				return t.forgot(one.from, b, a, other, one.at)
-			}
-		}
-	}
-	for _, late := range slices.Concat(ofB, ofA) {
-		if t.volatile() && t.crash(late.from, 0, late.at) >= 0 {
-			return reason(late.at, "%v kept its state only in memory, and lost it in a crash. "+
-				"Its answer to round %v still counted, so the two quorums do not intersect.",
-				late.from, roundOf(t.events[late.at].Text))
-		}
-	}
-	// A quorum that is one answer short has counted the caller's own copy, without a message.
-	if crash := t.crash(a.process, a.end, answerOf(ofB, a.process)); crash >= 0 && len(ofA) < len(ofB) &&
-		t.unsaved(a.process, a, crash) {
-		return reason(crash, "%v counted its own copy too, crashed before that was on disk, "+
-			"and restarted without it.", a.process)
-	}
-	one, other := t.quorum(a), t.quorum(b)
-	if len(one) == 0 || len(other) == 0 ||
-		slices.ContainsFunc(one, func(name string) bool { return slices.Contains(other, name) }) {
-		if crash := t.crash(a.process, a.end, b.end); crash >= 0 {
-			return reason(crash, "%v crashed, and restarted.", a.process)
-		}
-		return unknown()
-	}
-	return reason(max(a.end, b.end), "The quorums of round %v (%s) and round %v (%s) do not intersect.",
-		a.round, list(one), b.round, list(other))
-}
-
-// volatile says whether the copies of the run have no stable storage.
-func (t *tale) volatile() bool {
-	return !slices.ContainsFunc(t.events, func(e sim.TraceEvent) bool { return Name(e.Text) == "copy" })
-}
-
-// unsaved says whether p had stored a read or a write at a crash, but not yet durably.
-func (t *tale) unsaved(p process.ID, o *operation, crash int) bool {
-	return t.recorded("put", p, o, crash) >= 0 && t.recorded("durable", p, o, crash) < 0
-}
-
-// forgot says why p acknowledged two operations in conflict. From and to are the indices of its answers.
-func (t *tale) forgot(p process.ID, early, late *operation, from, to int) Reason {
-	what := fmt.Sprintf("its promise for round %v", early.round)
-	if early.name == "write" {
-		what = early.value
-	}
-	crash := t.crash(p, from, to)
-	sent := t.events[to].Text
-	switch {
-	case early.name == "write" && early.round.Less(late.round) &&
-		slices.Contains(roundsIn(sent), early.round):
-		if strings.HasSuffix(Pretty(sent), ",hash)") {
-			return reason(late.end, "%v held only the hash of %s.", p, what)
-		}
-		return reason(late.end, "%v reported %s to %v, but the read did not return it.",
-			p, what, late.process)
-	case crash < 0:
-		return reason(to, "%v had acknowledged the %s of round %v, and still sent %s.",
-			p, strings.ToUpper(early.name), early.round, Label(sent))
-	case t.volatile():
-		return reason(to, "%v kept %s only in memory, and lost it in a crash. "+
-			"It still answered round %v after its restart.", p, what, late.round)
-	case t.unsaved(p, early, crash):
-		return reason(crash, "%v crashed before %s was on disk, and restarted without it.", p, what)
-	}
-	return reason(crash, "%v crashed, and restarted without %s.", p, what)
+// foundEmpty says whether the READALL of a write's round had found no value in its instance.
+func (t *tale) foundEmpty(write *operation) bool {
+	return t.fact(write.instance, write.begin, func(e sim.TraceEvent) bool {
+		return e.Process == write.process && Name(e.Text) == "empty" && roundOf(e.Text) == write.round
+	})
 }
 
 // told explains a delivery without a decision of its value.
 func (t *tale) told(o *operation) Reason {
-	if o.name != "deliver" {
+	learns := func(e sim.TraceEvent) bool { return Name(e.Text) == "learns" || Name(e.Text) == "decides" }
+	if o.name != "deliver" || t.fact(o.instance, o.end, learns) { // Votes, or a SKIP, need no propose.
 		return unknown()
 	}
-	if t.reported("learns", o.process, o.instance, o.end) {
-		return unknown() // A learner that counts votes needs no propose.
-	}
 	if t.last(func(d *operation) bool { return d.is("propose", o.instance) && d.end < o.end }) == nil {
-		return reason(o.end, "No process had decided L%d when %v delivered it.", o.instance, o.process)
+		return reason(o.end, "No propose had decided L%d when %v delivered it.", o.instance, o.process)
 	}
 	at := t.find("receive", 0, o.end, func(e sim.TraceEvent) bool {
 		return e.To == o.process && Name(e.Text) == "DECISION" && Instance(e.Text) == o.instance &&
@@ -207,10 +145,31 @@ func (t *tale) told(o *operation) Reason {
 	}
 	own, _ := parseRecord(t.events[put].Text)
 	decided := roundOf(t.events[at].Text)
-	if own.value == bottom || !own.written.Less(decided) {
+	taken, due := t.written(o.instance, own.written), t.written(o.instance, decided)
+	if !own.written.Less(decided) || taken == "" || taken == due || !within(o.value, taken) {
 		return unknown()
 	}
 	return reason(at, "%v told %v that round %v had decided, but not the value. "+
 		"%[2]v took the value that it had accepted in the lower round %[4]v.",
 		t.events[at].From, o.process, decided, own.written)
+}
+
+// written is the value that a round writes in an instance. It is empty if the trace has no such write.
+func (t *tale) written(l register.Instance, k register.Round) string {
+	w := t.last(func(w *operation) bool { return w.name == "write" && w.instance == l && w.round == k })
+	if w != nil {
+		return w.value
+	}
+	return ""
+}
+
+// within says whether a batch has all messages of a delivery. A delivery leaves out duplicates.
+func within(delivery, batch string) bool {
+	for delivery != "" {
+		word := token(delivery)
+		if delivery = delivery[len(word):]; strings.HasPrefix(word, `"`) && !strings.Contains(batch, word) {
+			return false
+		}
+	}
+	return true
 }

@@ -57,9 +57,29 @@ func fact(text string) (predicate string, redundant bool) {
 	if predicate, redundant = byzantineFact(text); predicate != "" {
 		return predicate, redundant
 	}
-	switch name := Name(text); name {
-	case "stable":
+	if Name(text) == "stable" && carried(text) != "" {
 		return "may apply " + carried(text), false
+	}
+	if _, batch, is := strings.Cut(text, ", "); is && Name(text) == "learns" && ballot(text) == "0" {
+		return "learns " + value(strings.TrimSuffix(batch, ")")), false // It is a sim.Learns.
+	}
+	if predicate, redundant = factOfRound(text); predicate != "" {
+		return predicate, redundant
+	}
+	switch Name(text) {
+	case "responds", "offers", "recovers", "asks", "refers", "checkpoints", "releases", "delivers", "resumes",
+		"holds", "wakes", "serves", "floor", "knows":
+		redundant = true
+	}
+	return "reports " + Pretty(text), redundant
+}
+
+// factOfRound is fact for those that name a round. The predicate is empty for other texts.
+func factOfRound(text string) (predicate string, redundant bool) {
+	if ballot(text) == "0" { // A season of your own may use these names too.
+		return "", false
+	}
+	switch Name(text) {
 	case "learns":
 		if commands := carried(text); commands != "" {
 			return "learns " + commands + " in round " + ballot(text), true // The fact "stable" follows.
@@ -75,11 +95,8 @@ func fact(text string) (predicate string, redundant bool) {
 		return "has read " + bottom + " in round " + ballot(text), true
 	case "completes":
 		return "completes the epoch of round " + ballot(text), true
-	case "responds", "offers", "recovers", "asks", "refers", "checkpoints", "releases", "delivers", "resumes",
-		"holds", "wakes", "serves", "floor", "knows":
-		redundant = true
 	}
-	return "reports " + Pretty(text), redundant
+	return "", false
 }
 
 // familyLabel is the label of a message, record or fact of the Paxos family, and empty for other texts.
@@ -109,7 +126,9 @@ func familyLabel(text string) string {
 			return strings.TrimSuffix(name+" "+ballot(text)+": "+members, ": ")
 		}
 	case "promise":
-		return fmt.Sprintf("promised %s from L%d", ballot(text), Instance(text))
+		if ballot(text) != "0" {
+			return fmt.Sprintf("promised %s from L%d", ballot(text), Instance(text))
+		}
 	}
 	return ""
 }

@@ -24,7 +24,10 @@ func (t *tale) liars() (all []process.ID) {
 func (t *tale) lied(liars []process.ID) Reason {
 	property, detail := t.violation()
 	end := len(t.events) - 1
-	who := list(names(liars)) + " lied."
+	var who string
+	if active := slices.DeleteFunc(slices.Clone(liars), t.truthful); len(active) > 0 {
+		who = list(names(active)) + " lied."
+	}
 	if r := t.decidedTwice(liars); r.Cause >= 0 {
 		return r.between(who, "")
 	}
@@ -40,9 +43,16 @@ func (t *tale) lied(liars []process.ID) Reason {
 		who += fmt.Sprintf(" In the last lie, %v %s.", t.events[at].Process, t.events[at].Text)
 	}
 	if property == sim.ByzantineTermination || property == sim.Termination || property == sim.Agreement {
-		return r.between(who, t.alone().Text)
+		return r.between(who, t.waited("All faults but lies"))
 	}
 	return r.between(who, "")
+}
+
+// truthful says whether a process has neither begun a lie nor forged a message.
+func (t *tale) truthful(p process.ID) bool {
+	return !slices.ContainsFunc(t.events, func(e sim.TraceEvent) bool {
+		return e.Event == "liar" && e.Process == p && e.Text != "" || Forged(e) && e.From == p
+	})
 }
 
 // forgedFor is the index at which the process of a name last received a forged message, and −1 if it never
@@ -68,7 +78,9 @@ func (t *tale) decidedTwice(liars []process.ID) Reason {
 	var voters [2][]process.ID
 	for i, at := range []int{first, second} {
 		l, view, value := claimOf(t.events[at].Text)
-		voters[i] = t.voters(at)
+		if voters[i] = t.voters(at); len(voters[i]) == 0 {
+			return unknown() // The process has decided by other messages.
+		}
 		told = append(told, fmt.Sprintf("%v decided %s in %s, view %s, on the votes of %s.",
 			t.events[at].Process, value, l, strings.TrimPrefix(view, "v"), list(names(voters[i]))))
 	}

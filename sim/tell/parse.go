@@ -61,6 +61,15 @@ func parseRecord(text string) (r record, ok bool) {
 	return r, ok
 }
 
+// parseAckRead reads the copy in a text such as `ackREAD(L1,2.p1.1,1.p2.1,"X")`.
+func parseAckRead(text string) (r record, ok bool) {
+	fields := strings.SplitN(strings.TrimSuffix(text, ")"), ",", 4)
+	if Name(text) != "ackREAD" || len(fields) < 4 {
+		return r, false
+	}
+	return record{promised: roundOf(fields[1]), written: roundOf(fields[2]), value: fields[3]}, true
+}
+
 // roundOf is the first round in a text, and zero if there is none.
 func roundOf(text string) register.Round {
 	_, k, _, _ := cutRound(text)

@@ -115,7 +115,7 @@ func (c call) predicate() string {
 func stored(text string) string {
 	r, ok := parseRecord(text)
 	switch {
-	case Name(text) == "promise":
+	case Name(text) == "promise" && !roundOf(text).IsZero():
 		return fmt.Sprintf("its promise for round %v from L%d on", roundOf(text), Instance(text))
 	case !ok:
 		return Label(text)

@@ -27,7 +27,7 @@ type operation struct {
 
 // answer is an acknowledgement that an operation got from a copy.
 type answer struct {
-	at   int // The index of its send.
+	at   int // The index of its first send. A retransmission says nothing new of the copy.
 	from process.ID
 }
 
@@ -89,11 +89,9 @@ func (t *tale) find(kind string, from, to int, is func(e sim.TraceEvent) bool) i
 	return -1
 }
 
-// reported says whether a process has reported a fact about an instance, before an event.
-func (t *tale) reported(name string, p process.ID, l register.Instance, before int) bool {
-	return t.find("fact", 0, before, func(e sim.TraceEvent) bool {
-		return e.Process == p && Name(e.Text) == name && Instance(e.Text) == l
-	}) >= 0
+// fact says whether a fact about an instance, with a property, comes before an event.
+func (t *tale) fact(l register.Instance, before int, is func(e sim.TraceEvent) bool) bool {
+	return t.find("fact", 0, before, func(e sim.TraceEvent) bool { return Instance(e.Text) == l && is(e) }) >= 0
 }
 
 // crash is the index of the first crash of a process in [from, to), and −1 if there is none.
@@ -133,8 +131,12 @@ func (t *tale) answers(o *operation) (all []answer) {
 		if last = max(last, attempt); attempt < last {
 			continue
 		}
-		sent := t.find("send", 0, at, func(s sim.TraceEvent) bool { return s.Message == e.Message })
-		all = append(all, answer{max(sent, 0), e.From})
+		sent := slices.IndexFunc(t.events[o.begin:at], func(s sim.TraceEvent) bool {
+			return s.Event == "send" && s.From == e.From && s.To == e.To && s.Text == e.Text
+		})
+		if sent >= 0 {
+			all = append(all, answer{o.begin + sent, e.From})
+		}
 	}
 	slices.SortFunc(all, func(a, b answer) int { return cmp.Compare(a.from, b.from) })
 	return all

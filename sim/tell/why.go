@@ -32,7 +32,8 @@ func (r Reason) between(before, after string) Reason {
 }
 
 // Why explains the last violation in a trace. If two operations contradict each other, the text tells the
-// first, the reason why it did not prevent the second, and the second.
+// first, the reason why it did not prevent the second, and the second. Each sentence follows from events of
+// the trace. Where these leave the reason open, the text has none.
 func Why(trace []sim.TraceEvent) Reason {
 	t := untilViolation(trace)
 	if t == nil {
@@ -94,14 +95,19 @@ func (t *tale) conflict() (first, second *operation) {
 		case sim.ConsensusAgreement, sim.TotalOrder:
 			return o.name == second.name && o.value != second.value
 		case sim.WriteCommit:
-			return o.name != second.name && o.named(detail)
+			return o.name != second.name && o.named(detail) && o.value != second.value
+		case sim.ReadWriteCommit, sim.ConsensusTermination:
+			return slices.Contains(rounds, o.round) && second.round.Less(o.round) && o.end < second.begin
 		}
-		return o.round != second.round && slices.Contains(rounds, o.round)
+		return false // The text of a panic, or of a season's own property, may name any operation.
 	})
 	if first == nil {
 		return nil, nil
 	}
-	return t.decided(first), t.decided(second)
+	if first, second = t.decided(first), t.decided(second); second.end < first.end {
+		return second, first
+	}
+	return first, second
 }
 
 // named says whether the detail of a violation speaks of an operation.
@@ -111,7 +117,7 @@ func (o *operation) named(detail string) bool {
 		return strings.HasPrefix(detail,
 			fmt.Sprintf("%v delivers %s in L%d,", o.process, o.value, o.instance))
 	case "propose":
-		return strings.HasPrefix(detail, fmt.Sprintf("L%d: round", o.instance)) &&
+		return strings.HasPrefix(detail, fmt.Sprintf("L%d: ", o.instance)) &&
 			slices.Contains(roundsIn(detail), o.round)
 	}
 	_, rest, found := strings.Cut(detail, o.name+"(")
@@ -153,28 +159,42 @@ func (t *tale) with(phrase string, o *operation) string {
 
 // alone explains a violation that is no conflict of two operations.
 func (t *tale) alone() Reason {
-	property, detail := t.violation()
-	end := len(t.events) - 1
-	r := t.reused(0)
-	switch property {
+	switch property, detail := t.violation(); property {
 	case sim.Termination, sim.Agreement, sim.EventualLeadership:
-		heal := t.find("heal", 0, end, func(sim.TraceEvent) bool { return true })
-		if heal < 0 {
-			return r
-		}
-		ended, now := time.Duration(t.events[heal].Nanoseconds), time.Duration(t.events[end].Nanoseconds)
-		return r.between("", fmt.Sprintf(
-			"All faults ended after %v. The run went on for another %v, and that did not change.",
-			ended, (now-ended).Round(time.Millisecond)))
+		return t.outdated().between("", t.waited("All faults"))
+	case sim.RoundOnce:
+		return t.reused(func(o *operation) bool { return o.named(detail) })
+	case sim.ReadWriteAbort, sim.ConsensusTermination:
+		return t.refused()
 	}
-	nack := t.find("receive", 0, end, func(e sim.TraceEvent) bool {
-		return strings.HasPrefix(e.Text, "nack") && strings.Contains(detail, " aborted, ")
+	return unknown()
+}
+
+// waited tells how long a run has gone on after some faults had ended. It is empty if time cannot help.
+func (t *tale) waited(faults string) string {
+	end := len(t.events) - 1
+	heal := t.find("heal", 0, end, func(sim.TraceEvent) bool { return true })
+	if _, detail := t.violation(); heal < 0 || strings.Contains(detail, " was told ") {
+		return ""
+	}
+	ended, now := time.Duration(t.events[heal].Nanoseconds), time.Duration(t.events[end].Nanoseconds)
+	return fmt.Sprintf("%s ended after %v. The run went on for another %v, and that was not enough.",
+		faults, ended, (now - ended).Round(time.Millisecond))
+}
+
+// refused finds the nack that has aborted the operation of the violation.
+func (t *tale) refused() Reason {
+	_, detail := t.violation()
+	o := t.least(latest, func(o *operation) bool { return o.higher != "" && o.round == roundOf(detail) })
+	if o == nil || !strings.Contains(detail, " aborted, ") {
+		return unknown()
+	}
+	nack := t.find("receive", o.begin, o.end, func(e sim.TraceEvent) bool {
+		return strings.HasPrefix(e.Text, "nack") && e.Reason == "" && e.To == o.process &&
+			roundOf(e.Text) == o.round && (Instance(e.Text) == o.instance || Name(e.Text) == "nackREADALL")
 	})
 	if nack < 0 {
-		return r
+		return unknown()
 	}
-	if r.Cause < 0 {
-		r.Cause = nack
-	}
-	return r.between("", fmt.Sprintf("%v refused it: %s.", t.events[nack].From, Label(t.events[nack].Text)))
+	return reason(nack, "%v refused it: %s.", t.events[nack].From, Label(t.events[nack].Text))
 }

@@ -50,13 +50,13 @@ func namesMistakes(t *testing.T, chosen func(name string) bool) {
 	t.Helper()
 	for _, c := range []struct{ name, says, cause string }{
 		{"ack-before-force", "was on disk, and restarted without it", "crashes"},
-		{"promise-lost", "restarted without its promise for round", "crashes"},
+		{"promise-lost", "It crashed, restarted, and still sent ack", "sends ack"},
 		{"minority", "do not intersect", "has read|has written"},
 		{"half", "do not intersect", "has read|has written"},
 		{"read-ignored", "but ignored that and wrote", "writes"},
 		{"rounds-restart", "belongs to its run before the crash", "reads|proposes"},
 		{"accepted-in-any-round", "accepted in the lower round", "receives DECISION"},
-		{"own-copy-not-forced", "counted its own copy", "crashes"},
+		{"own-copy-not-forced", "did not wait for its own copy", "crashes"},
 		{"winter-answers", "only in memory", "sends ack"},
 	} {
 		if !chosen(c.name) {

@@ -32,7 +32,7 @@ func TestWhy(t *testing.T) {
 		"summer-one-disk": `p\d decided \["m\d+"\] in L\d, which disk \d had acknowledged\. ` +
 			`The quorums of .* do not intersect\. p\d then read ⊥ from disk \d, and decided \["m\d+"\]`,
 		"delivered-before-decided": `p\d delivered \["m\d+"\] in L\d\. ` +
-			`No process had decided L\d when p\d delivered it\. p\d then delivered \["m\d+"\]`,
+			`No propose had decided L\d when p\d delivered it\. p\d then delivered \["m\d+"\]`,
 		"winter-nacks":         `p\d refused it: nackWRITE`,
 		"last-decision-missed": `All faults ended after \S+\. The run went on for another \S+s, and `,
 	} {
