@@ -240,6 +240,7 @@ linters:
             - "!${config-path}/machine/*.go"
             - "!${config-path}/machine/image/*.go"
             - "!${config-path}/examples/pebbled/*.go"
+            - "!${config-path}/internal/grid/*.go" # Only commands and benchmarks print tables.
             - "!${config-path}/internal/launch/*.go" # Writes configurations, for commands.
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.
             - "!${config-path}/internal/yamltree/*.go" # Parses them, and lectures.

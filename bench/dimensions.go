@@ -3,8 +3,6 @@ package bench
 import (
 	"slices"
 	"strconv"
-
-	"github.com/jedib0t/go-pretty/v6/table"
 )
 
 // dimension is one thing that settings differ in.
@@ -89,8 +87,8 @@ func (ds dimensions) values(s Setting) []string {
 }
 
 // row is the beginning of a row of a table.
-func (ds dimensions) row(s Setting) table.Row {
-	var row table.Row
+func (ds dimensions) row(s Setting) []any {
+	var row []any
 	for _, value := range ds.values(s) {
 		row = append(row, value)
 	}

@@ -9,8 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/jedib0t/go-pretty/v6/table"
-	"github.com/jedib0t/go-pretty/v6/text"
+	"paxon/internal/grid"
 )
 
 // jsonLine is a point with all that is needed to understand it alone.
@@ -41,16 +40,16 @@ func (r Report) Table(w io.Writer) error {
 		"peak memory", "of the largest process")...)
 	changes := 0
 	for _, p := range r.Points {
-		speed.AppendRow(append(varying.row(p.Setting),
+		speed.Add(append(varying.row(p.Setting),
 			rate(p.PerSecond), rate(p.MBPerSecond), span(p.P50), span(p.P99), span(p.P999),
-			span(p.Max), p.ofLimit()))
+			span(p.Max), p.ofLimit())...)
 		forces, wireBytes := plain(p.Forces, 1), plain(p.WireBytes, 1)
 		if p.System != "" {
 			forces, wireBytes = "", "" // Only Paxon counts them.
 		}
-		costs.AppendRow(append(varying.row(p.Setting),
+		costs.Add(append(varying.row(p.Setting),
 			plain(p.CPU, 1), plain(p.Allocations, 1e-6), forces, wireBytes,
-			memory(p.PeakMemory), memory(p.PeakLargest)))
+			memory(p.PeakMemory), memory(p.PeakLargest))...)
 		for _, repetition := range p.Repetitions {
 			if repetition.LeaderChanged {
 				changes++
@@ -59,7 +58,7 @@ func (r Report) Table(w io.Writer) error {
 	}
 	_, err := fmt.Fprintf(w, "%s\n%s%s%s\n%s\n%s%s%s"+
 		"every process delivered each message once, in one order\n",
-		speed.Render(), r.ratiosTable(), r.crashTable(), costs.Render(), r.limitsTable(),
+		speed.String(), r.ratiosTable(), r.crashTable(), costs.String(), r.limitsTable(),
 		r.Conditions.text(constant), note(changes), r.warnings())
 	return err
 }
@@ -80,45 +79,35 @@ func (r Report) limitsTable() string {
 	for _, p := range r.Points {
 		if l, size := p.Limits, byteSize(p.Size); !sizes[p.Size] {
 			sizes[p.Size] = true
-			t.AppendRow(table.Row{"forced write of " + size, span(l.ForcedWrite)})
-			t.AppendRow(table.Row{"loopback TCP round trip of " + size, span(l.RoundTrip)})
+			t.Add("forced write of "+size, span(l.ForcedWrite))
+			t.Add("loopback TCP round trip of "+size, span(l.RoundTrip))
 		}
 	}
-	t.AppendRow(table.Row{"forced write of " + byteSize(page), span(r.Points[0].Limits.ForcedPage)})
+	t.Add("forced write of "+byteSize(page), span(r.Points[0].Limits.ForcedPage))
 	for _, p := range r.Points {
 		if b := p.Bandwidths; !logs[b.Logs] {
 			logs[b.Logs] = true
-			t.AppendRow(table.Row{
+			t.Add(
 				fmt.Sprintf("forced writes of %s, each of %d logs", byteSize(ForcedBlock), b.Logs),
 				bandwidth(b.ForcedEach),
-			})
+			)
 		}
 	}
 	b := r.Points[0].Bandwidths
-	t.AppendRows([]table.Row{
-		{"the same, one log", bandwidth(b.ForcedOne)},
-		{"loopback TCP, one connection", bandwidth(b.Loopback)},
-		{"memory copy", bandwidth(b.Copy)},
-		{"CRC32C", bandwidth(b.CRC32C)},
-		{"XXH3", bandwidth(b.XXH3)},
-	})
-	return t.Render()
+	t.Add("the same, one log", bandwidth(b.ForcedOne))
+	t.Add("loopback TCP, one connection", bandwidth(b.Loopback))
+	t.Add("memory copy", bandwidth(b.Copy))
+	t.Add("CRC32C", bandwidth(b.CRC32C))
+	t.Add("XXH3", bandwidth(b.XXH3))
+	return t.String()
 }
 
 // newTable makes a table whose first columns are to the left.
-func newTable(left int, header ...string) table.Writer {
-	t := table.NewWriter()
-	t.SetStyle(table.StyleLight)
-	t.Style().Format.Header = text.FormatDefault
-	row, columns := table.Row{}, []table.ColumnConfig{}
-	for i, name := range header {
-		row = append(row, name)
-		if i >= left {
-			columns = append(columns, table.ColumnConfig{Number: i + 1, Align: text.AlignRight})
-		}
+func newTable(left int, header ...string) *grid.Table {
+	t := grid.Verbatim(header...)
+	for i := left; i < len(header); i++ {
+		t.Right(i)
 	}
-	t.AppendHeader(row)
-	t.SetColumnConfigs(columns)
 	return t
 }
 

@@ -2,8 +2,6 @@ package bench
 
 import (
 	"cmp"
-
-	"github.com/jedib0t/go-pretty/v6/table"
 )
 
 // Ratio compares a point with the same load on another system or variant. Each is the ratio of First's figure
@@ -77,14 +75,12 @@ func (r Report) ratiosTable() string {
 	varying, _ := r.dimensions()
 	t := newTable(len(varying), append(varying.names(), "messages/s", "p50", "p99", "CPU")...)
 	for _, ratio := range all {
-		t.AppendRow(append(varying.row(ratio.Second), table.Row{
-			ratio.PerSecond, ratio.P50, ratio.P99, ratio.CPU,
-		}...))
+		t.Add(append(varying.row(ratio.Second), ratio.PerSecond, ratio.P50, ratio.P99, ratio.CPU)...)
 	}
 	how := "its interval at a confidence of at least 95 %"
 	if all[0].PerSecond.Level == 0 {
 		how = "the range, because an interval takes six repetitions"
 	}
 	return r.Points[0].who() + " over each other one: the ratio with " + how +
-		"; * is no difference beyond chance\n" + t.Render() + "\n"
+		"; * is no difference beyond chance\n" + t.String() + "\n"
 }

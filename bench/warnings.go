@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/jedib0t/go-pretty/v6/table"
 )
 
 const (
@@ -60,10 +58,8 @@ func (r Report) crashTable() string {
 		if slices.ContainsFunc(p.Repetitions, func(r Repetition) bool { return r.Gap.Open }) {
 			gap += ", until the end"
 		}
-		t.AppendRow(append(varying.row(p.Setting), table.Row{
-			killed, gap,
-			plain(spreadBy(p.Repetitions, func(r Repetition) float64 { return float64(r.Repeated) }), 1),
-		}...))
+		t.Add(append(varying.row(p.Setting), killed, gap,
+			plain(spreadBy(p.Repetitions, func(r Repetition) float64 { return float64(r.Repeated) }), 1))...)
 	}
-	return t.Render() + "\n"
+	return t.String() + "\n"
 }

@@ -8,14 +8,13 @@ import (
 	"io"
 	"strings"
 
-	"github.com/jedib0t/go-pretty/v6/table"
-	"github.com/jedib0t/go-pretty/v6/text"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"paxon/bench/regions"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/simcmd"
+	"paxon/internal/grid"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim/costs"
@@ -157,23 +156,17 @@ func (v *jsonVariant) count(of seasons.Variant) error {
 // printVariants prints the list for people.
 func printVariants(w io.Writer, variants []jsonVariant) error {
 	const widest = 44
-	t := table.NewWriter()
-	t.SetStyle(table.StyleLight)
-	t.Style().Options.SeparateRows = true
-	t.SetColumnConfigs([]table.ColumnConfig{
-		{Number: 3, WidthMax: widest, WidthMaxEnforcer: text.WrapSoft},
-	})
-	t.AppendHeader(table.Row{
-		"variant", "grade", "assumes", "decision", "delivery", "messages", "forced\nlogs",
-	})
+	t := grid.New("variant", "grade", "assumes", "decision", "delivery", "messages", "forced\nlogs")
+	t.Wrap(widest, 2)
 	for _, v := range variants {
+		t.Rule()
 		name := v.Name
 		if v.Default {
 			name += "\n(default)"
 		}
 		assumes := strings.Join(v.Assumes, ";\n")
 		if v.Uncounted != "" {
-			t.AppendRow(table.Row{name, v.Grade, assumes + "\n(not counted: " + v.Uncounted + ")"})
+			t.Add(name, v.Grade, assumes+"\n(not counted: "+v.Uncounted+")")
 			continue
 		}
 		if v.Processes != countedProcesses {
@@ -183,10 +176,8 @@ func printVariants(w io.Writer, variants []jsonVariant) error {
 		if stable := v.Another.Stable; stable != (costs.Path{}) {
 			delivery += "\nstable: " + stable.String()
 		}
-		t.AppendRow(table.Row{
-			name, v.Grade, assumes, v.Leader.Decision, delivery, v.Another.Messages, v.Another.Forced,
-		})
+		t.Add(name, v.Grade, assumes, v.Leader.Decision, delivery, v.Another.Messages, v.Another.Forced)
 	}
-	_, err := fmt.Fprintln(w, t.Render())
+	_, err := fmt.Fprintln(w, t.String())
 	return err
 }

@@ -6,8 +6,7 @@ import (
 	"math"
 	"strings"
 
-	"github.com/jedib0t/go-pretty/v6/table"
-	"github.com/jedib0t/go-pretty/v6/text"
+	"paxon/internal/grid"
 )
 
 // Verdict says whether something came as expected.
@@ -72,21 +71,12 @@ func equal(a, b []float64) bool {
 // Print writes verdicts as a table, and below it why Paxon differs from some claims.
 func Print(w io.Writer, all []Verdict) error {
 	const widest = 44
-	t := table.NewWriter()
-	t.SetStyle(table.StyleLight)
-	t.Style().Format.Header = text.FormatDefault
-	var columns []table.ColumnConfig
-	for i := range 3 {
-		columns = append(columns, table.ColumnConfig{
-			Number: i + 2, WidthMax: widest, WidthMaxEnforcer: text.WrapSoft,
-		})
-	}
-	t.SetColumnConfigs(columns)
-	t.AppendHeader(table.Row{"", "claim", "expected", "came", "ok"})
+	t := grid.Verbatim("", "claim", "expected", "came", "ok")
+	t.Wrap(widest, 1, 2, 3)
 	var reasons strings.Builder
 	for i, v := range all {
 		if i > 0 && all[i-1].Of != v.Of {
-			t.AppendSeparator()
+			t.Rule()
 		}
 		ok := "yes"
 		switch {
@@ -96,8 +86,8 @@ func Print(w io.Writer, all []Verdict) error {
 			ok = "differs"
 			fmt.Fprintf(&reasons, "%s differs in %q: %s\n", v.Of, v.Claim, v.Differs)
 		}
-		t.AppendRow(table.Row{v.Of, v.Claim, v.Expected, v.Came, ok})
+		t.Add(v.Of, v.Claim, v.Expected, v.Came, ok)
 	}
-	_, err := fmt.Fprintf(w, "%s\n%s", t.Render(), reasons.String())
+	_, err := fmt.Fprintf(w, "%s\n%s", t.String(), reasons.String())
 	return err
 }

@@ -5,11 +5,10 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/jedib0t/go-pretty/v6/table"
-
 	"paxon/bench"
 	"paxon/bench/figures/model"
 	"paxon/bench/plot"
+	"paxon/internal/grid"
 )
 
 // Chart is a picture with its measured values.
@@ -85,21 +84,19 @@ func (c Chart) JSON(w io.Writer) error {
 
 // Text writes the chart for people: medians, with the least and the most.
 func (c Chart) Text(w io.Writer) error {
-	t := table.NewWriter()
-	t.SetStyle(table.StyleLight)
-	header := table.Row{c.X.Label}
+	header := []string{c.X.Label}
 	for _, l := range c.Lines {
 		header = append(header, l.Name)
 	}
-	t.AppendHeader(header)
+	t := grid.New(header...)
 	for _, at := range c.Lines[0].Points {
-		row := table.Row{fmt.Sprintf("%g", at.X)}
+		row := []any{fmt.Sprintf("%g", at.X)}
 		for _, l := range c.Lines {
 			row = append(row, l.text(at.X))
 		}
-		t.AppendRow(row)
+		t.Add(row...)
 	}
-	_, err := fmt.Fprintf(w, "%s: %s, in %s\n%s\n%s\n\n", c.Name, c.Title, c.Y.Label, t.Render(),
+	_, err := fmt.Fprintf(w, "%s: %s, in %s\n%s\n%s\n\n", c.Name, c.Title, c.Y.Label, t.String(),
 		c.Conditions)
 	return err
 }

@@ -3,8 +3,6 @@ package main
 import (
 	"fmt"
 
-	"github.com/jedib0t/go-pretty/v6/table"
-
 	"paxon/bench"
 )
 
@@ -113,7 +111,7 @@ func (r report) bestTable() string {
 	}
 	t := newTable(header...)
 	for _, p := range r.plan.points() {
-		row := table.Row{fmt.Sprintf("%d outstanding", p.outstanding), onOff(p.fsync)}
+		row := []any{fmt.Sprintf("%d outstanding", p.outstanding), onOff(p.fsync)}
 		for _, f := range compared() {
 			cell := ""
 			if s, peer, ok := r.overBest(f, p); ok {
@@ -121,9 +119,9 @@ func (r report) bestTable() string {
 			}
 			row = append(row, cell)
 		}
-		t.AppendRow(row)
+		t.Add(row...)
 	}
-	return t.Render()
+	return t.String()
 }
 
 // ratios writes the median and the range of ratios.

@@ -3,8 +3,6 @@ package main
 import (
 	"fmt"
 	"strings"
-
-	"github.com/jedib0t/go-pretty/v6/table"
 )
 
 // longTables show what loads of many messages came to, one table for each.
@@ -20,13 +18,13 @@ func (r report) longTables() string {
 			"memory MiB")
 		first := l.Long.Tenths[0]
 		for i, part := range l.Long.Tenths {
-			t.AppendRow(table.Row{
-				i + 1, fmt.Sprintf("%.0f", part.PerSecond), ratio(part.PerSecond, first.PerSecond),
+			t.Add(
+				i+1, fmt.Sprintf("%.0f", part.PerSecond), ratio(part.PerSecond, first.PerSecond),
 				fmt.Sprintf("%.2f", part.CPU), ratio(part.CPU, first.CPU),
 				fmt.Sprintf("%.0f", float64(part.Memory)/(1<<20)),
-			})
+			)
 		}
-		fmt.Fprintf(&b, "%s\ndisk space of all members at the end: %.0f MiB\n", t.Render(),
+		fmt.Fprintf(&b, "%s\ndisk space of all members at the end: %.0f MiB\n", t.String(),
 			float64(l.Long.DiskBytes)/(1<<20))
 		if l.Long.Recovery > 0 {
 			fmt.Fprintf(&b, "after all were killed, the slowest member opened again in %v, and all "+

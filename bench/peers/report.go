@@ -8,10 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/jedib0t/go-pretty/v6/table"
-	"github.com/jedib0t/go-pretty/v6/text"
-
 	"paxon/bench"
+	"paxon/internal/grid"
 )
 
 // report is all measurements of a run.
@@ -102,24 +100,24 @@ func (r report) table(fsync bool) string {
 		"CPU s/M", "allocs/msg", "peak MiB", "notes")
 	for i, outstanding := range r.plan.Outstanding {
 		if i > 0 {
-			t.AppendSeparator()
+			t.Rule()
 		}
 		for _, system := range r.plan.measured(fsync) {
-			t.AppendRow(append(table.Row{outstanding, titleOf(system)},
-				r.row(system, point{fsync, outstanding})...))
+			row := r.row(system, point{fsync, outstanding})
+			t.Add(append([]any{outstanding, titleOf(system)}, row...)...)
 		}
 	}
-	return t.Render()
+	return t.String()
 }
 
 // row is the figures of one system at one point, and ours over them.
-func (r report) row(system string, p point) table.Row {
+func (r report) row(system string, p point) []any {
 	if reason := leftOut(system, p.outstanding); reason != "" {
-		return table.Row{"", "", "", "", "", "", "", "", "", reason}
+		return []any{"", "", "", "", "", "", "", "", "", reason}
 	}
 	results := r.results(system, p.fsync, p.outstanding)
 	if len(results) == 0 {
-		return table.Row{"failed", "", "", "", "", "", "", "", "", "all failed"}
+		return []any{"failed", "", "", "", "", "", "", "", "", "all failed"}
 	}
 	over := func(f figure) string {
 		s, ok := r.over(system, f, p)
@@ -130,7 +128,7 @@ func (r report) row(system string, p point) table.Row {
 	}
 	rate := spreadBy(results, rateOf().of)
 	median := func(figure func(Result) float64) float64 { return spreadBy(results, figure).Median }
-	return table.Row{
+	return []any{
 		fmt.Sprintf("%.0f (%.0f to %.0f)", rate.Median, rate.Min, rate.Max), over(rateOf()),
 		micro(median(p50Of().of)), over(p50Of()), micro(median(p99Of().of)),
 		micro(median(func(r Result) float64 { return r.Max })),
@@ -161,11 +159,9 @@ func (r report) notes(results []Result) string {
 
 // settings says how each system is configured.
 func (r report) settings() string {
-	t := newTable("system", "fsync", "versions", "configuration")
-	t.SetColumnConfigs([]table.ColumnConfig{
-		{Number: 3, WidthMax: 48, WidthMaxEnforcer: text.WrapText},
-		{Number: 4, WidthMax: 90, WidthMaxEnforcer: text.WrapSoft},
-	})
+	t := grid.Verbatim("system", "fsync", "versions", "configuration")
+	t.Break(48, 2)
+	t.Wrap(90, 3)
 	found, err := chosen(r.plan.Systems)
 	if err != nil {
 		return err.Error() + "\n"
@@ -175,12 +171,10 @@ func (r report) settings() string {
 			if !has(s, fsync) {
 				continue
 			}
-			t.AppendRow(table.Row{
-				s.Name(), onOff(fsync), strings.Join(versions(s), "\n"), s.Settings(fsync),
-			})
+			t.Add(s.Name(), onOff(fsync), strings.Join(versions(s), "\n"), s.Settings(fsync))
 		}
 	}
-	return t.Render()
+	return t.String()
 }
 
 // limitsTable says what the machine allows.
@@ -211,24 +205,22 @@ func (r report) limitsTable() string {
 			of(func(l limits) float64 { return l.Decision }),
 		},
 	} {
-		t.AppendRow(table.Row{
-			l.name, fmt.Sprintf("%s (%s to %s)", micro(l.Median), micro(l.Min), micro(l.Max)),
-		})
+		t.Add(l.name, fmt.Sprintf("%s (%s to %s)", micro(l.Median), micro(l.Min), micro(l.Max)))
 	}
 	logs := of(func(l limits) float64 { return l.Logs / 1e6 })
-	t.AppendRow(table.Row{
+	t.Add(
 		fmt.Sprintf("each of %d logs side by side, %d KiB a force", members, bench.ForcedBlock>>10),
 		fmt.Sprintf("%.0f MB/s (%.0f to %.0f MB/s)", logs.Median, logs.Min, logs.Max),
-	})
+	)
 	for _, p := range r.plan.points() {
 		if p.fsync {
-			t.AppendRow(table.Row{
+			t.Add(
 				fmt.Sprintf("%d messages forced by a majority of %d, and again", p.outstanding, members),
 				r.allowed(p),
-			})
+			)
 		}
 	}
-	return t.Render()
+	return t.String()
 }
 
 // allowed returns how many messages a second the logs allow any protocol at a point, and the ratio of
@@ -258,19 +250,13 @@ func (r report) allowed(p point) string {
 }
 
 // newTable is a table whose columns of figures are aligned to the right.
-func newTable(header ...string) table.Writer {
-	t := table.NewWriter()
-	t.SetStyle(table.StyleLight)
-	t.Style().Format.Header = text.FormatDefault
-	row, columns := table.Row{}, []table.ColumnConfig{}
+func newTable(header ...string) *grid.Table {
+	t := grid.Verbatim(header...)
 	for i, name := range header {
-		row = append(row, name)
 		if name != "system" && name != "notes" {
-			columns = append(columns, table.ColumnConfig{Number: i + 1, Align: text.AlignRight})
+			t.Right(i)
 		}
 	}
-	t.AppendHeader(row)
-	t.SetColumnConfigs(columns)
 	return t
 }
 

@@ -7,8 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/jedib0t/go-pretty/v6/table"
-	"github.com/jedib0t/go-pretty/v6/text"
+	"paxon/internal/grid"
 )
 
 // operating says how to follow the advice.
@@ -66,13 +65,10 @@ func (a Advice) describe(title string, o Option) string {
 }
 
 func (a Advice) table() string {
-	t := table.NewWriter()
-	t.SetStyle(table.StyleLight)
-	t.Style().Format.Header = text.FormatDefault
-	t.AppendHeader(table.Row{
+	t := grid.Verbatim(
 		"variant", "leader", "alone\nms", "mean\nms", "p99\nms", "failures\ntolerated", "fsyncs\non path",
 		"pays\nup to", "members\ncan change", "grade",
-	})
+	)
 	for i, o := range slices.Concat([]Option{a.Default}, a.Faster) {
 		name, pays, editable := o.Variant, "", "no"
 		if i == 0 {
@@ -87,12 +83,12 @@ func (a Advice) table() string {
 		if o.Editable {
 			editable = "yes"
 		}
-		t.AppendRow(table.Row{
+		t.Add(
 			name, o.Places[0], digits(o.Alone, 3), digits(o.Mean, 3), digits(o.P99, 3),
 			o.Failures, o.Fsyncs, pays, editable, o.Grade,
-		})
+		)
 	}
-	return t.Render()
+	return t.String()
 }
 
 func (a Advice) legend() string {

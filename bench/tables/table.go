@@ -6,10 +6,9 @@ import (
 	"io"
 	"strings"
 
-	"github.com/jedib0t/go-pretty/v6/table"
-
 	"paxon/bench"
 	"paxon/bench/plot"
+	"paxon/internal/grid"
 )
 
 // Source says where the values of a row come from.
@@ -84,28 +83,22 @@ func (r Result) Text(w io.Writer) error {
 }
 
 func (t Table) text(w io.Writer) error {
-	out := table.NewWriter()
-	out.SetStyle(table.StyleLight)
-	header := table.Row{"", "from"}
-	for _, c := range t.Columns {
-		header = append(header, c)
-	}
-	out.AppendHeader(header)
+	out := grid.New(append([]string{"", "from"}, t.Columns...)...)
 	for i, r := range t.Rows {
 		if i > 0 && t.Rows[i-1].Source != r.Source {
-			out.AppendSeparator()
+			out.Rule()
 		}
-		row := table.Row{r.Name, r.Source}
+		row := []any{r.Name, r.Source}
 		for _, c := range r.Cells {
 			row = append(row, c.String())
 		}
-		out.AppendRow(row)
+		out.Add(row...)
 	}
 	title := t.Title
 	if t.Unit != "" {
 		title += ", in " + t.Unit
 	}
-	_, err := fmt.Fprintf(w, "%s: %s\n%s\n%s\n\n", t.Name, title, out.Render(),
+	_, err := fmt.Fprintf(w, "%s: %s\n%s\n%s\n\n", t.Name, title, out.String(),
 		strings.Join(t.Conditions, "\n"))
 	return err
 }

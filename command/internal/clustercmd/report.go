@@ -6,41 +6,38 @@ import (
 	"io"
 	"time"
 
-	"github.com/jedib0t/go-pretty/v6/table"
-
 	"paxon/client"
 	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/clientcmd"
+	"paxon/internal/grid"
 	"paxon/process"
 	"paxon/seasons"
 )
 
 // printTable prints what came of a run for people.
 func printTable(w io.Writer, variant seasons.Variant, liars []process.ID, r cluster.Report) error {
-	t := table.NewWriter()
-	t.SetStyle(table.StyleLight)
-	t.AppendHeader(table.Row{"process", "delivered", "sha-256", "messages/s", "p50", "p99", "restarts"})
+	t := grid.New("process", "delivered", "sha-256", "messages/s", "p50", "p99", "restarts")
 	for _, m := range r.Members {
 		restarts := fmt.Sprint(m.Restarts)
 		if m.Crashed {
 			restarts = "left dead"
 		}
-		t.AppendRow(table.Row{
+		t.Add(
 			m.Process, m.Delivered, m.SHA256, fmt.Sprintf("%.0f", m.PerSecond),
-			m.P50.Round(10 * time.Microsecond), m.P99.Round(10 * time.Microsecond), restarts,
-		})
+			m.P50.Round(10*time.Microsecond), m.P99.Round(10*time.Microsecond), restarts,
+		)
 	}
 	checked := "process"
 	for _, id := range liars {
 		checked = "correct process"
-		t.AppendRow(table.Row{id, "", "lies, and is not checked", "", "", "", ""})
+		t.Add(id, "", "lies, and is not checked", "", "", "", "")
 	}
 	if variant.Roles != nil {
 		checked = "learner"
 	}
 	_, err := fmt.Fprintf(w, "%s\n%d lines, %d bytes, %s, %v: every %s that is up delivered "+
 		"each line once, in one order\nsequences: %s\n",
-		t.Render(), r.Lines, r.Bytes, variant.Name, r.Elapsed.Round(time.Millisecond), checked, files(r))
+		t.String(), r.Lines, r.Bytes, variant.Name, r.Elapsed.Round(time.Millisecond), checked, files(r))
 	for _, e := range r.Evidence {
 		if err == nil {
 			_, err = io.WriteString(w, "\n"+clientcmd.Proof(e))

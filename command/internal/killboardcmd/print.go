@@ -6,39 +6,29 @@ import (
 	"io"
 	"strings"
 
-	"github.com/jedib0t/go-pretty/v6/table"
-	"github.com/jedib0t/go-pretty/v6/text"
-
 	"paxon/conformance"
+	"paxon/internal/grid"
 	"paxon/killboard"
 )
 
 // printTable prints a board for people.
 func printTable(w io.Writer, b killboard.Board) error {
 	const widest = 40
-	t := table.NewWriter()
-	t.SetStyle(table.StyleLight)
-	t.SetColumnConfigs([]table.ColumnConfig{
-		{Number: 2, WidthMax: widest, WidthMaxEnforcer: text.WrapSoft},
-	})
-	header := table.Row{"broken part", "what is broken"}
-	for _, checker := range killboard.Columns() {
-		header = append(header, checker)
-	}
-	t.AppendHeader(header)
+	t := grid.New(append([]string{"broken part", "what is broken"}, killboard.Columns()...)...)
+	t.Wrap(widest, 1)
 	part := ""
 	for _, row := range b.Rows {
 		if part != "" && row.Part != part {
-			t.AppendSeparator()
+			t.Rule()
 		}
 		part = row.Part
-		line := table.Row{row.ID(), row.Broken}
+		line := []any{row.ID(), row.Broken}
 		for _, checker := range killboard.Columns() {
 			line = append(line, cell(row.Of(checker)))
 		}
-		t.AppendRow(line)
+		t.Add(line...)
 	}
-	_, err := fmt.Fprintf(w, "%s\n%s", t.Render(), summary(b, ""))
+	_, err := fmt.Fprintf(w, "%s\n%s", t.String(), summary(b, ""))
 	return err
 }
 

@@ -7,9 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/jedib0t/go-pretty/v6/table"
-
 	"paxon/cmd/paxon/simulate"
+	"paxon/internal/grid"
 	"paxon/sim"
 )
 
@@ -30,15 +29,13 @@ func printKind(w io.Writer, h hunted) error {
 
 // printTable prints a row for the runs of each kind, and their sum.
 func printTable(w io.Writer, all []hunted) error {
-	t := table.NewWriter()
-	t.SetStyle(table.StyleLight)
-	t.AppendHeader(table.Row{
+	t := grid.New(
 		"variant", "part", "runs", "violations", "events", "broadcasts\ndelivered",
 		"runs/s", "messages\nreceived/s", "runs/s\nper core",
-	})
+	)
 	cores := float64(runtime.GOMAXPROCS(0))
-	row := func(variant, part string, r simulate.Report, violations int, delivered any) table.Row {
-		return table.Row{
+	row := func(variant, part string, r simulate.Report, violations int, delivered any) []any {
+		return []any{
 			variant, part, r.Runs, violations, r.Steps, delivered,
 			rounded(r.PerSecond(r.Runs)), rounded(r.PerSecond(r.Received)),
 			rounded(r.PerSecond(r.Runs) / cores),
@@ -60,16 +57,16 @@ func printTable(w io.Writer, all []hunted) error {
 		if h.Processes != all[0].Processes {
 			name += fmt.Sprintf(" (%d processes)", h.Processes)
 		}
-		t.AppendRow(row(name, string(h.Part), h.Report, violations, delivered))
+		t.Add(row(name, string(h.Part), h.Report, violations, delivered)...)
 		sum.Runs += h.Runs
 		sum.Steps += h.Steps
 		sum.Received += h.Received
 		sum.Delivered += h.Delivered
 		sum.Time += h.Time
 	}
-	t.AppendFooter(row("all", "", sum, fallen, sum.Delivered))
+	t.Footer(row("all", "", sum, fallen, sum.Delivered)...)
 	_, err := fmt.Fprintf(w, "%s\n%d processes, %v on %.0f cores; runs end at the first violation\n",
-		t.Render(), all[0].Processes, sum.Time.Round(time.Millisecond), cores)
+		t.String(), all[0].Processes, sum.Time.Round(time.Millisecond), cores)
 	return err
 }
 
@@ -91,44 +88,42 @@ func printCoverage(w io.Writer, all []hunted) error {
 			must[mark] = true
 		}
 	}
-	t := table.NewWriter()
-	t.SetStyle(table.StyleLight)
-	header := table.Row{"seen", "must"}
+	header := []string{"seen", "must"}
 	for _, part := range parts {
 		header = append(header, string(part))
 	}
-	t.AppendHeader(header)
+	t := grid.New(header...)
 	for _, mark := range (&sim.Marks{}).All() {
-		row := table.Row{mark, ""}
+		row := []any{mark, ""}
 		if must[mark] {
 			row[1] = "yes"
 		}
 		for _, part := range parts {
 			row = append(row, sums[part][mark])
 		}
-		t.AppendRow(row)
+		t.Add(row...)
 	}
-	t.AppendRows(rowsOf(all, func(h *hunted) ([]sim.MachineMark, counter[sim.MachineMark]) {
+	addMarks(t, all, func(h *hunted) ([]sim.MachineMark, counter[sim.MachineMark]) {
 		return h.machineMarks(), &h.Machine
-	}))
-	t.AppendRows(rowsOf(all, func(h *hunted) ([]sim.EditMark, counter[sim.EditMark]) {
+	})
+	addMarks(t, all, func(h *hunted) ([]sim.EditMark, counter[sim.EditMark]) {
 		return h.EditMarks, &h.Edits
-	}))
-	t.AppendRows(rowsOf(all, func(h *hunted) ([]sim.LieMark, counter[sim.LieMark]) {
+	})
+	addMarks(t, all, func(h *hunted) ([]sim.LieMark, counter[sim.LieMark]) {
 		return h.LieMarks, &h.Lies
-	}))
-	t.AppendRows(rowsOf(all, func(h *hunted) ([]sim.MemoryMark, counter[sim.MemoryMark]) {
+	})
+	addMarks(t, all, func(h *hunted) ([]sim.MemoryMark, counter[sim.MemoryMark]) {
 		return sim.SometimesInMemory(h.Variant, h.Part), &h.Memory
-	}))
-	_, err := fmt.Fprintln(w, t.Render())
+	})
+	_, err := fmt.Fprintln(w, t.String())
 	return err
 }
 
 // counter counts marks of one type.
 type counter[M any] interface{ Count(mark M) uint64 }
 
-// rowsOf has the marks of one type that some runs must make. They belong to the first column.
-func rowsOf[M ~uint8](all []hunted, of func(h *hunted) (must []M, made counter[M])) (rows []table.Row) {
+// addMarks adds the marks of one type that some runs must make. They belong to the first column.
+func addMarks[M ~uint8](t *grid.Table, all []hunted, of func(h *hunted) (must []M, made counter[M])) {
 	var marks []M
 	for i := range all {
 		must, _ := of(&all[i])
@@ -141,7 +136,6 @@ func rowsOf[M ~uint8](all []hunted, of func(h *hunted) (must []M, made counter[M
 			_, made := of(&all[i])
 			sum += made.Count(mark)
 		}
-		rows = append(rows, table.Row{mark, "yes", sum})
+		t.Add(mark, "yes", sum)
 	}
-	return rows
 }

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/schollz/progressbar/v3"
 
 	"paxon/cmd/paxon/torture"
 	"paxon/command/internal/cli"
 	"paxon/history"
+	"paxon/internal/grid"
 )
 
 // tortured is what the histories of one variant have shown.
@@ -34,9 +34,7 @@ func (t *tortured) add(r torture.Report) {
 
 // printTable prints a table with a row for each variant and one for all.
 func printTable(w io.Writer, kinds []torture.Kind, rows []*tortured, machine bool) error {
-	t := table.NewWriter()
-	t.SetStyle(table.StyleLight)
-	header := table.Row{"variant", "histories", "messages", "calls", "reads", "unknown", "of them\ndelivered"}
+	header := []string{"variant", "histories", "messages", "calls", "reads", "unknown", "of them\ndelivered"}
 	if machine {
 		header[2], header[6] = "commands", "of them\napplied"
 		header = append(header, "images", "trun-\ncations", "installs", "SM5\nchecks")
@@ -44,10 +42,10 @@ func printTable(w io.Writer, kinds []torture.Kind, rows []*tortured, machine boo
 	for _, k := range kinds {
 		header = append(header, string(k))
 	}
-	t.AppendHeader(append(header, "verdict"))
+	t := grid.New(append(header, "verdict")...)
 	sum := &tortured{variant: "all", faults: map[torture.Kind]int{}}
-	line := func(r *tortured) table.Row {
-		cells := table.Row{
+	line := func(r *tortured) []any {
+		cells := []any{
 			r.variant, r.histories, r.counts.Messages, r.counts.Calls, r.counts.Reads, r.counts.Unknown,
 			r.counts.UnknownSeen,
 		}
@@ -60,7 +58,7 @@ func printTable(w io.Writer, kinds []torture.Kind, rows []*tortured, machine boo
 		return append(cells, "ok")
 	}
 	for _, r := range slices.DeleteFunc(rows, func(r *tortured) bool { return r.histories == 0 }) {
-		t.AppendRow(line(r))
+		t.Add(line(r)...)
 		sum.histories += r.histories
 		sum.counts.Add(r.counts)
 		sum.events.Add(r.events)
@@ -72,9 +70,9 @@ func printTable(w io.Writer, kinds []torture.Kind, rows []*tortured, machine boo
 	case sum.histories == 0:
 		return nil
 	case len(rows) > 1:
-		t.AppendFooter(line(sum))
+		t.Footer(line(sum)...)
 	}
-	_, err := fmt.Fprintln(w, t.Render())
+	_, err := fmt.Fprintln(w, t.String())
 	return err
 }
 
