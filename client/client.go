@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/internal/envelope"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -85,9 +86,7 @@ func (c *Client) Close() { c.http.CloseIdleConnections() }
 // nothing. The error is an *UnreachableError, a *RefusedError or an *AnswerError. If TLS has failed, the
 // *UnreachableError of any method wraps a *TLSError.
 func (c *Client) NewClient(ctx context.Context) (tob.Client, error) {
-	var answer struct {
-		Client string `json:"client"`
-	}
+	var answer envelope.Client
 	if err := c.known().call(ctx, http.MethodPost, "/v1/clients", nil, nil, &answer); err != nil {
 		return tob.Client{}, err
 	}
@@ -218,11 +217,7 @@ func (c *Client) do(request *http.Request) (*http.Response, error) {
 		return nil, &UnreachableError{c.base, err}
 	}
 	refused := &RefusedError{URL: c.base, Code: response.StatusCode}
-	var reason struct {
-		Error   string `json:"error"`
-		Status  string `json:"status"`
-		Outcome string `json:"outcome"`
-	}
+	var reason envelope.Failure
 	if err := json.Unmarshal(text, &reason); err != nil || reason.Error == "" {
 		refused.Message = strings.TrimSpace(string(text)) // Another program may have answered.
 	} else {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync"
 
+	"paxon/internal/wait"
 	"paxon/machine/state"
 	"paxon/node"
 	"paxon/register"
@@ -27,7 +28,7 @@ type outbox struct {
 	numbered        uint64
 	commands, bytes int
 	closed          error
-	room            event
+	room            wait.Event
 	spare           []*parcel
 }
 
@@ -90,7 +91,7 @@ func (o *outbox) submit(ctx context.Context, e entry, done func(Result, error)) 
 
 // awaitRoom releases the lock until a parcel has ended.
 func (o *outbox) awaitRoom(ctx context.Context) error {
-	room := o.room.watch()
+	room := o.room.Watch()
 	o.mu.Unlock()
 	defer o.mu.Lock()
 	return o.host.await(ctx, room)
@@ -152,7 +153,7 @@ func (o *outbox) remove(i int) *parcel {
 	o.parcels[0], o.parcels = nil, o.parcels[1:]
 	o.commands -= len(p.dones)
 	o.bytes -= p.bytes
-	o.room.fire()
+	o.room.Fire()
 	return p
 }
 

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"paxon/internal/wait"
 	"paxon/machine/state"
 	"paxon/register"
 )
@@ -16,7 +17,7 @@ type progress struct {
 
 	mu      sync.Mutex
 	trail   state.Trail
-	changed event
+	changed wait.Event
 	rounds  []*round // Those that wait for the applier.
 }
 
@@ -32,7 +33,7 @@ func (p *progress) follow(a *state.Applier) {
 	p.trail.Follow(a)
 	p.next.Store(uint64(p.trail.Next))
 	p.atCut.Store(p.trail.Held)
-	p.changed.fire()
+	p.changed.Fire()
 	p.rounds = slices.DeleteFunc(p.rounds, func(r *round) bool {
 		reached := r.next() <= p.trail.Next
 		if reached {
@@ -52,7 +53,7 @@ func (p *progress) look(see func(*state.Trail)) {
 func (p *progress) watch() <-chan struct{} {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.changed.watch()
+	return p.changed.Watch()
 }
 
 // end ends a round once its instances are applied, so that its readers wake only once.
@@ -64,21 +65,4 @@ func (p *progress) end(r *round) {
 		return
 	}
 	p.rounds = append(p.rounds, r)
-}
-
-// event is a condition variable that a select can wait for. Its user holds a lock.
-type event struct{ fired chan struct{} }
-
-func (e *event) watch() <-chan struct{} {
-	if e.fired == nil {
-		e.fired = make(chan struct{})
-	}
-	return e.fired
-}
-
-func (e *event) fire() {
-	if e.fired != nil {
-		close(e.fired)
-		e.fired = nil
-	}
 }

@@ -3,6 +3,7 @@ package node
 import (
 	"time"
 
+	"paxon/internal/wait"
 	"paxon/node/internal/digest"
 	"paxon/omega"
 	"paxon/process"
@@ -17,7 +18,7 @@ type broadcasts struct {
 	*loop
 
 	parts *seasons.Process
-	feed  *feed
+	grown *wait.Event
 	room  *room
 	log   func(leader process.ID, epoch process.Incarnation)
 	leave func() // Stops a process that was removed.
@@ -26,7 +27,7 @@ type broadcasts struct {
 
 	leader    process.ID
 	done      int64 // The room of the broadcasts that have ended in this iteration.
-	fed       bool  // This iteration has delivered something.
+	delivered bool  // This iteration has delivered something.
 	heard     map[process.ID]heartbeat
 	retention retention
 	behind    behind
@@ -65,9 +66,9 @@ func (l *broadcasts) own(from process.ID, p retransmit.Packet) { l.parts.Receive
 func (l *broadcasts) guards() { l.parts.Turn() }
 
 func (l *broadcasts) ended() {
-	if l.fed {
-		l.fed = false
-		l.feed.grown()
+	if l.delivered {
+		l.delivered = false
+		l.grown.Fire()
 		l.retention.retain()
 	}
 	if len(l.over) > 0 {
@@ -120,7 +121,7 @@ func (l *broadcasts) refused(s *submission, i int, o tob.Outcome) {
 
 // deliver is called for each batch that was added to the history. It passes the messages on.
 func (l *broadcasts) deliver(in register.Instance, batch register.Value) {
-	l.fed = true
+	l.delivered = true
 	if len(batch) == 0 {
 		l.malformed.look(in, l.parts.TOB())
 	}

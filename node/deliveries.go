@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"iter"
-	"sync"
 
 	"paxon/register"
 	"paxon/tob"
@@ -15,32 +14,6 @@ import (
 type Delivery struct {
 	Position tob.Position
 	tob.Broadcast
-}
-
-// feed wakes the readers that wait for the history to grow.
-type feed struct {
-	mu     sync.Mutex
-	growth chan struct{} // Closed when the history grows. Nil while no reader waits.
-}
-
-// grown wakes all readers.
-func (f *feed) grown() {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.growth != nil {
-		close(f.growth)
-		f.growth = nil
-	}
-}
-
-// watch returns a channel that is closed when the history grows after the call.
-func (f *feed) watch() <-chan struct{} {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.growth == nil {
-		f.growth = make(chan struct{})
-	}
-	return f.growth
 }
 
 const (
@@ -125,7 +98,7 @@ func (c *Cursor) Wait(ctx context.Context) error {
 		return c.node.notLearner
 	}
 	for {
-		growth := c.node.feed.watch()
+		growth := c.node.grown.Watch()
 		if _, next := c.node.storage.History.Bounds(); c.at.Instance+1 < next {
 			return nil
 		}

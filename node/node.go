@@ -11,6 +11,7 @@ import (
 	"github.com/sirupsen/logrus"
 	"golang.org/x/sync/semaphore"
 
+	"paxon/internal/wait"
 	"paxon/node/link"
 	"paxon/node/secure"
 	"paxon/node/storage"
@@ -41,7 +42,7 @@ type Node struct {
 	signer      *secure.Signer // Only keys sets it.
 
 	loop     *broadcasts
-	feed     *feed
+	grown    wait.Event // Fires when the history grows.
 	election election
 	roster   roster
 	editing  *semaphore.Weighted // Limits the edits in flight.
@@ -115,7 +116,7 @@ func tryListen(network link.Network, address string) error {
 
 func newNode(config Config, variant seasons.Variant, log logrus.FieldLogger) *Node {
 	n := &Node{
-		config: config, options: config.EffectiveOptions(), feed: &feed{}, drain: drainTime,
+		config: config, options: config.EffectiveOptions(), drain: drainTime,
 		fixed: variant.Fixed != "", keeps: keepers(variant),
 	}
 	n.running = newRunning(config.Process, log, n.closeParts)
@@ -132,8 +133,8 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	}
 	n.inbox = newInbox(func() bool { return n.loop.store == nil || !n.loop.store.behind() })
 	n.loop = &broadcasts{
-		loop: &loop{inbox: n.inbox, atATime: int(n.options.Limits.Window)},
-		feed: n.feed, room: n.room, log: n.leaderChanged, leave: n.leave, attachments: n.attachments,
+		loop:  &loop{inbox: n.inbox, atATime: int(n.options.Limits.Window)},
+		grown: &n.grown, room: n.room, log: n.leaderChanged, leave: n.leave, attachments: n.attachments,
 		heard:     map[process.ID]heartbeat{},
 		retention: newRetention(n.config.RetainBytes, n.config.AbsentBytes, n.options, n.log),
 		behind:    behind{log: n.log},
@@ -232,7 +233,7 @@ func (n *Node) build(variant seasons.Variant) error {
 
 // connected is called by the links when a peer is connected, also again.
 func (n *Node) connected(p process.ID) {
-	n.connects.grown()
+	n.connects.Fire()
 	n.inbox.post(func() {
 		n.loop.parts.Reconnected(p)
 		n.loop.parts.TOB().Dismiss(p) // It may have retired during the greeting, and missed the FAREWELL.

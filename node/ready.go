@@ -9,6 +9,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/wait"
 	"paxon/process"
 	"paxon/register"
 )
@@ -22,7 +23,7 @@ var ErrNoLeader = errors.New("node: the process knows no leader: check whether e
 type election struct {
 	leader  atomic.Uint32
 	learned atomic.Uint64 // How often a leader has followed another one, or none.
-	changes feed
+	changes wait.Event
 }
 
 func (n *Node) leaderChanged(to process.ID, epoch process.Incarnation) {
@@ -30,7 +31,7 @@ func (n *Node) leaderChanged(to process.ID, epoch process.Incarnation) {
 		n.election.learned.Add(1)
 	}
 	n.election.leader.Store(uint32(to))
-	n.election.changes.grown()
+	n.election.changes.Fire()
 	if n.config.LeaderChanged != nil {
 		defer n.config.LeaderChanged(to) // After the line in the log.
 	}
@@ -65,7 +66,7 @@ func (n *Node) AwaitLeader(ctx context.Context) error {
 // awaitLeader waits until the leader is a wanted one. The error is ctx's or that of a stopped process.
 func (n *Node) awaitLeader(ctx context.Context, wanted func(p process.ID) bool) error {
 	for {
-		changed := n.election.changes.watch()
+		changed := n.election.changes.Watch()
 		if err := n.Err(); err != nil {
 			return err
 		}

@@ -230,7 +230,7 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 
 // connected is called by the links when a peer is connected, also again.
 func (r *Registers) connected(p process.ID) {
-	r.connects.grown()
+	r.connects.Fire()
 	r.inbox.post(func() { r.loop.parts.Reconnected(p) })
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/wait"
 	"paxon/node/link"
 	"paxon/node/secure"
 	"paxon/node/storage"
@@ -32,7 +33,7 @@ type running struct {
 	inbox   *inbox
 
 	accusations accusations
-	connects    feed // Grows whenever a peer is connected.
+	connects    wait.Event // Fires whenever a peer is connected.
 
 	stopped context.Context // Ends when the process halts. The cause is the reason.
 	stop    context.CancelCauseFunc

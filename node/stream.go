@@ -33,6 +33,6 @@ func (r *running) dial(ctx context.Context, to process.ID) (net.Conn, error) {
 // PeerLinks returns the state of the link to each peer, and a channel that is closed when the next
 // connection to a peer is made.
 func (r *running) PeerLinks() (peers map[process.ID]link.PeerStats, connected <-chan struct{}) {
-	connected = r.connects.watch()
+	connected = r.connects.Watch()
 	return r.links.Stats().Peers, connected
 }

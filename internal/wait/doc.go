@@ -1,2 +1,2 @@
-// Package wait waits for a time that a context may cut short.
+// Package wait waits for a time that a context may cut short, and for an event.
 package wait

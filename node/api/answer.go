@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strconv"
 
+	"paxon/internal/envelope"
 	"paxon/node"
 	"paxon/tob"
 )
@@ -62,19 +63,12 @@ func problemOf(err error) *problem {
 	}
 }
 
-// failure is the JSON object of an error.
-type failure struct {
-	Error   string  `json:"error"`
-	Status  string  `json:"status"`
-	Outcome outcome `json:"outcome,omitempty"`
-}
-
 // answerError answers a request with an error. No part of another answer may have been sent. If the client
 // has gone, that does not matter.
 func answerError(w http.ResponseWriter, err error) {
 	p := problemOf(err)
 	countError(w, p.status)
-	answer(w, p.code, failure{p.Error(), p.status, p.outcome})
+	answer(w, p.code, envelope.Failure{Error: p.Error(), Status: p.status, Outcome: string(p.outcome)})
 }
 
 // refuse answers a request that is rejected before its handler runs.

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"paxon/internal/envelope"
 	"paxon/node"
 	"paxon/node/metrics"
 	"paxon/process"
@@ -141,9 +142,7 @@ func (h *handler) clients(w http.ResponseWriter, r *http.Request) {
 		answerError(w, err)
 		return
 	}
-	answer(w, http.StatusOK, struct {
-		Client string `json:"client"`
-	}{client.String()})
+	answer(w, http.StatusOK, envelope.Client{Client: client.String()})
 }
 
 // clientOf reads the header with the client.

@@ -17,6 +17,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/envelope"
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
@@ -157,7 +158,7 @@ func TestMistakesAreAnswered(t *testing.T) {
 		require.Equal(t, test.code, w.Code, "%s %s: %s", test.method, test.target, w.Body)
 		require.Contains(t, w.Body.String(), test.says)
 		require.Equal(t, "application/json", w.Header().Get("Content-Type"))
-		var said failure
+		var said envelope.Failure
 		require.NoError(t, json.Unmarshal(w.Body.Bytes(), &said))
 		require.NotEmpty(t, said.Status)
 		require.Equal(t, test.code == http.StatusMethodNotAllowed, w.Header().Get("Allow") != "")
@@ -189,10 +190,10 @@ func TestEachFaultOfABroadcastIsToldApart(t *testing.T) {
 	} {
 		w := do(test.n, http.MethodPost, "/v1/broadcast?timeout=50ms", "a", test.headers...)
 		require.Equal(t, test.code, w.Code)
-		var said failure
+		var said envelope.Failure
 		require.NoError(t, json.Unmarshal(w.Body.Bytes(), &said))
 		require.Equal(t, test.status, said.Status)
-		require.Equal(t, test.outcome, said.Outcome)
+		require.Equal(t, test.outcome, outcome(said.Outcome))
 		require.Contains(t, said.Error, test.says)
 	}
 	require.Equal(t, http.StatusOK, do(n, http.MethodPost, "/v1/broadcast", "a", message("1")...).Code)

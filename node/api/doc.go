@@ -3,7 +3,7 @@
 //
 //	Implements   an http.Handler, by New, and a server for it, by Listen and Serve; for stores and replicas
 //	             only the last line of requests, by NewMonitor and ServeMonitor
-//	Uses         node.Node, metrics.Monitor, node/secure
+//	Uses         node.Node, metrics.Monitor, node/secure; the types of package client, for JSON
 //	Requests     POST /v1/clients, /v1/broadcast, /v1/stream; GET /v1/deliveries, /v1/backup; /v1/members
 //	             GET /v1/status, /metrics, /healthz, /readyz; GET and PUT /v1/log
 //	Indications  answers, and deliveries

@@ -8,21 +8,18 @@ import (
 	"time"
 
 	"github.com/sirupsen/logrus"
+
+	"paxon/internal/envelope"
 )
 
 // levelBytes is the longest body that names a log level.
 const levelBytes = 256
 
-// logLevel is the JSON object of /v1/log.
-type logLevel struct {
-	Level string `json:"level"`
-}
-
 // logger returns the logger below all fields of the process.
 func (h *handler) logger() *logrus.Logger { return h.monitor.Log().WithFields(nil).Logger }
 
 func (h *handler) level(w http.ResponseWriter, _ *http.Request) {
-	answer(w, http.StatusOK, logLevel{h.logger().GetLevel().String()})
+	answer(w, http.StatusOK, envelope.Level{Level: h.logger().GetLevel().String()})
 }
 
 func (h *handler) setLevel(w http.ResponseWriter, r *http.Request) {
@@ -38,7 +35,7 @@ func (h *handler) setLevel(w http.ResponseWriter, r *http.Request) {
 		"from": before.String(), "to": level.String(), "client": r.RemoteAddr,
 	}).Info("log level changed")
 	h.logger().SetLevel(level)
-	answer(w, http.StatusOK, logLevel{level.String()})
+	answer(w, http.StatusOK, envelope.Level{Level: level.String()})
 }
 
 // levelOf reads a body that is the name of a level, or a logLevel.
@@ -48,7 +45,7 @@ func levelOf(w http.ResponseWriter, r *http.Request) (logrus.Level, error) {
 	if err != nil {
 		return 0, malformed("the body cannot be read: %w", err)
 	}
-	var wanted logLevel
+	var wanted envelope.Level
 	if json.Unmarshal(body, &wanted) != nil || wanted.Level == "" {
 		wanted.Level = strings.TrimSpace(string(body))
 	}

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
+	"paxon/client"
 	"paxon/node"
 	"paxon/process"
-	"paxon/register"
 	"paxon/tob"
 )
 
@@ -29,54 +29,6 @@ func (h *handler) memberRoutes() []route {
 	}
 }
 
-// members is the JSON of a configuration.
-type members struct {
-	Epoch     uint64            `json:"epoch"`
-	From      register.Instance `json:"from"`
-	Leader    process.ID        `json:"leader"`
-	Processes []member          `json:"processes"`
-	Retired   []process.ID      `json:"retired"`
-	Limits    limits            `json:"limits"`
-	Disks     []sharedDisk      `json:"disks,omitempty"`
-}
-
-type sharedDisk struct {
-	Number  int    `json:"number"`
-	Path    string `json:"path"`
-	State   string `json:"state"`
-	Failure string `json:"failure,omitempty"`
-}
-
-type member struct {
-	ID        process.ID        `json:"id"`
-	Address   string            `json:"address"`
-	Announced string            `json:"announced,omitempty"`
-	Role      string            `json:"role"`
-	Becomes   string            `json:"becomes,omitempty"`
-	Connected bool              `json:"connected"`
-	Next      register.Instance `json:"next"`
-}
-
-type limits struct {
-	Window     uint64 `json:"window"`
-	ClientIdle uint64 `json:"clientIdle"`
-	Clients    int    `json:"clients"`
-}
-
-// edit is the JSON of a node.Edit.
-type edit struct {
-	Add       []process.ID          `json:"add"`
-	Learn     []process.ID          `json:"learn"`
-	Remove    []process.ID          `json:"remove"`
-	Addresses map[process.ID]string `json:"addresses"`
-	Leader    process.ID            `json:"leader"`
-	Limits    limits                `json:"limits"`
-	Cancel    bool                  `json:"cancel"`
-
-	AddDisks    []string `json:"addDisks"`
-	RemoveDisks []int    `json:"removeDisks"`
-}
-
 func (h *handler) members(w http.ResponseWriter, r *http.Request) {
 	s, err := h.node.Status(r.Context())
 	if err != nil {
@@ -86,14 +38,14 @@ func (h *handler) members(w http.ResponseWriter, r *http.Request) {
 	answer(w, http.StatusOK, membersOf(s))
 }
 
-func membersOf(s node.Status) members {
+func membersOf(s node.Status) client.Members {
 	c := s.Configuration
-	all := members{
-		Epoch: c.Epoch, From: c.From, Leader: s.Leader, Processes: []member{},
-		Retired: append([]process.ID{}, c.Retired...), Limits: limits(c.Limits),
+	all := client.Members{
+		Epoch: c.Epoch, From: c.From, Leader: s.Leader, Processes: []client.Member{},
+		Retired: append([]process.ID{}, c.Retired...), Limits: client.Limits(c.Limits),
 	}
 	for _, p := range c.Processes() {
-		m := member{ID: p, Address: c.Home(p).Address}
+		m := client.Member{ID: p, Address: c.Home(p).Address}
 		if m.Role, m.Becomes = c.Role(p); p == s.Process {
 			m.Address, m.Connected, m.Next = s.Address, true, s.NextBatch
 		}
@@ -106,7 +58,7 @@ func membersOf(s node.Status) members {
 		all.Processes = append(all.Processes, m)
 	}
 	for _, d := range s.Disks {
-		disk := sharedDisk{Number: d.Number, Path: d.Path, State: d.State.String()}
+		disk := client.SharedDisk{Number: d.Number, Path: d.Path, State: d.State.String()}
 		if d.Err != nil {
 			disk.Failure = d.Err.Error()
 		}
@@ -143,14 +95,14 @@ func editOf(w http.ResponseWriter, r *http.Request) (_ node.Edit, wait time.Dura
 				key, values)
 		}
 	}
-	var e edit
+	var e client.Edit
 	body := json.NewDecoder(http.MaxBytesReader(w, r.Body, editBytes))
 	body.DisallowUnknownFields()
 	if err = body.Decode(&e); err == nil && !errors.Is(body.Decode(&e), io.EOF) {
 		err = errors.New("more follows the object")
 	}
 	if err == nil && len(e.Add)+len(e.Learn)+len(e.Remove)+len(e.Addresses) == 0 && !e.Cancel &&
-		e.Leader == 0 && e.Limits == (limits{}) && len(e.AddDisks)+len(e.RemoveDisks) == 0 {
+		e.Leader == 0 && e.Limits == (client.Limits{}) && len(e.AddDisks)+len(e.RemoveDisks) == 0 {
 		err = errors.New("it changes nothing")
 	}
 	if err != nil {

@@ -6,15 +6,17 @@ import (
 	"net/http"
 	"time"
 
+	"paxon/client"
 	"paxon/internal/build"
 	"paxon/node"
 	"paxon/process"
-	"paxon/register"
 )
 
 // healthTime is how long the event loop of a healthy process may take to answer.
 const healthTime = 2 * time.Second
 
+// status is the answer of /v1/status. It has more fields than client.Status, and omits some that are empty.
+// The same holds for configuration, peer and storage.
 type status struct {
 	Process     uint32  `json:"process"`
 	Cluster     string  `json:"cluster"`
@@ -38,47 +40,29 @@ type status struct {
 	Disks       []disk  `json:"disks,omitempty"` // The shared disks.
 	Uptime      float64 `json:"uptime"`          // In seconds.
 
-	Version       string        `json:"version"`
-	Ready         bool          `json:"ready"`
-	Problem       string        `json:"problem,omitempty"`   // Why it is not ready.
-	NoHistory     bool          `json:"noHistory,omitempty"` // It does not deliver.
-	Configuration configuration `json:"configuration"`
-	Registers     *registers    `json:"registers,omitempty"` // For CASPaxos, without leader and instances.
-	Machine       *machine      `json:"machine,omitempty"`
-	Byzantine     *byzantine    `json:"byzantine,omitempty"`
+	Version       string            `json:"version"`
+	Ready         bool              `json:"ready"`
+	Problem       string            `json:"problem,omitempty"`   // Why it is not ready.
+	NoHistory     bool              `json:"noHistory,omitempty"` // It does not deliver.
+	Configuration configuration     `json:"configuration"`
+	Registers     *client.Registers `json:"registers,omitempty"` // For CASPaxos.
+	Machine       *machine          `json:"machine,omitempty"`
+	Byzantine     *client.Byzantine `json:"byzantine,omitempty"`
 }
 
-type byzantine struct {
-	Liars    int        `json:"liars"` // How many processes may lie.
-	View     uint64     `json:"view"`
-	Evidence []evidence `json:"evidence"`
-}
-
-// evidence is two proposals that the leader of a view has signed for one instance.
-type evidence struct {
-	Liar      process.ID  `json:"liar"`
-	View      uint64      `json:"view"`
-	Instance  uint64      `json:"instance"`
-	Proposals [2]proposal `json:"proposals"`
-}
-
-type proposal struct {
-	Digest    []byte `json:"digest"`
-	Text      []byte `json:"text"` // The bytes under the signature.
-	Signature []byte `json:"signature"`
-}
-
-func byzantineOf(s *node.ByzantineStatus) *byzantine {
+func byzantineOf(s *node.ByzantineStatus) *client.Byzantine {
 	if s == nil {
 		return nil
 	}
-	out := &byzantine{Liars: s.Liars, View: uint64(s.View), Evidence: []evidence{}}
+	out := &client.Byzantine{Liars: s.Liars, View: s.View, Evidence: []client.Evidence{}}
 	for _, c := range s.Convictions {
 		e := c.Evidence
-		out.Evidence = append(out.Evidence, evidence{c.Liar, uint64(e.View), uint64(e.Instance), [2]proposal{
-			{[]byte(e.First.Digest), c.Texts[0], e.First.Signature},
-			{[]byte(e.Second.Digest), c.Texts[1], e.Second.Signature},
-		}})
+		out.Evidence = append(out.Evidence, client.Evidence{
+			Liar: c.Liar, View: e.View, Instance: e.Instance, Proposals: [2]client.Proposal{
+				{Digest: []byte(e.First.Digest), Text: c.Texts[0], Signature: e.First.Signature},
+				{Digest: []byte(e.Second.Digest), Text: c.Texts[1], Signature: e.Second.Signature},
+			},
+		})
 	}
 	return out
 }
@@ -90,11 +74,6 @@ type configuration struct {
 	Auxiliaries []process.ID `json:"auxiliaries,omitempty"`
 	Target      []process.ID `json:"target,omitempty"` // The next members, during a change.
 	Leaving     []process.ID `json:"leaving,omitempty"`
-}
-
-type registers struct {
-	Copies    int          `json:"copies"`
-	Proposers []process.ID `json:"proposers"`
 }
 
 type machine struct {
@@ -129,13 +108,8 @@ type peer struct {
 	Unknown         uint64  `json:"unknown"` // Packets of a type that one of the two builds lacks.
 	Broken          uint64  `json:"broken"`  // Connections closed because of invalid data.
 
-	Same    interval `json:"same,omitzero"`    // Both processes have delivered the same there.
-	Differs interval `json:"differs,omitzero"` // The first in which they have not.
-}
-
-type interval struct {
-	First register.Instance `json:"first"`
-	Last  register.Instance `json:"last"`
+	Same    client.Interval `json:"same,omitzero"`    // Both processes have delivered the same there.
+	Differs client.Interval `json:"differs,omitzero"` // The first in which they have not.
 }
 
 type storage struct {
@@ -205,7 +179,7 @@ func statusOf(s node.Status) status {
 			PacketsSent: p.PacketsSent, BytesSent: p.BytesSent,
 			PacketsReceived: p.PacketsReceived, BytesReceived: p.BytesReceived,
 			Dropped: p.Dropped, Unknown: p.Unknown, Broken: p.Broken, Version: p.Version,
-			Silence: p.Silence.Seconds(), Same: interval(p.Same), Differs: interval(p.Differs),
+			Silence: p.Silence.Seconds(), Same: client.Interval(p.Same), Differs: client.Interval(p.Differs),
 		})
 	}
 	return out
@@ -225,7 +199,7 @@ func registersStatusOf(s node.RegistersStatus) status {
 		}
 	}
 	out := statusOf(shared)
-	out.Registers = &registers{s.Copies, append([]process.ID{}, c.Proposers...)}
+	out.Registers = &client.Registers{Copies: s.Copies, Proposers: append([]process.ID{}, c.Proposers...)}
 	out.Configuration = configuration{
 		Epoch: c.Epoch, Members: append([]process.ID{}, c.Acceptors()...), Target: c.Target,
 	}
