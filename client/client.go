@@ -202,7 +202,7 @@ func (c *Client) do(request *http.Request) (*http.Response, error) {
 	}
 	response, err := c.http.Do(request)
 	if err != nil {
-		return nil, &UnreachableError{c.base, markTLS(err)}
+		return nil, &UnreachableError{c.base, asTLSError(err)}
 	}
 	if response.StatusCode == http.StatusOK {
 		if err := c.checkCluster(request, response); err != nil {

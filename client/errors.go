@@ -45,8 +45,8 @@ func (e *UnreachableError) Unwrap() error { return e.Err }
 // TLSError says that the process has no TLS, or that its certificate is not accepted. No request was sent.
 type TLSError struct{ Err error }
 
-// markTLS returns the error of a request as a *TLSError if it is one.
-func markTLS(err error) error {
+// asTLSError returns the error of a request as a *TLSError if it is one.
+func asTLSError(err error) error {
 	if failed, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
 		return &TLSError{failed}
 	}

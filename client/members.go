@@ -12,7 +12,7 @@ const membersPath = "/v1/members"
 
 // Members is the newest configuration that a process knows.
 type Members struct {
-	Epoch     uint64            `json:"epoch"`
+	Epoch     uint64            `json:"epoch"`  // The configuration number.
 	From      register.Instance `json:"from"`   // The first instance of the configuration.
 	Leader    process.ID        `json:"leader"` // 0 if the process knows none.
 	Processes []Member          `json:"processes"`
@@ -49,7 +49,7 @@ type Limits struct {
 	Clients    int    `json:"clients"`
 }
 
-// Edit is a change of the configuration, as node.Edit is.
+// Edit is a reconfiguration, as node.Edit is.
 type Edit struct {
 	Add       []process.ID          `json:"add,omitempty"`
 	Learn     []process.ID          `json:"learn,omitempty"`

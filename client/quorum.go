@@ -73,16 +73,16 @@ func NewQuorum(processes []*Client, liars int, key Key) (*Quorum, error) {
 		if slices.ContainsFunc(q.members, func(m member) bool { return strings.EqualFold(m.base, c.base) }) {
 			return nil, fmt.Errorf("%s is named twice: expected each process once", c.base)
 		}
-		wary := *c
-		wary.most, wary.pin = answerBytes, nil
+		guarded := *c
+		guarded.most, guarded.pin = answerBytes, nil
 		if q.pin.Cluster() != "" { // Otherwise a liar could answer first, and name the cluster.
-			wary.pin = q.pin
+			guarded.pin = q.pin
 		}
-		wary.http = &http.Client{ // A liar must not send the client elsewhere.
+		guarded.http = &http.Client{ // A liar must not send the client elsewhere.
 			Transport:     c.http.Transport,
 			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 		}
-		q.members = append(q.members, member{&wary, make(chan struct{}, maxStragglers)})
+		q.members = append(q.members, member{&guarded, make(chan struct{}, maxStragglers)})
 	}
 	return q, nil
 }

@@ -17,7 +17,7 @@ type Status struct {
 	Variant     string              `json:"variant"`
 	Incarnation process.Incarnation `json:"incarnation"`
 	Leader      process.ID          `json:"leader"`    // 0 if the process knows none.
-	Epoch       process.Incarnation `json:"epoch"`     // How often the leader has recovered.
+	Epoch       process.Incarnation `json:"epoch"`     // The leader's incarnation, as Ω counts it.
 	NextBatch   register.Instance   `json:"nextBatch"` // The first instance that it has not delivered.
 	Delivered   uint64              `json:"delivered"` // Messages delivered since its start.
 	Pending     int                 `json:"pending"`   // Messages broadcast there and not delivered yet.
@@ -41,9 +41,9 @@ type Status struct {
 
 // Configuration is the processes of a cluster, each list in ascending order.
 type Configuration struct {
-	Epoch       uint64       `json:"epoch"`
+	Epoch       uint64       `json:"epoch"` // The configuration number.
 	Members     []process.ID `json:"members"`
-	Learners    []process.ID `json:"learners"`
+	Learners    []process.ID `json:"learners"` // The non-voters.
 	Auxiliaries []process.ID `json:"auxiliaries"`
 	Target      []process.ID `json:"target"` // The next members, during a change.
 	Leaving     []process.ID `json:"leaving"`

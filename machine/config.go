@@ -20,10 +20,10 @@ type Config struct {
 	// those that begin with the byte image.FetchTag.
 	Node node.Config
 
-	// ImageBytes is the least history between two images, by default 64 MiB. A larger state makes the
-	// distance as large as its last image. A Durable machine gets a Sync at this distance instead.
+	// ImageBytes is the least history between two snapshots, by default 64 MiB. A larger state makes the
+	// distance as large as its last one. A Durable machine gets a Sync at this distance instead.
 	ImageBytes int64
-	// ImageRate limits the writing and the sending of an image, in bytes a second. The default is 64 MiB.
+	// ImageRate limits the writing and the sending of a snapshot, in bytes a second. The default is 64 MiB.
 	ImageRate int64
 	// Silence is how long a transfer of an image may make no progress, by default 30 s. It also bounds the
 	// pause after an image that could not be written or fetched.

@@ -20,5 +20,5 @@
 // hold for correct replicas, and the images must be deterministic too.
 //
 // The event loop never calls the machine. One goroutine, the applier, reads the history and applies it.
-// Images are written, sent and restored on further goroutines.
+// Snapshots, here called images, are written, sent and restored on further goroutines.
 package machine

@@ -14,14 +14,16 @@ type (
 	Machine = state.Machine
 	// Durable is a Machine that stores its state itself. [state.Durable] has the whole contract:
 	//
-	//	Open() (mark []byte, err error)   returns the last mark that has survived
+	//	Open() (mark []byte, err error)   returns the last applied position, or mark, that has survived
 	//	ApplyAll(b *Batch)                stores the effects of commands and a mark in one atomic write
 	//	Sync() error                      makes the earlier writes durable
 	Durable = state.Durable
 	// Command is the bytes of a command, and its position.
 	Command = state.Command
-	// Image writes a state that Snapshot has captured.
+	// Image is a snapshot: it writes a state that the method Snapshot has captured.
 	Image = state.Image
+	// Snapshot is Image under its usual name.
+	Snapshot = state.Image
 	// Batch is the commands of one instance, for a Durable machine.
 	Batch = state.Batch
 )

@@ -19,7 +19,7 @@ import (
 // No stream of encoding/gob begins with 0.
 const mapFormat = 1
 
-// MapImage copies a map, and returns an Image of the copy for RestoreMap. Equal maps give equal bytes, as a
+// MapImage copies a map, and returns a snapshot of the copy for RestoreMap. Equal maps give equal bytes, as a
 // variant with liars demands. Strings keep all their bytes, whereas encoding/json replaces those that are no
 // UTF-8.
 //

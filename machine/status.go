@@ -22,7 +22,7 @@ type Status struct {
 	Applied register.Instance `json:"applied"`
 	// Sum is a hash of all results. Replicas with the same Applied have the same Sum.
 	Sum uint64 `json:"sum"`
-	// Image is the first instance that the newest image lacks, 0 without one. ImageSize is its size.
+	// Image is the first instance that the newest snapshot lacks, 0 without one. ImageSize is its size.
 	Image     register.Instance `json:"image"`
 	ImageSize int64             `json:"imageSize"`
 	// Written and Fetched count the images since the start.
@@ -30,9 +30,9 @@ type Status struct {
 	Fetched uint64 `json:"fetched"`
 	// Failed counts the images since the start that could not be written.
 	Failed uint64 `json:"failed,omitempty"`
-	// NeedsImage says that the replica waits for an image, or restores one.
+	// NeedsImage says that the replica waits for a snapshot, or restores one.
 	NeedsImage bool `json:"needsImage"`
-	// ImagesDiffer says that the replica has logged a *DisputeError since its start.
+	// ImagesDiffer says that snapshots differ: the replica has logged a *DisputeError since its start.
 	ImagesDiffer bool `json:"imagesDiffer,omitempty"`
 	// Reads is how Read finds the latest state with this variant.
 	Reads survey.Method `json:"reads"`

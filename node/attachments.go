@@ -104,8 +104,8 @@ func (c Config) checkShared(v seasons.Variant) error {
 	return nil
 }
 
-// keepers returns the test of whether a process keeps a history. Without roles, all do.
-func keepers(v seasons.Variant) func(process.ID) bool { return v.Roles.Keeps }
+// keepsHistory returns the test of whether a process keeps a history. Without roles, all do.
+func keepsHistory(v seasons.Variant) func(process.ID) bool { return v.Roles.Keeps }
 
 // inert takes part nowhere. Each attachment embeds it, and overrides some methods.
 type inert struct{}

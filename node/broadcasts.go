@@ -20,7 +20,7 @@ type broadcasts struct {
 	parts *seasons.Process
 	grown *wait.Event
 	room  *room
-	log   func(leader process.ID, epoch process.Incarnation)
+	log   func(leader process.ID, incarnation process.Incarnation)
 	leave func() // Stops a process that was removed.
 
 	attachments attachments
@@ -78,15 +78,15 @@ func (l *broadcasts) ended() {
 	}
 	if now, _ := l.parts.Leader(); now != l.leader {
 		l.leader = now
-		l.log(now, l.epoch())
+		l.log(now, l.leaderIncarnation())
 	}
 	if l.parts.TOB().Removed() {
 		l.leave()
 	}
 }
 
-// epoch returns how often the leader has recovered, or 0 if there is none.
-func (l *broadcasts) epoch() process.Incarnation {
+// leaderIncarnation returns that of the leader as Ω knows it, or 0 if there is no leader.
+func (l *broadcasts) leaderIncarnation() process.Incarnation {
 	if l.leader == 0 {
 		return 0
 	}

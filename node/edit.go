@@ -38,7 +38,7 @@ func (n *Node) Configuration(ctx context.Context) (tob.Configuration, error) {
 	return ask(ctx, n.running, n.roster.configurations.Latest)
 }
 
-// Edit changes the configuration while the cluster serves (docs/members.md). It returns the newest
+// Edit reconfigures the cluster while it serves (docs/members.md). It returns the newest
 // configuration once the edit is in force. New members have caught up by then, and a new leader leads.
 // Removed processes are needed no more, and stop by themselves.
 //
@@ -59,9 +59,9 @@ func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
 	}
 	var c tob.Configuration
 	for again := true; again; {
-		epoch := n.roster.latest.Load().Epoch
+		number := n.roster.latest.Load().Epoch
 		c, err = n.attempt(ctx, e, edit)
-		if again = rejects(err) && n.outdated(ctx, epoch); again && ctx.Err() != nil {
+		if again = rejects(err) && n.outdated(ctx, number); again && ctx.Err() != nil {
 			return tob.Configuration{}, context.Cause(ctx)
 		}
 	}
@@ -128,10 +128,10 @@ func rejects(err error) bool {
 	return unfit || wrong
 }
 
-// outdated reports whether the cluster has a later configuration than that of an epoch. A process that lags
+// outdated reports whether the cluster has a later configuration than that with a number. A process that lags
 // must not call a right edit wrong. It waits for the heartbeats of its peers, and then until it has their
-// epochs. Peers that stay silent for some time-outs do not count.
-func (n *Node) outdated(ctx context.Context, epoch uint64) bool {
+// configurations. Peers that stay silent for some time-outs do not count.
+func (n *Node) outdated(ctx context.Context, number uint64) bool {
 	begun, tick := time.Now(), time.NewTicker(n.options.Omega.Interval)
 	defer tick.Stop()
 	patient := outdatedTimeouts * n.options.Omega.Timeout
@@ -140,11 +140,11 @@ func (n *Node) outdated(ctx context.Context, epoch uint64) bool {
 		c := s.Configuration
 		switch waited := time.Since(begun); {
 		case err != nil:
-			return ctx.Err() != nil && n.roster.told.Load() > epoch
+			return ctx.Err() != nil && n.roster.told.Load() > number
 		case n.fixed:
 			return false
 		case n.roster.told.Load() > c.Epoch && (waited < patient || s.catchesUp(patient)):
-		case c.Epoch > epoch:
+		case c.Epoch > number:
 			return true
 		case s.current(waited) || waited >= patient:
 			return false
@@ -227,7 +227,7 @@ func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 			Expected: fmt.Sprintf("at most %d", MaxProcesses),
 		}
 	}
-	if err := n.checkHomes(e, next, staying); err != nil {
+	if err := n.checkNewAddresses(e, next, staying); err != nil {
 		return err
 	}
 	if err := n.attachments.each(func(a attachment) error { return a.checkEdit(edit, next) }); err != nil {
@@ -246,8 +246,8 @@ func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 	return nil
 }
 
-// checkHomes returns a *ConfigError unless each process that stays has an address of its own.
-func (n *Node) checkHomes(e Edit, next tob.Configuration, staying []process.ID) error {
+// checkNewAddresses returns a *ConfigError unless each process that stays has an address of its own.
+func (n *Node) checkNewAddresses(e Edit, next tob.Configuration, staying []process.ID) error {
 	links := n.links.Stats()
 	for _, p := range slices.Sorted(maps.Keys(e.Addresses)) {
 		key, address := fmt.Sprintf("members: %d", p), e.Addresses[p]

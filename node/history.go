@@ -29,7 +29,7 @@ func (h *history) Append(batch register.Value) {
 
 // Begin implements tob.Beginner.
 func (h *history) Begin(next register.Instance) {
-	h.retention.marks = nil
+	h.retention.samples = nil
 	h.History.Begin(next)
 }
 
@@ -42,7 +42,7 @@ func (h *history) Force(done func()) {
 	})
 }
 
-// maxRead is the most batches of one Read. A wary peer would reject millions of no-ops: see link.Config.Wary.
+// maxRead is the most batches of one Read. A peer with link.Config.Wary would reject millions of no-ops.
 const maxRead = 1 << 16
 
 // Read implements tob.History.

@@ -49,8 +49,8 @@ func (r *Registers) ReconfigureProposers(
 	return err
 }
 
-// Edit is a change to the newest configuration of a Node or of Registers. So edits that are requested at the
-// same time, at any processes, are all made.
+// Edit is a reconfiguration of a Node or of Registers. It applies to the newest configuration. So edits that
+// are requested at the same time, at any processes, are all made.
 type Edit struct {
 	// Add become members: acceptors and proposers. Remove leave the cluster.
 	Add, Remove []process.ID
@@ -65,7 +65,7 @@ type Edit struct {
 
 	// The remaining fields are for a Node alone.
 
-	// Learn become or stay learners, which deliver and count for no quorum.
+	// Learn become or stay non-voters, called learners, which deliver and count for no quorum.
 	Learn []process.ID
 	// Leader is to lead until it restarts. 0 keeps the preference.
 	Leader process.ID

@@ -117,7 +117,7 @@ func tryListen(network link.Network, address string) error {
 func newNode(config Config, variant seasons.Variant, log logrus.FieldLogger) *Node {
 	n := &Node{
 		config: config, options: config.EffectiveOptions(), drain: drainTime,
-		fixed: variant.Fixed != "", keeps: keepers(variant),
+		fixed: variant.Fixed != "", keeps: keepsHistory(variant),
 	}
 	n.running = newRunning(config.Process, log, n.closeParts)
 	n.room, n.editing = newRoom(n.options.Limits), semaphore.NewWeighted(maxEdits)

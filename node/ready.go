@@ -26,7 +26,7 @@ type election struct {
 	changes wait.Event
 }
 
-func (n *Node) leaderChanged(to process.ID, epoch process.Incarnation) {
+func (n *Node) leaderChanged(to process.ID, incarnation process.Incarnation) {
 	if to != 0 {
 		n.election.learned.Add(1)
 	}
@@ -39,7 +39,7 @@ func (n *Node) leaderChanged(to process.ID, epoch process.Incarnation) {
 		n.log.Warn("no leader")
 		return
 	}
-	fields := logrus.Fields{"leader": to.String(), "epoch": uint64(epoch)}
+	fields := logrus.Fields{"leader": to.String(), "epoch": uint64(incarnation)}
 	for _, a := range n.attachments {
 		a.elected(fields)
 	}

@@ -63,7 +63,7 @@ func RestoreHistory(c Config, first register.Instance, batches iter.Seq2[registe
 	}
 	id := storage.Identity{Cluster: c.Cluster, Process: c.Process, Variant: variant.Name}
 	return storage.Create(c.Dir, id, c.Storage, func(s *storage.Storage) error {
-		next, keeps := first, keepers(variant)(c.Process)
+		next, keeps := first, keepsHistory(variant)(c.Process)
 		if keeps {
 			s.History.Begin(first)
 		}

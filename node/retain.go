@@ -42,7 +42,7 @@ type truncator interface {
 }
 
 const (
-	// precision is the number of marks within the smaller of keep and absent.
+	// precision is the number of samples within the smaller of keep and absent.
 	precision = 8
 	// heldWorth is how much must be held for a process before there is a warning, unless the limit is near.
 	heldWorth = 64 << 20
@@ -113,7 +113,7 @@ func (r *retention) truncate(below register.Instance) register.Instance {
 			r.leave()
 		}
 	}
-	r.marks = r.from(r.first)
+	r.samples = r.from(r.first)
 	return r.first
 }
 

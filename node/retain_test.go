@@ -104,7 +104,7 @@ func TestTheLimitForAnAbsentProcess(t *testing.T) {
 			require.Equal(t, []logrus.Level{logrus.ErrorLevel}, logged(a.hook), c)
 			require.GreaterOrEqual(t, int(a.next-a.oldest), limit, c)
 			require.LessOrEqual(t, int(a.next-a.oldest), limit+int(a.step)+limit/1000, c)
-			require.LessOrEqual(t, len(a.marks), maxMarks)
+			require.LessOrEqual(t, len(a.samples), maxSamples)
 			a.stable = a.next // It has caught up at another process.
 		}
 	}

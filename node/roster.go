@@ -18,7 +18,7 @@ type roster struct {
 	book           map[process.ID]string // The address of each peer of the links.
 
 	latest atomic.Pointer[tob.Configuration]
-	// told is the highest epoch that a greeting has told of.
+	// told is the highest configuration number that a greeting has told of.
 	told atomic.Uint64
 	// built is closed once the stored configurations are read, or the start has failed.
 	built chan struct{}

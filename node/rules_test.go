@@ -133,7 +133,7 @@ func TestDeliverGetsTheOffsetsOfABatch(t *testing.T) {
 	require.Equal(t, []tob.Position{{Instance: 3}, {Instance: 3, Offset: 1}}, at)
 }
 
-func TestTheNewestBytesBeginAtAMarkThatHasJustAsMany(t *testing.T) {
+func TestTheNewestBytesBeginAtASampleThatHasJustAsMany(t *testing.T) {
 	var s sizes
 	s.add(1, 10)
 	s.add(2, 10)
@@ -207,12 +207,12 @@ func TestTheSuccessorOfAMemberMayTakeItsAddress(t *testing.T) {
 	require.NoError(t, refusal)
 }
 
-func TestMarksOfSizesAreAStepApart(t *testing.T) {
+func TestSamplesOfSizesAreAStepApart(t *testing.T) {
 	s := sizes{step: 10}
 	for l := range register.Instance(110) {
 		s.add(l+1, 1)
 	}
-	require.Len(t, s.marks, 11)
+	require.Len(t, s.samples, 11)
 }
 
 func TestTheOnlyAccusationIsTheReasonOfALostDirectory(t *testing.T) {

@@ -9,75 +9,75 @@ import (
 
 // sizes knows roughly how many bytes the history has from each instance on. It never overstates them.
 type sizes struct {
-	step  int64  // The least distance of two marks, in bytes.
-	total int64  // The bytes that were added.
-	marks []mark // Oldest first, at most maxMarks.
+	step    int64    // The least distance of two samples, in bytes.
+	total   int64    // The bytes that were added.
+	samples []sample // Oldest first, at most maxSamples.
 }
 
-// mark says that the total was reached before the instance next.
-type mark struct {
+// sample says that the total was reached before the instance next.
+type sample struct {
 	next  register.Instance
 	total int64
 }
 
-// maxMarks bounds the marks. Beyond it, their distance grows to about a thousandth of the history.
-const maxMarks = 4096
+// maxSamples bounds the samples. Beyond it, their distance grows to about a thousandth of the history.
+const maxSamples = 4096
 
 // add counts the batch of an instance.
 func (s *sizes) add(l register.Instance, bytes int) {
-	if len(s.marks) == 0 {
-		s.marks = append(s.marks, mark{l, s.total})
+	if len(s.samples) == 0 {
+		s.samples = append(s.samples, sample{l, s.total})
 	}
 	s.total += int64(bytes)
-	if s.total-s.marks[len(s.marks)-1].total > s.step {
-		s.marks = append(s.marks, mark{l + 1, s.total})
+	if s.total-s.samples[len(s.samples)-1].total > s.step {
+		s.samples = append(s.samples, sample{l + 1, s.total})
 		s.thin()
 	}
 }
 
 // prepend adds the sizes of the instances before the first one that was added.
 func (s *sizes) prepend(older sizes) {
-	for i := range older.marks {
-		older.marks[i].total -= older.total
+	for i := range older.samples {
+		older.samples[i].total -= older.total
 	}
-	s.marks = slices.Concat(older.marks, s.marks)
+	s.samples = slices.Concat(older.samples, s.samples)
 	s.thin()
 }
 
-// thin spaces the marks evenly if there are too many. Dropping every second one would lose the old ones.
+// thin spaces the samples evenly if there are too many. Dropping every second one would lose the old ones.
 func (s *sizes) thin() {
-	if len(s.marks) <= maxMarks {
+	if len(s.samples) <= maxSamples {
 		return
 	}
-	kept, distance := s.marks[:1], (s.total-s.marks[0].total)/(maxMarks/2)
-	for _, m := range s.marks[1:] {
+	kept, distance := s.samples[:1], (s.total-s.samples[0].total)/(maxSamples/2)
+	for _, m := range s.samples[1:] {
 		if m.total-kept[len(kept)-1].total > distance {
 			kept = append(kept, m)
 		}
 	}
-	s.marks = kept
+	s.samples = kept
 }
 
-// from returns the marks from an instance on.
-func (s *sizes) from(l register.Instance) []mark {
-	return s.marks[sort.Search(len(s.marks), func(i int) bool { return s.marks[i].next >= l }):]
+// from returns the samples from an instance on.
+func (s *sizes) from(l register.Instance) []sample {
+	return s.samples[sort.Search(len(s.samples), func(i int) bool { return s.samples[i].next >= l }):]
 }
 
 // since returns the bytes from an instance on.
 func (s *sizes) since(l register.Instance) int64 {
-	if marks := s.from(l); len(marks) > 0 {
-		return s.total - marks[0].total
+	if samples := s.from(l); len(samples) > 0 {
+		return s.total - samples[0].total
 	}
 	return 0
 }
 
 // newest returns an instance from which on there are at least so many bytes, or 0.
 func (s *sizes) newest(bytes int64) register.Instance {
-	i := sort.Search(len(s.marks), func(i int) bool { return s.total-s.marks[i].total < bytes })
+	i := sort.Search(len(s.samples), func(i int) bool { return s.total-s.samples[i].total < bytes })
 	if i == 0 {
 		return 0
 	}
-	return s.marks[i-1].next
+	return s.samples[i-1].next
 }
 
 // measure gives the retention the sizes of the instances below next, which are from before the start. It runs

@@ -21,7 +21,7 @@ type Status struct {
 	Incarnation process.Incarnation
 	// Address is where the others reach this process, by its own configuration.
 	Address string
-	// Leader is 0 if this process knows none. Epoch is how often the leader has recovered.
+	// Leader is 0 if this process knows none. Epoch is the leader's incarnation, as Ω counts it.
 	Leader process.ID
 	Epoch  process.Incarnation
 	// FirstBatch is the oldest instance that is kept, and NextBatch the first that is not delivered.
@@ -61,7 +61,7 @@ type Peer struct {
 	Next register.Instance
 	// Silence is the time since that heartbeat, or since the start of this process if none has come.
 	Silence time.Duration
-	// Epoch is how often the peer has recovered.
+	// Epoch is the peer's incarnation, as Ω counts it: how often the peer has recovered.
 	Epoch process.Incarnation
 	// Kept counts the messages that are kept to be sent again, until the peer acknowledges them.
 	Kept int
@@ -79,7 +79,7 @@ func (n *Node) status() Status {
 	first, next := n.storage.History.Bounds()
 	s := Status{
 		Cluster: n.config.Cluster, Process: n.config.Process, Variant: n.config.Variant,
-		Incarnation: n.storage.Incarnation(), Leader: n.loop.leader, Epoch: n.loop.epoch(),
+		Incarnation: n.storage.Incarnation(), Leader: n.loop.leader, Epoch: n.loop.leaderIncarnation(),
 		FirstBatch: first, NextBatch: next,
 		Delivered: n.loop.parts.TOB().Delivered(), Pending: n.loop.parts.TOB().Waiting(),
 		Healthy: n.loop.store == nil || n.loop.store.healthy(),

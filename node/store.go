@@ -70,20 +70,20 @@ func newStore(
 	return s
 }
 
-// editedMark stands before a checkpoint with configurations. It is no MessagePack, so a build that would miss
-// the configurations refuses the directory.
-const editedMark = 0xc1
+// editedPrefix stands before a checkpoint with configurations. It is no MessagePack, so a build that would
+// miss the configurations refuses the directory.
+const editedPrefix = 0xc1
 
 // decodeRecord reads a record that Put has stored.
 func decodeRecord(codec *wire.Codec, b []byte) (process.Record, error) {
-	return codec.Decode(bytes.TrimPrefix(b, []byte{editedMark}))
+	return codec.Decode(bytes.TrimPrefix(b, []byte{editedPrefix}))
 }
 
 // Put implements process.Store.
 func (s *store) Put(space process.Space, key uint64, record process.Record, done func()) {
 	b := s.scratch[:0]
 	if c, ok := record.(tob.Checkpoint); ok && c.Edited() {
-		b = append(b, editedMark)
+		b = append(b, editedPrefix)
 	}
 	b, cut, value, err := s.codec.AppendApart(b, record, 0)
 	if err != nil {

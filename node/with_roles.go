@@ -43,7 +43,8 @@ func (r *roles) adaptEdit(e *tob.Edit) error {
 	return nil
 }
 
-// NotLearnerError says that a process was asked for deliveries, and is no learner (seasons roles and cheap).
+// NotLearnerError says that a process was asked for deliveries, and lacks Lamport's role of a learner. Only
+// the seasons roles and cheap have such processes.
 type NotLearnerError struct {
 	Process process.ID
 	// Learners are the processes that have the deliveries. Addresses has the address of each in Config.Peers.

@@ -31,13 +31,13 @@ type position struct {
 // endOf returns the position at the end of an image.
 func endOf(b state.Base) position { return position{b.Size, b.Sum} }
 
-// behind returns the position behind a sealed piece that begins at p.
+// behind returns the position behind a piece and its sum, which begin at p.
 func (p position) behind(piece []byte) position {
 	return position{p.offset + int64(len(piece)), binary.BigEndian.Uint64(piece[len(piece)-sumBytes:])}
 }
 
-// seal appends the sum to a piece that begins at p.
-func (p position) seal(piece []byte) []byte {
+// appendSum appends the sum to a piece that begins at p.
+func (p position) appendSum(piece []byte) []byte {
 	return binary.BigEndian.AppendUint64(piece, xxh3.HashSeed(piece, p.sum))
 }
 
@@ -86,10 +86,10 @@ func (w *blockWriter) Write(p []byte) (n int, err error) {
 
 func (w *blockWriter) flush() {
 	binary.BigEndian.PutUint32(w.block, uint32(len(w.block)-lengthBytes))
-	w.emit(w.at.seal(w.block))
+	w.emit(w.at.appendSum(w.block))
 }
 
-// emit writes a sealed piece, and uses its memory for the next block.
+// emit writes a piece with its sum, and uses its memory for the next block.
 func (w *blockWriter) emit(piece []byte) {
 	w.at, w.block = w.at.behind(piece), piece[:lengthBytes]
 	_, w.err = w.to.Write(piece)

@@ -1,4 +1,5 @@
-// Package image keeps the images of a state machine in files, and copies them between processes.
+// Package image keeps the snapshots, or images, of a state machine in files, and copies them between
+// processes.
 //
 // An image is the state of a machine before an instance, its Next. It has a head, which is held in memory,
 // and a body, which is a stream of any length. A backup is an image on any stream.

@@ -118,7 +118,7 @@ func (d *decoder) take(n int) ([]byte, error) {
 }
 
 func preamble(version uint32) []byte {
-	return position{}.seal(binary.BigEndian.AppendUint32([]byte(magic), version))
+	return position{}.appendSum(binary.BigEndian.AppendUint32([]byte(magic), version))
 }
 
 // readPreamble returns the position of the first block.

@@ -123,7 +123,7 @@ func (p *Part) judge(c *comparison) {
 	}
 	e.Majority = p.outvote(e.Peers)
 	news := e.Majority || !c.told
-	if c.told = true; news && (p.wary == nil || p.locateWarily(e)) {
+	if c.told = true; news && (p.byzantine == nil || p.locateAmongLiars(e)) {
 		p.worker.Differs(e)
 	}
 }
@@ -140,16 +140,16 @@ func (p *Part) outvote(peers []process.ID) bool {
 	return against >= max(process.Majority(len(members)), 2)
 }
 
-// locateWarily sets the command of a difference, and reports whether a correct peer has shown one. A liar may
-// name any command. Among the f + 1 earliest, one is right.
-func (p *Part) locateWarily(e *DiffersError) bool {
+// locateAmongLiars sets the command of a difference, and reports whether a correct peer has shown one. A liar
+// may name any command. Among the f + 1 earliest, one is right.
+func (p *Part) locateAmongLiars(e *DiffersError) bool {
 	var shown []comparison
 	for _, q := range p.peers {
 		if q.sums.different() && q.sums.told {
 			shown = append(shown, q.sums)
 		}
 	}
-	f := p.wary.liars
+	f := p.byzantine.liars
 	if len(shown) <= f {
 		return false
 	}

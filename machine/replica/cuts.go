@@ -14,7 +14,7 @@ import (
 //
 //	p1 → all  RENEW             p1 is due. It asks for a cut, and so does each peer that has rested
 //	          Worker.Snapshot   at the cut, at each replica
-//	all → all VOUCH(L90=5e1f)   with n − f of these, the image is stable: older images and history may go
+//	all → all VOUCH(L90=5e1f)   with n − f of these, the image is certified: older images and history may go
 //
 // So f + 1 correct replicas hold an image before the history goes. They could not agree on one afterwards.
 // While a replica waits for an image and a liar is silent, no quorum is left to order the asks.
@@ -34,14 +34,14 @@ type Notary interface {
 	Disputes(e *DisputeError)
 }
 
-// wary is the state of a part among processes that lie.
-type wary struct {
+// byzantine is the state of a part among processes that lie.
+type byzantine struct {
 	notary Notary
 	liars  int
 
-	proofs  []state.Proof // Of the images that are kept, in ascending order.
-	proving bool
-	stable  register.Instance // The newest of them that n − f replicas have had, at least 1.
+	proofs    []state.Proof // Of the images that are kept, in ascending order.
+	proving   bool
+	certified register.Instance // The newest of them that n − f replicas have had, at least 1.
 
 	imaged  int64             // Progress.Bytes at the last image.
 	writing bool              // An image is being written.
@@ -58,7 +58,8 @@ type wary struct {
 const AskBytes = 256
 
 const (
-	// maxImages bounds the images that a replica vouches for. It is reached only while none becomes stable.
+	// maxImages bounds the images that a replica vouches for. It is reached only while none becomes
+	// certified.
 	maxImages = 4
 	// restFactor is how much longer a replica rests than it writes. So liars cost a ninth of the time.
 	restFactor = 8
@@ -69,7 +70,7 @@ const (
 // StartWarily is Start for a variant with liars. With other variants, it does not use the Notary.
 func (p *Part) StartWarily(c Config, w Worker, n Notary, started func()) {
 	if p.tob.Wary != nil {
-		p.wary = &wary{notary: n, liars: p.tob.Wary.Liars, stable: 1}
+		p.byzantine = &byzantine{notary: n, liars: p.tob.Wary.Liars, certified: 1}
 	}
 	p.start(c, w, started)
 }
@@ -91,7 +92,7 @@ func (p *Part) Held() {
 
 // tickWarily sends VOUCH, and asks for a cut if one is due.
 func (p *Part) tickWarily(v view) {
-	w := p.wary
+	w := p.byzantine
 	if w.writing {
 		w.rest += restFactor
 	} else {
@@ -106,16 +107,16 @@ func (p *Part) tickWarily(v view) {
 	p.findDispute(v)
 }
 
-// cutDue reports whether this replica needs a new image. An image that does not become stable is replaced
+// cutDue reports whether this replica needs a new image. An image that does not become certified is replaced
 // only for Truncate.
 func (p *Part) cutDue(v view) bool {
-	w, newest := p.wary, max(v.image.Next, 1)
+	w, newest := p.byzantine, max(v.image.Next, 1)
 	return p.grown(v) || newest < max(v.first, p.keeping.asked) ||
-		w.stable < p.keeping.asked && w.quiet == p.silence
+		w.certified < p.keeping.asked && w.quiet == p.silence
 }
 
 // grown reports whether the history since the last image is large enough for the next.
-func (p *Part) grown(v view) bool { return v.applied.Bytes-p.wary.imaged >= p.distance(v.image) }
+func (p *Part) grown(v view) bool { return v.applied.Bytes-p.byzantine.imaged >= p.distance(v.image) }
 
 // distance is the least history between an image and the next.
 func (p *Part) distance(b state.Base) int64 {
@@ -123,14 +124,14 @@ func (p *Part) distance(b state.Base) int64 {
 }
 
 func (p *Part) onRenew(m Renew) {
-	if v := p.view(); !p.busy && p.wary.rest == 0 && m.Cut >= v.applied.Cut && !v.stranded() {
+	if v := p.view(); !p.busy && p.byzantine.rest == 0 && m.Cut >= v.applied.Cut && !v.stranded() {
 		p.ask(v)
 	}
 }
 
 // ask broadcasts the ask for the next cut, once.
 func (p *Part) ask(v view) {
-	w, asked := p.wary, v.applied.Cut+1
+	w, asked := p.byzantine, v.applied.Cut+1
 	if w.asked == asked || v.applied.Held || p.started != nil {
 		return
 	}
@@ -146,7 +147,7 @@ func (p *Part) ask(v view) {
 // snapshotAtCut writes an image if the applier waits at a cut. A replica that catches up passes the cuts that
 // a correct peer has left behind. Liars may have caused many of these.
 func (p *Part) snapshotAtCut(v view) {
-	w := p.wary
+	w := p.byzantine
 	if !v.applied.Held {
 		return
 	}
@@ -170,11 +171,11 @@ func (p *Part) snapshotAtCut(v view) {
 	})
 }
 
-// vouch brings the proofs up to date with the images, and finds the stable one.
+// vouch brings the proofs up to date with the images, and finds the certified one.
 func (p *Part) vouch(v view) {
-	w := p.wary
-	if i := p.newestStable(); i >= 0 {
-		w.stable = max(w.stable, w.proofs[i].Image.Next)
+	w := p.byzantine
+	if i := p.newestCertified(); i >= 0 {
+		w.certified = max(w.certified, w.proofs[i].Image.Next)
 	}
 	kept := p.keptImages(v)
 	w.proofs = slices.DeleteFunc(w.proofs, func(o state.Proof) bool {
@@ -195,11 +196,11 @@ func (p *Part) vouch(v view) {
 	}
 }
 
-// keptImages are the stable image and the later ones, as far as the history follows them. Beyond maxImages,
-// the oldest ones and the newest stay.
+// keptImages are the certified image and the later ones, as far as the history follows them. Beyond
+// maxImages, the oldest ones and the newest stay.
 func (p *Part) keptImages(v view) []state.Base {
-	kept := slices.DeleteFunc(p.wary.notary.Images(), func(b state.Base) bool {
-		return b.Next < max(p.wary.stable, v.first)
+	kept := slices.DeleteFunc(p.byzantine.notary.Images(), func(b state.Base) bool {
+		return b.Next < max(p.byzantine.certified, v.first)
 	})
 	if len(kept) > maxImages {
 		kept = slices.Delete(kept, maxImages-1, len(kept)-1)
@@ -207,17 +208,17 @@ func (p *Part) keptImages(v view) []state.Base {
 	return kept
 }
 
-// newestStable is the index of the newest proof whose cut n − f replicas have or have left behind, or −1. The
-// digests do not count. Otherwise a machine whose images differ would keep all history.
-func (p *Part) newestStable() int {
-	for i, own := range slices.Backward(p.wary.proofs) {
+// newestCertified is the index of the newest proof whose cut n − f replicas have or have left behind, or −1.
+// The digests do not count. Otherwise a machine whose images differ would keep all history.
+func (p *Part) newestCertified() int {
+	for i, own := range slices.Backward(p.byzantine.proofs) {
 		lacking := 0
 		for _, q := range p.peers {
 			if at, has := findProof(q.vouched, own.Image.Next); !has && (at > 0 || len(q.vouched) == 0) {
 				lacking++
 			}
 		}
-		if lacking <= p.wary.liars {
+		if lacking <= p.byzantine.liars {
 			return i
 		}
 	}

@@ -50,7 +50,7 @@ func TestAReplicaAsksOnceForEachCut(t *testing.T) {
 
 func TestACutIsDueOnceTheHistoryHasGrownAndNoWorkIsLeft(t *testing.T) {
 	w := newWaryWorking()
-	w.part.wary.imaged, w.progress.Bytes = 100, 100+4*AskBytes-1
+	w.part.byzantine.imaged, w.progress.Bytes = 100, 100+4*AskBytes-1
 	require.False(t, w.renews())
 	w.progress.Bytes++
 	w.part.busy = true
@@ -60,10 +60,10 @@ func TestACutIsDueOnceTheHistoryHasGrownAndNoWorkIsLeft(t *testing.T) {
 	require.True(t, w.renews())
 }
 
-func TestTruncateReplacesAnImageThatIsNotStableAfterTheSilence(t *testing.T) {
-	for stable, replaces := range map[register.Instance]bool{1: true, 5: false} {
+func TestTruncateReplacesAnImageThatIsNotCertifiedAfterTheSilence(t *testing.T) {
+	for certified, replaces := range map[register.Instance]bool{1: true, 5: false} {
 		w := newWaryWorking()
-		w.part.wary.stable = stable
+		w.part.byzantine.certified = certified
 		w.part.Truncate(5)
 		for range 3 {
 			require.False(t, w.renews())
@@ -102,19 +102,19 @@ func TestAReplicaPassesACutThatItHasOrThatACorrectPeerHasLeftBehind(t *testing.T
 	}
 }
 
-func TestAnImageIsStableOnceAllButTheLiarsHaveItOrANewerOne(t *testing.T) {
-	for cut, stable := range map[register.Instance]register.Instance{4: 1, 5: 5, 6: 5} {
+func TestAnImageIsCertifiedOnceAllButTheLiarsHaveItOrANewerOne(t *testing.T) {
+	for cut, certified := range map[register.Instance]register.Instance{4: 1, 5: 5, 6: 5} {
 		w := newWaryWorking()
-		w.part.wary.proofs = []state.Proof{proofOf(5, "a")}
+		w.part.byzantine.proofs = []state.Proof{proofOf(5, "a")}
 		w.vouched(cut, 2, 3)
 		w.tick()
-		require.Equal(t, stable, w.part.wary.stable, cut)
+		require.Equal(t, certified, w.part.byzantine.certified, cut)
 	}
 }
 
 func TestAnOlderImageIsProvenBehindTheNewest(t *testing.T) {
 	w := newWaryWorking()
-	w.images, w.part.wary.proofs = append(w.images, state.Base{Next: 8}), []state.Proof{proofOf(8, "a")}
+	w.images, w.part.byzantine.proofs = append(w.images, state.Base{Next: 8}), []state.Proof{proofOf(8, "a")}
 	w.tick()
 	require.Equal(t, []string{"prove 5"}, w.take())
 }
@@ -128,7 +128,7 @@ func TestAReplicaWantsItsImageUntilItHasCaughtUp(t *testing.T) {
 		"it has no state":         func(w *working) { w.progress.Next, w.images = 1, nil },
 	} {
 		w := newWaryWorking()
-		w.part.wary.seeking.image = 5
+		w.part.byzantine.seeking.image = 5
 		reason(w)
 		w.tick()
 		require.Equal(t, name != "none", receivers[Want](w) != nil, name)
@@ -166,7 +166,7 @@ func TestARoundOfFetchesEndsWithAFailureForEachPeer(t *testing.T) {
 func TestALoanFollowsTheWantAndEndsWithItsTerm(t *testing.T) {
 	w := newWaryWorking()
 	w.images = append(w.images, state.Base{Next: 8})
-	w.part.wary.proofs, w.part.keeping.asked = []state.Proof{proofOf(5, "a"), proofOf(8, "a")}, 8
+	w.part.byzantine.proofs, w.part.keeping.asked = []state.Proof{proofOf(5, "a"), proofOf(8, "a")}, 8
 	lent := func() register.Instance { return w.part.peer(2).loan.image.Next }
 	w.part.Receive(2, Want{5})
 	w.progress.Bytes = 1
@@ -191,7 +191,7 @@ func TestADifferenceIsExactOnlyIfACorrectPeerShowsItsCommand(t *testing.T) {
 		p, _ := newWaryPart()
 		p.peer(2).sums, p.peer(3).sums = shown(6, true), second
 		var e DiffersError
-		require.Equal(t, name != "unknown", p.locateWarily(&e), name)
+		require.Equal(t, name != "unknown", p.locateAmongLiars(&e), name)
 		require.Equal(t, name == "exact", e.Exact, name)
 	}
 }

@@ -37,7 +37,7 @@ type dispute struct {
 // findDispute compares the images of the peers: with the own ones, or with each other if this replica waits
 // for one. Liars alone cannot make it report anything to a replica that keeps up.
 func (p *Part) findDispute(v view) {
-	w, d := p.wary, &p.wary.dispute
+	w, d := p.byzantine, &p.byzantine.dispute
 	var e *DisputeError
 	if d.unconfirmed = min(d.unconfirmed+1, p.silence); p.busy || p.needs(v) <= v.image.Next {
 		d.unconfirmed = 0
@@ -64,7 +64,7 @@ func (p *Part) disputeOfPeers(least register.Instance) *DisputeError {
 		for _, proof := range q.vouched {
 			same, others := p.vouchers(proof), p.dissenters(proof)
 			all := len(same) + len(others)
-			if proof.Image.Next >= least && len(same) <= p.wary.liars && all > p.wary.liars {
+			if proof.Image.Next >= least && len(same) <= p.byzantine.liars && all > p.byzantine.liars {
 				return &DisputeError{Cut: proof.Image.Next, Processes: append(same, others...)}
 			}
 		}

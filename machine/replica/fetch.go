@@ -82,7 +82,7 @@ func (p *Part) needs(v view) register.Instance {
 
 // dropped reports whether some peers have delivered an instance, and none of them keeps it.
 func (p *Part) dropped(l register.Instance) bool {
-	if p.wary != nil {
+	if p.byzantine != nil {
 		return p.droppedWarily(l)
 	}
 	ahead := func(q *peer) bool { return q.up > 0 && q.report.Next > l }

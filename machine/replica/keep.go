@@ -82,8 +82,8 @@ func (p *Part) truncate(v view) {
 	k := &p.keeping
 	k.retain(size{v.applied.Next, v.applied.Bytes}, p.config.RetainBytes)
 	below := min(v.saved(), v.applied.Next, max(k.retained, k.asked))
-	if p.wary != nil {
-		below = min(below, p.wary.stable)
+	if p.byzantine != nil {
+		below = min(below, p.byzantine.certified)
 	}
 	for _, q := range p.peers {
 		l, r := &q.loan, q.report
@@ -96,7 +96,7 @@ func (p *Part) truncate(v view) {
 			below = min(below, l.needs(r))
 		}
 		if q.build.earlier() {
-			below = min(below, q.build.stable)
+			below = min(below, q.build.durable)
 		}
 	}
 	if p.tob.Drop(below) < min(below, k.asked) { // The machine may have been ahead of the broadcast.
@@ -108,7 +108,7 @@ func (p *Part) truncate(v view) {
 // history has passed it.
 func (p *Part) prune(v view) {
 	var lent []state.Base
-	if p.wary != nil {
+	if p.byzantine != nil {
 		lent = p.keptImages(v)
 	}
 	for _, q := range p.peers {

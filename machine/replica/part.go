@@ -40,7 +40,7 @@ type Worker interface {
 
 // Config has the limits of a Part. They may differ between processes.
 type Config struct {
-	// ImageBytes is the least history between two images, or between two Syncs of a Durable machine.
+	// ImageBytes is the least history between two snapshots, or between two Syncs of a Durable machine.
 	ImageBytes int64
 	// RetainBytes is how much of the newest history stays, although an image has it.
 	RetainBytes int64
@@ -62,13 +62,13 @@ type Part struct {
 	worker   Worker // Nil before Start.
 	started  func() // Nil once it was called.
 
-	peers   []*peer // The other replicas.
-	busy    bool    // An image is being written, fetched, installed or restored.
-	syncing bool
-	pause   pause
-	source  source
-	keeping keeping
-	wary    *wary // Nil unless the variant has liars.
+	peers     []*peer // The other replicas.
+	busy      bool    // An image is being written, fetched, installed or restored.
+	syncing   bool
+	pause     pause
+	source    source
+	keeping   keeping
+	byzantine *byzantine // Nil unless the variant has liars.
 }
 
 // peer is the knowledge about another replica.
@@ -170,14 +170,14 @@ func (p *Part) tick() {
 		if q.report.Applied < q.report.Next {
 			q.stuck = min(q.stuck+1, p.silence)
 		}
-		if q.loan.age(); p.wary != nil {
+		if q.loan.age(); p.byzantine != nil {
 			p.ageWarily(q, p.view())
 		}
 		p.compare(q)
 	}
 	p.step()
 	v := p.view()
-	if p.wary != nil {
+	if p.byzantine != nil {
 		p.tickWarily(v)
 	} else {
 		p.want(v)
@@ -217,7 +217,7 @@ func (p *Part) step() {
 	case p.busy:
 	case v.image.Next > v.next:
 		p.install(v.image)
-	case !v.stranded() && p.wary != nil:
+	case !v.stranded() && p.byzantine != nil:
 		p.snapshotAtCut(v)
 	case !v.stranded():
 		p.snapshotIfDue(v)
@@ -225,7 +225,7 @@ func (p *Part) step() {
 		p.busy, p.keeping.saved = true, v.applied.Bytes
 		p.worker.Restore(v.image, p.idle)
 	}
-	if p.wary != nil {
+	if p.byzantine != nil {
 		p.vouch(v)
 	}
 	if !v.stranded() {
@@ -257,7 +257,7 @@ func (p *Part) Receive(from process.ID, m Message) (accepted bool) {
 	if q == nil || p.worker == nil {
 		return true
 	}
-	if p.wary != nil {
+	if p.byzantine != nil {
 		p.receiveWarily(q, m)
 		return true
 	}

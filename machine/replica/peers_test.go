@@ -45,7 +45,7 @@ func newPart() (*Part, *standing) {
 
 func newWaryPart() (*Part, *standing) {
 	p, s := newPart()
-	p.wary = &wary{notary: s, liars: 1, stable: 1}
+	p.byzantine = &byzantine{notary: s, liars: 1, certified: 1}
 	return p, s
 }
 
@@ -101,7 +101,7 @@ func TestTheSourcesOfAnImageTakeTurns(t *testing.T) {
 	require.Empty(t, s.sources)
 	p.peer(2).vouched, p.peer(4).vouched = []state.Proof{proofOf(10, "a")}, []state.Proof{proofOf(10, "a")}
 	for _, failures := range []int{0, 2, 6} {
-		p.wary.seeking.failures = failures
+		p.byzantine.seeking.failures = failures
 		p.fetchProven(9)
 	}
 	require.Equal(t, []process.ID{2, 4, 2}, s.sources)
@@ -170,7 +170,7 @@ func TestOnlyAPeerThatAppliesLendsAnImage(t *testing.T) {
 func TestADisputeIsCertainOnlyWithMoreDissentersThanLiars(t *testing.T) {
 	p, s := newWaryPart()
 	own, other := []state.Proof{proofOf(8, "a")}, []state.Proof{proofOf(8, "b")}
-	p.wary.proofs = own
+	p.byzantine.proofs = own
 	round := func(second, third, fourth []state.Proof) int {
 		p.peer(2).vouched, p.peer(3).vouched, p.peer(4).vouched = second, third, fourth
 		p.findDispute(p.view())

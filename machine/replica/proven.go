@@ -86,22 +86,22 @@ func (p *Part) ahead(l register.Instance) (ahead, keeping int) {
 // truncated history counts, but only once pulling has brought nothing for a time-out.
 func (p *Part) droppedWarily(l register.Instance) bool {
 	ahead, keeping := p.ahead(l)
-	s := &p.wary.seeking
-	return s.next == l && s.stalled >= p.timeout && ahead > max(p.wary.liars, keeping)
+	s := &p.byzantine.seeking
+	return s.next == l && s.stalled >= p.timeout && ahead > max(p.byzantine.liars, keeping)
 }
 
 // seek fetches a confirmed image, if one is needed.
 func (p *Part) seek(v view) {
-	s := &p.wary.seeking
+	s := &p.byzantine.seeking
 	ahead, _ := p.ahead(v.next)
-	if s.stalled = min(s.stalled+1, p.timeout); s.next != v.next || ahead <= p.wary.liars {
+	if s.stalled = min(s.stalled+1, p.timeout); s.next != v.next || ahead <= p.byzantine.liars {
 		s.next, s.stalled = v.next, 0
 	}
 	least := p.needs(v)
 	if !p.busy && least > v.image.Next {
 		p.fetchProven(least)
 	}
-	if least == 0 && !p.busy && ahead <= p.wary.liars {
+	if least == 0 && !p.busy && ahead <= p.byzantine.liars {
 		s.image = 0
 	}
 	if s.image > 0 {
@@ -111,7 +111,7 @@ func (p *Part) seek(v view) {
 
 // fetchProven tries the next source of the newest confirmed image.
 func (p *Part) fetchProven(least register.Instance) {
-	s := &p.wary.seeking
+	s := &p.byzantine.seeking
 	proof, sources := p.confirmed(least)
 	if len(sources) == 0 {
 		p.sendAll(Renew{anyCut})
@@ -119,7 +119,7 @@ func (p *Part) fetchProven(least register.Instance) {
 	}
 	i, _ := slices.BinarySearch(sources, s.source+1)
 	p.busy, s.image, s.source = true, proof.Image.Next, sources[i%len(sources)]
-	p.wary.notary.FetchProven(s.source, proof, s.failures/len(p.peers), func(ok bool) {
+	p.byzantine.notary.FetchProven(s.source, proof, s.failures/len(p.peers), func(ok bool) {
 		if s.failures = min(s.failures+1, maxRound*len(p.peers)); ok {
 			s.failures = 0
 		}
@@ -135,7 +135,7 @@ func (p *Part) confirmed(least register.Instance) (newest state.Proof, sources [
 			if proof.Image.Next < max(least, newest.Image.Next+1) {
 				continue
 			}
-			if all := p.vouchers(proof); len(all) > p.wary.liars {
+			if all := p.vouchers(proof); len(all) > p.byzantine.liars {
 				newest, sources = proof, all
 			}
 		}
@@ -156,7 +156,7 @@ func (p *Part) vouchers(proof state.Proof) (all []process.ID) {
 // lendWarily keeps an image and the history behind it for a peer. It lends only an image that it keeps anyway
 // at that time, so a liar cannot renew a loan that has run out.
 func (p *Part) lendWarily(q *peer, m Want) {
-	w := p.wary
+	w := p.byzantine
 	if q.loan.open() && q.loan.from == m.Least {
 		q.loan.left = p.silence
 	} else if i, found := findProof(w.proofs, m.Least); found {

@@ -74,7 +74,7 @@ func TestALiarDoesNotHoldUpTruncate(t *testing.T) {
 }
 
 // Only p1 and the liar vouch, so no other replica could confirm an image.
-func TestTheHistoryStaysUntilAnImageIsStable(t *testing.T) {
+func TestTheHistoryStaysUntilAnImageIsCertified(t *testing.T) {
 	slow := rig.Change{Parts: func(r *rig.Replica, p *rig.Parts) {
 		if r.Self() == 2 || r.Self() == 4 {
 			p.Notary = unproving{p.Notary}

@@ -30,7 +30,7 @@ func Retrofit(v seasons.Variant, built func(h seasons.Host, p *Part)) seasons.Va
 		p, heard := seasons.Meet[Part](h), hooks.Heard
 		hooks.Heard = func(from process.ID, progress omega.Progress) {
 			if q := p.peer(from); q != nil {
-				q.build.heard, q.build.stable = true, register.Instance(progress.Stable)
+				q.build.heard, q.build.durable = true, register.Instance(progress.Stable)
 			}
 			heard(from, progress)
 		}
@@ -42,7 +42,7 @@ func Retrofit(v seasons.Variant, built func(h seasons.Host, p *Part)) seasons.Va
 // build is the knowledge whether a peer has the part. Only Retrofit fills it.
 type build struct {
 	heard, hasPart bool
-	stable         register.Instance // The peer has delivered all below durably.
+	durable        register.Instance // The peer has delivered all below durably.
 }
 
 func (b build) earlier() bool { return b.heard && !b.hasPart }

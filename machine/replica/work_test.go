@@ -66,7 +66,7 @@ func newWorking(last register.Value) *working {
 
 func newWaryWorking() *working {
 	w := newWorking(nil)
-	w.part.wary = &wary{notary: w, liars: 1, stable: 1}
+	w.part.byzantine = &byzantine{notary: w, liars: 1, certified: 1}
 	return w
 }
 

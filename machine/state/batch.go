@@ -142,8 +142,8 @@ func (b *Batch) end(s Status, value []byte, at tob.Position) {
 	}
 }
 
-// Mark returns the bytes that Durable.Open must return if this batch is the last one to survive. The machine
-// calls it after the last command.
+// Mark returns the applied position, with recent results. Durable.Open must return these bytes if this batch
+// is the last one to survive. The machine calls it after the last command.
 func (b *Batch) Mark() []byte {
 	if b.Next() {
 		panic("Batch.Mark before the last command: expected it after Next has returned false")

@@ -36,7 +36,7 @@ type Head struct {
 	Wary                 Wary
 }
 
-// Wary is the part of a head that only a variant with liars fills.
+// Wary is the part of a head that only a Byzantine variant fills.
 type Wary struct {
 	Cut    register.Instance // The last one.
 	Askers []process.ID      // These have asked for the next cut.

@@ -23,9 +23,9 @@ type Machine interface {
 	Restore(r io.Reader) error
 }
 
-// Image writes a captured state, and releases it. It is called once, concurrently with the methods of the
-// machine and with other images. The writer fails if the image is no longer needed, or the disk is full. An
-// error has the same effect as one of Snapshot.
+// Image is a snapshot: it writes a captured state, and releases it. It is called once, concurrently with the
+// methods of the machine and with other images. The writer fails if the image is no longer needed, or the
+// disk is full. An error has the same effect as one of Snapshot.
 //
 // The encoding must keep every byte of the state. Package encoding/json does not: it replaces those bytes of
 // a string that are no UTF-8.

@@ -31,7 +31,7 @@ type Entry struct {
 	Command []byte
 }
 
-// BeginParcel appends the beginning of a parcel.
+// BeginParcel appends the beginning of a parcel, which is a batch of commands in one message.
 func BeginParcel(b []byte, number uint64) []byte {
 	return binary.AppendUvarint(append(b, parcelFormat), number)
 }

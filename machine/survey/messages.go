@@ -16,7 +16,7 @@ type ID struct {
 	Number      uint64
 }
 
-// Survey is SURVEY. Its sender has delivered all instances below From.
+// Survey is SURVEY, the request of a quorum read. Its sender has delivered all instances below From.
 type Survey struct {
 	ID   ID
 	From register.Instance

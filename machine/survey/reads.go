@@ -15,7 +15,7 @@ type Method string
 // The methods.
 const (
 	ByLease  Method = "lease"  // No message: this process holds the lease.
-	BySurvey Method = "survey" // One round trip to a read quorum of the copies, or reads of the shared disks.
+	BySurvey Method = "survey" // A quorum read: one round trip to the copies, or reads of the shared disks.
 	ByOrder  Method = "order"  // The broadcast of an empty payload.
 )
 

@@ -23,7 +23,7 @@ type status struct {
 	Variant     string  `json:"variant"`
 	Incarnation uint64  `json:"incarnation"`
 	Leader      uint32  `json:"leader"` // 0 if the process knows none.
-	Epoch       uint64  `json:"epoch"`  // How often the leader has recovered.
+	Epoch       uint64  `json:"epoch"`  // The leader's incarnation.
 	FirstBatch  uint64  `json:"firstBatch"`
 	NextBatch   uint64  `json:"nextBatch"`
 	Delivered   uint64  `json:"delivered"` // Messages since the start.

@@ -134,7 +134,7 @@ func (a *attached) owners() (owners []process.ID, err error) {
 	return owners, err
 }
 
-// write replaces this process's block of a key. The file was sealed.
+// write replaces this process's block of a key. The file has its checksum.
 func (a *attached) write(key uint64, file []byte) error {
 	return durable.ReplaceIn(a.root, path.Join(dirOf(a.self), strconv.FormatUint(key, 10)), file)
 }

@@ -21,15 +21,15 @@ const (
 // maxBlock bounds a block's file, in bytes.
 const maxBlock = 256 << 20
 
-// header returns the beginning of a block's file. The caller appends the block and then calls seal.
+// header returns the beginning of a block's file. The caller appends the block and then calls putChecksum.
 func header(key uint64, owner process.ID) []byte {
 	file := binary.BigEndian.AppendUint32([]byte(magic), 0)
 	file = binary.BigEndian.AppendUint64(file, key)
 	return binary.BigEndian.AppendUint32(file, uint32(owner))
 }
 
-// seal puts the checksum into a block's file.
-func seal(file []byte) []byte {
+// putChecksum puts the checksum into a block's file.
+func putChecksum(file []byte) []byte {
 	binary.BigEndian.PutUint32(file[sumAt:], sum(file[keyAt:]))
 	return file
 }

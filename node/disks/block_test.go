@@ -8,7 +8,7 @@ import (
 )
 
 func TestParseBlock(t *testing.T) {
-	file := seal(append(header(1<<40, 7), "block"...))
+	file := putChecksum(append(header(1<<40, 7), "block"...))
 	key, owner, block, wrong := parseBlock(file)
 	require.Empty(t, wrong)
 	require.EqualValues(t, 1<<40, key)
@@ -24,17 +24,17 @@ func TestParseBlock(t *testing.T) {
 	}
 }
 
-// FuzzParseBlock shows that what passes as a block is one that was sealed, to the byte.
+// FuzzParseBlock shows that what passes as a block is one that got its checksum, to the byte.
 func FuzzParseBlock(f *testing.F) {
-	f.Add(seal(header(0, 0)))
-	f.Add(seal(append(header(12, 3), "block"...)))
+	f.Add(putChecksum(header(0, 0)))
+	f.Add(putChecksum(append(header(12, 3), "block"...)))
 	f.Add([]byte(magic))
 	f.Fuzz(func(t *testing.T, file []byte) {
 		key, owner, block, wrong := parseBlock(file)
 		if wrong != "" {
 			return
 		}
-		if again := seal(append(header(key, owner), block...)); !bytes.Equal(file, again) {
+		if again := putChecksum(append(header(key, owner), block...)); !bytes.Equal(file, again) {
 			t.Fatalf("%x is taken for %x", file, again)
 		}
 	})

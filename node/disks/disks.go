@@ -105,7 +105,7 @@ func (d *Disks[B]) Write(disk int, key uint64, block B, done func()) (cancel fun
 	if err != nil {
 		panic("disks: a block cannot be stored: " + err.Error())
 	}
-	seal(encoded)
+	putChecksum(encoded)
 	v := d.volumes[disk]
 	changes := d.sharing.Changed || d.config.Changes != nil && d.config.Changes(block)
 	r := &request{try: func(a *attached) error {

@@ -107,11 +107,11 @@ func writeIdentity(path string, id identity) error {
 		return err
 	}
 	defer root.Close() //nolint:errcheck // All that was written is durable before.
-	return durable.ReplaceIn(root, identityName, append(id.sealed(), '\n'))
+	return durable.ReplaceIn(root, identityName, append(id.checksummed(), '\n'))
 }
 
-// sealed returns the text of the identity with its checksum.
-func (id identity) sealed() []byte {
+// checksummed returns the text of the identity with its checksum.
+func (id identity) checksummed() []byte {
 	open := bytes.TrimSuffix(id.text(), []byte("}"))
 	sum := durable.Checksum(fmt.Appendf(nil, `%s,"checksum":""}`, open))
 	return fmt.Appendf(nil, `%s,"checksum":%q}`, open, sum)

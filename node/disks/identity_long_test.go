@@ -18,10 +18,10 @@ import (
 // Any damage to the disk.json of one of three disks lets a process go on with the others. The report names
 // the file. With the line that it gives, the disk is in use again.
 func TestADamagedIdentityStopsNobody(t *testing.T) {
-	for _, sealed := range []bool{true, false} {
+	for _, checksummed := range []bool{true, false} {
 		paths := format(t, 3)
 		for _, path := range paths {
-			if !sealed {
+			if !checksummed {
 				unsummed(t, filepath.Join(path, "disk.json"))
 			}
 		}
@@ -56,7 +56,7 @@ func TestADamagedIdentityStopsNobody(t *testing.T) {
 				require.True(t, found)
 				require.NoError(t, os.WriteFile(path, []byte(line), 0o600))
 			} else {
-				require.False(t, sealed, "%s", text)
+				require.False(t, checksummed, "%s", text)
 				require.NoError(t, os.WriteFile(path, whole, 0o600))
 			}
 			(<-e.calls)()

@@ -146,7 +146,7 @@ func claim(root *os.Root, id identity) error {
 		}
 	}
 	own := identityName + "." + id.Name
-	if err := durable.ReplaceIn(root, own, append(id.sealed(), '\n')); err != nil {
+	if err := durable.ReplaceIn(root, own, append(id.checksummed(), '\n')); err != nil {
 		return err
 	}
 	if err = root.Link(own, identityName); errors.Is(err, fs.ErrExist) {

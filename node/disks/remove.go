@@ -127,7 +127,7 @@ func (a *attached) raiseFormat(to int) error {
 	if id.Format < to {
 		id.Format = to
 		own := path.Join(dirOf(a.self), identityName)
-		if err := durable.ReplaceIn(a.root, own, append(id.sealed(), '\n')); err != nil {
+		if err := durable.ReplaceIn(a.root, own, append(id.checksummed(), '\n')); err != nil {
 			return err
 		}
 		if err := a.root.Rename(own, identityName); err != nil {
@@ -163,7 +163,7 @@ func (a *attached) lowestFloor(of []process.ID) (uint64, error) {
 }
 
 func (a *attached) setBound(name string, key uint64) error {
-	return durable.ReplaceIn(a.root, path.Join(dirOf(a.self), name), seal(header(key, a.self)))
+	return durable.ReplaceIn(a.root, path.Join(dirOf(a.self), name), putChecksum(header(key, a.self)))
 }
 
 // bound reads the floor or the fence of a process. It is 0 if there is none.

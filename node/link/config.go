@@ -49,7 +49,7 @@ type Config struct {
 	Network Network
 
 	Limits Limits
-	// Wary bounds the cost of a peer that lies (LK7). The Network must have TLS.
+	// Wary bounds the cost of a Byzantine peer, which lies (LK7). The Network must have TLS.
 	Wary bool
 
 	// BackoffStart and BackoffMax bound the wait between attempts to connect, by default 20 ms and 2 s. The

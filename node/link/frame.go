@@ -58,8 +58,8 @@ type frameReader struct {
 	spare      []byte // A free buffer of readBuffer bytes, or nil.
 	batch      []retransmit.Packet
 	// unknown counts the frames that were skipped, because they have a message of a later build.
-	unknown *atomic.Uint64
-	wary    bool // Config.Wary.
+	unknown   *atomic.Uint64
+	byzantine bool // Config.Wary.
 }
 
 func newFrameReader(in io.Reader, c *wire.Codec, maxFrame int) *frameReader {
@@ -75,7 +75,7 @@ func (r *frameReader) next() (batch []retransmit.Packet, size int, err error) {
 	r.batch = r.batch[:0]
 	for {
 		begin := r.start
-		for err == nil && (!r.wary || len(r.batch) < waryBatch) {
+		for err == nil && (!r.byzantine || len(r.batch) < byzantineBatch) {
 			var whole bool
 			if whole, err = r.frame(); !whole {
 				break
@@ -111,7 +111,7 @@ func (r *frameReader) frame() (found bool, err error) {
 	}
 	whole := frameHeader + int(size)
 	share := shareBytes
-	if r.wary && 2*whole < len(r.buf) { // A short value would keep the whole buffer.
+	if r.byzantine && 2*whole < len(r.buf) { // A short value would keep the whole buffer.
 		share = math.MaxInt
 	}
 	p, shared, err := r.codec.DecodePacket(b[frameHeader:whole:whole], share)

@@ -242,7 +242,7 @@ func (l *Links) unwelcome(conn net.Conn, from process.ID, err error) {
 func (l *Links) read(conn net.Conn, from process.ID) error {
 	counters := &l.peer(from).outgoing.counters
 	r := newFrameReader(conn, l.config.Codec, l.config.Limits.MaxFrame)
-	r.unknown, r.wary = &counters.unknown, l.config.Wary
+	r.unknown, r.byzantine = &counters.unknown, l.config.Wary
 	for {
 		batch, size, err := r.next()
 		if err != nil {

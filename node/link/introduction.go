@@ -36,7 +36,7 @@ type Introduction struct {
 	Stable uint64 `json:"stable,omitempty"`
 	// Refusal is why the sender refuses the receiver, empty if it does not.
 	Refusal string `json:"refusal,omitempty"`
-	// Epoch is that of the newest configuration of members that the sender knows.
+	// Epoch is the number of the newest configuration of members that the sender knows.
 	Epoch uint64 `json:"epoch,omitempty"`
 	// Address is where the sender can be dialled.
 	Address string `json:"address,omitempty"`

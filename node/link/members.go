@@ -13,20 +13,20 @@ import (
 // from the cluster. The peer's Config.Removed is then called.
 var ErrRemoved = errors.New("link: removed from the cluster")
 
-// removedMark begins a reason that is ErrRemoved. An answer has no field for it: its layout is released.
-const removedMark = "[removed] "
+// removedPrefix begins a reason that is ErrRemoved. An answer has no field for it: its layout is released.
+const removedPrefix = "[removed] "
 
 // told returns the reason that a peer is told for an error.
 func told(err error) string {
 	if errors.Is(err, ErrRemoved) {
-		return removedMark + err.Error()
+		return removedPrefix + err.Error()
 	}
 	return err.Error()
 }
 
 // refusedBy is called when a peer has told a reason. It calls Config.Removed or Disowned if that is due.
 func (l *Links) refusedBy(err *RefusedError) error {
-	err.Reason, err.Removed = strings.CutPrefix(text.OneLine(err.Reason), removedMark)
+	err.Reason, err.Removed = strings.CutPrefix(text.OneLine(err.Reason), removedPrefix)
 	switch {
 	case err.Removed && l.config.Removed != nil:
 		l.config.Removed(err)

@@ -77,7 +77,7 @@ type outgoing struct {
 	incarnation process.Incarnation // The peer's on conn.
 	lacks       []wire.Tag          // The added types that the peer on conn does not know.
 	secure      SecureConn          // Conn, if it has TLS.
-	sealed      bool                // Unwritten is encrypted already.
+	encrypted   bool                // Unwritten is encrypted already.
 	// queued has the frames that wait to be written, and writing those that are being written: iovecs are
 	// their bytes, of which unwritten are left.
 	queued, writing   queue

@@ -10,8 +10,8 @@ import (
 
 // The bounds of Config.Wary.
 const (
-	// waryBatch is the most packets of one call of Receive. Each may cost the check of a signature.
-	waryBatch = 128
+	// byzantineBatch is the most packets of one call of Receive. Each may cost the check of a signature.
+	byzantineBatch = 128
 	// A peer may greet greetBurst times at once, and then once in greetEvery. A greeting may cost an fsync
 	// and a line in the log.
 	greetBurst = 64

@@ -14,7 +14,7 @@ import (
 	"paxon/wire"
 )
 
-func wary(c *Config) { c.Wary = true }
+func byzantine(c *Config) { c.Wary = true }
 
 // from is a connection from a host, which leaves the lobby when it is closed.
 type from struct {
@@ -73,7 +73,7 @@ func TestLK7GreetingsArePaced(t *testing.T) {
 	require.False(t, a.take(now.Add(greetEvery)))
 
 	r := newRelays(t, 2)
-	p1 := start(t, r, 1, wary)
+	p1 := start(t, r, 1, byzantine)
 	require.True(t, p1.peer(2).greetings.take(now.Add(time.Hour)))
 	start(t, r, 2, nil)
 	p1.awaitLog(t, "refused a process", "p2 greets p1 more than 10 times a second")
@@ -82,17 +82,17 @@ func TestLK7GreetingsArePaced(t *testing.T) {
 func TestLK7BatchesAreShortAndKeepNoBuffer(t *testing.T) {
 	c, err := wire.New(wire.Vmihailenco, tob.Forward{}) // A type whose bytes may stay in the buffer.
 	require.NoError(t, err)
-	many := make([]retransmit.Packet, 3*waryBatch)
+	many := make([]retransmit.Packet, 3*byzantineBatch)
 	for i := range many {
 		many[i] = retransmit.Packet{Seq: uint64(i)}
 	}
 	many[0].Body = tob.Forward{Frames: make([]byte, 2*shareBytes)}
 	r := newFrameReader(bytes.NewReader(frames(t, c, many...)), c, 1<<20)
-	r.wary = true
+	r.byzantine = true
 	for i := range 3 {
 		batch, _, err := r.next()
 		require.NoError(t, err)
-		require.Equal(t, many[i*waryBatch:][:waryBatch], batch)
+		require.Equal(t, many[i*byzantineBatch:][:byzantineBatch], batch)
 		require.False(t, r.shared)
 	}
 }

@@ -19,11 +19,11 @@ const writeAtOnce = 1 << 20
 // loop makes the next ones.
 const flushBytes = 128 << 10
 
-// sealInline is the most bytes that the event loop encrypts for one write, which takes some 20 µs. The writer
-// goroutine encrypts more, sealAtOnce at a time.
+// encryptInline is the most bytes that the event loop encrypts for one write, which takes some 20 µs. The
+// writer goroutine encrypts more, encryptAtOnce at a time.
 const (
-	sealInline = 64 << 10
-	sealAtOnce = 256 << 10
+	encryptInline = 64 << 10
+	encryptAtOnce = 256 << 10
 )
 
 // send queues a packet, or drops it. The error says that the packet can never be sent.
@@ -64,7 +64,7 @@ func (p *outgoing) writeQueued() {
 	if p.write != inline || !p.beginWrite() {
 		return
 	}
-	if p.raw != nil && (p.secure == nil || p.seal()) { // The writer goroutine meets any error again.
+	if p.raw != nil && (p.secure == nil || p.encrypt()) { // The writer goroutine meets any error again.
 		if err := p.raw.Write(p.writeSome); err == nil && len(p.unwritten) == 0 {
 			p.endWrite()
 			return
@@ -74,18 +74,18 @@ func (p *outgoing) writeQueued() {
 	signal(p.wake)
 }
 
-// seal replaces the frames that are being written by their ciphertext, unless they are too many bytes.
-func (p *outgoing) seal() bool {
-	if p.writing.size > sealInline {
+// encrypt replaces the frames that are being written by their ciphertext, unless they are too many bytes.
+func (p *outgoing) encrypt() bool {
+	if p.writing.size > encryptInline {
 		return false
 	}
-	sealed, err := p.secure.Seal(p.unwritten)
+	encrypted, err := p.secure.Seal(p.unwritten)
 	if err != nil {
 		return false
 	}
 	clear(p.iovecs)
-	p.iovecs = append(p.iovecs[:0], sealed)
-	p.unwritten, p.sealed = p.iovecs, true
+	p.iovecs = append(p.iovecs[:0], encrypted)
+	p.unwritten, p.encrypted = p.iovecs, true
 	return true
 }
 
@@ -96,7 +96,7 @@ func (p *outgoing) beginWrite() bool {
 	}
 	p.queued, p.writing = p.writing, p.queued
 	p.iovecs = p.writing.iovecs(p.iovecs[:0])
-	p.unwritten, p.sealed = p.iovecs, false
+	p.unwritten, p.encrypted = p.iovecs, false
 	return true
 }
 
@@ -187,12 +187,12 @@ func (p *outgoing) wrote() [][]byte {
 	return nil
 }
 
-// writeAll writes all bytes, at most writeAtOnce in a call. It reads secure and sealed without the lock,
+// writeAll writes all bytes, at most writeAtOnce in a call. It reads secure and encrypted without the lock,
 // because no other goroutine changes them while the write is handed over.
 func (p *outgoing) writeAll(conn net.Conn, iovecs [][]byte) error {
-	most, seals := writeAtOnce, p.secure != nil && !p.sealed
-	if seals {
-		most = sealAtOnce
+	most, encrypts := writeAtOnce, p.secure != nil && !p.encrypted
+	if encrypts {
+		most = encryptAtOnce
 	}
 	for len(iovecs) > 0 {
 		var together net.Buffers
@@ -202,12 +202,12 @@ func (p *outgoing) writeAll(conn net.Conn, iovecs [][]byte) error {
 			size += len(piece)
 			iovecs = after(iovecs, len(piece))
 		}
-		if seals {
-			sealed, err := p.secure.Seal(together)
+		if encrypts {
+			encrypted, err := p.secure.Seal(together)
 			if err != nil {
 				return err
 			}
-			together = append(together[:0], sealed)
+			together = append(together[:0], encrypted)
 		}
 		if err := conn.SetWriteDeadline(time.Now().Add(p.links.config.WriteTimeout)); err != nil {
 			return err

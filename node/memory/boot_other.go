@@ -2,5 +2,5 @@
 
 package memory
 
-// boot is empty: this system does not name the present run of the machine.
+// boot is empty: this system does not name the present boot of the machine.
 func boot() string { return "" }

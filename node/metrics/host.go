@@ -17,9 +17,9 @@ func collectIdentity(out emitter, cluster, variant string, incarnation process.I
 	out.gauge("paxon_incarnation", "Number of this start of the process.", float64(incarnation))
 }
 
-func collectMembers(out emitter, epoch uint64, members, learners, auxiliaries int) {
+func collectMembers(out emitter, number uint64, members, learners, auxiliaries int) {
 	out.gauge("paxon_configuration_epoch", "Number of the newest configuration that the process knows.",
-		float64(epoch))
+		float64(number))
 	out.gauge("paxon_members", "Processes that vote.", float64(members))
 	out.gauge("paxon_learners", "Processes that deliver, and do not vote.", float64(learners))
 	out.gauge("paxon_auxiliaries", "Processes that vote only while a member is down.", float64(auxiliaries))

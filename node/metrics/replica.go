@@ -13,10 +13,10 @@ type Replica struct {
 	// Applied is the first instance that is not applied, 0 without a valid state. Next is the first that is
 	// not delivered.
 	Applied, Next register.Instance
-	// ImageBytes is the size of the newest image. Written and Fetched count the images since the start.
+	// ImageBytes is the size of the newest snapshot. Written and Fetched count those since the start.
 	ImageBytes       int64
 	Written, Fetched uint64
-	// NeedsImage says that the replica waits for an image, or restores one.
+	// NeedsImage says that the replica waits for a snapshot, or restores one.
 	NeedsImage bool
 	// Blocked is set while one command takes too long.
 	Blocked error

@@ -78,11 +78,11 @@ func (f Files) Expiry() (time.Time, error) {
 
 // credentials are the contents of Files.
 type credentials struct {
-	own   tls.Certificate     // Empty without Cert.
-	chain []*x509.Certificate // Those of own.
-	roots *x509.CertPool      // Nil without CA.
-	end   time.Time           // When they stop working.
-	wary  bool                // A certificate must be good for a single process.
+	own       tls.Certificate     // Empty without Cert.
+	chain     []*x509.Certificate // Those of own.
+	roots     *x509.CertPool      // Nil without CA.
+	end       time.Time           // When they stop working.
+	byzantine bool                // A certificate must be good for a single process.
 }
 
 // watch reads the files, and keeps them current. Fit may be nil; it rejects credentials for their purpose.
@@ -246,7 +246,7 @@ func (c *credentials) verify(chain []*x509.Certificate, usage x509.ExtKeyUsage, 
 		options.Intermediates.AddCert(intermediate)
 	}
 	chains, err := chain[0].Verify(options)
-	if err == nil && c.wary {
+	if err == nil && c.byzantine {
 		err = single(chains)
 	}
 	if err != nil {

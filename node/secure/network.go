@@ -24,9 +24,9 @@ func (f Files) CheckProcess(cluster string, self process.ID) error {
 
 // identity is the process that uses some files.
 type identity struct {
-	cluster string
-	self    process.ID
-	wary    bool // See WaryNetwork.
+	cluster   string
+	self      process.ID
+	byzantine bool // See WaryNetwork.
 }
 
 func (f Files) watchProcess(of identity, log logrus.FieldLogger) (*watched[*credentials], error) {
@@ -49,7 +49,7 @@ func (f Files) watchProcess(of identity, log logrus.FieldLogger) (*watched[*cred
 					"a certificate that a CA in %q has signed, for serverAuth and clientAuth", f.CA))
 			}
 		}
-		if c.wary = of.wary; !c.wary {
+		if c.byzantine = of.byzantine; !c.byzantine {
 			return nil
 		}
 		if err := c.verify(c.chain, x509.ExtKeyUsageClientAuth, ""); err != nil {

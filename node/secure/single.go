@@ -11,16 +11,16 @@ import (
 	"paxon/process"
 )
 
-// WaryNetwork is Network for processes that may lie. It also rejects certificates with which one process
-// could pass for another: see CheckWaryProcess.
+// WaryNetwork is Network for Byzantine processes, which may lie. It also rejects certificates with which one
+// process could pass for another: see CheckWaryProcess.
 func WaryNetwork(
 	inner link.Network, files Files, cluster string, self process.ID, log logrus.FieldLogger,
 ) link.Network {
 	return newNetwork(inner, files, identity{cluster, self, true}, log)
 }
 
-// CheckWaryProcess is CheckProcess for WaryNetwork. The certificate must name no other process, and must not
-// be a CA. No CA above it may name a process.
+// CheckWaryProcess is CheckProcess for the Byzantine processes of WaryNetwork. The certificate must name no
+// other process, and must not be a CA. No CA above it may name a process.
 func (f Files) CheckWaryProcess(cluster string, self process.ID) error {
 	_, err := f.watchProcess(identity{cluster, self, true}, nil)
 	return err

@@ -138,7 +138,7 @@ func TestWhatAFailedForceLeavesIsWrittenAgain(t *testing.T) {
 		for range rng.IntN(10) {
 			require.NoError(t, put(s))
 		}
-		s.marks.pending.Wait()
+		s.watermarks.pending.Wait()
 		fs.mu.Lock()
 		fs.fails, fs.passes = []string{segmentSuffix, newestName}[seed%2], 0
 		fs.mu.Unlock()

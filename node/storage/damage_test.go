@@ -45,7 +45,7 @@ func used(t *testing.T, p process.ID, killed bool) *vfs.MemFS {
 			// Damage to the very last force passes for a torn end, so that one has nothing new.
 			s.Put(1, 600, []byte("p1 de"))
 			forced(t, s)
-			s.marks.pending.Wait()
+			s.watermarks.pending.Wait()
 			crashed := copyOf(fs)
 			require.NoError(t, s.Close())
 			return crashed

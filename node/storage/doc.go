@@ -80,7 +80,7 @@ package storage
 // The entries are in files of equal length, the segments. Those are written in place, so that a force has
 // no length or block list to update. A segment goes through five states:
 //
-//	spare ──1──► prepared ──2──► active ──2──► sealed ──3──► unneeded ──4──► spare
+//	spare ──1──► prepared ──2──► active ──2──► closed ──3──► unneeded ──4──► spare
 //
 //	1  Half of the active segment is written. A spare file gets the name of the next segment, or a new file
 //	   is filled with zeros.
@@ -88,13 +88,13 @@ package storage
 //	3  A next segment begins, and this one has no live record and nothing that the history needs.
 //	4  The header of that next segment is durable. The file is removed if there are enough spare ones.
 //
-// Each segment begins with a header. It lists the sealed segments that belong to the log. Of each it has
+// Each segment begins with a header. It lists the closed segments that belong to the log. Of each it has
 // the exact length, the highest instance whose batch or index record is there, and whether it may hold
-// live records. It also has the keys below which each space was forgotten. If too many sealed segments
+// live records. It also has the keys below which each space was forgotten. If too many closed segments
 // hold live records, a new segment begins with copies of those in the emptiest ones.
 //
 // No caller waits for a new segment, unless live records are copied. The next file is prepared in the
-// background. A segment with little room left is sealed between two forces, and the header of the next one
+// background. A segment with little room left is closed between two forces, and the header of the next one
 // is forced with what is put next.
 //
 // The format is that of Pebble's log: blocks of 32 KiB, made of chunks. A chunk has a checksum and the
@@ -138,7 +138,7 @@ package storage
 // # What a start does
 //
 // Open finds the newest segment that has a header. A prepared file may come behind that one, and Open
-// looks through it for remains. It then reads the sealed segments that may hold live records, and the
+// looks through it for remains. It then reads the closed segments that may hold live records, and the
 // newest one up to its end. So it takes no longer for a longer history. It sets the rows of all index
 // records again, and drops later rows: their batches need not be durable.
 //
@@ -164,8 +164,8 @@ package storage
 //
 //	where                                what is noticed
 //	small files, and history/            any damage, when they are read: they have checksums
-//	sealed segment with live records     any damage, at Open: its length is known
-//	sealed segment with batches only     at Open, that it is missing or was cut; the rest when it is read
+//	closed segment with live records     any damage, at Open: its length is known
+//	closed segment with batches only     at Open, that it is missing or was cut; the rest when it is read
 //	active segment, after a Close        any damage, at Open
 //	active segment, after a crash        any damage before the last force and any cut of its file, at Open
 //

@@ -49,7 +49,7 @@ func TestCutOfAnEarlierBuild(t *testing.T) {
 		}
 	})
 	path, m := newestFile(t, fs)
-	require.Equal(t, mark{number: 1}, m)
+	require.Equal(t, watermark{number: 1}, m)
 	after := copyOf(fs)
 	for length := int64(1); length < end; length += 307 {
 		cut(t, after, path, length)

@@ -28,21 +28,21 @@ func requireCorrupt(t *testing.T, fs vfs.FS, file string, args ...any) {
 	require.Equal(t, file, corrupt.File, args...)
 }
 
-// newestFile returns the path of the segment that the file newest tells of, and the mark. The path is
+// newestFile returns the path of the segment that the file newest tells of, and the watermark. The path is
 // empty if there is none.
-func newestFile(t *testing.T, fs *vfs.MemFS) (path string, m mark) {
+func newestFile(t *testing.T, fs *vfs.MemFS) (path string, m watermark) {
 	t.Helper()
 	names, err := fs.List(testDir)
 	if err != nil || len(names) == 0 {
 		return "", m
 	}
-	n, err := openMarkFile(fs, testDir+"/"+newestName)
+	n, err := openWatermarkFile(fs, testDir+"/"+newestName)
 	require.NoError(t, err)
 	require.NoError(t, n.Close())
-	if n.mark.number == 0 {
+	if n.watermark.number == 0 {
 		return "", m
 	}
-	return testDir + "/" + logName + "/" + fileName(n.mark.number, segmentSuffix), n.mark
+	return testDir + "/" + logName + "/" + fileName(n.watermark.number, segmentSuffix), n.watermark
 }
 
 // requireCutMissed cuts the last segment of a copy of a file system somewhere. It requires that Open
@@ -132,7 +132,7 @@ func TestACheckpointTellsTheEnd(t *testing.T) {
 	s.History.Append([]byte("batch"), false)
 	require.NoError(t, forceHistory(s.History))
 	end := s.forcer.log.w.synced
-	s.marks.pending.Wait()
+	s.watermarks.pending.Wait()
 	killed := copyOf(fs)
 	require.NoError(t, s.Close())
 	path, m := newestFile(t, killed)

@@ -5,8 +5,8 @@ import (
 	"fmt"
 )
 
-// sealedSegment is a sealed segment, as the header of a newer one lists it.
-type sealedSegment struct {
+// closedSegment is a closed segment, as the header of a newer one lists it.
+type closedSegment struct {
 	number       uint32
 	length       int64  // Exact, in bytes.
 	lastInstance uint64 // See segment.
@@ -27,16 +27,16 @@ type floor struct {
 type header struct {
 	number uint32
 	first  uint64          // No batch of an instance below this one is needed.
-	sealed []sealedSegment // The other segments of the log, oldest first.
+	closed []closedSegment // The other segments of the log, oldest first.
 	floors []floor
 }
 
 func (h header) encode() []byte {
 	p := binary.LittleEndian.AppendUint32([]byte{kindHeader, FormatVersion}, h.number)
 	p = binary.LittleEndian.AppendUint64(p, h.first)
-	p = binary.AppendUvarint(p, uint64(len(h.sealed)))
-	before := sealedSegment{}
-	for _, s := range h.sealed {
+	p = binary.AppendUvarint(p, uint64(len(h.closed)))
+	before := closedSegment{}
+	for _, s := range h.closed {
 		flagged := uint64(s.length) << 1
 		if s.live {
 			flagged |= 1
@@ -60,17 +60,17 @@ func decodeHeader(p []byte) (header, error) {
 			"format %d is expected", kind, format, FormatVersion)
 	}
 	h := header{number: d.uint32(), first: d.uint64()}
-	before := sealedSegment{}
+	before := closedSegment{}
 	for n := d.uvarint(); n > 0 && d.err == nil; n-- {
 		number, flagged, last := uint32(d.uvarint()), d.uvarint(), uint64(d.varint())
-		s := sealedSegment{
+		s := closedSegment{
 			number: before.number + number, length: int64(flagged >> 1),
 			lastInstance: before.lastInstance + last, live: flagged&1 > 0,
 		}
 		if d.err == nil && s.number <= before.number {
 			d.err = fmt.Errorf("a header that lists segment %d behind %d", s.number, before.number)
 		}
-		h.sealed = append(h.sealed, s)
+		h.closed = append(h.closed, s)
 		before = s
 	}
 	for n := d.uvarint(); n > 0 && d.err == nil; n-- {

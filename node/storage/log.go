@@ -19,8 +19,8 @@ type forcedLog struct {
 
 	// The segments by state, see segment.
 	active      *segment   // Its number is 0 before the first one.
-	sealed      []*segment // Oldest first.
-	sealedBytes int64
+	closed      []*segment // Oldest first.
+	closedBytes int64
 	unneeded    []*segment
 
 	headerOnly    bool // The active segment has only its header and copied records.
@@ -29,7 +29,7 @@ type forcedLog struct {
 
 	// onDurable gets how far the log is durable. It is called after the first force of each segment, and
 	// at checkpoints of the history.
-	onDurable  func(m mark, newSegment bool)
+	onDurable  func(m watermark, newSegment bool)
 	checkpoint bool // The next force is one of these.
 
 	file     vfs.File // Of the active segment.
@@ -42,7 +42,7 @@ type forcedLog struct {
 // openLog recovers the log in dir. It changes nothing that can be read. The caller must call startWriting
 // before it adds anything.
 func openLog(
-	fs vfs.FS, dir string, opts Options, known mark, onDurable func(m mark, newSegment bool),
+	fs vfs.FS, dir string, opts Options, known watermark, onDurable func(m watermark, newSegment bool),
 ) (*forcedLog, error) {
 	r, err := recoverLog(fs, dir, known, opts.Reading)
 	if err != nil {
@@ -59,7 +59,7 @@ func openLog(
 	}
 	l.fsyncs.origin = time.Now()
 	if n := len(r.segments); n > 0 {
-		l.sealed, l.active, l.remains = r.segments[:n-1], r.segments[n-1], r.remains
+		l.closed, l.active, l.remains = r.segments[:n-1], r.segments[n-1], r.remains
 		err := l.resume(r.proven)
 		if err == nil && known.fileBytes == 0 {
 			err = l.requireWholeFile()
@@ -68,15 +68,15 @@ func openLog(
 			return nil, l.closeAfter(err)
 		}
 	}
-	for _, s := range l.sealed {
-		l.sealedBytes += s.length
+	for _, s := range l.closed {
+		l.closedBytes += s.length
 	}
 	return l, nil
 }
 
 // has reports whether the log includes the segment of that number.
 func (l *forcedLog) has(number uint32) bool {
-	return number == l.active.number || segmentOf(l.sealed, number) != nil
+	return number == l.active.number || segmentOf(l.closed, number) != nil
 }
 
 // add appends e. It returns the position of e in the active segment, and how many bytes of e come before
@@ -141,12 +141,12 @@ func (l *forcedLog) sync() error {
 	l.w.synced = l.w.position()
 	if !l.headerPending {
 		if l.checkpoint {
-			l.onDurable(l.mark(), false)
+			l.onDurable(l.watermark(), false)
 			l.checkpoint = false
 		}
 		return nil
 	}
-	l.onDurable(l.mark(), true)
+	l.onDurable(l.watermark(), true)
 	l.headerPending, l.checkpoint = false, false
 	for _, s := range l.unneeded {
 		l.files.forget(s.number)

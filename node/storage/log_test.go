@@ -31,8 +31,8 @@ func TestSegmentsOutliveTheirListing(t *testing.T) {
 	}))
 	require.NoError(t, fs.MkdirAll("log", 0o755))
 	begun := uint32(0)
-	l, err := openLog(fs, "log", Options{SegmentBytes: 1 << 10}.withDefaults(), mark{},
-		func(m mark, _ bool) {
+	l, err := openLog(fs, "log", Options{SegmentBytes: 1 << 10}.withDefaults(), watermark{},
+		func(m watermark, _ bool) {
 			require.True(t, headerForced.Load())
 			begun = m.number
 		})

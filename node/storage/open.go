@@ -93,7 +93,7 @@ func (s *Storage) open(id Identity, opts Options) error {
 		return err
 	}
 	if !opts.Volatile {
-		if s.marks, err = openMarkFile(s.fs, s.path(newestName)); err != nil {
+		if s.watermarks, err = openWatermarkFile(s.fs, s.path(newestName)); err != nil {
 			return withRemedy(err, "if no other file is damaged, remove this one: "+
 				"the log then counts as it is found")
 		}
@@ -116,23 +116,23 @@ func (s *Storage) open(id Identity, opts Options) error {
 
 // startWriting makes the log ready for new entries. Then it makes the new incarnation durable.
 func (s *Storage) startWriting(log *forcedLog, opts Options) error {
-	if s.marks != nil {
-		if err := s.marks.create(); err != nil {
+	if s.watermarks != nil {
+		if err := s.watermarks.create(); err != nil {
 			return err
 		}
 	}
 	if log.remains {
 		// The remains are overwritten next. If that fails, Linux may show zeros that are not on the disk.
 		// The next start must know that it cannot trust them.
-		if err := s.marks.writeNow(log.mark()); err != nil {
+		if err := s.watermarks.writeNow(log.watermark()); err != nil {
 			return err
 		}
 	}
 	if err := log.startWriting(opts.Prepared); err != nil {
 		return err
 	}
-	if s.marks != nil {
-		if err := s.marks.writeNow(log.mark()); err != nil {
+	if s.watermarks != nil {
+		if err := s.watermarks.writeNow(log.watermark()); err != nil {
 			return err
 		}
 	}
@@ -142,7 +142,7 @@ func (s *Storage) startWriting(log *forcedLog, opts Options) error {
 	return s.identity.change(func(f *identityFile) {
 		f.Incarnation++
 		f.CrashStop = opts.Volatile
-		if s.marks != nil {
+		if s.watermarks != nil {
 			f.Segment = log.active.number
 		}
 		f.Directory = cmp.Or(f.Directory, rand.Text())
@@ -186,9 +186,9 @@ func (s *Storage) identify(id Identity, volatile bool) error {
 // counts as durable. So a missing segment is noticed.
 func (s *Storage) openLog(fs vfs.FS, opts Options) (*forcedLog, error) {
 	dir := s.path(logName)
-	known := mark{number: s.identity.file.Segment} // Older builds write it whenever a segment begins.
-	if s.marks != nil && s.marks.mark.number >= known.number {
-		known = s.marks.mark
+	known := watermark{number: s.identity.file.Segment} // Older builds write it whenever a segment begins.
+	if s.watermarks != nil && s.watermarks.watermark.number >= known.number {
+		known = s.watermarks.watermark
 	}
 	if known.number == 0 {
 		if err := durable.MakeDir(s.fs, dir); err != nil {
@@ -199,9 +199,9 @@ func (s *Storage) openLog(fs vfs.FS, opts Options) (*forcedLog, error) {
 	} else if !found {
 		return nil, &CorruptError{File: dir, What: "the log is missing, though the process used it"}
 	}
-	return openLog(fs, dir, opts, known, func(m mark, newSegment bool) {
-		if s.marks != nil && (newSegment || !s.marks.writing.Load()) {
-			s.marks.writeAsync(m, s.failure.set)
+	return openLog(fs, dir, opts, known, func(m watermark, newSegment bool) {
+		if s.watermarks != nil && (newSegment || !s.watermarks.writing.Load()) {
+			s.watermarks.writeAsync(m, s.failure.set)
 		}
 	})
 }

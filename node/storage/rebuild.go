@@ -47,7 +47,7 @@ func (x *historyIndex) rebuildRows(table *rowTable, dir string) error {
 		return table.set(x.next-1, []row{{}})
 	}
 	next := x.log.first
-	for _, s := range append(slices.Clone(x.log.sealed), x.log.active) {
+	for _, s := range append(slices.Clone(x.log.closed), x.log.active) {
 		if err := x.rebuildFrom(s, table, &next); err != nil {
 			return err
 		}

@@ -17,21 +17,21 @@ type recovered struct {
 	remains  bool       // A crash left chunks of the last segment behind its end.
 }
 
-// recovery reads a log, and changes nothing. Of the sealed segments it reads only those that may have live
+// recovery reads a log, and changes nothing. Of the closed segments it reads only those that may have live
 // records, so that it takes no longer for a longer history.
 type recovery struct {
 	fs         vfs.FS
 	dir        string
-	known      mark     // How far the log was durable. Zero if none was begun.
-	numbers    []uint32 // Of all files that are segments, ascending.
-	lastRecord int64    // The position of the record that was read last.
+	known      watermark // How far the log was durable. Zero if none was begun.
+	numbers    []uint32  // Of all files that are segments, ascending.
+	lastRecord int64     // The position of the record that was read last.
 	recovered
 }
 
 // recoverLog reads the log in dir. It must reach at least as far as known says. After each segment it
 // calls reading, if that is not nil, with how many were read and how many it must read.
 func recoverLog(
-	fs vfs.FS, dir string, known mark, reading func(segments, of int),
+	fs vfs.FS, dir string, known watermark, reading func(segments, of int),
 ) (recovered, error) {
 	r := recovery{
 		fs: fs, dir: dir, known: known, recovered: recovered{live: newLiveIndex(), first: 1},
@@ -57,11 +57,11 @@ func recoverLog(
 	r.first = max(newest.first, 1)
 	read := func(segments int) {
 		if reading != nil {
-			reading(segments, len(newest.sealed)+1)
+			reading(segments, len(newest.closed)+1)
 		}
 	}
-	for i, s := range newest.sealed {
-		if err := r.readSealed(s); err != nil {
+	for i, s := range newest.closed {
+		if err := r.readClosed(s); err != nil {
 			return recovered{}, err
 		}
 		read(i + 1)
@@ -69,7 +69,7 @@ func recoverLog(
 	if err := r.readNewest(newest.number); err != nil {
 		return recovered{}, err
 	}
-	read(len(newest.sealed) + 1)
+	read(len(newest.closed) + 1)
 	return r.recovered, nil
 }
 
@@ -139,8 +139,8 @@ func (r *recovery) readHeader(number uint32) (h header, ok bool, err error) {
 	return h, true, nil
 }
 
-// readSealed adds a sealed segment to the log, and reads it if it may have live records.
-func (r *recovery) readSealed(s sealedSegment) error {
+// readClosed adds a closed segment to the log, and reads it if it may have live records.
+func (r *recovery) readClosed(s closedSegment) error {
 	if _, ok := slices.BinarySearch(r.numbers, s.number); !ok {
 		return r.corrupt(s.number, 0, "the segment is missing")
 	}

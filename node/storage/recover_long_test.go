@@ -14,7 +14,7 @@ import (
 func TestFlippedBitsInLongSegments(t *testing.T) {
 	s := newSample(t, 40<<10, 36<<10, 2)
 	require.NotEmpty(t, s.older)
-	for i, o := range append(slices.Clone(s.older), sealedSegment{number: s.newest, length: s.start}) {
+	for i, o := range append(slices.Clone(s.older), closedSegment{number: s.newest, length: s.start}) {
 		harmless := map[int64]bool{}
 		for at := int64(i); at < o.length; at += 31 {
 			if s.requireDetected(t, o.number, at*8+at%8, o.length) {

@@ -16,7 +16,7 @@ import (
 type sample struct {
 	fs          *vfs.MemFS
 	newest      uint32
-	older       []sealedSegment
+	older       []closedSegment
 	start, end  int64    // of the last force, in the newest segment
 	full, short []string // The records with and without the last force.
 }
@@ -44,10 +44,10 @@ func newSample(t *testing.T, size, end int64, segments int) sample {
 	s := sample{fs: vfs.NewCrashableMem()}
 	require.NoError(t, s.fs.MkdirAll("log", 0o755))
 	opts := Options{SegmentBytes: size}.withDefaults()
-	l, err := openLog(s.fs, "log", opts, mark{}, func(mark, bool) {})
+	l, err := openLog(s.fs, "log", opts, watermark{}, func(watermark, bool) {})
 	require.NoError(t, err)
 	require.NoError(t, l.startWriting(0))
-	for i := uint64(0); len(l.sealed) < segments-1 || l.w.position() < end; i++ {
+	for i := uint64(0); len(l.closed) < segments-1 || l.w.position() < end; i++ {
 		s.start, s.short = l.w.position(), describe(t, s.fs, l.live)
 		forceEntries(
 			t, l,
@@ -56,7 +56,7 @@ func newSample(t *testing.T, size, end int64, segments int) sample {
 		)
 	}
 	s.newest, s.end, s.full = l.active.number, l.w.position(), describe(t, s.fs, l.live)
-	s.older = l.header().sealed
+	s.older = l.header().closed
 	require.NoError(t, l.Close())
 	return s
 }
@@ -71,7 +71,7 @@ func (s sample) flip(t *testing.T, number uint32, bit int64) ([]string, error) {
 	invert := func(b []byte) { b[bit/8] ^= 1 << (bit % 8) }
 	change(t, s.fs, s.path(number), invert)
 	defer change(t, s.fs, s.path(number), invert)
-	r, err := recoverLog(s.fs, "log", mark{number: s.newest}, nil)
+	r, err := recoverLog(s.fs, "log", watermark{number: s.newest}, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -109,7 +109,7 @@ func TestTruncatedSegments(t *testing.T) {
 		for cut := range s.end {
 			fs := copyOf(s.fs)
 			change(t, fs, s.path(number), func(b []byte) { clear(b[s.end-cut:]) })
-			r, err := recoverLog(fs, "log", mark{number: s.newest}, nil)
+			r, err := recoverLog(fs, "log", watermark{number: s.newest}, nil)
 			var corrupt *CorruptError
 			switch {
 			case errors.As(err, &corrupt):
@@ -124,7 +124,7 @@ func TestTruncatedSegments(t *testing.T) {
 	}
 	fs := copyOf(s.fs)
 	change(t, fs, s.path(s.newest), func(b []byte) { clear(b) })
-	_, err := recoverLog(fs, "log", mark{number: s.newest}, nil)
+	_, err := recoverLog(fs, "log", watermark{number: s.newest}, nil)
 	var corrupt *CorruptError
 	require.ErrorAs(t, err, &corrupt)
 	require.Equal(t, s.path(s.newest), corrupt.File)
@@ -142,7 +142,7 @@ func TestSegmentBeingBegun(t *testing.T) {
 		require.NoError(t, err)
 		_, err = f.Write(bytes.Clone(content))
 		require.NoError(t, closeAfter(err, f))
-		r, err := recoverLog(fs, "log", mark{number: s.newest}, nil)
+		r, err := recoverLog(fs, "log", watermark{number: s.newest}, nil)
 		require.NoError(t, err)
 		require.Equal(t, s.full, describe(t, fs, r.live))
 	}
@@ -150,7 +150,7 @@ func TestSegmentBeingBegun(t *testing.T) {
 
 func FuzzSegment(f *testing.F) {
 	f.Add([]byte{}, []byte{kindPut, 1, 2, 3})
-	f.Add([]byte("garbage"), header{number: 1, sealed: []sealedSegment{{3, 4, 5, true}}}.encode())
+	f.Add([]byte("garbage"), header{number: 1, closed: []closedSegment{{3, 4, 5, true}}}.encode())
 	f.Fuzz(func(t *testing.T, raw, payload []byte) {
 		// First the payload in valid chunks, between a valid header and raw bytes. Then raw bytes alone.
 		fs := vfs.NewMem()
@@ -179,7 +179,7 @@ func FuzzSegment(f *testing.F) {
 
 func requireNoSurprise(t *testing.T, fs vfs.FS) {
 	t.Helper()
-	if _, err := recoverLog(fs, "log", mark{number: 1}, nil); err != nil {
+	if _, err := recoverLog(fs, "log", watermark{number: 1}, nil); err != nil {
 		var corrupt *CorruptError
 		require.ErrorAs(t, err, &corrupt)
 	}

@@ -19,8 +19,8 @@ type remains struct {
 // end.
 func remainsOf(r io.ReaderAt, number uint32, end int64) (found remains, err error) {
 	block := make([]byte, blockBytes)
-	var mark [4]byte
-	binary.LittleEndian.PutUint32(mark[:], number)
+	var pattern [4]byte
+	binary.LittleEndian.PutUint32(pattern[:], number)
 	for base := end - end%blockBytes; ; base += blockBytes {
 		n, err := r.ReadAt(block, base)
 		if err != nil && !errors.Is(err, io.EOF) {
@@ -28,7 +28,7 @@ func remainsOf(r io.ReaderAt, number uint32, end int64) (found remains, err erro
 		}
 		from := max(end-base, 0)
 		for p := from; p+headerBytes <= int64(n); p++ {
-			skip := bytes.Index(block[p+7:n], mark[:])
+			skip := bytes.Index(block[p+7:n], pattern[:])
 			if skip < 0 {
 				break
 			}

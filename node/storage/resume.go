@@ -78,7 +78,7 @@ func (l *forcedLog) startWriting(prepared int) error {
 		err = l.spares.tidy(l.has, l.active.number)
 	}
 	if err == nil {
-		err = l.shrinkSealed()
+		err = l.shrinkClosed()
 	}
 	if err == nil {
 		err = durable.SyncDir(l.fs, l.dir)
@@ -112,10 +112,10 @@ func (l *forcedLog) clearEnd() error {
 	return fillZeros(l.file, io.NewOffsetWriter(l.file, l.active.length), to-l.active.length)
 }
 
-// shrinkSealed frees room at the end of sealed segments. Older builds began a segment at each start, and
+// shrinkClosed frees room at the end of closed segments. Older builds began a segment at each start, and
 // so left nearly empty ones. These stay as long as the history needs a batch in them.
-func (l *forcedLog) shrinkSealed() error {
-	for _, s := range l.sealed {
+func (l *forcedLog) shrinkClosed() error {
+	for _, s := range l.closed {
 		path := l.files.path(s.number)
 		info, err := l.fs.Stat(path)
 		if err != nil {
@@ -144,9 +144,9 @@ func (l *forcedLog) shrinkSealed() error {
 	return nil
 }
 
-// mark returns how far the log is durable.
-func (l *forcedLog) mark() mark {
-	m := mark{number: l.active.number, end: l.w.synced, fileBytes: l.size, remains: l.remains}
+// watermark returns how far the log is durable.
+func (l *forcedLog) watermark() watermark {
+	m := watermark{number: l.active.number, end: l.w.synced, fileBytes: l.size, remains: l.remains}
 	if l.spares.unfilled {
 		m.fileBytes = 0
 	}

@@ -25,7 +25,7 @@ func (l *forcedLog) rollEarly() error {
 	return l.roll()
 }
 
-// roll seals the active segment and begins the next one.
+// roll closes the active segment and begins the next one.
 func (l *forcedLog) roll() error {
 	if !l.durable() {
 		if err := l.sync(); err != nil {
@@ -38,8 +38,8 @@ func (l *forcedLog) roll() error {
 	if err := file.Close(); err != nil {
 		return err
 	}
-	l.sealed = append(l.sealed, l.active)
-	l.sealedBytes += l.active.length
+	l.closed = append(l.closed, l.active)
+	l.closedBytes += l.active.length
 	return l.beginSegment(l.active.number + 1)
 }
 
@@ -60,14 +60,14 @@ func (l *forcedLog) beginSegment(number uint32) error {
 	return l.copyEmptiest()
 }
 
-// dropUnneeded takes the segments that are not needed off the list of sealed ones.
+// dropUnneeded takes the segments that are not needed off the list of closed ones.
 func (l *forcedLog) dropUnneeded() {
-	l.sealed = slices.DeleteFunc(l.sealed, func(s *segment) bool {
+	l.closed = slices.DeleteFunc(l.closed, func(s *segment) bool {
 		if s.needed(l.first) {
 			return false
 		}
 		l.unneeded = append(l.unneeded, s)
-		l.sealedBytes -= s.length
+		l.closedBytes -= s.length
 		return true
 	})
 }
@@ -75,10 +75,10 @@ func (l *forcedLog) dropUnneeded() {
 func (l *forcedLog) header() header {
 	h := header{
 		number: l.active.number, first: l.first, floors: l.live.floors(),
-		sealed: make([]sealedSegment, 0, len(l.sealed)),
+		closed: make([]closedSegment, 0, len(l.closed)),
 	}
-	for _, s := range l.sealed {
-		h.sealed = append(h.sealed, sealedSegment{s.number, s.length, s.lastInstance, s.liveRecords > 0})
+	for _, s := range l.closed {
+		h.closed = append(h.closed, closedSegment{s.number, s.length, s.lastInstance, s.liveRecords > 0})
 	}
 	return h
 }
@@ -86,7 +86,7 @@ func (l *forcedLog) header() header {
 // copyEmptiest copies the live records of the segments with the fewest bytes of them.
 func (l *forcedLog) copyEmptiest() error {
 	var emptiest []*segment
-	for _, s := range l.sealed {
+	for _, s := range l.closed {
 		if s.liveRecords > 0 {
 			emptiest = append(emptiest, s)
 		}

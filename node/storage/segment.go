@@ -8,12 +8,12 @@ import (
 	"strings"
 )
 
-// segment is one file of the log. It is prepared, active, sealed, unneeded and spare, one after the other;
+// segment is one file of the log. It is prepared, active, closed, unneeded and spare, one after the other;
 // doc.go draws that. A prepared file is with spares.preparing, and spare ones are in spares.names. The
 // others are with the forcedLog.
 type segment struct {
 	number       uint32
-	length       int64  // In bytes, once it is sealed.
+	length       int64  // In bytes, once it is closed.
 	liveRecords  int    // How many live records it has,
 	liveBytes    int64  // and how many bytes they take.
 	lastInstance uint64 // The highest one whose batch or index record it has, 0 if there is none.

@@ -91,10 +91,10 @@ func (d *Stopped) lock() error {
 func (d *Stopped) open(opts Options) (err error) {
 	s := d.storage
 	s.fs = readOnlyFS{s.fs}
-	if s.marks, err = openMarkFile(s.fs, s.path(newestName)); err != nil {
+	if s.watermarks, err = openWatermarkFile(s.fs, s.path(newestName)); err != nil {
 		return err
 	}
-	d.closers = append(d.closers, s.marks)
+	d.closers = append(d.closers, s.watermarks)
 	log, err := s.openLog(s.fs, opts)
 	if err != nil {
 		return err

@@ -32,8 +32,8 @@ type Storage struct {
 	dir         string
 	lock        io.Closer
 	identity    identity
-	marks       *markFile // Nil for a crash-stop process.
-	recordsForm string    // What Stamp writes.
+	watermarks  *watermarkFile // Nil for a crash-stop process.
+	recordsForm string         // What Stamp writes.
 	incarnation process.Incarnation
 	directory   string
 	failure     *failure
@@ -74,8 +74,8 @@ func (s *Storage) Close() error {
 		err = s.writeEnd()
 		err = closeAfter(closeAfter(err, s.forcer.log), s.forcer.history.table)
 	}
-	if s.marks != nil {
-		err = closeAfter(err, s.marks)
+	if s.watermarks != nil {
+		err = closeAfter(err, s.watermarks)
 	}
 	return closeAfter(err, s.lock)
 }
@@ -83,12 +83,12 @@ func (s *Storage) Close() error {
 // writeEnd makes durable all that was put and appended, and writes down where the log ends. Nothing else
 // may use the log.
 func (s *Storage) writeEnd() error {
-	if s.marks == nil || s.failure.get() != nil {
+	if s.watermarks == nil || s.failure.get() != nil {
 		return nil //nolint:nilerr // The failure was reported.
 	}
 	s.forcer.add(entry{kind: kindRecordRows})
 	if _, err := s.forcer.write([]*work{s.forcer.adding}, true); err != nil {
 		return err
 	}
-	return s.marks.writeNow(s.forcer.log.mark())
+	return s.watermarks.writeNow(s.forcer.log.watermark())
 }

@@ -135,7 +135,7 @@ func (f *forcer) publish(synced bool) {
 		forces++
 	}
 	f.stats = Stats{
-		Segments: len(f.log.sealed) + 1, Bytes: f.log.sealedBytes + f.log.w.position(),
+		Segments: len(f.log.closed) + 1, Bytes: f.log.closedBytes + f.log.w.position(),
 		Records: f.log.live.count, RecordBytes: f.log.live.bytes, Forces: forces,
 	}
 }

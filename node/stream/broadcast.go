@@ -57,9 +57,9 @@ func (s *Stream) broadcast(
 	if err := s.admit(ctx, payloads); err != nil {
 		return 0, 0, err
 	}
-	first, epoch, left := s.log.Held(), s.log.Epoch(), payloads
+	first, term, left := s.log.Held(), s.log.Epoch(), payloads
 	err = s.until(ctx, func() (bool, error) {
-		if s.log.Epoch() != epoch {
+		if s.log.Epoch() != term {
 			return false, ErrUnknown
 		}
 		left = left[s.log.Append(left...):]

@@ -55,7 +55,7 @@ func (s *Stream) detect() {
 	}
 }
 
-// elect begins an epoch if there is no leader, and all processes before this one are suspected.
+// elect begins a term if there is no leader, and all processes before this one are suspected.
 func (s *Stream) elect() (began bool) {
 	if leader := s.log.Leader(); leader == s.config.Process || leader != 0 && !s.suspects(leader) {
 		return false

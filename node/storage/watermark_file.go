@@ -15,16 +15,16 @@ import (
 	"paxon/node/durable"
 )
 
-// mark says how far the log is known to be durable.
-type mark struct {
+// watermark says how far the log is known to be durable.
+type watermark struct {
 	number    uint32 // Of the newest segment whose header is durable, 0 before the first one.
 	end       int64  // So many bytes of that segment are durable. 0 if that is not known.
 	fileBytes int64  // The files of that and later segments are at least so long. 0 if that is not known.
 	remains   bool   // The disk may have old chunks of that segment behind its end, even if none can be read.
 }
 
-// markFile is the file newest, which has a mark. It is overwritten in place. To replace it would make a
-// new file, which takes a file system longer the more files were removed in the last seconds.
+// watermarkFile is the file newest, which has a watermark. It is overwritten in place. To replace it would
+// make a new file, which takes a file system longer the more files were removed in the last seconds.
 //
 //	slot = number of the segment (4) · checksum of that (4)
 //	       · sequence (4) · end (8) · fileBytes (8) · remains (1) · checksum of all (4)
@@ -33,7 +33,7 @@ type mark struct {
 // read and write only the first 8 bytes of a slot. Behind what they have written, the checksum of all is
 // wrong, and the rest does not count. Still older builds have no such file. Then Open goes by
 // identity.json, which has the newest segment at the last start, and makes the file.
-type markFile struct {
+type watermarkFile struct {
 	fs      vfs.FS
 	path    string
 	file    vfs.File       // Nil before create, if there is none.
@@ -42,23 +42,23 @@ type markFile struct {
 	writing atomic.Bool    // Whether that goes on.
 }
 
-// slot is a mark in one of the two places of the file.
+// slot is a watermark in one of the two places of the file.
 type slot struct {
-	mark
-	sequence uint32 // Counts the marks that were written.
+	watermark
+	sequence uint32 // Counts the watermarks that were written.
 	index    int    // 0 or 1.
 }
 
 const (
-	numberBytes   = 8
-	slotBytes     = numberBytes + 25
-	slotDistance  = 4 << 10 // No write touches a disk block of both slots.
-	markFileBytes = 2 * slotDistance
+	numberBytes        = 8
+	slotBytes          = numberBytes + 25
+	slotDistance       = 4 << 10 // No write touches a disk block of both slots.
+	watermarkFileBytes = 2 * slotDistance
 )
 
-// openMarkFile opens and reads the file at path, if there is one. It changes nothing.
-func openMarkFile(fs vfs.FS, path string) (*markFile, error) {
-	f := &markFile{fs: fs, path: path}
+// openWatermarkFile opens and reads the file at path, if there is one. It changes nothing.
+func openWatermarkFile(fs vfs.FS, path string) (*watermarkFile, error) {
+	f := &watermarkFile{fs: fs, path: path}
 	if _, err := fs.Stat(path); errors.Is(err, os.ErrNotExist) {
 		return f, nil
 	}
@@ -66,10 +66,10 @@ func openMarkFile(fs vfs.FS, path string) (*markFile, error) {
 	if f.file, err = fs.OpenReadWrite(path, category); err != nil {
 		return nil, err
 	}
-	b := make([]byte, markFileBytes)
-	if has, err := f.file.ReadAt(b, 0); has < markFileBytes {
+	b := make([]byte, watermarkFileBytes)
+	if has, err := f.file.ReadAt(b, 0); has < watermarkFileBytes {
 		if errors.Is(err, io.EOF) {
-			what := fmt.Sprintf("it has %d bytes, expected %d", has, markFileBytes)
+			what := fmt.Sprintf("it has %d bytes, expected %d", has, watermarkFileBytes)
 			err = &CorruptError{File: path, What: what}
 		}
 		return nil, closeAfter(err, f)
@@ -82,11 +82,11 @@ func openMarkFile(fs vfs.FS, path string) (*markFile, error) {
 }
 
 // create makes the file if there is none.
-func (f *markFile) create() error {
+func (f *watermarkFile) create() error {
 	if f.file != nil {
 		return nil
 	}
-	err := durable.Replace(f.fs, f.path, make([]byte, markFileBytes))
+	err := durable.Replace(f.fs, f.path, make([]byte, watermarkFileBytes))
 	if err == nil {
 		f.file, err = f.fs.OpenReadWrite(f.path, category)
 	}
@@ -138,9 +138,9 @@ func decodeSlot(p []byte) (s slot, readable bool) {
 	return s, true
 }
 
-// writeAsync writes a mark in the background, after the last write. It calls failed with an error. Only one
-// goroutine at a time may call it.
-func (f *markFile) writeAsync(m mark, failed func(error)) {
+// writeAsync writes a watermark in the background, after the last write. It calls failed with an error. Only
+// one goroutine at a time may call it.
+func (f *watermarkFile) writeAsync(m watermark, failed func(error)) {
 	f.pending.Wait()
 	f.writing.Store(true)
 	f.pending.Go(func() {
@@ -151,14 +151,14 @@ func (f *markFile) writeAsync(m mark, failed func(error)) {
 	})
 }
 
-// writeNow writes a mark after the last write. The mark is durable when writeNow returns.
-func (f *markFile) writeNow(m mark) error {
+// writeNow writes a watermark after the last write. The watermark is durable when writeNow returns.
+func (f *watermarkFile) writeNow(m watermark) error {
 	f.pending.Wait()
 	return f.write(m)
 }
 
-// write writes a mark durably into the older slot. No other write may go on.
-func (f *markFile) write(m mark) error {
+// write writes a watermark durably into the older slot. No other write may go on.
+func (f *watermarkFile) write(m watermark) error {
 	next := slot{m, f.sequence + 1, 1 - f.index}
 	_, err := f.file.WriteAt(next.encode(), int64(next.index)*slotDistance)
 	if err == nil {
@@ -171,7 +171,7 @@ func (f *markFile) write(m mark) error {
 }
 
 // Close waits for a write in the background, and closes the file.
-func (f *markFile) Close() error {
+func (f *watermarkFile) Close() error {
 	f.pending.Wait()
 	if f.file == nil {
 		return nil

@@ -20,22 +20,22 @@ import (
 // toldNewest is what the file of the newest segment says.
 func toldNewest(t *testing.T, fs vfs.FS) uint32 {
 	t.Helper()
-	n, err := openMarkFile(fs, testDir+"/"+newestName)
+	n, err := openWatermarkFile(fs, testDir+"/"+newestName)
 	require.NoError(t, err)
 	require.NoError(t, n.Close())
-	return n.mark.number
+	return n.watermark.number
 }
 
 // become has the file of the newest segment say a number, durably.
-func become(t testing.TB, n *markFile, number uint32) {
+func become(t testing.TB, n *watermarkFile, number uint32) {
 	t.Helper()
-	n.writeAsync(mark{number: number, end: 100}, func(err error) { t.Error(err) })
+	n.writeAsync(watermark{number: number, end: 100}, func(err error) { t.Error(err) })
 	n.pending.Wait()
 }
 
-func madeNewest(t testing.TB, fs vfs.FS) *markFile {
+func madeNewest(t testing.TB, fs vfs.FS) *watermarkFile {
 	t.Helper()
-	n, err := openMarkFile(fs, newestName)
+	n, err := openWatermarkFile(fs, newestName)
 	require.NoError(t, err)
 	require.NoError(t, n.create())
 	return n
@@ -48,21 +48,21 @@ func TestNewestSurvivesWhatIsTorn(t *testing.T) {
 	defer func() { require.NoError(t, n.Close()) }()
 	for number := uint32(1); number <= 5; number++ {
 		become(t, n, number)
-		whole := make([]byte, markFileBytes)
+		whole := make([]byte, watermarkFileBytes)
 		_, err := n.file.ReadAt(whole, 0)
 		require.NoError(t, err)
 		told, readable := lastSlot(whole)
 		require.True(t, readable)
-		require.Equal(t, mark{number: number, end: 100}, told.mark)
+		require.Equal(t, watermark{number: number, end: 100}, told.watermark)
 		place := told.index
 		for bit := range slotBytes * 8 {
 			whole[place*slotDistance+bit/8] ^= 1 << (bit % 8)
 			told, readable := lastSlot(whole)
 			require.True(t, readable)
 			if bit < numberBytes*8 {
-				require.Equal(t, number-1, told.mark.number)
+				require.Equal(t, number-1, told.watermark.number)
 			} else { // An older build writes the number alone.
-				require.Equal(t, mark{number: number}, told.mark)
+				require.Equal(t, watermark{number: number}, told.watermark)
 			}
 			whole[(1-place)*slotDistance] ^= 1
 			_, readable = lastSlot(whole)
@@ -81,14 +81,14 @@ func TestNewestSurvivesCrashes(t *testing.T) {
 	for number := uint32(1); number <= 50; number++ {
 		become(t, n, number)
 		after := crash(fs, rng)
-		again, err := openMarkFile(after, newestName)
+		again, err := openWatermarkFile(after, newestName)
 		require.NoError(t, err)
-		require.Equal(t, number, again.mark.number)
+		require.Equal(t, number, again.watermark.number)
 		become(t, again, number+7)
 		require.NoError(t, again.Close())
-		again, err = openMarkFile(after, newestName)
+		again, err = openWatermarkFile(after, newestName)
 		require.NoError(t, err)
-		require.Equal(t, number+7, again.mark.number)
+		require.Equal(t, number+7, again.watermark.number)
 		require.NoError(t, again.Close())
 	}
 	require.NoError(t, n.Close())
@@ -99,9 +99,9 @@ func TestNewestThatIsUnreadable(t *testing.T) {
 	require.NoError(t, openTest(t, fs).Close())
 	path := testDir + "/" + newestName
 	for content, what := range map[string]string{
-		"":                                 "it has 0 bytes, expected 8192",
-		"\x01\x00":                         "it has 2 bytes, expected 8192",
-		strings.Repeat("x", markFileBytes): "neither of its two slots is readable",
+		"":                                      "it has 0 bytes, expected 8192",
+		"\x01\x00":                              "it has 2 bytes, expected 8192",
+		strings.Repeat("x", watermarkFileBytes): "neither of its two slots is readable",
 	} {
 		f, err := fs.Create(path, category)
 		require.NoError(t, err)
@@ -179,7 +179,7 @@ func TestNewestSurvivesWritesThatFail(t *testing.T) {
 		s.Put(1, i, patterned(500, byte(i)))
 		forced(t, s)
 	}
-	s.marks.pending.Wait()
+	s.watermarks.pending.Wait()
 	armed.Store(true)
 	for i := range uint64(100) {
 		s.Put(1, i, patterned(500, byte(i)))
@@ -195,21 +195,21 @@ func FuzzNewest(f *testing.F) {
 	fs := vfs.NewMem()
 	n := madeNewest(f, fs)
 	for range 3 {
-		b := make([]byte, markFileBytes)
+		b := make([]byte, watermarkFileBytes)
 		_, err := n.file.ReadAt(b, 0)
 		require.NoError(f, err)
 		f.Add(b[:slotBytes], b[slotDistance:][:slotBytes])
-		become(f, n, n.mark.number+1)
+		become(f, n, n.watermark.number+1)
 	}
 	require.NoError(f, n.Close())
 	f.Fuzz(func(t *testing.T, first, second []byte) {
-		b := make([]byte, markFileBytes)
+		b := make([]byte, watermarkFileBytes)
 		copy(b, first[:min(len(first), slotDistance)])
 		copy(b[slotDistance:], second[:min(len(second), slotDistance)])
 		last, readable := lastSlot(b)
 		require.True(t, readable || last == slot{})
-		if last.mark.number > 0 {
-			require.Equal(t, last.mark.number, binary.LittleEndian.Uint32(b[last.index*slotDistance:]))
+		if last.watermark.number > 0 {
+			require.Equal(t, last.watermark.number, binary.LittleEndian.Uint32(b[last.index*slotDistance:]))
 		}
 	})
 }
