@@ -38,6 +38,10 @@
 //	HQ Quick        a package with tagged tests has a test without a tag
 //	HF Flags        the build tag is the only switch: no Boolean flag, and no -short
 //
+// Unlisted is for the public packages:
+//
+//	UL Listed       docs/packages.md has each of them once, as supported or as tooling, and nothing else
+//
 // Assumptions: which package of Paxon imports which is depguard's matter, in .golangci.yml. A
 // comparison given to slices.SortedFunc tells any two keys apart. A condition that is one return
 // statement changes nothing.
