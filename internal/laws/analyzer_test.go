@@ -13,4 +13,5 @@ func TestGallery(t *testing.T) {
 	t.Parallel()
 	analysistest.Run(t, analysistest.TestData(), laws.Analyzer, "loop", "order", "unread", "uses")
 	analysistest.Run(t, analysistest.TestData(), laws.Learner, "learner")
+	analysistest.Run(t, analysistest.TestData(), laws.Seasons, "paxon/tob", "paxon/sim", "paxon/explore")
 }

@@ -1,7 +1,8 @@
 // Package laws holds the source of Paxon to the laws that make one code run the same on real
 // machines, in the simulator and in a browser. Its own tests use it, and so does paxon lab.
 //
-//	Implements   Analyzer and Learner, over type-checked source; Tidy and Hidden, over the text of Go files
+//	Implements   Analyzer, Learner and Seasons, over type-checked source; Tidy and Hidden, over the text
+//	             of Go files
 //	Uses         golang.org/x/tools/go/analysis
 //	Requests     Analyzer on a package without its tests, Tidy and Hidden on a file tree
 //	Indications  findings, each with its position and what to do
@@ -24,6 +25,15 @@
 //	NI Imports      of Paxon only the protocol packages and the kit of the labs
 //	NP Own work     no function of these that makes a finished part
 //	NG Globals      no package variable, which would survive crashes, and no init
+//
+// Seasons is for the Layers that every variant runs. In each, one file chooses by season, and the files named
+// with_*.go have the code behind the choices. All other files are shared:
+//
+//	SI Imports      a shared file imports no package of a season
+//	SF Flags        it uses no field that stands for a season, such as Variant.Liars or Parts.Wary
+//	SN Names        it neither compares Variant.Name with a text, nor takes it apart
+//	SC Closed       in tob, it uses no name that a file with_*.go declares
+//	SO Outsiders    the sequencers of Fig. 9 and of fast use only what tob exports
 //
 // Tidy is for every Go file of the repository:
 //

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/go/analysis"
 	"golang.org/x/tools/go/analysis/checker"
@@ -24,34 +23,50 @@ var protocols = []string{
 	"paxon/tob/members", "paxon/tob/internal/...",
 }
 
-// load gives the protocol packages with syntax and types, at least one for each pattern and none broken.
-func load(t *testing.T) []*packages.Package {
+// layered are the layers that are held to the laws about seasons.
+var layered = []string{"paxon/tob"}
+
+// load gives packages with syntax and types, at least one for each pattern and none broken.
+func load(t *testing.T, patterns []string) []*packages.Package {
 	t.Helper()
-	found, err := packages.Load(&packages.Config{Mode: packages.LoadSyntax}, protocols...)
+	found, err := packages.Load(&packages.Config{Mode: packages.LoadSyntax}, patterns...)
 	require.NoError(t, err)
 	isSuite := func(p *packages.Package) bool { return strings.HasSuffix(p.PkgPath, "test") }
 	found = slices.DeleteFunc(found, isSuite)
 	for _, p := range found {
 		require.Empty(t, p.Errors)
 	}
-	for _, pattern := range protocols {
-		root, below := strings.CutSuffix(pattern, "/...")
-		require.True(t, slices.ContainsFunc(found, func(p *packages.Package) bool {
-			return p.PkgPath == root || below && strings.HasPrefix(p.PkgPath, root+"/")
-		}), "only suites match %s, or no package", pattern)
+	for _, pattern := range patterns {
+		require.NotEmpty(t, matching(found, pattern), "only suites match %s, or no package", pattern)
 	}
 	return found
 }
 
-// TestProtocolPackages holds every protocol package to the laws.
-func TestProtocolPackages(t *testing.T) {
+func matching(all []*packages.Package, patterns ...string) []*packages.Package {
+	return slices.DeleteFunc(slices.Clone(all), func(p *packages.Package) bool {
+		return !slices.ContainsFunc(patterns, func(pattern string) bool {
+			root, below := strings.CutSuffix(pattern, "/...")
+			return p.PkgPath == root || below && strings.HasPrefix(p.PkgPath, root+"/")
+		})
+	})
+}
+
+// TestPackages holds the protocol packages and the layers to their laws. It type-checks them once.
+func TestPackages(t *testing.T) {
 	t.Parallel()
-	graph, err := checker.Analyze([]*analysis.Analyzer{laws.Analyzer}, load(t), nil)
+	all := load(t, slices.Concat(protocols, layered))
+	t.Run("protocols", func(t *testing.T) { hold(t, laws.Analyzer, matching(all, protocols...)) })
+	t.Run("seasons", func(t *testing.T) { hold(t, laws.Seasons, matching(all, layered...)) })
+}
+
+func hold(t *testing.T, law *analysis.Analyzer, some []*packages.Package) {
+	t.Helper()
+	graph, err := checker.Analyze([]*analysis.Analyzer{law}, some, nil)
 	require.NoError(t, err)
 	for _, action := range graph.Roots {
 		require.NoError(t, action.Err)
 		for _, d := range action.Diagnostics {
-			assert.Fail(t, d.Message, action.Package.Fset.Position(d.Pos))
+			t.Errorf("%v: %s", action.Package.Fset.Position(d.Pos), d.Message)
 		}
 	}
 }

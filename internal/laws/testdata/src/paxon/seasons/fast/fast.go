@@ -1,0 +1,3 @@
+package fast
+
+type Offer struct{}

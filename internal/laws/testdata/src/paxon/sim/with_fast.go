@@ -1,0 +1,5 @@
+package sim
+
+import "paxon/seasons/fast"
+
+func offers(m any) bool { return m == fast.Offer{} }

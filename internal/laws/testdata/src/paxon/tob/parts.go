@@ -1,0 +1,7 @@
+package tob
+
+type Parts struct {
+	Wary          *Wary
+	Offers, Roles any
+	Window        int
+}
