@@ -2,8 +2,9 @@
 // stand in for a failed one, until the leader has demoted it. Auxiliaries have even numbers.
 //
 //	Implements   total order broadcast in which a leader sends each value to F processes instead of 2F
-//	Uses         tob.Configuration with Auxiliaries (tob/auxiliary.go, tob/demote.go); package spare, which
-//	             holds back the requests to auxiliaries; package remote, for processes without a history
+//	Uses         tob.Configuration with Auxiliaries (tob/with_remote_auxiliary.go, tob/members_demote.go);
+//	             package spare, which holds back the requests to auxiliaries; package remote, for processes
+//	             without a history
 //	Requests     the broadcasts and edits of tob, at any process
 //	Indications  the outcome of a broadcast, where it was called; deliveries, at main processes
 //

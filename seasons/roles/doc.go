@@ -15,7 +15,8 @@
 //	l  learner    delivers, and responds
 //
 // Proposers and learners are the keepers: they get decisions, keep a history, and catch up by PULL. All
-// other processes are remote. They store one number besides their copies, the floor (tob/release.go).
+// other processes are remote. They store one number besides their copies, the floor
+// (tob/with_remote_release.go).
 //
 // Properties, besides TO2 to TO5 at the keepers:
 //
