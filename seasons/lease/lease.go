@@ -57,8 +57,10 @@ func Season(d time.Duration) seasons.Season {
 		Name:     "lease",
 		Editable: true,
 		Assumes:  "that all clocks run at the same rate within 10 %, also while a machine is stopped",
-		// A lease lets one process decide.
-		Needs: []seasons.Claim{seasons.Acceptors, seasons.OneLeader},
+		Needs:    []seasons.Claim{seasons.Acceptors, seasons.OneLeader},
+		Contradicts: map[string]string{
+			"fast": "a lease lets one process decide, and fast rounds let all",
+		},
 		Check: func(int) error { return check(d, d.String()) },
 		Apply: seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant { return apply(v, d) }),
 	}
