@@ -53,15 +53,16 @@ follow (docs/family.md). Each row has its grade, its assumptions and its costs:
   decision      what the leader waits for, from its proposal to the decision
   delivery      what another process waits for, from its broadcast to its delivery
                 (stable: until the application may act, if that is earlier)
-  messages      sent for one decision, by all processes together
-  forced logs   fsyncs for one decision, at all processes together
+  messages      sent for one delivery, by all processes together
+  forced logs   fsyncs for one delivery, at all processes together
 
 "2 steps, 1 force" is a message and its answer, with one fsync on the way. A
 read is one of a shared disk.
 
 The costs are counted in a simulated run of %d processes without faults that
 decide %d instances at a time. For a variant that refuses %d processes, the next
-larger number that it takes stands below its name.
+larger number that it takes stands below its name. Where processes own the
+instances in turn, one process broadcasts one message at a time.
 
 --latency says which variant is fastest with a process in each of 2 to %d places,
 where its leader belongs, and what it costs. It prefers a variant whose members
@@ -140,6 +141,9 @@ func (v *jsonVariant) count(of seasons.Variant) error {
 		}
 	}
 	config := costs.Config{Variant: of, Processes: v.Processes, Window: countedWindow, Leader: true}
+	if of.Stride != nil { // Its window holds fewer messages than instances.
+		config.Window, config.InFlight = seasons.DefaultOptions().Limits.Window, 1
+	}
 	var err error
 	if v.Leader, err = costs.Count(config); err != nil {
 		config.Window = 1 // Some variants have one batch of a process in flight, so later ones wait.

@@ -2,6 +2,7 @@ package costs
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -25,6 +26,9 @@ type Config struct {
 	// Window is W, the number of instances that the leader may have open, at least 1. As many messages are in
 	// flight all the time, each in an instance of its own.
 	Window uint64
+	// InFlight is another number of messages in flight, 0 for Window. It is for variants that spend several
+	// instances on one message.
+	InFlight int
 	// Leader says whether the leader broadcasts, or the process with the highest id. With roles that is
 	// the last client. Its Delivery ends with the response, and Elsewhere at the learners.
 	Leader bool
@@ -37,13 +41,13 @@ type Path struct {
 	Reads  int `json:"diskReads"`  // Reads of shared disks that do.
 }
 
-// Costs are what a decision costs. There is one message in each decision, so that they are
-// those of a delivery as well.
+// Costs are what a delivered message costs. Each has a decision of its own. Instances that deliver nothing
+// add only to Messages and Forced.
 type Costs struct {
 	Decision  Path `json:"decision"`  // From the proposal to the decision, at the leader.
 	Delivery  Path `json:"delivery"`  // From the broadcast to the delivery, at the process that broadcasts.
 	Elsewhere Path `json:"elsewhere"` // From the broadcast to the last delivery, wherever that is.
-	// Messages and Forced are all that are sent and forced for one decision, FORWARD and
+	// Messages and Forced are all that are sent and forced for one message, FORWARD and
 	// DECISION included, by whichever process.
 	Messages float64 `json:"messages"`
 	Forced   float64 `json:"forcedLogs"`
@@ -55,11 +59,11 @@ type Costs struct {
 const (
 	settleTime = 500 * time.Millisecond // Until a leader is elected, and its first instances over.
 	quietTime  = 500 * time.Millisecond // Until nothing is under way any more.
-	counted    = 40                     // Decisions that are counted.
+	counted    = 40                     // Messages that are counted.
 )
 
 // Count runs a composition in a stable period, and counts. The error says what made that
-// impossible: no leader, a property that is violated, or decisions that do not all cost the same.
+// impossible: no leader, a property that is violated, or messages that do not all cost the same.
 func Count(c Config) (Costs, error) {
 	var buffer bytes.Buffer
 	w := sim.NewWorld(c.Processes, prompt{})
@@ -75,10 +79,11 @@ func Count(c Config) (Costs, error) {
 	}
 	// The first messages are for a leader that has to find out where it is.
 	until(w, settleTime)
-	r.load(int(c.Window), 2*int(c.Window))
+	inFlight := cmp.Or(c.InFlight, int(c.Window))
+	r.load(inFlight, 2*int(c.Window))
 	until(w, w.Now()+quietTime)
 	buffer.Reset()
-	r.load(int(c.Window), counted)
+	r.load(inFlight, counted)
 	until(w, w.Now()+quietTime)
 	if r.refused != nil {
 		return Costs{}, r.refused

@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,7 +16,7 @@ import (
 
 // count reads the costs off the trace of a stable period in which one process broadcasts.
 func count(trace io.Reader) (Costs, error) {
-	var c counter
+	c := counter{instances: map[register.Instance]*instance{}}
 	for decoder := json.NewDecoder(trace); decoder.More(); {
 		var e sim.TraceEvent
 		if err := decoder.Decode(&e); err != nil {
@@ -32,13 +34,22 @@ type counter struct {
 	messages, forced int
 	lives            []life
 	broadcaster      process.ID
-	stable, ended    int               // So many of the lives are stable, and so many have an outcome.
-	first            register.Instance // That of lives[0], 0 before it is known.
+	stable, ended    int // So many of the lives are stable, and so many have an outcome.
+	instances        map[register.Instance]*instance
+}
+
+// instance is when what happened last in one instance.
+type instance struct {
+	proposed, decided, everywhere int64
+	delivers                      bool // It has a message.
 }
 
 // life is when what happened to one message. Messages of one process are decided in the order
 // in which they are broadcast, here each in an instance of its own.
-type life struct{ broadcast, stable, proposed, decided, delivered, everywhere int64 }
+type life struct {
+	broadcast, stable, delivered int64
+	instance
+}
 
 func (c *counter) event(e sim.TraceEvent) error {
 	switch e.Event {
@@ -63,7 +74,7 @@ func (c *counter) event(e sim.TraceEvent) error {
 		c.lives[c.ended].delivered = e.Nanoseconds
 		c.ended++
 	case "invoke", "return", "deliver":
-		return c.progress(e)
+		c.progress(e)
 	}
 	return nil
 }
@@ -73,26 +84,40 @@ func paced(e sim.TraceEvent) bool {
 	return e.Text == "ACK" || strings.HasPrefix(e.Text, "HEARTBEAT") || strings.HasPrefix(e.Text, "STATUS(")
 }
 
-// progress notes an event in the life of a message.
-func (c *counter) progress(e sim.TraceEvent) error {
+// progress notes an event of an instance.
+func (c *counter) progress(e sim.TraceEvent) {
 	if e.Event != "deliver" && !strings.HasPrefix(e.Text, "propose") {
-		return nil // An operation of the register.
+		return // An operation of the register.
 	}
-	if c.first == 0 {
-		c.first = e.Instance
+	l := c.instances[e.Instance]
+	if l == nil {
+		l = &instance{}
+		c.instances[e.Instance] = l
 	}
-	if e.Instance < c.first || e.Instance >= c.first+register.Instance(len(c.lives)) {
-		return fmt.Errorf("%s in L%d: expected the %d messages in instances of their own, from L%d on",
-			e.Text, e.Instance, len(c.lives), c.first)
-	}
-	l := &c.lives[e.Instance-c.first]
 	switch e.Event {
 	case "invoke":
 		l.proposed = e.Nanoseconds
 	case "return":
 		l.decided = e.Nanoseconds
 	default:
-		l.everywhere = e.Nanoseconds
+		l.everywhere, l.delivers = e.Nanoseconds, e.Text != "[]"
+	}
+}
+
+// match gives each message the instance that has delivered it.
+func (c *counter) match() error {
+	var full []instance
+	for _, l := range slices.Sorted(maps.Keys(c.instances)) {
+		if c.instances[l].delivers {
+			full = append(full, *c.instances[l])
+		}
+	}
+	if len(full) != len(c.lives) {
+		return fmt.Errorf("%d instances deliver messages: expected the %d messages in instances of their own",
+			len(full), len(c.lives))
+	}
+	for i := range c.lives {
+		c.lives[i].instance = full[i]
 	}
 	return nil
 }
@@ -101,6 +126,9 @@ func (c *counter) progress(e sim.TraceEvent) error {
 func (c *counter) costs() (Costs, error) {
 	if len(c.lives) != counted {
 		return Costs{}, fmt.Errorf("%d messages were broadcast: expected %d", len(c.lives), counted)
+	}
+	if err := c.match(); err != nil {
+		return Costs{}, err
 	}
 	costs := c.lives[0].costs()
 	for i, l := range c.lives {

@@ -1,5 +1,5 @@
-// Package costs counts what a decision of a composition costs in a stable period: communication steps,
-// messages and forced logs. The paper compares its variants in this way.
+// Package costs counts what a delivered message costs in a stable period of a composition: communication
+// steps, messages and forced logs. The paper compares its variants in this way.
 //
 //	Implements   Count
 //	Uses         sim: a world without faults. A message takes a millisecond, an fsync a microsecond, and
