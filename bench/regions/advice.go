@@ -37,6 +37,8 @@ type Advice struct {
 type Option struct {
 	Variant string   `json:"variant"`
 	Places  []string `json:"places"` // Of p1, which leads, p2 and so on.
+	// Unled means that the place of the leader does not matter: see Cluster.Led.
+	Unled bool `json:"anyLeader,omitempty"`
 	// Early means that the latencies end when a message is stable, which is before its delivery.
 	Early    bool    `json:"untilStable"`
 	Alone    float64 `json:"aloneMs"` // The mean in an idle cluster.
@@ -114,7 +116,7 @@ func (a Advice) best(other Option, wanted func(Option) bool) Option {
 func (r Result) option(ctx context.Context, known *catalog.Catalog, toBeat float64) (Option, error) {
 	c, n := r.Cluster, len(r.Cluster.Layout.Order)
 	o := Option{
-		Variant: c.Variant.Name, Early: r.Alone.Early(), Failures: n - c.Variant.Correct(n),
+		Variant: c.Variant.Name, Unled: !c.Led(), Early: r.Alone.Early(), Failures: n - c.Variant.Correct(n),
 		Editable: c.Variant.Fixed == "", Grade: known.Grade(c.Variant.Name).Grade,
 		Alone: r.Alone.Stable.Mean(), Mean: r.Under.Stable.Mean(), P99: r.Under.Stable.P99(),
 	}

@@ -34,7 +34,7 @@ func (a Advice) Text(w io.Writer) error {
 
 func (a Advice) describe(title string, o Option) string {
 	d := a.Default
-	lines := []string{fmt.Sprintf("%s: --variant %s, with the leader in %s", title, o.Variant, o.Places[0])}
+	lines := []string{fmt.Sprintf("%s: --variant %s, with the leader in %s", title, o.Variant, o.leader())}
 	add := func(label, format string, args ...any) {
 		lines = append(lines, fmt.Sprintf("  %-11s", label)+fmt.Sprintf(format, args...))
 	}
@@ -64,6 +64,14 @@ func (a Advice) describe(title string, o Option) string {
 	return strings.Join(lines, "\n")
 }
 
+// leader is the place of the leader.
+func (o Option) leader() string {
+	if o.Unled {
+		return "any place"
+	}
+	return o.Places[0]
+}
+
 func (a Advice) table() string {
 	t := grid.Verbatim(
 		"variant", "leader", "alone\nms", "mean\nms", "p99\nms", "failures\ntolerated", "fsyncs\non path",
@@ -84,7 +92,7 @@ func (a Advice) table() string {
 			editable = "yes"
 		}
 		t.Add(
-			name, o.Places[0], digits(o.Alone, 3), digits(o.Mean, 3), digits(o.P99, 3),
+			name, o.leader(), digits(o.Alone, 3), digits(o.Mean, 3), digits(o.P99, 3),
 			o.Failures, o.Fsyncs, pays, editable, o.Grade,
 		)
 	}

@@ -11,7 +11,7 @@
 //
 // Loads:
 //
-//	Alone      one broadcast at a time, in a cluster that is otherwise idle
+//	Alone      one broadcast at a time, in a cluster that is otherwise idle; in all orders, if they differ
 //	Under      Poisson arrivals at random places; each is a write of a random key by a client of its own
 //	Collided   every other process broadcasts just before the first one's offer reaches it
 //

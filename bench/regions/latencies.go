@@ -33,6 +33,11 @@ type Timing struct{ Stable, Delivered Latencies }
 // Early reports whether messages were stable before their delivery.
 func (t Timing) Early() bool { return t.Stable.Mean() < t.Delivered.Mean() }
 
+func (t Timing) equal(other Timing) bool {
+	return slices.EqualFunc(t.Stable, other.Stable, slices.Equal) &&
+		slices.EqualFunc(t.Delivered, other.Delivered, slices.Equal)
+}
+
 // kth is the k-th shortest of some times, from 1.
 func kth(times []time.Duration, k int) time.Duration { return slices.Sorted(slices.Values(times))[k-1] }
 

@@ -10,15 +10,38 @@ import (
 // errLeader ends a run of a variant whose election has picked another process than p1.
 var errLeader = errors.New("expected a variant that elects p1")
 
-// Alone measures one broadcast at each place, each in an idle cluster.
+// Alone measures broadcasts in an idle cluster. Usually that is one at each place. A latency may depend on
+// where the last broadcast was, as when the processes own the instances in turn. Each place then has one
+// broadcast after one at each place, so the mean is that of all orders.
 func (c Cluster) Alone() (Timing, error) {
-	r := c.start()
-	for place := range c.Layout.Names {
-		r.broadcast(place, 0)
-		r.drain()
-		r.rest()
+	r, n := c.start(), len(c.Layout.Names)
+	for place := range n {
+		r.alone(place)
+	}
+	ascending := r.reset()
+	for place := range n {
+		r.alone(n - 1 - place)
+	}
+	if descending := r.reset(); r.err != nil || ascending.equal(descending) {
+		r.timing = ascending
+		return r.end()
+	}
+	for last := range n {
+		for place := range n {
+			kept := r.reset()
+			r.alone(last)
+			r.timing = kept
+			r.alone(place)
+		}
 	}
 	return r.end()
+}
+
+// alone broadcasts at a place, and waits until the cluster is idle again.
+func (r *run) alone(place int) {
+	r.broadcast(place, 0)
+	r.drain()
+	r.rest()
 }
 
 // Load is an open loop of writes.

@@ -33,6 +33,7 @@ const (
 	TwoVotes    = "multi+quorums=n-1:2+two-votes"
 	Fast        = "fast"
 	Generalized = "generalized"
+	Mencius     = "mencius+votes"
 )
 
 // Models lists the models for n places.

@@ -21,6 +21,12 @@ type Cluster struct {
 	fsync time.Duration
 }
 
+// Led reports whether latencies depend on where the leader is. They do not if the variant needs no leader, or
+// if its processes own the instances in turn.
+func (c Cluster) Led() bool {
+	return c.Variant.Stride == nil && !slices.Contains(c.Variant.Relaxes, seasons.NoLeader)
+}
+
 // driver implements sim.Driver for a cluster without faults.
 type driver Cluster
 
@@ -34,6 +40,7 @@ func (d *driver) place(p process.ID) int        { return d.Layout.Order[int(p-1)
 // run is a cluster in a simulated world.
 type run struct {
 	layout   Layout
+	led      bool // Cluster.Led
 	options  seasons.Options
 	world    *sim.World
 	inFlight map[tob.Client]*message // Each message has a client of its own.
@@ -51,7 +58,7 @@ func (c Cluster) start() *run {
 	const mostBeats = 2 // In the longest round trip. A WAN needs no more, and they slow the simulation.
 	longest := c.Layout.Longest()
 	r := &run{
-		layout: c.Layout, options: seasons.OptionsFor(longest),
+		layout: c.Layout, led: c.Led(), options: seasons.OptionsFor(longest),
 		world:    sim.NewWorld(c.Variant.Roles.Processes(len(c.Layout.Order)), (*driver)(&c)),
 		inFlight: map[tob.Client]*message{}, stable: map[process.ID]int{},
 	}
@@ -76,10 +83,11 @@ func (c Cluster) start() *run {
 	return r
 }
 
-// reset discards the latencies so far.
-func (r *run) reset() {
+// reset takes away the latencies so far.
+func (r *run) reset() (before Timing) {
 	places := len(r.layout.Order)
-	r.timing = Timing{make(Latencies, places), make(Latencies, places)}
+	before, r.timing = r.timing, Timing{make(Latencies, places), make(Latencies, places)}
+	return before
 }
 
 // broadcaster is the last process of a place.
@@ -151,7 +159,7 @@ func (r *run) fail(format string, args ...any) {
 // end returns the latencies, once all broadcasts are delivered.
 func (r *run) end() (Timing, error) {
 	r.drain()
-	if leader, _ := r.process(1).Leader(); r.err == nil && leader != 1 {
+	if leader, _ := r.process(1).Leader(); r.err == nil && r.led && leader != 1 {
 		r.err = fmt.Errorf("%v leads: %w", leader, errLeader)
 	}
 	return r.timing, r.err

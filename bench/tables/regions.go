@@ -112,6 +112,9 @@ func rowName(r regions.Result) string {
 	if r.Alone.Early() {
 		name += ", stable"
 	}
+	if !r.Cluster.Led() {
+		return name
+	}
 	return ledAt(name, r.Cluster.Layout.Leader())
 }
 
@@ -146,7 +149,7 @@ func (s *survey) under(name string, of statistic) Table {
 func (s *survey) alone() (Table, error) {
 	mean := statistic(regions.Latencies.Mean)
 	t := s.latencies("alone", "one at a time", mean, func(r regions.Result) regions.Timing { return r.Alone })
-	t.Conditions = append(t.Conditions, "each row has its best leader", s.credit,
+	t.Conditions = append(t.Conditions, "each row has its best leader, or its best order of owners", s.credit,
 		"a collision lasts until the winner is known; the leader waits for a read quorum, not a fast one",
 		"Raft and EPaxos are only computed")
 	var computed []Row

@@ -75,9 +75,13 @@ func (s *survey) judgeAims() Table {
 				s.results[0].Alone.Delivered.Mean(), 0.6, "")
 		}
 	}
+	if r, found := s.result(regions.Mencius); found {
+		judge(regions.Mencius+" against the default, under load", r.Under.Delivered.Mean(),
+			s.results[0].Under.Delivered.Mean(), 0.75, "")
+	}
 	led := math.Inf(1)
 	for _, r := range s.results {
-		if !r.Leaderless() {
+		if !r.Leaderless() && r.Cluster.Led() {
 			led = min(led, r.Under.Delivered.Mean())
 		}
 	}
