@@ -16,7 +16,7 @@ import (
 // family has the seasons of the paper, and then the others.
 func family() []string {
 	return strings.Fields("winter spring summer fall quorums=n-1:2 multi two-votes votes roles thrifty " +
-		"told hash first-round fast generalized lease cheap vertical grant")
+		"told hash first-round fast generalized lease cheap vertical grant mencius")
 }
 
 func TestFamilyEdits(t *testing.T) {
@@ -62,7 +62,7 @@ func TestByzantineCombinesWithFallAlone(t *testing.T) {
 func TestFamilyTraps(t *testing.T) {
 	page, err := os.ReadFile("family.md")
 	require.NoError(t, err)
-	traps := strings.Fields("C1 C2 C3 C4 V1 V2 V3 V4 V5 V6 V7 D1 D2 D3 D4")
+	traps := strings.Fields("C1 C2 C3 C4 V1 V2 V3 V4 V5 V6 V7 M1 M2 M3 M4 M5 D1 D2 D3 D4")
 	for q := 1; q <= 32; q++ {
 		traps = append(traps, fmt.Sprint("Q", q))
 	}

@@ -14,7 +14,7 @@ func TestFamilyConformsInSearches(t *testing.T) {
 	for processes, names := range map[int][]string{
 		3: {
 			"cheap+fall", "first-round+multi", "fall+first-round", "multi", "fall+thrifty", "told",
-			"fall+spring+two-votes", "vertical",
+			"fall+spring+two-votes", "vertical", "mencius",
 		},
 		4: {
 			"fast", "fast=uncoordinated+quorums=3:2:p1.p2", "fall+hash", "quorums=3:2", "quorums=grid2x2",

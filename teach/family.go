@@ -5,6 +5,7 @@ import (
 	"paxon/seasons/cheap"
 	"paxon/seasons/fast"
 	"paxon/seasons/generalized"
+	"paxon/seasons/mencius"
 	"paxon/seasons/roles"
 	"paxon/seasons/spare"
 	"paxon/seasons/vertical"
@@ -49,6 +50,8 @@ func familyPromise(property string) (short, sentence string) {
 		return "no epoch skipped", "A new epoch asks one member of each epoch since the last complete one."
 	case vertical.Handover:
 		return "safe handover", "An epoch is complete only after its members hold all earlier decisions."
+	case mencius.OneUse:
+		return "one use", "An owner suggests in an instance or skips it, once, even across crashes."
 	}
 	return byzantinePromise(property)
 }
@@ -104,6 +107,17 @@ func familyMeaning(name string) string {
 		return "The leader asks a member to deliver and fsync all that earlier epochs may have decided."
 	case "ackSYNC":
 		return "The member holds all earlier decisions. With all such answers, the epoch is complete."
+	}
+	return menciusMeaning(name)
+}
+
+// menciusMeaning is familyMeaning for the messages of Mencius.
+func menciusMeaning(name string) string {
+	switch name {
+	case "SKIP":
+		return "The owner gives up its instances in this range. They are no-ops, without a quorum."
+	case "CLAIM":
+		return "The owner has messages for this instance, and asks the others to skip the earlier ones."
 	}
 	return ""
 }

@@ -56,7 +56,7 @@ func relatives() []relative {
 		plain(grant.Season(), "grant"),
 		plain(table.Season()), // Lists are for suites and searches of registers, which it lacks.
 		{"byzantine", byzantine.Parse, []string{"byzantine", "byzantine+fall", "byzantine=leaderless+fall"}},
-		plain(mencius.Season()),
+		plain(mencius.Season(), "mencius", "mencius+votes"),
 	}
 }
 

@@ -88,9 +88,6 @@ func (c *coordinator) suggest(log tob.Log) {
 			}
 			c.witness.Note(uses{l, l + 1})
 			log.Propose(l, c.round, batch)
-			if c.broadcast.SendValues { // Some acceptors may get no WRITE, as with the season thrifty.
-				c.tell(Claim{l})
-			}
 		}
 		c.index = c.own(c.index + 1)
 	}

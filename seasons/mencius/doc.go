@@ -20,8 +20,8 @@
 //
 //	ME1 One use      an owner suggests in an instance or skips it, once, over all its incarnations
 //	ME2 One origin   an instance decides a no-op, or a batch that its owner has suggested there
-//	ME3 Quiet        after the last delivery of a message, at most two windows of instances are decided;
-//	                 then no process sends more than heartbeats, or stores anything
+//	ME3 Quiet        without broadcasts and faults, instances end: from some time on no process stores
+//	                 anything, or sends more than heartbeats
 //
 // Safety. Round 0 is the lowest, and by ME1 it has one value, so a suggestion needs no read. A revocation
 // writes the value that it has read, or a no-op, which gives ME2. So an instance without a suggestion can
@@ -32,7 +32,7 @@
 // Assumptions: those of plain Paxos, and fixed members. For progress, Ω ends up suspecting no correct
 // process. Limits.ClientIdle is at least the number of processes, because a message may wait for so many
 // instances. A skipped instance is in no copy, so linearizable reads cannot survey. They go through the
-// order.
+// order (trap M10).
 //
 // Messages, besides READ, WRITE, their answers and DECISION. Each is sent once. A process that misses a SKIP
 // pulls the instance. A missed CLAIM makes the instances before it late.

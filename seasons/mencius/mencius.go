@@ -17,7 +17,10 @@ func Season() seasons.Season {
 		Name:    "mencius",
 		Assumes: "that all processes are up and broadcast about equally often, for speed alone",
 		Takes:   []seasons.Claim{seasons.Sequencing, seasons.LowestRound},
-		Needs:   []seasons.Claim{seasons.Acceptors, seasons.FixedAcceptors, seasons.StableStorage},
+		// An owner skips when it sees a WRITE, so each must get one.
+		Needs: []seasons.Claim{
+			seasons.Acceptors, seasons.FixedAcceptors, seasons.AskingAll, seasons.StableStorage,
+		},
 		Departs: "mencius gives each instance to an owner, who writes there without a read",
 		Apply:   apply,
 	}

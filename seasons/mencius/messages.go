@@ -15,7 +15,7 @@ type Message interface {
 // Skip is SKIP: the sender's instances from From on and below Below are no-ops.
 type Skip struct{ From, Below register.Instance }
 
-// Claim is CLAIM: the sender has messages for an instance, and waits for all instances before it.
+// Claim is CLAIM: the sender has messages for an instance that its window has not reached.
 type Claim struct{ Instance register.Instance }
 
 // Reserved is the only record. No incarnation of the process has used an instance from Below on.

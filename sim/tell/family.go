@@ -25,9 +25,9 @@ func Like(text string) string {
 		return "nackWRITE"
 	case "ACCEPTED":
 		return "VOTE"
-	case "RESPONSE":
+	case "RESPONSE", "SKIP":
 		return "DECISION"
-	case "OFFER", "ASK":
+	case "OFFER", "ASK", "CLAIM":
 		return "FORWARD"
 	case "PULLBASE", "FETCH":
 		return "PULL"
@@ -68,7 +68,7 @@ func fact(text string) (predicate string, redundant bool) {
 	}
 	switch Name(text) {
 	case "responds", "offers", "recovers", "asks", "refers", "checkpoints", "releases", "delivers", "resumes",
-		"holds", "wakes", "serves", "floor", "knows":
+		"holds", "wakes", "serves", "floor", "knows", "uses":
 		redundant = true
 	}
 	return "reports " + Pretty(text), redundant
@@ -106,7 +106,7 @@ func familyLabel(text string) string {
 		return with("round " + ballot(strings.TrimSuffix(text, vote)))
 	}
 	switch name := Name(text); name {
-	case "RESPONSE", "ASK", "SEAL", "PULLBASE", "BASE":
+	case "RESPONSE", "ASK", "SEAL", "PULLBASE", "BASE", "SKIP", "CLAIM":
 		return name
 	case "ANY":
 		if strings.HasSuffix(text, "closed)") {

@@ -95,18 +95,25 @@ func (c *Cluster) Process(p process.ID) *seasons.Process {
 	return running
 }
 
-// Broadcast has p broadcast 1,000 bytes, and returns the virtual time until the outcome.
-func (c *Cluster) Broadcast(p process.ID) (took time.Duration) {
+// Send has p broadcast 1,000 bytes, and does not wait for the outcome.
+func (c *Cluster) Send(p process.ID) { c.send(p, func() {}) }
+
+func (c *Cluster) send(p process.ID, done func()) {
 	c.broadcasts++
-	payload, begin := fmt.Sprintf("%-1000d", c.broadcasts), c.Now()
-	ended := false
+	payload := fmt.Sprintf("%-1000d", c.broadcasts)
 	c.Call(p, func() {
 		note := c.monitor.Broadcast(p, payload, false)
 		c.Process(p).TOB().Broadcast([]byte(payload), func(o tob.Outcome) {
 			note(o)
-			took, ended = c.Now()-begin, true
+			done()
 		})
 	})
+}
+
+// Broadcast has p broadcast 1,000 bytes, and returns the virtual time until the outcome.
+func (c *Cluster) Broadcast(p process.ID) (took time.Duration) {
+	begin, ended := c.Now(), false
+	c.send(p, func() { took, ended = c.Now()-begin, true })
 	for !ended {
 		require.Less(c.t, c.Now()-begin, time.Minute, "the broadcast does not end")
 		c.Step()
