@@ -34,7 +34,7 @@ type BroadcastBounds struct {
 	// Beats is how often each process, from p1 on, tells the others how much it has delivered.
 	Beats []int
 	// Rounds and Instances are the highest ones whose messages arrive. With the season generalized and
-	// Rounds 0, messages only become stable (stable.go).
+	// Rounds 0, messages only become stable (with_preorder.go).
 	Rounds, Instances uint64
 	// Crashes and Recoveries bound how often processes crash and start again.
 	Crashes, Recoveries int
@@ -81,17 +81,18 @@ func (b *broadcaster) Turn() {
 // Broadcast is the model of a variant's total order broadcast. Processes broadcast messages of their own,
 // and elect the leader that they are told.
 func Broadcast(v seasons.Variant, b BroadcastBounds) Model {
-	m := model(v, Bounds{
+	of := planFor(v)
+	m := of.model(Bounds{
 		Processes: b.Processes, Crashes: b.Crashes, Recoveries: b.Recoveries,
 		Rounds: make([]int, max(len(b.Broadcasts), len(b.Elections), len(b.Beats))),
 	})
 	if m.Recoveries > 0 {
 		m.Dead = nil // An answer to an earlier incarnation tells of an instance to fill.
 	}
-	m.Build = func(h *Host) Part { return buildBroadcaster(h, v, b) }
+	m.Build = func(h *Host) Part { return of.broadcaster(h, b) }
 	m.Leaders, m.Suspicions = b.Elections, max(0, cmp.Or(b.Suspicions, m.Suspicions))
 	for i := range b.Elections {
-		if p := process.ID(i + 1); v.Roles.Proposes(p) {
+		if p := process.ID(i + 1); of.leads(p) {
 			m.Candidates = append(m.Candidates, p)
 		}
 	}
@@ -116,13 +117,14 @@ func Broadcast(v seasons.Variant, b BroadcastBounds) Model {
 		}
 	}
 	m.Sometimes = b.marks(m.Candidates, m.Recoveries > 0)
-	return untilStable(m, v, b)
+	return of.narrow(m, v, b)
 }
 
-func buildBroadcaster(h *Host, v seasons.Variant, b BroadcastBounds) Part {
+func (p *plan) broadcaster(h *Host, b BroadcastBounds) Part {
+	v := p.variant
 	limits := broadcastLimits(config(h, v), max(1, b.Together))
-	if v.Roles != nil && len(b.Beats) > 0 {
-		limits.CheckpointBatches = 1 // Heartbeats report checkpoints, and remote acceptors forget.
+	if p.checkpoints && len(b.Beats) > 0 {
+		limits.CheckpointBatches = 1
 	}
 	return broadcasterOn(h, hostOf(h, v), v, limits)
 }

@@ -14,7 +14,7 @@
 //	model         the parts, what their users ask of them, and the bounds
 //	state         the fields of all parts, all that is stored, and all messages that were sent
 //	choice        one thing that may happen next: a message arrives, a record becomes durable, a process
-//	              crashes, a timer fires, a user calls
+//	              crashes or suspects another, a timer fires, a user calls
 //	transition    a choice in a state
 //	schedule      the choices that lead from the first state to another, one line each
 //	observation   something that a part did and a property speaks of, such as a read that returns
@@ -37,6 +37,9 @@
 //	             CASPaxos; machine/machinetest/rig for machines; the capabilities of the parts
 //	Requests     Run(ctx, config), Replay(config, schedule, trace)
 //	Indications  Result: counts, and the first violation with the shortest schedule that shows it
+//
+// The file plan.go turns a variant into the faults and properties of its models. No other shared file knows a
+// season. The files named with_*.go each belong to one season or capability.
 //
 // Package explore/setting describes searches in words, for commands and files. docs/explore.md lists the
 // searches that are complete, and says what that promises.

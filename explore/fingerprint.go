@@ -75,7 +75,7 @@ func (e *encoder) any(v any) {
 }
 
 func (e *encoder) named(v reflect.Value) {
-	p := planOf(v.Type())
+	p := shapeOf(v.Type())
 	e.word(p.name)
 	e.value(v, p)
 }
@@ -87,8 +87,8 @@ func (e *encoder) bytes(b []byte) {
 	e.buf = append(e.buf, b...)
 }
 
-// value writes v, whose type has the plan p.
-func (e *encoder) value(v reflect.Value, p *plan) {
+// value writes v, whose type has the shape p.
+func (e *encoder) value(v reflect.Value, p *shape) {
 	switch v.Kind() {
 	case reflect.Bool:
 		if v.Bool() {
@@ -124,7 +124,7 @@ func (e *encoder) value(v reflect.Value, p *plan) {
 	}
 }
 
-func (e *encoder) unsigned(v reflect.Value, p *plan) {
+func (e *encoder) unsigned(v reflect.Value, p *shape) {
 	w := v.Uint()
 	if p.id && w < uint64(len(e.as)) {
 		w = uint64(e.as[w])
@@ -132,7 +132,7 @@ func (e *encoder) unsigned(v reflect.Value, p *plan) {
 	e.word(w)
 }
 
-func (e *encoder) list(v reflect.Value, p *plan) {
+func (e *encoder) list(v reflect.Value, p *shape) {
 	if p.bytes {
 		e.bytes(v.Bytes())
 		return
@@ -143,7 +143,7 @@ func (e *encoder) list(v reflect.Value, p *plan) {
 	}
 }
 
-func (e *encoder) entries(v reflect.Value, p *plan) {
+func (e *encoder) entries(v reflect.Value, p *shape) {
 	e.word(uint64(v.Len()))
 	if v.Len() == 0 {
 		return
@@ -165,7 +165,7 @@ func (e *encoder) entries(v reflect.Value, p *plan) {
 	e.buf = slices.Delete(e.buf, start, unsorted)
 }
 
-func (e *encoder) fields(v reflect.Value, p *plan) {
+func (e *encoder) fields(v reflect.Value, p *shape) {
 	switch {
 	case p.opaque:
 		return
@@ -180,7 +180,7 @@ func (e *encoder) fields(v reflect.Value, p *plan) {
 	}
 }
 
-func (e *encoder) pointer(v reflect.Value, p *plan) {
+func (e *encoder) pointer(v reflect.Value, p *shape) {
 	if v.IsNil() {
 		e.word(0)
 		return
@@ -223,9 +223,9 @@ func (e *encoder) function(v reflect.Value) {
 	e.word(functionName(v.Pointer()))
 }
 
-// plan is what is known of a type. It leads to the plans of its parts, so that only a value in an interface
+// shape is what is known of a type. It leads to the shapes of its parts, so that only a value in an interface
 // needs a look-up.
-type plan struct {
+type shape struct {
 	name   uint64 // A hash of the type's name.
 	opaque bool   // It is a capability, or derived.
 	cause  bool   // It is a cause.
@@ -233,35 +233,35 @@ type plan struct {
 	bytes  bool   // It is a slice of bytes.
 	sized  bool   // Its values take memory.
 
-	key, elem *plan
-	fields    []*plan
+	key, elem *shape
+	fields    []*shape
 }
 
 func typeOfID() reflect.Type { return reflect.TypeFor[process.ID]() }
 
-// plans and functions hold what was found out about types and functions.
+// shapes and functions hold what was found out about types and functions.
 //
 //nolint:gochecknoglobals // Caches of what never changes while the program runs.
-var plans, functions sync.Map
+var shapes, functions sync.Map
 
-func planOf(t reflect.Type) *plan {
-	if p, ok := plans.Load(t); ok {
-		return p.(*plan) //nolint:forcetypeassert // Nothing else is stored.
+func shapeOf(t reflect.Type) *shape {
+	if p, ok := shapes.Load(t); ok {
+		return p.(*shape) //nolint:forcetypeassert // Nothing else is stored.
 	}
-	made := map[reflect.Type]*plan{}
-	p := newPlan(t, made)
-	for t, p := range made { // Other goroutines see only whole plans.
-		plans.Store(t, p)
+	made := map[reflect.Type]*shape{}
+	p := newShape(t, made)
+	for t, p := range made { // Other goroutines see only whole shapes.
+		shapes.Store(t, p)
 	}
 	return p
 }
 
-// newPlan adds the plans of a type and of its parts to made.
-func newPlan(t reflect.Type, made map[reflect.Type]*plan) *plan {
+// newShape adds the shapes of a type and of its parts to made.
+func newShape(t reflect.Type, made map[reflect.Type]*shape) *shape {
 	if p, ok := made[t]; ok {
 		return p
 	}
-	p := &plan{
+	p := &shape{
 		name:   xxh3.HashString(t.PkgPath() + " " + t.String()),
 		opaque: t.Implements(reflect.TypeFor[capability]()) && ours(t) || derived(t),
 		cause:  t == reflect.TypeFor[cause](),
@@ -272,12 +272,12 @@ func newPlan(t reflect.Type, made map[reflect.Type]*plan) *plan {
 	made[t] = p
 	switch t.Kind() {
 	case reflect.Map:
-		p.key, p.elem = newPlan(t.Key(), made), newPlan(t.Elem(), made)
+		p.key, p.elem = newShape(t.Key(), made), newShape(t.Elem(), made)
 	case reflect.Slice, reflect.Array, reflect.Pointer:
-		p.elem = newPlan(t.Elem(), made)
+		p.elem = newShape(t.Elem(), made)
 	case reflect.Struct:
 		for field := range t.Fields() {
-			p.fields = append(p.fields, newPlan(field.Type, made))
+			p.fields = append(p.fields, newShape(field.Type, made))
 		}
 	default:
 	}

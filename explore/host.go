@@ -108,7 +108,8 @@ func (h *Host) repeats(o sim.Observation) bool {
 	noted, _ := o.Of.(sim.Noted)
 	_, learns := noted.Fact.(sim.Learns)
 	return learns && slices.ContainsFunc(h.seen, func(s sim.Observation) bool {
-		return s.Kind == sim.ReturnPropose && s.OK && s.Instance == o.Instance && slices.Equal(s.Value, o.Value)
+		return s.Kind == sim.ReturnPropose && s.OK && s.Instance == o.Instance &&
+			slices.Equal(s.Value, o.Value)
 	})
 }
 

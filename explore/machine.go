@@ -34,19 +34,7 @@ type MachineBounds struct {
 }
 
 // Check returns an error if the scene cannot be played with a variant.
-func (b MachineBounds) Check(v seasons.Variant) error {
-	switch {
-	case v.Rows:
-		return fmt.Errorf("a machine on %s: expected a variant without a table of counters", v.Name)
-	case v.Disks || !v.Symmetric():
-		return fmt.Errorf("a machine on %s: expected a variant without shared disks or unequal processes",
-			v.Name)
-	case !v.Recovers && slices.ContainsFunc(b.Scene.prologue, func(a Act) bool { return a.Start }):
-		return fmt.Errorf("the scene %s on %s: expected a variant whose processes restart",
-			b.Scene.Name, v.Name)
-	}
-	return v.Check(MachineProcesses)
-}
+func (b MachineBounds) Check(v seasons.Variant) error { return planFor(v).checkScene(b.Scene) }
 
 // Machine is the model of a replicated machine on a variant that b.Check accepts. Each
 // replica saves its machine after any new instance, and keeps no history beyond that.
@@ -57,7 +45,7 @@ func Machine(v seasons.Variant, b MachineBounds) Model {
 		Part:   replica.Config{ImageBytes: 1, Silence: (lending - 1) * time.Second},
 	})
 	s := b.Scene
-	m := model(v, Bounds{Processes: MachineProcesses, Crashes: b.Crashes, Recoveries: b.Recoveries})
+	m := planFor(v).model(Bounds{Processes: MachineProcesses, Crashes: b.Crashes, Recoveries: b.Recoveries})
 	m.Build = func(h *Host) Part { return buildReplicated(h, v, s) }
 	m.Symmetric, m.Fragile, m.Tangled = nil, []process.ID{s.subject}, true
 	m.Prologue, m.Epilogue = s.prologue, epilogue(s.subject, v.Recovers)

@@ -24,6 +24,11 @@ type Scene struct {
 	marks   facts
 }
 
+// restarts reports whether a process starts again in the prologue.
+func (s Scene) restarts() bool {
+	return slices.ContainsFunc(s.prologue, func(a Act) bool { return a.Start })
+}
+
 type (
 	calls = [MachineProcesses][]Call
 	facts = []process.Fact

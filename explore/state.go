@@ -367,7 +367,8 @@ func (x *search) inputText(l *local, c choice) string {
 	case lead:
 		return fmt.Sprintf("%v elects %v", c.process, process.ID(in.a))
 	case suspect:
-		return fmt.Sprintf("%v %s", c.process, suspicionText(process.ID(in.a), !l.suspected[process.ID(in.a)]))
+		p := process.ID(in.a)
+		return fmt.Sprintf("%v %s", c.process, suspicionText(p, !l.suspected[p]))
 	case fire:
 		if name := l.timers[in.a]; name != "" {
 			return fmt.Sprintf("%v does job %d: %s", c.process, in.a+1, name)

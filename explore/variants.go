@@ -5,7 +5,6 @@ import (
 
 	"paxon/consensus"
 	"paxon/process"
-	"paxon/quorum"
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"
@@ -93,34 +92,6 @@ func (nowhere) Send(process.ID, retransmit.Packet) {
 	panic("explore: a part that is searched sends packets")
 }
 
-// model is what all models of a variant have in common.
-func model(v seasons.Variant, b Bounds) Model {
-	m := Model{
-		Processes: b.Processes, Volatile: v.Storage != seasons.Stable,
-		Crashes: b.Crashes, Crashing: -1, Calls: make([][]Call, b.Processes), Dead: answered,
-		Suspicions: 1,
-	}
-	m.Properties = func(only string) Properties {
-		p := sim.NewProperties(b.Processes)
-		p.Only = only
-		p.Assume(v, quorum.Processes(b.Processes))
-		return p
-	}
-	if v.Recovers {
-		m.Recoveries = b.Recoveries
-	}
-	if v.Crashes != nil {
-		m.Crashing = v.Crashes(b.Processes)
-	}
-	if v.Disks {
-		m.Disks = 3
-	}
-	for p := len(b.Rounds) + 1; p <= b.Processes && v.Symmetric(); p++ {
-		m.Symmetric = append(m.Symmetric, process.ID(p))
-	}
-	return m
-}
-
 // answered is Model.Dead for answers to an operation that has ended. None can count later, because no round
 // is used twice.
 func answered(m process.Message, underWay []Operation) bool {
@@ -167,7 +138,7 @@ func round(h *Host, i int) register.Round {
 // Registers is the model of a variant's registers. In each of its rounds, each proposer reads, and writes a
 // value of its own.
 func Registers(v seasons.Variant, b Bounds) Model {
-	m := model(v, b)
+	m := planFor(v).model(b)
 	m.Build = func(h *Host) Part {
 		host := hostOf(h, v)
 		own := v.BuildOwn(host, Links[process.Message](h))
@@ -198,7 +169,7 @@ func Registers(v seasons.Variant, b Bounds) Model {
 // Consensus is the model of a variant's consensus. In each of its rounds, each proposer proposes a value of
 // its own. With permission (Fall) it does so in a round with number 0.
 func Consensus(v seasons.Variant, b Bounds) Model {
-	m := model(v, b)
+	m := planFor(v).model(b)
 	if b.AsPrinted {
 		m.Dead = nil // An answer to a round may be one to the same round after a recovery.
 	}

@@ -26,10 +26,14 @@
 // twin, a second process with its key. The properties then speak of the correct processes. BV, BA, BC, BI, BT
 // and BL take the place of those of the register and of consensus: see ByzantineValidity.
 //
+// A variant may relax some of these properties: see seasons.Relaxation. A decision by tob.Log.Learn counts
+// for CV and CA. A panic in a part violates NoPanic, and ends the run.
+//
 // Record writes a run down as a Schedule, which lists the choices of the driver that
 // are not calm. In a calm run each message arrives once, after a fixed time, and nothing fails.
-// A Schedule is played without the seed, and can be kept in a file. Minimal removes from it all that is not
-// needed to violate the same property (package sim/shrink). Package sim/replay plays such files in tests.
+// A Schedule needs its seed only for parts that draw from Host.Rand, and can be kept in a file. Minimal
+// removes from it all that is not needed to violate the same property (package sim/shrink). Package
+// sim/replay plays such files in tests.
 //
 // A Session is a schedule that is open. Its caller lists the coming events, lets them happen one by one, and
 // intervenes by hand. The session writes that into its schedule, so going back is a replay to an earlier
@@ -40,4 +44,7 @@
 //
 // WatchRegisters, WatchConsensus and WatchDeliveries wrap the parts of a process and report what these do as
 // Observations. Properties checks observations one after the other, also those of a search (package explore).
+//
+// The file plan.go turns a variant into a plan: its faults, its properties, and the marks that it must make.
+// No other shared file knows a season. The files named with_*.go each belong to one season or capability.
 package sim

@@ -56,14 +56,12 @@ func (e *editing) spareCount() int {
 
 // attach begins to follow the world of the runner.
 func (e *editing) attach(limits tob.Limits) {
-	roles := e.config.Variant.Roles
+	auxiliary := func(p process.ID) bool { return e.awaited(p) && e.plan.membership.auxiliary(p) }
 	e.chain = chain{{
-		From: 1, Members: roles.KeepersOf(e.founders()), Limits: limits.Agreed(),
-		Auxiliaries: e.those(func(p process.ID) bool { return e.awaited(p) && roles.Assists(p) }),
+		From: 1, Members: e.plan.roles.KeepersOf(e.founders()), Limits: limits.Agreed(),
+		Auxiliaries: e.those(auxiliary),
 	}}
-	if e.config.Variant.Disks {
-		e.chain[0].Disks = make([]process.SharedDisk, e.config.Disks)
-	}
+	e.plan.medium.found(&e.chain[0], e.config.Disks)
 	e.monitor.edits = e
 	e.world.turned = func(h *Host) {
 		if p, is := h.actor.(*seasons.Process); is && p.TOB().Removed() && !e.left[h.id] {
@@ -147,7 +145,8 @@ func (e *editing) kill(p process.ID) bool {
 	if slices.Contains(e.protected, p) {
 		return false
 	}
-	if e.gone[p] || e.left[p] || !e.tolerated(e.possible(), e.outage().with(p, true)) || !e.succeeded(p) {
+	if e.gone[p] || e.left[p] || !e.tolerated(e.possible(), e.outage().with(p, true)) ||
+		!e.plan.membership.survives(e, p) {
 		return false
 	}
 	e.record.note(Intervention{Act: ActKill, Process: p})

@@ -1,11 +1,9 @@
 package sim
 
 import (
-	"math/bits"
 	"slices"
 
 	"paxon/process"
-	"paxon/seasons"
 	"paxon/tob"
 )
 
@@ -39,23 +37,8 @@ func (e *editing) outage() (o outage) {
 	return o
 }
 
-// tolerates reports whether a variant is safe and live in one configuration.
-func tolerates(v seasons.Variant, c tob.Configuration, o outage) bool {
-	if v.Roles.Assisted() {
-		return assists(c, o)
-	}
-	members := bitsOf(c.Members)
-	for _, life := range c.Lives {
-		if o.runs[life.Process] == life.Incarnation {
-			o.crashed &^= 1 << life.Process
-		}
-	}
-	return (v.Crashes == nil || bits.OnesCount64(members&o.crashed) <= v.Crashes(len(c.Members))) &&
-		v.Progresses(c.Members, processesOf(members&^o.dead))
-}
-
 func (e *editing) tolerated(all []tob.Configuration, o outage) bool {
-	fails := func(c tob.Configuration) bool { return !tolerates(e.config.Variant, c, o) }
+	fails := func(c tob.Configuration) bool { return !e.plan.membership.tolerates(&e.plan.tolerance, c, o) }
 	return e.disksSuffice(all) && !slices.ContainsFunc(all, fails)
 }
 
@@ -81,14 +64,10 @@ func (e *editing) possible(more ...*editCall) []tob.Configuration {
 	all := slices.Clone(e.needed())
 	var visit func(c tob.Configuration, calls []*editCall)
 	visit = func(c tob.Configuration, calls []*editCall) {
-		reached := c
-		reached.Members = c.Goal()
-		if all = append(all, reached); e.config.Variant.Roles.Assisted() {
-			all = append(all, c) // Auxiliaries change before the members do.
-		}
+		all = append(all, e.plan.membership.stages(c)...)
 		for i, call := range calls {
 			for _, next := range outcomes(call.Edit, c) {
-				if e.config.Variant.Fits(next) == nil {
+				if e.plan.fits(next) == nil {
 					visit(next, slices.Delete(slices.Clone(calls), i, i+1))
 				}
 			}

@@ -23,8 +23,8 @@ func (r *runner) drawEdits(seed uint64) {
 	}
 }
 
-// plan puts edits and deaths on the calendar. More edits follow when these begin or end.
-func (e *editing) plan() {
+// scheduleEdits puts edits and deaths on the calendar. More edits follow when these begin or end.
+func (e *editing) scheduleEdits() {
 	for range 1 + e.draws.IntN((e.budget+1)/2) {
 		e.after(e.config.Duration, e.drawEdit)
 	}
@@ -138,7 +138,7 @@ func (e *editing) someLimits() tob.Agreed {
 	if e.oneIn(2) {
 		l.Clients = 2 + e.draws.IntN(7)
 	}
-	l.ClientIdle = fairIdle(e.config.Variant, len(e.world.all), e.monitor.options.Limits.With(l))
+	l.ClientIdle = e.plan.fairIdle(len(e.world.all), e.monitor.options.Limits.With(l))
 	return l
 }
 

@@ -128,7 +128,7 @@ func (r *runner) crashOne() {
 	if r.healed {
 		return
 	}
-	if r.faults.blackout && r.config.Variant.Recovers && r.random.IntN(3) == 0 {
+	if r.faults.blackout && r.plan.recovers && r.random.IntN(3) == 0 {
 		for _, p := range r.world.all {
 			r.crash(p)
 		}
@@ -142,7 +142,7 @@ func (r *runner) crash(p process.ID) {
 		return
 	}
 	r.fell(p)
-	if !r.config.Variant.Recovers {
+	if !r.plan.recovers {
 		r.record.note(Intervention{Act: ActCrash, Process: p})
 		return
 	}
@@ -155,7 +155,7 @@ func (r *runner) crash(p process.ID) {
 func (r *runner) fell(p process.ID) {
 	r.world.Crash(p)
 	r.crashed[p] = true
-	if r.edits != nil && !r.config.Variant.Recovers {
+	if r.edits != nil && !r.plan.recovers {
 		r.gone[p] = true
 	}
 }
@@ -177,14 +177,14 @@ func (r *runner) recover(p process.ID, down time.Duration) {
 
 // mayCrash says whether the variant's assumptions still hold if p crashes.
 func (r *runner) mayCrash(p process.ID) bool {
-	v := r.config.Variant
+	t := &r.plan.tolerance
 	if e := r.edits; e != nil {
-		return e.tolerated(e.possible(), e.outage().with(p, !v.Recovers))
+		return e.tolerated(e.possible(), e.outage().with(p, !t.recovers))
 	}
-	if v.Crashes != nil && !r.crashed[p] && len(r.crashed) >= v.Crashes(r.config.Processes) {
+	if t.crashes != nil && !r.crashed[p] && len(r.crashed) >= t.crashes(r.config.Processes) {
 		return false
 	}
-	return v.Recovers || v.Enough == nil && v.Roles == nil || v.Progresses(r.world.all, slices.DeleteFunc(
+	return t.recovers || t.byNumber || t.progresses(r.world.all, slices.DeleteFunc(
 		slices.Clone(r.world.all), func(q process.ID) bool { return q == p || r.crashed[q] }))
 }
 
@@ -259,7 +259,7 @@ func (r *runner) truncateAt(p process.ID) {
 
 // drawGone draws processes that stay down for good in the end. The variant makes progress without them.
 func (r *runner) drawGone() {
-	if !r.config.Faults.Crashes || !r.config.Variant.Recovers || r.random.IntN(2) == 0 {
+	if !r.config.Faults.Crashes || !r.plan.recovers || r.random.IntN(2) == 0 {
 		return
 	}
 	var spare []process.ID
@@ -267,7 +267,7 @@ func (r *runner) drawGone() {
 	for _, i := range r.random.Perm(len(r.world.all)) {
 		p := r.world.all[i]
 		without := slices.DeleteFunc(slices.Clone(left), func(q process.ID) bool { return q == p })
-		if r.config.Variant.Progresses(r.world.all, without) {
+		if r.plan.progresses(r.world.all, without) {
 			spare, left = append(spare, p), without
 		}
 	}
@@ -294,7 +294,7 @@ func (r *runner) heal() {
 			r.world.Crash(p)
 			r.crashed[p] = true
 		case up || r.gone[p] || !r.edits.awaited(p):
-		case r.config.Variant.Recovers, r.edits != nil && !r.crashed[p]:
+		case r.plan.recovers, r.edits != nil && !r.crashed[p]:
 			r.world.Start(p)
 		}
 	}

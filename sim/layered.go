@@ -29,12 +29,10 @@ func NewLayered(c Config, seed uint64, trace *Trace) *Layered {
 	}
 	limits := r.limits()
 	limits.ClientIdle = r.leastIdle() + limits.ClientIdle/6 // An absence often outlasts a client.
-	limits.ClientIdle = fairIdle(c.Variant, c.Processes, limits)
-	if c.Variant.Liars != nil {
-		limits.Payload, limits.PendingBytes = 1024, 2048 // The payloads of a layer may hold signatures.
-	}
+	limits.ClientIdle = r.plan.fairIdle(c.Processes, limits)
+	r.plan.trust.layered(&limits)
 	r.prepare(r, limits, trace)
-	r.plan()
+	r.schedule()
 	return &Layered{r.world, r.random, limits, r}
 }
 

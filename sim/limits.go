@@ -2,8 +2,12 @@ package sim
 
 import (
 	"fmt"
+	"math"
 	"slices"
+	"time"
 
+	"paxon/omega"
+	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/tob"
 )
@@ -21,7 +25,7 @@ func (r *runner) limits() tob.Limits {
 		limits.Batch += 64 * r.runs.IntN(4) // A frame of many messages takes some room.
 	}
 	limits.Ahead = limits.Window * (2 + uint64(r.random.IntN(2)))
-	limits.ClientIdle = fairIdle(r.config.Variant, r.config.Processes, limits)
+	limits.ClientIdle = r.plan.fairIdle(r.config.Processes, limits)
 	return limits
 }
 
@@ -38,11 +42,11 @@ func (r *runner) leastIdle() uint64 {
 
 // fairIdle is Limits.ClientIdle, raised for a variant with a Stride. Options.Check demands that a client
 // outlasts twice Limits.Ahead instances. Such a variant needs as many batches.
-func fairIdle(v seasons.Variant, processes int, l tob.Limits) uint64 {
-	if v.Stride == nil {
+func (p *plan) fairIdle(processes int, l tob.Limits) uint64 {
+	if p.stride == nil {
 		return l.ClientIdle
 	}
-	return max(l.ClientIdle, uint64(v.Stride(processes))*(2*l.Ahead+1))
+	return max(l.ClientIdle, uint64(p.stride(processes))*(2*l.Ahead+1))
 }
 
 // doubtLimits continues the detail of a violation of TO1 if the limits may be its cause. Otherwise it is
@@ -60,8 +64,32 @@ func (m *Monitor) doubtLimits() (text string) {
 		p, up := h.actor.(*seasons.Process)
 		return up && p.TOB().Sequencer != nil
 	}
-	if m.config != nil && m.config.Variant.Stride == nil && slices.ContainsFunc(m.world.hosts, sequences) {
+	if m.plan != nil && m.plan.stride == nil && slices.ContainsFunc(m.world.hosts, sequences) {
 		text += "; a sequencer that spends several instances on one batch needs Variant.Stride"
 	}
 	return text
+}
+
+// ackDelay is how long links wait for a packet that can carry an acknowledgement.
+const ackDelay = 3 * time.Millisecond
+
+// options are short times. In half of the runs a process may lead however far it lags, as with detectors
+// that do not compare: such leaders find more bugs. The limits decide which runs, because a replay has the
+// same limits.
+func options(limits tob.Limits) seasons.Options {
+	lag := limits.Window
+	if limits.Batch%2 == 1 {
+		lag = math.MaxUint64
+	}
+	return seasons.Options{
+		Retransmit: retransmit.Config{
+			Interval: 10 * time.Millisecond, MaxInterval: 80 * time.Millisecond,
+			AckDelay: ackDelay, Burst: 8, Window: seasons.RetransmitWindow(limits),
+		},
+		Omega: omega.Config{
+			Interval: 8 * time.Millisecond, Timeout: 30 * time.Millisecond,
+			Increase: 10 * time.Millisecond, MaxTimeout: 300 * time.Millisecond, Lag: lag,
+		},
+		Limits: limits,
+	}
 }

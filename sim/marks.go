@@ -107,11 +107,15 @@ func (m Mark) String() string {
 type Marks [marks]uint64
 
 // Add adds the counts of o.
-func (m *Marks) Add(o *Marks) {
-	for i, n := range o {
-		m[i] += n
-	}
-}
+func (m *Marks) Add(o *Marks) { m.tally().add(o.tally()) }
+
+// Count is how often a mark was made.
+func (m *Marks) Count(mark Mark) uint64 { return m.tally().Count(mark) }
+
+// Missing lists those of some marks that were never made.
+func (m *Marks) Missing(of []Mark) []Mark { return m.tally().Missing(of) }
+
+func (m *Marks) tally() *tally[Mark] { return (*tally[Mark])(m) }
 
 // All lists every mark.
 func (m *Marks) All() []Mark {
@@ -125,7 +129,7 @@ func (m *Marks) All() []Mark {
 // Make counts a mark.
 func (m *Marks) Make(mark Mark) {
 	if m != nil {
-		m[mark]++
+		m.tally().make(mark)
 	}
 }
 
@@ -215,11 +219,6 @@ func (m *Marks) ended(ok bool, committed, aborted Mark, counts bool) {
 	case counts:
 		m[committed]++
 	}
-}
-
-// Missing lists those of some marks that were never made.
-func (m *Marks) Missing(of []Mark) []Mark {
-	return slices.DeleteFunc(slices.Clone(of), func(mark Mark) bool { return m[mark] > 0 })
 }
 
 // link is what marks know of the packets from one process to another.

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"paxon/process"
-	"paxon/seasons"
 	"paxon/tob"
 )
 
@@ -61,37 +60,6 @@ type EditMarks struct{ tally[EditMark] }
 
 // Add adds the counts of o.
 func (m *EditMarks) Add(o *EditMarks) { m.add(&o.tally) }
-
-// SometimesInEdits is Sometimes for the marks of edits. It is empty if the runs have none.
-func SometimesInEdits(c Config, part Part) (marks []EditMark) {
-	v := c.Variant
-	if c.Edits == 0 || v.Fixed != "" {
-		return nil
-	}
-	var never []EditMark
-	if v.Storage != seasons.Stable || part == OfMachine {
-		never = append(never, StartedTableless)
-	}
-	if v.Storage != seasons.Stable && v.Recovers || part == OfMachine { // No history is truncated.
-		never = append(never, BaseTaken)
-	}
-	if v.Disks || v.Storage != seasons.Stable || len(v.Own) > 0 || part == OfMachine { // Too rare there.
-		never = append(never, AmongStrangers)
-	}
-	if v.Quorums != nil { // They may fit only some processes.
-		never = append(never, MemberAdded, MemberDemoted, DeadReplaced, LeaderRemoved, AllMoved, RetiredNamed,
-			ToldRemoved, AmongStrangers, StartedTableless)
-	}
-	if v.Roles.Assisted() { // Half of the spares are auxiliaries, so these are rare.
-		never = append(never, StartedTableless, AllMoved, RetiredNamed)
-	}
-	for mark := range editMarks {
-		if !slices.Contains(never, mark) {
-			marks = append(marks, mark)
-		}
-	}
-	return marks
-}
 
 // mark marks how a configuration differs from the one before.
 func (e *editing) mark(last, c tob.Configuration) {

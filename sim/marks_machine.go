@@ -2,7 +2,6 @@ package sim
 
 import (
 	"paxon/process"
-	"paxon/seasons"
 )
 
 // MachineMark is a Mark of runs of a replicated machine. Their harness reports it as a process.Fact.
@@ -67,35 +66,6 @@ func (m *MachineMarks) Add(o *MachineMarks) { m.add(&o.tally) }
 func (m *MachineMarks) observe(o Observation) {
 	n, _ := o.Of.(Noted)
 	if mark, is := n.Fact.(MachineMark); is {
-		m.counts[mark]++
+		m.make(mark)
 	}
-}
-
-// SometimesInMachines is Sometimes for the marks of machines.
-func SometimesInMachines(v seasons.Variant) []MachineMark {
-	marks := []MachineMark{ImageWritten, CommandRepeated, ResultDropped, SessionEvicted, ReadWaited}
-	keepers, stable := 3, v.Storage == seasons.Stable
-	if v.Roles != nil {
-		keepers = len(v.Roles.KeepersOf(NewWorld(v.Roles.Processes(3), nil).all))
-	}
-	if stable {
-		marks = append(marks, StartedOnImage, StartedOnMark)
-	}
-	if keepers > 1 {
-		marks = append(marks, ImageFetched, FetchFailed, ImageInstalled, ImageRestored,
-			CommandSkipped, CommandUnknown)
-	}
-	if keepers > 1 && stable {
-		marks = append(marks, BeginLost, StartedHalfRestored)
-	}
-	if v.Liars != nil { // A replica without a sound state is one fault too many beside a liar.
-		return marks
-	}
-	if keepers > 1 && stable {
-		marks = append(marks, ImageDamaged, StateEmptied)
-	}
-	if keepers > 2 {
-		marks = append(marks, ReplicaStopped)
-	}
-	return marks
 }

@@ -43,14 +43,14 @@ type Monitor struct {
 	world     *World
 	seen      *Properties
 	violation *Violation
-	roles     *seasons.Roles  // Of the variant that Build was given.
+	plan      *plan           // Of the variant that Build was given, nil before.
 	options   seasons.Options // Likewise.
 	config    *Config         // Of the run, nil outside of Run.
 	last      *Violation      // The one that has ended the run.
 	most      uint64          // Events of the run, once there is a violation that does not end it.
 	verdict   *verdict        // Of a Session: it hears of each observation before that is checked.
 	edits     *editing        // Nil in a run without edits.
-	reign     *reign          // Nil in a variant without Liars.
+	views     *viewMonitor    // Nil in a variant without Liars.
 }
 
 // NewMonitor makes a monitor of a world.
@@ -110,8 +110,8 @@ func (m *Monitor) observe(o Observation) {
 		m.verdict.see(o)
 	}
 	m.edits.see(o)
-	if m.reign != nil && correct {
-		m.reign.see(o)
+	if m.views != nil && correct {
+		m.views.see(o)
 	}
 	m.seen.See(o)
 	if v := m.seen.violation; v != nil && m.last == nil {
@@ -166,15 +166,18 @@ func (m *Monitor) demandLeader(fail failure) {
 
 // Build is for World.Build: each process runs the variant, and the monitor observes it.
 func (m *Monitor) Build(v seasons.Variant, o seasons.Options) func(h *Host) Actor {
-	m.roles, m.options = v.Roles, o
-	m.Assume(v)
+	return m.build(planFor(v), o)
+}
+
+func (m *Monitor) build(of *plan, o seasons.Options) func(h *Host) Actor {
+	v := *of.parts
+	m.plan, m.options = of, o
+	m.assume(of)
 	watched := watchVariant(v, m.observe)
 	if m.edits != nil {
 		watched = WatchMembers(watched, m.observe)
 	}
-	if v.Liars != nil {
-		watched = m.watchViews(watched, o)
-	}
+	watched = of.trust.watch(m, watched)
 	return func(h *Host) Actor {
 		var p *seasons.Process
 		offer := listed(v, h.Offer())
@@ -243,7 +246,7 @@ type failure func(property, format string, args ...any)
 func (m *Monitor) demand(fail failure) {
 	if p, lacks := m.undelivered(); lacks {
 		fail(ByzantineTermination, "L%d was decided, but %v has delivered only the instances below L%d",
-			m.seen.wary.decided, p, m.seen.broadcast.next[p])
+			m.seen.byzantine.decided, p, m.seen.broadcast.next[p])
 	}
 	for _, b := range m.seen.broadcast.waited {
 		if p, waits := m.waits(b); waits {
@@ -259,11 +262,14 @@ func (m *Monitor) demand(fail failure) {
 	}
 }
 
+// keeps reports whether a process has a history.
+func (m *Monitor) keeps(p process.ID) bool { return m.plan == nil || m.plan.roles.Keeps(p) }
+
 // behind finds a process that is up, keeps the history, and has not delivered what another has.
 func (m *Monitor) behind() (process.ID, bool) {
 	for _, p := range m.world.all {
 		next := m.seen.broadcast.next[p]
-		if int(next) <= len(m.seen.broadcast.batches) && m.roles.Keeps(p) && m.counts(p) {
+		if int(next) <= len(m.seen.broadcast.batches) && m.keeps(p) && m.counts(p) {
 			return p, true
 		}
 	}

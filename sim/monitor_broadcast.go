@@ -190,7 +190,7 @@ func (p *Properties) delivered(q process.ID, l register.Instance, batch register
 	var offset uint32
 	for message := range tob.Unpack(batch) {
 		at := tob.Position{Instance: l, Offset: offset}
-		if log.carries || p.wary.lies(message.Client.Process) {
+		if log.carries || p.byzantine.lies(message.Client.Process) {
 			p.inSequence(q, message, at)
 		} else {
 			p.first(q, message, at)
@@ -204,7 +204,7 @@ func (p *Properties) first(q process.ID, message tob.Broadcast, at tob.Position)
 	log := p.broadcast
 	b := log.of(message)
 	switch {
-	case p.wary.tolerated > 0 && !p.authentic(q, message, b, at):
+	case p.byzantine.tolerated > 0 && !p.authentic(q, message, b, at):
 		return
 	case b == nil:
 		p.fail(Validity, "%v delivers %q at %v, but no process broadcast it", q, message.Payload, at)

@@ -136,8 +136,7 @@ func (e *editing) demandInForce(call *editCall, c tob.Configuration) {
 		}
 	}
 	for _, p := range call.named() {
-		demoted := e.config.Variant.Roles.Assisted() && slices.Contains(c.Target, p)
-		holds := (slices.Contains(c.Members, p) || demoted) == slices.Contains(call.Add, p) &&
+		holds := e.plan.membership.counts(c, p) == slices.Contains(call.Add, p) &&
 			slices.Contains(c.Auxiliaries, p) == slices.Contains(call.Assist, p) &&
 			(slices.Contains(call.Add, p) || slices.Contains(c.Learners, p) == slices.Contains(call.Learn, p))
 		demand(holds || slices.Contains(call.undone, p), naming(p), p)
@@ -151,8 +150,8 @@ func (e *editing) demandInForce(call *editCall, c tob.Configuration) {
 		func(r *editCall) bool { return r.Limits.Clients != 0 }, "Clients")
 }
 
-// demandFree checks MC3 for a process that is said to have left. The instances of its copies must be decided.
-// No faults within the assumptions may take all processes that keep these decisions.
+// demandFree checks MC3 for a process that is said to have left. The instances of its copies must be decided,
+// and the decisions must outlast it.
 func (e *editing) demandFree(p process.ID) {
 	end := e.chain.end(p)
 	if end == 0 || end > e.next() {
@@ -160,28 +159,12 @@ func (e *editing) demandFree(p process.ID) {
 			"not delivered: L%d is next", p, e.next())
 		return
 	}
-	if e.config.Variant.Disks {
-		return // The disks keep the decisions. If a member cannot use them, TO1 or TO2 falls.
-	}
-	lost, keepers := e.outage(), []process.ID(nil)
-	for _, h := range e.world.hosts {
-		if h.id != p && !e.left[h.id] && e.keeps(h) >= end {
-			keepers = append(keepers, h.id)
-			lost = lost.with(h.id, e.stores() || !e.config.Variant.Recovers)
-		}
-	}
-	if end > 1 && e.tolerated(e.needed(), lost) {
-		e.monitor.fail(Free,
-			"%v is said to have left, but only %v keep all instances below L%d, and may fail",
-			p, keepers, end)
-	}
+	e.plan.medium.demandKept(e, p, end)
 }
-
-func (e *editing) stores() bool { return e.config.Variant.Storage == seasons.Stable }
 
 // keeps is the first instance that a process does not keep under the faults of its variant.
 func (e *editing) keeps(h *Host) register.Instance {
-	if !e.stores() {
+	if !e.plan.stable {
 		_, next := h.History.Bounds()
 		return next
 	}
@@ -259,7 +242,7 @@ func (e *editing) offer(h *Host, offer *seasons.Host, limits tob.Limits) {
 		return // The layer reports where it skips to.
 	}
 	offer.History = basing{h.History, e}
-	if first, _ := h.History.Bounds(); e.stores() && first > e.keeps(h) {
+	if first, _ := h.History.Bounds(); e.plan.stable && first > e.keeps(h) {
 		e.world.edits.make(StartedTableless)
 	}
 }

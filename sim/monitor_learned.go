@@ -51,7 +51,7 @@ func (p *Properties) learned(by process.ID, f Learns) {
 	default:
 		c.decision, c.learned = batch, true
 	}
-	if p.wary.tolerated == 0 {
+	if p.byzantine.tolerated == 0 {
 		p.demandProposed(c, f.Instance, batch)
 	}
 }

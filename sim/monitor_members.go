@@ -64,6 +64,7 @@ func (p *Properties) used(by process.ID, u uses) {
 // before.
 func WatchMembers(v seasons.Variant, observe Observer) seasons.Variant {
 	type config struct{ register.Config }
+	medium := planFor(v).medium
 	report := func(h seasons.Host, l register.Instance) {
 		members := seasons.Meet[config](h).Members(l)
 		if len(members) == 0 {
@@ -76,10 +77,7 @@ func WatchMembers(v seasons.Variant, observe Observer) seasons.Variant {
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {
 		registers := v.Registers(h, net, c)
-		if innermost := seasons.Meet[seasons.Reading](h).Surveyor; innermost != nil && !v.Disks {
-			c = innermost.Surveyed() // A season may have changed it.
-		}
-		seasons.Meet[config](h).Config = c
+		seasons.Meet[config](h).Config = medium.configured(h, c)
 		return WatchRegisters(registers, net.Self(), func(o Observation) {
 			if o.Kind == InvokeRead || o.Kind == InvokeWrite {
 				report(h, o.Instance)

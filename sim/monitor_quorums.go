@@ -9,30 +9,17 @@ import (
 	"paxon/seasons"
 )
 
-// relaxed says which relaxations a variant has: LateReads, SharedRounds, NoopIsValid and NoLeader.
-type relaxed struct{ reads, rounds, noop, leader bool }
-
-func relaxedBy(all []seasons.Relaxation) relaxed {
-	for _, r := range all {
-		if err := r.Check(); err != nil {
-			panic("sim: " + err.Error())
-		}
-	}
-	has := func(r seasons.Relaxation) bool { return slices.Contains(all, r) }
-	return relaxed{
-		has(seasons.LateReads), has(seasons.SharedRounds), has(seasons.NoopIsValid), has(seasons.NoLeader),
-	}
-}
-
 // Assume tells the properties the relaxations of a variant, and its quorums among all processes. RWC orders
 // two reads only if all read quorums meet, and two writes likewise. A variant with Liars has other
 // properties: see Distrust. Assume panics on a relaxation that Variant.Check refuses.
-func (p *Properties) Assume(v seasons.Variant, all []process.ID) {
-	p.relaxed = relaxedBy(v.Relaxes)
-	if v.Liars != nil {
-		p.wary.tolerated = v.Liars(len(all))
+func (p *Properties) Assume(v seasons.Variant, all []process.ID) { p.assume(planFor(v), all) }
+
+func (p *Properties) assume(of *plan, all []process.ID) {
+	if of.unknown != nil {
+		panic("sim: " + of.unknown.Error())
 	}
-	if v.Enough == nil || v.Disks {
+	p.relaxed = of.relaxed
+	if of.trust.assume(p, len(all)); of.quorums == nil {
 		return
 	}
 	var known sync.Map // The workers of a search share it.
@@ -40,9 +27,9 @@ func (p *Properties) Assume(v seasons.Variant, all []process.ID) {
 		found, _ := known.Load(set)
 		both, is := found.([2]bool)
 		if !is {
-			members := processesOf(cmp.Or(set, bitsOf(v.Roles.AcceptorsOf(all))))
+			members := processesOf(cmp.Or(set, bitsOf(of.roles.AcceptorsOf(all))))
 			for i, reading := range []bool{true, false} {
-				enough := func(some []process.ID) bool { return v.Enough(reading, members, some) }
+				enough := func(some []process.ID) bool { return of.quorums(reading, members, some) }
 				both[i] = apart(enough, nil, nil, members)
 			}
 			known.Store(set, both)
@@ -52,8 +39,10 @@ func (p *Properties) Assume(v seasons.Variant, all []process.ID) {
 }
 
 // Assume is Properties.Assume. Build calls it.
-func (m *Monitor) Assume(v seasons.Variant) {
-	m.seen.Assume(v, m.world.all[:len(m.world.all)-m.edits.spareCount()])
+func (m *Monitor) Assume(v seasons.Variant) { m.assume(planFor(v)) }
+
+func (m *Monitor) assume(of *plan) {
+	m.seen.assume(of, m.world.all[:len(m.world.all)-m.edits.spareCount()])
 }
 
 // apart reports whether the rest can be dealt to two sets so that both are enough.

@@ -87,7 +87,9 @@ func TestRelaxations(t *testing.T) {
 		},
 		"learned value":    {nil, learns(1, "X"), sim.ConsensusValidity, ""},
 		"learned decision": {operation(propose, 1, 1, 1, "X", true), learns(2, "X"), "", ""},
-		"learned too late": {operation(propose, 1, 1, 1, "X", true), learns(2, noop), sim.ConsensusAgreement, ""},
+		"learned too late": {
+			operation(propose, 1, 1, 1, "X", true), learns(2, noop), sim.ConsensusAgreement, "",
+		},
 	} {
 		seen := append(c.first, c.second...) //nolint:gocritic // Each case has its own slices.
 		require.Equal(t, c.falls, fallen(seen), name)

@@ -18,7 +18,7 @@ type Properties struct {
 	suffix    suffixLog
 	broadcast *broadcastLog
 	judges    map[[2]string]process.Judge // By the package and the name of their type.
-	wary      wariness
+	byzantine byzantineLog
 	violation *Violation
 	// apart says whether two read quorums, or two write quorums, of some members need not meet. With nil
 	// they do. No members stands for the founders.
@@ -46,7 +46,7 @@ func (p *Properties) Violation() *Violation { return p.violation }
 
 // See takes the next observation.
 func (p *Properties) See(o Observation) {
-	if p.wary.tolerated > 0 && p.seeWarily(o) {
+	if p.byzantine.tolerated > 0 && p.seeByzantine(o) {
 		return
 	}
 	switch o.Kind {

@@ -2,14 +2,11 @@ package sim
 
 import (
 	"fmt"
-	"math"
 	"math/rand/v2"
 	"strings"
 	"time"
 
-	"paxon/omega"
 	"paxon/process"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/sim/liar"
 	"paxon/tob"
@@ -77,6 +74,7 @@ type Result struct {
 // runner is one run: the driver, and what it does to the world.
 type runner struct {
 	config  Config
+	plan    *plan // Of config.Variant, which the runner does not read.
 	seed    uint64
 	world   *World
 	monitor *Monitor
@@ -96,23 +94,12 @@ type runner struct {
 	point      *point    // At which a process crashes right now.
 	record     *recorder // Nil if the run is not recorded.
 
-	edits  *editing // Nil in a run without edits.
-	plot   *plot    // Nil in a run without liars, and if a schedule is played.
-	doomed uint64   // A bit for each shared disk that is lost, or will be.
+	edits  *editing    // Nil in a run without edits.
+	lying  *drawnLiars // Nil in a run without liars, and if a schedule is played.
+	doomed uint64      // A bit for each shared disk that is lost, or will be.
 
 	arrivals []time.Duration // Of the last Message.
 	memory   *Memory         // Nil if there is none of an earlier run.
-}
-
-// outsider is a client that is not a process. It hands each message to some process, and to another one if
-// it gets no answer.
-type outsider struct {
-	number   int // From 1.
-	client   tob.Client
-	key      process.Signer // Nil unless processes may lie.
-	sequence uint64
-	payload  string
-	answered bool
 }
 
 // Run does one run. The trace may be nil.
@@ -123,7 +110,7 @@ func Run(c Config, seed uint64, trace *Trace) Result {
 // newRunner begins a run, and draws which faults it has.
 func newRunner(c Config, seed uint64) *runner {
 	r := &runner{
-		config: c, seed: seed, random: rng(seed, 1), runs: rng(seed, 5),
+		config: c, plan: planFor(c.Variant), seed: seed, random: rng(seed, 1), runs: rng(seed, 5),
 		crashed: map[process.ID]bool{}, gone: map[process.ID]bool{},
 	}
 	r.faults = c.Faults.draw(r.random)
@@ -137,41 +124,36 @@ func newRunner(c Config, seed uint64) *runner {
 // prepare makes the world of a run, without anything on its calendar.
 func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
 	r.world = NewWorld(r.config.Processes+r.edits.spareCount(), driver)
-	if r.config.Variant.Liars != nil {
-		r.world.driver = timed{driver, r.world}
-	}
 	r.world.Seed = r.seed
 	r.memory.give(&r.world.events)
-	r.world.Trace, r.world.roles = trace, r.config.Variant.Roles
-	if trace != nil && r.config.Variant.Liars != nil {
-		r.world.nameValues()
-	}
+	r.world.Trace, r.world.roles = trace, r.plan.roles
+	r.plan.trust.equip(r.world)
+	r.plan.medium.equip(r.world, limits)
 	if r.config.Coverage {
 		r.world.Marks = &Marks{}
 	}
-	r.world.Volatile = r.config.Variant.Storage == seasons.None
-	r.world.ring = ringFor(limits)
+	r.world.Volatile = !r.plan.stable
 	r.monitor = NewMonitor(r.world)
 	r.monitor.config = &r.config
 	if r.edits != nil {
 		r.edits.attach(limits)
 	}
-	r.world.Build = r.monitor.Build(r.config.Variant, options(limits))
+	r.world.Build = r.monitor.build(r.plan, options(limits))
 }
 
 // run does a run whose faults are drawn.
 func (r *runner) run(driver Driver, limits tob.Limits, trace *Trace) Result {
 	r.prepare(driver, limits, trace)
-	r.plan()
+	r.schedule()
 	return r.finish()
 }
 
 // startsWithin is the time within which the founders start.
 const startsWithin = 10 * time.Millisecond
 
-// plan puts the starts, the broadcasts and the faults on the calendar.
-func (r *runner) plan() {
-	r.planLies()
+// schedule puts the starts, the broadcasts and the faults on the calendar.
+func (r *runner) schedule() {
+	r.scheduleLies()
 	for _, p := range r.founders() {
 		at := r.within(min(startsWithin, r.config.Duration))
 		r.record.note(Intervention{Act: ActStart, At: at, Process: p})
@@ -181,15 +163,13 @@ func (r *runner) plan() {
 			}
 		})
 	}
-	r.schedule()
+	r.scheduleFirstPhase()
 	if r.edits == nil {
 		r.drawGone()
 	} else {
-		r.edits.plan()
+		r.edits.scheduleEdits()
 	}
-	if r.config.Variant.Disks {
-		r.shareDisks()
-	}
+	r.plan.medium.draw(r)
 }
 
 // finish runs all events until the faults have healed and all messages are delivered, or until a violation.
@@ -206,16 +186,12 @@ func (r *runner) phases() {
 		return
 	}
 	r.heal()
-	if r.world.liars != 0 {
-		r.loop(func() bool { return r.world.now >= c.Duration+encore })
-	}
+	r.runEncore()
 	r.loop(func() bool {
 		return r.world.now >= c.Duration+c.Bound ||
 			r.world.steps%8 == 0 && r.monitor.led() && r.monitor.Finished()
 	})
-	if reign := r.monitor.reign; reign != nil && reign.secure() {
-		r.world.lies.make(LeaderSecure)
-	}
+	r.monitor.views.finish()
 	r.monitor.Demand()
 	r.monitor.demandLeader(r.monitor.fail)
 }
@@ -250,37 +226,13 @@ func (r *runner) result() Result {
 	return result
 }
 
-// ackDelay is how long links wait for a packet that can carry an acknowledgement.
-const ackDelay = 3 * time.Millisecond
-
-// options are short times. In half of the runs a process may lead however far it lags, as with detectors
-// that do not compare: such leaders find more bugs. The limits decide which runs, because a replay has the
-// same limits.
-func options(limits tob.Limits) seasons.Options {
-	lag := limits.Window
-	if limits.Batch%2 == 1 {
-		lag = math.MaxUint64
-	}
-	return seasons.Options{
-		Retransmit: retransmit.Config{
-			Interval: 10 * time.Millisecond, MaxInterval: 80 * time.Millisecond,
-			AckDelay: ackDelay, Burst: 8, Window: seasons.RetransmitWindow(limits),
-		},
-		Omega: omega.Config{
-			Interval: 8 * time.Millisecond, Timeout: 30 * time.Millisecond,
-			Increase: 10 * time.Millisecond, MaxTimeout: 300 * time.Millisecond, Lag: lag,
-		},
-		Limits: limits,
-	}
-}
-
 // within draws a time below most.
 func (r *runner) within(most time.Duration) time.Duration {
 	return time.Duration(r.random.Int64N(int64(most)))
 }
 
-// schedule puts the broadcasts and the faults of the first phase on the calendar.
-func (r *runner) schedule() {
+// scheduleFirstPhase puts the broadcasts and the faults on the calendar.
+func (r *runner) scheduleFirstPhase() {
 	for range r.config.Broadcasts {
 		r.world.At(r.within(r.config.Duration), r.broadcast)
 	}
@@ -381,97 +333,4 @@ func broadcastOf(h *Host) *tob.TOB {
 		panic(fmt.Sprintf("sim: %v runs a %T, not a composition", h.id, h.actor))
 	}
 	return p.TOB()
-}
-
-// outsider makes one of a few clients broadcast its next message, or repeat the one that has no answer yet.
-func (r *runner) outsider(p process.ID, payload string) {
-	const most = 3
-	if len(r.clients) < most {
-		r.begin(p, r.begun+1)
-	}
-	c := r.clients[r.random.IntN(len(r.clients))]
-	r.record.note(
-		Intervention{Act: ActBroadcast, Process: p, Client: c.number, Payload: payload})
-	r.ask(c, p, payload)
-}
-
-// outsiderKeys is how many keys the outsiders share, where processes may lie.
-const outsiderKeys = 2
-
-// begin starts an outsider with a client that a process gives out.
-func (r *runner) begin(p process.ID, number int) *outsider {
-	r.begun = number
-	r.record.note(Intervention{Act: ActClient, Process: p, Client: number})
-	c := &outsider{
-		number: number, client: broadcastOf(r.world.Host(p)).Client(), answered: true,
-	}
-	if r.config.Variant.Liars != nil {
-		c.client.Process = process.FirstClientKey + process.ID(number%outsiderKeys)
-		c.client.Incarnation = process.Incarnation(number)
-		c.key = Signer(c.client.Process, len(r.world.all))
-	}
-	r.clients = append(r.clients, c)
-	return c
-}
-
-// ask hands a process the next message of an outsider, or the one that has no answer yet.
-func (r *runner) ask(c *outsider, p process.ID, payload string) {
-	if c.answered {
-		c.sequence++
-		c.payload, c.answered = payload, false
-	}
-	r.hand(c, p)
-}
-
-// hand gives an outsider's message to a process, and later perhaps to another as well.
-func (r *runner) hand(c *outsider, p process.ID) {
-	h := r.world.Host(p)
-	message := tob.Broadcast{Client: c.client, Sequence: c.sequence, Payload: []byte(c.payload)}
-	r.world.Call(p, func() {
-		note := WatchBroadcast(Observation{
-			Process: p, Payload: c.payload, Named: true, Client: c.client, Sequence: c.sequence,
-		}, r.monitor.observe)
-		done := func(o tob.Outcome) {
-			note(o)
-			if !r.world.Lies(p) {
-				c.answer(r, message.Sequence, o)
-			}
-		}
-		var signature process.Signature
-		if c.key != nil {
-			signature = c.key.Sign(tob.Statement(message))
-		}
-		if o := broadcastOf(h).BroadcastSigned(message, signature, done); o.Status != tob.Pending {
-			done(o)
-		}
-	})
-	if r.random != nil && !r.healed && r.random.IntN(2) == 0 {
-		delay := r.within(60 * time.Millisecond)
-		noted := r.record.note(Intervention{
-			Act: ActHand, At: r.world.now + delay, Client: c.number, Sequence: message.Sequence,
-		})
-		r.world.At(delay, func() {
-			q := r.anyone()
-			r.record.handed(noted, q)
-			if c.sequence == message.Sequence && r.world.Host(q).up {
-				r.hand(c, q)
-			}
-		})
-	}
-}
-
-// answer notes the answer to an outsider. One that has expired is replaced by a new client.
-func (c *outsider) answer(r *runner, sequence uint64, o tob.Outcome) {
-	switch {
-	case sequence != c.sequence || c.answered || o.Status == tob.Full:
-	case o.Status == tob.Expired:
-		for i := range r.clients {
-			if r.clients[i] == c {
-				r.clients = append(r.clients[:i], r.clients[i+1:]...)
-				break
-			}
-		}
-	default:
-		c.answered = true
-	}
 }

@@ -160,7 +160,7 @@ func plainer() []func(s Schedule, v seasons.Variant) (Schedule, bool) {
 		return func(s Schedule, v seasons.Variant) (Schedule, bool) {
 			before := s.Limits
 			set(&s.Limits)
-			s.Limits.ClientIdle = fairIdle(v, s.Processes, s.Limits)
+			s.Limits.ClientIdle = planFor(v).fairIdle(s.Processes, s.Limits)
 			return s, s.Limits != before
 		}
 	}

@@ -68,7 +68,7 @@ func (s Schedule) player(v seasons.Variant, trace *Trace) *player {
 			Variant: v, Processes: s.Processes, Disks: s.Disks, Duration: s.Duration,
 			Bound: s.Bound, Steps: s.Steps,
 		},
-		seed:    s.Seed,
+		plan: planFor(v), seed: s.Seed,
 		faults:  drawn{stalled: map[process.ID]time.Duration{}},
 		crashed: map[process.ID]bool{}, gone: map[process.ID]bool{},
 	}
@@ -77,9 +77,7 @@ func (s Schedule) player(v seasons.Variant, trace *Trace) *player {
 	}
 	p := newPlayer(r, s.Interventions)
 	r.prepare(p, s.Limits, trace)
-	if v.Disks {
-		r.makeDisks(s.Disks, p.sharedDisk)
-	}
+	r.plan.medium.replay(p)
 	return p
 }
 
@@ -206,7 +204,7 @@ func (p *player) disturb(i Intervention, up bool) bool {
 			return false
 		}
 		p.fell(i.Process)
-		if i.For > 0 && p.config.Variant.Recovers {
+		if i.For > 0 && p.plan.recovers {
 			p.recover(i.Process, i.For)
 		}
 	case ActEdit:

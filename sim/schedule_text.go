@@ -103,7 +103,7 @@ func (i Intervention) predicate() string {
 	case i.Act == ActTwins:
 		return fmt.Sprintf("talks with %v, and its twin with %v", i.Sees[0], i.Sees[1])
 	case !i.byHand():
-		return i.plan().String()
+		return i.lie().String()
 	case i.To == 0:
 		return fmt.Sprintf("tells all %q", i.Payload)
 	}

@@ -23,26 +23,18 @@ const (
 
 // Check says why a composition cannot play the schedule, nil if it can.
 func (s Schedule) Check(v seasons.Variant) error {
-	switch {
-	case v.Check(s.Processes) != nil:
-		return fmt.Errorf("schedule: %w", v.Check(s.Processes))
-	case s.Edited() && v.Fixed != "":
-		return fmt.Errorf("schedule: edits: expected none in a run of %s, where %s", v.Name, v.Fixed)
-	case CheckLiars(v, s.Processes, len(s.Liars())) != nil:
-		return fmt.Errorf("schedule: %w", CheckLiars(v, s.Processes, len(s.Liars())))
-	case v.Liars != nil && (s.Level == LevelRegister || s.Level == LevelConsensus):
-		return fmt.Errorf("schedule: level %s of %s, whose rounds are views: expected the level leader "+
-			"or all", s.Level, v.Name)
-	case v.Rows && s.Level != LevelAll && s.Level != "":
-		return fmt.Errorf("schedule: level %s: expected %s, for %s has no registers",
-			s.Level, LevelAll, v.Name)
-	case v.Disks && s.Disks == 0:
-		return fmt.Errorf("schedule: no disks: expected some, for %s shares them", v.Name)
-	case !v.Disks && s.Disks > 0:
-		return fmt.Errorf("schedule: disks %d: expected none, for %s shares none", s.Disks, v.Name)
-	default:
-		return nil
+	if err := v.Check(s.Processes); err != nil {
+		return fmt.Errorf("schedule: %w", err)
 	}
+	p := planFor(v)
+	if s.Edited() && p.fixed != "" {
+		return fmt.Errorf("schedule: edits: expected none in a run of %s, where %s", p.name, p.fixed)
+	}
+	liars := p.trust.admits(p.name, s.Processes, len(s.Liars()))
+	if err := cmp.Or(liars, p.trust.check(p.name, s), p.medium.check(p.name, s)); err != nil {
+		return fmt.Errorf("schedule: %w", err)
+	}
+	return nil
 }
 
 // Valid says what is wrong with a schedule, whichever composition plays it. It is nil if nothing is.

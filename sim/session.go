@@ -16,18 +16,15 @@ const MostEvents = 100_000
 // NewSchedule is a schedule without interventions, for a Session. One instance is open at a time, as in the
 // paper.
 func NewSchedule(v seasons.Variant, level Level, processes int) Schedule {
-	c := DefaultConfig(v, processes)
+	c, p := DefaultConfig(v, processes), planFor(v)
 	s := Schedule{
-		Variant: v.Name, Processes: processes, Level: level, Bound: c.Bound,
+		Variant: p.name, Processes: processes, Disks: p.medium.disks(c.Disks), Level: level, Bound: c.Bound,
 		Limits: tob.Limits{
 			Payload: 64, Pending: 6, PendingBytes: 512, Batch: 160, Window: 1, Ahead: 4, Update: 288,
 			CheckpointBytes: 640, CheckpointBatches: 10, ClientIdle: 64, Clients: 9,
 		},
 	}
-	s.Limits.ClientIdle = fairIdle(v, processes, s.Limits)
-	if v.Disks {
-		s.Disks = c.Disks
-	}
+	s.Limits.ClientIdle = p.fairIdle(processes, s.Limits)
 	return s
 }
 
@@ -78,11 +75,7 @@ func (u Subject) Open(schedule Schedule, trace *Trace) *Session {
 	s.world.events.agenda = s.agenda
 	s.verdict.watch(s.player.monitor, s.agenda)
 	s.rig = s.rigOf(u)
-	if u.Variant.Liars != nil {
-		for _, h := range s.world.hosts {
-			h.lying = &lying{} // Any process may be made to lie by hand.
-		}
-	}
+	s.player.plan.trust.open(s.world)
 	if schedule.Level == "" {
 		s.player.calendar()
 		return s

@@ -161,12 +161,12 @@ func (s *Session) tell(i Intervention) {
 }
 
 func (s *Session) mayRecover(p process.ID) error {
-	switch v := &s.player.config.Variant; {
+	switch of := s.player.plan; {
 	case s.world.Host(p).up:
 		return fmt.Errorf("%v is up: expected a process that has crashed", p)
-	case !v.Recovers:
+	case !of.recovers:
 		return fmt.Errorf("%s assumes that a crashed process never runs again: take paxos to recover %v",
-			v.Name, p)
+			of.name, p)
 	}
 	return nil
 }
@@ -176,7 +176,7 @@ func (s *Session) mayCrash(p process.ID) error {
 		return nil
 	}
 	return fmt.Errorf("%s assumes that no more processes crash: cut the links of %v, or take paxos",
-		s.player.config.Variant.Name, p)
+		s.player.plan.name, p)
 }
 
 func (s *Session) mayLie(p process.ID) error {
@@ -184,7 +184,7 @@ func (s *Session) mayLie(p process.ID) error {
 		return errors.New("this level has no liars: expected the level all")
 	}
 	liars := s.world.liars | 1<<p
-	return CheckLiars(s.player.config.Variant, s.schedule.Processes, len(processesOf(liars)))
+	return s.player.plan.trust.admits(s.player.plan.name, s.schedule.Processes, len(processesOf(liars)))
 }
 
 func (s *Session) lie(i Intervention) {

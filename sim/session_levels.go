@@ -193,7 +193,7 @@ func noSuchCall(r Rig, i Intervention) error {
 }
 
 func (r whole) Properties() (always, eventually []string) {
-	if !r.player.monitor.seen.relaxed.leader {
+	if !r.player.plan.relaxed.leader {
 		eventually = []string{EventualLeadership}
 	}
 	if !r.broadcasts {
@@ -202,12 +202,7 @@ func (r whole) Properties() (always, eventually []string) {
 	below, _ := lower{level: LevelConsensus}.Properties()
 	always = slices.Insert(below, 1, TotalOrder, Validity, ClientOrder)
 	eventually = slices.Insert(eventually, 0, Termination, Agreement)
-	if r.player.config.Variant.Liars != nil { // BA is among those of the variant.
-		always = []string{
-			TotalOrder, Validity, ClientOrder, ByzantineValidity, Certificate, Innocence, Tenure,
-		}
-		return always, append(eventually, ByzantineTermination)
-	}
+	always, eventually = r.player.plan.trust.properties(always, eventually)
 	if r.player.edits != nil {
 		return append(always, OneSet, Steps, Free), append(eventually, InTheEnd)
 	}

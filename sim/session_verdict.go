@@ -123,7 +123,7 @@ func (s *Session) Observations() []Witness { return s.verdict.seen }
 func (s *Session) Properties() []Property {
 	always, eventually := s.rig.Properties()
 	if len(s.Calls()) > 0 {
-		always = slices.Concat(always, s.player.config.Variant.Properties)
+		always = slices.Concat(always, s.player.plan.judged)
 	}
 	owed := s.unpaid()
 	var all []Property

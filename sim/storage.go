@@ -225,7 +225,7 @@ func (h *History) Begin(next register.Instance) {
 
 func (h *History) crash() {
 	for h.before != nil && h.host.world.driver.Survives(h.host.id, 1) == 0 {
-		h.host.world.machine.counts[BeginLost]++
+		h.host.world.machine.make(BeginLost)
 		*h = *h.before
 	}
 	h.before = nil

@@ -24,14 +24,14 @@ type Storm struct {
 func NewStorm(c Config, seed uint64, trace *Trace) *Storm {
 	c.Broadcasts = 0
 	r := &runner{
-		config: c, random: rng(seed, 1),
+		config: c, plan: planFor(c.Variant), random: rng(seed, 1),
 		crashed: map[process.ID]bool{}, gone: map[process.ID]bool{},
 	}
 	r.faults = c.Faults.draw(r.random)
 	r.faults.truncations = 0
 	r.world = NewWorld(c.Processes, r)
 	r.world.Trace, r.world.Seed = trace, seed
-	r.world.Volatile = c.Variant.Storage == seasons.None
+	r.world.Volatile = !r.plan.stable
 	return &Storm{World: r.world, Random: r.random, runner: r}
 }
 
@@ -42,7 +42,7 @@ func (s *Storm) Run() {
 	for _, p := range r.world.all {
 		r.world.At(r.within(min(10*time.Millisecond, r.config.Duration)), func() { r.world.Start(p) })
 	}
-	r.schedule()
+	r.scheduleFirstPhase()
 	r.drawGone()
 	s.World.Until(r.config.Duration)
 	r.heal()

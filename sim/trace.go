@@ -9,7 +9,6 @@ import (
 
 	"paxon/process"
 	"paxon/register"
-	"paxon/register/proven"
 	"paxon/seasons"
 )
 
@@ -170,8 +169,8 @@ func text(m any) string {
 	if m == nil {
 		return "ACK"
 	}
-	if proposal, is := m.(proven.Accept); is {
-		return proposalText(proposal)
+	if proposal, is := proposalText(m); is {
+		return proposal
 	}
 	_, says := m.(fmt.Stringer)
 	if t := reflect.TypeOf(m); !says && t.Kind() == reflect.Struct {

@@ -32,8 +32,8 @@ const (
 	Tenure = "BL Tenure"
 )
 
-// wariness is what the properties assume and know where processes may lie.
-type wariness struct {
+// byzantineLog is what the properties assume and know where processes may lie.
+type byzantineLog struct {
 	tolerated int               // f, and 0 in a variant without Liars.
 	liars     uint64            // A bit for each.
 	decided   register.Instance // The highest instance that a correct process has decided.
@@ -41,13 +41,13 @@ type wariness struct {
 
 // Distrust makes a process a liar. Its observations are ignored from now on, except that outside clients hand
 // it messages.
-func (p *Properties) Distrust(liar process.ID) { p.wary.liars |= 1 << liar }
+func (p *Properties) Distrust(liar process.ID) { p.byzantine.liars |= 1 << liar }
 
-func (w *wariness) lies(key process.ID) bool { return w.liars>>key&1 == 1 }
+func (w *byzantineLog) lies(key process.ID) bool { return w.liars>>key&1 == 1 }
 
-// seeWarily takes an observation in a Byzantine variant, and reports whether no other property speaks of it.
-func (p *Properties) seeWarily(o Observation) (done bool) {
-	if p.wary.lies(o.Process) {
+// seeByzantine takes an observation, and reports whether no other property speaks of it.
+func (p *Properties) seeByzantine(o Observation) (done bool) {
+	if p.byzantine.lies(o.Process) {
 		return o.Kind != Broadcast || !o.Named
 	}
 	switch o.Kind {
@@ -60,19 +60,19 @@ func (p *Properties) seeWarily(o Observation) (done bool) {
 		return true
 	case Other:
 		if n, is := o.Of.(Noted); is {
-			p.notedWarily(o.Process, n.Fact)
+			p.notedByzantine(o.Process, n.Fact)
 		}
 	case Broadcast, BroadcastEnds, Deliver, Recovered:
 	}
 	return false
 }
 
-func (p *Properties) notedWarily(of process.ID, f process.Fact) {
+func (p *Properties) notedByzantine(of process.ID, f process.Fact) {
 	switch f := f.(type) {
 	case proven.Decides:
-		p.wary.decided = max(p.wary.decided, f.Instance)
+		p.byzantine.decided = max(p.byzantine.decided, f.Instance)
 	case proven.Convicts:
-		if !p.wary.lies(f.Liar) {
+		if !p.byzantine.lies(f.Liar) {
 			p.fail(Innocence, "%v convicts %v for L%d in view %d, but that process is correct",
 				of, f.Liar, f.Instance, f.View)
 		}
@@ -95,11 +95,11 @@ func (p *Properties) certified(
 	}
 	have := 0
 	for q := process.ID(1); int(q) <= len(p.broadcast.next); q++ {
-		if !p.wary.lies(q) && reached(q) >= below {
+		if !p.byzantine.lies(q) && reached(q) >= below {
 			have++
 		}
 	}
-	if have <= p.wary.tolerated {
+	if have <= p.byzantine.tolerated {
 		p.fail(Certificate, "%v gives up the votes below L%d, but only %d correct processes have %s "+
 			"all of those", of, below, have, verb)
 	}

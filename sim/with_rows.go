@@ -2,6 +2,7 @@ package sim
 
 import (
 	"cmp"
+	"fmt"
 	"time"
 
 	"paxon/process"
@@ -9,11 +10,28 @@ import (
 	"paxon/tob"
 )
 
+// sharedRows is the medium of a variant that decides by a table of counters.
+type sharedRows struct{ copies }
+
+// equip makes the rings small, so that short runs go round them. A batch may exceed the limits by the header
+// of a frame.
+func (sharedRows) equip(w *World, l tob.Limits) { w.ring = table.RingFor(max(l.Batch, l.Payload) + 48) }
+
+func (m sharedRows) check(variant string, s Schedule) error {
+	if s.Level != LevelAll && s.Level != "" {
+		return fmt.Errorf("level %s: expected %s, for %s has no registers", s.Level, LevelAll, variant)
+	}
+	return m.copies.check(variant, s)
+}
+
+// demand waives the marks of registers and of decisions. The log of a table has no holes either.
+func (sharedRows) demand(d *demands) {
+	d.marks.waive(CopiesRetrieved, ReadRefused, WriteRefused, ReadFound, ReadAborted, WriteAborted,
+		ProposeAborted, DecisionReference, NoOpDecided, PassedOver)
+}
+
 // defaultRing is the size of each ring in a world that sets none.
 const defaultRing = 1 << 20
-
-// ringFor is small, so that short runs go round it. A batch may exceed the limits by the header of a frame.
-func ringFor(l tob.Limits) int { return table.RingFor(max(l.Batch, l.Payload) + 48) }
 
 // row is a process's row of the table. Stores take effect at once, and the other processes notice them late.
 // Package tabletest has the stores that are late or torn.

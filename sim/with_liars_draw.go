@@ -13,8 +13,8 @@ import (
 // broadcast again in that time, and the liars go on lying.
 const encore = 200 * time.Millisecond
 
-// plot is what a run has drawn about its liars. It has a random source of its own.
-type plot struct {
+// drawnLiars is what a run has drawn about its liars. It has a random source of its own.
+type drawnLiars struct {
 	random *rand.Rand
 	liars  []process.ID
 	lies   []liar.Lie    // Those of this run. A few kinds at a time reach further than all together.
@@ -29,7 +29,7 @@ func (r *runner) drawLiars(seed uint64) {
 		return
 	}
 	random := rng(seed, 9)
-	p := &plot{random: random, pause: time.Duration(4<<random.IntN(5)) * time.Millisecond}
+	p := &drawnLiars{random: random, pause: time.Duration(4<<random.IntN(5)) * time.Millisecond}
 	order := random.Perm(c.Processes)
 	if random.IntN(2) == 0 { // The first leaders lie.
 		slices.Sort(order)
@@ -48,24 +48,24 @@ func (r *runner) drawLiars(seed uint64) {
 	if random.IntN(3) == 0 {
 		r.faults = Faults{}.draw(random)
 	}
-	r.plot = p
+	r.lying = p
 }
 
-// planLies makes the liars, and puts their first lies and the broadcasts of the encore on the calendar.
-func (r *runner) planLies() {
-	if r.plot == nil {
+// scheduleLies makes the liars, and puts their first lies and the broadcasts of the encore on the calendar.
+func (r *runner) scheduleLies() {
+	if r.lying == nil {
 		return
 	}
-	random := r.plot.random
-	for _, p := range r.plot.liars {
+	random := r.lying.random
+	for _, p := range r.lying.liars {
 		r.record.note(Intervention{Act: ActLiar, Process: p})
 		r.corrupt(p)
-		if len(r.plot.lies) == 0 || random.IntN(3) == 0 {
+		if len(r.lying.lies) == 0 || random.IntN(3) == 0 {
 			r.world.Host(p).double()
 			r.repeat(p, 150*time.Millisecond, r.divideOne)
 		}
-		if len(r.plot.lies) > 0 {
-			r.repeat(p, r.plot.pause, r.lieOnce)
+		if len(r.lying.lies) > 0 {
+			r.repeat(p, r.lying.pause, r.lieOnce)
 		}
 	}
 	for range r.config.Broadcasts / 3 {
@@ -73,11 +73,18 @@ func (r *runner) planLies() {
 	}
 }
 
+// runEncore lets a run with liars go on after the faults have healed.
+func (r *runner) runEncore() {
+	if r.world.liars != 0 {
+		r.loop(func() bool { return r.world.now >= r.config.Duration+encore })
+	}
+}
+
 // repeat does something to a liar until the run ends, after pauses up to a length.
 func (r *runner) repeat(p process.ID, pause time.Duration, do func(p process.ID)) {
 	var again func(most time.Duration)
 	again = func(most time.Duration) {
-		r.world.At(1+time.Duration(r.plot.random.Int64N(int64(most))), func() {
+		r.world.At(1+time.Duration(r.lying.random.Int64N(int64(most))), func() {
 			do(p)
 			again(pause)
 		})
@@ -89,7 +96,7 @@ func (r *runner) repeat(p process.ID, pause time.Duration, do func(p process.ID)
 func (r *runner) divideOne(p process.ID) {
 	i := Intervention{Act: ActTwins, Process: p}
 	for _, q := range r.world.all {
-		side := r.plot.random.IntN(5)
+		side := r.lying.random.IntN(5)
 		for number := range i.Sees {
 			if q != p && (side/2 == number || side == 4) {
 				i.Sees[number] = append(i.Sees[number], q)
@@ -101,7 +108,7 @@ func (r *runner) divideOne(p process.ID) {
 }
 
 func (r *runner) lieOnce(p process.ID) {
-	plan := liar.Draw(r.plot.random, r.plot.lies, r.monitor.reign.times.Timeout)
+	plan := liar.Draw(r.lying.random, r.lying.lies, r.monitor.options.Omega.Timeout)
 	i := Intervention{Act: ActLie, Process: p, Lie: plan.Lie, Seed: plan.Seed, For: plan.For}
 	r.record.note(i)
 	r.world.lie(i)

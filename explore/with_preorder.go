@@ -24,7 +24,7 @@ type (
 	historyNet  = retransmit.Net[generalized.Message]
 )
 
-// untilStable narrows a model of the broadcast in this way, if its variant and its bounds ask for it.
+// untilStable narrows a model of the broadcast in this way, if its bounds ask for it.
 func untilStable(m Model, v seasons.Variant, b BroadcastBounds) Model {
 	v.Own = slices.Clone(v.Own)
 	for i, own := range v.Own {
@@ -37,7 +37,8 @@ func untilStable(m Model, v seasons.Variant, b BroadcastBounds) Model {
 			return &orderly{Receiver: build(h, star{net, m.Candidates}), self: net.Self()}
 		}
 		v.Own[i] = part
-		m.Build = func(h *Host) Part { return buildBroadcaster(h, v, b) }
+		narrowed := planFor(v)
+		m.Build = func(h *Host) Part { return narrowed.broadcaster(h, b) }
 		m.Lost, m.Sometimes = besideStable, b.stableMarks()
 	}
 	return m

@@ -26,7 +26,7 @@ type LifeBounds struct {
 func Lives(v seasons.Variant, b LifeBounds) Model {
 	m, last := Broadcast(v, b.BroadcastBounds), process.ID(b.Processes)
 	m.Symmetric, m.Crashing = nil, -1 // Safety is owed however many processes crash.
-	m.Build = func(h *Host) Part { return buildLives(h, v) }
+	m.Build = func(h *Host) Part { return buildRestarting(h, v) }
 	m.Candidates = slices.DeleteFunc(m.Candidates, func(p process.ID) bool { return b.Elections[p-1] == 0 })
 	m.Cut = func(_, _ process.ID, body process.Message) bool {
 		d, is := body.(tob.Decision)
@@ -48,7 +48,7 @@ func Lives(v seasons.Variant, b LifeBounds) Model {
 		}
 		for _, p := range slices.Compact([]process.ID{b.Unaware, b.Fragile}) {
 			if p != 0 {
-				m.Calls[p-1] = append([]Call{{"learn the configuration", learnLives}}, m.Calls[p-1]...)
+				m.Calls[p-1] = append([]Call{{"learn the configuration", learnIncarnations}}, m.Calls[p-1]...)
 			}
 		}
 	} else {
@@ -79,15 +79,15 @@ func unchanged(h *Host) tob.Configuration {
 	return tob.Configuration{Epoch: 1, Members: h.all, Limits: t.Limits.Agreed()}
 }
 
-// learnLives hands a process the decision of the prologue. It stands for a pull, which takes many more
+// learnIncarnations hands a process the decision of the prologue. It stands for a pull, which takes many more
 // states.
-func learnLives(h *Host) {
+func learnIncarnations(h *Host) {
 	c := unchanged(h)
 	c.Lives = []tob.Run{{Process: h.all[len(h.all)-1], Incarnation: 2}}
 	h.part.Receive(1, tob.Decision{Instance: 1, Value: c.Batch()})
 }
 
-func buildLives(h *Host, v seasons.Variant) Part {
+func buildRestarting(h *Host, v seasons.Variant) Part {
 	host, c := hostOf(h, v), config(h, v)
 	of := tob.Founding(h.self, tob.Homeless(h.all), host.Options.Limits)
 	host.Configurations, c.Members = of, of.Members
@@ -113,12 +113,12 @@ type answering struct{ linksOf[register.Message] }
 
 func (n answering) SSend(to process.ID, m register.Message) retransmit.Ticket {
 	if _, acks := m.(register.AckWrite); acks && n.incarnation > 1 {
-		sim.WatchFacts(n.self, n.Observe).Note(secondLife{})
+		sim.WatchFacts(n.self, n.Observe).Note(writesAfterRestart{})
 	}
 	return n.linksOf.SSend(to, m)
 }
 
-type secondLife struct{}
+type writesAfterRestart struct{}
 
-func (secondLife) Judge() process.Judge { return nil }
-func (secondLife) String() string       { return "acknowledges a write after its restart" }
+func (writesAfterRestart) Judge() process.Judge { return nil }
+func (writesAfterRestart) String() string       { return "acknowledges a write after its restart" }

@@ -35,13 +35,13 @@ func TestOnlyAFloodExcusesTheBoundOfBT(t *testing.T) {
 		batch := tob.AppendFrame(nil, tob.Broadcast{Client: tob.Client{Process: c.sender}, Sequence: 1})
 		for w.now = 0; w.now < c.begins+300*ms; w.now += ms {
 			if w.now == c.begins {
-				m.reign.see(Observation{Kind: Broadcast, Process: 2})
+				m.views.see(Observation{Kind: Broadcast, Process: 2})
 			}
 			if 100*ms <= w.now && w.now <= 200*ms {
-				m.reign.see(Observation{Kind: Deliver, Process: 1, Value: batch})
+				m.views.see(Observation{Kind: Deliver, Process: 1, Value: batch})
 			}
 		}
-		m.reign.see(Observation{Kind: BroadcastEnds, Process: 2, Outcome: tob.Outcome{Status: tob.Delivered}})
+		m.views.see(Observation{Kind: BroadcastEnds, Process: 2, Outcome: tob.Outcome{Status: tob.Delivered}})
 		if c.excused {
 			require.Nil(t, m.Violation(), name)
 		} else {
@@ -71,20 +71,20 @@ func TestOnlyTheTimeBetweenTwoNamesIsOutsideTheBoundOfBT(t *testing.T) {
 		m := NewMonitor(w)
 		m.config = &Config{}
 		m.watchViews(seasons.Variant{}, options(tob.Limits{ClientIdle: 8}))
-		m.reign.see(Observation{Kind: Broadcast, Process: 2})
+		m.views.see(Observation{Kind: Broadcast, Process: 2})
 		for l := register.Instance(1); l < 10; l++ {
 			if w.now = c.half; l > 5 {
 				w.now = c.named
 			}
-			m.reign.see(Observation{Kind: Deliver, Process: 2, Instance: l})
+			m.views.see(Observation{Kind: Deliver, Process: 2, Instance: l})
 		}
 		w.now = c.ends
 		batch := tob.AppendFrame(nil, tob.Broadcast{Client: tob.Client{Process: 3, Born: 10}, Sequence: 1})
 		own := tob.Client{Process: 2, Born: c.born}
 		batch = tob.AppendFrame(batch, tob.Broadcast{Client: own, Sequence: 1})
-		m.reign.see(Observation{Kind: Deliver, Process: 2, Instance: 10, Value: batch})
+		m.views.see(Observation{Kind: Deliver, Process: 2, Instance: 10, Value: batch})
 		outcome := tob.Outcome{Status: tob.Delivered, Position: tob.Position{Instance: 10, Offset: 1}}
-		m.reign.see(Observation{Kind: BroadcastEnds, Process: 2, Outcome: outcome})
+		m.views.see(Observation{Kind: BroadcastEnds, Process: 2, Outcome: outcome})
 		if c.excused {
 			require.Nil(t, m.Violation(), name)
 		} else {

@@ -59,9 +59,13 @@ func (n *valueNames) name(text string) string {
 func (w *World) Text(m any) string { return w.values.name(text(m)) }
 
 // proposalText shows an ACCEPT! with its digest, which only the layer above the registers can compute.
-func proposalText(m proven.Accept) string {
-	if d := proven.Digest(tob.DigestOf(m.Value)); d != "" {
-		return fmt.Sprintf("ACCEPT!(L%d,%v,%v)", m.Instance, m.View, d)
+func proposalText(message any) (text string, is bool) {
+	m, is := message.(proven.Accept)
+	if !is {
+		return "", false
 	}
-	return m.String()
+	if d := proven.Digest(tob.DigestOf(m.Value)); d != "" {
+		return fmt.Sprintf("ACCEPT!(L%d,%v,%v)", m.Instance, m.View, d), true
+	}
+	return m.String(), true
 }

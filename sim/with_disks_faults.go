@@ -1,10 +1,55 @@
 package sim
 
 import (
+	"fmt"
 	"time"
 
 	"paxon/process"
+	"paxon/register"
+	"paxon/seasons"
+	"paxon/tob"
 )
+
+// sharedDisks is the medium of a variant whose registers are on disks that all processes share.
+type sharedDisks struct{ majorityLeads bool }
+
+func (sharedDisks) disks(asked int) int      { return asked }
+func (sharedDisks) equip(*World, tob.Limits) {}
+func (sharedDisks) draw(r *runner)           { r.shareDisks() }
+func (sharedDisks) replay(p *player)         { p.makeDisks(p.config.Disks, p.sharedDisk) }
+
+func (sharedDisks) found(c *tob.Configuration, disks int) {
+	c.Disks = make([]process.SharedDisk, disks)
+}
+
+func (sharedDisks) configured(_ seasons.Host, c register.Config) register.Config { return c }
+
+// demandKept does nothing, because the disks keep the decisions. If a member cannot use them, TO1 or TO2
+// falls.
+func (sharedDisks) demandKept(*editing, process.ID, register.Instance) {}
+
+func (sharedDisks) check(variant string, s Schedule) error {
+	if s.Disks == 0 {
+		return fmt.Errorf("no disks: expected some, for %s shares them", variant)
+	}
+	return nil
+}
+
+func (m sharedDisks) demand(d *demands) {
+	d.edits.waive(AmongStrangers) // It is too rare.
+	if d.ofRegisters() {          // No process holds copies.
+		d.marks.need(OthersFound)
+		d.marks.waive(ReadRefused, WriteRefused, AttemptAgain,
+			CopiesRetrieved, CrashedWriting, PutLost, PutKept)
+	}
+	if d.part == OfBroadcast {
+		d.marks.need(DecisionValue, DiskGone)
+		d.marks.waive(DecisionReference, StalledLeading)
+	}
+	if !m.majorityLeads { // A process that hears nobody elects itself.
+		d.marks.waive(Leaderless)
+	}
+}
 
 // shareDisks gives the processes of a run their disks, and draws the faults of these.
 func (r *runner) shareDisks() {

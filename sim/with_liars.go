@@ -9,7 +9,71 @@ import (
 	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/sim/liar"
+	"paxon/tob"
 )
+
+// CheckLiars returns an error if a variant does not tolerate so many liars among so many processes.
+func CheckLiars(v seasons.Variant, processes, liars int) error {
+	return planFor(v).trust.admits(v.Name, processes, liars)
+}
+
+// lyingAllowed is the trust of a Byzantine variant.
+type lyingAllowed struct{ variant *seasons.Variant }
+
+func (t lyingAllowed) admits(variant string, processes, liars int) error {
+	if most := t.variant.Liars(processes); liars != 0 && (liars < 0 || liars > most) {
+		return fmt.Errorf("%d of %d processes lie: expected 0 to %d for %s, or more processes",
+			liars, processes, most, variant)
+	}
+	return nil
+}
+
+func (lyingAllowed) check(variant string, s Schedule) error {
+	if s.Level == LevelRegister || s.Level == LevelConsensus {
+		return fmt.Errorf("level %s of %s, whose rounds are views: expected the level leader or all",
+			s.Level, variant)
+	}
+	return nil
+}
+
+func (lyingAllowed) equip(w *World) {
+	if w.driver = (timed{w.driver, w}); w.Trace != nil {
+		w.nameValues()
+	}
+}
+
+// open lets any process be made to lie by hand.
+func (lyingAllowed) open(w *World) {
+	for _, h := range w.hosts {
+		h.lying = &lying{}
+	}
+}
+
+// outsiderKeys is how many keys the outsiders share.
+const outsiderKeys = 2
+
+func (lyingAllowed) enrol(c *outsider, processes int) {
+	c.client.Process = process.FirstClientKey + process.ID(c.number%outsiderKeys)
+	c.client.Incarnation = process.Incarnation(c.number)
+	c.key = Signer(c.client.Process, processes)
+}
+
+// layered makes room for payloads that hold signatures.
+func (lyingAllowed) layered(l *tob.Limits) { l.Payload, l.PendingBytes = 1024, 2048 }
+
+func (t lyingAllowed) assume(p *Properties, processes int) {
+	p.byzantine.tolerated = t.variant.Liars(processes)
+}
+
+func (lyingAllowed) watch(m *Monitor, v seasons.Variant) seasons.Variant {
+	return m.watchViews(v, m.options)
+}
+
+// properties leaves out BA, which is among those of the variant.
+func (lyingAllowed) properties(_, eventually []string) (_, _ []string) {
+	always := []string{TotalOrder, Validity, ClientOrder, ByzantineValidity, Certificate, Innocence, Tenure}
+	return always, append(eventually, ByzantineTermination)
+}
 
 // lying is the equipment of a process that lies, or that may begin to in a Session.
 type lying struct {
@@ -62,12 +126,12 @@ func (w *World) lie(i Intervention) bool {
 	w.flooded = w.flooded || i.Lie == liar.Flood
 	w.Call(h.id, func() {
 		forgers := h.lying.forgers
-		forgers[i.Seed%uint64(len(forgers))].Tell(i.plan())
+		forgers[i.Seed%uint64(len(forgers))].Tell(i.lie())
 	})
 	return true
 }
 
-func (i Intervention) plan() liar.Plan { return liar.Plan{Lie: i.Lie, Seed: i.Seed, For: i.For} }
+func (i Intervention) lie() liar.Plan { return liar.Plan{Lie: i.Lie, Seed: i.Seed, For: i.For} }
 
 func (w *World) tellLie(p process.ID, text string) {
 	w.Trace.Event(w.now, TraceEvent{Event: "liar", Process: p, Text: text})
@@ -144,19 +208,4 @@ func (n twinNet) Send(to process.ID, packet retransmit.Packet) {
 	case to == self || n.twins.sees(n.number, to):
 		n.Net.Send(to, packet)
 	}
-}
-
-// CheckLiars returns an error if a variant does not tolerate so many liars among so many processes.
-func CheckLiars(v seasons.Variant, processes, liars int) error {
-	switch {
-	case liars == 0:
-		return nil
-	case v.Liars == nil:
-		return fmt.Errorf("%s assumes that no process lies: expected no liars, or a variant such as "+
-			"byzantine+fall", v.Name)
-	case liars < 0 || liars > v.Liars(processes):
-		return fmt.Errorf("%d of %d processes lie: expected 0 to %d for %s, or more processes",
-			liars, processes, v.Liars(processes), v.Name)
-	}
-	return nil
 }

@@ -50,18 +50,20 @@ type LieMarks struct{ tally[LieMark] }
 // Add adds the counts of o.
 func (m *LieMarks) Add(o *LieMarks) { m.add(&o.tally) }
 
-// SometimesWithLiars is Sometimes for the marks of the Byzantine variants. It is empty for other variants. It
-// holds for runs with all kinds of lie.
-func SometimesWithLiars(c Config, part Part) (marks []LieMark) {
-	if c.Variant.Liars == nil || part != OfBroadcast {
-		return nil
+func (t lyingAllowed) demand(d *demands) {
+	// No copy rejects, every process counts the votes, and each view has a leader. Holes are rare.
+	d.marks.waive(ReadRefused, WriteRefused, FastCommitted, FastAborted, DecisionReference, Leaderless,
+		NoOpDecided)
+	// A replica without a sound state is one fault too many beside a liar.
+	d.machine.waive(ImageDamaged, StateEmptied, ReplicaStopped)
+	if d.part != OfBroadcast {
+		return
 	}
 	for mark := range lieMarks {
-		if (mark < LiarDeposed || c.Liars > 0) && (mark != VotedAgain || leaderless(c.Variant)) {
-			marks = append(marks, mark)
+		if (mark < LiarDeposed || d.liars > 0) && (mark != VotedAgain || leaderless(*t.variant)) {
+			d.lies.need(mark)
 		}
 	}
-	return marks
 }
 
 // leaderless builds a process of a Byzantine variant, and reports whether its registers vote a second time.
@@ -82,7 +84,7 @@ func leaderless(v seasons.Variant) (is bool) {
 }
 
 // mark marks an observation of a correct process, before the properties see it.
-func (r *reign) mark(o Observation) {
+func (r *viewMonitor) mark(o Observation) {
 	marks := &r.world.lies
 	if o.Kind == Deliver {
 		if !r.decided[decision{o.Process, o.Instance}] {

@@ -1,7 +1,5 @@
 package sim
 
-import "paxon/seasons"
-
 // MemoryMark is a Mark of runs on one-sided memory. Marks cannot grow, because programs use its length.
 type MemoryMark uint8
 
@@ -35,10 +33,12 @@ func (w *World) markMemory(mark MemoryMark) {
 	}
 }
 
-// SometimesInMemory is Sometimes for the marks of one-sided memory. It is empty for variants without it.
-func SometimesInMemory(v seasons.Variant, part Part) []MemoryMark {
-	if !v.Memory || part == OfMachine || part == OfCASPaxos {
-		return nil
+// sharedMemory is the medium of a variant whose shared disks are one-sided memory.
+type sharedMemory struct{ sharedDisks }
+
+func (m sharedMemory) demand(d *demands) {
+	m.sharedDisks.demand(d)
+	if d.marks.waive(OthersFound); d.ofRegisters() {
+		d.memory.need(TornRead, StoreLate, StoreRefused)
 	}
-	return []MemoryMark{TornRead, StoreLate, StoreRefused}
 }

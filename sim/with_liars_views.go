@@ -49,8 +49,8 @@ func (w *World) disturb(length time.Duration, at ...process.ID) {
 	}
 }
 
-// reign checks the properties of a Byzantine variant that speak of time or of disks.
-type reign struct {
+// viewMonitor checks the properties of a Byzantine variant that speak of time or of disks.
+type viewMonitor struct {
 	*Monitor
 	times omega.Config
 	idle  register.Instance // Limits.ClientIdle.
@@ -89,7 +89,7 @@ type patience struct {
 
 // watchViews wraps a variant so that the monitor sees the views of its processes.
 func (m *Monitor) watchViews(v seasons.Variant, o seasons.Options) seasons.Variant {
-	m.reign = &reign{
+	m.views = &viewMonitor{
 		Monitor: m, times: o.Omega, view: 1, waiting: map[patient]*patience{}, decided: map[decision]bool{},
 		idle: register.Instance(o.Limits.ClientIdle), delivered: map[decision]time.Duration{},
 		latest: map[process.ID]Observation{},
@@ -102,7 +102,7 @@ func (m *Monitor) watchViews(v seasons.Variant, o seasons.Options) seasons.Varia
 		hooks.Changed = func() {
 			changed()
 			if parts.Registers != nil && !m.world.Lies(net.Self()) {
-				m.reign.entered(net.Self(), parts.Registers.View())
+				m.views.entered(net.Self(), parts.Registers.View())
 			}
 		}
 		return regular(h, net, c, hooks)
@@ -111,10 +111,10 @@ func (m *Monitor) watchViews(v seasons.Variant, o seasons.Options) seasons.Varia
 }
 
 // punctual reports whether the times of the run mean anything. In a Session, timers fire by hand.
-func (r *reign) punctual() bool { return r.config != nil && r.verdict == nil }
+func (r *viewMonitor) punctual() bool { return r.config != nil && r.verdict == nil }
 
 // entered checks BL.
-func (r *reign) entered(p process.ID, v process.View) {
+func (r *viewMonitor) entered(p process.ID, v process.View) {
 	if v <= r.view {
 		return
 	}
@@ -133,7 +133,7 @@ func (r *reign) entered(p process.ID, v process.View) {
 
 // secure reports whether the highest view must last. Its leader is correct, and it began a time-out after the
 // last fault, so that no correct process has a reason to wish for the next one.
-func (r *reign) secure() bool {
+func (r *viewMonitor) secure() bool {
 	w, faulty := r.world, 0
 	for _, h := range w.hosts {
 		if w.Lies(h.id) || !h.up {
@@ -141,19 +141,26 @@ func (r *reign) secure() bool {
 		}
 	}
 	leader, disturbed := r.view.Leader(w.all), max(w.disturbed, r.backlog)
-	return r.punctual() && !w.Lies(leader) && w.Host(leader).up && faulty <= r.seen.wary.tolerated &&
+	return r.punctual() && !w.Lies(leader) && w.Host(leader).up && faulty <= r.seen.byzantine.tolerated &&
 		(disturbed == 0 || disturbed+r.timeout() <= r.since)
+}
+
+// finish marks a run that ends in a view which must last. It does nothing for nil.
+func (r *viewMonitor) finish() {
+	if r != nil && r.secure() {
+		r.world.lies.make(LeaderSecure)
+	}
 }
 
 // timeout is the longest that a process waits for the leader of the highest view. It counts whole heartbeats,
 // and the first one may come at once.
-func (r *reign) timeout() time.Duration {
+func (r *viewMonitor) timeout() time.Duration {
 	t := min(r.times.Timeout+time.Duration(r.view-1)*r.times.Increase, r.times.MaxTimeout)
 	return (t + 2*r.times.Interval - 1).Truncate(r.times.Interval)
 }
 
 // see takes an observation of a correct process.
-func (r *reign) see(o Observation) {
+func (r *viewMonitor) see(o Observation) {
 	if r.world.Marks != nil {
 		r.mark(o)
 	}
@@ -186,7 +193,7 @@ func (r *reign) see(o Observation) {
 // serves notes that a correct leader delivers a batch. A backlog that outlasts the time-out may end its view,
 // because the other processes cannot tell it from censorship. A message may reach the leader three heartbeats
 // late.
-func (r *reign) serves(batch register.Value) {
+func (r *viewMonitor) serves(batch register.Value) {
 	now := r.world.now
 	if now-r.served > r.times.Interval/2 {
 		r.busy, r.spam = now, false
@@ -203,7 +210,7 @@ func (r *reign) serves(batch register.Value) {
 
 // ended checks the bound of BT: two time-outs for each lying leader since the client's last delivery. The
 // bound does not hold for a client that waited during the backlog of a flood.
-func (r *reign) ended(o Observation, w *patience) {
+func (r *viewMonitor) ended(o Observation, w *patience) {
 	if w.messages--; o.Outcome.Status == tob.Full || o.Outcome.Status == tob.TooLarge {
 		return
 	}
@@ -233,7 +240,7 @@ func (r *reign) ended(o Observation, w *patience) {
 // outrun reports whether a message has outlived its client, after it had waited for more than half of
 // Limits.ClientIdle. BT does not bound the time from that half until the message got its last name. It bounds
 // the time before, and the time after.
-func (r *reign) outrun(o Observation, w *patience) (from, until time.Duration, is bool) {
+func (r *viewMonitor) outrun(o Observation, w *patience) (from, until time.Duration, is bool) {
 	latest, half, at := r.latest[o.Process], w.next+r.idle/2, o.Outcome.Position
 	if o.Outcome.Status != tob.Delivered || at.Instance != latest.Instance || len(latest.Value) == 0 {
 		return 0, 0, false
@@ -249,7 +256,7 @@ func (r *reign) outrun(o Observation, w *patience) (from, until time.Duration, i
 // undelivered finds a correct process that is up, and has not delivered an instance that was decided.
 func (m *Monitor) undelivered() (process.ID, bool) {
 	for _, p := range m.world.all {
-		if m.seen.broadcast.next[p] <= m.seen.wary.decided && m.counts(p) {
+		if m.seen.broadcast.next[p] <= m.seen.byzantine.decided && m.counts(p) {
 			return p, true
 		}
 	}

@@ -1,0 +1,31 @@
+package sim
+
+import (
+	"slices"
+
+	"paxon/seasons"
+)
+
+// relaxed says which relaxations a variant has: LateReads, SharedRounds, NoopIsValid and NoLeader.
+type relaxed struct{ reads, rounds, noop, leader bool }
+
+func relaxedBy(all []seasons.Relaxation) (relaxed, error) {
+	for _, r := range all {
+		if err := r.Check(); err != nil {
+			return relaxed{}, err
+		}
+	}
+	has := func(r seasons.Relaxation) bool { return slices.Contains(all, r) }
+	return relaxed{
+		has(seasons.LateReads), has(seasons.SharedRounds), has(seasons.NoopIsValid), has(seasons.NoLeader),
+	}, nil
+}
+
+func (r relaxed) demand(d *demands) {
+	if r.reads && d.part == OfConsensus { // It is rare: something else must reject a late round first.
+		d.marks.waive(ReadRefused)
+	}
+	if r.leader {
+		d.marks.waive(Forwarded, LeaderChanged, Leaderless, SplitLeadership, StalledLeading)
+	}
+}

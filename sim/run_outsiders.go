@@ -1,0 +1,105 @@
+package sim
+
+import (
+	"time"
+
+	"paxon/process"
+	"paxon/tob"
+)
+
+// outsider is a client that is not a process. It hands each message to some process, and to another one if
+// it gets no answer.
+type outsider struct {
+	number   int // From 1.
+	client   tob.Client
+	key      process.Signer // Nil unless processes may lie.
+	sequence uint64
+	payload  string
+	answered bool
+}
+
+// outsider makes one of a few clients broadcast its next message, or repeat the one that has no answer yet.
+func (r *runner) outsider(p process.ID, payload string) {
+	const most = 3
+	if len(r.clients) < most {
+		r.begin(p, r.begun+1)
+	}
+	c := r.clients[r.random.IntN(len(r.clients))]
+	r.record.note(
+		Intervention{Act: ActBroadcast, Process: p, Client: c.number, Payload: payload})
+	r.ask(c, p, payload)
+}
+
+// begin starts an outsider with a client that a process gives out.
+func (r *runner) begin(p process.ID, number int) *outsider {
+	r.begun = number
+	r.record.note(Intervention{Act: ActClient, Process: p, Client: number})
+	c := &outsider{
+		number: number, client: broadcastOf(r.world.Host(p)).Client(), answered: true,
+	}
+	r.plan.trust.enrol(c, len(r.world.all))
+	r.clients = append(r.clients, c)
+	return c
+}
+
+// ask hands a process the next message of an outsider, or the one that has no answer yet.
+func (r *runner) ask(c *outsider, p process.ID, payload string) {
+	if c.answered {
+		c.sequence++
+		c.payload, c.answered = payload, false
+	}
+	r.hand(c, p)
+}
+
+// hand gives an outsider's message to a process, and later perhaps to another as well.
+func (r *runner) hand(c *outsider, p process.ID) {
+	h := r.world.Host(p)
+	message := tob.Broadcast{Client: c.client, Sequence: c.sequence, Payload: []byte(c.payload)}
+	r.world.Call(p, func() {
+		note := WatchBroadcast(Observation{
+			Process: p, Payload: c.payload, Named: true, Client: c.client, Sequence: c.sequence,
+		}, r.monitor.observe)
+		done := func(o tob.Outcome) {
+			note(o)
+			if !r.world.Lies(p) {
+				c.answer(r, message.Sequence, o)
+			}
+		}
+		var signature process.Signature
+		if c.key != nil {
+			signature = c.key.Sign(tob.Statement(message))
+		}
+		if o := broadcastOf(h).BroadcastSigned(message, signature, done); o.Status != tob.Pending {
+			done(o)
+		}
+	})
+	if r.random != nil && !r.healed && r.random.IntN(2) == 0 {
+		delay := r.within(60 * time.Millisecond)
+		noted := r.record.note(Intervention{
+			Act: ActHand, At: r.world.now + delay, Client: c.number, Sequence: message.Sequence,
+		})
+		r.world.At(delay, func() {
+			q := r.anyone()
+			r.record.handed(noted, q)
+			if c.sequence == message.Sequence && r.world.Host(q).up {
+				r.hand(c, q)
+			}
+		})
+	}
+}
+
+// answer notes the answer to an outsider. One that has expired is replaced by a new client.
+func (c *outsider) answer(r *runner, sequence uint64, o tob.Outcome) {
+	switch {
+	case sequence != c.sequence || c.answered || o.Status == tob.Full:
+	case o.Status == tob.Expired:
+		for i := range r.clients {
+			if r.clients[i] == c {
+				r.clients = append(r.clients[:i], r.clients[i+1:]...)
+				break
+			}
+		}
+	default:
+		c.answered = true
+	}
+}
