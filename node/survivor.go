@@ -15,7 +15,6 @@ import (
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/register"
-	"paxon/register/proven"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/tob"
@@ -149,14 +148,10 @@ func (s *Survivor) salvage() (err error) {
 // eachAccepted calls see with the batch of each copy of a register.
 func (s *Survivor) eachAccepted(see func(l uint64, batch register.Value)) error {
 	return each(s, copySpace, func(l uint64, record process.Record) {
-		switch c := record.(type) {
-		case register.Copy:
+		if c, plain := record.(register.Copy); plain {
 			see(l, c.Value)
-		case proven.Copy:
-			if len(c.Value) == 0 { // Otherwise it has voted for another value than the last proposal.
-				c.Value = c.Accept.Value
-			}
-			see(l, c.Value)
+		} else if batch, is := provenBatch(record); is {
+			see(l, batch)
 		}
 	})
 }
