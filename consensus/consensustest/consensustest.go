@@ -134,7 +134,10 @@ func attempt(
 // inspect checks Accepted: in a round that has committed, it must return the decision.
 func inspect(s *stage.Stage) {
 	for _, d := range s.Decisions() {
-		for _, p := range s.Up() {
+		for _, p := range s.World.All() { // This runs after every event, and s.Up allocates.
+			if !s.IsUp(p) {
+				continue
+			}
 			v, ok := array(s.Part(p)).Accepted(d.Instance, d.Round)
 			if ok && !bytes.Equal(v, d.Value) {
 				s.Fail(sim.ConsensusAgreement,
