@@ -65,7 +65,8 @@ func read(tree fs.FS) ([]source, error) {
 			return err
 		}
 		if entry.IsDir() {
-			if name != "." && (strings.HasPrefix(entry.Name(), ".") || entry.Name() == "testdata") {
+			foreign := entry.Name() == "testdata" || entry.Name() == "node_modules"
+			if name != "." && (strings.HasPrefix(entry.Name(), ".") || foreign) {
 				return fs.SkipDir
 			}
 			return nil
