@@ -13,11 +13,11 @@ import (
 // outage has a bit for each process that has ever crashed, and for each that is down for good.
 type outage struct {
 	crashed, dead uint64
-	runs          [mostScheduled + 1]process.Incarnation // Of a process that has crashed, and is up again.
+	incarnations  [mostScheduled + 1]process.Incarnation // Of a process that has crashed, and is up again.
 }
 
 func (o outage) with(p process.ID, dead bool) outage {
-	o.runs[p] = 0
+	o.incarnations[p] = 0
 	if o.crashed |= 1 << p; dead {
 		o.dead |= 1 << p
 	}
@@ -30,7 +30,7 @@ func (e *editing) outage() (o outage) {
 		if e.crashed[p] {
 			o = o.with(p, e.gone[p])
 			if h := e.world.Host(p); h.up {
-				o.runs[p] = h.incarnation
+				o.incarnations[p] = h.incarnation
 			}
 		}
 	}

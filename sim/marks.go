@@ -3,7 +3,6 @@ package sim
 import (
 	"slices"
 
-	"paxon/consensus/votes"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -176,10 +175,8 @@ func (m *Marks) Message(body process.Message) {
 		} else {
 			m[DecisionReference]++
 		}
-	case votes.Vote:
-		if len(b.Value) == 0 {
-			m[DecisionReference]++
-		}
+	default:
+		m.vote(body)
 	}
 }
 

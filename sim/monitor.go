@@ -92,7 +92,7 @@ func (m *Monitor) violate(v Violation) {
 
 // observe is an Observer.
 func (m *Monitor) observe(o Observation) {
-	if m.seen.repeats(o) {
+	if o.Kind == Other && m.seen.repeats(o) {
 		return
 	}
 	o.Incarnation = m.world.Host(o.Process).incarnation

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"slices"
 
-	"paxon/consensus/votes"
 	"paxon/register"
 	"paxon/tob"
 )
@@ -48,7 +47,7 @@ func (p *Properties) proposed(c *consensusLog, o Observation) {
 		slices.SortFunc(c.shared, register.Round.Compare)
 	}
 	i, twice := slices.BinarySearchFunc(c.rounds, o.Round, register.Round.Compare)
-	if twice && !votes.Fast(o.Round) && !c.shares(o.Round) { // A fast round belongs to all processes.
+	if twice && !ownerless(o.Round) && !c.shares(o.Round) {
 		p.fail(RoundOnce, "L%d: a second propose in round %v", o.Instance, o.Round)
 	} else if !twice {
 		c.rounds = slices.Insert(c.rounds, i, o.Round)
@@ -70,7 +69,7 @@ func (p *Properties) proposeReturned(c *consensusLog, o Observation) {
 		}
 		return
 	}
-	if k.Less(before) && !votes.Fast(k) && !c.shares(k) { // An offer returns the decision of whichever round.
+	if k.Less(before) && !ownerless(k) && !c.shares(k) { // An offer returns the decision of whichever round.
 		p.fail(ConsensusTermination, "L%d: round %v committed, but it began after the higher round %v had "+
 			"committed", l, k, before)
 	}

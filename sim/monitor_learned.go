@@ -32,7 +32,7 @@ func (o Observation) decides() bool { return o.Kind == ReturnPropose && o.OK || 
 
 // repeats reports whether an observation is a Learns of the decision that is known.
 func (p *Properties) repeats(o Observation) bool {
-	if o.Kind != Other || !o.learns() {
+	if !o.learns() {
 		return false
 	}
 	c := p.consensus[o.Instance]

@@ -84,9 +84,9 @@ func (plainMembers) demand(*demands)                    {}
 
 func (plainMembers) tolerates(t *tolerance, c tob.Configuration, o outage) bool {
 	members := bitsOf(c.Members)
-	for _, life := range c.Lives {
-		if o.runs[life.Process] == life.Incarnation {
-			o.crashed &^= 1 << life.Process
+	for _, of := range c.Lives {
+		if o.incarnations[of.Process] == of.Incarnation {
+			o.crashed &^= 1 << of.Process
 		}
 	}
 	return (t.crashes == nil || bits.OnesCount64(members&o.crashed) <= t.crashes(len(c.Members))) &&

@@ -24,7 +24,7 @@ var protocols = []string{
 }
 
 // layered are the layers that are held to the laws about seasons.
-var layered = []string{"paxon/tob"}
+var layered = []string{"paxon/tob", "paxon/sim", "paxon/explore"}
 
 // load gives packages with syntax and types, at least one for each pattern and none broken.
 func load(t *testing.T, patterns []string) []*packages.Package {
