@@ -42,7 +42,6 @@
 //	PULL       any → any         I am behind: send what you have delivered from instance L on
 //	UPDATE     any → any         the batches that I have delivered from instance L on
 //
-
 // # The way of a message
 //
 // The files of the core follow Fig. 9. Here p2 broadcasts m, and p1 leads:
@@ -86,7 +85,7 @@
 // # Seasons
 //
 // A season replaces a job of the figure: one of the interfaces in seams.go, or the Sequencer. Only compose.go
-// chooses among them. The default variant runs no line of these files:
+// chooses among them. A reader of the default variant can skip these files:
 //
 //	Parts.Offers     every process proposes in a fast round      with_offers.go
 //	Parts.Preorder   messages are stable before their delivery   with_preorder.go

@@ -23,9 +23,6 @@ var protocols = []string{
 	"paxon/tob/members", "paxon/tob/internal/...",
 }
 
-// layered are the layers that are held to the laws about seasons.
-var layered = []string{"paxon/tob", "paxon/sim", "paxon/explore"}
-
 // load gives packages with syntax and types, at least one for each pattern and none broken.
 func load(t *testing.T, patterns []string) []*packages.Package {
 	t.Helper()
@@ -54,6 +51,10 @@ func matching(all []*packages.Package, patterns ...string) []*packages.Package {
 // TestPackages holds the protocol packages and the layers to their laws. It type-checks them once.
 func TestPackages(t *testing.T) {
 	t.Parallel()
+	var layered []string
+	for _, l := range laws.Layers {
+		layered = append(layered, l.Package)
+	}
 	all := load(t, slices.Concat(protocols, layered))
 	t.Run("protocols", func(t *testing.T) { hold(t, laws.Analyzer, matching(all, protocols...)) })
 	t.Run("seasons", func(t *testing.T) { hold(t, laws.Seasons, matching(all, layered...)) })
