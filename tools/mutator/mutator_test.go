@@ -46,14 +46,15 @@ func read(t *testing.T, root, name string) string {
 func succeed(t *testing.T, root string, args ...string) string {
 	t.Helper()
 	var out strings.Builder
-	require.Zero(t, run(t.Context(), append(args, "--root", root), &out, &out), out.String())
+	args = append(args, "--root", root, "--patience", "1m") // A busy machine must not change a verdict.
+	require.Zero(t, run(t.Context(), args, &out, &out), out.String())
 	return out.String()
 }
 
 func TestEachVerdictReachesThePage(t *testing.T) {
 	t.Parallel()
 	root := fixture(t)
-	out := succeed(t, root, "small", "--patience", "1m")
+	out := succeed(t, root, "small")
 	assert.Regexp(t, `lived +small/small.go:Clamp:\w{6} line 8: n \[> → >=\] limit`, out)
 	assert.Regexp(t, `unreached +small/small.go:Double:`, out)
 	assert.Regexp(t, `timed out +small/small.go:Signal:`, out)
@@ -72,7 +73,7 @@ func TestEachVerdictReachesThePage(t *testing.T) {
 
 func TestEveryOperatorIsSwitched(t *testing.T) {
 	t.Parallel()
-	out := succeed(t, fixture(t), "operators", "--workers", "2", "--patience", "1m")
+	out := succeed(t, fixture(t), "operators", "--workers", "2")
 	assert.Contains(t, out, "| `operators` | 50 | 50 | 50 | 0 | 0 | 0 | 100.0 % |")
 }
 
