@@ -72,19 +72,13 @@ func TestTheScriptFindsEveryTaggedTest(t *testing.T) {
 	t.Parallel()
 	tests, err := laws.Tests(os.DirFS("../.."))
 	require.NoError(t, err)
-	bin := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(bin, "go"), []byte("#!/bin/sh\necho \"$@\"\n"), 0o700))
 	commands := map[string][]string{} // By tag.
 	for _, test := range tests {
 		if test.Tag == "" {
 			continue
 		}
 		if commands[test.Tag] == nil {
-			c := exec.CommandContext(t.Context(), "bash", "../../.ci/tagged", test.Tag)
-			c.Env = append(os.Environ(), "PATH="+bin+string(filepath.ListSeparator)+os.Getenv("PATH"))
-			out, err := c.CombinedOutput()
-			require.NoError(t, err, "%s", out)
-			commands[test.Tag] = strings.Split(string(out), "\n")
+			commands[test.Tag] = strings.Split(printed(t, "tagged", test.Tag), "\n")
 		}
 		dir, err := filepath.Rel(test.Module, test.Dir)
 		require.NoError(t, err)
@@ -96,4 +90,24 @@ func TestTheScriptFindsEveryTaggedTest(t *testing.T) {
 		}), "%s of %s is not in %q", test.Name, test.Dir, commands[test.Tag])
 	}
 	require.NotEmpty(t, commands)
+}
+
+// Go's cache of test results watches only the files of a test's own module.
+// The tests of other modules read or build the main one, so a cached result would hide a change of it.
+func TestOtherModulesTakeNoCachedResult(t *testing.T) {
+	t.Parallel()
+	assert.Regexp(t, `(?m)^test -C tools .*-count=1 `, printed(t, "run", "tools"))
+	assert.Regexp(t, `(?m)^test -C deploy/checks .*-count=1 `, printed(t, "tagged", "containers"))
+}
+
+// printed runs a script of .ci with a go command that only prints its arguments.
+func printed(t *testing.T, script, argument string) string {
+	t.Helper()
+	c := exec.CommandContext(t.Context(), "bash", "-c", `go() { echo "$@"; }; export -f go; exec bash "$@"`,
+		"bash", "../../.ci/"+script, argument)
+	_, err := os.Stat("../../.ci/" + script) // The cache then watches the script.
+	require.NoError(t, err)
+	out, err := c.CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	return string(out)
 }
