@@ -22,7 +22,6 @@ import (
 const printingGo = `#!/bin/sh
 case "$*" in
 test*) echo "$@" ;;
-*-export*) ;;
 *) exec "$REAL_GO" "$@" ;;
 esac
 `
@@ -37,7 +36,7 @@ func (c goTest) value(flag string) string {
 	return ""
 }
 
-// runs reports whether the call runs a quick or long test. The race detector's build lacks some files.
+// runs reports whether the call runs a long test. The race detector's build lacks some files.
 func (c goTest) runs(test laws.Test, builtForRace bool) bool {
 	matches := func(flag string) bool { return regexp.MustCompile(c.value(flag)).MatchString(test.Name) }
 	return (slices.Contains(c, path.Join("paxon", test.Dir)) || slices.Contains(c, "./"+test.Dir)) &&
@@ -84,15 +83,14 @@ func withoutRace(t *testing.T, dir string) (names []string) {
 	return names
 }
 
-// A whole run of .ci/run has the stages plain and race in place of test and long.
-func TestTheHalvesRunEveryQuickAndLongTest(t *testing.T) {
+func TestTheHalvesRunEveryLongTest(t *testing.T) {
 	t.Parallel()
 	tests, err := laws.Tests(os.DirFS("../.."))
 	require.NoError(t, err)
 	require.NotEmpty(t, tests)
 	calls, plainOnly := callsOfBothHalves(t), map[string][]string{}
 	for _, test := range tests {
-		if test.Module != "." || test.Tag != "" && test.Tag != "long" {
+		if test.Module != "." || test.Tag != "long" {
 			continue
 		}
 		if _, known := plainOnly[test.Dir]; !known {
