@@ -37,7 +37,8 @@ type Assumptions struct {
 	// for a write. Suites give the rule to the part; a whole composition has its own.
 	Enough process.Quorums
 	// Within is the composition that the registers or the consensus belong to. Their suites then build its
-	// Variant.Own beside them, and take its acceptors. It may be nil.
+	// Variant.Own beside them, and take its acceptors. That of consensus runs over its registers. It may be
+	// nil.
 	Within *seasons.Variant
 	// Loss, Duplicates and Reordering are what links may do to messages, besides delaying them.
 	Loss, Duplicates, Reordering bool
@@ -60,6 +61,9 @@ type Assumptions struct {
 	Until []string
 	// Tried hears of further runs, schedules or states that a layer has tried. It may be nil.
 	Tried func(layer string, more int)
+	// Unminimised makes a Hunt of registers or consensus return as soon as a property is violated. It then
+	// looks for no shorter run, and has no log.
+	Unminimised bool
 }
 
 // The layers of suites. Progress cannot be asked for: it holds those failures of Script and Seeds in which

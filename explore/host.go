@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/internal/fixedrand"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -91,15 +92,20 @@ func (h *Host) Suspects(p process.ID) bool {
 }
 
 // Rand is seasons.Host.Rand. A part may hold it, but its first draw ends the search with an
-// *UnsearchableError.
-func (*Host) Rand() process.Rand { return rand.New(undrawable{}) } //nolint:gosec // It gives no number.
+// *UnsearchableError, unless the model has FixedRand.
+func (h *Host) Rand() process.Rand {
+	if h.model.FixedRand {
+		return fixedrand.New(h.self, h.incarnation)
+	}
+	return rand.New(undrawable{}) //nolint:gosec // It gives no number.
+}
 
 type undrawable struct{}
 
 func (undrawable) Uint64() uint64 {
 	panic(&UnsearchableError{
 		"a part draws from Host.Rand, and a search cannot try every number: expected parts that draw " +
-			"nothing: search them with a fixed choice in its place, or simulate them",
+			"nothing: search them with Model.FixedRand, or simulate them",
 	})
 }
 

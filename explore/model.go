@@ -56,6 +56,8 @@ type Model struct {
 	// Suspicions is how often processes may begin or cease to suspect another one, all together. It is a
 	// choice only for a process whose part has asked Host.Suspects about that one.
 	Suspicions int
+	// FixedRand gives each incarnation one fixed sequence as Host.Rand. The search tries no other numbers.
+	FixedRand bool
 	// Timers says that a timer may fire at any time after it was set; otherwise timers never fire. Fires is
 	// how often they may, of all processes together; 0 for no bound.
 	Timers bool

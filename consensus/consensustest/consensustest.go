@@ -21,7 +21,8 @@ import (
 // Consensus is a Factory.
 type Factory func(h seasons.Host, registers register.Array, c register.Config) consensus.Array
 
-// Of is the Factory of a variant's consensus.
+// Of is the Factory of a variant's consensus alone. The variant's registers take part if the assumptions are
+// those of registertest.Assumptions, or if they are given to RunOver.
 func Of(v seasons.Variant) Factory {
 	return func(h seasons.Host, registers register.Array, c register.Config) consensus.Array {
 		c.Permission = v.Permission
@@ -39,10 +40,19 @@ func Ours() registertest.Factory {
 	}
 }
 
-// Run tests consensus over the registers Ours. Each property that does not hold is an error of the test.
+// below is the registers of Assumptions.Within, and Ours if there are none.
+func below(a conformance.Assumptions) registertest.Factory {
+	if a.Within == nil || a.Within.Registers == nil {
+		return Ours()
+	}
+	return registertest.Of(*a.Within)
+}
+
+// Run tests consensus over the registers of Assumptions.Within, or over Ours without those. Each property
+// that does not hold is an error of the test.
 func Run(t *testing.T, f Factory, a conformance.Assumptions) {
 	t.Helper()
-	RunOver(t, f, Ours(), a)
+	RunOver(t, f, below(a), a)
 }
 
 // RunOver is Run over other registers.
@@ -56,9 +66,9 @@ func RunOver(
 }
 
 // Check is Run for use outside of go test. The error joins a *conformance.Failure for each property
-// that does not hold in a layer. It is nil if all hold. The registers are Ours, which need stable
+// that does not hold in a layer. It is nil if all hold. The registers Ours need stable
 // storage if processes recover.
-func Check(f Factory, a conformance.Assumptions) error { return CheckOver(f, Ours(), a) }
+func Check(f Factory, a conformance.Assumptions) error { return CheckOver(f, below(a), a) }
 
 // CheckOver is Check over other registers.
 func CheckOver(

@@ -7,11 +7,13 @@ import (
 
 	"paxon/conformance"
 	"paxon/consensus/consensustest"
+	coded "paxon/examples/coded/broken"
 	"paxon/register/registertest"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/seasons/summer"
 	"paxon/seasons/winter"
+	"paxon/sim"
 )
 
 func compose(t *testing.T, parts ...seasons.Season) seasons.Variant {
@@ -52,5 +54,17 @@ func ours(t *testing.T, budget func(name string, a *conformance.Assumptions)) {
 			consensustest.RunOver(t, consensustest.Of(of.variant), registertest.Of(of.variant),
 				of.assumptions)
 		})
+	}
+}
+
+// The consensus of these variants is sound, and their registers are not.
+func TestTakesTheRegistersOfTheVariant(t *testing.T) {
+	for _, season := range []seasons.Season{coded.ByRound(), coded.Majority()} {
+		v := compose(t, season)
+		a := registertest.Assumptions(v, 5, 0)
+		a.Layers = []string{conformance.Script}
+		err := consensustest.Check(consensustest.Of(v), a)
+		require.Contains(t, conformance.Properties(err), sim.ConsensusAgreement, v.Name)
+		require.NoError(t, consensustest.CheckOver(consensustest.Of(v), consensustest.Ours(), a), v.Name)
 	}
 }

@@ -16,7 +16,8 @@
 // Non-triviality, Progress, Abort legality and Hygiene are those of registertest.
 //
 // The layers are those of registertest. The properties of the registers below are not checked here: run
-// registertest for them. By default they are the registers of Fig. 12.
+// registertest for them. They are those of Assumptions.Within, which registertest.Assumptions sets. Without
+// it they are the registers of Fig. 12.
 //
 // Package broken has consensus with one flaw each, which the suite must find.
 package consensustest

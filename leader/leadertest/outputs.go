@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"paxon/conformance"
+	"paxon/internal/suite"
 	"paxon/leader"
 	"paxon/omega"
 	"paxon/process"
@@ -22,7 +23,8 @@ func outputs(f Factory, a conformance.Assumptions, report *conformance.Report) {
 		for a.Unstable && o.unstable < a.Processes-1 && a.Suffice(o.without(o.unstable+1)) {
 			o.unstable++
 		}
-		report.Add(o.check(f, seed, a.Enough))
+		run := func() *conformance.Failure { return o.check(f, seed, a.Enough) }
+		report.Add(suite.Guard(Outputs, fmt.Sprintf("seed %d", seed), run))
 	}
 }
 
@@ -59,6 +61,7 @@ func (o *oracle) correct(p process.ID) bool {
 // check asks every correct process for its leader, before and after Ω has settled.
 func (o *oracle) check(f Factory, seed uint64, enough process.Quorums) *conformance.Failure {
 	w := sim.NewWorld(o.n, quiet{})
+	w.Seed = seed
 	var asked []leader.Leader
 	w.Build = func(h *sim.Host) sim.Actor {
 		offer := h.Offer()

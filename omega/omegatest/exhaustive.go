@@ -1,14 +1,13 @@
 package omegatest
 
 import (
-	"context"
 	"fmt"
-	"strings"
 	"sync/atomic"
 	"time"
 
 	"paxon/conformance"
 	"paxon/explore"
+	"paxon/internal/suite"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/retransmit"
@@ -62,29 +61,17 @@ func exhaustive(f Factory, a conformance.Assumptions, report *conformance.Report
 }
 
 func (of plan) search(
-	f Factory, a conformance.Assumptions, report *conformance.Report, name string,
+	factory Factory, a conformance.Assumptions, report *conformance.Report, name string,
 ) *conformance.Failure {
 	var elected atomic.Bool
-	r, err := explore.Run(context.Background(), explore.Config{
-		Model: of.model(f, a, &elected), Reductions: explore.AllReductions(), Workers: 1,
-		States: states(running(a)),
+	r, f := suite.Search(report, name, explore.Config{
+		Model: of.model(factory, a, &elected), Reductions: explore.AllReductions(), States: states(running(a)),
 	})
-	report.Tried(max(0, int(r.States)-1)) //nolint:gosec // Not many more than the bound.
-	failure := &conformance.Failure{Layer: conformance.Exhaustive}
-	switch {
-	case err != nil:
-		failure.Property, failure.Detail, failure.Replay = Deterministic, err.Error(), name
-	case r.Violation != nil:
-		failure.Property, failure.Detail = r.Violation.Property, r.Violation.Detail
-		failure.Replay = name + ", schedule " + strings.Join(r.Schedule, "; ")
-	case of.elects && r.Cut == "" && !elected.Load():
-		failure.Property, failure.Replay = NonTriviality, name
-		failure.Detail = fmt.Sprintf("no process trusts another one in any of the %d states that are "+
-			"reached while timers fire %d times", r.States, of.fires)
-	default:
-		return nil
+	if f != nil || !of.elects || r.Cut != "" || elected.Load() {
+		return f
 	}
-	return failure
+	return suite.Exhaustive(NonTriviality, name, fmt.Sprintf("no process trusts another one in any of the %d "+
+		"states that are reached while timers fire %d times", r.States, of.fires))
 }
 
 // model is the model of a search. It sets elected when a process trusts another one. If there is only
@@ -141,7 +128,7 @@ func newProbe(
 	}
 	offer := seasons.Host{
 		Net: explore.Links[retransmit.Packet](h), Incarnation: h.Incarnation(), Clock: h.Clock(),
-		Enough: enough,
+		Enough: enough, Rand: h.Rand(), Suspects: h.Suspects,
 	}
 	if p.slow(p.self) {
 		offer.Clock = stopped{}

@@ -8,6 +8,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/explore"
+	"paxon/internal/suite"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/seasons"
@@ -15,7 +16,7 @@ import (
 )
 
 // Factory makes the failure detector of one incarnation of a process. It is called again after every
-// crash. The host has the process's Net, Clock and Incarnation.
+// crash. The host has the process's Net, Clock, Rand, Suspects and Incarnation.
 type Factory func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part
 
 // The names of the properties.
@@ -28,7 +29,7 @@ const (
 	Healthy       = "Silent while unhealthy"
 	NoPanic       = explore.NoPanic
 	Silent        = "Hygiene: silent"
-	Deterministic = "Hygiene: deterministic"
+	Deterministic = suite.Deterministic
 )
 
 // Bound is the virtual time that stands for "after some time", and Stretch the one for "for ever".
@@ -58,14 +59,17 @@ func check(f Factory, a conformance.Assumptions) *conformance.Report {
 	report := conformance.NewReport(a)
 	if report.Begin(conformance.Script) {
 		for _, s := range scripts(a) {
-			report.Add(s.run(f, a))
+			run := func() *conformance.Failure { return s.run(f, a) }
+			report.Add(suite.Guard(conformance.Script, s.name, run))
 		}
 	}
 	if report.Begin(conformance.Exhaustive) {
 		exhaustive(f, a, report)
 	}
 	report.Storm(Deterministic, func(seed uint64, trace *sim.Trace) *conformance.Failure {
-		return storm(f, a, seed, trace)
+		return suite.Guard(conformance.Seeds, fmt.Sprintf("seed %d", seed), func() *conformance.Failure {
+			return storm(f, a, seed, trace)
+		})
 	})
 	return report
 }

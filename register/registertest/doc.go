@@ -16,7 +16,8 @@
 //
 // Layers:
 //
-//   - Scripts, among them the paper's Figures 1 and 2.
+//   - Scripts, among them the paper's Figures 1 and 2. In some, higher rounds write a committed value again to
+//     single copies, and each quorum then reads.
 //   - A bounded exhaustive search. The plain schedule always takes the first choice. The search plays all
 //     schedules that differ from it in one choice, then in two, up to a bound. It also visits all states
 //     (package explore) of one process that operates, crashes and recovers, and of two that operate at the
@@ -28,6 +29,8 @@
 //
 // All layers keep within the assumptions, so every failure is a violation.
 //
-// A part must use only the capabilities that its factory is given. The suite never uses a round for two
-// attempts. Package broken has parts that the suite must catch.
+// A part must use only the capabilities that its factory is given. Host.Rand follows from the seed, and is
+// one fixed sequence in scripts and searches. Host.Suspects reports the processes that are down or cut off.
+// A panic is a failure with its seed and stack. The suite never uses a round for two attempts.
+// Package broken has parts that the suite must catch.
 package registertest

@@ -14,7 +14,8 @@ import (
 )
 
 // Factory makes the registers of one incarnation of a process. It is called again after every crash. The
-// host has the Store, Clock, Disks and Incarnation of the process. A variant's Registers is a Factory.
+// host has the Store, Clock, Disks, Rand, Suspects and Incarnation of the process. A variant's Registers is a
+// Factory.
 type Factory func(
 	h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 ) register.Array

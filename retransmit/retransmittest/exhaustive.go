@@ -1,13 +1,12 @@
 package retransmittest
 
 import (
-	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"paxon/conformance"
 	"paxon/explore"
+	"paxon/internal/suite"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/sim"
@@ -65,24 +64,10 @@ func exhaustive(f Factory, a conformance.Assumptions, report *conformance.Report
 
 func (of plan) search(f Factory, report *conformance.Report, name string) {
 	seen := map[string]bool{}
-	r, err := explore.Run(context.Background(), explore.Config{
-		Model: of.model(f, seen), Reductions: explore.AllReductions(), Workers: 1, States: states,
+	r, failure := suite.Search(report, name, explore.Config{
+		Model: of.model(f, seen), Reductions: explore.AllReductions(), States: states,
 	})
-	report.Tried(max(0, int(r.States)-1)) //nolint:gosec // Not many more than the bound.
-	add := func(property, replay, detail string) {
-		report.Add(&conformance.Failure{
-			Property: property, Layer: conformance.Exhaustive, Replay: replay, Detail: detail,
-		})
-	}
-	switch {
-	case err != nil:
-		add(Deterministic, name, err.Error())
-	case r.Violation != nil:
-		add(r.Violation.Property, name+", schedule "+strings.Join(r.Schedule, "; "), r.Violation.Detail)
-	default:
-		report.Add(nil)
-	}
-	if err != nil || r.Violation != nil || r.Cut != "" {
+	if report.Add(failure); failure != nil || r.Cut != "" {
 		return
 	}
 	for _, demanded := range of.demands {
@@ -93,7 +78,8 @@ func (of plan) search(f Factory, report *conformance.Report, name string) {
 				NonTriviality: "p2 receives a plain send",
 				Restarted:     "restarted is called",
 			}[demanded]
-			add(demanded, name, fmt.Sprintf("this never happens in %d states: %s", r.States, event))
+			detail := fmt.Sprintf("this never happens in %d states: %s", r.States, event)
+			report.Add(suite.Exhaustive(demanded, name, detail))
 		}
 	}
 }

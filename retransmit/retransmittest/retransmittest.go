@@ -7,6 +7,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/explore"
+	"paxon/internal/suite"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/sim"
@@ -43,7 +44,7 @@ const (
 	NonTriviality = "Non-triviality"
 	Silent        = "Hygiene: silent"
 	Asynchronous  = "Hygiene: asynchronous"
-	Deterministic = "Hygiene: deterministic"
+	Deterministic = suite.Deterministic
 	NoPanic       = explore.NoPanic
 )
 
@@ -68,14 +69,17 @@ func check(f Factory, a conformance.Assumptions) *conformance.Report {
 	report := conformance.NewReport(a)
 	if report.Begin(conformance.Script) {
 		for _, s := range scripts(a) {
-			report.Add(s.run(f, a))
+			run := func() *conformance.Failure { return s.run(f, a) }
+			report.Add(suite.Guard(conformance.Script, s.name, run))
 		}
 	}
 	if report.Begin(conformance.Exhaustive) {
 		exhaustive(f, a, report)
 	}
 	report.Storm(Deterministic, func(seed uint64, trace *sim.Trace) *conformance.Failure {
-		return storm(f, a, seed, trace)
+		return suite.Guard(conformance.Seeds, fmt.Sprintf("seed %d", seed), func() *conformance.Failure {
+			return storm(f, a, seed, trace)
+		})
 	})
 	return report
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"paxon/conformance"
+	"paxon/internal/suite"
 	"paxon/process"
 	"paxon/sim"
 )
@@ -57,12 +58,12 @@ func crash(
 	s := newStage(c, by)
 	s.lost = at.lost
 	operations := 0
-	s.onDisk = func(q process.ID) {
+	s.onDisk = func(q process.ID) (hangs bool) {
 		if q != p || s.world.Now() > last {
-			return
+			return false
 		}
 		if operations++; operations != number {
-			return
+			return false
 		}
 		reached = true
 		s.world.At(at.delay, func() {
@@ -71,9 +72,12 @@ func crash(
 				s.world.At(20*time.Millisecond, func() { s.world.Start(p) })
 			}
 		})
+		return false
 	}
-	s.start()
-	f = s.end(last+30*time.Millisecond, idle, "persistence",
-		fmt.Sprintf("%v crashes at its operation %d on the disk, %s", p, number, at.name))
+	replay := fmt.Sprintf("%v crashes at its operation %d on the disk, %s", p, number, at.name)
+	f = suite.Guard(conformance.Persistence, replay, func() *conformance.Failure {
+		s.start()
+		return s.end(last+30*time.Millisecond, idle, conformance.Persistence, replay)
+	})
 	return f, reached
 }

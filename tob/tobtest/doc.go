@@ -14,7 +14,7 @@
 //	Hygiene: done at most once     done is called at most once, not after a crash, and not if the
 //	                               broadcast has returned a final outcome
 //	Hygiene: never synchronously   done is called after the broadcast has returned
-//	Hygiene: no panic              no order of events in a search makes a part panic, as in package explore
+//	Hygiene: no panic              no part panics; the failure has the seed or script, and the stack
 //
 // The properties of registers and of consensus are checked as well, by the names of package sim.
 //
@@ -28,7 +28,9 @@
 //	              recovers. In the other, p2 broadcasts while p1 and p2 may lead. Each search ends after
 //	              8,000 states, or Assumptions.Schedules.
 //	persistence   a crash at each operation on the disk of each process, at three times: before it is
-//	              durable, when it is durable and not reported yet, and right after the report
+//	              durable, when it is durable and not reported yet, and right after the report. Each
+//	              of the first 8 Puts of a process's own parts also hangs, while the process broadcasts.
+//	              The process then crashes, restarts, and broadcasts at once.
 //	seeds         random faults. Failures of TO1 and TO2 are listed as the layer progress.
 //	hygiene       the rest. The layers script and persistence check how done is called.
 package tobtest

@@ -2,8 +2,6 @@ package tobtest
 
 import (
 	"cmp"
-	"context"
-	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -11,6 +9,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/explore"
+	"paxon/internal/suite"
 	"paxon/seasons"
 )
 
@@ -54,60 +53,25 @@ func exhaustive(v seasons.Variant, a conformance.Assumptions, report *conformanc
 		if i > 0 {
 			model.Sometimes = nil // Not all registers let a propose abort within these bounds.
 		}
-		r, deterministic := searchTwice(explore.Config{
-			Model: model, Reductions: explore.AllReductions(), Workers: 1,
-			States: uint64(cmp.Or(a.Schedules, mostStates)),
-		})
-		report.Tried(max(1, int(r.States)) - 1)
-		f := found(r, plan)
-		if !deterministic {
-			f = &conformance.Failure{
-				Property: Deterministic, Replay: plan,
-				Detail: "the same search, done twice, finds different states",
-			}
+		c := explore.Config{
+			Model: model, Reductions: explore.AllReductions(), States: uint64(cmp.Or(a.Schedules, mostStates)),
 		}
-		if f != nil {
-			f.Layer = conformance.Exhaustive
+		r, f := suite.Search(report, plan, c)
+		switch {
+		case r.Cut != "": // It is done only once, to save time.
+		case (f == nil || r.Violation != nil) && !findsAgain(c, r):
+			f = suite.Exhaustive(Deterministic, plan, "the same search, done twice, finds different states")
+		case f == nil && len(r.Never) > 0:
+			f = suite.Exhaustive(NonTriviality, plan,
+				fmt.Sprintf("this never happens in %d states: %s", r.States, strings.Join(r.Never, "; ")))
 		}
 		report.Add(f)
 	}
 }
 
-// found is the failure that a search has found, nil if there is none.
-func found(r explore.Result, plan string) *conformance.Failure {
-	switch {
-	case r.Violation != nil:
-		return &conformance.Failure{
-			Property: r.Violation.Property, Replay: plan + ": " + strings.Join(r.Schedule, "; "),
-			Detail: r.Violation.Detail,
-		}
-	case r.Cut == "" && len(r.Never) > 0:
-		return &conformance.Failure{
-			Property: NonTriviality, Replay: plan,
-			Detail: fmt.Sprintf("this never happens in %d states: %s", r.States, strings.Join(r.Never, "; ")),
-		}
-	}
-	return nil
-}
-
-// searchTwice does a search twice, and reports whether both find the same. A search that was cut short
-// is done only once, to save time.
-func searchTwice(c explore.Config) (r explore.Result, deterministic bool) {
-	if r, deterministic = search(c); !deterministic || r.Cut != "" {
-		return r, deterministic
-	}
-	again, deterministic := search(c)
-	again.Time, again.Bytes = r.Time, r.Bytes
-	return r, deterministic && reflect.DeepEqual(r, again)
-}
-
-func search(c explore.Config) (r explore.Result, deterministic bool) {
-	r, err := explore.Run(context.Background(), c)
-	if _, unsearchable := errors.AsType[*explore.UnsearchableError](err); unsearchable {
-		return r, false
-	}
-	if err != nil {
-		panic(fmt.Sprintf("tobtest: %v: expected bounds that can be searched", err))
-	}
-	return r, true
+// findsAgain reports whether a second search has the result of the first.
+func findsAgain(c explore.Config, first explore.Result) bool {
+	again, err := suite.Run(c)
+	again.Time, again.Bytes = first.Time, first.Bytes
+	return err == nil && reflect.DeepEqual(first, again)
 }

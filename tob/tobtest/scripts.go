@@ -4,10 +4,12 @@ import (
 	"time"
 
 	"paxon/conformance"
+	"paxon/internal/suite"
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
 	"paxon/sim"
+	"paxon/tob"
 )
 
 // script is a scenario. It begins with processes that have started and broadcast.
@@ -66,10 +68,12 @@ func scripts(a conformance.Assumptions, leader process.ID) []script {
 func idle() bool { return false }
 
 func (r script) run(c sim.Config, by By) *conformance.Failure {
-	s := newStage(c, by)
-	s.start()
-	busy := r.tell(s)
-	return s.end(last, busy, "script", r.name)
+	return suite.Guard(conformance.Script, r.name, func() *conformance.Failure {
+		s := newStage(c, by)
+		s.start()
+		busy := r.tell(s)
+		return s.end(last, busy, conformance.Script, r.name)
+	})
 }
 
 // isolate breaks or mends all links of a process.
@@ -105,8 +109,7 @@ func farAhead(s *stage) func() bool {
 		instance := c.At(max(s.tob(p).Next(), c.Highest()+1))
 		k := register.Round{Number: 1 << 40, Process: p, Incarnation: h.Incarnation()}
 		s.world.Call(p, func() {
-			noop := register.Value{0xc0}
-			instance.Propose(k, noop, func(register.Value, bool, register.Round) {})
+			instance.Propose(k, tob.Noop(), func(register.Value, bool, register.Round) {})
 		})
 		s.world.At(1500*time.Microsecond, func() { s.world.Call(p, instance.Cancel) })
 	})

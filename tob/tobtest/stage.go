@@ -31,8 +31,9 @@ type stage struct {
 	building process.ID           // The process whose parts are being built, 0 if none.
 	silent   *conformance.Failure // A constructor has sent a message.
 	misused  *conformance.Failure // A done was called as it must not be.
-	onDisk   func(p process.ID)   // Is called when an operation of p on a disk begins.
 	lost     bool                 // A crash takes all operations in flight to the disk.
+	// onDisk is called when an operation of p on its disk begins. One that hangs never ends.
+	onDisk func(p process.ID) (hangs bool)
 }
 
 // mostEvents ends a run. A run of a sound composition has less than a tenth. Without this bound, a
@@ -42,7 +43,8 @@ const mostEvents = 100_000
 // newStage makes a stage. Its processes do not run yet.
 func newStage(c sim.Config, by By) *stage {
 	s := &stage{
-		config: c, by: by, onDisk: func(process.ID) {}, consensus: map[process.ID]consensus.Array{},
+		config: c, by: by, consensus: map[process.ID]consensus.Array{},
+		onDisk: func(process.ID) bool { return false },
 	}
 	s.world = sim.NewWorld(c.Processes, s)
 	s.world.Volatile = c.Variant.Storage == seasons.None
@@ -105,7 +107,9 @@ func (s *stage) Message(from, to process.ID, packet retransmit.Packet) []time.Du
 
 // Disk is sim.Driver.
 func (s *stage) Disk(p process.ID) time.Duration {
-	s.onDisk(p)
+	if s.onDisk(p) {
+		return time.Hour
+	}
 	return time.Millisecond
 }
 

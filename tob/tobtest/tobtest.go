@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"paxon/conformance"
+	"paxon/internal/suite"
 	"paxon/process"
 	common "paxon/register/registertest/stage"
 	"paxon/seasons"
@@ -26,7 +27,7 @@ const (
 	Silent        = "Hygiene: silent"
 	DoneOnce      = common.DoneOnce  // Nor after a crash, or if the call has returned a final outcome.
 	DoneLater     = common.DoneLater // Only after the call has returned.
-	Deterministic = "Hygiene: deterministic"
+	Deterministic = suite.Deterministic
 )
 
 // Bound is the virtual time after the last fault within which everything must be delivered.
@@ -83,6 +84,7 @@ func check(f Factory, by By, a conformance.Assumptions) *conformance.Report {
 	}
 	if report.Begin(conformance.Persistence) {
 		crashes(c, by, a, report)
+		hangs(c, by, a, report)
 	}
 	if report.Begin(conformance.Seeds) {
 		for n := 0; n < a.Seeds && !report.Over(); n++ {
@@ -130,6 +132,6 @@ func failure(v *sim.Violation, layer, replay string) *conformance.Failure {
 	}
 	return &conformance.Failure{
 		Property: v.Property, Layer: layer, Replay: replay,
-		Detail: fmt.Sprintf("after %v, %s", v.At, v.Detail),
+		Detail: fmt.Sprintf("after %v, %s", v.At, suite.Detail(v)),
 	}
 }

@@ -3,9 +3,11 @@ package stage
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"paxon/conformance"
+	"paxon/sim"
 )
 
 // report collects failures, the first of each property and layer.
@@ -26,7 +28,7 @@ func (r report) add(layer, replay string, play func(logging bool) *Stage) {
 		r.Add(nil)
 		return
 	}
-	property, detail := s.property, s.detail
+	property, detail, stack := s.property, s.detail, s.stack
 	if !s.logging {
 		if again := play(true); again != nil {
 			s = again
@@ -34,8 +36,16 @@ func (r report) add(layer, replay string, play func(logging bool) *Stage) {
 	}
 	r.Add(&conformance.Failure{
 		Property: property, Layer: layer, Replay: replay,
-		Detail: detail + "; the events before:\n" + last(s.log.String(), 30),
+		Detail: detail + "; the events before:\n" + last(s.log.String(), 30) + calls(stack),
 	})
+}
+
+// calls is the end of a detail that has the stack of a panic. It is empty for an empty stack.
+func calls(stack string) string {
+	if stack == "" {
+		return ""
+	}
+	return "\nthe calls:\n" + strings.TrimSuffix(stack, "\n")
 }
 
 // last is the last lines of a log, at most so many.
@@ -99,12 +109,12 @@ func (r report) exhaustive(subject Subject, a conformance.Assumptions) {
 }
 
 func (r report) scripts(subject Subject, a conformance.Assumptions) {
-	for _, script := range append(scripts(), subject.Scripts...) {
+	for _, script := range slices.Concat(scripts(), subject.Scripts, rewrites(a)) {
 		if r.Over() {
 			return
 		}
 		r.add(conformance.Script, script.Name, func(logging bool) *Stage {
-			s := newStage(subject, a, prompt{}, logging)
+			s := newStage(subject, a, prompt{}, 0, logging)
 			s.protect(func() {
 				script.Play(s)
 				s.Heal()
@@ -144,7 +154,7 @@ func (r report) hygiene(subject Subject, a conformance.Assumptions) {
 		return
 	}
 	r.add(conformance.Hygiene, "everything arrives twice", func(logging bool) *Stage {
-		s := newStage(subject, a, prompt{}, logging)
+		s := newStage(subject, a, prompt{}, 0, logging)
 		s.protect(func() {
 			s.Doubled(func() {
 				alone(s)
@@ -160,10 +170,7 @@ func (r report) hygiene(subject Subject, a conformance.Assumptions) {
 
 // protect turns a panic of the part under test into a failure.
 func (s *Stage) protect(run func()) {
-	defer func() {
-		if p := recover(); p != nil {
-			s.Fail(NoPanic, "%v", p)
-		}
-	}()
-	run()
+	if v, _ := sim.Guard(run); v != nil && !s.violated() {
+		s.property, s.detail, s.stack = v.Property, v.Detail, v.Stack
+	}
 }

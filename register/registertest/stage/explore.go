@@ -1,11 +1,11 @@
 package stage
 
 import (
-	"context"
-	"strings"
+	"fmt"
 
 	"paxon/conformance"
 	"paxon/explore"
+	"paxon/internal/suite"
 	"paxon/seasons"
 )
 
@@ -19,7 +19,9 @@ func (s Subject) Models(a conformance.Assumptions) []explore.Model {
 	}
 	var models []explore.Model
 	for _, b := range bounds(a.WithDefaults()) {
-		models = append(models, s.Model(variant(a), b))
+		m := s.Model(variant(a), b)
+		m.FixedRand = true // As in the search, so that a schedule can be replayed.
+		models = append(models, m)
 	}
 	return models
 }
@@ -60,31 +62,13 @@ func variant(a conformance.Assumptions) seasons.Variant {
 
 // explore visits all states of the models, and reports violations.
 func (r report) explore(models []explore.Model) {
-	for _, m := range models {
-		if !r.Over() {
-			r.Add(searchAll(m, r.Tried))
+	for i, m := range models {
+		if r.Over() {
+			return
 		}
-	}
-}
-
-// searchAll searches a model.
-func searchAll(m explore.Model, tried func(n int)) *conformance.Failure {
-	found, err := explore.Run(context.Background(), explore.Config{
-		Model: m, Workers: 1, States: mostStates,
-		Reductions: explore.Reductions{Self: true, Dead: true, Storage: true},
-	})
-	tried(int(found.States))
-	switch {
-	case err != nil: // The part behaved differently when it was played again.
-		return &conformance.Failure{
-			Property: Deterministic, Layer: conformance.Exhaustive, Replay: "search of all states",
-			Detail: err.Error(),
-		}
-	case found.Violation == nil:
-		return nil
-	}
-	return &conformance.Failure{
-		Property: found.Violation.Property, Layer: conformance.Exhaustive,
-		Replay: "schedule " + strings.Join(found.Schedule, "; "), Detail: found.Violation.Detail,
+		_, f := suite.Search(r.Report, fmt.Sprintf("model %d", i+1), explore.Config{
+			Model: m, States: mostStates, Reductions: explore.Reductions{Self: true, Dead: true, Storage: true},
+		})
+		r.Add(f)
 	}
 }

@@ -25,24 +25,26 @@ type Outcome struct {
 // processes or for as many as the assumptions need, and these must make progress.
 //
 // If a property was violated, the run is reduced to the steps that the violation takes, and their events
-// are logged. With coverage, marks are counted.
+// are logged, unless the assumptions have Unminimised. With coverage, marks are counted.
 func Hunt(subject Subject, a conformance.Assumptions, seed uint64, coverage bool) Outcome {
-	h := &hunter{}
+	h := &hunter{seed: seed}
 	o := Outcome{}
 	if coverage {
 		h.marks = &o.Marks
 	}
-	h.run(subject, a, seed)
+	h.run(subject, a)
 	o.Events, o.Received = h.World.Steps()+h.received, h.received
 	o.Memory = h.World.MemoryMarks()
 	if h.failed() {
 		o.Violation = h.Monitor.Violation()
 		if o.Violation == nil {
 			o.Violation = &sim.Violation{
-				Property: h.property, Detail: h.detail, At: h.World.Now(),
+				Property: h.property, Detail: h.detail, At: h.World.Now(), Stack: h.stack,
 			}
 		}
-		o.Log = shortest(subject, a, seed)
+		if !a.Unminimised {
+			o.Log = shortest(subject, a, seed)
+		}
 	}
 	return o
 }
@@ -65,6 +67,7 @@ const (
 // hunter is a run of Hunt. It is the chooser of its storage.
 type hunter struct {
 	*Stage
+	seed      uint64
 	random    *rand.Rand
 	tape      *tape // Nil if the run is not recorded or replayed.
 	weights   [choices]int
@@ -104,9 +107,9 @@ func (h *hunter) Survives(p process.ID, underWay int) int {
 	return h.random.IntN(max(1, underWay)) // Not the last.
 }
 
-// run does the run of a seed.
-func (h *hunter) run(subject Subject, a conformance.Assumptions, seed uint64) {
-	h.random = rand.New(rand.NewPCG(seed, 1))
+// run does the run of the seed.
+func (h *hunter) run(subject Subject, a conformance.Assumptions) {
+	h.random = rand.New(rand.NewPCG(h.seed, 1))
 	h.hunt(subject, a, false)
 }
 
@@ -126,7 +129,7 @@ func (h *hunter) hunt(subject Subject, a conformance.Assumptions, logging bool) 
 	h.draw(&a)
 	h.alone = r.IntN(2) == 0
 	h.instances = 1 + r.IntN(subject.Instances)
-	h.Stage = newStage(subject, a, h, logging)
+	h.Stage = newStage(subject, a, h, h.seed, logging)
 	h.World.Marks = h.marks
 	h.protect(func() {
 		for range h.tape.length(20 + r.IntN(140)) {

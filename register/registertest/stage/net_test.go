@@ -38,7 +38,7 @@ func witnesses(a conformance.Assumptions) (s *Stage, heard *[]string) {
 		) Part {
 			return witness{net, heard, fmt.Sprintf("%v.%d", net.Self(), h.Incarnation())}
 		},
-	}, a, prompt{}, true), heard
+	}, a, prompt{}, 0, true), heard
 }
 
 // send1 makes p1 s-send a message with a number.

@@ -54,12 +54,12 @@ func (c *nth) Survives(_ process.ID, underWay int) int {
 
 // persistence crashes a process at the nth Put of a run. The process is in the quorum of a first attempt. A
 // second attempt, by another process, then uses another quorum. The result is nil if the run has fewer than
-// n Puts.
+// n Puts. A panic before the first Put is the result of n = 1.
 func persistence(
 	subject Subject, a conformance.Assumptions, n int, when moment, up, logging bool,
 ) *Stage {
 	c := &nth{n: n, when: when}
-	s := newStage(subject, a, c, logging)
+	s := newStage(subject, a, c, 0, logging)
 	s.protect(func() {
 		ids := s.World.All()
 		first, last := ids[0], ids[len(ids)-1]
@@ -88,7 +88,7 @@ func persistence(
 		s.Run(nil)
 		s.Heal()
 	})
-	if c.victim == 0 {
+	if c.victim == 0 && (n > 1 || s.property != NoPanic) {
 		return nil
 	}
 	return s

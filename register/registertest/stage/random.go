@@ -31,7 +31,7 @@ type chance struct {
 func random(subject Subject, a conformance.Assumptions, seed uint64, logging bool) *Stage {
 	d := dice{rand.New(rand.NewPCG(seed, 1)), 1}
 	d.slowest += d.IntN(8)
-	s := newStage(subject, a, d, logging)
+	s := newStage(subject, a, d, seed, logging)
 	s.protect(func() {
 		chances := s.draw(d)
 		for range 100 + d.IntN(300) {

@@ -70,7 +70,7 @@ func schedule(
 ) *searching {
 	storage := &prompt{}
 	x := &searching{
-		Stage: newStage(subject, a, storage, logging), storage: storage, plan: of, path: path,
+		Stage: newStage(subject, a, storage, 0, logging), storage: storage, plan: of, path: path,
 	}
 	x.protect(x.run)
 	return x

@@ -8,10 +8,12 @@ import (
 	"paxon/sim/shrink"
 )
 
-// Bounds: the runs that are tried to find a shorter one, and the events of it that are logged.
+// Bounds: the runs that are tried to find a shorter one, their events together, and the events that are
+// logged.
 const (
-	mostPlays = 2000
-	mostLines = 80
+	mostPlays  = 2000
+	mostEvents = 5_000_000
+	mostLines  = 80
 )
 
 // drawing is the random numbers of a run, by their purpose.
@@ -89,18 +91,21 @@ func playing(d drawing) *tape {
 // last events.
 func shortest(subject Subject, a conformance.Assumptions, seed uint64) string {
 	recorded := recording(seed)
-	first := &hunter{}
+	first := &hunter{seed: seed}
 	first.play(subject, a, recorded, false)
+	var events uint64
 	play := func(steps [][]uint64, logging bool) *hunter {
 		d := recorded.drawing
 		d.steps = steps
-		h := &hunter{}
+		h := &hunter{seed: seed}
 		h.play(subject, a, playing(d), logging)
 		h.failed()
+		events += h.World.Steps() + h.received
 		return h
 	}
 	steps, report, err := shrink.Task[[]uint64]{
 		Schedule: recorded.steps, Budget: mostPlays,
+		Progress: func(shrink.Progress) bool { return events < mostEvents },
 		Play: func(candidate [][]uint64) ([][]uint64, bool) {
 			h := play(candidate, false)
 			return candidate, h.failed() && h.property == first.property

@@ -8,6 +8,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/explore"
+	"paxon/internal/suite"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -25,7 +26,7 @@ const (
 	DoneUp        = "Hygiene: nothing after a crash"       // No operation of an earlier incarnation ends.
 	DoneWanted    = "Hygiene: nothing after Cancel"        // No cancelled operation ends.
 	Constructor   = "Hygiene: a constructor sends nothing" // The process cannot take an answer yet.
-	Deterministic = "Hygiene: deterministic"               // The same choices give the same events.
+	Deterministic = suite.Deterministic                    // The same choices give the same events.
 	Duplicates    = "Hygiene: duplicates harmless"         // All holds if each message arrives twice.
 	NoPanic       = sim.NoPanic                            // For any messages in any order.
 )
@@ -89,6 +90,7 @@ type Stage struct {
 	log       strings.Builder
 
 	property, detail string
+	stack            string // Of a panic.
 }
 
 // member is one incarnation of a process. It is the sim.Actor.
@@ -139,9 +141,9 @@ type occasion struct {
 	incarnation process.Incarnation
 }
 
-// newStage makes a stage with all processes started, with a log or without.
+// newStage makes a stage with all processes started, with a log or without. The seed is that of Host.Rand.
 func newStage(
-	subject Subject, a conformance.Assumptions, choose chooser, logging bool,
+	subject Subject, a conformance.Assumptions, choose chooser, seed uint64, logging bool,
 ) *Stage {
 	s := &Stage{
 		subject: subject, assumptions: a, logging: logging,
@@ -160,10 +162,12 @@ func newStage(
 			return choose.Disk(0)
 		})
 	}
-	s.World.Build = s.build
-	for _, p := range s.World.All() {
-		s.start(p)
-	}
+	s.World.Build, s.World.Seed = s.build, seed
+	s.protect(func() {
+		for _, p := range s.World.All() {
+			s.start(p)
+		}
+	})
 	return s
 }
 
@@ -177,6 +181,7 @@ func (s *Stage) build(h *sim.Host) sim.Actor {
 	v, offer := variant(s.assumptions), h.Offer()
 	offer.Options, offer.Witness = seasons.DefaultOptions(), s.Monitor.WatchFacts(p)
 	offer.Options.Limits.Window = 1
+	offer.Suspects = func(q process.ID) bool { return !s.IsUp(q) || s.isCut(q, p) }
 	if s.assumptions.Within != nil {
 		offer = v.Needs(offer)
 	}

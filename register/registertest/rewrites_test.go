@@ -1,0 +1,22 @@
+package registertest_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/conformance"
+	"paxon/examples/coded/broken"
+	"paxon/register/registertest"
+	"paxon/sim"
+)
+
+// With five processes, two copies must hold the value under later rounds before a read misses it.
+func TestScriptsFindSharesJoinedByRound(t *testing.T) {
+	v := compose(t, broken.ByRound())
+	for _, processes := range []int{4, 5} {
+		a := registertest.Assumptions(v, processes, 0)
+		a.Layers = []string{conformance.Script}
+		require.Contains(t, conformance.Properties(registertest.Check(registertest.Of(v), a)), sim.WriteCommit)
+	}
+}

@@ -1,0 +1,88 @@
+package stage
+
+import (
+	"fmt"
+	"slices"
+
+	"paxon/conformance"
+	"paxon/process"
+	"paxon/quorum"
+	"paxon/register"
+)
+
+// mostQuorums bounds the quorums that read in the scripts of rewrites. Seven processes have 35 majorities.
+const mostQuorums = 35
+
+// rewrites are scripts in which the copies hold one value under different rounds. A first attempt commits.
+// Higher rounds write its value again, each to one copy. Each quorum then reads, in a script of its own.
+func rewrites(a conformance.Assumptions) (all []Script) {
+	quorums := minimalQuorums(a)
+	if len(quorums) == 0 {
+		return nil
+	}
+	first := quorums[0]
+	for _, copies := range slices.Compact([]int{1, max(1, len(first)-1)}) {
+		for _, readers := range quorums {
+			name := fmt.Sprintf("higher rounds write the value of %v again at %v, and %v read",
+				first, first[:copies], readers)
+			all = append(all, Script{name, func(s *Stage) {
+				s.attemptAmong(first, first[0])
+				for _, p := range first[:copies] {
+					s.rewrite(first, p)
+				}
+				s.attemptAmong(readers, readers[len(readers)-1])
+			}})
+		}
+	}
+	return all
+}
+
+// attemptAmong makes an attempt of the highest round at p. Only some processes hear of it.
+func (s *Stage) attemptAmong(some []process.ID, p process.ID) {
+	s.Isolate(some...)
+	s.Attempt(p, 1, s.highestRound(p))
+	s.Run(nil)
+	s.loseAll()
+}
+
+// rewrite lets p read from some processes, and give up when its write has reached its own copy alone.
+func (s *Stage) rewrite(some []process.ID, p process.ID) {
+	s.Isolate(some...)
+	a := s.Attempt(p, 1, s.highestRound(p))
+	s.Run(func() bool {
+		return slices.ContainsFunc(s.messages, func(m *message) bool {
+			w, is := m.body.(register.Write)
+			return is && w.Round == a.Round
+		})
+	})
+	s.Isolate(p)
+	s.Run(nil)
+	s.cancel(p, 1)
+	s.loseAll()
+}
+
+// loseAll drops the messages that need not arrive, if the assumptions allow it.
+func (s *Stage) loseAll() {
+	if s.assumptions.Loss {
+		s.lose(0)
+	}
+}
+
+// minimalQuorums lists sets of acceptors that are enough for a read and a write, and can spare no member.
+func minimalQuorums(a conformance.Assumptions) (all [][]process.ID) {
+	acceptors := variant(a).Roles.AcceptorsOf(quorum.Processes(a.Processes))
+	enough := func(set []process.ID) bool { return len(set) > 0 && a.Enough.Both(acceptors, set) }
+	var extend func(set, rest []process.ID)
+	extend = func(set, rest []process.ID) {
+		switch {
+		case len(all) == mostQuorums || !enough(slices.Concat(set, rest)):
+		case !enough(set):
+			extend(append(slices.Clip(set), rest[0]), rest[1:])
+			extend(set, rest[1:])
+		case !slices.ContainsFunc(set, func(p process.ID) bool { return enough(without(set, p)) }):
+			all = append(all, set)
+		}
+	}
+	extend(nil, acceptors)
+	return all
+}
