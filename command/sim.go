@@ -55,8 +55,10 @@ reads, images and lost files. It has three calls for each of --broadcasts.
 that should. It needs a thousand runs or more, of at least three processes and
 with all kinds of fault.
 
-A violation leaves a folder. Its README.txt says what happens. The folder also
-has the shortest schedule that violates the property, its trace and diagram, and
+The seed and the property of a violation are printed first. A panic of a part
+is a violation too. The run is then minimised, for about a minute at most, and
+leaves a folder. Its README.txt says what happens. The folder also has the
+shortest schedule found that violates the property, its trace and diagram, and
 a test. --replay runs the schedule again.
 
 Variants whose names begin with broken/ are broken on purpose: "paxon killboard"

@@ -3,34 +3,41 @@
 package laws_test
 
 import (
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
-// copied is the examples in a module of their own, which has Paxon from this clone.
-func copied(t *testing.T) string {
+// copied is a module of its own, which has Paxon from this clone. Folders maps its folders to those of the
+// clone that they are copies of.
+func copied(t *testing.T, folders map[string]string) string {
 	t.Helper()
 	clone, err := filepath.Abs("../..")
 	require.NoError(t, err)
 	dir := t.TempDir()
-	require.NoError(t, os.CopyFS(dir, os.DirFS(filepath.Join(clone, "examples"))))
-	files, err := filepath.Glob(filepath.Join(dir, "*", "*.go"))
-	require.NoError(t, err)
-	require.NotEmpty(t, files)
 	edit := func(from, to string, changes ...string) {
 		text, err := os.ReadFile(from)
 		require.NoError(t, err)
 		changed := strings.NewReplacer(changes...).Replace(string(text))
 		require.NoError(t, os.WriteFile(to, []byte(changed), 0o600))
 	}
-	for _, file := range files {
-		edit(file, file, `"paxon/examples/`, `"mine/`)
+	for to, from := range folders {
+		require.NoError(t, os.CopyFS(filepath.Join(dir, to), os.DirFS(filepath.Join(clone, from))))
 	}
+	// This program has all commands, which take a minute to compile for another module.
+	require.NoError(t, os.RemoveAll(filepath.Join(dir, "coded", "paxon-coded")))
+	require.NoError(t, filepath.WalkDir(dir, func(file string, _ fs.DirEntry, err error) error {
+		if filepath.Ext(file) == ".go" {
+			edit(file, file, `"paxon/examples/`, `"mine/`)
+		}
+		return err
+	}))
 	edit(filepath.Join(clone, "go.mod"), filepath.Join(dir, "go.mod"),
 		"module paxon\n", "module mine\n\nrequire paxon v0.0.0\n\nreplace paxon => "+clone+"\n")
 	edit(filepath.Join(clone, "go.sum"), filepath.Join(dir, "go.sum"))
@@ -41,14 +48,14 @@ func copied(t *testing.T) string {
 func run(t *testing.T, dir string, args ...string) (out string, err error) {
 	t.Helper()
 	c := exec.CommandContext(t.Context(), "go", args...)
-	c.Dir, c.Env = dir, append(os.Environ(), "GOWORK=off")
+	c.Dir, c.Env = dir, append(os.Environ(), "GOWORK=off", "GOPROXY=off")
 	text, err := c.CombinedOutput()
 	return string(text), err
 }
 
 // An example that is copied into another module compiles and passes there, tests included.
 func TestExamplesCanBeCopied(t *testing.T) {
-	dir := copied(t)
+	dir := copied(t, map[string]string{".": "examples"})
 	const quick = "^(Example|TestElection|TestRefused|TestLinesGetPositions)$"
 	out, err := run(t, dir, "test", "-run", quick, "./...")
 	require.NoError(t, err, out)
@@ -59,4 +66,34 @@ func TestExamplesCanBeCopied(t *testing.T) {
 	out, err = run(t, dir, "test", "./weighted")
 	require.Error(t, err)
 	require.Contains(t, out, "use of internal package paxon/internal/fake not allowed")
+}
+
+// Mencius and RS-Paxos need nothing that an outsider lacks. They run in another module, and the shared code
+// has no line for them.
+func TestOutsidersNeedNoPrivilege(t *testing.T) {
+	dir := copied(t, map[string]string{
+		"mencius": "seasons/mencius", "coded": "examples/coded", "both": "internal/laws/testdata/outside",
+	})
+	tests, err := filepath.Glob(filepath.Join(dir, "mencius", "*_test.go"))
+	require.NoError(t, err)
+	for _, file := range tests { // They share internal helpers with the tests of other seasons.
+		require.NoError(t, os.Remove(file))
+	}
+	out, err := run(t, dir, "test", "./both", "./coded")
+	require.NoError(t, err, out)
+	require.Regexp(t, `(?s)ok\s+mine/both\s.*ok\s+mine/coded\s`, out)
+
+	names := regexp.MustCompile(`(?i:mencius|rs-?paxos)|[^a-zA-Z-]coded|Coded`)
+	for _, shared := range []string{"tob", "node", "sim", "explore"} {
+		files, err := filepath.Glob(filepath.Join("../..", shared, "*.go"))
+		require.NoError(t, err)
+		require.NotEmpty(t, files)
+		for _, file := range files {
+			text, err := os.ReadFile(file)
+			require.NoError(t, err)
+			if !strings.HasSuffix(file, "_test.go") { // A test may have a table of all seasons.
+				require.Empty(t, names.FindString(string(text)), file)
+			}
+		}
+	}
 }

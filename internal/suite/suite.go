@@ -16,7 +16,9 @@ const Deterministic = "Hygiene: deterministic"
 
 // Search visits the states of a model, and returns the failure that it finds. The report counts all states
 // but one, so that the caller's Add completes the count. Parts that draw from Host.Rand get fixed numbers.
-func Search(report *conformance.Report, plan string, c explore.Config) (explore.Result, *conformance.Failure) {
+func Search(
+	report *conformance.Report, plan string, c explore.Config,
+) (explore.Result, *conformance.Failure) {
 	r, err := Run(c)
 	report.Tried(max(1, int(r.States)) - 1) //nolint:gosec // Not many more than the bound.
 	switch {

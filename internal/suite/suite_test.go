@@ -51,13 +51,19 @@ func checks(use func(h seasons.Host)) map[string]func(a conformance.Assumptions)
 		return a
 	}
 	return map[string]func(a conformance.Assumptions) error{
-		"register":  func(a conformance.Assumptions) error { return registertest.Check(registertest.Of(v), within(a)) },
-		"consensus": func(a conformance.Assumptions) error { return consensustest.Check(consensustest.Of(v), within(a)) },
+		"register": func(a conformance.Assumptions) error {
+			return registertest.Check(registertest.Of(v), within(a))
+		},
+		"consensus": func(a conformance.Assumptions) error {
+			return consensustest.Check(consensustest.Of(v), within(a))
+		},
 		"broadcast": func(a conformance.Assumptions) error {
 			return tobtest.Check(func() seasons.Variant { return v }, a)
 		},
 		"omega": func(a conformance.Assumptions) error {
-			return omegatest.Check(func(h seasons.Host, net process.Net[omega.Heartbeat], k omega.Hooks) omega.Part {
+			return omegatest.Check(func(
+				h seasons.Host, net process.Net[omega.Heartbeat], k omega.Hooks,
+			) omega.Part {
 				use(h)
 				return v.Omega(h, net, seasons.DefaultOptions().Omega, k)
 			}, a)

@@ -33,6 +33,7 @@ func walks(t *testing.T, first, count uint64) {
 		switch {
 		case failure == nil:
 		case *shorten:
+			fmt.Fprintf(os.Stderr, "seed %d: %v; shortening its steps\n", seed, failure)
 			script, failure = script.Shorten(t, failure)
 			t.Fatalf("seed %d: %v\n%v\n\n%s\nagain: go test ./internal/walk -run TestWalks -walk.first %d "+
 				"-walk.count 1", seed, failure, script, failure.Details, seed)

@@ -65,13 +65,14 @@ func (of plan) search(
 ) *conformance.Failure {
 	var elected atomic.Bool
 	r, f := suite.Search(report, name, explore.Config{
-		Model: of.model(factory, a, &elected), Reductions: explore.AllReductions(), States: states(running(a)),
+		Model: of.model(factory, a, &elected), Reductions: explore.AllReductions(),
+		States: states(running(a)),
 	})
 	if f != nil || !of.elects || r.Cut != "" || elected.Load() {
 		return f
 	}
-	return suite.Exhaustive(NonTriviality, name, fmt.Sprintf("no process trusts another one in any of the %d "+
-		"states that are reached while timers fire %d times", r.States, of.fires))
+	return suite.Exhaustive(NonTriviality, name, fmt.Sprintf("no process trusts another one in any of "+
+		"the %d states that are reached while timers fire %d times", r.States, of.fires))
 }
 
 // model is the model of a search. It sets elected when a process trusts another one. If there is only

@@ -17,6 +17,7 @@ func TestScriptsFindSharesJoinedByRound(t *testing.T) {
 	for _, processes := range []int{4, 5} {
 		a := registertest.Assumptions(v, processes, 0)
 		a.Layers = []string{conformance.Script}
-		require.Contains(t, conformance.Properties(registertest.Check(registertest.Of(v), a)), sim.WriteCommit)
+		err := registertest.Check(registertest.Of(v), a)
+		require.Contains(t, conformance.Properties(err), sim.WriteCommit)
 	}
 }

@@ -158,7 +158,7 @@ func (s *shrinking[E]) simplified() bool {
 		return false
 	}
 	changed := false
-	for i := 0; i < len(s.shortest); i++ {
+	for i := 0; i < len(s.shortest) && !s.spent(); i++ {
 		for i < len(s.shortest) && s.simplify(i) {
 			changed = true
 		}

@@ -178,3 +178,19 @@ func TestReport(t *testing.T) {
 	require.Equal(t, "9 of 100 after 40 plays, where the budget ended",
 		shrink.Report{40, 100, 9, false}.String())
 }
+
+// Each candidate is a copy of the schedule, so none is made once the budget is spent.
+func TestNoCandidatesAfterTheBudget(t *testing.T) {
+	asked := 0
+	_, report, err := shrink.Task[int]{
+		Schedule: make([]int, 100), Budget: 1,
+		Play: func(candidate []int) ([]int, bool) { return candidate, true },
+		Simpler: func(int) []int {
+			asked++
+			return []int{1}
+		},
+	}.Minimal()
+	require.NoError(t, err)
+	require.Equal(t, 1, report.Plays)
+	require.Zero(t, asked)
+}

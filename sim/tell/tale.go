@@ -91,7 +91,8 @@ func (t *tale) find(kind string, from, to int, is func(e sim.TraceEvent) bool) i
 
 // fact says whether a fact about an instance, with a property, comes before an event.
 func (t *tale) fact(l register.Instance, before int, is func(e sim.TraceEvent) bool) bool {
-	return t.find("fact", 0, before, func(e sim.TraceEvent) bool { return Instance(e.Text) == l && is(e) }) >= 0
+	about := func(e sim.TraceEvent) bool { return Instance(e.Text) == l && is(e) }
+	return t.find("fact", 0, before, about) >= 0
 }
 
 // crash is the index of the first crash of a process in [from, to), and −1 if there is none.

@@ -54,7 +54,8 @@ func exhaustive(v seasons.Variant, a conformance.Assumptions, report *conformanc
 			model.Sometimes = nil // Not all registers let a propose abort within these bounds.
 		}
 		c := explore.Config{
-			Model: model, Reductions: explore.AllReductions(), States: uint64(cmp.Or(a.Schedules, mostStates)),
+			Model: model, Reductions: explore.AllReductions(),
+			States: uint64(cmp.Or(a.Schedules, mostStates)),
 		}
 		r, f := suite.Search(report, plan, c)
 		switch {

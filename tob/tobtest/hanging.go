@@ -32,7 +32,8 @@ type hanging struct {
 // hangs does these runs for the Puts of each process. It ends with the first failure.
 func hangs(c sim.Config, by By, a conformance.Assumptions, report *conformance.Report) {
 	v := c.Variant
-	if a.Crashes == 0 || !v.Recovers || v.Storage == seasons.None || len(v.Records()) == len(seasons.Records()) {
+	stores := v.Storage == seasons.Stable && len(v.Records()) > len(seasons.Records())
+	if a.Crashes == 0 || !v.Recovers || !stores {
 		return
 	}
 	for _, p := range sim.NewWorld(a.Processes, nil).All() {
@@ -67,7 +68,7 @@ func (h hanging) run(c sim.Config, by By) (f *conformance.Failure, reached bool)
 			return false
 		}
 		put, own := lastOwn(s.world.Host(p).Store)
-		if !own || reflect.DeepEqual(put, seen) { // An operation on the history leaves the last Put as it was.
+		if !own || reflect.DeepEqual(put, seen) { // An operation on the history adds no Put.
 			return false
 		}
 		seen, puts = put, puts+1

@@ -26,7 +26,10 @@ type Kind struct {
 	LieMarks []sim.LieMark
 	// Do does the run of a seed, which determines it. Calls may overlap.
 	Do func(seed uint64, coverage bool) Result
-	// Trace does the same and writes a trace; it is nil for registers and consensus alone.
+	// Verdict is Do without the search for a shorter run, and so without Result.Log. It is nil if Do has no
+	// such search.
+	Verdict func(seed uint64, coverage bool) Result
+	// Trace does what Do does, and writes a trace. It is nil for registers and consensus alone.
 	Trace func(seed uint64, coverage bool, trace *sim.Trace) Result
 }
 
@@ -87,21 +90,31 @@ func whole(c sim.Config, part sim.Part, do func(sim.Config, uint64, *sim.Trace) 
 // Consensus is runs of a variant's consensus over its registers, with some shared disks if it has
 // those.
 func Consensus(v seasons.Variant, processes, disks int) Kind {
-	a := registertest.Assumptions(v, processes, disks)
-	run := func(seed uint64, coverage bool) Result {
-		return result(consensustest.Hunt(consensustest.Of(v), registertest.Of(v), a,
-			salted(seed, v), coverage))
+	hunt := func(a conformance.Assumptions, seed uint64, coverage bool) stage.Outcome {
+		return consensustest.Hunt(consensustest.Of(v), registertest.Of(v), a, seed, coverage)
 	}
-	return Kind{Variant: v, Processes: processes, Part: sim.OfConsensus, Do: run}
+	return alone(v, processes, disks, sim.OfConsensus, hunt)
 }
 
 // Registers is runs of a variant's registers, with some shared disks if it has those.
 func Registers(v seasons.Variant, processes, disks int) Kind {
-	a := registertest.Assumptions(v, processes, disks)
-	run := func(seed uint64, coverage bool) Result {
-		return result(registertest.Hunt(registertest.Of(v), a, salted(seed, v), coverage))
+	hunt := func(a conformance.Assumptions, seed uint64, coverage bool) stage.Outcome {
+		return registertest.Hunt(registertest.Of(v), a, seed, coverage)
 	}
-	return Kind{Variant: v, Processes: processes, Part: sim.OfRegister, Do: run}
+	return alone(v, processes, disks, sim.OfRegister, hunt)
+}
+
+// alone is runs of one part of a variant.
+func alone(
+	v seasons.Variant, processes, disks int, part sim.Part,
+	hunt func(a conformance.Assumptions, seed uint64, coverage bool) stage.Outcome,
+) Kind {
+	runs := func(unminimised bool) func(seed uint64, coverage bool) Result {
+		a := registertest.Assumptions(v, processes, disks)
+		a.Unminimised = unminimised
+		return func(seed uint64, coverage bool) Result { return result(hunt(a, salted(seed, v), coverage)) }
+	}
+	return Kind{Variant: v, Processes: processes, Part: part, Do: runs(false), Verdict: runs(true)}
 }
 
 // CASPaxos is runs of CASPaxos on the registers of plain Paxos, with so many acceptors to begin with at

@@ -2,6 +2,7 @@ package violation
 
 import (
 	"bufio"
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -32,6 +33,9 @@ const (
 	leastPlays = 50
 )
 
+// usualPatience is Case.Patience if that is 0. Minimising takes a few seconds unless the runs are slow.
+const usualPatience = time.Minute
+
 // mostPlain is how many interventions a plain violation may take. With more of them it explains less than
 // the one that was found.
 const mostPlain = 12
@@ -49,6 +53,9 @@ type Case struct {
 	// Progress hears of each run that is done to find a shorter one, and of how many at most, and
 	// says whether to go on. It may be nil.
 	Progress func(p shrink.Progress, most int) (more bool)
+	// Patience is the time of the wall clock after which minimising stops, with the shortest schedule so far.
+	// 0 is for a minute.
+	Patience time.Duration
 }
 
 // ErrSound says that there is nothing to leave, because no property falls in the run.
@@ -125,9 +132,9 @@ func (c Case) fill(dir string) (shrink.Report, error) {
 		return shrink.Report{}, err
 	}
 	most := int(min(mostPlays, max(leastPlays, mostEvents/max(1, result.Steps))))
-	var progress func(shrink.Progress) bool
-	if c.Progress != nil {
-		progress = func(p shrink.Progress) bool { return c.Progress(p, most) }
+	end := time.Now().Add(cmp.Or(c.Patience, usualPatience))
+	progress := func(p shrink.Progress) bool {
+		return (c.Progress == nil || c.Progress(p, most)) && time.Now().Before(end)
 	}
 	done := false
 	for _, plain := range c.plainer(s, result.Violation) {

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -105,4 +106,19 @@ func TestNothingStays(t *testing.T) {
 	require.Empty(t, entries)
 	_, err = c.Leave(filepath.Join(dir, "missing", "found"))
 	require.ErrorIs(t, err, os.ErrNotExist)
+}
+
+// Without patience, minimising ends after its first run. The folder is complete all the same.
+func TestPatience(t *testing.T) {
+	c := found(t, "holes-stay")
+	c.Patience = time.Nanosecond
+	dir := filepath.Join(t.TempDir(), "found")
+	report, err := c.Leave(dir)
+	require.NoError(t, err)
+	require.Equal(t, 1, report.Plays)
+	require.False(t, report.Complete)
+	replay.Falls(t, filepath.Join(dir, "schedule.json"))
+	readme, err := os.ReadFile(filepath.Join(dir, "README.txt"))
+	require.NoError(t, err)
+	require.Contains(t, string(readme), "Perhaps fewer would do")
 }

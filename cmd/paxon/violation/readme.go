@@ -1,6 +1,7 @@
 package violation
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"unicode/utf8"
@@ -33,6 +34,7 @@ func (r *story) text() string {
 		fmt.Fprintf(&b, "So %s does not hold either.\n\n    %s\n\n",
 			r.last.Property, tell.Pretty(r.last.Detail))
 	}
+	calls(&b, cmp.Or(r.last, r.Violation))
 	if r.why != "" {
 		fmt.Fprintf(&b, "%s\n\n", wrapped(r.why))
 	}
@@ -63,6 +65,18 @@ func (r *story) text() string {
 	fmt.Fprintf(&b, "\nAnywhere:\n\n    %s\n", r.Command)
 	by.asTest(&b)
 	return b.String()
+}
+
+// calls shows the stack of a violation that is a panic.
+func calls(b *strings.Builder, v *sim.Violation) {
+	if v.Stack == "" {
+		return
+	}
+	b.WriteString("The calls that led to the panic, the last one first:\n\n")
+	for line := range strings.Lines(v.Stack) {
+		b.WriteString("    " + line)
+	}
+	b.WriteString("\n")
 }
 
 // contents tells of each file of the folder what it is.

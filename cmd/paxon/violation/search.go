@@ -71,6 +71,7 @@ func (s Search) readme(why string, images []string) string {
 	var b strings.Builder
 	choices := s.Schedule.Choices
 	fmt.Fprintf(&b, "%s does not hold.\n\n    %s\n\n", s.Violation.Property, tell.Pretty(s.Violation.Detail))
+	calls(&b, s.Violation)
 	if why != "" {
 		fmt.Fprintf(&b, "%s\n\n", wrapped(why))
 	}

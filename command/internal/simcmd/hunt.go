@@ -44,10 +44,10 @@ func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 	} else {
 		err = errors.Join(err, printTable(out, all))
 	}
+	err = errors.Join(err, printVerdicts(out, all))
 	for _, h := range all {
 		if h.violation != nil {
-			err = errors.Join(err, fmt.Errorf("%w\nReplay it: %s", readable{h.violation}, o.again(h)),
-				o.leave(ctx, h, out, notes))
+			err = errors.Join(err, o.explain(ctx, h, out, notes))
 		}
 	}
 	if o.Coverage {
@@ -76,6 +76,9 @@ func (o *Options) hunt(ctx context.Context, kinds []simulate.Kind, notes io.Writ
 	defer progress.bar.Clear()
 	for _, kind := range kinds {
 		h := hunted{Kind: kind}
+		if kind.Verdict != nil {
+			kind.Do = kind.Verdict
+		}
 		if o.Trace != "" {
 			h.Report, err = o.traced(kind)
 		} else {

@@ -2,8 +2,10 @@ package simcmd
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/schollz/progressbar/v3"
@@ -16,11 +18,39 @@ import (
 	"paxon/sim/tell"
 )
 
-// readable is a violation whose text has no raw bytes and no padding.
+// readable is a violation whose text has no raw bytes and no padding. That of a panic ends with the stack.
 type readable struct{ error }
 
-func (r readable) Error() string { return tell.Pretty(r.error.Error()) }
+func (r readable) Error() string {
+	text := tell.Pretty(r.error.Error())
+	if v, ok := errors.AsType[*sim.Violation](r.error); ok && v.Stack != "" {
+		text += "\n" + strings.TrimSuffix(v.Stack, "\n")
+	}
+	return text
+}
+
 func (r readable) Unwrap() error { return r.error }
+
+// printVerdicts names the seed and the property of each violation. Minimising comes later, and may take long.
+func printVerdicts(out io.Writer, all []hunted) (err error) {
+	for _, h := range all {
+		if v := h.violation; v != nil {
+			_, failed := fmt.Fprintf(out, "seed %d of %s violates %s\n",
+				v.Seed, h.what(), v.Violation.Property)
+			err = errors.Join(err, failed)
+		}
+	}
+	return err
+}
+
+// explain minimises the run of a violation. Its error has the violation, and the command that repeats it.
+func (o *Options) explain(ctx context.Context, h hunted, out, notes io.Writer) error {
+	if h.Verdict != nil && ctx.Err() == nil {
+		h.violation.Log = h.Do(h.violation.Seed, false).Log
+	}
+	return errors.Join(fmt.Errorf("%w\nReplay it: %s", readable{h.violation}, o.again(h)),
+		o.leave(ctx, h, out, notes))
+}
 
 // leave leaves a folder for a violation in a whole run, unless only a trace was asked for.
 func (o *Options) leave(ctx context.Context, h hunted, out, notes io.Writer) error {

@@ -67,7 +67,8 @@ func (r report) explore(models []explore.Model) {
 			return
 		}
 		_, f := suite.Search(r.Report, fmt.Sprintf("model %d", i+1), explore.Config{
-			Model: m, States: mostStates, Reductions: explore.Reductions{Self: true, Dead: true, Storage: true},
+			Model: m, States: mostStates,
+			Reductions: explore.Reductions{Self: true, Dead: true, Storage: true},
 		})
 		r.Add(f)
 	}

@@ -113,7 +113,7 @@ func (e *Exam) Judge(o Options) Result {
 	}
 	r := e.unexplained(failures[0])
 	if !o.Grade {
-		o.Progress("a short schedule")
+		o.Progress("a short schedule against " + failures[0].Property)
 		if shown := e.search(failures[0]); shown != nil {
 			r = e.explained(shown)
 		}
