@@ -29,7 +29,8 @@ type BroadcastBounds struct {
 	// Elections is how often each process, from p1 on, is told of another leader. All proposers in this
 	// list may be elected.
 	Elections []int
-	// Suspicions is Model.Suspicions. 0 is for one, and a negative number for none.
+	// Suspicions is Model.Suspicions. A negative number is for none. 0 is for one, but for none with the
+	// seasons fast and generalized.
 	Suspicions int
 	// Beats is how often each process, from p1 on, tells the others how much it has delivered.
 	Beats []int

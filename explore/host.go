@@ -82,7 +82,7 @@ func (h *Host) Leader() (process.ID, bool) { return h.leader, h.leader != 0 }
 
 // Suspects is seasons.Host.Suspects. It is false until the search chooses otherwise: see Model.Suspicions.
 func (h *Host) Suspects(p process.ID) bool {
-	if _, asked := h.suspected[p]; !asked && p != h.self {
+	if _, asked := h.suspected[p]; !asked && p != h.self && h.model.Suspicions > 0 {
 		if h.suspected == nil {
 			h.suspected = map[process.ID]bool{}
 		}

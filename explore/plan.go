@@ -16,6 +16,8 @@ import (
 type plan struct {
 	variant seasons.Variant
 	disks   int // Shared ones.
+	// suspicions is Model.Suspicions, unless the bounds ask for another number.
+	suspicions int
 	// leads reports whether a process may be elected.
 	leads func(p process.ID) bool
 	// checkpoints says that heartbeats must report checkpoints, because acceptors without a history forget by
@@ -33,7 +35,7 @@ const sharedDisks = 3
 // planFor makes the plan of a variant.
 func planFor(v seasons.Variant) *plan {
 	p := &plan{
-		variant: v, leads: v.Roles.Proposes, checkpoints: v.Roles != nil,
+		variant: v, suspicions: 1, leads: v.Roles.Proposes, checkpoints: v.Roles != nil,
 		narrow: func(m Model, _ seasons.Variant, _ BroadcastBounds) Model { return m },
 	}
 	if v.Disks {
@@ -41,6 +43,9 @@ func planFor(v seasons.Variant) *plan {
 	}
 	if v.Preordered {
 		p.narrow = untilStable
+	}
+	if v.Preordered || hasOffers(v) { // Their searches are large, and one suspicion multiplies the states.
+		p.suspicions = 0
 	}
 	switch {
 	case v.Rows:
@@ -56,7 +61,8 @@ func (p *plan) model(b Bounds) Model {
 	v := p.variant
 	m := Model{
 		Processes: b.Processes, Volatile: v.Storage != seasons.Stable, Disks: p.disks,
-		Crashes: b.Crashes, Crashing: -1, Suspicions: 1, Calls: make([][]Call, b.Processes), Dead: answered,
+		Crashes: b.Crashes, Crashing: -1, Suspicions: p.suspicions,
+		Calls: make([][]Call, b.Processes), Dead: answered,
 	}
 	m.Properties = func(only string) Properties {
 		unseen := sim.NewProperties(b.Processes)
