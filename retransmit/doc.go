@@ -37,8 +37,8 @@
 //   - A message can be cancelled. It is not sent any more, and Packet.Base tells the receiver not to
 //     wait for it.
 //   - The receiver may reject a message. It is then not acknowledged, and comes again.
-//   - A message that a process has s-sent to itself and rejects comes again after Config.Interval. It cannot
-//     be cancelled. Of more than Config.Window such messages, the oldest are dropped.
+//   - A message that a process has s-sent to itself and rejects comes again after Config.Interval, until
+//     it is accepted or cancelled. The rejection of more than Config.Window such messages panics.
 //
 // An acknowledgement says that a message was handed to its part, not that its effects are durable. A
 // peer can acknowledge a message, crash and forget it. The parts are told of a restart, and send again

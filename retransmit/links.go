@@ -10,8 +10,7 @@ import (
 // Net is the links of one part. Besides the plain send of process.Net they have s-send.
 type Net[M any] interface {
 	process.Net[M]
-	// SSend sends m to a process again and again, until it is received there or cancelled. A message
-	// to this process itself has the zero Ticket.
+	// SSend sends m to a process again and again, until it is received there or cancelled.
 	SSend(to process.ID, m M) Ticket
 	// Cancel ends the sending of a message. It does nothing for the zero Ticket, or for a message that
 	// does not wait any more.
@@ -41,7 +40,7 @@ type Links struct {
 	config      Config
 	peers       []*peer             // By process.ID − 1, nil for this process.
 	among       func() []process.ID // Nil for all.
-	rejected    []process.Message   // What this process has s-sent to itself and rejected, the oldest first.
+	loop        loop
 
 	receive   func(from process.ID, m process.Message) (accepted bool)
 	restarted func(p process.ID)
@@ -97,7 +96,7 @@ func (r *Links) Widen(window int) { r.config.Window = max(r.config.Window, windo
 // Send sends m once, and it may be lost. To this process itself it always arrives.
 func (r *Links) Send(to process.ID, m process.Message) {
 	if to == r.net.Self() {
-		r.net.Send(to, Packet{From: r.incarnation, To: r.incarnation, Body: m})
+		r.sendToSelf(entry{body: m})
 		return
 	}
 	r.peer(to).send(0, m)
@@ -106,8 +105,7 @@ func (r *Links) Send(to process.ID, m process.Message) {
 // SSend is s-send (Fig. 11, line 4).
 func (r *Links) SSend(to process.ID, m process.Message) Ticket {
 	if to == r.net.Self() {
-		r.ssendToSelf(m)
-		return Ticket{}
+		return r.ssendToSelf(m)
 	}
 	p := r.peer(to)
 	if p.live == r.config.Window {
@@ -118,7 +116,11 @@ func (r *Links) SSend(to process.ID, m process.Message) Ticket {
 
 // Cancel drops a message that is no longer needed.
 func (r *Links) Cancel(t Ticket) {
-	if t.seq != 0 {
+	switch {
+	case t.seq == 0:
+	case t.to == r.net.Self():
+		r.loop.remove(t.seq)
+	default:
 		r.peer(t.to).cancel(t.seq)
 	}
 }
@@ -143,15 +145,19 @@ func (r *Links) Waits(t Ticket) bool {
 	if t.seq == 0 {
 		return false
 	}
+	if t.to == r.net.Self() {
+		_, found := r.loop.find(t.seq)
+		return found
+	}
 	p := r.peer(t.to)
 	i, found := p.find(t.seq)
 	return found && p.queue[i].body != nil
 }
 
-// Kept is how many messages wait for p.
+// Kept is how many messages wait for p. For the process itself, only those count that it has rejected.
 func (r *Links) Kept(p process.ID) int {
 	if p == r.net.Self() {
-		return len(r.rejected)
+		return r.loop.rejected
 	}
 	return r.peer(p).live
 }

@@ -106,8 +106,7 @@ func TestToMyselfIsHandedOver(t *testing.T) {
 	e := newEnd(3)
 	ticket := e.SSend(1, "s")
 	e.Send(1, "plain")
-	require.Equal(t, retransmit.Ticket{}, ticket)
-	require.False(t, e.Waits(ticket))
+	require.True(t, e.Waits(ticket))
 	require.Zero(t, e.Kept(1))
 	require.Zero(t, e.clock.Timers())
 	require.Empty(t, e.got, "a message to itself arrived before the call returned")
@@ -116,6 +115,7 @@ func TestToMyselfIsHandedOver(t *testing.T) {
 		e.Receive(1, s.Message)
 	}
 	require.Equal(t, messages{"s", "plain"}, e.got)
+	require.False(t, e.Waits(ticket))
 	require.Empty(t, e.net.Take())
 }
 

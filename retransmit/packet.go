@@ -13,8 +13,8 @@ type Packet struct {
 	// Seq numbers the messages that From has s-sent to this receiver, from 1. It is 0 for a plain send.
 	Seq uint64
 	// Base is the lowest number that the sender may still send again. All messages below it are
-	// acknowledged or cancelled, and the receiver need not wait for them. To the process itself it is 1 for
-	// an s-sent message, and 0 for a plain send.
+	// acknowledged or cancelled, and the receiver need not wait for them. To the process itself it is the
+	// number of an s-sent message, and Seq is 0.
 	Base uint64
 	// Ack acknowledges all numbers up to this one, from incarnation To. They are received, or were
 	// cancelled.
