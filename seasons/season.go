@@ -42,8 +42,8 @@ type Season struct {
 	// layer does not change the order of Variant.Own, and so moves no record on a disk.
 	Layer int
 	// With makes the season for the parameters in a variant's name, such as "3" in "coded=3". It is nil for a
-	// season that takes none. The result has the same Name. Its Parameters may be another spelling, which With
-	// must take as well. If they are empty, the catalog fills them in.
+	// season that takes none. The result has the same Name. Its Parameters may be another spelling, which
+	// With must take as well. If they are empty, the catalog fills them in.
 	With func(parameters string) (Season, error)
 	// Excludes names the seasons whose assumptions contradict this one's, where no claim says so.
 	Excludes []string
@@ -90,7 +90,7 @@ func (s Season) excludes(other Season) bool {
 
 // against is the reason that either season gives for excluding the other, empty if there is none.
 func (s Season) against(other Season) string {
-	return cmp.Or(s.Contradicts[other.Name], other.Contradicts[s.Name])
+	return cmp.Or(s.Contradicts[other.Name], other.Contradicts[s.Name], s.outdated(other), other.outdated(s))
 }
 
 // String is the name of the season in that of a variant.

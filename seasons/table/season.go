@@ -18,8 +18,9 @@ func Season() seasons.Season {
 			seasons.Acceptors, seasons.MajorityQuorums, seasons.Sequencing, seasons.LowestRound,
 			seasons.Phase1, seasons.WholeValues, seasons.AskingAll,
 		},
-		Needs:   []seasons.Claim{seasons.FixedAcceptors},
-		Departs: "table decides by counters, and uses no registers",
+		Needs:       []seasons.Claim{seasons.FixedAcceptors},
+		Departs:     "table decides by counters, and uses no registers",
+		Contradicts: map[string]string{}, // A caller may add to it.
 		Apply: func(v seasons.Variant) seasons.Variant {
 			v.Rows, v.Entangled = true, true
 			v.Consensus = func(h seasons.Host, _ register.Array, _ register.Config) consensus.Array {

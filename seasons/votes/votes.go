@@ -23,7 +23,8 @@ func Season() seasons.Season {
 		Needs: []seasons.Claim{
 			seasons.Acceptors, seasons.FixedAcceptors, seasons.AskingAll, seasons.WholeValues,
 		},
-		Apply: seasons.KeepSurveys(apply), Fits: fits,
+		Contradicts: map[string]string{}, // A caller may add to it.
+		Apply:       seasons.KeepSurveys(apply), Fits: fits,
 	}
 }
 
