@@ -41,8 +41,9 @@ type Host struct {
 
 // outgoing is a message that the parts have sent in the present step.
 type outgoing struct {
-	to   process.ID
-	body process.Message
+	to       process.ID
+	body     process.Message
+	stubborn bool // It was s-sent.
 }
 
 // timer is one that was set, has not fired and was not cancelled.
@@ -156,15 +157,17 @@ func Links[M process.Message](h *Host) retransmit.Net[M] { return linksOf[M]{h} 
 type linksOf[M process.Message] struct{ *Host }
 
 // Send is process.Net.
-func (n linksOf[M]) Send(to process.ID, m M) {
-	if n.model.Lost == nil || !n.model.Lost(m) {
-		n.outbox = append(n.outbox, outgoing{to, m})
+func (n linksOf[M]) Send(to process.ID, m M) { n.post(outgoing{to: to, body: m}) }
+
+func (h *Host) post(o outgoing) {
+	if h.model.Lost == nil || !h.model.Lost(o.body) {
+		h.outbox = append(h.outbox, o)
 	}
 }
 
 // SSend is retransmit.Net. The message need not arrive: a run may end before.
 func (n linksOf[M]) SSend(to process.ID, m M) retransmit.Ticket {
-	n.Send(to, m)
+	n.post(outgoing{to, m, true})
 	return retransmit.Ticket{}
 }
 
@@ -225,36 +228,40 @@ func (h *Host) take(in input, x *search) {
 	h.turn(x)
 }
 
-// turn ends a turn, and receives what the process has sent itself if that is done at once.
+// turn ends a turn, and receives what the process has sent itself if that is done at once. An s-sent
+// message that the process rejects goes to the links, and so may come again at any time.
 func (h *Host) turn(x *search) {
 	h.part.Turn()
 	if !x.reductions.Self {
 		return
 	}
+	var rejected []outgoing
 	for {
 		i := slices.IndexFunc(h.outbox, func(o outgoing) bool { return o.to == h.self })
 		if i < 0 {
+			h.outbox = append(h.outbox, rejected...)
 			return
 		}
-		body := h.outbox[i].body
+		o := h.outbox[i]
 		h.outbox = slices.Delete(h.outbox, i, i+1)
-		h.trace.self(h, body)
-		h.cause = cause{x.messages.at(x.message(h, h.self, body)).hashes}
-		h.receive(h.self, h.incarnation, body)
+		h.trace.self(h, o.body)
+		h.cause = cause{x.messages.at(x.message(h, h.self, o.body)).hashes}
+		if !h.receive(h.self, h.incarnation, o.body) && o.stubborn {
+			rejected = append(rejected, o)
+		}
 		h.part.Turn()
 	}
 }
 
 // receive takes a message as the links of package retransmit do. These drop a message of an earlier
 // incarnation once a later one was heard of, and announce a restart before the first message of the new
-// incarnation. With Model.Raw, none of that happens.
-func (h *Host) receive(from process.ID, i process.Incarnation, body process.Message) {
+// incarnation. With Model.Raw, none of that happens. The result is false if the part rejects the message.
+func (h *Host) receive(from process.ID, i process.Incarnation, body process.Message) bool {
 	if h.model.Raw {
-		h.part.Receive(from, body)
-		return
+		return h.part.Receive(from, body)
 	}
 	if i < h.known[from] {
-		return
+		return true
 	}
 	if i > h.known[from] {
 		h.known[from] = i
@@ -262,7 +269,5 @@ func (h *Host) receive(from process.ID, i process.Incarnation, body process.Mess
 			h.part.Restarted(from)
 		}
 	}
-	if body != nil {
-		h.part.Receive(from, body)
-	}
+	return body == nil || h.part.Receive(from, body)
 }

@@ -126,7 +126,7 @@ type Mark struct {
 // Reductions are what a search leaves out because it shows nothing new. Each is off if false.
 type Reductions struct {
 	// Self makes a process receive its messages to itself before any other input, as real hosts do.
-	// Otherwise they arrive at any time, like those of others.
+	// Otherwise they arrive at any time, like those of others. So does an s-sent one after its rejection.
 	Self bool
 	// Dead drops the messages that Model.Dead and Model.Past report. It also drops those of an earlier
 	// incarnation to a process that has heard of a later one and cannot forget it.

@@ -136,3 +136,54 @@ func TestLearnIsADecision(t *testing.T) {
 	v.Relaxes = []seasons.Relaxation{seasons.NoopIsValid}
 	require.Equal(t, sim.ConsensusAgreement, falls())
 }
+
+// early is a part that rejects the message of round 1 until that of round 2 has come.
+type early struct {
+	net             retransmit.Net[probe]
+	stubborn        bool
+	started, opened bool
+}
+
+func (e *early) Receive(_ process.ID, m probe) bool {
+	if e.opened && m.Round == 1 {
+		panic("it came again")
+	}
+	e.opened = m.Round == 2
+	return e.opened
+}
+
+func (*early) Restarted(process.ID) {}
+
+func (e *early) Turn() {
+	if e.started || e.net.Self() != 1 {
+		return
+	}
+	if e.started = true; e.stubborn {
+		e.net.SSend(1, probe{1})
+	} else {
+		e.net.Send(1, probe{1})
+	}
+	e.net.Send(1, probe{2})
+}
+
+func TestRejectedMessageToItselfComesAgainIfItWasSSent(t *testing.T) {
+	for _, stubborn := range []bool{false, true} {
+		v := seasons.Paxos()
+		v.Own = []seasons.Own{seasons.OwnPart[probe]{
+			Name: "early", Messages: []probe{{}}, Waiting: 1,
+			New: func(_ seasons.Host, net retransmit.Net[probe]) seasons.Receiver[probe] {
+				return &early{net: net, stubborn: stubborn}
+			},
+		}}
+		c := idle(v)[0]
+		r := search(t, c)
+		if !stubborn {
+			require.Nil(t, r.Violation)
+			continue
+		}
+		require.NotNil(t, r.Violation)
+		again, err := explore.Replay(c, r.Schedule, nil)
+		require.NoError(t, err)
+		require.Contains(t, again.Detail, "it came again")
+	}
+}

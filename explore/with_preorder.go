@@ -17,7 +17,8 @@ import (
 //
 //   - All messages of other parts are lost, and so is every NACK.
 //   - A process that never leads gets only the votes that it needs for a recovery.
-//   - A START arrives only after its PREPARE. An OFFER arrives only after a START that lacks its command.
+//   - A START arrives only after its PREPARE. Another's OFFER arrives only after a START that lacks its
+//     command.
 
 type (
 	historyPart = seasons.OwnPart[generalized.Message]
@@ -90,7 +91,7 @@ func (o *orderly) Receive(from process.ID, m generalized.Message) bool {
 		}
 		o.start = &m
 	case generalized.Offer:
-		if from != o.self && !slices.ContainsFunc(m.Commands, o.lacks) { // Its own would not come again.
+		if from != o.self && !slices.ContainsFunc(m.Commands, o.lacks) { // Its own comes at once.
 			return false
 		}
 	}
