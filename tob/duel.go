@@ -1,9 +1,6 @@
 package tob
 
-import (
-	"paxon/register"
-	"paxon/tob/frame"
-)
+import "paxon/tob/frame"
 
 // Until Ω settles, several processes may lead. The paper tries again at once, so they can duel in two ways:
 //
@@ -41,14 +38,6 @@ func (t *TOB) pauses(failed int, resume func()) bool {
 func (t *TOB) isLeader() bool {
 	now, _ := t.Leader.Leader()
 	return now == t.self
-}
-
-// aborted goes on with a proposal that has lost to a higher round.
-func (t *TOB) aborted(p *proposal, won register.Round) {
-	retry := func() { t.retry(p, won) }
-	if p.failures.Value.aborts++; !t.pauses(p.failures.Value.aborts, retry) {
-		retry()
-	}
 }
 
 // lost ends a proposal whose instance has decided another value.

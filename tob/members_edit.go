@@ -209,3 +209,13 @@ func (t *TOB) reconfigured(from register.Instance) {
 		a.farewell = latest.Batch()
 	}
 }
+
+// heardForReconfiguration follows a heartbeat of another process.
+func (t *TOB) heardForReconfiguration(from process.ID) {
+	if from == t.leader {
+		t.reconfiguring.asked = false // The AMEND may be lost.
+	}
+	if t.Configurations.view.Value.latest.Target != nil {
+		t.reconfiguring.beats = min(t.reconfiguring.beats+1, t.blockedLimit())
+	}
+}

@@ -58,6 +58,13 @@ const (
 	goalBeats = 4
 )
 
+// paceForReconfiguration follows a heartbeat at a leader whose configuration has a target.
+func (t *TOB) paceForReconfiguration(o *peer) {
+	if t.Configurations.view.Value.latest.Target != nil && t.leader == t.self {
+		o.pace.heard(o.next, t.next)
+	}
+}
+
 func (p *pace) heard(follower, leader register.Instance) {
 	switch {
 	case p.goal != 0 && follower >= p.goal:
