@@ -14,6 +14,8 @@ type loop struct {
 	last     uint64   // The number of the last message.
 	rejected int      // How many messages in queue were rejected.
 	timer    bool     // The timer for their repetition runs.
+
+	memory process.Derived[[]looped] // The whole slice that queue is the end of.
 }
 
 type looped struct {
@@ -37,14 +39,18 @@ func (l *loop) remove(seq uint64) {
 	if l.queue[i].rejected {
 		l.rejected--
 	}
-	l.queue = slices.Delete(l.queue, i, i+1)
+	if i == 0 { // The usual case must not move thousands of entries.
+		l.queue[0], l.queue = looped{}, l.queue[1:]
+	} else {
+		l.queue = slices.Delete(l.queue, i, i+1)
+	}
 }
 
 // ssendToSelf is lines 10–11 of Fig. 11. The message cannot be lost, so only a rejection repeats it.
 func (r *Links) ssendToSelf(m process.Message) Ticket {
 	r.loop.last++
 	e := entry{r.loop.last, m}
-	r.loop.queue = append(r.loop.queue, looped{entry: e})
+	r.loop.queue = process.Push(r.loop.queue, &r.loop.memory, looped{entry: e})
 	r.sendToSelf(e)
 	return Ticket{r.net.Self(), e.seq}
 }
