@@ -105,8 +105,8 @@ const (
 	All              // Also those that other processes have forwarded.
 )
 
-// Waits reports whether Take may find a message.
-func (g Log) Waits() bool { return len(g.t.pool.Ready) > 0 }
+// Waits reports whether Take may find a message. Own may find none while forwarded messages wait.
+func (g Log) Waits() bool { return g.t.pool.Waits(g.t.clients) }
 
 // Take makes a batch of the messages that have not gone out, each client's in order. It is empty if there are
 // none. Only a batch of one frame can exceed maxBytes.
@@ -114,9 +114,8 @@ func (g Log) Waits() bool { return len(g.t.pool.Ready) > 0 }
 // The messages stay in the pool until they are delivered. Take finds them again after Return, after their
 // proposal has failed, and after a change of the leader.
 //
-// Own, and so Forward, passes over the forwarded messages of a client. All finds those again only with a
-// further message of that client, or after a change of the leader. So a process keeps to one selection for
-// as long as the leader stays.
+// Own, and so Forward, stops at the first message of a client that was only forwarded here. All goes on from
+// there.
 func (g Log) Take(whose Whose, maxBytes int) register.Value {
 	g.t.taken.Value = g.t.take(whose, maxBytes)
 	return g.t.taken.Value

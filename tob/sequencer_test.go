@@ -101,9 +101,27 @@ func TestOnlyAllTakesForwardedMessages(t *testing.T) {
 	e.Receive(2, tob.Forward{Frames: batch(stranger(0), 1, "x")})
 	require.True(t, log.Forwarded())
 	require.Equal(t, []string{"a"}, payloads(log.Take(tob.Own, 100)))
-	require.Empty(t, log.Take(tob.All, 100), "Own has passed over x")
+	require.Empty(t, log.Take(tob.Own, 100))
+	require.True(t, log.Waits(), "Own has passed over x")
+	require.Equal(t, []string{"x"}, payloads(log.Take(tob.All, 100)))
+	require.False(t, log.Waits())
 	e.lead(2)
 	require.Equal(t, []string{"a", "x"}, payloads(log.Take(tob.All, 100)))
+}
+
+func TestLeadingProposesWhatOwnHasPassedOver(t *testing.T) {
+	e, _, _ := sequenced(t)
+	e.lead(1)
+	log, x := e.Log(), batch(stranger(0), 1, "x")
+	e.Receive(2, tob.Forward{Frames: x})
+	require.Empty(t, log.Take(tob.Own, 100))
+	e.learn(1, x)
+	require.False(t, log.Waits(), "x is delivered")
+
+	e.Receive(2, tob.Forward{Frames: batch(stranger(0), 2, "y")})
+	require.Empty(t, log.Take(tob.Own, 100))
+	tob.Leading{}.Turn(log)
+	require.Equal(t, []string{"L2 in 1.p1.1: [y]"}, e.consensus.take())
 }
 
 func TestForwardNeedsAnotherLeader(t *testing.T) {

@@ -28,6 +28,8 @@ type Pool struct {
 	spare  process.Derived[[]Entry] // The memory of a queue that was emptied, for the next new one.
 	All    []*Queue                 // The queues with entries.
 	Ready  []*Queue                 // The queues that may have something to send, in turn.
+	// passed is false if no queue is passedOver. It spares Waits and ToPropose a look at all queues.
+	passed process.Derived[bool]
 
 	Own, Others Usage
 	held        []Usage // By the ID of the process that has forwarded the entries: see HeldFor.
@@ -284,11 +286,24 @@ func (p *Pool) Rewind(q *Queue) {
 
 // RewindAll makes everything go out again: to a new leader, or by this process if it is the new leader.
 func (p *Pool) RewindAll() {
-	p.Ready = p.Ready[:0]
+	p.Ready, p.passed.Value = p.Ready[:0], false
 	for _, q := range p.All {
 		q.ready = false
 		p.Rewind(q)
 	}
+}
+
+// Waits reports whether ToPropose may find an entry.
+func (p *Pool) Waits(known *Table) bool {
+	return len(p.Ready) > 0 ||
+		p.passed.Value && slices.ContainsFunc(p.All, func(q *Queue) bool { return q.passedOver(known) })
+}
+
+// passedOver reports whether the next entry of a queue may go out, and has no caller at this process.
+// ToForward ends the turn of such a queue, and ToPropose gives it another.
+func (q *Queue) passedOver(known *Table) bool {
+	i := q.Find(q.Sent + 1)
+	return i < len(q.Entries) && q.Entries[i].Done == nil && q.follows(&q.Entries[i], known)
 }
 
 // ToPropose makes a batch of the entries that the leader may propose now, up to maxBytes. Of each
@@ -296,6 +311,14 @@ func (p *Pool) RewindAll() {
 // forgotten client go as well: all processes skip them, and that tells the process whose caller waits.
 // An entry that is longer than maxBytes goes alone. Hint is the expected length of the batch.
 func (p *Pool) ToPropose(maxBytes, hint int, known *Table) []byte {
+	if p.passed.Value {
+		p.passed.Value = false
+		for _, q := range p.All {
+			if q.passedOver(known) {
+				p.Enqueue(q)
+			}
+		}
+	}
 	b := batchBuilder{hint: min(hint, maxBytes)}
 	for full := false; len(p.Ready) > 0 && !full; {
 		q := p.Ready[0]
@@ -351,6 +374,7 @@ func (p *Pool) ToForward(maxBytes, hint int, known *Table) []byte {
 		for i := q.Find(q.Sent + 1); i < len(q.Entries); i++ {
 			e := &q.Entries[i]
 			if e.Done == nil || !q.follows(e, known) {
+				p.passed.Value = p.passed.Value || e.Done == nil
 				break
 			}
 			if !b.fits(e.Frame, maxBytes) {
