@@ -1,6 +1,7 @@
 package compositions_test
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"flag"
 	"fmt"
@@ -30,10 +31,38 @@ func TestTracesOfEachSeason(t *testing.T) {
 	pin(t, "seasons.txt", alone(names), runs{seeds: []uint64{0, 1, 2}, shorter: 1})
 }
 
-// runs are those of one composition.
+// A season that does not run alone on 3 to 5 processes has the hash of no trace in seasons.txt. This test
+// pins it on more processes, and with a second season if it needs one.
+func TestTracesOfEachSeasonThatNeedsMore(t *testing.T) {
+	const most = 7
+	runsOn := func(name string, most int) bool {
+		v, err := catalog.ByName(name)
+		return err == nil && len(compositions.Sizes(v, 3, most)) > 0
+	}
+	var names []string
+	for _, form := range compositions.Forms() {
+		if runsOn(form, usualMost) {
+			continue
+		}
+		with := []string{form}
+		for _, other := range compositions.Forms() {
+			with = append(with, form+"+"+other)
+		}
+		i := slices.IndexFunc(with, func(name string) bool { return runsOn(name, most) })
+		require.NotEqual(t, -1, i, "%s runs neither alone nor in a pair on 3 to %d processes", form, most)
+		names = append(names, with[i])
+	}
+	pin(t, "needs.txt", alone(names), runs{seeds: []uint64{0, 1, 2}, shorter: 2, most: most})
+}
+
+// usualMost is the largest number of processes in most runs.
+const usualMost = 5
+
+// runs are those of one composition. It has none if it takes no number of processes from 3 to most.
 type runs struct {
 	seeds   []uint64
 	shorter int // So many times shorter than those of paxon sim.
+	most    int // With 0, it is usualMost.
 }
 
 // alone makes a group of each composition.
@@ -72,7 +101,7 @@ func (r runs) trace(t *testing.T, to hash.Hash, name string) {
 	t.Helper()
 	v, err := catalog.ByName(name)
 	require.NoError(t, err)
-	sizes := compositions.Sizes(v, 3, 5)
+	sizes := compositions.Sizes(v, 3, cmp.Or(r.most, usualMost))
 	if len(sizes) == 0 {
 		return
 	}
