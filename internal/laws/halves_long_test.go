@@ -52,6 +52,10 @@ func callsOfBothHalves(t *testing.T) (calls []goTest) {
 	require.NoError(t, err)
 	bin := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(bin, "go"), []byte(printingGo), 0o700))
+	for _, script := range []string{"tests", "tagged"} {
+		_, err := os.Stat("../../.ci/" + script) // Go's cache of results then watches the script.
+		require.NoError(t, err)
+	}
 	for _, half := range []string{"plain", "race"} {
 		c := exec.CommandContext(t.Context(), "bash", "../../.ci/tests", half)
 		c.Env = append(os.Environ(), "REAL_GO="+realGo,
