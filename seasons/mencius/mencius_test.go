@@ -11,6 +11,7 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/internal/seasontest"
 	"paxon/seasons/internal/traffictest"
@@ -116,10 +117,47 @@ func TestALostClaimCostsOneTimeOut(t *testing.T) {
 	o := windowOf(1)
 	c := traffictest.Start(t, "mencius", 7, o)
 	c.Lose = func(_ process.ID, m process.Message) bool {
+		if read, is := m.(register.Read); is {
+			assert.Equal(t, register.Instance(1), read.Instance, "no other instance was in the window")
+		}
 		_, is := m.(mencius.Claim)
 		return is
 	}
 	require.InDelta(t, 3*o.Omega.Timeout/2, c.Broadcast(7), float64(o.Omega.Timeout)/2)
+}
+
+// Process p3 learns no decision, so its next instance is beyond its window. It could starve if it skipped.
+func TestAnOwnerWithMessagesKeepsItsInstance(t *testing.T) {
+	o := seasons.DefaultOptions()
+	o.Limits.Window = 4
+	c := traffictest.Start(t, "mencius", 3, o)
+	var skips []mencius.Skip
+	c.Lose = func(to process.ID, m process.Message) bool {
+		if skip, is := m.(mencius.Skip); is && to == 1 && mencius.Owner(skip.From, c.All()) == 3 {
+			skips = append(skips, skip)
+		}
+		_, ofBroadcast := m.(tob.Message)
+		return ofBroadcast && to == 3
+	}
+	c.Broadcast(1)
+	c.Broadcast(1)
+	c.Send(3)
+	c.Send(1)
+	c.Pass(10 * roundTrip)
+	require.Equal(t, []mencius.Skip{{From: 3, Below: 4}}, skips)
+	c.Lose = nil
+	c.Pass(o.Omega.Timeout * 2 / 3)
+	require.Equal(t, register.Instance(8), next(c, 3), "p3 has suggested in L6, and p1 in L7")
+	require.Zero(t, c.Process(3).TOB().Waiting())
+}
+
+// Trap M9. The owner cannot keep a decision that far ahead. Its heartbeats tell of the instance.
+func TestASkippedInstanceHasBegun(t *testing.T) {
+	c := traffictest.Start(t, "mencius", 3, windowOf(1))
+	far := register.Write{Instance: 10, Round: register.Round{Process: 1, Incarnation: 1}, Value: tob.Noop()}
+	c.Call(3, func() { c.Process(3).Receive(1, retransmit.Packet{From: 1, To: 1, Body: far}) })
+	c.Pass(4 * time.Second) // L3, L6 and L9 become late, one after the other.
+	require.Equal(t, register.Instance(10), next(c, 2))
 }
 
 // Process p3 learns no decision, and has a message that it cannot suggest.
@@ -173,6 +211,14 @@ func TestASkipOutlivesAllWhoKnowOfIt(t *testing.T) {
 	require.Greater(t, next(c, 3), register.Instance(1))
 }
 
+func TestME3ASuspectAloneBeginsNoInstance(t *testing.T) {
+	c := traffictest.Start(t, "mencius", 3, seasons.DefaultOptions())
+	c.Crash(3)
+	c.Pass(2 * time.Second)
+	require.Equal(t, register.Instance(1), next(c, 1))
+	require.Zero(t, c.Bytes)
+}
+
 func TestME3AnIdleClusterIsQuiet(t *testing.T) {
 	for _, window := range []uint64{1, 4, 16} {
 		c := traffictest.Start(t, "mencius", 5, windowOf(window))
@@ -214,7 +260,8 @@ func TestRandomRunsSkipClaimAndRevoke(t *testing.T) {
 // The table of docs/family.md. One process broadcasts, so each of the others skips once for each message.
 func TestCosts(t *testing.T) {
 	for _, n := range []int{3, 5} {
-		for name, messages := range map[string]int{"mencius": (n + 2) * (n - 1), "mencius+votes": 2 * n * (n - 1)} {
+		counts := map[string]int{"mencius": (n + 2) * (n - 1), "mencius+votes": 2 * n * (n - 1)}
+		for name, messages := range counts {
 			v := seasontest.Variant(t, name)
 			got, err := costs.Count(costs.Config{Variant: v, Processes: n, Window: 16, InFlight: 1})
 			require.NoError(t, err)

@@ -28,7 +28,8 @@ func ofMencius() []Composition {
 		})),
 		Seeds: 100,
 	}, {
-		Flaw:    flaw("mencius-fifo", "a SKIP covers earlier instances without a suggestion", "trap M2", safety()),
+		Flaw: flaw("mencius-fifo", "a SKIP covers earlier instances without a suggestion", "trap M2",
+			safety()),
 		Variant: implying(sound, false), Seeds: 100,
 	}, {
 		Flaw: flaw("mencius-silence", "a SKIP covers earlier instances whose suggestion was refused",
@@ -42,7 +43,8 @@ func ofMencius() []Composition {
 		Flaw: flaw("mencius-forgets", "a restart forgets which instances were used", "trap M5",
 			append(safety(), mencius.OneUse)),
 		Variant: onHost(func(h *seasons.Host) {
-			h.Store = altered{h.Store, func(process.Record) process.Record { return mencius.Reserved{Below: 1} }}
+			nothing := mencius.Reserved{Below: 1}
+			h.Store = altered{h.Store, func(process.Record) process.Record { return nothing }}
 		}),
 		Seeds: 100,
 	}, {
@@ -88,7 +90,9 @@ func implying(v seasons.Variant, ordered bool) seasons.Variant {
 	for i, own := range v.Own {
 		if part, is := own.(seasons.OwnPart[mencius.Message]); is {
 			build := part.New
-			part.New = func(h seasons.Host, net retransmit.Net[mencius.Message]) seasons.Receiver[mencius.Message] {
+			part.New = func(
+				h seasons.Host, net retransmit.Net[mencius.Message],
+			) seasons.Receiver[mencius.Message] {
 				r := seasons.Meet[implier](h)
 				r.Receiver, r.ordered = build(h, net), ordered
 				return r
