@@ -95,5 +95,6 @@ func publicPackages(module fs.FS) (map[string]bool, error) {
 func importable(module fs.FS, dir string) bool {
 	name := path.Base(dir)
 	_, err := fs.Stat(module, path.Join(dir, "go.mod"))
-	return err != nil && name != "internal" && name != "testdata" && name[0] != '.' && name[0] != '_'
+	foreign := name == "testdata" || name == "node_modules"
+	return err != nil && name != "internal" && !foreign && name[0] != '.' && name[0] != '_'
 }

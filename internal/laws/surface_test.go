@@ -28,6 +28,7 @@ func TestUnlisted(t *testing.T) {
 		"kept/a.go": "package kept", "kept/tool/a.go": "package tool", "both/a.go": "package both",
 		"new/a.go": "package new", "program/a.go": "package main", "tests/a_test.go": "package tests",
 		"kept/internal/p/a.go": "package p", "kept/testdata/a.go": "package p", "other/p/a.go": "package p",
+		"web/node_modules/p/a.go": "package p",
 	} {
 		module[name] = &fstest.MapFile{Data: []byte(text)}
 	}
