@@ -114,7 +114,8 @@ package node
 // # Attachments
 //
 // What only some variants need of a Node is an attachment. The file attachments.go has the interface, and
-// lists those of a variant. No file but that one and with_*.go chooses by season.
+// lists those of a variant. No file but that one and with_*.go chooses by season. The others only ask whether
+// the variant recovers, what it stores, and whether its members are fixed.
 //
 //	attachment   of a variant with    what it does
 //	admission    no liars             greetings follow the configurations

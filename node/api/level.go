@@ -38,7 +38,7 @@ func (h *handler) setLevel(w http.ResponseWriter, r *http.Request) {
 	answer(w, http.StatusOK, envelope.Level{Level: level.String()})
 }
 
-// levelOf reads a body that is the name of a level, or a logLevel.
+// levelOf reads a body that is the name of a level, or an envelope.Level.
 func levelOf(w http.ResponseWriter, r *http.Request) (logrus.Level, error) {
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTime)) // As in readBody.
 	body, err := io.ReadAll(io.LimitReader(r.Body, levelBytes))
