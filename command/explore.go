@@ -75,6 +75,8 @@ func addExploreFlags(f *pflag.FlagSet, o *explorecmd.Options) {
 	f.IntVar(&o.Crashes, "crashes", 0, "maximum number of crashes")
 	f.IntVar(&o.Recoveries, "recoveries", 0, "maximum number of restarts after a crash")
 	f.BoolVar(&o.Timers, "timers", false, "let timers fire, at any time")
+	f.IntVar(&o.Suspicions, "suspicions", 0, "how often processes begin or cease to suspect another, "+
+		"in a variant that asks Ω about that (default 1, with fast and generalized 0)")
 	f.BoolVar(&o.AsPrinted, "as-printed", false,
 		"restart the rounds of consensus after a recovery, as the paper prints it: this loses agreement")
 	addExploreBroadcastFlags(f, o)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -139,4 +140,26 @@ func TestExploreCASPaxos(t *testing.T) {
 	status, out, problems := explored(t.Context(), t, "--part", "caspaxos", "--processes", "2")
 	require.Equal(t, 0, status, problems)
 	require.Contains(t, out, "complete: 273 states, ")
+}
+
+func TestExploreSuspicions(t *testing.T) {
+	search := func(more string) string {
+		const mencius = "--variant mencius --part broadcast --processes 2 --broadcasts 1 --elections 1 "
+		_, out, problems := explored(t.Context(), t, strings.Fields(mencius+more)...)
+		states := regexp.MustCompile(`complete: \d+ states`).FindString(out)
+		require.NotEmpty(t, states, problems)
+		return states
+	}
+	require.Equal(t, search(""), search("--suspicions 1"))
+	require.NotEqual(t, search(""), search("--suspicions 0"))
+	require.NotEqual(t, search(""), search("--suspicions 2"))
+	for args, says := range map[string]string{
+		"--suspicions -1":                                       "--suspicions -1: expected at least 0",
+		"--suspicions 1 --part caspaxos":                        "expected none with part caspaxos",
+		"--suspicions 1 --variant byzantine+fall --processes 4": "or beside a liar",
+	} {
+		status, _, problems := explored(t.Context(), t, strings.Fields(args)...)
+		require.NotZero(t, status, args)
+		require.Contains(t, problems, says)
+	}
 }

@@ -63,6 +63,23 @@ func some(name string, of func(s *Schedule) *int) field {
 	return f
 }
 
+// suspicions is written as 0 for NoSuspicions, and not at all for the default.
+func suspicions() field {
+	return field{
+		"suspicions", func(s *Schedule) string {
+			if s.Setting.Suspicions == 0 {
+				return ""
+			}
+			return strconv.Itoa(max(0, s.Setting.Suspicions))
+		},
+		func(s *Schedule, text string) error {
+			n, err := natural(text)
+			s.Setting.Suspicions = cmp.Or(n, NoSuspicions)
+			return err
+		},
+	}
+}
+
 func list(name string, of func(s *Schedule) *[]int) field {
 	return field{
 		name, func(s *Schedule) string { return Numbers(*of(s)) },
@@ -119,6 +136,7 @@ func fields() []field {
 		some("handed", func(s *Schedule) *int { return &s.Setting.Handed }),
 		list("elections", func(s *Schedule) *[]int { return &s.Setting.Elections }),
 		list("beats", func(s *Schedule) *[]int { return &s.Setting.Beats }),
+		suspicions(),
 		list("reads", func(s *Schedule) *[]int { return &s.Setting.Reads }),
 		word("edit", func(s *Schedule) *string { return &s.Setting.Edit }),
 		some("window", func(s *Schedule) *int { return &s.Setting.Window }),

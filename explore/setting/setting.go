@@ -1,6 +1,7 @@
 package setting
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -78,7 +79,12 @@ type Setting struct {
 	// Liar and Views are those of explore.LiarBounds. They are for the consensus of a Byzantine variant.
 	Liar  int
 	Views []int
+	// Suspicions is explore.Model.Suspicions. 0 is for the default of the variant, and NoSuspicions for none.
+	Suspicions int
 }
+
+// NoSuspicions is Setting.Suspicions for a search in which no process suspects another.
+const NoSuspicions = -1
 
 // Config is the search of a setting, by one worker. The error says what is wrong with the setting.
 func (s Setting) Config() (explore.Config, error) {
@@ -92,10 +98,23 @@ func (s Setting) Config() (explore.Config, error) {
 			return explore.Config{}, about("without", err)
 		}
 	}
-	m.Timers = m.Timers || s.Timers
+	if err := s.checkSuspicions(); err != nil {
+		return explore.Config{}, about("suspicions", err)
+	}
+	m.Timers, m.Suspicions = m.Timers || s.Timers, max(0, cmp.Or(s.Suspicions, m.Suspicions))
 	return explore.Config{
 		Model: m, Reductions: reductions, Property: s.Property, Workers: 1,
 	}, nil
+}
+
+func (s Setting) checkSuspicions() error {
+	switch {
+	case outside(NoSuspicions)(s.Suspicions):
+		return fmt.Errorf("suspicions %d: expected 0 to %d", s.Suspicions, mostOfAll)
+	case s.Suspicions > 0 && (s.Part == CASPaxos || s.Liar > 0):
+		return fmt.Errorf("suspicions %d: expected none with part caspaxos or beside a liar", s.Suspicions)
+	}
+	return nil
 }
 
 var errTable = errors.New("this search has no table of counters: expected another variant; " +

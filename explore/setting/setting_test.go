@@ -142,3 +142,29 @@ func FuzzRead(f *testing.F) {
 		require.NoError(t, err)
 	})
 }
+
+// A file keeps the suspicions, because a replay needs as many as its search had.
+func TestSuspicions(t *testing.T) {
+	const head = "part: broadcast\nprocesses: 3\nrounds: 1\ninstances: 1\n"
+	for text, expected := range map[string]int{
+		"variant: mencius\n":                1,
+		"variant: mencius\nsuspicions: 0\n": 0,
+		"variant: mencius\nsuspicions: 2\n": 2,
+		"variant: fast\n":                   0,
+		"variant: fast\nsuspicions: 1\n":    1,
+	} {
+		s, err := setting.Read(strings.NewReader(text+head), "it")
+		require.NoError(t, err, text)
+		c, err := s.Setting.Config()
+		require.NoError(t, err, text)
+		require.Equal(t, expected, c.Model.Suspicions, text)
+
+		var written bytes.Buffer
+		require.NoError(t, s.Write(&written))
+		again, err := setting.Read(&written, "it")
+		require.NoError(t, err, text)
+		require.Equal(t, s.Setting, again.Setting, text)
+	}
+	_, err := setting.Read(strings.NewReader("variant: mencius\nsuspicions: 10\n"+head), "it")
+	require.ErrorContains(t, err, "it:2: suspicions 10: expected 0 to 9")
+}

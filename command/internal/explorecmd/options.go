@@ -105,6 +105,12 @@ func (o *Options) read() (err error) {
 	if o.Proposers < 1 || o.Proposers > o.Processes {
 		return fmt.Errorf("--proposers %d: expected 1 to %d", o.Proposers, o.Processes)
 	}
+	if o.Suspicions < 0 {
+		return fmt.Errorf("--suspicions %d: expected at least 0", o.Suspicions)
+	}
+	if o.given("suspicions") {
+		o.Suspicions = cmp.Or(o.Suspicions, setting.NoSuspicions)
+	}
 	o.fillIn()
 	if o.Text.Without != "" {
 		o.Without = strings.Split(o.Text.Without, ",")
