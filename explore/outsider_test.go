@@ -187,3 +187,18 @@ func TestRejectedMessageToItselfComesAgainIfItWasSSent(t *testing.T) {
 		require.Contains(t, again.Detail, "it came again")
 	}
 }
+
+// R1 does not hold for shared rounds, so no answer may be dropped on its grounds.
+func TestSharedRoundsKeepLateAnswers(t *testing.T) {
+	v := seasons.Paxos()
+	for _, c := range idle(v) {
+		require.NotNil(t, c.Model.Dead)
+	}
+	v.Relaxes = []seasons.Relaxation{seasons.SharedRounds}
+	for _, c := range idle(v) {
+		require.Nil(t, c.Model.Dead)
+		require.Nil(t, search(t, c).Violation)
+	}
+	m := explore.Consensus(v, explore.Bounds{Processes: 2, Rounds: []int{1}, Instances: 1})
+	require.Nil(t, search(t, explore.Config{Model: m, Reductions: explore.AllReductions()}).Violation)
+}

@@ -36,7 +36,7 @@ func Lives(v seasons.Variant, b LifeBounds) Model {
 		m.Fragile = []process.ID{b.Fragile}
 	}
 	if b.Fragile == last {
-		m.Dead = answered // No proposer restarts.
+		m.Dead = planFor(v).dead // No proposer restarts.
 	}
 	if b.Revived {
 		m.Prologue = []Act{
