@@ -1,6 +1,9 @@
 package sim
 
 import (
+	"fmt"
+	"slices"
+
 	"paxon/quorum"
 	"paxon/seasons"
 )
@@ -75,6 +78,14 @@ func (d *demanded[M]) waive(some ...M) {
 	}
 }
 
+func (d *demanded[M]) waiveNamed(names []string) {
+	for _, mark := range d.list() {
+		if slices.Contains(names, fmt.Sprint(mark)) {
+			d.waive(mark)
+		}
+	}
+}
+
 func (d *demanded[M]) list() (all []M) {
 	for mark, needed := range d.needed {
 		if needed && !d.waived[mark] {
@@ -82,6 +93,15 @@ func (d *demanded[M]) list() (all []M) {
 		}
 	}
 	return all
+}
+
+// waiveNamed waives the needed marks of all enumerations that have one of the names.
+func (d *demands) waiveNamed(names []string) {
+	d.marks.waiveNamed(names)
+	d.edits.waiveNamed(names)
+	d.machine.waiveNamed(names)
+	d.lies.waiveNamed(names)
+	d.memory.waiveNamed(names)
 }
 
 // ofRegisters reports whether the runs are those of the registers, or of consensus or the broadcast on them.

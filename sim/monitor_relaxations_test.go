@@ -142,4 +142,10 @@ func TestRareMarks(t *testing.T) {
 	all := sim.Sometimes(v, sim.OfBroadcast)
 	v.Rare = []string{sim.Forwarded.String()}
 	require.ElementsMatch(t, all, append(sim.Sometimes(v, sim.OfBroadcast), sim.Forwarded))
+
+	c := sim.Config{Variant: v, Edits: 1}
+	edits, machine := sim.SometimesInEdits(c, sim.OfBroadcast), sim.SometimesInMachines(v)
+	c.Variant.Rare = []string{sim.AllMoved.String(), sim.ImageFetched.String()}
+	require.ElementsMatch(t, edits, append(sim.SometimesInEdits(c, sim.OfBroadcast), sim.AllMoved))
+	require.ElementsMatch(t, machine, append(sim.SometimesInMachines(c.Variant), sim.ImageFetched))
 }

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"slices"
-
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
@@ -153,10 +151,6 @@ func (p *plan) demands(part Part, liars int) *demands {
 		choice.demand(d)
 	}
 	d.marks.waive(p.rare...)
-	for mark := range marks {
-		if slices.Contains(p.rareNames, mark.String()) {
-			d.marks.waive(mark)
-		}
-	}
+	d.waiveNamed(p.rareNames)
 	return d
 }
