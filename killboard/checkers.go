@@ -153,6 +153,8 @@ func simulation(e Entry, b Budget) []Verdict {
 		switch {
 		case crash != "":
 			v.add(false, NoPanic, int(seed)+1, replay+": "+crash)
+		case r.Violation != nil && r.Violation.Property == sim.NoPanic:
+			v.add(false, NoPanic, int(seed)+1, replay+": "+r.Violation.Detail)
 		case r.Violation != nil:
 			v.add(e.shows(r.Violation.Property), r.Violation.Property, int(seed)+1, replay)
 		}

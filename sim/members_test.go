@@ -27,7 +27,10 @@ func TestMembersMustAgree(t *testing.T) {
 		}
 		found := false
 		for seed := uint64(0); seed < 1000 && !found; seed++ {
-			found = sim.Run(sim.DefaultConfig(moved(v, seed, 4), 6), seed, nil).Violation != nil
+			fallen := sim.Run(sim.DefaultConfig(moved(v, seed, 4), 6), seed, nil).Violation
+			if found = fallen != nil; found {
+				require.NotEqual(t, sim.NoPanic, fallen.Property, fallen.Detail)
+			}
 		}
 		require.True(t, found, "%s: two lists of members do no harm", name)
 	}

@@ -67,7 +67,7 @@ func TestRunsFindDisjointQuorums(t *testing.T) {
 	require.ErrorContains(t, err, "reads by [p1] miss writes by [p2]: expected a common process")
 	v := seasons.Paxos()
 	v.Enough = apart.system().Classic
-	require.True(t, violated(v, 3))
+	require.True(t, violated(t, v, 3))
 }
 
 // In the grid any single process may be faulty. Two may be if a row and a column remain.
@@ -95,9 +95,11 @@ func TestFallWithWritesThatNeedNotMeet(t *testing.T) {
 }
 
 // violated reports whether some runs find a violation.
-func violated(v seasons.Variant, processes int) bool {
+func violated(t *testing.T, v seasons.Variant, processes int) bool {
+	t.Helper()
 	for seed := range uint64(1000) {
-		if sim.Run(sim.DefaultConfig(v, processes), seed, nil).Violation != nil {
+		if found := sim.Run(sim.DefaultConfig(v, processes), seed, nil).Violation; found != nil {
+			require.NotEqual(t, sim.NoPanic, found.Property, found.Detail)
 			return true
 		}
 	}

@@ -57,7 +57,8 @@ func TestRunsFindCostsThatDiffer(t *testing.T) {
 		return detector(h, net, c, hooks)
 	}
 	for seed := range uint64(300) {
-		if sim.Run(sim.DefaultConfig(v, 3), seed, nil).Violation != nil {
+		if found := sim.Run(sim.DefaultConfig(v, 3), seed, nil).Violation; found != nil {
+			require.NotEqual(t, sim.NoPanic, found.Property, found.Detail)
 			return
 		}
 	}

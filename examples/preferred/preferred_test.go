@@ -42,7 +42,8 @@ func TestRunsFindAnElectionThatForgetsTimeouts(t *testing.T) {
 		return detector(h, net, c, hooks)
 	}
 	for seed := range uint64(300) {
-		if sim.Run(sim.DefaultConfig(v, 3), seed, nil).Violation != nil {
+		if found := sim.Run(sim.DefaultConfig(v, 3), seed, nil).Violation; found != nil {
+			require.NotEqual(t, sim.NoPanic, found.Property, found.Detail)
 			return
 		}
 	}

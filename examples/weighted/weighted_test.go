@@ -55,6 +55,7 @@ func TestRunsFindTooFewVotes(t *testing.T) {
 	v.Enough = enough(votes, 2)
 	for seed := range uint64(300) {
 		if r := sim.Run(sim.DefaultConfig(v, 4), seed, nil); r.Violation != nil {
+			require.NotEqual(t, sim.NoPanic, r.Violation.Property, r.Violation.Detail)
 			t.Log(r.Violation)
 			return
 		}

@@ -95,12 +95,22 @@ func check(f Factory, by By, a conformance.Assumptions) *conformance.Report {
 	}
 	if report.Begin(conformance.Hygiene) {
 		for seed := range uint64(3) {
-			report.Add(conformance.Twice(Deterministic, seed, func(seed uint64, trace *sim.Trace) {
-				sim.Run(c, seed, trace)
-			}))
+			report.Add(twice(c, seed))
 		}
 	}
 	return report
+}
+
+// twice fails if two runs of a seed differ, or if a part panics in them. Other layers judge all else.
+func twice(c sim.Config, seed uint64) *conformance.Failure {
+	var found *sim.Violation
+	differs := conformance.Twice(Deterministic, seed, func(seed uint64, trace *sim.Trace) {
+		found = sim.Run(c, seed, trace).Violation
+	})
+	if differs == nil && found != nil && found.Property == sim.NoPanic {
+		return failure(found, conformance.Hygiene, fmt.Sprintf("seed %d", seed))
+	}
+	return differs
 }
 
 // configure is the configuration of runs of a variant under the assumptions. The variant may need less

@@ -40,8 +40,8 @@ func (c Case) plainer(s sim.Schedule, found *sim.Violation) []sim.Schedule {
 func shortest(run sim.Config, property string) (all []sim.Schedule) {
 	best, least := map[string]sim.Schedule{}, map[string]uint64{}
 	for seed := range uint64(seedsOfEach) {
-		r := plain(run, seed)
-		if r.Last == nil || r.Violation.Property != property {
+		r := sim.Run(run, seed, nil)
+		if r.Last == nil || r.Last.Property == sim.NoPanic || r.Violation.Property != property {
 			continue
 		}
 		if fewest, known := least[r.Last.Property]; !known || r.Steps < fewest {
@@ -61,14 +61,4 @@ func shortest(run sim.Config, property string) (all []sim.Schedule) {
 func hasTwoValues(v seasons.Variant) bool {
 	flaw, err := flawed.ByName(v.Name)
 	return err == nil && (flaw.Breaks(sim.ConsensusAgreement) || flaw.Breaks(sim.TotalOrder))
-}
-
-// plain does a run until a plain violation. A broken part may panic before that.
-func plain(run sim.Config, seed uint64) (r sim.Result) {
-	defer func() {
-		if recover() != nil {
-			r = sim.Result{}
-		}
-	}()
-	return sim.Run(run, seed, nil)
 }
