@@ -157,7 +157,23 @@ func (c Config) checkTiming() error {
 	if err := c.EffectiveOptions().Check(); err != nil {
 		return &ConfigError{Key: "options", Came: err.Error(), Err: err}
 	}
-	return nil
+	return c.checkStride(l)
+}
+
+// checkStride demands that a client outlasts more than twice Ahead batches, where a batch may use up several
+// instances. The simulator checks such a variant with no less.
+func (c Config) checkStride(l Limits) error {
+	v, err := c.composition()
+	if err != nil || v.Stride == nil {
+		return nil //nolint:nilerr // checkVariant says what is wrong with the name.
+	}
+	stride := v.Stride(len(c.Peers))
+	least := stride * (2*l.Ahead + 1)
+	return firstBroken("limits", []rule{{
+		"clientIdle", l.ClientIdle, uint64(l.ClientIdle) >= uint64(least),
+		fmt.Sprintf("at least %d, or a smaller ahead, because %s may use up %d instances for one batch",
+			least, v.Name, stride),
+	}})
 }
 
 // rule is a condition on the value of a key.

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -79,4 +80,24 @@ func TestMistakesInNewerKeys(t *testing.T) {
 		_, err := ReadConfig(writeConfig(t, goodConfig+text))
 		assert.ErrorContains(t, err, says, text)
 	}
+}
+
+func TestClientIdleMustFitTheStride(t *testing.T) {
+	mencius := strings.Replace(goodConfig, "variant: paxos", "variant: mencius", 1)
+	_, err := ReadConfig(writeConfig(t, mencius+"limits: {clientIdle: 386}"))
+	require.ErrorContains(t, err, ":10: limits: clientIdle: 386: expected at least 387, or a smaller ahead, "+
+		"because mencius may use up 3 instances for one batch")
+	for _, text := range []string{
+		mencius, mencius + "preset: wan", mencius + "limits: {clientIdle: 387}",
+		mencius + "limits: {window: 4096}", goodConfig + "limits: {clientIdle: 129}",
+	} {
+		_, err = ReadConfig(writeConfig(t, text))
+		require.NoError(t, err, text)
+	}
+
+	c, err := ReadConfig(writeConfig(t, mencius))
+	require.NoError(t, err)
+	c.Options = new(seasons.DefaultOptions())
+	c.Options.Limits.ClientIdle = 386
+	require.ErrorContains(t, c.Check(), "expected at least 387")
 }

@@ -48,7 +48,7 @@ type Variant struct {
 	// Relaxes lists the promises of plain Paxos that the variant does not make.
 	Relaxes []Relaxation
 	// Stride is how many instances the variant may spend on one batch among so many processes, as when they
-	// own the instances in turn. Nil is for one. The simulator then remembers clients for longer.
+	// own the instances in turn. Nil is for one. Limits.ClientIdle must be so many times as long.
 	Stride func(processes int) int
 	// Rare names the coverage marks that runs of the variant make never or seldom, such as "FORWARD
 	// received". The simulator does not demand them: see sim.Sometimes.

@@ -30,7 +30,7 @@
 // revokes its own instances below, because it cannot tell which of them have a suggestion.
 //
 // Assumptions: those of plain Paxos, and fixed members. For progress, Ω ends up suspecting no correct
-// process. Limits.ClientIdle is at least the number of processes, because a message may wait for so many
+// process. Limits.ClientIdle is at least n(2 Ahead + 1) among n processes, because a batch may use up n
 // instances. A skipped instance is in no copy, so linearizable reads cannot survey. They go through the
 // order (trap M10).
 //

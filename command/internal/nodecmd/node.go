@@ -70,7 +70,7 @@ func (n Node) run(ctx context.Context, config node.Config, logger *logrus.Logger
 	config.Logger = logger
 	log := logger.WithField("process", config.Process.String())
 	if n.SmallLimits {
-		config.Options = new(SmallOptions())
+		config.Options = new(smallFor(config))
 	}
 	if err := n.corrupt(&config, log); err != nil {
 		return err
@@ -110,5 +110,17 @@ func SmallOptions() seasons.Options {
 	o.Limits.Batch, o.Limits.Update = 512, 4<<10
 	o.Limits.CheckpointBytes, o.Limits.CheckpointBatches = 16<<10, 16
 	o.Limits.ClientIdle, o.Limits.Clients = 3*o.Limits.Ahead, 12
+	return o
+}
+
+// smallFor is SmallOptions, with as long a Limits.ClientIdle as the variant of a configuration needs.
+func smallFor(c node.Config) seasons.Options {
+	o, v := SmallOptions(), c.Composition
+	if named, err := catalog.ByName(c.Variant); v == nil && err == nil {
+		v = &named
+	}
+	if v != nil && v.Stride != nil {
+		o.Limits.ClientIdle *= uint64(max(1, v.Stride(len(c.Peers))))
+	}
 	return o
 }
