@@ -96,6 +96,7 @@ func Hidden(tree fs.FS) ([]Finding, error) {
 	runs := func(command string) bool {
 		return regexp.MustCompile(`(?m)^[^#\n]*` + regexp.QuoteMeta(command) + `([ ;)]|$)`).Match(script)
 	}
+	halves := runs(".ci/tests plain") && runs(".ci/tests race") // Together they run the long tests.
 	var found []Finding
 	tests := testsIn(tree, sources)
 	for _, t := range tests {
@@ -105,7 +106,7 @@ func Hidden(tree fs.FS) ([]Finding, error) {
 		case t.Module != "." && !runs("module "+t.Module):
 			t.at.Message = fmt.Sprintf("never runs: add a stage with \"module %s\" to .ci/run", t.Module)
 		case t.Tag == "":
-		case t.Tag != HuntTag && !runs("tagged "+t.Tag):
+		case t.Tag != HuntTag && !runs("tagged "+t.Tag) && (t.Tag != "long" || !halves):
 			t.at.Message = fmt.Sprintf("never runs: add a stage with \"tagged %s\" to .ci/run", t.Tag)
 		case !slices.ContainsFunc(tests, func(o Test) bool { return o.Dir == t.Dir && o.Tag == "" }):
 			t.at.Message = "needs a build tag, like all tests of its package: keep a quick one"
