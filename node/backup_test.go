@@ -91,6 +91,28 @@ func TestASurvivorHasEveryAcknowledgedMessage(t *testing.T) {
 	})
 }
 
+// No copy holds an instance that its owner has skipped. Here p2 and p3 skip between any two messages.
+func TestASurvivorGoesOnBehindSkippedInstances(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{Variant: "mencius"})
+		c.Broadcast(1, []byte("a"))
+		c.Broadcast(1, []byte("b"))
+		at := c.Broadcast(1, []byte("c"))
+		synctest.Wait() // The copy of p1 need not be in the quorum.
+		c.PowerFailure(1)
+		s, err := node.OpenSurvivor("p1", storage.Options{FS: c.Files(1)})
+		require.NoError(t, err)
+		defer s.Close()
+		require.Less(t, s.Decided, at.Instance-1)
+		require.Equal(t, at.Instance+1, s.Next)
+		var b bytes.Buffer
+		_, err = s.Backup(t.Context(), &b)
+		require.NoError(t, err)
+		_, payloads := continued(t, b.Bytes(), 4)
+		require.Equal(t, []string{"a", "b", "c", "new"}, payloads)
+	})
+}
+
 // The registers still have the instances since the last checkpoint.
 func TestASurvivorRepeatsNoInstanceOfItsHistory(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"slices"
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -113,6 +114,7 @@ func (s *Survivor) Batches(from register.Instance) iter.Seq2[register.Value, err
 
 // salvage finds the batches that follow the history. After a crash the history ends at about the last
 // checkpoint, and only the copies of the registers have the rest. It ends at the first copy without a value.
+// A variant that decides no-ops without a proposal leaves such gaps all the time, so there a gap is a no-op.
 func (s *Survivor) salvage() (err error) {
 	var like seasons.Variant
 	if like, s.records, err = storedBy(s.Identity); err != nil {
@@ -136,8 +138,15 @@ func (s *Survivor) salvage() (err error) {
 	}); err != nil {
 		return err
 	}
+	skips := slices.Contains(like.Relaxes, seasons.NoopIsValid)
 	err = s.eachAccepted(func(l uint64, batch register.Value) {
-		if register.Instance(l) == clients.Next() && len(batch) > 0 && !catalog.StandsIn(batch) {
+		if len(batch) == 0 || catalog.StandsIn(batch) {
+			return
+		}
+		for skips && clients.Next() < register.Instance(l) {
+			s.accepted = append(s.accepted, clients.Decide(tob.Noop()))
+		}
+		if register.Instance(l) == clients.Next() {
 			s.accepted = append(s.accepted, clients.Decide(batch))
 		}
 	})
