@@ -63,15 +63,15 @@ func fits(v seasons.Variant, processes, needed int) error {
 
 func apply(regular seasons.Variant, needed int) seasons.Variant {
 	v := regular
-	v.Asymmetric = true // A share depends on the number of its process.
+	v.Asymmetric = true // A share depends on the position of its copy.
 	v.Enough = func(_ bool, members, acked []process.ID) bool {
 		return 2*len(acked) >= len(members)+needed // RS1.
 	}
 	v.Registers = func(
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {
-		reads := map[register.Instance]*read{}
-		return registers{regular.Registers(h, links{net, needed, reads}, c), needed, reads}
+		shared := coding{needed, c.Members, map[register.Instance]*read{}}
+		return registers{regular.Registers(h, links{net, shared}, c), shared}
 	}
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		parts.SendValues = true

@@ -2,6 +2,7 @@ package coded
 
 import (
 	"maps"
+	"slices"
 
 	"paxon/process"
 	"paxon/register"
@@ -11,15 +12,31 @@ import (
 // read has the shares that the last read of this process in an instance has collected.
 type read struct {
 	round  register.Round
-	shares []share
-	rounds []register.Round // The round that wrote each share.
+	shares []reported // At most one of each copy.
+}
+
+// reported is a share, with the round that wrote it.
+type reported struct {
+	share
+	written register.Round
+}
+
+// coding is what the registers of a process share with their links.
+type coding struct {
+	needed  int
+	members func(l register.Instance) []process.ID
+	reads   map[register.Instance]*read // Of the instances that are not settled.
+}
+
+// x is the position of a copy among the members, from 1 on. An id may not fit a byte.
+func (c coding) x(l register.Instance, p process.ID) byte {
+	return byte(slices.Index(c.members(l), p) + 1)
 }
 
 // links carry the messages of the regular registers, which know nothing of shares.
 type links struct {
 	retransmit.Net[register.Message]
-	needed int
-	reads  map[register.Instance]*read
+	coding
 }
 
 func (n links) Send(to process.ID, m register.Message) { n.Net.Send(to, n.leaving(to, m)) }
@@ -32,7 +49,7 @@ func (n links) SSend(to process.ID, m register.Message) retransmit.Ticket {
 func (n links) leaving(to process.ID, message register.Message) register.Message {
 	switch m := message.(type) {
 	case register.Write:
-		m.Value = split(m.Value, n.needed, byte(to)).bytes()
+		m.Value = split(m.Value, n.needed, n.x(m.Instance, to)).bytes()
 		return m
 	case register.Read:
 		if r := n.reads[m.Instance]; r == nil || r.round != m.Round {
@@ -45,8 +62,7 @@ func (n links) leaving(to process.ID, message register.Message) register.Message
 // registers wrap the regular ones, whose copies store a share like any value.
 type registers struct {
 	register.Array
-	needed int
-	reads  map[register.Instance]*read // Of the instances that are not settled.
+	coding
 }
 
 // Receive is RS3. An ackREAD goes on with the value of its share, or with ⊥ while that value lacks shares.
@@ -61,7 +77,7 @@ func (r registers) Receive(from process.ID, message register.Message) bool {
 		return true // The answer is to an earlier read.
 	}
 	if !m.Written.IsZero() {
-		s, intact := parseShare(m.Value, r.needed, byte(from))
+		s, intact := parseShare(m.Value, r.needed, r.x(m.Instance, from))
 		if !intact {
 			return true // The answer must not count as ⊥: the copy may have had a share of the decision.
 		}
@@ -71,19 +87,17 @@ func (r registers) Receive(from process.ID, message register.Message) bool {
 }
 
 // add collects a share that a round has written. With enough shares of that value, it returns their highest
-// round and the value.
+// round and the value. A share that comes again replaces itself: the regular read may not have counted it.
 func (r *read) add(s share, written register.Round, needed int) (register.Round, register.Value) {
-	same := []share{s}
-	highest := written
-	for i, other := range r.shares {
-		if other.x == s.x {
-			return register.Round{}, nil // A duplicate, which the regular read does not count either.
-		}
+	r.shares = slices.DeleteFunc(r.shares, func(other reported) bool { return other.x == s.x })
+	r.shares = append(r.shares, reported{s, written})
+	var same []share
+	var highest register.Round
+	for _, other := range r.shares {
 		if other.of == s.of {
-			same, highest = append(same, other), highest.Max(r.rounds[i])
+			same, highest = append(same, other.share), highest.Max(other.written)
 		}
 	}
-	r.shares, r.rounds = append(r.shares, s), append(r.rounds, written)
 	if len(same) < needed {
 		return register.Round{}, nil
 	}

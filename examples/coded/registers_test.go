@@ -28,12 +28,17 @@ func (o outbox) SSend(to process.ID, m register.Message) retransmit.Ticket {
 // registersOfFive makes the registers of p1. Three shares give a value, and four answers are a quorum.
 func registersOfFive(t *testing.T) (register.Array, outbox) {
 	t.Helper()
+	return registersAmong(t, quorum.Processes(5))
+}
+
+func registersAmong(t *testing.T, all []process.ID) (register.Array, outbox) {
+	t.Helper()
 	season, err := Season(3)
 	require.NoError(t, err)
 	v, err := seasons.Compose(season)
 	require.NoError(t, err)
 	o := outbox{last: map[process.ID]register.Message{}}
-	config := v.RegisterConfig(quorum.Processes(5), seasons.DefaultOptions().Limits)
+	config := v.RegisterConfig(all, seasons.DefaultOptions().Limits)
 	return v.Registers(seasons.Host{}, o, config), o
 }
 
@@ -113,4 +118,44 @@ func TestSettledInstancesKeepNoShares(t *testing.T) {
 	require.Len(t, r.(registers).reads, 2)
 	r.Forget(4)
 	require.Empty(t, r.(registers).reads)
+}
+
+// written has the answers to a read of round 9, from four copies that have accepted "a" in round 1.
+func written(r register.Array, o outbox, l register.Instance, all []process.ID) (answers []register.AckRead) {
+	r.At(l).Write(round(1), register.Value("a"), func(bool, register.Round) {})
+	for _, p := range all[:4] {
+		answers = append(answers, register.AckRead{
+			Instance: l, Round: round(9), Written: round(1), Value: o.last[p].(register.Write).Value,
+		})
+	}
+	return answers
+}
+
+// The regular registers reject an answer beyond their admission window, and it comes again.
+func TestARejectedShareCountsWhenItComesAgain(t *testing.T) {
+	r, o := registersOfFive(t)
+	all, far := quorum.Processes(5), register.Instance(seasons.DefaultOptions().Limits.Ahead+1)
+	answers := written(r, o, far, all)
+	var got register.Value
+	r.At(far).Read(round(9), func(v register.Value, _ bool, _ register.Round) { got = v })
+	for _, admitted := range []bool{false, true} {
+		for i, m := range answers {
+			require.Equal(t, admitted, r.Receive(all[i], m))
+		}
+		r.Settle(2)
+	}
+	require.Equal(t, register.Value("a"), got)
+}
+
+// A node's id may be above 255.
+func TestProcessesWithTheSameLowByte(t *testing.T) {
+	all := []process.ID{1, 2, 257, 258, 513}
+	r, o := registersAmong(t, all)
+	answers := written(r, o, 1, all)
+	var got register.Value
+	r.At(1).Read(round(9), func(v register.Value, _ bool, _ register.Round) { got = v })
+	for i, m := range answers {
+		require.True(t, r.Receive(all[i], m))
+	}
+	require.Equal(t, register.Value("a"), got)
 }

@@ -13,7 +13,7 @@ import (
 // GF(256). A share has the point at x of each polynomial, and k points determine one.
 type share struct {
 	of     name
-	x      byte // The number of the process that stores the share.
+	x      byte // The position of the copy that stores the share.
 	points []byte
 }
 
