@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -53,7 +54,7 @@ func TestAPanicHasASeedAndAFolder(t *testing.T) {
 	require.ErrorContains(t, err, fmt.Sprintf("seed %d: %s", found.Seed, sim.NoPanic))
 
 	dir := filepath.Join(t.TempDir(), "found")
-	report, err := violation.Case{Run: run, Seed: found.Seed}.Leave(dir)
+	report, err := violation.Case{Run: run, Seed: found.Seed, Patience: time.Hour}.Leave(dir)
 	require.NoError(t, err)
 	require.Less(t, report.After, report.Before/10)
 	readme, err := os.ReadFile(filepath.Join(dir, "README.txt"))

@@ -133,13 +133,15 @@ func (c Case) fill(dir string) (shrink.Report, error) {
 	}
 	most := int(min(mostPlays, max(leastPlays, mostEvents/max(1, result.Steps))))
 	end := time.Now().Add(cmp.Or(c.Patience, usualPatience))
+	done, stopped := false, false
 	progress := func(p shrink.Progress) bool {
-		return (c.Progress == nil || c.Progress(p, most)) && time.Now().Before(end)
+		stopped = c.Progress != nil && !c.Progress(p, most) || !time.Now().Before(end)
+		return !stopped
 	}
-	done := false
 	for _, plain := range c.plainer(s, result.Violation) {
 		report.Schedule, report.Report, report.sound = plain.MinimalPlain(c.Run.Variant, most, progress)
-		done = report.sound == nil && report.Report.After <= mostPlain
+		gained := stopped && report.Report.After < len(s.Interventions) // No other schedule will get shorter.
+		done = report.sound == nil && (report.Report.After <= mostPlain || gained)
 		if done {
 			report.other = !result.Violation.Plain()
 			break

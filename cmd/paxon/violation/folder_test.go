@@ -26,6 +26,7 @@ func found(t *testing.T, name string) violation.Case {
 		if c.Kills(sim.Run(c.Config(), seed, nil)) {
 			return violation.Case{
 				Run: c.Config(), Seed: seed, Broken: c.Broken, Command: "paxon sim --seed 1",
+				Patience: time.Hour, // The speed of the machine must not change the schedule.
 			}
 		}
 	}
@@ -121,4 +122,28 @@ func TestPatience(t *testing.T) {
 	readme, err := os.ReadFile(filepath.Join(dir, "README.txt"))
 	require.NoError(t, err)
 	require.Contains(t, string(readme), "Perhaps fewer would do")
+}
+
+// A plain violation that is still long when minimising stops keeps what has been gained.
+func TestStoppingKeepsTheShortestSoFar(t *testing.T) {
+	c := found(t, "minority")
+	for ; ; c.Seed++ {
+		if v := sim.Run(c.Run, c.Seed, nil).Violation; v != nil && v.Plain() {
+			break
+		}
+	}
+	var lengths []int
+	stopped := false
+	c.Progress = func(p shrink.Progress, _ int) bool {
+		if !stopped {
+			lengths = append(lengths, p.Length)
+			stopped = p.Length < lengths[0]
+		}
+		return !stopped
+	}
+	report, err := c.Leave(filepath.Join(t.TempDir(), "found"))
+	require.NoError(t, err)
+	require.True(t, stopped)
+	require.Greater(t, report.After, 12, "a shorter one is kept in any case")
+	require.Equal(t, lengths[len(lengths)-1], report.After)
 }
