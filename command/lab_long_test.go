@@ -57,7 +57,9 @@ func TestLabCheck(t *testing.T) {
 	wide, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(c.read("link.go"))
 	require.NoError(t, err)
 	c.save("link.go", wide)
-	assert.Regexp(t, "delivers m1 a second time.*Hint 1 of 2.*--hint shows hint 2", c.lab(1, "check --hint"))
+	said := c.lab(1, "check --hint")
+	assert.Regexp(t, `^“RT2 Finite duplication” does not hold\. Looking for a short schedule\. Lab 4`, said)
+	assert.Regexp(t, "delivers m1 a second time.*Hint 1 of 2.*--hint shows hint 2", said)
 	assert.Contains(t, c.read("verdict.svg"), "delivers m1 a second time")
 	assert.Contains(t, c.lab(1, "check --timeout 1ns"), "has not finished within 1ns")
 	for line, want := range map[string]string{

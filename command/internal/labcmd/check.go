@@ -131,7 +131,7 @@ func (c *checking) judge(
 	if refused != nil {
 		r = *refused
 	} else if err == nil {
-		r, err = w.judge(ctx, judge.Options{Progress: describe})
+		r, err = w.judge(ctx, judge.Options{Progress: describe, Found: c.found})
 	}
 	if !c.paged() {
 		return r, err

@@ -10,8 +10,17 @@ import (
 
 	"github.com/jedib0t/go-pretty/v6/text"
 
+	"paxon/command/internal/cli"
 	"paxon/teach/labs/judge"
 )
+
+// found names a property before the search for a short schedule, which may take long. On a terminal, the
+// spinner does that.
+func (c *checking) found(property string) {
+	if cli.Terminal(c.out) == nil { // The report has the same error of writing.
+		_, _ = fmt.Fprintf(c.out, "“%s” does not hold. Looking for a short schedule.\n\n", property)
+	}
+}
 
 // report prints a verdict, and writes its pictures.
 func (c *checking) report(r judge.Result) error {

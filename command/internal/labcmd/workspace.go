@@ -145,7 +145,12 @@ func (w *workspace) judge(ctx context.Context, o judge.Options) (judge.Result, e
 	}
 	var reply judge.Reply
 	for replies := json.NewDecoder(out); replies.Decode(&reply) == nil && reply.Result == nil; {
-		o.Progress(reply.Step)
+		if reply.Found == "" {
+			o.Progress(reply.Step)
+		} else if o.Found != nil {
+			o.Found(reply.Found)
+		}
+		reply = judge.Reply{} // Decode keeps the fields that a line lacks.
 	}
 	switch err := c.Wait(); {
 	case ctx.Err() != nil:

@@ -51,6 +51,8 @@ type Options struct {
 	Seed uint64
 	// Progress hears the name of each step. It may be nil.
 	Progress func(step string) `json:"-"`
+	// Found hears the property that does not hold, before the search for a short schedule. It may be nil.
+	Found func(property string) `json:"-"`
 }
 
 // Result is the judgement of a part.
@@ -113,6 +115,9 @@ func (e *Exam) Judge(o Options) Result {
 	}
 	r := e.unexplained(failures[0])
 	if !o.Grade {
+		if o.Found != nil {
+			o.Found(failures[0].Property)
+		}
 		o.Progress("a short schedule against " + failures[0].Property)
 		if shown := e.search(failures[0]); shown != nil {
 			r = e.explained(shown)

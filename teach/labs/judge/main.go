@@ -23,6 +23,7 @@ type Request struct {
 // Reply is a line of the standard output of Main. The last one has the result.
 type Reply struct {
 	Step   string  `json:",omitempty"`
+	Found  string  `json:",omitempty"` // The property of Options.Found.
 	Result *Result `json:",omitempty"`
 }
 
@@ -38,6 +39,7 @@ func Main(newExam func() *Exam) {
 	exam.Store(newExam())
 	out := json.NewEncoder(os.Stdout)
 	q.Progress = func(step string) { _ = out.Encode(Reply{Step: step}) } // The result has the same error.
+	q.Found = func(property string) { _ = out.Encode(Reply{Found: property}) }
 	result := exam.Load().Judge(q.Options)
 	if err := out.Encode(Reply{Result: &result}); err != nil {
 		panic(err)
