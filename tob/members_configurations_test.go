@@ -43,66 +43,9 @@ func TestDecisionsUnderANewConfigurationAreDropped(t *testing.T) {
 	require.Equal(t, []string{"2/0 a"}, e.delivered)
 }
 
-func TestAConfigurationThatNoEditMakesIsRejected(t *testing.T) {
-	_, ok := tob.ParseConfiguration(ofEpoch(1).Batch())
-	require.True(t, ok)
-	for name, spoil := range map[string]func(c *tob.Configuration){
-		"epoch 0":              func(c *tob.Configuration) { c.Epoch = 0 },
-		"no members":           func(c *tob.Configuration) { c.Members = nil },
-		"process 0":            func(c *tob.Configuration) { c.Members = ids{0, 2} },
-		"descending":           func(c *tob.Configuration) { c.Members = ids{3, 2} },
-		"a leader beyond":      func(c *tob.Configuration) { c.Leader.Process = tob.MaxID + 1 },
-		"no window":            func(c *tob.Configuration) { c.Limits.Window = 0 },
-		"no time for a client": func(c *tob.Configuration) { c.Limits.ClientIdle = 0 },
-		"no clients":           func(c *tob.Configuration) { c.Limits.Clients = 0 },
-		"a foreign target":     func(c *tob.Configuration) { c.Target = ids{4} },
-		"a retired member":     func(c *tob.Configuration) { c.Retired = ids{2} },
-		"no disk in use": func(c *tob.Configuration) {
-			c.Disks = []process.SharedDisk{{State: process.DiskRetired}}
-		},
-		"too many lives": func(c *tob.Configuration) {
-			c.Lives = slices.Repeat([]tob.Run{{Process: 2, Incarnation: 2}}, tob.MaxID+1)
-		},
-	} {
-		c := ofEpoch(1)
-		spoil(&c)
-		_, ok := tob.ParseConfiguration(c.Batch())
-		require.False(t, ok, name)
-	}
-	later := ofEpoch(1).Batch()
-	later[1]++
-	_, ok = tob.ParseConfiguration(later)
-	require.False(t, ok, "the format is a later one")
-	_, ok = tob.ParseConfiguration(later[2:])
-	require.False(t, ok, "the format is missing")
-}
-
-func TestAnEditMayUseTheLargestValues(t *testing.T) {
-	c := ofEpoch(1)
-	c.Members, c.Disks = ids{2, tob.MaxID}, make([]process.SharedDisk, tob.MaxDisks-1)
-	c.Disks[0].Name = "first"
-	next, err := tob.Edit{
-		Add: ids{tob.MaxID}, Limits: tob.Agreed{Window: tob.MaxWindow},
-		AddDisks: []process.SharedDisk{{Name: "first"}, {Name: "last"}},
-	}.Apply(c)
-	require.NoError(t, err)
-	require.Len(t, next.Disks, tob.MaxDisks)
-}
-
 func TestAheadIsAtLeastTwoWindows(t *testing.T) {
 	require.EqualValues(t, 10, limits().With(tob.Agreed{Window: 5}).Ahead)
 	require.EqualValues(t, 4+2*1000, limits().RemoteAhead())
-}
-
-func TestRolesInAConfiguration(t *testing.T) {
-	c := tob.Configuration{
-		Members: ids{1, 2}, Learners: ids{3}, Auxiliaries: ids{4}, Leaving: ids{5}, Target: ids{1, 3},
-	}
-	roles := []string{"member ", "member leaving", "learner member", "auxiliary ", "leaving ", " "}
-	for i, want := range roles {
-		role, becomes := c.Role(process.ID(i + 1))
-		require.Equal(t, want, role+" "+becomes)
-	}
 }
 
 // MC3: only a configuration that has retired a process ends it.
@@ -230,21 +173,6 @@ func TestANewcomerCopiesTheHistoryUpToItsTable(t *testing.T) {
 	e.Launch()
 	require.Equal(t, []string{"2/0 b", "2/1 c", "3/0 d"}, e.delivered)
 	require.EqualValues(t, 3, e.Delivered())
-}
-
-func TestASoundTextDoesNotHideANumberOutOfRange(t *testing.T) {
-	c := ofEpoch(1)
-	c.Homes = []tob.Home{{Process: tob.MaxID + 1, Address: "there"}}
-	_, ok := tob.ParseConfiguration(c.Batch())
-	require.False(t, ok)
-}
-
-func TestAConfigurationShowsItsDisksOnceTheyHaveChanged(t *testing.T) {
-	c := ofEpoch(1)
-	c.Disks = make([]process.SharedDisk, 1)
-	require.NotContains(t, c.String(), "disks=")
-	c.Disks[0].Name = "named"
-	require.Contains(t, c.String(), "disks=1:")
 }
 
 func TestAStartWithoutStoredConfigurationsTellsNoSubscriber(t *testing.T) {

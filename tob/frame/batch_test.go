@@ -1,6 +1,8 @@
 package frame_test
 
 import (
+	"math"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -38,4 +40,28 @@ func TestUnpack(t *testing.T) {
 			continue
 		}
 	})
+}
+
+func TestValidBatches(t *testing.T) {
+	one := frame.AppendFrame(nil, frame.Broadcast{})
+	require.True(t, frame.Valid(one))
+	require.True(t, frame.Valid(frame.Noop()))
+	require.True(t, frame.Valid(register.Value{0x92}), "a configuration begins with this byte")
+	require.False(t, frame.Valid(one[:len(one)-1]))
+}
+
+func TestFramesEndAtBytesThatAreNone(t *testing.T) {
+	one := frame.AppendFrame(nil, frame.Broadcast{})
+	var got [][]byte
+	for _, f := range frame.Frames(slices.Concat(one, one, []byte("abc"))) {
+		got = append(got, f)
+	}
+	require.Equal(t, [][]byte{one, one}, got)
+}
+
+func TestARunHasAtLeastTwoMessagesAndNoSequenceWraps(t *testing.T) {
+	_, err := frame.ParseRun([]byte{0x97, 1, 1, 0, 1, 5, 1, 0xc4, 2, 0xc4, 0})
+	require.ErrorContains(t, err, "a number of messages, at least 2")
+	_, err = frame.ParseRun(frame.AppendRun(nil, frame.Client{}, math.MaxUint64, [][]byte{nil, nil}))
+	require.ErrorContains(t, err, "a number of messages, at least 2")
 }
