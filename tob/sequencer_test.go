@@ -238,6 +238,8 @@ func TestALogPanicsOnWhatNoSequencerMayDo(t *testing.T) {
 	refused(1, nil)
 	taken := log.Take(tob.Own, 100)
 	refused(1, taken[:len(taken)-1]) // The others would count it as a no-op, and this process could not.
+	e.broadcast("b")
+	refused(1, make(register.Value, len(log.Take(tob.Own, 100)))) // Its length alone makes no batch.
 	proposeIn(log, 1, taken)
 	refused(1, tob.Noop())
 	log.Learn(2, tob.Noop())

@@ -261,3 +261,14 @@ func TestTheReceiptsOfAnAnswerEndWhereItsStandingsAre(t *testing.T) {
 	c.history.Serve()
 	require.Equal(t, []string{"p3 RESPONSE([#1 at 1/0],next=L2)"}, c.told())
 }
+
+// With a Sequencer, the leader may never see the request.
+func TestALearnerLeavesResponsesToTheLeaderOnlyWithoutASequencer(t *testing.T) {
+	for responses, sequencer := range []tob.Sequencer{nil, &byHand{}} {
+		c := newCast(t, tob.Roles{Keepers: ids{1, 2}, Learners: ids{1, 2}})
+		c.Sequencer = sequencer
+		c.lead(2)
+		c.learn(1, batch(tob.Client{Process: 3, Incarnation: 1, Born: 1}, 1, "x"))
+		require.Len(t, c.told(), responses)
+	}
+}

@@ -60,7 +60,8 @@ func TestAJoinerMayLeadOnlyAlone(t *testing.T) {
 
 func TestAProcessWithoutAnEntryHasNoAddressAndItsFirstLife(t *testing.T) {
 	home := members.Home{Process: 2, Address: "there"}
-	c := members.Configuration{Homes: []members.Home{home}, Lives: []members.Run{{Process: 2, Incarnation: 3}}}
+	c := members.Configuration{Homes: []members.Home{home}}
+	c.Lives = []members.Run{{Process: 2, Incarnation: 3}}
 	require.Equal(t, home, c.Home(2))
 	require.EqualValues(t, 3, c.Life(2))
 	require.Equal(t, members.Home{Process: 1}, c.Home(1))

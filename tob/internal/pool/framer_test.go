@@ -114,3 +114,18 @@ func TestLongBatchesAreWhereTheirFramesAre(t *testing.T) {
 		require.False(t, b.copied, "of %d bytes each", size)
 	}
 }
+
+func TestJoinTakesTheFramesThatFit(t *testing.T) {
+	batch, rest := Join([][]byte{[]byte("a"), []byte("b"), []byte("long")}, 2)
+	require.Equal(t, "ab", string(batch))
+	batch, rest = Join(rest, 2)
+	require.Equal(t, "long", string(batch), "it goes alone")
+	require.Empty(t, rest)
+}
+
+func TestALongRunGetsMemoryForItsLongestHeaders(t *testing.T) {
+	var f Framer
+	made := f.Frame(a, 1, [][]byte{make([]byte, mostPiece), nil})
+	const payloadHeaders = 5 + 2
+	require.Equal(t, frame.MaxHeader+frame.MaxRunHeader+payloadHeaders+mostPiece, cap(made))
+}

@@ -326,3 +326,53 @@ func TestPoolJoinsOneOfARun(t *testing.T) {
 		require.Equal(t, Usage{}, p.Pool.Own)
 	}
 }
+
+func TestPoolCountsASignatureOnlyAgainstTheForwarder(t *testing.T) {
+	p := newPoolTest()
+	p.Add(a, Entry{First: 1, Count: 2, Frame: []byte("abSIG"), Signed: 3, From: 2})
+	p.Add(a, Entry{First: 3, Count: 1, Frame: []byte("cSIG"), Signed: 3, From: 2})
+	require.Equal(t, Usage{3, 3}, p.Others)
+	require.Equal(t, Usage{3, 9}, *p.HeldFor(2))
+	require.Zero(t, *p.HeldFor(3))
+	p.Remove(p.QueueOf(a))
+	require.Equal(t, Usage{1, 1}, p.Others)
+	require.Equal(t, Usage{1, 4}, *p.HeldFor(2))
+	p.Remove(p.QueueOf(a))
+	require.Nil(t, p.QueueOf(a))
+}
+
+func TestPoolKnowsWhichMessagesItHas(t *testing.T) {
+	p := newPoolTest()
+	p.received(a, 2, "b")
+	for sequence, want := range []bool{false, false, true, false} {
+		r := &frame.Run{Client: a, First: uint64(sequence), Count: 1, Frame: []byte("b")}
+		require.Equal(t, want, p.Has(a, r.First))
+		require.Equal(t, want, p.QueueOf(a).Overlaps(r))
+		require.Equal(t, want, p.Holds(r))
+	}
+	require.False(t, p.Has(b, 2))
+	require.False(t, p.Holds(&frame.Run{Client: b, First: 2, Count: 1, Frame: []byte("b")}))
+	require.False(t, p.Holds(&frame.Run{Client: a, First: 2, Count: 1, Frame: []byte("x")}))
+}
+
+func TestPoolProposesWhatAForwardHasPassedOver(t *testing.T) {
+	p := newPoolTest()
+	require.False(t, p.Waits(p.clients))
+	p.own(a, 1, "a")
+	require.True(t, p.Waits(p.clients))
+	p.received(a, 2, "b")
+	p.own(b, 2, "y")
+	require.Equal(t, "a", p.forward(100))
+	require.True(t, p.Waits(p.clients))
+	require.Equal(t, "b", p.propose(100))
+	p.received(c, 2, "z")
+	require.Empty(t, p.forward(100))
+	require.False(t, p.Waits(p.clients), "y and z wait for the messages before them")
+}
+
+func TestAMessageThatIsNotForwardedStillWaits(t *testing.T) {
+	p := newPoolTest()
+	p.received(a, 1, "a")
+	require.Empty(t, p.forward(100))
+	require.True(t, p.Waits(p.clients), "a leader may still propose it")
+}

@@ -1,7 +1,10 @@
 package pool
 
 import (
+	"bytes"
+	"fmt"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -168,4 +171,84 @@ func TestARunIsDeliveredFromItsFirstNewMessage(t *testing.T) {
 	require.False(t, some, "one is missing")
 	_, some = c.deliver(&frame.Run{Client: client(1, 1), First: 2, Count: 2}, at)
 	require.False(t, some, "all were delivered")
+}
+
+// runOf is the frame of some messages of a client, one for each letter.
+func runOf(c frame.Client, first uint64, letters string) []byte {
+	return frame.AppendRun(nil, c, first, bytes.Split([]byte(letters), nil))
+}
+
+func TestApplyLeavesOutWhatIsSkipped(t *testing.T) {
+	table, batch := NewTable(10, 5), runOf(a, 1, "ab")
+	delivered, n := table.Apply(1, batch, nil)
+	require.Same(t, &batch[0], &delivered[0], "a batch that is delivered whole is not copied")
+	require.Equal(t, 2, n)
+
+	var judged []string
+	sound := slices.Concat(runOf(b, 1, "x"), runOf(b, 2, "y"))
+	delivered, n = table.Apply(2, slices.Concat(sound, runOf(a, 2, "bc"), runOf(c, 2, "-"), runOf(b, 3, "z")),
+		func(r frame.Run, at frame.Position, ok bool) {
+			judged = append(judged, fmt.Sprint(r.First, at, ok))
+		})
+	require.EqualValues(t, slices.Concat(sound, runOf(a, 3, "c"), runOf(b, 3, "z")), delivered)
+	require.Equal(t, 4, n)
+	require.Equal(t, []string{"1 2/0 true", "2 2/1 true", "3 2/2 true", "2 2/3 false", "3 2/3 true"}, judged)
+
+	delivered, _ = table.Apply(3, frame.Noop(), nil)
+	require.Empty(t, delivered)
+}
+
+func TestALazyTableForgetsOnlyWhereNothingIsDelivered(t *testing.T) {
+	table := NewTable(10, 1)
+	table.Lazy = true
+	table.Apply(1, slices.Concat(runOf(a, 1, "a"), runOf(b, 1, "x")), nil)
+	table.Apply(2, slices.Concat(runOf(a, 1, "a"), runOf(b, 2, "y")), nil)
+	require.Equal(t, 2, table.Len())
+	table.Apply(3, frame.Noop(), nil)
+	require.True(t, table.Forgotten(a))
+	require.False(t, table.Forgotten(b))
+}
+
+func TestAMessageFollowsTheDeliveredOnesAndThoseAhead(t *testing.T) {
+	table := NewTable(10, 1)
+	table.Apply(1, slices.Concat(runOf(a, 1, "a"), runOf(b, 1, "x")), nil)
+	require.True(t, table.Follows(frame.Broadcast{Client: b, Sequence: 2}, nil))
+	require.False(t, table.Follows(frame.Broadcast{Client: b, Sequence: 3}, nil))
+	require.True(t, table.Follows(frame.Broadcast{Client: b, Sequence: 3}, map[frame.Client]uint64{b: 2}))
+	require.False(t, table.Follows(frame.Broadcast{Client: a, Sequence: 1}, nil), "a is forgotten")
+}
+
+func TestSignedClientsDisplaceOnlyThoseOfTheirKey(t *testing.T) {
+	table, other := NewTable(10, 2), frame.Client{Process: 2, Born: 1}
+	for _, who := range []frame.Client{other, a, b, c} {
+		table.Apply(1, frame.AppendSigned(nil, frame.Broadcast{Client: who, Sequence: 1}, nil), nil)
+	}
+	adopted := NewTable(10, 2)
+	adopted.Adopt(table.Rows())
+	for _, table := range []*Table{table, adopted} {
+		require.Equal(t, 3, table.Len())
+		require.True(t, table.Forgotten(a))
+		require.False(t, table.Forgotten(client(4, 2)))
+		require.False(t, table.Forgotten(frame.Client{Process: 2, Number: 1, Born: 1}))
+		table.Apply(2, frame.AppendSigned(nil, frame.Broadcast{Client: client(4, 2), Sequence: 1}, nil), nil)
+		require.Equal(t, 3, table.Len())
+		require.True(t, table.Forgotten(b))
+	}
+	empty := NewTable(10, 2)
+	empty.Adopt(nil)
+	require.Zero(t, empty.Len())
+}
+
+func TestACacheKeepsTheOwnClientAndTheLatestOthers(t *testing.T) {
+	table := NewTable(10, 1)
+	for i, who := range []frame.Client{a, b, c, c} {
+		table.Cache(frame.ClientState{Client: who, Sequence: uint64(i + 1)}, a)
+	}
+	require.Equal(t, []frame.ClientState{{Client: c, Sequence: 4}, {Client: a, Sequence: 1}}, table.Rows())
+}
+
+func TestApplyKeepsTheSignatureOfAWholeRun(t *testing.T) {
+	signed := frame.AppendSigned(nil, frame.Broadcast{Client: a, Sequence: 1}, nil)
+	delivered, _ := NewTable(10, 5).Apply(1, slices.Concat(runOf(b, 2, "-"), signed), nil)
+	require.EqualValues(t, signed, delivered)
 }
