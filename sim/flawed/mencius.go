@@ -1,6 +1,7 @@
 package flawed
 
 import (
+	"math"
 	"slices"
 	"time"
 
@@ -23,10 +24,7 @@ func ofMencius() []Composition {
 	all := []Composition{{
 		Flaw: flaw("mencius-usurps", "the leader proposes its messages in the instance of another owner",
 			"trap M1", safety()),
-		Variant: mencius.Season().Apply(onBroadcast(seasons.Paxos(), func(_ *seasons.Host, p *tob.Parts) {
-			p.Sequencer = usurper{p.Sequencer}
-		})),
-		Seeds: 100,
+		Variant: onSequencer(func(s tob.Sequencer) tob.Sequencer { return usurper{s} }), Seeds: 100,
 	}, {
 		Flaw: flaw("mencius-fifo", "a SKIP covers earlier instances without a suggestion", "trap M2",
 			safety()),
@@ -53,11 +51,61 @@ func ofMencius() []Composition {
 		// It has no judge of ME1, so a checker must bring about the harm: two decisions in one instance.
 		Variant: onHost(func(h *seasons.Host) { h.Store, h.Witness = hastyStore{h.Store}, nil }),
 		Seeds:   2000,
+	}, {
+		Flaw: flaw("mencius-drops", "the messages of a revoked suggestion are not suggested again",
+			"trap M6", []string{sim.Termination}),
+		Variant: onSequencer(func(s tob.Sequencer) tob.Sequencer { return &dropper{Sequencer: s} }),
+		Seeds:   500,
+	}, {
+		Flaw: flaw("mencius-no-claim", "an owner waits silently for a window that lacks its instance",
+			"trap M8", []string{sim.Termination}),
+		Variant: onSequencer(func(s tob.Sequencer) tob.Sequencer { return unclaiming{s} }), Seeds: 100,
 	}}
 	for i := range all {
 		all[i].Sound = sound.Name
 	}
 	return all
+}
+
+// onSequencer is Mencius with a wrapper around its sequencer.
+func onSequencer(wrap func(s tob.Sequencer) tob.Sequencer) seasons.Variant {
+	return mencius.Season().Apply(onBroadcast(seasons.Paxos(), func(_ *seasons.Host, p *tob.Parts) {
+		p.Sequencer = wrap(p.Sequencer)
+	}))
+}
+
+// dropper takes the messages that have returned to the pool, and proposes them nowhere.
+type dropper struct {
+	tob.Sequencer
+	returned int // Bytes.
+}
+
+func (s *dropper) Returned(log tob.Log, batch register.Value) {
+	if log.Undelivered(batch) {
+		s.returned += len(batch)
+	}
+}
+
+func (s *dropper) Turn(log tob.Log) {
+	if s.returned > 0 {
+		log.Take(tob.Own, s.returned)
+		s.returned = 0
+	}
+	s.Sequencer.Turn(log)
+}
+
+// unclaiming hides the messages that wait from an owner whose window has none of its instances.
+type unclaiming struct{ tob.Sequencer }
+
+func (s unclaiming) Turn(log tob.Log) {
+	owns := false
+	for l, limit := log.Window(); l < limit; l++ {
+		owns = owns || mencius.Owner(l, log.Configurations().Members(l)) == log.Self()
+	}
+	if !owns {
+		defer log.Return(log.Take(tob.Own, math.MaxInt))
+	}
+	s.Sequencer.Turn(log)
 }
 
 // usurper proposes the messages of the leader in the next instance, if that holds up the others.
