@@ -36,7 +36,8 @@ func sequenced(t *testing.T) (*end, *byHand, tob.Log) {
 	e, s := newEnd(t), &byHand{}
 	e.Sequencer = s
 	e.lead(3)
-	return e, s, e.Log()
+	log := e.Log()
+	return e, s, log
 }
 
 func proposeIn(log tob.Log, l register.Instance, batch register.Value) {

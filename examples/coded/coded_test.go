@@ -12,9 +12,9 @@ import (
 	"paxon/sim"
 )
 
-func season(t *testing.T, needed int) seasons.Season {
+func season(t *testing.T) seasons.Season {
 	t.Helper()
-	s, err := coded.Season(needed)
+	s, err := coded.Season(2)
 	require.NoError(t, err)
 	return s
 }
@@ -32,7 +32,7 @@ func TestRuns(t *testing.T) { runs(t, 4) }
 func runs(t *testing.T, seeds uint64) {
 	t.Helper()
 	for name, processes := range map[string]int{"coded": 4, "coded=3+fall+spring": 5} {
-		v, err := byName(t, season(t, 2), name)
+		v, err := byName(t, season(t), name)
 		require.NoError(t, err)
 		require.NoError(t, v.Check(processes))
 		for seed := range seeds {
@@ -57,7 +57,7 @@ func builtIn() (names []string) {
 // refuses.
 func accepted(t *testing.T, name string) (others []string, variants []seasons.Variant) {
 	t.Helper()
-	own := season(t, 2)
+	own := season(t)
 	own.Name = name
 	for _, other := range builtIn() {
 		v, err := byName(t, own, name+"+"+other)
@@ -100,13 +100,13 @@ func TestRefused(t *testing.T) {
 		"coded=half": "coded=half: expected the number of shares",
 		"coded+hash": "coded and hash cannot be combined: both take the values in the copies",
 	} {
-		_, err := byName(t, season(t, 2), name)
+		_, err := byName(t, season(t), name)
 		require.ErrorContains(t, err, want)
 	}
-	v, err := byName(t, season(t, 2), "coded+roles=pal.pal.pal.c")
+	v, err := byName(t, season(t), "coded+roles=pal.pal.pal.c")
 	require.NoError(t, err)
 	require.ErrorContains(t, v.Check(4), "coded=2 with 3 acceptors: expected at least 4")
-	v, err = seasons.Compose(season(t, 2))
+	v, err = seasons.Compose(season(t))
 	require.NoError(t, err)
 	require.EqualError(t, v.Check(256), "coded with 256 processes: expected at most 255")
 }

@@ -16,7 +16,7 @@ import (
 
 // The conformance suites that the built-in registers and compositions pass as well.
 func TestConformance(t *testing.T) {
-	v, err := seasons.Compose(season(t, 2))
+	v, err := seasons.Compose(season(t))
 	require.NoError(t, err)
 	a := registertest.Assumptions(v, 4, 0)
 	a.Seeds = 200

@@ -85,7 +85,7 @@ func TestOutsidersNeedNoPrivilege(t *testing.T) {
 
 	names := regexp.MustCompile(`(?i:mencius|rs-?paxos)|[^a-zA-Z-]coded|Coded`)
 	for _, shared := range []string{"tob", "node", "sim", "explore"} {
-		files, err := filepath.Glob(filepath.Join("../..", shared, "*.go"))
+		files, err := filepath.Glob(filepath.Join("..", "..", shared, "*.go"))
 		require.NoError(t, err)
 		require.NotEmpty(t, files)
 		for _, file := range files {
