@@ -17,7 +17,6 @@ type cluster struct {
 	messages map[string]*message // By name.
 	order    []*message          // In the order in which they were sent.
 	rejects  func() bool         // Decides whether a message of another process is rejected.
-	aloof    bool                // Processes reject their own messages.
 
 	property, detail string // The first failure.
 }
@@ -261,7 +260,7 @@ func (a *actor) receive(from process.ID, body process.Message) (accepted bool) {
 			a.Self(), name, from, m.from, m.to)
 	case m.stubborn && m.accepted[a] > 0:
 		c.fail(Duplication, "%v receives %s twice", a.Self(), name)
-	case from == a.Self() && c.aloof, from != a.Self() && c.rejects():
+	case from != a.Self() && c.rejects():
 		return false
 	}
 	m.accepted[a]++

@@ -8,8 +8,7 @@
 //
 //	RT1 No creation          as in package retransmit
 //	RT2 Finite duplication   as there, for messages that are s-sent
-//	RT3 Stubborn delivery    as there; a message that the receiver has rejected comes again, also
-//	                         one that a process has s-sent to itself
+//	RT3 Stubborn delivery    as there; a message that the receiver has rejected comes again
 //	RT4 Bounded              a message that was s-received does not wait any more, and is not sent again
 //	Cancel                   the same for a cancelled message
 //	Restarted                a process is told of the last crash of each other process, and of no crash
@@ -37,4 +36,6 @@
 // message is sent again, a received message stops waiting, a plain send arrives, a restart is reported.
 // The search tells states apart by the fields of the links. It does not see variables that a function
 // has captured, and may miss states that differ only in them.
+//
+// The suite rejects no message that a process has sent to itself: links of your own need not repeat it.
 package retransmittest

@@ -54,28 +54,3 @@ func TestDeterministic(t *testing.T) {
 	}, conformance.CrashRecovery())
 	require.Equal(t, []string{retransmittest.Deterministic}, conformance.Properties(err))
 }
-
-// onceToSelf are links that hand a message to the process itself over once.
-type onceToSelf struct {
-	retransmittest.Links
-	self process.ID
-}
-
-func (l onceToSelf) SSend(to process.ID, m process.Message) retransmit.Ticket {
-	if to != l.self {
-		return l.Links.SSend(to, m)
-	}
-	l.Send(to, m)
-	return retransmit.Ticket{}
-}
-
-func TestRejectedMessageToItselfMustComeAgain(t *testing.T) {
-	for _, processes := range []int{1, 3} {
-		err := retransmittest.Check(func(
-			net process.Net[retransmit.Packet], clock process.Clock, incarnation process.Incarnation,
-		) retransmittest.Links {
-			return onceToSelf{broken.Sound(net, clock, incarnation), net.Self()}
-		}, conformance.Assumptions{Processes: processes, Layers: []string{conformance.Script}})
-		require.Equal(t, []string{retransmittest.Delivery}, conformance.Properties(err))
-	}
-}

@@ -19,9 +19,8 @@ type script struct {
 // scripts are the scenarios that the assumptions allow.
 func scripts(a conformance.Assumptions) []script {
 	all := []script{{"all send to all", everyone}}
-	own := script{"a process rejects its own messages for a while", rejectOwn}
 	if a.Processes < 2 {
-		return append(all, own)
+		return all
 	}
 	all = append(all, script{"messages are rejected for a while", reject})
 	if a.Loss {
@@ -32,7 +31,7 @@ func scripts(a conformance.Assumptions) []script {
 	if a.Crashes != 0 && a.Recovers {
 		all = append(all, script{"a process crashes and recovers", restart})
 	}
-	return append(all, own)
+	return all
 }
 
 func (s script) run(f Factory, a conformance.Assumptions) *conformance.Failure {
@@ -75,16 +74,6 @@ func reject(c *cluster) {
 			c.fail(Delivery, "%s does not wait any more, although %v has rejected it", m.name, m.to)
 		}
 	}
-}
-
-// rejectOwn makes p1 reject for a second what it has s-sent to itself.
-func rejectOwn(c *cluster) {
-	c.aloof = true
-	for range Window / 2 {
-		c.ssend(1, 1)
-	}
-	c.world.Until(c.world.Now() + time.Second)
-	c.aloof = false
 }
 
 // cut makes p1 s-send messages while its link is cut, for ten seconds. It may then cancel some between

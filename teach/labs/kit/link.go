@@ -1,8 +1,6 @@
 package kit
 
 import (
-	"time"
-
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/retransmit/retransmittest"
@@ -40,7 +38,7 @@ func Links[L Link](newLink func(Wire, process.Clock) L) retransmittest.Factory {
 	return func(
 		net process.Net[retransmit.Packet], c process.Clock, i process.Incarnation,
 	) retransmittest.Links {
-		l := &links{net: net, clock: c, incarnation: i, peers: make([]peer, len(net.All()))}
+		l := &links{net: net, incarnation: i, peers: make([]peer, len(net.All()))}
 		for _, p := range net.All() {
 			if p != net.Self() {
 				l.peers[p-1].link = newLink(Wire{l, p}, c)
@@ -50,16 +48,8 @@ func Links[L Link](newLink func(Wire, process.Clock) L) retransmittest.Factory {
 	}
 }
 
-// A message that a process s-sends to itself passes no Link. Its Packet.Base is stubborn. If it is rejected,
-// it comes after the time again.
-const (
-	stubborn = 1
-	again    = 100 * time.Millisecond
-)
-
 type links struct {
 	net         process.Net[retransmit.Packet]
-	clock       process.Clock
 	incarnation process.Incarnation
 	peers       []peer // By ID − 1.
 	receive     func(from process.ID, m process.Message) bool
@@ -85,7 +75,7 @@ func (l *links) Send(to process.ID, m process.Message) { l.send(to, retransmit.P
 
 func (l *links) SSend(to process.ID, m process.Message) retransmit.Ticket {
 	if to == l.net.Self() {
-		l.send(to, retransmit.Packet{Base: stubborn, Body: m})
+		l.Send(to, m)
 		return retransmit.Ticket{}
 	}
 	p := &l.peers[to-1]
@@ -129,9 +119,7 @@ func (l *links) Receive(from process.ID, packet retransmit.Packet) {
 	case packet.Seq > 0:
 		p.link.OnData(packet.Seq, packet.Body)
 	case packet.Body != nil:
-		if !l.receive(from, packet.Body) && packet.Base == stubborn {
-			l.clock.After(again, func() { l.SSend(from, packet.Body) })
-		}
+		l.receive(from, packet.Body)
 	case packet.To == l.incarnation:
 		p.link.OnAck(packet.Ack)
 	}
