@@ -67,6 +67,19 @@ func TestHidden(t *testing.T) {
 	}
 }
 
+func TestTheLongTestsNeedBothHalves(t *testing.T) {
+	const test, race = "package p\nfunc TestX() {}\n", "bash .ci/tests race\n"
+	for script, hidden := range map[string]int{race: 1, race + "bash .ci/tests plain\n": 0} {
+		found, err := laws.Hidden(fstest.MapFS{
+			"p/x_test.go":     {Data: []byte("//go:build long\n\n" + test)},
+			"p/quick_test.go": {Data: []byte(test)},
+			".ci/run":         {Data: []byte(script)},
+		})
+		require.NoError(t, err)
+		assert.Len(t, found, hidden, script)
+	}
+}
+
 // The script .ci/tagged finds tests by their text. A go command that only prints shows which it would run.
 func TestTheScriptFindsEveryTaggedTest(t *testing.T) {
 	t.Parallel()

@@ -128,6 +128,7 @@ func TestPatience(t *testing.T) {
 func TestStoppingKeepsTheShortestSoFar(t *testing.T) {
 	c := found(t, "minority")
 	for ; ; c.Seed++ {
+		require.Less(t, c.Seed, uint64(1000), "no seed has a plain violation")
 		if v := sim.Run(c.Run, c.Seed, nil).Violation; v != nil && v.Plain() {
 			break
 		}
