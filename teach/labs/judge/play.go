@@ -1,7 +1,6 @@
 package judge
 
 import (
-	"runtime/debug"
 	"slices"
 	"strings"
 	"time"
@@ -72,12 +71,14 @@ func playWhile(u sim.Subject, s sim.Schedule, more func(p *played) bool) *played
 		if e.Event == "invoke" {
 			p.rounds.See(e.Text)
 		}
-		if e.Event == "violation" && strings.HasPrefix(e.Text, sim.NoPanic) {
-			p.stack = ownFrames(string(debug.Stack())) // The session reports it before the stack unwinds.
-		}
 	}))
 	for p.times = append(p.times, 0); more(p) && p.Step(); {
 		p.times, p.places = append(p.times, p.World().Now()), append(p.places, p.Last().To)
+	}
+	for _, fallen := range p.Fallen() {
+		if fallen.Property == sim.NoPanic {
+			p.stack = ownFrames(fallen.Stack)
+		}
 	}
 	return p
 }

@@ -50,12 +50,14 @@ func ownFrames(stack string) string {
 	var frames []string
 	lines := strings.Split(stack, "\n")
 	for n, call := range lines[:len(lines)-1] {
-		end := strings.LastIndexByte(call, '(')
-		if !strings.HasPrefix(call, "lab") || end < 0 {
+		if !strings.HasPrefix(call, "lab") {
 			continue
 		}
+		if end := strings.LastIndexByte(call, '('); end >= 0 && strings.HasSuffix(call, ")") {
+			call = call[:end] // The runtime's traces have the arguments, and those of package sim do not.
+		}
 		place, _, _ := strings.Cut(path.Base(lines[n+1]), " ")
-		if frame := place + ": in " + call[:end]; len(frames) < most && !slices.Contains(frames, frame) {
+		if frame := place + ": in " + call; len(frames) < most && !slices.Contains(frames, frame) {
 			frames = append(frames, frame)
 		}
 	}
