@@ -49,8 +49,8 @@ type Season struct {
 	Excludes []string
 	// Contradicts excludes more seasons by their names, each with the reason.
 	Contradicts map[string]string
-	// Apply returns the changed variant. It may wrap the constructors of other seasons. What else it changes
-	// must be a claim that it takes, or no concern of other seasons.
+	// Apply returns the changed variant. It may wrap the constructors of other seasons. Each other change
+	// that affects another season needs a claim in Takes.
 	Apply func(v Variant) Variant
 	// Finish is a second Apply, after those of all seasons. It is for a season that adapts to the others, and
 	// may be nil.

@@ -15,7 +15,7 @@ import (
 // The names of the properties, beside those of package rig.
 const (
 	Progress      = "Progress of machines"
-	NoPanic       = "Hygiene: no panic"
+	NoPanic       = sim.NoPanic
 	Deterministic = "Hygiene: deterministic"
 )
 

@@ -116,8 +116,10 @@ func SmallOptions() seasons.Options {
 // smallFor is SmallOptions, with as long a Limits.ClientIdle as the variant of a configuration needs.
 func smallFor(c node.Config) seasons.Options {
 	o, v := SmallOptions(), c.Composition
-	if named, err := catalog.ByName(c.Variant); v == nil && err == nil {
-		v = &named
+	if v == nil {
+		if named, err := catalog.ByName(c.Variant); err == nil {
+			v = &named
+		}
 	}
 	if v != nil && v.Stride != nil {
 		o.Limits.ClientIdle *= uint64(max(1, v.Stride(len(c.Peers))))
