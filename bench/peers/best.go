@@ -2,6 +2,8 @@ package main
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"paxon/bench"
 )
@@ -61,13 +63,13 @@ func (r report) at(system string, p point) map[int]line {
 	return found
 }
 
-// over is our figure over a peer's in each round in which both were measured, false if there
+// over is the figure of a system over a peer's in each round in which both were measured, false if there
 // is no such round. Because both are measured one soon after the other, what changes in the machine
 // from one round to the next is not in the ratios.
-func (r report) over(peer string, f figure, p point) (bench.Spread, bool) {
+func (r report) over(system, peer string, f figure, p point) (bench.Spread, bool) {
 	var ratios []float64
 	theirs := r.at(peer, p)
-	for round, l := range r.at(ours, p) {
+	for round, l := range r.at(system, p) {
 		if t, ok := theirs[round]; ok {
 			ratios = append(ratios, f.of(*l.Result)/f.of(*t.Result))
 		}
@@ -83,7 +85,7 @@ func (r report) best(f figure, p point) string {
 	best, name := 0.0, ""
 	for _, system := range r.plan.Systems {
 		results := r.results(system, p.fsync, p.outstanding)
-		if system == ours || len(results) == 0 {
+		if isPaxon(system) || len(results) == 0 {
 			continue
 		}
 		m := spreadBy(results, f.of).Median
@@ -94,18 +96,44 @@ func (r report) best(f figure, p point) string {
 	return name
 }
 
-// overBest is our figure over that of the best peer, in each round, and which that is.
-func (r report) overBest(f figure, p point) (s bench.Spread, peer string, ok bool) {
+// overBest is the figure of a system over that of the best peer, in each round, and which that is.
+func (r report) overBest(system string, f figure, p point) (s bench.Spread, peer string, ok bool) {
 	if peer = r.best(f, p); peer == "" {
 		return s, "", false
 	}
-	s, ok = r.over(peer, f, p)
+	s, ok = r.over(system, peer, f, p)
 	return s, peer, ok
 }
 
-// bestTable sets ours in relation to the peer that is best in each figure.
-func (r report) bestTable() string {
-	header := []string{"ours over the best peer's", "fsync"}
+// bestTables sets each row of Paxon in relation to the peer that is best in each figure, and the defaults in
+// relation to the tuned setting.
+func (r report) bestTables() string {
+	var b strings.Builder
+	for _, system := range r.plan.Systems {
+		if !isPaxon(system) {
+			continue
+		}
+		b.WriteString(r.ratioTable(titleOf(system)+" over the best peer", func(f figure, p point) string {
+			if s, peer, ok := r.overBest(system, f, p); ok {
+				return ratios(s) + " " + titleOf(peer)
+			}
+			return ""
+		}))
+	}
+	if slices.Contains(r.plan.Systems, ours) && slices.Contains(r.plan.Systems, oursByDefault) {
+		b.WriteString(r.ratioTable("Paxon's defaults over tuned", func(f figure, p point) string {
+			if s, ok := r.over(oursByDefault, ours, f, p); ok {
+				return ratios(s)
+			}
+			return ""
+		}))
+	}
+	return b.String()
+}
+
+// ratioTable has a row for each point, and a column for each figure.
+func (r report) ratioTable(title string, cell func(figure, point) string) string {
+	header := []string{title, "fsync"}
 	for _, f := range compared() {
 		header = append(header, f.name)
 	}
@@ -113,15 +141,11 @@ func (r report) bestTable() string {
 	for _, p := range r.plan.points() {
 		row := []any{fmt.Sprintf("%d outstanding", p.outstanding), onOff(p.fsync)}
 		for _, f := range compared() {
-			cell := ""
-			if s, peer, ok := r.overBest(f, p); ok {
-				cell = fmt.Sprintf("%s %s", ratios(s), titleOf(peer))
-			}
-			row = append(row, cell)
+			row = append(row, cell(f, p))
 		}
 		t.Add(row...)
 	}
-	return t.String()
+	return t.String() + "\n"
 }
 
 // ratios writes the median and the range of ratios.

@@ -29,46 +29,67 @@ type limits struct {
 	Rate float64 `json:"messagesPerSecondForcedByMajority,omitempty"`
 }
 
-// measureLimits measures each once, with files in a directory below dir that it removes. Rate is
-// measured only if outstanding is not 0.
-func measureLimits(
-	ctx context.Context, dir string, size, outstanding int,
-) (l limits, err error) {
-	if dir, err = os.MkdirTemp(dir, "limits-"); err != nil {
-		return l, err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
-	prober, err := bench.NewProber(dir, size)
+// gauges measure the limits. They keep their files for a whole run, because filling files takes longer than
+// measuring.
+type gauges struct {
+	dir    string
+	size   int // Of a message.
+	files  gauge.Logs
+	latest limits
+}
+
+// openGauges makes the files in a directory below dir, which close removes.
+func openGauges(dir string, size int) (*gauges, error) {
+	dir, err := os.MkdirTemp(dir, "limits-")
 	if err != nil {
-		return l, err
-	}
-	err = prober.Measure(ctx)
-	if err = errors.Join(err, prober.Close()); err != nil {
-		return l, err
-	}
-	found := prober.Limits()
-	l = limits{
-		ForcedWrite: found.ForcedWrite.Median, ForcedPage: found.ForcedPage.Median,
-		RoundTrip: found.RoundTrip.Median,
+		return nil, err
 	}
 	files, err := gauge.NewLogs(dir, members)
 	if err != nil {
-		return l, err
+		return nil, errors.Join(err, os.RemoveAll(dir))
 	}
-	defer func() { err = errors.Join(err, files.Close()) }()
-	if l.Decision, err = logs(files).decision(ctx, size); err == nil {
-		l.Logs, err = files.Bandwidth(ctx, blockOf(bench.ForcedBlock), logTime)
+	return &gauges{dir: dir, size: size, files: files}, nil
+}
+
+func (g *gauges) close() error { return errors.Join(g.files.Close(), os.RemoveAll(g.dir)) }
+
+// measureRound measures the limits that are the same for all points.
+func (g *gauges) measureRound(ctx context.Context) error {
+	prober, err := bench.NewProber(g.dir, g.size)
+	if err != nil {
+		return err
 	}
-	outstanding = min(outstanding, gauge.LogBytes/size)
+	err = prober.Measure(ctx)
+	if err = errors.Join(err, prober.Close()); err != nil {
+		return err
+	}
+	found := prober.Limits()
+	g.latest = limits{
+		ForcedWrite: found.ForcedWrite.Median, ForcedPage: found.ForcedPage.Median,
+		RoundTrip: found.RoundTrip.Median,
+	}
+	if g.latest.Decision, err = logs(g.files).decision(ctx, g.size); err == nil {
+		g.latest.Logs, err = g.files.Bandwidth(ctx, blockOf(bench.ForcedBlock), logTime)
+	}
+	return err
+}
+
+// measurePoint measures the rate that the logs allow at a point. Without fsync there is none.
+func (g *gauges) measurePoint(ctx context.Context, at point) error {
+	g.latest.Rate = 0
+	outstanding := min(at.outstanding, gauge.LogBytes/g.size)
 	// Whether it is better to force all at once or in parts depends on the disk.
 	for _, parts := range []int{1, rateParts} {
-		if err == nil && parts <= outstanding {
-			var rate float64
-			rate, err = logs(files).rate(ctx, size*outstanding/parts, parts)
-			l.Rate = max(l.Rate, rate*float64(outstanding))
+		if !at.fsync || parts > outstanding {
+			break
 		}
+		rate, err := logs(g.files).rate(ctx, g.size*outstanding/parts, parts)
+		if err != nil {
+			return err
+		}
+		g.latest.Rate = max(g.latest.Rate, rate*float64(outstanding))
 	}
-	return l, err
+	return nil
 }
 
 const (

@@ -76,10 +76,10 @@ func newCommand() *cobra.Command {
 		Short: "Measure Paxon and its peers side by side",
 		Long: `Start three members of each system, in one process or each in its own, submit messages at the
 leader in a closed loop, and check that all members applied the same sequence with each message once.
-The systems take turns, and before each point the limits of the machine are measured: a forced write
-of the same bytes, a round trip over loopback TCP, what three logs get that are written and forced
-side by side, and with forces how many messages a majority of them has forced if nothing else is
-done.
+The systems take turns. Before each round the limits of the machine are measured: a forced write of
+the same bytes, a round trip over loopback TCP, and what three logs get that are written and forced
+side by side. Before each point with forces it is measured how many messages a majority of these logs
+forces if nothing else is done.
 
 With --messages, each tenth of the load is shown, what the members take on the disk at the end, and, for
 systems that can, how long members take to open again after all processes were killed.

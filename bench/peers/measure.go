@@ -58,12 +58,12 @@ func measure(ctx context.Context, c cell) (Result, error) {
 		System: c.System, Processes: members, Fsync: c.Fsync, InProcess: c.Processes == 1, Size: c.Size,
 		Outstanding: c.Outstanding,
 	}
-	if c.System == ours {
+	if isPaxon(c.System) {
 		s.System = ""
 	}
 	r, err := bench.Measure(ctx, bench.Config{
 		Settings: []bench.Setting{s}, Duration: c.Duration, WarmUp: c.WarmUp, Messages: c.Messages, Repeat: 1,
-		Dir: c.Dir, Profiles: c.Profiles, Prepare: true,
+		Dir: c.Dir, Profiles: c.Profiles, Prepare: c.System != oursByDefault,
 	}, c.Name)
 	if err != nil {
 		return Result{}, err

@@ -4,7 +4,9 @@ package main
 func titleOf(system string) string {
 	switch system {
 	case ours:
-		return "Paxon"
+		return "Paxon (tuned)"
+	case oursByDefault:
+		return "Paxon (defaults)"
 	case "etcd":
 		return "etcd/raft (our driver)"
 	case "etcd-ready":

@@ -4,21 +4,43 @@ import (
 	"paxon/seasons/catalog"
 )
 
-// paxonSystem is Paxon as a program uses it. Package bench runs it, with the same history and prepared files
-// as the drivers of the others.
-type paxonSystem struct{}
+// The names of Paxon's two rows.
+const (
+	// ours is Paxon with the storage that the drivers of the others have. All ratios of a row are to it.
+	ours = "paxon"
+	// oursByDefault is Paxon with the default storage.
+	oursByDefault = "paxon-defaults"
+)
+
+// isPaxon reports whether a system is one of Paxon's rows, and so no peer.
+func isPaxon(system string) bool { return system == ours || system == oursByDefault }
+
+// paxonSystem is Paxon as a program uses it. Package bench runs it.
+type paxonSystem struct {
+	// defaults keeps the whole history, and makes the files of the log under load. Without it, Paxon has the
+	// same short history and prepared files as the drivers of the others.
+	defaults bool
+}
 
 // Name implements System.
-func (paxonSystem) Name() string { return ours }
+func (p paxonSystem) Name() string {
+	if p.defaults {
+		return oursByDefault
+	}
+	return ours
+}
 
 // Modules implements System.
 func (paxonSystem) Modules() []string { return []string{"paxon"} }
 
 // Settings implements System.
-func (paxonSystem) Settings(fsync bool) string {
-	s := "variant " + catalog.Default + ", defaults but for suspicion after 1 s as in the peers; " +
-		"RetainBytes of 32 MiB; 5 log files of 32 MiB made before the load; SubmitAll at the leader; " +
-		"each member applies in Config.DeliverBatch"
+func (p paxonSystem) Settings(fsync bool) string {
+	storage := "RetainBytes of 32 MiB; 5 log files of 32 MiB made before the load"
+	if p.defaults {
+		storage = "the whole history is kept; log files are made under load"
+	}
+	s := "variant " + catalog.Default + ", defaults but for suspicion after 1 s as in the peers; " + storage +
+		"; SubmitAll at the leader; each member applies in Config.DeliverBatch"
 	if !fsync {
 		s += "; storage.Options.Unforced (written, not forced)"
 	}

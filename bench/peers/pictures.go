@@ -119,7 +119,7 @@ func (r report) limitOf(p point, of func(limits) float64) bench.Spread {
 // without.
 func (r report) ratio() plot.Picture {
 	c := plot.Picture{
-		Title: "Throughput of Paxon over that of the best other system, " +
+		Title: "Throughput of Paxon (tuned) over that of the best other system, " +
 			"median and range of the rounds' ratios",
 		X:      plot.Axis{Label: "messages in flight"},
 		Y:      plot.Axis{Label: "ratio of throughputs"},
@@ -133,7 +133,7 @@ func (r report) ratio() plot.Picture {
 		measured := false
 		for _, n := range r.plan.Outstanding {
 			v := plot.Value{} // Nothing to compare.
-			if s, _, ok := r.overBest(rateOf(), point{fsync, n}); ok {
+			if s, _, ok := r.overBest(ours, rateOf(), point{fsync, n}); ok {
 				v, measured = plot.Value{Y: s.Median, Low: s.Min, High: s.Max}, true
 			}
 			b.Values = append(b.Values, v)

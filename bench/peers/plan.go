@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os/exec"
@@ -110,27 +111,31 @@ func (p plan) run(
 ) (r report, err error) {
 	r = report{plan: p, conditions: p.conditions()}
 	encoder := json.NewEncoder(w)
-	var now limits
-	var last line // That limits were measured for.
+	g, err := openGauges(p.Dir, p.Size)
+	if err != nil {
+		return r, err
+	}
+	defer func() { err = errors.Join(err, g.close()) }()
+	var last line // Measured last.
 	err = p.each(func(l line) error {
 		show(len(r.lines), fmt.Sprintf("%s, fsync %s, %d outstanding", l.System, onOff(l.Fsync),
 			l.Outstanding))
-		first := l.Repetition != last.Repetition || l.Fsync != last.Fsync ||
-			l.Outstanding != last.Outstanding
-		if first {
-			outstanding := 0
-			if l.Fsync {
-				outstanding = l.Outstanding
-			}
-			if now, err = measureLimits(ctx, p.Dir, p.Size, outstanding); err != nil {
+		newRound, at := l.Repetition != last.Repetition, point{l.Fsync, l.Outstanding}
+		if newRound {
+			if err := g.measureRound(ctx); err != nil {
 				return err
 			}
-			last = l
 		}
+		if newRound || at != (point{last.Fsync, last.Outstanding}) {
+			if err := g.measurePoint(ctx, at); err != nil {
+				return err
+			}
+		}
+		last = l
 		if err := p.make(ctx, &l); err != nil {
 			return err
 		}
-		l.Conditions, l.Limits = r.conditions, now
+		l.Conditions, l.Limits = r.conditions, g.latest
 		r.lines = append(r.lines, l)
 		return encoder.Encode(l)
 	})

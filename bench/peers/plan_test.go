@@ -102,7 +102,7 @@ func TestPlanOfModes(t *testing.T) {
 	require.NotContains(t, r.table(true), "hashicorp-memory")
 	require.NotContains(t, r.text(), "failed")
 	require.Equal(t, 1, strings.Count(r.settings(), "hashicorp-memory"))
-	_, _, ok := r.overBest(rateOf(), point{true, 1})
+	_, _, ok := r.overBest(ours, rateOf(), point{true, 1})
 	require.False(t, ok, "there is no peer")
 	require.Len(t, r.pictures()["ratio"].Bars, 1)
 }
@@ -181,19 +181,35 @@ func TestOverBest(t *testing.T) {
 			})
 		}
 	}
-	rate, peer, ok := r.overBest(rateOf(), p)
+	rate, peer, ok := r.overBest(ours, rateOf(), p)
 	require.True(t, ok)
 	require.Equal(t, "etcd", peer)
 	require.InDelta(t, 1.5, rate.Min, 1e-9)
 	require.InDelta(t, 1.5, rate.Max, 1e-9)
-	p99, peer, _ := r.overBest(p99Of(), p)
+	p99, peer, _ := r.overBest(ours, p99Of(), p)
 	require.Equal(t, "nats", peer)
 	require.InDelta(t, 2, p99.Median, 1e-9)
-	_, _, ok = r.overBest(rateOf(), point{false, 1})
+	_, _, ok = r.overBest(ours, rateOf(), point{false, 1})
 	require.False(t, ok, "nothing was measured")
 
 	require.Equal(t, "25/s (2 to 250/s), 1.25 (1.25 to 1.25) × etcd", r.allowed(p))
 	require.Equal(t, "not measured", r.allowed(point{true, 64}))
+}
+
+// The defaults are no peer, even where they are ahead of all peers.
+func TestRatiosOfTheDefaults(t *testing.T) {
+	r := report{plan: plan{
+		Systems: []string{ours, oursByDefault, "etcd"}, Fsync: []bool{true}, Outstanding: []int{1},
+	}}
+	for system, rate := range map[string]float64{ours: 400, oursByDefault: 300, "etcd": 200} {
+		r.lines = append(r.lines, line{
+			System: system, Fsync: true, Outstanding: 1, Repetition: 1, Result: &Result{PerSecond: rate},
+		})
+	}
+	tables := strings.Split(r.bestTables(), "Paxon")[1:] // Each title has the name once.
+	require.Contains(t, tables[0], "2.00 (2.00 to 2.00) etcd")
+	require.Contains(t, tables[1], "1.50 (1.50 to 1.50) etcd")
+	require.Contains(t, tables[2], "0.75 (0.75 to 0.75)")
 }
 
 func TestMistakes(t *testing.T) {
@@ -273,7 +289,8 @@ func TestPictures(t *testing.T) {
 	for name, p := range pictures {
 		require.NoError(t, p.Check(), name)
 	}
-	require.Equal(t, []string{"Paxon", "etcd/raft (our driver)", "round trip", "forced write", "both"},
+	require.Equal(t,
+		[]string{"Paxon (tuned)", "etcd/raft (our driver)", "round trip", "forced write", "both"},
 		pictures["latency-fsync-on"].Groups)
 	require.ErrorContains(t, r.draw(filepath.Join(t.TempDir(), "missing")), "no such file")
 }

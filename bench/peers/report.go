@@ -19,9 +19,6 @@ type report struct {
 	lines      []line
 }
 
-// ours is the system that the others are compared with.
-const ours = "paxon"
-
 // failed says which measurements failed, nil if none did.
 func (r report) failed() error {
 	var err error
@@ -51,7 +48,7 @@ func (r report) text() string {
 	for _, fsync := range r.plan.Fsync {
 		fmt.Fprintf(&b, "fsync %s\n%s\n", onOff(fsync), r.table(fsync))
 	}
-	b.WriteString(r.bestTable() + "\n" + r.longTables())
+	b.WriteString(r.bestTables() + r.longTables())
 	b.WriteString(r.limitsTable() + "\n" + r.settings() + "\n")
 	b.WriteString(r.words())
 	return b.String()
@@ -72,8 +69,8 @@ func (r report) words() string {
 	return fmt.Sprintf("median (min to max) of %d measurements of %s, each after a warm-up of %v, in "+
 		"new processes, systems in turn\n"+
 		"%s, over loopback TCP, submitted at the leader, %d B a message\n"+
-		"× is ours over theirs, the median of the ratios of the rounds: messages/s above 1 and p50 "+
-		"below 1 are in our favour\n"+
+		"× is Paxon (tuned) over the row, the median of the ratios of the rounds: messages/s above 1 and "+
+		"p50 below 1 are in its favour\n"+
 		"CPU, allocations and memory are those of all members and the load together\n"+
 		"%s, %d cores, GOMAXPROCS %d, %s, kernel %s, file system %s, %s, commit %s\n"+
 		"every member applied each message once and all members in one order, by digest, in %d of %d "+
@@ -120,7 +117,7 @@ func (r report) row(system string, p point) []any {
 		return []any{"failed", "", "", "", "", "", "", "", "", "all failed"}
 	}
 	over := func(f figure) string {
-		s, ok := r.over(system, f, p)
+		s, ok := r.over(ours, system, f, p)
 		if system == ours || !ok {
 			return ""
 		}
@@ -179,7 +176,7 @@ func (r report) settings() string {
 
 // limitsTable says what the machine allows.
 func (r report) limitsTable() string {
-	t := newTable("limit of the machine", "median (range) of what was measured before each point")
+	t := newTable("limit of the machine", "median (range) of the rounds")
 	of := func(limit func(limits) float64) bench.Spread {
 		var all []float64
 		for _, l := range r.lines {

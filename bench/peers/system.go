@@ -59,6 +59,7 @@ func leftOut(name string, outstanding int) string {
 func systems() []System {
 	return []System{
 		paxonSystem{},
+		paxonSystem{defaults: true},
 		etcdSystem{},
 		etcdReadySystem{},
 		hashicorpSystem{},

@@ -47,7 +47,7 @@ func TestConformance(t *testing.T) {
 // TestServed has all systems but Paxon, which package bench has.
 func TestServed(t *testing.T) {
 	all := served()
-	require.Len(t, all, len(systems())-1)
+	require.Len(t, all, len(systems())-2)
 	for _, s := range all {
 		info := s.(bench.Described).Describe()
 		require.NotEmpty(t, info.Title)
@@ -73,7 +73,7 @@ func TestChosen(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []System{etcdSystem{}, paxonSystem{}}, found)
 	_, err = chosen([]string{"paxon", "zab"})
-	require.ErrorContains(t, err, "--systems zab: expected some of [paxon etcd")
+	require.ErrorContains(t, err, "--systems zab: expected some of [paxon paxon-defaults etcd")
 	_, err = chosen(nil)
 	require.ErrorContains(t, err, "none given")
 }
