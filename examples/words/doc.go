@@ -1,5 +1,5 @@
-// Words counts how often each word was said, in a cluster of three processes. It is the README's application
-// with an HTTP server. In the root of the repository:
+// Words counts how often each word was said, in a cluster of three processes. It is the program of
+// docs/machines.md with an HTTP server. In the root of the repository:
 //
 //	go build -o out/bin/ ./examples/words
 //	for p in 1 2 3; do out/bin/words examples/words/node$p.yaml & done
@@ -7,12 +7,12 @@
 //	curl -d hello 127.0.0.1:7311/words       # 1
 //	curl -d hello 127.0.0.1:7312/words       # 2
 //	curl 127.0.0.1:7313/words                # {"hello":2}, a linearizable read
-//	curl -X POST 127.0.0.1:7311/truncate     # writes an image and drops the history
+//	curl -X POST 127.0.0.1:7311/truncate     # writes a snapshot and drops the history
 //	curl 127.0.0.1:7311/status
 //
-// Any one process may be down. It catches up at its next start, by an image if the history is gone. It also
-// does so after the loss of its state, which is the folder out/words/1/machine for process 1. The rest of
-// out/words/1 holds its promises, and must stay.
+// Any one process may be down. It catches up at its next start, by a snapshot if the history is gone. It
+// also does so after the loss of its state, which is the folder out/words/1/machine for process 1. The rest
+// of out/words/1 holds its promises, and must stay.
 //
 // A word without an answer may have been counted. The example locks shows how a client finds out.
 //

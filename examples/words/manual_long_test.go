@@ -17,13 +17,13 @@ import (
 	"paxon/examples/internal/trio"
 )
 
-// TestReadme builds the README's application and runs it three times. The last process gets its word after
-// the input of the others has ended. Then it runs beside a liar.
-func TestReadme(t *testing.T) {
-	readme, err := os.ReadFile("../../README.md")
+// TestManual builds the program of docs/machines.md and runs it three times. The last process gets its word
+// after the input of the others has ended. Then it runs beside a liar.
+func TestManual(t *testing.T) {
+	page, err := os.ReadFile("../../docs/machines.md")
 	require.NoError(t, err)
 	found := regexp.MustCompile("(?s)## An application in 25 lines\n.*?```go\n(.*?\n\\)\n(.*?))```").
-		FindSubmatch(readme)
+		FindSubmatch(page)
 	require.NotNil(t, found)
 	require.LessOrEqual(t, len(regexp.MustCompile(`.+`).FindAll(found[2], -1)), 25)
 	program := filepath.Join(t.TempDir(), "words")
