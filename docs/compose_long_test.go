@@ -40,7 +40,7 @@ func script(all []listing) string {
 	return b.String()
 }
 
-// TestCompose carries out docs/compose.md in an empty folder, as its reader does.
+// TestCompose carries out compose.md in an empty folder, as its reader does, and then parts.md.
 func TestCompose(t *testing.T) {
 	page, err := os.ReadFile("compose.md")
 	require.NoError(t, err)
@@ -55,7 +55,7 @@ func TestCompose(t *testing.T) {
 		text = strings.ReplaceAll(text, fmt.Sprintf("127.0.0.1:710%d", i+1), links[i])
 		text = strings.ReplaceAll(text, fmt.Sprintf("127.0.0.1:720%d", i+1), api[i])
 	}
-	all := listings(text)
+	all := append(listings(text), listings(fileText(t, "parts.md"))...)
 	require.NotEmpty(t, all)
 
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)

@@ -1,0 +1,131 @@
+package docs
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/process"
+	"paxon/seasons"
+	"paxon/seasons/multi"
+	"paxon/sim"
+)
+
+func fileText(t *testing.T, path string) string {
+	t.Helper()
+	text, err := os.ReadFile(path)
+	require.NoError(t, err)
+	return string(text)
+}
+
+func Example_readme() {
+	flexible := seasons.Season{Name: "flexible", Registers: true, Excludes: []string{"fall"}}
+	flexible.Apply = func(v seasons.Variant) seasons.Variant {
+		v.Enough = func(phase1 bool, all, acked []process.ID) bool { // The quorum rule.
+			return phase1 && len(acked) >= len(all)-1 || !phase1 && len(acked) >= 2
+		}
+		return v
+	}
+	if v, err := seasons.Compose(flexible, multi.Season()); err == nil {
+		fmt.Println(v.Name, sim.Run(sim.DefaultConfig(v, 5), 1, nil).Violation) // flexible+multi <nil>
+	}
+	// Output: flexible+multi <nil>
+}
+
+func TestReadmeShowsTheExample(t *testing.T) {
+	all := listings(fileText(t, "../README.md"))
+	require.Len(t, all, 1)
+	require.LessOrEqual(t, strings.Count(all[0].text, "\n"), 10)
+	indented := regexp.MustCompile(`(?m)^.`).ReplaceAllString(all[0].text, "\t$0")
+	require.Contains(t, fileText(t, "readme_test.go"), "func Example_readme() {\n"+indented+"\t// Output:")
+}
+
+func TestReadmeIsShort(t *testing.T) {
+	require.LessOrEqual(t, len(strings.Fields(fileText(t, "../README.md"))), 1000, "words, as wc -w counts")
+}
+
+// The first command broadcasts README itself, so its output has the number of README's lines.
+func TestReadmeCountsItsLines(t *testing.T) {
+	readme := fileText(t, "../README.md")
+	counts := regexp.MustCompile(`(?m)^    (?:│ +p\d │ +)?(\d+) (?:│|lines,)`).FindAllStringSubmatch(readme, -1)
+	require.Len(t, counts, 4)
+	for _, count := range counts {
+		assert.Equal(t, fmt.Sprint(strings.Count(readme, "\n")), count[1], "the lines in %q", count[0])
+	}
+}
+
+var (
+	// quantity is a number with a unit, or with a comma for thousands.
+	quantity = regexp.MustCompile(
+		`\d[\d,.]* (?:%|×|(?:[nµm]?s|[KMG]i?B|B|times|cores|million)\b)|\d+(?:,\d{3})+`)
+	number     = regexp.MustCompile(`\d+(?:[,.]\d+)*(?: (?:[nµm]?s)\b)?`)
+	linkedPage = regexp.MustCompile(`\]\(([^)#]+\.md)`)
+)
+
+// strayFigures lists the figures of a text that no page has to which their paragraph links. A table belongs
+// to the paragraph above it, and the numbers of a row must stand in one line of the page.
+func strayFigures(text string, read func(path string) string) (stray []string) {
+	var paths []string
+	pages := func() string {
+		var all strings.Builder
+		for _, path := range paths {
+			all.WriteString(read(path))
+		}
+		return all.String()
+	}
+	for block := range strings.SplitSeq(fence.ReplaceAllString(text, ""), "\n\n") {
+		block = strings.Trim(block, "\n")
+		if strings.HasPrefix(block, "|") {
+			for row := range strings.SplitSeq(block, "\n") {
+				_, cells, _ := strings.Cut(row[1:], "|")
+				if numbers := number.FindAllString(cells, -1); numbers != nil && !inOneLine(numbers, pages()) {
+					stray = append(stray, row)
+				}
+			}
+			continue
+		}
+		paths = nil
+		for _, link := range linkedPage.FindAllStringSubmatch(block, -1) {
+			paths = append(paths, link[1])
+		}
+		for _, q := range quantity.FindAllString(unwrapped(block), -1) {
+			if !slices.Contains(quantity.FindAllString(unwrapped(pages()), -1), q) {
+				stray = append(stray, q)
+			}
+		}
+	}
+	return stray
+}
+
+func unwrapped(text string) string { return strings.Join(strings.Fields(text), " ") }
+
+// inOneLine reports whether some line of the pages has all numbers, in their order.
+func inOneLine(numbers []string, pages string) bool {
+	return slices.ContainsFunc(strings.Split(pages, "\n"), func(line string) bool {
+		missing := numbers
+		for _, n := range number.FindAllString(line, -1) {
+			if len(missing) > 0 && missing[0] == n {
+				missing = missing[1:]
+			}
+		}
+		return len(missing) == 0
+	})
+}
+
+func TestReadmeRepeatsOnlyFiguresOfItsPages(t *testing.T) {
+	read := func(path string) string { return fileText(t, "../"+path) }
+	require.Empty(t, strayFigures(read("README.md"), read), "expected each on a page that its paragraph links")
+}
+
+func TestStrayFiguresAreFound(t *testing.T) {
+	read := func(string) string { return "It takes 18\nms.\n\n| a | 1,200 (3 ms) | 7 | 9 |\n| b | 5 |\n" }
+	require.Empty(t, strayFigures("[It](a.md#b) takes 18 ms.\n\n| a3 | 1,200 (3 ms) | 9 |", read))
+	require.Equal(t, []string{"8 ms", "| a | 9 | 7 |", "| a | 5 | 9 |", "| a | 1,200 (3 µs) |", "18 ms"},
+		strayFigures("[It](a.md) takes 8 ms.\n\n| a | 9 | 7 |\n| a | 5 | 9 |\n| a | 1,200 (3 µs) |\n\n18 ms.", read))
+}
