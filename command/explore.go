@@ -29,7 +29,7 @@ is breadth-first, so the violation that it finds takes the fewest steps. It
 leaves a folder with these steps, their trace and diagram, and a test.
 
 To save time and memory, the search merges states that differ in nothing that
-matters. docs/explore.md explains these reductions.
+matters. docs/verification.md explains these reductions.
 
 Exit status: 1 if a property is violated, or if something never happened in a
 complete search that must happen in some run.`,

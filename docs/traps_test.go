@@ -1,39 +1,95 @@
 package docs
 
 import (
+	"io/fs"
 	"os"
+	"path"
 	"regexp"
-	"strings"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-// TestTrapsAndKillBoardAgree holds that each trap names the broken parts that the kill board has for it, and
-// no others.
+var (
+	// A trap of the paper is a section. Any other is a row, with its broken parts in the last cell.
+	trapSection = regexp.MustCompile(`(?ms)^### (\d+)\. .*?^\*Shown by\*(.*?)\n\n`)
+	trapRow     = regexp.MustCompile(`(?m)^\| ([A-Z]\d+) \|.*\|([^|\n]*)\|$`)
+	brokenPart  = regexp.MustCompile("`([a-z]+/[^`]+)`")
+
+	// A citation may have several names, and may go on in the next line of a comment. The first letter
+	// of "trap" is left out, because an expression that begins with a literal is far quicker.
+	trapCitation = regexp.MustCompile(`raps?[\s/]+[A-Z]?\d+\b((,|,? and| or| to)[\s/]+[A-Z]?\d+\b)*`)
+	trapName     = regexp.MustCompile(`[A-Z]?\d+`)
+)
+
+// trapsOfPage maps each trap to the broken parts that the page names for it.
+func trapsOfPage(t *testing.T) map[string][]string {
+	t.Helper()
+	page, err := os.ReadFile("traps.md")
+	require.NoError(t, err)
+	traps := map[string][]string{}
+	for _, form := range []*regexp.Regexp{trapSection, trapRow} {
+		for _, entry := range form.FindAllStringSubmatch(string(page), -1) {
+			_, twice := traps[entry[1]]
+			require.False(t, twice, "traps.md has trap %s twice", entry[1])
+			traps[entry[1]] = nil
+			for _, part := range brokenPart.FindAllStringSubmatch(entry[2], -1) {
+				traps[entry[1]] = append(traps[entry[1]], part[1])
+			}
+		}
+	}
+	return traps
+}
+
+// citedTraps lists the traps that a text names.
+func citedTraps(text string) (names []string) {
+	for _, citation := range trapCitation.FindAllString(text, -1) {
+		names = append(names, trapName.FindAllString(citation, -1)...)
+	}
+	return names
+}
+
+func TestCitedTraps(t *testing.T) {
+	text := "Traps A2, A3 and\n// A7; trap 1: Fig. 13; a trap of 5 steps (trap\n// C2, docs/traps.md)"
+	require.Equal(t, []string{"A2", "A3", "A7", "1", "C2"}, citedTraps(text))
+}
+
+// Each trap names the broken parts that the kill board has for it, and no others.
 func TestTrapsAndKillBoardAgree(t *testing.T) {
 	board, err := os.ReadFile("killboard.md")
 	require.NoError(t, err)
-	origin := regexp.MustCompile(`(?m)^\| ([a-z]+/[^ ]+) \|[^|]*\|[^|]*\btrap (\d+)\b`)
+	origin := regexp.MustCompile(`(?m)^\| ([a-z]+/[^ ]+) \|[^|]*\|([^|]*)\|`)
 	want := map[string][]string{}
 	for _, row := range origin.FindAllStringSubmatch(string(board), -1) {
-		want[row[2]] = append(want[row[2]], row[1])
+		for _, trap := range citedTraps(row[2]) {
+			want[trap] = append(want[trap], row[1])
+		}
 	}
 	require.NotEmpty(t, want)
-
-	page, err := os.ReadFile("traps.md")
-	require.NoError(t, err)
-	part := regexp.MustCompile("`([a-z]+/[^`]+)`")
-	sections := strings.Split(string(page), "\n## ")[1:]
-	assert.Len(t, sections, len(want), "one section for each trap that the kill board cites")
-	for _, section := range sections {
-		number, _, found := strings.Cut(section, ".")
-		require.True(t, found, "expected a number before %.40q", section)
-		var named []string
-		for _, match := range part.FindAllStringSubmatch(section, -1) {
-			named = append(named, match[1])
-		}
-		assert.ElementsMatch(t, want[number], named, "the broken parts of trap %s", number)
+	for trap, named := range trapsOfPage(t) {
+		assert.ElementsMatch(t, want[trap], named, "the broken parts of trap %s", trap)
 	}
+}
+
+// Each trap that the source or the manual cites is on the page.
+func TestCitedTrapsAreOnThePage(t *testing.T) {
+	traps, tree := trapsOfPage(t), os.DirFS("..")
+	require.NoError(t, fs.WalkDir(tree, ".", func(name string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir() && slices.Contains([]string{".git", "node_modules"}, entry.Name()):
+			return fs.SkipDir
+		case entry.IsDir() || !slices.Contains([]string{".go", ".md", ".yaml", ".story"}, path.Ext(name)):
+			return nil
+		}
+		text, err := fs.ReadFile(tree, name)
+		for _, trap := range citedTraps(string(text)) {
+			_, found := traps[trap]
+			assert.True(t, found, "%s cites trap %s: expected an entry in docs/traps.md", name, trap)
+		}
+		return err
+	}))
 }

@@ -42,5 +42,5 @@
 // season. The files named with_*.go each belong to one season or capability.
 //
 // Package explore/setting describes searches in words, for commands and files. docs/explore.md lists the
-// searches that are complete, and says what that promises.
+// searches that are complete, and docs/verification.md says what that promises.
 package explore

@@ -11,7 +11,7 @@ import (
 )
 
 // Scene is a situation of a replicated machine, from which a search tries every schedule of a few calls.
-// docs/explore.md describes each one.
+// docs/verification.md describes each one.
 type Scene struct {
 	Name string
 

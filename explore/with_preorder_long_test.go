@@ -15,7 +15,7 @@ import (
 )
 
 // Two of three acceptors are a fast quorum, so a command may be chosen despite a collision. Each wrong choice
-// of trap Q23 (docs/family.md) revokes it. The table of package setting has this search of the sound rule.
+// of trap Q23 (docs/traps.md) revokes it. The table of package setting has this search of the sound rule.
 func TestWrongChoicesAfterACollision(t *testing.T) {
 	system, err := quorum.Parse("3:1:2")
 	require.NoError(t, err)

@@ -46,7 +46,7 @@ func (h *host) Backup(ctx context.Context, w io.Writer) (tob.Position, error) {
 // A Durable machine must be empty as well.
 //
 // The new cluster needs a new name. A backup holds no promises, so it cannot replace the directory of a
-// process in the old one (trap A3, docs/machines.md).
+// process in the old one (trap A3, docs/traps.md).
 func Begin(c Config, backup io.Reader) error {
 	c, err := c.complete()
 	if err != nil {

@@ -21,7 +21,7 @@ type segments struct {
 	set  *memory.Set // Nil until the segments are mapped.
 }
 
-// open maps the segments. They must be those that the process has used first: trap D4 (docs/memory.md).
+// open maps the segments. They must be those that the process has used first: trap D4 (docs/traps.md).
 func (m *segments) open(*wire.Codec) (err error) {
 	n := m.node
 	if m.set, err = memory.Open(n.config.memory()); err != nil {

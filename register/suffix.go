@@ -67,7 +67,7 @@ func (s *Suffix) Asks(l Instance) bool { return slices.Equal(s.members.Value, s.
 func (s *Suffix) Unused() Instance { return s.unused }
 
 // Empty reports whether the last read has committed ⊥ in instance l. The acceptors that answered must be a
-// quorum of this very instance: trap Q6 (docs/family.md).
+// quorum of this very instance: trap Q6 (docs/traps.md).
 func (s *Suffix) Empty(l Instance) bool {
 	empty := s.done == nil && l >= s.unused && s.config.Quorum(l, true, s.acks...)
 	if empty && s.witness != nil {

@@ -32,7 +32,7 @@ func (s *Suffix) Promised(l Instance) Round {
 }
 
 // onReadAll promises a round. The new promise replaces the old one, so it must cover the instances of both:
-// trap Q29 (docs/family.md).
+// trap Q29 (docs/traps.md).
 func (s *Suffix) onReadAll(from process.ID, m ReadAll) {
 	last := s.askers[from].request
 	if m.From == 0 || cmp.Or(m.Round.Compare(last.Round), cmp.Compare(m.From, last.From)) <= 0 {

@@ -63,7 +63,7 @@ func (t *TOB) skipTo(c Checkpoint, first register.Instance) {
 		t.Configurations.notify()
 	}
 	// The skipped instances may have delivered the messages of a forgotten client. With renameOwn, they would
-	// be delivered again (trap A9, docs/machines.md).
+	// be delivered again (trap A9, docs/traps.md).
 	if t.clients.Forgotten(t.own) && !unheard {
 		t.newOwn()
 	}

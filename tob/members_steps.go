@@ -13,7 +13,7 @@ import (
 //
 //  1. Once the non-voters of the target and a quorum of it keep up, the target becomes the members, in one
 //     step. The other members are leaving.
-//  2. Once the members hold all earlier instances, the leaving processes retire (trap B5, docs/members.md).
+//  2. Once the members hold all earlier instances, the leaving processes retire (trap B5, docs/traps.md).
 
 // Editing is what reconfigurations need from the other parts. Each field may be nil.
 type Editing struct {

@@ -60,7 +60,7 @@ func (o *offering) Returned(log Log, batch register.Value) {
 // offer proposes in the fast round, and reports whether it has.
 //
 // An offer is the only batch that its process has in flight. A later batch could win while an earlier one
-// loses. Its messages would then be out of their clients' order, and skipped (trap Q20, docs/family.md).
+// loses. Its messages would then be out of their clients' order, and skipped (trap Q20, docs/traps.md).
 func (o *offering) offer(log Log) bool {
 	if o.end(log); o.losses >= maxLosses {
 		o.losses = 0

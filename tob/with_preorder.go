@@ -15,7 +15,7 @@ import (
 //	stable messages            after the seal: the rest,       the end     the next epoch
 //	                           and then any messages
 //
-// A stable message must be delivered, and never skipped (trap Q32, docs/family.md). So the table of clients
+// A stable message must be delivered, and never skipped (trap Q32, docs/traps.md). So the table of clients
 // is asked before Parts.Stable, and forgets clients only at the end of an epoch.
 //
 // One instance is open at a time, because a later one could win while an earlier one loses.

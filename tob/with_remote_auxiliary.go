@@ -21,7 +21,7 @@ import (
 //
 // The copies are silent below the floor, and the admission window begins there. That needs no fsync: after a
 // crash, the copies answer again with all that they have promised. The floor is stored only before copies are
-// dropped (trap Q14, docs/family.md), and with new configurations.
+// dropped (trap Q14, docs/traps.md), and with new configurations.
 
 // auxiliary is the state of an auxiliary. It is zero at other remote processes.
 type auxiliary struct {

@@ -12,7 +12,7 @@ import (
 // majority of the keepers has taken a checkpoint beyond the instance. One of these is correct.
 //
 // The Checkpoint of a remote process is that floor alone. It is durable before any copy goes, and the
-// registers are silent below it for ever (trap Q14, docs/family.md). Heartbeats report it as
+// registers are silent below it for ever (trap Q14, docs/traps.md). Heartbeats report it as
 // Progress.Stable, so that learners keep the history that an ASK may need.
 
 // RemoteAhead is the Limits.Ahead of an acceptor that keeps no history. It spans two of the longest

@@ -65,7 +65,7 @@ func (r *Learner) Receive(from process.ID, m Vote) (accepted bool) {
 		return true
 	}
 	t.votes[s] = m
-	// Votes for the same value in other rounds do not count (trap Q4, docs/family.md).
+	// Votes for the same value in other rounds do not count (trap Q4, docs/traps.md).
 	p := r.Poll(l, m.Round)
 	if p.Quorums.Enough(phase(m.Round), p.Acceptors, p.Voters(m.Round, m.Value)) {
 		t.votes, t.decided = nil, true

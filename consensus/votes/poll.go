@@ -51,7 +51,7 @@ func (p Poll) Choosable(k register.Round, v register.Value) bool {
 //
 // Only the highest round k counts. At most one of its values is choosable, because a read quorum and any two
 // fast quorums have a common acceptor. If none is, a single value of k may still be chosen in a lower round
-// (trap Q3, docs/family.md). Several values show that no lower round binds. The least value suits both cases,
+// (trap Q3, docs/traps.md). Several values show that no lower round binds. The least value suits both cases,
 // and all processes with the same reports pick alike.
 func (p Poll) Choose() register.Value {
 	k, values := p.Highest()

@@ -16,7 +16,7 @@ type Vote struct {
 	// an ackREAD of that round.
 	Promised register.Round
 	// Value is left out if the round is classic and the receiver is an acceptor, which gets the WRITE. In a
-	// fast round the receiver's copy may hold another value (trap Q31, docs/family.md).
+	// fast round the receiver's copy may hold another value (trap Q31, docs/traps.md).
 	Value register.Value
 }
 

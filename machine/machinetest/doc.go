@@ -25,7 +25,7 @@
 //
 // # Layers
 //
-//	script    the traps A2, A3, A7, A8 and A9 (docs/machines.md), a process that stays down, and one
+//	script    the traps A2, A3, A7, A8 and A9 (docs/traps.md), a process that stays down, and one
 //	          that comes back beside a liar
 //	seeds     random runs
 //	hygiene   one run, twice

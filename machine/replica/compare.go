@@ -11,7 +11,7 @@ import (
 )
 
 // Each sum covers all earlier results, so two replicas that differ once differ for ever. A REPORT shows that
-// they differ, and SUMS shows the first command (trap A8, docs/machines.md).
+// they differ, and SUMS shows the first command (trap A8, docs/traps.md).
 
 // DiffersError says that the machine of a process has returned other results than those of its peers.
 type DiffersError struct {

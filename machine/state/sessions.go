@@ -12,7 +12,7 @@ import (
 )
 
 // Limits bound the sessions. They must be the same at all replicas and at all times, or a retried command has
-// a result at one replica and none at another (trap A7, docs/machines.md).
+// a result at one replica and none at another (trap A7, docs/traps.md).
 type Limits struct {
 	// Sessions is how many sessions are kept. One more evicts the least recently used one.
 	Sessions int

@@ -45,7 +45,7 @@ func (c *Card) Read(region int, offset uint64, into []byte, done func()) {
 	}
 }
 
-// Write is process.Memory. It loads the permission after the bytes are stored: trap D2 (docs/memory.md).
+// Write is process.Memory. It loads the permission after the bytes are stored: trap D2 (docs/traps.md).
 func (c *Card) Write(region int, offset uint64, data []byte, _ uint64, done func(permission uint64)) {
 	if s := c.set.segments[region]; s != nil {
 		if to := s.Bytes(aligned(offset, data)); len(data) == 8 {

@@ -19,7 +19,7 @@
 //	generalized   the same keys at p1 to p3 of that engine, and a backup
 //	byzantine, byzantine+fall   1, 2 and 4 after "paxon cluster --liar 3", with their keys
 //
-// Most processes were killed. docs/design.md lists the formats, and the fixtures of other packages.
+// Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes
 // be upgraded one after the other. testdata/tags.txt has the tag of every message. With the build tag

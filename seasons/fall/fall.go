@@ -56,7 +56,7 @@ func (c *instances) At(l register.Instance) consensus.Consensus {
 
 // Permitted reports whether this process may propose in round 0 of instance l. Only the instance one of
 // its own windows before it can permit that. Otherwise two could, after a change of the window (trap B4,
-// docs/members.md).
+// docs/traps.md).
 func (c *instances) Permitted(l register.Instance) bool {
 	by, permitted := c.permitted[l]
 	return permitted && by+c.window(l) == l

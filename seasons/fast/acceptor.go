@@ -32,7 +32,7 @@ func (a *acceptor) onOffer(m Offer) {
 }
 
 // onVote is the uncoordinated recovery. The value that the acceptor picks is a vote, and not yet a decision
-// (trap Q16, docs/family.md).
+// (trap Q16, docs/traps.md).
 func (a *acceptor) onVote(m votes.Vote, chosen bool) {
 	if chosen || m.Round != OfferRound() {
 		return

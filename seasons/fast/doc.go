@@ -34,7 +34,7 @@
 // # Departures from Fast Paxos
 //
 //   - Offers go into the lowest round only, which needs no phase 1. So a new leader sends ANY at once, for
-//     all instances. No READ names a fast round, which rules out trap Q30 (docs/family.md).
+//     all instances. No READ names a fast round, which rules out trap Q30 (docs/traps.md).
 //   - ANY goes to clients too. They forward to the leader while the fast round is closed.
 //   - An OFFER is sent once. Heartbeats tell the leader that the instance has begun, so it is decided.
 //   - A batch that loses is offered again. After two losses its process forwards for a while (tob.Offers).

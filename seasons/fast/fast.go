@@ -45,7 +45,7 @@ type Rules struct {
 }
 
 // DefaultRules are the rules of Season. An acceptor waits for all acceptors that it trusts. With the first
-// read quorum instead, acceptors would see different votes and collide again (trap Q19, docs/family.md).
+// read quorum instead, acceptors would see different votes and collide again (trap Q19, docs/traps.md).
 func DefaultRules() Rules {
 	return Rules{votes.Poll.Choose, func(first votes.Poll, up []process.ID) bool {
 		return !slices.ContainsFunc(up, func(a process.ID) bool { return first.Votes[a].Round.IsZero() })

@@ -10,7 +10,7 @@ import (
 func OfferRound() register.Round { return register.Round{Incarnation: 1} }
 
 // RecoveryRound is the round in which acceptors recover by themselves. They may pick different values, so it
-// is fast (trap Q16, docs/family.md).
+// is fast (trap Q16, docs/traps.md).
 func RecoveryRound() register.Round { return register.Round{Incarnation: 2} }
 
 // Message is a message of this season, other than VOTE.

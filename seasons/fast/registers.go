@@ -16,7 +16,7 @@ type registers struct {
 }
 
 // read is a read in flight, with the last vote of each acceptor that has answered. Equal votes of two
-// acceptors count twice (trap Q2, docs/family.md).
+// acceptors count twice (trap Q2, docs/traps.md).
 type read struct {
 	round   register.Round
 	reports map[process.ID]votes.Vote

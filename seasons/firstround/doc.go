@@ -6,7 +6,7 @@
 //
 // The lowest round has number 0. It belongs to the first incarnation of the first proposer, which Ω elects
 // in a new cluster. A later incarnation does not know the values that the first has written, so it must
-// read: trap Q12 (docs/family.md).
+// read: trap Q12 (docs/traps.md).
 //
 // The proposer uses the round once in each instance, until one of these writes aborts. With season multi,
 // its first READALL follows then. Fall itself gives round 0 away from instance W + 1 on, to any process. So

@@ -85,7 +85,7 @@ func (a *acceptor) promise(b Ballot) {
 
 func (a *acceptor) mayBegin(b Ballot) bool { return !b.Less(a.promised) && a.begun.Less(b) }
 
-// begin leaves all lower ballots (trap Q25, docs/family.md). The offers that h lacks are appended anew.
+// begin leaves all lower ballots (trap Q25, docs/traps.md). The offers that h lacks are appended anew.
 func (a *acceptor) begin(b Ballot, h *History) {
 	a.promise(b)
 	a.begun, a.vote = b, h

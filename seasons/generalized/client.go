@@ -7,7 +7,7 @@ import (
 
 // client offers the messages that are broadcast at its process to all acceptors. Each command is behind its
 // predecessor in the stream, unless that one is delivered. So acceptors keep the order of each client
-// without a table of clients (trap Q32, docs/family.md).
+// without a table of clients (trap Q32, docs/traps.md).
 type client struct {
 	*cluster
 	epoch   register.Instance

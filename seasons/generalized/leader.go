@@ -97,7 +97,7 @@ func (l *leader) next(trusted []process.ID) Ballot {
 	return b
 }
 
-// prepare is phase 1a. Votes cannot replace it, because acceptors go on appending (trap Q24, docs/family.md).
+// prepare is phase 1a. Votes cannot replace it, because acceptors go on appending (trap Q24, docs/traps.md).
 func (l *leader) prepare(b Ballot) {
 	l.heard, l.attempt = b, attempt{ballot: b, promises: map[process.ID]Promise{}}
 	l.ask(Read{b})

@@ -7,7 +7,7 @@ import (
 )
 
 // Rules are the decisions that safety rests on, as pure functions. Config.Rules has the sound ones. The
-// traps are those of docs/family.md.
+// traps are those of docs/traps.md.
 type Rules struct {
 	// Conflict is the symmetric relation of the histories.
 	Conflict func(a, b Command) bool

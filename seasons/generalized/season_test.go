@@ -107,7 +107,7 @@ func TestClassicQuorum(t *testing.T) {
 }
 
 // TestFullTable makes the first messages of three clients stable while the table has room for one. A table
-// that forgets a client at once would skip the third (trap Q32, docs/family.md).
+// that forgets a client at once would skip the third (trap Q32, docs/traps.md).
 func TestFullTable(t *testing.T) {
 	o := seasons.DefaultOptions()
 	o.Limits.Clients = 1

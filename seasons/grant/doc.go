@@ -29,7 +29,7 @@
 // A store that comes too late may still land. It replaces only a block of its own writer, and its round has
 // read before it. So it is like any other write that reaches a minority.
 //
-// docs/memory.md has the traps D1 to D4, in which one of these steps is missing.
+// docs/traps.md has the traps D1 to D4, in which one of these steps is missing.
 //
 // # Properties
 //

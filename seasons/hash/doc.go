@@ -26,7 +26,7 @@
 //
 // # Departures from the usual description
 //
-// They all belong to trap Q11 (docs/family.md).
+// They all belong to trap Q11 (docs/traps.md).
 //
 //   - One holder in the quorum is not enough. If it failed for good, no process could finish the instance.
 //   - A reader never fetches the value of a hash. That value may be lost: its proposer may have crashed

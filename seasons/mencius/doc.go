@@ -42,7 +42,7 @@
 //
 // # Departures from the paper
 //
-// The traps are those of docs/family.md.
+// The traps are those of docs/traps.md.
 //
 //   - A SKIP names its range. The paper infers it from other messages, on links that keep their order
 //     (traps M2 and M3).

@@ -10,7 +10,7 @@ import (
 )
 
 // SendValues adds the value to each DECISION for an acceptor that Ask has spared. Without it, that process
-// would pull every instance after two heartbeats: trap Q9 (docs/family.md).
+// would pull every instance after two heartbeats: trap Q9 (docs/traps.md).
 func SendValues(regular seasons.Variant) seasons.Variant {
 	v := regular
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {

@@ -3,7 +3,7 @@
 //
 // The leader streams entries into its ring, and raises a counter. The others copy them into their rings, and
 // raise theirs. Each process computes by itself what a majority holds, and that is decided. Counters only
-// grow, so a late or repeated read does no harm. docs/memory.md is the manual, and has the traps.
+// grow, so a late or repeated read does no harm. docs/memory.md is the manual.
 //
 //	Implements   Log, by New; Season, which decides the instances of a variant in a Log
 //	Uses         process.Rows; the season also uses a clock, the leader and the history

@@ -10,7 +10,7 @@
 //	TD1 Told   a request for a delivered instance gets the batch of that instance, and causes no fsync
 //
 // The reply comes from the history, never from the copy. The value of a copy may be accepted and not
-// decided: trap Q10 (docs/family.md). A checkpoint erases the copy once the history is durable. An erased
+// decided: trap Q10 (docs/traps.md). A checkpoint erases the copy once the history is durable. An erased
 // copy never answers as an empty one, which would let a second value be decided: trap Q14.
 //
 // Assumptions: none are added. If the reply is lost, or the history is busy or truncated, heartbeats make

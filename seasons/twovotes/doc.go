@@ -19,5 +19,5 @@
 // # Properties
 //
 // TO1 to TO5 of package tob, under the assumptions of the register. A learner delivers only a value that a
-// write quorum holds durably in one round. Trap Q7 (docs/family.md) has the ways to get this wrong.
+// write quorum holds durably in one round. Trap Q7 (docs/traps.md) has the ways to get this wrong.
 package twovotes

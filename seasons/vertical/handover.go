@@ -10,7 +10,7 @@ import (
 
 // handover makes the members of an epoch deliver durably what earlier epochs may have decided. A later
 // leader asks a single member, and takes an empty copy there for an undecided instance. The new leader's own
-// delivery is not enough: that process may fail for good (trap V2, docs/family.md).
+// delivery is not enough: that process may fail for good (trap E2, docs/traps.md).
 type handover struct {
 	net     retransmit.Net[Sync]
 	history tob.History

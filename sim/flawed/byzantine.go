@@ -36,9 +36,6 @@ func ofByzantine() []Composition {
 	return all
 }
 
-// trap cites a trap with its page, because Cheap Paxos has traps of the same numbers.
-func trap(number string) string { return "trap " + number + ", docs/byzantine.md" }
-
 // disagreement is the properties that break when correct processes decide differently.
 func disagreement() []string { return []string{proven.Agreement, sim.TotalOrder} }
 
@@ -47,35 +44,35 @@ func ofRules() []Composition {
 	includes := func(c *proven.Config) { c.Excludes = false }
 	return []Composition{
 		{
-			Flaw:    flaw("learner-f+1", "f + 1 equal ACCEPTEDs decide", trap("C1"), disagreement()),
+			Flaw:    flaw("learner-f+1", "f + 1 equal ACCEPTEDs decide", "trap C1", disagreement()),
 			Variant: proving(func(c *proven.Config) { c.Deciders = c.Liars + 1 }),
 		},
 		{
-			Flaw:    flaw("any-leader", "a view opens on the word of its leader", trap("C2"), disagreement()),
+			Flaw:    flaw("any-leader", "a view opens on the word of its leader", "trap C2", disagreement()),
 			Variant: proving(func(c *proven.Config) { c.Witnesses = 1 }),
 		},
 		{
-			Flaw: flaw("any-certificate", "the vote of the lowest view is forced", trap("C3"),
+			Flaw: flaw("any-certificate", "the vote of the lowest view is forced", "trap C3",
 				disagreement()),
 			Variant: proving(func(c *proven.Config) { c.Choose = lowest }),
 		},
 		{
 			Flaw: flaw("no-verify",
-				"four processes take two steps, and a leader that has lied still counts", trap("C5"),
+				"four processes take two steps, and a leader that has lied still counts", "trap C5",
 				disagreement()),
 			Variant: proving(includes, fall.Season()),
 			Sound:   twoSteps,
 		},
 		{
 			Flaw: flaw("fast-5", "five processes take two steps, and a leader that has lied still counts",
-				trap("C5"), disagreement()),
+				"trap C5", disagreement()),
 			Variant:   proving(includes, fall.Season()),
 			Sound:     twoSteps,
 			Processes: 5,
 		},
 		{
 			Flaw: flaw("fast-6-lone",
-				"a value of the highest view is forced only if n − 3f have voted for it", trap("C6"),
+				"a value of the highest view is forced only if n − 3f have voted for it", "trap C6",
 				disagreement()),
 			Variant: proving(func(c *proven.Config) { c.Choose = ifCommon(c.Quorum - 2*c.Liars) },
 				fall.Season()),
@@ -89,27 +86,27 @@ func ofRules() []Composition {
 func ofProofs() []Composition {
 	return []Composition{
 		{
-			Flaw: flaw("no-proof", "a vote in a VIEWCHANGE counts without its certificate", trap("C2"),
+			Flaw: flaw("no-proof", "a vote in a VIEWCHANGE counts without its certificate", "trap C2",
 				disagreement()),
 			Variant: withoutProofs(),
 		},
 		{
 			Flaw: flaw("certificate-unchecked",
-				"the signatures of a certificate are counted, and not checked", trap("C2"), disagreement()),
+				"the signatures of a certificate are counted, and not checked", "trap C2", disagreement()),
 			Variant: proving(func(c *proven.Config) { c.Signer = anyVerify{c.Signer} }),
 		},
 		{
 			Flaw: flaw("certificate-of-other-instance", "a certificate holds for other instances too",
-				trap("C2"), disagreement()),
+				"trap C2", disagreement()),
 			Variant: proving(func(c *proven.Config) { c.Signer = anyInstance{c.Signer} }),
 		},
 		{
-			Flaw: flaw("late-accept", "a process votes in a view that it has left", trap("C4"),
+			Flaw: flaw("late-accept", "a process votes in a view that it has left", "trap C4",
 				disagreement()),
 			Variant: acceptingLate(),
 		},
 		{
-			Flaw:    flaw("unforced", "an ACCEPTED leaves before the fsync", trap("C4"), disagreement()),
+			Flaw:    flaw("unforced", "an ACCEPTED leaves before the fsync", "trap C4", disagreement()),
 			Variant: proving(func(c *proven.Config) { c.Copies = unforcedCopies{c.Copies} }, fall.Season()),
 			Sound:   twoSteps,
 		},

@@ -34,19 +34,19 @@ func ofCheap() []Composition {
 		Variant: losesFloor(sound), Script: rivalAfterRestart,
 	}, {
 		Flaw: flaw("cheap-unversioned", "a demotion that has lost its epoch is made in the next one",
-			"trap C1", []string{cheap.Succession}),
+			"trap K1", []string{cheap.Succession}),
 		Variant: unversioned(sound), Narrow: apart, Seeds: 1200,
 	}, {
 		Flaw: flaw("cheap-stays-a-member", "the quorum shrinks, and the demoted process still counts in it",
-			"traps C2 and Q8", safety()),
+			"traps K2 and Q8", safety()),
 		Variant:   withAcceptors(sound, staysAMember),
 		Processes: 5, Narrow: apart, Seeds: 1500,
 	}, {
-		Flaw: flaw("cheap-adds-early", "a learner returns as soon as the leader hears it", "trap C3",
+		Flaw: flaw("cheap-adds-early", "a learner returns as soon as the leader hears it", "trap K3",
 			[]string{cheap.Succession}),
 		Variant: addsEarly(sound), Seeds: 200,
 	}, {
-		Flaw: flaw("cheap-never-idle", "a proposer prefers the auxiliaries to main processes", "trap C4",
+		Flaw: flaw("cheap-never-idle", "a proposer prefers the auxiliaries to main processes", "trap K4",
 			[]string{cheap.Idle}),
 		Variant: neverIdle(sound), Seeds: 10,
 	}}

@@ -22,18 +22,18 @@ func ofVertical() []Composition {
 	sound := compose(vertical.Season())
 	lineage, handover := append(safety(), vertical.Lineage), append(safety(), vertical.Handover)
 	all := []Composition{{
-		Flaw:    flaw("vertical-last-only", "a new epoch asks only the epoch before it", "trap V1", lineage),
+		Flaw:    flaw("vertical-last-only", "a new epoch asks only the epoch before it", "trap E1", lineage),
 		Variant: sending(sound, lastOnly), Processes: 4, Seeds: 100,
 	}, {
 		Flaw: flaw("vertical-completes-early", "an epoch is complete before its members have delivered",
-			"trap V2", handover),
+			"trap E2", handover),
 		Variant: sending(sound, func(m vertical.Sync) vertical.Sync {
 			m.Below = 0
 			return m
 		}),
 		Processes: 4, Seeds: 100,
 	}, {
-		Flaw: flaw("vertical-unforced", "a member answers SYNC before its history is fsynced", "trap V3",
+		Flaw: flaw("vertical-unforced", "a member answers SYNC before its history is fsynced", "trap E3",
 			safety()),
 		Variant: onOwn(sound, func(h *seasons.Host, _ *retransmit.Net[vertical.Sync]) {
 			h.History = unforcedHistory{h.History}
@@ -41,13 +41,13 @@ func ofVertical() []Composition {
 		Processes: 2, Seeds: 2000,
 	}, {
 		Flaw: flaw("vertical-master-forgets", "a copy of the master forgets the lineage in a crash",
-			"trap V4", lineage),
+			"trap E4", lineage),
 		Variant: onOwn(sound, func(h *seasons.Host, _ *retransmit.Net[vertical.Master]) {
 			h.Store = altered{h.Store, func(process.Record) process.Record { return vertical.MasterCopy{} }}
 		}),
 		Seeds: 300,
 	}, {
-		Flaw: flaw("vertical-one-missing", "a write commits without the last member", "trap V5", safety()),
+		Flaw: flaw("vertical-one-missing", "a write commits without the last member", "trap E5", safety()),
 		Variant: vertical.Season().Apply(configured(seasons.Paxos(), func(_ process.ID, c *register.Config) {
 			enough := c.Enough
 			c.Enough = func(reading bool, all, acked []process.ID) bool {
@@ -56,12 +56,12 @@ func ofVertical() []Composition {
 		})),
 		Seeds: 300,
 	}, {
-		Flaw: flaw("vertical-never-replaces", "a leader waits for a failed member for ever", "trap V6",
+		Flaw: flaw("vertical-never-replaces", "a leader waits for a failed member for ever", "trap E6",
 			[]string{sim.Termination, sim.Agreement}),
 		Variant: neverReplaces(sound), Seeds: 100,
 	}, {
 		Flaw: flaw("vertical-refers-the-spare", "a spare process gets a DECISION without the value",
-			"trap V7", []string{spare.UsableDecision}),
+			"trap E7", []string{spare.UsableDecision}),
 		Variant: spare.Watch(onBroadcast(sound, func(_ *seasons.Host, parts *tob.Parts) {
 			parts.Net = rewritten[tob.Message]{parts.Net, byReference}
 		})),

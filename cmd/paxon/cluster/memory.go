@@ -48,7 +48,7 @@ func exists(path string) bool {
 }
 
 // shareMemory returns the directory of the segments, which is empty for a cluster without any. It formats
-// them only before the first start: new segments under old processes are trap D4 (docs/memory.md).
+// them only before the first start: new segments under old processes are trap D4 (docs/traps.md).
 func (l *Local) shareMemory(variant seasons.Variant) (string, error) {
 	c := node.Config{
 		Cluster: l.name, Process: 1, Memory: filepath.Join(l.dir, memoryName),

@@ -52,33 +52,17 @@ func printMarkdown(w io.Writer, b killboard.Board) error {
 
 const introduction = `# The kill board
 
-Written by ` + "`paxon killboard --markdown`" + `; a test compares the names with what there is.
-
-The rows are parts and compositions that are broken on purpose. The parts are in the galleries of the
-conformance suites (` + "`register/registertest/broken`" + ` and so on), the compositions in
-` + "`sim/flawed`" + `. *From* names a trap, or a bug that others have had. The columns behind it are the
-checkers.
+This page is for a reader who wants evidence that Paxon's checkers find bugs. Each row is a part or a
+composition that is broken on purpose. *From* names its [trap](traps.md), or a bug of another system.
+Each later column is a checker. [Verification](verification.md#the-kill-board) explains the checkers and
+the names of the properties. ` + "`paxon killboard --markdown`" + ` writes this page.
 
 | cell | meaning |
 | --- | --- |
-| WC 14 | the checker found that property WC is violated, at the 14th script, schedule, seed, crash or state |
+| WC 14 | the checker found a violation of property WC, at its 14th script, schedule, seed, crash or state |
 | (WC 14) | the same, but the part is not known to break this property, so it does not count |
-| · | nothing was found |
-| | the checker cannot be applied |
-
-The letters name properties, which the doc.go of each part defines. The most frequent ones:
-
-- WC: later reads return the value that was written.
-- RWC: after an operation has committed, none with a lower round that begins later commits.
-- RWA: an operation aborts only if there was a higher round.
-- CA: no two processes decide differently.
-- TO1: a message that was broadcast is delivered.
-
-*Script* to *progress* are layers of the suites: fixed scenarios, all schedules of small settings, random
-runs, crashes at each fsync, and hygiene. Hygiene is, for example, that a seed gives the same run twice.
-*Progress* finds events that must happen in the end, and did not in a script. *Sim* does random runs of a
-whole composition with the part in it. *Explore* visits all states of a composition's consensus, of
-CASPaxos, of reads, of a replicated machine, of a change of members or beside a liar, within small bounds.
+| · | the checker found nothing |
+| | the checker does not apply |
 `
 
 // cell is a verdict in a few letters.

@@ -9,7 +9,7 @@
 // group, which becomes one command. So only processes conflict, and the clients of one process never do.
 //
 // All steps of a request are in one command, or the later ones wait until the earlier ones are applied. A
-// retry therefore never lets a step overtake another (trap A6).
+// retry therefore never lets a step overtake another (trap A6, docs/traps.md).
 //
 // # Claims
 //
