@@ -62,6 +62,13 @@ func (l *load) count() int64 {
 	return l.counted
 }
 
+// cut ends a window of the timeline.
+func (l *load) cut() Window {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.timeline.cut(time.Since(l.begun) - l.from)
+}
+
 // end ends the measurement, once a message was both submitted and answered in it (B2). Earlier messages may
 // have had all their packets and fsyncs before it began.
 func (l *load) end(ctx context.Context) error {
@@ -86,6 +93,7 @@ type loadResult struct {
 	Latency  [][2]int64    `json:"latency"` // See PackHistogram.
 	Lateness [][2]int64    `json:"lateness,omitempty"`
 	Slices   []slice       `json:"slices,omitempty"`
+	Counts   []int64       `json:"counts,omitempty"` // Instead of Slices.
 	Gap      Gap           `json:"gap"`
 }
 
@@ -106,5 +114,6 @@ func (l *load) result() (loadResult, error) {
 	}
 	r.Latency = PackHistogram(l.latency)
 	r.Slices, r.Gap = l.timeline.finish(l.to - l.from)
+	r.Counts = l.timeline.counts
 	return r, nil
 }

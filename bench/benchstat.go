@@ -36,6 +36,9 @@ func (r Report) Benchstat(w io.Writer) error {
 // benchmark returns the name of a setting as a Go benchmark.
 func (s Setting) benchmark(cores int) string {
 	who := s.who()
+	if s.Fault != "" {
+		who += "/fault=" + string(s.Fault)
+	}
 	if s.TLS {
 		who += "/tls=on"
 	}

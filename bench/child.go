@@ -56,16 +56,17 @@ const maxLine = 64 << 20
 
 // child is what requests are about.
 type child struct {
-	ctx     context.Context // Its cause is the end of requests, or the first failure.
-	fail    context.CancelCauseFunc
-	catalog *catalog.Catalog
-	systems []System // Beside Paxon.
-	setting Setting
-	opened  *openRequest // Nil before.
-	members []*member
-	loads   errgroup.Group
-	lie     atomic.Value  // See turncoat.
-	profile *bytes.Buffer // Nil while there is none.
+	ctx        context.Context // Its cause is the end of requests, or the first failure.
+	fail       context.CancelCauseFunc
+	catalog    *catalog.Catalog
+	systems    []System // Beside Paxon.
+	setting    Setting
+	opened     *openRequest // Nil before.
+	members    []*member
+	loads      errgroup.Group
+	lie        atomic.Value   // See turncoat.
+	profile    *bytes.Buffer  // Nil while there is none.
+	terminated chan os.Signal // Gets SIGTERM, if the setting has a fault.
 }
 
 var errOver = errors.New("there are no more requests")
@@ -73,7 +74,7 @@ var errOver = errors.New("there are no more requests")
 // serve carries out requests until there are no more, and closes everything.
 func serve(r io.Reader, w io.Writer, of *catalog.Catalog, systems []System) error {
 	ctx, fail := context.WithCancelCause(context.Background())
-	c := &child{ctx: ctx, fail: fail, catalog: of, systems: systems}
+	c := &child{ctx: ctx, fail: fail, catalog: of, systems: systems, terminated: make(chan os.Signal, 1)}
 	requests := make(chan request)
 	go func() { fail(readRequests(ctx, r, of, requests)) }()
 	encoder := json.NewEncoder(w)
@@ -88,6 +89,8 @@ func serve(r io.Reader, w io.Writer, of *catalog.Catalog, systems []System) erro
 			if err := encoder.Encode(answer); err != nil {
 				fail(err)
 			}
+		case <-c.terminated:
+			return errors.Join(c.resign(), c.close())
 		case <-ctx.Done():
 			err := context.Cause(ctx)
 			if errors.Is(err, errOver) {
@@ -127,6 +130,9 @@ func (c *child) do(asked request) (reply, error) {
 	case doReserve:
 		addresses, err := ports.FreeAt(asked.Host, asked.Count)
 		return reply{Addresses: addresses}, err
+	case doSpin:
+		go c.spin()
+		return reply{}, nil
 	case doRemove:
 		return reply{}, os.RemoveAll(asked.Dir)
 	}
@@ -149,6 +155,10 @@ func (c *child) do(asked request) (reply, error) {
 		return reply{}, nil
 	case doCount:
 		return c.count()
+	case doCut:
+		return c.cut(asked.Answered)
+	case doLeave:
+		return reply{}, c.leave()
 	case doEnd:
 		return c.end()
 	case doStop:
@@ -188,6 +198,14 @@ func (c *child) open(o *openRequest) (r reply, err error) {
 	if err := c.openMembers(system, o); err != nil {
 		return r, err
 	}
+	if c.setting.Fault != "" {
+		s, err := c.survivor()
+		if err != nil {
+			return r, err
+		}
+		r.Forwards = s.Forwards()
+		signal.Notify(c.terminated, syscall.SIGTERM)
+	}
 	for _, m := range c.members {
 		r.Opened = append(r.Opened, m.opened)
 		if m.gate != nil {
@@ -212,6 +230,10 @@ func (c *child) leaders() (r reply, err error) {
 			return r, err
 		}
 		r.Leaders[i] = idOf(leader)
+		r.Takeovers += int(m.takeovers.count.Load())
+		if m.applied != nil {
+			r.Applied += m.applied.Count()
+		}
 	}
 	return r, nil
 }

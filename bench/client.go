@@ -2,7 +2,6 @@ package bench
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -11,21 +10,23 @@ import (
 	"net"
 	"slices"
 	"sync"
-	"time"
+	"sync/atomic"
 
 	"paxon/process"
 )
 
 // client is a Member for a load in a process without members. It submits messages through the gates of the
-// real ones: to one member, or to the leader. If that member crashes or refuses messages, the client finds
-// the leader, and sends all messages again that have no answer.
+// real ones. If its member crashes or refuses messages, the client moves as its manner says, and sends all
+// messages again that have no answer.
 type client struct {
+	manner
 	gates []string // By ID − 1.
 	size  int
 
 	ctx    context.Context
 	stop   context.CancelFunc
 	serves sync.WaitGroup
+	heard  atomic.Uint64 // How many answers have come.
 
 	mu       sync.Mutex
 	to       process.ID
@@ -36,8 +37,9 @@ type client struct {
 }
 
 // newClient connects to a member.
-func newClient(ctx context.Context, gates []string, to process.ID, size, outstanding int) (*client, error) {
-	c := &client{gates: gates, size: size, to: to, inFlight: make([]*Message, outstanding)}
+func newClient(ctx context.Context, gates []string, to process.ID, s Setting, m manner) (*client, error) {
+	c := &client{manner: m, gates: gates, size: s.Size, to: to}
+	c.inFlight = make([]*Message, s.mostOutstanding())
 	for i := range c.inFlight {
 		c.numbers = append(c.numbers, uint32(len(c.inFlight)-1-i))
 	}
@@ -107,13 +109,18 @@ func (c *client) send(messages []*Message) {
 	_, _ = c.conn.Write(c.frame) // The reader of the connection meets the same error.
 }
 
-// follow hears answers. After each end of the connection it goes to the leader.
+// follow hears answers. After each end of the connection the client moves.
 func (c *client) follow() {
 	for c.ctx.Err() == nil {
 		c.mu.Lock()
-		conn := c.conn
+		conn, member := c.conn, memberOf(c.to)
 		c.mu.Unlock()
+		watching, stop := context.WithCancel(c.ctx)
+		if c.patience > 0 {
+			c.serves.Go(func() { c.watch(watching, conn, member) })
+		}
 		_ = c.hear(conn) // Whatever it is, the messages in flight have no answer.
+		stop()
 		_ = conn.Close()
 		c.mu.Lock()
 		c.conn = nil
@@ -126,17 +133,24 @@ func (c *client) follow() {
 
 var errRefused = errors.New("the member refused messages")
 
-// hear takes answers until the connection ends or messages are refused.
+// hear takes answers until the connection ends, or until messages are refused and the client does not stay.
 func (c *client) hear(conn net.Conn) error {
 	in := bufio.NewReaderSize(conn, gateBuffer)
-	var done []*Message
+	var done, refused []*Message
 	var numbers []byte
 	for {
+		if len(refused) > 0 && in.Buffered() == 0 {
+			Pause(retryTime)
+			c.mu.Lock()
+			c.send(refused)
+			c.mu.Unlock()
+			refused = refused[:0]
+		}
 		state, count, err := readAnswer(in)
 		if err != nil {
 			return err
 		}
-		if state != gateDone {
+		if state != gateDone && !c.stays {
 			return errRefused
 		}
 		numbers = slices.Grow(numbers[:0], 4*count)[:4*count]
@@ -147,12 +161,17 @@ func (c *client) hear(conn net.Conn) error {
 		c.mu.Lock()
 		for i := range count {
 			number := binary.LittleEndian.Uint32(numbers[4*i:])
-			if m := c.inFlight[number]; m != nil {
+			switch m := c.inFlight[number]; {
+			case m == nil:
+			case state != gateDone:
+				refused = append(refused, m)
+			default:
 				done = append(done, m)
 				c.inFlight[number], c.numbers = nil, append(c.numbers, number)
 			}
 		}
 		c.mu.Unlock()
+		c.heard.Add(1)
 		Finish(done, nil)
 	}
 }
@@ -163,60 +182,4 @@ func readAnswer(in io.Reader) (state, count int, err error) {
 		err = fmt.Errorf("an answer to %d messages: expected at most %d", count, MaxOutstanding)
 	}
 	return state, count, err
-}
-
-// move connects to the member that leads, and sends it all messages that have no answer. It returns false if
-// the client was closed first.
-func (c *client) move() bool {
-	for {
-		for i := range c.gates {
-			conn := c.askLeader(c.gates[i])
-			if conn == nil {
-				continue
-			}
-			c.mu.Lock()
-			c.conn, c.to = conn, idOf(i)
-			var again []*Message
-			for _, m := range c.inFlight {
-				if m != nil {
-					again = append(again, m)
-				}
-			}
-			slices.SortFunc(again, func(a, b *Message) int {
-				return cmp.Compare(numberIn(a.Payload), numberIn(b.Payload))
-			})
-			c.send(again)
-			c.mu.Unlock()
-			return true
-		}
-		select {
-		case <-time.After(askAgain):
-		case <-c.ctx.Done():
-			return false
-		}
-	}
-}
-
-// leaderTime is how long a gate may take to say whether its member leads.
-const leaderTime = 5 * time.Second
-
-// askLeader returns a connection to a gate if its member leads, and nil otherwise.
-func (c *client) askLeader(gate string) net.Conn {
-	ctx, cancel := context.WithTimeout(c.ctx, leaderTime)
-	defer cancel()
-	conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", gate)
-	if err != nil {
-		return nil
-	}
-	stop := context.AfterFunc(ctx, func() { _ = conn.Close() })
-	_, err = conn.Write(appendHead(nil, 0, gateLeader))
-	state := gateFollows
-	if err == nil {
-		state, _, err = readAnswer(conn)
-	}
-	if !stop() || err != nil || state != gateLeads {
-		_ = conn.Close()
-		return nil
-	}
-	return conn
 }

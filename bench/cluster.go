@@ -28,6 +28,8 @@ type cluster struct {
 	client   *remote   // The load, if it has a process of its own. Otherwise nil.
 	links    *links.Links
 	leads    process.ID
+	forwards bool        // Under a fault: followers take messages.
+	changes  int         // How often a member has taken over, as far as takeovers has asked.
 	opened   openRequest // The part that all children have in common.
 }
 
@@ -61,6 +63,20 @@ func (c *cluster) start(dir string) error {
 	}
 	var err error
 	c.client, err = startRemote(r.program(r.LoadFrom, false), r.LoadFrom, nil)
+	return err
+}
+
+// restart starts a member again that has ended, with its addresses and its directory.
+func (c *cluster) restart(ctx context.Context, member int) error {
+	ended := c.children[member]
+	r, err := startRemote(c.run.program(ended.machine, c.setting.System != ""), ended.machine, ended.nodes)
+	if err != nil {
+		return err
+	}
+	r.dir, c.children[member] = ended.dir, r
+	open := c.opened
+	open.Nodes, open.Dir, open.Again = r.nodes, r.dir, true
+	_, err = askOne(ctx, "a restart", r, request{Do: doOpen, Open: &open})
 	return err
 }
 
@@ -144,19 +160,24 @@ func (c *cluster) agreed(ctx context.Context) (process.ID, error) {
 	if err != nil {
 		return 0, err
 	}
+	return commonLeader(replies), nil
+}
+
+// commonLeader is the leader in all replies to doLeader, 0 if they differ.
+func commonLeader(replies []reply) process.ID {
 	leader := replies[0].Leaders[0]
 	for _, r := range replies {
 		for _, other := range r.Leaders {
 			if other != leader {
-				return 0, nil
+				return 0
 			}
 		}
 	}
-	return leader, nil
+	return leader
 }
 
 // steady is how long all processes must have the same leader before a load begins. While they start, the
-// first to lead may not stay.
+// first to lead may not stay. A fault finds its leader later, so it does not wait.
 const steady = 500 * time.Millisecond
 
 // leader waits until all processes have the same leader, and have had it for a while.
@@ -173,7 +194,7 @@ func (c *cluster) leader(ctx context.Context) (process.ID, error) {
 		if now != leader {
 			leader, since = now, time.Now()
 		}
-		if leader != 0 && time.Since(since) >= steady {
+		if leader != 0 && (time.Since(since) >= steady || c.setting.Fault != "") {
 			return leader, nil
 		}
 		if err := wait.For(ctx, lookAgain); err != nil {

@@ -30,6 +30,7 @@ type Conditions struct {
 	WarmUp   float64 `json:"warmUpSeconds"`
 	Duration float64 `json:"durationSeconds"`
 	Repeat   int     `json:"repetitions"`
+	Busy     int     `json:"busyPrograms,omitempty"`
 	Quiet
 	*Others
 }
@@ -45,16 +46,26 @@ type Others struct {
 
 // delays is the range of the round trips in words, and nothing without delays.
 func (c Conditions) delays() string {
-	if c.Others == nil || len(c.RoundTrips) == 0 {
+	least, most := c.roundTrips()
+	if math.IsInf(least, 1) {
 		return ""
 	}
-	least, most := math.Inf(1), 0.
+	return fmt.Sprintf("round trips %g to %g ms", least, most)
+}
+
+// roundTrips returns the shortest and the longest round trip in milliseconds. Without delays they are
+// infinite and 0.
+func (c Conditions) roundTrips() (least, most float64) {
+	least = math.Inf(1)
+	if c.Others == nil {
+		return least, 0
+	}
 	for i, row := range c.RoundTrips {
 		for _, ms := range row[:i] {
 			least, most = min(least, ms), max(most, ms)
 		}
 	}
-	return fmt.Sprintf("round trips %g to %g ms", least, most)
+	return least, most
 }
 
 const unknown = "unknown"
@@ -63,7 +74,7 @@ const unknown = "unknown"
 func conditionsOf(c Config) Conditions {
 	return Conditions{
 		Host:   HostOf(c.Dir),
-		WarmUp: c.WarmUp.Seconds(), Duration: c.Duration.Seconds(), Repeat: c.Repeat,
+		WarmUp: c.WarmUp.Seconds(), Duration: c.Duration.Seconds(), Repeat: c.Repeat, Busy: c.Busy,
 		Quiet: Quiet{LoadAverage: firstNumber(read("/proc/loadavg"))},
 	}
 }

@@ -32,7 +32,7 @@ type Config struct {
 	// ServeChildOf if IsChild returns true. By default it is Program.
 	Peers []string
 	// Prepare keeps as much of the history as the drivers of other systems do, and makes the files of the log
-	// before the load. Run sets it if a Setting has another system.
+	// before the load. Run sets it if a Setting has another system, and no Fault.
 	Prepare bool
 	// RoundTrip puts delays between the processes, and between the load and the others: it returns the round
 	// trip between two places, from 0. The process with ID n is in place n − 1. Nil is for no delays.
@@ -47,6 +47,11 @@ type Config struct {
 	LoadFrom Machine
 	// Kill crashes a process during each measurement, and sets Client.
 	Kill *Kill
+	// Busy is how many other programs keep a core busy each, for settings with a Fault.
+	Busy int
+	// Aftermath is how long the load goes on at least after KillNow, Freeze and Drop, in the first round.
+	// It gives all systems equally long timelines for the picture, and changes no figure of an Outage.
+	Aftermath time.Duration
 	// Lie makes the leader lie during each measurement.
 	Lie *Lie
 	// Messages is how many messages are measured instead of Duration, 0 for none. Then Repetition.Long is
@@ -55,7 +60,7 @@ type Config struct {
 	// Timeline is the width of the slices of Repetition.Timeline, 0 for none.
 	Timeline time.Duration
 	// Suspicion is how long a leader may be silent before it is suspected, in all systems. 0 is for a second,
-	// and for ten of the longest round trips if that is more.
+	// and for ten of the longest round trips if that is more. With a Fault, 0 is for each system's default.
 	Suspicion time.Duration
 	// Catalog has the variants; nil means those of Paxon. If Program has seasons of its own, it must have
 	// the same catalog, and call ServeChildIn with it.
@@ -112,7 +117,7 @@ func (c Config) Check() error {
 	case c.Suspicion < 0 || c.Suspicion > 0 && c.Suspicion < leastSuspicion:
 		return wrong("suspicion", c.Suspicion, fmt.Sprintf("at least %v", leastSuspicion))
 	}
-	return cmp.Or(c.checkKill(), c.checkLie())
+	return cmp.Or(c.checkKill(), c.checkLie(), c.checkFaults())
 }
 
 // maxSlices bounds a timeline. With leastSuspicion, a leader sends a heartbeat every 10 ms.
@@ -214,11 +219,13 @@ const (
 )
 
 // options returns the options of the parts for a setting that is complete, given the longest round trip and
-// how long a leader may be silent.
+// how long a leader may be silent, 0 for the default.
 func (s Setting) options(roundTrip, silence time.Duration) seasons.Options {
 	o := seasons.OptionsFor(roundTrip)
-	o.Omega.Interval, o.Omega.Timeout = silence/beatsBeforeSuspicion, silence
-	o.Omega.MaxTimeout = max(o.Omega.MaxTimeout, silence)
+	if silence > 0 {
+		o.Omega.Interval, o.Omega.Timeout = silence/beatsBeforeSuspicion, silence
+		o.Omega.MaxTimeout = max(o.Omega.MaxTimeout, silence)
+	}
 	l := &o.Limits
 	l.Window, l.Batch = s.Window, s.Batch
 	l.Ahead = max(l.Ahead, 2*l.Window)

@@ -16,6 +16,8 @@ type SystemInfo struct {
 	Settings [2]string `json:"settings"`
 	// Direct says why its members cannot reach each other over links with delays. "" says that they can.
 	Direct string `json:"direct,omitempty"`
+	// Faults says that its members are Survivors. Direct does not hold under faults.
+	Faults bool `json:"faults,omitempty"`
 	// Least is the fewest messages in flight with which it can be measured.
 	Least int `json:"leastOutstanding,omitempty"`
 }
@@ -34,7 +36,7 @@ func infoOf(s System) SystemInfo {
 }
 
 // systems asks the program of Config.Peers for the systems that the settings have. The error says which there
-// are. If there are any, Paxon is prepared as they are.
+// are. If there are any, Paxon is prepared as they are, except under faults.
 func (r *run) systems(ctx context.Context) ([]SystemInfo, error) {
 	var wanted []string
 	for _, s := range r.settings {
@@ -45,7 +47,7 @@ func (r *run) systems(ctx context.Context) ([]SystemInfo, error) {
 	if len(wanted) == 0 {
 		return nil, nil
 	}
-	r.Prepare = true
+	r.Prepare = r.Prepare || !r.faulty()
 	all, err := Systems(ctx, r.Peers)
 	if err != nil {
 		return nil, err

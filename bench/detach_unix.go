@@ -18,3 +18,11 @@ func killGroup(c *exec.Cmd) {
 
 // crash ends this process at once, like kill -9.
 func crash() { _ = syscall.Kill(syscall.Getpid(), syscall.SIGKILL) }
+
+// suspend stops a child, or lets it go on.
+func suspend(c *exec.Cmd, suspended bool) error {
+	if suspended {
+		return c.Process.Signal(syscall.SIGSTOP)
+	}
+	return c.Process.Signal(syscall.SIGCONT)
+}

@@ -18,6 +18,7 @@ type dimensions []dimension
 // is always among the first.
 func (r Report) dimensions() (varying, constant dimensions) {
 	for _, d := range []dimension{
+		{name: "fault", of: func(s Setting) string { return s.Fault.title() }},
 		{name: "processes", of: func(s Setting) string { return strconv.Itoa(s.Processes) }},
 		{name: "variant", of: r.title},
 		{name: "fsync", of: Setting.fsync},
@@ -29,6 +30,9 @@ func (r Report) dimensions() (varying, constant dimensions) {
 		{name: "size", of: func(s Setting) string { return byteSize(s.Size) }},
 		{name: "load", of: Setting.Load},
 	} {
+		if d.name == "fault" && !r.faulty() || d.name == "at" && r.faulty() {
+			continue
+		}
 		d.value = d.of(r.Points[0].Setting)
 		same := func(p Point) bool { v := d.of(p.Setting); return v == d.value || v == "" }
 		if d.name != "load" && !slices.ContainsFunc(r.Points, func(p Point) bool { return !same(p) }) {

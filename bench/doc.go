@@ -18,6 +18,7 @@
 //	Machines, LoadFrom   the processes and the load on other machines, by a command such as ssh
 //	Client               the load in a process of its own, which submits messages over TCP
 //	Kill                 a crash during the measurement: Gap is the longest time without an answer
+//	Setting.Fault        a fault of the leader or of all members, with each system's own time-outs: Outage
 //	Lie                  the leader of a Byzantine variant lies during the measurement; Gap as with Kill
 //	Messages             a number of messages instead of a time, and the recovery after it: Long
 //	Timeline             throughput and latency in slices of the time
@@ -42,6 +43,8 @@
 //	                repetitions, not with the number of messages
 //	B7 Light        the load uses its buffers again, and allocates nothing for a message; each process
 //	                reads its deliveries, as an application does, and that is measured too
+//	B8 Fair faults  every system has the same client and the same fault. A gap is compared with the longest
+//	                one in an equally long time before the fault, on the same cluster
 //
 // Their tests:
 //
@@ -52,6 +55,7 @@
 //	B5   TestRunCurves: a message of an earlier repetition would violate B3
 //	B6   TestOpenLoopIsBounded
 //	B7   TestLoadAllocatesNothing
+//	B8   TestWindows, TestRunWithFaults; TestFaults in bench/peers
 //
 // An example. The main function of the program must call ServeChild if IsChild returns true:
 //

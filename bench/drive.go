@@ -68,18 +68,7 @@ func (d Driven) Dir(member int) string {
 }
 
 // Restart starts a killed member again, with its address and its directory.
-func (d Driven) Restart(ctx context.Context, member int) error {
-	c, killed := d.cluster, d.cluster.children[member]
-	r, err := startRemote(c.run.program(killed.machine, c.setting.System != ""), killed.machine, killed.nodes)
-	if err != nil {
-		return err
-	}
-	r.dir, c.children[member] = killed.dir, r
-	open := c.opened
-	open.Nodes, open.Dir, open.Again = r.nodes, r.dir, true
-	_, err = askOne(ctx, "a restart", r, request{Do: doOpen, Open: &open})
-	return err
-}
+func (d Driven) Restart(ctx context.Context, member int) error { return d.cluster.restart(ctx, member) }
 
 // call passes a request on to the member of this process.
 func (c *child) call(asked json.RawMessage) (r reply, err error) {

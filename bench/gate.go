@@ -57,9 +57,9 @@ type gate struct {
 	conns map[net.Conn]bool // Nil once the gate is closed.
 }
 
-// openGate listens at a free port of a host.
-func openGate(member Member, self int, host string) (*gate, error) {
-	listener, err := net.Listen("tcp", net.JoinHostPort(host, "0"))
+// openGate listens at an address.
+func openGate(member Member, self int, address string) (*gate, error) {
+	listener, err := net.Listen("tcp", address)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func (g *gate) keep(conn net.Conn) bool {
 	return true
 }
 
-// close ends all connections.
+// close ends all connections. It may be called again.
 func (g *gate) close() {
 	_ = g.listener.Close() // It was for accepting only.
 	g.mu.Lock()

@@ -63,6 +63,7 @@ func newLoad(member Member, id process.ID, s Setting, index, of int, seed uint64
 	l := &load{
 		member: member, id: id, number: index, wake: make(chan struct{}, 1), latency: NewHistogram(),
 	}
+	l.timeline.plain = s.Fault != ""
 	outstanding := s.Outstanding
 	if s.Rate > 0 {
 		outstanding = openRoom(s.Size)

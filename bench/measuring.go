@@ -21,7 +21,7 @@ func (c *child) load(at []process.ID, seed uint64) error {
 	}
 	if c.opened.Gates != nil {
 		for i, id := range at {
-			to, err := newClient(c.ctx, c.opened.Gates, id, c.setting.Size, c.setting.mostOutstanding())
+			to, err := newClient(c.ctx, c.opened.Gates, id, c.setting, c.manner())
 			if err != nil {
 				return err
 			}
@@ -37,6 +37,14 @@ func (c *child) load(at []process.ID, seed uint64) error {
 		}
 	}
 	return nil
+}
+
+// manner is that of the clients. Without a fault they go to the leader, and wait for it for ever.
+func (c *child) manner() manner {
+	if c.setting.Fault == "" || c.opened.Forwards {
+		return manner{stays: c.opened.Forwards}
+	}
+	return manner{patience: c.opened.patience()}
 }
 
 // broadcasters are the loads that there are.

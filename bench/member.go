@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"time"
@@ -17,11 +18,12 @@ import (
 // member is one member of the cluster in this process, with its load and its gate, if it has them.
 type member struct {
 	Member
-	id      process.ID
-	applied *Sequence
-	opened  time.Duration // How long it took to open.
-	load    *load
-	gate    *gate
+	id        process.ID
+	applied   *Sequence
+	opened    time.Duration // How long it took to open.
+	load      *load
+	gate      *gate
+	takeovers takeovers
 }
 
 // openMembers opens the members of a request at the same time.
@@ -33,17 +35,18 @@ func (c *child) openMembers(system System, o *openRequest) error {
 	defer cancel()
 	all, opening := errgroup.WithContext(opening)
 	for _, id := range o.Nodes {
-		m := &member{id: id}
+		m := &member{id: id, takeovers: takeovers{self: memberOf(id)}}
 		c.members = append(c.members, m)
 		s := Setup{
 			Member: memberOf(id), Addresses: o.Peers, Dir: filepath.Join(o.Dir, id.String()),
 			Fsync: c.setting.Fsync, Outstanding: c.setting.mostOutstanding(),
 			Suspicion: cmp.Or(o.Suspicion, suspicion), child: c,
+			Again: o.Again, Faults: c.setting.Fault != "", Led: m.takeovers.led, Patience: o.patience(),
 		}
 		if reach := o.Reach[id]; reach != nil {
 			s.Addresses = reach
 		}
-		if !o.Again && c.learns(id) {
+		if (!o.Again || s.Faults) && c.learns(id) {
 			m.applied = newSequence(id, c.setting.Size)
 			m.applied.ordered, m.applied.repeats = c.setting.System == "" && !o.Repeats, o.Repeats
 			s.Applied = m.applied
@@ -54,8 +57,11 @@ func (c *child) openMembers(system System, o *openRequest) error {
 				return err
 			}
 			m.opened = time.Since(begun)
-			if o.Gate != "" {
-				m.gate, err = openGate(m.Member, memberOf(id), o.Gate)
+			switch {
+			case len(o.GatesAt) > 0:
+				m.gate, err = openGate(m.Member, s.Member, o.GatesAt[s.Member])
+			case o.Gate != "":
+				m.gate, err = openGate(m.Member, s.Member, net.JoinHostPort(o.Gate, "0"))
 			}
 			return err
 		})

@@ -40,12 +40,16 @@ func (c *cluster) open(ctx context.Context, dir string, again bool) ([]reply, er
 func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open openRequest, err error) {
 	r := c.run
 	open = openRequest{
-		Setting: c.setting, Again: again, Suspicion: r.Suspicion, Repeats: r.Kill != nil,
-		RoundTrip: r.longest(c.setting.Processes), Prepare: r.Prepare, MayLie: r.Lie != nil,
-		Peers: make([]string, c.setting.Processes),
+		Setting: c.setting, Again: again, Suspicion: r.Suspicion, Repeats: r.Kill != nil || r.faulty(),
+		RoundTrip: r.longest(c.setting.Processes), Prepare: r.Prepare && c.setting.Fault != Roll,
+		MayLie: r.Lie != nil, Peers: make([]string, c.setting.Processes),
+	}
+	each := 1
+	if r.faulty() { // A gate keeps its address over a restart.
+		each = 2
 	}
 	reserved, err := c.ask(ctx, "addresses", 0, func(r *remote) request {
-		return request{Do: doReserve, Host: r.machine.host(), Count: len(r.nodes)}
+		return request{Do: doReserve, Host: r.machine.host(), Count: each * len(r.nodes)}
 	})
 	if err != nil {
 		return open, err
@@ -54,6 +58,7 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 		for j, id := range child.nodes {
 			open.Peers[memberOf(id)] = reserved[i].Addresses[j]
 		}
+		open.GatesAt = append(open.GatesAt, reserved[i].Addresses[len(child.nodes):]...)
 	}
 	if open.Credentials, err = makeCredentials(dir, c.setting); err != nil {
 		return open, err
@@ -61,8 +66,11 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 	if open.Memory, err = shareMemory(dir, c.setting, r.Catalog, again); err != nil {
 		return open, err
 	}
-	if open.Disks, err = shareDisks(dir, c.setting, r.Catalog, again); err != nil || r.RoundTrip == nil {
+	if open.Disks, err = shareDisks(dir, c.setting, r.Catalog, again); err != nil {
 		return open, err
+	}
+	if r.RoundTrip == nil && c.setting.Fault != Drop {
+		return open, nil
 	}
 	c.links = links.New()
 	open.Reach = map[process.ID][]string{}
@@ -99,8 +107,12 @@ func (c *cluster) delayed(from int, addresses []string) ([]string, error) {
 		if to == from {
 			continue
 		}
+		var delay time.Duration
+		if c.run.RoundTrip != nil {
+			delay = c.run.RoundTrip(place, to) / 2
+		}
 		var err error
-		if reach[to], err = c.links.Add(from, to, addresses[to], c.run.RoundTrip(place, to)/2); err != nil {
+		if reach[to], err = c.links.Add(from, to, addresses[to], delay); err != nil {
 			return nil, err
 		}
 	}
@@ -121,6 +133,8 @@ func (c *cluster) openClient(ctx context.Context, open openRequest, replies []re
 			return err
 		}
 	}
+	c.forwards = replies[0].Forwards
+	open.Forwards = c.forwards
 	open.Gates, open.Peers, open.Reach, open.Disks, open.Credentials = gates, nil, nil, nil, nil
 	_, err := askOne(ctx, "the load", c.client, request{Do: doOpen, Open: &open})
 	return err

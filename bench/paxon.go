@@ -43,7 +43,11 @@ func (s Setup) Node() (node.Config, error) {
 	if asked.MayLie {
 		variant = corruptible(variant, &s.child.lie)
 	}
-	options := setting.options(asked.RoundTrip, s.Suspicion)
+	silence := s.Suspicion
+	if s.Faults {
+		silence = asked.Suspicion // 0 keeps the default.
+	}
+	options := setting.options(asked.RoundTrip, silence)
 	log := logrus.New()
 	log.SetLevel(logrus.ErrorLevel)
 	config := node.Config{
@@ -69,7 +73,10 @@ func (s Setup) Node() (node.Config, error) {
 		config.Storage.SegmentBytes = preparedSegment
 		config.Storage.Spares, config.Storage.Prepared = preparedFiles, preparedFiles
 	}
-	if s.Applied != nil {
+	if s.Faults {
+		config.LeaderChanged = func(leader process.ID) { s.Led(memberOf(leader)) }
+	}
+	if s.Applied != nil && !s.Again {
 		config.DeliverBatch = func(in register.Instance, batch tob.Scanner) {
 			s.Applied.At(in)
 			for batch.Next() {
@@ -93,16 +100,39 @@ func (paxon) Open(_ context.Context, s Setup) (Member, error) {
 	}
 	m := &paxonMember{node: n, applied: s.Applied}
 	m.running, m.stop = context.WithCancel(context.Background())
+	if s.Again && s.Applied != nil {
+		m.replaying.Go(m.replay)
+	}
 	return m, nil
+}
+
+// replay applies the history and all later messages, in a process that was started again.
+func (m *paxonMember) replay() {
+	var last register.Instance
+	for d, err := range m.node.Deliveries(m.running, tob.Position{}) {
+		if err != nil {
+			if m.running.Err() == nil {
+				m.applied.Fail(err)
+			}
+			return
+		}
+		if d.Position.Instance != last {
+			last = d.Position.Instance
+			m.applied.At(last)
+		}
+		m.applied.Add(d.Payload)
+		m.applied.Show()
+	}
 }
 
 // paxonMember is a process, and an application that takes what it delivers.
 type paxonMember struct {
-	node    *node.Node
-	applied *Sequence
-	batches sync.Pool // Of *paxonBatch.
-	running context.Context
-	stop    context.CancelFunc
+	node      *node.Node
+	applied   *Sequence
+	batches   sync.Pool // Of *paxonBatch.
+	running   context.Context
+	stop      context.CancelFunc
+	replaying sync.WaitGroup
 }
 
 // Leader implements Member.
@@ -172,8 +202,15 @@ func (m *paxonMember) Metered() (forces, wireBytes uint64, err error) {
 	return forces, wireBytes, nil
 }
 
+// Forwards implements Survivor.
+func (*paxonMember) Forwards() bool { return true }
+
+// Resign implements Survivor. Node.Close resigns by itself.
+func (*paxonMember) Resign(context.Context) error { return nil }
+
 // Close implements Member.
 func (m *paxonMember) Close() error {
 	m.stop()
+	m.replaying.Wait()
 	return m.node.Close()
 }

@@ -15,7 +15,11 @@ func (r Report) Plots(dir string) error { return r.Draw(dir, plot.Style{}) }
 // Draw draws the report into an existing directory, with the files of plot.Style.Save for each picture. For
 // each number that differs between the points, it draws the messages a second and the latencies by that
 // number. Each combination of the other settings has a line. If no number differs, each has a bar.
+// Points with faults have one picture, faults, with their timelines side by side.
 func (r Report) Draw(dir string, style plot.Style) error {
+	if r.faulty() {
+		return style.SaveSheet(dir, "faults", r.faultSheet())
+	}
 	all := r.pictures()
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		if err := style.Save(dir, name, all[name]); err != nil {

@@ -32,6 +32,9 @@ func (r Report) JSON(w io.Writer) error {
 // Table writes the report for people. Settings that differ between the points are in the tables, the
 // others below.
 func (r Report) Table(w io.Writer) error {
+	if r.faulty() {
+		return r.faultTable(w)
+	}
 	varying, constant := r.dimensions()
 	speed := newTable(len(varying), append(varying.names(),
 		"messages/s", "MB/s", "p50", "p99", "p99.9", "max", "of the limit")...)

@@ -15,6 +15,7 @@ import (
 //
 //	describe  tell the systems and the machine                 any time
 //	reserve   tell free addresses of the machine               any time
+//	spin      keep a core busy                                 any time
 //	open      run members, or be the client of those elsewhere once
 //	leader    tell which leader each member follows            any time after that
 //	call      pass a request on to the member, a Callee        any time after that
@@ -22,6 +23,8 @@ import (
 //	begin     begin to measure
 //	lie       begin to lie                                     if it was opened for that
 //	count     tell how much was measured until now
+//	cut       end a window of the client, and begin the next
+//	leave     make the client go to another member
 //	end       end to measure
 //	stop      end to broadcast, and wait for answers
 //	settle    wait until everything is applied                 last
@@ -37,6 +40,9 @@ const (
 	doBegin    = "begin"
 	doLie      = "lie"
 	doCount    = "count"
+	doSpin     = "spin"
+	doCut      = "cut"
+	doLeave    = "leave"
 	doEnd      = "end"
 	doStop     = "stop"
 	doSettle   = "settle"
@@ -57,8 +63,9 @@ type request struct {
 	Count   int           `json:"count,omitempty"`   // reserve: how many.
 	Dir     string        `json:"dir,omitempty"`     // remove; describe: what to tell the file system of.
 
-	Call json.RawMessage `json:"call,omitempty"` // call.
-	Lie  LieKind         `json:"lie,omitempty"`  // lie.
+	Call     json.RawMessage `json:"call,omitempty"`     // call.
+	Lie      LieKind         `json:"lie,omitempty"`      // lie.
+	Answered bool            `json:"answered,omitempty"` // cut: whether to wait for an answer first.
 }
 
 // openRequest says what members to run.
@@ -76,11 +83,15 @@ type openRequest struct {
 	Repeats   bool                    `json:"repeats,omitempty"`   // Messages may come again.
 	Suspicion time.Duration           `json:"suspicion,omitempty"` // 0 is the default.
 	RoundTrip time.Duration           `json:"roundTrip,omitempty"` // The longest between two members.
-	Again     bool                    `json:"again,omitempty"`     // On what was there, without a load.
+	Again     bool                    `json:"again,omitempty"`     // On what was there.
 	Gates     []string                `json:"gates,omitempty"`     // Of all members, if this is their client.
 
 	Credentials map[string][]byte `json:"credentials,omitempty"` // See makeCredentials.
 	MayLie      bool              `json:"mayLie,omitempty"`
+
+	// With a fault.
+	GatesAt  []string `json:"gatesAt,omitempty"`  // Where the gates listen, by id − 1.
+	Forwards bool     `json:"forwards,omitempty"` // For the client: followers take messages.
 }
 
 // reply answers a request. Of a failure it has the error, and nothing else.
@@ -98,6 +109,12 @@ type reply struct {
 	Settled   []settledReply  `json:"settled,omitempty"`   // settle.
 	Profile   []byte          `json:"profile,omitempty"`   // end.
 	Answer    json.RawMessage `json:"answer,omitempty"`    // call.
+
+	// With a fault.
+	Forwards  bool    `json:"forwards,omitempty"`  // open.
+	Takeovers int     `json:"takeovers,omitempty"` // leader: of all members here.
+	Applied   uint64  `json:"applied,omitempty"`   // leader: by all members here.
+	Window    *Window `json:"window,omitempty"`    // cut.
 }
 
 // settledReply is what one process delivered.
@@ -129,6 +146,9 @@ func parseRequest(line []byte, of *catalog.Catalog) (request, error) {
 	}
 	if len(r.Open.Peers) != n {
 		return r, fmt.Errorf("%d peers: expected %d, as there are processes", len(r.Open.Peers), n)
+	}
+	if gates := len(r.Open.GatesAt); gates != 0 && gates != n {
+		return r, fmt.Errorf("%d gates: expected %d, as there are processes", gates, n)
 	}
 	for id, reach := range r.Open.Reach {
 		if len(reach) != n {

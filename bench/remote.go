@@ -10,6 +10,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"syscall"
 
 	"paxon/internal/launch"
 	"paxon/process"
@@ -17,17 +18,18 @@ import (
 
 // remote is a child as its parent sees it. One request is in progress at a time.
 type remote struct {
-	nodes   []process.ID // None if it has only a load.
-	machine Machine
-	dir     string // Of its members.
-	cmd     *exec.Cmd
-	stdin   io.WriteCloser // The child ends when this does, even if this program is killed.
-	answers chan answer
-	said    launch.Tail
-	crashed bool          // On purpose.
-	lies    bool          // It was told to.
-	done    chan struct{} // Closed when it has ended.
-	err     error         // Why it ended, once done is closed.
+	nodes     []process.ID // None if it has only a load.
+	machine   Machine
+	dir       string // Of its members.
+	cmd       *exec.Cmd
+	stdin     io.WriteCloser // The child ends when this does, even if this program is killed.
+	answers   chan answer
+	said      launch.Tail
+	crashed   bool          // On purpose.
+	lies      bool          // It was told to.
+	takeovers int           // What it said last.
+	done      chan struct{} // Closed when it has ended.
+	err       error         // Why it ended, once done is closed.
 }
 
 type answer struct {
@@ -110,6 +112,25 @@ func (r *remote) crash() {
 			return
 		}
 	}
+}
+
+// terminate sends SIGTERM, and returns when the child is gone. The error says if its stop has failed.
+func (r *remote) terminate(ctx context.Context) error {
+	r.crashed = true
+	if err := r.cmd.Process.Signal(syscall.SIGTERM); err != nil {
+		return err
+	}
+	ctx, cancel := within(ctx, "the stop of "+r.nodes[0].String(), stallTime)
+	defer cancel()
+	select {
+	case <-r.done:
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+	if r.cmd.ProcessState.Success() {
+		return nil
+	}
+	return r.err
 }
 
 // kill ends the child at once, and returns when it is gone.

@@ -9,6 +9,7 @@ import (
 	"github.com/HdrHistogram/hdrhistogram-go"
 
 	"paxon/internal/wait"
+	"paxon/process"
 )
 
 // measurement is what a cluster says of one measurement.
@@ -19,10 +20,11 @@ type measurement struct {
 	settled       []settledReply
 	leaderChanged bool
 	crash         *Crash
+	outage        *Outage
 	marks         []mark // With Config.Messages.
 }
 
-// measure makes one measurement with a new cluster.
+// measure makes one measurement with a new cluster. The seed is the number of the round, from 0.
 func (c *cluster) measure(
 	ctx context.Context, warmUp, duration time.Duration, seed uint64,
 ) (m measurement, err error) {
@@ -30,6 +32,9 @@ func (c *cluster) measure(
 		return m, err
 	}
 	load := request{Do: doLoad, At: c.setting.broadcasters(c.leads), Seed: seed}
+	if c.setting.Fault != "" {
+		load.At = []process.ID{c.home()}
+	}
 	if c.client != nil {
 		_, err = askOne(ctx, "the load", c.client, load)
 	} else {
@@ -49,6 +54,8 @@ func (c *cluster) measure(
 	switch {
 	case c.run.Messages > 0:
 		m.marks, err = c.passMessages(ctx, c.run.Messages)
+	case c.setting.Fault != "":
+		m.outage, err = c.passFault(ctx, duration, c.run.aftermath(c.setting.Fault, seed == 0))
 	case c.run.Lie != nil:
 		err = c.passLying(ctx, duration)
 	default:
@@ -152,7 +159,7 @@ func compare(settled []settledReply) error {
 // repetition puts together what the processes and the broadcasters measured.
 func (m measurement) repetition(s Setting, slice time.Duration) (Repetition, error) {
 	r := Repetition{
-		LeaderChanged: m.leaderChanged, Crash: m.crash,
+		LeaderChanged: m.leaderChanged, Crash: m.crash, Outage: m.outage,
 		Delivered: m.settled[0].Count, Digest: m.settled[0].Digest, Repeated: m.settled[0].Repeated,
 	}
 	all, lateness := NewHistogram(), NewHistogram()
@@ -214,6 +221,13 @@ func (m measurement) account(r *Repetition, s Setting) {
 // timeline adds up the slices of all loads.
 func (m measurement) timeline(width time.Duration) ([]Instant, error) {
 	var all []Instant
+	if counts := m.loads[0].Counts; len(counts) > 0 { // A setting with a fault has one load.
+		for i, n := range counts {
+			seconds := width.Seconds()
+			all = append(all, Instant{From: float64(i) * seconds, PerSecond: float64(n) / seconds})
+		}
+		return all, nil
+	}
 	for i := 0; ; i++ {
 		sum, found := NewHistogram(), false
 		for _, l := range m.loads {

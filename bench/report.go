@@ -23,8 +23,9 @@ type Point struct {
 	Forces      Spread `json:"forcesPerMessage"`
 	WireBytes   Spread `json:"wireBytesPerMessage"`
 
-	Limits     Limits     `json:"limits"`
-	Bandwidths Bandwidths `json:"bandwidths"`
+	// Limits and Bandwidths are zero if the setting has a Fault.
+	Limits     Limits     `json:"limits,omitzero"`
+	Bandwidths Bandwidths `json:"bandwidths,omitzero"`
 	// LatencyRatio is the median latency divided by LeastLatency. It is nil unless the load is a closed
 	// loop with 1 outstanding, and if LeastLatency is 0.
 	LatencyRatio *float64 `json:"latencyOverLeast,omitempty"`
@@ -61,6 +62,8 @@ type Repetition struct {
 	// Digest.
 	Crash    *Crash `json:"crash,omitempty"`
 	Repeated uint64 `json:"repeated,omitempty"`
+	// Outage is set if the setting has a Fault.
+	Outage *Outage `json:"outage,omitempty"`
 	// CPU is user and system time, and Allocations is the number of objects, for a million messages. Both
 	// are those of all processes, with their loads and readers.
 	CPU            float64 `json:"cpuSecondsPerMillion"`
@@ -113,6 +116,9 @@ func pointOf(s Setting, all []Repetition, limits Limits, bandwidths Bandwidths) 
 		PeakLargest: spreadBy(all, func(r Repetition) float64 { return float64(r.PeakLargest) }),
 		Forces:      spreadBy(all, func(r Repetition) float64 { return r.Forces }),
 		WireBytes:   spreadBy(all, func(r Repetition) float64 { return r.WireBytes }),
+	}
+	if s.Fault != "" {
+		return p
 	}
 	if least := LeastLatency(s, limits); s.Outstanding == 1 && least > 0 {
 		ratio := p.P50.Median / least

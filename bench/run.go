@@ -65,7 +65,11 @@ func reported(ctx context.Context, config Config, measure func(r *run) error) (r
 		}
 		report.Conditions.Steal = stealSince(processors)
 		for i, s := range r.settings {
-			limits, bandwidths := r.probes.found(s)
+			var limits Limits
+			var bandwidths Bandwidths
+			if s.Fault == "" {
+				limits, bandwidths = r.probes.found(s)
+			}
 			report.Points = append(report.Points, pointOf(s, r.points[i], limits, bandwidths))
 		}
 		return nil
@@ -98,12 +102,17 @@ func prepared(ctx context.Context, config Config, do func(r *run) error) (err er
 	for _, s := range config.Settings {
 		r.settings = append(r.settings, s.withDefaults(config.Catalog))
 	}
-	if r.Suspicion == 0 { // A leader that is far away is not suspected by mistake.
+	if r.Suspicion == 0 && !r.faulty() { // A leader that is far away is not suspected by mistake.
 		for _, s := range r.settings {
 			r.Suspicion = max(r.Suspicion, suspicion, suspectedAfter*r.longest(s.Processes))
 		}
 	}
-	if err := do(r); err != nil {
+	stop, err := r.startBusy(ctx)
+	defer stop()
+	if err == nil {
+		err = do(r)
+	}
+	if err != nil {
 		return cause(ctx, err)
 	}
 	return nil
@@ -144,6 +153,9 @@ func (r *run) once(ctx context.Context, round, i int) error {
 		return fmt.Errorf("%s: %w", s, err)
 	}
 	r.points[i] = append(r.points[i], repetition)
+	if s.Fault != "" {
+		return nil // No limit of the machine bounds a gap.
+	}
 	return r.probes.measure(ctx, round, s)
 }
 
@@ -218,7 +230,7 @@ func (r *run) keepProfiles(m measurement, name string) error {
 
 // hasClient says that the load has a process of its own.
 func (r *run) hasClient() bool {
-	return r.Kill != nil || r.Client || !r.LoadFrom.isHere()
+	return r.Kill != nil || r.faulty() || r.Client || !r.LoadFrom.isHere()
 }
 
 // program is the command of Paxon on a machine, or that of the other systems.

@@ -99,6 +99,9 @@ func (s *Sequence) Add(payload []byte) {
 	case !s.early(a, n):
 		return
 	}
+	if s.place.Offset == 0 { // An instance without messages may have reached only some members at the end.
+		s.digest ^= uint64(s.place.Instance)
+	}
 	s.digest = xxh3.HashSeed(payload[:MinSize], s.digest) // The rest is as expected.
 	s.place.Offset++
 	s.count++
@@ -130,7 +133,6 @@ func (s *Sequence) At(in register.Instance) {
 		s.fail(fmt.Sprintf("instance %d", in), fmt.Sprintf("one after %d", s.place.Instance))
 	}
 	s.place = tob.Position{Instance: in}
-	s.digest ^= uint64(in)
 }
 
 // Show lets others see, by Count, what was added.

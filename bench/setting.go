@@ -54,6 +54,9 @@ type Setting struct {
 	Rate        float64 `json:"ratePerSecond,omitempty"`
 	// Poisson has the messages of an open loop due like those of many independent clients, and not evenly.
 	Poisson bool `json:"poisson,omitempty"`
+	// Fault happens in the middle of the measured time, "" for an undisturbed measurement of speed. The load
+	// is then one client, at a follower if the system forwards messages. At is ignored.
+	Fault Fault `json:"fault,omitempty"`
 }
 
 // Bounds of a Setting.
@@ -111,6 +114,10 @@ func (s Setting) Load() string {
 
 // String returns the setting in a line. All its values must be set.
 func (s Setting) String() string {
+	if fault := s.Fault; fault != "" {
+		s.Fault = ""
+		return fmt.Sprintf("fault=%s %s", fault, s)
+	}
 	if s.System != "" {
 		return fmt.Sprintf("system=%s fsync=%s size=%d %s", s.System, onOff(s.Fsync), s.Size, s.Load())
 	}

@@ -23,12 +23,11 @@ func TestRunWithCrash(t *testing.T) {
 	require.NoError(t, err)
 	got := r.Points[0].Repetitions[0]
 	require.NotNil(t, got.Crash)
-	require.EqualValues(t, 1, got.Crash.Process)
-	require.GreaterOrEqual(t, got.Gap.Seconds, leastSuspicion.Seconds()/2, "until the others suspect it")
+	require.GreaterOrEqual(t, got.Gap.Seconds, 2e-3, "a round trip to the new leader")
 	require.GreaterOrEqual(t, len(got.Timeline), 8)
 	require.Positive(t, got.Timeline[0].PerSecond)
 	require.GreaterOrEqual(t, got.P50, 2e-3, "a round trip between the leader and a follower")
-	require.Contains(t, r.crashTable(), "p1")
+	require.Contains(t, r.crashTable(), got.Crash.Process.String())
 }
 
 // TestRunOfMessages measures a number of messages, and how long the processes take to open again.

@@ -29,7 +29,15 @@ type Setup struct {
 	Fsync       bool          // Whether everything promised is fsynced first.
 	Outstanding int           // The maximum number of messages in flight.
 	Suspicion   time.Duration // After how long without a message a leader is suspected.
-	Applied     *Sequence     // Takes what the member applies. Nil if it is opened again, or no learner.
+	// Applied takes what the member applies. It is nil for a member that is no learner, and for one that is
+	// opened again without Faults.
+	Applied *Sequence
+	Again   bool // The member has run on Dir before.
+	Faults  bool // The setting has a Fault, so the member must be a Survivor.
+	// Patience is how long a Survivor waits for a message that it may have lost.
+	Patience time.Duration
+	// Led is for a Survivor, which calls it with each new result of Member.Leader. It does not block.
+	Led func(leader int)
 
 	child *child
 }

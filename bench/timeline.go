@@ -15,6 +15,14 @@ type timeline struct {
 	open   *hdrhistogram.Histogram // Of the slice after those.
 	last   time.Duration           // The last answer.
 	gap    Gap
+
+	// plain keeps the counts of the slices instead of their latencies. A histogram takes so long to pack that
+	// narrow slices would cause gaps.
+	plain  bool
+	counts []int64
+
+	cutAt  time.Duration // When the window began.
+	window Window
 }
 
 // slice is the latencies of the answers in one slice of the time. See PackHistogram.
@@ -31,23 +39,45 @@ type Gap struct {
 // add takes several answers that came together, with the same latency.
 func (t *timeline) add(now, latency time.Duration, times int) error {
 	t.pass(now)
+	t.window.Answers += int64(times)
 	if t.width == 0 {
 		return nil
 	}
-	t.fill(now)
+	if t.fill(now); t.plain {
+		t.counts[now/t.width] += int64(times)
+		return nil
+	}
 	return RecordAll(t.open, latency, times)
 }
 
 // pass notes how long there was no answer until now.
 func (t *timeline) pass(now time.Duration) {
-	if gap := (now - t.last).Seconds(); gap > t.gap.Seconds {
-		t.gap = Gap{From: t.last.Seconds(), Seconds: gap}
+	gap := Gap{From: t.last.Seconds(), Seconds: (now - t.last).Seconds()}
+	if gap.Seconds > t.gap.Seconds {
+		t.gap = gap
+	}
+	if gap.Seconds > t.window.Gap.Seconds {
+		t.window.Gap = gap
 	}
 	t.last = now
 }
 
+// cut returns the window that ends now, and begins the next one.
+func (t *timeline) cut(now time.Duration) Window {
+	w := t.window
+	w.Seconds = (now - t.cutAt).Seconds()
+	t.window, t.cutAt = Window{}, now
+	return w
+}
+
 // fill ends all slices before now.
 func (t *timeline) fill(now time.Duration) {
+	if t.plain {
+		for int(now/t.width) >= len(t.counts) {
+			t.counts = append(t.counts, 0)
+		}
+		return
+	}
 	if t.open == nil {
 		t.open = NewHistogram()
 	}
@@ -65,12 +95,13 @@ func (t *timeline) finish(end time.Duration) ([]slice, Gap) {
 	if t.width > 0 {
 		t.fill(end)
 		t.slices = t.slices[:min(len(t.slices), int(end/t.width))]
+		t.counts = t.counts[:min(len(t.counts), int(end/t.width))]
 	}
 	return t.slices, t.gap
 }
 
 // Instant is one slice of the measured time. Latencies are those of the answers that came in it, in seconds,
-// and 0 if none came.
+// and 0 if none came or if the setting has a Fault.
 type Instant struct {
 	From      float64 `json:"fromSeconds"` // Since the beginning of the measured time.
 	PerSecond float64 `json:"messagesPerSecond"`

@@ -22,6 +22,9 @@ const benchExamples = `  paxon bench --quick
   paxon bench --rate 1000,10000,100000 --processes 3,5,7 --json results.ndjson --plots plots
   paxon bench --variant fall+spring,paxos,crash-stop --window 1,16 --batch 1,1048576
 
+  # How long a client waits when the leader fails, beside three Raft libraries.
+  paxon bench --kill all --peer all --plots plots
+
   # The figures of the paper, and the store beside etcd and Redis.
   paxon bench --figure all --scale paper --plots plots
   paxon bench --figure 23a --scale paper --variant spring,fall+spring
@@ -62,6 +65,11 @@ if fsync is off.
 
 After each measurement, all processes must have delivered the same messages in
 the same order, each once.
+
+--kill with a list of faults measures how long a client at a follower waits when
+the leader stops, is killed, freezes, is cut off or limps, during a rolling
+restart, and when all processes pause. It also counts the changes of leader.
+The defaults are then one message in flight, fsync, and 3 repetitions of 1s.
 
 --figure measures a figure of the paper "Deconstructing Paxos" instead, and
 --table a table about the store. With --figure, --variant adds lines for

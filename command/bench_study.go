@@ -19,13 +19,16 @@ func addStudyFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 		"and draw latency against throughput; with --rate, measure these rates")
 	f.StringVar(&o.Arrivals, "arrivals", "poisson", "with --rate and --curve: when messages are due, "+
 		"poisson (as from many independent clients) or even")
-	f.StringVar(&o.Kill, "kill", "", "kill a process during each measurement: leader@50% or other@50%; "+
-		"the load is then a client over TCP, and goes to the new leader")
+	f.StringVar(&o.Kill, "kill", "", "measure how long a client waits after faults: a list of none, "+
+		"sigterm, sigkill, freeze, drop, limp, roll and pause, or all; or kill a process during each "+
+		"measurement of speed: leader@50% or other@50%")
+	f.IntVar(&o.Bench.Busy, "busy", 0, "with a list of faults in --kill: run `N` busy programs meanwhile")
 	f.DurationVar(&o.Bench.Timeline, "timeline", 0,
-		"also show throughput and latency in slices of this `TIME` (default 100ms with --kill)")
+		"also show throughput and latency in slices of this `TIME` "+
+			"(default 100ms with --kill, 10ms with faults)")
 	f.DurationVar(&o.Bench.Suspicion, "suspicion", 0,
 		"how long a leader may be silent before it is suspected, in all systems "+
-			"(default 1s, and ten of the longest round trips with --rtt)")
+			"(default 1s, and ten of the longest round trips with --rtt; with faults each system's own)")
 	f.BoolVar(&o.Bench.Client, "client", false, "run the load in a process of its own, "+
 		"as a client over TCP, instead of in the processes that broadcast")
 	f.StringVar(&o.Hosts, "hosts", "", "run the processes on the machines that `FILE` names, over ssh")

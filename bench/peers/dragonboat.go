@@ -52,19 +52,34 @@ func (dragonboatSystem) Settings(fsync bool) string {
 
 // Open implements System.
 func (dragonboatSystem) Open(_ context.Context, s bench.Setup) (bench.Member, error) {
-	host, err := openDragonboat(s, dragonboatMachine{s.Applied})
+	c, survivor := dragonboatHost(s), &dragonboatSurvivor{}
+	if s.Faults {
+		s = survivor.prepare(s, &c)
+	}
+	host, err := startDragonboat(s, c, dragonboatMachine{s.Applied})
 	if err != nil {
 		return nil, err
 	}
-	return &dragonboatMember{
+	m := &dragonboatMember{
 		host: host, applied: s.Applied, collector: newCollector(s),
 		session: host.GetNoOPSession(dragonboatShard),
-	}, nil
+	}
+	if !s.Faults {
+		return m, nil
+	}
+	survivor.dragonboatMember = m
+	return survivor, nil
 }
 
 // openDragonboat starts a host with a replica of a machine. A replica beyond the first three joins as a
 // learner.
 func openDragonboat(s bench.Setup, m statemachine.IConcurrentStateMachine) (*dragonboat.NodeHost, error) {
+	return startDragonboat(s, dragonboatHost(s), m)
+}
+
+func startDragonboat(
+	s bench.Setup, c config.NodeHostConfig, m statemachine.IConcurrentStateMachine,
+) (*dragonboat.NodeHost, error) {
 	dragonboatQuiet()
 	initial := map[uint64]dragonboat.Target{}
 	joins := s.Member >= members
@@ -73,7 +88,7 @@ func openDragonboat(s bench.Setup, m statemachine.IConcurrentStateMachine) (*dra
 			initial[uint64(i+1)] = a
 		}
 	}
-	host, err := dragonboat.NewNodeHost(dragonboatHost(s))
+	host, err := dragonboat.NewNodeHost(c)
 	if err != nil {
 		return nil, err
 	}

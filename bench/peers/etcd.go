@@ -72,7 +72,7 @@ func openEtcd(ctx context.Context, s bench.Setup, store *etcdStore) (*etcdNode, 
 		return nil, errors.Join(err, n.log.close())
 	}
 	n.start()
-	if s.Member == 0 {
+	if s.Member == 0 && !s.Again {
 		n.inbox.campaign()
 	}
 	return n, nil
@@ -107,19 +107,21 @@ func (n *etcdNode) Close() error {
 // etcdNode is one member: a loop that owns the RawNode, and with forced writes a goroutine that
 // owns the log.
 type etcdNode struct {
-	id      uint64
-	raw     *raft.RawNode
-	storage *etcdStorage
-	log     *etcdLog
-	inbox   *etcdInbox
-	network *etcdNetwork
-	applied *bench.Sequence
-	store   *etcdStore      // Takes the place of applied, unless it is nil.
-	ticks   time.Duration   // Between two ticks.
-	failed  context.Context // Its cause is what failed.
-	fail    context.CancelCauseFunc
-	appends chan []raftpb.Message // To the append thread, nil without forced writes.
-	running sync.WaitGroup        // The loop and its clock.
+	id       uint64
+	raw      *raft.RawNode
+	storage  *etcdStorage
+	log      *etcdLog
+	inbox    *etcdInbox
+	network  *etcdNetwork
+	applied  *bench.Sequence
+	store    *etcdStore       // Takes the place of applied, unless it is nil.
+	led      func(leader int) // Nil without faults.
+	patience time.Duration    // With faults.
+	ticks    time.Duration    // Between two ticks.
+	failed   context.Context  // Its cause is what failed.
+	fail     context.CancelCauseFunc
+	appends  chan []raftpb.Message // To the append thread, nil without forced writes.
+	running  sync.WaitGroup        // The loop and its clock.
 
 	appending sync.WaitGroup
 
@@ -134,6 +136,7 @@ type etcdNode struct {
 	copies      copies
 	pending     []*bench.Message // Proposed here and not applied yet, in order.
 	appliedUpTo uint64
+	waited      int // Ticks since a pending message was applied.
 }
 
 func newEtcdNode(s bench.Setup, store *etcdStore) (n *etcdNode, err error) {
@@ -145,15 +148,25 @@ func newEtcdNode(s bench.Setup, store *etcdStore) (n *etcdNode, err error) {
 	n.failed, n.fail = context.WithCancelCause(context.Background())
 	c := etcdConfig(n.id)
 	c.Storage, c.AsyncStorageWrites = n.storage, true
-	c.DisableProposalForwarding = store == nil
-	n.raw, err = raft.NewRawNode(c)
-	if err == nil {
+	c.DisableProposalForwarding = store == nil && !s.Faults
+	if s.Faults {
+		n.led, n.patience = s.Led, s.Patience
+	}
+	if s.Again {
+		n.log, err = reopenEtcdLog(s.Dir, s.Fsync, n.storage)
+	} else {
 		n.log, err = openEtcdLog(s.Dir, s.Fsync)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if n.raw, err = raft.NewRawNode(c); err != nil {
+		return nil, errors.Join(err, n.log.close())
 	}
 	if s.Fsync {
 		n.appends = make(chan []raftpb.Message, etcdQueue)
 	}
-	return n, err
+	return n, nil
 }
 
 // etcdVoters are all members, who are known from the start.
@@ -225,6 +238,9 @@ func (n *etcdNode) turn() error {
 			return err
 		}
 	}
+	if n.led != nil {
+		n.survive()
+	}
 	for i := range n.mail.messages {
 		if err := n.step(n.mail.messages[i]); err != nil {
 			return err
@@ -267,13 +283,19 @@ func (n *etcdNode) propose() error {
 		n.entries = append(n.entries, raftpb.Entry{Data: n.copies.of(m.Payload)})
 	}
 	n.pending = append(n.pending, n.mail.proposals...)
-	return n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, From: n.id, Entries: n.entries})
+	err := n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, From: n.id, Entries: n.entries})
+	if n.led != nil && errors.Is(err, raft.ErrProposalDropped) {
+		n.refuse()
+		return nil
+	}
+	return err
 }
 
 // ready handles a Ready.
 func (n *etcdNode) ready(rd raft.Ready) error {
-	if rd.SoftState != nil {
-		n.lead.Store(rd.Lead)
+	if rd.SoftState != nil && n.lead.Swap(rd.Lead) != rd.Lead && n.led != nil {
+		n.led(int(rd.Lead) - 1)
+		n.refuse()
 	}
 	n.toAppend, n.local = nil, n.local[:0]
 	for i := range rd.Messages {
@@ -379,7 +401,9 @@ func (n *etcdNode) apply(entries []raftpb.Entry) {
 	}
 	n.applied.Show()
 	bench.Finish(n.pending[:told], nil)
-	n.pending = n.pending[told:]
+	if n.pending = n.pending[told:]; told > 0 {
+		n.waited = 0
+	}
 }
 
 // carries says whether an entry has a message. A new leader also applies entries that the old one has

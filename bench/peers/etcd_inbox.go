@@ -27,6 +27,7 @@ type etcdInbox struct {
 type etcdMail struct {
 	ticks     int
 	campaign  bool
+	resign    bool
 	calls     bool // An etcdStore has new calls.
 	messages  []raftpb.Message
 	proposals []*bench.Message
@@ -51,6 +52,7 @@ func (in *etcdInbox) put(change func(m *etcdMail)) (open bool) {
 
 func (in *etcdInbox) tick() bool { return in.put(func(m *etcdMail) { m.ticks++ }) }
 func (in *etcdInbox) campaign()  { in.put(func(m *etcdMail) { m.campaign = true }) }
+func (in *etcdInbox) resign()    { in.put(func(m *etcdMail) { m.resign = true }) }
 func (in *etcdInbox) call()      { in.put(func(m *etcdMail) { m.calls = true }) }
 
 // add adds messages, and keeps the slice no longer than the call.
@@ -115,7 +117,8 @@ func (in *etcdInbox) turns() {
 }
 
 func (m *etcdMail) empty() bool {
-	return m.ticks == 0 && !m.campaign && !m.calls && len(m.messages) == 0 && len(m.proposals) == 0
+	return m.ticks == 0 && !m.campaign && !m.resign && !m.calls &&
+		len(m.messages) == 0 && len(m.proposals) == 0
 }
 
 // close ends the loop, after the turn that is being made.

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"slices"
 	"sync"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -23,10 +24,16 @@ const (
 // etcdLink is what goes to one peer. Frames are gathered and written together, by the goroutine that
 // flushes. It is safe for concurrent use.
 type etcdLink struct {
-	conn net.Conn
+	mu   sync.Mutex
+	conn net.Conn // The latest one.
+	buf  []byte
+}
 
-	mu  sync.Mutex
-	buf []byte
+// use replaces the connection.
+func (l *etcdLink) use(conn net.Conn) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.conn = conn
 }
 
 // add gathers a message.
@@ -56,7 +63,8 @@ func receive(conn net.Conn, hand func([]raftpb.Message)) error {
 	var batch []raftpb.Message
 	for {
 		m, err := readFrame(r)
-		if lost := (*net.OpError)(nil); errors.As(err, &lost) || errors.Is(err, io.EOF) {
+		if lost := (*net.OpError)(nil); errors.As(err, &lost) || errors.Is(err, io.EOF) ||
+			errors.Is(err, io.ErrUnexpectedEOF) {
 			return nil
 		}
 		if err != nil {
@@ -88,20 +96,27 @@ func readFrame(r io.Reader) (raftpb.Message, error) {
 	return readMessage(body)
 }
 
-// etcdNetwork is the connections of a member, one with each other member.
+// etcdNetwork is the connections of a member, one with each other member. A member dials those after it, and
+// says who it is. A connection that has ended is made again.
 type etcdNetwork struct {
-	links   [members]*etcdLink // nil for the member itself.
-	readers sync.WaitGroup
+	links     [members]*etcdLink // nil for the member itself.
+	self      int
+	addresses []string
+	listener  net.Listener
+	open      context.Context // It ends with close.
+	end       context.CancelFunc
+	readers   sync.WaitGroup
 }
 
-// connect connects a member with all others: it dials those after it, and says who it is.
-func connect(ctx context.Context, s bench.Setup) (*etcdNetwork, error) {
-	listener, err := net.Listen("tcp", s.Addresses[s.Member])
-	if err != nil {
+// connect connects a member with all others.
+func connect(ctx context.Context, s bench.Setup) (_ *etcdNetwork, err error) {
+	n := &etcdNetwork{self: s.Member, addresses: s.Addresses}
+	if n.listener, err = net.Listen("tcp", s.Addresses[s.Member]); err != nil {
 		return nil, err
 	}
-	defer listener.Close() //nolint:errcheck // All who connect have done so, or it failed anyway.
-	n := &etcdNetwork{}
+	n.open, n.end = context.WithCancel(context.Background())
+	stop := context.AfterFunc(ctx, func() { _ = n.listener.Close() })
+	defer stop()
 	for i := s.Member + 1; i < len(s.Addresses); i++ {
 		c, err := dial(ctx, s.Addresses[i], byte(s.Member))
 		if err != nil {
@@ -109,41 +124,73 @@ func connect(ctx context.Context, s bench.Setup) (*etcdNetwork, error) {
 		}
 		n.links[i] = &etcdLink{conn: c}
 	}
-	stop := context.AfterFunc(ctx, func() { _ = listener.Close() })
-	defer stop()
-	for range s.Member {
-		c, err := listener.Accept()
+	for slices.Contains(n.links[:s.Member], nil) {
+		c, from, err := n.accept(ctx)
 		if err != nil {
 			return nil, errors.Join(err, n.close())
 		}
-		var who [1]byte
-		stop := context.AfterFunc(ctx, func() { _ = c.Close() })
-		_, err = io.ReadFull(c, who[:])
-		stop()
-		if err != nil || int(who[0]) >= s.Member || n.links[who[0]] != nil {
-			err = errors.Join(fmt.Errorf("a connection of member %d", who[0]), err)
-			return nil, errors.Join(err, c.Close(), n.close())
+		if n.links[from] != nil {
+			_ = n.links[from].conn.Close() // Its dialer has given it up.
 		}
-		n.links[who[0]] = &etcdLink{conn: c}
-		if _, err := c.Write(who[:]); err != nil { // So that the dialer knows.
-			return nil, errors.Join(err, n.close())
-		}
+		n.links[from] = &etcdLink{conn: c}
 	}
 	return n, nil
 }
 
+// accept returns the next connection of a member before this one.
+func (n *etcdNetwork) accept(ctx context.Context) (c net.Conn, from int, err error) {
+	for {
+		c, err := n.listener.Accept()
+		if err != nil {
+			return nil, 0, err
+		}
+		var who [1]byte
+		stop := context.AfterFunc(ctx, func() { _ = c.Close() })
+		if _, err = io.ReadFull(c, who[:]); err == nil && int(who[0]) < n.self {
+			_, err = c.Write(who[:]) // So that the dialer knows.
+		}
+		if stop() && err == nil && int(who[0]) < n.self {
+			return c, int(who[0]), nil
+		}
+		_ = c.Close() // A member dials again.
+	}
+}
+
 // serve hands over the messages of the others. After one that no member can have sent, it calls fail.
 func (n *etcdNetwork) serve(hand func([]raftpb.Message), fail func(error)) {
-	for _, l := range n.links {
+	read := func(conn net.Conn) {
+		stop := context.AfterFunc(n.open, func() { _ = conn.Close() })
+		defer stop()
+		if err := receive(conn, hand); err != nil {
+			fail(fmt.Errorf("what came from %v: %w", conn.RemoteAddr(), err))
+		}
+		_ = conn.Close() // It has ended.
+	}
+	for i, l := range n.links {
 		if l == nil {
 			continue
 		}
+		conn := l.conn
 		n.readers.Go(func() {
-			if err := receive(l.conn, hand); err != nil {
-				fail(fmt.Errorf("what came from %v: %w", l.conn.RemoteAddr(), err))
+			for read(conn); i > n.self; read(conn) {
+				var err error
+				if conn, err = dial(n.open, n.addresses[i], byte(n.self)); err != nil {
+					return
+				}
+				l.use(conn)
 			}
 		})
 	}
+	n.readers.Go(func() {
+		for {
+			conn, from, err := n.accept(n.open)
+			if err != nil {
+				return
+			}
+			n.links[from].use(conn)
+			n.readers.Go(func() { read(conn) })
+		}
+	})
 }
 
 // dial connects to a member that may not listen yet, and says who this one is. A link with a delay accepts
@@ -176,13 +223,18 @@ func (n *etcdNetwork) flush() {
 	}
 }
 
+// close ends all connections. The zero etcdNetwork has none.
 func (n *etcdNetwork) close() error {
-	var err error
+	if n.listener == nil {
+		return nil
+	}
+	n.end()
+	err := n.listener.Close()
+	n.readers.Wait()
 	for _, l := range n.links {
 		if l != nil {
-			err = errors.Join(err, l.conn.Close())
+			_ = l.conn.Close() // Its reader has closed it, if it had one.
 		}
 	}
-	n.readers.Wait()
 	return err
 }

@@ -64,12 +64,23 @@ func (h hashicorpSystem) Settings(fsync bool) string {
 func (h hashicorpSystem) Open(_ context.Context, s bench.Setup) (bench.Member, error) {
 	m := &hashicorpMember{self: s.Member, applied: s.Applied, collector: newCollector(s)}
 	err := m.open(s, h.memory)
-	if err == nil && s.Member == 0 { // The others learn of the cluster from this one.
+	if err == nil && s.Faults {
+		m.raft.RegisterObserver(raft.NewObserver(nil, false, func(o *raft.Observation) bool {
+			if l, ok := o.Data.(raft.LeaderObservation); ok {
+				s.Led(hashicorpMemberOf(l.LeaderID))
+			}
+			return false
+		}))
+	}
+	if err == nil && s.Member == 0 && !s.Again { // The others learn of the cluster from this one.
 		var c raft.Configuration
 		for i, a := range s.Addresses {
 			c.Servers = append(c.Servers, raft.Server{ID: hashicorpID(i), Address: raft.ServerAddress(a)})
 		}
 		err = m.raft.BootstrapCluster(c).Error()
+		if err == nil && s.Faults {
+			err = m.campaign()
+		}
 	}
 	if err != nil {
 		return nil, errors.Join(err, m.Close())
@@ -79,6 +90,16 @@ func (h hashicorpSystem) Open(_ context.Context, s bench.Setup) (bench.Member, e
 
 func hashicorpID(member int) raft.ServerID {
 	return raft.ServerID(fmt.Sprintf("member-%d", member+1))
+}
+
+// hashicorpMemberOf is the reverse of hashicorpID, and −1 for no member.
+func hashicorpMemberOf(id raft.ServerID) int {
+	for i := range members {
+		if hashicorpID(i) == id {
+			return i
+		}
+	}
+	return -1
 }
 
 // hashicorpAddresses are those at which this member reaches the others. The configuration of the cluster has
@@ -141,7 +162,7 @@ func (h *hashicorpMember) openStores(
 		store := raft.NewInmemStore()
 		return store, store, nil // A cache of what is in memory would be more work.
 	}
-	if err := os.Mkdir(s.Dir, 0o700); err != nil {
+	if err := os.MkdirAll(s.Dir, 0o700); err != nil {
 		return nil, nil, err
 	}
 	store, err := openWAL(s, log)
@@ -191,16 +212,31 @@ func (unforcedWALFile) Sync() error { return nil }
 // Leader implements Member.
 func (h *hashicorpMember) Leader() (int, error) {
 	_, id := h.raft.LeaderWithID()
-	for i := range members {
-		if hashicorpID(i) != id {
-			continue
-		}
-		if i == h.self && h.raft.State() != raft.Leader {
-			return -1, nil // Not quite yet.
-		}
-		return i, nil
+	leader := hashicorpMemberOf(id)
+	if leader == h.self && h.raft.State() != raft.Leader {
+		return -1, nil // Not quite yet.
 	}
-	return -1, nil
+	return leader, nil
+}
+
+// campaign saves the wait for the first election. A follower looks for its leader at once when its time-out
+// gets shorter. The time-outs end as they were.
+func (h *hashicorpMember) campaign() error {
+	usual := h.raft.ReloadableConfig()
+	longer := usual
+	longer.HeartbeatTimeout, longer.ElectionTimeout = 2*usual.HeartbeatTimeout, 2*usual.ElectionTimeout
+	return errors.Join(h.raft.ReloadConfig(longer), h.raft.ReloadConfig(usual))
+}
+
+// Forwards implements bench.Survivor. The library leaves forwarding to its application.
+func (*hashicorpMember) Forwards() bool { return false }
+
+// Resign implements bench.Survivor.
+func (h *hashicorpMember) Resign(context.Context) error {
+	if h.raft.State() != raft.Leader {
+		return nil
+	}
+	return h.raft.LeadershipTransfer().Error()
 }
 
 // Submit implements Member.

@@ -128,11 +128,16 @@ func (d described) Describe() bench.SystemInfo {
 	if p, ok := d.driver.(Pipelined); ok {
 		info.Least, _ = p.Least()
 	}
-	switch d.driver.(type) {
+	switch s := d.driver.(type) {
+	case etcdSystem:
+		info.Faults = true
+	case hashicorpSystem:
+		info.Faults = !s.memory
 	case natsSystem:
 		info.Direct = "its servers tell each other their own addresses, and would go around the delays"
 	case dragonboatSystem:
 		info.Direct = "its members accept a peer at one address only"
+		info.Faults = true
 	}
 	return info
 }

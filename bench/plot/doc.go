@@ -1,8 +1,9 @@
 // Package plot draws one picture of measurements, as SVG, PNG and PDF, and writes its values as CSV.
 //
-//	Implements   Picture: lines with markers, or grouped bars, over linear or logarithmic axes
+//	Implements   Picture: lines with markers, or grouped bars, over linear or logarithmic axes;
+//	             Sheet: a grid of small timelines
 //	Uses         gonum.org/v1/plot
-//	Requests     Picture.SVG, Picture.PNG, Picture.PDF, Picture.CSV, Save, Style.Save
+//	Requests     Picture.SVG, Picture.PNG, Picture.PDF, Picture.CSV, Save, Style.Save, Style.SaveSheet
 //	Indications  the bytes; a *PictureError that says which part of a picture cannot be drawn
 //
 // Properties:

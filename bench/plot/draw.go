@@ -50,10 +50,7 @@ func (s Style) lay(p Picture) (layout, error) {
 	if err := errors.Join(s.Check(), p.Check()); err != nil {
 		return layout{}, err
 	}
-	l := layout{width: defaultWidth}
-	if s.Width != 0 {
-		l.width = vg.Length(s.Width) * vg.Inch
-	}
+	l := layout{width: s.width()}
 	l.small = letters(9, grey(0), plot.DefaultTextHandler)
 	var plan barPlan
 	high, xLabel, yLabel := chartHeight(l.width), p.X.Label, p.Y.Label
@@ -68,11 +65,7 @@ func (s Style) lay(p Picture) (layout, error) {
 	}
 	l.chart = chart
 	inner := l.width - 2*margin
-	if !s.NoTitle {
-		title := letters(13, grey(0), chart.TextHandler)
-		small := letters(9, grey(90), chart.TextHandler)
-		l.texts = []paragraph{{title, wrap(p.Title, title, inner)}, {small, wrap(p.Conditions, small, inner)}}
-	}
+	l.texts = s.heading(p.Title, p.Conditions, inner)
 	label := letters(9.5, grey(0), chart.TextHandler)
 	label.XAlign = text.XCenter
 	l.x = paragraph{label, wrap(xLabel, label, inner*3/4)}
@@ -92,6 +85,23 @@ func (s Style) lay(p Picture) (layout, error) {
 		l.height += t.height()
 	}
 	return l, nil
+}
+
+func (s Style) width() vg.Length {
+	if s.Width == 0 {
+		return defaultWidth
+	}
+	return vg.Length(s.Width) * vg.Inch
+}
+
+// heading is the title and the conditions, unless the style leaves them out.
+func (s Style) heading(title, conditions string, width vg.Length) []paragraph {
+	if s.NoTitle {
+		return nil
+	}
+	large := letters(13, grey(0), plot.DefaultTextHandler)
+	small := letters(9, grey(90), plot.DefaultTextHandler)
+	return []paragraph{{large, wrap(title, large, width)}, {small, wrap(conditions, small, width)}}
 }
 
 // above is the room between the texts and the chart.

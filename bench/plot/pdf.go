@@ -15,17 +15,13 @@ import (
 )
 
 // PDF writes the picture with its fonts, as large as SVG does.
-func (p Picture) PDF(to io.Writer) error { return Style{}.pdf(p, to) }
+func (p Picture) PDF(to io.Writer) error { return Style{}.write(p, page.pdf, to) }
 
-func (s Style) pdf(p Picture, to io.Writer) error {
-	l, err := s.lay(p)
-	if err != nil {
-		return err
-	}
+func (p page) pdf(to io.Writer) error {
 	undated()
-	canvas := pdfCanvas{vgpdf.New(l.width, l.height)}
-	l.draw(draw.New(canvas))
-	_, err = canvas.WriteTo(to)
+	canvas := pdfCanvas{vgpdf.New(p.width, p.height)}
+	p.draw(draw.New(canvas))
+	_, err := canvas.WriteTo(to)
 	return err
 }
 

@@ -49,34 +49,58 @@ func (s Style) Check() error {
 // Save writes files into an existing directory: name.svg, name.png and name.pdf with the picture, name.csv
 // with its values, and name.txt with its title and conditions. It replaces files of these names atomically.
 func (s Style) Save(dir, name string, p Picture) error {
+	page, err := s.pageOf(p)
+	if err != nil {
+		return err
+	}
+	return page.save(dir, name, p.CSV, p.caption)
+}
+
+// page is a picture or a sheet that is laid out.
+type page struct {
+	width, height vg.Length
+	draw          func(draw.Canvas)
+}
+
+func (s Style) pageOf(p Picture) (page, error) {
+	l, err := s.lay(p)
+	return page{l.width, l.height, l.draw}, err
+}
+
+func (p page) save(dir, name string, values, caption func(io.Writer) error) error {
 	for _, format := range []struct {
 		ending string
-		write  func(Picture, io.Writer) error
-	}{{".svg", s.svg}, {".png", s.png}, {".pdf", s.pdf}, {".csv", Picture.CSV}, {".txt", Picture.caption}} {
-		write := func(to io.Writer) error { return format.write(p, to) }
-		if err := output.Write(filepath.Join(dir, name+format.ending), output.Public, write); err != nil {
+		write  func(io.Writer) error
+	}{{".svg", p.svg}, {".png", p.png}, {".pdf", p.pdf}, {".csv", values}, {".txt", caption}} {
+		path := filepath.Join(dir, name+format.ending)
+		if err := output.Write(path, output.Public, format.write); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+// write writes a picture in one format.
+func (s Style) write(p Picture, format func(page, io.Writer) error, to io.Writer) error {
+	laid, err := s.pageOf(p)
+	if err != nil {
+		return err
+	}
+	return format(laid, to)
+}
+
 // Save is Style.Save with the zero Style.
 func Save(dir, name string, p Picture) error { return Style{}.Save(dir, name, p) }
 
 // SVG writes the picture, 800 pixels wide.
-func (p Picture) SVG(to io.Writer) error { return Style{}.svg(p, to) }
+func (p Picture) SVG(to io.Writer) error { return Style{}.write(p, page.svg, to) }
 
 // PNG writes the picture with twice the pixels at which it is shown, so that it is sharp.
-func (p Picture) PNG(to io.Writer) error { return Style{}.png(p, to) }
+func (p Picture) PNG(to io.Writer) error { return Style{}.write(p, page.png, to) }
 
-func (s Style) svg(p Picture, to io.Writer) error {
-	l, err := s.lay(p)
-	if err != nil {
-		return err
-	}
-	canvas := vgsvg.New(l.width, l.height)
-	l.draw(draw.New(canvas))
+func (p page) svg(to io.Writer) error {
+	canvas := vgsvg.New(p.width, p.height)
+	p.draw(draw.New(canvas))
 	var all bytes.Buffer
 	if _, err := canvas.WriteTo(&all); err != nil {
 		return err
@@ -84,20 +108,16 @@ func (s Style) svg(p Picture, to io.Writer) error {
 	// Where the font is missing, one that is as wide.
 	const font = "font-family:Liberation Sans"
 	svg := bytes.ReplaceAll(all.Bytes(), []byte(font), []byte(font+",Arial,Helvetica,sans-serif"))
-	_, err = to.Write(svg)
+	_, err := to.Write(svg)
 	return err
 }
 
-func (s Style) png(p Picture, to io.Writer) error {
-	l, err := s.lay(p)
-	if err != nil {
-		return err
-	}
+func (p page) png(to io.Writer) error {
 	// Small pictures have as many pixels as large ones, because a printer has more to the inch.
 	const pixels, least = 1600, 192
-	dpi := max(least, int(pixels/(l.width/vg.Inch)+0.5))
-	canvas := vgimg.PngCanvas{Canvas: vgimg.NewWith(vgimg.UseWH(l.width, l.height), vgimg.UseDPI(dpi))}
-	l.draw(draw.New(canvas))
-	_, err = canvas.WriteTo(to)
+	dpi := max(least, int(pixels/(p.width/vg.Inch)+0.5))
+	canvas := vgimg.PngCanvas{Canvas: vgimg.NewWith(vgimg.UseWH(p.width, p.height), vgimg.UseDPI(dpi))}
+	p.draw(draw.New(canvas))
+	_, err := canvas.WriteTo(to)
 	return err
 }

@@ -75,6 +75,7 @@ func (o *Options) Plan(ctx context.Context, notes io.Writer) error {
 	if err := o.addPeers(ctx, notes); err != nil {
 		return err
 	}
+	o.addFaults()
 	if err := o.Bench.Check(); err != nil {
 		return cli.Usagef("--%w", err)
 	}

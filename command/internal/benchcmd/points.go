@@ -53,6 +53,9 @@ func (o *Options) measure(ctx context.Context) (bench.Report, error) {
 
 // describe is a setting for the progress bar.
 func describe(s bench.Setting) string {
+	if s.Fault != "" {
+		return fmt.Sprintf("%s, %s%s", s.Fault, s.System, s.Variant)
+	}
 	return strings.TrimSpace(fmt.Sprintf("n=%d %s %s %d B at %s", s.Processes, s.Variant, s.Load(),
 		s.Size, s.At))
 }

@@ -23,6 +23,7 @@ type StudyOptions struct {
 	Kill         string
 	Hosts        string
 	LoadFrom     string
+	faults       []bench.Fault // Those of Kill, if it is a list.
 }
 
 // What --kill takes if it is not given.
@@ -51,21 +52,24 @@ func (o *Options) planStudy() error {
 	return o.planHosts()
 }
 
-// planKill reads leader@50%.
+// planKill reads leader@50%, or a list of faults.
 func (o *Options) planKill() error {
 	if o.Kill == "" {
 		return nil
+	}
+	if o.Curve {
+		return cli.Usagef("--kill and --curve: expected one of them, because a crash is not for each rate")
+	}
+	if o.faults = faultsIn(o.Kill); len(o.faults) > 0 {
+		return o.planFaults()
 	}
 	who, when, ok := strings.Cut(o.Kill, "@")
 	share, percent := strings.CutSuffix(when, "%")
 	after, err := strconv.ParseFloat(share, 64)
 	if !ok || !percent || err != nil || !(after >= 0 && after <= 100) ||
 		!slices.Contains([]string{string(bench.AtLeader), string(bench.AtOther)}, who) {
-		return cli.Usagef(
-			"--kill %q: expected leader@50%% or other@50%%, with 0%% to 100%% of --duration", o.Kill)
-	}
-	if o.Curve {
-		return cli.Usagef("--kill and --curve: expected one of them, because a crash is not for each rate")
+		return cli.Usagef("--kill %q: expected leader@50%% or other@50%%, with 0%% to 100%% of --duration; "+
+			"or a list of %v, or all", o.Kill, bench.Faults())
 	}
 	o.Bench.Kill = &bench.Kill{Who: bench.At(who), After: after / 100}
 	if !o.given("duration") {
@@ -116,6 +120,9 @@ func (o *Options) planDelays() error {
 		o.Bench.WarmUp = max(o.Bench.WarmUp, warmUpTrips*o.RoundTrips.Longest())
 	}
 	if o.LoadFrom == "" {
+		if len(o.faults) > 0 { // The client is beside the last process, which is its member.
+			o.Bench.LoadPlace = slices.Max(o.Dimensions.Processes) - 1
+		}
 		return nil
 	}
 	o.Bench.Client, o.Bench.LoadPlace = true, slices.Index(places, o.LoadFrom)
@@ -175,7 +182,11 @@ func (o *Options) addPeers(ctx context.Context, notes io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if o.Bench.RoundTrip != nil {
+	if len(o.faults) > 0 {
+		if wanted, err = o.survivors(wanted); err != nil {
+			return err
+		}
+	} else if o.Bench.RoundTrip != nil {
 		for _, peer := range wanted {
 			if peer.Direct != "" {
 				return cli.Usagef("--rtt and --peer %s: expected another system: %s", peer.Name, peer.Direct)

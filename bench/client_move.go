@@ -1,0 +1,135 @@
+package bench
+
+import (
+	"cmp"
+	"context"
+	"net"
+	"slices"
+	"sync"
+	"time"
+
+	"paxon/internal/wait"
+)
+
+// manner says how a client behaves when it gets no answers.
+type manner struct {
+	// stays keeps the client at its member until the connection ends. It sends refused messages there again.
+	// Afterwards it goes to any other member. A client that does not stay goes to the leader.
+	stays bool
+	// patience is how long a client that does not stay waits for an answer, before it asks the other members
+	// whether they lead. 0 is for ever.
+	patience time.Duration
+}
+
+// retryTime is how long a refused message waits before it is sent again.
+const retryTime = time.Millisecond
+
+// patience is how long a message may be without an answer under a fault, before somebody acts.
+func (o *openRequest) patience() time.Duration {
+	const least, trips = 100 * time.Millisecond, 4
+	return least + trips*o.RoundTrip
+}
+
+// move connects to another member, and sends it all messages that have no answer. It returns false if the
+// client was closed.
+func (c *client) move() bool {
+	left := -1
+	if c.stays {
+		left, _ = c.Leader()
+	}
+	conn, member := c.seek(c.ctx, left)
+	if conn == nil {
+		return false
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.ctx.Err() != nil {
+		_ = conn.Close() // Close has not seen it.
+		return false
+	}
+	c.conn, c.to = conn, idOf(member)
+	again := slices.DeleteFunc(slices.Clone(c.inFlight), func(m *Message) bool { return m == nil })
+	slices.SortFunc(again, func(a, b *Message) int {
+		return cmp.Compare(numberIn(a.Payload), numberIn(b.Payload))
+	})
+	c.send(again)
+	return true
+}
+
+// leave ends the connection, so that the client moves.
+func (c *client) leave() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.conn != nil {
+		_ = c.conn.Close()
+	}
+}
+
+// watch ends the connection to a member that has fallen silent, once another member leads.
+func (c *client) watch(ctx context.Context, conn net.Conn, member int) {
+	for seen := c.heard.Load(); wait.For(ctx, c.patience) == nil; {
+		if now := c.heard.Load(); now != seen {
+			seen = now
+			continue
+		}
+		asking, cancel := context.WithTimeout(ctx, c.patience)
+		other, _ := c.seek(asking, member)
+		if cancel(); other != nil {
+			_, _ = other.Close(), conn.Close()
+			return
+		}
+	}
+}
+
+// seek asks all members but one, again and again, until one takes messages. It returns a connection to that
+// member, or nil if ctx has ended. All are asked at once, because a frozen member never answers.
+func (c *client) seek(ctx context.Context, except int) (found net.Conn, member int) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var asking sync.WaitGroup
+	var first sync.Once
+	for i, gate := range c.gates {
+		if i == except {
+			continue
+		}
+		asking.Go(func() {
+			conn := c.ask(ctx, gate)
+			for conn == nil && wait.For(ctx, askAgain) == nil {
+				conn = c.ask(ctx, gate)
+			}
+			if conn == nil {
+				return
+			}
+			first.Do(func() { found, member, conn = conn, i, nil })
+			if cancel(); conn != nil {
+				_ = conn.Close()
+			}
+		})
+	}
+	asking.Wait()
+	return found, member
+}
+
+// leaderTime is how long a gate may take to say whether its member leads.
+const leaderTime = 5 * time.Second
+
+// ask returns a connection to a gate if its member takes the messages of this client, and nil otherwise.
+func (c *client) ask(ctx context.Context, gate string) net.Conn {
+	ctx, cancel := context.WithTimeout(ctx, leaderTime)
+	defer cancel()
+	conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", gate)
+	if err != nil {
+		return nil
+	}
+	stop := context.AfterFunc(ctx, func() { _ = conn.Close() })
+	_, err = conn.Write(appendHead(nil, 0, gateLeader))
+	state := gateFollows
+	if err == nil {
+		state, _, err = readAnswer(conn)
+	}
+	if !stop() || err != nil || state != gateLeads && !c.stays {
+		_ = conn.Close()
+		return nil
+	}
+	return conn
+}

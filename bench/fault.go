@@ -1,0 +1,115 @@
+package bench
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"paxon/process"
+)
+
+// Fault is what happens to a cluster in the middle of a measurement.
+type Fault string
+
+// The faults. The first five after NoFault strike the leader.
+const (
+	NoFault   Fault = "none"    // Nothing happens, so every change of leader is a false one.
+	Terminate Fault = "sigterm" // The leader hands over, and stops.
+	KillNow   Fault = "sigkill" // The leader ends at once, and the kernel closes its connections.
+	Freeze    Fault = "freeze"  // The leader gets SIGSTOP, and its connections stay open.
+	Drop      Fault = "drop"    // The links of the leader let nothing through, and stay open.
+	Limp      Fault = "limp"    // The leader runs 10 ms in each 100.
+	Roll      Fault = "roll"    // One member after the other gets SIGTERM, starts again and catches up.
+	PauseAll  Fault = "pause"   // All members pause together, 50 ms in each 100.
+)
+
+// Faults returns all faults, in the order of a report.
+func Faults() []Fault {
+	return []Fault{NoFault, Terminate, KillNow, Freeze, Drop, Limp, Roll, PauseAll}
+}
+
+// title is the name of a fault in tables and pictures.
+func (f Fault) title() string {
+	return map[Fault]string{
+		NoFault: "no fault", Terminate: "SIGTERM", KillNow: "kill -9", Freeze: "freeze", Drop: "silent link",
+		Limp: "limp", Roll: "rolling restart", PauseAll: "all pause",
+	}[f]
+}
+
+// window is how long a measurement of a duration lasts before the fault, and how long after it. A limp and a
+// rolling restart take time to unfold, so they get twice as much.
+func (f Fault) window(duration time.Duration) time.Duration {
+	if f == Limp || f == Roll {
+		return duration
+	}
+	return duration / 2
+}
+
+// sudden reports whether the leader is lost without a warning.
+func (f Fault) sudden() bool { return f == KillNow || f == Freeze || f == Drop }
+
+// Outage is what the client saw of a fault.
+type Outage struct {
+	Leader process.ID `json:"leader"`    // The leader when the fault began,
+	Client process.ID `json:"clientAt"`  // and the member that had the client then.
+	At     float64    `json:"atSeconds"` // Since the beginning of the measured time.
+	// Before is the window that ends with the fault. After begins with it, and is equally long. It goes on
+	// until the client has an answer, and until a rolling restart is complete.
+	Before Window `json:"before"`
+	After  Window `json:"after"`
+}
+
+// Window is a part of the measured time.
+type Window struct {
+	Seconds float64 `json:"seconds"`
+	Answers int64   `json:"answers"`
+	Gap     Gap     `json:"longestGap"`      // The longest of those that end in the window.
+	Changes int     `json:"changesOfLeader"` // How often a member took over.
+}
+
+func (w Window) perSecond() float64 { return float64(w.Answers) / w.Seconds }
+
+// faulty reports whether the settings have faults. Either all have one, or none has.
+func (c Config) faulty() bool { return len(c.Settings) > 0 && c.Settings[0].Fault != "" }
+
+// mostBusy bounds Config.Busy.
+const mostBusy = 256
+
+func (c Config) checkFaults() error {
+	if c.Busy < 0 || c.Busy > mostBusy || c.Busy > 0 && !c.faulty() {
+		return wrong("busy", c.Busy, fmt.Sprintf("0 to %d, and a list of faults in --kill", mostBusy))
+	}
+	for _, s := range c.Settings {
+		switch {
+		case s.Fault == "" && !c.faulty():
+		case !c.faulty() || !slices.Contains(Faults(), s.Fault):
+			return wrong("kill", fmt.Sprintf("%q", s.Fault), "one of "+faultNames()+" for each setting")
+		case s.Processes < leastToKill || s.InProcess:
+			return wrong("kill", s.Fault, fmt.Sprintf("at least %d processes, each on its own", leastToKill))
+		case len(c.Machines) > 0 || !c.LoadFrom.isHere():
+			return wrong("kill", s.Fault, "all processes on this machine, which sends the signals")
+		case c.Kill != nil || c.Lie != nil || c.Messages > 0:
+			return wrong("kill", s.Fault, "no other crash, no lie and no number of messages")
+		case s.Fault == Roll && s.withDefaults(c.Catalog).Volatile:
+			return wrong("kill", s.Fault, "a variant with stable storage, which "+s.Variant+" lacks")
+		}
+	}
+	return nil
+}
+
+func faultNames() string {
+	var names []string
+	for _, f := range Faults() {
+		names = append(names, string(f))
+	}
+	return strings.Join(names, ", ")
+}
+
+// aftermath is the least time for which the load goes on after a fault.
+func (c Config) aftermath(f Fault, firstRound bool) time.Duration {
+	if firstRound && f.sudden() {
+		return c.Aftermath
+	}
+	return 0
+}

@@ -1,0 +1,229 @@
+package bench
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"paxon/internal/wait"
+	"paxon/process"
+)
+
+// The rhythm of Limp and PauseAll.
+const (
+	stutterPeriod = 100 * time.Millisecond
+	limpStopped   = 90 * time.Millisecond
+	pauseStopped  = 50 * time.Millisecond
+)
+
+// passFault waits for the measured time, with the fault of the setting in its middle. The load goes on for at
+// least aftermath after the fault.
+func (c *cluster) passFault(ctx context.Context, duration, aftermath time.Duration) (o *Outage, err error) {
+	o = &Outage{}
+	window := c.setting.Fault.window(duration)
+	earlier, err := c.takeovers(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if err := wait.For(ctx, window); err != nil {
+		return nil, err
+	}
+	if o.Leader, o.Client, err = c.aim(ctx); err != nil {
+		return nil, err
+	}
+	before, err := c.takeovers(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if o.Before, err = c.cut(ctx, false); err != nil {
+		return nil, err
+	}
+	struck := time.Now()
+	if err := c.strike(ctx, c.children[memberOf(o.Leader)], window); err != nil {
+		return nil, err
+	}
+	if o.After, err = c.cut(ctx, true); err != nil {
+		return nil, err
+	}
+	after, err := c.takeovers(ctx)
+	if err != nil {
+		return nil, err
+	}
+	o.At, o.Before.Changes, o.After.Changes = o.Before.Seconds, before-earlier, after-before
+	return o, wait.For(ctx, aftermath-time.Since(struck))
+}
+
+// aim returns the leader, and the member that has the client. If a system forwards messages, the two differ:
+// the client leaves a member that has taken over.
+func (c *cluster) aim(ctx context.Context) (leader, home process.ID, err error) {
+	ctx, cancel := within(ctx, "a leader that all processes trust", stallTime)
+	defer cancel()
+	err = Until(ctx, "a leader", func() (bool, error) {
+		if leader, err = c.agreed(ctx); err != nil || leader == 0 {
+			return false, err
+		}
+		r, err := askOne(ctx, "the place of the client", c.client, request{Do: doLeader})
+		if err != nil {
+			return false, err
+		}
+		if home = r.Leaders[0]; home != leader || !c.forwards {
+			return true, nil
+		}
+		_, err = askOne(ctx, "a move of the client", c.client, request{Do: doLeave})
+		return false, err
+	})
+	return leader, home, cause(ctx, err)
+}
+
+// home is the member at which the client begins. If the system forwards messages, it is the last follower,
+// which Ω ranks last.
+func (c *cluster) home() process.ID {
+	last := idOf(c.setting.Processes - 1)
+	switch {
+	case !c.forwards:
+		return c.leads
+	case last == c.leads:
+		return last - 1
+	}
+	return last
+}
+
+// cut ends a window of the client, and begins the next one. With answered, it waits for an answer first.
+func (c *cluster) cut(ctx context.Context, answered bool) (Window, error) {
+	r, err := askOne(ctx, "an answer", c.client, request{Do: doCut, Answered: answered})
+	if err != nil {
+		return Window{}, err
+	}
+	return *r.Window, nil
+}
+
+// takeovers returns how often a member has taken over until now. A member that is gone counts with what it
+// said last.
+func (c *cluster) takeovers(ctx context.Context) (int, error) {
+	asked := c.alive()
+	replies, err := c.ask(ctx, "the changes of leader", 0, func(*remote) request {
+		return request{Do: doLeader}
+	})
+	for i, r := range replies {
+		c.changes += r.Takeovers - asked[i].takeovers
+		asked[i].takeovers = r.Takeovers
+	}
+	return c.changes, err
+}
+
+// strike causes the fault of the setting, and returns when the window has passed.
+func (c *cluster) strike(ctx context.Context, leader *remote, window time.Duration) (err error) {
+	switch c.setting.Fault {
+	case NoFault:
+		return wait.For(ctx, window)
+	case Limp:
+		return stutter(ctx, []*remote{leader}, limpStopped, window)
+	case PauseAll:
+		return stutter(ctx, c.children, pauseStopped, window)
+	case Roll:
+		return c.roll(ctx, leader, window)
+	case Terminate:
+		passed, cancel := context.WithTimeout(ctx, window)
+		defer cancel()
+		if err = leader.terminate(ctx); err == nil {
+			<-passed.Done()
+		}
+		return cause(ctx, err)
+	case KillNow:
+		err = leader.cmd.Process.Kill()
+	case Freeze:
+		err = suspend(leader.cmd, true)
+	case Drop:
+		c.links.Isolate(memberOf(leader.nodes[0]), true)
+	}
+	leader.crashed = true
+	return cmp.Or(err, wait.For(ctx, window))
+}
+
+// stutter stops some children for the first part of each period, until the window has passed.
+func stutter(ctx context.Context, children []*remote, stopped, window time.Duration) error {
+	hold := func(suspended bool, d time.Duration) (err error) {
+		for _, r := range children {
+			err = errors.Join(err, suspend(r.cmd, suspended))
+		}
+		return cmp.Or(err, wait.For(ctx, d))
+	}
+	for begun := time.Now(); time.Since(begun) < window; {
+		if err := errors.Join(hold(true, stopped), hold(false, stutterPeriod-stopped)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// roll restarts all members in turn, the leader first. Each has an equal share of the window, or the time
+// that it needs to catch up.
+func (c *cluster) roll(ctx context.Context, leader *remote, window time.Duration) error {
+	begun, n := time.Now(), len(c.children)
+	first := slices.Index(c.children, leader)
+	for i := range n {
+		member := (first + i) % n
+		if _, err := c.takeovers(ctx); err != nil {
+			return err
+		}
+		if err := c.children[member].terminate(ctx); err != nil {
+			return err
+		}
+		if err := c.restart(ctx, member); err != nil {
+			return err
+		}
+		if err := c.awaitCaughtUp(ctx, member); err != nil {
+			return err
+		}
+		if err := wait.For(ctx, window*time.Duration(i+1)/time.Duration(n)-time.Since(begun)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// awaitCaughtUp waits until all members have one leader, and a member has applied what any had at the call.
+func (c *cluster) awaitCaughtUp(ctx context.Context, member int) error {
+	what := "the return of " + idOf(member).String()
+	ctx, cancel := within(ctx, what, stallTime)
+	defer cancel()
+	var goal uint64
+	for first := true; ; first = false {
+		replies, err := c.ask(ctx, what, 0, func(*remote) request { return request{Do: doLeader} })
+		if err != nil {
+			return err
+		}
+		for _, r := range replies {
+			if first {
+				goal = max(goal, r.Applied)
+			}
+		}
+		if commonLeader(replies) != 0 && replies[member].Applied >= goal {
+			return nil
+		}
+		if err := wait.For(ctx, lookAgain); err != nil {
+			return err
+		}
+	}
+}
+
+// startBusy starts the programs of Config.Busy. The caller calls stop, also after a failure.
+func (r *run) startBusy(ctx context.Context) (stop func(), err error) {
+	var busy []*remote
+	stop = func() {
+		for _, b := range busy {
+			b.kill()
+		}
+	}
+	for range r.Busy {
+		b, err := startRemote(r.Program, Machine{}, nil)
+		if err != nil {
+			return stop, err
+		}
+		busy = append(busy, b)
+	}
+	_, err = askAll(ctx, "a busy program", 0, busy, func(*remote) request { return request{Do: doSpin} })
+	return stop, err
+}

@@ -1,0 +1,120 @@
+package bench
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"paxon/bench/plot"
+	"paxon/seasons/catalog"
+)
+
+// A timeline of a fault shows a fifth as much time before the fault as after it, in at most mostSteps steps.
+const (
+	shownBefore = 0.2
+	mostSteps   = 60
+)
+
+// faultSheet has a row of timelines for each fault, and a column for each system. A timeline is that of the
+// first repetition, for which Config.Aftermath holds.
+func (r Report) faultSheet() plot.Sheet {
+	s := plot.Sheet{
+		Title: "What a client sees when the leader fails",
+		Conditions: "Answers over time; the dotted line is the rate before the fault. The red band and the " +
+			"time above it are the longest wait. " + r.faultSentence(),
+		X: "time since the fault, s", Y: "share of the rate before the fault", Level: 1, Top: 1.4,
+	}
+	for _, fault := range Faults() {
+		points := slices.DeleteFunc(slices.Clone(r.Points), func(p Point) bool { return p.Fault != fault })
+		if len(points) == 0 {
+			continue
+		}
+		row := plot.Row{Name: fault.title(), To: math.Inf(1)}
+		for _, p := range points { // A row ends with its shortest timeline.
+			first := p.Repetitions[0]
+			row.To = min(row.To, float64(len(first.instants()))*first.sliceWidth()-first.Outage.At)
+			row.From = min(row.From, -first.Outage.At)
+		}
+		row.From = max(row.From, -shownBefore*row.To)
+		for _, p := range points {
+			name := r.columnOf(p.Setting)
+			if !slices.Contains(s.Columns, name) {
+				s.Columns = append(s.Columns, name)
+			}
+			row.Panels = append(row.Panels, panelOf(p.Fault, p.Repetitions[0], row.From, row.To))
+		}
+		s.Rows = append(s.Rows, row)
+	}
+	return s
+}
+
+// columnOf is the name of a setting without its fault.
+func (r Report) columnOf(s Setting) string {
+	name := r.settingName(s, "fault")
+	if name == catalog.Default {
+		return "Paxon"
+	}
+	return name
+}
+
+// faultSentence says under which conditions the timelines were measured.
+func (r Report) faultSentence() string {
+	_, constant := r.dimensions()
+	parts := []string{"The first repetition of each, with one client"}
+	if r.oneLoad() {
+		parts[0] += " (" + r.Points[0].Load() + ")"
+	}
+	for _, d := range constant {
+		if d.name == "processes" || d.name == "fsync" || d.name == "size" {
+			parts = append(parts, d.name+" "+d.value)
+		}
+	}
+	c := r.Conditions
+	if delays := c.delays(); delays != "" {
+		parts = append(parts, delays)
+	}
+	return fmt.Sprintf("%s; %s, %d cores.", strings.Join(parts, ", "), c.CPU, c.Cores)
+}
+
+// sliceWidth is that of the timeline in seconds, and 0 without one.
+func (r Repetition) sliceWidth() float64 {
+	if len(r.instants()) < 2 {
+		return 0
+	}
+	return r.Timeline[1].From
+}
+
+// panelOf is the timeline of a repetition between two times, which count from its fault.
+func panelOf(fault Fault, r Repetition, from, to float64) plot.Panel {
+	o, width := r.Outage, r.sliceWidth()
+	gap := o.After.Gap
+	p := plot.Panel{
+		Note: milliseconds(gap.Seconds * 1e3),
+		Band: [2]float64{gap.From - o.At, gap.From + gap.Seconds - o.At},
+	}
+	switch fault {
+	case Limp, PauseAll: // They have many equal gaps.
+		p = plot.Panel{Note: fmt.Sprintf("rate × %.2f, %s", o.share(), changesOf(o.After.Changes))}
+	case NoFault:
+		p.Note += ", " + changesOf(o.After.Changes)
+	default:
+	}
+	for some := range slices.Chunk(r.instants(), max(1, int(math.Ceil((to-from)/width/mostSteps)))) {
+		step := plot.Step{From: some[0].From - o.At, To: some[len(some)-1].From + width - o.At}
+		for _, i := range some {
+			step.Y += i.PerSecond / float64(len(some)) / o.Before.perSecond()
+		}
+		if step.To > from && step.From < to {
+			p.Steps = append(p.Steps, step)
+		}
+	}
+	return p
+}
+
+func changesOf(n int) string {
+	if n == 1 {
+		return "1 change"
+	}
+	return fmt.Sprintf("%d changes", n)
+}

@@ -1,0 +1,129 @@
+package plot
+
+import (
+	"errors"
+	"image/color"
+
+	"gonum.org/v1/plot"
+	"gonum.org/v1/plot/text"
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+)
+
+// The lengths of a Sheet.
+const (
+	panelHeight = vg.Length(46)
+	noteHeight  = vg.Length(12) // At the top of a panel.
+	panelApart  = vg.Length(8)  // Between two columns.
+	rowApart    = vg.Length(17) // Between two rows. The labels of X are there.
+	namesWidth  = vg.Length(56) // For the names of the rows.
+	leastBand   = vg.Length(1)  // A narrower band could not be seen.
+)
+
+// sheetLayout is a Sheet with places for its parts.
+type sheetLayout struct {
+	Sheet
+	texts []paragraph
+	heads []paragraph // Of the columns.
+	head  vg.Length   // The height of the highest one.
+	panel vg.Length   // The width of a panel.
+}
+
+func (s Style) laySheet(sheet Sheet) (page, error) {
+	if err := errors.Join(s.Check(), sheet.Check()); err != nil {
+		return page{}, err
+	}
+	l, width := sheetLayout{Sheet: sheet}, s.width()
+	l.texts = s.heading(sheet.Title, sheet.Conditions, width-2*margin)
+	l.panel = (width-2*margin-namesWidth+panelApart)/vg.Length(len(sheet.Columns)) - panelApart
+	for _, name := range sheet.Columns {
+		style := centred(10.5, grey(0))
+		head := paragraph{style, wrap(name, style, l.panel)}
+		l.heads, l.head = append(l.heads, head), max(l.head, head.height())
+	}
+	height := 2*margin + 3*between + l.head + vg.Length(len(sheet.Rows))*(panelHeight+rowApart) + legrow
+	for _, t := range l.texts {
+		height += t.height()
+	}
+	return page{width, height, l.draw}, nil
+}
+
+func centred(size float64, c color.Color) text.Style {
+	style := letters(size, c, plot.DefaultTextHandler)
+	style.XAlign = text.XCenter
+	return style
+}
+
+// draw fills a canvas that is as large as the page.
+func (l sheetLayout) draw(c draw.Canvas) {
+	c.SetColor(grey(255))
+	c.Fill(c.Rectangle.Path())
+	c = draw.Crop(c, margin, -margin, margin, -margin)
+	y := c.Max.Y
+	for _, t := range l.texts {
+		t.draw(c, vg.Point{X: c.Min.X, Y: y})
+		y -= t.height()
+	}
+	y -= 2 * between
+	left := func(column int) vg.Length {
+		return c.Min.X + namesWidth + vg.Length(column)*(l.panel+panelApart)
+	}
+	for i, head := range l.heads {
+		head.draw(c, vg.Point{X: left(i) + l.panel/2, Y: y})
+	}
+	y -= l.head + between
+	style := letters(10.5, grey(0), plot.DefaultTextHandler)
+	for _, row := range l.Rows {
+		name := paragraph{style, wrap(row.Name, style, namesWidth-between)}
+		name.draw(c, vg.Point{X: c.Min.X, Y: y - (panelHeight-name.height())/2})
+		for i := range row.Panels {
+			l.drawPanel(draw.Canvas{Canvas: c.Canvas, Rectangle: vg.Rectangle{
+				Min: vg.Point{X: left(i), Y: y - panelHeight}, Max: vg.Point{X: left(i) + l.panel, Y: y},
+			}}, row, i)
+		}
+		y -= panelHeight + rowApart
+	}
+	c.FillText(centred(9.5, grey(0)), vg.Point{X: (left(0) + c.Max.X) / 2, Y: y}, l.X)
+}
+
+// drawPanel fills a canvas with one panel, and writes the labels of X below it.
+func (l sheetLayout) drawPanel(c draw.Canvas, row Row, column int) {
+	p := row.Panels[column]
+	x := func(v float64) vg.Length {
+		return c.X((min(max(v, row.From), row.To) - row.From) / (row.To - row.From))
+	}
+	y := func(v float64) vg.Length {
+		return c.Min.Y + (panelHeight-noteHeight)*vg.Length(min(max(v, 0), l.Top)/l.Top)
+	}
+	fill := func(with color.Color, from, to vg.Length) {
+		c.SetColor(with)
+		c.Fill(vg.Rectangle{Min: vg.Point{X: from, Y: c.Min.Y}, Max: vg.Point{X: to, Y: y(l.Top)}}.Path())
+	}
+	fill(grey(247), c.Min.X, c.Max.X)
+	if from := x(p.Band[0]); p.Band[1] > p.Band[0] {
+		fill(color.RGBA{248, 190, 180, 255}, from, max(x(p.Band[1]), from+leastBand))
+	}
+	if len(p.Steps) > 0 {
+		outline := []vg.Point{{X: x(p.Steps[len(p.Steps)-1].To), Y: y(0)}, {X: x(p.Steps[0].From), Y: y(0)}}
+		for _, s := range p.Steps {
+			outline = append(outline, vg.Point{X: x(s.From), Y: y(s.Y)}, vg.Point{X: x(s.To), Y: y(s.Y)})
+		}
+		var with color.Color = color.RGBA{125, 138, 150, 255}
+		if column == 0 {
+			with = tone(0)
+		}
+		c.FillPolygon(with, outline)
+	}
+	thin := draw.LineStyle{Color: grey(60), Width: 0.5}
+	c.StrokeLine2(thin, c.Min.X, c.Min.Y, c.Max.X, c.Min.Y)
+	c.StrokeLine2(draw.LineStyle{Color: grey(0), Width: 0.7}, x(0), c.Min.Y, x(0), y(l.Top))
+	for _, tick := range (plot.DefaultTicks{}).Ticks(0, row.To) {
+		if at := x(tick.Value); !tick.IsMinor() {
+			c.StrokeLine2(thin, at, c.Min.Y, at, c.Min.Y-2)
+			c.FillText(centred(7.5, grey(90)), vg.Point{X: at, Y: c.Min.Y - 2}, number(tick.Value))
+		}
+	}
+	thin.Dashes = []vg.Length{1, 2}
+	c.StrokeLine2(thin, c.Min.X, y(l.Level), c.Max.X, y(l.Level))
+	c.FillText(letters(9.5, grey(0), plot.DefaultTextHandler), vg.Point{X: x(0), Y: c.Max.Y}, p.Note)
+}

@@ -1,0 +1,25 @@
+package plot
+
+import (
+	"math"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestSheetCheck(t *testing.T) {
+	for want, change := range map[string]func(*Sheet){
+		"0 rows":      func(s *Sheet) { s.Rows = nil },
+		"panels of r": func(s *Sheet) { s.Columns = append(s.Columns, "d") },
+		"range of r":  func(s *Sheet) { s.Rows[0].To = 0 },
+		"step of r":   func(s *Sheet) { s.Rows[0].Panels[0].Steps[0].Y = math.NaN() },
+	} {
+		s := Sheet{
+			Columns: []string{"c"}, Top: 1,
+			Rows: []Row{{Name: "r", To: 1, Panels: []Panel{{Steps: []Step{{To: 1, Y: 1}}}}}},
+		}
+		require.NoError(t, s.Check())
+		change(&s)
+		require.ErrorContains(t, Style{}.SaveSheet(t.TempDir(), "sheet", s), want)
+	}
+}
