@@ -53,7 +53,8 @@ func TestReadmeIsShort(t *testing.T) {
 // The first command broadcasts README itself, so its output has the number of README's lines.
 func TestReadmeCountsItsLines(t *testing.T) {
 	readme := fileText(t, "../README.md")
-	counts := regexp.MustCompile(`(?m)^    (?:│ +p\d │ +)?(\d+) (?:│|lines,)`).FindAllStringSubmatch(readme, -1)
+	output := regexp.MustCompile(`(?m)^    (?:│ +p\d │ +)?(\d+) (?:│|lines,)`)
+	counts := output.FindAllStringSubmatch(readme, -1)
 	require.Len(t, counts, 4)
 	for _, count := range counts {
 		assert.Equal(t, fmt.Sprint(strings.Count(readme, "\n")), count[1], "the lines in %q", count[0])
@@ -84,7 +85,8 @@ func strayFigures(text string, read func(path string) string) (stray []string) {
 		if strings.HasPrefix(block, "|") {
 			for row := range strings.SplitSeq(block, "\n") {
 				_, cells, _ := strings.Cut(row[1:], "|")
-				if numbers := number.FindAllString(cells, -1); numbers != nil && !inOneLine(numbers, pages()) {
+				numbers := number.FindAllString(cells, -1)
+				if numbers != nil && !inOneLine(numbers, pages()) {
 					stray = append(stray, row)
 				}
 			}
@@ -120,12 +122,13 @@ func inOneLine(numbers []string, pages string) bool {
 
 func TestReadmeRepeatsOnlyFiguresOfItsPages(t *testing.T) {
 	read := func(path string) string { return fileText(t, "../"+path) }
-	require.Empty(t, strayFigures(read("README.md"), read), "expected each on a page that its paragraph links")
+	require.Empty(t, strayFigures(read("README.md"), read), "expected each on a page linked beside it")
 }
 
 func TestStrayFiguresAreFound(t *testing.T) {
 	read := func(string) string { return "It takes 18\nms.\n\n| a | 1,200 (3 ms) | 7 | 9 |\n| b | 5 |\n" }
 	require.Empty(t, strayFigures("[It](a.md#b) takes 18 ms.\n\n| a3 | 1,200 (3 ms) | 9 |", read))
+	const wrong = "[It](a.md) takes 8 ms.\n\n| a | 9 | 7 |\n| a | 5 | 9 |\n| a | 1,200 (3 µs) |\n\n18 ms."
 	require.Equal(t, []string{"8 ms", "| a | 9 | 7 |", "| a | 5 | 9 |", "| a | 1,200 (3 µs) |", "18 ms"},
-		strayFigures("[It](a.md) takes 8 ms.\n\n| a | 9 | 7 |\n| a | 5 | 9 |\n| a | 1,200 (3 µs) |\n\n18 ms.", read))
+		strayFigures(wrong, read))
 }

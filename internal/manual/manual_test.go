@@ -23,7 +23,7 @@ func TestBrokenLinks(t *testing.T) {
 		folder + "a.md": file("# Ω, and ´go doc´", "## Again", "## [Again](#again)",
 			"´´´sh", "# Code", "[in code](gone.md)", "´´´"),
 		"README.md": file(
-			"[good](DOCS/a.md#ω-and-go-doc) [good](DOCS/a.md#again-1) [good](DOCS) [good](https://x.example)",
+			"[good](DOCS/a.md#ω-and-go-doc) [good](DOCS/a.md#again-1) [a](DOCS) [b](https://x.example)",
 			"´Meet[meter](h)´ ![picture](gone.svg) [´a´ heading",
 			"in code](DOCS/a.md#code) [own](#again)",
 			"",
