@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -137,15 +136,11 @@ func TestNewcomerRefusesAnEmptyDiskUnderAnOldNumber(t *testing.T) {
 	c.Stop(1, 2)
 	dir = "empty"
 	c.Start(3)
-	c.Eventually(func() error {
-		s, err := c.Node(4).Status(t.Context())
-		if err == nil && !strings.Contains(s.Peers[2].Problem, "p3 has come with the directory") {
-			err = fmt.Errorf("p4 sees %+v", s.Peers[2])
-		}
-		return err
-	})
 	var lost *node.LostDirectoryError
-	require.ErrorAs(t, c.AwaitEnd(3), &lost)
+	ended := c.AwaitEnd(3) // The status of p4 has the reason only until p3 has stopped.
+	require.ErrorContains(t, ended, "refused by p4")
+	require.ErrorContains(t, ended, "p3 has come with the directory")
+	require.ErrorAs(t, ended, &lost)
 	require.ErrorContains(t, lost, "paxon members replace 3 ID=HOST:PORT")
 }
 
