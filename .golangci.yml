@@ -79,6 +79,7 @@ linters:
             - "${config-path}/consensus/commands/*.go"
             - "${config-path}/register/proven/*.go"
             - "${config-path}/omega/views/*.go"
+            - "${config-path}/omega/failover/*.go"
             - "!$test"
           allow:
             - $gostd

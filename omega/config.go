@@ -1,6 +1,7 @@
 package omega
 
 import (
+	"cmp"
 	"time"
 
 	"paxon/process"
@@ -38,7 +39,37 @@ type Config struct {
 	// that, so that it never gets further behind by itself.
 	// Default: tob.Limits.Window.
 	Lag uint64
+
+	// Failover says what replaces a leader before its time-out has passed. Package omega/failover reads it,
+	// and the Detector does not.
+	// Default: ByDoubt.
+	Failover Failover
+
+	// Tick is the unit in which a follower measures the silence of its leader, with ByDoubt. A leader is
+	// deposed after six ticks at the earliest. Zero is for Timeout / 150, and at least 2ms. So a longer
+	// time-out also makes the followers more patient.
+	// Default: 2ms.
+	Tick time.Duration
 }
+
+// EffectiveTick is Tick, or its default.
+func (c Config) EffectiveTick() time.Duration {
+	const least, inTimeout = 2 * time.Millisecond, 150
+	return cmp.Or(c.Tick, max(least, (c.Timeout/inTimeout).Truncate(time.Millisecond)))
+}
+
+// Failover is a level of Config.Failover. Each includes the ones before it.
+type Failover int
+
+// The levels.
+const (
+	// ByTimeout replaces a leader when its heartbeats have timed out, as Fig. 28 does.
+	ByTimeout Failover = iota
+	// ByHints also replaces a leader that resigns, or whose connection ends.
+	ByHints
+	// ByDoubt also replaces a leader that does not answer a quorum while requests wait.
+	ByDoubt
+)
 
 // Hooks connect Ω to its surroundings. Each may be nil.
 type Hooks struct {
@@ -50,6 +81,11 @@ type Hooks struct {
 	Progress func() Progress
 	// Heard is called with what the heartbeat of another process told.
 	Heard func(from process.ID, p Progress)
+	// HeardEarly takes the place of Heard for an early heartbeat, one between two intervals. Those must not
+	// serve as a clock. With nil, Heard is called.
+	HeardEarly func(from process.ID, p Progress)
+	// Waiting reports whether this process waits for a decision. Only then does it doubt a silent leader.
+	Waiting func() bool
 	// Lags reports whether this process lags behind another one, although by less than Config.Lag.
 	Lags func(behind process.ID) bool
 	// Changed is called when Trusted has changed.
@@ -64,6 +100,12 @@ type Hooks struct {
 	// smallest ID decides. For OM1, all processes must give the same costs from some time on. Nil is for no
 	// difference.
 	Cost func(p process.ID) uint64
+
+	// Demerits are added to the epoch of a process for its rank. For OM1, all processes must give the same
+	// numbers from some time on.
+	Demerits func(p process.ID) uint64
+	// Send takes the place of sending a heartbeat to all other processes. Early is false once in an interval.
+	Send func(h Heartbeat, early bool)
 
 	// Roster gives the present configuration. With nil, all processes vote and may lead.
 	Roster func() Roster

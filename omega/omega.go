@@ -124,7 +124,7 @@ func New(
 func (d *Detector) Start() { d.beat() }
 
 // Trusted is one of the fit processes on the trust list: the preferred one, or else that with the smallest
-// (epoch, cost, ID).
+// (rank, cost, ID).
 func (d *Detector) Trusted() (process.ID, bool) { return d.trusted, d.trusted != 0 }
 
 // Epoch is the last incarnation of p that heartbeats told of.
@@ -159,10 +159,8 @@ func (d *Detector) Sources() []process.ID {
 
 // Suspects reports whether a process is missing from Sources.
 func (d *Detector) Suspects(p process.ID) bool {
-	if p == d.net.Self() {
-		return false
-	}
-	return p == 0 || int(p) > len(d.others) || d.others[p-1] == nil || !d.others[p-1].onList
+	o := d.other(p)
+	return p != d.net.Self() && (o == nil || !o.onList)
 }
 
 // beat sends a heartbeat, and calls itself again after Interval.
@@ -172,23 +170,22 @@ func (d *Detector) beat() {
 		d.hurry = hurry{}
 	}
 	d.choose()
-	d.send()
+	d.send(false)
 	d.clock.After(d.config.Interval, d.beat)
 }
 
 // send sends a heartbeat to all other processes, if the storage works.
-func (d *Detector) send() {
-	if !d.healthy {
+func (d *Detector) send(early bool) {
+	h, ok := d.Heartbeat()
+	if !ok {
 		return
-	}
-	h := Heartbeat{
-		Epochs: d.epochs, Hears: d.trustList(), Fit: d.fit(), Trusts: d.trusted, Extras: d.hooks.Tell(),
-	}
-	if d.hooks.Progress != nil {
-		h.Progress = d.hooks.Progress()
 	}
 	if d.hurry.beats > 0 {
 		d.hurry.fit, d.hurry.trusts = h.Fit, h.Trusts
+	}
+	if d.hooks.Send != nil {
+		d.hooks.Send(h, early)
+		return
 	}
 	for _, p := range d.net.All() {
 		if p != d.net.Self() {
@@ -197,19 +194,41 @@ func (d *Detector) send() {
 	}
 }
 
+// Heartbeat is what this process would send now. It has none before Start, or while its storage hangs.
+func (d *Detector) Heartbeat() (h Heartbeat, ok bool) {
+	if !d.healthy {
+		return h, false
+	}
+	h = Heartbeat{
+		Epochs: d.epochs, Hears: d.trustList(), Fit: d.Fit(), Trusts: d.trusted, Extras: d.hooks.Tell(),
+	}
+	if d.hooks.Progress != nil {
+		h.Progress = d.hooks.Progress()
+	}
+	return h, true
+}
+
 // Receive takes a heartbeat. Its sender is up, and so gets onto the trust list, or stays there. Of each
 // epoch the higher one counts. A sender outside of Net.All is never trusted, but its progress is passed on:
 // it may belong to a later configuration.
 func (d *Detector) Receive(from process.ID, h Heartbeat) {
-	if int(from) <= len(d.others) && d.others[from-1] != nil {
-		d.hear(d.others[from-1], h)
+	if o := d.other(from); o != nil {
+		d.hear(o, h, false)
 	}
 	if d.hooks.Heard != nil {
 		d.hooks.Heard(from, h.Progress)
 	}
 }
 
-func (d *Detector) hear(o *other, h Heartbeat) {
+// other is nil for this process, and outside of Net.All.
+func (d *Detector) other(p process.ID) *other {
+	if p == 0 || int(p) > len(d.others) {
+		return nil
+	}
+	return d.others[p-1]
+}
+
+func (d *Detector) hear(o *other, h Heartbeat, early bool) {
 	for i, epoch := range h.Epochs[:min(len(h.Epochs), len(d.epochs))] {
 		if epoch > d.epochs[i] {
 			d.epochs = slices.Clone(d.epochs)
@@ -222,7 +241,7 @@ func (d *Detector) hear(o *other, h Heartbeat) {
 	if !o.onList {
 		o.onList, d.hears = true, nil
 	}
-	d.compare(o, h)
+	d.compare(o, h, early)
 	o.fit, o.trusts = h.Fit, h.Trusts
 	if o.stop != nil {
 		o.stop()
@@ -233,18 +252,22 @@ func (d *Detector) hear(o *other, h Heartbeat) {
 }
 
 // compare finds out from a heartbeat whether its sender hears this process, and whether it is ahead by
-// more than Config.Lag. It counts as ahead until two heartbeats in a row say otherwise. After the first
-// one, this process may still lack what was decided while it caught up. A process that trusts itself
+// more than Config.Lag. It counts as ahead until two regular heartbeats in a row say otherwise. After the
+// first one, this process may still lack what was decided while it caught up. A process that trusts itself
 // compares itself only with processes that have just begun to hear it. Otherwise leadership could go to
 // and fro.
-func (d *Detector) compare(o *other, h Heartbeat) {
+func (d *Detector) compare(o *other, h Heartbeat, early bool) {
 	heardMe := o.hearsMe
 	o.hearsMe = slices.Contains(h.Hears, d.net.Self())
 	if d.config.Lag == 0 || heardMe && d.trusted == d.net.Self() {
 		return
 	}
 	own, before := d.hooks.Progress().Next, o.wasAhead
-	o.wasAhead = h.Progress.Next > own && h.Progress.Next-own > d.config.Lag
+	now := h.Progress.Next > own && h.Progress.Next-own > d.config.Lag
+	if early && !now {
+		return
+	}
+	o.wasAhead = now
 	o.ahead = o.wasAhead || before
 }
 
@@ -269,13 +292,13 @@ func (d *Detector) trustList() []process.ID {
 	return d.hears
 }
 
-// fit reports whether this process is able to lead:
+// Fit reports whether this process is able to lead:
 //
 //   - The roster lets it, and its storage makes progress.
 //   - Enough voters hear it, or Config.Alone says that none need to.
 //   - It lags behind no process that it hears and is heard by. From such a process it can get what it
 //     lacks.
-func (d *Detector) fit() bool {
+func (d *Detector) Fit() bool {
 	r := d.roster()
 	heardBy := append(make([]process.ID, 0, len(r.Voters)), d.net.Self())
 	for _, o := range d.others {
@@ -300,8 +323,8 @@ func (d *Detector) before(p, q process.ID) bool {
 	if (r.Preferred == p || r.Preferred == q) && d.Epoch(r.Preferred) == r.PreferredEpoch {
 		return r.Preferred == p
 	}
-	if d.epochs[p-1] != d.epochs[q-1] || d.hooks.Cost == nil {
-		return d.epochs[p-1] < d.epochs[q-1]
+	if d.Rank(p) != d.Rank(q) || d.hooks.Cost == nil {
+		return d.Rank(p) < d.Rank(q)
 	}
 	return d.hooks.Cost(p) < d.hooks.Cost(q)
 }
@@ -317,7 +340,7 @@ func (d *Detector) choose() {
 	var best process.ID
 	for _, p := range d.net.All() {
 		o := d.others[p-1]
-		candidate := o != nil && o.onList && o.fit || o == nil && d.fit()
+		candidate := o != nil && o.onList && o.fit || o == nil && d.Fit()
 		if candidate && (best == 0 || d.before(p, best)) {
 			best = p
 		}

@@ -64,12 +64,12 @@ func (d *Detector) reconfigured() {
 	d.enrol()
 	d.hurry.beats = hurriedBeats
 	d.choose()
-	d.send()
+	d.send(true)
 }
 
 // tellNews sends a heartbeat during a handover, if the last one is out of date.
 func (d *Detector) tellNews() {
-	if h := d.hurry; h.beats > 0 && (h.fit != d.fit() || h.trusts != d.trusted) {
-		d.send()
+	if h := d.hurry; h.beats > 0 && (h.fit != d.Fit() || h.trusts != d.trusted) {
+		d.send(true)
 	}
 }

@@ -24,7 +24,7 @@ func (t *trust) suspects(p process.ID) bool {
 	switch list := t.list.(type) {
 	case nil:
 		return false
-	case *omega.Detector:
+	case interface{ Suspects(p process.ID) bool }:
 		return list.Suspects(p) // Sources would allocate.
 	}
 	return !slices.Contains(t.list.Sources(), p)

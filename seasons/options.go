@@ -18,6 +18,8 @@ import (
 //	Omega.Timeout             300 ms     2 s     longer without a leader after a crash; fewer false alarms
 //	Omega.Increase            100 ms     500 ms  false alarms end sooner
 //	Omega.MaxTimeout          5 s        10 s    the same, for longer pauses
+//	Omega.Failover            ByDoubt            more ways to replace a leader before its time-out
+//	Omega.Tick                2 ms       13 ms   a silent leader is deposed later; fewer false changes
 //	Omega.Lag                 Window             a process may lead although it is further behind
 //	Retransmit.Interval       200 ms     1 s     later repetition of lost messages; less of it in vain
 //	Retransmit.MaxInterval    2 s        5 s     fewer repetitions to a process that is down
@@ -36,7 +38,8 @@ import (
 //	Limits.ClientIdle *       1,048,576          silent clients are remembered for more instances
 //	Limits.Clients *          65,536             more clients are remembered
 //
-// Knobs with * must be the same at all processes, and must never change in a cluster.
+// Knobs with * must be the same at all processes, and stay as the cluster began with them. Only a
+// reconfiguration (tob.Edit) changes their values in force.
 //
 // Omega.Timeout must be longer than any usual pause of a process or of the network: a leader that is
 // suspected is replaced. Retransmit.Interval must be longer than a round trip and an fsync. Limits.Window
@@ -62,7 +65,7 @@ func DefaultOptions() Options {
 		},
 		Omega: omega.Config{
 			Interval: 50 * time.Millisecond, Timeout: 300 * time.Millisecond,
-			Increase: 100 * time.Millisecond, MaxTimeout: 5 * time.Second,
+			Increase: 100 * time.Millisecond, MaxTimeout: 5 * time.Second, Failover: omega.ByDoubt,
 		},
 		Limits: limits,
 	}
@@ -147,6 +150,11 @@ func checkOmega(c omega.Config) error {
 			c.MaxTimeout, c.Timeout)
 	case c.Increase <= 0:
 		return fmt.Errorf("option Omega.Increase is %v: expected more than 0", c.Increase)
+	case c.Failover < omega.ByTimeout || c.Failover > omega.ByDoubt:
+		return fmt.Errorf("option Omega.Failover is %d: expected omega.ByTimeout, ByHints or ByDoubt",
+			c.Failover)
+	case c.Tick < 0:
+		return fmt.Errorf("option Omega.Tick is %v: expected more than 0, or 0 for the default", c.Tick)
 	}
 	return nil
 }

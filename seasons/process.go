@@ -4,6 +4,7 @@ import (
 	"paxon/consensus"
 	"paxon/leader"
 	"paxon/omega"
+	"paxon/omega/failover"
 	"paxon/process"
 	"paxon/quorum"
 	"paxon/register"
@@ -81,6 +82,8 @@ type Process struct {
 	registers register.Array
 	consensus consensus.Array
 	omega     omega.Part
+	failover  *failover.Part // Below omega and its wrappers. Nil if leaders fail over by time-outs.
+	trust     *trust
 	leader    leader.Leader
 	broadcast *tob.TOB
 	own       *Owned
@@ -148,19 +151,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 	p.own = v.BuildOwn(h, retransmit.For[process.Message](p.links))
 	p.registers = v.Registers(h, retransmit.For[register.Message](p.links), config)
 	p.consensus = v.Consensus(h, p.registers, config)
-	if o.Omega.Lag == 0 {
-		o.Omega.Lag = o.Limits.Window
-	}
-	p.omega = v.Omega(h, retransmit.For[omega.Heartbeat](p.links), o.Omega, omega.Hooks{
-		Healthy:  h.Healthy,
-		Progress: func() omega.Progress { return p.broadcast.Progress() },
-		Heard: func(from process.ID, progress omega.Progress) {
-			p.broadcast.Heard(from, progress)
-		},
-		Changed: h.LeaderChanged, Enough: v.Roles.following(h.Net.Self(), v.Enough),
-		Roster: v.roster(h), Subscribe: h.Configurations.Subscribe,
-	})
-	Meet[trust](h).follow(p.omega)
+	v.buildOmega(h, o, p)
 	electing := h
 	electing.Enough = v.Roles.counting(v.Enough)
 	p.leader = v.Leader(electing, p.omega)
@@ -169,10 +160,28 @@ func (v Variant) Build(h Host, o Options) *Process {
 		Consensus: p.consensus, Leader: p.leader, History: h.History,
 		Volatile: v.Recovers && v.Storage == None, Backoff: backoff(h.Clock, o.Omega.Interval),
 		Limits: o.Limits, Deliver: h.Deliver, Stable: h.Stable,
-		Configurations: h.Configurations, Editing: v.editing(h, p.omega),
+		Configurations: h.Configurations, Editing: v.editing(h, p.omega), Failover: p.failover != nil,
 	})
 	p.links.Deliver(p.route, p.restarted)
 	return p
+}
+
+// buildOmega makes the failure detector of a process, whose broadcast comes later.
+func (v Variant) buildOmega(h Host, o Options, p *Process) {
+	if o.Omega.Lag == 0 {
+		o.Omega.Lag = o.Limits.Window
+	}
+	p.omega = v.Omega(h, retransmit.For[omega.Heartbeat](p.links), o.Omega, omega.Hooks{
+		Healthy:    h.Healthy,
+		Progress:   func() omega.Progress { return p.broadcast.Progress() },
+		Heard:      func(from process.ID, told omega.Progress) { p.broadcast.Heard(from, told) },
+		HeardEarly: func(from process.ID, told omega.Progress) { p.broadcast.HeardEarly(from, told) },
+		Waiting:    func() bool { return p.broadcast.Expects() },
+		Changed:    h.LeaderChanged, Enough: v.Roles.following(h.Net.Self(), v.Enough),
+		Roster: v.roster(h), Subscribe: h.Configurations.Subscribe,
+	})
+	p.trust, p.failover = Meet[trust](h), Meet[innermost](h).failover
+	p.trust.follow(p.omega)
 }
 
 // Start starts the heartbeats.
@@ -188,6 +197,9 @@ func (p *Process) Receive(from process.ID, packet retransmit.Packet) {
 	if p.tap != nil {
 		packet = p.tap.Hear(from, packet)
 	}
+	if p.failover != nil {
+		p.failover.Alive(from)
+	}
 	p.links.Receive(from, packet)
 }
 
@@ -199,6 +211,9 @@ func (p *Process) Reconnected(to process.ID) { p.links.Reconnected(to) }
 func (p *Process) Turn() {
 	p.own.Turn()
 	p.broadcast.Launch()
+	if p.failover != nil {
+		p.failover.Turn()
+	}
 }
 
 // TOB is the total order broadcast of this process.

@@ -189,7 +189,7 @@ func CrashStop() Variant {
 		Omega: func(
 			h Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
 		) omega.Part {
-			o := omega.New(net, h.Clock, h.Incarnation, c, hooks)
+			o := detector(h, net, c, hooks)
 			Meet[trust](h).follow(o)
 			return o
 		},

@@ -60,7 +60,7 @@ const (
 
 // paceForReconfiguration follows a heartbeat at a leader whose configuration has a target.
 func (t *TOB) paceForReconfiguration(o *peer) {
-	if t.Configurations.view.Value.latest.Target != nil && t.leader == t.self {
+	if t.Configurations.view.Value.latest.Target != nil && t.leader == t.self && !o.early.heard {
 		o.pace.heard(o.next, t.next)
 	}
 }

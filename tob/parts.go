@@ -24,7 +24,10 @@ type Parts struct {
 	// Backoff makes a leader pause in a duel (duel.go). It calls resume later, and the later, the more pauses
 	// came before. With nil, a leader always tries again at once.
 	Backoff func(pauses int, resume func())
-	Limits  Limits
+	// Failover says that the leader may change at any moment, with decisions in flight (omega/failover). A
+	// process then pulls what it lacks at once after a change, and keeps a FORWARD that follows a gap.
+	Failover bool
+	Limits   Limits
 	// Configurations are those that the other parts of this incarnation ask. With nil, all processes of Net
 	// are the founders. A process that joins needs a History that is a Beginner.
 	Configurations *Configurations

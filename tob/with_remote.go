@@ -120,7 +120,7 @@ func (s historyless) heard(from process.ID, _ register.Instance, p omega.Progres
 	t := s.t
 	t.highest = max(t.highest, register.Instance(p.Highest))
 	t.advance(register.Instance(p.Next))
-	if o := t.peers[from]; t.Roles.accepts(t.self) {
+	if o := t.peers[from]; t.Roles.accepts(t.self) && !o.early.heard {
 		o.due, o.lags = t.next, o.next < o.due
 	}
 	if t.withholds() && len(t.forwards) > 0 {

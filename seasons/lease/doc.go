@@ -23,8 +23,13 @@
 //   - The holder looks at the clock after the call of each read. No timer ends its lease.
 //   - A copy that restarts has forgotten its grant. It answers no process for D.
 //
+// With failover (omega.Config.Failover), a holder that stops leading drops its lease and then releases the
+// grants. So the next leader waits for no grant after a resignation or a wrong suspicion. Only the holder can
+// end a grant early: after its crash or during its pause, the grants last to their end.
+//
 // Messages. Nothing is durable, and none is repeated:
 //
-//	LEASE   leader → copies   asks for a grant, four times in D
-//	GRANT   copy → leader     granted; the copy holds no value from this instance on
+//	LEASE     leader → copies       asks for a grant, four times in D
+//	GRANT     copy → leader         granted; the copy holds no value from this instance on
+//	RELEASE   former leader → all   no grant to its requests so far counts any more
 package lease

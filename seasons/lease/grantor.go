@@ -19,6 +19,7 @@ type grantor struct {
 	leader   leader.Leader
 
 	holder process.ID // 0 if a crash has erased it.
+	latest Request    // The latest request of the holder that the promise covers.
 	stop   func()     // Cancels the timer. Nil while no grant is in force.
 }
 
@@ -38,8 +39,20 @@ func (g *grantor) onRequest(from process.ID, m Request) {
 		return
 	}
 	if p, _ := g.leader.Leader(); p == from {
+		if g.stop == nil || m.after(g.latest) {
+			g.latest = m
+		}
 		g.promise(from)
 		g.copies.Survey(1, func(held register.Held) { g.net.Send(from, Grant{m, held.End()}) })
+	}
+}
+
+// onRelease ends the promise early. A RELEASE may be overtaken by a later request, whose grant must stay.
+func (g *grantor) onRelease(from process.ID, m Release) {
+	covers := m.Last.Incarnation == g.latest.Incarnation && !g.latest.after(m.Last)
+	if g.stop != nil && from == g.holder && covers {
+		g.stop()
+		g.expire()
 	}
 }
 

@@ -23,6 +23,10 @@ type holder struct {
 	grants   map[process.ID]Grant          // To the latest request that each copy has answered.
 	written  register.Instance             // The highest instance that this incarnation has sent a WRITE of.
 	grantors process.Derived[[]process.ID] // The memory of Undecided.
+
+	releases bool          // The holder gives its lease up when it stops leading.
+	asked    bool          // It has asked for grants since the last RELEASE.
+	released time.Duration // No grant counts to a request up to this time. It is negative at first.
 }
 
 func (h *holder) start(clock process.Monotonic, c register.Config, t *tob.TOB) {
@@ -32,6 +36,7 @@ func (h *holder) start(clock process.Monotonic, c register.Config, t *tob.TOB) {
 
 func (h *holder) renew() {
 	if leader, _ := h.broadcast.Leader.Leader(); leader == h.net.Self() {
+		h.asked = h.releases
 		for _, p := range h.config.Members(h.broadcast.Next()) {
 			h.net.Send(p, Request{h.incarnation, h.clock.Now()})
 		}
@@ -39,8 +44,27 @@ func (h *holder) renew() {
 	h.clock.After(h.duration/renewals, h.renew)
 }
 
+// turn gives the lease up if another process leads, or none. The next leader then need not wait for its end.
+// The holder drops the lease first, and releases the grants afterwards.
+func (h *holder) turn() {
+	if !h.asked {
+		return
+	}
+	if leader, _ := h.broadcast.Leader.Leader(); leader == h.net.Self() {
+		return
+	}
+	h.asked, h.released = false, h.clock.Now()
+	clear(h.grants)
+	for _, p := range h.net.All() {
+		h.net.Send(p, Release{Request{h.incarnation, h.released}})
+	}
+}
+
 // onGrant ignores grants to an earlier incarnation, whose clock may have had another origin.
 func (h *holder) onGrant(from process.ID, m Grant) {
+	if m.To.Asked <= h.released {
+		return
+	}
 	if h.grants != nil && m.To.Incarnation == h.incarnation && m.To.Asked >= h.grants[from].To.Asked {
 		h.grants[from] = m
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -76,11 +77,12 @@ func apply(regular seasons.Variant, d time.Duration) seasons.Variant {
 	v := regular
 	v.Entangled = true
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
-		Name: "lease", Messages: []Message{Request{}, Grant{}},
+		Name: "lease", Messages: []Message{Request{}, Grant{}, Release{}},
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
 			p := seasons.Meet[part](h)
 			p.grantor = grantor{net: net, clock: h.Clock, duration: d}
-			p.holder = holder{net: net, incarnation: h.Incarnation, duration: d}
+			p.holder = holder{net: net, incarnation: h.Incarnation, duration: d, released: -1}
+			p.holder.releases = h.Options.Omega.Failover != omega.ByTimeout
 			return p
 		},
 	})
@@ -118,9 +120,14 @@ func (p *part) Receive(from process.ID, m Message) bool {
 		p.grantor.onRequest(from, m)
 	case Grant:
 		p.holder.onGrant(from, m)
+	case Release:
+		p.grantor.onRelease(from, m)
 	}
 	return true
 }
+
+// Turn implements seasons.Turner.
+func (p *part) Turn() { p.holder.turn() }
 
 // Restarted keeps the grant of the process, whose new incarnation waits for its end.
 func (*part) Restarted(process.ID) {}

@@ -78,3 +78,43 @@ func TestGrantToAnEarlierIncarnationIsVoid(t *testing.T) {
 	s.Pass(2 * time.Second)
 	require.Equal(t, survey.BySurvey, s.Reads(1).Method())
 }
+
+func TestAFormerLeaderReleasesItsGrants(t *testing.T) {
+	s := stage(t)
+	s.Elect(2, 1, 2, 3)
+	s.Write(2)
+	s.Pass(50 * time.Millisecond)
+	require.EqualValues(t, 1, s.TOB(2).Delivered())
+	require.Equal(t, survey.BySurvey, s.Reads(1).Method())
+}
+
+func TestAGrantThatCrossesTheReleaseIsVoid(t *testing.T) {
+	s := stage(t)
+	surveytest.Delay[lease.Grant](s, 300*time.Millisecond, 2)
+	surveytest.Delay[lease.Grant](s, 300*time.Millisecond, 3)
+	s.Pass(time.Second / 2)
+	s.Elect(2, 1, 2, 3)
+	for range 50 {
+		s.Pass(10 * time.Millisecond)
+		require.Equal(t, survey.BySurvey, s.Reads(1).Method())
+	}
+}
+
+// p1 leads again, and its RELEASE arrives after its next request.
+func TestALateReleaseLeavesALaterGrant(t *testing.T) {
+	s := stage(t)
+	surveytest.Delay[lease.Release](s, 400*time.Millisecond, 1)
+	s.Elect(2, 1)
+	s.Pass(time.Millisecond)
+	s.Elect(1, 1)
+	s.Pass(300 * time.Millisecond)
+	require.Equal(t, survey.ByLease, s.Reads(1).Method())
+	surveytest.Delay[register.Message](s, surveytest.Never, 1)
+	s.Elect(2, 2, 3)
+	s.Write(2)
+	for range 1000 {
+		s.Pass(time.Millisecond)
+		require.False(t, s.Reads(1).Method() == survey.ByLease && s.TOB(2).Delivered() > 0)
+	}
+	require.EqualValues(t, 1, s.TOB(2).Delivered())
+}

@@ -23,8 +23,21 @@ type Grant struct {
 	Unused register.Instance
 }
 
+// Release is RELEASE. Its sender counts no grant any more to its requests up to Last.
+type Release struct{ Last Request }
+
+// WireTag implements wire.Tagged. An earlier build gets no RELEASE, and keeps its grant to the end.
+func (Release) WireTag() uint16 { return 2200 }
+
+// after reports whether a request is later than another one of the same process.
+func (m Request) after(other Request) bool {
+	return m.Incarnation > other.Incarnation || m.Incarnation == other.Incarnation && m.Asked > other.Asked
+}
+
 func (Request) isLease() {}
 func (Grant) isLease()   {}
+func (Release) isLease() {}
 
 func (m Request) String() string { return fmt.Sprintf("LEASE(%v)", m.Asked) }
+func (m Release) String() string { return fmt.Sprintf("RELEASE(%v)", m.Last.Asked) }
 func (m Grant) String() string   { return fmt.Sprintf("GRANT(%v,unused=L%d)", m.To.Asked, m.Unused) }

@@ -49,7 +49,9 @@ func Ask(regular seasons.Variant, policy Policy) seasons.Variant {
 		if p.Net == nil { // A suite builds Ω alone.
 			return regular.Omega(h, net, c, hooks)
 		}
-		s := &suspicions{clock: h.Clock, proposer: p, period: int(c.MaxTimeout / c.Interval)}
+		s := &suspicions{
+			clock: h.Clock, proposer: p, interval: c.Interval, period: int(c.MaxTimeout / c.Interval),
+		}
 		h.Clock = s
 		part := regular.Omega(h, net, c, hooks)
 		s.omega, _ = part.(omega.Sourced)

@@ -14,6 +14,8 @@ type suspicions struct {
 	omega    omega.Sourced // Nil if Ω does not show its trust list.
 	proposer *proposer
 	// The order of acceptors is restored when period timers have fired. Nearly all are those of heartbeats.
+	// Timers shorter than their interval, such as the ticks of failover, do not count.
+	interval      time.Duration
 	period, fired int
 	heard         int // The length of the trust list at the last timer.
 }
@@ -25,7 +27,10 @@ func (s *suspicions) After(d time.Duration, fire func()) (cancel func()) {
 			return
 		}
 		sources := s.omega.Sources()
-		if s.fired++; s.fired >= s.period || s.proposer.policy.Forgives && len(sources) > s.heard {
+		if d >= s.interval {
+			s.fired++
+		}
+		if s.fired >= s.period || s.proposer.policy.Forgives && len(sources) > s.heard {
 			s.fired = 0
 			s.proposer.order.restore()
 		}
