@@ -35,8 +35,18 @@ type Status struct {
 	Registers *Registers `json:"registers"`
 	// Byzantine is set for a variant with liars. Like the rest, it is only the word of this process.
 	Byzantine *Byzantine `json:"byzantine"`
+	// LastChange is nil while the first leader that the process has known leads, and for an earlier build.
+	LastChange *LeaderChange `json:"lastChange"`
 	// Raw is the whole answer, with the fields that Status does not have.
 	Raw json.RawMessage `json:"-"`
+}
+
+// LeaderChange is why a former leader leads no more.
+type LeaderChange struct {
+	Former process.ID `json:"former"`
+	// Cause is resigned, disconnected, silent, timeout, unfit or outranked (docs/failover.md).
+	Cause string  `json:"cause"`
+	Age   float64 `json:"age"` // In seconds.
 }
 
 // Configuration is the processes of a cluster, each list in ascending order.

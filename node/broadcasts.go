@@ -20,12 +20,12 @@ type broadcasts struct {
 	parts *seasons.Process
 	grown *wait.Event
 	room  *room
-	log   func(leader process.ID, incarnation process.Incarnation)
+	log   func(leader process.ID, incarnation process.Incarnation, change LeaderChange)
 	leave func() // Stops a process that was removed.
 
 	attachments attachments
 
-	leader    process.ID
+	succession
 	done      int64 // The room of the broadcasts that have ended in this iteration.
 	delivered bool  // This iteration has delivered something.
 	heard     map[process.ID]heartbeat
@@ -48,6 +48,10 @@ type heartbeat struct {
 func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 	if r, ok := p.Body.(digest.Report); ok {
 		l.order.hear(from, r)
+		return
+	}
+	if _, ok := p.Body.(connectionEnd); ok {
+		l.parts.Hint(from)
 		return
 	}
 	if h, ok := p.Body.(omega.Heartbeat); ok {
@@ -76,10 +80,7 @@ func (l *broadcasts) ended() {
 		l.pools.give(l.over)
 		l.done, l.over = 0, emptied(l.over)
 	}
-	if now, _ := l.parts.Leader(); now != l.leader {
-		l.leader = now
-		l.log(now, l.leaderIncarnation())
-	}
+	l.followLeader()
 	if l.parts.TOB().Removed() {
 		l.leave()
 	}

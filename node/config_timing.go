@@ -3,17 +3,19 @@ package node
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"time"
 
+	"paxon/omega"
 	"paxon/seasons"
 )
 
 // The presets of Config.Preset. The table of seasons.Options has their values.
 const (
-	// LAN suits round trips of some milliseconds at most. A crashed leader is suspected after 300 ms.
+	// LAN suits round trips of some milliseconds at most. Heartbeats time out after 300 ms.
 	LAN = "lan"
-	// WAN suits round trips of up to 200 ms. A crashed leader is suspected after 2 s.
+	// WAN suits round trips of up to 200 ms. Heartbeats time out after 2 s.
 	WAN = "wan"
 )
 
@@ -33,7 +35,14 @@ type Timeouts struct {
 	RetransmitMax time.Duration `yaml:"retransmitMax"`
 	// Ack is how long an acknowledgement waits for a packet to travel in: Retransmit.AckDelay.
 	Ack time.Duration `yaml:"ack"`
+	// Failover says what replaces a leader: "timeout", "hints" or "doubt". It is Omega.Failover.
+	Failover string `yaml:"failover,omitempty"`
+	// Tick is the unit in which a follower measures the silence of its leader: Omega.Tick.
+	Tick time.Duration `yaml:"tick,omitempty"`
 }
+
+// failovers are the values of Timeouts.Failover, in the order of omega.Failover.
+func failovers() []string { return []string{"timeout", "hints", "doubt"} }
 
 // Limits override the fields of tob.Limits with the same names. A zero field keeps the preset's value, as far
 // as the other fields allow it.
@@ -98,6 +107,10 @@ func (t Timeouts) override(o *seasons.Options) {
 	d.MaxTimeout = cmp.Or(t.SuspectMax, d.MaxTimeout)
 	r.MaxInterval = cmp.Or(t.RetransmitMax, r.MaxInterval)
 	r.AckDelay = cmp.Or(t.Ack, r.AckDelay)
+	d.Tick = cmp.Or(t.Tick, d.Tick)
+	if level := slices.Index(failovers(), t.Failover); level >= 0 {
+		d.Failover = omega.Failover(level)
+	}
 }
 
 // override sets the given limits, and raises the others as far as these need.
@@ -127,7 +140,10 @@ func (c Config) timing() (Timeouts, Limits) {
 	d, r, l := o.Omega, o.Retransmit, o.Limits
 	timeouts := Timeouts{
 		Heartbeat: d.Interval, Suspect: d.Timeout, SuspectIncrease: d.Increase, SuspectMax: d.MaxTimeout,
-		Retransmit: r.Interval, RetransmitMax: r.MaxInterval, Ack: r.AckDelay,
+		Retransmit: r.Interval, RetransmitMax: r.MaxInterval, Ack: r.AckDelay, Tick: d.EffectiveTick(),
+	}
+	if omega.ByTimeout <= d.Failover && d.Failover <= omega.ByDoubt {
+		timeouts.Failover = failovers()[d.Failover]
 	}
 	return timeouts, Limits{
 		Window: int(l.Window), Clients: l.Clients, ClientIdle: int(l.ClientIdle), Ahead: int(l.Ahead),
@@ -142,6 +158,11 @@ func (c Config) timing() (Timeouts, Limits) {
 func (c Config) checkTiming() error {
 	if c.Preset != "" && c.Preset != LAN && c.Preset != WAN {
 		return &ConfigError{Key: "preset", Came: strconv.Quote(c.Preset), Expected: LAN + " or " + WAN}
+	}
+	if f := c.Timeouts.Failover; f != "" && !slices.Contains(failovers(), f) {
+		return &ConfigError{
+			Key: "timeouts: failover", Came: strconv.Quote(f), Expected: "doubt, hints or timeout",
+		}
 	}
 	t, l := c.timing()
 	if c.Timeouts != (Timeouts{}) {
@@ -198,6 +219,7 @@ func (t Timeouts) check() error {
 	const least = time.Millisecond // Shorter timers keep the event loop busy.
 	return firstBroken("timeouts", []rule{
 		{"heartbeat", t.Heartbeat, t.Heartbeat >= least, "at least " + least.String()},
+		{"tick", t.Tick, t.Tick >= least, "at least " + least.String()},
 		{"retransmit", t.Retransmit, t.Retransmit >= least, "at least " + least.String()},
 		{
 			"suspect", t.Suspect, t.Suspect > t.Heartbeat,

@@ -9,13 +9,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos"
+	"paxon/omega"
 	"paxon/seasons"
 )
 
 func TestEachKeyOfTimingSetsItsOption(t *testing.T) {
 	c, err := ReadConfig(writeConfig(t, goodConfig+`
 timeouts: {heartbeat: 1s, suspect: 2s, suspectIncrease: 3s, suspectMax: 4s, retransmit: 6s, retransmitMax: 7s,
-  ack: 5s}
+  ack: 5s, failover: hints, tick: 8ms}
 limits: {window: 2, clients: 3, clientIdle: 40, ahead: 5, payloadBytes: 6kB, batchBytes: 7, updateBytes: 8,
   pending: 9, pendingBytes: 10, checkpointBytes: 11, checkpointBatches: 12}
 `))
@@ -23,12 +24,24 @@ limits: {window: 2, clients: 3, clientIdle: 40, ahead: 5, payloadBytes: 6kB, bat
 	want := seasons.DefaultOptions()
 	d, r, l := &want.Omega, &want.Retransmit, &want.Limits
 	d.Interval, d.Timeout, d.Increase, d.MaxTimeout = time.Second, 2*time.Second, 3*time.Second, 4*time.Second
+	d.Failover, d.Tick = omega.ByHints, 8*time.Millisecond
 	r.AckDelay, r.Interval, r.MaxInterval = 5*time.Second, 6*time.Second, 7*time.Second
 	l.Window, l.Clients, l.ClientIdle, l.Ahead, l.Payload, l.Batch, l.Update = 2, 3, 40, 5, 6000, 7, 8
 	l.Pending, l.PendingBytes, l.CheckpointBytes, l.CheckpointBatches = 9, 10, 11, 12
 	assert.Equal(t, want, c.EffectiveOptions())
 	assert.Equal(t, c.Timeouts, c.Effective().Timeouts)
 	assert.Equal(t, c.Limits, c.Effective().Limits)
+}
+
+func TestKeysOfFailover(t *testing.T) {
+	for keys, problem := range map[string]string{
+		"failover: on": `timeouts: failover: "on": expected doubt, hints or timeout`,
+		"tick: 10us":   "timeouts: tick: 10µs: expected at least 1ms",
+	} {
+		_, err := ReadConfig(writeConfig(t, goodConfig+"timeouts: {"+keys+"}\n"))
+		assert.ErrorContains(t, err, problem)
+	}
+	assert.Equal(t, 13*time.Millisecond, Config{Preset: WAN}.Effective().Timeouts.Tick)
 }
 
 func TestKeysOverrideThePresetAndMoveWhatDependsOnThem(t *testing.T) {

@@ -32,6 +32,8 @@ type network struct {
 	slow    map[process.ID]bool
 	// beat is called after each heartbeat to another process. It may be nil.
 	beat func(to process.ID)
+	// failsOver reports whether the build of a peer has failover. Nil is for all.
+	failsOver func(p process.ID) bool
 }
 
 func newNetwork(self process.ID, all []process.ID, links sender) *network {
@@ -87,8 +89,12 @@ func (n *network) Send(to process.ID, p retransmit.Packet) {
 		n.links.SendDelayed(to, p)
 		return
 	}
+	h, heartbeat := p.Body.(omega.Heartbeat)
+	if heartbeat && n.failsOver != nil && !n.failsOver(to) {
+		p.Body = withoutStanding(h)
+	}
 	n.links.Send(to, p)
-	if _, heartbeat := p.Body.(omega.Heartbeat); heartbeat && n.beat != nil {
+	if heartbeat && n.beat != nil {
 		n.beat(to)
 	}
 }

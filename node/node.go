@@ -181,7 +181,8 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 		// With the agreed options in the name, processes with other ones refuse each other.
 		Variant: n.config.Variant + ", " + n.options.Agreed(),
 		Listen:  n.config.Listen, Peers: n.config.Peers, Network: n.watched(n.config), Log: n.log,
-		Receive: n.loop.arrived, Connected: n.connected, Stream: n.config.Stream,
+		Receive: n.loop.arrived, Connected: n.connected, Lost: n.lost, Stream: n.config.Stream,
+		Features: []string{featureFailover},
 	}
 	founders := names(n.roster.configurations.Latest().Members)
 	n.recognize(&config, variant, founders, replaceOrLeave(variant))
@@ -199,7 +200,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 // build makes the parts from what the storage returns.
 func (n *Node) build(variant seasons.Variant) error {
 	n.loop.order = newOrder(n)
-	n.loop.network.beat = n.loop.order.report
+	n.loop.network.beat, n.loop.network.failsOver = n.loop.order.report, n.failsOver
 	h := &history{
 		History: n.storage.History, store: n.loop.store, retention: &n.loop.retention,
 		order: n.loop.order, post: n.inbox.post, fail: n.fail,
@@ -240,9 +241,9 @@ func (n *Node) connected(p process.ID) {
 	})
 }
 
-// Close accepts no more broadcasts, waits up to 5 s until the pending ones are delivered, stops the process,
-// and unlocks its directory. It returns the failure of the process if there was one, or else the error of
-// closing.
+// Close accepts no more broadcasts, and waits up to 5 s until the pending ones are delivered. A leader then
+// resigns, and waits up to 1 s for its successor. Close stops the process and unlocks its directory. It
+// returns the failure of the process if there was one, or else the error of closing.
 func (n *Node) Close() error {
 	if !n.closing.Swap(true) {
 		ctx, cancel := context.WithTimeout(n.stopped, n.drain)
@@ -250,6 +251,7 @@ func (n *Node) Close() error {
 			n.log.Warn("closed with pending broadcasts: they may still be delivered")
 		}
 		cancel()
+		n.resign()
 		n.halt(ErrClosed)
 	}
 	return n.release()

@@ -150,7 +150,7 @@ func TestN7ADifferenceShowsUnderLoad(t *testing.T) {
 		c := nodetest.New(t, config)
 		c.Delay(1, 2, 13*time.Millisecond)
 		c.Delay(1, 3, 31*time.Millisecond)
-		c.Broadcast(1, []byte("first"))
+		c.AwaitDelivered(c.Broadcast(1, []byte("first"))) // Right after an election, p3 would pull from p2.
 		at := c.Broadcast(1, []byte("right"))
 		for i := 0; c.Node(2).Err() == nil; i++ {
 			require.Less(t, i, 200, "p2 still runs")

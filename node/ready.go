@@ -10,6 +10,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/internal/wait"
+	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
 )
@@ -24,11 +25,19 @@ type election struct {
 	leader  atomic.Uint32
 	learned atomic.Uint64 // How often a leader has followed another one, or none.
 	changes wait.Event
+	causes  [omega.Causes]atomic.Uint64
 }
 
-func (n *Node) leaderChanged(to process.ID, incarnation process.Incarnation) {
+func (n *Node) leaderChanged(to process.ID, incarnation process.Incarnation, change LeaderChange) {
 	if to != 0 {
 		n.election.learned.Add(1)
+	}
+	fields := logrus.Fields{}
+	if change.Former != 0 {
+		fields["former"], fields["cause"] = change.Former.String(), change.Cause.String()
+		if to != 0 && int(change.Cause) < omega.Causes {
+			n.election.causes[change.Cause].Add(1)
+		}
 	}
 	n.election.leader.Store(uint32(to))
 	n.election.changes.Fire()
@@ -36,10 +45,10 @@ func (n *Node) leaderChanged(to process.ID, incarnation process.Incarnation) {
 		defer n.config.LeaderChanged(to) // After the line in the log.
 	}
 	if to == 0 {
-		n.log.Warn("no leader")
+		n.log.WithFields(fields).Warn("no leader")
 		return
 	}
-	fields := logrus.Fields{"leader": to.String(), "epoch": uint64(incarnation)}
+	fields["leader"], fields["epoch"] = to.String(), uint64(incarnation)
 	for _, a := range n.attachments {
 		a.elected(fields)
 	}
@@ -52,6 +61,14 @@ func (n *Node) Leader() process.ID { return process.ID(n.election.leader.Load())
 // LeaderChanges counts how often the process has learned of a new leader since its start, the first one
 // included.
 func (n *Node) LeaderChanges() uint64 { return n.election.learned.Load() }
+
+// LeadersReplaced counts how often another leader has followed one that left for a cause, since the start.
+func (n *Node) LeadersReplaced(cause omega.Cause) uint64 {
+	if int(cause) >= omega.Causes {
+		return 0
+	}
+	return n.election.causes[cause].Load()
+}
 
 // AwaitLeader waits until the process knows a leader. The error is ErrNoLeader if ctx ends first, ErrClosed,
 // or the failure of the process.

@@ -93,6 +93,8 @@ func (c RegistersConfig) checkTimeouts() error {
 		{"suspect", t.Suspect, t.Suspect == 0, expected},
 		{"suspectIncrease", t.SuspectIncrease, t.SuspectIncrease == 0, expected},
 		{"suspectMax", t.SuspectMax, t.SuspectMax == 0, expected},
+		{"failover", t.Failover, t.Failover == "", expected},
+		{"tick", t.Tick, t.Tick == 0, expected},
 	})
 }
 

@@ -142,7 +142,9 @@ func TestTheNewestBytesBeginAtASampleThatHasJustAsMany(t *testing.T) {
 
 func TestTimeoutsMayHaveTheirLeastValues(t *testing.T) {
 	const ms = time.Millisecond
-	least := Timeouts{Heartbeat: ms, Retransmit: ms, RetransmitMax: ms, Suspect: 2 * ms, SuspectMax: 2 * ms}
+	least := Timeouts{
+		Heartbeat: ms, Retransmit: ms, RetransmitMax: ms, Suspect: 2 * ms, SuspectMax: 2 * ms, Tick: ms,
+	}
 	require.NoError(t, least.check())
 }
 

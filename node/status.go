@@ -24,6 +24,8 @@ type Status struct {
 	// Leader is 0 if this process knows none. Epoch is the leader's incarnation, as Ω counts it.
 	Leader process.ID
 	Epoch  process.Incarnation
+	// LastChange is why the leader before Leader leads no more. It is zero while the first one leads.
+	LastChange LeaderChange
 	// FirstBatch is the oldest instance that is kept, and NextBatch the first that is not delivered.
 	FirstBatch, NextBatch register.Instance
 	// Delivered counts the messages delivered since the start.
@@ -80,7 +82,7 @@ func (n *Node) status() Status {
 	s := Status{
 		Cluster: n.config.Cluster, Process: n.config.Process, Variant: n.config.Variant,
 		Incarnation: n.storage.Incarnation(), Leader: n.loop.leader, Epoch: n.loop.leaderIncarnation(),
-		FirstBatch: first, NextBatch: next,
+		FirstBatch: first, NextBatch: next, LastChange: n.loop.change,
 		Delivered: n.loop.parts.TOB().Delivered(), Pending: n.loop.parts.TOB().Waiting(),
 		Healthy: n.loop.store == nil || n.loop.store.healthy(),
 		Links:   n.links.Stats(), Storage: n.storage.Stats(), Uptime: time.Since(n.begun),

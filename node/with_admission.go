@@ -39,7 +39,7 @@ func (a *admission) newest() *tob.Configuration {
 
 func (a *admission) links(c *link.Config) {
 	n, introduce, recognize, judge := a.node, c.Introduce, c.Recognize, c.Judge
-	c.Features, c.Admit = []string{featureMembers}, a.admitStranger
+	c.Features, c.Admit = append(c.Features, featureMembers), a.admitStranger
 	c.Require = func() []string {
 		if a.newest().Epoch == 0 {
 			return nil

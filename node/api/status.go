@@ -48,6 +48,8 @@ type status struct {
 	Registers     *client.Registers `json:"registers,omitempty"` // For CASPaxos.
 	Machine       *machine          `json:"machine,omitempty"`
 	Byzantine     *client.Byzantine `json:"byzantine,omitempty"`
+
+	LastChange *client.LeaderChange `json:"lastChange,omitempty"`
 }
 
 func byzantineOf(s *node.ByzantineStatus) *client.Byzantine {
@@ -164,6 +166,11 @@ func statusOf(s node.Status) status {
 		Configuration: configuration{
 			c.Epoch, append([]process.ID{}, c.Members...), c.Learners, c.Auxiliaries, c.Target, c.Leaving,
 		},
+	}
+	if c := s.LastChange; c.Former != 0 {
+		out.LastChange = &client.LeaderChange{
+			Former: c.Former, Cause: c.Cause.String(), Age: time.Since(c.At).Seconds(),
+		}
 	}
 	for _, d := range s.Disks {
 		failure := ""

@@ -76,6 +76,9 @@ type Config struct {
 	// Connected is called when a peer is connected, for the first time or again: packets for it go out from
 	// now on. It runs on a goroutine of that peer, which writes nothing before Connected returns.
 	Connected func(p process.ID)
+	// Lost is called when the connection that has carried a peer's packets has ended, after the last call of
+	// Receive with them. The peer may have crashed. Lost runs on a goroutine of that peer, and may be nil.
+	Lost func(p process.ID)
 	// Stream is called with each connection that a peer has made by Dial, on a goroutine of its own. The
 	// connection is closed when Stream returns, or when the links close. Nil refuses all streams.
 	Stream func(from process.ID, conn net.Conn)

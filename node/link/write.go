@@ -142,6 +142,9 @@ func (p *outgoing) exchange(conn net.Conn, who acquaintance) error {
 	p.write, p.conn, p.raw, p.secure = disconnected, nil, nil, nil
 	p.queued, p.writing, p.unwritten = queue{}, queue{}, nil
 	p.mu.Unlock()
+	if lost := p.links.config.Lost; lost != nil && p.links.ctx.Err() == nil {
+		lost(p.id)
+	}
 	return err
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"paxon/node"
 	"paxon/node/secure"
+	"paxon/omega"
 	"paxon/process"
 )
 
@@ -33,6 +34,10 @@ func (b broadcaster) collect(out emitter) {
 	out.flag("paxon_is_leader", "1 if this process takes itself for the leader.", leader == b.ID())
 	out.counter("paxon_leader_changes_total", "Leaders that the process has learned of, the first included.",
 		b.LeaderChanges())
+	for c := range omega.Cause(omega.Causes) {
+		out.counter("paxon_leaders_replaced_total", "Leaders that another one has followed, by the cause.",
+			b.LeadersReplaced(c), "cause", c.String())
+	}
 }
 
 func collectNode(out emitter, s node.Status) {

@@ -36,6 +36,8 @@ type overview struct {
 	Serves bool       `json:"serves"`
 	Leader process.ID `json:"leader"` // 0 if none is known.
 	Epoch  uint64     `json:"epoch"`  // Of the configuration.
+	// LastChange is why the leader before Leader leads no more.
+	LastChange *client.LeaderChange `json:"lastChange,omitempty"`
 	// Target is the next members, while they change.
 	Target    []process.ID `json:"target,omitempty"`
 	Processes []row        `json:"processes"`
@@ -141,6 +143,13 @@ func (v *overview) findLeader(answers []answer[client.Status]) {
 		}
 		leaders = append(leaders, s.Leader)
 		views = append(views, fmt.Sprintf("%v follows %v", s.Process, s.Leader))
+	}
+	for _, a := range answers {
+		// A process that was away has noticed the change later, and knows less about it.
+		c := a.value.LastChange
+		if c != nil && a.value.Leader == v.Leader && (v.LastChange == nil || c.Age > v.LastChange.Age) {
+			v.LastChange = c
+		}
 	}
 	if len(slices.Compact(leaders)) > 1 {
 		v.Problems = append(v.Problems, strings.Join(views, ", ")+": if that lasts, check their links")

@@ -32,6 +32,10 @@ func (v *overview) text() string {
 			}
 		}
 		_ = table.Flush() // A strings.Builder does not fail.
+		if c := v.LastChange; c != nil {
+			fmt.Fprintf(&b, "\n%v led until %s ago: %s\n", c.Former,
+				age(time.Duration(c.Age*float64(time.Second))), because(c.Cause))
+		}
 	}
 	if problems = append(problems, v.Problems...); len(problems) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", strings.Join(problems, "\n"))
@@ -43,6 +47,18 @@ func (v *overview) text() string {
 		}
 	}
 	return text.Printable(b.String())
+}
+
+// because puts the cause of a change of leader into words.
+func because(cause string) string {
+	return cmp.Or(map[string]string{
+		"resigned":     "it resigned",
+		"disconnected": "its connection ended",
+		"silent":       "it was silent while requests waited",
+		"timeout":      "its heartbeats timed out",
+		"unfit":        "it was not fit to lead any more",
+		"outranked":    "another process came before it",
+	}[cause], cause)
 }
 
 func (v *overview) headline() string {

@@ -1,0 +1,144 @@
+package node_test
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/sirupsen/logrus/hooks/test"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/wait"
+	"paxon/node"
+	"paxon/node/nodetest"
+	"paxon/omega"
+	"paxon/process"
+)
+
+// The times of these tests are virtual, and count round trips and ticks.
+
+// settled returns a cluster that p1 leads, with links of 1 ms. Its processes know each other's distance.
+func settled(t *testing.T, config nodetest.Config) *nodetest.Cluster {
+	t.Helper()
+	c := nodetest.New(t, config)
+	for _, from := range c.Running() {
+		for _, to := range c.Running() {
+			if from != to {
+				c.Delay(from, to, time.Millisecond)
+			}
+		}
+	}
+	require.NoError(t, wait.For(t.Context(), 510*time.Millisecond))
+	c.AwaitDelivered(c.Broadcast(3, nil))
+	require.EqualValues(t, 1, c.AwaitLeader())
+	return c
+}
+
+// gap returns how long a broadcast at p3 takes after a fault.
+func gap(c *nodetest.Cluster, fault func(some ...process.ID), of process.ID) time.Duration {
+	begun := time.Now()
+	fault(of)
+	c.Broadcast(3, nil)
+	return time.Since(begun)
+}
+
+func TestNoBroadcastWaitsForATimeout(t *testing.T) {
+	const ms = time.Millisecond
+	stop, kill, isolate := (*nodetest.Cluster).Stop, (*nodetest.Cluster).Kill, (*nodetest.Cluster).Isolate
+	for _, x := range []struct {
+		variant   string
+		processes int
+		fault     func(c *nodetest.Cluster, some ...process.ID)
+		cause     omega.Cause
+		most      time.Duration
+	}{
+		{"fall+spring", 3, stop, omega.Resigned, 10 * ms},
+		{"fall+spring", 3, kill, omega.Disconnected, 10 * ms},
+		{"fall+spring", 3, isolate, omega.Silent, 32 * ms},
+		{"fall+spring", 5, kill, omega.Disconnected, 10 * ms},
+		{"fall+spring", 5, isolate, omega.Silent, 32 * ms},
+		{"paxos", 3, isolate, omega.Silent, 32 * ms},
+		{"multi", 3, kill, omega.Disconnected, 10 * ms},
+		{"thrifty", 3, kill, omega.Disconnected, 10 * ms},
+		{"thrifty", 3, isolate, omega.Silent, 32 * ms},
+		{"winter", 5, kill, omega.Disconnected, 10 * ms},
+		{"lease", 3, stop, omega.Resigned, 10 * ms},
+		{"lease", 3, kill, omega.Disconnected, 210 * ms},
+	} {
+		t.Run(x.variant+" "+x.cause.String(), func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				c := settled(t, nodetest.Config{Variant: x.variant, Processes: x.processes})
+				require.LessOrEqual(t, gap(c, func(p ...process.ID) { x.fault(c, p...) }, 1), x.most)
+				s, err := c.Node(3).Status(t.Context())
+				require.NoError(t, err)
+				s.LastChange.At = time.Time{}
+				require.Equal(t, node.LeaderChange{Former: 1, Cause: x.cause}, s.LastChange)
+				require.EqualValues(t, 1, c.Node(3).LeadersReplaced(x.cause))
+				c.Heal()
+			})
+		})
+	}
+}
+
+func TestWithoutFailoverTheLogNamesTheTimeout(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		logger, log := test.NewNullLogger()
+		c := settled(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) {
+			c.Timeouts.Failover, c.Logger = "timeout", logger
+		}})
+		require.Greater(t, gap(c, c.Stop, 1), 200*time.Millisecond)
+		var causes []any
+		for _, e := range log.AllEntries() {
+			if e.Message == "leader changed" && e.Data["former"] == "p1" {
+				causes = append(causes, e.Data["cause"])
+			}
+		}
+		require.Equal(t, []any{"timeout", "timeout"}, causes)
+	})
+}
+
+// Trap F3.
+func TestARollingRestartLeavesNoVacancy(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		logger, log := test.NewNullLogger()
+		c := settled(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) { c.Logger = logger }})
+		for _, p := range []process.ID{1, 2, 3} {
+			c.Stop(p)
+			c.Broadcast(p%3+1, nil)
+			c.Start(p)
+			require.NoError(t, wait.For(t.Context(), 200*time.Millisecond))
+		}
+		for _, e := range log.AllEntries() {
+			require.NotEqual(t, "no leader", e.Message, e.Data)
+		}
+	})
+}
+
+// Trap F10.
+func TestAnEditMovesTheLeadershipBackToADeposedProcess(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := settled(t, nodetest.Config{})
+		mustEdit(t, c.Node(3), node.Edit{Leader: 1})
+		require.Less(t, gap(c, c.Isolate, 1), 50*time.Millisecond)
+		c.Heal()
+		require.NoError(t, wait.For(t.Context(), time.Second))
+		require.EqualValues(t, 2, c.AwaitLeader())
+		begun := time.Now()
+		mustEdit(t, c.Node(3), node.Edit{Leader: 1})
+		require.Less(t, time.Since(begun), 100*time.Millisecond)
+		require.EqualValues(t, 1, c.AwaitLeader())
+	})
+}
+
+func TestCloseWaitsOnlyForAWhileForASuccessorThatHasFailed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := settled(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) {
+			c.Timeouts.Suspect = time.Hour
+		}})
+		c.Isolate(2)
+		begun := time.Now()
+		c.Stop(1)
+		require.Equal(t, time.Second, time.Since(begun))
+		c.Heal()
+	})
+}
