@@ -102,6 +102,7 @@ func TestARollingRestartLeavesNoVacancy(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		logger, log := test.NewNullLogger()
 		c := settled(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) { c.Logger = logger }})
+		log.Reset()
 		for _, p := range []process.ID{1, 2, 3} {
 			c.Stop(p)
 			c.Broadcast(p%3+1, nil)

@@ -1,6 +1,7 @@
 package failover_test
 
 import (
+	"cmp"
 	"slices"
 	"testing"
 	"time"
@@ -31,7 +32,9 @@ type cluster struct {
 	adjust  func(p process.ID, c *omega.Config, h *omega.Hooks)
 	roster  omega.Roster
 	waiting bool // Requests wait at all processes.
-	early   int  // The early heartbeats so far.
+
+	early      int // The early heartbeats so far.
+	firstEarly time.Duration
 }
 
 type end struct {
@@ -137,7 +140,7 @@ func (c *cluster) turn(p process.ID, e *end) {
 	}
 	for _, s := range e.net.Take() {
 		if standing, _ := failover.ParseStanding(s.Message.Extra(failover.Extra)); standing.Early {
-			c.early++
+			c.early, c.firstEarly = c.early+1, cmp.Or(c.firstEarly, c.now)
 		}
 		c.flights = append(c.flights, flight{c.now + c.delay(p, s.To), p, s.To, s.Message})
 	}

@@ -29,6 +29,10 @@ type Part struct {
 	trusted process.ID
 	left    Departure // Of the process that this one has trusted before.
 
+	// founded says that this process has seen a first leader with a follower. Until then it tells no news and
+	// sends no probes. A new cluster would otherwise elect each process as it becomes fit.
+	founded bool
+
 	news  int  // So many more times it may tell its news in this interval.
 	stale bool // Its Standing has changed since it has told them.
 	told  struct {
@@ -178,12 +182,29 @@ func (f *Part) changed() {
 // announce sends an early heartbeat if the last one is out of date. Otherwise an election by a majority would
 // wait for the next interval.
 func (f *Part) announce() {
-	if f.news == 0 || !f.stale && f.told.trusts == f.trusted && f.told.fit == f.Fit() {
+	f.founded = f.founded || f.followed()
+	if f.news == 0 || !f.stale && (!f.founded || f.told.trusts == f.trusted && f.told.fit == f.Fit()) {
 		return
 	}
 	if h, ok := f.Heartbeat(); ok {
 		f.send(h, true)
 	}
+}
+
+// followed reports whether a process trusts itself, and another one trusts it too, by their heartbeats.
+func (f *Part) followed() bool {
+	trusts := func(p process.ID) process.ID {
+		if p == f.net.Self() {
+			return f.told.trusts
+		}
+		if o := f.known(p); o != nil {
+			return o.trusts
+		}
+		return 0
+	}
+	return slices.ContainsFunc(f.net.All(), func(p process.ID) bool {
+		return trusts(p) != p && trusts(p) != 0 && trusts(trusts(p)) == trusts(p)
+	})
 }
 
 // send is omega.Hooks.Send.

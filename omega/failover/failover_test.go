@@ -14,6 +14,14 @@ import (
 
 // The traps are those of docs/traps.md.
 
+// Trap F18. The first heartbeats of p1 are the last to arrive.
+func TestTheStartOfAClusterHasNoNews(t *testing.T) {
+	c := started(t, 3, func(c *cluster) {
+		c.delay = func(from, _ process.ID) time.Duration { return time.Duration(4-from) * ms }
+	})
+	require.Greater(t, c.firstEarly, 3*interval, "before that, each process trusts itself or none")
+}
+
 // Trap F3.
 func TestALeaderResignsAndWaitsForItsSuccessor(t *testing.T) {
 	c := started(t, 3)
@@ -331,7 +339,8 @@ func TestOM2EarlyHeartbeatsAreNoClock(t *testing.T) {
 func TestTheLongestStandingFitsIntoAHeartbeat(t *testing.T) {
 	s := failover.Standing{
 		Early: true, Resigned: true, Rallies: true, Silent: true, Doubts: math.MaxUint32,
-		Probe: math.MaxUint64, Answer: math.MaxUint64, Left: failover.Departure{Process: 7, Cause: omega.Unfit},
+		Probe: math.MaxUint64, Answer: math.MaxUint64,
+		Left: failover.Departure{Process: 7, Cause: omega.Unfit},
 	}
 	var longest []byte
 	for {

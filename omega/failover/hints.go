@@ -1,6 +1,7 @@
 package failover
 
 import (
+	"slices"
 	"time"
 
 	"paxon/process"
@@ -29,8 +30,10 @@ func (f *Part) Hint(p process.ID) {
 		return
 	}
 	grace := o.hints.grace
-	if next := f.speaker(o.trusts); o.standing.Resigned && next != nil && next.trusts != o.trusts {
-		grace = max(grace, leastPatience*f.config.Tick) // Its successor's vote is still in flight.
+	follows := func(q process.ID) bool { return f.speaker(q) != nil && f.known(q).trusts == p }
+	if o.standing.Resigned && slices.ContainsFunc(f.net.All(), follows) {
+		// The votes for its successor are still in flight, and an election needs its own until they are here.
+		grace = max(grace, leastPatience*f.config.Tick)
 	}
 	f.suspectAfter(grace, p, true)
 }
