@@ -26,18 +26,20 @@ func (t *TOB) BroadcastSigned(m Broadcast, s process.Signature, done func(Outcom
 	if t.Wary == nil {
 		return t.BroadcastAs(m, done)
 	}
-	if !t.Wary.Signer.Check(m.Client.Process, Statement(m), s) {
+	statement := Statement(m)
+	if !t.Wary.Signer.Check(m.Client.Process, statement, s) {
 		return Outcome{Status: Unsigned}
 	}
-	return t.acceptSigned(m, s, done)
+	return t.acceptSigned(m, statement, s, done)
 }
 
 // acceptSigned puts a message with a valid signature into the pool, unless its outcome is known.
-func (t *TOB) acceptSigned(m Broadcast, s process.Signature, done func(Outcome)) Outcome {
+func (t *TOB) acceptSigned(m Broadcast, statement []byte, s process.Signature, done func(Outcome)) Outcome {
 	o, accepted := t.admit(m, done)
 	if accepted {
 		e := pool.Entry{First: m.Sequence, Count: 1, Done: forOne(done), Waits: 1}
 		e.Frame, e.Signed = AppendSigned(nil, m, s), uint8(pack.BinHeaderSize(len(s))+len(s))
+		e.Statement.Value = statement
 		t.pool.Add(m.Client, e)
 	}
 	return o
@@ -49,18 +51,46 @@ func (s signing) acceptAs(m Broadcast, done func(Outcome)) Outcome {
 	if m.Client.Process != t.self {
 		return Outcome{Status: Unsigned}
 	}
-	return t.acceptSigned(m, t.Wary.Signer.Sign(Statement(m)), done)
+	statement := Statement(m)
+	return t.acceptSigned(m, statement, t.Wary.Signer.Sign(statement), done)
 }
 
 // Vouch is DigestOf for a batch that a correct leader could have made: within the limits, and with the
 // signatures of its clients. Otherwise the result is empty. It needs Parts.Wary.
+//
+// A frame that equals one in the pool, byte for byte, is neither hashed nor checked again. A frame enters the
+// pool only after this process has hashed it, and has made or checked its signature.
 func (t *TOB) Vouch(batch register.Value) Digest {
 	if len(batch) > max(t.Limits.Batch, t.longestFrame()) {
 		return ""
 	}
-	return frame.DigestIf(batch, func(r *frame.Run, statement []byte, s process.Signature) bool {
-		return t.pool.Holds(r) || r.Complete() && t.Wary.Signer.Check(r.Client.Process, statement, s)
+	return frame.DigestBy(batch, func(r *frame.Run) []byte {
+		if statement, holds := t.pool.Holds(r); holds {
+			return statementOf(r, statement)
+		}
+		statement, s := r.Signature()
+		if !r.Complete() || !t.Wary.Signer.Check(r.Client.Process, statement, s) {
+			return nil
+		}
+		return statement
 	})
+}
+
+// Digest is DigestOf, and faster for a batch of this process: it does not hash the frames in the pool again.
+// It checks no signature.
+func (t *TOB) Digest(batch register.Value) Digest {
+	return frame.DigestBy(batch, func(r *frame.Run) []byte {
+		statement, _ := t.pool.Holds(r)
+		return statementOf(r, statement)
+	})
+}
+
+// statementOf hashes a frame, unless the pool has kept its statement.
+func statementOf(r *frame.Run, kept []byte) []byte {
+	if kept == nil {
+		kept, _ = r.Signature()
+	}
+	return kept
 }
 
 // longestFrame is the most bytes in a frame of a correct process.

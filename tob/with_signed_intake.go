@@ -26,8 +26,8 @@ type call struct {
 // signing is the intake of Parts.Wary.
 type signing struct{ plain }
 
-func (s signing) reframe(r frame.Run) (frame []byte, signed uint8) {
-	return r.SignedBy(s.t.Wary.Signer)
+func (s signing) reframe(e *pool.Entry, r frame.Run) {
+	e.Frame, e.Signed, e.Statement.Value = r.SignedBy(s.t.Wary.Signer)
 }
 
 // accept keeps messages until flush.
@@ -61,8 +61,7 @@ func (s signing) flush() {
 		}
 		e := pool.Entry{First: t.sequence + 1, Count: uint64(count), Waits: count}
 		e.Done = joined(u.calls[:calls])
-		r := frame.Run{Client: t.own, First: e.First, Count: e.Count, Payloads: u.payloads[:size]}
-		e.Frame, e.Signed = r.SignedBy(t.Wary.Signer)
+		s.reframe(&e, frame.Run{Client: t.own, First: e.First, Count: e.Count, Payloads: u.payloads[:size]})
 		t.sequence += e.Count
 		t.pool.Own.Messages -= count
 		t.pool.Own.Bytes -= size

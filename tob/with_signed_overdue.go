@@ -98,6 +98,7 @@ func (t *TOB) onSignedForward(from process.ID, m Forward) (accepted bool) {
 		}
 		t.pool.Add(r.Client, pool.Entry{
 			First: r.First, Count: r.Count, Frame: frame, Forwarded: true, From: from, Signed: r.Signed,
+			Statement: process.Derived[[]byte]{Value: statement},
 		})
 	}
 	return true

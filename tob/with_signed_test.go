@@ -114,6 +114,49 @@ func TestVouch(t *testing.T) {
 	require.Len(t, digests, 4)
 }
 
+// BV, BA: the pool vouches only for the very bytes that it holds, by whichever way they came. A liar changes
+// one bit, and keeps the rest of the frame.
+func TestThePoolVouchesForNoOtherBytes(t *testing.T) {
+	m := tob.Broadcast{Client: tob.Client{Process: process.FirstClientKey}, Sequence: 1, Payload: []byte("a")}
+	signature, ignore := key(m.Client.Process).Sign(tob.Statement(m)), func(tob.Outcome) {}
+	for name, fill := range map[string]func(e *end){
+		"Broadcast":       func(e *end) { e.broadcast("a", "b") },
+		"BroadcastSigned": func(e *end) { e.BroadcastSigned(m, signature, ignore) },
+		"BroadcastAs": func(e *end) {
+			e.BroadcastAs(tob.Broadcast{Client: e.Client(), Sequence: 1}, ignore)
+		},
+		"FORWARD": func(e *end) { e.Receive(2, tob.Forward{Frames: signed(stranger(0), 1, "a", "b")}) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			e := newWary(t)
+			e.lead(1)
+			fill(e)
+			e.Launch()
+			held := e.consensus.last().value
+			require.Len(t, e.Vouch(held), tob.DigestBytes)
+			require.Equal(t, tob.DigestOf(held), e.Vouch(held))
+			require.Equal(t, tob.DigestOf(held), e.Digest(held))
+			for bit := range 8 * len(held) {
+				changed := slices.Clone(held)
+				changed[bit/8] ^= 1 << (bit % 8)
+				require.Empty(t, e.Vouch(changed), "bit %d", bit)
+				require.Equal(t, tob.DigestOf(changed), e.Digest(changed), "bit %d", bit)
+			}
+		})
+	}
+}
+
+// BA: a client that lies signs two payloads under one sequence. The one in the pool lends the other nothing.
+func TestTwoFramesOfOneSequenceKeepTheirDigests(t *testing.T) {
+	e, a, b := newWary(t), signed(stranger(0), 1, "a"), signed(stranger(0), 1, "b")
+	e.Receive(2, tob.Forward{Frames: a})
+	e.Receive(3, tob.Forward{Frames: b})
+	for _, batch := range []register.Value{a, b, join(a, b), join(b, a)} {
+		require.Equal(t, tob.DigestOf(batch), e.Vouch(batch))
+		require.Equal(t, tob.DigestOf(batch), e.Digest(batch))
+	}
+}
+
 func TestBroadcastSigned(t *testing.T) {
 	e := newWary(t)
 	e.lead(1)
@@ -265,6 +308,7 @@ func TestARenamedClientSignsAgain(t *testing.T) {
 	e.lead(1)
 	p := e.consensus.last()
 	require.NotEmpty(t, newWary(t).Vouch(p.value))
+	require.Equal(t, tob.DigestOf(p.value), e.Digest(p.value), "the statement is that of the old name")
 	e.decide(p)
 	require.Equal(t, delivered(5, 0), *o[0])
 }
@@ -317,7 +361,9 @@ func FuzzSigned(f *testing.F) {
 		for _, p := range e.consensus.proposals {
 			require.NotEmpty(t, e.Vouch(p.value))
 		}
+		require.Equal(t, tob.DigestOf(b), e.Digest(b))
 		if e.Vouch(b) != "" {
+			require.Equal(t, tob.DigestOf(b), e.Vouch(b))
 			e.decided(b)
 			require.EqualValues(t, 2, e.Next())
 		}

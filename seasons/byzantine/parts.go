@@ -63,7 +63,7 @@ func (c Changes) registers(
 		Standing: process.DiskOf[proven.Standing](p.store, standingSpace),
 		Force:    func(done func()) { h.History.Force(done) },
 		Vouch:    func(v register.Value) proven.Digest { return proven.Digest(p.broadcast.Vouch(v)) },
-		Digest:   func(v register.Value) proven.Digest { return proven.Digest(tob.DigestOf(v)) },
+		Digest:   func(v register.Value) proven.Digest { return proven.Digest(p.broadcast.Digest(v)) },
 		Decided: func(l register.Instance, k register.Round, v register.Value) {
 			p.broadcast.Receive(h.Net.Self(), tob.Decision{Instance: l, Round: k, Value: v})
 		},

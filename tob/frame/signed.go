@@ -39,7 +39,7 @@ func AppendSigned(b []byte, m Broadcast, s process.Signature) []byte {
 
 // AppendSignedRun is AppendRun with a signature. The key must be that of the client.
 func AppendSignedRun(b []byte, c Client, sequence uint64, payloads [][]byte, key process.Signer) []byte {
-	frame, _ := runOf(c, sequence, payloads...).SignedBy(key)
+	frame, _, _ := runOf(c, sequence, payloads...).SignedBy(key)
 	return append(b, frame...)
 }
 
@@ -61,11 +61,12 @@ func (r *Run) Signature() ([]byte, process.Signature) {
 	return statement(r.Frame[:end]), s
 }
 
-// SignedBy makes the frame from the other fields of a run. Signed is as in Run.
-func (r *Run) SignedBy(key process.Signer) (frame []byte, signed uint8) {
+// SignedBy makes the frame from the other fields of a run. Signed is as in Run, and text is the statement.
+func (r *Run) SignedBy(key process.Signer) (frame []byte, signed uint8, text []byte) {
 	unsigned := appendUnsigned(nil, r)
-	frame = appendSignature(unsigned, key.Sign(statement(unsigned)))
-	return frame, uint8(len(frame) - len(unsigned))
+	text = statement(unsigned)
+	frame = appendSignature(unsigned, key.Sign(text))
+	return frame, uint8(len(frame) - len(unsigned)), text
 }
 
 // Digest is the hash of a batch of signed frames. It has DigestBytes.
@@ -76,12 +77,17 @@ const DigestBytes = sha256.Size
 
 // DigestOf is the digest of a no-op or of signed frames. It is empty for all other bytes.
 func DigestOf(batch register.Value) Digest {
-	return DigestIf(batch, func(*Run, []byte, process.Signature) bool { return true })
+	return DigestBy(batch, func(r *Run) []byte {
+		statement, _ := r.Signature()
+		return statement
+	})
 }
 
-// DigestIf is DigestOf if each frame is sound, and otherwise empty. It hashes the statements and signatures,
-// so that each payload is hashed only once.
-func DigestIf(batch register.Value, sound func(r *Run, statement []byte, s process.Signature) bool) Digest {
+// DigestBy is DigestOf for a caller that supplies the statement of each signed frame, as Run.Signature
+// returns it. A nil statement rejects the frame, and makes the result empty.
+//
+// A digest is the hash of the statements and signatures, so no payload is hashed a second time.
+func DigestBy(batch register.Value, statementOf func(r *Run) []byte) Digest {
 	if len(batch) == 0 {
 		return ""
 	}
@@ -94,8 +100,8 @@ func DigestIf(batch register.Value, sound func(r *Run, statement []byte, s proce
 		if err != nil || r.Signed == 0 {
 			return ""
 		}
-		statement, s := r.Signature()
-		if !sound(&r, statement, s) {
+		statement := statementOf(&r)
+		if statement == nil {
 			return ""
 		}
 		parts = append(append(parts, statement...), r.Frame[len(r.Frame)-int(r.Signed):]...)

@@ -35,7 +35,8 @@ func TestASignedFrameIsReadAsItIsWritten(t *testing.T) {
 	statement, got := r.Signature()
 	require.Equal(t, frame.Statement(m), statement)
 	require.Equal(t, signature, got)
-	again, signed := r.SignedBy(hashing{})
+	again, signed, text := r.SignedBy(hashing{})
+	require.Equal(t, statement, text)
 	require.Equal(t, b, again)
 	require.EqualValues(t, frame.MaxSignature, signed)
 	_, _, err = frame.ParseFrame(b)
@@ -69,5 +70,5 @@ func TestOnlyANoopAndSoundSignedFramesHaveADigest(t *testing.T) {
 	for _, batch := range [][]byte{nil, a[:len(a)-1], frame.AppendFrame(a, frame.Broadcast{})} {
 		require.Empty(t, frame.DigestOf(batch))
 	}
-	require.Empty(t, frame.DigestIf(a, func(*frame.Run, []byte, process.Signature) bool { return false }))
+	require.Empty(t, frame.DigestBy(a, func(*frame.Run) []byte { return nil }))
 }

@@ -59,9 +59,11 @@ type Entry struct {
 	Waits     int        // How many outcomes Done owes them. A message that was broadcast twice counts twice.
 	Forwarded bool       // Another process has forwarded the messages here, and waits for them.
 
-	// These two are for signed frames.
+	// These three are for signed frames.
 	Signed uint8      // As in frame.Run.
 	From   process.ID // The process whose quota the entry counts against, 0 for none.
+	// Statement is the text that the signature of Frame signs. It spares hashing the frame again.
+	Statement process.Derived[[]byte]
 }
 
 // Last is the sequence of the last message.
@@ -394,10 +396,15 @@ func (q *Queue) Overlaps(r *frame.Run) bool {
 	return i < len(q.Entries) && q.Entries[i].First <= r.Last()
 }
 
-// Holds reports whether the frame of a run is in the pool, byte for byte.
-func (p *Pool) Holds(r *frame.Run) bool {
-	q := p.QueueOf(r.Client)
-	return q != nil && q.Overlaps(r) && bytes.Equal(q.Entries[q.Find(r.First)].Frame, r.Frame)
+// Holds reports whether the frame of a run is in the pool, byte for byte. If so, it also returns
+// Entry.Statement.
+func (p *Pool) Holds(r *frame.Run) (statement []byte, holds bool) {
+	if q := p.QueueOf(r.Client); q != nil && q.Overlaps(r) {
+		if e := &q.Entries[q.Find(r.First)]; bytes.Equal(e.Frame, r.Frame) {
+			return e.Statement.Value, true
+		}
+	}
+	return nil, false
 }
 
 // HeldFor is how much the pool holds from the FORWARDs of a process. It counts the entries with a From.

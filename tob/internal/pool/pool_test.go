@@ -344,15 +344,19 @@ func TestPoolCountsASignatureOnlyAgainstTheForwarder(t *testing.T) {
 func TestPoolKnowsWhichMessagesItHas(t *testing.T) {
 	p := newPoolTest()
 	p.received(a, 2, "b")
+	holds := func(r *frame.Run) bool {
+		_, holds := p.Holds(r)
+		return holds
+	}
 	for sequence, want := range []bool{false, false, true, false} {
 		r := &frame.Run{Client: a, First: uint64(sequence), Count: 1, Frame: []byte("b")}
 		require.Equal(t, want, p.Has(a, r.First))
 		require.Equal(t, want, p.QueueOf(a).Overlaps(r))
-		require.Equal(t, want, p.Holds(r))
+		require.Equal(t, want, holds(r))
 	}
 	require.False(t, p.Has(b, 2))
-	require.False(t, p.Holds(&frame.Run{Client: b, First: 2, Count: 1, Frame: []byte("b")}))
-	require.False(t, p.Holds(&frame.Run{Client: a, First: 2, Count: 1, Frame: []byte("x")}))
+	require.False(t, holds(&frame.Run{Client: b, First: 2, Count: 1, Frame: []byte("b")}))
+	require.False(t, holds(&frame.Run{Client: a, First: 2, Count: 1, Frame: []byte("x")}))
 }
 
 func TestPoolProposesWhatAForwardHasPassedOver(t *testing.T) {
