@@ -149,6 +149,9 @@ func newEtcdNode(s bench.Setup, store *etcdStore) (n *etcdNode, err error) {
 	c := etcdConfig(n.id)
 	c.Storage, c.AsyncStorageWrites = n.storage, true
 	c.DisableProposalForwarding = store == nil && !s.Faults
+	if store != nil {
+		c.ReadOnlyOption = store.reads
+	}
 	if s.Faults {
 		n.led, n.patience = s.Led, s.Patience
 	}

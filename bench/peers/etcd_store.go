@@ -18,6 +18,7 @@ import (
 type etcdStore struct {
 	*etcdNode
 	table *machines.Shared
+	reads raft.ReadOnlyOption
 
 	mu      sync.Mutex
 	next    chan struct{}            // The reads that wait for the next ReadIndex, nil if there are none.
@@ -36,11 +37,20 @@ type etcdReads struct {
 	done  chan struct{}
 }
 
-func openEtcdStore(ctx context.Context, s bench.Setup) (_ machines.Store, err error) {
+func openEtcdStore(ctx context.Context, s bench.Setup) (machines.Store, error) {
+	return openEtcdReading(ctx, s, raft.ReadOnlySafe)
+}
+
+func openLeasedEtcdStore(ctx context.Context, s bench.Setup) (machines.Store, error) {
+	return openEtcdReading(ctx, s, raft.ReadOnlyLeaseBased)
+}
+
+func openEtcdReading(ctx context.Context, s bench.Setup, o raft.ReadOnlyOption) (machines.Store, error) {
 	e := &etcdStore{
-		table: machines.NewShared(), writers: map[uint64]chan struct{}{},
+		reads: o, table: machines.NewShared(), writers: map[uint64]chan struct{}{},
 		last: uint64(s.Member) << 56, // The leader tells requests of all members apart by their numbers.
 	}
+	var err error
 	e.etcdNode, err = openEtcd(ctx, s, e)
 	return e, err
 }

@@ -11,7 +11,8 @@ import (
 // machinePeers are the systems whose reads are measured beside those of package machine.
 func machinePeers() []machines.Peer {
 	return []machines.Peer{
-		{Name: "etcd", Open: openEtcdStore}, {Name: "dragonboat", Open: openDragonboatStore},
+		{Name: "etcd", Open: openEtcdStore, OpenLeased: openLeasedEtcdStore},
+		{Name: "dragonboat", Open: openDragonboatStore},
 	}
 }
 
@@ -19,19 +20,20 @@ func newMachinesCommand() *cobra.Command {
 	p := machines.Plan{Peers: machinePeers()}
 	c := &cobra.Command{
 		Use:   "machines",
-		Short: "Measure replicated state machines against their targets",
+		Short: "Measure replicated state machines beside etcd/raft and dragonboat",
 		Long: `Measure package machine on three processes with fsync, and print a Markdown table for each row:
 
   reads    linearizable reads a second, beside etcd/raft and dragonboat
+  lease    the same at the leader, with and without a lease
   single   the time of one Read, beside that of one Do
   submit   commands a second, beside plain broadcasts
   kill     the longest wait of a read when the leader is killed
-  image    the service while an emptied member gets an image
+  image    the service while an emptied member gets a snapshot
 
 docs/benchmarks-machines.md has the method.
 
-Exit status: 0 if every measurement succeeded, whether its target is met or not; 1 if one failed, or if a
-history is not linearizable; 2 for a mistake in the command line; 130 if interrupted.`,
+Exit status: 0 if every measurement succeeded, however slow; 1 if one failed, or if a history is not
+linearizable; 2 for a mistake in the command line; 130 if interrupted.`,
 		Example: `  go run . machines
   go run . machines --rows reads,submit --repeat 1 --profiles profiles
   go run . machines --rows image --image-gb 10`,

@@ -19,7 +19,9 @@ func runMachines(t *testing.T, args string) (out string, status int) {
 
 // TestMachines measures each row on real processes. The rows check their histories and states themselves.
 func TestMachines(t *testing.T) {
-	for row, lines := range map[string]int{"reads": 4, "single": 2, "submit": 6, "kill": 6, "image": 5} {
+	for row, lines := range map[string]int{
+		"reads": 4, "lease": 5, "single": 2, "submit": 3, "kill": 6, "image": 5,
+	} {
 		t.Run(row, func(t *testing.T) {
 			t.Parallel()
 			out, status := runMachines(t,

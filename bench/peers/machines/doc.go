@@ -1,4 +1,4 @@
-// Package machines measures package machine against its targets, beside other systems in the same run.
+// Package machines measures package machine beside other systems in the same run.
 // docs/benchmarks-machines.md has the method.
 //
 //	Implements   Plan.Run, which prints a Markdown table for each of Rows

@@ -43,20 +43,6 @@ func (s series) over(other series) series {
 	return ratios
 }
 
-// atLeast and atMost return the cells "wanted" and "met" of the median.
-func (s series) atLeast(bound float64) string { return verdict("≥", bound, s.median() >= bound) }
-func (s series) atMost(bound float64) string  { return verdict("≤", bound, s.median() <= bound) }
-
-// noTarget stands in those two cells beside a figure that is only for comparison.
-const noTarget = " | "
-
-func verdict(relation string, bound float64, met bool) string {
-	if met {
-		return fmt.Sprintf("%s %v | yes", relation, bound)
-	}
-	return fmt.Sprintf("%s %v | **no**", relation, bound)
-}
-
 // head begins a Markdown table. The columns are separated by bars.
 func head(title, columns string) *markdown {
 	m := &markdown{}

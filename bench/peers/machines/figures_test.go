@@ -16,7 +16,7 @@ func TestReadsTable(t *testing.T) {
 	}
 	f[figure{"b", mix{64, 10}, "reads"}] = series{20, 30, 90}
 	table := Plan{Peers: []Peer{{Name: "a"}, {Name: "b"}}}.readsTable(f)
-	require.Contains(t, table, "| 0 % | 30 (20 to 90) | 20 (10 to 30) | 1 | 2 (1.5 to 3) | ≥ 2 | yes |\n")
-	require.Contains(t, table, "| 30 (20 to 90) | 1 | ≥ 2 | **no** |\n")
+	require.Contains(t, table, "| 0 % | 30 (20 to 90) | 20 (10 to 30) | 1 | 2 (1.5 to 3) |\n")
+	require.Contains(t, table, "| 30 (20 to 90) | 1 |\n")
 	require.Contains(t, table, "**no violation**")
 }

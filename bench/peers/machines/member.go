@@ -16,9 +16,12 @@ import (
 // Systems returns the systems that the children of Plan.Run must serve.
 func Systems(peers []Peer) []bench.System {
 	all := []bench.System{system{counting, openCounting}, system{oneByOne, openOneByOne}}
-	own := []Peer{{ours, openTable}, {viewing, openViewing}, {durable, openPebble}}
+	own := []Peer{{ours, openTable, openLeased}, {viewing, openViewing, nil}, {durable, openPebble, nil}}
 	for _, p := range append(own, peers...) {
 		all = append(all, system{p.Name, p.openMember})
+		if p.OpenLeased != nil {
+			all = append(all, system{leased(p.Name), Peer{Open: p.OpenLeased}.openMember})
+		}
 	}
 	return all
 }

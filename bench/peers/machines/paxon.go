@@ -9,6 +9,7 @@ import (
 	"paxon/bench"
 	"paxon/machine"
 	"paxon/node"
+	"paxon/seasons/catalog"
 )
 
 // The stores of Paxon.
@@ -26,6 +27,10 @@ func openReplica[M machine.Machine](s bench.Setup, m M) (r replica[M], err error
 	if err != nil {
 		return r, err
 	}
+	return openWith(config, m)
+}
+
+func openWith[M machine.Machine](config node.Config, m M) (r replica[M], err error) {
 	config.DeliverBatch = nil
 	r.Replica, err = machine.Open(machine.Config{Node: config}, m)
 	return r, err
@@ -61,6 +66,21 @@ type tableStore struct{ replica[tableMachine] }
 
 func openTable(_ context.Context, s bench.Setup) (Store, error) {
 	r, err := openReplica(s, tableMachine{newTable()})
+	return tableStore{r}, err
+}
+
+// openLeased is openTable with the season lease.
+func openLeased(_ context.Context, s bench.Setup) (Store, error) {
+	config, err := s.Node()
+	if err != nil {
+		return nil, err
+	}
+	variant, err := catalog.ByName(config.Composition.Name + "+lease")
+	if err != nil {
+		return nil, err
+	}
+	config.Composition = &variant
+	r, err := openWith(config, tableMachine{newTable()})
 	return tableStore{r}, err
 }
 

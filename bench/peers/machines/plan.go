@@ -28,7 +28,7 @@ type Plan struct {
 	Progress func(all int) (show func(done int, next string), finish func())
 }
 
-// row is one target. In each round, each of its systems is measured in each of its parts.
+// row is one table. In each round, each of its systems is measured in each of its parts.
 type row struct {
 	name    string
 	rounds  int
@@ -38,7 +38,9 @@ type row struct {
 	table   func(figures) string
 }
 
-func (p Plan) rows() []row { return []row{p.reads(), p.single(), p.submit(), p.killed(), p.image()} }
+func (p Plan) rows() []row {
+	return []row{p.reads(), p.lease(), p.single(), p.submit(), p.killed(), p.image()}
+}
 
 // Rows returns the names of all rows.
 func Rows() (names []string) {

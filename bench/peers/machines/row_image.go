@@ -124,17 +124,17 @@ func (t trial) noteImage(before, during, after total, emptied int) {
 
 func imageTable(f figures) string {
 	of := func(point any, name string) series { return f.of(durable, point, name) }
-	table := head(fmt.Sprintf("An image of %.3g GB while serving", of(nil, "GB").median()),
-		"| before | during | after | to undisturbed | wanted | met")
-	line := func(title, name, compared, target string) {
-		table.line(title, of("before", name), of("during", name), of("after", name), compared, target)
+	table := head(fmt.Sprintf("A snapshot of %.3g GB while serving", of(nil, "GB").median()),
+		"| before | during | after | to undisturbed")
+	line := func(title, name, compared string) {
+		table.line(title, of("before", name), of("during", name), of("after", name), compared)
 	}
 	rate, p99 := of("during", "rate").over(of("calm", "rate")), of("during", "p99").over(of("calm", "p99"))
-	line("commands a second", "rate", "× "+rate.String(), rate.atLeast(0.8))
-	line("p99 in ms", "p99", "× "+p99.String(), p99.atMost(2))
-	line("changes of leader", "changes", "", verdict("=", 0, of("during", "changes").sum() == 0))
-	line("live heap in MiB", "live", "+ "+of(nil, "growth").String(), of(nil, "growth").atMost(64))
-	line("memory of the runtime in MiB", "held", "", noTarget)
+	line("commands a second", "rate", "× "+rate.String())
+	line("p99 in ms", "p99", "× "+p99.String())
+	line("changes of leader", "changes", "")
+	line("live heap in MiB", "live", "+ "+of(nil, "growth").String())
+	line("memory of the runtime in MiB", "held", "")
 	return fmt.Sprintf("%v\nThe emptied member caught up in %v s, and ended with the leader's state.\n",
 		table, of(nil, "seconds"))
 }

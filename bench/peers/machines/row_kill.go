@@ -43,19 +43,15 @@ func measureKill(ctx context.Context, t trial, writes int) error {
 }
 
 func (p Plan) killTable(f figures) string {
-	table := head("Waits of reads when the leader is killed, in ms", "writes a second | system | "+
-		"p99, no kill | longest, no kill | to p99 | longest, kill | to p99 | wanted | met")
+	table := head("Waits of reads when the leader is killed, in ms",
+		"writes a second | system | p99, no kill | longest, no kill | longest, kill")
 	for _, writes := range writeRates() {
 		for _, s := range p.stores() {
-			p99, calm, killed := f.of(s, writes, "p99"), f.of(s, writes, "calm"), f.of(s, writes, "killed")
-			target := noTarget
-			if s == ours {
-				target = killed.over(p99).atMost(2)
-			}
+			killed := f.of(s, writes, "killed").String()
 			if f.of(s, writes, "deposed") != nil {
-				target = noTarget + "**void**: the leader changed before the kill"
+				killed += ", **void**: the leader changed before the kill"
 			}
-			table.line(writes, s, p99, calm, calm.over(p99), killed, killed.over(p99), target)
+			table.line(writes, s, f.of(s, writes, "p99"), f.of(s, writes, "calm"), killed)
 		}
 	}
 	return table.String()

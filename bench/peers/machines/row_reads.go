@@ -7,10 +7,12 @@ import (
 	"strings"
 )
 
-// mix is a point of the row reads.
+// mix is a point of the rows reads and lease.
 type mix struct{ callers, percent int }
 
 func mixes() []mix { return []mix{{64, 0}, {1024, 0}, {64, 10}, {1024, 10}} }
+
+func (m mix) String() string { return fmt.Sprintf("c%d-w%d", m.callers, m.percent) }
 
 func (m mix) work() work {
 	return work{At: everybody(), Callers: m.callers, Writes: float64(m.percent) / 100}
@@ -27,7 +29,7 @@ func measureReads(ctx context.Context, t trial, _ int) error {
 	}
 	return t.drive(ctx, func(c *cluster) error {
 		for _, m := range mixes() {
-			sum, err := c.measure(ctx, m.work(), t.Duration, fmt.Sprintf("c%d-w%d", m.callers, m.percent))
+			sum, err := c.measure(ctx, m.work(), t.Duration, m.String())
 			if err != nil {
 				return err
 			}
@@ -55,7 +57,7 @@ func control(ctx context.Context, t trial) error {
 
 func (p Plan) readsTable(f figures) string {
 	table := head("Linearizable reads a second",
-		"readers | writes | "+strings.Join(p.stores(), " | ")+" | to the better peer | wanted | met")
+		"readers | writes | "+strings.Join(p.stores(), " | ")+" | to the better peer")
 	checked := 0
 	for _, m := range mixes() {
 		cells := []any{m.callers, fmt.Sprint(m.percent, " %")}
@@ -68,8 +70,7 @@ func (p Plan) readsTable(f figures) string {
 			cells = append(cells, reads)
 			checked += f.of(system, m, "checked").sum()
 		}
-		ratio := f.of(ours, m, "reads").over(best)
-		table.line(append(cells, ratio, ratio.atLeast(2))...)
+		table.line(append(cells, f.of(ours, m, "reads").over(best))...)
 	}
 	stale := "a violation"
 	if f.of(viewing, nil, "caught") == nil {

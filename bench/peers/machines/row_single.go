@@ -29,10 +29,10 @@ func measureSingle(ctx context.Context, t trial, _ int) error {
 }
 
 func singleTable(f figures) string {
-	table := head("One call at a time", "at | `Read`, p50 in µs | `Do`, p50 in µs | ratio | wanted | met")
+	table := head("One call at a time", "at | `Read`, p50 in µs | `Do`, p50 in µs | ratio")
 	for _, place := range places() {
 		read, do := f.of(ours, place, "read"), f.of(ours, place, "do")
-		table.line(place, read, do, read.over(do), read.over(do).atMost(0.5))
+		table.line(place, read, do, read.over(do))
 	}
 	return table.String()
 }

@@ -34,13 +34,11 @@ func measureSubmit(ctx context.Context, t trial, outstanding int) error {
 
 func submitTable(f figures) string {
 	table := head("Commands a second",
-		"in flight | `"+counting+"` | against | broadcasts | ratio | wanted | met")
-	for _, plain := range []string{oneByOne, together} {
-		for _, n := range inFlight() {
-			commands, broadcasts := f.of(counting, n, "rate"), f.of(plain, n, "rate")
-			ratio := commands.over(broadcasts)
-			table.line(n, commands, "`"+plain+"`", broadcasts, ratio, ratio.atLeast(0.9))
-		}
+		fmt.Sprintf("in flight | `%s` | `%s` | ratio | `%s` | ratio", counting, oneByOne, together))
+	for _, n := range inFlight() {
+		commands := f.of(counting, n, "rate")
+		singly, atOnce := f.of(oneByOne, n, "rate"), f.of(together, n, "rate")
+		table.line(n, commands, singly, commands.over(singly), atOnce, commands.over(atOnce))
 	}
 	return table.String()
 }

@@ -24,6 +24,8 @@ type Store interface {
 type Peer struct {
 	Name string
 	Open func(ctx context.Context, s bench.Setup) (Store, error)
+	// OpenLeased is Open for a Store whose leader reads under a lease. It is nil if the system has none.
+	OpenLeased func(ctx context.Context, s bench.Setup) (Store, error)
 }
 
 const (
