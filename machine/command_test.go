@@ -121,6 +121,40 @@ func TestReadersComeAndGo(t *testing.T) {
 	})
 }
 
+// TestACrowdOfReaders has so many readers that most begin with a nap. They end in each possible way.
+func TestACrowdOfReaders(t *testing.T) {
+	run(t, nodetest.Config{}, nil, func(c *cluster) {
+		var callers sync.WaitGroup
+		crowd := func(ctx context.Context, count int, want error) {
+			for range 200 {
+				callers.Go(func() {
+					seen := 0
+					assert.ErrorIs(c.t, c.at[2].Read(ctx, func(m *counter) { seen = m.counts["a"] }), want)
+					assert.Equal(c.t, count, seen)
+				})
+			}
+			synctest.Wait()
+		}
+		c.do(c.at[1], "a", 1)
+		crowd(c.ctx, 1, nil)
+		callers.Wait()
+
+		c.Isolate(2)
+		c.do(c.at[1], "a", 2)
+		crowd(c.within(time.Millisecond), 0, context.DeadlineExceeded)
+		callers.Wait()
+		crowd(c.ctx, 2, nil)
+		c.pass(time.Second) // Their nap is over long before their survey.
+		c.Heal()
+		callers.Wait()
+
+		c.Isolate(2)
+		crowd(c.ctx, 0, machine.ErrClosed)
+		require.NoError(c.t, c.at[2].Close())
+		callers.Wait()
+	})
+}
+
 func TestPanicIsNamed(t *testing.T) {
 	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
 		m.before = func(command machine.Command) {

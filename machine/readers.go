@@ -6,19 +6,46 @@ import (
 	"math"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"paxon/machine/survey"
 	"paxon/register"
 )
 
+// A select on two channels costs an eighth of a read. So the readers of a round beyond the first fewReaders
+// begin with a plain receive, which lasts for at most napTime. Smaller rounds are not worth its timer.
+const (
+	fewReaders = 32
+	napTime    = 10 * time.Millisecond
+)
+
 // round is the reads that share a survey.
 type round struct {
-	done   <-chan struct{} // Closed by end, or when the replica stops.
+	ctx    context.Context // Ended by end, or when the replica stops.
+	done   <-chan struct{} // That of ctx.
 	end    func()
 	result atomic.Uint64
 	// present counts the readers that wait. It falls below 0 when they and the survey have left.
 	present atomic.Int64
 	over    atomic.Bool
+
+	napping sync.Once
+	alarm   <-chan struct{} // Closed after done, or napTime after the first nap began.
+}
+
+// nap waits for the alarm, and reports whether the round is done.
+func (r *round) nap() (done bool) {
+	r.napping.Do(func() {
+		ctx, cancel := context.WithTimeout(r.ctx, napTime)
+		r.alarm, _ = ctx.Done(), cancel // The end of the round cancels it.
+	})
+	<-r.alarm
+	select {
+	case <-r.done:
+		return true
+	default:
+		return false
+	}
 }
 
 // next is the first instance that the reads do not need. Without a result, no applier reaches it.
@@ -33,19 +60,40 @@ type readers struct {
 	mu       sync.Mutex
 	waiting  atomic.Pointer[round] // It changes under mu.
 	inFlight bool
+	// direct says that no round is under way, and that the lease held after the last one. It changes under
+	// mu. It is only a hint, because each read looks at the lease again.
+	direct atomic.Bool
 }
 
 // latest returns the first instance that a read does not need. Usually all others are applied by then.
 func (h *host) latest(ctx context.Context) (register.Instance, error) {
+	if ctx.Err() != nil {
+		return 0, h.explain(context.Cause(ctx))
+	}
+	if next, ok := h.immediate(); ok {
+		return next, nil
+	}
 	r := h.join()
-	r.present.Add(1)
+	crowded := r.present.Add(1) > fewReaders
 	defer h.leave(r)
+	if crowded && r.nap() {
+		return r.next(), nil
+	}
 	select { // A case for Done would make all readers contend for one more lock.
 	case <-r.done:
 		return r.next(), nil
 	case <-ctx.Done():
 		return 0, h.explain(context.Cause(ctx))
 	}
+}
+
+// immediate reads under the lease, without a switch of goroutines. Once two readers collide, all take rounds
+// until the load pauses. Readers that never block would keep the processors from the links and the loop.
+func (h *host) immediate() (next register.Instance, ok bool) {
+	if h.readers.direct.Load() {
+		h.node.Peek(func() { next, ok = h.readers.survey.Immediate() })
+	}
+	return next, ok
 }
 
 func (h *host) join() *round {
@@ -57,9 +105,10 @@ func (h *host) join() *round {
 	defer r.mu.Unlock()
 	if r.waiting.Load() == nil {
 		ctx, end := context.WithCancel(h.stopped)
-		r.waiting.Store(&round{done: ctx.Done(), end: end})
+		r.waiting.Store(&round{ctx: ctx, done: ctx.Done(), end: end})
 	}
 	if !r.inFlight {
+		r.direct.Store(false)
 		r.inFlight = h.node.Post(h.survey)
 	}
 	return r.waiting.Load()
@@ -71,6 +120,7 @@ func (h *host) survey() {
 	r.mu.Lock()
 	round := r.waiting.Swap(nil)
 	r.inFlight = round != nil
+	r.direct.Store(round == nil && r.survey.Method() == survey.ByLease)
 	r.mu.Unlock()
 	if round == nil {
 		return

@@ -167,6 +167,19 @@ func (in *inbox) release() {
 	}
 }
 
+// peek calls see if the loop is idle and has no mail. No iteration begins meanwhile. Peek never waits.
+func (in *inbox) peek(see func()) (called bool) {
+	if !in.mu.TryLock() {
+		return false
+	}
+	defer in.mu.Unlock()
+	if in.state != loopIdle || !in.mail.empty() {
+		return false
+	}
+	see()
+	return true
+}
+
 // quiet says that no mail has come since the last was taken.
 func (in *inbox) quiet() bool {
 	in.mu.Lock()

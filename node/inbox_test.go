@@ -32,6 +32,23 @@ func TestTheInboxKeepsTheOrderOfEachPeer(t *testing.T) {
 	require.Equal(t, []arrival{{1, packet(1)}, {1, packet(2)}, {2, packet(1)}}, m.packets)
 }
 
+func TestPeekNeedsAnIdleLoopWithoutMail(t *testing.T) {
+	in, seen := newInbox(always), 0
+	see := func() { seen++ }
+	require.False(t, in.peek(see), "the loop has not begun")
+	in.release()
+	require.True(t, in.peek(func() { require.False(t, in.peek(see), "another caller peeks") }))
+	in.post(func() {})
+	require.False(t, in.peek(see), "mail waits")
+	require.True(t, in.take(&mail{}))
+	require.False(t, in.peek(see), "an iteration runs")
+	in.release()
+	require.True(t, in.peek(see))
+	in.close()
+	require.False(t, in.peek(see), "the loop has ended")
+	require.Equal(t, 1, seen)
+}
+
 func TestAPeerWaitsUntilItsPacketsAreTaken(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		in := newInbox(always)

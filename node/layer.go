@@ -18,6 +18,11 @@ func (r request) begin() { r() }
 // if the process has stopped. The caller bounds the number of its posts.
 func (n *Node) Post(call func()) bool { return n.inbox.submit(request(call)) }
 
+// Peek calls see on this goroutine, between two iterations of the event loop. It returns false instead if the
+// loop has work, another caller is in the way, or the process has stopped. See may query the parts. It must
+// not block, call the Node, or make a part send, store or set a timer.
+func (n *Node) Peek(see func()) (called bool) { return n.inbox.peek(see) }
+
 // Batches returns delivered batches from an instance on: about 1 MiB of them, or none if the history lacks
 // the instance. The error is ErrClosed or the failure of the process.
 func (n *Node) Batches(from register.Instance) ([]register.Value, error) {

@@ -3,7 +3,7 @@
 //
 //	Implements   Reads, as a seasons.OwnPart that With adds to a variant
 //	Uses         register.Surveyor, seasons.Lease, process.Clock; tob.Broadcast where no survey is sound
-//	Requests     Read(), Method()
+//	Requests     Read(), Immediate(), Method()
 //	Indications  done of each read
 //
 // Properties:

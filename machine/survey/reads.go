@@ -53,6 +53,14 @@ func (r *Reads) Read(done func(next register.Instance)) {
 	r.arm()
 }
 
+// Immediate is the result of a Read that need not wait: this process holds the lease, and has delivered all
+// instances below next. It sends nothing and sets no timer. Its result counts only for reads that were called
+// before it (trap A5).
+func (r *Reads) Immediate() (next register.Instance, ok bool) {
+	l, holds := r.leased()
+	return l, holds && l <= r.broadcast.Next()
+}
+
 // Method is the method that a read would take now.
 func (r *Reads) Method() Method {
 	if _, holds := r.leased(); holds {

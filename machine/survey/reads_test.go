@@ -62,6 +62,29 @@ func TestHolderReadsWithoutMessages(t *testing.T) {
 	require.Equal(t, survey.ByLease, s.Reads(2).Method())
 }
 
+// SM3: Immediate needs the lease at its call, and all instances that the lease names.
+func TestImmediate(t *testing.T) {
+	s := stage(variant(t, "lease+two-votes"))
+	immediate := func(p process.ID) bool {
+		next, ok := s.Reads(p).Immediate()
+		require.True(t, !ok || next == s.TOB(p).Next())
+		return ok
+	}
+	require.True(t, immediate(1))
+	require.False(t, immediate(2), "p2 has no lease")
+	for _, p := range s.All() {
+		surveytest.Delay[register.AckWrite](s, 5*hop, p)
+	}
+	s.Write(1)
+	s.Pass(8 * hop)
+	require.False(t, immediate(1), "a follower may deliver the write first")
+	s.Pass(8 * hop)
+	require.True(t, immediate(1))
+	s.Stop(1, time.Second)
+	s.Pass(time.Second / 2)
+	require.False(t, immediate(1), "the lease has ended, and no timer has fired")
+}
+
 // halfDone leaves a value at p1 alone. The SURVEY of p3 arrives before or after its fsync.
 func halfDone(t *testing.T, durable bool) *surveytest.Stage {
 	t.Helper()
