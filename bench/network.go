@@ -36,6 +36,23 @@ func (c *cluster) open(ctx context.Context, dir string, again bool) ([]reply, er
 	return replies, err
 }
 
+// disjoint asks the children for free addresses until no two have found the same. Each looks by itself.
+func disjoint(ask func() ([]reply, error)) ([]reply, error) {
+	for try := 1; ; try++ {
+		replies, err := ask()
+		var all []string
+		for _, r := range replies {
+			all = append(all, r.Addresses...)
+		}
+		if err != nil || len(slices.Compact(slices.Sorted(slices.Values(all)))) == len(all) {
+			return replies, err
+		}
+		if try == startTries {
+			return nil, fmt.Errorf("the free addresses %v: expected none twice; free some ports", all)
+		}
+	}
+}
+
 // prepare finds addresses for all processes, and makes links and disks if the measurement needs them.
 func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open openRequest, err error) {
 	r := c.run
@@ -48,8 +65,10 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 	if r.faulty() { // A gate keeps its address over a restart.
 		each = 2
 	}
-	reserved, err := c.ask(ctx, "addresses", 0, func(r *remote) request {
-		return request{Do: doReserve, Host: r.machine.host(), Count: each * len(r.nodes)}
+	reserved, err := disjoint(func() ([]reply, error) {
+		return c.ask(ctx, "addresses", 0, func(r *remote) request {
+			return request{Do: doReserve, Host: r.machine.host(), Count: each * len(r.nodes)}
+		})
 	})
 	if err != nil {
 		return open, err
