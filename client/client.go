@@ -27,6 +27,9 @@ const (
 	typeMsgpack     = "application/msgpack"
 	maxErrorBytes   = 64 << 10 // The most that is read of an error.
 	bufferBytes     = 64 << 10
+	// idleConnections is how many connections stay open between requests. With the 2 of package net/http,
+	// most concurrent broadcasts would dial.
+	idleConnections = 64
 	// knownBytes bounds the answers of the routes that this package has methods for. The longest of them, a
 	// status, has some hundred bytes for each process.
 	knownBytes = 1 << 20
@@ -67,11 +70,12 @@ func newClient(baseURL string, o Options) *Client {
 	return &Client{
 		base: strings.TrimRight(baseURL, "/"), token: o.Token, most: math.MaxInt64,
 		http: &http.Client{Transport: &http.Transport{
-			Proxy:              http.ProxyFromEnvironment,
-			TLSClientConfig:    o.TLS,
-			DisableCompression: true,
-			WriteBufferSize:    bufferBytes,
-			ReadBufferSize:     bufferBytes,
+			Proxy:               http.ProxyFromEnvironment,
+			TLSClientConfig:     o.TLS,
+			DisableCompression:  true,
+			MaxIdleConnsPerHost: idleConnections,
+			WriteBufferSize:     bufferBytes,
+			ReadBufferSize:      bufferBytes,
 		}},
 	}
 }

@@ -13,16 +13,27 @@ import (
 // reader reads MessagePack values one after the other. After a mistake err is set, and further results are
 // meaningless.
 type reader struct {
-	d     *msgpack.Decoder
-	input *input
-	url   string // The URL of the process, for errors.
-	err   error
+	d      *msgpack.Decoder
+	buffer *bufio.Reader // The decoder reads from it, and has none of its own.
+	input  *input
+	url    string // The URL of the process, for errors.
+	err    error
 }
 
 func newReader(r io.Reader, url string) *reader {
 	in := &input{Reader: r}
-	return &reader{d: msgpack.NewDecoder(bufio.NewReaderSize(in, bufferBytes)), input: in, url: url}
+	buffer := bufio.NewReaderSize(in, bufferBytes)
+	return &reader{d: msgpack.NewDecoder(buffer), buffer: buffer, input: in, url: url}
 }
+
+// arrived returns the bytes that can be read without waiting. They are valid until the decoder reads.
+func (r *reader) arrived() []byte {
+	b, _ := r.buffer.Peek(r.buffer.Buffered()) // Buffered bytes cannot fail.
+	return b
+}
+
+// skip drops so many of the bytes that have arrived.
+func (r *reader) skip(n int) { _, _ = r.buffer.Discard(n) }
 
 // input remembers its error, to tell a broken connection from invalid data.
 type input struct {

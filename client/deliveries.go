@@ -1,6 +1,7 @@
 package client
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"io"
@@ -9,6 +10,7 @@ import (
 	"net/url"
 	"strconv"
 
+	"paxon/internal/envelope"
 	"paxon/register"
 	"paxon/tob"
 )
@@ -33,24 +35,44 @@ func (c *Client) Deliveries(
 	ctx context.Context, from tob.Position, follow bool,
 ) iter.Seq2[Delivery, error] {
 	return func(yield func(Delivery, error) bool) {
-		body, err := c.deliveries(ctx, from, follow)
-		if err != nil {
-			yield(Delivery{}, err)
+		read(ctx, c, from, follow, (*deliveryReader).next, yield)
+	}
+}
+
+// DeliveryBatches is Deliveries for a reader of many messages. Each batch has the deliveries that have
+// arrived, at least one, so the reader can flush its own output after each. Batches have nothing to do with
+// instances. The slice and its payloads are valid only until the next batch.
+func (c *Client) DeliveryBatches(
+	ctx context.Context, from tob.Position, follow bool,
+) iter.Seq2[[]Delivery, error] {
+	return func(yield func([]Delivery, error) bool) {
+		read(ctx, c, from, follow, (*deliveryReader).nextBatch, yield)
+	}
+}
+
+// read requests deliveries, and yields the results of next.
+func read[T any](
+	ctx context.Context, c *Client, from tob.Position, follow bool,
+	next func(*deliveryReader) (T, error), yield func(T, error) bool,
+) {
+	body, err := c.deliveries(ctx, from, follow)
+	if err != nil {
+		var none T
+		yield(none, err)
+		return
+	}
+	defer body.Close() //nolint:errcheck // It was only read.
+	d := &deliveryReader{r: newReader(body, c.base)}
+	for {
+		some, err := next(d)
+		if errors.Is(err, io.EOF) && !follow {
 			return
 		}
-		defer body.Close() //nolint:errcheck // It was only read.
-		d := &deliveryReader{r: newReader(body, c.base)}
-		for {
-			delivery, err := d.next()
-			if errors.Is(err, io.EOF) && !follow {
-				return
-			}
-			if errors.Is(err, io.EOF) {
-				err = &UnreachableError{c.base, io.ErrUnexpectedEOF}
-			}
-			if !yield(delivery, err) || err != nil {
-				return
-			}
+		if errors.Is(err, io.EOF) {
+			err = &UnreachableError{c.base, io.ErrUnexpectedEOF}
+		}
+		if !yield(some, err) || err != nil {
+			return
 		}
 	}
 }
@@ -76,9 +98,52 @@ type deliveryReader struct {
 	r      *reader
 	name   string
 	client tob.Client
+	batch  []Delivery
 }
 
+// next waits for a delivery. Its payload has memory of its own.
 func (d *deliveryReader) next() (Delivery, error) {
+	var m Delivery
+	if n := d.parse(d.r.arrived(), &m); n > 0 {
+		m.Payload = bytes.Clone(m.Payload)
+		d.r.skip(n)
+		return m, nil
+	}
+	return d.decode()
+}
+
+// nextBatch waits for a delivery, and adds those that have arrived behind it. Their payloads stay in the
+// buffer.
+func (d *deliveryReader) nextBatch() ([]Delivery, error) {
+	m, err := d.decode()
+	if err != nil {
+		return nil, err
+	}
+	d.batch = d.batch[:0]
+	arrived, read := d.r.arrived(), 0
+	for {
+		d.batch = append(d.batch, m)
+		n := d.parse(arrived[read:], &m)
+		if n == 0 {
+			d.r.skip(read)
+			return d.batch, nil
+		}
+		read += n
+	}
+}
+
+// parse reads the delivery that b begins with into m, and returns its length. With 0, decode must read it.
+func (d *deliveryReader) parse(b []byte, m *Delivery) (length int) {
+	at, name, sequence, payload, length := envelope.ParseDelivery(b)
+	if length == 0 || string(name) != d.name && d.rename(string(name)) != nil {
+		return 0
+	}
+	m.Position, m.Client, m.Sequence, m.Payload = at, d.client, sequence, payload
+	return length
+}
+
+// decode reads a delivery of any form, and waits until it is whole.
+func (d *deliveryReader) decode() (Delivery, error) {
 	r := d.r
 	r.array(5)
 	var m Delivery
@@ -89,12 +154,19 @@ func (d *deliveryReader) next() (Delivery, error) {
 		return Delivery{}, r.err
 	}
 	if name != d.name {
-		client, err := tob.ParseClient(name)
-		if err != nil {
-			return Delivery{}, &AnswerError{r.url, err.Error(), "a client"}
+		if err := d.rename(name); err != nil {
+			return Delivery{}, err
 		}
-		d.name, d.client = name, client
 	}
 	m.Client = d.client
 	return m, nil
+}
+
+func (d *deliveryReader) rename(name string) error {
+	client, err := tob.ParseClient(name)
+	if err != nil {
+		return &AnswerError{d.r.url, err.Error(), "a client"}
+	}
+	d.name, d.client = name, client
+	return nil
 }

@@ -4,7 +4,8 @@
 //	Implements   Client, Stream; Quorum, for a cluster in which processes may lie
 //	Uses         the HTTP API of a process (package node/api), tob for names and positions
 //	Requests     New, NewWith, Pinned; NewClient, Broadcast, BroadcastAs, BroadcastSigned, Stream,
-//	             Deliveries; Status, Healthy, Ready, LogLevel, SetLogLevel; Call and Do for any route
+//	             Deliveries, DeliveryBatches; Status, Healthy, Ready, LogLevel, SetLogLevel; Call and Do for
+//	             any route
 //	Indications  answers of a Stream, in the order of delivery
 //
 // Properties:

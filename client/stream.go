@@ -9,8 +9,7 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/vmihailenco/msgpack/v5"
-
+	"paxon/internal/envelope"
 	"paxon/process"
 	"paxon/register"
 	"paxon/tob"
@@ -29,7 +28,6 @@ type Stream struct {
 	client *Client
 	pipe   *io.PipeWriter
 	buffer *bufio.Writer
-	encode *msgpack.Encoder
 
 	cancel  context.CancelFunc
 	begun   chan struct{} // Closed once answers and body, or failed, are set.
@@ -50,9 +48,8 @@ func (c *Client) Stream(ctx context.Context, name tob.Client) (*Stream, error) {
 	}
 	request.Header.Set(headerClient, name.String())
 	request.Header.Set("Content-Type", typeMsgpack)
-	buffer := bufio.NewWriterSize(pw, bufferBytes)
 	s := &Stream{
-		client: c, pipe: pw, buffer: buffer, encode: msgpack.NewEncoder(buffer),
+		client: c, pipe: pw, buffer: bufio.NewWriterSize(pw, bufferBytes),
 		cancel: cancel, begun: make(chan struct{}),
 	}
 	go s.begin(request, pr)
@@ -74,14 +71,26 @@ func (s *Stream) begin(request *http.Request, pipe *io.PipeReader) {
 // Send adds a message to the stream. The message may stay in a buffer until Flush. Send waits while the
 // process accepts no more. The error is that of Receive, or an *UnreachableError.
 func (s *Stream) Send(sequence uint64, payload []byte) error {
-	return s.added(payload, errors.Join(
-		s.encode.EncodeArrayLen(2), s.encode.EncodeUint(sequence), s.encode.EncodeBytes(notNil(payload))))
+	return s.added(payload, s.add(sequence, payload, false))
 }
 
 // SendSigned is Send for a client with a key of its own. The signature is that of Client.BroadcastSigned.
 func (s *Stream) SendSigned(sequence uint64, payload []byte, signature process.Signature) error {
-	return s.added(payload, errors.Join(s.encode.EncodeArrayLen(3), s.encode.EncodeUint(sequence),
-		s.encode.EncodeBytes(notNil(payload)), s.encode.EncodeBytes(notNil(signature))))
+	err := s.add(sequence, payload, true)
+	if err == nil {
+		_, err = s.buffer.Write(envelope.AppendSignature(s.buffer.AvailableBuffer(), signature))
+	}
+	return s.added(payload, err)
+}
+
+// add writes a message up to the end of its payload.
+func (s *Stream) add(sequence uint64, payload []byte, signed bool) error {
+	head := envelope.AppendMessage(s.buffer.AvailableBuffer(), sequence, len(payload), signed)
+	_, err := s.buffer.Write(head)
+	if err == nil {
+		_, err = s.buffer.Write(payload)
+	}
+	return err
 }
 
 // added ends a Send. The end of a long message does not stay in the buffer, because the process waits for it
@@ -91,14 +100,6 @@ func (s *Stream) added(payload []byte, err error) error {
 		return s.Flush()
 	}
 	return s.sent(err)
-}
-
-// notNil replaces nil, for which MessagePack has another form.
-func notNil(b []byte) []byte {
-	if b == nil {
-		return []byte{}
-	}
-	return b
 }
 
 // Flush sends the messages in the buffer. The error is that of Send.
@@ -133,6 +134,44 @@ func (s *Stream) Receive() (Answer, error) {
 	if s.failed != nil {
 		return Answer{}, s.failed
 	}
+	if a, n := parseDelivered(s.answers.arrived()); n > 0 {
+		s.answers.skip(n)
+		return a, nil
+	}
+	return s.decode()
+}
+
+// ReceiveBatch is Receive for many messages. It waits for the next answer, and appends it to a slice, with
+// further ones that have arrived. With an error it appends none.
+func (s *Stream) ReceiveBatch(answers []Answer) ([]Answer, error) {
+	a, err := s.Receive()
+	if err != nil {
+		return answers, err
+	}
+	arrived, read := s.answers.arrived(), 0
+	for {
+		answers = append(answers, a)
+		var n int
+		if a, n = parseDelivered(arrived[read:]); n == 0 {
+			s.answers.skip(read)
+			return answers, nil
+		}
+		read += n
+	}
+}
+
+// parseDelivered reads the answer that b begins with, and returns its length. That is 0 unless the answer is
+// whole, and its message is delivered.
+func parseDelivered(b []byte) (a Answer, length int) {
+	sequence, status, at, length := envelope.ParseAnswer(b)
+	if string(status) != tob.Delivered.String() {
+		return Answer{}, 0
+	}
+	return Answer{sequence, tob.Delivered, at}, length
+}
+
+// decode reads an answer of any form, and waits until it is whole.
+func (s *Stream) decode() (Answer, error) {
 	r := s.answers
 	r.array(4)
 	a := Answer{Sequence: r.uint64()}

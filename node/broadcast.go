@@ -13,7 +13,7 @@ import (
 type submission struct {
 	loop *broadcasts
 	// message is used for a single message with a client of its own, and payloads for messages of the
-	// process's client.
+	// process's client. With both, message has the client and the sequence of the first payload.
 	message  tob.Broadcast
 	payloads [][]byte
 	room     int64
@@ -33,7 +33,13 @@ type proof struct {
 }
 
 // begin starts the broadcasts. It runs on the loop.
-func (s *submission) begin() { s.loop.broadcast(s) }
+func (s *submission) begin() {
+	if len(s.payloads) > 0 && s.message.Client != (tob.Client{}) {
+		s.loop.broadcastAs(s)
+		return
+	}
+	s.loop.broadcast(s)
+}
 
 // end reports the outcome of count messages, from the i-th on. It runs on the loop.
 func (s *submission) end(i, count int, o tob.Outcome) {
@@ -194,19 +200,5 @@ func (n *Node) notTaken() error {
 func (n *Node) SubmitAll(
 	ctx context.Context, payloads [][]byte, done tob.Done,
 ) (taken int, err error) {
-	for taken < len(payloads) {
-		count, needs := n.room.fits(payloads[taken:])
-		if err := n.room.take(ctx, n.stopped, needs); err != nil {
-			return taken, err
-		}
-		s := n.pools.take()
-		s.payloads = append(s.payloads, payloads[taken:taken+count]...)
-		s.room, s.left, s.many, s.first = needs, count, done, taken
-		if n.closing.Load() || !n.inbox.submit(s) {
-			n.room.give(needs)
-			return taken, n.notTaken()
-		}
-		taken += count
-	}
-	return taken, nil
+	return n.SubmitAllAs(ctx, tob.Client{}, 0, payloads, done)
 }

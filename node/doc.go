@@ -45,8 +45,8 @@
 //
 //   - Give all processes the same cluster name, peers, variant and options, and each a directory of its own.
 //   - Never start a process without its directory or on an older copy: see below.
-//   - Return soon from functions that the event loop calls: Config.Deliver and DeliverBatch, done of Submit
-//     and SubmitAll, and see of Watch. They must not block, nor call methods that wait for the loop.
+//   - Return soon from functions that the event loop calls: Config.Deliver and DeliverBatch, done of the
+//     Submit methods, and see of Watch. They must not block, nor call methods that wait for the loop.
 //   - Receive from the channel Done. It is closed when the process stops by itself, as when its disk fails.
 //     Err has the reason. Close the process then, too.
 //   - Use BroadcastAs for messages that may have to be sent again after an error. They are delivered once.
@@ -59,7 +59,7 @@
 //	             total order broadcast and CASPaxos for programs
 //	Uses         seasons.Variant, caspaxos, node/link (TCP), node/storage (forced log, history),
 //	             node/disks (shared disks), wire
-//	Requests     Node: Broadcast, BroadcastAs, Submit, SubmitAll, NewClient, Truncate, Edit,
+//	Requests     Node: Broadcast, BroadcastAs, Submit, SubmitAll, SubmitAllAs, NewClient, Truncate, Edit,
 //	             Configuration, Backup, Status, Healthy, Ready, Fail, Close
 //	             Registers: Change, Begin, Read, Submit, List, Edit, Reconfigure, ReconfigureProposers,
 //	             Status, Fail, Close

@@ -1,3 +1,4 @@
-// Package envelope has the JSON objects of the HTTP API that package node/api writes, that package client
-// reads, and that no program sees. Package client declares those that programs see.
+// Package envelope has the forms of the HTTP API that packages node/api and client share, and that no program
+// sees: JSON objects, and the MessagePack arrays of streams and deliveries. Package client declares the
+// objects that programs see.
 package envelope

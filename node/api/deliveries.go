@@ -2,30 +2,18 @@ package api
 
 import (
 	"bufio"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"mime"
 	"net/http"
 	"strconv"
 	"strings"
 
-	"github.com/vmihailenco/msgpack/v5"
-
+	"paxon/internal/envelope"
 	"paxon/node"
 	"paxon/register"
 	"paxon/tob"
 )
-
-// delivery is a line of NDJSON.
-type delivery struct {
-	Instance uint64 `json:"instance"`
-	Offset   uint32 `json:"offset"`
-	Client   string `json:"client"`
-	Sequence uint64 `json:"sequence"`
-	Payload  []byte `json:"payload"`
-}
 
 func (h *handler) deliveries(w http.ResponseWriter, r *http.Request) {
 	from, follow, err := rangeOf(r)
@@ -170,42 +158,20 @@ func acceptsMsgpack(r *http.Request) bool {
 }
 
 func jsonEncoder(out *bufio.Writer) func(node.Delivery) error {
-	e := json.NewEncoder(out)
+	var names envelope.Names
 	return func(d node.Delivery) error {
-		return e.Encode(delivery{
-			uint64(d.Position.Instance), d.Position.Offset, d.Client.String(), d.Sequence, d.Payload,
-		})
+		_, err := out.Write(envelope.AppendLine(
+			out.AvailableBuffer(), d.Position, names.Of(d.Client), d.Sequence, d.Payload))
+		return err
 	}
 }
 
-// msgpackEncoder writes deliveries as arrays. It keeps the last client's name as text, because deliveries of
-// one client often come in a row.
 func msgpackEncoder(out *bufio.Writer) func(node.Delivery) error {
-	e := msgpack.NewEncoder(out)
-	var client tob.Client
-	name := client.String()
+	var names envelope.Names
 	return func(d node.Delivery) error {
-		if d.Client != client {
-			client, name = d.Client, d.Client.String()
-		}
-		err := e.EncodeArrayLen(5)
-		for _, v := range []uint64{uint64(d.Position.Instance), uint64(d.Position.Offset)} {
-			if err == nil {
-				err = e.EncodeUint(v)
-			}
-		}
-		if err == nil {
-			err = e.EncodeString(name)
-		}
-		if err == nil {
-			err = e.EncodeUint(d.Sequence)
-		}
-		if err == nil {
-			err = e.EncodeBytes(d.Payload)
-		}
-		if err != nil {
-			return fmt.Errorf("delivery %v: %w", d.Position, err)
-		}
-		return nil
+		_, _ = out.Write(envelope.AppendDelivery( // The next Write returns the same error.
+			out.AvailableBuffer(), d.Position, names.Of(d.Client), d.Sequence, len(d.Payload)))
+		_, err := out.Write(d.Payload)
+		return err
 	}
 }

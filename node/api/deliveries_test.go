@@ -21,6 +21,15 @@ import (
 	"paxon/tob"
 )
 
+// delivery is a line of NDJSON.
+type delivery struct {
+	Instance uint64 `json:"instance"`
+	Offset   uint32 `json:"offset"`
+	Client   string `json:"client"`
+	Sequence uint64 `json:"sequence"`
+	Payload  []byte `json:"payload"`
+}
+
 func TestDeliveriesSoFar(t *testing.T) {
 	n := openNode(t)
 	client := newClient(t, n)

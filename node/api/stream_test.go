@@ -3,6 +3,7 @@ package api
 import (
 	"bytes"
 	"context"
+	"encoding/json"
 	"io"
 	"net/http"
 	"strings"
@@ -138,4 +139,43 @@ func TestAStreamWhoseReaderIsGoneEnds(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, body.Close())
 	_ = out.Close() // That the server ends is checked when the test does.
+}
+
+// Messages that arrive together are submitted together, as far as their forms and sequences allow.
+func TestAStreamTakesMessagesOfEveryForm(t *testing.T) {
+	n := openNode(t)
+	body := openStream(t, serve(t, n), newClient(t, n), strings.NewReader(
+		message(t, 1, "a")+message(t, 2, "")+
+			message(t, 4, "d")+message(t, 3, "c")+ // Out of order.
+			"\x92\x05\xa1e"+ // A string.
+			"\xdc\x00\x02\xd0\x06\xc6\x00\x00\x00\x01f"+ // Long forms.
+			"\x93\x07\xc4\x01g\xc4\x01s"+ // A signature.
+			message(t, 8, xs(n.PayloadLimit()+1))+message(t, 8, "h")+message(t, 9, "\xff\r\n")))
+	defer body.Close()
+	var replies []reply
+	answers := msgpack.NewDecoder(body)
+	for range 10 {
+		var a reply
+		require.NoError(t, answers.Decode(&a))
+		if a != (reply{Sequence: 8, Status: "too large"}) {
+			replies = append(replies, a)
+		}
+	}
+	require.ErrorIs(t, answers.Decode(new(reply)), io.EOF)
+	require.Len(t, replies, 9)
+	lines := json.NewDecoder(do(n, http.MethodGet, "/v1/deliveries?follow=false", "").Body)
+	for i, payload := range []string{"a", "", "c", "d", "e", "f", "g", "h", "\xff\r\n"} {
+		var d delivery
+		require.NoError(t, lines.Decode(&d))
+		require.Equal(t, payload, string(d.Payload))
+		require.Equal(t, reply{
+			Sequence: uint64(i + 1), Status: "delivered", Instance: d.Instance, Offset: uint64(d.Offset),
+		}, replies[i])
+	}
+}
+
+func TestAStreamReadsNoMoreMessagesThanItHasRoomFor(t *testing.T) {
+	one := message(t, 7, "a")
+	first, count, length := consecutive([]byte(one+message(t, 8, "b")+message(t, 9, "c")), 2, 1)
+	require.Equal(t, []int{7, 2, 2 * len(one)}, []int{int(first), count, length})
 }

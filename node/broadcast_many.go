@@ -1,0 +1,45 @@
+package node
+
+import (
+	"context"
+
+	"paxon/tob"
+)
+
+// SubmitAllAs is SubmitAll for the messages of a client of NewClient. The first has that sequence, and each
+// further one the next. Each message may be sent again, alone or with others, as with BroadcastAs. The zero
+// client stands for that of the process, which numbers its messages itself.
+func (n *Node) SubmitAllAs(
+	ctx context.Context, c tob.Client, sequence uint64, payloads [][]byte, done tob.Done,
+) (taken int, err error) {
+	for taken < len(payloads) {
+		count, needs := n.room.fits(payloads[taken:])
+		if err := n.room.take(ctx, n.stopped, needs); err != nil {
+			return taken, err
+		}
+		s := n.pools.take()
+		s.message = tob.Broadcast{Client: c, Sequence: sequence + uint64(taken)}
+		s.payloads = append(s.payloads, payloads[taken:taken+count]...)
+		s.room, s.left, s.many, s.first = needs, count, done, taken
+		if n.closing.Load() || !n.inbox.submit(s) {
+			n.room.give(needs)
+			return taken, n.notTaken()
+		}
+		taken += count
+	}
+	return taken, nil
+}
+
+// broadcastAs starts the broadcasts of SubmitAllAs. Each message gets a frame of its own: another process may
+// get the same messages in other groups, and the pool cannot hold frames that overlap in part.
+func (l *broadcasts) broadcastAs(s *submission) {
+	m := s.message
+	for i, payload := range s.payloads {
+		m.Payload = payload
+		o := l.parts.TOB().BroadcastAs(m, func(o tob.Outcome) { s.end(i, 1, o) })
+		if o.Status != tob.Pending {
+			l.refused(s, i, o)
+		}
+		m.Sequence++
+	}
+}
