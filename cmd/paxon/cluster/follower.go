@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"hash"
+	"io"
 	"path/filepath"
 	"sync/atomic"
 	"time"
@@ -30,8 +31,8 @@ type follower struct {
 
 	path   string // Of the sequence, once it is complete.
 	file   *output.File
-	buffer *bufio.Writer
-	hash   hash.Hash // Of the file.
+	buffer *bufio.Writer // Before file and hash.
+	hash   hash.Hash     // Of the file.
 	bytes  int64
 
 	delivered atomic.Uint64
@@ -46,10 +47,11 @@ func newFollower(m *member, l *ledger, out string, times map[tob.Client]*times) 
 	if err != nil {
 		return nil, err
 	}
+	h := sha256.New()
 	return &follower{
 		member: m, ledger: l, times: times,
 		path: sequencePath(out, m.id),
-		file: file, buffer: bufio.NewWriterSize(file, 1<<18), hash: sha256.New(),
+		file: file, buffer: bufio.NewWriterSize(io.MultiWriter(file, h), 1<<18), hash: h,
 		latency: hdrhistogram.New(1, int64(time.Hour/time.Microsecond), 3),
 	}, nil
 }
@@ -81,43 +83,54 @@ func (f *follower) run(ctx context.Context) error {
 
 // read reads deliveries from the position after the last one seen.
 func (f *follower) read(ctx context.Context, c *client.Client, follow bool) error {
-	for d, err := range c.Deliveries(ctx, f.next, follow) {
+	for batch, err := range c.DeliveryBatches(ctx, f.next, follow) {
 		if err != nil {
 			return err
 		}
-		if err := f.take(d); err != nil {
+		if err := f.take(batch); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (f *follower) take(d client.Delivery) error {
-	if d.Position.Less(f.next) {
-		return &ContentError{
-			f.member.id, "at position", d.Position.String(), "one from " + f.next.String() + " on",
+// take checks and writes deliveries that have arrived together.
+func (f *follower) take(batch []client.Delivery) error {
+	now, lines := time.Now(), uint64(0)
+	var clock *times
+	for i, d := range batch {
+		if d.Position.Less(f.next) {
+			return &ContentError{
+				f.member.id, "at position", d.Position.String(), "one from " + f.next.String() + " on",
+			}
 		}
+		f.next = d.Next()
+		ours, err := f.ledger.add(d)
+		if err != nil {
+			return err
+		}
+		if !ours {
+			continue
+		}
+		if i == 0 || d.Client != batch[i-1].Client {
+			clock = f.times[d.Client]
+		}
+		// The time of a line that is no longer kept may be later than now.
+		passed := max(0, now.Sub(clock.begun)-clock.sent(d.Sequence)).Microseconds()
+		if err := f.latency.RecordValue(min(passed, f.latency.HighestTrackableValue())); err != nil {
+			return err
+		}
+		if err := f.write(d.Payload); err != nil {
+			return err
+		}
+		f.last = now
+		lines++
 	}
-	f.next = d.Next()
-	ours, err := f.ledger.add(d)
-	if err != nil || !ours {
-		return err
-	}
-	f.last = time.Now()
-	passed := f.times[d.Client].since(d.Sequence).Microseconds()
-	if err := f.latency.RecordValue(min(passed, f.latency.HighestTrackableValue())); err != nil {
-		return err
-	}
-	if err := f.write(d.Payload); err != nil {
-		return err
-	}
-	f.delivered.Add(1)
+	f.delivered.Add(lines)
 	return nil
 }
 
 func (f *follower) write(payload []byte) error {
-	f.hash.Write(payload) // A hash never fails.
-	f.hash.Write(newline())
 	f.bytes += int64(len(payload)) + 1
 	if _, err := f.buffer.Write(payload); err != nil {
 		return err
@@ -127,6 +140,7 @@ func (f *follower) write(payload []byte) error {
 
 func newline() []byte { return []byte{'\n'} }
 
+// sum is the SHA-256 of the sequence up to the last flush.
 func (f *follower) sum() string { return hex.EncodeToString(f.hash.Sum(nil)) }
 
 // flush writes the buffer to the temporary file.

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -180,31 +181,57 @@ func (in *Input) Next() ([]byte, error) {
 	return nil, io.EOF
 }
 
-// inputLine is a result of Next, and the number of bytes read until then.
+// batchBytes is the most bytes of a batch besides its first line.
+const batchBytes = 128 << 10
+
+// inputLine is a line, and the number of bytes read up to its end.
 type inputLine struct {
 	payload []byte
-	err     error
 	read    int64
 }
 
-// lines reads ahead by one line, in a goroutine of its own: a read from a terminal may block for ever. It
+// inputBatch is some lines in a row, or an error of Next.
+type inputBatch struct {
+	lines []inputLine
+	err   error
+}
+
+// nextBatch waits for a line, and adds those that can be read without waiting. They share their memory.
+func (in *Input) nextBatch() inputBatch {
+	first, err := in.Next()
+	if err != nil {
+		return inputBatch{err: err}
+	}
+	arrived, _ := in.buffer.Peek(min(in.buffer.Buffered(), batchBytes)) // Buffered bytes cannot fail.
+	whole := bytes.Clone(arrived[:bytes.LastIndexByte(arrived, '\n')+1])
+	_, _ = in.buffer.Discard(len(whole))
+	lines := append(make([]inputLine, 0, 1+bytes.Count(whole, newline())), inputLine{first, in.read})
+	for l := range bytes.Lines(whole) {
+		in.line++
+		in.read += int64(len(l))
+		lines = append(lines, inputLine{l[:len(l)-1], in.read})
+	}
+	return inputBatch{lines: lines}
+}
+
+// batches reads ahead by one batch, in a goroutine of its own: a read from a terminal may block for ever. It
 // ends with ctx, at an error or at the end of the input.
-func (in *Input) lines(ctx context.Context) <-chan inputLine {
-	lines := make(chan inputLine)
+func (in *Input) batches(ctx context.Context) <-chan inputBatch {
+	batches := make(chan inputBatch)
 	go func() {
 		for {
-			payload, err := in.Next()
+			b := in.nextBatch()
 			select {
-			case lines <- inputLine{payload, err, in.read}:
+			case batches <- b:
 			case <-ctx.Done():
 				return
 			}
-			if err != nil {
+			if b.err != nil {
 				return
 			}
 		}
 	}()
-	return lines
+	return batches
 }
 
 // scan reads one line of the open file.

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -99,4 +100,28 @@ func TestBadInput(t *testing.T) {
 	in, err := OpenInput(nil, strings.NewReader(""))
 	require.NoError(t, err)
 	require.ErrorContains(t, in.Spool(t.Context(), t.TempDir()), "empty")
+}
+
+// Batches have the lines of Next with the bytes up to each, and an error still names its line.
+func TestBatches(t *testing.T) {
+	short := strings.Repeat("a\r\n\n\xff\n", batchBytes/4)
+	content := short + strings.Repeat("x", 1<<20) + "\n" + short
+	path := file(t, content+strings.Repeat("x", MaxLine+1))
+	in, err := OpenInput([]string{path}, nil)
+	require.NoError(t, err)
+	defer in.Close()
+	var read []byte
+	batches := 0
+	b := in.nextBatch()
+	for ; b.err == nil; b = in.nextBatch() {
+		batches++
+		for _, l := range b.lines {
+			if read = append(append(read, l.payload...), '\n'); l.read != int64(len(read)) {
+				t.Fatalf("a line that ends at %d: expected %d", l.read, len(read))
+			}
+		}
+	}
+	assert.Equal(t, content, string(read))
+	assert.Less(t, batches, 10)
+	assert.ErrorContains(t, b.err, fmt.Sprintf("%s:%d: a line of more", path, strings.Count(content, "\n")+1))
 }

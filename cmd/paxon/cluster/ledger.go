@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"bufio"
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/hex"
@@ -14,31 +15,40 @@ import (
 
 // account summarises the messages of one client: their number, and a hash of their payloads.
 type account struct {
-	count uint64
-	hash  hash.Hash
+	count  uint64
+	hash   hash.Hash
+	buffer *bufio.Writer // Before hash, which is several times faster on long inputs.
 }
 
-func newAccount() *account { return &account{hash: sha256.New()} }
+func newAccount() *account {
+	h := sha256.New()
+	return &account{hash: h, buffer: bufio.NewWriter(h)}
+}
 
 // add adds a message. Its length is hashed first, so that no two sequences have the same input.
 func (a *account) add(payload []byte) {
-	var length [8]byte
-	binary.BigEndian.PutUint64(length[:], uint64(len(payload)))
 	a.count++
-	a.hash.Write(length[:]) // A hash never fails.
-	a.hash.Write(payload)
+	// A hash never fails.
+	_, _ = a.buffer.Write(binary.AppendUvarint(a.buffer.AvailableBuffer(), uint64(len(payload))))
+	_, _ = a.buffer.Write(payload)
 }
 
-func (a *account) sum() string { return hex.EncodeToString(a.hash.Sum(nil)) }
+func (a *account) sum() string {
+	_ = a.buffer.Flush() // As in add.
+	return hex.EncodeToString(a.hash.Sum(nil))
+}
 
 // ledger has an account for each client of this run, as one process has delivered its messages (CR2, CR3).
 type ledger struct {
 	process process.ID
 	clients map[tob.Client]*account
+	// recent is the account of the client last. Deliveries of one client often come in a row.
+	last   tob.Client
+	recent *account
 }
 
 func newLedger(at process.ID, clients []tob.Client) *ledger {
-	l := &ledger{at, map[tob.Client]*account{}}
+	l := &ledger{process: at, clients: map[tob.Client]*account{}}
 	for _, c := range clients {
 		l.clients[c] = newAccount()
 	}
@@ -48,7 +58,10 @@ func newLedger(at process.ID, clients []tob.Client) *ledger {
 // add adds a delivery. It returns false for a message of another run, and an *OrderError for one that is
 // out of order.
 func (l *ledger) add(d client.Delivery) (ours bool, err error) {
-	a := l.clients[d.Client]
+	if l.recent == nil || d.Client != l.last {
+		l.last, l.recent = d.Client, l.clients[d.Client]
+	}
+	a := l.recent
 	if a == nil {
 		return false, nil
 	}

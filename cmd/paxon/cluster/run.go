@@ -55,7 +55,7 @@ type Progress struct {
 
 type run struct {
 	Config
-	input     <-chan inputLine
+	input     <-chan inputBatch
 	group     *errgroup.Group
 	members   []*member
 	sessions  []*session
@@ -66,6 +66,7 @@ type run struct {
 	complete  atomic.Bool   // There are no more.
 	read      atomic.Int64  // Bytes of the input.
 	due       []Crash       // Not done yet.
+	share     [][]byte      // Memory for deal.
 }
 
 // Run broadcasts all lines of the input, waits until every live process has delivered them, and checks the
@@ -74,7 +75,7 @@ type run struct {
 func Run(ctx context.Context, config Config) (Report, error) {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
-	r := &run{Config: config, due: config.Crashes, input: config.Input.lines(ctx)}
+	r := &run{Config: config, due: config.Crashes, input: config.Input.batches(ctx)}
 	first, err := r.next(ctx)
 	if errors.Is(err, io.EOF) {
 		return Report{}, emptyError()
@@ -183,7 +184,7 @@ func (r *run) prepare(ctx context.Context) error {
 }
 
 // work broadcasts all lines, and returns once all processes have delivered them.
-func (r *run) work(ctx context.Context, first inputLine) error {
+func (r *run) work(ctx context.Context, first []inputLine) error {
 	group, ctx := errgroup.WithContext(ctx)
 	r.group = group
 	reading, enough := context.WithCancel(ctx)
@@ -200,68 +201,6 @@ func (r *run) work(ctx context.Context, first inputLine) error {
 		return r.watch(ctx)
 	})
 	return group.Wait()
-}
-
-// next waits for a line of the input.
-func (r *run) next(ctx context.Context) (inputLine, error) {
-	select {
-	case l := <-r.input:
-		return l, l.err
-	case <-ctx.Done():
-		return inputLine{}, context.Cause(ctx)
-	}
-}
-
-// feed gives line k to client k mod n, and crashes processes when their crashes are due.
-func (r *run) feed(ctx context.Context, l inputLine) error {
-	for k := 0; ; k++ {
-		if err := r.crash(ctx, float64(r.read.Load())); err != nil {
-			return err
-		}
-		if err := r.sessions[k%len(r.sessions)].push(ctx, l.payload); err != nil {
-			return err
-		}
-		r.broadcast.Add(1)
-		r.read.Store(l.read)
-		var err error
-		l, err = r.next(ctx)
-		if errors.Is(err, io.EOF) {
-			break
-		}
-		if err != nil {
-			return err
-		}
-	}
-	for _, s := range r.sessions {
-		s.finish()
-	}
-	if err := r.crash(ctx, float64(r.Input.Size())); err != nil {
-		return err
-	}
-	r.complete.Store(true)
-	return nil
-}
-
-// crash kills the processes whose crashes are due after so many bytes.
-func (r *run) crash(ctx context.Context, bytes float64) error {
-	for len(r.due) > 0 && bytes >= r.due[0].Percent/100*float64(r.Input.Size()) {
-		m := r.members[r.due[0].Process-1]
-		r.due = r.due[1:]
-		if _, err := m.up(ctx); err != nil { // It may still be down from the last time.
-			return err
-		}
-		m.kill(!r.Recovers)
-		if r.Recovers {
-			r.group.Go(func() error {
-				if err := wait.For(ctx, r.RestartAfter); err != nil {
-					return err
-				}
-				m.restarts++
-				return m.run(ctx)
-			})
-		}
-	}
-	return nil
 }
 
 // watch returns once all live processes have delivered all lines. The error is a *StallError or the cause
@@ -374,13 +313,16 @@ func (r *run) checkWhole(ctx context.Context, f, whole *follower) error {
 			return err
 		}
 	}
+	if err := errors.Join(f.flush(), whole.flush()); err != nil {
+		return err
+	}
 	if f.sum() != whole.sum() {
 		return &ContentError{
 			f.member.id, "a sequence with SHA-256", f.sum(),
 			fmt.Sprintf("%s as %v", whole.sum(), whole.member.id),
 		}
 	}
-	return f.flush()
+	return nil
 }
 
 // checkBeginning compares the sequence of a process that is left dead with the same number of bytes of a

@@ -57,23 +57,29 @@ func newSession(name tob.Client, members []*member, home int, w Window, t *times
 	return s
 }
 
-// push adds a line, and waits until the window has room for it.
-func (s *session) push(ctx context.Context, payload []byte) error {
+// push waits until the window has room for the first of some lines, and adds as many as fit.
+func (s *session) push(ctx context.Context, payloads [][]byte) (taken int, _ error) {
 	stop := context.AfterFunc(ctx, s.wake)
 	defer stop()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for len(s.queue) >= s.window.Lines || s.bytes > 0 && s.bytes+len(payload) > s.window.Bytes {
+	for !s.fits(payloads[0]) {
 		if ctx.Err() != nil {
-			return context.Cause(ctx)
+			return 0, context.Cause(ctx)
 		}
 		s.changed.Wait()
 	}
-	s.given.add(payload)
-	s.queue = append(s.queue, line{s.given.count, payload})
-	s.bytes += len(payload)
+	for ; taken < len(payloads) && s.fits(payloads[taken]); taken++ {
+		s.given.add(payloads[taken])
+		s.queue = append(s.queue, line{s.given.count, payloads[taken]})
+		s.bytes += len(payloads[taken])
+	}
 	s.changed.Broadcast()
-	return nil
+	return taken, nil
+}
+
+func (s *session) fits(payload []byte) bool {
+	return len(s.queue) < s.window.Lines && (s.bytes == 0 || s.bytes+len(payload) <= s.window.Bytes)
 }
 
 // finish says that no more lines will come.
@@ -176,17 +182,20 @@ func (s *session) serve(ctx context.Context, at *member, c *client.Client) error
 
 // send sends the lines of the queue, and closes its side of the stream when take returns none.
 func (s *session) send(ctx context.Context, stream *client.Stream) error {
+	var lines []line
 	for {
-		lines := s.take(ctx)
-		if len(lines) == 0 {
+		if lines = s.take(ctx, lines[:0]); len(lines) == 0 {
 			return stream.CloseSend()
 		}
-		for _, l := range lines {
-			s.times.stamp(l.sequence)
+		for i, l := range lines {
+			if i%stampedTogether == 0 {
+				s.times.stamp(lines[min(i+stampedTogether, len(lines))-1].sequence)
+			}
 			if err := s.write(stream, l); err != nil {
 				return err
 			}
 		}
+		clear(lines)
 		if err := stream.Flush(); err != nil {
 			return err
 		}
@@ -201,8 +210,8 @@ func (s *session) write(stream *client.Stream, l line) error {
 	return stream.SendSigned(l.sequence, l.payload, s.keys.Sign(m))
 }
 
-// take waits for lines to send. It returns none when the stream must end.
-func (s *session) take(ctx context.Context) []line {
+// take waits for lines to send, and appends them to an empty slice. It returns none when the stream must end.
+func (s *session) take(ctx context.Context, empty []line) []line {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for ctx.Err() == nil {
@@ -210,7 +219,7 @@ func (s *session) take(ctx context.Context) []line {
 		case s.leaving && s.sent == 0, s.finished && s.sent == len(s.queue):
 			return nil
 		case !s.leaving && s.sent < len(s.queue):
-			lines := slices.Clone(s.queue[s.sent:])
+			lines := append(empty, s.queue[s.sent:]...)
 			s.sent = len(s.queue)
 			return lines
 		}
@@ -221,24 +230,29 @@ func (s *session) take(ctx context.Context) []line {
 
 // receive handles answers until the stream ends.
 func (s *session) receive(at *member, stream *client.Stream) error {
+	var answers []client.Answer
 	for {
-		a, err := stream.Receive()
+		var err error
+		answers, err = stream.ReceiveBatch(answers[:0])
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
 		if err != nil {
 			return err
 		}
-		if err := s.settle(at, a); err != nil {
+		s.set(func() {
+			for i := 0; i < len(answers) && err == nil; i++ {
+				err = s.settle(at, answers[i])
+			}
+		})
+		if err != nil {
 			return err
 		}
 	}
 }
 
-// settle removes the line that is answered from the queue. Answers come in order.
+// settle removes the line that is answered from the queue. Answers come in order. The caller holds the lock.
 func (s *session) settle(at *member, a client.Answer) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
 	if s.sent == 0 || a.Sequence != s.queue[0].sequence {
 		expected := "no answer, as nothing was asked"
 		if s.sent > 0 {
@@ -253,6 +267,5 @@ func (s *session) settle(at *member, a client.Answer) error {
 	s.queue[0] = line{}
 	s.queue = s.queue[1:]
 	s.sent--
-	s.changed.Broadcast()
 	return nil
 }
