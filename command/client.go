@@ -18,7 +18,7 @@ func newSendCommand() *cobra.Command {
 		Short: "Broadcast a message, or each line of standard input",
 		Long: `Broadcast TEXT through a process of the cluster, and print its position in the
 sequence, INSTANCE/OFFSET. Without TEXT, or with "-", do so with each line of
-standard input.
+standard input. Lines that are at hand together share a request.
 
 If the process does not answer in time, the command hands the same message to
 the next --to. The message is delivered once, however often it is sent: --client

@@ -1,6 +1,7 @@
 package clientcmd
 
 import (
+	"bytes"
 	"strings"
 	"testing"
 
@@ -12,8 +13,8 @@ func TestALineThatNoProcessAcceptsIsNotReadWhole(t *testing.T) {
 	in := strings.NewReader(long + "\n" + long + long)
 	var sizes []int
 	var last error
-	for line, err := range linesOf(t.Context(), in) {
-		sizes, last = append(sizes, len(line)), err
+	for lines, err := range linesOf(t.Context(), in) {
+		sizes, last = append(sizes, len(bytes.Join(lines, nil))), err
 	}
 	assert.Equal(t, []int{longestLine, 0}, sizes)
 	assert.ErrorContains(t, last, "a line of more than 16 MiB")

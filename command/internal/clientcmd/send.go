@@ -1,13 +1,9 @@
 package clientcmd
 
 import (
-	"bufio"
-	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"io"
-	"iter"
 	"time"
 
 	"paxon/client"
@@ -44,7 +40,7 @@ func (o Send) Text(ctx context.Context, text string, out io.Writer, note Note) e
 	return Advise(s.send(ctx, []byte(text), out))
 }
 
-// Lines broadcasts one line after the other, and prints the position of each.
+// Lines broadcasts the lines in their order, and prints the position of each.
 func (o Send) Lines(ctx context.Context, in io.Reader, out io.Writer, note Note) error {
 	s, err := o.sender(note)
 	if err != nil {
@@ -72,11 +68,20 @@ type sender struct {
 	name      tob.Client
 	named     bool
 	sequence  uint64 // Of the next message.
-	doubt     bool   // The outcome of the next message is unknown: it may have been delivered.
+	doubted   uint64 // The messages from the next one up to this one may have been delivered.
+
+	// These are for streams.
+	longest    map[int]int             // The longest payload that each process has delivered, by its index.
+	last       tob.Position            // The last one that was printed.
+	recalled   map[uint64]tob.Position // By sequence: see recall.
+	recalledTo uint64                  // The value of doubted when recalled was read.
 }
 
 func (o Send) sender(note Note) (*sender, error) {
-	s := &sender{rounds: o.Attempts, timeout: o.Timeout, note: note, cluster: o.clusterFlag, sequence: 1}
+	s := &sender{
+		rounds: o.Attempts, timeout: o.Timeout, note: note, cluster: o.clusterFlag, sequence: 1,
+		longest: map[int]int{},
+	}
 	switch {
 	case o.Attempts < 1:
 		return nil, cli.Usagef("--attempts %d: expected at least 1", o.Attempts)
@@ -99,82 +104,20 @@ func (o Send) sender(note Note) (*sender, error) {
 	return s, err
 }
 
-// lines broadcasts one line after the other.
+// lines broadcasts the lines in their order.
 func (s *sender) lines(ctx context.Context, r io.Reader, w io.Writer) error {
-	for line, err := range linesOf(ctx, r) {
+	for lines, err := range linesOf(ctx, r) {
 		if err != nil && s.named {
 			return s.resumable(err)
 		}
 		if err == nil {
-			err = s.send(ctx, line, w)
+			err = s.batch(ctx, lines, w)
 		}
 		if err != nil {
 			return err
 		}
 	}
 	return nil
-}
-
-// linesOf reads lines until ctx ends, whose cause is then the error, though a read may go on waiting.
-func linesOf(ctx context.Context, r io.Reader) iter.Seq2[[]byte, error] {
-	type read struct {
-		line []byte
-		err  error
-	}
-	lines := make(chan read)
-	go func() {
-		in := bufio.NewReader(r)
-		for {
-			line, err := readLine(in)
-			select {
-			case lines <- read{line, err}:
-			case <-ctx.Done():
-				return
-			}
-			if err != nil {
-				return
-			}
-		}
-	}()
-	return func(yield func([]byte, error) bool) {
-		for {
-			var next read
-			select {
-			case next = <-lines:
-			case <-ctx.Done():
-				yield(nil, context.Cause(ctx))
-				return
-			}
-			ended := errors.Is(next.err, io.EOF)
-			switch {
-			case next.err != nil && !ended:
-				yield(nil, fmt.Errorf("standard input: %w", next.err))
-				return
-			case ended && len(next.line) == 0:
-				return
-			}
-			if !yield(bytes.TrimSuffix(next.line, []byte("\n")), nil) || ended {
-				return
-			}
-		}
-	}
-}
-
-// longestLine is the greatest limit for a message that a process can have.
-const longestLine = 16 << 20
-
-// readLine reads a line with its end. It gives up on one that no process would accept.
-func readLine(in *bufio.Reader) (line []byte, _ error) {
-	for {
-		part, err := in.ReadSlice('\n')
-		if line = append(line, part...); len(bytes.TrimSuffix(line, []byte("\n"))) > longestLine {
-			return nil, fmt.Errorf("a line of more than %d MiB: expected one message on each line: split it",
-				longestLine>>20)
-		}
-		if !errors.Is(err, bufio.ErrBufferFull) {
-			return line, err
-		}
-	}
 }
 
 // send broadcasts one message and prints its position.
@@ -189,31 +132,48 @@ func (s *sender) send(ctx context.Context, payload []byte, w io.Writer) error {
 		}
 		s.named = true
 	}
-	s.doubt = false
+	streamed := s.doubt()
 	var at tob.Position
 	err := s.try(ctx, func(ctx context.Context, c gateway) (err error) {
 		at, err = c.BroadcastAs(ctx, tob.Broadcast{
 			Client: s.name, Sequence: s.sequence, Payload: payload,
 		})
-		s.doubt = s.doubt || client.MayBeDelivered(err)
+		if client.MayBeDelivered(err) {
+			s.doubted = max(s.doubted, s.sequence)
+		}
 		return err
 	})
 	unsigned := refusedAs(err, tob.Unsigned.String()) // Only another process can sign the message.
 	switch {
 	case refusedAs(err, tob.Forgotten.String()):
-		_, err = fmt.Fprintln(w, "delivered before")
-	case s.doubt && refusedAs(err, client.OtherCluster):
-		return fmt.Errorf("message %d of client %v may have been delivered: %w", s.sequence, s.name, err)
-	case err != nil && (client.Retryable(err) || ctx.Err() != nil || s.doubt && unsigned):
+		text := deliveredBefore
+		if streamed {
+			text = s.recall(ctx)
+		}
+		_, err = fmt.Fprintln(w, text)
+	case s.doubt() && refusedAs(err, client.OtherCluster):
+		return fmt.Errorf("%s of client %v may have been delivered: %w", s.unanswered(), s.name, err)
+	case err != nil && (client.Retryable(err) || ctx.Err() != nil || s.doubt() && unsigned):
 		return s.resumable(brief(err))
 	case err != nil:
-		return fmt.Errorf("message %d of client %v: %w", s.sequence, s.name, err)
+		return fmt.Errorf("%s of client %v: %w", s.unanswered(), s.name, err)
 	default:
+		s.last, s.longest[s.at] = at, max(s.longest[s.at], len(payload))
 		_, err = fmt.Fprintln(w, at)
 	}
 	s.sequence++
-	s.doubt = false
 	return err
+}
+
+// doubt reports whether the next message may have been delivered.
+func (s *sender) doubt() bool { return s.doubted >= s.sequence }
+
+// unanswered names the next message, and those behind it that may have been delivered.
+func (s *sender) unanswered() string {
+	if s.doubted > s.sequence {
+		return fmt.Sprintf("messages %d to %d", s.sequence, s.doubted)
+	}
+	return fmt.Sprintf("message %d", s.sequence)
 }
 
 // brief drops the advice to send a message again, because this program does.
@@ -228,7 +188,9 @@ func brief(err error) error {
 // resumable adds the flags that continue with the next message.
 func (s *sender) resumable(err error) error {
 	how := "to continue"
-	if s.doubt {
+	if s.doubted > s.sequence {
+		how = s.unanswered() + " may be delivered: to send the same lines again without a duplicate"
+	} else if s.doubt() {
 		how = "the message may be delivered: to send it again without a duplicate"
 	}
 	how += fmt.Sprintf(": --client %v --sequence %d%s", s.name, s.sequence, s.cluster())

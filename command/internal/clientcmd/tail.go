@@ -1,16 +1,16 @@
 package clientcmd
 
 import (
-	"bufio"
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"iter"
 	"regexp"
+	"slices"
 
 	"paxon/client"
 	"paxon/command/internal/cli"
+	"paxon/internal/envelope"
 	"paxon/internal/wait"
 	"paxon/tob"
 )
@@ -137,14 +137,29 @@ func (o Tail) skip(from tob.Position, g *gap) error {
 
 // source is a process, or a quorum of them.
 type source interface {
-	Deliveries(ctx context.Context, from tob.Position, follow bool) iter.Seq2[client.Delivery, error]
+	DeliveryBatches(ctx context.Context, from tob.Position, follow bool) iter.Seq2[[]client.Delivery, error]
+}
+
+// believing is a quorum as a source. It believes one delivery at a time.
+type believing struct{ *client.Quorum }
+
+func (q believing) DeliveryBatches(
+	ctx context.Context, from tob.Position, follow bool,
+) iter.Seq2[[]client.Delivery, error] {
+	return func(yield func([]client.Delivery, error) bool) {
+		for d, err := range q.Deliveries(ctx, from, follow) {
+			if !yield([]client.Delivery{d}, err) {
+				return
+			}
+		}
+	}
 }
 
 // sources returns the processes, or with --liars their quorum.
 func (o Tail) sources(processes []*client.Client) (all []source, err error) {
 	if o.value("liars") != "" {
 		q, _, err := o.quorum(processes, 0)
-		return []source{q}, err
+		return []source{believing{q}}, err
 	}
 	for _, c := range processes {
 		all = append(all, c)
@@ -152,42 +167,34 @@ func (o Tail) sources(processes []*client.Client) (all []source, err error) {
 	return all, nil
 }
 
-// print prints deliveries from a position on, and returns the one after the last.
+// print prints deliveries from a position on, and returns the one after the last that is printed whole. It
+// holds nothing back, so a reader in a pipe sees each message when it comes.
 func (o Tail) print(
 	ctx context.Context, c source, from tob.Position, w io.Writer,
 ) (tob.Position, error) {
-	out := bufio.NewWriter(w)
-	for d, err := range c.Deliveries(ctx, from, !o.NoFollow) {
+	var names envelope.Names
+	var text []byte
+	var ends []int // Of each delivery in text.
+	for batch, err := range c.DeliveryBatches(ctx, from, !o.NoFollow) {
 		if err != nil {
 			return from, err
 		}
-		if err := o.write(out, d); err != nil {
+		text, ends = text[:0], ends[:0]
+		for _, d := range batch {
+			if o.Format == "json" {
+				text = envelope.AppendLine(text, d.Position, names.Of(d.Client), d.Sequence, d.Payload)
+			} else {
+				text = append(append(text, d.Payload...), '\n')
+			}
+			ends = append(ends, len(text))
+		}
+		written, err := w.Write(text)
+		if whole, _ := slices.BinarySearch(ends, written+1); whole > 0 {
+			from = batch[whole-1].Next()
+		}
+		if err != nil {
 			return from, err
 		}
-		// A reader in a pipe sees each message when it comes.
-		if err := out.Flush(); err != nil {
-			return from, err
-		}
-		from = d.Next()
 	}
 	return from, nil
-}
-
-// delivery is a line of the format json.
-type delivery struct {
-	Instance uint64 `json:"instance"`
-	Offset   uint32 `json:"offset"`
-	Client   string `json:"client"`
-	Sequence uint64 `json:"sequence"`
-	Payload  []byte `json:"payload"`
-}
-
-func (o Tail) write(w io.Writer, d client.Delivery) error {
-	if o.Format == "json" {
-		return json.NewEncoder(w).Encode(delivery{
-			uint64(d.Position.Instance), d.Position.Offset, d.Client.String(), d.Sequence, d.Payload,
-		})
-	}
-	_, err := fmt.Fprintf(w, "%s\n", d.Payload)
-	return err
 }

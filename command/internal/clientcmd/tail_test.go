@@ -145,14 +145,14 @@ func TestTailFromATruncatedPosition(t *testing.T) {
 // answering is a source whose requests get these errors. The next one gets a message, and ends well.
 type answering []error
 
-func (a *answering) Deliveries(context.Context, tob.Position, bool) iter.Seq2[client.Delivery, error] {
+func (a *answering) DeliveryBatches(context.Context, tob.Position, bool) iter.Seq2[[]client.Delivery, error] {
 	var err error
 	if len(*a) > 0 {
 		err, *a = (*a)[0], (*a)[1:]
 	}
 	d := client.Delivery{Position: tob.Position{Instance: 1}}
 	d.Payload = []byte("kept")
-	return func(yield func(client.Delivery, error) bool) { yield(d, err) }
+	return func(yield func([]client.Delivery, error) bool) { yield([]client.Delivery{d}, err) }
 }
 
 func TestTailSkipsOnlyWhatAllHaveTruncated(t *testing.T) {

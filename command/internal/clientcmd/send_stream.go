@@ -1,0 +1,141 @@
+package clientcmd
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"sync"
+	"time"
+
+	"paxon/client"
+	"paxon/tob"
+)
+
+// fewestStreamed is the number of lines from which a stream is worth its new connection.
+const fewestStreamed = 16
+
+// deliveredBefore is printed in place of a position that is not known any more.
+const deliveredBefore = "delivered before"
+
+// batch broadcasts lines that have arrived together, and prints their positions. Whatever goes wrong with a
+// stream, the rest of the batch goes through send, which tries again and explains errors.
+func (s *sender) batch(ctx context.Context, lines [][]byte, w io.Writer) error {
+	for streaming := s.sign == nil; len(lines) > 0; {
+		n := s.streamable(lines)
+		if !streaming || n < fewestStreamed {
+			if err := s.send(ctx, lines[0], w); err != nil {
+				return err
+			}
+			lines = lines[1:]
+			continue
+		}
+		answers := s.stream(ctx, lines[:n])
+		if err := s.print(answers, w); err != nil {
+			return err
+		}
+		streaming, lines = len(answers) == n, lines[len(answers):]
+	}
+	return nil
+}
+
+// streamable is how many of the first lines are no longer than one that the process has delivered. A longer
+// one goes alone. If it were too large, the lines behind it would wait at the process, and be delivered in
+// place of others that a user later sends under their sequences.
+func (s *sender) streamable(lines [][]byte) int {
+	longest, known := s.longest[s.at]
+	if !known {
+		return 0
+	}
+	if i := slices.IndexFunc(lines, func(l []byte) bool { return len(l) > longest }); i >= 0 {
+		return i
+	}
+	return len(lines)
+}
+
+// stream broadcasts lines in one request. It returns the answers up to the first line that is not known to be
+// delivered.
+func (s *sender) stream(ctx context.Context, lines [][]byte) []client.Answer {
+	c, first := s.processes[s.at], s.sequence
+	limited, cancel := context.WithCancel(ctx)
+	defer cancel()
+	silence := time.AfterFunc(s.timeout, cancel)
+	defer silence.Stop()
+	stream, err := c.Stream(limited, s.name)
+	if err != nil {
+		return nil // Nothing is sent, and send meets the same error.
+	}
+	var sending sync.WaitGroup
+	defer sending.Wait()
+	defer stream.Close()
+	sending.Go(func() {
+		for i, line := range lines {
+			if stream.Send(first+uint64(i), line) != nil {
+				return // The answers end with the same error.
+			}
+		}
+		_ = stream.CloseSend() // Likewise.
+	})
+	var answers []client.Answer
+	for err == nil && len(answers) < len(lines) {
+		answers, err = stream.ReceiveBatch(answers)
+		silence.Reset(s.timeout)
+	}
+	if err == nil || len(answers) > 0 || client.MayBeDelivered(err) {
+		s.doubted = max(s.doubted, first+uint64(len(lines))-1)
+	}
+	if err != nil && limited.Err() != nil && ctx.Err() == nil {
+		s.note("%s: nothing within %v", c.BaseURL(), s.timeout)
+		s.at = (s.at + 1) % len(s.processes)
+	}
+	for i, a := range answers {
+		if i == len(lines) || a.Sequence != first+uint64(i) ||
+			a.Status != tob.Delivered && a.Status != tob.Forgotten {
+			return answers[:i]
+		}
+	}
+	return answers
+}
+
+// print prints the answers to the next messages.
+func (s *sender) print(answers []client.Answer, w io.Writer) error {
+	out := bufio.NewWriter(w)
+	for _, a := range answers {
+		text := deliveredBefore
+		if a.Status == tob.Delivered {
+			s.last, text = a.Position, a.Position.String()
+		}
+		_, _ = fmt.Fprintln(out, text) // Flush returns the same error.
+	}
+	s.sequence += uint64(len(answers))
+	return out.Flush()
+}
+
+// recall returns the position of the next message, which a stream has delivered without an answer. A process
+// remembers only the last position of a client, so recall looks among the deliveries, once for each stream.
+func (s *sender) recall(ctx context.Context) string {
+	if s.recalledTo < s.doubted {
+		s.recalled, s.recalledTo = map[uint64]tob.Position{}, s.doubted
+		from := tob.Position{Instance: max(s.last.Instance, s.name.Born)}
+		err := within(ctx, s.timeout, s.processes[s.at], func(ctx context.Context, c *client.Client) error {
+			for d, err := range c.Deliveries(ctx, from, false) {
+				if err != nil {
+					return err
+				}
+				if d.Client == s.name && d.Sequence >= s.sequence && d.Sequence <= s.doubted {
+					s.recalled[d.Sequence] = d.Position
+				}
+			}
+			return nil
+		})
+		if err != nil && !errors.Is(err, context.Canceled) {
+			s.note("some lines are delivered, and their positions cannot be read: %v", err)
+		}
+	}
+	if at, found := s.recalled[s.sequence]; found {
+		return at.String()
+	}
+	return deliveredBefore
+}
