@@ -1,11 +1,13 @@
 #!/usr/bin/env bash
 # Compares two commits on this machine: bash bench/compare.sh REV_A REV_B [flags of paxon bench]
+#                                   or: bash bench/compare.sh REV_A REV_B cluster [flags of paxon cluster]
 #
 # Both are built in temporary worktrees and measured in turns, A B, B A and so on, so that what drifts
 # on the machine meets both alike; then benchstat says what differs, and whether noise could. Above
-# that are the conditions. Nothing passes or fails by it.
+# that are the conditions. Nothing passes or fails by it. The path of a program may stand for a commit.
 #
 # ROUNDS  how often each is measured; 6 unless set, the fewest of which benchstat tells the spread
+# COUNT   with cluster, how many lines of 42 B are generated and broadcast; 2000000 unless set
 #
 # With no flags: closed loops of 1, 64, 1,024 and 8,192, 128 B at the leader, fsync on and off, 1 s each.
 # Do not give --repeat, --benchstat or --json.
@@ -19,12 +21,17 @@ fail() {
 [[ $# -ge 2 ]] || fail "$# arguments: expected REV_A REV_B [flags of paxon bench]"
 rounds=${ROUNDS:-6}
 [[ $rounds =~ ^[1-9][0-9]*$ ]] || fail "ROUNDS=$rounds: expected a number above 0"
+count=${COUNT:-2000000}
+[[ $count =~ ^[1-9][0-9]*$ ]] || fail "COUNT=$count: expected a number above 0"
 revisions=("$1" "$2")
 shift 2
-flags=("$@")
-[[ ${#flags[@]} -gt 0 ]] || flags=(--duration 1s --warm-up 500ms)
+arguments=("$@")
+[[ $# -gt 0 ]] || arguments=(--duration 1s --warm-up 500ms)
+[[ ${arguments[0]} == cluster ]] || arguments=(bench "${arguments[@]}")
+is_program() { [[ $1 == /* && -f $1 && -x $1 ]]; }
 for r in "${revisions[@]}"; do
-	git rev-parse --quiet --verify "$r^{commit}" >/dev/null || fail "$r: expected a commit of this repository"
+	is_program "$r" || git rev-parse --quiet --verify "$r^{commit}" >/dev/null ||
+		fail "$r: expected a commit of this repository, or the absolute path of a program"
 done
 
 dir=$(mktemp -d)
@@ -39,16 +46,31 @@ trap 'exit 130' INT TERM
 
 for i in 0 1; do
 	side=$([[ $i == 0 ]] && echo a || echo b)
-	git worktree add --quiet --detach "$dir/$side" "${revisions[i]}"
-	(cd "$dir/$side" && go build -o "$dir/paxon-$side" ./cmd/paxon)
+	if is_program "${revisions[i]}"; then
+		cp "${revisions[i]}" "$dir/paxon-$side"
+	else
+		git worktree add --quiet --detach "$dir/$side" "${revisions[i]}"
+		(cd "$dir/$side" && go build -o "$dir/paxon-$side" ./cmd/paxon)
+	fi
 	help=$("$dir/paxon-$side" bench --help)
 	[[ $help == *--benchstat* ]] ||
 		fail "${revisions[i]}: its bench has no --benchstat, expected a commit with it"
 done
 
-measure() { # side
-	"$dir/paxon-$1" bench "${flags[@]}" --repeat 1 --benchstat "$dir/round.txt" >/dev/null
+measure_bench() { # side
+	"$dir/paxon-$1" "${arguments[@]}" --repeat 1 --benchstat "$dir/round.txt" >/dev/null
 	cat "$dir/round.txt" >>"$dir/$1.txt"
+}
+# The rate is that up to the last delivery anywhere. The CPU time is that of the command and its processes.
+measure_cluster() { # side
+	[[ -f $dir/lines ]] || seq -f 'line %010.0f of the input, with padding' "$count" >"$dir/lines"
+	local TIMEFORMAT='%U %S' LC_ALL=C
+	{ time "$dir/paxon-$1" "${arguments[@]}" --out "$dir/out" --json "$dir/lines" >"$dir/round.json" 2>&3; } \
+		3>&2 2>"$dir/cpu"
+	awk -v n="$count" -v cpu="$(awk '{print $1 + $2}' "$dir/cpu")" '$1 == "\"seconds\":" {
+		printf "# %d lines of 42 B\n", n
+		printf "BenchmarkCluster 1 %.0f lines/s %.0f cpu-ns/line\n", n / $2, cpu * 1e9 / n
+	}' "$dir/round.json" >>"$dir/$1.txt"
 }
 load() { uptime | sed 's/.*load average[s]*: *//'; }
 before=$(load)
@@ -56,7 +78,7 @@ for ((round = 1; round <= rounds; round++)); do
 	printf 'round %d of %d\n' "$round" "$rounds" >&2
 	order=(a b)
 	((round % 2)) || order=(b a)
-	for side in "${order[@]}"; do measure "$side"; done
+	for side in "${order[@]}"; do "measure_${arguments[0]}" "$side"; done
 done
 
 # What benchstat passes over: Go, kernel, file system and times, which are the same for both as a rule.
@@ -65,10 +87,14 @@ conditions() { # side
 }
 for i in 0 1; do
 	side=$([[ $i == 0 ]] && echo a || echo b)
-	git log -1 --format="${side^} is ${revisions[i]}, %h of %cs: %s" "${revisions[i]}"
+	if is_program "${revisions[i]}"; then
+		printf '%s is the program %s\n' "${side^}" "${revisions[i]}"
+	else
+		git log -1 --format="${side^} is ${revisions[i]}, %h of %cs: %s" "${revisions[i]}"
+	fi
 	printf '  %s\n' "$(conditions "$side")"
 done
-printf 'paxon bench %s, %d rounds in turns on %d cores\n' "${flags[*]}" "$rounds" "$(getconf _NPROCESSORS_ONLN)"
+printf 'paxon %s, %d rounds in turns on %d cores\n' "${arguments[*]}" "$rounds" "$(getconf _NPROCESSORS_ONLN)"
 printf 'load average %s before and %s after: what else ran shows there, and in the ranges\n\n' \
 	"$before" "$(load)"
 go tool -modfile=tools/go.mod benchstat "A ${revisions[0]}=$dir/a.txt" "B ${revisions[1]}=$dir/b.txt"

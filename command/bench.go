@@ -80,6 +80,7 @@ variants of your choice, and --processes replaces the numbers of processes.
 their recovery from a leader that lies.
 --table memory compares shared memory with sockets on one machine, for messages of
 64 bytes unless --size is given.
+--table api compares the routes of the HTTP API with the engine.
 
 Exit status: 0 only if the deliveries were correct, however slow they were.`,
 		Example: benchExamples,
@@ -151,7 +152,7 @@ func addFigureFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 
 func addTableFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	f.StringVar(&o.Table, "table", "",
-		"measure this table instead: wan, isolation, kv, regions, engines, byzantine, memory or all")
+		"measure this table instead: wan, isolation, kv, regions, engines, byzantine, memory, api or all")
 	f.StringVar(&o.Etcd, "etcd", "", "with --table: `PROGRAM` that runs etcd; make it with "+
 		"go build -C bench/etcd -o PROGRAM")
 	f.IntSliceVar(&o.Clients, "clients", []int{1, 16, 64, 256},

@@ -15,7 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"paxon/bench"
-	"paxon/bench/local"
+	"paxon/bench/tables"
 	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/cli"
 	"paxon/seasons"
@@ -45,7 +45,7 @@ func execute(args []string, own []seasons.Season) (status int) {
 		return statusUsage
 	}
 	if bench.IsChild() {
-		return bench.ServeChildWith(p.Catalog, local.System())
+		return bench.ServeChildWith(p.Catalog, tables.Systems()...)
 	}
 	if !slices.Contains(args, "--"+cluster.UntilStdinEnds) { // A parent shows the end of a short trace.
 		abortOnCrash()

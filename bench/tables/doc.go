@@ -18,6 +18,7 @@
 //	byzantine  throughput and latency of the Byzantine variants beside fall+spring, and the time from a
 //	           leader's lie to the next delivery
 //	memory     decisions between the processes of one machine, on shared memory and on sockets
+//	api        throughput and latency through the HTTP API, beside those of the engine
 //
 // Properties:
 //

@@ -55,7 +55,9 @@ type Config struct {
 
 // Names lists the tables.
 func Names() []string {
-	return []string{"wan", "isolation", "kv", regionsTable, enginesTable, byzantineTable, MemoryTable}
+	return []string{
+		"wan", "isolation", "kv", regionsTable, enginesTable, byzantineTable, MemoryTable, apiTable,
+	}
 }
 
 // UnknownError reports a name that no table has.
@@ -108,7 +110,7 @@ func (c Config) Check() error {
 	case c.Size < 1 || c.Size > MaxSize:
 		return fmt.Errorf("size %d: expected 1 to %d bytes", c.Size, MaxSize)
 	}
-	for _, name := range []string{byzantineTable, MemoryTable} {
+	for _, name := range []string{byzantineTable, MemoryTable, apiTable} {
 		if c.Size < bench.MinSize && slices.Contains(c.Tables, name) {
 			return fmt.Errorf("size %d: expected %d bytes or more for the table %s",
 				c.Size, bench.MinSize, name)
@@ -119,8 +121,8 @@ func (c Config) Check() error {
 
 // Run measures the tables one after the other, and passes each to result when it is complete. The error
 // is one of a cluster or a program, one of result, or the cause of ctx. For the table byzantine, the main
-// function of the program must call bench.ServeChild if bench.IsChild returns true. For the table memory, it
-// must call bench.ServeChildWith with local.System instead.
+// function of the program must call bench.ServeChild if bench.IsChild returns true. For the tables memory and
+// api, it must call bench.ServeChildWith with Systems instead.
 func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 	r := &runner{Config: c}
 	if slices.Contains(c.Tables, "kv") {
@@ -149,6 +151,8 @@ func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 			out, err = r.memory(ctx, local.Measure)
 		case byzantineTable:
 			out, err = r.byzantine(ctx, bench.Measure)
+		case apiTable:
+			out, err = r.api(ctx, bench.Measure)
 		case regionsTable:
 			out, _, err = r.regions(ctx, r.surveys())
 		}

@@ -117,7 +117,7 @@ func TestByName(t *testing.T) {
 	require.Equal(t, Names(), got)
 	_, err = ByName("lan")
 	require.EqualError(t, err,
-		`table "lan": expected all or one of wan, isolation, kv, regions, engines, byzantine, memory`)
+		`table "lan": expected all or one of wan, isolation, kv, regions, engines, byzantine, memory, api`)
 }
 
 func TestCheck(t *testing.T) {
