@@ -122,11 +122,14 @@ func (f *cacheFile) SyncData() error { return f.Sync() }
 
 // A process restarts after a failed force, without a reboot. Then everything that it reads is durable: a
 // power failure takes none of it.
-func TestWhatAFailedForceLeavesIsWrittenAgain(t *testing.T) {
+func TestWhatAFailedForceLeavesIsWrittenAgain(t *testing.T) { failedForceIsWrittenAgain(t, filling) }
+
+func failedForceIsWrittenAgain(t *testing.T, on func(vfs.FS) vfs.FS) {
+	t.Helper()
 	for seed := range uint64(60) {
 		rng := rand.New(rand.NewPCG(seed, 1))
 		fs := newCacheFS(vfs.NewCrashableMem())
-		s := openTest(t, fs)
+		s := openTest(t, on(fs))
 		key := uint64(0)
 		put := func(s *Storage) error {
 			for range 1 + rng.IntN(3) {
@@ -149,7 +152,7 @@ func TestWhatAFailedForceLeavesIsWrittenAgain(t *testing.T) {
 		require.ErrorIs(t, err, errorfs.ErrInjected)
 		require.NoError(t, s.Close())
 
-		s = openTest(t, fs)
+		s = openTest(t, on(fs))
 		read := contents(s, 1)
 		require.NoError(t, put(s))
 		require.Subset(t, contents(reopened(t, fs.powerFails()), 1), read, "seed %d", seed)

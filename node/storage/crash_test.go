@@ -146,8 +146,11 @@ func (c *crasher[C]) MaybeError(op errorfs.Op) error {
 
 // A crash before any write leaves everything that was durable, and a prefix of what was put. So does a
 // crash of the process that recovers from it.
-func TestCrashAtEveryWrite(t *testing.T) {
-	for seed := range uint64(4) {
+func TestCrashAtEveryWrite(t *testing.T) { crashAtEveryWrite(t, 4, filling) }
+
+func crashAtEveryWrite(t *testing.T, seeds uint64, on func(vfs.FS) vfs.FS) {
+	t.Helper()
+	for seed := range seeds {
 		w := newWorkload(seed)
 		fs := vfs.NewCrashableMem()
 		for round := range uint64(12) {
@@ -159,7 +162,7 @@ func TestCrashAtEveryWrite(t *testing.T) {
 					return clone{fs, durable, w.put.Load()}
 				},
 			}
-			s := openTest(t, errorfs.Wrap(fs, c))
+			s := openTest(t, on(errorfs.Wrap(fs, c)))
 			for range 150 {
 				w.step(s)
 				if w.rng.IntN(4) == 0 {
@@ -235,14 +238,17 @@ func (f *failFrom) MaybeError(op errorfs.Op) error {
 
 // Any write can fail, once or for good. Then the error is reported, nothing is reported durable any more,
 // and what was reported before is there.
-func TestAnyWriteCanFail(t *testing.T) {
+func TestAnyWriteCanFail(t *testing.T) { anyWriteCanFail(t, filling) }
+
+func anyWriteCanFail(t *testing.T, on func(vfs.FS) vfs.FS) {
+	t.Helper()
 	failed, opened := 0, 0
 	for at := range int64(260) {
 		fs := vfs.NewCrashableMem()
 		inject := &failFrom{only: at%2 == 0}
 		inject.left.Store(at + 1)
 		w := newWorkload(uint64(at))
-		s, err := Open(testDir, testIdentity, testOptions(errorfs.Wrap(fs, inject)))
+		s, err := Open(testDir, testIdentity, testOptions(on(errorfs.Wrap(fs, inject))))
 		if err != nil {
 			require.ErrorContains(t, err, "injected")
 			continue

@@ -45,7 +45,7 @@
 //     write.
 //   - A crash damages only 4 KiB pages that were written since the last force. Each has the old or the new
 //     content.
-//   - A file that is overwritten in place takes no more room. Copy-on-write file systems do not keep to
+//   - A file that was filled or reserved takes no more room. Copy-on-write file systems do not keep to
 //     that: there, a write in the middle of a segment can find the disk full.
 //
 // # Files
@@ -83,10 +83,22 @@ package storage
 //	spare ──1──► prepared ──2──► active ──2──► closed ──3──► unneeded ──4──► spare
 //
 //	1  Half of the active segment is written. A spare file gets the name of the next segment, or a new file
-//	   is filled with zeros.
+//	   is made.
 //	2  The active segment is full. It is only read from now on, and the prepared one becomes active.
 //	3  A next segment begins, and this one has no live record and nothing that the history needs.
 //	4  The header of that next segment is durable. The file is removed if there are enough spare ones.
+//
+// A new file has its length and its room on the disk before it has its name, and it reads as zeros. The
+// load of the active segment decides how it is made:
+//
+//	most bytes came with   the new file is                    which costs
+//	small forces           filled with zeros                  each byte twice
+//	large forces           reserved, and written directly     an update of its block list in each force
+//
+// A reserved file needs Linux with ext4 or XFS. Its writes bypass the page cache, because a growing log would
+// need new memory for each byte. They are whole pages, as the page cache would write them, and an fdatasync
+// follows as always. So both kinds of file have the same bytes, also after a crash, and a start need not tell
+// them apart. The first segment is always filled. A segment keeps its kind if the load changes.
 //
 // Each segment begins with a header. It lists the closed segments that belong to the log. Of each it has
 // the exact length, the highest instance whose batch or index record is there, and whether it may hold

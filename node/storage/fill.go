@@ -19,12 +19,17 @@ const (
 // Fill makes a file of so many zeros, ready to be overwritten by the log. The file has a temporary name
 // until its content is durable. A failure leaves no file.
 func Fill(fs vfs.FS, path string, size int64) error {
+	return makeFile(fs, path, size, func(f vfs.File) error { return closeAfter(fillZeros(f, f, size), f) })
+}
+
+// makeFile creates a file for the log under a temporary name, and renames it after finish. That gives the
+// file its size durably, and closes it. A failure leaves no file.
+func makeFile(fs vfs.FS, path string, size int64, finish func(vfs.File) error) error {
 	f, err := fs.Create(path+tempSuffix, category)
 	if err != nil {
 		return err
 	}
-	err = closeAfter(fillZeros(f, f, size), f)
-	if err == nil {
+	if err = finish(f); err == nil {
 		err = fs.Rename(path+tempSuffix, path)
 	}
 	if err != nil {

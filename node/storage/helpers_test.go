@@ -15,7 +15,11 @@ const testDir = "p1"
 var testIdentity = Identity{Cluster: "test", Process: 1, Variant: "paxos"}
 
 func testOptions(fs vfs.FS) Options {
-	return Options{FS: fs, SegmentBytes: 8 << 10, Spares: 2, MemTableBytes: 256 << 10}
+	opts := Options{FS: fs, SegmentBytes: 8 << 10, Spares: 2, MemTableBytes: 256 << 10}
+	if r, ok := fs.(*reserving); ok {
+		opts.direct = directIO{bulk: r.bulk, enable: r.enable}
+	}
+	return opts
 }
 
 func openTest(t *testing.T, fs vfs.FS) *Storage {

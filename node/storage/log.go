@@ -35,6 +35,8 @@ type forcedLog struct {
 	file     vfs.File // Of the active segment.
 	w        chunkWriter
 	inRecord bool // A record of w is open.
+	// smallForces is how many bytes of the active segment came with small forces, or before this start.
+	smallForces int64
 
 	fsyncs fsyncTimer
 }
@@ -52,7 +54,7 @@ func openLog(
 		fs: fs, dir: dir, size: opts.SegmentBytes, onDurable: onDurable,
 		spares: spares{
 			fs: fs, dir: dir, size: opts.SegmentBytes, max: opts.Spares,
-			unfilled: opts.Unforced || opts.Volatile,
+			unfilled: opts.Unforced || opts.Volatile, direct: opts.direct,
 		},
 		files: &handles{fs: fs, dir: dir},
 		live:  r.live, first: r.first, active: &segment{},
@@ -108,13 +110,16 @@ func (l *forcedLog) flush() error {
 	l.endRecord()
 	l.w.flush()
 	if l.halfFull() && !l.headerOnly { // With the header alone, startWriting may yet tidy the directory.
-		l.spares.prepare(l.active.number + 1)
+		l.spares.prepare(l.active.number+1, l.bulk())
 	}
 	return l.w.err
 }
 
 // halfFull reports whether half of the active segment is written.
 func (l *forcedLog) halfFull() bool { return l.w.position() > l.size/2 }
+
+// bulk reports whether large forces have brought most bytes of the active segment.
+func (l *forcedLog) bulk() bool { return l.smallForces < l.w.position()/2 }
 
 // endRecord closes the open record of the writer.
 func (l *forcedLog) endRecord() {
@@ -138,6 +143,9 @@ func (l *forcedLog) sync() error {
 		return err
 	}
 	l.fsyncs.add(l.fsyncs.now() - begun)
+	if forced := l.w.position() - l.w.synced; forced < l.spares.direct.bulk {
+		l.smallForces += forced
+	}
 	l.w.synced = l.w.position()
 	if !l.headerPending {
 		if l.checkpoint {

@@ -21,7 +21,7 @@ type Options struct {
 	// that is prepared for the next segment does not count.
 	Spares int
 	// Prepared is how many of these files Open makes and fills with zeros if there are fewer. It is 0 by
-	// default, and Spares at most. Without them a growing log has to fill each new file first, while it
+	// default, and Spares at most. Without them a growing log has to make each new file while it
 	// forces.
 	Prepared int
 	// TailBytes is how much of the end of the history stays in memory, for readers that follow it.
@@ -37,6 +37,8 @@ type Options struct {
 	// Reading is called by Open after each segment of the log that it has read, with their number and how
 	// many it must read. It may be nil.
 	Reading func(segments, of int)
+
+	direct directIO
 }
 
 // withDefaults fills in the defaults.
@@ -61,6 +63,9 @@ func (o Options) withDefaults() Options {
 	}
 	if o.CacheBytes <= 0 {
 		o.CacheBytes = 1 << 20
+	}
+	if o.direct.enable == nil {
+		o.direct = directIO{bulk: bulkBytes, enable: enableDirect}
 	}
 	return o
 }

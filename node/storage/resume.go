@@ -23,6 +23,7 @@ func (l *forcedLog) resume(proven int64) error {
 	l.file = file
 	end := l.active.length
 	l.w = chunkWriter{file: file, number: l.active.number, synced: end, offset: end}
+	l.smallForces = end
 	from := min(proven, end) / pageBytes * pageBytes
 	if err := rewrite(file, from, end); err != nil {
 		return err

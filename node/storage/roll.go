@@ -48,12 +48,12 @@ func (l *forcedLog) roll() error {
 // the next segment begins. By then the copies are durable.
 func (l *forcedLog) beginSegment(number uint32) error {
 	l.dropUnneeded()
-	file, err := l.spares.takeNext(number)
+	file, err := l.spares.takeNext(number, l.bulk())
 	if err != nil {
 		return err
 	}
 	l.file, l.active, l.headerOnly, l.headerPending = file, &segment{number: number}, true, true
-	l.w = chunkWriter{file: file, number: number, buf: l.w.buf[:0]}
+	l.w, l.smallForces = chunkWriter{file: file, number: number, buf: l.w.buf[:0]}, 0
 	l.w.beginRecord()
 	_, _ = l.w.Write(l.header().encode())
 	l.w.endRecord()

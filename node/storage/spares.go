@@ -13,9 +13,10 @@ import (
 type spares struct {
 	fs       vfs.FS
 	dir      string
-	size     int64    // Of a segment.
-	max      int      // How many are kept.
-	unfilled bool     // New files are empty, because they are never forced.
+	size     int64 // Of a segment.
+	max      int   // How many are kept.
+	unfilled bool  // New files are empty, because they are never forced.
+	direct   directIO
 	names    []string // Of the spare files.
 
 	preparing      chan preparedFile // Gets the file of the next segment. Nil if none is being prepared.
@@ -29,8 +30,8 @@ type preparedFile struct {
 }
 
 // prepare begins to prepare the file of a segment, unless that has begun already. The segment must be the
-// next one that takeNext is called for.
-func (s *spares) prepare(number uint32) {
+// next one that takeNext is called for. Bulk says that the segment is expected to get large forces.
+func (s *spares) prepare(number uint32, bulk bool) {
 	if s.preparing != nil {
 		return
 	}
@@ -40,21 +41,22 @@ func (s *spares) prepare(number uint32) {
 	if len(s.names) > 0 {
 		from, s.names = s.names[0], s.names[1:]
 	} else if s.unfilled {
-		size = 0
+		size, bulk = 0, false
 	}
 	go func() {
 		var n preparedFile
-		n.file, n.err = s.openNext(from, number, size)
+		n.file, n.err = s.openNext(from, number, size, bulk)
 		ready <- n
 	}()
 }
 
 // openNext opens a file under the name of a segment: the spare file from, or a new one if from is empty.
-func (s *spares) openNext(from string, number uint32, size int64) (vfs.File, error) {
+func (s *spares) openNext(from string, number uint32, size int64, bulk bool) (vfs.File, error) {
 	to := s.fs.PathJoin(s.dir, fileName(number, segmentSuffix))
+	var reserved bool
 	var err error
 	if from == "" {
-		err = Fill(s.fs, to, size)
+		reserved, err = s.create(to, size, bulk)
 	} else {
 		err = s.fs.Rename(s.fs.PathJoin(s.dir, from), to)
 	}
@@ -64,7 +66,23 @@ func (s *spares) openNext(from string, number uint32, size int64) (vfs.File, err
 	if err := durable.SyncDir(s.fs, s.dir); err != nil {
 		return nil, err
 	}
-	return s.fs.OpenReadWrite(to, category)
+	file, err := s.fs.OpenReadWrite(to, category)
+	if err != nil || !reserved {
+		return file, err
+	}
+	return s.direct.wrap(file)
+}
+
+// create makes a new file. For large forces it only reserves the room, if the file system can. Otherwise it
+// fills the file with zeros.
+func (s *spares) create(path string, size int64, bulk bool) (reserved bool, err error) {
+	if bulk {
+		// Any other failure costs only time: nothing was entrusted to the file, and it is gone.
+		if err := s.direct.reserve(s.fs, path, size); err == nil || vfs.IsNoSpaceError(err) {
+			return err == nil, err
+		}
+	}
+	return false, Fill(s.fs, path, size)
 }
 
 // fillUp makes spare files until there are as many as count, or as max. Their numbers begin with the given
@@ -86,12 +104,12 @@ func (s *spares) fillUp(number uint32, count int) error {
 // isPrepared reports whether takeNext returns at once.
 func (s *spares) isPrepared() bool { return len(s.preparing) > 0 }
 
-// takeNext returns the file for the next segment, which has that number.
-func (s *spares) takeNext(number uint32) (vfs.File, error) {
-	s.prepare(number)
+// takeNext returns the file for the next segment, which has that number. Bulk is that of prepare.
+func (s *spares) takeNext(number uint32, bulk bool) (vfs.File, error) {
+	s.prepare(number, bulk)
 	file, err := s.await()
 	if vfs.IsNoSpaceError(err) { // There may be room by now.
-		s.prepare(number)
+		s.prepare(number, bulk)
 		return s.await()
 	}
 	return file, err
