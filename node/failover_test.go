@@ -13,6 +13,7 @@ import (
 	"paxon/node/nodetest"
 	"paxon/omega"
 	"paxon/process"
+	"paxon/tob"
 )
 
 // The times of these tests are virtual, and count round trips and ticks.
@@ -140,6 +141,34 @@ func TestCloseWaitsOnlyForAWhileForASuccessorThatHasFailed(t *testing.T) {
 		begun := time.Now()
 		c.Stop(1)
 		require.Equal(t, time.Second, time.Since(begun))
+		c.Heal()
+	})
+}
+
+// The successor answers before the majority that still elects p1.
+func TestALeaseIsReleasedBeforeItsHolderStops(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := settled(t, nodetest.Config{Variant: "fall+lease+spring", Processes: 5})
+		for _, p := range []process.ID{3, 4, 5} {
+			c.Delay(p, 1, 3*time.Millisecond)
+		}
+		require.Less(t, gap(c, c.Stop, 1), 20*time.Millisecond)
+	})
+}
+
+// The first call drains in vain, and then waits for a successor in vain.
+func TestASecondCloseWaitsForTheFirst(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := settled(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) {
+			c.Timeouts.Suspect = time.Hour
+		}})
+		n, first := c.Node(1), make(chan error, 1)
+		c.Isolate(1)
+		require.NoError(t, n.Submit(t.Context(), tob.Broadcast{}, func(tob.Outcome) {}))
+		go func() { first <- n.Close() }()
+		synctest.Wait()
+		require.NoError(t, n.Close())
+		require.NoError(t, <-first)
 		c.Heal()
 	})
 }

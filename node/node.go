@@ -254,6 +254,7 @@ func (n *Node) Close() error {
 		n.resign()
 		n.halt(ErrClosed)
 	}
+	<-n.Done() // Another call may still drain or resign. That time must not count as a blocked loop.
 	return n.release()
 }
 

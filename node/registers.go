@@ -248,6 +248,7 @@ func (r *Registers) Close() error {
 		cancel()
 		r.halt(ErrClosed)
 	}
+	<-r.Done() // Another call may still drain.
 	return r.release()
 }
 

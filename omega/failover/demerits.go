@@ -68,8 +68,8 @@ func (f *Part) depose(p process.ID) {
 	f.Reconsider()
 }
 
-// merge takes records. A process that has doubted the deposed leader also suspects it, until its next packet.
-// So the next leader does not rely on it as an acceptor.
+// merge takes records. A process that has doubted the deposed leader also suspects it, until its next
+// heartbeat. So the next leader does not rely on it as an acceptor.
 func (f *Part) merge(records []Record) {
 	for _, r := range records {
 		if r.Times == 0 || !slices.Contains(f.net.All(), r.Process) {

@@ -28,6 +28,10 @@ const (
 	fine, fade = 256, 128
 )
 
+// probeBits gives each incarnation higher numbers of probes than the one before. A peer repeats its last
+// answer until it hears of a restart, and that answer must not count for a new probe.
+const probeBits = 40
+
 // doubt is what this process holds against its leader.
 type doubt struct {
 	ticking bool

@@ -70,6 +70,7 @@ func New(
 ) *Part {
 	config.Tick = config.EffectiveTick()
 	f := &Part{net: net, clock: clock, config: config, hooks: hooks}
+	f.doubt.probes = uint64(incarnation-1) << probeBits
 	hooks.Send, hooks.Demerits, hooks.Roster, hooks.Changed = f.send, f.demerits, f.roster, f.changed
 	if hooks.Subscribe != nil {
 		hooks.Subscribe = func(changed func()) {

@@ -38,6 +38,19 @@ func TestALeaderResignsAndWaitsForItsSuccessor(t *testing.T) {
 	}
 }
 
+// An election by a majority names p1 until then, so its lease would stay.
+func TestALeaderThatResignsWaitsWhileAQuorumTrustsIt(t *testing.T) {
+	c := started(t, 5)
+	c.pause(true, 3, 4, 5)
+	c.at(1).Resign()
+	c.run(ms)
+	require.Equal(t, ids{2, 2}, c.trusted(1, 2))
+	require.False(t, c.at(1).Relieved())
+	c.pause(false, 3)
+	c.run(ms)
+	require.True(t, c.at(1).Relieved())
+}
+
 func TestOnlyALeaderWithASuccessorWaits(t *testing.T) {
 	c := started(t, 3)
 	c.at(2).Resign()
@@ -177,6 +190,28 @@ func TestLatencyAloneNeverDeposes(t *testing.T) {
 	c.pause(true, 1)
 	c.run(150 * ms)
 	require.Equal(t, ids{2, 2}, c.trusted(2, 3))
+}
+
+// Each follower restarts, and its first heartbeats are lost. A heartbeat of the distant leader then arrives
+// right after the first probe, with the answer to the former incarnation.
+func TestAnAnswerToAFormerIncarnationMeasuresNoDistance(t *testing.T) {
+	c := started(t, 3, func(c *cluster) {
+		c.delay = func(from, to process.ID) time.Duration {
+			if from == 1 || to == 1 {
+				return 12 * ms
+			}
+			return step
+		}
+	})
+	c.run(6 * ms)
+	for _, p := range []process.ID{2, 3} {
+		c.start(p, 2)
+		c.ends[p-1].net.Take()
+		c.run(10*interval + 5*step)
+	}
+	c.waiting = true
+	c.run(time.Second)
+	require.Equal(t, ids{1, 1, 1}, c.trusted(1, 2, 3))
 }
 
 func TestPatienceFollowsTheNoiseOfTheOtherFollowers(t *testing.T) {

@@ -24,12 +24,17 @@ func (f *Part) Resign() {
 }
 
 // Relieved reports whether a process that has resigned may stop. A leader waits until its successor trusts
-// itself. If it stopped earlier, an election by a majority could lose its vote before it has the successor's.
-// The leader does not wait if no other process is fit, or if they trust a third one already.
+// itself, or a third process. If it stopped earlier, an election by a majority could lose its vote before it
+// has the successor's. It also waits while a quorum trusts it. Such an election names it until then, so it
+// would stop with its lease. The leader does not wait if no other process is fit.
 func (f *Part) Relieved() bool {
-	o := f.known(f.trusted)
-	if !f.resignation.led || o == nil || o.trusts == f.trusted {
+	o, self := f.known(f.trusted), f.net.Self()
+	if !f.resignation.led || o == nil {
 		return true
 	}
-	return !slices.Contains([]process.ID{0, f.net.Self()}, o.trusts)
+	voters := f.givenRoster().Voters
+	loyal := slices.DeleteFunc(slices.Clone(voters), func(p process.ID) bool {
+		return f.Suspects(p) || f.known(p) == nil || f.known(p).trusts != self
+	})
+	return o.trusts != 0 && o.trusts != self && !f.hooks.Enough.Both(voters, loyal)
 }

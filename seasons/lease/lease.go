@@ -17,7 +17,7 @@ import (
 )
 
 // Default is the duration of the plain season. It is below the default Omega.Timeout, so the grants to a
-// crashed leader end before the next one is elected.
+// crashed leader end before its heartbeats time out.
 const Default = 200 * time.Millisecond
 
 // The bounds of a duration.
