@@ -47,6 +47,31 @@ func TestPacketsGoBothWaysInOrder(t *testing.T) {
 	require.False(t, s1.Connected, "closed")
 }
 
+func TestLostFollowsTheLastPacketOfAConnection(t *testing.T) {
+	const n = 100
+	events := make(chan received, 2*n) // The zero packet stands for Lost.
+	ownEnd := make(chan process.ID, 1)
+	_, p1, _ := pair(t, func(c *Config) { c.Lost = func(p process.ID) { ownEnd <- p } }, func(c *Config) {
+		c.Lost = func(p process.ID) { events <- received{from: p} }
+		c.Receive = func(from process.ID, batch []retransmit.Packet) {
+			for _, p := range batch {
+				events <- received{from, p}
+			}
+		}
+	})
+	for i := range uint64(n) {
+		p1.Send(2, packet(i, 1))
+	}
+	p1.Flush()
+	eventually(t, func() bool { return p1.Stats().Peers[2].PacketsSent == n })
+	p1.Close()
+	for i := range uint64(n) {
+		require.Equal(t, received{1, packet(i, 1)}, await(t, events, anything))
+	}
+	require.Equal(t, received{from: 1}, await(t, events, anything))
+	require.Empty(t, ownEnd, "links that close have lost no peer")
+}
+
 // A delayed packet needs no Flush. It arrives before those that are sent after it, also if Close follows.
 func TestDelayedPacketsGoWithOthersOrByThemselves(t *testing.T) {
 	_, p1, p2 := pair(t, nil, nil)

@@ -4,10 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -15,9 +18,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/ports"
+	"paxon/internal/wait"
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/node/storage"
+	"paxon/omega"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -28,7 +33,7 @@ func patient(m *Monitor) *Monitor {
 	return m
 }
 
-// scrape returns the samples by name, followed by the label peer. A histogram has its count.
+// scrape returns the samples by name, followed by the label peer or cause. A histogram has its count.
 func scrape(t *testing.T, m *Monitor) map[string]float64 {
 	t.Helper()
 	families, err := m.registry.Gather()
@@ -41,7 +46,7 @@ func scrape(t *testing.T, m *Monitor) map[string]float64 {
 		for _, s := range f.GetMetric() {
 			name := f.GetName()
 			for _, l := range s.GetLabel() {
-				if l.GetName() == "peer" {
+				if l.GetName() == "peer" || l.GetName() == "cause" {
 					name += " " + l.GetValue()
 				}
 			}
@@ -96,6 +101,27 @@ func TestMetricsFollowACluster(t *testing.T) {
 	})
 	c.Kill(2)
 	await(map[string]float64{"paxon_healthy": 0, "paxon_event_loop_responsive": 0})
+}
+
+func TestMetricsCountWhyLeadersWereReplaced(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{Processes: 5})
+		require.NoError(t, wait.For(t.Context(), time.Second))
+		m := patient(OfNode(c.Node(5)))
+		want := scrape(t, m)
+		maps.DeleteFunc(want, func(name string, _ float64) bool {
+			return !strings.HasPrefix(name, "paxon_leaders_replaced_total ")
+		})
+		require.Len(t, want, omega.Causes)
+		c.Stop(1)
+		c.Broadcast(5, nil)
+		want["paxon_leaders_replaced_total resigned"]++
+		require.NoError(t, wait.For(t.Context(), time.Second))
+		c.Kill(2)
+		c.Broadcast(5, nil)
+		want["paxon_leaders_replaced_total disconnected"]++
+		require.NoError(t, shows(scrape(t, m), want))
+	})
 }
 
 func TestMetricsFollowTheConfiguration(t *testing.T) {

@@ -86,6 +86,7 @@ func overviewOf(answers []answer[client.Status], now time.Time) overview {
 	v.Cluster, v.Variant, v.Epoch = newest.Cluster, newest.Variant, newest.Configuration.Epoch
 	v.Target, v.registers = newest.Configuration.Target, newest.Registers != nil
 	v.findLeader(answers)
+	v.findLastChange(answers)
 	v.findDifferences(answers)
 	var ids []process.ID
 	for _, a := range answers {
@@ -144,15 +145,22 @@ func (v *overview) findLeader(answers []answer[client.Status]) {
 		leaders = append(leaders, s.Leader)
 		views = append(views, fmt.Sprintf("%v follows %v", s.Process, s.Leader))
 	}
+	if len(slices.Compact(leaders)) > 1 {
+		v.Problems = append(v.Problems, strings.Join(views, ", ")+": if that lasts, check their links")
+	}
+}
+
+// findLastChange asks the followers of the leader. A process that was away has noticed the change later, and
+// knows less about it, so the oldest report counts. The word of one process does not count among liars.
+func (v *overview) findLastChange(answers []answer[client.Status]) {
+	if v.Leader == 0 || answers[0].value.Byzantine != nil {
+		return
+	}
 	for _, a := range answers {
-		// A process that was away has noticed the change later, and knows less about it.
 		c := a.value.LastChange
 		if c != nil && a.value.Leader == v.Leader && (v.LastChange == nil || c.Age > v.LastChange.Age) {
 			v.LastChange = c
 		}
-	}
-	if len(slices.Compact(leaders)) > 1 {
-		v.Problems = append(v.Problems, strings.Join(views, ", ")+": if that lasts, check their links")
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"paxon/client"
 	"paxon/node"
 	"paxon/node/nodetest"
+	"paxon/omega"
 	"paxon/process"
 )
 
@@ -152,6 +153,35 @@ no answer from http://c
 http://d belongs to the cluster "other", expected "orders": check --to
 p1 follows p1, p2 follows p3: if that lasts, check their links
 `, v.text())
+}
+
+func TestTheLastChangeOfLeader(t *testing.T) {
+	follows := func(p, leader process.ID, cause string, age float64) answer[client.Status] {
+		return answer[client.Status]{value: client.Status{
+			Process: p, Leader: leader, Ready: leader == 2,
+			LastChange: &client.LeaderChange{Former: 1, Cause: cause, Age: age},
+		}}
+	}
+	show := func(answers ...answer[client.Status]) string {
+		v := overviewOf(answers, time.Time{})
+		written, err := json.Marshal(v)
+		require.NoError(t, err)
+		return v.text() + string(written)
+	}
+	shown := show(follows(1, 2, "unfit", 3), follows(2, 2, "silent", 61.5), follows(3, 3, "timeout", 99))
+	require.Contains(t, shown, "\np1 led until 1m1s ago: it was silent while requests waited\n")
+	require.Contains(t, shown, `"lastChange":{"former":1,"cause":"silent","age":61.5}`)
+
+	require.NotRegexp(t, "led until|lastChange", show(follows(3, 0, "silent", 99)),
+		"a later leader has left since")
+	liar := follows(2, 2, "silent", 99)
+	liar.value.Byzantine = &client.Byzantine{Liars: 1}
+	require.NotRegexp(t, "led until|lastChange", show(liar), "it is the word of one process")
+
+	for cause := range omega.Cause(omega.Causes) {
+		require.NotEqual(t, cause.String(), because(cause.String()))
+	}
+	require.Equal(t, "of a later build", because("of a later build"))
 }
 
 // FuzzOverview takes any two answers.
