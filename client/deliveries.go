@@ -119,13 +119,15 @@ func (d *deliveryReader) nextBatch() ([]Delivery, error) {
 	if err != nil {
 		return nil, err
 	}
-	d.batch = d.batch[:0]
+	batch := append(d.batch[:0], m)
 	arrived, read := d.r.arrived(), 0
 	for {
-		d.batch = append(d.batch, m)
-		n := d.parse(arrived[read:], &m)
+		batch = append(batch, Delivery{})
+		last := len(batch) - 1
+		n := d.parse(arrived[read:], &batch[last])
 		if n == 0 {
 			d.r.skip(read)
+			d.batch = batch[:last]
 			return d.batch, nil
 		}
 		read += n

@@ -2,6 +2,7 @@ package api
 
 import (
 	"errors"
+	"io"
 	"net/http"
 	"strconv"
 	"time"
@@ -72,4 +73,15 @@ func backupOptionsOf(r *http.Request) (o node.BackupOptions, err error) {
 		}
 	}
 	return o, nil
+}
+
+// begun remembers whether a part of the answer was sent.
+type begun struct {
+	io.Writer
+	yes bool
+}
+
+func (b *begun) Write(p []byte) (int, error) {
+	b.yes = true
+	return b.Writer.Write(p)
 }

@@ -1,11 +1,10 @@
 package api
 
 import (
-	"bufio"
 	"errors"
-	"io"
 	"mime"
 	"net/http"
+	"sort"
 	"strconv"
 	"strings"
 
@@ -28,65 +27,38 @@ func (h *handler) deliveries(w http.ResponseWriter, r *http.Request) {
 		answerError(w, err)
 		return
 	}
-	answered := &begun{Writer: w}
-	out := bufio.NewWriterSize(answered, 64<<10)
-	var encode func(node.Delivery) error
-	if acceptsMsgpack(r) {
+	out := &deliveryWriter{to: w, msgpack: acceptsMsgpack(r)}
+	if out.msgpack {
 		w.Header().Set("Content-Type", msgpackType)
-		encode = msgpackEncoder(out)
 	} else {
 		w.Header().Set("Content-Type", "application/x-ndjson")
-		encode = jsonEncoder(out)
 	}
 	if r.Method == http.MethodHead {
 		return // The answer to a GET may have no end.
 	}
-	flush := func() error {
-		if err := out.Flush(); err != nil {
-			return err
-		}
-		answered.yes = true
-		return http.NewResponseController(w).Flush()
-	}
 	if follow {
-		err = copyFollowing(r, cursor, first, encode, flush)
+		err = copyFollowing(r, cursor, first, out)
 	} else {
-		err = copyUntil(end, cursor, first, encode)
+		err = copyUntil(end, cursor, first, out)
 	}
 	switch {
 	case r.Context().Err() != nil: // The reader has gone.
-	case err != nil && !answered.yes:
+	case err != nil && !out.begun:
 		answerError(w, err)
-	case errors.Join(err, flush()) != nil:
+	case errors.Join(err, out.flush()) != nil:
 		// The reader learns the reason when it requests the next position.
 		breakOff(w, r)
 	}
 }
 
-// begun remembers whether a part of the answer was sent.
-type begun struct {
-	io.Writer
-	yes bool
-}
-
-func (b *begun) Write(p []byte) (int, error) {
-	b.yes = true
-	return b.Writer.Write(p)
-}
-
-// copyFollowing encodes deliveries without an end. It flushes whenever it has to wait for more.
-func copyFollowing(
-	r *http.Request, cursor *node.Cursor, at []node.Delivery,
-	encode func(node.Delivery) error, flush func() error,
-) error {
+// copyFollowing writes deliveries without an end. It flushes whenever it has to wait for more.
+func copyFollowing(r *http.Request, cursor *node.Cursor, at []node.Delivery, out *deliveryWriter) error {
 	for {
-		for _, d := range at {
-			if err := encode(d); err != nil {
-				return err
-			}
+		if err := out.add(at); err != nil {
+			return err
 		}
 		if len(at) == 0 {
-			if err := flush(); err != nil {
+			if err := out.flush(); err != nil {
 				return err
 			}
 			if err := cursor.Wait(r.Context()); err != nil {
@@ -100,19 +72,12 @@ func copyFollowing(
 	}
 }
 
-// copyUntil encodes the deliveries of the instances below end.
-func copyUntil(
-	end register.Instance, cursor *node.Cursor, at []node.Delivery,
-	encode func(node.Delivery) error,
-) error {
+// copyUntil writes the deliveries of the instances below end.
+func copyUntil(end register.Instance, cursor *node.Cursor, at []node.Delivery, out *deliveryWriter) error {
 	for len(at) > 0 {
-		for _, d := range at {
-			if d.Position.Instance >= end {
-				return nil
-			}
-			if err := encode(d); err != nil {
-				return err
-			}
+		below := sort.Search(len(at), func(i int) bool { return at[i].Position.Instance >= end })
+		if err := out.add(at[:below]); err != nil || below < len(at) {
+			return err
 		}
 		var err error
 		if at, err = cursor.Next(); err != nil {
@@ -157,21 +122,58 @@ func acceptsMsgpack(r *http.Request) bool {
 	return false
 }
 
-func jsonEncoder(out *bufio.Writer) func(node.Delivery) error {
-	var names envelope.Names
-	return func(d node.Delivery) error {
-		_, err := out.Write(envelope.AppendLine(
-			out.AvailableBuffer(), d.Position, names.Of(d.Client), d.Sequence, d.Payload))
-		return err
-	}
+// writeBytes is the size from which a deliveryWriter writes its buffer.
+const writeBytes = 64 << 10
+
+// deliveryWriter encodes deliveries into one buffer, which costs less than a Write for each.
+type deliveryWriter struct {
+	to      http.ResponseWriter
+	msgpack bool // Otherwise the form is NDJSON.
+	names   envelope.Names
+	buffer  []byte
+	begun   bool // A part of the answer was sent.
 }
 
-func msgpackEncoder(out *bufio.Writer) func(node.Delivery) error {
-	var names envelope.Names
-	return func(d node.Delivery) error {
-		_, _ = out.Write(envelope.AppendDelivery( // The next Write returns the same error.
-			out.AvailableBuffer(), d.Position, names.Of(d.Client), d.Sequence, len(d.Payload)))
-		_, err := out.Write(d.Payload)
+func (w *deliveryWriter) add(deliveries []node.Delivery) error {
+	for i := range deliveries {
+		d := &deliveries[i]
+		name := w.names.Of(d.Client)
+		var long []byte // A payload that is not worth a copy.
+		if w.msgpack {
+			w.buffer = envelope.AppendDelivery(w.buffer, d.Position, name, d.Sequence, len(d.Payload))
+			if len(d.Payload) < writeBytes {
+				w.buffer = append(w.buffer, d.Payload...)
+			} else {
+				long = d.Payload
+			}
+		} else {
+			w.buffer = envelope.AppendLine(w.buffer, d.Position, name, d.Sequence, d.Payload)
+		}
+		if len(w.buffer)+len(long) >= writeBytes {
+			if err := w.write(long); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// write sends the buffer, and then more bytes.
+func (w *deliveryWriter) write(more []byte) error {
+	w.begun = true
+	_, err := w.to.Write(w.buffer)
+	if w.buffer = w.buffer[:0]; cap(w.buffer) > 4*writeBytes {
+		w.buffer = nil // A long line has made it grow.
+	}
+	if err == nil && len(more) > 0 {
+		_, err = w.to.Write(more)
+	}
+	return err
+}
+
+func (w *deliveryWriter) flush() error {
+	if err := w.write(nil); err != nil {
 		return err
 	}
+	return http.NewResponseController(w.to).Flush()
 }

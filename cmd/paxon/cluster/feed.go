@@ -80,8 +80,17 @@ func (r *run) isDue(bytes int64) bool {
 	return len(r.due) > 0 && float64(bytes) >= r.due[0].Percent/100*float64(r.Input.Size())
 }
 
-// crash kills the processes whose crashes are due after so many bytes.
+// crash kills the processes whose crashes are due after so many bytes. It lets the lines leave first, or a
+// short input would be dealt, and the process dead, before any stream has begun.
 func (r *run) crash(ctx context.Context, bytes int64) error {
+	if !r.isDue(bytes) {
+		return nil
+	}
+	for _, s := range r.sessions {
+		if err := s.awaitSent(ctx); err != nil {
+			return err
+		}
+	}
 	for r.isDue(bytes) {
 		m := r.members[r.due[0].Process-1]
 		r.due = r.due[1:]

@@ -98,7 +98,8 @@ func (f *follower) read(ctx context.Context, c *client.Client, follow bool) erro
 func (f *follower) take(batch []client.Delivery) error {
 	now, lines := time.Now(), uint64(0)
 	var clock *times
-	for i, d := range batch {
+	for i := range batch {
+		d := &batch[i]
 		if d.Position.Less(f.next) {
 			return &ContentError{
 				f.member.id, "at position", d.Position.String(), "one from " + f.next.String() + " on",
@@ -123,8 +124,10 @@ func (f *follower) take(batch []client.Delivery) error {
 		if err := f.write(d.Payload); err != nil {
 			return err
 		}
-		f.last = now
 		lines++
+	}
+	if lines > 0 {
+		f.last = now
 	}
 	f.delivered.Add(lines)
 	return nil

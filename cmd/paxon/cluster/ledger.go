@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"bufio"
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/hex"
@@ -15,26 +14,35 @@ import (
 
 // account summarises the messages of one client: their number, and a hash of their payloads.
 type account struct {
-	count  uint64
-	hash   hash.Hash
-	buffer *bufio.Writer // Before hash, which is several times faster on long inputs.
+	count uint64
+	hash  hash.Hash
+	held  []byte // The input that hash has not got yet.
 }
 
-func newAccount() *account {
-	h := sha256.New()
-	return &account{hash: h, buffer: bufio.NewWriter(h)}
-}
+// hashedTogether is how many bytes an account collects. The hash is several times faster on long inputs.
+const hashedTogether = 4 << 10
+
+func newAccount() *account { return &account{hash: sha256.New()} }
 
 // add adds a message. Its length is hashed first, so that no two sequences have the same input.
 func (a *account) add(payload []byte) {
 	a.count++
-	// A hash never fails.
-	_, _ = a.buffer.Write(binary.AppendUvarint(a.buffer.AvailableBuffer(), uint64(len(payload))))
-	_, _ = a.buffer.Write(payload)
+	a.held = binary.AppendUvarint(a.held, uint64(len(payload)))
+	if len(a.held)+len(payload) < hashedTogether {
+		a.held = append(a.held, payload...)
+		return
+	}
+	a.flush()
+	a.hash.Write(payload) // A hash never fails.
+}
+
+func (a *account) flush() {
+	a.hash.Write(a.held)
+	a.held = a.held[:0]
 }
 
 func (a *account) sum() string {
-	_ = a.buffer.Flush() // As in add.
+	a.flush()
 	return hex.EncodeToString(a.hash.Sum(nil))
 }
 
@@ -57,7 +65,7 @@ func newLedger(at process.ID, clients []tob.Client) *ledger {
 
 // add adds a delivery. It returns false for a message of another run, and an *OrderError for one that is
 // out of order.
-func (l *ledger) add(d client.Delivery) (ours bool, err error) {
+func (l *ledger) add(d *client.Delivery) (ours bool, err error) {
 	if l.recent == nil || d.Client != l.last {
 		l.last, l.recent = d.Client, l.clients[d.Client]
 	}

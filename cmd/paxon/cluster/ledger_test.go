@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -20,6 +21,9 @@ func TestAccount(t *testing.T) {
 		return a.sum()
 	}
 	assert.Equal(t, sum("a", "b"), sum("a", "b"))
+	long := strings.Repeat("x", hashedTogether)
+	assert.NotEqual(t, sum("a", long), sum("b", long))
+	assert.NotEqual(t, sum("a", long+"a"), sum("a", long+"b"))
 	for _, other := range []string{sum("ab"), sum("b", "a"), sum("a", "b", ""), sum("", "ab"), sum()} {
 		assert.NotEqual(t, sum("a", "b"), other)
 	}
@@ -42,7 +46,7 @@ func TestLedger(t *testing.T) {
 	enter := func(deliveries ...client.Delivery) error {
 		l := newLedger(2, []tob.Client{name})
 		for _, d := range deliveries {
-			if _, err := l.add(d); err != nil {
+			if _, err := l.add(&d); err != nil {
 				return err
 			}
 		}

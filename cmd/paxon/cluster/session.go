@@ -39,6 +39,7 @@ type session struct {
 	queue    []line // Lines without an answer, oldest first.
 	bytes    int    // In queue.
 	sent     int    // Number of lines of queue that were sent on the open stream.
+	flushed  uint64 // The highest sequence that has left on any stream.
 	leaving  bool   // Home is up again: no more lines are sent on this stream.
 	finished bool   // No more lines will come.
 }
@@ -80,6 +81,18 @@ func (s *session) push(ctx context.Context, payloads [][]byte) (taken int, _ err
 
 func (s *session) fits(payload []byte) bool {
 	return len(s.queue) < s.window.Lines && (s.bytes == 0 || s.bytes+len(payload) <= s.window.Bytes)
+}
+
+// awaitSent waits until each line has left on a stream, or is answered.
+func (s *session) awaitSent(ctx context.Context) error {
+	stop := context.AfterFunc(ctx, s.wake)
+	defer stop()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for len(s.queue) > 0 && s.flushed < s.given.count && ctx.Err() == nil {
+		s.changed.Wait()
+	}
+	return context.Cause(ctx)
 }
 
 // finish says that no more lines will come.
@@ -195,10 +208,11 @@ func (s *session) send(ctx context.Context, stream *client.Stream) error {
 				return err
 			}
 		}
-		clear(lines)
 		if err := stream.Flush(); err != nil {
 			return err
 		}
+		s.set(func() { s.flushed = max(s.flushed, lines[len(lines)-1].sequence) })
+		clear(lines)
 	}
 }
 

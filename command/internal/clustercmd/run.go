@@ -22,7 +22,8 @@ import (
 
 // Limits of a run.
 const (
-	windowLines  = 4096 // That one client has broadcast and has no answer for.
+	windowLines  = 8192 // That one client has broadcast and has no answer for.
+	crashLines   = 4096 // The same with crashes, so that more lines are delivered before each.
 	windowBytes  = 16 << 20
 	restartAfter = time.Second
 	stallTime    = time.Minute // Without any delivery.
@@ -132,7 +133,7 @@ func (o Options) Run(ctx context.Context, files []string, in io.Reader, out, not
 			bar.Describe("%d lines delivered everywhere", p.Delivered)
 			bar.Set(p.Read)
 		},
-		Window:       cluster.Window{Lines: windowLines, Bytes: windowBytes},
+		Window:       windowOf(crashes),
 		RestartAfter: restartAfter, Stall: stallTime,
 	})
 	bar.Clear()
@@ -143,6 +144,13 @@ func (o Options) Run(ctx context.Context, files []string, in io.Reader, out, not
 		return printJSON(out, variant.Name, o.liars(), report)
 	}
 	return printTable(out, variant, o.liars(), report)
+}
+
+func windowOf(crashes []cluster.Crash) cluster.Window {
+	if len(crashes) > 0 {
+		return cluster.Window{Lines: crashLines, Bytes: windowBytes}
+	}
+	return cluster.Window{Lines: windowLines, Bytes: windowBytes}
 }
 
 // directories are those of a run.
