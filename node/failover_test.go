@@ -18,9 +18,16 @@ import (
 
 // The times of these tests are virtual, and count round trips and ticks.
 
-// settled returns a cluster that p1 leads, with links of 1 ms. Its processes know each other's distance.
+// settled returns a cluster that p1 leads, with links of 1 ms. Its processes know each other's distance. They
+// doubt their leader, unless config says otherwise.
 func settled(t *testing.T, config nodetest.Config) *nodetest.Cluster {
 	t.Helper()
+	configure := config.Configure
+	config.Configure = func(id process.ID, c *node.Config) {
+		if c.Timeouts.Failover = "doubt"; configure != nil {
+			configure(id, c)
+		}
+	}
 	c := nodetest.New(t, config)
 	for _, from := range c.Running() {
 		for _, to := range c.Running() {
@@ -95,6 +102,17 @@ func TestWithoutFailoverTheLogNamesTheTimeout(t *testing.T) {
 			}
 		}
 		require.Equal(t, []any{"timeout", "timeout"}, causes)
+	})
+}
+
+func TestTheClusterOfATestDeposesNoLeaderByDefault(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := settled(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) {
+			c.Timeouts.Failover = ""
+		}})
+		require.Greater(t, gap(c, c.Isolate, 1), 200*time.Millisecond)
+		require.Zero(t, c.Node(3).LeadersReplaced(omega.Silent))
+		c.Heal()
 	})
 }
 

@@ -215,7 +215,9 @@ func (o *operator) configure(id process.ID, c *node.Config) {
 	if o.Retain {
 		c.RetainBytes, c.AbsentBytes = retainBytes, absentBytes
 	}
-	c.Timeouts = node.Timeouts{Heartbeat: heartbeat, Suspect: suspect, Retransmit: time.Second}
+	c.Timeouts = node.Timeouts{
+		Heartbeat: heartbeat, Suspect: suspect, Retransmit: time.Second, Failover: "doubt",
+	}
 	c.Limits = node.Limits{Window: window, CheckpointBytes: 2 * floodBytes, CheckpointBatches: 32}
 	small(&c.Storage)
 }

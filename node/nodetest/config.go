@@ -12,6 +12,7 @@ import (
 	"paxon/node"
 	"paxon/node/disks"
 	"paxon/node/memory"
+	"paxon/omega"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -70,6 +71,7 @@ func (c Config) complete() Config {
 // configure returns the configuration for the next start of a process.
 func (c *Cluster) configure(m *member, d *disk) (node.Config, error) {
 	options := seasons.DefaultOptions()
+	options.Omega.Failover = omega.ByHints
 	config := node.Config{
 		Cluster: clusterName, Process: m.id, Variant: c.config.Variant, Composition: c.config.Composition,
 		Dir: m.id.String(), Peers: map[process.ID]string{}, Options: &options,

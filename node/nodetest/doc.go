@@ -25,6 +25,12 @@
 // process. All methods are safe for concurrent use. Like t.Fatal, they end only the goroutine that has called
 // them.
 //
+// The processes have omega.ByHints in their Options, so a short pause of a busy machine moves no leader. A
+// leader that is stopped or killed is replaced at once, and an isolated one after the time-out. This line in
+// Config.Configure gives them the default of production, which also deposes a silent leader:
+//
+//	c.Timeouts.Failover = "doubt"
+//
 // A process listens at any host:port that Config.Configure gives it, so it can move between two starts.
 //
 // In a bubble of testing/synctest the cluster uses the clock of the bubble, so that time-outs and delays take
