@@ -106,6 +106,9 @@ func TestMetricsFollowACluster(t *testing.T) {
 func TestMetricsCountWhyLeadersWereReplaced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := nodetest.New(t, nodetest.Config{Processes: 5})
+		for _, p := range []process.ID{2, 3, 4, 5} {
+			c.Delay(p, 1, time.Millisecond) // All have the resignation of p1 before it stops.
+		}
 		require.NoError(t, wait.For(t.Context(), time.Second))
 		m := patient(OfNode(c.Node(5)))
 		want := scrape(t, m)
