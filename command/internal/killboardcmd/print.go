@@ -32,39 +32,6 @@ func printTable(w io.Writer, b killboard.Board) error {
 	return err
 }
 
-// printMarkdown prints it as docs/killboard.md has it.
-func printMarkdown(w io.Writer, b killboard.Board) error {
-	var s strings.Builder
-	columns := killboard.Columns()
-	fmt.Fprintf(&s, "%s\n| broken part | what is broken | from | %s |\n|%s\n", introduction,
-		strings.Join(columns, " | "), strings.Repeat(" --- |", len(columns)+3))
-	for _, row := range b.Rows {
-		fmt.Fprintf(&s, "| %s | %s | %s |", row.ID(), row.Broken, row.Source)
-		for _, checker := range columns {
-			fmt.Fprintf(&s, " %s |", cell(row.Of(checker)))
-		}
-		s.WriteString("\n")
-	}
-	fmt.Fprintf(&s, "\n%s", summary(b, "- "))
-	_, err := io.WriteString(w, s.String())
-	return err
-}
-
-const introduction = `# The kill board
-
-This page is for a reader who wants evidence that Paxon's checkers find bugs. Each row is a part or a
-composition that is broken on purpose. *From* names its [trap](traps.md), or a bug of another system.
-Each later column is a checker. [Verification](verification.md#the-kill-board) explains the checkers and
-the names of the properties. ` + "`paxon killboard --markdown`" + ` writes this page.
-
-| cell | meaning |
-| --- | --- |
-| WC 14 | the checker found a violation of property WC, at its 14th script, schedule, seed, crash or state |
-| (WC 14) | the same, but the part is not known to break this property, so it does not count |
-| · | the checker found nothing |
-| | the checker does not apply |
-`
-
 // cell is a verdict in a few letters.
 func cell(v killboard.Verdict) string {
 	switch v.Result {

@@ -1,0 +1,32 @@
+package killboardcmd
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/conformance"
+	"paxon/killboard"
+)
+
+func TestMarkdownNamesTheCheckersThatKill(t *testing.T) {
+	rows := []killboard.Row{{Verdicts: []killboard.Verdict{
+		{Checker: conformance.Script, Result: killboard.Killed, Property: "WC Write-commit", After: 1},
+		{Checker: conformance.Seeds, Result: killboard.Killed, Property: "CA Agreement", After: 7},
+		{Checker: killboard.Sim, Result: killboard.Killed, Property: "WC Write-commit", After: 14},
+	}}, {Verdicts: []killboard.Verdict{
+		{Checker: conformance.Script, Result: killboard.Survived},
+		{Checker: killboard.Sim, Result: killboard.Killed, Property: "TO4 Total order", After: 2},
+	}}, {Verdicts: []killboard.Verdict{
+		{Checker: killboard.Sim, Result: killboard.Other, Property: "TO1 Validity", After: 3},
+	}}}
+	var page strings.Builder
+	require.NoError(t, printMarkdown(&page, killboard.Board{Rows: rows}))
+	for _, expected := range []string{
+		"| WC: script, sim 14; CA: seeds 7 |\n", "| TO4: sim 2 |\n", "| **no checker** |\n",
+		"| script | 2 | 1 | 0 |\n", "| sim | 3 | 2 | 1 |\n", "| explore | 0 | 0 | 0 |\n", "1 survivors",
+	} {
+		require.Contains(t, page.String(), expected)
+	}
+}
