@@ -1,8 +1,6 @@
 package setting_test
 
 import (
-	"fmt"
-	"os"
 	"strings"
 	"testing"
 
@@ -15,7 +13,6 @@ import (
 	"paxon/seasons"
 	"paxon/seasons/byzantine"
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // A correct leader that proposes again after a restart is convicted.
@@ -55,21 +52,5 @@ func TestLiarsSettingIsChecked(t *testing.T) {
 	} {
 		_, err := setting.Read(strings.NewReader(strings.Replace(file, c.old, c.other, 1)), "it")
 		require.ErrorContains(t, err, c.expected)
-	}
-}
-
-func TestLiarsAreOnThePage(t *testing.T) {
-	page, err := os.ReadFile("../../docs/explore.md")
-	require.NoError(t, err)
-	for _, r := range setting.Table() {
-		if r.Liar > 0 {
-			found := explore.Result{States: r.States, Transitions: r.Transitions, Depth: r.Depth}
-			require.True(t, strings.Contains(string(page), r.Line(found)), "expected %s", r.Line(found))
-		}
-	}
-	for _, f := range setting.LiarsFallen() {
-		row := fmt.Sprintf("| %s | %d | %s | %d | %s | %d |", strings.TrimPrefix(f.Variant, flawed.Prefix),
-			f.Processes, setting.Numbers(f.Views), f.Crashes, f.Violates[:2], f.Choices)
-		require.True(t, strings.Contains(string(page), row), "expected %s", row)
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"paxon/explore/setting"
 )
 
-// searchTable repeats the searches of docs/explore.md, of one part if it is named, and prints them as that
-// page has them. The error says which numbers differ.
+// searchTable repeats the searches of docs/explore.md, of one part if it is named, and prints them as
+// Markdown. The error says which numbers differ.
 func searchTable(ctx context.Context, bounds explore.Config, only setting.Part, out, notes io.Writer) error {
 	_, err := fmt.Fprintln(out, setting.Head)
 	if err != nil {
