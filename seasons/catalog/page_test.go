@@ -122,13 +122,28 @@ func observe(t *testing.T, name string) observed {
 }
 
 func overviewTable(all []observed) string {
-	table := "| season | grade | processes | members after an edit | reads |\n" +
+	head := "| seasons | grade | processes | members after an edit | reads |\n" +
 		"| --- | --- | --- | --- | --- |\n"
-	for _, o := range all {
-		table += fmt.Sprintf("| %#q | %s | %s | %s | %s |\n", o.Name,
-			catalog.GradeIn(catalog.SeasonGrades(), o.Name).Grade,
+	return head + rows(all, func(o observed) string {
+		return fmt.Sprintf("%s | %s | %s | %s", catalog.GradeIn(catalog.SeasonGrades(), o.Name).Grade,
 			span(compositions.Sizes(o.Variant, 1, mostProbed)), span(editable(o.Variant)),
 			strings.Join(o.reads, " or "))
+	})
+}
+
+// rows has the names of variants, and then their cells. Variants with equal cells share a row.
+func rows(all []observed, cellsOf func(observed) string) (table string) {
+	var order []string
+	names := map[string][]string{}
+	for _, o := range all {
+		cells := cellsOf(o)
+		if names[cells] == nil {
+			order = append(order, cells)
+		}
+		names[cells] = append(names[cells], fmt.Sprintf("%#q", o.Name))
+	}
+	for _, cells := range order {
+		table += fmt.Sprintf("| %s | %s |\n", strings.Join(names[cells], ", "), cells)
 	}
 	return table
 }
@@ -185,17 +200,16 @@ func costsTable(t *testing.T, all []observed) string {
 			all = append(all, observe(t, e.Name))
 		}
 	}
-	table := "| variant | processes | decision | delivery | messages | fsyncs |\n" +
+	head := "| variants | processes | decision | delivery | messages | fsyncs |\n" +
 		"| --- | --: | --- | --- | --: | --: |\n"
-	for _, o := range all {
+	return head + rows(all, func(o observed) string {
 		delivery := path(o.another.Delivery)
 		if o.another.Stable != (costs.Path{}) {
 			delivery += "; stable after " + path(o.another.Stable)
 		}
-		table += fmt.Sprintf("| %#q | %d | %s | %s | %.3g | %.3g |\n", o.Name, o.processes,
+		return fmt.Sprintf("%d | %s | %s | %.3g | %.3g", o.processes,
 			path(o.leader.Decision), delivery, o.another.Messages, o.another.Forced)
-	}
-	return table
+	})
 }
 
 func path(p costs.Path) string {
