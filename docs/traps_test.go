@@ -6,6 +6,8 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -45,14 +47,16 @@ func trapsOfPage(t *testing.T) map[string][]string {
 
 // citedTraps lists the traps that a text names.
 func citedTraps(text string) (names []string) {
-	for _, citation := range trapCitation.FindAllString(text, -1) {
-		names = append(names, trapName.FindAllString(citation, -1)...)
+	for _, at := range trapCitation.FindAllStringIndex(text, -1) {
+		if at[0] > 0 && (text[at[0]-1] == 't' || text[at[0]-1] == 'T') {
+			names = append(names, trapName.FindAllString(text[at[0]:at[1]], -1)...)
+		}
 	}
 	return names
 }
 
 func TestCitedTraps(t *testing.T) {
-	text := "Traps A2, A3 and\n// A7; trap 1: Fig. 13; a trap of 5 steps (trap\n// C2, docs/traps.md)"
+	text := "Traps A2, A3 and\n// A7; trap 1: Fig. 13; a trap of 5 (trap\n// C2, docs/traps.md); wraps 64"
 	require.Equal(t, []string{"A2", "A3", "A7", "1", "C2"}, citedTraps(text))
 }
 
@@ -70,6 +74,23 @@ func TestTrapsAndKillBoardAgree(t *testing.T) {
 	require.NotEmpty(t, want)
 	for trap, named := range trapsOfPage(t) {
 		assert.ElementsMatch(t, want[trap], named, "the broken parts of trap %s", trap)
+	}
+}
+
+// Each trap of the family has a broken version, which the kill board must find. The design of the season fast
+// rules out Q30. M7, M9 and M10 have tests in package mencius.
+func TestTrapsOfTheFamilyHaveBrokenVersions(t *testing.T) {
+	traps, without := trapsOfPage(t), []string{"Q30", "M7", "M9", "M10"}
+	for series, count := range map[string]int{"C": 6, "D": 9, "E": 7, "K": 4, "M": 10, "Q": 32} {
+		for n := 1; n <= count; n++ {
+			require.Contains(t, traps, series+strconv.Itoa(n), "expected a row in traps.md")
+		}
+		for trap, parts := range traps {
+			if strings.HasPrefix(trap, series) {
+				assert.Equal(t, slices.Contains(without, trap), len(parts) == 0,
+					"trap %s has the broken versions %q: expected some, except for %q", trap, parts, without)
+			}
+		}
 	}
 }
 
