@@ -70,7 +70,7 @@ func compare(section string, trace []sim.TraceEvent) error {
 	_, table, _ := strings.Cut(section, "--- |\n")
 	table, _, _ = strings.Cut(table, "\n\n")
 	for row := range strings.Lines(table) {
-		cells := strings.Split(strings.Trim(row, "| \n"), " | ")
+		cells := strings.Split(strings.TrimRight(strings.TrimPrefix(row, "| "), "| \n"), " | ")
 		if len(cells) != 4 {
 			return fmt.Errorf("%q: expected step, arrow, from and to", row)
 		}
