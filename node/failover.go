@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/internal/wait"
 	"paxon/omega"
 	"paxon/omega/failover"
 	"paxon/process"
@@ -16,6 +17,10 @@ const featureFailover = "failover"
 
 // resignTime is how long Close waits for the successor of a leader, unless Omega.Timeout is shorter.
 const resignTime = time.Second
+
+// lingerTime lets the writers of the links send the last packets of a former leader, such as the RELEASE of
+// its lease. Links that close drop what the event loop could not write itself.
+const lingerTime = time.Millisecond
 
 // LeaderChange is why a former leader leads no more.
 type LeaderChange struct {
@@ -70,11 +75,17 @@ func (l *broadcasts) succeed(leader process.ID) {
 func (n *Node) resign() {
 	ctx, cancel := context.WithTimeout(n.stopped, min(resignTime, n.options.Omega.Timeout))
 	defer cancel()
+	waiting, relieved := context.WithCancel(ctx)
+	defer relieved()
+	led := n.Leader() == n.id
 	n.inbox.post(func() {
 		n.loop.parts.Resign()
-		n.loop.relieved = cancel
+		n.loop.relieved = relieved
 	})
-	<-ctx.Done()
+	<-waiting.Done()
+	if led && n.Leader() != n.id {
+		_ = wait.For(ctx, lingerTime) // The process stops either way.
+	}
 }
 
 // connectionEnd is the body of a packet that no peer has sent. It waits behind the packets of the connection
