@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
@@ -168,4 +169,24 @@ func TestNoRoomToReserve(t *testing.T) {
 	require.NoError(t, s.Close())
 	require.EqualValues(t, 2*8192, logBytes(t, mem))
 	require.Equal(t, durable, contents(reopened(t, mem.CrashClone(vfs.CrashCloneCfg{})), 1))
+}
+
+// A direct write waits for the disk, where the fsync of a filled segment would. So a slow disk shows in the
+// durations of the fsyncs with both kinds of segment.
+func TestDirectWritesCountAsPartOfTheirFsync(t *testing.T) {
+	var slow atomic.Pointer[fsyncTimer]
+	anHourEach := errorfs.InjectorFunc(func(op errorfs.Op) error {
+		if op.Kind == errorfs.OpFileWriteAt && strings.HasSuffix(op.Path, segmentSuffix) {
+			if timer := slow.Load(); timer != nil {
+				timer.origin = timer.origin.Add(-time.Hour)
+			}
+		}
+		return nil
+	})
+	s := reopened(t, newReserving(errorfs.Wrap(vfs.NewMem(), anHourEach), 1))
+	putAndForce(t, s, 4, 2300)
+	require.True(t, isDirect(s))
+	slow.Store(&s.forcer.log.fsyncs)
+	putAndForce(t, s, 2, 100)
+	require.Equal(t, 2*time.Hour, s.Fsyncs().Sum.Truncate(time.Hour))
 }

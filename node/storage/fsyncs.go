@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"io"
 	"math/bits"
 	"sync/atomic"
 	"time"
@@ -13,7 +14,8 @@ const (
 	fsyncBuckets = 18
 )
 
-// Fsyncs is a histogram of the durations of the log's fsyncs since Open.
+// Fsyncs is a histogram of the durations of the log's fsyncs since Open. A duration includes the direct
+// writes that the fsync covers, because these wait for the disk in its place.
 type Fsyncs struct {
 	// Buckets are in ascending order of their bounds. Count also includes the fsyncs beyond the last bound.
 	Buckets []FsyncBucket
@@ -35,7 +37,8 @@ func (s *Storage) Fsyncs() Fsyncs { return s.forcer.log.fsyncs.read() }
 // fsyncTimer times one write at a time, without a lock or an allocation. Any goroutine may read it.
 type fsyncTimer struct {
 	origin time.Time
-	begun  atomic.Int64 // The time of the current write, 0 between writes.
+	direct time.Duration // Of the direct writes since the last fsync. Only the writer uses it.
+	begun  atomic.Int64  // The time of the current write, 0 between writes.
 	sum    atomic.Int64
 	counts [fsyncBuckets + 1]atomic.Uint64
 }
@@ -49,8 +52,17 @@ func (t *fsyncTimer) end() { t.begun.Store(0) }
 
 // add counts an fsync.
 func (t *fsyncTimer) add(took time.Duration) {
+	took, t.direct = took+t.direct, 0
 	t.sum.Add(int64(took))
 	t.counts[min(bits.Len64(uint64(max(took-1, 0)/shortestBound)), fsyncBuckets)].Add(1)
+}
+
+// writerOf returns the writer for the file of a segment. Direct writes count towards the next fsync.
+func (t *fsyncTimer) writerOf(file io.WriterAt) io.WriterAt {
+	if f, ok := file.(*directFile); ok {
+		return timedWriter{f, t}
+	}
+	return file
 }
 
 func (t *fsyncTimer) read() Fsyncs {
@@ -64,4 +76,18 @@ func (t *fsyncTimer) read() Fsyncs {
 		f.Busy = t.now() - time.Duration(begun)
 	}
 	return f
+}
+
+// timedWriter tells a timer how long each direct write takes.
+type timedWriter struct {
+	file  *directFile
+	timer *fsyncTimer
+}
+
+// WriteAt implements io.WriterAt.
+func (w timedWriter) WriteAt(p []byte, at int64) (int, error) {
+	begun := w.timer.now()
+	n, err := w.file.WriteAt(p, at)
+	w.timer.direct += w.timer.now() - begun
+	return n, err
 }

@@ -53,7 +53,7 @@ func (l *forcedLog) beginSegment(number uint32) error {
 		return err
 	}
 	l.file, l.active, l.headerOnly, l.headerPending = file, &segment{number: number}, true, true
-	l.w, l.smallForces = chunkWriter{file: file, number: number, buf: l.w.buf[:0]}, 0
+	l.w, l.smallForces = chunkWriter{file: l.fsyncs.writerOf(file), number: number, buf: l.w.buf[:0]}, 0
 	l.w.beginRecord()
 	_, _ = l.w.Write(l.header().encode())
 	l.w.endRecord()
