@@ -78,7 +78,7 @@ package storage
 // records, not their bytes. Forces that wait while another one runs are carried out together.
 //
 // The entries are in files of equal length, the segments. Those are written in place, so that a force has
-// no length or block list to update. A segment goes through five states:
+// no length to update. A segment goes through five states:
 //
 //	spare ──1──► prepared ──2──► active ──2──► closed ──3──► unneeded ──4──► spare
 //
@@ -99,6 +99,9 @@ package storage
 // need new memory for each byte. They are whole pages, as the page cache would write them, and an fdatasync
 // follows as always. So both kinds of file have the same bytes, also after a crash, and a start need not tell
 // them apart. The first segment is always filled. A segment keeps its kind if the load changes.
+//
+// A reserved file is written through the page cache in three cases: without transparent huge pages, after a
+// restart, and when it is reused as a spare one.
 //
 // Each segment begins with a header. It lists the closed segments that belong to the log. Of each it has
 // the exact length, the highest instance whose batch or index record is there, and whether it may hold
