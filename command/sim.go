@@ -30,6 +30,15 @@ Each run has some of the allowed kinds of fault:
   partitions  links break, in one direction or in both
   crashes     processes crash, and start again if the variant lets them
   disks       disks are slow, and stall for a time
+  hints       processes are told that another one has crashed, which may be
+              false; false hints go on after the faults end
+  stops       processes resign, and stop when they are relieved
+  pauses      processes run nothing for a time: once, often, or all together
+
+Every second run (seeds 1, 3, 5 and so on) has failover, as real processes do by
+default. Only these runs have hints, stops and pauses. In some of them a process
+has another setting, such as that of an earlier build. In the other runs each
+process waits for its time-out. --failover all or none changes that.
 
 Every third run (seeds 2, 5, 8 and so on) also changes the members, if the variant
 allows it. It adds, replaces and removes processes, moves the leader, and changes
@@ -115,7 +124,9 @@ func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
 	f.Uint64Var(&o.Steps, "steps", 1_000_000,
 		"maximum number of events per run; a run that needs more has failed")
 	f.StringVar(&o.Faults, "faults", "all", "kinds of fault that runs may have: a `LIST` of "+
-		strings.Join(sim.FaultNames(), ",")+"; all or none")
+		strings.Join(append(sim.FaultNames(), sim.UpsetNames()...), ",")+"; all or none")
+	f.StringVar(&o.Failover, "failover", string(sim.OddSeeds),
+		"the `SEEDS` whose runs have failover: odd, all or none")
 	f.StringVar(&o.Trace, "trace", "", "write every event to `FILE`, as NDJSON; for a single run")
 	f.StringVar(&o.Out, "out", "", "write the folder of a violation to `DIR`, which must not exist "+
 		"(default violation-VARIANT-SEED)")

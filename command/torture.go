@@ -27,6 +27,7 @@ Kinds of fault:
 
   kill       kill -9; the process starts again, if the variant lets it
   stop       SIGSTOP for a time
+  limp       the process runs for 10 ms in each 100, for a time
   partition  links between processes break
   delay      links between processes become slow
   restart    SIGTERM, and a new start; the process must show all messages that it has shown before

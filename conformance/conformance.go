@@ -7,6 +7,7 @@ import (
 
 	"paxon/process"
 	"paxon/seasons"
+	"paxon/sim"
 )
 
 // Storage is what is left of a process's state when it crashes.
@@ -64,6 +65,9 @@ type Assumptions struct {
 	// Unminimised makes a Hunt of registers or consensus return as soon as a property is violated. It then
 	// looks for no shorter run, and has no log.
 	Unminimised bool
+	// Failover says which random runs have failover, hints, stops and pauses: those of odd seeds if it is
+	// empty. The suites of Ω, of leader election, of the broadcast and of machines use it.
+	Failover sim.Failing
 }
 
 // The layers of suites. Progress cannot be asked for: it holds those failures of Script and Seeds in which

@@ -24,5 +24,6 @@ func (a Assumptions) Simulate() sim.Config {
 		Delay: a.Reordering, Old: a.Duplicates && a.Reordering,
 		Crashes: a.Crashes != 0, Disks: true,
 	}
+	c.Failover = a.Failover
 	return c
 }

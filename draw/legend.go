@@ -56,6 +56,7 @@ func signs() []sign {
 			c.rect("leads", 0, y-4, 26, 8)
 		}},
 		{`class="lies`, "liar", func(c *canvas, y float64) { c.rect("lies", 0, y-4, 26, 8) }},
+		{`class="paused`, "paused", func(c *canvas, y float64) { c.rect("paused", 0, y-4, 26, 8) }},
 		{`class="mark broadcast`, "broadcast", func(c *canvas, y float64) {
 			markAt(c, broadcastMark, 13, y)
 		}},

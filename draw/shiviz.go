@@ -121,6 +121,9 @@ func describe(e sim.TraceEvent) string {
 	if e.Event == "leader" {
 		return "elects " + nobody(e.To)
 	}
+	if upset := tell.Upset(e); upset != "" {
+		return upset
+	}
 	if e.Disk != 0 {
 		text += fmt.Sprintf(" disk %d", e.Disk)
 	}
@@ -159,7 +162,7 @@ func kindsOf(e sim.TraceEvent, again bool) []Kind {
 		return []Kind{Broadcasts}
 	case "deliver":
 		return []Kind{Deliveries}
-	case "leader":
+	case "leader", "failover", "hint", "resign":
 		return []Kind{Leaders}
 	}
 	return nil

@@ -81,6 +81,7 @@ const (
 	isDown phaseKind = iota
 	isLeader
 	isLiar
+	isPaused
 )
 
 // phase is a time during which a process is something.
@@ -121,6 +122,7 @@ type teller struct {
 	sent     map[uint64]*message
 	down     map[process.ID]*phase
 	leads    map[process.ID]*phase
+	paused   map[process.ID]*phase
 	broken   map[[2]process.ID]*cut
 	up       map[process.ID]bool
 	pending  map[process.ID][]*put
@@ -136,6 +138,7 @@ func newTeller() *teller {
 		sent:   map[uint64]*message{},
 		down:   map[process.ID]*phase{},
 		leads:  map[process.ID]*phase{},
+		paused: map[process.ID]*phase{},
 		broken: map[[2]process.ID]*cut{}, up: map[process.ID]bool{},
 		pending: map[process.ID][]*put{}, underWay: map[process.ID][]*operation{},
 		elected: map[process.ID]process.ID{},
@@ -205,6 +208,13 @@ func (t *teller) tell(e sim.TraceEvent) {
 		}
 	case "liar":
 		t.lie(e)
+	case "failover", "hint", "resign":
+		t.mark(e, Leaders, textMark, tell.Upset(e))
+	case "pause":
+		t.paused[e.Process] = &phase{kind: isPaused, process: e.Process, begin: t.now, end: never}
+		t.phases = append(t.phases, t.paused[e.Process])
+	case "resume":
+		t.resume(e.Process)
 	case "heal", "violation":
 		t.rules = append(t.rules, rule{at: t.now, violated: e.Event == "violation", text: e.Text})
 	}
@@ -266,6 +276,14 @@ func (t *teller) lifecycle(e sim.TraceEvent) {
 	delete(t.underWay, p)
 	delete(t.elected, p)
 	t.unlead(p)
+	t.resume(p)
+}
+
+func (t *teller) resume(p process.ID) {
+	if pause := t.paused[p]; pause != nil {
+		pause.end = t.now
+		delete(t.paused, p)
+	}
 }
 
 func (t *teller) unlead(p process.ID) {

@@ -240,6 +240,9 @@ func (d pen) phasesOfLanes() {
 		if p.kind == isLiar {
 			class, half, title = "lies", 7.0, p.process.String()+" is a liar"
 		}
+		if p.kind == isPaused {
+			class, half, title = "paused", 8.0, p.process.String()+" is paused"
+		}
 		left, right := d.left(d.strip, begin), d.right(d.strip, end)
 		y := d.lines[d.laneOf(p.process)]
 		d.titled(title, func() { d.rect(class, left, y-half, right-left, 2*half) })

@@ -87,14 +87,29 @@ const liarSheet = `.lies{fill:#6a1b9a;fill-opacity:.16;stroke:#6a1b9a;stroke-wid
 .text-lie{fill:#6a1b9a;font-weight:bold}
 `
 
+// pauseSheet is added for a story with a pause.
+const pauseSheet = `.paused{fill:#90a4ae;fill-opacity:.35;stroke:#546e7a;stroke-dasharray:3 2}
+`
+
 // sheet is the style sheet of a story's pictures.
 func (s *story) sheet() string {
+	sheet := styleSheet
+	if s.has(isLiar) {
+		sheet += liarSheet
+	}
+	if s.has(isPaused) {
+		sheet += pauseSheet
+	}
+	return sheet
+}
+
+func (s *story) has(kind phaseKind) bool {
 	for _, p := range s.phases {
-		if p.kind == isLiar {
-			return styleSheet + liarSheet
+		if p.kind == kind {
+			return true
 		}
 	}
-	return styleSheet
+	return false
 }
 
 // hatching is the pattern of time that a process is down.

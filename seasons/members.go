@@ -62,10 +62,11 @@ func (v Variant) configure(h Host, links *retransmit.Links) (Host, register.Conf
 // roster makes omega.Hooks.Roster. Every heartbeat calls that, so it copies neither the variant nor the host.
 func (v Variant) roster(h Host) func() omega.Roster {
 	configurations, self, alone := h.Configurations, h.Net.Self(), v.alone()
+	proposes := v.Roles.Proposes(self)
 	return func() omega.Roster {
 		c := configurations.Current()
 		return omega.Roster{
-			Voters: c.Acceptors(), Leads: c.MayLead(self, alone),
+			Voters: c.Acceptors(), Leads: proposes && c.MayLead(self, alone),
 			Preferred: c.Leader.Process, PreferredEpoch: c.Leader.Incarnation,
 		}
 	}

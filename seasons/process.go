@@ -177,7 +177,7 @@ func (v Variant) buildOmega(h Host, o Options, p *Process) {
 		Heard:      func(from process.ID, told omega.Progress) { p.broadcast.Heard(from, told) },
 		HeardEarly: func(from process.ID, told omega.Progress) { p.broadcast.HeardEarly(from, told) },
 		Waiting:    func() bool { return p.broadcast.Expects() },
-		Changed:    h.LeaderChanged, Enough: v.Roles.following(h.Net.Self(), v.Enough),
+		Changed:    h.LeaderChanged, Enough: v.Roles.counting(v.Enough),
 		Roster: v.roster(h), Subscribe: h.Configurations.Subscribe,
 	})
 	p.trust, p.failover = Meet[trust](h), Meet[innermost](h).failover

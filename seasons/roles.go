@@ -124,14 +124,6 @@ func (r *Roles) counting(enough process.Quorums) process.Quorums {
 	}
 }
 
-// following is the rule by which a process has enough followers to lead. Only a proposer ever has.
-func (r *Roles) following(p process.ID, enough process.Quorums) process.Quorums {
-	if !r.Proposes(p) {
-		return func(bool, []process.ID, []process.ID) bool { return false }
-	}
-	return r.counting(enough)
-}
-
 // staffed reports whether some of all processes include enough proposers and learners. A remote acceptor
 // forgets an instance once a majority of the keepers has it, so it needs such a majority. With auxiliaries,
 // any main process may be the only member for a while, so each is needed.

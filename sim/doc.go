@@ -18,6 +18,13 @@
 // TO1, TO2, MC4 and OM1 say "eventually": they must hold within Config.Bound of virtual time after the faults
 // have healed.
 //
+// Every second run has failover, as real processes do by default: see Config.FailsOver. Its processes may
+// differ in their settings. Only such a run has Upsets: hints, of which false ones go on after the faults
+// have healed, processes that resign and stop, and pauses. In it the one leader of OM1 must stay for 100 ms
+// under false hints, and two more properties apply:
+//
+//	FO1 FO2             few early heartbeats, and none in the end   see FewHeartbeats and Quiet
+//
 // With Config.Edits, every third run changes its members and limits. It starts spare processes that join, and
 // switches a process off as soon as that is said to have left. It makes no fault that a configuration of the
 // run would not tolerate.

@@ -27,7 +27,9 @@ func (o outage) with(p process.ID, dead bool) outage {
 // outage is that of the run so far. A process that has left is no fault.
 func (e *editing) outage() (o outage) {
 	for _, p := range e.world.all {
-		if e.crashed[p] {
+		if e.world.Host(p).stopping != nil { // Its crash is certain.
+			o = o.with(p, e.gone[p] || !e.plan.recovers)
+		} else if e.crashed[p] {
 			o = o.with(p, e.gone[p])
 			if h := e.world.Host(p); h.up {
 				o.incarnations[p] = h.incarnation

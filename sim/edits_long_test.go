@@ -37,7 +37,8 @@ func TestScheduleHasTheEdits(t *testing.T) {
 		recorded, _ := sim.Record(c, seed)
 		var file bytes.Buffer
 		require.NoError(t, recorded.Write(&file))
-		require.Contains(t, file.String(), `"version": 2`)
+		versions := map[bool]string{false: `"version": 2`, true: `"version": 4`}
+		require.Contains(t, file.String(), versions[c.FailsOver(seed)])
 		s, err := sim.ReadSchedule(&file)
 		require.NoError(t, err)
 		require.Equal(t, recorded, s)

@@ -285,6 +285,7 @@ func (r *runner) heal() {
 		r.world.Marks.Make(SomeGone)
 	}
 	r.world.Trace.Event(r.world.now, TraceEvent{Event: "heal"})
+	r.endUpsets()
 	for _, p := range r.world.all {
 		for _, q := range r.world.all {
 			r.world.Cut(p, q, false)
@@ -300,7 +301,7 @@ func (r *runner) heal() {
 	}
 }
 
-// FaultNames are the kinds of fault as ParseFaults takes them, in the order of Faults.
+// FaultNames are the kinds of fault as ParseFaults takes them, in the order of Faults. See also UpsetNames.
 func FaultNames() []string {
 	return []string{"loss", "duplicates", "delay", "old", "partitions", "crashes", "disks"}
 }

@@ -26,6 +26,11 @@ type Host struct {
 	row         *row         // A pointer keeps Host comparable.
 	lying       *lying       // Nil for a correct process.
 
+	setting  string    // Of failover, for its next start. It is empty if the run gives none.
+	stopping *stopping // Nil unless it is told to stop.
+	pause    *pause    // Nil unless it is paused.
+	overdue  *pause    // The one whose events it runs right now.
+
 	leader  process.ID // For marks, as are those that follow: as of the last turn.
 	refused uint64     // Of the messages of the present incarnation.
 }
@@ -52,6 +57,9 @@ func (h *Host) start() {
 		h.world.disturb(0, h.id)
 	}
 	h.world.Trace.start(h.world.now, h.id, h.incarnation, h.world.roles)
+	if h.setting != "" {
+		h.world.Trace.Event(h.world.now, TraceEvent{Event: "failover", Process: h.id, Text: h.setting})
+	}
 	h.actor = h.world.Build(h)
 	h.actor.Start()
 	h.turn()
@@ -61,7 +69,11 @@ func (h *Host) crash() {
 	h.up = false
 	h.world.disturb(0, h.id)
 	h.world.Trace.crash(h.world.now, h.id)
-	h.actor = nil
+	h.actor, h.stopping = nil, nil
+	h.dropPause()
+	if h.world.fallen != nil {
+		h.world.fallen(h.id)
+	}
 	h.world.Disks.crash(h.id)
 	h.world.markDown()
 	if h.world.Volatile {
@@ -86,6 +98,7 @@ func (h *Host) turn() {
 		if h.world.turned != nil && h.up {
 			h.world.turned(h)
 		}
+		h.perhapsEnd()
 	}
 }
 
@@ -167,7 +180,7 @@ func (c hostClock) After(d time.Duration, fire func()) (cancel func()) {
 	if a := w.events.agenda; a != nil {
 		a.timer(d, fire)
 	}
-	return func() { w.events.cancel(t) }
+	return func() { c.host.cancel(t) }
 }
 
 // later calls fire at the process after a delay, unless the process crashes before.

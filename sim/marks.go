@@ -249,6 +249,9 @@ func (w *World) markArrived(h *Host, e *event) {
 	}
 	w.Marks.Message(e.packet.Body)
 	w.lies.message(e.packet.Body)
+	if releases(e.packet.Body) {
+		w.failover.make(LeaseReleased)
+	}
 	if e.packet.From < w.Host(e.from).incarnation {
 		w.Marks.Make(Stale)
 	}

@@ -54,11 +54,12 @@ type demands struct {
 	part  Part
 	liars int
 
-	marks   demanded[Mark]
-	edits   demanded[EditMark]
-	machine demanded[MachineMark]
-	lies    demanded[LieMark]
-	memory  demanded[MemoryMark]
+	marks    demanded[Mark]
+	edits    demanded[EditMark]
+	machine  demanded[MachineMark]
+	lies     demanded[LieMark]
+	memory   demanded[MemoryMark]
+	failover demanded[FailoverMark]
 }
 
 // demanded is the marks of one enumeration that some choice of the plan needs, and that none waives. So the
@@ -102,6 +103,7 @@ func (d *demands) waiveNamed(names []string) {
 	d.machine.waiveNamed(names)
 	d.lies.waiveNamed(names)
 	d.memory.waiveNamed(names)
+	d.failover.waiveNamed(names)
 }
 
 // ofRegisters reports whether the runs are those of the registers, or of consensus or the broadcast on them.
@@ -131,6 +133,7 @@ func plainDemands(p *plan, part Part, liars int) *demands {
 		d.machines(p)
 	}
 	d.reconfigurations(p)
+	d.failovers(p)
 	return d
 }
 

@@ -49,7 +49,7 @@ func TestCoverageChangesNothing(t *testing.T) {
 			c.Coverage = true
 			with := sim.Run(c, seed, nil)
 			require.NotZero(t, with.Marks)
-			with.Marks = sim.Marks{}
+			with.Marks, with.Failover = sim.Marks{}, sim.FailoverMarks{}
 			require.Equal(t, without, with)
 			c.Coverage = false
 		}

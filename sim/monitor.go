@@ -51,6 +51,7 @@ type Monitor struct {
 	verdict   *verdict        // Of a Session: it hears of each observation before that is checked.
 	edits     *editing        // Nil in a run without edits.
 	views     *viewMonitor    // Nil in a variant without Liars.
+	calm      calm            // Of a run with failover.
 }
 
 // NewMonitor makes a monitor of a world.
@@ -126,11 +127,10 @@ func (m *Monitor) counts(p process.ID) bool {
 }
 
 // led says whether all processes that are up have one leader, which is up, or need none.
-func (m *Monitor) led() bool {
-	if m.seen.relaxed.leader {
-		return true
-	}
-	var leader process.ID
+func (m *Monitor) led() bool { return m.seen.relaxed.leader || m.leader() != 0 }
+
+// leader is the leader of all processes that are up. It is 0 if they have none in common, or if that is down.
+func (m *Monitor) leader() (leader process.ID) {
 	for _, h := range m.world.hosts {
 		p, up := h.actor.(*seasons.Process)
 		if !up || !m.counts(h.id) {
@@ -138,11 +138,11 @@ func (m *Monitor) led() bool {
 		}
 		now, elected := p.Leader()
 		if !elected || leader != 0 && now != leader || !m.world.Host(now).up {
-			return false
+			return 0
 		}
 		leader = now
 	}
-	return leader != 0
+	return leader
 }
 
 // demandLeader fails if the processes that are up do not have one leader.
@@ -173,14 +173,14 @@ func (m *Monitor) build(of *plan, o seasons.Options) func(h *Host) Actor {
 	v := *of.parts
 	m.plan, m.options = of, o
 	m.assume(of)
-	watched := watchVariant(v, m.observe)
+	watched := m.watchHeartbeats(watchVariant(v, m.observe))
 	if m.edits != nil {
 		watched = WatchMembers(watched, m.observe)
 	}
 	watched = of.trust.watch(m, watched)
 	return func(h *Host) Actor {
 		var p *seasons.Process
-		offer := listed(v, h.Offer())
+		offer, o := listed(v, h.Offer()), h.Options(o)
 		offer.Witness = m.WatchFacts(h.id)
 		if m.edits != nil {
 			m.edits.offer(h, &offer, o.Limits)

@@ -51,7 +51,7 @@ func TestRWCJudgesAReadAllByTheMembersOfTheInstance(t *testing.T) {
 		v, err := catalog.ByName(run.variant)
 		require.NoError(t, err)
 		c := sim.DefaultConfig(v, run.processes)
-		c.Edits = run.edits
+		c.Edits, c.Failover = run.edits, sim.NoSeeds
 		require.Nil(t, sim.Run(c, run.seed, nil).Violation, run.variant)
 	}
 }

@@ -19,6 +19,7 @@ type plan struct {
 
 	// Faults.
 	tolerance
+	failsOver  bool // Its Ω may have the part failover.
 	trust      trust
 	medium     medium
 	membership membership
@@ -36,6 +37,7 @@ type plan struct {
 	rareNames  []string // As Variant.Rare.
 	fixed      string   // As Variant.Fixed.
 	oddQuorums bool     // They may fit only some numbers of members.
+	undeposed  bool     // A process may lead alone, or the others may be no quorum without the leader.
 	ownParts   bool     // Variant.Own has some.
 }
 
@@ -48,9 +50,10 @@ func planFor(v seasons.Variant) *plan {
 			byNumber: v.Enough == nil && v.Roles == nil, progresses: v.Progresses, fits: v.Fits,
 		},
 		trust: honest{}, medium: copies{}, membership: plainMembers{}, stride: v.Stride,
-		quorums: v.Enough, judged: v.Properties,
+		failsOver: v.Liars == nil,
+		quorums:   v.Enough, judged: v.Properties,
 		permission: v.Permission, rareNames: v.Rare, fixed: v.Fixed, oddQuorums: v.Quorums != nil,
-		ownParts: len(v.Own) > 0,
+		ownParts: len(v.Own) > 0, undeposed: v.Disks || v.Roles.Assisted() || v.Quorums != nil,
 	}
 	p.relaxed, p.unknown = relaxedBy(v.Relaxes)
 	if v.Liars != nil {

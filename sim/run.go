@@ -45,6 +45,11 @@ type Config struct {
 	// Lies are the kinds of lie that the liars draw from. Nil is for all. If it is empty, all liars have
 	// twins.
 	Lies []liar.Lie
+	// Failover says which runs have failover and Upsets: see FailsOver.
+	Failover Failing
+	// Upsets are the further kinds of fault of those runs. With nil they follow Faults: hints go with
+	// Partitions, stops with Crashes, and pauses with Delay.
+	Upsets *Upsets
 }
 
 // DefaultConfig is a run with all kinds of fault.
@@ -65,10 +70,11 @@ type Result struct {
 	Received  uint64     // Messages that processes received.
 	Marks     Marks      // Zero without Config.Coverage.
 	Time      time.Duration
-	Machine   MachineMarks // As Marks.
-	Edits     EditMarks    // Likewise.
-	Lies      LieMarks     // Likewise.
-	Memory    MemoryMarks  // Likewise.
+	Machine   MachineMarks  // As Marks.
+	Edits     EditMarks     // Likewise.
+	Lies      LieMarks      // Likewise.
+	Memory    MemoryMarks   // Likewise.
+	Failover  FailoverMarks // Likewise.
 }
 
 // runner is one run: the driver, and what it does to the world.
@@ -96,6 +102,7 @@ type runner struct {
 
 	edits  *editing    // Nil in a run without edits.
 	lying  *drawnLiars // Nil in a run without liars, and if a schedule is played.
+	upsets *upsetting  // Nil in a run without failover, and if a schedule is played.
 	doomed uint64      // A bit for each shared disk that is lost, or will be.
 
 	arrivals []time.Duration // Of the last Message.
@@ -118,6 +125,7 @@ func newRunner(c Config, seed uint64) *runner {
 	r.drawTogether()
 	r.drawEdits(seed)
 	r.drawLiars(seed)
+	r.drawFailover(seed)
 	return r
 }
 
@@ -154,6 +162,7 @@ const startsWithin = 10 * time.Millisecond
 // schedule puts the starts, the broadcasts and the faults on the calendar.
 func (r *runner) schedule() {
 	r.scheduleLies()
+	r.upsets.scheduleUpsets()
 	for _, p := range r.founders() {
 		at := r.within(min(startsWithin, r.config.Duration))
 		r.record.note(Intervention{Act: ActStart, At: at, Process: p})
@@ -187,13 +196,11 @@ func (r *runner) phases() {
 	}
 	r.heal()
 	r.runEncore()
-	r.loop(func() bool {
-		return r.world.now >= c.Duration+c.Bound ||
-			r.world.steps%8 == 0 && r.monitor.led() && r.monitor.Finished()
-	})
+	r.loop(func() bool { return r.world.now >= c.Duration+c.Bound || r.monitor.settled() })
 	r.monitor.views.finish()
 	r.monitor.Demand()
 	r.monitor.demandLeader(r.monitor.fail)
+	r.monitor.demandCalm()
 }
 
 // loop runs events until done says so or a property is violated.
@@ -216,7 +223,7 @@ func (r *runner) result() Result {
 	}
 	if r.world.Marks != nil {
 		result.Marks, result.Machine, result.Edits = *r.world.Marks, r.world.machine, r.world.edits
-		result.Lies, result.Memory = r.world.lies, r.world.memory
+		result.Lies, result.Memory, result.Failover = r.world.lies, r.world.memory, r.world.failover
 	}
 	for _, batch := range r.monitor.seen.broadcast.batches {
 		for range tob.Unpack(batch) {

@@ -57,7 +57,8 @@ func (r *runner) hand(c *outsider, p process.ID) {
 	message := tob.Broadcast{Client: c.client, Sequence: c.sequence, Payload: []byte(c.payload)}
 	r.world.Call(p, func() {
 		note := WatchBroadcast(Observation{
-			Process: p, Payload: c.payload, Named: true, Client: c.client, Sequence: c.sequence,
+			Process: p, Payload: string(message.Payload), Named: true, Client: c.client,
+			Sequence: message.Sequence,
 		}, r.monitor.observe)
 		done := func(o tob.Outcome) {
 			note(o)

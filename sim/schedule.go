@@ -73,6 +73,18 @@ const (
 	// ActKill takes Process down for good at once.
 	ActKill Act = "kill"
 
+	// ActFailover gives Process, or all if that is 0, the setting of failover that Message names: "timeout",
+	// "hints" or "doubt". It holds from the next start on. Without one, a process has omega.ByTimeout.
+	ActFailover Act = "failover"
+	// ActHint tells Process that From may have crashed. It also happens after the faults have healed.
+	ActHint Act = "hint"
+	// ActStop makes Process resign, and crash when it is relieved or has waited for a time-out. It then
+	// restarts as after ActCrash.
+	ActStop Act = "stop"
+	// ActPause keeps Process from running for For. If Message is "timers", its timers and calls then come
+	// before the messages that have arrived: see World.Pause.
+	ActPause Act = "pause"
+
 	// ActLiar makes Process a liar from the beginning.
 	ActLiar Act = "liar"
 	// ActTwins lets each of the two twins of the liar Process exchange messages only with its list in Sees.
@@ -119,11 +131,18 @@ const (
 	ActMove Act = "move"
 )
 
+// actResume names the end of a pause among the coming events of a Session. No schedule has it.
+const actResume Act = "resume"
+
+// timersFirst is the Message of an ActPause after which messages come last.
+const timersFirst = "timers"
+
 // acts lists the kinds of intervention, the most important first: minimising removes the last ones first.
 func acts() []Act {
 	return []Act{
-		ActLiar, ActEdit, ActClient, ActBroadcast, ActTwins, ActLie, ActCrash, ActKept, ActGone, ActKill,
-		ActHand, ActStart, ActCut, ActVanish, ActStall, ActTruncate, ActLoss, ActCopy, ActDelay, ActDisk,
+		ActLiar, ActEdit, ActFailover, ActClient, ActBroadcast, ActTwins, ActLie, ActCrash, ActKept, ActGone,
+		ActKill, ActStop, ActHand, ActStart, ActCut, ActVanish, ActPause, ActHint, ActStall, ActTruncate,
+		ActLoss, ActCopy, ActDelay, ActDisk,
 	}
 }
 
@@ -175,6 +194,13 @@ func (s Schedule) stepwise() bool {
 func (s Schedule) Edited() bool {
 	return s.Spares > 0 || slices.ContainsFunc(s.Interventions, func(i Intervention) bool {
 		return i.Act == ActEdit || i.Act == ActKill
+	})
+}
+
+// upset reports whether the run has failover, or one of the Upsets.
+func (s Schedule) upset() bool {
+	return slices.ContainsFunc(s.Interventions, func(i Intervention) bool {
+		return i.Act == ActFailover || i.Act == ActHint || i.Act == ActStop || i.Act == ActPause
 	})
 }
 

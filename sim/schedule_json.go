@@ -21,6 +21,7 @@ const (
 	scheduleVersion = 1
 	editedVersion   = 2 // Of a schedule with spares, edits or kills.
 	lyingVersion    = 3 // Of a schedule with liars.
+	upsetVersion    = 4 // Of a schedule with failover, hints, stops or pauses.
 )
 
 // mostScheduleBytes is how long a schedule's file may be.
@@ -123,6 +124,9 @@ func (s Schedule) Write(out io.Writer) error {
 	if len(s.Liars()) > 0 {
 		version = lyingVersion
 	}
+	if s.upset() {
+		version = upsetVersion
+	}
 	head, err := encoded(jsonSchedule{
 		Format: scheduleFormat, Version: version, Variant: s.Variant, Spares: s.Spares,
 		Processes: s.Processes, Disks: s.Disks, Duration: span(s.Duration), Bound: span(s.Bound),
@@ -186,7 +190,7 @@ func (i Intervention) toJSON() jsonIntervention {
 // lasts says whether an intervention needs a For, even if that is 0.
 func (i Intervention) lasts() bool {
 	switch i.Act {
-	case ActDelay, ActCopy, ActDisk, ActCut, ActStall:
+	case ActDelay, ActCopy, ActDisk, ActCut, ActStall, ActPause:
 		return !i.byHand()
 	default:
 		return false
@@ -244,9 +248,9 @@ func ReadSchedule(in io.Reader) (Schedule, error) {
 	if kind.Format != scheduleFormat {
 		return Schedule{}, fmt.Errorf("schedule: format %q: expected %q", kind.Format, scheduleFormat)
 	}
-	if kind.Version < scheduleVersion || kind.Version > lyingVersion {
+	if kind.Version < scheduleVersion || kind.Version > upsetVersion {
 		return Schedule{}, fmt.Errorf("schedule: version %d: expected %d to %d; "+
-			"play it with the paxon that wrote it", kind.Version, scheduleVersion, lyingVersion)
+			"play it with the paxon that wrote it", kind.Version, scheduleVersion, upsetVersion)
 	}
 	var file struct {
 		jsonSchedule

@@ -13,10 +13,10 @@ import (
 	"paxon/sim"
 )
 
-func written(t *testing.T, s sim.Schedule) string {
-	t.Helper()
+func written(tb testing.TB, s sim.Schedule) string {
+	tb.Helper()
 	var out bytes.Buffer
-	require.NoError(t, s.Write(&out))
+	require.NoError(tb, s.Write(&out))
 	return out.String()
 }
 
@@ -67,7 +67,7 @@ func TestScheduleErrors(t *testing.T) {
 		{`"act":"crash"`, `"act":crash`, "schedule: line 26: invalid character"},
 		{`"processes": 3`, `"processes": "3"`, "schedule: line 5: json: cannot unmarshal string"},
 		{"paxon schedule", "paxos", `schedule: format "paxos": expected "paxon schedule"`},
-		{`"version": 1`, `"version": 4`, "schedule: version 4: expected 1 to 3; play it with"},
+		{`"version": 1`, `"version": 5`, "schedule: version 5: expected 1 to 4; play it with"},
 		{`"seed"`, `"sead"`, `unknown field "sead"`},
 		{`"process":2,`, `"where":2,`, `unknown field "where"`},
 		{`"processes": 3`, `"processes": 0`, "schedule: processes 0: expected 1 to 63"},
@@ -91,6 +91,10 @@ func TestScheduleErrors(t *testing.T) {
 			`"payload":"m1"`, `"payload":"m1","more":["m2"],"client":1`,
 			`payloads ["m1" "m2"] of client 1: expected one, or no client`,
 		},
+		{`"act":"cut"`, `"act":"failover","message":"luck"`, `setting "luck": expected timeout, hints`},
+		{`"act":"cut"`, `"act":"hint","process":2,"from":2`, "a hint about p2 at p2: expected another one"},
+		{`"act":"cut"`, `"act":"pause"`, "intervention 3, pause: process 0: expected 1 to 3"},
+		{`"act":"cut"`, `"act":"pause","process":1,"message":"x"`, `message "x": expected timers, or none`},
 		{`"act":"delay"`, `"act":"vanish"`, "intervention 1, vanish: disk 0: expected 1 to 0"},
 		{`"act":"delay"`, `"act":"disk"`, "process 0, disk 0: expected the one"},
 		{`"act":"cut"`, `"act":"cut","process":7`, "process 7: expected 1 to 3"},
@@ -117,6 +121,7 @@ func TestScheduleOfAnother(t *testing.T) {
 // FuzzSchedule shows that no file does harm: it is refused, or read, written, read and played.
 func FuzzSchedule(f *testing.F) {
 	f.Add([]byte(handmade))
+	f.Add([]byte(written(f, upset())))
 	s, _ := sim.Record(sim.DefaultConfig(seasons.Paxos(), 2), 3)
 	s.Interventions = s.Interventions[:40]
 	var out bytes.Buffer

@@ -300,6 +300,15 @@ func simpler(i Intervention) []Intervention {
 	for _, e := range simplerEdits(i.Edit) {
 		add(func(i *Intervention) { i.Edit = e })
 	}
+	if i.Act == ActFailover && i.Message == byDoubt {
+		add(func(i *Intervention) { i.Message = byHints })
+	}
+	if i.Act == ActStop {
+		add(func(i *Intervention) { i.Act = ActCrash })
+	}
+	if i.Act == ActPause && i.Message != "" {
+		add(func(i *Intervention) { i.Message = "" })
+	}
 	if i.Kept > 1 {
 		add(func(i *Intervention) { i.Kept = 1 })
 	}

@@ -191,6 +191,12 @@ func (p *player) happen(i Intervention) bool {
 		return p.world.Lies(i.Process)
 	case ActLie:
 		return p.world.lie(i)
+	case ActFailover:
+		p.world.set(i.Process, i.Message)
+		return true
+	case ActHint:
+		p.world.Hint(i.Process, i.From)
+		return up
 	default:
 		return !p.healed && p.disturb(i, up)
 	}
@@ -207,6 +213,11 @@ func (p *player) disturb(i Intervention, up bool) bool {
 		if i.For > 0 && p.plan.recovers {
 			p.recover(i.Process, i.For)
 		}
+	case ActStop:
+		return p.stop(i.Process, i.For)
+	case ActPause:
+		p.world.Pause(i.Process, i.For, i.Message == timersFirst)
+		return up
 	case ActEdit:
 		return p.edits.edit(i.Process, i.Edit)
 	case ActKill:

@@ -45,6 +45,8 @@ func (i Intervention) What() string {
 		return fmt.Sprintf("%v edits: %s", i.Process, editText(i.Edit))
 	case ActLiar, ActTwins, ActLie:
 		return fmt.Sprintf("%v %s", i.Process, i.predicate())
+	case ActFailover, ActHint, ActStop, ActPause, actResume:
+		return i.whatUpsets()
 	case ActKill:
 		return fmt.Sprintf("%v is down for good", i.Process)
 	case ActCut:
@@ -61,6 +63,27 @@ func (i Intervention) What() string {
 	default:
 		return i.whatBecomes()
 	}
+}
+
+// whatUpsets is What for failover and the Upsets.
+func (i Intervention) whatUpsets() string {
+	switch {
+	case i.Act == ActFailover && i.Process == 0:
+		return "each process fails over by " + i.Message + ", from its next start on"
+	case i.Act == ActFailover:
+		return fmt.Sprintf("%v fails over by %s, from its next start on", i.Process, i.Message)
+	case i.Act == ActHint:
+		return fmt.Sprintf("%v gets a hint that %v has crashed", i.Process, i.From)
+	case i.Act == ActStop && i.For == 0:
+		return fmt.Sprintf("%v resigns and stops", i.Process)
+	case i.Act == ActStop:
+		return fmt.Sprintf("%v resigns, stops, and recovers after %v", i.Process, i.For)
+	case i.Act == actResume:
+		return fmt.Sprintf("%v resumes", i.Process)
+	case i.Message == timersFirst:
+		return fmt.Sprintf("%v pauses for %v, and then runs its timers first", i.Process, i.For)
+	}
+	return fmt.Sprintf("%v pauses for %v", i.Process, i.For)
 }
 
 // whatByHand is What for the kinds that only a Session has, or that differ there. It is empty for others.

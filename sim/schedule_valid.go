@@ -136,6 +136,8 @@ func (s Schedule) validPlace(i Intervention) error {
 		return s.validEdit(i)
 	case ActTwins, ActLie:
 		return s.validLie(i)
+	case ActFailover, ActHint, ActPause:
+		return s.validUpset(i)
 	case ActBroadcast:
 		if !s.has(i.Process) || slices.Contains(i.payloads(), "") {
 			return fmt.Errorf("payloads %q at process %d: expected payloads, at one of 1 to %d",
@@ -176,6 +178,21 @@ func (s Schedule) validLie(i Intervention) error {
 			i.Payload, i.Process, i.To)
 	case !i.byHand() && !slices.Contains(liar.Lies(), i.Lie):
 		return fmt.Errorf("lie %.20q: expected one of %v", i.Lie, liar.Lies())
+	}
+	return nil
+}
+
+func (s Schedule) validUpset(i Intervention) error {
+	switch _, known := settings()[i.Message]; {
+	case i.Act == ActFailover && !known:
+		return fmt.Errorf("setting %.20q: expected %s, %s or %s", i.Message, byTimeout, byHints, byDoubt)
+	case i.Act != ActFailover && !s.has(i.Process):
+		return fmt.Errorf("process %d: expected 1 to %d", i.Process, s.Processes)
+	case i.Act == ActHint && (!s.has(i.From) || i.From == i.Process):
+		return fmt.Errorf("a hint about %v at %v: expected another one of p1 to p%d",
+			i.From, i.Process, s.Processes)
+	case i.Act == ActPause && i.Message != "" && i.Message != timersFirst:
+		return fmt.Errorf("message %.20q: expected %s, or none", i.Message, timersFirst)
 	}
 	return nil
 }

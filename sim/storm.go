@@ -39,6 +39,7 @@ func NewStorm(c Config, seed uint64, trace *Trace) *Storm {
 // faults.
 func (s *Storm) Run() {
 	r := s.runner
+	r.upsets.scheduleUpsets()
 	for _, p := range r.world.all {
 		r.world.At(r.within(min(10*time.Millisecond, r.config.Duration)), func() { r.world.Start(p) })
 	}
@@ -47,6 +48,10 @@ func (s *Storm) Run() {
 	s.World.Until(r.config.Duration)
 	r.heal()
 }
+
+// FailOver gives the storm settings of failover and Upsets, if Config.FailsOver says so for its seed. It must
+// come before Run. The actors learn their settings from Host.Options, and may be Yielders.
+func (s *Storm) FailOver() { s.runner.drawFailover(s.World.Seed) }
 
 // ShareDisks gives the world Config.Disks shared disks, and draws their faults. It must come before Run.
 func (s *Storm) ShareDisks() { s.runner.shareDisks() }

@@ -54,6 +54,9 @@ func (t *Trace) Err() error { return t.err }
 //	deliver                  Process, Instance, Text
 //	invoke, return           Process, Instance, Text
 //	leader                   Process, To (0 for none)
+//	failover                 Process, Text: its setting, after a start (timeout, hints, doubt)
+//	hint                     Process, To: the process that may have crashed
+//	resign, pause, resume    Process
 //	liar                     Process, Text: a lie that begins; without Text, the process becomes a liar
 //	heal, violation          Text
 //	hand                     Text: an intervention in a Session that no other event shows

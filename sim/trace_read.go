@@ -104,7 +104,7 @@ func parseEvent(line []byte) (TraceEvent, error) {
 func (e TraceEvent) check() error {
 	switch e.Event {
 	case "start", "crash", "put", "durable", "broadcast", "outcome", "deliver", "invoke", "return",
-		"leader", "fact", "liar":
+		"leader", "fact", "liar", "failover", "hint", "resign", "pause", "resume":
 		return e.checkProcess()
 	case "write", "written":
 		if e.Disk < 1 {

@@ -60,13 +60,21 @@ func (r hostRows) Store(counter int, v uint64) {
 	for _, h := range w.hosts {
 		if row := h.row; h != r.host && h.up && row.changed != nil && !row.ringing {
 			row.ringing = true
-			// The delay varies without a choice of the driver, so schedules need not record it.
-			h.Clock().After(time.Duration(w.steps*(7919+uint64(h.id))%2000)*time.Microsecond, func() {
+			h.Clock().After(time.Duration(w.dice()*(7919+uint64(h.id))%2000)*time.Microsecond, func() {
 				row.ringing = false
 				row.changed()
 			})
 		}
 	}
+}
+
+// dice varies without a choice of the driver, so schedules need not record it. A replay has fewer events than
+// its run, and the same messages. Runs without failover count events, as the schedules of earlier formats do.
+func (w *World) dice() uint64 {
+	if w.failsOver {
+		return w.messages
+	}
+	return w.steps
 }
 
 func (r hostRows) Load(p process.ID, counter int) uint64 {

@@ -51,6 +51,10 @@ type World struct {
 	memory  MemoryMarks   // Likewise.
 	turned  func(h *Host) // Is called after each turn; it may be nil.
 
+	failsOver bool               // The run has given some process a setting of failover.
+	failover  FailoverMarks      // Counted beside Marks.
+	fallen    func(p process.ID) // Is called after each crash; it may be nil.
+
 	driver Driver
 	roles  *seasons.Roles // For the trace.
 	ring   int            // The size of the ring of each row, 0 for the default.
@@ -144,9 +148,9 @@ func (w *World) At(delay time.Duration, do func()) {
 }
 
 // Call runs do in an iteration of p's event loop, as a host does with a request from its users. If p is
-// down, it does nothing.
+// down, it does nothing. If p is paused, do runs at the end of the pause, unless p crashes before.
 func (w *World) Call(p process.ID, do func()) {
-	if h := w.Host(p); h.up {
+	if h := w.Host(p); h.up && !h.defers(&event{kind: local, to: p, life: h.life, fire: do}) {
 		do()
 		h.turn()
 	}
@@ -172,7 +176,7 @@ func (w *World) happen(e *event) {
 	case arrival:
 		w.arrive(*e)
 	case local:
-		if !w.void(e) {
+		if !w.void(e) && !w.Host(e.to).defers(e) {
 			e.fire()
 			w.Host(e.to).turn()
 		}
@@ -192,21 +196,26 @@ func (w *World) arrive(e event) {
 	case w.cut[e.from-1][e.to-1]:
 		w.Trace.lost(w.now, e, "cut")
 		w.disturb(0, e.from, e.to)
-	default:
-		w.received++
-		switch {
-		case w.Trace != nil:
-			w.Trace.receive(w.now, e, func() (ignored string) { return w.take(h, &e) })
-		case w.skipping:
-			w.take(h, &e)
-		default:
-			h.actor.Receive(e.from, e.packet)
-		}
-		if w.Marks != nil {
-			w.markArrived(h, &e)
-		}
-		h.turn()
+	case !h.defers(&e):
+		w.receive(h, &e)
 	}
+}
+
+// receive has a process take a message in an iteration of its event loop.
+func (w *World) receive(h *Host, e *event) {
+	w.received++
+	switch {
+	case w.Trace != nil:
+		w.Trace.receive(w.now, *e, func() (ignored string) { return w.take(h, e) })
+	case w.skipping:
+		w.take(h, e)
+	default:
+		h.actor.Receive(e.from, e.packet)
+	}
+	if w.Marks != nil {
+		w.markArrived(h, e)
+	}
+	h.turn()
 }
 
 // send hands a packet to the driver, or at once to the process itself.

@@ -8,9 +8,11 @@ import (
 	"paxon/conformance"
 	"paxon/leader"
 	"paxon/omega"
+	"paxon/omega/failover"
 	"paxon/omega/omegatest"
 	"paxon/process"
 	"paxon/seasons"
+	"paxon/sim"
 )
 
 // Factory makes the leader election of one incarnation of a process. It is called again after every
@@ -59,13 +61,20 @@ func check(f Factory, a conformance.Assumptions) *conformance.Report {
 }
 
 // elects makes a failure detector from an election. It trusts the process that the election names.
+// If all seeds have failover, the election runs on package omega/failover.
 func elects(f Factory, a conformance.Assumptions) omegatest.Factory {
 	return func(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Hooks) omega.Part {
-		part := omega.New(net, h.Clock, h.Incarnation, omega.Config{
+		c := omega.Config{
 			Interval: 8 * time.Millisecond, Timeout: 30 * time.Millisecond,
 			Increase: 10 * time.Millisecond, MaxTimeout: 300 * time.Millisecond,
 			Alone: a.Disks > 0, Lag: 16,
-		}, hooks)
+		}
+		if a.Failover == sim.AllSeeds {
+			c.Failover, c.Tick = omega.ByDoubt, time.Millisecond
+			part := failover.New(net, h.Clock, h.Incarnation, c, hooks)
+			return quickElection{part, f(h, part)}
+		}
+		part := omega.New(net, h.Clock, h.Incarnation, c, hooks)
 		return election{part, f(h, part)}
 	}
 }
@@ -76,3 +85,11 @@ type election struct {
 }
 
 func (e election) Trusted() (process.ID, bool) { return e.leader.Leader() }
+
+// quickElection is an election that takes hints, and resigns.
+type quickElection struct {
+	*failover.Part
+	leader leader.Leader
+}
+
+func (e quickElection) Trusted() (process.ID, bool) { return e.leader.Leader() }

@@ -14,6 +14,7 @@ import (
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/seasons/spring"
+	"paxon/sim"
 )
 
 func TestSound(t *testing.T) { variantsConform(t, catalog.Variants()[2:]) }
@@ -29,4 +30,13 @@ func TestSoundAtLength(t *testing.T) {
 	leadertest.Run(t, func(h seasons.Host, o omega.Part) leader.Leader {
 		return spring.ElectBy(o, h.Net.All(), h.Enough)
 	}, conformance.Votes())
+}
+
+func TestWithFailover(t *testing.T) {
+	a := conformance.CrashRecovery()
+	a.Seeds, a.Failover, a.Layers = 30, sim.AllSeeds, []string{conformance.Script, conformance.Seeds}
+	leadertest.Run(t, func(_ seasons.Host, o omega.Part) leader.Leader { return leader.New(o) }, a)
+	leadertest.Run(t, func(_ seasons.Host, o omega.Part) leader.Leader {
+		return spring.Elect(o, process.Majority(3))
+	}, a)
 }

@@ -39,6 +39,7 @@ func check(v seasons.Variant, change rig.Change, a conformance.Assumptions) *con
 		c.Liars = v.Liars(c.Processes)
 	}
 	c.Faults, c.Disks, c.Steps = a.Simulate().Faults, cmp.Or(a.Disks, c.Disks), 1_000_000
+	c.Failover = a.Failover
 	if change.Edits {
 		c.Edits = sim.DefaultEdits
 	}

@@ -47,6 +47,7 @@ func TestAProcessThatJoinsReadsNothingStale(t *testing.T) {
 	require.NoError(t, err)
 	c := sim.DefaultConfig(v, 3)
 	c.Edits = sim.DefaultEdits
+	c.Failover = sim.NoSeeds
 	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 11, nil).Violation)
 }
 
@@ -54,7 +55,9 @@ func TestAProcessThatJoinsReadsNothingStale(t *testing.T) {
 func TestASurveyOfTheDisksOutlivesAnImage(t *testing.T) {
 	v, err := catalog.ByName("fall+spring+summer")
 	require.NoError(t, err)
-	require.Nil(t, machinetest.Hunt(sim.DefaultConfig(v, 3), rig.Change{}, 1023, nil).Violation)
+	c := sim.DefaultConfig(v, 3)
+	c.Failover = sim.NoSeeds
+	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 1023, nil).Violation)
 }
 
 // In these runs, a process truncates instances that all others lack, and stays down.
@@ -62,7 +65,9 @@ func TestTheDisksKeepWhatNoMajorityHas(t *testing.T) {
 	v, err := catalog.ByName("summer")
 	require.NoError(t, err)
 	for seed, processes := range map[uint64]int{0: 3, 224: 3, 41: 2, 99: 2} {
-		r := machinetest.Hunt(sim.DefaultConfig(v, processes), rig.Change{}, seed, nil)
+		c := sim.DefaultConfig(v, processes)
+		c.Failover = sim.NoSeeds
+		r := machinetest.Hunt(c, rig.Change{}, seed, nil)
 		require.Nil(t, r.Violation, "seed %d", seed)
 	}
 }

@@ -21,6 +21,10 @@
 //	OM1 Eventual leadership   there is a time after which every correct process trusts the same correct
 //	                          process for ever, or deliveries never end
 //	OM2 No leader that lags   as for the Detector
+//	FO1 Few heartbeats        at most MostEarly heartbeats to a peer come between two regular ones
+//	FO2 Quiet                 early heartbeats end once no request waits and nothing fails
+//	FO3 Quick takeover        if only the leader fails, no request waits for more than a fifth of the
+//	                          default time-out, on links of half a millisecond
 //
 // The assumptions are those of the Detector. Any hint may be false, for ever: each false one lengthens a
 // grace, until the hints about that incarnation are ignored. Each deposition doubles the patience of the

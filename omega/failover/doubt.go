@@ -204,7 +204,8 @@ func (f *Part) exchangeProbes(from process.ID, o *peer) {
 	if s.Rallies && s.Doubts == f.trusted && f.doubt.of == 0 && f.doubtable() && f.beginDoubt(false) {
 		return
 	}
-	if h, ok := f.Heartbeat(); ok {
+	if h, ok := f.Heartbeat(); ok && o.answered < mostAnswers {
+		o.answered++
 		f.sendTo(from, h, true)
 	}
 }

@@ -12,9 +12,11 @@ const (
 	mostNews = 16
 	// mostDoubts is how often it begins to doubt in that time. Each doubt sends a probe.
 	mostDoubts = 8
-	// MostEarly bounds the early heartbeats to one peer in an interval: news, probes, and the answers to the
-	// probes of the peer. Twice as many answers may be due, because the intervals of the two overlap.
-	MostEarly = mostNews + mostDoubts + 2*(mostDoubts+1)
+	// mostAnswers is how many probes of one peer it answers at once in that time. That covers two intervals
+	// of the peer. More arrive after a pause, and the next heartbeat answers them.
+	mostAnswers = 2 * (mostDoubts + 1)
+	// MostEarly bounds the early heartbeats to one peer between two regular ones.
+	MostEarly = mostNews + mostDoubts + mostAnswers
 )
 
 // Part is Ω with failover, at one process.
@@ -47,8 +49,9 @@ type Part struct {
 
 // peer is what this process knows of another one.
 type peer struct {
-	record  Record // It outlasts a restart of the peer.
-	deposed bool   // The record has changed since the peer last began to be trusted here.
+	record   Record // It outlasts a restart of the peer.
+	deposed  bool   // The record has changed since the peer last began to be trusted here.
+	answered int    // Its probes that this process has answered at once, in this interval.
 	life
 }
 
@@ -239,6 +242,11 @@ func (f *Part) sendAll(h omega.Heartbeat, early bool) {
 // So a process that its demerits hold back tells such a one that it is not fit.
 func (f *Part) sendTo(p process.ID, h omega.Heartbeat, early bool) {
 	o, self := f.peer(p), f.net.Self()
+	if !early {
+		o.answered = 0
+	} else if f.hooks.Healthy != nil && !f.hooks.Healthy() { // The Detector asks only once in an interval.
+		return
+	}
 	s := Standing{
 		Early: early, Resigned: f.resignation.given, Doubts: f.doubt.of, Silent: f.doubt.silent,
 		Rallies: f.doubt.rallies, Probe: o.probes.open, Answer: o.probes.heard, Left: f.left,

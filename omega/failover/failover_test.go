@@ -405,3 +405,19 @@ func FuzzStanding(f *testing.F) {
 		require.Equal(t, ids{all[0], all[0], all[0]}, all)
 	})
 }
+
+// After a pause, a process finds the probes of many intervals.
+func TestAnswersAreBounded(t *testing.T) {
+	const probes = 1000
+	c := started(t, 3)
+	h, _ := c.at(3).Heartbeat()
+	for probe := range uint64(probes) {
+		s := failover.Standing{Early: true, Probe: probes + probe}
+		h.Extras = []omega.Extra{{Of: failover.Extra, Bytes: s.Bytes()}}
+		c.at(2).Receive(3, h)
+	}
+	c.early = 0
+	c.run(step)
+	require.Positive(t, c.early)
+	require.LessOrEqual(t, c.early, failover.MostEarly)
+}

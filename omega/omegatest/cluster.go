@@ -8,6 +8,7 @@ import (
 	"paxon/omega"
 	"paxon/process"
 	"paxon/retransmit"
+	"paxon/seasons"
 	"paxon/sim"
 )
 
@@ -17,6 +18,7 @@ type cluster struct {
 	incorrect map[process.ID]bool // They may be up, and are not correct.
 	stuck     map[process.ID]bool // Their storage makes no progress.
 	behind    map[process.ID]bool // They deliver nothing.
+	waiting   bool                // Requests wait at all processes.
 
 	said   []uint64   // The progress that each process has last told, by ID − 1.
 	heard  [][]uint64 // The progress that each process has last heard of each other, by ID − 1 of both.
@@ -43,7 +45,7 @@ func watch(f Factory, w *sim.World, enough process.Quorums) *cluster {
 		a.part = f(offer, a, omega.Hooks{
 			Healthy:  func() bool { return !c.stuck[a.Self()] },
 			Progress: func() omega.Progress { return c.progress(a.Self()) },
-			Heard:    a.heard, Enough: enough,
+			Heard:    a.heard, Enough: enough, Waiting: func() bool { return c.waiting },
 		})
 		return a
 	}
@@ -197,7 +199,32 @@ func (a *actor) Receive(from process.ID, packet retransmit.Packet) {
 	}
 }
 
-func (*actor) Turn() {}
+func (a *actor) Turn() {
+	if t, turns := a.part.(seasons.Turner); turns {
+		t.Turn()
+	}
+}
+
+// Leader lets a storm aim its faults at the trusted process.
+func (a *actor) Leader() (process.ID, bool) { return a.part.Trusted() }
+
+// Hint, Resign and Relieved implement sim.Yielder. They do nothing unless the detector is one.
+func (a *actor) Hint(p process.ID) {
+	if y, yields := a.part.(sim.Yielder); yields {
+		y.Hint(p)
+	}
+}
+
+func (a *actor) Resign() {
+	if y, yields := a.part.(sim.Yielder); yields {
+		y.Resign()
+	}
+}
+
+func (a *actor) Relieved() bool {
+	y, yields := a.part.(sim.Yielder)
+	return !yields || y.Relieved()
+}
 
 func (a *actor) Self() process.ID  { return a.net.Self() }
 func (a *actor) All() []process.ID { return a.net.All() }

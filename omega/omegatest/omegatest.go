@@ -78,7 +78,10 @@ func check(f Factory, a conformance.Assumptions) *conformance.Report {
 func storm(f Factory, a conformance.Assumptions, seed uint64, trace *sim.Trace) *conformance.Failure {
 	s := sim.NewStorm(a.Simulate(), seed, trace)
 	c := watch(f, s.World, a.Enough)
+	s.FailOver()
+	c.waiting = true
 	s.Run()
+	c.waiting = false
 	if a.Unstable && a.Recovers {
 		c.unsettle(s, a)
 	}

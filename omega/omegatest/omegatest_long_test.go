@@ -4,11 +4,16 @@ package omegatest_test
 
 import (
 	"testing"
+	"time"
 
 	"paxon/conformance"
+	"paxon/omega"
 	"paxon/omega/omegatest"
 	"paxon/omega/omegatest/broken"
+	"paxon/process"
+	"paxon/seasons"
 	"paxon/seasons/catalog"
+	"paxon/sim"
 )
 
 func TestSound(t *testing.T) { variantsConform(t, catalog.Variants()[2:]) }
@@ -19,5 +24,20 @@ func TestSoundAtLength(t *testing.T) {
 	for _, a := range []conformance.Assumptions{conformance.CrashRecovery(), conformance.Votes()} {
 		a.Lags = true
 		omegatest.Run(t, broken.Sound, a)
+	}
+}
+
+// The part with failover conforms, also beside a process of an earlier build.
+func TestFailover(t *testing.T) {
+	for earlier, processes := range map[process.ID]int{0: 3, 1: 3, 2: 5} {
+		a := conformance.CrashRecovery()
+		a.Processes, a.Seeds, a.Lags, a.Failover = processes, 30, true, sim.AllSeeds
+		omegatest.Run(t, func(h seasons.Host, net process.Net[omega.Heartbeat], k omega.Hooks) omega.Part {
+			c := broken.Config()
+			if net.Self() != earlier {
+				c.Failover, c.Tick = omega.ByDoubt, time.Millisecond
+			}
+			return seasons.Paxos().Omega(seasons.Paxos().Needs(h), net, c, k)
+		}, a)
 	}
 }

@@ -37,6 +37,7 @@ func TestTheLastMemberKeepsItsHistory(t *testing.T) {
 func TestASingleFounderKeepsItsHistory(t *testing.T) {
 	c := sim.DefaultConfig(compose(t, winter.Season(winter.Most)), 1)
 	c.Edits = sim.DefaultEdits
+	c.Failover = sim.NoSeeds
 	require.Nil(t, sim.Run(c, 11500145, nil).Violation)
 }
 

@@ -32,7 +32,9 @@ func TestWhyBlamesNoSoundCopy(t *testing.T) {
 		require.NoError(t, err)
 		var trace []sim.TraceEvent
 		keep := sim.TraceTo(func(e sim.TraceEvent) { trace = append(trace, e) })
-		require.NotNil(t, sim.Run(sim.DefaultConfig(v, c.processes), c.seed, keep).Violation)
+		run := sim.DefaultConfig(v, c.processes)
+		run.Failover = sim.NoSeeds
+		require.NotNil(t, sim.Run(run, c.seed, keep).Violation)
 		r := tell.Why(trace)
 		assert.Regexp(t, `\. p\d reported what round \S+ had written.*, but the read did not return`, r.Text)
 		assert.NotContains(t, r.Text, "crash")

@@ -85,6 +85,8 @@ func predicate(e sim.TraceEvent) string {
 		return "delivers " + Label(e.Text)
 	case "liar":
 		return Lie(e.Text)
+	case "failover", "hint", "resign", "pause", "resume":
+		return Upset(e)
 	case "fact":
 		told, _ := fact(e.Text)
 		return told
@@ -95,6 +97,19 @@ func predicate(e sim.TraceEvent) string {
 		return e.Event + "s " + Pretty(e.Text)
 	}
 	return strings.TrimSpace(Pretty(e.Event + " " + e.Text))
+}
+
+// Upset tells an event of failover or of a pause, without the subject. It is empty for other events.
+func Upset(e sim.TraceEvent) string {
+	switch e.Event {
+	case "failover":
+		return "fails over by " + Pretty(e.Text)
+	case "hint":
+		return "gets a hint about " + e.To.String()
+	case "resign", "pause", "resume":
+		return e.Event + "s"
+	}
+	return ""
 }
 
 func (c call) predicate() string {

@@ -24,6 +24,8 @@ type Kind struct {
 	EditMarks []sim.EditMark
 	// LieMarks lists the marks of the Byzantine variants that they must make.
 	LieMarks []sim.LieMark
+	// FailoverMarks lists the marks of failover that they must make.
+	FailoverMarks []sim.FailoverMark
 	// Do does the run of a seed, which determines it. Calls may overlap.
 	Do func(seed uint64, coverage bool) Result
 	// Verdict is Do without the search for a shorter run, and so without Result.Log. It is nil if Do has no
@@ -46,6 +48,7 @@ type Result struct {
 	Edits     sim.EditMarks
 	Lies      sim.LieMarks
 	Memory    sim.MemoryMarks
+	Failover  sim.FailoverMarks
 }
 
 // Broadcast is runs of total order broadcast.
@@ -77,13 +80,14 @@ func whole(c sim.Config, part sim.Part, do func(sim.Config, uint64, *sim.Trace) 
 		return Result{
 			Violation: r.Violation, Steps: r.Steps, Received: r.Received,
 			Delivered: uint64(r.Delivered), Batches: uint64(r.Batches), Marks: r.Marks, Machine: r.Machine,
-			Edits: r.Edits, Lies: r.Lies, Memory: r.Memory,
+			Edits: r.Edits, Lies: r.Lies, Memory: r.Memory, Failover: r.Failover,
 		}
 	}
 	return Kind{
 		Variant: c.Variant, Processes: c.Processes, Part: part, Trace: run,
 		EditMarks: sim.SometimesInEdits(c, part), LieMarks: sim.SometimesWithLiars(c, part),
-		Do: func(seed uint64, coverage bool) Result { return run(seed, coverage, nil) },
+		FailoverMarks: sim.SometimesInFailover(c, part),
+		Do:            func(seed uint64, coverage bool) Result { return run(seed, coverage, nil) },
 	}
 }
 

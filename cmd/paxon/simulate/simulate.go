@@ -34,6 +34,7 @@ type Report struct {
 	Edits     sim.EditMarks
 	Lies      sim.LieMarks
 	Memory    sim.MemoryMarks
+	Failover  sim.FailoverMarks
 	Time      time.Duration // Of the wall clock.
 }
 
@@ -49,6 +50,7 @@ func (r *Report) Add(o Result) {
 	r.Edits.Add(&o.Edits)
 	r.Lies.Add(&o.Lies)
 	r.Memory.Add(&o.Memory)
+	r.Failover.Add(&o.Failover)
 }
 
 // PerSecond is a count for each second of the wall clock.

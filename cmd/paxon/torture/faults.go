@@ -19,6 +19,8 @@ const (
 	Kill Kind = "kill"
 	// Stop pauses a process with SIGSTOP for a time.
 	Stop Kind = "stop"
+	// Limp lets a process run for only 10 ms in each 100, by SIGSTOP and SIGCONT, for a time.
+	Limp Kind = "limp"
 	// Partition breaks links, in one direction or in both. Messages are lost meanwhile, or arrive afterwards.
 	Partition Kind = "partition"
 	// Delay slows links down.
@@ -49,7 +51,7 @@ const (
 
 // Kinds lists the kinds of a Round.
 func Kinds() []Kind {
-	return []Kind{Kill, Stop, Partition, Delay, Restart, Damage, Edit, Full, Members, Move, Restore}
+	return []Kind{Kill, Stop, Limp, Partition, Delay, Restart, Damage, Edit, Full, Members, Move, Restore}
 }
 
 // MachineKinds lists the kinds of a MachineRound.
@@ -89,6 +91,8 @@ const (
 	longest    = 2 * time.Second
 	longestGap = 800 * time.Millisecond
 	mostDelay  = 60 * time.Millisecond
+	limpRuns   = 10 * time.Millisecond
+	limpRests  = 90 * time.Millisecond
 	mostRoom   = 4 << 20 // Maximum size of a file while a disk is full, in bytes.
 )
 
@@ -133,7 +137,7 @@ func schedule(random *rand.Rand, kinds []Kind, processes int, duration time.Dura
 			f.links, f.hold = drawLinks(random, processes), random.IntN(2) == 0
 		case Delay:
 			f.links, f.delay = drawLinks(random, processes), within(random, time.Millisecond, mostDelay)
-		case Kill, Stop, Restart, Damage, Edit, Full, Members, Empty, Image, Move, Restore:
+		case Kill, Stop, Limp, Restart, Damage, Edit, Full, Members, Empty, Image, Move, Restore:
 		}
 		faults = append(faults, f)
 	}

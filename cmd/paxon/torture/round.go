@@ -265,11 +265,30 @@ func (r *round) inflict(ctx, faulty context.Context, f fault) error {
 		wait(faulty, f.lasts)
 		resume()
 		return nil
+	case Limp:
+		r.limp(faulty, m, f.lasts)
+		return nil
 	case Move, Restore:
 		return nil // They end an era.
 	case Partition, Delay:
 	}
 	return r.disturb(faulty, f)
+}
+
+// limp pauses a process again and again. It ends early if the process is down, or paused by another fault.
+func (r *round) limp(faulty context.Context, m *member, lasts time.Duration) {
+	for passed := time.Duration(0); passed < lasts && faulty.Err() == nil; passed += limpRests + limpRuns {
+		resume, paused := m.pause()
+		if !paused {
+			return
+		}
+		if passed == 0 {
+			r.count(Limp)
+		}
+		wait(faulty, limpRests)
+		resume()
+		wait(faulty, limpRuns)
+	}
 }
 
 func (r *round) count(k Kind) {

@@ -135,6 +135,9 @@ func (o *Options) again(h hunted) string {
 	if o.Liars > 0 || o.given("liars") {
 		what += fmt.Sprintf(" --liars %d", o.Liars)
 	}
+	if o.given("failover") {
+		what += " --failover " + o.Failover
+	}
 	if o.given("lies") {
 		what += " --lies " + o.Lies
 	}
@@ -159,6 +162,9 @@ func demandMarks(all []hunted) (err error) {
 			missing = append(missing, mark)
 		}
 		for _, mark := range h.Memory.Missing(sim.SometimesInMemory(h.Variant, h.Part)) {
+			missing = append(missing, mark)
+		}
+		for _, mark := range h.Failover.Missing(h.FailoverMarks) {
 			missing = append(missing, mark)
 		}
 		if len(missing) > 0 {

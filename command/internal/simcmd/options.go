@@ -30,6 +30,7 @@ type Options struct {
 	Seed, Seeds   uint64
 	Steps         uint64 // The maximum number of events of a run.
 	Faults        string
+	Failover      string // A sim.Failing.
 	Broadcasts    int
 	Together      int
 	Edits         int
@@ -77,9 +78,9 @@ func (o *Options) plan(notes io.Writer) ([]simulate.Kind, error) {
 	if err := o.checkNumbers(); err != nil {
 		return nil, err
 	}
-	faults, err := sim.ParseFaults(o.Faults)
+	faults, err := o.faults()
 	if err != nil {
-		return nil, cli.Usagef("--faults: %w", err)
+		return nil, err
 	}
 	if o.lies, err = liar.Parse(o.Lies); err != nil {
 		return nil, cli.Usagef("--lies: %w", err)
@@ -100,6 +101,18 @@ func (o *Options) plan(notes io.Writer) ([]simulate.Kind, error) {
 		kinds = append(kinds, of...)
 	}
 	return kinds, o.checkFiles(kinds)
+}
+
+// faults is a configuration that has only the faults, the upsets and the runs with failover.
+func (o *Options) faults() (sim.Config, error) {
+	c, err := sim.Config{Failover: sim.Failing(o.Failover)}.WithFaults(o.Faults)
+	if err != nil {
+		return c, cli.Usagef("--faults: %w", err)
+	}
+	if !slices.Contains([]sim.Failing{"", sim.OddSeeds, sim.AllSeeds, sim.NoSeeds}, c.Failover) {
+		return c, cli.Usagef("--failover %q: expected odd, all or none", o.Failover)
+	}
+	return c, nil
 }
 
 func (o *Options) checkNumbers() error {
@@ -150,7 +163,8 @@ func (o *Options) fillIn() error {
 	runs := c.Config()
 	for flag, fill := range map[string]func(){
 		"processes":  func() { o.Processes = runs.Processes },
-		"faults":     func() { o.Faults = runs.Faults.String() },
+		"faults":     func() { o.Faults = runs.FaultList() },
+		"failover":   func() { o.Failover = string(runs.Failover) },
 		"broadcasts": func() { o.Broadcasts = runs.Broadcasts },
 		"together":   func() { o.Together = runs.Together },
 		"edits":      func() { o.Edits = runs.Edits },
@@ -170,7 +184,9 @@ func (o *Options) checkPart() error {
 	if o.Part == string(sim.OfBroadcast) || o.Part == string(sim.OfMachine) || o.Part == cli.Everything {
 		return nil
 	}
-	for _, flag := range []string{"steps", "faults", "broadcasts", "together", "duration", "edits", "liars"} {
+	for _, flag := range []string{
+		"steps", "faults", "failover", "broadcasts", "together", "duration", "edits", "liars",
+	} {
 		if o.given(flag) && !o.broken() {
 			return cli.Usagef("--%s with --part %s: it is for --part tob", flag, o.Part)
 		}
@@ -261,16 +277,17 @@ func (o *Options) enough(v seasons.Variant) int {
 }
 
 // config is the whole runs of one variant.
-func (o *Options) config(v seasons.Variant, faults sim.Faults) sim.Config {
+func (o *Options) config(v seasons.Variant, faults sim.Config) sim.Config {
 	c := sim.DefaultConfig(v, v.Roles.Processes(o.enough(v)))
-	c.Faults, c.Broadcasts, c.Together = faults, o.Broadcasts, o.Together
+	c.Faults, c.Upsets, c.Failover = faults.Faults, faults.Upsets, faults.Failover
+	c.Broadcasts, c.Together = o.Broadcasts, o.Together
 	c.Duration, c.Steps, c.Edits = o.Duration, o.Steps, o.Edits
 	c.Liars, c.Lies = o.Liars, o.lies
 	return c
 }
 
 // kinds are the runs of one variant.
-func (o *Options) kinds(v seasons.Variant, faults sim.Faults) ([]simulate.Kind, error) {
+func (o *Options) kinds(v seasons.Variant, faults sim.Config) ([]simulate.Kind, error) {
 	if o.Part == string(sim.OfCASPaxos) {
 		return []simulate.Kind{simulate.CASPaxos(o.Processes)}, nil
 	}

@@ -115,6 +115,9 @@ func printCoverage(w io.Writer, all []hunted) error {
 	addMarks(t, all, func(h *hunted) ([]sim.MemoryMark, counter[sim.MemoryMark]) {
 		return sim.SometimesInMemory(h.Variant, h.Part), &h.Memory
 	})
+	addMarks(t, all, func(h *hunted) ([]sim.FailoverMark, counter[sim.FailoverMark]) {
+		return h.FailoverMarks, &h.Failover
+	})
 	_, err := fmt.Fprintln(w, t.String())
 	return err
 }

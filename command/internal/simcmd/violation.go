@@ -57,7 +57,7 @@ func (o *Options) leave(ctx context.Context, h hunted, out, notes io.Writer) err
 	if h.Part != sim.OfBroadcast || o.Trace != "" && o.Out == "" {
 		return nil
 	}
-	faults, err := sim.ParseFaults(o.Faults)
+	faults, err := o.faults()
 	if err != nil {
 		return err
 	}

@@ -38,7 +38,7 @@ func newCluster(w *sim.World, v seasons.Variant, o seasons.Options) *Cluster {
 			h.Witness = stepsOnly(c.monitor.WatchFacts(m.self))
 			return watched.Broadcast(h, parts)
 		}
-		m.Process, c.members[m.self] = v.Build(h, o), m
+		m.Process, c.members[m.self] = v.Build(h, host.Options(o)), m
 		return m
 	}
 	return c

@@ -20,6 +20,7 @@ const (
 func Random(v seasons.Variant, processes int, seed uint64, trace *sim.Trace) (*Cluster, *sim.Violation) {
 	config := sim.DefaultConfig(v, processes)
 	storm := sim.NewStorm(config, seed, trace)
+	storm.FailOver()
 	if v.Disks {
 		storm.ShareDisks()
 	}

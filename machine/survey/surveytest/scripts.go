@@ -24,6 +24,8 @@ func scripts() []script {
 		{"trap A1: a follower that has strayed", false, strayed},
 		{"trap A5: a holder that was stopped", false, stopped},
 		{"trap A5: a copy that restarts", true, forgotten},
+		{"a false hint about the holder", false, falseHint},
+		{"a holder that has released its grants", false, released},
 		{"a grant that comes late", false, lateGrant},
 		{"a follower that delivers first", false, followerFirst},
 		{"an answer from before the call", false, func(s *Stage) { oldAnswer(s, func() {}) }},
@@ -66,6 +68,23 @@ func forgotten(s *Stage) {
 	Delay[lease.Request](s, Never, 1, 2)
 	s.Pass(2 * lease.Default)
 	s.restart(3)
+	s.bypass(moment)
+	s.Read(1)
+}
+
+// falseHint has p2 and p3 lose their connections to p1, which runs on.
+func falseHint(s *Stage) {
+	Delay[any](s, Never, 1)
+	s.Pass(2 * Hop)
+	s.Hint(2, 1)
+	s.Hint(3, 1)
+	s.bypass(moment)
+	s.Read(1)
+}
+
+// released has p1 stop leading. It reads within the time of its former lease.
+func released(s *Stage) {
+	s.Elect(2, 1)
 	s.bypass(moment)
 	s.Read(1)
 }

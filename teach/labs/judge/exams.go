@@ -193,5 +193,6 @@ func (e *Exam) add(name string, a conformance.Assumptions, check func(conformanc
 		conformance.Script, conformance.Persistence, conformance.Seeds, conformance.Hygiene,
 		conformance.Exhaustive,
 	}, a.Layers...)
+	a.Failover = sim.NoSeeds // The labs follow the paper, whose leaders time out.
 	e.suites = append(e.suites, suite{name, a, check})
 }

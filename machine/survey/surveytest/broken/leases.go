@@ -3,6 +3,7 @@ package broken
 import (
 	"time"
 
+	"paxon/leader"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -73,4 +74,65 @@ type hasty struct {
 func (h hasty) Undecided() (register.Instance, bool) {
 	_, holds := h.lease.Undecided()
 	return h.broadcast.Next(), holds
+}
+
+func endsOnHint(v *seasons.Variant) {
+	onPart(v, func(
+		h seasons.Host, net retransmit.Net[lease.Message], sound constructor[lease.Message],
+	) seasons.Receiver[lease.Message] {
+		return &suspicious{Receiver: sound(h, net), suspects: h.Suspects}
+	})
+}
+
+// suspicious ends its grant as soon as Ω suspects the holder.
+type suspicious struct {
+	seasons.Receiver[lease.Message]
+	suspects func(p process.ID) bool
+	holder   process.ID // 0 if there is none.
+	request  lease.Request
+}
+
+func (s *suspicious) Receive(from process.ID, m lease.Message) bool {
+	if request, is := m.(lease.Request); is {
+		s.holder, s.request = from, request
+	}
+	return s.Receiver.Receive(from, m)
+}
+
+func (s *suspicious) Turn() {
+	if s.holder != 0 && s.suspects(s.holder) {
+		s.Receiver.Receive(s.holder, lease.Release{Last: s.request})
+		s.holder = 0
+	}
+}
+
+func keptAfterRelease(v *seasons.Variant) {
+	onPart(v, func(
+		h seasons.Host, net retransmit.Net[lease.Message], sound constructor[lease.Message],
+	) seasons.Receiver[lease.Message] {
+		k := seasons.Meet[keeper](h)
+		k.Receiver, k.net, k.host = sound(h, net), net, h
+		return k
+	})
+	beforeBroadcast(v, func(h *seasons.Host, p tob.Parts) { seasons.Meet[keeper](*h).leader = p.Leader })
+}
+
+// keeper releases the grants when its process stops leading. The sound holder does not hear of that.
+type keeper struct {
+	seasons.Receiver[lease.Message]
+	net    retransmit.Net[lease.Message]
+	host   seasons.Host
+	leader leader.Leader
+	led    bool
+}
+
+func (k *keeper) Turn() {
+	now, _ := k.leader.Leader()
+	if clock, tells := k.host.Clock.(process.Monotonic); tells && k.led && now != k.net.Self() {
+		last := lease.Request{Incarnation: k.host.Incarnation, Asked: clock.Now()}
+		for _, p := range k.net.All() {
+			k.net.Send(p, lease.Release{Last: last})
+		}
+	}
+	k.led = now == k.net.Self()
 }

@@ -47,6 +47,9 @@ func Parts() []Part {
 		part("lease-from-grant", "the holder counts from the arrival of a grant", "", "lease", fromGrant),
 		part("lease-reads-delivered", "the holder waits for no write in flight", "",
 			short+"+two-votes", readsDelivered),
+		part("lease-ends-on-hint", "a copy ends its grant when it suspects the holder", "trap F13",
+			"lease", endsOnHint),
+		part("lease-kept", "the holder keeps its lease after RELEASE", "trap F13", "lease", keptAfterRelease),
 	}
 }
 

@@ -1,0 +1,112 @@
+package sim
+
+import (
+	"time"
+
+	"paxon/omega"
+	"paxon/omega/failover"
+	"paxon/process"
+	"paxon/seasons"
+)
+
+// The properties of package omega/failover, beside EventualLeadership.
+const (
+	// FewHeartbeats says that a process sends another one at most failover.MostEarly heartbeats between two
+	// regular ones.
+	FewHeartbeats = "FO1 Few heartbeats"
+	// Quiet says that the early heartbeats end once all is delivered, although false hints go on.
+	Quiet = "FO2 Quiet"
+)
+
+// stretch is the virtual time that stands for "for ever" in a run with failover. For so long, all processes
+// must keep their leader and send no early heartbeat. The broadcasts of a run end, so the second half of OM1,
+// that deliveries never end, excuses nothing.
+const stretch = 100 * time.Millisecond
+
+// calm is what the monitor knows of the last unrest.
+type calm struct {
+	leader  process.ID    // The common one, 0 if there is none.
+	changed time.Duration // When that changed last.
+	changes int           // Since the faults have healed.
+	early   time.Duration // When the last early heartbeat was sent,
+	sender  process.ID    // and by which process.
+}
+
+// settled reports whether a run may end. It is asked before each event once the faults have healed.
+func (m *Monitor) settled() bool {
+	w, c := m.world, &m.calm
+	if !w.failsOver {
+		return w.steps%8 == 0 && m.led() && m.Finished()
+	}
+	if leader := m.leader(); leader != c.leader && !m.seen.relaxed.leader {
+		c.leader, c.changed, c.changes = leader, w.now, c.changes+1
+	}
+	return w.now-max(c.changed, c.early, m.config.Duration) >= stretch && m.led() && m.Finished()
+}
+
+// demandCalm fails if a run with failover has not calmed down, although there was time enough.
+func (m *Monitor) demandCalm() {
+	w, c := m.world, &m.calm
+	switch {
+	case !w.failsOver || w.now < m.config.Duration+m.config.Bound:
+	case w.now-c.changed < stretch && c.changes > 1:
+		m.fail(EventualLeadership, "the common leader has changed %d times since the faults have healed, "+
+			"and has not stayed for the last %v", c.changes, stretch)
+	case w.now-c.early < stretch && c.sender != 0:
+		m.fail(Quiet, "%v still sends early heartbeats, %v after the faults have healed",
+			c.sender, m.config.Bound)
+	}
+}
+
+// watchHeartbeats wraps a variant so that the monitor sees the heartbeats of processes with failover.
+func (m *Monitor) watchHeartbeats(v seasons.Variant) seasons.Variant {
+	regular := v.Omega
+	v.Omega = func(
+		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
+	) omega.Part {
+		if c.Failover != omega.ByTimeout {
+			net = &heartbeats{Net: net, monitor: m, interval: c.Interval, to: make([]beats, len(m.world.all))}
+		}
+		return regular(h, net, c, hooks)
+	}
+	return v
+}
+
+// heartbeats are the links of one incarnation of Ω.
+type heartbeats struct {
+	process.Net[omega.Heartbeat]
+	monitor  *Monitor
+	interval time.Duration
+	to       []beats // By ID − 1.
+
+	left     failover.Departure // For marks: as of the last heartbeat.
+	pardoned uint64             // Likewise: the last deposition of which it is pardoned.
+}
+
+// beats counts the heartbeats to one process.
+type beats struct {
+	due   time.Duration // The earliest time of the next regular one.
+	early int           // Since the last regular one.
+}
+
+// Send takes a heartbeat for an early one if it says so, or if it comes too soon.
+func (n *heartbeats) Send(to process.ID, h omega.Heartbeat) {
+	n.Net.Send(to, h)
+	s, speaks := failover.ParseStanding(h.Extra(failover.Extra))
+	if !speaks {
+		return
+	}
+	m, b := n.monitor, &n.to[to-1]
+	if m.world.Marks != nil {
+		n.mark(s)
+	}
+	if !s.Early && m.world.now >= b.due {
+		*b = beats{due: m.world.now + n.interval}
+		return
+	}
+	m.calm.early, m.calm.sender = m.world.now, n.Self()
+	if b.early++; b.early == failover.MostEarly+1 {
+		m.fail(FewHeartbeats, "%v has sent %v more than %d heartbeats since its last regular one",
+			n.Self(), to, failover.MostEarly)
+	}
+}
