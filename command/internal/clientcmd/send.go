@@ -71,10 +71,10 @@ type sender struct {
 	doubted   uint64 // The messages from the next one up to this one may have been delivered.
 
 	// These are for streams.
-	longest    map[int]int             // The longest payload that each process has delivered, by its index.
-	last       tob.Position            // The last one that was printed.
-	recalled   map[uint64]tob.Position // By sequence: see recall.
-	recalledTo uint64                  // The value of doubted when recalled was read.
+	longest  map[int]int             // The longest payload that each process has delivered, by its index.
+	last     tob.Position            // The last one that was printed.
+	recalled map[uint64]tob.Position // By sequence: see recall.
+	lostTo   uint64                  // Up to this sequence recall has given up reading.
 }
 
 func (o Send) sender(note Note) (*sender, error) {

@@ -114,28 +114,37 @@ func (s *sender) print(answers []client.Answer, w io.Writer) error {
 }
 
 // recall returns the position of the next message, which a stream has delivered without an answer. A process
-// remembers only the last position of a client, so recall looks among the deliveries, once for each stream.
+// remembers only the last position of a client, so recall looks among the deliveries. It looks again for a
+// message that the stream has delivered since.
 func (s *sender) recall(ctx context.Context) string {
-	if s.recalledTo < s.doubted {
-		s.recalled, s.recalledTo = map[uint64]tob.Position{}, s.doubted
-		from := tob.Position{Instance: max(s.last.Instance, s.name.Born)}
-		err := within(ctx, s.timeout, s.processes[s.at], func(ctx context.Context, c *client.Client) error {
-			for d, err := range c.Deliveries(ctx, from, false) {
-				if err != nil {
-					return err
-				}
-				if d.Client == s.name && d.Sequence >= s.sequence && d.Sequence <= s.doubted {
-					s.recalled[d.Sequence] = d.Position
-				}
-			}
-			return nil
-		})
-		if err != nil && !errors.Is(err, context.Canceled) {
+	at, found := s.recalled[s.sequence]
+	if !found && s.sequence > s.lostTo {
+		if err := s.readPositions(ctx); err != nil && !errors.Is(err, context.Canceled) {
 			s.note("some lines are delivered, and their positions cannot be read: %v", err)
 		}
+		at, found = s.recalled[s.sequence]
 	}
-	if at, found := s.recalled[s.sequence]; found {
-		return at.String()
+	if !found {
+		s.lostTo = s.doubted
+		return deliveredBefore
 	}
-	return deliveredBefore
+	s.last = at
+	return at.String()
+}
+
+// readPositions reads the positions of the messages in doubt that are delivered by now.
+func (s *sender) readPositions(ctx context.Context) error {
+	s.recalled = map[uint64]tob.Position{}
+	from := tob.Position{Instance: max(s.last.Instance, s.name.Born)}
+	return within(ctx, s.timeout, s.processes[s.at], func(ctx context.Context, c *client.Client) error {
+		for d, err := range c.Deliveries(ctx, from, false) {
+			if err != nil {
+				return err
+			}
+			if d.Client == s.name && d.Sequence >= s.sequence && d.Sequence <= s.doubted {
+				s.recalled[d.Sequence] = d.Position
+			}
+		}
+		return nil
+	})
 }

@@ -1,6 +1,7 @@
 package clientcmd
 
 import (
+	"bytes"
 	"fmt"
 	"io"
 	"net/http"
@@ -60,6 +61,20 @@ func tailed(t *testing.T, to []string, format string, out io.Writer) error {
 	return o.Run(t.Context(), out, t.Logf)
 }
 
+// positionsAt has a line with the position of each delivery.
+func positionsAt(t *testing.T, to []string) string {
+	t.Helper()
+	var objects, positions strings.Builder
+	require.NoError(t, tailed(t, to, "json", &objects))
+	for object := range strings.Lines(objects.String()) {
+		var instance, offset int
+		_, err := fmt.Sscanf(object, `{"instance":%d,"offset":%d`, &instance, &offset)
+		require.NoError(t, err)
+		fmt.Fprintf(&positions, "%d/%d\n", instance, offset)
+	}
+	return positions.String()
+}
+
 // Each line is delivered once and gets its position, whatever becomes of the stream.
 func TestLinesShareAStream(t *testing.T) {
 	text := "the longest line\n" + strings.Repeat("a\r\n\n\xff\x00\n", 20) + "no end"
@@ -80,19 +95,49 @@ func TestLinesShareAStream(t *testing.T) {
 			printed, err := sendLines(t, to, text)
 			require.NoError(t, err)
 			assert.EqualValues(t, 1, streams.Load())
-			var lines, objects, positions strings.Builder
+			var lines strings.Builder
 			require.NoError(t, tailed(t, to, "text", &lines))
 			assert.Equal(t, text+"\n", lines.String())
-			require.NoError(t, tailed(t, to, "json", &objects))
-			for object := range strings.Lines(objects.String()) {
-				var instance, offset int
-				_, err := fmt.Sscanf(object, `{"instance":%d,"offset":%d`, &instance, &offset)
-				require.NoError(t, err)
-				fmt.Fprintf(&positions, "%d/%d\n", instance, offset)
-			}
-			assert.Equal(t, positions.String(), printed)
+			assert.Equal(t, positionsAt(t, to), printed)
 		})
 	}
+}
+
+// printing calls a function after each write.
+type printing struct {
+	strings.Builder
+	after func(printed string)
+}
+
+func (p *printing) Write(b []byte) (int, error) {
+	defer func() { p.after(p.String()) }()
+	return p.Builder.Write(b)
+}
+
+// A process may go on delivering the lines of a stream while the command sends them again.
+func TestLinesThatABrokenStreamDeliversLateGetTheirPositions(t *testing.T) {
+	const messageBytes = 8 // Of "line" in a stream.
+	rest := make(chan func(), 1)
+	to := intercepted(t, func(routes http.Handler, _ http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body) // An error shows as missing lines.
+		late := r.Clone(t.Context())
+		deliver := func(messages []byte) {
+			late.Body = io.NopCloser(bytes.NewReader(messages))
+			routes.ServeHTTP(unanswered{httptest.NewRecorder()}, late)
+		}
+		deliver(body[:10*messageBytes])
+		rest <- func() { deliver(body[10*messageBytes:]) }
+		panic(http.ErrAbortHandler)
+	})
+	out := &printing{after: func(printed string) {
+		if strings.Count(printed, "\n") == 2 {
+			(<-rest)()
+		}
+	}}
+	o := &Send{Attempts: 1, Timeout: time.Minute}
+	aim(t, &o.Connection, to)
+	require.NoError(t, o.Lines(t.Context(), strings.NewReader(strings.Repeat("line\n", 30)), out, t.Logf))
+	assert.Equal(t, positionsAt(t, to), out.String())
 }
 
 func TestNoLineIsSentBehindOneThatIsTooLarge(t *testing.T) {
