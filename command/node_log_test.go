@@ -94,7 +94,7 @@ func TestHangUpReadsTheLogLevel(t *testing.T) {
 	}
 	const refused = "configuration not read again: the process goes on as it was"
 	assert.Contains(t, hangUp("log: loud", refused)["error"], `:8: log: "loud"`)
-	assert.Equal(t, "apiTokens, timeouts: suspect",
+	assert.Equal(t, "apiTokens, timeouts: suspect, timeouts: tick", // The default of tick follows suspect.
 		hangUp("log: error\ntimeouts: {suspect: 1s}\napiTokens: [a]", "changed keys need a restart")["keys"])
 	assert.Equal(t, "error", p.until(t, "configuration read again")["log"])
 	hangUp("log: loud", refused) // So the level is set.
