@@ -4,13 +4,15 @@ import (
 	"context"
 	"errors"
 
+	"paxon/omega"
 	"paxon/process"
 	"paxon/tob"
 )
 
 // awaitPreferred waits until the preferred leader of a configuration leads, and returns the configuration by
 // which it does. A preference names an incarnation. That is outdated if the process was down, or had just
-// restarted, when the leader proposed it. The edit is then made again.
+// restarted, when the leader proposed it. The edit is then made again. So it is if the process was deposed
+// meanwhile.
 func (n *Node) awaitPreferred(ctx context.Context, c tob.Configuration) (tob.Configuration, error) {
 	for p := c.Leader.Process; ; {
 		waiting, cancel := context.WithTimeout(ctx, n.options.Omega.Timeout)
@@ -19,8 +21,9 @@ func (n *Node) awaitPreferred(ctx context.Context, c tob.Configuration) (tob.Con
 			return c, err
 		}
 		outdated, err := ask(ctx, n.running, func() bool {
-			now := n.roster.configurations.Latest().Leader
-			return now.Process == p && now.Incarnation < n.loop.parts.Epoch(p)
+			now := n.roster.configurations.Latest()
+			return now.Leader.Process == p &&
+				(now.Leader.Incarnation < n.loop.parts.Epoch(p) || n.deposedDespite(now))
 		})
 		if err != nil {
 			return c, err
@@ -37,4 +40,11 @@ func (n *Node) awaitPreferred(ctx context.Context, c tob.Configuration) (tob.Con
 		}
 		c = again
 	}
+}
+
+// deposedDespite reports whether the preferred leader of a configuration has reached it, and is deposed all
+// the same. Only a further configuration pardons it before its probation ends. It runs on the loop.
+func (n *Node) deposedDespite(c tob.Configuration) bool {
+	p := c.Leader.Process
+	return (p == n.id || n.loop.heard[p].next >= c.From) && n.loop.parts.WhyLeft(p) == omega.Silent
 }

@@ -150,6 +150,31 @@ func TestAnEditMovesTheLeadershipBackToADeposedProcess(t *testing.T) {
 	})
 }
 
+// At some of these moments p1 has applied the edit, and learns of its deposition afterwards. That edit
+// pardons it no more.
+func TestAnEditOutlastsTheDepositionOfItsLeader(t *testing.T) {
+	for after := 6500 * time.Microsecond; after < 13*time.Millisecond; after += time.Millisecond {
+		synctest.Test(t, func(t *testing.T) {
+			c := settled(t, nodetest.Config{Processes: 5, Variant: "paxos"})
+			ended := make(chan error)
+			go func() {
+				_, err := c.Node(3).Edit(t.Context(), node.Edit{Leader: 1})
+				ended <- err
+			}()
+			require.NoError(t, wait.For(t.Context(), after))
+			gap(c, c.Isolate, 1)
+			require.NoError(t, wait.For(t.Context(), 2*time.Second))
+			absent, err := c.Node(3).Configuration(t.Context())
+			require.NoError(t, err)
+			require.LessOrEqual(t, int(absent.Epoch), 2, "no edits pile up for a process that is away")
+			c.Heal()
+			healed := time.Now()
+			require.NoError(t, <-ended)
+			require.Less(t, time.Since(healed), time.Second, "isolated after %v", after)
+		})
+	}
+}
+
 func TestCloseWaitsOnlyForAWhileForASuccessorThatHasFailed(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := settled(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) {
