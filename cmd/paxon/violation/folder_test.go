@@ -22,10 +22,12 @@ func found(t *testing.T, name string) violation.Case {
 	t.Helper()
 	c, err := flawed.ByName(name)
 	require.NoError(t, err)
+	run := c.Config()
+	run.Failover = sim.NoSeeds // The tests expect the stories of these runs.
 	for seed := range c.Seeds {
-		if c.Kills(sim.Run(c.Config(), seed, nil)) {
+		if c.Kills(sim.Run(run, seed, nil)) {
 			return violation.Case{
-				Run: c.Config(), Seed: seed, Broken: c.Broken, Command: "paxon sim --seed 1",
+				Run: run, Seed: seed, Broken: c.Broken, Command: "paxon sim --seed 1",
 				Patience: time.Hour, // The speed of the machine must not change the schedule.
 			}
 		}
