@@ -211,7 +211,7 @@ func wrong(setting string, came any, expected string) error {
 	return &ConfigError{Setting: setting, Came: fmt.Sprint(came), Expected: expected}
 }
 
-// A crash is suspected late, so that a leader on a busy machine keeps its place.
+// All systems suspect a crash equally late. Paxon's failover does not wait for that.
 const (
 	suspicion            = time.Second
 	beatsBeforeSuspicion = 10
@@ -223,6 +223,7 @@ const (
 func (s Setting) options(roundTrip, silence time.Duration) seasons.Options {
 	o := seasons.OptionsFor(roundTrip)
 	if silence > 0 {
+		o.Omega.Tick = o.Omega.EffectiveTick() // Failover stays as quick as with the default time-out.
 		o.Omega.Interval, o.Omega.Timeout = silence/beatsBeforeSuspicion, silence
 		o.Omega.MaxTimeout = max(o.Omega.MaxTimeout, silence)
 	}

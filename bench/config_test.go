@@ -94,6 +94,10 @@ func TestOptions(t *testing.T) {
 	o := s.withDefaults(nil).options(0, suspicion)
 	require.NoError(t, o.Check())
 	require.EqualValues(t, maxWindow, o.Limits.Window)
+	usual := seasons.DefaultOptions().Omega
+	require.Equal(t, usual.Failover, o.Omega.Failover)
+	require.Equal(t, usual.EffectiveTick(), o.Omega.EffectiveTick(), "despite the long time-out")
+	require.Equal(t, usual, s.withDefaults(nil).options(0, 0).Omega)
 	require.Equal(t, seasons.DefaultOptions().Limits.Batch, o.Limits.Batch)
 	require.GreaterOrEqual(t, o.Limits.PendingBytes, MaxOutstanding<<16)
 	require.NoError(t, s.withDefaults(nil).options(time.Second, 10*time.Second).Check(), "for distant places")

@@ -53,7 +53,7 @@ type contender interface {
 	broadcast(ctx context.Context, payloads [][]byte) error
 }
 
-// timeout is long, so that a leader on a busy machine keeps its place.
+// timeout is long, so that it replaces no leader on a busy machine. Failover still may.
 const timeout = time.Second
 
 // opening is what all processes of a measurement open.
