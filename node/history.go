@@ -42,19 +42,21 @@ func (h *history) Force(done func()) {
 	})
 }
 
-// maxRead is the most batches of one Read. A peer with link.Config.Wary would reject millions of no-ops.
-const maxRead = 1 << 16
+// maxRead is the most batches of one Read. Each costs time to read, encode and deliver, however short it is.
+// Thousands in one UPDATE would hold up the event loops at both ends, and with them all broadcasts. The
+// bound also keeps millions of no-ops from a peer with link.Config.Wary, which would reject them.
+const maxRead = 1 << 8
 
 // Read implements tob.History.
 func (h *history) Read(
 	from register.Instance, maxBytes int, done func(batches []register.Value),
 ) {
-	h.History.Read(from, maxBytes, func(batches []register.Value, err error) {
+	h.History.ReadSome(from, maxRead, maxBytes, func(batches []register.Value, err error) {
 		if err != nil {
 			h.fail(err)
 			return
 		}
-		h.post(func() { done(batches[:min(len(batches), maxRead)]) })
+		h.post(func() { done(batches) })
 	})
 }
 

@@ -100,6 +100,13 @@ func (h *History) Read(
 	h.readers.Go(func() { done(h.ReadAt(from, maxBytes)) })
 }
 
+// ReadSome is Read for at most so many batches, which must be at least one.
+func (h *History) ReadSome(
+	from register.Instance, most, maxBytes int, done func(batches []register.Value, err error),
+) {
+	h.readers.Go(func() { done(h.readSome(from, most, maxBytes)) })
+}
+
 // Stored calls yield with the batches from an instance on, in order, until yield returns false. A batch
 // must not be changed.
 func (h *History) Stored(

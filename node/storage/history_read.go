@@ -1,11 +1,20 @@
 package storage
 
-import "paxon/register"
+import (
+	"math"
+
+	"paxon/register"
+)
 
 // ReadAt returns the batches from an instance on, in order: as many as fit into maxBytes, and at least
 // one. It returns none if from is out of bounds. The batches must not be changed: those at the end of the
 // history are not copies, see Options.TailBytes.
 func (h *History) ReadAt(from register.Instance, maxBytes int) ([]register.Value, error) {
+	return h.readSome(from, math.MaxInt32, maxBytes)
+}
+
+// readSome is ReadAt for at most so many batches.
+func (h *History) readSome(from register.Instance, most, maxBytes int) ([]register.Value, error) {
 	if uint64(from) < h.first.Load() || uint64(from) >= h.next.Load() {
 		return nil, nil
 	}
@@ -13,12 +22,12 @@ func (h *History) ReadAt(from register.Instance, maxBytes int) ([]register.Value
 	l, left := uint64(from), maxBytes
 	for {
 		if all, ok := h.tail.read(batches, l, left, len(batches) == 0); ok {
-			return all, nil
+			return all[:min(len(all), most)], nil
 		}
-		if len(batches) > 0 && left <= 0 {
+		if len(batches) > 0 && left <= 0 || len(batches) == most {
 			return batches, nil
 		}
-		rows, err := h.table.read(l, h.tail.oldest(), left)
+		rows, err := h.table.read(l, min(h.tail.oldest(), uint64(from)+uint64(most)), left)
 		if err == nil && len(batches) > 0 && int(rows[0].length) > left {
 			return batches, nil
 		}

@@ -47,6 +47,11 @@ func TestHistoryKeepsBatchesInOrder(t *testing.T) {
 			}
 		})
 		require.Len(t, <-read, 2)
+		for _, from := range []register.Instance{7, 299} {
+			h.ReadSome(from, 2, 1000, func(batches []register.Value, _ error) { read <- batches })
+			want := []string{fmt.Sprint("batch ", from), fmt.Sprint("batch ", from+1)}
+			require.Equal(t, want, texts(<-read))
+		}
 		require.NoError(t, forceHistory(h))
 		require.NoError(t, s.Close())
 		s = openTest(t, fs)
