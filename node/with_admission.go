@@ -96,8 +96,8 @@ func (a *admission) admitStranger(p process.ID, i link.Introduction) error {
 	case slices.Contains(latest.Retired, p):
 		return &removedError{p}
 	case i.Epoch <= latest.Epoch || p > MaxID || checkAddress("", i.Address) != nil:
-		return fmt.Errorf("%v is not among the peers of %v: check the list of processes, or add it by "+
-			"\"paxon members add %d=HOST:PORT\"", p, n.id, p)
+		return fmt.Errorf("%v is not among the peers of %v: a new process waits until \"paxon members "+
+			"add\" or \"replace\" names it; if it is not new, check the list of processes", p, n.id)
 	}
 	ctx, cancel := context.WithTimeout(n.stopped, startTime)
 	defer cancel()
