@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -14,7 +15,7 @@ import (
 )
 
 // packaged is where the files of a Debian package come from, in the release.
-func packaged() map[string]string {
+func packaged(release tree) map[string]string {
 	files := map[string]string{
 		"DEBIAN/postinst":                         "deploy/debian/postinst",
 		"DEBIAN/prerm":                            "deploy/debian/prerm",
@@ -25,11 +26,14 @@ func packaged() map[string]string {
 		"usr/lib/systemd/system/paxon-kv.service": "deploy/systemd/paxon-kv.service",
 		"usr/share/lintian/overrides/paxon":       "deploy/debian/lintian-overrides",
 	}
-	for _, page := range []string{
-		"api", "backup", "configuration", "deploy", "grades", "members", "monitoring", "operations",
-		"security", "store", "upgrade",
-	} {
-		files["usr/share/doc/paxon/"+page+".md"] = "docs/" + page + ".md"
+	// The units cite two pages, which must exist. All other pages come too, because they link to each other.
+	for _, page := range []string{"configuration.md", "operations.md"} {
+		files["usr/share/doc/paxon/"+page] = "docs/" + page
+	}
+	for name := range release {
+		if dir, page := path.Split(name); dir == "docs/" && path.Ext(page) == ".md" {
+			files["usr/share/doc/paxon/"+page] = name
+		}
 	}
 	for _, name := range []string{"alerts.yaml", "dashboard.json", "prometheus.yaml"} {
 		files["usr/share/paxon/monitoring/"+name] = "deploy/monitoring/" + name
@@ -68,7 +72,7 @@ func (r *release) makePackages(ctx context.Context) error {
 // content is the files of an architecture's package.
 func (r *release) content(architecture string) (tree, error) {
 	content := tree{}
-	for name, from := range packaged() {
+	for name, from := range packaged(r.files) {
 		f, ok := r.files[from]
 		if !ok {
 			return nil, fmt.Errorf("the commit has no %s, which belongs into the package", from)
@@ -125,10 +129,10 @@ func (r *release) changes() string {
 
 // date gives everything below a directory a date.
 func date(dir string, to time.Time) error {
-	return filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {
+	return filepath.WalkDir(dir, func(name string, _ fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
-		return os.Chtimes(path, to, to)
+		return os.Chtimes(name, to, to)
 	})
 }
