@@ -56,11 +56,11 @@ parts:
   - story: following-requests
     minutes: 7
     notes: >
-      A season swaps one box, and keeps the others. Fall swaps consensus, and gives Multi-Paxos.
+      A season replaces or wraps some boxes, and keeps the others. Fall changes consensus, and gives Multi-Paxos.
       A copy adds a permission to its first ackWRITE in an instance, if the next instance is untouched.
   - story: three-seasons
     minutes: 9
     notes: >
-      Winter and Summer swap the register, and Spring swaps the election. Keep three minutes for the summary.
+      Winter and Summer chiefly change the register, and Spring the election. Keep three minutes for the summary.
       Quorums that meet give safety, fsync carries it over crashes, and a leader gives progress.
       The tasks of the handout are the homework.

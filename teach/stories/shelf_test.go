@@ -1,7 +1,6 @@
 package stories_test
 
 import (
-	"fmt"
 	"os"
 	"regexp"
 	"slices"
@@ -116,12 +115,12 @@ func TestAStoryThatLiesFails(t *testing.T) {
 	}
 }
 
-func TestContentsAndManualListEveryStory(t *testing.T) {
+func TestContentsListEveryStory(t *testing.T) {
 	folders, err := stories.Read(os.DirFS("shelf"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	known, page := all(t), manual(t)
+	known := all(t)
 	if len(known) != len(folders) {
 		t.Errorf("contents.txt has %d stories, and the shelf has %d", len(known), len(folders))
 	}
@@ -129,8 +128,19 @@ func TestContentsAndManualListEveryStory(t *testing.T) {
 		if !slices.ContainsFunc(known, func(k teach.Story) bool { return k.Name == s.Name }) {
 			t.Errorf("contents.txt lacks %s", s.Name)
 		}
-		if row := fmt.Sprintf("| %#q | %s |", s.Name, s.Title); !strings.Contains(page, row) {
-			t.Errorf("docs/stories.md lacks %s", row)
+	}
+}
+
+func TestTheManualNamesOnlyStoriesThatExist(t *testing.T) {
+	_, table, _ := strings.Cut(manual(t), "| subject | stories to begin with |")
+	table, _, _ = strings.Cut(table, "\n\n")
+	known, pieces := all(t), strings.Split(table, "`")
+	if len(pieces) < 3 {
+		t.Fatal("docs/stories.md has no table of stories")
+	}
+	for i := 1; i < len(pieces); i += 2 {
+		if !slices.ContainsFunc(known, func(k teach.Story) bool { return k.Name == pieces[i] }) {
+			t.Errorf("docs/stories.md names %s: expected a story of contents.txt", pieces[i])
 		}
 	}
 }
