@@ -137,11 +137,17 @@ func claimsOfIsolation(rows []Row) []expected.Verdict {
 	}}
 	for _, l := range allLed() {
 		waits := medians(rows, l.name())
-		all = append(all, expected.Verdict{
+		usual, longest := waits[0], waits[len(waits)-1]
+		v := expected.Verdict{
 			Claim:    l.name() + ": clients wait for a new leader",
 			Expected: "10 times as long as without an isolated process, or longer",
-			Came:     fmt.Sprintf("%v ms", waits), OK: waits[len(waits)-1] >= 10*waits[0],
-		})
+			Came:     fmt.Sprintf("%v ms", waits), OK: longest >= 10*usual,
+		}
+		if l.failsOver() {
+			v.Expected = "longer than without an isolated process, and less than a fifth of the time-out"
+			v.OK = usual < longest && longest < milliseconds(l.options.Omega.Timeout)/5
+		}
+		all = append(all, v)
 	}
 	return all
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"paxon/caspaxos"
+	"paxon/omega"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -27,28 +28,40 @@ func quicker() Timing {
 	return Timing{Heartbeat: 50 * time.Millisecond, Election: 300 * time.Millisecond}
 }
 
+// byTimeout replaces a leader by its time-out alone, as the systems in the paper do.
+func byTimeout() seasons.Options {
+	o := seasons.DefaultOptions()
+	o.Omega.Failover = omega.ByTimeout
+	return o
+}
+
 // likeEtcd has the time-out of etcd in the place of Paxon's.
 func likeEtcd() seasons.Options {
-	o := seasons.DefaultOptions()
+	o := byTimeout()
 	o.Omega.Timeout = etcdTimes().Election
 	return o
 }
 
-// led is a composition with a time-out.
+// led is a composition with a leader.
 type led struct {
 	variant string
 	options seasons.Options
 }
 
+func (l led) failsOver() bool { return l.options.Omega.Failover != omega.ByTimeout }
+
 func (l led) name() string {
+	if l.failsOver() {
+		return broadcastName(l.variant) + ", defaults"
+	}
 	return fmt.Sprintf("%s, time-out %v", broadcastName(l.variant), l.options.Omega.Timeout)
 }
 
 // allLed are the compositions that stand beside CASPaxos.
 func allLed() []led {
-	var all []led
+	all := []led{{catalog.Default, seasons.DefaultOptions()}}
 	for _, v := range variants() {
-		all = append(all, led{v, seasons.DefaultOptions()})
+		all = append(all, led{v, byTimeout()})
 	}
 	return append(all, led{catalog.Default, likeEtcd()})
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // No client waits for CASPaxos longer than a round of its loop takes, whoever is isolated. Those of
-// a broadcast wait for the time-out if it is the leader.
+// a broadcast wait for the next leader if it is the leader.
 func TestSimulatedIsolation(t *testing.T) {
 	simulated, err := SimulateIsolation()
 	require.NoError(t, err)
@@ -21,6 +21,7 @@ func TestSimulatedIsolation(t *testing.T) {
 	require.Equal(t, map[string]string{
 		"CASPaxos":                              "[2 2 2]",
 		"broadcast fall+spring, time-out 300ms": "[4 4 327.5 (306.5 to 347.5)]",
+		"broadcast fall+spring, defaults":       "[4 4 23 (21 to 24)]",
 		"broadcast paxos, time-out 300ms":       "[6 6 278.5 (258.5 to 299)]",
 		"broadcast fall+spring, time-out 1s":    "[4 4 1028 (1006 to 1048)]",
 	}, text)

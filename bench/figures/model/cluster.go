@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"paxon/bench"
+	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
@@ -97,6 +98,7 @@ func (c *cluster) elect() error {
 
 func (s Setting) options() seasons.Options {
 	o := seasons.DefaultOptions()
+	o.Omega.Failover = omega.ByTimeout // The paper has no probes, and here each message takes time.
 	o.Omega.Interval, o.Omega.Timeout, o.Omega.MaxTimeout = heartbeat, patience, 2*patience
 	o.Retransmit.Interval, o.Retransmit.MaxInterval = patience, 2*patience
 	o.Retransmit.AckDelay = heartbeat
