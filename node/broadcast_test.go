@@ -177,7 +177,7 @@ func TestNothingRunsAfterClose(t *testing.T) {
 }
 
 func TestStatus(t *testing.T) {
-	c := newCluster(t, 3, "paxos", nil)
+	c := newCluster(t, 3, "paxos", func(c *Config) { c.Timeouts.Failover = "hints" }) // The leader stays.
 	c.open()
 	c.broadcast(2, "a", "b")
 	c.requireSame(2)

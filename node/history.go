@@ -45,13 +45,15 @@ func (h *history) Force(done func()) {
 // maxRead is the most batches of one Read. Each costs time to read, encode and deliver, however short it is.
 // Thousands in one UPDATE would hold up the event loops at both ends, and with them all broadcasts. The
 // bound also keeps millions of no-ops from a peer with link.Config.Wary, which would reject them.
-const maxRead = 1 << 8
+//
+// The bound grows with Limits.Update. A distant process must get more in a round trip than is decided in one.
+func maxRead(maxBytes int) int { return min(max(maxBytes>>12, 1<<8), 1<<16) }
 
 // Read implements tob.History.
 func (h *history) Read(
 	from register.Instance, maxBytes int, done func(batches []register.Value),
 ) {
-	h.History.ReadSome(from, maxRead, maxBytes, func(batches []register.Value, err error) {
+	h.History.ReadSome(from, maxRead(maxBytes), maxBytes, func(batches []register.Value, err error) {
 		if err != nil {
 			h.fail(err)
 			return

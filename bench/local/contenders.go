@@ -13,6 +13,7 @@ import (
 	"paxon/node"
 	"paxon/node/rows"
 	"paxon/node/stream"
+	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
@@ -53,7 +54,7 @@ type contender interface {
 	broadcast(ctx context.Context, payloads [][]byte) error
 }
 
-// timeout is long, so that it replaces no leader on a busy machine. Failover still may.
+// timeout is long, and no leader is deposed, so that a leader on a busy machine keeps its place.
 const timeout = time.Second
 
 // opening is what all processes of a measurement open.
@@ -65,7 +66,7 @@ type opening struct {
 // node is the configuration of a node, without its directory and its callbacks.
 func (o opening) node(self process.ID, addresses []string) node.Config {
 	options := seasons.DefaultOptions()
-	options.Omega.Timeout = timeout
+	options.Omega.Timeout, options.Omega.Failover = timeout, omega.ByHints
 	c := node.Config{
 		Cluster: name, Process: self, Variant: o.Contender.Variant, Peers: map[process.ID]string{},
 		Options: &options, Log: logrus.ErrorLevel.String(), RetainBytes: 32 << 20,

@@ -91,9 +91,6 @@ func (o opening) drive(ctx context.Context, d bench.Driven) (r Result, err error
 	for member := range processes {
 		call(member, "all deliveries", request{Settle: sent}, new(any))
 	}
-	if err == nil && !o.Contender.Bare { // Failover may have replaced the leader under the load.
-		leader, err = d.Leader(ctx)
-	}
 	next := 0
 	if leader == 0 {
 		next = 1

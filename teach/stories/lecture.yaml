@@ -56,7 +56,7 @@ parts:
   - story: following-requests
     minutes: 7
     notes: >
-      A season replaces or wraps some boxes, and keeps the others. Fall changes consensus, and gives Multi-Paxos.
+      A season replaces or wraps some boxes, and keeps the others. Fall changes consensus, so that a stable leader needs one round trip, as in Multi-Paxos.
       A copy adds a permission to its first ackWRITE in an instance, if the next instance is untouched.
   - story: three-seasons
     minutes: 9
