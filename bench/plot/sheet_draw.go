@@ -3,6 +3,7 @@ package plot
 import (
 	"errors"
 	"image/color"
+	"math"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/text"
@@ -117,13 +118,31 @@ func (l sheetLayout) drawPanel(c draw.Canvas, row Row, column int) {
 	thin := draw.LineStyle{Color: grey(60), Width: 0.5}
 	c.StrokeLine2(thin, c.Min.X, c.Min.Y, c.Max.X, c.Min.Y)
 	c.StrokeLine2(draw.LineStyle{Color: grey(0), Width: 0.7}, x(0), c.Min.Y, x(0), y(l.Top))
-	for _, tick := range (plot.DefaultTicks{}).Ticks(0, row.To) {
-		if at := x(tick.Value); !tick.IsMinor() {
-			c.StrokeLine2(thin, at, c.Min.Y, at, c.Min.Y-2)
-			c.FillText(centred(7.5, grey(90)), vg.Point{X: at, Y: c.Min.Y - 2}, number(tick.Value))
-		}
+	for _, tick := range roundTicks(row.To) {
+		c.StrokeLine2(thin, x(tick), c.Min.Y, x(tick), c.Min.Y-2)
+		c.FillText(centred(7.5, grey(90)), vg.Point{X: x(tick), Y: c.Min.Y - 2}, number(tick))
 	}
 	thin.Dashes = []vg.Length{1, 2}
 	c.StrokeLine2(thin, c.Min.X, y(l.Level), c.Max.X, y(l.Level))
 	c.FillText(letters(9.5, grey(0), plot.DefaultTextHandler), vg.Point{X: x(0), Y: c.Max.Y}, p.Note)
+}
+
+// roundTicks returns at most four round numbers from 0 on. They keep clear of the end, where the next panel
+// is near.
+func roundTicks(end float64) (ticks []float64) {
+	if end <= 0 {
+		return nil
+	}
+	end *= 0.95
+	step := math.Pow(10, math.Floor(math.Log10(end))-1)
+	for _, factor := range []float64{5, 10, 20, 50} {
+		if end/(step*factor) < 4 {
+			step *= factor
+			break
+		}
+	}
+	for i := 0.; i*step <= end; i++ {
+		ticks = append(ticks, i*step)
+	}
+	return ticks
 }

@@ -23,3 +23,9 @@ func TestSheetCheck(t *testing.T) {
 		require.ErrorContains(t, Style{}.SaveSheet(t.TempDir(), "sheet", s), want)
 	}
 }
+
+func TestRoundTicks(t *testing.T) {
+	require.Equal(t, []float64{0, 1, 2}, roundTicks(3))
+	require.InDeltaSlice(t, []float64{0, 0.2, 0.4}, roundTicks(0.5), 1e-9)
+	require.InDeltaSlice(t, []float64{0, 0.5}, roundTicks(1.01), 1e-9)
+}
