@@ -142,7 +142,9 @@ func (e *editing) reuse(p process.ID) {
 
 // kill takes a process down for good, if the assumptions allow it. It reports whether it has.
 func (e *editing) kill(p process.ID) bool {
-	if slices.Contains(e.protected, p) {
+	// With shared disks one heir is enough for a protected process to leave, and any member may be that heir.
+	hasLeft := func(q process.ID) bool { return e.left[q] }
+	if slices.Contains(e.protected, p) || e.world.Disks != nil && slices.ContainsFunc(e.protected, hasLeft) {
 		return false
 	}
 	if e.gone[p] || e.left[p] || !e.tolerated(e.possible(), e.outage().with(p, true)) ||

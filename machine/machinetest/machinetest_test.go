@@ -60,6 +60,15 @@ func TestASurveyOfTheDisksOutlivesAnImage(t *testing.T) {
 	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 1023, nil).Violation)
 }
 
+// In this run, p2 loses its state and its donor leaves while p2 is down. The last state must then stay.
+func TestTheHeirOfADonorStays(t *testing.T) {
+	v, err := catalog.ByName("summer")
+	require.NoError(t, err)
+	c := sim.DefaultConfig(v, 3)
+	c.Edits, c.Failover = sim.DefaultEdits, sim.AllSeeds
+	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 5018, nil).Violation)
+}
+
 // In these runs, a process truncates instances that all others lack, and stays down.
 func TestTheDisksKeepWhatNoMajorityHas(t *testing.T) {
 	v, err := catalog.ByName("summer")
