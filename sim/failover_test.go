@@ -1,6 +1,7 @@
 package sim_test
 
 import (
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -32,7 +33,9 @@ func upset() sim.Schedule {
 
 func TestScheduleWithFailover(t *testing.T) {
 	file := written(t, upset())
-	require.Contains(t, file, `"version": 4`)
+	fixture, err := os.ReadFile("testdata/formats/4.json")
+	require.NoError(t, err)
+	require.Equal(t, string(fixture), file)
 	s, err := sim.ReadSchedule(strings.NewReader(file))
 	require.NoError(t, err)
 	require.Equal(t, upset(), s)
