@@ -34,27 +34,35 @@ type calm struct {
 
 // settled reports whether a run may end. It is asked before each event once the faults have healed.
 func (m *Monitor) settled() bool {
-	w, c := m.world, &m.calm
-	if !w.failsOver {
-		return w.steps%8 == 0 && m.led() && m.Finished()
+	if !m.world.failsOver {
+		return m.world.steps%8 == 0 && m.led() && m.Finished()
 	}
-	if leader := m.leader(); leader != c.leader && !m.seen.relaxed.leader {
-		c.leader, c.changed, c.changes = leader, w.now, c.changes+1
-	}
-	return w.now-max(c.changed, c.early, m.config.Duration) >= stretch && m.led() && m.Finished()
+	m.watchLeader()
+	return m.calmed() && m.led() && m.Finished()
 }
 
-// demandCalm fails if a run with failover has not calmed down, although there was time enough.
-func (m *Monitor) demandCalm() {
+// watchLeader notes a change of the common leader. It follows each event once the faults have healed.
+func (m *Monitor) watchLeader() {
+	if leader, c := m.leader(), &m.calm; leader != c.leader && !m.seen.relaxed.leader {
+		c.leader, c.changed, c.changes = leader, m.world.now, c.changes+1
+	}
+}
+
+// calmed reports whether a stretch has passed without faults, a change of leader or an early heartbeat.
+func (m *Monitor) calmed() bool {
+	return m.world.now-max(m.calm.changed, m.calm.early, m.config.Duration) >= stretch
+}
+
+// demandCalm fails if the last stretch of a run with failover had unrest.
+func (m *Monitor) demandCalm(fail failure) {
 	w, c := m.world, &m.calm
 	switch {
-	case !w.failsOver || w.now < m.config.Duration+m.config.Bound:
+	case !w.failsOver:
 	case w.now-c.changed < stretch && c.changes > 1:
-		m.fail(EventualLeadership, "the common leader has changed %d times since the faults have healed, "+
+		fail(EventualLeadership, "the common leader has changed %d times since the faults have healed, "+
 			"and has not stayed for the last %v", c.changes, stretch)
 	case w.now-c.early < stretch && c.sender != 0:
-		m.fail(Quiet, "%v still sends early heartbeats, %v after the faults have healed",
-			c.sender, m.config.Bound)
+		fail(Quiet, "%v has sent an early heartbeat in the last %v", c.sender, stretch)
 	}
 }
 

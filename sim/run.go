@@ -200,7 +200,9 @@ func (r *runner) phases() {
 	r.monitor.views.finish()
 	r.monitor.Demand()
 	r.monitor.demandLeader(r.monitor.fail)
-	r.monitor.demandCalm()
+	if r.world.now >= c.Duration+c.Bound {
+		r.monitor.demandCalm(r.monitor.fail)
+	}
 }
 
 // loop runs events until done says so or a property is violated.

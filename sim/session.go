@@ -284,6 +284,9 @@ func (s *Session) event(do func()) {
 	s.agenda.event++
 	s.agenda.current = Coming{}
 	s.guarded(do)
+	if s.world.failsOver && s.Healed() && !s.verdict.stopped {
+		s.player.monitor.watchLeader()
+	}
 }
 
 // guarded runs code of the parts, and notes the properties that fall.

@@ -203,6 +203,9 @@ func (r whole) Properties() (always, eventually []string) {
 	always = slices.Insert(below, 1, TotalOrder, Validity, ClientOrder)
 	eventually = slices.Insert(eventually, 0, Termination, Agreement)
 	always, eventually = r.player.plan.trust.properties(always, eventually)
+	if r.player.world.failsOver {
+		always, eventually = append(always, FewHeartbeats), append(eventually, Quiet)
+	}
 	if r.player.edits != nil {
 		return append(always, OneSet, Steps, Free), append(eventually, InTheEnd)
 	}
@@ -217,5 +220,6 @@ func (r whole) Owed() (owed []Violation) {
 	}
 	r.player.monitor.demand(note)
 	r.player.monitor.demandLeader(note)
+	r.player.monitor.demandCalm(note)
 	return owed
 }

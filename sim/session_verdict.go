@@ -143,8 +143,12 @@ func (s *Session) Properties() []Property {
 	return all
 }
 
-// Settled says whether the faults have healed, and no property waits any more.
-func (s *Session) Settled() bool { return s.Healed() && len(s.unpaid()) == 0 }
+// Settled says whether the faults have healed, and no property waits any more. With failover the
+// leader must also have stayed for a while, as in Run.
+func (s *Session) Settled() bool {
+	calm := !s.world.failsOver || s.verdict.stopped || s.world.now >= s.deadline || s.player.monitor.calmed()
+	return s.Healed() && calm && len(s.unpaid()) == 0
+}
 
 // unpaid lists what is owed for properties that have not fallen.
 func (s *Session) unpaid() []Violation {

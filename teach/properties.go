@@ -54,6 +54,8 @@ func Promise(property string) (short, sentence string) {
 			sim.EventualLeadership, "one leader",
 			"In the end, all processes elect the same process that is up.",
 		},
+		{sim.FewHeartbeats, "few heartbeats", "Only a bounded number of heartbeats leave in one interval."},
+		{sim.Quiet, "quiet", "In the end, the processes send only their regular heartbeats."},
 		{sim.Progress, "progress", "In the end, every operation of a process that is up returns."},
 		{sim.NoPanic, "no panic", "No order of messages and crashes makes a part panic."},
 		{sim.NoLoop, "no endless loop", "The parts come to rest between two timers."},
