@@ -135,6 +135,7 @@ linters:
             - paxon/process$
             - paxon/retransmit$
             - paxon/omega$
+            - paxon/omega/failover$
             - paxon/leader$
             - paxon/register$
             - paxon/consensus$
@@ -154,6 +155,7 @@ linters:
             - paxon/process$
             - paxon/retransmit$
             - paxon/omega$
+            - paxon/omega/failover$
             - paxon/leader$
             - paxon/register$
             - paxon/consensus$
@@ -241,6 +243,7 @@ linters:
             - "!${config-path}/machine/*.go"
             - "!${config-path}/machine/image/*.go"
             - "!${config-path}/examples/pebbled/*.go"
+            - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.
             - "!${config-path}/internal/grid/*.go" # Only commands and benchmarks print tables.
             - "!${config-path}/internal/launch/*.go" # Writes configurations, for commands.
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.

@@ -116,7 +116,7 @@ func (s Setting) Load() string {
 func (s Setting) String() string {
 	if fault := s.Fault; fault != "" {
 		s.Fault = ""
-		return fmt.Sprintf("fault=%s %s", fault, s)
+		return fmt.Sprintf("fault=%s %s", fault, s.String())
 	}
 	if s.System != "" {
 		return fmt.Sprintf("system=%s fsync=%s size=%d %s", s.System, onOff(s.Fsync), s.Size, s.Load())

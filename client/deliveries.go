@@ -119,7 +119,8 @@ func (d *deliveryReader) nextBatch() ([]Delivery, error) {
 	if err != nil {
 		return nil, err
 	}
-	batch := append(d.batch[:0], m)
+	batch := d.batch[:0]
+	batch = append(batch, m)
 	arrived, read := d.r.arrived(), 0
 	for {
 		batch = append(batch, Delivery{})

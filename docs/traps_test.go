@@ -16,7 +16,7 @@ import (
 
 var (
 	// A trap of the paper is a section. Any other is a row, with its broken parts in the last cell.
-	trapSection = regexp.MustCompile(`(?ms)^### (\d+)\. .*?^\*Shown by\*(.*?)\n\n`)
+	trapSection = regexp.MustCompile(`(?ms)^### (\d+)\. .*?\n\*Shown by\*(.*?)\n\n`)
 	trapRow     = regexp.MustCompile(`(?m)^\| ([A-Z]\d+) \|.*\|([^|\n]*)\|$`)
 	brokenPart  = regexp.MustCompile("`([a-z]+/[^`]+)`")
 

@@ -42,10 +42,10 @@ func settled(t *testing.T, config nodetest.Config) *nodetest.Cluster {
 	return c
 }
 
-// gap returns how long a broadcast at p3 takes after a fault.
-func gap(c *nodetest.Cluster, fault func(some ...process.ID), of process.ID) time.Duration {
+// gap returns how long a broadcast at p3 takes after a fault of p1.
+func gap(c *nodetest.Cluster, fault func(some ...process.ID)) time.Duration {
 	begun := time.Now()
-	fault(of)
+	fault(1)
 	c.Broadcast(3, nil)
 	return time.Since(begun)
 }
@@ -76,7 +76,7 @@ func TestNoBroadcastWaitsForATimeout(t *testing.T) {
 		t.Run(x.variant+" "+x.cause.String(), func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				c := settled(t, nodetest.Config{Variant: x.variant, Processes: x.processes})
-				require.LessOrEqual(t, gap(c, func(p ...process.ID) { x.fault(c, p...) }, 1), x.most)
+				require.LessOrEqual(t, gap(c, func(p ...process.ID) { x.fault(c, p...) }), x.most)
 				s, err := c.Node(3).Status(t.Context())
 				require.NoError(t, err)
 				s.LastChange.At = time.Time{}
@@ -94,7 +94,7 @@ func TestWithoutFailoverTheLogNamesTheTimeout(t *testing.T) {
 		c := settled(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) {
 			c.Timeouts.Failover, c.Logger = "timeout", logger
 		}})
-		require.Greater(t, gap(c, c.Stop, 1), 200*time.Millisecond)
+		require.Greater(t, gap(c, c.Stop), 200*time.Millisecond)
 		var causes []any
 		for _, e := range log.AllEntries() {
 			if e.Message == "leader changed" && e.Data["former"] == "p1" {
@@ -110,7 +110,7 @@ func TestTheClusterOfATestDeposesNoLeaderByDefault(t *testing.T) {
 		c := settled(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) {
 			c.Timeouts.Failover = ""
 		}})
-		require.Greater(t, gap(c, c.Isolate, 1), 200*time.Millisecond)
+		require.Greater(t, gap(c, c.Isolate), 200*time.Millisecond)
 		require.Zero(t, c.Node(3).LeadersReplaced(omega.Silent))
 		c.Heal()
 	})
@@ -139,7 +139,7 @@ func TestAnEditMovesTheLeadershipBackToADeposedProcess(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := settled(t, nodetest.Config{})
 		mustEdit(t, c.Node(3), node.Edit{Leader: 1})
-		require.Less(t, gap(c, c.Isolate, 1), 50*time.Millisecond)
+		require.Less(t, gap(c, c.Isolate), 50*time.Millisecond)
 		c.Heal()
 		require.NoError(t, wait.For(t.Context(), time.Second))
 		require.EqualValues(t, 2, c.AwaitLeader())
@@ -162,7 +162,7 @@ func TestAnEditOutlastsTheDepositionOfItsLeader(t *testing.T) {
 				ended <- err
 			}()
 			require.NoError(t, wait.For(t.Context(), after))
-			gap(c, c.Isolate, 1)
+			gap(c, c.Isolate)
 			require.NoError(t, wait.For(t.Context(), 2*time.Second))
 			absent, err := c.Node(3).Configuration(t.Context())
 			require.NoError(t, err)
@@ -195,7 +195,7 @@ func TestALeaseIsReleasedBeforeItsHolderStops(t *testing.T) {
 		for _, p := range []process.ID{3, 4, 5} {
 			c.Delay(p, 1, 3*time.Millisecond)
 		}
-		require.Less(t, gap(c, c.Stop, 1), 20*time.Millisecond)
+		require.Less(t, gap(c, c.Stop), 20*time.Millisecond)
 	})
 }
 

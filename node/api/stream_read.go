@@ -32,7 +32,7 @@ func (s *stream) read(ctx context.Context, body io.Reader) {
 // readSome waits for a message, and submits it together with those that have arrived behind it, at most room
 // in all. At the end of the body the error is io.EOF.
 func (s *stream) readSome(ctx context.Context, d *msgpack.Decoder, in *bufio.Reader, room int) error {
-	if _, err := in.Peek(1); err == io.EOF { //nolint:errorlint // As in finish.
+	if _, err := in.Peek(1); err == io.EOF {
 		return err
 	} else if err != nil {
 		return errNoArray(err)

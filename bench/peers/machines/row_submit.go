@@ -34,7 +34,7 @@ func measureSubmit(ctx context.Context, t trial, outstanding int) error {
 
 func submitTable(f figures) string {
 	table := head("Commands a second",
-		fmt.Sprintf("in flight | `%s` | `%s` | ratio | `%s` | ratio", counting, oneByOne, together))
+		fmt.Sprintf("in flight | %#q | %#q | ratio | %#q | ratio", counting, oneByOne, together))
 	for _, n := range inFlight() {
 		commands := f.of(counting, n, "rate")
 		singly, atOnce := f.of(oneByOne, n, "rate"), f.of(together, n, "rate")

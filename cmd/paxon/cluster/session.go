@@ -233,9 +233,9 @@ func (s *session) take(ctx context.Context, empty []line) []line {
 		case s.leaving && s.sent == 0, s.finished && s.sent == len(s.queue):
 			return nil
 		case !s.leaving && s.sent < len(s.queue):
-			lines := append(empty, s.queue[s.sent:]...)
+			unsent := s.queue[s.sent:]
 			s.sent = len(s.queue)
-			return lines
+			return append(empty, unsent...)
 		}
 		s.changed.Wait()
 	}
