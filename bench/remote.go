@@ -37,8 +37,15 @@ type answer struct {
 	err error
 }
 
+// errNested stops a program that does not serve as a child. It would start copies of itself without end.
+var errNested = errors.New("a measurement in a process that a measurement has started: " +
+	"expected that main or TestMain calls bench.ServeChild if bench.IsChild returns true")
+
 // startRemote starts a child for some of the processes of a cluster on a machine.
 func startRemote(program []string, machine Machine, nodes []process.ID) (*remote, error) {
+	if IsChild() {
+		return nil, errNested
+	}
 	r := &remote{
 		nodes: nodes, machine: machine, dir: machine.Dir,
 		answers: make(chan answer), done: make(chan struct{}),
