@@ -56,13 +56,18 @@ func (c *client) move() bool {
 	return true
 }
 
-// leave ends the connection, so that the client moves.
-func (c *client) leave() {
+// leave ends the connection of a client that stays, and returns when the client is at another member.
+func (c *client) leave(ctx context.Context) error {
 	c.mu.Lock()
-	defer c.mu.Unlock()
+	left := memberOf(c.to)
 	if c.conn != nil {
 		_ = c.conn.Close()
 	}
+	c.mu.Unlock()
+	return Until(ctx, "another member", func() (bool, error) {
+		member, err := c.Leader()
+		return member != left, err
+	})
 }
 
 // watch ends the connection to a member that has fallen silent, once another member leads.

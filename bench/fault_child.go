@@ -73,10 +73,10 @@ func (c *child) client() (*client, *load, error) {
 // leave makes the client go to another member.
 func (c *child) leave() error {
 	found, _, err := c.client()
-	if err == nil {
-		found.leave()
+	if err != nil {
+		return err
 	}
-	return err
+	return found.leave(c.ctx)
 }
 
 // cut ends the window of the load. It waits for the first answer of the measurement, or with answered for
