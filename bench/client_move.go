@@ -72,16 +72,14 @@ func (c *client) leave(ctx context.Context) error {
 
 // watch ends the connection to a member that has fallen silent, once another member leads.
 func (c *client) watch(ctx context.Context, conn net.Conn, member int) {
-	for seen := c.heard.Load(); wait.For(ctx, c.patience) == nil; {
-		if now := c.heard.Load(); now != seen {
-			seen = now
-			continue
-		}
-		asking, cancel := context.WithTimeout(ctx, c.patience)
-		other, _ := c.seek(asking, member)
-		if cancel(); other != nil {
-			_, _ = other.Close(), conn.Close()
-			return
+	for seen := c.heard.Load(); wait.For(ctx, c.patience) == nil; seen = c.heard.Load() {
+		for c.heard.Load() == seen && ctx.Err() == nil { // A pause here would count as the system's gap.
+			asking, cancel := context.WithTimeout(ctx, c.patience)
+			other, _ := c.seek(asking, member)
+			if cancel(); other != nil {
+				_, _ = other.Close(), conn.Close()
+				return
+			}
 		}
 	}
 }
