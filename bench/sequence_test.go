@@ -109,6 +109,18 @@ func TestDigest(t *testing.T) {
 	}
 }
 
+// A member that is started again reads only messages, and the last empty instances reach only some members.
+func TestDigestIgnoresInstancesWithoutMessages(t *testing.T) {
+	want, err := sequenceOf(newSequence(1, 16), delivered{2, 1, 0}).whole(1)
+	require.NoError(t, err)
+	s := newSequence(1, 16)
+	s.At(1)
+	sequenceOf(s, delivered{2, 1, 0}).At(4)
+	got, err := s.whole(1)
+	require.NoError(t, err)
+	require.Equal(t, want, got)
+}
+
 func TestCompare(t *testing.T) {
 	a := settledReply{Process: 1, Count: 5, Digest: "abc"}
 	require.NoError(t, compare([]settledReply{a, {Process: 2, Count: 5, Digest: "abc"}}))
