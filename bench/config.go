@@ -59,8 +59,9 @@ type Config struct {
 	Messages int64
 	// Timeline is the width of the slices of Repetition.Timeline, 0 for none.
 	Timeline time.Duration
-	// Suspicion is how long a leader may be silent before it is suspected, in all systems. 0 is for a second,
-	// and for ten of the longest round trips if that is more. With a Fault, 0 is for each system's default.
+	// Suspicion is the heartbeat time-out of all systems. Paxon's failover does not wait for it. 0 is for a
+	// second, and for ten of the longest round trips if that is more. With a Fault, 0 is for each system's
+	// default.
 	Suspicion time.Duration
 	// Catalog has the variants; nil means those of Paxon. If Program has seasons of its own, it must have
 	// the same catalog, and call ServeChildIn with it.

@@ -27,7 +27,7 @@ func addStudyFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 		"also show throughput and latency in slices of this `TIME` "+
 			"(default 100ms with --kill, 10ms with faults)")
 	f.DurationVar(&o.Bench.Suspicion, "suspicion", 0,
-		"how long a leader may be silent before it is suspected, in all systems "+
+		"the heartbeat time-out of all systems; Paxon's failover does not wait for it "+
 			"(default 1s, and ten of the longest round trips with --rtt; with faults each system's own)")
 	f.BoolVar(&o.Bench.Client, "client", false, "run the load in a process of its own, "+
 		"as a client over TCP, instead of in the processes that broadcast")
