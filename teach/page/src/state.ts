@@ -68,7 +68,8 @@ export function load() {
   variants.value = loaded.variants ?? [];
   if (words.value !== "paper") send({ op: "words", text: words.value });
   notice.value = loaded.notice ?? "";
-  addEventListener("hashchange", () => commit({ op: "visit", text: location.hash }));
+  // The timer of send may have replaced the address by the time that the event comes.
+  addEventListener("hashchange", (e) => commit({ op: "visit", text: new URL(e.newURL).hash }));
 }
 
 /** The story after the present one, in the lecture or in the list. */
