@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"sync/atomic"
+	"time"
 )
 
 // Survivor is a Member that can be measured under a Fault. With Setup.Faults it has three more duties. It
@@ -53,10 +54,16 @@ func (c *child) resign() error {
 	if g := c.members[0].gate; g != nil {
 		g.close()
 	}
-	ctx, cancel := context.WithTimeout(c.ctx, stallTime)
+	ctx, cancel := context.WithTimeout(c.ctx, handoverTime)
 	defer cancel()
-	return s.Resign(ctx)
+	if err := s.Resign(ctx); ctx.Err() == nil {
+		return err
+	}
+	return nil // A transfer of Raft may fail. The server stops all the same, and the gap shows it.
 }
+
+// handoverTime is how long a server waits for its successor.
+const handoverTime = 5 * time.Second
 
 var errNoClient = errors.New("a request for the client: expected one client in this process, with its load")
 

@@ -82,6 +82,7 @@ func FuzzParseRequest(f *testing.F) {
 func FuzzReply(f *testing.F) {
 	f.Add([]byte(`{"used":{"cpu":5},"loads":[{"at":1,"given":9,"counted":3,"elapsed":7,` +
 		`"latency":[[1000,3]]}],"settled":[{"process":1,"count":9,"digest":"1"}]}`))
+	f.Add([]byte(`{"used":{},"settled":[{"process":1,"count":9,"digest":"1"}]}`)) // It has no load.
 	f.Fuzz(func(_ *testing.T, line []byte) {
 		r, err := parseReply(line)
 		if err != nil || len(r.Settled) == 0 {

@@ -221,8 +221,8 @@ func (m measurement) account(r *Repetition, s Setting) {
 // timeline adds up the slices of all loads.
 func (m measurement) timeline(width time.Duration) ([]Instant, error) {
 	var all []Instant
-	if counts := m.loads[0].Counts; len(counts) > 0 { // A setting with a fault has one load.
-		for i, n := range counts {
+	if len(m.loads) == 1 && len(m.loads[0].Counts) > 0 { // A setting with a fault has one load.
+		for i, n := range m.loads[0].Counts {
 			seconds := width.Seconds()
 			all = append(all, Instant{From: float64(i) * seconds, PerSecond: float64(n) / seconds})
 		}
