@@ -5,9 +5,11 @@ import (
 	"io"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/wait"
 	"paxon/node"
 	"paxon/node/backup"
 	"paxon/node/nodetest"
@@ -95,6 +97,8 @@ func TestASurvivorHasEveryAcknowledgedMessage(t *testing.T) {
 func TestASurvivorGoesOnBehindSkippedInstances(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := nodetest.New(t, nodetest.Config{Variant: "mencius"})
+		// A first leader revokes the instances of a process that it has not heard yet.
+		require.NoError(t, wait.For(t.Context(), time.Second))
 		c.Broadcast(1, []byte("a"))
 		c.Broadcast(1, []byte("b"))
 		at := c.Broadcast(1, []byte("c"))

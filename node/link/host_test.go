@@ -2,6 +2,7 @@ package link
 
 import (
 	"io"
+	"net"
 	"strings"
 	"testing"
 	"time"
@@ -65,6 +66,22 @@ func (h *host) Fire(e *logrus.Entry) error {
 	return err
 }
 
+// behind is TCP behind a relay, which points at the listener before the links dial. A passive peer answers a
+// greeting with a single attempt.
+type behind struct {
+	TCP
+	r    *relays
+	self process.ID
+}
+
+func (b behind) Listen(address string) (net.Listener, error) {
+	l, err := b.TCP.Listen(address)
+	if err == nil {
+		b.r.point(b.self, l.Addr().String())
+	}
+	return l, err
+}
+
 // start starts process self, which can be reached at the relay of that number.
 func start(t testing.TB, r *relays, self process.ID, change func(c *Config)) *host {
 	t.Helper()
@@ -81,7 +98,7 @@ func start(t testing.TB, r *relays, self process.ID, change func(c *Config)) *ho
 		Self: self, Incarnation: 1, Cluster: "red", Variant: "paxos", Codec: newCodec(t),
 		Listen: "127.0.0.1:0", Peers: r.addresses(),
 		BackoffStart: time.Millisecond, BackoffMax: 5 * time.Millisecond,
-		Log: log,
+		Log: log, Network: behind{r: r, self: self},
 		Receive: func(from process.ID, batch []retransmit.Packet) {
 			for _, p := range batch {
 				h.received <- received{from, p}

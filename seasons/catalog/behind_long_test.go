@@ -17,17 +17,33 @@ import (
 // p1, the first leader, is isolated while the others deliver some 1,500 instances. It leads again only
 // after it has caught up, so a broadcast waits for the change of leaders alone. There is one such change.
 // Where one process may lead alone there are three: p1 leads until it has heard how far the others are.
+// Followers that doubt depose p1, and then it does not lead again.
 func TestOM2NobodyWaitsForWhoIsBehind(t *testing.T) {
-	each(t, func(s *scene) {
+	check := func(s *scene, last process.ID) {
 		s.world.At(time.Second, func() { s.broadcast(8 * time.Second) })
 		s.cut(1, time.Second, 5*time.Second)
 		s.run(12 * time.Second)
 		s.finished()
 		s.t.Logf("a broadcast took %v at most", s.longest)
 		require.Less(s.t, s.longest, 300*time.Millisecond)
-		require.Equal(s.t, process.ID(1), s.leaders[len(s.leaders)-1])
+		require.Equal(s.t, last, s.leaders[len(s.leaders)-1])
 		require.LessOrEqual(s.t, len(s.leaders), 4, "leadership went to and fro: %v", s.leaders)
-	})
+	}
+	for _, v := range catalog.Variants() {
+		t.Run(v.Name, func(t *testing.T) {
+			undoubting, detector := v.Variant, v.Omega
+			undoubting.Omega = func(
+				h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
+			) omega.Part {
+				c.Failover = omega.ByHints
+				return detector(h, net, c, hooks)
+			}
+			check(newScene(t, undoubting), 1)
+			if !v.Disks {
+				check(newScene(t, v.Variant), 2)
+			}
+		})
+	}
 }
 
 // Each process is isolated in turn, the next one as soon as the one before is back and still behind. Two
