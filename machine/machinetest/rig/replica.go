@@ -103,6 +103,9 @@ func (r *Replica) start() {
 	if r.config.Durable {
 		m = durable{&r.machine}
 	}
+	if r.config.Machine != nil {
+		m = r.config.Machine(r, m)
+	}
 	a, err := state.Recover(state.Config{
 		Process: r.Self(), Incarnation: t.Incarnation, Limits: r.parts.Limits,
 		Order: t.Limits, Preordered: t.Preorder != nil, Askers: r.part.Askers(),

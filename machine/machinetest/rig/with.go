@@ -33,6 +33,9 @@ type Config struct {
 	Deviates func(p process.ID, n int) bool
 	// Lies returns the source of the lies of a replica, or nil for a correct one.
 	Lies func(h seasons.Host) *rand.Rand
+	// Machine returns the machine of an incarnation. It wraps the one that keeps the Ledger, and passes all
+	// calls on to it. So the judge holds for any machine.
+	Machine func(r *Replica, ledger state.Machine) state.Machine
 }
 
 // Change wraps capabilities, to break a replica on purpose. Its functions may be nil.
