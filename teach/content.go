@@ -4,11 +4,29 @@ package teach
 // `code`, *emphasis*, and empty lines between paragraphs.
 type Content struct {
 	Stories []Story  `json:"stories,omitempty"`
-	Lecture *Lecture `json:"lecture,omitempty"`
-	Labs    []Lab    `json:"labs,omitempty"`
-	Verdict *Verdict `json:"verdict,omitempty"` // The page opens on it.
+	Groups  []Group  `json:"groups,omitempty"`  // Of the stories, in the order of the map.
+	Lecture *Lecture `json:"lecture,omitempty"` // The main one.
+	// Lectures are all that the page can present, with the main one.
+	Lectures []Lecture `json:"lectures,omitempty"`
+	Papers   []Paper   `json:"papers,omitempty"`
+	Labs     []Lab     `json:"labs,omitempty"`
+	Verdict  *Verdict  `json:"verdict,omitempty"` // The page opens on it.
 	// Start is the fragment that the page opens if its URL has none, and if there is no verdict.
 	Start string `json:"start,omitempty"`
+}
+
+// Group is the stories on one subject.
+type Group struct {
+	Title  string `json:"title"` // As in Story.Group.
+	Text   string `json:"text"`
+	Region string `json:"region"` // Its part of the map, such as "A leader".
+}
+
+// Paper is a file beside the page, such as the slides.
+type Paper struct {
+	File  string `json:"file"`
+	Title string `json:"title"`
+	Text  string `json:"text"`
 }
 
 // Story leads through one or more runs.
@@ -17,6 +35,8 @@ type Story struct {
 	Title   string `json:"title"`
 	Summary string `json:"summary"`
 	Group   string `json:"group"` // Its heading in the list of stories.
+	// Minutes estimates how long a student needs for it, with the task.
+	Minutes int `json:"minutes,omitempty"`
 	// Start is the fragment of its first run. If it is empty, the first order must open one.
 	Start string `json:"start,omitempty"`
 	Steps []Step `json:"steps,omitempty"`
@@ -25,8 +45,9 @@ type Story struct {
 
 // Step is one thought of a story. Its text is shown with the run as its orders leave it.
 type Step struct {
-	Text  string `json:"text"`
-	Notes string `json:"notes,omitempty"` // For the teacher.
+	Heading string `json:"heading,omitempty"`
+	Text    string `json:"text"`
+	Notes   string `json:"notes,omitempty"` // For the teacher.
 	// Orders are those of Run.Order, and these:
 	//
 	//	open VARIANT LEVEL [PROCESSES [WINDOW]]   begins another run
@@ -54,10 +75,14 @@ type Task struct {
 	// Goals are conditions, as the order "expect" takes them. They must hold for the events after the step.
 	Goals    []string `json:"goals,omitempty"`
 	Solution []string `json:"solution,omitempty"` // Orders that reach them.
+	Aims     []string `json:"aims,omitempty"`     // Each goal in words.
+	Hints    []string `json:"hints,omitempty"`
+	How      string   `json:"how,omitempty"` // The solution in words.
 }
 
 // Lecture is stories in an order.
 type Lecture struct {
+	Name  string `json:"name,omitempty"` // For links: &lecture=NAME.
 	Title string `json:"title"`
 	Parts []Part `json:"parts"`
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"paxon/sim"
 	"paxon/sim/tell"
@@ -172,22 +171,6 @@ func (d *Desk) replace(r *Run, err error) error {
 	return err
 }
 
-func (d *Desk) visit(fragment string) error {
-	fragment = strings.TrimPrefix(fragment, "#")
-	if fragment == "" && d.content.Verdict != nil {
-		return d.judge(d.content.Verdict)
-	}
-	fragment = cmp.Or(fragment, d.content.Start, firstRun)
-	if !strings.HasPrefix(fragment, "story=") {
-		return d.replace(d.Library.linked(fragment))
-	}
-	name, step := "", 1
-	if err := fill([]slot{{"story=", &name}, {"step=", &step}}, strings.Split(fragment, "&")); err != nil {
-		return fmt.Errorf("the link has %w", err)
-	}
-	return d.tell(name, step-1)
-}
-
 // judge opens the runs of a verdict.
 func (d *Desk) judge(v *Verdict) error {
 	if err := d.visit(cmp.Or(v.Link, d.content.Start, firstRun)); err != nil {
@@ -240,17 +223,6 @@ func (d *Desk) solve() error {
 		d.show(r)
 	}
 	return err
-}
-
-func (d *Desk) link(ofRun bool) string {
-	switch scene := d.scene(); {
-	case ofRun:
-	case d.run == d.judged && d.run.At() == d.run.noted:
-		return ""
-	case scene != nil && d.run.At() == scene.To, d.run == d.attempt && d.story.atTask() && !d.tried():
-		return fmt.Sprintf("story=%s&step=%d", written(&d.story.Name), d.story.step+1)
-	}
-	return Fragment(d.run.Link())
 }
 
 // huntRuns is how many random runs one search does.

@@ -59,11 +59,13 @@ func (l Library) Open(s sim.Schedule) (*Run, error) {
 		return nil, err
 	case s.Edited():
 		return nil, errors.New("a run with edits: expected members that stay; paxon draw shows its trace")
-	case max(s.Processes, s.Disks) > MostProcesses:
-		return nil, fmt.Errorf("%d processes and %d disks: expected at most %d each; paxon draw shows more",
-			s.Processes, s.Disks, MostProcesses)
+	case s.Processes < 1 || s.Processes > MostProcesses:
+		return nil, fmt.Errorf("%d processes: expected at most %d, and at least 1; paxon draw shows more",
+			s.Processes, MostProcesses)
+	case s.Disks > MostProcesses:
+		return nil, fmt.Errorf("%d disks: expected at most %d; paxon draw shows more", s.Disks, MostProcesses)
 	case s.Valid() != nil:
-		return nil, s.Valid()
+		return nil, invalid(s)
 	case s.Check(u.Variant) != nil:
 		return nil, s.Check(u.Variant)
 	}
@@ -99,21 +101,6 @@ func (l Library) begin(variant string, level sim.Level, processes, window int) (
 		s.Limits.Window, s.Limits.Ahead = uint64(window), 2*uint64(window)
 	}
 	return l.Open(s)
-}
-
-// linked opens the run of a fragment. If that runs differently than the link says, it returns the run and an
-// error.
-func (l Library) linked(fragment string) (*Run, error) {
-	link, err := ParseLink(fragment)
-	if err != nil {
-		return nil, err
-	}
-	r, err := l.Follow(link)
-	if err == nil && link.Hash != "" && link.Hash != r.Hash() {
-		err = errors.New("this run differs from the one that was shared: the link comes from another " +
-			"version of the code, or was changed")
-	}
-	return r, err
 }
 
 // imported opens the run of a schedule's file, at its end.

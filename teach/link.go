@@ -1,6 +1,7 @@
 package teach
 
 import (
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -15,12 +16,20 @@ import (
 
 // Link is a run at one of its events, as the fragment of a URL has it. Defaults are left out:
 //
-//	run=paxos&level=consensus&events=9&do=call,r1,p1,mpropose,k1,vX;crash,t500us,r2,p1&at=9&seen=5c1f09aa
+//	run=paxos&seen=5c1f09aa&level=consensus&events=9&do=call,r1,p1,mpropose,k1,vX;crash,t500us,r2,p1&at=9
+//
+// The hash comes early, and "at" comes last. So a link that was cut short can be told from a whole one.
 type Link struct {
 	Schedule sim.Schedule
 	At       int
 	// Hash is Run.Hash at that event. Another version of the code may run differently. It may be empty.
 	Hash string
+	// Story and Step name the step that the run has begun from, counted from 1. A link to the step itself
+	// has no variant. Story is empty outside of a story.
+	Story string
+	Step  int
+	// Cut says that the end of the text was missing. Fragment ignores it.
+	Cut bool
 }
 
 // mostLinkBytes is how long a link may be. Browsers take no longer ones.
@@ -35,7 +44,10 @@ type slot struct {
 func (l *Link) slots() []slot {
 	s, m := &l.Schedule, &l.Schedule.Limits
 	return []slot{
+		{"story=", &l.Story},
+		{"step=", &l.Step},
 		{"run=", &s.Variant},
+		{"seen=", &l.Hash},
 		{"level=", &s.Level},
 		{"n=", &s.Processes},
 		{"disks=", &s.Disks},
@@ -55,7 +67,6 @@ func (l *Link) slots() []slot {
 		{"clients=", &m.Clients},
 		{"do=", &s.Interventions},
 		{"at=", &l.At},
-		{"seen=", &l.Hash},
 	}
 }
 
@@ -85,7 +96,13 @@ func slotsOf(i *sim.Intervention) []slot {
 func usualLink() *Link { return &Link{Schedule: sim.NewSchedule(seasons.Variant{}, "", 3)} }
 
 // Fragment is the link without its "#".
-func Fragment(l Link) string { return strings.Join(differing(l.slots(), usualLink().slots()), "&") }
+func Fragment(l Link) string {
+	texts := differing(l.slots(), usualLink().slots())
+	if l.At == 0 && (l.Hash != "" || len(l.Schedule.Interventions) > 0) {
+		texts = append(texts, "at=0")
+	}
+	return strings.Join(texts, "&")
+}
 
 // differing writes the slots that do not have their usual values.
 func differing(slots, usual []slot) (texts []string) {
@@ -140,25 +157,45 @@ func escaped(text string) string {
 	return string(b)
 }
 
-// ParseLink reads a fragment, or a whole URL. Library.Follow checks the schedule.
+// ParseLink reads a fragment, or a whole URL, also as programs for mail and chat pass it on. Library.Follow
+// checks the schedule.
 func ParseLink(text string) (Link, error) {
 	if len(text) > mostLinkBytes {
 		return Link{}, fmt.Errorf("a link of %d bytes: expected at most %d; shorten the run", len(text),
 			mostLinkBytes)
 	}
-	l := usualLink()
-	text = strings.TrimSpace(text[strings.IndexByte(text, '#')+1:])
-	if err := fill(l.slots(), strings.Split(text, "&")); err != nil {
+	l, fields := usualLink(), linkFields(text)
+	l.Cut = cutShort(fields)
+	switch err := fill(l.slots(), fields); {
+	case err != nil && l.Cut:
+		return Link{}, fmt.Errorf("%w (it has %w)", errCut, err)
+	case err != nil:
 		return Link{}, fmt.Errorf("the link has %w; copy the whole link again", err)
 	}
 	return *l, nil
+}
+
+var errCut = errors.New("the link is incomplete: expected &at= and a number at its end; " +
+	"copy the whole link again")
+
+// cutShort says whether a link has begun a run and lacks its end. Links of earlier releases end with their
+// hash, which never follows the variant directly.
+func cutShort(fields []string) bool {
+	place := func(key string) int {
+		return slices.IndexFunc(fields, func(f string) bool { return strings.HasPrefix(f, key) })
+	}
+	hash, at := place("seen="), place("at=")
+	if at >= 0 {
+		return fields[at] == "at="
+	}
+	return hash < place("do=") || hash >= 0 && hash == place("run=")+1
 }
 
 func fill(slots []slot, texts []string) error {
 	for _, text := range texts {
 		n := slices.IndexFunc(slots, func(s slot) bool { return strings.HasPrefix(text, s.key) })
 		if n < 0 {
-			return fmt.Errorf("%.30q: expected a key such as %s", text, slots[0].key)
+			return fmt.Errorf("%.30q: expected a key such as %s or %s", text, slots[0].key, slots[2].key)
 		}
 		if err := read(slots[n].value, text[len(slots[n].key):]); err != nil {
 			return err

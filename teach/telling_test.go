@@ -43,7 +43,8 @@ func TestBreakOffAndComeBack(t *testing.T) {
 	before := d.Picture
 	d.orders("p2 crashes", ">")
 	require.True(t, d.Story.Away)
-	require.True(t, load(t, d.do("link", "").Link, teach.Content{}).Cards[1].Down)
+	alone := d.ask(teach.Request{Op: "link", Number: 1}).Link
+	require.True(t, load(t, alone, teach.Content{}).Cards[1].Down)
 	d.ask(teach.Request{Op: "turn", Number: 1})
 	require.Equal(t, before, d.Picture)
 	require.Equal(t, "story=short&step=2", d.do("link", "").Link)

@@ -1,6 +1,7 @@
 package stories
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -32,7 +33,17 @@ func parse(source, start string) (s teach.Story, _ error) {
 			"\"do: open paxos consensus\" first, or a schedule.json in the same folder")
 	}
 	s.Task, err = all[len(all)-1].task(steps)
+	s.Minutes = minutes(s)
 	return s, err
+}
+
+// minutes counts 20 seconds for a step, 40 more for a question, and two minutes for a task with goals.
+func minutes(s teach.Story) int {
+	seconds := 120 * min(1, len(s.Task.Goals))
+	for _, step := range s.Steps {
+		seconds += 20 + 40*min(1, len(step.Answers))
+	}
+	return (seconds + 59) / 60
 }
 
 // checkOutline demands a title, some steps and a task.
@@ -86,7 +97,7 @@ func (s *section) step() (step teach.Step, err error) {
 	if len(step.Answers) > 0 && !slices.ContainsFunc(step.Answers, right) {
 		return step, atLine(s.line, "all answers of %.40q are wrong: expected a line with right:", s.heading)
 	}
-	step.Text, step.Notes = s.text(), strings.Join(notes, " ")
+	step.Heading, step.Text, step.Notes = s.heading, s.text(), strings.Join(notes, " ")
 	return step, nil
 }
 
@@ -97,7 +108,14 @@ func (s *section) task(steps []section) (task teach.Task, err error) {
 		case "do", "until", "expect":
 			task.Solution = append(task.Solution, e.order())
 		case "goal":
-			task.Goals = append(task.Goals, condition(e.value))
+			goal, words, _ := strings.Cut(e.value, "|")
+			goal = condition(strings.TrimSpace(goal))
+			task.Goals = append(task.Goals, goal)
+			task.Aims = append(task.Aims, cmp.Or(strings.TrimSpace(words), aim(goal)))
+		case "hint":
+			task.Hints = append(task.Hints, e.value)
+		case "how":
+			task.How = strings.TrimSpace(task.How + " " + e.value)
 		case "keep":
 			task.Keep, err = e.flag()
 		case "from":
@@ -134,6 +152,23 @@ func condition(text string) string {
 		return strings.TrimSpace(word + " " + rest)
 	}
 	return text
+}
+
+// aim puts a goal into words, for a story that gives none.
+func aim(goal string) string {
+	switch word, rest := firstWord(goal); word {
+	case "safe":
+		return "no property falls"
+	case "settled":
+		return "the faults heal, and all that is owed happens"
+	case "falls":
+		return "the property " + rest + " falls"
+	case "never":
+		return "this never happens: " + rest
+	case "within":
+		return "at most " + rest
+	}
+	return goal
 }
 
 func firstWord(text string) (lower, rest string) {

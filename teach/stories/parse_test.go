@@ -44,25 +44,31 @@ Crash p2.
     keep: yes
     goal: p2 crashes
     do: p2 crashes
+    goal: never p1 crashes | p1 stays up
+    hint: Tap p2.
+    how: p2 goes down.
 `
 
 func TestEveryKeyIsReadHoweverTheFileIsSaved(t *testing.T) {
 	expected := teach.Story{
 		Name: "ω-at-last", Title: "Ω, at last", Summary: "A summary in two lines.", Group: "Your stories",
+		Minutes: 4,
 		Steps: []teach.Step{
 			{
-				Text: "First.\n\nSecond.", Notes: "One. Two.",
+				Heading: "Start", Text: "First.\n\nSecond.", Notes: "One. Two.",
 				Orders: []string{"open paxos consensus", "p1 proposes X"},
 			},
 			{
-				Text: "Which value?", Orders: []string{"until p2 sends ackREAD 1: ⊥", "expect safe"},
+				Heading: "Ask", Text: "Which value?",
+				Orders:  []string{"until p2 sends ackREAD 1: ⊥", "expect safe"},
 				Answers: []teach.Answer{{Text: "Y"}, {Text: "X", Right: true, Why: "It is the only one."}},
 				Marks:   []string{"p2"}, Beside: true,
 			},
 		},
 		Task: teach.Task{
 			Text: "Crash p2.", From: 1, Keep: true,
-			Goals: []string{"p2 crashes"}, Solution: []string{"p2 crashes"},
+			Goals: []string{"p2 crashes", "never p1 crashes"}, Aims: []string{"p2 crashes", "p1 stays up"},
+			Solution: []string{"p2 crashes"}, Hints: []string{"Tap p2."}, How: "p2 goes down.",
 		},
 	}
 	files := savings(sample)

@@ -22,7 +22,7 @@ type entry struct {
 
 const (
 	stepKeys = "do, until, expect, mark, notes, right, wrong, beside"
-	taskKeys = "from, keep, goal, do, until, expect"
+	taskKeys = "from, keep, goal, hint, how, do, until, expect"
 )
 
 // sections splits a story.md. The first section has the title.

@@ -3,6 +3,7 @@ package stories
 import (
 	"embed"
 	"path"
+	"slices"
 	"strings"
 
 	"paxon/teach"
@@ -11,7 +12,8 @@ import (
 var (
 	//go:embed shelf/*/story.md
 	shelf embed.FS
-	// contents has the names of the stories in teaching order. A line with "# " begins a group.
+	// contents has the names of the stories in teaching order. A line "# REGION" begins a region of the map,
+	// and a line "## TITLE | TEXT" a group.
 	//
 	//go:embed shelf/contents.txt
 	contents string
@@ -19,26 +21,56 @@ var (
 	lecture []byte
 )
 
+// shelved is a group with the names of its stories.
+type shelved struct {
+	teach.Group
+	names []string
+}
+
+func shelves() (all []shelved) {
+	var region string
+	for line := range strings.Lines(contents) {
+		switch mark, rest, _ := strings.Cut(strings.TrimSpace(line), " "); mark {
+		case "":
+		case "#":
+			region = rest
+		case "##":
+			title, text, _ := strings.Cut(rest, " | ")
+			all = append(all, shelved{Group: teach.Group{Title: title, Text: text, Region: region}})
+		default:
+			all[len(all)-1].names = append(all[len(all)-1].names, mark)
+		}
+	}
+	return all
+}
+
 // All returns the built-in stories in teaching order.
 func All() (all []teach.Story, _ error) {
-	var group string
-	for line := range strings.Lines(contents) {
-		line = strings.TrimSpace(line)
-		if heading, is := strings.CutPrefix(line, "# "); is {
-			group = heading
-		} else if line != "" {
-			s, err := readStory(shelf, path.Join("shelf", line, storyFile))
+	for _, group := range shelves() {
+		for _, name := range group.names {
+			s, err := readStory(shelf, path.Join("shelf", name, storyFile))
 			if err != nil {
 				return nil, err
 			}
-			s.Group = group
+			s.Group = group.Title
 			all = append(all, s)
 		}
 	}
 	return all, nil
 }
 
-// Lecture returns the built-in lecture: 90 minutes on "Deconstructing Paxos".
+// Groups returns the groups that some stories are in, in the order of the map. A teacher's own come first.
+func Groups(some []teach.Story) []teach.Group {
+	all := []teach.Group{{Title: ownGroup, Text: "The stories of this course.", Region: ownGroup}}
+	for _, group := range shelves() {
+		all = append(all, group.Group)
+	}
+	return slices.DeleteFunc(all, func(g teach.Group) bool {
+		return !slices.ContainsFunc(some, func(s teach.Story) bool { return s.Group == g.Title })
+	})
+}
+
+// Lecture returns the built-in lecture of 90 minutes.
 func Lecture() (teach.Lecture, error) {
 	all, err := All()
 	if err != nil {

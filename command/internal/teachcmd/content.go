@@ -28,7 +28,7 @@ func (o *Options) content() (teach.Content, error) {
 	replaced := func(s teach.Story) bool { return hasStory(own, s.Name) }
 	all = slices.Concat(own, slices.DeleteFunc(all, replaced))
 	lecture, err := o.lecture(all)
-	return teach.Content{Stories: all, Lecture: &lecture, Labs: labs.Listed()}, err
+	return teach.Content{Stories: all, Groups: stories.Groups(all), Lecture: &lecture, Labs: labs.Listed()}, err
 }
 
 func hasStory(all []teach.Story, name string) bool {

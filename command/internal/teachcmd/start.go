@@ -21,7 +21,7 @@ func (o *Options) start(known []teach.Story) (string, error) {
 		return o.newRun()
 	}
 	argument := o.Arguments[0]
-	fragment := strings.TrimSpace(argument[strings.IndexByte(argument, '#')+1:])
+	fragment := teach.Restore(argument)
 	switch info, err := os.Stat(argument); {
 	case hasStory(known, argument): // A file of the same name is ./NAME.
 		return "story=" + strings.ReplaceAll(url.QueryEscape(argument), "+", "%20"), nil
@@ -70,7 +70,9 @@ func (o *Options) checkRunLink(fragment string) error {
 	if err != nil {
 		return err
 	}
-	if _, err := o.library().Open(link.Schedule); err != nil {
+	if _, err := o.library().Open(link.Schedule); err != nil && link.Cut {
+		return fmt.Errorf("the link is incomplete: %w; copy the whole link again", err)
+	} else if err != nil {
 		return fmt.Errorf("the link: %w", err)
 	}
 	return nil

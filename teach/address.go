@@ -1,0 +1,150 @@
+package teach
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"paxon/sim"
+)
+
+// visit opens a fragment. A link that is doubtful opens as far as it can, with an error.
+func (d *Desk) visit(fragment string) error {
+	if len(fragment) <= mostLinkBytes && Restore(fragment) == "" {
+		if d.content.Verdict != nil {
+			return d.judge(d.content.Verdict)
+		}
+		fragment = cmp.Or(d.content.Start, firstRun)
+	}
+	link, err := ParseLink(fragment)
+	if err != nil {
+		return err
+	}
+	if link.Story == "" {
+		return d.replace(d.Library.checked(link))
+	}
+	if err := d.tell(link.Story, link.Step-1); err != nil {
+		return err
+	}
+	return d.resume(link)
+}
+
+// resume goes on from the step of a story to the event or the run that a link adds.
+func (d *Desk) resume(link Link) error {
+	if link.Schedule.Variant == "" {
+		if scene := d.scene(); scene != nil && link.At > 0 {
+			d.run.Seek(max(scene.From, min(link.At, scene.To)))
+		}
+		return nil
+	}
+	r, err := d.Library.checked(link)
+	if r == nil {
+		return err
+	}
+	if t := d.story; t.atTask() {
+		if t.Task.foreign(t.scenes, r) {
+			return errors.Join(err, d.replace(r, errForeign))
+		}
+		r.name = d.attempt.name
+		d.branches = slices.DeleteFunc(d.branches, func(b *Run) bool { return b == d.attempt })
+		d.attempt = r
+	}
+	d.show(r)
+	return err
+}
+
+var errForeign = errors.New("this run does not begin as the task does, so it is shown without the story")
+
+// foreign says whether a run has another past than the one that the task begins with.
+func (t Task) foreign(scenes []Scene, r *Run) bool {
+	own, begin := scenes[t.From].Run, scenes[t.From].To
+	if r.seen() < begin || r.setting.Variant != own.setting.Variant {
+		return true
+	}
+	return !slices.EqualFunc(r.trace[:r.turns[begin].end], own.trace[:own.turns[begin].end],
+		func(a, b sim.TraceEvent) bool {
+			return a.Event == b.Event && a.Text == b.Text && a.Process == b.Process && a.To == b.To
+		})
+}
+
+// Solves returns nil if the run of a link solves the task of a story, and otherwise what it lacks.
+func (l Library) Solves(link Link, s Story) error {
+	if link.Schedule.Variant == "" || len(s.Task.Goals) == 0 {
+		return fmt.Errorf("story %s: expected a task with goals, and a link with a run", s.Name)
+	}
+	scenes, err := l.Stage(s)
+	if err != nil {
+		return err
+	}
+	r, err := l.checked(link)
+	if err != nil {
+		return err
+	}
+	if s.Task.foreign(scenes, r) {
+		return fmt.Errorf("the run does not begin as the task of %s does: expected the link of that task",
+			s.Name)
+	}
+	return s.Task.missing(scenes, r)
+}
+
+// link is the fragment of the screen, or of its run alone.
+func (d *Desk) link(ofRun bool) string {
+	t := d.story
+	switch {
+	case !ofRun && d.run == d.judged && d.run.At() == d.run.noted:
+		return ""
+	case ofRun || t == nil:
+		return Fragment(d.run.Link())
+	}
+	link := *usualLink()
+	switch scene := d.scene(); {
+	case scene != nil && d.run.At() < scene.To:
+		link.At = d.run.At()
+	case scene != nil, t.atTask() && (d.run == d.attempt && !d.tried() || d.run.name == solutionBranch):
+	case t.atTask() && t.Task.foreign(t.scenes, d.run):
+		return Fragment(d.run.Link())
+	default:
+		link = d.run.Link()
+	}
+	link.Story, link.Step = t.Name, t.step+1
+	return Fragment(link)
+}
+
+// solutionBranch names the run of a task's solution. No link has that run, because it is not the learner's.
+const solutionBranch = "a solution"
+
+// linked opens the run of a fragment, as checked does.
+func (l Library) linked(fragment string) (*Run, error) {
+	link, err := ParseLink(fragment)
+	if err != nil {
+		return nil, err
+	}
+	return l.checked(link)
+}
+
+// checked opens the run of a link. If the link is incomplete, or runs differently than it says, checked
+// returns the run and an error.
+func (l Library) checked(link Link) (*Run, error) {
+	r, err := l.Follow(link)
+	switch {
+	case link.Cut:
+		return r, errCut
+	case err == nil && !strings.HasPrefix(r.Hash(), link.Hash):
+		return r, errors.New("this run differs from the one that was shared: the link is incomplete, " +
+			"was changed, or comes from another version of the code")
+	}
+	return r, err
+}
+
+// invalid says why a schedule is not valid, with its limits as a link names them.
+func invalid(s sim.Schedule) error {
+	text := strings.TrimPrefix(s.Valid().Error(), "schedule: ")
+	if _, expected, _ := strings.Cut(text, ": expected"); strings.HasPrefix(text, "limits") {
+		own := usualLink()
+		own.Schedule.Limits = s.Limits
+		return fmt.Errorf("the run has %s: expected%s", Fragment(*own), expected)
+	}
+	return errors.New("the run has " + text)
+}

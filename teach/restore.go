@@ -1,0 +1,82 @@
+package teach
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Restore returns the fragment of a link as it was before programs for mail and chat passed it on. They
+// encode it once more, write &amp; for &, break its line, append their own keys, or take in the punctuation
+// after it. The keys that only the page reads are dropped too.
+func Restore(link string) string { return strings.Join(linkFields(link), "&") }
+
+func linkFields(link string) []string {
+	if !strings.Contains(link, "#") {
+		link = strings.Replace(link, "%23", "#", 1)
+	}
+	var whole strings.Builder
+	for line := range strings.Lines(link[strings.IndexByte(link, '#')+1:]) {
+		whole.WriteString(strings.TrimSpace(strings.TrimLeft(line, "> ")))
+	}
+	text := whole.String()
+	if head, _, _ := strings.Cut(text, "="); strings.Contains(strings.ToUpper(head), "%3D") {
+		text = decoded(text)
+	}
+	var fields []string
+	for field := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == '&' || r == '?' }) {
+		for _, entity := range []string{"amp;", "amp%3B"} {
+			for strings.HasPrefix(field, entity) {
+				field = field[len(entity):]
+			}
+		}
+		if field = restored(field); field != "" {
+			fields = append(fields, field)
+		}
+	}
+	return fields
+}
+
+// restored is a field as it was written. It is empty if the field is not for the engine.
+func restored(field string) string {
+	switch key, value, _ := strings.Cut(field, "="); {
+	case key == "do" && !strings.Contains(value, ",") && strings.Contains(value, "%"): // It had commas.
+		return "do=" + decoded(value)
+	case key == "do":
+		return field
+	case key == "run":
+		field = strings.NewReplacer(" ", "+", "%20", "+").Replace(field)
+	case strings.HasPrefix(key, "utm_"), slices.Contains(foreignKeys(), key):
+		return ""
+	}
+	for {
+		shorter := strings.TrimRight(field, `.,;:!)]}>"'*`)
+		if shorter = strings.TrimSuffix(strings.TrimSuffix(shorter, "%3E"), "%22"); shorter == field {
+			return field
+		}
+		field = shorter
+	}
+}
+
+// foreignKeys are those of the page, and those that count clicks.
+func foreignKeys() []string {
+	return []string{
+		"words", "lecture", "presenter", "notes",
+		"fbclid", "gclid", "msclkid", "igshid", "mc_cid", "mc_eid", "ref", "si",
+	}
+}
+
+// decoded undoes one percent-encoding. A stray % stays.
+func decoded(text string) string {
+	var b []byte
+	for n := 0; n < len(text); n++ {
+		c := text[n]
+		if c == '%' && n+2 < len(text) {
+			if code, err := strconv.ParseUint(text[n+1:n+3], 16, 8); err == nil {
+				c, n = byte(code), n+2
+			}
+		}
+		b = append(b, c)
+	}
+	return string(b)
+}
