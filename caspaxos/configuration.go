@@ -145,6 +145,16 @@ func (c Configuration) Check() error {
 			return fmt.Errorf("caspaxos: %w", err)
 		}
 	}
+	if !ascending(c.Target) {
+		return fmt.Errorf("caspaxos: the target %v: expected processes from p1 on, in ascending order",
+			c.Target)
+	}
+	for _, l := range c.Learners {
+		if l.Process == 0 || l.Since == 0 {
+			return fmt.Errorf("caspaxos: the learner %v of epoch %d: expected both to be 1 or more",
+				l.Process, l.Since)
+		}
+	}
 	return meet(c.Prepare, c.Accept)
 }
 
@@ -202,7 +212,7 @@ func (c Configuration) Next() (n Configuration, need Need, done bool) {
 		return n, NeedScan, false
 	case len(c.Target) == 0:
 		return c, NeedNothing, true
-	case growing != 0 && slices.Contains(c.Target, growing):
+	case growing != 0 && slices.Contains(c.Target, growing) && c.Accept.majority():
 		n.Prepare = c.Accept
 		n = n.joined(growing)
 	case c.Prepare.majority() && c.Accept.majority() && !c.regular():
@@ -372,6 +382,9 @@ func appendIDs(b []byte, ids []process.ID) []byte {
 	return b
 }
 
+// maxEpoch is more than any cluster reaches, and leaves room to count on.
+const maxEpoch = 1 << 62
+
 // decodeConfiguration reads what encode wrote.
 func decodeConfiguration(b []byte) (Configuration, error) {
 	r := reader{rest: b}
@@ -396,6 +409,9 @@ func decodeConfiguration(b []byte) (Configuration, error) {
 	}
 	if r.bad || len(r.rest) > 0 {
 		return Configuration{}, errors.New("caspaxos: not an encoded configuration")
+	}
+	if c.Epoch > maxEpoch {
+		return c, fmt.Errorf("caspaxos: a configuration of epoch %d: expected at most 2^62", c.Epoch)
 	}
 	return c, c.Check()
 }

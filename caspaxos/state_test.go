@@ -77,6 +77,7 @@ func FuzzDecode(f *testing.F) {
 
 func FuzzDecodeConfiguration(f *testing.F) {
 	f.Add(caspaxos.Initial([]process.ID{1, 2, 3}).Toward([]process.ID{3, 4}).Encoded())
+	f.Add(caspaxos.Initial([]process.ID{1}).Toward([]process.ID{0}).Encoded())
 	f.Fuzz(func(t *testing.T, b []byte) {
 		c, err := caspaxos.DecodeConfiguration(b)
 		if err != nil {
@@ -85,13 +86,6 @@ func FuzzDecodeConfiguration(f *testing.F) {
 		again, err := caspaxos.DecodeConfiguration(c.Encoded())
 		require.NoError(t, err)
 		require.Equal(t, c.Encoded(), again.Encoded())
-		for range 20 { // It can be gone on with.
-			n, _, done := c.Next()
-			if done {
-				return
-			}
-			require.NoError(t, n.Check())
-			c = n
-		}
+		requireEnd(t, c)
 	})
 }
