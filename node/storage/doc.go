@@ -32,7 +32,7 @@
 //	S5  integrity     Open gives the records that were put, or an error that names the file; after a
 //	                  Close, all of them
 //	S6  ownership     one process at a time, and always the same one, uses a directory
-//	S7  bounds        the log's files are segments of equal size. At most 4·live bytes/size + a constant
+//	S7  bounds        the log's files are segments of bounded size. At most 4·live bytes/size + a constant
 //	                  hold live records, which were neither replaced nor forgotten. Others stay only
 //	                  while the history needs them. A start takes no room
 //	S8  history       what is read of the history is what was appended, or an error that names
@@ -77,8 +77,9 @@ package storage
 // of the history. A put is live until its key is put again or forgotten. Memory has the positions of live
 // records, not their bytes. Forces that wait while another one runs are carried out together.
 //
-// The entries are in files of equal length, the segments. Those are written in place, so that a force has
-// no length to update. A segment goes through five states:
+// The entries are in files of fixed length, the segments. Those are written in place, so that a force has
+// no length to update. The first segments are shorter, so that a small log takes little room: see
+// Options.SegmentBytes. Only files of the full length become spare ones. A segment goes through five states:
 //
 //	spare ──1──► prepared ──2──► active ──2──► closed ──3──► unneeded ──4──► spare
 //

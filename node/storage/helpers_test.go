@@ -19,8 +19,14 @@ func testOptions(fs vfs.FS) Options {
 	if r, ok := fs.(*reserving); ok {
 		opts.direct = directIO{bulk: r.bulk, enable: r.enable}
 	}
+	if _, ok := fs.(growing); ok {
+		opts.firstBytes = 512 // Some records are longer.
+	}
 	return opts
 }
+
+// growing is a file system on which testOptions lets the segments grow.
+type growing struct{ vfs.FS }
 
 func openTest(t *testing.T, fs vfs.FS) *Storage {
 	t.Helper()

@@ -10,7 +10,7 @@ import (
 type forcedLog struct {
 	fs     vfs.FS
 	dir    string
-	size   int64 // Of a segment, in bytes.
+	size   int64 // Of the active segment, in bytes.
 	spares spares
 	files  *handles
 
@@ -26,6 +26,9 @@ type forcedLog struct {
 	headerOnly    bool // The active segment has only its header and copied records.
 	headerPending bool // The header of the active segment is not yet durable.
 	remains       bool // A crash left chunks behind the end of the active segment.
+
+	firstBytes int64 // The length of the first segment.
+	knownBytes int64 // The fileBytes of the watermark that Open has found.
 
 	// onDurable gets how far the log is durable. It is called after the first force of each segment, and
 	// at checkpoints of the history.
@@ -51,7 +54,7 @@ func openLog(
 		return nil, err
 	}
 	l := &forcedLog{
-		fs: fs, dir: dir, size: opts.SegmentBytes, onDurable: onDurable,
+		fs: fs, dir: dir, size: opts.firstBytes, firstBytes: opts.firstBytes, onDurable: onDurable,
 		spares: spares{
 			fs: fs, dir: dir, size: opts.SegmentBytes, max: opts.Spares,
 			unfilled: opts.Unforced || opts.Volatile, direct: opts.direct,
@@ -62,6 +65,10 @@ func openLog(
 	l.fsyncs.origin = time.Now()
 	if n := len(r.segments); n > 0 {
 		l.closed, l.active, l.remains = r.segments[:n-1], r.segments[n-1], r.remains
+		l.size, l.knownBytes = opts.SegmentBytes, known.fileBytes
+		if known.fileBytes > 0 { // It tells how far the segments have grown.
+			l.size = min(max(known.fileBytes, opts.firstBytes), opts.SegmentBytes)
+		}
 		err := l.resume(r.proven)
 		if err == nil && known.fileBytes == 0 {
 			err = l.requireWholeFile()
@@ -110,9 +117,20 @@ func (l *forcedLog) flush() error {
 	l.endRecord()
 	l.w.flush()
 	if l.halfFull() && !l.headerOnly { // With the header alone, startWriting may yet tidy the directory.
-		l.spares.prepare(l.active.number+1, l.bulk())
+		l.spares.prepare(l.active.number+1, l.nextSize(), l.bulk())
 	}
 	return l.w.err
+}
+
+// growth is how many times a segment is longer than the one before it, until segments have their full size.
+const growth = 4
+
+// nextSize is the length of the segment that follows the active one.
+func (l *forcedLog) nextSize() int64 {
+	if l.active.number == 0 {
+		return l.size
+	}
+	return min(max(l.size*growth, l.firstBytes), l.spares.size)
 }
 
 // halfFull reports whether half of the active segment is written.

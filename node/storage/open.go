@@ -124,7 +124,9 @@ func (s *Storage) startWriting(log *forcedLog, opts Options) error {
 	if log.remains {
 		// The remains are overwritten next. If that fails, Linux may show zeros that are not on the disk.
 		// The next start must know that it cannot trust them.
-		if err := s.watermarks.writeNow(log.watermark()); err != nil {
+		m := log.watermark()
+		m.fileBytes = min(m.fileBytes, log.knownBytes) // Shorter files are not yet extended, or removed.
+		if err := s.watermarks.writeNow(m); err != nil {
 			return err
 		}
 	}

@@ -14,8 +14,9 @@ type Options struct {
 	// machine can make the process forget a promise and break it, and then processes may deliver different
 	// sequences.
 	Unforced bool
-	// SegmentBytes is the length of a segment of the log, 64 MiB by default. A record that is longer gets
-	// a longer segment of its own.
+	// SegmentBytes is the length of each segment of the log. By default the segments grow with the log: they
+	// have 1, 4 and 16 MiB, and 64 MiB from then on. With Prepared all have 64 MiB. A record that is longer
+	// than its segment gets a longer one of its own.
 	SegmentBytes int64
 	// Spares is how many files of SegmentBytes are kept at most to be overwritten, 2 by default. The file
 	// that is prepared for the next segment does not count.
@@ -38,7 +39,8 @@ type Options struct {
 	// many it must read. It may be nil.
 	Reading func(segments, of int)
 
-	direct directIO
+	firstBytes int64 // The length of the first segment.
+	direct     directIO
 }
 
 // withDefaults fills in the defaults.
@@ -51,6 +53,12 @@ func (o Options) withDefaults() Options {
 	}
 	if o.SegmentBytes <= 0 {
 		o.SegmentBytes = 64 << 20
+		if o.Prepared <= 0 && !o.Unforced && !o.Volatile { // Files that are never forced begin empty anyway.
+			o.firstBytes = 1 << 20
+		}
+	}
+	if o.firstBytes == 0 {
+		o.firstBytes = o.SegmentBytes
 	}
 	if o.Spares <= 0 {
 		o.Spares = 2

@@ -36,7 +36,7 @@ func (l *forcedLog) resume(proven int64) error {
 // may end like that: one that has grown, and so is longer than others, and any that is never forced.
 func (l *forcedLog) requireWholeFile() error {
 	info, err := l.file.Stat()
-	if err != nil || l.spares.unfilled || info.Size() >= l.size {
+	if err != nil || l.spares.unfilled || info.Size() >= l.spares.size {
 		return err
 	}
 	cut, err := endsWithin(l.file, l.active.number, l.active.length, info.Size())
@@ -95,7 +95,7 @@ func (l *forcedLog) startWriting(prepared int) error {
 }
 
 // clearEnd fills the rest of the active segment with zeros if old chunks of that segment are there. They
-// could be taken for a part of what is written next. It also does so if the file is shorter than others.
+// could be taken for a part of what is written next. It also does so if the file is shorter than a segment.
 // That happens if it was begun without forces, or with a smaller size of segments.
 func (l *forcedLog) clearEnd() error {
 	info, err := l.file.Stat()
@@ -123,7 +123,7 @@ func (l *forcedLog) shrinkClosed() error {
 			return err
 		}
 		length := (s.length + blockBytes - 1) / blockBytes * blockBytes // A reader takes whole blocks.
-		if info.Size()-length <= l.size/2 {
+		if info.Size()-length <= l.spares.size/2 {
 			continue
 		}
 		err = durable.ReplaceBy(l.fs, path, func(to io.Writer) error {

@@ -48,10 +48,12 @@ func (l *forcedLog) roll() error {
 // the next segment begins. By then the copies are durable.
 func (l *forcedLog) beginSegment(number uint32) error {
 	l.dropUnneeded()
-	file, err := l.spares.takeNext(number, l.bulk())
+	size := l.nextSize()
+	file, err := l.spares.takeNext(number, size, l.bulk())
 	if err != nil {
 		return err
 	}
+	l.size = size
 	l.file, l.active, l.headerOnly, l.headerPending = file, &segment{number: number}, true, true
 	l.w, l.smallForces = chunkWriter{file: l.fsyncs.writerOf(file), number: number, buf: l.w.buf[:0]}, 0
 	l.w.beginRecord()

@@ -13,7 +13,7 @@ import (
 type spares struct {
 	fs       vfs.FS
 	dir      string
-	size     int64 // Of a segment.
+	size     int64 // Of a segment that is full-grown. Only such files are kept.
 	max      int   // How many are kept.
 	unfilled bool  // New files are empty, because they are never forced.
 	direct   directIO
@@ -30,14 +30,15 @@ type preparedFile struct {
 }
 
 // prepare begins to prepare the file of a segment, unless that has begun already. The segment must be the
-// next one that takeNext is called for. Bulk says that the segment is expected to get large forces.
-func (s *spares) prepare(number uint32, bulk bool) {
+// next one that takeNext is called for. Size is its least length. Bulk says that it is expected to get large
+// forces.
+func (s *spares) prepare(number uint32, size int64, bulk bool) {
 	if s.preparing != nil {
 		return
 	}
 	ready := make(chan preparedFile, 1)
 	s.preparing, s.preparedNumber = ready, number
-	from, size := "", s.size
+	from := ""
 	if len(s.names) > 0 {
 		from, s.names = s.names[0], s.names[1:]
 	} else if s.unfilled {
@@ -104,12 +105,13 @@ func (s *spares) fillUp(number uint32, count int) error {
 // isPrepared reports whether takeNext returns at once.
 func (s *spares) isPrepared() bool { return len(s.preparing) > 0 }
 
-// takeNext returns the file for the next segment, which has that number. Bulk is that of prepare.
-func (s *spares) takeNext(number uint32, bulk bool) (vfs.File, error) {
-	s.prepare(number, bulk)
+// takeNext returns the file for the next segment, which has that number. The arguments are those of
+// prepare.
+func (s *spares) takeNext(number uint32, size int64, bulk bool) (vfs.File, error) {
+	s.prepare(number, size, bulk)
 	file, err := s.await()
 	if vfs.IsNoSpaceError(err) { // There may be room by now.
-		s.prepare(number, bulk)
+		s.prepare(number, size, bulk)
 		return s.await()
 	}
 	return file, err
