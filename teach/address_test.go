@@ -66,18 +66,21 @@ func TestOnlyTheLearnersOwnRunSolvesATask(t *testing.T) {
 	require.Equal(t, "story=a&step=3", d.do("link", "").Link)
 	require.ErrorContains(t, solves("story=a&step=3"), "a link with a run")
 
-	alone := "story=a&step=3&" + open(t, "crash-stop consensus", "p2 crashes", "p1 proposes X", ">", ">", ">", ">", ">").
-		do("link", "").Link
+	other := open(t, "crash-stop consensus", "p2 crashes", "p1 proposes X")
+	other.do("onward", "")
+	alone := "story=a&step=3&" + other.do("link", "").Link
 	require.ErrorContains(t, solves(alone), "does not begin as the task")
 	require.Contains(t, d.try(teach.Request{Op: "visit", Text: alone}).Notice, "without the story")
 	require.Nil(t, d.Story)
 }
 
 func TestALinkThatWasCutSaysSo(t *testing.T) {
-	d := open(t, "paxos consensus", "p1 proposes X", "p3 crashes", "cut p1 > p2", "mend", ">", ">", ">", ">", ">")
+	d := open(t, "paxos consensus", "p1 proposes X", "p3 crashes", "cut p1 > p2", "mend")
+	d.do("onward", "")
 	link := d.do("link", "").Link
 	for end := strings.Index(link, "seen=") + len("seen="); end < len(link); end++ {
-		require.Contains(t, d.try(teach.Request{Op: "visit", Text: link[:end]}).Notice, "incomplete", link[:end])
+		cut := link[:end]
+		require.Contains(t, d.try(teach.Request{Op: "visit", Text: cut}).Notice, "incomplete", cut)
 	}
 	const earlier = "run=paxos&level=consensus&events=9&do=call,r1,p1,mpr"
 	require.Contains(t, d.try(teach.Request{Op: "visit", Text: earlier}).Notice, "incomplete")
@@ -94,7 +97,8 @@ func TestLinksOfEarlierReleasesOpen(t *testing.T) {
 }
 
 func TestLinksOpenAsMailAndChatPassThemOn(t *testing.T) {
-	link := open(t, "fall+spring all", `p1 broadcasts "a,b; 5%."`, "cut p1 | p2", ">", ">").do("link", "").Link
+	d := open(t, "fall+spring all", `p1 broadcasts "a,b; 5%."`, "cut p1 | p2", ">", ">")
+	link := d.do("link", "").Link
 	head, rest, _ := strings.Cut(link, "&do=")
 	do, at, _ := strings.Cut(rest, "&")
 	for _, text := range []string{

@@ -46,15 +46,17 @@ func flows(t *testing.T) (all []flow) {
 	return all
 }
 
-// play gives the trace of a story. A first step that jumps only sets the flow up, and is left out.
+// play gives the trace of a story's last run. If the first step of that run jumps, it only sets the flow up,
+// and is left out.
 func (f flow) play(t *testing.T) (trace []sim.TraceEvent, variant string) {
 	t.Helper()
 	scenes, err := teach.Library{}.Stage(f.Story)
 	require.NoError(t, err)
-	r, first := scenes[0].Run, 1
+	r, first := scenes[len(scenes)-1].Run, 1
+	begin := slices.IndexFunc(scenes, func(s teach.Scene) bool { return s.Run == r })
 	require.Empty(t, r.Session().Fallen())
-	if slices.Contains(f.Steps[0].Orders, "jump") {
-		first = scenes[0].To + 1
+	if slices.Contains(f.Steps[begin].Orders, "jump") {
+		first = scenes[begin].To + 1
 	}
 	trace = slices.Clone(r.Of(0))
 	for event := first; event <= r.At(); event++ {

@@ -34,7 +34,9 @@ func TestOnlyTheNotesHaveAnswers(t *testing.T) {
 	sheets, pages := strings.Split(handout, "<section")[1:], strings.Split(notes, "<section")[1:]
 	for n, s := range known {
 		task := strings.Split(sheets[len(known)], "<li>")[n+1]
-		sheet, page := html.UnescapeString(sheets[n]+task), html.UnescapeString(pages[n])
+		marks := strings.NewReplacer("<em>", "*", "</em>", "*")
+		sheet := html.UnescapeString(marks.Replace(sheets[n] + task))
+		page := html.UnescapeString(marks.Replace(pages[n]))
 		expect := func(text string, public bool) {
 			if strings.Contains(sheet, text) != public || !strings.Contains(page, text) {
 				t.Errorf("%s: expected %q in the notes; in the handout: %v", s.Name, text, public)

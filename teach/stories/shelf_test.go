@@ -8,6 +8,8 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"github.com/stretchr/testify/require"
+
 	"paxon/teach"
 	"paxon/teach/stories"
 )
@@ -75,7 +77,7 @@ func TestEveryStoryAsksBeforeItShows(t *testing.T) {
 					t.Errorf("%s: the answer %q needs a reason and an alternative", s.Name, a.Text)
 				}
 				if a.Right {
-					asked, pinned = true, false
+					asked, pinned = true, pinned && step.Heading == lastHeading
 					rightAt[n]++
 					questions++
 				}
@@ -91,6 +93,52 @@ func TestEveryStoryAsksBeforeItShows(t *testing.T) {
 				position+1, count, questions)
 		}
 	}
+}
+
+// lastHeading is that of the question which ends a story of the family. It is about the idea, not the run.
+const lastHeading = "The question"
+
+func TestAStoryOfTheFamilyHasTheFixedForm(t *testing.T) {
+	known, family := all(t), 0
+	for _, s := range known {
+		groups := stories.Groups([]teach.Story{s})
+		if require.Len(t, groups, 1, s.Name); groups[0].Region != "The family" {
+			continue
+		}
+		family++
+		var headings []string
+		for _, step := range s.Steps {
+			headings = append(headings, step.Heading)
+		}
+		require.Regexp(t, `^The cost/The idea/(.+/)Side by side/The price/`+lastHeading+`$`,
+			strings.Join(headings, "/"), s.Name)
+		for _, step := range s.Steps[:2] {
+			require.Empty(t, step.Answers, "%s explains before it asks", s.Name)
+			require.Regexp(t, `^open .*;name `, strings.Join(step.Orders, ";"), s.Name)
+		}
+		require.True(t, s.Steps[len(s.Steps)-3].Beside, s.Name)
+		require.NotEmpty(t, s.Steps[len(s.Steps)-1].Answers, s.Name)
+	}
+	require.Equal(t, 25, family)
+}
+
+func TestEveryTaskSpeaksInWords(t *testing.T) {
+	for _, s := range all(t) {
+		require.NotEmpty(t, s.Task.Hints, s.Name)
+		require.NotEmpty(t, s.Task.How, s.Name)
+		require.Len(t, s.Task.Aims, len(s.Task.Goals), s.Name)
+		require.NotRegexp(t, `this never happens|⊥|\|`, strings.Join(s.Task.Aims, " ")+s.Task.How, s.Name)
+	}
+}
+
+func TestTheMapLeadsFromBasicPaxosToTheTraps(t *testing.T) {
+	var regions []string
+	for _, g := range stories.Groups(all(t)) {
+		require.NotEmpty(t, g.Text, g.Title)
+		regions = append(regions, g.Region)
+	}
+	require.Equal(t, []string{"Basic Paxos", "A leader", "A log", "Seasons", "The family", "Traps"},
+		slices.Compact(regions))
 }
 
 func TestTextsFitAHall(t *testing.T) {
