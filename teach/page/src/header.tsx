@@ -1,6 +1,7 @@
 // The choice of the composition, the menus and the settings.
 
 import { useState } from "preact/hooks";
+import { type Door, door, enter } from "./doors";
 import { showExports, showLink } from "./exports";
 import { showHelp, showLabs, showStories } from "./menus";
 import { enlarge, invert, presenter, words } from "./settings";
@@ -32,7 +33,7 @@ function Choice(props: {
   );
 }
 
-export function Header() {
+function Tools() {
   const { variant, level, processes } = view.value;
   const [expanded, setExpanded] = useState(false);
   const open = (text: string) => leave({ op: "open", text });
@@ -41,8 +42,7 @@ export function Header() {
     send({ op: "words", text });
   };
   return (
-    <header class="row">
-      <h1>Paxon</h1>
+    <>
       {content.stories && <Button onClick={showStories}>Stories</Button>}
       {content.labs && <Button onClick={showLabs}>Labs</Button>}
       <Button class="menu" aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
@@ -99,6 +99,33 @@ export function Header() {
         <Button onClick={showExports}>Export</Button>
         <Button onClick={showHelp}>Help</Button>
       </div>
+    </>
+  );
+}
+
+const doors: [Door, string][] = [
+  ["learn", "Learn"],
+  ["playground", "Playground"],
+  ["teach", "Teach"],
+];
+
+export function Header() {
+  return (
+    <header class="row">
+      <h1>Paxon</h1>
+      <nav class="doors" aria-label="Doors">
+        {doors.map(([name, caption]) => (
+          <Button
+            key={name}
+            class="quiet"
+            aria-current={door.value === name ? "page" : undefined}
+            onClick={() => enter(name)}
+          >
+            {caption}
+          </Button>
+        ))}
+      </nav>
+      {door.value === "playground" && view.value && <Tools />}
     </header>
   );
 }

@@ -5,7 +5,19 @@ import { showStories } from "./menus";
 import { crash, recover, showCalls, showCut, showProcess } from "./process";
 import { showProperties } from "./properties";
 import { notes, presenter } from "./settings";
-import { answered, notice, order, seek, selected, send, sheet, toggleSearch, turn, view } from "./state";
+import {
+  answered,
+  notice,
+  order,
+  place,
+  seek,
+  selected,
+  send,
+  sheet,
+  toggleSearch,
+  turn,
+  view,
+} from "./state";
 import type { Card } from "./types";
 
 let digits = "";
@@ -84,7 +96,8 @@ function pressed(event: KeyboardEvent) {
   const target = event.target as HTMLElement;
   tabbed ||= key === "tab";
   const own = target.matches("input, select") || (target.matches("button") && [" ", "enter"].includes(key));
-  if (sheet.value || event.ctrlKey || event.metaKey || event.altKey || (tabbed && own)) return;
+  if (place.value !== "run" || !view.value || sheet.value) return;
+  if (event.ctrlKey || event.metaKey || event.altKey || (tabbed && own)) return;
   const action = actions[key];
   const digit = /^\d$/.test(key);
   if (!action && !digit) return;

@@ -5,20 +5,23 @@ import { render } from "preact";
 import { Banner } from "./banner";
 import { Cards } from "./cards";
 import { ComingList } from "./coming";
-import { start } from "./engine";
+import { failure, follow } from "./doors";
 import { Footer } from "./footer";
 import { Header } from "./header";
 import { listen } from "./keys";
 import { Lanes } from "./lanes";
+import { Learn } from "./learn/learn";
+import { Stories } from "./map";
 import { Fall } from "./properties";
-import { load, sheet, view } from "./state";
+import { place, sheet, view } from "./state";
+import { Teach } from "./teach";
 import { Notice, Sheet } from "./widgets";
 
-function Stage() {
+function Events() {
   const { picture, beside } = view.value;
   if (beside) {
     return (
-      <div class="stage beside" style={{ "--lanes": Math.max(...beside.map((p) => p.lanes.length)) }}>
+      <div class="events sides" style={{ "--lanes": Math.max(...beside.map((p) => p.lanes.length)) }}>
         {beside.map((p, n) => (
           <figure key={n}>
             <figcaption>{p.name}</figcaption>
@@ -29,7 +32,7 @@ function Stage() {
     );
   }
   return (
-    <div class={picture.dense ? "stage dense" : "stage"} style={{ "--lanes": picture.lanes.length }}>
+    <div class={picture.dense ? "events dense" : "events"} style={{ "--lanes": picture.lanes.length }}>
       <Cards />
       <Lanes picture={picture} />
       <ComingList />
@@ -37,10 +40,9 @@ function Stage() {
   );
 }
 
-function Page() {
+function Run() {
   return (
     <>
-      <Header />
       <main>
         <Banner />
         <div class="status">
@@ -49,28 +51,48 @@ function Page() {
           </p>
           {!sheet.value && <Notice />}
         </div>
-        <Stage />
+        <Events />
         <Fall />
       </main>
       <Footer />
+    </>
+  );
+}
+
+function Place() {
+  if (place.value === "run" && view.value) return <Run />;
+  if (place.value === "learn" || view.value) {
+    return (
+      <main>{place.value === "learn" ? <Learn /> : place.value === "teach" ? <Teach /> : <Stories />}</main>
+    );
+  }
+  return (
+    <main>
+      <p class="door thought" role="status">
+        {failure.value || "The engine is loading…"}
+      </p>
+    </main>
+  );
+}
+
+function Page() {
+  return (
+    <>
+      <Header />
+      <Place />
       {sheet.value && <Sheet key={sheet.value.title} {...sheet.value} />}
     </>
   );
 }
 
 const root = document.getElementById("page") as HTMLElement;
-
-start()
-  .then(() => {
-    load();
-    root.textContent = "";
-    render(<Page />, root);
-    listen();
-    requestAnimationFrame(() => setTimeout(() => performance.mark("first picture")));
-  })
-  .catch((error) => {
-    root.textContent = `Paxon could not start: ${error}. The page needs a browser from 2024 or later.`;
-  });
+const opened = follow(location.hash);
+root.textContent = "";
+render(<Page />, root);
+listen();
+// A timer may have replaced the address by the time that the event comes.
+addEventListener("hashchange", (event) => follow(new URL(event.newURL).hash));
+opened.then(() => requestAnimationFrame(() => setTimeout(() => performance.mark("first picture"))));
 
 if (paxonEngine.watch) {
   new EventSource("changes").onmessage = ({ data }) => {

@@ -1,19 +1,11 @@
 // The settings that the browser remembers.
 
 import { effect, signal } from "@preact/signals";
-
-function remembered(key: string, usual: string) {
-  const setting = signal(usual);
-  try {
-    setting.value = localStorage.getItem(`paxon.${key}`) ?? usual;
-    effect(() => localStorage.setItem(`paxon.${key}`, setting.value));
-  } catch {
-    // A browser without storage forgets the setting.
-  }
-  return setting;
-}
+import { remembered } from "./stage/remembered";
 
 export const words = remembered("words", "paper");
+/** The names of the stories that were read to their end. */
+export const done = remembered("done", "");
 const zoom = remembered("zoom", "0");
 const theme = remembered("theme", "");
 export const presenter = signal(false);

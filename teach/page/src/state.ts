@@ -7,6 +7,8 @@ import { words } from "./settings";
 import type { Reply, Request, View } from "./types";
 
 export const content = paxonContent;
+/** What the page shows. The map and a run are behind the door Playground. */
+export const place = signal<"learn" | "map" | "run" | "teach">("learn");
 export const view = signal<View>(undefined as never); // The page renders after load.
 export const variants = signal<string[]>([]);
 export const notice = signal("");
@@ -35,7 +37,10 @@ export function send(request: Request): Reply {
     // Browsers limit how often the address may change. A link with a mistake stays there, to be corrected.
     clearTimeout(addressTimer);
     if (!reply.notice || !["load", "visit"].includes(request.op)) {
-      addressTimer = setTimeout(() => history.replaceState(null, "", address()), 350);
+      addressTimer = setTimeout(
+        () => place.value === "run" && history.replaceState(null, "", address()),
+        350,
+      );
     }
   });
   return reply;
@@ -52,9 +57,11 @@ export const seek = (number: number) => commit({ op: "seek", number });
 /** Opens another run. The browser's own Back button returns to the present one. */
 export function leave(request: Request) {
   search.value?.stop();
-  history.replaceState(null, "", address());
+  if (place.value === "run") history.replaceState(null, "", address());
   commit(request);
-  if (!notice.value) history.pushState(null, "", address());
+  if (notice.value) return;
+  place.value = "run";
+  history.pushState(null, "", address());
 }
 
 export const tell = (story: string) => leave({ op: "visit", text: `story=${encodeURIComponent(story)}` });
@@ -63,13 +70,11 @@ export function address(ofRun = false): string {
   return new URL(`#${ask({ op: "link", number: Number(ofRun) }).link ?? ""}`, location.href).href;
 }
 
-export function load() {
-  const loaded = send({ op: "load", text: location.hash, content });
+export function load(hash: string) {
+  const loaded = send({ op: "load", text: hash, content });
   variants.value = loaded.variants ?? [];
   if (words.value !== "paper") send({ op: "words", text: words.value });
   notice.value = loaded.notice ?? "";
-  // The timer of send may have replaced the address by the time that the event comes.
-  addEventListener("hashchange", (e) => commit({ op: "visit", text: new URL(e.newURL).hash }));
 }
 
 /** The story after the present one, in the lecture or in the list. */

@@ -171,6 +171,7 @@ export interface Story {
   title: string;
   summary: string;
   group: string;
+  steps?: unknown[];
 }
 export interface Lecture {
   title: string;

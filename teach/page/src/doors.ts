@@ -1,0 +1,46 @@
+// The three doors, and the place that an address names. The engine loads when the first place needs it.
+
+import { computed, signal } from "@preact/signals";
+import { start } from "./engine";
+import { commit, content, load, place, sheet, view } from "./state";
+
+export type Door = "learn" | "playground" | "teach";
+
+export const door = computed<Door>(() =>
+  place.value === "learn" || place.value === "teach" ? place.value : "playground",
+);
+/** Why the engine has not started. */
+export const failure = signal("");
+
+let started: Promise<void> | undefined;
+let wanted = "";
+
+function placeOf(hash: string): typeof place.value {
+  const named = /^#(learn|teach|map)\b/.exec(hash)?.[1] as typeof place.value | undefined;
+  return named ?? (hash.length > 1 || content.verdict || content.start ? "run" : "learn");
+}
+
+/** Shows the place of an address. */
+export async function follow(hash: string) {
+  place.value = placeOf(hash);
+  wanted = place.value === "run" ? hash : "";
+  if (place.value !== "run") sheet.value = null;
+  if (place.value === "learn") return;
+  if (view.value) {
+    if (place.value === "run") commit({ op: "visit", text: hash });
+    return;
+  }
+  started ??= start()
+    .then(() => load(wanted))
+    .catch((error) => {
+      failure.value = `Paxon could not start: ${error}. The page needs a browser from 2024 or later.`;
+    });
+  await started;
+}
+
+export function enter(name: Door) {
+  const hash = name === "playground" ? "#map" : `#${name}`;
+  if (location.hash !== hash) history.pushState(null, "", hash);
+  follow(hash);
+  scrollTo(0, 0);
+}

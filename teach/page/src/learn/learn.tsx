@@ -1,0 +1,5 @@
+// The door Learn.
+
+import { Stories } from "../map";
+
+export const Learn = () => <Stories />;

@@ -1,0 +1,89 @@
+// The map of the stories: one path, in stations.
+
+import { useState } from "preact/hooks";
+import { done } from "./settings";
+import { content } from "./state";
+import type { Story } from "./types";
+import { Button, Notice } from "./widgets";
+
+/** A step takes half a minute, and a task two. */
+const minutesOf = (story: Story) => Math.ceil((story.steps?.length ?? 0) / 2) + 2;
+const isDone = (story: Story) => done.value.split(" ").includes(story.name);
+
+function visit(fragment: string) {
+  location.hash = fragment;
+}
+
+const begin = (story: Story) => visit(`story=${encodeURIComponent(story.name)}`);
+
+function Station(props: { number: number; stories: Story[]; open: boolean; choose: () => void }) {
+  const { number, stories, open, choose } = props;
+  const ticked = stories.filter(isDone).length;
+  return (
+    <li class={ticked === stories.length ? "station met" : "station"}>
+      <Button class="quiet" aria-expanded={open} onClick={choose}>
+        <span class="stop">{ticked === stories.length ? "✓" : number}</span>
+        <span class="name">{stories[0]?.group || "Your stories"}</span>
+        <span class="muted">
+          {ticked > 0 && `${ticked}/${stories.length} · `}
+          {stories.reduce((sum, s) => sum + minutesOf(s), 0)} min
+        </span>
+      </Button>
+      {open && (
+        <ul class="tales panel">
+          {stories.map((s) => (
+            <li key={s.name}>
+              <Button class={isDone(s) ? "quiet met" : "quiet"} data-story={s.name} onClick={() => begin(s)}>
+                <span class="tick">{isDone(s) && "✓"}</span>
+                <span class="name">
+                  <b>{s.title}</b> <span class="muted">{s.summary.replace(/[`*]/g, "")}</span>
+                </span>
+                <span class="muted">{minutesOf(s)} min</span>
+              </Button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </li>
+  );
+}
+
+export function Stories() {
+  const { stories = [] } = content;
+  const next = stories.find((s) => !isDone(s));
+  const [open, setOpen] = useState((next ?? stories[0])?.group);
+  return (
+    <div class="door map">
+      <Notice />
+      <div class="ways">
+        {next && (
+          <section class="panel" aria-labelledby="way-story">
+            <p class="eyebrow">{stories.some(isDone) ? "Go on here" : "Start here"}</p>
+            <h2 id="way-story">{next.title}</h2>
+            <p>A story plays a real run, asks what comes next, and ends with a task.</p>
+            <Button class="main" onClick={() => begin(next)}>
+              Begin the story
+            </Button>
+          </section>
+        )}
+        <section class="panel" aria-labelledby="way-free">
+          <p class="eyebrow">On your own</p>
+          <h2 id="way-free">Free play</h2>
+          <p>Run any variant of Paxos. Lose messages, crash processes, and rewind.</p>
+          <Button onClick={() => visit("run=paxos&level=consensus")}>Open free play</Button>
+        </section>
+      </div>
+      <ol class="stations" aria-label="Stories">
+        {[...new Set(stories.map((s) => s.group))].map((group, n) => (
+          <Station
+            key={group}
+            number={n + 1}
+            stories={stories.filter((s) => s.group === group)}
+            open={group === open}
+            choose={() => setOpen(group)}
+          />
+        ))}
+      </ol>
+    </div>
+  );
+}

@@ -1,0 +1,101 @@
+// What stands beside the stage: the table, the algorithm and the goals.
+
+import type { Cell, Goal, Grid, Line } from "./scene";
+import { FactRow, Values, Words } from "./words";
+
+function Entry({ cell }: { cell: Cell }) {
+  if (!cell.state) return <span class="nothing">·</span>;
+  const text = cell.text ?? (cell.state !== "promised" ? "" : cell.values ? "saw" : "saw –");
+  return (
+    <span class="entry" title={cell.state}>
+      <span class="spoken">{cell.state} </span>
+      {text && <span>{text}</span>}
+      <Values of={cell.values} />
+    </span>
+  );
+}
+
+export function Table({ grid }: { grid: Grid }) {
+  const noted = grid.rows.some((row) => row.note);
+  return (
+    <table class="grid">
+      <caption class="eyebrow">{grid.title}</caption>
+      <thead>
+        <tr>
+          {grid.head.map((name, n) => (
+            <th key={n} scope="col">
+              {name}
+            </th>
+          ))}
+          {noted && <td />}
+        </tr>
+      </thead>
+      <tbody>
+        {grid.rows.map((row) => (
+          <tr key={row.name} class={row.note?.final ? "final" : ""}>
+            <th scope="row">{row.name}</th>
+            {row.cells.map((cell, n) => (
+              <td key={n} class={`${cell.state ?? ""} ${cell.marked ? "marked" : ""}`}>
+                <Entry cell={cell} />
+              </td>
+            ))}
+            {noted && <td class="note">{row.note && <FactRow fact={row.note} />}</td>}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+export function Algorithm({ lines, title = "The algorithm" }: { lines: Line[]; title?: string }) {
+  return (
+    <section class="algorithm" aria-label={title}>
+      <p class="eyebrow">{title}</p>
+      <ol>
+        {lines.map((line, n) => (
+          <li key={n}>
+            {line.role && line.role !== lines[n - 1]?.role && <b>{line.role}</b>}
+            <p
+              class={`${line.running ? "running" : ""} ${line.marked ? "marked" : ""}`}
+              aria-current={line.running ? "step" : undefined}
+            >
+              <span class="number">{n + 1}</span>
+              <span>
+                <Words text={line.text} plain />
+              </span>
+            </p>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+const ticks: Record<string, string> = { met: "✓", spoiled: "✗" };
+
+export function Goals({ goals, onEvent }: { goals: Goal[]; onEvent?: (event: number) => void }) {
+  return (
+    <ul class="goals" aria-label="Goals" aria-live="polite">
+      {goals.map((goal) => (
+        <li key={goal.text} class={goal.state}>
+          <span class="tick" role="img" aria-label={goal.state}>
+            {ticks[goal.state]}
+          </span>
+          <div>
+            <Words text={goal.text} plain />
+            {goal.why && (
+              <p class="spoiler">
+                <Words text={goal.why} plain />{" "}
+                {onEvent && goal.event && (
+                  <button type="button" class="term" onClick={() => onEvent(goal.event ?? 0)}>
+                    Go there
+                  </button>
+                )}
+              </p>
+            )}
+          </div>
+        </li>
+      ))}
+    </ul>
+  );
+}
