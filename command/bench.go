@@ -12,6 +12,7 @@ import (
 	"paxon/bench"
 	"paxon/command/internal/benchcmd"
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 	"paxon/seasons/catalog"
 )
 
@@ -84,9 +85,9 @@ their recovery from a leader that lies.
 
 Exit status: 0 only if the deliveries were correct, however slow they were.`,
 		Example: benchExamples,
-		Args:    noArguments,
+		Args:    shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
-			o.Given = givenFlags(c)
+			o.Given = shell.GivenFlags(c)
 			return o.Run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
 		},
 	}

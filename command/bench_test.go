@@ -11,6 +11,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/shell"
 )
 
 // measured is a measurement that says nothing, but goes all the way.
@@ -115,7 +117,7 @@ func TestBenchInterrupt(t *testing.T) {
 	}, patience, 10*time.Millisecond)
 	require.NoError(t, c.Process.Signal(os.Interrupt))
 	require.Error(t, c.Wait())
-	assert.Equal(t, statusInterrupted, c.ProcessState.ExitCode())
+	assert.Equal(t, shell.StatusInterrupted, c.ProcessState.ExitCode())
 	assert.Equal(t, "paxon: interrupted\n", stderr.String())
 	left, err := os.ReadDir(dir)
 	require.NoError(t, err)

@@ -7,6 +7,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clustercmd"
+	"paxon/command/internal/shell"
 	"paxon/node"
 )
 
@@ -67,7 +68,7 @@ Exit status: 0 only if all processes have delivered the same lines.`,
 		},
 	}
 	f := c.Flags()
-	addProcessesFlag(f, &o.Processes, node.MaxProcesses)
+	shell.AddProcessesFlag(f, &o.Processes, node.MaxProcesses)
 	addVariantFlag(f, p, &o.Variant)
 	f.StringArrayVar(&o.Crashes, "crash", nil,
 		"kill process ID when PERCENT of the input is broadcast: `ID@PERCENT`; may be repeated")

@@ -8,8 +8,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/client"
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 )
 
 func formatted(t *testing.T, args ...string) (status int, out, problems string) {
@@ -18,7 +18,7 @@ func formatted(t *testing.T, args ...string) (status int, out, problems string) 
 	root := newRootCommand(cli.Program{})
 	root.SetOut(&stdout)
 	root.SetErr(&stderr)
-	status = run(context.Background(), root, append([]string{"disks", "format"}, args...))
+	status = shell.Run(context.Background(), root, append([]string{"disks", "format"}, args...))
 	return status, stdout.String(), stderr.String()
 }
 
@@ -31,25 +31,16 @@ func TestDisksFormat(t *testing.T) {
 	require.FileExists(t, filepath.Join(two, "disk.json"))
 
 	status, _, problems = formatted(t, "--cluster", "other", filepath.Join(dir, "three"), one)
-	require.Equal(t, statusFailure, status)
+	require.Equal(t, shell.StatusFailure, status)
 	require.Contains(t, problems, "demo")
 	require.NoFileExists(t, filepath.Join(dir, "three", "disk.json"), "a half-made set of disks")
 }
 
 func TestDisksFormatUsage(t *testing.T) {
 	status, _, problems := formatted(t, t.TempDir())
-	require.Equal(t, statusUsage, status)
+	require.Equal(t, shell.StatusUsage, status)
 	require.Contains(t, problems, "--cluster is missing")
 	status, _, problems = formatted(t, "--cluster", "demo")
-	require.Equal(t, statusUsage, status)
+	require.Equal(t, shell.StatusUsage, status)
 	require.Contains(t, problems, "no directories")
-}
-
-func TestEditsOfDisksCheckTheirArguments(t *testing.T) {
-	var e client.Edit
-	require.NoError(t, diskReplacement(&e, []string{"2", "/d", "3", "/e"}))
-	require.Equal(t, client.Edit{AddDisks: []string{"/d", "/e"}, RemoveDisks: []int{2, 3}}, e)
-	require.ErrorContains(t, diskReplacement(&e, []string{"2"}), "expected pairs")
-	require.ErrorContains(t, diskReplacement(&e, []string{"/d", "2"}), "expected the number of a disk")
-	require.ErrorContains(t, diskRemoval(&e, []string{"0"}), "expected the number of a disk")
 }

@@ -13,6 +13,8 @@
 //	                           is for "paxon node" and "paxon kv node", clientcmd for "paxon send"
 //	                           and "paxon tail"
 //	command/internal/cli       what these packages share
+//	command/internal/operate   flags and help of the commands that package command/serve has too
+//	command/internal/shell     the root command, mistakes in a command line, signals, exit statuses
 //	cmd/paxon/*                clusters on this machine, random runs, torture, and folders of violations;
 //	                           other programs may use them
 //

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 	"paxon/draw"
 )
 
@@ -21,7 +22,7 @@ func command(t *testing.T, args ...string) (status int, out, problems string) {
 	root := newRootCommand(cli.Program{})
 	root.SetOut(&stdout)
 	root.SetErr(&stderr)
-	status = run(context.Background(), root, args)
+	status = shell.Run(context.Background(), root, args)
 	return status, stdout.String(), stderr.String()
 }
 
@@ -89,20 +90,32 @@ func TestDrawErrors(t *testing.T) {
 		status int
 		says   string
 	}{
-		{[]string{}, statusUsage, "0 arguments: expected one, the trace"},
-		{[]string{trace, trace}, statusUsage, "2 arguments: expected one"},
-		{[]string{trace, "--without", "beats"}, statusUsage, `--without: kind "beats": expected none, or`},
-		{[]string{trace, "--words", "raft"}, statusUsage, `words "raft": expected paper or lamport`},
-		{[]string{trace, "--slides", "--width", "9"}, statusUsage, "--slides with --width or --height"},
-		{[]string{trace, "--slides", "--without", "none"}, statusFailure, "steps: expected at most 500"},
-		{[]string{trace, "--process", "0"}, statusUsage, "process 0: expected"},
-		{[]string{trace, "--process", "4294967297"}, statusUsage, "process 4294967297: expected"},
-		{[]string{trace, "--from", "2s", "--to", "1s"}, statusUsage, "expected an end after the beginning"},
-		{[]string{trace, "--process", "7"}, statusFailure, "process p7: expected one of the trace's"},
-		{[]string{trace, "--from", "9h"}, statusFailure, "nothing to draw"},
-		{[]string{trace, "--out", filepath.Join(bad, "x.svg")}, statusFailure, "write the diagram"},
-		{[]string{trace + "x"}, statusFailure, "read the trace"},
-		{[]string{bad}, statusFailure, "bad.ndjson:2: "},
+		{[]string{}, shell.StatusUsage, "0 arguments: expected one, the trace"},
+		{[]string{trace, trace}, shell.StatusUsage, "2 arguments: expected one"},
+		{
+			[]string{trace, "--without", "beats"},
+			shell.StatusUsage,
+			`--without: kind "beats": expected none, or`,
+		},
+		{[]string{trace, "--words", "raft"}, shell.StatusUsage, `words "raft": expected paper or lamport`},
+		{[]string{trace, "--slides", "--width", "9"}, shell.StatusUsage, "--slides with --width or --height"},
+		{
+			[]string{trace, "--slides", "--without", "none"},
+			shell.StatusFailure,
+			"steps: expected at most 500",
+		},
+		{[]string{trace, "--process", "0"}, shell.StatusUsage, "process 0: expected"},
+		{[]string{trace, "--process", "4294967297"}, shell.StatusUsage, "process 4294967297: expected"},
+		{
+			[]string{trace, "--from", "2s", "--to", "1s"},
+			shell.StatusUsage,
+			"expected an end after the beginning",
+		},
+		{[]string{trace, "--process", "7"}, shell.StatusFailure, "process p7: expected one of the trace's"},
+		{[]string{trace, "--from", "9h"}, shell.StatusFailure, "nothing to draw"},
+		{[]string{trace, "--out", filepath.Join(bad, "x.svg")}, shell.StatusFailure, "write the diagram"},
+		{[]string{trace + "x"}, shell.StatusFailure, "read the trace"},
+		{[]string{bad}, shell.StatusFailure, "bad.ndjson:2: "},
 	} {
 		status, out, problems := command(t, append([]string{"draw"}, c.args...)...)
 		require.Equal(t, c.status, status, "%q: %s", c.args, problems)

@@ -11,6 +11,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/explorecmd"
+	"paxon/command/internal/shell"
 	"paxon/explore/setting"
 )
 
@@ -52,10 +53,10 @@ complete search that must happen in some run.`,
 
   # A variant that is broken on purpose.
   paxon explore --part caspaxos --variant broken/disjoint-quorums --changes 'append;cas'`,
-		Args:   noArguments,
+		Args:   shell.NoArguments,
 		PreRun: processesByRoles(p, &o.Variant, &o.Processes),
 		RunE: func(c *cobra.Command, _ []string) error {
-			o.Given = givenFlags(c)
+			o.Given = shell.GivenFlags(c)
 			return o.Run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
 		},
 	}
@@ -64,7 +65,7 @@ complete search that must happen in some run.`,
 }
 
 func addExploreFlags(f *pflag.FlagSet, o *explorecmd.Options) {
-	addProcessesFlag(f, &o.Processes, setting.MaxProcesses)
+	shell.AddProcessesFlag(f, &o.Processes, setting.MaxProcesses)
 	addVariantFlag(f, o.Program, &o.Variant)
 	f.StringVar(&o.Text.Part, "part", string(setting.Consensus),
 		"`PART` to search: register, consensus, broadcast (or tob), caspaxos or machine")

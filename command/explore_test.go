@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 )
 
 // explored carries out "paxon explore" with arguments.
@@ -21,7 +22,7 @@ func explored(ctx context.Context, t *testing.T, args ...string) (status int, ou
 	root := newRootCommand(cli.Program{})
 	root.SetOut(&stdout)
 	root.SetErr(&stderr)
-	status = run(ctx, root, append([]string{"explore"}, args...))
+	status = shell.Run(ctx, root, append([]string{"explore"}, args...))
 	return status, stdout.String(), stderr.String()
 }
 
@@ -46,7 +47,7 @@ func TestExploreIsCut(t *testing.T) {
 // A complete search fails if something never happens that must happen in some run.
 func TestExploreDemandsMarks(t *testing.T) {
 	status, _, problems := explored(t.Context(), t, "--variant", "crash-stop", "--rounds", "0")
-	require.Equal(t, statusFailure, status)
+	require.Equal(t, shell.StatusFailure, status)
 	require.Contains(t, problems, "the search is complete, and in no run: decides; ")
 }
 
@@ -54,7 +55,7 @@ func TestExploreIsInterrupted(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	status, out, _ := explored(ctx, t, "--variant", "paxos")
-	require.Equal(t, statusInterrupted, status)
+	require.Equal(t, shell.StatusInterrupted, status)
 	require.Contains(t, out, "cut at interrupted: 1 states")
 }
 
@@ -63,7 +64,7 @@ func TestExploreLeavesAFolder(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "found")
 	status, out, found := explored(t.Context(), t, "--variant", "broken/minority", "--out", dir,
 		"--property", "CA")
-	require.Equal(t, statusFailure, status)
+	require.Equal(t, shell.StatusFailure, status)
 	require.Contains(t, out, dir+": why, in ")
 	for _, name := range []string{
 		"README.txt", "minimal.ndjson", "minimal.svg", "schedule.txt", "schedule_test.go",
@@ -73,7 +74,7 @@ func TestExploreLeavesAFolder(t *testing.T) {
 	trace := filepath.Join(t.TempDir(), "again.ndjson")
 	schedule := filepath.Join(dir, "schedule.txt")
 	status, _, again := explored(t.Context(), t, "--schedule", schedule, "--trace", trace)
-	require.Equal(t, statusFailure, status)
+	require.Equal(t, shell.StatusFailure, status)
 	require.Equal(t, found, again)
 	require.Contains(t, again, "CA Agreement is violated: ")
 	played, err := os.ReadFile(trace)
@@ -87,7 +88,7 @@ func TestExploreLeavesAFolder(t *testing.T) {
 	require.NoError(t, os.WriteFile(schedule,
 		[]byte(strings.Replace(string(text), "\n\n", "\n\np9 sings\n", 1)), 0o600))
 	status, _, problems := explored(t.Context(), t, "--schedule", schedule)
-	require.Equal(t, statusUsage, status)
+	require.Equal(t, shell.StatusUsage, status)
 	require.Contains(t, problems, `schedule.txt:13: "p9 sings" is none of the `)
 }
 
@@ -123,7 +124,7 @@ func TestExploreUsage(t *testing.T) {
 		{"more", `argument "more": expected none`},
 	} {
 		status, _, problems := explored(t.Context(), t, strings.Fields(c.args)...)
-		require.Equal(t, statusUsage, status, c.args)
+		require.Equal(t, shell.StatusUsage, status, c.args)
 		require.Contains(t, problems, c.expected)
 	}
 }

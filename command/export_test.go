@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/shell"
 )
 
 func TestExportShiViz(t *testing.T) {
@@ -38,13 +40,13 @@ func TestExportErrors(t *testing.T) {
 		status int
 		says   string
 	}{
-		{[]string{}, statusUsage, "0 arguments: expected one, the trace"},
-		{[]string{trace}, statusUsage, `--format "": expected shiviz`},
-		{[]string{trace, "--format", "dot"}, statusUsage, `--format "dot": expected shiviz`},
-		{[]string{trace, "--format", "shiviz", "--without", "x"}, statusUsage, "--without: kind"},
-		{[]string{trace + "x", "--format", "shiviz"}, statusFailure, "read the trace"},
-		{[]string{bad, "--format", "shiviz", "--out", name}, statusFailure, "bad.ndjson:1: event"},
-		{[]string{trace, "--format", "shiviz", "--out", bad + "/x"}, statusFailure, "not a directory"},
+		{[]string{}, shell.StatusUsage, "0 arguments: expected one, the trace"},
+		{[]string{trace}, shell.StatusUsage, `--format "": expected shiviz`},
+		{[]string{trace, "--format", "dot"}, shell.StatusUsage, `--format "dot": expected shiviz`},
+		{[]string{trace, "--format", "shiviz", "--without", "x"}, shell.StatusUsage, "--without: kind"},
+		{[]string{trace + "x", "--format", "shiviz"}, shell.StatusFailure, "read the trace"},
+		{[]string{bad, "--format", "shiviz", "--out", name}, shell.StatusFailure, "bad.ndjson:1: event"},
+		{[]string{trace, "--format", "shiviz", "--out", bad + "/x"}, shell.StatusFailure, "not a directory"},
 	} {
 		status, _, problems := command(t, append([]string{"export"}, c.args...)...)
 		require.Equal(t, c.status, status, "%q: %s", c.args, problems)

@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 	"paxon/history"
 )
 
@@ -31,7 +32,7 @@ broadcast allows. Porcupine, a checker for linearizability, searches for this
 order.`,
 		Example: `  paxon history check history.ndjson
   paxon history from-trace run.ndjson | paxon history check -`,
-		Args: noArguments,
+		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	c.AddCommand(newHistoryCheckCommand(), newHistoryFromTraceCommand())

@@ -7,6 +7,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/killboardcmd"
+	"paxon/command/internal/shell"
 	"paxon/killboard"
 )
 
@@ -31,7 +32,7 @@ Exit status: 1 if no checker finds an expected violation of some broken part.`,
 		Example: `  paxon killboard
   paxon killboard --part register --budget 10000
   paxon killboard --only composition/rounds-restart --json`,
-		Args: noArguments,
+		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return o.Run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
 		},

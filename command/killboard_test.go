@@ -10,6 +10,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/killboardcmd"
+	"paxon/command/internal/shell"
 )
 
 // killboardOf carries out "paxon killboard" with arguments.
@@ -19,7 +20,7 @@ func killboardOf(t *testing.T, args ...string) (status int, out, problems string
 	root := newRootCommand(cli.Program{})
 	root.SetOut(&stdout)
 	root.SetErr(&stderr)
-	status = run(t.Context(), root, append([]string{"killboard"}, args...))
+	status = shell.Run(t.Context(), root, append([]string{"killboard"}, args...))
 	return status, stdout.String(), stderr.String()
 }
 
@@ -56,7 +57,7 @@ func TestKillboardUsage(t *testing.T) {
 		"extra":                     `argument "extra": expected none`,
 	} {
 		status, _, problems := killboardOf(t, strings.Fields(args)...)
-		require.Equal(t, statusUsage, status, "%s: %s", args, problems)
+		require.Equal(t, shell.StatusUsage, status, "%s: %s", args, problems)
 		require.Contains(t, problems, expected)
 	}
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/kvcmd"
+	"paxon/command/internal/shell"
 )
 
 // kvCall is what a client did at a key: append a token, or read.
@@ -303,7 +304,7 @@ func TestKVLostDirectory(t *testing.T) {
 	p.kill(3)
 	require.NoError(t, os.RemoveAll(filepath.Join(p.dir, "3")))
 	r := paxon(t, "", "kv", "node", "--config", p.config(3))
-	assert.Equal(t, statusFailure, r.status)
+	assert.Equal(t, shell.StatusFailure, r.status)
 	assert.Contains(t, r.stderr, "p3 has come with the directory")
 	assert.Contains(t, r.stderr, "paxon kv members replace 3 ID=HOST:PORT")
 	l.more(t, 200)

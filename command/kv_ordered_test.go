@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/kvcmd"
+	"paxon/command/internal/shell"
 )
 
 // bank is clients that transfer amounts between accounts. Each transfer also counts itself, in a last key.
@@ -148,7 +149,7 @@ func TestKVOrderedMembers(t *testing.T) {
 		"p1":                {"add", "1=" + p.links[0]},
 	} {
 		r := paxon(t, "", append([]string{"kv", "members", "--to", p.redis[1]}, args...)...)
-		assert.Equal(t, statusFailure, r.status)
+		assert.Equal(t, shell.StatusFailure, r.status)
 		assert.Contains(t, r.stderr, expected)
 	}
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/kvcmd"
+	"paxon/command/internal/shell"
 	"paxon/internal/ports"
 	"paxon/node/secure/securetest"
 )
@@ -127,7 +128,7 @@ func TestKVAccess(t *testing.T) {
 		"WRONGPASS": {"--ca", files.CA, "--password", "guess"},
 	} {
 		r := paxon(t, "", append([]string{"kv", "members", "list", "--to", p.redis[0]}, flags...)...)
-		assert.Equal(t, statusFailure, r.status)
+		assert.Equal(t, shell.StatusFailure, r.status)
 		assert.Contains(t, r.stderr, expected)
 	}
 }
@@ -164,7 +165,7 @@ func TestKVLocal(t *testing.T) {
 		require.NoError(t, c.Wait())
 	}
 	r := paxon(t, "", "kv", "--dir", dir, "--processes", "5")
-	assert.Equal(t, statusUsage, r.status)
+	assert.Equal(t, shell.StatusUsage, r.status)
 	assert.Contains(t, r.stderr, "belongs to 3 processes")
 }
 
@@ -207,7 +208,7 @@ func TestKVUsage(t *testing.T) {
 	} {
 		require.NoError(t, os.WriteFile(config, []byte(text), 0o600))
 		r := paxon(t, "", "kv", "node", "--config", config)
-		assert.Equal(t, statusUsage, r.status, r.stderr)
+		assert.Equal(t, shell.StatusUsage, r.status, r.stderr)
 		assert.Contains(t, r.stderr, expected)
 		assert.NoDirExists(t, filepath.Join(dir, "d"))
 	}
@@ -219,7 +220,7 @@ func TestKVUsage(t *testing.T) {
 		{"kv", "members", "remove"},
 	} {
 		r := paxon(t, "", args...)
-		assert.Equal(t, statusUsage, r.status, args)
+		assert.Equal(t, shell.StatusUsage, r.status, args)
 		assert.Contains(t, r.stderr, "expected")
 	}
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
@@ -227,12 +228,12 @@ func TestKVUsage(t *testing.T) {
 	defer taken.Close()
 	port := fmt.Sprint(portOf(t, taken.Addr().String()))
 	r := paxon(t, "", "kv", "--processes", "1", "--port", port)
-	assert.Equal(t, statusFailure, r.status)
+	assert.Equal(t, shell.StatusFailure, r.status)
 	assert.Contains(t, r.stderr, "address already in use: expected 1 free ports from --port "+port+" on")
 
 	addresses, err := ports.Free(1)
 	require.NoError(t, err)
 	r = paxon(t, "", "kv", "members", "list", "--to", addresses[0])
-	assert.Equal(t, statusFailure, r.status)
+	assert.Equal(t, shell.StatusFailure, r.status)
 	assert.Contains(t, r.stderr, "expected the address for clients of a running process")
 }

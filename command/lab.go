@@ -9,6 +9,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/labcmd"
+	"paxon/command/internal/shell"
 )
 
 func newLabCommand(p cli.Program) *cobra.Command {
@@ -21,7 +22,7 @@ judges your work. Without a command, this lists the labs. The labs need Go.`,
   paxon lab start 2 ~/lab2
   paxon lab check --watch ~/lab2
   paxon lab grade --key SECRET --out grades.csv submissions/*`,
-		Args: noArguments,
+		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return labcmd.List(c.OutOrStdout()) },
 	}
 	c.AddCommand(newLabStartCommand(p), newLabCheckCommand(), newLabGradeCommand())

@@ -3,6 +3,7 @@ package command
 import (
 	"fmt"
 
+	"paxon/command/internal/shell"
 	"paxon/seasons"
 	"paxon/teach"
 	"paxon/teach/wasm"
@@ -11,7 +12,7 @@ import (
 // Main answers the teaching page, with the four seasons of the paper and those given here. It does not
 // return. It panics if a season cannot be used.
 func Main(own ...seasons.Season) {
-	c, err := catalogOf(own)
+	c, err := shell.CatalogOf(own)
 	if err != nil {
 		panic(fmt.Errorf("the seasons that main gives to command.Main: %w", err))
 	}

@@ -23,6 +23,7 @@ import (
 	"paxon/client"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clustercmd"
+	"paxon/command/internal/shell"
 	"paxon/node"
 	"paxon/tob"
 )
@@ -172,7 +173,7 @@ func TestHelp(t *testing.T) {
 		r := newRootCommand(cli.Program{})
 		r.SetOut(&out)
 		args := strings.Fields(c.CommandPath() + " --help")[1:]
-		assert.Zero(t, run(t.Context(), r, args))
+		assert.Zero(t, shell.Run(t.Context(), r, args))
 		if c.Name() != "help" {
 			assert.Contains(t, out.String(), "Examples:\n", c.Name())
 		}
@@ -189,7 +190,7 @@ func TestInterruptedStatus(t *testing.T) {
 	}, SilenceErrors: true, SilenceUsage: true}
 	var stderr bytes.Buffer
 	root.SetErr(&stderr)
-	assert.Equal(t, statusInterrupted, run(ctx, root, nil))
+	assert.Equal(t, shell.StatusInterrupted, shell.Run(ctx, root, nil))
 	assert.Equal(t, "paxon: interrupted\n", stderr.String())
 }
 
@@ -306,7 +307,7 @@ func TestInterrupt(t *testing.T) {
 				<-ended
 			}
 			if by == os.Interrupt {
-				assert.Equal(t, statusInterrupted, c.ProcessState.ExitCode())
+				assert.Equal(t, shell.StatusInterrupted, c.ProcessState.ExitCode())
 				assert.Equal(t, "paxon: interrupted\n", stderr.String())
 				left, err := filepath.Glob(filepath.Join(tmp, "paxon-cluster-*"))
 				require.NoError(t, err)

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/shell"
 )
 
 func TestMemoryFormat(t *testing.T) {
@@ -22,15 +24,15 @@ func TestMemoryFormat(t *testing.T) {
 		status int
 		says   string
 	}{
-		{"check --config " + file, statusUsage, "has no segments"},
-		{"memory format", statusUsage, "no --config"},
-		{"memory format --size much --config " + file, statusUsage, "expected a number of bytes"},
-		{"memory format --segments 0 --config " + file, statusUsage, "expected 1 to 9"},
-		{"memory format --size 1MiB --config " + file, statusUsage, "expected at least 5 MiB"},
+		{"check --config " + file, shell.StatusUsage, "has no segments"},
+		{"memory format", shell.StatusUsage, "no --config"},
+		{"memory format --size much --config " + file, shell.StatusUsage, "expected a number of bytes"},
+		{"memory format --segments 0 --config " + file, shell.StatusUsage, "expected 1 to 9"},
+		{"memory format --size 1MiB --config " + file, shell.StatusUsage, "expected at least 5 MiB"},
 		{"memory format --size 5MiB --segments 3 --config " + file, 0, "3 × 5.0 MiB for [p1]"},
-		{"memory format --config " + file, statusFailure, "has segments already"},
+		{"memory format --config " + file, shell.StatusFailure, "has segments already"},
 		{"check --config " + file, 0, segments},
-		{"cluster --memory " + dir, statusUsage, "expected a --variant with summer"},
+		{"cluster --memory " + dir, shell.StatusUsage, "expected a --variant with summer"},
 	} {
 		r := paxon(t, "", strings.Fields(step.args)...)
 		require.Equal(t, step.status, r.status, "%s: %s", step.args, r.stderr)

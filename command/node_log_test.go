@@ -13,6 +13,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/shell"
 )
 
 // logging is a process whose log must be JSON.
@@ -62,7 +64,7 @@ func TestProcessesFromTheEnvironmentLogJSON(t *testing.T) {
 		restored := startLogging(t, slices.Concat(environment, []string{
 			"PAXON_CLUSTER=c-restored-0123456789ab", "PAXON_DIR=" + t.TempDir(),
 		}), strings.Fields(command)...)
-		assert.EqualValues(t, statusUsage, restored.until(t, "")["status"], "only a start finds it")
+		assert.EqualValues(t, shell.StatusUsage, restored.until(t, "")["status"], "only a start finds it")
 		require.Error(t, restored.Wait())
 
 		for more, want := range map[string]struct {

@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client/clienttest"
+	"paxon/command/internal/shell"
 )
 
 // resumed finds the flags that a failed command prints to continue with.
@@ -53,7 +54,7 @@ func (r *running) interrupted(t *testing.T, by os.Signal) string {
 	t.Helper()
 	require.NoError(t, r.Process.Signal(by))
 	require.Error(t, r.Wait())
-	require.Equal(t, statusInterrupted, r.ProcessState.ExitCode())
+	require.Equal(t, shell.StatusInterrupted, r.ProcessState.ExitCode())
 	return r.stderr.String()
 }
 

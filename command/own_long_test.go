@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 )
 
 // The costs are those of the least number that a variant takes.
@@ -47,7 +48,7 @@ func TestVariantsWithANumberOfTheirOwn(t *testing.T) {
 func TestNameOfTheProgram(t *testing.T) {
 	var all func(c *cobra.Command) []string
 	all = func(c *cobra.Command) []string {
-		paths := []string{strings.TrimPrefix(c.CommandPath(), original)}
+		paths := []string{strings.TrimPrefix(c.CommandPath(), shell.Original)}
 		for _, below := range c.Commands() {
 			paths = append(paths, all(below)...)
 		}
@@ -61,7 +62,7 @@ func TestNameOfTheProgram(t *testing.T) {
 		require.Empty(t, called.FindAllString(strings.ReplaceAll(r.stdout, "/paxon ", ""), -1), path)
 	}
 	r := ballot(t, "sim", "--steps", "100")
-	require.Equal(t, statusFailure, r.status)
+	require.Equal(t, shell.StatusFailure, r.status)
 	require.Contains(t, r.stderr, "ballot: seed 0: ")
 	require.Contains(t, r.stderr, "Replay it: ballot sim --variant ")
 	r = ballot(t, "draw")

@@ -11,6 +11,7 @@ import (
 	"paxon/bench"
 	"paxon/command/internal/benchcmd"
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 	"paxon/command/internal/torturecmd"
 	"paxon/examples/weighted"
 	"paxon/seasons"
@@ -36,7 +37,7 @@ func ballotProgram(t *testing.T) cli.Program {
 	t.Helper()
 	votes, err := weighted.Season(2, 1, 1, 1)
 	require.NoError(t, err)
-	p, err := newProgram([]string{"/usr/bin/ballot"}, []seasons.Season{
+	p, err := shell.NewProgram([]string{"/usr/bin/ballot"}, []seasons.Season{
 		votes, just("pair", func(n int) bool { return n <= 2 }),
 	})
 	require.NoError(t, err)
@@ -51,7 +52,7 @@ func ballot(t *testing.T, args ...string) result {
 	var stdout, stderr bytes.Buffer
 	root.SetOut(&stdout)
 	root.SetErr(&stderr)
-	return result{run(t.Context(), root, args), stdout.String(), stderr.String()}
+	return result{shell.Run(t.Context(), root, args), stdout.String(), stderr.String()}
 }
 
 // All variants are those that take the number of processes, and the others are told of.
@@ -103,7 +104,7 @@ func TestNumberThatAVariantRefuses(t *testing.T) {
 	const file = "/dev/null"
 	for _, args := range []string{"sim", "explore", "cluster " + file, "torture", "bench"} {
 		r := ballot(t, strings.Fields(args+" --variant weighted+fall")...)
-		require.Equal(t, statusUsage, r.status)
+		require.Equal(t, shell.StatusUsage, r.status)
 		require.Contains(t, r.stderr, "ballot: fall+weighted=2.1.1.1 refuses 3 processes: ", args)
 		require.Contains(t, r.stderr, ": expected --processes 4\nSee ", args)
 	}
@@ -121,10 +122,10 @@ func TestSeasonsThatCannotBeUsed(t *testing.T) {
 	} {
 		s := just("x", every)
 		change(&s)
-		_, err := newProgram(nil, []seasons.Season{s})
+		_, err := shell.NewProgram(nil, []seasons.Season{s})
 		require.ErrorContains(t, err, want)
-		require.Equal(t, statusUsage, execute([]string{"x", "variants"}, []seasons.Season{s}))
+		require.Equal(t, shell.StatusUsage, execute([]string{"x", "variants"}, []seasons.Season{s}))
 	}
-	_, err := newProgram(nil, []seasons.Season{just("x", every), just("x", every)})
+	_, err := shell.NewProgram(nil, []seasons.Season{just("x", every), just("x", every)})
 	require.ErrorAs(t, err, new(*catalog.SeasonError))
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 )
 
 // buildBallot builds the program of testdata/ballot as its author would, in a module of its own elsewhere.
@@ -82,7 +83,7 @@ func commandsOfOnesOwn(t *testing.T, ballot string) {
 	}
 
 	r := paxon(t, lines, "cluster", "--dir", filepath.Join(dir, "kept"))
-	require.Equal(t, statusUsage, r.status)
+	require.Equal(t, shell.StatusUsage, r.status)
 	require.Contains(t, r.stderr, "belongs to 3 processes of spring+votes=3.2.2: expected 3 of fall+spring")
 	require.Contains(t, r.stderr, "paxon does not know spring+votes=3.2.2: another program, ")
 }
@@ -122,11 +123,11 @@ func nodesOfOnesOwn(t *testing.T, ballot string) {
 	require.NoError(t, err)
 	exact := strings.Replace(string(text), "votes+", "votes=3.2.2+", 1)
 	r := paxon(t, "", "node", "--config", write(t, exact))
-	require.Equal(t, statusUsage, r.status)
+	require.Equal(t, shell.StatusUsage, r.status)
 	require.Contains(t, r.stderr, `:3: variant: "votes=3.2.2+fall": expected one of crash-stop, `)
 	require.Contains(t, r.stderr, "another program, with seasons of its own, may know it")
 	r = paxon(t, "", "node", "--config", m.configs[0]) // It has a season votes too, which is another one.
-	require.Equal(t, statusUsage, r.status)
+	require.Equal(t, shell.StatusUsage, r.status)
 	require.Contains(t, r.stderr, `belongs to variant \"fall+votes=3.2.2\", not to variant \"fall+votes\"`)
 	require.Contains(t, r.stderr, "paxon does not know fall+votes=3.2.2: another program, ")
 }

@@ -22,6 +22,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/explorecmd"
+	"paxon/command/internal/shell"
 	"paxon/node"
 	"paxon/node/api"
 	"paxon/process"
@@ -106,7 +107,8 @@ func TestReleasedConfigurations(t *testing.T) {
 				root := newRootCommand(cli.Program{})
 				root.SetOut(&out)
 				root.SetErr(&problems)
-				status := run(t.Context(), root, append(strings.Fields(command), "--check", "--config", path))
+				args := append(strings.Fields(command), "--check", "--config", path)
+				status := shell.Run(t.Context(), root, args)
 				require.Zero(t, status, "%s\nConfigurations of released commits have it: read it as it was.",
 					problems.String())
 				for _, line := range releasedLines(t, path) {

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 	"paxon/command/internal/simcmd"
 	"paxon/sim"
 	"paxon/sim/liar"
@@ -101,10 +102,10 @@ func newSimCommand(p cli.Program) *cobra.Command {
 
   # Everything.
   paxon sim --variant all --part all --seeds 300000 --coverage`,
-		Args:   noArguments,
+		Args:   shell.NoArguments,
 		PreRun: processesByRoles(p, &o.Variant, &o.Processes),
 		RunE: func(c *cobra.Command, _ []string) error {
-			o.Given = givenFlags(c)
+			o.Given = shell.GivenFlags(c)
 			return o.Run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
 		},
 	}
@@ -113,7 +114,7 @@ func newSimCommand(p cli.Program) *cobra.Command {
 }
 
 func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
-	addProcessesFlag(f, &o.Processes, simcmd.MaxProcesses)
+	shell.AddProcessesFlag(f, &o.Processes, simcmd.MaxProcesses)
 	addVariantFlag(f, o.Program, &o.Variant)
 	f.Lookup("variant").Usage += "; all runs every variant in turn"
 	f.StringVar(&o.Part, "part", string(sim.OfBroadcast),

@@ -7,12 +7,14 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/shell"
 )
 
 // A broken composition is found in the runs that are meant for it, and the replay shows the same.
 func TestSimFindsBrokenVariants(t *testing.T) {
 	status, _, problems := simulated(t, "--variant", "broken/winter-answers", "--seeds", "500")
-	require.Equal(t, statusFailure, status, problems)
+	require.Equal(t, shell.StatusFailure, status, problems)
 	require.Contains(t, problems, "is violated after")
 	require.Contains(t, problems, "--variant broken/winter-answers --processes 4")
 	require.Contains(t, problems, "--faults loss,delay,partitions,crashes")
@@ -20,6 +22,6 @@ func TestSimFindsBrokenVariants(t *testing.T) {
 	_, replay, _ := strings.Cut(problems, "Replay it: paxon sim ")
 	args := strings.Fields(strings.Replace(replay, "run.ndjson", t.TempDir()+"/run.ndjson", 1))
 	again, _, same := simulated(t, args...)
-	require.Equal(t, statusFailure, again)
+	require.Equal(t, shell.StatusFailure, again)
 	require.Equal(t, problems, same, "the replay shows something else")
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 	"paxon/seasons/catalog"
 	"paxon/sim"
 )
@@ -25,7 +26,7 @@ func simulated(t *testing.T, args ...string) (status int, out, problems string) 
 	root := newRootCommand(cli.Program{})
 	root.SetOut(&stdout)
 	root.SetErr(&stderr)
-	status = run(context.Background(), root, append([]string{"sim"}, args...))
+	status = shell.Run(context.Background(), root, append([]string{"sim"}, args...))
 	return status, stdout.String(), stderr.String()
 }
 
@@ -53,14 +54,14 @@ func TestSimTraces(t *testing.T) {
 func TestSimViolation(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "run.ndjson")
 	status, _, problems := simulated(t, "--seed", "3", "--steps", "100")
-	require.Equal(t, statusFailure, status)
+	require.Equal(t, shell.StatusFailure, status)
 	require.Contains(t, problems, sim.Termination)
 	_, replay, found := strings.Cut(problems, "Replay it: paxon sim ")
 	require.True(t, found, problems)
 
 	args := strings.Fields(strings.Replace(replay, "run.ndjson", name, 1))
 	again, _, same := simulated(t, args...)
-	require.Equal(t, statusFailure, again)
+	require.Equal(t, shell.StatusFailure, again)
 	require.Equal(t, problems, same, "the replay shows something else")
 	require.FileExists(t, name, "a run with a violation has a trace all the same")
 }
@@ -84,7 +85,7 @@ func TestSimUsage(t *testing.T) {
 		{"surplus", `argument "surplus": expected none`},
 	} {
 		status, out, problems := simulated(t, strings.Fields(c.args)...)
-		require.Equal(t, statusUsage, status, c.args)
+		require.Equal(t, shell.StatusUsage, status, c.args)
 		require.Contains(t, problems, c.expected)
 		require.Empty(t, out)
 	}
@@ -92,7 +93,7 @@ func TestSimUsage(t *testing.T) {
 
 func TestSimTraceNotWritten(t *testing.T) {
 	status, _, problems := simulated(t, "--trace", filepath.Join(t.TempDir(), "none", "run.ndjson"))
-	require.Equal(t, statusFailure, status)
+	require.Equal(t, shell.StatusFailure, status)
 	require.Contains(t, problems, "write the trace")
 }
 
@@ -136,7 +137,7 @@ func TestSimLiars(t *testing.T) {
 		"--variant byzantine --part register":         "its rounds are views",
 	} {
 		status, _, problems := simulated(t, strings.Fields(args)...)
-		require.Equal(t, statusUsage, status, args)
+		require.Equal(t, shell.StatusUsage, status, args)
 		require.Contains(t, problems, expected)
 	}
 }
@@ -145,12 +146,12 @@ func TestSimLiars(t *testing.T) {
 func TestSimPartViolation(t *testing.T) {
 	args := []string{"--variant", "broken/minority", "--part", "register", "--seeds", "2000"}
 	status, out, problems := simulated(t, args...)
-	require.Equal(t, statusFailure, status, out)
+	require.Equal(t, shell.StatusFailure, status, out)
 	_, replay, found := strings.Cut(problems, "Replay it: paxon sim ")
 	require.True(t, found, problems)
 	require.Contains(t, problems, "the events before")
 	again, _, same := simulated(t, strings.Fields(replay)...)
-	require.Equal(t, statusFailure, again)
+	require.Equal(t, shell.StatusFailure, again)
 	require.Equal(t, problems, same, "the replay shows something else")
 }
 
@@ -160,7 +161,7 @@ func TestSimCoverage(t *testing.T) {
 	require.Contains(t, out, sim.PutLost.String())
 
 	status, _, problems = simulated(t, "--coverage", "--seeds", "3", "--faults", "loss")
-	require.Equal(t, statusFailure, status)
+	require.Equal(t, shell.StatusFailure, status)
 	require.Contains(t, problems, "3 runs of fall+spring never showed")
 	require.Contains(t, problems, sim.Restarted.String())
 }
@@ -173,8 +174,8 @@ func TestSimInterrupted(t *testing.T) {
 	root := newRootCommand(cli.Program{})
 	root.SetOut(&stdout)
 	root.SetErr(&stderr)
-	status := run(ctx, root, []string{"sim", "--variant", "all", "--seeds", "100000000"})
-	require.Equal(t, statusInterrupted, status)
+	status := shell.Run(ctx, root, []string{"sim", "--variant", "all", "--seeds", "100000000"})
+	require.Equal(t, shell.StatusInterrupted, status)
 	require.Empty(t, stdout.String(), "nothing was done")
 }
 

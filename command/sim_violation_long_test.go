@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 )
 
 // Without a name for it, the folder has one that is free.
@@ -21,8 +22,8 @@ func TestSimNamesTheFolder(t *testing.T) {
 		root := newRootCommand(cli.Program{})
 		root.SetOut(&out)
 		root.SetErr(&out)
-		status := run(context.Background(), root, []string{"sim", "--variant", "broken/minority"})
-		require.Equal(t, statusFailure, status)
+		status := shell.Run(context.Background(), root, []string{"sim", "--variant", "broken/minority"})
+		require.Equal(t, shell.StatusFailure, status)
 		require.Contains(t, out.String(), name+": why, shown by ")
 		require.FileExists(t, filepath.Join(name, "README.txt"))
 	}

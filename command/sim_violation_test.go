@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/shell"
 )
 
 // A violation leaves a folder, whose schedule shows the same violation again.
@@ -14,13 +16,13 @@ func TestSimLeavesAFolder(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "found")
 	args := []string{"--variant", "broken/minority", "--seeds", "10", "--out", dir}
 	status, out, problems := simulated(t, args...)
-	require.Equal(t, statusFailure, status)
+	require.Equal(t, shell.StatusFailure, status)
 	require.Contains(t, out, dir+": why, shown by ")
 	require.NoFileExists(t, "violation-broken-minority-0")
 
 	trace := filepath.Join(t.TempDir(), "again.ndjson")
 	status, out, again := simulated(t, "--replay", filepath.Join(dir, "schedule.json"), "--trace", trace)
-	require.Equal(t, statusFailure, status)
+	require.Equal(t, shell.StatusFailure, status)
 	require.Contains(t, out, " interventions in a run of broken/minority with ")
 	property, _, _ := strings.Cut(strings.SplitAfterN(problems, ": ", 3)[2], " is violated")
 	require.Contains(t, again, "paxon: "+property+" is violated")
@@ -31,7 +33,7 @@ func TestSimLeavesAFolder(t *testing.T) {
 	require.Equal(t, string(left), string(played))
 
 	status, _, problems = simulated(t, args...)
-	require.Equal(t, statusUsage, status)
+	require.Equal(t, shell.StatusUsage, status)
 	require.Contains(t, problems, "--out: "+dir+" exists: expected a name for a folder that does not")
 }
 
@@ -57,7 +59,7 @@ func TestSimReplayUsage(t *testing.T) {
 		{"--out x --part register", "--part register: expected a single variant, of --part tob"},
 	} {
 		status, _, problems := simulated(t, strings.Fields(c.args)...)
-		require.Equal(t, statusUsage, status, c.args)
+		require.Equal(t, shell.StatusUsage, status, c.args)
 		require.Contains(t, problems, c.expected)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 	"paxon/command/internal/teachcmd"
 	"paxon/sim"
 )
@@ -37,7 +38,7 @@ for the browser, and opens on its first season.`,
   # A folder for a course, with stories and a lecture of your own.
   paxon teach --stories stories --lecture lecture.yaml --out course`,
 		RunE: func(c *cobra.Command, args []string) error {
-			o.Arguments, o.Given, o.Note = args, givenFlags(c), notes(c)
+			o.Arguments, o.Given, o.Note = args, shell.GivenFlags(c), shell.Notes(c)
 			return o.Run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
 		},
 	}

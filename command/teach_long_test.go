@@ -15,6 +15,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/command/internal/shell"
 	"paxon/teach"
 )
 
@@ -93,10 +94,10 @@ func pageOfOnesOwn(t *testing.T, ballot string) {
 	}
 	require.NoError(t, os.Rename(ballot, filepath.Join(dir, "ballot")))
 	require.NoError(t, os.Rename(filepath.Dir(ballot), filepath.Join(dir, "moved")))
-	fails(statusFailure, "install Go", "", "PATH=")
-	fails(statusFailure, "found no source of this program.* --source", "")
-	fails(statusUsage, "--source mine: expected the main package", "--source mine")
+	fails(shell.StatusFailure, "install Go", "", "PATH=")
+	fails(shell.StatusFailure, "found no source of this program.* --source", "")
+	fails(shell.StatusUsage, "--source mine: expected the main package", "--source mine")
 	native := []byte("package main\n\nimport \"syscall\"\n\nvar _ = syscall.Flock\n")
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "moved", "lock.go"), native, 0o600))
-	fails(statusFailure, `undefined: syscall.Flock\n.*//go:build !js`, "--source moved")
+	fails(shell.StatusFailure, `undefined: syscall.Flock\n.*//go:build !js`, "--source moved")
 }

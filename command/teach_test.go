@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"paxon/command/internal/shell"
 )
 
 const ownStory = `# Alone
@@ -93,7 +95,7 @@ func TestTeachMistakes(t *testing.T) {
 		"--lecture lecture.yaml":        "--lecture: lecture.yaml",
 	} {
 		r := teachIn(t, program, dir, args, "PATH=")
-		assert.Equal(t, statusUsage, r.status, args)
+		assert.Equal(t, shell.StatusUsage, r.status, args)
 		assert.Contains(t, r.stderr, want, args)
 		assert.Empty(t, r.stdout, args)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"paxon/cmd/paxon/torture"
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 	"paxon/command/internal/torturecmd"
 	"paxon/node"
 	"paxon/sim/liar"
@@ -95,14 +96,14 @@ func newTortureCommand(p cli.Program) *cobra.Command {
   paxon torture --machine --variant summer
   paxon torture --variant byzantine+fall --histories 4
   paxon torture --variant winter+fall --processes 5 --faults kill,partition --duration 1m`,
-		Args:   noArguments,
+		Args:   shell.NoArguments,
 		PreRun: processesByRoles(p, &o.Variant, &o.Processes),
 		RunE: func(c *cobra.Command, _ []string) error {
 			return o.Run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
 		},
 	}
 	f := c.Flags()
-	addProcessesFlag(f, &o.Processes, node.MaxProcesses)
+	shell.AddProcessesFlag(f, &o.Processes, node.MaxProcesses)
 	addVariantFlag(f, p, &o.Variant)
 	f.Lookup("variant").Usage += "; all runs every variant in turn"
 	f.IntVar(&o.Clients, "clients", 6,

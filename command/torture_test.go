@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
+	"paxon/command/internal/shell"
 	"paxon/node"
 )
 
@@ -68,7 +69,7 @@ func TestTortureInterrupted(t *testing.T) {
 	}, patience, 10*time.Millisecond)
 	require.NoError(t, c.Process.Signal(os.Interrupt))
 	require.Error(t, c.Wait())
-	assert.Equal(t, statusInterrupted, c.ProcessState.ExitCode())
+	assert.Equal(t, shell.StatusInterrupted, c.ProcessState.ExitCode())
 	assert.Equal(t, "paxon: interrupted\n", stderr.String())
 	for _, c := range clients {
 		assert.Error(t, c.Healthy(t.Context()))
@@ -94,7 +95,7 @@ func TestTortureUsage(t *testing.T) {
 		"--network namespaces --faults kill,delay": "expected no delay with --network namespaces",
 	} {
 		r := paxon(t, "", append([]string{"torture"}, strings.Fields(args)...)...)
-		assert.Equal(t, statusUsage, r.status, args)
+		assert.Equal(t, shell.StatusUsage, r.status, args)
 		assert.Contains(t, r.stderr, want, args)
 	}
 }

@@ -13,17 +13,13 @@ import (
 
 	"paxon/bench/regions"
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 	"paxon/command/internal/simcmd"
 	"paxon/internal/grid"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim/costs"
 )
-
-// addProcessesFlag makes a command take a number of processes.
-func addProcessesFlag(f *pflag.FlagSet, processes *int, most int) {
-	f.IntVarP(processes, "processes", "n", 3, fmt.Sprintf("number of processes, 1 to %d", most))
-}
 
 // addVariantFlag makes a command take a variant by name.
 func addVariantFlag(f *pflag.FlagSet, p cli.Program, variant *string) {
@@ -77,7 +73,7 @@ trips in milliseconds, as a table or in lines such as
 
   # The best variant for your regions.
   paxon variants --latency places.csv`,
-		Args: noArguments,
+		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if c.Flags().Changed("latency") {
 				return advise(c, p, latency, asJSON)

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 	"paxon/seasons/catalog"
 )
 
@@ -17,7 +18,7 @@ func listed(t *testing.T, args ...string) string {
 	root := newRootCommand(cli.Program{})
 	root.SetOut(&out)
 	root.SetErr(&problems)
-	require.Zero(t, run(t.Context(), root, append([]string{"variants"}, args...)), problems.String())
+	require.Zero(t, shell.Run(t.Context(), root, append([]string{"variants"}, args...)), problems.String())
 	require.Empty(t, problems.String())
 	return out.String()
 }
@@ -40,5 +41,5 @@ func TestVariantsForPeople(t *testing.T) {
 func TestVariantsTakesNoArguments(t *testing.T) {
 	root := newRootCommand(cli.Program{})
 	root.SetErr(&bytes.Buffer{})
-	require.Equal(t, statusUsage, run(t.Context(), root, []string{"variants", "x"}))
+	require.Equal(t, shell.StatusUsage, shell.Run(t.Context(), root, []string{"variants", "x"}))
 }

@@ -1,6 +1,6 @@
 //go:build !js
 
-package command
+package shell
 
 import (
 	"fmt"
@@ -15,30 +15,30 @@ import (
 	"paxon/seasons"
 )
 
-// original is the name of the program in the texts of this package.
-const original = "paxon"
+// Original is the name of the program in the texts of this package.
+const Original = "paxon"
 
-// newProgram returns the program of a command line, which may have seasons of its own.
-func newProgram(args []string, own []seasons.Season) (cli.Program, error) {
-	p := cli.Program{Name: original}
+// NewProgram returns the program of a command line, which may have seasons of its own.
+func NewProgram(args []string, own []seasons.Season) (cli.Program, error) {
+	p := cli.Program{Name: Original}
 	if len(args) > 0 {
 		p.Name = strings.TrimSuffix(filepath.Base(args[0]), ".exe")
 	}
 	var err error
-	p.Catalog, err = catalogOf(own)
+	p.Catalog, err = CatalogOf(own)
 	return p, err
 }
 
 // called replaces "paxon" in a text by the name of the program, wherever a command follows it.
 func called(root *cobra.Command, text string) string {
-	if root.Name() == original || !strings.Contains(text, original+" ") {
+	if root.Name() == Original || !strings.Contains(text, Original+" ") {
 		return text
 	}
 	var commands []string
 	for _, c := range root.Commands() {
 		commands = append(commands, c.Name())
 	}
-	named := regexp.MustCompile(`(^|[^\w-])` + original + ` (` + strings.Join(commands, "|") + `)\b`)
+	named := regexp.MustCompile(`(^|[^\w-])` + Original + ` (` + strings.Join(commands, "|") + `)\b`)
 	return named.ReplaceAllString(text, "${1}"+strings.ReplaceAll(root.Name(), "$", "$$")+" $2")
 }
 
@@ -53,15 +53,20 @@ func nameAll(root, c *cobra.Command) {
 	}
 }
 
-// givenFlags names the flags that a command line has, in alphabetical order.
-func givenFlags(c *cobra.Command) (names []string) {
+// GivenFlags names the flags that a command line has, in alphabetical order.
+func GivenFlags(c *cobra.Command) (names []string) {
 	c.Flags().Visit(func(f *pflag.Flag) { names = append(names, f.Name) })
 	return names
 }
 
-// notes shows the user messages while a command goes on.
-func notes(c *cobra.Command) func(format string, args ...any) {
+// Notes shows the user messages while a command goes on.
+func Notes(c *cobra.Command) func(format string, args ...any) {
 	return func(format string, args ...any) {
 		cli.Say(c.ErrOrStderr(), "%s: %s\n", c.Root().Name(), fmt.Sprintf(format, args...))
 	}
+}
+
+// AddProcessesFlag makes a command take a number of processes.
+func AddProcessesFlag(f *pflag.FlagSet, processes *int, most int) {
+	f.IntVarP(processes, "processes", "n", 3, fmt.Sprintf("number of processes, 1 to %d", most))
 }

@@ -1,6 +1,6 @@
 //go:build !js
 
-package command
+package shell
 
 import (
 	"errors"
@@ -74,8 +74,8 @@ func nearest(above *cobra.Command, name string) string {
 	return ""
 }
 
-// noArguments refuses arguments. If the command has others below it, they are names of commands.
-func noArguments(c *cobra.Command, args []string) error {
+// NoArguments refuses arguments. If the command has others below it, they are names of commands.
+func NoArguments(c *cobra.Command, args []string) error {
 	if len(args) == 0 {
 		return nil
 	}

@@ -1,6 +1,6 @@
 //go:build !js
 
-package command
+package shell
 
 import (
 	"os/signal"
@@ -9,14 +9,14 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// staysOnHangUp marks a command that handles SIGHUP itself.
-const staysOnHangUp = "stays on SIGHUP"
+// StaysOnHangUp marks a command that handles SIGHUP itself.
+const StaysOnHangUp = "stays on SIGHUP"
 
 // heedHangUps makes a command stop on SIGHUP as on SIGTERM, because its terminal is closed. A process of a
 // cluster reads its configuration again instead: systemd sends SIGHUP for a reload. If SIGHUP is ignored from
 // the start, as by nohup, other commands go on ignoring it.
 func heedHangUps(c *cobra.Command, _ []string) {
-	if signal.Ignored(syscall.SIGHUP) || c.Annotations[staysOnHangUp] != "" {
+	if signal.Ignored(syscall.SIGHUP) || c.Annotations[StaysOnHangUp] != "" {
 		return
 	}
 	// The command ends with the program, and so does the wait for the signal.

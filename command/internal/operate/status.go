@@ -1,6 +1,4 @@
-//go:build !js
-
-package command
+package operate
 
 import (
 	"time"
@@ -9,6 +7,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
+	"paxon/command/internal/shell"
 )
 
 // askTime is how long the commands of this file wait for a process by default.
@@ -51,7 +50,7 @@ Exit status: 0 if a process of --to is ready, so that the cluster can serve, and
 
   # For the health check of a container.
   paxon status --ready`,
-		Args: noArguments,
+		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return o.Run(c.Context(), c.OutOrStdout()) },
 	}
 	f := c.Flags()

@@ -1,6 +1,4 @@
-//go:build !js
-
-package command
+package operate
 
 import (
 	"os"
@@ -11,6 +9,7 @@ import (
 	"paxon/cmd/paxon/torture/journal"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/nodecmd"
+	"paxon/command/internal/shell"
 	"paxon/node"
 )
 
@@ -81,7 +80,7 @@ its cluster ends with 0.`,
 func addProcessFlags(c *cobra.Command, example string, p nodecmd.Process) {
 	var config string
 	var check, untilStdinEnds bool
-	c.Annotations = map[string]string{staysOnHangUp: "true"}
+	c.Annotations = map[string]string{shell.StaysOnHangUp: "true"}
 	c.Args = func(_ *cobra.Command, args []string) error {
 		if len(args) > 0 {
 			return cli.Usagef("argument %q: expected none; do you mean --config %s?", args[0], args[0])

@@ -1,6 +1,6 @@
 //go:build !js
 
-package command
+package shell
 
 import (
 	"github.com/spf13/cobra"

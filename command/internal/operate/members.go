@@ -1,6 +1,4 @@
-//go:build !js
-
-package command
+package operate
 
 import (
 	"github.com/spf13/cobra"
@@ -9,6 +7,7 @@ import (
 	"paxon/client"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
+	"paxon/command/internal/shell"
 )
 
 func newMembersCommand() *cobra.Command {
@@ -31,13 +30,13 @@ For a store, see "paxon kv members".`,
 		Example: `  paxon members list
   paxon members add 4=10.0.0.4:7101 5=10.0.0.5:7101
   paxon members replace 3 6=10.0.0.6:7101`,
-		Args: noArguments,
+		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	addEditFlags(&m, c.PersistentFlags())
 	c.AddCommand(&cobra.Command{
 		Use: "list", Short: "List the processes and their roles", Example: "  paxon members list",
-		Args: noArguments,
+		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return m.List(c.Context(), c.OutOrStdout()) },
 	}, newMembersAddCommand(&m), editing(&m, &cobra.Command{
 		Use: "remove ID...", Short: "Remove processes for ever, whether they run or not",
@@ -57,7 +56,7 @@ For a store, see "paxon kv members".`,
 		Long: `Call off the change of members that waits. The present members stay. The new
 processes of that change are removed, and their numbers are never used again.
 An earlier learner stays a learner. A step that is decided is not undone.`,
-		Example: "  paxon members cancel", Args: noArguments,
+		Example: "  paxon members cancel", Args: shell.NoArguments,
 	}, func(e *client.Edit, _ []string) error {
 		e.Cancel = true
 		return nil
@@ -151,7 +150,7 @@ func newMembersSetCommand(m *clientcmd.Members) *cobra.Command {
 		Long: `Change the limits that all processes share, at one instance for all. Leave the
 configuration files as they are: they have the limits that the cluster began
 with, also those of processes that join later.`,
-		Example: "  paxon members set --window 64", Args: noArguments,
+		Example: "  paxon members set --window 64", Args: shell.NoArguments,
 	}, func(e *client.Edit, _ []string) error {
 		if e.Limits = limits; limits == (client.Limits{}) {
 			return cli.Usagef("no limit above 0: expected --window, --client-idle or --clients")

@@ -1,4 +1,4 @@
-package command
+package shell
 
 import (
 	"fmt"
@@ -7,8 +7,8 @@ import (
 	"paxon/seasons/catalog"
 )
 
-// catalogOf checks the seasons of a program and returns its catalog, which is nil if there are none.
-func catalogOf(own []seasons.Season) (*catalog.Catalog, error) {
+// CatalogOf checks the seasons of a program and returns its catalog, which is nil if there are none.
+func CatalogOf(own []seasons.Season) (*catalog.Catalog, error) {
 	if len(own) == 0 {
 		return nil, nil
 	}

@@ -1,6 +1,4 @@
-//go:build !js
-
-package command
+package operate
 
 import (
 	"errors"
@@ -10,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/shell"
 	"paxon/internal/settings"
 	"paxon/node"
 	"paxon/node/memory"
@@ -27,7 +26,7 @@ Such a cluster survives kill -9 of any process, and one process is enough to go
 on, or a majority with table. It does not survive a restart of the machine.
 docs/memory.md is the manual.`,
 		Example: `  paxon memory format --config node1.yaml`,
-		Args:    noArguments,
+		Args:    shell.NoArguments,
 		RunE:    func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	c.AddCommand(newMemoryFormatCommand(p))
@@ -48,7 +47,7 @@ The segments take all their memory at once, and never grow. The default size is
 36 MiB for each process. A smaller one needs a lower "limits: payloadBytes".`,
 		Example: `  paxon memory format --config node1.yaml
   PAXON_LIMITS_PAYLOAD_BYTES=1MiB paxon memory format --config node1.yaml --size 16MiB`,
-		Args: noArguments,
+		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
 			from := node.Source{File: file, Environment: os.Environ()}
 			bytes, err := settings.Bytes(size)
@@ -72,7 +71,8 @@ The segments take all their memory at once, and never grow. The default size is
 			} else if err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(c.OutOrStdout(), "%s: %d × %.1f MiB for %v of cluster %s\n", l.Config.Memory,
+			_, err = fmt.Fprintf(c.OutOrStdout(), "%s: %d × %.1f MiB for %v of cluster %s\n",
+				l.Config.Memory,
 				layout.Segments, float64(layout.Size)/(1<<20), layout.Processes, layout.Cluster)
 			return err
 		},

@@ -1,6 +1,4 @@
-//go:build !js
-
-package command
+package operate
 
 import (
 	"os"

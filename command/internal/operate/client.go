@@ -1,6 +1,4 @@
-//go:build !js
-
-package command
+package operate
 
 import (
 	"time"
@@ -9,6 +7,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
+	"paxon/command/internal/shell"
 )
 
 func newSendCommand() *cobra.Command {
@@ -48,9 +47,9 @@ that more of them answer than may lie. Without a key it trusts one process.`,
 		},
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) == 0 || args[0] == "-" {
-				return o.Lines(c.Context(), c.InOrStdin(), c.OutOrStdout(), notes(c))
+				return o.Lines(c.Context(), c.InOrStdin(), c.OutOrStdout(), shell.Notes(c))
 			}
-			return o.Text(c.Context(), args[0], c.OutOrStdout(), notes(c))
+			return o.Text(c.Context(), args[0], c.OutOrStdout(), shell.Notes(c))
 		},
 	}
 	f := c.Flags()
@@ -97,9 +96,9 @@ message once more of them have sent it than may lie.`,
   paxon tail --to "$ALL_FOUR" --liars 1
 
   paxon tail --format json | jq -r '.payload | @base64d'`,
-		Args: noArguments,
+		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return o.Run(c.Context(), c.OutOrStdout(), notes(c))
+			return o.Run(c.Context(), c.OutOrStdout(), shell.Notes(c))
 		},
 	}
 	f := c.Flags()

@@ -1,6 +1,4 @@
-//go:build !js
-
-package command
+package operate
 
 import (
 	"fmt"
@@ -12,6 +10,7 @@ import (
 	"paxon/client"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
+	"paxon/command/internal/shell"
 	"paxon/node/disks"
 )
 
@@ -30,14 +29,14 @@ waits for that. Afterwards, update "disks" in the configuration files.`,
 		Example: `  paxon disks format --cluster demo /mnt/a/paxon /mnt/b/paxon /mnt/c/paxon
   paxon disks list
   paxon disks replace 2 /mnt/d/paxon`,
-		Args: noArguments,
+		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	var m clientcmd.Members
 	for _, edit := range []*cobra.Command{
 		{
 			Use: "list", Short: "List the processes and the shared disks of a cluster that runs",
-			Example: "  paxon disks list", Args: noArguments,
+			Example: "  paxon disks list", Args: shell.NoArguments,
 			RunE: func(c *cobra.Command, _ []string) error { return m.List(c.Context(), c.OutOrStdout()) },
 		},
 		editing(&m, &cobra.Command{

@@ -1,16 +1,16 @@
-//go:build !js
-
-package command
+package operate
 
 import (
 	"github.com/spf13/cobra"
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/kvcmd"
+	"paxon/command/internal/shell"
 	"paxon/node"
 )
 
-func newKVCommand(p cli.Program) *cobra.Command {
+// NewKVCommand is the command kv, with those below it.
+func NewKVCommand(p cli.Program) *cobra.Command {
 	o := kvcmd.Cluster{Program: p.Name}
 	c := &cobra.Command{
 		Use:   "kv",
@@ -39,13 +39,13 @@ docs/store.md is the manual for clients.`,
 
   # Which processes the store has.
   paxon kv members list`,
-		Args: noArguments,
+		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return o.Run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
 		},
 	}
 	f := c.Flags()
-	addProcessesFlag(f, &o.Processes, node.MaxProcesses)
+	shell.AddProcessesFlag(f, &o.Processes, node.MaxProcesses)
 	f.StringVarP(&o.Dir, "dir", "d", "paxon-kv",
 		"keep the storage and the configurations of the processes in the directory `DIR`")
 	f.IntVarP(&o.Port, "port", "p", 6379, "`PORT` of process 1 for clients")
@@ -86,7 +86,7 @@ proposer counts for no quorum there, and a removed process stops by itself.`,
 		Example: `  paxon kv members list
   paxon kv members add 4=10.0.0.4:7101
   paxon kv members remove 3`,
-		Args: noArguments,
+		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	c.PersistentFlags().StringArrayVar(&m.To, "to", []string{"127.0.0.1:6379"},
@@ -94,7 +94,7 @@ proposer counts for no quorum there, and a removed process stops by itself.`,
 	kvcmd.AddAccessFlags(c.PersistentFlags(), &m.Access)
 	c.AddCommand(&cobra.Command{
 		Use: "list", Short: "List the processes and their roles",
-		Example: "  paxon kv members list", Args: noArguments,
+		Example: "  paxon kv members list", Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return m.List(c.Context(), c.OutOrStdout()) },
 	}, newAddCommand(&m), newRemoveCommand(&m), &cobra.Command{
 		Use: "replace OLD NEW=HOST:PORT", Short: "Add process NEW and remove process OLD",
@@ -104,7 +104,7 @@ proposer counts for no quorum there, and a removed process stops by itself.`,
 		},
 	}, &cobra.Command{
 		Use: "cancel", Short: "Call off the change of members that waits: the present members stay",
-		Example: "  paxon kv members cancel --to 10.0.0.1:6379", Args: noArguments,
+		Example: "  paxon kv members cancel --to 10.0.0.1:6379", Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return m.Cancel(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
 		},

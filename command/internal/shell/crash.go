@@ -1,6 +1,6 @@
 //go:build !js
 
-package command
+package shell
 
 import (
 	"os"
@@ -9,7 +9,7 @@ import (
 )
 
 // abortOnCrash makes a panic or a fatal error end the program by SIGABRT. Go's own way is the exit status 2,
-// which is statusUsage: a supervisor would not restart the process.
+// which is StatusUsage: a supervisor would not restart the process.
 //
 // A core dump has keys and values, so there is none unless GOTRACEBACK=crash asks for it.
 func abortOnCrash() {

@@ -1,0 +1,18 @@
+package operate
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/client"
+)
+
+func TestEditsOfDisksCheckTheirArguments(t *testing.T) {
+	var e client.Edit
+	require.NoError(t, diskReplacement(&e, []string{"2", "/d", "3", "/e"}))
+	require.Equal(t, client.Edit{AddDisks: []string{"/d", "/e"}, RemoveDisks: []int{2, 3}}, e)
+	require.ErrorContains(t, diskReplacement(&e, []string{"2"}), "expected pairs")
+	require.ErrorContains(t, diskReplacement(&e, []string{"/d", "2"}), "expected the number of a disk")
+	require.ErrorContains(t, diskRemoval(&e, []string{"0"}), "expected the number of a disk")
+}

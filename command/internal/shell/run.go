@@ -1,0 +1,75 @@
+//go:build !js
+
+package shell
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/signal"
+	"slices"
+	"syscall"
+
+	"github.com/spf13/cobra"
+
+	"paxon/cmd/paxon/cluster"
+	"paxon/command/internal/cli"
+	"paxon/seasons"
+)
+
+// Exit statuses.
+const (
+	StatusFailure     = 1
+	StatusUsage       = 2
+	StatusInterrupted = 130
+)
+
+// Execute runs the command line of this process until it ends or a signal comes. It returns the exit status.
+func Execute(root *cobra.Command, args []string) (status int) {
+	if !slices.Contains(args, "--"+cluster.UntilStdinEnds) { // A parent shows the end of a short trace.
+		abortOnCrash()
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	root.SetOut(cli.Guard(os.Stdout))
+	return Run(ctx, root, args[min(1, len(args)):])
+}
+
+// Run runs a command line and returns the exit status.
+func Run(ctx context.Context, root *cobra.Command, args []string) int {
+	root.SetArgs(args)
+	say := func(format string, args ...any) {
+		cli.Say(root.ErrOrStderr(), "%s: %s\n", root.Name(), called(root, fmt.Sprintf(format, args...)))
+	}
+	command, err := root.ExecuteContextC(ctx)
+	var usage *cli.UsageError
+	var ended *cli.EndedError
+	var resumable *cli.ResumableError
+	switch {
+	case err == nil:
+		return 0
+	case errors.As(err, &ended):
+		return ended.Status
+	case errors.As(err, &usage):
+		say("%v\nSee %q.", advised(err), command.CommandPath()+" --help")
+		return StatusUsage
+	case command.Context().Err() != nil && errors.As(err, &resumable):
+		say("interrupted: %s", resumable.How)
+		return StatusInterrupted
+	case command.Context().Err() != nil:
+		say("interrupted")
+		return StatusInterrupted
+	default:
+		say("%v", err)
+		return StatusFailure
+	}
+}
+
+// advised adds advice to the error for seasons that contradict each other.
+func advised(err error) error {
+	if _, contradict := errors.AsType[*seasons.ContradictionError](err); contradict {
+		return fmt.Errorf("%w: leave one of them out", err)
+	}
+	return err
+}
