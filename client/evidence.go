@@ -3,7 +3,7 @@ package client
 import (
 	"bytes"
 
-	"paxon/node/secure"
+	"paxon/node/secure/signing"
 	"paxon/process"
 	"paxon/register"
 	"paxon/register/proven"
@@ -33,7 +33,7 @@ type Proposal struct {
 }
 
 // Proves reports whether every field of the evidence is true, under the keys of a cluster.
-func (e Evidence) Proves(keys *secure.Verifier) bool {
+func (e Evidence) Proves(keys *signing.Verifier) bool {
 	var both [2]proven.Proposal
 	for i, p := range e.Proposals {
 		both[i] = proven.Proposal{Digest: proven.Digest(p.Digest), Signature: p.Signature}

@@ -2,13 +2,10 @@ package secure
 
 import (
 	"crypto/ed25519"
-	"crypto/sha256"
 	"crypto/x509"
 	"encoding/base64"
 	"encoding/pem"
 	"fmt"
-	"maps"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -37,7 +34,7 @@ func (f KeyFiles) Open(cluster string) (*Signer, error) {
 	if err != nil {
 		return nil, err
 	}
-	if keys.owner(public(key)) == 0 {
+	if keys.Owner(ed25519.PublicKey(key[ed25519.SeedSize:])) == 0 {
 		return nil, file{"private", f.Private}.wrong(fmt.Sprintf("has a key that %q does not list", f.Public),
 			fmt.Sprintf("the key of one of %d: copy both files from where paxon certs has made them",
 				keys.IDs()))
@@ -77,9 +74,6 @@ func ReadPrivateKey(path string) (ed25519.PrivateKey, error) {
 	}
 	return key, nil
 }
-
-// PublicKeys are the keys of processes and, from process.FirstClientKey on, of clients.
-type PublicKeys map[process.ID]ed25519.PublicKey
 
 // ReadPublicKeys reads the file of KeyFiles.Public. The error is a *FileError.
 func ReadPublicKeys(path string) (PublicKeys, error) {
@@ -149,38 +143,4 @@ func parseKeyLine(words []string) (_ process.ID, _ ed25519.PublicKey, problem st
 		return 0, nil, "no Ed25519 key"
 	}
 	return process.ID(id), key, ""
-}
-
-// Line returns the line of a key in the file of KeyFiles.Public, without its end. It has the ID, and the key
-// as in a PEM file: PKIX in base64. In the file, # begins a comment.
-func (k PublicKeys) Line(id process.ID) string {
-	der, _ := x509.MarshalPKIXPublicKey(k[id]) // It fails only for other types.
-	return fmt.Sprintf("%d %s", id, base64.StdEncoding.EncodeToString(der))
-}
-
-// IDs returns those of all keys, in ascending order.
-func (k PublicKeys) IDs() []process.ID { return slices.Sorted(maps.Keys(k)) }
-
-// Processes returns the IDs of the keys of processes, in ascending order.
-func (k PublicKeys) Processes() []process.ID {
-	return slices.DeleteFunc(k.IDs(), func(id process.ID) bool { return id >= process.FirstClientKey })
-}
-
-// Fingerprint is a short text that differs if the keys of processes differ. Those of clients do not count.
-func (k PublicKeys) Fingerprint() string {
-	sum := sha256.New()
-	for _, id := range k.Processes() {
-		sum.Write([]byte(k.Line(id) + "\n"))
-	}
-	return fmt.Sprintf("%.8x", sum.Sum(nil))
-}
-
-// owner returns the lowest ID with a key, or 0.
-func (k PublicKeys) owner(key ed25519.PublicKey) process.ID {
-	for _, id := range k.IDs() {
-		if key.Equal(k[id]) {
-			return id
-		}
-	}
-	return 0
 }

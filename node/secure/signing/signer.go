@@ -1,4 +1,4 @@
-package secure
+package signing
 
 import (
 	"crypto/ed25519"
@@ -46,7 +46,7 @@ func NewSigner(cluster string, key ed25519.PrivateKey, keys PublicKeys) (*Signer
 		return nil, fmt.Errorf("secure: a private key of %d bytes: expected %d",
 			len(key), ed25519.PrivateKeySize)
 	}
-	id := keys.owner(public(key))
+	id := keys.Owner(public(key))
 	if id == 0 {
 		return nil, fmt.Errorf(
 			"secure: a private key whose public key is not listed: expected that of one of %d", keys.IDs())
