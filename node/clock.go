@@ -26,6 +26,44 @@ type stopwatch struct {
 	clock
 	last    time.Time
 	elapsed time.Duration // Until last.
+	rider   rider
+}
+
+// rider is the timer of Beside.
+type rider struct {
+	length time.Duration
+	set    time.Time
+	fire   func() // Nil if no timer is set.
+	cancel func()
+}
+
+// slack is the part of its length, one in so many, by which a rider may be early or late.
+const slack = 8
+
+// After implements process.Clock. The timer takes the rider along, if that has its length and is nearly due.
+func (s *stopwatch) After(d time.Duration, fire func()) (cancel func()) {
+	if d != s.rider.length {
+		return s.clock.After(d, fire)
+	}
+	return s.clock.After(d, func() {
+		fire()
+		if r := s.rider; r.fire != nil && time.Since(r.set) >= d-d/slack {
+			r.cancel()
+			r.fire()
+		}
+	})
+}
+
+// Beside sets a timer for periodic work that need not be exact. One part of a process may use it. The timer
+// fires together with another one of the same length, such as that of the heartbeats, if that is near.
+// Otherwise it fires a little late, and so comes nearer in each period. An idle process then wakes half as
+// often, and sends both messages in one write.
+func (s *stopwatch) Beside(d time.Duration, fire func()) {
+	s.rider = rider{length: d, set: time.Now(), fire: func() {
+		s.rider.fire = nil
+		fire()
+	}}
+	s.rider.cancel = s.clock.After(d+d/slack, s.rider.fire)
 }
 
 func newStopwatch(post func(call func()) bool) *stopwatch {

@@ -36,3 +36,29 @@ func TestACancelledTimerNeverFires(t *testing.T) {
 		require.Len(t, m.calls, 1)
 	})
 }
+
+func TestARiderJoinsATimerOfItsLength(t *testing.T) {
+	const period = 80 * time.Millisecond
+	for phase := time.Millisecond; phase < period; phase += 7 * time.Millisecond {
+		synctest.Test(t, func(t *testing.T) {
+			in := begun(always)
+			s := newStopwatch(in.post)
+			var beats, ticks []time.Time
+			var beat, tick func()
+			beat = func() { beats = append(beats, time.Now()); s.After(period, beat) }
+			tick = func() { ticks = append(ticks, time.Now()); s.Beside(period, tick) }
+			beat()
+			s.After(phase, tick)
+			for m := (mail{}); len(ticks) < 12 && in.take(&m); in.release() {
+				for _, call := range m.calls {
+					call()
+				}
+				m.calls = nil
+			}
+			for i, at := range ticks[1:] {
+				require.InDelta(t, period, at.Sub(ticks[i]), float64(period/slack))
+			}
+			require.Subset(t, beats, ticks[slack+2:])
+		})
+	}
+}

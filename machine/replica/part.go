@@ -163,7 +163,11 @@ func (p *Part) start(c Config, w Worker, started func()) {
 }
 
 func (p *Part) tick() {
-	p.clock.After(p.interval, p.tick)
+	if c, ok := p.clock.(interface{ Beside(time.Duration, func()) }); ok {
+		c.Beside(p.interval, p.tick) // A real host lets the reports ride with the heartbeats.
+	} else {
+		p.clock.After(p.interval, p.tick)
+	}
 	p.pause.age()
 	for _, q := range p.peers {
 		q.up = max(q.up-1, 0)
