@@ -1,0 +1,2 @@
+// Package weight keeps Paxon light for the programs that import it. Its tests count what they link.
+package weight
