@@ -1,10 +1,11 @@
 // The text above the lanes: a step of a story, or the verdict of a lab.
 
 import { useState } from "preact/hooks";
+import { lecture } from "./address";
 import { served } from "./engine";
 import { showStories } from "./menus";
 import { notes } from "./settings";
-import { answered, content, lecturing, nextStory, send, tell, turn, view } from "./state";
+import { answered, content, nextStory, send, tell, turn, view } from "./state";
 import type { Answer, Telling, Verdict } from "./types";
 import { Button, Prose } from "./widgets";
 
@@ -37,10 +38,7 @@ function Answers({ answers }: { answers: Answer[] }) {
 function Step({ story }: { story: Telling }) {
   const task = story.step === story.steps;
   const next = task && nextStory();
-  const part =
-    lecturing.value && story.step === 1
-      ? content.lecture?.parts.find((p) => p.story === story.name)
-      : undefined;
+  const part = story.step === 1 ? lecture.value?.parts.find((p) => p.story === story.name) : undefined;
   return (
     <section class="banner story" aria-labelledby="banner-title">
       <div aria-live="polite">

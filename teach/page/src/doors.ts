@@ -2,7 +2,7 @@
 
 import { computed, signal } from "@preact/signals";
 import { start } from "./engine";
-import { commit, content, load, place, sheet, view } from "./state";
+import { content, load, place, sheet, view, visit } from "./state";
 
 export type Door = "learn" | "playground" | "teach";
 
@@ -27,7 +27,7 @@ export async function follow(hash: string) {
   if (place.value !== "run") sheet.value = null;
   if (place.value === "learn") return;
   if (view.value) {
-    if (place.value === "run") commit({ op: "visit", text: hash });
+    if (place.value === "run") visit(hash);
     return;
   }
   started ??= start()

@@ -1,6 +1,7 @@
 // The link, and the files that the page writes and reads. Nothing leaves the browser.
 
 import { downloadZip } from "client-zip";
+import { framed, frameOf } from "./address";
 import { served } from "./engine";
 import { address, leave, notice, send } from "./state";
 import { Button, Form, show } from "./widgets";
@@ -111,7 +112,7 @@ async function copy(text: string) {
 }
 
 export function showLink() {
-  const link = address().endsWith("#") ? address(true) : address();
+  const link = framed(address(address().endsWith("#"), true), false);
   show(
     "Link",
     <>
@@ -123,6 +124,8 @@ export function showLink() {
         </Button>
         <button type="submit">Open</button>
       </Form>
+      <p>This HTML shows the same moment in a course page.</p>
+      <input class="whole" readOnly aria-label="HTML for a course page" value={frameOf(link)} />
     </>,
   );
 }

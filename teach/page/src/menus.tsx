@@ -1,48 +1,13 @@
 // The sheets that list stories, labs, keys and signs.
 
-import { content, leave, lecturing, tell } from "./state";
-import type { Lecture } from "./types";
+import { content, leave, tell } from "./state";
 import { Button, Prose, Sections, show } from "./widgets";
 
-function begin(story: string, inLecture: boolean) {
-  lecturing.value = inLecture;
-  tell(story);
-}
-
-function Parts({ lecture }: { lecture: Lecture }) {
-  return (
-    <details>
-      <summary>
-        Lecture: {lecture.title}, {lecture.parts.reduce((sum, p) => sum + p.minutes, 0)} minutes
-      </summary>
-      <div class="row">
-        <a href="notes.html" target="_blank" rel="noopener">
-          Notes
-        </a>
-        <a href="handout.html" target="_blank" rel="noopener">
-          Handout
-        </a>
-      </div>
-      <div class="tiles">
-        {lecture.parts.map((p, n) => (
-          <Button key={p.story} onClick={() => begin(p.story, true)}>
-            <b>
-              {n + 1}. {content.stories?.find((s) => s.name === p.story)?.title}
-            </b>{" "}
-            {p.minutes} minutes
-          </Button>
-        ))}
-      </div>
-    </details>
-  );
-}
-
 export function showStories() {
-  const { stories = [], lecture } = content;
+  const { stories = [] } = content;
   show(
     "Stories",
     <>
-      {lecture && <Parts lecture={lecture} />}
       {[...new Set(stories.map((s) => s.group))].map((group) => (
         <details key={group} open>
           <summary>{group || "Your stories"}</summary>
@@ -50,7 +15,7 @@ export function showStories() {
             {stories
               .filter((s) => s.group === group)
               .map((s) => (
-                <Button key={s.name} data-story={s.name} onClick={() => begin(s.name, false)}>
+                <Button key={s.name} data-story={s.name} onClick={() => tell(s.name)}>
                   <b>{s.title}</b> <Prose text={s.summary} />
                 </Button>
               ))}

@@ -14,7 +14,7 @@ import { Learn } from "./learn/learn";
 import { Stories } from "./map";
 import { Fall } from "./properties";
 import { place, sheet, view } from "./state";
-import { Teach } from "./teach";
+import { Teach, Unframe } from "./teach";
 import { Notice, Sheet } from "./widgets";
 
 function Events() {
@@ -80,6 +80,7 @@ function Page() {
     <>
       <Header />
       <Place />
+      <Unframe />
       {sheet.value && <Sheet key={sheet.value.title} {...sheet.value} />}
     </>
   );

@@ -1,7 +1,8 @@
 // The state of the page, and the actions that change it. The run itself is in the engine.
 
-import { batch, signal } from "@preact/signals";
+import { batch, effect, signal } from "@preact/signals";
 import type { VNode } from "preact";
+import { adopt, lecture, options } from "./address";
 import { ask, askAside } from "./engine";
 import { words } from "./settings";
 import type { Reply, Request, View } from "./types";
@@ -18,10 +19,14 @@ export const selected = signal("");
 export const answered = signal(-1);
 export const sheet = signal<{ title: string; body: VNode } | null>(null);
 export const search = signal<{ text: string; stop: () => void } | null>(null);
-export const lecturing = signal(false);
 
 let addressTimer = 0;
 let searches = 0;
+
+function keepAddress() {
+  clearTimeout(addressTimer);
+  addressTimer = setTimeout(() => place.value === "run" && history.replaceState(null, "", address()), 350);
+}
 
 /** Sends a request, and shows its reply. */
 export function send(request: Request): Reply {
@@ -36,12 +41,7 @@ export function send(request: Request): Reply {
     view.value = next;
     // Browsers limit how often the address may change. A link with a mistake stays there, to be corrected.
     clearTimeout(addressTimer);
-    if (!reply.notice || !["load", "visit"].includes(request.op)) {
-      addressTimer = setTimeout(
-        () => place.value === "run" && history.replaceState(null, "", address()),
-        350,
-      );
-    }
+    if (!reply.notice || !["load", "visit"].includes(request.op)) keepAddress();
   });
   return reply;
 }
@@ -66,29 +66,46 @@ export function leave(request: Request) {
 
 export const tell = (story: string) => leave({ op: "visit", text: `story=${encodeURIComponent(story)}` });
 
-export function address(ofRun = false): string {
-  return new URL(`#${ask({ op: "link", number: Number(ofRun) }).link ?? ""}`, location.href).href;
+/** The address of the screen, or of its run alone. One for others leaves out the lecture and the view. */
+export function address(ofRun = false, forOthers = false): string {
+  const { link } = ask({ op: "link", number: Number(ofRun) });
+  return new URL(`#${link ? link + options(forOthers) : ""}`, location.href).href;
 }
 
+/** Opens an address with its options. */
+export function visit(hash: string) {
+  const before = words.value;
+  adopt(hash);
+  if (words.value !== before) send({ op: "words", text: words.value });
+  commit({ op: "visit", text: hash });
+}
+
+// The options change without a request to the engine.
+effect(() => {
+  options(false);
+  if (view.peek()) keepAddress();
+});
+
 export function load(hash: string) {
+  adopt(hash);
   const loaded = send({ op: "load", text: hash, content });
   variants.value = loaded.variants ?? [];
   if (words.value !== "paper") send({ op: "words", text: words.value });
   notice.value = loaded.notice ?? "";
+  if (loaded.notice) clearTimeout(addressTimer);
 }
 
 /** The story after the present one, in the lecture or in the list. */
 export function nextStory(): string | undefined {
-  const names = lecturing.value
-    ? content.lecture?.parts.map((p) => p.story)
-    : content.stories?.map((s) => s.name);
+  const names =
+    lecture.value?.parts.map((p) => p.story).filter(Boolean) ?? content.stories?.map((s) => s.name);
   return names?.[names.indexOf(view.value.story?.name ?? "") + 1];
 }
 
 /** Goes to the next sentence, or to the one before. A lecture goes on with its next story. */
 export function turn(by: number) {
   const story = view.value.story;
-  const next = lecturing.value && by > 0 && story && story.step === story.steps && nextStory();
+  const next = lecture.value && by > 0 && story && story.step === story.steps && nextStory();
   if (next) tell(next);
   else send({ op: "turn", number: by });
 }

@@ -1,15 +1,166 @@
-// The door Teach.
+// The door Teach: plans, files to print, labs, and ways to share.
 
-import { showLabs, showStories } from "./menus";
+import { useState } from "preact/hooks";
+import { embedded, framed, frameOf } from "./address";
+import { showLabs } from "./menus";
+import { address, content, place, view } from "./state";
+import type { Lecture, Part } from "./types";
 import { Button } from "./widgets";
+
+const topics: Record<string, string> = {
+  problem: "The problem",
+  algorithm: "The algorithm",
+  proof: "The proof",
+  parts: "The parts",
+  summary: "Summary",
+  pause: "Pause",
+};
+
+const clock = (minutes: number) => `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;
+const length = (parts: Part[]) => parts.reduce((sum, p) => sum + p.minutes, 0);
+const titleOf = (part: Part) =>
+  content.stories?.find((s) => s.name === part.story)?.title ?? topics[part.slides ?? ""];
+const fragment = (lecture: Lecture, story: string) =>
+  `#story=${encodeURIComponent(story)}&lecture=${lecture.name}`;
+
+function Plan({ lecture }: { lecture: Lecture }) {
+  const first = lecture.parts.find((p) => p.story);
+  const facts = [
+    ["Goal", lecture.summary],
+    ["Before", lecture.before],
+    ["Homework", lecture.after],
+  ].filter(([, text]) => text);
+  return (
+    <div class="plan">
+      <div>
+        <dl>
+          {facts.map(([name, text]) => (
+            <div key={name}>
+              <dt class="muted">{name}</dt>
+              <dd>{text}</dd>
+            </div>
+          ))}
+        </dl>
+        {first && (
+          <Button
+            class="main"
+            onClick={() => location.assign(`${fragment(lecture, first.story)}&presenter=1`)}
+          >
+            Present the stories
+          </Button>
+        )}
+        <p class="muted">
+          Space or a clicker goes on. A shows the answer, N your notes, and P leaves the presenter's view.
+        </p>
+      </div>
+      <ol class="panel" aria-label={lecture.title}>
+        {lecture.parts.map((part, n) => (
+          <li key={n}>
+            <span class="muted">{clock(length(lecture.parts.slice(0, n)))}</span>
+            {part.story ? (
+              <a class="part" href={fragment(lecture, part.story)}>
+                {titleOf(part)}
+              </a>
+            ) : (
+              <b class="part">{titleOf(part)}</b>
+            )}
+            {part.page && (
+              <a class="muted" href={`slides.pdf#page=${part.page}`} target="_blank" rel="noopener">
+                slide {part.page}
+              </a>
+            )}
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+function Plans({ lectures }: { lectures: Lecture[] }) {
+  const [name, choose] = useState(content.lecture?.name);
+  const chosen = lectures.find((l) => l.name === name);
+  return (
+    <section aria-labelledby="teach-plans">
+      <h2 id="teach-plans">A plan</h2>
+      <div class="row">
+        {lectures.map((l) => (
+          <Button key={l.name} aria-pressed={l === chosen} onClick={() => choose(l.name)}>
+            {l.title}
+          </Button>
+        ))}
+      </div>
+      {chosen && <Plan lecture={chosen} />}
+    </section>
+  );
+}
+
+function Sharing() {
+  const story = content.lecture?.parts.find((p) => p.story)?.story ?? content.stories?.[0]?.name ?? "";
+  return (
+    <div class="ways">
+      {content.labs && (
+        <section class="panel" aria-labelledby="teach-labs">
+          <h2 id="teach-labs">Homework</h2>
+          <p>
+            Every story ends with a task, and the address of a solved task holds the solution. In a lab, a
+            student writes one part of Paxos in Go.
+          </p>
+          <Button onClick={showLabs}>Labs</Button>
+        </section>
+      )}
+      <section class="panel" aria-labelledby="teach-embed">
+        <h2 id="teach-embed">In your course page</h2>
+        <p>
+          With <code>?embed</code>, any address shows its story without the header.
+        </p>
+        <input
+          class="whole"
+          readOnly
+          aria-label="HTML for a course page"
+          value={frameOf(`#story=${encodeURIComponent(story)}`)}
+          onFocus={(event) => event.currentTarget.select()}
+        />
+      </section>
+      <section class="panel" aria-labelledby="teach-folder">
+        <h2 id="teach-folder">Your own copy</h2>
+        <p>
+          <code>paxon teach --out site --for students</code> writes this page as a folder, without notes and
+          solutions. It works offline, and on any web server.
+        </p>
+      </section>
+    </div>
+  );
+}
 
 export function Teach() {
   return (
-    <div class="door">
-      <div class="row">
-        <Button onClick={showStories}>Lecture</Button>
-        <Button onClick={showLabs}>Labs</Button>
-      </div>
+    <div class="door teach">
+      {content.papers && (
+        <ul class="ways" aria-label="Files">
+          {content.papers.map((paper) => (
+            <li key={paper.file}>
+              <a class="panel" href={paper.file} target="_blank" rel="noopener">
+                <b>{paper.title}</b> <span class="muted">{paper.text}</span>
+              </a>
+            </li>
+          ))}
+        </ul>
+      )}
+      {content.lectures && <Plans lectures={content.lectures} />}
+      <Sharing />
     </div>
+  );
+}
+
+/** The way from a frame to the whole page, at the same moment. */
+export function Unframe() {
+  if (!embedded) return null;
+  const here = place.value === "run" && view.value ? address() : location.href;
+  return (
+    <aside class="unframe" aria-label="Paxon">
+      <a href={framed(here, false)} target="_blank" rel="noopener">
+        Open in Paxon ↗
+      </a>
+    </aside>
   );
 }

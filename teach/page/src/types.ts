@@ -162,6 +162,8 @@ export interface File {
 export interface Content {
   stories?: Story[];
   lecture?: Lecture;
+  lectures?: Lecture[];
+  papers?: { file: string; title: string; text: string }[];
   labs?: Lab[];
   verdict?: Verdict;
   start?: string;
@@ -174,11 +176,17 @@ export interface Story {
   steps?: unknown[];
 }
 export interface Lecture {
+  name?: string;
   title: string;
+  summary?: string;
+  before?: string;
+  after?: string;
   parts: Part[];
 }
 export interface Part {
   story: string;
+  slides?: string;
+  page?: number;
   minutes: number;
   notes?: string;
 }

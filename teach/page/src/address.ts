@@ -1,0 +1,48 @@
+// The part of an address that the page keeps, beside the engine's: the words, the lecture and the view.
+
+import { batch, signal } from "@preact/signals";
+import { notes, presenter, words } from "./settings";
+import type { Lecture } from "./types";
+
+/** The lecture that is being given. */
+export const lecture = signal<Lecture | undefined>(undefined);
+
+/** Whether the page stands in a frame of another one. */
+export const embedded = new URLSearchParams(location.search).has("embed");
+
+/** The keys that follow the engine's fragment. A link for others has only the words. */
+export function options(forOthers: boolean): string {
+  const own = [
+    lecture.value && `lecture=${encodeURIComponent(lecture.value.name ?? "")}`,
+    presenter.value && "presenter=1",
+    notes.value && "notes=1",
+  ];
+  return ["", `words=${words.value}`, ...(forOthers ? [] : own.filter(Boolean))].join("&");
+}
+
+/** Takes the options of a fragment, also if mail or chat have encoded it. */
+export function adopt(hash: string) {
+  const value = (key: string) =>
+    new RegExp(`(?:[&;]|%26)${key}(?:=|%3D)([\\w-]+)`, "i").exec(hash)?.[1]?.toLowerCase();
+  const vocabulary = value("words");
+  batch(() => {
+    if (vocabulary === "paper" || vocabulary === "lamport") words.value = vocabulary;
+    lecture.value = paxonContent.lectures?.find((l) => l.name === value("lecture"));
+    if (value("presenter")) presenter.value = true;
+    if (value("notes")) notes.value = true;
+  });
+}
+
+/** An address of this page, on its own or for a frame. */
+export function framed(address: string, embed: boolean): string {
+  const url = new URL(address, location.href);
+  url.search = embed ? "embed" : "";
+  return url.href;
+}
+
+/** The HTML that shows an address in a course page. */
+export const frameOf = (address: string) =>
+  `<iframe src="${framed(address, true).replaceAll("&", "&amp;")}" title="Paxos" ` +
+  'style="width: 100%; height: 680px; border: 0"></iframe>';
+
+document.documentElement.classList.toggle("embed", embedded);
