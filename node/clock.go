@@ -1,73 +1,132 @@
 package node
 
-import "time"
+import (
+	"container/heap"
+	"time"
+)
 
-// clock implements process.Clock: timers fire on the event loop.
-type clock struct{ post func(call func()) bool }
-
-// After calls fire on the loop once d has passed. Cancel also works while the call waits in the inbox.
-func (c clock) After(d time.Duration, fire func()) (cancel func()) {
-	cancelled := false // Belongs to the loop.
-	timer := time.AfterFunc(d, func() {
-		c.post(func() {
-			if !cancelled {
-				fire()
-			}
-		})
-	})
-	return func() {
-		cancelled = true
-		timer.Stop()
-	}
+// clock implements process.Clock: timers fire on the event loop, and the clock belongs to it. All timers share
+// one of Go's. Ω cancels a timer with each heartbeat, and a cancelled timer of Go's still wakes an idle
+// process.
+type clock struct {
+	post   func(call func()) // Runs the call on the loop.
+	origin time.Time
+	timers timers
+	count  uint64        // Of the timers that were set.
+	alarm  *time.Timer   // Posts ring.
+	rings  time.Duration // When the alarm rings, since origin. It is 0 if the alarm is not set.
+	rider  *timer        // That of Beside.
 }
 
-// stopwatch implements process.Monotonic. It belongs to the loop.
-type stopwatch struct {
-	clock
-	last    time.Time
-	elapsed time.Duration // Until last.
-	rider   rider
+// timer is a call that is due at a time since the origin of its clock.
+type timer struct {
+	due, length time.Duration
+	number      uint64 // Orders timers that are due at the same time.
+	fire        func()
+	index       int // In the heap, or -1.
 }
 
-// rider is the timer of Beside.
-type rider struct {
-	length time.Duration
-	set    time.Time
-	fire   func() // Nil if no timer is set.
-	cancel func()
+func newClock(post func(call func())) *clock { return &clock{post: post, origin: time.Now()} }
+
+// After calls fire on the loop once d has passed. Cancel also works while the alarm waits in the inbox.
+func (c *clock) After(d time.Duration, fire func()) (cancel func()) {
+	t := c.set(d, d, fire)
+	return func() { c.remove(t) }
 }
 
-// slack is the part of its length, one in so many, by which a rider may be early or late.
+// slack is the part of its length, one in so many, by which the timer of Beside may be early or late.
 const slack = 8
-
-// After implements process.Clock. The timer takes the rider along, if that has its length and is nearly due.
-func (s *stopwatch) After(d time.Duration, fire func()) (cancel func()) {
-	if d != s.rider.length {
-		return s.clock.After(d, fire)
-	}
-	return s.clock.After(d, func() {
-		fire()
-		if r := s.rider; r.fire != nil && time.Since(r.set) >= d-d/slack {
-			r.cancel()
-			r.fire()
-		}
-	})
-}
 
 // Beside sets a timer for periodic work that need not be exact. One part of a process may use it. The timer
 // fires together with another one of the same length, such as that of the heartbeats, if that is near.
 // Otherwise it fires a little late, and so comes nearer in each period. An idle process then wakes half as
 // often, and sends both messages in one write.
-func (s *stopwatch) Beside(d time.Duration, fire func()) {
-	s.rider = rider{length: d, set: time.Now(), fire: func() {
-		s.rider.fire = nil
-		fire()
-	}}
-	s.rider.cancel = s.clock.After(d+d/slack, s.rider.fire)
+func (c *clock) Beside(d time.Duration, fire func()) { c.rider = c.set(d+d/slack, d, fire) }
+
+func (c *clock) set(in, length time.Duration, fire func()) *timer {
+	c.count++
+	now := time.Since(c.origin)
+	t := &timer{due: now + min(max(in, 0), never), length: length, number: c.count, fire: fire}
+	heap.Push(&c.timers, t)
+	c.wind(now)
+	return t
 }
 
-func newStopwatch(post func(call func()) bool) *stopwatch {
-	return &stopwatch{clock: clock{post}, last: time.Now()}
+// never is the longest timer. A longer one would overflow.
+const never = time.Duration(1 << 62)
+
+func (c *clock) remove(t *timer) {
+	if t.index >= 0 {
+		heap.Remove(&c.timers, t.index)
+	}
+}
+
+// wind sets the alarm for the first timer, unless it rings in time already.
+func (c *clock) wind(now time.Duration) {
+	if len(c.timers) == 0 || c.rings != 0 && c.rings <= c.timers[0].due {
+		return
+	}
+	due := c.timers[0].due
+	if c.rings = max(due, 1); c.alarm == nil {
+		c.alarm = time.AfterFunc(due-now, func() { c.post(c.ring) })
+	} else {
+		c.alarm.Reset(due - now)
+	}
+}
+
+// ring fires the timers that are due. Those that they set wait for a later iteration, also without a delay.
+func (c *clock) ring() {
+	now, last := time.Since(c.origin), c.count
+	for len(c.timers) > 0 && c.timers[0].due <= now && c.timers[0].number <= last {
+		t, r := c.timers[0], c.rider
+		c.remove(t)
+		t.fire()
+		if r != nil && r.index >= 0 && r.length == t.length && r.due-now <= 2*r.length/slack {
+			c.remove(r)
+			r.fire()
+		}
+	}
+	c.rings = 0
+	c.wind(time.Since(c.origin))
+}
+
+// timers implements heap.Interface. The first timer is due first.
+type timers []*timer
+
+func (h *timers) Len() int { return len(*h) }
+
+func (h *timers) Less(i, j int) bool {
+	a, b := (*h)[i], (*h)[j]
+	return a.due < b.due || a.due == b.due && a.number < b.number
+}
+
+func (h *timers) Swap(i, j int) {
+	s := *h
+	s[i], s[j] = s[j], s[i]
+	s[i].index, s[j].index = i, j
+}
+
+func (h *timers) Push(x any) {
+	t := x.(*timer) //nolint:errcheck // Only set pushes.
+	t.index, *h = len(*h), append(*h, t)
+}
+
+func (h *timers) Pop() any {
+	s, last := *h, len(*h)-1
+	t := s[last]
+	s[last], *h, t.index = nil, s[:last], -1
+	return t
+}
+
+// stopwatch implements process.Monotonic. It belongs to the loop.
+type stopwatch struct {
+	*clock
+	last    time.Time
+	elapsed time.Duration // Until last.
+}
+
+func newStopwatch(post func(call func())) *stopwatch {
+	return &stopwatch{clock: newClock(post), last: time.Now()}
 }
 
 // Now follows Go's monotonic clock, which may stand still while the machine is suspended. So it follows the

@@ -1,6 +1,8 @@
 package node
 
 import (
+	"math"
+	"math/rand/v2"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -8,11 +10,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
+func postTo(in *inbox) func(func()) { return func(call func()) { in.post(call) } }
+
 func TestTimersFireOnTheLoop(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		in := begun(always)
 		start, fired := time.Now(), time.Duration(0)
-		clock{in.post}.After(time.Second, func() { fired = time.Since(start) })
+		newClock(postTo(in)).After(time.Second, func() { fired = time.Since(start) })
 		var m mail
 		require.True(t, in.take(&m))
 		require.Zero(t, fired, "it is the loop that calls it")
@@ -25,8 +29,9 @@ func TestACancelledTimerNeverFires(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		in := begun(always)
 		fail := func() { t.Error("it fires") }
-		clock{in.post}.After(time.Second, fail)()
-		late := clock{in.post}.After(time.Second, fail)
+		c := newClock(postTo(in))
+		c.After(time.Second, fail)()
+		late := c.After(time.Second, fail)
 		var m mail
 		require.True(t, in.take(&m))
 		late() // It waits in the inbox already.
@@ -42,7 +47,7 @@ func TestARiderJoinsATimerOfItsLength(t *testing.T) {
 	for phase := time.Millisecond; phase < period; phase += 7 * time.Millisecond {
 		synctest.Test(t, func(t *testing.T) {
 			in := begun(always)
-			s := newStopwatch(in.post)
+			s := newStopwatch(postTo(in))
 			var beats, ticks []time.Time
 			var beat, tick func()
 			beat = func() { beats = append(beats, time.Now()); s.After(period, beat) }
@@ -61,4 +66,39 @@ func TestARiderJoinsATimerOfItsLength(t *testing.T) {
 			require.Subset(t, beats, ticks[slack+2:])
 		})
 	}
+}
+
+// Timers set and cancel others at random. Each fires exactly when it is due, or was cancelled.
+func TestTimersShareOneAlarm(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		in, rng := begun(always), rand.New(rand.NewPCG(1, 1))
+		c, pending, set := newClock(postTo(in)), map[int]func(){}, 0
+		c.After(math.MaxInt64, func() { t.Error("the longest timer fires") })
+		var add func()
+		add = func() {
+			set++
+			number, d := set, time.Duration(rng.IntN(20))*time.Millisecond
+			due := time.Now().Add(d)
+			pending[number] = c.After(d, func() {
+				require.Contains(t, pending, number)
+				require.Equal(t, due, time.Now())
+				delete(pending, number)
+				if other := set - rng.IntN(20); pending[other] != nil {
+					pending[other]()
+					delete(pending, other)
+				}
+				for len(pending) < 10 && set < 2000 {
+					add()
+				}
+			})
+		}
+		add()
+		for m := (mail{}); len(pending) > 0 && in.take(&m); in.release() {
+			for _, call := range m.calls {
+				call()
+			}
+			m.calls = nil
+		}
+		require.Equal(t, 2000, set)
+	})
 }

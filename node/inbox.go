@@ -24,8 +24,8 @@ const (
 )
 
 // inbox is the mail for the event loop, and the lock of the loop: one goroutine at a time runs an iteration.
-// That is the loop's own goroutine or, to save a goroutine switch, one that has received packets. All methods
-// are safe for concurrent use.
+// That is the loop's own goroutine or, to save a goroutine switch, one that has received packets or runs a
+// timer. All methods are safe for concurrent use.
 type inbox struct {
 	// admit says whether the loop may take packets now. When its answer changes to true, a call must be
 	// posted.
@@ -83,6 +83,17 @@ func (in *inbox) post(call func()) (posted bool) {
 	in.mail.calls = append(in.mail.calls, call)
 	in.alert()
 	return true
+}
+
+// call is post for a caller that can run the iteration itself. It returns true as receive does.
+func (in *inbox) call(call func(), m *mail) (taken bool) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	if in.isClosed() {
+		return false
+	}
+	in.mail.calls = append(in.mail.calls, call)
+	return in.tryTake(m)
 }
 
 // submit makes a request begin in the next iteration. It returns false if the inbox is closed.

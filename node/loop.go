@@ -51,6 +51,13 @@ func (l *loop) arrived(from process.ID, packets []retransmit.Packet) {
 	}
 }
 
+// rang runs the call of a timer on the loop. The timer's goroutine runs the iteration if none is running.
+func (l *loop) rang(call func()) {
+	if l.inbox.call(call, &l.mail) {
+		l.iterate()
+	}
+}
+
 // iterate runs one iteration on the mail that was taken.
 func (l *loop) iterate() {
 	l.handle()

@@ -206,7 +206,7 @@ func (n *Node) build(variant seasons.Variant) error {
 		order: n.loop.order, post: n.inbox.post, fail: n.fail,
 	}
 	host := seasons.Host{
-		Net: n.loop.network, Incarnation: n.storage.Incarnation(), Clock: newStopwatch(n.inbox.post),
+		Net: n.loop.network, Incarnation: n.storage.Incarnation(), Clock: newStopwatch(n.loop.rang),
 		Rand: newRand(), History: h, Deliver: n.loop.deliver, Stable: n.config.Stable,
 		Configurations: n.roster.configurations, Directory: n.directoryOf,
 	}

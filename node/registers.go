@@ -183,7 +183,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 // build makes the parts from what the storage returns.
 func (r *Registers) build(variant seasons.Variant) error {
 	host := seasons.Host{
-		Net: r.loop.network, Incarnation: r.storage.Incarnation(), Clock: clock{r.inbox.post},
+		Net: r.loop.network, Incarnation: r.storage.Incarnation(), Clock: newClock(r.loop.rang),
 		Rand: newRand(),
 	}
 	s := r.loop.store
