@@ -11,11 +11,15 @@
 //
 //	index.html, page.js, page.css   the front end, bundled from src into dist
 //	content.js                      sets paxonContent, a teach.Content
-//	engine.js                       sets paxonEngine; in a folder it also has the WebAssembly, packed
+//	chapters.js                     sets paxonChapters: the chapters' texts, and the first screen's run
+//	engine.js                       sets paxonEngine, the loader of the programs
+//
+// The first screen needs no more. The page loads a program when it needs it: chapters.wasm for the chapters,
+// and paxon.wasm for all else. A folder has them packed, in chapters.wasm.js and paxon.wasm.js.
 //
 // A Server also answers these requests:
 //
-//	GET paxon.wasm        the WebAssembly
+//	GET NAME.wasm         a program
 //	GET paxon-teach.zip   the folder
 //	GET changes           an event stream with each version of the site, if Watch is set
 //	POST hint?n=1         reports that a hint was opened

@@ -22,10 +22,15 @@ import (
 type Engine struct {
 	Wasm []byte
 	Exec []byte // The file wasm_exec.js of the Go that built it.
+	// Chapters is a smaller program of the same Go, which runs only the chapters. Without it, Wasm runs them.
+	Chapters []byte
 }
 
-// standardFolder has the program of the standard engine, below the root of the module.
-const standardFolder = "teach/wasm/paxon"
+// The programs of the standard engine, below the root of the module.
+const (
+	standardFolder = "teach/wasm/paxon"
+	chaptersFolder = "teach/wasm/chapters"
+)
 
 //go:embed released
 var released embed.FS
@@ -40,23 +45,36 @@ func Standard(ctx context.Context) (Engine, error) {
 	if err != nil {
 		return Engine{}, err
 	}
-	return Build(ctx, dir, "./"+standardFolder)
+	e, err := Build(ctx, dir, "./"+standardFolder)
+	if err != nil {
+		return Engine{}, err
+	}
+	small, err := Build(ctx, dir, "./"+chaptersFolder)
+	e.Chapters = small.Wasm
+	return e, err
 }
 
 // builtIn reads the engine of a release.
 func builtIn(files fs.FS) (e Engine, err error) {
-	packed, err := fs.ReadFile(files, "released/paxon.wasm.gz")
-	if err != nil {
-		return e, err
-	}
-	wasm, err := gzip.NewReader(bytes.NewReader(packed))
-	if err == nil {
-		e.Wasm, err = io.ReadAll(wasm)
+	if e.Wasm, err = unpack(files, wasmFile); err == nil {
+		e.Chapters, err = unpack(files, chaptersFile)
 	}
 	if err == nil {
 		e.Exec, err = fs.ReadFile(files, "released/wasm_exec.js")
 	}
 	return e, err
+}
+
+func unpack(files fs.FS, program string) ([]byte, error) {
+	packed, err := fs.ReadFile(files, "released/"+program+".gz")
+	if err != nil {
+		return nil, err
+	}
+	wasm, err := gzip.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		return nil, err
+	}
+	return io.ReadAll(wasm)
 }
 
 // Build builds the main package pkg for the browser. It runs go build in dir, with any further flags.

@@ -16,13 +16,18 @@ import (
 // siteAt is a small site that opens on a fragment.
 func siteAt(start string) Site {
 	return Site{
-		Engine:  Engine{Wasm: []byte("\x00asm"), Exec: []byte("load() // A comment ends it.")},
+		Engine: Engine{
+			Wasm: []byte("\x00asm"), Chapters: []byte("small"), Exec: []byte("load() // A comment ends it."),
+		},
 		Content: teach.Content{Start: start},
 		Extra:   map[string][]byte{"notes.html": []byte("notes")},
 	}
 }
 
-var siteFiles = []string{"content.js", "engine.js", "index.html", "notes.html", "page.css", "page.js"}
+var siteFiles = []string{
+	"chapters.js", "chapters.wasm.js", "content.js", "engine.js", "index.html", "notes.html", "page.css",
+	"page.js", "paxon.wasm.js",
+}
 
 func names(t *testing.T, dir string) (all []string) {
 	t.Helper()
@@ -47,14 +52,21 @@ func TestFolderHasTheEngine(t *testing.T) {
 	require.Equal(t, siteFiles, names(t, dir))
 	require.Equal(t, "globalThis.paxonContent = {\"start\":\"a\"};\n", textOf(t, dir, "content.js"))
 
-	script := regexp.MustCompile(`{exec: function \(\) {\n(.*)\n}, watch: false, packed: "(.*)"};`).
+	require.Contains(t, textOf(t, dir, "chapters.js"), `"name":"one-server"`)
+
+	script := regexp.MustCompile(`\(\) {\n(.*)\n}, chapters: "chapters.wasm", watch: false, packed: {}};`).
 		FindStringSubmatch(textOf(t, dir, engineFile))
 	require.NotNil(t, script)
-	packed, err := base64.StdEncoding.DecodeString(script[2])
-	require.NoError(t, err)
-	e, err := builtIn(fstest.MapFS{
-		"released/paxon.wasm.gz": {Data: packed}, "released/wasm_exec.js": {Data: []byte(script[1])},
-	})
+	release := fstest.MapFS{"released/wasm_exec.js": {Data: []byte(script[1])}}
+	for _, name := range []string{wasmFile, chaptersFile} {
+		text := regexp.MustCompile(`^paxonEngine.packed\["` + name + `"\] = "(.*)";`).
+			FindStringSubmatch(textOf(t, dir, name+".js"))
+		require.NotNil(t, text)
+		packed, err := base64.StdEncoding.DecodeString(text[1])
+		require.NoError(t, err)
+		release["released/"+name+".gz"] = &fstest.MapFile{Data: packed}
+	}
+	e, err := builtIn(release)
 	require.NoError(t, err)
 	require.Equal(t, site.Engine, e)
 }

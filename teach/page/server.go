@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"net"
 	"net/http"
 	"net/url"
@@ -51,7 +52,7 @@ func (s *Server) Update(site Site) {
 	e := &edition{
 		Site: site, files: site.common(), hashes: map[string]string{}, outdated: make(chan struct{}),
 	}
-	e.files[wasmFile] = site.Engine.Wasm
+	maps.Copy(e.files, site.Engine.programs())
 	for name, data := range e.files {
 		e.hashes[name] = hash(data)
 	}
@@ -81,7 +82,7 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request) {
 	data, found := e.files[name]
 	tag := e.hashes[name]
 	if name == engineFile {
-		data = e.Engine.script(s.Watch, "version", e.version)
+		data = e.Engine.script(s.Watch, "version: "+strconv.Quote(e.version))
 		tag = hash(data)
 	} else if !found {
 		http.NotFound(w, r)

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"net/http"
 	"net/http/httptest"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -34,9 +35,13 @@ func TestServerHasTheFilesOfTheFolder(t *testing.T) {
 		zipped, err := fs.ReadFile(archive, "paxon-teach/"+name)
 		require.NoError(t, err)
 		require.Equal(t, textOf(t, dir, name), string(zipped))
-		if served := ask(s, "GET", home+name).Body.String(); name == engineFile {
-			require.Regexp(t, `\n}, watch: false, version: "\w+"};\n$`, served)
-		} else {
+		switch served := ask(s, "GET", home+name).Body.String(); name {
+		case engineFile:
+			require.Regexp(t, `\n}, chapters: "chapters.wasm", watch: false, version: "\w+"};\n$`, served)
+		case wasmFile + ".js", chaptersFile + ".js": // A server has the programs themselves.
+			program := strings.TrimSuffix(name, ".js")
+			require.Equal(t, siteAt("a").Engine.programs()[program], ask(s, "GET", home+program).Body.Bytes())
+		default:
 			require.Equal(t, string(zipped), served)
 		}
 	}
@@ -55,6 +60,7 @@ func TestEngineIsCachedUntilItChanges(t *testing.T) {
 	require.Equal(t, http.StatusNotModified, ask(s, "GET", home+wasmFile, cached...).Code)
 	s.Update(Site{Engine: Engine{Wasm: []byte("new")}})
 	require.Equal(t, "new", ask(s, "GET", home+wasmFile, cached...).Body.String())
+	require.Contains(t, ask(s, "GET", home+engineFile).Body.String(), `chapters: "paxon.wasm"`)
 }
 
 func TestOnlyThisMachineIsServed(t *testing.T) {

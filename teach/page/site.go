@@ -10,6 +10,7 @@ import (
 	"maps"
 
 	"paxon/teach"
+	"paxon/teach/internal/chapters"
 )
 
 // Site is all that a page needs.
@@ -20,10 +21,11 @@ type Site struct {
 }
 
 const (
-	indexFile  = "index.html"
-	engineFile = "engine.js"
-	wasmFile   = "paxon.wasm"
-	zipFolder  = "paxon-teach"
+	indexFile    = "index.html"
+	engineFile   = "engine.js"
+	wasmFile     = "paxon.wasm"
+	chaptersFile = "chapters.wasm"
+	zipFolder    = "paxon-teach"
 )
 
 // engineStart begins engine.js. It marks a folder as one that Write made.
@@ -41,22 +43,40 @@ func (s Site) common() map[string][]byte {
 	}
 	content, _ := json.Marshal(s.Content) // It has only plain values.
 	files["content.js"] = fmt.Appendf(nil, "globalThis.paxonContent = %s;\n", content)
+	recording, _ := json.Marshal(chapters.Record())
+	files["chapters.js"] = fmt.Appendf(nil, "globalThis.paxonChapters = %s;\n", recording)
 	return files
 }
 
-// offline returns the files of a folder. A page at file:// cannot fetch, so a script has the WebAssembly.
+// offline returns the files of a folder. A page at file:// cannot fetch, so each program is inside a script.
 func (s Site) offline() map[string][]byte {
-	var packed bytes.Buffer
-	packer := gzip.NewWriter(&packed)
-	_, _ = packer.Write(s.Engine.Wasm) // A buffer takes everything.
-	_ = packer.Close()
 	files := s.common()
-	files[engineFile] = s.Engine.script(false, "packed", base64.StdEncoding.EncodeToString(packed.Bytes()))
+	files[engineFile] = s.Engine.script(false, "packed: {}")
+	for name, wasm := range s.Engine.programs() {
+		var packed bytes.Buffer
+		packer := gzip.NewWriter(&packed)
+		_, _ = packer.Write(wasm) // A buffer takes everything.
+		_ = packer.Close()
+		files[name+".js"] = fmt.Appendf(nil, "paxonEngine.packed[%q] = %q;\n",
+			name, base64.StdEncoding.EncodeToString(packed.Bytes()))
+	}
 	return files
+}
+
+// programs has the WebAssembly by the names of its files.
+func (e Engine) programs() map[string][]byte {
+	if e.Chapters == nil {
+		return map[string][]byte{wasmFile: e.Wasm}
+	}
+	return map[string][]byte{wasmFile: e.Wasm, chaptersFile: e.Chapters}
 }
 
 // script is engine.js, with one further field.
-func (e Engine) script(watch bool, field, value string) []byte {
-	return fmt.Appendf(nil, "%s{exec: function () {\n%s\n}, watch: %t, %s: %q};\n",
-		engineStart, e.Exec, watch, field, value)
+func (e Engine) script(watch bool, field string) []byte {
+	small := chaptersFile
+	if e.Chapters == nil {
+		small = wasmFile
+	}
+	return fmt.Appendf(nil, "%s{exec: function () {\n%s\n}, chapters: %q, watch: %t, %s};\n",
+		engineStart, e.Exec, small, watch, field)
 }

@@ -7,10 +7,12 @@ import (
 	"syscall/js"
 
 	"paxon/teach"
+	"paxon/teach/internal/chapters"
 )
 
 // Serve answers the page for ever. It defines the function paxonHandle, which takes a teach.Request as JSON and
-// returns a teach.Reply as JSON. Its second argument hears of the progress of a search.
+// returns a teach.Reply as JSON. Its second argument hears of the progress of a search. It also defines
+// paxonLearn, which answers the chapters.
 func Serve(library teach.Library) {
 	debug.SetGCPercent(400) // The heap is small, and a collection stops the page.
 	desk := &teach.Desk{Library: library}
@@ -22,6 +24,9 @@ func Serve(library teach.Library) {
 		}
 		text, _ := json.Marshal(handle(desk, args[0].String())) // A reply has only plain values.
 		return string(text)
+	}))
+	js.Global().Set("paxonLearn", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		return chapters.HandleJSON(args[0].String())
 	}))
 	select {}
 }

@@ -19,16 +19,20 @@ func (r *release) makeEngine(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	built := filepath.Join(r.work, "paxon.wasm")
-	_, err = command(ctx, r.tree, variables,
-		"go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", built,
-		"-gcflags=all=-l", "-gcflags=runtime=", "./teach/wasm/paxon") // The flags of page.Build.
-	if err != nil {
-		return err
-	}
-	wasm, err := packed(built)
-	if err != nil {
-		return err
+	files := tree{}
+	for _, program := range []string{"paxon", "chapters"} {
+		built := filepath.Join(r.work, program+".wasm")
+		_, err = command(ctx, r.tree, variables,
+			"go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", built,
+			"-gcflags=all=-l", "-gcflags=runtime=", "./teach/wasm/"+program) // The flags of page.Build.
+		if err != nil {
+			return err
+		}
+		wasm, err := packed(built)
+		if err != nil {
+			return err
+		}
+		files[engineFolder+program+".wasm.gz"] = file{mode: 0o644, text: wasm}
 	}
 	root, err := command(ctx, r.tree, variables, "go", "env", "GOROOT")
 	if err != nil {
@@ -38,10 +42,8 @@ func (r *release) makeEngine(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return tree{
-		engineFolder + "paxon.wasm.gz": {mode: 0o644, text: wasm},
-		engineFolder + "wasm_exec.js":  {mode: 0o644, text: string(script)},
-	}.write(r.tree)
+	files[engineFolder+"wasm_exec.js"] = file{mode: 0o644, text: string(script)}
+	return files.write(r.tree)
 }
 
 // packed compresses a file with gzip, without its name and time.

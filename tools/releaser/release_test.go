@@ -42,6 +42,10 @@ package build
 const released = ""
 
 func Version() string { return released }
+-- teach/wasm/chapters/main_js.go --
+package main
+
+func main() {}
 -- teach/wasm/paxon/main_js.go --
 package main
 
@@ -213,6 +217,7 @@ const requirement = "module small.example/paxon/v2\n\nrequire small.example/paxo
 	}
 
 	assert.Contains(t, released[engineFolder+"wasm_exec.js"].text, "globalThis.Go = ")
+	assert.NotEmpty(t, released[engineFolder+"chapters.wasm.gz"].text)
 	unpacker, err := gzip.NewReader(strings.NewReader(released[engineFolder+"paxon.wasm.gz"].text))
 	require.NoError(t, err)
 	wasm, err := io.ReadAll(unpacker)

@@ -12,6 +12,9 @@ export const door = computed<Door>(() =>
 /** Why the engine has not started. */
 export const failure = signal("");
 
+/** The address that was followed last. Each visit is a new object. */
+export const visit = signal({ hash: "" });
+
 let started: Promise<void> | undefined;
 let wanted = "";
 
@@ -22,6 +25,7 @@ function placeOf(hash: string): typeof place.value {
 
 /** Shows the place of an address. */
 export async function follow(hash: string) {
+  visit.value = { hash };
   place.value = placeOf(hash);
   wanted = place.value === "run" ? hash : "";
   if (place.value !== "run") sheet.value = null;

@@ -1,11 +1,20 @@
-// The WebAssembly program: one instance answers the page, and another searches in a worker.
+// The WebAssembly programs, each loaded when it is first needed. A small one runs the chapters. Of the large
+// one, an instance answers the page, and another searches in a worker.
 
 import type { Content, Reply, Request } from "./types";
 
 type Progress = (runs: number, of: number) => void;
 
 declare global {
-  var paxonEngine: { exec: () => void; packed?: string; watch: boolean; version?: string };
+  var paxonEngine: {
+    exec: () => void;
+    /** The program that runs the chapters. */
+    chapters: string;
+    /** In a folder, the script of each program puts it here. */
+    packed?: Record<string, string>;
+    watch: boolean;
+    version?: string;
+  };
   var paxonContent: Content;
   var paxonHandle: (request: string, progress?: Progress) => string;
   var Go: new () => { importObject: WebAssembly.Imports; run(instance: WebAssembly.Instance): void };
@@ -38,10 +47,42 @@ function work(start: typeof run, exec: () => void) {
       .catch((error) => postMessage({ notice: String(error) }));
 }
 
+async function download(name: string): Promise<Response> {
+  const { packed } = paxonEngine;
+  if (!packed) return fetch(name);
+  const script = document.createElement("script");
+  await new Promise((resolve, reject) => {
+    script.onload = resolve;
+    script.onerror = () => reject(new Error(`the file ${name}.js did not load`));
+    script.src = `${name}.js`;
+    document.head.append(script);
+  });
+  const response = unpacked(packed[name] ?? "");
+  delete packed[name];
+  return response;
+}
+
+const running = new Map<string, Promise<WebAssembly.Module>>();
+
+function launch(name: string): Promise<WebAssembly.Module> {
+  const launched =
+    running.get(name) ??
+    WebAssembly.compileStreaming(download(name)).then(async (compiled) => {
+      await run(paxonEngine.exec, compiled);
+      return compiled;
+    });
+  running.set(name, launched);
+  return launched;
+}
+
+/** Starts the large program. Then ask and askAside work. */
 export async function start() {
-  const { packed, exec } = paxonEngine;
-  program = await WebAssembly.compileStreaming(packed ? unpacked(packed) : fetch("paxon.wasm"));
-  await run(exec, program);
+  program = await launch("paxon.wasm");
+}
+
+/** Starts a program that defines paxonLearn, unless one runs. */
+export async function startChapters() {
+  if (!program) await launch(paxonEngine.chapters);
 }
 
 export function ask(request: Request): Reply {

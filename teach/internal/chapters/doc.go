@@ -1,0 +1,25 @@
+// Package chapters is "Paxos in 15 minutes" without its browser. In each chapter a student breaks a simpler
+// protocol, and earns the one rule that mends it.
+//
+//	Uses      register, consensus and seasons for the parts; sim for hosts, disks and checkers; teach/scene
+//	Used by   teach/wasm, teach/wasm/chapters, teach/page
+//
+//	Chapter   a protocol, a task with its goals, and the words around them
+//	Handle    replays the moves of a student, and returns what the page shows
+//	Record    the texts and the first screen's run, which the page shows before an engine has loaded
+//
+// The student is the network. A request waits on its link until a move delivers it, and its answer returns
+// at once. A newer request takes the place of an older one on the same link. Nothing is sent again, and each
+// fsync ends before the next move. The moves are:
+//
+//	Ann-A       deliver Ann's request to A
+//	all         deliver all requests
+//	round-Ann   Ann begins a higher round
+//	crash-A     A crashes; restart-A starts it again
+//	swap        begin again with the season Fall
+//
+// Each protocol from the fourth chapter on is seasons.Paxos with at most one part replaced. Agreement is
+// judged by sim.Properties. Progress is judged by replays in which the network does its best.
+//
+// The package must not import the catalog of seasons: its engine has a budget, which teach/browser checks.
+package chapters

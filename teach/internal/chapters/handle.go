@@ -1,0 +1,135 @@
+package chapters
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+
+	"paxon/teach/scene"
+)
+
+// mostMoves bounds the replay of a link.
+const mostMoves = 300
+
+// Request is a question of the page. It has all moves so far: the engine keeps nothing between requests.
+type Request struct {
+	// Op is "play", "defend" or "prove". The last two need moves that solve the chapter. Or it is "hunt".
+	Op      string   `json:"op"`
+	Chapter string   `json:"chapter"`
+	Moves   []string `json:"moves"`
+	From    int      `json:"from"`  // The index of the first move that is shown, or the first seed of a hunt.
+	Seeds   int      `json:"seeds"` // How many a hunt tries.
+}
+
+// Reply answers a Request.
+type Reply struct {
+	Frames []Frame `json:"frames,omitempty"`
+	Offers []Offer `json:"offers,omitempty"` // After the last frame.
+	Solved bool    `json:"solved,omitempty"`
+	Own    bool    `json:"own,omitempty"` // The defence is against the moves of the request.
+	Hunt   []Tally `json:"hunt,omitempty"`
+	Notice string  `json:"notice,omitempty"` // Why the request is refused.
+}
+
+// Frame is all that the page shows of one moment.
+type Frame struct {
+	Scene scene.Scene  `json:"scene"`
+	Grid  *scene.Grid  `json:"grid,omitempty"`
+	Lines []scene.Line `json:"lines,omitempty"`
+	Goals []scene.Goal `json:"goals,omitempty"`
+	Text  string       `json:"text"`
+}
+
+// Offer is a possible move, with the things on the page that make it.
+type Offer struct {
+	Move    string `json:"move"`
+	Message string `json:"message,omitempty"` // Its key.
+	Node    string `json:"node,omitempty"`
+	Verb    string `json:"verb,omitempty"` // For the node.
+	Button  string `json:"button,omitempty"`
+}
+
+// HandleJSON is Handle for a browser.
+func HandleJSON(request string) string {
+	var q Request
+	var reply Reply
+	if err := json.Unmarshal([]byte(request), &q); err != nil {
+		reply.Notice = err.Error()
+	} else {
+		reply = Handle(q)
+	}
+	text, _ := json.Marshal(reply) // It has only plain values.
+	return string(text)
+}
+
+// Handle answers a request.
+func Handle(q Request) Reply {
+	reply, err := handle(q)
+	if err != nil {
+		return Reply{Notice: err.Error()}
+	}
+	return reply
+}
+
+func handle(q Request) (reply Reply, err error) {
+	all := All()
+	n := slices.IndexFunc(all, func(c Chapter) bool { return c.Name == q.Chapter })
+	switch {
+	case q.Op == "hunt":
+		return Reply{Hunt: hunt(q.From, q.Seeds)}, nil
+	case n < 0:
+		return reply, fmt.Errorf("chapter %.20q: expected a name such as %s", q.Chapter, all[0].Name)
+	case len(q.Moves) > mostMoves:
+		return reply, fmt.Errorf("%d moves: expected at most %d; the chapter begins again",
+			len(q.Moves), mostMoves)
+	}
+	c := &all[n]
+	g, err := c.play(q.Moves, q.From)
+	if err != nil {
+		return reply, err
+	}
+	switch reply.Solved = g.solved(); {
+	case q.Op == "play":
+		reply.Frames, reply.Offers = g.frames, g.offers()
+	case q.Op == "defend" && reply.Solved && c.Defended:
+		reply.Frames, reply.Own, err = g.defence()
+	case q.Op == "prove" && reply.Solved && c.Proved:
+		reply.Frames = g.proof()
+	default:
+		err = fmt.Errorf("%.20q in the chapter %s: expected play, or what follows its solution", q.Op, c.Name)
+	}
+	return reply, err
+}
+
+// Recording is what the page has before an engine has loaded.
+type Recording struct {
+	Chapters []Chapter `json:"chapters"`
+	Problem  []Frame   `json:"problem"` // The run of the first screen.
+}
+
+// Record runs the first screen's protocol.
+func Record() Recording {
+	c := problem()
+	g := c.begin(c.protocol)
+	g.shoot()
+	g.frames[0].Text = c.Setting
+	for _, s := range c.Solution {
+		before := len(g.frames)
+		for m := range strings.FieldsSeq(s.Moves) {
+			g.do(m)
+		}
+		for n := before; n < len(g.frames); n++ {
+			g.frames[n].Text = s.Text
+		}
+	}
+	for n := range g.frames { // The first screen has no words of the field.
+		f := &g.frames[n]
+		f.Lines = nil
+		for i := range f.Scene.Nodes {
+			node := &f.Scene.Nodes[i]
+			node.Role = strings.NewReplacer("proposer", "client", "acceptor", "server").Replace(node.Role)
+		}
+	}
+	return Recording{Chapters: All(), Problem: g.frames}
+}

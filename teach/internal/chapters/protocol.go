@@ -1,0 +1,176 @@
+package chapters
+
+import (
+	"slices"
+
+	"paxon/seasons"
+	"paxon/seasons/fall"
+	"paxon/teach/scene"
+)
+
+// rung is how far a protocol has come on its way to Paxos. Each has the rules of those before it.
+type rung int
+
+const (
+	keepsFirst rung = iota // An acceptor keeps the first value for ever.
+	overwrites             // A higher round replaces a value.
+	asks                   // A proposer asks first, and adopts a reported value.
+	promises               // An acceptor that was asked refuses lower rounds.
+	paxos                  // A proposer adopts the value of the highest round.
+)
+
+// protocol is what runs in a chapter.
+type protocol struct {
+	rung              rung
+	acceptors, quorum int
+	// commands has a word for each proposer, with a letter for each value that it wants chosen.
+	commands []string
+	retries  bool // A refused proposer begins a higher round by itself.
+	leader   bool // Only the first proposer that is up proposes.
+	log      bool // Each command gets a slot of its own.
+	layered  bool // The algorithm is shown as the paper's parts.
+	fall     bool
+}
+
+// three is a protocol with two proposers and majorities of three acceptors.
+func three(r rung) protocol {
+	return protocol{rung: r, acceptors: 3, quorum: 2, commands: []string{"X", "Y"}}
+}
+
+// anyOf is a protocol whose acceptors keep their first value.
+func anyOf(quorum, acceptors int) protocol {
+	p := three(keepsFirst)
+	p.quorum, p.acceptors = quorum, acceptors
+	return p
+}
+
+func duelling(leader bool) protocol {
+	p := three(paxos)
+	p.retries, p.leader = true, leader
+	return p
+}
+
+func logging(layered bool, commands ...string) protocol {
+	p := duelling(true)
+	p.log, p.layered, p.commands = true, layered, commands
+	return p
+}
+
+// variant has the registers and the consensus of the protocol.
+func (p protocol) variant() seasons.Variant {
+	v := seasons.Paxos()
+	switch {
+	case p.rung == keepsFirst:
+		return keeping(v)
+	case p.rung == overwrites:
+		return withoutRead(v)
+	case p.rung == asks:
+		return withoutPromise(v)
+	case p.rung == promises:
+		return withFirstReport(v)
+	case p.fall:
+		return fall.Season().Apply(v)
+	}
+	return v
+}
+
+// act is something that a process does. It lights a line of the algorithm.
+type act int
+
+const (
+	leading act = iota
+	preparing
+	promising
+	adopting
+	proposing
+	accepting
+	refusing
+	learning
+)
+
+type line struct {
+	role, text string
+	on         []act
+}
+
+func (p protocol) lines() []line {
+	if p.layered {
+		return p.parts()
+	}
+	return append(p.proposerLines(), p.acceptorLines()...)
+}
+
+func (p protocol) proposerLines() (lines []line) {
+	add := func(text string, on ...act) { lines = append(lines, line{"Proposer", text, on}) }
+	if p.leader {
+		add("Propose only as the leader.", leading)
+	}
+	if p.log {
+		add("Take the first open slot.", leading)
+	}
+	if p.rung >= overwrites {
+		add("Begin a new, higher round.")
+	}
+	if p.rung >= asks {
+		add("Send Prepare. Wait for a majority.", preparing)
+	}
+	switch p.rung {
+	case asks, promises:
+		add("Adopt a reported value, if any.", adopting)
+	case paxos:
+		add("Adopt the reported value of the highest round, if any.", adopting)
+	default:
+	}
+	add("Send Accept with the value.", proposing)
+	switch {
+	case p.acceptors == 1:
+		add("The answer is the chosen value.", learning)
+	case 2*p.quorum <= p.acceptors:
+		add("Accepted by half: it is chosen.", learning)
+	default:
+		add("Accepted by a majority: chosen.", learning)
+	}
+	return lines
+}
+
+func (p protocol) acceptorLines() (lines []line) {
+	add := func(text string, on ...act) { lines = append(lines, line{"Acceptor", text, on}) }
+	if p.rung == keepsFirst {
+		add("Accept the first value, for ever.", accepting)
+		add("Answer with that value.", accepting, refusing)
+		return lines
+	}
+	if p.rung >= asks {
+		add("On Prepare, report the last accepted value and its round.", promising)
+	}
+	if p.rung >= promises {
+		add("Promise to refuse lower rounds.", promising, refusing)
+	}
+	add("On Accept, take the value, unless a higher round came first.", accepting, refusing)
+	return lines
+}
+
+// parts is the algorithm as the paper divides it.
+func (p protocol) parts() []line {
+	lines := []line{{"Log", "For each slot: propose a command.", []act{learning}}}
+	if p.fall {
+		lines = append(lines, line{"Consensus", "With permission from the slot before: only write.", nil})
+	}
+	return append(lines,
+		line{"Consensus", "Read the register.", []act{preparing}},
+		line{"Consensus", "Write what was read, or else the own value.", []act{proposing}},
+		line{"Register", "Read: Prepare, Promise, take the highest round.", []act{promising, refusing}},
+		line{"Register", "Write: Accept, Accepted.", []act{accepting}})
+}
+
+// algorithm lights the lines of some acts, and marks those that an earlier algorithm lacks.
+func (p protocol) algorithm(acts []act, earlier []line) (shown []scene.Line) {
+	for _, l := range p.lines() {
+		known := slices.ContainsFunc(earlier, func(e line) bool { return e.text == l.text })
+		shown = append(shown, scene.Line{
+			Role: l.role, Text: l.text, Marked: len(earlier) > 0 && !known,
+			Running: slices.ContainsFunc(l.on, func(a act) bool { return slices.Contains(acts, a) }),
+		})
+	}
+	return shown
+}

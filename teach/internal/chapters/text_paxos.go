@@ -1,0 +1,153 @@
+package chapters
+
+func proven() Chapter {
+	return Chapter{
+		Name: "paxos", Title: "This is Paxos", Proved: true,
+		protocol: three(paxos), may: crashAcceptors | restartAcceptors | beginRounds | deliverAll,
+		Setting: "Your rules are *Paxos*: majorities, rounds, Prepare, the promise, and the highest round. " +
+			"A crashed acceptor can now restart, with its promise and its value on disk.",
+		Task:  "Try your tricks. Let two rounds choose, and see if their values can differ.",
+		goals: []goal{oneChosen(), chosenAgain()},
+		Hints: []string{
+			"Take one proposer through Prepare and Accept. Then do so with the other.",
+			"A refused proposer needs a new round. A round needs two acceptors that are up.",
+		},
+		Solution: []Step{
+			{"Ann gets promises from A and B, and they choose X.", "Ann-A Ann-B Ann-A Ann-B"},
+			{"Bob asks C, which knows nothing. But he needs a second promise, and B reports X.", "Bob-C Bob-B"},
+			{"Bob wanted Y, but his round chooses X again.", "Bob-B Bob-C"},
+		},
+		Outcome: "The same value, twice",
+		Lesson: "Perhaps you were unlucky. Let the simulator try: it loses, doubles and reorders any message, " +
+			"and crashes acceptors.",
+		Question: "One of five acceptors reports Y from round 4. Two report X from round 3. " +
+			"What must round 5 propose?",
+		Answers: []Answer{
+			{
+				Text: "X, which has more reports",
+				Why:  "The two silent acceptors may have accepted Y in round 4. Then Y is chosen.",
+			},
+			{
+				Text: "Y, which has the highest round", Right: true,
+				Why: "Round 4 may have chosen Y, with the two silent acceptors. Round 3 cannot have chosen X, " +
+					"or round 4 would have adopted it. So Y is the only safe value.",
+			},
+			{
+				Text: "Its own value, since the reports differ",
+				Why:  "A proposer is free only if nobody reports a value. Y may be chosen already.",
+			},
+		},
+		Rule: "Once a value is chosen, every higher round carries it.",
+	}
+}
+
+func duel() Chapter {
+	return Chapter{
+		Name: "duel", Title: "The duel",
+		protocol: duelling(false), mend: duelling(true),
+		Setting: "Paxos never chooses two values. But does it always choose one? Here a refused proposer " +
+			"begins a higher round at once.",
+		Task:  "Make Ann and Bob spoil each other's rounds.",
+		goals: []goal{roundsRefused(3), noneChosen()},
+		Hints: []string{
+			"An acceptor refuses a round after it has promised a higher one.",
+			"Deliver the higher Prepare to two acceptors, and then the lower round to one of them. Repeat.",
+		},
+		Solution: []Step{
+			{"Ann gets her promises. Then Bob gets higher ones.", "Ann-A Ann-B Bob-A Bob-B"},
+			{"Ann's Accept is refused. She gets promises for round 3.", "Ann-A Ann-A Ann-B"},
+			{"So Bob's Accept is refused. He gets promises for round 4.", "Bob-A Bob-A Bob-B"},
+			{"So Ann is refused again. This can go on for ever.", "Ann-A"},
+		},
+		Outcome: "Safe, but never done",
+		Lesson: "Nothing crashed, and still nothing is chosen. No safe protocol can rule that out while you " +
+			"control all timing. It can only make it unlikely.",
+		Question: "What would help?",
+		Answers: []Answer{
+			{
+				Text: "Only one proposer at a time, a leader", Right: true,
+				Why: "Time-outs elect a *leader*, and the others stand back. If two think that they lead, " +
+					"they may duel for a while. They still cannot break agreement.",
+			},
+			{Text: "Try again faster", Why: "Then each spoils the round of the other even sooner."},
+			{Text: "Acceptors stop refusing", Why: "That breaks the promise, and with it agreement."},
+		},
+		Rule: "Let one leader propose.",
+	}
+}
+
+func log() Chapter {
+	return Chapter{
+		Name: "log", Title: "A log of commands",
+		protocol: logging(false, "XY", "Z"), may: crashLeader | deliverAll, opening: "all all all",
+		Setting: "A service needs many commands in one order: a *log*. Each *slot* of it is a Paxos of its own. " +
+			"Ann leads. Slot 1 has X, and she is sending Y for slot 2. Bob waits with Z.",
+		Task: "Tap Ann to crash her in the middle of slot 2, so that Bob finishes her work.",
+		goals: []goal{
+			leaderCrashes(),
+			slotHas("Bob fills slot 2 with her Y", 2, "Y",
+				"Bob's majority knew nothing of Y. That is safe too: Y was not chosen."),
+			slotHas("Bob fills slot 3 with his Z", 3, "Z", "The slot has another value."),
+		},
+		Hints: []string{
+			"Deliver Y to one acceptor only. Then crash Ann.",
+			"Bob must hear from the acceptor that has Y. After that, deliver all.",
+		},
+		Solution: []Step{
+			{"Y reaches only A. Then Ann crashes, and Bob takes the lead.", "Ann-A crash-Ann"},
+			{"Bob prepares slot 2. A reports Y, so he must adopt it.", "Bob-A Bob-B"},
+			{"Y fills slot 2. Bob's own command moves on to slot 3.", "Bob-A Bob-B"},
+			{"Slot 3 is free, and Z fills it.", "all all"},
+		},
+		Outcome: "The log outlives its leader",
+		Lesson: "Bob could not know whether Y was chosen, so he finished it. The change of leader needed " +
+			"no new rule.",
+		Question: "Suppose that Ann was only slow, and still thinks that she leads. What can happen?",
+		Answers: []Answer{
+			{
+				Text: "Two different logs",
+				Why:  "Each slot is a Paxos, and you have proved that it chooses one value, whoever proposes.",
+			},
+			{
+				Text: "A delay, at worst", Right: true,
+				Why: "The two may duel, but each slot still gets one command. All servers apply the same " +
+					"commands in the same order. That is *total order broadcast*.",
+			},
+		},
+		Rule: "Run one Paxos for each slot of a log.",
+	}
+}
+
+func parts() Chapter {
+	return Chapter{
+		Name: "register", Title: "It is all a register",
+		protocol: logging(true, "XYZW"), may: deliverAll | swapParts,
+		Setting: "Look again: Prepare *reads* something, and Accept *writes* it. Your rules are a *register*, " +
+			"and consensus is two lines on top. A *season* swaps one such part, and keeps the rest.",
+		Task:  "Fill a slot, and count its round trips. Then swap in the season Fall.",
+		goals: []goal{slotTakes("A slot takes two round trips", 2), slotTakes("A slot takes only one", 1)},
+		Hints: []string{
+			"Each “Deliver all” is one round trip: to the acceptors and back.",
+			"Swap in Fall, and fill two slots. The first one earns the permission for the second.",
+		},
+		Solution: []Step{
+			{"Plain Paxos reads, and then writes: two round trips for each slot.", "all all"},
+			{"Fall replaces the consensus. Its first slot still takes two round trips.", "swap all all"},
+			{"But no rival was seen, so Ann may write the next slot without a read.", "all"},
+		},
+		Outcome: "Half the round trips",
+		Lesson: "With Accepted, the acceptors told Ann that nobody had touched the next slot. So she wrote it " +
+			"at once, in round 0, below every rival. The log above did not change.",
+		Question: "Which part would you swap to do without disks?",
+		Answers: []Answer{
+			{Text: "The log", Why: "The log only asks for one decision after the other."},
+			{Text: "The consensus", Why: "It only reads and writes. It does not know where values are kept."},
+			{
+				Text: "The register", Right: true,
+				Why: "Promises and values live there, and the season Winter keeps them in memory. This is the " +
+					"insight of the paper “Deconstructing Paxos”: a variant is another part, not another program.",
+			},
+		},
+		Rule: "Paxos is a few parts, and each can be swapped.",
+	}
+}

@@ -1,0 +1,95 @@
+// After the task: the student picks the rule, and sees it defeat the attack.
+
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { Stage, Words } from "../stage";
+import { Button } from "../widgets";
+import type { Solved } from "./chapter";
+import { ask, chapters } from "./course";
+import { useReel } from "./reel";
+import { Caption, Say, Screen } from "./screen";
+
+export function Question({ chapter, frame, next }: Solved) {
+  const [picked, setPicked] = useState(-1);
+  const answer = chapter.answers[picked];
+  const reply = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    reply.current?.querySelector<HTMLElement>(".main")?.focus({ preventScroll: true });
+    if (answer) reply.current?.scrollIntoView({ block: "nearest" });
+  }, [picked]);
+  const onward = chapter.defended ? "Add the rule" : chapter === chapters.at(-1) ? "Finish" : "Next chapter";
+  return (
+    <Screen
+      chapter={chapter}
+      beat="question"
+      title={chapter.proved ? "Your turn" : chapter.outcome}
+      frame={frame}
+      lead={
+        <>
+          {!chapter.proved && <Say text={chapter.lesson} />}
+          <Say text={chapter.question} plain kind="task" />
+          <div class="answers">
+            {chapter.answers.map(
+              (a, n) =>
+                (a.right || !answer?.right) && (
+                  <Button key={a.text} aria-pressed={n === picked} onClick={() => setPicked(n)}>
+                    <Words text={a.text} plain />
+                  </Button>
+                ),
+            )}
+          </div>
+          <div ref={reply} class="stack" aria-live="polite">
+            {answer && (
+              <p class={answer.right ? "reply right" : "reply"}>
+                <b>{answer.right ? "Yes." : "No."}</b> <Words text={answer.why} />
+              </p>
+            )}
+            {answer?.right && (
+              <Button class="main" onClick={next}>
+                {onward}
+              </Button>
+            )}
+          </div>
+        </>
+      }
+      stage={<Stage scene={frame.scene} still />}
+    />
+  );
+}
+
+export function Rule({ chapter, moves, next }: Solved) {
+  const { frames = [], own } = useMemo(() => ask({ op: "defend", chapter: chapter.name, moves }), []);
+  const [playing, setPlaying] = useState(true);
+  const { frame, over, rewind } = useReel(frames, 2000, playing);
+  const whose = own ? "your own moves" : "a simpler attack than yours";
+  return (
+    <Screen
+      chapter={chapter}
+      beat="rule"
+      title="You have earned a rule"
+      frame={frame}
+      lead={
+        <>
+          <Say text={chapter.rule} plain kind="earned" />
+          <p aria-live="polite">
+            {over
+              ? "The attack has failed: one value is chosen, and known."
+              : `Watch ${whose} meet the new rule.`}
+          </p>
+          <Button class="main" onClick={next}>
+            Next chapter
+          </Button>
+        </>
+      }
+      stage={
+        <>
+          <Stage scene={frame.scene} pace={1400} />
+          <Caption text={frame.text}>
+            <Button class="quiet" onClick={over ? rewind : () => setPlaying(!playing)}>
+              {over ? "Replay" : playing ? "Pause" : "Play"}
+            </Button>
+          </Caption>
+        </>
+      }
+    />
+  );
+}

@@ -1,0 +1,36 @@
+// The screens of a chapter, one after the other.
+
+import { useState } from "preact/hooks";
+import { Question, Rule } from "./answer";
+import { ask, type Chapter, chapters, end, type Frame, finish, go } from "./course";
+import { Play } from "./play";
+import { Hunt, Proof } from "./proof";
+
+type Beat = "play" | "hunt" | "proof" | "question" | "rule";
+
+/** A solved attempt at a chapter, with its last frame. */
+export interface Solved {
+  chapter: Chapter;
+  moves: string[];
+  frame: Frame;
+  next: () => void;
+}
+
+export function Lesson(props: { chapter: Chapter; moves: string[] }) {
+  const { chapter } = props;
+  const beats: Beat[] = chapter.proved ? ["play", "hunt", "proof", "question"] : ["play", "question"];
+  if (chapter.defended) beats.push("rule");
+  const [{ at, moves }, setState] = useState({ at: 0, moves: props.moves });
+  const next = (made = moves) => {
+    if (beats[at] === "question") finish(chapter);
+    if (beats[at + 1]) setState({ at: at + 1, moves: made });
+    else go(chapters[chapters.indexOf(chapter) + 1]?.name ?? end);
+  };
+  if (at === 0) return <Play chapter={chapter} moves={moves} next={next} />;
+  const frame = ask({ op: "play", chapter: chapter.name, moves, from: moves.length }).frames?.[0] as Frame;
+  const solved = { chapter, moves, frame: { ...frame, scene: { ...frame.scene, messages: [] } } };
+  const Shown = { hunt: Hunt, proof: Proof, question: Question, rule: Rule }[
+    beats[at] as Exclude<Beat, "play">
+  ];
+  return <Shown {...solved} next={() => next()} />;
+}

@@ -1,0 +1,16 @@
+// Chapters is the small WebAssembly program of the teaching page. It runs only "Paxos in 15 minutes", so
+// that the first visit need not load the whole family.
+package main
+
+import (
+	"syscall/js"
+
+	"paxon/teach/internal/chapters"
+)
+
+func main() {
+	js.Global().Set("paxonLearn", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		return chapters.HandleJSON(args[0].String())
+	}))
+	select {}
+}
