@@ -18,6 +18,8 @@ type Chapter struct {
 
 	Defended bool `json:"defended,omitempty"` // The rule is shown against the student's moves.
 	Proved   bool `json:"proved,omitempty"`   // A hunt and the proof come before the question.
+	// Puzzle is shown beside the question, in place of the student's run. Only Record sets it.
+	Puzzle *Frame `json:"puzzle,omitempty"`
 
 	protocol protocol
 	mend     protocol // With the rule.

@@ -129,13 +129,13 @@ func wander(t *testing.T, c *Chapter, seed uint64) (solved bool) {
 func checkProof(t *testing.T, g *game) {
 	t.Helper()
 	steps := g.proof()
-	sets := steps[2].Scene.Quorums
-	witness, _, _ := strings.Cut(steps[2].Text, " ")
-	require.Contains(t, sets[0].Members, witness)
-	require.Contains(t, sets[1].Members, witness)
+	sets := steps[witness].Scene.Quorums
+	who, _, _ := strings.Cut(steps[witness].Text, " ")
+	require.Contains(t, sets[0].Members, who)
+	require.Contains(t, sets[1].Members, who)
 	n := slices.IndexFunc(g.attempts, func(a *attempt) bool { return g.answeredPrepare(a).Text == sets[1].Text })
 	next := g.attempts[n]
-	h := next.reports[slices.IndexFunc(next.reports, func(h heard) bool { return name(h.from) == witness })]
+	h := next.reports[slices.IndexFunc(next.reports, func(h heard) bool { return name(h.from) == who })]
 	require.Equal(t, sets[0], g.chose(g.attemptOf(1, h.Written)))
 	require.Equal(t, sets[0].Value, next.value)
 }
@@ -195,6 +195,22 @@ func TestFirstScreenDisagrees(t *testing.T) {
 	for n, want := range []string{"X", "Y"} {
 		learned := scene.Fact{Text: "learned", Values: []string{want}, Final: true}
 		require.Equal(t, []scene.Fact{learned}, frames[len(frames)-1].Scene.Nodes[n].Facts)
+	}
+}
+
+func TestPuzzleHasItsAnswer(t *testing.T) {
+	g := puzzleRun()
+	for m := range strings.FieldsSeq("round-Ann Ann-A Ann-B Ann-C") {
+		g.do(m)
+	}
+	require.Equal(t, "Y", g.proposers[0].attempt.value)
+	require.Equal(t, "Y", g.chosenIn(1).value)
+	for n, want := range []scene.Fact{
+		{Text: "accepted", Values: []string{"X"}, After: "in 1"},
+		{Text: "accepted", Values: []string{"Y"}, After: "in 2"},
+		{Text: "silent"},
+	} {
+		require.Equal(t, []scene.Fact{want}, puzzle().Scene.Nodes[2+n].Facts)
 	}
 }
 

@@ -123,13 +123,31 @@ func Record() Recording {
 			g.frames[n].Text = s.Text
 		}
 	}
-	for n := range g.frames { // The first screen has no words of the field.
-		f := &g.frames[n]
-		f.Lines = nil
-		for i := range f.Scene.Nodes {
-			node := &f.Scene.Nodes[i]
-			node.Role = strings.NewReplacer("proposer", "client", "acceptor", "server").Replace(node.Role)
+	for n := range g.frames {
+		g.frames[n].Lines = nil
+		simplify(&g.frames[n].Scene)
+	}
+	all := All()
+	for n := range all {
+		if all[n].Proved {
+			all[n].Puzzle = puzzle()
 		}
 	}
-	return Recording{Chapters: All(), Problem: g.frames}
+	return Recording{Chapters: all, Problem: g.frames}
+}
+
+// simplify takes the words of the field out of a scene. The first chapter introduces them.
+func simplify(s *scene.Scene) {
+	plain := strings.NewReplacer("proposer", "client", "acceptor", "server", "accepted", "keeps")
+	for n := range s.Nodes {
+		node := &s.Nodes[n]
+		node.Role = plain.Replace(node.Role)
+		for i := range node.Facts {
+			node.Facts[i].Text = plain.Replace(node.Facts[i].Text)
+		}
+	}
+	for n := range s.Messages {
+		m := &s.Messages[n]
+		m.Text = map[string]string{"Accept": "Take", "Accepted": "It is"}[m.Text]
+	}
 }

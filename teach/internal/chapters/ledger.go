@@ -97,8 +97,6 @@ func (r *run) arriving(l letter) {
 	case register.AckRead:
 		if m.Instance == a.slot && m.Round == a.round && a.state == running && a.value == "" {
 			a.reports = append(a.reports, heard{l.from, m})
-		} else if r.rung == keepsFirst && string(m.Value) == a.own {
-			a.acks++
 		}
 	case register.AckWrite:
 		if m.Instance == a.slot && m.Round == a.round {

@@ -19,7 +19,8 @@ func oneServer() Chapter {
 		protocol: anyOf(1, 1), mend: anyOf(2, 4), may: crashAcceptors,
 		Setting: "Ann and Bob are *proposers*: each sends its value in an *Accept*. The server A is an " +
 			"*acceptor*: it accepts the first value that arrives. That value is *chosen*.",
-		Task:  "You are the network. Tap a message to deliver it. Tap A to crash it.",
+		Task: "You are the network. Tap a message to deliver it, and A to crash it. " +
+			"Leave just one proposer with an answer.",
 		goals: []goal{oneLearns(), otherNeverLearns()},
 		Hints: []string{"Deliver just one of the two messages.", "Then crash A, before the other one arrives."},
 		Solution: []Step{

@@ -20,20 +20,20 @@ func proven() Chapter {
 		Outcome: "The same value, twice",
 		Lesson: "Perhaps you were unlucky. Let the simulator try: it loses, doubles and reorders any message, " +
 			"and crashes acceptors.",
-		Question: "One of five acceptors reports Y from round 4. Two report X from round 3. " +
-			"What must round 5 propose?",
+		Question: "There are five acceptors, and Ann asks them in round 3. A and B report X from round 1. " +
+			"C reports Y from round 2. D and E are silent. What must she propose?",
 		Answers: []Answer{
 			{
 				Text: "X, which has more reports",
-				Why:  "The two silent acceptors may have accepted Y in round 4. Then Y is chosen.",
+				Why:  "D and E may have accepted Y in round 2, as C has. Then Y is chosen.",
 			},
 			{
 				Text: "Y, which has the highest round", Right: true,
-				Why: "Round 4 may have chosen Y, with the two silent acceptors. Round 3 cannot have chosen X, " +
-					"or round 4 would have adopted it. So Y is the only safe value.",
+				Why: "Round 2 may have chosen Y, with C, D and E. Round 1 cannot have chosen X, " +
+					"or round 2 would have adopted it. So Y is the only safe value.",
 			},
 			{
-				Text: "Its own value, since the reports differ",
+				Text: "Any value, since the reports differ",
 				Why:  "A proposer is free only if nobody reports a value. Y may be chosen already.",
 			},
 		},

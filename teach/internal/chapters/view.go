@@ -37,8 +37,8 @@ func (r *run) proposerFacts(s *server) (facts []scene.Fact) {
 		facts = append(facts, scene.Fact{Text: fmt.Sprintf("round %d refused", a.round.Number)})
 	case a.value == "":
 		facts = append(facts, scene.Fact{Text: fmt.Sprintf("%d of %d answers", len(a.reports), r.quorum)})
-	case r.quorum > 1:
-		facts = append(facts, scene.Fact{Text: fmt.Sprintf("%d of %d accepted", a.acks, r.quorum)})
+	case r.rung > keepsFirst:
+		facts = append(facts, scene.Fact{Text: fmt.Sprintf("%d of %d votes", a.acks, r.quorum)})
 	}
 	switch {
 	case len(s.learned) == 0:
@@ -174,12 +174,18 @@ func (r *run) cell(a *attempt, p process.ID) scene.Cell {
 		return scene.Cell{State: "accepted", Values: values(a.value)}
 	case v.refused:
 		return scene.Cell{State: "refused", Text: "no"}
-	case v.asked && r.rung == asks:
-		return scene.Cell{State: "asked", Text: "asked"}
 	case v.asked:
-		return scene.Cell{State: "promised", Values: values(v.saw)}
+		return v.cell()
 	}
 	return scene.Cell{}
+}
+
+// cell shows the answer to a Prepare.
+func (v vote) cell() scene.Cell {
+	if v.saw == "" {
+		return scene.Cell{State: "prepared", Text: "asked"}
+	}
+	return scene.Cell{State: "prepared", Text: "saw", Values: values(v.saw)}
 }
 
 func (r *run) slots() *scene.Grid {

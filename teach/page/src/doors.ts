@@ -13,7 +13,7 @@ export const door = computed<Door>(() =>
 export const failure = signal("");
 
 /** The address that was followed last. Each visit is a new object. */
-export const visit = signal({ hash: "" });
+export const followed = signal({ hash: "" });
 
 let started: Promise<void> | undefined;
 let wanted = "";
@@ -25,7 +25,7 @@ function placeOf(hash: string): typeof place.value {
 
 /** Shows the place of an address. */
 export async function follow(hash: string) {
-  visit.value = { hash };
+  followed.value = { hash };
   place.value = placeOf(hash);
   wanted = place.value === "run" ? hash : "";
   if (place.value !== "run") sheet.value = null;

@@ -3,12 +3,14 @@
 package main
 
 import (
+	"runtime/debug"
 	"syscall/js"
 
 	"paxon/teach/internal/chapters"
 )
 
 func main() {
+	debug.SetGCPercent(400) // The heap is small, and a collection stops the page.
 	js.Global().Set("paxonLearn", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		return chapters.HandleJSON(args[0].String())
 	}))

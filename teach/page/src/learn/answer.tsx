@@ -8,7 +8,8 @@ import { ask, chapters } from "./course";
 import { useReel } from "./reel";
 import { Caption, Say, Screen } from "./screen";
 
-export function Question({ chapter, frame, next }: Solved) {
+export function Question({ chapter, frame: own, next }: Solved) {
+  const frame = chapter.puzzle ?? own;
   const [picked, setPicked] = useState(-1);
   const answer = chapter.answers[picked];
   const reply = useRef<HTMLDivElement>(null);
@@ -82,7 +83,7 @@ export function Rule({ chapter, moves, next }: Solved) {
       }
       stage={
         <>
-          <Stage scene={frame.scene} pace={1400} />
+          <Stage scene={frame.scene} pace={1400} queued />
           <Caption text={frame.text}>
             <Button class="quiet" onClick={over ? rewind : () => setPlaying(!playing)}>
               {over ? "Replay" : playing ? "Pause" : "Play"}

@@ -28,7 +28,8 @@ export function Lesson(props: { chapter: Chapter; moves: string[] }) {
   };
   if (at === 0) return <Play chapter={chapter} moves={moves} next={next} />;
   const frame = ask({ op: "play", chapter: chapter.name, moves, from: moves.length }).frames?.[0] as Frame;
-  const solved = { chapter, moves, frame: { ...frame, scene: { ...frame.scene, messages: [] } } };
+  const lines = frame.lines?.map((line) => ({ ...line, running: false }));
+  const solved = { chapter, moves, frame: { ...frame, lines, scene: { ...frame.scene, messages: [] } } };
   const Shown = { hunt: Hunt, proof: Proof, question: Question, rule: Rule }[
     beats[at] as Exclude<Beat, "play">
   ];

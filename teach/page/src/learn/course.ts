@@ -18,6 +18,8 @@ export interface Chapter {
   rule: string;
   defended?: boolean;
   proved?: boolean;
+  /** It takes the place of the student's run beside the question. */
+  puzzle?: Frame;
 }
 
 export interface Frame {

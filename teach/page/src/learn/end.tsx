@@ -17,7 +17,9 @@ export function End() {
     <div class="learn end">
       <div class="stack">
         <Heading text="You have invented Paxos" />
-        <Contents caption={(c) => c.rule} />
+        <div class="panel">
+          <Contents caption={(c) => c.rule} />
+        </div>
       </div>
       <div class="stack">
         <h3>Go on</h3>

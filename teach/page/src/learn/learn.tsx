@@ -1,7 +1,7 @@
 // The door Learn: "Paxos in 15 minutes". Its first screen needs no engine.
 
 import { useEffect, useState } from "preact/hooks";
-import { visit } from "../doors";
+import { followed } from "../doors";
 import { startChapters } from "../engine";
 import { Stage, Words } from "../stage";
 import { Button } from "../widgets";
@@ -26,7 +26,7 @@ function Welcome({ unknown }: { unknown: string }) {
         <h2>How can servers agree on one value, when messages are late and servers crash?</h2>
       </div>
       <div class="show">
-        <Stage scene={frame.scene} pace={1500} />
+        <Stage scene={frame.scene} pace={1500} queued />
         <div class="under">
           <p class="caption">
             <Words text={frame.text} plain />
@@ -57,10 +57,10 @@ export function Learn() {
         setFailure(`The chapters could not start: ${error}. Reload, in a browser from 2024 or later.`),
     );
   }, []);
-  const { name, chapter, moves } = parse(visit.value.hash);
+  const { name, chapter, moves } = parse(followed.value.hash);
   if (name === end) return <End />;
   if (!chapter) return <Welcome unknown={name} />;
-  if (ready) return <Lesson key={visit.value} chapter={chapter} moves={moves} />;
+  if (ready) return <Lesson key={followed.value} chapter={chapter} moves={moves} />;
   return (
     <p class="door thought" role="status">
       {failure || "The chapter is loading…"}

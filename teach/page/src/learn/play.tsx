@@ -63,6 +63,7 @@ function Solution({ chapter, step, show }: { chapter: Chapter; step: number; sho
 export function Play(props: { chapter: Chapter; moves: string[]; next: (moves: string[]) => void }) {
   const { chapter } = props;
   const [now, setNow] = useState(() => attempt(chapter, props.moves));
+  const [buttons] = useState(() => attempt(chapter, []).offers.some((offer) => offer.button));
   const [hints, setHints] = useState(0);
   const [step, setStep] = useState(-1); // Of the solution, while it is shown.
   const { moves, offers } = now;
@@ -103,7 +104,7 @@ export function Play(props: { chapter: Chapter; moves: string[]; next: (moves: s
   return (
     <Screen
       chapter={chapter}
-      beat="play"
+      beat={buttons ? "play with-buttons" : "play"}
       title={chapter.title}
       frame={frame}
       lead={
@@ -118,6 +119,7 @@ export function Play(props: { chapter: Chapter; moves: string[]; next: (moves: s
           <Stage
             scene={frame.scene}
             pace={pace}
+            queued
             still={now.jumped && moves !== props.moves}
             labels={labels(offers, frame.scene)}
             onMessage={(key) => take(offers.find((o) => o.message === key))}

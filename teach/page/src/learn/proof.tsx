@@ -7,8 +7,8 @@ import type { Solved } from "./chapter";
 import { ask, type Frame, type Tally } from "./course";
 import { Say, Screen } from "./screen";
 
-const seeds = 4000;
-const atOnce = 25; // So few that the page stays responsive.
+const seeds = 2000;
+const atOnce = 40; // So few that the page stays responsive.
 const number = (n: number) => n.toLocaleString("en");
 
 export function Hunt({ chapter, frame, next }: Solved) {

@@ -5,6 +5,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/ho
 import { ended, type Flight, rest } from "./flights";
 import { type Box, edge, type Layout, layOut, outline, type Point } from "./geometry";
 import { calm, pace as usualPace } from "./player";
+import { queue } from "./queues";
 import type { Actor, Quorum, Scene } from "./scene";
 import { useSize } from "./size";
 import { FactRow, hue, spoken, Values, Words } from "./words";
@@ -15,6 +16,8 @@ interface Props {
   pace?: number;
   /** The scene does not follow from the one before, so nothing travels. */
   still?: boolean;
+  /** Messages wait in front of their receivers. The scene must have two roles. */
+  queued?: boolean;
   /** The name of a node, or the key of a message. */
   chosen?: string;
   onNode?: (name: string) => void;
@@ -209,7 +212,9 @@ export function Stage(props: Props) {
   const place = [width, height, rem, cast].join();
   const flights = useMemo(() => {
     const before = past.current.place === place ? past.current.flights : [];
-    const placed = width ? rest(messages, layout, before, Boolean(onBundle) || !onMessage) : [];
+    let placed: Flight[] = [];
+    if (width && props.queued) placed = queue(messages, scene.nodes, layout);
+    else if (width) placed = rest(messages, layout, before, Boolean(onBundle) || !onMessage);
     past.current = { flights: placed, place: Object.keys(heights).length ? place : "", cast };
     return placed;
   }, [content, place, heights]);
