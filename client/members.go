@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"encoding/base64"
 	"net/http"
 
 	"paxon/process"
@@ -40,6 +41,28 @@ type Member struct {
 	Becomes   string            `json:"becomes,omitempty"`
 	Connected bool              `json:"connected"`
 	Next      register.Instance `json:"next"` // The first instance that it has not delivered.
+	// Name and Meta are what the process has announced.
+	Name string `json:"name,omitempty"`
+	Meta Meta   `json:"meta,omitempty"`
+	// Spare says that a learner waits to replace a member. Joining says that it is to be one once it has
+	// caught up.
+	Spare   bool `json:"spare,omitempty"`
+	Joining bool `json:"joining,omitempty"`
+}
+
+// Meta is any bytes of a program. JSON has them in base64.
+type Meta string //nolint:recvcheck // Only decoding needs a pointer.
+
+// MarshalText implements encoding.TextMarshaler.
+func (m Meta) MarshalText() ([]byte, error) {
+	return base64.StdEncoding.AppendEncode(nil, []byte(m)), nil
+}
+
+// UnmarshalText implements encoding.TextUnmarshaler.
+func (m *Meta) UnmarshalText(text []byte) error {
+	b, err := base64.StdEncoding.AppendDecode(nil, text)
+	*m = Meta(b)
+	return err
 }
 
 // Limits are those that all processes share. In an Edit, 0 keeps a limit.

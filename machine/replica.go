@@ -89,6 +89,7 @@ func open(c Config, m Machine, plain bool) (*host, error) {
 	if h.node, err = node.Open(h.nodeConfig(origin)); err != nil {
 		return nil, err
 	}
+	h.config.Node.Cluster, h.config.Node.Process = h.node.Config().Cluster, h.node.ID() // A join gives them.
 	h.spawn(h.watch)
 	if err := h.start(m, origin != ""); err != nil {
 		_ = h.close() // Its error would be the same, or a consequence.

@@ -3,11 +3,13 @@ package node
 import (
 	"cmp"
 	"fmt"
+	"log/slog"
 	"maps"
 	"net"
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/sirupsen/logrus"
 
@@ -51,7 +53,18 @@ type Config struct {
 	Join bool `yaml:"join"`
 	// JoinAs lets founders and later processes share one configuration. If Peers lacks this process, Joined
 	// adds it with this host:port, and sets Join. The functions that read a configuration call Joined.
+	// With Joining, it is the address of this process, by default that of Listener.
 	JoinAs string `yaml:"joinAs"`
+	// Joining lets the process ask a member for its number. Cluster, Process and Peers may then be empty.
+	Joining Joining `yaml:"joining"`
+	// Name is unique in the cluster, and has at most 255 bytes. Meta has at most MaxMeta bytes of the program,
+	// such as its HTTP address. Node.Members has both at every process. The process announces them by an edit
+	// after its start, so the variant must allow edits. An empty field keeps what was announced before.
+	Name string `yaml:"name"`
+	Meta string `yaml:"meta"`
+	// ReplaceAfter is how long a process may be silent before this one, as the leader, gives it up. A spare
+	// then replaces a member, and a process that has not completed its join is removed. The default is 5 min.
+	ReplaceAfter time.Duration `yaml:"replaceAfter"`
 	// Listen is the host:port where this process accepts connections of the others, by default its address in
 	// Peers.
 	Listen string `yaml:"listen"`
@@ -125,6 +138,12 @@ type Config struct {
 	Stream func(from process.ID, conn net.Conn) `yaml:"-"`
 	// Logger is where the process logs, by default NewLogger of Log and LogFormat.
 	Logger logrus.FieldLogger `yaml:"-"`
+	// Slog takes the log if there is no Logger. Without Log, its handler's level at the start counts.
+	Slog *slog.Logger `yaml:"-"`
+	// Listener accepts the connections of the others, in place of Listen. TLS is added to it. Open takes it
+	// over, and closes it also after an error. The process stops if the listener ends earlier. link.Share
+	// makes one that shares its port with the program.
+	Listener net.Listener `yaml:"-"`
 	// Network makes the connections, by default link.Sockets. Tests use another one: see package
 	// node/nodetest.
 	Network link.Network `yaml:"-"`
@@ -144,8 +163,11 @@ const (
 
 // Check returns the first mistake in the configuration as a *ConfigError, or nil.
 func (c Config) Check() error {
+	if c.Enrolls() {
+		return c.checkEnrolling()
+	}
 	for _, check := range []func() error{
-		c.checkNames, c.checkPeers, c.checkAddresses, c.checkKnobs,
+		c.checkNames, c.checkPeers, c.checkAddresses, c.checkKnobs, c.checkMembership,
 	} {
 		if err := check(); err != nil {
 			return err
@@ -250,7 +272,7 @@ func (c Config) checkJoin(variant seasons.Variant) error {
 	switch {
 	case variant.Fixed != "":
 		wrong.Expected += ": " + variant.Fixed
-	case len(c.Peers) < 2:
+	case len(c.Peers) < 2 && c.Joining.claim == "":
 		wrong.Came, wrong.Expected = "no other process in peers", "this process and at least one member"
 	default:
 		return nil
@@ -385,7 +407,7 @@ func (c Config) checkKnobs() error {
 // Complete returns the configuration with defaults in the empty fields.
 func (c Config) Complete() Config {
 	c.Variant, c.Codec = c.variant(), c.codec()
-	c.Listen = cmp.Or(c.Listen, c.Peers[c.Process])
+	c.Listen = cmp.Or(c.Listen, c.Peers[c.Process], c.JoinAs)
 	c.Log = cmp.Or(c.Log, logrus.InfoLevel.String())
 	c.LogFormat, c.Preset = cmp.Or(c.LogFormat, LogText), cmp.Or(c.Preset, LAN)
 	return c

@@ -32,7 +32,7 @@ func ExplainConfigIn(c *catalog.Catalog, path string) (string, error) {
 // composed sets the Composition of a configuration to the variant that the catalog has under that name.
 func composed(of *catalog.Catalog) func(c *Config) error {
 	return func(c *Config) error {
-		if of == nil {
+		if of == nil || c.Variant == "" && c.Enrolls() { // The cluster tells the variant then.
 			return nil
 		}
 		v, err := of.ByName(c.variant())

@@ -2,6 +2,7 @@ package node
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 
 	"paxon/caspaxos"
@@ -12,6 +13,20 @@ import (
 // CheckDirectory returns a *ConfigError if Dir belongs to another process, or to a cluster with other members
 // or limits. It changes and locks nothing, so the process may be running. The configuration must be valid.
 func (c Config) CheckDirectory() error {
+	if c.Enrolls() {
+		j, err := storage.ReadJoin(c.Dir, c.Storage)
+		switch {
+		case errors.Is(err, storage.ErrNotJoined):
+			return c.explainJoin(err)
+		case err != nil:
+			return AtKey("dir", err)
+		case j.Process == 0:
+			return c.inspect("", "")
+		}
+		if c, err = c.enrolled(j); err != nil {
+			return err
+		}
+	}
 	variant, err := c.composition()
 	if err != nil {
 		return err

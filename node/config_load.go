@@ -119,7 +119,8 @@ type joining[C any] interface{ Joined() C }
 
 // Joined returns the configuration with JoinAs applied: see there.
 func (c Config) Joined() Config {
-	if _, founder := c.Peers[c.Process]; founder || c.JoinAs == "" || c.Process == 0 || len(c.Peers) == 0 {
+	_, founder := c.Peers[c.Process]
+	if founder || c.JoinAs == "" || c.Process == 0 || len(c.Peers) == 0 || c.Enrolls() {
 		return c
 	}
 	peers := map[process.ID]string{c.Process: c.JoinAs}

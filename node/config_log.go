@@ -16,7 +16,7 @@ const (
 )
 
 // NewLogger returns a logger to stderr for the values of Config.Log and Config.LogFormat. Either may be empty
-// for its default. The error is a *ConfigError.
+// for the default. The error is a *ConfigError.
 func NewLogger(level, format string) (*logrus.Logger, error) {
 	least, err := logrus.ParseLevel(cmp.Or(level, logrus.InfoLevel.String()))
 	if err != nil {
@@ -39,10 +39,13 @@ func NewLogger(level, format string) (*logrus.Logger, error) {
 	return log, nil
 }
 
-// logger returns Logger or its default.
+// logger returns Logger, that of Slog, or its default.
 func (c Config) logger() (logrus.FieldLogger, error) {
-	if c.Logger != nil {
+	switch {
+	case c.Logger != nil:
 		return c.Logger, nil
+	case c.Slog != nil:
+		return slogger(c.Slog.Handler(), c.Log)
 	}
 	return NewLogger(c.Log, c.LogFormat)
 }

@@ -11,6 +11,9 @@ import (
 // network returns Network or its default, with TLS if that is configured.
 func (c Config) network() link.Network {
 	plain := cmp.Or(c.Network, link.Network(link.Sockets{}))
+	if c.Listener != nil {
+		plain = supplied{plain, c.Listener}
+	}
 	if c.TLS.IsZero() {
 		return plain
 	}
@@ -19,13 +22,6 @@ func (c Config) network() link.Network {
 		panic(err) // Open has checked the configuration.
 	}
 	return c.secured(plain, log.WithField("process", c.Process.String()))
-}
-
-// watched returns the network for the links, and keeps the Watch of its files.
-func (r *running) watched(c Config) link.Network {
-	network := c.network()
-	r.files = secure.WatchOf(network)
-	return network
 }
 
 // LinkFiles observes the files of TLS that the links use. It is nil without TLS.
@@ -57,8 +53,12 @@ func CheckTLSKeys(key string, f secure.Files) error {
 // CheckFiles reads the files of TLS, keys and tokens, and returns a *ConfigError if the process cannot use
 // one now. The certificate of the links must name this cluster and process.
 func (c Config) CheckFiles() error {
+	checkCertificate := c.checkCertificate
+	if c.Enrolls() {
+		checkCertificate = c.TLS.Check // Enroll checks the names in it.
+	}
 	if !c.TLS.IsZero() {
-		if err := c.checkCertificate(); err != nil {
+		if err := checkCertificate(); err != nil {
 			return AtKey("tls", err)
 		}
 	}

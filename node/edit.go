@@ -46,9 +46,15 @@ func (n *Node) Configuration(ctx context.Context) (tob.Configuration, error) {
 // member, which must run with Config.Join. A repeated edit changes nothing, and waits again. A change of
 // members goes on waiting after ctx has ended: Edit.Cancel calls it off.
 //
-// After a *ConfigError or a *tob.EditError nothing has changed. The other errors are an *UndoneError, ctx's,
-// ErrRemoved, ErrClosed or the failure of the process. After those the cluster may still complete the edit.
+// After a *ConfigError or a *tob.EditError nothing has changed. The other errors are an *UndoneError, a
+// *WaitError with that of ctx, ErrRemoved, ErrClosed or the failure of the process. After those the cluster
+// may still complete the edit.
 func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
+	c, err := n.edit(ctx, e)
+	return c, n.explainWait(ctx, err)
+}
+
+func (n *Node) edit(ctx context.Context, e Edit) (tob.Configuration, error) {
 	if err := n.editing.Acquire(ctx, 1); err != nil {
 		return tob.Configuration{}, context.Cause(ctx)
 	}
@@ -134,7 +140,7 @@ func rejects(err error) bool {
 func (n *Node) outdated(ctx context.Context, number uint64) bool {
 	begun, tick := time.Now(), time.NewTicker(n.options.Omega.Interval)
 	defer tick.Stop()
-	patient := outdatedTimeouts * n.options.Omega.Timeout
+	patient := n.patience()
 	for {
 		s, err := n.Status(ctx)
 		c := s.Configuration
@@ -243,7 +249,7 @@ func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 			}
 		}
 	}
-	return nil
+	return n.checkLabelled(now, next)
 }
 
 // checkNewAddresses returns a *ConfigError unless each process that stays has an address of its own.

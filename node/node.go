@@ -57,10 +57,15 @@ type Node struct {
 // Open starts a process of total order broadcast, as a new incarnation on its directory. The caller must
 // Close it, also after a failure.
 //
-// The error is a *ConfigError, a *link.ListenError, a *RecordError, or one of storage.Open or disks.Open. A
-// port that is in use is noticed before the directory changes, because a crash-stop process has only one
-// start.
-func Open(config Config) (*Node, error) {
+// The error is a *ConfigError, a *link.ListenError, a *RecordError, or one of Config.Enroll, storage.Open or
+// disks.Open. A port that is in use is noticed before the start counts, because a crash-stop process has only
+// one.
+func Open(config Config) (opened *Node, err error) {
+	listener := config.Listener
+	defer func() { closeUnless(opened != nil, listener) }()
+	if config, err = config.Enroll(context.Background()); err != nil {
+		return nil, err
+	}
 	if err := config.Check(); err != nil {
 		return nil, err
 	}
@@ -80,9 +85,10 @@ func Open(config Config) (*Node, error) {
 	if err := n.attach(variant); err != nil {
 		return nil, err
 	}
-	if err := tryListen(config.network(), config.Listen); err != nil {
+	if err := n.listen(config); err != nil {
 		return nil, err
 	}
+	listener = n.port.listener
 	if err := checkRestored(config.Cluster, config.Dir, config.Join, config.Storage); err != nil {
 		return nil, err
 	}
@@ -103,15 +109,6 @@ func Open(config Config) (*Node, error) {
 		return nil, errors.Join(err, n.closeParts())
 	}
 	return n, nil
-}
-
-// tryListen returns a *link.ListenError if no connections can be accepted at an address.
-func tryListen(network link.Network, address string) error {
-	l, err := network.Listen(address)
-	if err != nil {
-		return &link.ListenError{Address: address, Err: err}
-	}
-	return l.Close()
 }
 
 func newNode(config Config, variant seasons.Variant, log logrus.FieldLogger) *Node {
@@ -168,19 +165,22 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	}
 	n.startRetention(variant)
 	n.inbox.post(n.loop.parts.Start)
+	if !n.fixed {
+		n.watcher.Go(n.runSteward)
+	}
 	n.run(n.loop.loop)
 	return nil
 }
 
 // connect starts the links, and builds the parts on them.
-func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error) {
+func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) error {
 	defer close(n.roster.built)
 	config := link.Config{
 		Self: n.config.Process, Incarnation: n.storage.Incarnation(),
 		Cluster: n.config.Cluster, Codec: packets, Types: ownTypes(packets),
 		// With the agreed options in the name, processes with other ones refuse each other.
 		Variant: n.config.Variant + ", " + n.options.Agreed(),
-		Listen:  n.config.Listen, Peers: n.config.Peers, Network: n.watched(n.config), Log: n.log,
+		Listen:  n.config.Listen, Peers: n.config.Peers, Log: n.log,
 		Receive: n.loop.arrived, Connected: n.connected, Lost: n.lost, Stream: n.config.Stream,
 		Features: []string{featureFailover},
 	}
@@ -189,7 +189,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) (err error)
 	for _, a := range n.attachments {
 		a.links(&config)
 	}
-	if n.links, err = link.Listen(config); err != nil {
+	if err := n.startLinks(config); err != nil {
 		return err
 	}
 	n.config.correct(n.links)

@@ -75,7 +75,7 @@ func (l *changes) ended() {
 
 // OpenRegisters starts a process of CASPaxos, as a new incarnation on its directory. The caller must Close
 // it, also after a failure. The errors are those of Open.
-func OpenRegisters(config RegistersConfig) (*Registers, error) {
+func OpenRegisters(config RegistersConfig) (opened *Registers, err error) {
 	if err := config.Check(); err != nil {
 		return nil, err
 	}
@@ -90,13 +90,14 @@ func OpenRegisters(config RegistersConfig) (*Registers, error) {
 	if config.Listen == "" {
 		config.Listen = config.Peers[config.Process]
 	}
-	if err := tryListen(config.config().network(), config.Listen); err != nil {
+	r := newRegisters(config, log)
+	if err := r.listen(config.config()); err != nil {
 		return nil, err
 	}
+	defer func() { closeUnless(opened != nil, r.port.listener) }()
 	if err := checkRestored(config.Cluster, config.Dir, config.Join, config.Storage); err != nil {
 		return nil, err
 	}
-	r := newRegisters(config, log)
 	records, err := wire.New(r.config.codec(), anys(caspaxos.Records())...)
 	if err != nil {
 		return nil, err
@@ -148,7 +149,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 	config := link.Config{
 		Self: r.config.Process, Incarnation: r.storage.Incarnation(),
 		Cluster: r.config.Cluster, Codec: packets, Variant: r.config.variant(),
-		Listen: r.config.Listen, Peers: r.config.Peers, Network: r.watched(r.config.config()),
+		Listen: r.config.Listen, Peers: r.config.Peers,
 		Log: r.log, Receive: r.loop.arrived, Connected: r.connected, Stream: r.config.Stream,
 		Features: []string{featureStreams}, StreamFeature: featureStreams,
 	}
@@ -156,7 +157,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 		return fmt.Sprintf("replace it by a process with another id: "+
 			"paxon kv members replace %d ID=HOST:PORT", p)
 	})
-	if r.links, err = link.Listen(config); err != nil {
+	if err := r.startLinks(config); err != nil {
 		return err
 	}
 	r.config.config().correct(r.links)

@@ -5,19 +5,24 @@ import (
 	"fmt"
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/wait"
 	"paxon/process"
 	"paxon/tob"
 )
 
 // roster makes the links follow the configurations.
 type roster struct {
-	configurations *tob.Configurations   // It belongs to the event loop, as book does.
-	book           map[process.ID]string // The address of each peer of the links.
+	configurations *tob.Configurations      // It belongs to the event loop, as book does.
+	book           map[process.ID]string    // The address of each peer of the links.
+	added          map[process.ID]time.Time // When this start has first had each process in a configuration.
 
 	latest atomic.Pointer[tob.Configuration]
+	// changed fires when latest has a new number.
+	changed wait.Event
 	// told is the highest configuration number that a greeting has told of.
 	told atomic.Uint64
 	// built is closed once the stored configurations are read, or the start has failed.
@@ -45,6 +50,7 @@ func (n *Node) newRoster() {
 	r := &n.roster
 	r.configurations = tob.Founding(n.id, founders, n.options.Limits)
 	r.book, r.built = n.config.corrected(), make(chan struct{})
+	r.added = map[process.ID]time.Time{}
 	r.latest.Store(new(r.configurations.Latest()))
 	r.configurations.Subscribe(n.configured)
 }
@@ -59,10 +65,18 @@ func (n *Node) configured() {
 		// configuration would need a quorum of the earlier members, and would refuse the later ones.
 		n.inbox.post(func() { n.loop.parts.TOB().CheckpointSoon() })
 	}
-	if r.latest.Swap(&c).Epoch == c.Epoch {
+	before := r.latest.Swap(&c)
+	if before.Epoch == c.Epoch {
 		return
 	}
+	defer r.changed.Fire()
+	if c.Labelled() && !before.Labelled() {
+		n.inbox.post(n.links.Recheck) // Not at once: greetings wait until the stored configurations are read.
+	}
 	for _, p := range c.Processes() {
+		if r.added[p].IsZero() {
+			r.added[p] = time.Now()
+		}
 		// While this process catches up, the configuration may have an address that is long out of date.
 		if r.book[p] == "" || c.Epoch >= r.told.Load() {
 			n.reach(p, n.address(c, p))

@@ -28,6 +28,7 @@ type running struct {
 	now   func() time.Time
 
 	storage *storage.Storage
+	port    port
 	links   *link.Links
 	files   *secure.Watch // Of the links, nil without TLS.
 	inbox   *inbox

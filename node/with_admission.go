@@ -39,17 +39,20 @@ func (a *admission) newest() *tob.Configuration {
 
 func (a *admission) links(c *link.Config) {
 	n, introduce, recognize, judge := a.node, c.Introduce, c.Recognize, c.Judge
-	c.Features, c.Admit = append(c.Features, featureMembers), a.admitStranger
+	c.Features, c.Admit = append(c.Features, featureMembers, featureLabels), a.admitStranger
 	c.Require = func() []string {
-		if a.newest().Epoch == 0 {
+		switch latest := a.newest(); {
+		case latest.Epoch == 0:
 			return nil
+		case latest.Labelled():
+			return []string{featureMembers, featureLabels}
 		}
 		return []string{featureMembers}
 	}
 	c.Removed = func(*link.RefusedError) { n.inbox.post(n.leave) }
 	c.Introduce = func(to process.ID) link.Introduction {
 		i, latest := introduce(to), a.newest()
-		i.Epoch, i.Address = latest.Epoch, n.address(*latest, n.id)
+		i.Epoch, i.Address, i.Claim = latest.Epoch, n.address(*latest, n.id), n.config.Joining.claim
 		return i
 	}
 	c.Recognize = func(p process.ID, directory string) error {
@@ -64,7 +67,7 @@ func (a *admission) links(c *link.Config) {
 		return recognize(p, directory)
 	}
 	c.Judge = func(p process.ID, i link.Introduction) error {
-		err := cmp.Or(judge(p, i), a.checkFounder(p, i))
+		err := cmp.Or(judge(p, i), a.checkFounder(p, i), a.checkClaim(p, i))
 		for told := n.roster.told.Load(); err == nil && i.Epoch > told; told = n.roster.told.Load() {
 			n.roster.told.CompareAndSwap(told, i.Epoch)
 		}
@@ -86,6 +89,17 @@ func (a *admission) checkFounder(p process.ID, i link.Introduction) error {
 		return nil
 	}
 	return &MembersError{Process: n.id, Peer: p, Members: "other founders", Came: i.Members}
+}
+
+// checkClaim refuses a peer with a number that a join has given to another process. Once the configuration has
+// the directory of that one, Recognize does this.
+func (a *admission) checkClaim(p process.ID, i link.Introduction) error {
+	home := a.newest().Home(p)
+	if home.Directory != "" || home.Label.Claim == "" || home.Label.Claim == i.Claim {
+		return nil
+	}
+	return fmt.Errorf("the cluster has given the number %d to a process that has joined from %s: expected "+
+		"another number for this one, and an empty directory", p, home.Address)
 }
 
 // admitStranger accepts a process that is no peer, if it knows a later configuration. So a process that was

@@ -110,6 +110,10 @@ type (
 	EditError = members.EditError
 	// Home is the address and the directory of a process.
 	Home = members.Home
+	// Label is what a process has said about itself.
+	Label = members.Label
+	// Wish is a role that a learner waits for.
+	Wish = members.Wish
 	// Run is one incarnation of a process.
 	Run = members.Run
 	// Agreed are those Limits that must be the same at all processes.
@@ -122,6 +126,14 @@ const (
 	MaxWindow           = members.MaxWindow
 	MaxDisks            = members.MaxDisks
 	ConfigurationFormat = members.ConfigurationFormat
+	LabelledFormat      = members.LabelledFormat
+)
+
+// The wishes of a Label.
+const (
+	NoWish     = members.NoWish
+	WishMember = members.WishMember
+	WishSpare  = members.WishSpare
 )
 
 // ParseConfiguration reads a batch that holds a configuration. It rejects one that no Edit can make.

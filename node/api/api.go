@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/base64"
+	"io"
 	"net/http"
 	"slices"
 	"strconv"
@@ -46,8 +47,10 @@ type handler struct {
 	meter   *meter
 
 	// These are nil for a server that only monitors.
-	node   *node.Node
-	bodies *budget
+	node *node.Node
+	save func(ctx context.Context, w io.Writer, o node.BackupOptions) error
+
+	bodies *budget // Nil for a server without broadcasts.
 }
 
 // route is one kind of request. docs/api.md describes each.
@@ -89,13 +92,17 @@ func newAPI(n *node.Node) *handler {
 		monitor: metrics.OfNode(n), meter: newMeter(),
 		node: n, bodies: &budget{free: max(bodyBytes, n.PayloadLimit()+1)},
 	}
+	h.save = func(ctx context.Context, w io.Writer, o node.BackupOptions) error {
+		_, err := n.Backup(ctx, w, o)
+		return err
+	}
 	h.meter.timeBroadcasts()
 	h.build(h.routes(), accessOf(n.Config()))
 	return h
 }
 
 // NewMonitor returns the part of the API that observes a process: /metrics, /healthz, /readyz, /v1/status and
-// /v1/log. It is for processes that do not serve the whole API, such as replicas and stores. It registers
+// /v1/log. It is for processes that do not serve the whole API, such as stores. It registers
 // metrics of its own, so a Monitor can be given to only one call of NewMonitor or ServeMonitor.
 func NewMonitor(m *metrics.Monitor, a Access) http.Handler { return newMonitoring(m, a) }
 

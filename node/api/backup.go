@@ -32,7 +32,7 @@ func (h *handler) backup(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	out := &begun{Writer: impatient{w}}
-	_, err = h.node.Backup(r.Context(), out, options)
+	err = h.save(r.Context(), out, options)
 	switch {
 	case err == nil:
 		_ = http.NewResponseController(w).SetWriteDeadline(time.Time{}) // The connection may be used again.

@@ -25,7 +25,9 @@ const (
 
 func (h *handler) memberRoutes() []route {
 	return []route{
-		{http.MethodGet, membersPath, h.members, true}, {http.MethodPost, membersPath, h.edit, true},
+		{http.MethodGet, membersPath, h.members, true},
+		{http.MethodPost, membersPath, h.edit, true},
+		{http.MethodPost, joinPath, h.join, true},
 	}
 }
 
@@ -45,7 +47,11 @@ func membersOf(s node.Status) client.Members {
 		Retired: append([]process.ID{}, c.Retired...), Limits: client.Limits(c.Limits),
 	}
 	for _, p := range c.Processes() {
-		m := client.Member{ID: p, Address: c.Home(p).Address}
+		label := c.Home(p).Label
+		m := client.Member{
+			ID: p, Address: c.Home(p).Address, Name: label.Name, Meta: client.Meta(label.Meta),
+			Spare: c.Waits(p, tob.WishSpare), Joining: c.Waits(p, tob.WishMember),
+		}
 		if m.Role, m.Becomes = c.Role(p); p == s.Process {
 			m.Address, m.Connected, m.Next = s.Address, true, s.NextBatch
 		}
@@ -121,6 +127,7 @@ func editProblem(err error, wait time.Duration) error {
 		rejected *tob.EditError
 		wrong    *node.ConfigError
 		undone   *node.UndoneError
+		waiting  *node.WaitError
 	)
 	switch {
 	case errors.As(err, &rejected):
@@ -130,10 +137,10 @@ func editProblem(err error, wait time.Duration) error {
 			wrong.Key, wrong.Came, wrong.Expected)
 	case errors.As(err, &undone):
 		return refusal(http.StatusConflict, "undone", "%w", err)
-	case errors.Is(err, context.DeadlineExceeded):
+	case errors.Is(err, context.DeadlineExceeded) && errors.As(err, &waiting):
 		return refusal(http.StatusGatewayTimeout, "unfinished", "the edit is not in force after %v, and may "+
-			"go on: expected a majority and all new processes to run: repeat the request to wait again, "+
-			`or call the change off by {"cancel":true}`, wait)
+			"go on: it waits for %s: repeat the request to wait again, "+
+			`or call the change off by {"cancel":true}`, wait, waiting.For)
 	}
 	return err
 }

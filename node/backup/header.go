@@ -4,7 +4,6 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -81,7 +80,7 @@ func (h Header) stamped() Header {
 
 func decodeHeader(head []byte) (h Header, err error) {
 	if len(head) == 0 || head[0] != '{' {
-		return h, errors.New("it is the image of a state machine: its program restores it by machine.Begin")
+		return h, ErrImage
 	}
 	err = json.Unmarshal(head, &h)
 	if h.Format > Format {

@@ -61,6 +61,22 @@ func (l *Links) compare(p process.ID, other abilities) error {
 	return nil
 }
 
+// Recheck ends the connections with the peers that lack a feature of Config.Require. Their next greeting is
+// refused.
+func (l *Links) Recheck() {
+	for id, p := range *l.peers.Load() {
+		if last := p.last.Load(); last == nil || l.compare(id, last.abilities) == nil {
+			continue
+		}
+		p.incoming.end()
+		p.outgoing.mu.Lock()
+		if p.outgoing.cancel != nil {
+			p.outgoing.cancel()
+		}
+		p.outgoing.mu.Unlock()
+	}
+}
+
 // lacking returns the tags of the added types that a peer does not know.
 func (l *Links) lacking(other abilities) (tags []wire.Tag) {
 	for tag := range l.abilities.Added {

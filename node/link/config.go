@@ -79,6 +79,8 @@ type Config struct {
 	// Lost is called when the connection that has carried a peer's packets has ended, after the last call of
 	// Receive with them. The peer may have crashed. Lost runs on a goroutine of that peer, and may be nil.
 	Lost func(p process.ID)
+	// Deaf is called, if it is set, when the listener has ended before Close. No peer can dial from then on.
+	Deaf func(err error)
 	// Stream is called with each connection that a peer has made by Dial, on a goroutine of its own. The
 	// connection is closed when Stream returns, or when the links close. Nil refuses all streams.
 	Stream func(from process.ID, conn net.Conn)

@@ -6,7 +6,7 @@
 //	Implements   fair-lossy links (§2.2) between the processes of a cluster, for the host
 //	Uses         wire.Codec; TCP, Unix sockets or another Network
 //	Requests     Listen(config), Send(to, packet), SendDelayed(to, packet), Flush(), Add(p, address),
-//	             StopDialing(p), Dial(ctx, to), Knows(p, feature), Stats(), Addr(), Close()
+//	             StopDialing(p), Dial(ctx, to), Knows(p, feature), Recheck(), Stats(), Addr(), Close()
 //	Indications  Config.Receive(from, packets), Config.Connected(p), Config.Stream(from, conn)
 //
 // Properties:

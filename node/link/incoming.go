@@ -5,6 +5,7 @@ import (
 	"io"
 	"net"
 	"sync"
+	"syscall"
 	"time"
 
 	"paxon/process"
@@ -75,7 +76,11 @@ func (l *Links) accept() {
 			}
 			return
 		}
-		if err != nil { // It may pass, as a lack of file descriptors does.
+		if err != nil && !passes(err) && l.config.Deaf != nil {
+			l.config.Deaf(err)
+			return
+		}
+		if err != nil {
 			l.strange.warn(l.config.Log.WithError(err), "cannot accept a connection")
 			select {
 			case <-time.After(pace.next()):
@@ -91,6 +96,15 @@ func (l *Links) accept() {
 			l.stranger(conn, errTooMany)
 		}
 	}
+}
+
+// passes reports whether Accept may work again after an error, as after a lack of file descriptors.
+func passes(err error) bool {
+	if code, ok := errors.AsType[syscall.Errno](err); ok {
+		return code != syscall.EBADF && code != syscall.EINVAL
+	}
+	var passing interface{ Temporary() bool }
+	return errors.As(err, &passing) && passing.Temporary()
 }
 
 // guest is a peer that has dialled this process and greeted it.

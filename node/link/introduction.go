@@ -40,6 +40,8 @@ type Introduction struct {
 	Epoch uint64 `json:"epoch,omitempty"`
 	// Address is where the sender can be dialled.
 	Address string `json:"address,omitempty"`
+	// Claim is the text with which the sender has asked for its number, empty if it has not.
+	Claim string `json:"claim,omitempty"`
 
 	features *[]string // Those of the sender. A pointer keeps the type comparable.
 }

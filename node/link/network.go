@@ -35,7 +35,9 @@ func (TCP) Dial(ctx context.Context, address string) (net.Conn, error) {
 // are.
 func (l *Links) tune(c net.Conn) error {
 	tcp, ok := below(c).(*net.TCPConn)
-	if !ok {
+	if sorted, shared := below(c).(*tcpReplay); shared {
+		tcp = sorted.TCPConn
+	} else if !ok {
 		return nil
 	}
 	if err := tcp.SetNoDelay(true); err != nil {

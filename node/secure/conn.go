@@ -17,7 +17,7 @@ import (
 
 const (
 	// protocol is the name of the links in ALPN. A server of another protocol then fails the handshake.
-	protocol = "paxon"
+	protocol = link.Protocol
 	// handshakeRecord is the first byte that a client of TLS sends.
 	handshakeRecord = 0x16
 	// recordBytes is the most plaintext in a record of TLS.

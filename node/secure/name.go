@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"paxon/process"
@@ -27,6 +28,28 @@ func names(c *x509.Certificate, cluster string, p process.ID) bool {
 		spelt.RawPath = "" // Issuers differ in which characters they encode.
 		return spelt.String() == name
 	})
+}
+
+// Processes returns the processes of a cluster that the certificate names, at least one. The error is a
+// *FileError.
+func (f Files) Processes(cluster string) (all []process.ID, err error) {
+	if f.Cert == "" {
+		return nil, missing("cert")
+	}
+	_, err = f.watch(nil, func(c *credentials) error {
+		for _, u := range c.chain[0].URIs {
+			number, _ := strconv.ParseUint(strings.TrimPrefix(u.Host, "p"), 10, 16) // It is 0 for other names.
+			if p := process.ID(number); p != 0 && names(c.chain[0], cluster, p) {
+				all = append(all, p)
+			}
+		}
+		if all == nil {
+			return file{"cert", f.Cert}.wrong("names "+named(c.chain[0]),
+				fmt.Sprintf("a process of the cluster %q, such as URI:%v", cluster, ProcessName(cluster, 4)))
+		}
+		return nil
+	})
+	return all, err
 }
 
 // processesOf returns the names of processes in a certificate.

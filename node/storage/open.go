@@ -56,7 +56,8 @@ func (s *Storage) refuseForeign() error {
 		switch name {
 		case identityName:
 			return nil
-		case lockName, identityName + tempSuffix, machineName, originName, originName + tempSuffix:
+		case lockName, identityName + tempSuffix, machineName, originName, originName + tempSuffix,
+			joinName, joinName + tempSuffix:
 		default:
 			foreign = cmp.Or(foreign, name)
 		}

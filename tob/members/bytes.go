@@ -19,6 +19,9 @@ import (
 // ConfigurationFormat is the version of configurations in batches, checkpoints and messages.
 const ConfigurationFormat = 1
 
+// LabelledFormat replaces ConfigurationFormat from the first label on. Each home then ends in its label.
+const LabelledFormat = 2
+
 // ParseConfiguration reads a batch that holds a configuration. It rejects one that no Edit can make. From is
 // set at the delivery, and means nothing in a batch.
 func ParseConfiguration(batch register.Value) (c Configuration, ok bool) {
@@ -57,6 +60,12 @@ func (c Configuration) Batch() register.Value {
 		put(uint64(h.Process), isDefault)
 		body = append(pack.AppendBinHeader(body, len(h.Address)), h.Address...)
 		body = append(pack.AppendBinHeader(body, len(h.Directory)), h.Directory...)
+		if l := h.Label; c.labelled {
+			for _, text := range []string{l.Name, l.Meta, l.Claim} {
+				body = append(pack.AppendBinHeader(body, len(text)), text...)
+			}
+			put(uint64(l.Wish))
+		}
 	}
 	put(uint64(len(c.Disks)))
 	for _, d := range c.Disks {
@@ -67,12 +76,21 @@ func (c Configuration) Batch() register.Value {
 	for _, r := range c.Lives {
 		put(uint64(r.Process), uint64(r.Incarnation))
 	}
-	return append(pack.AppendBinHeader([]byte{pack.Array2, ConfigurationFormat}, len(body)), body...)
+	return append(pack.AppendBinHeader(c.prefix(), len(body)), body...)
+}
+
+// prefix is the bytes before the binary.
+func (c Configuration) prefix() []byte {
+	if c.labelled {
+		return []byte{pack.Array2, LabelledFormat}
+	}
+	return []byte{pack.Array2, ConfigurationFormat}
 }
 
 // CutConfiguration reads the configuration that b begins with, and returns the bytes behind it.
 func CutConfiguration(b []byte) (c Configuration, rest []byte, ok bool) {
-	after, ok := bytes.CutPrefix(b, []byte{pack.Array2, ConfigurationFormat})
+	c.labelled = len(b) > 1 && b[1] == LabelledFormat
+	after, ok := bytes.CutPrefix(b, c.prefix())
 	body, n := pack.ParseBin(after)
 	if !ok || n == 0 {
 		return Configuration{}, nil, false
@@ -88,8 +106,11 @@ func CutConfiguration(b []byte) (c Configuration, rest []byte, ok bool) {
 		f.bad = f.bad || slices.Contains(*list, 0) || !slices.Equal(*list, ids.Union(*list))
 	}
 	for range f.number(MaxID) {
-		c.Homes = append(c.Homes,
-			Home{Process: f.process(), Default: f.number(1) == 1, Address: f.text(), Directory: f.text()})
+		h := Home{Process: f.process(), Default: f.number(1) == 1, Address: f.text(), Directory: f.text()}
+		if c.labelled {
+			h.Label = Label{f.text(), f.text(), f.text(), Wish(f.number(uint64(WishSpare)))}
+		}
+		c.Homes = append(c.Homes, h)
 	}
 	for range f.number(MaxDisks) {
 		state := process.DiskState(f.number(uint64(process.DiskRetired)))

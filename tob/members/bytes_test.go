@@ -37,7 +37,7 @@ func TestAConfigurationThatNoEditMakesIsRejected(t *testing.T) {
 		require.False(t, ok, name)
 	}
 	later := ofEpoch(1).Batch()
-	later[1]++
+	later[1] = members.LabelledFormat + 1
 	_, ok = members.ParseConfiguration(later)
 	require.False(t, ok, "the format is a later one")
 	_, ok = members.ParseConfiguration(later[2:])

@@ -52,7 +52,8 @@ type Configuration struct {
 	// Limits are in force from the instance From on.
 	Limits Agreed
 
-	origin Origin
+	origin   Origin
+	labelled bool
 }
 
 // Home is the address and the directory of a process. Only hosts give the texts a meaning.
@@ -63,6 +64,8 @@ type Home struct {
 	Default bool
 	// Directory names the stable storage. It is empty until a leader has met the process.
 	Directory string
+	// Label is zero until an edit gives one.
+	Label Label
 }
 
 // Run is one incarnation of a process. The zero Run is none.

@@ -11,6 +11,7 @@
 //	Epoch     the number of a configuration
 //	Learner   non-voting member
 //	Home      the address and the directory of a process
+//	Label     the name of a process, and what else it has said about itself
 //	Run       one incarnation of a process
 //	Life      the incarnation in which a process counts
 package members

@@ -20,6 +20,8 @@ type Edit struct {
 	Assist []process.ID
 	// Addresses are for new processes, and for those that have moved.
 	Addresses map[process.ID]string
+	// Labels replace those of some processes. All builds of the cluster must read LabelledFormat.
+	Labels map[process.ID]Label
 	// AddDisks get the next numbers, unless their names are in use. RemoveDisks are numbers from 1.
 	AddDisks    []process.SharedDisk
 	RemoveDisks []int
@@ -30,6 +32,9 @@ type Edit struct {
 	// Cancel first calls off the change of members that waits, if there is one. The members stay. Processes
 	// that were new to the cluster are removed. Those with a Home.Directory are not new, and stay learners.
 	Cancel bool
+	// Epoch is the number that the new configuration must get, or 0 for any. With it, the edit is rejected if
+	// another one comes first.
+	Epoch uint64
 }
 
 // EditError says why an edit is rejected. Nothing has changed.
@@ -72,6 +77,11 @@ func (e Edit) Apply(c Configuration) (Configuration, error) {
 		if address, given := e.Addresses[p]; given {
 			h.Address, h.Default = address, false
 		}
+		if label, given := e.Labels[p]; given {
+			h.Label, next.labelled = label, true
+		} else if slices.Contains(e.Learn, p) {
+			h.Label.Wish = NoWish
+		}
 		if h != (Home{Process: p}) {
 			next.Homes = append(next.Homes, h)
 		}
@@ -105,6 +115,8 @@ func (e Edit) check(c Configuration) error {
 	switch {
 	case len(c.Members) == 0:
 		return &EditError{"this process knows no members yet", "an edit at a process that was added"}
+	case e.Epoch != 0 && e.Epoch != c.Epoch+1:
+		return &EditError{fmt.Sprintf("the cluster is at epoch %d", c.Epoch), fmt.Sprint("epoch ", e.Epoch-1)}
 	case slices.Max(known) > MaxID:
 		return &EditError{fmt.Sprintf("the cluster has %v", slices.Max(known)), idRange()}
 	case e.Limits.Window > MaxWindow:

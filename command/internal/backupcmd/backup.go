@@ -116,7 +116,11 @@ func (b *Backup) salvage(ctx context.Context, out io.Writer) (summary backup.Sum
 // Verify reads a whole backup, and describes it.
 func Verify(ctx context.Context, file string, s Streams) error {
 	summary, err := readFile(ctx, file, "verify", s, func(r io.Reader) (backup.Summary, error) {
-		return backup.Verify(ctx, r)
+		verify, whole, err := recognize(ctx, r)
+		if err != nil {
+			return backup.Summary{}, err
+		}
+		return verify(ctx, whole)
 	})
 	if err != nil {
 		return err

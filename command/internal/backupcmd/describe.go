@@ -20,6 +20,13 @@ func describe(w io.Writer, s backup.Summary) error {
 	line := func(key, format string, args ...any) {
 		fmt.Fprintf(&b, "%-9s%s\n", key, text.OneLine(fmt.Sprintf(format, args...)))
 	}
+	if s.Kind == backup.Machine {
+		line("backup", "%d bytes, of the state machine of the cluster %q", s.Bytes, s.Cluster)
+		line("holds", "the state before instance %d, with its sessions", s.Next)
+		line("restore", "by machine.Begin, in the program of the machine")
+		_, err := io.WriteString(w, b.String())
+		return err
+	}
 	line("backup", "%s, %d bytes, taken %s", s.ID, s.Bytes, s.Taken.Format(time.RFC3339))
 	line("of", "%v of the %s cluster %q, %s", s.Process, s.Kind, s.Cluster, s.Variant)
 	line("holds", "%s", content(s))

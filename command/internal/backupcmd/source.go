@@ -1,6 +1,7 @@
 package backupcmd
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -71,9 +72,9 @@ func (s source) copy(
 		return summary, false, cmp.Or(context.Cause(ctx), err)
 	}
 	defer body.Close() //nolint:errcheck // It was only read.
-	_, whole, err := backup.Peek(ctx, watched{body, timer, patience})
+	verify, whole, err := recognize(ctx, watched{body, timer, patience})
 	if begun = err == nil; begun {
-		summary, err = backup.Verify(ctx, io.TeeReader(whole, out))
+		summary, err = verify(ctx, io.TeeReader(whole, out))
 	}
 	if _, cut := errors.AsType[*backup.InvalidError](err); cut {
 		err = fmt.Errorf("%s has sent no whole backup: see its log, and try again: %w",
@@ -83,6 +84,19 @@ func (s source) copy(
 		err = cmp.Or(context.Cause(ctx), err)
 	}
 	return summary, begun, err
+}
+
+// verifier reads a whole backup.
+type verifier func(context.Context, io.Reader) (backup.Summary, error)
+
+// recognize tells the backup of a state machine from the others by its beginning. Whole yields all of r.
+func recognize(ctx context.Context, r io.Reader) (verify verifier, whole io.Reader, err error) {
+	var begun bytes.Buffer
+	_, _, err = backup.Peek(ctx, io.TeeReader(r, &begun))
+	if whole = io.MultiReader(&begun, r); errors.Is(err, backup.ErrImage) {
+		return backup.VerifyImage, whole, nil
+	}
+	return backup.Verify, whole, err
 }
 
 // watched is a reader whose timer runs during each Read. A slow consumer does not count.

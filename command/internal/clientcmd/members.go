@@ -206,6 +206,15 @@ func (m *Members) print(w io.Writer, now client.Members) error {
 		now.Epoch, now.Limits.Window, now.Limits.ClientIdle, now.Limits.Clients)
 	for _, p := range now.Processes {
 		var notes []string
+		if p.Name != "" {
+			notes = append(notes, "name: "+p.Name)
+		}
+		if p.Spare {
+			notes = append(notes, "spare")
+		}
+		if p.Joining {
+			notes = append(notes, "joining")
+		}
 		if p.ID == now.Leader {
 			notes = append(notes, "leader")
 		}

@@ -68,6 +68,10 @@ func (n Node) load(from node.Source) (*configured, error) {
 
 func (n Node) run(ctx context.Context, config node.Config, logger *logrus.Logger) error {
 	config.Logger = logger
+	config, err := config.Enroll(ctx)
+	if err != nil {
+		return err
+	}
 	log := logger.WithField("process", config.Process.String())
 	if n.SmallLimits {
 		config.Options = new(smallFor(config))

@@ -1,0 +1,78 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"paxon/tob"
+)
+
+// featureLabels is the feature of builds that read tob.LabelledFormat.
+const featureLabels = "labels"
+
+// amend asks for an edit of one configuration, and waits until that has a successor. The successor may come
+// from another edit, so the caller looks at it and plans again. The errors are those of Edit.
+func (n *Node) amend(ctx context.Context, c tob.Configuration, edit tob.Edit) error {
+	if err := n.editing.Acquire(ctx, 1); err != nil {
+		return context.Cause(ctx)
+	}
+	defer n.editing.Release(1)
+	attempting, cancel := context.WithCancel(ctx)
+	ended := make(chan struct{})
+	go func() {
+		defer close(ended)
+		defer cancel()
+		_ = n.awaitConfiguration(attempting, func(now tob.Configuration) bool { return now.Epoch > c.Epoch })
+	}()
+	edit.Epoch = c.Epoch + 1
+	_, err := n.attempt(attempting, Edit{Remove: edit.Remove, Addresses: edit.Addresses}, edit)
+	cancel()
+	<-ended
+	if n.roster.latest.Load().Epoch > c.Epoch {
+		return nil
+	}
+	return n.explainWait(ctx, err)
+}
+
+// awaitConfiguration waits until the newest configuration is a wanted one. The error is ctx's or that of a
+// stopped process.
+func (n *Node) awaitConfiguration(ctx context.Context, wanted func(tob.Configuration) bool) error {
+	for {
+		changed := n.roster.changed.Watch()
+		if wanted(*n.roster.latest.Load()) {
+			return nil
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-n.Done():
+			return n.Err()
+		}
+	}
+}
+
+// checkLabelled returns an error unless all processes can read the first configuration with labels. A build
+// without them would skip it, and go on with the wrong members. So this process must have met each one that
+// has ever run. From that configuration on, the links require the feature.
+func (n *Node) checkLabelled(now, next tob.Configuration) error {
+	if now.Labelled() || !next.Labelled() {
+		return nil
+	}
+	for _, p := range now.Processes() {
+		home := now.Home(p)
+		unstarted := slices.Contains(now.Learners, p) && !home.Default && home.Directory == ""
+		switch knows, met := n.links.Knows(p, featureLabels); {
+		case met && !knows:
+			return &tob.EditError{
+				Came:     fmt.Sprintf("the build of %v knows neither joins nor names", p),
+				Expected: `all processes to be upgraded first; until then "paxon members add" adds one`,
+			}
+		case !met && !unstarted && !slices.Contains(now.Leaving, p):
+			return fmt.Errorf("node: %v has not met %v, whose build may know neither joins nor names: "+
+				"expected all processes to be up for the first of these: start %[2]v, or remove it", n.id, p)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,39 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	"paxon/machine/image"
+	"paxon/machine/state"
+	"paxon/register"
+)
+
+// Machine is the Kind in the summary of VerifyImage. No header has it.
+const Machine Kind = "machine"
+
+// ErrImage is in the *InvalidError for the backup of a state machine, which only VerifyImage takes.
+var ErrImage = errors.New("it is the image of a state machine: its program restores it by machine.Begin")
+
+// VerifyImage is Verify for the backup of a state machine. The summary has Kind, Cluster, Next and Bytes.
+func VerifyImage(ctx context.Context, r io.Reader) (s Summary, err error) {
+	base, err := image.Read(r, func(cluster string, next register.Instance, head []byte, body io.Reader) error {
+		s.Kind, s.Cluster, s.Next = Machine, cluster, next
+		if _, err := state.DecodeHead(head); err != nil {
+			return &InvalidError{err}
+		}
+		_, err := io.Copy(image.Until(ctx, io.Discard), body)
+		return err
+	})
+	if errors.Is(err, state.ErrDamaged) {
+		return s, &InvalidError{err}
+	} else if err != nil {
+		return s, err
+	}
+	s.Bytes = base.Size
+	if err := (&Reader{input: r}).end(); !errors.Is(err, io.EOF) {
+		return s, err
+	}
+	return s, nil
+}

@@ -1,0 +1,206 @@
+package node
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/sirupsen/logrus"
+
+	"paxon/internal/wait"
+	"paxon/node/storage"
+	"paxon/process"
+)
+
+// The newcomer's side of a join. A crash may follow each step, and the next start repeats all of them:
+//
+//  1. It stores a random claim.
+//  2. It asks for the terms of the cluster, and checks that it can run with them.
+//  3. It applies with its claim. A member makes it a learner, or finds the claim in the configuration.
+//  4. It stores the ticket, and starts. From then on its directory has an identity, and it asks no more.
+//
+// The leader then makes it a member: see steward.
+
+const (
+	// askTime bounds one request, so that a member that hangs does not hide the others.
+	askTime = 15 * time.Second
+	// The pause between two requests doubles from firstPause to lastPause.
+	firstPause = 50 * time.Millisecond
+	lastPause  = 2 * time.Second
+)
+
+// Enroll returns the configuration with what Joining stands for: Cluster, Process, Peers, Join, the first
+// limits, and Variant if there is none. It asks the cluster, unless the process has started before. If the
+// configuration does not enroll, it returns that unchanged.
+//
+// Open calls Enroll. A program calls it first if it needs a context, or the number before Open. The error is
+// a *ConfigError, one of storage.Open, the refusal of a member, or why none has admitted the process in time.
+func (c Config) Enroll(ctx context.Context) (Config, error) {
+	if !c.Enrolls() {
+		return c, nil
+	}
+	if err := c.Check(); err != nil {
+		return c, err
+	}
+	j, err := storage.MakeJoin(c.Dir, c.Storage, func(claim string) (storage.Join, error) {
+		ctx, cancel := context.WithTimeout(ctx, cmp.Or(c.Joining.Timeout, defaultJoinTimeout))
+		defer cancel()
+		return c.apply(ctx, claim)
+	})
+	if err != nil {
+		return c, c.explainJoin(err)
+	}
+	return c.enrolled(j)
+}
+
+func (c Config) explainJoin(err error) error {
+	if !errors.Is(err, storage.ErrNotJoined) {
+		return err
+	}
+	return &ConfigError{
+		Key: "dir", Came: c.Dir + " of a process with a number from its configuration", Err: err,
+		Expected: "the keys cluster, process and peers that it has started with, or an empty directory",
+	}
+}
+
+// enrolled returns the configuration of a process that has joined. Keys that the program has set stay, so
+// that a mistake in them is found.
+func (c Config) enrolled(j storage.Join) (Config, error) {
+	c.Cluster, c.Process = cmp.Or(c.Cluster, j.Cluster), cmp.Or(c.Process, j.Process)
+	c.Join, c.Joining.claim = true, j.Claim
+	c.Peers = map[process.ID]string{c.Process: c.joinAddress()}
+	for _, p := range slices.Sorted(maps.Keys(j.Peers)) {
+		// An address may have changed hands since the join.
+		taken := append(slices.Collect(maps.Values(c.Peers)), c.Listen, c.API)
+		if p != c.Process && !slices.Contains(taken, j.Peers[p]) {
+			c.Peers[p] = j.Peers[p]
+		}
+	}
+	if c.Variant == "" && c.Composition == nil {
+		c.Variant = j.Variant
+	}
+	has := c.EffectiveOptions().Limits
+	if has.Window != j.Window {
+		c.Limits.Window = cmp.Or(c.Limits.Window, int(j.Window))
+	}
+	if has.ClientIdle != j.ClientIdle {
+		c.Limits.ClientIdle = cmp.Or(c.Limits.ClientIdle, int(j.ClientIdle))
+	}
+	if has.Clients != j.Clients {
+		c.Limits.Clients = cmp.Or(c.Limits.Clients, j.Clients)
+	}
+	return c, c.Check()
+}
+
+// apply asks the cluster for its terms, and then for a number.
+func (c Config) apply(ctx context.Context, claim string) (storage.Join, error) {
+	log, err := c.logger()
+	if err != nil {
+		return storage.Join{}, err
+	}
+	ask, end, err := c.Joining.asker(log)
+	if err != nil {
+		return storage.Join{}, err
+	}
+	defer end()
+	terms, err := insist(ctx, ask, Applicant{}, log)
+	if err != nil {
+		return storage.Join{}, err
+	}
+	numbers, err := c.accept(terms)
+	if err != nil {
+		return storage.Join{}, err
+	}
+	t, err := insist(ctx, ask, Applicant{
+		Claim: claim, Cluster: terms.Cluster, Numbers: numbers, Address: c.joinAddress(),
+		Name: c.Name, Meta: []byte(c.Meta), Role: c.Joining.Role,
+	}, log)
+	if err == nil && t.Process == 0 {
+		err = errors.New("node: a ticket without a number: expected what Node.Admit has returned")
+	}
+	if err != nil {
+		return storage.Join{}, err
+	}
+	log.WithFields(logrus.Fields{"cluster": t.Cluster, "process": t.Process.String()}).Info("joined")
+	return t.stored(claim), nil
+}
+
+func (t Ticket) stored(claim string) storage.Join {
+	return storage.Join{
+		Claim: claim, Cluster: t.Cluster, Process: t.Process, Variant: t.Variant, Peers: t.Peers,
+		Window: t.Window, ClientIdle: t.ClientIdle, Clients: t.Clients,
+	}
+}
+
+// accept returns a *ConfigError unless the links of the cluster would accept this process. The numbers are
+// those that it can take, nil for any.
+func (c Config) accept(t Ticket) (numbers []process.ID, err error) {
+	differs := func(key string, came, expected any) error {
+		return &ConfigError{
+			Key: key, Came: fmt.Sprint(came), Expected: fmt.Sprintf("%v, as in the cluster", expected),
+		}
+	}
+	uses := map[bool]string{true: "cert, key and ca", false: "none"}
+	switch {
+	case c.Cluster != "" && c.Cluster != t.Cluster:
+		return nil, differs("cluster", c.Cluster, t.Cluster)
+	case c.TLS.IsZero() == t.TLS:
+		return nil, differs("tls", uses[!t.TLS], uses[t.TLS])
+	case c.Process != 0:
+		numbers = []process.ID{c.Process}
+	case t.TLS:
+		if numbers, err = c.TLS.Processes(t.Cluster); err != nil {
+			return nil, AtKey("tls", err)
+		}
+	}
+	t.Process = append(slices.Clone(numbers), 1)[0]
+	c.Addresses = nil // They may name the number that stands in here.
+	if c, err = c.enrolled(t.stored("unknown")); err != nil {
+		if wrong, ok := errors.AsType[*ConfigError](err); ok && wrong.Key == "variant" {
+			wrong.Came, wrong.Expected = "the cluster runs "+t.Variant, "the program that the members run"
+		}
+		return nil, err
+	}
+	v, _ := c.composition() // Check has accepted it.
+	theirs := c.EffectiveOptions()
+	theirs.Limits.Window, theirs.Limits.ClientIdle, theirs.Limits.Clients = t.Window, t.ClientIdle, t.Clients
+	switch own := c.EffectiveOptions().Agreed(); {
+	case v.Name != t.Variant:
+		return nil, differs("variant", v.Name, t.Variant)
+	case own != theirs.Agreed():
+		return nil, differs("limits", own, theirs.Agreed())
+	case t.TLS:
+		return numbers, AtKey("tls", c.checkCertificate())
+	}
+	return numbers, nil
+}
+
+// asker is Joining.Ask.
+type asker = func(context.Context, Applicant) (Ticket, error)
+
+// insist repeats a request until it is answered or refused, or ctx ends.
+func insist(ctx context.Context, ask asker, a Applicant, log logrus.FieldLogger) (Ticket, error) {
+	var last error
+	for pause := firstPause; ; pause = min(2*pause, lastPause) {
+		asking, cancel := context.WithTimeout(ctx, askTime)
+		t, err := ask(asking, a)
+		cancel()
+		switch {
+		case err == nil:
+			return t, nil
+		case rejects(err):
+			return Ticket{}, fmt.Errorf("node: the join is refused: %w", err)
+		case last == nil || ctx.Err() == nil && err.Error() != last.Error():
+			last = err
+			log.WithError(err).Warn("not admitted yet: the process asks again")
+		}
+		if wait.For(ctx, pause) != nil {
+			return Ticket{}, fmt.Errorf("node: no member has admitted this process: %w: %w",
+				context.Cause(ctx), last)
+		}
+	}
+}

@@ -1,0 +1,54 @@
+package node
+
+import (
+	"fmt"
+	"net"
+
+	"paxon/node/link"
+	"paxon/node/secure"
+)
+
+// supplied is a network whose listener the program has made.
+type supplied struct {
+	link.Network
+	listener net.Listener
+}
+
+// Listen implements link.Network.
+func (s supplied) Listen(string) (net.Listener, error) { return s.listener, nil }
+
+// port is the one listener of a process, on its network. The links take both over.
+type port struct {
+	network  link.Network
+	listener net.Listener
+}
+
+// listen begins to accept connections, before the directory changes. The error is a *link.ListenError.
+func (r *running) listen(c Config) (err error) {
+	r.port.network = c.network()
+	r.files = secure.WatchOf(r.port.network)
+	if r.port.listener, err = r.port.network.Listen(c.Listen); err != nil {
+		return &link.ListenError{Address: c.Listen, Err: err}
+	}
+	return nil
+}
+
+// startLinks starts the links on the port. The process stops if the port closes under them.
+func (r *running) startLinks(c link.Config) (err error) {
+	c.Network = supplied{r.port.network, r.port.listener}
+	c.Deaf = func(err error) {
+		r.inbox.post(func() {
+			r.fail(fmt.Errorf("the listener of its links has ended: %w: expected it to stay open until "+
+				"Close: start the process again", err))
+		})
+	}
+	r.links, err = link.Listen(c)
+	return err
+}
+
+// closeUnless closes a listener, which may be nil, unless a start has succeeded.
+func closeUnless(started bool, l net.Listener) {
+	if !started && l != nil {
+		_ = l.Close() // The links may have closed it already.
+	}
+}
