@@ -23,6 +23,7 @@ import (
 // machines are three real processes, each with its configuration.
 type machines struct {
 	program       string
+	flags         []string // Further ones of each process.
 	configs, urls [3]string
 	running       [3]*exec.Cmd
 	stderr        [3]*bytes.Buffer
@@ -51,7 +52,8 @@ func startMachines(t *testing.T) *machines {
 func (m *machines) start(t *testing.T, i int) {
 	t.Helper()
 	m.stderr[i] = &bytes.Buffer{}
-	m.running[i] = exec.Command(m.program, "node", "--config", m.configs[i])
+	args := append([]string{"node", "--config", m.configs[i]}, m.flags...)
+	m.running[i] = exec.Command(m.program, args...)
 	m.running[i].Stderr = m.stderr[i]
 	require.NoError(t, m.running[i].Start())
 	started := m.running[i]

@@ -29,6 +29,8 @@ func (s Source) environment() settings.Environment {
 		"PAXON_TO", "PAXON_TOKEN", "PAXON_TOKEN_FILE", "PAXON_CA", "PAXON_CERT", "PAXON_KEY",
 		// Those of the command of the key onLeader.
 		"PAXON_LEADER", "PAXON_PREVIOUS_LEADER", "PAXON_IS_LEADER",
+		// Common names that only resemble keys below joining.
+		"PAXON_ROLE", "PAXON_TIMEOUT",
 	}}
 }
 

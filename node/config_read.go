@@ -151,7 +151,8 @@ func decodeFile(path, what string, into any) (map[string]int, error) {
 	return lines, nil
 }
 
-// Has reports whether a source has an outermost key, in its file or its environment. It checks nothing.
+// Has reports whether a source has an outermost key in its file, or any key in its environment. It checks
+// nothing.
 func (s Source) Has(key string) bool {
 	name := s.environment().Name(key) + "="
 	set := func(v string) bool { return strings.HasPrefix(v, name) && v != name }

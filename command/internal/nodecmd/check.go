@@ -84,6 +84,10 @@ func (k Check) check(from node.Source) (c *configured, report string, err error)
 	}
 	kind := fmt.Sprintf("It is process %d of the cluster %q, for \"%s %s\".",
 		c.common.Process, c.common.Cluster, k.Program.Name, c.command)
+	if c.common.Enrolls() {
+		kind = fmt.Sprintf("It is a process that asks a member for its number, for \"%s %s\".",
+			k.Program.Name, c.command)
+	}
 	if k.KeysOnly {
 		report = c.report(from, kind)
 		return c, report, nil

@@ -81,13 +81,21 @@ func (f file) against(o file) []*node.ConfigError {
 	}
 	var all []*node.ConfigError
 	for i, s := range f.shared[:min(len(f.shared), len(o.shared))] {
+		if s.key != "tls" && (f.common.Enrolls() || o.common.Enrolls()) {
+			continue // The cluster tells these, and the join compares them.
+		}
 		if other := o.shared[i]; s != other && (!s.founders || !f.common.Join && !o.common.Join) {
 			all = append(all, &node.ConfigError{
 				Key: s.key, Came: s.value, Expected: fmt.Sprintf("%s, as in %s", other.value, o.path),
 			})
 		}
 	}
-	if f.common.Process == o.common.Process {
+	if f.common.Name != "" && f.common.Name == o.common.Name {
+		all = append(all, &node.ConfigError{
+			Key: "name", Came: f.common.Name, Expected: "a name of its own, not that of " + o.path,
+		})
+	}
+	if f.common.Process != 0 && f.common.Process == o.common.Process {
 		all = append(all, &node.ConfigError{
 			Key: "process", Came: fmt.Sprintf("%d", f.common.Process),
 			Expected: "an id of its own, not that of " + o.path,

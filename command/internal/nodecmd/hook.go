@@ -105,7 +105,7 @@ func (h *hook) run(previous, leader process.ID) {
 // environment is that of this process with the facts, and without its tokens.
 func (h *hook) environment(previous, leader process.ID) []string {
 	inherited := slices.DeleteFunc(os.Environ(), func(v string) bool {
-		return strings.HasPrefix(v, "PAXON_API_TOKENS=")
+		return strings.HasPrefix(v, "PAXON_API_TOKENS=") || strings.HasPrefix(v, "PAXON_JOINING_TOKEN=")
 	})
 	return append(inherited,
 		"PAXON_CLUSTER="+h.config.Cluster,

@@ -43,7 +43,7 @@ func (w warnings) Write(line []byte) (int, error) {
 // reload reads the configuration again, and applies its log level. It names the other keys that differ from
 // those that the process has started with.
 func (c *configured) reload(p Process, from node.Source, log *logrus.Logger) {
-	entry := log.WithField("process", c.common.Process.String())
+	entry := c.entry(log)
 	later, err := p.load(from)
 	var level logrus.Level
 	if err == nil {

@@ -69,7 +69,9 @@ func (n Node) load(from node.Source) (*configured, error) {
 func (n Node) run(ctx context.Context, config node.Config, logger *logrus.Logger) error {
 	config.Logger = logger
 	config, err := config.Enroll(ctx)
-	if err != nil {
+	if err != nil && ctx.Err() != nil {
+		return await(ctx, logger, nil) // The next start asks again.
+	} else if err != nil {
 		return err
 	}
 	log := logger.WithField("process", config.Process.String())

@@ -93,8 +93,8 @@ func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) err
 		log.WithField("variables", strings.Join(c.ignored, ", ")).Warn("unknown variables are ignored")
 	}
 	if g := c.grade; g.Grade != catalog.Production {
-		log.WithFields(logrus.Fields{
-			"process": c.common.Process.String(), "part": g.Name, "grade": string(g.Grade), "limit": g.Limit,
+		c.entry(log).WithFields(logrus.Fields{
+			"part": g.Name, "grade": string(g.Grade), "limit": g.Limit,
 		}).Warn("not graded for production: see docs/grades.md")
 	}
 	ended := make(chan struct{})
@@ -115,7 +115,15 @@ func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) err
 	}
 	close(ended)
 	reloads.Wait()
-	return conclude(log.WithField("process", c.common.Process.String()), err)
+	return conclude(c.entry(log), err)
+}
+
+// entry returns the log with the number of the process, if the configuration has one.
+func (c *configured) entry(log *logrus.Logger) *logrus.Entry {
+	if c.common.Process == 0 {
+		return logrus.NewEntry(log)
+	}
+	return log.WithField("process", c.common.Process.String())
 }
 
 // refuse reports a mistake in the configuration, as JSON if it is known that the log has that format.

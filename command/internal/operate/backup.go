@@ -28,6 +28,9 @@ cluster on it.
 For a store, --to is redis://HOST:PORT, or rediss:// for TLS. Only the engine
 ordered gives all keys as of one moment.
 
+For a state machine, --to is where its program serves api.NewReplica. The program
+restores that backup by machine.Begin.
+
 If a majority is lost for good, stop a surviving process and give its directory
 to --dir. That backup lacks whatever the others have decided without it.
 

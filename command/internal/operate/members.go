@@ -21,10 +21,11 @@ interruption the cluster completes the change by itself, and the same command
 waits for it again, or "cancel" calls it off. Several of these commands may run
 at once.
 
-A new process needs a number that the cluster has never had, an empty directory,
-and "join: true" in its configuration. It counts for no quorum until it has
-caught up. A removed process stops by itself once no other needs it. Do not stop
-it earlier.
+"paxon node --join URL" adds a process without these commands. For "add" and
+"replace", a new process needs a number that the cluster has never had, an empty
+directory, and "join: true" in its configuration. It counts for no quorum until
+it has caught up. A removed process stops by itself once no other needs it. Do
+not stop it earlier.
 
 For a store, see "paxon kv members".`,
 		Example: `  paxon members list

@@ -2,6 +2,8 @@ package operate
 
 import (
 	"os"
+	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -50,6 +52,15 @@ These keys are optional:
   logFormat: text          # or json
   onLeader: [/usr/local/bin/notify]   # runs when the leader changes
 
+A later process needs no cluster, process or peers. It asks a member by --join or
+the key joining, and its directory remembers the answer:
+
+  dir: ./data/4
+  joinAs: 10.0.0.4:7101    # where the other processes reach it
+  api: 10.0.0.4:7201
+  name: db4                # optional; an empty directory under an old name replaces that process
+  joining: {role: member, tokenFile: tokens}   # optional; or the role learner, or spare
+
 Each key has an environment variable that overrides the file, such as PAXON_DIR,
 PAXON_TLS_CA or PAXON_PEERS=1=10.0.0.1:7101,2=10.0.0.2:7101. With these, no file
 is needed.
@@ -60,6 +71,9 @@ its cluster ends with 0.`,
 		Example: `  # Check the configuration, then start the process.
   paxon check --config node.yaml
   paxon node --config node.yaml
+
+  # Add a process to a running cluster.
+  paxon node --config new.yaml --join http://10.0.0.1:7201
 
   # Use it.
   curl -d 'hello' http://127.0.0.1:7201/v1/broadcast
@@ -76,9 +90,13 @@ its cluster ends with 0.`,
 	return c
 }
 
+// viaVariable begins the variable that the flag --join stands for.
+const viaVariable = "PAXON_JOINING_VIA="
+
 // addProcessFlags makes a command run a process from a configuration file, such as example.
 func addProcessFlags(c *cobra.Command, example string, p nodecmd.Process) {
 	var config string
+	var via []string
 	var check, untilStdinEnds bool
 	c.Annotations = map[string]string{shell.StaysOnHangUp: "true"}
 	c.Args = func(_ *cobra.Command, args []string) error {
@@ -92,8 +110,13 @@ func addProcessFlags(c *cobra.Command, example string, p nodecmd.Process) {
 		if !untilStdinEnds { // The processes of "paxon cluster" must not share one PAXON_DIR.
 			from.Environment = os.Environ()
 		}
+		if len(via) > 0 {
+			from.Environment = append(slices.DeleteFunc(from.Environment, func(v string) bool {
+				return strings.HasPrefix(v, viaVariable)
+			}), viaVariable+strings.Join(via, ","))
+		}
 		switch {
-		case config == "" && !from.Has("cluster"):
+		case config == "" && !from.Has("cluster") && !from.Has("joining: via"):
 			return cli.Usagef("no --config: expected the configuration of the process, such as %s, or "+
 				"PAXON_CLUSTER and the other variables", example)
 		case check:
@@ -105,6 +128,10 @@ func addProcessFlags(c *cobra.Command, example string, p nodecmd.Process) {
 	}
 	c.Flags().StringVar(&config, "config", "",
 		"configuration `FILE` of the process, in YAML; PAXON_* variables override it")
+	if _, joins := p.(*nodecmd.Node); joins {
+		c.Flags().StringArrayVar(&via, "join", nil,
+			"`URL` of a member's API, which gives a new process its number; may be repeated")
+	}
 	c.Flags().BoolVar(&check, "check", false,
 		"print how the configuration is understood, and do not start the process")
 	c.Flags().BoolVar(&untilStdinEnds, cluster.UntilStdinEnds, false,

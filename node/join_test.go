@@ -1,0 +1,382 @@
+package node_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
+	"github.com/stretchr/testify/require"
+
+	"paxon/node"
+	"paxon/node/nodetest"
+	"paxon/node/secure/credentials"
+	"paxon/process"
+	"paxon/tob"
+)
+
+const replaceAfter = 10 * time.Second
+
+// growing is three founders, and machines 4 to 6 that join through the first founder that runs.
+type growing struct {
+	*nodetest.Cluster
+	t      *testing.T
+	change func(machine process.ID, c *node.Config) // May be nil.
+}
+
+func grow(
+	t *testing.T, variant string, change func(process.ID, *node.Config), test func(*testing.T, *growing),
+) {
+	t.Helper()
+	synctest.Test(t, func(t *testing.T) {
+		g := &growing{t: t, change: change}
+		g.Cluster = nodetest.New(t, nodetest.Config{Variant: variant, Spares: 3, Configure: g.configure})
+		g.AwaitLeader()
+		test(t, g)
+	})
+}
+
+func (g *growing) configure(machine process.ID, c *node.Config) {
+	if c.ReplaceAfter = replaceAfter; machine > 3 {
+		c.Cluster, c.Process, c.Variant, c.Peers, c.Join = "", 0, "", nil, false
+		c.JoinAs, c.Name = nodetest.Address(machine), fmt.Sprint("m", uint(machine))
+		c.Joining.Ask = func(ctx context.Context, a node.Applicant) (node.Ticket, error) {
+			return g.Node(g.Running()[0]).Admit(ctx, a)
+		}
+	}
+	if g.change != nil {
+		g.change(machine, c)
+	}
+}
+
+func (g *growing) within(d time.Duration) context.Context {
+	ctx, cancel := context.WithTimeout(g.t.Context(), d)
+	g.t.Cleanup(cancel)
+	return ctx
+}
+
+// rolesOf shows members such as "1 2 4:m4:spare".
+func rolesOf(all []node.Member) string {
+	var words []string
+	for _, m := range all {
+		parts := []string{fmt.Sprint(uint(m.ID)), m.Name, m.Role, m.Becomes}
+		if m.Role == node.RoleMember {
+			parts[2] = ""
+		}
+		words = append(words, strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), ":"))
+	}
+	return strings.Join(words, " ")
+}
+
+// await waits until the process of a machine has some roles.
+func (g *growing) await(at process.ID, roles string) {
+	g.t.Helper()
+	n := g.Node(at)
+	err := n.AwaitMembers(g.within(time.Minute), func(all []node.Member) bool { return rolesOf(all) == roles })
+	require.NoError(g.t, err, "expected %s, came %s", roles, rolesOf(n.Members()))
+}
+
+func applicant(name string) node.Applicant {
+	return node.Applicant{Claim: "of " + name, Cluster: "test", Address: name + ":1", Name: name}
+}
+
+func TestANewcomerNeedsOneMember(t *testing.T) {
+	t.Parallel()
+	for variant, expected := range map[string]string{
+		"fall+spring": "1:first 2 3 4:m4", "winter": "1:first 2 3 4:m4", "cheap": "1:first 2:auxiliary 3 5:m4",
+	} {
+		grow(t, variant, func(machine process.ID, c *node.Config) {
+			if machine == 1 {
+				c.Name, c.Meta = "first", "\xff\x00bytes"
+			}
+			if machine <= 3 {
+				c.Limits.Window = 8
+			}
+		}, func(t *testing.T, g *growing) {
+			at := g.Broadcast(1, []byte("before"))
+			g.Start(4)
+			g.await(1, expected)
+			g.await(4, expected)
+			g.AwaitDelivered(at, 4)
+			g.Broadcast(4, []byte("after"))
+			require.Equal(t, node.Member{
+				ID: 1, Name: "first", Meta: "\xff\x00bytes", Address: nodetest.Address(1), Role: "member",
+			}, g.Node(4).Members()[0])
+		})
+	}
+}
+
+func TestALaterStartAsksNobody(t *testing.T) {
+	t.Parallel()
+	grow(t, "", nil, func(t *testing.T, g *growing) {
+		g.Start(4)
+		g.await(4, "1 2 3 4:m4")
+		g.PowerFailure()
+		g.change = func(machine process.ID, c *node.Config) {
+			if machine == 4 {
+				c.JoinAs, c.Meta = "moved:1", "new"
+				c.Joining.Ask = func(context.Context, node.Applicant) (node.Ticket, error) { panic("asked") }
+				require.NoError(t, c.CheckDirectory())
+			}
+		}
+		g.Start(4, 1, 2)
+		require.EqualValues(t, 4, g.Node(4).ID())
+		g.Broadcast(1, []byte("needs the vote of p4"))
+		require.NoError(t, g.Node(1).AwaitMembers(g.within(time.Minute), func(all []node.Member) bool {
+			return len(all) == 4 && all[3].Meta == "new"
+		}))
+		c, err := g.Node(1).Configuration(t.Context())
+		require.NoError(t, err)
+		require.Equal(t, "moved:1", c.Home(4).Address)
+	})
+}
+
+func TestJoinsAtOnceGetNumbersOfTheirOwn(t *testing.T) {
+	t.Parallel()
+	grow(t, "", nil, func(t *testing.T, g *growing) {
+		var joins sync.WaitGroup
+		var tickets [4][3]node.Ticket
+		var failures [4][3]error
+		for i := range tickets {
+			for at := range 3 { // Each newcomer asks all members at once.
+				n := g.Node(process.ID(at + 1))
+				joins.Go(func() {
+					tickets[i][at], failures[i][at] = n.Admit(t.Context(), applicant(fmt.Sprint("n", i)))
+				})
+			}
+		}
+		joins.Wait()
+		require.Zero(t, failures)
+		var numbers ids
+		for _, of := range tickets {
+			require.Equal(t, ids{of[0].Process, of[0].Process}, ids{of[1].Process, of[2].Process})
+			numbers = append(numbers, of[0].Process)
+		}
+		require.ElementsMatch(t, ids{4, 5, 6, 7}, numbers)
+	})
+}
+
+// The power fails at each operation on the newcomer's disk, and the first answer of each start is lost.
+func TestAJoinOutlastsACrashAtEachStep(t *testing.T) {
+	t.Parallel()
+	grow(t, "", nil, func(t *testing.T, g *growing) {
+		for step, crashed := 0, true; crashed; step++ {
+			c := node.Config{Dir: "dir", Log: "panic"}
+			g.configure(4, &c)
+			c.Name, c.JoinAs = fmt.Sprint("n", step), fmt.Sprintf("n%d:1", step)
+			admit, lost := c.Joining.Ask, false
+			c.Joining.Ask = func(ctx context.Context, a node.Applicant) (node.Ticket, error) {
+				ticket, err := admit(ctx, a)
+				if a.Claim != "" && !lost {
+					lost = true
+					return node.Ticket{}, errors.New("lost")
+				}
+				return ticket, err
+			}
+			disk, left := vfs.NewCrashableMem(), step
+			c.Storage.FS = errorfs.Wrap(disk, errorfs.InjectorFunc(func(errorfs.Op) error {
+				if left--; left < 0 {
+					return errorfs.ErrInjected
+				}
+				return nil
+			}))
+			_, err := c.Enroll(t.Context())
+			crashed = err != nil
+			require.True(t, crashed || step > 10)
+			c.Storage.FS = disk.CrashClone(vfs.CrashCloneCfg{})
+			enrolled, err := c.Enroll(t.Context())
+			require.NoError(t, err)
+			require.EqualValues(t, 4+step, enrolled.Process, "each newcomer takes one number")
+		}
+	})
+}
+
+func TestANewcomerThatNeverStartsHoldsUpNothing(t *testing.T) {
+	t.Parallel()
+	grow(t, "", nil, func(t *testing.T, g *growing) {
+		_, err := g.Node(2).Admit(t.Context(), applicant("ghost"))
+		require.NoError(t, err)
+		g.Start(4)
+		g.await(1, "1 2 3 4:ghost:learner:member 5:m4")
+		g.await(1, "1 2 3 5:m4")
+		late, err := g.Node(1).Admit(t.Context(), applicant("ghost"))
+		require.NoError(t, err)
+		require.EqualValues(t, 6, late.Process)
+	})
+}
+
+func TestANewcomerThatDiesInItsPromotionHoldsUpNothing(t *testing.T) {
+	t.Parallel()
+	grow(t, "", func(_ process.ID, c *node.Config) { c.ReplaceAfter = time.Hour }, func(t *testing.T, g *growing) {
+		g.Start(4)
+		g.await(4, "1 2 3 4:m4:learner:member")
+		g.Eventually(func() error {
+			if c, err := g.Node(1).Configuration(t.Context()); err != nil || c.Target == nil {
+				return errors.New("no target")
+			}
+			return nil
+		})
+		g.Kill(4)
+		g.Start(5)
+		g.await(1, "1 2 3 4:m4:learner:member 5:m5")
+		g.Start(4)
+		g.await(1, "1 2 3 4:m4 5:m5")
+	})
+}
+
+func TestAnEditNamesWhatItWaitsForAndYieldsToAJoin(t *testing.T) {
+	t.Parallel()
+	grow(t, "", nil, func(t *testing.T, g *growing) {
+		_, err := g.Node(1).Edit(g.within(time.Second), node.Edit{Add: ids{9}, Addresses: book{9: "absent:1"}})
+		require.ErrorIs(t, err, context.DeadlineExceeded)
+		require.ErrorContains(t, err, "waits for p9 to run at absent:1: start it, or cancel")
+		g.Start(4)
+		g.await(1, "1 2 3 9:learner 10:m4")
+		g.Kill(2, 3)
+		_, err = g.Node(1).Edit(g.within(time.Second), node.Edit{Remove: ids{9}})
+		require.ErrorContains(t, err, "a quorum of the members [p1 p2 p3 p10]; p1 does not reach [p2 p3]")
+	})
+}
+
+func TestAnEmptyDirectoryUnderAnOldNameReplacesItsProcess(t *testing.T) {
+	t.Parallel()
+	grow(t, "", func(machine process.ID, c *node.Config) {
+		if c.Joining.Timeout = 5 * time.Second; machine == 5 {
+			c.Name = "m4"
+		}
+	}, func(t *testing.T, g *growing) {
+		g.Start(4)
+		g.await(1, "1 2 3 4:m4")
+		require.ErrorContains(t, g.TryStart(5), `p4 has the name "m4", and is not known to be down`)
+		g.Kill(4)
+		require.NoError(t, g.Files(4).RemoveAll("p4"))
+		g.Start(4)
+		g.await(4, "1 2 3 5:m4")
+		g.Broadcast(4, []byte("again"))
+	})
+}
+
+func TestASpareReplacesADeadMember(t *testing.T) {
+	t.Parallel()
+	for variant, roles := range map[string][2]string{
+		"":      {"1 2 3 4:m4:spare 5:m5:learner", "2 3 4:m4 5:m5:learner"},
+		"cheap": {"1 2:auxiliary 3 5:m4:spare 7:m5:learner", "2:auxiliary 3 5:m4 7:m5:learner"},
+	} {
+		grow(t, variant, func(machine process.ID, c *node.Config) {
+			c.Joining.Role = map[process.ID]string{4: node.RoleSpare, 5: node.RoleLearner}[machine]
+		}, func(t *testing.T, g *growing) {
+			g.Start(4, 5)
+			g.await(3, roles[0])
+			g.Kill(1)
+			unchanged := g.Node(3).AwaitMembers(g.within(replaceAfter-time.Second), func(all []node.Member) bool {
+				return all[3].Role != node.RoleSpare
+			})
+			require.ErrorIs(t, unchanged, context.DeadlineExceeded)
+			g.await(3, roles[1])
+			g.Start(1)
+			require.ErrorIs(t, g.AwaitEnd(1), node.ErrRemoved)
+		})
+	}
+}
+
+func TestADemotedNewcomerStaysALearner(t *testing.T) {
+	t.Parallel()
+	grow(t, "", nil, func(t *testing.T, g *growing) {
+		g.Start(4)
+		g.await(1, "1 2 3 4:m4")
+		mustEdit(t, g.Node(1), node.Edit{Learn: ids{4}})
+		changed := g.Node(1).AwaitMembers(g.within(2*replaceAfter), func(all []node.Member) bool {
+			return rolesOf(all) != "1 2 3 4:m4:learner"
+		})
+		require.ErrorIs(t, changed, context.DeadlineExceeded)
+	})
+}
+
+func TestAWaitingProcessDoesNotPassForANewcomer(t *testing.T) {
+	t.Parallel()
+	grow(t, "", func(machine process.ID, c *node.Config) {
+		if machine == 4 { // An operator has prepared it.
+			c.Cluster, c.Process, c.Join, c.Name = "test", 4, true, ""
+			c.Peers = book{1: nodetest.Address(1), 4: c.JoinAs}
+		}
+	}, func(t *testing.T, g *growing) {
+		g.Start(4)
+		_, err := g.Node(1).Admit(t.Context(), applicant("other"))
+		require.NoError(t, err)
+		g.Eventually(func() error {
+			if came := g.Node(1).Vitals().Links.Refusal; !strings.Contains(came, "has given the number 4") {
+				return errors.New(came)
+			}
+			return nil
+		})
+		require.Empty(t, g.Node(4).Members())
+	})
+}
+
+func TestAJoinThatCannotWorkChangesNothing(t *testing.T) {
+	t.Parallel()
+	grow(t, "", nil, func(t *testing.T, g *growing) {
+		for expected, spoil := range map[string]func(c *node.Config){
+			"cluster: other: expected test":           func(c *node.Config) { c.Cluster = "other" },
+			"variant: paxos: expected fall+spring":    func(c *node.Config) { c.Variant = "paxos" },
+			"limits: window=8 ":                       func(c *node.Config) { c.Limits.Window = 8 },
+			"tls: cert, key and ca: expected none":    func(c *node.Config) { c.TLS = credentials.Dir("x").TLS(4) },
+			"joinAs: missing":                         func(c *node.Config) { c.JoinAs = "" },
+			"joinAs: 0.0.0.0:1":                       func(c *node.Config) { c.JoinAs = "0.0.0.0:1" },
+			"an address of its own, not that of p2":   func(c *node.Config) { c.JoinAs = nodetest.Address(2) },
+			"never had, such as 4":                    func(c *node.Config) { c.Process = 2 },
+			`joining: role: "boss"`:                   func(c *node.Config) { c.Joining.Role = "boss" },
+			"meta: 1025 bytes":                        func(c *node.Config) { c.Meta = strings.Repeat("x", 1025) },
+			"it does not begin with http:// or https": func(c *node.Config) { c.Joining.Via = []string{"a:1"} },
+		} {
+			g.change = func(_ process.ID, c *node.Config) { spoil(c) }
+			require.ErrorContains(t, g.TryStart(4), expected)
+		}
+		c, err := g.Node(1).Configuration(t.Context())
+		require.NoError(t, err)
+		require.Zero(t, c.Epoch)
+
+		g.Stop(3)
+		g.change = func(_ process.ID, c *node.Config) { g.change = nil; g.configure(4, c) }
+		require.ErrorContains(t, g.TryStart(3), "a number from its configuration")
+	})
+}
+
+func TestTheFirstJoinWaitsForAllBuilds(t *testing.T) {
+	t.Parallel()
+	grow(t, "", nil, func(t *testing.T, g *growing) {
+		g.Stop(1, 3)
+		g.Start(1)
+		g.Broadcast(1, []byte("p1 has met p2"))
+		_, err := g.Node(1).Admit(t.Context(), applicant("n"))
+		require.ErrorContains(t, err, "p1 has not met p3")
+		require.NotErrorAs(t, err, new(*tob.EditError), "the newcomer asks again")
+		g.Start(3, 4)
+		g.await(1, "1 2 3 4:m4")
+	})
+}
+
+func TestWithTLSTheCertificateGivesTheNumber(t *testing.T) {
+	t.Parallel()
+	certificates := credentials.Dir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		require.NoError(t, certificates.Make("test", ids{1, 2, 3, 7}, 0))
+	})
+	grow(t, "", func(machine process.ID, c *node.Config) {
+		if p := map[process.ID]process.ID{1: 1, 2: 2, 3: 3, 4: 7, 5: 2}[machine]; p != 0 {
+			c.TLS = certificates.TLS(p)
+		}
+	}, func(t *testing.T, g *growing) {
+		g.Start(4)
+		g.await(4, "1 2 3 7:m4")
+		require.ErrorContains(t, g.TryStart(5), "can only be one of [2]: expected a number that the cluster")
+		require.ErrorContains(t, g.TryStart(6), "tls: none: expected cert, key and ca")
+	})
+}
