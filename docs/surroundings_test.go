@@ -101,7 +101,8 @@ func TestAMachineGrowsOnSharedPorts(t *testing.T) {
 		require.NoError(t, err)
 	}
 	require.NoError(t, last.Node().AwaitMembers(ctx, func(all []node.Member) bool {
-		return len(all) == 3 && !slices.ContainsFunc(all, func(m node.Member) bool { return m.Role != "member" })
+		waits := func(m node.Member) bool { return m.Role != node.RoleMember }
+		return len(all) == 3 && !slices.ContainsFunc(all, waits)
 	}))
 	require.NoError(t, last.Read(ctx, func(m tally) { require.Equal(t, tally{"before": 1}, m) }))
 	operate(ctx, t, last.Node().Members()[2].Meta+"/paxon")
@@ -132,6 +133,7 @@ func operate(ctx context.Context, t *testing.T, url string) {
 	require.EqualValues(t, len(saved), summary.Bytes)
 	_, err = backup.VerifyImage(ctx, bytes.NewReader(saved[:len(saved)-1]))
 	require.ErrorAs(t, err, new(*backup.InvalidError))
-	restored := node.Config{Cluster: "d", Process: 1, Dir: t.TempDir(), Peers: map[process.ID]string{1: "d:1"}}
+	restored := node.Config{Cluster: "d", Process: 1, Dir: t.TempDir()}
+	restored.Peers = map[process.ID]string{1: "d:1"}
 	require.NoError(t, machine.Begin(machine.Config{Node: restored}, bytes.NewReader(saved)))
 }

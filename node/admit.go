@@ -92,11 +92,15 @@ func (n *Node) checkApplicant(a Applicant) error {
 	_, known := wishOf(a.Role)
 	switch {
 	case n.fixed:
-		return &tob.EditError{Came: "the variant " + n.config.Variant, Expected: "one whose members can change"}
+		return &tob.EditError{
+			Came: "the variant " + n.config.Variant, Expected: "one whose members can change",
+		}
 	case a.Claim == "":
 		return nil
 	case a.Cluster != n.config.Cluster:
-		return &ConfigError{Key: "cluster", Came: fmt.Sprintf("%.300q", a.Cluster), Expected: n.config.Cluster}
+		return &ConfigError{
+			Key: "cluster", Came: fmt.Sprintf("%.300q", a.Cluster), Expected: n.config.Cluster,
+		}
 	case len(a.Claim) > maxClaim || !text.IsPlain(a.Claim) || !known:
 		return &ConfigError{
 			Key: "joining", Came: fmt.Sprintf("the claim %.80q and the role %.80q", a.Claim, a.Role),

@@ -57,9 +57,9 @@ type Config struct {
 	JoinAs string `yaml:"joinAs"`
 	// Joining lets the process ask a member for its number. Cluster, Process and Peers may then be empty.
 	Joining Joining `yaml:"joining"`
-	// Name is unique in the cluster, and has at most 255 bytes. Meta has at most MaxMeta bytes of the program,
-	// such as its HTTP address. Node.Members has both at every process. The process announces them by an edit
-	// after its start, so the variant must allow edits. An empty field keeps what was announced before.
+	// Name is unique in the cluster, and has at most 255 bytes. Meta has at most MaxMeta bytes of the
+	// program, such as its HTTP address. Node.Members has both at every process. The process announces them
+	// by an edit after its start, so the variant must allow edits. An empty field keeps the earlier value.
 	Name string `yaml:"name"`
 	Meta string `yaml:"meta"`
 	// ReplaceAfter is how long a process may be silent before this one, as the leader, gives it up. A spare

@@ -11,7 +11,7 @@ import (
 	"paxon/process"
 )
 
-// WaitError says what an edit was waiting for when its context ended. The cluster may still complete the edit.
+// WaitError says what an edit was waiting for when its context ended. The cluster may still complete it.
 type WaitError struct {
 	// For names the processes, and what to do about them.
 	For string
@@ -63,11 +63,11 @@ func (s Status) awaited() string {
 		return fmt.Sprintf("%v to be added, and to catch up", s.Process)
 	case len(reasons) > 0 && s.Leader != 0:
 	case len(c.Leaving) > 0 && s.Leader != 0:
-		reasons = append(reasons, fmt.Sprintf("a quorum of %v to store all that %v has", c.Members, c.Leaving))
+		reasons = append(reasons, fmt.Sprintf("a quorum of %v to take over from %v", c.Members, c.Leaving))
 	case c.Target != nil && s.Leader != 0:
 		reasons = append(reasons, fmt.Sprintf("a quorum of the future members %v", c.Target))
 	case c.Leader.Process != s.Leader && c.Leader.Process != 0 && s.Leader != 0:
-		reasons = append(reasons, fmt.Sprintf("a quorum of %v, or for %v to lead", c.Members, c.Leader.Process))
+		reasons = append(reasons, fmt.Sprintf("a quorum of %v, or %v to lead", c.Members, c.Leader.Process))
 	default:
 		reasons = append(reasons, fmt.Sprintf("a quorum of the members %v", c.Members))
 	}

@@ -70,7 +70,8 @@ func rolesOf(all []node.Member) string {
 		if m.Role == node.RoleMember {
 			parts[2] = ""
 		}
-		words = append(words, strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), ":"))
+		parts = slices.DeleteFunc(parts, func(s string) bool { return s == "" })
+		words = append(words, strings.Join(parts, ":"))
 	}
 	return strings.Join(words, " ")
 }
@@ -79,7 +80,9 @@ func rolesOf(all []node.Member) string {
 func (g *growing) await(at process.ID, roles string) {
 	g.t.Helper()
 	n := g.Node(at)
-	err := n.AwaitMembers(g.within(time.Minute), func(all []node.Member) bool { return rolesOf(all) == roles })
+	err := n.AwaitMembers(g.within(time.Minute), func(all []node.Member) bool {
+		return rolesOf(all) == roles
+	})
 	require.NoError(g.t, err, "expected %s, came %s", roles, rolesOf(n.Members()))
 }
 
@@ -90,7 +93,8 @@ func applicant(name string) node.Applicant {
 func TestANewcomerNeedsOneMember(t *testing.T) {
 	t.Parallel()
 	for variant, expected := range map[string]string{
-		"fall+spring": "1:first 2 3 4:m4", "winter": "1:first 2 3 4:m4", "cheap": "1:first 2:auxiliary 3 5:m4",
+		"fall+spring": "1:first 2 3 4:m4", "winter": "1:first 2 3 4:m4",
+		"cheap": "1:first 2:auxiliary 3 5:m4",
 	} {
 		grow(t, variant, func(machine process.ID, c *node.Config) {
 			if machine == 1 {
@@ -214,7 +218,8 @@ func TestANewcomerThatNeverStartsHoldsUpNothing(t *testing.T) {
 
 func TestANewcomerThatDiesInItsPromotionHoldsUpNothing(t *testing.T) {
 	t.Parallel()
-	grow(t, "", func(_ process.ID, c *node.Config) { c.ReplaceAfter = time.Hour }, func(t *testing.T, g *growing) {
+	patient := func(_ process.ID, c *node.Config) { c.ReplaceAfter = time.Hour }
+	grow(t, "", patient, func(t *testing.T, g *growing) {
 		g.Start(4)
 		g.await(4, "1 2 3 4:m4:learner:member")
 		g.Eventually(func() error {
@@ -234,7 +239,8 @@ func TestANewcomerThatDiesInItsPromotionHoldsUpNothing(t *testing.T) {
 func TestAnEditNamesWhatItWaitsForAndYieldsToAJoin(t *testing.T) {
 	t.Parallel()
 	grow(t, "", nil, func(t *testing.T, g *growing) {
-		_, err := g.Node(1).Edit(g.within(time.Second), node.Edit{Add: ids{9}, Addresses: book{9: "absent:1"}})
+		absent := node.Edit{Add: ids{9}, Addresses: book{9: "absent:1"}}
+		_, err := g.Node(1).Edit(g.within(time.Second), absent)
 		require.ErrorIs(t, err, context.DeadlineExceeded)
 		require.ErrorContains(t, err, "waits for p9 to run at absent:1: start it, or cancel")
 		g.Start(4)
@@ -275,7 +281,8 @@ func TestASpareReplacesADeadMember(t *testing.T) {
 			g.Start(4, 5)
 			g.await(3, roles[0])
 			g.Kill(1)
-			unchanged := g.Node(3).AwaitMembers(g.within(replaceAfter-time.Second), func(all []node.Member) bool {
+			early := g.within(replaceAfter - time.Second)
+			unchanged := g.Node(3).AwaitMembers(early, func(all []node.Member) bool {
 				return all[3].Role != node.RoleSpare
 			})
 			require.ErrorIs(t, unchanged, context.DeadlineExceeded)
@@ -324,17 +331,17 @@ func TestAJoinThatCannotWorkChangesNothing(t *testing.T) {
 	t.Parallel()
 	grow(t, "", nil, func(t *testing.T, g *growing) {
 		for expected, spoil := range map[string]func(c *node.Config){
-			"cluster: other: expected test":           func(c *node.Config) { c.Cluster = "other" },
-			"variant: paxos: expected fall+spring":    func(c *node.Config) { c.Variant = "paxos" },
-			"limits: window=8 ":                       func(c *node.Config) { c.Limits.Window = 8 },
-			"tls: cert, key and ca: expected none":    func(c *node.Config) { c.TLS = credentials.Dir("x").TLS(4) },
-			"joinAs: missing":                         func(c *node.Config) { c.JoinAs = "" },
-			"joinAs: 0.0.0.0:1":                       func(c *node.Config) { c.JoinAs = "0.0.0.0:1" },
-			"an address of its own, not that of p2":   func(c *node.Config) { c.JoinAs = nodetest.Address(2) },
-			"never had, such as 4":                    func(c *node.Config) { c.Process = 2 },
-			`joining: role: "boss"`:                   func(c *node.Config) { c.Joining.Role = "boss" },
-			"meta: 1025 bytes":                        func(c *node.Config) { c.Meta = strings.Repeat("x", 1025) },
-			"it does not begin with http:// or https": func(c *node.Config) { c.Joining.Via = []string{"a:1"} },
+			"other: expected test":        func(c *node.Config) { c.Cluster = "other" },
+			"paxos: expected fall+spring": func(c *node.Config) { c.Variant = "paxos" },
+			"limits: window=8 ":           func(c *node.Config) { c.Limits.Window = 8 },
+			"and ca: expected none":       func(c *node.Config) { c.TLS = credentials.Dir("x").TLS(4) },
+			"joinAs: missing":             func(c *node.Config) { c.JoinAs = "" },
+			"joinAs: 0.0.0.0:1":           func(c *node.Config) { c.JoinAs = "0.0.0.0:1" },
+			"not that of p2":              func(c *node.Config) { c.JoinAs = nodetest.Address(2) },
+			"never had, such as 4":        func(c *node.Config) { c.Process = 2 },
+			`joining: role: "boss"`:       func(c *node.Config) { c.Joining.Role = "boss" },
+			"meta: 1025 bytes":            func(c *node.Config) { c.Meta = strings.Repeat("x", 1025) },
+			"does not begin with http://": func(c *node.Config) { c.Joining.Via = []string{"a:1"} },
 		} {
 			g.change = func(_ process.ID, c *node.Config) { spoil(c) }
 			require.ErrorContains(t, g.TryStart(4), expected)

@@ -15,7 +15,7 @@ import (
 // steward makes the edits that no operator asks for. At each process it announces the label. At the leader it
 // looks after the processes that have joined: see chore. It has no timer while there is nothing to wait for.
 //
-// Each edit is bound to the configuration that it was planned on. So a steward that is deposed, or slow, undoes
+// Each edit is bound to the configuration that it was planned on. So a deposed or slow steward undoes
 // nothing. Safety rests on the edits alone, and on none of the times here.
 type steward struct {
 	node      *Node

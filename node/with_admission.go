@@ -91,8 +91,8 @@ func (a *admission) checkFounder(p process.ID, i link.Introduction) error {
 	return &MembersError{Process: n.id, Peer: p, Members: "other founders", Came: i.Members}
 }
 
-// checkClaim refuses a peer with a number that a join has given to another process. Once the configuration has
-// the directory of that one, Recognize does this.
+// checkClaim refuses a peer with a number that a join has given to another process. Once the configuration
+// has the directory of that one, Recognize does this.
 func (a *admission) checkClaim(p process.ID, i link.Introduction) error {
 	home := a.newest().Home(p)
 	if home.Directory != "" || home.Label.Claim == "" || home.Label.Claim == i.Claim {

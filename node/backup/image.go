@@ -18,8 +18,8 @@ var ErrImage = errors.New("it is the image of a state machine: its program resto
 
 // VerifyImage is Verify for the backup of a state machine. The summary has Kind, Cluster, Next and Bytes.
 func VerifyImage(ctx context.Context, r io.Reader) (s Summary, err error) {
-	base, err := image.Read(r, func(cluster string, next register.Instance, head []byte, body io.Reader) error {
-		s.Kind, s.Cluster, s.Next = Machine, cluster, next
+	base, err := image.Read(r, func(of string, next register.Instance, head []byte, body io.Reader) error {
+		s.Kind, s.Cluster, s.Next = Machine, of, next
 		if _, err := state.DecodeHead(head); err != nil {
 			return &InvalidError{err}
 		}

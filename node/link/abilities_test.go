@@ -2,7 +2,9 @@ package link
 
 import (
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -97,5 +99,23 @@ func TestLK4OneTagForTwoTypes(t *testing.T) {
 	for _, p := range []*host{p1, p2} {
 		p.awaitLog(t, "different messages with the tag 2000")
 		require.Empty(t, p.connected)
+	}
+}
+
+func TestRecheckEndsTheConnectionWithAnEarlierBuild(t *testing.T) {
+	for _, n := range []process.ID{1, 2} {
+		var required atomic.Bool
+		r, o := newRelays(t, 2), 3-n
+		later := start(t, r, n, func(c *Config) {
+			c.Features = []string{"labels"}
+			c.Require = func() []string { return map[bool][]string{true: {"labels"}}[required.Load()] }
+		})
+		start(t, r, o, nil)
+		later.awaitConnected(t, o)
+		required.Store(true)
+		later.Recheck()
+		later.awaitLog(t, "lacks the feature")
+		require.Eventually(t, func() bool { return !later.Stats().Peers[o].Connected },
+			time.Minute, time.Millisecond)
 	}
 }

@@ -38,7 +38,7 @@ func (f Files) Processes(cluster string) (all []process.ID, err error) {
 	}
 	_, err = f.watch(nil, func(c *credentials) error {
 		for _, u := range c.chain[0].URIs {
-			number, _ := strconv.ParseUint(strings.TrimPrefix(u.Host, "p"), 10, 16) // It is 0 for other names.
+			number, _ := strconv.ParseUint(strings.TrimPrefix(u.Host, "p"), 10, 16) // Or 0.
 			if p := process.ID(number); p != 0 && names(c.chain[0], cluster, p) {
 				all = append(all, p)
 			}
