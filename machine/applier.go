@@ -95,6 +95,9 @@ func (h *host) applyFrom(l register.Instance) (more bool, err error) {
 		if a.progress.atCut.Load() {
 			h.node.Post(h.part.Held)
 		}
+		if a.progress.risen.Load() && a.progress.risen.Swap(false) {
+			h.node.Post(h.part.Changed)
+		}
 		h.outbox.answer(outcomes)
 		l++
 	}

@@ -42,8 +42,8 @@ func (h *host) Backup(ctx context.Context, w io.Writer) (tob.Position, error) {
 }
 
 // Begin prepares the empty directory of a process for a new cluster that continues a backup. Every process of
-// that cluster needs the same backup, or the others refuse it. Positions and sessions go on from the backup.
-// A Durable machine must be empty as well.
+// that cluster needs the same backup, or the others refuse it. Positions, sessions, the version, the time and
+// the numbers of terms go on from the backup. A Durable machine must be empty as well.
 //
 // The new cluster needs a new name. A backup holds no promises, so it cannot replace the directory of a
 // process in the old one (trap A3, docs/traps.md).
@@ -66,7 +66,7 @@ func Begin(c Config, backup io.Reader) error {
 		if of == c.Node.Cluster {
 			return fmt.Errorf("it is of the cluster %q: expected another name for the new cluster", of)
 		}
-		return writeFirstImage(c.Node, head, body)
+		return writeFirstImage(c.Node, c.FirstVersion, head, body)
 	})
 	if err != nil {
 		return errors.Join(fmt.Errorf("machine: the backup: %w", err),
@@ -76,7 +76,7 @@ func Begin(c Config, backup io.Reader) error {
 }
 
 // writeFirstImage stores the image of a backup, without the clients and the cuts of the old cluster.
-func writeFirstImage(c node.Config, head []byte, body io.Reader) error {
+func writeFirstImage(c node.Config, firstVersion uint32, head []byte, body io.Reader) error {
 	h, err := state.DecodeHead(head)
 	if err != nil {
 		return err
@@ -90,7 +90,7 @@ func writeFirstImage(c node.Config, head []byte, body io.Reader) error {
 	if err := writeOrigin(c, ""); err != nil {
 		return err
 	}
-	h.Order, h.Wary.Cut, h.Wary.Askers = tob.Checkpoint{Next: h.Order.Next}, 0, nil
+	h = h.Founding(h.Order.Next, firstVersion)
 	_, err = images.WriteImage(h.Order.Next, h.Encode(), func(w io.Writer) error {
 		_, err := io.Copy(w, body)
 		return err

@@ -9,13 +9,15 @@ import (
 // Do applies a command at all replicas, and returns its result at this one. The command is applied at most
 // once. It has at most CommandLimit bytes, and is copied.
 //
-// The error matches ErrNoEffect, ErrUnknown or ErrResultGone. A caller that must retry needs a Session.
+// The error matches ErrNoEffect, ErrUnknown or ErrResultGone. A caller that must retry needs a Session. After
+// ErrUnknown the command may still be applied at any later time, unless it is that of a Term. While the
+// process knows no leader, the command waits unsent, and the end of ctx gives ErrNoEffect.
 func (h *host) Do(ctx context.Context, command []byte) (Result, error) {
 	return h.do(ctx, entry{Entry: state.Entry{Command: command}})
 }
 
-// Submit is Do without the wait for the result. It waits only while too many commands are in flight. Commands
-// of one goroutine are applied in order, except those that end with ErrUnknown.
+// Submit is Do without the waits for a leader and for the result. It waits only while too many commands are
+// in flight. Commands of one goroutine are applied in order, except those that end with ErrUnknown.
 //
 // An error of Submit matches ErrNoEffect. Otherwise done is called exactly once, unless it is nil, also if
 // the replica stops. It runs on the applier's goroutine, so it must not wait for the Replica.
@@ -42,6 +44,7 @@ func (h *host) do(ctx context.Context, e entry) (Result, error) {
 		err    error
 	}
 	done := make(chan struct{})
+	e.patient = true
 	err := h.outbox.submit(ctx, e, func(r Result, err error) {
 		answer.result, answer.err = r, err
 		close(done)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/machine/replica"
 	"paxon/machine/state"
 	"paxon/node"
 	"paxon/node/backup"
@@ -31,8 +32,25 @@ type Config struct {
 	// Patience is how long one command may take before a *BlockedError names it, by default 10 s.
 	Patience time.Duration
 
-	// The last three must be the same at all processes, and never change. Open and the links compare them.
+	// Version is the highest version of the machine that this build knows, by default FirstVersion. It comes
+	// into force once all replicas have it. Command.Version tells the version that a command must follow.
+	Version uint32
+	// Clock stamps the commands of this process, and so moves Command.Time. It is usually time.Now, and must
+	// be safe for concurrent use. With nil, the commands get the time of the last stamp of any process.
+	Clock func() time.Time
+	// TermTimeout is how long the holder of a term may be silent before another caller of Lead replaces it,
+	// by default 1 s. It counts as at least six heartbeats.
+	TermTimeout time.Duration
+	// DigestEvery is the time between two comparisons of the replicas' states. By default there are none.
+	// The machine must be a Digester, or write deterministic images.
+	DigestEvery time.Duration
 
+	// The last four must be the same at all processes, and never change. Open and the links compare them.
+
+	// FirstVersion is the version with which the cluster begins. A new program sets it to 1 or more. Terms,
+	// time and versions then work from the first command on. With 0 they begin once all replicas have been
+	// up together with a build that has them.
+	FirstVersion uint32
 	// Sessions is how many sessions are kept, by default 65,536. One more evicts the least recently used.
 	Sessions int
 	// ResultBytes is the longest result that a session keeps for a retry, by default 64 KiB.
@@ -51,7 +69,10 @@ func (c Config) complete() (Config, error) {
 		positive("Silence", &c.Silence, 30*time.Second), positive("Patience", &c.Patience, 10*time.Second),
 		positive("Sessions", &c.Sessions, 1<<16),
 		positive("ResultBytes", &c.ResultBytes, 64<<10), positive("ReplyBytes", &c.ReplyBytes, 16<<20),
+		positive("TermTimeout", &c.TermTimeout, time.Second), positive("DigestEvery", &c.DigestEvery, 0),
+		c.checkVersion(),
 	)
+	c.Version = cmp.Or(c.Version, c.FirstVersion)
 	if err != nil {
 		return c, err
 	}
@@ -61,6 +82,16 @@ func (c Config) complete() (Config, error) {
 	v, err := catalog.ByName(c.Node.Complete().Variant)
 	c.Node.Composition = &v
 	return c, err
+}
+
+func (c Config) checkVersion() error {
+	if c.Version == 0 || c.Version >= c.FirstVersion {
+		return nil
+	}
+	return &node.ConfigError{
+		Key: "Version", Came: fmt.Sprint(c.Version),
+		Expected: fmt.Sprintf("at least FirstVersion, which is %d", c.FirstVersion),
+	}
 }
 
 func positive[N ~int | ~int64](key string, n *N, byDefault N) error {
@@ -76,11 +107,37 @@ func (c Config) limits() state.Limits {
 	return state.Limits{Sessions: c.Sessions, ResultBytes: c.ResultBytes, ReplyBytes: c.ReplyBytes}
 }
 
+func (c Config) part() replica.Config {
+	p := replica.Config{
+		ImageBytes: c.ImageBytes, RetainBytes: c.Node.RetainBytes, Silence: c.Silence,
+		Version: c.Version, TermTimeout: c.TermTimeout, DigestEvery: c.DigestEvery,
+	}
+	if c.Clock != nil {
+		p.Stamp = func() state.Entry { return state.Stamp(c.Clock()) }
+	}
+	return p
+}
+
+// digests is state.Config.Digests. It bounds the work that a replayed history or a liar can cause.
+func (c Config) digests() func() bool {
+	var last time.Time
+	return func() bool {
+		due := c.DigestEvery > 0 && time.Since(last) >= c.DigestEvery/2
+		if due {
+			last = time.Now()
+		}
+		return due
+	}
+}
+
 // name is the name of the variant with all that the replicas must agree on. Directories store it, and peers
 // compare it.
 func (c Config) name(origin string) string {
 	name := fmt.Sprintf("%s, machine sessions=%d result=%d reply=%d",
 		c.Node.Composition.Name, c.Sessions, c.ResultBytes, c.ReplyBytes)
+	if c.FirstVersion > 0 {
+		name += fmt.Sprintf(" first=%d", c.FirstVersion)
+	}
 	// The name of a restored cluster has the backup already, so its newcomers need no origin.
 	if named, _ := backup.Origin(c.Node.Cluster); origin != "" && named == "" {
 		name += " backup=" + origin

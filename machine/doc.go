@@ -1,10 +1,10 @@
 // Package machine replicates the state of a program. The program writes a Machine, and opens a Replica of it
-// at each process. docs/machines.md is the manual.
+// at each process. docs/machines.md and docs/terms.md are the manual.
 //
 //	Implements   a replicated state machine on any variant
 //	Uses         node; machine/state, machine/replica, machine/survey, machine/image
-//	Requests     Open, Do, Submit, Session, Resume; Read, View, Wait; Truncate, Backup, Begin; Status,
-//	             Close; Follow, for a machine on the messages of a plain broadcast
+//	Requests     Open, Do, Submit, Session, Resume; Lead; Read, View, Wait; Truncate, Backup, Begin;
+//	             Status, Close; Follow, for a machine on the messages of a plain broadcast
 //	Helpers      MapImage and RestoreMap, for a state that is a map
 //	Indications  the methods of the Machine
 //
@@ -15,6 +15,10 @@
 //	SM3 Latest   a Read sees every command that was acknowledged before it began
 //	SM4 Image    a replica that is restored from an image equals one that has applied the history
 //	SM5 Alone    a process that is down makes no other one grow
+//	SM6 Fenced   a term has one job, which sees all commands before the term; no command of a term is
+//	             applied after a later term has begun
+//	SM7 Agreed   a command has the same time and version at all replicas, and neither goes back; a version
+//	             comes into force only after all replicas have had it, and no older machine gets its commands
 //
 // Assumptions: those of the variant, and a deterministic machine. If the variant has liars, the properties
 // hold for correct replicas, and the images must be deterministic too.

@@ -29,6 +29,10 @@ var (
 	ErrTicketUsed = errors.New("its ticket was used for a different command")
 )
 
+// ErrTermEnded comes with ErrNoEffect for the command of a Term. It is also the cause with which the context
+// of its job ends.
+var ErrTermEnded = errors.New("its term has ended")
+
 // errSkipped is the cause if the replica has not applied a command itself.
 var errSkipped = errors.New("this replica has caught up by an image")
 
@@ -37,6 +41,8 @@ type (
 	PanicError = state.PanicError
 	// DiffersError is why a process has stopped whose results differ from those of a majority.
 	DiffersError = replica.DiffersError
+	// TooOldError is why a process has stopped, or does not start, whose machine lacks the version in force.
+	TooOldError = state.TooOldError
 	// DisputeError is logged if a variant has liars, and the images of the machine are not deterministic.
 	DisputeError = replica.DisputeError
 )
@@ -82,6 +88,8 @@ func errorOf(s state.Status) error {
 		return &commandError{ErrNoEffect, ErrTicketUsed, "use the next ticket, or a new session"}
 	case state.Expired:
 		return &commandError{ErrUnknown, ErrSessionExpired, "read the state, and open a new session"}
+	case state.Fenced:
+		return &commandError{ErrNoEffect, ErrTermEnded, "return from the job: a later one goes on"}
 	default:
 		return nil
 	}

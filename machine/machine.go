@@ -18,7 +18,9 @@ type (
 	//	ApplyAll(b *Batch)                stores the effects of commands and a mark in one atomic write
 	//	Sync() error                      makes the earlier writes durable
 	Durable = state.Durable
-	// Command is the bytes of a command, and its position.
+	// Digester is a Machine that hashes its own state, for Config.DigestEvery.
+	Digester = state.Digester
+	// Command is the bytes of a command, with its position, time, version and term.
 	Command = state.Command
 	// Image is a snapshot: it writes a state that the method Snapshot has captured.
 	Image = state.Image

@@ -57,6 +57,8 @@ func (o *outbox) init(h *host) {
 type entry struct {
 	state.Entry
 	grant []byte
+	// patient says that the entry waits for a leader before it joins a parcel.
+	patient bool
 }
 
 func (o *outbox) submit(ctx context.Context, e entry, done func(Result, error)) error {
@@ -70,6 +72,9 @@ func (o *outbox) submit(ctx context.Context, e entry, done func(Result, error)) 
 		return rejected(context.Cause(ctx))
 	case e.grant != nil:
 		e.Command = slices.Concat(e.grant, e.Command)
+	}
+	if e.patient && o.host.node.Leader() == 0 && o.host.node.AwaitLeader(ctx) != nil {
+		return rejected(cmp.Or(o.host.Err(), o.host.node.Err(), o.host.explain(context.Cause(ctx))))
 	}
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -110,6 +115,9 @@ func (o *outbox) open(most int) *parcel {
 	p := o.spare[len(o.spare)-1]
 	o.numbered++
 	*p = parcel{number: o.numbered, payload: state.BeginParcel(p.payload[:0], o.numbered), dones: p.dones[:0]}
+	if clock := o.host.config.Clock; clock != nil {
+		p.payload = state.Stamp(clock()).Append(p.payload)
+	}
 	o.spare, o.parcels = o.spare[:len(o.spare)-1], append(o.parcels, p)
 	return p
 }

@@ -14,6 +14,8 @@ import (
 type progress struct {
 	next  atomic.Uint64 // trail.Next.
 	atCut atomic.Bool   // trail.Held.
+	// risen says that the term or the version has changed, and that the part has not been told.
+	risen atomic.Bool
 
 	mu      sync.Mutex
 	trail   state.Trail
@@ -30,7 +32,11 @@ func (p *progress) applied() register.Instance { return register.Instance(p.next
 func (p *progress) follow(a *state.Applier) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	before := p.trail.Agreed
 	p.trail.Follow(a)
+	if before.Time = p.trail.Agreed.Time; before != p.trail.Agreed {
+		p.risen.Store(true)
+	}
 	p.next.Store(uint64(p.trail.Next))
 	p.atCut.Store(p.trail.Held)
 	p.changed.Fire()

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"paxon/machine/image"
@@ -45,6 +46,7 @@ type host struct {
 	outbox  outbox
 	readers readers
 	counts  counts
+	leading atomic.Bool // Lead runs.
 	// fetchPause has followed the last fetch of an image. Fetches run one at a time.
 	fetchPause time.Duration
 
@@ -138,6 +140,7 @@ func (h *host) start(m Machine, fromBackup bool) (err error) {
 			Process: c.Node.Process, Incarnation: order.Incarnation, Limits: c.limits(), Order: order.Limits,
 			Preordered: order.Preorder != nil, FromBackup: fromBackup, Askers: h.part.Askers(),
 			Entering: h.applier.offset.Store, Plain: h.plain, Table: h.table,
+			Version: c.Version, FirstVersion: c.FirstVersion, Digests: c.digests(),
 		}, m, h.images)
 		return err
 	})
@@ -148,9 +151,8 @@ func (h *host) start(m Machine, fromBackup bool) (err error) {
 		return err
 	}
 	h.spawn(h.apply)
-	limits := replica.Config{ImageBytes: c.ImageBytes, RetainBytes: c.Node.RetainBytes, Silence: c.Silence}
 	h.node.Post(func() {
-		h.part.StartWarily(limits, worker{h}, worker{h}, func() { close(h.opened) })
+		h.part.StartWarily(c.part(), worker{h}, worker{h}, func() { close(h.opened) })
 	})
 	return h.await(context.Background(), h.opened)
 }
@@ -204,7 +206,7 @@ func (h *host) Node() *node.Node { return h.node }
 func (h *host) Done() <-chan struct{} { return h.stopped.Done() }
 
 // Err returns nil while the replica runs, ErrClosed after Close, and otherwise the failure. That may match a
-// *PanicError or a *DiffersError.
+// *PanicError, a *DiffersError or a *TooOldError.
 func (h *host) Err() error { return context.Cause(h.stopped) }
 
 // Close accepts no more commands, waits up to 5 s for those in flight, and stops the process. It returns the

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
+	"math"
 	"os"
 	"strings"
 
@@ -12,58 +14,96 @@ import (
 	"paxon/machine/image"
 	"paxon/machine/state"
 	"paxon/node"
+	"paxon/register"
 	"paxon/seasons"
+	"paxon/seasons/catalog"
 )
 
 // Salvage brings an empty machine to the last state of a stopped replica: its newest image, and the commands
 // that follow. It is for a cluster that has lost a majority. Commands that the others have decided without
 // this replica are missing. The machine must not be Durable. Nothing changes in the directory.
+//
+// The machine must know the version that the cluster has reached. Only SalvageBackup checks that.
 func Salvage(ctx context.Context, s *node.Survivor, m Machine) error {
-	c := state.Config{Order: seasons.DefaultOptions().Limits}
-	_, limits, _ := strings.Cut(s.Identity.Variant, ", machine ")
+	_, err := salvageReplica(ctx, s, math.MaxUint32, m)
+	return err
+}
+
+// SalvageBackup is Salvage, and then writes a backup for Begin. Version is the machine's Config.Version.
+func SalvageBackup(ctx context.Context, s *node.Survivor, version uint32, m Machine, w io.Writer) error {
+	a, err := salvageReplica(ctx, s, version, m)
+	if err != nil {
+		return err
+	}
+	save, err := a.Snapshot()
+	if err != nil {
+		return err
+	}
+	_, err = save(func(next register.Instance, head []byte, body func(io.Writer) error) (state.Base, error) {
+		return image.Write(image.Until(ctx, w), s.Identity.Cluster, next, head, body)
+	})
+	return err
+}
+
+func salvageReplica(ctx context.Context, s *node.Survivor, v uint32, m Machine) (*state.Applier, error) {
+	c := state.Config{Order: seasons.DefaultOptions().Limits, Version: v}
+	variant, limits, _ := strings.Cut(s.Identity.Variant, ", machine ")
 	if _, err := fmt.Sscanf(limits, "sessions=%d result=%d reply=%d",
 		&c.Limits.Sessions, &c.Limits.ResultBytes, &c.Limits.ReplyBytes); err != nil {
-		return fmt.Errorf("machine: %s is of %q: expected a replica", s.Dir, s.Identity.Variant)
+		return nil, fmt.Errorf("machine: %s is of %q: expected a replica", s.Dir, s.Identity.Variant)
+	}
+	if _, first, found := strings.Cut(limits, " first="); found {
+		if _, err := fmt.Sscan(first, &c.FirstVersion); err != nil {
+			return nil, fmt.Errorf("machine: the first version of %q: %w", s.Identity.Variant, err)
+		}
+	}
+	if s.Identity.Keys != "" {
+		processes := strings.Count(s.Identity.Members, ",") + 1
+		c.Askers = (processes-1)/3 + 1 // For a composition of the program's own.
+		if known, err := catalog.ByName(variant); err == nil && known.Liars != nil {
+			c.Askers = known.Liars(processes) + 1
+		}
 	}
 	return salvage(ctx, s, c, m)
 }
 
 // SalvageFollower is Salvage for the directory of a Follower.
 func SalvageFollower(ctx context.Context, s *node.Survivor, m Machine) error {
-	return salvage(ctx, s, state.Config{Order: seasons.DefaultOptions().Limits, Plain: true}, m)
+	_, err := salvage(ctx, s, state.Config{Order: seasons.DefaultOptions().Limits, Plain: true}, m)
+	return err
 }
 
-func salvage(ctx context.Context, s *node.Survivor, c state.Config, m Machine) error {
+func salvage(ctx context.Context, s *node.Survivor, c state.Config, m Machine) (*state.Applier, error) {
 	if _, durable := m.(Durable); durable {
-		return errors.New("machine: Salvage of a Durable machine: expected one that keeps no state itself")
+		return nil, errors.New("machine: Salvage of a Durable machine: expected one that stores nothing")
 	}
 	var files state.Files = noImages{} // The directory of a Follower may be one of node.Open.
 	dir := s.FS.PathJoin(s.Dir, folder)
 	if _, err := s.FS.Stat(dir); !errors.Is(err, os.ErrNotExist) || !c.Plain {
 		images, err := image.Open(untouched{s.FS}, dir, image.Options{Cluster: s.Identity.Cluster})
 		if err != nil {
-			return err
+			return nil, err
 		}
 		defer images.Close()
 		files = images
 	}
 	a, err := state.Recover(c, m, files)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if a.Next() < s.First {
-		return fmt.Errorf("machine: %s has no whole image for its history, which begins at instance %d: "+
-			"take the directory of another process", s.Dir, s.First)
+		return nil, fmt.Errorf("machine: %s has no whole image for its history, which begins at "+
+			"instance %d: take the directory of another process", s.Dir, s.First)
 	}
 	for batch, err := range s.Batches(a.Next()) {
 		if err == nil {
 			_, err = a.Apply(batch)
 		}
 		if err := errors.Join(err, context.Cause(ctx)); err != nil {
-			return err
+			return nil, err
 		}
 	}
-	return nil
+	return a, nil
 }
 
 // noImages is the files of a directory without images, as far as a machine that is not Durable reads them.

@@ -9,6 +9,7 @@ import (
 	"paxon/machine/state"
 	"paxon/machine/survey"
 	"paxon/node"
+	"paxon/process"
 	"paxon/register"
 	"paxon/tob"
 )
@@ -38,6 +39,15 @@ type Status struct {
 	Reads survey.Method `json:"reads"`
 	// Blocked is set while one command takes longer than Config.Patience.
 	Blocked *BlockedError `json:"blocked,omitempty"`
+	// Version is the version in force, and Time the agreed time.
+	Version uint32    `json:"version,omitempty"`
+	Time    time.Time `json:"time,omitzero"`
+	// Term is the number of the last term, and Holder the process that has claimed it. Its job may be over.
+	Term   uint64     `json:"term,omitempty"`
+	Holder process.ID `json:"holder,omitempty"`
+	// Awaits has the replicas that hold back Config.Version, or the beginning of terms and time. They are
+	// down, or run an older build.
+	Awaits []process.ID `json:"awaits,omitempty"`
 }
 
 // Status returns the state of the replica, also while its machine blocks.
@@ -52,7 +62,12 @@ func (h *host) Status(ctx context.Context) (Status, error) {
 		newest := h.images.Newest()
 		s.First, s.Next = h.node.Bounds()
 		s.Image, s.ImageSize, s.NeedsImage = newest.Next, newest.Size, h.part.Lacks()
-		h.applier.progress.look(func(t *state.Trail) { s.Applied, s.Sum = t.Next, t.Sum })
+		h.applier.progress.look(func(t *state.Trail) {
+			a := t.Agreed
+			s.Applied, s.Sum = t.Next, t.Sum
+			s.Version, s.Time, s.Term, s.Holder = a.Version, a.Now(), a.Term.Number, a.Term.Holder
+		})
+		s.Awaits = h.part.Awaits()
 		if !h.plain {
 			s.Reads = h.readers.survey.Method()
 		}
@@ -85,6 +100,15 @@ func (h *host) watch() {
 		if before = now; h.stranded() {
 			h.node.Log().Warn(errStranded.Error())
 		}
+		h.node.Post(h.logAwaited)
+	}
+}
+
+// logAwaited names the replicas that hold back a rise. It runs on the event loop.
+func (h *host) logAwaited() {
+	if awaits := h.part.Awaits(); len(awaits) > 0 {
+		h.node.Log().WithField("replicas", fmt.Sprint(awaits)).Warn("a new version, or the beginning of " +
+			"terms and time, waits for replicas that are down or older: start, upgrade or remove them")
 	}
 }
 

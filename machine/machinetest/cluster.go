@@ -117,7 +117,9 @@ func (c *cluster) finish() {
 	} else if c.DemandEdits() {
 		outside := func(p process.ID) bool { return !c.TakesPart(p) }
 		c.keepers = slices.DeleteFunc(slices.Clone(c.keepers), outside)
-		c.demand()
+		if c.demand(); c.rig.Part.TermTimeout > 0 {
+			c.demandTerm()
+		}
 	}
 }
 
@@ -144,11 +146,11 @@ func (c *cluster) outlived() bool {
 // pass lets some time pass.
 func (c *cluster) pass(d time.Duration) { c.Await(d, func() bool { return false }) }
 
-// up yields the replicas whose processes are up.
+// up yields the replicas whose processes are up. One that is too old would have ended its process.
 func (c *cluster) up() iter.Seq[*rig.Replica] {
 	return func(yield func(*rig.Replica) bool) {
 		for _, p := range c.keepers {
-			if c.World.Host(p).Up() && !yield(c.replicas[p]) {
+			if c.World.Host(p).Up() && c.replicas[p].TooOld() == nil && !yield(c.replicas[p]) {
 				return
 			}
 		}

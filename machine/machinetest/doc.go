@@ -6,7 +6,7 @@
 //
 // Properties:
 //
-//	SM1 to SM5                 as in package machine; package rig has their judge
+//	SM1 to SM7                 as in package machine; package rig has their judge
 //	Detection of differences   replicas report only real differences, with the right command, and one that
 //	                           differs from a majority stops
 //	Progress of machines       within sim.Config.Bound after the faults, calls end and replicas catch up

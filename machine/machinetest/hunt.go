@@ -22,6 +22,10 @@ func Hunt(c sim.Config, change rig.Change, seed uint64, trace *sim.Trace) sim.Re
 	if deviates := replicas.Deviates; deviates != nil {
 		replicas.Deviates = func(p process.ID, n int) bool { return h.spare() && deviates(p, n) }
 	}
+	terms := hasTerms(seed, change)
+	if terms {
+		h.drawTerms(&replicas, seed, c.Processes)
+	}
 	h.cluster = newCluster(c, replicas, seed, trace)
 	h.slowDown()
 	h.World.Volatile = h.World.Volatile && h.Random.IntN(2) == 0
@@ -32,6 +36,9 @@ func Hunt(c sim.Config, change rig.Change, seed uint64, trace *sim.Trace) sim.Re
 	}
 	if c.Faults.Disks && c.Variant.Storage == seasons.Stable && h.Random.IntN(3) == 0 {
 		h.harm()
+	}
+	if terms {
+		h.work()
 	}
 	return h.play(func() { h.pass(c.Duration) })
 }

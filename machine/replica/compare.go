@@ -13,7 +13,7 @@ import (
 // Each sum covers all earlier results, so two replicas that differ once differ for ever. A REPORT shows that
 // they differ, and SUMS shows the first command (trap A8, docs/traps.md).
 
-// DiffersError says that the machine of a process has returned other results than those of its peers.
+// DiffersError says that the machine of a process has other results than its peers, or another state.
 type DiffersError struct {
 	Process process.ID
 	Peers   []process.ID
@@ -23,9 +23,17 @@ type DiffersError struct {
 	// Majority says that Peers have a majority of the members with a replica, and at least two. The process
 	// then stops.
 	Majority bool
+	// States says that the digests of the states differ. The results may be the same.
+	States bool
 }
 
 func (e *DiffersError) Error() string {
+	if e.States {
+		return fmt.Sprintf("machine: %v and %v have different states after the command %v: expected the "+
+			"same digest: remove clocks, randomness and map order from Apply and from the digest, let "+
+			"images keep the whole state, and empty the state of the process that is wrong",
+			e.Process, e.Peers, e.At)
+	}
 	where := "a command at or before"
 	if e.Exact {
 		where = "the command"

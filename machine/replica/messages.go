@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"paxon/machine/state"
+	"paxon/process"
 	"paxon/register"
 )
 
@@ -40,6 +41,22 @@ type Vouch struct{ Images []state.Proof }
 // Renew is RENEW: the sender needs a cut after this one.
 type Renew struct{ Cut register.Instance }
 
+// Stance is STANCE. Its receiver may be of an earlier build, which drops it.
+type Stance struct {
+	Incarnation process.Incarnation
+	Version     uint32 // Config.Version.
+	Epoch       uint64 // Of its last configuration.
+	Asks        bool   // The sender needs the STANCE of the receiver.
+	Wants       bool   // It needs the first rise.
+	Left        uint64 // It has no use for the terms up to this one.
+	Hears       uint64 // It hears the holder of this term.
+	Digest      state.Digest
+}
+
+// WireTag implements wire.Tagged.
+func (Stance) WireTag() uint16 { return 2110 }
+
+func (Stance) isReplica()  {}
 func (Report) isReplica()  {}
 func (Want) isReplica()    {}
 func (Base) isReplica()    {}
@@ -54,6 +71,10 @@ func (m Want) String() string    { return fmt.Sprintf("WANT(L%d)", m.Least) }
 func (m Base) String() string    { return fmt.Sprintf("BASE(%v)", m.Image) }
 func (m Compare) String() string { return fmt.Sprintf("COMPARE(%d)", m.From) }
 func (m Sums) String() string    { return fmt.Sprintf("SUMS(%d+%d)", m.First, len(m.Sums)) }
+
+func (m Stance) String() string {
+	return fmt.Sprintf("STANCE(v%d,left=%d,hears=%d)", m.Version, m.Left, m.Hears)
+}
 
 func (m Report) String() string {
 	return fmt.Sprintf("REPORT(first=L%d,next=L%d,applied=L%d,sum=%08x)", m.First, m.Next, m.Applied, m.Sum)

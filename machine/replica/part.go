@@ -47,6 +47,14 @@ type Config struct {
 	// Silence is how long the history is kept for a peer that fetches an image, and makes no progress. It
 	// is also the longest pause after an image that could not be written.
 	Silence time.Duration
+	// Version is state.Config.Version.
+	Version uint32
+	// Stamp returns a state.Stamp of the host's clock. It is nil if the host stamps no parcels.
+	Stamp func() state.Entry
+	// TermTimeout is how long the holder of a term may be silent. It counts as at least six intervals.
+	TermTimeout time.Duration
+	// DigestEvery is the time between two comparisons of digests, 0 for none.
+	DigestEvery time.Duration
 }
 
 // Part is the part at one process. Times are counted in intervals between heartbeats.
@@ -68,6 +76,9 @@ type Part struct {
 	pause     pause
 	source    source
 	keeping   keeping
+	stances   stances
+	office    office
+	digests   digests
 	byzantine *byzantine // Nil unless the variant has liars.
 }
 
@@ -82,6 +93,8 @@ type peer struct {
 	build  build
 	// reaches is the instance that its state and history reach in this incarnation, 0 if that is unknown.
 	reaches register.Instance
+	stance  Stance // The last one.
+	fresh   int    // For so long it counts.
 
 	// Only a variant with liars needs these.
 	vouched  []state.Proof // The last VOUCH.
@@ -95,12 +108,13 @@ func With(v seasons.Variant, built func(h seasons.Host, p *Part)) seasons.Varian
 	if v.Liars != nil {
 		messages = append(messages, Vouch{}, Renew{})
 	}
+	messages = append(messages, Stance{})
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
 		Name: "machine", Messages: messages,
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
 			p, o := seasons.Meet[Part](h), h.Options.Omega
 			p.net, p.clock, p.interval, p.timeout = net, h.Clock, o.Interval, int(o.Timeout/o.Interval)+1
-			p.roles = h.Roles
+			p.roles, p.stances.incarnation = h.Roles, h.Incarnation
 			p.enrol()
 			h.Configurations.Subscribe(p.enrol)
 			return p
@@ -189,6 +203,7 @@ func (p *Part) tick() {
 	p.sendAll(Report{
 		v.first, v.next, v.applied.Next, v.applied.Entries, uint32(v.applied.Sum), p.worker.Fetched(),
 	})
+	p.tickStance(v)
 }
 
 func (p *Part) sendAll(m Message) {
@@ -261,6 +276,10 @@ func (p *Part) Receive(from process.ID, m Message) (accepted bool) {
 	if q == nil || p.worker == nil {
 		return true
 	}
+	if s, ok := m.(Stance); ok {
+		p.onStance(q, s)
+		return true
+	}
 	if p.byzantine != nil {
 		p.receiveWarily(q, m)
 		return true
@@ -290,10 +309,11 @@ func (p *Part) onReport(q *peer, m Report) {
 	p.noteState(q, m)
 }
 
-// Restarted forgets the sums of a peer, which may have another state now, or none.
+// Restarted forgets the sums of a peer, which may have another state now, or none. It may also run
+// another build.
 func (p *Part) Restarted(id process.ID) {
 	if q := p.peer(id); q != nil {
-		q.sums, q.reaches = comparison{}, 0
+		q.sums, q.reaches, q.fresh, q.stance.Digest = comparison{}, 0, 0, state.Digest{}
 	}
 }
 

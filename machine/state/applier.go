@@ -29,6 +29,12 @@ type Config struct {
 	// Table is that of the broadcast at some instance, or zero. The Applier adopts it there. A restored
 	// history does not tell the table that its cluster began with.
 	Table tob.Checkpoint
+	// Version is the highest version that the machine knows.
+	Version uint32
+	// FirstVersion is in force in an empty machine. Unless it is 0, the cluster needs no first rise.
+	FirstVersion uint32
+	// Digests decides whether the Applier follows a request for a digest. Nil is for never.
+	Digests func() bool
 }
 
 // Applier drives a machine. Its methods must not be called concurrently. After an error other than
@@ -44,6 +50,9 @@ type Applier struct {
 	entries  uint64
 	last     tob.Position
 	sum      uint64
+	agreed   Agreed
+	votes    Votes
+	digest   Digest
 
 	bytes     int64 // Of all batches that this incarnation has applied.
 	synced    synced
@@ -70,7 +79,7 @@ func Recover(c Config, m Machine, f Files) (*Applier, error) {
 			return a, err
 		}
 	} else if empty && !c.FromBackup {
-		a.adopt(Head{Order: tob.Checkpoint{Next: 1}})
+		a.adopt(Head{}.Founding(1, c.FirstVersion))
 	}
 	err = a.syncNow()
 	return a, err
@@ -87,17 +96,24 @@ func (a *Applier) Next() register.Instance {
 // Last is the position of the last entry that is applied.
 func (a *Applier) Last() tob.Position { return a.last }
 
-// Apply applies the batch of instance Next. The outcomes are valid until the next Apply.
+// Apply applies the batch of instance Next. The outcomes are valid until the next Apply. After an
+// instance that raises the version above that of the machine, the error is a *TooOldError.
 func (a *Applier) Apply(batch register.Value) ([]Outcome, error) {
+	if err := a.knows(a.agreed, a.last); err != nil {
+		return nil, err
+	}
 	clear(a.outcomes)
 	a.sums, a.outcomes = a.sums[:0], a.outcomes[:0]
 	a.batch = Batch{applier: a, messages: tob.Scan(batch), next: tob.Position{Instance: a.Next()}}
+	a.batch.version, a.batch.time = a.agreed.Version, a.agreed.Now()
 	if a.order.Deliver(batch); a.order.Next() == a.config.Table.Next {
 		a.order = tob.NewClients(a.config.Order, a.config.Preordered, a.config.Table)
 	}
 	a.bytes += int64(len(batch)) + InstanceBytes
-	err := a.run()
-	return a.outcomes, err
+	if err := a.run(); err != nil {
+		return a.outcomes, err
+	}
+	return a.outcomes, a.knows(a.agreed, a.last)
 }
 
 // run hands the batch to the machine.
@@ -118,6 +134,9 @@ func (a *Applier) run() (err error) {
 			return nil
 		})
 	}
+	if err == nil && b.digest && a.config.Digests != nil && a.config.Digests() {
+		err = a.takeDigest()
+	}
 	if a.batch = (Batch{}); err != nil {
 		a.order = nil
 	}
@@ -130,6 +149,7 @@ func (a *Applier) Head() Head { return a.head(0) }
 func (a *Applier) head(since uint64) Head {
 	h := Head{Order: a.order.Checkpoint(), Entries: a.entries, Last: a.last, Sum: a.sum, Since: since}
 	h.Wary.Cut, h.Wary.Askers = a.cuts.last, slices.Clone(a.cuts.askers)
+	h.Agreed, h.Votes = a.agreed, a.votes.clone()
 	a.sessions.describe(&h)
 	return h
 }
@@ -139,6 +159,7 @@ func (a *Applier) adopt(h Head) {
 	a.sessions = newTables(a.config.Limits, h)
 	a.cuts = cuts{h.Wary.Cut, h.Wary.Askers, a.config.Askers > 0 && h.Wary.Cut == h.Order.Next}
 	a.entries, a.last, a.sum, a.sums = h.Entries, h.Last, h.Sum, nil
+	a.agreed, a.votes, a.digest = h.Agreed, h.Votes, Digest{}
 }
 
 // ImageWriter is Files.WriteImage, or a function like it.
@@ -184,6 +205,9 @@ func (a *Applier) Restore(b Base) error {
 	}
 	var head Head
 	err := readImage(a.files, b, func(h Head, body io.Reader) error {
+		if err := a.knows(h.Agreed, h.Last); err != nil {
+			return err
+		}
 		head, a.order = h, nil
 		if err := a.distrustMark(); err != nil {
 			return err

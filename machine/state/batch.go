@@ -2,6 +2,7 @@ package state
 
 import (
 	"encoding/binary"
+	"time"
 
 	"github.com/zeebo/xxh3"
 
@@ -12,12 +13,13 @@ import (
 // Status is how an entry has ended.
 type Status uint8
 
-// An entry without a session is always Applied.
+// A command without a session and without a term is always Applied.
 const (
 	Applied Status = iota // Now or earlier, with this result.
 	Gone                  // The ticket was used earlier, and the result is dropped.
 	Taken                 // The ticket was used for another command. This one has no effect.
 	Expired               // The session is unknown. An earlier attempt may have had an effect.
+	Fenced                // The term of the command or of the claim is over. It has no effect.
 )
 
 // Outcome is the end of an entry that this incarnation has broadcast.
@@ -48,6 +50,12 @@ type Batch struct {
 	next     tob.Position // Of the next entry.
 	open     bool         // The current command has no result yet.
 	marked   bool
+
+	incarnation process.Incarnation // Of the sender.
+	version     uint32              // It holds for the whole instance.
+	time        time.Time
+	term        uint64 // Of the current command.
+	digest      bool   // An entry has asked for one.
 }
 
 // Next goes on to the next command, and reports whether there is one. A command without a Return has a nil
@@ -60,6 +68,7 @@ func (b *Batch) Next() bool {
 		a.entries++
 		a.last = b.next
 		b.next.Offset++
+		b.term = 0
 		if b.parcel.ticket == (Ticket{}) || b.admit() {
 			if b.open = true; a.config.Entering != nil {
 				a.config.Entering(a.last.Offset)
@@ -84,7 +93,7 @@ func (b *Batch) nextEntry() bool {
 			return false
 		}
 		m, c := b.messages.Message(), &b.applier.config
-		b.parcel, b.sender = openParcel(m.Payload), m.Client.Process
+		b.parcel, b.sender, b.incarnation = openParcel(m.Payload), m.Client.Process, m.Client.Incarnation
 		b.applier.hear(b.sender, m.Payload)
 		b.own = m.Client.Process == c.Process && m.Client.Incarnation == c.Incarnation
 	}
@@ -99,6 +108,9 @@ func (b *Batch) admit() bool {
 		a.sessions.open(b.sender, Session{Ticket: ticket, Used: a.entries, At: a.last}, b.parcel.command())
 		b.end(Applied, binary.BigEndian.AppendUint64(nil, ticket.Session), a.last)
 		return false
+	}
+	if b.parcel.marked {
+		return b.obey()
 	}
 	table, key := a.sessions.find(ticket.Session)
 	if key != nil {
@@ -116,7 +128,9 @@ func (b *Batch) admit() bool {
 }
 
 // Command is the current command.
-func (b *Batch) Command() Command { return Command{b.parcel.command(), b.applier.last} }
+func (b *Batch) Command() Command {
+	return Command{b.parcel.command(), b.applier.last, b.time, b.version, b.term}
+}
 
 // Return sets the result of the current command. The result must not change afterwards.
 func (b *Batch) Return(result []byte) {

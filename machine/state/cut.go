@@ -41,6 +41,7 @@ func (a *Applier) hear(from process.ID, payload []byte) {
 	}
 	if c.askers = append(c.askers, from); len(c.askers) >= a.config.Askers {
 		*c = cuts{last: a.Next(), held: true}
+		a.forgetVotes()
 	}
 }
 

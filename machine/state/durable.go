@@ -53,6 +53,9 @@ func (a *Applier) openDurable() (empty bool, err error) {
 	if err != nil {
 		return false, fmt.Errorf("machine: Open returned no mark of Batch.Mark: %w", err)
 	}
+	if err := a.knows(mark.Agreed, mark.Last); err != nil {
+		return false, err
+	}
 	if stored == nil {
 		return false, nil
 	}

@@ -15,11 +15,12 @@ import (
 
 // Format is the version of heads and marks, and their first byte. A Head in the encoding of package wire
 // follows. EditedFormat differs only in that Order carries configurations, which earlier builds would miss.
-// Only WaryFormat has the field Wary.
+// WaryFormat adds the field Wary, and AgreedFormat adds Agreed and Votes.
 const (
 	Format       = 1
 	EditedFormat = 2
 	WaryFormat   = 3
+	AgreedFormat = 4
 )
 
 // Head is all that a replica keeps beside the machine, as of the instance Order.Next.
@@ -34,6 +35,19 @@ type Head struct {
 	// Sessions with a Used below Oldest are evicted. Below OldestResult, their results are dropped.
 	Oldest, OldestResult uint64
 	Wary                 Wary
+	Agreed               Agreed
+	Votes                Votes
+}
+
+// Founding returns the head with which a new cluster begins at an instance. It has no clients, no cuts and no
+// holder of a term. Positions, sessions, the time and the numbers of terms go on.
+func (h Head) Founding(next register.Instance, firstVersion uint32) Head {
+	h.Order, h.Wary.Cut, h.Wary.Askers, h.Votes = tob.Checkpoint{Next: next}, 0, nil, Votes{}
+	h.Agreed.Term = Term{Number: h.Agreed.Term.Number}
+	if firstVersion > 0 {
+		h.Agreed.Since, h.Agreed.Version = 1, max(h.Agreed.Version, firstVersion)
+	}
+	return h
 }
 
 // Wary is the part of a head that only a Byzantine variant fills.
@@ -43,7 +57,18 @@ type Wary struct {
 	Tables []Table           // In ascending order of their openers.
 }
 
-// plainHead is a Head without its last field.
+// waryHead is a Head of WaryFormat.
+type waryHead struct {
+	Order                tob.Checkpoint
+	Entries              uint64
+	Last                 tob.Position
+	Sum, Since           uint64
+	Sessions             []Session
+	Oldest, OldestResult uint64
+	Wary                 Wary
+}
+
+// plainHead is a Head of the first two formats.
 type plainHead struct {
 	Order                tob.Checkpoint
 	Entries              uint64
@@ -55,7 +80,7 @@ type plainHead struct {
 
 //nolint:gochecknoglobals // A constant that Go cannot declare as one.
 var headCodec = sync.OnceValue(func() *wire.Codec {
-	c, err := wire.New(wire.Vmihailenco, plainHead{}, Head{})
+	c, err := wire.New(wire.Vmihailenco, plainHead{}, waryHead{}, Head{})
 	if err != nil {
 		panic(err)
 	}
@@ -65,6 +90,8 @@ var headCodec = sync.OnceValue(func() *wire.Codec {
 // format is the oldest format that holds the head.
 func (h Head) format() byte {
 	switch {
+	case h.Agreed != Agreed{} || len(h.Votes.Versions) > 0 || len(h.Votes.Times) > 0:
+		return AgreedFormat
 	case h.Wary.Cut > 0 || len(h.Wary.Askers) > 0 || len(h.Wary.Tables) > 0:
 		return WaryFormat
 	case h.Order.Edited():
@@ -75,9 +102,14 @@ func (h Head) format() byte {
 
 // Encode returns the bytes of the head.
 func (h Head) Encode() []byte {
-	var v any = plainHead{h.Order, h.Entries, h.Last, h.Sum, h.Since, h.Sessions, h.Oldest, h.OldestResult}
-	if h.format() == WaryFormat {
+	var v any
+	switch h.format() {
+	case AgreedFormat:
 		v = h
+	case WaryFormat:
+		v = waryHead{h.Order, h.Entries, h.Last, h.Sum, h.Since, h.Sessions, h.Oldest, h.OldestResult, h.Wary}
+	default:
+		v = plainHead{h.Order, h.Entries, h.Last, h.Sum, h.Since, h.Sessions, h.Oldest, h.OldestResult}
 	}
 	b, err := headCodec().Append([]byte{h.format()}, v)
 	if err != nil {
@@ -88,21 +120,18 @@ func (h Head) Encode() []byte {
 
 // DecodeHead reads the bytes of a head or a mark.
 func DecodeHead(b []byte) (Head, error) {
-	if len(b) == 0 || b[0] < Format || b[0] > WaryFormat {
+	if len(b) == 0 || b[0] < Format || b[0] > AgreedFormat {
 		return Head{}, fmt.Errorf(
 			"its first byte is %#x: expected format %d to %d: use the build that wrote it",
-			b[:min(1, len(b))], Format, WaryFormat)
+			b[:min(1, len(b))], Format, AgreedFormat)
 	}
 	v, err := headCodec().Decode(b[1:])
-	h, whole := v.(Head)
-	if p, ok := v.(plainHead); ok {
-		h = Head{p.Order, p.Entries, p.Last, p.Sum, p.Since, p.Sessions, p.Oldest, p.OldestResult, Wary{}}
-	}
+	h, shape := widen(v)
 	switch {
 	case err != nil:
 	case h.Order.Next == 0:
 		err = errors.New("it is at instance 0: expected at least 1")
-	case h.format() != b[0] || whole != (b[0] == WaryFormat):
+	case h.format() != b[0] || shape != max(b[0], EditedFormat):
 		err = fmt.Errorf("its fields are not those of format %d", b[0])
 	case !h.Order.Sound():
 		err = errors.New("its configurations are damaged: expected those of a broadcast")
@@ -110,6 +139,26 @@ func DecodeHead(b []byte) (Head, error) {
 		err = errors.New("its sessions are damaged: expected a public key for each")
 	}
 	return h, err
+}
+
+// widen returns a decoded value as a Head, and the last format with the fields of that value.
+func widen(v any) (h Head, format byte) {
+	switch v := v.(type) {
+	case plainHead:
+		h, _ = widen(waryHead{
+			v.Order, v.Entries, v.Last, v.Sum, v.Since, v.Sessions, v.Oldest, v.OldestResult, Wary{},
+		})
+		return h, EditedFormat
+	case waryHead:
+		return Head{
+			v.Order, v.Entries, v.Last, v.Sum, v.Since, v.Sessions, v.Oldest, v.OldestResult, v.Wary,
+			Agreed{},
+			Votes{},
+		}, WaryFormat
+	case Head:
+		return v, AgreedFormat
+	}
+	return Head{}, 0
 }
 
 // readImage is Files.ReadImage with the head decoded.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"runtime/debug"
+	"time"
 
 	"paxon/tob"
 )
@@ -37,6 +38,14 @@ type Command struct {
 	Bytes []byte
 	// At is the same at all replicas, and grows from command to command.
 	At tob.Position
+	// Time is the agreed time, in UTC. It is the same at all replicas, and never goes back. It is zero until
+	// a process with a clock has stamped a command.
+	Time time.Time
+	// Version is the version of the machine that is in force. It is the same at all replicas, and never
+	// falls. The machine must treat the command as the first build with that version did.
+	Version uint32
+	// Term is the current term if its job has sent the command, and 0 for any other command.
+	Term uint64
 }
 
 // Durable is a Machine that stores its state itself, and so starts without an image. A crash may undo its

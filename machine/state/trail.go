@@ -20,6 +20,9 @@ type Progress struct {
 	// Cut is the last cut, 0 if there is none. With Held, the applier waits there for Applier.Pass.
 	Cut  register.Instance
 	Held bool
+
+	Agreed Agreed
+	Digest Digest // The last one of this incarnation.
 }
 
 // Trail is the progress of an Applier, with the sum after each recent entry. It is a copy, so that the event
@@ -57,6 +60,7 @@ func (t *Trail) Follow(a *Applier) {
 	a.sums = a.sums[:0]
 	t.Progress = Progress{
 		a.Next(), a.entries, a.sum, a.bytes, a.synced.next, a.markBytes, a.cuts.last, a.cuts.held,
+		a.agreed, a.digest,
 	}
 	if len(t.sums) >= trailEntries || len(t.starts) >= trailInstances {
 		t.starts = slices.Delete(t.starts, 0, len(t.starts)/2)

@@ -65,6 +65,7 @@ func (d *Stopped) identify() error {
 	d.Identity = Identity{
 		Cluster: f.Cluster, Process: f.Process, Variant: f.Variant, Records: f.Records,
 		Members: agreed.Agreed[agreedMembers], Limits: agreed.Agreed[agreedLimits],
+		Keys: agreed.Agreed[agreedKeys],
 	}
 	return err
 }

@@ -48,7 +48,7 @@ func Parts() []Part {
 	credulous := part("image-believes-one", "an image is installed on the word of one replica", "",
 		nil, rig.Imaged)
 	credulous.Change.Whole, credulous.Change.Liars = believesOne, true
-	return []Part{
+	return append([]Part{
 		part("image-older-clients", "an image has the clients and sessions of the image before it", "trap A2",
 			olderClients, rig.Imaged),
 		forgets,
@@ -66,7 +66,7 @@ func Parts() []Part {
 			waitsForAbsent, rig.Alone),
 		part("reads-unapplied", "a read does not wait for the applier", "", readsUnapplied, rig.Latest),
 		goesOn, credulous,
-	}
+	}, terms()...)
 }
 
 // unsubscribed hides the configurations from the reads, which then hear of no change.

@@ -32,9 +32,9 @@ func (r *Replica) Submit(entries []state.Entry, done func(outcomes []state.Outco
 		return false
 	}
 	r.calls++
-	p, payload := &parcel{number: r.calls, entries: entries, done: done}, state.BeginParcel(nil, r.calls)
+	p, payload := &parcel{number: r.calls, entries: entries, done: done}, r.stamped(r.calls)
 	for _, e := range entries {
-		payload = r.unlocked(e).Append(payload)
+		payload = r.unlocked(r.fenced(e)).Append(payload)
 	}
 	o := r.parts.Broadcast(payload, func(o tob.Outcome) {
 		p.below, p.status = r.part.TOB().Next(), o.Status
@@ -78,6 +78,9 @@ func (r *Replica) end(i int, outcomes []state.Outcome) {
 	r.parcels = slices.Delete(r.parcels, i, i+1)
 	for j, o := range outcomes {
 		switch {
+		case o.Status == state.Fenced:
+			r.note(Refuses{string(p.entries[j].Command)})
+			continue
 		case o.Status == state.Gone:
 			r.note(sim.ResultDropped)
 		case o.Status == state.Expired:
@@ -101,7 +104,7 @@ func (r *Replica) endSkipped() {
 		for _, e := range p.entries {
 			if p.status == tob.Expired {
 				r.note(sim.CommandUnknown)
-			} else if e.Ticket == (state.Ticket{}) {
+			} else if e.Ticket == (state.Ticket{}) && e.Kind == 0 {
 				r.note(sim.CommandSkipped)
 				r.note(Answers{Command: string(e.Command), Status: state.Gone})
 			}

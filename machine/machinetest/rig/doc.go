@@ -2,10 +2,10 @@
 // search share it. It takes the place of the goroutines and files of packages machine and machine/image.
 //
 //	Implements   replica.Worker and Notary, state.Files, a machine that lists its commands, the judge of
-//	             SM1 to SM5, a replica that lies
+//	             SM1 to SM7, a replica that lies
 //	Uses         state.Applier, replica.Part, survey.Reads; the Store and the Witness of the host
-//	Requests     With, Of; Submit, Read, Damage, Audit
-//	Indications  facts (facts.go), and each sim.MachineMark
+//	Requests     With, Of; Submit, Read, Campaign, Withdraw, Damage, Audit
+//	Indications  facts (facts.go, terms_judge.go), and each sim.MachineMark
 //
 // Each file operation is one Put of the whole Folder. Its caller goes on when the Put is durable. So a crash
 // may come between any two operations. Config.Later decides when each piece of work runs.

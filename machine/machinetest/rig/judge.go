@@ -9,7 +9,7 @@ import (
 	"paxon/tob"
 )
 
-// The names of the properties. Package machine states SM1 to SM5.
+// The names of the properties. Package machine states SM1 to SM7.
 const (
 	Same   = "SM1 Same"
 	Once   = "SM2 Once"
@@ -17,12 +17,16 @@ const (
 	// Imaged also says that a replica restarts from its own files, unless these were harmed.
 	Imaged = "SM4 Image"
 	Alone  = "SM5 Alone"
+	Fenced = "SM6 Fenced"
+	Agreed = "SM7 Agreed"
 	// Detection says that replicas report only real differences, and name the right command.
 	Detection = "Detection of differences"
 )
 
 // Properties lists the properties that the judge checks.
-func Properties() []string { return []string{Same, Once, Latest, Imaged, Alone, Detection} }
+func Properties() []string {
+	return []string{Same, Once, Latest, Imaged, Alone, Fenced, Agreed, Detection}
+}
 
 // MostImages is how many images a replica keeps while it lends none.
 const MostImages = 2

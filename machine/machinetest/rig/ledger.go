@@ -36,6 +36,7 @@ func (m *machine) Apply(c state.Command) []byte {
 	}
 	m.ledger += Ledger(command + flaw + " ")
 	r.note(Executes{command, c.At, m.ledger.Len(), flaw != ""})
+	r.gets(c)
 	return []byte(result(m.ledger.Len()) + flaw)
 }
 

@@ -129,6 +129,9 @@ func (l *liar) message() replica.Message {
 // payload asks for a cut, opens sessions, or uses tickets from the history with the grant of another.
 func (l *liar) payload() []byte {
 	r, parcel := l.replica, state.BeginParcel(nil, 0)
+	if r.config.Clock != nil && l.random.IntN(3) == 0 {
+		return l.usurpation()
+	}
 	switch l.random.IntN(3) {
 	case 0:
 		return state.Ask(r.trail.Cut)

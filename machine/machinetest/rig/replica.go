@@ -29,6 +29,7 @@ type Replica struct {
 	woken   bool // An Apply is due.
 	serving bool
 	stopped *replica.DiffersError
+	office  office
 
 	calls   uint64 // Numbers the parcels and the reads.
 	parcels []*parcel
@@ -48,8 +49,9 @@ func (r *Replica) Part() *replica.Part { return r.part }
 // Serving reports whether the replica takes commands and reads.
 func (r *Replica) Serving() bool { return r.serving && !r.Stopped() }
 
-// Stopped reports whether the replica differs from a majority. A real process would have ended.
-func (r *Replica) Stopped() bool { return r.stopped != nil }
+// Stopped reports whether the replica differs from a majority, or is too old. A real process would have
+// ended.
+func (r *Replica) Stopped() bool { return r.stopped != nil || r.office.tooOld != nil }
 
 // Difference is the error that has stopped the replica, nil if none has.
 func (r *Replica) Difference() *replica.DiffersError { return r.stopped }
@@ -76,6 +78,7 @@ func (r *Replica) built(p *replica.Part) {
 		t.Disk = checkpoints{t.Disk, h.Witness}
 	}
 	r.parts.Broadcast, r.parts.Survey = t.Broadcast, survey.Of(h).Read
+	r.parts.Campaign, r.parts.InTerm = p.Campaign, state.InTerm
 	if change := r.config.Change.Parts; change != nil {
 		change(r, &r.parts)
 	}
@@ -99,6 +102,7 @@ func (r *Replica) start() {
 	if f.cached.Ledger == HalfRestored {
 		r.note(sim.StartedHalfRestored)
 	}
+	r.chooseVersion()
 	var m state.Machine = &r.machine
 	if r.config.Durable {
 		m = durable{&r.machine}
@@ -109,7 +113,12 @@ func (r *Replica) start() {
 	a, err := state.Recover(state.Config{
 		Process: r.Self(), Incarnation: t.Incarnation, Limits: r.parts.Limits,
 		Order: t.Limits, Preordered: t.Preorder != nil, Askers: r.part.Askers(),
+		Version: r.office.version, FirstVersion: r.config.FirstVersion,
+		Digests: func() bool { return r.config.Part.DigestEvery > 0 },
 	}, m, r.parts.Files)
+	if r.outdated(err) {
+		return
+	}
 	must(err)
 	r.applier = a
 	first, _ := t.History.Bounds()
@@ -125,7 +134,7 @@ func (r *Replica) start() {
 	}
 	f.then(func() {
 		r.unlock()
-		r.part.StartWarily(r.config.Part, r.parts.Worker, r.parts.Notary, func() { r.serving = true })
+		r.part.StartWarily(r.partConfig(), r.parts.Worker, r.parts.Notary, func() { r.serving = true })
 	})
 }
 
@@ -167,12 +176,19 @@ func (r *Replica) apply() {
 		batch = b
 		return false
 	})
+	before := r.Agreed()
 	outcomes, err := r.applier.Apply(batch)
+	if r.outdated(err) {
+		return
+	}
 	must(err)
 	r.reached(FromHistory)
 	r.answer(outcomes)
 	if r.publish(); r.trail.Held {
 		r.part.Held()
+	}
+	if before.Time = r.Agreed().Time; before != r.Agreed() {
+		r.part.Changed()
 	}
 }
 

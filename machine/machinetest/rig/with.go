@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"time"
 
 	"paxon/machine/replica"
 	"paxon/machine/state"
@@ -22,6 +23,8 @@ type Config struct {
 	Limits  state.Limits
 	Part    replica.Config
 	Change  Change
+	// FirstVersion is state.Config.FirstVersion. A run with terms sets Part.TermTimeout.
+	FirstVersion uint32
 
 	// Later calls do on the event loop of h, after it has returned. Constructors call it too.
 	Later func(h seasons.Host, w Work, do func())
@@ -33,6 +36,10 @@ type Config struct {
 	Deviates func(p process.ID, n int) bool
 	// Lies returns the source of the lies of a replica, or nil for a correct one.
 	Lies func(h seasons.Host) *rand.Rand
+	// Version returns the version of an incarnation's machine. Nil is for FirstVersion.
+	Version func(h seasons.Host) uint32
+	// Clock reads the clock of a process, for its stamps.
+	Clock func(h seasons.Host) time.Time
 	// Machine returns the machine of an incarnation. It wraps the one that keeps the Ledger, and passes all
 	// calls on to it. So the judge holds for any machine.
 	Machine func(r *Replica, ledger state.Machine) state.Machine
@@ -50,6 +57,8 @@ type Change struct {
 	Edits bool
 	// Liars says that it needs a variant and runs with a liar.
 	Liars bool
+	// Terms says that it needs runs with terms, time and versions.
+	Terms bool
 }
 
 // Parts are the capabilities of a Replica.
@@ -62,6 +71,8 @@ type Parts struct {
 	Write     func(d Data) // One atomic write of a Durable machine.
 	Broadcast func(payload []byte, done func(tob.Outcome)) tob.Outcome
 	Survey    func(done func(next register.Instance))
+	Campaign  func(tell func(term uint64))
+	InTerm    func(term uint64, command []byte) state.Entry
 }
 
 // With adds a replicated machine to a variant. The History of the host must be a tob.Beginner.

@@ -168,7 +168,12 @@ func (w *worker) Checkpoint(b state.Base, done func(c tob.Checkpoint, ok bool)) 
 func (w *worker) Restore(b state.Base, done func()) {
 	w.image = b
 	w.later(Begin, func() {
-		if w.locked = true; must(w.applier.Restore(b)) {
+		w.locked = true
+		err := w.applier.Restore(b)
+		if w.outdated(err) {
+			return
+		}
+		if must(err) {
 			w.note(sim.ImageRestored)
 			w.reached(FromImage)
 		}

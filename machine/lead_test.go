@@ -1,0 +1,228 @@
+package machine_test
+
+import (
+	"context"
+	"io"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/machine"
+	"paxon/node"
+	"paxon/node/nodetest"
+	"paxon/process"
+)
+
+// job is one run of the job of Lead. It lasts until its context ends.
+type job struct {
+	*machine.Term
+	at  process.ID
+	ctx context.Context
+}
+
+// lead calls Lead at some processes. The channel gets each job that begins.
+func (c *cluster) lead(ctx context.Context, ids ...process.ID) <-chan job {
+	jobs := make(chan job, 16)
+	for _, id := range ids {
+		go func(r *machine.Replica[*counter]) {
+			_ = r.Lead(ctx, func(ctx context.Context, t *machine.Term) error {
+				jobs <- job{t, id, ctx}
+				<-ctx.Done()
+				return nil
+			})
+		}(c.at[id])
+	}
+	return jobs
+}
+
+func (c *cluster) next(jobs <-chan job) job {
+	c.t.Helper()
+	select {
+	case j := <-jobs:
+		return j
+	case <-c.within(time.Minute).Done():
+		require.FailNow(c.t, "no job begins")
+		return job{}
+	}
+}
+
+// A program that checks that it leads, and then writes, would end with the old owner.
+func TestADeposedJobOverwritesNothing(t *testing.T) {
+	run(t, nodetest.Config{}, nil, func(c *cluster) {
+		old := c.next(c.lead(c.ctx, 1))
+		jobs := c.lead(c.ctx, 2)
+		c.do(old, "before", 1)
+		c.Isolate(1)
+		late := make(chan error, 1)
+		require.NoError(c.t, old.Submit(c.ctx, []byte("owner=old"), func(_ machine.Result, err error) {
+			late <- err
+		}))
+		_, err := old.Do(c.within(10*time.Second), []byte("owner=old"))
+		c.effect(err, machine.ErrUnknown)
+		require.ErrorIs(c.t, context.Cause(old.ctx), machine.ErrTermEnded)
+
+		successor := c.next(jobs)
+		require.Equal(c.t, old.Number()+1, successor.Number())
+		c.do(successor, "owner=new", 1)
+		c.pass(time.Minute)
+		c.fails(c.at[1], "other=x", machine.ErrNoEffect, node.ErrNoLeader)
+		c.fails(old, "owner=old", machine.ErrNoEffect, machine.ErrTermEnded)
+		require.ErrorIs(c.t, old.Submit(c.ctx, nil, nil), machine.ErrTermEnded)
+
+		c.Heal()
+		err = <-late
+		c.effect(err, machine.ErrNoEffect)
+		require.ErrorIs(c.t, err, machine.ErrTermEnded)
+		c.do(c.at[1], "after", 1)
+		c.agree(map[string]int{"before": 1, "owner=new": 1, "after": 1})
+		c.pass(5 * time.Second)
+		require.NoError(c.t, successor.ctx.Err(), "the return of p1 deposes no holder")
+	})
+}
+
+func TestACommandWaitsForALeader(t *testing.T) {
+	run(t, nodetest.Config{}, nil, func(c *cluster) {
+		c.Isolate(3)
+		c.pass(2 * time.Second)
+		c.fails(c.at[3], "never", machine.ErrNoEffect, context.DeadlineExceeded)
+		ended := make(chan error)
+		wait := func() {
+			_, err := c.at[3].Do(c.ctx, []byte("a"))
+			ended <- err
+		}
+		go wait()
+		c.pass(time.Second)
+		c.Heal()
+		require.NoError(c.t, <-ended)
+
+		c.Isolate(3)
+		c.pass(10 * time.Second)
+		go wait()
+		synctest.Wait()
+		c.Stop(3)
+		err := <-ended
+		c.effect(err, machine.ErrNoEffect)
+		require.ErrorIs(c.t, err, node.ErrClosed)
+		c.agree(map[string]int{"a": 1})
+	})
+}
+
+func TestAHolderKeepsItsTermWhileTheLeaderChanges(t *testing.T) {
+	run(t, nodetest.Config{}, nil, func(c *cluster) {
+		holder := c.next(c.lead(c.ctx, 1))
+		jobs := c.lead(c.ctx, 2, 3)
+		changes := c.Node(2).LeaderChanges()
+		for i, id := range []process.ID{1, 2, 3} {
+			c.Isolate(id)
+			c.submit(id%3+1, "a")
+			c.pass(500 * time.Millisecond)
+			c.Heal()
+			c.pass(2 * time.Second)
+			c.do(holder, "b", i+1)
+		}
+		require.Greater(c.t, c.Node(2).LeaderChanges(), changes)
+		require.NoError(c.t, holder.ctx.Err())
+		require.Empty(c.t, jobs)
+	})
+}
+
+func TestATermMovesOn(t *testing.T) {
+	for _, variant := range []string{"fall+spring", "mencius", "fast", "byzantine=leaderless+fall"} {
+		t.Run(variant, func(t *testing.T) {
+			run(t, nodetest.Config{Variant: variant}, nil, func(c *cluster) {
+				jobs := c.lead(c.ctx, c.Processes()...)
+				first := c.next(jobs)
+				c.do(first, "a", 1)
+				c.Kill(first.at)
+				second := c.next(jobs)
+				c.at[second.at].View(func(m *counter) { require.Equal(c.t, 1, m.counts["a"]) })
+				c.do(second, "a", 2)
+
+				c.Start(first.at)
+				c.do(c.at[first.at], "a", 3)
+				c.pass(time.Second)
+				begun := time.Now()
+				require.NoError(c.t, c.at[second.at].Close())
+				require.ErrorIs(c.t, context.Cause(second.ctx), machine.ErrClosed)
+				require.EqualValues(c.t, 3, c.next(jobs).Number())
+				require.Less(c.t, time.Since(begun), time.Second, "Close hands over; the time is virtual")
+			})
+		})
+	}
+}
+
+func TestLeadReturns(t *testing.T) {
+	run(t, nodetest.Config{Processes: 1}, nil, func(c *cluster) {
+		r := c.at[1]
+		var kept *machine.Term
+		require.Equal(c.t, io.EOF, r.Lead(c.ctx, func(ctx context.Context, t *machine.Term) error {
+			kept = t
+			require.ErrorContains(c.t, r.Lead(ctx, nil), "one call at a time")
+			return io.EOF
+		}))
+		c.fails(kept, "a", machine.ErrNoEffect, machine.ErrTermEnded)
+		err := r.Lead(c.within(time.Minute), func(ctx context.Context, t *machine.Term) error {
+			require.Equal(c.t, kept.Number()+1, t.Number())
+			<-ctx.Done()
+			c.do(t, "the term lasts until the job returns", 1)
+			return io.EOF
+		})
+		require.ErrorIs(c.t, err, context.DeadlineExceeded)
+		require.NoError(c.t, r.Close())
+		require.ErrorIs(c.t, r.Lead(c.ctx, nil), machine.ErrClosed)
+	})
+}
+
+func TestTheFirstTermWaitsForAllReplicas(t *testing.T) {
+	run(t, nodetest.Config{}, nil, func(c *cluster) {
+		c.Stop(3)
+		jobs := c.lead(c.ctx, 1)
+		c.pass(5 * time.Second)
+		require.Empty(c.t, jobs)
+		require.Equal(c.t, []process.ID{3}, c.status(1).Awaits)
+		c.Start(3)
+		c.do(c.next(jobs), "a", 1)
+		c.pass(time.Second)
+		for _, id := range c.Processes() {
+			s := c.status(id)
+			require.Empty(c.t, s.Awaits)
+			require.Greater(c.t, int(s.First), 1, "an earlier build could replay the history")
+			require.Equal(c.t, []any{uint64(1), process.ID(1)}, []any{s.Term, s.Holder})
+		}
+	})
+}
+
+func TestAFirstVersionNeedsOnlyAMajority(t *testing.T) {
+	run(t, nodetest.Config{}, func(c *machine.Config, _ *counter) {
+		if c.FirstVersion = 1; c.Node.Process == 3 {
+			c.FirstVersion = 0 // The others refuse it, as they do an earlier build.
+		}
+	}, func(c *cluster) {
+		c.do(c.next(c.lead(c.ctx, 2)), "a", 1)
+		c.fails(c.at[3], "a", machine.ErrNoEffect, node.ErrNoLeader)
+	})
+}
+
+func TestARemovedHolderIsReplacedByANewcomer(t *testing.T) {
+	run(t, nodetest.Config{Spares: 1}, nil, func(c *cluster) {
+		c.do(c.next(c.lead(c.ctx, 1)), "a", 1)
+		c.Start(4)
+		jobs := c.lead(c.ctx, 4)
+		c.edit(node.Edit{Add: []process.ID{4}, Remove: []process.ID{1}})
+		j := c.next(jobs)
+		require.EqualValues(c.t, 2, j.Number())
+		c.do(j, "a", 2)
+	})
+}
+
+// edit changes the members at p2. It may add p4.
+func (c *cluster) edit(e node.Edit) {
+	c.t.Helper()
+	if len(e.Add) > 0 {
+		e.Addresses = map[process.ID]string{4: nodetest.Address(4)}
+	}
+	_, err := c.Node(2).Edit(c.ctx, e)
+	require.NoError(c.t, err)
+}

@@ -1,0 +1,102 @@
+package broken
+
+import (
+	"io"
+
+	"paxon/machine/machinetest"
+	"paxon/machine/machinetest/rig"
+	"paxon/machine/replica"
+	"paxon/machine/state"
+	"paxon/process"
+	"paxon/register"
+	"paxon/seasons"
+)
+
+// terms lists the replicas that break terms, versions or the agreed time.
+func terms() []Part {
+	rises := part("rise-by-one", "the version of one peer counts for all", "trap A12", nil, rig.Agreed)
+	rises.Change.Whole = risesByOne
+	deposes := part("term-by-one-link", "a candidate replaces a holder that only it cannot hear", "trap A11",
+		nil, machinetest.Steady)
+	deposes.Change.Whole = byOneLink
+	all := []Part{
+		part("term-checked-by-sender", "a job checks that it leads, and then sends a plain command",
+			"trap A10", checkedBySender, rig.Fenced),
+		part("job-before-claim", "a job begins before its claim is applied", "", beforeClaim, rig.Fenced),
+		part("image-forgets-time", "an image lacks the agreed time", "", forgetsTime, rig.Imaged, rig.Agreed),
+		deposes, rises,
+	}
+	for i := range all {
+		all[i].Change.Terms = true
+	}
+	return all
+}
+
+func checkedBySender(_ *rig.Replica, p *rig.Parts) {
+	p.InTerm = func(_ uint64, command []byte) state.Entry { return state.Entry{Command: command} }
+}
+
+func beforeClaim(r *rig.Replica, p *rig.Parts) {
+	campaign := p.Campaign
+	p.Campaign = func(tell func(uint64)) {
+		tell(r.Agreed().Term.Number + 1)
+		campaign(func(term uint64) {
+			if term == 0 {
+				tell(0)
+			}
+		})
+	}
+}
+
+func forgetsTime(_ *rig.Replica, p *rig.Parts) { p.Files = timeless{p.Files} }
+
+type timeless struct{ state.Files }
+
+func (f timeless) WriteImage(l register.Instance, head []byte, w func(io.Writer) error) (state.Base, error) {
+	h, err := state.DecodeHead(head)
+	if err != nil {
+		return state.Base{}, err
+	}
+	h.Agreed.Time = 0
+	return f.Files.WriteImage(l, h.Encode(), w)
+}
+
+// byOneLink drops what peers say about the holder.
+func byOneLink(v seasons.Variant) seasons.Variant {
+	return rig.Rewire(v, func(h seasons.Host, net rig.PartNet, part rig.NewPart) rig.PartReceiver {
+		return incredulous{part(h, net)}
+	})
+}
+
+type incredulous struct{ rig.PartReceiver }
+
+func (r incredulous) Receive(from process.ID, m replica.Message) bool {
+	if s, ok := m.(replica.Stance); ok {
+		s.Hears = 0
+		m = s
+	}
+	return r.PartReceiver.Receive(from, m)
+}
+
+// risesByOne makes the version in a STANCE count for all peers.
+func risesByOne(v seasons.Variant) seasons.Variant {
+	return rig.Rewire(v, func(h seasons.Host, net rig.PartNet, part rig.NewPart) rig.PartReceiver {
+		return hasty{part(h, net), net}
+	})
+}
+
+type hasty struct {
+	rig.PartReceiver
+	net rig.PartNet
+}
+
+func (r hasty) Receive(from process.ID, m replica.Message) bool {
+	s, ok := m.(replica.Stance)
+	if !ok || s.Version == 0 {
+		return r.PartReceiver.Receive(from, m)
+	}
+	for _, p := range r.net.All() {
+		r.PartReceiver.Receive(p, s)
+	}
+	return true
+}

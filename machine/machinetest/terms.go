@@ -1,0 +1,182 @@
+package machinetest
+
+import (
+	"math/rand/v2"
+	"time"
+
+	"paxon/machine/machinetest/rig"
+	"paxon/machine/replica"
+	"paxon/machine/state"
+	"paxon/process"
+	"paxon/seasons"
+	"paxon/sim"
+)
+
+// Steady is the property that a holder which is up and in touch keeps its term.
+const Steady = "Steady terms"
+
+// newestVersion is the last version of the machine in a run.
+const newestVersion = 3
+
+// hasTerms reports whether the random run of a seed uses terms, time, versions and digests.
+func hasTerms(seed uint64, change rig.Change) bool { return change.Terms || seed%8 == 5 }
+
+// drawTerms gives the replicas clocks that differ, and versions that rise with their restarts.
+func (h *hunt) drawTerms(c *rig.Config, seed uint64, founders int) {
+	random, versions := rand.New(rand.NewPCG(seed, 8)), map[process.ID]uint32{}
+	first := random.Uint32N(2)
+	c.FirstVersion, c.Part.TermTimeout = first, time.Duration(1+random.IntN(3))*moment
+	c.Part.DigestEvery = time.Duration(random.IntN(2)) * 3 * moment
+	c.Clock = func(seasons.Host) time.Time { return h.clock().Add(time.Duration(random.IntN(50e6))) }
+	c.Version = func(host seasons.Host) uint32 {
+		p := host.Net.Self()
+		if versions[p] = min(max(versions[p], first)+random.Uint32N(3), newestVersion); int(p) > founders {
+			return newestVersion // A newcomer that is too old would stop.
+		}
+		return versions[p]
+	}
+}
+
+// clock is the time of the run, as a date.
+func (c *cluster) clock() time.Time { return time.Unix(1e9, 0).Add(c.World.Now()) }
+
+// work lets some replicas campaign, send commands in their terms, and withdraw.
+func (h *hunt) work() {
+	h.sometimes(4+h.Random.IntN(12), func(p process.ID) { h.at(p, (*rig.Replica).Campaign) })
+	h.sometimes(h.Random.IntN(4), func(p process.ID) { h.at(p, (*rig.Replica).Withdraw) })
+	h.sometimes(2*h.config.Broadcasts, func(process.ID) {
+		for r := range h.up() {
+			if r.Term() > 0 {
+				h.submit(r.Self(), nil, h.inTerm(r.Term()))
+			}
+		}
+	})
+}
+
+// inTerm makes a new command of a term.
+func (c *cluster) inTerm(term uint64) state.Entry {
+	return state.InTerm(term, c.entry(state.Ticket{}).Command)
+}
+
+// demandTerm lets all replicas campaign, until the command of some job is applied.
+func (c *cluster) demandTerm() {
+	if r := c.find((*rig.Replica).Serving); r == nil || r.Agreed().Since == 0 && !c.allUp() {
+		return
+	}
+	applied := false
+	for range c.config.Bound / moment {
+		for r := range c.up() {
+			switch {
+			case !r.Serving():
+				c.at(r.Self(), (*rig.Replica).Withdraw)
+			case r.Term() == 0:
+				c.at(r.Self(), (*rig.Replica).Campaign)
+			default:
+				done := func(o state.Outcome) { applied = applied || o.Status == state.Applied }
+				c.submit(r.Self(), done, c.inTerm(r.Term()))
+			}
+		}
+		if c.Await(moment, func() bool { return applied }) || c.find((*rig.Replica).Serving) == nil {
+			return
+		}
+	}
+	c.Fail(Progress, "all replicas campaign, but no command of a term is applied")
+}
+
+// allUp reports whether all replicas of the last configuration are up and correct, as the first rise needs.
+func (c *cluster) allUp() bool {
+	for r := range c.up() {
+		for _, p := range c.config.Variant.Roles.KeepersOf(r.Part().TOB().Configurations.All()) {
+			if !c.World.Host(p).Up() || c.World.Lies(p) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// termScript is a script with terms and clocks. Its story sets the version with which each process starts.
+type termScript struct {
+	name  string
+	story func(c *cluster, versions map[process.ID]uint32)
+}
+
+func termScripts() []termScript {
+	return []termScript{
+		{"trap A10: the command of a deposed holder arrives after that of its successor", lateCommand},
+		{"trap A11: candidates lose touch with a holder that is up", steadyHolder},
+		{"trap A12: the processes are upgraded one by one, and one goes back", upgrade},
+	}
+}
+
+func (s termScript) run(config sim.Config, change rig.Change) sim.Result {
+	config.Faults, config.Edits = sim.Faults{}, 0
+	var c *cluster
+	versions := map[process.ID]uint32{}
+	c = newCluster(config, rig.Config{
+		Limits: state.Limits{Sessions: 2, ResultBytes: 8, ReplyBytes: 8}, Change: change,
+		Part: replica.Config{ImageBytes: 512, Silence: moment, TermTimeout: 4 * moment},
+		Clock: func(h seasons.Host) time.Time {
+			return c.clock().Add(-time.Duration(h.Net.Self()) * moment)
+		},
+		Version: func(h seasons.Host) uint32 { return versions[h.Net.Self()] },
+	}, 0, nil)
+	return c.play(func() {
+		c.pass(moment)
+		s.story(c, versions)
+	})
+}
+
+// win lets a process campaign, and returns its term.
+func (c *cluster) win(p process.ID) uint64 {
+	c.at(p, (*rig.Replica).Campaign)
+	if !c.Await(c.config.Bound, func() bool { return c.replicas[p].Term() > 0 }) {
+		c.Fail(Progress, "%v campaigns alone, and gets no term", p)
+	}
+	return c.replicas[p].Term()
+}
+
+func lateCommand(c *cluster, _ map[process.ID]uint32) {
+	old := c.win(3)
+	c.do(3, c.inTerm(old))
+	c.pass(moment)
+	c.isolate(3, true)
+	c.submit(3, nil, c.inTerm(old))
+	c.do(2, c.inTerm(c.win(2)))
+	c.isolate(3, false)
+}
+
+func steadyHolder(c *cluster, _ map[process.ID]uint32) {
+	term := c.win(2)
+	c.at(3, (*rig.Replica).Campaign)
+	c.World.Cut(2, 3, true)
+	c.pass(8 * moment)
+	// A process that can go on alone cannot tell its isolation from a crash of all others.
+	c.isolate(3, c.config.Variant.Correct(3) > 1)
+	c.pass(8 * moment)
+	c.isolate(3, false)
+	c.pass(8 * moment)
+	if c.replicas[2].Term() != term {
+		c.Fail(Steady, "p2 has lost term %d, although p1 has always heard it", term)
+	}
+}
+
+func upgrade(c *cluster, versions map[process.ID]uint32) {
+	restart := func(p process.ID, version uint32) {
+		versions[p] = version
+		c.World.Crash(p)
+		c.World.Start(p)
+		c.pass(3 * moment)
+	}
+	for _, p := range []process.ID{1, 2, 3} {
+		restart(p, 1)
+		c.do(p, c.entry(state.Ticket{}))
+	}
+	if c.replicas[3].Agreed().Version != 1 {
+		c.Fail(Progress, "all replicas have version 1, but it is not in force")
+	}
+	if restart(3, 0); c.replicas[3].TooOld() == nil {
+		c.Fail(rig.Agreed, "p3 runs with version 0, but version 1 is in force")
+	}
+	restart(3, 1)
+}

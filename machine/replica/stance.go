@@ -1,0 +1,202 @@
+package replica
+
+import (
+	"paxon/machine/state"
+	"paxon/process"
+	"paxon/register"
+	"paxon/tob"
+)
+
+// A replica that uses versions, time, terms or digests sends STANCE in each interval, and its peers answer in
+// kind. An earlier build sends none, and so holds back the first rise:
+//
+//	p1 → all  STANCE(v2)   p1 has version 2 of the machine
+//	p2 → all  STANCE(v2)
+//	p3 → all  STANCE(v2)   the last process is upgraded
+//	p1        state.Rise   all replicas are up, and have version 2
+//	all       Truncate     after the first rise; an earlier build then meets only heads that it refuses
+
+// stances is the state of exchanging STANCE.
+type stances struct {
+	incarnation process.Incarnation
+	asked       int // For so long a peer wants to hear this replica.
+	rise        rise
+	stamped     int // So long ago this replica has sent a stamp of its own.
+}
+
+// rise names the last request for a version, unless that has failed.
+type rise struct {
+	sent    bool
+	version uint32
+	cut     register.Instance // Before the first rise, a cut voids the request.
+}
+
+// fresh is how long a STANCE counts as a sign of life. The next tick may come at once.
+const fresh = 3
+
+// wants reports whether this replica needs the first rise.
+func (p *Part) wants() bool { return p.config.Stamp != nil || p.office.tell != nil }
+
+// asks reports whether this replica needs the STANCE of its peers.
+func (p *Part) asks(a state.Agreed) bool {
+	return p.office.tell != nil || p.config.DigestEvery > 0 || p.config.Version > a.Version ||
+		p.wants() && a.Since == 0
+}
+
+// attends reports whether this replica sends STANCE. It must broadcast nothing before it has started.
+func (p *Part) attends(v view) bool {
+	return p.started == nil && (p.stances.asked > 0 || p.asks(v.applied.Agreed))
+}
+
+// tickStance does the work of an interval for versions, time, terms and digests.
+func (p *Part) tickStance(v view) {
+	for _, q := range p.peers {
+		q.fresh = max(q.fresh-1, 0)
+	}
+	if a := v.applied.Agreed; p.started == nil && a.Since > 0 {
+		p.seal(v)
+		p.stamp()
+	}
+	if p.attends(v) {
+		p.stances.asked = max(p.stances.asked-1, 0)
+		p.watchTerm(v.applied.Agreed.Term)
+		p.tickDigest(v.applied.Digest)
+		p.act(v)
+		p.sendStance(v)
+	}
+}
+
+func (p *Part) sendStance(v view) {
+	a := v.applied.Agreed
+	m := Stance{
+		Incarnation: p.stances.incarnation, Version: p.config.Version, Asks: p.asks(a), Wants: p.wants(),
+		Epoch: p.tob.Configurations.Latest().Epoch, Left: p.office.left, Digest: v.applied.Digest,
+	}
+	if q := p.peer(a.Term.Holder); q != nil && q.fresh > 0 && !q.hasLeft(a.Term) {
+		m.Hears = a.Term.Number
+	}
+	p.sendAll(m)
+}
+
+func (p *Part) onStance(q *peer, m Stance) {
+	if m.Incarnation < q.stance.Incarnation {
+		return
+	}
+	v := p.view()
+	silent := !p.attends(v)
+	if q.stance, q.fresh = m, fresh; m.Asks {
+		p.stances.asked = p.timeout
+	}
+	if p.attends(v) {
+		if p.act(v); silent {
+			p.sendStance(v)
+		}
+	}
+}
+
+// Changed tells the part that the applier has reached another term or version. Otherwise the part finds that
+// out an interval later.
+func (p *Part) Changed() {
+	if p.worker == nil {
+		return
+	}
+	if v := p.view(); p.attends(v) {
+		p.act(v)
+	}
+}
+
+// act broadcasts the rise or the claim that is due.
+func (p *Part) act(v view) {
+	if v.applied.Next > 0 {
+		p.raise(v)
+		p.followTerm(v.applied.Agreed)
+	}
+}
+
+// raise asks for the highest version that all replicas have. A newcomer, or a replica that has missed an
+// edit, does not know who these are.
+func (p *Part) raise(v view) {
+	a, version, wanted := v.applied.Agreed, p.config.Version, p.wants()
+	latest := p.tob.Configurations.Latest()
+	if role, _ := latest.Role(p.net.Self()); role == "" {
+		return
+	}
+	for _, q := range p.peers {
+		if q.fresh == 0 || q.stance.Epoch != latest.Epoch {
+			return
+		}
+		version, wanted = min(version, q.stance.Version), wanted || q.stance.Wants
+	}
+	r := rise{sent: true, version: version}
+	if a.Since == 0 {
+		r.cut = v.applied.Cut
+	}
+	if r == p.stances.rise || version <= a.Version && (a.Since > 0 || !wanted) {
+		return
+	}
+	p.stances.rise = r
+	p.order(func(delivered bool) {
+		if !delivered && p.stances.rise == r {
+			p.stances.rise = rise{}
+		}
+	}, state.Rise(version))
+}
+
+// Awaits returns the replicas that hold back a rise which this one needs. They are down, or run a build that
+// is too old.
+func (p *Part) Awaits() (replicas []process.ID) {
+	if p.worker == nil {
+		return nil
+	}
+	a := p.view().applied.Agreed
+	if p.config.Version <= a.Version && (a.Since > 0 || !p.wants()) {
+		return nil
+	}
+	for _, q := range p.peers {
+		if q.fresh == 0 || q.stance.Version < p.config.Version {
+			replicas = append(replicas, q.id)
+		}
+	}
+	return replicas
+}
+
+// seal saves the machine and drops the history before the first rise, once no peer that is up needs it.
+func (p *Part) seal(v view) {
+	since := v.applied.Agreed.Since
+	if max(v.first, p.keeping.asked) >= since {
+		return
+	}
+	for _, q := range p.peers {
+		if q.up > 0 && q.report.Applied < since {
+			return
+		}
+	}
+	p.Truncate(since)
+}
+
+// stampIntervals is the time between two stamps of a replica among liars.
+const stampIntervals = 10
+
+// stamp keeps the time going among liars, where it needs the clocks of several processes.
+func (p *Part) stamp() {
+	if p.config.Stamp == nil || p.Askers() <= 1 || p.stances.stamped == stampIntervals {
+		return
+	}
+	if p.stances.stamped++; p.stances.stamped == stampIntervals {
+		p.order(func(bool) { p.stances.stamped = 0 }, p.config.Stamp())
+	}
+}
+
+// order broadcasts a parcel of the part. No caller waits for a parcel with the number 0.
+func (p *Part) order(done func(delivered bool), entries ...state.Entry) {
+	payload := state.BeginParcel(nil, 0)
+	for _, e := range entries {
+		payload = e.Append(payload)
+	}
+	ended := func(o tob.Outcome) {
+		if o.Status != tob.Pending {
+			done(o.Status == tob.Delivered || o.Status == tob.Forgotten)
+		}
+	}
+	ended(p.tob.Broadcast(payload, ended))
+}

@@ -1,0 +1,26 @@
+package state_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/machine/state"
+)
+
+// BenchmarkCommand applies instances of 100 commands, without sessions, terms or stamps.
+func BenchmarkCommand(b *testing.B) {
+	const together = 100
+	a, err := state.Recover(config, struct{ state.Machine }{&echo{}}, &files{})
+	require.NoError(b, err)
+	parcel := state.BeginParcel(nil, 1)
+	for range together {
+		parcel = state.Entry{Command: make([]byte, 16)}.Append(parcel)
+	}
+	b.ReportAllocs()
+	for range b.N/together + 1 {
+		if _, err := a.Apply(batchOf(a, parcel)); err != nil {
+			b.Fatal(err)
+		}
+	}
+}

@@ -1,0 +1,37 @@
+package state
+
+import "time"
+
+// Kind tells the entries that concern Agreed or a Digest from the others, whose Kind is 0.
+type Kind uint8
+
+// The kinds of entries. Their values are stored. The functions below explain them.
+const (
+	KindFenced Kind = iota + 1
+	KindClaim
+	KindStamp
+	KindRise
+	KindDigest
+)
+
+// InTerm is a command that is applied only while its sender holds this term. Otherwise it ends as Fenced.
+func InTerm(term uint64, command []byte) Entry {
+	return Entry{Kind: KindFenced, Number: term, Command: command}
+}
+
+// Claim gives the next term to its sender, if the term that it replaces is still the current one. So a claim
+// that arrives late deposes no later holder.
+func Claim(replaces uint64) Entry { return Entry{Kind: KindClaim, Number: replaces} }
+
+// Stamp moves the agreed time forward to the sender's clock. It is the only entry without an Outcome.
+func Stamp(now time.Time) Entry {
+	return Entry{Kind: KindStamp, Number: uint64(max(now.UnixNano(), 0))}
+}
+
+// Rise puts a version in force from the next instance on, unless a later one is. Its sender has heard from
+// all replicas that they have this version. The first rise also gives fenced commands, claims and stamps
+// their meaning.
+func Rise(version uint32) Entry { return Entry{Kind: KindRise, Number: uint64(version)} }
+
+// AskDigest makes the replicas compute a Digest at the end of its instance.
+func AskDigest() Entry { return Entry{Kind: KindDigest} }
