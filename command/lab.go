@@ -25,24 +25,46 @@ judges your work. Without a command, this lists the labs. The labs need Go.`,
 		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error { return labcmd.List(c.OutOrStdout()) },
 	}
-	c.AddCommand(newLabStartCommand(p), newLabCheckCommand(), newLabGradeCommand())
+	c.AddCommand(newLabStartCommand(p), newLabCheckCommand(), newLabGoalsCommand(), newLabGradeCommand())
 	return c
 }
 
 func newLabStartCommand(p cli.Program) *cobra.Command {
-	return &cobra.Command{
+	var o labcmd.Start
+	c := &cobra.Command{
 		Use:   "start NUMBER DIR",
 		Short: "Make a folder with the task and the skeleton of a lab",
 		Long: `This command makes a Go module in a new or empty folder. The module has the task
 with its figure, a part that lacks its hard lines, and a test.`,
-		Example: `  paxon lab start 2 ~/lab2`,
+		Example: `  paxon lab start 2 ~/lab2
+  paxon lab start 6 ~/lab6 --goal p3K7-p1D4
+  paxon lab start 10 ~/lab10 --from ~/lab2 --from ~/lab3 --from ~/lab5`,
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) != 2 {
 				return cli.Usagef("arguments %q: expected the number of a lab and a folder", args)
 			}
-			return labcmd.Start(c.Context(), p, args[0], args[1], c.OutOrStdout())
+			return o.Run(c.Context(), p, args[0], args[1], c.OutOrStdout())
 		},
 	}
+	f := c.Flags()
+	f.StringVar(&o.Goal, "goal", "", "lab 6: the `CODE` of your own goal, from your teacher")
+	f.StringArrayVar(&o.From, "from", nil, "lab 10: take your part from the `FOLDER` of lab 2, 3 or 5")
+	return c
+}
+
+func newLabGoalsCommand() *cobra.Command {
+	var key string
+	c := &cobra.Command{
+		Use:   "goals --key SECRET LEARNER...",
+		Short: "Give each learner of a course an own goal for lab 6",
+		Long: `This command prints the code of each learner's goal, for paxon lab start 6 --goal.
+A learner's name must be that of the folder or the file that is handed in.
+paxon lab grade --own-goals finds the same goals from the same key.`,
+		Example: `  paxon lab goals --key SECRET ada bob`,
+		RunE:    func(c *cobra.Command, args []string) error { return labcmd.Goals(key, args, c.OutOrStdout()) },
+	}
+	c.Flags().StringVar(&key, "key", "", "the `SECRET` from which the goals follow")
+	return c
 }
 
 func newLabCheckCommand() *cobra.Command {
@@ -91,7 +113,9 @@ counts, and not its go.mod or its tests. The same key gives the same grades.
 
 Submissions are programs: run this command in a container without a network.`,
 		Example: `  paxon lab grade --key SECRET --out grades.csv submissions/*
-  paxon lab grade --key SECRET --lab 2 --tests hidden --json submissions/ada`,
+  paxon lab grade --key SECRET --lab 2 --tests hidden --json submissions/ada
+  paxon lab grade --key SECRET --lab 6 --own-goals submissions/*
+  paxon lab grade --story lost-promise links/*`,
 		RunE: func(c *cobra.Command, args []string) error {
 			o.Submissions = args
 			return o.Run(c.Context(), c.OutOrStdout(), c.ErrOrStderr())
@@ -103,6 +127,8 @@ Submissions are programs: run this command in a container without a network.`,
 	f.BoolVar(&o.JSON, "json", false, "print one JSON object for each submission")
 	f.StringVar(&o.Lab, "lab", "", "`NUMBER` of the lab; by default that of the submissions")
 	f.StringVar(&o.Tests, "tests", "", "also run the Go tests in `FOLDER` on each part")
+	f.BoolVar(&o.OwnGoals, "own-goals", false, "lab 6: demand the goals of paxon lab goals")
+	f.StringVar(&o.Story, "story", "", "grade links that solve the task of the story `NAME`, and no lab")
 	f.IntVar(&o.TestPoints, "test-points", 10, "points for each of these tests")
 	addLabLimits(c, &o.Limits)
 	return c

@@ -100,6 +100,12 @@ type Lab struct {
 	Title  string `json:"title"`
 	Text   string `json:"text"`
 	Link   string `json:"link,omitempty"` // A fragment to begin with.
+	// Hours estimates how long a student needs, and Story names the story to see first.
+	Hours int    `json:"hours,omitempty"`
+	Story string `json:"story,omitempty"`
+	// Task is shown above the run of Link. With Open, the page begins in this lab.
+	Task string `json:"task,omitempty"`
+	Open bool   `json:"open,omitempty"`
 }
 
 // Verdict is the judgement of a learner's part.

@@ -39,7 +39,10 @@ func Promise(property string) (short, sentence string) {
 		},
 		{sim.RoundOnce, "unique rounds", "A round belongs to one propose for ever."},
 		{sim.WriteCommit, "writes stay", "A written value stays readable until another is written."},
-		{sim.ReadCommit, "reads are real", "A read returns only a value that was written."},
+		{
+			sim.ReadCommit, "reads are real",
+			"A read returns only a value that was written, in its own round or a lower one.",
+		},
 		{sim.ReadWriteCommit, "promises are kept", "After an operation commits, no lower round commits."},
 		{sim.ReadWriteAbort, "no needless abort", "An operation aborts only if a higher round exists."},
 		{sim.TotalOrder, "total order", "All processes deliver the same messages in the same order."},

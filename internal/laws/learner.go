@@ -26,7 +26,7 @@ var lent = map[string][]string{
 	"paxon/consensus":      nil,
 	"paxon/omega":          nil,
 	"paxon/leader":         nil,
-	"paxon/teach/labs/kit": nil,
+	"paxon/teach/labs/kit": {"Log"},
 }
 
 func runLearner(pass *analysis.Pass) (any, error) {

@@ -1,9 +1,11 @@
-// Package labs has nine labs in which a learner writes a part of Paxos, or breaks one.
+// Package labs has ten labs in which a learner writes a part of Paxos, breaks one, or runs the parts as real
+// processes.
 //
 //	Used by   paxon lab, paxon teach
 //
 //	tasks      the task, the skeleton and the test of each lab
 //	kit        the frames that make a whole part from a learner's lines
+//	server     a process that keeps a replicated log with a learner's parts
 //	judge      the suites, the search for a short schedule, and the verdict
 //	testdata   a solution of each lab; no program contains them
 //

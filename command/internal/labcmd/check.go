@@ -93,7 +93,7 @@ func (c *checking) round(ctx context.Context, s snapshot) (site page.Site, err e
 	if stop(); err != nil {
 		return site, err
 	}
-	site = page.Site{Engine: c.engine, Content: teach.Content{Labs: labs.Listed(), Verdict: &r.Verdict}}
+	site = page.Site{Engine: c.engine, Content: teach.Content{Labs: c.listed(s.submission), Verdict: &r.Verdict}}
 	if err := c.report(r); err != nil || c.Out == "" {
 		return site, err
 	}
@@ -111,7 +111,7 @@ func (c *checking) judge(
 	case s.problem != "":
 		return judge.Refused(c.lab.Number, "Your files cannot be read.", s.problem), nil
 	case c.lab.Link != "":
-		return judge.Lab6(s.schedule), nil
+		return s.judgeOwnGoal(), nil
 	}
 	w, err := newWorkspace(c.lab, c.Limits, c.module, s.sources)
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"paxon/command/internal/cli"
+	"paxon/teach"
 	"paxon/teach/labs"
 	"paxon/teach/labs/judge"
 )
@@ -24,8 +25,9 @@ type Grade struct {
 	Limits
 	Submissions          []string
 	Key, Lab, Out, Tests string
+	Story                string
 	TestPoints           int
-	JSON                 bool
+	JSON, OwnGoals       bool
 }
 
 // grading is a run of paxon lab grade.
@@ -34,13 +36,16 @@ type grading struct {
 	lab    labs.Lab
 	module files
 	hidden hidden
+	story  *teach.Story // Its task is graded in place of a lab. It may be nil.
 }
 
 func (o Grade) check() error {
 	switch {
 	case len(o.Submissions) == 0:
 		return cli.Usagef("no submission: expected a folder or a file for each learner")
-	case o.Key == "":
+	case o.Story != "" && (o.Lab != "" || o.Tests != "" || o.OwnGoals):
+		return cli.Usagef("--story with --lab, --tests or --own-goals: expected a story or a lab")
+	case o.Key == "" && o.Story == "":
 		return cli.Usagef("no --key: expected a secret text, from which the seeds follow")
 	case o.TestPoints < 0 || o.TestPoints > 1000:
 		return cli.Usagef("--test-points %d: expected 0 to 1000", o.TestPoints)
@@ -87,11 +92,8 @@ func (o Grade) Run(ctx context.Context, out, notes io.Writer) (err error) {
 		return err
 	}
 	g := &grading{Grade: o}
-	if g.lab, err = o.commonLab(); err != nil {
+	if err := g.choose(); err != nil {
 		return err
-	}
-	if g.hidden, err = readHidden(o.Tests, g.lab); err != nil {
-		return cli.Usagef("--tests: %v", err)
 	}
 	var rows []row
 	table := func(csv io.Writer) error {
@@ -117,14 +119,38 @@ func (o Grade) Run(ctx context.Context, out, notes io.Writer) (err error) {
 	return writeSummary(out, rows)
 }
 
+// choose finds what is graded.
+func (g *grading) choose() (err error) {
+	if g.Story != "" {
+		g.story, err = storyOf(g.Story)
+		return err
+	}
+	if g.lab, err = g.commonLab(); err != nil {
+		return err
+	}
+	if g.OwnGoals && g.lab.Link == "" {
+		return cli.Usagef("--own-goals for lab %d: expected it only for lab 6", g.lab.Number)
+	}
+	if g.hidden, err = readHidden(g.Tests, g.lab); err != nil {
+		return cli.Usagef("--tests: %v", err)
+	}
+	return nil
+}
+
 func (g *grading) all(ctx context.Context, notes io.Writer) ([]row, error) {
+	rows := make([]row, len(g.Submissions))
+	if g.story != nil {
+		for n, path := range g.Submissions {
+			rows[n] = g.storyRow(path)
+		}
+		return rows, ctx.Err()
+	}
 	bar := cli.NewBar(notes, int64(len(g.Submissions)), progressbar.OptionShowCount())
 	defer bar.Clear()
 	bar.Describe("%v", g.lab)
 	if err := g.prepare(ctx); err != nil {
 		return nil, err
 	}
-	rows := make([]row, len(g.Submissions))
 	group, ctx := errgroup.WithContext(ctx)
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for n, path := range g.Submissions {
@@ -155,7 +181,12 @@ func (g *grading) prepare(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	w, err := newWorkspace(g.lab, g.Limits, g.module, files{g.lab.File: task[g.lab.File]})
+	skeleton := files{g.lab.File: task[g.lab.File]}
+	for _, part := range g.lab.Parts() {
+		name := part.Package() + "/" + part.File
+		skeleton[name] = task[name]
+	}
+	w, err := newWorkspace(g.lab, g.Limits, g.module, skeleton)
 	if err != nil {
 		return err
 	}
@@ -191,6 +222,8 @@ func (g *grading) one(ctx context.Context, path string) (r judge.Result, passed 
 		return judge.Refused(g.lab.Number, "The submission cannot be read.", fmt.Sprint(problem)), nil, nil
 	case unknown != nil || l.Number != g.lab.Number:
 		return judge.Refused(g.lab.Number, "The submission is no answer to this lab.", ""), nil, nil
+	case g.OwnGoals:
+		return judge.Lab6For(labs.GoalOf(g.Key, learnerOf(path)), s.schedule), nil, nil
 	case l.Link != "":
 		return judge.Lab6(s.schedule), nil, nil
 	}
@@ -235,7 +268,7 @@ func (g *grading) row(path string, r judge.Result, passed map[string]bool) row {
 		row.Points, row.Most = row.Points+m.Points, row.Most+m.Most
 	}
 	switch v := r.Verdict; {
-	case !v.Passed && v.Link == "", !v.Passed && g.lab.Link != "": // No suite has reported, so no seed shows.
+	case !v.Passed && v.Link == "" && !r.Counts(), !v.Passed && g.lab.Link != "": // No suite has reported, so no seed shows.
 		first, _, _ := strings.Cut(v.Output, "\n")
 		row.Note = strings.Join(strings.Fields(plain(v.Text)+" "+first), " ")
 	case len(failed) > 0:

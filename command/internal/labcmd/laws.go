@@ -17,10 +17,14 @@ import (
 
 // brokenLaws has a line for each place at which the part breaks a law. The part must compile.
 func (w *workspace) brokenLaws(ctx context.Context) (string, error) {
+	patterns := []string{"."}
+	for _, part := range w.lab.Parts() {
+		patterns = append(patterns, "./"+part.Package())
+	}
 	loaded, err := packages.Load(&packages.Config{
 		Context: ctx, Mode: packages.LoadSyntax, Dir: w.dir, Env: goEnvironment(w.dir),
 		BuildFlags: buildFlags(),
-	}, ".")
+	}, patterns...)
 	if err != nil {
 		return "", fmt.Errorf("check the laws: %w", cmp.Or(ctx.Err(), err))
 	}
@@ -44,8 +48,14 @@ func (w *workspace) brokenLaws(ctx context.Context) (string, error) {
 	var lines []string
 	for _, d := range found {
 		at := fset.Position(d.Pos)
-		lines = append(lines,
-			fmt.Sprintf("%s:%d:%d: %s", filepath.Base(at.Filename), at.Line, at.Column, d.Message))
+		name := filepath.Base(at.Filename)
+		if folder := filepath.Base(filepath.Dir(at.Filename)); slices.Contains(patterns, "./"+folder) {
+			name = folder + "/" + name
+		}
+		if strings.HasSuffix(d.Message, "no terminal") || strings.HasPrefix(d.Message, `import of "log`) {
+			d.Message += "; call kit.Log, whose lines the verdict shows"
+		}
+		lines = append(lines, fmt.Sprintf("%s:%d:%d: %s", name, at.Line, at.Column, d.Message))
 	}
 	return strings.Join(lines, "\n"), nil
 }

@@ -12,7 +12,7 @@ import (
 func List(out io.Writer) error {
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	for _, l := range labs.All() {
-		if _, err := fmt.Fprintf(table, "%d\t%s\t%s\n", l.Number, l.Title, l.Text); err != nil {
+		if _, err := fmt.Fprintf(table, "%d\t%s\t%s\t%s\n", l.Number, l.Title, l.Time(), l.Text); err != nil {
 			return err
 		}
 	}

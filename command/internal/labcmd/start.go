@@ -1,6 +1,7 @@
 package labcmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -27,8 +28,14 @@ func numbered(number string) (labs.Lab, error) {
 	return all[n-1], nil
 }
 
-// Start writes the files of a lab into a folder that is new or empty.
-func Start(ctx context.Context, p cli.Program, number, dir string, out io.Writer) error {
+// Start is the options of paxon lab start.
+type Start struct {
+	Goal string
+	From []string
+}
+
+// Run writes the files of a lab into a folder that is new or empty.
+func (o Start) Run(ctx context.Context, p cli.Program, number, dir string, out io.Writer) error {
 	l, err := numbered(number)
 	if err != nil {
 		return err
@@ -52,10 +59,59 @@ func Start(ctx context.Context, p cli.Program, number, dir string, out io.Writer
 		return err
 	}
 	maps.Copy(all, task)
+	if err := cmp.Or(o.addGoal(l, all), o.addParts(l, all)); err != nil {
+		return err
+	}
 	if err := all.write(dir); err != nil {
 		return fmt.Errorf("start the lab in %s: %w", dir, err)
 	}
-	_, err = fmt.Fprintf(out, "%v\n\nRead %s, and edit %s. Then run this in that folder:\n\n  %s lab check\n",
-		l, filepath.Join(dir, "README.md"), l.File, p.Name)
+	work := "edit " + l.File
+	if len(l.Parts()) > 0 {
+		work = "start your three servers"
+	}
+	_, err = fmt.Fprintf(out, "%v (about %s)\n\nRead %s, and %s. Then run this in that folder:\n\n"+
+		"  %s lab check\n", l, l.Time(), filepath.Join(dir, "README.md"), work, p.Name)
 	return err
+}
+
+func (o Start) addGoal(l labs.Lab, all files) error {
+	if o.Goal == "" {
+		return nil
+	}
+	if l.Link == "" {
+		return cli.Usagef("--goal for lab %d: expected it only for lab 6", l.Number)
+	}
+	goal, err := labs.ParseGoal(o.Goal)
+	if err != nil {
+		return cli.Usagef("--goal: %v", err)
+	}
+	all[goalFile] = []byte(goal.String() + "\n")
+	all["README.md"] = fmt.Appendf(all["README.md"], "\n## Your own goal\n\n%s\n", goal.Task())
+	return nil
+}
+
+// addParts replaces the skeletons of a lab's parts by the learner's own work.
+func (o Start) addParts(l labs.Lab, all files) error {
+	if len(o.From) > 0 && len(l.Parts()) == 0 {
+		return cli.Usagef("--from for lab %d: expected it only for lab 10", l.Number)
+	}
+	missing := l.Parts()
+	for _, path := range o.From {
+		s, err := readSubmission(path)
+		part, unknown := s.lab()
+		if err = cmp.Or(err, unknown); err != nil {
+			return cli.Usagef("--from %s: %v", path, err)
+		}
+		n := slices.IndexFunc(missing, func(m labs.Lab) bool { return m.Number == part.Number })
+		if n < 0 {
+			return cli.Usagef("--from %s has lab %d: expected each of the labs 2, 3 and 5 at most once", path,
+				part.Number)
+		}
+		missing = slices.Delete(missing, n, n+1)
+		delete(all, part.Package()+"/"+part.File)
+		for name, content := range s.sources {
+			all[part.Package()+"/"+name] = content
+		}
+	}
+	return nil
 }

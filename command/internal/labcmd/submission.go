@@ -21,13 +21,17 @@ const mostBytes = 4 << 20
 
 // submission is a learner's own work.
 type submission struct {
-	sources  files  // The Go files without the tests.
+	sources  files  // The Go files without the tests, also those of the lab's parts.
 	schedule string // The link or the schedule of a lab without code.
+	goal     string // The code of its own goal, if it has one.
 }
 
 func isSource(name string) bool {
 	return strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go")
 }
+
+// scheduleFiles may have the answer to a lab without code. The first that exists counts.
+func scheduleFiles() []string { return []string{"schedule.json", "link.txt"} }
 
 // readSubmission reads a folder, or a single file.
 func readSubmission(path string) (s submission, err error) {
@@ -42,16 +46,44 @@ func readSubmission(path string) (s submission, err error) {
 		}
 		return submission{schedule: string(content)}, err
 	}
-	if s.sources, err = readFolder(path, isSource); err != nil || len(s.sources) > 0 {
+	if s.sources, err = readFolder(path, isSource); err != nil {
+		return s, err
+	} else if len(s.sources) > 0 {
+		return s, s.readParts(path)
+	}
+	goal, err := readText(filepath.Join(path, goalFile), mostBytes)
+	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return s, err
 	}
-	for _, name := range []string{"schedule.json", "link.txt"} {
+	for _, name := range scheduleFiles() {
 		if content, err := readText(filepath.Join(path, name), mostBytes); !errors.Is(err, os.ErrNotExist) {
-			return submission{schedule: string(content)}, err
+			return submission{schedule: string(content), goal: strings.TrimSpace(string(goal))}, err
 		}
 	}
 	return s, fmt.Errorf(
 		"%s has no Go file, link.txt or schedule.json: expected a folder of paxon lab start", path)
+}
+
+// readParts adds the folders of the lab's parts.
+func (s submission) readParts(dir string) error {
+	l, _ := s.lab() // The callers report an unknown lab, which has no parts.
+	for _, part := range l.Parts() {
+		folder := filepath.Join(dir, part.Package())
+		if info, err := os.Lstat(folder); err != nil || !info.IsDir() {
+			return fmt.Errorf("%s is no folder: expected one with your part of lab %d", folder, part.Number)
+		}
+		found, err := readFolder(folder, isSource)
+		if err != nil {
+			return err
+		}
+		if len(found) == 0 {
+			return fmt.Errorf("%s has no Go file: expected your part of lab %d", folder, part.Number)
+		}
+		for name, content := range found {
+			s.sources[part.Package()+"/"+name] = content
+		}
+	}
+	return nil
 }
 
 // readFolder reads the wanted files at the top of a folder. It leaves out those that Go ignores.
@@ -100,7 +132,7 @@ func (s submission) lab() (labs.Lab, error) {
 	var packages []string
 	for _, name := range slices.Sorted(maps.Keys(s.sources)) {
 		f, err := parser.ParseFile(token.NewFileSet(), name, s.sources[name], parser.PackageClauseOnly)
-		if err == nil {
+		if err == nil && !strings.Contains(name, "/") {
 			packages = append(packages, f.Name.Name)
 		}
 	}

@@ -17,7 +17,7 @@ import (
 // row is the grade of a submission.
 type row struct {
 	Submission string       `json:"submission"`
-	Lab        int          `json:"lab"`
+	Lab        int          `json:"lab"` // Zero for the task of a story.
 	Points     int          `json:"score"`
 	Most       int          `json:"max_score"`
 	Marks      []judge.Mark `json:"tests"`
@@ -50,7 +50,7 @@ func (r row) cells() (headings, cells []string) {
 	for _, m := range r.Marks {
 		add(text.Inert(fmt.Sprintf("%s (%d)", m.Name, m.Most)), strconv.Itoa(m.Points))
 	}
-	if labs.All()[r.Lab-1].Link != "" { // An empty cell sorts last, and a zero first.
+	if r.Lab > 0 && labs.All()[r.Lab-1].Link != "" { // An empty cell sorts last, and a zero first.
 		add("interventions", strings.TrimPrefix(strconv.Itoa(r.Interventions), "0"))
 		add("rank", strings.TrimPrefix(strconv.Itoa(r.Rank), "0"))
 	}

@@ -34,12 +34,12 @@ func (l Limits) check() error {
 	return cli.CheckPositive("--timeout", l.Timeout)
 }
 
-// The two programs around a learner's package. Their gaps take its path and its exam.
+// The two programs around a learner's package. Their gaps take its imports and its exam.
 const (
 	judgeSource = `package main
 
 import (
-	part %q
+%s
 
 	"paxon/teach/labs/judge"
 )
@@ -49,7 +49,7 @@ func main() { judge.Main(func() *judge.Exam { return %s }) }
 	browserSource = `package main
 
 import (
-	part %q
+%s
 
 	"paxon/teach/labs/judge"
 	"paxon/teach/wasm"
@@ -76,14 +76,26 @@ func newWorkspace(l labs.Lab, limits Limits, module, sources files) (*workspace,
 	}
 	w := &workspace{l, limits, dir}
 	programs := files{
-		"judge/main.go":   fmt.Appendf(nil, judgeSource, l.Package(), l.Exam("part")),
-		"browser/main.go": fmt.Appendf(nil, browserSource, l.Package(), l.Exam("part")),
+		"judge/main.go":   fmt.Appendf(nil, judgeSource, importsOf(l), l.Exam("part")),
+		"browser/main.go": fmt.Appendf(nil, browserSource, importsOf(l), l.Exam("part")),
 	}
 	if err := cmp.Or(module.write(dir), sources.write(dir), programs.write(dir)); err != nil {
 		w.remove()
 		return nil, err
 	}
 	return w, nil
+}
+
+// importsOf imports a learner's packages by the names that Lab.Exam("part") has.
+func importsOf(l labs.Lab) string {
+	if len(l.Parts()) == 0 {
+		return fmt.Sprintf("part %q", l.Package())
+	}
+	imports := []string{fmt.Sprintf("_ %q", l.Package())}
+	for _, part := range l.Parts() {
+		imports = append(imports, fmt.Sprintf("part%d %q", part.Number, l.Package()+"/"+part.Package()))
+	}
+	return strings.Join(imports, "\n")
 }
 
 func (w *workspace) remove() { _ = os.RemoveAll(w.dir) } // A temporary file that stays changes no verdict.
@@ -135,7 +147,7 @@ func (w *workspace) judge(ctx context.Context, o judge.Options) (judge.Result, e
 	request, _ := json.Marshal(judge.Request{Options: o, Memory: w.limits.Memory << 20})
 	var said head
 	c := child.Command(limited, w.dir, "judge/program")
-	c.Stdin, c.Stderr, c.Env = bytes.NewReader(request), &said, []string{}
+	c.Stdin, c.Stderr, c.Env = bytes.NewReader(request), &said, []string{"TMPDIR=" + w.dir}
 	out, err := c.StdoutPipe()
 	if err == nil {
 		err = c.Start()

@@ -12,12 +12,19 @@ import (
 	"paxon/teach/labs"
 )
 
-// par is the number of interventions of the shortest known answer to lab 6.
-const par = 5
+// The numbers of interventions of the shortest known answers to lab 6: for any two values, and for a
+// learner's own goal.
+const (
+	par    = 5
+	ownPar = 6
+)
 
 // Lab6 judges an adversary's schedule. The answer is a link, or the text of a schedule.json. The links of the
 // verdict need only the zero teach.Library.
-func Lab6(answer string) Result {
+func Lab6(answer string) Result { return Lab6For(labs.Goal{}, answer) }
+
+// Lab6For is Lab6 with a learner's own goal.
+func Lab6For(goal labs.Goal, answer string) Result {
 	u, s, err := readAnswer(answer)
 	if err != nil {
 		return Result{Failed: []string{breaks}, Verdict: teach.Verdict{
@@ -41,11 +48,46 @@ func Lab6(answer string) Result {
 		r.Failed = []string{breaks}
 		return r
 	}
+	shortest := par
+	if goal != (labs.Goal{}) {
+		if shortest, v.difference = ownPar, besideTheGoal(yours, goal); v.difference != nil {
+			r := v.result(title(6, "not passed"), "Two values are decided, but your goal is another. *"+
+				goal.Task()+"*")
+			r.Failed = []string{breaks}
+			return r
+		}
+	}
 	v.difference = differs(yours.Events(), "Two values are decided.", "")
 	r := v.result(title(6, "passed"), fmt.Sprintf("Your schedule has %s. The shortest known one has %d.",
-		counted(len(yours.Done()), "intervention"), par))
-	r.Verdict.Passed = true
+		counted(len(yours.Done()), "intervention"), shortest))
+	r.Verdict.Passed, r.Par = true, shortest
+	r.Verdict.Text += next(6)
 	return r
+}
+
+// besideTheGoal says how the decisions of a run miss a goal. It is nil if they meet it.
+func besideTheGoal(yours *played, goal labs.Goal) *difference {
+	decided := slices.DeleteFunc(slices.Clone(yours.Observations()), func(o sim.Witness) bool {
+		return o.Kind != sim.ReturnPropose || !o.OK
+	})
+	last := decided[len(decided)-1] // It has broken the agreement.
+	var all []labs.Decision
+	for _, o := range decided {
+		if o.Instance == last.Instance {
+			all = append(all, labs.Decision{Process: o.Process, Value: string(o.Value), Round: o.Round.Number})
+		}
+	}
+	switch first, second := slices.Index(all, goal.First), slices.Index(all, goal.Second); {
+	case first < 0 || second < 0:
+		return differs(last.Event, "In your run, "+listed(all)+".", "Which propose differs from your goal?",
+			"A propose on the page has fields for its value and its round.")
+	case second < first:
+		return differs(last.Event, "The lower round decides first.",
+			"What lies between the last acceptance of a value and its proposer's decision?",
+			"A proposer decides only when the acknowledgements have reached it.",
+			"The proposer's own copy acknowledges after an fsync, too.")
+	}
+	return nil
 }
 
 // The grader replays an answer in its own process, where no limit of --memory applies. These bound it.
@@ -98,7 +140,7 @@ func harmless(yours *played) *difference {
 	switch d := differInCopies(yours, nil); {
 	case len(values) < 2:
 		return differs(yours.Events(), "The run proposes fewer than two different values.",
-			"Where would a second decision come from?", "Tap a process to propose.")
+			"Where would a second decision come from?", "On the page, each process can propose.")
 	case len(recoveries) == 0:
 		return differs(yours.Events(), "No process recovers, so no promise is lost.",
 			"When does this composition differ from a sound one?", "A crash alone only silences a copy.")

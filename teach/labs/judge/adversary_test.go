@@ -3,6 +3,7 @@ package judge_test
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,6 +13,7 @@ import (
 	"paxon/teach"
 	"paxon/teach/labs"
 	"paxon/teach/labs/judge"
+	"paxon/teach/stories"
 )
 
 func TestAdversary(t *testing.T) {
@@ -49,6 +51,17 @@ func TestAdversary(t *testing.T) {
 			Content: &teach.Content{Verdict: &r.Verdict},
 		})
 		assert.Empty(t, opened.Notice)
+	}
+}
+
+func TestEachLabHasHoursAndAStory(t *testing.T) {
+	all, err := stories.All()
+	require.NoError(t, err)
+	for _, l := range labs.All() {
+		assert.True(t, slices.ContainsFunc(all, func(s teach.Story) bool { return s.Name == l.Story }), l.Story)
+		files, err := l.Files()
+		require.NoError(t, err)
+		assert.Regexp(t, `about [1-9] hour.*paxon teach `+l.Story, string(files["README.md"]))
 	}
 }
 

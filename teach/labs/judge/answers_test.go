@@ -2,6 +2,8 @@
 
 package judge_test
 
+import "paxon/sim"
+
 // answer is the solution of a lab with some replacements.
 type answer struct {
 	lab     int
@@ -21,6 +23,24 @@ const (
 	onRead   = "k.Less(c.highest()) {\n\t\tc.net.NackRead"
 )
 
+// staged has the points of wrong answers to lab 2. Each mistake costs its stage, and the whole suite.
+var staged = map[string]int{
+	"the code of lab 1": 0, "value not stored": 65, "promise not stored": 65, "no retrieve": 65,
+	"record without the value": 65, "ack before durable": 70, "late value": 75, "repeated read refused": 85,
+}
+
+// systems are answers to lab 10. Each has one wrong answer to an earlier lab, and fails a trial first.
+var systems = []struct{ answer, trial, names string }{
+	{"lab2/the code of lab 1", "All killed", "your copy, in the folder lab2.*never stores this"},
+	{"lab2/ack before durable", "Killed during an fsync", "your copy.*before its record is durable"},
+	{"lab2/promise not stored", "Killed after a promise", "your copy.*never stores this promise"},
+	{"lab2/late value", "Parts pass their labs", "by luck.*your copy.*a value that arrived after the READ"},
+	{"lab3/read ignored", "Calm run", "different lines in one entry.*your propose.*its read has returned"},
+	{"lab5/no suspicion", "Leader killed", "is not in the log of p2.*your election.*still trusts p1"},
+	{"lab5/skeleton", "Calm run", "p1 has no leader.*your election"},
+	{"lab3/panics at a real line", sim.NoPanic, `ends with the words "panic: boom".*propose.go:\d+: in`},
+}
+
 var wrong = []answer{
 	{1, "no promise", with("c.Read = k", ""), "acknowledges .*, although it has promised round", "sends ack"},
 	{
@@ -39,7 +59,45 @@ var wrong = []answer{
 		1, "refusal names its own round", with("NackRead(from, k, c.highest())", "NackRead(from, k, k)"),
 		"names no higher round", "sends nackREAD",
 	},
+	{
+		1, "rounds swapped", with("from, k, c.Written,", "from, c.Written, k,"),
+		"p2 answers READ 2 with round 1,", "p2 sends ackREAD",
+	},
+	{
+		1, "rounds of a refusal swapped", with("NackWrite(from, k, c.highest())", "NackWrite(from, c.highest(), k)"),
+		"answers WRITE 1: . with round 2,", "sends nackWRITE",
+	},
+	{
+		1, "refusal of the other kind", with("c.net.NackWrite", "c.net.NackRead"),
+		"answers WRITE 1: . with nackREAD", "sends nackREAD",
+	},
+	{
+		1, "refusal to the wrong process", with("NackRead(from,", "NackRead(c.highest().Process,"),
+		"answers READ 1, but sends the answer to p", "sends nackREAD",
+	},
+	{
+		1, "no return after a refusal",
+		with("NackWrite(from, k, c.highest())\n\t\treturn", "NackWrite(from, k, c.highest())"),
+		"sends ackWRITE 1 after nackWRITE", "sends ackWRITE",
+	},
+	{
+		1, "logs", with("c.Read = k", `kit.Log("READ %v from %v", k, from)`),
+		`(?s)promised round.*Your log:.*event \d+, p2: READ \d from p[13]`, "sends ack",
+	},
+	{
+		1, "value not taken", with("c.Written, c.Value = k, v", "c.Written = k"),
+		"lacks the last accepted value", "sends ackREAD",
+	},
 
+	{
+		2, "the code of lab 1",
+		with(ackWrite, "c.net.AckWrite(from, k)", ackRead, "c.net.AckRead(from, k, written, value)"),
+		"(?s)never stores this.*has reached no stage", "sends ack",
+	},
+	{
+		2, "value not stored", with(ackWrite, "c.net.AckWrite(from, k)"),
+		"(?s)never stores this value.*✗.Writes survive, ✓.Promises survive", "sends ackWRITE",
+	},
 	{
 		2, "ack before durable", with(ackWrite, earlyAck), "p2 sends ackWRITE . before its record is durable",
 		"p2 sends ackWRITE",
@@ -104,13 +162,17 @@ var wrong = []answer{
 		4, "restart ignored", with("clear(l.taken)", ""), "drops the new message m2 after the recovery",
 		"receives DATA",
 	},
+	{
+		4, "wrong number acknowledged", with("Ack(n)", "Ack(n + 1)"),
+		`answers DATA\(m1 #1\) with ack\(#2\)`, "sends ack",
+	},
 	{4, "ack ignored", with("\tdelete(l.waiting, n)", ""), "but keeps the message", "receives ack"},
 	{
 		4, "nil map", with("l.taken = map[uint64]bool{}", ""),
 		`(?s)panics: .*nil map.*link.go:\d+: in .*OnData`, "receives DATA",
 	},
 
-	{5, "no suspicion", with("delete(d.last, from)", ""), "never suspects p1, which is silent", "p2's timer"},
+	{5, "no suspicion", with("delete(d.last, from)", ""), "still trusts p1, which is silent", "p2's timer"},
 	{
 		5, "epochs ignored", with("b.Epoch < lowest", "lowest == 0"),
 		"trusts p1, which crashes and recovers for ever", "elects p1",
@@ -127,7 +189,7 @@ var wrong = []answer{
 	{
 		5, "no suspicion, and the last process leads",
 		with("delete(d.last, from)", "", "< lowest", "<= lowest"),
-		"never suspects p3, which is silent", "p1's timer",
+		"still trusts p3, which is silent", "p1's timer",
 	},
 
 	{

@@ -53,6 +53,7 @@ type twin struct {
 	forgetful register.Copy // A copy that retrieves nothing after a crash.
 	asked     []asked       // All requests, also repeated ones.
 	open      []asked       // The new ones that wait for their answers.
+	answered  []exchange    // The first answer to each request.
 	acks      []ack
 }
 
@@ -62,6 +63,7 @@ type asked struct {
 	event            int
 	before           register.Copy
 	sound, forgetful register.Message
+	astray           *difference // At an answer that was meant for it, and that its operation cannot use.
 }
 
 // ack is an acknowledgement, and the fate of its record.
@@ -84,10 +86,10 @@ func (t *twin) see(x exchange) *difference {
 	}
 	n := slices.IndexFunc(t.open, func(a asked) bool { return a.sameAs(x) })
 	if n < 0 {
-		return nil
+		return t.unasked(x)
 	}
 	a := t.open[n]
-	t.open = slices.Delete(t.open, n, n+1)
+	t.open, t.answered = slices.Delete(t.open, n, n+1), append(t.answered, x)
 	if !x.refusal {
 		write, _ := a.message.(register.Write)
 		t.acks = append(t.acks, ack{exchange: x, event: t.session.Events(), value: write.Value})
@@ -125,7 +127,9 @@ func (t *twin) compare(a asked, got exchange) *difference {
 			"A write follows the read of its own round. A request may also come again after a recovery.")
 	case sound.refusal:
 		return t.lenient(a, sound.higher)
-	case got.round.Less(gotRead.Written):
+	case got.round.Less(gotRead.Written) && slices.ContainsFunc(t.asked, func(o asked) bool {
+		return o.write && o.round == gotRead.Written
+	}):
 		return differs(event, "The answer has a value that arrived after the READ. "+both,
 			"What can happen to the copy between a request and its answer?",
 			"Other requests arrive during an fsync.",
@@ -186,7 +190,7 @@ func (k *ack) coveredBy(e sim.Entry) bool {
 func (t *twin) lost(k ack) *difference {
 	sends, what := fmt.Sprintf("%v sends %s", t.self, label(k.message)), "promise"
 	if k.write {
-		what = "value"
+		what = "value with its round"
 	}
 	question := fmt.Sprintf("What would %v know after a crash right now?", t.self)
 	switch {
@@ -198,13 +202,13 @@ func (t *twin) lost(k ack) *difference {
 	case k.stored:
 		return differs(k.event,
 			sends+" before its record is durable. A sound copy is still waiting for the fsync.",
-			question, "Step on to the crash, and look at the disk.",
+			question, "The schedule has a crash. Only durable records survive it.",
 			"Store returns before the record is durable.",
 			"The second argument of Store is called after the fsync.")
 	}
 	return differs(k.event,
 		fmt.Sprintf("%s, but never stores this %s. A sound copy has it on its disk.", sends, what),
-		question, "Step on to the crash, and look at the disk.",
+		question, "The schedule has a crash. Only durable records survive it.",
 		"An acknowledgement binds all later incarnations, too.")
 }
 
@@ -213,6 +217,9 @@ func unanswered(twins []*twin) *difference {
 	for _, t := range twins {
 		for _, a := range t.open {
 			if a.peer != t.self && t.session.Unsynced(t.self) == 0 && t.awaited(a) {
+				if a.astray != nil {
+					return a.astray
+				}
 				return differs(a.event, fmt.Sprintf("%v never answers %s. A sound copy sends %s.",
 					t.self, label(a.message), label(a.sound)),
 					fmt.Sprintf("How does the operation of %v end without answers?", a.peer),

@@ -102,7 +102,8 @@ func misplacedTrust(event int, p process.ID, fault sim.Intervention, instead str
 			"Follow the result of Fit to the Trusted of the others.")
 	}
 	return differs(event,
-		fmt.Sprintf("%v never suspects %v, which is silent from %v on.%s", p, q, fault.At, instead),
+		fmt.Sprintf("%v still trusts %v, which is silent from %v on.%s", p, q, fault.At, instead),
 		fmt.Sprintf("Which event tells %v that a process has fallen silent?", p),
-		"No message announces a crash.", "A time-out must take the process off the trust list.")
+		"No message announces a crash.", "A time-out must take the process off the trust list.",
+		"Trusted and Elect must follow that list.")
 }

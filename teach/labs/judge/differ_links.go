@@ -92,7 +92,17 @@ func (f fate) differ(sound fate) *difference {
 
 func (f fate) unacknowledged() *difference {
 	for n, l := range f.arrived {
-		if len(f.acks("send", l.number)) == 0 {
+		other := f.run.where("send", func(o line) bool {
+			return o.number == l.number && tell.Name(o.Text) == "ack"
+		})
+		switch {
+		case len(f.acks("send", l.number)) > 0:
+		case len(other) > 0:
+			return differs(l.number, fmt.Sprintf("%v answers %s with %s. A sound part repeats the number.",
+				l.To, l.Text, other[0].Text),
+				fmt.Sprintf("How does %v know which message has arrived?", l.From),
+				"An acknowledgement has the number of its message.")
+		default:
 			return differs(l.number, fmt.Sprintf("%v does not acknowledge %s. A sound part does.",
 				l.To, []string{f.name, "the duplicate of " + f.name}[min(n, 1)]),
 				fmt.Sprintf("Why does %v send the message again, and what would stop it?", l.From),

@@ -24,7 +24,10 @@ type Exam struct {
 	suites       []suite
 	scripts      []string // Orders that provoke common mistakes.
 	differ       func(yours, sound *played) *difference
-	test         func(t *kit.T) // Of lab 7, which has none of the above.
+	stages       func() (missed []string) // Of lab 2.
+	test         func(t *kit.T)           // Of lab 7, which has none of the above.
+	system       *system                  // Of lab 10, likewise.
+	memory       uint64                   // The limit of Main, in bytes.
 
 	pulse atomic.Uint64 // Counts the parts that were built. It stands still in an endless loop.
 }
@@ -65,12 +68,17 @@ type Result struct {
 	// Picture is the run at the event that differs, as SVG. Ending is the run at its violation. Both may be
 	// empty.
 	Picture, Ending string
+	// Par is the number of interventions that gets all points for brevity. Zero is for that of Lab6.
+	Par int `json:",omitempty"`
 }
 
 // Library has the compositions that the links of a verdict name.
 func (e *Exam) Library() teach.Library {
 	if e.test != nil {
 		return gallery()
+	}
+	if e.system != nil {
+		return e.system.library()
 	}
 	return teach.Library{Subjects: []sim.Subject{e.yours, e.sound}, Promises: sentences()}
 }
@@ -91,8 +99,11 @@ func (e *Exam) Judge(o Options) Result {
 	if o.Progress == nil {
 		o.Progress = func(string) {}
 	}
+	if e.system != nil {
+		return e.judgeSystem(o)
+	}
 	failures := e.playScenarios(o.Grade)
-	tried := []string{"All properties held. The task: " + counted(len(e.scenarios), "scenario") + "."}
+	tried := []string{"Your part does what the task asks, and all properties held."}
 	for _, s := range e.suites {
 		var counts []string
 		for _, layer := range s.assumptions.Layers {
@@ -105,11 +116,11 @@ func (e *Exam) Judge(o Options) Result {
 				counts = append(counts, countedIn(layer, runs))
 			}
 		}
-		tried = append(tried, fmt.Sprintf("%#q: %s.", s.name, listed(counts)))
+		tried = append(tried, fmt.Sprintf("The suite %#q has tried %s.", s.name, listed(counts)))
 	}
 	if len(failures) == 0 {
 		return Result{Verdict: teach.Verdict{
-			Title: title(e.lab, "passed"), Passed: true, Text: strings.Join(tried, "\n\n"),
+			Title: title(e.lab, "passed"), Passed: true, Text: strings.Join(tried, "\n\n") + next(e.lab),
 			Link: teach.Fragment(teach.Link{Schedule: e.begins[0]}),
 		}}
 	}
@@ -123,8 +134,23 @@ func (e *Exam) Judge(o Options) Result {
 			r = e.explained(shown)
 		}
 	}
-	r.Failed = propertiesOf(failures)
+	if r.Failed = propertiesOf(failures); e.stages != nil && r.Counts() {
+		missed := e.stages()
+		r.Failed = append(r.Failed, missed...)
+		r.Verdict.Text += "\n\n" + stagesReached(missed)
+	}
 	return r
+}
+
+// beats is the pulse of the exam and of its parts.
+func (e *Exam) beats() uint64 {
+	sum := e.pulse.Load()
+	if e.system != nil {
+		for _, p := range e.system.parts {
+			sum += p.exam.beats()
+		}
+	}
+	return sum
 }
 
 // scenarioLayer is the layer of the failures of scenarios. Their Replay is the orders.
@@ -186,4 +212,18 @@ func propertiesOf(failures []*conformance.Failure) (names []string) {
 
 func title(lab int, outcome string) string {
 	return fmt.Sprintf("%v — %s", labs.All()[lab-1], outcome)
+}
+
+// next is the last paragraph of a pass.
+func next(lab int) string {
+	all := labs.All()
+	if lab == len(all) {
+		return "\n\nThis was the last lab."
+	}
+	l := all[lab]
+	command := fmt.Sprintf("paxon lab start %d ../%s", l.Number, l.Package())
+	for _, part := range l.Parts() {
+		command += " --from ../" + part.Package()
+	}
+	return fmt.Sprintf("\n\nNext is lab %d, “%s” (about %s):\n\n`%s`", l.Number, l.Title, l.Time(), command)
 }

@@ -31,6 +31,7 @@ func Lab1[C kit.Copy](newCopy func(kit.Net) C) *Exam {
 func Lab2[C kit.Copy](newCopy func(kit.Net, kit.Disk) C) *Exam {
 	e := ofCopies(2, seasons.Paxos(), kit.Durable(newCopy), conformance.CrashRecovery())
 	e.scripts = append(e.scripts, recoveryScripts()...)
+	e.stages = func() []string { return missedStages(e.yours.Variant.Registers) }
 	return e
 }
 

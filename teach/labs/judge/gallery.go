@@ -79,7 +79,7 @@ func (e *Exam) judgeTest() (r Result) {
 	if len(r.Failed) == 0 {
 		r.Verdict = teach.Verdict{Title: title(7, "passed"), Passed: true, Text: fmt.Sprintf(
 			"Your test passes %d sound parts and finds %d broken ones, in %s with %d events.",
-			len(subjects)-len(quarries()), len(quarries()), counted(runs, "run"), events)}
+			len(subjects)-len(quarries()), len(quarries()), counted(runs, "run"), events) + next(7)}
 	}
 	return r
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/sim"
 	"paxon/teach/labs"
 	"paxon/teach/labs/judge"
 )
@@ -30,6 +31,7 @@ type judged struct {
 type program struct {
 	dir            string
 	imports, exams []string
+	packages       map[string]string // By the names of their tests.
 }
 
 func (p *program) write(t *testing.T, name, text string) {
@@ -40,12 +42,28 @@ func (p *program) write(t *testing.T, name, text string) {
 }
 
 // add adds a part, and returns its number.
-func (p *program) add(t *testing.T, l labs.Lab, source string) int {
+func (p *program) add(t *testing.T, l labs.Lab, test, source string) int {
 	t.Helper()
 	name := fmt.Sprint("part", len(p.exams))
+	p.packages[l.Package()+"/"+test] = name
 	p.write(t, name+"/"+l.File, source)
 	p.imports = append(p.imports, fmt.Sprintf("%s %q", name, "lab/"+name))
 	p.exams = append(p.exams, l.Exam(name)+",")
+	return len(p.exams) - 1
+}
+
+// addSystem adds lab 10 with one answer to an earlier lab, and solutions to the others.
+func (p *program) addSystem(answer string) int {
+	l := labs.All()[9]
+	exam := l.Exam("own")
+	for _, part := range l.Parts() {
+		name := part.Package() + "/solution"
+		if strings.HasPrefix(answer, part.Package()+"/") {
+			name = answer
+		}
+		exam = strings.ReplaceAll(exam, fmt.Sprint("own", part.Number), p.packages[name])
+	}
+	p.exams = append(p.exams, exam+",")
 	return len(p.exams) - 1
 }
 
@@ -77,23 +95,24 @@ func (p *program) judge(t *testing.T, part int) (j judged) {
 
 // TestAnswers judges the solution, the skeleton and the wrong answers of each lab that has code.
 func TestAnswers(t *testing.T) {
-	p := &program{dir: t.TempDir()}
+	p := &program{dir: t.TempDir(), packages: map[string]string{}}
 	run := func(l labs.Lab, name, source string, check func(t *testing.T, j judged)) {
+		part := p.add(t, l, name, source)
 		t.Run(l.Package()+"/"+name, func(t *testing.T) {
-			part := p.add(t, l, source)
 			t.Parallel() // The test goes on after the build.
 			check(t, p.judge(t, part))
 		})
 	}
 	for _, l := range labs.All() {
-		if l.Link != "" {
+		if l.Link != "" || len(l.Parts()) > 0 {
 			continue
 		}
 		run(l, "solution", solution(t, l), func(t *testing.T, j judged) {
 			t.Helper()
 			assert.True(t, j.Verdict.Passed)
-			assert.Regexp(t, `[1-9]\d+ (random runs.* [1-9]\d+ schedules or states|runs with)`,
+			assert.Regexp(t, `[1-9]\d+ (random runs.* [1-9]\d+ schedules or states|runs with \d+ events)`,
 				j.Verdict.Text)
+			assert.Contains(t, j.Verdict.Text, fmt.Sprint("paxon lab start ", l.Number+1))
 			assert.Equal(t, 100, points(j.Result, l.Number))
 		})
 		files, err := l.Files()
@@ -114,7 +133,35 @@ func TestAnswers(t *testing.T) {
 		}
 		run(l, a.name, source, a.check)
 	}
+	p.add(t, labs.All()[2], "panics at a real line", strings.Replace(solution(t, labs.All()[2]),
+		"value := v", `value := v; if string(v) == "p2.1.1 line 2" { panic("boom") }`, 1))
+	p.judgeSystems(t)
 	p.build(t)
+}
+
+// judgeSystems runs right and wrong parts as real processes.
+func (p *program) judgeSystems(t *testing.T) {
+	t.Helper()
+	t.Run("lab10/solution", func(t *testing.T) {
+		part := p.addSystem("")
+		t.Parallel()
+		j := p.judge(t, part)
+		assert.Regexp(t, `agreed on [1-9]\d entries in 6 trials, under [1-9]\d kills`, j.Verdict.Text)
+		assert.Equal(t, 100, points(j.Result, 10))
+	})
+	for _, s := range systems {
+		t.Run("lab10/"+s.answer, func(t *testing.T) {
+			part := p.addSystem(s.answer)
+			t.Parallel()
+			j := p.judge(t, part)
+			require.NotEmpty(t, j.Failed)
+			assert.Equal(t, s.trial, j.Failed[0])
+			assert.Regexp(t, "(?s)"+s.names, j.Verdict.Text+j.Verdict.Output)
+			assert.Equal(t, strings.Contains(s.trial, "illed"), strings.Contains(j.Verdict.Output, "kill -9"))
+			assert.Equal(t, s.trial != sim.NoPanic, j.Picture != "" && len(j.Verdict.Hints) > 0)
+			assert.False(t, j.SoundFalls)
+		})
+	}
 }
 
 func (a answer) check(t *testing.T, j judged) {
@@ -126,5 +173,9 @@ func (a answer) check(t *testing.T, j judged) {
 	assert.Regexp(t, `\?$`, j.Verdict.Question)
 	assert.NotEmpty(t, j.Verdict.Hints)
 	assert.Contains(t, j.Picture, "</svg>")
+	assert.Contains(t, j.Picture, `width="100%" height="100%" viewBox=`)
 	assert.Less(t, points(j.Result, a.lab), 100)
+	if want, has := staged[a.name]; has {
+		assert.Equal(t, want, points(j.Result, a.lab))
+	}
 }

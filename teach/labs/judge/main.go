@@ -35,8 +35,9 @@ func Main(newExam func() *Exam) {
 	}
 	var exam atomic.Pointer[Exam]
 	exam.Store(&Exam{}) // Making the exam may run the learner's code already.
-	Guard(q.Memory, func() uint64 { return exam.Load().pulse.Load() })
+	Guard(q.Memory, func() uint64 { return exam.Load().beats() })
 	exam.Store(newExam())
+	exam.Load().memory = q.Memory
 	out := json.NewEncoder(os.Stdout)
 	q.Progress = func(step string) { _ = out.Encode(Reply{Step: step}) } // The result has the same error.
 	q.Found = func(property string) { _ = out.Encode(Reply{Found: property}) }

@@ -1,6 +1,7 @@
 package judge
 
 import (
+	"cmp"
 	"slices"
 
 	"paxon/leader/leadertest"
@@ -30,10 +31,15 @@ func rubric(lab int) []criterion {
 	}
 	progress, rest := one(sim.Progress, 10, liveness()...), one("Hygiene", 5)
 	switch lab {
-	case 1, 2:
+	case 1:
 		return []criterion{
 			one(sim.WriteCommit, 30), one(sim.ReadWriteCommit, 30), one(sim.ReadCommit, 15),
 			one(sim.ReadWriteAbort, 10, stage.AbortLegality), progress, rest,
+		}
+	case 2:
+		return []criterion{
+			one(writesSurvive, 20), one(promisesSurvive, 20), one(recovery, 20), one(answersWait, 15),
+			one(lateAnswers, 10), one("All properties", 15),
 		}
 	case 3:
 		return []criterion{
@@ -61,6 +67,11 @@ func rubric(lab int) []criterion {
 		return all
 	case 8:
 		return []criterion{one(near, 15), one(tolerance, 20), one("Safety", 50, safety()...), progress, rest}
+	case 10:
+		return []criterion{
+			one(leaderKilled, 15), one(allKilled, 20), one(killedInFsync, 15), one(killedAfterPromise, 15),
+			one(killedAtRandom, 15), one(partsPass, 20),
+		}
 	}
 	return []criterion{one(thrift, 20), one(tolerance, 35), one("Safety", 30, safety()...), progress, rest}
 }
@@ -68,7 +79,7 @@ func rubric(lab int) []criterion {
 // worthless says whether failures void all points. A part that does nothing is safe, and a run that has ended
 // early shows nothing.
 func worthless(failed []string) bool {
-	return slices.ContainsFunc([]string{works, near, thrift, fair, breaks, sim.NoPanic, sim.NoLoop},
+	return slices.ContainsFunc([]string{works, stores, near, thrift, fair, breaks, sim.NoPanic, sim.NoLoop},
 		func(property string) bool { return slices.Contains(failed, property) })
 }
 
@@ -77,7 +88,7 @@ func (r Result) Counts() bool { return r.Verdict.Passed || len(r.Failed) > 0 && 
 
 // Marks gives the points of a lab. The result must come from Options.Grade, unless it does not count.
 func (r Result) Marks(lab int) (marks []Mark) {
-	criteria, left := rubric(lab), slices.Clone(r.Failed)
+	criteria, left, shortest := rubric(lab), slices.Clone(r.Failed), cmp.Or(r.Par, par)
 	for n, c := range criteria {
 		before := len(left)
 		left = slices.DeleteFunc(left, func(property string) bool {
@@ -88,7 +99,7 @@ func (r Result) Marks(lab int) (marks []Mark) {
 		case !r.Counts() || len(left) < before:
 			m.Points = 0
 		case c.name == brevity:
-			m.Points = c.points * par / max(par, len(r.Steps))
+			m.Points = c.points * shortest / max(shortest, len(r.Steps))
 		}
 		marks = append(marks, m)
 	}

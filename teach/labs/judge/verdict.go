@@ -2,6 +2,7 @@ package judge
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -44,8 +45,8 @@ func (v *evidence) result(title, lead string) Result {
 	say := v.yours.rounds.Short
 	r := Result{
 		Verdict: teach.Verdict{
-			Title: title, Question: say(v.question), Hints: v.hints, Output: v.yours.stack,
-			Link: v.yours.link(v.event),
+			Title: title, Question: say(v.question), Hints: v.hints, Link: v.yours.link(v.event),
+			Output: strings.TrimSpace(v.yours.stack + "\n\n" + say(v.yours.log(v.event))),
 			Text: fmt.Sprintf("%s\n\nEvent %d, at %v: %s", lead, v.event, v.yours.times[v.event],
 				say(v.text)),
 		},
@@ -72,7 +73,13 @@ func (p *played) picture(event int, title string) string {
 		for n := 0; n < len(shown) && yield(shown[n].TraceEvent, nil); n++ {
 		}
 	}, o)
-	return string(slide)
+	return fitted(string(slide))
+}
+
+// fitted lets a picture take the size of its window.
+func fitted(svg string) string {
+	size := regexp.MustCompile(`(<svg [^>]*)width="\d+" height="\d+"`)
+	return size.ReplaceAllString(svg, `${1}width="100%" height="100%"`)
 }
 
 func failing(property string) string {
@@ -106,15 +113,15 @@ func counted(n int, noun string) string {
 func countedIn(layer string, n int) string {
 	switch layer {
 	case conformance.Script:
-		return counted(n, "script")
+		return counted(n, "prepared run")
 	case conformance.Persistence:
-		return counted(n, "crash point")
+		return counted(n, "run") + " with a crash at a chosen point"
 	case conformance.Seeds:
 		return counted(n, "random run")
 	case conformance.Hygiene:
-		return counted(n, "hygiene run")
+		return counted(n, "run") + " for determinism"
 	case conformance.Exhaustive:
 		return fmt.Sprint(n, " schedules or states")
 	}
-	return counted(n, "run") + " of the layer " + layer
+	return counted(n, "run") + " with prepared " + layer
 }

@@ -6,4 +6,5 @@
 //	lab 4          Wire, Link          Links
 //	lab 5          Beat, Detector      Omega, Leader
 //	lab 7          T, Run, End         Try
+//	all labs       Log
 package kit

@@ -1,0 +1,79 @@
+package labcmd
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"paxon/command/internal/cli"
+	"paxon/internal/text"
+	"paxon/teach"
+	"paxon/teach/labs"
+	"paxon/teach/labs/judge"
+)
+
+// goalFile has the code of a learner's own goal in lab 6. Grades never depend on it.
+const goalFile = "goal.txt"
+
+// Goals prints the goal of each learner in lab 6.
+func Goals(key string, learners []string, out io.Writer) error {
+	switch {
+	case key == "":
+		return cli.Usagef("no --key: expected the secret text that you will grade with")
+	case len(learners) == 0:
+		return cli.Usagef("no learner: expected the names that their submissions will have")
+	}
+	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	for _, name := range learners {
+		goal := labs.GoalOf(key, learnerOf(name))
+		if _, err := fmt.Fprintf(table, "%s\t%v\t%s\n", text.OneLine(name), goal, goal.Task()); err != nil {
+			return err
+		}
+	}
+	return table.Flush()
+}
+
+// learnerOf is the learner of a submission: ada for ada, ada.txt and ada/link.txt.
+func learnerOf(path string) string {
+	if whole, err := filepath.Abs(path); err == nil {
+		path = whole
+	}
+	name := filepath.Base(path)
+	if slices.Contains(scheduleFiles(), name) {
+		return filepath.Base(filepath.Dir(path))
+	}
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		return name
+	}
+	return strings.TrimSuffix(strings.TrimSuffix(name, ".txt"), ".json")
+}
+
+func (s submission) ownGoal() (labs.Goal, error) {
+	if s.goal == "" {
+		return labs.Goal{}, nil
+	}
+	return labs.ParseGoal(s.goal)
+}
+
+// judgeOwnGoal judges lab 6 by the goal in the learner's folder.
+func (s submission) judgeOwnGoal() judge.Result {
+	goal, err := s.ownGoal()
+	if err != nil {
+		return judge.Refused(6, "The file "+goalFile+" has no goal.", err.Error())
+	}
+	return judge.Lab6For(goal, s.schedule)
+}
+
+// listed lists the labs for the page. A lab that is played there is open, with the learner's goal.
+func (c *checking) listed(s submission) []teach.Lab {
+	all := labs.Listed()
+	if c.lab.Link != "" {
+		goal, _ := s.ownGoal() // The verdict has the error.
+		all[c.lab.Number-1].Open, all[c.lab.Number-1].Task = true, goal.Task()
+	}
+	return all
+}
