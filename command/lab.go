@@ -61,7 +61,9 @@ func newLabGoalsCommand() *cobra.Command {
 A learner's name must be that of the folder or the file that is handed in.
 paxon lab grade --own-goals finds the same goals from the same key.`,
 		Example: `  paxon lab goals --key SECRET ada bob`,
-		RunE:    func(c *cobra.Command, args []string) error { return labcmd.Goals(key, args, c.OutOrStdout()) },
+		RunE: func(c *cobra.Command, args []string) error {
+			return labcmd.Goals(key, args, c.OutOrStdout())
+		},
 	}
 	c.Flags().StringVar(&key, "key", "", "the `SECRET` from which the goals follow")
 	return c

@@ -22,18 +22,27 @@ import (
 
 func TestLabStart(t *testing.T) {
 	c := newClassroom(t)
-	assert.Contains(t, c.lab(0, ""), "9 A season of your own")
+	assert.Contains(t, c.lab(0, ""), "10 Three real processes 2 hours")
 	for _, l := range labs.All() {
 		c.lab(0, "start "+strings.TrimPrefix(l.Package(), "lab")+" "+l.Package())
 		assert.Contains(t, c.read(l.Package()+"/README.md"), "## Figure")
 		if l.Link == "" { // The skeleton and its test compile.
-			r := resultOf(t, c.command("go", "list -C "+l.Package()+" -export -test"), "")
+			r := resultOf(t, c.command("go", "list -C "+l.Package()+" -export -test ./..."), "")
 			assert.Zero(t, r.status, r.stderr)
 		}
 	}
 	assert.Contains(t, resultOf(t, c.command("go", "test -C lab7 -vet=off"), "").stdout, "passes your test")
 	for args, want := range map[string]string{
-		"start 10 x":                      "expected 1 to 9",
+		"start 11 x":                      "expected 1 to 10",
+		"start 6 x --goal p1":             "expected the code from your teacher",
+		"start 1 x --goal p3K7-p1D4":      "only for lab 6",
+		"start 1 x --from lab2":           "only for lab 10",
+		"start 10 x --from lab1":          "expected each of the labs 2, 3 and 5",
+		"goals ada":                       "no --key",
+		"goals --key k":                   "no learner",
+		"grade --key k --own-goals lab1":  "only for lab 6",
+		"grade --story none lab6":         "expected one that paxon teach --list",
+		"grade --story hole --lab 6 lab6": "expected a story or a lab",
 		"start 1":                         "expected the number of a lab and a folder",
 		"start 1 lab2":                    "expected a new or empty folder",
 		"check":                           "has no Go file",
@@ -65,6 +74,7 @@ func TestLabCheck(t *testing.T) {
 	for line, want := range map[string]string{
 		"for {}":               `makes no progress.*link.go:\d+: in lab4.\(\*Link\).OnData`,
 		"l.OnData(n+1, m)":     "calls itself without end",
+		`println("here")`:      "a part has no terminal; call kit.Log",
 		"for range l.taken {}": `link.go:\d+:\d+: range over a map`,
 		"m = make([]byte, 1<<28); for { l.waiting[0] = m }": "too much memory: the limit is 64 MiB",
 	} {
@@ -74,6 +84,28 @@ func TestLabCheck(t *testing.T) {
 	c.solve(4, ".")
 	assert.Regexp(t, "— passed.* 200 random runs", c.lab(0, "check"))
 	assert.NoFileExists(t, filepath.Join(c.dir, "verdict.svg"))
+}
+
+// TestLabRealProcesses takes the parts of three labs into the last, and grades a right and a wrong copy.
+func TestLabRealProcesses(t *testing.T) {
+	c := newClassroom(t)
+	c.solve(2, "copy", "c.Read = k", `c.Read = k; kit.Log("promised %v", k)`)
+	c.solve(2, "forgetful", "c.Copy = disk.Retrieve()", "")
+	c.solve(3, "propose")
+	c.solve(5, "election")
+	c.lab(0, "start 10 right --from copy --from propose --from election")
+	c.lab(0, "start 10 wrong --from forgetful/copy.go --from propose --from election")
+	c.lab(0, "start 10 lawless --from copy --from propose")
+	c.solve(5, "lawless/lab5", "const Timeout", "var Timeout")
+	c.save("bare/doc.go", "package lab10")
+	c.lab(0, "grade --key k --timeout 10m --out g.csv right wrong lawless bare")
+	grades := c.grades("g.csv")
+	assert.Equal(t, "100", grades["right"]["points"], grades["right"]["note"])
+	assert.Subset(t, grades["wrong"], map[string]string{
+		"Leader killed (15)": "15", "All killed (20)": "0", "Parts pass their labs (20)": "0",
+	})
+	assert.Regexp(t, `lab5/omega.go:\d+:\d+: global variable`, grades["lawless"]["note"])
+	assert.Contains(t, grades["bare"]["note"], "your part of lab 2")
 }
 
 func TestLabWatch(t *testing.T) {

@@ -13,7 +13,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/teach"
 	"paxon/teach/labs"
+	"paxon/teach/stories"
 )
 
 // classroom is a folder outside the clone, without a network.
@@ -94,5 +96,54 @@ func TestLabAdversaries(t *testing.T) {
 	c.lab(0, "grade --key k --out g.csv idle long short short/link.txt")
 	for name, rank := range map[string]string{"idle": "", "long": "3", "short": "1", "short/link.txt": "1"} {
 		assert.Equal(t, rank, c.grades("g.csv")[name]["rank"], name)
+	}
+}
+
+// ownAnswer meets the goal p3S8-p1K5.
+const ownAnswer = "#run=broken/promise-lost&level=consensus&events=56&" +
+	"do=cut,r1,l1-3:3-1;call,r1,p1,mpropose,k5,vK;call,t500us,r2,p3,mpropose,k8," +
+	"vS;crash,t1.5ms,r4,p2;start,t1.5ms,r4,p2;move,t1.5ms,r4,mfsync,b1,o12&at=56"
+
+func TestLabOwnGoals(t *testing.T) {
+	c := newClassroom(t)
+	assert.Contains(t, c.lab(0, "goals --key key ada bob"), "ada p3S8-p1K5 First p3 decides S in round 8.")
+	for _, name := range []string{"ada", "bob", "eve"} {
+		c.lab(0, "start 6 --goal p3S8-p1K5 "+name)
+		c.save(name+"/link.txt", ownAnswer)
+	}
+	c.save("ada.txt", ownAnswer)
+	c.solve(6, "eve")
+	assert.Contains(t, c.read("ada/README.md"), "Then p1 decides K in round 5")
+	assert.Contains(t, c.lab(0, "check ada"), "has 6 interventions. The shortest known one has 6.")
+	assert.Contains(t, c.lab(1, "check eve"), "your goal is another")
+	c.lab(0, "grade --key key --own-goals --out g.csv ada ada.txt ada/link.txt bob eve")
+	for name, points := range map[string]string{
+		"ada": "100", "ada.txt": "100", "ada/link.txt": "100", "bob": "0", "eve": "0",
+	} {
+		assert.Equal(t, points, c.grades("g.csv")[name]["points"], name)
+	}
+}
+
+func TestLabGradesTheTaskOfAStory(t *testing.T) {
+	c := newClassroom(t)
+	all, err := stories.All()
+	require.NoError(t, err)
+	var desk teach.Desk
+	for _, q := range []teach.Request{
+		{Op: "load", Content: &teach.Content{Stories: all}, Text: "story=copy-fails&step=99"},
+		{Op: "solve"},
+	} {
+		c.save("idle.txt", desk.Handle(teach.Request{Op: "link", Number: 1}).Link)
+		require.Empty(t, desk.Handle(q).Notice)
+	}
+	c.save("ada/link.txt", "https://example.org/#"+desk.Handle(teach.Request{Op: "link", Number: 1}).Link)
+	c.solve(6, "other")
+	c.save("long.txt", "#run=paxos&events=20000")
+	c.lab(0, "grade --story copy-fails --out g.csv ada idle.txt other long.txt")
+	grades := c.grades("g.csv")
+	assert.Equal(t, "100", grades["ada"]["points"], grades["ada"]["note"])
+	for _, name := range []string{"idle.txt", "other", "long.txt"} {
+		assert.Equal(t, "0", grades[name]["points"], name)
+		assert.Contains(t, grades[name]["note"], "Not solved", name)
 	}
 }

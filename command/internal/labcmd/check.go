@@ -93,7 +93,8 @@ func (c *checking) round(ctx context.Context, s snapshot) (site page.Site, err e
 	if stop(); err != nil {
 		return site, err
 	}
-	site = page.Site{Engine: c.engine, Content: teach.Content{Labs: c.listed(s.submission), Verdict: &r.Verdict}}
+	content := teach.Content{Labs: c.listed(s.submission), Verdict: &r.Verdict}
+	site = page.Site{Engine: c.engine, Content: content}
 	if err := c.report(r); err != nil || c.Out == "" {
 		return site, err
 	}

@@ -268,7 +268,8 @@ func (g *grading) row(path string, r judge.Result, passed map[string]bool) row {
 		row.Points, row.Most = row.Points+m.Points, row.Most+m.Most
 	}
 	switch v := r.Verdict; {
-	case !v.Passed && v.Link == "" && !r.Counts(), !v.Passed && g.lab.Link != "": // No suite has reported, so no seed shows.
+	case !v.Passed && v.Link == "" && !r.Counts(), !v.Passed && g.lab.Link != "":
+		// No suite has reported, so no seed shows.
 		first, _, _ := strings.Cut(v.Output, "\n")
 		row.Note = strings.Join(strings.Fields(plain(v.Text)+" "+first), " ")
 	case len(failed) > 0:

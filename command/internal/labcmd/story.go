@@ -21,7 +21,7 @@ func storyOf(name string) (*teach.Story, error) {
 	case n < 0:
 		return nil, cli.Usagef("--story %.40q: expected one that paxon teach --list prints", name)
 	case len(all[n].Task.Goals) == 0:
-		return nil, cli.Usagef("--story %s: its task has no goals: expected one that the page can judge", name)
+		return nil, cli.Usagef("--story %s: its task has no goals: expected one with goals", name)
 	}
 	return &all[n], nil
 }

@@ -74,7 +74,9 @@ func besideTheGoal(yours *played, goal labs.Goal) *difference {
 	var all []labs.Decision
 	for _, o := range decided {
 		if o.Instance == last.Instance {
-			all = append(all, labs.Decision{Process: o.Process, Value: string(o.Value), Round: o.Round.Number})
+			all = append(all, labs.Decision{
+				Process: o.Process, Value: string(o.Value), Round: o.Round.Number,
+			})
 		}
 	}
 	switch first, second := slices.Index(all, goal.First), slices.Index(all, goal.Second); {

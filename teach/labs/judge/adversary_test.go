@@ -58,7 +58,8 @@ func TestEachLabHasHoursAndAStory(t *testing.T) {
 	all, err := stories.All()
 	require.NoError(t, err)
 	for _, l := range labs.All() {
-		assert.True(t, slices.ContainsFunc(all, func(s teach.Story) bool { return s.Name == l.Story }), l.Story)
+		its := func(s teach.Story) bool { return s.Name == l.Story }
+		assert.True(t, slices.ContainsFunc(all, its), l.Story)
 		files, err := l.Files()
 		require.NoError(t, err)
 		assert.Regexp(t, `about [1-9] hour.*paxon teach `+l.Story, string(files["README.md"]))

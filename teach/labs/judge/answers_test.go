@@ -64,7 +64,8 @@ var wrong = []answer{
 		"p2 answers READ 2 with round 1,", "p2 sends ackREAD",
 	},
 	{
-		1, "rounds of a refusal swapped", with("NackWrite(from, k, c.highest())", "NackWrite(from, c.highest(), k)"),
+		1, "rounds of a refusal swapped",
+		with("NackWrite(from, k, c.highest())", "NackWrite(from, c.highest(), k)"),
 		"answers WRITE 1: . with round 2,", "sends nackWRITE",
 	},
 	{

@@ -62,7 +62,8 @@ func TestOwnGoals(t *testing.T) {
 		require.Contains(t, r.Verdict.Text, "has 6 interventions", g)
 		assert.Equal(t, 100, points(r, 6))
 		for answer, names := range map[string]string{
-			found: "In your run, p", others: "In your run, p", reach(t, g, true): "The lower round decides first",
+			found: "In your run, p", others: "In your run, p",
+			reach(t, g, true): "The lower round decides first",
 		} {
 			r := judge.Lab6For(g, answer)
 			assert.Contains(t, r.Verdict.Text, names)

@@ -40,7 +40,8 @@ func (p *played) placeOf(event int) string {
 		return "at the start"
 	}
 	at := p.places[event]
-	if n := slices.IndexFunc(p.lines, func(l line) bool { return l.number == event && l.Process != 0 }); n >= 0 {
+	n := slices.IndexFunc(p.lines, func(l line) bool { return l.number == event && l.Process != 0 })
+	if n >= 0 {
 		at = p.lines[n].Process
 	}
 	return fmt.Sprintf("event %d, %v", event, at)

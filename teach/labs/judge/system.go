@@ -30,7 +30,9 @@ func Lab10[C kit.Copy, D kit.Detector](
 		replica: replica.Parts{
 			Registers: kit.Durable(newCopy), Propose: propose, Omega: kit.Omega(newDetector), Elect: elect,
 		},
-		parts: []part{{"copy", Lab2(newCopy)}, {"propose", Lab3(propose)}, {"election", Lab5(newDetector, elect)}},
+		parts: []part{
+			{"copy", Lab2(newCopy)}, {"propose", Lab3(propose)}, {"election", Lab5(newDetector, elect)},
+		},
 	}
 	for _, p := range s.parts { // One page has the subjects of all three.
 		p.exam.yours.Variant.Name += "/" + p.name

@@ -61,9 +61,11 @@ func (e *Exam) startChild(b birth) (*child, error) {
 	})
 	c := &child{
 		command: exec.CommandContext(context.Background(), program, args...),
-		pipes:   []*os.File{inputs, answers}, inputs: gob.NewEncoder(inputs), answers: gob.NewDecoder(answers),
+		pipes:   []*os.File{inputs, answers},
+		inputs:  gob.NewEncoder(inputs), answers: gob.NewDecoder(answers),
 	}
-	c.command.Env, c.command.ExtraFiles = []string{childVariable + "=1"}, []*os.File{theirInputs, theirAnswers}
+	c.command.Env = []string{childVariable + "=1"}
+	c.command.ExtraFiles = []*os.File{theirInputs, theirAnswers}
 	c.command.Stdin, c.command.Stderr = bytes.NewReader(request), &c.said
 	err := errors.Join(noProgram, noRequest, noInputs, noAnswers)
 	if err == nil {

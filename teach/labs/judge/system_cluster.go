@@ -146,7 +146,8 @@ func (c *cluster) settle() {
 		}
 		return true
 	}) {
-		c.fail(logGrows, "After %v, %q is not in the log of %v, and %s.", patience, lacked, lacking, c.leaders())
+		c.fail(logGrows, "After %v, %q is not in the log of %v, and %s.", patience, lacked, lacking,
+			c.leaders())
 	}
 }
 

@@ -53,7 +53,7 @@ func Main[C kit.Copy, D kit.Detector](
 	}
 	// The port comes first, because it keeps a second process from the same file.
 	if s.socket, err = net.ListenUDP("udp", s.addresses[self-1]); err != nil {
-		return fmt.Errorf("%w: expected a free port; end the other server %d, or give all three another -port",
+		return fmt.Errorf("%w: expected a free port; end the other server %d, or give all another -port",
 			err, self)
 	}
 	return s.serve(context.Background())

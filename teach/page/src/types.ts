@@ -195,6 +195,10 @@ export interface Lab {
   title: string;
   text: string;
   link?: string;
+  hours?: number;
+  story?: string;
+  task?: string;
+  open?: boolean;
 }
 export interface Verdict {
   title: string;
