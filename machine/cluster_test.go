@@ -87,7 +87,7 @@ func (c *cluster) open(n node.Config) (*node.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	c.at[n.Process] = r
+	c.at[r.Node().ID()] = r
 	return r.Node(), nil
 }
 

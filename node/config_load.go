@@ -67,8 +67,10 @@ func (l Loaded[C]) Explain() string {
 			return "from " + variable
 		}
 		switch {
-		case key == "join" && l.Given("joinAs") && !l.Given(key):
+		case key == "join" && l.Given("joinAs") && !l.Given(key) && !l.Given("joining: via"):
 			return "by joinAs"
+		case (key == "process" || key == "variant") && !l.Given(key) && l.Given("joining: via"):
+			return "until a member tells it"
 		case !l.Given(key):
 			return "default"
 		}

@@ -44,6 +44,7 @@
 // # Duties of the caller
 //
 //   - Give all processes the same cluster name, peers, variant and options, and each a directory of its own.
+//     A later process may ask a member for these instead: see Config.Joining.
 //   - Never start a process without its directory or on an older copy: see below.
 //   - Return soon from functions that the event loop calls: Config.Deliver and DeliverBatch, done of the
 //     Submit methods, and see of Watch. They must not block, nor call methods that wait for the loop.
@@ -60,7 +61,7 @@
 //	Uses         seasons.Variant, caspaxos, node/link (TCP), node/storage (forced log, history),
 //	             node/disks (shared disks), wire
 //	Requests     Node: Broadcast, BroadcastAs, Submit, SubmitAll, SubmitAllAs, NewClient, Truncate, Edit,
-//	             Configuration, Backup, Status, Healthy, Ready, Fail, Close
+//	             Admit, Members, Configuration, Backup, Status, Healthy, Ready, Fail, Close
 //	             Registers: Change, Begin, Read, Submit, List, Edit, Reconfigure, ReconfigureProposers,
 //	             Status, Fail, Close
 //	Indications  Node: Config.Deliver, Config.DeliverBatch, Deliveries, Cursor, Done
@@ -78,6 +79,8 @@
 //	                 over, also after a crash, and whether it began with them or not
 //	N7 Compared      processes compare their deliveries, and Status has each difference; a process that
 //	                 differs from a majority of the members stops with a *DivergedError
+//	N8 Joined        a directory that joins gets one number, however often it asks, and no other one gets it;
+//	                 a newcomer that is down holds up no other
 //
 // Assumptions: those of the variant; the disk has made durable what its fsync covered.
 //

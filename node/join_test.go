@@ -31,15 +31,13 @@ type growing struct {
 	change func(machine process.ID, c *node.Config) // May be nil.
 }
 
-func grow(
-	t *testing.T, variant string, change func(process.ID, *node.Config), test func(*testing.T, *growing),
-) {
+func grow(t *testing.T, variant string, change func(process.ID, *node.Config), test func(*growing)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		g := &growing{t: t, change: change}
 		g.Cluster = nodetest.New(t, nodetest.Config{Variant: variant, Spares: 3, Configure: g.configure})
 		g.AwaitLeader()
-		test(t, g)
+		test(g)
 	})
 }
 
@@ -93,7 +91,7 @@ func applicant(name string) node.Applicant {
 func TestANewcomerNeedsOneMember(t *testing.T) {
 	t.Parallel()
 	for variant, expected := range map[string]string{
-		"fall+spring": "1:first 2 3 4:m4", "winter": "1:first 2 3 4:m4",
+		"fall+spring": "1:first 2 3 4:m4", "multi": "1:first 2 3 4:m4", "winter": "1:first 2 3 4:m4",
 		"cheap": "1:first 2:auxiliary 3 5:m4",
 	} {
 		grow(t, variant, func(machine process.ID, c *node.Config) {
@@ -103,7 +101,8 @@ func TestANewcomerNeedsOneMember(t *testing.T) {
 			if machine <= 3 {
 				c.Limits.Window = 8
 			}
-		}, func(t *testing.T, g *growing) {
+		}, func(g *growing) {
+			t := g.t
 			at := g.Broadcast(1, []byte("before"))
 			g.Start(4)
 			g.await(1, expected)
@@ -119,7 +118,8 @@ func TestANewcomerNeedsOneMember(t *testing.T) {
 
 func TestALaterStartAsksNobody(t *testing.T) {
 	t.Parallel()
-	grow(t, "", nil, func(t *testing.T, g *growing) {
+	grow(t, "", nil, func(g *growing) {
+		t := g.t
 		g.Start(4)
 		g.await(4, "1 2 3 4:m4")
 		g.PowerFailure()
@@ -144,7 +144,8 @@ func TestALaterStartAsksNobody(t *testing.T) {
 
 func TestJoinsAtOnceGetNumbersOfTheirOwn(t *testing.T) {
 	t.Parallel()
-	grow(t, "", nil, func(t *testing.T, g *growing) {
+	grow(t, "", nil, func(g *growing) {
+		t := g.t
 		var joins sync.WaitGroup
 		var tickets [4][3]node.Ticket
 		var failures [4][3]error
@@ -170,7 +171,8 @@ func TestJoinsAtOnceGetNumbersOfTheirOwn(t *testing.T) {
 // The power fails at each operation on the newcomer's disk, and the first answer of each start is lost.
 func TestAJoinOutlastsACrashAtEachStep(t *testing.T) {
 	t.Parallel()
-	grow(t, "", nil, func(t *testing.T, g *growing) {
+	grow(t, "", nil, func(g *growing) {
+		t := g.t
 		for step, crashed := 0, true; crashed; step++ {
 			c := node.Config{Dir: "dir", Log: "panic"}
 			g.configure(4, &c)
@@ -204,7 +206,8 @@ func TestAJoinOutlastsACrashAtEachStep(t *testing.T) {
 
 func TestANewcomerThatNeverStartsHoldsUpNothing(t *testing.T) {
 	t.Parallel()
-	grow(t, "", nil, func(t *testing.T, g *growing) {
+	grow(t, "", nil, func(g *growing) {
+		t := g.t
 		_, err := g.Node(2).Admit(t.Context(), applicant("ghost"))
 		require.NoError(t, err)
 		g.Start(4)
@@ -219,7 +222,8 @@ func TestANewcomerThatNeverStartsHoldsUpNothing(t *testing.T) {
 func TestANewcomerThatDiesInItsPromotionHoldsUpNothing(t *testing.T) {
 	t.Parallel()
 	patient := func(_ process.ID, c *node.Config) { c.ReplaceAfter = time.Hour }
-	grow(t, "", patient, func(t *testing.T, g *growing) {
+	grow(t, "", patient, func(g *growing) {
+		t := g.t
 		g.Start(4)
 		g.await(4, "1 2 3 4:m4:learner:member")
 		g.Eventually(func() error {
@@ -230,15 +234,17 @@ func TestANewcomerThatDiesInItsPromotionHoldsUpNothing(t *testing.T) {
 		})
 		g.Kill(4)
 		g.Start(5)
-		g.await(1, "1 2 3 4:m4:learner:member 5:m5")
+		mustEdit(t, g.Node(1), node.Edit{Remove: ids{3}}) // It waits behind p4, and is not called off.
+		g.await(1, "1 2 4:m4:learner:member 5:m5")
 		g.Start(4)
-		g.await(1, "1 2 3 4:m4 5:m5")
+		g.await(1, "1 2 4:m4 5:m5")
 	})
 }
 
 func TestAnEditNamesWhatItWaitsForAndYieldsToAJoin(t *testing.T) {
 	t.Parallel()
-	grow(t, "", nil, func(t *testing.T, g *growing) {
+	grow(t, "", nil, func(g *growing) {
+		t := g.t
 		absent := node.Edit{Add: ids{9}, Addresses: book{9: "absent:1"}}
 		_, err := g.Node(1).Edit(g.within(time.Second), absent)
 		require.ErrorIs(t, err, context.DeadlineExceeded)
@@ -257,7 +263,8 @@ func TestAnEmptyDirectoryUnderAnOldNameReplacesItsProcess(t *testing.T) {
 		if c.Joining.Timeout = 5 * time.Second; machine == 5 {
 			c.Name = "m4"
 		}
-	}, func(t *testing.T, g *growing) {
+	}, func(g *growing) {
+		t := g.t
 		g.Start(4)
 		g.await(1, "1 2 3 4:m4")
 		require.ErrorContains(t, g.TryStart(5), `p4 has the name "m4", and is not known to be down`)
@@ -277,7 +284,8 @@ func TestASpareReplacesADeadMember(t *testing.T) {
 	} {
 		grow(t, variant, func(machine process.ID, c *node.Config) {
 			c.Joining.Role = map[process.ID]string{4: node.RoleSpare, 5: node.RoleLearner}[machine]
-		}, func(t *testing.T, g *growing) {
+		}, func(g *growing) {
+			t := g.t
 			g.Start(4, 5)
 			g.await(3, roles[0])
 			g.Kill(1)
@@ -295,7 +303,8 @@ func TestASpareReplacesADeadMember(t *testing.T) {
 
 func TestADemotedNewcomerStaysALearner(t *testing.T) {
 	t.Parallel()
-	grow(t, "", nil, func(t *testing.T, g *growing) {
+	grow(t, "", nil, func(g *growing) {
+		t := g.t
 		g.Start(4)
 		g.await(1, "1 2 3 4:m4")
 		mustEdit(t, g.Node(1), node.Edit{Learn: ids{4}})
@@ -313,7 +322,8 @@ func TestAWaitingProcessDoesNotPassForANewcomer(t *testing.T) {
 			c.Cluster, c.Process, c.Join, c.Name = "test", 4, true, ""
 			c.Peers = book{1: nodetest.Address(1), 4: c.JoinAs}
 		}
-	}, func(t *testing.T, g *growing) {
+	}, func(g *growing) {
+		t := g.t
 		g.Start(4)
 		_, err := g.Node(1).Admit(t.Context(), applicant("other"))
 		require.NoError(t, err)
@@ -329,7 +339,8 @@ func TestAWaitingProcessDoesNotPassForANewcomer(t *testing.T) {
 
 func TestAJoinThatCannotWorkChangesNothing(t *testing.T) {
 	t.Parallel()
-	grow(t, "", nil, func(t *testing.T, g *growing) {
+	grow(t, "", nil, func(g *growing) {
+		t := g.t
 		for expected, spoil := range map[string]func(c *node.Config){
 			"other: expected test":        func(c *node.Config) { c.Cluster = "other" },
 			"paxos: expected fall+spring": func(c *node.Config) { c.Variant = "paxos" },
@@ -358,7 +369,8 @@ func TestAJoinThatCannotWorkChangesNothing(t *testing.T) {
 
 func TestTheFirstJoinWaitsForAllBuilds(t *testing.T) {
 	t.Parallel()
-	grow(t, "", nil, func(t *testing.T, g *growing) {
+	grow(t, "", nil, func(g *growing) {
+		t := g.t
 		g.Stop(1, 3)
 		g.Start(1)
 		g.Broadcast(1, []byte("p1 has met p2"))
@@ -380,7 +392,8 @@ func TestWithTLSTheCertificateGivesTheNumber(t *testing.T) {
 		if p := map[process.ID]process.ID{1: 1, 2: 2, 3: 3, 4: 7, 5: 2}[machine]; p != 0 {
 			c.TLS = certificates.TLS(p)
 		}
-	}, func(t *testing.T, g *growing) {
+	}, func(g *growing) {
+		t := g.t
 		g.Start(4)
 		g.await(4, "1 2 3 7:m4")
 		require.ErrorContains(t, g.TryStart(5), "can only be one of [2]: expected a number that the cluster")

@@ -180,11 +180,7 @@ func chore(
 		if len(late) == 0 {
 			return e, ""
 		}
-		e = tob.Edit{Learn: late, Labels: map[process.ID]tob.Label{}}
-		for _, p := range late {
-			e.Labels[p] = c.Home(p).Label // It keeps its wish.
-		}
-		return e, fmt.Sprintf("leave %v a learner, because it is down and holds up other changes", late)
+		return postponing(c, late), fmt.Sprintf("leave %v a learner, because it is down", late)
 	}
 	failed := those(c.Goal(), func(p process.ID) bool { return seen[p].silence >= dead })
 	absent := those(c.Learners, func(p process.ID) bool {
@@ -201,4 +197,25 @@ func chore(
 		return tob.Edit{Remove: absent}, fmt.Sprintf("remove %v, which has not completed its join", absent)
 	}
 	return e, ""
+}
+
+// postponing returns the edit that takes some learners out of the target. They keep their wishes. That calls
+// off the replacement that a spare, or the new process of an operator, is part of. Other removals go on.
+func postponing(c tob.Configuration, late []process.ID) tob.Edit {
+	e, replaces := tob.Edit{Learn: slices.Clone(late), Labels: map[process.ID]tob.Label{}}, false
+	for _, p := range late {
+		e.Labels[p] = c.Home(p).Label
+		replaces = replaces || e.Labels[p].Wish != tob.WishMember
+	}
+	for _, p := range c.Members {
+		switch {
+		case replaces || slices.Contains(c.Target, p):
+		case slices.Contains(c.Learners, p):
+			e.Learn = append(e.Learn, p)
+		default:
+			e.Remove = append(e.Remove, p)
+		}
+	}
+	slices.Sort(e.Learn)
+	return e
 }

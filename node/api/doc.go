@@ -1,10 +1,11 @@
 // Package api is the HTTP API of a process of total order broadcast, for programs in any language. The file
 // docs/api.md is the manual of its requests, answers and errors.
 //
-//	Implements   an http.Handler, by New, and a server for it, by Listen and Serve; for stores and replicas
-//	             only the last line of requests, by NewMonitor and ServeMonitor
+//	Implements   an http.Handler, by New, and a server for it, by Listen and Serve; for a replica the last
+//	             two lines of requests, by NewReplica; for a store the last line, by NewMonitor
 //	Uses         node.Node, metrics.Monitor, node/secure; the types of package client, for JSON
-//	Requests     POST /v1/clients, /v1/broadcast, /v1/stream; GET /v1/deliveries, /v1/backup; /v1/members
+//	Requests     POST /v1/clients, /v1/broadcast, /v1/stream; GET /v1/deliveries
+//	             GET /v1/backup; GET and POST /v1/members; POST /v1/join
 //	             GET /v1/status, /metrics, /healthz, /readyz; GET and PUT /v1/log
 //	Indications  answers, and deliveries
 //
