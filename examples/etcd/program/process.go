@@ -1,0 +1,69 @@
+package program
+
+import (
+	"context"
+	"errors"
+	"io"
+	"time"
+
+	"paxon/examples/etcd/server"
+	"paxon/examples/etcd/store"
+	"paxon/node"
+	"paxon/node/api"
+	"paxon/seasons/catalog"
+)
+
+// readyLine begins the line that a process prints once it has answered a linearizable read.
+const readyLine = "ready"
+
+// load reads the configuration of a process. Its variant may be any of the catalog.
+func load(file string, known *catalog.Catalog) (server.Config, error) {
+	compose := func(c *server.Config) error {
+		c.Node = c.Node.Joined()
+		v, err := known.ByName(c.Node.Complete().Variant)
+		c.Node.Variant, c.Node.Composition = v.Name, &v
+		return node.AtKey("node: variant", err)
+	}
+	loaded, err := node.Load(node.Source{File: file}, "a configuration of this server", compose)
+	return loaded.Config, err
+}
+
+// serve runs one process, until ctx ends or the process fails.
+func serve(ctx context.Context, c server.Config, out io.Writer) (err error) {
+	clients, err := api.Listen(c.Listen)
+	if err != nil {
+		return err
+	}
+	s, err := server.Open(c)
+	if err != nil {
+		return errors.Join(err, clients.Close())
+	}
+	defer func() { err = errors.Join(err, s.Close()) }()
+	served := make(chan error, 1)
+	go func() { served <- s.Serve(clients) }()
+	if c.Node.API != "" {
+		l, err := api.Listen(c.Node.API)
+		if err != nil {
+			return err
+		}
+		defer closeSoon(api.ServeMonitor(s.Replica().Monitor(), l, api.Access{}))
+	}
+	go func() {
+		if s.Replica().Read(ctx, func(*store.Store) {}) == nil {
+			say(out, "%s: %s", readyLine, c.Effective().Advertise)
+		}
+	}()
+	select {
+	case <-ctx.Done():
+	case <-s.Replica().Done(): // Close returns the reason.
+	case err = <-served:
+	}
+	return err
+}
+
+// closeSoon gives the requests of operators a second.
+func closeSoon(operators *api.Server) {
+	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
+	defer cancel()
+	_ = operators.Close(ctx) // The process ends either way.
+}

@@ -1,0 +1,166 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/grpc/metadata"
+	"google.golang.org/grpc/status"
+	"google.golang.org/protobuf/proto"
+
+	"paxon/examples/etcd/store"
+	"paxon/machine"
+	"paxon/node"
+	"paxon/tob"
+)
+
+// These are etcd's defaults.
+const (
+	// requestBytes is the size of the largest write.
+	requestBytes = 3 << 19
+	// requestTime is the longest that a call waits for the cluster.
+	requestTime = 7 * time.Second
+	// leaderlessTime is how long a stream that requires a leader lasts without one.
+	leaderlessTime = 3 * time.Second
+)
+
+// response is any response of etcd's API.
+type response interface {
+	proto.Message
+	GetHeader() *pb.ResponseHeader
+}
+
+// write applies a request at all replicas, and decodes its result into an empty response.
+func write[R response](ctx context.Context, s *Server, request store.Request, empty R) (none R, err error) {
+	command := store.Encode(request)
+	if len(command) > requestBytes {
+		return none, rpctypes.ErrGRPCRequestTooLarge
+	}
+	if s.lacksLeader(ctx) {
+		return none, rpctypes.ErrGRPCNoLeader
+	}
+	limited, cancel := context.WithTimeout(ctx, requestTime)
+	defer cancel()
+	result, err := s.replica.Do(limited, command)
+	if err != nil {
+		return none, s.translate(ctx, err)
+	}
+	if err := store.DecodeResult(result.Value, empty); err != nil {
+		return none, err
+	}
+	s.sign(empty.GetHeader())
+	return empty, nil
+}
+
+// read answers from the store. The answer is linearizable, unless the client is content with a serializable
+// one, which may be stale.
+func read[R response](
+	ctx context.Context, s *Server, serializable bool, answer func(*store.Store) (R, error),
+) (r R, err error) {
+	if s.lacksLeader(ctx) {
+		return r, rpctypes.ErrGRPCNoLeader
+	}
+	limited, cancel := context.WithTimeout(ctx, requestTime)
+	defer cancel()
+	see := func(state *store.Store) { r, err = answer(state) }
+	var failure error
+	if serializable {
+		failure = s.view(limited, see)
+	} else {
+		failure = s.replica.Read(limited, see)
+	}
+	if failure != nil {
+		return r, s.translate(ctx, failure)
+	}
+	if err == nil {
+		s.sign(r.GetHeader())
+	}
+	return r, err
+}
+
+// view is Replica.View, but waits while the replica has no valid state.
+func (s *Server) view(ctx context.Context, see func(*store.Store)) error {
+	for seen := false; !seen; {
+		if err := s.replica.Wait(ctx, tob.Position{}); err != nil {
+			return err
+		}
+		s.replica.View(func(state *store.Store) {
+			seen = true
+			see(state)
+		})
+	}
+	return nil
+}
+
+// translate returns etcd's error for one of the replica. The context is that of the client.
+func (s *Server) translate(ctx context.Context, err error) error {
+	_, tooLarge := errors.AsType[*node.TooLargeError](err)
+	switch {
+	case tooLarge:
+		return rpctypes.ErrGRPCRequestTooLarge
+	case ctx.Err() != nil:
+		return status.FromContextError(ctx.Err()).Err()
+	case s.replica.Err() != nil, errors.Is(err, machine.ErrClosed):
+		return rpctypes.ErrGRPCStopped
+	default:
+		return rpctypes.ErrGRPCTimeout // Also for a lost result: clients take this for an unknown outcome.
+	}
+}
+
+// lacksLeader reports whether the client requires a leader, and this process knows none.
+func (s *Server) lacksLeader(ctx context.Context) bool {
+	return s.replica.Node().Leader() == 0 && requiresLeader(ctx)
+}
+
+func requiresLeader(ctx context.Context) bool {
+	values := metadata.ValueFromIncomingContext(ctx, rpctypes.MetadataRequireLeaderKey)
+	return slices.Contains(values, rpctypes.MetadataHasLeader)
+}
+
+// handler serves a stream. Its other goroutines end the stream by fail.
+type handler func(ctx context.Context, fail func(error)) error
+
+// stream runs the handler of a stream. Its context also ends with the replica, and without a required leader.
+// The client of an isolated process then turns to another one.
+func (s *Server) stream(client context.Context, handle handler) error {
+	if s.lacksLeader(client) {
+		return rpctypes.ErrGRPCNoLeader
+	}
+	ctx, end := context.WithCancelCause(client)
+	defer end(nil)
+	defer context.AfterFunc(s.running, func() { end(rpctypes.ErrGRPCStopped) })()
+	if requiresLeader(client) {
+		lastLed := time.Now()
+		go every(ctx, leaderlessTime/3, func(context.Context) error {
+			if s.replica.Node().Leader() != 0 {
+				lastLed = time.Now()
+			} else if time.Since(lastLed) >= leaderlessTime {
+				end(rpctypes.ErrGRPCNoLeader)
+			}
+			return nil
+		})
+	}
+	// A handler may wait in Recv or Send, which only the return of this function ends.
+	ended := make(chan error, 1)
+	go func() { ended <- handle(ctx, end) }()
+	select {
+	case err := <-ended:
+		if ctx.Err() == nil {
+			return err
+		}
+	case <-ctx.Done():
+	}
+	return context.Cause(ctx)
+}
+
+// admitGrowth returns an error if the store has reached the quota.
+func (s *Server) admitGrowth() error {
+	if s.size() >= s.config.QuotaBytes {
+		return rpctypes.ErrGRPCNoSpace
+	}
+	return nil
+}

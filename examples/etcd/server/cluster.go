@@ -1,0 +1,63 @@
+package server
+
+import (
+	"context"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"go.etcd.io/etcd/api/v3/version"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"paxon/examples/etcd/store"
+)
+
+// clusterService is the part of etcd's service Cluster that reads.
+type clusterService struct {
+	pb.UnimplementedClusterServer
+	*Server
+}
+
+// maintenanceService is the part of etcd's service Maintenance that clients use to check their endpoints.
+type maintenanceService struct {
+	pb.UnimplementedMaintenanceServer
+	*Server
+}
+
+// Status gives instances of the broadcast for the indexes of Raft, and Store.Size for the database's size.
+func (s maintenanceService) Status(ctx context.Context, _ *pb.StatusRequest) (*pb.StatusResponse, error) {
+	replica, err := s.replica.Status(ctx)
+	if err != nil {
+		return nil, s.translate(ctx, err)
+	}
+	n, size := s.replica.Node(), s.size()
+	r := &pb.StatusResponse{
+		Header: s.sign(&pb.ResponseHeader{}), Version: version.Version, Leader: uint64(n.Leader()),
+		RaftIndex: uint64(max(replica.Next, 1) - 1), RaftAppliedIndex: uint64(max(replica.Applied, 1) - 1),
+		DbSize: size, DbSizeInUse: size, DbSizeQuota: s.config.QuotaBytes, RaftTerm: 1,
+	}
+	s.replica.View(func(state *store.Store) { r.Header.Revision = state.Revision() })
+	if r.Leader == 0 {
+		r.Errors = append(r.Errors, rpctypes.ErrNoLeader.Error())
+	}
+	for _, alarm := range s.alarms() {
+		r.Errors = append(r.Errors, alarm.String())
+	}
+	return r, nil
+}
+
+// Alarm only lists the alarms of this process.
+func (s maintenanceService) Alarm(_ context.Context, r *pb.AlarmRequest) (*pb.AlarmResponse, error) {
+	if r.Action != pb.AlarmRequest_GET {
+		return nil, status.Error(codes.Unimplemented,
+			"alarms cannot be set: NOSPACE ends by itself once deletions and a compaction have made room")
+	}
+	return &pb.AlarmResponse{Header: s.sign(&pb.ResponseHeader{}), Alarms: s.alarms()}, nil
+}
+
+func (s *Server) alarms() []*pb.AlarmMember {
+	if s.admitGrowth() == nil {
+		return nil
+	}
+	return []*pb.AlarmMember{{MemberID: uint64(s.replica.Node().ID()), Alarm: pb.AlarmType_NOSPACE}}
+}

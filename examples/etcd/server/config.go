@@ -1,0 +1,81 @@
+package server
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net"
+	"time"
+
+	"google.golang.org/grpc"
+
+	"paxon/node"
+	"paxon/node/secure"
+)
+
+// Config describes one process. The fields with a yaml name are the keys of its file, and a zero field stands
+// for its default.
+type Config struct {
+	// Listen is the host:port for etcd's clients. Open does not listen: see Serve.
+	Listen string `yaml:"listen"`
+	// Advertise is the URL that MemberList gives for this process. The default is made from Listen.
+	Advertise string `yaml:"advertise"`
+	// TLS has the files for TLS with clients. With a CA, clients need a certificate too.
+	TLS secure.Files `yaml:"tls"`
+
+	// QuotaBytes is the size of the store from which this process refuses puts and leases, by default 2 GiB.
+	QuotaBytes int64 `yaml:"quotaBytes"`
+	// KeepRevisions makes the cluster compact all but so many revisions. By default only clients compact.
+	KeepRevisions int64 `yaml:"keepRevisions"`
+	// ProgressInterval is the time between the progress notifications of an idle watch, by default 10 min.
+	ProgressInterval time.Duration `yaml:"progressInterval"`
+	// ImageBytes is that of machine.Config.
+	ImageBytes int64 `yaml:"imageBytes"`
+
+	// Node describes the process in its cluster.
+	Node node.Config `yaml:"node"`
+	// Options are added to those of the gRPC server.
+	Options []grpc.ServerOption `yaml:"-"`
+}
+
+// Check returns the first mistake in the configuration as a *node.ConfigError, or nil.
+func (c Config) Check() error {
+	if _, _, err := net.SplitHostPort(c.Listen); err != nil {
+		return &node.ConfigError{Key: "listen", Came: fmt.Sprintf("%q", c.Listen), Expected: "host:port"}
+	}
+	err := c.Node.Check()
+	if wrong, ok := errors.AsType[*node.ConfigError](err); ok {
+		wrong.Key = "node: " + wrong.Key
+	}
+	return cmp.Or(err, c.checkOwn())
+}
+
+// checkOwn checks what Open needs, and package machine does not check.
+func (c Config) checkOwn() error {
+	return cmp.Or(
+		notNegative("quotaBytes", c.QuotaBytes), notNegative("keepRevisions", c.KeepRevisions),
+		notNegative("progressInterval", c.ProgressInterval), notNegative("imageBytes", c.ImageBytes),
+		node.CheckTLSKeys("tls", c.TLS),
+	)
+}
+
+func notNegative[N ~int64](key string, n N) error {
+	if n < 0 {
+		return &node.ConfigError{Key: key, Came: fmt.Sprint(n), Expected: "more than 0, or 0 for the default"}
+	}
+	return nil
+}
+
+// Effective returns the configuration with the defaults of this package.
+func (c Config) Effective() Config {
+	scheme := "http://"
+	if c.TLS.Cert != "" {
+		scheme = "https://"
+	}
+	if c.Listen != "" {
+		c.Advertise = cmp.Or(c.Advertise, scheme+c.Listen)
+	}
+	c.QuotaBytes = cmp.Or(c.QuotaBytes, 2<<30)
+	c.ProgressInterval = cmp.Or(c.ProgressInterval, 10*time.Minute)
+	return c
+}

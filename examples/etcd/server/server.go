@@ -1,0 +1,114 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"hash/fnv"
+	"net"
+	"sync"
+	"time"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials"
+	"google.golang.org/grpc/keepalive"
+
+	"paxon/examples/etcd/store"
+	"paxon/examples/etcd/watch"
+	"paxon/machine"
+	"paxon/node"
+)
+
+// Server is one process of a cluster, from one start to its end.
+type Server struct {
+	config    Config
+	clusterID uint64
+	replica   *machine.Replica[*store.Store]
+	size      func() int64 // Store.Size, the one method that needs no Read or View.
+	hub       *watch.Hub
+	grpc      *grpc.Server
+
+	running context.Context // It ends with the replica.
+	chores  sync.WaitGroup
+}
+
+// Open starts a process. It does not wait for the other processes. The caller must Close it.
+func Open(c Config) (*Server, error) {
+	if err := c.checkOwn(); err != nil {
+		return nil, err
+	}
+	s := &Server{config: c.Effective(), hub: watch.NewHub()}
+	state := store.New(s.hub)
+	replica, err := machine.Open(machine.Config{
+		Node: c.Node, ImageBytes: c.ImageBytes,
+	}, state)
+	if err != nil {
+		return nil, err
+	}
+	s.replica, s.size, s.clusterID = replica, state.Size, hash(replica.Node().Config().Cluster)
+	if s.grpc, err = s.newGRPC(); err != nil {
+		return nil, errors.Join(err, replica.Close())
+	}
+	running, stop := context.WithCancelCause(context.Background())
+	s.running = running
+	s.chores.Go(func() {
+		<-replica.Done()
+		stop(rpctypes.ErrGRPCStopped)
+	})
+	s.chores.Go(func() { every(running, time.Second, s.sweep) })
+	return s, nil
+}
+
+func (s *Server) newGRPC() (*grpc.Server, error) {
+	options := []grpc.ServerOption{
+		grpc.MaxRecvMsgSize(requestBytes + 512<<10), // A request just above the limit gets etcd's error.
+		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 5 * time.Second}),
+	}
+	if s.config.TLS.Cert != "" {
+		config, err := s.config.TLS.Server(s.replica.Node().Log())
+		if err != nil {
+			return nil, node.AtKey("tls", err)
+		}
+		options = append(options, grpc.Creds(credentials.NewTLS(config)))
+	}
+	g := grpc.NewServer(append(options, s.config.Options...)...)
+	pb.RegisterKVServer(g, kvService{Server: s})
+	pb.RegisterWatchServer(g, watchService{Server: s})
+	pb.RegisterLeaseServer(g, leaseService{Server: s})
+	pb.RegisterClusterServer(g, clusterService{Server: s})
+	pb.RegisterMaintenanceServer(g, maintenanceService{Server: s})
+	return g, nil
+}
+
+// Serve serves the clients of a listener, which it closes. It returns nil after Close.
+func (s *Server) Serve(l net.Listener) error {
+	if err := s.grpc.Serve(l); !errors.Is(err, grpc.ErrServerStopped) {
+		return err
+	}
+	return nil
+}
+
+// Replica is the replica under the server, for its status, members and backups.
+func (s *Server) Replica() *machine.Replica[*store.Store] { return s.replica }
+
+// Close lets the writes in flight end, and stops the process. It returns the failure of the process, if there
+// was one.
+func (s *Server) Close() error {
+	err := s.replica.Close()
+	s.grpc.Stop()
+	s.chores.Wait()
+	return err
+}
+
+// sign completes the header of a response. Paxon has no terms of Raft.
+func (s *Server) sign(h *pb.ResponseHeader) *pb.ResponseHeader {
+	h.ClusterId, h.MemberId, h.RaftTerm = s.clusterID, uint64(s.replica.Node().ID()), 1
+	return h
+}
+
+func hash(name string) uint64 {
+	h := fnv.New64a()
+	h.Write([]byte(name))
+	return h.Sum64()
+}

@@ -1,0 +1,106 @@
+package store
+
+import (
+	"bufio"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+
+	"google.golang.org/protobuf/encoding/protodelim"
+
+	"paxon/machine"
+)
+
+// An image has these parts. Numbers take 8 bytes, little-endian, and equal states give equal bytes.
+//
+//	head       imageFormat, the revision, the compacted revision, the number of leases
+//	leases     id, TTL and deadline of each, by id
+//	versions   those that the compacted revision has inherited, by key; then the changes from it on
+//
+// A version is a KeyValue of etcd's API after its length.
+const imageFormat = 1
+
+// Snapshot captures the state without a copy: the trees are copied on write, and the log is only appended to.
+func (s *Store) Snapshot() (machine.Image, error) {
+	head := []int64{imageFormat, s.revision, s.compacted, int64(s.leases.byID.Len())}
+	leases, keys, changes := s.leases.byID.Clone(), s.keys.Clone(), s.Changes(s.compacted)
+	compacted := s.compacted
+	return func(to io.Writer) error {
+		w := imageWriter{to: bufio.NewWriter(to)}
+		w.numbers(head...)
+		leases.Ascend(func(l lease) bool { return w.numbers(l.id, l.ttl, l.deadline) })
+		keys.Ascend(func(h history) bool { return w.version(h.inherited(compacted)) })
+		for _, c := range changes {
+			w.version(c.After)
+		}
+		if w.err != nil {
+			return w.err
+		}
+		return w.to.Flush()
+	}, nil
+}
+
+// imageWriter writes nothing after its first error. Its methods report whether there was none.
+type imageWriter struct {
+	to  *bufio.Writer
+	err error
+}
+
+func (w *imageWriter) numbers(all ...int64) bool {
+	if w.err == nil {
+		w.err = binary.Write(w.to, binary.LittleEndian, all)
+	}
+	return w.err == nil
+}
+
+func (w *imageWriter) version(v *version) bool {
+	if w.err == nil && v != nil {
+		_, w.err = protodelim.MarshalTo(w.to, v)
+	}
+	return w.err == nil
+}
+
+// Restore replaces the state by an image. It records the versions again, which rebuilds all indexes.
+func (s *Store) Restore(from io.Reader) error {
+	if s.observer != nil {
+		s.observer.Restored(s.revision)
+	}
+	s.reset()
+	r := bufio.NewReader(from)
+	if err := s.restoreHead(r); err != nil {
+		return fmt.Errorf("store: the head of an image: %w", err)
+	}
+	for {
+		v := &version{}
+		if err := (protodelim.UnmarshalOptions{MaxSize: -1}).UnmarshalFrom(r, v); errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return fmt.Errorf("store: a key of an image: %w", err)
+		}
+		h := s.keys.history(v.Key)
+		v.Key = h.key // All versions share it.
+		s.record(h, v)
+	}
+}
+
+// restoreHead reads the head and the leases.
+func (s *Store) restoreHead(r io.Reader) error {
+	var head struct{ Format, Revision, Compacted, Leases int64 }
+	if err := binary.Read(r, binary.LittleEndian, &head); err != nil {
+		return err
+	}
+	if head.Format != imageFormat {
+		return fmt.Errorf("format %d: expected %d: run the build that wrote it", head.Format, imageFormat)
+	}
+	s.revision, s.compacted = head.Revision, head.Compacted
+	l := make([]int64, 3)
+	for range head.Leases {
+		if err := binary.Read(r, binary.LittleEndian, l); err != nil {
+			return err
+		}
+		s.leases.set(lease{id: l[0], ttl: l[1], deadline: l[2]})
+		s.size.Add(leaseWeight)
+	}
+	return nil
+}

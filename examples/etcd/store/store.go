@@ -1,0 +1,103 @@
+package store
+
+import (
+	"sync/atomic"
+	"time"
+
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/protobuf/proto"
+
+	"paxon/machine"
+)
+
+// Store is etcd's keys and leases as a machine.Machine. Its other methods only read, and are for the
+// functions that Replica.Read and Replica.View call. What they return stays valid afterwards, and must not be
+// changed.
+type Store struct {
+	// revision is that of the last write. An empty store has revision 1.
+	revision int64
+	// compacted is the oldest revision that can be read, or -1 before the first compaction.
+	compacted int64
+	keys      index
+	// log has the changes from compacted on, after older ones that are not swept yet. An image may share it.
+	log []Change
+	// swept counts the changes at the beginning of the log whose older versions are dropped.
+	swept  int
+	leases leases
+
+	size     atomic.Int64 // The weight of all versions and leases.
+	observer Observer
+}
+
+// Observer follows a Store at one process. The applier calls it, so its methods must not block.
+type Observer interface {
+	// Changed has the changes of a new revision, of which there is at least one.
+	Changed(revision int64, changes []Change)
+	// Restored says that an image has replaced the state, which had reached a revision.
+	Restored(reached int64)
+}
+
+// New returns an empty store. The observer may be nil.
+func New(o Observer) *Store {
+	s := &Store{observer: o}
+	s.reset()
+	return s
+}
+
+func (s *Store) reset() {
+	s.revision, s.compacted, s.log, s.swept = 1, -1, nil, 0
+	s.keys, s.leases = newIndex(), newLeases()
+	s.size.Store(0)
+}
+
+// Revision returns the revision of the last write.
+func (s *Store) Revision() int64 { return s.revision }
+
+// Size estimates the memory of the store, in bytes. Any goroutine may call it at any time.
+func (s *Store) Size() int64 { return s.size.Load() }
+
+// Apply executes a command of Encode, and returns a result for DecodeResult. All writes of the command share
+// one new revision.
+func (s *Store) Apply(c machine.Command) []byte {
+	request, err := Decode(c.Bytes)
+	if err != nil {
+		return encodeResult(nil, err)
+	}
+	before := s.revision
+	response, err := s.execute(request, time.Time{})
+	if s.revision > before && s.observer != nil {
+		s.observer.Changed(s.revision, s.log[s.logIndex(s.revision):])
+	}
+	return encodeResult(response, err)
+}
+
+// execute changes nothing if it returns an error.
+func (s *Store) execute(request Request, now time.Time) (proto.Message, error) {
+	w := writer{s, s.revision + 1}
+	switch r := request.(type) {
+	case *pb.PutRequest:
+		if err := s.admitPut(r); err != nil {
+			return nil, err
+		}
+		return w.put(r), nil
+	case *pb.DeleteRangeRequest:
+		return w.deleteRange(r), nil
+	case *pb.TxnRequest:
+		return w.txn(r)
+	case *pb.CompactionRequest:
+		return s.compact(r.Revision)
+	case *pb.LeaseGrantRequest:
+		return s.grant(r, now)
+	case *pb.LeaseKeepAliveRequest:
+		return s.renew(r.ID, now), nil
+	case *pb.LeaseRevokeRequest:
+		return w.revoke(r.ID)
+	case Expire:
+		return w.expire(r.ID, now)
+	default: // Sweep.
+		s.sweep()
+		return s.header(), nil
+	}
+}
+
+func (s *Store) header() *pb.ResponseHeader { return &pb.ResponseHeader{Revision: s.revision} }

@@ -1,0 +1,201 @@
+package store
+
+import (
+	"bytes"
+	"fmt"
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/emptypb"
+
+	"paxon/machine"
+	"paxon/machine/machinetest"
+)
+
+// ES1 is tested against etcd's server, in bench/etcd/beside.
+
+var epoch = time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
+
+// do applies a request so long after the epoch.
+func do(s *Store, after time.Duration, r Request) error {
+	return DecodeResult(encodeResult(s.execute(r, epoch.Add(after))), &emptypb.Empty{})
+}
+
+func everything(revision int64) *pb.RangeRequest {
+	return &pb.RangeRequest{Key: []byte{0}, RangeEnd: []byte{0}, Revision: revision}
+}
+
+func putOp(r *pb.PutRequest) *pb.RequestOp {
+	return &pb.RequestOp{Request: &pb.RequestOp_RequestPut{RequestPut: r}}
+}
+
+func imageOf(t testing.TB, s *Store) []byte {
+	t.Helper()
+	image, err := s.Snapshot()
+	require.NoError(t, err)
+	var b bytes.Buffer
+	require.NoError(t, image(&b))
+	return b.Bytes()
+}
+
+// draw returns a request of any kind. The results of its transactions show the state.
+func draw(r *rand.Rand, s *Store) Request {
+	key, id := []byte{"abc\xff"[r.IntN(4)]}, 1+r.Int64N(3)
+	put := &pb.PutRequest{Key: key, Value: fmt.Append(nil, r.IntN(99)), Lease: id * r.Int64N(2), PrevKv: true}
+	past := s.Revision() - r.Int64N(6)
+	switch r.IntN(12) {
+	case 0:
+		return &pb.DeleteRangeRequest{Key: key, RangeEnd: []byte("c")}
+	case 1:
+		return &pb.CompactionRequest{Revision: past}
+	case 2, 3:
+		return &pb.LeaseGrantRequest{ID: id, TTL: r.Int64N(5)}
+	case 4:
+		return &pb.LeaseKeepAliveRequest{ID: id}
+	case 5:
+		revoke := &pb.LeaseRevokeRequest{ID: id}
+		return []Request{revoke, Expire{revoke}, Sweep{}}[r.IntN(3)]
+	case 6, 7, 8:
+		read := &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: everything(past)}}
+		wipe := &pb.DeleteRangeRequest{Key: []byte("b"), RangeEnd: []byte{0}}
+		ops := []*pb.RequestOp{
+			read, putOp(put), {Request: &pb.RequestOp_RequestDeleteRange{RequestDeleteRange: wipe}},
+		}
+		r.Shuffle(len(ops), func(i, j int) { ops[i], ops[j] = ops[j], ops[i] })
+		return &pb.TxnRequest{Success: ops[:1+r.IntN(3)]}
+	}
+	return put
+}
+
+func commands(seed uint64, n int) (all [][]byte) {
+	r, s := rand.New(rand.NewPCG(seed, 0)), New(nil)
+	for range n {
+		all = append(all, Encode(draw(r, s)))
+		s.Apply(machine.Command{Bytes: all[len(all)-1]})
+	}
+	return all
+}
+
+func TestMachine(t *testing.T) {
+	require.NoError(t, machinetest.CheckMachine(func() machine.Machine { return New(nil) }, commands(1, 150)))
+}
+
+func TestES2AFailedTransactionWritesNothing(t *testing.T) {
+	s := New(nil)
+	before := imageOf(t, s)
+	r := &pb.TxnRequest{Success: []*pb.RequestOp{
+		putOp(&pb.PutRequest{Key: []byte("a")}), putOp(&pb.PutRequest{Key: []byte("b"), Lease: 7}),
+	}}
+	require.ErrorIs(t, do(s, 0, r), rpctypes.ErrGRPCLeaseNotFound)
+	require.Equal(t, before, imageOf(t, s))
+	_, err := s.ReadTxn(r)
+	require.ErrorContains(t, err, "a transaction with writes")
+
+	require.NoError(t, do(s, 0, &pb.LeaseGrantRequest{ID: 7}))
+	require.NoError(t, do(s, 0, r))
+	require.EqualValues(t, 2, s.Revision())
+	require.Len(t, s.Changes(2), 2)
+}
+
+func FuzzES3Apply(f *testing.F) {
+	history := commands(2, 40)
+	for _, c := range append(history, nil, []byte("?"), []byte("t\xff")) {
+		f.Add(c)
+	}
+	f.Fuzz(func(t *testing.T, command []byte) {
+		s := New(nil)
+		for _, c := range append(history[:30:30], command) {
+			require.NotEmpty(t, s.Apply(machine.Command{Bytes: c}))
+		}
+		restored := New(nil)
+		require.NoError(t, restored.Restore(bytes.NewReader(imageOf(t, s))))
+		require.Equal(t, imageOf(t, s), imageOf(t, restored))
+	})
+}
+
+// A store that is restored after each command is the same as one that never is, also for its watchers.
+func TestES4AnImageHasTheWholeState(t *testing.T) {
+	steady, restored := New(nil), New(nil)
+	for _, c := range commands(3, 600) {
+		command := machine.Command{Bytes: c}
+		require.Equal(t, steady.Apply(command), restored.Apply(command))
+		require.NoError(t, restored.Restore(bytes.NewReader(imageOf(t, restored))))
+		require.Equal(t, imageOf(t, steady), imageOf(t, restored))
+		require.Equal(t, steady.Size(), restored.Size())
+		want, got := steady.Changes(steady.Compacted()), restored.Changes(steady.Compacted())
+		require.Len(t, got, len(want))
+		for j, c := range want {
+			require.True(t, proto.Equal(c.After, got[j].After) && proto.Equal(c.Before, got[j].Before))
+		}
+	}
+	require.Greater(t, steady.Compacted(), int64(100))
+}
+
+func TestAnotherFormatIsRefused(t *testing.T) {
+	image := imageOf(t, New(nil))
+	image[0]++
+	require.ErrorContains(t, New(nil).Restore(bytes.NewReader(image)), "format 2: expected 1")
+}
+
+func TestES5CompactionFreesMemoryInSteps(t *testing.T) {
+	s := New(nil)
+	for i := range 2 * sweepChanges {
+		require.NoError(t, do(s, 0, &pb.PutRequest{Key: fmt.Append(nil, i)}))
+	}
+	require.NoError(t, do(s, 0, &pb.DeleteRangeRequest{Key: []byte{0}, RangeEnd: []byte{0}}))
+	require.NoError(t, do(s, 0, &pb.PutRequest{Key: []byte("last")}))
+	early, err := s.Snapshot()
+	require.NoError(t, err)
+	before := imageOf(t, s)
+
+	require.NoError(t, do(s, 0, &pb.CompactionRequest{Revision: s.Revision()}))
+	compacted, sweeps := imageOf(t, s), 0
+	for ; !s.Swept(); sweeps++ {
+		require.NoError(t, do(s, 0, Sweep{}))
+		require.Equal(t, compacted, imageOf(t, s))
+	}
+	require.Equal(t, 4, sweeps)
+	require.Equal(t, 1, s.keys.Len())
+	require.Len(t, s.log, 1)
+	require.Equal(t, weight(s.log[0].After), s.Size())
+
+	var late bytes.Buffer
+	require.NoError(t, early(&late))
+	require.Equal(t, before, late.Bytes(), "the sweep has changed an image")
+}
+
+func TestES5ACompactionAtADeletionFreesTheValue(t *testing.T) {
+	s := New(nil)
+	require.NoError(t, do(s, 0, &pb.PutRequest{Key: []byte("a"), Value: make([]byte, 1<<20)}))
+	require.NoError(t, do(s, 0, &pb.DeleteRangeRequest{Key: []byte("a")}))
+	require.NoError(t, do(s, 0, &pb.CompactionRequest{Revision: 3}))
+	require.Less(t, s.Size(), int64(1000))
+	require.Less(t, len(imageOf(t, s)), 1000)
+	require.Equal(t, []Change{{After: s.log[0].After}}, s.Changes(3))
+}
+
+func TestES6ALeaseDoesNotExpireEarly(t *testing.T) {
+	s, expire := New(nil), Expire{&pb.LeaseRevokeRequest{ID: 1}}
+	left := func(after time.Duration) int64 {
+		return s.TimeToLive(&pb.LeaseTimeToLiveRequest{ID: 1}, epoch.Add(after)).TTL
+	}
+	require.NoError(t, do(s, 0, &pb.LeaseGrantRequest{ID: 1, TTL: 10}))
+	require.NoError(t, do(s, 0, &pb.LeaseGrantRequest{ID: 2, TTL: maxTTL}))
+	require.NoError(t, do(s, 0, &pb.PutRequest{Key: []byte("a"), Lease: 1}))
+	require.EqualValues(t, 6, left(3500*time.Millisecond))
+	require.Empty(t, s.Overdue(epoch.Add(10*time.Second), 5))
+	require.Equal(t, []int64{1}, s.Overdue(epoch.Add(11*time.Second), 5))
+	require.Zero(t, left(time.Hour))
+
+	require.NoError(t, do(s, 11*time.Second, &pb.LeaseKeepAliveRequest{ID: 1}), "it overtakes the expiry")
+	require.ErrorContains(t, do(s, 21*time.Second, expire), "not overdue")
+	require.NoError(t, do(s, 22*time.Second, expire))
+	require.EqualValues(t, -1, left(0))
+	require.True(t, s.Changes(3)[0].Deletes())
+	require.ErrorIs(t, do(s, 22*time.Second, expire), rpctypes.ErrGRPCLeaseNotFound)
+}
