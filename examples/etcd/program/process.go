@@ -46,7 +46,7 @@ func serve(ctx context.Context, c server.Config, out io.Writer) (err error) {
 		if err != nil {
 			return err
 		}
-		defer closeSoon(api.ServeMonitor(s.Replica().Monitor(), l, api.Access{}))
+		defer closeSoon(api.ServeReplica(s.Replica(), l))
 	}
 	go func() {
 		if s.Replica().Read(ctx, func(*store.Store) {}) == nil {

@@ -1,7 +1,9 @@
 package server
 
 import (
+	"cmp"
 	"context"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
@@ -10,6 +12,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	"paxon/examples/etcd/store"
+	"paxon/node"
 )
 
 // clusterService is the part of etcd's service Cluster that reads.
@@ -17,6 +20,40 @@ type clusterService struct {
 	pb.UnimplementedClusterServer
 	*Server
 }
+
+// MemberList has the processes of Paxon's configuration, with the URLs that they have announced.
+func (s clusterService) MemberList(
+	ctx context.Context, r *pb.MemberListRequest,
+) (*pb.MemberListResponse, error) {
+	n := s.replica.Node()
+	return read(ctx, s.Server, !r.Linearizable, func(state *store.Store) (*pb.MemberListResponse, error) {
+		list := &pb.MemberListResponse{Header: &pb.ResponseHeader{}}
+		for _, m := range n.Members() {
+			list.Members = append(list.Members, &pb.Member{
+				ID: uint64(m.ID), Name: cmp.Or(m.Name, m.ID.String()), IsLearner: !votes(m),
+				PeerURLs: []string{"paxon://" + m.Address}, ClientURLs: state.ClientURLs(uint64(m.ID)),
+			})
+		}
+		return list, nil
+	})
+}
+
+// announce tells the cluster where this process serves clients. It tries until the command is applied.
+func (s *Server) announce(ctx context.Context) {
+	m := &pb.Member{ID: uint64(s.replica.Node().ID()), ClientURLs: []string{s.config.Advertise}}
+	for ticks := time.Tick(time.Second); s.config.Advertise != ""; {
+		if _, err := s.replica.Do(ctx, store.Encode(m)); err == nil {
+			return
+		}
+		select {
+		case <-ticks:
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+func votes(m node.Member) bool { return m.Role == node.RoleMember }
 
 // maintenanceService is the part of etcd's service Maintenance that clients use to check their endpoints.
 type maintenanceService struct {
@@ -37,6 +74,9 @@ func (s maintenanceService) Status(ctx context.Context, _ *pb.StatusRequest) (*p
 		DbSize: size, DbSizeInUse: size, DbSizeQuota: s.config.QuotaBytes, RaftTerm: 1,
 	}
 	s.replica.View(func(state *store.Store) { r.Header.Revision = state.Revision() })
+	for _, m := range n.Members() {
+		r.IsLearner = r.IsLearner || m.ID == n.ID() && !votes(m)
+	}
 	if r.Leader == 0 {
 		r.Errors = append(r.Errors, rpctypes.ErrNoLeader.Error())
 	}

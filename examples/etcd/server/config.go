@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net"
 	"time"
+	"unicode/utf8"
 
 	"google.golang.org/grpc"
 
@@ -52,6 +53,9 @@ func (c Config) Check() error {
 
 // checkOwn checks what Open needs, and package machine does not check.
 func (c Config) checkOwn() error {
+	if url := c.Effective().Advertise; !utf8.ValidString(url) {
+		return &node.ConfigError{Key: "advertise", Came: fmt.Sprintf("%q", url), Expected: "a URL in UTF-8"}
+	}
 	return cmp.Or(
 		notNegative("quotaBytes", c.QuotaBytes), notNegative("keepRevisions", c.KeepRevisions),
 		notNegative("progressInterval", c.ProgressInterval), notNegative("imageBytes", c.ImageBytes),

@@ -56,6 +56,7 @@ func Open(c Config) (*Server, error) {
 		<-replica.Done()
 		stop(rpctypes.ErrGRPCStopped)
 	})
+	s.chores.Go(func() { s.announce(running) })
 	s.chores.Go(func() { every(running, time.Second, s.sweep) })
 	return s, nil
 }

@@ -57,11 +57,16 @@ func TestAnIsolatedProcessAnswersOnlySerializableReads(t *testing.T) {
 
 func TestAWatchGoesOnAcrossAFetchedImage(t *testing.T) {
 	run(t, Config{}, func(t *testing.T, c *cluster) {
-		one, three := c.at(1), c.at(3)
+		three := c.at(3)
 		next := c.put(three, "first", 0) + 1
 		events := c.watch(c.ctx, three)
+		restart := func() { // Otherwise the connections and links would keep packets for p3.
+			c.Stop(1, 2)
+			c.Start(1, 2)
+		}
 		c.Isolate(3)
-		pass(2 * time.Second)
+		restart()
+		one := c.at(1)
 		var last int64
 		for i := range 20 {
 			last = c.put(one, fmt.Sprint(i), 0)
@@ -70,8 +75,7 @@ func TestAWatchGoesOnAcrossAFetchedImage(t *testing.T) {
 			_, err := s.Replica().Truncate(c.ctx)
 			require.NoError(t, err)
 		}
-		c.Stop(1, 2) // Their links would still have the packets for p3.
-		c.Start(1, 2)
+		restart()
 		c.heal()
 		for next <= last {
 			r, err := events.Recv()
@@ -153,5 +157,26 @@ func TestTLS(t *testing.T) {
 			_, err := refused.Range(c.ctx, &pb.RangeRequest{Key: []byte("a")})
 			require.Equal(t, codes.Unavailable, status.Code(err))
 		}
+	})
+}
+
+func TestMemberListHasTheURLsForClients(t *testing.T) {
+	run(t, Config{}, func(t *testing.T, c *cluster) {
+		pass(2 * time.Second)
+		list, err := c.at(2).MemberList(c.ctx, &pb.MemberListRequest{Linearizable: true})
+		require.NoError(t, err)
+		var got []string
+		for _, m := range list.Members {
+			got = append(got, fmt.Sprint(m.ID, " ", m.Name, m.ClientURLs, m.IsLearner))
+		}
+		require.Equal(t, []string{
+			"1 p1[http://p1:2379] false", "2 p2[http://p2:2379] false", "3 p3[http://p3:2379] false",
+		}, got)
+		s, err := c.at(2).Status(c.ctx, &pb.StatusRequest{})
+		require.NoError(t, err)
+		require.Equal(t, list.Header.ClusterId, s.Header.ClusterId)
+		require.EqualValues(t, 2, s.Header.MemberId)
+		require.Equal(t, "3.7.3", s.Version)
+		require.False(t, s.IsLearner)
 	})
 }

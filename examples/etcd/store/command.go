@@ -11,8 +11,8 @@ import (
 )
 
 // Request is what a command asks for: an Expire, a Sweep, or a pointer to one of etcd's PutRequest,
-// DeleteRangeRequest, TxnRequest, CompactionRequest, LeaseGrantRequest, LeaseKeepAliveRequest and
-// LeaseRevokeRequest.
+// DeleteRangeRequest, TxnRequest, CompactionRequest, LeaseGrantRequest, LeaseKeepAliveRequest,
+// LeaseRevokeRequest and Member. The last announces the ClientURLs of a process.
 type Request = proto.Message
 
 // Expire revokes a lease if it is overdue at the agreed time of the command.
@@ -32,6 +32,7 @@ const (
 	kindRevoke  = 'r'
 	kindExpire  = 'e'
 	kindSweep   = 's'
+	kindMember  = 'm'
 )
 
 // Encode returns the command of a request. It panics for a message that is no Request.
@@ -51,6 +52,8 @@ func Encode(r Request) []byte {
 		return marshal(kindRenew, r)
 	case *pb.LeaseRevokeRequest:
 		return marshal(kindRevoke, r)
+	case *pb.Member:
+		return marshal(kindMember, r)
 	case Expire:
 		return marshal(kindExpire, r)
 	case Sweep:
@@ -85,6 +88,8 @@ func emptyRequest(kind byte) Request {
 		return &pb.LeaseKeepAliveRequest{}
 	case kindRevoke:
 		return &pb.LeaseRevokeRequest{}
+	case kindMember:
+		return &pb.Member{}
 	case kindExpire:
 		return Expire{&pb.LeaseRevokeRequest{}}
 	case kindSweep:
@@ -115,7 +120,7 @@ func marshal(first byte, m proto.Message) []byte {
 	b := append(make([]byte, 0, 1+proto.Size(m)), first)
 	b, err := proto.MarshalOptions{Deterministic: true, UseCachedSize: true}.MarshalAppend(b, m)
 	if err != nil {
-		panic(err) // Only a string that is no UTF-8 fails, and these messages have no strings.
+		panic(err) // Only a Member can fail, by a string that is no UTF-8.
 	}
 	return b
 }

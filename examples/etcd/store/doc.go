@@ -4,7 +4,7 @@
 //	Implements   machine.Machine, by Store
 //	Uses         the messages and errors of etcd's v3 API; B-trees that are copied on write
 //	Requests     as commands: Encode, and DecodeResult for the answer
-//	             as reads: Range, ReadTxn, Changes, TimeToLive, Leases, Overdue
+//	             as reads: Range, ReadTxn, Changes, TimeToLive, Leases, Overdue, ClientURLs
 //	Indications  Observer
 //
 // Properties:

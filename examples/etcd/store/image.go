@@ -6,33 +6,44 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/protobuf/encoding/protodelim"
+	"google.golang.org/protobuf/proto"
 
 	"paxon/machine"
 )
 
 // An image has these parts. Numbers take 8 bytes, little-endian, and equal states give equal bytes.
 //
-//	head       imageFormat, the revision, the compacted revision, the number of leases
+//	head       imageFormat, the revision, the compacted revision, the numbers of leases and members
 //	leases     id, TTL and deadline of each, by id
+//	members    by id
 //	versions   those that the compacted revision has inherited, by key; then the changes from it on
 //
-// A version is a KeyValue of etcd's API after its length.
+// A member is a Member of etcd's API, and a version a KeyValue. Each follows its length.
 const imageFormat = 1
 
 // Snapshot captures the state without a copy: the trees are copied on write, and the log is only appended to.
 func (s *Store) Snapshot() (machine.Image, error) {
-	head := []int64{imageFormat, s.revision, s.compacted, int64(s.leases.byID.Len())}
+	head := []int64{imageFormat, s.revision, s.compacted, int64(s.leases.byID.Len()), int64(len(s.members))}
 	leases, keys, changes := s.leases.byID.Clone(), s.keys.Clone(), s.Changes(s.compacted)
-	compacted := s.compacted
+	compacted, members := s.compacted, maps.Clone(s.members)
 	return func(to io.Writer) error {
 		w := imageWriter{to: bufio.NewWriter(to)}
 		w.numbers(head...)
 		leases.Ascend(func(l lease) bool { return w.numbers(l.id, l.ttl, l.deadline) })
-		keys.Ascend(func(h history) bool { return w.version(h.inherited(compacted)) })
+		for _, id := range slices.Sorted(maps.Keys(members)) {
+			w.message(members[id])
+		}
+		keys.Ascend(func(h history) bool {
+			v := h.inherited(compacted)
+			return v == nil || w.message(v)
+		})
 		for _, c := range changes {
-			w.version(c.After)
+			w.message(c.After)
 		}
 		if w.err != nil {
 			return w.err
@@ -54,9 +65,9 @@ func (w *imageWriter) numbers(all ...int64) bool {
 	return w.err == nil
 }
 
-func (w *imageWriter) version(v *version) bool {
-	if w.err == nil && v != nil {
-		_, w.err = protodelim.MarshalTo(w.to, v)
+func (w *imageWriter) message(m proto.Message) bool {
+	if w.err == nil {
+		_, w.err = protodelim.MarshalTo(w.to, m)
 	}
 	return w.err == nil
 }
@@ -73,7 +84,7 @@ func (s *Store) Restore(from io.Reader) error {
 	}
 	for {
 		v := &version{}
-		if err := (protodelim.UnmarshalOptions{MaxSize: -1}).UnmarshalFrom(r, v); errors.Is(err, io.EOF) {
+		if err := readMessage(r, v); errors.Is(err, io.EOF) {
 			return nil
 		} else if err != nil {
 			return fmt.Errorf("store: a key of an image: %w", err)
@@ -84,9 +95,9 @@ func (s *Store) Restore(from io.Reader) error {
 	}
 }
 
-// restoreHead reads the head and the leases.
-func (s *Store) restoreHead(r io.Reader) error {
-	var head struct{ Format, Revision, Compacted, Leases int64 }
+// restoreHead reads all parts before the versions.
+func (s *Store) restoreHead(r *bufio.Reader) error {
+	var head struct{ Format, Revision, Compacted, Leases, Members int64 }
 	if err := binary.Read(r, binary.LittleEndian, &head); err != nil {
 		return err
 	}
@@ -102,5 +113,16 @@ func (s *Store) restoreHead(r io.Reader) error {
 		s.leases.set(lease{id: l[0], ttl: l[1], deadline: l[2]})
 		s.size.Add(leaseWeight)
 	}
+	for range head.Members {
+		m := &pb.Member{}
+		if err := readMessage(r, m); err != nil {
+			return err
+		}
+		s.announce(m)
+	}
 	return nil
+}
+
+func readMessage(r *bufio.Reader, m proto.Message) error {
+	return protodelim.UnmarshalOptions{MaxSize: -1}.UnmarshalFrom(r, m)
 }

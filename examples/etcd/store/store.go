@@ -22,8 +22,9 @@ type Store struct {
 	// log has the changes from compacted on, after older ones that are not swept yet. An image may share it.
 	log []Change
 	// swept counts the changes at the beginning of the log whose older versions are dropped.
-	swept  int
-	leases leases
+	swept   int
+	leases  leases
+	members map[uint64]*pb.Member
 
 	size     atomic.Int64 // The weight of all versions and leases.
 	observer Observer
@@ -46,7 +47,7 @@ func New(o Observer) *Store {
 
 func (s *Store) reset() {
 	s.revision, s.compacted, s.log, s.swept = 1, -1, nil, 0
-	s.keys, s.leases = newIndex(), newLeases()
+	s.keys, s.leases, s.members = newIndex(), newLeases(), map[uint64]*pb.Member{}
 	s.size.Store(0)
 }
 
@@ -94,10 +95,12 @@ func (s *Store) execute(request Request, now time.Time) (proto.Message, error) {
 		return w.revoke(r.ID)
 	case Expire:
 		return w.expire(r.ID, now)
-	default: // Sweep.
+	case *pb.Member:
+		s.announce(r)
+	case Sweep:
 		s.sweep()
-		return s.header(), nil
 	}
+	return s.header(), nil
 }
 
 func (s *Store) header() *pb.ResponseHeader { return &pb.ResponseHeader{Revision: s.revision} }

@@ -59,7 +59,8 @@ func draw(r *rand.Rand, s *Store) Request {
 		return &pb.LeaseKeepAliveRequest{ID: id}
 	case 5:
 		revoke := &pb.LeaseRevokeRequest{ID: id}
-		return []Request{revoke, Expire{revoke}, Sweep{}}[r.IntN(3)]
+		member := &pb.Member{ID: uint64(id), ClientURLs: []string{string(put.Value)}}
+		return []Request{revoke, Expire{revoke}, Sweep{}, member}[r.IntN(4)]
 	case 6, 7, 8:
 		read := &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: everything(past)}}
 		wipe := &pb.DeleteRangeRequest{Key: []byte("b"), RangeEnd: []byte{0}}
