@@ -4,8 +4,56 @@ import (
 	"context"
 	"time"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
 	"paxon/examples/etcd/store"
+	"paxon/machine"
 )
+
+const (
+	// leadInterval is how often the holder of the term looks for work. A lease outlasts its TTL by that much.
+	leadInterval = 200 * time.Millisecond
+	// graceTime is how long a new term expires no lease. After an outage, clients need it to renew theirs.
+	graceTime = 2 * time.Second
+	// expiries is the most leases that expire in one leadInterval.
+	expiries = 1000
+)
+
+// lead is the job of one process at a time. It expires leases, and compacts by Config.KeepRevisions. If the
+// process loses its term unawares, the replicas refuse its commands.
+func (s *Server) lead(ctx context.Context, term *machine.Term) error {
+	began := time.Now()
+	every(ctx, leadInterval, func(ctx context.Context) error {
+		var due []store.Request
+		s.replica.View(func(state *store.Store) { due = s.due(state, time.Since(began) >= graceTime) })
+		last := len(due) - 1
+		if last < 0 {
+			return nil
+		}
+		for _, request := range due[:last] {
+			if err := term.Submit(ctx, store.Encode(request), nil); err != nil {
+				return err
+			}
+		}
+		_, err := term.Do(ctx, store.Encode(due[last])) // The next View sees the effects of all.
+		return err
+	})
+	return context.Cause(ctx)
+}
+
+func (s *Server) due(state *store.Store, mayExpire bool) (requests []store.Request) {
+	// A compaction waits until a tenth more than the kept revisions has gathered.
+	keep := s.config.KeepRevisions
+	if oldest := state.Revision() - keep; keep > 0 && oldest-max(state.Compacted(), 0) > keep/10 {
+		requests = append(requests, &pb.CompactionRequest{Revision: oldest})
+	}
+	if mayExpire {
+		for _, id := range state.Overdue(time.Now(), expiries) {
+			requests = append(requests, store.Expire{LeaseRevokeRequest: &pb.LeaseRevokeRequest{ID: id}})
+		}
+	}
+	return requests
+}
 
 // sweep frees the memory of compacted revisions. Only Apply may change the store, so that takes commands.
 // Each process sends its own, because one that has restored an image has less to free than the others.

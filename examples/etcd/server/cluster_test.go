@@ -53,7 +53,7 @@ func run(t *testing.T, config Config, test func(t *testing.T, c *cluster)) {
 				_ = s.Close() // It has the error of a kill.
 			}
 		})
-		c.Cluster = nodetest.New(t, nodetest.Config{Open: func(n node.Config) (*node.Node, error) {
+		open := func(n node.Config) (*node.Node, error) {
 			config := c.config
 			config.Node, config.Listen = n, n.Process.String()+":2379"
 			config.Node.RetainBytes = 1
@@ -65,7 +65,8 @@ func run(t *testing.T, config Config, test func(t *testing.T, c *cluster)) {
 			go s.Serve(l) //nolint:errcheck // The calls would fail.
 			c.servers[n.Process], c.listeners[n.Process], opened = s, l, append(opened, s)
 			return s.Replica().Node(), nil
-		}})
+		}
+		c.Cluster = nodetest.New(t, nodetest.Config{Variant: config.Node.Variant, Open: open})
 		c.heal()
 		test(t, c)
 	})

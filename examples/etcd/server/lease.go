@@ -72,7 +72,7 @@ func (s leaseService) LeaseTimeToLive(
 	ctx context.Context, r *pb.LeaseTimeToLiveRequest,
 ) (*pb.LeaseTimeToLiveResponse, error) {
 	return read(ctx, s.Server, false, func(state *store.Store) (*pb.LeaseTimeToLiveResponse, error) {
-		return state.TimeToLive(r, time.Time{}), nil
+		return state.TimeToLive(r, time.Now()), nil
 	})
 }
 

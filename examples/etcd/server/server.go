@@ -41,7 +41,7 @@ func Open(c Config) (*Server, error) {
 	s := &Server{config: c.Effective(), hub: watch.NewHub()}
 	state := store.New(s.hub)
 	replica, err := machine.Open(machine.Config{
-		Node: c.Node, ImageBytes: c.ImageBytes,
+		Node: c.Node, ImageBytes: c.ImageBytes, FirstVersion: 1, Clock: time.Now,
 	}, state)
 	if err != nil {
 		return nil, err
@@ -56,6 +56,7 @@ func Open(c Config) (*Server, error) {
 		<-replica.Done()
 		stop(rpctypes.ErrGRPCStopped)
 	})
+	s.chores.Go(func() { _ = replica.Lead(running, s.lead) }) // Close returns why the replica has stopped.
 	s.chores.Go(func() { s.announce(running) })
 	s.chores.Go(func() { every(running, time.Second, s.sweep) })
 	return s, nil

@@ -65,7 +65,7 @@ func (s *Store) Apply(c machine.Command) []byte {
 		return encodeResult(nil, err)
 	}
 	before := s.revision
-	response, err := s.execute(request, time.Time{})
+	response, err := s.execute(request, c.Time)
 	if s.revision > before && s.observer != nil {
 		s.observer.Changed(s.revision, s.log[s.logIndex(s.revision):])
 	}

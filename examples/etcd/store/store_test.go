@@ -23,7 +23,7 @@ var epoch = time.Date(2030, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // do applies a request so long after the epoch.
 func do(s *Store, after time.Duration, r Request) error {
-	return DecodeResult(encodeResult(s.execute(r, epoch.Add(after))), &emptypb.Empty{})
+	return DecodeResult(s.Apply(machine.Command{Bytes: Encode(r), Time: epoch.Add(after)}), &emptypb.Empty{})
 }
 
 func everything(revision int64) *pb.RangeRequest {
@@ -121,9 +121,10 @@ func FuzzES3Apply(f *testing.F) {
 
 // A store that is restored after each command is the same as one that never is, also for its watchers.
 func TestES4AnImageHasTheWholeState(t *testing.T) {
-	steady, restored := New(nil), New(nil)
-	for _, c := range commands(3, 600) {
-		command := machine.Command{Bytes: c}
+	steady, restored, r := New(nil), New(nil), rand.New(rand.NewPCG(3, 0))
+	for i := range 600 {
+		c := Encode(draw(r, steady))
+		command := machine.Command{Bytes: c, Time: epoch.Add(time.Duration(i) * time.Second / 4)}
 		require.Equal(t, steady.Apply(command), restored.Apply(command))
 		require.NoError(t, restored.Restore(bytes.NewReader(imageOf(t, restored))))
 		require.Equal(t, imageOf(t, steady), imageOf(t, restored))
