@@ -242,6 +242,7 @@ linters:
             - "!${config-path}/kv/**.go"
             - "!${config-path}/machine/*.go"
             - "!${config-path}/machine/image/*.go"
+            - "!${config-path}/machine/machinetest/*.go" # Checks a program's model with Porcupine.
             - "!${config-path}/examples/pebbled/*.go"
             - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.
             - "!${config-path}/internal/grid/*.go" # Only commands and benchmarks print tables.
@@ -252,7 +253,7 @@ linters:
             - "!${config-path}/tob/frame/frame_test.go" # Checks frames against both codecs.
           deny:
             - {pkg: github.com/HdrHistogram, desc: &heavy "only wire, node, client, bench and cmd have heavy dependencies"}
-            - {pkg: github.com/anishathalye, desc: "only history checks with it"}
+            - {pkg: github.com/anishathalye, desc: "only history and machinetest check with it"}
             - {pkg: github.com/cockroachdb, desc: *heavy}
             - {pkg: github.com/goccy, desc: *heavy}
             - {pkg: github.com/hashicorp, desc: *heavy}

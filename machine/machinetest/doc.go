@@ -1,8 +1,10 @@
 // Package machinetest checks replicated machines. It runs the real applier, replica part and reads on any
-// composition, in the simulator. CheckMachine tests the Machine of a program.
+// composition, in the simulator. Simulate does so with the Machine of a program (docs/simulate.md), and
+// CheckMachine tests that without a cluster.
 //
-//	Implements   Run for go test, Check for any other program, Hunt for one seed; CheckMachine
-//	Uses         rig, sim.Layered, conformance.Assumptions
+//	Implements   Run for go test, Check for any other program, Hunt for one seed; Simulate, Find,
+//	             CheckMachine
+//	Uses         rig, sim.Layered, conformance.Assumptions; Porcupine, sim/shrink, draw
 //
 // Properties:
 //

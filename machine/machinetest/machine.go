@@ -16,9 +16,10 @@ import (
 //   - An Image has the state as of its Snapshot, whatever commands follow.
 //   - Restore replaces the whole state.
 //
-// Empty returns a new machine, at most 60 times. States are compared by the results of the commands, so these
-// should show the state. One should have bytes that are no UTF-8, which an image in JSON loses. The check
-// calls only the methods of Machine, also on a Durable one.
+// Empty returns a new machine, at most 70 times. States are compared by the results of the commands, and by
+// the Digest of a machine that has one. The check fails if these show nothing of the state. One command
+// should have bytes that are no UTF-8, which an image in JSON loses. The check calls only the methods of
+// Machine, also on a Durable one. Simulate finds more, and takes a function that shows the state.
 func CheckMachine(empty func() state.Machine, commands [][]byte) error {
 	if len(commands) == 0 {
 		return errors.New("machinetest: no commands: expected some whose results show the state")
@@ -30,6 +31,7 @@ func CheckMachine(empty func() state.Machine, commands [][]byte) error {
 			return fmt.Errorf("machinetest: Apply must depend only on the state and the command: %w", err)
 		}
 	}
+	shows := false
 	for cut := len(commands); cut >= 0; cut -= len(commands)/cuts + 1 {
 		for _, rule := range []struct {
 			text        string
@@ -43,6 +45,12 @@ func CheckMachine(empty func() state.Machine, commands [][]byte) error {
 				return fmt.Errorf("machinetest: %s: with an image after %d commands, %w", rule.text, cut, err)
 			}
 		}
+		shows = shows || t.apply(empty(), cut, t.length()) != nil // As after an image without content.
+	}
+	if !shows {
+		return errors.New("machinetest: the results show nothing of the state, so an empty image would " +
+			"pass: expected results that depend on earlier commands: add commands that read the state, or " +
+			"call Simulate with Program.Show")
 	}
 	return nil
 }
@@ -52,6 +60,7 @@ type trial struct {
 	empty    func() state.Machine
 	commands [][]byte
 	results  [][]byte // Those of the first machine.
+	digests  []string // Its digest after each command.
 }
 
 func (t *trial) length() int { return 2 * len(t.commands) }
@@ -64,7 +73,7 @@ func (t *trial) apply(m state.Machine, from, to int) error {
 		c := state.Command{Bytes: bytes.Clone(command), At: tob.Position{Instance: register.Instance(i + 1)}}
 		result := m.Apply(c)
 		if results = append(results, result); i == len(t.results) {
-			t.results = append(t.results, bytes.Clone(result))
+			t.results, t.digests = append(t.results, bytes.Clone(result)), append(t.digests, digest(m))
 		}
 		switch {
 		case !bytes.Equal(c.Bytes, command):
@@ -72,6 +81,9 @@ func (t *trial) apply(m state.Machine, from, to int) error {
 		case !bytes.Equal(result, t.results[i]):
 			return fmt.Errorf("command %d (%.80q) returns %.80q: expected %.80q",
 				i+1, command, result, t.results[i])
+		case digest(m) != t.digests[i]:
+			return fmt.Errorf("command %d (%.80q) leaves the %s: expected the %s",
+				i+1, command, digest(m), t.digests[i])
 		}
 	}
 	for i, result := range results {

@@ -87,3 +87,31 @@ func TestCheckMachineNamesTheMistake(t *testing.T) {
 	require.ErrorContains(t, err, "must bring back all")
 	require.ErrorContains(t, machinetest.CheckMachine(nil, nil), "no commands")
 }
+
+type (
+	// mute has no results, and writes empty images.
+	mute struct{ forgetful }
+	// digested shows its state by a digest alone.
+	digested struct {
+		state.Machine
+		of words
+	}
+)
+
+func (m mute) Apply(c state.Command) []byte { return m.words.Apply(c)[:0] }
+func (m digested) Digest() uint64           { return uint64(m.of["a"]) }
+
+type quiet struct{ words }
+
+func (m quiet) Apply(c state.Command) []byte { return m.words.Apply(c)[:0] }
+
+func TestCheckMachineRefusesAMachineThatShowsNothing(t *testing.T) {
+	check := func(of func(w words) state.Machine) error {
+		empty := func() state.Machine { return of(words{}) }
+		return machinetest.CheckMachine(empty, bytes.Fields([]byte("a b")))
+	}
+	require.ErrorContains(t, check(func(w words) state.Machine { return mute{forgetful{w}} }), "show nothing")
+	require.ErrorContains(t, check(func(w words) state.Machine { return digested{mute{forgetful{w}}, w} }),
+		"must bring back all")
+	require.NoError(t, check(func(w words) state.Machine { return digested{quiet{w}, w} }))
+}

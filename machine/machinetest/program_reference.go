@@ -1,0 +1,168 @@
+package machinetest
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"paxon/machine/state"
+)
+
+// finding is a mistake, with what shows it.
+type finding struct {
+	mistake Mistake
+	detail  string
+}
+
+func found(m Mistake, format string, args ...any) *finding {
+	return &finding{m, fmt.Sprintf(format, args...)}
+}
+
+// command is a command of the program. Its name is the word that stands for it in the broadcast.
+type command struct {
+	state.Command
+	name string
+}
+
+// specimen is a machine of the program.
+type specimen struct {
+	state.Machine
+	old     bool
+	applied int    // Its state is that after so many commands.
+	result  []byte // The last one.
+	copied  []byte // That result as it was returned.
+}
+
+func (s *subject) specimen(old bool) *specimen {
+	if old {
+		return &specimen{Machine: s.Old(), old: true}
+	}
+	return &specimen{Machine: s.New()}
+}
+
+func (m *specimen) close() {
+	if c, ok := m.Machine.(io.Closer); ok {
+		_ = c.Close() // A crashed process reports nothing either.
+	}
+}
+
+// apply applies the next command, and checks that the machine leaves alone what it shares with the replica.
+func (m *specimen) apply(c command) *finding {
+	given, before := c.Command, m.result
+	given.Bytes = bytes.Clone(c.Bytes)
+	m.result = m.Apply(given)
+	switch m.applied++; {
+	case !bytes.Equal(given.Bytes, c.Bytes):
+		return found(ChangesBytes, "changes the bytes of %s to %s", c.name, brief(given.Bytes))
+	case !bytes.Equal(before, m.copied):
+		return found(ChangesBytes, "changes an earlier result from %s to %s, when it applies %s",
+			brief(m.copied), brief(before), c.name)
+	}
+	m.copied = bytes.Clone(m.result)
+	return nil
+}
+
+// reference is a machine of the new version that applies each command once, and has no faults. All other
+// machines are compared with it.
+type reference struct {
+	subject  *subject
+	machine  *specimen
+	commands []command
+	results  [][]byte
+	states   []string // The first one is that of the empty machine.
+}
+
+func (s *subject) reference() *reference {
+	m := s.specimen(false)
+	return &reference{subject: s, machine: m, states: []string{s.look(m)}}
+}
+
+// look returns all that the program tells of a state.
+func (s *subject) look(m *specimen) string {
+	text := s.Show(m.Machine)
+	if err := s.Invariant(m.Machine); err != nil {
+		text += fmt.Sprintf(" (against the invariant: %v)", err)
+	}
+	return text
+}
+
+// extend applies a command that no machine has had yet.
+func (r *reference) extend(c command) *finding {
+	f := r.machine.apply(c)
+	r.commands, r.results = append(r.commands, c), append(r.results, r.machine.copied)
+	r.states = append(r.states, r.subject.look(r.machine))
+	return f
+}
+
+// advance gives a machine its next command, and compares it.
+func (r *reference) advance(m *specimen) *finding {
+	c, result := r.commands[m.applied], r.results[m.applied]
+	if f := m.apply(c); f != nil {
+		return f
+	}
+	if !bytes.Equal(m.result, result) {
+		return found(Differs, "returns another result for %s, %s:%s",
+			c.name, brief(c.Bytes), contrast(string(m.result), string(result)))
+	}
+	return r.compare(m)
+}
+
+// follow advances a machine until it has so many commands, or differs.
+func (r *reference) follow(m *specimen, commands int) (f *finding) {
+	for f == nil && m.applied < commands {
+		f = r.advance(m)
+	}
+	return f
+}
+
+// compare compares the state of a machine. The program cannot show that of the previous version.
+func (r *reference) compare(m *specimen) *finding {
+	if m.old {
+		return nil
+	}
+	if has, expected := r.subject.look(m), r.states[m.applied]; has != expected {
+		return found(Differs, "has another state %s:%s", r.after(m.applied), contrast(has, expected))
+	}
+	return nil
+}
+
+// after names the point behind so many commands.
+func (r *reference) after(commands int) string {
+	if commands == 0 {
+		return "before the first command"
+	}
+	return "after " + r.commands[commands-1].name
+}
+
+// contrast shows two texts on a line each, from shortly before their first difference.
+func contrast(came, expected string) string {
+	const context = 60
+	same := 0
+	for same < min(len(came), len(expected)) && came[same] == expected[same] {
+		same++
+	}
+	if from := same - context; from > 0 {
+		for from > 0 && !utf8.RuneStart(came[from]) {
+			from--
+		}
+		came, expected = "…"+came[from:], "…"+expected[from:]
+	}
+	return fmt.Sprintf("\n    came:     %s\n    expected: %s", brief([]byte(came)), brief([]byte(expected)))
+}
+
+// brief shows the beginning of some bytes on one line. It quotes them unless they are plain text.
+func brief(b []byte) string {
+	const most = 160
+	text := string(b)
+	odd := func(r rune) bool { return !strconv.IsPrint(r) || r == utf8.RuneError }
+	if text == "" || text != strings.TrimSpace(text) || strings.ContainsFunc(text, odd) {
+		text = strconv.Quote(text)
+	}
+	if utf8.RuneCountInString(text) > most {
+		return fmt.Sprintf("%.*s…", most, text)
+	}
+	return text
+}
