@@ -1,4 +1,3 @@
-// Package logbook carries the lines of kit.Log to the judge or the server that runs a learner's part.
 package logbook
 
 import (
