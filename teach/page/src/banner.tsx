@@ -3,6 +3,7 @@
 import { useState } from "preact/hooks";
 import { lecture } from "./address";
 import { served } from "./engine";
+import { LabTask, lab } from "./labs";
 import { showStories } from "./menus";
 import { notes } from "./settings";
 import { answered, content, nextStory, send, tell, turn, view } from "./state";
@@ -112,6 +113,8 @@ function Judgement({ verdict }: { verdict: Verdict }) {
 export function Banner() {
   const { story, judged, seen } = view.value;
   if (story) return <Step story={story} />;
+  const judgement = judged && (view.value.seen > 0 || content.verdict?.output);
+  if (lab.value && !judgement) return <LabTask of={lab.value} />;
   if (judged && content.verdict) return <Judgement verdict={content.verdict} />;
   if (seen > 0) return null;
   return (

@@ -1,6 +1,7 @@
 // The transport, the searches and the branches.
 
 import { useRef } from "preact/hooks";
+import { lab } from "./labs";
 import { Properties } from "./properties";
 import { presenter } from "./settings";
 import { order, search, seek, send, toggleSearch, view } from "./state";
@@ -91,10 +92,12 @@ export function Footer() {
         <Button disabled={healed} title="End all faults" onClick={() => order("heal")}>
           Heal
         </Button>
-        {properties[0]?.standing === "fallen" && !search.value && (
+        {properties[0]?.standing === "fallen" && !search.value && !lab.value && (
           <Button onClick={() => toggleSearch("shorten")}>Shorten</Button>
         )}
-        <Button onClick={() => toggleSearch("hunt")}>{search.value?.text ?? "Find it for me"}</Button>
+        {!lab.value && (
+          <Button onClick={() => toggleSearch("hunt")}>{search.value?.text ?? "Find it for me"}</Button>
+        )}
       </div>
     </footer>
   );

@@ -3,7 +3,8 @@
 import { useState } from "preact/hooks";
 import { type Door, door, enter } from "./doors";
 import { showExports, showLink } from "./exports";
-import { showHelp, showLabs, showStories } from "./menus";
+import { showLabs } from "./labs";
+import { showHelp, showStories } from "./menus";
 import { enlarge, invert, presenter, words } from "./settings";
 import { content, leave, send, variants, view } from "./state";
 import { Button, Kept } from "./widgets";

@@ -1,6 +1,7 @@
 // The keyboard.
 
 import { choices, explain, reorder } from "./coming";
+import { lab } from "./labs";
 import { showStories } from "./menus";
 import { crash, recover, showCalls, showCut, showProcess } from "./process";
 import { showProperties } from "./properties";
@@ -70,7 +71,7 @@ const actions: Record<string, (shift: boolean) => unknown> = {
   b: () => onCard(showCalls),
   x: () => showCut(card()?.name),
   "?": why,
-  f: () => toggleSearch("hunt"),
+  f: () => lab.value || toggleSearch("hunt"),
   s: showStories,
   g: () => {
     selected.value = "";

@@ -1,6 +1,6 @@
-// The sheets that list stories, labs, keys and signs.
+// The sheets that list stories, keys and signs.
 
-import { content, leave, tell } from "./state";
+import { content, tell } from "./state";
 import { Button, Prose, Sections, show } from "./widgets";
 
 export function showStories() {
@@ -23,25 +23,6 @@ export function showStories() {
         </details>
       ))}
     </>,
-  );
-}
-
-export function showLabs() {
-  show(
-    "Labs",
-    <ul class="list">
-      {content.labs?.map((lab) => (
-        <li key={lab.number}>
-          <h3>
-            {lab.number}. {lab.title}
-          </h3>
-          <Prose text={lab.text} />
-          {lab.link && (
-            <Button onClick={() => leave({ op: "visit", text: lab.link })}>Open lab {lab.number}</Button>
-          )}
-        </li>
-      ))}
-    </ul>,
   );
 }
 

@@ -2,7 +2,7 @@
 
 import { useState } from "preact/hooks";
 import { embedded, framed, frameOf } from "./address";
-import { showLabs } from "./menus";
+import { showLabs } from "./labs";
 import { address, content, place, view } from "./state";
 import type { Lecture, Part } from "./types";
 import { Button } from "./widgets";
