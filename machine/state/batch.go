@@ -128,8 +128,9 @@ func (b *Batch) admit() bool {
 }
 
 // Command is the current command.
-func (b *Batch) Command() Command {
-	return Command{b.parcel.command(), b.applier.last, b.time, b.version, b.term}
+func (b *Batch) Command() (c Command) {
+	c.Bytes, c.At, c.Time, c.Version, c.Term = b.parcel.command(), b.applier.last, b.time, b.version, b.term
+	return c
 }
 
 // Return sets the result of the current command. The result must not change afterwards.
@@ -152,7 +153,9 @@ func (b *Batch) end(s Status, value []byte, at tob.Position) {
 	a := b.applier
 	a.sums = append(a.sums, uint32(a.sum))
 	if b.own {
-		a.outcomes = append(a.outcomes, Outcome{b.parcel.number, s, value, at})
+		a.outcomes = append(a.outcomes, Outcome{})
+		o := &a.outcomes[len(a.outcomes)-1] // The copy of a literal would cost a sixth of a command.
+		o.Parcel, o.Status, o.Value, o.At = b.parcel.number, s, value, at
 	}
 }
 

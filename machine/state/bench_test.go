@@ -8,10 +8,15 @@ import (
 	"paxon/machine/state"
 )
 
+// plain is a machine that is not Durable, and returns each command.
+type plain struct{ state.Machine }
+
+func (*plain) Apply(c state.Command) []byte { return c.Bytes }
+
 // BenchmarkCommand applies instances of 100 commands, without sessions, terms or stamps.
 func BenchmarkCommand(b *testing.B) {
 	const together = 100
-	a, err := state.Recover(config, struct{ state.Machine }{&echo{}}, &files{})
+	a, err := state.Recover(config, &plain{}, &files{})
 	require.NoError(b, err)
 	parcel := state.BeginParcel(nil, 1)
 	for range together {
