@@ -84,6 +84,9 @@ func (r *Run) card(p process.ID) Card {
 	card.Copy, card.Permits, card.Permitted = text, copies[l].Permitted, len(r.permitted(p)) > 0
 	card.Volatile = !w.Volatile && w.Disks == nil &&
 		(copies[l].Read != stored[l].Read || copies[l].Written != stored[l].Written)
+	if h := r.held(int(p)); card.Down && w.Volatile && h.promised != "" {
+		card.Copy = c.say(h.label())
+	}
 	if r.byzantine() {
 		vote, durable := r.vote(p)
 		card.Copy, card.Volatile = vote, !durable

@@ -14,6 +14,8 @@ import (
 // chart is the space-time diagram of all events that a run has seen. It only grows, so nothing in it moves.
 // Lanes count from 1: the processes, then the shared disks. Lengths are in em.
 type chart struct {
+	ledger
+	depths
 	run     *Run
 	rounds  tell.Rounds
 	columns []column // The first one is the beginning.
@@ -62,11 +64,18 @@ func (r *Run) chart() *chart {
 		r.drawn = &chart{
 			run: r, columns: []column{{}}, of: []int{0}, loud: []bool{false},
 			known: map[string]bool{}, forged: map[uint64]bool{}, free: map[[2]int]float64{},
+			ledger: newLedger(), depths: depths{depth: []int{0}, origin: []int{0}, reached: map[int]int{}},
 		}
 		r.drawn.learnRounds()
 	}
-	for c := r.drawn; len(c.of) < len(r.turns); {
-		c.add(len(c.of))
+	for c, from := r.drawn, len(r.drawn.of); len(c.of) < len(r.turns); {
+		event := len(c.of)
+		r.goesOn(from, event, len(r.turns)) // A chart is always drawn to its end.
+		c.add(event)
+		c.deepen(event)
+		for _, e := range r.Of(event) {
+			c.tally(event, e)
+		}
 	}
 	return r.drawn
 }

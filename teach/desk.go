@@ -23,6 +23,7 @@ type Desk struct {
 	story    *telling // Nil if there is none.
 	attempt  *Run     // At its task.
 	judged   *Run     // That of the verdict, nil if another is open.
+	errand   *errand  // The request that has paused, nil if none has.
 }
 
 // Request is an action on the page. Op names it:
@@ -34,7 +35,10 @@ type Desk struct {
 //	next, back, onward    as the methods of Run
 //	seek                  goes to event Number
 //	turn                  goes Number sentences on in a story, and otherwise one column
-//	solve                 shows the solution of the task
+//	wave                  lets the messages in flight arrive, but stays within a story's step or a solution
+//	replay                goes to the beginning of that step or solution
+//	solve, again          show the solution of the task; begin a new attempt at it
+//	resume, stop          go on with a request that is Busy; end it
 //	order                 does the intervention Text; in the past, it does so on a new branch
 //	branch                shows branch Number
 //	adopt                 opens the link Text as a new branch
@@ -48,26 +52,29 @@ type Request struct {
 	Text    string   `json:"text,omitempty"`
 	Number  int      `json:"number,omitempty"`
 	Content *Content `json:"content,omitempty"`
+	Sliced  bool     `json:"sliced,omitempty"` // A long request may reply with Busy.
 }
 
 // Reply answers a request. It has a view unless the request only asks for something.
 type Reply struct {
-	View     *View     `json:"view,omitempty"`
-	Notice   string    `json:"notice,omitempty"` // Why the request did nothing, or less than it asked for.
-	Link     string    `json:"link,omitempty"`
-	Sections []Section `json:"sections,omitempty"`
-	Files    []File    `json:"files,omitempty"`
-	Variants []string  `json:"variants,omitempty"`
+	View         *View         `json:"view,omitempty"`
+	Notice       string        `json:"notice,omitempty"` // Why the request did nothing, or less than it asked for.
+	Link         string        `json:"link,omitempty"`
+	Sections     []Section     `json:"sections,omitempty"`
+	Files        []File        `json:"files,omitempty"`
+	Variants     []string      `json:"variants,omitempty"`
+	Compositions []Composition `json:"compositions,omitempty"` // The variants, with their groups.
+	Busy         *Busy         `json:"busy,omitempty"`
 }
 
-// Handle carries out a request.
-func (d *Desk) Handle(q Request) (reply Reply) {
+func (d *Desk) handle(q Request) (reply Reply) {
 	var err error
 	switch {
 	case q.Op == "hunt" || q.Op == "shorten":
 		reply.Link, err = d.search(q)
 	case q.Op == "load":
 		d.content, reply.Variants = *cmp.Or(q.Content, &Content{}), d.Library.Names()
+		reply.Compositions = d.Library.compositions()
 		if err = d.visit(q.Text); d.run == nil {
 			err = errors.Join(err, d.visit(firstRun))
 		}
@@ -109,6 +116,10 @@ func (d *Desk) change(q Request) (err error) {
 		return d.adopt(q.Text, "found for you")
 	case "solve":
 		return d.solve()
+	case "again":
+		return d.again()
+	case "replay":
+		return d.replay()
 	case "branch":
 		d.show(d.branches[max(0, min(q.Number, len(d.branches)-1))])
 	case "words":
@@ -136,7 +147,13 @@ func (d *Desk) move(q Request) error {
 	case q.Op == "next", q.Op == "turn" && q.Number > 0:
 		moved = d.run.Next()
 	case q.Op == "back", q.Op == "turn":
-		d.run.Back()
+		from := d.run.At()
+		if d.run.Back(); from-d.run.At() > longWay {
+			return fmt.Errorf("%d events with only heartbeats and the like were passed over", from-d.run.At())
+		}
+	case q.Op == "wave":
+		_, end := d.played()
+		moved = d.run.wave(end) || end >= 0
 	case q.Op == "onward":
 		moved = d.run.Onward()
 	case q.Op == "seek":

@@ -22,6 +22,8 @@ type Library struct {
 	Subjects []sim.Subject
 	// Promises has a sentence for each property of their rigs.
 	Promises map[string]string
+
+	pause func(event, of int) bool // As Desk.pause. It may be nil.
 }
 
 // Subject finds a composition by its name.
@@ -69,7 +71,9 @@ func (l Library) Open(s sim.Schedule) (*Run, error) {
 	case s.Check(u.Variant) != nil:
 		return nil, s.Check(u.Variant)
 	}
-	return newRun(u, s, l.Promises), nil
+	r := newRun(u, s, l.Promises)
+	r.pause = l.pause
+	return r, nil
 }
 
 // Follow opens the run of a link, and goes to its event.

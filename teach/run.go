@@ -26,9 +26,10 @@ type Run struct {
 	noted int    // An event that is never folded: that of a verdict.
 	drawn *chart // Nil if it must be drawn again.
 
-	promises map[string]string      // As in Library.
-	reasons  map[string]tell.Reason // Of fallen properties.
-	fall     *sim.Property          // The gravest at the last event that was seen.
+	pause    func(event, of int) bool // As in Library.
+	promises map[string]string        // As in Library.
+	reasons  map[string]tell.Reason   // Of fallen properties.
+	fall     *sim.Property            // The gravest at the last event that was seen.
 }
 
 // turn is what a run keeps of one event beside its trace.
@@ -110,8 +111,7 @@ func (r *Run) Seek(event int) {
 	if event < r.At() {
 		r.open(r.session.Schedule())
 	}
-	r.session.Skip(min(event, r.seen()))
-	for r.At() < event && r.Step() {
+	for from := r.At(); r.At() < event && r.goesOn(from, r.At(), event) && r.Step(); {
 	}
 }
 
@@ -179,8 +179,8 @@ func (r *Run) cut() {
 func (r *Run) fork(keep bool) *Run {
 	f := &Run{
 		subject: r.subject, promises: r.promises, style: r.style, fall: r.gravest(),
-		reasons: map[string]tell.Reason{},
-		trace:   slices.Clone(r.Trace()), turns: slices.Clone(r.turns[:r.At()+1]),
+		reasons: map[string]tell.Reason{}, pause: r.pause,
+		trace: slices.Clone(r.Trace()), turns: slices.Clone(r.turns[:r.At()+1]),
 	}
 	f.open(r.session.Schedule())
 	f.session.Skip(r.At())

@@ -34,7 +34,7 @@ func (r *Run) sentence(event int) string {
 			}
 		}
 	}
-	return c.say(joined(clauses))
+	return r.plainly(joined(clauses))
 }
 
 // consequence tells a line of the trace if a listener needs it.

@@ -151,3 +151,13 @@ func (c *chart) answer(event int, e sim.TraceEvent) *span {
 	}
 	return nil
 }
+
+// phase names the read or write that a process has open before an event. It is empty if there is none.
+func (r *Run) phase(p process.ID, event int) string {
+	for _, s := range slices.Backward(r.chart().spans) {
+		if s.kind == "operation" && s.process == p && s.lasts(event-1) {
+			return tell.Name(s.text)
+		}
+	}
+	return ""
+}

@@ -1,8 +1,12 @@
 package teach
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
+
+	"paxon/teach/scene"
 )
 
 // telling is a story on a desk.
@@ -18,6 +22,7 @@ type Telling struct {
 	Title   string   `json:"title"`
 	Step    int      `json:"step"`  // From 1.
 	Steps   int      `json:"steps"` // With the task.
+	Heading string   `json:"heading,omitempty"`
 	Text    string   `json:"text"`
 	Notes   string   `json:"notes,omitempty"`
 	Answers []Answer `json:"answers,omitempty"`
@@ -25,6 +30,12 @@ type Telling struct {
 	// Solvable says that the step is a task with a solution, and Solved that the run has reached its goals.
 	Solvable bool `json:"solvable,omitempty"`
 	Solved   bool `json:"solved,omitempty"`
+
+	Goals []scene.Goal `json:"goals,omitempty"`
+	Hints []string     `json:"hints,omitempty"`
+	// Solving says that the run is the solution, and How tells it.
+	Solving bool   `json:"solving,omitempty"`
+	How     string `json:"how,omitempty"`
 }
 
 // tell opens a story at a step, from 0.
@@ -133,9 +144,19 @@ func (d *Desk) telling() *Telling {
 	if t.atTask() {
 		shown.Text, shown.Solvable = say(t.Task.Text), len(t.Task.Solution) > 0
 		shown.Solved = len(t.Task.Goals) > 0 && !t.owns(d.run) && t.Task.missing(t.scenes, d.run) == nil
+		if !t.owns(d.run) {
+			shown.Goals = t.Task.goals(t.scenes, d.run)
+		}
+		for _, hint := range t.Task.Hints {
+			shown.Hints = append(shown.Hints, say(hint))
+		}
+		if shown.Solving = d.run.name == solutionBranch; shown.Solving {
+			shown.How = say(cmp.Or(t.Task.How, "`"+strings.Join(t.Task.Solution, "`, then `")+"`"))
+		}
 		return shown
 	}
 	step := t.Steps[t.step]
+	shown.Heading = say(step.Heading)
 	shown.Text, shown.Notes, shown.Away = say(step.Text), say(step.Notes), d.scene() == nil
 	for _, a := range step.Answers {
 		shown.Answers = append(shown.Answers, Answer{say(a.Text), a.Right, say(a.Why)})
@@ -144,7 +165,7 @@ func (d *Desk) telling() *Telling {
 }
 
 // beside draws each run of the story so far, as its last step has left it.
-func (d *Desk) beside() (pictures []Picture) {
+func (d *Desk) beside() (pictures []Picture, records []Record) {
 	scenes := d.story.scenes[:d.story.step+1]
 	for n, s := range scenes {
 		if n+1 < len(scenes) && scenes[n+1].Run == s.Run {
@@ -155,6 +176,7 @@ func (d *Desk) beside() (pictures []Picture) {
 			s.Run.Seek(s.To)
 		}
 		pictures = append(pictures, s.Run.picture(nil))
+		records = append(records, s.Run.recorded(0, s.To, nil))
 	}
-	return pictures
+	return pictures, records
 }

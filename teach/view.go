@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"paxon/sim"
+	"paxon/teach/scene"
 )
 
 // View is all that the page shows.
@@ -19,6 +20,15 @@ type View struct {
 	Time     string `json:"time"`
 	Sentence string `json:"sentence"`
 	Healed   bool   `json:"healed,omitempty"`
+
+	Stage     scene.Scene  `json:"stage"`
+	Grids     []scene.Grid `json:"grids,omitempty"`
+	Algorithm *Algorithm   `json:"algorithm,omitempty"`
+	Record    Record       `json:"record"`
+	Records   []Record     `json:"records,omitempty"` // Those of Beside.
+	Values    []string     `json:"values,omitempty"`
+	// Left is how many events of a story's step, or of a solution, are still to be played.
+	Left int `json:"left,omitempty"`
 
 	Picture    Picture    `json:"picture"`
 	Beside     []Picture  `json:"beside,omitempty"`
@@ -71,14 +81,14 @@ func (d *Desk) view() *View {
 	if d.story != nil {
 		v.Story = d.telling()
 	}
-	if scene := d.scene(); scene != nil {
+	if told := d.scene(); told != nil {
 		step := d.story.Steps[d.story.step]
-		marked = append(marked, scene.marked...)
+		marked = append(marked, told.marked...)
 		for n := range v.Cards {
 			v.Cards[n].Marked = slices.Contains(step.Marks, v.Cards[n].Name)
 		}
 		if step.Beside {
-			v.Beside = d.beside()
+			v.Beside, v.Records = d.beside()
 		}
 	}
 	var inFlight []Arrow
@@ -88,5 +98,15 @@ func (d *Desk) view() *View {
 	}
 	v.Picture = r.picture(marked)
 	v.Picture.Arrows = append(v.Picture.Arrows, inFlight...)
+	d.setStage(v, marked)
 	return v
+}
+
+// setStage adds the stage and its panels to a view that has its cards.
+func (d *Desk) setStage(v *View, marked []int) {
+	r := d.run
+	l, ballots := r.ballots()
+	from, to := d.played()
+	v.Stage, v.Grids, v.Algorithm = r.stage(v.Cards, ballots), r.grids(l, ballots), r.algorithm()
+	v.Record, v.Values, v.Left = r.recorded(from, to, marked), r.values(), max(0, to-r.At())
 }

@@ -40,6 +40,7 @@ type Message struct {
 	Kind   string   `json:"kind"` // "read", "write", "nack", "decision", "lie" or "other".
 	Text   string   `json:"text"` // Such as "Accept 2", without the values.
 	Values []string `json:"values,omitempty"`
+	After  string   `json:"after,omitempty"` // Follows the values.
 	Held   bool     `json:"held,omitempty"`
 	Marked bool     `json:"marked,omitempty"`
 }

@@ -2,11 +2,13 @@
 
 import { useState } from "preact/hooks";
 import { lecture } from "./address";
+import { enter } from "./doors";
 import { served } from "./engine";
 import { LabTask, lab } from "./labs";
-import { showStories } from "./menus";
+import { FreePlay } from "./free";
 import { notes } from "./settings";
-import { answered, content, nextStory, send, tell, turn, view } from "./state";
+import { Goals, Words } from "./stage";
+import { answered, asking, content, nextStory, seek, send, tell, turn, view } from "./state";
 import type { Answer, Telling, Verdict } from "./types";
 import { Button, Prose } from "./widgets";
 
@@ -23,55 +25,106 @@ function Answers({ answers }: { answers: Answer[] }) {
             answered.value = n;
           }}
         >
-          {a.text}
+          <Words text={a.text} values={view.value.values} plain />
         </Button>
       ))}
       {chosen && (
         <p class="why">
           <b class={chosen.right ? "holds" : "fallen"}>{chosen.right ? "✓ Right." : "✗ Wrong."}</b>{" "}
-          {chosen.why}
+          <Words text={chosen.why ?? ""} values={view.value.values} plain />
         </p>
       )}
     </>
   );
 }
 
+function Task({ story }: { story: Telling }) {
+  const [taken, setTaken] = useState(0);
+  const { goals, hints = [], solved, solving, solvable, how } = story;
+  const spoiled = goals?.some((goal) => goal.state === "spoiled");
+  return (
+    <>
+      {goals && <Goals goals={goals} onEvent={seek} />}
+      {how ? (
+        <Prose text={`*A solution:* ${how}`} />
+      ) : (
+        taken > 0 && !solved && <Prose text={`*Hint:* ${hints[taken - 1]}`} />
+      )}
+      <div class="row">
+        {solved && <b class="holds solved">{solving ? "✓ That solves it." : "✓ Solved."}</b>}
+        <Button class={spoiled ? "main" : ""} onClick={() => send({ op: "again" })}>
+          Again
+        </Button>
+        {taken < hints.length && !solved && !solving && (
+          <Button onClick={() => setTaken(taken + 1)}>{taken ? "Another hint" : "Hint"}</Button>
+        )}
+        {solvable && !solving && (
+          <Button class="quiet" onClick={() => send({ op: "solve" })}>
+            Show a solution
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** The one main button of a story. */
+function Onward({ story }: { story: Telling }) {
+  if (story.step === story.steps) {
+    const next = nextStory();
+    return (
+      <Button
+        class={story.solved || !story.goals ? "main" : ""}
+        onClick={() => (next ? tell(next) : enter("playground"))}
+      >
+        {next ? "Next story" : "To the map"}
+      </Button>
+    );
+  }
+  const caption = story.away
+    ? "Back to the story"
+    : asking()
+      ? "Show the answer"
+      : view.value.left
+        ? "Skip"
+        : "Continue";
+  return (
+    <Button class="main onward" onClick={() => turn(1)}>
+      {caption}
+    </Button>
+  );
+}
+
 function Step({ story }: { story: Telling }) {
   const task = story.step === story.steps;
-  const next = task && nextStory();
+  const heading = task ? "Now you" : story.heading;
   const part = story.step === 1 ? lecture.value?.parts.find((p) => p.story === story.name) : undefined;
   return (
     <section class="banner story" aria-labelledby="banner-title">
+      <h2 id="banner-title" class="eyebrow">
+        <span class="title">{story.title} · </span>
+        {story.step}/{story.steps}
+        {heading && <b> · {heading}</b>}
+      </h2>
       <div aria-live="polite">
-        <h2 id="banner-title">
-          {story.title} · {story.step}/{story.steps}
-          {task && " · now you"}
-        </h2>
         <div class="thought">
-          <Prose text={story.text} />
+          <Prose text={story.text} terms />
         </div>
-        <div class="row">
-          {story.away && (
-            <Button class="main" onClick={() => turn(1)}>
-              Back to the story
-            </Button>
-          )}
-          {story.answers && !story.away && <Answers answers={story.answers} />}
-          {story.solved && <b class="holds solved">✓ Solved.</b>}
-          {story.solvable && <Button onClick={() => send({ op: "solve" })}>Show a solution</Button>}
-          {next && <Button onClick={() => tell(next)}>Next story</Button>}
-        </div>
+        {story.answers && !story.away && (
+          <div class="row">
+            <Answers answers={story.answers} />
+          </div>
+        )}
+        {task && <Task key={story.name} story={story} />}
         {notes.value && (
           <p class="muted">Notes: {[part?.notes, story.notes].join(" ").trim() || "none for this step."}</p>
         )}
       </div>
-      <div class="row">
-        <Button aria-label="Previous sentence" onClick={() => turn(-1)}>
+      <div class="row turns">
+        <Button aria-label="Previous sentence" disabled={story.step === 1} onClick={() => turn(-1)}>
           ‹
         </Button>
-        <Button aria-label="Next sentence" class="main" onClick={() => turn(1)}>
-          ›
-        </Button>
+        <Onward story={story} />
       </div>
     </section>
   );
@@ -111,22 +164,10 @@ function Judgement({ verdict }: { verdict: Verdict }) {
 }
 
 export function Banner() {
-  const { story, judged, seen } = view.value;
+  const { story, judged } = view.value;
   if (story) return <Step story={story} />;
   const judgement = judged && (view.value.seen > 0 || content.verdict?.output);
   if (lab.value && !judgement) return <LabTask of={lab.value} />;
   if (judged && content.verdict) return <Judgement verdict={content.verdict} />;
-  if (seen > 0) return null;
-  return (
-    <section class="banner" aria-label="Welcome">
-      <p class="thought">
-        The real code runs on this page. Tap a process to give it work, and press <b>next</b>.
-      </p>
-      {content.stories && (
-        <Button class="main" onClick={showStories}>
-          Begin with a story
-        </Button>
-      )}
-    </section>
-  );
+  return <FreePlay />;
 }

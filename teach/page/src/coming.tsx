@@ -38,6 +38,22 @@ export function explain(key: string) {
   );
 }
 
+/** Opens the messages of a broadcast, which the stage shows as one. */
+export function showBundle(keys: string[]) {
+  const events = view.value.coming?.filter((c) => keys.includes(c.key)) ?? [];
+  show(
+    "Messages in flight",
+    <ul class="list">
+      {events.map((event) => (
+        <li key={event.key} class="row">
+          <span class="what">{event.text}</span>
+          <Verbs event={event} />
+        </li>
+      ))}
+    </ul>,
+  );
+}
+
 /** The coming events that take orders. */
 export const choices = () => view.value.coming?.filter((c) => c.kind !== "plan") ?? [];
 

@@ -2,9 +2,11 @@
 
 import { useRef } from "preact/hooks";
 import { lab } from "./labs";
+import { showActions } from "./process";
 import { Properties } from "./properties";
-import { presenter } from "./settings";
-import { order, search, seek, send, toggleSearch, view } from "./state";
+import { look, presenter } from "./settings";
+import { Player } from "./stage";
+import { atEnd, detailed, order, playing, search, seek, send, togglePlay, toggleSearch, view } from "./state";
 import { Button, drag } from "./widgets";
 
 /** A press of this many milliseconds runs until something happens. */
@@ -26,7 +28,7 @@ function Next() {
   const click = (event: MouseEvent) => (held.current && event.detail > 0) || send({ op: "next" });
   return (
     <Button
-      class="main"
+      class={view.value.story || view.value.seen === 0 ? "" : "main"}
       onPointerDown={press}
       onClick={click}
       onContextMenu={(event) => event.preventDefault()}
@@ -36,69 +38,112 @@ function Next() {
   );
 }
 
-export function Footer() {
-  const { event, seen, time, healed, branches, branch, properties } = view.value;
+export function toggleLook() {
+  look.value = detailed.value ? "stage" : "events";
+}
+
+function Steps() {
+  const { event, seen, time } = view.value;
   return (
-    <footer>
-      <div class="row">
-        <Properties />
-        <div class="transport row">
-          <Button onClick={() => send({ op: "back" })}>◀ back</Button>
-          <Next />
+    <>
+      <div class="transport row">
+        <Button onClick={() => send({ op: "back" })}>◀ back</Button>
+        <Next />
+        <Button
+          class="far"
+          aria-label="Run until something happens"
+          title="Run until something happens"
+          onClick={() => send({ op: "onward" })}
+        >
+          ▶▶
+        </Button>
+      </div>
+      <label class="time row">
+        <input
+          type="range"
+          aria-label="Event"
+          min={0}
+          max={seen}
+          value={event}
+          onInput={(e) => seek(e.currentTarget.valueAsNumber)}
+        />
+        <span>
+          event {event} · {time}
+        </span>
+      </label>
+    </>
+  );
+}
+
+function Branches() {
+  const { healed, branches, branch, properties } = view.value;
+  return (
+    <div class="more row">
+      <Properties />
+      <nav class="row branches" aria-label="Branches">
+        {branches.map((name, n) => (
           <Button
-            aria-label="Run until something happens"
-            title="Run until something happens"
-            onClick={() => send({ op: "onward" })}
+            key={n}
+            class="quiet"
+            title={name}
+            aria-pressed={n === branch}
+            onClick={() => send({ op: "branch", number: n })}
           >
-            ▶▶
+            {name}
+          </Button>
+        ))}
+      </nav>
+      <Button
+        class="quiet"
+        disabled={healed}
+        title="End all faults, and judge progress"
+        onClick={() => order("heal")}
+      >
+        Heal all faults
+      </Button>
+      {properties[0]?.standing === "fallen" && !search.value && !lab.value && (
+        <Button class="quiet" onClick={() => toggleSearch("shorten")}>
+          Shorten
+        </Button>
+      )}
+      {!lab.value && <Button
+        class="quiet"
+        title="Search random runs for one that breaks a property"
+        onClick={() => toggleSearch("hunt")}
+      >
+        {search.value?.text ?? "Find it for me"}
+      </Button>}
+    </div>
+  );
+}
+
+/** A step of a story has only the player. Its task has the transport, and free play has all. */
+export function Footer() {
+  const { story, records } = view.value;
+  const told = story && story.step < story.steps && !story.away && !detailed.value;
+  const leave = () => {
+    presenter.value = false;
+  };
+  return (
+    <footer class={told ? "told" : ""}>
+      <div class="row controls">
+        {!records && (
+          <Player playing={playing.value} onToggle={togglePlay} label={atEnd() ? "Play again" : "Play"} />
+        )}
+        {!told && <Steps />}
+        <div class="row looks">
+          {!told && <Button onClick={showActions}>Act…</Button>}
+          <Button class="quiet" onClick={toggleLook}>
+            {detailed.value ? "Stage" : "Every event"}
           </Button>
           {presenter.value && (
-            <Button
-              onClick={() => {
-                presenter.value = false;
-              }}
-            >
+            <Button class="quiet" onClick={leave}>
               Leave presenter
             </Button>
           )}
         </div>
-        <label class="time row">
-          <input
-            type="range"
-            aria-label="Event"
-            min={0}
-            max={seen}
-            value={event}
-            onInput={(e) => seek(e.currentTarget.valueAsNumber)}
-          />
-          <span>
-            event {event} · {time}
-          </span>
-        </label>
       </div>
-      <div class="more row">
-        <nav class="row" aria-label="Branches">
-          {branches.map((name, n) => (
-            <Button
-              key={n}
-              title={name}
-              aria-pressed={n === branch}
-              onClick={() => send({ op: "branch", number: n })}
-            >
-              {name}
-            </Button>
-          ))}
-        </nav>
-        <Button disabled={healed} title="End all faults" onClick={() => order("heal")}>
-          Heal
-        </Button>
-        {properties[0]?.standing === "fallen" && !search.value && !lab.value && (
-          <Button onClick={() => toggleSearch("shorten")}>Shorten</Button>
-        )}
-        {!lab.value && (
-          <Button onClick={() => toggleSearch("hunt")}>{search.value?.text ?? "Find it for me"}</Button>
-        )}
-      </div>
+      {(!story || story.away || detailed.value) && <Branches />}
     </footer>
   );
 }

@@ -1,104 +1,73 @@
-// The choice of the composition, the menus and the settings.
+// The doors, the menus and the settings.
 
 import { useState } from "preact/hooks";
 import { type Door, door, enter } from "./doors";
 import { showExports, showLink } from "./exports";
 import { showLabs } from "./labs";
-import { showHelp, showStories } from "./menus";
+import { showHelp } from "./menus";
 import { enlarge, invert, presenter, words } from "./settings";
-import { content, leave, send, variants, view } from "./state";
-import { Button, Kept } from "./widgets";
+import { content, place, send, view } from "./state";
+import { Button, Choice, show } from "./widgets";
 
-function Choice(props: {
-  label: string;
-  value: string;
-  among: string[];
-  caption?: (value: string) => string;
-  choose: (value: string) => void;
-}) {
-  return (
-    <select
-      aria-label={props.label}
-      title={props.label}
-      value={props.value}
-      onChange={(event) => props.choose(event.currentTarget.value)}
-    >
-      <Kept unless={[props.among, props.value]}>
-        {[...new Set([...props.among, props.value])].map((value) => (
-          <option key={value} value={value}>
-            {props.caption?.(value) ?? value}
-          </option>
-        ))}
-      </Kept>
-    </select>
-  );
-}
-
-function Tools() {
-  const { variant, level, processes } = view.value;
-  const [expanded, setExpanded] = useState(false);
-  const open = (text: string) => leave({ op: "open", text });
+function Settings() {
   const say = (text: string) => {
     words.value = text;
     send({ op: "words", text });
   };
   return (
+    <div class="row">
+      <Choice
+        label="Words"
+        value={words.value}
+        among={["paper", "lamport"]}
+        caption={(name) => (name === "paper" ? "The paper's words: READ" : "Textbook words: Prepare")}
+        choose={say}
+      />
+      <Button title="Smaller letters" onClick={() => enlarge(-1)}>
+        A−
+      </Button>
+      <Button title="Larger letters" onClick={() => enlarge(1)}>
+        A+
+      </Button>
+      <Button onClick={invert}>Light or dark</Button>
+    </div>
+  );
+}
+
+function Tools() {
+  const [expanded, setExpanded] = useState(false);
+  const present = () => {
+    presenter.value = true;
+  };
+  const running = place.value === "run";
+  const tools: [caption: string, offered: unknown, act: () => void][] = [
+    ["Stories", running && content.stories, () => enter("playground")],
+    ["Labs", content.labs, showLabs],
+    ["Presenter", running, present],
+    ["Link", running, showLink],
+    ["Export", running, showExports],
+    ["Settings", true, () => show("Settings", <Settings />)],
+    ["Help", true, showHelp],
+  ];
+  return (
     <>
-      {content.stories && <Button onClick={showStories}>Stories</Button>}
-      {content.labs && <Button onClick={showLabs}>Labs</Button>}
-      <Button class="menu" aria-expanded={expanded} onClick={() => setExpanded(!expanded)}>
-        Menu
+      <Button
+        class="menu quiet"
+        aria-label="Menu"
+        aria-expanded={expanded}
+        onClick={() => setExpanded(!expanded)}
+      >
+        ☰
       </Button>
       <div class={`tools row ${expanded ? "expanded" : ""}`}>
-        <Choice
-          label="Composition"
-          value={variant}
-          among={variants.value}
-          choose={(name) => open(`${name} ${level}`)}
-        />
-        <Choice
-          label="Level"
-          value={level}
-          among={["register", "consensus", "leader", "all"]}
-          caption={(name) => (name === "all" ? "all parts" : name)}
-          choose={(name) => open(`${variant} ${name} ${processes}`)}
-        />
-        <Choice
-          label="Processes"
-          value={String(processes)}
-          among={[..."23456789"]}
-          caption={(n) => `n = ${n}`}
-          choose={(n) => open(`${variant} ${level} ${n}`)}
-        />
-        <Button class="last" onClick={() => open(`${variant} ${level} ${processes}`)}>
-          New
-        </Button>
-        <Choice
-          label="Words"
-          value={words.value}
-          among={["paper", "lamport"]}
-          caption={(name) => (name === "paper" ? name : "Lamport")}
-          choose={say}
-        />
-        <Button title="Smaller letters" onClick={() => enlarge(-1)}>
-          A−
-        </Button>
-        <Button title="Larger letters" onClick={() => enlarge(1)}>
-          A+
-        </Button>
-        <Button aria-label="Light or dark" onClick={invert}>
-          ◐
-        </Button>
-        <Button
-          onClick={() => {
-            presenter.value = true;
-          }}
-        >
-          Presenter
-        </Button>
-        <Button onClick={showLink}>Link</Button>
-        <Button onClick={showExports}>Export</Button>
-        <Button onClick={showHelp}>Help</Button>
+        {tools.map(
+          ([caption, offered, act]) =>
+            offered && (
+              <Button key={caption} class="quiet" onClick={act}>
+                {caption}
+              </Button>
+            ),
+        )}
       </div>
     </>
   );

@@ -2,19 +2,21 @@
 
 import { choices, explain, reorder } from "./coming";
 import { lab } from "./labs";
-import { showStories } from "./menus";
+import { enter } from "./doors";
+import { toggleLook } from "./footer";
 import { crash, recover, showCalls, showCut, showProcess } from "./process";
 import { showProperties } from "./properties";
 import { notes, presenter } from "./settings";
 import {
-  answered,
   notice,
   order,
   place,
+  reveal,
   seek,
   selected,
   send,
   sheet,
+  togglePlay,
   toggleSearch,
   turn,
   view,
@@ -72,14 +74,14 @@ const actions: Record<string, (shift: boolean) => unknown> = {
   x: () => showCut(card()?.name),
   "?": why,
   f: () => lab.value || toggleSearch("hunt"),
-  s: showStories,
+  s: () => enter("playground"),
   g: () => {
     selected.value = "";
     if (digits) seek(Number(digits));
   },
-  a: () => {
-    answered.value = view.value.story?.answers?.findIndex((a) => a.right) ?? -1;
-  },
+  a: reveal,
+  k: togglePlay,
+  e: toggleLook,
   n: () => {
     notes.value = !notes.value;
   },
@@ -98,6 +100,7 @@ function pressed(event: KeyboardEvent) {
   tabbed ||= key === "tab";
   const own = target.matches("input, select") || (target.matches("button") && [" ", "enter"].includes(key));
   if (place.value !== "run" || !view.value || sheet.value) return;
+  if (tabbed && target.matches(".record section, .panels") && key.startsWith("arrow")) return; // They scroll.
   if (event.ctrlKey || event.metaKey || event.altKey || (tabbed && own)) return;
   const action = actions[key];
   const digit = /^\d$/.test(key);

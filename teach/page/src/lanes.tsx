@@ -72,7 +72,14 @@ export function Lanes({ picture, still }: { picture: Picture; still?: boolean })
   const scale: Scale = { em, height, y: (lane) => (lane - 0.5) * band + drop * em };
   const size = [em, height, band, drop];
   const badges = width < 30 * em ? 2 : 3;
-  const shift = Math.min(-1.5 * em, width - (picture.now + (still ? 0 : badge * badges) + 0.6) * em);
+  const atNow = Math.min(-1.5 * em, width - (picture.now + (still ? 0 : badge * badges) + 0.6) * em);
+  const [pan, setPan] = useState({ now: 0, by: 0 });
+  const panned = pan.now === picture.now ? pan.by : 0;
+  const shift = atNow + panned;
+  const panTo = (by: number) => {
+    const most = (1 - (picture.columns?.[0]?.x ?? 0)) * em - atNow;
+    setPan({ now: picture.now, by: Math.max(0, Math.min(by, most)) });
+  };
   const inSight = (x: number) => (x + 14) * em + shift > 0;
   const past = picture.arrows?.filter((a) => a.key[0] !== "#" && inSight(a.end)) ?? [];
   const flying = inFlight(picture, badges);
@@ -85,12 +92,19 @@ export function Lanes({ picture, still }: { picture: Picture; still?: boolean })
       Math.max(1, Math.min(picture.lanes.length, Math.ceil((e.clientY - top) / band)));
     gripped.current = Math.abs(start.clientY - top - scale.y(lane(start))) <= 22;
     const point = (e: PointerEvent) => `${e.clientX - left} ${e.clientY - top}`;
+    const sideways = (e: PointerEvent) =>
+      Math.abs(e.clientX - start.clientX) > Math.abs(e.clientY - start.clientY);
     drag(
-      (event) => setScissors(`M${point(start)}L${point(event)}`),
+      (event) => {
+        if (sideways(event)) panTo(panned + event.clientX - start.clientX);
+        setScissors(sideways(event) ? "" : `M${point(start)}L${point(event)}`);
+      },
       (event) => {
         setScissors("");
-        dragged.current = !event || Math.abs(event.clientY - start.clientY) > em;
-        if (event && dragged.current && lane(event) !== lane(start)) toggleLink(lane(start), lane(event));
+        dragged.current =
+          !event || Math.hypot(event.clientX - start.clientX, event.clientY - start.clientY) > em;
+        if (event && dragged.current && !sideways(event) && lane(event) !== lane(start))
+          toggleLink(lane(start), lane(event));
       },
     );
   };
@@ -98,7 +112,7 @@ export function Lanes({ picture, still }: { picture: Picture; still?: boolean })
   const click = (event: MouseEvent) => dragged.current || tap(event.target as Element);
 
   return (
-    <div class="lanes" ref={ref}>
+    <div class="lanes" ref={ref} onWheel={(event) => panTo(panned - event.deltaX - event.deltaY)}>
       {width > 0 && (
         <svg
           role="img"

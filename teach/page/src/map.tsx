@@ -6,8 +6,8 @@ import { content } from "./state";
 import type { Story } from "./types";
 import { Button, Notice } from "./widgets";
 
-/** A step takes half a minute, and a task two. */
-const minutesOf = (story: Story) => Math.ceil((story.steps?.length ?? 0) / 2) + 2;
+const minutesOf = (story: Story) => story.minutes ?? 0;
+const groupOf = (title?: string) => content.groups?.find((g) => g.title === title);
 const isDone = (story: Story) => done.value.split(" ").includes(story.name);
 
 function visit(fragment: string) {
@@ -16,11 +16,18 @@ function visit(fragment: string) {
 
 const begin = (story: Story) => visit(`story=${encodeURIComponent(story.name)}`);
 
-function Station(props: { number: number; stories: Story[]; open: boolean; choose: () => void }) {
-  const { number, stories, open, choose } = props;
+function Station(props: {
+  number: number;
+  region?: string;
+  stories: Story[];
+  open: boolean;
+  choose: () => void;
+}) {
+  const { number, region, stories, open, choose } = props;
   const ticked = stories.filter(isDone).length;
   return (
     <li class={ticked === stories.length ? "station met" : "station"}>
+      {region && <h2>{region}</h2>}
       <Button class="quiet" aria-expanded={open} onClick={choose}>
         <span class="stop">{ticked === stories.length ? "✓" : number}</span>
         <span class="name">{stories[0]?.group || "Your stories"}</span>
@@ -31,6 +38,7 @@ function Station(props: { number: number; stories: Story[]; open: boolean; choos
       </Button>
       {open && (
         <ul class="tales panel">
+          <li class="muted">{groupOf(stories[0]?.group)?.text}</li>
           {stories.map((s) => (
             <li key={s.name}>
               <Button class={isDone(s) ? "quiet met" : "quiet"} data-story={s.name} onClick={() => begin(s)}>
@@ -74,10 +82,13 @@ export function Stories() {
         </section>
       </div>
       <ol class="stations" aria-label="Stories">
-        {[...new Set(stories.map((s) => s.group))].map((group, n) => (
+        {[...new Set(stories.map((s) => s.group))].map((group, n, all) => (
           <Station
             key={group}
             number={n + 1}
+            region={
+              groupOf(group)?.region === groupOf(all[n - 1])?.region ? undefined : groupOf(group)?.region
+            }
             stories={stories.filter((s) => s.group === group)}
             open={group === open}
             choose={() => setOpen(group)}

@@ -29,6 +29,7 @@ export function showStories() {
 const keys = [
   ["→ ←", "next event, back"],
   ["Space, Shift+Space, PageDown, PageUp", "next and previous sentence of a story"],
+  ["K, E", "play or pause; every event, or the stage"],
   ["End", "run until a decision, a delivery, an election or a violation; or hold next"],
   ["Home, Shift+← →, a number and G", "go to the beginning, by 10 events, to an event"],
   ["↓ ↑, then Enter", "choose a coming event, and let it happen now"],
@@ -38,6 +39,15 @@ const keys = [
   ["?", "explain the chosen event or process, or else the properties"],
   ["A, N", "the right answer, the teacher's notes"],
   ["P, S, F", "presenter, stories, find it for me"],
+];
+
+const stage = [
+  ["a card", "a process with its state; a tap crashes it, or restarts it"],
+  ["a chip on an arrow", "a message in flight; a tap loses it. ×3 stands for three equal ones"],
+  ["a coloured letter", "a value; it has the same colour everywhere"],
+  ["a shaded set", "the processes that have promised or accepted alike; those in two sets are lit"],
+  ["the record", "the past, with one column for each message delay; a tap goes to a column"],
+  ["a dotted underline", "a word that explains itself on a tap"],
 ];
 
 const signs = [
@@ -57,8 +67,9 @@ export function showHelp() {
     "Help",
     <Sections
       sections={[
+        { title: "The stage", head: ["sign", "meaning"], rows: stage },
+        { title: "Every event", head: ["sign", "meaning"], rows: signs },
         { title: "Keys", head: ["key", "action"], rows: keys },
-        { title: "Signs", head: ["sign", "meaning"], rows: signs },
       ]}
     />,
   );

@@ -2,60 +2,28 @@
 
 import "./licences";
 import { render } from "preact";
-import { Banner } from "./banner";
-import { Cards } from "./cards";
-import { ComingList } from "./coming";
 import { failure, follow } from "./doors";
-import { Footer } from "./footer";
 import { Header } from "./header";
 import { listen } from "./keys";
-import { Lanes } from "./lanes";
 import { Learn } from "./learn/learn";
 import { Stories } from "./map";
-import { Fall } from "./properties";
-import { place, sheet, view } from "./state";
+import { Run } from "./run";
+import { busy, halt, place, sheet, view } from "./state";
 import { Teach, Unframe } from "./teach";
-import { Notice, Sheet } from "./widgets";
+import { Button, Sheet } from "./widgets";
 
-function Events() {
-  const { picture, beside } = view.value;
-  if (beside) {
-    return (
-      <div class="events sides" style={{ "--lanes": Math.max(...beside.map((p) => p.lanes.length)) }}>
-        {beside.map((p, n) => (
-          <figure key={n}>
-            <figcaption>{p.name}</figcaption>
-            <Lanes picture={p} still />
-          </figure>
-        ))}
-      </div>
-    );
-  }
+/** The progress of a long run. */
+function Progress() {
   return (
-    <div class={picture.dense ? "events dense" : "events"} style={{ "--lanes": picture.lanes.length }}>
-      <Cards />
-      <Lanes picture={picture} />
-      <ComingList />
-    </div>
-  );
-}
-
-function Run() {
-  return (
-    <>
-      <main>
-        <Banner />
-        <div class="status">
-          <p class="sentence" aria-live="polite">
-            {!view.value.beside && view.value.sentence}
-          </p>
-          {!sheet.value && <Notice />}
-        </div>
-        <Events />
-        <Fall />
-      </main>
-      <Footer />
-    </>
+    busy.value && (
+      <aside class="busy panel row" aria-label="Progress">
+        <label>
+          Event {busy.value.event} of {busy.value.of}{" "}
+          <progress value={busy.value.event} max={busy.value.of} />
+        </label>
+        <Button onClick={halt}>Stop</Button>
+      </aside>
+    )
   );
 }
 
@@ -81,6 +49,7 @@ function Page() {
       <Header />
       <Place />
       <Unframe />
+      <Progress />
       {sheet.value && <Sheet key={sheet.value.title} {...sheet.value} />}
     </>
   );

@@ -1,7 +1,8 @@
 // The sheets that act on a process: call, crash, recover, elect, lie, cut.
 
+import { ComingList } from "./coming";
 import { words } from "./settings";
-import { notice, order, send, view } from "./state";
+import { detailed, notice, order, send, view } from "./state";
 import type { Call, Card } from "./types";
 import { Button, Form, Sections, show } from "./widgets";
 
@@ -165,6 +166,24 @@ function Lie({ card }: { card: Card }) {
         the value <input name="lie" required defaultValue="W" />
       </label>
     </Form>
+  );
+}
+
+/** Opens all that can be done at present. */
+export function showActions() {
+  show(
+    "Act",
+    <>
+      <p>Choose a process to give it work, to crash it or to cut its links.</p>
+      <div class="row">
+        {view.value.cards.map((card) => (
+          <Button key={card.name} onClick={() => showProcess(card)}>
+            {card.name}
+          </Button>
+        ))}
+      </div>
+      {detailed.value || <ComingList />}
+    </>,
   );
 }
 

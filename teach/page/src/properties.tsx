@@ -1,5 +1,6 @@
 // The properties, and the reason why one has fallen.
 
+import { Words } from "./stage";
 import { seek, view } from "./state";
 import type { Property } from "./types";
 import { Button, show } from "./widgets";
@@ -60,7 +61,9 @@ export function Fall() {
               </b>{" "}
               It promises: {fall.promise}
             </p>
-            <p class="reason">{fall.reason ?? `${fall.detail}.`}</p>
+            <p class="reason">
+              <Words text={fall.reason ?? `${fall.detail}.`} values={view.value.values} plain />
+            </p>
           </div>
           <Moments property={fall} brief />
         </>
@@ -72,20 +75,23 @@ export function Fall() {
 export function Properties() {
   const all = view.value.properties;
   const waiting = all.find((p) => p.standing === "waits");
-  const shown = all.filter((p, n) => n < (waiting ? 2 : 3) || p === waiting);
+  const shown = all.filter((p, n) => n < (waiting ? 1 : 2) || p === waiting);
   return (
     <div class="properties row">
       {shown.map((p) => (
         <Button
           key={p.name}
-          class={p.standing}
+          class={`quiet ${p.standing}`}
           title={`${p.promise} It ${states[p.standing]}.`}
           onClick={() => showProperties([p])}
         >
           {signs[p.standing]} {p.short}
+          {p.standing === "waits" && " (after Heal)"}
         </Button>
       ))}
-      <Button onClick={() => showProperties(all)}>all {all.length}</Button>
+      <Button class="quiet" onClick={() => showProperties(all)}>
+        all {all.length} properties
+      </Button>
     </div>
   );
 }

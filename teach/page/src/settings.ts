@@ -3,9 +3,11 @@
 import { effect, signal } from "@preact/signals";
 import { remembered } from "./stage/remembered";
 
-export const words = remembered("words", "paper");
+export const words = remembered("words", "lamport");
 /** The names of the stories that were read to their end. */
 export const done = remembered("done", "");
+/** "stage" or "events". Without a choice, only the verdict of a lab opens on the events. */
+export const look = remembered("look", "");
 const zoom = remembered("zoom", "0");
 const theme = remembered("theme", "");
 export const presenter = signal(false);

@@ -12,10 +12,7 @@ export interface Scale {
 const cross = (x: number, y: number, r: number) =>
   `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
 
-/**
- * The path of a message. It leaves a gap at each lane that it passes, so that it never runs through a dot. It
- * is bent then, since a straight line would cover the one to the nearer lane.
- */
+/** The path of a message. It is bent if it passes a lane, since it would cover the one to that lane. */
 function course(arrow: Arrow, { em, y }: Scale) {
   const [x1, y1, x2, y2] = [arrow.begin * em, y(arrow.from), arrow.end * em, y(arrow.to)];
   const way = Math.sign(y2 - y1);
@@ -28,12 +25,7 @@ function course(arrow: Arrow, { em, y }: Scale) {
   const last = 1 - short / Math.hypot(x2 - x1 + bend, y2 - y1, 1);
   const end = at(last, last);
   if (!way) return { d: `M${x1} ${y1}Q${(x1 + x2) / 2} ${y1 + 1.6 * em} ${end}`, end, angle: -0.6 };
-  let [d, from] = ["", 0];
-  for (let lane = arrow.from + way; lane !== arrow.to; lane += way) {
-    d += piece(from, (y(lane) - way * 0.45 * em - y1) / (y2 - y1));
-    from = (y(lane) + way * 0.45 * em - y1) / (y2 - y1);
-  }
-  return { d: d + piece(from, last), end, angle: Math.atan2(y2 - y1, x2 - x1 + bend) };
+  return { d: piece(0, last), end, angle: Math.atan2(y2 - y1, x2 - x1 + bend) };
 }
 
 export function Line({ arrow, scale, chosen }: { arrow: Arrow; scale: Scale; chosen: boolean }) {

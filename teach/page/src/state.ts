@@ -1,17 +1,18 @@
 // The state of the page, and the actions that change it. The run itself is in the engine.
 
-import { batch, effect, signal } from "@preact/signals";
+import { batch, computed, effect, signal } from "@preact/signals";
 import type { VNode } from "preact";
 import { adopt, lecture, options } from "./address";
 import { ask, askAside } from "./engine";
-import { words } from "./settings";
-import type { Reply, Request, View } from "./types";
+import { done, look, words } from "./settings";
+import { calm } from "./stage";
+import type { Busy, Composition, Reply, Request, View } from "./types";
 
 export const content = paxonContent;
 /** What the page shows. The map and a run are behind the door Playground. */
 export const place = signal<"learn" | "map" | "run" | "teach">("learn");
 export const view = signal<View>(undefined as never); // The page renders after load.
-export const variants = signal<string[]>([]);
+export const compositions = signal<Composition[]>([]);
 export const notice = signal("");
 /** The name of a lane, or the key of a coming event, that keys act on. */
 export const selected = signal("");
@@ -19,6 +20,15 @@ export const selected = signal("");
 export const answered = signal(-1);
 export const sheet = signal<{ title: string; body: VNode } | null>(null);
 export const search = signal<{ text: string; stop: () => void } | null>(null);
+/** Whether the run goes on by itself. */
+export const playing = signal(false);
+/** Whether the present view does not follow from the one before. */
+export const jumped = signal(true);
+export const busy = signal<Busy | undefined>(undefined);
+/** Whether the lanes with every event take the place of the stage. */
+export const detailed = computed(
+  () => look.value === "events" || (!look.value && Boolean(view.value?.judged)),
+);
 
 let addressTimer = 0;
 let searches = 0;
@@ -28,22 +38,100 @@ function keepAddress() {
   addressTimer = setTimeout(() => place.value === "run" && history.replaceState(null, "", address()), 350);
 }
 
-/** Sends a request, and shows its reply. */
+/** The request that the engine is busy with, and those that wait for it. */
+let errands: Request[] = [];
+let errandTimer = 0;
+
+/** Sends a request, and shows its reply. A long one goes on in slices, and replies later. */
 export function send(request: Request): Reply {
-  const reply = ask(request);
-  const next = reply.view;
+  if (["visit", "open"].includes(request.op)) halt();
+  if (busy.value) {
+    if (request.op === "words") errands.push(request);
+    return { busy: busy.value };
+  }
+  errands = [request];
+  return take(ask({ ...request, sliced: true }));
+}
+
+function take(reply: Reply): Reply {
+  busy.value = reply.busy;
+  if (reply.busy) {
+    errandTimer = setTimeout(() => take(ask({ op: "resume" })));
+    return reply;
+  }
+  const [request, ...waiting] = errands;
   batch(() => {
+    const before = view.value;
+    present(request as Request, reply);
+    if (reply.view) direct(request as Request, before);
+    for (const next of waiting) send(next);
     notice.value = reply.notice ?? "";
-    if (!next) return;
-    if (next.story?.text !== view.value?.story?.text) answered.value = -1;
-    const known = [...next.picture.lanes, ...(next.coming ?? []).map((c) => c.key)];
-    if (!known.includes(selected.value)) selected.value = "";
-    view.value = next;
-    // Browsers limit how often the address may change. A link with a mistake stays there, to be corrected.
-    clearTimeout(addressTimer);
-    if (!reply.notice || !["load", "visit"].includes(request.op)) keepAddress();
   });
   return reply;
+}
+
+/** Ends the request that the engine is busy with. */
+export function halt() {
+  clearTimeout(errandTimer);
+  if (!busy.value) return;
+  let reply = ask({ op: "stop" });
+  while (reply.busy) reply = ask({ op: "stop" });
+  take(reply);
+}
+
+/** Decides what plays after a request. A step of a story that has just opened plays from its beginning. */
+function direct({ op, number = 0 }: Request, before?: View) {
+  const { story, left, records, fall } = view.value;
+  jumped.value = !["wave", "next", "order"].includes(op);
+  if (!["wave", "order", "words", "unfold"].includes(op) || (fall && !before?.fall)) playing.value = false;
+  if (op === "order" && story && !story.goals) playing.value = false;
+  if (op === "wave" && before?.left && !left) playing.value = false;
+  if (!story) return;
+  const isTask = story.step === story.steps;
+  if (isTask && !done.value.split(" ").includes(story.name)) done.value = `${done.value} ${story.name}`;
+  if (story.solved && !story.solving && !before?.story?.solved) playing.value = false;
+  const opened =
+    ["visit", "load"].includes(op) || (op === "turn" && number > 0 && story.step !== before?.story?.step);
+  const told = op === "solve" || (opened && !isTask && !story.away && !records);
+  if (told && !calm.value && !detailed.value) play(false);
+}
+
+/** Lets the messages in flight arrive. */
+export function beat() {
+  if (!send({ op: "wave" }).notice) return;
+  playing.value = false;
+  if (!view.value.story?.goals || view.value.story.solved) notice.value = "";
+}
+
+/** Whether Play begins a step or a solution anew. */
+export function atEnd(): boolean {
+  const { story, left } = view.value;
+  return Boolean(story && !left && (story.solving || (story.step < story.steps && !story.away)));
+}
+
+export function play(atOnce: boolean) {
+  const again = atEnd();
+  if (again) send({ op: "replay" });
+  playing.value = !again || Boolean(view.value.left);
+  if (atOnce && !again) beat();
+}
+
+export function togglePlay() {
+  if (playing.value) playing.value = false;
+  else play(true);
+}
+
+function present(request: Request, reply: Reply) {
+  const next = reply.view;
+  compositions.value = reply.compositions ?? compositions.value;
+  if (!next) return;
+  if (next.story?.text !== view.value?.story?.text) answered.value = -1;
+  const known = [...next.picture.lanes, ...(next.coming ?? []).map((c) => c.key)];
+  if (!known.includes(selected.value)) selected.value = "";
+  view.value = next;
+  // Browsers limit how often the address may change. A link with a mistake stays there, to be corrected.
+  clearTimeout(addressTimer);
+  if (!reply.notice || !["load", "visit"].includes(request.op)) keepAddress();
 }
 
 /** Sends a request from a sheet, which closes unless the request is rejected. */
@@ -89,7 +177,6 @@ effect(() => {
 export function load(hash: string) {
   adopt(hash);
   const loaded = send({ op: "load", text: hash, content });
-  variants.value = loaded.variants ?? [];
   if (words.value !== "paper") send({ op: "words", text: words.value });
   notice.value = loaded.notice ?? "";
   if (loaded.notice) clearTimeout(addressTimer);
@@ -102,9 +189,20 @@ export function nextStory(): string | undefined {
   return names?.[names.indexOf(view.value.story?.name ?? "") + 1];
 }
 
+/** Whether a question waits for its answer. */
+export function asking(): boolean {
+  const { story, left } = view.value;
+  return Boolean(story?.answers && !story.away && !left && answered.value < 0);
+}
+
+export function reveal() {
+  answered.value = view.value.story?.answers?.findIndex((a) => a.right) ?? -1;
+}
+
 /** Goes to the next sentence, or to the one before. A lecture goes on with its next story. */
 export function turn(by: number) {
   const story = view.value.story;
+  if (by > 0 && asking()) return reveal();
   const next = lecture.value && by > 0 && story && story.step === story.steps && nextStory();
   if (next) tell(next);
   else send({ op: "turn", number: by });

@@ -1,6 +1,9 @@
 // The JSON of package teach. Its Go types have the comments, and TestTypesOfThePage compares the fields.
 
+import type { Goal, Grid, Line, Scene } from "./stage";
+
 export interface Request {
+  sliced?: boolean;
   op: string;
   text?: string;
   number?: number;
@@ -13,6 +16,53 @@ export interface Reply {
   sections?: Section[];
   files?: File[];
   variants?: string[];
+  compositions?: Composition[];
+  busy?: Busy;
+}
+export interface Composition {
+  name: string;
+  group: string;
+  text?: string;
+}
+export interface Busy {
+  event: number;
+  of: number;
+}
+export interface Algorithm {
+  title: string;
+  lines: Line[];
+}
+export interface Record {
+  name: string;
+  lanes: string[];
+  from: number;
+  to: number;
+  now: number;
+  delays?: Delay[];
+  hops?: Hop[];
+  marks?: Mark[];
+}
+export interface Delay {
+  x: number;
+  number: number;
+  text: string;
+  event: number;
+}
+export interface Hop {
+  key: string;
+  begin: number;
+  end: number;
+  from: number;
+  to: number;
+  kind: string;
+  value?: string;
+  fate?: string;
+}
+export interface Mark {
+  x: number;
+  lane: number;
+  kind: string;
+  value?: string;
 }
 export interface View {
   variant: string;
@@ -24,6 +74,13 @@ export interface View {
   time: string;
   sentence: string;
   healed?: boolean;
+  stage: Scene;
+  grids?: Grid[];
+  algorithm?: Algorithm;
+  record: Record;
+  records?: Record[];
+  values?: string[];
+  left?: number;
   picture: Picture;
   beside?: Picture[];
   cards: Card[];
@@ -143,6 +200,11 @@ export interface Telling {
   away?: boolean;
   solvable?: boolean;
   solved?: boolean;
+  heading?: string;
+  goals?: Goal[];
+  hints?: string[];
+  solving?: boolean;
+  how?: string;
 }
 export interface Answer {
   text: string;
@@ -159,7 +221,13 @@ export interface File {
   name: string;
   text: string;
 }
+export interface Group {
+  title: string;
+  text?: string;
+  region?: string;
+}
 export interface Content {
+  groups?: Group[];
   stories?: Story[];
   lecture?: Lecture;
   lectures?: Lecture[];
@@ -173,7 +241,7 @@ export interface Story {
   title: string;
   summary: string;
   group: string;
-  steps?: unknown[];
+  minutes?: number;
 }
 export interface Lecture {
   name?: string;

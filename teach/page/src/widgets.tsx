@@ -2,7 +2,8 @@
 
 import type { ButtonHTMLAttributes, ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import { notice, sheet } from "./state";
+import { Words } from "./stage";
+import { notice, sheet, view } from "./state";
 import type { Section } from "./types";
 
 export function Button(props: ButtonHTMLAttributes<HTMLButtonElement>) {
@@ -30,17 +31,14 @@ export function Form(props: { act: (field: (name: string) => string) => void; ch
   );
 }
 
-function inline(part: string, index: number) {
-  if (index % 2 === 0) return part;
-  return part[0] === "`" ? <code>{part.slice(1, -1)}</code> : <em>{part.slice(1, -1)}</em>;
-}
-
-/** Paragraphs with `code` and *emphasis*. */
-export function Prose({ text }: { text: string }) {
+/** Paragraphs, as Words shows them. Only with terms do their words explain themselves. */
+export function Prose({ text, terms }: { text: string; terms?: boolean }) {
   return (
     <>
       {text.split("\n\n").map((p) => (
-        <p key={p}>{p.split(/(`[^`]+`|\*[^*\s][^*]*\*)/).map(inline)}</p>
+        <p key={p}>
+          <Words text={p} values={view.value?.values} plain={!terms} />
+        </p>
       ))}
     </>
   );
@@ -138,4 +136,29 @@ export function drag(move: (event: PointerEvent) => void, end: (event?: PointerE
   addEventListener("pointermove", move, listening);
   addEventListener("pointerup", finish, listening);
   addEventListener("pointercancel", finish, listening);
+}
+
+export function Choice(props: {
+  label: string;
+  value: string;
+  among: string[];
+  caption?: (value: string) => string;
+  choose: (value: string) => void;
+}) {
+  return (
+    <select
+      aria-label={props.label}
+      title={props.label}
+      value={props.value}
+      onChange={(event) => props.choose(event.currentTarget.value)}
+    >
+      <Kept unless={[props.among, props.value]}>
+        {[...new Set([...props.among, props.value])].map((value) => (
+          <option key={value} value={value}>
+            {props.caption?.(value) ?? value}
+          </option>
+        ))}
+      </Kept>
+    </select>
+  );
 }

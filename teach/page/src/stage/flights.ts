@@ -19,7 +19,8 @@ export function rest(messages: Message[], layout: Layout, before: Flight[], bund
   const fitting = room.w < 36 * em ? 3 : 6;
   const bundles = new Map<string, Message[]>();
   for (const m of messages.filter((m) => boxes.has(m.from) && boxes.has(m.to))) {
-    const id = bundling && messages.length > fitting ? [m.from, m.text, m.values, m.held].join() : m.key;
+    const id =
+      bundling && messages.length > fitting ? [m.from, m.text, m.values, m.after, m.held].join() : m.key;
     bundles.set(id, [...(bundles.get(id) ?? []), m]);
   }
   const crowded = bundles.size > fitting + (fitting > 3 ? 3 : 1);
@@ -38,7 +39,12 @@ export function rest(messages: Message[], layout: Layout, before: Flight[], bund
     };
     const brief = crowded && Boolean(m.values);
     const values = (m.values ?? []).reduce((sum, v) => sum + 0.62 * v.length + 1.1, 0);
-    const w = ((brief ? 0 : 0.58 * m.text.length) + values + (bundle.length > 1 ? 1.6 : 0) + 1.4) * em;
+    const w =
+      ((brief ? 0 : 0.58 * (m.text + (m.after ?? "")).length) +
+        values +
+        (bundle.length > 1 ? 1.6 : 0) +
+        1.4) *
+      em;
     const at = settle({ x: wanted.x, y: wanted.y, w, h: Math.max(2.2 * em, 30) }, taken, room);
     taken.push(at);
     return bundle.map((message) => ({ message, at, bundle, brief }));

@@ -45,6 +45,7 @@ export interface Message {
   /** Such as "Accept 2", without the values. */
   text: string;
   values?: string[];
+  after?: string;
   held?: boolean;
   marked?: boolean;
 }

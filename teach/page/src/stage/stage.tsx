@@ -109,6 +109,7 @@ function Chip({ flight, layout, stage }: { flight: Flight; layout: Layout; stage
         <span class={`chip as-${m.kind}`}>
           {!brief && m.text}
           <Values of={m.values} />
+          {!brief && m.after}
           {many && <span class="count">×{keys.length}</span>}
         </span>
       </Piece>

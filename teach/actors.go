@@ -1,0 +1,293 @@
+package teach
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"paxon/process"
+	"paxon/register"
+	"paxon/sim"
+	"paxon/sim/tell"
+	"paxon/teach/scene"
+	"paxon/tob"
+)
+
+// stage is the scene of the present event.
+func (r *Run) stage(cards []Card, all []*ballot) scene.Scene {
+	s := scene.Scene{Messages: r.flying(), Lost: r.lost()}
+	if !r.hasHistories() {
+		s.Quorums = r.quorums(all)
+	}
+	for n, card := range cards {
+		a := scene.Actor{
+			Name: card.Name, Role: card.Role, Down: card.Down, Leads: card.Leader == card.Name && !card.Down,
+			Liar: card.Liar, Marked: card.Marked, Cut: card.Cut, Facts: r.facts(n + 1),
+		}
+		switch {
+		case r.subject.Variant.Roles != nil && r.subject.Variant.Roles.Assisted():
+			a.Role, a.Note = "", card.Role
+		case n >= r.setting.Processes:
+			a.Role = "disk"
+		case r.setting.Disks > 0:
+			a.Role = "proposer"
+		}
+		a.Role = strings.ReplaceAll(a.Role, "+", " + ")
+		s.Nodes = append(s.Nodes, a)
+	}
+	return s
+}
+
+func (r *Run) hasHistories() bool {
+	return slices.ContainsFunc(r.deedsSoFar(), func(d deed) bool { return d.kind == appended })
+}
+
+// mostValues is how many values a fact of a node has.
+const mostValues = 3
+
+// facts is the state of a lane: its copy, and what it wants or knows.
+func (r *Run) facts(lane int) (facts []scene.Fact) {
+	votes := slices.Contains(r.voters(), lane)
+	if r.hasHistories() {
+		return r.historyFacts(lane, votes)
+	}
+	if votes && r.subject.Rig == nil {
+		facts = r.copyFacts(lane)
+	}
+	if lane <= r.setting.Processes {
+		facts = append(facts, r.workFacts(process.ID(lane))...)
+	}
+	return facts
+}
+
+func (r *Run) historyFacts(lane int, votes bool) []scene.Fact {
+	if votes {
+		if history := r.lastDeed(lane, appended).values; len(history) > 0 {
+			return []scene.Fact{{Values: latest(history, mostValues)}}
+		}
+		return nil
+	}
+	var commands []string
+	for _, d := range r.deedsSoFar() {
+		if d.kind == stable && d.lane == lane {
+			commands = append(commands, d.values...)
+		}
+	}
+	if len(commands) == 0 {
+		return r.clientFacts(lane)
+	}
+	return []scene.Fact{{Text: stable, Values: latest(commands, mostValues), Final: true}}
+}
+
+// holding is a copy in the words of the trace.
+type holding struct {
+	instance          register.Instance
+	promised, written string // Rounds.
+	values            []string
+}
+
+// held is the latest copy of a lane. A crashed process without a disk keeps what it has last acknowledged.
+func (r *Run) held(lane int) (h holding) {
+	w, p := r.session.World(), process.ID(lane)
+	if lane > r.setting.Processes || r.byzantine() || w.Volatile && !w.Host(p).Up() {
+		last, vote := r.lastDeed(lane, promised, accepted), r.lastDeed(lane, accepted)
+		if h = (holding{instance: last.instance, promised: last.round}); vote.instance == last.instance {
+			h.written, h.values = vote.round, vote.values
+		}
+		return h
+	}
+	copies := r.inside(p).copies()
+	if len(copies) == 0 {
+		copies = r.stored(p)
+	}
+	if len(copies) > 0 {
+		h.instance = slices.Max(slices.Collect(maps.Keys(copies)))
+	}
+	c := copies[h.instance]
+	if promise := c.Read.Max(c.Written).Max(r.promise(p).Round); !promise.IsZero() {
+		h.promised = promise.String()
+	}
+	if !c.Written.IsZero() {
+		h.written, h.values = c.Written.String(), []string{valueToken(c.Value)}
+	}
+	return h
+}
+
+// label is the holding as a card shows it.
+func (h holding) label() string {
+	if h.values == nil {
+		return "promised " + h.promised
+	}
+	return fmt.Sprintf("promised %s, %s@%s", h.promised, h.values[0], h.written)
+}
+
+func (r *Run) copyFacts(lane int) (facts []scene.Fact) {
+	if d := r.lastDeed(lane, verified, accepted); d.kind == verified {
+		return []scene.Fact{{Text: verified, Values: d.values, After: "in " + d.round}}
+	}
+	h := r.held(lane)
+	if h.promised != h.written {
+		facts = append(facts, scene.Fact{Text: r.plainly("promised " + h.promised)})
+	}
+	if h.values == nil {
+		return facts
+	}
+	vote := scene.Fact{Text: accepted, Values: h.values, After: r.plainly("in " + h.written)}
+	if isFast(h.written) {
+		vote.After = r.plainly(h.written)
+	}
+	if h.instance > 1 {
+		vote.After = fmt.Sprintf("for L%d", h.instance)
+	}
+	return append(facts, vote)
+}
+
+// workFacts says what a process has decided or delivered, or else what it wants.
+func (r *Run) workFacts(p process.ID) []scene.Fact {
+	var known, open scene.Fact
+	for _, s := range r.squares(p, mostValues) {
+		switch s.State {
+		case "proposed":
+			open = scene.Fact{Text: "wants", Values: []string{s.token()}}
+		case "decided", "delivered":
+			known = scene.Fact{Text: "decided", Values: append(known.Values, s.token()), Final: true}
+		}
+	}
+	switch {
+	case known.Final:
+		if len(known.Values) > 1 {
+			known.Text = "log"
+		}
+		return []scene.Fact{known}
+	case open.Text != "" && open.Values[0] != "no-op":
+		return []scene.Fact{open}
+	case r.setting.Level == sim.LevelRegister:
+		return r.operationFacts(p)
+	}
+	return r.clientFacts(int(p))
+}
+
+func (r *Run) clientFacts(lane int) []scene.Fact {
+	switch d := r.lastDeed(lane, wanted, answered); d.kind {
+	case wanted:
+		return []scene.Fact{{Text: "wants", Values: d.values}}
+	case answered:
+		return []scene.Fact{{Text: "done", Values: d.values, Final: true}}
+	}
+	return nil
+}
+
+// operationFacts tells the last read or write of a process.
+func (r *Run) operationFacts(p process.ID) []scene.Fact {
+	for _, op := range slices.Backward(r.chart().spans) {
+		if op.process != p || op.kind != "operation" || op.begin > r.At() {
+			continue
+		}
+		_, values, _ := parted(op.text)
+		value, read := strings.CutPrefix(op.outcome, "read ")
+		switch {
+		case op.lasts(r.At()) || op.outcome == "":
+			return []scene.Fact{{Text: tell.Name(op.text) + "s", Values: values}}
+		case strings.HasPrefix(op.outcome, "abort"):
+			return []scene.Fact{{Text: tell.Name(op.text) + " aborted"}}
+		case read:
+			value, _, _ = strings.Cut(value, ",")
+			return []scene.Fact{{Text: "has read", Values: []string{value}, Final: true}}
+		}
+		return []scene.Fact{{Text: "has written", Values: values, Final: true}}
+	}
+	return nil
+}
+
+// textToken is the short name of a value or a batch in the trace.
+func textToken(text string) string { return cmp.Or(membersIn(text), tell.Label(text)) }
+
+func valueToken(v register.Value) string { return textToken(tob.Describe(v)) }
+
+func (s Square) token() string {
+	if len(s.value) == 0 {
+		return cmp.Or(s.Text, "no-op")
+	}
+	return valueToken(s.value)
+}
+
+// flying lists the messages in flight, and the operations on shared disks.
+func (r *Run) flying() (all []scene.Message) {
+	c, lanes := r.chart(), r.lanes()
+	for _, e := range r.session.Coming() {
+		from, to, text := int(e.From), int(e.To), e.Text()
+		switch {
+		case !e.Held && c.hides(e), len(all) == mostComing:
+			continue
+		case e.Name == sim.DiskWrite:
+			from, to = to, c.diskLane(e.Disk)
+		case e.Name == sim.DiskRead:
+			from, text = c.diskLane(e.Disk), "blocks"
+		case e.Source != sim.OfLink || e.ToSelf():
+			continue
+		}
+		m := c.message(text, e.Cause)
+		m.Key, m.From, m.To = "#"+strconv.Itoa(e.ID), lanes[from-1], lanes[to-1]
+		m.Kind, m.Held = c.kindOf(e.Message, text), e.Held
+		all = append(all, m)
+	}
+	return all
+}
+
+// message has the words and values of a message that an event has sent. One that only names a round gets the
+// value of that round.
+func (c *chart) message(text string, sent int) (m scene.Message) {
+	head, values, round := parted(text)
+	switch tell.Name(text) {
+	case "ackREAD":
+		if m.After = "of " + round; values == nil {
+			head, m.After = head+": nothing", ""
+		}
+	case "ackWRITE", "DECISION":
+		values = c.written[attemptOf(text)]
+	case "copy":
+		_, round, values = blockDeed(text)
+		head = "block " + round
+	case "FORWARD":
+		for _, e := range c.run.Of(sent) {
+			if e.Event == "broadcast" {
+				values = []string{tell.Label(e.Text)}
+			}
+		}
+	}
+	if l := tell.Instance(text); l > 1 {
+		m.After = strings.TrimSpace(fmt.Sprintf("%s for L%d", m.After, l))
+	}
+	m.Text, m.Values, m.After = c.run.plainly(head), latest(values, mostValues), c.run.plainly(m.After)
+	return m
+}
+
+// lost lists the keys of the messages that were lost lately.
+func (r *Run) lost() (keys []string) {
+	for event := max(1, r.At()-mostInWave); event <= r.At(); event++ {
+		t := &r.turns[event]
+		if t.coming.Source == sim.OfLink && slices.ContainsFunc(r.Of(event), func(e sim.TraceEvent) bool {
+			return e.Event == "lost" && e.Message == t.coming.Message
+		}) {
+			keys = append(keys, "#"+strconv.Itoa(t.coming.ID))
+		}
+	}
+	return keys
+}
+
+// values lists those that the run has carried so far, for texts to colour them.
+func (r *Run) values() (all []string) {
+	const most = 24
+	for _, d := range slices.Backward(r.deedsSoFar()) {
+		for _, v := range d.values {
+			if len(all) < most && !slices.Contains(all, v) {
+				all = append(all, v)
+			}
+		}
+	}
+	slices.Sort(all)
+	return all
+}

@@ -1,0 +1,239 @@
+package teach
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"paxon/sim"
+	"paxon/sim/flawed"
+	"paxon/sim/tell"
+	"paxon/teach/scene"
+)
+
+// Algorithm is the protocol of a composition in about ten lines.
+type Algorithm struct {
+	Title string       `json:"title"`
+	Lines []scene.Line `json:"lines"`
+}
+
+// lineageOf names the protocol of a composition. It is empty for a broken one, and for a learner's part.
+func lineageOf(u sim.Subject) string {
+	if u.Rig != nil || strings.HasPrefix(u.Variant.Name, flawed.Prefix) {
+		return ""
+	}
+	return lineageByName(u.Variant.Name)
+}
+
+func lineageByName(name string) string {
+	seasons := strings.FieldsFunc(name, func(r rune) bool { return strings.ContainsRune("+=-", r) })
+	for _, known := range []string{
+		"byzantine", "generalized", "fast", "mencius", "cheap", "vertical", "summer", "multi", "fall",
+	} {
+		if slices.Contains(seasons, known) {
+			return known
+		}
+	}
+	return "classic"
+}
+
+func (r *Run) lineage() string { return lineageOf(r.subject) }
+
+// The lines of the protocols, in the paper's words. A line without "|" begins a role. After the "|" come the
+// messages and events by which a line is seen to run.
+const (
+	classicCopy = `Copy
+On READ(k), if k is the highest so far: promise k, and report the value | ackREAD ackREADALL
+On WRITE(k, v), unless it has promised more: accept v in round k | ackWRITE VOTE
+Otherwise refuse, with a nack | nackREAD nackWRITE nackREADALL
+`
+	classicLines = `Proposer
+Pick a new round k | propose
+Send READ(k) to all copies | READ
+Wait for a quorum of ackREADs | receive:ackREAD
+v = the value of the highest round among them, or else its own | return:read
+Send WRITE(k, v) to all copies | WRITE
+Wait for a quorum of ackWRITEs | receive:ackWRITE
+Decide v | return:propose DECISION RESPONSE deliver
+` + classicCopy
+	multiLines = `Leader
+Pick a new round k, and send READALL(k) | READALL READ
+Wait for a quorum of promises | receive:ackREADALL receive:ackREAD
+For each instance: v = the value found, or else the next message | FORWARD return:read
+Send WRITE(k, v) | WRITE
+Wait for a quorum of ackWRITEs | receive:ackWRITE
+Decide v, and deliver in order | DECISION RESPONSE deliver
+`
+	fallLines = `Leader
+Pick a round k for the next instance | propose FORWARD
+Without permission, send READ(k) | READ receive:ackREAD
+v = the value of the highest round found, or else its own | return:read
+Send WRITE(k, v) to all copies | WRITE
+A quorum of ackWRITEs decides v, and may permit the next instance | receive:ackWRITE return:propose
+Deliver in order | DECISION deliver
+` + classicCopy
+	cheapLines = `Leader
+Read once for all instances | READALL READ receive:ackREADALL
+Send WRITE(k, v) to the main copies | WRITE
+If one is overdue, ask the auxiliaries too | wakes
+A quorum of ackWRITEs decides v | receive:ackWRITE DECISION deliver
+If a main copy stays silent, decide a configuration without it | knows
+Auxiliaries then forget their values | BASE PULLBASE
+` + classicCopy
+	verticalLines = `Leader
+Ask the master for the earlier epochs | GET ackGET
+Register its own members there | SET ackSET
+Read from one member of each epoch | READ READALL receive:ackREAD
+Send WRITE(k, v) to its members | WRITE
+Decide v when all of them accept | receive:ackWRITE DECISION deliver
+Complete the epoch when they hold all earlier decisions | SYNC ackSYNC
+` + classicCopy
+	menciusLines = `Owner of every n-th instance
+Send WRITE(v) in its next instance, without a read | WRITE
+A quorum of ackWRITEs decides v | receive:ackWRITE DECISION
+If another owner is ahead, SKIP its own unused instances | SKIP CLAIM
+If an owner is suspected, take its instances with a READ | READ READALL
+Deliver in the order of instances | deliver
+` + classicCopy
+	summerLines = `Proposer
+Pick a new round k | propose
+Write k into its block on each disk | write:promise
+Read all blocks of a majority of disks | disk:read
+Abort if one has a higher round | abort
+v = the value of the highest round among them, or else its own | return:read
+Write k and v into its blocks | write:value
+Read all blocks again | disk:write
+Decide v, unless one has a higher round | return:propose DECISION deliver
+`
+	fastLines = `Client
+Send OFFER(v) to all copies | OFFER
+Copy
+In the fast round, accept the first offer, and tell all | VOTE
+On WRITE(k, v), accept v as in classic Paxos | ackWRITE
+Leader
+Open the fast round, with ANY | ANY
+If the votes collide, begin a classic round | READ propose:leader
+v = the value that a fast quorum may have accepted, or else any | return:read WRITE
+Send WRITE(k, v) to all copies | WRITE
+Learner
+Decide v on a fast quorum of votes, or on a quorum in a classic round | learns deliver
+Answer the client | RESPONSE
+`
+	generalizedLines = `Client
+Send OFFER(c) to all copies | OFFER
+Copy
+Append c to the history, and tell all | ACCEPTED
+After a collision, take over the leader's order | ACCEPTED:again
+Leader
+Ask a quorum for its histories | PREPARE PROMISE SEAL
+START a fast round with their common part | START
+Put stable commands into the log | READ WRITE DECISION
+Learner
+A command is stable if a fast quorum orders its conflicts alike | stable
+Apply it, and answer the client | RESPONSE
+`
+	byzantineLines = `Leader of a view
+Sign and send the proposal v | ACCEPT!
+Every process
+VERIFY the first proposal, to all | VERIFY
+On n − f equal VERIFYs: accept v, and tell all | ACCEPTED
+On n − f equal ACCEPTEDs: decide v | decides
+Two signed proposals convict the leader | EVIDENCE
+If the leader fails, send its votes in a VIEWCHANGE | VIEWCHANGE wishes
+New leader
+Show n − f VIEWCHANGEs, in a NEWVIEW | NEWVIEW COUNTERSIGN OPEN
+Propose the value of the highest vote among them | FETCH
+`
+)
+
+func protocol(lineage string) (title, lines string) {
+	p := map[string][2]string{
+		"classic": {"Paxos", classicLines}, "multi": {"Multi-Paxos", multiLines + classicCopy},
+		"fall": {"Paxos with permission", fallLines}, "cheap": {"Cheap Paxos", cheapLines},
+		"vertical": {"Vertical Paxos", verticalLines}, "mencius": {"Mencius", menciusLines},
+		"summer": {"Disk Paxos", summerLines}, "fast": {"Fast Paxos", fastLines},
+		"generalized": {"Generalized Paxos", generalizedLines}, "byzantine": {"Byzantine Paxos", byzantineLines},
+	}[lineage]
+	return p[0], p[1]
+}
+
+// algorithm is the protocol of the run, with the lines that have run last. It is nil if no register runs.
+func (r *Run) algorithm() *Algorithm {
+	if r.subject.Rig != nil || r.setting.Level == sim.LevelLeader {
+		return nil
+	}
+	title, text := protocol(r.lineage())
+	if r.lineage() == "" {
+		broken, _ := flawed.ByName(r.subject.Variant.Name)
+		title, text = protocol(lineageByName(broken.Sound))
+		title += ", as it should be"
+	}
+	a := &Algorithm{Title: title}
+	var role string
+	var signs [][]string
+	for line := range strings.Lines(r.style.words.Say(withoutSigns(text, &signs))) {
+		if rule, is := strings.CutSuffix(strings.TrimSpace(line), " |"); is {
+			a.Lines = append(a.Lines, scene.Line{Role: role, Text: rule})
+		} else {
+			role = rule
+		}
+	}
+	const mostBack = 8 // Columns.
+	c, lit := r.chart(), false
+	for n := c.of[r.At()]; n > max(0, c.of[r.At()]-mostBack) && !lit; n-- {
+		seen := r.signs(c.columns[n].first, min(c.columns[n].last, r.At()))
+		for i := range a.Lines {
+			if slices.ContainsFunc(signs[i], func(sign string) bool { return seen[sign] }) {
+				a.Lines[i].Running, lit = true, true
+			}
+		}
+	}
+	return a
+}
+
+// withoutSigns moves the signs of each line into a list, so that they are not translated.
+func withoutSigns(text string, signs *[][]string) string {
+	var b strings.Builder
+	for line := range strings.Lines(text) {
+		if rule, own, is := strings.Cut(line, "|"); is {
+			line, *signs = rule+"|\n", append(*signs, strings.Fields(own))
+		}
+		b.WriteString(line)
+	}
+	return b.String()
+}
+
+// signs names what some events have done.
+func (r *Run) signs(first, last int) map[string]bool {
+	seen := map[string]bool{}
+	for event := first; event <= last; event++ {
+		for _, e := range r.Of(event) {
+			if e.From == 0 || e.From != e.To {
+				seen[r.sign(e)] = true
+			}
+		}
+		if t := &r.turns[event]; t.coming.Name == sim.DiskRead {
+			seen["disk:"+r.phase(t.coming.To, event)] = true
+		}
+	}
+	return seen
+}
+
+func (r *Run) sign(e sim.TraceEvent) string {
+	switch name := tell.Name(e.Text); {
+	case e.Event == "send" && name == "ACCEPTED" && strings.Contains(tell.Label(e.Text), " #"):
+		return "ACCEPTED:again"
+	case e.Event == "invoke" && name == "propose" && r.lineage() == "fast" && !isFast(roundOf(e.Text)):
+		return "propose:leader"
+	case e.Event == "send", e.Event == "fact", e.Event == "invoke":
+		return name
+	case e.Event == "return" && strings.Contains(e.Text, ") abort by "):
+		return "abort"
+	case e.Event == "receive", e.Event == "return":
+		return e.Event + ":" + name
+	case e.Event == "write":
+		kind, _, _ := blockDeed(e.Text)
+		return "write:" + cmp.Or(map[string]string{accepted: "value"}[kind], "promise")
+	}
+	return e.Event
+}

@@ -1,0 +1,142 @@
+package teach
+
+import (
+	"fmt"
+	"slices"
+
+	"paxon/register"
+	"paxon/teach/scene"
+)
+
+// The most rounds, instances and commands that a table shows.
+const (
+	mostRounds    = 5
+	mostInstances = 5
+	mostCommands  = 4
+)
+
+// grids lists the tables of the present event. The first one is the most telling.
+func (r *Run) grids(l register.Instance, all []*ballot) []scene.Grid {
+	if histories := r.historyGrid(); len(histories.Rows) > 0 {
+		return []scene.Grid{histories}
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	rounds, log := r.roundGrid(l, all), r.logGrid()
+	switch {
+	case len(log.Head) <= 2:
+		return []scene.Grid{rounds}
+	case len(all) > 1:
+		return []scene.Grid{rounds, log}
+	}
+	return []scene.Grid{log, rounds}
+}
+
+// voters lists the lanes that hold copies.
+func (r *Run) voters() (lanes []int) {
+	for disk := range r.setting.Disks {
+		lanes = append(lanes, r.chart().diskLane(disk+1))
+	}
+	if len(lanes) == 0 {
+		for _, p := range r.acceptors() {
+			lanes = append(lanes, int(p))
+		}
+	}
+	return lanes
+}
+
+func (r *Run) roundGrid(l register.Instance, all []*ballot) scene.Grid {
+	g := scene.Grid{Title: "Who has accepted what", Head: []string{r.plainly("round")}}
+	if r.byzantine() {
+		g.Head[0] = "view"
+	}
+	if l > 1 {
+		g.Title += fmt.Sprintf(" in instance %d", l)
+	}
+	for _, lane := range r.voters() {
+		g.Head = append(g.Head, r.lanes()[lane-1])
+	}
+	for _, b := range latest(all, mostRounds) {
+		row := scene.Row{Name: r.plainly(b.round)}
+		for _, lane := range r.voters() {
+			vote := b.votes[lane]
+			cell := scene.Cell{State: vote.kind, Values: vote.values}
+			if vote.kind == verified {
+				cell.State, cell.Text = promised, verified
+			}
+			row.Cells = append(row.Cells, cell)
+		}
+		if b.chosen != nil {
+			row.Note = &scene.Fact{Text: "chosen", Final: true}
+		}
+		g.Rows = append(g.Rows, row)
+	}
+	return g
+}
+
+func (r *Run) logGrid() scene.Grid {
+	g := scene.Grid{Title: "The log", Head: []string{"instance"}}
+	var highest register.Instance
+	var logs [][]Square
+	for _, p := range r.session.World().All() {
+		logs = append(logs, r.squares(p, mostInstances))
+		for _, s := range logs[p-1] {
+			highest = max(highest, s.Instance)
+		}
+	}
+	first := highest - min(highest, mostInstances) + 1
+	for l := first; l <= highest; l++ {
+		g.Head = append(g.Head, fmt.Sprint(uint64(l)))
+	}
+	for n, log := range logs {
+		row := scene.Row{Name: r.lanes()[n], Cells: make([]scene.Cell, len(g.Head)-1)}
+		for _, s := range log {
+			if s.Instance >= first && s.State != "hole" {
+				row.Cells[s.Instance-first] = scene.Cell{State: s.State, Values: []string{s.token()}}
+			}
+		}
+		if len(log) > 0 {
+			g.Rows = append(g.Rows, row)
+		}
+	}
+	return g
+}
+
+// historyGrid shows the order of commands at each copy of Generalized Paxos, in the last two rounds. It marks
+// the orders that differ from the first one.
+func (r *Run) historyGrid() scene.Grid {
+	g := scene.Grid{Title: r.plainly("The order at each copy"), Head: []string{r.plainly("round")}}
+	var rounds []string
+	orders := map[string]map[int][]string{}
+	for _, d := range r.deedsSoFar() {
+		if d.kind != appended || len(d.values) == 0 {
+			continue
+		}
+		if orders[d.round] == nil {
+			rounds, orders[d.round] = append(rounds, d.round), map[int][]string{}
+		}
+		orders[d.round][d.lane] = latest(d.values, mostCommands)
+	}
+	if rounds = latest(rounds, 2); len(rounds) == 0 {
+		return g
+	}
+	for _, round := range rounds {
+		g.Head = append(g.Head, r.plainly(round))
+	}
+	for _, lane := range r.voters() {
+		row := scene.Row{Name: r.lanes()[lane-1], Cells: make([]scene.Cell, len(rounds))}
+		for n, round := range rounds {
+			if order := orders[round][lane]; order != nil {
+				first := orders[round][r.voters()[0]]
+				differs := first != nil && !slices.Equal(order, first)
+				row.Cells[n] = scene.Cell{State: accepted, Values: order, Marked: differs}
+			}
+		}
+		g.Rows = append(g.Rows, row)
+	}
+	return g
+}
+
+// latest is the end of a list.
+func latest[T any](all []T, most int) []T { return all[max(0, len(all)-most):] }

@@ -1,0 +1,167 @@
+// The record below the stage: lanes with one column for each message delay.
+
+import { useLayoutEffect, useState } from "preact/hooks";
+import { explain } from "./coming";
+import { hue } from "./stage";
+import { useSize } from "./stage/size";
+import { seek } from "./state";
+import type { Delay, Hop, Mark, Record } from "./types";
+import { Button } from "./widgets";
+
+interface Scale {
+  em: number;
+  column: number;
+  band: number;
+  x: (column: number) => number;
+  y: (lane: number) => number;
+}
+
+const cross = (r: number) => `M${-r} ${-r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
+
+function Arrow({ hop, scale: { x, y } }: { hop: Hop; scale: Scale }) {
+  const part = { lost: 0.65, flying: 0.5 }[hop.fate ?? ""] ?? 1;
+  const [x1, y1] = [x(hop.begin), y(hop.from)];
+  const [dx, dy] = [(x(hop.end) - x1) * part, (y(hop.to) - y1) * part];
+  const end = `translate(${x1 + dx} ${y1 + dy})`;
+  return (
+    <g
+      class={`hop as-${hop.kind} ${hop.fate ?? ""}`}
+      style={{ color: hue(hop.value) }}
+      data-explain={hop.key}
+    >
+      <path class="reach" d={`M${x1} ${y1}l${dx} ${dy}`} />
+      <path class="line" d={`M${x1} ${y1}l${dx} ${dy}`} />
+      {hop.fate === "lost" ? (
+        <path class="cross" d={cross(4)} transform={end} />
+      ) : (
+        <path
+          class="head"
+          d="M0 0l-7 2.8v-5.6z"
+          transform={`${end} rotate(${(Math.atan2(dy, dx) * 180) / Math.PI})`}
+        />
+      )}
+    </g>
+  );
+}
+
+function Sign({ mark, place, scale }: { mark: Mark; place: number; scale: Scale }) {
+  const { em, band, column, x, y } = scale;
+  const h = Math.min(1.45 * em, Math.max(band, 1.1 * em));
+  const whole = mark.value ?? "";
+  const text =
+    whole.length * 0.65 * em < column || whole.length < 3 ? whole : whole.replace(/(\S)\S+\s*/g, "$1");
+  const w = Math.max(h, (0.66 * text.length + 0.5) * em);
+  const shift = mark.kind === "crash" ? 0.3 * column : mark.value ? w / 2 + place * 0.5 * em : 0;
+  return (
+    <g
+      class={`sign ${mark.kind}`}
+      style={{ "--hue": hue(mark.value) }}
+      transform={`translate(${x(mark.x) + (mark.kind === "call" ? -shift : shift)} ${y(mark.lane)})`}
+    >
+      <title>{`${mark.kind} ${whole}`}</title>
+      {mark.value && <rect x={-w / 2} y={-h / 2} width={w} height={h} rx={0.3 * em} />}
+      {mark.value && <text y=".35em">{text}</text>}
+      {mark.kind === "crash" && <path d={cross(0.35 * em)} />}
+      {mark.kind === "start" && <path d="M-5 -6l10 6l-10 6z" />}
+      {(mark.kind === "marked" || mark.kind === "violation") && <circle r={0.75 * em} />}
+    </g>
+  );
+}
+
+function Heading({ delay, scale: { x, em, column } }: { delay: Delay; scale: Scale }) {
+  const fits = (text: string) => text.length * 0.62 * em < column;
+  const names = delay.text.split(", ");
+  const texts = [`${delay.number} ${delay.text}`, `${delay.number} ${names[0]}${names[1] ? "…" : ""}`];
+  return (
+    <g class="delay" data-event={delay.event}>
+      <title>{`Message delay ${delay.number}: ${delay.text}`}</title>
+      <rect x={x(delay.x - 1) + 1} width={column - 2} height="100%" rx={4} />
+      <text x={x(delay.x - 0.5)} y="1.15em">
+        {texts.find(fits) ?? delay.number}
+      </text>
+    </g>
+  );
+}
+
+function tap(event: MouseEvent) {
+  const data = (event.target as Element).closest<SVGElement>("[data-event], [data-explain]")?.dataset;
+  if (data?.event) seek(Number(data.event));
+  else if (data?.explain) explain(data.explain);
+}
+
+/** With columns, the record is one of several at the same scale, and takes no taps. */
+export function RecordView({ record, columns }: { record: Record; columns?: number }) {
+  const { lanes, from, to, now, delays = [], hops = [], marks = [] } = record;
+  const { ref, width, height, em } = useSize<HTMLElement>();
+  const [zoom, setZoom] = useState(1);
+  const magnify = (by: number) => setZoom((z) => Math.max(0.25, Math.min(z * by, 8)));
+  const first = Math.min(from, ...hops.map((h) => h.begin));
+  const margin = (marks.some((m) => (m.value?.length ?? 0) > 2) && width > 40 * em ? 5.5 : 2.5) * em;
+  const column = Math.min(11 * em, (width - 2 * margin) / (columns ?? Math.max(to - from + 0.5, 4))) * zoom;
+  const band = (height - 1.7 * em) / lanes.length;
+  const x = (n: number) => margin + (n - first) * column;
+  const scale: Scale = { em, column, band, x, y: (lane) => 1.6 * em + (lane - 0.5) * band };
+  const whole = Math.max(width, Math.floor(x(columns ? to : to + 0.5) + margin));
+  useLayoutEffect(() => {
+    const inSight = x(zoom > 1 ? now : from) - (zoom > 1 ? width / 2 : margin);
+    ref.current?.scrollTo({ left: inSight });
+  }, [from, now, first, column]);
+  const wheel = (event: WheelEvent) => {
+    if (event.ctrlKey) magnify(event.deltaY < 0 ? 1.1 : 1 / 1.1);
+    else if (whole > width && !event.deltaX) ref.current?.scrollBy({ left: event.deltaY });
+    else return;
+    event.preventDefault();
+  };
+  const placeOf = (mark: Mark, n: number) =>
+    marks.slice(0, n).filter((m) => m.value && m.kind === mark.kind && m.x === mark.x && m.lane === mark.lane)
+      .length;
+  return (
+    <div class="record" style={{ "--lanes": lanes.length }}>
+      <div class="names" aria-hidden="true">
+        {lanes.map((name) => (
+          <span key={name}>{name}</span>
+        ))}
+      </div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: Keys must reach what scrolls. */}
+      <section ref={ref} tabIndex={0} aria-label={`Record of ${record.name}`} onWheel={wheel}>
+        {width > 0 && (
+          <svg
+            width={whole}
+            height={height}
+            role="img"
+            aria-label={`A column for each message delay: ${delays.map((d) => d.text).join("; ") || "none yet"}`}
+            {...(!columns && { onClick: tap })}
+          >
+            {delays.map((d) => (
+              <Heading key={d.x} delay={d} scale={scale} />
+            ))}
+            {delays.length === 0 && (
+              <text class="empty" x={margin} y="1.15em">
+                The record: one column for each message delay
+              </text>
+            )}
+            {lanes.map((name, n) => (
+              <path key={name} class="track" d={`M0 ${scale.y(n + 1)}H${whole}`} />
+            ))}
+            {hops.map((hop) => (
+              <Arrow key={hop.key} hop={hop} scale={scale} />
+            ))}
+            {marks.map((mark, n) => (
+              <Sign key={n} mark={mark} place={placeOf(mark, n)} scale={scale} />
+            ))}
+          </svg>
+        )}
+      </section>
+      {!columns && (
+        <div class="zoom">
+          <Button class="quiet" aria-label="Zoom in" onClick={() => magnify(1.5)}>
+            +
+          </Button>
+          <Button class="quiet" aria-label="Zoom out" onClick={() => magnify(1 / 1.5)}>
+            −
+          </Button>
+        </div>
+      )}
+    </div>
+  );
+}

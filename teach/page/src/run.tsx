@@ -1,0 +1,138 @@
+// The screen of a run: the stage with its panels and its record, or the lanes with every event.
+
+import { useState } from "preact/hooks";
+import { Banner } from "./banner";
+import { Cards } from "./cards";
+import { ComingList, showBundle } from "./coming";
+import { Footer } from "./footer";
+import { Lanes } from "./lanes";
+import { crash, recover } from "./process";
+import { Fall } from "./properties";
+import { RecordView } from "./record";
+import { Algorithm, Stage, Table, useBeat, Words } from "./stage";
+import { beat, detailed, jumped, order, playing, selected, sheet, view } from "./state";
+import type { Record } from "./types";
+import { Button, Notice } from "./widgets";
+
+function Sentence() {
+  const { sentence, values, seen, event, story } = view.value;
+  const hint = !story && seen === 0 ? " Tap a message to lose it, and a process to crash it." : "";
+  return (
+    <p class="sentence" aria-live={playing.value ? "off" : "polite"}>
+      {(event > 0 || !story) && <Words text={sentence + hint} values={values} />}
+    </p>
+  );
+}
+
+function Events() {
+  const { picture, beside } = view.value;
+  if (beside) {
+    return (
+      <div class="events sides" style={{ "--lanes": Math.max(...beside.map((p) => p.lanes.length)) }}>
+        {beside.map((p, n) => (
+          <figure key={n}>
+            <figcaption>{p.name}</figcaption>
+            <Lanes picture={p} still />
+          </figure>
+        ))}
+      </div>
+    );
+  }
+  return (
+    <>
+      <Sentence />
+      <Fall />
+      <div class={picture.dense ? "events dense" : "events"} style={{ "--lanes": picture.lanes.length }}>
+        <Cards />
+        <Lanes picture={picture} />
+        <ComingList />
+      </div>
+    </>
+  );
+}
+
+/** The runs of a story at one scale. */
+function Comparison({ records }: { records: Record[] }) {
+  const columns = Math.max(4, ...records.map((r) => r.to - r.from));
+  return (
+    <div class="comparison">
+      {records.map((record, n) => (
+        <figure key={n} class="panel">
+          <figcaption>{record.name}</figcaption>
+          <RecordView record={record} columns={columns} />
+        </figure>
+      ))}
+    </div>
+  );
+}
+
+function Panels() {
+  const { grids = [], algorithm, fall } = view.value;
+  const [other, setOther] = useState(false);
+  const [grid, hidden] = other && grids[1] ? [grids[1], grids[0]] : grids;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: Keys must reach what scrolls.
+    <section class={fall ? "panels panel telling" : "panels panel"} tabIndex={0} aria-label="Why">
+      <Fall />
+      {grid && (
+        <div class="tables">
+          <Table grid={grid} />
+          {hidden && (
+            <Button
+              class="quiet"
+              aria-label={hidden.title}
+              title={hidden.title}
+              onClick={() => setOther(!other)}
+            >
+              ⇄
+            </Button>
+          )}
+        </div>
+      )}
+      {algorithm && !fall && <Algorithm {...algorithm} />}
+    </section>
+  );
+}
+
+function strike(name: string) {
+  const card = view.value.cards.find((c) => c.name === name);
+  if (card) (card.down ? recover : crash)(card);
+}
+
+function Theatre() {
+  const { stage, record, records } = view.value;
+  if (records) return <Comparison records={records} />;
+  return (
+    <div class="theatre">
+      <div class="boards panel">
+        <Stage
+          scene={stage}
+          still={jumped.value}
+          chosen={selected.value}
+          onNode={strike}
+          onMessage={(key) => order(`lose ${key}`)}
+          onBundle={showBundle}
+          nodeVerb={(actor) => (actor.down ? "Restart" : "Crash")}
+          messageVerb="Lose"
+        />
+        <Sentence />
+        <RecordView record={record} />
+      </div>
+      <Panels />
+    </div>
+  );
+}
+
+export function Run() {
+  useBeat(playing.value && !sheet.value, beat);
+  return (
+    <>
+      <main class={detailed.value ? "run" : "run staged"}>
+        <Banner />
+        <div class="status">{!sheet.value && <Notice />}</div>
+        {detailed.value ? <Events /> : <Theatre />}
+      </main>
+      <Footer />
+    </>
+  );
+}
