@@ -129,7 +129,7 @@ func (r *Run) copyFacts(lane int) (facts []scene.Fact) {
 		return []scene.Fact{{Text: verified, Values: d.values, After: "in " + d.round}}
 	}
 	h := r.held(lane)
-	if h.promised != h.written {
+	if implied := isFast(h.written) && strings.HasPrefix(h.promised, "0."); h.promised != h.written && !implied {
 		facts = append(facts, scene.Fact{Text: r.plainly("promised " + h.promised)})
 	}
 	if h.values == nil {

@@ -149,9 +149,14 @@ func (r *Run) set(verb, round string, s side) (q scene.Quorum) {
 		q.Value = s.values[0]
 		q.Text = fmt.Sprintf("%s %s in round %s", verb, q.Value, round)
 	}
-	q.Text = r.plainly(q.Text)
-	for _, lane := range slices.Compact(slices.Sorted(slices.Values(s.lanes))) {
-		q.Members = append(q.Members, r.lanes()[lane-1])
-	}
+	q.Text, q.Members = r.plainly(q.Text), r.names(s.lanes)
 	return q
+}
+
+// names lists some lanes in their order, each once.
+func (r *Run) names(lanes []int) (all []string) {
+	for _, lane := range slices.Compact(slices.Sorted(slices.Values(lanes))) {
+		all = append(all, r.lanes()[lane-1])
+	}
+	return all
 }

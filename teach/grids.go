@@ -3,16 +3,16 @@ package teach
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"paxon/register"
 	"paxon/teach/scene"
 )
 
-// The most rounds, instances and commands that a table shows.
+// The most rounds and instances that a table shows.
 const (
 	mostRounds    = 5
 	mostInstances = 5
-	mostCommands  = 4
 )
 
 // grids lists the tables of the present event. The first one is the most telling.
@@ -103,37 +103,32 @@ func (r *Run) logGrid() scene.Grid {
 	return g
 }
 
-// historyGrid shows the order of commands at each copy of Generalized Paxos, in the last two rounds. It marks
-// the orders that differ from the first one.
+// historyGrid shows the orders of commands in the last two rounds of Generalized Paxos. Copies that agree share
+// a row.
 func (r *Run) historyGrid() scene.Grid {
-	g := scene.Grid{Title: r.plainly("The order at each copy"), Head: []string{r.plainly("round")}}
-	var rounds []string
-	orders := map[string]map[int][]string{}
+	g := scene.Grid{Title: "The latest commands", Head: []string{r.plainly("round"), "at", "order"}}
+	var rounds []*ballot
 	for _, d := range r.deedsSoFar() {
 		if d.kind != appended || len(d.values) == 0 {
 			continue
 		}
-		if orders[d.round] == nil {
-			rounds, orders[d.round] = append(rounds, d.round), map[int][]string{}
+		n := slices.IndexFunc(rounds, func(b *ballot) bool { return b.round == d.round })
+		if n < 0 {
+			n, rounds = len(rounds), append(rounds, &ballot{round: d.round, votes: map[int]deed{}})
 		}
-		orders[d.round][d.lane] = latest(d.values, mostCommands)
+		d.values = latest(d.values, mostValues)
+		rounds[n].votes[d.lane] = d
 	}
-	if rounds = latest(rounds, 2); len(rounds) == 0 {
-		return g
-	}
-	for _, round := range rounds {
-		g.Head = append(g.Head, r.plainly(round))
-	}
-	for _, lane := range r.voters() {
-		row := scene.Row{Name: r.lanes()[lane-1], Cells: make([]scene.Cell, len(rounds))}
-		for n, round := range rounds {
-			if order := orders[round][lane]; order != nil {
-				first := orders[round][r.voters()[0]]
-				differs := first != nil && !slices.Equal(order, first)
-				row.Cells[n] = scene.Cell{State: accepted, Values: order, Marked: differs}
+	for _, b := range latest(rounds, 2) {
+		for _, s := range b.sides(appended) {
+			at := scene.Cell{Text: strings.Join(r.names(s.lanes), " ")}
+			if len(s.lanes) == len(r.voters()) {
+				at.Text = "all"
 			}
+			g.Rows = append(g.Rows, scene.Row{
+				Name: r.plainly(b.round), Cells: []scene.Cell{at, {State: accepted, Values: s.values}},
+			})
 		}
-		g.Rows = append(g.Rows, row)
 	}
 	return g
 }

@@ -196,3 +196,11 @@ func (c *chart) markOf(event int, e sim.TraceEvent) (kind string, values []strin
 	}
 	return "", nil
 }
+
+// fromRequest makes the first request the beginning of the part that is in sight, so that runs can be compared.
+func fromRequest(rec Record) Record {
+	if n := slices.IndexFunc(rec.Marks, func(m Mark) bool { return m.Kind == "call" }); n >= 0 {
+		rec.From = rec.Marks[n].X
+	}
+	return rec
+}

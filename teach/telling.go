@@ -176,7 +176,7 @@ func (d *Desk) beside() (pictures []Picture, records []Record) {
 			s.Run.Seek(s.To)
 		}
 		pictures = append(pictures, s.Run.picture(nil))
-		records = append(records, s.Run.recorded(0, s.To, nil))
+		records = append(records, fromRequest(s.Run.recorded(0, s.To, nil)))
 	}
 	return pictures, records
 }

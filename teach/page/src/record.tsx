@@ -51,7 +51,7 @@ function Sign({ mark, place, scale }: { mark: Mark; place: number; scale: Scale 
   const text =
     whole.length * 0.65 * em < column || whole.length < 3 ? whole : whole.replace(/(\S)\S+\s*/g, "$1");
   const w = Math.max(h, (0.66 * text.length + 0.5) * em);
-  const shift = mark.kind === "crash" ? 0.3 * column : mark.value ? w / 2 + place * 0.5 * em : 0;
+  const shift = mark.kind === "crash" ? 0.3 * column : mark.value ? w / 2 + place * Math.min(w, 1.3 * em) : 0;
   return (
     <g
       class={`sign ${mark.kind}`}
@@ -95,7 +95,7 @@ export function RecordView({ record, columns }: { record: Record; columns?: numb
   const { ref, width, height, em } = useSize<HTMLElement>();
   const [zoom, setZoom] = useState(1);
   const magnify = (by: number) => setZoom((z) => Math.max(0.25, Math.min(z * by, 8)));
-  const first = Math.min(from, ...hops.map((h) => h.begin));
+  const first = columns ? from : Math.min(from, ...hops.map((h) => h.begin));
   const margin = (marks.some((m) => (m.value?.length ?? 0) > 2) && width > 40 * em ? 5.5 : 2.5) * em;
   const column = Math.min(11 * em, (width - 2 * margin) / (columns ?? Math.max(to - from + 0.5, 4))) * zoom;
   const band = (height - 1.7 * em) / lanes.length;
@@ -132,9 +132,11 @@ export function RecordView({ record, columns }: { record: Record; columns?: numb
             aria-label={`A column for each message delay: ${delays.map((d) => d.text).join("; ") || "none yet"}`}
             {...(!columns && { onClick: tap })}
           >
-            {delays.map((d) => (
-              <Heading key={d.x} delay={d} scale={scale} />
-            ))}
+            {delays
+              .filter((d) => d.x > first)
+              .map((d) => (
+                <Heading key={d.x} delay={d} scale={scale} />
+              ))}
             {delays.length === 0 && (
               <text class="empty" x={margin} y="1.15em">
                 The record: one column for each message delay
@@ -143,9 +145,11 @@ export function RecordView({ record, columns }: { record: Record; columns?: numb
             {lanes.map((name, n) => (
               <path key={name} class="track" d={`M0 ${scale.y(n + 1)}H${whole}`} />
             ))}
-            {hops.map((hop) => (
-              <Arrow key={hop.key} hop={hop} scale={scale} />
-            ))}
+            {hops
+              .filter((hop) => hop.begin >= first)
+              .map((hop) => (
+                <Arrow key={hop.key} hop={hop} scale={scale} />
+              ))}
             {marks.map((mark, n) => (
               <Sign key={n} mark={mark} place={placeOf(mark, n)} scale={scale} />
             ))}

@@ -19,6 +19,8 @@ export interface Layout {
   tight: boolean;
   boxes: Map<string, Box>;
   headings: (Point & { text: string })[];
+  /** The free width between two roles. */
+  gap: number;
   /** The room above the legend. */
   room: Box;
 }
@@ -45,7 +47,13 @@ function ring(n: number, upright: boolean): Point[] {
 }
 
 /** Places the nodes. Their heights are estimates, until the stage has measured them. */
-export function layOut(nodes: Actor[], width: number, height: number, rem: number): Layout {
+export function layOut(
+  nodes: Actor[],
+  width: number,
+  height: number,
+  rem: number,
+  heights: Record<string, number>,
+): Layout {
   const roles = [...new Set(nodes.map((a) => a.role ?? ""))];
   const groups = roles.map((role) => nodes.filter((a) => (a.role ?? "") === role));
   const upright = width < 32 * rem;
@@ -54,12 +62,14 @@ export function layOut(nodes: Actor[], width: number, height: number, rem: numbe
   let [across, down] = n > 5 ? [half, 2] : [n > 2 ? 2.7 : 2.5, n > 4 ? 3 : 2.3];
   if (roles.length > 1) [across, down] = upright ? [longest, roles.length] : [roles.length * 1.4, longest];
   else if (upright && n > 5) [across, down] = [2.7, half];
-  const em = clamp(0.8125 * rem, Math.min(width / across / 11, height / down / 6.4), 1.25 * rem);
+  const em = clamp(0.8125 * rem, Math.min(width / across / 11, height / down / 7.2), 1.25 * rem);
   const w = Math.min(10.5 * em, (width - em) / across - 0.6 * em);
-  const room = { x: width / 2, y: (height - 1.7 * rem) / 2, w: width, h: height - 1.7 * rem };
-  const layout: Layout = { em, tight: w < 9.4 * em, boxes: new Map(), headings: [], room };
+  const floor = height - (upright ? 2.5 : 1.7) * rem;
+  const room = { x: width / 2, y: floor / 2, w: width, h: floor };
+  const layout: Layout = { em, tight: w < 9.4 * em, boxes: new Map(), headings: [], room, gap: width };
   const h = Math.min(6 * em, room.h / down);
-  const put = (a: Actor, x: number, y: number) => layout.boxes.set(a.name, { x, y, w, h });
+  const put = (a: Actor, x: number, y: number) =>
+    layout.boxes.set(a.name, { x, y, w, h: heights[a.name] ?? h });
   if (roles.length === 1) {
     const spanY = Math.min(room.h - h - 1.6 * em, 24 * em);
     const spanX = Math.min(width - w - (upright ? 1.8 : 3) * em, Math.max(28 * em, across * 13 * em));
@@ -68,24 +78,24 @@ export function layOut(nodes: Actor[], width: number, height: number, rem: numbe
     });
     return layout;
   }
+  const tallest = groups.map((group) => Math.max(...group.map((a) => heights[a.name] ?? h)));
+  const between = (room.h - 1.2 * em - tallest.reduce((a, b) => a + b)) / (groups.length - 1);
+  const span = Math.min(width - w - 2.4 * em, roles.length * 19 * em);
+  layout.gap = upright ? (between > 6 * em ? width / 2 : 0) : span / (groups.length - 1) - w;
+  let top = 0.6 * em;
   groups.forEach((group, g) => {
-    const part = g / (groups.length - 1) - 0.5;
-    const text = `${roles[g]}${group.length > 1 && !roles[g]?.includes(" ") ? "s" : ""}`;
+    const x = room.x + (g / (groups.length - 1) - 0.5) * span;
     const step = upright
-      ? Math.min((width - em) / group.length, w + 2 * em)
+      ? Math.min((width - em) / group.length, w + 5 * em)
       : Math.min((room.h - 2.2 * em) / group.length, 8.5 * em);
     group.forEach((a, i) => {
       const offset = (i - (group.length - 1) / 2) * step;
-      if (upright) put(a, room.x + offset, room.y + 0.5 * em + part * (room.h - 6.4 * em));
-      else
-        put(
-          a,
-          room.x + part * Math.min(width - w - 2.4 * em, roles.length * 17 * em),
-          room.y + 0.8 * em + offset,
-        );
+      if (upright) put(a, room.x + offset, top + (tallest[g] ?? h) / 2);
+      else put(a, x, room.y + 0.8 * em + offset);
     });
-    const first = layout.boxes.get(group[0]?.name ?? "") as Box;
-    layout.headings.push(upright ? { text, x: 0, y: first.y } : { text, x: first.x, y: 0.9 * em });
+    top += (tallest[g] ?? h) + between;
+    const text = `${roles[g]}${group.length > 1 && !roles[g]?.includes(" ") ? "s" : ""}`;
+    if (!upright) layout.headings.push({ text, x, y: 0.9 * em });
   });
   return layout;
 }

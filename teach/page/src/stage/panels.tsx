@@ -4,7 +4,7 @@ import type { Cell, Goal, Grid, Line } from "./scene";
 import { FactRow, Values, Words } from "./words";
 
 function Entry({ cell }: { cell: Cell }) {
-  if (!cell.state) return <span class="nothing">·</span>;
+  if (!cell.state) return <span class="nothing">{cell.text ?? "·"}</span>;
   const text = cell.text ?? (cell.state !== "promised" ? "" : cell.values ? "saw" : "saw –");
   return (
     <span class="entry" title={cell.state}>
@@ -31,8 +31,8 @@ export function Table({ grid }: { grid: Grid }) {
         </tr>
       </thead>
       <tbody>
-        {grid.rows.map((row) => (
-          <tr key={row.name} class={row.note?.final ? "final" : ""}>
+        {grid.rows.map((row, r) => (
+          <tr key={r} class={row.note?.final ? "final" : ""}>
             <th scope="row">{row.name}</th>
             {row.cells.map((cell, n) => (
               <td key={n} class={`${cell.state ?? ""} ${cell.marked ? "marked" : ""}`}>

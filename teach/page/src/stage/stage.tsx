@@ -3,7 +3,7 @@
 import type { ComponentChildren, CSSProperties } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { ended, type Flight, rest } from "./flights";
-import { type Box, edge, type Layout, layOut, outline, type Point } from "./geometry";
+import { type Box, edge, type Layout, layOut, middle, outline, type Point } from "./geometry";
 import { calm, pace as usualPace } from "./player";
 import { queue } from "./queues";
 import type { Actor, Quorum, Scene } from "./scene";
@@ -50,13 +50,16 @@ function Piece(props: {
   return <div role="img" aria-label={label} {...others} />;
 }
 
-function Node({ actor, box, shared, stage }: { actor: Actor; box: Box; shared: boolean; stage: Props }) {
+/** A named node says its role, since no heading does. */
+function Node(props: { actor: Actor; box: Box; shared: boolean; named: boolean; stage: Props }) {
+  const { actor, box, shared, named, stage } = props;
   const { name, down, leads, liar, marked, note, facts = [] } = actor;
   const { onNode, nodeVerb = "", chosen } = stage;
   const own = stage.labels?.[name];
   const acts = onNode && (own || !stage.labels);
   const verb = !acts ? "" : typeof nodeVerb === "string" ? nodeVerb : nodeVerb(actor);
   const state = down ? "crashed" : liar ? "liar" : leads ? "leader" : note;
+  const shown = state ?? (named ? actor.role : undefined);
   const said = [actor.role, state, ...facts.map(spoken), shared && "in both sets"];
   return (
     <Piece
@@ -67,7 +70,7 @@ function Node({ actor, box, shared, stage }: { actor: Actor; box: Box; shared: b
       data-node={name}
     >
       <span class="title">
-        <b>{name}</b> {state && <span class="state">{state}</span>}
+        <b>{name}</b> {shown && <span class="state">{shown}</span>}
       </span>
       {facts.map((fact) => (
         <FactRow key={spoken(fact)} fact={fact} />
@@ -107,9 +110,9 @@ function Chip({ flight, layout, stage }: { flight: Flight; layout: Layout; stage
         data-message={idle ? undefined : m.key}
       >
         <span class={`chip as-${m.kind}`}>
-          {!brief && m.text}
+          {!brief && <span>{m.text}</span>}
           <Values of={m.values} />
-          {!brief && m.after}
+          {!brief && m.after && <span>{m.after}</span>}
           {many && <span class="count">×{keys.length}</span>}
         </span>
       </Piece>
@@ -117,8 +120,11 @@ function Chip({ flight, layout, stage }: { flight: Flight; layout: Layout; stage
   );
 }
 
-function Wire({ flight: { message: m, at: via }, layout }: { flight: Flight; layout: Layout }) {
-  const [from, to] = [m.from, m.to].map((name) => edge(layout.boxes.get(name) as Box, via)) as [Point, Point];
+/** The arrow of a message leads through its chip. Those of a broadcast are straight. */
+function Wire({ flight: { message: m, at: chip, bundle }, layout }: { flight: Flight; layout: Layout }) {
+  const [a, b] = [m.from, m.to].map((name) => layout.boxes.get(name)) as [Box, Box];
+  const via = bundle.length > 1 ? middle([edge(a, b), edge(b, a)]) : chip;
+  const [from, to] = [edge(a, via), edge(b, via)];
   const angle = (Math.atan2(to.y - via.y, to.x - via.x) * 180) / Math.PI;
   return (
     <g class="wire" style={{ color: hue(m.values?.[0]) }}>
@@ -154,7 +160,7 @@ function Hull({ quorum, second, layout }: { quorum: Quorum; second: boolean; lay
   const d = outline(boxes(true), boxes(false), second ? 1 : -1, layout.em);
   const pen = 12 + (second ? 1.3 : 0.7) * layout.em * (layout.tight ? 0.6 : 1);
   return (
-    <g class="set" style={{ color: hue(quorum.value) }}>
+    <g class={quorum.value ? "set" : "set plain"} style={{ color: hue(quorum.value) }}>
       <path class="rim" d={d} stroke-width={pen + 4} />
       <path d={d} stroke-width={pen} />
     </g>
@@ -208,8 +214,7 @@ export function Stage(props: Props) {
   }, [content]);
   const { nodes, quorums = [] } = useLate(moment.scene, moment.delay);
 
-  const layout = layOut(scene.nodes, width, height, rem);
-  for (const [name, box] of layout.boxes) box.h = heights[name] || box.h;
+  const layout = layOut(scene.nodes, width, height, rem, heights);
   const place = [width, height, rem, cast].join();
   const flights = useMemo(() => {
     const before = past.current.place === place ? past.current.flights : [];
@@ -243,14 +248,25 @@ export function Stage(props: Props) {
             ))}
           </svg>
           {layout.headings.map(({ text, x, y }) => (
-            <span key={text} class={x ? "role" : "role beside"} style={{ left: px(x), top: px(y) }}>
+            <span key={text} class="role" style={{ left: px(x), top: px(y) }}>
               {text}
             </span>
           ))}
           {nodes.map((actor) => {
             const box = layout.boxes.get(actor.name);
             const both = shared.includes(actor.name);
-            return box && <Node key={actor.name} actor={actor} box={box} shared={both} stage={props} />;
+            return (
+              box && (
+                <Node
+                  key={actor.name}
+                  actor={actor}
+                  box={box}
+                  shared={both}
+                  named={layout.headings.length === 0}
+                  stage={props}
+                />
+              )
+            );
           })}
           {[...flights, ...moment.gone].sort(byKey).map((f) => (
             <Chip key={f.message.key} flight={f} layout={layout} stage={props} />

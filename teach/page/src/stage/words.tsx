@@ -19,7 +19,7 @@ export function hue(value?: string): string {
 
 export function Value({ of }: { of: string }) {
   return (
-    <span class="value" style={{ background: hue(of) }}>
+    <span class="value" style={{ "--hue": hue(of) }}>
       {of}
     </span>
   );
@@ -90,7 +90,8 @@ export function Words({ text, values = [], plain }: { text: string; values?: str
   const tokens = [...values.filter((v) => !/^([a-z]{0,3}|A|I|\W+|\d+)$/.test(v)), ...letters];
   const whole = `(?<![\\w-])(?:${tokens.map(literal).join("|")}|${spellings})(?![\\w-]| trip)`;
   const told = new Set<string>();
-  const parts = text.split(new RegExp(`(\`[^\`]+\`|\\*[^*\\s][^*]*\\*|${whole})`)).map((part, n) => {
+  const unquoted = text.replace(/“([^”]+)”/g, (all, inner) => (tokens.includes(inner) ? inner : all));
+  const parts = unquoted.split(new RegExp(`(\`[^\`]+\`|\\*[^*\\s][^*]*\\*|${whole})`)).map((part, n) => {
     if (n % 2 === 0) return part;
     if (part[0] === "`") return <code key={n}>{part.slice(1, -1)}</code>;
     if (tokens.includes(part)) return <Value key={n} of={part} />;
