@@ -165,7 +165,9 @@ func (r *Run) algorithm() *Algorithm {
 	title, text := protocol(r.lineage())
 	if r.lineage() == "" {
 		broken, _ := flawed.ByName(r.subject.Variant.Name)
-		title, text = protocol(lineageByName(broken.Sound))
+		if title, text = protocol(lineageByName(broken.Sound)); r.subject.Variant.Permission {
+			title, text = protocol("fall")
+		}
 		title += ", as it should be"
 	}
 	a := &Algorithm{Title: title}

@@ -98,15 +98,18 @@ func (b *ballot) sides(kind string) (all []side) {
 }
 
 // quorums picks the sets that explain the present round: its promises with the last write before them, or
-// else its votes.
+// else its votes. Two rounds that have chosen different values come before all that.
 func (r *Run) quorums(all []*ballot) []scene.Quorum {
 	if len(all) == 0 {
 		return nil
 	}
 	var earlier *ballot
 	last := all[len(all)-1]
-	for _, b := range all[:len(all)-1] {
-		if len(b.sides(accepted)) > 0 && (earlier == nil || earlier.chosen == nil || b.chosen != nil) {
+	for _, b := range all {
+		if earlier != nil && earlier.chosen != nil && b.chosen != nil && !slices.Equal(earlier.chosen, b.chosen) {
+			return []scene.Quorum{r.sets(earlier, accepted)[0], r.sets(b, accepted)[0]}
+		}
+		if b != last && len(b.sides(accepted)) > 0 && (earlier == nil || earlier.chosen == nil || b.chosen != nil) {
 			earlier = b
 		}
 	}
@@ -114,23 +117,17 @@ func (r *Run) quorums(all []*ballot) []scene.Quorum {
 	if len(own) == 0 {
 		own = r.sets(last, verified)
 	}
-	if earlier == nil && len(own) > 0 {
+	var before []scene.Quorum
+	if earlier != nil {
+		before = r.sets(earlier, accepted)
+	}
+	switch promises := r.set(promised, last.round, side{lanes: last.heard}); {
+	case len(own) > 0 && (earlier == nil || len(last.heard) == 0 || last.chosen != nil && earlier.chosen == nil):
 		return own
+	case len(last.heard) > 1 || len(own) > 0:
+		return append(before[:min(1, len(before))], promises)
 	}
-	contradicts := earlier != nil && earlier.chosen != nil && last.chosen != nil &&
-		!slices.Equal(earlier.chosen, last.chosen)
-	if len(last.heard) > 0 && !contradicts && (last.chosen == nil || earlier.chosen != nil) {
-		own = []scene.Quorum{r.set("promised", last.round, side{lanes: last.heard})}
-	} else if len(own) > 0 && !contradicts {
-		return own
-	}
-	if earlier == nil {
-		return own
-	}
-	if len(own) == 0 {
-		return r.sets(earlier, accepted)
-	}
-	return []scene.Quorum{r.sets(earlier, accepted)[0], own[0]}
+	return before
 }
 
 func (r *Run) sets(b *ballot, kind string) (all []scene.Quorum) {

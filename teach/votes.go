@@ -91,13 +91,13 @@ func parted(text string) (head string, values []string, round string) {
 	return head, strings.Split(value, ", "), round
 }
 
-// membersIn names the value of a text that carries a configuration. It is empty for other texts.
+// membersIn names a configuration in a text by its members, as p1+p3. It is empty for other texts.
 func membersIn(text string) string {
 	_, members, is := strings.Cut(tell.Pretty(text), ": members=[")
 	if members, _, _ = strings.Cut(members, "]"); !is {
 		return ""
 	}
-	return "main " + members
+	return strings.ReplaceAll(members, " ", "+")
 }
 
 // tally notes the deeds of a line of the trace.

@@ -21,6 +21,7 @@ func (r *Run) plainly(text string) string {
 	} {
 		text = strings.ReplaceAll(text, pair[0], pair[1])
 	}
+	text = configurations(text)
 	if r.style.words != tell.Lamport {
 		return r.chart().say(text)
 	}
@@ -55,4 +56,15 @@ func spelledRounds(text string) string {
 		}
 	}
 	return strings.Join(parts, "")
+}
+
+// configurations names the configurations that labels have cut short, as in "epoch 1: member…".
+func configurations(text string) string {
+	before, rest, found := strings.Cut(text, ": member")
+	_, after, cut := strings.Cut(rest, "…")
+	at := strings.LastIndex(before, "epoch ")
+	if !found || !cut || at < 0 {
+		return text
+	}
+	return before[:at] + "the members of " + before[at:] + configurations(after)
 }

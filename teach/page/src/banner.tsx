@@ -44,13 +44,13 @@ function Task({ story }: { story: Telling }) {
   const spoiled = goals?.some((goal) => goal.state === "spoiled");
   return (
     <>
-      {goals && <Goals goals={goals} onEvent={seek} />}
       {how ? (
         <Prose text={`*A solution:* ${how}`} />
       ) : (
         taken > 0 && !solved && <Prose text={`*Hint:* ${hints[taken - 1]}`} />
       )}
       <div class="row">
+        {goals && <Goals goals={goals} onEvent={seek} />}
         {solved && <b class="holds solved">{solving ? "✓ That solves it." : "✓ Solved."}</b>}
         <Button class={spoiled ? "main" : ""} onClick={() => send({ op: "again" })}>
           Again

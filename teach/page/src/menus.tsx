@@ -1,30 +1,6 @@
-// The sheets that list stories, keys and signs.
+// The sheet that lists signs and keys.
 
-import { content, tell } from "./state";
-import { Button, Prose, Sections, show } from "./widgets";
-
-export function showStories() {
-  const { stories = [] } = content;
-  show(
-    "Stories",
-    <>
-      {[...new Set(stories.map((s) => s.group))].map((group) => (
-        <details key={group} open>
-          <summary>{group || "Your stories"}</summary>
-          <div class="tiles">
-            {stories
-              .filter((s) => s.group === group)
-              .map((s) => (
-                <Button key={s.name} data-story={s.name} onClick={() => tell(s.name)}>
-                  <b>{s.title}</b> <Prose text={s.summary} />
-                </Button>
-              ))}
-          </div>
-        </details>
-      ))}
-    </>,
-  );
-}
+import { Sections, show } from "./widgets";
 
 const keys = [
   ["→ ←", "next event, back"],

@@ -62,7 +62,7 @@ export function Fall() {
               It promises: {fall.promise}
             </p>
             <p class="reason">
-              <Words text={fall.reason ?? `${fall.detail}.`} values={view.value.values} plain />
+              <Words text={fall.reason ?? `${fall.detail}.`} values={view.value.values} />
             </p>
           </div>
           <Moments property={fall} brief />

@@ -18,14 +18,15 @@ interface Scale {
 
 const cross = (r: number) => `M${-r} ${-r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`;
 
-function Arrow({ hop, scale: { x, y } }: { hop: Hop; scale: Scale }) {
+/** A told arrow belongs to the part that must be in sight. */
+function Arrow({ hop, told, scale: { x, y } }: { hop: Hop; told: boolean; scale: Scale }) {
   const part = { lost: 0.65, flying: 0.5 }[hop.fate ?? ""] ?? 1;
   const [x1, y1] = [x(hop.begin), y(hop.from)];
   const [dx, dy] = [(x(hop.end) - x1) * part, (y(hop.to) - y1) * part];
   const end = `translate(${x1 + dx} ${y1 + dy})`;
   return (
     <g
-      class={`hop as-${hop.kind} ${hop.fate ?? ""}`}
+      class={`hop as-${hop.kind} ${hop.fate ?? ""} ${told ? "own" : ""}`}
       style={{ color: hue(hop.value) }}
       data-explain={hop.key}
     >
@@ -49,7 +50,7 @@ function Sign({ mark, place, scale }: { mark: Mark; place: number; scale: Scale 
   const h = Math.min(1.45 * em, Math.max(band, 1.1 * em));
   const whole = mark.value ?? "";
   const text =
-    whole.length * 0.65 * em < column || whole.length < 3 ? whole : whole.replace(/(\S)\S+\s*/g, "$1");
+    whole.length * 0.65 * em < column || whole.length < 3 ? whole : whole.replace(/^(\S)\S+ /, "$1");
   const w = Math.max(h, (0.66 * text.length + 0.5) * em);
   const shift = mark.kind === "crash" ? 0.3 * column : mark.value ? w / 2 + place * Math.min(w, 1.3 * em) : 0;
   return (
@@ -71,13 +72,14 @@ function Sign({ mark, place, scale }: { mark: Mark; place: number; scale: Scale 
 function Heading({ delay, scale: { x, em, column } }: { delay: Delay; scale: Scale }) {
   const fits = (text: string) => text.length * 0.62 * em < column;
   const names = delay.text.split(", ");
-  const texts = [`${delay.number} ${delay.text}`, `${delay.number} ${names[0]}${names[1] ? "…" : ""}`];
+  const number = delay.number > 0 ? delay.number : ""; // Stragglers arrive before the next request.
+  const texts = [`${number} ${delay.text}`, `${number} ${names[0]}${names[1] ? "…" : ""}`];
   return (
     <g class="delay" data-event={delay.event}>
       <title>{`Message delay ${delay.number}: ${delay.text}`}</title>
       <rect x={x(delay.x - 1) + 1} width={column - 2} height="100%" rx={4} />
       <text x={x(delay.x - 0.5)} y="1.15em">
-        {texts.find(fits) ?? delay.number}
+        {texts.find(fits) ?? number}
       </text>
     </g>
   );
@@ -101,11 +103,11 @@ export function RecordView({ record, columns }: { record: Record; columns?: numb
   const band = (height - 1.7 * em) / lanes.length;
   const x = (n: number) => margin + (n - first) * column;
   const scale: Scale = { em, column, band, x, y: (lane) => 1.6 * em + (lane - 0.5) * band };
-  const whole = Math.max(width, Math.floor(x(columns ? to : to + 0.5) + margin));
+  const whole = Math.max(width, Math.floor(x(to + 0.5) + margin));
   useLayoutEffect(() => {
     const inSight = x(zoom > 1 ? now : from) - (zoom > 1 ? width / 2 : margin);
     ref.current?.scrollTo({ left: inSight });
-  }, [from, now, first, column]);
+  }, [from, now, first, column, whole]);
   const wheel = (event: WheelEvent) => {
     if (event.ctrlKey) magnify(event.deltaY < 0 ? 1.1 : 1 / 1.1);
     else if (whole > width && !event.deltaX) ref.current?.scrollBy({ left: event.deltaY });
@@ -148,7 +150,7 @@ export function RecordView({ record, columns }: { record: Record; columns?: numb
             {hops
               .filter((hop) => hop.begin >= first)
               .map((hop) => (
-                <Arrow key={hop.key} hop={hop} scale={scale} />
+                <Arrow key={hop.key} hop={hop} told={hop.begin >= from} scale={scale} />
               ))}
             {marks.map((mark, n) => (
               <Sign key={n} mark={mark} place={placeOf(mark, n)} scale={scale} />

@@ -1,6 +1,6 @@
 // The screen of a run: the stage with its panels and its record, or the lanes with every event.
 
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { Banner } from "./banner";
 import { Cards } from "./cards";
 import { ComingList, showBundle } from "./coming";
@@ -10,6 +10,7 @@ import { crash, recover } from "./process";
 import { Fall } from "./properties";
 import { RecordView } from "./record";
 import { Algorithm, Stage, Table, useBeat, Words } from "./stage";
+import { useSize } from "./stage/size";
 import { beat, detailed, jumped, order, playing, selected, sheet, view } from "./state";
 import type { Record } from "./types";
 import { Button, Notice } from "./widgets";
@@ -53,7 +54,7 @@ function Events() {
 
 /** The runs of a story at one scale. */
 function Comparison({ records }: { records: Record[] }) {
-  const columns = Math.max(4, ...records.map((r) => r.to - r.from));
+  const columns = Math.max(4, ...records.map((r) => r.to - r.from + 0.5));
   return (
     <div class="comparison">
       {records.map((record, n) => (
@@ -70,9 +71,18 @@ function Panels() {
   const { grids = [], algorithm, fall } = view.value;
   const [other, setOther] = useState(false);
   const [grid, hidden] = other && grids[1] ? [grids[1], grids[0]] : grids;
+  const { ref, width, height, em } = useSize<HTMLElement>();
+  // The style sheet has three ways to save room. The first one that is enough applies.
+  useLayoutEffect(() => {
+    const element = ref.current as HTMLElement;
+    for (let saving = 0; saving <= 3; saving++) {
+      element.dataset.saving = "123".slice(0, saving);
+      if (element.scrollHeight <= element.clientHeight && element.scrollWidth <= element.clientWidth) break;
+    }
+  }, [JSON.stringify([grid, algorithm, fall]), width, height, em]);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: Keys must reach what scrolls.
-    <section class={fall ? "panels panel telling" : "panels panel"} tabIndex={0} aria-label="Why">
+    <section ref={ref} class={fall ? "panels panel telling" : "panels panel"} tabIndex={0} aria-label="Why">
       <Fall />
       {grid && (
         <div class="tables">

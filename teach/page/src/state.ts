@@ -53,7 +53,14 @@ export function send(request: Request): Reply {
   return take(ask({ ...request, sliced: true }));
 }
 
-function take(reply: Reply): Reply {
+/** The milliseconds for which the engine may keep the thread. */
+const patience = 100;
+
+function take(first: Reply): Reply {
+  let reply = first;
+  for (const end = performance.now() + patience; reply.busy && performance.now() < end; ) {
+    reply = ask({ op: "resume" });
+  }
   busy.value = reply.busy;
   if (reply.busy) {
     errandTimer = setTimeout(() => take(ask({ op: "resume" })));

@@ -17,13 +17,27 @@ export interface Layout {
   em: number;
   /** The nodes have room for their values, and not for all words. */
   tight: boolean;
+  /** Roles are rows, and not columns. */
+  upright: boolean;
   boxes: Map<string, Box>;
   headings: (Point & { text: string })[];
   /** The free width between two roles. */
   gap: number;
-  /** The room above the legend. */
   room: Box;
 }
+
+export interface Measures {
+  width: number;
+  height: number;
+  rem: number;
+  /** Those of the nodes, by name. */
+  heights: Record<string, number>;
+  /** How often the letters were made smaller, because the nodes did not fit. */
+  shrunk: number;
+}
+
+/** The smallest letters, in rem. */
+export const smallest = 0.8125;
 
 const clamp = (least: number, x: number, most: number) => Math.max(least, Math.min(x, most));
 
@@ -47,13 +61,7 @@ function ring(n: number, upright: boolean): Point[] {
 }
 
 /** Places the nodes. Their heights are estimates, until the stage has measured them. */
-export function layOut(
-  nodes: Actor[],
-  width: number,
-  height: number,
-  rem: number,
-  heights: Record<string, number>,
-): Layout {
+export function layOut(nodes: Actor[], { width, height, rem, heights, shrunk }: Measures): Layout {
   const roles = [...new Set(nodes.map((a) => a.role ?? ""))];
   const groups = roles.map((role) => nodes.filter((a) => (a.role ?? "") === role));
   const upright = width < 32 * rem;
@@ -62,11 +70,11 @@ export function layOut(
   let [across, down] = n > 5 ? [half, 2] : [n > 2 ? 2.7 : 2.5, n > 4 ? 3 : 2.3];
   if (roles.length > 1) [across, down] = upright ? [longest, roles.length] : [roles.length * 1.4, longest];
   else if (upright && n > 5) [across, down] = [2.7, half];
-  const em = clamp(0.8125 * rem, Math.min(width / across / 11, height / down / 7.2), 1.25 * rem);
-  const w = Math.min(10.5 * em, (width - em) / across - 0.6 * em);
-  const floor = height - (upright ? 2.5 : 1.7) * rem;
-  const room = { x: width / 2, y: floor / 2, w: width, h: floor };
-  const layout: Layout = { em, tight: w < 9.4 * em, boxes: new Map(), headings: [], room, gap: width };
+  const wanted = Math.min(width / across / 11, height / down / 6.6, 1.2 * rem);
+  const em = Math.max(smallest * rem, wanted * 0.92 ** shrunk);
+  const w = Math.min((roles.length > 1 ? 10.5 : 11.6) * em, (width - em) / across - 0.6 * em);
+  const room = { x: width / 2, y: height / 2, w: width, h: height };
+  const layout: Layout = { em, tight: w < 9.4 * em, boxes: new Map(), headings: [], room, upright, gap: width };
   const h = Math.min(6 * em, room.h / down);
   const put = (a: Actor, x: number, y: number) =>
     layout.boxes.set(a.name, { x, y, w, h: heights[a.name] ?? h });
@@ -74,7 +82,9 @@ export function layOut(
     const spanY = Math.min(room.h - h - 1.6 * em, 24 * em);
     const spanX = Math.min(width - w - (upright ? 1.8 : 3) * em, Math.max(28 * em, across * 13 * em));
     ring(n, upright).forEach((p, i) => {
-      put(nodes[i] as Actor, room.x + (p.x - 0.5) * spanX, room.y + (p.y - 0.5) * spanY);
+      const a = nodes[i] as Actor;
+      const margin = (heights[a.name] ?? h) / 2 + 0.8 * em;
+      put(a, room.x + (p.x - 0.5) * spanX, clamp(margin, room.y + (p.y - 0.5) * spanY, height - margin));
     });
     return layout;
   }
@@ -87,7 +97,7 @@ export function layOut(
     const x = room.x + (g / (groups.length - 1) - 0.5) * span;
     const step = upright
       ? Math.min((width - em) / group.length, w + 5 * em)
-      : Math.min((room.h - 2.2 * em) / group.length, 8.5 * em);
+      : Math.min((room.h - 2 * em) / group.length, 8.5 * em);
     group.forEach((a, i) => {
       const offset = (i - (group.length - 1) / 2) * step;
       if (upright) put(a, room.x + offset, top + (tallest[g] ?? h) / 2);
@@ -100,12 +110,18 @@ export function layOut(
   return layout;
 }
 
-const overlap = (a: Box, b: Box) =>
+export const overlap = (a: Box, b: Box) =>
   Math.max(0, (a.w + b.w) / 2 - Math.abs(a.x - b.x)) * Math.max(0, (a.h + b.h) / 2 - Math.abs(a.y - b.y));
+
+/** Whether nodes lie on each other. */
+export function cramped({ boxes, em }: Layout): boolean {
+  const all = [...boxes.values()];
+  return all.some((a, n) => all.slice(n + 1).some((b) => overlap({ ...a, h: a.h + 0.8 * em }, b) > 0));
+}
 
 /** The free place that is nearest to the wanted one. */
 export function settle(wanted: Box, taken: Box[], room: Box): Box {
-  const [step, reach] = [8, 20];
+  const [step, reach] = [8, 24];
   let [best, least] = [wanted, Number.POSITIVE_INFINITY];
   for (let i = -reach; i <= reach; i++) {
     for (let j = -reach; j <= reach; j++) {
@@ -114,7 +130,7 @@ export function settle(wanted: Box, taken: Box[], room: Box): Box {
       let cost = Math.hypot(x - wanted.x, y - wanted.y);
       if (cost >= least) continue;
       const box = { ...wanted, x, y };
-      for (const other of taken) cost += overlap(box, other);
+      for (const other of taken) cost += 4 * overlap(box, other);
       if (cost < least) [best, least] = [box, cost];
     }
   }
@@ -176,7 +192,7 @@ export function outline(members: Box[], others: Box[], side: number, em: number)
     if (members.every((b) => b.x === first.x)) return { x: box.x + side * (box.w / 2 + 1.5 * em), y: box.y };
     if (members.every((b) => b.y === first.y))
       return { x: box.x, y: box.y + side * (tallest / 2 + 1.5 * em) };
-    return middle([...members, ...others]);
+    return members.length + others.length > 5 ? middle([...members, ...others]) : box;
   });
   const ties = members.map((box, n) => `${path(corners(box))}Z${path([box, spine[n] as Point])}`);
   return ties.join("") + path(spine);

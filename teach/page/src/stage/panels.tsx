@@ -5,11 +5,12 @@ import { FactRow, Values, Words } from "./words";
 
 function Entry({ cell }: { cell: Cell }) {
   if (!cell.state) return <span class="nothing">{cell.text ?? "·"}</span>;
-  const text = cell.text ?? (cell.state !== "promised" ? "" : cell.values ? "saw" : "saw –");
+  const saw = cell.state === "promised" && cell.text === undefined;
   return (
     <span class="entry" title={cell.state}>
       <span class="spoken">{cell.state} </span>
-      {text && <span>{text}</span>}
+      {saw && <span class="saw">saw </span>}
+      {saw ? !cell.values && <span>–</span> : cell.text && <span>{cell.text}</span>}
       <Values of={cell.values} />
     </span>
   );
@@ -48,12 +49,13 @@ export function Table({ grid }: { grid: Grid }) {
 }
 
 export function Algorithm({ lines, title = "The algorithm" }: { lines: Line[]; title?: string }) {
+  const active = (lines.find((line) => line.running) ?? lines[0])?.role;
   return (
     <section class="algorithm" aria-label={title}>
       <p class="eyebrow">{title}</p>
       <ol>
         {lines.map((line, n) => (
-          <li key={n}>
+          <li key={n} class={line.role === active ? "" : "resting"}>
             {line.role && line.role !== lines[n - 1]?.role && <b>{line.role}</b>}
             <p
               class={`${line.running ? "running" : ""} ${line.marked ? "marked" : ""}`}

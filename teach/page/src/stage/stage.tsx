@@ -3,7 +3,17 @@
 import type { ComponentChildren, CSSProperties } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { ended, type Flight, rest } from "./flights";
-import { type Box, edge, type Layout, layOut, middle, outline, type Point } from "./geometry";
+import {
+  type Box,
+  cramped,
+  edge,
+  type Layout,
+  layOut,
+  middle,
+  outline,
+  type Point,
+  smallest,
+} from "./geometry";
 import { calm, pace as usualPace } from "./player";
 import { queue } from "./queues";
 import type { Actor, Quorum, Scene } from "./scene";
@@ -110,9 +120,9 @@ function Chip({ flight, layout, stage }: { flight: Flight; layout: Layout; stage
         data-message={idle ? undefined : m.key}
       >
         <span class={`chip as-${m.kind}`}>
-          {!brief && <span>{m.text}</span>}
+          {brief !== "" && <span>{brief ?? m.text}</span>}
           <Values of={m.values} />
-          {!brief && m.after && <span>{m.after}</span>}
+          {brief === undefined && m.after && <span>{m.after}</span>}
           {many && <span class="count">×{keys.length}</span>}
         </span>
       </Piece>
@@ -168,12 +178,13 @@ function Hull({ quorum, second, layout }: { quorum: Quorum; second: boolean; lay
 }
 
 function Legend({ sets, shared, flights }: { sets: Quorum[]; shared: string[]; flights: Flight[] }) {
-  const unnamed = [...new Set(flights.filter((f) => f.brief).map((f) => f.message.text))];
+  const unnamed = [...new Set(flights.filter((f) => f.brief === "").map((f) => f.message.text))];
   return (
     <p class="legend">
       {sets.map((q) => (
         <span key={q.text}>
-          <i style={{ color: hue(q.value) }} /> <Words text={q.text} plain />
+          <i style={{ color: hue(q.value) }} />{" "}
+          <Words text={q.text} values={q.value ? [q.value] : []} plain />
         </span>
       ))}
       {shared.length > 0 && (
@@ -198,7 +209,7 @@ function useLate<T>(value: T, delay: number): T {
 
 export function Stage(props: Props) {
   const { scene, pace = usualPace.value, onMessage, onBundle } = props;
-  const { ref, width, height, em: rem } = useSize<HTMLElement>();
+  const { ref, width, height, em: rem } = useSize<HTMLDivElement>();
   const still = props.still || calm.value;
   const messages = scene.messages ?? [];
   const cast = scene.nodes.map((a) => `${a.name} ${a.role}`).join();
@@ -214,8 +225,10 @@ export function Stage(props: Props) {
   }, [content]);
   const { nodes, quorums = [] } = useLate(moment.scene, moment.delay);
 
-  const layout = layOut(scene.nodes, width, height, rem, heights);
   const place = [width, height, rem, cast].join();
+  const [fit, setFit] = useState({ place, shrunk: 0 });
+  const shrunk = fit.place === place ? fit.shrunk : 0;
+  const layout = layOut(scene.nodes, { width, height, rem, heights, shrunk });
   const flights = useMemo(() => {
     const before = past.current.place === place ? past.current.flights : [];
     let placed: Flight[] = [];
@@ -223,56 +236,59 @@ export function Stage(props: Props) {
     else if (width) placed = rest(messages, layout, before, Boolean(onBundle) || !onMessage);
     past.current = { flights: placed, place: Object.keys(heights).length ? place : "", cast };
     return placed;
-  }, [content, place, heights]);
+  }, [content, place, heights, shrunk]);
   useLayoutEffect(() => {
     const all = [...(ref.current?.querySelectorAll<HTMLElement>(".node") ?? [])];
     const measured = Object.fromEntries(all.map((e) => [e.dataset.node, e.offsetHeight]));
     if (JSON.stringify(measured) !== JSON.stringify(heights)) setHeights(measured);
+    else if (width && cramped(layout) && layout.em > smallest * rem) setFit({ place, shrunk: shrunk + 1 });
   });
 
   const sets = quorums.slice(-2);
   const shared = sets[1]?.members.filter((name) => sets[0]?.members.includes(name)) ?? [];
   const byKey = (a: Flight, b: Flight) => a.message.key.localeCompare(b.message.key, "en", { numeric: true });
   return (
-    <section class="stage" aria-label="Stage" ref={ref}>
-      {width > 0 && (
-        <div
-          class={classes({ floor: true, tight: layout.tight, still })}
-          style={{ fontSize: `${layout.em}px`, "--half": `${pace / 2}ms`, "--wait": `${moment.delay}ms` }}
-        >
-          <svg aria-hidden="true">
-            {sets.map((q, n) => <Hull key={q.text} quorum={q} second={n > 0} layout={layout} />).reverse()}
-            <Cuts nodes={nodes} layout={layout} />
-            {flights.toSorted(byKey).map((f) => (
-              <Wire key={f.message.key} flight={f} layout={layout} />
+    <section class="stage" aria-label="Stage">
+      <div class="room" ref={ref}>
+        {width > 0 && (
+          <div
+            class={classes({ floor: true, tight: layout.tight, still })}
+            style={{ fontSize: `${layout.em}px`, "--half": `${pace / 2}ms`, "--wait": `${moment.delay}ms` }}
+          >
+            <svg aria-hidden="true">
+              {sets.map((q, n) => <Hull key={q.text} quorum={q} second={n > 0} layout={layout} />).reverse()}
+              <Cuts nodes={nodes} layout={layout} />
+              {flights.toSorted(byKey).map((f) => (
+                <Wire key={f.message.key} flight={f} layout={layout} />
+              ))}
+            </svg>
+            {layout.headings.map(({ text, x, y }) => (
+              <span key={text} class="role" style={{ left: px(x), top: px(y) }}>
+                {text}
+              </span>
             ))}
-          </svg>
-          {layout.headings.map(({ text, x, y }) => (
-            <span key={text} class="role" style={{ left: px(x), top: px(y) }}>
-              {text}
-            </span>
-          ))}
-          {nodes.map((actor) => {
-            const box = layout.boxes.get(actor.name);
-            const both = shared.includes(actor.name);
-            return (
-              box && (
-                <Node
-                  key={actor.name}
-                  actor={actor}
-                  box={box}
-                  shared={both}
-                  named={layout.headings.length === 0}
-                  stage={props}
-                />
-              )
-            );
-          })}
-          {[...flights, ...moment.gone].sort(byKey).map((f) => (
-            <Chip key={f.message.key} flight={f} layout={layout} stage={props} />
-          ))}
-        </div>
-      )}
+            {nodes.map((actor) => {
+              const box = layout.boxes.get(actor.name);
+              const both = shared.includes(actor.name);
+              return (
+                box && (
+                  <Node
+                    key={actor.name}
+                    actor={actor}
+                    box={box}
+                    shared={both}
+                    named={layout.headings.length === 0}
+                    stage={props}
+                  />
+                )
+              );
+            })}
+            {[...flights, ...moment.gone].sort(byKey).map((f) => (
+              <Chip key={f.message.key} flight={f} layout={layout} stage={props} />
+            ))}
+          </div>
+        )}
+      </div>
       <Legend sets={sets} shared={shared} flights={flights} />
     </section>
   );

@@ -87,10 +87,15 @@ const literal = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
 /** A text with `code`, *emphasis* and values. Unless it is plain, each word of the glossary is a Term once. */
 export function Words({ text, values = [], plain }: { text: string; values?: string[]; plain?: boolean }) {
   // A value such as "a" would turn articles into tokens.
-  const tokens = [...values.filter((v) => !/^([a-z]{0,3}|A|I|\W+|\d+)$/.test(v)), ...letters];
+  const tokens = [
+    ...values
+      .toSorted((a, b) => b.length - a.length)
+      .filter((v) => !/^([a-z]{2,3}|a|A|I|s|\W*|\d+)$/.test(v)),
+    ...letters,
+  ];
   const whole = `(?<![\\w-])(?:${tokens.map(literal).join("|")}|${spellings})(?![\\w-]| trip)`;
   const told = new Set<string>();
-  const unquoted = text.replace(/“([^”]+)”/g, (all, inner) => (tokens.includes(inner) ? inner : all));
+  const unquoted = text.replace(/[“"]([^“”"]+)[”"]/g, (all, inner) => (tokens.includes(inner) ? inner : all));
   const parts = unquoted.split(new RegExp(`(\`[^\`]+\`|\\*[^*\\s][^*]*\\*|${whole})`)).map((part, n) => {
     if (n % 2 === 0) return part;
     if (part[0] === "`") return <code key={n}>{part.slice(1, -1)}</code>;
