@@ -27,6 +27,7 @@ func TestLinkIsTheScreen(t *testing.T) {
 				link := d.do("link", "").Link
 				other := load(t, link, teach.Content{})
 				other.Branches, other.Branch, other.Picture.Name = d.Branches, d.Branch, d.Picture.Name
+				other.Record.Name = d.Record.Name
 				require.Equal(t, d.View, other.View, link)
 			}
 		}

@@ -9,8 +9,9 @@
 //	Story     steps of orders, with questions and a task
 //	Desk      the branches, the story and the settings of one page
 //
-// The protocol packages know nothing of the page. Lanes come from the trace. Cards come from observations,
-// from storage, and from the fields of the parts, by reflection.
+// The protocol packages know nothing of the page. The lanes, the record and the tables come from the trace.
+// Cards and the nodes of the stage come from observations, from storage, and from the fields of the parts, by
+// reflection. Package scene has the types of the stage.
 //
 // Below this package, wasm puts a Desk into a browser, and page has the front end. Packages stories and labs
 // have the content. docs/teaching.md is the manual.

@@ -57,7 +57,8 @@ func (d *Desk) Handle(q Request) Reply {
 
 // pause hands the thread back to the page. It returns false if the request is to stop.
 func (d *Desk) pause(event, of int) bool {
-	return d.errand == nil || d.errand.yield(Busy{event, of}) && !d.errand.stopped
+	e := d.errand
+	return e == nil || !e.stopped && e.yield(Busy{event, of}) && !e.stopped
 }
 
 // goesOn pauses a long way from an event to another, once for each slice. It returns false if the way is to end.

@@ -135,6 +135,9 @@ func TestTypesOfThePage(t *testing.T) {
 	collect(reflect.TypeFor[teach.Reply]())
 	source, err := os.ReadFile("page/src/types.ts")
 	require.NoError(t, err)
+	drawn, err := os.ReadFile("page/src/stage/scene.ts")
+	require.NoError(t, err)
+	source = append(source, regexp.MustCompile(`(?s)/\*.*?\*/`).ReplaceAll(drawn, nil)...)
 	types := regexp.MustCompile(`interface (\w+) \{([^}]*)`).FindAllStringSubmatch(string(source), -1)
 	require.NotEmpty(t, types)
 	for _, declared := range types {

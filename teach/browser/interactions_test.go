@@ -51,7 +51,7 @@ func TestInteractions(t *testing.T) {
 		{"next", proposed, taps("next"), keys(kb.ArrowRight), said, "p2 receives READ 1"},
 		{"back", promised, taps("◀ back"), keys(kb.ArrowLeft), said, "p2 receives READ 1"},
 		{
-			"next sentence", duel, taps("Next sentence", "Next sentence"), keys(" " + kb.PageDown),
+			"next sentence", duel, taps(".onward", ".onward"), keys(" " + kb.PageDown),
 			".story h2", " 3/",
 		},
 		{
@@ -102,7 +102,7 @@ func TestInteractions(t *testing.T) {
 		{"broadcast", led, taps(p2, "broadcast"), keys("2bX y" + enter), said, "p2 broadcasts X"},
 		{"elect", led, taps(p2, "elect p2"), keys("2" + enter + "\t\t\t\t\t\t\t" + enter), p2, "leads"},
 		{
-			"fork", promised, taps("◀ back", "lose"), keys(kb.ArrowLeft + next + "l"), "nav",
+			"fork", promised, taps("◀ back", "lose"), keys(kb.ArrowLeft + next + "l"), ".branches",
 			"your runwhat if READ",
 		},
 		{"why a property", proposed, taps("✓ agreement"), keys("?"), "dialog", "No two processes decide"},
@@ -111,7 +111,7 @@ func TestInteractions(t *testing.T) {
 	}
 	for device, s := range map[string]screen{"mouse": laptop, "touch": phone, "key": laptop} {
 		t.Run(device, func(t *testing.T) {
-			p := open(t, s, site)
+			p := openLanes(t, s, site+"#map")
 			for _, i := range interactions {
 				t.Run(i.name, func(t *testing.T) {
 					p.t = t
@@ -131,13 +131,13 @@ func TestInteractions(t *testing.T) {
 }
 
 func TestSettingsAreRemembered(t *testing.T) {
-	p := open(t, laptop, site+"#"+proposed)
+	p := openLanes(t, laptop, site+"#"+proposed)
 	const look = `((s) => [s.fontSize, s.backgroundColor])(getComputedStyle(document.documentElement))`
 	before := eval[[]string](p, look)
-	p.press("\t")
+	p.tap("Settings")
 	p.do(chromedp.Focus(chromedp.CSS("[aria-label=Words]")))
 	p.press(kb.ArrowDown)
-	p.tap("A+", "Light or dark")
+	p.tap("A+", "Light or dark", "Close")
 	p.press(" ") // It must not press the button that was clicked last.
 	p.await(`location.hash.includes("at=3")`)
 	p.do(chromedp.Reload())

@@ -10,15 +10,17 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// flaws lists the texts below a size, the targets below 44 px, and the labels that lie on each other.
+// flaws lists the texts below a size, the targets below 44 px, and the labels that lie on each other. The
+// stage and its panels may have 13/16 of that size. A word within a sentence is no target.
 func (p *tab) flaws(leastPixels int) []string {
 	return eval[[]string](p, fmt.Sprintf(`((least) => {
 		const found = [];
 		const all = (selector) => [...document.querySelectorAll(selector)].filter((e) => e.checkVisibility());
 		for (const e of all("body *:not(path, g, circle)")) {
-			if (parseFloat(getComputedStyle(e).fontSize) < least) found.push("small text: " + e.textContent);
+			const drawn = e.closest(".stage, .record, .grid, .algorithm, .boards .sentence") ? 13 / 16 : 1;
+			if (parseFloat(getComputedStyle(e).fontSize) < drawn * least - 0.1) found.push("small text: " + e.textContent);
 		}
-		for (const e of all("button, a, input, select, summary, .grip, circle.target")) {
+		for (const e of all("button:not(.term), a, input, select, summary, .grip, circle.target")) {
 			const box = e.getBoundingClientRect();
 			if (Math.min(box.width, box.height) < 43.9) found.push("small target: " + e.outerHTML);
 		}
@@ -56,12 +58,17 @@ func TestAccessible(t *testing.T) {
 	for s, states := range map[screen][]string{
 		laptop: {
 			"run=summer&level=all&disks=3", duel + "&step=99", duel + " Presenter", fallen + " Leave",
-			fallen + " all", fallen + " [data-lane=p1]", proposed + " More", proposed + " Stories",
+			fallen + " all", proposed + " Act", proposed + " Stories", proposed + " Settings",
 			proposed + " Labs", proposed + " Link", proposed + " Export", proposed + " Help",
+			"story=decision-stays&step=4 .term", "story=no-failure&step=99 Run Hint", collision + " .message",
+			"story=fast-coordinated&step=6", "story=generalized-flow&step=4", "story=cheap&step=6",
+			fallen + " Every", fallen + " [data-lane=p1]", proposed + " More",
 		},
-		phone: {duel + "&step=3", fallen + " Menu", fallen + " [data-lane=p1]"},
+		phone: {
+			duel + "&step=3", collision, "map", fallen + " Menu", fallen + " Every", fallen + " [data-lane=p1]",
+		},
 	} {
-		p := open(t, s, site)
+		p := open(t, s, site+"#map")
 		for _, state := range states {
 			words := strings.Fields(state)
 			p.visit(words[0])
@@ -74,7 +81,7 @@ func TestAccessible(t *testing.T) {
 
 // TestChecksCanFail spoils a page in each way that the checks look for.
 func TestChecksCanFail(t *testing.T) {
-	p := open(t, laptop, site+"#"+proposed)
+	p := openLanes(t, laptop, site+"#"+proposed)
 	eval[any](p, `document.querySelector("header button").style.cssText =
 			"font-size: 9px; min-height: 0; color: #ddd";
 		const label = document.querySelector(".past text"); label.after(label.cloneNode(true));

@@ -15,12 +15,12 @@ import (
 
 // TestTeacher plays a story, breaks off, crashes p2, shares the link and exports a slide.
 func TestTeacher(t *testing.T) {
-	p := open(t, laptop, site)
-	p.tap("Stories", "[data-story=duelling-proposers]")
+	p := open(t, laptop, site+"#map")
+	p.tap(".station:nth-child(6) button", "[data-story=duelling-proposers]")
 	p.press("   ")
 	story := p.shown()
 	p.press("2c" + kb.ArrowRight + kb.ArrowRight)
-	require.Contains(t, p.text("[data-lane=p2]"), "down")
+	require.Contains(t, p.text("[data-node=p2]"), "crashed")
 
 	elsewhere := open(t, laptop, p.link())
 	require.Equal(t, p.shown(), elsewhere.shown())
@@ -56,7 +56,7 @@ func unzip(t *testing.T, data []byte) (dir string) {
 
 // TestExports uses each export as its user would.
 func TestExports(t *testing.T) {
-	p := open(t, laptop, site+"#"+promised)
+	p := openLanes(t, laptop, site+"#"+promised)
 	require.Contains(t, string(p.export("The whole run as a diagram: SVG", "diagram.svg")), "READ")
 	require.Contains(t, string(p.export("The trace: NDJSON", "run.ndjson")), `"event":"receive"`)
 	require.Contains(t, string(p.export("The trace for ShiViz", "shiviz.log")), `"p1":`)
@@ -70,7 +70,7 @@ func TestExports(t *testing.T) {
 	index, err := filepath.Glob(unzip(t, p.export("ZIP of the page", "paxon-teach.zip")) + "/*/index.html")
 	require.NoError(t, err)
 	require.Len(t, index, 1)
-	offline := open(t, laptop, "file://"+index[0])
+	offline := openLanes(t, laptop, "file://"+index[0]+"#"+proposed)
 	offline.upload(filepath.Join(test, "schedule.json"))
 	require.Equal(t, p.shown(), offline.shown())
 }
@@ -88,7 +88,7 @@ func TestLabVerdict(t *testing.T) {
 	require.NoError(t, err)
 	t.Cleanup(stop)
 
-	p := open(t, laptop, url)
+	p := openLanes(t, laptop, url)
 	require.Contains(t, p.text(".banner"), "p2 sends ackWRITE 1 before its record is durable")
 	require.Contains(t, p.text(".sentence"), "sends ackWRITE 1")
 	require.Empty(t, p.findings())

@@ -18,7 +18,7 @@ func TestStories(t *testing.T) {
 	all, err := stories.All()
 	require.NoError(t, err)
 	pictured := map[string]int{"duelling-proposers": 3, "ack-before-force": 7, "figure-19": 4} // Their steps.
-	p := open(t, projector, site)
+	p := open(t, projector, site+"#"+proposed)
 	p.press("p")
 	for _, story := range all {
 		t.Run(story.Name, func(t *testing.T) {
@@ -43,34 +43,23 @@ func TestStories(t *testing.T) {
 					p.picture(story.Name)
 				}
 				p.press(kb.PageDown)
+				p.rest()
 			}
 			require.Empty(t, p.text(".solved"))
 			p.tap("Show a solution")
+			p.rest()
 			require.NotEmpty(t, p.text(".solved"))
 		})
 	}
 }
 
-func TestLectureGoesOn(t *testing.T) {
-	lecture, err := stories.Lecture()
-	require.NoError(t, err)
-	p := open(t, laptop, site)
-	p.tap("Stories", "Lecture", "1. ")
-	p.press("n")
-	require.NotEmpty(t, lecture.Parts[0].Notes)
-	require.Contains(t, p.text(".story"), lecture.Parts[0].Notes)
-	p.visit("story=" + lecture.Parts[0].Story + "&step=99")
-	p.press(" ")
-	require.Contains(t, p.link(), "story="+lecture.Parts[1].Story+"&step=1")
-}
-
 // TestStudentOnAPhone answers a question, and scrolls without cutting a link.
 func TestStudentOnAPhone(t *testing.T) {
-	p := open(t, phone, site+"#"+duel+"&step=3")
+	p := openLanes(t, phone, site+"#"+duel+"&step=3")
 	p.colours("dark")
 	p.picture("phone")
 	p.tap("ackWRITE")
 	require.Contains(t, p.text(".why"), "Wrong.")
 	p.drag(".lanes svg", point{0, -120})
-	require.Equal(t, "the story", p.text("nav"))
+	require.Equal(t, "the story", p.text(".branches"))
 }

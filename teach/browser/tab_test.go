@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -42,6 +43,18 @@ type tab struct {
 }
 
 func open(t testing.TB, s screen, url string) *tab {
+	t.Helper()
+	return openWith(t, s, url, "")
+}
+
+// openLanes is open for a reader who has chosen the paper's words, and the lanes with every event.
+func openLanes(t testing.TB, s screen, url string) *tab {
+	t.Helper()
+	return openWith(t, s, url, `localStorage["paxon.words"] ??= "paper"; localStorage["paxon.look"] ??= "events"`)
+}
+
+// openWith runs a script before those of the page.
+func openWith(t testing.TB, s screen, url, script string) *tab {
 	t.Helper()
 	ctx, closeTab := chromedp.NewContext(chromium, chromedp.WithNewBrowserContext())
 	ctx, cancel := context.WithTimeout(ctx, 8*time.Minute)
@@ -73,6 +86,7 @@ func open(t testing.TB, s screen, url string) *tab {
 	if s.touch {
 		options = append(options, chromedp.EmulateMobile, chromedp.EmulateTouch)
 	}
+	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
 	p.colours("light")
 	p.do(chromedp.EmulateViewport(s.width, s.height, options...), chromedp.Navigate(url))
 	p.await(firstPicture)
@@ -125,8 +139,20 @@ func (p *tab) visit(fragment string) {
 		history.replaceState(null, "", "#-");
 		location.hash = %q;
 	})`, fragment))
+	p.rest()
 	require.Empty(p.t, p.text(".notice"))
 }
+
+// rest waits until the engine has loaded, and is not busy with a long run.
+func (p *tab) rest() {
+	p.t.Helper()
+	eval[bool](p, resting)
+}
+
+const resting = `(async () => {
+	while (document.querySelector(".busy, .loading")) await new Promise((done) => setTimeout(done, 10));
+	return true;
+})()`
 
 // text is that of all elements that a selector finds.
 func (p *tab) text(selector string) string {
@@ -137,7 +163,7 @@ func (p *tab) text(selector string) string {
 
 // shown is all text of the run on the screen.
 func (p *tab) shown() string {
-	return p.text(".sentence, .card, .lanes text, .what, .fall, .properties, .time")
+	return p.text(".sentence, .card, .node, .chip, .lanes text, .what, .fall, .properties, .time")
 }
 
 func (p *tab) press(keys string) { p.strike(keys, chromedp.ModifierNone) }

@@ -36,7 +36,7 @@ function Place() {
   }
   return (
     <main>
-      <p class="door thought" role="status">
+      <p class={failure.value ? "door thought" : "door thought loading"} role="status">
         {failure.value || "The engine is loading…"}
       </p>
     </main>

@@ -47,17 +47,23 @@ const classes = (flags: Record<string, unknown>) =>
     .filter((name) => flags[name])
     .join(" ");
 
-/** A button if it acts, and otherwise a picture. */
+/** A button if it acts, and otherwise a picture. A button's name begins with its verb, and has its words. */
 function Piece(props: {
   act?: () => void;
+  verb: string;
   label: string;
   class: string;
   style: CSSProperties;
   children: ComponentChildren;
 }) {
-  const { act, label, ...others } = props;
-  if (act) return <button type="button" aria-label={label} onClick={act} {...others} />;
-  return <div role="img" aria-label={label} {...others} />;
+  const { act, verb, label, children, ...others } = props;
+  if (!act) return <div role="img" aria-label={label} {...others}>{children}</div>;
+  return (
+    <button type="button" title={verb} onClick={act} {...others}>
+      <span class="spoken">{verb}: </span>
+      {children}
+    </button>
+  );
 }
 
 /** A named node says its role, since no heading does. */
@@ -74,7 +80,8 @@ function Node(props: { actor: Actor; box: Box; shared: boolean; named: boolean; 
   return (
     <Piece
       act={acts ? () => onNode(name) : undefined}
-      label={[own ?? `${verb} ${name}`.trim(), ...said].filter(Boolean).join(", ")}
+      verb={own ?? `${verb} ${name}`.trim()}
+ label={[name, ...said].filter(Boolean).join(", ")}
       class={classes({ node: true, down, liar, leads, lit: marked || shared, chosen: chosen === name })}
       style={{ left: px(box.x), top: px(box.y), width: px(box.w) }}
       data-node={name}
@@ -109,7 +116,8 @@ function Chip({ flight, layout, stage }: { flight: Flight; layout: Layout; stage
     >
       <Piece
         act={idle ? undefined : act}
-        label={own ?? `${act && !many ? messageVerb : ""} ${text}${m.held ? ", held" : ""}`.trim()}
+        label={text}
+ verb={own ?? `${act && !many ? messageVerb : ""} ${text}${m.held ? ", held" : ""}`.trim()}
         class={classes({
           message: true,
           held: m.held,

@@ -1,0 +1,193 @@
+package browser_test
+
+import (
+	_ "embed"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+const collision = "story=fast-coordinated&step=4"
+
+//go:embed misfits.js
+var misfits string
+
+// walk goes through the stories whose names match, and lists the misfits of each step. It counts the steps.
+func (p *tab) walk(names string) (found []string, steps int) {
+	result := eval[struct {
+		Found []string
+		Steps int
+	}](p, fmt.Sprintf(`(async (misfits) => {
+		const key = (key) => document.body.dispatchEvent(new KeyboardEvent("keydown", {key, bubbles: true}));
+		const result = {Found: [], Steps: 0};
+		for (const {name, steps} of paxonContent.stories.filter((s) => RegExp(%q).test(s.name))) {
+			await new Promise((done) => {
+				addEventListener("hashchange", done, {once: true});
+				location.hash = "story=" + name;
+			});
+			for (let n = 1; n <= steps.length + 1; n++, result.Steps++, key("PageDown")) {
+				await %[2]s;
+				key("a");
+				await %[3]s;
+				await %[3]s;
+				const heading = document.querySelector(".story h2").textContent;
+				const found = heading.includes(" " + n + "/") ? misfits() : ["the page is at " + heading];
+				result.Found.push(...found.map((text) => name + ", step " + n + ": " + text));
+			}
+		}
+		return result;
+	})(%[4]s)`, names, resting, frames, misfits))
+	return result.Found, result.Steps
+}
+
+// TestEveryStepFits looks at each step of each story, with the answer to its question.
+func TestEveryStepFits(t *testing.T) {
+	p := open(t, laptop, site+"#map")
+	for _, width := range []int64{1366, 1024} {
+		p.do(chromedp.EmulateViewport(width, 768))
+		found, steps := p.walk(".")
+		assert.Empty(t, found, width)
+		require.Greater(t, steps, 500)
+	}
+	p.do(chromedp.EmulateViewport(800, 400))
+	found, _ := p.walk("^fast-coordinated$")
+	for _, expected := range []string{"the page scrolls", "lies on", "squeezed"} {
+		require.Contains(t, strings.Join(found, "\n"), expected, "a window that is too small")
+	}
+}
+
+// TestFamilyOnAPhone shows that no node or message of the most crowded stories covers another.
+func TestFamilyOnAPhone(t *testing.T) {
+	p := open(t, phone, site+"#map")
+	found, steps := p.walk("^(fast-coordinated|generalized-flow|byzantine-flow|cheap)$")
+	assert.Empty(t, found)
+	require.Greater(t, steps, 30)
+}
+
+// enter puts the focus on each element, as Tab would, and presses Enter.
+func (p *tab) enter(selectors ...string) {
+	for _, selector := range selectors {
+		eval[bool](p, frames)
+		p.press("\t")
+		p.do(chromedp.Focus(chromedp.CSS(selector)))
+		p.press(kb.Enter)
+	}
+}
+
+// TestStage does each interaction of the stage by mouse, by touch on a phone, and by key.
+func TestStage(t *testing.T) {
+	const (
+		p2, message = "[data-node=p2]", "[data-message]"
+		task        = "story=no-failure&step=99"
+		next        = ".transport button:nth-child(2)"
+	)
+	interactions := []struct {
+		name, from      string
+		targets         []string
+		where, expected string
+	}{
+		{"lose", proposed, []string{message}, ".sentence", "Prepare 1 from p1 to p2 is lost"},
+		{"crash", proposed, []string{p2}, p2, "crashed"},
+		{"restart", proposed, []string{p2, p2}, ".sentence", "p2 recovers"},
+		{"one of a broadcast", collision, []string{message, "[aria-label^=lose]"}, ".sentence", "is lost"},
+		{"a word", collision, []string{".thought .term"}, ".meaning", "competing values"},
+		{"a question is not passed", collision, []string{".onward"}, ".why", "Right."},
+		{"give work", "run=paxos&level=consensus", []string{".work"}, ".node", "wants X"},
+		{"a goal is spoiled", task, []string{next}, ".spoiler", "p2 receives Prepare 1 from p1"},
+		{"a hint", task, []string{".story .goals ~ :nth-child(3)"}, ".story", "Hint:"},
+		{"a solution", task, []string{".story .quiet"}, ".story", "A solution:"},
+		{"the map", "map", []string{".station:nth-child(2) button", "[data-story]"}, ".story h2", " 1/"},
+	}
+	for device, s := range map[string]screen{"mouse": laptop, "touch": phone, "key": laptop} {
+		t.Run(device, func(t *testing.T) {
+			p := open(t, s, site+"#map")
+			for _, i := range interactions {
+				t.Run(i.name, func(t *testing.T) {
+					p.t = t
+					p.visit(i.from)
+					require.NotContains(t, p.text(i.where), i.expected)
+					if device == "key" {
+						p.enter(i.targets...)
+					} else {
+						p.tap(i.targets...)
+					}
+					p.await(fmt.Sprintf("document.querySelector(%q)", i.where))
+					require.Contains(t, p.text(i.where), i.expected, p.text(".notice"))
+				})
+			}
+		})
+	}
+}
+
+// TestTask spoils a task, begins again and solves it. The map then has a tick.
+func TestTask(t *testing.T) {
+	p := open(t, laptop, site+"#story=no-failure&step=99")
+	p.tap("Run until")
+	require.Contains(t, p.text(".spoiled"), "p2 receives")
+	require.Equal(t, "Again", p.text("button.main"))
+	p.tap("Again")
+	require.Empty(t, p.text(".spoiled, .met"))
+	p.tap("[data-node=p2]", "Run until")
+	require.Contains(t, p.text(".solved"), "Solved")
+	require.Equal(t, "Next story", p.text("button.main"))
+	p.tap("Stories")
+	require.Contains(t, p.text("[data-story=no-failure]"), "✓")
+}
+
+// TestMotion shows that a step plays to its end by itself, and that its messages travel unless the reader
+// asks for reduced motion.
+func TestMotion(t *testing.T) {
+	p := openWith(t, laptop, site+"#map", `localStorage["paxon.speed"] = "4";
+		addEventListener("animationstart", (e) => { self.left ||= e.animationName === "leave" });
+		addEventListener("transitionrun", (e) => { self.arrived ||= e.target.matches(".arrived") })`)
+	const ended = `document.querySelector("[aria-label='Play again']")`
+	p.visit("story=fast-coordinated&step=5")
+	end := p.shown()
+	p.tap("Play again")
+	p.await(ended)
+	require.Equal(t, end, p.shown())
+	require.False(t, eval[bool](p, "Boolean(self.left || self.arrived)"))
+
+	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{
+		{Name: "prefers-reduced-motion", Value: "no-preference"},
+	}})
+	eval[bool](p, frames)
+	p.visit("story=fast-coordinated&step=1")
+	p.await(ended)
+	require.True(t, eval[bool](p, "Boolean(self.left && self.arrived)"))
+}
+
+// TestRecord zooms and scrolls the record, and goes to one of its columns.
+func TestRecord(t *testing.T) {
+	p := open(t, laptop, site+"#story=fast-coordinated&step=5")
+	const hidden = `((e) => e.scrollWidth - e.clientWidth)(document.querySelector(".record section"))`
+	before := eval[int](p, frames+".then(() => "+hidden+")")
+	p.tap("Zoom in", "Zoom in")
+	require.Greater(t, eval[int](p, hidden), before)
+	p.tap("Zoom out", "Zoom out", ".delay:nth-child(2) text")
+	require.Contains(t, p.text(".sentence"), "receives OFFER")
+}
+
+// TestLongRun shows that the page stays alive while it runs 100,000 events, and that Stop ends them.
+func TestLongRun(t *testing.T) {
+	p := open(t, laptop, site+"#map")
+	require.True(t, eval[bool](p, `new Promise((done) => {
+		new MutationObserver((_, observer) => {
+			const stop = document.querySelector(".busy button");
+			if (!stop) return;
+			observer.disconnect();
+			setTimeout(() => done(stop.click() ?? true));
+		}).observe(document.body, {subtree: true, childList: true});
+		location.hash = "run=fall+spring&level=all&n=9&do=broadcast,r1,p1,vX&events=100000&at=100000";
+	})`))
+	p.rest()
+	require.Contains(t, p.text(".notice"), "stopped at event")
+	require.NotContains(t, p.text(".time"), "event 100000")
+	require.Contains(t, p.text("[data-node=p9]"), "X")
+}

@@ -1,0 +1,51 @@
+//go:build long
+
+package teach_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/teach"
+	"paxon/teach/stories"
+)
+
+// TestEveryStepPlays plays each step wave by wave, up to the view that a link to the step gives.
+func TestEveryStepPlays(t *testing.T) {
+	all, err := stories.All()
+	require.NoError(t, err)
+	d := load(t, "", teach.Content{Stories: all})
+	for _, story := range all {
+		d.do("visit", "story="+story.Name)
+		for n := range story.Steps {
+			end, where := d.View, fmt.Sprint(story.Name, ", step ", n+1)
+			for d.do("replay", ""); d.Left > 0; {
+				left := d.Left
+				d.do("wave", "")
+				require.Less(t, d.Left, left, where)
+			}
+			require.Equal(t, end.Stage, d.Stage, where)
+			d.ask(teach.Request{Op: "turn", Number: 1})
+		}
+	}
+}
+
+// TestEveryCompositionHasAStage gives each composition a value, and follows it with waves.
+func TestEveryCompositionHasAStage(t *testing.T) {
+	for _, name := range (teach.Library{}).Names() {
+		d := open(t, name+" all")
+		d.try(teach.Request{Op: "order", Text: "p1 broadcasts X"})
+		lit, shown := false, false
+		for n := 0; n < 25 && (!lit || !shown); n++ {
+			d.try(teach.Request{Op: "wave"})
+			lit = lit || len(d.running()) > 0
+			shown = shown || len(d.Grids) > 0
+			require.Len(t, d.Stage.Nodes, len(d.Cards), name)
+		}
+		assert.True(t, lit, "%s has a running line", name)
+		assert.True(t, shown, "%s has a table: %s", name, d.Sentence)
+	}
+}
