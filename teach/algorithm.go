@@ -28,11 +28,25 @@ func lineageOf(u sim.Subject) string {
 func lineageByName(name string) string {
 	seasons := strings.FieldsFunc(name, func(r rune) bool { return strings.ContainsRune("+=-", r) })
 	for _, known := range []string{
-		"byzantine", "generalized", "fast", "mencius", "cheap", "vertical", "summer", "multi", "fall",
+		"byzantine", "generalized", "fast", "mencius", "cheap", "vertical", "grant", "table", "summer",
+		"multi", "fall",
 	} {
 		if slices.Contains(seasons, known) {
 			return known
 		}
+	}
+	return "classic"
+}
+
+// soundLineage names the protocol that a composition breaks.
+func soundLineage(broken flawed.Composition) string {
+	switch {
+	case broken.Sound != "":
+		return lineageByName(broken.Sound)
+	case broken.Variant.Permission:
+		return "fall"
+	case broken.Variant.Disks:
+		return "summer"
 	}
 	return "classic"
 }
@@ -105,6 +119,23 @@ Write k and v into its blocks | write:value
 Read all blocks again | disk:write
 Decide v, unless one has a higher round | return:propose DECISION deliver
 `
+	grantLines = `New leader
+Take the permission at a majority of the segments, and revoke the old one | propose
+Load the blocks of all others | disk:read
+v = the value of the highest round among them, or else its own | return:read
+Leader
+Store v into its own block | write:value write:promise
+Check the permission | disk:write
+Decide v if a majority still has its round | return:propose DECISION deliver
+`
+	tableLines = `Leader
+Promise a new term, and take over the best log of a majority | leader
+Append each message to its own ring | broadcast FORWARD
+Every process
+Copy the leader's entries into its own ring | write:promise
+Read the counters of all rows | disk:read
+Deliver what a majority holds | deliver
+`
 	fastLines = `Client
 Send OFFER(v) to all copies | OFFER
 Copy
@@ -151,6 +182,7 @@ func protocol(lineage string) (title, lines string) {
 		"classic": {"Paxos", classicLines}, "multi": {"Multi-Paxos", multiLines + classicCopy},
 		"fall": {"Paxos with permission", fallLines}, "cheap": {"Cheap Paxos", cheapLines},
 		"vertical": {"Vertical Paxos", verticalLines}, "mencius": {"Mencius", menciusLines},
+		"grant": {"Paxos in shared memory", grantLines}, "table": {"A table of counters", tableLines},
 		"summer": {"Disk Paxos", summerLines}, "fast": {"Fast Paxos", fastLines},
 		"generalized": {"Generalized Paxos", generalizedLines}, "byzantine": {"Byzantine Paxos", byzantineLines},
 	}[lineage]
@@ -165,9 +197,7 @@ func (r *Run) algorithm() *Algorithm {
 	title, text := protocol(r.lineage())
 	if r.lineage() == "" {
 		broken, _ := flawed.ByName(r.subject.Variant.Name)
-		if title, text = protocol(lineageByName(broken.Sound)); r.subject.Variant.Permission {
-			title, text = protocol("fall")
-		}
+		title, text = protocol(soundLineage(broken))
 		title += ", as it should be"
 	}
 	a := &Algorithm{Title: title}

@@ -28,7 +28,7 @@ func (l Library) compositions() (all []Composition) {
 	}
 	for _, broken := range flawed.All() {
 		if broken.Config().Edits == 0 {
-			title, _ := protocol(lineageByName(broken.Sound))
+			title, _ := protocol(soundLineage(broken))
 			text := "Broken on purpose: " + broken.Broken + "."
 			all = append(all, Composition{broken.Variant.Name, "Broken: " + title, text})
 		}

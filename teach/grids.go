@@ -20,17 +20,22 @@ func (r *Run) grids(l register.Instance, all []*ballot) []scene.Grid {
 	if histories := r.historyGrid(); len(histories.Rows) > 0 {
 		return []scene.Grid{histories}
 	}
-	if len(all) == 0 {
-		return nil
-	}
 	rounds, log := r.roundGrid(l, all), r.logGrid()
 	switch {
+	case len(all) == 0 && slices.ContainsFunc(log.Rows, decides): // The trace does not tell the votes.
+		return []scene.Grid{log}
+	case len(all) == 0:
+		return nil
 	case len(log.Head) <= 2:
 		return []scene.Grid{rounds}
 	case len(all) > 1:
 		return []scene.Grid{rounds, log}
 	}
 	return []scene.Grid{log, rounds}
+}
+
+func decides(row scene.Row) bool {
+	return slices.ContainsFunc(row.Cells, func(c scene.Cell) bool { return c.State != "" && c.State != "proposed" })
 }
 
 // voters lists the lanes that hold copies.

@@ -221,17 +221,22 @@ export interface File {
   name: string;
   text: string;
 }
+export interface Paper {
+  file: string;
+  title: string;
+  text: string;
+}
 export interface Group {
   title: string;
-  text?: string;
-  region?: string;
+  text: string;
+  region: string;
 }
 export interface Content {
   groups?: Group[];
   stories?: Story[];
   lecture?: Lecture;
   lectures?: Lecture[];
-  papers?: { file: string; title: string; text: string }[];
+  papers?: Paper[];
   labs?: Lab[];
   verdict?: Verdict;
   start?: string;

@@ -74,7 +74,15 @@ export function layOut(nodes: Actor[], { width, height, rem, heights, shrunk }: 
   const em = Math.max(smallest * rem, wanted * 0.92 ** shrunk);
   const w = Math.min((roles.length > 1 ? 10.5 : 11.6) * em, (width - em) / across - 0.6 * em);
   const room = { x: width / 2, y: height / 2, w: width, h: height };
-  const layout: Layout = { em, tight: w < 9.4 * em, boxes: new Map(), headings: [], room, upright, gap: width };
+  const layout: Layout = {
+    em,
+    tight: w < 9.4 * em,
+    boxes: new Map(),
+    headings: [],
+    room,
+    upright,
+    gap: width,
+  };
   const h = Math.min(6 * em, room.h / down);
   const put = (a: Actor, x: number, y: number) =>
     layout.boxes.set(a.name, { x, y, w, h: heights[a.name] ?? h });

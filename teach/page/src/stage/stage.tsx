@@ -57,7 +57,12 @@ function Piece(props: {
   children: ComponentChildren;
 }) {
   const { act, verb, label, children, ...others } = props;
-  if (!act) return <div role="img" aria-label={label} {...others}>{children}</div>;
+  if (!act)
+    return (
+      <div role="img" aria-label={label} {...others}>
+        {children}
+      </div>
+    );
   return (
     <button type="button" title={verb} onClick={act} {...others}>
       <span class="spoken">{verb}: </span>
@@ -81,7 +86,7 @@ function Node(props: { actor: Actor; box: Box; shared: boolean; named: boolean; 
     <Piece
       act={acts ? () => onNode(name) : undefined}
       verb={own ?? `${verb} ${name}`.trim()}
- label={[name, ...said].filter(Boolean).join(", ")}
+      label={[name, ...said].filter(Boolean).join(", ")}
       class={classes({ node: true, down, liar, leads, lit: marked || shared, chosen: chosen === name })}
       style={{ left: px(box.x), top: px(box.y), width: px(box.w) }}
       data-node={name}
@@ -117,7 +122,7 @@ function Chip({ flight, layout, stage }: { flight: Flight; layout: Layout; stage
       <Piece
         act={idle ? undefined : act}
         label={text}
- verb={own ?? `${act && !many ? messageVerb : ""} ${text}${m.held ? ", held" : ""}`.trim()}
+        verb={own ?? `${act && !many ? messageVerb : ""} ${text}${m.held ? ", held" : ""}`.trim()}
         class={classes({
           message: true,
           held: m.held,
