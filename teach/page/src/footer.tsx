@@ -106,13 +106,15 @@ function Branches() {
           Shorten
         </Button>
       )}
-      {!lab.value && <Button
-        class="quiet"
-        title="Search random runs for one that breaks a property"
-        onClick={() => toggleSearch("hunt")}
-      >
-        {search.value?.text ?? "Find it for me"}
-      </Button>}
+      {!lab.value && (
+        <Button
+          class="quiet"
+          title="Search random runs for one that breaks a property"
+          onClick={() => toggleSearch("hunt")}
+        >
+          {search.value?.text ?? "Find it for me"}
+        </Button>
+      )}
     </div>
   );
 }

@@ -1,9 +1,9 @@
 // The keyboard.
 
 import { choices, explain, reorder } from "./coming";
-import { lab } from "./labs";
 import { enter } from "./doors";
 import { toggleLook } from "./footer";
+import { lab } from "./labs";
 import { crash, recover, showCalls, showCut, showProcess } from "./process";
 import { showProperties } from "./properties";
 import { notes, presenter } from "./settings";
