@@ -38,7 +38,7 @@ type client struct {
 	pb.MaintenanceClient
 }
 
-func run(t *testing.T, config Config, test func(t *testing.T, c *cluster)) {
+func run(t *testing.T, config Config, test func(c *cluster)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
@@ -68,7 +68,7 @@ func run(t *testing.T, config Config, test func(t *testing.T, c *cluster)) {
 		}
 		c.Cluster = nodetest.New(t, nodetest.Config{Variant: config.Node.Variant, Open: open})
 		c.heal()
-		test(t, c)
+		test(c)
 	})
 }
 

@@ -66,6 +66,10 @@ func (s *Server) newGRPC() (*grpc.Server, error) {
 	options := []grpc.ServerOption{
 		grpc.MaxRecvMsgSize(requestBytes + 512<<10), // A request just above the limit gets etcd's error.
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 5 * time.Second}),
+		// A new goroutine for each call would grow its stack each time, which takes a tenth of a read.
+		grpc.NumStreamWorkers(1024),
+		// Windows that adapt would cost a ping for each burst of requests.
+		grpc.StaticStreamWindowSize(2 << 20), grpc.StaticConnWindowSize(16 << 20),
 	}
 	if s.config.TLS.Cert != "" {
 		config, err := s.config.TLS.Server(s.replica.Node().Log())

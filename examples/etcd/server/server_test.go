@@ -19,7 +19,8 @@ import (
 )
 
 func TestAnIsolatedProcessAnswersOnlySerializableReads(t *testing.T) {
-	run(t, Config{}, func(t *testing.T, c *cluster) {
+	run(t, Config{}, func(c *cluster) {
+		t := c.t
 		one, three := c.at(1), c.at(3)
 		c.put(three, "a", 0)
 		led := metadata.AppendToOutgoingContext(c.ctx,
@@ -56,7 +57,8 @@ func TestAnIsolatedProcessAnswersOnlySerializableReads(t *testing.T) {
 }
 
 func TestAWatchGoesOnAcrossAFetchedImage(t *testing.T) {
-	run(t, Config{}, func(t *testing.T, c *cluster) {
+	run(t, Config{}, func(c *cluster) {
+		t := c.t
 		three := c.at(3)
 		next := c.put(three, "first", 0) + 1
 		events := c.watch(c.ctx, three)
@@ -92,7 +94,8 @@ func TestAWatchGoesOnAcrossAFetchedImage(t *testing.T) {
 }
 
 func TestTheQuotaHoldsUntilACompaction(t *testing.T) {
-	run(t, Config{QuotaBytes: 1 << 20}, func(t *testing.T, c *cluster) {
+	run(t, Config{QuotaBytes: 1 << 20}, func(c *cluster) {
+		t := c.t
 		at, large := c.at(1), &pb.PutRequest{Key: []byte("large"), Value: make([]byte, 1<<20)}
 		_, err := at.Put(c.ctx, large)
 		require.NoError(t, err)
@@ -117,7 +120,8 @@ func TestTheQuotaHoldsUntilACompaction(t *testing.T) {
 }
 
 func TestOtherCallsAreUnimplemented(t *testing.T) {
-	run(t, Config{}, func(t *testing.T, c *cluster) {
+	run(t, Config{}, func(c *cluster) {
+		t := c.t
 		at := c.at(1)
 		_, add := at.MemberAdd(c.ctx, &pb.MemberAddRequest{})
 		_, defragment := at.Defragment(c.ctx, &pb.DefragmentRequest{})
@@ -129,7 +133,8 @@ func TestOtherCallsAreUnimplemented(t *testing.T) {
 }
 
 func TestTLS(t *testing.T) {
-	run(t, Config{}, func(t *testing.T, c *cluster) {
+	run(t, Config{}, func(c *cluster) {
+		t := c.t
 		dir, until := t.TempDir(), time.Now().Add(time.Hour)
 		files := func(name string, issued secure.Issued) secure.Files {
 			f := secure.Files{Cert: filepath.Join(dir, name), Key: filepath.Join(dir, name)}
@@ -161,7 +166,8 @@ func TestTLS(t *testing.T) {
 }
 
 func TestMemberListHasTheURLsForClients(t *testing.T) {
-	run(t, Config{}, func(t *testing.T, c *cluster) {
+	run(t, Config{}, func(c *cluster) {
+		t := c.t
 		pass(2 * time.Second)
 		list, err := c.at(2).MemberList(c.ctx, &pb.MemberListRequest{Linearizable: true})
 		require.NoError(t, err)

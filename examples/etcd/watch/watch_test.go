@@ -28,7 +28,7 @@ type replica struct {
 	*store.Store
 }
 
-func run(t *testing.T, test func(t *testing.T, r *replica)) {
+func run(t *testing.T, test func(r *replica)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		hub := NewHub()
@@ -37,7 +37,7 @@ func run(t *testing.T, test func(t *testing.T, r *replica)) {
 			require.Empty(t, hub.current.byStem, "a stream has left watchers")
 			require.Empty(t, hub.current.lengths)
 		})
-		test(t, &replica{t: t, hub: hub, Store: store.New(hub)})
+		test(&replica{t: t, hub: hub, Store: store.New(hub)})
 	})
 }
 
@@ -152,7 +152,8 @@ func prefix(p string) *pb.WatchCreateRequest {
 // EW1 to EW3, with random spans, writes, images, and a client that reads when it likes.
 func TestWatchersGetTheLog(t *testing.T) {
 	for seed := range uint64(12) {
-		run(t, func(t *testing.T, r *replica) {
+		run(t, func(r *replica) {
+			t := r.t
 			random := rand.New(rand.NewPCG(seed, 0))
 			key := func() []byte { return []byte("abab"[random.IntN(2):][:1+random.IntN(3)]) }
 			write := func() store.Request {
@@ -223,7 +224,8 @@ func checkWatcher(
 
 // EW4 and EW5.
 func TestASlowStreamHoldsUpNothing(t *testing.T) {
-	run(t, func(t *testing.T, r *replica) {
+	run(t, func(r *replica) {
+		t := r.t
 		quick, slow := r.connect(prefix("a")), r.connect(prefix("a"))
 		stuck := r.connect(prefix("a"), prefix("idle"))
 		var all []int64
@@ -245,7 +247,8 @@ func TestASlowStreamHoldsUpNothing(t *testing.T) {
 }
 
 func TestALongLogIsReadInPieces(t *testing.T) {
-	run(t, func(t *testing.T, r *replica) {
+	run(t, func(r *replica) {
+		t := r.t
 		for i := range 2*readChanges + 1 {
 			r.put(fmt.Sprint(i%readChanges), 0)
 		}
@@ -259,7 +262,8 @@ func TestALongLogIsReadInPieces(t *testing.T) {
 }
 
 func TestAnImageWithoutTheMissedRevisionsCancels(t *testing.T) {
-	run(t, func(t *testing.T, r *replica) {
+	run(t, func(r *replica) {
+		t := r.t
 		c, put := r.connect(prefix("a")), &pb.PutRequest{Key: []byte("a")}
 		r.skip(put, put, &pb.CompactionRequest{Revision: 2})
 		require.Equal(t, []int64{2, 3}, revisions(c.take(-1)))
@@ -271,7 +275,8 @@ func TestAnImageWithoutTheMissedRevisionsCancels(t *testing.T) {
 }
 
 func TestFragments(t *testing.T) {
-	run(t, func(t *testing.T, r *replica) {
+	run(t, func(r *replica) {
+		t := r.t
 		for _, key := range []string{"a1", "a2", "a3", "a4", "a5"} {
 			r.put(key, fragmentBytes*2/5)
 		}
@@ -289,7 +294,8 @@ func TestFragments(t *testing.T) {
 }
 
 func TestOnlyIdleWatchersGetPeriodicProgress(t *testing.T) {
-	run(t, func(t *testing.T, r *replica) {
+	run(t, func(r *replica) {
+		t := r.t
 		busy, idle, future := prefix("a"), prefix("b"), prefix("c")
 		busy.ProgressNotify, idle.ProgressNotify, future.ProgressNotify = true, true, true
 		future.StartRevision = 3
@@ -307,7 +313,8 @@ func TestOnlyIdleWatchersGetPeriodicProgress(t *testing.T) {
 }
 
 func TestACancelledWatcherGetsNoMore(t *testing.T) {
-	run(t, func(t *testing.T, r *replica) {
+	run(t, func(r *replica) {
+		t := r.t
 		c := r.connect(prefix("a"))
 		cancel := &pb.WatchRequest_CancelRequest{CancelRequest: &pb.WatchCancelRequest{}}
 		c.requests <- &pb.WatchRequest{RequestUnion: cancel}
