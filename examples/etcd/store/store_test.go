@@ -2,6 +2,7 @@ package store
 
 import (
 	"bytes"
+	"encoding/binary"
 	"fmt"
 	"math/rand/v2"
 	"testing"
@@ -136,6 +137,26 @@ func TestES4AnImageHasTheWholeState(t *testing.T) {
 		}
 	}
 	require.Greater(t, steady.Compacted(), int64(100))
+}
+
+func TestCommandsAndImagesHaveFormat1(t *testing.T) {
+	s := New(nil)
+	for _, command := range []string{
+		"g\x08\x05\x10\x07", "p\x0a\x01a\x12\x01x\x18\x07", "t\x12\x05\x12\x03\x0a\x01b", "d\x0a\x01b",
+		"c\x08\x04", "k\x08\x07", "g\x10\x08", "r\x08\x08", "m\x08\x01\x22\x01u", "s",
+	} {
+		r, err := Decode([]byte(command))
+		require.NoError(t, err)
+		require.Equal(t, command, string(Encode(r)))
+		require.NoError(t, do(s, 0, r))
+	}
+	require.Equal(t, "e\x08\x07", string(Encode(Expire{&pb.LeaseRevokeRequest{ID: 7}})))
+	headAndLease := []int64{1, 4, 4, 1, 1, 7, 5, epoch.UnixMilli() + 5000}
+	image, err := binary.Append(nil, binary.LittleEndian, headAndLease)
+	require.NoError(t, err)
+	const member, a = "\x05\x08\x01\x22\x01u", "\x0e\x0a\x01a\x10\x02\x18\x02\x20\x01\x2a\x01x\x30\x07"
+	const tombstone = "\x05\x0a\x01b\x18\x04"
+	require.Equal(t, string(image)+member+a+tombstone, string(imageOf(t, s)))
 }
 
 func TestAnotherFormatIsRefused(t *testing.T) {
