@@ -19,8 +19,8 @@ import (
 // Its functions are never called concurrently. They must depend only on their arguments, and must not change
 // the machine. They get only machines of New.
 type Program[M state.Machine] struct {
-	// New returns an empty machine, for each start of a process. Only the methods of Machine are called, also
-	// on a Durable one. A machine that is an io.Closer is closed, and must then end its goroutines.
+	// New returns an empty machine, for each start of a process. A Durable one needs a new disk each time.
+	// A machine that is an io.Closer is closed, and must then end its goroutines.
 	New func() M
 	// Command draws a command, or nil for none. It sees the state at the caller's process, which may be
 	// stale.

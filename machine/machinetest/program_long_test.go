@@ -199,3 +199,30 @@ func TestSimulateChecksTheModel(t *testing.T) {
 		Read: func(_ *rand.Rand, m words) (_, _ any) { return "a", m["b"] },
 	}, machinetest.BreaksModel, "answers the read a ")
 }
+
+// stored is a shop that gets its commands only as a Durable machine.
+type stored struct{ *shop }
+
+func (stored) Apply(machine.Command) []byte { panic("Apply was called: expected ApplyAll") }
+func (stored) Open() ([]byte, error)        { return nil, nil }
+func (stored) Sync() error                  { return nil }
+
+func (m stored) ApplyAll(b *machine.Batch) {
+	for b.Next() {
+		b.Return(m.shop.Apply(b.Command()))
+	}
+	b.Mark()
+}
+
+func TestSimulateDrivesADurableMachine(t *testing.T) {
+	program := func(flaw machinetest.Mistake, seeds int) machinetest.Program[stored] {
+		p := shopping(flaw)
+		return machinetest.Program[stored]{
+			New:     func() stored { return stored{p.New()} },
+			Command: func(r *rand.Rand, m stored) []byte { return p.Command(r, m.shop) },
+			Old:     oldShop, Seeds: seeds,
+		}
+	}
+	machinetest.Simulate(t, program("", 20))
+	finds(t, program(machinetest.LosesState, 200), machinetest.LosesState)
+}

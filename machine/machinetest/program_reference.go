@@ -29,18 +29,29 @@ type command struct {
 
 // specimen is a machine of the program.
 type specimen struct {
-	state.Machine
-	old     bool
-	applied int    // Its state is that after so many commands.
-	result  []byte // The last one.
-	copied  []byte // That result as it was returned.
+	state.Machine               // As the program has made it.
+	driven        state.Machine // The same. A Durable one gets its commands by ApplyAll.
+	old           bool
+	applied       int    // Its state is that after so many commands.
+	result        []byte // The last one.
+	copied        []byte // That result as it was returned.
 }
 
 func (s *subject) specimen(old bool) *specimen {
+	empty := s.New
 	if old {
-		return &specimen{Machine: s.Old(), old: true}
+		empty = s.Old
 	}
-	return &specimen{Machine: s.New()}
+	m := &specimen{Machine: empty(), old: old}
+	m.driven = m.Machine
+	if d, ok := m.Machine.(state.Durable); ok {
+		var err error
+		if m.driven, err = state.Drive(d); err != nil {
+			m.close()
+			panic(fmt.Errorf("its Open fails: %w", err))
+		}
+	}
+	return m
 }
 
 func (m *specimen) close() {
@@ -53,7 +64,7 @@ func (m *specimen) close() {
 func (m *specimen) apply(c command) *finding {
 	given, before := c.Command, m.result
 	given.Bytes = bytes.Clone(c.Bytes)
-	m.result = m.Apply(given)
+	m.result = m.driven.Apply(given)
 	switch m.applied++; {
 	case !bytes.Equal(given.Bytes, c.Bytes):
 		return found(ChangesBytes, "changes the bytes of %s to %s", c.name, brief(given.Bytes))

@@ -1,0 +1,29 @@
+//go:build hunt
+
+package pebbled_test
+
+import (
+	"math/rand/v2"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"paxon/examples/pebbled"
+	"paxon/machine/machinetest"
+)
+
+func TestInTheSimulator(t *testing.T) {
+	machinetest.Simulate(t, machinetest.Program[*pebbled.Store]{
+		New: func() *pebbled.Store {
+			s, err := pebbled.New(vfs.NewMem(), "store")
+			if err != nil {
+				panic(err)
+			}
+			return s
+		},
+		Command: func(r *rand.Rand, _ *pebbled.Store) []byte {
+			return pebbled.Append([]byte{"abc"[r.IntN(3)]}, []byte("x")) // It returns the new length.
+		},
+		Seeds: 20,
+	})
+}
