@@ -23,8 +23,9 @@ can lose messages, crash processes, go back, and see which property falls.
 The page opens on the argument: the name of a story, a schedule.json, the folder
 of a violation, or a link of the page. A link needs quotes in a shell.
 
-With --out the command writes the page as a folder. Its index.html opens by a
-double click, and needs no network. Any web server can publish the folder.
+With --out the command writes the page as a folder, with slides as a PDF, a
+handout and notes. Its index.html opens by a double click, and needs no network.
+Any web server can publish it: --for students leaves out notes and solutions.
 
 A release has the page built in. A clone builds it with Go; PAXON_SOURCE names
 the clone if it is not found. A program with seasons of its own builds itself
@@ -34,6 +35,9 @@ for the browser, and opens on its first season.`,
   paxon teach ack-before-force
   paxon teach --variant fall+spring --processes 5
   paxon teach schedule.json
+
+  # A folder to publish. Its slides and handout link to that address.
+  paxon teach --out site --for students --url https://example.org/paxos/
 
   # A folder for a course, with stories and a lecture of your own.
   paxon teach --stories stories --lecture lecture.yaml --out course`,
@@ -54,7 +58,12 @@ for the browser, and opens on its first season.`,
 		"begin a run with `N` processes (default: 3, or a number that the variant takes)")
 	f.StringArrayVar(&o.Stories, "stories", nil,
 		"add the stories in `DIR`, in place of built-in ones of the same name; repeatable")
-	f.StringVar(&o.Lecture, "lecture", "", "take the lecture from the YAML `FILE`")
+	f.StringVar(&o.Lecture, "lecture", "",
+		"take the lecture from the YAML `FILE`, or the built-in 45, 90, week-1 or week-2 (default 90)")
+	f.StringVar(&o.For, "for", "teachers",
+		"make the page for `READERS`: teachers, or students, who get no notes and no solutions")
+	f.StringVar(&o.URL, "url", "", "let slides and handout link to the page at `URL`")
+	f.StringVar(&o.Words, "words", "lamport", "write slides and handout in the `WORDS` of lamport or paper")
 	f.BoolVar(&o.List, "list", false, "print the names of the stories, and serve nothing")
 	f.StringVar(&o.Source, "source", "",
 		"the `DIR` of the main package, for a program with seasons of its own")

@@ -70,6 +70,17 @@ func TestTeachWritesACourse(t *testing.T) {
 		require.NoError(t, err)
 		require.Contains(t, string(text), want)
 	}
+
+	require.FileExists(t, filepath.Join(dir, "page", "notes.html"))
+	r = teachIn(t, program, dir, "--lecture 45 --for students --url https://example.org/paxos --out page",
+		"PAXON_SOURCE="+clone)
+	require.Zero(t, r.status, r.stderr)
+	require.NoFileExists(t, filepath.Join(dir, "page", "notes.html"), "the earlier notes are gone")
+	require.FileExists(t, filepath.Join(dir, "page", "slides.pdf"))
+	handout, err := os.ReadFile(filepath.Join(dir, "page", "handout.html"))
+	require.NoError(t, err)
+	require.Contains(t, string(handout), "Paxos in 45 minutes")
+	require.Contains(t, string(handout), ">https://example.org/paxos/#story=no-failure<")
 }
 
 // pageOfOnesOwn lets a program build itself for the browser, and then takes away what it needs for that.

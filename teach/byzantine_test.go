@@ -34,7 +34,7 @@ func TestALiarIsMarked(t *testing.T) {
 	sections := d.do("explain", "p4").Sections
 	views := sections[slices.IndexFunc(sections, func(s teach.Section) bool { return s.Title == "Views" })]
 	require.Equal(t, [][]string{{"p1", "v1", "yes"}, {"p2", "v1", "no"}}, views.Rows[:2])
-	require.Contains(t, d.do("export", "slide").Files[0].Text, `class="message lie"`)
+	require.Contains(t, d.do("export", "slide").Files[0].Text, "(a lie)")
 }
 
 // TestDigestsKeepTheirNames goes back, which replays without a trace, and on by another way.

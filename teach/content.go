@@ -80,18 +80,23 @@ type Task struct {
 	How      string   `json:"how,omitempty"` // The solution in words.
 }
 
-// Lecture is stories in an order.
+// Lecture is stories and slides in an order.
 type Lecture struct {
-	Name  string `json:"name,omitempty"` // For links: &lecture=NAME.
-	Title string `json:"title"`
-	Parts []Part `json:"parts"`
+	Name    string `json:"name,omitempty"` // For links: &lecture=NAME.
+	Title   string `json:"title"`
+	Summary string `json:"summary,omitempty"` // What students can do afterwards.
+	Before  string `json:"before,omitempty"`  // What they need.
+	After   string `json:"after,omitempty"`   // The homework.
+	Parts   []Part `json:"parts"`
 }
 
-// Part is a story in a lecture.
+// Part is a story in a lecture, or some slides without a run.
 type Part struct {
 	Story   string `json:"story"`
+	Slides  string `json:"slides,omitempty"` // Their topic, in place of a story.
 	Minutes int    `json:"minutes"`
 	Notes   string `json:"notes,omitempty"`
+	Page    int    `json:"page,omitempty"` // Its first one in the PDF of the slides, from 1.
 }
 
 // Lab is a lab as the page lists it.

@@ -8,8 +8,10 @@ import (
 	"time"
 
 	"paxon/draw"
+	"paxon/internal/slide"
 	"paxon/internal/testfile"
 	"paxon/sim"
+	"paxon/teach/scene"
 )
 
 // File is a file of an export.
@@ -28,14 +30,12 @@ func (d *Desk) export(kind string) ([]File, error) {
 	}
 	switch kind {
 	case "slide":
-		if d.scene() != nil {
-			o.Title = strings.NewReplacer("`", "", "*", "").Replace(d.telling().Text)
-		}
-		slide, err := draw.Slide(r.Events(), o)
-		return pictures("slide.svg", [][]byte{slide}, err)
+		return slides([]scene.Still{d.still()}, nil)
 	case "slides":
-		slides, err := draw.Slides(r.Events(), o)
-		return pictures("slide.svg", slides, err)
+		if d.scene() != nil {
+			return slides(d.Library.Stills(d.story.Story, d.style.words))
+		}
+		return slides(r.stills())
 	case "diagram":
 		o.Title = r.subject.Variant.Name
 		pages, err := draw.Pages(r.Events(), o)
@@ -65,6 +65,32 @@ func (r *Run) Events() iter.Seq2[sim.TraceEvent, error] {
 			}
 		}
 	}
+}
+
+// mostSlides is how many slides the export of a run may have.
+const mostSlides = 500
+
+// stills has one for each step up to the present event.
+func (r *Run) stills() (all []scene.Still, _ error) {
+	c := r.chart()
+	steps := c.columns[1 : c.of[r.At()]+1]
+	if len(steps) == 0 || len(steps) > mostSlides {
+		return nil, fmt.Errorf("%d steps: expected 1 to %d for slides", len(steps), mostSlides)
+	}
+	f := r.fork(true)
+	for _, step := range steps {
+		f.Seek(min(step.last, r.At()))
+		all = append(all, f.still(step.first-1, nil))
+	}
+	return all, nil
+}
+
+func slides(stills []scene.Still, err error) ([]File, error) {
+	pages := make([][]byte, len(stills))
+	for n, s := range stills {
+		pages[n] = slide.Of(s).SVG()
+	}
+	return pictures("slide.svg", pages, err)
 }
 
 func pictures(name string, pages [][]byte, err error) (files []File, _ error) {

@@ -3,6 +3,7 @@ package teach_test
 import (
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -53,7 +54,7 @@ func TestCardsAndSlidesNameRoles(t *testing.T) {
 	slide := d.do("export", "slide").Files[0].Text
 	for n, role := range []string{"client", "server", "acceptor", "acceptor+learner"} {
 		require.Equal(t, role, d.Cards[n].Role)
-		require.Contains(t, slide, ">"+role+"<")
+		require.Contains(t, slide, " "+strings.ReplaceAll(role, "+", " + "))
 	}
 	require.Empty(t, d.Cards[0].Copy)
 	require.Equal(t, "read 1 ○○○", d.Cards[1].Operation)

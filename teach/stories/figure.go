@@ -3,39 +3,33 @@ package stories
 import (
 	"encoding/base64"
 	"html/template"
+	"slices"
+	"strings"
 
-	"paxon/draw"
+	"paxon/internal/slide"
 	"paxon/teach"
+	"paxon/teach/scene"
 )
 
-// figure is a page of a run's diagram.
+// figure is the picture of a step.
 type figure struct {
-	Variant string
-	Step    int // From 1.
-	Source  template.URL
+	Step   int // From 1.
+	Source template.URL
 }
 
-// figureWidth gives letters of about 6 points on A4 paper.
-const figureWidth, figureHeight = 1100, 900
-
-// figures draws the run of a step, as that step leaves it.
-func figures(scenes []teach.Scene, step int) (all []figure) {
-	r, o := scenes[step].Run, draw.DefaultOptions()
-	o.Width, o.Height, o.NoLegend = figureWidth, figureHeight, true
-	r.Seek(scenes[step].To)
-	pages, _ := draw.Pages(r.Events(), o) // With these options, only an empty run is refused.
-	for _, page := range pages {
-		source := "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString(page)
-		all = append(all, figure{r.Session().Schedule().Variant, step + 1, template.URL(source)})
-	}
-	return all
+func figureOf(stills []scene.Still, step int) figure {
+	svg := base64.StdEncoding.EncodeToString(slide.Picture(stills[step]).SVG())
+	return figure{step + 1, template.URL("data:image/svg+xml;base64," + svg)}
 }
 
 // wholeRuns draws each run of a story, as its last step leaves it.
-func wholeRuns(scenes []teach.Scene) (all []figure) {
-	for n, scene := range scenes {
-		if n+1 == len(scenes) || scenes[n+1].Run != scene.Run {
-			all = append(all, figures(scenes, n)...)
+func wholeRuns(s teach.Story, stills []scene.Still) (all []figure) {
+	leaves := func(order string) bool {
+		return strings.HasPrefix(order, "open ") || strings.HasPrefix(order, "fork ")
+	}
+	for n := range s.Steps {
+		if n+1 == len(s.Steps) || slices.ContainsFunc(s.Steps[n+1].Orders, leaves) {
+			all = append(all, figureOf(stills, n))
 		}
 	}
 	return all

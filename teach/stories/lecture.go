@@ -19,6 +19,9 @@ const (
 	mostMinutes      = 600 // Of one part.
 )
 
+// Topics lists the slides that a lecture can have beside its stories.
+func Topics() []string { return []string{"problem", "algorithm", "proof", "parts", "summary", "pause"} }
+
 // ReadLecture reads a lecture in YAML, of at most 64 KiB. Its stories must be among the known ones. Errors
 // begin with the name of the file.
 func ReadLecture(name string, data []byte, known []teach.Story) (teach.Lecture, error) {
@@ -38,12 +41,17 @@ func parseLecture(source string, known []teach.Story) (l teach.Lecture, _ error)
 	if err != nil {
 		return l, err
 	}
-	values, err := mapping(root, []string{"title", "parts"})
+	values, err := mapping(root, []string{"title", "parts"}, "summary", "before", "after")
 	if err != nil {
 		return l, err
 	}
-	if l.Title, err = scalar(values["title"]); err != nil {
-		return l, err
+	for _, field := range []struct {
+		key  string
+		text *string
+	}{{"title", &l.Title}, {"summary", &l.Summary}, {"before", &l.Before}, {"after", &l.After}} {
+		if *field.text, err = scalar(values[field.key]); err != nil {
+			return l, err
+		}
 	}
 	parts, is := values["parts"].(*ast.SequenceNode)
 	if !is || len(parts.Values) == 0 {
@@ -60,21 +68,29 @@ func parseLecture(source string, known []teach.Story) (l teach.Lecture, _ error)
 }
 
 func parsePart(node ast.Node, known []teach.Story) (p teach.Part, _ error) {
-	values, err := mapping(node, []string{"story", "minutes"}, "notes")
+	values, err := mapping(node, []string{"minutes"}, "story", "slides", "notes")
 	if err != nil {
 		return p, err
 	}
 	name, badName := scalar(values["story"])
+	topic, badTopic := scalar(values["slides"])
 	minutes, badMinutes := scalar(values["minutes"])
 	notes, badNotes := scalar(values["notes"])
-	if err := errors.Join(badName, badMinutes, badNotes); err != nil {
+	if err := errors.Join(badName, badTopic, badMinutes, badNotes); err != nil {
 		return p, err
 	}
-	story, err := named(name, known)
-	if err != nil {
-		return p, atLine(lineOf(values["story"]), "%v", err)
+	switch p.Slides, p.Notes = strings.ToLower(topic), notes; {
+	case (name == "") == (topic == ""):
+		return p, atLine(lineOf(node), "a part: expected either a story or slides")
+	case name != "":
+		story, err := named(name, known)
+		if p.Story = story.Name; err != nil {
+			return p, atLine(lineOf(values["story"]), "%v", err)
+		}
+	case !slices.Contains(Topics(), p.Slides):
+		return p, atLine(lineOf(values["slides"]), "slides: %.20q: expected one of %s", topic,
+			strings.Join(Topics(), ", "))
 	}
-	p = teach.Part{Story: story.Name, Notes: notes}
 	if p.Minutes, err = strconv.Atoi(minutes); err != nil || p.Minutes < 1 || p.Minutes > mostMinutes {
 		return p, atLine(lineOf(values["minutes"]), "minutes: %.20q: expected a whole number from 1 to %d",
 			minutes, mostMinutes)

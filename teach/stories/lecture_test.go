@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/require"
+
 	"paxon/teach"
 	"paxon/teach/stories"
 )
@@ -48,6 +50,9 @@ func TestMistakesOfALecture(t *testing.T) {
 		{"minutes: 5", "minutes: 0", `: line 4: minutes: "0"`},
 		{"minutes: 5", "minutes: 601", `: line 4: minutes: "601"`},
 		{"minutes: 5", "minutes: 2.5", `: line 4: minutes: "2.5"`},
+		{"story: A", "slides: joke", `: line 3: slides: "joke": expected one of problem,`},
+		{"story: A", "story:", ": line 3: a part: expected either a story or slides"},
+		{"notes", "slides", ": line 3: a part: expected either a story or slides"},
 		{"notes", "note", `: line 5: the key "note"`},
 		{"notes", "Story", `: line 5: the key "story"`},
 		{"# A comment.", "\n---\ntitle: T", ": line 11: a second document"},
@@ -67,16 +72,19 @@ func lecture(tb testing.TB) teach.Lecture {
 	return l
 }
 
-func TestTheLectureTakes90Minutes(t *testing.T) {
-	minutes := 0
-	for _, p := range lecture(t).Parts {
-		if minutes += p.Minutes; p.Notes == "" {
-			t.Errorf("%s has no notes", p.Story)
+func TestEachLectureFillsItsTime(t *testing.T) {
+	lectures, err := stories.Lectures(all(t))
+	require.NoError(t, err)
+	minutes := map[string]int{}
+	for _, l := range lectures {
+		require.NotContains(t, []string{l.Summary, l.Before, l.After}, "", l.Name)
+		for _, p := range l.Parts {
+			require.NotEmpty(t, p.Notes, "%s: %s%s", l.Name, p.Story, p.Slides)
+			minutes[l.Name] += p.Minutes
 		}
 	}
-	if minutes != 90 {
-		t.Errorf("%d minutes: expected 90", minutes)
-	}
+	require.Equal(t, map[string]int{"45": 45, "90": 90, "week-1": 90, "week-2": 90}, minutes)
+	require.Equal(t, lectures[1], lecture(t))
 }
 
 func FuzzReadLecture(f *testing.F) {

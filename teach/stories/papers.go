@@ -2,6 +2,7 @@ package stories
 
 import (
 	"bytes"
+	"cmp"
 	"embed"
 	"fmt"
 	"html"
@@ -11,58 +12,93 @@ import (
 	"strings"
 
 	"paxon/sim"
+	"paxon/sim/tell"
 	"paxon/teach"
+	"paxon/teach/scene"
 )
 
 //go:embed papers/*.html
 var templates embed.FS
 
-// paper is the data of both templates.
-type paper struct {
-	Title    string
-	Minutes  int
-	Layers   []layer
-	Chapters []chapter
+// Printer makes the printable files of a lecture.
+type Printer struct {
+	Library teach.Library
+	Words   tell.Words
+	// URL is the address of the page. Without one, links go to index.html beside the file.
+	URL string
 }
 
-// chapter is a part of a lecture with its story.
+// Address is that of a step of a story, from 1.
+func (p Printer) Address(story string, step int) string {
+	link, _ := teach.ParseLink("") // It has the defaults.
+	if link.Story = story; step > 1 {
+		link.Step = step
+	}
+	return cmp.Or(p.URL, "index.html") + "#" + teach.Fragment(link)
+}
+
+// paper is the data of both templates.
+type paper struct {
+	teach.Lecture
+	Minutes  int
+	Layers   []layer
+	Rules    []scene.Line
+	Chapters []chapter
+	Stories  []chapter // The chapters that have one.
+}
+
+// chapter is a part of a lecture, with its story unless it has slides.
 type chapter struct {
 	teach.Story
-	Notes      string
+	Part       teach.Part
 	Begin, End int          // In minutes.
 	Opening    []teach.Step // The steps before the first question.
 	Asked      []figure     // The run at that question.
 	Runs       []figure     // Each run at its end.
 }
 
-// Papers makes handout.html for the students and notes.html for the teacher. Both cover the stories of the
-// lecture, which must be among the known ones. They need no other file, and link to index.html.
+// Papers is Printer.Papers with the paper's words.
 func Papers(library teach.Library, l teach.Lecture, known []teach.Story) (map[string][]byte, error) {
-	p := paper{Title: l.Title, Layers: layers()}
-	for _, part := range l.Parts {
-		s, err := named(part.Story, known)
-		if err != nil {
-			return nil, fmt.Errorf("the lecture has %w", err)
-		}
-		scenes, err := library.Stage(s)
-		if err != nil {
-			return nil, err
-		}
-		c := chapter{Story: s, Notes: part.Notes, Begin: p.Minutes, End: p.Minutes + part.Minutes}
-		c.Runs = wholeRuns(scenes)
-		c.Opening, c.Asked = s.Steps, c.Runs
-		asks := func(step teach.Step) bool { return len(step.Answers) > 0 }
-		if n := slices.IndexFunc(s.Steps, asks); n >= 0 {
-			c.Opening, c.Asked = s.Steps[:n], figures(scenes, n)
-		}
-		p.Chapters, p.Minutes = append(p.Chapters, c), c.End
-	}
-	return p.render()
+	return Printer{Library: library}.Papers(l, known)
 }
 
-func (p paper) render() (map[string][]byte, error) {
+// Papers makes handout.html for the students and notes.html for the teacher. Both cover the stories of the
+// lecture, which must be among the known ones. They need no other file.
+func (p Printer) Papers(l teach.Lecture, known []teach.Story) (map[string][]byte, error) {
+	data := paper{Lecture: l, Layers: layers(), Rules: p.Algorithm()}
+	for _, part := range l.Parts {
+		c := chapter{Part: part, Begin: data.Minutes, End: data.Minutes + part.Minutes}
+		if part.Slides == "" {
+			if err := p.illustrate(&c, known); err != nil {
+				return nil, err
+			}
+			data.Stories = append(data.Stories, c)
+		}
+		data.Chapters, data.Minutes = append(data.Chapters, c), c.End
+	}
+	return p.render(data)
+}
+
+func (p Printer) illustrate(c *chapter, known []teach.Story) (err error) {
+	if c.Story, err = named(c.Part.Story, known); err != nil {
+		return fmt.Errorf("the lecture has %w", err)
+	}
+	stills, err := p.Library.Stills(c.Story, p.Words)
+	if err != nil {
+		return err
+	}
+	c.Runs = wholeRuns(c.Story, stills)
+	c.Opening, c.Asked = c.Steps, c.Runs
+	if n := slices.IndexFunc(c.Steps, func(step teach.Step) bool { return len(step.Answers) > 0 }); n >= 0 {
+		c.Opening, c.Asked = c.Steps[:n], []figure{figureOf(stills, n)}
+	}
+	return nil
+}
+
+func (p Printer) render(data paper) (map[string][]byte, error) {
 	t, err := template.New("").Funcs(template.FuncMap{
-		"prose":   prose,
+		"prose":   func(text string) template.HTML { return prose(p.Words.Say(text)) },
+		"address": func(story string, step int) template.URL { return template.URL(p.Address(story, step)) },
 		"ordinal": func(index int) int { return index + 1 },
 		"clock":   func(minutes int) string { return fmt.Sprintf("%d:%02d", minutes/60, minutes%60) },
 	}).ParseFS(templates, "papers/*.html")
@@ -72,7 +108,7 @@ func (p paper) render() (map[string][]byte, error) {
 	files := map[string][]byte{}
 	for _, name := range []string{"handout.html", "notes.html"} {
 		var out bytes.Buffer
-		if err := t.ExecuteTemplate(&out, name, p); err != nil {
+		if err := t.ExecuteTemplate(&out, name, data); err != nil {
 			return nil, err
 		}
 		files[name] = out.Bytes()
@@ -114,7 +150,8 @@ func layers() []layer {
 			"`read(k)` and `write(k, v)` ask a majority of the copies in round k. They commit or abort.",
 			sim.WriteCommit, sim.ReadCommit, sim.ReadWriteCommit, sim.ReadWriteAbort),
 		of("Round-based consensus",
-			"`propose(k, v)` reads in round k. It writes the value that it found, or v if it found none.",
+			"`propose(k, v)` reads in round k. It writes the value of the highest round that it found, "+
+				"or v if it found none.",
 			sim.ConsensusAgreement, sim.ConsensusValidity, sim.ConsensusTermination, sim.RoundOnce),
 		of("Weak leader election", "`leader()` names the process that the failure detector Ω trusts.",
 			sim.EventualLeadership),
@@ -122,4 +159,13 @@ func layers() []layer {
 			"The leader proposes batches of messages in instances L1, L2, … Deliveries follow that order.",
 			sim.TotalOrder, sim.Validity, sim.ClientOrder, sim.Termination, sim.Agreement),
 	}
+}
+
+// Algorithm is classic Paxos as the page states it, with one more line on the disk.
+func (p Printer) Algorithm() []scene.Line {
+	var d teach.Desk
+	d.Handle(teach.Request{Op: "load", Text: "run=paxos&level=consensus"})
+	lines := d.Handle(teach.Request{Op: "words", Text: string(p.Words)}).View.Algorithm.Lines
+	const disk = "Save each promise and value on the disk before answering"
+	return append(lines, scene.Line{Role: lines[len(lines)-1].Role, Text: disk})
 }

@@ -25,8 +25,10 @@ func lectureOf(known ...teach.Story) (l teach.Lecture) {
 	return l
 }
 
-func TestOnlyTheNotesHaveAnswers(t *testing.T) {
-	known := all(t)
+func TestOnlyTheNotesHaveTheFirstAnswers(t *testing.T) { checkWhoHasAnswers(t, all(t)[:6]) }
+
+func checkWhoHasAnswers(t *testing.T, known []teach.Story) {
+	t.Helper()
 	handout, notes := papers(t, lectureOf(known...), known)
 	if !strings.Contains(notes, "0:35–1:10") {
 		t.Error("the notes lack the time of the second part")
@@ -45,7 +47,7 @@ func TestOnlyTheNotesHaveAnswers(t *testing.T) {
 		expect(`href="index.html#story=`+s.Name+`"`, true)
 		expect(`<img src="data:image/svg+xml;base64,`, true)
 		expect(s.Task.Text, true)
-		expect("<code>"+s.Task.Solution[0], false)
+		expect(s.Task.How, false)
 		for _, step := range s.Steps {
 			for _, a := range step.Answers {
 				expect(step.Text, true)

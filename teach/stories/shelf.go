@@ -17,8 +17,8 @@ var (
 	//
 	//go:embed shelf/contents.txt
 	contents string
-	//go:embed lecture.yaml
-	lecture []byte
+	//go:embed lectures/*.yaml
+	lectures embed.FS
 )
 
 // shelved is a group with the names of its stories.
@@ -70,11 +70,34 @@ func Groups(some []teach.Story) []teach.Group {
 	})
 }
 
-// Lecture returns the built-in lecture of 90 minutes.
+// MainLecture is the name of the built-in lecture that a course has unless it names another.
+const MainLecture = "90"
+
+// Lectures returns the built-in lectures: 45 minutes, 90 minutes, and one for each of two weeks. Their
+// stories must be among the known ones.
+func Lectures(known []teach.Story) (all []teach.Lecture, _ error) {
+	for _, name := range []string{"45", MainLecture, "week-1", "week-2"} {
+		file := "lectures/" + name + ".yaml"
+		data, _ := lectures.ReadFile(file) // An empty text is refused below.
+		l, err := ReadLecture(file, data, known)
+		if err != nil {
+			return nil, err
+		}
+		l.Name = name
+		all = append(all, l)
+	}
+	return all, nil
+}
+
+// Lecture returns the main one of the built-in lectures.
 func Lecture() (teach.Lecture, error) {
-	all, err := All()
+	known, err := All()
 	if err != nil {
 		return teach.Lecture{}, err
 	}
-	return ReadLecture("lecture.yaml", lecture, all)
+	all, err := Lectures(known)
+	if err != nil {
+		return teach.Lecture{}, err
+	}
+	return all[slices.IndexFunc(all, func(l teach.Lecture) bool { return l.Name == MainLecture })], nil
 }

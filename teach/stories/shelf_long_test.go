@@ -7,3 +7,5 @@ import (
 )
 
 func TestEveryStoryPlaysToItsSolvedTask(t *testing.T) { playToTheSolvedTask(t, all(t)) }
+
+func TestOnlyTheNotesHaveAnswers(t *testing.T) { checkWhoHasAnswers(t, all(t)) }

@@ -1,6 +1,7 @@
 package teachcmd
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -15,7 +16,7 @@ import (
 	"paxon/teach/stories"
 )
 
-// content gathers the stories, the lecture and the labs.
+// content gathers the stories, the lectures and the labs.
 func (o *Options) content() (teach.Content, error) {
 	all, err := stories.All()
 	if err != nil {
@@ -27,8 +28,22 @@ func (o *Options) content() (teach.Content, error) {
 	}
 	replaced := func(s teach.Story) bool { return hasStory(own, s.Name) }
 	all = slices.Concat(own, slices.DeleteFunc(all, replaced))
-	lecture, err := o.lecture(all)
-	return teach.Content{Stories: all, Groups: stories.Groups(all), Lecture: &lecture, Labs: labs.Listed()}, err
+	c := teach.Content{Stories: all, Groups: stories.Groups(all), Labs: labs.Listed()}
+	if c.Lectures, err = stories.Lectures(all); err != nil {
+		return c, err
+	}
+	name := cmp.Or(o.Lecture, stories.MainLecture)
+	main := slices.IndexFunc(c.Lectures, func(l teach.Lecture) bool { return l.Name == name })
+	if file, err := os.Stat(o.Lecture); main < 0 || err == nil && !file.IsDir() {
+		own, err := o.lecture(all)
+		if err != nil {
+			return c, err
+		}
+		own.Name = "own"
+		c.Lectures, main = []teach.Lecture{own}, 0
+	}
+	c.Lecture = &c.Lectures[main]
+	return c, nil
 }
 
 func hasStory(all []teach.Story, name string) bool {
@@ -56,12 +71,9 @@ func (o *Options) ownStories() (own []teach.Story, _ error) {
 }
 
 func (o *Options) lecture(known []teach.Story) (l teach.Lecture, _ error) {
-	if o.Lecture == "" {
-		return stories.Lecture()
-	}
 	file, err := os.Open(o.Lecture)
 	if err != nil {
-		return l, cli.Usagef("--lecture: %w: expected a YAML file", err)
+		return l, cli.Usagef("--lecture: %w: expected a YAML file, or 45, 90, week-1 or week-2", err)
 	}
 	defer file.Close() //nolint:errcheck // Nothing was written.
 

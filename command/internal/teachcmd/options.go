@@ -2,10 +2,14 @@ package teachcmd
 
 import (
 	"math"
+	"net/url"
 	"slices"
+	"strings"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/course"
 	"paxon/sim"
+	"paxon/sim/tell"
 	"paxon/teach"
 	"paxon/teach/page"
 )
@@ -31,6 +35,8 @@ type Options struct {
 	Stories []string
 	Lecture string
 	Source  string
+
+	For, URL, Words string
 }
 
 func (o *Options) library() teach.Library { return teach.Library{Catalog: o.Program.Catalog} }
@@ -56,7 +62,8 @@ func (o *Options) checkCombination() error {
 	case len(o.Arguments) > 0 && o.runFlag() != "":
 		return cli.Usagef("--%s with %.60q, which has its own run: expected one of the two",
 			o.runFlag(), o.Arguments[0])
-	case o.List && (len(o.Arguments) > 0 || o.runFlag() != "" || o.given("out", "port", "source") != ""):
+	case o.List && (len(o.Arguments) > 0 || o.runFlag() != "" ||
+		o.given("out", "port", "source", "for", "url", "words") != ""):
 		return cli.Usagef("--list makes no page: expected only --stories or --lecture with it")
 	case o.Out != "" && o.given("port") != "":
 		return cli.Usagef("--port with --out, which serves nothing: expected one of the two")
@@ -67,6 +74,28 @@ func (o *Options) checkCombination() error {
 	return nil
 }
 
+// course is how the files beside the page are made.
+func (o *Options) course() (c course.Course, err error) {
+	c.Library, c.URL, c.Students = o.library(), o.URL, strings.EqualFold(o.For, "students")
+	if c.Words, err = tell.ParseWords(o.Words); err != nil {
+		return c, cli.Usagef("--%w", err)
+	}
+	if o.given("url") == "" && o.URL == "" {
+		return c, nil
+	}
+	u, err := url.Parse(o.URL)
+	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" ||
+		strings.Contains(o.URL, "#") {
+		return c, cli.Usagef(
+			"--url %.80q: expected the address of the page, as in https://example.org/paxos/", o.URL)
+	}
+	if !strings.HasSuffix(u.Path, "/") && !strings.HasSuffix(u.Path, ".html") {
+		u.Path += "/"
+	}
+	c.URL = u.String()
+	return c, nil
+}
+
 func (o *Options) checkValues() error {
 	switch {
 	case o.Port < 0 || o.Port > math.MaxUint16:
@@ -75,6 +104,8 @@ func (o *Options) checkValues() error {
 		return cli.Usagef("--processes %d: expected 1 to %d", o.Processes, teach.MostProcesses)
 	case o.Level != "" && !slices.Contains(sim.Levels(), sim.Level(o.Level)):
 		return cli.Usagef("--level %q: expected one of %s", o.Level, cli.List(sim.Levels()))
+	case !slices.Contains([]string{"", "teachers", "students"}, strings.ToLower(o.For)):
+		return cli.Usagef("--for %.20q: expected teachers or students", o.For)
 	case o.given("out") != "" && o.Out == "":
 		return cli.Usagef("--out is empty: expected the name of a folder")
 	case slices.Contains(o.Stories, ""):

@@ -3,13 +3,15 @@ package teachcmd
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
+	"os"
 	"path/filepath"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/course"
 	"paxon/teach/page"
-	"paxon/teach/stories"
 )
 
 // Run carries out the command. The goroutine of main calls it, because that stack shows the source.
@@ -40,12 +42,22 @@ func (o *Options) Run(ctx context.Context, out, progress io.Writer) error {
 	if err := site.Write(o.Out); err != nil {
 		return err
 	}
+	if site.Extra[course.Notes] == nil { // An earlier page for teachers has left them in the folder.
+		err := os.Remove(filepath.Join(o.Out, course.Notes))
+		if err != nil && !errors.Is(err, os.ErrNotExist) {
+			return fmt.Errorf("%w: it has the solutions; remove it before you publish the folder", err)
+		}
+	}
 	announce(out, filepath.Join(o.Out, "index.html"), "Open %s in a browser. It needs no network.\n")
 	return nil
 }
 
 // prepare returns the site without its engine. It finds mistakes in the input before anything is built.
 func (o *Options) prepare() (site page.Site, err error) {
+	kit, err := o.course()
+	if err != nil {
+		return site, err
+	}
 	c := &site.Content
 	if *c, err = o.content(); err != nil || o.List {
 		return site, err
@@ -53,8 +65,8 @@ func (o *Options) prepare() (site page.Site, err error) {
 	if c.Start, err = o.start(c.Stories); err != nil {
 		return site, &cli.UsageError{Err: err}
 	}
-	if site.Extra, err = stories.Papers(o.library(), *c.Lecture, c.Stories); err != nil {
-		return site, fmt.Errorf("make the handout: %w", err)
+	if *c, site.Extra, err = kit.Make(*c); err != nil {
+		return site, fmt.Errorf("make the slides and the handout: %w", err)
 	}
 	return site, nil
 }

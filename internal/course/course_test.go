@@ -1,0 +1,137 @@
+package course
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"codeberg.org/go-fonts/dejavu/dejavusanscondensed"
+	"codeberg.org/go-fonts/dejavu/dejavusanscondensedbold"
+	"codeberg.org/go-pdf/fpdf"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/slide"
+	"paxon/sim/tell"
+	"paxon/teach"
+	"paxon/teach/stories"
+)
+
+const site = "https://example.org/paxos/"
+
+var printer = stories.Printer{Words: tell.Lamport, URL: site}
+
+func builtIn(t *testing.T) teach.Content {
+	t.Helper()
+	all, err := stories.All()
+	require.NoError(t, err)
+	lectures, err := stories.Lectures(all)
+	require.NoError(t, err)
+	return teach.Content{Stories: all, Lectures: lectures, Lecture: &lectures[1]}
+}
+
+// letters is a text without its spaces and its marks of style.
+func letters(text string) string { return strings.NewReplacer(" ", "", "*", "", "`", "").Replace(text) }
+
+func (p page) letters() string {
+	var b strings.Builder
+	for _, s := range p.Shapes {
+		b.WriteString(s.Text)
+	}
+	return letters(b.String())
+}
+
+// checkDeck demands a page for each sentence, in order. No text may be out of sight or lie on another.
+func checkDeck(t *testing.T, c Course, known []teach.Story, l teach.Lecture) {
+	t.Helper()
+	d := deck{Course: c, known: known, first: map[[2]string]int{}}
+	l, err := d.lecture(l)
+	require.NoError(t, err)
+	for _, part := range l.Parts {
+		pages := d.pages[part.Page-1:]
+		require.NotEmpty(t, pages[0].bookmark)
+		n := slices.IndexFunc(known, func(s teach.Story) bool { return s.Name == part.Story })
+		if n < 0 {
+			continue
+		}
+		for _, step := range append(known[n].Steps, teach.Step{Text: known[n].Task.Text}) {
+			require.Contains(t, pages[0].letters(), letters(c.Words.Say(step.Text)))
+			require.Contains(t, pages[0].letters(), site+"#story="+part.Story)
+			if pages = pages[1:]; len(step.Answers) > 0 && !c.Students {
+				require.Contains(t, pages[0].letters(), letters(c.Words.Say(step.Answers[0].Why)))
+				pages = pages[1:]
+			}
+		}
+	}
+	for _, p := range d.pages {
+		assert.Empty(t, flaws(p.Page), "%.60s", p.letters())
+	}
+}
+
+func flaws(p *slide.Page) (found []string) {
+	var texts []slide.Shape
+	for _, s := range p.Shapes {
+		if s.Text == "" {
+			continue
+		}
+		if s.X < 0 || s.X+s.W > p.Width || s.Y < s.H || s.Y > p.Height {
+			found = append(found, s.Text+" is out of sight")
+		}
+		for _, o := range texts {
+			if s.X+1 < o.X+o.W && o.X+1 < s.X+s.W && s.Y-0.72*s.H < o.Y && o.Y-0.72*o.H < s.Y {
+				found = append(found, s.Text+" lies on "+o.Text)
+			}
+		}
+		texts = append(texts, s)
+	}
+	return found
+}
+
+func TestEachSentenceOfTheLectureHasItsPage(t *testing.T) {
+	content := builtIn(t)
+	checkDeck(t, Course{Printer: printer}, content.Stories, *content.Lecture)
+}
+
+func TestEachTopicHasSlides(t *testing.T) {
+	require.ElementsMatch(t, stories.Topics(), slices.Collect(maps.Keys(topics())))
+}
+
+func TestTextIsMeasuredAsTheFontSetsIt(t *testing.T) {
+	f := fpdf.New("", "pt", "", "")
+	for style, ttf := range map[string][]byte{"": dejavusanscondensed.TTF, "B": dejavusanscondensedbold.TTF} {
+		f.AddUTF8FontFromBytes(font, style, bytes.Clone(ttf))
+		f.SetFont(font, style, 100)
+		for r := ' '; r <= '~'; r++ {
+			assert.InDelta(t, f.GetStringWidth(string(r)),
+				slide.Style{Size: 100, Bold: style == "B"}.Measure(string(r)), 1, "%q%s", r, style)
+		}
+	}
+}
+
+func TestStudentsGetNoAnswers(t *testing.T) {
+	content := builtIn(t)
+	content.Lectures, content.Lecture = content.Lectures[:1], &content.Lectures[0]
+	texts := map[bool]string{}
+	for _, students := range []bool{true, false} { // The first must leave the content as it is.
+		made, files, err := Course{printer, students}.Make(content)
+		require.NoError(t, err)
+		require.Len(t, files, len(made.Papers))
+		require.True(t, bytes.HasPrefix(files[Slides], []byte("%PDF-")))
+		require.Equal(t, 2, made.Lecture.Parts[0].Page)
+		require.Contains(t, string(files[Handout]), ">"+site+"#story=no-failure&amp;step=7<")
+		script, err := json.Marshal(made)
+		require.NoError(t, err)
+		texts[students] = string(script) + string(files[Handout]) + string(files[Notes])
+	}
+	first := content.Stories[0]
+	for _, secret := range []string{
+		first.Task.How, first.Steps[0].Notes, content.Lecture.Parts[0].Notes, `"solution"`, `"notes"`, Notes,
+	} {
+		assert.True(t, strings.Contains(texts[false], secret), secret)
+		assert.False(t, strings.Contains(texts[true], secret), secret)
+	}
+	checkDeck(t, Course{printer, true}, content.Stories, *content.Lecture)
+}

@@ -1,0 +1,40 @@
+package scene
+
+// Still is a moment of a run as a slide shows it: with its past, since nothing on a slide moves. A column is
+// one message delay.
+type Still struct {
+	Title string
+	Text  string // It may have `code` and *emphasis*.
+	Scene Scene
+	Grid  *Grid // Nil if the run has none.
+
+	From, Now int // The first column that the text is about, and the present one.
+	Flights   []Flight
+	Turns     []Turn
+	Delays []Delay
+
+	// Beside has the runs that are compared, each with its name as the title. They replace the run.
+	Beside []Still
+}
+
+// Flight is a message from its sending to its end.
+type Flight struct {
+	Message
+	Begin, End int    // Columns.
+	Fate       string // "lost", "ignored", "flying", or empty.
+}
+
+// Turn is an event at a node.
+type Turn struct {
+	Column int
+	Node   string
+	Kind   string // "call", "decision", "crash" or "start".
+	Value  string
+}
+
+// Delay is a column in which messages arrive.
+type Delay struct {
+	Column int
+	Number int    // It counts from the last request or time-out.
+	Text   string // The names of its messages.
+}

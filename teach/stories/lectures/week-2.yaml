@@ -1,0 +1,59 @@
+title: "Two weeks, 2: a leader, a log and the family"
+summary: >
+  Students can build a replicated log from consensus, and weigh what a variant saves against its price.
+before: >
+  The first week, with labs 2 and 3.
+after: >
+  Labs 5 and 10, about five hours: the parts of the student run as three real processes.
+parts:
+  - slides: algorithm
+    minutes: 4
+    notes: >
+      Let the hall dictate the rules from the runs so far, before you show the slide.
+  - story: duelling-proposers
+    minutes: 8
+    notes: >
+      Safety holds in every run, and progress does not. Collect ideas for ending the duel before you show the
+      leader.
+  - story: figure-3
+    minutes: 8
+    notes: >
+      All assumptions about time live in Ω. Ask for the cost of a time-out that is too short, and of one that
+      is too long.
+  - story: figure-8b
+    minutes: 6
+    notes: >
+      Count the message delays together. The rest of the lecture is about saving some of them.
+  - story: hole
+    minutes: 8
+    notes: >
+      A log is one consensus for each position. Ask why the new leader cannot simply skip the open one.
+  - story: multi-following
+    minutes: 8
+    notes: >
+      This is the Paxos of most systems. Compare it with Raft: a term is a round, and the election is the one
+      read.
+  - slides: pause
+    minutes: 7
+    notes: >
+      The first half was about safety, and never used a clock.
+  - story: figure-1
+    minutes: 7
+    notes: >
+      The two phases are a read and a write. The register alone protects no value: the rule of adoption does.
+  - slides: parts
+    minutes: 7
+    notes: >
+      Each variant swaps one box, and keeps the proofs of the others.
+  - story: fast-flow
+    minutes: 10
+    notes: >
+      Let the hall find the size of the fast quorum for five acceptors.
+  - story: byzantine-flow
+    minutes: 10
+    notes: >
+      Ask which step of the proof a liar breaks.
+  - slides: summary
+    minutes: 7
+    notes: >
+      The tasks of the handout are the homework. A student hands in the address of a solved task.
