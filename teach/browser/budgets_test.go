@@ -16,11 +16,16 @@ import (
 // packed is the size of some files of the site with brotli, in kB.
 func packed(b *testing.B, names ...string) float64 {
 	b.Helper()
+	return packedWith(b, brotli.BestCompression, names...)
+}
+
+func packedWith(b testing.TB, quality int, names ...string) float64 {
+	b.Helper()
 	var out bytes.Buffer
 	for _, name := range names {
 		response, err := http.Get(site + name)
 		require.NoError(b, err)
-		w := brotli.NewWriterOptions(&out, brotli.WriterOptions{Quality: brotli.BestCompression, LGWin: 24})
+		w := brotli.NewWriterOptions(&out, brotli.WriterOptions{Quality: quality, LGWin: 24})
 		_, err = io.Copy(w, response.Body)
 		require.NoError(b, err)
 		require.NoError(b, w.Close())
@@ -89,7 +94,8 @@ func BenchmarkBudgets(b *testing.B) {
 
 	p.upload("../testdata/counterexample.json")
 	report("the link of seven interventions, characters", float64(len(p.link())))
+	report("the chapters' wasm, brotli, kB", packed(b, "chapters.wasm"))
 	report("wasm, brotli, kB", packed(b, "paxon.wasm"))
-	report("stories, lecture and labs, brotli, kB", packed(b, "content.js"))
+	report("chapters, stories, lecture and labs, brotli, kB", packed(b, "content.js", "chapters.js"))
 	report("script and style, brotli, kB", packed(b, "page.js", "page.css", "engine.js"))
 }

@@ -1,0 +1,258 @@
+package browser_test
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// The screens of students.
+var (
+	notebook   = screen{1366, 768, false}
+	smallPhone = screen{390, 664, true}
+)
+
+// chapter is what the tests need of a chapter of "Paxos in 15 minutes".
+type chapter struct {
+	Name, Title      string
+	Solution         []struct{ Text, Moves string }
+	Answers          []choice
+	Defended, Proved bool
+}
+
+type choice struct{ Right bool }
+
+func (p *tab) chapters() []chapter { return eval[[]chapter](p, "paxonChapters.chapters") }
+
+// control is the selector of what makes a move.
+func control(move string) string {
+	switch verb, object, _ := strings.Cut(move, "-"); verb {
+	case "Ann", "Bob":
+		return fmt.Sprintf(`[data-message^="%s-"]`, move)
+	case "crash":
+		return fmt.Sprintf("[data-node=%s]", object)
+	}
+	return fmt.Sprintf("[data-move=%s]", move)
+}
+
+func (p *tab) appears(selector string) {
+	p.t.Helper()
+	p.await(fmt.Sprintf("document.querySelector(%q)", selector))
+}
+
+// touches taps an element once it is there.
+func (p *tab) touches(selector string) {
+	p.t.Helper()
+	p.appears(selector)
+	p.tap(selector)
+}
+
+// reaches moves the focus to an element with Tab and Shift+Tab, and presses Enter.
+func (p *tab) reaches(selector string) {
+	p.t.Helper()
+	p.appears(selector)
+	eval[bool](p, frames)
+	for range 40 {
+		const same, follows = 0, 4
+		switch position := eval[int](p, fmt.Sprintf(
+			"document.activeElement.compareDocumentPosition(document.querySelector(%q))", selector)); {
+		case position == same:
+			p.press(kb.Enter)
+			return
+		case position&follows != 0:
+			p.strike(kb.Tab, chromedp.ModifierNone)
+		default:
+			p.strike(kb.Tab, chromedp.ModifierShift)
+		}
+	}
+	p.t.Fatal("Tab does not reach", selector)
+}
+
+// learn goes through a chapter. It calls look at each of its screens.
+func (p *tab) learn(c chapter, use func(selector string), look func(screen string)) {
+	p.t.Helper()
+	p.await(fmt.Sprintf(`document.querySelector(".play h2")?.textContent == %q`, c.Title))
+	look("task")
+	var made []string
+	for _, step := range c.Solution {
+		for move := range strings.FieldsSeq(step.Moves) {
+			require.Empty(p.t, p.text(".won"), "%s is solved after %v", c.Name, made)
+			use(control(move))
+			made = append(made, move)
+			p.await(fmt.Sprintf("location.hash.endsWith(%q)", "&moves="+strings.Join(made, ",")))
+		}
+	}
+	p.appears(".won")
+	look("solved")
+	use(".won .main")
+	if c.Proved {
+		p.appears(".hunt .broken")
+		look("hunt")
+		use(".hunt .main")
+		for step := 1; step <= 5; step++ {
+			p.await(fmt.Sprintf(`document.querySelector(".argument")?.textContent.startsWith("Step %d")`, step))
+			if step == 4 {
+				look("proof")
+			}
+			use(".proof .main")
+		}
+	}
+	right := slices.Index(c.Answers, choice{true})
+	use(fmt.Sprintf(".answers :nth-child(%d of button)", 1+(right+1)%len(c.Answers)))
+	p.appears(".reply")
+	require.Empty(p.t, p.text(".question .main"), "a wrong answer leads on")
+	use(fmt.Sprintf(".answers :nth-child(%d of button)", 1+right))
+	p.appears(".reply.right")
+	look("question")
+	use(".question .main")
+	if c.Defended {
+		p.appears(".rule")
+		look("rule")
+		use(".rule .main")
+	}
+}
+
+// crowded lists the controls of the stage that are small, out of its bounds, or hidden by another.
+func (p *tab) crowded() []string {
+	return eval[[]string](p, frames+`.then(() => {
+		const boxes = [...document.querySelectorAll(".stage button")]
+			.map((e) => [e.ariaLabel, e.getBoundingClientRect()]);
+		const found = document.documentElement.scrollWidth > innerWidth ? ["the page is too wide"] : [];
+		boxes.forEach(([name, a], n) => {
+			if (Math.min(a.width, a.height) < 43.9 || a.left < 0 || a.right > innerWidth) found.push(name);
+			for (const [other, b] of boxes.slice(0, n)) {
+				const meet = a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+				if (meet) found.push(name + " lies on " + other);
+			}
+		});
+		return found;
+	})`)
+}
+
+// TestChapters goes through all chapters with each device. Axe-core sees each kind of screen.
+func TestChapters(t *testing.T) {
+	for device, s := range map[string]screen{"mouse": notebook, "touch": smallPhone, "key": notebook} {
+		t.Run(device, func(t *testing.T) {
+			p := open(t, s, site)
+			use, audited := p.touches, map[string][]string{
+				"mouse": {"", "half", "paxos", "log"}, "touch": {"", "any-value"},
+			}[device]
+			if device == "key" {
+				use = p.reaches
+			}
+			look := func(chapter, screen string) {
+				assert.Empty(t, p.crowded(), "%s %s", chapter, screen)
+				if slices.Contains(audited, chapter) {
+					assert.Empty(t, p.findings(), "%s %s", chapter, screen)
+				}
+				p.picture(fmt.Sprint("learn-", device, "-", chapter, "-", screen))
+			}
+			look("", "first")
+			use(".welcome .main")
+			for _, c := range p.chapters() {
+				p.learn(c, use, func(screen string) { look(c.Name, screen) })
+			}
+			p.appears(".end")
+			look("", "end")
+
+			p.do(chromedp.Reload())
+			p.appears(".end")
+			require.Len(t, strings.Split(p.text(".contents .holds"), "|"), len(p.chapters()), "progress")
+		})
+	}
+}
+
+// TestFirstScreenNeedsNoEngine holds back all WebAssembly.
+func TestFirstScreenNeedsNoEngine(t *testing.T) {
+	target, err := url.Parse(site)
+	require.NoError(t, err)
+	proxy, released := httputil.NewSingleHostReverseProxy(target), make(chan struct{})
+	slow := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasSuffix(r.URL.Path, ".wasm") {
+			select {
+			case <-released:
+			case <-r.Context().Done():
+			}
+		}
+		proxy.ServeHTTP(w, r)
+	}))
+	t.Cleanup(slow.Close)
+
+	p := open(t, notebook, slow.URL+"/")
+	require.Contains(t, p.text("h2"), "agree on one value")
+	require.LessOrEqual(t, eval[int](p, `document.querySelectorAll("button, a, input, select").length`), 5)
+	p.await(`self.first ??= document.querySelector(".caption").textContent,
+		self.first != document.querySelector(".caption").textContent`)
+	p.tap("Start")
+	p.appears("main [role=status]")
+	require.False(t, eval[bool](p, "Boolean(self.paxonLearn)"))
+
+	close(released)
+	p.appears(".play")
+	require.Equal(t, []string{"chapters.wasm"}, p.programs())
+	p.tap("Playground")
+	p.await("self.paxonHandle")
+}
+
+// programs lists the WebAssembly that the page has fetched.
+func (p *tab) programs() []string {
+	return eval[[]string](p, `performance.getEntriesByType("resource")
+		.map((e) => e.name.split("/").pop()).filter((name) => name.endsWith(".wasm"))`)
+}
+
+func TestLargeEngineRunsTheChapters(t *testing.T) {
+	p := open(t, notebook, site+"#map")
+	p.visit("learn=2&moves=Ann-A,Ann-B,Bob-C,Bob-D")
+	p.appears(".won")
+	require.Equal(t, []string{"paxon.wasm"}, p.programs())
+}
+
+// TestChapterHelps uses the helps of a chapter in a folder, with the network off.
+func TestChapterHelps(t *testing.T) {
+	p := open(t, notebook, folder(t, paxon, "teach")+"#learn=half")
+	for _, move := range []string{"Ann-A", "Ann-B", "Ann-C"} {
+		p.touches(control(move))
+	}
+	p.appears(".spoiled")
+	require.Contains(t, p.text(".spoiled"), "C accepts X. Too few acceptors are left")
+	p.do(chromedp.Reload())
+	p.appears(".spoiled")
+	p.tap("Hint", "acceptors")
+	require.Contains(t, p.text(".aside"), "Hint 1.")
+	require.Contains(t, p.text(".meaning"), "stores promises")
+	assert.Empty(t, p.findings())
+
+	p.tap("Undo")
+	require.Len(t, strings.Split(p.text(".goals .met, .goals .open"), "|"), 2)
+	p.tap("Again")
+	require.Empty(t, p.text(".goals .met"))
+	p.tap("Solution")
+	require.Contains(t, p.text(".aside"), "The network splits in two")
+	p.tap("Next step")
+	p.appears(".won")
+	require.Empty(t, eval[string](p, "typeof paxonHandle == 'function' ? 'loaded' : ''"))
+
+	p.tap("Chapter 2 of")
+	assert.Empty(t, p.findings())
+	p.tap(`[href="#learn=duel"]`)
+	p.await(`document.querySelector("h2").textContent == "The duel"`)
+	p.visit("learn=half&moves=crash-A")
+	p.appears(".play [role=alert]")
+	require.Contains(t, p.text(".play [role=alert]"), `move 1, "crash-A", is not possible`)
+}
+
+// TestChaptersEngineKeepsItsBudget allows 1,250 kB with brotli's best quality. That takes half a minute, so
+// the test packs with quality 9, whose files are more than 7 % larger. BenchmarkBudgets has the best.
+func TestChaptersEngineKeepsItsBudget(t *testing.T) {
+	require.Less(t, packedWith(t, 9, "chapters.wasm"), 1.07*1250)
+}
