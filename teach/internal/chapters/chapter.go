@@ -18,6 +18,7 @@ type Chapter struct {
 
 	Defended bool `json:"defended,omitempty"` // The rule is shown against the student's moves.
 	Proved   bool `json:"proved,omitempty"`   // A hunt and the proof come before the question.
+	Layered  bool `json:"layered,omitempty"`  // The question is about the parts.
 	// Puzzle is shown beside the question, in place of the student's run. Only Record sets it.
 	Puzzle *Frame `json:"puzzle,omitempty"`
 
@@ -26,6 +27,7 @@ type Chapter struct {
 	earlier  []line   // The algorithm of the chapter before.
 	opening  string   // The moves before the student's first.
 	may      liberty
+	puzzle   func(c *Chapter) *Frame // It may be nil.
 	goals    []goal
 }
 
@@ -61,8 +63,8 @@ func All() []Chapter {
 	}
 	for n := range all {
 		c := &all[n]
-		c.Defended = c.mend.acceptors > 0
-		if n > 0 && !c.protocol.layered {
+		c.Defended, c.Layered = c.mend.acceptors > 0, c.protocol.layered
+		if n > 0 && !c.Layered {
 			c.earlier = all[n-1].protocol.lines()
 		}
 	}

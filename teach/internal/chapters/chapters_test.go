@@ -210,7 +210,7 @@ func TestPuzzleHasItsAnswer(t *testing.T) {
 		{Text: "accepted", Values: []string{"Y"}, After: "in 2"},
 		{Text: "silent"},
 	} {
-		require.Equal(t, []scene.Fact{want}, puzzle().Scene.Nodes[2+n].Facts)
+		require.Equal(t, []scene.Fact{want}, fiveAcceptors(nil).Scene.Nodes[2+n].Facts)
 	}
 }
 

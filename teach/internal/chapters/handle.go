@@ -129,8 +129,8 @@ func Record() Recording {
 	}
 	all := All()
 	for n := range all {
-		if all[n].Proved {
-			all[n].Puzzle = puzzle()
+		if c := &all[n]; c.puzzle != nil {
+			c.Puzzle = c.puzzle(c)
 		}
 	}
 	return Recording{Chapters: all, Problem: g.frames}

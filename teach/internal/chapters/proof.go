@@ -55,8 +55,8 @@ func (p argument) texts() []string {
 			"majority: %s. Two majorities always share an acceptor, here %s.", higher, listed(next.asked()), w),
 		witness: fmt.Sprintf("%[1]s accepted %[2]s in round %[3]d *before* it promised round %[4]d: after the "+
 			"promise it would have refused. So %[1]s had to report %[2]s from round %[3]d.", w, v, k, higher),
-		adoption: fmt.Sprintf("Any other value could only be a leftover from a round below %[2]d. "+
-			"The highest round wins, so round %[3]d had to adopt %[1]s.", v, k, higher),
+		adoption: fmt.Sprintf("No report can be from a higher round than %[2]d, since none in between sent "+
+			"Accept. The highest round wins over any leftover, so round %[3]d had to adopt %[1]s.", v, k, higher),
 		induction: fmt.Sprintf("The same holds for each round after that. It hears of round %[2]d or a "+
 			"higher one, and all of these carry %[1]s. So it adopts %[1]s too. "+
 			"*Once a value is chosen, no other can be.*", v, k),
@@ -120,30 +120,4 @@ func (p argument) gridAt(step int) *scene.Grid {
 		g.Rows = g.Rows[:slices.Index(p.attempts, next)+1]
 	}
 	return g
-}
-
-// puzzleRun has five acceptors. C, D and E have chosen Y, and A and B are left with X. Then D and E crash,
-// and Ann begins round 3.
-func puzzleRun() *game {
-	c := Chapter{opening: "Ann-A Ann-B Ann-C Ann-A Ann-B Bob-C Bob-D Bob-E Bob-C Bob-D Bob-E " +
-		"crash-D crash-E round-Ann lose"}
-	p := three(paxos)
-	p.acceptors, p.quorum = 5, 3
-	return c.begin(p)
-}
-
-// puzzle is what Ann can find out in puzzleRun.
-func puzzle() *Frame {
-	g := puzzleRun()
-	shown := scene.Scene{Nodes: []scene.Actor{
-		{Name: name(ann), Role: "proposer", Facts: []scene.Fact{{Text: "round 3"}}},
-	}}
-	for _, q := range g.members {
-		facts := []scene.Fact{{Text: "silent"}}
-		if g.up(q) {
-			facts = g.acceptorFacts(q)[1:] // Without the promise.
-		}
-		shown.Nodes = append(shown.Nodes, scene.Actor{Name: name(q), Role: "acceptor", Facts: facts})
-	}
-	return &Frame{Scene: shown, Lines: g.algorithm(nil, nil)}
 }

@@ -195,7 +195,7 @@ func noPromise() Chapter {
 
 func anyValue() Chapter {
 	return Chapter{
-		Name: "any-value", Title: "Which value?",
+		Name: "any-value", Title: "Which value?", puzzle: beforeTheTask,
 		protocol: three(promises), mend: three(paxos), may: beginRounds,
 		opening: "Ann-B Ann-C Ann-C Bob-A Bob-B Bob-A Bob-B lose round-Ann",
 		Setting: "Acceptors now keep a *promise*. In round 1, X reached only C. In round 2, A and B chose Y. " +
@@ -212,13 +212,13 @@ func anyValue() Chapter {
 			{"Round 3 is the highest, so B and C accept X.", "Ann-B Ann-C"},
 		},
 		Outcome: "A leftover beat the chosen value",
-		Lesson: "Ann heard of X from round 1, and of Y from round 2. She cannot see which of them was chosen. " +
-			"She needs a rule that is right in every case.",
+		Lesson: "Go back to the start of round 3. Ann hears of X from round 1, and of Y from round 2. " +
+			"She cannot see which of them is chosen, so she needs a rule that is always right.",
 		Question: "Which reported value must she adopt?",
 		Answers: []Answer{
 			{
 				Text: "That of the lowest round",
-				Why:  "That is X, and you have just seen what happens. An old vote may be a mere leftover.",
+				Why:  "That is X, and you have just seen what happens. Being first does not make a value chosen.",
 			},
 			{
 				Text: "The one that is reported most often",
@@ -226,9 +226,9 @@ func anyValue() Chapter {
 			},
 			{
 				Text: "That of the highest round", Right: true,
-				Why: "Round 2 asked a majority, and got its promises. If round 1 could choose X, round 2 would " +
-					"have found X and adopted it. It carries Y, so X was not chosen. " +
-					"The highest round has already taken all lower ones into account.",
+				Why: "Round 2 began with promises from a majority. If round 1 could choose X, round 2 would " +
+					"have found X and adopted it. It carries Y, so X is a mere leftover, while Y may be chosen. " +
+					"The highest round has already checked all lower ones.",
 			},
 		},
 		Rule: "Adopt the value of the highest round.",

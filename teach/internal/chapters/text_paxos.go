@@ -2,7 +2,7 @@ package chapters
 
 func proven() Chapter {
 	return Chapter{
-		Name: "paxos", Title: "This is Paxos", Proved: true,
+		Name: "paxos", Title: "This is Paxos", Proved: true, puzzle: fiveAcceptors,
 		protocol: three(paxos), may: crashAcceptors | restartAcceptors | beginRounds | deliverAll,
 		Setting: "Your rules are *Paxos*: majorities, rounds, Prepare, the promise, and the highest round. " +
 			"A crashed acceptor can now restart, with its promise and its value on disk.",
@@ -137,7 +137,7 @@ func parts() Chapter {
 		},
 		Outcome: "Half the round trips",
 		Lesson: "With Accepted, the acceptors told Ann that nobody had touched the next slot. So she wrote it " +
-			"at once, in round 0, below every rival. The log above did not change.",
+			"at once, in round 0, below every rival. The rules of the log did not change.",
 		Question: "Which part would you swap to do without disks?",
 		Answers: []Answer{
 			{Text: "The log", Why: "The log only asks for one decision after the other."},

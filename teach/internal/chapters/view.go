@@ -173,7 +173,7 @@ func (r *run) cell(a *attempt, p process.ID) scene.Cell {
 	case slices.Contains(a.acceptors, p):
 		return scene.Cell{State: "accepted", Values: values(a.value)}
 	case v.refused:
-		return scene.Cell{State: "refused", Text: "no"}
+		return scene.Cell{State: "refused", Text: "refused"}
 	case v.asked:
 		return v.cell()
 	}

@@ -5,6 +5,7 @@ import { Stage, Words } from "../stage";
 import { Button } from "../widgets";
 import type { Solved } from "./chapter";
 import { ask, chapters } from "./course";
+import { Parts } from "./parts";
 import { useReel } from "./reel";
 import { Caption, Say, Screen } from "./screen";
 
@@ -23,7 +24,7 @@ export function Question({ chapter, frame: own, next }: Solved) {
       chapter={chapter}
       beat="question"
       title={chapter.proved ? "Your turn" : chapter.outcome}
-      frame={frame}
+      frame={chapter.layered ? { ...frame, lines: undefined } : frame}
       lead={
         <>
           {!chapter.proved && <Say text={chapter.lesson} />}
@@ -52,7 +53,13 @@ export function Question({ chapter, frame: own, next }: Solved) {
           </div>
         </>
       }
-      stage={<Stage scene={frame.scene} still />}
+      stage={
+        chapter.layered ? (
+          <Parts lines={frame.lines ?? []} answered={answer?.right} />
+        ) : (
+          <Stage scene={frame.scene} still />
+        )
+      }
     />
   );
 }

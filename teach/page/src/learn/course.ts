@@ -18,6 +18,7 @@ export interface Chapter {
   rule: string;
   defended?: boolean;
   proved?: boolean;
+  layered?: boolean;
   /** It takes the place of the student's run beside the question. */
   puzzle?: Frame;
 }

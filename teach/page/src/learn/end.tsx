@@ -5,12 +5,7 @@ import { content } from "../state";
 import { Button } from "../widgets";
 import { Contents, Heading } from "./screen";
 
-const further = [
-  ["winter", "Winter", "Paxos without disks"],
-  ["spring", "Spring", "Paxos with fewer writes to disk"],
-  ["summer", "Summer", "Paxos on shared disks"],
-  ["fast-flow", "Fast Paxos", "Clients skip the leader"],
-];
+const further = ["winter", "summer", "fast-flow"];
 
 export function End() {
   return (
@@ -28,14 +23,13 @@ export function End() {
           playground runs all of it, with real elections and time-outs.
         </p>
         <div class="further">
-          {further.map(
-            ([story, title, text]) =>
-              content.stories?.some((s) => s.name === story) && (
-                <a key={story} href={`#story=${story}`}>
-                  <b>{title}</b> <span class="muted">{text}</span>
-                </a>
-              ),
-          )}
+          {content.stories
+            ?.filter((s) => further.includes(s.name))
+            .map((s) => (
+              <a key={s.name} href={`#story=${s.name}`}>
+                <b>{s.title}</b> <span class="muted">{s.summary}</span>
+              </a>
+            ))}
         </div>
         <Button class="main" onClick={() => enter("playground")}>
           Open the playground
