@@ -100,7 +100,8 @@ func (p *tab) learn(c chapter, use func(selector string), look func(screen strin
 		look("hunt")
 		use(".hunt .main")
 		for step := 1; step <= 5; step++ {
-			p.await(fmt.Sprintf(`document.querySelector(".argument")?.textContent.startsWith("Step %d")`, step))
+			p.await(fmt.Sprintf(
+				`document.querySelector(".argument")?.textContent.startsWith("Step %d")`, step))
 			if step == 4 {
 				look("proof")
 			}
@@ -251,8 +252,9 @@ func TestChapterHelps(t *testing.T) {
 	require.Contains(t, p.text(".play [role=alert]"), `move 1, "crash-A", is not possible`)
 }
 
-// TestChaptersEngineKeepsItsBudget allows 1,250 kB with brotli's best quality. That takes half a minute, so
-// the test packs with quality 9, whose files are more than 7 % larger. BenchmarkBudgets has the best.
+// TestChaptersEngineKeepsItsBudget allows 1,250 kB with brotli's best quality. That is slow, so the test
+// packs with quality 9. Its file is about 14 % larger, and the test allows 10 %. BenchmarkBudgets has the
+// figure itself.
 func TestChaptersEngineKeepsItsBudget(t *testing.T) {
-	require.Less(t, packedWith(t, 9, "chapters.wasm"), 1.07*1250)
+	require.Less(t, packedWith(t, 9, "chapters.wasm"), 1.1*1250)
 }

@@ -59,7 +59,8 @@ const (
 // All lists the chapters in their order.
 func All() []Chapter {
 	all := []Chapter{
-		oneServer(), half(), firstValue(), overwrite(), noPromise(), anyValue(), proven(), duel(), log(), parts(),
+		oneServer(), half(), firstValue(), overwrite(), noPromise(), anyValue(),
+		proven(), duel(), log(), parts(),
 	}
 	for n := range all {
 		c := &all[n]

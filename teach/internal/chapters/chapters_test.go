@@ -133,7 +133,9 @@ func checkProof(t *testing.T, g *game) {
 	who, _, _ := strings.Cut(steps[witness].Text, " ")
 	require.Contains(t, sets[0].Members, who)
 	require.Contains(t, sets[1].Members, who)
-	n := slices.IndexFunc(g.attempts, func(a *attempt) bool { return g.answeredPrepare(a).Text == sets[1].Text })
+	n := slices.IndexFunc(g.attempts, func(a *attempt) bool {
+		return g.answeredPrepare(a).Text == sets[1].Text
+	})
 	next := g.attempts[n]
 	h := next.reports[slices.IndexFunc(next.reports, func(h heard) bool { return name(h.from) == who })]
 	require.Equal(t, sets[0], g.chose(g.attemptOf(1, h.Written)))

@@ -89,7 +89,9 @@ func oneCrash() goal {
 }
 
 func oneChosen() goal {
-	return goal{text: "A value is chosen", judge: func(g *game) verdict { return verdict{met: len(g.chosen) > 0} }}
+	return goal{text: "A value is chosen", judge: func(g *game) verdict {
+		return verdict{met: len(g.chosen) > 0}
+	}}
 }
 
 func twoChosen() goal {
@@ -120,7 +122,9 @@ func (r *run) threatens(a, first *attempt) bool {
 		c := r.copyAt(l.to, 1)
 		return is && m.Round == a.round && !m.Round.Less(c.Read.Max(c.Written))
 	}))
-	held := slices.ContainsFunc(r.members, func(p process.ID) bool { return r.copyAt(p, 1).Written == a.round })
+	held := slices.ContainsFunc(r.members, func(p process.ID) bool {
+		return r.copyAt(p, 1).Written == a.round
+	})
 	adoptable := (held || coming > 0) && (r.rung == promises || first.round.Less(a.round)) &&
 		slices.ContainsFunc(r.proposers, r.mayRetry)
 	return a.value != first.value && (adoptable || len(a.acceptors)+coming >= r.quorum)
@@ -134,7 +138,8 @@ func chosenAgain() goal {
 
 func roundsRefused(want int) goal {
 	return goal{text: "Rounds that are refused: ", judge: func(g *game) verdict {
-		n := len(slices.DeleteFunc(slices.Clone(g.attempts), func(a *attempt) bool { return a.state != refused }))
+		alive := func(a *attempt) bool { return a.state != refused }
+		n := len(slices.DeleteFunc(slices.Clone(g.attempts), alive))
 		return verdict{met: n >= want, count: fmt.Sprintf("%d of %d", min(n, want), want)}
 	}}
 }

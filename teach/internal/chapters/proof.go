@@ -32,7 +32,8 @@ func (g *game) proof() (steps []Frame) {
 	lit := [...]act{learning, preparing, promising, adopting, adopting}
 	for step, text := range p.texts() {
 		steps = append(steps, Frame{
-			Scene: p.sceneAt(step), Grid: p.gridAt(step), Lines: g.algorithm(lit[step:step+1], nil), Text: text,
+			Scene: p.sceneAt(step), Grid: p.gridAt(step), Lines: g.algorithm(lit[step:step+1], nil),
+			Text: text,
 		})
 	}
 	return steps
@@ -42,7 +43,9 @@ func (p argument) choosers() []process.ID { return p.first.acceptors[:p.quorum] 
 
 // shared lists the acceptors of both majorities.
 func (p argument) shared() []process.ID {
-	return slices.DeleteFunc(p.later[0].asked(), func(q process.ID) bool { return !slices.Contains(p.choosers(), q) })
+	return slices.DeleteFunc(p.later[0].asked(), func(q process.ID) bool {
+		return !slices.Contains(p.choosers(), q)
+	})
 }
 
 func (p argument) texts() []string {
@@ -52,11 +55,14 @@ func (p argument) texts() []string {
 		choice: fmt.Sprintf("In your run, %s was chosen in round %d: a majority, %s, accepted it. "+
 			"Why could no higher round choose anything else?", v, k, listed(p.choosers())),
 		overlap: fmt.Sprintf("Round %d was the next to send Accept. It first needed promises from a "+
-			"majority: %s. Two majorities always share an acceptor, here %s.", higher, listed(next.asked()), w),
-		witness: fmt.Sprintf("%[1]s accepted %[2]s in round %[3]d *before* it promised round %[4]d: after the "+
-			"promise it would have refused. So %[1]s had to report %[2]s from round %[3]d.", w, v, k, higher),
+			"majority: %s. Two majorities always share an acceptor, here %s.",
+			higher, listed(next.asked()), w),
+		witness: fmt.Sprintf("%[1]s accepted %[2]s in round %[3]d *before* it promised round %[4]d: after "+
+			"the promise it would have refused. So %[1]s had to report %[2]s from round %[3]d.",
+			w, v, k, higher),
 		adoption: fmt.Sprintf("No report can be from a higher round than %[2]d, since none in between sent "+
-			"Accept. The highest round wins over any leftover, so round %[3]d had to adopt %[1]s.", v, k, higher),
+			"Accept. The highest round wins over any leftover, so round %[3]d had to adopt %[1]s.",
+			v, k, higher),
 		induction: fmt.Sprintf("The same holds for each round after that. It hears of round %[2]d or a "+
 			"higher one, and all of these carry %[1]s. So it adopts %[1]s too. "+
 			"*Once a value is chosen, no other can be.*", v, k),

@@ -120,7 +120,8 @@ func (s *server) learn(v string) {
 // nextRound is the lowest number of a proposer above all in a slot. Ann has the odd ones.
 func (r *run) nextRound(p process.ID, slot register.Instance) uint64 {
 	n := uint64(p)
-	for slices.ContainsFunc(r.attempts, func(a *attempt) bool { return a.slot == slot && a.round.Number >= n }) {
+	reached := func(a *attempt) bool { return a.slot == slot && a.round.Number >= n }
+	for slices.ContainsFunc(r.attempts, reached) {
 		n += 2
 	}
 	return n

@@ -22,7 +22,7 @@ func oneServer() Chapter {
 		Task: "You are the network. Tap a message to deliver it, and A to crash it. " +
 			"Leave just one proposer with an answer.",
 		goals: []goal{oneLearns(), otherNeverLearns()},
-		Hints: []string{"Deliver just one of the two messages.", "Then crash A, before the other one arrives."},
+		Hints: []string{"Deliver just one of the two messages.", "Then crash A, before the other arrives."},
 		Solution: []Step{
 			{"Ann's message arrives. X is chosen, and Ann learns it.", "Ann-A"},
 			{"A crashes. Nobody is left to answer Bob.", "crash-A"},
@@ -52,8 +52,8 @@ func half() Chapter {
 	return Chapter{
 		Name: "half", Title: "Any half is enough",
 		protocol: anyOf(2, 4), mend: three(keepsFirst),
-		Setting: "Now there are four acceptors. Each accepts the first value that arrives. A value is chosen " +
-			"when *any two* have accepted it.",
+		Setting: "Now there are four acceptors. Each accepts the first value that arrives. A value is " +
+			"chosen when *any two* have accepted it.",
 		Task:  "Get both X and Y chosen. A message that you never tap is lost.",
 		goals: []goal{oneChosen(), twoChosen()},
 		Hints: []string{
@@ -85,8 +85,8 @@ func firstValue() Chapter {
 	return Chapter{
 		Name: "first-value", Title: "A majority decides",
 		protocol: three(keepsFirst), mend: three(overwrites), may: crashAcceptors,
-		Setting: "Three acceptors, and a value needs a *majority*: two. Each acceptor still keeps its first " +
-			"value for ever. Agreement is safe now, and one crash should do no harm.",
+		Setting: "Three acceptors, and a value needs a *majority*: two. Each acceptor still keeps its " +
+			"first value for ever. Agreement is safe now, and one crash should do no harm.",
 		Task:  "Get the vote stuck for ever. You may tap one acceptor to crash it.",
 		goals: []goal{nobodyLearns(), oneCrash()},
 		Hints: []string{
@@ -104,12 +104,14 @@ func firstValue() Chapter {
 			{Text: "Send the messages again", Why: "Each acceptor would give the same answer again."},
 			{
 				Text: "On a tie, X wins",
-				Why:  "Nobody knows that it is a tie. The silent acceptor may have accepted Y, and so chosen it.",
+				Why: "Nobody knows that it is a tie. The silent acceptor may have accepted Y, and so " +
+					"chosen it.",
 			},
 			{
 				Text: "Vote again, in numbered rounds", Right: true,
-				Why: "Each attempt gets a number of its own, its *round*. An acceptor gives up its value for " +
-					"that of a higher round. A value is chosen when a majority accepts it in one round.",
+				Why: "Each attempt gets a number of its own, its *round*. An acceptor gives up its value " +
+					"for that of a higher round. A value is chosen when a majority accepts it in one " +
+					"round.",
 			},
 		},
 		Rule: "A higher round may replace a value.",
@@ -143,8 +145,9 @@ func overwrite() Chapter {
 			},
 			{
 				Text: "A proposer asks a majority first, and adopts what it finds", Right: true,
-				Why: "The question is called *Prepare*. If a value is chosen, some acceptor of any majority " +
-					"reports it. The proposer then *adopts* it: it proposes that value in place of its own.",
+				Why: "The question is called *Prepare*. If a value is chosen, some acceptor of any " +
+					"majority reports it. The proposer then *adopts* it: it proposes that value in place " +
+					"of its own.",
 			},
 			{
 				Text: "A proposer asks one acceptor first",
@@ -159,8 +162,8 @@ func noPromise() Chapter {
 	return Chapter{
 		Name: "no-promise", Title: "Ask first",
 		protocol: three(asks), mend: three(promises), may: beginRounds,
-		Setting: "A round now has two phases. *Prepare* asks a majority what it has accepted. *Accept* then " +
-			"carries a reported value, or the proposer's own if there is none.",
+		Setting: "A round now has two phases. *Prepare* asks a majority what it has accepted. *Accept* " +
+			"then carries a reported value, or the proposer's own if there is none.",
 		Task:  "Get both X and Y chosen, once more.",
 		goals: []goal{oneChosen(), twoChosen()},
 		Hints: []string{
@@ -198,8 +201,9 @@ func anyValue() Chapter {
 		Name: "any-value", Title: "Which value?", puzzle: beforeTheTask,
 		protocol: three(promises), mend: three(paxos), may: beginRounds,
 		opening: "Ann-B Ann-C Ann-C Bob-A Bob-B Bob-A Bob-B lose round-Ann",
-		Setting: "Acceptors now keep a *promise*. In round 1, X reached only C. In round 2, A and B chose Y. " +
-			"Ann knows nothing of that, and begins round 3. She will adopt the *first* value that is reported.",
+		Setting: "Acceptors now keep a *promise*. In round 1, X reached only C. In round 2, A and B chose " +
+			"Y. Ann knows nothing of that, and begins round 3. She will adopt the *first* value that is " +
+			"reported.",
 		Task:  "Y is chosen. Get X chosen too.",
 		goals: []goal{oneChosen(), twoChosen()},
 		Hints: []string{
@@ -218,7 +222,8 @@ func anyValue() Chapter {
 		Answers: []Answer{
 			{
 				Text: "That of the lowest round",
-				Why:  "That is X, and you have just seen what happens. Being first does not make a value chosen.",
+				Why: "That is X, and you have just seen what happens. Being first does not make a value " +
+					"chosen.",
 			},
 			{
 				Text: "The one that is reported most often",
@@ -226,9 +231,9 @@ func anyValue() Chapter {
 			},
 			{
 				Text: "That of the highest round", Right: true,
-				Why: "Round 2 began with promises from a majority. If round 1 could choose X, round 2 would " +
-					"have found X and adopted it. It carries Y, so X is a mere leftover, while Y may be chosen. " +
-					"The highest round has already checked all lower ones.",
+				Why: "Round 2 began with promises from a majority. If round 1 could choose X, round 2 " +
+					"would have found X and adopted it. It carries Y, so X is a mere leftover, while Y " +
+					"may be chosen. The highest round has already checked all lower ones.",
 			},
 		},
 		Rule: "Adopt the value of the highest round.",

@@ -14,12 +14,12 @@ func proven() Chapter {
 		},
 		Solution: []Step{
 			{"Ann gets promises from A and B, and they choose X.", "Ann-A Ann-B Ann-A Ann-B"},
-			{"Bob asks C, which knows nothing. But he needs a second promise, and B reports X.", "Bob-C Bob-B"},
+			{"C knows nothing. But Bob needs a second promise, and B reports X.", "Bob-C Bob-B"},
 			{"Bob wanted Y, but his round chooses X again.", "Bob-B Bob-C"},
 		},
 		Outcome: "The same value, twice",
-		Lesson: "Perhaps you were unlucky. Let the simulator try: it loses, doubles and reorders any message, " +
-			"and crashes acceptors.",
+		Lesson: "Perhaps you were unlucky. Let the simulator try: it loses, doubles and reorders any " +
+			"message, and crashes acceptors.",
 		Question: "There are five acceptors, and Ann asks them in round 3. A and B report X from round 1. " +
 			"C reports Y from round 2. D and E are silent. What must she propose?",
 		Answers: []Answer{
@@ -60,8 +60,8 @@ func duel() Chapter {
 			{"So Ann is refused again. This can go on for ever.", "Ann-A"},
 		},
 		Outcome: "Safe, but never done",
-		Lesson: "Nothing crashed, and still nothing is chosen. No safe protocol can rule that out while you " +
-			"control all timing. It can only make it unlikely.",
+		Lesson: "Nothing crashed, and still nothing is chosen. No safe protocol can rule that out while " +
+			"you control all timing. It can only make it unlikely.",
 		Question: "What would help?",
 		Answers: []Answer{
 			{
@@ -80,8 +80,8 @@ func log() Chapter {
 	return Chapter{
 		Name: "log", Title: "A log of commands",
 		protocol: logging(false, "XY", "Z"), may: crashLeader | deliverAll, opening: "all all all",
-		Setting: "A service needs many commands in one order: a *log*. Each *slot* of it is a Paxos of its own. " +
-			"Ann leads. Slot 1 has X, and she is sending Y for slot 2. Bob waits with Z.",
+		Setting: "A service needs many commands in one order: a *log*. Each *slot* of it is a Paxos of " +
+			"its own. Ann leads. Slot 1 has X, and she is sending Y for slot 2. Bob waits with Z.",
 		Task: "Tap Ann to crash her in the middle of slot 2, so that Bob finishes her work.",
 		goals: []goal{
 			leaderCrashes(),
@@ -106,7 +106,8 @@ func log() Chapter {
 		Answers: []Answer{
 			{
 				Text: "Two different logs",
-				Why:  "Each slot is a Paxos, and you have proved that it chooses one value, whoever proposes.",
+				Why: "Each slot is a Paxos, and you have proved that it chooses one value, whoever " +
+					"proposes.",
 			},
 			{
 				Text: "A delay, at worst", Right: true,
@@ -122,8 +123,9 @@ func parts() Chapter {
 	return Chapter{
 		Name: "register", Title: "It is all a register",
 		protocol: logging(true, "XYZW"), may: deliverAll | swapParts,
-		Setting: "Look again: Prepare *reads* something, and Accept *writes* it. Your rules are a *register*, " +
-			"and consensus is two lines on top. A *season* swaps one such part, and keeps the rest.",
+		Setting: "Look again: Prepare *reads* something, and Accept *writes* it. Your rules are a " +
+			"*register*, and consensus is two lines on top. A *season* swaps one such part, and keeps the " +
+			"rest.",
 		Task:  "Fill a slot, and count its round trips. Then swap in the season Fall.",
 		goals: []goal{slotTakes("A slot takes two round trips", 2), slotTakes("A slot takes only one", 1)},
 		Hints: []string{
@@ -136,16 +138,17 @@ func parts() Chapter {
 			{"But no rival was seen, so Ann may write the next slot without a read.", "all"},
 		},
 		Outcome: "Half the round trips",
-		Lesson: "With Accepted, the acceptors told Ann that nobody had touched the next slot. So she wrote it " +
-			"at once, in round 0, below every rival. The rules of the log did not change.",
+		Lesson: "With Accepted, the acceptors told Ann that nobody had touched the next slot. So she " +
+			"wrote it at once, in round 0, below every rival. The rules of the log did not change.",
 		Question: "Which part would you swap to do without disks?",
 		Answers: []Answer{
 			{Text: "The log", Why: "The log only asks for one decision after the other."},
 			{Text: "The consensus", Why: "It only reads and writes. It does not know where values are kept."},
 			{
 				Text: "The register", Right: true,
-				Why: "Promises and values live there, and the season Winter keeps them in memory. This is the " +
-					"insight of the paper “Deconstructing Paxos”: a variant is another part, not another program.",
+				Why: "Promises and values live there, and the season Winter keeps them in memory. This is " +
+					"the insight of the paper “Deconstructing Paxos”: a variant is another part, not " +
+					"another program.",
 			},
 		},
 		Rule: "Paxos is a few parts, and each can be swapped.",
