@@ -19,6 +19,7 @@ import (
 // The screens of students.
 var (
 	notebook   = screen{1366, 768, false}
+	netbook    = screen{1280, 720, false}
 	smallPhone = screen{390, 664, true}
 )
 
@@ -127,7 +128,7 @@ func (p *tab) learn(c chapter, use func(selector string), look func(screen strin
 func (p *tab) crowded() []string {
 	return eval[[]string](p, frames+`.then(() => {
 		const boxes = [...document.querySelectorAll(".stage button")]
-			.map((e) => [e.ariaLabel, e.getBoundingClientRect()]);
+			.map((e) => [e.title, e.getBoundingClientRect()]);
 		const found = document.documentElement.scrollWidth > innerWidth ? ["the page is too wide"] : [];
 		boxes.forEach(([name, a], n) => {
 			if (Math.min(a.width, a.height) < 43.9 || a.left < 0 || a.right > innerWidth) found.push(name);
@@ -142,7 +143,7 @@ func (p *tab) crowded() []string {
 
 // TestChapters goes through all chapters with each device. Axe-core sees each kind of screen.
 func TestChapters(t *testing.T) {
-	for device, s := range map[string]screen{"mouse": notebook, "touch": smallPhone, "key": notebook} {
+	for device, s := range map[string]screen{"mouse": notebook, "touch": smallPhone, "key": netbook} {
 		t.Run(device, func(t *testing.T) {
 			p := open(t, s, site)
 			use, audited := p.touches, map[string][]string{
@@ -155,6 +156,7 @@ func TestChapters(t *testing.T) {
 				assert.Empty(t, p.crowded(), "%s %s", chapter, screen)
 				if slices.Contains(audited, chapter) {
 					assert.Empty(t, p.findings(), "%s %s", chapter, screen)
+					assert.Empty(t, p.flaws(16), "%s %s", chapter, screen)
 				}
 				p.picture(fmt.Sprint("learn-", device, "-", chapter, "-", screen))
 			}

@@ -96,19 +96,33 @@ export function Words({ text, values = [], plain }: { text: string; values?: str
   const whole = `(?<![\\w-])(?:${tokens.map(literal).join("|")}|${spellings})(?![\\w-]| trip)`;
   const told = new Set<string>();
   const unquoted = text.replace(/[“"]([^“”"]+)[”"]/g, (all, inner) => (tokens.includes(inner) ? inner : all));
-  const parts = unquoted.split(new RegExp(`(\`[^\`]+\`|\\*[^*\\s][^*]*\\*|${whole})`)).map((part, n) => {
+  const pieces = unquoted.split(new RegExp(`(\`[^\`]+\`|\\*[^*\\s][^*]*\\*|${whole})`));
+  // A line may break after a token or a button. So each takes its punctuation out of the next piece.
+  const punctuated = (n: number, shown: ComponentChildren) => {
+    const mark = /^([,.:;?]|'s)/.exec(pieces[n + 1] ?? "")?.[0];
+    if (!mark) return shown;
+    pieces[n + 1] = pieces[n + 1]?.slice(mark.length) ?? "";
+    return (
+      <span key={n} style={{ whiteSpace: "nowrap" }}>
+        {shown}
+        {mark}
+      </span>
+    );
+  };
+  const parts = pieces.map((part, n) => {
     if (n % 2 === 0) return part;
     if (part[0] === "`") return <code key={n}>{part.slice(1, -1)}</code>;
-    if (tokens.includes(part)) return <Value key={n} of={part} />;
+    if (tokens.includes(part)) return punctuated(n, <Value key={n} of={part} />);
     const word = part[0] === "*" ? part.slice(1, -1) : part;
     const shown = word === part ? part : <em>{word}</em>;
     const meaning = meaningOf(word);
     if (plain || !meaning || told.has(meaning)) return shown;
     told.add(meaning);
-    return (
+    return punctuated(
+      n,
       <Term key={`${n} ${word}`} meaning={meaning}>
         {shown}
-      </Term>
+      </Term>,
     );
   });
   return <>{parts}</>;
