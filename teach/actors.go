@@ -54,7 +54,8 @@ func (r *Run) facts(lane int) (facts []scene.Fact) {
 	if r.hasHistories() {
 		return r.historyFacts(lane, votes)
 	}
-	if votes && r.subject.Rig == nil {
+	lies := lane <= r.setting.Processes && r.session.World().Lies(process.ID(lane))
+	if votes && !lies && r.subject.Rig == nil {
 		facts = r.copyFacts(lane)
 	}
 	if lane <= r.setting.Processes {
@@ -264,6 +265,9 @@ func (c *chart) message(text string, sent int) (m scene.Message) {
 	m.Text, m.Values, m.After = c.run.plainly(head), latest(values, mostValues), c.run.plainly(m.After)
 	return m
 }
+
+// valueOf is the first value of a message, empty if it has none.
+func (c *chart) valueOf(text string, sent int) string { return cmp.Or(c.message(text, sent).Values...) }
 
 // lost lists the keys of the messages that were lost lately.
 func (r *Run) lost() (keys []string) {

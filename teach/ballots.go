@@ -13,9 +13,10 @@ import (
 // ballot is what the copies have done in one round of an instance.
 type ballot struct {
 	round  string
-	votes  map[int]deed // The last one of each lane.
-	heard  []int        // The lanes whose promises the read has used.
-	chosen []string     // The value, if a quorum has accepted one.
+	votes  map[int]deed     // The last one of each lane.
+	second map[int][]string // Another value that a liar, or a broken copy, has accepted as well.
+	heard  []int            // The lanes whose promises the read has used.
+	chosen []string         // The value, if a quorum has accepted one.
 }
 
 // ballots lists the rounds of the instance with the latest vote, from the lowest on.
@@ -34,7 +35,7 @@ func (r *Run) ballots() (l register.Instance, all []*ballot) {
 		}
 		b := byRound[d.round]
 		if b == nil {
-			b = &ballot{round: d.round, votes: map[int]deed{}}
+			b = &ballot{round: d.round, votes: map[int]deed{}, second: map[int][]string{}}
 		}
 		switch d.kind {
 		case committed:
@@ -44,6 +45,8 @@ func (r *Run) ballots() (l register.Instance, all []*ballot) {
 		case promised, verified, accepted:
 			if byRound[d.round] = b; b.votes[d.lane].kind != accepted {
 				b.votes[d.lane] = d
+			} else if d.kind == accepted && !slices.Equal(d.values, b.votes[d.lane].values) {
+				b.second[d.lane] = d.values
 			}
 		}
 	}

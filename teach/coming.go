@@ -30,7 +30,7 @@ func (r *Run) coming() (list []Coming, arrows []Arrow, folded int) {
 		shown := Coming{"#" + strconv.Itoa(e.ID), c.say(describe(e)), string(e.Source), e.Held, r.verbs(e)}
 		a := Arrow{
 			Key: shown.Key, Begin: c.x(e.Cause), From: int(e.From), To: int(e.To),
-			Kind: c.kindOf(e.Message, e.Text()),
+			Kind: c.kindOf(e.Message, e.Text()), Value: c.valueOf(e.Text(), e.Cause),
 		}
 		if a.Fate = "flying"; e.Held {
 			a.Fate = "held"

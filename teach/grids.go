@@ -66,7 +66,7 @@ func (r *Run) roundGrid(l register.Instance, all []*ballot) scene.Grid {
 		row := scene.Row{Name: r.plainly(b.round)}
 		for _, lane := range r.voters() {
 			vote := b.votes[lane]
-			cell := scene.Cell{State: vote.kind, Values: vote.values}
+			cell := scene.Cell{State: vote.kind, Values: slices.Concat(vote.values, b.second[lane])}
 			if vote.kind == verified {
 				cell.State, cell.Text = promised, verified
 			}

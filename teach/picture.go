@@ -45,7 +45,8 @@ type Arrow struct {
 	From  int     `json:"from"`
 	To    int     `json:"to"`
 	Kind  string  `json:"kind"`
-	Fate  string  `json:"fate,omitempty"` // "lost", "ignored", "flying" or "held".
+	Fate  string  `json:"fate,omitempty"`  // "lost", "ignored", "flying" or "held".
+	Value string  `json:"value,omitempty"` // It colours the arrow.
 }
 
 // Bar is an operation, a record on its way to the disk, a time in which a process is down or lies, or a cut.
@@ -95,6 +96,7 @@ func (r *Run) picture(marked []int) Picture {
 			p.Arrows = append(p.Arrows,
 				Arrow{
 					fmt.Sprint("arrow ", n), c.x(a.begin), c.x(a.end), a.from, a.to, a.kind, a.fate,
+					c.valueOf(a.text, a.begin),
 				})
 		}
 	}

@@ -62,8 +62,6 @@ type depths struct {
 // deepen places the next event.
 func (c *chart) deepen(event int) {
 	t, lane, origin := &c.run.turns[event], c.laneOf(event), c.origin[event-1]
-	travels := t.coming.Source == sim.OfLink && !t.coming.ToSelf() || t.coming.Name == sim.DiskWrite ||
-		t.coming.Name == sim.DiskRead
 	has := func(kinds ...string) bool {
 		return slices.ContainsFunc(c.run.Of(event), func(e sim.TraceEvent) bool {
 			return slices.Contains(kinds, e.Event)
@@ -72,7 +70,7 @@ func (c *chart) deepen(event int) {
 	depth := max(c.floor, c.reached[lane])
 	switch {
 	case !c.loud[event] || t.coming.ToSelf():
-	case travels && t.happened() && !c.folded(t.coming.Text(), t.coming.From, t.coming.To):
+	case travels(t.coming) && t.happened() && !c.folded(t.coming.Text(), t.coming.From, t.coming.To):
 		depth = max(depth, c.depth[t.coming.Cause]+1)
 	case has("crash"):
 		depth, c.floor = c.top, c.top

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
 	"paxon/sim/tell"
@@ -119,7 +120,9 @@ func (c *chart) tally(event int, e sim.TraceEvent) {
 		c.returned[attempt{d.instance, d.round}] = true
 	case name == "return write" && strings.HasSuffix(e.Text, "commit") && !c.run.byzantine(),
 		(name == "fact learns" || name == "fact decides") && d.instance > 0:
-		d.kind = committed
+		if !c.lied(e.Process) {
+			d.kind = committed
+		}
 	case name == "send VOTE", name == "send ACCEPTED" && d.instance > 0:
 		d.kind = accepted
 		_, d.values, _ = parted(e.Text)
@@ -132,6 +135,11 @@ func (c *chart) tally(event int, e sim.TraceEvent) {
 	if d.kind != "" {
 		c.deeds = append(c.deeds, d)
 	}
+}
+
+// lied says whether a process has become a liar in the events that are drawn.
+func (c *chart) lied(p process.ID) bool {
+	return slices.ContainsFunc(c.open, func(s *span) bool { return s.kind == "liar" && s.process == p })
 }
 
 // tallyOthers fills in the deeds of clients, of shared disks and of Generalized Paxos.

@@ -1,6 +1,7 @@
 package teach
 
 import (
+	"cmp"
 	"errors"
 
 	"paxon/sim"
@@ -14,34 +15,47 @@ const mostInWave = 400
 // negative. The result is false if nothing happens.
 func (r *Run) wave(end int) bool {
 	from := r.At()
-	next := func() bool {
-		if end < 0 {
-			return r.Next()
-		}
-		event := r.nextLoud()
-		if r.At() >= end {
-			return false
-		}
-		if event == 0 || event > end {
-			event = end
-		}
-		for r.Seek(event); r.At() < end && r.turns[r.At()+1].coming.ToSelf() && r.joinsColumn(); {
-			r.Step()
-		}
-		return true
-	}
 	for begun := false; r.At() < from+mostInWave; {
 		c, hand := r.ahead()
 		unseen := hand != nil && (hand.Act == sim.ActMove || hand.Act == sim.ActHold)
-		travels := c.Source == sim.OfLink && !c.ToSelf() || c.Name == sim.DiskWrite || c.Name == sim.DiskRead
 		follows := (hand == nil || hand.Act == sim.ActNow) &&
-			(travels && c.Cause <= from || !travels && (c.Source == sim.OfDisk || c.ToSelf()))
-		if begun && !follows && !unseen || !next() || !follows && !unseen {
+			(travels(c) && c.Cause <= from || !travels(c) && (c.Source == sim.OfDisk || c.ToSelf()))
+		if begun && !follows && !unseen || !r.nextUpTo(end) {
+			break
+		}
+		if unseen = unseen || r.onlyElects(); !follows && !unseen {
 			break
 		}
 		begun = begun || !unseen
 	}
 	return r.At() > from
+}
+
+// travels says whether an event ends a way from one lane to another.
+func travels(c sim.Coming) bool {
+	return c.Source == sim.OfLink && !c.ToSelf() || c.Name == sim.DiskWrite || c.Name == sim.DiskRead
+}
+
+// onlyElects says whether a heartbeat has caused the present column, and nothing is in flight.
+func (r *Run) onlyElects() bool {
+	c := r.chart()
+	t := &r.turns[c.columns[c.of[r.At()]].first]
+	return t.hand == nil && travels(t.coming) && c.folded(t.coming.Text(), t.coming.From, t.coming.To) &&
+		len(r.flying()) == 0
+}
+
+// nextUpTo is Next, but goes no further than the event end, unless that is negative.
+func (r *Run) nextUpTo(end int) bool {
+	if end < 0 {
+		return r.Next()
+	}
+	if r.At() >= end {
+		return false
+	}
+	r.Seek(min(end, cmp.Or(r.nextLoud(), end)))
+	for r.At() < end && r.turns[r.At()+1].coming.ToSelf() && r.joinsColumn() && r.Step() {
+	}
+	return true
 }
 
 // joinsColumn says whether the next event, which was seen, belongs to the present column.

@@ -82,7 +82,7 @@ func TestAccessible(t *testing.T) {
 // TestChecksCanFail spoils a page in each way that the checks look for.
 func TestChecksCanFail(t *testing.T) {
 	p := openLanes(t, laptop, site+"#"+proposed)
-	eval[any](p, `document.querySelector("header button").style.cssText =
+	eval[any](p, `document.querySelector(".tools button").style.cssText =
 			"font-size: 9px; min-height: 0; color: #ddd";
 		const label = document.querySelector(".past text"); label.after(label.cloneNode(true));
 		document.body.style.width = "200vw"`)

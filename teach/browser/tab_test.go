@@ -163,7 +163,7 @@ func (p *tab) text(selector string) string {
 
 // shown is all text of the run on the screen.
 func (p *tab) shown() string {
-	return p.text(".sentence, .card, .node, .chip, .lanes text, .what, .fall, .properties, .time")
+	return p.text(".sentence, .card, .node, .flying .chip, .lanes text, .what, .fall, .properties, .time")
 }
 
 func (p *tab) press(keys string) { p.strike(keys, chromedp.ModifierNone) }

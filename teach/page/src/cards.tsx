@@ -1,6 +1,7 @@
 // The state of each process and shared disk, beside its lane.
 
 import { showProcess } from "./process";
+import { hue } from "./stage";
 import { selected, view } from "./state";
 import type { Card } from "./types";
 import { Button } from "./widgets";
@@ -64,7 +65,7 @@ export function Cards() {
           )}
           <span>
             {card.squares?.map((s) => (
-              <span key={s.instance} class={`square ${s.state}`} title={`L${s.instance}: ${s.state}`}>
+              <span key={s.instance} class={`square ${s.state}`} style={{ "--hue": hue(s.text) }} title={`L${s.instance}: ${s.state}`}>
                 {s.text}
               </span>
             ))}

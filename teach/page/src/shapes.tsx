@@ -1,5 +1,6 @@
 // The marks of the space-time diagram.
 
+import { hue } from "./stage";
 import type { Arrow, Bar, Column, Label } from "./types";
 
 /** Turns lanes and lengths in em into pixels. */
@@ -33,7 +34,7 @@ export function Line({ arrow, scale, chosen }: { arrow: Arrow; scale: Scale; cho
   const { d, end, angle } = course(arrow, scale);
   const head = arrow.kind === "nack" ? "M0 -.4v.8h-.16v-.8z" : "M.1 0l-.65 .27v-.54z";
   return (
-    <g class={`arrow ${arrow.kind} ${arrow.fate ?? ""} ${chosen ? "chosen" : ""}`} data-explain={arrow.key}>
+    <g class={`arrow ${arrow.kind} ${arrow.fate ?? ""} ${chosen ? "chosen" : ""}`} data-explain={arrow.key} style={arrow.value && { color: hue(arrow.value) }}>
       <path class="target" d={d} />
       <path class="line" d={d} />
       {arrow.kind === "write" && <path class="core" d={d} />}

@@ -136,6 +136,7 @@ export interface Arrow {
   to: number;
   kind: string;
   fate?: string;
+  value?: string;
 }
 export interface Bar {
   key: number;

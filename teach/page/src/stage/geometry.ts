@@ -49,6 +49,7 @@ function ring(n: number, upright: boolean): Point[] {
       const [along, across] = i < half ? [i, 0] : [n - 1 - i + (n % 2) / 2, 1];
       return upright ? { x: across, y: along } : { x: along, y: across };
     }
+    if (n === 5 && upright) return { x: [0.5, 1, 0.9, 0.1, 0][i] ?? 0, y: Math.min(i, 5 - i) };
     const angle = (2 * Math.PI * (i - (n % 2 ? 0 : 0.5))) / n;
     return { x: Math.sin(angle), y: -Math.cos(angle) };
   });
@@ -72,7 +73,7 @@ export function layOut(nodes: Actor[], { width, height, rem, heights, shrunk }: 
   else if (upright && n > 5) [across, down] = [2.7, half];
   const wanted = Math.min(width / across / 11, height / down / 6.6, 1.2 * rem);
   const em = Math.max(smallest * rem, wanted * 0.92 ** shrunk);
-  const w = Math.min((roles.length > 1 ? 10.5 : 11.6) * em, (width - em) / across - 0.6 * em);
+  const w = Math.min((roles.length > 1 ? 10.5 : 11.6) * em, (width - em) / across - (n > 5 && roles.length === 1 && !upright ? 1.8 : 0.6) * em);
   const room = { x: width / 2, y: height / 2, w: width, h: height };
   const layout: Layout = {
     em,

@@ -232,7 +232,7 @@ export function Stage(props: Props) {
   // The content of a scene counts, so a caller may build an equal one for each render.
   const content = JSON.stringify(scene);
   const moment = useMemo(() => {
-    const before = past.current.cast === cast ? past.current.flights : [];
+    const before = past.current.cast === cast && !props.still ? past.current.flights : [];
     const gone = ended(before, messages, scene.lost ?? []).filter((f) => !still || f.fate === "lost");
     return { scene, gone, delay: gone.some((f) => f.fate === "arrived") ? pace / 2 : 0 };
   }, [content]);
@@ -243,7 +243,7 @@ export function Stage(props: Props) {
   const shrunk = fit.place === place ? fit.shrunk : 0;
   const layout = layOut(scene.nodes, { width, height, rem, heights, shrunk });
   const flights = useMemo(() => {
-    const before = past.current.place === place ? past.current.flights : [];
+    const before = past.current.place === place && !props.still ? past.current.flights : [];
     let placed: Flight[] = [];
     if (width && props.queued) placed = queue(messages, scene.nodes, layout);
     else if (width) placed = rest(messages, layout, before, Boolean(onBundle) || !onMessage);
