@@ -55,10 +55,25 @@ func TestEveryStepFits(t *testing.T) {
 		assert.Empty(t, found, width)
 		require.Greater(t, steps, 500)
 	}
-	p.do(chromedp.EmulateViewport(800, 400))
-	found, _ := p.walk("^fast-coordinated$")
-	for _, expected := range []string{"the page scrolls", "lies on", "squeezed"} {
-		require.Contains(t, strings.Join(found, "\n"), expected, "a window that is too small")
+}
+
+// TestMisfitsAreFound spoils a page in each way that misfits.js looks for.
+func TestMisfitsAreFound(t *testing.T) {
+	p := open(t, laptop, site+"#"+collision)
+	eval[any](p, frames+`.then(() => {
+		const spoil = (selector, style) => Object.assign(document.querySelector(selector).style, style);
+		spoil("[data-message] .chip", {padding: "30em"});
+		spoil(".record svg", {left: "-2000px"});
+		spoil(".record", {maxHeight: "3em", translate: "0 20em"});
+		spoil(".algorithm", {height: "99em"});
+		spoil("body", {height: "200vh"});
+		return true;
+	})`)
+	found := strings.Join(eval[[]string](p, "("+misfits+")()"), "\n")
+	for _, expected := range []string{
+		"page scrolls", "leaves the stage", "lies on", "out of sight", "squeezed", "covers", "panels scroll",
+	} {
+		require.Contains(t, found, expected)
 	}
 }
 

@@ -65,7 +65,12 @@ export function Cards() {
           )}
           <span>
             {card.squares?.map((s) => (
-              <span key={s.instance} class={`square ${s.state}`} style={{ "--hue": hue(s.text) }} title={`L${s.instance}: ${s.state}`}>
+              <span
+                key={s.instance}
+                class={`square ${s.state}`}
+                style={{ "--hue": hue(s.text) }}
+                title={`L${s.instance}: ${s.state}`}
+              >
                 {s.text}
               </span>
             ))}

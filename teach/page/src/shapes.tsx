@@ -34,7 +34,11 @@ export function Line({ arrow, scale, chosen }: { arrow: Arrow; scale: Scale; cho
   const { d, end, angle } = course(arrow, scale);
   const head = arrow.kind === "nack" ? "M0 -.4v.8h-.16v-.8z" : "M.1 0l-.65 .27v-.54z";
   return (
-    <g class={`arrow ${arrow.kind} ${arrow.fate ?? ""} ${chosen ? "chosen" : ""}`} data-explain={arrow.key} style={arrow.value && { color: hue(arrow.value) }}>
+    <g
+      class={`arrow ${arrow.kind} ${arrow.fate ?? ""} ${chosen ? "chosen" : ""}`}
+      data-explain={arrow.key}
+      style={arrow.value && { color: hue(arrow.value) }}
+    >
       <path class="target" d={d} />
       <path class="line" d={d} />
       {arrow.kind === "write" && <path class="core" d={d} />}

@@ -73,7 +73,10 @@ export function layOut(nodes: Actor[], { width, height, rem, heights, shrunk }: 
   else if (upright && n > 5) [across, down] = [2.7, half];
   const wanted = Math.min(width / across / 11, height / down / 6.6, 1.2 * rem);
   const em = Math.max(smallest * rem, wanted * 0.92 ** shrunk);
-  const w = Math.min((roles.length > 1 ? 10.5 : 11.6) * em, (width - em) / across - (n > 5 && roles.length === 1 && !upright ? 1.8 : 0.6) * em);
+  const w = Math.min(
+    (roles.length > 1 ? 10.5 : 11.6) * em,
+    (width - em) / across - (n > 5 && roles.length === 1 && !upright ? 1.8 : 0.6) * em,
+  );
   const room = { x: width / 2, y: height / 2, w: width, h: height };
   const layout: Layout = {
     em,

@@ -6,7 +6,8 @@ const meanings: Record<string, string> = {
   proposer: "A process that tries to get a value chosen, in one numbered attempt after another.",
   learner: "A process that finds out which value is chosen, and acts on it.",
   leader: "The one process that the others currently let propose. Safety never depends on it.",
-  "ballot|round": "One numbered attempt to get a value chosen. A higher number overrides a lower one.",
+  "ballot|round":
+    "A round, or ballot, is one numbered attempt to get a value chosen. A higher one overrides a lower one.",
   "fast ballot|fast round": "An attempt in which clients send values straight to the acceptors.",
   "majority|majorities": "More than half of the acceptors. Any two majorities share an acceptor.",
   quorum: "Enough acceptors to go on, usually a majority. Quorums must overlap, so that news is passed on.",
