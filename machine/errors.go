@@ -29,8 +29,8 @@ var (
 	ErrTicketUsed = errors.New("its ticket was used for a different command")
 )
 
-// ErrTermEnded comes with ErrNoEffect for the command of a Term. It is also the cause with which the context
-// of its job ends.
+// ErrTermEnded comes with ErrNoEffect for a command that a Term sends too late. It is also the cause with
+// which the context of a job ends. So it comes with ErrUnknown for a command that is in flight then.
 var ErrTermEnded = errors.New("its term has ended")
 
 // errSkipped is the cause if the replica has not applied a command itself.

@@ -20,6 +20,9 @@ func (t *Term) Number() uint64 { return t.number }
 
 // Do is Replica.Do of a command that no replica applies after a later term has begun. Its error then matches
 // ErrNoEffect and ErrTermEnded. So even after ErrUnknown, the command cannot follow one of a later job.
+//
+// ErrTermEnded alone does not tell the effect. It comes with ErrUnknown if the job's context ends while the
+// command is in flight.
 func (t *Term) Do(ctx context.Context, command []byte) (Result, error) {
 	if t.lost.Err() != nil {
 		return Result{}, errorOf(state.Fenced)
@@ -46,8 +49,9 @@ func (t *Term) Submit(ctx context.Context, command []byte, done func(Result, err
 // result, and seeks another term. If the job returns during its term, Lead gives the term up and returns the
 // job's error. Otherwise Lead returns the cause of ctx, or the error of a replica that has stopped.
 //
-// A replica runs one Lead at a time. Close ends the job's context and waits for the job, so the job must not
-// call it. The first term waits for all replicas, unless Config.FirstVersion is set: see Status.Awaits.
+// A replica runs one Lead at a time. Close ends the job's context and waits up to 5 s for the job, so the job
+// must not call it. The first term waits for all replicas, unless Config.FirstVersion is set: see
+// Status.Awaits.
 func (h *host) Lead(ctx context.Context, job func(ctx context.Context, t *Term) error) error {
 	if h.notReplica != nil {
 		return h.notReplica
@@ -100,6 +104,13 @@ func (h *host) serveTerm(ctx context.Context, job func(context.Context, *Term) e
 		log.Info("term begun")
 		defer log.Info("term ended")
 		err = job(ctx, &Term{h, number, lost})
-		return ctx.Err() == nil && h.Err() == nil, err
+		return ctx.Err() == nil && h.Err() == nil && !h.replaced(number), err
 	}
+}
+
+// replaced reports whether the applier has reached a later term. A job may learn that from the error of a
+// command, before the event loop ends its context.
+func (h *host) replaced(term uint64) (later bool) {
+	h.applier.progress.look(func(t *state.Trail) { later = t.Agreed.Term.Number > term })
+	return later
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/machine"
+	"paxon/machine/state"
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
@@ -59,8 +60,11 @@ func TestADeposedJobOverwritesNothing(t *testing.T) {
 		require.NoError(c.t, old.Submit(c.ctx, []byte("owner=old"), func(_ machine.Result, err error) {
 			late <- err
 		}))
-		_, err := old.Do(c.within(10*time.Second), []byte("owner=old"))
+		isolated := time.Now()
+		_, err := old.Do(old.ctx, []byte("owner=old"))
 		c.effect(err, machine.ErrUnknown)
+		require.ErrorIs(c.t, err, machine.ErrTermEnded)
+		require.Less(c.t, time.Since(isolated), 10*time.Second, "the time is virtual")
 		require.ErrorIs(c.t, context.Cause(old.ctx), machine.ErrTermEnded)
 
 		successor := c.next(jobs)
@@ -82,11 +86,101 @@ func TestADeposedJobOverwritesNothing(t *testing.T) {
 	})
 }
 
+// depose claims the next term in the name of p2, whether or not the holder is in touch.
+func (c *cluster) depose(t *machine.Term) {
+	c.t.Helper()
+	_, err := c.Node(2).Broadcast(c.ctx, state.Claim(t.Number()).Append(state.BeginParcel(nil, 0)))
+	require.NoError(c.t, err)
+}
+
+// An image tells that a command was delivered, but not that its term had ended before.
+func TestAnImageHidesWhetherACommandWasFenced(t *testing.T) {
+	run(t, nodetest.Config{}, nil, func(c *cluster) {
+		old := c.next(c.lead(c.ctx, 3))
+		c.Cut(1, 3)
+		c.Cut(2, 3)
+		c.depose(old.Term)
+		gate, fenced := make(chan struct{}), make(chan error, 1)
+		c.Node(3).Post(func() { <-gate }) // Both commands share a parcel.
+		plain := c.submit(3, "plain")
+		require.NoError(c.t, old.Submit(c.ctx, []byte("late"), func(_ machine.Result, err error) {
+			fenced <- err
+		}))
+		close(gate)
+		c.pass(20 * time.Millisecond)
+		c.severThird()
+		c.truncate(1, 2)
+		c.Heal()
+		c.effect(<-plain, machine.ErrResultGone)
+		c.effect(<-fenced, machine.ErrUnknown)
+		c.agree(map[string]int{"plain": 1})
+	})
+}
+
+// The applier answers a fenced command before the event loop ends the job's context.
+func TestLeadGoesOnAfterAJobThatReturnsItsFencedError(t *testing.T) {
+	var applier, loop chan struct{} // They belong to the bubble.
+	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
+		if c.Node.Process == 1 {
+			applier, loop = make(chan struct{}), make(chan struct{})
+			m.before = func(machine.Command) { <-applier }
+		}
+	}, func(c *cluster) {
+		r, terms, returned := c.at[1], make(chan *machine.Term), make(chan error, 1)
+		go func() {
+			returned <- r.Lead(c.ctx, func(ctx context.Context, t *machine.Term) error {
+				if t.Number() > 1 {
+					return io.EOF
+				}
+				terms <- t
+				terms <- t
+				_, err := t.Do(ctx, []byte("late"))
+				return err
+			})
+		}()
+		first := <-terms
+		c.do(c.at[2], "holds the applier of p1", 1)
+		c.depose(first)
+		<-terms
+		c.pass(50 * time.Millisecond)
+		r.Node().Post(func() { <-loop })
+		synctest.Wait()
+		close(applier)
+		synctest.Wait()
+		close(loop)
+		require.Equal(c.t, io.EOF, <-returned)
+	})
+}
+
+func TestCloseEndsTheWaitOfAJobForALeader(t *testing.T) {
+	run(t, nodetest.Config{}, nil, func(c *cluster) {
+		r, begun, ended := c.at[3], make(chan struct{}), make(chan error, 1)
+		go func() {
+			_ = r.Lead(c.ctx, func(ctx context.Context, _ *machine.Term) error {
+				close(begun)
+				<-ctx.Done()
+				_, err := r.Do(context.WithoutCancel(ctx), []byte("last words"))
+				ended <- err
+				return nil
+			})
+		}()
+		<-begun
+		c.Isolate(3)
+		c.pass(5 * time.Second)
+		require.NoError(c.t, r.Close())
+		err := <-ended
+		c.effect(err, machine.ErrNoEffect)
+		require.ErrorIs(c.t, err, machine.ErrClosed)
+	})
+}
+
 func TestACommandWaitsForALeader(t *testing.T) {
 	run(t, nodetest.Config{}, nil, func(c *cluster) {
+		ticket := c.session(3).Ticket()
 		c.Isolate(3)
 		c.pass(2 * time.Second)
 		c.fails(c.at[3], "never", machine.ErrNoEffect, context.DeadlineExceeded)
+		c.fails(c.resume(3, ticket), "never", machine.ErrUnknown, node.ErrNoLeader)
 		ended := make(chan error)
 		wait := func() {
 			_, err := c.at[3].Do(c.ctx, []byte("a"))

@@ -37,7 +37,8 @@ type parcel struct {
 	number  uint64
 	payload []byte
 	dones   []func(Result, error)
-	bytes   int // Its share of outbox.bytes.
+	fenced  []int // The indices of the commands of a Term, in ascending order.
+	bytes   int   // Its share of outbox.bytes.
 	// Once the broadcast has ended, the applier finds the parcel below this instance or never.
 	below  register.Instance
 	status tob.Status
@@ -73,8 +74,10 @@ func (o *outbox) submit(ctx context.Context, e entry, done func(Result, error)) 
 	case e.grant != nil:
 		e.Command = slices.Concat(e.grant, e.Command)
 	}
-	if e.patient && o.host.node.Leader() == 0 && o.host.node.AwaitLeader(ctx) != nil {
-		return rejected(cmp.Or(o.host.Err(), o.host.node.Err(), o.host.explain(context.Cause(ctx))))
+	if e.patient && o.host.node.Leader() == 0 {
+		if err := o.host.awaitLeader(ctx); err != nil {
+			return rejected(err)
+		}
 	}
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -87,6 +90,9 @@ func (o *outbox) submit(ctx context.Context, e entry, done func(Result, error)) 
 		return rejected(o.closed)
 	}
 	p, size := o.open(min(parcelBytes, limit)-len(e.Command)), len(e.Command)+state.Overhead
+	if e.Kind == state.KindFenced {
+		p.fenced = append(p.fenced, len(p.dones))
+	}
 	p.payload, p.dones = e.Append(p.payload), append(p.dones, done)
 	p.bytes += size
 	o.bytes += size
@@ -114,7 +120,8 @@ func (o *outbox) open(most int) *parcel {
 	}
 	p := o.spare[len(o.spare)-1]
 	o.numbered++
-	*p = parcel{number: o.numbered, payload: state.BeginParcel(p.payload[:0], o.numbered), dones: p.dones[:0]}
+	*p = parcel{number: o.numbered, payload: p.payload[:0], dones: p.dones[:0], fenced: p.fenced[:0]}
+	p.payload = state.BeginParcel(p.payload, p.number)
 	if clock := o.host.config.Clock; clock != nil {
 		p.payload = state.Stamp(clock()).Append(p.payload)
 	}
@@ -204,6 +211,18 @@ func (o *outbox) endFirst(err error) {
 	o.tell(o.remove(0), func(int) (Result, error) { return Result{}, err })
 }
 
+// endDelivered ends the oldest parcel, which an image has replaced. Its commands were applied, except perhaps
+// those of a Term: the image does not tell whether the term had ended before them.
+func (o *outbox) endDelivered() {
+	p := o.remove(0)
+	o.tell(p, func(i int) (Result, error) {
+		if _, fenced := slices.BinarySearch(p.fenced, i); fenced {
+			return Result{}, unknown(errSkipped)
+		}
+		return Result{}, gone(errSkipped)
+	})
+}
+
 // endSkipped ends the parcels that the applier has not found below an instance, and never will.
 func (o *outbox) endSkipped(applied register.Instance) {
 	o.mu.Lock()
@@ -213,7 +232,7 @@ func (o *outbox) endSkipped(applied register.Instance) {
 		case tob.Pending:
 			return
 		case tob.Delivered, tob.Forgotten:
-			o.endFirst(gone(errSkipped))
+			o.endDelivered()
 		case tob.Expired:
 			o.endFirst(unknown(errSkipped))
 		case tob.Full, tob.TooLarge, tob.Unsigned:

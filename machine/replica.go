@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync"
@@ -196,6 +197,20 @@ func (h *host) await(ctx context.Context, done <-chan struct{}) error {
 	case <-h.Done():
 		return h.Err()
 	}
+}
+
+// awaitLeader is await for a leader.
+func (h *host) awaitLeader(ctx context.Context) error {
+	waiting, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(h.stopped, cancel)() // Close stops the process only after a job has returned.
+	if h.node.AwaitLeader(waiting) == nil {
+		return nil
+	}
+	if err := cmp.Or(h.Err(), h.node.Err()); err != nil {
+		return err
+	}
+	return h.explain(context.Cause(ctx))
 }
 
 // Node is the process under the replica, for its status and leader. The caller must not broadcast or
