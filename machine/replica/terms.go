@@ -45,7 +45,7 @@ func (p *Part) Campaign(tell func(term uint64)) {
 // Withdraw ends a campaign without a further call of its function. A peer may claim the next term at once.
 func (p *Part) Withdraw() {
 	o := &p.office
-	o.tell, o.holds = nil, 0
+	o.tell, o.left, o.holds = nil, max(o.left, o.holds), 0
 	v := p.view()
 	p.followTerm(v.applied.Agreed)
 	p.sendStance(v)
