@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -57,6 +58,7 @@ func salvageReplica(ctx context.Context, s *node.Survivor, v uint32, m Machine) 
 			return nil, fmt.Errorf("machine: the first version of %q: %w", s.Identity.Variant, err)
 		}
 	}
+	c.Version = cmp.Or(c.Version, c.FirstVersion)
 	if s.Identity.Keys != "" {
 		processes := strings.Count(s.Identity.Members, ",") + 1
 		c.Askers = (processes-1)/3 + 1 // For a composition of the program's own.

@@ -165,7 +165,9 @@ func TestTermVersionAndTimeGoOnFromBackups(t *testing.T) {
 		require.NoError(c.t, err)
 		c.Stop(1)
 		s := survivorOf(c.t, c.Cluster)
-		requireTooOld(c.t, machine.SalvageBackup(c.ctx, s, 1, newCounter(), io.Discard), 1, 2)
+		for _, version := range []uint32{0, 1} { // The default is FirstVersion.
+			requireTooOld(c.t, machine.SalvageBackup(c.ctx, s, version, newCounter(), io.Discard), 1, 2)
+		}
 		require.NoError(c.t, machine.SalvageBackup(c.ctx, s, 2, newCounter(), &salvaged))
 	})
 	for _, backup := range [][]byte{live.Bytes(), salvaged.Bytes()} {
