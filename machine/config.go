@@ -108,14 +108,10 @@ func (c Config) limits() state.Limits {
 }
 
 func (c Config) part() replica.Config {
-	p := replica.Config{
+	return replica.Config{
 		ImageBytes: c.ImageBytes, RetainBytes: c.Node.RetainBytes, Silence: c.Silence,
 		Version: c.Version, TermTimeout: c.TermTimeout, DigestEvery: c.DigestEvery,
 	}
-	if c.Clock != nil {
-		p.Stamp = func() state.Entry { return state.Stamp(c.Clock()) }
-	}
-	return p
 }
 
 // digests is state.Config.Digests. It bounds the work that a replayed history or a liar can cause.

@@ -275,7 +275,7 @@ func TestTheFirstTermWaitsForAllReplicas(t *testing.T) {
 		jobs := c.lead(c.ctx, 1)
 		c.pass(5 * time.Second)
 		require.Empty(c.t, jobs)
-		require.Equal(c.t, []process.ID{3}, c.status(1).Awaits)
+		require.Equal(c.t, "p3", c.status(1).Awaits)
 		c.Start(3)
 		c.do(c.next(jobs), "a", 1)
 		c.pass(time.Second)

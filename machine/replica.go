@@ -153,6 +153,9 @@ func (h *host) start(m Machine, fromBackup bool) (err error) {
 	}
 	h.spawn(h.apply)
 	h.node.Post(func() {
+		if c.Clock != nil {
+			h.part.StampBy(func() state.Entry { return state.Stamp(c.Clock()) })
+		}
 		h.part.StartWarily(c.part(), worker{h}, worker{h}, func() { close(h.opened) })
 	})
 	return h.await(context.Background(), h.opened)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"paxon/machine/state"
@@ -45,9 +46,9 @@ type Status struct {
 	// Term is the number of the last term, and Holder the process that has claimed it. Its job may be over.
 	Term   uint64     `json:"term,omitempty"`
 	Holder process.ID `json:"holder,omitempty"`
-	// Awaits has the replicas that hold back Config.Version, or the beginning of terms and time. They are
-	// down, or run an older build.
-	Awaits []process.ID `json:"awaits,omitempty"`
+	// Awaits names the replicas that hold back Config.Version, or the beginning of terms and time, such as
+	// "p2 p3". They are down, or run an older build. It is no slice, so that a Status is comparable.
+	Awaits string `json:"awaits,omitempty"`
 }
 
 // Status returns the state of the replica, also while its machine blocks.
@@ -67,7 +68,7 @@ func (h *host) Status(ctx context.Context) (Status, error) {
 			s.Applied, s.Sum = t.Next, t.Sum
 			s.Version, s.Time, s.Term, s.Holder = a.Version, a.Now(), a.Term.Number, a.Term.Holder
 		})
-		s.Awaits = h.part.Awaits()
+		s.Awaits = h.awaited()
 		if !h.plain {
 			s.Reads = h.readers.survey.Method()
 		}
@@ -104,10 +105,13 @@ func (h *host) watch() {
 	}
 }
 
+// awaited is Status.Awaits. It runs on the event loop.
+func (h *host) awaited() string { return strings.Trim(fmt.Sprint(h.part.Awaits()), "[]") }
+
 // logAwaited names the replicas that hold back a rise. It runs on the event loop.
 func (h *host) logAwaited() {
-	if awaits := h.part.Awaits(); len(awaits) > 0 {
-		h.node.Log().WithField("replicas", fmt.Sprint(awaits)).Warn("a new version, or the beginning of " +
+	if awaits := h.awaited(); awaits != "" {
+		h.node.Log().WithField("replicas", awaits).Warn("a new version, or the beginning of " +
 			"terms and time, waits for replicas that are down or older: start, upgrade or remove them")
 	}
 }

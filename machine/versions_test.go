@@ -68,7 +68,7 @@ func TestAVersionRisesOnceAllHaveIt(t *testing.T) {
 		b.restart(c, 2, 1)
 		b.restart(c, 3, 2)
 		require.EqualValues(c.t, 1, b.send(c, 1, "b").Version, "p2 has gone back in time")
-		require.Equal(c.t, []process.ID{2}, c.status(3).Awaits)
+		require.Equal(c.t, "p2", c.status(3).Awaits)
 		b.restart(c, 2, 2)
 		require.EqualValues(c.t, 2, b.send(c, 1, "c").Version)
 

@@ -49,8 +49,6 @@ type Config struct {
 	Silence time.Duration
 	// Version is state.Config.Version.
 	Version uint32
-	// Stamp returns a state.Stamp of the host's clock. It is nil if the host stamps no parcels.
-	Stamp func() state.Entry
 	// TermTimeout is how long the holder of a term may be silent. It counts as at least six intervals.
 	TermTimeout time.Duration
 	// DigestEvery is the time between two comparisons of digests, 0 for none.

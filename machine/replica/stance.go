@@ -21,7 +21,8 @@ type stances struct {
 	incarnation process.Incarnation
 	asked       int // For so long a peer wants to hear this replica.
 	rise        rise
-	stamped     int // So long ago this replica has sent a stamp of its own.
+	stamp       func() state.Entry // It is nil if the host stamps no parcels.
+	stamped     int                // So long ago this replica has sent a stamp of its own.
 }
 
 // rise names the last request for a version, unless that has failed.
@@ -34,8 +35,12 @@ type rise struct {
 // fresh is how long a STANCE counts as a sign of life. The next tick may come at once.
 const fresh = 3
 
+// StampBy sets the function that returns a state.Stamp of the host's clock. A host that stamps its parcels
+// calls it before Start.
+func (p *Part) StampBy(stamp func() state.Entry) { p.stances.stamp = stamp }
+
 // wants reports whether this replica needs the first rise.
-func (p *Part) wants() bool { return p.config.Stamp != nil || p.office.tell != nil }
+func (p *Part) wants() bool { return p.stances.stamp != nil || p.office.tell != nil }
 
 // asks reports whether this replica needs the STANCE of its peers.
 func (p *Part) asks(a state.Agreed) bool {
@@ -179,11 +184,11 @@ const stampIntervals = 10
 
 // stamp keeps the time going among liars, where it needs the clocks of several processes.
 func (p *Part) stamp() {
-	if p.config.Stamp == nil || p.Askers() <= 1 || p.stances.stamped == stampIntervals {
+	if p.stances.stamp == nil || p.Askers() <= 1 || p.stances.stamped == stampIntervals {
 		return
 	}
 	if p.stances.stamped++; p.stances.stamped == stampIntervals {
-		p.order(func(bool) { p.stances.stamped = 0 }, p.config.Stamp())
+		p.order(func(bool) { p.stances.stamped = 0 }, p.stances.stamp())
 	}
 }
 

@@ -134,7 +134,7 @@ func (r *Replica) start() {
 	}
 	f.then(func() {
 		r.unlock()
-		r.part.StartWarily(r.partConfig(), r.parts.Worker, r.parts.Notary, func() { r.serving = true })
+		r.startPart()
 	})
 }
 

@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"paxon/machine/replica"
 	"paxon/machine/state"
 )
 
@@ -48,13 +47,13 @@ func (r *Replica) Withdraw() {
 	}
 }
 
-// partConfig is Config.Part with the version and the clock of this incarnation.
-func (r *Replica) partConfig() replica.Config {
+// startPart starts the part with the version and the clock of this incarnation.
+func (r *Replica) startPart() {
 	c := r.config.Part
 	if c.Version = r.office.version; r.config.Clock != nil {
-		c.Stamp = func() state.Entry { return state.Stamp(r.config.Clock(r.Host())) }
+		r.part.StampBy(func() state.Entry { return state.Stamp(r.config.Clock(r.Host())) })
 	}
-	return c
+	r.part.StartWarily(c, r.parts.Worker, r.parts.Notary, func() { r.serving = true })
 }
 
 // chooseVersion gives the incarnation its version.
