@@ -11,7 +11,7 @@ import (
 // Digester is a Machine that hashes its own state. Without this method, a digest is the hash of an image.
 type Digester interface {
 	// Digest returns a hash of the replicated state. Equal states must have equal digests in all builds with
-	// the same version. Commands wait meanwhile.
+	// the same version. The mark of a Durable machine is no part of that state. Commands wait meanwhile.
 	Digest() uint64
 }
 
