@@ -121,6 +121,7 @@ func TestAnImageHidesWhetherACommandWasFenced(t *testing.T) {
 func TestLeadGoesOnAfterAJobThatReturnsItsFencedError(t *testing.T) {
 	var applier, loop chan struct{} // They belong to the bubble.
 	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
+		c.FirstVersion = 1 // The image after a first rise would wait for a mutex, and so stop virtual time.
 		if c.Node.Process == 1 {
 			applier, loop = make(chan struct{}), make(chan struct{})
 			m.before = func(machine.Command) { <-applier }
