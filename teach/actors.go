@@ -130,7 +130,8 @@ func (r *Run) copyFacts(lane int) (facts []scene.Fact) {
 		return []scene.Fact{{Text: verified, Values: d.values, After: "in " + d.round}}
 	}
 	h := r.held(lane)
-	if implied := isFast(h.written) && strings.HasPrefix(h.promised, "0."); h.promised != h.written && !implied {
+	implied := isFast(h.written) && strings.HasPrefix(h.promised, "0.") // By the vote.
+	if h.promised != h.written && !implied {
 		facts = append(facts, scene.Fact{Text: r.plainly("promised " + h.promised)})
 	}
 	if h.values == nil {

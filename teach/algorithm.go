@@ -184,7 +184,8 @@ func protocol(lineage string) (title, lines string) {
 		"vertical": {"Vertical Paxos", verticalLines}, "mencius": {"Mencius", menciusLines},
 		"grant": {"Paxos in shared memory", grantLines}, "table": {"A table of counters", tableLines},
 		"summer": {"Disk Paxos", summerLines}, "fast": {"Fast Paxos", fastLines},
-		"generalized": {"Generalized Paxos", generalizedLines}, "byzantine": {"Byzantine Paxos", byzantineLines},
+		"generalized": {"Generalized Paxos", generalizedLines},
+		"byzantine":   {"Byzantine Paxos", byzantineLines},
 	}[lineage]
 	return p[0], p[1]
 }

@@ -109,10 +109,11 @@ func (r *Run) quorums(all []*ballot) []scene.Quorum {
 	var earlier *ballot
 	last := all[len(all)-1]
 	for _, b := range all {
-		if earlier != nil && earlier.chosen != nil && b.chosen != nil && !slices.Equal(earlier.chosen, b.chosen) {
+		bound := earlier != nil && earlier.chosen != nil
+		if bound && b.chosen != nil && !slices.Equal(earlier.chosen, b.chosen) {
 			return []scene.Quorum{r.sets(earlier, accepted)[0], r.sets(b, accepted)[0]}
 		}
-		if b != last && len(b.sides(accepted)) > 0 && (earlier == nil || earlier.chosen == nil || b.chosen != nil) {
+		if b != last && len(b.sides(accepted)) > 0 && (!bound || b.chosen != nil) {
 			earlier = b
 		}
 	}
@@ -124,8 +125,9 @@ func (r *Run) quorums(all []*ballot) []scene.Quorum {
 	if earlier != nil {
 		before = r.sets(earlier, accepted)
 	}
+	alone := earlier == nil || len(last.heard) == 0 || last.chosen != nil && earlier.chosen == nil
 	switch promises := r.set(promised, last.round, side{lanes: last.heard}); {
-	case len(own) > 0 && (earlier == nil || len(last.heard) == 0 || last.chosen != nil && earlier.chosen == nil):
+	case len(own) > 0 && alone:
 		return own
 	case len(last.heard) > 1 || len(own) > 0:
 		return append(before[:min(1, len(before))], promises)

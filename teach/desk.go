@@ -58,7 +58,7 @@ type Request struct {
 // Reply answers a request. It has a view unless the request only asks for something.
 type Reply struct {
 	View         *View         `json:"view,omitempty"`
-	Notice       string        `json:"notice,omitempty"` // Why the request did nothing, or less than it asked for.
+	Notice       string        `json:"notice,omitempty"` // Why the request did less than it asked for.
 	Link         string        `json:"link,omitempty"`
 	Sections     []Section     `json:"sections,omitempty"`
 	Files        []File        `json:"files,omitempty"`

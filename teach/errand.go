@@ -61,7 +61,8 @@ func (d *Desk) pause(event, of int) bool {
 	return e == nil || !e.stopped && e.yield(Busy{event, of}) && !e.stopped
 }
 
-// goesOn pauses a long way from an event to another, once for each slice. It returns false if the way is to end.
+// goesOn pauses a long way from an event to another, once for each slice. It returns false if the way is
+// to end.
 func (r *Run) goesOn(from, event, to int) bool {
 	return r.pause == nil || to-from <= longWay || (event-from)%slice != 0 || r.pause(event, to)
 }

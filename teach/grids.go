@@ -35,7 +35,9 @@ func (r *Run) grids(l register.Instance, all []*ballot) []scene.Grid {
 }
 
 func decides(row scene.Row) bool {
-	return slices.ContainsFunc(row.Cells, func(c scene.Cell) bool { return c.State != "" && c.State != "proposed" })
+	return slices.ContainsFunc(row.Cells, func(c scene.Cell) bool {
+		return c.State != "" && c.State != "proposed"
+	})
 }
 
 // voters lists the lanes that hold copies.
@@ -108,8 +110,8 @@ func (r *Run) logGrid() scene.Grid {
 	return g
 }
 
-// historyGrid shows the orders of commands in the last two rounds of Generalized Paxos. Copies that agree share
-// a row.
+// historyGrid shows the orders of commands in the last two rounds of Generalized Paxos. Copies that agree
+// share a row.
 func (r *Run) historyGrid() scene.Grid {
 	g := scene.Grid{Title: "The latest commands", Head: []string{r.plainly("round"), "at", "order"}}
 	var rounds []*ballot

@@ -74,8 +74,8 @@ func (c *chart) deepen(event int) {
 		depth = max(depth, c.depth[t.coming.Cause]+1)
 	case has("crash"):
 		depth, c.floor = c.top, c.top
-	case t.coming.Source != sim.OfDisk && t.happened() && has("send", "write", "start", "invoke", "broadcast"),
-		has("invoke", "broadcast", "start") && t.hand != nil:
+	case t.coming.Source != sim.OfDisk && t.happened() && has("send", "write"),
+		has("invoke", "broadcast", "start") && (t.hand != nil || t.coming.Source != sim.OfDisk):
 		if c.top > origin {
 			origin = c.top + 1
 		}
@@ -91,8 +91,8 @@ const (
 	usualDelays = 8
 )
 
-// recorded draws the run up to the present event. The events after from, up to to, must be in sight. They are the
-// latest ones if from is negative.
+// recorded draws the run up to the present event. The events after from, up to to, must be in sight. They
+// are the latest ones if from is negative.
 func (r *Run) recorded(from, to int, marked []int) Record {
 	c, now := r.chart(), r.At()
 	rec := Record{Name: r.style.words.Say(r.name), Lanes: r.lanes(), Now: slices.Max(c.depth[:now+1])}
@@ -111,7 +111,8 @@ func (r *Run) recorded(from, to int, marked []int) Record {
 	slices.SortFunc(rec.Delays, func(a, b Delay) int { return a.X - b.X })
 	for _, e := range r.session.Coming() {
 		if e.Source == sim.OfLink && !e.ToSelf() && (e.Held || !c.hides(e)) && c.depth[e.Cause] > first {
-			a := arrow{e.Cause, now, int(e.From), int(e.To), e.Text(), "flying", c.kindOf(e.Message, e.Text())}
+			kind := c.kindOf(e.Message, e.Text())
+			a := arrow{e.Cause, now, int(e.From), int(e.To), e.Text(), "flying", kind}
 			rec.add(c, fmt.Sprint("#", e.ID), a)
 		}
 	}
@@ -195,7 +196,8 @@ func (c *chart) markOf(event int, e sim.TraceEvent) (kind string, values []strin
 	return "", nil
 }
 
-// fromRequest makes the first request the beginning of the part that is in sight, so that runs can be compared.
+// fromRequest makes the first request the beginning of the part that is in sight, so that runs can be
+// compared.
 func fromRequest(rec Record) Record {
 	if n := slices.IndexFunc(rec.Marks, func(m Mark) bool { return m.Kind == "call" }); n >= 0 {
 		rec.From = rec.Marks[n].X

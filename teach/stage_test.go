@@ -29,7 +29,8 @@ func TestQuorumsMeet(t *testing.T) {
 		{Text: "promised round 2", Members: []string{"p2", "p3"}},
 	}, d.Stage.Quorums)
 	require.True(t, d.Stage.Nodes[0].Down)
-	require.Equal(t, scene.Fact{Text: "accepted", Values: []string{"X"}, After: "in 1"}, d.Stage.Nodes[0].Facts[0])
+	require.Equal(t, scene.Fact{Text: "accepted", Values: []string{"X"}, After: "in 1"},
+		d.Stage.Nodes[0].Facts[0])
 	require.Equal(t, "promised 1, X@1", d.Cards[0].Copy)
 	rows := d.Grids[0].Rows
 	require.True(t, rows[0].Note.Final)
@@ -61,7 +62,7 @@ func TestWaves(t *testing.T) {
 			require.Len(t, d.Stage.Messages, 2, name)
 			require.Equal(t, expected, d.Stage.Messages[1].Text, name)
 		}
-		require.Equal(t, []string{"X"}, d.Stage.Messages[0].Values, "an acknowledgement has its round's value")
+		require.Equal(t, []string{"X"}, d.Stage.Messages[0].Values, "that of its round")
 		lost := d.Stage.Messages[0].Key
 		d.orders("lose " + lost)
 		require.Equal(t, []string{lost}, d.Stage.Lost)
@@ -78,7 +79,8 @@ func TestWaves(t *testing.T) {
 func TestTextbookWordsAreWhole(t *testing.T) {
 	d := open(t, "crash-stop consensus", "p1 proposes X", "now READ to p2", "now ackREAD")
 	d.do("words", "lamport")
-	require.Equal(t, "p1 receives Promise 1 with no value from p2, finds no accepted value and sends Accept 1: X.",
+	require.Equal(t,
+		"p1 receives Promise 1 with no value from p2, finds no accepted value and sends Accept 1: X.",
 		d.Sentence)
 	d.orders("...", "p2 proposes Y", "now READ to p3", "now ackREAD from p3")
 	require.Contains(t, d.Sentence, "Promise 2: X of ballot 1 from p3, adopts X")
@@ -86,9 +88,11 @@ func TestTextbookWordsAreWhole(t *testing.T) {
 
 func TestGoals(t *testing.T) {
 	story := teach.Story{
-		Name: "s", Steps: []teach.Step{{Text: "?", Orders: []string{"open paxos consensus", "p1 proposes X"}}},
+		Name:  "s",
+		Steps: []teach.Step{{Text: "?", Orders: []string{"open paxos consensus", "p1 proposes X"}}},
 		Task: teach.Task{
-			Goals: []string{"p1 decides X", "never p2 receives"}, Aims: []string{"X wins", "p2 hears nothing"},
+			Goals:    []string{"p1 decides X", "never p2 receives"},
+			Aims:     []string{"X wins", "p2 hears nothing"},
 			Solution: []string{"p2 crashes", "until p1 decides"}, How: "Crash a copy.",
 		},
 	}

@@ -84,8 +84,8 @@ func (r *Run) ahead() (sim.Coming, *sim.Intervention) {
 	return sim.Coming{}, nil
 }
 
-// played is the part of the present run that the page plays by itself: a step of a story, or the solution of its
-// task. From is negative if there is none.
+// played is the part of the present run that the page plays by itself: a step of a story, or the solution
+// of its task. From is negative if there is none.
 func (d *Desk) played() (from, to int) {
 	if s := d.scene(); s != nil {
 		return s.From, s.To

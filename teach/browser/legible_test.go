@@ -18,7 +18,8 @@ func (p *tab) flaws(leastPixels int) []string {
 		const all = (selector) => [...document.querySelectorAll(selector)].filter((e) => e.checkVisibility());
 		for (const e of all("body *:not(path, g, circle)")) {
 			const drawn = e.closest(".stage, .record, .grid, .algorithm, .boards .sentence") ? 13 / 16 : 1;
-			if (parseFloat(getComputedStyle(e).fontSize) < drawn * least - 0.1) found.push("small text: " + e.textContent);
+			const size = parseFloat(getComputedStyle(e).fontSize);
+			if (size < drawn * least - 0.1) found.push("small text: " + e.textContent);
 		}
 		for (const e of all("button:not(.term), a, input, select, summary, .grip, circle.target")) {
 			const box = e.getBoundingClientRect();
@@ -65,7 +66,8 @@ func TestAccessible(t *testing.T) {
 			fallen + " Every", fallen + " [data-lane=p1]", proposed + " More",
 		},
 		phone: {
-			duel + "&step=3", collision, "map", fallen + " Menu", fallen + " Every", fallen + " [data-lane=p1]",
+			duel + "&step=3", collision, "map", fallen + " Menu",
+			fallen + " Every", fallen + " [data-lane=p1]",
 		},
 	} {
 		p := open(t, s, site+"#map")

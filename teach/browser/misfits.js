@@ -4,9 +4,13 @@
   const all = (selector) => [...document.querySelectorAll(selector)].filter((e) => e.checkVisibility());
   const box = (e) => e.getBoundingClientRect();
   const name = (e) => e.textContent || e.dataset.explain || e.className;
-  const within = (a, b) => a.left > b.left - 1 && a.right < b.right + 1 && a.top > b.top - 1 && a.bottom < b.bottom + 1;
+  const within = (a, b) =>
+    a.left > b.left - 1 && a.right < b.right + 1 && a.top > b.top - 1 && a.bottom < b.bottom + 1;
   const shared = (a, b) =>
-    Math.min(Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
+    Math.min(
+      Math.min(a.right, b.right) - Math.max(a.left, b.left),
+      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top),
+    );
   const root = document.documentElement;
   if (root.scrollHeight > innerHeight || root.scrollWidth > innerWidth) found.push("the page scrolls");
   const pieces = all(".node, [data-message] .chip");
@@ -23,10 +27,12 @@
   for (const e of all(".record")) {
     const lanes = e.querySelectorAll(".track").length;
     if (box(e).height < 11 * lanes + 22) found.push("the record is squeezed");
-    if (box(e).bottom > box(document.querySelector("footer")).top + 1) found.push("the footer covers the record");
+    if (box(e).bottom > box(all("footer")[0]).top + 1) found.push("the footer covers the record");
   }
   for (const e of all(".panels")) {
-    if (e.scrollHeight > e.clientHeight + 1 || e.scrollWidth > e.clientWidth + 1) found.push("the panels scroll");
+    if (Math.max(e.scrollHeight - e.clientHeight, e.scrollWidth - e.clientWidth) > 1) {
+      found.push("the panels scroll");
+    }
   }
   return found;
 }

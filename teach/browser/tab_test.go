@@ -50,7 +50,8 @@ func open(t testing.TB, s screen, url string) *tab {
 // openLanes is open for a reader who has chosen the paper's words, and the lanes with every event.
 func openLanes(t testing.TB, s screen, url string) *tab {
 	t.Helper()
-	return openWith(t, s, url, `localStorage["paxon.words"] ??= "paper"; localStorage["paxon.look"] ??= "events"`)
+	return openWith(t, s, url,
+		`localStorage["paxon.words"] ??= "paper"; localStorage["paxon.look"] ??= "events"`)
 }
 
 // openWith runs a script before those of the page.
@@ -86,7 +87,8 @@ func openWith(t testing.TB, s screen, url, script string) *tab {
 	if s.touch {
 		options = append(options, chromedp.EmulateMobile, chromedp.EmulateTouch)
 	}
-	call(p, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
+	call(p, page.AddScriptToEvaluateOnNewDocument,
+		page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
 	p.colours("light")
 	p.do(chromedp.EmulateViewport(s.width, s.height, options...), chromedp.Navigate(url))
 	p.await(firstPicture)
