@@ -79,7 +79,7 @@ func (p *Page) Grid(a Area, g scene.Grid, size float64) {
 		}
 		if y += height; row.Note != nil {
 			note := Label(row.Note.Text, row.Note.Values, row.Note.After)
-			p.Write(Point{a.X + width, y + 0.8*size}, note.fitted(small, a.W-width), note)
+			p.Write(Point{a.X + 4, y + 0.7*size}, note.fitted(small, a.W-4), note)
 			y += 0.7 * height
 		}
 	}
