@@ -1,9 +1,3 @@
-// Package course makes the files that lie beside the teaching page: slides as one PDF, a handout and notes.
-//
-//	Implements   Course.Make
-//	Uses         teach/stories, internal/slide; go-pdf/fpdf and the font DejaVu Sans Condensed for the PDF
-//
-// docs/teaching.md describes the files.
 package course
 
 import (
