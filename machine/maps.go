@@ -7,7 +7,9 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"reflect"
 	"slices"
+	"time"
 
 	"github.com/vmihailenco/msgpack/v5"
 )
@@ -23,8 +25,9 @@ const mapFormat = 1
 // variant with liars demands. Strings keep all their bytes, whereas encoding/json replaces those that are no
 // UTF-8.
 //
-// A value may be a number, a string, a slice, or a struct of such exported fields. A map within a value has
-// no fixed order. The copy is shallow, so Apply must replace a slice instead of changing it.
+// A value may be a number, a string, a time, a slice, or a struct of such exported fields. A time is restored
+// in UTC, the zone of Command.Time. A map within a value has no fixed order, and its times get the local
+// zone. The copy is shallow, so Apply must replace a slice instead of changing it.
 func MapImage[M ~map[K]V, K cmp.Ordered, V any](m M) Image {
 	fixed := maps.Clone(m)
 	return func(w io.Writer) error {
@@ -69,7 +72,36 @@ func RestoreMap[M ~map[K]V, K cmp.Ordered, V any](m M, r io.Reader) error {
 		if err := d.DecodeMulti(&key, &value); err != nil {
 			return fmt.Errorf("machine: entry %d of %d in the image of a %T: %w", i+1, entries, m, err)
 		}
+		toUTC(reflect.ValueOf(&value))
 		m[key] = value
 	}
 	return nil
+}
+
+// toUTC moves the times within a decoded value to UTC. The decoder gives them the zone of the process, so
+// replicas would print them differently.
+func toUTC(v reflect.Value) {
+	switch v.Kind() {
+	case reflect.Pointer:
+		toUTC(v.Elem())
+	case reflect.Slice, reflect.Array:
+		if v.Type().Elem().Kind() == reflect.Uint8 {
+			return
+		}
+		for i := range v.Len() {
+			toUTC(v.Index(i))
+		}
+	case reflect.Struct:
+		if v.Type() == reflect.TypeFor[time.Time]() {
+			if v.CanSet() {
+				t, _ := reflect.TypeAssert[*time.Time](v.Addr())
+				*t = t.UTC()
+			}
+			return
+		}
+		for i := range v.NumField() {
+			toUTC(v.Field(i))
+		}
+	default:
+	}
 }

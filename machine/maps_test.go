@@ -7,6 +7,7 @@ import (
 	"io"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -71,4 +72,27 @@ func TestACommandThatIsNoUTF8SurvivesARestartAmongLiars(t *testing.T) {
 		c.do(c.at[3], "\xff", 2)
 		c.agree(map[string]int{"\xff": 2})
 	})
+}
+
+// A machine keeps values of Command.Time, which are in UTC. In the local zone they would print differently
+// at a replica that has restored them, and would not be == to the others.
+func TestRestoreMapKeepsTimesInUTC(t *testing.T) {
+	type lease struct {
+		End     time.Time
+		Renewed []time.Time
+		Never   time.Time
+		Next    *lease
+	}
+	now := time.Unix(1_800_000_000, 5).UTC()
+	leases := map[string]lease{"a": {End: now, Renewed: []time.Time{now}, Next: &lease{End: now}}, "b": {}}
+	var image bytes.Buffer
+	require.NoError(t, machine.MapImage(leases)(&image))
+	restored := map[string]lease{}
+	require.NoError(t, machine.RestoreMap(restored, &image))
+	require.Equal(t, leases, restored)
+
+	ends := map[string]time.Time{}
+	require.NoError(t, machine.MapImage(map[string]time.Time{"a": now})(&image))
+	require.NoError(t, machine.RestoreMap(ends, &image))
+	require.Equal(t, map[string]time.Time{"a": now}, ends)
 }
