@@ -1,0 +1,99 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"syscall"
+	"time"
+
+	"paxon/machine"
+	"paxon/node"
+	"paxon/node/link"
+	"paxon/process"
+)
+
+// options are the flags of a process.
+type options struct {
+	name, listen, join, ledger, dir string
+	version                         uint
+}
+
+func main() {
+	var o options
+	flag.StringVar(&o.name, "name", "a", "the `name` of this process")
+	flag.StringVar(&o.listen, "listen", "127.0.0.1:7441", "the `address` at which others reach this process")
+	flag.StringVar(&o.join, "join", "", "the `address` of any member; without it, the process founds a cluster")
+	flag.StringVar(&o.ledger, "ledger", "127.0.0.1:7440", "the `address` of the ledger")
+	flag.StringVar(&o.dir, "dir", "", "the `directory` of this process (default out/scheduler/NAME)")
+	flag.UintVar(&o.version, "version", 2, "the `version` of the machine, 1 or 2")
+	flag.Parse()
+
+	var err error
+	switch args := flag.Args(); {
+	case len(args) == 0:
+		err = o.run()
+	case len(args) == 2 && args[0] == "ledger":
+		l := ledger{keep: func(l line) { fmt.Printf("fence %d: %s ran %s\n", l.Fence, l.By, l.Run) }}
+		err = (&http.Server{Addr: args[1], Handler: serveLines(l.write), ReadTimeout: patience}).ListenAndServe()
+	default:
+		err = fmt.Errorf("arguments %q: expected none, or: ledger ADDRESS", args)
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "scheduler:", err)
+		os.Exit(1)
+	}
+}
+
+// run runs a process of the cluster, until SIGINT or SIGTERM.
+func (o options) run() error {
+	m, known := map[uint]scheduler{1: schedule{}, 2: recurring{schedule{}}}[o.version]
+	if !known {
+		return fmt.Errorf("-version %d: expected 1 or 2", o.version)
+	}
+	port, err := net.Listen("tcp", o.listen)
+	if err != nil {
+		return err
+	}
+	links, clients := link.Share(port)
+	log := slog.With("name", o.name)
+	r, err := machine.Open(machine.Config{
+		Node: o.node(links, log), FirstVersion: 1, Version: uint32(o.version), Clock: time.Now,
+	}, m)
+	if err != nil {
+		return errors.Join(err, clients.Close())
+	}
+
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	go job{r, o.name, o.ledger, log}.lead(ctx)
+	server, served := &http.Server{Handler: routes(r), ReadTimeout: patience}, make(chan error, 1)
+	go func() { served <- server.Serve(clients) }()
+	select {
+	case <-ctx.Done():
+	case <-r.Done(): // Close returns the reason.
+	case err = <-served:
+	}
+	return errors.Join(err, r.Close(), server.Close())
+}
+
+// node describes the process. A newcomer learns the rest from the member, and its directory remembers that.
+func (o options) node(links net.Listener, log *slog.Logger) node.Config {
+	c := node.Config{
+		Name: o.name, Dir: cmp.Or(o.dir, filepath.Join("out", "scheduler", o.name)), Listener: links, Slog: log,
+	}
+	if o.join == "" {
+		c.Cluster, c.Process, c.Peers = "scheduler", 1, map[process.ID]string{1: o.listen}
+	} else {
+		c.Joining.Via = []string{"http://" + o.join}
+	}
+	return c
+}
