@@ -31,7 +31,7 @@ func main() {
 	var o options
 	flag.StringVar(&o.name, "name", "a", "the `name` of this process")
 	flag.StringVar(&o.listen, "listen", "127.0.0.1:7441", "the `address` at which others reach this process")
-	flag.StringVar(&o.join, "join", "", "the `address` of any member; without it, the process founds a cluster")
+	flag.StringVar(&o.join, "join", "", "the `address` of any member (default: found a cluster)")
 	flag.StringVar(&o.ledger, "ledger", "127.0.0.1:7440", "the `address` of the ledger")
 	flag.StringVar(&o.dir, "dir", "", "the `directory` of this process (default out/scheduler/NAME)")
 	flag.UintVar(&o.version, "version", 2, "the `version` of the machine, 1 or 2")
@@ -43,7 +43,8 @@ func main() {
 		err = o.run()
 	case len(args) == 2 && args[0] == "ledger":
 		l := ledger{keep: func(l line) { fmt.Printf("fence %d: %s ran %s\n", l.Fence, l.By, l.Run) }}
-		err = (&http.Server{Addr: args[1], Handler: serveLines(l.write), ReadTimeout: patience}).ListenAndServe()
+		server := http.Server{Addr: args[1], Handler: serveLines(l.write), ReadTimeout: patience}
+		err = server.ListenAndServe()
 	default:
 		err = fmt.Errorf("arguments %q: expected none, or: ledger ADDRESS", args)
 	}
@@ -64,7 +65,7 @@ func (o options) run() error {
 		return err
 	}
 	links, clients := link.Share(port)
-	log := slog.With("name", o.name)
+	log := slog.With("self", o.name)
 	r, err := machine.Open(machine.Config{
 		Node: o.node(links, log), FirstVersion: 1, Version: uint32(o.version), Clock: time.Now,
 	}, m)
@@ -88,7 +89,8 @@ func (o options) run() error {
 // node describes the process. A newcomer learns the rest from the member, and its directory remembers that.
 func (o options) node(links net.Listener, log *slog.Logger) node.Config {
 	c := node.Config{
-		Name: o.name, Dir: cmp.Or(o.dir, filepath.Join("out", "scheduler", o.name)), Listener: links, Slog: log,
+		Name: o.name, Listener: links, Slog: log,
+		Dir: cmp.Or(o.dir, filepath.Join("out", "scheduler", o.name)),
 	}
 	if o.join == "" {
 		c.Cluster, c.Process, c.Peers = "scheduler", 1, map[process.ID]string{1: o.listen}

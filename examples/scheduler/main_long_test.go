@@ -58,7 +58,8 @@ func newSite(t *testing.T) *site {
 	t.Helper()
 	addresses, err := ports.Free(3)
 	require.NoError(t, err)
-	s := &site{t: t, dir: t.TempDir(), addresses: addresses, versions: [3]int{1, 1, 1}, caught: make(chan line)}
+	s := &site{t: t, dir: t.TempDir(), addresses: addresses, versions: [3]int{1, 1, 1}}
+	s.caught = make(chan line)
 	s.ledger.keep = func(l line) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
