@@ -46,7 +46,8 @@ func main() {
 		server := http.Server{Addr: args[1], Handler: serveLines(l.write), ReadTimeout: patience}
 		err = server.ListenAndServe()
 	default:
-		err = fmt.Errorf("arguments %q: expected none, or: ledger ADDRESS", args)
+		fmt.Fprintf(os.Stderr, "scheduler: arguments %q: expected none, or: ledger ADDRESS\n", args)
+		os.Exit(2)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "scheduler:", err)

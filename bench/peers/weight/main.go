@@ -28,7 +28,8 @@ func main() {
 	idle := flag.Duration("idle", 10*time.Second, "how long the idle processes are watched")
 	flag.Parse()
 	if *idle <= 0 || flag.NArg() > 0 {
-		log.Fatalf("arguments %q: expected at most -idle, with a time such as 10s", os.Args[1:])
+		log.Printf("arguments %q: expected at most -idle, with a time such as 10s", os.Args[1:])
+		os.Exit(2)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	raft, paxon, err := measure(ctx, *idle)
