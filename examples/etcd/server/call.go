@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"errors"
+	"runtime"
 	"slices"
 	"time"
 
@@ -71,6 +72,7 @@ func read[R response](
 	if serializable {
 		failure = s.view(limited, see)
 	} else {
+		runtime.Gosched() // The calls that have arrived together then share one round trip to a quorum.
 		failure = s.replica.Read(limited, see)
 	}
 	if failure != nil {
