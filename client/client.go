@@ -76,7 +76,7 @@ func newClient(baseURL string, o Options) *Client {
 			MaxIdleConnsPerHost: idleConnections,
 			WriteBufferSize:     bufferBytes,
 			ReadBufferSize:      bufferBytes,
-		}},
+		}, CheckRedirect: o.checkRedirect},
 	}
 }
 

@@ -3,13 +3,15 @@ package client
 import (
 	"crypto/tls"
 	"errors"
+	"net/http"
 	"strings"
 	"unicode"
 )
 
 // Options are the credentials of a Client. The zero value has none, and trusts the system's CAs.
 type Options struct {
-	// Token is sent with each request, as a bearer token.
+	// Token is sent with each request, as a bearer token. The client then follows no redirect to another
+	// scheme, host or port.
 	Token string
 	// TLS is for an https:// address. It has the CAs to trust, and the client certificate if the process
 	// needs one. secure.Files.Client makes it from files.
@@ -32,4 +34,17 @@ func NewWith(baseURL string, o Options) (*Client, error) {
 		return nil, ErrToken
 	}
 	return newClient(baseURL, o), nil
+}
+
+// maxRedirects is that of package net/http.
+const maxRedirects = 10
+
+// checkRedirect keeps the token at its address. Package net/http would send it to any port and any subdomain
+// of that host, also without TLS. A redirect that is not followed becomes a *RefusedError.
+func (o Options) checkRedirect(next *http.Request, via []*http.Request) error {
+	from, to := via[0].URL, next.URL
+	if len(via) >= maxRedirects || o.Token != "" && (to.Scheme != from.Scheme || to.Host != from.Host) {
+		return http.ErrUseLastResponse
+	}
+	return nil
 }
