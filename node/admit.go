@@ -119,7 +119,8 @@ func checkReachable(address string) error {
 	if address == "" {
 		return &ConfigError{Key: "joinAs", Came: "missing", Expected: expected}
 	}
-	if host, _, err := net.SplitHostPort(address); err == nil && net.ParseIP(host).IsUnspecified() {
+	host, _, err := net.SplitHostPort(address)
+	if err == nil && (host == "" || net.ParseIP(host).IsUnspecified()) {
 		return &ConfigError{Key: "joinAs", Came: address, Expected: expected + ": listen takes this one"}
 	}
 	return checkDialled("joinAs", address)
@@ -178,13 +179,20 @@ func (n *Node) admission(c tob.Configuration, a Applicant) planned {
 		Labels: map[process.ID]tob.Label{p: {Name: a.Name, Meta: string(a.Meta), Claim: a.Claim, Wish: wish}},
 	}
 	if old := named(c, a.Name); old != 0 {
-		if old == n.id || n.links.Stats().Peers[old].Connected || n.silence(old, n.begun) < n.patience() {
+		if !n.down(old) {
 			return planned{err: fmt.Errorf("node: %v has the name %q, and is not known to be down: expected "+
 				"a name of its own, or that %[1]v is stopped and this process replaces it", old, a.Name)}
 		}
 		e.Remove, e.Labels[old] = []process.ID{old}, tob.Label{}
 	}
 	return planned{edit: e}
+}
+
+// down reports whether a process is disconnected, and has been silent for the patience. Silence counts only
+// while this process knows a leader: otherwise this one may be cut off. It runs on the event loop.
+func (n *Node) down(p process.ID) bool {
+	return p != n.id && n.Leader() != 0 && !n.links.Stats().Peers[p].Connected &&
+		n.silence(p, n.election.since) >= n.patience()
 }
 
 // number chooses the number of a newcomer among some, or among all. It prefers one above those in use. The

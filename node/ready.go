@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"github.com/sirupsen/logrus"
 
@@ -26,6 +27,7 @@ type election struct {
 	learned atomic.Uint64 // How often a leader has followed another one, or none.
 	changes wait.Event
 	causes  [omega.Causes]atomic.Uint64
+	since   time.Time // When a leader has last followed none. It belongs to the event loop.
 }
 
 func (n *Node) leaderChanged(to process.ID, incarnation process.Incarnation, change LeaderChange) {
@@ -39,7 +41,9 @@ func (n *Node) leaderChanged(to process.ID, incarnation process.Incarnation, cha
 			n.election.causes[change.Cause].Add(1)
 		}
 	}
-	n.election.leader.Store(uint32(to))
+	if n.election.leader.Swap(uint32(to)) == 0 {
+		n.election.since = time.Now()
+	}
 	n.election.changes.Fire()
 	if n.config.LeaderChanged != nil {
 		defer n.config.LeaderChanged(to) // After the line in the log.
