@@ -119,11 +119,17 @@ func (c Config) apply(ctx context.Context, claim string) (storage.Join, error) {
 		Claim: claim, Cluster: terms.Cluster, Numbers: numbers, Address: c.joinAddress(),
 		Name: c.Name, Meta: []byte(c.Meta), Role: c.Joining.Role,
 	}, log)
-	if err == nil && t.Process == 0 {
-		err = errors.New("node: a ticket without a number: expected what Node.Admit has returned")
-	}
-	if err != nil {
+	switch {
+	case err != nil:
 		return storage.Join{}, err
+	case t.Process == 0:
+		return storage.Join{}, errors.New("node: a ticket without a number: expected that of Node.Admit")
+	case numbers != nil && !slices.Contains(numbers, t.Process): // An earlier start has asked for another.
+		return storage.Join{}, &ConfigError{
+			Key: "dir", Came: fmt.Sprintf("the cluster has given this directory the number %d", t.Process),
+			Expected: fmt.Sprintf("that number in the key process and in the certificate, or an empty "+
+				"directory for one of %d", numbers),
+		}
 	}
 	log.WithFields(logrus.Fields{"cluster": t.Cluster, "process": t.Process.String()}).Info("joined")
 	return t.stored(claim), nil
@@ -136,10 +142,18 @@ func (t Ticket) stored(claim string) storage.Join {
 	}
 }
 
+// VariantError is in the *ConfigError of Enroll if the cluster runs another variant.
+type VariantError struct {
+	// Cluster is the name of that variant.
+	Cluster string
+}
+
+func (e *VariantError) Error() string { return "node: the cluster runs the variant " + e.Cluster }
+
 // accept returns a *ConfigError unless the links of the cluster would accept this process. The numbers are
 // those that it can take, nil for any.
 func (c Config) accept(t Ticket) (numbers []process.ID, err error) {
-	differs := func(key string, came, expected any) error {
+	differs := func(key string, came, expected any) *ConfigError {
 		return &ConfigError{
 			Key: key, Came: fmt.Sprint(came), Expected: fmt.Sprintf("%v, as in the cluster", expected),
 		}
@@ -170,7 +184,9 @@ func (c Config) accept(t Ticket) (numbers []process.ID, err error) {
 	theirs.Limits.Window, theirs.Limits.ClientIdle, theirs.Limits.Clients = t.Window, t.ClientIdle, t.Clients
 	switch own := c.EffectiveOptions().Agreed(); {
 	case v.Name != t.Variant:
-		return nil, differs("variant", v.Name, t.Variant)
+		wrong := differs("variant", v.Name, t.Variant)
+		wrong.Err = &VariantError{Cluster: t.Variant}
+		return nil, wrong
 	case own != theirs.Agreed():
 		return nil, differs("limits", own, theirs.Agreed())
 	case t.TLS:

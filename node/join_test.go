@@ -19,6 +19,7 @@ import (
 	"paxon/node/nodetest"
 	"paxon/node/secure/credentials"
 	"paxon/process"
+	"paxon/register"
 	"paxon/tob"
 )
 
@@ -348,6 +349,7 @@ func TestAJoinThatCannotWorkChangesNothing(t *testing.T) {
 			"and ca: expected none":       func(c *node.Config) { c.TLS = credentials.Dir("x").TLS(4) },
 			"joinAs: missing":             func(c *node.Config) { c.JoinAs = "" },
 			"joinAs: 0.0.0.0:1":           func(c *node.Config) { c.JoinAs = "0.0.0.0:1" },
+			"joinAs: :1":                  func(c *node.Config) { c.JoinAs = ":1" },
 			"not that of p2":              func(c *node.Config) { c.JoinAs = nodetest.Address(2) },
 			"never had, such as 4":        func(c *node.Config) { c.Process = 2 },
 			`joining: role: "boss"`:       func(c *node.Config) { c.Joining.Role = "boss" },
@@ -364,6 +366,51 @@ func TestAJoinThatCannotWorkChangesNothing(t *testing.T) {
 		g.Stop(3)
 		g.change = func(_ process.ID, c *node.Config) { g.change = nil; g.configure(4, c) }
 		require.ErrorContains(t, g.TryStart(3), "a number from its configuration")
+	})
+}
+
+func TestAJoinKeepsItsNumber(t *testing.T) {
+	t.Parallel()
+	grow(t, "", nil, func(g *growing) {
+		c := node.Config{Dir: "dir", Log: "panic"}
+		g.configure(4, &c)
+		c.Storage.FS = vfs.NewMem()
+		_, err := c.Enroll(g.t.Context())
+		require.NoError(g.t, err)
+		c.Process = 7
+		_, err = c.Enroll(g.t.Context())
+		require.ErrorContains(g.t, err, "has given this directory the number 4")
+	})
+}
+
+func TestANewcomerTakesNoRestore(t *testing.T) {
+	t.Parallel()
+	c := node.Config{Cluster: "c", Dir: "dir", JoinAs: "new:1"}
+	c.Joining.Via, c.Storage.FS = []string{"http://member:1"}, vfs.NewMem()
+	err := node.RestoreHistory(c, 1, func(func(register.Value, error) bool) {})
+	require.ErrorContains(t, err, "one that joins needs no restore")
+}
+
+// With Summer one process is enough, also to give the name of a dead one away.
+func TestJoinsOnSharedDisks(t *testing.T) {
+	t.Parallel()
+	grow(t, "fall+summer", func(machine process.ID, c *node.Config) {
+		if c.Variant = "fall+summer"; machine == 5 {
+			c.Name = "m4"
+		} else if machine == 6 {
+			c.Variant = ""
+		}
+	}, func(g *growing) {
+		require.ErrorContains(g.t, g.TryStart(6), "disks: none for fall+summer")
+		before := g.Broadcast(1, []byte("before"))
+		g.Start(4)
+		g.await(4, "1 2 3 4:m4")
+		g.Kill(2, 3, 4)
+		g.Start(5)
+		g.await(5, "1 2 3 5:m4")
+		g.Kill(1)
+		g.Broadcast(5, []byte("alone"))
+		g.AwaitDelivered(before, 5)
 	})
 }
 

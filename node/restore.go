@@ -36,7 +36,8 @@ const (
 // backup.Read or storage.Create.
 func Restore(ctx context.Context, c Config, r io.Reader) (backup.Summary, error) {
 	return backup.Read(ctx, r, func(b *backup.Reader) error {
-		if err := b.Header().Admit(backup.Broadcast, c.Cluster); err != nil {
+		err := cmp.Or(CheckFounder(c.Enrolls()), b.Header().Admit(backup.Broadcast, c.Cluster))
+		if err != nil {
 			return err
 		}
 		return RestoreHistory(c, b.Header().First, b.Batches())
@@ -47,7 +48,7 @@ func Restore(ctx context.Context, c Config, r io.Reader) (backup.Summary, error)
 // must get the same batches. If members are to be added, the cluster needs a name as for Restore: newcomers
 // learn from it that the table of clients does not follow from the history.
 func RestoreHistory(c Config, first register.Instance, batches iter.Seq2[register.Value, error]) error {
-	if err := cmp.Or(CheckFounder(c.Join), c.Check()); err != nil {
+	if err := cmp.Or(CheckFounder(c.Join || c.Enrolls()), c.Check()); err != nil {
 		return err
 	}
 	variant, err := c.composition()
