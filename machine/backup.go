@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -46,10 +47,10 @@ func (h *host) Backup(ctx context.Context, w io.Writer) (tob.Position, error) {
 // the numbers of terms go on from the backup. A Durable machine must be empty as well.
 //
 // The new cluster needs a new name. A backup holds no promises, so it cannot replace the directory of a
-// process in the old one (trap A3, docs/traps.md).
+// process in the old one (trap A3, docs/traps.md). A process with Node.Joining takes no backup.
 func Begin(c Config, backup io.Reader) error {
 	c, err := c.complete()
-	if err != nil {
+	if err = cmp.Or(err, node.CheckFounder(c.Node.Enrolls())); err != nil {
 		return err
 	}
 	fs, dir := c.Node.Storage.FS, c.Node.Dir

@@ -126,6 +126,17 @@ func (c Config) digests() func() bool {
 	}
 }
 
+// abandon returns the error of a start that does not reach node.Open. It closes the listener, as that would.
+func (c Config) abandon(err error) error {
+	if c.Node.Listener != nil {
+		_ = c.Node.Listener.Close() // The program may have closed it already.
+	}
+	return err
+}
+
+// originKey precedes the backup in the name of a variant.
+const originKey = " backup="
+
 // name is the name of the variant with all that the replicas must agree on. Directories store it, and peers
 // compare it.
 func (c Config) name(origin string) string {
@@ -136,7 +147,7 @@ func (c Config) name(origin string) string {
 	}
 	// The name of a restored cluster has the backup already, so its newcomers need no origin.
 	if named, _ := backup.Origin(c.Node.Cluster); origin != "" && named == "" {
-		name += " backup=" + origin
+		name += originKey + origin
 	}
 	return name
 }

@@ -22,11 +22,11 @@ type Follower struct{ host *host }
 // been heard, the history that it lacks is kept. The variant must have no liars.
 func Follow(c Config, m Machine) (*Follower, error) {
 	if c.Node.Byzantine() {
-		return nil, errors.New("machine: Follow with a variant that has liars: expected Open")
+		return nil, c.abandon(errors.New("machine: Follow with a variant that has liars: expected Open"))
 	}
 	if c.Version > 0 || c.FirstVersion > 0 || c.Clock != nil || c.DigestEvery != 0 {
-		return nil, errors.New("machine: Follow with a version, a Clock or DigestEvery: expected Open, " +
-			"because plain messages carry none of these")
+		return nil, c.abandon(errors.New("machine: Follow with a version, a Clock or DigestEvery: " +
+			"expected Open, because plain messages carry none of these"))
 	}
 	h, err := open(c, m, true)
 	if err != nil {

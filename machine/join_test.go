@@ -1,7 +1,9 @@
 package machine_test
 
 import (
+	"bytes"
 	"context"
+	"net"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -9,6 +11,7 @@ import (
 	"paxon/machine"
 	"paxon/node"
 	"paxon/node/nodetest"
+	"paxon/process"
 )
 
 // The newcomer knows neither its number nor the cluster, and the history that it lacks is truncated.
@@ -41,4 +44,38 @@ func TestAReplicaJoinsByAnImage(t *testing.T) {
 			c.PowerFailure(4)
 		}
 	})
+}
+
+// The newcomer has no backup, and must not take its empty machine for the first state.
+func TestAReplicaJoinsAClusterThatBeganOnABackup(t *testing.T) {
+	backup, _, _ := backedUp(t)
+	founders := beginning(t, backup, map[process.ID]bool{1: true, 2: true, 3: true})
+	var member *node.Node
+	run(t, nodetest.Config{Spares: 1}, func(c *machine.Config, m *counter) {
+		n := &c.Node
+		if c.FirstVersion = 1; !n.Join {
+			founders(c, m)
+			return
+		}
+		n.Cluster, n.Process, n.Peers, n.Join, n.JoinAs = "", 0, nil, false, nodetest.Address(4)
+		n.Joining.Ask = member.Admit
+		require.ErrorContains(t, machine.Begin(*c, bytes.NewReader(backup)), "needs no restore")
+	}, func(c *cluster) {
+		member = c.Node(2)
+		c.do(c.at[1], "a", 3)
+		for count := 4; count <= 5; count++ {
+			c.Start(4)
+			c.do(c.at[4], "a", count)
+			c.agree(map[string]int{"a": count}, 1, 4)
+			c.PowerFailure(4)
+		}
+	})
+}
+
+func TestAFailedOpenClosesTheListener(t *testing.T) {
+	port, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	_, err = machine.Open(machine.Config{Node: node.Config{Listener: port}}, newCounter())
+	require.Error(t, err)
+	require.ErrorIs(t, port.Close(), net.ErrClosed)
 }

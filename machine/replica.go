@@ -78,18 +78,18 @@ func Open[M Machine](c Config, m M) (*Replica[M], error) {
 func open(c Config, m Machine, plain bool) (*host, error) {
 	c, err := c.complete()
 	if err != nil {
-		return nil, err
-	}
-	origin, err := readOrigin(c.Node)
-	if err != nil {
-		return nil, err
+		return nil, c.abandon(err)
 	}
 	h := &host{config: c, plain: plain, opened: make(chan struct{})}
+	own, origin, err := h.enroll()
+	if err != nil {
+		return nil, c.abandon(err)
+	}
 	h.stopped, h.stop = context.WithCancelCause(context.Background())
 	h.close = sync.OnceValue(h.closeAll)
 	h.applier.wake = make(chan struct{}, 1)
 	h.outbox.init(h)
-	if h.node, err = node.Open(h.nodeConfig(origin)); err != nil {
+	if h.node, err = node.Open(own); err != nil {
 		return nil, err
 	}
 	h.config.Node.Cluster, h.config.Node.Process = h.node.Config().Cluster, h.node.ID() // A join gives them.
