@@ -322,6 +322,11 @@ func FuzzParseConfiguration(f *testing.F) {
 		Leader: tob.Run{Process: 2, Incarnation: 7},
 		Limits: tob.Agreed{Window: 16, ClientIdle: 99, Clients: 4},
 	}.Batch()))
+	label := map[process.ID]tob.Label{2: {Name: "n", Meta: "\xff", Claim: "c", Wish: tob.WishSpare}}
+	founded := tob.Configuration{Members: ids{1}, Limits: tob.Agreed{Window: 16, ClientIdle: 99, Clients: 4}}
+	labelled, err := tob.Edit{Learn: ids{2}, Labels: label}.Apply(founded)
+	require.NoError(f, err)
+	f.Add([]byte(labelled.Batch()))
 	f.Fuzz(func(t *testing.T, batch []byte) {
 		c, ok := tob.ParseConfiguration(batch)
 		if !ok {

@@ -154,5 +154,8 @@ func FuzzRead(f *testing.F) {
 				require.NoError(t, s.Admit(s.Kind, s.Name("new")))
 			}
 		}
+		if s, err := VerifyImage(t.Context(), sealed(t, head, body)); err == nil {
+			require.Equal(t, Machine, s.Kind)
+		}
 	})
 }

@@ -3,8 +3,10 @@ package link
 import (
 	"bytes"
 	"io"
+	"net"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -58,7 +60,13 @@ func TestGreetingRefuses(t *testing.T) {
 	require.ErrorIs(t, err, io.ErrUnexpectedEOF)
 }
 
-// FuzzGreeting feeds bytes to the reads of the acceptor, and of the dialer.
+// ended is a connection without further bytes.
+type ended struct{ net.Conn }
+
+func (ended) Read([]byte) (int, error)         { return 0, io.EOF }
+func (ended) SetWriteDeadline(time.Time) error { return nil }
+
+// FuzzGreeting feeds bytes to the reads of a shared port, of the acceptor, and of the dialer.
 func FuzzGreeting(f *testing.F) {
 	c, err := greetings()
 	require.NoError(f, err)
@@ -78,6 +86,9 @@ func FuzzGreeting(f *testing.F) {
 	f.Add([]byte("\x16\x03\x01\x00\x01abcd"))
 	f.Add([]byte("GET / HTTP/1.1\r\n"))
 	f.Fuzz(func(t *testing.T, b []byte) {
+		seen := &recorder{Conn: &replay{Conn: ended{}, first: b}}
+		require.True(t, isLink(seen) || !bytes.HasPrefix(b, []byte("PAXON")))
+		require.True(t, bytes.HasPrefix(b, seen.bytes), "a shared port passes on what it has read")
 		_, _, _ = readReply(bytes.NewReader(b), c) // JSON has many forms: it only must not panic.
 		var again bytes.Buffer
 		if h, stream, err := readHello(bytes.NewReader(b), c, len(b)%2 == 0); err == nil && !stream {

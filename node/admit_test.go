@@ -1,0 +1,53 @@
+package node
+
+import (
+	"encoding/json"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/process"
+	"paxon/tob"
+)
+
+func TestNumbersRunOut(t *testing.T) {
+	n := &Node{keeps: func(process.ID) bool { return true }}
+	c := tob.Configuration{Members: []process.ID{MaxID}}
+	for p := process.ID(1); p < MaxID; p++ {
+		if p != 7 {
+			c.Retired = append(c.Retired, p)
+		}
+	}
+	last, err := n.number(c, nil)
+	require.NoError(t, err)
+	require.EqualValues(t, 7, last, "after the highest number come those that were never used")
+	c.Learners = []process.ID{last}
+	_, err = n.number(c, nil)
+	require.ErrorContains(t, err, "all 999 numbers are used")
+}
+
+// FuzzJoin gives the same JSON to the checks of both sides of a join. Nothing is dialled.
+func FuzzJoin(f *testing.F) {
+	f.Add(`{"claim":"x","cluster":"c","numbers":[4],"address":"a:1","name":"n","meta":"/w==","role":"spare"}`)
+	f.Add(`{"cluster":"c","variant":"cheap","window":8,"clientIdle":999,"clients":9,"process":5,` +
+		`"peers":{"1":"a:1","3":"new:1"}}`)
+	member, newcomer := &Node{config: Config{Cluster: "c"}}, Config{Dir: "dir", JoinAs: "new:1"}
+	newcomer.Joining.Via = []string{"http://member:1"}
+	f.Fuzz(func(t *testing.T, text string) {
+		var a Applicant
+		if json.Unmarshal([]byte(text), &a) == nil && a.Claim != "" && member.checkApplicant(a) == nil {
+			stored := len(a.Claim+a.Address+a.Name) + len(a.Meta)
+			require.LessOrEqual(t, stored, maxClaim+maxAddress+maxName+MaxMeta)
+		}
+		var ticket Ticket
+		if json.Unmarshal([]byte(text), &ticket) != nil {
+			return
+		}
+		if _, err := newcomer.accept(ticket); err != nil {
+			require.ErrorAs(t, err, new(*ConfigError))
+		} else if c, err := newcomer.enrolled(ticket.stored("x")); err == nil && ticket.Process != 0 {
+			require.False(t, c.Enrolls())
+			require.Equal(t, "new:1", c.Peers[ticket.Process])
+		}
+	})
+}
