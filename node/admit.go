@@ -91,7 +91,7 @@ func (n *Node) Admit(ctx context.Context, a Applicant) (Ticket, error) {
 func (n *Node) checkApplicant(a Applicant) error {
 	_, known := wishOf(a.Role)
 	switch {
-	case n.fixed:
+	case n.fixed != nil:
 		return &tob.EditError{
 			Came: "the variant " + n.config.Variant, Expected: "one whose members can change",
 		}

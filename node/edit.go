@@ -147,7 +147,7 @@ func (n *Node) outdated(ctx context.Context, number uint64) bool {
 		switch waited := time.Since(begun); {
 		case err != nil:
 			return ctx.Err() != nil && n.roster.told.Load() > number
-		case n.fixed:
+		case n.fixed != nil:
 			return false
 		case n.roster.told.Load() > c.Epoch && (waited < patient || s.catchesUp(patient)):
 		case c.Epoch > number:
@@ -248,6 +248,9 @@ func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 				Expected: "all processes to be upgraded first",
 			}
 		}
+	}
+	if n.fixed != nil { // A sequencer that allows no edits never looks at one.
+		return n.fixed
 	}
 	return n.checkLabelled(now, next)
 }

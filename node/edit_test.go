@@ -224,3 +224,19 @@ func TestEditsWithMistakes(t *testing.T) {
 		require.ErrorContains(t, err, want)
 	}
 }
+
+// The sequencer of mencius never turns to edits, and neither need one of a user.
+func TestAVariantWithFixedMembersRejectsEachEdit(t *testing.T) {
+	for _, variant := range []string{"mencius", "fast", "generalized", "vertical"} {
+		synctest.Test(t, func(t *testing.T) {
+			c := nodetest.New(t, nodetest.Config{Variant: variant})
+			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Second)
+			defer cancel()
+			for _, e := range []node.Edit{adding([]process.ID{9}), {Leader: 2}, {Cancel: true}} {
+				_, err := c.Node(1).Edit(ctx, e)
+				require.ErrorAs(t, err, new(*tob.EditError), "%s: %+v", variant, e)
+				require.ErrorContains(t, err, "an edit of a cluster of "+variant)
+			}
+		})
+	}
+}

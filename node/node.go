@@ -34,7 +34,7 @@ type Node struct {
 	*running
 	config  Config
 	options seasons.Options
-	fixed   bool                    // The members of the variant cannot change.
+	fixed   error                   // The answer to each edit, if the members of the variant cannot change.
 	keeps   func(p process.ID) bool // Whether a process keeps a history.
 
 	attachments attachments
@@ -113,8 +113,10 @@ func Open(config Config) (opened *Node, err error) {
 
 func newNode(config Config, variant seasons.Variant, log logrus.FieldLogger) *Node {
 	n := &Node{
-		config: config, options: config.EffectiveOptions(), drain: drainTime,
-		fixed: variant.Fixed != "", keeps: keepsHistory(variant),
+		config: config, options: config.EffectiveOptions(), drain: drainTime, keeps: keepsHistory(variant),
+	}
+	if variant.Fixed != "" {
+		n.fixed = variant.Fits(tob.Configuration{})
 	}
 	n.running = newRunning(config.Process, log, n.closeParts)
 	n.room, n.editing = newRoom(n.options.Limits), semaphore.NewWeighted(maxEdits)
@@ -165,7 +167,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	}
 	n.startRetention(variant)
 	n.inbox.post(n.loop.parts.Start)
-	if !n.fixed {
+	if n.fixed == nil {
 		n.watcher.Go(n.runSteward)
 	}
 	n.run(n.loop.loop)
