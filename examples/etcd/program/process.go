@@ -28,8 +28,8 @@ func load(file string, known *catalog.Catalog) (server.Config, error) {
 	return loaded.Config, err
 }
 
-// serve runs one process, until ctx ends or the process fails.
-func serve(ctx context.Context, c server.Config, out io.Writer) (err error) {
+// Serve runs one process, until ctx ends or the process fails. It prints a line once the process is ready.
+func Serve(ctx context.Context, c server.Config, out io.Writer) (err error) {
 	clients, err := api.Listen(c.Listen)
 	if err != nil {
 		return err

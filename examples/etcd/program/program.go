@@ -81,7 +81,7 @@ func parse(
 		return nil, errors.New("--config with another flag: expected all settings in the file")
 	}
 	config, err := load(*file, known)
-	return func(ctx context.Context) error { return serve(ctx, config, stdout) }, err
+	return func(ctx context.Context) error { return Serve(ctx, config, stdout) }, err
 }
 
 // say prints a line. A reader that is gone stops nothing.

@@ -32,6 +32,9 @@ type Config struct {
 	ProgressInterval time.Duration `yaml:"progressInterval"`
 	// ImageBytes is that of machine.Config.
 	ImageBytes int64 `yaml:"imageBytes"`
+	// Journal is a new file that gets each command that this process applies: see ReadJournal. It is for
+	// checkers, and grows without a bound. By default there is none.
+	Journal string `yaml:"journal"`
 
 	// Node describes the process in its cluster.
 	Node node.Config `yaml:"node"`

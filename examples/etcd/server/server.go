@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"hash/fnv"
@@ -28,6 +29,7 @@ type Server struct {
 	size      func() int64 // Store.Size, the one method that needs no Read or View.
 	hub       *watch.Hub
 	grpc      *grpc.Server
+	journal   journal
 
 	running context.Context // It ends with the replica.
 	chores  sync.WaitGroup
@@ -40,15 +42,18 @@ func Open(c Config) (*Server, error) {
 	}
 	s := &Server{config: c.Effective(), hub: watch.NewHub()}
 	state := store.New(s.hub)
+	if err := s.journal.open(c.Journal, state); err != nil {
+		return nil, node.AtKey("journal", err)
+	}
 	replica, err := machine.Open(machine.Config{
 		Node: c.Node, ImageBytes: c.ImageBytes, FirstVersion: 1, Clock: time.Now,
 	}, state)
 	if err != nil {
-		return nil, err
+		return nil, errors.Join(err, s.journal.close())
 	}
 	s.replica, s.size, s.clusterID = replica, state.Size, hash(replica.Node().Config().Cluster)
 	if s.grpc, err = s.newGRPC(); err != nil {
-		return nil, errors.Join(err, replica.Close())
+		return nil, errors.Join(err, replica.Close(), s.journal.close())
 	}
 	running, stop := context.WithCancelCause(context.Background())
 	s.running = running
@@ -88,7 +93,13 @@ func (s *Server) newGRPC() (*grpc.Server, error) {
 }
 
 // Serve serves the clients of a listener, which it closes. It returns nil after Close.
+//
+// Like etcd, it accepts no client until the process has caught up once. A process begins at its last image,
+// so a watch from the present would otherwise repeat old events.
 func (s *Server) Serve(l net.Listener) error {
+	if s.replica.CatchUp(s.running) != nil {
+		return l.Close() // Close returns why the replica has stopped.
+	}
 	if err := s.grpc.Serve(l); !errors.Is(err, grpc.ErrServerStopped) {
 		return err
 	}
@@ -104,7 +115,7 @@ func (s *Server) Close() error {
 	err := s.replica.Close()
 	s.grpc.Stop()
 	s.chores.Wait()
-	return err
+	return cmp.Or(err, s.journal.close())
 }
 
 // sign completes the header of a response. Paxon has no terms of Raft.

@@ -14,6 +14,9 @@ import (
 // functions that Replica.Read and Replica.View call. What they return stays valid afterwards, and must not be
 // changed.
 type Store struct {
+	// OnApply gets each command before it is applied. It may be nil.
+	OnApply func(machine.Command)
+
 	// revision is that of the last write. An empty store has revision 1.
 	revision int64
 	// compacted is the oldest revision that can be read, or -1 before the first compaction.
@@ -60,6 +63,9 @@ func (s *Store) Size() int64 { return s.size.Load() }
 // Apply executes a command of Encode, and returns a result for DecodeResult. All writes of the command share
 // one new revision.
 func (s *Store) Apply(c machine.Command) []byte {
+	if s.OnApply != nil {
+		s.OnApply(c)
+	}
 	request, err := Decode(c.Bytes)
 	if err != nil {
 		return encodeResult(nil, err)
