@@ -213,6 +213,7 @@ linters:
             - "!${config-path}/sim/replay/*.go" # Replays them by name.
             - "!${config-path}/explore/setting/*.go" # Searches them by name.
             - "!${config-path}/teach/**.go" # Learners break them.
+            - "!${config-path}/examples/etcd/judge/*.go" # Judges them by name.
             - "!${config-path}/cmd/**.go"
             - "!${config-path}/command/**.go"
             - "!$test"
@@ -244,6 +245,7 @@ linters:
             - "!${config-path}/machine/image/*.go"
             - "!${config-path}/machine/machinetest/*.go" # Checks a program's model with Porcupine.
             - "!${config-path}/examples/pebbled/*.go"
+            - "!${config-path}/examples/etcd/judge/*.go" # etcd's checker uses Porcupine.
             - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.
             - "!${config-path}/internal/grid/*.go" # Only commands and benchmarks print tables.
             - "!${config-path}/internal/launch/*.go" # Writes configurations, for commands.

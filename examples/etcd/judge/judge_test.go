@@ -1,0 +1,114 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/anishathalye/porcupine"
+	"github.com/stretchr/testify/require"
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/tests/v3/robustness/model"
+	"go.etcd.io/etcd/tests/v3/robustness/report"
+	"go.etcd.io/etcd/tests/v3/robustness/validate"
+
+	"paxon/examples/etcd/store"
+	"paxon/machine"
+	"paxon/tob"
+)
+
+func TestMain(m *testing.M) {
+	if isProcess(os.Args[1:]) {
+		main()
+	}
+	m.Run()
+}
+
+// judge runs a command line, and returns its exit status and its output.
+func judge(t *testing.T, args ...string) (status int, output string) {
+	t.Helper()
+	var text strings.Builder
+	return run(t.Context(), args, &text, &text), text.String()
+}
+
+func TestAWrongCommandLineSaysWhatIsExpected(t *testing.T) {
+	for args, expected := range map[string]string{
+		"--variant mine":                    "a season of your own needs --program",
+		"--variant broken/all":              "unknown broken variant",
+		"--faults kill,kill":                "expected some of kill,kill-all,pause,cut,replace, each once",
+		"--traffic redis":                   "expected some of etcd,kubernetes",
+		"--processes 1":                     "expected 2 to 99",
+		"--repeat 0":                        "expected 1 to 10",
+		"--patience 0":                      "a time of 0 or less",
+		"--program ./missing":               "expected the absolute path of a built program",
+		"--program ./missing --stale-reads": "expected only one of them",
+		"--dir .":                           "expected an empty or a new directory",
+		"paxos":                             "expected only flags",
+	} {
+		status, output := judge(t, strings.Fields(args)...)
+		require.Equal(t, 2, status, args)
+		require.Contains(t, output, expected)
+	}
+}
+
+func TestOnlyASuccessOfEachCheckPasses(t *testing.T) {
+	for status, want := range map[validate.ResultStatus]outcome{
+		validate.Success: passed, validate.Failure: failed,
+		validate.Unknown: undecided, validate.Timeout: undecided, validate.DeadlineExceeded: undecided,
+	} {
+		for i := range 3 {
+			r := validate.RobustnessResult{Assumptions: validate.ResultFromError(nil)}
+			checks := []*validate.Result{&r.Linearization.Result, &r.Watch, &r.Serializable}
+			for _, c := range checks {
+				c.Status = validate.Success
+			}
+			checks[i].Status = status
+			v := &verdict{}
+			v.addResults(r)
+			require.Equal(t, want, v.outcome(), "%v", v)
+		}
+	}
+}
+
+func TestAProgramThatDoesNotServeIsUndecided(t *testing.T) {
+	program := filepath.Join(t.TempDir(), "program")
+	require.NoError(t, os.WriteFile(program, []byte("#!/bin/sh\necho no such season >&2; exit 2\n"), 0o700))
+	status, output := judge(t, "--program", program, "--dir", t.TempDir())
+	require.Equal(t, 3, status, output)
+	require.Contains(t, output, "has ended by itself (exit status 2): no such season")
+}
+
+func putOf(value string) *pb.PutRequest {
+	return &pb.PutRequest{Key: []byte("k"), Value: []byte(value)}
+}
+
+func TestJournalsUniteInOrderAndMustAgree(t *testing.T) {
+	at := func(offset uint32, value string) machine.Command {
+		command := store.Encode(putOf(value))
+		return machine.Command{At: tob.Position{Instance: 1, Offset: offset}, Bytes: command}
+	}
+	h := &history{commands: map[tob.Position]machine.Command{}}
+	h.add("p1", []machine.Command{at(1, "b"), at(2, "c")})
+	h.add("p2", []machine.Command{at(0, "a"), at(1, "b")})
+	require.NoError(t, h.differs)
+	requests, err := h.requests()
+	require.NoError(t, err)
+	require.Equal(t, []model.EtcdRequest{
+		alone(put(putOf("a"))), alone(put(putOf("b"))), alone(put(putOf("c"))),
+	}, requests)
+
+	h.add("p3", []machine.Command{at(2, "d")})
+	require.ErrorContains(t, h.differs, "p3 has another command")
+}
+
+func TestOnlyWritesWithoutAnswerAndEffectAreDropped(t *testing.T) {
+	call := func(value, failure string) porcupine.Operation {
+		request := alone(deletion(&pb.DeleteRangeRequest{Key: []byte("other")}))
+		request.Txn.OperationsOnSuccess = append(request.Txn.OperationsOnSuccess, put(putOf(value)))
+		return porcupine.Operation{Input: request, Output: model.MaybeEtcdResponse{Error: failure}}
+	}
+	calls := []porcupine.Operation{call("applied", "late"), call("forgotten", ""), call("lost", "late")}
+	applied := []model.EtcdRequest{calls[0].Input.(model.EtcdRequest)}
+	require.Equal(t, calls[:2], withoutLost([]report.ClientReport{{KeyValue: calls}}, applied)[0].KeyValue)
+}
