@@ -16,10 +16,11 @@ import (
 //   - An Image has the state as of its Snapshot, whatever commands follow.
 //   - Restore replaces the whole state.
 //
-// Empty returns a new machine, at most 70 times. States are compared by the results of the commands, and by
-// the Digest of a machine that has one. The check fails if these show nothing of the state. One command
-// should have bytes that are no UTF-8, which an image in JSON loses. The check calls only the methods of
-// Machine, also on a Durable one. Simulate finds more, and takes a function that shows the state.
+// Empty returns a new machine. It is called at most 70 times, and once more for each command if few results
+// show the state. States are compared by the results of the commands, and by the Digest of a machine that has
+// one. The check fails if these show nothing of the state. One command should have bytes that are no UTF-8,
+// which an image in JSON loses. The check calls only the methods of Machine, also on a Durable one. Simulate
+// finds more, and takes a function that shows the state.
 func CheckMachine(empty func() state.Machine, commands [][]byte) error {
 	if len(commands) == 0 {
 		return errors.New("machinetest: no commands: expected some whose results show the state")
@@ -31,28 +32,24 @@ func CheckMachine(empty func() state.Machine, commands [][]byte) error {
 			return fmt.Errorf("machinetest: Apply must depend only on the state and the command: %w", err)
 		}
 	}
-	shows := false
+	shown := false
 	for cut := len(commands); cut >= 0; cut -= len(commands)/cuts + 1 {
-		for _, rule := range []struct {
-			text        string
-			later, used int
-		}{
-			{"Restore must bring back all that Snapshot has captured", cut, 0},
-			{"an Image must not see later commands: copy the state in Snapshot", t.length(), 0},
-			{"Restore must replace the whole state: clear it first", cut, t.length()},
-		} {
-			if err := t.transfer(cut, rule.later, rule.used); err != nil {
-				return fmt.Errorf("machinetest: %s: with an image after %d commands, %w", rule.text, cut, err)
-			}
+		if err := t.checkImages(cut); err != nil {
+			return err
 		}
-		shows = shows || t.apply(empty(), cut, t.length()) != nil // As after an image without content.
+		shown = shown || t.shows(cut)
 	}
-	if !shows {
-		return errors.New("machinetest: the results show nothing of the state, so an empty image would " +
-			"pass: expected results that depend on earlier commands: add commands that read the state, or " +
-			"call Simulate with Program.Show")
+	if shown {
+		return nil
 	}
-	return nil
+	for cut := len(commands) - 1; cut > 0; cut-- { // No cut above lay between a write and its read.
+		if t.shows(cut) {
+			return t.checkImages(cut)
+		}
+	}
+	return errors.New("machinetest: the results show nothing of the state, so an empty image would pass: " +
+		"expected results that depend on earlier commands: add commands that read the state, or call " +
+		"Simulate with Program.Show")
 }
 
 // trial applies the commands twice in a row, so that each one can show the effects of all others.
@@ -64,6 +61,26 @@ type trial struct {
 }
 
 func (t *trial) length() int { return 2 * len(t.commands) }
+
+// shows reports whether the trial notices an image without content, after cut commands.
+func (t *trial) shows(cut int) bool { return t.apply(t.empty(), cut, t.length()) != nil }
+
+// checkImages tries the rules of images, after cut commands.
+func (t *trial) checkImages(cut int) error {
+	for _, rule := range []struct {
+		text        string
+		later, used int
+	}{
+		{"Restore must bring back all that Snapshot has captured", cut, 0},
+		{"an Image must not see later commands: copy the state in Snapshot", t.length(), 0},
+		{"Restore must replace the whole state: clear it first", cut, t.length()},
+	} {
+		if err := t.transfer(cut, rule.later, rule.used); err != nil {
+			return fmt.Errorf("machinetest: %s: with an image after %d commands, %w", rule.text, cut, err)
+		}
+	}
+	return nil
+}
 
 // apply gives a machine the commands from one index to below another, and compares the results.
 func (t *trial) apply(m state.Machine, from, to int) error {

@@ -115,3 +115,29 @@ func TestCheckMachineRefusesAMachineThatShowsNothing(t *testing.T) {
 		"must bring back all")
 	require.NoError(t, check(func(w words) state.Machine { return digested{quiet{w}, w} }))
 }
+
+// flags sets the flag of a letter, and answers only the question "?" before a letter.
+type flags struct {
+	state.Machine
+	of words
+}
+
+func (m flags) Apply(c state.Command) []byte {
+	if letter, asks := bytes.CutPrefix(c.Bytes, []byte("?")); asks {
+		return []byte{byte(m.of[string(letter)])}
+	}
+	m.of[string(c.Bytes)] = 1
+	return nil
+}
+
+// With eight commands, the regular images come after each second one.
+func TestCheckMachineTakesAnImageBetweenAWriteAndItsRead(t *testing.T) {
+	check := func(images func(w words) state.Machine) error {
+		return machinetest.CheckMachine(func() state.Machine {
+			w := words{}
+			return flags{images(w), w}
+		}, bytes.Fields([]byte("a ?a b ?b c ?c d ?d")))
+	}
+	require.NoError(t, check(func(w words) state.Machine { return w }))
+	require.ErrorContains(t, check(func(w words) state.Machine { return forgetful{w} }), "bring back all")
+}
