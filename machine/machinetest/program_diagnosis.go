@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"math/rand/v2"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -230,6 +232,9 @@ func (s *subject) shows(commands []command) bool {
 	return s.experiment(commands, func(r *reference) *finding {
 		for i, c := range commands {
 			if f := r.with(false, func(m *specimen) *finding {
+				if !reflect.DeepEqual(s.output(m, i), s.output(r.machine, i)) {
+					return &finding{}
+				}
 				if m.apply(c); r.states[i+1] != r.states[0] || !bytes.Equal(m.result, r.results[i]) {
 					return &finding{}
 				}
@@ -240,4 +245,12 @@ func (s *subject) shows(commands []command) bool {
 		}
 		return nil
 	}) != nil
+}
+
+// output is that of the read with some dice, or nil if the program has no reads.
+func (s *subject) output(m *specimen, dice int) (output any) {
+	if s.Read != nil {
+		_, output = s.Read(rand.New(rand.NewPCG(uint64(dice), 1)), m.Machine)
+	}
+	return output
 }

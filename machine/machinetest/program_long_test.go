@@ -113,6 +113,29 @@ func TestSimulateRefusesAMachineThatShowsNothing(t *testing.T) {
 	finds(t, p, machinetest.LosesState)
 }
 
+func TestReadsShowTheState(t *testing.T) {
+	p := machinetest.Program[flags]{
+		New: func() flags {
+			w := words{}
+			return flags{w, w}
+		},
+		Command: func(r *rand.Rand, m flags) []byte { return someWord(r, m.of) },
+		Read:    func(_ *rand.Rand, m flags) (_, _ any) { return "a", m.of["a"] },
+		Seeds:   5,
+	}
+	p.Model.Init = func() any { return 0 }
+	p.Model.Step = func(flag, input, output any) (bool, any) {
+		c, is := input.(machine.Command)
+		if is && string(c.Bytes) == "a" {
+			flag = 1
+		}
+		return is || output == flag, flag
+	}
+	machinetest.Simulate(t, p)
+	p.Read = nil
+	finds(t, p, machinetest.ShowsNothing)
+}
+
 func TestSimulateBlamesTheTestForItsOwnChance(t *testing.T) {
 	p, count := shopping(""), 0
 	p.Command = func(*rand.Rand, *shop) []byte {

@@ -26,7 +26,7 @@ func (s *subject) search() *Failure {
 		}
 		if !shows {
 			return &Failure{Seed: s.FirstSeed, Mistake: ShowsNothing, Detail: fmt.Sprintf(
-				"In %d runs with %d commands, no result and no Show differs from that of an empty machine.",
+				"In %d runs with %d commands, no result, Read or Show differs from that of an empty machine.",
 				done, total.applied)}
 		}
 	}
