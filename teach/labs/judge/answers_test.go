@@ -1,8 +1,6 @@
-//go:build long
+//go:build long || hunt
 
 package judge_test
-
-import "paxon/sim"
 
 // answer is the solution of a lab with some replacements.
 type answer struct {
@@ -27,19 +25,11 @@ const (
 var staged = map[string]int{
 	"the code of lab 1": 0, "value not stored": 65, "promise not stored": 65, "no retrieve": 65,
 	"record without the value": 65, "ack before durable": 70, "late value": 75, "repeated read refused": 85,
+	"no retrieve, and a copied value": 65,
 }
 
-// systems are answers to lab 10. Each has one wrong answer to an earlier lab, and fails a trial first.
-var systems = []struct{ answer, trial, names string }{
-	{"lab2/the code of lab 1", "All killed", "your copy, in the folder lab2.*never stores this"},
-	{"lab2/ack before durable", "Killed during an fsync", "your copy.*before its record is durable"},
-	{"lab2/promise not stored", "Killed after a promise", "your copy.*never stores this promise"},
-	{"lab2/late value", "Parts pass their labs", "by luck.*your copy.*a value that arrived after the READ"},
-	{"lab3/read ignored", "Calm run", "different lines in one entry.*your propose.*its read has returned"},
-	{"lab5/no suspicion", "Leader killed", "is not in the log of p2.*your election.*still trusts p1"},
-	{"lab5/skeleton", "Calm run", "p1 has no leader.*your election"},
-	{"lab3/panics at a real line", sim.NoPanic, `ends with the words "panic: boom".*propose.go:\d+: in`},
-}
+// system is an answer to lab 10. It has one wrong answer to an earlier lab, and fails a trial first.
+type system struct{ answer, trial, names string }
 
 var wrong = []answer{
 	{1, "no promise", with("c.Read = k", ""), "acknowledges .*, although it has promised round", "sends ack"},
@@ -94,6 +84,12 @@ var wrong = []answer{
 		2, "the code of lab 1",
 		with(ackWrite, "c.net.AckWrite(from, k)", ackRead, "c.net.AckRead(from, k, written, value)"),
 		"(?s)never stores this.*has reached no stage", "sends ack",
+	},
+	{
+		2, "no retrieve, and a copied value",
+		with("c.Copy = disk.Retrieve()", "",
+			"c.Written, c.Value\n", "c.Written, append([]byte{}, c.Value...)\n"),
+		"(?s)✗.Recovery.*✓.Late answers", "sends ack",
 	},
 	{
 		2, "value not stored", with(ackWrite, "c.net.AckWrite(from, k)"),

@@ -79,7 +79,8 @@ func rubric(lab int) []criterion {
 // worthless says whether failures void all points. A part that does nothing is safe, and a run that has ended
 // early shows nothing.
 func worthless(failed []string) bool {
-	return slices.ContainsFunc([]string{works, stores, near, thrift, fair, breaks, sim.NoPanic, sim.NoLoop},
+	return slices.ContainsFunc(
+		[]string{works, stores, partsCount, near, thrift, fair, breaks, sim.NoPanic, sim.NoLoop},
 		func(property string) bool { return slices.Contains(failed, property) })
 }
 

@@ -1,7 +1,7 @@
 package judge
 
 import (
-	"reflect"
+	"bytes"
 	"slices"
 
 	"paxon/process"
@@ -154,8 +154,11 @@ func (c *probe) refusedFirstWrite() bool {
 	})
 }
 
-func (c *probe) answered(m register.Message) bool {
-	return slices.ContainsFunc(c.answers, func(a register.Message) bool { return reflect.DeepEqual(a, m) })
+func (c *probe) answered(want register.AckRead) bool {
+	return slices.ContainsFunc(c.answers, func(m register.Message) bool {
+		a, is := m.(register.AckRead)
+		return is && a.Round == want.Round && a.Written == want.Written && bytes.Equal(a.Value, want.Value)
+	})
 }
 
 // covers says whether the durable record has what the acknowledgement of a request tells.

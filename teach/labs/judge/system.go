@@ -10,7 +10,7 @@ import (
 	"paxon/teach/labs/kit"
 )
 
-// The trials of lab 10, beside the calm one, and its last demand.
+// The trials of lab 10, beside the calm one, and its demands on the parts.
 const (
 	leaderKilled       = "Leader killed"
 	allKilled          = "All killed"
@@ -18,7 +18,8 @@ const (
 	killedAfterPromise = "Killed after a promise"
 	killedAtRandom     = "Killed at random"
 
-	partsPass = "Parts pass their labs"
+	partsPass  = "Parts pass their labs"
+	partsCount = "Parts earn points in their labs"
 )
 
 // Lab10 is the exam of a copy, a propose and an election as three real processes. Each process is the
@@ -92,7 +93,9 @@ func (e *Exam) judgeSystem(o Options) Result {
 		r = Refused(e.lab, "Each part passes its own lab, where it has only one register.", "")
 		r.Verdict.Question = "What does a part assume that holds only for the first entry?"
 	default:
-		failed = append(failed, partsPass)
+		if failed = append(failed, partsPass); !r.Counts() { // A trial can pass without any copy.
+			failed = append(failed, partsCount)
+		}
 		r.Verdict.Text = fmt.Sprintf("The simulator shows a mistake in your %s, in the folder lab%d. %s",
 			wrong.name, wrong.exam.lab, r.Verdict.Text)
 	}
