@@ -28,6 +28,7 @@ type chapter struct {
 	Name, Title      string
 	Solution         []struct{ Text, Moves string }
 	Answers          []choice
+	Before, After    []struct{}
 	Defended, Proved bool
 }
 
@@ -79,9 +80,21 @@ func (p *tab) reaches(selector string) {
 	p.t.Fatal("Tab does not reach", selector)
 }
 
+// slides goes through the steps of an argument.
+func (p *tab) slides(name string, steps int, use func(selector string), look func(screen string)) {
+	p.t.Helper()
+	for step := 1; step <= steps; step++ {
+		p.await(fmt.Sprintf(
+			`document.querySelector(".argument")?.textContent.startsWith("Step %d of %d")`, step, steps))
+		look(fmt.Sprint(name, step))
+		use(".slides .main")
+	}
+}
+
 // learn goes through a chapter. It calls look at each of its screens.
 func (p *tab) learn(c chapter, use func(selector string), look func(screen string)) {
 	p.t.Helper()
+	p.slides("before", len(c.Before), use, look)
 	p.await(fmt.Sprintf(`document.querySelector(".play h2")?.textContent == %q`, c.Title))
 	look("task")
 	var made []string
@@ -100,14 +113,7 @@ func (p *tab) learn(c chapter, use func(selector string), look func(screen strin
 		p.appears(".hunt .broken")
 		look("hunt")
 		use(".hunt .main")
-		for step := 1; step <= 5; step++ {
-			p.await(fmt.Sprintf(
-				`document.querySelector(".argument")?.textContent.startsWith("Step %d")`, step))
-			if step == 4 {
-				look("proof")
-			}
-			use(".proof .main")
-		}
+		p.slides("proof", 6, use, look)
 	}
 	right := slices.Index(c.Answers, choice{true})
 	use(fmt.Sprintf(".answers :nth-child(%d of button)", 1+(right+1)%len(c.Answers)))
@@ -117,6 +123,7 @@ func (p *tab) learn(c chapter, use func(selector string), look func(screen strin
 	p.appears(".reply.right")
 	look("question")
 	use(".question .main")
+	p.slides("after", len(c.After), use, look)
 	if c.Defended {
 		p.appears(".rule")
 		look("rule")

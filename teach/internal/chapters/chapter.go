@@ -18,7 +18,12 @@ type Chapter struct {
 
 	Defended bool `json:"defended,omitempty"` // The rule is shown against the student's moves.
 	Proved   bool `json:"proved,omitempty"`   // A hunt and the proof come before the question.
-	Layered  bool `json:"layered,omitempty"`  // The question is about the parts.
+	// Ending says how the rule has met the student's moves.
+	Ending string `json:"ending,omitempty"`
+	// Before has the slides that precede the task, and After those that follow the right answer. Only Record
+	// sets them.
+	Before []Frame `json:"before,omitempty"`
+	After  []Frame `json:"after,omitempty"`
 	// Puzzle is shown beside the question, in place of the student's run. Only Record sets it.
 	Puzzle *Frame `json:"puzzle,omitempty"`
 
@@ -27,8 +32,11 @@ type Chapter struct {
 	earlier  []line   // The algorithm of the chapter before.
 	opening  string   // The moves before the student's first.
 	may      liberty
-	puzzle   func(c *Chapter) *Frame // It may be nil.
 	goals    []goal
+
+	// Each of these may be nil.
+	puzzle        func() *Frame
+	before, after func() []Frame
 }
 
 // Step is one thought of a solution.
@@ -64,8 +72,10 @@ func All() []Chapter {
 	}
 	for n := range all {
 		c := &all[n]
-		c.Defended, c.Layered = c.mend.acceptors > 0, c.protocol.layered
-		if n > 0 && !c.Layered {
+		if c.Defended = c.mend.acceptors > 0; c.Defended && c.Ending == "" {
+			c.Ending = "The attack has failed: one value is chosen, and known."
+		}
+		if n > 0 {
 			c.earlier = all[n-1].protocol.lines()
 		}
 	}

@@ -71,7 +71,10 @@ func TestRuleDefeatsSolution(t *testing.T) {
 			continue
 		}
 		t.Run(c.Name, func(t *testing.T) {
-			if next := all[n+1].protocol; !next.log {
+			if next := all[n+1].protocol; c.mend.acceptors != next.acceptors {
+				require.Equal(t, c.protocol.acceptors, c.mend.acceptors, "the replay keeps the acceptors")
+				require.Equal(t, next.lines(), c.mend.lines(), "the next chapter has the rule")
+			} else if !next.log {
 				require.Equal(t, next, c.mend, "the next chapter has the rule")
 			}
 			g := played(t, &c, c.solution())
@@ -87,6 +90,18 @@ func TestRuleDefeatsSolution(t *testing.T) {
 			require.True(t, same.solved())
 		})
 	}
+}
+
+func TestMajorityOfFourChoosesNeitherHalf(t *testing.T) {
+	reply := ask("defend", "half", "Ann-A Bob-B Bob-C Ann-D")
+	require.True(t, reply.Own)
+	last := reply.Frames[len(reply.Frames)-1].Scene
+	require.Empty(t, last.Quorums)
+	var votes []string
+	for _, acceptor := range last.Nodes[firstAcceptor-1:] {
+		votes = append(votes, acceptor.Facts[0].Values...)
+	}
+	require.Equal(t, []string{"X", "Y", "Y", "X"}, votes)
 }
 
 func TestDefenceAgainstALaterFlaw(t *testing.T) {
@@ -208,11 +223,54 @@ func TestPuzzleHasItsAnswer(t *testing.T) {
 	require.Equal(t, "Y", g.proposers[0].attempt.value)
 	require.Equal(t, "Y", g.chosenIn(1).value)
 	for n, want := range []scene.Fact{
-		{Text: "accepted", Values: []string{"X"}, After: "in 1"},
-		{Text: "accepted", Values: []string{"Y"}, After: "in 2"},
+		{Text: "accepted", Values: []string{"X"}, After: "in round 1"},
+		{Text: "accepted", Values: []string{"Y"}, After: "in round 2"},
 		{Text: "silent"},
 	} {
-		require.Equal(t, []scene.Fact{want}, fiveAcceptors(nil).Scene.Nodes[2+n].Facts)
+		require.Equal(t, []scene.Fact{want}, fiveAcceptors().Scene.Nodes[2+n].Facts)
+	}
+}
+
+func TestProofShowsALeftoverAndALaterRound(t *testing.T) {
+	for chosen, other := range map[string]string{"X": "Y", "Y": "X"} {
+		g := withLeftover(chosen)
+		require.Nil(t, g.checker.Violation())
+		p := g.argue()
+		require.Equal(t, g.attempts[1], p.first)
+		for n, want := range [][]scene.Fact{
+			{inRound("", chosen, 2), inRound("", other, 1)},
+			{inRound("", chosen, 2), inRound("", chosen, 3)},
+		} {
+			var got []scene.Fact
+			for _, h := range p.later[n].reports {
+				got = append(got, inRound("", string(h.Value), h.Written.Number))
+			}
+			require.Equal(t, want, got)
+			require.Equal(t, chosen, p.later[n].value)
+		}
+	}
+}
+
+func TestTwoReportsAreThoseOfTheRun(t *testing.T) {
+	c := anyValue()
+	g := played(t, &c, []string{"Ann-B", "Ann-C"})
+	require.Len(t, g.proposers[0].attempt.reports, 2)
+	for n, h := range g.proposers[0].attempt.reports {
+		shown := twoReports().Scene.Nodes[2+n]
+		require.Equal(t, name(h.from), shown.Name)
+		require.Equal(t, []scene.Fact{inRound("accepted", string(h.Value), h.Written.Number)}, shown.Facts)
+	}
+}
+
+func TestRequestsAreForTheSlotOnTheCards(t *testing.T) {
+	c := log()
+	for _, f := range played(t, &c, c.solution()).frames {
+		slot := strings.TrimSuffix(f.Scene.Nodes[firstAcceptor-1].Facts[0].Text, ":")
+		for _, m := range f.Scene.Messages {
+			if m.Text == "Prepare" || m.Text == "Accept" {
+				require.Contains(t, m.After, slot+", round ")
+			}
+		}
 	}
 }
 

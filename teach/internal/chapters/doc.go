@@ -6,11 +6,11 @@
 //
 //	Chapter   a protocol, a task with its goals, and the words around them
 //	Handle    replays the moves of a student, and returns what the page shows
-//	Record    the texts and the first screen's run, which the page shows before an engine has loaded
+//	Record    the texts, the slides and the first screen's run, which need no engine
 //
 // The student is the network. A request waits on its link until a move delivers it, and its answer returns
-// at once. A newer request takes the place of an older one on the same link. Nothing is sent again, and each
-// fsync ends before the next move. The moves are:
+// at once. A newer request takes the place of an older one on the same link, and of all those for earlier
+// slots. Nothing is sent again, and each fsync ends before the next move. The moves are:
 //
 //	Ann-A       deliver Ann's request to A
 //	all         deliver all requests

@@ -100,7 +100,7 @@ func (g *game) swap() {
 	g.lose(letter.request)
 	next := &run{protocol: g.protocol, sent: g.sent, account: account{lost: g.lost}}
 	next.fall, g.earlier = true, g.lines()
-	next.note(0, "The log begins again, with the consensus of Fall.")
+	next.note(0, "The log begins again, and now a leader can earn round 0.")
 	g.run = next.start()
 }
 
@@ -133,7 +133,7 @@ func (g *game) offers() (all []Offer) {
 		}
 	}
 	if may&swapParts != 0 && !g.fall {
-		all = append(all, Offer{Move: "swap", Button: "Swap in Fall"})
+		all = append(all, Offer{Move: "swap", Button: "Allow round 0"})
 	}
 	return all
 }

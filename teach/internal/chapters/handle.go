@@ -39,6 +39,9 @@ type Frame struct {
 	Lines []scene.Line `json:"lines,omitempty"`
 	Goals []scene.Goal `json:"goals,omitempty"`
 	Text  string       `json:"text"`
+
+	Title string       `json:"title,omitempty"` // Of a slide.
+	Parts []scene.Line `json:"parts,omitempty"` // A slide shows them as a stack, in place of the scene.
 }
 
 // Offer is a possible move, with the things on the page that make it.
@@ -129,11 +132,22 @@ func Record() Recording {
 	}
 	all := All()
 	for n := range all {
-		if c := &all[n]; c.puzzle != nil {
-			c.Puzzle = c.puzzle(c)
-		}
+		all[n].illustrate()
 	}
 	return Recording{Chapters: all, Problem: g.frames}
+}
+
+// illustrate sets the pictures that do not depend on the student's moves.
+func (c *Chapter) illustrate() {
+	if c.puzzle != nil {
+		c.Puzzle = c.puzzle()
+	}
+	if c.before != nil {
+		c.Before = c.before()
+	}
+	if c.after != nil {
+		c.After = c.after()
+	}
 }
 
 // simplify takes the words of the field out of a scene. The first chapter introduces them.

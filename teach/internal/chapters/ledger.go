@@ -38,10 +38,7 @@ const (
 )
 
 // vote is what one acceptor has done in one round.
-type vote struct {
-	asked, refused bool
-	saw            string // The value that it has reported.
-}
+type vote struct{ asked, refused bool }
 
 type heard struct {
 	from process.ID
@@ -110,7 +107,7 @@ func (r *run) answered(l letter) {
 	switch m := l.body.(type) {
 	case register.AckRead:
 		if r.rung > keepsFirst {
-			r.attemptOf(m.Instance, m.Round).votes[l.from] = vote{asked: true, saw: string(m.Value)}
+			r.attemptOf(m.Instance, m.Round).votes[l.from] = vote{asked: true}
 		}
 		r.noteReport(l.from, m)
 	case register.NackRead:

@@ -75,16 +75,23 @@ func (g *game) settle() {
 	}
 }
 
-// holds says whether the protocol has done its job: it has chosen one value, and a proposer knows it.
+// mayTie says whether the protocol has majorities of an even number of acceptors.
+func (p protocol) mayTie() bool { return p.acceptors%2 == 0 && 2*p.quorum > p.acceptors }
+
+// holds says whether the protocol has done its job: it has chosen one value, and a proposer knows it. One
+// whose vote can end in a tie only has to keep agreement.
 func (g *game) holds() bool {
-	return g.checker.Violation() == nil && slices.ContainsFunc(g.proposers, (*server).knows)
+	return g.checker.Violation() == nil && (g.mayTie() || slices.ContainsFunc(g.proposers, (*server).knows))
 }
 
 // defence shows how the chapter's rule defeats the moves of a solved game. Moves that use the flaw of a later
 // chapter win against that rule too, and the chapter's solution takes their place.
 func (g *game) defence() (frames []Frame, own bool, err error) {
 	m := g.mended()
-	if m.settle(); m.holds() {
+	if !m.mayTie() {
+		m.settle()
+	}
+	if m.holds() {
 		return m.frames, true, nil
 	}
 	if g, err = g.chapter.play(g.chapter.solution(), 0); err != nil {

@@ -3,6 +3,7 @@ package chapters
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"paxon/process"
 	"paxon/teach/scene"
@@ -21,25 +22,51 @@ const (
 	overlap
 	witness
 	adoption
+	leftover
 	induction
 )
 
-func (g *game) proof() (steps []Frame) {
+// argue begins the argument at the lowest round that has chosen.
+func (g *game) argue() argument {
 	// The attempts are in the order of their rounds.
 	n := slices.IndexFunc(g.attempts, func(a *attempt) bool { return slices.Contains(g.chosen, a) })
 	later := slices.DeleteFunc(slices.Clone(g.attempts[n+1:]), func(a *attempt) bool { return a.value == "" })
-	p := argument{g, g.attempts[n], later}
-	lit := [...]act{learning, preparing, promising, adopting, adopting}
-	for step, text := range p.texts() {
+	return argument{g, g.attempts[n], later}
+}
+
+// withLeftover is a run in which round 1 leaves the other value at C, and round 2 chooses a value. Round 3
+// hears of both, and reaches only C. Round 4 hears of rounds 2 and 3.
+func withLeftover(chosen string) *game {
+	p := three(paxos)
+	if p.commands[bob-1] != chosen {
+		slices.Reverse(p.commands)
+	}
+	c := Chapter{opening: "Ann-B Ann-C Ann-C Bob-A Bob-B Bob-A Bob-B round-Ann Ann-B Ann-C Ann-C"}
+	g := c.begin(p)
+	g.proposers[bob-1].commands, g.proposers[bob-1].learned = chosen, nil // Bob has missed the answers.
+	for m := range strings.FieldsSeq("round-Bob Bob-B Bob-C") {
+		g.do(m)
+	}
+	return g
+}
+
+// proof has its first steps on the student's run. That run may lack a leftover and a third round, so the
+// last two steps have a run of their own.
+func (g *game) proof() (steps []Frame) {
+	own := g.argue()
+	third := withLeftover(own.first.value).argue()
+	fourth := argument{third.game, third.first, third.later[1:]}
+	lit := [...]act{learning, preparing, promising, adopting, adopting, adopting}
+	for step, p := range []argument{own, own, own, own, third, fourth} {
 		steps = append(steps, Frame{
 			Scene: p.sceneAt(step), Grid: p.gridAt(step), Lines: g.algorithm(lit[step:step+1], nil),
-			Text: text,
+			Title: "Why it cannot break", Text: p.texts()[step],
 		})
 	}
 	return steps
 }
 
-func (p argument) choosers() []process.ID { return p.first.acceptors[:p.quorum] }
+func (p argument) choosers() []process.ID { return p.first.acceptors }
 
 // shared lists the acceptors of both majorities.
 func (p argument) shared() []process.ID {
@@ -52,20 +79,25 @@ func (p argument) texts() []string {
 	next, w := p.later[0], name(p.shared()[0])
 	v, k, higher := p.first.value, p.first.round.Number, next.round.Number
 	return []string{
-		choice: fmt.Sprintf("In your run, %s was chosen in round %d: a majority, %s, accepted it. "+
-			"Why could no higher round choose anything else?", v, k, listed(p.choosers())),
-		overlap: fmt.Sprintf("Round %d was the next to send Accept. It first needed promises from a "+
-			"majority: %s. Two majorities always share an acceptor, here %s.",
+		choice: fmt.Sprintf("Take the lowest round that chooses a value. In your run it is round %[2]d: a "+
+			"majority, %[3]s, accepted %[1]s. Why can no higher round choose anything else?",
+			v, k, listed(p.choosers())),
+		overlap: fmt.Sprintf("Take the next higher round that sends Accept, here round %d. It first needed "+
+			"promises from a majority: %s. Two majorities always share an acceptor, here %s.",
 			higher, listed(next.asked()), w),
 		witness: fmt.Sprintf("%[1]s accepted %[2]s in round %[3]d *before* it promised round %[4]d: after "+
 			"the promise it would have refused. So %[1]s had to report %[2]s from round %[3]d.",
 			w, v, k, higher),
-		adoption: fmt.Sprintf("No report can be from a higher round than %[2]d, since none in between sent "+
-			"Accept. The highest round wins over any leftover, so round %[3]d had to adopt %[1]s.",
-			v, k, higher),
-		induction: fmt.Sprintf("The same holds for each round after that. It hears of round %[2]d or a "+
-			"higher one, and all of these carry %[1]s. So it adopts %[1]s too. "+
-			"*Once a value is chosen, no other can be.*", v, k),
+		adoption: fmt.Sprintf("Round %[3]d hears only of lower rounds that sent Accept, and the highest of "+
+			"those is round %[2]d. So no report beats that of %[4]s, and round %[3]d must adopt %[1]s.",
+			v, k, higher, w),
+		leftover: fmt.Sprintf("What if another value is reported too? In this *other run*, round 1 left "+
+			"%[4]s at C, and round %[2]d chose %[1]s. Round %[3]d hears of both. Such a leftover is always "+
+			"from below the round that chose, so *the highest round* picks %[1]s.",
+			v, k, higher, p.attempts[0].value),
+		induction: fmt.Sprintf("Now round %[3]d. Its majority also shares an acceptor with the one that "+
+			"chose, so its highest report is from round %[2]d or above. All those rounds carry %[1]s, so it "+
+			"adopts %[1]s. So does the next, and so on: *no other value can ever be chosen.*", v, k, higher),
 	}
 }
 
@@ -82,20 +114,31 @@ func (p argument) sceneAt(step int) scene.Scene {
 			s.Nodes[q-1].Facts = append(s.Nodes[q-1].Facts, fact)
 		}
 	}
-	sent := func(a *attempt) scene.Fact {
-		return scene.Fact{Text: "sent", Values: values(a.value), After: fmt.Sprint("in ", a.round.Number)}
+	v, k := p.first.value, p.first.round.Number
+	for _, a := range slices.Backward(p.attempts[:slices.Index(p.attempts, next)]) {
+		if a.value != "" { // The last round that has sent Accept.
+			say(choice, a.round.Process, inRound("sent", a.value, a.round.Number))
+			break
+		}
 	}
-	say(choice, p.first.round.Process, sent(p.first))
-	say(adoption, next.round.Process, sent(next))
+	say(adoption, next.round.Process, inRound("adopts", next.value, next.round.Number))
 	for _, q := range p.choosers() {
-		fact := sent(p.first)
-		fact.Text = "accepted"
-		say(choice, q, fact)
+		if step < witness || !slices.Contains(next.asked(), q) {
+			say(choice, q, inRound("accepted", v, k))
+		}
 	}
-	for _, q := range next.asked() {
-		say(overlap, q, scene.Fact{Text: fmt.Sprint("promised ", next.round.Number)})
+	for _, h := range next.reports {
+		say(overlap, h.from, promised(next.round.Number))
+		report, from := scene.Fact{Text: "reports no value"}, adoption
+		if len(h.Value) > 0 {
+			report.Text, report.Values = "reports", values(h.Value)
+			report.After = fmt.Sprint("from round ", h.Written.Number)
+		}
+		if slices.Contains(p.choosers(), h.from) {
+			from = witness
+		}
+		say(from, h.from, report)
 	}
-	say(witness, p.shared()[0], scene.Fact{Text: "reported", Values: values(p.first.value), Final: true})
 	return s
 }
 
@@ -108,22 +151,20 @@ func (p argument) gridAt(step int) *scene.Grid {
 			row(a).Cells[q-firstAcceptor].Marked = true
 		}
 	}
-	switch step {
-	case choice:
+	if step == choice {
 		mark(p.first, p.choosers())
 		g.Rows = g.Rows[:slices.Index(p.attempts, p.first)+1]
-	case induction:
-		for _, a := range append(slices.Clip(p.later), p.first) {
-			mark(a, a.acceptors)
-		}
-	default:
-		row(next).Cells, row(next).Note = make([]scene.Cell, len(p.members)), nil
-		for _, h := range next.reports {
-			row(next).Cells[h.from-firstAcceptor] = vote{saw: string(h.Value)}.cell()
-		}
-		mark(p.first, p.shared()[:1])
-		mark(next, p.shared()[:1])
-		g.Rows = g.Rows[:slices.Index(p.attempts, next)+1]
+		return g
 	}
+	row(next).Cells, row(next).Note = make([]scene.Cell, len(p.members)), nil
+	for _, q := range next.asked() {
+		row(next).Cells[q-firstAcceptor] = scene.Cell{State: "prepared", Text: "asked"}
+	}
+	if step >= adoption {
+		row(next).Note = &scene.Fact{Text: "adopts", Values: values(next.value)}
+	}
+	mark(p.first, p.shared()[:1])
+	mark(next, p.shared()[:1])
+	g.Rows = g.Rows[:slices.Index(p.attempts, next)+1]
 	return g
 }

@@ -28,7 +28,7 @@ type protocol struct {
 	retries  bool // A refused proposer begins a higher round by itself.
 	leader   bool // Only the first proposer that is up proposes.
 	log      bool // Each command gets a slot of its own.
-	layered  bool // The algorithm is shown as the paper's parts.
+	counted  bool // The table shows the round trips of each slot.
 	fall     bool
 }
 
@@ -50,9 +50,9 @@ func duelling(leader bool) protocol {
 	return p
 }
 
-func logging(layered bool, commands ...string) protocol {
+func logging(counted bool, commands ...string) protocol {
 	p := duelling(true)
-	p.log, p.layered, p.commands = true, layered, commands
+	p.log, p.counted, p.commands = true, counted, commands
 	return p
 }
 
@@ -79,6 +79,7 @@ type act int
 
 const (
 	leading act = iota
+	skipping
 	preparing
 	promising
 	adopting
@@ -94,9 +95,6 @@ type line struct {
 }
 
 func (p protocol) lines() []line {
-	if p.layered {
-		return p.parts()
-	}
 	return append(p.proposerLines(), p.acceptorLines()...)
 }
 
@@ -107,6 +105,9 @@ func (p protocol) proposerLines() (lines []line) {
 	}
 	if p.log {
 		add("Take the first open slot.", leading)
+	}
+	if p.fall {
+		add("With permission: skip Prepare, in round 0.", skipping)
 	}
 	if p.rung >= overwrites {
 		add("Begin a new, higher round.")
@@ -143,24 +144,13 @@ func (p protocol) acceptorLines() (lines []line) {
 	if p.rung >= asks {
 		add("On Prepare, report the last accepted value and its round.", promising)
 	}
+	unless := "already accepted a higher round."
 	if p.rung >= promises {
 		add("Promise to refuse lower rounds.", promising, refusing)
+		unless = "promised a higher round, or accepted one."
 	}
-	add("On Accept, take the value, unless a higher round came first.", accepting, refusing)
+	add("On Accept, take the value, unless you "+unless, accepting, refusing)
 	return lines
-}
-
-// parts is the algorithm as the paper divides it.
-func (p protocol) parts() []line {
-	lines := []line{{"Log", "For each slot: propose a command.", []act{learning}}}
-	if p.fall {
-		lines = append(lines, line{"Consensus", "With permission from the slot before: only write.", nil})
-	}
-	return append(lines,
-		line{"Consensus", "Read the register.", []act{preparing}},
-		line{"Consensus", "Write what was read, or else the own value.", []act{proposing}},
-		line{"Register", "Read: Prepare, Promise, take the highest round.", []act{promising, refusing}},
-		line{"Register", "Write: Accept, Accepted.", []act{accepting}})
 }
 
 // algorithm lights the lines of some acts, and marks those that an earlier algorithm lacks.

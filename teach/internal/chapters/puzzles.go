@@ -13,7 +13,7 @@ func puzzleRun() *game {
 }
 
 // fiveAcceptors is what Ann can find out in puzzleRun.
-func fiveAcceptors(*Chapter) *Frame {
+func fiveAcceptors() *Frame {
 	g := puzzleRun()
 	shown := scene.Scene{Nodes: []scene.Actor{
 		{Name: name(ann), Role: "proposer", Facts: []scene.Fact{{Text: "round 3"}}},
@@ -28,10 +28,15 @@ func fiveAcceptors(*Chapter) *Frame {
 	return &Frame{Scene: shown, Lines: g.algorithm(nil, nil)}
 }
 
-// beforeTheTask is a chapter's run as its opening leaves it.
-func beforeTheTask(c *Chapter) *Frame {
-	g := c.begin(c.protocol)
-	g.lose(letter.request)
-	g.shoot()
-	return &g.frames[0]
+// twoReports is what Ann knows in round 3 of the chapter on the highest round, once B and C have answered.
+func twoReports() *Frame {
+	return &Frame{
+		Scene: cast(map[string][]scene.Fact{
+			"Ann": {{Text: "round 3"}, {Text: "2 of 2 answers"}},
+			"A":   {{Text: "no answer"}},
+			"B":   {inRound("accepted", "Y", 2)},
+			"C":   {inRound("accepted", "X", 1)},
+		}),
+		Lines: three(promises).algorithm(nil, nil),
+	}
 }

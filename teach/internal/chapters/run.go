@@ -46,6 +46,17 @@ func (l letter) prepares() bool {
 	return is
 }
 
+// slot is the one that a request is about.
+func (l letter) slot() register.Instance {
+	switch m := l.body.(type) {
+	case register.Read:
+		return m.Instance
+	case register.Write:
+		return m.Instance
+	}
+	return 0
+}
+
 // instant is the sim.Driver. It has no messages to decide on, because a run keeps them.
 type instant struct{}
 
@@ -90,7 +101,9 @@ func (r *run) send(from, to process.ID, body process.Message) {
 	r.sent++
 	l := letter{r.sent, from, to, body}
 	if !r.wild && l.request() {
-		r.lose(func(old letter) bool { return old.from == from && old.to == to })
+		r.lose(func(old letter) bool {
+			return old.from == from && old.to == to || old.request() && old.slot() < l.slot()
+		})
 	}
 	r.flying = append(r.flying, l)
 	r.answered(l)

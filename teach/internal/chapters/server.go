@@ -91,7 +91,7 @@ func (s *server) propose() {
 func (s *server) ended(v register.Value, ok bool, _ register.Round) {
 	if !ok {
 		s.attempt.state = refused
-		s.run.note(s.id, "give(s) up round %d.", s.attempt.round.Number)
+		s.run.note(s.id, "give(s) up round %d: a higher one is under way.", s.attempt.round.Number)
 		return
 	}
 	s.attempt.state = committed
@@ -99,6 +99,7 @@ func (s *server) ended(v register.Value, ok bool, _ register.Round) {
 	for _, other := range s.run.proposers {
 		if s.leads() && other != s && other.host.Up() {
 			s.run.send(s.id, other.id, decided{string(v)})
+			s.run.note(s.id, "tell(s) %s, in the message Chosen.", name(other.id))
 		}
 	}
 }

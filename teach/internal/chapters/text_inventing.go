@@ -17,10 +17,10 @@ func oneServer() Chapter {
 	return Chapter{
 		Name: "one-server", Title: "Let one server decide",
 		protocol: anyOf(1, 1), mend: anyOf(2, 4), may: crashAcceptors,
-		Setting: "Ann and Bob are *proposers*: each sends its value in an *Accept*. The server A is an " +
-			"*acceptor*: it accepts the first value that arrives. That value is *chosen*.",
-		Task: "You are the network. Tap a message to deliver it, and A to crash it. " +
-			"Leave just one proposer with an answer.",
+		Setting: "The clients Ann and Bob propose values, so Paxos calls them *proposers*. The server A is " +
+			"an *acceptor*: it accepts the value of the first request, *Accept*. That value is *chosen*.",
+		Task: "You are the network: tap a request to deliver it. Its answer returns by itself. Tap A to " +
+			"crash it. Leave just one proposer with an answer.",
 		goals: []goal{oneLearns(), otherNeverLearns()},
 		Hints: []string{"Deliver just one of the two messages.", "Then crash A, before the other arrives."},
 		Solution: []Step{
@@ -32,7 +32,7 @@ func oneServer() Chapter {
 		Question: "What would mend it?",
 		Answers: []Answer{
 			{
-				Text: "After a time-out, go ahead with the own value",
+				Text: "After a time-out, each proposer uses its own value",
 				Why:  "Then Ann acts on X and Bob on Y. Silence does not tell what was chosen.",
 			},
 			{
@@ -51,7 +51,7 @@ func oneServer() Chapter {
 func half() Chapter {
 	return Chapter{
 		Name: "half", Title: "Any half is enough",
-		protocol: anyOf(2, 4), mend: three(keepsFirst),
+		protocol: anyOf(2, 4), mend: anyOf(3, 4),
 		Setting: "Now there are four acceptors. Each accepts the first value that arrives. A value is " +
 			"chosen when *any two* have accepted it.",
 		Task:  "Get both X and Y chosen. A message that you never tap is lost.",
@@ -72,12 +72,14 @@ func half() Chapter {
 			{
 				Text: "More than half of them", Right: true,
 				Why: "Any two majorities share an acceptor, and it accepts only one value. " +
-					"Three acceptors will do: two are a majority, and one may crash.",
+					"Of four acceptors, a value then needs three.",
 			},
 			{Text: "All of them", Why: "That is safe, but one crash would stop everything again."},
 			{Text: "Half, but of many more", Why: "A hundred acceptors split into two halves just as well."},
 		},
 		Rule: "A value needs a majority.",
+		Ending: "The attack has failed: two of four choose nothing. But a tie helps nobody, so the next " +
+			"chapter has three acceptors.",
 	}
 }
 
@@ -97,15 +99,16 @@ func firstValue() Chapter {
 			{"A accepts X, and B accepts Y. The vote of C will decide.", "Ann-A Bob-B"},
 			{"C crashes. A and B never change their minds, so no value gets two votes.", "crash-C"},
 		},
-		Outcome:  "The vote is stuck",
-		Lesson:   "Two acceptors are up, and that is a majority. But they differ, and may never vote again.",
+		Outcome: "The vote is stuck",
+		Lesson: "Two acceptors are up, and that is a majority. But they differ, and the rules forbid them " +
+			"to change their votes.",
 		Question: "What would mend it?",
 		Answers: []Answer{
 			{Text: "Send the messages again", Why: "Each acceptor would give the same answer again."},
 			{
 				Text: "On a tie, X wins",
-				Why: "Nobody knows that it is a tie. The silent acceptor may have accepted Y, and so " +
-					"chosen it.",
+				Why: "You see that the crashed acceptor has no value, but Ann and Bob cannot. For all they " +
+					"know, it accepted Y before it crashed, and Y is chosen.",
 			},
 			{
 				Text: "Vote again, in numbered rounds", Right: true,
@@ -122,8 +125,8 @@ func overwrite() Chapter {
 	return Chapter{
 		Name: "overwrite", Title: "Vote again",
 		protocol: three(overwrites), mend: three(asks), may: beginRounds,
-		Setting: "Each Accept now has a *round*: Ann uses 1, 3, 5, and Bob 2, 4, 6. An acceptor takes the " +
-			"value of a higher round, and refuses a lower one. No vote gets stuck.",
+		Setting: "Each Accept now has a *round*: “Accept 1” is that of round 1. Ann uses 1, 3, 5, and Bob " +
+			"2, 4, 6. An acceptor gives up its value for that of a higher round, but not of a lower one.",
 		Task:  "Get both X and Y chosen.",
 		goals: []goal{oneChosen(), twoChosen()},
 		Hints: []string{
@@ -198,7 +201,7 @@ func noPromise() Chapter {
 
 func anyValue() Chapter {
 	return Chapter{
-		Name: "any-value", Title: "Which value?", puzzle: beforeTheTask,
+		Name: "any-value", Title: "Which value?", puzzle: twoReports, after: whyHighest,
 		protocol: three(promises), mend: three(paxos), may: beginRounds,
 		opening: "Ann-B Ann-C Ann-C Bob-A Bob-B Bob-A Bob-B lose round-Ann",
 		Setting: "Acceptors now keep a *promise*. In round 1, X reached only C. In round 2, A and B chose " +
@@ -216,8 +219,8 @@ func anyValue() Chapter {
 			{"Round 3 is the highest, so B and C accept X.", "Ann-B Ann-C"},
 		},
 		Outcome: "A leftover beat the chosen value",
-		Lesson: "Go back to the start of round 3. Ann hears of X from round 1, and of Y from round 2. " +
-			"She cannot see which of them is chosen, so she needs a rule that is always right.",
+		Lesson: "Now see round 3 as Ann does. She has two reports: X from round 1, and Y from round 2. " +
+			"She cannot wait for the third, since A may be down.",
 		Question: "Which reported value must she adopt?",
 		Answers: []Answer{
 			{
@@ -231,9 +234,7 @@ func anyValue() Chapter {
 			},
 			{
 				Text: "That of the highest round", Right: true,
-				Why: "Round 2 began with promises from a majority. If round 1 could choose X, round 2 " +
-					"would have found X and adopted it. It carries Y, so X is a mere leftover, while Y " +
-					"may be chosen. The highest round has already checked all lower ones.",
+				Why: "Y may be chosen, and X cannot be. Ann can tell that from her two reports alone.",
 			},
 		},
 		Rule: "Adopt the value of the highest round.",

@@ -44,9 +44,10 @@ func proven() Chapter {
 func duel() Chapter {
 	return Chapter{
 		Name: "duel", Title: "The duel",
-		protocol: duelling(false), mend: duelling(true),
-		Setting: "Paxos never chooses two values. But does it always choose one? Here a refused proposer " +
-			"begins a higher round at once.",
+		protocol: duelling(false), mend: duelling(true), after: whoLeads,
+		Setting: "Paxos never chooses two values. But does it always choose one? One refusal tells a " +
+			"proposer of a higher round. The other acceptors may be down, so it does not wait for them: " +
+			"it begins a still higher round.",
 		Task:  "Make Ann and Bob spoil each other's rounds.",
 		goals: []goal{roundsRefused(3), noneChosen()},
 		Hints: []string{
@@ -66,8 +67,7 @@ func duel() Chapter {
 		Answers: []Answer{
 			{
 				Text: "Only one proposer at a time, a leader", Right: true,
-				Why: "Time-outs elect a *leader*, and the others stand back. If two think that they lead, " +
-					"they may duel for a while. They still cannot break agreement.",
+				Why: "If only a *leader* proposes, nobody spoils its rounds.",
 			},
 			{Text: "Try again faster", Why: "Then each spoils the round of the other even sooner."},
 			{Text: "Acceptors stop refusing", Why: "That breaks the promise, and with it agreement."},
@@ -80,8 +80,9 @@ func log() Chapter {
 	return Chapter{
 		Name: "log", Title: "A log of commands",
 		protocol: logging(false, "XY", "Z"), may: crashLeader | deliverAll, opening: "all all all",
-		Setting: "A service needs many commands in one order: a *log*. Each *slot* of it is a Paxos of " +
-			"its own. Ann leads. Slot 1 has X, and she is sending Y for slot 2. Bob waits with Z.",
+		Setting: "A database needs many *commands* in one order, a *log*. Say X is “add 5”, Y is “double” " +
+			"and Z is “add 1”. Each *slot* of the log is a Paxos with rounds of its own. Slot 1 has X. " +
+			"Ann leads, and is sending Y for slot 2. Bob waits with Z.",
 		Task: "Tap Ann to crash her in the middle of slot 2, so that Bob finishes her work.",
 		goals: []goal{
 			leaderCrashes(),
@@ -121,34 +122,30 @@ func log() Chapter {
 
 func parts() Chapter {
 	return Chapter{
-		Name: "register", Title: "It is all a register",
+		Name: "register", Title: "A faster log", before: roundZero, after: threeParts,
 		protocol: logging(true, "XYZW"), may: deliverAll | swapParts,
-		Setting: "Look again: Prepare *reads* something, and Accept *writes* it. Your rules are a " +
-			"*register*, and consensus is two lines on top. A *season* swaps one such part, and keeps the " +
-			"rest.",
-		Task:  "Fill a slot, and count its round trips. Then swap in the season Fall.",
-		goals: []goal{slotTakes("A slot takes two round trips", 2), slotTakes("A slot takes only one", 1)},
+		Setting: "A *round trip* is a request and its answer. The fewer a slot takes, the faster the log.",
+		Task:    "Fill a slot, and count its round trips. Then allow round 0, and fill two slots.",
+		goals:   []goal{slotTakes("A slot takes two round trips", 2), slotTakes("A slot takes only one", 1)},
 		Hints: []string{
 			"Each “Deliver all” is one round trip: to the acceptors and back.",
-			"Swap in Fall, and fill two slots. The first one earns the permission for the second.",
+			"Allow round 0, and fill two slots. The first one earns the permission for the second.",
 		},
 		Solution: []Step{
-			{"Plain Paxos reads, and then writes: two round trips for each slot.", "all all"},
-			{"Fall replaces the consensus. Its first slot still takes two round trips.", "swap all all"},
-			{"But no rival was seen, so Ann may write the next slot without a read.", "all"},
+			{"Prepare, and then Accept: two round trips for each slot.", "all all"},
+			{"Round 0 is allowed. The first slot still takes two round trips.", "swap all all"},
+			{"That slot has earned Ann the permission, so the next one needs no Prepare.", "all"},
 		},
-		Outcome: "Half the round trips",
-		Lesson: "With Accepted, the acceptors told Ann that nobody had touched the next slot. So she " +
-			"wrote it at once, in round 0, below every rival. The rules of the log did not change.",
-		Question: "Which part would you swap to do without disks?",
+		Outcome:  "Half the round trips",
+		Lesson:   "Each slot earns the permission for the next, so a steady leader needs only Accept.",
+		Question: "Y is chosen in round 0. Then Bob leads, and tries the same slot. What keeps Y safe?",
 		Answers: []Answer{
-			{Text: "The log", Why: "The log only asks for one decision after the other."},
-			{Text: "The consensus", Why: "It only reads and writes. It does not know where values are kept."},
+			{Text: "Nothing can replace round 0", Why: "It is the lowest: any other can replace it."},
+			{Text: "Bob uses round 0 too", Why: "Only Ann has the permission for this slot."},
 			{
-				Text: "The register", Right: true,
-				Why: "Promises and values live there, and the season Winter keeps them in memory. This is " +
-					"the insight of the paper “Deconstructing Paxos”: a variant is another part, not " +
-					"another program.",
+				Text: "Bob must still send Prepare", Right: true,
+				Why: "His round is higher. His majority reports Y, and he adopts it. Your proof holds for " +
+					"round 0 as for any other.",
 			},
 		},
 		Rule: "Paxos is a few parts, and each can be swapped.",

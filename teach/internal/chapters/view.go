@@ -58,7 +58,7 @@ func (r *run) acceptorFacts(p process.ID) (facts []scene.Fact) {
 		facts = append(facts, scene.Fact{Text: r.place(last) + ":"})
 	}
 	if !c.Read.IsZero() {
-		facts = append(facts, scene.Fact{Text: fmt.Sprint("promised ", c.Read.Max(c.Written).Number)})
+		facts = append(facts, promised(c.Read.Max(c.Written).Number))
 	}
 	switch {
 	case c.Written.IsZero():
@@ -66,8 +66,14 @@ func (r *run) acceptorFacts(p process.ID) (facts []scene.Fact) {
 	case r.rung == keepsFirst:
 		return append(facts, scene.Fact{Text: "accepted", Values: values(c.Value)})
 	}
-	return append(facts,
-		scene.Fact{Text: "accepted", Values: values(c.Value), After: fmt.Sprint("in ", c.Written.Number)})
+	return append(facts, inRound("accepted", string(c.Value), c.Written.Number))
+}
+
+func promised(round uint64) scene.Fact { return scene.Fact{Text: fmt.Sprint("promised round ", round)} }
+
+// inRound is a fact such as "accepted X in round 1".
+func inRound(verb, value string, round uint64) scene.Fact {
+	return scene.Fact{Text: verb, Values: values(value), After: fmt.Sprint("in round ", round)}
 }
 
 func values[V string | register.Value](v V) []string {
@@ -80,7 +86,10 @@ func values[V string | register.Value](v V) []string {
 func (r *run) message(l letter) scene.Message {
 	shown := scene.Message{Key: l.key(), From: name(l.from), To: name(l.to)}
 	set := func(kind, text string, k register.Round, v register.Value) {
-		if r.rung > keepsFirst {
+		switch {
+		case r.log && l.request():
+			shown.After = fmt.Sprintf("slot %d, round %d", l.slot(), k.Number)
+		case !r.log && r.rung > keepsFirst:
 			text = fmt.Sprint(text, " ", k.Number)
 		}
 		shown.Kind, shown.Text, shown.Values = kind, text, values(v)
@@ -131,7 +140,7 @@ func (r *run) quorums() []scene.Quorum {
 }
 
 func (r *run) chose(a *attempt) scene.Quorum {
-	q := scene.Quorum{Text: "chose " + a.value, Members: names(a.acceptors[:r.quorum]), Value: a.value}
+	q := scene.Quorum{Text: "chose " + a.value, Members: names(a.acceptors), Value: a.value}
 	if r.rung > keepsFirst {
 		q.Text += " in " + r.place(a)
 	}
@@ -154,7 +163,8 @@ func (r *run) grid() *scene.Grid {
 	case r.log:
 		return r.slots()
 	}
-	g := &scene.Grid{Title: "What each round got", Head: append([]string{"round"}, names(r.members)...)}
+	head := append([]string{"round"}, names(r.members)...)
+	g := &scene.Grid{Title: "Who was asked, who accepted what", Head: head}
 	for _, a := range r.attempts {
 		row := scene.Row{Name: fmt.Sprint(a.round.Number)}
 		for _, p := range r.members {
@@ -175,17 +185,9 @@ func (r *run) cell(a *attempt, p process.ID) scene.Cell {
 	case v.refused:
 		return scene.Cell{State: "refused", Text: "refused"}
 	case v.asked:
-		return v.cell()
-	}
-	return scene.Cell{}
-}
-
-// cell shows the answer to a Prepare.
-func (v vote) cell() scene.Cell {
-	if v.saw == "" {
 		return scene.Cell{State: "prepared", Text: "asked"}
 	}
-	return scene.Cell{State: "prepared", Text: "saw", Values: values(v.saw)}
+	return scene.Cell{}
 }
 
 func (r *run) slots() *scene.Grid {
@@ -201,7 +203,7 @@ func (r *run) slots() *scene.Grid {
 		}
 		switch a := r.chosenIn(slot); {
 		case a == nil:
-		case !r.layered:
+		case !r.counted:
 			row.Note = &scene.Fact{Text: "chosen", Values: values(a.value), Final: true}
 		case a.trips == 1:
 			row.Note = &scene.Fact{Text: "1 trip", Final: true}

@@ -117,7 +117,8 @@ func (r *run) noteAccept(a *attempt) {
 	case r.rung == overwrites:
 		r.note(p, "send(s) Accept with %s in round %d.", a.value, a.round.Number)
 	case len(a.reports) == 0:
-		r.note(p, "may skip Prepare in %s, and send(s) Accept with %s at once.", r.place(a), a.value)
+		r.did(skipping)
+		r.note(p, "has permission for %s, and send(s) Accept with %s in round 0.", r.place(a), a.value)
 	case len(found) == 0:
 		r.note(p, "has heard of no value from a majority, and send(s) Accept with %s.", a.value)
 	case differ && r.rung == promises:

@@ -4,10 +4,13 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { Stage, Words } from "../stage";
 import { Button } from "../widgets";
 import type { Solved } from "./chapter";
-import { ask, chapters } from "./course";
-import { Parts } from "./parts";
+import { ask, type Chapter, chapters } from "./course";
 import { useReel } from "./reel";
 import { Caption, Say, Screen } from "./screen";
+
+/** The label of the button that follows a chapter's explanations. */
+export const wayOn = (chapter: Chapter) =>
+  chapter.defended ? "Add the rule" : chapter === chapters.at(-1) ? "Finish" : "Next chapter";
 
 export function Question({ chapter, frame: own, next }: Solved) {
   const frame = chapter.puzzle ?? own;
@@ -18,13 +21,13 @@ export function Question({ chapter, frame: own, next }: Solved) {
     reply.current?.querySelector<HTMLElement>(".main")?.focus({ preventScroll: true });
     if (answer) reply.current?.scrollIntoView({ block: "nearest" });
   }, [picked]);
-  const onward = chapter.defended ? "Add the rule" : chapter === chapters.at(-1) ? "Finish" : "Next chapter";
+  const onward = chapter.after ? "Continue" : wayOn(chapter);
   return (
     <Screen
       chapter={chapter}
       beat="question"
       title={chapter.proved ? "Your turn" : chapter.outcome}
-      frame={chapter.layered ? { ...frame, lines: undefined } : frame}
+      frame={frame}
       lead={
         <>
           {!chapter.proved && <Say text={chapter.lesson} />}
@@ -53,13 +56,7 @@ export function Question({ chapter, frame: own, next }: Solved) {
           </div>
         </>
       }
-      stage={
-        chapter.layered ? (
-          <Parts lines={frame.lines ?? []} answered={answer?.right} />
-        ) : (
-          <Stage scene={frame.scene} still />
-        )
-      }
+      stage={<Stage scene={frame.scene} still />}
     />
   );
 }
@@ -78,11 +75,7 @@ export function Rule({ chapter, moves, next }: Solved) {
       lead={
         <>
           <Say text={chapter.rule} plain kind="earned" />
-          <p aria-live="polite">
-            {over
-              ? "The attack has failed: one value is chosen, and known."
-              : `Watch ${whose} meet the new rule.`}
-          </p>
+          <p aria-live="polite">{over ? chapter.ending : `Watch ${whose} meet the new rule.`}</p>
           <Button class="main" onClick={next}>
             Next chapter
           </Button>

@@ -1,12 +1,13 @@
 // The screens of a chapter, one after the other.
 
 import { useState } from "preact/hooks";
-import { Question, Rule } from "./answer";
+import { Question, Rule, wayOn } from "./answer";
 import { ask, type Chapter, chapters, end, type Frame, finish, go } from "./course";
 import { Play } from "./play";
 import { Hunt, Proof } from "./proof";
+import { Slides } from "./slides";
 
-type Beat = "play" | "hunt" | "proof" | "question" | "rule";
+type Beat = "before" | "play" | "hunt" | "proof" | "question" | "after" | "rule";
 
 /** A solved attempt at a chapter, with its last frame. */
 export interface Solved {
@@ -19,6 +20,8 @@ export interface Solved {
 export function Lesson(props: { chapter: Chapter; moves: string[] }) {
   const { chapter } = props;
   const beats: Beat[] = chapter.proved ? ["play", "hunt", "proof", "question"] : ["play", "question"];
+  if (chapter.before && props.moves.length === 0) beats.unshift("before");
+  if (chapter.after) beats.push("after");
   if (chapter.defended) beats.push("rule");
   const [{ at, moves }, setState] = useState({ at: 0, moves: props.moves });
   const next = (made = moves) => {
@@ -26,12 +29,15 @@ export function Lesson(props: { chapter: Chapter; moves: string[] }) {
     if (beats[at + 1]) setState({ at: at + 1, moves: made });
     else go(chapters[chapters.indexOf(chapter) + 1]?.name ?? end);
   };
-  if (at === 0) return <Play chapter={chapter} moves={moves} next={next} />;
+  const beat = beats[at] as Beat;
+  if (beat === "play") return <Play chapter={chapter} moves={moves} next={next} />;
+  if (beat === "before" || beat === "after") {
+    const onward = beat === "before" ? "Try it" : wayOn(chapter);
+    return <Slides chapter={chapter} slides={chapter[beat] ?? []} onward={onward} next={() => next()} />;
+  }
   const frame = ask({ op: "play", chapter: chapter.name, moves, from: moves.length }).frames?.[0] as Frame;
   const lines = frame.lines?.map((line) => ({ ...line, running: false }));
   const solved = { chapter, moves, frame: { ...frame, lines, scene: { ...frame.scene, messages: [] } } };
-  const Shown = { hunt: Hunt, proof: Proof, question: Question, rule: Rule }[
-    beats[at] as Exclude<Beat, "play">
-  ];
+  const Shown = { hunt: Hunt, proof: Proof, question: Question, rule: Rule }[beat];
   return <Shown {...solved} next={() => next()} />;
 }

@@ -18,7 +18,10 @@ export interface Chapter {
   rule: string;
   defended?: boolean;
   proved?: boolean;
-  layered?: boolean;
+  ending?: string;
+  /** The slides before the task, and those after the right answer. */
+  before?: Frame[];
+  after?: Frame[];
   /** It takes the place of the student's run beside the question. */
   puzzle?: Frame;
 }
@@ -28,6 +31,9 @@ export interface Frame {
   grid?: Grid;
   lines?: Line[];
   goals?: Goal[];
+  title?: string;
+  /** A slide shows them in place of the scene. */
+  parts?: Line[];
   text: string;
 }
 

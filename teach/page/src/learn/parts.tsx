@@ -2,21 +2,16 @@
 
 import type { Line } from "../stage";
 
-const seasons: Record<string, string> = {
-  Consensus: "Fall swaps this part",
-  Register: "Winter swaps this part",
-};
-
-/** Winter is the answer to the question beside the stack. */
-export function Parts({ lines, answered }: { lines: Line[]; answered?: boolean }) {
+/** A part with a marked line is swapped. */
+export function Parts({ lines }: { lines: Line[] }) {
   return (
     <ol class="parts" aria-label="The parts">
       {[...new Set(lines.map((line) => line.role))].map((part) => {
-        const season = (part !== "Register" || answered) && seasons[part];
+        const swapped = lines.some((line) => line.role === part && line.marked);
         return (
-          <li key={part} class={season ? "swapped" : ""}>
+          <li key={part} class={swapped ? "swapped" : ""}>
             <p>
-              <b>{part}</b> {season && <span>{season}</span>}
+              <b>{part}</b> {swapped && <span>swapped</span>}
             </p>
             {lines.map(
               ({ role, text, marked }) =>

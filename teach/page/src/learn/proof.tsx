@@ -1,11 +1,11 @@
 // Why Paxos is safe: thousands of runs that try to break it, and the proof on the student's own run.
 
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { Stage } from "../stage";
 import { Button } from "../widgets";
 import type { Solved } from "./chapter";
-import { ask, type Frame, type Tally } from "./course";
+import { ask, type Tally } from "./course";
 import { Say, Screen } from "./screen";
+import { Slides } from "./slides";
 
 const seeds = 2000;
 const atOnce = 40; // So few that the page stays responsive.
@@ -52,9 +52,12 @@ export function Hunt({ chapter, frame, next }: Solved) {
         </div>
       }
     >
-      <p>A rare flaw can hide from thousands of runs. Only a proof covers them all.</p>
+      <p>
+        A rare flaw can hide from thousands of runs. A proof uses only the rules, so it covers every run. Your
+        run is its first picture.
+      </p>
       <Button class="main" onClick={next}>
-        Prove it on my run
+        See the proof
       </Button>
     </Screen>
   );
@@ -62,33 +65,5 @@ export function Hunt({ chapter, frame, next }: Solved) {
 
 export function Proof({ chapter, moves, next }: Solved) {
   const steps = useMemo(() => ask({ op: "prove", chapter: chapter.name, moves }).frames ?? [], []);
-  const [at, setAt] = useState(0);
-  const frame = steps[at] as Frame;
-  return (
-    <Screen
-      chapter={chapter}
-      beat="proof"
-      title="Why it cannot break"
-      frame={frame}
-      lead={
-        <>
-          <div class="stack argument" aria-live="polite">
-            <p class="eyebrow">
-              Step {at + 1} of {steps.length}
-            </p>
-            <Say text={frame.text} plain />
-          </div>
-          <div class="row">
-            <Button class="main" onClick={() => (steps[at + 1] ? setAt(at + 1) : next())}>
-              {steps[at + 1] ? "Next step" : "Continue"}
-            </Button>
-            <Button class="quiet" disabled={at === 0} onClick={() => setAt(at - 1)}>
-              Back
-            </Button>
-          </div>
-        </>
-      }
-      stage={<Stage scene={frame.scene} still />}
-    />
-  );
+  return <Slides chapter={chapter} slides={steps} onward="Continue" next={next} />;
 }

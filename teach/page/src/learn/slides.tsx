@@ -1,0 +1,42 @@
+// An argument in steps, each with one thought and its picture.
+
+import { useState } from "preact/hooks";
+import { Stage } from "../stage";
+import { Button } from "../widgets";
+import type { Chapter, Frame } from "./course";
+import { Parts } from "./parts";
+import { Say, Screen } from "./screen";
+
+/** Onward is the label of the button on the last slide. */
+export function Slides(props: { chapter: Chapter; slides: Frame[]; onward: string; next: () => void }) {
+  const { chapter, slides, onward, next } = props;
+  const [at, setAt] = useState(0);
+  const frame = slides[at] as Frame;
+  return (
+    <Screen
+      chapter={chapter}
+      beat="slides"
+      title={frame.title ?? chapter.title}
+      frame={frame}
+      lead={
+        <>
+          <div class="stack argument" aria-live="polite">
+            <p class="eyebrow">
+              Step {at + 1} of {slides.length}
+            </p>
+            <Say text={frame.text} plain />
+          </div>
+          <div class="row">
+            <Button class="main" onClick={() => (slides[at + 1] ? setAt(at + 1) : next())}>
+              {slides[at + 1] ? "Next step" : onward}
+            </Button>
+            <Button class="quiet" disabled={at === 0} onClick={() => setAt(at - 1)}>
+              Back
+            </Button>
+          </div>
+        </>
+      }
+      stage={frame.parts ? <Parts lines={frame.parts} /> : <Stage scene={frame.scene} still />}
+    />
+  );
+}
