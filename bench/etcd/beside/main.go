@@ -93,14 +93,15 @@ func (o options) round(ctx context.Context, system string, chosen []load) (all [
 
 // table prints the median of the rounds, and their range, as Markdown.
 func table(out io.Writer, etcd, paxon [][]figure) error {
-	text := "| \t| etcd \t| Paxon \t| Paxon ÷ etcd \t|\n| --- \t| --- \t| --- \t| --- \t|\n"
+	text := []byte("| \t| etcd \t| Paxon \t| Paxon ÷ etcd \t|\n| --- \t| --- \t| --- \t| --- \t|\n")
 	for i, f := range etcd[0] {
 		theirs, theirCell := summary(etcd, i)
 		ours, ourCell := summary(paxon, i)
-		text += fmt.Sprintf("| %s \t| %s \t| %s \t| %.2f \t|\n", f.name, theirCell, ourCell, ours/theirs)
+		text = fmt.Appendf(text, "| %s \t| %s \t| %s \t| %.2f \t|\n",
+			f.name, theirCell, ourCell, ours/theirs)
 	}
 	w := tabwriter.NewWriter(out, 0, 0, 0, ' ', 0)
-	if _, err := io.WriteString(w, text); err != nil {
+	if _, err := w.Write(text); err != nil {
 		return err
 	}
 	return w.Flush()

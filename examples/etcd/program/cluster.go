@@ -60,12 +60,12 @@ func (c cluster) address(p, ports int) string { return fmt.Sprintf("127.0.0.1:%d
 
 // configuration returns the file of a process.
 func (c cluster) configuration(p int) string {
-	text := fmt.Sprintf("listen: %s\nnode:\n  cluster: etcd\n  process: %d\n  variant: %q\n  dir: %q\n"+
+	text := fmt.Appendf(nil, "listen: %s\nnode:\n  cluster: etcd\n  process: %d\n  variant: %q\n  dir: %q\n"+
 		"  api: %s\n  peers:\n", c.address(p, 0), p, c.variant, c.path(p, ""), c.address(p, operatorPorts))
 	for peer := 1; peer <= c.processes; peer++ {
-		text += fmt.Sprintf("    %d: %s\n", peer, c.address(peer, linkPorts))
+		text = fmt.Appendf(text, "    %d: %s\n", peer, c.address(peer, linkPorts))
 	}
-	return text
+	return string(text)
 }
 
 // prepare writes the file of a process. A file that is there may have further keys at its end, and stays.

@@ -34,7 +34,8 @@ func TestSimulated(t *testing.T) {
 func show(s *Store) string {
 	text := fmt.Sprintln(s.revision, s.compacted, s.ClientURLs(1), s.ClientURLs(2), s.ClientURLs(3))
 	line := func(v *version) bool {
-		text += fmt.Sprintln(v.Key, v.Value, v.CreateRevision, v.ModRevision, v.Version, v.Lease)
+		text += fmt.Sprintf("%q %q ", v.Key, v.Value)
+		text += fmt.Sprintln(v.CreateRevision, v.ModRevision, v.Version, v.Lease)
 		return true
 	}
 	s.keys.scan(Span{[]byte{0}, []byte{0}}, s.compacted, line)

@@ -15,6 +15,8 @@ import (
 
 type items map[string]string
 
+var _ machine.Machine = items{}
+
 func (m items) Apply(c machine.Command) []byte {
 	key, value, _ := strings.Cut(string(c.Bytes), "=")
 	m[key] = value
