@@ -107,6 +107,18 @@ func TestAClusterOutlivesAKillAndARestart(t *testing.T) {
 	require.NoError(t, stop())
 }
 
+func TestAProcessWithoutAReplicaVotes(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	defer cancel()
+	c := local(t)
+	c.variant = "roles=pl.pl.a" // The only acceptor keeps no history.
+	await, stop := begin(ctx, t, c)
+	await(readyLine)
+	_, err := kv(t, c.address(1, 0)).Put(ctx, &pb.PutRequest{Key: []byte("a")})
+	require.NoError(t, err)
+	require.NoError(t, stop())
+}
+
 func TestATakenPortEndsTheStart(t *testing.T) {
 	c := local(t)
 	taken, err := net.Listen("tcp", c.address(2, 0))

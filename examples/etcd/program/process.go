@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"paxon/examples/etcd/server"
-	"paxon/examples/etcd/store"
 	"paxon/node"
 	"paxon/node/api"
 	"paxon/seasons/catalog"
@@ -49,7 +48,10 @@ func Serve(ctx context.Context, c server.Config, out io.Writer) (err error) {
 		defer closeSoon(api.ServeReplica(s.Replica(), l))
 	}
 	go func() {
-		if s.Replica().Read(ctx, func(*store.Store) {}) == nil {
+		err := s.Replica().CatchUp(ctx)
+		if _, onlyVotes := errors.AsType[*node.NotLearnerError](err); onlyVotes {
+			say(out, "%s: this process has no replica, and serves no clients", readyLine)
+		} else if err == nil {
 			say(out, "%s: %s", readyLine, c.Effective().Advertise)
 		}
 	}()

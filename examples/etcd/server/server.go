@@ -96,9 +96,14 @@ func (s *Server) newGRPC() (*grpc.Server, error) {
 //
 // Like etcd, it accepts no client until the process has caught up once. A process begins at its last image,
 // so a watch from the present would otherwise repeat old events.
+//
+// With the seasons roles and cheap, a process may have no replica. It only votes, and closes the listener at
+// once, so that clients turn to another process.
 func (s *Server) Serve(l net.Listener) error {
 	if s.replica.CatchUp(s.running) != nil {
-		return l.Close() // Close returns why the replica has stopped.
+		err := l.Close()
+		<-s.running.Done() // Close returns why the replica has stopped.
+		return err
 	}
 	if err := s.grpc.Serve(l); !errors.Is(err, grpc.ErrServerStopped) {
 		return err
@@ -109,8 +114,8 @@ func (s *Server) Serve(l net.Listener) error {
 // Replica is the replica under the server, for its status, members and backups.
 func (s *Server) Replica() *machine.Replica[*store.Store] { return s.replica }
 
-// Close lets the writes in flight end, and stops the process. It returns the failure of the process, if there
-// was one.
+// Close waits up to 5 s for the writes in flight, and stops the process. It returns the failure of the
+// process, if there was one.
 func (s *Server) Close() error {
 	err := s.replica.Close()
 	s.grpc.Stop()
