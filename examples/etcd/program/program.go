@@ -32,8 +32,11 @@ const (
 // those given here, as with command.Main.
 func Main(own ...seasons.Season) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, stop)                          // A second signal kills.
-	os.Exit(run(ctx, os.Args, own, os.Stdout, os.Stderr)) //nolint:revive // The program is this function.
+	// A second Ctrl-C kills. SIGTERM does not, because a cluster sends it to its processes after the first.
+	context.AfterFunc(ctx, func() { signal.Reset(os.Interrupt) })
+	status := run(ctx, os.Args, own, os.Stdout, os.Stderr)
+	stop()
+	os.Exit(status) //nolint:revive // The program is this function.
 }
 
 func run(ctx context.Context, args []string, own []seasons.Season, stdout, stderr io.Writer) (status int) {
