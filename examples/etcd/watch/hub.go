@@ -44,7 +44,6 @@ func (h *Hub) Restored(reached int64) {
 	defer h.mu.Unlock()
 	for _, group := range h.current.byStem {
 		for w := range group {
-			w.leastProgress = max(w.leastProgress, reached)
 			h.dropBehind(w, reached+1)
 			w.stream.signal()
 		}

@@ -86,7 +86,7 @@ func (st *stream) create(r *pb.WatchCreateRequest, revision int64) {
 	}
 	w := &watcher{
 		id: cmp.Or(r.WatchId, st.nextID), stream: st, request: r, span: span, stem: string(stem(span)),
-		next: cmp.Or(r.StartRevision, revision+1), leastProgress: r.StartRevision,
+		next: cmp.Or(r.StartRevision, revision+1),
 	}
 	if r.WatchId == 0 {
 		for st.watchers[w.id] != nil {
@@ -153,7 +153,7 @@ func (st *stream) advance(s *store.Store) {
 func (st *stream) notifyAll(revision int64) {
 	st.owesProgress = false
 	for _, w := range st.watchers {
-		if revision < w.leastProgress {
+		if revision < w.leastProgress() {
 			return
 		}
 	}
@@ -165,7 +165,7 @@ func (st *stream) notifyAll(revision int64) {
 // notifyIdle sends the periodic notification to the watchers that want it, and had no event since the last.
 func (st *stream) notifyIdle(revision int64) {
 	for _, w := range st.watchers {
-		if w.request.ProgressNotify && !w.busy && w.current && revision >= w.leastProgress {
+		if w.request.ProgressNotify && !w.busy && w.current && revision >= w.leastProgress() {
 			st.respond(w.id, revision)
 		}
 		w.busy = false

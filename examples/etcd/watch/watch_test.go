@@ -274,6 +274,34 @@ func TestAnImageWithoutTheMissedRevisionsCancels(t *testing.T) {
 	})
 }
 
+// A replica may restore an image that is older than its state was, and apply the history again.
+func TestProgressDoesNotGoBack(t *testing.T) {
+	run(t, func(r *replica) {
+		t := r.t
+		var old bytes.Buffer
+		image, err := r.Snapshot()
+		require.NoError(t, err)
+		require.NoError(t, image(&old))
+		c := r.connect(prefix("a"))
+		for range 3 { // The first is under way, the second fills the queue, and the third is behind.
+			r.put("a", queueBytes)
+			synctest.Wait()
+		}
+		r.mu.Lock()
+		require.NoError(t, r.Restore(&old))
+		r.mu.Unlock()
+		require.Equal(t, []int64{2, 3}, revisions(c.take(-1)))
+		c.askProgress()
+		require.Empty(t, c.take(-1))
+		for range 3 {
+			r.put("a", 1)
+		}
+		require.Equal(t, []int64{4}, revisions(c.take(-1)))
+		c.askProgress()
+		require.EqualValues(t, 4, (<-c.responses).Header.Revision)
+	})
+}
+
 func TestFragments(t *testing.T) {
 	run(t, func(r *replica) {
 		t := r.t

@@ -27,15 +27,16 @@ type watcher struct {
 	current bool
 	// next is the first revision that the watcher wants. It is not raised while the watcher is current.
 	next int64
-	// leastProgress is the lowest revision of a progress notification. Clients resume after that revision, so
-	// a replica that lags must not tell them a lower one than they have asked for.
-	leastProgress int64
 	// queued is the revision of the newest event. Open is the response with it, until that leaves the queue.
 	queued int64
 	open   *pb.WatchResponse
 	// busy says that there was an event since the last periodic notification.
 	busy bool
 }
+
+// leastProgress is the lowest revision of a progress notification. Clients resume after that revision, so a
+// replica that lags must not tell them a lower one than they have asked for, or have seen.
+func (w *watcher) leastProgress() int64 { return max(w.request.StartRevision, w.next-1) }
 
 func (w *watcher) wants(c store.Change) bool {
 	filter := pb.WatchCreateRequest_NOPUT
