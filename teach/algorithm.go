@@ -57,8 +57,8 @@ func (r *Run) lineage() string { return lineageOf(r.subject) }
 // messages and events by which a line is seen to run.
 const (
 	classicCopy = `Copy
-On READ(k), if k is the highest so far: promise k, and report the value | ackREAD ackREADALL
-On WRITE(k, v), unless it has promised more: accept v in round k | ackWRITE VOTE
+On READ(k), if k is the highest so far: promise k, report value and round | ackREAD ackREADALL
+On WRITE(k, v), unless it has seen a higher round: accept v in k | ackWRITE VOTE
 Otherwise refuse, with a nack | nackREAD nackWRITE nackREADALL
 `
 	classicLines = `Proposer

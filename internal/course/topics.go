@@ -138,8 +138,8 @@ func (d *deck) parts() {
 func (d *deck) summary() {
 	d.table("Summary", "Agreement never depends on time. Progress does.", []float64{0.36, 0.64},
 		[]string{"", ""},
-		[]string{"*Majorities meet.*", "Every read hears of every chosen value."},
-		[]string{"*A promise binds.*", "No lower round can choose a value after the read."},
+		[]string{"*Majorities meet.*", "A read hears of any value that a lower round has chosen."},
+		[]string{"*A promise binds.*", "No lower round can still choose a value that the read has missed."},
 		[]string{"*The highest round wins.*", "A proposer adopts its value, so a chosen value stays."},
 		[]string{"*The disk comes first.*", "Promises and votes survive a crash."},
 		[]string{"*A leader gives progress.*", "It ends the duel of proposers. A wrong one costs only time."})

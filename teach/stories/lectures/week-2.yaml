@@ -9,7 +9,7 @@ parts:
   - slides: algorithm
     minutes: 4
     notes: >
-      Let the hall dictate the rules from the runs so far, before you show the slide.
+      Let the hall dictate the rules from the first week, before you show the slide.
   - story: duelling-proposers
     minutes: 8
     notes: >
@@ -36,7 +36,7 @@ parts:
   - slides: pause
     minutes: 7
     notes: >
-      The first half was about safety, and never used a clock.
+      The first half was about progress and cost. Agreement still needs no clock.
   - story: figure-1
     minutes: 7
     notes: >
