@@ -15,6 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/slide"
+	"paxon/seasons"
+	"paxon/seasons/catalog"
 	"paxon/sim/tell"
 	"paxon/teach"
 	"paxon/teach/stories"
@@ -134,4 +136,17 @@ func TestStudentsGetNoAnswers(t *testing.T) {
 		assert.False(t, strings.Contains(texts[true], secret), secret)
 	}
 	checkDeck(t, Course{printer, true}, content.Stories, *content.Lecture)
+}
+
+func TestAnOwnSeasonMayHideOneThatTheLectureUses(t *testing.T) {
+	own, err := catalog.New(seasons.Season{
+		Name: "votes", Assumes: "nothing", Excludes: []string{"roles"},
+		Apply: func(v seasons.Variant) seasons.Variant { return v },
+	})
+	require.NoError(t, err)
+	c, content := Course{Printer: printer}, builtIn(t)
+	c.Library.Catalog, content.Lectures = own, nil
+	content.Lecture.Parts = []teach.Part{{Story: "multi-following", Minutes: 1}}
+	_, _, err = c.Make(content)
+	require.NoError(t, err)
 }

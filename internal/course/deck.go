@@ -81,7 +81,7 @@ func body(size float64) slide.Style { return slide.Style{Size: size, Colour: sli
 
 // story adds a slide for each sentence, one for the answers of each question, and one for the task.
 func (d *deck) story(s teach.Story) error {
-	stills, err := d.Library.Stills(s, d.Words)
+	stills, err := d.Stills(s)
 	if err != nil {
 		return err
 	}

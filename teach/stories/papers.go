@@ -37,6 +37,19 @@ func (p Printer) Address(story string, step int) string {
 	return cmp.Or(p.URL, "index.html") + "#" + teach.Fragment(link)
 }
 
+// Stills has the picture of each step. A program's own season may have the name of a standard one. A story
+// that does not play with it is drawn with the standard seasons.
+func (p Printer) Stills(s teach.Story) ([]scene.Still, error) {
+	stills, err := p.Library.Stills(s, p.Words)
+	if err == nil {
+		return stills, nil
+	}
+	if standard, other := (teach.Library{}).Stills(s, p.Words); other == nil {
+		return standard, nil
+	}
+	return nil, err
+}
+
 // paper is the data of both templates.
 type paper struct {
 	teach.Lecture
@@ -83,7 +96,7 @@ func (p Printer) illustrate(c *chapter, known []teach.Story) (err error) {
 	if c.Story, err = named(c.Part.Story, known); err != nil {
 		return fmt.Errorf("the lecture has %w", err)
 	}
-	stills, err := p.Library.Stills(c.Story, p.Words)
+	stills, err := p.Stills(c.Story)
 	if err != nil {
 		return err
 	}
