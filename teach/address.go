@@ -25,10 +25,25 @@ func (d *Desk) visit(fragment string) error {
 	if link.Story == "" {
 		return d.replace(d.Library.checked(link))
 	}
-	if err := d.tell(link.Story, link.Step-1); err != nil {
+	s := d.storyNamed(link.Story)
+	if err := d.tell(s.Name, link.Step-1); err != nil {
 		return err
 	}
 	return d.resume(link)
+}
+
+// storyNamed finds the story with the longest name that only punctuation follows. An unknown one has only its
+// name.
+func (d *Desk) storyNamed(text string) Story {
+	var found Story
+	for _, s := range d.content.Stories {
+		rest, has := strings.CutPrefix(text, s.Name)
+		if has && strings.Trim(rest, punctuation) == "" && len(s.Name) > len(found.Name) {
+			found = s
+		}
+	}
+	found.Name = cmp.Or(found.Name, text)
+	return found
 }
 
 // resume goes on from the step of a story to the event or the run that a link adds.

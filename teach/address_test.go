@@ -133,3 +133,17 @@ func TestARefusalNamesTheOneMistake(t *testing.T) {
 		require.Contains(t, reply.Notice, notice)
 	}
 }
+
+func TestTheUsersTextSurvivesALink(t *testing.T) {
+	link := open(t, "paxos all", `p1 broadcasts "#1."`, ">").do("link", "").Link
+	require.Equal(t, link, load(t, link, teach.Content{}).do("link", "").Link)
+
+	for _, name := range []string{"paxos (part 1)", "etc.", "c#", `"a"`, "<b>"} {
+		content := homework()
+		content.Stories[0].Name = name
+		alone := "story=" + strings.NewReplacer("+", "%20", "%29", ")").Replace(url.QueryEscape(name))
+		for _, text := range []string{alone, alone + ").", alone + `">`, alone + "&step=2"} {
+			require.Equal(t, name, load(t, text, content).reloaded(content).Story.Name, text)
+		}
+	}
+}

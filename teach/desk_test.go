@@ -238,19 +238,26 @@ func FuzzLink(f *testing.F) {
 		"hold p1's")
 	f.Add("run=fall&level=all&do=elect,r1,b2;move,r1,mbeat,b1,o3;heal,r1&at=9",
 		`client 1 broadcasts "a b" at p2`)
+	f.Add("https://example.org/%23story=a&amp;step=2&at=3&utm_source=x).", "p3 crashes")
+	f.Add("story%3Da%26step%3D3%26run%3Dcrash-stop%26level%3Dconsensus%26events%3D9%26\n> do%3Dcall%2Cr1%2Cp1"+
+		"%2Cmpropose%2Ck1%2CvX%26at%3D9%3E", "p2 crashes")
 	f.Fuzz(func(t *testing.T, fragment, order string) {
 		link, err := teach.ParseLink(fragment)
 		if err != nil {
 			return
 		}
 		link.At, link.Schedule.Events = link.At%200, link.Schedule.Events%200
+		// A space in a variant is read as the + that it has been.
+		link.Schedule.Variant = strings.ReplaceAll(link.Schedule.Variant, " ", "+")
 		if link.Schedule.Valid() == nil {
 			again, err := teach.ParseLink(teach.Fragment(link))
 			require.NoError(t, err)
 			require.Equal(t, teach.Fragment(link), teach.Fragment(again))
 		}
 		var d teach.Desk
-		require.NotNil(t, d.Handle(teach.Request{Op: "load", Text: teach.Fragment(link)}).View)
+		content := homework()
+		loaded := d.Handle(teach.Request{Op: "load", Text: teach.Fragment(link), Content: &content})
+		require.NotNil(t, loaded.View)
 		require.NotNil(t, d.Handle(teach.Request{Op: "order", Text: order}).View)
 	})
 }

@@ -12,8 +12,9 @@ import (
 func Restore(link string) string { return strings.Join(linkFields(link), "&") }
 
 func linkFields(link string) []string {
-	if !strings.Contains(link, "#") {
-		link = strings.Replace(link, "%23", "#", 1)
+	if page, fragment, found := strings.Cut(link, "%23"); found && !strings.Contains(link, "#") &&
+		!strings.Contains(page, "=") { // After a key, the # is part of a value.
+		link = fragment
 	}
 	var whole strings.Builder
 	for line := range strings.Lines(link[strings.IndexByte(link, '#')+1:]) {
@@ -34,7 +35,10 @@ func linkFields(link string) []string {
 			fields = append(fields, field)
 		}
 	}
-	return fields
+	if last := len(fields) - 1; last >= 0 {
+		fields[last] = unpunctuated(fields[last])
+	}
+	return slices.DeleteFunc(fields, func(field string) bool { return field == "" })
 }
 
 // restored is a field as it was written. It is empty if the field is not for the engine.
@@ -42,21 +46,35 @@ func restored(field string) string {
 	switch key, value, _ := strings.Cut(field, "="); {
 	case key == "do" && !strings.Contains(value, ",") && strings.Contains(value, "%"): // It had commas.
 		return "do=" + decoded(value)
-	case key == "do":
-		return field
 	case key == "run":
 		field = strings.NewReplacer(" ", "+", "%20", "+").Replace(field)
 	case strings.HasPrefix(key, "utm_"), slices.Contains(foreignKeys(), key):
 		return ""
 	}
+	return field
+}
+
+// unpunctuated is the last field without what prose has put after it. A value or the name of a story may end
+// with such signs. Desk.storyNamed tells them apart.
+func unpunctuated(field string) string {
+	switch key, _, _ := strings.Cut(field, "="); key {
+	case "do":
+		return field
+	case "story":
+		field, _, _ = strings.Cut(field, `"`)
+		return field
+	}
 	for {
-		shorter := strings.TrimRight(field, `.,;:!)]}>"'*`)
+		shorter := strings.TrimRight(field, punctuation)
 		if shorter = strings.TrimSuffix(strings.TrimSuffix(shorter, "%3E"), "%22"); shorter == field {
 			return field
 		}
 		field = shorter
 	}
 }
+
+// punctuation is what may follow a link in prose.
+const punctuation = `.,;:!)]}>"'*`
 
 // foreignKeys are those of the page, and those that count clicks.
 func foreignKeys() []string {

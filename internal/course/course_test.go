@@ -150,3 +150,15 @@ func TestAnOwnSeasonMayHideOneThatTheLectureUses(t *testing.T) {
 	_, _, err = c.Make(content)
 	require.NoError(t, err)
 }
+
+func TestATitleMayHaveAnyCharacter(t *testing.T) {
+	const title = `<b>) \ 日本 🙂`
+	content := builtIn(t)
+	content.Stories[0].Title, content.Lectures = title, nil
+	content.Lecture = &teach.Lecture{Title: title, Parts: []teach.Part{{Story: content.Stories[0].Name}}}
+	_, files, err := Course{Printer: printer}.Make(content)
+	require.NoError(t, err)
+	require.NotContains(t, string(files[Handout]), "<b>)")
+	const end = "\x65\xe5\x67\x2c\x00 \xff\xfd)" // In UTF-16, with a replacement for the last character.
+	require.Equal(t, 3, bytes.Count(files[Slides], []byte(end)), "the title and two bookmarks")
+}

@@ -11,7 +11,11 @@ import (
 	"paxon/internal/slide"
 )
 
-const font = "DejaVu"
+const (
+	font   = "DejaVu"
+	credit = "Paxon. The DejaVu fonts are © 2003 Bitstream, Inc. and © 2006 Tavmjong Bah: " +
+		"https://dejavu-fonts.github.io/License.html"
+)
 
 // pdf writes the slides with their fonts. The same slides give the same bytes.
 func pdf(title string, pages []page) ([]byte, error) {
@@ -19,7 +23,8 @@ func pdf(title string, pages []page) ([]byte, error) {
 	f.SetCatalogSort(true)
 	f.SetCreationDate(time.Unix(0, 0).UTC())
 	f.SetModificationDate(time.Unix(0, 0).UTC())
-	f.SetTitle(title, true)
+	f.SetTitle(slide.Printable(title), true)
+	f.SetCreator(credit, true)
 	f.SetLang("en")
 	f.SetAutoPageBreak(false, 0)
 	f.AddUTF8FontFromBytes(font, "", bytes.Clone(dejavusanscondensed.TTF)) // The library writes into them.
@@ -28,7 +33,7 @@ func pdf(title string, pages []page) ([]byte, error) {
 	for _, p := range pages {
 		f.AddPage()
 		if p.bookmark != "" {
-			f.Bookmark(p.bookmark, 0, 0)
+			f.Bookmark(slide.Printable(p.bookmark), 0, 0)
 		}
 		for _, s := range p.Shapes {
 			if s.Text != "" {

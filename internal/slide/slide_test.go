@@ -63,3 +63,10 @@ func TestTheColoursAreThoseOfThePage(t *testing.T) {
 		require.Contains(t, string(css), fmt.Sprintf("--%s: light-dark(#%06x,", name, int32(c)))
 	}
 }
+
+func TestSignsWithoutAPartnerAreText(t *testing.T) {
+	var p slide.Page
+	p.Write(slide.Point{}, slide.Style{Size: 20}, slide.Words("2 * f + 1, `a*b*c` and a `"))
+	require.Len(t, p.Shapes, 1)
+	require.Equal(t, "2 * f + 1, a*b*c and a `", p.Shapes[0].Text)
+}

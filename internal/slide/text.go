@@ -43,14 +43,19 @@ func (s Style) Measure(text string) float64 {
 	return float64(sum) * s.Size / 100
 }
 
-// Plain writes a text as it is, and returns it.
-func (p *Page) Plain(at Point, s Style, text string) *Shape {
-	text = strings.Map(func(r rune) rune {
-		if !unicode.IsGraphic(r) || r > 0xffff { // Neither XML nor the font takes these.
+// Printable replaces the characters that XML or the PDF cannot hold.
+func Printable(text string) string {
+	return strings.Map(func(r rune) rune {
+		if !unicode.IsGraphic(r) || r > 0xffff {
 			return unicode.ReplacementChar
 		}
 		return r
 	}, text)
+}
+
+// Plain writes a text as it is, and returns it.
+func (p *Page) Plain(at Point, s Style, text string) *Shape {
+	text = Printable(text)
 	p.Shapes = append(p.Shapes, Shape{
 		Area: Area{at.X, at.Y, s.Measure(text), s.Size}, Text: text, Bold: s.Bold,
 		Fill: s.Colour, Stroke: None,
@@ -68,19 +73,46 @@ type piece struct {
 // Phrase is a row of words and tokens.
 type Phrase []piece
 
+// emphasis stands for the asterisk that begins or ends an emphasis.
+const emphasis = '\x00'
+
+// unmarked drops the pairs of backticks, and replaces the pairs of asterisks. Any other such sign is text, as
+// on the page.
+func unmarked(text string) string {
+	var b strings.Builder
+	for text = strings.ReplaceAll(text, string(emphasis), string(unicode.ReplacementChar)); text != ""; {
+		at := strings.IndexAny(text, "`*")
+		if at < 0 {
+			break
+		}
+		b.WriteString(text[:at])
+		sign := text[at : at+1]
+		inner, rest, closed := strings.Cut(text[at+1:], sign)
+		switch {
+		case !closed, inner == "", sign == "*" && unicode.IsSpace(rune(inner[0])):
+			inner, rest = sign, text[at+1:]
+		case sign == "*":
+			inner = string(emphasis) + inner + string(emphasis)
+		}
+		b.WriteString(inner)
+		text = rest
+	}
+	return b.String() + text
+}
+
 // Words reads a text with `code` and *emphasis*. The values X, Y, Z, W and U become tokens.
 func Words(text string) (all Phrase) {
 	strong := false
-	for word := range strings.FieldsSeq(strings.ReplaceAll(text, "`", "")) {
+	for word := range strings.FieldsSeq(unmarked(text)) {
 		for spaced := true; word != ""; {
-			if word[0] == '*' {
+			if word[0] == emphasis {
 				strong, word = !strong, word[1:]
 				continue
 			}
 			letter := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 			rest := strings.TrimLeftFunc(word, letter)
 			if rest == word {
-				rest = strings.TrimLeftFunc(word, func(r rune) bool { return !letter(r) && r != '*' })
+				rest = strings.TrimLeftFunc(word, func(r rune) bool { return !letter(r) && r != emphasis })
 			}
 			text := word[:len(word)-len(rest)]
 			all = append(all, piece{text, len(text) == 1 && strings.Contains("XYZWU", text), strong, spaced})
