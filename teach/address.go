@@ -26,10 +26,28 @@ func (d *Desk) visit(fragment string) error {
 		return d.replace(d.Library.checked(link))
 	}
 	s := d.storyNamed(link.Story)
-	if err := d.tell(s.Name, link.Step-1); err != nil {
+	if err := d.tell(s.Name, s.stepOf(link)-1); err != nil {
 		return err
 	}
 	return d.resume(link)
+}
+
+// Link is that of a step, from 1. The task follows the last step, and 0 names the story alone.
+func (s Story) Link(step int) Link {
+	link := *usualLink()
+	link.Story, link.Step = s.Name, step
+	if len(s.Earlier) > 0 && step > 1 {
+		link.Of = len(s.Steps) + 1
+	}
+	return link
+}
+
+// stepOf is the step that a link means, from 1.
+func (s Story) stepOf(link Link) int {
+	if link.Of > 0 || link.Step < 1 || len(s.Earlier) == 0 {
+		return link.Step
+	}
+	return s.Earlier[min(link.Step, len(s.Earlier))-1]
 }
 
 // storyNamed finds the story with the longest name that only punctuation follows. An unknown one has only its
@@ -123,7 +141,8 @@ func (d *Desk) link(ofRun bool) string {
 	default:
 		link = d.run.Link()
 	}
-	link.Story, link.Step = t.Name, t.step+1
+	own := t.Link(t.step + 1)
+	link.Story, link.Step, link.Of = own.Story, own.Step, own.Of
 	return Fragment(link)
 }
 

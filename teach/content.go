@@ -37,6 +37,9 @@ type Story struct {
 	Group   string `json:"group"` // Its heading in the list of stories.
 	// Minutes estimates how long a student needs for it, with the task.
 	Minutes int `json:"minutes,omitempty"`
+	// Earlier has, for each step number in the links of earlier releases, the number of that step now. It is
+	// empty if they are the same.
+	Earlier []int `json:"earlier,omitempty"`
 	// Start is the fragment of its first run. If it is empty, the first order must open one.
 	Start string `json:"start,omitempty"`
 	Steps []Step `json:"steps,omitempty"`

@@ -28,6 +28,9 @@ type Link struct {
 	// has no variant. Story is empty outside of a story.
 	Story string
 	Step  int
+	// Of is the number of steps, with the task, of a story that has Earlier. Without it, Step is counted as
+	// earlier releases did.
+	Of int
 	// Cut says that the end of the text was missing. Fragment ignores it.
 	Cut bool
 }
@@ -46,6 +49,7 @@ func (l *Link) slots() []slot {
 	return []slot{
 		{"story=", &l.Story},
 		{"step=", &l.Step},
+		{"of=", &l.Of},
 		{"run=", &s.Variant},
 		{"seen=", &l.Hash},
 		{"level=", &s.Level},
@@ -195,7 +199,7 @@ func fill(slots []slot, texts []string) error {
 	for _, text := range texts {
 		n := slices.IndexFunc(slots, func(s slot) bool { return strings.HasPrefix(text, s.key) })
 		if n < 0 {
-			return fmt.Errorf("%.30q: expected a key such as %s or %s", text, slots[0].key, slots[2].key)
+			return fmt.Errorf("%.30q: expected a key such as %s or %s", text, slots[0].key, slots[3].key)
 		}
 		if err := read(slots[n].value, text[len(slots[n].key):]); err != nil {
 			return err

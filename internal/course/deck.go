@@ -86,7 +86,7 @@ func (d *deck) story(s teach.Story) error {
 		return err
 	}
 	for n, step := range s.Steps {
-		title, address := s.Title+" · "+step.Heading, d.Address(s.Name, n+1)
+		title, address := s.Title+" · "+step.Heading, d.Address(s, n+1)
 		p, below := d.begin(title, step.Text, address)
 		p.Still(d.choices(p, below, step.Answers), stills[n])
 		if len(step.Answers) > 0 && !d.Students {
@@ -94,7 +94,7 @@ func (d *deck) story(s teach.Story) error {
 			d.answers(p, below, step.Answers)
 		}
 	}
-	p, below := d.begin(s.Title+" · Now you", s.Task.Text, d.Address(s.Name, len(s.Steps)+1))
+	p, below := d.begin(s.Title+" · Now you", s.Task.Text, d.Address(s, len(s.Steps)+1))
 	from := stills[s.Task.From]
 	from.Beside = nil
 	p.Still(below, from)

@@ -62,7 +62,8 @@ func TestAccessible(t *testing.T) {
 			fallen + " all", proposed + " Act", proposed + " Stories", proposed + " Settings",
 			proposed + " Labs", proposed + " Link", proposed + " Export", proposed + " Help",
 			"story=decision-stays&step=4 .term", "story=no-failure&step=99 Run Hint", collision + " .message",
-			"story=fast-coordinated&step=6", "story=generalized-flow&step=4", "story=cheap&step=6",
+			"story=fast-coordinated&step=6&of=9", "story=generalized-flow&step=4&of=9",
+			"story=cheap&step=6&of=10",
 			fallen + " Every", fallen + " [data-lane=p1]", proposed + " More",
 		},
 		phone: {

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const collision = "story=fast-coordinated&step=4"
+const collision = "story=fast-coordinated&step=4&of=9"
 
 //go:embed misfits.js
 var misfits string
@@ -162,7 +162,7 @@ func TestMotion(t *testing.T) {
 		addEventListener("animationstart", (e) => { self.left ||= e.animationName === "leave" });
 		addEventListener("transitionrun", (e) => { self.arrived ||= e.target.matches(".arrived") })`)
 	const ended = `document.querySelector("[aria-label='Play again']")`
-	p.visit("story=fast-coordinated&step=5")
+	p.visit("story=fast-coordinated&step=5&of=9")
 	end := p.shown()
 	p.tap("Play again")
 	p.await(ended)
@@ -180,7 +180,7 @@ func TestMotion(t *testing.T) {
 
 // TestRecord zooms and scrolls the record, and goes to one of its columns.
 func TestRecord(t *testing.T) {
-	p := open(t, laptop, site+"#story=fast-coordinated&step=5")
+	p := open(t, laptop, site+"#story=fast-coordinated&step=5&of=9")
 	const hidden = `((e) => e.scrollWidth - e.clientWidth)(document.querySelector(".record section"))`
 	before := eval[int](p, frames+".then(() => "+hidden+")")
 	p.tap("Zoom in", "Zoom in")

@@ -29,12 +29,11 @@ type Printer struct {
 }
 
 // Address is that of a step of a story, from 1.
-func (p Printer) Address(story string, step int) string {
-	link, _ := teach.ParseLink("") // It has the defaults.
-	if link.Story = story; step > 1 {
-		link.Step = step
+func (p Printer) Address(s teach.Story, step int) string {
+	if step == 1 {
+		step = 0
 	}
-	return cmp.Or(p.URL, "index.html") + "#" + teach.Fragment(link)
+	return cmp.Or(p.URL, "index.html") + "#" + teach.Fragment(s.Link(step))
 }
 
 // Stills has the picture of each step. A program's own season may have the name of a standard one. A story
@@ -111,7 +110,7 @@ func (p Printer) illustrate(c *chapter, known []teach.Story) (err error) {
 func (p Printer) render(data paper) (map[string][]byte, error) {
 	t, err := template.New("").Funcs(template.FuncMap{
 		"prose":   func(text string) template.HTML { return prose(p.Words.Say(text)) },
-		"address": func(story string, step int) template.URL { return template.URL(p.Address(story, step)) },
+		"address": func(s teach.Story, step int) template.URL { return template.URL(p.Address(s, step)) },
 		"ordinal": func(index int) int { return index + 1 },
 		"clock":   func(minutes int) string { return fmt.Sprintf("%d:%02d", minutes/60, minutes%60) },
 	}).ParseFS(templates, "papers/*.html")

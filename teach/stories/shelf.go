@@ -4,6 +4,7 @@ import (
 	"embed"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"paxon/teach"
@@ -17,6 +18,10 @@ var (
 	//
 	//go:embed shelf/contents.txt
 	contents string
+	// earlier has a line for each story that has grown since a release: its name, and Story.Earlier.
+	//
+	//go:embed shelf/earlier.txt
+	earlier string
 	//go:embed lectures/*.yaml
 	lectures embed.FS
 )
@@ -52,11 +57,23 @@ func All() (all []teach.Story, _ error) {
 			if err != nil {
 				return nil, err
 			}
-			s.Group = group.Title
+			s.Group, s.Earlier = group.Title, earlierSteps(name)
 			all = append(all, s)
 		}
 	}
 	return all, nil
+}
+
+func earlierSteps(name string) (steps []int) {
+	for line := range strings.Lines(earlier) {
+		if numbers, is := strings.CutPrefix(line, name+" "); is {
+			for number := range strings.FieldsSeq(numbers) {
+				step, _ := strconv.Atoi(number) // A test checks the file.
+				steps = append(steps, step)
+			}
+		}
+	}
+	return steps
 }
 
 // Groups returns the groups that some stories are in, in the order of the map. A teacher's own come first.

@@ -215,3 +215,25 @@ func TestExamplesOfTheManualWork(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestLinksOfEarlierReleasesKeepTheirSteps(t *testing.T) {
+	content := teach.Content{Stories: all(t)}
+	for _, s := range content.Stories {
+		if len(s.Earlier) > 0 {
+			require.IsIncreasing(t, s.Earlier, s.Name)
+			require.Equal(t, len(s.Steps)+1, s.Earlier[len(s.Earlier)-1], "the task of %s", s.Name)
+		}
+	}
+	for step, heading := range map[string]string{
+		"1": "The cost", "2": "Two delays", "3": "", "99": "", "2&of=8": "The idea",
+	} {
+		var d teach.Desk
+		fragment := "story=fast-flow&step=" + step
+		for range 2 { // The page's own link then opens the same step.
+			reply := d.Handle(teach.Request{Op: "load", Text: fragment, Content: &content})
+			require.Empty(t, reply.Notice)
+			require.Equal(t, heading, reply.View.Story.Heading, fragment)
+			fragment = d.Handle(teach.Request{Op: "link"}).Link
+		}
+	}
+}
