@@ -1,5 +1,5 @@
-# Publishes the teaching page on GitHub Pages. It does nothing until Settings > Pages has the source
-# "GitHub Actions". docs/teaching.md describes the folder.
+# Publishes the teaching page on GitHub Pages. It does nothing while Pages is off, and needs the source
+# "GitHub Actions" under Settings > Pages. docs/teaching.md describes the folder.
 name: Teaching page
 
 on:
