@@ -112,9 +112,9 @@ func firstValue() Chapter {
 			},
 			{
 				Text: "Vote again, in numbered rounds", Right: true,
-				Why: "Each attempt gets a number of its own, its *round*. An acceptor gives up its value " +
-					"for that of a higher round. A value is chosen when a majority accepts it in one " +
-					"round.",
+				Why: "Each attempt gets a number of its own, its *round*, also called a ballot. An " +
+					"acceptor gives up its value for that of a higher round. A value is chosen when a " +
+					"majority accepts it in one round.",
 			},
 		},
 		Rule: "A higher round may replace a value.",
