@@ -3,28 +3,12 @@
 package main
 
 import (
-	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"paxon/seasons/catalog"
 )
-
-// folder returns a directory that stays if the test fails.
-func folder(t *testing.T) string {
-	t.Helper()
-	dir, err := emptyFolder("")
-	require.NoError(t, err)
-	t.Cleanup(func() {
-		if t.Failed() {
-			t.Log("the files are in", dir)
-		} else {
-			require.NoError(t, os.RemoveAll(dir))
-		}
-	})
-	return dir
-}
 
 // Each run has a new seed, which its output names.
 func TestSoundVariantsPass(t *testing.T) {
