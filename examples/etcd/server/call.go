@@ -27,7 +27,12 @@ const (
 	requestTime = 7 * time.Second
 	// leaderlessTime is how long a stream that requires a leader lasts without one.
 	leaderlessTime = 3 * time.Second
+	// electionTime is how long a call that requires a leader waits for one.
+	electionTime = time.Second
 )
+
+// leaderPolls is how often a call looks for a leader within the electionTime.
+const leaderPolls = 200
 
 // response is any response of etcd's API.
 type response interface {
@@ -113,9 +118,20 @@ func (s *Server) translate(ctx context.Context, err error) error {
 	}
 }
 
-// lacksLeader reports whether the client requires a leader, and this process knows none.
+// lacksLeader reports whether the client requires a leader, and this process knows none for an
+// electionTime. Paxon gives up a leader far sooner than etcd does, also for a short stall of its machine.
 func (s *Server) lacksLeader(ctx context.Context) bool {
-	return s.replica.Node().Leader() == 0 && requiresLeader(ctx)
+	for polls := 0; s.replica.Node().Leader() == 0 && requiresLeader(ctx); polls++ {
+		if polls == leaderPolls {
+			return true
+		}
+		select {
+		case <-time.After(electionTime / leaderPolls):
+		case <-ctx.Done():
+			return true
+		}
+	}
+	return false
 }
 
 func requiresLeader(ctx context.Context) bool {

@@ -186,3 +186,21 @@ func TestMemberListHasTheURLsForClients(t *testing.T) {
 		require.False(t, s.IsLearner)
 	})
 }
+
+// Kubernetes requires a leader for each watch, and takes a refusal for an error.
+func TestAChangeOfTheLeaderRefusesNoClient(t *testing.T) {
+	run(t, Config{}, func(c *cluster) {
+		c.put(c.at(1), "a", 0)
+		leader := c.Node(1).Leader()
+		follower := leader%3 + 1
+		at := c.at(follower)
+		c.put(at, "a", 0)
+		c.Isolate(leader)
+		for c.Node(follower).Leader() == leader {
+			pass(100 * time.Microsecond)
+		}
+		require.Zero(c.t, c.Node(follower).Leader())
+		c.watch(metadata.AppendToOutgoingContext(c.ctx,
+			rpctypes.MetadataRequireLeaderKey, rpctypes.MetadataHasLeader), at)
+	})
+}
