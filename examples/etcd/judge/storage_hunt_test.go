@@ -43,7 +43,7 @@ func TestKubernetesStorage(t *testing.T) {
 			command.Dir = filepath.Join(storage, filepath.Dir(files))
 			command.Env = append(os.Environ(), "JUDGE_CLUSTERS="+clusters.URL, "GOWORK=off")
 			output, err := command.CombinedOutput()
-			require.NoError(t, err, "%s", output)
+			require.NoError(t, err, "%s", regexp.MustCompile(`(?m)^ *--- PASS: .*\n`).ReplaceAll(output, nil))
 			ran := bytes.Count(output, []byte("--- PASS: "))
 			require.Positive(t, ran)
 			skipped := regexp.MustCompile(`--- SKIP: \S+`).FindAll(output, -1)
