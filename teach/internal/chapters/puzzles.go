@@ -40,3 +40,16 @@ func twoReports() *Frame {
 		Lines: three(promises).algorithm(nil, nil),
 	}
 }
+
+// afterRoundZero is a slot in which round 0 has chosen Y, as a new leader meets it.
+func afterRoundZero() *Frame {
+	accepted := []scene.Fact{inRound("accepted", "Y", 0)}
+	s := cast(map[string][]scene.Fact{
+		"Ann": {inRound("sent", "Y", 0)}, "Bob": {{Text: "wants", Values: values("Z")}},
+		"A": accepted, "B": accepted, "C": {{Text: "no value"}},
+	}, scene.Quorum{Text: "chose Y in round 0", Members: []string{"A", "B"}, Value: "Y"})
+	s.Nodes[bob-1].Leads = true
+	p := logging(true)
+	p.fall = true
+	return &Frame{Scene: s, Lines: p.algorithm(nil, nil)}
+}

@@ -122,7 +122,7 @@ func log() Chapter {
 
 func parts() Chapter {
 	return Chapter{
-		Name: "register", Title: "A faster log", before: roundZero, after: threeParts,
+		Name: "register", Title: "A faster log", before: roundZero, puzzle: afterRoundZero, after: threeParts,
 		protocol: logging(true, "XYZW"), may: deliverAll | swapParts,
 		Setting: "A *round trip* is a request and its answer. The fewer a slot takes, the faster the log.",
 		Task:    "Fill a slot, and count its round trips. Then allow round 0, and fill two slots.",

@@ -75,7 +75,9 @@ export function Rule({ chapter, moves, next }: Solved) {
       lead={
         <>
           <Say text={chapter.rule} plain kind="earned" />
-          <p aria-live="polite">{over ? chapter.ending : `Watch ${whose} meet the new rule.`}</p>
+          <div class="ending" data-ending={chapter.ending}>
+            <p aria-live="polite">{over ? chapter.ending : `Watch ${whose} meet the new rule.`}</p>
+          </div>
           <Button class="main" onClick={next}>
             Next chapter
           </Button>

@@ -12,7 +12,7 @@ const meanings: Record<string, string> = {
   "majority|majorities": "More than half of the acceptors. Any two majorities share an acceptor.",
   quorum: "Enough acceptors to go on, usually a majority. Quorums must overlap, so that news is passed on.",
   chosen: "Enough acceptors have accepted the value, all in one attempt. Nobody needs to know that yet.",
-  "Prepare|READ": "The first request: ignore lower attempts from now on, and report your accepted value.",
+  "Prepare|READ": "The first request: report your accepted value. In Paxos it also asks for a promise.",
   "Promise|ackREAD": "An acceptor's answer to the first request. It reports the value accepted last, if any.",
   "Accept|WRITE": "A proposer's request: accept this value. In Paxos it is the second request.",
   "Accepted|ackWRITE|VOTE": "An acceptor's report that it has accepted the value of this attempt.",
