@@ -111,6 +111,10 @@ func (p *tab) learn(c chapter, use func(selector string), look func(screen strin
 	use(".won .main")
 	if c.Proved {
 		p.appears(".hunt .broken")
+		if p.touch { // The table lies above the button, and may grow until the hunt ends.
+			p.appears(`.hunt progress[value="2000"]`)
+			require.Equal(p.t, "Paxos0", p.text(".tallies tr:not(.broken)"))
+		}
 		look("hunt")
 		use(".hunt .main")
 		p.slides("proof", 6, use, look)
@@ -127,8 +131,28 @@ func (p *tab) learn(c chapter, use func(selector string), look func(screen strin
 	if c.Defended {
 		p.appears(".rule")
 		look("rule")
+		p.keepsItsPlace(".rule .main")
 		use(".rule .main")
 	}
+}
+
+// keepsItsPlace checks that the ending of a replay does not move an element away from under a finger.
+func (p *tab) keepsItsPlace(selector string) {
+	p.t.Helper()
+	tops := eval[[2]float64](p, fmt.Sprintf(`(() => {
+		const ending = document.querySelector(".ending"), text = ending.querySelector("p").firstChild;
+		return [ending.dataset.ending, text.data].map((words) => {
+			text.data = words;
+			return document.querySelector(%q).getBoundingClientRect().top;
+		});
+	})()`, selector))
+	assert.InDelta(p.t, tops[0], tops[1], 1)
+}
+
+// pause stops a run that plays by itself, so that a check sees one picture.
+func (p *tab) pause() {
+	eval[bool](p, `[...document.querySelectorAll(".under button")]
+		.find((b) => b.textContent == "Pause")?.click(), `+frames)
 }
 
 // crowded lists the controls of the stage that are small, out of its bounds, or hidden by another.
@@ -148,31 +172,34 @@ func (p *tab) crowded() []string {
 	})`)
 }
 
-// TestChapters goes through all chapters with each device. Axe-core sees each kind of screen.
+// TestChapters goes through all chapters with each device. Axe-core sees each screen of each chapter with
+// one of the devices, which take turns. It sees the first and the last screen with all.
 func TestChapters(t *testing.T) {
-	for device, s := range map[string]screen{"mouse": notebook, "touch": smallPhone, "key": netbook} {
+	screens := []screen{notebook, netbook, smallPhone}
+	for turn, device := range []string{"mouse", "key", "touch"} {
 		t.Run(device, func(t *testing.T) {
-			p := open(t, s, site)
-			use, audited := p.touches, map[string][]string{
-				"mouse": {"", "half", "paxos", "log"}, "touch": {"", "any-value"},
-			}[device]
+			p := open(t, screens[turn], site)
+			use, audited := p.touches, true
 			if device == "key" {
 				use = p.reaches
 			}
 			look := func(chapter, screen string) {
+				p.pause()
 				assert.Empty(t, p.crowded(), "%s %s", chapter, screen)
-				if slices.Contains(audited, chapter) {
+				assert.Empty(t, p.flaws(16), "%s %s", chapter, screen)
+				if audited {
 					assert.Empty(t, p.findings(), "%s %s", chapter, screen)
-					assert.Empty(t, p.flaws(16), "%s %s", chapter, screen)
 				}
 				p.picture(fmt.Sprint("learn-", device, "-", chapter, "-", screen))
 			}
 			look("", "first")
 			use(".welcome .main")
-			for _, c := range p.chapters() {
+			for n, c := range p.chapters() {
+				audited = n%len(screens) == turn
 				p.learn(c, use, func(screen string) { look(c.Name, screen) })
 			}
 			p.appears(".end")
+			audited = true
 			look("", "end")
 
 			p.do(chromedp.Reload())
@@ -261,9 +288,9 @@ func TestChapterHelps(t *testing.T) {
 	require.Contains(t, p.text(".play [role=alert]"), `move 1, "crash-A", is not possible`)
 }
 
-// TestChaptersEngineKeepsItsBudget allows 1,250 kB with brotli's best quality. That is slow, so the test
-// packs with quality 9. Its file is about 14 % larger, and the test allows 10 %. BenchmarkBudgets has the
-// figure itself.
+// TestChaptersEngineKeepsItsBudget allows 1,250 kB with brotli's best quality.
 func TestChaptersEngineKeepsItsBudget(t *testing.T) {
-	require.Less(t, packedWith(t, 9, "chapters.wasm"), 1.1*1250)
+	size := packed(t, "chapters.wasm")
+	t.Logf("%.0f kB", size)
+	require.LessOrEqual(t, size, 1250.0)
 }
