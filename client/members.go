@@ -51,7 +51,7 @@ type Member struct {
 }
 
 // Meta is any bytes of a program. JSON has them in base64.
-type Meta string //nolint:recvcheck // Only decoding needs a pointer.
+type Meta string
 
 // MarshalText implements encoding.TextMarshaler.
 func (m Meta) MarshalText() ([]byte, error) {

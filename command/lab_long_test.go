@@ -99,7 +99,7 @@ func TestLabRealProcesses(t *testing.T) {
 	c.solve(5, "lawless/lab5", "const Timeout", "var Timeout")
 	c.save("bare/doc.go", "package lab10")
 	c.lab(0, "grade --key k --timeout 10m --out g.csv right wrong lawless bare")
-	grades := c.grades("g.csv")
+	grades := c.grades()
 	assert.Equal(t, "100", grades["right"]["points"], grades["right"]["note"])
 	assert.Subset(t, grades["wrong"], map[string]string{
 		"Leader killed (15)": "15", "All killed (20)": "0", "Parts pass their labs (20)": "0",
@@ -193,7 +193,7 @@ func TestLabGrade(t *testing.T) {
 	const grade = "grade --key k --lab 4 --tests hidden "
 	assert.Contains(t, c.lab(0, grade+"--out g.csv right =twice global renamed other idle linked"),
 		"right 120 of 120")
-	grades := c.grades("g.csv")
+	grades := c.grades()
 	assert.Subset(t, grades["right"], map[string]string{"points": "120", "hints": "2", "note": ""})
 	assert.Subset(t, grades["'=twice"], map[string]string{
 		"points": "85", "RT2 Finite duplication (25)": "0", "TestSeed (10)": "10", "TestInterval (10)": "0",

@@ -73,9 +73,9 @@ func (c classroom) solve(number int, dir string, changes ...string) {
 	c.save(filepath.Join(dir, l.File), strings.NewReplacer(changes...).Replace(string(text)))
 }
 
-// grades reads a CSV by submission and heading.
-func (c classroom) grades(name string) map[string]map[string]string {
-	records, err := csv.NewReader(strings.NewReader(c.read(name))).ReadAll()
+// grades reads the file g.csv by submission and heading.
+func (c classroom) grades() map[string]map[string]string {
+	records, err := csv.NewReader(strings.NewReader(c.read("g.csv"))).ReadAll()
 	require.NoError(c, err)
 	all := map[string]map[string]string{}
 	for _, record := range records[1:] {
@@ -95,7 +95,7 @@ func TestLabAdversaries(t *testing.T) {
 	assert.Contains(t, c.lab(0, "check short"), "has 5 interventions")
 	c.lab(0, "grade --key k --out g.csv idle long short short/link.txt")
 	for name, rank := range map[string]string{"idle": "", "long": "3", "short": "1", "short/link.txt": "1"} {
-		assert.Equal(t, rank, c.grades("g.csv")[name]["rank"], name)
+		assert.Equal(t, rank, c.grades()[name]["rank"], name)
 	}
 }
 
@@ -120,7 +120,7 @@ func TestLabOwnGoals(t *testing.T) {
 	for name, points := range map[string]string{
 		"ada": "100", "ada.txt": "100", "ada/link.txt": "100", "bob": "0", "eve": "0",
 	} {
-		assert.Equal(t, points, c.grades("g.csv")[name]["points"], name)
+		assert.Equal(t, points, c.grades()[name]["points"], name)
 	}
 }
 
@@ -140,7 +140,7 @@ func TestLabGradesTheTaskOfAStory(t *testing.T) {
 	c.solve(6, "other")
 	c.save("long.txt", "#run=paxos&events=20000")
 	c.lab(0, "grade --story copy-fails --out g.csv ada idle.txt other long.txt")
-	grades := c.grades("g.csv")
+	grades := c.grades()
 	assert.Equal(t, "100", grades["ada"]["points"], grades["ada"]["note"])
 	for _, name := range []string{"idle.txt", "other", "long.txt"} {
 		assert.Equal(t, "0", grades[name]["points"], name)

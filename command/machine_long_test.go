@@ -20,7 +20,7 @@ import (
 // stateless is a machine that ignores its commands.
 type stateless struct{}
 
-func (stateless) Apply(machine.Command) []byte { return nil }
+func (stateless) Apply(machine.Command) []byte     { return nil }
 func (stateless) Snapshot() (machine.Image, error) { return machine.MapImage(map[string]int{}), nil }
 
 func (stateless) Restore(r io.Reader) error { return machine.RestoreMap(map[string]int{}, r) }

@@ -18,7 +18,7 @@
 //	SM6 Fenced   a term has one job, which sees all commands before the term; no command of a term is
 //	             applied after a later term has begun
 //	SM7 Agreed   a command has the same time and version at all replicas, and neither goes back; a version
-//	             comes into force only after all replicas have had it, and no older machine gets its commands
+//	             comes into force only once all replicas have had it; no older machine gets its commands
 //
 // Assumptions: those of the variant, and a deterministic machine. If the variant has liars, the properties
 // hold for correct replicas, and the images must be deterministic too.

@@ -99,8 +99,8 @@ func toUTC(v reflect.Value) {
 			}
 			return
 		}
-		for i := range v.NumField() {
-			toUTC(v.Field(i))
+		for _, field := range v.Fields() {
+			toUTC(field)
 		}
 	default:
 	}

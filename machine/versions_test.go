@@ -51,11 +51,11 @@ func (b *builds) restart(c *cluster, id process.ID, version uint32) {
 	c.pass(time.Second)
 }
 
-func requireTooOld(t *testing.T, err error, version, inForce uint32) {
+func requireTooOld(t *testing.T, err error) {
 	t.Helper()
 	e, is := errors.AsType[*machine.TooOldError](err)
 	require.True(t, is, err)
-	require.Equal(t, [2]uint32{version, inForce}, [2]uint32{e.Version, e.InForce})
+	require.Equal(t, [2]uint32{1, 2}, [2]uint32{e.Version, e.InForce})
 	require.ErrorContains(t, err, "start this process on the same directory with a build")
 }
 
@@ -79,7 +79,7 @@ func TestAVersionRisesOnceAllHaveIt(t *testing.T) {
 		if err == nil {
 			err = c.AwaitEnd(3)
 		}
-		requireTooOld(c.t, err, 1, 2)
+		requireTooOld(c.t, err)
 		_, applied := b.got.Load([2]any{process.ID(3), "c"})
 		require.False(c.t, applied)
 
@@ -88,7 +88,7 @@ func TestAVersionRisesOnceAllHaveIt(t *testing.T) {
 		c.truncate(3)
 		c.Stop(3)
 		b.versions[3] = 1
-		requireTooOld(c.t, c.TryStart(3), 1, 2)
+		requireTooOld(c.t, c.TryStart(3))
 		b.versions[3] = 2
 		c.Start(3)
 		c.agree(map[string]int{"a": 1, "b": 1, "c": 1})
@@ -116,7 +116,7 @@ func TestANewcomerThatIsTooOldRestoresNoImage(t *testing.T) {
 		_, _ = c.Node(2).Edit(c.within(time.Second), node.Edit{ // It may end before or after p4 does.
 			Add: []process.ID{4}, Addresses: map[process.ID]string{4: nodetest.Address(4)},
 		})
-		requireTooOld(c.t, c.AwaitEnd(4), 1, 2)
+		requireTooOld(c.t, c.AwaitEnd(4))
 	})
 }
 
@@ -166,7 +166,7 @@ func TestTermVersionAndTimeGoOnFromBackups(t *testing.T) {
 		c.Stop(1)
 		s := survivorOf(c.t, c.Cluster)
 		for _, version := range []uint32{0, 1} { // The default is FirstVersion.
-			requireTooOld(c.t, machine.SalvageBackup(c.ctx, s, version, newCounter(), io.Discard), 1, 2)
+			requireTooOld(c.t, machine.SalvageBackup(c.ctx, s, version, newCounter(), io.Discard))
 		}
 		require.NoError(c.t, machine.SalvageBackup(c.ctx, s, 2, newCounter(), &salvaged))
 	})

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// clock implements process.Clock: timers fire on the event loop, and the clock belongs to it. All timers share
-// one of Go's. Ω cancels a timer with each heartbeat, and a cancelled timer of Go's still wakes an idle
+// clock implements process.Clock: timers fire on the event loop, and the clock belongs to it. All timers
+// share one of Go's. Ω cancels a timer with each heartbeat, and a cancelled timer of Go's still wakes an idle
 // process.
 type clock struct {
 	post   func(call func()) // Runs the call on the loop.
@@ -107,7 +107,7 @@ func (h *timers) Swap(i, j int) {
 }
 
 func (h *timers) Push(x any) {
-	t := x.(*timer) //nolint:errcheck // Only set pushes.
+	t := x.(*timer)
 	t.index, *h = len(*h), append(*h, t)
 }
 

@@ -79,8 +79,8 @@
 //	                 over, also after a crash, and whether it began with them or not
 //	N7 Compared      processes compare their deliveries, and Status has each difference; a process that
 //	                 differs from a majority of the members stops with a *DivergedError
-//	N8 Joined        a directory that joins gets one number, however often it asks, and no other one gets it;
-//	                 a newcomer that is down holds up no other
+//	N8 Joined        a directory that joins gets one number, however often it asks, and no other one gets
+//	                 it; a newcomer that is down holds up no other
 //
 // Assumptions: those of the variant; the disk has made durable what its fsync covered.
 //

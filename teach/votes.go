@@ -107,7 +107,7 @@ func (c *chart) tally(event int, e sim.TraceEvent) {
 	a := attemptOf(e.Text)
 	d.instance, d.round = cmp.Or(a.instance, e.Instance), a.round
 	switch name := e.Event + " " + tell.Name(e.Text); {
-	case name == "send WRITE" && (c.written[a] == nil || c.written[a][0] == "hash"):
+	case name == "send WRITE" && (len(c.written[a]) == 0 || c.written[a][0] == "hash"):
 		_, c.written[a], _ = parted(e.Text)
 	case name == "send ackWRITE":
 		d.kind, d.values = accepted, c.written[a]

@@ -220,16 +220,16 @@ func (a Area) meets(b Area) bool {
 
 // rows are the lines of a node's card. A low lane has them in one.
 func (l *lanes) rows(a scene.Actor) (rows []Phrase) {
-	title := a.Name + " " + a.Role + " " + a.Note
+	title := []string{a.Name + " " + a.Role + " " + a.Note}
 	for _, state := range []struct {
 		is   bool
 		word string
 	}{{a.Leads, "leads"}, {a.Liar, "lies"}, {a.Down, "down"}} {
 		if state.is {
-			title += " · " + state.word
+			title = append(title, state.word)
 		}
 	}
-	rows = []Phrase{Label(title, nil, "")}
+	rows = []Phrase{Label(strings.Join(title, " · "), nil, "")}
 	for n := range rows[0] {
 		rows[0][n].strong = true
 	}

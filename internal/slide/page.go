@@ -133,7 +133,7 @@ func (p *Page) SVG() []byte {
 		`viewBox="0 0 %.0f %.0f" font-family="DejaVu Sans Condensed, system-ui, sans-serif">`+"\n"+
 		`<rect width="100%%" height="100%%" fill="#fff"/>`+"\n", 2*p.Width, 2*p.Height, p.Width, p.Height)
 	for _, s := range p.Shapes {
-		paint := fmt.Sprintf(`fill="%s" stroke="%s" stroke-width="%.1f"`, s.Fill.css(), s.Stroke.css(),
+		paint := fmt.Sprintf(`fill=%q stroke=%q stroke-width="%.1f"`, s.Fill.css(), s.Stroke.css(),
 			s.Thickness)
 		if s.Dashed {
 			paint += ` stroke-dasharray="4 3"`

@@ -115,7 +115,8 @@ func Words(text string) (all Phrase) {
 				rest = strings.TrimLeftFunc(word, func(r rune) bool { return !letter(r) && r != emphasis })
 			}
 			text := word[:len(word)-len(rest)]
-			all = append(all, piece{text, len(text) == 1 && strings.Contains("XYZWU", text), strong, spaced})
+			value := len(text) == 1 && strings.ContainsAny(text, "XYZWU")
+			all = append(all, piece{text, value, strong, spaced})
 			word, spaced = rest, false
 		}
 	}

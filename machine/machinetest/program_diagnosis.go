@@ -24,7 +24,7 @@ const trials = 256
 // A panic is no finding.
 func (s *subject) experiment(commands []command, do func(r *reference) *finding) (f *finding) {
 	s.bubble(func() {
-		sim.Guard(func() {
+		_, _ = sim.Guard(func() {
 			r := s.reference()
 			defer r.machine.close()
 			for _, c := range commands {
@@ -96,8 +96,8 @@ func (r *reference) applyAgain(times int) *finding {
 // wait moves the clock far, and changes each of its digits.
 func (r *reference) wait() {
 	const century, odd = 100 * 365 * 24 * time.Hour, 25*time.Hour + 61*time.Second + 1_001_001
-	days := century / time.Duration(len(r.commands)+trials) / odd
-	time.Sleep(max(days, 1) * odd)
+	days := int(century/odd) / (len(r.commands) + trials)
+	time.Sleep(time.Duration(max(days, 1)) * odd)
 }
 
 // applyLater changes the time.

@@ -67,11 +67,11 @@ func (m silent) Apply(c machine.Command) []byte {
 func TestSimulateFindsAVersionThatDoesNotAsk(t *testing.T) {
 	p := shopping(machinetest.IgnoresVersion)
 	p.Old = oldShop
-	finds(t, p, machinetest.IgnoresVersion, "until Command.Version is", "clear:", "runs version 1")
+	_ = finds(t, p, machinetest.IgnoresVersion, "until Command.Version is", "clear:", "runs version 1")
 
 	unlisted := func(r *rand.Rand, _ *shop) []byte { return []byte([]string{"add a", "clear"}[r.IntN(2)]) }
 	p.Old, p.Command, p.Show = func() machine.Machine { return silent{oldShop()} }, unlisted, showShop
-	finds(t, p, machinetest.IgnoresVersion, "has another state")
+	_ = finds(t, p, machinetest.IgnoresVersion, "has another state")
 }
 
 // prefixed has another format of images.
@@ -93,13 +93,13 @@ func (m prefixed) Restore(r io.Reader) error {
 func TestSimulateFindsImagesThatTheOtherVersionCannotRead(t *testing.T) {
 	p := shopping("")
 	p.Old = func() machine.Machine { return prefixed{oldShop()} }
-	finds(t, p, machinetest.MixesImages, "an error from Restore")
+	_ = finds(t, p, machinetest.MixesImages, "an error from Restore")
 }
 
 func TestSimulateChecksTheInvariant(t *testing.T) {
 	p := shopping(machinetest.BreaksInvariant)
 	p.Invariant = inStock
-	finds(t, p, machinetest.BreaksInvariant, "is oversold")
+	_ = finds(t, p, machinetest.BreaksInvariant, "is oversold")
 }
 
 func TestSimulateRefusesAMachineThatShowsNothing(t *testing.T) {
@@ -108,9 +108,9 @@ func TestSimulateRefusesAMachineThatShowsNothing(t *testing.T) {
 		Command: func(*rand.Rand, mute) []byte { return []byte("a") },
 		Seeds:   5,
 	}
-	finds(t, p, machinetest.ShowsNothing, "Set Program.Show")
+	_ = finds(t, p, machinetest.ShowsNothing, "Set Program.Show")
 	p.Show = func(m mute) string { return fmt.Sprint(m.words) }
-	finds(t, p, machinetest.LosesState)
+	_ = finds(t, p, machinetest.LosesState)
 }
 
 func TestReadsShowTheState(t *testing.T) {
@@ -133,7 +133,7 @@ func TestReadsShowTheState(t *testing.T) {
 	}
 	machinetest.Simulate(t, p)
 	p.Read = nil
-	finds(t, p, machinetest.ShowsNothing)
+	_ = finds(t, p, machinetest.ShowsNothing)
 }
 
 func TestSimulateBlamesTheTestForItsOwnChance(t *testing.T) {
@@ -142,13 +142,13 @@ func TestSimulateBlamesTheTestForItsOwnChance(t *testing.T) {
 		count++
 		return fmt.Append(nil, "add ", count)
 	}
-	finds(t, p, machinetest.Unseeded, "draws two commands")
+	_ = finds(t, p, machinetest.Unseeded, "draws two commands")
 	p = shopping("")
 	p.Show = func(*shop) string {
 		count++
 		return fmt.Sprint(count)
 	}
-	finds(t, p, machinetest.Unseeded, "Show or Invariant")
+	_ = finds(t, p, machinetest.Unseeded, "Show or Invariant")
 }
 
 func TestAFailureReplaysFromItsSeed(t *testing.T) {
@@ -200,7 +200,7 @@ func TestARightMachinePassesAnUpgrade(t *testing.T) {
 func TestAJobWithoutTermsBreaksTheInvariant(t *testing.T) {
 	p := numbering()
 	p.Command, p.Job, p.Seeds = p.Job, nil, 200
-	finds(t, p, machinetest.BreaksInvariant, "is given twice")
+	_ = finds(t, p, machinetest.BreaksInvariant, "is given twice")
 }
 
 // forgiving counts no word more than twice.
@@ -212,12 +212,12 @@ func (m forgiving) Apply(c machine.Command) []byte {
 }
 
 func TestSimulateChecksTheModel(t *testing.T) {
-	finds(t, machinetest.Program[forgiving]{
+	_ = finds(t, machinetest.Program[forgiving]{
 		New:     func() forgiving { return forgiving{words{}} },
 		Command: func(r *rand.Rand, m forgiving) []byte { return someWord(r, m.words) },
 		Model:   counting, Seeds: 200,
 	}, machinetest.BreaksModel, "with 2, which the model refuses")
-	finds(t, machinetest.Program[words]{
+	_ = finds(t, machinetest.Program[words]{
 		New: func() words { return words{} }, Command: someWord, Model: counting, Seeds: 200,
 		Read: func(_ *rand.Rand, m words) (_, _ any) { return "a", m["b"] },
 	}, machinetest.BreaksModel, "answers the read a ")
@@ -247,5 +247,5 @@ func TestSimulateDrivesADurableMachine(t *testing.T) {
 		}
 	}
 	machinetest.Simulate(t, program("", 20))
-	finds(t, program(machinetest.LosesState, 200), machinetest.LosesState)
+	_ = finds(t, program(machinetest.LosesState, 200), machinetest.LosesState)
 }

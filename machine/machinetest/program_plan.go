@@ -15,7 +15,7 @@ import (
 type plan struct {
 	seed     uint64
 	duration time.Duration // Of the steps and the faults.
-	pace     time.Duration // The machines' clock is so many times as fast as that of the protocol.
+	pace     int           // The machines' clock is so many times as fast as that of the protocol.
 	upgrades bool          // The cluster begins with the previous version in force.
 	steps    []step
 	pinned   map[uint64][]byte // The steps with these dice have these commands, whatever the state is.
@@ -59,7 +59,7 @@ func (s *subject) plan(seed uint64) plan {
 	random := rand.New(rand.NewPCG(seed, 13))
 	p := plan{
 		seed: seed, duration: max(300*time.Millisecond, time.Duration(s.Commands)*6*time.Millisecond),
-		pace: []time.Duration{1, 100, 10_000, 100_000}[random.IntN(4)], upgrades: random.IntN(2) == 0,
+		pace: []int{1, 100, 10_000, 100_000}[random.IntN(4)], upgrades: random.IntN(2) == 0,
 	}
 	add := func(a act, times int) { p.add(random, a, times) }
 	for range s.Commands - random.IntN(s.Commands*3/4+1) {

@@ -150,7 +150,7 @@ func (r *run) close() {
 
 // now moves the clock of the bubble to the time of the run, and returns that.
 func (r *run) now() time.Time {
-	time.Sleep(time.Until(r.began.Add(r.cluster.World.Now() * r.plan.pace)))
+	time.Sleep(time.Until(r.began.Add(r.cluster.World.Now() * time.Duration(r.plan.pace))))
 	return time.Now()
 }
 

@@ -11,7 +11,7 @@ type Still struct {
 	From, Now int // The first column that the text is about, and the present one.
 	Flights   []Flight
 	Turns     []Turn
-	Delays []Delay
+	Delays    []Delay
 
 	// Beside has the runs that are compared, each with its name as the title. They replace the run.
 	Beside []Still

@@ -80,6 +80,12 @@ its cluster ends with 0.`,
   curl http://127.0.0.1:7201/v1/status`,
 	}
 	addProcessFlags(c, "node.yaml", &n)
+	addTestFlags(c, &n)
+	return c
+}
+
+// addTestFlags adds the hidden flags by which other commands start a process.
+func addTestFlags(c *cobra.Command, n *nodecmd.Node) {
 	c.Flags().BoolVar(&n.SmallLimits, cluster.SmallLimits, false,
 		"take checkpoints and forget clients all the time; the same at all processes")
 	hide(c, cluster.SmallLimits)
@@ -87,7 +93,6 @@ its cluster ends with 0.`,
 	hide(c, journal.Flag)
 	c.Flags().StringVar(&n.Lies, cluster.Lies, "", "tell the lies of a `LIST`, such as equivocate, or all")
 	hide(c, cluster.Lies)
-	return c
 }
 
 // viaVariable begins the variable that the flag --join stands for.

@@ -221,9 +221,9 @@ func next(lab int) string {
 		return "\n\nThis was the last lab."
 	}
 	l := all[lab]
-	command := fmt.Sprintf("paxon lab start %d ../%s", l.Number, l.Package())
+	command := fmt.Appendf(nil, "paxon lab start %d ../%s", l.Number, l.Package())
 	for _, part := range l.Parts() {
-		command += " --from ../" + part.Package()
+		command = fmt.Appendf(command, " --from ../%s", part.Package())
 	}
-	return fmt.Sprintf("\n\nNext is lab %d, “%s” (about %s):\n\n`%s`", l.Number, l.Title, l.Time(), command)
+	return fmt.Sprintf("\n\nNext is lab %d, “%s” (about %s):\n\n%#q", l.Number, l.Title, l.Time(), command)
 }

@@ -27,12 +27,15 @@ import (
 func Main[C kit.Copy, D kit.Detector](
 	newCopy func(kit.Net, kit.Disk) C, propose kit.Propose, newDetector kit.NewDetector[D], elect kit.Elect,
 ) error {
-	port := flag.Int("port", 7401, "UDP port of server 1; the others have the next two")
-	dir := flag.String("data", "data", "folder of the servers' files")
-	flag.Parse()
-	self, err := strconv.Atoi(flag.Arg(0))
-	if err != nil || self < 1 || self > replica.Processes || flag.NArg() > 1 {
-		return fmt.Errorf("arguments %q: expected 1, 2 or 3, after the flags", flag.Args())
+	flags := flag.NewFlagSet("server", flag.ContinueOnError)
+	port := flags.Int("port", 7401, "UDP port of server 1; the others have the next two")
+	dir := flags.String("data", "data", "folder of the servers' files")
+	if err := flags.Parse(os.Args[1:]); err != nil {
+		return err
+	}
+	self, err := strconv.Atoi(flags.Arg(0))
+	if err != nil || self < 1 || self > replica.Processes || flags.NArg() > 1 {
+		return fmt.Errorf("arguments %q: expected 1, 2 or 3, after the flags", flags.Args())
 	}
 	if *port < 1 || *port > 65533 {
 		return fmt.Errorf("-port %d: expected 1 to 65533", *port)
@@ -156,9 +159,9 @@ func (s *server) show(out replica.Output) {
 	for _, line := range logbook.Take() {
 		s.say("  %s", line)
 	}
-	switch {
-	case out.Leader == s.leader:
-	case out.Leader == 0:
+	switch out.Leader {
+	case s.leader:
+	case 0:
 		s.say("no leader")
 	default:
 		s.say("leader %v", out.Leader)
