@@ -44,6 +44,9 @@ type Story struct {
 	Start string `json:"start,omitempty"`
 	Steps []Step `json:"steps,omitempty"`
 	Task  Task   `json:"task"`
+	// Standard says that its compositions are those of the zero Library. A program's own season may have the
+	// name of one in the family, and does not take its place in such a story.
+	Standard bool `json:"standard,omitempty"`
 }
 
 // Step is one thought of a story. Its text is shown with the run as its orders leave it.

@@ -22,6 +22,9 @@ type Scene struct {
 
 // Stage carries out the orders of a story, and returns a scene for each step.
 func (l Library) Stage(s Story) ([]Scene, error) {
+	if s.Standard {
+		l.Catalog = nil
+	}
 	var scene Scene
 	if s.Start != "" {
 		link, err := ParseLink(s.Start)

@@ -57,7 +57,7 @@ func All() (all []teach.Story, _ error) {
 			if err != nil {
 				return nil, err
 			}
-			s.Group, s.Earlier = group.Title, earlierSteps(name)
+			s.Group, s.Earlier, s.Standard = group.Title, earlierSteps(name), true
 			all = append(all, s)
 		}
 	}
