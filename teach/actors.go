@@ -42,7 +42,8 @@ func (r *Run) stage(cards []Card, all []*ballot) scene.Scene {
 }
 
 func (r *Run) hasHistories() bool {
-	return slices.ContainsFunc(r.deedsSoFar(), func(d deed) bool { return d.kind == appended })
+	return len(r.chart().histories) > 0 &&
+		slices.ContainsFunc(r.deedsSoFar(), func(d deed) bool { return d.kind == appended })
 }
 
 // mostValues is how many values a fact of a node has.
@@ -112,7 +113,7 @@ func (r *Run) held(lane int) (h holding) {
 		h.promised = promise.String()
 	}
 	if !c.Written.IsZero() {
-		h.written, h.values = c.Written.String(), []string{valueToken(c.Value)}
+		h.written, h.values = c.Written.String(), valueTokens(c.Value)
 	}
 	return h
 }
@@ -122,7 +123,7 @@ func (h holding) label() string {
 	if h.values == nil {
 		return "promised " + h.promised
 	}
-	return fmt.Sprintf("promised %s, %s@%s", h.promised, h.values[0], h.written)
+	return fmt.Sprintf("promised %s, %s@%s", h.promised, strings.Join(h.values, ", "), h.written)
 }
 
 func (r *Run) copyFacts(lane int) (facts []scene.Fact) {
@@ -137,8 +138,8 @@ func (r *Run) copyFacts(lane int) (facts []scene.Fact) {
 	if h.values == nil {
 		return facts
 	}
-	vote := scene.Fact{Text: accepted, Values: h.values, After: r.plainly("in " + h.written)}
-	if isFast(h.written) {
+	vote := scene.Fact{Text: accepted, Values: latest(h.values, mostValues)}
+	if vote.After = r.plainly("in " + h.written); isFast(h.written) {
 		vote.After = r.plainly(h.written)
 	}
 	if h.instance > 1 {
@@ -153,16 +154,16 @@ func (r *Run) workFacts(p process.ID) []scene.Fact {
 	for _, s := range r.squares(p, mostValues) {
 		switch s.State {
 		case "proposed":
-			open = scene.Fact{Text: "wants", Values: []string{s.token()}}
+			open = scene.Fact{Text: "wants", Values: latest(s.tokens(), mostValues)}
 		case "decided", "delivered":
-			known = scene.Fact{Text: "decided", Values: append(known.Values, s.token()), Final: true}
+			if known.Text = "decided"; known.Final {
+				known.Text = "log"
+			}
+			known.Values, known.Final = latest(append(known.Values, s.tokens()...), mostValues), true
 		}
 	}
 	switch {
 	case known.Final:
-		if len(known.Values) > 1 {
-			known.Text = "log"
-		}
 		return []scene.Fact{known}
 	case open.Text != "" && open.Values[0] != "no-op":
 		return []scene.Fact{open}
@@ -204,16 +205,21 @@ func (r *Run) operationFacts(p process.ID) []scene.Fact {
 	return nil
 }
 
-// textToken is the short name of a value or a batch in the trace.
-func textToken(text string) string { return cmp.Or(membersIn(text), tell.Label(text)) }
-
-func valueToken(v register.Value) string { return textToken(tob.Describe(v)) }
-
-func (s Square) token() string {
-	if len(s.value) == 0 {
-		return cmp.Or(s.Text, "no-op")
+// textTokens names a value in the trace, or each message of a batch. The page colours a value by its name.
+func textTokens(text string) []string {
+	if members := membersIn(text); members != "" {
+		return []string{members}
 	}
-	return valueToken(s.value)
+	return messagesIn(text, tell.Label(text))
+}
+
+func valueTokens(v register.Value) []string { return textTokens(tob.Describe(v)) }
+
+func (s Square) tokens() []string {
+	if len(s.value) == 0 {
+		return []string{cmp.Or(s.Text, "no-op")}
+	}
+	return valueTokens(s.value)
 }
 
 // flying lists the messages in flight, and the operations on shared disks.
@@ -248,7 +254,9 @@ func (c *chart) message(text string, sent int) (m scene.Message) {
 		if m.After = "of " + round; values == nil {
 			head, m.After = head+": nothing", ""
 		}
-	case "ackWRITE", "DECISION":
+	case "ackWRITE":
+		values = c.acknowledged(attemptOf(text), sent)
+	case "DECISION":
 		values = c.written[attemptOf(text)]
 	case "copy":
 		_, round, values = blockDeed(text)
@@ -256,7 +264,7 @@ func (c *chart) message(text string, sent int) (m scene.Message) {
 	case "FORWARD":
 		for _, e := range c.run.Of(sent) {
 			if e.Event == "broadcast" {
-				values = []string{tell.Label(e.Text)}
+				values = textTokens(e.Text)
 			}
 		}
 	}
@@ -265,6 +273,16 @@ func (c *chart) message(text string, sent int) (m scene.Message) {
 	}
 	m.Text, m.Values, m.After = c.run.plainly(head), latest(values, mostValues), c.run.plainly(m.After)
 	return m
+}
+
+// acknowledged is the value of the ackWRITE that an event has sent.
+func (c *chart) acknowledged(a attempt, sent int) []string {
+	for _, d := range c.deeds[c.deedsBefore(sent):c.deedsBefore(sent+1)] {
+		if d.kind == accepted && a == (attempt{d.instance, d.round}) {
+			return d.values
+		}
+	}
+	return c.written[a]
 }
 
 // valueOf is the first value of a message, empty if it has none.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"paxon/process"
 	"paxon/register"
@@ -28,10 +29,15 @@ func (r *Run) ballots() (l register.Instance, all []*ballot) {
 			break
 		}
 	}
-	byRound, known := map[string]*ballot{}, map[string]bool{}
+	byRound, known, holds := map[string]*ballot{}, map[string]bool{}, map[int][]string{}
 	for _, d := range deeds {
 		if d.instance != l || l == 0 {
 			continue
+		}
+		if d.kind == accepted {
+			holds[d.lane] = d.values
+		} else if d.silent {
+			d.values = holds[d.lane]
 		}
 		b := byRound[d.round]
 		if b == nil {
@@ -147,11 +153,11 @@ func (r *Run) sets(b *ballot, kind string) (all []scene.Quorum) {
 }
 
 func (r *Run) set(verb, round string, s side) (q scene.Quorum) {
-	if q.Text = verb + " round " + round; len(s.values) > 0 {
+	round, q.Members = r.plainly("round "+round), r.names(s.lanes)
+	if q.Text = verb + " " + round; len(s.values) > 0 {
 		q.Value = s.values[0]
-		q.Text = fmt.Sprintf("%s %s in round %s", verb, q.Value, round)
+		q.Text = fmt.Sprintf("%s %s in %s", verb, strings.Join(s.values, ", "), round)
 	}
-	q.Text, q.Members = r.plainly(q.Text), r.names(s.lanes)
 	return q
 }
 

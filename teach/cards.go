@@ -189,6 +189,7 @@ func (r *Run) permitted(p process.ID) (all []register.Instance) {
 
 // squares lists the latest instances as a process knows them.
 func (r *Run) squares(p process.ID, most int) (all []Square) {
+	all = r.scratch[:0]
 	set := func(l register.Instance, state string, v register.Value) {
 		for len(all) < int(l) {
 			all = append(all, Square{Instance: register.Instance(len(all) + 1), State: "hole"})
@@ -222,7 +223,7 @@ func (r *Run) squares(p process.ID, most int) (all []Square) {
 			set(l, "decided", v)
 		}
 	}
-	all = all[max(0, len(all)-most):]
+	r.scratch, all = all, append([]Square(nil), latest(all, most)...)
 	for n, s := range all {
 		if len(s.value) > 0 || s.State == "delivered" {
 			all[n].Text = tell.Label(tob.Describe(s.value))

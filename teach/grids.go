@@ -100,7 +100,8 @@ func (r *Run) logGrid() scene.Grid {
 		row := scene.Row{Name: r.lanes()[n], Cells: make([]scene.Cell, len(g.Head)-1)}
 		for _, s := range log {
 			if s.Instance >= first && s.State != "hole" {
-				row.Cells[s.Instance-first] = scene.Cell{State: s.State, Values: []string{s.token()}}
+				values := latest(s.tokens(), mostValues)
+				row.Cells[s.Instance-first] = scene.Cell{State: s.State, Values: values}
 			}
 		}
 		if len(log) > 0 {

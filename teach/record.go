@@ -149,25 +149,26 @@ func (rec *Record) add(c *chart, key string, a arrow) {
 }
 
 func (rec *Record) mark(c *chart, event int, marked bool) {
-	put := func(lane int, kind string, values ...string) {
-		m := Mark{X: c.depth[event], Lane: lane, Kind: kind}
-		if len(values) > 0 {
-			m.Value = values[0]
-		}
+	put := func(lane int, kind, value string) {
+		m := Mark{X: c.depth[event], Lane: lane, Kind: kind, Value: value}
 		if lane > 0 && !slices.Contains(rec.Marks, m) {
 			rec.Marks = append(rec.Marks, m)
 		}
 	}
 	if marked {
-		put(c.laneOf(event), "marked")
+		put(c.laneOf(event), "marked", "")
 	}
 	for _, e := range c.run.Of(event) {
 		switch kind, values := c.markOf(event, e); kind {
 		case "":
 		case "violation":
-			put(c.laneOf(event), kind)
+			put(c.laneOf(event), kind, "")
+		case "crash", "start":
+			put(int(e.Process), kind, "")
 		default:
-			put(int(e.Process), kind, values...)
+			for _, value := range latest(values, mostValues) {
+				put(int(e.Process), kind, value)
+			}
 		}
 	}
 }
@@ -179,16 +180,16 @@ func (c *chart) markOf(event int, e sim.TraceEvent) (kind string, values []strin
 	case e.Event == "crash", e.Event == "start", e.Event == "violation":
 		return e.Event, nil
 	case e.Event == "broadcast":
-		return "call", []string{textToken(e.Text)}
+		return "call", textTokens(e.Text)
 	case e.Event == "invoke" && c.run.turns[event].hand != nil && !c.run.session.Elects():
 		_, values, _ = parted(e.Text)
 		if values != nil {
 			return "call", values
 		}
 	case e.Event == "deliver" && c.run.lineage() != "generalized":
-		return "decision", []string{textToken(e.Text)}
+		return "decision", textTokens(e.Text)
 	case e.Event == "return" && commits && strings.HasPrefix(e.Text, "propose") && !c.run.session.Elects():
-		return "decision", []string{textToken(decision)}
+		return "decision", textTokens(decision)
 	case e.Event == "fact" && strings.HasPrefix(e.Text, stable+"("):
 		_, values, _ = parted(e.Text)
 		return "decision", values

@@ -26,6 +26,8 @@ type Run struct {
 	noted int    // An event that is never folded: that of a verdict.
 	drawn *chart // Nil if it must be drawn again.
 
+	scratch []Square // The memory in which squares lists all instances.
+
 	pause    func(event, of int) bool // As in Library.
 	promises map[string]string        // As in Library.
 	reasons  map[string]tell.Reason   // Of fallen properties.

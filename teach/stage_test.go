@@ -2,6 +2,8 @@ package teach_test
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -51,6 +53,64 @@ func TestTwoChoicesAreBothDrawn(t *testing.T) {
 	d := open(t, "broken/minority consensus", "cut p1 | p2", "p1 proposes X", "p2 proposes Y", "...")
 	require.Equal(t, "X", d.Stage.Quorums[0].Value)
 	require.Equal(t, "Y", d.Stage.Quorums[1].Value)
+}
+
+// TestAValueHasOneName shows that nodes, messages, tables and the record name a value alike. The page gives
+// each name a colour.
+func TestAValueHasOneName(t *testing.T) {
+	for expected, orders := range map[string][]string{
+		"X|Y|Z":            {"p1 broadcasts X", "p1 broadcasts Y", "p1 broadcasts Z"},
+		"X|a b|abcdefghi…": {"p1 broadcasts X", `p1 broadcasts "a b"`, "p1 broadcasts abcdefghijklm"},
+	} {
+		d, names := open(t, "paxos all", append([]string{"all elect p1"}, orders...)...), map[string]bool{}
+		note := func(values ...string) {
+			for _, value := range values {
+				names[value] = true
+			}
+		}
+		for d.try(teach.Request{Op: "wave"}).Notice == "" {
+			for _, node := range d.Stage.Nodes {
+				for _, fact := range node.Facts {
+					note(fact.Values...)
+				}
+			}
+			for _, m := range d.Stage.Messages {
+				note(m.Values...)
+			}
+			for _, m := range d.Record.Marks {
+				note(m.Value)
+			}
+		}
+		require.Equal(t, expected, strings.Join(slices.Sorted(maps.Keys(names)), "|"))
+	}
+}
+
+// TestASetKeepsItsValue gives a value that the textbook's words would replace.
+func TestASetKeepsItsValue(t *testing.T) {
+	d := open(t, "paxos consensus", "p1 proposes copy", "...")
+	d.do("words", "lamport")
+	require.Equal(t, "chose copy in ballot 1", d.Stage.Quorums[0].Text)
+}
+
+// TestAPromiseStandsOverItsValue shows that the table does not call a disk empty that holds a value.
+func TestAPromiseStandsOverItsValue(t *testing.T) {
+	d := open(t, "summer consensus", "p1 proposes X", "...", "p2 proposes Y in round 2")
+	for len(d.Grids[0].Rows) == 1 {
+		d.orders(">")
+	}
+	require.Equal(t, scene.Cell{State: "promised", Values: []string{"X"}}, d.Grids[0].Rows[1].Cells[0])
+}
+
+// TestARoundWithTwoValues follows a broken proposer that writes in its first round again, after a crash.
+func TestARoundWithTwoValues(t *testing.T) {
+	d := open(t, "broken/first-round-again all", "all elect p1", "p1 broadcasts X", "lose WRITE to p2",
+		"lose WRITE to p3", "p1 crashes", "p1 recovers", "p1 broadcasts Y")
+	for d.Grids == nil || d.Grids[0].Rows[0].Cells[1].State != "accepted" {
+		d.orders(">")
+	}
+	require.Equal(t, []string{"Y"}, d.Grids[0].Rows[0].Cells[1].Values)
+	ack := slices.IndexFunc(d.Stage.Messages, func(m scene.Message) bool { return m.From == "p2" })
+	require.Equal(t, []string{"Y"}, d.Stage.Messages[ack].Values)
 }
 
 // TestWaves shows that each wave and each column of the record is one message delay.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"paxon/process"
@@ -34,12 +35,14 @@ type deed struct {
 	instance register.Instance
 	round    string // As in the trace: 2.p1.1, or the view v2.
 	values   []string
+	silent   bool // It is a promise that names no value, whatever the copy holds.
 }
 
 // ledger has the deeds of a run, in their order.
 type ledger struct {
 	deeds     []deed
 	written   map[attempt][]string // The value of each WRITE.
+	taken     map[receipt][]string // The same by receiver. A broken proposer has two values in a round.
 	returned  map[attempt]bool     // The read has returned.
 	blocks    map[uint64]string    // On their way to a shared disk, by the number of the message.
 	histories map[int][]string     // By lane.
@@ -51,10 +54,16 @@ type attempt struct {
 	round    string
 }
 
+// receipt is an attempt at a lane.
+type receipt struct {
+	attempt
+	lane int
+}
+
 func newLedger() ledger {
 	return ledger{
 		written: map[attempt][]string{}, returned: map[attempt]bool{}, blocks: map[uint64]string{},
-		histories: map[int][]string{},
+		histories: map[int][]string{}, taken: map[receipt][]string{},
 	}
 }
 
@@ -89,7 +98,25 @@ func parted(text string) (head string, values []string, round string) {
 	if members := membersIn(text); members != "" {
 		return head, []string{members}, round
 	}
-	return head, strings.Split(value, ", "), round
+	return head, messagesIn(text, value), round
+}
+
+// messagesIn names each message of the batch in a text, whose label shows a value. A label lists commands
+// with commas. It lists other messages with spaces, which a message may have too.
+func messagesIn(text, value string) (all []string) {
+	if _, batch, is := strings.Cut(tell.Pretty(text), `["`); is && !strings.Contains(value, ", ") {
+		for batch = `"` + batch; strings.HasPrefix(batch, `"`); {
+			quoted, err := strconv.QuotedPrefix(batch)
+			if err != nil {
+				break
+			}
+			all, batch = append(all, tell.Label(quoted)), strings.TrimPrefix(batch[len(quoted):], " ")
+		}
+	}
+	if len(all) > 1 {
+		return all
+	}
+	return strings.Split(value, ", ")
 }
 
 // membersIn names a configuration in a text by its members, as p1+p3. It is empty for other texts.
@@ -109,10 +136,12 @@ func (c *chart) tally(event int, e sim.TraceEvent) {
 	switch name := e.Event + " " + tell.Name(e.Text); {
 	case name == "send WRITE" && (len(c.written[a]) == 0 || c.written[a][0] == "hash"):
 		_, c.written[a], _ = parted(e.Text)
+	case name == "receive WRITE" && e.Reason == "":
+		_, c.taken[receipt{a, int(e.To)}], _ = parted(e.Text)
 	case name == "send ackWRITE":
-		d.kind, d.values = accepted, c.written[a]
+		d.kind, d.values = accepted, c.takenBy(a, d.lane)
 	case name == "send ackREAD", name == "send ackREADALL":
-		d.kind = promised
+		d.kind, d.silent = promised, name == "send ackREADALL"
 		_, d.values, _ = parted(e.Text)
 	case (name == "receive ackREAD" || name == "receive ackREADALL") && !c.returned[a] && e.Reason == "":
 		d.kind, d.lane = heard, int(e.From)
@@ -137,6 +166,14 @@ func (c *chart) tally(event int, e sim.TraceEvent) {
 	}
 }
 
+// takenBy is the value of the WRITE that a lane has received last in an attempt.
+func (c *chart) takenBy(a attempt, lane int) []string {
+	if values := c.taken[receipt{a, lane}]; len(values) > 0 && values[0] != "hash" {
+		return values
+	}
+	return c.written[a]
+}
+
 // lied says whether a process has become a liar in the events that are drawn.
 func (c *chart) lied(p process.ID) bool {
 	return slices.ContainsFunc(c.open, func(s *span) bool { return s.kind == "liar" && s.process == p })
@@ -146,11 +183,11 @@ func (c *chart) lied(p process.ID) bool {
 func (c *chart) tallyOthers(d *deed, e sim.TraceEvent) {
 	switch {
 	case e.Event == "broadcast":
-		d.kind, d.values = wanted, []string{tell.Label(e.Text)}
+		d.kind, d.values = wanted, textTokens(e.Text)
 	case e.Event == "outcome":
 		value, _, is := strings.Cut(e.Text, " delivered at ")
 		if is {
-			d.kind, d.values = answered, []string{tell.Label(value)}
+			d.kind, d.values = answered, textTokens(value)
 		}
 	case e.Event == "fact" && tell.Name(e.Text) == stable:
 		d.kind = stable
@@ -160,6 +197,7 @@ func (c *chart) tallyOthers(d *deed, e sim.TraceEvent) {
 	case e.Event == "written":
 		d.lane, d.instance = c.diskLane(e.Disk), register.Instance(e.Key)
 		d.kind, d.round, d.values = blockDeed(c.blocks[e.Message])
+		d.silent = d.kind == promised
 	case e.Event == "put" && strings.HasPrefix(e.Text, "promised E"):
 		_, vote, _ := strings.Cut(e.Text, ", ")
 		head, commands, _ := parted(vote)
@@ -181,16 +219,21 @@ func blockDeed(text string) (kind, round string, values []string) {
 	case !is:
 		return "", "", nil
 	case writes:
-		return accepted, round, []string{value}
+		return accepted, round, messagesIn(text, value)
 	}
 	return promised, round, nil
 }
 
 // deedsSoFar lists the deeds up to the present event.
 func (r *Run) deedsSoFar() []deed {
-	deeds := r.chart().deeds
-	n, _ := slices.BinarySearchFunc(deeds, r.At()+1, func(d deed, event int) int { return d.event - event })
-	return deeds[:n]
+	c := r.chart()
+	return c.deeds[:c.deedsBefore(r.At()+1)]
+}
+
+// deedsBefore counts the deeds before an event.
+func (l *ledger) deedsBefore(event int) int {
+	n, _ := slices.BinarySearchFunc(l.deeds, event, func(d deed, event int) int { return d.event - event })
+	return n
 }
 
 // lastDeed is the latest one of some kinds in a lane. Its kind is empty if there is none.
