@@ -163,6 +163,7 @@ export const tell = (story: string) => leave({ op: "visit", text: `story=${encod
 
 /** The address of the screen, or of its run alone. One for others leaves out the lecture and the view. */
 export function address(ofRun = false, forOthers = false): string {
+  if (busy.peek()) return location.href; // The engine answers nothing else meanwhile.
   const { link } = ask({ op: "link", number: Number(ofRun) });
   return new URL(`#${link ? link + options(forOthers) : ""}`, location.href).href;
 }

@@ -134,16 +134,21 @@ export function cramped({ boxes, em }: Layout): boolean {
 /** The free place that is nearest to the wanted one. */
 export function settle(wanted: Box, taken: Box[], room: Box): Box {
   const [step, reach] = [8, 24];
+  const near = {
+    ...wanted,
+    x: clamp(wanted.w / 2, wanted.x, room.w - wanted.w / 2),
+    y: clamp(wanted.h / 2, wanted.y, room.h - wanted.h / 2),
+  };
+  if (taken.every((other) => overlap(near, other) === 0)) return near;
+  const box = { ...wanted };
   let [best, least] = [wanted, Number.POSITIVE_INFINITY];
   for (let i = -reach; i <= reach; i++) {
     for (let j = -reach; j <= reach; j++) {
-      const x = clamp(wanted.w / 2, wanted.x + i * step, room.w - wanted.w / 2);
-      const y = clamp(wanted.h / 2, wanted.y + j * step, room.h - wanted.h / 2);
-      let cost = Math.hypot(x - wanted.x, y - wanted.y);
-      if (cost >= least) continue;
-      const box = { ...wanted, x, y };
-      for (const other of taken) cost += 4 * overlap(box, other);
-      if (cost < least) [best, least] = [box, cost];
+      box.x = clamp(wanted.w / 2, wanted.x + i * step, room.w - wanted.w / 2);
+      box.y = clamp(wanted.h / 2, wanted.y + j * step, room.h - wanted.h / 2);
+      let cost = Math.sqrt((box.x - wanted.x) ** 2 + (box.y - wanted.y) ** 2);
+      for (let n = 0; n < taken.length && cost < least; n++) cost += 4 * overlap(box, taken[n] as Box);
+      if (cost < least) [best, least] = [{ ...box }, cost];
     }
   }
   return best;
