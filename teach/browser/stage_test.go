@@ -113,7 +113,7 @@ func TestStage(t *testing.T) {
 		{"one of a broadcast", collision, []string{message, "[aria-label^=lose]"}, ".sentence", "is lost"},
 		{"a word", collision, []string{".thought .term"}, ".meaning", "competing values"},
 		{"a question is not passed", collision, []string{".onward"}, ".why", "Right."},
-		{"give work", "run=paxos&level=consensus", []string{".work"}, ".node", "wants X"},
+		{"give work", "run=paxos&level=consensus", []string{".work"}, "[data-node=p1]", "X"},
 		{"a goal is spoiled", task, []string{next}, ".spoiler", "p2 receives Prepare 1 from p1"},
 		{"a hint", task, []string{".story .goals ~ :nth-child(3)"}, ".story", "Hint:"},
 		{"a solution", task, []string{".story .quiet"}, ".story", "A solution:"},
@@ -159,8 +159,12 @@ func TestTask(t *testing.T) {
 // asks for reduced motion.
 func TestMotion(t *testing.T) {
 	p := openWith(t, laptop, site+"#map", `localStorage["paxon.speed"] = "4";
-		addEventListener("animationstart", (e) => { self.left ||= e.animationName === "leave" });
-		addEventListener("transitionrun", (e) => { self.arrived ||= e.target.matches(".arrived") })`)
+		new MutationObserver(() => { // An animation's events need a frame, and a busy machine skips some.
+			for (const a of document.getAnimations()) {
+				self.left ||= a.animationName === "leave";
+				self.arrived ||= a.transitionProperty && a.effect.target.matches(".arrived");
+			}
+		}).observe(document, {subtree: true, childList: true, attributes: true})`)
 	const ended = `document.querySelector("[aria-label='Play again']")`
 	p.visit("story=fast-coordinated&step=5&of=9")
 	end := p.shown()
@@ -195,10 +199,10 @@ func TestLongRun(t *testing.T) {
 	require.True(t, eval[bool](p, `new Promise((done) => {
 		new MutationObserver((_, observer) => {
 			const stop = document.querySelector(".busy button");
-			if (!stop) return;
+			if (!stop || document.querySelector(".busy progress").value < 5000) return;
 			observer.disconnect();
 			setTimeout(() => done(stop.click() ?? true));
-		}).observe(document.body, {subtree: true, childList: true});
+		}).observe(document.body, {subtree: true, childList: true, characterData: true});
 		location.hash = "run=fall+spring&level=all&n=9&do=broadcast,r1,p1,vX&events=100000&at=100000";
 	})`))
 	p.rest()

@@ -34,6 +34,9 @@ var (
 	phone     = screen{390, 844, true}
 )
 
+// patience is how long a tab may live. It only ends a test that hangs.
+const patience = 20 * time.Minute
+
 // tab is the page in a fresh profile. An exception, an error in the console or a request to another place
 // fails its test.
 type tab struct {
@@ -58,7 +61,7 @@ func openLanes(t testing.TB, s screen, url string) *tab {
 func openWith(t testing.TB, s screen, url, script string) *tab {
 	t.Helper()
 	ctx, closeTab := chromedp.NewContext(chromium, chromedp.WithNewBrowserContext())
-	ctx, cancel := context.WithTimeout(ctx, 8*time.Minute)
+	ctx, cancel := context.WithTimeout(ctx, patience)
 	t.Cleanup(cancel)
 	t.Cleanup(closeTab)
 	p := &tab{s, t, ctx}
@@ -121,7 +124,7 @@ func (p *tab) await(expression string) {
 	require.Eventually(p.t, func() bool {
 		is, err := chromedp.Run(p.ctx, chromedp.Evaluate[bool]("Boolean("+expression+")"))
 		return is && err == nil
-	}, 2*time.Minute, 50*time.Millisecond, expression)
+	}, patience/4, 50*time.Millisecond, expression)
 }
 
 // frames is a promise of the next layout, after observers of sizes have run.
@@ -165,6 +168,7 @@ func (p *tab) text(selector string) string {
 
 // shown is all text of the run on the screen.
 func (p *tab) shown() string {
+	eval[bool](p, frames) // The words of a chip depend on its room.
 	return p.text(".sentence, .card, .node, .flying .chip, .lanes text, .what, .fall, .properties, .time")
 }
 
@@ -229,12 +233,18 @@ func (p *tab) pointer(phase int, at point) {
 	})
 }
 
+// tapping notes the next click. It keeps a press of "next" short, however late a busy machine ends it.
+const tapping = `onpointerdown = ({target}) => {
+	onpointerdown = null;
+	if (target.textContent === "next ▶") dispatchEvent(new PointerEvent("pointercancel"));
+}, onclick = onchange = () => { self.clicked = true }, self.clicked = false`
+
 // tap taps or clicks elements, one after the other.
 func (p *tab) tap(names ...string) {
 	p.t.Helper()
 	for _, name := range names {
 		at := p.find(name)
-		eval[bool](p, `onclick = onchange = () => { self.clicked = true }, self.clicked = false`)
+		eval[bool](p, tapping)
 		p.pointer(down, at)
 		p.pointer(up, at)
 		p.await("self.clicked")
@@ -272,7 +282,7 @@ func (p *tab) export(button, file string) []byte {
 	require.Eventually(p.t, func() bool {
 		data, _ = os.ReadFile(filepath.Join(dir, file))
 		return len(data) > 0
-	}, 30*time.Second, 20*time.Millisecond, file)
+	}, patience/4, 20*time.Millisecond, file)
 	return data
 }
 
