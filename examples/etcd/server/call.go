@@ -31,9 +31,6 @@ const (
 	electionTime = time.Second
 )
 
-// leaderPolls is how often a call looks for a leader within the electionTime.
-const leaderPolls = 200
-
 // response is any response of etcd's API.
 type response interface {
 	proto.Message
@@ -121,17 +118,13 @@ func (s *Server) translate(ctx context.Context, err error) error {
 // lacksLeader reports whether the client requires a leader, and this process knows none for an
 // electionTime. Paxon gives up a leader far sooner than etcd does, also for a short stall of its machine.
 func (s *Server) lacksLeader(ctx context.Context) bool {
-	for polls := 0; s.replica.Node().Leader() == 0 && requiresLeader(ctx); polls++ {
-		if polls == leaderPolls {
-			return true
-		}
-		select {
-		case <-time.After(electionTime / leaderPolls):
-		case <-ctx.Done():
-			return true
-		}
+	n := s.replica.Node()
+	if n.Leader() != 0 || !requiresLeader(ctx) {
+		return false
 	}
-	return false
+	ctx, cancel := context.WithTimeout(ctx, electionTime)
+	defer cancel()
+	return n.AwaitLeader(ctx) != nil
 }
 
 func requiresLeader(ctx context.Context) bool {
