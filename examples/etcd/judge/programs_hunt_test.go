@@ -156,7 +156,7 @@ func TestEtcdctl(t *testing.T) {
 			require.Equal(t, line, watched())
 		}
 
-		lease := strings.Fields(s.must("", "lease grant 5"))[1]
+		lease := strings.Fields(s.must("", "lease grant 15"))[1]
 		s.must("", "put leased x --lease %s", lease)
 		s.await("", "get leased")
 	})

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -29,9 +30,17 @@ func TestSoundVariantsPass(t *testing.T) {
 }
 
 // A new leader of this variant overwrites what its predecessor has decided. That needs a fault at the right
-// moment, so the test has many.
+// moment, and Paxon often stops a process before a client sees it. So the test searches until one of etcd's
+// own checks fails.
 func TestABrokenVariantFails(t *testing.T) {
-	status, output := judge(t, "--variant", "broken/read-ignored", "--dir", folder(t), "--repeat", "5")
-	require.Equal(t, 1, status, output)
-	t.Log(output)
+	byEtcd := regexp.MustCompile(`(linearizability|watches|past revisions) +failed`)
+	for range 20 {
+		status, output := judge(t, "--variant", "broken/read-ignored", "--dir", folder(t), "--repeat", "5",
+			"--traffic", "etcd", "--patience", "20s")
+		if t.Log(output); byEtcd.MatchString(output) {
+			require.Equal(t, 1, status)
+			return
+		}
+	}
+	t.Error("no check of etcd has failed")
 }
