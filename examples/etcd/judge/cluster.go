@@ -163,7 +163,7 @@ func (c *cluster) startOne(m *member) (err error) {
 		_ = command.Wait() // ProcessState has the reason.
 		if !m.killed.Load() {
 			why := reason(log.Name())
-			c.fail(fmt.Errorf("%v has ended by itself (%v): %s", m.id, command.ProcessState, why))
+			c.fail(lapse{fmt.Errorf("%v has ended by itself (%v): %s", m.id, command.ProcessState, why)})
 		}
 	}()
 	return nil
@@ -232,7 +232,7 @@ func (o options) insist(ctx context.Context, expected string, call func(context.
 	if err != nil && ctx.Err() != nil {
 		return context.Cause(ctx)
 	} else if err != nil {
-		return fmt.Errorf("expected within %v that %s: %w", o.patience, expected, err)
+		return lapse{fmt.Errorf("expected within %v that %s: %w", o.patience, expected, err)}
 	}
 	return nil
 }

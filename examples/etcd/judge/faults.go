@@ -49,6 +49,7 @@ func (t *trial) fault(ctx context.Context, kind string) error {
 	default:
 		if t.fixed(ctx, m) {
 			*told = "no replace (the members are fixed)"
+			t.verdict.skipped++
 			return nil
 		}
 		return t.replace(ctx, at, other)

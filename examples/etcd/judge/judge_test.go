@@ -1,8 +1,10 @@
 package main
 
 import (
+	"context"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,6 +41,8 @@ func TestAWrongCommandLineSaysWhatIsExpected(t *testing.T) {
 		"--faults kill,kill":                "expected some of kill,kill-all,pause,cut,replace, each once",
 		"--traffic redis":                   "expected some of etcd,kubernetes",
 		"--processes 1":                     "expected 2 to 99",
+		"--processes 2":                     "or --faults without replace",
+		"--variant cheap":                   "p2 keeps no history",
 		"--repeat 0":                        "expected 1 to 10",
 		"--patience 0":                      "a time of 0 or less",
 		"--program ./missing":               "expected the absolute path of a built program",
@@ -68,6 +72,35 @@ func TestOnlyASuccessOfEachCheckPasses(t *testing.T) {
 			v.addResults(r)
 			require.Equal(t, want, v.outcome(), "%v", v)
 		}
+	}
+}
+
+func TestATrialWithLittleToCheckIsUndecided(t *testing.T) {
+	for _, c := range []struct {
+		key, failure string
+		skipped      int
+		want         outcome
+	}{
+		{"k", "", 0, passed},
+		{"k", "refused", 0, undecided},
+		{probeKey, "", 0, undecided},
+		{"k", "", 1, undecided},
+	} {
+		request := alone(put(&pb.PutRequest{Key: []byte(c.key)}))
+		call := porcupine.Operation{Input: request, Output: model.MaybeEtcdResponse{Error: c.failure}}
+		v := &verdict{faults: []string{"replace"}, skipped: c.skipped}
+		v.count([]report.ClientReport{{KeyValue: slices.Repeat([]porcupine.Operation{call}, calmWrites)}})
+		v.doubt()
+		require.Equal(t, c.want, v.outcome(), "%+v", c)
+	}
+}
+
+func TestOnlyALapseOfTheClusterFailsTheRecovery(t *testing.T) {
+	late := options{}.insist(t.Context(), "it ends", func(context.Context) error { return os.ErrClosed })
+	for want, err := range map[outcome]error{passed: nil, undecided: os.ErrPermission, failed: late} {
+		v := &verdict{}
+		v.addRecovery(err)
+		require.Equal(t, want, v.outcome(), "%v", v)
 	}
 }
 

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"paxon/node"
+	"paxon/process"
 	"paxon/seasons/catalog"
 )
 
@@ -124,6 +125,8 @@ func (o options) check() error {
 	switch {
 	case o.processes < 2 || o.processes > node.MaxProcesses:
 		return fmt.Errorf("--processes %d: expected 2 to %d", o.processes, node.MaxProcesses)
+	case o.processes == 2 && slices.Contains(o.faults, "replace"):
+		return errors.New("--processes 2 with replace: expected 3 or more, or --faults without replace")
 	case o.repeat < 1 || o.repeat > mostRepeats:
 		return fmt.Errorf("--repeat %d: expected 1 to %d: use more seeds instead", o.repeat, mostRepeats)
 	case min(o.outage, o.requestTime, o.patience) <= 0:
@@ -142,6 +145,11 @@ func (o options) check() error {
 	}
 	if err := v.Check(o.processes); err != nil {
 		return fmt.Errorf("--processes: %w", err)
+	}
+	for i := range o.processes {
+		if p := process.ID(i + 1); !v.Roles.Keeps(p) {
+			return fmt.Errorf("--variant %s: %v keeps no history: expected that all serve clients", v.Name, p)
+		}
 	}
 	return nil
 }

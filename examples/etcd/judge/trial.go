@@ -42,6 +42,7 @@ func try(ctx context.Context, o options, traffic string) *verdict {
 	if err := v.reach(ctx, o); err != nil {
 		v.add("the trial", undecided, err.Error())
 	}
+	v.doubt()
 	if err := os.WriteFile(filepath.Join(o.dir, "verdict.txt"), fmt.Appendln(nil, v), 0o600); err != nil {
 		v.add("the report", undecided, err.Error())
 	}
@@ -84,7 +85,7 @@ func (v *verdict) reach(ctx context.Context, o options) (err error) {
 	if unread != nil || err != nil && len(h.commands) == 0 { // The cluster has never run.
 		return errors.Join(err, unread)
 	}
-	v.addError("recovery", err)
+	v.addRecovery(err)
 	return t.check(h)
 }
 
@@ -103,7 +104,7 @@ func (t *trial) begin(ctx context.Context) error {
 	return t.recovered(ctx)
 }
 
-// drive runs the traffic and the faults. An error means that the cluster has not recovered.
+// drive runs the traffic and the faults. A lapse means that the cluster has not recovered.
 func (t *trial) drive(ctx context.Context) error {
 	var followers sync.WaitGroup
 	defer followers.Wait()

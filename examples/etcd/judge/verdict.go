@@ -1,9 +1,11 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
+	"go.etcd.io/etcd/tests/v3/robustness/model"
 	"go.etcd.io/etcd/tests/v3/robustness/report"
 	"go.etcd.io/etcd/tests/v3/robustness/validate"
 )
@@ -27,6 +29,8 @@ type verdict struct {
 	checks  []check
 
 	answered, unanswered, applied, events int
+	// puts counts the answered puts of the traffic, and skipped the faults that the variant does not allow.
+	puts, skipped int
 }
 
 type check struct {
@@ -44,6 +48,34 @@ func (v *verdict) addError(name string, err error) {
 		v.add(name, failed, err.Error())
 	} else {
 		v.add(name, passed, "")
+	}
+}
+
+// lapse is an error of the cluster: it has not done something in time, or a process has ended by itself.
+type lapse struct{ error }
+
+func (l lapse) Unwrap() error { return l.error }
+
+// addRecovery adds how the faults have ended. An error that is no lapse is one of the judge.
+func (v *verdict) addRecovery(err error) {
+	if _, lapsed := errors.AsType[lapse](err); err != nil && !lapsed {
+		v.add("recovery", undecided, err.Error())
+	} else {
+		v.addError("recovery", err)
+	}
+}
+
+// doubt keeps a trial from passing that had too little to check. The checker accepts any history whose writes
+// have all failed.
+func (v *verdict) doubt() {
+	const fewestPuts = calmWrites / 2
+	switch {
+	case v.outcome() != passed:
+	case v.puts < fewestPuts:
+		v.add("the trial", undecided, fmt.Sprintf("%d puts of the traffic have an answer: expected at least "+
+			"%d: see their errors in clients/, or raise --timeout", v.puts, fewestPuts))
+	case v.skipped == len(v.faults):
+		v.add("the trial", undecided, "no fault was made: expected one: name others in --faults")
 	}
 }
 
@@ -74,6 +106,10 @@ func (v *verdict) count(reports []report.ClientReport) {
 		for _, call := range r.KeyValue {
 			if answered(call) {
 				v.answered++
+				put, puts := identify(call.Input.(model.EtcdRequest)).(model.PutOptions)
+				if puts && put.Key != probeKey {
+					v.puts++
+				}
 			} else {
 				v.unanswered++
 			}
