@@ -94,3 +94,13 @@ func TestASlideOfTheManual(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(*pictures, "highest-round.svg"), svg, 0o644))
 	}
 }
+
+func TestPresenterHasDoorsOutsideARun(t *testing.T) {
+	const doors = `document.querySelector(".doors").checkVisibility()`
+	p := open(t, notebook, site+"#story=winter&presenter=1")
+	p.appears("footer")
+	require.False(t, eval[bool](p, doors))
+	p.visit("map")
+	p.appears(".map")
+	require.True(t, eval[bool](p, doors))
+}
