@@ -83,10 +83,16 @@ func (p *tab) reaches(selector string) {
 // slides goes through the steps of an argument.
 func (p *tab) slides(name string, steps int, use func(selector string), look func(screen string)) {
 	p.t.Helper()
+	const top = `document.querySelector(".slides .main").getBoundingClientRect().top + scrollY`
+	var first float64
 	for step := 1; step <= steps; step++ {
 		p.await(fmt.Sprintf(
 			`document.querySelector(".argument")?.textContent.startsWith("Step %d of %d")`, step, steps))
 		look(fmt.Sprint(name, step))
+		if step == 1 {
+			first = eval[float64](p, top)
+		}
+		assert.InDelta(p.t, first, eval[float64](p, top), 1, "the button moves in %s%d", name, step)
 		use(".slides .main")
 	}
 }
@@ -274,7 +280,7 @@ func TestChapterHelps(t *testing.T) {
 	p.tap("Again")
 	require.Empty(t, p.text(".goals .met"))
 	p.tap("Solution")
-	require.Contains(t, p.text(".aside"), "The network splits in two")
+	require.Contains(t, p.text(".aside .steady > :first-child"), "The network splits in two")
 	p.tap("Next step")
 	p.appears(".won")
 	require.Empty(t, eval[string](p, "typeof paxonHandle == 'function' ? 'loaded' : ''"))
@@ -283,6 +289,9 @@ func TestChapterHelps(t *testing.T) {
 	assert.Empty(t, p.findings())
 	p.tap(`[href="#learn=duel"]`)
 	p.await(`document.querySelector("h2").textContent == "The duel"`)
+	p.visit("learn=log&moves=Ann-A,crash-Ann")
+	p.appears(control("Bob-B"))
+	assert.Empty(t, p.crowded(), "two requests wait in front of one acceptor")
 	p.visit("learn=half&moves=crash-A")
 	p.appears(".play [role=alert]")
 	require.Contains(t, p.text(".play [role=alert]"), `move 1, "crash-A", is not possible`)

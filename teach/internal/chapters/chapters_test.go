@@ -232,23 +232,28 @@ func TestPuzzleHasItsAnswer(t *testing.T) {
 }
 
 func TestProofShowsALeftoverAndALaterRound(t *testing.T) {
-	for chosen, other := range map[string]string{"X": "Y", "Y": "X"} {
-		g := withLeftover(chosen)
-		require.Nil(t, g.checker.Violation())
-		p := g.argue()
-		require.Equal(t, g.attempts[1], p.first)
-		for n, want := range [][]scene.Fact{
-			{inRound("", chosen, 2), inRound("", other, 1)},
-			{inRound("", chosen, 2), inRound("", chosen, 3)},
-		} {
-			var got []scene.Fact
-			for _, h := range p.later[n].reports {
-				got = append(got, inRound("", string(h.Value), h.Written.Number))
-			}
-			require.Equal(t, want, got)
-			require.Equal(t, chosen, p.later[n].value)
+	g := withLeftover()
+	require.Nil(t, g.checker.Violation())
+	p := g.argue()
+	require.Equal(t, g.attempts[1], p.first)
+	for n, want := range [][]scene.Fact{
+		{inRound("", "Y", 2), inRound("", "X", 1)},
+		{inRound("", "Y", 2), inRound("", "Y", 3)},
+	} {
+		var got []scene.Fact
+		for _, h := range p.later[n].reports {
+			got = append(got, inRound("", string(h.Value), h.Written.Number))
 		}
+		require.Equal(t, want, got)
+		require.Equal(t, "Y", p.later[n].value)
 	}
+}
+
+func TestStaleReportStaysOnTheCard(t *testing.T) {
+	frames := ask("play", "no-promise", "Ann-A Ann-B Bob-B Bob-C Ann-B").Frames
+	nodes := frames[len(frames)-1].Scene.Nodes
+	require.Contains(t, nodes[bob-1].Facts, scene.Fact{Text: "B had no value"})
+	require.Equal(t, []scene.Fact{inRound("accepted", "X", 1)}, nodes[firstAcceptor].Facts)
 }
 
 func TestTwoReportsAreThoseOfTheRun(t *testing.T) {

@@ -110,6 +110,10 @@ func (r *run) answered(l letter) {
 			r.attemptOf(m.Instance, m.Round).votes[l.from] = vote{asked: true}
 		}
 		r.noteReport(l.from, m)
+	case register.AckWrite:
+		if m.Permitted {
+			r.did(permitting)
+		}
 	case register.NackRead:
 		r.refuses(l.from, r.attemptOf(m.Instance, m.Round), m.Higher)
 	case register.NackWrite:

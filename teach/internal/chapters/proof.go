@@ -34,16 +34,12 @@ func (g *game) argue() argument {
 	return argument{g, g.attempts[n], later}
 }
 
-// withLeftover is a run in which round 1 leaves the other value at C, and round 2 chooses a value. Round 3
+// withLeftover continues the opening of anyValue: round 1 has left X at C, and round 2 has chosen Y. Round 3
 // hears of both, and reaches only C. Round 4 hears of rounds 2 and 3.
-func withLeftover(chosen string) *game {
-	p := three(paxos)
-	if p.commands[bob-1] != chosen {
-		slices.Reverse(p.commands)
-	}
-	c := Chapter{opening: "Ann-B Ann-C Ann-C Bob-A Bob-B Bob-A Bob-B round-Ann Ann-B Ann-C Ann-C"}
-	g := c.begin(p)
-	g.proposers[bob-1].commands, g.proposers[bob-1].learned = chosen, nil // Bob has missed the answers.
+func withLeftover() *game {
+	c := Chapter{opening: anyValue().opening + " Ann-B Ann-C Ann-C"}
+	g := c.begin(three(paxos))
+	g.proposers[bob-1].commands, g.proposers[bob-1].learned = "Y", nil // Bob has missed the answers.
 	for m := range strings.FieldsSeq("round-Bob Bob-B Bob-C") {
 		g.do(m)
 	}
@@ -54,7 +50,7 @@ func withLeftover(chosen string) *game {
 // last two steps have a run of their own.
 func (g *game) proof() (steps []Frame) {
 	own := g.argue()
-	third := withLeftover(own.first.value).argue()
+	third := withLeftover().argue()
 	fourth := argument{third.game, third.first, third.later[1:]}
 	lit := [...]act{learning, preparing, promising, adopting, adopting, adopting}
 	for step, p := range []argument{own, own, own, own, third, fourth} {
@@ -91,9 +87,9 @@ func (p argument) texts() []string {
 		adoption: fmt.Sprintf("Round %[3]d hears only of lower rounds that sent Accept, and the highest of "+
 			"those is round %[2]d. So no report beats that of %[4]s, and round %[3]d must adopt %[1]s.",
 			v, k, higher, w),
-		leftover: fmt.Sprintf("What if another value is reported too? In this *other run*, round 1 left "+
-			"%[4]s at C, and round %[2]d chose %[1]s. Round %[3]d hears of both. Such a leftover is always "+
-			"from below the round that chose, so *the highest round* picks %[1]s.",
+		leftover: fmt.Sprintf("What if another value is reported too? Take the *run of chapter 6*, where "+
+			"round %[2]d chose %[1]s. Round %[3]d hears of no round above %[2]d, and round %[2]d carries "+
+			"only %[1]s. So the leftover %[4]s is from a lower round, and *the highest round* picks %[1]s.",
 			v, k, higher, p.attempts[0].value),
 		induction: fmt.Sprintf("Now round %[3]d. Its majority also shares an acceptor with the one that "+
 			"chose, so its highest report is from round %[2]d or above. All those rounds carry %[1]s, so it "+

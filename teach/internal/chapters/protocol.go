@@ -85,6 +85,7 @@ const (
 	adopting
 	proposing
 	accepting
+	permitting
 	refusing
 	learning
 )
@@ -144,12 +145,15 @@ func (p protocol) acceptorLines() (lines []line) {
 	if p.rung >= asks {
 		add("On Prepare, report the last accepted value and its round.", promising)
 	}
-	unless := "already accepted a higher round."
+	unless := "have a value from a higher round."
 	if p.rung >= promises {
 		add("Promise to refuse lower rounds.", promising, refusing)
-		unless = "promised a higher round, or accepted one."
+		unless = "promised a higher round, or " + unless
 	}
 	add("On Accept, take the value, unless you "+unless, accepting, refusing)
+	if p.fall {
+		add("With your first vote in a slot, give permission for the next slot, if it is unused.", permitting)
+	}
 	return lines
 }
 

@@ -32,7 +32,7 @@ func fiveAcceptors() *Frame {
 func twoReports() *Frame {
 	return &Frame{
 		Scene: cast(map[string][]scene.Fact{
-			"Ann": {{Text: "round 3"}, {Text: "2 of 2 answers"}},
+			"Ann": {{Text: "round 3"}, {Text: "has 2 answers"}},
 			"A":   {{Text: "no answer"}},
 			"B":   {inRound("accepted", "Y", 2)},
 			"C":   {inRound("accepted", "X", 1)},

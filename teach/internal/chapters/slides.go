@@ -79,32 +79,45 @@ func whoLeads() []Frame {
 			"The proposers have a fixed order: Ann, then Bob. Ann keeps sending Bob a sign of life. While "+
 				"he hears it, he stands back, and she tells him what is chosen. If she is silent for too "+
 				"long, he leads.", "hears from Ann", false),
-		slide("Is that not agreement again?",
-			"No: Bob only guesses, and may be wrong. If Ann is just slow, both lead, and they may duel. "+
-				"That costs time, but never chooses two values. Once messages are on time again, "+
-				"one leader remains.", "hears nothing", true),
+		slide("Must they agree who leads?",
+			"No. Picking a leader looks like choosing a value, but a wrong guess does no harm to "+
+				"agreement. If Ann is just slow, both lead, and may duel. That costs time, but never "+
+				"chooses two values. Once messages are on time again, one leader remains.",
+			"hears nothing", true),
 	}
 }
 
 // roundZero explains why a leader may skip Prepare.
 func roundZero() []Frame {
-	lines := logging(true).algorithm([]act{preparing}, nil)
+	plain, fast := logging(true), logging(true)
+	fast.fall = true
+	owners := map[string][]scene.Fact{
+		"Ann": {{Text: "rounds 1, 3, 5"}}, "Bob": {{Text: "rounds 2, 4, 6"}}, "A": nil, "B": nil, "C": nil,
+	}
 	empty := []scene.Fact{{Text: "no round below 0"}}
 	gives := []scene.Fact{{Text: "slot 1:"}, {Text: "Ann came first"}}
 	return []Frame{
 		{
-			Title: "Can a leader skip Prepare?", Lines: lines,
+			Title: "Can a leader skip Prepare?", Lines: plain.algorithm([]act{preparing}, nil),
 			Text: "Prepare has one job: to find what a *lower* round may have chosen, and to stop that " +
-				"round. So add a *round 0*. No round is lower, so it may begin with Accept.",
+				"round. So the lowest round needs no Prepare. But that is round 1, which always belongs " +
+				"to Ann. As a leader, Bob would gain nothing.",
+			Scene: cast(owners),
+		},
+		{
+			Title: "Round 0 is for any leader", Lines: fast.algorithm([]act{skipping}, plain.lines()),
+			Text: "So add a *round 0*, with no fixed owner. Now it is the lowest, and it alone may begin " +
+				"with Accept. But a round must carry just one value. So in each slot, only one proposer " +
+				"gets *permission* to use round 0.",
 			Scene: cast(map[string][]scene.Fact{
 				"Ann": {inRound("sends", "Y", 0)}, "A": empty, "B": empty, "C": empty,
 			}),
 		},
 		{
-			Title: "Only one may use round 0", Lines: lines,
-			Text: "A round must carry just one value, so round 0 needs *permission*. An acceptor gives it " +
-				"for the next slot, and only to the first proposer whose value it accepts in this slot. " +
-				"Only one proposer can get it from a majority.",
+			Title: "Who gets the permission?", Lines: fast.algorithm([]act{permitting}, plain.lines()),
+			Text: "In slot 1, A and B accept Ann's value before any other. So they give her permission " +
+				"for slot 2. She needs it from a majority. Each acceptor gives it only once for a slot, " +
+				"so Bob cannot get a majority too.",
 			Scene: cast(map[string][]scene.Fact{
 				"Ann": {{Text: "slot 2:"}, {Text: "round 0"}},
 				"Bob": {{Text: "slot 2:"}, {Text: "Prepare first"}},
@@ -141,9 +154,10 @@ func threeParts() []Frame {
 				"then write what you have read. If there was nothing, write your own value.",
 		},
 		{
-			Title: "You swapped one part", Parts: swapped, Lines: p.algorithm([]act{skipping}, nil),
-			Text: "The log runs one consensus for each slot. For round 0 you swapped the consensus. The " +
-				"register only had to give the permission, and the log still fills slot after slot.",
+			Title: "Round 0 changes one part", Parts: swapped, Lines: p.algorithm([]act{skipping}, nil),
+			Text: "The button “Allow round 0” *swapped* one part: it put in another consensus, which may " +
+				"write without reading. The register only had to give the permission. The log still runs " +
+				"one consensus for each slot.",
 		},
 		{
 			Title: "Each variant is a swap", Parts: swapped, Lines: p.algorithm(nil, nil),

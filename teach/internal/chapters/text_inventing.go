@@ -17,8 +17,9 @@ func oneServer() Chapter {
 	return Chapter{
 		Name: "one-server", Title: "Let one server decide",
 		protocol: anyOf(1, 1), mend: anyOf(2, 4), may: crashAcceptors,
-		Setting: "The clients Ann and Bob propose values, so Paxos calls them *proposers*. The server A is " +
-			"an *acceptor*: it accepts the value of the first request, *Accept*. That value is *chosen*.",
+		Setting: "The clients Ann and Bob propose values, so Paxos calls them *proposers*. Each sends a " +
+			"request named *Accept* to the server A, an *acceptor*. A accepts the first value that " +
+			"arrives. That value is *chosen*.",
 		Task: "You are the network: tap a request to deliver it. Its answer returns by itself. Tap A to " +
 			"crash it. Leave just one proposer with an answer.",
 		goals: []goal{oneLearns(), otherNeverLearns()},
@@ -53,8 +54,8 @@ func half() Chapter {
 		Name: "half", Title: "Any half is enough",
 		protocol: anyOf(2, 4), mend: anyOf(3, 4),
 		Setting: "Now there are four acceptors. Each accepts the first value that arrives. A value is " +
-			"chosen when *any two* have accepted it.",
-		Task:  "Get both X and Y chosen. A message that you never tap is lost.",
+			"chosen when *any two* have accepted it. *Agreement* means that only one value is ever chosen.",
+		Task:  "Break it: get both X and Y chosen. A message that you never tap is lost.",
 		goals: []goal{oneChosen(), twoChosen()},
 		Hints: []string{
 			"Each value needs two acceptors, and there are four.",
@@ -64,9 +65,8 @@ func half() Chapter {
 			{"The network splits in two. Ann reaches only A and B, which choose X.", "Ann-A Ann-B"},
 			{"Bob reaches only C and D. They know nothing of X, and choose Y.", "Bob-C Bob-D"},
 		},
-		Outcome: "You broke agreement",
-		Lesson: "*Agreement* means that only one value is ever chosen. Your two halves share no acceptor, " +
-			"so neither knew of the other.",
+		Outcome:  "You broke agreement",
+		Lesson:   "Two values are chosen. Your two halves share no acceptor, so neither knew of the other.",
 		Question: "How many acceptors should a value need?",
 		Answers: []Answer{
 			{
@@ -87,8 +87,8 @@ func firstValue() Chapter {
 	return Chapter{
 		Name: "first-value", Title: "A majority decides",
 		protocol: three(keepsFirst), mend: three(overwrites), may: crashAcceptors,
-		Setting: "Three acceptors, and a value needs a *majority*: two. Each acceptor still keeps its " +
-			"first value for ever. Agreement is safe now, and one crash should do no harm.",
+		Setting: "Three acceptors do as well as four: after one crash, a *majority* is still up. A value " +
+			"needs two of the three. Each still keeps its first value for ever, so agreement is safe now.",
 		Task:  "Get the vote stuck for ever. You may tap one acceptor to crash it.",
 		goals: []goal{nobodyLearns(), oneCrash()},
 		Hints: []string{
@@ -113,8 +113,8 @@ func firstValue() Chapter {
 			{
 				Text: "Vote again, in numbered rounds", Right: true,
 				Why: "Each attempt gets a number of its own, its *round*, also called a ballot. An " +
-					"acceptor gives up its value for that of a higher round. A value is chosen when a " +
-					"majority accepts it in one round.",
+					"acceptor gives up its value for that of a higher round. So an old vote may be gone, " +
+					"and votes of different rounds do not add up: a value needs a majority in one round.",
 			},
 		},
 		Rule: "A higher round may replace a value.",
@@ -165,8 +165,9 @@ func noPromise() Chapter {
 	return Chapter{
 		Name: "no-promise", Title: "Ask first",
 		protocol: three(asks), mend: three(promises), may: beginRounds,
-		Setting: "A round now has two phases. *Prepare* asks a majority what it has accepted. *Accept* " +
-			"then carries a reported value, or the proposer's own if there is none.",
+		Setting: "A round now has two phases. *Prepare* asks a majority what it has accepted, and the " +
+			"proposer's card keeps the reports. *Accept* then carries a reported value, or the proposer's " +
+			"own if there is none.",
 		Task:  "Get both X and Y chosen, once more.",
 		goals: []goal{oneChosen(), twoChosen()},
 		Hints: []string{
@@ -180,8 +181,8 @@ func noPromise() Chapter {
 			{"Bob's round is higher, so Y is chosen too.", "Bob-B Bob-C"},
 		},
 		Outcome: "The answer went stale",
-		Lesson: "An acceptor told the higher round that it had no value. *Afterwards* it accepted one from " +
-			"a lower round, and the higher round never heard of that.",
+		Lesson: "An acceptor told the higher round that it had no value. *Afterwards* it accepted a value " +
+			"from a lower round, and the higher round never heard of that.",
 		Question: "What would mend it?",
 		Answers: []Answer{
 			{Text: "Ask twice", Why: "The old Accept can arrive just after the second answer."},
@@ -218,7 +219,7 @@ func anyValue() Chapter {
 			{"B reports Y from round 2. But Ann adopts X, which came first.", "Ann-B"},
 			{"Round 3 is the highest, so B and C accept X.", "Ann-B Ann-C"},
 		},
-		Outcome: "A leftover beat the chosen value",
+		Outcome: "An old value beat the chosen one",
 		Lesson: "Now see round 3 as Ann does. She has two reports: X from round 1, and Y from round 2. " +
 			"She cannot wait for the third, since A may be down.",
 		Question: "Which reported value must she adopt?",

@@ -4,9 +4,10 @@ func proven() Chapter {
 	return Chapter{
 		Name: "paxos", Title: "This is Paxos", Proved: true, puzzle: fiveAcceptors,
 		protocol: three(paxos), may: crashAcceptors | restartAcceptors | beginRounds | deliverAll,
-		Setting: "Your rules are *Paxos*: majorities, rounds, Prepare, the promise, and the highest round. " +
-			"A crashed acceptor can now restart, with its promise and its value on disk.",
-		Task:  "Try your tricks. Let two rounds choose, and see if their values can differ.",
+		Setting: "Your rules are *Paxos*. Real servers also restart after a crash. An acceptor that " +
+			"forgot its promise or its value would break those rules, so it keeps both on disk.",
+		Task: "Try your tricks, also crashes and restarts. Let two rounds choose, and see if their " +
+			"values can differ.",
 		goals: []goal{oneChosen(), chosenAgain()},
 		Hints: []string{
 			"Take one proposer through Prepare and Accept. Then do so with the other.",
@@ -45,9 +46,9 @@ func duel() Chapter {
 	return Chapter{
 		Name: "duel", Title: "The duel",
 		protocol: duelling(false), mend: duelling(true), after: whoLeads,
-		Setting: "Paxos never chooses two values. But does it always choose one? One refusal tells a " +
-			"proposer of a higher round. The other acceptors may be down, so it does not wait for them: " +
-			"it begins a still higher round.",
+		Setting: "Paxos never chooses two values. But does it always choose one? When an acceptor refuses " +
+			"a proposer, that proposer starts again with a higher round. It does not wait for the other " +
+			"acceptors, since they may be down.",
 		Task:  "Make Ann and Bob spoil each other's rounds.",
 		goals: []goal{roundsRefused(3), noneChosen()},
 		Hints: []string{
@@ -61,8 +62,10 @@ func duel() Chapter {
 			{"So Ann is refused again. This can go on for ever.", "Ann-A"},
 		},
 		Outcome: "Safe, but never done",
-		Lesson: "Nothing crashed, and still nothing is chosen. No safe protocol can rule that out while " +
-			"you control all timing. It can only make it unlikely.",
+		Lesson: "Nothing crashed, and still nothing is chosen. No rule can mend that fully. The *FLP " +
+			"theorem*, which is not proved here, says: if messages can take any time and one server may " +
+			"crash, every safe protocol has a run that never chooses. A rule can only make such runs " +
+			"unlikely.",
 		Question: "What would help?",
 		Answers: []Answer{
 			{
@@ -80,9 +83,10 @@ func log() Chapter {
 	return Chapter{
 		Name: "log", Title: "A log of commands",
 		protocol: logging(false, "XY", "Z"), may: crashLeader | deliverAll, opening: "all all all",
-		Setting: "A database needs many *commands* in one order, a *log*. Say X is “add 5”, Y is “double” " +
-			"and Z is “add 1”. Each *slot* of the log is a Paxos with rounds of its own. Slot 1 has X. " +
-			"Ann leads, and is sending Y for slot 2. Bob waits with Z.",
+		Setting: "Now Ann and Bob are servers, each with the same database. To stay alike, they must " +
+			"apply the *commands* X, Y and Z in one order, a *log*. Each *slot* of the log is a Paxos " +
+			"with rounds of its own. Slot 1 has X. Ann leads, and is sending Y for slot 2. Bob waits with " +
+			"Z.",
 		Task: "Tap Ann to crash her in the middle of slot 2, so that Bob finishes her work.",
 		goals: []goal{
 			leaderCrashes(),
@@ -112,8 +116,8 @@ func log() Chapter {
 			},
 			{
 				Text: "A delay, at worst", Right: true,
-				Why: "The two may duel, but each slot still gets one command. All servers apply the same " +
-					"commands in the same order. That is *total order broadcast*.",
+				Why: "The two may duel, but each slot still gets one command. So Ann and Bob apply the " +
+					"same commands in the same order. That is *total order broadcast*.",
 			},
 		},
 		Rule: "Run one Paxos for each slot of a log.",

@@ -36,9 +36,14 @@ func (r *run) proposerFacts(s *server) (facts []scene.Fact) {
 	case a.state == refused:
 		facts = append(facts, scene.Fact{Text: fmt.Sprintf("round %d refused", a.round.Number)})
 	case a.value == "":
-		facts = append(facts, scene.Fact{Text: fmt.Sprintf("%d of %d answers", len(a.reports), r.quorum)})
+		facts = append(facts, needs(r.quorum-len(a.reports), "answer"))
 	case r.rung > keepsFirst:
-		facts = append(facts, scene.Fact{Text: fmt.Sprintf("%d of %d votes", a.acks, r.quorum)})
+		facts = append(facts, needs(r.quorum-a.acks, "vote"))
+	}
+	if r.rung == asks && s.attempt != nil { // Without a promise, a report can go stale.
+		for _, h := range s.attempt.reports {
+			facts = append(facts, had(h))
+		}
 	}
 	switch {
 	case len(s.learned) == 0:
@@ -48,6 +53,22 @@ func (r *run) proposerFacts(s *server) (facts []scene.Fact) {
 		facts = append(facts, scene.Fact{Text: "learned", Values: s.learned, Final: true})
 	}
 	return facts
+}
+
+// needs is a fact such as "needs 2 votes".
+func needs(n int, what string) scene.Fact {
+	if n != 1 {
+		what += "s"
+	}
+	return scene.Fact{Text: fmt.Sprintf("needs %d %s", n, what)}
+}
+
+// had is a report as its proposer remembers it.
+func had(h heard) scene.Fact {
+	if len(h.Value) == 0 {
+		return scene.Fact{Text: name(h.from) + " had no value"}
+	}
+	return scene.Fact{Text: name(h.from) + " had", Values: values(h.Value)}
 }
 
 // acceptorFacts shows the copy of the slot that was proposed in last.
@@ -165,6 +186,9 @@ func (r *run) grid() *scene.Grid {
 	}
 	head := append([]string{"round"}, names(r.members)...)
 	g := &scene.Grid{Title: "Who was asked, who accepted what", Head: head}
+	if r.rung < asks {
+		g.Title = "Who accepted what"
+	}
 	for _, a := range r.attempts {
 		row := scene.Row{Name: fmt.Sprint(a.round.Number)}
 		for _, p := range r.members {

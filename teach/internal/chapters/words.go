@@ -126,6 +126,6 @@ func (r *run) noteAccept(a *attempt) {
 	case differ && r.rung == paxos:
 		r.note(p, "adopt(s) %s, whose round is the highest, and send(s) Accept.", a.value)
 	default:
-		r.note(p, "adopt(s) %s, and send(s) Accept.", a.value)
+		r.note(p, "adopt(s) %s, which %s reported, and send(s) Accept.", a.value, name(found[0].from))
 	}
 }

@@ -22,6 +22,10 @@ export function End() {
           The registers that you ran are those of Paxon, a Go library for total order broadcast. The
           playground runs all of it, with real elections and time-outs.
         </p>
+        <p>
+          Its stories use the words of the papers. A <em>process</em> is a server, and a <em>copy</em> is an
+          acceptor. In a <em>collision</em>, values that are sent at the same time split the vote.
+        </p>
         <div class="further">
           {content.stories
             ?.filter((s) => further.includes(s.name))

@@ -6,7 +6,7 @@ import { spoken } from "../stage/words";
 import { Button } from "../widgets";
 import { address, ask, type Chapter, type Frame, type Offer } from "./course";
 import { useReel } from "./reel";
-import { Caption, Say, Screen } from "./screen";
+import { Caption, Say, Screen, Steady } from "./screen";
 
 const pace = 900;
 
@@ -50,7 +50,7 @@ function Solution({ chapter, step, show }: { chapter: Chapter; step: number; sho
       <p class="eyebrow">
         A solution, step {step + 1} of {steps.length}
       </p>
-      <Say text={steps[step]?.text ?? ""} plain />
+      <Steady steps={steps} at={step} />
       {step + 1 < steps.length && (
         <Button class="main" onClick={() => show(step + 1)}>
           Next step

@@ -53,8 +53,8 @@ export function Hunt({ chapter, frame, next }: Solved) {
       }
     >
       <p>
-        A rare flaw can hide from thousands of runs. A proof uses only the rules, so it covers every run. Your
-        run is its first picture.
+        A rare flaw can hide from thousands of runs. A proof uses only the rules, so it covers every run. It
+        takes the run that you have just played as an example.
       </p>
       <Button class="main" onClick={next}>
         See the proof

@@ -65,6 +65,16 @@ export const Say = ({ text, plain, kind }: { text: string; plain?: boolean; kind
   </p>
 );
 
+/** One of several texts, in the room of the longest. So a button below it never moves. */
+export const Steady = ({ steps, at }: { steps: { text: string }[]; at: number }) => (
+  <div class="steady">
+    <Say text={steps[at]?.text ?? ""} plain />
+    {steps.map(({ text }) => (
+      <Say key={text} text={text} plain kind="unseen" />
+    ))}
+  </div>
+);
+
 export function Screen(props: {
   chapter: Chapter;
   /** The class of the screen. */
@@ -87,7 +97,7 @@ export function Screen(props: {
       <div class="show">{props.stage}</div>
       <div class="work">{props.children}</div>
       <div class="rules">
-        {lines && <Algorithm lines={lines} title="The rules so far" />}
+        {lines && <Algorithm lines={lines} title="The rules so far (yellow: in use)" />}
         {grid && <Table grid={grid} />}
       </div>
     </div>

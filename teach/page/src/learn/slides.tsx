@@ -5,7 +5,7 @@ import { Stage } from "../stage";
 import { Button } from "../widgets";
 import type { Chapter, Frame } from "./course";
 import { Parts } from "./parts";
-import { Say, Screen } from "./screen";
+import { Screen, Steady } from "./screen";
 
 /** Onward is the label of the button on the last slide. */
 export function Slides(props: { chapter: Chapter; slides: Frame[]; onward: string; next: () => void }) {
@@ -24,7 +24,7 @@ export function Slides(props: { chapter: Chapter; slides: Frame[]; onward: strin
             <p class="eyebrow">
               Step {at + 1} of {slides.length}
             </p>
-            <Say text={frame.text} plain />
+            <Steady steps={slides} at={at} />
           </div>
           <div class="row">
             <Button class="main" onClick={() => (slides[at + 1] ? setAt(at + 1) : next())}>

@@ -5,13 +5,14 @@ import type { Flight } from "./flights";
 import { type Box, edge, type Layout, middle } from "./geometry";
 import type { Actor, Message } from "./scene";
 
-const target = 46; // The distance of two places. A finger needs 44 pixels.
+const finger = 46; // The least distance of two places. A finger needs 44 pixels.
 
 /** Places the messages of a scene with two roles. An answer rests in the place of its request. */
 export function queue(messages: Message[], nodes: Actor[], { boxes, em, upright }: Layout): Flight[] {
   const senders = nodes.filter((a) => a.role === nodes[0]?.role).map((a) => a.name);
   const receivers = nodes.filter((a) => !senders.includes(a.name)).map((a) => boxes.get(a.name) as Box);
   const top = Math.min(...receivers.map((b) => b.y - b.h / 2));
+  const target = Math.max(finger, messages.some((m) => m.after) ? 3.2 * em : 0); // Such chips have two lines.
   return messages.map((message) => {
     const ends = [message.from, message.to];
     const [from, to] = (senders.includes(message.from) ? ends : ends.reverse()) as [string, string];
