@@ -3,6 +3,7 @@
 package command
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 
@@ -39,6 +40,7 @@ func execute(args []string, own []seasons.Season) (status int) {
 }
 
 func newRootCommand(p cli.Program) *cobra.Command {
+	p.Name = cmp.Or(p.Name, shell.Original)
 	root := &cobra.Command{
 		Short: "Deliver messages in one order at all processes of a cluster, and keep a replicated store",
 		Long: `Paxon makes all processes of a cluster deliver the same messages in the same

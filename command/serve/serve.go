@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 
@@ -29,6 +30,7 @@ func execute(args []string, own []seasons.Season) (status int) {
 }
 
 func newRootCommand(p cli.Program) *cobra.Command {
+	p.Name = cmp.Or(p.Name, shell.Original)
 	return shell.Root(p, &cobra.Command{
 		Short: "Run and operate a cluster that delivers messages in one order, or keeps a replicated store",
 		Example: `  # Run one process of a cluster, and look at all its members.

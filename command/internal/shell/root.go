@@ -3,8 +3,6 @@
 package shell
 
 import (
-	"cmp"
-
 	"github.com/spf13/cobra"
 
 	"paxon/command/internal/cli"
@@ -18,7 +16,7 @@ type Group struct {
 
 // Root makes the root command of a program from a command with its help, and the commands below it.
 func Root(p cli.Program, root *cobra.Command, groups ...Group) *cobra.Command {
-	root.Use, root.Args, root.PersistentPreRun = cmp.Or(p.Name, Original), NoArguments, heedHangUps
+	root.Use, root.Args, root.PersistentPreRun = p.Name, NoArguments, heedHangUps
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.RunE = func(c *cobra.Command, _ []string) error { return c.Help() }
 	root.CompletionOptions.HiddenDefaultCmd = true
