@@ -173,10 +173,13 @@ func TestMotion(t *testing.T) {
 	require.Equal(t, end, p.shown())
 	require.False(t, eval[bool](p, "Boolean(self.left || self.arrived)"))
 
+	// The page hears of the change some frames later, and before this listener does.
+	eval[bool](p, `self.motion = matchMedia("(prefers-reduced-motion: reduce)");
+		motion.onchange = () => { self.changed = true }; true`)
 	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{
 		{Name: "prefers-reduced-motion", Value: "no-preference"},
 	}})
-	eval[bool](p, frames)
+	p.await("self.changed")
 	p.visit("story=fast-coordinated&step=1")
 	p.await(ended)
 	require.True(t, eval[bool](p, "Boolean(self.left && self.arrived)"))
