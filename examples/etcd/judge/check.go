@@ -79,10 +79,12 @@ func identify(r model.EtcdRequest) any {
 	case model.Txn:
 		var deleted any
 		for _, op := range r.Txn.AllOperations() {
-			if op.Type == model.PutOperation {
+			switch op.Type {
+			case model.PutOperation:
 				return model.PutOptions{Key: op.Put.Key, Value: op.Put.Value}
-			} else if op.Type == model.DeleteOperation {
+			case model.DeleteOperation:
 				deleted = op.Delete
+			default:
 			}
 		}
 		return deleted
