@@ -239,8 +239,8 @@ func FuzzLink(f *testing.F) {
 	f.Add("run=fall&level=all&do=elect,r1,b2;move,r1,mbeat,b1,o3;heal,r1&at=9",
 		`client 1 broadcasts "a b" at p2`)
 	f.Add("https://example.org/%23story=a&amp;step=2&at=3&utm_source=x).", "p3 crashes")
-	f.Add("story%3Da%26step%3D3%26run%3Dcrash-stop%26level%3Dconsensus%26events%3D9%26\n> do%3Dcall%2Cr1%2Cp1"+
-		"%2Cmpropose%2Ck1%2CvX%26at%3D9%3E", "p2 crashes")
+	f.Add("story%3Da%26step%3D3%26run%3Dcrash-stop%26level%3Dconsensus%26events%3D9%26\n> do%3Dcall%2Cr1"+
+		"%2Cp1%2Cmpropose%2Ck1%2CvX%26at%3D9%3E", "p2 crashes")
 	f.Fuzz(func(t *testing.T, fragment, order string) {
 		link, err := teach.ParseLink(fragment)
 		if err != nil {

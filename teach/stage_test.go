@@ -105,7 +105,7 @@ func TestAPromiseStandsOverItsValue(t *testing.T) {
 func TestARoundWithTwoValues(t *testing.T) {
 	d := open(t, "broken/first-round-again all", "all elect p1", "p1 broadcasts X", "lose WRITE to p2",
 		"lose WRITE to p3", "p1 crashes", "p1 recovers", "p1 broadcasts Y")
-	for d.Grids == nil || d.Grids[0].Rows[0].Cells[1].State != "accepted" {
+	for len(d.Grids) == 0 || d.Grids[0].Rows[0].Cells[1].State != "accepted" {
 		d.orders(">")
 	}
 	require.Equal(t, []string{"Y"}, d.Grids[0].Rows[0].Cells[1].Values)
