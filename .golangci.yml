@@ -115,9 +115,15 @@ linters:
             - paxon/seasons$
         machine-parts:
           list-mode: strict
-          files: ["${config-path}/machine/survey/*.go", "${config-path}/machine/replica/*.go", "!$test"]
+          files:
+            - "${config-path}/machine/survey/*.go"
+            - "${config-path}/machine/replica/*.go"
+            - "${config-path}/internal/report/*.go"
+            - "${config-path}/internal/steward/*.go"
+            - "!$test"
           allow:
             - $gostd
+            - paxon/internal/report$
             - paxon/machine/state$
             - paxon/process$
             - paxon/retransmit$

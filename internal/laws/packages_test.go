@@ -20,7 +20,7 @@ var protocols = []string{
 	"paxon/consensus/...", "paxon/tob", "paxon/caspaxos", "paxon/seasons/...", "paxon/quorum",
 	"paxon/retransmit/reluctant", "paxon/machine/survey", "paxon/machine/replica",
 	"paxon/register/proven", "paxon/omega/views", "paxon/sim/liar", "paxon/tob/frame",
-	"paxon/tob/members", "paxon/tob/internal/...", "paxon/omega/failover",
+	"paxon/tob/members", "paxon/tob/internal/...", "paxon/omega/failover", "paxon/internal/report",
 }
 
 // load gives packages with syntax and types, at least one for each pattern and none broken.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/internal/report"
 	"paxon/machine/state"
 	"paxon/omega"
 	"paxon/process"
@@ -113,6 +114,9 @@ func With(v seasons.Variant, built func(h seasons.Host, p *Part)) seasons.Varian
 			p, o := seasons.Meet[Part](h), h.Options.Omega
 			p.net, p.clock, p.interval, p.timeout = net, h.Clock, o.Interval, int(o.Timeout/o.Interval)+1
 			p.roles, p.stances.incarnation = h.Roles, h.Incarnation
+			if h.Roles.Keeps(net.Self()) {
+				report.Of(h).Machine = reporter{p}
+			}
 			p.enrol()
 			h.Configurations.Subscribe(p.enrol)
 			return p
