@@ -13,6 +13,7 @@ import (
 	"paxon/machine/state"
 	"paxon/machine/survey"
 	"paxon/node"
+	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
 	"paxon/tob"
@@ -37,6 +38,8 @@ type host struct {
 	node   *node.Node
 	part   *replica.Part // It belongs to the event loop.
 	images *image.Store
+	// directoryOf returns the name of the directory that a process was first seen with, empty if it never was.
+	directoryOf func(p process.ID) string
 	// notReplica is the error of a process whose roles keep no history, and nil otherwise.
 	notReplica error
 	// plain says that the host is that of a Follower. Table is then that of the broadcast at its start.
@@ -112,6 +115,7 @@ func (h *host) nodeConfig(origin string) node.Config {
 	}
 	broadcast := v.Broadcast
 	v.Broadcast = func(on seasons.Host, parts tob.Parts) *tob.TOB {
+		h.directoryOf = on.Directory
 		deliver := parts.Deliver
 		parts.Deliver = func(l register.Instance, batch register.Value) {
 			deliver(l, batch)
@@ -130,27 +134,33 @@ func (h *host) start(m Machine, fromBackup bool) (err error) {
 		_, h.notReplica = h.node.Cursor(tob.Position{}).Next()
 		return nil
 	}
-	h.images, err = image.Open(fs, fs.PathJoin(c.Node.Dir, folder),
+	if err := h.checkFolder(); err != nil {
+		return err
+	}
+	h.images, err = image.Open(fs, h.folder(),
 		image.Options{Cluster: c.Node.Cluster, Rate: c.ImageRate, Silence: c.Silence})
 	if err != nil {
 		return err
 	}
 	context.AfterFunc(h.stopped, h.images.Close)
+	first, _ := h.node.Bounds()
 	err = h.change(func() (err error) {
 		h.applier.state, err = state.Recover(state.Config{
 			Process: c.Node.Process, Incarnation: order.Incarnation, Limits: c.limits(), Order: order.Limits,
 			Preordered: order.Preorder != nil, FromBackup: fromBackup, Askers: h.part.Askers(),
 			Entering: h.applier.offset.Store, Plain: h.plain, Table: h.table,
 			Version: c.Version, FirstVersion: c.FirstVersion, Digests: c.digests(),
+			First: first, Owner: h.owner().Line(), CheckOwner: h.checkMark,
 		}, m, h.images)
 		return err
 	})
-	if err == nil {
-		err = h.replay()
+	if err == nil && !h.stranded() {
+		err = cmp.Or(h.claimFolder(), h.replay())
 	}
 	if err != nil {
 		return err
 	}
+	h.logMissing()
 	h.spawn(h.apply)
 	h.node.Post(func() {
 		if c.Clock != nil {

@@ -169,6 +169,7 @@ func (w worker) Restore(b state.Base, done func()) {
 		err := w.change(func() error { return w.applier.state.Restore(b) })
 		if err == nil {
 			w.log(b).Info("image restored")
+			err = w.claimFolder()
 		}
 		return err
 	})

@@ -65,7 +65,8 @@ func (p *Part) snapshotIfDue(v view) {
 }
 
 func (p *Part) syncIfDue(v view) {
-	due := p.due(v, p.config.ImageBytes) || v.applied.MarkBytes >= state.SyncMarkBytes
+	first := v.applied.Synced == 1 && v.applied.Next > 1 // From then on a start notices an empty database.
+	due := first || p.due(v, p.config.ImageBytes) || v.applied.MarkBytes >= state.SyncMarkBytes
 	if !due || !v.durable() || p.syncing {
 		return
 	}

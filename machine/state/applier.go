@@ -2,6 +2,7 @@ package state
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 
@@ -35,6 +36,13 @@ type Config struct {
 	FirstVersion uint32
 	// Digests decides whether the Applier follows a request for a digest. Nil is for never.
 	Digests func() bool
+	// First is the first instance of the history, or 0. Recover changes no file for a state below it.
+	First register.Instance
+	// Owner names the replica in each mark, unless it is empty.
+	Owner string
+	// CheckOwner gets the Owner in the mark of a Durable machine, and whether a head is stored. Its error ends
+	// Recover before any change. It may be nil.
+	CheckOwner func(owner string, hasHead bool) error
 }
 
 // Applier drives a machine. Its methods must not be called concurrently. After an error other than
@@ -57,6 +65,7 @@ type Applier struct {
 	bytes     int64 // Of all batches that this incarnation has applied.
 	synced    synced
 	markBytes int
+	missing   string
 
 	batch    Batch
 	sums     []uint32 // After each entry of the last batch, until a Trail takes them.
@@ -67,23 +76,36 @@ type Applier struct {
 const InstanceBytes = 64
 
 // Recover makes an Applier with the newest state that the files or a Durable machine have. If there is no
-// valid one, Next is 0 until a Restore.
+// valid one, Next is 0 until a Restore. The files and the machine then stay as they are, so that a later
+// start can continue the state that this one has missed.
 func Recover(c Config, m Machine, f Files) (*Applier, error) {
 	a := &Applier{config: c, machine: m, files: f}
 	empty, err := a.openDurable()
 	if err != nil {
 		return nil, err
 	}
-	if newest := f.Newest(); newest.Next > a.Next() {
-		if err := a.Restore(newest); !errors.Is(err, ErrDamaged) {
+	_, durable := m.(Durable)
+	if newest := f.Newest(); newest.Next > a.Next() && (!durable || newest.Next >= c.First) {
+		if err := a.Restore(newest); err != nil && !errors.Is(err, ErrDamaged) {
 			return a, err
+		} else if err == nil && a.Next() >= c.First {
+			return a, nil
 		}
-	} else if empty && !c.FromBackup {
+	} else if empty && !c.FromBackup && c.First <= 1 {
 		a.adopt(Head{}.Founding(1, c.FirstVersion))
 	}
-	err = a.syncNow()
-	return a, err
+	if a.Next() >= c.First {
+		return a, a.syncNow()
+	}
+	if a.missing == "" && c.First > 1 {
+		a.missing = fmt.Sprintf("the folder of the images has no state from instance %d on, where the "+
+			"history begins", c.First)
+	}
+	return a, nil
 }
+
+// Missing says what Recover has found missing or too old. It is empty if there was nothing.
+func (a *Applier) Missing() string { return a.missing }
 
 // Next is the first instance that is not applied, or 0 if the machine has no valid state.
 func (a *Applier) Next() register.Instance {

@@ -241,3 +241,19 @@ func FuzzApply(f *testing.F) {
 		require.True(t, len(outcomes) == 0 || bytes.HasPrefix(payload, []byte{0xc1}))
 	})
 }
+
+// A mark with an owner has a released format, and gives the same head to a build that ignores owners.
+func TestAMarkNamesItsOwner(t *testing.T) {
+	c, m, f := config, &echo{}, &files{}
+	c.Owner = "me"
+	a, err := state.Recover(c, m, f)
+	require.NoError(t, err)
+	for _, step := range []func(){func() { apply(t, a, state.Ticket{}, "") }, func() { open(t, a) }} {
+		step()
+		require.EqualValues(t, state.Format, m.mark[0])
+		require.Equal(t, a.Head(), recovered(t, &echo{mark: m.mark}, &files{head: f.head}).Head())
+	}
+	c.CheckOwner = func(owner string, _ bool) error { return errors.New(owner) }
+	_, err = state.Recover(c, m, f)
+	require.EqualError(t, err, "me")
+}

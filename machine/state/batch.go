@@ -166,7 +166,7 @@ func (b *Batch) Mark() []byte {
 		panic("Batch.Mark before the last command: expected it after Next has returned false")
 	}
 	a := b.applier
-	mark := a.head(a.synced.entries).Encode()
+	mark := a.mark()
 	b.marked, a.markBytes = true, len(mark)
 	return mark
 }

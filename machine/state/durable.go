@@ -3,6 +3,7 @@ package state
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"paxon/register"
 )
@@ -44,30 +45,67 @@ func (a *Applier) openDurable() (empty bool, err error) {
 	}
 	stored, err := a.files.Head()
 	switch {
-	case errors.Is(err, ErrDamaged), string(stored) == restoring:
+	case errors.Is(err, ErrDamaged):
+		a.missing = "the stored head is damaged"
 		return false, nil
-	case err != nil, len(marked) == 0:
-		return true, err
+	case err != nil:
+		return false, err
+	case string(stored) == restoring:
+		a.missing = "the last Restore was interrupted"
+		return false, nil
 	}
+	var head Head
+	if stored != nil {
+		if head, err = DecodeHead(stored); err != nil {
+			return false, fmt.Errorf("machine: the stored head: %w", err)
+		}
+	}
+	if len(marked) > 0 {
+		return false, a.openMark(marked, head)
+	}
+	if head.Order.Next > 1 { // The founding head is stored before the first mark.
+		a.missing = fmt.Sprintf("the database is empty, but the stored head is at instance %d", head.Order.Next)
+	}
+	return a.missing == "", nil
+}
+
+// openMark adopts a mark if it continues the stored head, which is zero if there is none.
+func (a *Applier) openMark(marked []byte, head Head) error {
 	mark, err := DecodeHead(marked)
 	if err != nil {
-		return false, fmt.Errorf("machine: Open returned no mark of Batch.Mark: %w", err)
+		return fmt.Errorf("machine: Open returned no mark of Batch.Mark: %w", err)
+	}
+	at, stored := mark.Order.Next, head.Order.Next
+	if s := mark.Sessions; len(s) > 0 && s[0].Used == 0 && a.config.CheckOwner != nil {
+		if err := a.config.CheckOwner(string(s[0].Result), stored > 0); err != nil {
+			return err
+		}
 	}
 	if err := a.knows(mark.Agreed, mark.Last); err != nil {
-		return false, err
+		return err
 	}
-	if stored == nil {
-		return false, nil
-	}
-	head, err := DecodeHead(stored)
-	if err != nil {
-		return false, fmt.Errorf("machine: the stored head: %w", err)
-	}
-	if mark.Since <= head.Entries && head.Order.Next <= mark.Order.Next {
+	switch {
+	case stored == 0:
+		a.missing = fmt.Sprintf("the folder of the images has no head for the database at instance %d", at)
+	case at < stored:
+		a.missing = fmt.Sprintf("the database is at instance %d, and older than the stored head at %d", at, stored)
+	case mark.Since > head.Entries:
+		a.missing = fmt.Sprintf("the stored head is at instance %d, and too old for the database at %d", stored, at)
+	default:
 		complete(&mark, head)
 		a.adopt(mark)
 	}
-	return false, nil
+	return nil
+}
+
+// mark returns the mark as of Next. Its owner is the result of a first session that was never used. Every
+// build takes that session for an evicted one, so builds without owners read the mark too.
+func (a *Applier) mark() []byte {
+	h := a.head(a.synced.entries)
+	if a.config.Owner != "" {
+		h.Sessions = slices.Insert(h.Sessions, 0, Session{Result: []byte(a.config.Owner)})
+	}
+	return h.Encode()
 }
 
 // distrustMark prepares a Durable machine for a Restore.

@@ -135,7 +135,7 @@ func TestFilesAreUsedAgain(t *testing.T) {
 			synctest.Wait() // The table is flushed.
 			names, err := fs.List(testDir + "/" + logName)
 			require.NoError(t, err)
-			require.Len(t, names, 3, "the first file, and the two that Open has made")
+			require.Len(t, names, 4, "the owner, the first file, and the two that Open has made")
 		}
 		require.NoError(t, s.Close())
 	})

@@ -138,6 +138,7 @@ func TestReservedSegmentsEqualFilledOnes(t *testing.T) {
 		for _, path := range filesOf(t, mem, testDir+"/"+logName) {
 			all[path] = string(contentOf(t, mem, path))
 		}
+		delete(all, testDir+"/"+logName+"/owner") // It has a random name.
 		return all
 	}
 	reserved := segments(nil)

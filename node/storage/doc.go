@@ -62,6 +62,7 @@
 //	log/*.spare      used segments, to be overwritten by the next ones
 //	log/*.zero       files of zeros, to be overwritten by their first segment
 //	history/         where in the log each batch of the history is: a database of the library Pebble
+//	*/owner          whose folder it is: process, name of the directory, cluster
 //	machine/         the images of a state machine; this package never reads them
 //	origin.json      belongs to the state machine too; a new directory may have these two
 //	restoring/       a directory that Create is building from a backup
@@ -221,6 +222,9 @@ package storage
 // An older directory may lack the last two, and is opened all the same. It gets the members, limits and
 // disks at that start. The caller refuses a record that it cannot read. Once it has read all, it adds the
 // name of their format by Storage.Stamp.
+//
+// Open also refuses a folder log/ or history/ whose file owner names another directory. A folder without a
+// readable owner gets this one.
 //
 // The lock excludes every other user of the directory, by whatever path, in the same program too. It also
 // keeps out older builds, which take another kind of lock.

@@ -79,6 +79,9 @@ func (s *Storage) open(id Identity, opts Options) error {
 	if err := s.identify(id, opts.Volatile); err != nil {
 		return err
 	}
+	if err := s.refuseStrange(logName, historyName); err != nil {
+		return err
+	}
 	fs := s.fs
 	if opts.Volatile {
 		fs = unforcedFS{fs} // Only the identity is durable.
@@ -107,7 +110,10 @@ func (s *Storage) open(id Identity, opts Options) error {
 	if err != nil {
 		return closeAfter(err, log)
 	}
-	if err := s.startWriting(log, opts); err != nil {
+	if err = s.startWriting(log, opts); err == nil {
+		err = s.claim(fs, logName, historyName)
+	}
+	if err != nil {
 		return closeAfter(closeAfter(err, history.table), log)
 	}
 	s.forcer = startForcer(log, history, s.failure)

@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/owner"
 	"paxon/register"
 )
 
@@ -22,7 +23,9 @@ func logBytes(t *testing.T, fs vfs.FS) (bytes int64) {
 	for _, name := range names {
 		info, err := fs.Stat(testDir + "/" + logName + "/" + name)
 		require.NoError(t, err)
-		bytes += info.Size()
+		if name != owner.FileName {
+			bytes += info.Size()
+		}
 	}
 	return bytes
 }

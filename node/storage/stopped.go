@@ -92,6 +92,9 @@ func (d *Stopped) lock() error {
 func (d *Stopped) open(opts Options) (err error) {
 	s := d.storage
 	s.fs = readOnlyFS{s.fs}
+	if err := s.refuseStrange(logName); err != nil {
+		return err
+	}
 	if s.watermarks, err = openWatermarkFile(s.fs, s.path(newestName)); err != nil {
 		return err
 	}

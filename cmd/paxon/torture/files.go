@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"paxon/cmd/paxon/torture/journal"
+	"paxon/internal/owner"
 	"paxon/process"
 )
 
@@ -70,6 +71,8 @@ func (f Files) damage(random *rand.Rand) (change string, restore func() error, e
 	if err != nil {
 		return "", nil, err
 	}
+	// A start writes a damaged file owner again, so that damage would test nothing.
+	paths = slices.DeleteFunc(paths, func(path string) bool { return filepath.Base(path) == owner.FileName })
 	if len(paths) == 0 {
 		return "", nil, fmt.Errorf("%s: %w", f.Storage, errNoFiles)
 	}

@@ -110,10 +110,11 @@ func (r *Replica) start() {
 	if r.config.Machine != nil {
 		m = r.config.Machine(r, m)
 	}
+	first, _ := t.History.Bounds()
 	a, err := state.Recover(state.Config{
 		Process: r.Self(), Incarnation: t.Incarnation, Limits: r.parts.Limits,
 		Order: t.Limits, Preordered: t.Preorder != nil, Askers: r.part.Askers(),
-		Version: r.office.version, FirstVersion: r.config.FirstVersion,
+		Version: r.office.version, FirstVersion: r.config.FirstVersion, First: first, Owner: r.Self().String(),
 		Digests: func() bool { return r.config.Part.DigestEvery > 0 },
 	}, m, r.parts.Files)
 	if r.outdated(err) {
@@ -121,7 +122,6 @@ func (r *Replica) start() {
 	}
 	must(err)
 	r.applier = a
-	first, _ := t.History.Bounds()
 	r.note(Starts{a.Next(), first})
 	switch {
 	case a.Next() == 0:

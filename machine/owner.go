@@ -1,0 +1,59 @@
+package machine
+
+import (
+	"fmt"
+
+	"paxon/internal/owner"
+)
+
+// owner is this process with its directory.
+func (h *host) owner() owner.Owner {
+	c := h.config.Node
+	return owner.Owner{Process: c.Process, Directory: h.directoryOf(c.Process), Cluster: c.Cluster}
+}
+
+// ours reports whether an owner is unknown, this process, or a peer that it has met.
+func (h *host) ours(o owner.Owner) bool {
+	return o == owner.Owner{} || o.Cluster == h.config.Node.Cluster && o.Directory == h.directoryOf(o.Process)
+}
+
+// folder is the path of the images.
+func (h *host) folder() string { return h.config.Node.Storage.FS.PathJoin(h.config.Node.Dir, folder) }
+
+// checkFolder refuses the images of another cluster. It changes nothing.
+func (h *host) checkFolder() error {
+	found, err := owner.Read(h.config.Node.Storage.FS, h.folder())
+	if err != nil || h.ours(found) {
+		return err
+	}
+	return fmt.Errorf("machine: %s belongs to %v: expected that of %v, or of a peer: bring back the right "+
+		"folder, or move this one away and let the replica fetch an image", h.folder(), found, h.owner())
+}
+
+// claimFolder writes down whose images these are. The replica has a state.
+func (h *host) claimFolder() error { return h.owner().Claim(h.config.Node.Storage.FS, h.folder()) }
+
+// checkMark is state.Config.CheckOwner. A process that joins may have kept the database of its predecessor.
+// That mark has no stored head, so an image replaces the state.
+func (h *host) checkMark(line string, hasHead bool) error {
+	found := owner.Parse(line)
+	if h.ours(found) || !hasHead && found.Cluster == h.config.Node.Cluster {
+		return nil
+	}
+	return fmt.Errorf("machine: the database of the Durable machine belongs to %v: expected that of %v: "+
+		"bring back the right database, or start on an empty one and let the replica fetch an image",
+		found, h.owner())
+}
+
+// logMissing tells what a start has not found.
+func (h *host) logMissing() {
+	missing := h.applier.state.Missing()
+	switch log := h.node.Log().WithField("missing", missing); {
+	case missing == "":
+	case h.stranded():
+		log.Error("the replica finds less state than it has had, and changes none of it until a peer sends " +
+			"an image: if a volume is missing or older, stop the process and bring back the right one")
+	default:
+		log.Warn("the replica has found less state than it has had, and has restored its own image instead")
+	}
+}
