@@ -14,12 +14,13 @@ import (
 	"paxon/sim"
 )
 
-// A file of an earlier format has no failover. It has the trace that it had in the build that wrote it.
+// A file of a released format has the trace that it had in the build that wrote it. Only 4 has failover.
 func TestEarlierFormatsKeepTheirTraces(t *testing.T) {
 	for name, expected := range map[string]string{
 		"testdata/formats/1.json": "be107411a810511c",
 		"testdata/formats/2.json": "bcca03ed0b4b993a",
 		"testdata/formats/3.json": "292816fbd72c4055",
+		"testdata/formats/4.json": "426f458ad232f4cf",
 	} {
 		file, err := os.ReadFile(name)
 		require.NoError(t, err)

@@ -19,6 +19,13 @@
 //	generalized   the same keys at p1 to p3 of that engine, and a backup
 //	byzantine, byzantine+fall   1, 2 and 4 after "paxon cluster --liar 3", with their keys
 //
+// Commit f52f1456 has written:
+//
+//	joined      p1 to p3 with names, p4 that has joined as a member, and the spare p5
+//	machines    p1 to p3 of a machine with MapImage, and of a Durable one: terms, time, a rise; their backups
+//	commuting   p1 to p3 of the engine generalized, with snapshots and a truncated history
+//	etcd        the only process of examples/etcd, with a snapshot; a test of that module opens it
+//
 // Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes

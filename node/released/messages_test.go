@@ -8,6 +8,7 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/omega"
+	"paxon/omega/failover"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/seasons"
@@ -38,8 +39,14 @@ func TestMessagesOfCommitBDDDD68(t *testing.T) {
 	}
 }
 
-// TestHeartbeatsOfCommitBDDDD68 compares heartbeats with the bytes that commit bdddd68 writes.
-func TestHeartbeatsOfCommitBDDDD68(t *testing.T) {
+// TestHeartbeats compares heartbeats with the bytes that commit bdddd68 writes. The one with the standing of
+// failover is from commit f52f1456.
+func TestHeartbeats(t *testing.T) {
+	standing := failover.Standing{
+		Early: true, Silent: true, Doubts: 3, Probe: 300, Answer: 5,
+		Left:    failover.Departure{Process: 2, Cause: omega.Silent},
+		Records: []failover.Record{{Process: 2, Times: 3, Demerits: 4, Pardoned: true}},
+	}
 	for written, p := range map[string]retransmit.Packet{
 		"9603010007ccc89206959301cd012c02920103c30193ce00011170ce00011171ce00010d88": {
 			From: 3, To: 1, Base: 7, Ack: 200, Body: omega.Heartbeat{
@@ -48,6 +55,9 @@ func TestHeartbeatsOfCommitBDDDD68(t *testing.T) {
 			},
 		},
 		"960100000000920695c0c0c20093000000": {From: 1, Body: omega.Heartbeat{}},
+		"960100000000920696c0c0c200930000009192a86661696c6f766572c40c0903ac020502030102030401": {
+			From: 1, Body: omega.Heartbeat{Extras: []omega.Extra{{Of: failover.Extra, Bytes: standing.Bytes()}}},
+		},
 	} {
 		b, err := hex.DecodeString(written)
 		require.NoError(t, err)

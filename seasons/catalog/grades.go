@@ -86,7 +86,7 @@ func FeatureGrades() []Graded {
 		graded(Production, "", "broadcast in Go and over HTTP", "state machines and their reads",
 			"the protocol of Redis", "changes of members", "truncation", "backup and restore",
 			"rolling upgrades", "TLS, tokens and passwords", "metrics and alerts"),
-		graded(Experimental, "no release has their formats", "terms", "versions of a machine",
+		graded(Experimental, "they have had far fewer runs than machines", "terms", "versions of a machine",
 			"the agreed time"),
 		graded(Experimental, "the simulator does not run their edits", "joins by one address", "spares"),
 		graded(Experimental, "no live systemd, Docker or Kubernetes has run them", "the files in deploy"),

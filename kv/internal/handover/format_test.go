@@ -11,13 +11,18 @@ import (
 	"paxon/kv"
 )
 
-// format1 is an answer with one entry.
+// format1 is an answer with one entry, as commit f52f1456 writes it.
 const format1 = "LIFETIMES\x01" + "\x01" + "\x00\x00\x00\x00\x00\x00\x00\x02" +
 	"\x00\x00\x00\x00\x00\x00\x00\x03" + "\x00\x00\x00\x00\x00\x00\x00\x04" + "\x00\x00\x00\x01k" + "\x00"
 
 func TestFormat(t *testing.T) {
+	request1 := "LIFETIMES\x01" + strings.Repeat("\x00", 54)
 	all := []kv.Lifetime{{Key: "k", Version: 2, ID: 3, Left: 4}}
 	var b bytes.Buffer
+	require.NoError(t, writeRequest(&b))
+	require.Equal(t, request1, b.String())
+	require.NoError(t, readHeader(&b, requestBytes))
+	require.Zero(t, b.Len())
 	require.NoError(t, writeAnswer(&b, slices.Values(all)))
 	require.Equal(t, format1, b.String())
 	var read []kv.Lifetime

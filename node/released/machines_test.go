@@ -1,0 +1,228 @@
+package released_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/kv"
+	"paxon/kv/commuting"
+	"paxon/machine"
+	"paxon/node"
+	"paxon/node/released"
+	"paxon/process"
+	"paxon/seasons/generalized"
+)
+
+// The script write compiles this file in a clone of a release, so it uses only released names.
+
+// note is what a command was applied with.
+type note struct {
+	Times   int
+	Time    time.Time
+	Version uint32
+	Term    uint64
+}
+
+// diary is a machine that has a note for each command.
+type diary map[string]note
+
+func (d diary) Apply(c machine.Command) []byte {
+	d[string(c.Bytes)] = note{d[string(c.Bytes)].Times + 1, c.Time, c.Version, c.Term}
+	return fmt.Append(nil, d[string(c.Bytes)].Times)
+}
+
+func (d diary) Snapshot() (machine.Image, error) { return machine.MapImage(d), nil }
+func (d diary) Restore(r io.Reader) error        { return machine.RestoreMap(d, r) }
+func (d diary) notes() diary                     { return d }
+
+// kept is a diary that is Durable. Its file has the notes and the mark.
+type kept struct {
+	Notes diary
+	Mark  []byte
+	path  string
+}
+
+func (k *kept) Apply(machine.Command) []byte     { panic("expected ApplyAll") }
+func (k *kept) Snapshot() (machine.Image, error) { return k.Notes.Snapshot() }
+func (k *kept) Restore(r io.Reader) error        { return k.Notes.Restore(r) }
+func (k *kept) Sync() error                      { return nil }
+func (k *kept) notes() diary                     { return k.Notes }
+
+func (k *kept) Open() ([]byte, error) {
+	text, err := os.ReadFile(k.path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	err = errors.Join(err, json.Unmarshal(text, k))
+	return k.Mark, err
+}
+
+func (k *kept) ApplyAll(b *machine.Batch) {
+	for b.Next() {
+		b.Return(k.Notes.Apply(b.Command()))
+	}
+	k.Mark = b.Mark()
+	text, err := json.Marshal(k)
+	if err := errors.Join(err, os.WriteFile(k.path, text, 0o600)); err != nil {
+		panic(err)
+	}
+}
+
+// noting is either machine.
+type noting interface {
+	machine.Machine
+	notes() diary
+}
+
+func kindsOfMachine() []string { return []string{"plain", "durable"} }
+
+// replicate starts the process of config.Node, whose directory is in dir. The last element of dir is its kind.
+func replicate(t *testing.T, config machine.Config, dir string) *machine.Replica[noting] {
+	t.Helper()
+	var m noting = diary{}
+	if filepath.Base(dir) == "durable" {
+		m = &kept{Notes: diary{}, path: config.Node.Dir + ".json"}
+	}
+	r, err := machine.Open(config, m)
+	require.NoError(t, err)
+	t.Cleanup(func() { _ = r.Close() })
+	return r
+}
+
+// replicas starts p1 to p3 of a machine.
+func replicas(t *testing.T, config machine.Config, dir string) (all []*machine.Replica[noting]) {
+	t.Helper()
+	config.FirstVersion, config.Node = 1, node.Config{Cluster: "released", Peers: peers(t), Logger: quiet()}
+	for id := process.ID(1); id <= processes; id++ {
+		config.Node.Process, config.Node.Dir = id, filepath.Join(dir, id.String())
+		all = append(all, replicate(t, config, dir))
+	}
+	return all
+}
+
+// inTerm applies a command in a new term, and returns the number of that.
+func inTerm(ctx context.Context, t *testing.T, r *machine.Replica[noting], command string) (number uint64) {
+	t.Helper()
+	require.NoError(t, r.Lead(ctx, func(ctx context.Context, term *machine.Term) error {
+		number = term.Number()
+		_, err := term.Do(ctx, []byte(command))
+		return err
+	}))
+	return number
+}
+
+func notesOf(ctx context.Context, t *testing.T, r *machine.Replica[noting]) (notes diary) {
+	t.Helper()
+	require.NoError(t, r.Read(ctx, func(m noting) { notes = maps.Clone(m.notes()) }))
+	return notes
+}
+
+// noon is the first time of the writer's clock. Its second start has a clock that is an hour later.
+func noon() time.Time { return time.Date(2026, time.January, 1, 12, 0, 0, 7, time.UTC) }
+
+// The snapshots, marks, backups and histories of machines have their notes, session, version, time and term.
+// A snapshot has the first two notes, and the history behind it has entries of all kinds.
+func TestMachines(t *testing.T) {
+	later := noon().Add(time.Hour)
+	expected := diary{
+		"session": {1, noon(), 1, 0}, "first term": {1, noon(), 1, 1},
+		"second term": {1, later, 2, 2}, "last": {1, later, 2, 0},
+	}
+	archive := released.Unpack(t, "machines")
+	for _, kind := range kindsOfMachine() {
+		t.Run(kind, func(t *testing.T) {
+			ctx, cancel := context.WithTimeout(t.Context(), patience)
+			defer cancel()
+			dir := filepath.Join(archive, kind)
+			file := func(name string) []byte {
+				content, err := os.ReadFile(filepath.Join(dir, name))
+				require.NoError(t, err)
+				return content
+			}
+			config, into := machine.Config{FirstVersion: 1, Version: 2}, filepath.Join(t.TempDir(), kind)
+			config.Node = node.Config{
+				Cluster: "again", Process: 1, Dir: filepath.Join(into, "p1"), Logger: quiet(),
+				Peers: map[process.ID]string{1: "127.0.0.1:0"},
+			}
+			require.NoError(t, machine.Begin(config, bytes.NewReader(file("backup"))))
+			restored := []*machine.Replica[noting]{replicate(t, config, into)}
+
+			continued := replicas(t, config, dir)
+			for _, all := range [][]*machine.Replica[noting]{continued, restored} {
+				for _, r := range all {
+					require.Equal(t, expected, notesOf(ctx, t, r))
+				}
+				require.EqualValues(t, 3, inTerm(ctx, t, all[0], "third term"))
+				require.Equal(t, note{1, later, 2, 3}, notesOf(ctx, t, all[0])["third term"])
+			}
+			session, err := continued[2].Resume(file("ticket"))
+			require.NoError(t, err)
+			for _, times := range []string{"1", "2"} { // The first is a retry.
+				result, err := session.Do(ctx, []byte("session"))
+				require.NoError(t, err)
+				require.Equal(t, times, string(result.Value))
+			}
+			for _, r := range continued {
+				status, err := r.Status(ctx)
+				require.NoError(t, err)
+				require.Zero(t, status.Fetched, "each replica has opened its own state")
+			}
+		})
+	}
+}
+
+// engines starts p1 to p3 of the engine generalized.
+func engines(t *testing.T, dir string, retainBytes int64) (all []*commuting.Engine) {
+	t.Helper()
+	config := node.Config{Cluster: "released", Peers: peers(t), Logger: quiet(), RetainBytes: retainBytes}
+	config.Limits.CheckpointBatches = 8 // The history is truncated only below a checkpoint.
+	for id := process.ID(1); id <= processes; id++ {
+		config.Process, config.Dir = id, filepath.Join(dir, id.String())
+		e, err := commuting.Open(config, generalized.TwoRoundTrips)
+		require.NoError(t, err)
+		t.Cleanup(func() { _ = e.Close() })
+		all = append(all, e)
+	}
+	return all
+}
+
+// put stores a value. An empty one deletes the key.
+func put(ctx context.Context, t *testing.T, e *commuting.Engine, key, value string) kv.Item {
+	t.Helper()
+	item, _, err := e.Change(ctx, key, func(kv.Item) (kv.Item, any) {
+		return kv.Item{Exists: value != "", Value: []byte(value)}, nil
+	})
+	require.NoError(t, err)
+	return item
+}
+
+// Only the snapshots of the engine generalized have its first keys, and the version of the deleted one.
+func TestCommuting(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	all := engines(t, released.Unpack(t, "commuting"), 0)
+	for _, e := range all {
+		for i := range 20 {
+			item, err := e.Read(ctx, fmt.Sprint("key ", i))
+			require.NoError(t, err)
+			require.Equal(t, kv.Item{Exists: true, Version: 1, Value: fmt.Append(nil, "value ", i)}, item)
+		}
+		status, err := e.Status(ctx)
+		require.NoError(t, err)
+		require.Greater(t, int(status.First), 1)
+		require.Zero(t, status.Fetched, "each process has opened its own snapshot")
+	}
+	require.EqualValues(t, 3, put(ctx, t, all[0], "gone", "back").Version)
+}

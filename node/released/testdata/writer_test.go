@@ -1,0 +1,97 @@
+package released_test
+
+// The script write compiles this file in a clone of a release. Each test writes an archive's files into $INTO.
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/machine"
+	"paxon/tob"
+)
+
+func TestWriteMachines(t *testing.T) {
+	for _, kind := range kindsOfMachine() {
+		ctx, dir := t.Context(), filepath.Join(os.Getenv("INTO"), kind)
+		all := replicas(t, machine.Config{Clock: noon}, dir)
+		session, err := all[0].Session(ctx)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "ticket"), session.Ticket(), 0o600))
+		_, err = session.Do(ctx, []byte("session"))
+		require.NoError(t, err)
+		inTerm(ctx, t, all[1], "first term")
+		for _, r := range all {
+			require.NoError(t, r.CatchUp(ctx))
+			_, err := r.Truncate(ctx)
+			require.NoError(t, err)
+		}
+		for _, r := range all {
+			require.NoError(t, r.Close())
+		}
+
+		later := func() time.Time { return noon().Add(time.Hour) }
+		all = replicas(t, machine.Config{Version: 2, Clock: later, DigestEvery: 200 * time.Millisecond}, dir)
+		status := func() machine.Status {
+			s, err := all[0].Status(ctx)
+			require.NoError(t, err)
+			return s
+		}
+		require.Eventually(t, func() bool { return status().Version == 2 }, patience, time.Millisecond)
+		inTerm(ctx, t, all[2], "second term")
+		_, err = all[0].Do(ctx, []byte("last"))
+		require.NoError(t, err)
+		require.Eventually(t, func() bool {
+			var history []byte
+			deliveries, err := all[0].Node().Cursor(tob.Position{Instance: status().First}).Next()
+			require.NoError(t, err)
+			for _, d := range deliveries {
+				history = append(history, d.Payload...)
+			}
+			kinds := 0
+			for k := range byte(5) {
+				kinds += min(1, bytes.Count(history, []byte{0x80, 0, k + 1}))
+			}
+			return kinds == 5
+		}, patience, 10*time.Millisecond, "the history has entries of all kinds")
+		var backup bytes.Buffer
+		_, err = all[0].Backup(ctx, &backup)
+		require.NoError(t, err)
+		require.NoError(t, os.WriteFile(filepath.Join(dir, "backup"), backup.Bytes(), 0o600))
+		for _, r := range all {
+			require.NoError(t, r.CatchUp(ctx))
+		}
+		t.Logf("%+v", status())
+		for _, r := range all {
+			require.NoError(t, r.Close())
+		}
+	}
+}
+
+func TestWriteCommuting(t *testing.T) {
+	ctx, all := t.Context(), engines(t, os.Getenv("INTO"), 1)
+	put(ctx, t, all[0], "gone", "not for long")
+	put(ctx, t, all[1], "gone", "")
+	for i := range 20 {
+		put(ctx, t, all[i%3], fmt.Sprint("key ", i), fmt.Sprint("value ", i))
+	}
+	last, err := all[1].Status(ctx)
+	require.NoError(t, err)
+	for i, e := range all {
+		for n := 0; ; n++ {
+			s, err := e.Status(ctx)
+			require.NoError(t, err)
+			if s.First > last.Next {
+				t.Logf("%+v", s)
+				break
+			}
+			put(ctx, t, all[i], "filler", fmt.Sprint(n, i))
+			time.Sleep(20 * time.Millisecond)
+		}
+	}
+}
