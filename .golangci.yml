@@ -94,6 +94,7 @@ linters:
           files: ["${config-path}/tob/**.go", "!${config-path}/tob/tobtest/**.go", "!$test"]
           allow:
             - $gostd
+            - paxon/internal/ids$
             - paxon/tob/frame$
             - paxon/tob/members$
             - paxon/tob/internal
@@ -123,6 +124,7 @@ linters:
             - "!$test"
           allow:
             - $gostd
+            - paxon/internal/ids$
             - paxon/internal/report$
             - paxon/machine/state$
             - paxon/process$
@@ -158,6 +160,8 @@ linters:
           files: ["${config-path}/sim/**.go", "!${config-path}/sim/flawed/*.go", "!**test/*.go", "!$test"]
           allow:
             - $gostd
+            - paxon/internal/ids$
+            - paxon/internal/steward$
             - paxon/process$
             - paxon/retransmit$
             - paxon/omega$

@@ -48,6 +48,8 @@ type Member struct {
 	// caught up.
 	Spare   bool `json:"spare,omitempty"`
 	Joining bool `json:"joining,omitempty"`
+	// Succeeds is the voter whose place a learner takes, because it has joined under its name.
+	Succeeds process.ID `json:"succeeds,omitempty"`
 }
 
 // Meta is any bytes of a program. JSON has them in base64.

@@ -2,14 +2,13 @@ package node
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"net"
 	"slices"
-	"time"
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/steward"
 	"paxon/internal/text"
 	"paxon/process"
 	"paxon/tob"
@@ -50,7 +49,7 @@ const maxClaim = 64
 
 // Admit gives a process that joins a number, and makes it a learner. It does not wait for that process. The
 // leader gives the process its role once it has caught up. A repeated request gets the same number, at any
-// member. If a process that is down has the applicant's name, Admit removes it.
+// member. If a process that is down has the applicant's name, the applicant takes its place.
 //
 // Admit is an edit, and checks no credentials: package node/api does. After a *ConfigError or a
 // *tob.EditError nothing has changed. After any other error the applicant may ask again.
@@ -64,19 +63,18 @@ func (n *Node) Admit(ctx context.Context, a Applicant) (Ticket, error) {
 		return t, err
 	}
 	for {
-		c := *n.roster.latest.Load()
-		if t.Process = claimed(c, a.Claim); t.Process != 0 {
-			t.Peers = n.addressesFor(c, t.Process)
-			return t, nil
-		}
-		e, err := ask(ctx, n.running, func() planned { return n.admission(c, a) })
+		next, err := ask(ctx, n.running, func() planned { return n.admission(a) })
 		if err != nil {
 			return Ticket{}, err
 		}
-		if err = e.err; err == nil {
-			err = n.amend(ctx, c, e.edit)
+		if t.Process = claimed(next.on, a.Claim); t.Process != 0 {
+			t.Peers = n.addressesFor(next.on, t.Process)
+			return t, nil
 		}
-		if err != nil && !(rejects(err) && n.outdated(ctx, c.Epoch)) {
+		if err = next.err; err == nil {
+			err = n.amend(ctx, next.on, next.edit)
+		}
+		if err != nil && !(rejects(err) && n.outdated(ctx, next.on.Epoch)) {
 			return Ticket{}, err
 		}
 		if p := claimed(*n.roster.latest.Load(), a.Claim); p != 0 {
@@ -126,20 +124,10 @@ func checkReachable(address string) error {
 	return checkDialled("joinAs", address)
 }
 
-// claimed returns the process with a claim, or 0.
+// claimed returns the process with a claim, or 0. A process that is leaving has none.
 func claimed(c tob.Configuration, claim string) process.ID {
-	return labelled(c, func(l tob.Label) bool { return l.Claim == claim })
-}
-
-// named returns the process with a name, or 0.
-func named(c tob.Configuration, name string) process.ID {
-	return labelled(c, func(l tob.Label) bool { return name != "" && l.Name == name })
-}
-
-// labelled returns a process that is not leaving and has such a label, or 0.
-func labelled(c tob.Configuration, such func(tob.Label) bool) process.ID {
 	for _, h := range c.Homes {
-		if such(h.Label) && !slices.Contains(c.Leaving, h.Process) {
+		if h.Label.Claim == claim && !slices.Contains(c.Leaving, h.Process) {
 			return h.Process
 		}
 	}
@@ -158,79 +146,25 @@ func (n *Node) addressesFor(c tob.Configuration, newcomer process.ID) map[proces
 	return peers
 }
 
-// planned is an edit, or why there is none.
+// planned is an edit of a configuration, or why there is none.
 type planned struct {
+	on   tob.Configuration
 	edit tob.Edit
 	err  error
 }
 
-// admission returns the edit that adds an applicant to a configuration. It runs on the event loop.
-func (n *Node) admission(c tob.Configuration, a Applicant) planned {
-	if len(c.Members) == 0 {
-		return planned{err: errors.New("node: the process that was asked is new itself: ask a member")}
-	}
-	p, err := n.number(c, a.Numbers)
-	if err != nil {
-		return planned{err: err}
+// admission returns the edit that adds an applicant, which is empty if its claim has a number. It runs on the
+// event loop.
+func (n *Node) admission(a Applicant) (p planned) {
+	if p.on = n.roster.configurations.Latest(); claimed(p.on, a.Claim) != 0 {
+		return p
 	}
 	wish, _ := wishOf(a.Role)
-	e := tob.Edit{
-		Learn: []process.ID{p}, Addresses: map[process.ID]string{p: a.Address},
-		Labels: map[process.ID]tob.Label{p: {Name: a.Name, Meta: string(a.Meta), Claim: a.Claim, Wish: wish}},
+	label := tob.Label{Name: a.Name, Meta: string(a.Meta), Claim: a.Claim, Wish: wish}
+	p.edit, p.err = n.steward.Admission(steward.Applicant{Label: label, Address: a.Address, Numbers: a.Numbers},
+		func(old process.ID) bool { return n.links.Stats().Peers[old].Connected })
+	if p.err != nil && !rejects(p.err) {
+		p.err = fmt.Errorf("node: %w", p.err)
 	}
-	if old := named(c, a.Name); old != 0 {
-		if !n.down(old) {
-			return planned{err: fmt.Errorf("node: %v has the name %q, and is not known to be down: expected "+
-				"a name of its own, or that %[1]v is stopped and this process replaces it", old, a.Name)}
-		}
-		e.Remove, e.Labels[old] = []process.ID{old}, tob.Label{}
-	}
-	return planned{edit: e}
-}
-
-// down reports whether a process is disconnected, and has been silent for the patience. Silence counts only
-// while this process knows a leader: otherwise this one may be cut off. It runs on the event loop.
-func (n *Node) down(p process.ID) bool {
-	return p != n.id && n.Leader() != 0 && !n.links.Stats().Peers[p].Connected &&
-		n.silence(p, n.election.since) >= n.patience()
-}
-
-// number chooses the number of a newcomer among some, or among all. It prefers one above those in use. The
-// number of an auxiliary does not do. The error is a *tob.EditError.
-func (n *Node) number(c tob.Configuration, among []process.ID) (process.ID, error) {
-	used := slices.Concat(c.Processes(), c.Retired)
-	var free []process.ID
-	for i := range process.ID(MaxID) {
-		if p := (slices.Max(used)+i)%MaxID + 1; !slices.Contains(used, p) && n.keeps(p) {
-			free = append(free, p)
-		}
-	}
-	if len(free) == 0 {
-		return 0, &tob.EditError{
-			Came: fmt.Sprintf("all %d numbers are used", MaxID), Expected: "a new cluster: restore a backup",
-		}
-	}
-	for _, p := range free {
-		if len(among) == 0 || slices.Contains(among, p) {
-			return p, nil
-		}
-	}
-	return 0, &tob.EditError{
-		Came: fmt.Sprintf("the process can only be one of %d", among[:min(len(among), MaxProcesses)]),
-		Expected: fmt.Sprintf("a number that the cluster has never had, such as %d, in its certificate or "+
-			"its key process", free[0]),
-	}
-}
-
-// patience is how long a process that runs may be unheard after a start, or after its addition.
-func (n *Node) patience() time.Duration { return outdatedTimeouts * n.options.Omega.Timeout }
-
-// silence is how long a process has sent no heartbeat, counted from a time or from its addition at the
-// earliest. It runs on the event loop.
-func (n *Node) silence(p process.ID, from time.Time) time.Duration {
-	silence := time.Since(from)
-	for _, at := range []time.Time{n.loop.heard[p].at, n.roster.added[p]} {
-		silence = min(silence, time.Since(at))
-	}
-	return silence
+	return p
 }

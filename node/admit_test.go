@@ -5,26 +5,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"paxon/process"
-	"paxon/tob"
 )
-
-func TestNumbersRunOut(t *testing.T) {
-	n := &Node{keeps: func(process.ID) bool { return true }}
-	c := tob.Configuration{Members: []process.ID{MaxID}}
-	for p := process.ID(1); p < MaxID; p++ {
-		if p != 7 {
-			c.Retired = append(c.Retired, p)
-		}
-	}
-	last, err := n.number(c, nil)
-	require.NoError(t, err)
-	require.EqualValues(t, 7, last, "after the highest number come those that were never used")
-	c.Learners = []process.ID{last}
-	_, err = n.number(c, nil)
-	require.ErrorContains(t, err, "all 999 numbers are used")
-}
 
 // FuzzJoin gives the same JSON to the checks of both sides of a join. Nothing is dialled.
 func FuzzJoin(f *testing.F) {

@@ -11,8 +11,9 @@ import (
 // featureLabels is the feature of builds that read tob.LabelledFormat.
 const featureLabels = "labels"
 
-// amend asks for an edit of one configuration, and waits until that has a successor. The successor may come
-// from another edit, so the caller looks at it and plans again. The errors are those of Edit.
+// amend asks for an edit that is bound to one configuration, and waits until that has a successor. The
+// successor may come from another edit, so the caller looks at it and plans again. The errors are those of
+// Edit.
 func (n *Node) amend(ctx context.Context, c tob.Configuration, edit tob.Edit) error {
 	if err := n.editing.Acquire(ctx, 1); err != nil {
 		return context.Cause(ctx)
@@ -25,7 +26,6 @@ func (n *Node) amend(ctx context.Context, c tob.Configuration, edit tob.Edit) er
 		defer cancel()
 		_ = n.awaitConfiguration(attempting, func(now tob.Configuration) bool { return now.Epoch > c.Epoch })
 	}()
-	edit.Epoch = c.Epoch + 1
 	_, err := n.attempt(attempting, Edit{Remove: edit.Remove, Addresses: edit.Addresses}, edit)
 	cancel()
 	<-ended

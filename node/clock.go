@@ -2,6 +2,7 @@ package node
 
 import (
 	"container/heap"
+	"slices"
 	"time"
 )
 
@@ -15,7 +16,7 @@ type clock struct {
 	count  uint64        // Of the timers that were set.
 	alarm  *time.Timer   // Posts ring.
 	rings  time.Duration // When the alarm rings, since origin. It is 0 if the alarm is not set.
-	rider  *timer        // That of Beside.
+	riders []*timer      // Those of Beside.
 }
 
 // timer is a call that is due at a time since the origin of its clock.
@@ -37,11 +38,18 @@ func (c *clock) After(d time.Duration, fire func()) (cancel func()) {
 // slack is the part of its length, one in so many, by which the timer of Beside may be early or late.
 const slack = 8
 
-// Beside sets a timer for periodic work that need not be exact. One part of a process may use it. The timer
+// Beside sets a timer for periodic work that need not be exact. The timer
 // fires together with another one of the same length, such as that of the heartbeats, if that is near.
 // Otherwise it fires a little late, and so comes nearer in each period. An idle process then wakes half as
 // often, and sends both messages in one write.
-func (c *clock) Beside(d time.Duration, fire func()) { c.rider = c.set(d+d/slack, d, fire) }
+func (c *clock) Beside(d time.Duration, fire func()) {
+	t := c.set(d+d/slack, d, fire)
+	if i := slices.IndexFunc(c.riders, func(r *timer) bool { return r.index < 0 }); i >= 0 {
+		c.riders[i] = t
+	} else {
+		c.riders = append(c.riders, t)
+	}
+}
 
 func (c *clock) set(in, length time.Duration, fire func()) *timer {
 	c.count++
@@ -78,12 +86,14 @@ func (c *clock) wind(now time.Duration) {
 func (c *clock) ring() {
 	now, last := time.Since(c.origin), c.count
 	for len(c.timers) > 0 && c.timers[0].due <= now && c.timers[0].number <= last {
-		t, r := c.timers[0], c.rider
+		t := c.timers[0]
 		c.remove(t)
 		t.fire()
-		if r != nil && r.index >= 0 && r.length == t.length && r.due-now <= 2*r.length/slack {
-			c.remove(r)
-			r.fire()
+		for _, r := range c.riders {
+			if r.index >= 0 && r.number <= last && r.length == t.length && r.due-now <= 2*r.length/slack {
+				c.remove(r)
+				r.fire()
+			}
 		}
 	}
 	c.rings = 0

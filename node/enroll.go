@@ -23,7 +23,7 @@ import (
 //  3. It applies with its claim. A member makes it a learner, or finds the claim in the configuration.
 //  4. It stores the ticket, and starts. From then on its directory has an identity, and it asks no more.
 //
-// The leader then makes it a member: see steward.
+// The leader then makes it a member: see package internal/steward.
 
 const (
 	// askTime bounds one request, so that a member that hangs does not hide the others.

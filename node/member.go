@@ -3,6 +3,7 @@ package node
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"paxon/node/link"
 	"paxon/process"
@@ -19,6 +20,9 @@ type Member struct {
 	// Role is RoleMember, RoleLearner, RoleSpare, "auxiliary" or "leaving". Becomes is its next role, and
 	// empty if it stays.
 	Role, Becomes string
+	// Succeeds is the voter whose place a learner takes, because it has joined under its name. That voter has
+	// no Name and Meta any more.
+	Succeeds process.ID
 }
 
 // Members returns the processes of the newest configuration that this process has delivered, by id. It never
@@ -34,16 +38,25 @@ func (n *Node) AwaitMembers(ctx context.Context, accepts func([]Member) bool) er
 func (n *Node) membersOf(c tob.Configuration) (all []Member) {
 	links := n.links.Stats()
 	for _, p := range c.Processes() {
-		label := c.Home(p).Label
-		m := Member{ID: p, Name: label.Name, Meta: label.Meta, Address: n.addressNow(c, p, links)}
-		if m.Role, m.Becomes = c.Role(p); c.Waits(p, tob.WishSpare) {
-			m.Role = RoleSpare
-		} else if c.Waits(p, tob.WishMember) {
+		m := Member{ID: p, Address: n.addressNow(c, p, links), Succeeds: c.Succeeds(p)}
+		if label := c.Home(p).Label; !succeeded(c, p) {
+			m.Name, m.Meta = label.Name, label.Meta
+		}
+		if m.Role, m.Becomes = c.Role(p); m.Succeeds != 0 || c.Waits(p, tob.WishMember) {
 			m.Becomes = RoleMember
+		} else if c.Waits(p, tob.WishSpare) {
+			m.Role = RoleSpare
 		}
 		all = append(all, m)
 	}
 	return all
+}
+
+// succeeded reports whether another process has taken the name of one, or is about to.
+func succeeded(c tob.Configuration, p process.ID) bool {
+	return slices.ContainsFunc(c.Named(c.Home(p).Label.Name), func(q process.ID) bool {
+		return c.Succeeds(q) == p || slices.Contains(c.Leaving, p)
+	})
 }
 
 // addressNow returns where a process has answered, or else where it is dialled first.

@@ -11,6 +11,7 @@ import (
 	"github.com/sirupsen/logrus"
 	"golang.org/x/sync/semaphore"
 
+	"paxon/internal/steward"
 	"paxon/internal/wait"
 	"paxon/node/link"
 	"paxon/node/secure"
@@ -45,6 +46,7 @@ type Node struct {
 	grown    wait.Event // Fires when the history grows.
 	election election
 	roster   roster
+	steward  *steward.Part       // It belongs to the event loop. It is nil if the members are fixed.
 	editing  *semaphore.Weighted // Limits the edits in flight.
 	room     *room
 	pools    *pools
@@ -126,6 +128,7 @@ func newNode(config Config, variant seasons.Variant, log logrus.FieldLogger) *No
 
 // start builds the process on its open storage, and runs it.
 func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
+	variant = n.withSteward(variant)
 	packets, err := messageCodec(n.config.codec(), variant)
 	if err != nil {
 		return err
@@ -167,9 +170,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	}
 	n.startRetention(variant)
 	n.inbox.post(n.loop.parts.Start)
-	if n.fixed == nil {
-		n.watcher.Go(n.runSteward)
-	}
+	n.inbox.post(n.startSteward)
 	n.run(n.loop.loop)
 	return nil
 }

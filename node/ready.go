@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"sync/atomic"
-	"time"
 
 	"github.com/sirupsen/logrus"
 
@@ -27,7 +26,6 @@ type election struct {
 	learned atomic.Uint64 // How often a leader has followed another one, or none.
 	changes wait.Event
 	causes  [omega.Causes]atomic.Uint64
-	since   time.Time // When a leader has last followed none. It belongs to the event loop.
 }
 
 func (n *Node) leaderChanged(to process.ID, incarnation process.Incarnation, change LeaderChange) {
@@ -41,9 +39,7 @@ func (n *Node) leaderChanged(to process.ID, incarnation process.Incarnation, cha
 			n.election.causes[change.Cause].Add(1)
 		}
 	}
-	if n.election.leader.Swap(uint32(to)) == 0 {
-		n.election.since = time.Now()
-	}
+	n.election.leader.Store(uint32(to))
 	n.election.changes.Fire()
 	if n.config.LeaderChanged != nil {
 		defer n.config.LeaderChanged(to) // After the line in the log.
@@ -132,6 +128,9 @@ func (s Status) ready() error {
 	case !slices.Contains(c.Processes(), s.Process):
 		return &StalledError{fmt.Sprintf("%v waits to be added, or has not caught up to its addition: see "+
 			"paxon members", s.Process)}
+	case c.Succeeds(s.Process) != 0:
+		return &StalledError{fmt.Sprintf("%v has not yet taken the place of %v, which has its name: the "+
+			"cluster lacks that voter until then", s.Process, c.Succeeds(s.Process))}
 	case s.Leader == 0:
 		return ErrNoLeader
 	}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"sync/atomic"
-	"time"
 
 	"github.com/sirupsen/logrus"
 
@@ -16,9 +15,8 @@ import (
 
 // roster makes the links follow the configurations.
 type roster struct {
-	configurations *tob.Configurations      // It belongs to the event loop, as book does.
-	book           map[process.ID]string    // The address of each peer of the links.
-	added          map[process.ID]time.Time // When this start has first had each process in a configuration.
+	configurations *tob.Configurations   // It belongs to the event loop, as book does.
+	book           map[process.ID]string // The address of each peer of the links.
 
 	latest atomic.Pointer[tob.Configuration]
 	// changed fires when latest has a new number.
@@ -50,7 +48,6 @@ func (n *Node) newRoster() {
 	r := &n.roster
 	r.configurations = tob.Founding(n.id, founders, n.options.Limits)
 	r.book, r.built = n.config.corrected(), make(chan struct{})
-	r.added = map[process.ID]time.Time{}
 	r.latest.Store(new(r.configurations.Latest()))
 	r.configurations.Subscribe(n.configured)
 }
@@ -74,12 +71,14 @@ func (n *Node) configured() {
 		n.inbox.post(n.links.Recheck) // Not at once: greetings wait until the stored configurations are read.
 	}
 	for _, p := range c.Processes() {
-		if r.added[p].IsZero() {
-			r.added[p] = time.Now()
-		}
 		// While this process catches up, the configuration may have an address that is long out of date.
 		if r.book[p] == "" || c.Epoch >= r.told.Load() {
 			n.reach(p, n.address(c, p))
+		}
+	}
+	for _, p := range c.Learners {
+		if old := c.Succeeds(p); old != 0 && n.address(c, old) == n.address(c, p) {
+			n.links.StopDialing(old) // Its successor would answer.
 		}
 	}
 	for _, p := range c.Retired {

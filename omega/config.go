@@ -84,6 +84,8 @@ type Hooks struct {
 	// HeardEarly takes the place of Heard for an early heartbeat, one between two intervals. Those must not
 	// serve as a clock. With nil, Heard is called.
 	HeardEarly func(from process.ID, p Progress)
+	// Beat is called with each heartbeat of a process in Net.All.
+	Beat func(from process.ID, h Heartbeat)
 	// Waiting reports whether this process waits for a decision. Only then does it doubt a silent leader.
 	Waiting func() bool
 	// Lags reports whether this process lags behind another one, although by less than Config.Lag.

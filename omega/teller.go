@@ -60,8 +60,11 @@ func (h Hooks) Tell() []Extra {
 	return all
 }
 
-// Hear hands the heartbeat's extras to the tellers. A teller without any gets nil.
+// Hear hands the heartbeat to Beat, and its extras to the tellers. A teller without any gets nil.
 func (h Hooks) Hear(from process.ID, beat Heartbeat) {
+	if h.Beat != nil {
+		h.Beat(from, beat)
+	}
 	for _, t := range h.tellers {
 		t.part.Hear(from, beat.Extra(t.name))
 	}

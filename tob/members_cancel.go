@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"paxon/internal/ids"
 	"paxon/process"
-	"paxon/tob/internal/ids"
 )
 
 // blockedBeats is for how many heartbeats of each process a removal may lack its quorum before other edits

@@ -3,9 +3,9 @@ package tob
 import (
 	"fmt"
 
+	"paxon/internal/ids"
 	"paxon/process"
 	"paxon/register"
-	"paxon/tob/internal/ids"
 	"paxon/tob/internal/pack"
 	"paxon/tob/internal/pool"
 	"paxon/tob/members"

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"paxon/internal/ids"
 	"paxon/process"
-	"paxon/tob/internal/ids"
 )
 
 // Auxiliaries stand in for a failed member only until the leader has demoted it. Here p3 fails and returns:

@@ -6,9 +6,9 @@ import (
 	"maps"
 	"slices"
 
+	"paxon/internal/ids"
 	"paxon/process"
 	"paxon/register"
-	"paxon/tob/internal/ids"
 	"paxon/tob/members"
 )
 

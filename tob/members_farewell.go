@@ -3,8 +3,8 @@ package tob
 import (
 	"slices"
 
+	"paxon/internal/ids"
 	"paxon/process"
-	"paxon/tob/internal/ids"
 )
 
 // A retired process may never deliver the configuration that retires it. FAREWELL tells it, in three ways:

@@ -3,10 +3,10 @@ package tob
 import (
 	"slices"
 
+	"paxon/internal/ids"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
-	"paxon/tob/internal/ids"
 )
 
 // An edit only names a target. The leader gets there by two more configurations:
@@ -42,6 +42,9 @@ type Editing struct {
 	// HasState reports whether the application of a member can reach an instance from its own storage. A
 	// history does not tell that once its beginning is dropped. With nil, the history is all that counts.
 	HasState func(p process.ID, at register.Instance) bool
+	// Works reports whether a non-voter can vote: its application has caught up, and runs. With nil, it is
+	// enough that its broadcast keeps up.
+	Works func(p process.ID) bool
 }
 
 // pace tells whether a process keeps up with the leader. Under load it is never within a window of it.
@@ -154,7 +157,8 @@ func (t *TOB) ready(c Configuration) bool {
 // lagging are the non-voters of the target that cannot be members yet.
 func (t *TOB) lagging(c Configuration) []process.ID {
 	return ids.Those(ids.Without(c.Target, c.Members), func(p process.ID) bool {
-		return !t.keepsUp(p) || t.Editing.Alone && !t.holds(p, c)
+		return !t.keepsUp(p) || t.Editing.Alone && !t.holds(p, c) ||
+			t.Editing.Works != nil && !t.Editing.Works(p)
 	})
 }
 

@@ -5,12 +5,12 @@ import (
 	"math"
 	"slices"
 
+	"paxon/internal/ids"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/tob/frame"
-	"paxon/tob/internal/ids"
 )
 
 // A remote process keeps no history (Roles). Its messages wait in the pool and go to the leader as at any

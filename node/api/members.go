@@ -50,7 +50,7 @@ func membersOf(s node.Status) client.Members {
 		label := c.Home(p).Label
 		m := client.Member{
 			ID: p, Address: c.Home(p).Address, Name: label.Name, Meta: client.Meta(label.Meta),
-			Spare: c.Waits(p, tob.WishSpare), Joining: c.Waits(p, tob.WishMember),
+			Spare: c.Waits(p, tob.WishSpare), Joining: c.Waits(p, tob.WishMember), Succeeds: c.Succeeds(p),
 		}
 		if m.Role, m.Becomes = c.Role(p); p == s.Process {
 			m.Address, m.Connected, m.Next = s.Address, true, s.NextBatch

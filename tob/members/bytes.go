@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
+	"paxon/internal/ids"
 	"paxon/process"
 	"paxon/register"
-	"paxon/tob/internal/ids"
 	"paxon/tob/internal/pack"
 )
 

@@ -3,8 +3,8 @@ package members
 import (
 	"slices"
 
+	"paxon/internal/ids"
 	"paxon/process"
-	"paxon/tob/internal/ids"
 )
 
 // A change of members waits as a Target, perhaps for ever. Later edits apply to that target, so they could

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/ids"
 	"paxon/process"
 	"paxon/register"
-	"paxon/tob/internal/ids"
 )
 
 const (

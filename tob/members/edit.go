@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"paxon/internal/ids"
 	"paxon/process"
-	"paxon/tob/internal/ids"
 )
 
 // Edit is a reconfiguration: a change to the newest configuration, whichever that is when the edit is
@@ -79,7 +79,7 @@ func (e Edit) Apply(c Configuration) (Configuration, error) {
 		}
 		if label, given := e.Labels[p]; given {
 			h.Label, next.labelled = label, true
-		} else if slices.Contains(e.Learn, p) {
+		} else if e.ends(p, h.Label.Wish) {
 			h.Label.Wish = NoWish
 		}
 		if h != (Home{Process: p}) {

@@ -215,6 +215,9 @@ func (m *Members) print(w io.Writer, now client.Members) error {
 		if p.Joining {
 			notes = append(notes, "joining")
 		}
+		if p.Succeeds != 0 {
+			notes = append(notes, fmt.Sprintf("succeeds %d", p.Succeeds))
+		}
 		if p.ID == now.Leader {
 			notes = append(notes, "leader")
 		}
