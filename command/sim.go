@@ -45,6 +45,12 @@ Every third run (seeds 2, 5, 8 and so on) also changes the members, if the varia
 allows it. It adds, replaces and removes processes, moves the leader, and changes
 the window. A process is switched off as soon as it is said to have left.
 
+--joins gives every run the automatic edits of real processes. Machines join, as
+members or spares, lose their disks, and come back under their names. Pauses and
+single cut links outlast the time after which a member is replaced. With --part
+machine, these runs also have terms, slow newcomers, and newcomers that are too
+old. A violation leaves no folder: its seed repeats it.
+
 --liars makes processes of a Byzantine variant lie, also after the faults end.
 A liar drops, delays, replays and rewrites messages, and forges all that its key
 allows. A third of the liars have a twin: a second process with the same key,
@@ -136,6 +142,8 @@ func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
 	f.IntVar(&o.Together, "together", 8, "maximum number of messages in one broadcast; 0 for one")
 	f.IntVar(&o.Edits, "edits", sim.DefaultEdits,
 		"maximum number of edits of the members, in every third run; 0 for none")
+	f.BoolVar(&o.Joins, "joins", false,
+		"let machines join by name and as spares, and check the automatic edits; --duration becomes 1.2s")
 	f.IntVar(&o.Liars, "liars", 0, "number of processes that lie; for a Byzantine variant")
 	f.StringVar(&o.Lies, "lies", "all", "kinds of lie that runs may have: a `LIST` of "+
 		liar.Format(liar.Lies())+"; all, or none for twins only")

@@ -15,8 +15,10 @@ import (
 const DefaultEdits = 5
 
 // Edited reports whether the run of a seed has edits. A third of the seeds do, those that leave 2 when
-// divided by 3. The others make the same runs as without Config.Edits.
-func (c Config) Edited(seed uint64) bool { return c.Edits > 0 && c.Variant.Fixed == "" && seed%3 == 2 }
+// divided by 3. The others make the same runs as without Config.Edits. With Config.Joins, all seeds do.
+func (c Config) Edited(seed uint64) bool {
+	return c.Variant.Fixed == "" && (c.Joins || c.Edits > 0 && seed%3 == 2)
+}
 
 // editing is the part of a run that changes its members. It does as an operator does: it calls Edit, starts
 // new processes, and switches a process off as soon as that has left.
@@ -26,6 +28,7 @@ type editing struct {
 	draws   *rand.Rand // Nil if a schedule is played.
 	budget  int        // So many edits are still to be drawn.
 	layered bool
+	joins   *joining // Nil without Config.Joins.
 
 	chain  chain
 	held   int // The members of this epoch hold all earlier instances, as an edit has told.
@@ -91,10 +94,7 @@ func (e *editing) edit(p process.ID, edit tob.Edit) bool {
 	if slices.ContainsFunc(call.rivals, e.waits) {
 		e.world.edits.make(EditsConcurrent)
 	}
-	for _, earlier := range e.calls {
-		earlier.rivals = append(earlier.rivals, call)
-	}
-	e.calls = append(e.calls, call)
+	e.enter(call)
 	for _, q := range slices.Concat(edit.Add, edit.Learn) {
 		if e.named[q] = true; e.left[q] {
 			e.world.edits.make(RetiredNamed)
@@ -108,6 +108,14 @@ func (e *editing) edit(p process.ID, edit tob.Edit) bool {
 		})
 	})
 	return true
+}
+
+// enter makes a call a rival of all earlier ones.
+func (e *editing) enter(call *editCall) {
+	for _, earlier := range e.calls {
+		earlier.rivals = append(earlier.rivals, call)
+	}
+	e.calls = append(e.calls, call)
 }
 
 // release switches a process off for good, because it is said to have left.

@@ -21,11 +21,18 @@ func (r *runner) drawEdits(seed uint64) {
 	if r.faults.down == 0 {
 		r.faults.down = time.Duration(1+r.edits.draws.IntN(60)) * time.Millisecond
 	}
+	if r.config.Joins {
+		r.edits.joins = newJoining(r.edits)
+		*r.plan.parts = r.edits.joins.equip(*r.plan.parts)
+	}
 }
 
 // scheduleEdits puts edits and deaths on the calendar. More edits follow when these begin or end.
 func (e *editing) scheduleEdits() {
-	for range 1 + e.draws.IntN((e.budget+1)/2) {
+	if e.joins != nil {
+		e.joins.schedule()
+	}
+	for range 1 + e.draws.IntN(max(e.budget+1, 2)/2) {
 		e.after(e.config.Duration, e.drawEdit)
 	}
 	for range e.draws.IntN(3) {

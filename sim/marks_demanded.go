@@ -27,6 +27,9 @@ func Sometimes(v seasons.Variant, part Part) []Mark { return planFor(v).demands(
 // SometimesInEdits is Sometimes for the marks of edits. It is empty if the runs have none.
 func SometimesInEdits(c Config, part Part) (marks []EditMark) {
 	p := planFor(c.Variant)
+	if c.Joins && p.fixed == "" {
+		return []EditMark{newcomerVotes, spareVotes, successorVotes, joinerGivenUp}
+	}
 	if c.Edits == 0 || p.fixed != "" {
 		return nil
 	}
@@ -193,7 +196,7 @@ func (d *demands) machines(p *plan) {
 }
 
 func (d *demands) reconfigurations(p *plan) {
-	for mark := range editMarks {
+	for mark := range newcomerVotes { // The later ones need Config.Joins.
 		d.edits.need(mark)
 	}
 	if !p.stable || d.part == OfMachine {

@@ -29,6 +29,11 @@ const (
 	AmongStrangers                   // All processes that a member knows of have left.
 	BaseTaken                        // A newcomer skipped the history that was truncated.
 	StartedTableless                 // It restarted before its first checkpoint.
+
+	newcomerVotes  // With Config.Joins: a steward has promoted a process that has joined.
+	spareVotes     // A spare has replaced a member.
+	successorVotes // A process has replaced the member with its name.
+	joinerGivenUp  // A steward has taken a newcomer out of the target again.
 	editMarks
 )
 
@@ -52,6 +57,10 @@ func (m EditMark) String() string {
 		AmongStrangers:   "member away while all others left",
 		BaseTaken:        "BASE taken",
 		StartedTableless: "start without a table",
+		newcomerVotes:    "newcomer promoted",
+		spareVotes:       "spare replaced a member",
+		successorVotes:   "member replaced under its name",
+		joinerGivenUp:    "promotion postponed",
 	}[m]
 }
 

@@ -64,6 +64,7 @@ func (e *editing) delivered(l register.Instance, c tob.Configuration) {
 	e.followCallOff(last, c)
 	e.chain, e.proposed = append(e.chain, c), nil
 	e.mark(last, c)
+	e.joins.changed(last, c)
 	for _, call := range e.calls {
 		call.closed = call.closed || !e.waits(call) // Its AMEND names an epoch that is taken now.
 		if call.acked {
@@ -181,7 +182,7 @@ func (e *editing) keeps(h *Host) register.Instance {
 func (e *editing) owed(fail failure) (paid bool) {
 	c := e.chain.latest()
 	stuck := slices.ContainsFunc(c.Target, func(p process.ID) bool {
-		return e.gone[p] && !slices.Contains(c.Members, p)
+		return !slices.Contains(c.Members, p) && (e.gone[p] || e.joins.outdated(p))
 	})
 	moves := func(p process.ID) bool {
 		return stuck && slices.Contains(c.Target, p) != slices.Contains(c.Members, p)
@@ -203,7 +204,7 @@ func (e *editing) owed(fail failure) (paid bool) {
 			return false
 		}
 	}
-	return true
+	return e.joins.restored(fail)
 }
 
 // paid reports whether MC4 holds by now.
@@ -221,6 +222,9 @@ func (e *editing) takesPart(p process.ID) bool {
 
 // see follows an observation before the properties do.
 func (e *editing) see(o Observation) {
+	if n, is := o.Of.(Noted); is && e != nil {
+		e.joins.noted(o.Process, n.Fact)
+	}
 	if e == nil || o.Kind != Deliver && o.Kind != InvokePropose {
 		return
 	}

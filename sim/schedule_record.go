@@ -12,6 +12,7 @@ import (
 // Record does the run of a seed, and writes down what the driver chose. The schedule plays the same run
 // again.
 func Record(c Config, seed uint64) (Schedule, Result) {
+	c.Joins = false
 	r := newRunner(c, seed)
 	limits := r.limits()
 	r.record = &recorder{runner: r, names: messageNames{}, moments: map[thing]moment{}}

@@ -66,10 +66,8 @@ func (l limits) chore(c tob.Configuration, of look) (e tob.Edit, what string) {
 
 // promote returns an edit that gives a vote to a successor, to newcomers or to a spare.
 func (l limits) promote(c tob.Configuration, of look) (e tob.Edit, what string) {
-	for _, p := range ids.Without(c.Learners, c.Goal()) {
-		if old := c.Succeeds(p); old != 0 && of(p).Ready && of(old).Silence >= l.patience {
-			return swap(c, old, p), fmt.Sprintf("replace %v, which is down, by its successor %v", old, p)
-		}
+	if e, what = l.succeed(c, of, ids.Union(c.Goal(), c.Auxiliaries)); what != "" {
+		return e, what
 	}
 	if newcomers := ready(c, of, tob.WishMember); newcomers != nil {
 		return keeping(c, tob.Edit{Add: newcomers}), fmt.Sprintf("make %v a member", newcomers)
@@ -79,6 +77,16 @@ func (l limits) promote(c tob.Configuration, of look) (e tob.Edit, what string) 
 	if spares := ready(c, of, tob.WishSpare); spares != nil && failed != nil {
 		return swap(c, failed[0], spares[0]),
 			fmt.Sprintf("replace %v, which is down, by the spare %v", failed[0], spares[0])
+	}
+	return e, ""
+}
+
+// succeed returns an edit that gives the place of one of some voters to its successor.
+func (l limits) succeed(c tob.Configuration, of look, among []process.ID) (e tob.Edit, what string) {
+	for _, p := range ids.Without(c.Learners, c.Goal()) {
+		if old := c.Succeeds(p); slices.Contains(among, old) && of(p).Ready && of(old).Silence >= l.patience {
+			return swap(c, old, p), fmt.Sprintf("replace %v, which is down, by its successor %v", old, p)
+		}
 	}
 	return e, ""
 }
@@ -120,6 +128,9 @@ func (l limits) unblock(c tob.Configuration, of look) (e tob.Edit, what string) 
 	failed := ids.Those(leavers, func(p process.ID) bool { return c.Home(p).Label.Wish == tob.WishSpare })
 	if back := ids.Those(failed, func(p process.ID) bool { return of(p).Heard }); back != nil && joiners != nil {
 		return keeping(c, tob.Edit{Learn: joiners}), fmt.Sprintf("keep %v, which is back", back)
+	}
+	if e, what = l.succeed(c, of, joiners); what != "" {
+		return e, what
 	}
 	late := idle(l.patience)
 	if failed != nil && late != nil {

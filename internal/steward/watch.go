@@ -254,3 +254,12 @@ func (w *watch) sendStatus(c tob.Configuration) {
 		}
 	}
 }
+
+// Unable is the fact that a process has found out that it cannot run the machine. The simulator checks ST3
+// with it.
+type Unable struct{}
+
+// Judge implements process.Fact.
+func (Unable) Judge() process.Judge { return nil }
+
+func (Unable) String() string { return "cannot run the machine" }

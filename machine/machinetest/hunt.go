@@ -22,12 +22,17 @@ func Hunt(c sim.Config, change rig.Change, seed uint64, trace *sim.Trace) sim.Re
 	if deviates := replicas.Deviates; deviates != nil {
 		replicas.Deviates = func(p process.ID, n int) bool { return h.spare() && deviates(p, n) }
 	}
-	terms := hasTerms(seed, change)
+	terms := hasTerms(seed, change) || c.Joins && seed%4 > 1
 	if terms {
 		h.drawTerms(&replicas, seed, c.Processes)
 	}
+	if terms && c.Joins {
+		ageNewcomers(&replicas, seed, c.Processes)
+	}
 	h.cluster = newCluster(c, replicas, seed, trace)
-	h.slowDown()
+	if h.slowDown(); c.Joins {
+		h.slowNewcomers()
+	}
 	h.World.Volatile = h.World.Volatile && h.Random.IntN(2) == 0
 	h.sometimes(3*c.Broadcasts, h.call)
 	h.sometimes(h.Random.IntN(4), h.truncate)

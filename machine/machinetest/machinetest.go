@@ -65,6 +65,9 @@ func check(v seasons.Variant, change rig.Change, a conformance.Assumptions) *con
 			report.Add(failure(besideForger(c, change, seed), conformance.Script, name))
 		}
 	}
+	if change.Joins {
+		c.Joins, c.Duration = true, sim.JoinsDuration
+	}
 	report.Storm(Deterministic, func(seed uint64, trace *sim.Trace) *conformance.Failure {
 		return failure(Hunt(c, change, seed, trace), conformance.Seeds, fmt.Sprintf("seed %d", seed))
 	})

@@ -132,6 +132,9 @@ func (o *Options) again(h hunted) string {
 	if o.given("edits") {
 		what += fmt.Sprintf(" --edits %d", o.Edits)
 	}
+	if o.Joins {
+		what += " --joins"
+	}
 	if o.Liars > 0 || o.given("liars") {
 		what += fmt.Sprintf(" --liars %d", o.Liars)
 	}

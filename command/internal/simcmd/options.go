@@ -34,6 +34,7 @@ type Options struct {
 	Broadcasts    int
 	Together      int
 	Edits         int
+	Joins         bool
 	Liars         int
 	Lies          string
 	Duration      time.Duration
@@ -72,6 +73,9 @@ func (o *Options) plan(notes io.Writer) ([]simulate.Kind, error) {
 	if err := o.fillIn(); err != nil {
 		return nil, err
 	}
+	if o.Joins && !o.given("duration") {
+		o.Duration = sim.JoinsDuration
+	}
 	if err := o.checkPart(); err != nil {
 		return nil, err
 	}
@@ -91,8 +95,12 @@ func (o *Options) plan(notes io.Writer) ([]simulate.Kind, error) {
 	}
 	var kinds []simulate.Kind
 	for _, v := range variants {
-		if o.Variant == cli.Everything && v.Liars != nil && o.alone() {
+		if o.Variant == cli.Everything && (v.Liars != nil && o.alone() || o.Joins && v.Fixed != "") {
 			continue
+		}
+		if o.Joins && v.Fixed != "" {
+			return nil, cli.Usagef("--joins with %s, where %s: expected a variant whose members can change",
+				v.Name, v.Fixed)
 		}
 		of, err := o.kinds(v, faults)
 		if err != nil {
@@ -151,6 +159,9 @@ func (o *Options) fillIn() error {
 		if !o.given("liars") && o.brokenMachine().Change.Liars {
 			o.Liars = 1
 		}
+		if !o.given("joins") {
+			o.Joins = o.brokenMachine().Change.Joins
+		}
 		return nil
 	}
 	if !o.broken() {
@@ -185,7 +196,7 @@ func (o *Options) checkPart() error {
 		return nil
 	}
 	for _, flag := range []string{
-		"steps", "faults", "failover", "broadcasts", "together", "duration", "edits", "liars",
+		"steps", "faults", "failover", "broadcasts", "together", "duration", "edits", "joins", "liars",
 	} {
 		if o.given(flag) && !o.broken() {
 			return cli.Usagef("--%s with --part %s: it is for --part tob", flag, o.Part)
@@ -206,6 +217,8 @@ func (o *Options) checkFiles(kinds []simulate.Kind) error {
 			o.Seeds, o.Variant, o.Part)
 	case o.Out == "":
 		return nil
+	case o.Joins:
+		return cli.Usagef("--out with --joins: no schedule holds such a run: expected --trace")
 	case len(kinds) > 1 || o.Part != string(sim.OfBroadcast):
 		return cli.Usagef("--out with --variant %s, --part %s: expected a single variant, of --part tob",
 			o.Variant, o.Part)
@@ -282,7 +295,7 @@ func (o *Options) config(v seasons.Variant, faults sim.Config) sim.Config {
 	c.Faults, c.Upsets, c.Failover = faults.Faults, faults.Upsets, faults.Failover
 	c.Broadcasts, c.Together = o.Broadcasts, o.Together
 	c.Duration, c.Steps, c.Edits = o.Duration, o.Steps, o.Edits
-	c.Liars, c.Lies = o.Liars, o.lies
+	c.Liars, c.Lies, c.Joins = o.Liars, o.lies, o.Joins
 	return c
 }
 

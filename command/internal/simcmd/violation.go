@@ -54,7 +54,7 @@ func (o *Options) explain(ctx context.Context, h hunted, out, notes io.Writer) e
 
 // leave leaves a folder for a violation in a whole run, unless only a trace was asked for.
 func (o *Options) leave(ctx context.Context, h hunted, out, notes io.Writer) error {
-	if h.Part != sim.OfBroadcast || o.Trace != "" && o.Out == "" {
+	if h.Part != sim.OfBroadcast || o.Joins || o.Trace != "" && o.Out == "" {
 		return nil
 	}
 	faults, err := o.faults()

@@ -66,7 +66,7 @@ func Parts() []Part {
 			waitsForAbsent, rig.Alone),
 		part("reads-unapplied", "a read does not wait for the applier", "", readsUnapplied, rig.Latest),
 		goesOn, credulous,
-	}, terms()...)
+	}, append(terms(), stewards()...)...)
 }
 
 // unsubscribed hides the configurations from the reads, which then hear of no change.

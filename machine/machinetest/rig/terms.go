@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"paxon/internal/steward"
 	"paxon/machine/state"
 )
 
@@ -69,6 +70,7 @@ func (r *Replica) outdated(err error) bool {
 	e, is := errors.AsType[*state.TooOldError](err)
 	if is {
 		r.office.tooOld, r.locked = e, true
+		r.note(steward.Unable{})
 		r.Withdraw()
 	}
 	return is

@@ -55,6 +55,8 @@ type Change struct {
 	Whole func(v seasons.Variant) seasons.Variant
 	// Edits says that the change needs runs with edits.
 	Edits bool
+	// Joins says that it needs runs with sim.Config.Joins.
+	Joins bool
 	// Liars says that it needs a variant and runs with a liar.
 	Liars bool
 	// Terms says that it needs runs with terms, time and versions.
