@@ -37,6 +37,7 @@ type Config struct {
 	Version uint32
 	// Clock stamps the commands of this process, and so moves Command.Time. It is usually time.Now, and must
 	// be safe for concurrent use. With nil, the commands get the time of the last stamp of any process.
+	// A clock that differs from those of the members by more than 1 s is overruled.
 	Clock func() time.Time
 	// TermTimeout is how long the holder of a term may be silent before another caller of Lead replaces it,
 	// by default 1 s. It counts as at least six heartbeats.

@@ -4,7 +4,7 @@
 //	Implements   a replicated state machine on any variant
 //	Uses         node; machine/state, machine/replica, machine/survey, machine/image
 //	Requests     Open, Do, Submit, Session, Resume; Lead; Read, View, Wait; Truncate, Backup, Begin;
-//	             Status, Close; Follow, for a machine on the messages of a plain broadcast
+//	             RewindTime, Status, Close; Follow, for a machine on the messages of a plain broadcast
 //	Helpers      MapImage and RestoreMap, for a state that is a map
 //	Indications  the methods of the Machine
 //
@@ -18,7 +18,8 @@
 //	SM6 Fenced   a term has one job, which sees all commands before the term; no command of a term is
 //	             applied after a later term has begun
 //	SM7 Agreed   a command has the same time and version at all replicas, and neither goes back; a version
-//	             comes into force only once all replicas have had it; no older machine gets its commands
+//	             comes into force only once all replicas have had it; no older machine gets its commands;
+//	             only RewindTime sets the time back
 //
 // Assumptions: those of the variant, and a deterministic machine. If the variant has liars, the properties
 // hold for correct replicas, and the images must be deterministic too.

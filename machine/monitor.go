@@ -17,6 +17,7 @@ func (h *host) Monitor() *metrics.Monitor {
 		r := metrics.Replica{
 			Applied: s.Applied, Next: s.Next, ImageBytes: s.ImageSize, Written: s.Written, Fetched: s.Fetched,
 			NeedsImage: s.NeedsImage, Failed: s.Failed,
+			ClockOffset: s.ClockOffset, TimeAhead: s.TimeAhead,
 		}
 		if s.Blocked != nil {
 			r.Blocked = s.Blocked

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	"paxon/internal/wait"
 	"paxon/machine/state"
@@ -35,7 +36,7 @@ type outbox struct {
 // parcel is commands that are broadcast as one message.
 type parcel struct {
 	number  uint64
-	payload []byte
+	payload []byte // Its entries follow headBytes of room.
 	dones   []func(Result, error)
 	fenced  []int // The indices of the commands of a Term, in ascending order.
 	bytes   int   // Its share of outbox.bytes.
@@ -47,6 +48,8 @@ type parcel struct {
 const (
 	parcelBytes  = 64 << 10 // The most, unless it has only one command.
 	spareParcels = 32
+	// headBytes is the most that the beginning of a parcel and its stamp take.
+	headBytes = 32
 )
 
 func (o *outbox) init(h *host) {
@@ -121,21 +124,34 @@ func (o *outbox) open(most int) *parcel {
 	p := o.spare[len(o.spare)-1]
 	o.numbered++
 	*p = parcel{number: o.numbered, payload: p.payload[:0], dones: p.dones[:0], fenced: p.fenced[:0]}
-	p.payload = state.BeginParcel(p.payload, p.number)
-	if clock := o.host.config.Clock; clock != nil {
-		p.payload = state.Stamp(clock()).Append(p.payload)
-	}
+	p.payload = append(p.payload, make([]byte, headBytes)...)
 	o.spare, o.parcels = o.spare[:len(o.spare)-1], append(o.parcels, p)
 	return p
 }
 
-// broadcast hands the new parcels to the broadcast, which copies them. It runs on the event loop.
+// sealed returns the payload with its beginning, and with a stamp unless the time is zero.
+func (p *parcel) sealed(now time.Time) []byte {
+	head := state.BeginParcel(make([]byte, 0, headBytes), p.number)
+	if !now.IsZero() {
+		head = state.Stamp(now).Append(head)
+	}
+	payload := p.payload[headBytes-len(head):]
+	copy(payload, head)
+	return payload
+}
+
+// broadcast hands the new parcels to the broadcast, which copies them. They stay while the replica waits for
+// the clocks of the members. It runs on the event loop.
 func (o *outbox) broadcast() {
+	clocks := o.host.part.Clocks()
+	if clocks.Checked.IsZero() && !clocks.Own.IsZero() {
+		return
+	}
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	for _, p := range o.parcels[len(o.parcels)-int(o.numbered-o.sent):] {
 		number := p.number
-		outcome := o.host.part.TOB().Broadcast(p.payload, func(outcome tob.Outcome) {
+		outcome := o.host.part.TOB().Broadcast(p.sealed(clocks.Checked), func(outcome tob.Outcome) {
 			o.mu.Lock()
 			defer o.mu.Unlock()
 			o.ended(number, outcome)

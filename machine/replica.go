@@ -53,6 +53,7 @@ type host struct {
 	leading atomic.Bool // Lead runs.
 	// fetchPause has followed the last fetch of an image. Fetches run one at a time.
 	fetchPause time.Duration
+	warned     time.Time // Of the last warning about a clock. It belongs to the event loop.
 
 	opened   chan struct{} // Closed when the replica serves.
 	stopped  context.Context
@@ -109,6 +110,9 @@ func (h *host) nodeConfig(origin string) node.Config {
 	c := h.config.Node
 	v := replica.With(survey.With(*c.Composition), func(on seasons.Host, p *replica.Part) {
 		h.part, h.readers.survey = p, survey.Of(on)
+		if h.config.Clock != nil {
+			p.CompareClocks(h.config.Clock, h.clocksCompared)
+		}
 	})
 	if v.Name = h.config.name(origin); h.plain {
 		v = h.following(*c.Composition)

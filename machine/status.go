@@ -49,6 +49,13 @@ type Status struct {
 	// Awaits names the replicas that hold back Config.Version, or the beginning of terms and time, such as
 	// "p2 p3". They are down, or run an older build. It is no slice, so that a Status is comparable.
 	Awaits string `json:"awaits,omitempty"`
+	// Clock is the time that this replica would stamp. It is zero without a Config.Clock, and while the replica
+	// waits for the clocks of the members.
+	Clock time.Time `json:"clock,omitzero"`
+	// ClockOffset is how far Config.Clock is ahead of the members' clocks, or behind them if it is negative.
+	// TimeAhead is how far Time is ahead of those. Both are 0 while they are within the tolerance.
+	ClockOffset time.Duration `json:"clockOffset,omitempty"`
+	TimeAhead   time.Duration `json:"timeAhead,omitempty"`
 }
 
 // Status returns the state of the replica, also while its machine blocks.
@@ -69,6 +76,7 @@ func (h *host) Status(ctx context.Context) (Status, error) {
 			s.Version, s.Time, s.Term, s.Holder = a.Version, a.Now(), a.Term.Number, a.Term.Holder
 		})
 		s.Awaits = h.awaited()
+		h.describeClocks(&s)
 		if !h.plain {
 			s.Reads = h.readers.survey.Method()
 		}

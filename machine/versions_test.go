@@ -121,10 +121,11 @@ func TestANewcomerThatIsTooOldRestoresNoImage(t *testing.T) {
 }
 
 func TestTheTimeNeverGoesBack(t *testing.T) {
-	b := &builds{first: 1}
+	b := &clocks{}
+	b.set(900*time.Millisecond, 1)
 	run(t, nodetest.Config{}, b.prepare, func(c *cluster) {
 		c.AwaitLeader()
-		require.Equal(c.t, time.Now().Add(-2*time.Hour).UTC(), b.send(c, 2, "a").Time)
+		require.Equal(c.t, time.Now().UTC(), b.send(c, 2, "a").Time)
 		ahead := b.send(c, 1, "b").Time
 		require.Equal(c.t, ahead, b.send(c, 3, "c").Time)
 		c.truncate(1, 2)

@@ -123,6 +123,20 @@ groups:
         annotations:
           summary: One command blocks the state machine of {{ $labels.process }} of {{ $labels.job }}.
 
+      - alert: PaxonClockWrong
+        expr: abs(paxon_machine_clock_offset_seconds) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The clock of {{ $labels.process }} of {{ $labels.job }} differs from those of the members.
+
+      - alert: PaxonTimeAhead
+        expr: max by (job) (paxon_machine_time_ahead_seconds) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The agreed time of {{ $labels.job }} is ahead of the clocks, and stands still.
+
       - alert: PaxonRequestsFailing
         expr: >-
           sum by (job, process)

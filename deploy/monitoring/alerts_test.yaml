@@ -201,6 +201,26 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'paxon_machine_clock_offset_seconds{job="paxon", instance="a", process="p1"}', values: 0 -90x9}
+      - {series: 'paxon_machine_time_ahead_seconds{job="paxon", instance="a", process="p1"}', values: 0 900x9}
+    alert_rule_test:
+      - {alertname: PaxonClockWrong, eval_time: 5m}
+      - alertname: PaxonClockWrong
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: The clock of p1 of paxon differs from those of the members.
+      - {alertname: PaxonTimeAhead, eval_time: 1m}
+      - alertname: PaxonTimeAhead
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon}
+            exp_annotations:
+              summary: The agreed time of paxon is ahead of the clocks, and stands still.
+
+  - interval: 1m
+    input_series:
       - {series: 'paxon_api_errors_total{job="paxon", instance="a", process="p1", status="timeout"}', values: 0+5x10}
       - {series: 'paxon_api_errors_total{job="paxon", instance="b", process="p2", status="malformed"}', values: 0+5x10}
     alert_rule_test:

@@ -26,6 +26,8 @@ type cluster struct {
 	waiting  map[*rig.Replica]int               // Calls without an answer.
 	asked    map[*rig.Replica]register.Instance // The last argument of Truncate.
 	commands int
+	// unchecked says that a wrong clock has stamped without a second witness.
+	unchecked bool
 
 	// delay is how long a piece of work takes.
 	delay func(p process.ID, w rig.Work) time.Duration
@@ -121,6 +123,7 @@ func (c *cluster) finish() {
 			c.demandTerm()
 		}
 	}
+	c.demandNear()
 }
 
 // outlived reports whether the run has left the assumptions of Summer. A majority of the members stays down

@@ -11,6 +11,8 @@
 //	SM1 to SM7                 as in package machine; package rig has their judge
 //	Detection of differences   replicas report only real differences, with the right command, and one that
 //	                           differs from a majority stops
+//	Near time                  one wrong clock does not move the agreed time far ahead, if each replica
+//	                           that stamps has heard the clocks of two members
 //	Progress of machines       within sim.Config.Bound after the faults, calls end and replicas catch up
 //	Hygiene: no panic          no part panics, and no replica fails
 //	Hygiene: deterministic     the same seed gives the same trace

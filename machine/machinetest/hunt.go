@@ -25,6 +25,7 @@ func Hunt(c sim.Config, change rig.Change, seed uint64, trace *sim.Trace) sim.Re
 	terms := hasTerms(seed, change) || c.Joins && seed%4 > 1
 	if terms {
 		h.drawTerms(&replicas, seed, c.Processes)
+		h.drawClocks(&replicas, seed, c)
 	}
 	if terms && c.Joins {
 		ageNewcomers(&replicas, seed, c.Processes)

@@ -58,6 +58,11 @@ func check(v seasons.Variant, change rig.Change, a conformance.Assumptions) *con
 				report.Add(failure(s.run(c, change), conformance.Script, s.name))
 			}
 		}
+		for _, s := range clockScripts() {
+			if !report.Over() && v.Liars == nil {
+				report.Add(failure(s.run(c, change), conformance.Script, s.name))
+			}
+		}
 	}
 	if v.Liars != nil && c.Faults.Partitions && report.Begin(conformance.Script) {
 		for seed := uint64(0); seed < forgeries && !report.Over(); seed++ {

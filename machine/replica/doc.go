@@ -1,10 +1,10 @@
 // Package replica is the part of a replicated machine that runs on the event loop. It decides when to write,
 // fetch and install an image, and how much history to keep. It also compares the replicas, raises the
-// version, and claims terms.
+// version, claims terms, and compares clocks.
 //
 //	Implements   Part, which With or Retrofit adds to a variant
 //	Uses         tob.TOB, process.Net, process.Clock; a Worker for all that takes long
-//	Requests     Start, StartWarily, Held, Changed, Truncate, Campaign, Withdraw
+//	Requests     Start, StartWarily, Held, Changed, Truncate, Campaign, Withdraw, Clocks, Rewind
 //	Indications  the calls of the Worker and of the Notary
 //
 // Package machine states the properties. The part stores nothing. Each step follows from the history, the
@@ -19,6 +19,7 @@
 //	SUMS      answer       the sum after each of these entries
 //	STANCE    any → all    my version, my digest, the terms that I have left, and the holder that I hear;
 //	                       sent only if a replica uses one of these (stance.go)
+//	CLOCK     any → all    what time is it? The answer is a CLOCK too (clocks.go)
 //
 // With a variant that has liars, BASE is not used, WANT only keeps an image, and there are two more messages:
 //

@@ -78,6 +78,7 @@ type Part struct {
 	stances   stances
 	office    office
 	digests   digests
+	clocks    clocks
 	byzantine *byzantine // Nil unless the variant has liars.
 }
 
@@ -89,6 +90,7 @@ type peer struct {
 	stuck  int // For so long it has applied nothing, although it could.
 	loan   loan
 	sums   comparison
+	clock  answer
 	build  build
 	// reaches is the instance that its state and history reach in this incarnation, 0 if that is unknown.
 	reaches register.Instance
@@ -107,7 +109,7 @@ func With(v seasons.Variant, built func(h seasons.Host, p *Part)) seasons.Varian
 	if v.Liars != nil {
 		messages = append(messages, Vouch{}, Renew{})
 	}
-	messages = append(messages, Stance{})
+	messages = append(messages, Clock{}, Stance{})
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
 		Name: "machine", Messages: messages,
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
@@ -206,6 +208,7 @@ func (p *Part) tick() {
 		v.first, v.next, v.applied.Next, v.applied.Entries, uint32(v.applied.Sum), p.worker.Fetched(),
 	})
 	p.tickStance(v)
+	p.tickClocks()
 }
 
 func (p *Part) sendAll(m Message) {
@@ -275,6 +278,10 @@ func (p *Part) Receive(from process.ID, m Message) (accepted bool) {
 		p.meet(from)
 	}
 	q := p.peer(from)
+	if c, ok := m.(Clock); ok && q != nil {
+		p.onClock(q, c)
+		return true
+	}
 	if q == nil || p.worker == nil {
 		return true
 	}
@@ -315,6 +322,7 @@ func (p *Part) onReport(q *peer, m Report) {
 // another build.
 func (p *Part) Restarted(id process.ID) {
 	if q := p.peer(id); q != nil {
+		q.clock.current = false
 		q.sums, q.reaches, q.fresh, q.stance.Digest = comparison{}, 0, 0, state.Digest{}
 	}
 }

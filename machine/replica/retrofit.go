@@ -14,7 +14,7 @@ import (
 func Retrofit(v seasons.Variant, built func(h seasons.Host, p *Part)) seasons.Variant {
 	v = With(v, built)
 	own := v.Own[len(v.Own)-1].(seasons.OwnPart[Message])
-	own.Messages = own.Messages[:len(own.Messages)-1] // Plain messages have no use for STANCE.
+	own.Messages = own.Messages[:len(own.Messages)-2] // Plain messages have no use for CLOCK and STANCE.
 	for i, m := range own.Messages {
 		own.Messages[i] = asAdded(m)
 	}

@@ -87,8 +87,13 @@ func (b *Batch) obey() bool {
 		status = Applied
 	case a.agreed.Since == 0:
 	case kind == KindStamp:
-		a.agreed.Time = max(a.agreed.Time, a.vote(&a.votes.Times, b.sender, number&(1<<63-1)))
+		b.stamp = number & (1<<63 - 1)
+		a.agreed.Time = max(a.agreed.Time, a.vote(&a.votes.Times, b.sender, b.stamp))
 		b.time = a.agreed.Now()
+	case kind == KindRewind && number == a.agreed.Time && b.stamp > 0 && a.config.Askers == 0:
+		a.agreed.Time, status = b.stamp, Applied
+		b.time = a.agreed.Now()
+		a.sum++ // A build that skips the entry now differs from the others, and stops.
 	case kind == KindClaim && number == term.Number:
 		a.agreed.Term, status = Term{number + 1, b.sender, b.incarnation}, Applied
 	case kind == KindFenced && term == Term{number, b.sender, b.incarnation}:

@@ -172,3 +172,22 @@ func TestADigestIsOfTheEndOfItsInstance(t *testing.T) {
 		require.Equal(t, want, trail.Digest)
 	}
 }
+
+func TestARewindReplacesOneTime(t *testing.T) {
+	now, ahead := state.Stamp(time.Unix(0, 5)), time.Unix(0, 9)
+	require.Equal(t, "c101018000060a", hex.EncodeToString(parcelWith(state.Rewind(ahead))))
+	for _, askers := range []int{0, 1} {
+		w := versioned(t, 0, askers, &echo{}, &files{})
+		w.hear(1, parcelWith(state.Rise(0), state.Stamp(ahead)))
+		sum := w.Head().Sum
+		w.hear(1, parcelWith(state.Rewind(ahead)))
+		w.hear(1, parcelWith(now, state.Rewind(time.Unix(0, 8))))
+		require.EqualValues(t, 9, w.Head().Agreed.Time, "it needs a stamp, and the time that it replaces")
+		if w.hear(1, parcelWith(now, state.Rewind(ahead))); askers > 0 {
+			require.EqualValues(t, 9, w.Head().Agreed.Time, "a liar could send it")
+		} else {
+			require.EqualValues(t, 5, w.Head().Agreed.Time)
+			require.NotEqual(t, sum, w.Head().Sum, "a build that skips it must stop")
+		}
+	}
+}

@@ -54,6 +54,7 @@ type Batch struct {
 	incarnation process.Incarnation // Of the sender.
 	version     uint32              // It holds for the whole instance.
 	time        time.Time
+	stamp       uint64 // The last one in this instance.
 	term        uint64 // Of the current command.
 	digest      bool   // An entry has asked for one.
 }

@@ -12,6 +12,7 @@ const (
 	KindStamp
 	KindRise
 	KindDigest
+	KindRewind
 )
 
 // InTerm is a command that is applied only while its sender holds this term. Otherwise it ends as Fenced.
@@ -26,6 +27,15 @@ func Claim(replaces uint64) Entry { return Entry{Kind: KindClaim, Number: replac
 // Stamp moves the agreed time forward to the sender's clock. It is the only entry without an Outcome.
 func Stamp(now time.Time) Entry {
 	return Entry{Kind: KindStamp, Number: uint64(max(now.UnixNano(), 0))}
+}
+
+// Rewind sets the agreed time back to the stamp of its parcel, if the time that it replaces is still the
+// agreed one. Otherwise it ends as Fenced. Its sender has heard from all replicas that they know this kind.
+func Rewind(replaces time.Time) Entry {
+	if replaces.IsZero() {
+		return Entry{Kind: KindRewind}
+	}
+	return Entry{Kind: KindRewind, Number: Stamp(replaces).Number}
 }
 
 // Rise puts a version in force from the next instance on, unless a later one is. Its sender has heard from

@@ -38,8 +38,8 @@ type Command struct {
 	Bytes []byte
 	// At is the same at all replicas, and grows from command to command.
 	At tob.Position
-	// Time is the agreed time, in UTC. It is the same at all replicas, and never goes back. It is zero until
-	// a process with a clock has stamped a command.
+	// Time is the agreed time, in UTC. It is the same at all replicas, and goes back only by an operator's
+	// Replica.RewindTime. It is zero until a process with a clock has stamped a command.
 	Time time.Time
 	// Version is the version of the machine that is in force. It is the same at all replicas, and never
 	// falls. The machine must treat the command as the first build with that version did.

@@ -5,7 +5,7 @@
 //	             two lines of requests, by NewReplica; for a store the last line, by NewMonitor
 //	Uses         node.Node, metrics.Monitor, node/secure; the types of package client, for JSON
 //	Requests     POST /v1/clients, /v1/broadcast, /v1/stream; GET /v1/deliveries
-//	             GET /v1/backup; GET and POST /v1/members; POST /v1/join
+//	             GET /v1/backup; GET and POST /v1/members; POST /v1/join; only for a replica POST /v1/rewind
 //	             GET /v1/status, /metrics, /healthz, /readyz; GET and PUT /v1/log
 //	Indications  answers, and deliveries
 //

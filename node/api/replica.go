@@ -24,7 +24,8 @@ type Replica interface {
 }
 
 // NewReplica returns the operator's API of a replica: the routes of NewMonitor, and /v1/members, /v1/join and
-// /v1/backup. It has no route that broadcasts or reads deliveries. Credentials are as for New.
+// /v1/backup. It has /v1/rewind if r has the method RewindTime. It has no route that broadcasts or reads
+// deliveries. Credentials are as for New.
 func NewReplica(r Replica) http.Handler { return newOperating(r) }
 
 // ServeReplica serves the routes of NewReplica on a listener, to at most 32 connections at a time.
@@ -47,6 +48,7 @@ func newOperating(r Replica) *handler {
 		_, err := r.Backup(ctx, w)
 		return err
 	}
-	h.build(slices.Concat(h.monitorRoutes(), h.memberRoutes(), h.backupRoutes()), accessOf(h.node.Config()))
+	routes := slices.Concat(h.monitorRoutes(), h.memberRoutes(), h.backupRoutes(), rewindRoutes(r))
+	h.build(routes, accessOf(h.node.Config()))
 	return h
 }

@@ -3,6 +3,7 @@ package metrics
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"paxon/node"
 	"paxon/register"
@@ -22,6 +23,8 @@ type Replica struct {
 	Blocked error
 	// Failed counts the images since the start that could not be written.
 	Failed uint64
+	// ClockOffset and TimeAhead are those of machine.Status.
+	ClockOffset, TimeAhead time.Duration
 }
 
 // OfReplica observes a process with a state machine. Programs call machine.Replica.Monitor instead. The
@@ -63,6 +66,10 @@ func collectReplica(out emitter, r Replica) {
 	out.gauge("paxon_machine_unapplied_instances", "Instances that are delivered and not yet applied.",
 		float64(r.Next-min(r.Applied, r.Next)))
 	out.flag("paxon_machine_blocked", "1 while one command takes longer than the patience.", r.Blocked != nil)
+	out.gauge("paxon_machine_clock_offset_seconds",
+		"How far the clock is ahead of the members' clocks, 0 within the tolerance.", r.ClockOffset.Seconds())
+	out.gauge("paxon_machine_time_ahead_seconds",
+		"How far the agreed time is ahead of the members' clocks, 0 within the tolerance.", r.TimeAhead.Seconds())
 	out.flag("paxon_image_needed", "1 while the replica waits for an image, or restores one.", r.NeedsImage)
 	out.gauge("paxon_image_size_bytes", "Size of the newest image, 0 without one.", float64(r.ImageBytes))
 	out.counter("paxon_images_written_total", "Images that the replica has written.", r.Written)

@@ -15,6 +15,8 @@ const (
 	leadInterval = 200 * time.Millisecond
 	// graceTime is how long a new term expires no lease. After an outage, clients need it to renew theirs.
 	graceTime = 2 * time.Second
+	// skewTime is more than the agreed time may be ahead of a checked clock.
+	skewTime = 3 * time.Second
 	// expiries is the most leases that expire in one leadInterval.
 	expiries = 1000
 )
@@ -23,9 +25,22 @@ const (
 // process loses its term unawares, the replicas refuse its commands.
 func (s *Server) lead(ctx context.Context, term *machine.Term) error {
 	began := time.Now()
+	var before machine.Status
+	rewound := true // Leases may have deadlines from before a rewind of the agreed time.
 	every(ctx, leadInterval, func(ctx context.Context) error {
+		status, err := s.replica.Status(ctx) // Its clock is checked, unlike time.Now.
+		if err != nil || status.Clock.IsZero() {
+			return err
+		}
+		rewound, before = rewound || before.TimeAhead > 0 || status.Time.Before(before.Time), status
 		var due []store.Request
-		s.replica.View(func(state *store.Store) { due = s.due(state, time.Since(began) >= graceTime) })
+		s.replica.View(func(state *store.Store) {
+			if rewound {
+				due = shorten(state, status.Clock.Add(status.TimeAhead))
+				rewound = len(due) > 0
+			}
+			due = append(due, s.due(state, status.Clock, time.Since(began) >= graceTime)...)
+		})
 		last := len(due) - 1
 		if last < 0 {
 			return nil
@@ -35,20 +50,28 @@ func (s *Server) lead(ctx context.Context, term *machine.Term) error {
 				return err
 			}
 		}
-		_, err := term.Do(ctx, store.Encode(due[last])) // The next View sees the effects of all.
+		_, err = term.Do(ctx, store.Encode(due[last])) // The next View sees the effects of all.
 		return err
 	})
 	return context.Cause(ctx)
 }
 
-func (s *Server) due(state *store.Store, mayExpire bool) (requests []store.Request) {
+// shorten renews the leases that have more than their TTL left, as after a rewind of the agreed time.
+func shorten(state *store.Store, now time.Time) (requests []store.Request) {
+	for _, id := range state.Overlong(now.Add(skewTime), expiries) {
+		requests = append(requests, &pb.LeaseKeepAliveRequest{ID: id})
+	}
+	return requests
+}
+
+func (s *Server) due(state *store.Store, now time.Time, mayExpire bool) (requests []store.Request) {
 	// A compaction waits until a tenth more than the kept revisions has gathered.
 	keep := s.config.KeepRevisions
 	if oldest := state.Revision() - keep; keep > 0 && oldest-max(state.Compacted(), 0) > keep/10 {
 		requests = append(requests, &pb.CompactionRequest{Revision: oldest})
 	}
 	if mayExpire {
-		for _, id := range state.Overdue(time.Now(), expiries) {
+		for _, id := range state.Overdue(now, expiries) {
 			requests = append(requests, store.Expire{LeaseRevokeRequest: &pb.LeaseRevokeRequest{ID: id}})
 		}
 	}

@@ -121,3 +121,48 @@ func TestAllReplicasFreeWhatKeepRevisionsCompacts(t *testing.T) {
 		}
 	})
 }
+
+const year = 365 * 24 * time.Hour
+
+func TestTheWrongClockOfTheHolderChangesNoLease(t *testing.T) {
+	for _, wrong := range []time.Duration{year, -year} {
+		run(t, Config{}, func(c *cluster) {
+			pass(3 * time.Second)
+			s, err := c.servers[1].Replica().Status(c.ctx)
+			require.NoError(c.t, err)
+			at := c.at(s.Holder)
+			long := c.grant(at, 3600)
+			c.put(at, "long", long)
+			c.ahead[s.Holder].Store(int64(wrong))
+			c.put(at, "short", c.grant(at, 5))
+			pass(4 * time.Second)
+			require.True(c.t, c.exists(at, "short"))
+			pass(2 * time.Second)
+			require.False(c.t, c.exists(at, "short"))
+			left, err := at.LeaseTimeToLive(c.ctx, &pb.LeaseTimeToLiveRequest{ID: long})
+			require.NoError(c.t, err)
+			require.EqualValues(c.t, 3593, left.TTL, "virtual time")
+		})
+	}
+}
+
+func TestLeasesEndAgainAfterARewind(t *testing.T) {
+	run(t, Config{}, func(c *cluster) {
+		at := c.at(1)
+		for _, by := range []time.Duration{year, 0} {
+			for i := range c.ahead {
+				c.ahead[i].Store(int64(by))
+			}
+			c.put(at, by.String(), c.grant(at, 30))
+			pass(10 * time.Second)
+		}
+		pass(time.Minute)
+		require.True(c.t, c.exists(at, "0s"), "the time stands still")
+		_, err := c.servers[2].Replica().RewindTime(c.ctx)
+		require.NoError(c.t, err)
+		pass(29 * time.Second)
+		require.True(c.t, c.exists(at, "0s"))
+		pass(2 * time.Second)
+		require.False(c.t, c.exists(at, "0s") || c.exists(at, year.String()))
+	})
+}

@@ -3,6 +3,7 @@ package server
 import (
 	"context"
 	"net"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -27,6 +28,7 @@ type cluster struct {
 	config    Config // That of the next start.
 	servers   map[process.ID]*Server
 	listeners map[process.ID]*bufconn.Listener
+	ahead     [4]atomic.Int64 // The error of each clock.
 }
 
 // client has the stubs of one connection.
@@ -53,11 +55,13 @@ func run(t *testing.T, config Config, test func(c *cluster)) {
 				_ = s.Close() // It has the error of a kill.
 			}
 		})
-		open := func(n node.Config) (*node.Node, error) {
+		start := func(n node.Config) (*node.Node, error) {
 			config := c.config
 			config.Node, config.Listen = n, n.Process.String()+":2379"
 			config.Node.RetainBytes = 1
-			s, err := Open(config)
+			s, err := open(config, func() time.Time {
+				return time.Now().Add(time.Duration(c.ahead[n.Process].Load()))
+			})
 			if err != nil {
 				return nil, err
 			}
@@ -66,7 +70,7 @@ func run(t *testing.T, config Config, test func(c *cluster)) {
 			c.servers[n.Process], c.listeners[n.Process], opened = s, l, append(opened, s)
 			return s.Replica().Node(), nil
 		}
-		c.Cluster = nodetest.New(t, nodetest.Config{Variant: config.Node.Variant, Open: open})
+		c.Cluster = nodetest.New(t, nodetest.Config{Variant: config.Node.Variant, Open: start})
 		c.heal()
 		test(c)
 	})

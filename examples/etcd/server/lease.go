@@ -1,12 +1,12 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
 	"math/rand/v2"
 	"sync"
-	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"golang.org/x/sync/errgroup"
@@ -71,8 +71,9 @@ func (s leaseService) LeaseKeepAlive(client pb.Lease_LeaseKeepAliveServer) error
 func (s leaseService) LeaseTimeToLive(
 	ctx context.Context, r *pb.LeaseTimeToLiveRequest,
 ) (*pb.LeaseTimeToLiveResponse, error) {
+	status, _ := s.replica.Status(ctx) // The read fails for the same reasons.
 	return read(ctx, s.Server, false, func(state *store.Store) (*pb.LeaseTimeToLiveResponse, error) {
-		return state.TimeToLive(r, time.Now()), nil
+		return state.TimeToLive(r, cmp.Or(status.Clock, status.Time)), nil
 	})
 }
 

@@ -36,7 +36,9 @@ type Server struct {
 }
 
 // Open starts a process. It does not wait for the other processes. The caller must Close it.
-func Open(c Config) (*Server, error) {
+func Open(c Config) (*Server, error) { return open(c, time.Now) }
+
+func open(c Config, clock func() time.Time) (*Server, error) {
 	if err := c.checkOwn(); err != nil {
 		return nil, err
 	}
@@ -46,7 +48,7 @@ func Open(c Config) (*Server, error) {
 		return nil, node.AtKey("journal", err)
 	}
 	replica, err := machine.Open(machine.Config{
-		Node: c.Node, ImageBytes: c.ImageBytes, FirstVersion: 1, Clock: time.Now,
+		Node: c.Node, ImageBytes: c.ImageBytes, FirstVersion: 1, Clock: clock,
 	}, state)
 	if err != nil {
 		return nil, errors.Join(err, s.journal.close())

@@ -139,6 +139,17 @@ func (s *Store) Overdue(now time.Time, most int) (ids []int64) {
 	return ids
 }
 
+// Overlong returns the ids of at most so many leases that were granted or renewed after a time.
+func (s *Store) Overlong(after time.Time, most int) (ids []int64) {
+	s.leases.byDeadline.Descend(func(l lease) bool {
+		if l.deadline > l.renewed(after).deadline {
+			ids = append(ids, l.id)
+		}
+		return len(ids) < most && !l.overdue(after)
+	})
+	return ids
+}
+
 // TimeToLive returns how many whole seconds a lease has left, or -1 for an unknown one.
 func (s *Store) TimeToLive(r *pb.LeaseTimeToLiveRequest, now time.Time) *pb.LeaseTimeToLiveResponse {
 	response := &pb.LeaseTimeToLiveResponse{Header: s.header(), ID: r.ID, TTL: -1}

@@ -2,6 +2,7 @@ package broken
 
 import (
 	"io"
+	"time"
 
 	"paxon/machine/machinetest"
 	"paxon/machine/machinetest/rig"
@@ -25,6 +26,8 @@ func terms() []Part {
 		part("job-before-claim", "a job begins before its claim is applied", "", beforeClaim, rig.Fenced),
 		part("image-forgets-time", "an image lacks the agreed time", "", forgetsTime, rig.Imaged, rig.Agreed),
 		deposes, rises,
+		part("stamps-own-clock", "a replica stamps with its clock, whatever the members' clocks show", "",
+			stampsOwnClock, machinetest.Near),
 	}
 	for i := range all {
 		all[i].Change.Terms = true
@@ -45,6 +48,12 @@ func beforeClaim(r *rig.Replica, p *rig.Parts) {
 				tell(0)
 			}
 		})
+	}
+}
+
+func stampsOwnClock(r *rig.Replica, p *rig.Parts) {
+	if p.Stamp != nil && !r.Part().Clocks().Own.IsZero() {
+		p.Stamp = func() time.Time { return r.Part().Clocks().Own }
 	}
 }
 

@@ -33,6 +33,10 @@ func (r *Replica) Submit(entries []state.Entry, done func(outcomes []state.Outco
 	}
 	r.calls++
 	p, payload := &parcel{number: r.calls, entries: entries, done: done}, r.stamped(r.calls)
+	if payload == nil || len(r.held) > 0 {
+		r.held = append(r.held, p)
+		return true
+	}
 	for _, e := range entries {
 		payload = r.unlocked(r.fenced(e)).Append(payload)
 	}

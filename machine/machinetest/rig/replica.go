@@ -33,7 +33,8 @@ type Replica struct {
 
 	calls   uint64 // Numbers the parcels and the reads.
 	parcels []*parcel
-	reads   []read // Their surveys have ended.
+	held    []*parcel // They wait for a stamp.
+	reads   []read    // Their surveys have ended.
 	grant   process.Derived[[]byte]
 }
 
@@ -79,6 +80,7 @@ func (r *Replica) built(p *replica.Part) {
 	}
 	r.parts.Broadcast, r.parts.Survey = t.Broadcast, survey.Of(h).Read
 	r.parts.Campaign, r.parts.InTerm = p.Campaign, state.InTerm
+	r.useClock()
 	if change := r.config.Change.Parts; change != nil {
 		change(r, &r.parts)
 	}

@@ -76,15 +76,6 @@ func (r *Replica) outdated(err error) bool {
 	return is
 }
 
-// stamped begins a parcel.
-func (r *Replica) stamped(number uint64) []byte {
-	parcel := state.BeginParcel(nil, number)
-	if r.config.Clock == nil {
-		return parcel
-	}
-	return state.Stamp(r.config.Clock(r.Host())).Append(parcel)
-}
-
 // fenced shows the command of a term to the judge. It returns the entry that is sent.
 func (r *Replica) fenced(e state.Entry) state.Entry {
 	if e.Kind != state.KindFenced {

@@ -74,6 +74,7 @@ type termsJudge struct {
 	got     map[string]Gets
 	order   []Gets // The commands, as the first machine has got each.
 	had     map[process.ID]uint32
+	rewound time.Time // The time may go back to this one.
 }
 
 func (j *termsJudge) See(p process.ID, f process.Fact, fail failure) {
@@ -94,6 +95,8 @@ func (j *termsJudge) See(p process.ID, f process.Fact, fail failure) {
 		if set(&j.refused, f.Command, true); j.got[f.Command].Number > 0 {
 			fail(Fenced, "%v %v, but a machine has executed it", p, f)
 		}
+	case Rewinds:
+		j.rewound = f.To
 	case Knows:
 		set(&j.had, p, max(j.had[p], f.Version))
 	case Gets:
@@ -123,6 +126,9 @@ func (j *termsJudge) agrees(p process.ID, f Gets, fail failure) {
 	var before Gets
 	if f.Number > 1 && f.Number-2 < len(j.order) {
 		before = j.order[f.Number-2]
+	}
+	if !j.rewound.IsZero() && j.rewound.Before(before.Time) {
+		before.Time = j.rewound
 	}
 	switch {
 	case !e.Time.Equal(f.Time) || e.Version != f.Version || e.Term != f.Term:

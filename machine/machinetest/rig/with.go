@@ -40,6 +40,9 @@ type Config struct {
 	Version func(h seasons.Host) uint32
 	// Clock reads the clock of a process, for its stamps.
 	Clock func(h seasons.Host) time.Time
+	// ComparesClocks says that the replicas check their stamps, as real ones do. The clocks must then run at the
+	// pace of the host's timers.
+	ComparesClocks bool
 	// Machine returns the machine of an incarnation. It wraps the one that keeps the Ledger, and passes all
 	// calls on to it. So the judge holds for any machine.
 	Machine func(r *Replica, ledger state.Machine) state.Machine
@@ -75,6 +78,7 @@ type Parts struct {
 	Survey    func(done func(next register.Instance))
 	Campaign  func(tell func(term uint64))
 	InTerm    func(term uint64, command []byte) state.Entry
+	Stamp     func() time.Time // Nil without a clock. A zero time makes the parcel wait.
 }
 
 // With adds a replicated machine to a variant. The History of the host must be a tob.Beginner.

@@ -1,0 +1,128 @@
+package machinetest
+
+import (
+	"math/rand/v2"
+	"time"
+
+	"paxon/machine/machinetest/rig"
+	"paxon/machine/replica"
+	"paxon/machine/state"
+	"paxon/process"
+	"paxon/seasons"
+	"paxon/sim"
+)
+
+// Near is the property that one wrong clock does not move the agreed time far ahead of the others.
+const Near = "Near time"
+
+const (
+	// wrongBy is the error of a wrong clock.
+	wrongBy = 24 * time.Hour
+	// nearBy is how far the agreed time may be ahead in a run.
+	nearBy = 2 * time.Second
+)
+
+// drawClocks makes the replicas compare their clocks. That of one process is wrong from time to time, or
+// always. Among liars that would be one fault too many.
+func (h *hunt) drawClocks(c *rig.Config, seed uint64, config sim.Config) {
+	c.ComparesClocks = true
+	if config.Variant.Liars != nil {
+		return
+	}
+	random, right := rand.New(rand.NewPCG(seed, 9)), c.Clock
+	wrong := process.ID(1 + random.IntN(config.Processes+1)) // The last one may join.
+	period, shift := time.Duration(1+random.IntN(20))*moment, random.IntN(3)
+	errs := []time.Duration{wrongBy, time.Duration(random.IntN(2)) * wrongBy, time.Duration(random.IntN(3)-1) * wrongBy}
+	c.Clock = func(host seasons.Host) time.Time {
+		if host.Net.Self() != wrong {
+			return right(host)
+		}
+		return right(host).Add(errs[(int(h.World.Now()/period)+shift)%len(errs)])
+	}
+	change := c.Change.Parts
+	c.Change.Parts = func(r *rig.Replica, p *rig.Parts) {
+		stamp := p.Stamp
+		p.Stamp = func() time.Time { // Near needs the clocks of two members.
+			now := stamp()
+			h.unchecked = h.unchecked || now.Sub(h.clock()) > nearBy && r.Part().Clocks().Witnesses < 2
+			return now
+		}
+		if change != nil {
+			change(r, p)
+		}
+	}
+}
+
+// demandNear checks the agreed time at all replicas.
+func (c *cluster) demandNear() {
+	for r := range c.up() {
+		if by := r.Agreed().Now().Sub(c.clock()); c.rig.ComparesClocks && !c.unchecked && by > nearBy {
+			c.Fail(Near, "the agreed time at %v is %v ahead of all clocks but one", r.Self(), by.Round(time.Second))
+		}
+	}
+}
+
+// clockScript is a script whose story sets the error of each clock.
+type clockScript struct {
+	name  string
+	story func(c *cluster, off map[process.ID]time.Duration)
+}
+
+func clockScripts() []clockScript {
+	return []clockScript{
+		{"one clock jumps, and is still wrong at a start out of touch", oneWrongClock},
+		{"all clocks were ahead, and an operator sets the time back", rewind},
+	}
+}
+
+func (s clockScript) run(config sim.Config, change rig.Change) sim.Result {
+	config.Faults, config.Edits = sim.Faults{}, 0
+	var c *cluster
+	off := map[process.ID]time.Duration{}
+	c = newCluster(config, rig.Config{
+		Limits: state.Limits{Sessions: 2, ResultBytes: 8, ReplyBytes: 8}, Change: change, FirstVersion: 1,
+		Part: replica.Config{ImageBytes: 512, Silence: moment}, ComparesClocks: true,
+		Clock: func(h seasons.Host) time.Time { return c.clock().Add(off[h.Net.Self()]) },
+	}, 0, nil)
+	return c.play(func() {
+		c.pass(moment)
+		s.story(c, off)
+	})
+}
+
+func oneWrongClock(c *cluster, off map[process.ID]time.Duration) {
+	off[3] = -wrongBy
+	if c.write(3, 1); c.clock().Sub(c.replicas[3].Agreed().Now()) > nearBy {
+		c.Fail(Near, "a command of p3 has the time of its clock, which is behind")
+	}
+	off[3] = wrongBy
+	c.write(3, 1)
+	// A process that can go on alone cannot tell its isolation from a crash of all others.
+	c.isolate(3, c.config.Variant.Correct(3) > 1)
+	c.World.Crash(3)
+	c.World.Start(3)
+	c.pass(moment)
+	c.submit(3, nil, c.entry(state.Ticket{}))
+	c.pass(10 * moment)
+	c.isolate(3, false)
+}
+
+func rewind(c *cluster, off map[process.ID]time.Duration) {
+	off[1], off[2], off[3] = wrongBy, wrongBy, wrongBy
+	if c.write(1, 1); c.replicas[1].Agreed().Now().Before(c.clock().Add(wrongBy - nearBy)) {
+		c.Fail(Progress, "all clocks have jumped, but the agreed time does not follow")
+	}
+	clear(off)
+	c.World.Crash(3)
+	c.pass(10 * moment)
+	if _, ok := c.replicas[2].Rewind(); ok {
+		c.Fail(rig.Agreed, "p2 sets the time back while p3 is down, which may have an earlier build")
+	}
+	c.World.Start(3)
+	c.pass(10 * moment)
+	e, ok := c.replicas[2].Rewind()
+	if !ok || c.do(2, e).Status != state.Applied {
+		c.Fail(Progress, "all replicas are up, but p2 does not set the time back")
+	}
+	c.write(1, 1)
+}

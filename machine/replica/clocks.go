@@ -1,0 +1,225 @@
+package replica
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"paxon/machine/state"
+	"paxon/process"
+)
+
+// The agreed time is the latest stamp, so a stamp must not follow one wrong clock. A replica with a clock
+// compares it with those of the members:
+//
+//	p3 → all  CLOCK(ask)     at the start, after a jump of its clock, and then every clockIntervals
+//	p1 → p3   CLOCK(12:00)
+//	p2 → p3   CLOCK(12:00)   the clock of p3 shows 15:00, so p3 stamps 12:00
+//
+// An answer goes on by the monotonic clock, so it outlasts its sender. The applier's rule is unchanged, and
+// an earlier build drops CLOCK. Among liars that rule needs several clocks itself, and nobody asks.
+
+const (
+	// clockTolerance is how far a clock may differ from the members' time, and still stamp.
+	clockTolerance = time.Second
+	// clockIntervals is the time between two comparisons. A replica that knows a leader also waits so long
+	// for the answers to a first one.
+	clockIntervals = 10
+	// lastReading bounds the reading of a clock, so that no sum overflows.
+	lastReading = time.Duration(1<<63 - 1<<58)
+)
+
+// Clock is CLOCK. An answer repeats the question, and adds the reading of the sender's clock.
+type Clock struct {
+	Incarnation process.Incarnation // Of the asker.
+	Asked       int64               // By its monotonic clock.
+	Answers     bool
+	Now         int64 // In nanoseconds since 1970, and 0 if the sender has no clock.
+}
+
+// WireTag implements wire.Tagged.
+func (Clock) WireTag() uint16 { return 2120 }
+
+func (Clock) isReplica() {}
+
+func (m Clock) String() string { return fmt.Sprintf("CLOCK(answers=%t,now=%d)", m.Answers, m.Now) }
+
+// clocks is the state of comparing clocks. Its times are monotonic ones.
+type clocks struct {
+	read     func() time.Time // Nil if this replica compares none.
+	compared func()
+	ticks    int
+	offset   time.Duration // The last reading of the own clock, less its time.
+
+	settled bool          // Enough members have answered, or the wait for them is over.
+	since   time.Duration // Answers to earlier questions settle nothing.
+	waited  int           // For so long this replica has known a leader meanwhile.
+}
+
+// answer is the last answer of a peer. Its clock has shown now between the times asked and came.
+type answer struct {
+	now, asked, came time.Duration
+	current          bool // The peer has not restarted since.
+}
+
+// Clocks is the result of comparing the clock of a replica with those of the members.
+type Clocks struct {
+	// Own is the clock of the replica. Checked is the same if that is right, and otherwise the time that a
+	// majority of the witnesses has reached. Checked is zero while the replica waits for their answers.
+	Own, Checked time.Time
+	// Witnesses counts the members with a known clock, perhaps with this replica.
+	Witnesses int
+}
+
+// Ahead is how far an agreed time is beyond Checked. It is 0 if the tolerated differences explain that.
+func (c Clocks) Ahead(agreed time.Time) time.Duration {
+	if by := agreed.Sub(c.Checked); !c.Checked.IsZero() && by > 2*clockTolerance {
+		return by
+	}
+	return 0
+}
+
+// CompareClocks gives the part the clock that its host stamps with. The host calls it when the part is built,
+// because peers ask before Start. Compared is called whenever Clocks may have changed.
+func (p *Part) CompareClocks(read func() time.Time, compared func()) {
+	p.clocks.read, p.clocks.compared = read, compared
+}
+
+// Clocks reads the clock, and checks it. The result is zero without CompareClocks.
+func (p *Part) Clocks() (c Clocks) {
+	if p.clocks.read == nil {
+		return c
+	}
+	if p.Askers() > 0 {
+		c.Own = p.clocks.read()
+		return Clocks{Own: c.Own, Checked: c.Own}
+	}
+	own, jumped := p.readClock(&c.Own)
+	if jumped && p.clocks.settled { // The other clocks may have jumped too.
+		p.clocks.settled, p.clocks.since, p.clocks.waited = false, p.elapsed(), 0
+		p.askClocks()
+	}
+	if !p.clocks.settled {
+		return c
+	}
+	var least, most time.Duration
+	if c.Witnesses, least, most = p.witness(own, p.members()); c.Witnesses == 0 {
+		c.Witnesses, least, most = p.witness(own, nil) // A newcomer may know only members that have left.
+	}
+	if c.Checked = c.Own; own < least-clockTolerance || own > most+clockTolerance {
+		c.Checked = time.Unix(0, int64(least))
+	}
+	return c
+}
+
+// members are those that vote and have a replica.
+func (p *Part) members() []process.ID {
+	return p.roles.KeepersOf(p.tob.Configurations.Latest().Members)
+}
+
+// witness counts the known clocks among some replicas, or all. A majority of them has reached a time between
+// least and most.
+func (p *Part) witness(own time.Duration, among []process.ID) (count int, least, most time.Duration) {
+	lows, highs, now := make([]time.Duration, 0, 16), make([]time.Duration, 0, 16), p.elapsed()
+	if among == nil || slices.Contains(among, p.net.Self()) {
+		lows, highs = append(lows, own), append(highs, own)
+	}
+	for _, q := range p.peers {
+		if a := q.clock; a.now > 0 && (among == nil || slices.Contains(among, q.id)) {
+			lows, highs = append(lows, a.now+now-a.came), append(highs, a.now+now-a.asked)
+		}
+	}
+	majority := process.Majority(len(lows))
+	return len(lows), process.Reached(majority, lows), process.Reached(majority, highs)
+}
+
+// readClock returns the own clock since 1970, and whether it has jumped since the last call.
+func (p *Part) readClock(date *time.Time) (own time.Duration, jumped bool) {
+	*date = p.clocks.read()
+	own = sinceEpoch(*date)
+	before := p.clocks.offset
+	p.clocks.offset = own - p.elapsed()
+	return own, (p.clocks.offset - before).Abs() > clockTolerance
+}
+
+func sinceEpoch(t time.Time) time.Duration { return min(max(t.Sub(time.Unix(0, 0)), 1), lastReading) }
+
+// elapsed is the monotonic time. A host without one counts intervals.
+func (p *Part) elapsed() time.Duration {
+	if c, ok := p.clock.(process.Monotonic); ok {
+		return c.Now()
+	}
+	return time.Duration(p.clocks.ticks) * p.interval
+}
+
+// tickClocks does the work of an interval.
+func (p *Part) tickClocks() {
+	c := &p.clocks
+	if c.read == nil {
+		return
+	}
+	if c.ticks++; p.Askers() == 0 && (!c.settled || c.ticks%clockIntervals == 0) {
+		p.askClocks()
+	}
+	if _, known := p.tob.Leader.Leader(); known && !c.settled {
+		c.waited++
+	}
+	p.settleClocks()
+}
+
+func (p *Part) askClocks() {
+	p.sendAll(Clock{Incarnation: p.stances.incarnation, Asked: int64(p.elapsed())})
+}
+
+func (p *Part) onClock(q *peer, m Clock) {
+	asked := time.Duration(m.Asked)
+	switch {
+	case !m.Answers:
+		if m.Answers, m.Now = true, 0; p.clocks.read != nil {
+			m.Now = int64(sinceEpoch(p.clocks.read()))
+		}
+		p.net.Send(q.id, m)
+	case p.clocks.read != nil && m.Incarnation == p.stances.incarnation && asked >= q.clock.asked:
+		q.clock = answer{min(time.Duration(m.Now), lastReading), asked, p.elapsed(), true}
+		p.settleClocks()
+	}
+}
+
+// settleClocks ends the wait once a majority of the members has shown a clock, or all have answered. The
+// others may be down or of an earlier build while the cluster works, so the wait also has a limit.
+func (p *Part) settleClocks() {
+	c := &p.clocks
+	if !c.settled {
+		members, answered, shown := p.members(), 0, 0
+		for _, id := range members {
+			switch q := p.peer(id); {
+			case id == p.net.Self():
+				answered, shown = answered+1, shown+1
+			case q != nil && q.clock.current && q.clock.asked >= c.since:
+				answered, shown = answered+1, shown+int(min(max(q.clock.now, 0), 1))
+			}
+		}
+		c.settled = shown >= process.Majority(len(members)) || answered == max(len(members), 1) ||
+			c.waited >= clockIntervals
+		p.readClock(new(time.Time)) // A jump before now needs no further comparison.
+	}
+	c.compared()
+}
+
+// Rewind returns the entry that sets back an agreed time which is ahead. Its Kind is 0 if none is needed, or
+// if the replica awaits others. These are down, or run a build that would skip the entry.
+func (p *Part) Rewind() (e state.Entry, awaits []process.ID) {
+	agreed := p.view().applied.Agreed.Now()
+	if p.Clocks().Ahead(agreed) == 0 {
+		return e, nil
+	}
+	for _, q := range p.peers {
+		if q.up == 0 || !q.clock.current {
+			awaits = append(awaits, q.id)
+		}
+	}
+	if len(awaits) > 0 {
+		return e, awaits
+	}
+	return state.Rewind(agreed), nil
+}

@@ -1,0 +1,91 @@
+package machine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/sirupsen/logrus"
+
+	"paxon/machine/replica"
+	"paxon/machine/state"
+	"paxon/process"
+)
+
+// RewindTime sets an agreed time that is ahead back to the members' clocks, and returns by how much. That is
+// 0 if the time is not ahead. It is the one exception to the rule that Command.Time never goes back. Deadlines
+// that the machine has computed meanwhile stay as they are.
+//
+// The replica needs a Config.Clock, and a variant without liars. All replicas must be up, and have a build
+// with this method.
+func (h *host) RewindTime(ctx context.Context) (time.Duration, error) {
+	if h.config.Clock == nil || h.hasLiars() {
+		return 0, errors.New("machine: RewindTime without a Clock, or among liars: expected a replica " +
+			"that compares its clock with those of the members")
+	}
+	for {
+		// A command shows that this replica knows the members, the agreed time and their clocks.
+		if _, err := h.do(ctx, entry{Entry: state.Rewind(time.Time{})}); !errors.Is(err, ErrTermEnded) {
+			return 0, err
+		}
+		var e state.Entry
+		var awaits []process.ID
+		var clocks replica.Clocks
+		done := make(chan struct{})
+		h.node.Post(func() {
+			clocks = h.part.Clocks()
+			e, awaits = h.part.Rewind()
+			close(done)
+		})
+		if err := h.await(ctx, done); err != nil {
+			return 0, err
+		}
+		switch {
+		case len(awaits) > 0:
+			return 0, fmt.Errorf("machine: the agreed time is ahead, but %v are down or run an earlier build: "+
+				"expected all replicas: start, upgrade or remove them, and try again", awaits)
+		case clocks.Checked.IsZero():
+			continue
+		case e.Kind == 0:
+			return 0, nil
+		}
+		if _, err := h.do(ctx, entry{Entry: e}); errors.Is(err, ErrTermEnded) {
+			continue // Another stamp or rewind has come first.
+		} else if err != nil {
+			return 0, err
+		}
+		by := time.Unix(0, int64(e.Number)).Sub(clocks.Checked)
+		h.node.Log().WithField("by", by.Round(time.Second)).Warn("the agreed time was set back")
+		return by, nil
+	}
+}
+
+// clocksCompared sends the commands that have waited for a comparison, and warns of a wrong time once in
+// each Patience. It runs on the event loop.
+func (h *host) clocksCompared() {
+	h.outbox.broadcast()
+	c := h.part.Clocks()
+	if c.Checked.IsZero() || time.Since(h.warned) < h.config.Patience {
+		return
+	}
+	if !c.Checked.Equal(c.Own) {
+		h.warned = time.Now()
+		h.node.Log().WithFields(logrus.Fields{"by": c.Own.Sub(c.Checked).Round(time.Second), "clocks": c.Witnesses}).
+			Warn("the clock of this process differs from those of the members, so it stamps their time: " +
+				"synchronize the clocks")
+	}
+	var ahead time.Duration
+	if h.applier.progress.look(func(t *state.Trail) { ahead = c.Ahead(t.Agreed.Now()) }); ahead > 0 {
+		h.warned = time.Now()
+		h.node.Log().WithField("by", ahead.Round(time.Second)).Warn("the agreed time is ahead of the clocks, " +
+			"and stands still until they reach it: correct the clocks, then wait or POST /v1/rewind")
+	}
+}
+
+// describeClocks fills the fields of a Status that follow from the clocks. It runs on the event loop.
+func (h *host) describeClocks(s *Status) {
+	if c := h.part.Clocks(); !c.Checked.IsZero() {
+		s.Clock, s.ClockOffset, s.TimeAhead = c.Checked.UTC(), c.Own.Sub(c.Checked), c.Ahead(s.Time)
+	}
+}

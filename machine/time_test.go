@@ -1,0 +1,170 @@
+package machine_test
+
+import (
+	"bytes"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/sirupsen/logrus"
+	"github.com/sirupsen/logrus/hooks/test"
+	"github.com/stretchr/testify/require"
+
+	"paxon/machine"
+	"paxon/node"
+	"paxon/node/api"
+	"paxon/node/nodetest"
+	"paxon/process"
+)
+
+const year = 365 * 24 * time.Hour
+
+// clocks gives each process a clock with an error. The processes in without have no clock.
+type clocks struct {
+	builds
+	off     [6]atomic.Int64
+	without map[process.ID]bool
+	said    test.Hook
+	sent    int
+}
+
+func (k *clocks) prepare(c *machine.Config, m *counter) {
+	k.first = 1
+	k.builds.prepare(c, m)
+	id := c.Node.Process
+	if c.Clock = func() time.Time { return time.Now().Add(time.Duration(k.off[id].Load())) }; k.without[id] {
+		c.Clock = nil
+	}
+	c.Node.Logger.(*logrus.Logger).AddHook(&k.said)
+}
+
+func (k *clocks) set(by time.Duration, ids ...process.ID) {
+	for _, id := range ids {
+		k.off[id].Store(int64(by))
+	}
+}
+
+// stamps expects a new command to have the virtual time, plus some.
+func (k *clocks) stamps(c *cluster, at process.ID, plus time.Duration) {
+	c.t.Helper()
+	k.sent++
+	got := k.send(c, at, fmt.Sprint(k.sent, c.Processes())).Time
+	require.WithinDuration(c.t, time.Now().Add(plus), got, time.Second, "virtual time")
+}
+
+func (k *clocks) warned(of string) bool {
+	for _, e := range k.said.AllEntries() {
+		if e.Level == logrus.WarnLevel && strings.Contains(e.Message, of) {
+			return true
+		}
+	}
+	return false
+}
+
+func TestOneClockDoesNotMoveTheTime(t *testing.T) {
+	for name, story := range map[string]func(c *cluster, k *clocks){
+		"a jump just before a command": func(_ *cluster, k *clocks) { k.set(year, 3) },
+		"behind in an idle cluster": func(c *cluster, k *clocks) {
+			k.set(-year, 3)
+			c.pass(time.Minute)
+		},
+		"beyond the range of a stamp": func(_ *cluster, k *clocks) { k.set(290*year, 3) },
+		"at a start of all": func(c *cluster, k *clocks) {
+			c.Stop()
+			k.set(year, 3)
+			c.Start(3)
+			c.submit(3, "early")
+			c.pass(time.Minute)
+			c.Start(1)
+		},
+		"after a member has died": func(c *cluster, k *clocks) {
+			c.Kill(1)
+			c.pass(time.Minute)
+			k.set(year, 3)
+		},
+		"while it is cut off": func(c *cluster, k *clocks) {
+			c.Isolate(3)
+			k.set(year, 3)
+			c.submit(3, "early")
+			c.pass(time.Minute)
+			c.Heal()
+		},
+		"in a cluster of two": func(c *cluster, k *clocks) {
+			c.edit(node.Edit{Remove: []process.ID{1}})
+			c.Kill(c.Running()...)
+			k.set(year, 3)
+			c.Start(2, 3)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := &clocks{}
+			run(t, nodetest.Config{}, k.prepare, func(c *cluster) {
+				k.stamps(c, 3, 0)
+				require.False(c.t, k.warned("clock"))
+				story(c, k)
+				k.stamps(c, 3, 0)
+				require.True(c.t, k.warned("the clock of this process differs"))
+				s := c.status(3)
+				require.Greater(c.t, s.ClockOffset.Abs(), year-time.Minute)
+				require.Zero(c.t, s.TimeAhead)
+			})
+		})
+	}
+}
+
+func TestTheTimeFollowsTheClocksThatThereAre(t *testing.T) {
+	k := &clocks{without: map[process.ID]bool{2: true, 3: true}}
+	run(t, nodetest.Config{}, k.prepare, func(c *cluster) {
+		c.Kill(3)
+		k.stamps(c, 1, 0)
+		k.set(year, 1)
+		k.stamps(c, 1, year)
+		_, err := c.at[2].RewindTime(c.ctx)
+		require.ErrorContains(c.t, err, "without a Clock")
+	})
+}
+
+func TestATimeThatIsAheadHasAWayBack(t *testing.T) {
+	var backup bytes.Buffer
+	k := &clocks{}
+	setBack := func(c *cluster) {
+		c.t.Helper()
+		c.pass(11 * time.Second)
+		require.True(c.t, k.warned("the agreed time is ahead"))
+		handler, metrics, answer := api.NewReplica(c.at[1]), httptest.NewRecorder(), httptest.NewRecorder()
+		handler.ServeHTTP(metrics, httptest.NewRequest(http.MethodGet, "/metrics", nil))
+		require.Regexp(c.t, `\npaxon_machine_time_ahead_seconds.* 3\.15\d*e\+07\n`, metrics.Body.String())
+		handler.ServeHTTP(answer, httptest.NewRequest(http.MethodPost, "http://127.0.0.1/v1/rewind", nil))
+		require.Regexp(c.t, `^{"seconds":3153\d{4}\b`, answer.Body.String())
+		k.stamps(c, 1, 0)
+		c.PowerFailure()
+		c.Start()
+		k.stamps(c, 1, 0)
+		by, err := c.at[1].RewindTime(c.ctx)
+		require.NoError(c.t, err)
+		require.Zero(c.t, by)
+	}
+	run(t, nodetest.Config{}, k.prepare, func(c *cluster) {
+		k.set(year, 1, 2, 3)
+		k.stamps(c, 1, year)
+		_, err := c.at[1].Backup(c.ctx, &backup)
+		require.NoError(c.t, err)
+		k.set(0, 1, 2, 3)
+		c.Kill(3)
+		c.pass(time.Second)
+		_, err = c.at[1].RewindTime(c.ctx)
+		require.ErrorContains(c.t, err, "[p3] are down or run an earlier build")
+		c.Start(3)
+		setBack(c)
+	})
+	k = &clocks{}
+	begin := beginning(t, backup.Bytes(), map[process.ID]bool{1: true})
+	run(t, nodetest.Config{Processes: 1}, func(c *machine.Config, m *counter) {
+		k.prepare(c, m)
+		begin(c, m)
+	}, setBack)
+}

@@ -1,0 +1,33 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"time"
+)
+
+// rewindTime is how long a request for a rewind may take.
+const rewindTime = 10 * time.Second
+
+// rewinder is the further method of a *machine.Replica.
+type rewinder interface {
+	RewindTime(ctx context.Context) (time.Duration, error)
+}
+
+// rewindRoutes has the route that sets the agreed time back, if the replica has that method.
+func rewindRoutes(replica Replica) []route {
+	r, ok := replica.(rewinder)
+	if !ok {
+		return nil
+	}
+	return []route{{method: http.MethodPost, path: "/v1/rewind", serve: func(w http.ResponseWriter, q *http.Request) {
+		ctx, cancel := context.WithTimeout(q.Context(), rewindTime)
+		defer cancel()
+		by, err := r.RewindTime(ctx)
+		if err != nil {
+			answerError(w, err)
+			return
+		}
+		answer(w, http.StatusOK, map[string]float64{"seconds": by.Seconds()})
+	}}}
+}
