@@ -44,7 +44,7 @@ func (l List[T]) First() T { return l[0] }
 func (Struct) Do(text.Builder) error { return nil }
 func (Struct) sealed() {}
 type Number float64
-const (Typed Number = 3; Untyped = 3.0; Text = "a\n"; Third = 1.0 / 3)
+const (Typed Number = 3; Untyped = 3.0; Text = "a\n"; Third = 1.0 / 3; Rune = 'F')
 var Err = io.EOF
 type Alias = List[int]
 type Generic[T comparable] = func(List[T]) T

@@ -113,6 +113,9 @@ func (d *declaration) constant(c *types.Const) {
 	if basic.Info()&types.IsUntyped != 0 {
 		t = ""
 	}
+	if basic.Kind() == types.UntypedRune {
+		value = `'\x00' + ` + value // The number alone would be an untyped int.
+	}
 	if basic.Info()&types.IsFloat != 0 {
 		numerator, denominator, fraction := strings.Cut(value, "/")
 		value = numerator + ".0" // Integers would be divided without a remainder.
