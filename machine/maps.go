@@ -9,7 +9,6 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"time"
 
 	"github.com/vmihailenco/msgpack/v5"
 )
@@ -18,32 +17,57 @@ import (
 //
 //	0, mapFormat, the number of entries, then each key and its value, in the order of the keys
 //
-// No stream of encoding/gob begins with 0.
+// A map within a value may have any order. No stream of encoding/gob begins with 0.
 const mapFormat = 1
 
 // MapImage copies a map, and returns a snapshot of the copy for RestoreMap. Equal maps give equal bytes, as a
 // variant with liars demands. Strings keep all their bytes, whereas encoding/json replaces those that are no
 // UTF-8.
 //
-// A value may be a number, a string, a time, a slice, or a struct of such exported fields. A time is restored
-// in UTC, the zone of Command.Time. A map within a value has no fixed order, and its times get the local
-// zone. The copy is shallow, so Apply must replace a slice instead of changing it.
+// A value may be a number, a string, a time, or a slice, map, pointer or struct of exported fields with such
+// values. A time is restored in UTC, the zone of Command.Time.
+//
+// If the values can hold maps or pointers, MapImage encodes them before it returns, and Apply may change them
+// in place. Otherwise the copy is shallow and faster, so Apply must replace a slice instead of changing it.
 func MapImage[M ~map[K]V, K cmp.Ordered, V any](m M) Image {
+	if refers(reflect.TypeFor[V]()) {
+		o := newOrderly()
+		err := writeMap(o.e, m, func(value V) error { return o.value(reflect.ValueOf(&value).Elem()) })
+		return func(w io.Writer) error {
+			if err != nil {
+				return err
+			}
+			_, err := w.Write(o.Bytes())
+			return err
+		}
+	}
 	fixed := maps.Clone(m)
 	return func(w io.Writer) error {
 		buffered := bufio.NewWriter(w)
-		e := msgpack.NewEncoder(buffered)
-		e.UseCompactInts(true)
-		if err := e.EncodeMulti(0, mapFormat, len(fixed)); err != nil {
+		e := newEncoder(buffered)
+		if err := writeMap(e, fixed, func(value V) error { return e.Encode(value) }); err != nil {
 			return err
-		}
-		for _, key := range slices.Sorted(maps.Keys(fixed)) {
-			if err := e.EncodeMulti(key, fixed[key]); err != nil {
-				return err
-			}
 		}
 		return buffered.Flush()
 	}
+}
+
+func newEncoder(w io.Writer) *msgpack.Encoder {
+	e := msgpack.NewEncoder(w)
+	e.UseCompactInts(true)
+	return e
+}
+
+func writeMap[M ~map[K]V, K cmp.Ordered, V any](e *msgpack.Encoder, m M, write func(V) error) error {
+	if err := e.EncodeMulti(0, mapFormat, len(m)); err != nil {
+		return err
+	}
+	for _, key := range slices.Sorted(maps.Keys(m)) {
+		if err := cmp.Or(e.Encode(key), write(m[key])); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // RestoreMap replaces the entries of a map, which must not be nil, by those of a MapImage. That image must be
@@ -76,32 +100,4 @@ func RestoreMap[M ~map[K]V, K cmp.Ordered, V any](m M, r io.Reader) error {
 		m[key] = value
 	}
 	return nil
-}
-
-// toUTC moves the times within a decoded value to UTC. The decoder gives them the zone of the process, so
-// replicas would print them differently.
-func toUTC(v reflect.Value) {
-	switch v.Kind() {
-	case reflect.Pointer:
-		toUTC(v.Elem())
-	case reflect.Slice, reflect.Array:
-		if v.Type().Elem().Kind() == reflect.Uint8 {
-			return
-		}
-		for i := range v.Len() {
-			toUTC(v.Index(i))
-		}
-	case reflect.Struct:
-		if v.Type() == reflect.TypeFor[time.Time]() {
-			if v.CanSet() {
-				t, _ := reflect.TypeAssert[*time.Time](v.Addr())
-				*t = t.UTC()
-			}
-			return
-		}
-		for _, field := range v.Fields() {
-			toUTC(field)
-		}
-	default:
-	}
 }

@@ -5,10 +5,12 @@ import (
 	"encoding/gob"
 	"fmt"
 	"io"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"paxon/machine"
@@ -95,4 +97,73 @@ func TestRestoreMapKeepsTimesInUTC(t *testing.T) {
 	require.NoError(t, machine.MapImage(map[string]time.Time{"a": now})(&image))
 	require.NoError(t, machine.RestoreMap(ends, &image))
 	require.Equal(t, map[string]time.Time{"a": now}, ends)
+}
+
+// tree has maps in each place that a value can have one.
+type tree struct {
+	branch
+	Name    string
+	Renamed map[int]string `msgpack:"r"`
+	Ends    map[time.Time]map[string]time.Time
+	List    []map[string]bool
+	Next    *tree
+	Any     any
+	Empty   map[string]int
+}
+
+type branch struct{ Leaves map[string][]time.Time }
+
+func newTree(next *tree) *tree {
+	now := time.Unix(1_800_000_000, 5).UTC()
+	t := &tree{
+		branch: branch{map[string][]time.Time{}}, Renamed: map[int]string{}, List: []map[string]bool{{}, nil},
+		Ends: map[time.Time]map[string]time.Time{}, Next: next, Empty: map[string]int{},
+	}
+	anything := map[string]any{}
+	for i := range 20 {
+		name, at := fmt.Sprint(i), now.Add(time.Duration(i))
+		t.Leaves[name], t.Renamed[i], t.List[0][name], anything[name] = []time.Time{at}, name, true, at
+		t.Ends[at] = map[string]time.Time{"a": at, name: now}
+	}
+	t.Any = anything
+	return t
+}
+
+func TestNestedMapsHaveEqualImagesAndKeepTimesInUTC(t *testing.T) {
+	m, restored := map[string]tree{"a": *newTree(newTree(nil)), "b": {}}, map[string]tree{}
+	image := written(t, machine.MapImage(m))
+	want := image.String()
+	require.NoError(t, machine.RestoreMap(restored, image))
+	assert.True(t, reflect.DeepEqual(m, restored), "the restored map is equal")
+	assert.True(t, want == written(t, machine.MapImage(m)).String(), "a second image is equal")
+	assert.True(t, want == written(t, machine.MapImage(restored)).String(), "that of the restored map is equal")
+}
+
+// Apply goes on while an image is written.
+func TestAnImageHasNoLaterChangeOfANestedMapOrAPointer(t *testing.T) {
+	sets, counts := map[string]map[int]bool{"a": {1: true}}, map[string]*int{"a": new(1)}
+	ofSets, ofCounts := machine.MapImage(sets), machine.MapImage(counts)
+	sets["a"][2], *counts["a"] = true, 2
+	assert.Equal(t, "\x00\x01\x01\xa1a\x81\x01\xc3", written(t, ofSets).String())
+	assert.Equal(t, "\x00\x01\x01\xa1a\x01", written(t, ofCounts).String())
+}
+
+// Commit f52f1456 has written these images. It wrote the entries of a nested map in any order. Where that
+// leaves no choice, the bytes stay the same, so replicas of both builds have the same digest.
+func TestReleasedImagesWithNestedMaps(t *testing.T) {
+	type value struct {
+		Z int
+		A map[string]int
+	}
+	const head = "\x00\x01\x01\xa1k\x82\xa1Z\x07\xa1A"
+	restored := map[string]value{}
+	require.NoError(t, machine.RestoreMap(restored, strings.NewReader(head+"\x82\xa1b\x02\xa1a\x01")))
+	require.Equal(t, map[string]value{"k": {7, map[string]int{"a": 1, "b": 2}}}, restored)
+	delete(restored["k"].A, "b")
+	require.Equal(t, head+"\x81\xa1a\x01", written(t, machine.MapImage(restored)).String())
+}
+
+func TestAValueWithoutAnEncodingFailsTheImage(t *testing.T) {
+	image := machine.MapImage(map[string]map[string]func(){"a": {"b": func() {}}})
+	require.ErrorContains(t, image(io.Discard), "unsupported func()")
 }
