@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strconv"
+	"strings"
 
 	"paxon/internal/dirs"
 	"paxon/machine/image"
@@ -46,6 +48,8 @@ func (h *host) Backup(ctx context.Context, w io.Writer) (tob.Position, error) {
 // that cluster needs the same backup, or the others refuse it. Positions, sessions, the version, the time and
 // the numbers of terms go on from the backup. A Durable machine must be empty as well.
 //
+// No instance below the backup is ever decided, however long the first Restore takes.
+//
 // The new cluster needs a new name. A backup holds no promises, so it cannot replace the directory of a
 // process in the old one (trap A3, docs/traps.md). A process with Node.Joining takes no backup.
 func Begin(c Config, backup io.Reader) error {
@@ -63,11 +67,11 @@ func Begin(c Config, backup io.Reader) error {
 		return fmt.Errorf("machine: %s holds %s: expected an empty directory for a backup: choose another",
 			dir, names[0])
 	}
-	b, err := image.Read(backup, func(of string, _ register.Instance, head []byte, body io.Reader) error {
+	b, err := image.Read(backup, func(of string, next register.Instance, head []byte, body io.Reader) error {
 		if of == c.Node.Cluster {
 			return fmt.Errorf("it is of the cluster %q: expected another name for the new cluster", of)
 		}
-		return writeFirstImage(c.Node, c.FirstVersion, head, body)
+		return writeFirstImage(c.Node, c.FirstVersion, next, head, body)
 	})
 	if err != nil {
 		return errors.Join(fmt.Errorf("machine: the backup: %w", err),
@@ -77,22 +81,29 @@ func Begin(c Config, backup io.Reader) error {
 }
 
 // writeFirstImage stores the image of a backup, without the clients and the cuts of the old cluster.
-func writeFirstImage(c node.Config, firstVersion uint32, head []byte, body io.Reader) error {
+func writeFirstImage(
+	c node.Config, firstVersion uint32, next register.Instance, head []byte, body io.Reader,
+) error {
 	h, err := state.DecodeHead(head)
 	if err != nil {
 		return err
 	}
+	if h.Order.Next != next {
+		return fmt.Errorf("its head is at instance %d: expected %d, as its file says", h.Order.Next, next)
+	}
 	fs := c.Storage.FS
+	if err := durable.MakeDir(fs, c.Dir); err != nil {
+		return err
+	}
+	if err := writeOrigin(c, ""); err != nil { // First, so that Open refuses whatever a crash leaves.
+		return err
+	}
 	images, err := image.Open(fs, fs.PathJoin(c.Dir, folder), image.Options{Cluster: c.Cluster})
 	if err != nil {
 		return err
 	}
 	defer images.Close()
-	if err := writeOrigin(c, ""); err != nil {
-		return err
-	}
-	h = h.Founding(h.Order.Next, firstVersion)
-	_, err = images.WriteImage(h.Order.Next, h.Encode(), func(w io.Writer) error {
+	_, err = images.WriteImage(next, h.Founding(next, firstVersion).Encode(), func(w io.Writer) error {
 		_, err := io.Copy(w, body)
 		return err
 	})
@@ -100,7 +111,7 @@ func writeFirstImage(c node.Config, firstVersion uint32, head []byte, body io.Re
 }
 
 // originName is the file that names the backup on which a cluster has begun. It is outside of the folder of
-// the images, which an operator may delete.
+// the images, which an operator may delete. The broadcast takes its first checkpoint from it.
 const originName = "origin.json"
 
 type originFile struct {
@@ -130,5 +141,19 @@ func readOrigin(c node.Config) (string, error) {
 	if o.Backup == "" {
 		return "", fmt.Errorf("machine: Begin was interrupted in %s: empty it, and call Begin again", c.Dir)
 	}
+	if originInstance(o.Backup) == 0 {
+		return "", fmt.Errorf("machine: %s names the backup %.40q: expected INSTANCE/SUM: copy that file from "+
+			"another process", path, o.Backup)
+	}
 	return o.Backup, nil
+}
+
+// originInstance returns the first instance after the backup with that name, or 0 if there is none.
+func originInstance(origin string) register.Instance {
+	number, _, _ := strings.Cut(origin, "/")
+	next, err := strconv.ParseUint(number, 10, 63)
+	if err != nil {
+		return 0
+	}
+	return register.Instance(next)
 }

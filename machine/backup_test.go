@@ -4,15 +4,21 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"slices"
 	"testing"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"paxon/machine"
+	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
+	"paxon/register"
+	"paxon/tob"
 )
 
 // backedUp returns a backup with two commands. The second one has the ticket and the result.
@@ -20,6 +26,10 @@ func backedUp(t *testing.T) (backup, ticket []byte, last machine.Result) {
 	t.Helper()
 	run(t, nodetest.Config{}, nil, func(c *cluster) {
 		c.do(c.at[2], "a", 1)
+		for range 40 { // A configuration of instance 1 would come into force below the backup.
+			_, err := c.at[1].Session(c.ctx)
+			require.NoError(c.t, err)
+		}
 		s := c.session(1)
 		ticket = s.Ticket()
 		last = c.do(s, "a", 2)
@@ -56,6 +66,101 @@ func TestBegin(t *testing.T) {
 			require.Equal(c.t, last, c.do(c.resume(3, ticket), "a", 2))
 			c.agree(map[string]int{"a": 3})
 		})
+	}
+}
+
+// The names are announced while the machines are restored.
+func TestNoInstanceBelowABackupIsDecided(t *testing.T) {
+	backup, _, last := backedUp(t)
+	for _, x := range []nodetest.Config{
+		{Processes: 1},
+		{},
+		{Variant: "multi"},
+		{Variant: "winter"},
+		{Variant: "cheap"},
+		{Variant: "crash-stop"},
+		{Variant: "generalized"},
+		{Variant: "byzantine"},
+	} {
+		begin := beginning(t, backup, map[process.ID]bool{1: true, 2: true, 3: true, 4: true})
+		named := false
+		x.Configure = func(_ process.ID, c *node.Config) { c.Cluster = "second" } // For the certificates.
+		run(t, x, func(c *machine.Config, m *counter) {
+			begin(c, m)
+			m.restoring, c.Node.Name = 2*time.Second, c.Node.Process.String()
+			if named = c.Node.Check() == nil; !named {
+				c.Node.Name = ""
+			}
+			if x.Variant == "cheap" && c.Node.Process == 2 {
+				return // An auxiliary delivers nothing.
+			}
+			c.Node.DeliverBatch = func(in register.Instance, _ tob.Scanner) {
+				assert.Greater(t, in, last.At.Instance, x.Variant)
+			}
+		}, func(c *cluster) {
+			if named {
+				require.NoError(c.t, c.Node(1).AwaitMembers(c.ctx, func(all []node.Member) bool {
+					return all[0].Name != ""
+				}), x.Variant)
+			}
+			c.do(c.at[1], "a", 3)
+			if x.Processes == 1 {
+				before, err := c.Node(1).Configuration(c.ctx)
+				require.NoError(c.t, err)
+				c.PowerFailure(1)
+				c.Start(1)
+				c.do(c.at[1], "a", 4)
+				after, err := c.Node(1).Configuration(c.ctx)
+				require.NoError(c.t, err)
+				require.Equal(c.t, before, after)
+			}
+		})
+	}
+}
+
+// A founder has lost its image before its first start. It must not decide the instances that it then lacks.
+func TestAFounderWithoutItsImageBeginsAtTheBackup(t *testing.T) {
+	backup, _, last := backedUp(t)
+	begin := beginning(t, backup, map[process.ID]bool{1: true, 2: true, 3: true})
+	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
+		if begin(c, m); c.Node.Process == 1 {
+			fs := c.Node.Storage.FS
+			require.NoError(t, fs.RemoveAll(fs.PathJoin(c.Node.Dir, "machine")))
+		}
+	}, func(c *cluster) {
+		first, _ := c.Node(1).Bounds()
+		require.Greater(c.t, first, last.At.Instance)
+		c.do(c.at[2], "a", 3)
+		c.agree(map[string]int{"a": 3})
+	})
+}
+
+func TestACrashDuringBeginLeavesNoEmptyMachine(t *testing.T) {
+	backup, _, _ := backedUp(t)
+	for operations, crashed := 0, true; crashed; operations++ {
+		c, left := alone(t), operations
+		files := vfs.NewMem()
+		c.Node.Storage.FS = errorfs.Wrap(files, errorfs.InjectorFunc(func(errorfs.Op) error {
+			if left--; left < 0 {
+				return errorfs.ErrInjected
+			}
+			return nil
+		}))
+		crashed = machine.Begin(c, bytes.NewReader(backup)) != nil
+		c.Node.Storage.FS = files
+		names, _ := files.List(c.Node.Dir)
+		if !slices.Contains(names, "machine") && !slices.Contains(names, "origin.json") {
+			require.True(t, crashed)
+			continue
+		}
+		r, err := machine.Open(c, newCounter())
+		if err != nil {
+			require.True(t, crashed)
+			require.ErrorContains(t, err, "Begin was interrupted")
+			continue
+		}
+		r.View(func(m *counter) { assert.Equal(t, map[string]int{"a": 2}, m.counts) })
+		require.NoError(t, r.Close())
 	}
 }
 

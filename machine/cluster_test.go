@@ -27,7 +27,8 @@ type counter struct {
 	counts map[string]int
 	before func(c machine.Command) // May be nil.
 	// snapshot may replace the results of Snapshot, unless it is nil.
-	snapshot func(image machine.Image) (machine.Image, error)
+	snapshot  func(image machine.Image) (machine.Image, error)
+	restoring time.Duration // So long a Restore takes.
 }
 
 func (m *counter) Apply(c machine.Command) []byte {
@@ -46,7 +47,10 @@ func (m *counter) Snapshot() (machine.Image, error) {
 	return image, nil
 }
 
-func (m *counter) Restore(r io.Reader) error { return machine.RestoreMap(m.counts, r) }
+func (m *counter) Restore(r io.Reader) error {
+	time.Sleep(m.restoring)
+	return machine.RestoreMap(m.counts, r)
+}
 
 func newCounter() *counter { return &counter{counts: map[string]int{}} }
 

@@ -120,6 +120,9 @@ func (h *host) nodeConfig(origin string) node.Config {
 	broadcast := v.Broadcast
 	v.Broadcast = func(on seasons.Host, parts tob.Parts) *tob.TOB {
 		h.directoryOf = on.Directory
+		if !on.Configurations.Joins() { // A newcomer takes part in nothing before it has an image.
+			parts.First = originInstance(origin)
+		}
 		deliver := parts.Deliver
 		parts.Deliver = func(l register.Instance, batch register.Value) {
 			deliver(l, batch)

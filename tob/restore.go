@@ -15,3 +15,20 @@ func (t *TOB) NumberClients(first uint64) {
 	t.clientsNamed = first
 	t.newOwn()
 }
+
+// fromFirst returns the checkpoint to begin with, given the stored one. It stores that of Parts.First, so no
+// instance below is ever proposed or accepted. Earlier builds have decided such instances. These are dropped,
+// unless the history continues beyond them.
+func (t *TOB) fromFirst(stored Checkpoint) Checkpoint {
+	if stored.Next >= t.First {
+		return stored
+	}
+	if _, next := t.History.Bounds(); next > t.First {
+		return stored
+	}
+	first := Checkpoint{Next: t.First}
+	if t.Disk != nil {
+		t.Disk.Put(checkpointKey, first, func() {})
+	}
+	return first
+}
