@@ -72,6 +72,8 @@ type Peer struct {
 	// interval in which they have not.
 	Same    Interval `json:"same,omitzero"`
 	Differs Interval `json:"differs,omitzero"`
+	// OtherConfiguration says that the peer has another configuration. Differs is then not zero.
+	OtherConfiguration bool `json:"otherConfiguration,omitempty"`
 }
 
 // Interval is the instances from First to Last, both included. The zero Interval has none.

@@ -39,6 +39,8 @@ type Ticket struct {
 	Clients    int    `json:"clients"`
 	// TLS says whether the links use it.
 	TLS bool `json:"tls"`
+	// Ran are the processes that the member knows to have run, or to be retired. Earlier builds tell none.
+	Ran []process.ID `json:"ran,omitempty"`
 	// Process is the number of the applicant, and Peers are the others. Both need a claim.
 	Process process.ID            `json:"process,omitempty"`
 	Peers   map[process.ID]string `json:"peers,omitempty"`
@@ -57,7 +59,7 @@ func (n *Node) Admit(ctx context.Context, a Applicant) (Ticket, error) {
 	l := n.options.Limits
 	t := Ticket{
 		Cluster: n.config.Cluster, Variant: n.config.Variant, TLS: !n.config.TLS.IsZero(),
-		Window: l.Window, ClientIdle: l.ClientIdle, Clients: l.Clients,
+		Window: l.Window, ClientIdle: l.ClientIdle, Clients: l.Clients, Ran: n.ran(*n.roster.latest.Load()),
 	}
 	if err := n.checkApplicant(a); err != nil || a.Claim == "" {
 		return t, err

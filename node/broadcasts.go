@@ -50,6 +50,10 @@ func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 		l.order.hear(from, r)
 		return
 	}
+	if c, ok := p.Body.(digest.Configured); ok {
+		l.order.hearConfigured(from, c)
+		return
+	}
 	if _, ok := p.Body.(connectionEnd); ok {
 		l.parts.Hint(from)
 		return

@@ -7,13 +7,13 @@ import (
 )
 
 // messageCodec returns the codec for the messages of a variant. Those of seasons.Added have the same tags in
-// every variant and build. So has the report of digests, which only hosts exchange.
+// every variant and build. So have the digests, which only hosts exchange.
 func messageCodec(kind wire.Kind, variant seasons.Variant) (*wire.Codec, error) {
 	types := anys(variant.Messages())
 	for i, m := range seasons.Added() {
 		types = append(types, wire.Added{Tag: wire.FirstAdded + wire.Tag(i), Type: m})
 	}
-	return wire.New(kind, append(types, digest.Report{})...)
+	return wire.New(kind, append(types, digest.Report{}, digest.Configured{})...)
 }
 
 // ownTypes describes the messages that not every variant has.

@@ -30,6 +30,8 @@ const (
 
 // Joining says how a process asks a cluster for its number (docs/members.md). It counts if Via or Ask is set,
 // and Config.Peers lacks Config.Process. The directory remembers the answer, so later starts do not ask.
+//
+// A founder asks too, once, before its first start. Open fails if that number has run in the cluster before.
 type Joining struct {
 	// Via are the URLs of the HTTP API of some members. One that answers is enough.
 	Via []string `yaml:"via"`

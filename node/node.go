@@ -60,15 +60,15 @@ type Node struct {
 // Close it, also after a failure.
 //
 // The error is a *ConfigError, a *link.ListenError, a *RecordError, or one of Config.Enroll, storage.Open or
-// disks.Open. A port that is in use is noticed before the start counts, because a crash-stop process has only
-// one.
+// disks.Open. It matches a *DivergedError if an earlier start has stopped with that. A port that is in use is
+// noticed before the start counts, because a crash-stop process has only one.
 func Open(config Config) (opened *Node, err error) {
 	listener := config.Listener
 	defer func() { closeUnless(opened != nil, listener) }()
 	if config, err = config.Enroll(context.Background()); err != nil {
 		return nil, err
 	}
-	if err := config.Check(); err != nil {
+	if err := config.checkStart(); err != nil {
 		return nil, err
 	}
 	log, err := config.logger()
@@ -168,6 +168,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	if n.config.Storage.Unforced {
 		n.log.Warn("fsync is off: a crash of the machine may break the cluster")
 	}
+	n.logFounding()
 	n.startRetention(variant)
 	n.inbox.post(n.loop.parts.Start)
 	n.inbox.post(n.startSteward)

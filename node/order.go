@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -34,19 +35,26 @@ func (i Interval) String() string {
 	return fmt.Sprintf("the instances %d to %d", i.First, i.Last)
 }
 
-// DivergedError is why a process stops: it has delivered other messages than a majority of the members.
+// DivergedError is why a process stops: it has delivered other messages than a majority of the members, or has
+// another configuration. Its directory records that, and Open returns the same error from then on.
 type DivergedError struct {
 	Process process.ID
 	// Majority are the members that agree with each other.
 	Majority []process.ID
 	// In is the first interval in which Process is known to differ from them.
 	In Interval
+	// Configuration says that the configurations differ there. The messages may be the same.
+	Configuration bool
 }
 
 func (e *DivergedError) Error() string {
-	return fmt.Sprintf("node: %v has delivered other messages in %v than %v, a majority of the members: "+
-		"expected one order: do not start it again, keep its directory, save its messages by \"paxon backup "+
-		"--dir\", and replace it: see %s", e.Process, e.In, e.Majority, orderManual)
+	what := "delivered other messages"
+	if e.Configuration {
+		what = "another configuration"
+	}
+	return fmt.Sprintf("node: %v has %s in %v than %v, a majority of the members: expected one order: keep "+
+		"its directory, save its messages by \"paxon backup --dir\", and replace it: see %s",
+		e.Process, what, e.In, e.Majority, orderManual)
 }
 
 const (
@@ -65,6 +73,7 @@ const (
 type order struct {
 	node       *Node
 	comparison digest.Comparison
+	configured digest.Configurations
 	peers      map[process.ID]orderPeer
 	// unscanned is the end of the history from before the start, 0 once its scan has begun.
 	unscanned register.Instance
@@ -99,6 +108,50 @@ func (o *order) report(to process.ID) {
 	p.reported = time.Now()
 	o.peers[to] = p
 	n.links.Send(to, retransmit.Packet{From: n.storage.Incarnation(), Body: o.comparison.Report(to)})
+	if own, ok := o.configuration(); ok {
+		own.Differs = o.configured.With(to) > 0
+		n.links.Send(to, retransmit.Packet{From: n.storage.Incarnation(), Body: own})
+	}
+}
+
+// configuration describes that of this process. Without ok, there is nothing to compare.
+func (o *order) configuration() (own digest.Configured, ok bool) {
+	n, parts := o.node, o.node.loop.parts
+	if parts == nil || n.fixed != nil || !n.keeps(n.id) || parts.TOB().Copying() {
+		return own, false
+	}
+	return digest.Configure(n.roster.configurations.Latest(), parts.TOB().Next()), true
+}
+
+// hearConfigured takes the configuration of a peer. It stops the process if that differs from a majority.
+func (o *order) hearConfigured(from process.ID, told digest.Configured) {
+	n, known := o.node, o.configured.With(from) > 0
+	own, ok := o.configuration()
+	if !ok || n.Err() != nil {
+		return
+	}
+	if o.configured.Hear(from, own, told); o.configured.With(from) == 0 {
+		return
+	}
+	if !known {
+		n.log.WithFields(logrus.Fields{
+			"peer": from.String(), "instance": uint64(o.configured.With(from)),
+			"epoch": own.Epoch, "peerEpoch": told.Epoch,
+		}).Error("the configurations differ: the cluster may have split: see " + orderManual)
+	}
+	members := n.roster.configurations.Latest().Members
+	if len(members) == 0 {
+		o.report(from) // A newcomer that has skipped its configuration sends no heartbeats.
+	}
+	if by, at := o.configured.Outvoted(members); by != nil {
+		n.diverged(&DivergedError{Process: n.id, Majority: by, In: Interval{at, at}, Configuration: true})
+	}
+}
+
+// differs returns the first interval in which a peer is known to differ, and whether its configuration does.
+func (o *order) differs(p process.ID) (in Interval, configuration bool) {
+	at := o.configured.With(p)
+	return cmp.Or(intervalOf(o.comparison.With(p).Differs), Interval{at, at}), at > 0
 }
 
 // hear takes the report of a peer. It stops the process if that differs from a majority.
@@ -117,7 +170,7 @@ func (o *order) hear(from process.ID, r digest.Report) {
 	c := n.roster.configurations.Latest()
 	members := slices.DeleteFunc(slices.Clone(c.Members), func(p process.ID) bool { return !n.keeps(p) })
 	if by, in := o.comparison.Outvoted(members, c.From, n.liars); by != nil {
-		n.fail(&DivergedError{Process: n.id, Majority: by, In: intervalOf(in)})
+		n.diverged(&DivergedError{Process: n.id, Majority: by, In: intervalOf(in)})
 	}
 }
 

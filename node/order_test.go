@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -15,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/node"
+	"paxon/node/durable"
 	"paxon/node/nodetest"
 	"paxon/process"
 	"paxon/register"
@@ -69,6 +72,9 @@ func requireDiverged(t *testing.T, c *nodetest.Cluster, want node.DivergedError)
 	for _, id := range want.Majority {
 		require.Equal(t, want.In, peerOf(t, c.Node(id), want.Process).Differs)
 	}
+	c.PowerFailure(want.Majority...)
+	require.ErrorAs(t, c.TryStart(want.Process), &got, "no peer is up that could tell it")
+	require.Equal(t, want, *got)
 }
 
 // requireOneOrder waits until some processes have compared a position. They must find no difference.
@@ -172,8 +178,11 @@ func TestN7WithoutAMajorityAllReportAndNoneStops(t *testing.T) {
 		mustEdit(t, c.Node(1), node.Edit{
 			Learn: []process.ID{3}, Addresses: map[process.ID]string{3: nodetest.Address(3)},
 		})
-		c.AwaitDelivered(c.Broadcast(1, []byte("first"))) // Otherwise p3 may pull the next message from p2.
+		c.AwaitDelivered(c.Broadcast(1, []byte("first")))
+		c.Cut(2, 3) // Otherwise p3 may pull the next message from p2.
 		at := c.Broadcast(1, []byte("right"))
+		c.AwaitDelivered(at)
+		c.Heal()
 		for range 10 { // Each takes a round of reports.
 			requireOneOrder(t, c, c.Broadcast(1, []byte("later")), 1, 3)
 		}
@@ -211,12 +220,65 @@ func TestN7TheHistoryFromBeforeTheStartIsCompared(t *testing.T) {
 			}))
 			return node.Open(c)
 		}
-		c := nodetest.New(t, nodetest.Config{Patience: soon, Open: restored})
+		starts := 0
+		c := nodetest.New(t, nodetest.Config{Patience: soon, Open: func(c node.Config) (*node.Node, error) {
+			if starts++; starts > 3 {
+				return node.Open(c)
+			}
+			return restored(c)
+		}})
 		requireDiverged(t, c, node.DivergedError{
 			Process: 1, Majority: []process.ID{2, 3}, In: node.Interval{First: odd, Last: odd},
 		})
+		c.Start(2, 3)
 		requireOneOrder(t, c, tob.Position{Instance: first}, 2, 3)
 		require.Equal(t, node.Interval{First: first, Last: next - 1}, peerOf(t, c.Node(2), 3).Same)
+	})
+}
+
+// forgetful is a disk that returns its checkpoint without the configurations. So did the images of a machine
+// whose first configuration was decided below its backup.
+type forgetful struct{ process.Store }
+
+func (f forgetful) Stored(space process.Space, yield func(uint64, process.Record) bool) {
+	f.Store.Stored(space, func(key uint64, r process.Record) bool {
+		if c, is := r.(tob.Checkpoint); is {
+			r = tob.Checkpoint{Next: c.Next}
+		}
+		return yield(key, r)
+	})
+}
+
+func TestN7AProcessWithAnotherConfigurationStops(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		v, err := catalog.ByName(catalog.Default)
+		require.NoError(t, err)
+		broadcast := v.Broadcast
+		v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+			if h.Net.Self() == 3 {
+				h.Store = forgetful{h.Store}
+			}
+			return broadcast(h, parts)
+		}
+		c := nodetest.New(t, nodetest.Config{Composition: &v, Patience: soon})
+		c.AwaitLeader()
+		mustEdit(t, c.Node(1), node.Edit{Limits: tob.Agreed{Clients: 99}})
+		requireOneOrder(t, c, c.Broadcast(1, []byte("first")), 1, 2, 3)
+		c.Stop(3)
+		c.Start(3)
+		var got *node.DivergedError
+		require.ErrorAs(t, c.AwaitEnd(3), &got)
+		require.True(t, got.Configuration)
+		require.Equal(t, []process.ID{1, 2}, got.Majority)
+		for _, id := range got.Majority {
+			p := peerOf(t, c.Node(id), 3)
+			require.True(t, p.OtherConfiguration)
+			require.Equal(t, got.In, p.Differs)
+		}
+		require.ErrorContains(t, c.TryStart(3), "another configuration")
+		files := c.Files(3)
+		require.NoError(t, durable.Replace(files, "p3/barred.json", []byte("{")))
+		require.ErrorContains(t, c.TryStart(3), "barred.json bars every start")
 	})
 }
 
@@ -261,4 +323,16 @@ func TestN7NoFalseAlarmAfterTruncationsNewcomersAndCrashes(t *testing.T) {
 		requireOneOrder(t, c, send(1), c.Running()...)
 		requireOneOrder(t, c, at, c.Running()...)
 	})
+}
+
+func TestBarredHasFormat1(t *testing.T) {
+	c := node.Config{Cluster: "c", Process: 1, Dir: t.TempDir(), Peers: map[process.ID]string{1: "127.0.0.1:0"}}
+	require.NoError(t, os.WriteFile(filepath.Join(c.Dir, "barred.json"), []byte(`{"format":1,"reason":"",
+		"diverged":{"Process":1,"Majority":[2,3],"In":{"First":4,"Last":5},"Configuration":true}}`), 0o600))
+	_, err := node.Open(c)
+	var got *node.DivergedError
+	require.ErrorAs(t, err, &got)
+	require.Equal(t, node.DivergedError{
+		Process: 1, Majority: []process.ID{2, 3}, In: node.Interval{First: 4, Last: 5}, Configuration: true,
+	}, *got)
 }

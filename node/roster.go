@@ -82,7 +82,7 @@ func (n *Node) configured() {
 		}
 	}
 	for _, p := range c.Retired {
-		n.links.StopDialing(p)
+		n.retire(c, p)
 	}
 	fields := logrus.Fields{"epoch": c.Epoch, "from": uint64(c.From), "window": c.Limits.Window}
 	for name, ids := range map[string][]process.ID{

@@ -70,6 +70,8 @@ type Peer struct {
 	// Same has instances in which the peer is known to have delivered the same as this process. Differs is
 	// the first interval in which it has not. Both are zero for a peer of a build that does not compare.
 	Same, Differs Interval
+	// OtherConfiguration says that the peer has another configuration. Differs is then not zero.
+	OtherConfiguration bool
 	link.PeerStats
 }
 
@@ -96,11 +98,12 @@ func (n *Node) status() Status {
 	}
 	for _, id := range n.peers() {
 		heard, compared := n.loop.heard[id], n.loop.order.comparison.With(id)
+		differs, other := n.loop.order.differs(id)
 		s.Peers = append(s.Peers, Peer{
 			ID: id, Address: cmp.Or(s.Links.Peers[id].Answered, n.roster.book[id]), Next: heard.next,
 			Silence: time.Since(cmp.Or(heard.at, n.begun)),
 			Epoch:   n.loop.parts.Epoch(id), Kept: n.loop.parts.Kept(id), PeerStats: s.Links.Peers[id],
-			Same: intervalOf(compared.Same), Differs: intervalOf(compared.Differs),
+			Same: intervalOf(compared.Same), Differs: differs, OtherConfiguration: other,
 		})
 	}
 	return s

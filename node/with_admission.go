@@ -21,15 +21,20 @@ type admission struct {
 }
 
 // removedError is why a peer is refused that the cluster has removed.
-type removedError struct{ process process.ID }
+type removedError struct {
+	process process.ID
+	other   bool // It has come with another directory than it had.
+}
 
 func (e *removedError) Error() string {
 	return fmt.Sprintf("node: %v was removed from the cluster, and a number is never used again: "+
 		"add the machine with another number and an empty directory", e.process)
 }
 
-// Is makes the error a link.ErrRemoved.
-func (e *removedError) Is(target error) bool { return target == link.ErrRemoved }
+// Is makes the error a link.ErrRemoved, and perhaps a link.ErrUnknown.
+func (e *removedError) Is(target error) bool {
+	return target == link.ErrRemoved || e.other && target == link.ErrUnknown
+}
 
 // newest returns the newest configuration to a greeting, once the stored ones are read.
 func (a *admission) newest() *tob.Configuration {
@@ -49,7 +54,7 @@ func (a *admission) links(c *link.Config) {
 		}
 		return []string{featureMembers}
 	}
-	c.Removed = func(*link.RefusedError) { n.inbox.post(n.leave) }
+	a.heedRefusals(c)
 	c.Introduce = func(to process.ID) link.Introduction {
 		i, latest := introduce(to), a.newest()
 		i.Epoch, i.Address, i.Claim = latest.Epoch, n.address(*latest, n.id), n.config.Joining.claim
@@ -58,7 +63,7 @@ func (a *admission) links(c *link.Config) {
 	c.Recognize = func(p process.ID, directory string) error {
 		latest := a.newest()
 		if slices.Contains(latest.Retired, p) {
-			return &removedError{p}
+			return &removedError{p, recognize(p, directory) != nil}
 		}
 		// A newcomer has seen none of the others before, so only the configuration can tell it.
 		if first := latest.Home(p).Directory; first != "" && directory != "" && first != directory {
@@ -73,6 +78,23 @@ func (a *admission) links(c *link.Config) {
 		}
 		return err
 	}
+}
+
+// heedRefusals stops a process that is removed, or that has begun a second cluster.
+func (a *admission) heedRefusals(c *link.Config) {
+	n, disowned := a.node, c.Disowned
+	heed := func(err *link.RefusedError) {
+		switch latest := a.newest(); {
+		case slices.Contains(latest.Retired, err.Peer): // Its address may belong to a second cluster.
+		case n.isSecondCluster(err, latest):
+			n.endSecondCluster(err)
+		case err.Removed:
+			n.inbox.post(n.leave)
+		default:
+			disowned(err)
+		}
+	}
+	c.Removed, c.Disowned = heed, heed
 }
 
 // checkFounder refuses a peer that says that it has founded the cluster, and has not. A process that has
@@ -108,7 +130,7 @@ func (a *admission) admitStranger(p process.ID, i link.Introduction) error {
 	n, latest := a.node, a.newest()
 	switch {
 	case slices.Contains(latest.Retired, p):
-		return &removedError{p}
+		return &removedError{process: p}
 	case i.Epoch <= latest.Epoch || p > MaxID || checkAddress("", i.Address) != nil:
 		return fmt.Errorf("%v is not among the peers of %v: a new process waits until \"paxon members "+
 			"add\" or \"replace\" names it; if it is not new, check the list of processes", p, n.id)

@@ -37,6 +37,10 @@ const baseRefusals = 64
 // covers reports whether instance l must come from a history, and not from a decision.
 func (c copying) covers(l register.Instance) bool { return c.tableless || l < c.until }
 
+// Copying reports whether this process is a newcomer that still copies the history. Its table of clients and
+// its configurations are then not those of Next.
+func (t *TOB) Copying() bool { return t.copying.covers(t.next) }
+
 // newcomer reports whether this process may skip instances without a snapshot.
 func (t *TOB) newcomer() bool {
 	c := t.Configurations

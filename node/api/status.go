@@ -112,6 +112,8 @@ type peer struct {
 
 	Same    client.Interval `json:"same,omitzero"`    // Both processes have delivered the same there.
 	Differs client.Interval `json:"differs,omitzero"` // The first in which they have not.
+	// OtherConfiguration says that their configurations differ.
+	OtherConfiguration bool `json:"otherConfiguration,omitempty"`
 }
 
 type storage struct {
@@ -187,6 +189,7 @@ func statusOf(s node.Status) status {
 			PacketsReceived: p.PacketsReceived, BytesReceived: p.BytesReceived,
 			Dropped: p.Dropped, Unknown: p.Unknown, Broken: p.Broken, Version: p.Version,
 			Silence: p.Silence.Seconds(), Same: client.Interval(p.Same), Differs: client.Interval(p.Differs),
+			OtherConfiguration: p.OtherConfiguration,
 		})
 	}
 	return out

@@ -144,6 +144,16 @@ func (l *Links) Add(id process.ID, address string) {
 // know yet that it was removed. Add makes it an ordinary peer again.
 func (l *Links) StopDialing(id process.ID) {
 	if known := l.peer(id); known != nil {
+		known.outgoing.seldom.Store(false)
+		known.outgoing.passive.Store(true)
+	}
+}
+
+// DialSeldom is StopDialing, except that the links still try every 2 s, without a line in the log. So a
+// process that starts there under the peer's number is greeted. That ends once another one answers there.
+func (l *Links) DialSeldom(id process.ID) {
+	if known := l.peer(id); known != nil && !known.outgoing.passive.Load() {
+		known.outgoing.seldom.Store(true)
 		known.outgoing.passive.Store(true)
 	}
 }

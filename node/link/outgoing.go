@@ -21,6 +21,9 @@ var (
 	errCancelled    = errors.New("link: the attempt was cancelled for a new one")
 )
 
+// seldomPause is the time between two attempts after DialSeldom.
+const seldomPause = 2 * time.Second
+
 // dialState is how far this process is with the connection that it dials.
 type dialState int
 
@@ -60,6 +63,8 @@ type outgoing struct {
 	counters counters
 	// passive says that the peer is dialled only after it has greeted this process: see StopDialing.
 	passive atomic.Bool
+	// seldom says that a passive peer is dialled all the same: see DialSeldom.
+	seldom atomic.Bool
 
 	mu      sync.Mutex // Guards everything below.
 	book    addresses
@@ -154,6 +159,9 @@ func (p *outgoing) run() {
 		if p.links.ctx.Err() != nil {
 			return
 		}
+		if refused(err) {
+			p.seldom.Store(false)
+		}
 		p.report(err, &reported)
 		if !p.wait(pace.next()) {
 			return
@@ -188,7 +196,9 @@ func (p *outgoing) wait(d time.Duration) bool {
 	defer timer.Stop()
 	elapsed := timer.C
 	if p.passive.Load() {
-		elapsed = nil
+		if timer.Reset(seldomPause); !p.seldom.Load() {
+			elapsed = nil
+		}
 	}
 	select {
 	case <-elapsed:

@@ -248,9 +248,11 @@ func roleOf(id, leader process.ID, s client.Status) string {
 	return "no member"
 }
 
-// failure returns why the cluster cannot serve, or nil.
+// failure returns why the cluster cannot serve one order, or nil.
 func (v *overview) failure() error {
 	switch {
+	case v.diverged():
+		return errors.New("the orders of the processes differ")
 	case v.Serves:
 		return nil
 	case len(v.Processes) == 0:

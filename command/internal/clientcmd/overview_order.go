@@ -14,6 +14,8 @@ type difference struct {
 	Process process.ID `json:"process"`
 	Peer    process.ID `json:"peer"`
 	client.Interval
+	// OtherConfiguration says that the configurations differ. The messages may be the same.
+	OtherConfiguration bool `json:"otherConfiguration,omitempty"`
 }
 
 // findDifferences collects the differences of all answers.
@@ -21,10 +23,23 @@ func (v *overview) findDifferences(answers []answer[client.Status]) {
 	for _, a := range answers {
 		for _, p := range a.value.Peers {
 			if p.Differs.First > 0 {
-				v.Differences = append(v.Differences, difference{a.value.Process, p.ID, p.Differs})
+				v.Differences = append(v.Differences,
+					difference{a.value.Process, p.ID, p.Differs, p.OtherConfiguration})
 			}
 		}
 	}
+}
+
+// diverged reports whether more processes report a difference than may lie.
+func (v *overview) diverged() bool {
+	by, liars := map[process.ID]bool{}, 0
+	for _, d := range v.Differences {
+		by[d.Process] = true
+	}
+	if v.Byzantine != nil {
+		liars = max(v.Byzantine.Liars, 0)
+	}
+	return len(by) > liars
 }
 
 // differencesText is a paragraph, or empty if all orders are the same.
@@ -34,8 +49,11 @@ func (v *overview) differencesText() string {
 	}
 	var b strings.Builder
 	for _, d := range v.Differences {
-		fmt.Fprintf(&b, "\n%v reports that %v has delivered other messages, first in %v.",
-			d.Process, d.Peer, node.Interval(d.Interval))
+		what := "delivered other messages, first"
+		if d.OtherConfiguration {
+			what = "another configuration, and differs"
+		}
+		fmt.Fprintf(&b, "\n%v reports that %v has %s in %v.", d.Process, d.Peer, what, node.Interval(d.Interval))
 	}
 	return b.String() + "\nSee \"The orders differ\" in docs/operations.md.\n"
 }

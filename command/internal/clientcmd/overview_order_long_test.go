@@ -39,6 +39,7 @@ See "The orders differ" in docs/operations.md.
 `) {
 			return errors.Join(err, errors.New(out.String()))
 		}
+		require.EqualError(t, err, "the orders of the processes differ")
 		return nil
 	})
 	c.Eventually(func() error { // A scrape leaves these out if the loop is slow to answer.

@@ -1,8 +1,9 @@
-// Package digest finds out whether two processes have delivered the same messages at the same positions. It
-// has no goroutine, clock or I/O.
+// Package digest finds out whether two processes have delivered the same messages at the same positions, and
+// have the same configuration. It has no goroutine, clock or I/O.
 //
 //	Implements   the comparison of orders, for package node
-//	Requests     Ledger: Add, Prepend; Comparison: Report, Hear, With, Outvoted
+//	Requests     Ledger: Add, Prepend; Comparison: Report, Hear, With, Outvoted;
+//	             Configurations: Hear, With, Outvoted
 //
 // Properties:
 //
@@ -12,12 +13,15 @@
 //	DG3 Outvoted         a process is outvoted only by a majority of the members that agree with each other
 //	                     on an interval, and that have each found a difference themselves
 //	DG4 Bounded          a Ledger takes at most 256 KiB, and a report has at most maxMarks marks
+//	DG5 Configured       processes find that their configurations differ once both have passed the first
+//	                     instance of the later one; a process that only lags is no difference
 //
 // Assumptions: a change of a batch changes its 64-bit xxh3. That holds against bugs, and not against liars.
 //
 // Messages, which may be lost:
 //
-//	REPORT   any → any   my running sum at some instances that we both have
+//	REPORT       any → any   my running sum at some instances that we both have
+//	CONFIGURED   any → any   my newest configuration, and the instances at which it was the newest
 //
 // Each instance has a hash, and a Ledger adds them up. A mark is the running sum before an instance. Two
 // processes begin their sums at different instances, so only the difference between two marks is compared. It

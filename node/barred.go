@@ -1,0 +1,70 @@
+package node
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"paxon/internal/text"
+	"paxon/node/durable"
+)
+
+// A process that has found its own order to be wrong must not serve it again. A supervisor would restart it,
+// and it would answer clients until it finds that out once more. So it leaves a file that bars later starts.
+const (
+	barredName   = "barred.json"
+	barredFormat = 1
+)
+
+// barredFile is the content of that file. Any file of the name bars a start, also one that cannot be read.
+type barredFile struct {
+	Format   int            `json:"format"`
+	Reason   string         `json:"reason"`
+	Diverged *DivergedError `json:"diverged,omitempty"`
+}
+
+// diverged stops the process for good. It runs on the event loop.
+func (n *Node) diverged(e *DivergedError) { n.bar(e, e) }
+
+// bar stops the process, and bars its directory. It runs on the event loop, so nothing is served meanwhile.
+func (n *Node) bar(why error, diverged *DivergedError) {
+	fs, path := n.config.barredPath()
+	content, err := json.Marshal(barredFile{barredFormat, why.Error(), diverged})
+	if err == nil {
+		err = durable.Replace(fs, path, content)
+	}
+	if err != nil {
+		why = fmt.Errorf("%w; do not start it again, since %s cannot be written: %w", why, path, err)
+	}
+	n.fail(why)
+}
+
+func (c Config) barredPath() (vfs.FS, string) {
+	fs := cmp.Or(c.Storage.FS, vfs.Default)
+	return fs, fs.PathJoin(c.Dir, barredName)
+}
+
+// checkBarred returns why the directory is barred, or nil.
+func (c Config) checkBarred() error {
+	fs, path := c.barredPath()
+	if _, err := fs.Stat(path); err != nil {
+		return nil //nolint:nilerr // The storage explains a directory that cannot be read.
+	}
+	var b barredFile
+	f, err := fs.Open(path)
+	if err == nil {
+		err = errors.Join(json.NewDecoder(f).Decode(&b), f.Close())
+	}
+	switch {
+	case err != nil:
+		err = fmt.Errorf("%w: see %s", err, orderManual)
+	case b.Diverged != nil:
+		err = b.Diverged
+	default:
+		err = errors.New(text.OneLine(b.Reason))
+	}
+	return fmt.Errorf("node: %s bars every start, because an earlier one has stopped: %w", path, err)
+}

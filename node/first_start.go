@@ -1,0 +1,143 @@
+package node
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/sirupsen/logrus"
+
+	"paxon/node/link"
+	"paxon/node/storage"
+	"paxon/process"
+	"paxon/tob"
+)
+
+// An empty directory cannot tell a first start from a lost disk. Founders that are a majority of the first
+// members would begin a second cluster of the same name. Three things stand against that:
+//
+//   - A founder with Joining asks those members first, and does not start if they know its number.
+//   - Each first start of a founder is a warning in the log.
+//   - The members keep dialling the retired processes in their Peers. A founder that is refused by a process
+//     of which it knows nothing stops for good.
+
+// foundingTime is how long a founder waits for an answer. At a real first start there may be none.
+const foundingTime = 3 * time.Second
+
+// checkStart is Check, and refuses a directory that must not serve.
+func (c Config) checkStart() error {
+	if err := c.Check(); err != nil {
+		return err
+	}
+	if err := c.checkBarred(); err != nil {
+		return err
+	}
+	return c.askBeforeFounding()
+}
+
+// askBeforeFounding returns a *ConfigError if the directory of a founder is new, and the cluster is not.
+func (c Config) askBeforeFounding() error {
+	if c.Join || len(c.Joining.Via) == 0 && c.Joining.Ask == nil {
+		return nil
+	}
+	if started, err := storage.Prepared(c.Dir, c.Storage); started || err != nil {
+		return nil //nolint:nilerr // The start fails with the reason.
+	}
+	log, err := c.logger()
+	if err != nil {
+		return err
+	}
+	for _, t := range c.Joining.askAll(log) {
+		// An earlier build does not tell who has run. Its cluster cannot exist without a sole founder.
+		ran := slices.Contains(t.Ran, c.Process) || t.Ran == nil && len(c.Peers) == 1
+		if t.Cluster == c.Cluster && ran {
+			return &ConfigError{
+				Key: "dir",
+				Came: fmt.Sprintf("%s is new, but %v has run before, in the cluster %q that joining leads to",
+					c.Dir, c.Process, c.Cluster),
+				Expected: "the directory that it has used, or the file of a new process, with joinAs and " +
+					"without process and peers: otherwise it would begin a second cluster",
+			}
+		}
+	}
+	return nil
+}
+
+// askAll asks each member once for the terms of its cluster. The ticket of one that does not answer is zero.
+func (j Joining) askAll(log logrus.FieldLogger) []Ticket {
+	ctx, cancel := context.WithTimeout(context.Background(), foundingTime)
+	defer cancel()
+	var asking sync.WaitGroup
+	tickets := make([]Ticket, max(len(j.Via), 1))
+	for i := range tickets {
+		one := j
+		if j.Ask == nil {
+			one.Via = j.Via[i : i+1]
+		} else if i > 0 {
+			break
+		}
+		asking.Go(func() {
+			ask, end, err := one.asker(log)
+			if err == nil {
+				defer end()
+				tickets[i], err = ask(ctx, Applicant{})
+			}
+			if err != nil {
+				log.WithError(err).Warn("no answer whether the cluster exists already")
+			}
+		})
+	}
+	asking.Wait()
+	return tickets
+}
+
+// ran returns the processes that have run with some directory or are retired, as far as this one knows.
+func (n *Node) ran(c tob.Configuration) []process.ID {
+	ran := append([]process.ID{n.id}, c.Retired...)
+	for _, p := range c.Processes() {
+		if c.Home(p).Directory != "" || n.directoryOf(p) != "" {
+			ran = append(ran, p)
+		}
+	}
+	return ascending(ran)
+}
+
+// logFounding warns of the first start of a founder.
+func (n *Node) logFounding() {
+	if n.config.Join || n.storage.Incarnation() > 1 {
+		return
+	}
+	n.log.WithFields(logrus.Fields{"cluster": n.config.Cluster, "founders": n.config.founders()}).Warn(
+		"founding a new cluster on a new directory: if this process has run before, stop it now: " +
+			`see "A machine is lost" in docs/operations.md`)
+}
+
+// isSecondCluster reports whether a refusal shows that this process decides in a second cluster. The peer
+// knows another directory of it, and the two disagree on the members.
+func (n *Node) isSecondCluster(refusal *link.RefusedError, c *tob.Configuration) bool {
+	_, next := n.Bounds()
+	decides := len(n.config.Peers) == 1 || next > 1
+	return decides && !n.config.Join && refusal.Unknown &&
+		(refusal.Removed || !slices.Contains(c.Processes(), refusal.Peer))
+}
+
+// endSecondCluster stops the process for good.
+func (n *Node) endSecondCluster(refusal *link.RefusedError) {
+	err := fmt.Errorf("node: %v has begun a second cluster %q on a new directory, and the first one lacks "+
+		"what it has acknowledged: save that by \"paxon backup --dir\", and join with an empty directory and "+
+		"the file of a new process: %w", n.id, n.config.Cluster, refusal)
+	n.inbox.post(func() { n.bar(&LostDirectoryError{Directory: n.storage.Directory(), Err: err}, nil) })
+}
+
+// retire ends the dialling of a retired process, unless its file may still found a cluster. It runs on the
+// event loop.
+func (n *Node) retire(c tob.Configuration, p process.ID) {
+	reused := func(q process.ID) bool { return n.roster.book[q] == n.roster.book[p] }
+	if n.config.Peers[p] == "" || slices.ContainsFunc(c.Processes(), reused) {
+		n.links.StopDialing(p)
+	} else {
+		n.links.DialSeldom(p)
+	}
+}
