@@ -48,7 +48,7 @@ func (m *counter) Snapshot() (machine.Image, error) {
 }
 
 func (m *counter) Restore(r io.Reader) error {
-	time.Sleep(m.restoring)
+	_ = wait.For(context.Background(), m.restoring) // Virtual time.
 	return machine.RestoreMap(m.counts, r)
 }
 
