@@ -137,11 +137,12 @@ func (j *joining) apply(name string) {
 	p := free[0]
 	if j.named[p] = true; name == "" {
 		name = machineName(p)
-		j.wishes[name] = []tob.Wish{tob.WishSpare, tob.WishSpare, tob.WishMember, tob.WishMember, tob.NoWish}[j.draws.IntN(5)]
 	}
 	wish, joined := j.wishes[name]
 	if !joined {
-		wish = tob.WishMember
+		wishes := []tob.Wish{tob.WishSpare, tob.WishSpare, tob.WishMember, tob.WishMember, tob.NoWish}
+		wish = wishes[j.draws.IntN(len(wishes))]
+		j.wishes[name] = wish
 	}
 	j.insist(steward.Applicant{Label: tob.Label{Name: name, Claim: p.String(), Wish: wish}, Numbers: []process.ID{p}})
 }

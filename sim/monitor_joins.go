@@ -178,6 +178,9 @@ func (j *joining) restored(fail failure) bool {
 	}
 	for _, p := range ids.Without(c.Learners, c.Members, c.Target) {
 		old, wish := c.Succeeds(p), c.Home(p).Label.Wish
+		if some := ids.Those(c.Named(c.Home(p).Label.Name), ids.In(c.Members)); old == 0 && some != nil {
+			old = some[0] // An operator's removal of it waits.
+		}
 		switch works := !j.gone[p] && !j.outdated(p); {
 		case works && old != 0 && j.gone[old]:
 			fail(Restored, "%v has not taken the place of %v, which is down, at %v", p, old, c)
