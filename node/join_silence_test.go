@@ -22,7 +22,7 @@ func (g *growing) requireUnchanged(at process.ID, roles string, d time.Duration)
 // Two of three members are down for longer than ReplaceAfter. That time does not count when they return.
 func TestALeaderWithoutAMajorityReplacesNobody(t *testing.T) {
 	t.Parallel()
-	grow(t, "", func(_ process.ID, c *node.Config) { c.Joining.Role = node.RoleSpare }, func(g *growing) {
+	grow(t, "", spares, func(g *growing) {
 		const roles = "1 2 3 4:m4:spare"
 		g.Start(4)
 		g.await(1, roles)
@@ -61,5 +61,77 @@ func TestAMemberThatWasCutOffGivesNoNameAway(t *testing.T) {
 		require.NoError(g.t, g.Node(3).AwaitLeader(g.within(time.Minute)))
 		_, err := g.Node(3).Admit(g.t.Context(), applicant("m4"))
 		require.ErrorContains(g.t, err, reason)
+	})
+}
+
+func spares(_ process.ID, c *node.Config) { c.Joining.Role = node.RoleSpare }
+
+func TestASpareSparesAMemberThatAnotherOneHears(t *testing.T) {
+	t.Parallel()
+	grow(t, "", spares, func(g *growing) {
+		const roles = "1 2 3 4:m4:spare"
+		g.Start(4)
+		g.await(2, roles)
+		mustEdit(g.t, g.Node(1), node.Edit{Leader: 1})
+		g.Cut(1, 3)
+		g.Cut(3, 1)
+		g.requireUnchanged(2, roles, 2*replaceAfter)
+	})
+}
+
+func TestASilenceOutlastsChangesOfTheLeader(t *testing.T) {
+	t.Parallel()
+	grow(t, "", spares, func(g *growing) {
+		const roles = "1 2 3 4:m4:spare"
+		g.Start(4)
+		g.await(1, roles)
+		g.Kill(3)
+		for i := range process.ID(4) {
+			g.requireUnchanged(1, roles, replaceAfter/5)
+			mustEdit(g.t, g.Node(1), node.Edit{Leader: 2 - i%2})
+		}
+		err := g.Node(1).AwaitMembers(g.within(replaceAfter/2), func(all []node.Member) bool {
+			return rolesOf(all) == "1 2 4:m4"
+		})
+		require.NoError(g.t, err)
+	})
+}
+
+func TestAReplacementWaitsForAProcessThatHasJoined(t *testing.T) {
+	t.Parallel()
+	for _, role := range []string{node.RoleMember, node.RoleSpare} {
+		grow(t, "", func(_ process.ID, c *node.Config) { c.Joining.Role = role }, func(g *growing) {
+			g.Isolate(4)
+			g.Start(4)
+			_, err := g.Node(1).Edit(g.within(2*replaceAfter), node.Edit{Add: ids{4}, Remove: ids{3}})
+			require.ErrorIs(g.t, err, context.DeadlineExceeded)
+			require.Equal(g.t, "1 2 3:leaving 4:m4:learner:member", rolesOf(g.Node(1).Members()))
+			g.Heal()
+			g.await(1, "1 2 4:m4")
+		})
+	}
+}
+
+// The file of machine 4 still says spare when its process has become a member.
+func TestASuccessorTakesTheVoteOfItsName(t *testing.T) {
+	t.Parallel()
+	grow(t, "", spares, func(g *growing) {
+		t := g.t
+		g.Start(4)
+		g.Kill(3)
+		g.await(1, "1 2 4:m4")
+		g.Kill(4)
+		require.NoError(t, g.Files(4).RemoveAll("p4"))
+		g.Isolate(4)
+		g.Start(4)
+		const waiting = "1 2 4 5:m4:learner:member"
+		g.await(1, waiting)
+		require.EqualValues(t, 4, g.Node(1).Members()[3].Succeeds)
+		g.requireUnchanged(1, waiting, replaceAfter/4)
+		g.Heal()
+		g.Eventually(func() error { return g.Node(4).Ready(t.Context()) })
+		c, err := g.Node(4).Configuration(t.Context())
+		require.NoError(t, err)
+		require.Equal(t, []process.ID{1, 2, 5}, c.Members, "it is ready only once it votes")
 	})
 }

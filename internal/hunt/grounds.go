@@ -52,6 +52,7 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		g("compositions", 9, short, of("compositions", all), draw().parts(all, 10)),
 		g("listed", 2, short, of("compositions", listed), draw().parts(listed, 500)),
 		g("machines", 3, short, "runs", draw().machines(all, listed)),
+		g("joins", 2, short, "runs", draw().joins(all)),
 		g("liars", 2, short, "runs", draw().liars(all)),
 		g("caspaxos", 1, long, "runs", draw().caspaxos()),
 		g("walk", 2, short, "walks", draw().walks()),
@@ -132,6 +133,19 @@ func (d *drawer) machines(all, listed []string) func() (job, bool) {
 	return func() (job, bool) {
 		v, n := pick(d, sources)()
 		return d.sim(30, "--variant %s --processes %d --part machine", v.Name, n), true
+	}
+}
+
+// joins simulates the automatic edits, with and without a machine.
+func (d *drawer) joins(names []string) func() (job, bool) {
+	next := d.variants(names)
+	return func() (job, bool) {
+		v, n := next()
+		for v.Fixed != "" {
+			v, n = next()
+		}
+		part := pick(d, []string{"tob", "machine"})
+		return d.sim(30, "--variant %s --processes %d --part %s --joins", v.Name, n, part), true
 	}
 }
 
