@@ -29,6 +29,11 @@
 // switches a process off as soon as that is said to have left. It makes no fault that a configuration of the
 // run would not tolerate.
 //
+// With Config.Joins, every run has edits, and each process has the steward of a real one. Machines join, lose
+// their disks, and come back under their names. Four more properties apply:
+//
+//	ST1 ST2 ST3 ST4     the automatic edits do no harm, and are made   see VotersStay
+//
 // With Config.Liars, some processes of a Byzantine variant lie: see package sim/liar. A liar may also have a
 // twin, a second process with its key. The properties then speak of the correct processes. BV, BA, BC, BI, BT
 // and BL take the place of those of the register and of consensus: see ByzantineValidity.
