@@ -29,7 +29,8 @@ type Config struct {
 	// Silence is how long a transfer of an image may make no progress, by default 30 s. It also bounds the
 	// pause after an image that could not be written or fetched.
 	Silence time.Duration
-	// Patience is how long one command may take before a *BlockedError names it, by default 10 s.
+	// Patience is how long one command may take before a *BlockedError names it, by default 10 s. A
+	// replica is not ready while an instance has waited for its machine for longer.
 	Patience time.Duration
 
 	// Version is the highest version of the machine that this build knows, by default FirstVersion. It comes
@@ -39,8 +40,8 @@ type Config struct {
 	// be safe for concurrent use. With nil, the commands get the time of the last stamp of any process.
 	// A clock that differs from those of the members by more than 1 s is overruled.
 	Clock func() time.Time
-	// TermTimeout is how long the holder of a term may be silent before another caller of Lead replaces it,
-	// by default 1 s. It counts as at least six heartbeats.
+	// TermTimeout is how long the holder of a term may fail to work before another caller of Lead replaces
+	// it, by default 1 s. It counts as at least six heartbeats.
 	TermTimeout time.Duration
 	// DigestEvery is the time between two comparisons of the replicas' states. By default there are none.
 	// The machine must be a Digester, or write deterministic images.
@@ -111,7 +112,7 @@ func (c Config) limits() state.Limits {
 func (c Config) part() replica.Config {
 	return replica.Config{
 		ImageBytes: c.ImageBytes, RetainBytes: c.Node.RetainBytes, Silence: c.Silence,
-		Version: c.Version, TermTimeout: c.TermTimeout, DigestEvery: c.DigestEvery,
+		Version: c.Version, TermTimeout: c.TermTimeout, DigestEvery: c.DigestEvery, Patience: c.Patience,
 	}
 }
 

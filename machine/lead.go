@@ -44,10 +44,13 @@ func (t *Term) Submit(ctx context.Context, command []byte, done func(Result, err
 // Two jobs may overlap in real time, because a holder learns late that it is replaced. Only the commands of a
 // Term, and resources that check its Number, are protected from the earlier job.
 //
-// A holder keeps its term while it is up and in touch, whichever process leads the broadcast. If the term is
-// lost, the job's context ends with the cause ErrTermEnded. Lead then waits for the job, disregards its
-// result, and seeks another term. If the job returns during its term, Lead gives the term up and returns the
-// job's error. Otherwise Lead returns the cause of ctx, or the error of a replica that has stopped.
+// A holder keeps its term while it can work, whichever process leads the broadcast. A candidate replaces a
+// holder whose commands are not decided, or whose machine falls behind.
+//
+// If the term is lost, the job's context ends with the cause ErrTermEnded. Lead then waits for the job,
+// disregards its result, and seeks another term. If the job returns during its term, Lead gives the term up
+// and returns the job's error. Otherwise Lead returns the cause of ctx, or the error of a replica that has
+// stopped.
 //
 // A replica runs one Lead at a time. Close ends the job's context and waits up to 5 s for the job, so the job
 // must not call it. The first term waits for all replicas, unless Config.FirstVersion is set: see

@@ -13,6 +13,7 @@ import (
 	"paxon/machine/state"
 	"paxon/node"
 	"paxon/node/nodetest"
+	"paxon/omega"
 	"paxon/process"
 )
 
@@ -218,6 +219,105 @@ func TestAHolderKeepsItsTermWhileTheLeaderChanges(t *testing.T) {
 			c.do(holder, "b", i+1)
 		}
 		require.Greater(c.t, c.Node(2).LeaderChanges(), changes)
+		require.NoError(c.t, holder.ctx.Err())
+		require.Empty(c.t, jobs)
+	})
+}
+
+func firstVersion(c *machine.Config, _ *counter) { c.FirstVersion = 1 }
+
+// With plain Paxos, p3 then trusts p2, which follows p1.
+func TestAHolderThatIsCutFromTheLeaderIsReplaced(t *testing.T) {
+	for _, variant := range []string{"fall+spring", "paxos"} {
+		t.Run(variant, func(t *testing.T) {
+			run(t, nodetest.Config{Variant: variant}, firstVersion, func(c *cluster) {
+				old := c.next(c.lead(c.ctx, 3))
+				jobs := c.lead(c.ctx, 1, 2)
+				c.pass(time.Second)
+				require.EqualValues(c.t, 1, c.Node(3).Leader())
+				c.Cut(1, 3)
+				c.Cut(3, 1)
+				cut := time.Now()
+				_, err := old.Do(old.ctx, []byte("old"))
+				require.ErrorIs(c.t, err, machine.ErrTermEnded)
+				c.do(c.next(jobs), "new", 1)
+				require.Less(c.t, time.Since(cut), 2*time.Second, "the time is virtual")
+			})
+		})
+	}
+}
+
+// blockThird makes the machine of p3 wait at each command, until the function is called.
+func blockThird() (prepare func(*machine.Config, *counter), release func()) {
+	var gate chan struct{} // It belongs to the bubble.
+	return func(c *machine.Config, m *counter) {
+		if c.FirstVersion = 1; c.Node.Process == 3 {
+			gate = make(chan struct{})
+			m.before = func(machine.Command) { <-gate }
+		}
+	}, func() { close(gate) }
+}
+
+func TestAHolderWhoseMachineBlocksIsReplaced(t *testing.T) {
+	prepare, release := blockThird()
+	run(t, nodetest.Config{}, prepare, func(c *cluster) {
+		defer release()
+		old := c.next(c.lead(c.ctx, 3))
+		jobs := c.lead(c.ctx, 2)
+		blocked := time.Now()
+		_, err := old.Do(old.ctx, []byte("a"))
+		require.ErrorIs(c.t, err, machine.ErrTermEnded)
+		c.do(c.next(jobs), "a", 2)
+		require.Less(c.t, time.Since(blocked), 2*time.Second, "the time is virtual")
+	})
+}
+
+func TestAReplicaThatLagsClaimsNoTerm(t *testing.T) {
+	prepare, release := blockThird()
+	run(t, nodetest.Config{}, prepare, func(c *cluster) {
+		first, leave := context.WithCancel(c.ctx)
+		holder := c.next(c.lead(first, 1))
+		jobs := c.lead(c.ctx, 3)
+		c.do(holder, "a", 1)
+		c.pass(300 * time.Millisecond)
+		leave()
+		c.pass(5 * time.Second)
+		term := c.status(2).Term
+		release()
+		require.Equal(c.t, holder.Number(), term)
+		c.do(c.next(jobs), "a", 2)
+	})
+}
+
+func TestAHolderKeepsItsTermWhileAllMachinesAreSlow(t *testing.T) {
+	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
+		c.FirstVersion, m.before = 1, func(machine.Command) { time.Sleep(4 * time.Second) }
+	}, func(c *cluster) {
+		holder := c.next(c.lead(c.ctx, 3))
+		jobs := c.lead(c.ctx, 1, 2)
+		for i := range 3 {
+			c.do(holder, "a", i+1)
+		}
+		c.pass(3 * time.Second)
+		require.NoError(c.t, holder.ctx.Err())
+		require.Empty(c.t, jobs)
+	})
+}
+
+func TestAHolderKeepsItsTermThroughASlowChangeOfLeader(t *testing.T) {
+	run(t, nodetest.Config{}, func(c *machine.Config, _ *counter) {
+		o := c.Node.EffectiveOptions()
+		o.Omega.Timeout, o.Omega.Failover = 4*time.Second, omega.ByTimeout
+		c.FirstVersion, c.Node.Options = 1, &o
+	}, func(c *cluster) {
+		holder := c.next(c.lead(c.ctx, 3))
+		jobs := c.lead(c.ctx, 2)
+		c.pass(time.Second)
+		c.Isolate(1)
+		isolated := time.Now()
+		c.do(holder, "a", 1)
+		require.Greater(c.t, time.Since(isolated), 3*time.Second, "the time is virtual")
+		c.pass(3 * time.Second)
 		require.NoError(c.t, holder.ctx.Err())
 		require.Empty(c.t, jobs)
 	})

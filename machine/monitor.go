@@ -16,7 +16,7 @@ func (h *host) Monitor() *metrics.Monitor {
 		s, err := h.Status(ctx)
 		r := metrics.Replica{
 			Applied: s.Applied, Next: s.Next, ImageBytes: s.ImageSize, Written: s.Written, Fetched: s.Fetched,
-			NeedsImage: s.NeedsImage, Failed: s.Failed,
+			NeedsImage: s.NeedsImage, Failed: s.Failed, Stalled: s.Stalled,
 			ClockOffset: s.ClockOffset, TimeAhead: s.TimeAhead,
 		}
 		if s.Blocked != nil {

@@ -40,6 +40,9 @@ type Status struct {
 	Reads survey.Method `json:"reads"`
 	// Blocked is set while one command takes longer than Config.Patience.
 	Blocked *BlockedError `json:"blocked,omitempty"`
+	// Stalled says that the oldest unapplied instance is older than Config.Patience, or than the start of the
+	// process. The replica is not ready then.
+	Stalled bool `json:"stalled,omitempty"`
 	// Version is the version in force, and Time the agreed time.
 	Version uint32    `json:"version,omitempty"`
 	Time    time.Time `json:"time,omitzero"`
@@ -75,7 +78,7 @@ func (h *host) Status(ctx context.Context) (Status, error) {
 			s.Applied, s.Sum = t.Next, t.Sum
 			s.Version, s.Time, s.Term, s.Holder = a.Version, a.Now(), a.Term.Number, a.Term.Holder
 		})
-		s.Awaits = h.awaited()
+		s.Awaits, s.Stalled = h.awaited(), h.part.Stalled()
 		h.describeClocks(&s)
 		if !h.plain {
 			s.Reads = h.readers.survey.Method()
@@ -110,6 +113,7 @@ func (h *host) watch() {
 			h.node.Log().Warn(errStranded.Error())
 		}
 		h.node.Post(h.logAwaited)
+		h.node.Post(h.logStalled)
 	}
 }
 
@@ -122,6 +126,23 @@ func (h *host) logAwaited() {
 		h.node.Log().WithField("replicas", awaits).Warn("a new version, or the beginning of " +
 			"terms and time, waits for replicas that are down or older: start, upgrade or remove them")
 	}
+}
+
+// logStalled runs on the event loop.
+func (h *host) logStalled() {
+	if err := h.lag(); err != nil && !h.stranded() && h.part.Stalled() {
+		h.node.Log().WithError(err).Warn("the machine is too far behind to serve")
+	}
+}
+
+// lag says how far the applier is behind, and is nil if it is not.
+func (h *host) lag() error {
+	_, next := h.node.Bounds()
+	if applied := h.applier.progress.applied(); 0 < applied && applied < next {
+		return fmt.Errorf("the machine of %v has not applied %d of the delivered instances: if that lasts, "+
+			"use another replica", h.node.ID(), next-applied)
+	}
+	return nil
 }
 
 func (h *host) blocked() *BlockedError {
@@ -140,13 +161,15 @@ func (h *host) stranded() bool {
 
 // explain adds the likely reason to the error of a caller that has given up.
 func (h *host) explain(err error) error {
-	switch blocked := h.blocked(); {
+	switch blocked, lag := h.blocked(), h.lag(); {
 	case blocked != nil:
 		return fmt.Errorf("%w (%w)", err, blocked)
 	case h.node.Leader() == 0:
 		return fmt.Errorf("%w (%w)", err, node.ErrNoLeader)
 	case h.stranded():
 		return fmt.Errorf("%w (%w)", err, errStranded)
+	case lag != nil:
+		return fmt.Errorf("%w (%w)", err, lag)
 	}
 	return err
 }

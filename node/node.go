@@ -11,6 +11,7 @@ import (
 	"github.com/sirupsen/logrus"
 	"golang.org/x/sync/semaphore"
 
+	"paxon/internal/report"
 	"paxon/internal/steward"
 	"paxon/internal/wait"
 	"paxon/node/link"
@@ -45,6 +46,7 @@ type Node struct {
 	loop     *broadcasts
 	grown    wait.Event // Fires when the history grows.
 	election election
+	report   func() report.Report // It runs on the event loop.
 	roster   roster
 	steward  *steward.Part       // It belongs to the event loop. It is nil if the members are fixed.
 	editing  *semaphore.Weighted // Limits the edits in flight.
@@ -228,7 +230,7 @@ func (n *Node) build(variant seasons.Variant) error {
 	if err := n.attachments.each(func(a attachment) error { return a.host(&host, &variant) }); err != nil {
 		return err
 	}
-	variant.Broadcast = n.continuing(variant.Broadcast)
+	variant.Broadcast = n.reporting(n.continuing(variant.Broadcast))
 	n.loop.parts = variant.Build(host, n.options)
 	if s != nil && s.err != nil {
 		return s.err

@@ -9,10 +9,13 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/report"
 	"paxon/internal/wait"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
+	"paxon/seasons"
+	"paxon/tob"
 )
 
 // ErrNoLeader says that a process knows no leader. Usually it does not reach enough other processes: a
@@ -100,8 +103,8 @@ func (n *Node) awaitLeader(ctx context.Context, wanted func(p process.ID) bool) 
 }
 
 // Ready returns nil if the process can serve. It must be Healthy, in the configuration, connected to the
-// leader, and not too far behind to catch up. A learner must have caught up. The error is that of Healthy,
-// ErrNoLeader, or a *StalledError.
+// leader, and not too far behind to catch up. A learner must have caught up, and a machine must keep up. The
+// error is that of Healthy, ErrNoLeader, or a *StalledError.
 func (n *Node) Ready(ctx context.Context) error {
 	if n.closing.Load() {
 		return n.notTaken()
@@ -116,7 +119,34 @@ func (n *Node) Ready(ctx context.Context) error {
 	if s.LeftBehind > 0 && n.loop.parts.TOB().Images {
 		return &StalledError{fmt.Sprintf("%v catches up by an image: use another one for now", s.Process)}
 	}
-	return s.ready()
+	if err := s.ready(); err != nil {
+		return err
+	}
+	r, err := ask(ctx, n.running, n.report)
+	switch {
+	case err != nil || r.Works():
+		return err
+	case r.Leader == 0:
+		return ErrNoLeader
+	case !n.KeepsHistory():
+		return nil
+	case r.State.Applied == 0:
+		return &StalledError{fmt.Sprintf("%v restores its machine: use another one for now", n.id)}
+	}
+	return &StalledError{fmt.Sprintf("the machine of %v is too far behind: it has applied only the "+
+		"instances below %d, of %d that are delivered here: use another one for now",
+		n.id, r.State.Applied, r.Next-1)}
+}
+
+// reporting sets Node.report when the broadcast is constructed.
+func (n *Node) reporting(
+	broadcast func(seasons.Host, tob.Parts) *tob.TOB,
+) func(seasons.Host, tob.Parts) *tob.TOB {
+	return func(h seasons.Host, parts tob.Parts) *tob.TOB {
+		t, source := broadcast(h, parts), report.Of(h)
+		n.report = func() report.Report { return source.Report(t) }
+		return t
+	}
 }
 
 // ready returns why a process cannot serve, or nil.

@@ -123,6 +123,17 @@ groups:
         annotations:
           summary: One command blocks the state machine of {{ $labels.process }} of {{ $labels.job }}.
 
+      - alert: PaxonMachineBehind
+        expr: >-
+          paxon_machine_unapplied_instances
+          and (paxon_machine_stalled == 1 unless paxon_machine_blocked == 1)
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            The state machine of {{ $labels.process }} of {{ $labels.job }} is too far behind to serve,
+            with {{ printf "%.0f" $value }} unapplied instances.
+
       - alert: PaxonClockWrong
         expr: abs(paxon_machine_clock_offset_seconds) > 0
         for: 5m

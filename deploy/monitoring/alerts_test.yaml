@@ -201,6 +201,23 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'paxon_machine_unapplied_instances{job="paxon", instance="a", process="p1"}', values: 554x6}
+      - {series: 'paxon_machine_stalled{job="paxon", instance="a", process="p1"}', values: 0 1x5}
+      - {series: 'paxon_machine_blocked{job="paxon", instance="a", process="p1"}', values: 0x6}
+      - {series: 'paxon_machine_unapplied_instances{job="paxon", instance="b", process="p2"}', values: 554x6}
+      - {series: 'paxon_machine_stalled{job="paxon", instance="b", process="p2"}', values: 1x6}
+      - {series: 'paxon_machine_blocked{job="paxon", instance="b", process="p2"}', values: 1x6}
+    alert_rule_test:
+      - {alertname: PaxonMachineBehind, eval_time: 2m}
+      - alertname: PaxonMachineBehind
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: The state machine of p1 of paxon is too far behind to serve, with 554 unapplied instances.
+
+  - interval: 1m
+    input_series:
       - {series: 'paxon_machine_clock_offset_seconds{job="paxon", instance="a", process="p1"}', values: 0 -90x9}
       - {series: 'paxon_machine_time_ahead_seconds{job="paxon", instance="a", process="p1"}', values: 0 900x9}
     alert_rule_test:

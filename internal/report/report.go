@@ -27,7 +27,8 @@ type State struct {
 	Fetched int64
 	// Version is the highest version that the machine can run. InForce is the one that it has reached.
 	Version, InForce uint32
-	// Stalled says that the machine is too far behind the delivered instances to serve.
+	// Stalled says that the machine is too far behind to serve. Its oldest unapplied instance is older than
+	// its patience, or than this incarnation. An instance counts from its delivery here or at a peer.
 	Stalled bool
 }
 

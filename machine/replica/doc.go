@@ -4,7 +4,7 @@
 //
 //	Implements   Part, which With or Retrofit adds to a variant
 //	Uses         tob.TOB, process.Net, process.Clock; a Worker for all that takes long
-//	Requests     Start, StartWarily, Held, Changed, Truncate, Campaign, Withdraw, Clocks, Rewind
+//	Requests     Start, StartWarily, Held, Changed, Truncate, Campaign, Withdraw, Clocks, Rewind, Stalled
 //	Indications  the calls of the Worker and of the Notary
 //
 // Package machine states the properties. The part stores nothing. Each step follows from the history, the
@@ -18,7 +18,8 @@
 //	COMPARE   any → one    our sums differ: send yours from this entry on
 //	SUMS      answer       the sum after each of these entries
 //	STANCE    any → all    my version, my digest, the terms that I have left, and the holder that I hear;
-//	                       sent only if a replica uses one of these (stance.go)
+//	                       sent only if a replica uses one of these (stance.go), and not by a holder that
+//	                       cannot work (terms.go)
 //	CLOCK     any → all    what time is it? The answer is a CLOCK too (clocks.go)
 //
 // With a variant that has liars, BASE is not used, WANT only keeps an image, and there are two more messages:

@@ -49,7 +49,7 @@ type Stance struct {
 	Asks        bool   // The sender needs the STANCE of the receiver.
 	Wants       bool   // It needs the first rise.
 	Left        uint64 // It has no use for the terms up to this one.
-	Hears       uint64 // It hears the holder of this term.
+	Hears       uint64 // It holds this term, or hears its holder, which keeps up.
 	Digest      state.Digest
 }
 

@@ -50,10 +50,12 @@ type Config struct {
 	Silence time.Duration
 	// Version is state.Config.Version.
 	Version uint32
-	// TermTimeout is how long the holder of a term may be silent. It counts as at least six intervals.
+	// TermTimeout is how long the holder of a term may fail to work. It counts as at least six intervals.
 	TermTimeout time.Duration
 	// DigestEvery is the time between two comparisons of digests, 0 for none.
 	DigestEvery time.Duration
+	// Patience is how long an instance may wait for the applier before the replica is stalled, 0 for ever.
+	Patience time.Duration
 }
 
 // Part is the part at one process. Times are counted in intervals between heartbeats.
@@ -72,6 +74,7 @@ type Part struct {
 	peers     []*peer // The other replicas.
 	busy      bool    // An image is being written, fetched, installed or restored.
 	syncing   bool
+	overdue   past // The front, for Config.Patience.
 	pause     pause
 	source    source
 	keeping   keeping
@@ -199,6 +202,9 @@ func (p *Part) tick() {
 	}
 	p.step()
 	v := p.view()
+	if p.config.Patience > 0 {
+		p.overdue.note(p.front(v), int(p.config.Patience/p.interval)+1)
+	}
 	if p.byzantine != nil {
 		p.tickWarily(v)
 	} else {

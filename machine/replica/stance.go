@@ -62,22 +62,29 @@ func (p *Part) tickStance(v view) {
 		p.seal(v)
 		p.stamp()
 	}
-	if p.attends(v) {
-		p.stances.asked = max(p.stances.asked-1, 0)
-		p.watchTerm(v.applied.Agreed.Term)
-		p.tickDigest(v.applied.Digest)
-		p.act(v)
-		p.sendStance(v)
+	if !p.attends(v) {
+		p.office.front, p.office.applied = past{}, past{}
+		return
 	}
+	p.stances.asked = max(p.stances.asked-1, 0)
+	p.measureWork(v)
+	p.watchTerm(v)
+	p.tickDigest(v.applied.Digest)
+	p.act(v)
+	p.sendStance(v)
 }
 
 func (p *Part) sendStance(v view) {
+	if p.hindered() {
+		return
+	}
 	a := v.applied.Agreed
 	m := Stance{
 		Incarnation: p.stances.incarnation, Version: p.config.Version, Asks: p.asks(a), Wants: p.wants(),
 		Epoch: p.tob.Configurations.Latest().Epoch, Left: p.office.left, Digest: v.applied.Digest,
+		Hears: p.office.holds,
 	}
-	if q := p.peer(a.Term.Holder); q != nil && q.fresh > 0 && !q.hasLeft(a.Term) {
+	if q := p.peer(a.Term.Holder); q != nil && q.fresh > 0 && !q.hasLeft(a.Term) && !p.trails(q) {
 		m.Hears = a.Term.Number
 	}
 	p.sendAll(m)
@@ -114,7 +121,7 @@ func (p *Part) Changed() {
 func (p *Part) act(v view) {
 	if v.applied.Next > 0 {
 		p.raise(v)
-		p.followTerm(v.applied.Agreed)
+		p.followTerm(v)
 	}
 }
 

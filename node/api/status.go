@@ -82,6 +82,7 @@ type machine struct {
 	Applied    uint64 `json:"applied"` // The first instance that is not applied.
 	ImageBytes int64  `json:"imageBytes"`
 	NeedsImage bool   `json:"needsImage"`
+	Stalled    bool   `json:"stalled"`
 }
 
 type disk struct {
@@ -140,8 +141,8 @@ func (h *handler) status(w http.ResponseWriter, r *http.Request) {
 	} else {
 		out = registersStatusOf(*s.Registers)
 	}
-	if s.Replica != nil {
-		out.Machine = &machine{uint64(s.Replica.Applied), s.Replica.ImageBytes, s.Replica.NeedsImage}
+	if m := s.Replica; m != nil {
+		out.Machine = &machine{uint64(m.Applied), m.ImageBytes, m.NeedsImage, m.Stalled}
 	}
 	out.Version, out.NoHistory, out.Ready = build.Short(), s.NoHistory, true
 	if err := h.monitor.Ready(ctx); err != nil {

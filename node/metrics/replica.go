@@ -1,6 +1,7 @@
 package metrics
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -25,10 +26,12 @@ type Replica struct {
 	Failed uint64
 	// ClockOffset and TimeAhead are those of machine.Status.
 	ClockOffset, TimeAhead time.Duration
+	// Stalled says that the machine is too far behind to serve.
+	Stalled bool
 }
 
 // OfReplica observes a process with a state machine. Programs call machine.Replica.Monitor instead. The
-// process is Ready only while its machine is not blocked and needs no image.
+// process is Ready only while its machine is not blocked or stalled, and needs no image.
 func OfReplica(n *node.Node, state func(ctx context.Context) (Replica, error)) *Monitor {
 	return newMonitor(replica{broadcaster{n}, state})
 }
@@ -49,23 +52,25 @@ func (r replica) status(ctx context.Context) (Status, error) {
 }
 
 func (r replica) Ready(ctx context.Context) error {
-	if err := r.broadcaster.Ready(ctx); err != nil {
-		return err
-	}
-	state, err := r.state(ctx)
-	if err != nil {
-		return err
-	}
-	if state.NeedsImage {
+	unready := r.broadcaster.Ready(ctx)
+	switch state, err := r.state(ctx); { // It may know why the machine is stalled.
+	case err != nil:
+		return cmp.Or(unready, err)
+	case unready != nil && !state.Stalled:
+		return unready
+	case state.NeedsImage:
 		return &node.StalledError{What: fmt.Sprintf("%v waits for an image: use another one for now", r.ID())}
+	case state.Blocked != nil:
+		return state.Blocked
 	}
-	return state.Blocked
+	return unready
 }
 
 func collectReplica(out emitter, r Replica) {
 	out.gauge("paxon_machine_unapplied_instances", "Instances that are delivered and not yet applied.",
 		float64(r.Next-min(r.Applied, r.Next)))
 	out.flag("paxon_machine_blocked", "1 while one command takes longer than the patience.", r.Blocked != nil)
+	out.flag("paxon_machine_stalled", "1 while the machine is too far behind to serve.", r.Stalled)
 	out.gauge("paxon_machine_clock_offset_seconds",
 		"How far the clock is ahead of the members' clocks, 0 within the tolerance.", r.ClockOffset.Seconds())
 	out.gauge("paxon_machine_time_ahead_seconds",

@@ -107,10 +107,21 @@ func overviewOf(answers []answer[client.Status], now time.Time) overview {
 	}
 	for i, r := range v.Processes {
 		if r.Next > 0 {
-			v.Processes[i].Lag = highest - min(r.Next, highest)
+			v.Processes[i].Lag = highest - min(r.reached(), highest)
 		}
 	}
 	return v
+}
+
+// reached is the first instance that a process has not applied, or without a machine not delivered.
+func (r *row) reached() register.Instance {
+	var s struct {
+		Machine *struct{ Applied register.Instance }
+	}
+	if json.Unmarshal(r.Status, &s) != nil || s.Machine == nil {
+		return r.Next
+	}
+	return min(max(s.Machine.Applied, 1), r.Next)
 }
 
 // usable returns the answers of the first cluster that has answered, and notes all others as problems.

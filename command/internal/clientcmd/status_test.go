@@ -199,3 +199,12 @@ func FuzzOverview(f *testing.F) {
 		}
 	})
 }
+
+func TestTheLagCountsUnappliedInstances(t *testing.T) {
+	v := overviewOf([]answer[client.Status]{
+		{value: client.Status{Process: 1, NextBatch: 600, Raw: []byte(`{}`)}},
+		{value: client.Status{Process: 2, NextBatch: 598, Raw: []byte(`{"machine":{"applied":46}}`)}},
+	}, time.Time{})
+	require.EqualValues(t, 0, v.Processes[0].Lag)
+	require.EqualValues(t, 554, v.Processes[1].Lag)
+}

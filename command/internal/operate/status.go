@@ -30,7 +30,9 @@ not in --to, or does not answer, is shown as its peers see it:
   unreachable        no process that has answered is connected to it
 
 NEXT is the first instance that a process has not delivered, and LAG how far
-that is behind the highest. PENDING counts its messages in flight.
+that is behind the highest. If a process with a state machine has answered, LAG
+also counts the instances that it has not applied. PENDING counts its messages
+in flight.
 
 With a Byzantine variant, the view, the lag and "serving" need the word of f + 1
 processes, if so many have answered. A leader that has signed two proposals for

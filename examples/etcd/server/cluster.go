@@ -80,6 +80,9 @@ func (s maintenanceService) Status(ctx context.Context, _ *pb.StatusRequest) (*p
 	if r.Leader == 0 {
 		r.Errors = append(r.Errors, rpctypes.ErrNoLeader.Error())
 	}
+	if replica.Stalled {
+		r.Errors = append(r.Errors, "the replica is too far behind to serve")
+	}
 	for _, alarm := range s.alarms() {
 		r.Errors = append(r.Errors, alarm.String())
 	}
