@@ -20,9 +20,11 @@
 //	SM7 Agreed   a command has the same time and version at all replicas, and neither goes back; a version
 //	             comes into force only once all replicas have had it; no older machine gets its commands;
 //	             only RewindTime sets the time back
+//	SM8 Working  while a majority serves and calls Lead, some job's commands are applied, also at its own
+//	             replica; a replica that lags takes no term from a candidate that does not
 //
 // Assumptions: those of the variant, and a deterministic machine. If the variant has liars, the properties
-// hold for correct replicas, and the images must be deterministic too.
+// hold for correct replicas, and the images must be deterministic too. SM8 assumes that no liar claims terms.
 //
 // The event loop never calls the machine. One goroutine, the applier, reads the history and applies it.
 // Snapshots, here called images, are written, sent and restored on further goroutines.

@@ -35,6 +35,8 @@ type cluster struct {
 	restoring func(p process.ID)
 	// emptied decides whether a starting process finds its files deleted.
 	emptied func(r *rig.Replica) bool
+	// encore follows all demands of a run in which a job works. It may be nil.
+	encore func()
 }
 
 // nonce is that of all sessions.
@@ -117,13 +119,17 @@ func (c *cluster) finish() {
 	if c.outlived() {
 		c.pass(c.config.Duration) // The others must decide nothing anew.
 	} else if c.DemandEdits() {
-		outside := func(p process.ID) bool { return !c.TakesPart(p) }
-		c.keepers = slices.DeleteFunc(slices.Clone(c.keepers), outside)
-		if c.demand(); c.rig.Part.TermTimeout > 0 {
-			c.demandTerm()
+		c.enrol()
+		if c.demand(); c.rig.Part.TermTimeout > 0 && c.demandTerm() && c.encore != nil {
+			c.encore()
 		}
 	}
 	c.demandNear()
+}
+
+// enrol makes the keepers those of the last configuration.
+func (c *cluster) enrol() {
+	c.keepers = slices.DeleteFunc(c.correct(c.World.All()), func(p process.ID) bool { return !c.TakesPart(p) })
 }
 
 // outlived reports whether the run has left the assumptions of Summer. A majority of the members stays down

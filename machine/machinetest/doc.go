@@ -9,6 +9,7 @@
 // Properties:
 //
 //	SM1 to SM7                 as in package machine; package rig has their judge
+//	SM8 Working                as in package machine; runs with terms end with faults that do not heal
 //	Detection of differences   replicas report only real differences, with the right command, and one that
 //	                           differs from a majority stops
 //	Near time                  one wrong clock does not move the agreed time far ahead, if each replica
@@ -26,6 +27,8 @@
 // that replica at once. The machine is in memory or Durable, and sometimes deviates at one process. A liar
 // also lies in the messages of the machine, forges images, and broadcasts parcels against the sessions of
 // others.
+//
+// The lasting faults of a run with terms are single cut links, pauses, and appliers that are slow or blocked.
 //
 // # Layers
 //

@@ -81,6 +81,15 @@ func TestTheDisksKeepWhatNoMajorityHas(t *testing.T) {
 	}
 }
 
+// In this run, the holder is cut from the leader. Its commands once expired before it counted as hindered.
+func TestAHolderWhoseCommandsExpireIsReplaced(t *testing.T) {
+	v, err := catalog.ByName("mencius")
+	require.NoError(t, err)
+	c := sim.DefaultConfig(v, 3)
+	c.Edits = sim.DefaultEdits
+	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 213, nil).Violation)
+}
+
 func TestRunsWithEditsMakeAllMarks(t *testing.T) {
 	c := sim.DefaultConfig(seasons.Paxos(), 3)
 	c.Coverage, c.Edits = true, sim.DefaultEdits

@@ -12,7 +12,7 @@ import (
 	"paxon/sim"
 )
 
-// Steady is the property that a holder which is up and in touch keeps its term.
+// Steady is the property that a holder which can work keeps its term.
 const Steady = "Steady terms"
 
 // newestVersion is the last version of the machine in a run.
@@ -26,6 +26,7 @@ func (h *hunt) drawTerms(c *rig.Config, seed uint64, founders int) {
 	random, versions := rand.New(rand.NewPCG(seed, 8)), map[process.ID]uint32{}
 	first := random.Uint32N(2)
 	c.FirstVersion, c.Part.TermTimeout = first, time.Duration(1+random.IntN(3))*moment
+	c.Part.Patience = 2 * c.Part.TermTimeout
 	c.Part.DigestEvery = time.Duration(random.IntN(2)) * 3 * moment
 	c.Clock = func(seasons.Host) time.Time { return h.clock().Add(time.Duration(random.IntN(50e6))) }
 	c.Version = func(host seasons.Host) uint32 {
@@ -58,13 +59,13 @@ func (c *cluster) inTerm(term uint64) state.Entry {
 	return state.InTerm(term, c.entry(state.Ticket{}).Command)
 }
 
-// demandTerm lets all replicas campaign, until the command of some job is applied.
-func (c *cluster) demandTerm() {
+// demandTerm lets all replicas campaign, until the command of some job is applied. It reports whether one is.
+func (c *cluster) demandTerm() (applied bool) {
 	if r := c.find((*rig.Replica).Serving); r == nil || r.Agreed().Since == 0 && !c.allUp() {
-		return
+		return false
 	}
-	applied := false
 	for range c.config.Bound / moment {
+		c.enrol() // The edit of a process that has crashed may be decided late, and its newcomer may campaign.
 		for r := range c.up() {
 			switch {
 			case !r.Serving():
@@ -77,10 +78,11 @@ func (c *cluster) demandTerm() {
 			}
 		}
 		if c.Await(moment, func() bool { return applied }) || c.find((*rig.Replica).Serving) == nil {
-			return
+			return applied
 		}
 	}
 	c.Fail(Progress, "all replicas campaign, but no command of a term is applied")
+	return false
 }
 
 // allUp reports whether all replicas of the last configuration are up and correct, as the first rise needs.

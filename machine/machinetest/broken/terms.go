@@ -11,6 +11,7 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
+	"paxon/tob"
 )
 
 // terms lists the replicas that break terms, versions or the agreed time.
@@ -20,6 +21,12 @@ func terms() []Part {
 	deposes := part("term-by-one-link", "a candidate replaces a holder that only it cannot hear", "trap A11",
 		nil, machinetest.Steady)
 	deposes.Change.Whole = byOneLink
+	clings := part("term-by-sign-of-life", "a holder that is heard keeps its term, although it cannot work", "",
+		nil, rig.Working)
+	clings.Change.Whole = bySignOfLife
+	grabs := part("term-to-laggard", "a replica claims a term however far its machine lags", "",
+		notesCampaign, rig.Working)
+	grabs.Change.Whole = toLaggard
 	all := []Part{
 		part("term-checked-by-sender", "a job checks that it leads, and then sends a plain command",
 			"trap A10", checkedBySender, rig.Fenced),
@@ -28,6 +35,7 @@ func terms() []Part {
 		deposes, rises,
 		part("stamps-own-clock", "a replica stamps with its clock, whatever the members' clocks show", "",
 			stampsOwnClock, machinetest.Near),
+		clings, grabs,
 	}
 	for i := range all {
 		all[i].Change.Terms = true
@@ -85,6 +93,63 @@ func (r incredulous) Receive(from process.ID, m replica.Message) bool {
 		m = s
 	}
 	return r.PartReceiver.Receive(from, m)
+}
+
+// bySignOfLife makes each REPORT of a peer repeat its last STANCE.
+func bySignOfLife(v seasons.Variant) seasons.Variant {
+	return rig.Rewire(v, func(h seasons.Host, net rig.PartNet, part rig.NewPart) rig.PartReceiver {
+		return trusting{part(h, net), map[process.ID]replica.Stance{}}
+	})
+}
+
+type trusting struct {
+	rig.PartReceiver
+	last map[process.ID]replica.Stance
+}
+
+func (r trusting) Receive(from process.ID, m replica.Message) bool {
+	switch m := m.(type) {
+	case replica.Stance:
+		r.last[from] = m
+	case replica.Report:
+		if s, ok := r.last[from]; ok {
+			r.PartReceiver.Receive(from, s)
+		}
+	}
+	return r.PartReceiver.Receive(from, m)
+}
+
+// toLaggard makes a candidate claim the next term as soon as the holder has left.
+func toLaggard(v seasons.Variant) seasons.Variant {
+	return rig.Rewire(v, func(h seasons.Host, net rig.PartNet, part rig.NewPart) rig.PartReceiver {
+		e := seasons.Meet[eager](h)
+		e.PartReceiver, e.replica = part(h, net), rig.Of(h)
+		return e
+	})
+}
+
+type eager struct {
+	rig.PartReceiver
+	replica *rig.Replica
+	seeks   bool // It has campaigned since its last claim.
+}
+
+func notesCampaign(r *rig.Replica, p *rig.Parts) {
+	campaign, e := p.Campaign, seasons.Meet[eager](r.Host())
+	p.Campaign = func(tell func(uint64)) {
+		e.seeks = true
+		campaign(tell)
+	}
+}
+
+func (e *eager) Receive(from process.ID, m replica.Message) bool {
+	t := e.replica.Agreed().Term
+	if s, ok := m.(replica.Stance); ok && e.seeks && from == t.Holder && s.Left >= t.Number {
+		e.seeks = false
+		claim := state.Claim(t.Number).Append(state.BeginParcel(nil, 0))
+		e.replica.Part().TOB().Broadcast(claim, func(tob.Outcome) {})
+	}
+	return e.PartReceiver.Receive(from, m)
 }
 
 // risesByOne makes the version in a STANCE count for all peers.

@@ -9,7 +9,7 @@ import (
 	"paxon/tob"
 )
 
-// The names of the properties. Package machine states SM1 to SM7.
+// The names of the properties. Package machine states SM1 to SM8.
 const (
 	Same   = "SM1 Same"
 	Once   = "SM2 Once"
@@ -19,13 +19,15 @@ const (
 	Alone  = "SM5 Alone"
 	Fenced = "SM6 Fenced"
 	Agreed = "SM7 Agreed"
+	// Working is checked by package machinetest, which knows the faults of a run.
+	Working = "SM8 Working"
 	// Detection says that replicas report only real differences, and name the right command.
 	Detection = "Detection of differences"
 )
 
 // Properties lists the properties that the judge checks.
 func Properties() []string {
-	return []string{Same, Once, Latest, Imaged, Alone, Fenced, Agreed, Detection}
+	return []string{Same, Once, Latest, Imaged, Alone, Fenced, Agreed, Working, Detection}
 }
 
 // MostImages is how many images a replica keeps while it lends none.
