@@ -45,7 +45,7 @@ type filedState struct {
 
 func (m filed) Open() ([]byte, error) {
 	s := filedState{Counts: m.counts}
-	text, found := treeOf(m.fs, database)["/state"]
+	text, found := copyAt(m.fs, database)["/state"]
 	if !found {
 		return nil, nil
 	}
@@ -69,10 +69,10 @@ func check(err error) {
 	}
 }
 
-// tree is the content of each file below a path. A folder has an empty entry whose name ends in a slash.
-type tree map[string]string
+// copied is the content of each file below a path. A folder has an empty entry whose name ends in a slash.
+type copied map[string]string
 
-func treeOf(fs vfs.FS, root string) tree {
+func copyAt(fs vfs.FS, root string) copied {
 	info, err := fs.Stat(root)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil
@@ -82,13 +82,13 @@ func treeOf(fs vfs.FS, root string) tree {
 		check(err)
 		text, err := io.ReadAll(f)
 		check(cmp.Or(err, f.Close()))
-		return tree{"": string(text)}
+		return copied{"": string(text)}
 	}
 	names, err := fs.List(root)
 	check(err)
-	all := tree{"/": ""}
+	all := copied{"/": ""}
 	for _, name := range names {
-		for below, text := range treeOf(fs, root+"/"+name) {
+		for below, text := range copyAt(fs, root+"/"+name) {
 			all["/"+name+below] = text
 		}
 	}
@@ -96,7 +96,7 @@ func treeOf(fs vfs.FS, root string) tree {
 }
 
 // plant replaces what is at a path.
-func (t tree) plant(fs vfs.FS, root string) {
+func (t copied) plant(fs vfs.FS, root string) {
 	check(fs.RemoveAll(root))
 	for name, text := range t {
 		if check(durable.MakeDir(fs, path.Dir(root+name))); !strings.HasSuffix(name, "/") {
@@ -106,8 +106,8 @@ func (t tree) plant(fs vfs.FS, root string) {
 }
 
 // files leaves out the folders, and the locks of shared disks.
-func (t tree) files() tree {
-	files := tree{}
+func (t copied) files() copied {
+	files := copied{}
 	maps.Copy(files, t)
 	maps.DeleteFunc(files, func(name, _ string) bool {
 		return strings.HasSuffix(name, "/") || path.Base(name) == "lock"
@@ -136,8 +136,9 @@ func keptThings() []kept {
 			older: "older than the stored head", foreign: "the database of the Durable machine belongs to p",
 		},
 		{
-			name: "heads", durable: true, path: "P/machine", fetched: true, lacks: "has no head for the database",
-			older: "too old for the database", foreign: "machine belongs to p",
+			name: "heads", durable: true, path: "P/machine", fetched: true,
+			lacks: "has no head for the database", older: "too old for the database",
+			foreign: "machine belongs to p",
 		},
 		{
 			name: "images", path: "P/machine", fetched: true, lacks: noImage, older: noImage,
@@ -208,7 +209,7 @@ func (e *estate) place(id process.ID) (vfs.FS, string) {
 }
 
 // fill writes some commands, stops all processes, and returns their things.
-func (e *estate) fill(commands int, truncate bool) map[process.ID]tree {
+func (e *estate) fill(commands int, truncate bool) map[process.ID]copied {
 	e.t.Helper()
 	for range commands {
 		_, err := e.at[1].Do(e.t.Context(), []byte("a"))
@@ -224,9 +225,9 @@ func (e *estate) fill(commands int, truncate bool) map[process.ID]tree {
 	}
 	require.NoError(e.t, wait.For(e.t.Context(), time.Second))
 	e.Stop()
-	things := map[process.ID]tree{}
+	things := map[process.ID]copied{}
 	for _, id := range e.Processes() {
-		things[id] = treeOf(e.place(id))
+		things[id] = copyAt(e.place(id))
 	}
 	return things
 }
@@ -254,19 +255,19 @@ func (e *estate) whole() {
 }
 
 // state is the files that a start without its state must leave alone.
-func (e *estate) state() (all []tree) {
+func (e *estate) state() (all []copied) {
 	for _, id := range e.Processes() {
 		fs := e.Files(id)
-		all = append(all, treeOf(fs, database).files(), treeOf(fs, id.String()+"/machine").files())
+		all = append(all, copyAt(fs, database).files(), copyAt(fs, id.String()+"/machine").files())
 		if !e.rebuilt {
-			all = append(all, treeOf(e.place(id)).files())
+			all = append(all, copyAt(e.place(id)).files())
 		}
 	}
 	return all
 }
 
 // startInVain starts all processes twice on wrong things, and then on the right ones.
-func (e *estate) startInVain(wrong, right map[process.ID]tree, says string) {
+func (e *estate) startInVain(wrong, right map[process.ID]copied, says string) {
 	e.t.Helper()
 	for id, thing := range wrong {
 		thing.plant(e.place(id))
@@ -274,7 +275,7 @@ func (e *estate) startInVain(wrong, right map[process.ID]tree, says string) {
 	before := e.state()
 	for range 2 {
 		for _, id := range e.Processes() {
-			fmt.Fprintln(e, e.TryStart(id))
+			_, _ = fmt.Fprintln(e, e.TryStart(id)) // The writer cannot fail.
 		}
 		require.NoError(e.t, wait.For(e.t.Context(), 3*time.Second))
 		e.Stop()
@@ -291,11 +292,11 @@ func (e *estate) startInVain(wrong, right map[process.ID]tree, says string) {
 }
 
 // losses are the ways in which a process finds less than it has left.
-func losses() map[string]func(older tree) tree {
-	return map[string]func(tree) tree{
-		"missing": func(tree) tree { return nil },
-		"empty":   func(tree) tree { return tree{"/": ""} },
-		"older":   func(older tree) tree { return older },
+func losses() map[string]func(older copied) copied {
+	return map[string]func(copied) copied{
+		"missing": func(copied) copied { return nil },
+		"empty":   func(copied) copied { return copied{"/": ""} },
+		"older":   func(older copied) copied { return older },
 	}
 }
 
@@ -318,7 +319,7 @@ func TestAStartThatFindsLessLosesNothing(t *testing.T) {
 	}
 }
 
-func (e *estate) lose(instead func(older tree) tree, truncate bool, says string) {
+func (e *estate) lose(instead func(older copied) copied, truncate bool, says string) {
 	e.t.Helper()
 	wrong := e.fill(3, truncate)
 	for range 2 { // Each start stores a head.
@@ -347,7 +348,7 @@ func TestPeersMakeUpForWhatAStartMisses(t *testing.T) {
 					older := e.fill(3, true)
 					e.Start()
 					right := e.fill(3, true)
-					for _, thing := range []tree{instead(older[3]), right[3], right[2]} {
+					for _, thing := range []copied{instead(older[3]), right[3], right[2]} {
 						thing.plant(e.place(3))
 						e.Start()
 						e.fill(1, true)
@@ -366,7 +367,7 @@ func TestTheStateOfAnotherClusterIsRefused(t *testing.T) {
 			}
 			for _, processes := range []int{1, 3} {
 				t.Run(fmt.Sprintf("%s/%s/%d", k.name, other, processes), func(t *testing.T) {
-					var foreign map[process.ID]tree
+					var foreign map[process.ID]copied
 					runEstate(t, k, other, processes, func(e *estate) { foreign = e.fill(9, true) })
 					runEstate(t, k, "", processes, func(e *estate) {
 						e.startInVain(foreign, e.fill(3, true), k.foreign)
@@ -390,7 +391,7 @@ func TestAClusterOnABackupRefusesTheOldDatabase(t *testing.T) {
 		c := node.Config{Cluster: "second", Process: 1, Dir: "p1", Peers: map[process.ID]string{1: "p1:1"}}
 		c.Storage.FS, e.name = fs, c.Cluster
 		require.NoError(e.t, machine.Begin(machine.Config{Node: c}, &backup))
-		e.startInVain(nil, map[process.ID]tree{1: nil}, `belongs to p1 of the cluster "test"`)
+		e.startInVain(nil, map[process.ID]copied{1: nil}, `belongs to p1 of the cluster "test"`)
 		require.NotEqual(e.t, old, e.fill(1, true)[1])
 	})
 }

@@ -38,7 +38,7 @@ type host struct {
 	node   *node.Node
 	part   *replica.Part // It belongs to the event loop.
 	images *image.Store
-	// directoryOf returns the name of the directory that a process was first seen with, empty if it never was.
+	// directoryOf returns the name of the directory that a process was first seen with, or "".
 	directoryOf func(p process.ID) string
 	// notReplica is the error of a process whose roles keep no history, and nil otherwise.
 	notReplica error

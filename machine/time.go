@@ -6,16 +6,14 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/sirupsen/logrus"
-
 	"paxon/machine/replica"
 	"paxon/machine/state"
 	"paxon/process"
 )
 
 // RewindTime sets an agreed time that is ahead back to the members' clocks, and returns by how much. That is
-// 0 if the time is not ahead. It is the one exception to the rule that Command.Time never goes back. Deadlines
-// that the machine has computed meanwhile stay as they are.
+// 0 if the time is not ahead. It is the one exception to the rule that Command.Time never goes back.
+// Deadlines that the machine has computed meanwhile stay as they are.
 //
 // The replica needs a Config.Clock, and a variant without liars. All replicas must be up, and have a build
 // with this method.
@@ -43,8 +41,8 @@ func (h *host) RewindTime(ctx context.Context) (time.Duration, error) {
 		}
 		switch {
 		case len(awaits) > 0:
-			return 0, fmt.Errorf("machine: the agreed time is ahead, but %v are down or run an earlier build: "+
-				"expected all replicas: start, upgrade or remove them, and try again", awaits)
+			return 0, fmt.Errorf("machine: the agreed time is ahead, but %v are down or run an earlier "+
+				"build: expected all replicas: start, upgrade or remove them, and try again", awaits)
 		case clocks.Checked.IsZero():
 			continue
 		case e.Kind == 0:
@@ -71,15 +69,16 @@ func (h *host) clocksCompared() {
 	}
 	if !c.Checked.Equal(c.Own) {
 		h.warned = time.Now()
-		h.node.Log().WithFields(logrus.Fields{"by": c.Own.Sub(c.Checked).Round(time.Second), "clocks": c.Witnesses}).
+		h.node.Log().WithField("by", c.Own.Sub(c.Checked).Round(time.Second)).
+			WithField("clocks", c.Witnesses).
 			Warn("the clock of this process differs from those of the members, so it stamps their time: " +
 				"synchronize the clocks")
 	}
 	var ahead time.Duration
 	if h.applier.progress.look(func(t *state.Trail) { ahead = c.Ahead(t.Agreed.Now()) }); ahead > 0 {
 		h.warned = time.Now()
-		h.node.Log().WithField("by", ahead.Round(time.Second)).Warn("the agreed time is ahead of the clocks, " +
-			"and stands still until they reach it: correct the clocks, then wait or POST /v1/rewind")
+		h.node.Log().WithField("by", ahead.Round(time.Second)).Warn("the agreed time is ahead of the " +
+			"clocks, and stands still until then: correct the clocks, then wait or POST /v1/rewind")
 	}
 }
 

@@ -32,7 +32,9 @@ func (h *hunt) drawClocks(c *rig.Config, seed uint64, config sim.Config) {
 	random, right := rand.New(rand.NewPCG(seed, 9)), c.Clock
 	wrong := process.ID(1 + random.IntN(config.Processes+1)) // The last one may join.
 	period, shift := time.Duration(1+random.IntN(20))*moment, random.IntN(3)
-	errs := []time.Duration{wrongBy, time.Duration(random.IntN(2)) * wrongBy, time.Duration(random.IntN(3)-1) * wrongBy}
+	errs := []time.Duration{
+		wrongBy, time.Duration(random.IntN(2)) * wrongBy, time.Duration(random.IntN(3)-1) * wrongBy,
+	}
 	c.Clock = func(host seasons.Host) time.Time {
 		if host.Net.Self() != wrong {
 			return right(host)
@@ -57,7 +59,8 @@ func (h *hunt) drawClocks(c *rig.Config, seed uint64, config sim.Config) {
 func (c *cluster) demandNear() {
 	for r := range c.up() {
 		if by := r.Agreed().Now().Sub(c.clock()); c.rig.ComparesClocks && !c.unchecked && by > nearBy {
-			c.Fail(Near, "the agreed time at %v is %v ahead of all clocks but one", r.Self(), by.Round(time.Second))
+			c.Fail(Near, "the agreed time at %v is %v ahead of all clocks but one",
+				r.Self(), by.Round(time.Second))
 		}
 	}
 }

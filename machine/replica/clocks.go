@@ -97,7 +97,7 @@ func (p *Part) Clocks() (c Clocks) {
 	own, jumped := p.readClock(&c.Own)
 	if jumped && p.clocks.settled { // The other clocks may have jumped too.
 		p.clocks.settled, p.clocks.since, p.clocks.waited = false, p.elapsed(), 0
-		p.askClocks()
+		p.sendAll(p.question())
 	}
 	if !p.clocks.settled {
 		return c
@@ -159,7 +159,7 @@ func (p *Part) tickClocks() {
 		return
 	}
 	if c.ticks++; p.Askers() == 0 && (!c.settled || c.ticks%clockIntervals == 0) {
-		p.askClocks()
+		p.sendAll(p.question())
 	}
 	if _, known := p.tob.Leader.Leader(); known && !c.settled {
 		c.waited++
@@ -167,8 +167,15 @@ func (p *Part) tickClocks() {
 	p.settleClocks()
 }
 
-func (p *Part) askClocks() {
-	p.sendAll(Clock{Incarnation: p.stances.incarnation, Asked: int64(p.elapsed())})
+func (p *Part) question() Clock {
+	return Clock{Incarnation: p.stances.incarnation, Asked: int64(p.elapsed())}
+}
+
+// askAnew asks a peer that has restarted, perhaps with another build or another clock.
+func (p *Part) askAnew(q *peer) {
+	if q.clock.current = false; p.clocks.ticks > 0 && p.Askers() == 0 {
+		p.net.Send(q.id, p.question())
+	}
 }
 
 func (p *Part) onClock(q *peer, m Clock) {

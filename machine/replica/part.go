@@ -328,7 +328,7 @@ func (p *Part) onReport(q *peer, m Report) {
 // another build.
 func (p *Part) Restarted(id process.ID) {
 	if q := p.peer(id); q != nil {
-		q.clock.current = false
+		p.askAnew(q)
 		q.sums, q.reaches, q.fresh, q.stance.Digest = comparison{}, 0, 0, state.Digest{}
 	}
 }

@@ -40,8 +40,8 @@ type Config struct {
 	First register.Instance
 	// Owner names the replica in each mark, unless it is empty.
 	Owner string
-	// CheckOwner gets the Owner in the mark of a Durable machine, and whether a head is stored. Its error ends
-	// Recover before any change. It may be nil.
+	// CheckOwner gets the Owner in the mark of a Durable machine, and whether a head is stored. Its error
+	// ends Recover before any change. It may be nil.
 	CheckOwner func(owner string, hasHead bool) error
 }
 
@@ -95,7 +95,8 @@ func Recover(c Config, m Machine, f Files) (*Applier, error) {
 		a.adopt(Head{}.Founding(1, c.FirstVersion))
 	}
 	if a.Next() >= c.First {
-		return a, a.syncNow()
+		err = a.syncNow()
+		return a, err
 	}
 	if a.missing == "" && c.First > 1 {
 		a.missing = fmt.Sprintf("the folder of the images has no state from instance %d on, where the "+

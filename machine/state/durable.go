@@ -64,7 +64,8 @@ func (a *Applier) openDurable() (empty bool, err error) {
 		return false, a.openMark(marked, head)
 	}
 	if head.Order.Next > 1 { // The founding head is stored before the first mark.
-		a.missing = fmt.Sprintf("the database is empty, but the stored head is at instance %d", head.Order.Next)
+		a.missing = fmt.Sprintf("the database is empty, but the stored head is at instance %d",
+			head.Order.Next)
 	}
 	return a.missing == "", nil
 }
@@ -88,9 +89,11 @@ func (a *Applier) openMark(marked []byte, head Head) error {
 	case stored == 0:
 		a.missing = fmt.Sprintf("the folder of the images has no head for the database at instance %d", at)
 	case at < stored:
-		a.missing = fmt.Sprintf("the database is at instance %d, and older than the stored head at %d", at, stored)
+		a.missing = fmt.Sprintf("the database is at instance %d, and older than the stored head at %d",
+			at, stored)
 	case mark.Since > head.Entries:
-		a.missing = fmt.Sprintf("the stored head is at instance %d, and too old for the database at %d", stored, at)
+		a.missing = fmt.Sprintf("the stored head is at instance %d, and too old for the database at %d",
+			stored, at)
 	default:
 		complete(&mark, head)
 		a.adopt(mark)

@@ -20,7 +20,7 @@ func rewindRoutes(replica Replica) []route {
 	if !ok {
 		return nil
 	}
-	return []route{{method: http.MethodPost, path: "/v1/rewind", serve: func(w http.ResponseWriter, q *http.Request) {
+	serve := func(w http.ResponseWriter, q *http.Request) {
 		ctx, cancel := context.WithTimeout(q.Context(), rewindTime)
 		defer cancel()
 		by, err := r.RewindTime(ctx)
@@ -29,5 +29,6 @@ func rewindRoutes(replica Replica) []route {
 			return
 		}
 		answer(w, http.StatusOK, map[string]float64{"seconds": by.Seconds()})
-	}}}
+	}
+	return []route{{method: http.MethodPost, path: "/v1/rewind", serve: serve}}
 }

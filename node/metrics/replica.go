@@ -74,7 +74,8 @@ func collectReplica(out emitter, r Replica) {
 	out.gauge("paxon_machine_clock_offset_seconds",
 		"How far the clock is ahead of the members' clocks, 0 within the tolerance.", r.ClockOffset.Seconds())
 	out.gauge("paxon_machine_time_ahead_seconds",
-		"How far the agreed time is ahead of the members' clocks, 0 within the tolerance.", r.TimeAhead.Seconds())
+		"How far the agreed time is ahead of the members' clocks, 0 within the tolerance.",
+		r.TimeAhead.Seconds())
 	out.flag("paxon_image_needed", "1 while the replica waits for an image, or restores one.", r.NeedsImage)
 	out.gauge("paxon_image_size_bytes", "Size of the newest image, 0 without one.", float64(r.ImageBytes))
 	out.counter("paxon_images_written_total", "Images that the replica has written.", r.Written)

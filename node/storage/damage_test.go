@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/owner"
 	"paxon/process"
 	"paxon/register"
 )
@@ -114,7 +115,8 @@ func outcome(t *testing.T, fs *vfs.MemFS, path, expected, what string) string {
 		require.True(t, expected == found, "%s: something is lost", what)
 		return "all is there"
 	}
-	if strings.HasSuffix(path, identityName) && strings.Contains(err.Error(), "belongs to process p2") {
+	names := strings.HasSuffix(path, identityName) || fs.PathBase(path) == owner.FileName
+	if names && strings.Contains(err.Error(), "belongs to process p2") {
 		return "refused"
 	}
 	var corrupt *CorruptError

@@ -33,8 +33,8 @@ func terms() []Part {
 		part("job-before-claim", "a job begins before its claim is applied", "", beforeClaim, rig.Fenced),
 		part("image-forgets-time", "an image lacks the agreed time", "", forgetsTime, rig.Imaged, rig.Agreed),
 		deposes, rises,
-		part("stamps-own-clock", "a replica stamps with its clock, whatever the members' clocks show", "",
-			stampsOwnClock, machinetest.Near),
+		part("stamps-own-clock", "a replica stamps with its clock, whatever the members' clocks show",
+			"", stampsOwnClock, machinetest.Near),
 		clings, grabs,
 	}
 	for i := range all {

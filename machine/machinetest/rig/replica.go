@@ -116,7 +116,8 @@ func (r *Replica) start() {
 	a, err := state.Recover(state.Config{
 		Process: r.Self(), Incarnation: t.Incarnation, Limits: r.parts.Limits,
 		Order: t.Limits, Preordered: t.Preorder != nil, Askers: r.part.Askers(),
-		Version: r.office.version, FirstVersion: r.config.FirstVersion, First: first, Owner: r.Self().String(),
+		Version: r.office.version, FirstVersion: r.config.FirstVersion,
+		First: first, Owner: r.Self().String(),
 		Digests: func() bool { return r.config.Part.DigestEvery > 0 },
 	}, m, r.parts.Files)
 	if r.outdated(err) {

@@ -40,8 +40,8 @@ type Config struct {
 	Version func(h seasons.Host) uint32
 	// Clock reads the clock of a process, for its stamps.
 	Clock func(h seasons.Host) time.Time
-	// ComparesClocks says that the replicas check their stamps, as real ones do. The clocks must then run at the
-	// pace of the host's timers.
+	// ComparesClocks says that the replicas check their stamps, as real ones do. The clocks must then run
+	// at the pace of the host's timers.
 	ComparesClocks bool
 	// Machine returns the machine of an incarnation. It wraps the one that keeps the Ledger, and passes all
 	// calls on to it. So the judge holds for any machine.
