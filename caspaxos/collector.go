@@ -8,7 +8,7 @@ import (
 )
 
 // collector removes the registers of keys that were deleted (§3.1), many at a time. Every step waits for
-// all processes that it concerns. If one of them is down, the collection is given up after patienceTicks,
+// all processes that it concerns. If one of them is down, the collection is given up after some ticks,
 // and the next one begins when all processes answer. Nothing is collected while the membership changes.
 type collector struct {
 	part  *CASPaxos
@@ -16,6 +16,10 @@ type collector struct {
 	heard uint64 // The last tick in which a process with a lower id collected, 0 if none has.
 	step  collectorStep
 	since uint64 // The tick in which the step began.
+	began uint64 // The tick in which the step spreading began.
+	// grace is added to patienceTicks and giveWayTicks, so that both outlast the collections of a slow cluster.
+	// It is twice the ticks of the last completed collection and of all that have broken off since.
+	grace uint64
 
 	number  uint64 // Identifies the collection in its messages.
 	poll    *poll
@@ -59,7 +63,7 @@ func (c *collector) start() {
 		switch {
 		case c.step == resting:
 			c.begin()
-		case c.step != calling && c.tick-c.since > patienceTicks:
+		case c.step != calling && c.tick-c.since > patienceTicks+c.grace:
 			c.rest()
 		}
 		c.start()
@@ -131,7 +135,7 @@ func (c *collector) hear(from process.ID) {
 	c.rest()
 }
 
-func (c *collector) givesWay() bool { return c.heard > 0 && c.tick-c.heard < giveWayTicks }
+func (c *collector) givesWay() bool { return c.heard > 0 && c.tick-c.heard < giveWayTicks+c.grace }
 
 // take takes the cells of the next collection out of table.dead. These are tombstones that this process has
 // written, and those of others that have been there for othersTicks.
@@ -182,6 +186,9 @@ func (c *collector) enter(next collectorStep, to []process.ID, m Message) {
 
 // rest ends the collection, if there is one. Tombstones that were not removed wait for a later one.
 func (c *collector) rest() {
+	if c.step > calling {
+		c.grace += 2 * (c.tick - c.began)
+	}
 	c.poll.end()
 	c.number = 0
 	t := c.part.table
@@ -213,7 +220,7 @@ func (c *collector) onInstalled(from process.ID, m Installed) {
 
 // spread is step (a): the identity transition of each key, accepted by all acceptors.
 func (c *collector) spread() {
-	c.step, c.since, c.poll = spreading, c.tick, nil
+	c.step, c.since, c.began, c.poll = spreading, c.tick, c.tick, nil
 	c.number = c.part.number()
 	c.open = len(c.buried)
 	for _, of := range slices.Clone(c.buried) {
@@ -287,7 +294,7 @@ func (c *collector) onForbidden(from process.ID, m Forbidden) {
 // onRemoved ends the collection, once all acceptors have answered, and begins the next one.
 func (c *collector) onRemoved(from process.ID, m Removed) {
 	if m.Number == c.number && c.answered(removing, from) {
-		c.batches++
+		c.batches, c.grace = c.batches+1, 0
 		c.rest()
 		c.begin()
 	}

@@ -15,9 +15,11 @@ import (
 // Deleted keys are garbage-collected, also at a process that was down.
 func TestRegistersCollect(t *testing.T) {
 	t.Parallel()
-	// A step of a collection is given up after ten times Limits.Collect. A shorter one than the default is
-	// too little for the race detector on a busy machine.
-	c := newRegistersCluster(t, nil)
+	c := newRegistersCluster(t, func(c *RegistersConfig) {
+		o := caspaxos.DefaultOptions()
+		o.Limits.Collect = 50 * time.Millisecond
+		c.Options = &o
+	})
 	c.fill(300, "a")
 	c.close(3)
 	for i := range 300 {
