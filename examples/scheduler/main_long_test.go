@@ -1,4 +1,4 @@
-//go:build long
+//go:build long || upgrade
 
 package main
 
@@ -45,6 +45,7 @@ type site struct {
 	addresses []string
 	children  [3]*cluster.Child
 	versions  [3]int
+	earlier   string // The program for version 1. Without one, this build runs both versions.
 	ledger    ledger
 	server    *httptest.Server
 	caught    chan line // A receiver gets a line instead of the ledger. The job gets no answer.
@@ -82,6 +83,9 @@ func newSite(t *testing.T) *site {
 func (s *site) start(p int) {
 	executable, err := os.Executable()
 	require.NoError(s.t, err)
+	if s.earlier != "" && s.versions[p] == 1 {
+		executable = s.earlier
+	}
 	dir := filepath.Join(s.dir, fmt.Sprint(p))
 	command := []string{
 		executable, "-name", fmt.Sprint(p), "-dir", dir, "-listen", s.addresses[p],
@@ -144,6 +148,13 @@ func (s *site) counts() (added, lines int) {
 	return len(s.added), len(s.lines)
 }
 
+// fence is the fencing number of the last line.
+func (s *site) fence() uint64 {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.lines[len(s.lines)-1].Fence
+}
+
 // await waits for a condition that stays true.
 func (s *site) await(what string, holds func() bool) {
 	s.t.Helper()
@@ -194,9 +205,12 @@ func (s *site) awaitMembers() {
 	})
 }
 
-func TestJoinedAndUpgradedUnderLoadAndKills(t *testing.T) {
+func TestJoinedAndUpgradedUnderLoadAndKills(t *testing.T) { newSite(t).joinAndUpgrade() }
+
+// joinAndUpgrade makes a cluster of version 1, and upgrades one process at a time. It checks SC1 and SC2.
+func (s *site) joinAndUpgrade() {
 	const every, pulse = 200 * time.Millisecond, "/tasks/pulse?every=200ms"
-	s := newSite(t)
+	t := s.t
 	s.start(0)
 	ctx, stop := context.WithCancel(t.Context())
 	var load sync.WaitGroup
@@ -222,6 +236,7 @@ func TestJoinedAndUpgradedUnderLoadAndKills(t *testing.T) {
 			_ = s.ledger.write(l) // The lines tell what it has done.
 		}
 		s.progress()
+		require.Greater(t, s.fence(), l.Fence, "SC2: the successor has a number of its own")
 		if p == 2 {
 			_ = s.ledger.write(l)
 		}

@@ -22,6 +22,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
+	"paxon/internal/builds"
 	"paxon/internal/child"
 	"paxon/internal/ports"
 	"paxon/internal/wait"
@@ -35,17 +36,18 @@ const (
 	perStep = 100
 	// callers is the number of clients at each process.
 	callers = 3
+	// most is the number of processes that a site has addresses for.
+	most = 7
 )
 
 // TestUpgrade replaces an earlier build by this one, one process at a time and under load. It needs git, and
 // a clone with its history. The commits are one for each form of the greeting, and every release.
 func TestUpgrade(t *testing.T) {
-	today := build(t, "../..")
+	today := builds.Today(t, "./cmd/paxon")
 	logging.Disable() // The client of Redis logs each dial of a process that is down.
-	for _, commit := range []string{"bdddd68", "9a53b85", "3c37db8e"} {
+	for _, commit := range []string{"bdddd68", "9a53b85", "3c37db8e", "f52f1456"} {
 		t.Run(commit, func(t *testing.T) {
-			// It compiles faster with these flags.
-			earlier := build(t, checkOut(t, commit), "-gcflags=paxon/...=-N -l -dwarf=false")
+			earlier := builds.Of(t, commit, "./cmd/paxon")
 			t.Run("broadcast", func(t *testing.T) { upgrade(t, earlier, today, broadcasts()) })
 			t.Run("store", func(t *testing.T) { upgrade(t, earlier, today, store()) })
 			if commit == "bdddd68" || commit == "9a53b85" {
@@ -56,6 +58,9 @@ func TestUpgrade(t *testing.T) {
 			for _, variant := range []string{"grant", "table"} {
 				t.Run(variant, func(t *testing.T) { upgrade(t, earlier, today, inMemory(t, variant)) })
 			}
+			if commit != "3c37db8e" { // That has no joins.
+				t.Run("members", func(t *testing.T) { upgradeMembers(t, earlier, today) })
+			}
 		})
 	}
 }
@@ -64,22 +69,6 @@ func run(t *testing.T, dir, name string, args ...string) {
 	t.Helper()
 	out, err := child.Command(t.Context(), dir, name, args...).CombinedOutput()
 	require.NoError(t, err, "%s %s:\n%s", name, args, out)
-}
-
-func checkOut(t *testing.T, commit string) (dir string) {
-	t.Helper()
-	dir, archive := t.TempDir(), filepath.Join(t.TempDir(), "source.tar")
-	run(t, "../..", "git", "archive", "--output", archive, commit)
-	run(t, dir, "tar", "-xf", archive)
-	return dir
-}
-
-func build(t *testing.T, source string, flags ...string) (program string) {
-	t.Helper()
-	program = filepath.Join(t.TempDir(), "paxon")
-	run(t, source, "go", slices.Concat([]string{"build", "-ldflags=-s", "-o", program}, flags,
-		[]string{"./cmd/paxon"})...)
-	return program
 }
 
 // service is what a cluster offers. Both kinds put tokens into an order, and tell the place of each.
@@ -195,46 +184,51 @@ func store() service {
 	}
 }
 
-// trio is three real processes. Their index is their number − 1.
-type trio struct {
-	t       *testing.T
-	service service
-	dir     string
-	clients []string // The addresses for clients.
-	running [3]*exec.Cmd
+// site is real processes. Their index is their number − 1, and the first three found the cluster.
+type site struct {
+	t              *testing.T
+	service        service
+	dir            string
+	links, clients []string // The addresses.
+	running        [most]*exec.Cmd
 }
 
-func newTrio(t *testing.T, s service) *trio {
+func newSite(t *testing.T, s service) *site {
 	t.Helper()
-	addresses, err := ports.Free(6)
+	addresses, err := ports.Free(2 * most)
 	require.NoError(t, err)
-	c := &trio{t: t, service: s, dir: t.TempDir(), clients: addresses[3:]}
-	for i := range 3 {
-		text := fmt.Sprintf("cluster: upgrade\nprocess: %d\ndir: %q\n%s: %s\npeers: {1: %q, 2: %q, 3: %q}\n",
-			i+1, c.file(i, ""), s.key, c.clients[i], addresses[0], addresses[1], addresses[2])
-		require.NoError(t, os.WriteFile(c.file(i, ".yaml"), []byte(text+s.more), 0o600))
-	}
+	c := &site{t: t, service: s, dir: t.TempDir(), links: addresses[:most], clients: addresses[most:]}
 	t.Cleanup(func() {
-		for i := range 3 {
+		for i := range most {
 			c.stop(i, syscall.SIGKILL)
-			if t.Failed() {
-				t.Logf("the log of p%d:\n%s", i+1, c.log(i))
+			if log := c.log(i); t.Failed() && log != "" {
+				t.Logf("the log of p%d:\n%s", i+1, log)
 			}
 		}
 	})
 	return c
 }
 
-func (c *trio) file(i int, extension string) string {
+// configure writes the file of a process, with some more lines.
+func (c *site) configure(i int, more string) {
+	text := fmt.Sprintf("dir: %q\n%s: %s\n", c.file(i, ""), c.service.key, c.clients[i])
+	if i < processes {
+		text += fmt.Sprintf("cluster: upgrade\nprocess: %d\npeers: {1: %q, 2: %q, 3: %q}\n",
+			i+1, c.links[0], c.links[1], c.links[2])
+	}
+	require.NoError(c.t, os.WriteFile(c.file(i, ".yaml"), []byte(text+c.service.more+more), 0o600))
+}
+
+func (c *site) file(i int, extension string) string {
 	return filepath.Join(c.dir, fmt.Sprint("p", i+1, extension))
 }
 
-func (c *trio) log(i int) string {
+func (c *site) log(i int) string {
 	text, _ := os.ReadFile(c.file(i, ".log")) // There is none before the first start.
 	return string(text)
 }
 
-func (c *trio) start(i int, program string) {
+func (c *site) start(i int, program string) {
 	log, err := os.OpenFile(c.file(i, ".log"), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	require.NoError(c.t, err)
 	p := exec.Command(program, slices.Concat(c.service.command, []string{"--config", c.file(i, ".yaml")})...)
@@ -244,7 +238,7 @@ func (c *trio) start(i int, program string) {
 	require.NoError(c.t, log.Close())
 }
 
-func (c *trio) stop(i int, by syscall.Signal) {
+func (c *site) stop(i int, by syscall.Signal) {
 	if p := c.running[i]; p != nil {
 		c.running[i] = nil
 		assert.NoError(c.t, p.Process.Signal(by))
@@ -256,12 +250,28 @@ func (c *trio) stop(i int, by syscall.Signal) {
 
 // load is clients that add tokens without a pause. Each stays with its process.
 type load struct {
-	answered [3]atomic.Int64 // By process.
+	perStep  int64
+	answered [most]atomic.Int64 // By process.
 	ending   atomic.Bool
 	running  sync.WaitGroup
 
 	mu           sync.Mutex
 	acknowledged map[string]string // Tokens by place.
+}
+
+func newLoad(t *testing.T) *load {
+	t.Helper()
+	l := &load{perStep: perStep, acknowledged: map[string]string{}}
+	t.Cleanup(l.running.Wait)
+	return l
+}
+
+// add starts clients at a process.
+func (l *load) add(c *site, i, clients int) {
+	for k := range clients {
+		add := c.service.caller(c.t, c.clients[i])
+		l.running.Go(func() { l.call(c.t, i, i*callers+k, add) })
+	}
 }
 
 func (l *load) call(t *testing.T, i, name int, add func(string) (string, bool, error)) {
@@ -287,45 +297,54 @@ func (l *load) call(t *testing.T, i, name int, add func(string) (string, bool, e
 }
 
 // progress waits until each running process has acknowledged more tokens.
-func (l *load) progress(c *trio, step string) {
+func (l *load) progress(c *site, step string) {
 	for i, p := range c.running {
-		if goal := l.answered[i].Load() + perStep; p != nil {
+		if goal := l.answered[i].Load() + l.perStep; p != nil {
 			require.Eventually(c.t, func() bool { return l.answered[i].Load() >= goal },
 				guard, time.Millisecond, "p%d does not serve after this step: %s", i+1, step)
 		}
 	}
 }
 
+// replace stops a process, and starts it with another program. The others serve meanwhile.
+func (l *load) replace(c *site, i int, by syscall.Signal, program string) {
+	c.stop(i, by)
+	l.progress(c, fmt.Sprintf("p%d is down", i+1))
+	c.start(i, program)
+	l.progress(c, fmt.Sprintf("p%d is upgraded", i+1))
+}
+
 // upgrade begins with p2, so that each build dials the other one. While p1 is down, every quorum has both.
 func upgrade(t *testing.T, earlier, today string, s service) {
 	t.Helper()
-	c, l := newTrio(t, s), &load{acknowledged: map[string]string{}}
-	t.Cleanup(l.running.Wait)
+	c, l := newSite(t, s), newLoad(t)
+	for i := range processes {
+		c.configure(i, "")
+	}
 	if s.prepare != nil {
 		run(t, c.dir, earlier, slices.Concat(s.prepare, []string{"--config", c.file(0, ".yaml")})...)
 	}
-	for i := range 3 {
+	for i := range processes {
 		c.start(i, earlier)
-		for k := range callers {
-			add := s.caller(t, c.clients[i])
-			l.running.Go(func() { l.call(t, i, i*callers+k, add) })
-		}
+		l.add(c, i, callers)
 	}
 	l.progress(c, "all run the earlier build")
-	for _, step := range []struct {
-		i  int
-		by syscall.Signal
-	}{{1, syscall.SIGTERM}, {0, syscall.SIGKILL}, {2, syscall.SIGTERM}} {
-		c.stop(step.i, step.by)
-		l.progress(c, fmt.Sprintf("p%d is down", step.i+1))
-		c.start(step.i, today)
-		l.progress(c, fmt.Sprintf("p%d is upgraded", step.i+1))
-	}
+	l.replace(c, 1, syscall.SIGTERM, today)
+	l.replace(c, 0, syscall.SIGKILL, today)
+	l.replace(c, 2, syscall.SIGTERM, today)
+	l.end(c)
+}
+
+// end stops the clients, and checks the tokens and the log of each running process.
+func (l *load) end(c *site) {
+	t := c.t
 	l.ending.Store(true)
 	l.running.Wait()
-
 	for i, address := range c.clients {
-		all, once := s.read(t, address, l.acknowledged), map[string]bool{}
+		if c.running[i] == nil {
+			continue
+		}
+		all, once := c.service.read(t, address, l.acknowledged), map[string]bool{}
 		for place, token := range l.acknowledged {
 			require.Equal(t, token, all[place], "at %s of p%d", place, i+1)
 		}
