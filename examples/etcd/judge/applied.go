@@ -25,6 +25,7 @@ type history struct {
 	commands map[tob.Position]machine.Command
 	// differs is the first disagreement of two journals, or nil.
 	differs error
+	rivals  []machine.Command // Those at a position that an earlier journal has another command for.
 }
 
 func readHistory(dir string) (*history, error) {
@@ -50,6 +51,7 @@ func (h *history) add(journal string, commands []machine.Command) {
 		if known, found := h.commands[c.At]; !found {
 			h.commands[c.At] = c
 		} else if !bytes.Equal(known.Bytes, c.Bytes) || !known.Time.Equal(c.Time) {
+			h.rivals = append(h.rivals, c)
 			h.differs = cmp.Or(h.differs,
 				fmt.Errorf("%s has another command at %v than an earlier journal", journal, c.At))
 		}
@@ -57,14 +59,15 @@ func (h *history) add(journal string, commands []machine.Command) {
 }
 
 // requests returns the history in the words of etcd's model. It leaves out the commands that change no key.
-// The leases of the traffic last for two hours, so none expires.
+// The leases of the traffic last for two hours, so none expires. If journals differ, all commands count.
 func (h *history) requests() (all []model.EtcdRequest, err error) {
-	for _, at := range slices.SortedFunc(maps.Keys(h.commands), func(a, b tob.Position) int {
-		return cmp.Or(cmp.Compare(a.Instance, b.Instance), cmp.Compare(a.Offset, b.Offset))
-	}) {
-		request, err := store.Decode(h.commands[at].Bytes)
+	commands := slices.SortedFunc(maps.Values(h.commands), func(a, b machine.Command) int {
+		return cmp.Or(cmp.Compare(a.At.Instance, b.At.Instance), cmp.Compare(a.At.Offset, b.At.Offset))
+	})
+	for _, c := range append(commands, h.rivals...) {
+		request, err := store.Decode(c.Bytes)
 		if err != nil {
-			return nil, fmt.Errorf("at %v: %w", at, err)
+			return nil, fmt.Errorf("at %v: %w", c.At, err)
 		}
 		switch r := request.(type) {
 		case *pb.PutRequest:

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -26,12 +27,13 @@ func (t *trial) check(h *history) (err error) {
 		return err
 	}
 	v.addError("agreement", h.differs)
-	var applied []model.EtcdRequest
-	if h.differs == nil { // Otherwise there is no one history, and the checker goes by the clients alone.
-		if applied, err = h.requests(); err != nil {
-			return err
-		}
-		reports = withoutLost(reports, applied)
+	applied, err := h.requests()
+	if err != nil {
+		return err
+	}
+	reports = withoutLost(reports, applied)
+	if h.differs != nil { // There is no one history, so the checker goes by the clients alone.
+		applied = nil
 	}
 	v.applied = len(applied)
 
@@ -42,11 +44,48 @@ func (t *trial) check(h *history) (err error) {
 	}()
 	config := validate.Config{ExpectRevisionUnique: unique}
 	result := validate.ValidateAndReturnVisualize(t.log, config, reports, applied, t.patience)
+	l := &result.Linearization
+	searched := l.Status
+	if searched == validate.Timeout || searched == validate.DeadlineExceeded {
+		if fall := fallingRevision(reports); fall != nil {
+			l.Result = validate.ResultFromError(fall)
+		}
+	}
 	v.addResults(result)
-	if l := result.Linearization; l.Status == validate.Failure {
+	if searched == validate.Failure {
 		return porcupine.VisualizePath(l.Model, l.Info, filepath.Join(t.dir, "history.html"))
 	}
 	return nil
+}
+
+// fallingRevision finds a call with a lower revision than one that had ended before it began. etcd's model
+// allows that in no order. The checker learns it only by trying all orders, which double with each write
+// that has no answer.
+func fallingRevision(reports []report.ClientReport) error {
+	var calls []porcupine.Operation
+	for _, r := range reports {
+		for _, call := range r.KeyValue {
+			q := call.Input.(model.EtcdRequest)
+			present := q.Type == model.Txn || q.Type == model.Range && q.Range.Revision == 0
+			if present && answered(call) && revisionOf(call) > 0 {
+				calls = append(calls, call)
+			}
+		}
+	}
+	slices.SortFunc(calls, func(a, b porcupine.Operation) int { return cmp.Compare(a.Call, b.Call) })
+	for i, first := range calls {
+		for _, later := range calls[i:] {
+			if later.Call > first.Return && revisionOf(later) < revisionOf(first) {
+				return fmt.Errorf("client %d got revision %d after client %d had got %d: see clients/",
+					later.ClientId, revisionOf(later), first.ClientId, revisionOf(first))
+			}
+		}
+	}
+	return nil
+}
+
+func revisionOf(call porcupine.Operation) int64 {
+	return call.Output.(model.MaybeEtcdResponse).Revision
 }
 
 // withoutLost drops the writes that have no answer and were never applied. That only narrows what the checker

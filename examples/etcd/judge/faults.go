@@ -17,7 +17,10 @@ import (
 // mostRepeats keeps the history short enough for the checker, and bounds the number of proxies.
 const mostRepeats = 10
 
-func faultNames() []string { return []string{"kill", "kill-all", "pause", "cut", "replace"} }
+func faultNames() []string { return []string{"kill", "kill-all", "pause", "cut", "replace", "split"} }
+
+// fewestToSplit is the fewest processes whose halves both have several. Among fewer, a split is a cut.
+const fewestToSplit = 4
 
 // schedule returns the faults of a trial in their order.
 func (t *trial) schedule() []string {
@@ -45,7 +48,13 @@ func (t *trial) fault(ctx context.Context, kind string) error {
 		return errors.Join(m.command.Process.Signal(syscall.SIGSTOP), wait.For(ctx, t.outage),
 			m.command.Process.Signal(syscall.SIGCONT))
 	case "cut":
-		return t.cut(ctx, at, other)
+		return t.cut(ctx, at, other, m)
+	case "split":
+		ring, half := slices.Repeat(t.serving, 2), len(t.serving)/2
+		for _, with := range ring[at+1 : at+half] {
+			*told += "+" + with.id.String()
+		}
+		return t.cut(ctx, at, (at+half)%len(t.serving), ring[at:at+half]...)
 	default:
 		if t.fixed(ctx, m) {
 			*told = "no replace (the members are fixed)"
@@ -78,20 +87,23 @@ func (t *trial) restart(ctx context.Context, members ...*member) error {
 	return t.start(members...)
 }
 
-// cut breaks all links of the process at an endpoint, while its clients still reach it. Meanwhile a put at
-// another endpoint precedes a read at this one. An answer to that read ends the fault early: it is stale, or
-// the process is a quorum by itself. The checker tells which.
-func (t *trial) cut(ctx context.Context, at, other int) (err error) {
-	hold, m := t.random.IntN(2) == 0, t.serving[at]
+// cut breaks all links between some processes and the rest, while clients still reach all. One endpoint is on
+// each side. Meanwhile a put at the other one precedes a read at this one. An answer to that read ends the
+// fault early: it is stale, or this side is a quorum. The checker tells which.
+func (t *trial) cut(ctx context.Context, at, other int, side ...*member) (err error) {
+	hold := t.random.IntN(2) == 0
 	var mends []func() error
 	defer func() {
 		for _, mend := range mends {
 			err = errors.Join(err, mend())
 		}
 	}()
-	for _, peer := range t.all {
-		for _, link := range [][2]process.ID{{m.id, peer.id}, {peer.id, m.id}} {
-			mend, failure := t.links.Cut(link[0], link[1], hold)
+	for _, from := range t.all {
+		for _, to := range t.all {
+			if slices.Contains(side, from) == slices.Contains(side, to) {
+				continue
+			}
+			mend, failure := t.links.Cut(from.id, to.id, hold)
 			if failure != nil {
 				return failure
 			}

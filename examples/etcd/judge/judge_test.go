@@ -38,7 +38,7 @@ func TestAWrongCommandLineSaysWhatIsExpected(t *testing.T) {
 	for args, expected := range map[string]string{
 		"--variant mine":                    "a season of your own needs --program",
 		"--variant broken/all":              "unknown broken variant",
-		"--faults kill,kill":                "expected some of kill,kill-all,pause,cut,replace, each once",
+		"--faults kill,kill":                "some of kill,kill-all,pause,cut,replace,split, each once",
 		"--traffic redis":                   "expected some of etcd,kubernetes",
 		"--processes 1":                     "expected 2 to 99",
 		"--processes 2":                     "or --faults without replace",
@@ -133,6 +133,10 @@ func TestJournalsUniteInOrderAndMustAgree(t *testing.T) {
 
 	h.add("p3", []machine.Command{at(2, "d")})
 	require.ErrorContains(t, h.differs, "p3 has another command")
+	requests, err = h.requests()
+	require.NoError(t, err)
+	require.Subset(t, requests, []model.EtcdRequest{alone(put(putOf("c"))), alone(put(putOf("d")))},
+		"neither write is lost")
 }
 
 func TestOnlyWritesWithoutAnswerAndEffectAreDropped(t *testing.T) {
@@ -144,4 +148,34 @@ func TestOnlyWritesWithoutAnswerAndEffectAreDropped(t *testing.T) {
 	calls := []porcupine.Operation{call("applied", "late"), call("forgotten", ""), call("lost", "late")}
 	applied := []model.EtcdRequest{calls[0].Input.(model.EtcdRequest)}
 	require.Equal(t, calls[:2], withoutLost([]report.ClientReport{{KeyValue: calls}}, applied)[0].KeyValue)
+}
+
+func TestARevisionMustNotFallBetweenCallsThatDoNotOverlap(t *testing.T) {
+	write, read := alone(put(putOf("a"))), model.EtcdRequest{Type: model.Range, Range: &model.RangeRequest{}}
+	past := model.EtcdRequest{Type: model.Range, Range: &model.RangeRequest{Revision: 2}}
+	call := func(request model.EtcdRequest, from, revision int64) porcupine.Operation {
+		response := model.MaybeEtcdResponse{EtcdResponse: model.EtcdResponse{Revision: revision}}
+		return porcupine.Operation{Input: request, Call: from, Return: from + 10, Output: response}
+	}
+	for i, c := range []struct {
+		second porcupine.Operation
+		falls  bool
+	}{
+		{call(read, 11, 4), true},
+		{call(write, 11, 4), true},
+		{call(read, 11, 5), false},
+		{call(read, 10, 4), false},
+		{call(past, 11, 4), false},
+		{call(write, 11, 0), false},
+	} {
+		calls := []porcupine.Operation{c.second, call(write, 0, 5)}
+		err := fallingRevision([]report.ClientReport{{KeyValue: calls}})
+		require.Equal(t, c.falls, err != nil, "%d: %v", i, err)
+	}
+}
+
+func TestALostKeyOfTheCompactorDoesNotEndTheJudge(t *testing.T) {
+	var keys []string
+	require.False(t, completes(func() { t.Log(keys[0]) }))
+	require.Panics(t, func() { completes(func() { panic("another reason") }) })
 }

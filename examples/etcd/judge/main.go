@@ -118,6 +118,9 @@ func parse(args []string, stdout io.Writer) (o options, err error) {
 	if o.faults, err = choose("--faults", *faults, faultNames()); err != nil {
 		return o, err
 	}
+	if o.processes < fewestToSplit && len(o.faults) > 1 {
+		o.faults = slices.DeleteFunc(o.faults, func(kind string) bool { return kind == "split" })
+	}
 	return o, o.check()
 }
 

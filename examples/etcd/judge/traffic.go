@@ -80,7 +80,7 @@ func (t *trial) startTraffic(ctx context.Context, group *sync.WaitGroup, finish 
 	group.Go(func() {
 		p := traffic.RunCompactLoopParam{Period: traffic.CompactionDefault.Period, Finish: finish}
 		for !completes(func() { kind.RunCompactLoop(ctx, compactor, p) }) {
-			t.log.Info("The first endpoint is behind the last compaction")
+			t.log.Info("The first endpoint is behind the last compaction, or has lost its key")
 		}
 	})
 	return errors.Join(
@@ -98,10 +98,13 @@ func (t *trial) startTraffic(ctx context.Context, group *sync.WaitGroup, finish 
 }
 
 // completes runs etcd's loop of compactions, and reports whether that has ended in order. The loop draws a
-// revision between its last one and that of the first endpoint, and panics if that endpoint lags.
+// revision between its last one and that of the first endpoint, and panics if that endpoint lags. That of
+// Kubernetes panics if its own key is lost, which the checker must then find in the history.
 func completes(loop func()) bool {
 	defer func() {
-		if reason := recover(); reason != nil && reason != "invalid argument to Int63n" {
+		const lags = "invalid argument to Int63n"
+		const lost = "runtime error: index out of range [0] with length 0"
+		if reason := recover(); reason != nil && reason != lags && fmt.Sprint(reason) != lost {
 			panic(reason)
 		}
 	}()

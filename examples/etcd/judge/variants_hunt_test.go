@@ -3,6 +3,8 @@
 package main
 
 import (
+	"os/exec"
+	"path/filepath"
 	"regexp"
 	"testing"
 
@@ -43,4 +45,16 @@ func TestABrokenVariantFails(t *testing.T) {
 		}
 	}
 	t.Error("no check of etcd has failed")
+}
+
+// Each half of four processes is a quorum of this variant.
+func TestQuorumsThatDoNotMeetFail(t *testing.T) {
+	program := filepath.Join(t.TempDir(), "halves")
+	build := exec.CommandContext(t.Context(), "go", "build", "-o", program, "./testdata/halves")
+	built, err := build.CombinedOutput()
+	require.NoError(t, err, "%s", built)
+	status, output := judge(t, "--program", program, "--variant", "pairs", "--processes", "4",
+		"--dir", folder(t), "--traffic", "etcd", "--faults", "split", "--outage", "1m", "--patience", "20s")
+	require.Equal(t, 1, status, output)
+	require.Regexp(t, `linearizability +failed`, output)
 }
