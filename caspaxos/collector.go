@@ -17,7 +17,7 @@ type collector struct {
 	step  collectorStep
 	since uint64 // The tick in which the step began.
 	began uint64 // The tick in which the step spreading began.
-	// grace is added to patienceTicks and giveWayTicks, so that both outlast the collections of a slow cluster.
+	// grace is added to patienceTicks and giveWayTicks, so that both outlast a slow collection.
 	// It is twice the ticks of the last completed collection and of all that have broken off since.
 	grace uint64
 

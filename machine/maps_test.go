@@ -136,7 +136,7 @@ func TestNestedMapsHaveEqualImagesAndKeepTimesInUTC(t *testing.T) {
 	require.NoError(t, machine.RestoreMap(restored, image))
 	assert.True(t, reflect.DeepEqual(m, restored), "the restored map is equal")
 	assert.True(t, want == written(t, machine.MapImage(m)).String(), "a second image is equal")
-	assert.True(t, want == written(t, machine.MapImage(restored)).String(), "that of the restored map is equal")
+	assert.True(t, want == written(t, machine.MapImage(restored)).String(), "the restored map has that image")
 }
 
 // Apply goes on while an image is written.

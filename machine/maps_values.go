@@ -12,8 +12,8 @@ import (
 	"github.com/vmihailenco/msgpack/v5"
 )
 
-// The library writes the entries of a map in any order, and reads a time in the zone of the process. This file
-// corrects both within the values of MapImage and RestoreMap.
+// The library writes the entries of a map in any order, and reads a time in the zone of the process. This
+// file corrects both within the values of MapImage and RestoreMap.
 
 // refers reports whether a value of the type can hold a map, a pointer or an interface. The types that
 // enclose it are in path.

@@ -36,7 +36,8 @@ func root(t *testing.T) string {
 func build(t *testing.T, source, pkg string, flags ...string) (program string) {
 	t.Helper()
 	program = filepath.Join(t.TempDir(), filepath.Base(pkg))
-	run(t, source, "go", slices.Concat([]string{"build", "-ldflags=-s", "-o", program}, flags, []string{pkg})...)
+	args := slices.Concat([]string{"build", "-ldflags=-s", "-o", program}, flags, []string{pkg})
+	run(t, source, "go", args...)
 	return program
 }
 

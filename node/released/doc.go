@@ -22,7 +22,7 @@
 // Commit f52f1456 has written:
 //
 //	joined      p1 to p3 with names, p4 that has joined as a member, and the spare p5
-//	machines    p1 to p3 of a machine with MapImage, and of a Durable one: terms, time, a rise; their backups
+//	machines    p1 to p3 of a machine with MapImage, and of a Durable one: terms, time, a rise; backups
 //	commuting   p1 to p3 of the engine generalized, with snapshots and a truncated history
 //	etcd        the only process of examples/etcd, with a snapshot; a test of that module opens it
 //

@@ -88,7 +88,7 @@ type noting interface {
 
 func kindsOfMachine() []string { return []string{"plain", "durable"} }
 
-// replicate starts the process of config.Node, whose directory is in dir. The last element of dir is its kind.
+// replicate starts the process of config.Node, whose directory is in dir. The base of dir is its kind.
 func replicate(t *testing.T, config machine.Config, dir string) *machine.Replica[noting] {
 	t.Helper()
 	var m noting = diary{}

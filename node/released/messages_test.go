@@ -56,7 +56,8 @@ func TestHeartbeats(t *testing.T) {
 		},
 		"960100000000920695c0c0c20093000000": {From: 1, Body: omega.Heartbeat{}},
 		"960100000000920696c0c0c200930000009192a86661696c6f766572c40c0903ac020502030102030401": {
-			From: 1, Body: omega.Heartbeat{Extras: []omega.Extra{{Of: failover.Extra, Bytes: standing.Bytes()}}},
+			From: 1,
+			Body: omega.Heartbeat{Extras: []omega.Extra{{Of: failover.Extra, Bytes: standing.Bytes()}}},
 		},
 	} {
 		b, err := hex.DecodeString(written)

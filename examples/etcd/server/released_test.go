@@ -45,8 +45,8 @@ func contents(t *testing.T, at client) string {
 		r, err := at.Range(t.Context(), all)
 		line := fmt.Sprint("revision ", all.Revision, ": ", err)
 		for _, k := range r.GetKvs() {
-			line += fmt.Sprintf(" %s=%s/%d/%d/%d/%d", k.Key, k.Value, k.CreateRevision, k.ModRevision, k.Version,
-				k.Lease)
+			line += fmt.Sprintf(" %s=%s/%d/%d/%d/%d", k.Key, k.Value, k.CreateRevision, k.ModRevision,
+				k.Version, k.Lease)
 		}
 		lines = append(lines, line)
 	}

@@ -1,6 +1,6 @@
 package released_test
 
-// The script write compiles this file in a clone of a release. Each test writes an archive's files into $INTO.
+// The script write compiles this file in a clone of a release. Each test writes an archive into $INTO.
 
 import (
 	"bytes"
