@@ -26,7 +26,9 @@ func (h *hunt) drawTerms(c *rig.Config, seed uint64, founders int) {
 	random, versions := rand.New(rand.NewPCG(seed, 8)), map[process.ID]uint32{}
 	first := random.Uint32N(2)
 	c.FirstVersion, c.Part.TermTimeout = first, time.Duration(1+random.IntN(3))*moment
-	c.Part.Patience = 2 * c.Part.TermTimeout
+	if c.Part.Patience = 2 * c.Part.TermTimeout; seed%16 == 5 {
+		c.Part.Patience = time.Minute // Only the candidates notice a holder that lags.
+	}
 	c.Part.DigestEvery = time.Duration(random.IntN(2)) * 3 * moment
 	c.Clock = func(seasons.Host) time.Time { return h.clock().Add(time.Duration(random.IntN(50e6))) }
 	c.Version = func(host seasons.Host) uint32 {
