@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/wait"
 	"paxon/machine"
 	"paxon/machine/state"
 	"paxon/node"
@@ -291,7 +292,7 @@ func TestAReplicaThatLagsClaimsNoTerm(t *testing.T) {
 
 func TestAHolderKeepsItsTermWhileAllMachinesAreSlow(t *testing.T) {
 	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
-		c.FirstVersion, m.before = 1, func(machine.Command) { time.Sleep(4 * time.Second) }
+		c.FirstVersion, m.before = 1, func(machine.Command) { _ = wait.For(context.Background(), 4 * time.Second) }
 	}, func(c *cluster) {
 		holder := c.next(c.lead(c.ctx, 3))
 		jobs := c.lead(c.ctx, 1, 2)
