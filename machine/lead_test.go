@@ -292,7 +292,8 @@ func TestAReplicaThatLagsClaimsNoTerm(t *testing.T) {
 
 func TestAHolderKeepsItsTermWhileAllMachinesAreSlow(t *testing.T) {
 	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
-		c.FirstVersion, m.before = 1, func(machine.Command) { _ = wait.For(context.Background(), 4 * time.Second) }
+		c.FirstVersion = 1
+		m.before = func(machine.Command) { _ = wait.For(context.Background(), 4*time.Second) }
 	}, func(c *cluster) {
 		holder := c.next(c.lead(c.ctx, 3))
 		jobs := c.lead(c.ctx, 1, 2)

@@ -15,7 +15,7 @@ import (
 func TestAReplicaThatIsFarBehindIsNotReady(t *testing.T) {
 	run(t, nodetest.Config{}, func(c *machine.Config, m *counter) {
 		if c.Patience = 2 * time.Second; c.Node.Process == 3 {
-			m.before = func(machine.Command) { _ = wait.For(context.Background(), 500 * time.Millisecond) }
+			m.before = func(machine.Command) { _ = wait.For(context.Background(), 500*time.Millisecond) }
 		}
 	}, func(c *cluster) {
 		for i := range 12 {

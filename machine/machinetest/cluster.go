@@ -129,7 +129,8 @@ func (c *cluster) finish() {
 
 // enrol makes the keepers those of the last configuration.
 func (c *cluster) enrol() {
-	c.keepers = slices.DeleteFunc(c.correct(c.World.All()), func(p process.ID) bool { return !c.TakesPart(p) })
+	outside := func(p process.ID) bool { return !c.TakesPart(p) }
+	c.keepers = slices.DeleteFunc(c.correct(c.World.All()), outside)
 }
 
 // outlived reports whether the run has left the assumptions of Summer. A majority of the members stays down

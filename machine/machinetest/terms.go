@@ -67,7 +67,7 @@ func (c *cluster) demandTerm() (applied bool) {
 		return false
 	}
 	for range c.config.Bound / moment {
-		c.enrol() // The edit of a process that has crashed may be decided late, and its newcomer may campaign.
+		c.enrol() // The edit of a crashed process may be decided late, and its newcomer may campaign.
 		for r := range c.up() {
 			switch {
 			case !r.Serving():

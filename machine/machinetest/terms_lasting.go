@@ -131,7 +131,12 @@ func (t *ordeal) watch(while time.Duration) bool {
 		for r := range t.up() {
 			t.use(r)
 		}
-		t.pass(round)
+		t.pass(round) // It lasts until the next event, which may be the end of a pause.
+		for p, sent := range t.asked {
+			if t.World.Now()-sent >= prompt {
+				t.failed[p] = t.World.Now()
+			}
+		}
 		for _, c := range t.sent {
 			if strings.Contains(string(c.replica.Ledger()), c.word) {
 				t.worked = c.at
@@ -157,11 +162,9 @@ func (t *ordeal) use(r *rig.Replica) {
 		t.at(p, (*rig.Replica).Withdraw)
 		return
 	}
-	if sent, waits := t.asked[p]; !waits {
+	if _, waits := t.asked[p]; !waits {
 		t.asked[p] = now
 		t.submit(p, func(state.Outcome) { delete(t.asked, p) }, t.entry(state.Ticket{}))
-	} else if now-sent >= prompt {
-		t.failed[p] = now
 	}
 	if t.at(p, (*rig.Replica).Campaign); r.Term() > 0 {
 		e := t.inTerm(r.Term())

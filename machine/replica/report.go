@@ -16,11 +16,13 @@ func (p reporter) State() report.State {
 		return report.State{}
 	}
 	v := p.view()
-	s := report.State{Fetched: p.worker.Fetched(), Version: p.config.Version, InForce: v.applied.Agreed.Version}
+	s := report.State{
+		Fetched: p.worker.Fetched(), Version: p.config.Version, InForce: v.applied.Agreed.Version,
+		Stalled: v.applied.Next < p.overdue.oldest(0),
+	}
 	if p.started == nil && !v.stranded() {
 		s.Applied = v.applied.Next
 	}
-	s.Stalled = v.applied.Next < p.overdue.oldest(0)
 	return s
 }
 

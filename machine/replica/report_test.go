@@ -15,7 +15,8 @@ func TestAPastReachesBackItsSpanInBoundedMemory(t *testing.T) {
 			p.note(register.Instance(now), span)
 			age := now - int(p.oldest(0))
 			if age < min(span, now) || age > span+2*(span/pastSamples) || len(p.samples) > pastSamples+1 {
-				require.Failf(t, "wrong past", "span %d at %d: age %d, %d samples", span, now, age, len(p.samples))
+				require.Failf(t, "wrong past", "span %d at %d: age %d, %d samples",
+					span, now, age, len(p.samples))
 			}
 		}
 	}

@@ -21,8 +21,8 @@ func terms() []Part {
 	deposes := part("term-by-one-link", "a candidate replaces a holder that only it cannot hear", "trap A11",
 		nil, machinetest.Steady)
 	deposes.Change.Whole = byOneLink
-	clings := part("term-by-sign-of-life", "a holder that is heard keeps its term, although it cannot work", "",
-		nil, rig.Working)
+	clings := part("term-by-sign-of-life", "a holder that is heard keeps its term, although it cannot work",
+		"", nil, rig.Working)
 	clings.Change.Whole = bySignOfLife
 	grabs := part("term-to-laggard", "a replica claims a term however far its machine lags", "",
 		notesCampaign, rig.Working)
