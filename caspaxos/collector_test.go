@@ -90,8 +90,8 @@ func TestSlowCollectorsDoNotHoldEachOtherUp(t *testing.T) {
 	o := caspaxos.DefaultOptions()
 	o.Limits.Collect = 5 * time.Millisecond
 	for seed := range uint64(20) {
-		fsync := []time.Duration{8, 40}[seed%2] * o.Limits.Collect
-		delay := []time.Duration{1, 40}[seed/2%2] * time.Millisecond
+		fsync := []time.Duration{8 * o.Limits.Collect, 40 * o.Limits.Collect}[seed%2]
+		delay := []time.Duration{time.Millisecond, 40 * time.Millisecond}[seed/2%2]
 		w := sim.NewWorld(3, uneven{random: rand.New(rand.NewPCG(seed, 1)), fsync: fsync, delay: delay})
 		c := startCollecting(t, w, o)
 		for i := range 6 {
