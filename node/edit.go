@@ -271,8 +271,8 @@ func (n *Node) checkNewAddresses(e Edit, next tob.Configuration, staying []proce
 		for _, other := range staying {
 			_, given := e.Addresses[other]
 			there := links.Peers[other].Answered == address || other == n.id && n.config.own("") == address
-			succeeds := next.Succeeds(p) == other // The same machine, with another disk.
-			if other != p && !succeeds && n.address(next, other) == address && (given || there || !confirmed) {
+			rival := other != p && !inherits(next, p, other)
+			if rival && n.address(next, other) == address && (given || there || !confirmed) {
 				return &ConfigError{
 					Key: key, Came: address,
 					Expected: fmt.Sprintf("an address of its own, not that of %v", other),

@@ -135,3 +135,19 @@ func TestASuccessorTakesTheVoteOfItsName(t *testing.T) {
 		require.Equal(t, []process.ID{1, 2, 5}, c.Members, "it is ready only once it votes")
 	})
 }
+
+// The machine of p4 returns with an empty disk, while an operator's replacement of p4 waits for p9.
+func TestASuccessorMayHaveTheAddressOfAVoterWhoseRemovalWaits(t *testing.T) {
+	t.Parallel()
+	grow(t, "", nil, func(g *growing) {
+		g.Start(4)
+		g.await(1, "1 2 3 4:m4")
+		g.Kill(4)
+		require.NoError(g.t, g.Files(4).RemoveAll("p4"))
+		replace := node.Edit{Add: ids{9}, Remove: ids{4}, Addresses: map[process.ID]string{9: "nowhere:1"}}
+		_, err := g.Node(1).Edit(g.within(time.Second), replace)
+		require.ErrorIs(g.t, err, context.DeadlineExceeded)
+		g.Start(4)
+		g.await(1, "1 2 3 9:learner 10:m4")
+	})
+}

@@ -59,6 +59,13 @@ func succeeded(c tob.Configuration, p process.ID) bool {
 	})
 }
 
+// inherits reports whether a learner is the machine of a voter, with another disk. It may have the address of
+// that voter, also while a removal of the voter waits.
+func inherits(c tob.Configuration, p, voter process.ID) bool {
+	return c.Succeeds(p) == voter || !slices.Contains(c.Members, p) && slices.Contains(c.Members, voter) &&
+		slices.Contains(c.Named(c.Home(p).Label.Name), voter)
+}
+
 // addressNow returns where a process has answered, or else where it is dialled first.
 func (n *Node) addressNow(c tob.Configuration, p process.ID, links link.Stats) string {
 	if p == n.id {

@@ -77,8 +77,10 @@ func (n *Node) configured() {
 		}
 	}
 	for _, p := range c.Learners {
-		if old := c.Succeeds(p); old != 0 && n.address(c, old) == n.address(c, p) {
-			n.links.StopDialing(old) // Its successor would answer.
+		for _, old := range c.Named(c.Home(p).Label.Name) {
+			if inherits(c, p, old) && n.address(c, old) == n.address(c, p) {
+				n.links.StopDialing(old) // Its successor would answer.
+			}
 		}
 	}
 	for _, p := range c.Retired {
