@@ -42,6 +42,8 @@ type Machine interface {
 // Source is where the parts of one incarnation find the machine.
 type Source struct {
 	Machine Machine // Nil without one.
+	// Mixed says that peers may run without a machine, as beside a machine.Follower.
+	Mixed bool
 }
 
 // Of returns the Source of an incarnation.

@@ -133,7 +133,9 @@ func (w *watch) reportOf(q *peer) (r report.Report, versioned bool) {
 		r.Leader, r.Next = q.beat.Trusts, register.Instance(q.beat.Progress.Next)
 	}
 	if r.State.Applied = r.Next; w.source.Machine != nil {
-		r.State, _ = w.source.Machine.StateOf(q.id)
+		if s, known := w.source.Machine.StateOf(q.id); known || !w.source.Mixed {
+			r.State = s
+		}
 	}
 	return r, r.State.Version > 0
 }

@@ -1,6 +1,7 @@
 package replica
 
 import (
+	"paxon/internal/report"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
@@ -21,6 +22,7 @@ func Retrofit(v seasons.Variant, built func(h seasons.Host, p *Part)) seasons.Va
 	build := own.New
 	own.New = func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
 		build(h, addedNet{net})
+		report.Of(h).Mixed = true
 		return addedReceiver{seasons.Meet[Part](h)}
 	}
 	v.Own[len(v.Own)-1] = own
