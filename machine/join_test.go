@@ -79,3 +79,16 @@ func TestAFailedOpenClosesTheListener(t *testing.T) {
 	require.Error(t, err)
 	require.ErrorIs(t, port.Close(), net.ErrClosed)
 }
+
+func TestANewcomerOfARestoredClusterBeginsWithoutAState(t *testing.T) {
+	run(t, nodetest.Config{Spares: 1}, func(c *machine.Config, _ *counter) {
+		if c.Node.Join {
+			c.Node.Cluster = "shop-restored-77c26341d55d"
+		}
+	}, func(c *cluster) {
+		c.Start(4)
+		s, err := c.at[4].Status(c.ctx)
+		require.NoError(c.t, err)
+		require.Zero(c.t, s.Applied)
+	})
+}

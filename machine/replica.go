@@ -13,6 +13,7 @@ import (
 	"paxon/machine/state"
 	"paxon/machine/survey"
 	"paxon/node"
+	"paxon/node/backup"
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
@@ -98,7 +99,13 @@ func open(c Config, m Machine, plain bool) (*host, error) {
 	}
 	h.config.Node.Cluster, h.config.Node.Process = h.node.Config().Cluster, h.node.ID() // A join gives them.
 	h.spawn(h.watch)
-	if err := h.start(m, origin != ""); err != nil {
+	// Only its name tells a newcomer that such a cluster is restored. An earlier build may have left a history
+	// from instance 1 on, which an empty machine must not replay.
+	named, _ := backup.Origin(h.config.Node.Cluster)
+	if err := h.start(m, origin != "" || named != "" && !plain); err != nil {
+		if errors.Is(err, image.ErrClosed) { // The process has stopped during a Restore, as after its removal.
+			err = cmp.Or(h.Err(), err)
+		}
 		_ = h.close() // Its error would be the same, or a consequence.
 		return nil, err
 	}
