@@ -1,19 +1,25 @@
 // Package walk is an operator's random walk on the real host. It draws steps from the manual, and carries
 // them out on a cluster of package nodetest, in virtual time. It reaches what the simulator lacks:
-// addresses, restores, retention and the files of a machine.
+// addresses, restores, retention and the files of a machine. Every third walk is tended: see Setting.
 //
 //	Uses       node/nodetest, machine, kv/ordered; sim/shrink
 //	Requests   Draw(t, seed); Script.Play, Script.Shorten
 //
 // Properties, which are judged after each step that the operator waits for:
 //
-//	OW1 One order  all processes and backups have the same order, with everything that was acknowledged
+//	OW1 One order  all processes and backups have the same order, with everything that was acknowledged;
+//	               all processes have the same configurations, and none reports a difference
 //	OW2 Serves     a majority that runs with its data serves, and no command takes the service away;
 //	               each process serves then, unless plain broadcast has dropped the history that it needs
 //	OW3 As asked   a process retires only if a command has named it, and that command was not given up;
 //	               a command that succeeds has its effect
 //	OW4 Ends       a command ends if the processes that it needs are up; a retired process stops
 //	OW5 Runs       a process starts, and ends by itself only after its removal
+//	OW6 Voters     only a removal by the operator lowers the number of voters; a newcomer that works gets its
+//	               vote, and a successor or a spare takes the place of a member that is down
+//	OW7 Spared     the cluster by itself removes only a process that was down, paused or cut off from all
+//	OW8 Able       no process votes that cannot run the machine
+//	OW9 Terms      no two jobs get one fencing number; while a majority serves, a job's commands are applied
 //
 // A walk ends with the start of all processes that still have a directory. The cluster must then serve.
 // The directory of a process is deleted as soon as it stops after its removal. So OW2 also fails if that
@@ -21,6 +27,9 @@
 //
 // The operator keeps the rules of the manual. A majority keeps its disks, and one replica its state. The file
 // of a process that has moved has the addresses of all others.
+//
+// A pause holds up the event loop of a process, and not its other goroutines. One cut or partition lasts at a
+// time.
 //
 // A seed fixes the setting and the choices, but not the order of goroutines. So a failure that depends on
 // timing may take several plays. The variants are those with majorities and stable storage. The store runs

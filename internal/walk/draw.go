@@ -26,19 +26,24 @@ func pick[T any](d *drawer, from ...T) (one T) {
 	return one
 }
 
-// setting draws the cluster, and the kinds of this walk. Each walk lacks some, so that rare mixtures occur.
-func (d *drawer) setting() Setting {
-	weights := [kinds]int{
-		Start: 1, Stop: 2, Kill: 4, PowerCut: 4, Lose: 2, Empty: 6, Flood: 4, Truncate: 2,
-		Add: 5, Learn: 2, Replace: 6, ReplaceAll: 2, Remove: 6, Cancel: 1, Lead: 2, Window: 1, Clients: 1,
-		Announce: 1, Mistype: 3, Move: 3, MoveAll: 2, Backup: 2, Salvage: 1, Restore: 2,
-	}
+// fill draws the number and the kinds of the steps. Each walk lacks some kinds, so that rare mixtures occur. It
+// has one that is always possible.
+func (d *drawer) fill(possible Kind, weights []int) {
 	for kind, weight := range weights {
-		if Kind(kind) == MoveAll || d.IntN(4) > 0 { // MoveAll is always possible.
+		if Kind(kind) == possible || d.IntN(4) > 0 {
 			d.urn = append(d.urn, slices.Repeat([]Kind{Kind(kind)}, weight)...)
 		}
 	}
 	d.left = fewestSteps + d.IntN(mostSteps-fewestSteps+1)
+}
+
+// setting draws the cluster, and the kinds of this walk.
+func (d *drawer) setting() Setting {
+	d.fill(MoveAll, []int{
+		Start: 1, Stop: 2, Kill: 4, PowerCut: 4, Lose: 2, Empty: 6, Flood: 4, Truncate: 2,
+		Add: 5, Learn: 2, Replace: 6, ReplaceAll: 2, Remove: 6, Cancel: 1, Lead: 2, Window: 1, Clients: 1,
+		Announce: 1, Mistype: 3, Move: 3, MoveAll: 2, Backup: 2, Salvage: 1, Restore: 2,
+	})
 	s := Setting{
 		Subject:  pick(d, Broadcast, Broadcast, Machine, Store),
 		Founders: pick(d, 1, 2, 2, 3, 3, 3, 3, 3, 4, 5), Retain: d.IntN(2) == 0,
@@ -63,9 +68,13 @@ func (d *drawer) next(o *operator) (s Step, more bool) {
 		s, d.ahead = d.ahead[0], d.ahead[1:]
 		return s, true
 	}
+	step, story := d.step, d.story
+	if o.Tended {
+		step, story = d.tendedStep, d.tendedStory
+	}
 	for o.look(); d.left >= 0; {
-		if s = d.step(o); o.can(s) {
-			return d.story(o, s), true
+		if s = step(o); o.can(s) {
+			return story(o, s), true
 		}
 	}
 	return Step{}, false

@@ -28,7 +28,7 @@ func (o *operator) canEdit(s Step) bool {
 	fresh := func(id process.ID) bool { return int(id) > o.founders && id <= lastID && o.hosts[id] == nil }
 	stays, goal := slices.Contains(o.staying(), s.P), o.now.Goal()
 	member := slices.Contains(goal, s.P) && slices.Contains(o.now.Members, s.P)
-	if o.taker(0) == nil {
+	if o.taker(0) == nil || o.Tended && !o.quiet() {
 		return false
 	}
 	switch s.Do {
@@ -38,7 +38,8 @@ func (o *operator) canEdit(s Step) bool {
 	case Learn:
 		return fresh(s.P) && s.N != Known || member && s.N == Known && len(goal) > 1
 	case Replace:
-		return slices.Contains(goal, s.P) && fresh(s.Q)
+		learner := slices.Contains(without(o.now.Learners, slices.Concat(goal, o.now.Members)...), s.Q)
+		return slices.Contains(goal, s.P) && (fresh(s.Q) && s.N != Known || learner && s.N == Known)
 	case ReplaceAll:
 		return o.now.Target == nil && !slices.ContainsFunc(o.relief(s), func(id process.ID) bool {
 			return !fresh(id)
@@ -88,6 +89,12 @@ func (o *operator) edit(s Step) {
 	}
 	ctx, cancel := o.within(wait)
 	defer cancel()
+	for _, id := range e.Add {
+		o.hosts[id].commanded = true
+	}
+	if s.Do == Remove {
+		o.wanted = min(o.wanted, len(goalOf(e, before)))
+	}
 	c, err := at.program.Node().Edit(ctx, e)
 	_, refused := errors.AsType[*tob.EditError](err)
 	if _, wrong := errors.AsType[*node.ConfigError](err); !refused && !wrong {

@@ -10,14 +10,20 @@ import (
 	"paxon/process"
 )
 
-// able reports whether a process runs with the history that it needs.
-func (h *host) able() bool { return h.runs() && h.status.LeftBehind == 0 }
+// able reports whether a process runs within reach, with the history that it needs.
+func (h *host) able() bool {
+	return h.runs() && h.status.LeftBehind == 0 && !h.isolated && !h.paused && !h.unable()
+}
 
 // sound reports whether a process is able, or would be after a start.
 func (h *host) sound() bool { return h.started && !h.gone && !h.missed }
 
-// excused reports whether a process is left behind for good, as the manual says. A replica fetches an image.
+// excused reports whether a process suffers a fault that lasts, or is left behind for good, as the manual
+// says. A replica fetches an image instead.
 func (o *operator) excused(h *host) bool {
+	if h.isolated || h.paused || h.blocked || h.unable() || slices.Contains(o.cut, h.id) {
+		return true
+	}
 	dropped := o.truncated || o.Retain && o.flooded
 	return !h.able() && o.Subject == Broadcast && dropped && (h.wasDown || h.newcomer)
 }
@@ -32,9 +38,14 @@ func (s *site) staying() []process.ID {
 }
 
 // owes reports whether a majority runs with its data. During a change that holds for the old members too.
+// Either end of a cut link must be dispensable.
 func (s *site) owes() bool {
-	short := func(members []process.ID) bool { return !s.majority(members, (*host).able) }
-	holders := s.those(s.staying(), func(h *host) bool { return h.able() && h.hasState })
+	short := func(members []process.ID) bool {
+		return slices.ContainsFunc(append([]process.ID{0}, s.cut...), func(end process.ID) bool {
+			return !s.majority(members, func(h *host) bool { return h.able() && h.id != end })
+		})
+	}
+	holders := s.those(s.staying(), func(h *host) bool { return h.able() && h.hasState && !h.blocked })
 	return !slices.ContainsFunc(s.quorums, short) && len(holders) > 0
 }
 
@@ -61,16 +72,32 @@ func (o *operator) judge(must bool) {
 			return
 		}
 		if o.look(); err == nil {
-			property, err = Ends, o.unfinished()
+			property, err = o.outstanding(begun)
 		}
 		if err == nil {
-			o.settle()
+			if !o.troubled() {
+				o.settle()
+			}
 			return
 		}
 		if time.Since(begun) > patience {
 			o.fail(property, "after %v, %v", patience, err)
 		}
 	}
+}
+
+// outstanding returns what a cluster that serves owes beyond that, or nil. A job must have worked since a time.
+func (o *operator) outstanding(since time.Time) (Property, error) {
+	if applied, _ := o.jobs.look(); o.Tended && o.Subject == Machine && applied.Before(since) {
+		return Terms, errors.New("no command of a job is applied")
+	}
+	if o.troubled() {
+		return "", nil
+	}
+	if err := o.unfinished(); err != nil || !o.Tended {
+		return Ends, err
+	}
+	return Voters, o.untended()
 }
 
 // probe writes and reads at each process that should serve, and judges OW1.
@@ -150,7 +177,9 @@ func (o *operator) note(a answer) {
 
 // unfinished returns what a cluster that serves has still to do by itself, or nil.
 func (o *operator) unfinished() error {
-	early := func(h *host) bool { return h.able() && h.status.NextBatch < o.now.From }
+	early := func(h *host) bool {
+		return h.able() && (h.status.NextBatch < o.now.From || h.status.Configuration.Epoch < o.now.Epoch)
+	}
 	before := o.those(o.now.Members, early)
 	switch c := o.now; {
 	case len(before) > 0:
@@ -174,7 +203,13 @@ func (o *operator) unfinished() error {
 // settle notes what follows from a cluster that serves, and has nothing to do.
 func (o *operator) settle() {
 	o.served, o.quorums = true, [][]process.ID{o.now.Members}
+	if o.quiet() && o.now.Target == nil {
+		o.wanted = len(o.now.Members)
+	}
 	for _, h := range o.all() {
+		if h.runs() && slices.Contains(o.staying(), h.id) {
+			h.faded = time.Time{}
+		}
 		if h.runs() && !h.able() && !h.wasDown && !h.newcomer {
 			o.fail(Serves, "%v is left behind, and was never down", h.id)
 		}
@@ -196,6 +231,7 @@ func (o *operator) settle() {
 
 // heal starts all processes that can start, and judges the cluster for the last time.
 func (o *operator) heal() {
+	o.mend()
 	o.look()
 	for _, h := range o.all() {
 		if h.started && !h.gone && !h.runs() {

@@ -1,6 +1,7 @@
 package walk
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"paxon/machine"
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
@@ -66,6 +68,12 @@ type site struct {
 	flooded   bool
 	// fewClients says that a command may have made the table of clients small.
 	fewClients bool
+
+	// batches has each configuration that a process has shown, by its epoch.
+	batches map[uint64]string
+	wanted  int          // The least number of voters.
+	cut     []process.ID // The ends of the link that is cut, or nil.
+	jobs    jobs
 }
 
 // host is the machine of one process.
@@ -86,6 +94,14 @@ type host struct {
 	dismissed  bool
 	successors []*host
 
+	// These are for tended walks.
+	name                      string
+	joins                     bool // It asks for its number, as the Joiner in joiner.
+	joiner                    int
+	commanded                 bool // An edit has named it, so its role is the operator's business.
+	isolated, paused, blocked bool
+	faded                     time.Time // Since when it may be unheard, zero if it has served since.
+
 	// The last look has shown these.
 	status   node.Status
 	hasState bool
@@ -93,8 +109,11 @@ type host struct {
 
 func newOperator(t *testing.T, s Setting) *operator {
 	t.Helper()
-	subjects := map[Subject]subject{Broadcast: &broadcasts{}, Machine: &machines{}, Store: stores{}}
-	return &operator{Setting: s, t: t, subject: subjects[s.Subject]}
+	o := &operator{Setting: s, t: t}
+	o.subject = map[Subject]subject{
+		Broadcast: &broadcasts{}, Machine: &machines{operator: o}, Store: stores{},
+	}[s.Subject]
+	return o
 }
 
 // fail ends the walk.
@@ -130,13 +149,15 @@ func (h *host) release() {
 		_ = h.program.Close() // The error is why it has ended.
 	}
 	h.program, h.proven, h.wasDown = nil, false, true
+	h.fade()
 }
 
 // found starts a cluster, on a backup unless that is nil.
 func (o *operator) found(founders int, origin *saved) {
 	o.site = &site{
 		trial: &trial{TB: o.t}, origin: origin, founders: founders, hosts: map[process.ID]*host{},
-		ledger: newLedger(view{}),
+		ledger: newLedger(view{}), batches: map[uint64]string{}, wanted: founders,
+		jobs: jobs{holders: map[uint64]process.ID{}},
 	}
 	if origin != nil {
 		o.ledger, o.truncated = newLedger(origin.content), origin.content.first > 1
@@ -159,7 +180,7 @@ func (o *operator) found(founders int, origin *saved) {
 }
 
 func (o *operator) newHost(id process.ID) *host {
-	o.hosts[id] = &host{id: id, address: o.newAddress("host")}
+	o.hosts[id] = &host{id: id, address: o.newAddress("host"), name: "of " + id.String()}
 	return o.hosts[id]
 }
 
@@ -219,13 +240,15 @@ func (o *operator) configure(id process.ID, c *node.Config) {
 		Heartbeat: heartbeat, Suspect: suspect, Retransmit: time.Second, Failover: "doubt",
 	}
 	c.Limits = node.Limits{Window: window, CheckpointBytes: 2 * floodBytes, CheckpointBatches: 32}
-	small(&c.Storage)
+	if small(&c.Storage); o.Tended {
+		o.name(h, c)
+	}
 }
 
 // open starts a process. Before its first start, it restores the directory if the cluster is a restored one.
 func (o *operator) open(c node.Config) (*node.Node, error) {
 	h := o.hosts[c.Process]
-	if !h.started && o.origin != nil {
+	if !h.started && o.origin != nil && !h.joins {
 		if err := o.subject.restore(o.t.Context(), c, o.origin); err != nil {
 			return nil, fmt.Errorf("the restore: %w", err)
 		}
@@ -268,10 +291,14 @@ func (o *operator) crash(how func(...process.ID), ids ...process.ID) {
 
 // ended follows a process that has stopped by itself. Its log says that its directory may be deleted.
 func (o *operator) ended(h *host, why error) {
-	if !errors.Is(why, node.ErrRemoved) {
+	_, tooOld := errors.AsType[*machine.TooOldError](why)
+	switch {
+	case errors.Is(why, node.ErrRemoved):
+		o.mayLeave(h)
+	case h.joiner == TooOld && tooOld, h.joiner == Broken && strings.Contains(why.Error(), errBroken.Error()):
+	default:
 		o.fail(Runs, "%v has ended: %v", h.id, why)
 	}
-	o.mayLeave(h)
 	h.release()
 	h.gone = true
 }
@@ -282,7 +309,7 @@ func (h *host) runs() bool { return h.program != nil }
 func (o *operator) look() {
 	synctest.Wait()
 	for _, h := range o.all() {
-		if !h.runs() {
+		if !h.runs() || h.paused {
 			continue
 		}
 		var err error
@@ -292,18 +319,33 @@ func (o *operator) look() {
 		}
 		h.hasState = h.program.hasState(o.t.Context())
 		o.see(h.status.Configuration)
+		for _, p := range h.status.Peers {
+			if p.Differs.First > 0 {
+				o.fail(OneOrder, "%v reports that %v differs in %v", h.id, p.ID, p.Differs)
+			}
+		}
+	}
+	if _, err := o.jobs.look(); err != nil {
+		o.fail(Terms, "%v", err)
 	}
 }
 
-// see notes a configuration, and judges OW3.
+// see notes a configuration, and judges it.
 func (o *operator) see(c tob.Configuration) {
+	if batch := string(c.Batch()); c.Epoch > 0 {
+		if o.batches[c.Epoch] = cmp.Or(o.batches[c.Epoch], batch); o.batches[c.Epoch] != batch {
+			o.fail(OneOrder, "two configurations have the number of %v", c)
+		}
+	}
 	if c.Epoch <= o.now.Epoch {
 		return
 	}
 	if !slices.Equal(c.Members, o.now.Members) {
 		o.quorums = append(o.quorums, c.Members)
 	}
-	o.now = c
+	if o.now = c; o.Tended {
+		o.judgeVoters()
+	}
 	for _, id := range slices.Concat(c.Leaving, c.Retired) {
 		o.mayLeave(o.hosts[id])
 	}
@@ -314,6 +356,9 @@ func (o *operator) see(c tob.Configuration) {
 
 func (o *operator) mayLeave(h *host) {
 	switch {
+	case o.Tended && !h.dismissed && (h.faded.IsZero() || time.Since(h.faded) < lapse):
+		o.fail(Spared, "%v is removed, although it has run within reach, and no command has asked for that", h.id)
+	case o.Tended: // OW6 judges a replacement.
 	case !h.dismissed:
 		o.fail(AsAsked, "%v is removed, and no command has asked for that, or it was given up", h.id)
 	case h.successors != nil && !slices.ContainsFunc(h.successors, func(s *host) bool { return s.started }):

@@ -1,13 +1,18 @@
 package walk
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"strconv"
 	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
 
+	"paxon/internal/wait"
 	"paxon/machine"
 	"paxon/node"
 	"paxon/register"
@@ -15,9 +20,51 @@ import (
 )
 
 // list is a machine that keeps the values of its commands. The result of a command is the new length.
-type list struct{ values []string }
+type list struct {
+	values []string
+	// flaw is TooOld, Broken or 0. The first call of such a machine takes flawTime.
+	flaw    int
+	called  bool
+	opening atomic.Bool                   // A Restore within Open takes restoreTime. No Read waits for it there.
+	gate    atomic.Pointer[chan struct{}] // Apply waits for it, unless it is nil.
+	// closed ends all waits. Close would wait for the machine's lock, and virtual time would stand still.
+	closed context.Context
+}
+
+// flawTime is long enough for a promotion, and restoreTime for an edit.
+const flawTime, restoreTime = 5 * time.Second, 2 * time.Second
+
+var errBroken = errors.New("the machine is broken")
+
+// block makes Apply wait until the result is called.
+func (l *list) block() (release func()) {
+	gate := make(chan struct{})
+	l.gate.Store(&gate)
+	return func() { close(gate) }
+}
+
+// suffer is the flaw of a call.
+func (l *list) suffer() error {
+	if l.flaw != 0 && !l.called {
+		l.called = true
+		_ = wait.For(l.closed, flawTime)
+	}
+	if l.flaw == Broken {
+		return errBroken
+	}
+	return nil
+}
 
 func (l *list) Apply(c machine.Command) []byte {
+	if err := l.suffer(); err != nil {
+		panic(err)
+	}
+	if gate := l.gate.Load(); gate != nil {
+		<-*gate
+	}
+	if c.Term != 0 {
+		return nil
+	}
 	l.values = append(l.values, valueOf(c.Bytes))
 	return strconv.AppendInt(nil, int64(len(l.values)), 10)
 }
@@ -31,9 +78,12 @@ func (l *list) Snapshot() (machine.Image, error) {
 }
 
 func (l *list) Restore(r io.Reader) error {
+	if l.opening.Load() {
+		time.Sleep(restoreTime)
+	}
 	text, err := io.ReadAll(r)
 	l.values = strings.Fields(string(text))
-	return err
+	return cmp.Or(l.suffer(), err)
 }
 
 // replicated is the configuration of a machine or a store. An image takes seconds, so that commands can
@@ -49,27 +99,67 @@ func replicated(c node.Config) machine.Config {
 func stateful(s machine.Status, err error) bool { return err == nil && !s.NeedsImage && s.Applied > 0 }
 
 // machines is the subject Machine.
-type machines struct{ backups int }
+type machines struct {
+	operator *operator
+	backups  int
+}
 
 type replica struct {
 	*machines
 	*machine.Replica[*list]
+	list   *list
+	hasten func() // Ends list.closed.
+	lead   sync.WaitGroup
 }
 
-func (m *machines) open(c node.Config) (program, error) {
-	r, err := machine.Open(replicated(c), &list{})
-	return replica{m, r}, err
+// config is replicated. A tended cluster rises to version 2 once its founders are up.
+func (m *machines) config(c node.Config) machine.Config {
+	o, config := m.operator, replicated(c)
+	if o.Tended {
+		config.FirstVersion, config.Version = 1, 2
+	}
+	if o.hosts[c.Process].joiner == TooOld {
+		config.Version = 1
+	}
+	if o.Slow {
+		config.ImageRate = floodBytes / int64(longWait/time.Second)
+	}
+	return config
 }
 
-func (*machines) restore(_ context.Context, c node.Config, b *saved) error {
-	return machine.Begin(replicated(c), b.reader())
+func (m *machines) open(c node.Config) (_ program, err error) {
+	o, r := m.operator, &replica{machines: m, list: &list{}}
+	if h := o.hosts[c.Process]; h.unable() {
+		r.list.flaw = h.joiner
+	}
+	r.list.opening.Store(o.Tended)
+	defer r.list.opening.Store(false)
+	r.list.closed, r.hasten = context.WithCancel(context.Background())
+	if r.Replica, err = machine.Open(m.config(c), r.list); err != nil {
+		return nil, err
+	}
+	if o.Tended {
+		job := o.jobs.job(c.Process)
+		r.lead.Go(func() { _ = r.Lead(context.Background(), job) }) // It ends with the replica.
+	}
+	return r, nil
+}
+
+func (r *replica) Close() error {
+	r.hasten()
+	defer r.lead.Wait()
+	return r.Replica.Close()
+}
+
+func (m *machines) restore(_ context.Context, c node.Config, b *saved) error {
+	return machine.Begin(m.config(c), b.reader())
 }
 
 func (*machines) salvage(context.Context, *node.Survivor) (*saved, error) {
 	return nil, errors.ErrUnsupported // machine.Salvage gives a state, and no backup for Begin.
 }
 
-func (r replica) write(ctx context.Context, payload []byte) (tob.Position, error) {
+func (r *replica) write(ctx context.Context, payload []byte) (tob.Position, error) {
 	result, err := r.Do(ctx, payload)
 	if err != nil {
 		return tob.Position{}, err
@@ -78,12 +168,12 @@ func (r replica) write(ctx context.Context, payload []byte) (tob.Position, error
 	return tob.Position{Instance: register.Instance(length)}, err
 }
 
-func (r replica) read(ctx context.Context) (v view, err error) {
+func (r *replica) read(ctx context.Context) (v view, err error) {
 	err = r.Read(ctx, func(l *list) { v = listed(l.values) })
 	return v, err
 }
 
-func (r replica) backup(ctx context.Context) (s *saved, err error) {
+func (r *replica) backup(ctx context.Context) (s *saved, err error) {
 	r.backups++
 	s = &saved{cluster: clusterName + strconv.Itoa(r.backups)}
 	if s.content, err = r.read(ctx); err == nil {
@@ -92,9 +182,9 @@ func (r replica) backup(ctx context.Context) (s *saved, err error) {
 	return s, err
 }
 
-func (r replica) truncate(ctx context.Context) error {
+func (r *replica) truncate(ctx context.Context) error {
 	_, err := r.Truncate(ctx)
 	return err
 }
 
-func (r replica) hasState(ctx context.Context) bool { return stateful(r.Status(ctx)) }
+func (r *replica) hasState(ctx context.Context) bool { return stateful(r.Status(ctx)) }

@@ -30,6 +30,11 @@ type Setting struct {
 	Founders int
 	// Retain sets small values of retainBytes and absentBytes, so that a Flood truncates the history.
 	Retain bool
+	// Tended gives each process a name, and each replica of a machine a job. Newcomers join by themselves, and
+	// links are cut. A Restore at a start takes seconds.
+	Tended bool
+	// Slow makes an image of a machine take longer than replaceAfter.
+	Slow bool
 }
 
 // Script is a walk that can be played again.
@@ -45,6 +50,9 @@ func (s Script) String() string {
 		cmp.Or(s.Variant, catalog.Default))
 	if s.Retain {
 		fmt.Fprintf(&b, ", retainBytes %d, absentBytes %d", retainBytes, absentBytes)
+	}
+	if s.Tended {
+		fmt.Fprintf(&b, ", with names, replaceAfter %v, slow images: %t", replaceAfter, s.Slow)
 	}
 	for i, step := range s.Steps {
 		fmt.Fprintf(&b, "\n  %2d. %v", i+1, step)
@@ -62,6 +70,10 @@ const (
 	AsAsked  Property = "OW3 As asked"
 	Ends     Property = "OW4 Ends"
 	Runs     Property = "OW5 Runs"
+	Voters   Property = "OW6 Voters"
+	Spared   Property = "OW7 Spared"
+	Able     Property = "OW8 Able"
+	Terms    Property = "OW9 Terms"
 )
 
 // Failure is a property that a walk has broken.
@@ -78,6 +90,9 @@ func (f *Failure) Error() string { return fmt.Sprintf("%s: %s", f.Property, f.Wh
 func Draw(t *testing.T, seed uint64) (Script, *Failure) {
 	t.Helper()
 	d := drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
+	if seed%3 == 0 {
+		return play(t, d.tendedSetting(), d.next)
+	}
 	return play(t, d.setting(), d.next)
 }
 
@@ -120,6 +135,7 @@ func (s Script) Shorten(t *testing.T, f *Failure) (Script, *Failure) {
 		for _, simplify := range []func(*Setting){
 			func(s *Setting) { s.Variant = "" },
 			func(s *Setting) { s.Retain = false },
+			func(s *Setting) { s.Slow = false },
 			func(s *Setting) { s.Founders = min(s.Founders, 3) },
 		} {
 			candidate := s

@@ -36,6 +36,15 @@ const (
 	Backup                 // Take a backup at P.
 	Salvage                // Kill P, and take a backup from its directory.
 	Restore                // Begin a cluster of N founders on the last backup.
+	// The other kinds are for tended walks.
+	Join      // The newcomer Q joins under a new name. N is a Joiner.
+	Rejoin    // The newcomer Q joins under the name of P, whose directory is gone, and with the same file.
+	Cut       // Cut the link between P and Q.
+	Partition // Cut P, and Q unless that is 0, off from all others.
+	Mend      // End the cut or the partition.
+	Pause     // Pause P, and Q unless that is 0, for longer than replaceAfter.
+	Block     // The machine of P blocks while Q restarts in order.
+	Wait      // Wait for longer than replaceAfter.
 	kinds
 )
 
@@ -46,6 +55,15 @@ const (
 	Late            // It does not start with the command, and perhaps never.
 	Mistyped        // It starts, and the command has a wrong address.
 	Known           // It is no newcomer, and only its role changes.
+)
+
+// Joiners say what joins.
+const (
+	AsMember  = iota
+	AsSpare   // It waits for the place of a member.
+	AsLearner // It never votes by itself.
+	TooOld    // It wants a vote. Its machine replays slowly, and lacks the version in force.
+	Broken    // It wants a vote. Its machine fails, some seconds into the first Restore or Apply.
 )
 
 // Step is one thing that an operator does, or that happens to a cluster.
@@ -90,7 +108,20 @@ func (s Step) fault() string {
 	if s.N == 1 {
 		addresses = "each other's addresses"
 	}
+	both := who
+	if s.Q != 0 {
+		both += " and " + s.Q.String()
+	}
+	as := map[int]string{
+		AsMember: "a member", AsSpare: "a spare", AsLearner: "a learner",
+		TooOld: "a member with too old a machine", Broken: "a member whose machine fails",
+	}[s.N]
 	return map[Kind]string{
+		Join:   fmt.Sprintf("%v joins as %s", s.Q, as),
+		Rejoin: fmt.Sprintf("%v joins with the file of %v", s.Q, s.P),
+		Cut:    "cut the link between " + both, Partition: "cut " + both + " off", Mend: "mend all links",
+		Pause: fmt.Sprintf("pause %s for %v", both, longWait), Wait: fmt.Sprint("wait for ", longWait),
+		Block: fmt.Sprintf("the machine of %v blocks while %v restarts", s.P, s.Q),
 		Start: "start " + who, Stop: "stop " + who, Kill: "kill -9 " + who,
 		PowerCut: "cut the power of " + who,
 		Lose:     "kill -9 " + who + ", and delete its directory",

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/process"
 )
 
 // story requires that all steps are possible with each subject, and that no property breaks.
@@ -128,4 +130,52 @@ func TestAStrangerThatHasLeftGivesNoHopeOfCatchingUp(t *testing.T) {
 	story(t, Setting{Founders: 3, Retain: true}, []Subject{Broadcast},
 		Step{Do: Kill, P: 1}, Step{Do: Flood}, Step{Do: Start, P: 1},
 		Step{Do: Learn, P: 4, Haste: 6 * time.Millisecond}, Step{Do: Remove, P: 4})
+}
+
+func tended(founders int) Setting { return Setting{Founders: founders, Tended: true} }
+
+var withJobs = []Subject{Machine}
+
+func TestAClusterWithNamesGrowsOnABackup(t *testing.T) {
+	story(t, tended(1), everything,
+		Step{Do: Flood}, Step{Do: Backup, P: 1}, Step{Do: Restore, N: 1}, Step{Do: Join, Q: 2})
+}
+
+func TestAReplacementByANewcomerThatIsDownRemovesNobody(t *testing.T) {
+	story(t, tended(3), everything, Step{Do: Join, Q: 4, Haste: linkDelay}, Step{Do: Kill, P: 4},
+		Step{Do: Replace, P: 3, Q: 4, N: Known}, Step{Do: Wait})
+}
+
+func TestAFormerSpareRejoinsAsAVoter(t *testing.T) {
+	story(t, tended(3), everything, Step{Do: Join, Q: 4, N: AsSpare}, Step{Do: Lose, P: 3},
+		Step{Do: Lose, P: 4}, Step{Do: Rejoin, P: 4, Q: 5})
+}
+
+func TestANewcomerStaysDuringASlowSnapshot(t *testing.T) {
+	story(t, Setting{Founders: 1, Tended: true, Slow: true}, withJobs, Step{Do: Truncate}, Step{Do: Join, Q: 2})
+}
+
+func TestACutLinkRemovesNoMember(t *testing.T) {
+	story(t, tended(3), everything, Step{Do: Join, Q: 4, N: AsSpare}, Step{Do: Cut, P: 1, Q: 2}, Step{Do: Wait})
+}
+
+func TestAPausedLeaderRemovesNoOtherMember(t *testing.T) {
+	story(t, tended(3), everything, Step{Do: Join, Q: 4, N: AsSpare}, Step{Do: Pause, P: 1, Q: 4})
+}
+
+func TestATermLeavesAProcessThatCannotWork(t *testing.T) {
+	for id := range process.ID(3) {
+		other := (id+1)%3 + 1
+		story(t, tended(3), withJobs, Step{Do: Block, P: other, Q: id + 1}, Step{Do: Cut, P: id + 1, Q: other})
+	}
+}
+
+func TestANewcomerThatCannotRunGetsNoVote(t *testing.T) {
+	story(t, tended(1), withJobs, Step{Do: Join, Q: 2, N: TooOld}, Step{Do: Truncate}, Step{Do: Join, Q: 3, N: Broken})
+}
+
+// It learns of its removal while Open restores its image.
+func TestAReplacedProcessStopsDuringItsStart(t *testing.T) {
+	story(t, tended(3), withJobs, Step{Do: Truncate}, Step{Do: Join, Q: 4, N: AsSpare}, Step{Do: Kill, P: 1},
+		Step{Do: Start, P: 1})
 }

@@ -24,7 +24,7 @@ func (o *operator) can(s Step) bool {
 	case Lose:
 		return h != nil && h.started && !h.gone && o.quiet() && o.spares(h)
 	case Empty:
-		return runs && o.Subject != Broadcast && o.otherHolds(h)
+		return runs && o.Subject != Broadcast && o.otherHolds(h) && !o.troubled()
 	case Flood:
 		return o.served
 	case Truncate:
@@ -37,6 +37,8 @@ func (o *operator) can(s Step) bool {
 		return runs && h.proven && h.hasState && o.Subject != Machine && slices.Contains(o.now.Members, s.P)
 	case Restore:
 		return o.backup != nil
+	case Join, Rejoin, Cut, Partition, Mend, Pause, Block, Wait:
+		return o.Tended && o.canTend(s)
 	default:
 		return o.canEdit(s)
 	}
@@ -81,6 +83,9 @@ func (o *operator) take(s Step) {
 		must = true
 		o.close()
 		o.found(s.N, o.backup)
+	case Join, Rejoin, Cut, Partition, Mend, Pause, Block, Wait:
+		must = false
+		o.tend(s)
 	default:
 		must = o.served
 		o.edit(s)

@@ -15,6 +15,7 @@ const few, usual = 8, 60
 var (
 	first   = flag.Uint64("walk.first", 1, "the seed of the first walk")
 	count   = flag.Uint64("walk.count", few, "the number of walks")
+	tended  = flag.Bool("walk.tended", false, "take only the walks with names: every third")
 	shorten = flag.Bool("walk.shorten", true, "stop at the first walk that fails, and shorten it")
 )
 
@@ -24,6 +25,9 @@ func walks(t *testing.T, first, count uint64) {
 	t.Helper()
 	taken := map[walk.Kind]int{}
 	for seed := first; seed < first+count; seed++ {
+		if *tended && seed%3 != 0 {
+			continue
+		}
 		// A panic in a goroutine of the cluster ends the program at once, and t.Log would be lost.
 		fmt.Fprintln(os.Stderr, "the walk of seed", seed, "begins")
 		script, failure := walk.Draw(t, seed)
@@ -41,9 +45,9 @@ func walks(t *testing.T, first, count uint64) {
 			t.Errorf("seed %d: %v\n%v", seed, failure, script)
 		}
 	}
-	for kind := walk.Start; kind <= walk.Restore; kind++ {
+	for kind := walk.Start; kind <= walk.Wait; kind++ {
 		example := walk.Step{Do: kind, P: 1, Q: 2, N: 1}
-		if t.Logf("%6d steps such as: %v", taken[kind], example); taken[kind] == 0 && count >= usual {
+		if t.Logf("%6d steps such as: %v", taken[kind], example); taken[kind] == 0 && count >= usual && !*tended {
 			t.Errorf("no walk has a step such as: %v", example)
 		}
 	}
