@@ -142,8 +142,8 @@ func readOrigin(c node.Config) (string, error) {
 		return "", fmt.Errorf("machine: Begin was interrupted in %s: empty it, and call Begin again", c.Dir)
 	}
 	if originInstance(o.Backup) == 0 {
-		return "", fmt.Errorf("machine: %s names the backup %.40q: expected INSTANCE/SUM: copy that file from "+
-			"another process", path, o.Backup)
+		return "", fmt.Errorf("machine: %s names the backup %.40q: expected INSTANCE/SUM: copy that file "+
+			"from another process", path, o.Backup)
 	}
 	return o.Backup, nil
 }

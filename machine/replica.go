@@ -99,11 +99,11 @@ func open(c Config, m Machine, plain bool) (*host, error) {
 	}
 	h.config.Node.Cluster, h.config.Node.Process = h.node.Config().Cluster, h.node.ID() // A join gives them.
 	h.spawn(h.watch)
-	// Only its name tells a newcomer that such a cluster is restored. An earlier build may have left a history
-	// from instance 1 on, which an empty machine must not replay.
+	// Only its name tells a newcomer that such a cluster is restored. An earlier build may have left a
+	// history from instance 1 on, which an empty machine must not replay.
 	named, _ := backup.Origin(h.config.Node.Cluster)
 	if err := h.start(m, origin != "" || named != "" && !plain); err != nil {
-		if errors.Is(err, image.ErrClosed) { // The process has stopped during a Restore, as after its removal.
+		if errors.Is(err, image.ErrClosed) { // The process has stopped during a Restore.
 			err = cmp.Or(h.Err(), err)
 		}
 		_ = h.close() // Its error would be the same, or a consequence.

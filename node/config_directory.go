@@ -59,7 +59,8 @@ func (c Config) inspect(variant, records string) error {
 		Cluster: c.Cluster, Process: c.Process, Variant: variant, Records: records,
 		Members: c.founders(), Limits: c.EffectiveOptions().Agreed(), Keys: fingerprint(signer),
 	}, c.Storage)
-	return cmp.Or(AtKey("dir", cmp.Or(err, c.checkBarred())), checkRestored(c.Cluster, c.Dir, c.Join, c.Storage))
+	err = cmp.Or(err, c.checkBarred())
+	return cmp.Or(AtKey("dir", err), checkRestored(c.Cluster, c.Dir, c.Join, c.Storage))
 }
 
 // CheckDirectory is Config.CheckDirectory for registers.

@@ -126,8 +126,8 @@ func (n *Node) isSecondCluster(refusal *link.RefusedError, c *tob.Configuration)
 // endSecondCluster stops the process for good.
 func (n *Node) endSecondCluster(refusal *link.RefusedError) {
 	err := fmt.Errorf("node: %v has begun a second cluster %q on a new directory, and the first one lacks "+
-		"what it has acknowledged: save that by \"paxon backup --dir\", and join with an empty directory and "+
-		"the file of a new process: %w", n.id, n.config.Cluster, refusal)
+		"what it has acknowledged: save that by \"paxon backup --dir\", and join with an empty directory "+
+		"and the file of a new process: %w", n.id, n.config.Cluster, refusal)
 	n.inbox.post(func() { n.bar(&LostDirectoryError{Directory: n.storage.Directory(), Err: err}, nil) })
 }
 

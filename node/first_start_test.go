@@ -130,7 +130,8 @@ func TestASecondClusterStopsNoProcessOfTheFirst(t *testing.T) {
 		_, err := second.Edit(ctx, adding([]process.ID{heir}))
 		require.ErrorIs(t, err, context.DeadlineExceeded)
 		mustEdit(t, second, node.Edit{Cancel: true})
-		require.NoError(t, second.AwaitMembers(t.Context(), func(all []node.Member) bool { return len(all) == 1 }))
+		alone := func(all []node.Member) bool { return len(all) == 1 }
+		require.NoError(t, second.AwaitMembers(t.Context(), alone))
 		c.Heal()
 		c.Eventually(func() error {
 			if s, err := second.Status(t.Context()); err != nil || s.Links.Refused == 0 {

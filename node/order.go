@@ -35,8 +35,8 @@ func (i Interval) String() string {
 	return fmt.Sprintf("the instances %d to %d", i.First, i.Last)
 }
 
-// DivergedError is why a process stops: it has delivered other messages than a majority of the members, or has
-// another configuration. Its directory records that, and Open returns the same error from then on.
+// DivergedError is why a process stops: it has delivered other messages than a majority of the members, or
+// has another configuration. Its directory records that, and Open returns the same error from then on.
 type DivergedError struct {
 	Process process.ID
 	// Majority are the members that agree with each other.

@@ -39,8 +39,8 @@ type Parts struct {
 	// clients and configurations of their history. A newcomer that replayed that history would skip other
 	// messages than they do. So it delivers nothing before it has a BASE.
 	Restored bool
-	// First is the first instance of a cluster that begins on a snapshot, or 0. It needs Images. A process that
-	// has not passed that instance begins there, with no clients and with the founders as the members.
+	// First is the first instance of a cluster that begins on a snapshot, or 0. It needs Images. A process
+	// that has not passed that instance begins there, with no clients and with the founders as the members.
 	First register.Instance
 	// SendValues makes a leader send decisions with their values. It is needed where the other
 	// processes hold no copies of the registers to look them up in (§6.3: Summer).

@@ -15,8 +15,8 @@
 //	               a command that succeeds has its effect
 //	OW4 Ends       a command ends if the processes that it needs are up; a retired process stops
 //	OW5 Runs       a process starts, and ends by itself only after its removal
-//	OW6 Voters     only a removal by the operator lowers the number of voters; a newcomer that works gets its
-//	               vote, and a successor or a spare takes the place of a member that is down
+//	OW6 Voters     only a removal by the operator lowers the number of voters; a newcomer that works gets
+//	               its vote, and a successor or a spare takes the place of a member that is down
 //	OW7 Spared     the cluster by itself removes only a process that was down, paused or cut off from all
 //	OW8 Able       no process votes that cannot run the machine
 //	OW9 Terms      no two jobs get one fencing number; while a majority serves, a job's commands are applied

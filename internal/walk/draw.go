@@ -26,8 +26,8 @@ func pick[T any](d *drawer, from ...T) (one T) {
 	return one
 }
 
-// fill draws the number and the kinds of the steps. Each walk lacks some kinds, so that rare mixtures occur. It
-// has one that is always possible.
+// fill draws the number and the kinds of the steps. Each walk lacks some kinds, so that rare mixtures occur.
+// It has one that is always possible.
 func (d *drawer) fill(possible Kind, weights []int) {
 	for kind, weight := range weights {
 		if Kind(kind) == possible || d.IntN(4) > 0 {

@@ -86,7 +86,8 @@ func (o *operator) judge(must bool) {
 	}
 }
 
-// outstanding returns what a cluster that serves owes beyond that, or nil. A job must have worked since a time.
+// outstanding returns what a cluster that serves owes beyond that, or nil. A job must have worked since a
+// time.
 func (o *operator) outstanding(since time.Time) (Property, error) {
 	if applied, _ := o.jobs.look(); o.Tended && o.Subject == Machine && applied.Before(since) {
 		return Terms, errors.New("no command of a job is applied")

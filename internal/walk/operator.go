@@ -357,7 +357,7 @@ func (o *operator) see(c tob.Configuration) {
 func (o *operator) mayLeave(h *host) {
 	switch {
 	case o.Tended && !h.dismissed && (h.faded.IsZero() || time.Since(h.faded) < lapse):
-		o.fail(Spared, "%v is removed, although it has run within reach, and no command has asked for that", h.id)
+		o.fail(Spared, "%v is removed, although it has run within reach, and no command has named it", h.id)
 	case o.Tended: // OW6 judges a replacement.
 	case !h.dismissed:
 		o.fail(AsAsked, "%v is removed, and no command has asked for that, or it was given up", h.id)

@@ -25,7 +25,7 @@ type list struct {
 	// flaw is TooOld, Broken or 0. The first call of such a machine takes flawTime.
 	flaw    int
 	called  bool
-	opening atomic.Bool                   // A Restore within Open takes restoreTime. No Read waits for it there.
+	opening atomic.Bool                   // A Restore within Open takes restoreTime: no Read waits for it.
 	gate    atomic.Pointer[chan struct{}] // Apply waits for it, unless it is nil.
 	// closed ends all waits. Close would wait for the machine's lock, and virtual time would stand still.
 	closed context.Context

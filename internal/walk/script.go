@@ -30,8 +30,8 @@ type Setting struct {
 	Founders int
 	// Retain sets small values of retainBytes and absentBytes, so that a Flood truncates the history.
 	Retain bool
-	// Tended gives each process a name, and each replica of a machine a job. Newcomers join by themselves, and
-	// links are cut. A Restore at a start takes seconds.
+	// Tended gives each process a name, and each replica of a machine a job. Newcomers join by themselves,
+	// and links are cut. A Restore at a start takes seconds.
 	Tended bool
 	// Slow makes an image of a machine take longer than replaceAfter.
 	Slow bool

@@ -152,11 +152,13 @@ func TestAFormerSpareRejoinsAsAVoter(t *testing.T) {
 }
 
 func TestANewcomerStaysDuringASlowSnapshot(t *testing.T) {
-	story(t, Setting{Founders: 1, Tended: true, Slow: true}, withJobs, Step{Do: Truncate}, Step{Do: Join, Q: 2})
+	story(t, Setting{Founders: 1, Tended: true, Slow: true}, withJobs,
+		Step{Do: Truncate}, Step{Do: Join, Q: 2})
 }
 
 func TestACutLinkRemovesNoMember(t *testing.T) {
-	story(t, tended(3), everything, Step{Do: Join, Q: 4, N: AsSpare}, Step{Do: Cut, P: 1, Q: 2}, Step{Do: Wait})
+	story(t, tended(3), everything,
+		Step{Do: Join, Q: 4, N: AsSpare}, Step{Do: Cut, P: 1, Q: 2}, Step{Do: Wait})
 }
 
 func TestAPausedLeaderRemovesNoOtherMember(t *testing.T) {
@@ -166,12 +168,14 @@ func TestAPausedLeaderRemovesNoOtherMember(t *testing.T) {
 func TestATermLeavesAProcessThatCannotWork(t *testing.T) {
 	for id := range process.ID(3) {
 		other := (id+1)%3 + 1
-		story(t, tended(3), withJobs, Step{Do: Block, P: other, Q: id + 1}, Step{Do: Cut, P: id + 1, Q: other})
+		story(t, tended(3), withJobs,
+			Step{Do: Block, P: other, Q: id + 1}, Step{Do: Cut, P: id + 1, Q: other})
 	}
 }
 
 func TestANewcomerThatCannotRunGetsNoVote(t *testing.T) {
-	story(t, tended(1), withJobs, Step{Do: Join, Q: 2, N: TooOld}, Step{Do: Truncate}, Step{Do: Join, Q: 3, N: Broken})
+	story(t, tended(1), withJobs,
+		Step{Do: Join, Q: 2, N: TooOld}, Step{Do: Truncate}, Step{Do: Join, Q: 3, N: Broken})
 }
 
 // It learns of its removal while Open restores its image.

@@ -130,13 +130,17 @@ func (o *operator) wait(since time.Time) {
 // pause holds up the event loops of some processes, and judges the others meanwhile.
 func (o *operator) pause(ids []process.ID) {
 	begun, over := time.Now(), make(chan struct{})
-	defer close(over)
+	defer func() {
+		close(over)
+		for _, id := range ids {
+			o.hosts[id].paused = false
+		}
+	}()
 	for _, id := range ids {
 		h := o.hosts[id]
 		h.program.Node().Post(func() { <-over })
 		h.paused = true
 		h.fade()
-		defer func() { h.paused = false }()
 	}
 	o.judge(false)
 	o.wait(begun)
@@ -164,7 +168,8 @@ func (s *site) troubled() bool {
 	})
 }
 
-// chiefs returns the leader and the holder of the last term, as the last look has shown them. Either may be 0.
+// chiefs returns the leader and the holder of the last term, as the last look has shown them. Either may be
+// 0.
 func (o *operator) chiefs() (leader, holder process.ID) {
 	if h := o.taker(0); h != nil {
 		leader = h.status.Leader

@@ -2,7 +2,8 @@ package walk
 
 import "paxon/process"
 
-// tendedSetting is setting for a tended walk. Plain broadcast keeps its history, so no process is left behind.
+// tendedSetting is setting for a tended walk. Plain broadcast keeps its history, so no process is left
+// behind.
 func (d *drawer) tendedSetting() Setting {
 	d.fill(Wait, []int{
 		Start: 1, Stop: 2, Kill: 3, PowerCut: 2, Lose: 4, Empty: 1, Flood: 1, Truncate: 2,

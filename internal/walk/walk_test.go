@@ -47,7 +47,8 @@ func walks(t *testing.T, first, count uint64) {
 	}
 	for kind := walk.Start; kind <= walk.Wait; kind++ {
 		example := walk.Step{Do: kind, P: 1, Q: 2, N: 1}
-		if t.Logf("%6d steps such as: %v", taken[kind], example); taken[kind] == 0 && count >= usual && !*tended {
+		t.Logf("%6d steps such as: %v", taken[kind], example)
+		if taken[kind] == 0 && count >= usual && !*tended {
 			t.Errorf("no walk has a step such as: %v", example)
 		}
 	}

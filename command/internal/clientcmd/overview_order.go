@@ -53,7 +53,8 @@ func (v *overview) differencesText() string {
 		if d.OtherConfiguration {
 			what = "another configuration, and differs"
 		}
-		fmt.Fprintf(&b, "\n%v reports that %v has %s in %v.", d.Process, d.Peer, what, node.Interval(d.Interval))
+		fmt.Fprintf(&b, "\n%v reports that %v has %s in %v.",
+			d.Process, d.Peer, what, node.Interval(d.Interval))
 	}
 	return b.String() + "\nSee \"The orders differ\" in docs/operations.md.\n"
 }

@@ -10,8 +10,8 @@ import (
 	"paxon/tob"
 )
 
-// Configured is CONFIGURED: the newest configuration of the sender. A Report cannot tell it, because a process
-// may begin on a checkpoint, and so has configurations that its history lacks.
+// Configured is CONFIGURED: the newest configuration of the sender. A Report cannot tell it, because a
+// process may begin on a checkpoint, and so has configurations that its history lacks.
 type Configured struct {
 	Epoch uint64
 	// Sum is a hash of the configuration. It is 0 for epoch 0, in which each founder has its own addresses,
@@ -76,8 +76,8 @@ func (c *Configurations) Hear(from process.ID, own, told Configured) {
 func (c *Configurations) With(p process.ID) register.Instance { return c.others[p].at }
 
 // Outvoted returns a majority of the members that have one configuration, which is not that of this process.
-// It is nil if there is none. A member counts only once it has found the difference itself, so that it goes on
-// reporting if this process stops.
+// It is nil if there is none. A member counts only once it has found the difference itself, so that it goes
+// on reporting if this process stops.
 func (c *Configurations) Outvoted(members []process.ID) (by []process.ID, at register.Instance) {
 	for _, p := range members {
 		by = slices.DeleteFunc(slices.Clone(members), func(q process.ID) bool {
