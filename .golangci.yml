@@ -161,6 +161,7 @@ linters:
           allow:
             - $gostd
             - paxon/internal/ids$
+            - paxon/internal/report$
             - paxon/internal/steward$
             - paxon/process$
             - paxon/retransmit$

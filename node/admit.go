@@ -163,8 +163,9 @@ func (n *Node) admission(a Applicant) (p planned) {
 	}
 	wish, _ := wishOf(a.Role)
 	label := tob.Label{Name: a.Name, Meta: string(a.Meta), Claim: a.Claim, Wish: wish}
-	p.edit, p.err = n.steward.Admission(steward.Applicant{Label: label, Address: a.Address, Numbers: a.Numbers},
-		func(old process.ID) bool { return n.links.Stats().Peers[old].Connected })
+	connected := func(old process.ID) bool { return n.links.Stats().Peers[old].Connected }
+	p.edit, p.err = n.steward.Admission(
+		steward.Applicant{Label: label, Address: a.Address, Numbers: a.Numbers}, connected)
 	if p.err != nil && !rejects(p.err) {
 		p.err = fmt.Errorf("node: %w", p.err)
 	}

@@ -52,6 +52,8 @@ func (s Status) awaited() string {
 		switch joins := slices.Contains(c.Joiners(), p.ID); {
 		case joins && !p.Connected:
 			reasons = append(reasons, fmt.Sprintf("%v to run at %s: start it, or cancel", p.ID, p.Address))
+		case joins && p.Next >= s.NextBatch:
+			reasons = append(reasons, fmt.Sprintf("%v to work, with its machine: see the logs", p.ID))
 		case joins:
 			reasons = append(reasons, fmt.Sprintf("%v to catch up from instance %d", p.ID, p.Next))
 		case !p.Connected && slices.Contains(c.Members, p.ID):

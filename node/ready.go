@@ -161,6 +161,9 @@ func (s Status) ready() error {
 	case c.Succeeds(s.Process) != 0:
 		return &StalledError{fmt.Sprintf("%v has not yet taken the place of %v, which has its name: the "+
 			"cluster lacks that voter until then", s.Process, c.Succeeds(s.Process))}
+	case len(c.Auxiliaries) > 0 && c.Labelled() && slices.Contains(c.Joiners(), s.Process):
+		// It may succeed a demoted member, which has left at once.
+		return &StalledError{fmt.Sprintf("%v does not vote yet: the cluster lacks a voter", s.Process)}
 	case s.Leader == 0:
 		return ErrNoLeader
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"paxon/internal/ids"
+	"paxon/internal/report"
 	"paxon/internal/steward"
 	"paxon/process"
 	"paxon/seasons"
@@ -15,14 +16,15 @@ import (
 // JoinsDuration is a Config.Duration that suits Config.Joins. It outlasts several replacements.
 const JoinsDuration = 1200 * time.Millisecond
 
-// joining is the part of a run with Config.Joins. Machines join under new and old names, and lose their disks.
-// Pauses and cut links outlast the time after which a steward replaces a member.
+// joining is the part of a run with Config.Joins. Machines join under new and old names, and lose their
+// disks. Pauses and cut links outlast the time after which a steward replaces a member.
 type joining struct {
 	*editing
 	patience, replaceAfter time.Duration
-	labelled               bool                         // The founders have names.
-	stewards               map[process.ID]*steward.Part // Those of the last incarnations.
-	wishes                 map[string]tob.Wish          // The role in the file of each machine.
+	labelled               bool                          // The founders have names.
+	stewards               map[process.ID]*steward.Part  // Those of the last incarnations.
+	reports                map[process.ID]*report.Source // Likewise.
+	wishes                 map[string]tob.Wish           // The role in the file of each machine.
 	joinsJudge
 }
 
@@ -32,6 +34,7 @@ func newJoining(e *editing) *joining {
 		editing: e, patience: 64 * time.Millisecond, labelled: !e.oneIn(4),
 		replaceAfter: time.Duration(100+e.draws.IntN(150)) * time.Millisecond,
 		stewards:     map[process.ID]*steward.Part{}, wishes: map[string]tob.Wish{},
+		reports: map[process.ID]*report.Source{},
 	}
 }
 
@@ -55,7 +58,7 @@ func (j *joining) equip(v seasons.Variant) seasons.Variant {
 		if j.labelled && slices.Contains(j.founders(), p) {
 			c.Name = machineName(p)
 		}
-		j.stewards[p] = s
+		j.stewards[p], j.reports[p] = s, report.Of(h)
 		s.Start(c)
 		return broadcast(h, parts)
 	}
@@ -94,7 +97,8 @@ func (j *joining) ask(p process.ID, e tob.Edit, ended func(error)) (cancel func(
 // follow notes an automatic edit as a rival of the operator's. It reports whether the edit may be made.
 func (j *joining) follow(p process.ID, e tob.Edit) bool {
 	text := editText(e)
-	if slices.ContainsFunc(j.open(), func(o *editCall) bool { return o.Epoch == e.Epoch && editText(o.Edit) == text }) {
+	same := func(o *editCall) bool { return o.Epoch == e.Epoch && editText(o.Edit) == text }
+	if slices.ContainsFunc(j.open(), same) {
 		return true
 	}
 	call := &editCall{Edit: e, by: waiter{process: p}, ended: true}
@@ -122,6 +126,9 @@ func (j *joining) schedule() {
 	sometimes(faults.Crashes, 2, j.loseDisk)
 	sometimes(faults.Partitions, 2, j.cutFromLeader)
 	sometimes(j.config.upsets().Pauses, 2, j.pauseLeader)
+	if faults.Crashes && j.oneIn(2) { // So early that a successor has time.
+		j.after(d/3, j.loseDisk)
+	}
 	if j.oneIn(4) {
 		j.after(d/2, j.moveLeader)
 	}
@@ -144,7 +151,8 @@ func (j *joining) apply(name string) {
 		wish = wishes[j.draws.IntN(len(wishes))]
 		j.wishes[name] = wish
 	}
-	j.insist(steward.Applicant{Label: tob.Label{Name: name, Claim: p.String(), Wish: wish}, Numbers: []process.ID{p}})
+	label := tob.Label{Name: name, Claim: p.String(), Wish: wish}
+	j.insist(steward.Applicant{Label: label, Numbers: []process.ID{p}})
 }
 
 // insist repeats a request at any process, until the applicant has its number. Its process then starts.
@@ -190,7 +198,8 @@ func (j *joining) replaceByLearner() {
 
 // long draws the length of a fault. It is often above replaceAfter, and ends before the faults heal.
 func (j *joining) long() time.Duration {
-	return min(j.replaceAfter/2+time.Duration(j.draws.Int64N(int64(2*j.replaceAfter))), j.config.Duration-j.world.now)
+	length := j.replaceAfter/2 + time.Duration(j.draws.Int64N(int64(2*j.replaceAfter)))
+	return min(length, j.config.Duration-j.world.now)
 }
 
 func (j *joining) pause(some []process.ID) {

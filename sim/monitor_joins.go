@@ -18,8 +18,8 @@ const (
 	Spared = "ST2 Spared"
 	// Able says that no process becomes a voter that cannot run the machine.
 	Able = "ST3 Able"
-	// Restored says that in the end each newcomer that works votes, and each member that is down has given its
-	// place to a spare or to its successor, if there is one.
+	// Restored says that in the end each newcomer that works votes, and each member that is down has given
+	// its place to a spare or to its successor, if there is one.
 	Restored = "ST4 Restored"
 )
 
@@ -142,16 +142,17 @@ func (j *joining) changed(last, c tob.Configuration) {
 		return
 	}
 	j.checkAble(c)
-	automatic := func(p process.ID) bool { return c.Home(p).Label.Wish == tob.WishSpare }
+	automatic := wishing(c, tob.WishSpare)
+	waits := func(p process.ID) bool { return c.Waits(p, tob.WishMember) }
 	leavers := ids.Without(last.Members, c.Members)
 	promoted := func(is func(p process.ID) bool) bool {
 		return slices.ContainsFunc(ids.Without(c.Members, last.Members), is)
 	}
 	for mark, made := range [...]bool{
-		newcomerVotes:  promoted(func(p process.ID) bool { return c.Home(p).Label.Wish == tob.WishMember }),
+		newcomerVotes:  promoted(wishing(c, tob.WishMember)),
 		spareVotes:     promoted(automatic) && slices.ContainsFunc(leavers, automatic),
 		successorVotes: promoted(func(p process.ID) bool { return last.Succeeds(p) != 0 }),
-		joinerGivenUp:  ids.Those(last.Joiners(), func(p process.ID) bool { return c.Waits(p, tob.WishMember) }) != nil,
+		joinerGivenUp:  slices.ContainsFunc(last.Joiners(), waits),
 	} {
 		if made {
 			j.world.edits.make(EditMark(mark))
@@ -159,10 +160,20 @@ func (j *joining) changed(last, c tob.Configuration) {
 	}
 }
 
-// outdated reports whether the machine of a process has a lower version than those of all members.
+func wishing(c tob.Configuration, w tob.Wish) func(p process.ID) bool {
+	return func(p process.ID) bool { return c.Home(p).Label.Wish == w }
+}
+
+// outdated reports whether the machine of a process has a lower version than those of all members that run.
 func (j *joining) outdated(p process.ID) bool {
-	return j != nil && slices.ContainsFunc(j.chain.latest().Members, func(m process.ID) bool {
-		return m != p && j.world.Host(m).up && j.stewards[m].Look(p).Lacks > 0
+	if j == nil || !j.world.Host(p).up {
+		return false
+	}
+	version := func(q process.ID) uint32 {
+		return j.reports[q].Report(broadcastOf(j.world.Host(q))).State.Version
+	}
+	return !slices.ContainsFunc(j.chain.latest().Members, func(m process.ID) bool {
+		return j.world.Host(m).up && version(m) <= version(p)
 	})
 }
 
@@ -175,6 +186,14 @@ func (j *joining) restored(fail failure) bool {
 	dead := ids.Those(c.Goal(), func(p process.ID) bool { return j.gone[p] })
 	if len(c.Auxiliaries) == 0 {
 		dead = ids.Those(c.Members, func(p process.ID) bool { return j.gone[p] })
+		leavers := ids.Without(c.Members, c.Goal())
+		swaps := slices.ContainsFunc(leavers, wishing(c, tob.WishSpare))
+		for _, p := range c.Joiners() {
+			if j.gone[p] && (swaps || leavers == nil && c.Home(p).Label.Wish == tob.WishMember) {
+				fail(Restored, "the promotion of %v, which is down, is not called off at %v", p, c)
+				return false
+			}
+		}
 	}
 	for _, p := range ids.Without(c.Learners, c.Members, c.Target) {
 		old, wish := c.Succeeds(p), c.Home(p).Label.Wish

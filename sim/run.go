@@ -40,9 +40,9 @@ type Config struct {
 	// Edits is how many edits of the configuration a run has at most: see Edited. Such a run has Processes
 	// founders, and spare processes that join.
 	Edits int
-	// Joins gives each run edits, and each process the part that makes the automatic ones. Machines join under
-	// new and old names, also as spares. It needs a variant whose members can change, and about JoinsDuration.
-	// No schedule holds such a run, so Record ignores the field.
+	// Joins gives each run edits, and each process the part that makes the automatic ones. Machines join
+	// under new and old names, also as spares. It needs a variant whose members can change, and about
+	// JoinsDuration. No schedule holds such a run, so Record ignores the field.
 	Joins bool
 	// Liars is how many processes lie: see CheckLiars. Each run draws which they are, and which have a twin.
 	Liars int

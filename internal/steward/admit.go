@@ -18,9 +18,9 @@ type Applicant struct {
 	Numbers []process.ID
 }
 
-// Admission returns the edit that makes an applicant a learner of the newest configuration. The processes with
-// its name must be down, and disconnected. A voter among them stays until the applicant can take its place.
-// The others are removed at once. After a *tob.EditError the applicant need not ask again.
+// Admission returns the edit that makes an applicant a learner of the newest configuration. The processes
+// with its name must be down, and disconnected. A voter among them stays until the applicant can take its
+// place. The others are removed at once. After a *tob.EditError the applicant need not ask again.
 func (s *Part) Admission(a Applicant, connected func(p process.ID) bool) (tob.Edit, error) {
 	c := s.tob.Configurations.Latest()
 	if len(c.Members) == 0 {
@@ -60,7 +60,8 @@ func number(c tob.Configuration, among []process.ID, keeps func(p process.ID) bo
 	}
 	if len(free) == 0 {
 		return 0, &tob.EditError{
-			Came: fmt.Sprintf("all %d numbers are used", tob.MaxID), Expected: "a new cluster: restore a backup",
+			Came:     fmt.Sprintf("all %d numbers are used", tob.MaxID),
+			Expected: "a new cluster: restore a backup",
 		}
 	}
 	for _, p := range free {

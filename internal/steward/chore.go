@@ -15,6 +15,12 @@ type limits struct{ patience, lost int }
 // look is Part.Look.
 type look = func(p process.ID) Condition
 
+// fit reports whether a promotion of the process would be completed.
+func (c Condition) fit() bool { return c.Ready && !c.Slow }
+
+// stalePatiences is how long a promotion may wait for a learner that works, and has fallen behind.
+const stalePatiences = 4
+
 // waits reports whether a learner is to vote, now or when a member fails.
 func waits(c tob.Configuration, p process.ID) bool {
 	return !slices.Contains(c.Members, p) &&
@@ -84,7 +90,7 @@ func (l limits) promote(c tob.Configuration, of look) (e tob.Edit, what string) 
 // succeed returns an edit that gives the place of one of some voters to its successor.
 func (l limits) succeed(c tob.Configuration, of look, among []process.ID) (e tob.Edit, what string) {
 	for _, p := range ids.Without(c.Learners, c.Goal()) {
-		if old := c.Succeeds(p); slices.Contains(among, old) && of(p).Ready && of(old).Silence >= l.patience {
+		if old := c.Succeeds(p); slices.Contains(among, old) && of(p).fit() && of(old).Silence >= l.patience {
 			return swap(c, old, p), fmt.Sprintf("replace %v, which is down, by its successor %v", old, p)
 		}
 	}
@@ -94,7 +100,7 @@ func (l limits) succeed(c tob.Configuration, of look, among []process.ID) (e tob
 // ready returns the learners with a wish that can vote. A successor waits for the place of its predecessor.
 func ready(c tob.Configuration, of look, w tob.Wish) []process.ID {
 	return ids.Those(c.Learners, func(p process.ID) bool {
-		return c.Waits(p, w) && c.Succeeds(p) == 0 && of(p).Ready
+		return c.Waits(p, w) && c.Succeeds(p) == 0 && of(p).fit()
 	})
 }
 
@@ -119,20 +125,21 @@ func keeping(c tob.Configuration, e tob.Edit) tob.Edit {
 // No such edit completes a removal. It calls the removal off (tob.Edit.Overlooks), or names other newcomers.
 func (l limits) unblock(c tob.Configuration, of look) (e tob.Edit, what string) {
 	joiners, leavers := c.Joiners(), ids.Without(c.Members, c.Target)
-	idle := func(ticks int) []process.ID {
-		return ids.Those(joiners, func(p process.ID) bool { return of(p).Idle >= ticks })
-	}
 	leave := func(late []process.ID) (tob.Edit, string) {
-		return keeping(c, tob.Edit{Learn: late}), fmt.Sprintf("leave %v a learner, because it does not work", late)
+		return keeping(c, tob.Edit{Learn: late}),
+			fmt.Sprintf("leave %v a learner, because it does not work", late)
 	}
 	failed := ids.Those(leavers, func(p process.ID) bool { return c.Home(p).Label.Wish == tob.WishSpare })
-	if back := ids.Those(failed, func(p process.ID) bool { return of(p).Heard }); back != nil && joiners != nil {
+	back := ids.Those(failed, func(p process.ID) bool { return of(p).Heard })
+	if back != nil && joiners != nil {
 		return keeping(c, tob.Edit{Learn: joiners}), fmt.Sprintf("keep %v, which is back", back)
 	}
 	if e, what = l.succeed(c, of, joiners); what != "" {
 		return e, what
 	}
-	late := idle(l.patience)
+	late := ids.Those(joiners, func(p process.ID) bool {
+		return of(p).Idle >= l.patience || of(p).Awaited/stalePatiences >= l.patience
+	})
 	if failed != nil && late != nil {
 		return leave(late)
 	}
@@ -146,7 +153,7 @@ func (l limits) unblock(c tob.Configuration, of look) (e tob.Edit, what string) 
 			fmt.Sprintf("make %v a member in the place of %v, which does not work", newcomers, late)
 	}
 	// The change is an operator's. It yields only to a promotion, and only after the longer time.
-	if late = idle(l.lost); late != nil {
+	if late = ids.Those(joiners, func(p process.ID) bool { return of(p).Idle >= l.lost }); late != nil {
 		c.Learners, c.Target = ids.Without(c.Learners, c.Members, joiners), nil
 		if _, due := l.promote(c, of); due != "" {
 			return leave(late)

@@ -30,39 +30,47 @@ func joins(p process.ID, name string, w tob.Wish) tob.Edit {
 
 func TestChores(t *testing.T) {
 	const patience, lost = 10, 100
+	type edits = []tob.Edit
 	type seen = map[process.ID]Condition // All other processes are ready.
 	down := func(ticks int) Condition { return Condition{Silence: ticks, Idle: ticks, Met: true} }
 	busy := Condition{Heard: true, Met: true}
+	slow := Condition{Heard: true, Met: true, Ready: true, Slow: true, Awaited: stalePatiences * patience}
 	newcomer, spare := joins(4, "m4", tob.WishMember), joins(4, "m4", tob.WishSpare)
 	other, successor := joins(5, "m5", tob.WishMember), joins(4, "m3", tob.WishSpare)
 	promoted := keeping(cluster(t, newcomer), tob.Edit{Add: list{4}})
 	swapped, replace := swap(cluster(t, spare), 3, 4), tob.Edit{Add: list{4}, Remove: list{3}}
 	for name, c := range map[string]struct {
-		edits []tob.Edit
+		edits edits
 		seen  seen
 		goal  list // After the chore, nil if none is due.
 	}{
-		"a newcomer votes":           {[]tob.Edit{newcomer}, nil, list{1, 2, 3, 4}},
-		"a slow newcomer stays":      {[]tob.Edit{newcomer}, seen{4: busy}, nil},
-		"a lost newcomer goes":       {[]tob.Edit{newcomer}, seen{4: down(lost)}, list{1, 2, 3}},
-		"a spare waits":              {[]tob.Edit{spare}, seen{3: down(lost - 1)}, nil},
-		"a spare replaces":           {[]tob.Edit{spare}, seen{3: down(lost)}, list{1, 2, 4}},
-		"a busy spare does not":      {[]tob.Edit{spare}, seen{3: down(lost), 4: busy}, nil},
-		"a successor replaces":       {[]tob.Edit{successor}, seen{3: down(patience)}, list{1, 2, 4}},
-		"the name is taken back":     {[]tob.Edit{joins(4, "m3", tob.WishMember)}, nil, nil},
-		"a successor is no spare":    {[]tob.Edit{successor}, seen{2: down(lost)}, nil},
-		"the member is back":         {[]tob.Edit{spare, swapped}, nil, list{1, 2, 3}},
-		"the swap goes on":           {[]tob.Edit{spare, swapped}, seen{3: down(lost)}, nil},
-		"the spare fails":            {[]tob.Edit{spare, swapped}, seen{3: down(lost), 4: down(patience)}, list{1, 2, 3}},
-		"a promotion is postponed":   {[]tob.Edit{newcomer, promoted}, seen{4: down(patience)}, list{1, 2, 3}},
-		"an operator's one is not":   {[]tob.Edit{newcomer, {Add: list{4}}}, seen{4: down(lost)}, nil},
-		"a replacement waits":        {[]tob.Edit{newcomer, replace}, seen{4: down(lost)}, nil},
-		"also one by a spare":        {[]tob.Edit{spare, replace}, seen{4: down(lost)}, nil},
-		"also one of an older build": {[]tob.Edit{newcomer, promoted, {Remove: list{3}}}, seen{4: down(lost)}, nil},
-		"it holds up a join":         {[]tob.Edit{newcomer, replace, other}, seen{4: down(lost - 1)}, nil},
-		"but not for ever":           {[]tob.Edit{newcomer, replace, other}, seen{4: down(lost)}, list{1, 2, 3}},
+		"a newcomer votes":        {edits{newcomer}, nil, list{1, 2, 3, 4}},
+		"a slow newcomer stays":   {edits{newcomer}, seen{4: busy}, nil},
+		"a lost newcomer goes":    {edits{newcomer}, seen{4: down(lost)}, list{1, 2, 3}},
+		"a spare waits":           {edits{spare}, seen{3: down(lost - 1)}, nil},
+		"a spare replaces":        {edits{spare}, seen{3: down(lost)}, list{1, 2, 4}},
+		"a busy spare does not":   {edits{spare}, seen{3: down(lost), 4: busy}, nil},
+		"a successor replaces":    {edits{successor}, seen{3: down(patience)}, list{1, 2, 4}},
+		"the name is taken back":  {edits{joins(4, "m3", tob.WishMember)}, nil, nil},
+		"a successor is no spare": {edits{successor}, seen{2: down(lost)}, nil},
+		"the member is back":      {edits{spare, swapped}, nil, list{1, 2, 3}},
+		"the swap goes on":        {edits{spare, swapped}, seen{3: down(lost)}, nil},
+		"the spare fails": {
+			edits{spare, swapped}, seen{3: down(lost), 4: down(patience)}, list{1, 2, 3},
+		},
+		"a promotion is postponed":   {edits{newcomer, promoted}, seen{4: down(patience)}, list{1, 2, 3}},
+		"an operator's one is not":   {edits{newcomer, {Add: list{4}}}, seen{4: down(lost)}, nil},
+		"a replacement waits":        {edits{newcomer, replace}, seen{4: down(lost)}, nil},
+		"also one by a spare":        {edits{spare, replace}, seen{4: down(lost)}, nil},
+		"also one of an older build": {edits{newcomer, promoted, {Remove: list{3}}}, seen{4: down(lost)}, nil},
+		"it holds up a join":         {edits{newcomer, replace, other}, seen{4: down(lost - 1)}, nil},
+		"but not for ever":           {edits{newcomer, replace, other}, seen{4: down(lost)}, list{1, 2, 3}},
+		"the spare falls behind":     {edits{spare, swapped}, seen{3: down(lost), 4: slow}, list{1, 2, 3}},
+		"another spare keeps up": {
+			edits{spare, joins(5, "m5", tob.WishSpare)}, seen{3: down(lost), 4: slow}, list{1, 2, 5},
+		},
 		"its newcomer has an heir": {
-			[]tob.Edit{newcomer, replace, joins(5, "m4", tob.NoWish)}, seen{4: down(patience)}, list{1, 2, 5},
+			edits{newcomer, replace, joins(5, "m4", tob.NoWish)}, seen{4: down(patience)}, list{1, 2, 5},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -44,7 +44,7 @@ type Part struct {
 
 	announced           bool
 	announcing, tending request
-	said                map[process.ID]string // The last reason why a learner cannot vote, which is told once.
+	said                map[process.ID]string // The last reason why a learner cannot vote.
 }
 
 // request is an edit of the steward.

@@ -23,7 +23,8 @@ type Status struct {
 func (Status) WireTag() uint16 { return 2300 }
 
 func (m Status) String() string {
-	return fmt.Sprintf("STATUS(works=%v,applied=L%d,hears=%v)", m.Report.Works(), m.Report.State.Applied, m.Hears)
+	return fmt.Sprintf("STATUS(works=%v,applied=L%d,hears=%v)",
+		m.Report.Works(), m.Report.State.Applied, m.Hears)
 }
 
 // Condition is what a process knows of another one. Times are in ticks with a leader.
@@ -34,7 +35,10 @@ type Condition struct {
 	// Ready says that it can vote. It works, and has applied all that this leader had when it came up.
 	Ready bool
 	Lacks uint32 // The version that its machine lacks, 0 if none.
-	Idle  int    // For so long the target has waited for it, while it neither worked nor advanced.
+	Slow  bool   // Its broadcast does not keep up with this leader.
+	// Awaited is how long the target has waited for it. For the last Idle ticks it neither worked nor
+	// advanced.
+	Awaited, Idle int
 }
 
 // forEver bounds all counts of ticks.
@@ -63,8 +67,26 @@ type peer struct {
 	speaks            bool            // At the last tick, it had a report.
 	met, sentStatuses bool
 
-	silence, idle int
-	goal          register.Instance // What this leader had delivered when the peer came up, 0 if unknown.
+	silence, awaited, idle int
+	pace                   pace
+	goal                   register.Instance // What this leader had when the peer came up, 0 if unknown.
+}
+
+// pace tells whether a learner keeps up. Under load it never has all that the leader has.
+type pace struct {
+	goal register.Instance // What the leader had delivered some ticks ago.
+	age  int
+	kept bool // The learner has reached the last goal in time.
+}
+
+// paceTicks is the time for a goal. The broadcast allows as many heartbeats before it changes the members.
+const paceTicks = 4
+
+func (p *pace) follow(learner, leader register.Instance) {
+	if reached := p.goal != 0 && learner >= p.goal; reached || p.goal == 0 || p.age == paceTicks {
+		*p = pace{goal: leader, kept: reached}
+	}
+	p.age++
 }
 
 func (w *watch) peer(p process.ID) *peer {
@@ -150,8 +172,9 @@ func (w *watch) count(c tob.Configuration) {
 			near++
 		}
 	}
-	// A process that is cut off from a majority does not know whom that hears.
-	informed := leader == self || leader != 0 && near >= process.Majority(len(c.Members))
+	// A process that is cut off from the quorum does not know whom that hears.
+	quorate := w.tob.Editing.Alone || near >= process.Majority(len(c.Members))
+	informed := leader == self || leader != 0 && quorate
 	for _, p := range w.tob.Configurations.All() {
 		if p == self {
 			continue
@@ -165,7 +188,7 @@ func (w *watch) count(c tob.Configuration) {
 		if slices.Contains(c.Learners, p) {
 			w.countLearner(c, q, leader)
 		} else {
-			q.goal, q.idle, q.speaks = 0, 0, false
+			q.goal, q.awaited, q.idle, q.speaks, q.pace = 0, 0, 0, false, pace{}
 		}
 	}
 	for _, q := range w.peers {
@@ -187,7 +210,12 @@ func (w *watch) countLearner(c tob.Configuration, q *peer, leader process.ID) {
 	case q.goal == 0:
 		q.goal = w.tob.Next()
 	}
-	if !slices.Contains(c.Target, q.id) || (r.Works() || q.advances > 0) && w.lacks(q) == 0 {
+	if q.pace.follow(r.Next, w.tob.Next()); !slices.Contains(c.Target, q.id) {
+		q.awaited = 0
+	} else if leader != 0 {
+		q.awaited = min(q.awaited+1, forEver)
+	}
+	if q.awaited == 0 || (r.Works() || q.advances > 0) && w.lacks(q) == 0 {
 		q.idle = 0
 	} else if leader != 0 {
 		q.idle = min(q.idle+1, forEver)
@@ -223,7 +251,7 @@ func (w *watch) condition(p process.ID) Condition {
 	}
 	q, directory := w.peer(p), w.tob.Editing.Directory
 	c := Condition{
-		Heard: w.heard(q), Lacks: w.lacks(q), Idle: q.idle,
+		Heard: w.heard(q), Lacks: w.lacks(q), Slow: !q.pace.kept, Awaited: q.awaited, Idle: q.idle,
 		Met: q.met || w.tob.Configurations.Latest().Home(p).Directory != "" ||
 			directory != nil && directory(p) != "",
 	}
@@ -235,14 +263,16 @@ func (w *watch) condition(p process.ID) Condition {
 	return c
 }
 
-// sendStatus sends STATUS while a learner waits. A process that lags sends it to those that send theirs, until
-// it has a configuration with both. A process whose storage hangs sends none, as it sends no heartbeats.
+// sendStatus sends STATUS while a learner waits. A process that lags sends it to those that send theirs,
+// until it has a configuration with both. A process whose storage hangs sends none, as it sends no
+// heartbeats.
 func (w *watch) sendStatus(c tob.Configuration) {
 	role, _ := c.Role(w.net.Self())
 	var to, hears []process.ID
 	toAll := tended(c)
 	for _, q := range w.peers {
-		if known := slices.Contains(w.net.All(), q.id); known && toAll || q.sentStatuses && (!known || role == "") {
+		known := slices.Contains(w.net.All(), q.id)
+		if known && toAll || q.sentStatuses && (!known || role == "") {
 			to = append(to, q.id)
 		}
 		if q.reports > 0 {

@@ -31,8 +31,8 @@ func (h *hunt) slowNewcomers() {
 	}
 	slow, delay := h.Random.Uint64(), h.delay
 	h.delay = func(p process.ID, w rig.Work) time.Duration {
-		r := h.replicas[p]
-		if int(p) > h.config.Processes && slow>>p&1 == 1 && w == rig.Begin && !h.Healed() && r.Part().Lacks() {
+		slowed := int(p) > h.config.Processes && slow>>p&1 == 1 && !h.Healed()
+		if slowed && w == rig.Begin && h.replicas[p].Part().Lacks() {
 			return h.within(h.config.Duration / 2)
 		}
 		return delay(p, w)

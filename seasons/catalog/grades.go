@@ -86,7 +86,7 @@ func FeatureGrades() []Graded {
 		graded(Production, "", "broadcast in Go and over HTTP", "state machines and their reads",
 			"the protocol of Redis", "changes of members", "truncation", "backup and restore",
 			"rolling upgrades", "TLS, tokens and passwords", "metrics and alerts"),
-		graded(Experimental, "the simulator and the walk run them, but neither the model checker nor paxon torture",
+		graded(Experimental, "neither the model checker nor paxon torture runs them",
 			"terms", "versions of a machine", "the agreed time", "joins by one address", "spares"),
 		graded(Experimental, "no live systemd, Docker or Kubernetes has run them", "the files in deploy"),
 		graded(Experimental, "the program is built for it, and the tests run on Linux", "macOS"),

@@ -175,6 +175,8 @@ func awaited(now client.Members) string {
 		switch {
 		case p.Becomes == "member" && !p.Connected:
 			reasons = append(reasons, fmt.Sprintf("%v to run at %s, with \"join: true\"", p.ID, p.Address))
+		case p.Becomes == "member" && p.Next == front.Next:
+			reasons = append(reasons, fmt.Sprintf("%v to work, with its machine", p.ID))
 		case p.Becomes == "member":
 			reasons = append(reasons, fmt.Sprintf("%v to catch up by %d instances", p.ID, front.Next-p.Next))
 		case p.Role == "member" && p.Becomes == "" && !p.Connected:
