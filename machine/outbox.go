@@ -129,11 +129,11 @@ func (o *outbox) open(most int) *parcel {
 	return p
 }
 
-// sealed returns the payload with its beginning, and with a stamp unless the time is zero.
-func (p *parcel) sealed(now time.Time) []byte {
+// sealed returns the payload with its beginning, and with a stamp unless the time since the epoch is 0.
+func (p *parcel) sealed(now time.Duration) []byte {
 	head := state.BeginParcel(make([]byte, 0, headBytes), p.number)
-	if !now.IsZero() {
-		head = state.Stamp(now).Append(head)
+	if now > 0 {
+		head = state.Stamp(epoch().Add(now)).Append(head)
 	}
 	payload := p.payload[headBytes-len(head):]
 	copy(payload, head)
@@ -144,7 +144,7 @@ func (p *parcel) sealed(now time.Time) []byte {
 // the clocks of the members. It runs on the event loop.
 func (o *outbox) broadcast() {
 	clocks := o.host.part.Clocks()
-	if clocks.Checked.IsZero() && !clocks.Own.IsZero() {
+	if clocks.Checked == 0 && clocks.Own > 0 {
 		return
 	}
 	o.mu.Lock()

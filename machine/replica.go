@@ -118,7 +118,7 @@ func (h *host) nodeConfig(origin string) node.Config {
 	v := replica.With(survey.With(*c.Composition), func(on seasons.Host, p *replica.Part) {
 		h.part, h.readers.survey = p, survey.Of(on)
 		if h.config.Clock != nil {
-			p.CompareClocks(h.config.Clock, h.clocksCompared)
+			p.CompareClocks(func() time.Duration { return h.config.Clock().Sub(epoch()) }, h.clocksCompared)
 		}
 	})
 	if v.Name = h.config.name(origin); h.plain {

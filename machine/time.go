@@ -11,6 +11,9 @@ import (
 	"paxon/process"
 )
 
+// epoch is where the times of replica.Clocks count from.
+func epoch() time.Time { return time.Unix(0, 0).UTC() }
+
 // RewindTime sets an agreed time that is ahead back to the members' clocks, and returns by how much. That is
 // 0 if the time is not ahead. It is the one exception to the rule that Command.Time never goes back.
 // Deadlines that the machine has computed meanwhile stay as they are.
@@ -43,7 +46,7 @@ func (h *host) RewindTime(ctx context.Context) (time.Duration, error) {
 		case len(awaits) > 0:
 			return 0, fmt.Errorf("machine: the agreed time is ahead, but %v are down or run an earlier "+
 				"build: expected all replicas: start, upgrade or remove them, and try again", awaits)
-		case clocks.Checked.IsZero():
+		case clocks.Checked == 0:
 			continue
 		case e.Kind == 0:
 			return 0, nil
@@ -53,7 +56,7 @@ func (h *host) RewindTime(ctx context.Context) (time.Duration, error) {
 		} else if err != nil {
 			return 0, err
 		}
-		by := time.Unix(0, int64(e.Number)).Sub(clocks.Checked)
+		by := time.Duration(e.Number) - clocks.Checked
 		h.node.Log().WithField("by", by.Round(time.Second)).Warn("the agreed time was set back")
 		return by, nil
 	}
@@ -64,18 +67,19 @@ func (h *host) RewindTime(ctx context.Context) (time.Duration, error) {
 func (h *host) clocksCompared() {
 	h.outbox.broadcast()
 	c := h.part.Clocks()
-	if c.Checked.IsZero() || time.Since(h.warned) < h.config.Patience {
+	if c.Checked == 0 || time.Since(h.warned) < h.config.Patience {
 		return
 	}
-	if !c.Checked.Equal(c.Own) {
+	if c.Checked != c.Own {
 		h.warned = time.Now()
-		h.node.Log().WithField("by", c.Own.Sub(c.Checked).Round(time.Second)).
+		h.node.Log().WithField("by", (c.Own-c.Checked).Round(time.Second)).
 			WithField("clocks", c.Witnesses).
 			Warn("the clock of this process differs from those of the members, so it stamps their time: " +
 				"synchronize the clocks")
 	}
 	var ahead time.Duration
-	if h.applier.progress.look(func(t *state.Trail) { ahead = c.Ahead(t.Agreed.Now()) }); ahead > 0 {
+	h.applier.progress.look(func(t *state.Trail) { ahead = c.Ahead(time.Duration(t.Agreed.Time)) })
+	if ahead > 0 {
 		h.warned = time.Now()
 		h.node.Log().WithField("by", ahead.Round(time.Second)).Warn("the agreed time is ahead of the " +
 			"clocks, and stands still until then: correct the clocks, then wait or POST /v1/rewind")
@@ -84,7 +88,8 @@ func (h *host) clocksCompared() {
 
 // describeClocks fills the fields of a Status that follow from the clocks. It runs on the event loop.
 func (h *host) describeClocks(s *Status) {
-	if c := h.part.Clocks(); !c.Checked.IsZero() {
-		s.Clock, s.ClockOffset, s.TimeAhead = c.Checked.UTC(), c.Own.Sub(c.Checked), c.Ahead(s.Time)
+	if c := h.part.Clocks(); c.Checked > 0 {
+		s.Clock, s.ClockOffset = epoch().Add(c.Checked), c.Own-c.Checked
+		s.TimeAhead = c.Ahead(s.Time.Sub(epoch()))
 	}
 }

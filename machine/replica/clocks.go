@@ -46,7 +46,7 @@ func (m Clock) String() string { return fmt.Sprintf("CLOCK(answers=%t,now=%d)", 
 
 // clocks is the state of comparing clocks. Its times are monotonic ones.
 type clocks struct {
-	read     func() time.Time // Nil if this replica compares none.
+	read     func() time.Duration // Nil if this replica compares none.
 	compared func()
 	ticks    int
 	offset   time.Duration // The last reading of the own clock, less its time.
@@ -62,27 +62,34 @@ type answer struct {
 	current          bool // The peer has not restarted since.
 }
 
-// Clocks is the result of comparing the clock of a replica with those of the members.
+// at bounds the clock of the peer at a later time.
+func (a answer) at(t time.Duration) (low, high time.Duration) {
+	return a.now + t - a.came, a.now + t - a.asked
+}
+
+// Clocks is the result of comparing the clock of a replica with those of the members. Its times count from
+// 1970.
 type Clocks struct {
 	// Own is the clock of the replica. Checked is the same if that is right, and otherwise the time that a
 	// majority of the witnesses has reached. Checked is zero while the replica waits for their answers.
-	Own, Checked time.Time
+	Own, Checked time.Duration
 	// Witnesses counts the members with a known clock, perhaps with this replica.
 	Witnesses int
 }
 
 // Ahead is how far an agreed time is beyond Checked. It is 0 if the tolerated differences explain that.
-func (c Clocks) Ahead(agreed time.Time) time.Duration {
-	if by := agreed.Sub(c.Checked); !c.Checked.IsZero() && by > 2*clockTolerance {
-		return by
+func (c Clocks) Ahead(agreed time.Duration) time.Duration {
+	if c.Checked > 0 && agreed > c.Checked+2*clockTolerance {
+		return agreed - c.Checked
 	}
 	return 0
 }
 
-// CompareClocks gives the part the clock that its host stamps with. The host calls it when the part is built,
-// because peers ask before Start. Compared is called whenever Clocks may have changed.
-func (p *Part) CompareClocks(read func() time.Time, compared func()) {
-	p.clocks.read, p.clocks.compared = read, compared
+// CompareClocks gives the part the clock that its host stamps with, as the time since 1970. The host calls it
+// when the part is built, because peers ask before Start. Compared runs whenever Clocks may have changed.
+func (p *Part) CompareClocks(read func() time.Duration, compared func()) {
+	p.clocks.read = func() time.Duration { return min(max(read(), 1), lastReading) }
+	p.clocks.compared = compared
 }
 
 // Clocks reads the clock, and checks it. The result is zero without CompareClocks.
@@ -90,11 +97,10 @@ func (p *Part) Clocks() (c Clocks) {
 	if p.clocks.read == nil {
 		return c
 	}
-	if p.Askers() > 0 {
-		c.Own = p.clocks.read()
-		return Clocks{Own: c.Own, Checked: c.Own}
+	own, jumped := p.readClock()
+	if c.Own = own; p.Askers() > 0 {
+		return Clocks{Own: own, Checked: own}
 	}
-	own, jumped := p.readClock(&c.Own)
 	if jumped && p.clocks.settled { // The other clocks may have jumped too.
 		p.clocks.settled, p.clocks.since, p.clocks.waited = false, p.elapsed(), 0
 		p.sendAll(p.question())
@@ -107,7 +113,7 @@ func (p *Part) Clocks() (c Clocks) {
 		c.Witnesses, least, most = p.witness(own, nil) // A newcomer may know only members that have left.
 	}
 	if c.Checked = c.Own; own < least-clockTolerance || own > most+clockTolerance {
-		c.Checked = time.Unix(0, int64(least))
+		c.Checked = least
 	}
 	return c
 }
@@ -126,7 +132,8 @@ func (p *Part) witness(own time.Duration, among []process.ID) (count int, least,
 	}
 	for _, q := range p.peers {
 		if a := q.clock; a.now > 0 && (among == nil || slices.Contains(among, q.id)) {
-			lows, highs = append(lows, a.now+now-a.came), append(highs, a.now+now-a.asked)
+			low, high := a.at(now)
+			lows, highs = append(lows, low), append(highs, high)
 		}
 	}
 	majority := process.Majority(len(lows))
@@ -134,15 +141,11 @@ func (p *Part) witness(own time.Duration, among []process.ID) (count int, least,
 }
 
 // readClock returns the own clock since 1970, and whether it has jumped since the last call.
-func (p *Part) readClock(date *time.Time) (own time.Duration, jumped bool) {
-	*date = p.clocks.read()
-	own = sinceEpoch(*date)
-	before := p.clocks.offset
+func (p *Part) readClock() (own time.Duration, jumped bool) {
+	own, before := p.clocks.read(), p.clocks.offset
 	p.clocks.offset = own - p.elapsed()
 	return own, (p.clocks.offset - before).Abs() > clockTolerance
 }
-
-func sinceEpoch(t time.Time) time.Duration { return min(max(t.Sub(time.Unix(0, 0)), 1), lastReading) }
 
 // elapsed is the monotonic time. A host without one counts intervals.
 func (p *Part) elapsed() time.Duration {
@@ -183,7 +186,7 @@ func (p *Part) onClock(q *peer, m Clock) {
 	switch {
 	case !m.Answers:
 		if m.Answers, m.Now = true, 0; p.clocks.read != nil {
-			m.Now = int64(sinceEpoch(p.clocks.read()))
+			m.Now = int64(p.clocks.read())
 		}
 		p.net.Send(q.id, m)
 	case p.clocks.read != nil && m.Incarnation == p.stances.incarnation && asked >= q.clock.asked:
@@ -192,23 +195,29 @@ func (p *Part) onClock(q *peer, m Clock) {
 	}
 }
 
-// settleClocks ends the wait once a majority of the members has shown a clock, or all have answered. The
-// others may be down or of an earlier build while the cluster works, so the wait also has a limit.
+// settleClocks ends the wait once a majority of the members has shown a clock, or all have answered. Two
+// clocks that differ do not tell which is wrong, so they need a third. The others may be down or of an
+// earlier build while the cluster works, so the wait also has a limit.
 func (p *Part) settleClocks() {
 	c := &p.clocks
 	if !c.settled {
-		members, answered, shown := p.members(), 0, 0
+		own, _ := p.readClock() // A jump before now needs no further comparison.
+		members, answered := p.members(), 0
+		var lows, highs []time.Duration
 		for _, id := range members {
 			switch q := p.peer(id); {
 			case id == p.net.Self():
-				answered, shown = answered+1, shown+1
+				answered, lows, highs = answered+1, append(lows, own), append(highs, own)
 			case q != nil && q.clock.current && q.clock.asked >= c.since:
-				answered, shown = answered+1, shown+int(min(max(q.clock.now, 0), 1))
+				if answered++; q.clock.now > 0 {
+					low, high := q.clock.at(p.elapsed())
+					lows, highs = append(lows, low), append(highs, high)
+				}
 			}
 		}
-		c.settled = shown >= process.Majority(len(members)) || answered == max(len(members), 1) ||
+		tie := len(lows) == 2 && slices.Max(lows) > slices.Min(highs)+clockTolerance
+		c.settled = len(lows) >= process.Majority(len(members)) && !tie || answered == max(len(members), 1) ||
 			c.waited >= clockIntervals
-		p.readClock(new(time.Time)) // A jump before now needs no further comparison.
 	}
 	c.compared()
 }
@@ -216,8 +225,8 @@ func (p *Part) settleClocks() {
 // Rewind returns the entry that sets back an agreed time which is ahead. Its Kind is 0 if none is needed, or
 // if the replica awaits others. These are down, or run a build that would skip the entry.
 func (p *Part) Rewind() (e state.Entry, awaits []process.ID) {
-	agreed := p.view().applied.Agreed.Now()
-	if p.Clocks().Ahead(agreed) == 0 {
+	agreed := p.view().applied.Agreed
+	if p.Clocks().Ahead(time.Duration(agreed.Time)) == 0 {
 		return e, nil
 	}
 	for _, q := range p.peers {
@@ -228,5 +237,5 @@ func (p *Part) Rewind() (e state.Entry, awaits []process.ID) {
 	if len(awaits) > 0 {
 		return e, awaits
 	}
-	return state.Rewind(agreed), nil
+	return state.Rewind(agreed.Now()), nil
 }

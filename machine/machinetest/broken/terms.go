@@ -60,8 +60,8 @@ func beforeClaim(r *rig.Replica, p *rig.Parts) {
 }
 
 func stampsOwnClock(r *rig.Replica, p *rig.Parts) {
-	if p.Stamp != nil && !r.Part().Clocks().Own.IsZero() {
-		p.Stamp = func() time.Time { return r.Part().Clocks().Own }
+	if p.Stamp != nil && r.Part().Clocks().Own > 0 {
+		p.Stamp = func() time.Time { return time.Unix(0, int64(r.Part().Clocks().Own)) }
 	}
 }
 

@@ -22,11 +22,19 @@ func (r *Replica) useClock() {
 	switch {
 	case r.config.Clock == nil:
 	case r.config.ComparesClocks:
-		r.part.CompareClocks(read, r.release)
-		r.parts.Stamp = func() time.Time { return r.part.Clocks().Checked }
+		r.part.CompareClocks(func() time.Duration { return read().Sub(time.Unix(0, 0)) }, r.release)
+		r.parts.Stamp = r.checked
 	default:
 		r.parts.Stamp = read
 	}
+}
+
+// checked is the time that the part has checked, or zero while it waits for the clocks of the members.
+func (r *Replica) checked() (now time.Time) {
+	if c := r.part.Clocks(); c.Checked > 0 {
+		now = time.Unix(0, int64(c.Checked))
+	}
+	return now
 }
 
 // stamped begins a parcel. It returns nil while the replica waits for the clocks of the members.
@@ -55,7 +63,7 @@ func (r *Replica) release() {
 // Rewind returns the entry of machine.Replica.RewindTime, and whether the replica may send it.
 func (r *Replica) Rewind() (e state.Entry, ok bool) {
 	if e, _ = r.part.Rewind(); e.Kind != 0 {
-		r.note(Rewinds{r.part.Clocks().Checked})
+		r.note(Rewinds{r.checked()})
 	}
 	return e, e.Kind != 0
 }
