@@ -121,7 +121,7 @@ func (t *TOB) step(c Configuration) (next Configuration, due bool) {
 		next = t.among(c, members)
 	case c.Target != nil && t.ready(c):
 		next = t.among(c, c.Target)
-	case len(c.Leaving) > 0 && t.held(c):
+	case len(c.Leaving) > 0 && t.held(c) && !t.keepsEditor(c):
 		next.Leaving, next.Retired = nil, ids.Union(c.Retired, c.Leaving)
 		next.Homes = slices.DeleteFunc(slices.Clone(c.Homes), func(h Home) bool {
 			return slices.Contains(c.Leaving, h.Process)
@@ -132,6 +132,13 @@ func (t *TOB) step(c Configuration) (next Configuration, due bool) {
 		return Configuration{}, false
 	}
 	return next, true
+}
+
+// keepsEditor reports whether a non-voter has removed itself together with members, who are about to go. It
+// retires with them, so that it sees its edit in force.
+func (t *TOB) keepsEditor(c Configuration) bool {
+	return slices.Contains(c.Leaving, c.Origin().By.Process) && c.Target != nil && c.Joiners() == nil &&
+		t.quorate(c, c.Target, t.hears)
 }
 
 // among returns the successor of c with other members. The goal stays. A dropped member that is in the goal

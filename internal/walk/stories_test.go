@@ -183,3 +183,9 @@ func TestAReplacedProcessStopsDuringItsStart(t *testing.T) {
 	story(t, tended(3), withJobs, Step{Do: Truncate}, Step{Do: Join, Q: 4, N: AsSpare}, Step{Do: Kill, P: 1},
 		Step{Do: Start, P: 1})
 }
+
+// A non-voter can retire before the members change. Its command would then end without an answer.
+func TestANonVoterThatRemovesItselfWithAMemberHearsOfBoth(t *testing.T) {
+	story(t, Setting{Founders: 3}, everything,
+		Step{Do: Learn, P: 5, N: Late}, Step{Do: Start, P: 5}, Step{Do: Remove, P: 2, Q: 5, At: 5})
+}
