@@ -98,6 +98,7 @@ func TestNoInstanceBelowABackupIsDecided(t *testing.T) {
 				assert.Greater(t, in, last.At.Instance, x.Variant)
 			}
 		}, func(c *cluster) {
+			require.Equal(c.t, x.Variant != "generalized" && x.Variant != "byzantine", named, x.Variant)
 			if named {
 				require.NoError(c.t, c.Node(1).AwaitMembers(c.ctx, func(all []node.Member) bool {
 					return all[0].Name != ""

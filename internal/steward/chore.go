@@ -138,7 +138,7 @@ func (l limits) unblock(c tob.Configuration, of look) (e tob.Edit, what string) 
 		return e, what
 	}
 	late := ids.Those(joiners, func(p process.ID) bool {
-		return of(p).Idle >= l.patience || of(p).Awaited/stalePatiences >= l.patience
+		return of(p).Idle >= l.patience || of(p).Slow && of(p).Awaited/stalePatiences >= l.patience
 	})
 	if failed != nil && late != nil {
 		return leave(late)

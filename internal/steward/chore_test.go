@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/ids"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -66,6 +67,9 @@ func TestChores(t *testing.T) {
 		"it holds up a join":       {edits{newcomer, replace, other}, seen{4: down(lost - 1)}, nil},
 		"but not for ever":         {edits{newcomer, replace, other}, seen{4: down(lost)}, list{1, 2, 3}},
 		"the spare falls behind":   {edits{spare, swapped}, seen{3: down(lost), 4: slow}, list{1, 2, 3}},
+		"the members fall behind": {
+			edits{newcomer, promoted}, seen{4: {Heard: true, Ready: true, Awaited: lost}}, nil,
+		},
 		"another spare keeps up": {
 			edits{spare, joins(5, "m5", tob.WishSpare)}, seen{3: down(lost), 4: slow}, list{1, 2, 5},
 		},
@@ -85,6 +89,9 @@ func TestChores(t *testing.T) {
 			if after, err := e.Apply(before); c.goal != nil {
 				require.NoError(t, err)
 				require.Equal(t, c.goal, after.Goal())
+				removed := ids.Without(before.Learners, after.Learners)
+				goes := name == "a lost newcomer goes" || name == "its newcomer has an heir"
+				require.Equal(t, goes, removed != nil, "removed: %v", removed)
 			}
 		})
 	}

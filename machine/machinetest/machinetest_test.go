@@ -87,7 +87,7 @@ func TestAHolderWhoseCommandsExpireIsReplaced(t *testing.T) {
 	require.NoError(t, err)
 	c := sim.DefaultConfig(v, 3)
 	c.Edits = sim.DefaultEdits
-	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 213, nil).Violation)
+	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 189, nil).Violation)
 }
 
 func TestRunsWithEditsMakeAllMarks(t *testing.T) {
