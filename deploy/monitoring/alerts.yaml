@@ -126,7 +126,7 @@ groups:
       - alert: PaxonMachineBehind
         expr: >-
           paxon_machine_unapplied_instances
-          and (paxon_machine_stalled == 1 unless paxon_machine_blocked == 1)
+          and paxon_machine_stalled == 1 unless paxon_machine_blocked == 1
         for: 2m
         labels: {severity: warning}
         annotations:

@@ -74,6 +74,11 @@ func (c *cluster) withoutMajority(t *testing.T, do func(context.Context)) {
 	t.Helper()
 	for _, other := range c.running[1:] {
 		require.NoError(t, other.Process.Signal(syscall.SIGSTOP))
+		// On a busy machine, a process may answer for some time after the signal.
+		var status syscall.WaitStatus
+		_, err := syscall.Wait4(other.Process.Pid, &status, syscall.WUNTRACED, nil)
+		require.NoError(t, err)
+		require.True(t, status.Stopped())
 	}
 	do(t.Context())
 	for _, other := range c.running[1:] {
