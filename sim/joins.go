@@ -124,8 +124,9 @@ func (j *joining) schedule() {
 	sometimes(true, 1, func() { j.apply(j.chain.latest().Home(j.anyone()).Label.Name) }) // By mistake.
 	sometimes(true, 2, j.replaceByLearner)
 	sometimes(faults.Crashes, 2, j.loseDisk)
-	sometimes(faults.Partitions, 2, j.cutFromLeader)
-	sometimes(j.config.upsets().Pauses, 2, j.pauseLeader)
+	sometimes(faults.Partitions, 1, j.cutFromLeader)
+	sometimes(j.config.upsets().Pauses, 1, j.pauseLeader)
+	j.besideSpare()
 	if faults.Crashes && j.oneIn(2) { // So early that a successor has time.
 		j.after(d/3, j.loseDisk)
 	}
@@ -133,6 +134,25 @@ func (j *joining) schedule() {
 		j.after(d/2, j.moveLeader)
 	}
 	j.watch()
+}
+
+// besideSpare waits for a spare that is ready. It then makes faults that tempt the leader to use the spare.
+func (j *joining) besideSpare() {
+	c := j.chain.latest()
+	leader := j.leader(c.Members)[0]
+	waits := func(p process.ID) bool {
+		return c.Waits(p, tob.WishSpare) && j.world.Host(leader).up && j.stewards[leader].Look(p).Ready
+	}
+	switch {
+	case !slices.ContainsFunc(c.Learners, waits):
+		j.after(60*time.Millisecond, j.besideSpare)
+		return
+	case j.config.Faults.Partitions && j.oneIn(2):
+		j.cutFromLeader()
+	default:
+		j.pauseLeader()
+	}
+	j.world.At(2*j.replaceAfter, func() { j.after(j.replaceAfter, j.besideSpare) })
 }
 
 // apply makes a machine with an empty disk ask for a number. Without a name it is a new one.
@@ -221,7 +241,8 @@ func (j *joining) pauseLeader() {
 func (j *joining) cutFromLeader() {
 	c := j.chain.latest()
 	leader := j.leader(c.Members)
-	for _, p := range j.some(ids.Without(c.Processes(), leader), 1) {
+	others := ids.Union(c.Acceptors(), j.some(c.Learners, j.draws.IntN(2)))
+	for _, p := range j.some(ids.Without(others, leader), 1) {
 		j.cut([]Link{{leader[0], p}, {p, leader[0]}}, j.long())
 	}
 }

@@ -46,7 +46,7 @@ func (j *joining) watch() {
 	c := j.chain.latest()
 	all := c.Processes()
 	current := ids.Those(all, func(p process.ID) bool {
-		return j.runs(p) && broadcastOf(j.world.Host(p)).Configurations.Latest().Epoch == c.Epoch
+		return j.runs(p) && slices.Equal(broadcastOf(j.world.Host(p)).Configurations.All(), all)
 	})
 	for _, p := range all {
 		var hearers []process.ID
@@ -62,7 +62,7 @@ func (j *joining) watch() {
 			if a.near += glance; !near || !slices.Contains(current, s) {
 				a.near = 0
 			}
-			if a.near >= j.replaceAfter {
+			if a.near >= j.patience {
 				a.away = 0
 			} else if !near && !known {
 				a.away += glance

@@ -15,7 +15,6 @@ const few, usual = 8, 60
 var (
 	first   = flag.Uint64("walk.first", 1, "the seed of the first walk")
 	count   = flag.Uint64("walk.count", few, "the number of walks")
-	tended  = flag.Bool("walk.tended", false, "take only the walks with names: every third")
 	shorten = flag.Bool("walk.shorten", true, "stop at the first walk that fails, and shorten it")
 )
 
@@ -25,9 +24,6 @@ func walks(t *testing.T, first, count uint64) {
 	t.Helper()
 	taken := map[walk.Kind]int{}
 	for seed := first; seed < first+count; seed++ {
-		if *tended && seed%3 != 0 {
-			continue
-		}
 		// A panic in a goroutine of the cluster ends the program at once, and t.Log would be lost.
 		fmt.Fprintln(os.Stderr, "the walk of seed", seed, "begins")
 		script, failure := walk.Draw(t, seed)
@@ -48,7 +44,7 @@ func walks(t *testing.T, first, count uint64) {
 	for kind := walk.Start; kind <= walk.Wait; kind++ {
 		example := walk.Step{Do: kind, P: 1, Q: 2, N: 1}
 		t.Logf("%6d steps such as: %v", taken[kind], example)
-		if taken[kind] == 0 && count >= usual && !*tended {
+		if taken[kind] == 0 && count >= usual {
 			t.Errorf("no walk has a step such as: %v", example)
 		}
 	}

@@ -7,7 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/conformance"
 	"paxon/machine/machinetest"
+	"paxon/machine/machinetest/broken"
 	"paxon/machine/machinetest/rig"
 	"paxon/seasons"
 	"paxon/sim"
@@ -44,4 +46,12 @@ func TestRunsMakeAllMarks(t *testing.T) {
 		missing = r.Machine.Missing(missing)
 	}
 	require.Empty(t, missing)
+}
+
+func TestBrokenStewardsFall(t *testing.T) {
+	for _, p := range broken.Parts() {
+		if p.Change.Joins {
+			t.Run(p.Name, func(t *testing.T) { falls(t, p.Change, conformance.Seeds, p.Properties[0]) })
+		}
+	}
 }

@@ -115,6 +115,9 @@ func falls(t *testing.T, change rig.Change, layer, property string) {
 
 func TestBrokenPartsFallByTheirFirstProperty(t *testing.T) {
 	for _, p := range broken.Parts() {
+		if p.Change.Joins { // TestBrokenStewardsFall has these.
+			continue
+		}
 		t.Run(p.Name, func(t *testing.T) {
 			if p.Source != "" || p.Breaks(rig.Alone) || p.Change.Edits || p.Change.Liars {
 				falls(t, p.Change, conformance.Script, p.Properties[0])
