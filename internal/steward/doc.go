@@ -28,8 +28,9 @@
 //	message   from, to                              meaning
 //	STATUS    all to all, while a learner waits     the sender's report, and whose STATUS it gets
 //
-// A newcomer that knows no configuration sends no heartbeats, so its STATUS is its sign of life. An earlier
-// build sends no STATUS. Its report is put together from its heartbeats and the messages of its machine.
+// A newcomer that knows no configuration sends no heartbeats, so its STATUS is its sign of life. So
+// STATUS is also sent while a learner with a name sends no heartbeats. An earlier build sends no STATUS.
+// Its report is put together from its heartbeats and the messages of its machine.
 //
 // The safety of the broadcast rests on the edits alone, and on none of the times here.
 package steward

@@ -263,13 +263,21 @@ func (w *watch) condition(p process.ID) Condition {
 	return c
 }
 
-// sendStatus sends STATUS while a learner waits. A process that lags sends it to those that send theirs,
-// until it has a configuration with both. A process whose storage hangs sends none, as it sends no
+// mute reports whether a learner with a name sends no heartbeats. It may run, and lag behind the configuration
+// that has admitted it. Only its STATUS then keeps an applicant from taking its name.
+func (w *watch) mute(c tob.Configuration) bool {
+	return slices.ContainsFunc(c.Learners, func(p process.ID) bool {
+		return p != w.net.Self() && c.Home(p).Label.Name != "" && w.peer(p).beating == 0
+	})
+}
+
+// sendStatus sends STATUS while a learner waits or is mute. A process that lags sends it to those that send
+// theirs, until it has a configuration with both. A process whose storage hangs sends none, as it sends no
 // heartbeats.
 func (w *watch) sendStatus(c tob.Configuration) {
 	role, _ := c.Role(w.net.Self())
 	var to, hears []process.ID
-	toAll := tended(c)
+	toAll := tended(c) || w.mute(c)
 	for _, q := range w.peers {
 		known := slices.Contains(w.net.All(), q.id)
 		if known && toAll || q.sentStatuses && (!known || role == "") {

@@ -51,6 +51,15 @@ func TestAProcessThatJoinsReadsNothingStale(t *testing.T) {
 	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 11, nil).Violation)
 }
 
+// In this run, a learner that lagged behind its admission once lost its name at a member that had restarted.
+func TestALearnerWithoutAConfigurationKeepsItsName(t *testing.T) {
+	v, err := catalog.ByName(catalog.Default)
+	require.NoError(t, err)
+	c := sim.DefaultConfig(v, 3)
+	c.Joins, c.Duration, c.Edits = true, sim.JoinsDuration, sim.DefaultEdits
+	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 1336, nil).Violation)
+}
+
 // In this run, the survey of a process that had installed an image once read a dropped block.
 func TestASurveyOfTheDisksOutlivesAnImage(t *testing.T) {
 	v, err := catalog.ByName("fall+spring+summer")
