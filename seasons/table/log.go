@@ -155,6 +155,10 @@ func (l *Log) makeRoom(end Position) bool {
 		if next >= l.state.free {
 			break // The last released entry stays. It tells a process that skips where the log is.
 		}
+		if kept := l.Held() - first; kept > l.size || next-first > kept { // So the loop ends within the ring.
+			l.err = &CorruptError{l.id, first}
+			return false
+		}
 		first = next
 	}
 	l.drop(first)
