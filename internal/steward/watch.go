@@ -263,8 +263,8 @@ func (w *watch) condition(p process.ID) Condition {
 	return c
 }
 
-// mute reports whether a learner with a name sends no heartbeats. It may run, and lag behind the configuration
-// that has admitted it. Only its STATUS then keeps an applicant from taking its name.
+// mute reports whether a learner with a name sends no heartbeats. It may run, and lag behind its
+// admission. Only its STATUS then keeps an applicant from taking its name.
 func (w *watch) mute(c tob.Configuration) bool {
 	return slices.ContainsFunc(c.Learners, func(p process.ID) bool {
 		return p != w.net.Self() && c.Home(p).Label.Name != "" && w.peer(p).beating == 0

@@ -97,7 +97,8 @@ func TestADecisionAllocatesNothing(t *testing.T) {
 func FuzzRows(f *testing.F) {
 	f.Add([]byte{1, 1, 10, 0, 0, 0, 1, 1, 10}, []byte{1, 0, 0, 0, 'a', 255, 255})
 	f.Add([]byte{2, 1, 3, 9, 0, 0, 2, 2, 255, 0, 254}, []byte{0, 0, 0, 0, 9})
-	f.Add([]byte("\xb4\xb4@\x00\x00\x00\xb4\xb4\xb4\xaa\xb4\xb4\xb4\xb4\xb4\x00\xa6\xb4"), []byte("\xb4\xb4@"))
+	f.Add([]byte{180, 180, 64, 0, 0, 0, 180, 180, 180, 170, 180, 180, 180, 180, 180, 0, 166, 180},
+		[]byte{180, 180, 64})
 	f.Fuzz(func(t *testing.T, counters, rings []byte) {
 		var m memory
 		for i, c := range counters[:min(len(counters), 18)] {
