@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"paxon/internal/budget"
 	"paxon/internal/envelope"
 	"paxon/node"
 	"paxon/node/metrics"
@@ -50,7 +51,7 @@ type handler struct {
 	node *node.Node
 	save func(ctx context.Context, w io.Writer, o node.BackupOptions) error
 
-	bodies *budget // Nil for a server without broadcasts.
+	bodies *budget.Budget // Nil for a server without broadcasts.
 }
 
 // route is one kind of request. docs/api.md describes each.
@@ -90,7 +91,7 @@ func New(n *node.Node) http.Handler { return newAPI(n) }
 func newAPI(n *node.Node) *handler {
 	h := &handler{
 		monitor: metrics.OfNode(n), meter: newMeter(),
-		node: n, bodies: &budget{free: max(bodyBytes, n.PayloadLimit()+1)},
+		node: n, bodies: budget.New(max(bodyBytes, n.PayloadLimit()+1)),
 	}
 	h.save = func(ctx context.Context, w io.Writer, o node.BackupOptions) error {
 		_, err := n.Backup(ctx, w, o)

@@ -80,8 +80,8 @@ func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.
 	}
 	waiting, cancel := context.WithTimeout(r.Context(), timeout)
 	defer cancel()
-	body := h.bodies.arrive(http.NewResponseController(w).SetReadDeadline, r.Body, most)
-	defer body.release()
+	body := arrive(h.bodies, http.NewResponseController(w).SetReadDeadline, r.Body, most)
+	defer body.Release()
 	switch m.Payload, err = body.payload(waiting); {
 	case err != nil:
 	case len(m.Payload) > limit:

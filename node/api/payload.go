@@ -5,6 +5,8 @@ import (
 	"errors"
 	"io"
 	"time"
+
+	"paxon/internal/budget"
 )
 
 const (
@@ -20,17 +22,18 @@ var errSlow = errors.New("it has not arrived within " + bodyTime.String() +
 	": send it again without a pause, or split the message")
 
 // arrival reads one payload within bodyTime, into memory that grows with the bytes that have arrived. It
-// belongs to one goroutine. The caller calls release when it no longer holds the payload.
+// belongs to one goroutine. The caller calls Release when it no longer holds the payload.
 type arrival struct {
-	share
+	budget.Share
+	most     int
 	in       io.Reader
 	set      func(deadline time.Time) error // Sets that of reads.
 	deadline time.Time
 }
 
 // arrive begins to read a payload of at most so many bytes.
-func (b *budget) arrive(set func(time.Time) error, in io.Reader, most int) *arrival {
-	a := &arrival{share: share{budget: b, most: most}, in: in, set: set}
+func arrive(b *budget.Budget, set func(time.Time) error, in io.Reader, most int) *arrival {
+	a := &arrival{Share: b.Share(most), most: most, in: in, set: set}
 	a.until(time.Now().Add(bodyTime))
 	return a
 }
@@ -79,7 +82,7 @@ func (a *arrival) payload(ctx context.Context) ([]byte, error) {
 func (a *arrival) await(ctx context.Context, size int) error {
 	left := time.Until(a.deadline)
 	a.until(time.Time{}) // Once a buffer has the end of the body, the server reads in the background.
-	granted := a.grow(ctx, size)
+	granted := a.Grow(ctx, size)
 	a.until(time.Now().Add(left))
 	if !granted {
 		return errBusy()

@@ -2,11 +2,9 @@ package api
 
 import (
 	"bufio"
-	"context"
 	"encoding/binary"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net"
 	"net/http"
 	"strings"
@@ -19,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/vmihailenco/msgpack/v5"
 
+	"paxon/internal/budget"
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
@@ -43,7 +42,7 @@ func withPipes(t *testing.T, test func(*testing.T, *pipes)) {
 			Configure: func(_ process.ID, c *node.Config) { c.Options.Limits.Payload = longPayload },
 		}).Node(1)
 		p := &pipes{t: t, handler: newAPI(n), dialed: make(chan net.Conn)}
-		p.handler.bodies.free = 2 * longPayload
+		p.handler.bodies = budget.New(2 * longPayload)
 		server := &http.Server{Handler: p.handler}
 		go func() { _ = server.Serve(p) }()
 		t.Cleanup(func() {
@@ -71,10 +70,7 @@ func (p *pipes) Accept() (net.Conn, error) {
 }
 
 func (p *pipes) free() int {
-	b := p.handler.bodies
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return b.free
+	return p.handler.bodies.Free()
 }
 
 // sender is one request.
@@ -216,51 +212,5 @@ func TestHalfArrivedPayloadsAllArrive(t *testing.T) {
 		for _, s := range all {
 			assert.Regexp(t, "(?s)delivered.{0,9}$|instance", <-s.answer)
 		}
-	})
-}
-
-// TestSharesOfAnyOrderEnd would end in the deadlock of synctest if shares could wait for each other.
-func TestSharesOfAnyOrderEnd(t *testing.T) {
-	const total = 100
-	for seed := range uint64(100) {
-		synctest.Test(t, func(t *testing.T) {
-			b := &budget{free: total}
-			var all sync.WaitGroup
-			for i := range uint64(20) {
-				all.Go(func() {
-					random, ctx := rand.New(rand.NewPCG(seed, i)), t.Context()
-					if i%4 == 0 {
-						var cancel context.CancelFunc
-						ctx, cancel = context.WithTimeout(ctx, time.Duration(random.IntN(500)))
-						defer cancel()
-					}
-					s := share{budget: b, most: 1 + random.IntN(total)}
-					defer s.release()
-					for s.held < s.most && s.grow(ctx, min(s.held+1+random.IntN(20), s.most)) {
-						b.mu.Lock()
-						assert.GreaterOrEqual(t, b.free, 0)
-						b.mu.Unlock()
-						<-time.After(time.Duration(random.IntN(50))) // By the clock of the bubble.
-					}
-				})
-			}
-			all.Wait()
-			assert.Equal(t, total, b.free)
-		})
-	}
-}
-
-func TestShortPayloadsDoNotStarveALongOne(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		b := &budget{free: 10}
-		first, long, short := share{b, 1, 0}, share{b, 10, 0}, share{b, 1, 0}
-		require.True(t, first.grow(t.Context(), 1))
-		go long.grow(t.Context(), 10)
-		synctest.Wait()
-		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-		defer cancel()
-		assert.False(t, short.grow(ctx, 1))
-		first.release()
-		assert.Equal(t, 10, long.held)
 	})
 }

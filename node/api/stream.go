@@ -12,6 +12,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"paxon/internal/budget"
 	"paxon/internal/envelope"
 	"paxon/node"
 	"paxon/tob"
@@ -27,7 +28,7 @@ const answerBuffer = 32 << 10
 type stream struct {
 	node    *node.Node
 	client  tob.Client
-	bodies  *budget
+	bodies  *budget.Budget
 	control *http.ResponseController
 	latency prometheus.Observer
 

@@ -123,8 +123,8 @@ func (s *stream) readOne(ctx context.Context, d *msgpack.Decoder, in *bufio.Read
 	if size <= atOnce {
 		payload, signature, err = readShort(d, in, size, n)
 	} else {
-		long := s.bodies.arrive(s.setDeadline, in, size)
-		defer long.release() // After submit, the limits of the process count the payload.
+		long := arrive(s.bodies, s.setDeadline, in, size)
+		defer long.Release() // After submit, the limits of the process count the payload.
 		payload, signature, err = readLong(ctx, d, long, n)
 	}
 	if err != nil {

@@ -1,4 +1,5 @@
-package api
+// Package budget bounds the memory that the connections of a server hold together.
+package budget
 
 import (
 	"context"
@@ -6,36 +7,48 @@ import (
 	"sync"
 )
 
-// budget bounds the memory of the payloads that requests hold together (A2). A payload takes its share step
-// by step, as its bytes arrive.
+// Budget is a number of bytes for payloads. A payload takes its share step by step, as its bytes arrive.
 //
 // Half-arrived payloads cannot block each other for ever. A payload gets a step only if all that it may
 // still need is free. So the payload that got the last step can arrive whole, and its share then lets the
 // one before it arrive. This is the banker's algorithm for one resource.
 //
 // A payload without a share does not overtake one that waits, so short payloads do not starve a long one.
-type budget struct {
+type Budget struct {
 	mu      sync.Mutex
 	free    int
 	waiting []*step // In the order of their calls.
 }
 
-// share is the part of a budget that one payload holds. It belongs to one goroutine.
-type share struct {
-	budget *budget
+// New returns a budget of so many bytes.
+func New(bytes int) *Budget { return &Budget{free: bytes} }
+
+// Free returns how many bytes no share holds.
+func (b *Budget) Free() int {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.free
+}
+
+// Share returns an empty share, which can grow to at most so many bytes.
+func (b *Budget) Share(most int) Share { return Share{budget: b, most: most} }
+
+// Share is the part of a budget that one payload holds. It belongs to one goroutine.
+type Share struct {
+	budget *Budget
 	most   int // The most that it will hold, which is at most the whole budget.
 	held   int
 }
 
 // step is a share's request for more bytes.
 type step struct {
-	share   *share
+	share   *Share
 	bytes   int
 	granted chan struct{}
 }
 
-// grow makes the share hold so many bytes in all. It returns false if ctx ends while it waits for them.
-func (s *share) grow(ctx context.Context, to int) bool {
+// Grow makes the share hold so many bytes in all. It returns false if ctx ends while it waits for them.
+func (s *Share) Grow(ctx context.Context, to int) bool {
 	b, next := s.budget, &step{s, to - s.held, make(chan struct{})}
 	b.mu.Lock()
 	b.waiting = append(b.waiting, next)
@@ -57,8 +70,8 @@ func (s *share) grow(ctx context.Context, to int) bool {
 	return false
 }
 
-// release returns all that the share holds.
-func (s *share) release() {
+// Release returns all that the share holds.
+func (s *Share) Release() {
 	if s.held == 0 {
 		return
 	}
@@ -70,7 +83,7 @@ func (s *share) release() {
 }
 
 // grant ends the wait of each step that is safe. The caller holds the lock.
-func (b *budget) grant() {
+func (b *Budget) grant() {
 	behind := false // An earlier step still waits.
 	b.waiting = slices.DeleteFunc(b.waiting, func(next *step) bool {
 		s := next.share
