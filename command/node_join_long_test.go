@@ -3,7 +3,9 @@
 package command
 
 import (
+	"errors"
 	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"testing"
@@ -16,6 +18,7 @@ import (
 )
 
 // A process with a file of four keys joins, restarts after kill -9, and joins again on a wiped directory.
+// A start before that finds its port in use, and takes no number.
 func TestNodeJoins(t *testing.T) {
 	t.Parallel()
 	m, dir := startMachines(t), t.TempDir()
@@ -27,6 +30,11 @@ func TestNodeJoins(t *testing.T) {
 	data, config := filepath.Join(dir, "data"), filepath.Join(dir, "new.yaml")
 	text := fmt.Sprintf("dir: %s\njoinAs: %s\napi: %s\nname: new\n", data, addresses[0], addresses[1])
 	require.NoError(t, os.WriteFile(config, []byte(text), 0o600))
+	taken, err := net.Listen("tcp", addresses[1])
+	require.NoError(t, err)
+	r := paxon(t, "", "node", "--config", config, "--join", m.urls[0])
+	require.Contains(t, r.stderr, "cannot listen at "+addresses[1])
+	require.NoError(t, errors.Join(taken.Close(), os.RemoveAll(data)))
 	newcomer := &machines{program: program, flags: []string{"--join", m.urls[0]}}
 	newcomer.configs[0], newcomer.urls[0] = config, "http://"+addresses[1]
 	for _, number := range []int{4, 4, 5} {

@@ -15,6 +15,9 @@ func (h *host) enroll() (c node.Config, origin string, err error) {
 	if origin, err = readOrigin(h.config.Node); err != nil {
 		return c, "", err
 	}
+	if err := h.nodeConfig(origin).CheckJoinPort(); err != nil {
+		return c, "", err
+	}
 	c, err = h.nodeConfig(origin).Enroll(context.Background())
 	other, differs := errors.AsType[*node.VariantError](err)
 	if !differs || origin != "" || h.plain {

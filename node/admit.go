@@ -27,6 +27,8 @@ type Applicant struct {
 	Name    string `json:"name,omitempty"`
 	Meta    []byte `json:"meta,omitempty"`
 	Role    string `json:"role,omitempty"`
+	// Chain has the certificates of its links, in DER. Earlier builds tell none.
+	Chain [][]byte `json:"chain,omitempty"`
 }
 
 // Ticket is the answer to an Applicant: the terms of the cluster, and a number.
@@ -39,6 +41,10 @@ type Ticket struct {
 	Clients    int    `json:"clients"`
 	// TLS says whether the links use it.
 	TLS bool `json:"tls"`
+	// Chain has the certificates of the member's links, in DER. Disks names its set of shared disks. Earlier
+	// builds tell neither.
+	Chain [][]byte `json:"chain,omitempty"`
+	Disks string   `json:"disks,omitempty"`
 	// Ran are the processes that the member knows to have run, or to be retired. Earlier builds tell none.
 	Ran []process.ID `json:"ran,omitempty"`
 	// Process is the number of the applicant, and Peers are the others. Both need a claim.
@@ -60,6 +66,7 @@ func (n *Node) Admit(ctx context.Context, a Applicant) (Ticket, error) {
 	t := Ticket{
 		Cluster: n.config.Cluster, Variant: n.config.Variant, TLS: !n.config.TLS.IsZero(),
 		Window: l.Window, ClientIdle: l.ClientIdle, Clients: l.Clients, Ran: n.ran(*n.roster.latest.Load()),
+		Chain: n.files.Chain(), Disks: n.diskSet,
 	}
 	if err := n.checkApplicant(a); err != nil || a.Claim == "" {
 		return t, err
@@ -105,6 +112,12 @@ func (n *Node) checkApplicant(a Applicant) error {
 		return &ConfigError{
 			Key: "joining", Came: fmt.Sprintf("the claim %.80q and the role %.80q", a.Claim, a.Role),
 			Expected: "those that Config.Enroll sends",
+		}
+	}
+	if err := n.files.Accepts(a.Chain); err != nil {
+		return &ConfigError{
+			Key: "tls: cert", Came: fmt.Sprintf("%v rejects %v", n.id, err), Err: err,
+			Expected: "one from the CA of the cluster: " + sameCA,
 		}
 	}
 	if err := checkReachable(a.Address); err != nil {

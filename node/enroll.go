@@ -19,7 +19,7 @@ import (
 // The newcomer's side of a join. A crash may follow each step, and the next start repeats all of them:
 //
 //  1. It stores a random claim.
-//  2. It asks for the terms of the cluster, and checks that it can run with them.
+//  2. It asks for the terms of the cluster, and checks that it can run with them: see rehearse.
 //  3. It applies with its claim. A member makes it a learner, or finds the claim in the configuration.
 //  4. It stores the ticket, and starts. From then on its directory has an identity, and it asks no more.
 //
@@ -111,13 +111,17 @@ func (c Config) apply(ctx context.Context, claim string) (storage.Join, error) {
 	if err != nil {
 		return storage.Join{}, err
 	}
-	numbers, err := c.accept(terms)
+	future, numbers, err := c.accept(terms)
+	if err != nil {
+		return storage.Join{}, err
+	}
+	chain, err := future.rehearse(terms)
 	if err != nil {
 		return storage.Join{}, err
 	}
 	t, err := insist(ctx, ask, Applicant{
 		Claim: claim, Cluster: terms.Cluster, Numbers: numbers, Address: c.joinAddress(),
-		Name: c.Name, Meta: []byte(c.Meta), Role: c.Joining.Role,
+		Name: c.Name, Meta: []byte(c.Meta), Role: c.Joining.Role, Chain: chain,
 	}, log)
 	switch {
 	case err != nil:
@@ -150,9 +154,9 @@ type VariantError struct {
 
 func (e *VariantError) Error() string { return "node: the cluster runs the variant " + e.Cluster }
 
-// accept returns a *ConfigError unless the links of the cluster would accept this process. The numbers are
-// those that it can take, nil for any.
-func (c Config) accept(t Ticket) (numbers []process.ID, err error) {
+// accept returns the configuration under the terms of a cluster, or a *ConfigError if it has other ones. The
+// numbers are those that the process can take, nil for any. The first of them, or 1, stands in for its own.
+func (c Config) accept(t Ticket) (_ Config, numbers []process.ID, err error) {
 	differs := func(key string, came, expected any) *ConfigError {
 		return &ConfigError{
 			Key: key, Came: fmt.Sprint(came), Expected: fmt.Sprintf("%v, as in the cluster", expected),
@@ -161,14 +165,14 @@ func (c Config) accept(t Ticket) (numbers []process.ID, err error) {
 	uses := map[bool]string{true: "cert, key and ca", false: "none"}
 	switch {
 	case c.Cluster != "" && c.Cluster != t.Cluster:
-		return nil, differs("cluster", c.Cluster, t.Cluster)
+		return c, nil, differs("cluster", c.Cluster, t.Cluster)
 	case c.TLS.IsZero() == t.TLS:
-		return nil, differs("tls", uses[!t.TLS], uses[t.TLS])
+		return c, nil, differs("tls", uses[!t.TLS], uses[t.TLS])
 	case c.Process != 0:
 		numbers = []process.ID{c.Process}
 	case t.TLS:
 		if numbers, err = c.TLS.Processes(t.Cluster); err != nil {
-			return nil, AtKey("tls", err)
+			return c, nil, AtKey("tls", err)
 		}
 	}
 	t.Process = append(slices.Clone(numbers), 1)[0]
@@ -177,7 +181,7 @@ func (c Config) accept(t Ticket) (numbers []process.ID, err error) {
 		if wrong, ok := errors.AsType[*ConfigError](err); ok && wrong.Key == "variant" {
 			wrong.Came, wrong.Expected = "the cluster runs "+t.Variant, "the program that the members run"
 		}
-		return nil, err
+		return c, nil, err
 	}
 	v, _ := c.composition() // Check has accepted it.
 	theirs := c.EffectiveOptions()
@@ -186,13 +190,11 @@ func (c Config) accept(t Ticket) (numbers []process.ID, err error) {
 	case v.Name != t.Variant:
 		wrong := differs("variant", v.Name, t.Variant)
 		wrong.Err = &VariantError{Cluster: t.Variant}
-		return nil, wrong
+		return c, nil, wrong
 	case own != theirs.Agreed():
-		return nil, differs("limits", own, theirs.Agreed())
-	case t.TLS:
-		return numbers, AtKey("tls", c.checkCertificate())
+		return c, nil, differs("limits", own, theirs.Agreed())
 	}
-	return numbers, nil
+	return c, numbers, nil
 }
 
 // asker is Joining.Ask.

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -16,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/node"
+	"paxon/node/disks"
 	"paxon/node/nodetest"
 	"paxon/node/secure/credentials"
 	"paxon/process"
@@ -83,6 +86,14 @@ func (g *growing) await(at process.ID, roles string) {
 		return rolesOf(all) == roles
 	})
 	require.NoError(g.t, err, "expected %s, came %s", roles, rolesOf(n.Members()))
+}
+
+// unchanged demands that no edit has been made.
+func (g *growing) unchanged() {
+	g.t.Helper()
+	c, err := g.Node(1).Configuration(g.t.Context())
+	require.NoError(g.t, err)
+	require.Zero(g.t, c.Epoch)
 }
 
 func applicant(name string) node.Applicant {
@@ -350,7 +361,9 @@ func TestAJoinThatCannotWorkChangesNothing(t *testing.T) {
 			"joinAs: missing":             func(c *node.Config) { c.JoinAs = "" },
 			"joinAs: 0.0.0.0:1":           func(c *node.Config) { c.JoinAs = "0.0.0.0:1" },
 			"joinAs: :1":                  func(c *node.Config) { c.JoinAs = ":1" },
-			"not that of p2":              func(c *node.Config) { c.JoinAs = nodetest.Address(2) },
+			"not that of p2":              func(c *node.Config) { c.Listen, c.JoinAs = c.JoinAs, "p2:1" },
+			"apiTokenFile: \"x\" cannot":  func(c *node.Config) { c.APITokenFile = "x" },
+			"cannot listen at":            func(c *node.Config) { c.Listen = nodetest.Address(2) },
 			"never had, such as 4":        func(c *node.Config) { c.Process = 2 },
 			`joining: role: "boss"`:       func(c *node.Config) { c.Joining.Role = "boss" },
 			"meta: 1025 bytes":            func(c *node.Config) { c.Meta = strings.Repeat("x", 1025) },
@@ -359,9 +372,7 @@ func TestAJoinThatCannotWorkChangesNothing(t *testing.T) {
 			g.change = func(_ process.ID, c *node.Config) { spoil(c) }
 			require.ErrorContains(t, g.TryStart(4), expected)
 		}
-		c, err := g.Node(1).Configuration(t.Context())
-		require.NoError(t, err)
-		require.Zero(t, c.Epoch)
+		g.unchanged()
 
 		g.Stop(3)
 		g.change = func(_ process.ID, c *node.Config) { g.change = nil; g.configure(4, c) }
@@ -402,6 +413,13 @@ func TestJoinsOnSharedDisks(t *testing.T) {
 		}
 	}, func(g *growing) {
 		require.ErrorContains(g.t, g.TryStart(6), "disks: none for fall+summer")
+		usual, foreign := g.change, []string{g.t.TempDir(), g.t.TempDir(), g.t.TempDir()}
+		g.change = func(p process.ID, c *node.Config) { usual(p, c); c.Disks = foreign }
+		require.ErrorAs(g.t, g.TryStart(4), new(*disks.UnformattedError))
+		require.NoError(g.t, disks.Format("test", foreign))
+		require.ErrorContains(g.t, g.TryStart(4), "disks: those of the set")
+		g.change = usual
+		g.unchanged()
 		before := g.Broadcast(1, []byte("before"))
 		g.Start(4)
 		g.await(4, "1 2 3 4:m4")
@@ -445,5 +463,41 @@ func TestWithTLSTheCertificateGivesTheNumber(t *testing.T) {
 		g.await(4, "1 2 3 7:m4")
 		require.ErrorContains(t, g.TryStart(5), "can only be one of [2]: expected a number that the cluster")
 		require.ErrorContains(t, g.TryStart(6), "tls: none: expected cert, key and ca")
+	})
+}
+
+func TestACertificateOfAnotherCAUsesNoNumber(t *testing.T) {
+	t.Parallel()
+	ours, other := credentials.Dir(t.TempDir()), credentials.Dir(t.TempDir())
+	synctest.Test(t, func(t *testing.T) {
+		require.NoError(t, ours.Make("test", ids{1, 2, 3, 4}, 0))
+		require.NoError(t, other.Make("test", ids{4}, 0))
+	})
+	newcomer := other.TLS(4)
+	var trusted []byte
+	for _, path := range []string{newcomer.CA, ours.TLS(1).CA} {
+		ca, err := os.ReadFile(path)
+		require.NoError(t, err)
+		trusted = append(trusted, ca...)
+	}
+	both := filepath.Join(t.TempDir(), "both.crt")
+	require.NoError(t, os.WriteFile(both, trusted, 0o600))
+	grow(t, "", func(machine process.ID, c *node.Config) {
+		if c.TLS = ours.TLS(machine); machine == 4 {
+			c.TLS = newcomer
+		}
+	}, func(g *growing) {
+		t := g.t
+		require.ErrorContains(t, g.TryStart(4), "rejects the member, which has a certificate that names")
+		newcomer.CA = both
+		require.ErrorContains(t, g.TryStart(4), "tls: cert: p1 rejects a certificate that names paxon://p4")
+		damaged := applicant("n")
+		damaged.Chain = [][]byte{{1}}
+		_, err := g.Node(1).Admit(t.Context(), damaged)
+		require.ErrorContains(t, err, "a damaged certificate")
+		g.unchanged()
+		newcomer = ours.TLS(4)
+		g.Start(4)
+		g.await(4, "1 2 3 4:m4")
 	})
 }

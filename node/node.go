@@ -42,6 +42,7 @@ type Node struct {
 	attachments attachments
 	notLearner  error          // The error for readers of deliveries. Only roles sets it.
 	signer      *secure.Signer // Only keys sets it.
+	diskSet     string         // Only sharedDisks sets it.
 
 	loop     *broadcasts
 	grown    wait.Event // Fires when the history grows.
@@ -67,6 +68,9 @@ type Node struct {
 func Open(config Config) (opened *Node, err error) {
 	listener := config.Listener
 	defer func() { closeUnless(opened != nil, listener) }()
+	if err := config.CheckJoinPort(); err != nil {
+		return nil, err
+	}
 	if config, err = config.Enroll(context.Background()); err != nil {
 		return nil, err
 	}

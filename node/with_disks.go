@@ -64,7 +64,8 @@ func (d *sharedDisks) open(records *wire.Codec) (err error) {
 		},
 	})
 	if err == nil {
-		err = n.storage.Share(d.all.Set())
+		n.diskSet = d.all.Set()
+		err = n.storage.Share(n.diskSet)
 	}
 	if err != nil {
 		return fmt.Errorf("node: the shared disks: %w", err)

@@ -75,12 +75,6 @@ type Disks[B any] struct {
 // is a *DuplicateError, a *CountError, or an *IdentityError if a disk is not the expected one. If no disk
 // has a readable identity, it is a *CorruptError, an *UnformattedError or an error of the file system.
 func Open[B any](c Config[B]) (*Disks[B], error) {
-	if len(c.Paths) == 0 {
-		return nil, &CountError{0}
-	}
-	if err := checkDistinct(c.Paths); err != nil {
-		return nil, err
-	}
 	places, err := findPlaces(c.Cluster, c.Paths)
 	if err != nil {
 		return nil, err
@@ -95,6 +89,12 @@ func Open[B any](c Config[B]) (*Disks[B], error) {
 
 // Set returns the random name that Format has given to these disks.
 func (d *Disks[B]) Set() string { return d.places.first.Set }
+
+// SetOf is Disks.Set for disks that are not open. It changes and locks nothing. The error is that of Open.
+func SetOf(cluster string, paths []string) (string, error) {
+	places, err := findPlaces(cluster, paths)
+	return places.first.Set, err
+}
 
 // Count is process.Disks.
 func (d *Disks[B]) Count() int { return d.places.first.Of }

@@ -26,6 +26,12 @@ type places struct {
 // findPlaces reads the identities of the disks that are there. It takes the set that most of them belong to,
 // and returns an error if any disk is the wrong one.
 func findPlaces(cluster string, paths []string) (places, error) {
+	if len(paths) == 0 {
+		return places{}, &CountError{0}
+	}
+	if err := checkDistinct(paths); err != nil {
+		return places{}, err
+	}
 	p := places{paths: paths, found: map[int]identity{}}
 	sets, set, count := map[string]int{}, "", len(paths)
 	var missing error

@@ -1,6 +1,7 @@
 package secure
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"errors"
@@ -43,11 +44,9 @@ func (f Files) watchProcess(of identity, log logrus.FieldLogger) (*watched[*cred
 				"the subject alternative name URI:%v: use this process's certificate",
 				ProcessName(of.cluster, of.self)))
 		}
-		for _, usage := range []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth} {
-			if err := c.verify(c.chain, usage, ""); err != nil {
-				return cert.wrong(fmt.Sprintf("is not accepted (%v)", errors.Unwrap(err)), fmt.Sprintf(
-					"a certificate that a CA in %q has signed, for serverAuth and clientAuth", f.CA))
-			}
+		if err := c.verifyProcess(c.chain); err != nil {
+			return cert.wrong(fmt.Sprintf("is not accepted (%v)", err), fmt.Sprintf(
+				"a certificate that a CA in %q has signed, for serverAuth and clientAuth", f.CA))
 		}
 		if c.byzantine = of.byzantine; !c.byzantine {
 			return nil
@@ -58,6 +57,12 @@ func (f Files) watchProcess(of identity, log logrus.FieldLogger) (*watched[*cred
 		}
 		return nil
 	})
+}
+
+// verifyProcess checks a chain for both ends of a link. It is not empty.
+func (c *credentials) verifyProcess(chain []*x509.Certificate) error {
+	return errors.Unwrap(cmp.Or(
+		c.verify(chain, x509.ExtKeyUsageServerAuth, ""), c.verify(chain, x509.ExtKeyUsageClientAuth, "")))
 }
 
 // Network returns inner with mutual TLS 1.3, for the links of one process. Its connections are

@@ -20,7 +20,10 @@ type State struct {
 
 // Watch observes the files behind a Network, a server or Secrets. Nil stands for no files. It is safe for
 // concurrent use.
-type Watch struct{ look func() State }
+type Watch struct {
+	look    func() State
+	current func() *credentials // Nil for secrets. It returns nil if the files were never good.
+}
 
 // State looks at the files as a new connection does. So it takes new files into use, or logs why not. It
 // blocks while the disk does.
@@ -81,6 +84,11 @@ func WatchOf(n link.Network) *Watch {
 			return State{Refused: err}
 		}
 		return watchOf(files).look()
+	}, func() *credentials {
+		if files, err := secured.open(); err == nil {
+			return files.current()
+		}
+		return nil
 	}}
 }
 
@@ -88,7 +96,7 @@ func watchOf(files *watched[*credentials]) *Watch {
 	return &Watch{func() State {
 		c, refused := files.look()
 		return State{c.end, refused}
-	}}
+	}, files.current}
 }
 
 // Watch returns the Watch of the file of secrets, and nil if there is none.
@@ -96,7 +104,7 @@ func (s *Secrets) Watch() *Watch {
 	if s == nil || s.accepted.files[0].path == "" {
 		return nil
 	}
-	return &Watch{func() State {
+	return &Watch{look: func() State {
 		_, refused := s.accepted.look()
 		return State{Refused: refused}
 	}}

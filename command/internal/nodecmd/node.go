@@ -68,7 +68,7 @@ func (n Node) load(from node.Source) (*configured, error) {
 
 func (n Node) run(ctx context.Context, config node.Config, logger *logrus.Logger) error {
 	config.Logger = logger
-	config, err := config.Enroll(ctx)
+	config, err := enroll(ctx, config)
 	if err != nil && ctx.Err() != nil {
 		return await(ctx, logger, nil) // The next start asks again.
 	} else if err != nil {
@@ -108,6 +108,21 @@ func (n Node) run(ctx context.Context, config node.Config, logger *logrus.Logger
 	drain, cancel := context.WithTimeout(context.WithoutCancel(ctx), drainTime)
 	defer cancel()
 	return errors.Join(err, server.Close(drain))
+}
+
+// enroll is Config.Enroll, after a trial of the ports. That of the API stays closed meanwhile: joining.via
+// may have the address of this process too.
+func enroll(ctx context.Context, c node.Config) (node.Config, error) {
+	if c.Enrolls() {
+		port, err := api.Listen(c.API)
+		if err != nil {
+			return c, err
+		}
+		if err := cmp.Or(port.Close(), c.CheckJoinPort()); err != nil {
+			return c, err
+		}
+	}
+	return c.Enroll(ctx)
 }
 
 // SmallOptions are limits that a test of some seconds reaches.

@@ -1,0 +1,64 @@
+package node
+
+import (
+	"cmp"
+	"fmt"
+
+	"paxon/node/disks"
+	"paxon/node/link"
+	"paxon/node/secure"
+)
+
+// rehearse returns what would fail the start of a newcomer, or keep it from its links. It runs before the
+// claim, which uses up a number. The configuration is an enrolled one. The chain is that of its certificate.
+func (c Config) rehearse(t Ticket) (chain [][]byte, err error) {
+	if err := c.CheckFiles(); err != nil {
+		return nil, err
+	}
+	if err := c.compareDisks(t.Disks); err != nil {
+		return nil, err
+	}
+	files := secure.WatchOf(c.network())
+	if err := files.Accepts(t.Chain); err != nil {
+		return nil, &ConfigError{
+			Key: "tls: ca", Came: fmt.Sprintf("%q rejects the member, which has %v", c.TLS.CA, err), Err: err,
+			Expected: "the CA of the cluster: " + sameCA,
+		}
+	}
+	return files.Chain(), nil
+}
+
+// CheckJoinPort returns a *link.ListenError if a process that enrolls cannot listen for its links now, or the
+// error of Check. Open calls it. A program that calls Enroll itself should call it first, because a join uses
+// up a number.
+func (c Config) CheckJoinPort() error {
+	if !c.Enrolls() || c.Listener != nil {
+		return nil
+	}
+	if err := c.Check(); err != nil {
+		return err
+	}
+	address := cmp.Or(c.Listen, c.JoinAs)
+	port, err := cmp.Or(c.Network, link.Network(link.Sockets{})).Listen(address)
+	if err != nil {
+		return &link.ListenError{Address: address, Err: err}
+	}
+	return port.Close()
+}
+
+const sameCA = `run "paxon certs" in the folder that has made the certificates of the members`
+
+// compareDisks returns a *ConfigError unless the shared disks are of the set that the cluster uses. An earlier
+// build names no set.
+func (c Config) compareDisks(set string) error {
+	if len(c.Disks) == 0 {
+		return nil
+	}
+	own, err := disks.SetOf(c.Cluster, c.Disks)
+	if err == nil && set != "" && own != set {
+		return &ConfigError{
+			Key: "disks", Came: "those of the set " + own, Expected: "the set " + set + ", as in the cluster",
+		}
+	}
+	return AtKey("disks", err)
+}
