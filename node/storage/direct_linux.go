@@ -52,6 +52,11 @@ func hugePage() (page []byte, free func() error, err error) {
 	}
 	skip := -reflect.ValueOf(all).Pointer() % hugePageBytes // Linux aligns a mapping only from 6.7 on.
 	page = all[skip:][:hugePageBytes]
+	// A fork during a direct write from private memory can corrupt it: see open(2).
+	if err := unix.Madvise(all, unix.MADV_DONTFORK); err != nil {
+		return nil, nil, errors.Join(err, unix.Munmap(all))
+	}
 	_ = unix.Madvise(page, unix.MADV_HUGEPAGE) // Small pages are only slower.
+	clear(page)                                // The first touch may wait for memory, which no force should.
 	return page, func() error { return unix.Munmap(all) }, nil
 }

@@ -44,7 +44,8 @@
 //   - A force makes durable what was written before it. It may leave out what an earlier force failed to
 //     write.
 //   - A crash damages only 4 KiB pages that were written since the last force. Each has the old or the new
-//     content.
+//     content. That includes the last page of the log, which each force writes again. SQLite calls this
+//     assumption powersafe overwrite.
 //   - A file that was filled or reserved takes no more room. Copy-on-write file systems do not keep to
 //     that: there, a write in the middle of a segment can find the disk full.
 //
@@ -185,11 +186,13 @@ package storage
 //	closed segment with live records     any damage, at Open: its length is known
 //	closed segment with batches only     at Open, that it is missing or was cut; the rest when it is read
 //	active segment, after a Close        any damage, at Open
-//	active segment, after a crash        any damage before the last force and any cut of its file, at Open
+//	active segment, after a crash        at Open, any cut of its file, and damage that a later force contradicts
 //
 // Not noticed:
 //
-//   - After a crash, damage to the very last force. It passes for a torn end.
+//   - After a crash, damage that leaves no chunk of a later force whole, and lies behind the position in the
+//     file newest. It passes for a torn end, and the log ends before it. That can be many forces: a page
+//     holds dozens of small ones, so a garbled last page loses them all.
 //   - The loss of the whole active segment, before the file newest tells of that segment. It is written in
 //     the background from the segment's first force on, and before the first force of the next one is
 //     done.

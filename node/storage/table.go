@@ -86,10 +86,6 @@ func (t *rowTable) options(fs vfs.FS, cache *pebble.Cache, opts Options) *pebble
 			DataCorruption: func(pebble.DataCorruptionInfo) {},
 		},
 	}
-	// The default scheduler asks ten times a second whether more compactions may run at once. Here it is
-	// always one, and the end of each begins the next.
-	scheduler := pebble.NewConcurrencyLimitSchedulerWithNoPeriodicGrantingForTest()
-	options.Experimental.CompactionScheduler = scheduler
 	options.ApplyCompressionSettings(func() pebble.DBCompressionSettings {
 		return pebble.DBCompressionNone
 	})
