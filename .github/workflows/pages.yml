@@ -29,12 +29,12 @@ jobs:
         with:
           go-version-file: go.mod
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - name: Write the folder, without notes and solutions
         env:
           ADDRESS: ${{ steps.pages.outputs.base_url }}
         run: go run ./cmd/paxon teach --out site --for students --url "$ADDRESS"
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site
 
@@ -50,4 +50,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
