@@ -29,7 +29,8 @@ func TestACrashedProcessIsRestarted(t *testing.T) {
 		require.Equal(t, []string{"on-failure"}, values(t, unit, "Restart"))
 		require.Equal(t, []string{"2"}, values(t, unit, "RestartPreventExitStatus"))
 		require.Contains(t, values(t, unit, "Environment"), "GOTRACEBACK=crash", "or a crash has status 2")
-		require.Equal(t, []string{"0"}, values(t, unit, "LimitCORE"))
+		require.Equal(t, []string{"1"}, values(t, unit, "LimitCORE"))
+		require.Equal(t, []string{"0"}, values(t, unit, "CoredumpFilter"))
 	}
 	for _, kind := range []string{"broadcast", "store"} {
 		for name, s := range project(t, kind, nil).Services {

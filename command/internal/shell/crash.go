@@ -14,9 +14,22 @@ import (
 // A core dump has keys and values, so there is none unless GOTRACEBACK=crash asks for it.
 func abortOnCrash() {
 	debug.SetTraceback("crash")
+	if os.Getenv("GOTRACEBACK") != "crash" {
+		forbidCoreDump()
+	}
+}
+
+// forbidCoreDump leaves the process dumpable, because profilers and the readers of /proc/PID need that.
+func forbidCoreDump() {
+	// No dump fits into one byte. Linux ignores any other limit if core_pattern is a pipe.
 	var core syscall.Rlimit
-	if os.Getenv("GOTRACEBACK") != "crash" && syscall.Getrlimit(syscall.RLIMIT_CORE, &core) == nil {
-		core.Cur = 0
-		_ = syscall.Setrlimit(syscall.RLIMIT_CORE, &core) // Any process may lower its limit.
+	if syscall.Getrlimit(syscall.RLIMIT_CORE, &core) == nil {
+		core.Cur = min(1, core.Max)
+		_ = syscall.Setrlimit(syscall.RLIMIT_CORE, &core) // Any value up to the hard limit is allowed.
+	}
+	// A collector is called all the same under a hard limit of 0, or on a socket. It then gets no memory.
+	if filter, err := os.OpenFile("/proc/self/coredump_filter", os.O_WRONLY, 0); err == nil {
+		_, _ = filter.WriteString("0") // The limit is all that other systems have, too.
+		_ = filter.Close()
 	}
 }
