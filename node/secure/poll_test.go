@@ -9,7 +9,7 @@ import (
 func TestPollStopsWhileTheDiskIsBlocked(t *testing.T) {
 	synctest.Test(t, func(*testing.T) {
 		looking, disk := make(chan struct{}, 1), make(chan struct{})
-		stop := Poll(&Watch{func() State {
+		stop := Poll(&Watch{look: func() State {
 			select {
 			case looking <- struct{}{}:
 			default:
