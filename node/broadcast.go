@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sync"
 
+	"paxon/internal/wait"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -68,8 +69,8 @@ type pools struct {
 	free    []*submission
 }
 
-// keptSubmissions is the most submissions that are kept.
-const keptSubmissions = 1 << 14
+// keptSubmissions is the most submissions that are kept. Only keptLong of them keep memory for many payloads.
+const keptSubmissions, keptLong = 1 << 14, 256
 
 // take returns a submission that is not in use.
 func (p *pools) take() *submission {
@@ -89,7 +90,12 @@ func (p *pools) take() *submission {
 func (p *pools) give(list []*submission) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.free = append(p.free, list[:min(len(list), keptSubmissions-len(p.free))]...)
+	for _, s := range list[:min(len(list), keptSubmissions-len(p.free))] {
+		if len(p.free) >= keptLong && cap(s.payloads) > 1 {
+			s.payloads = nil
+		}
+		p.free = append(p.free, s)
+	}
 }
 
 // NewClient returns a new client, for messages that may be sent again: see BroadcastAs. It broadcasts
@@ -113,7 +119,7 @@ func (n *Node) Broadcast(ctx context.Context, payload []byte) (tob.Position, err
 // BroadcastAs is Broadcast of a message with a client and a sequence. The same message may be sent again,
 // here or at another process, and is delivered once. The position is the same each time, or the error is
 // ErrForgotten if a later message of the client was delivered meanwhile. A message waits for those of its
-// client with lower sequences.
+// client with lower sequences, until ctx ends. It yields its room to other messages meanwhile.
 //
 // With a Byzantine variant, only the process that has made the client can sign for it. At the others the
 // error is ErrUnsigned.
@@ -122,16 +128,24 @@ func (n *Node) BroadcastAs(ctx context.Context, m tob.Broadcast) (tob.Position, 
 }
 
 func (n *Node) broadcast(ctx context.Context, m tob.Broadcast, p proof) (tob.Position, error) {
-	w := n.pools.waiters.take()
-	if err := n.submit(ctx, m, p, w.tell); err != nil {
-		n.pools.waiters.give(w)
-		return tob.Position{}, err
+	for {
+		w := n.pools.waiters.take()
+		if err := n.submit(ctx, m, p, w.tell); err != nil {
+			n.pools.waiters.give(w)
+			return tob.Position{}, err
+		}
+		o, err := n.pools.waiters.await(ctx, n.running, w)
+		if err != nil {
+			return tob.Position{}, err
+		}
+		if o.Status != tob.Full {
+			return o.Position, n.errorOf(o, len(m.Payload))
+		}
+		// The message is behind a gap, and has lost its room. Others may use that first.
+		if err := wait.For(ctx, gapTick); err != nil {
+			return tob.Position{}, err
+		}
 	}
-	o, err := n.pools.waiters.await(ctx, n.running, w)
-	if err != nil {
-		return tob.Position{}, err
-	}
-	return o.Position, n.errorOf(o, len(m.Payload))
 }
 
 // errorOf returns the error of an outcome, or nil if it is Delivered.
@@ -162,6 +176,9 @@ func (n *Node) PayloadLimit() int { return n.options.Limits.Payload }
 // done is called once, with the outcome: Delivered, Forgotten, Expired, TooLarge or Unsigned. It runs on
 // the event loop, so it must not block, nor call methods of the Node. The payload must not change before. If
 // the process stops first, done is not called.
+//
+// The outcome is Full if an earlier message of m.Client is missing for 5 s, or while others need the room.
+// Submit the missing message then, and this one again.
 //
 // The error is ctx's, ErrClosed or the failure of the process. The message was then not accepted, and done is
 // not called.

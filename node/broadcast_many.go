@@ -33,6 +33,7 @@ func (n *Node) SubmitAllAs(
 // broadcastAs starts the broadcasts of SubmitAllAs. Each message gets a frame of its own: another process may
 // get the same messages in other groups, and the pool cannot hold frames that overlap in part.
 func (l *broadcasts) broadcastAs(s *submission) {
+	l.watchGaps()
 	m := s.message
 	for i, payload := range s.payloads {
 		m.Payload = payload

@@ -31,6 +31,7 @@ type broadcasts struct {
 	heard     map[process.ID]heartbeat
 	retention retention
 	behind    behind
+	gaps      gaps
 	malformed malformed
 	order     *order
 	indicate  func(d Delivery)                              // Config.Deliver, perhaps nil.
@@ -79,6 +80,9 @@ func (l *broadcasts) ended() {
 		l.grown.Fire()
 		l.retention.retain()
 	}
+	if l.gaps.armed && l.room.wanted() && l.gaps.strict() {
+		l.closeGaps()
+	}
 	if len(l.over) > 0 {
 		l.room.give(l.done)
 		l.pools.give(l.over)
@@ -101,6 +105,7 @@ func (l *broadcasts) leaderIncarnation() process.Incarnation {
 // broadcast starts the broadcasts of a submission.
 func (l *broadcasts) broadcast(s *submission) {
 	if len(s.payloads) == 0 {
+		l.watchGaps()
 		var o tob.Outcome
 		if s.signed {
 			o = l.parts.TOB().BroadcastSigned(s.message, s.signature, s.endedOne)

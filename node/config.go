@@ -88,6 +88,9 @@ type Config struct {
 	// request to the HTTP API needs one of these tokens.
 	APITokens    []string `yaml:"apiTokens" is:"secret"`
 	APITokenFile string   `yaml:"apiTokenFile"`
+	// APIConnections is the most open connections of the HTTP API, by default what the file descriptors
+	// allow. On a server of the program it is the most requests at a time.
+	APIConnections int `yaml:"apiConnections,omitempty"`
 	// Codec chooses the MessagePack library, by default wire.Vmihailenco.
 	Codec wire.Kind `yaml:"codec"`
 	// RetainBytes is how many bytes of the history are kept although every process has delivered them
@@ -157,6 +160,8 @@ const MaxID = tob.MaxID
 
 const (
 	maxName = 255
+	// leastConnections leaves the HTTP API some for clients, beside those for probes.
+	leastConnections = 8
 	// maxVariant leaves room in a greeting, where Options.Agreed stands beside the variant.
 	maxVariant = 160
 )
@@ -393,6 +398,12 @@ func (c Config) checkKnobs() error {
 		return &ConfigError{
 			Key: "retainBytes", Came: strconv.FormatInt(c.RetainBytes, 10),
 			Expected: "0 to keep the whole history, or how many bytes of it to keep",
+		}
+	}
+	if c.APIConnections != 0 && c.APIConnections < leastConnections {
+		return &ConfigError{
+			Key: "apiConnections", Came: strconv.Itoa(c.APIConnections),
+			Expected: fmt.Sprintf("at least %d, or 0 for what the file descriptors allow", leastConnections),
 		}
 	}
 	if c.AbsentBytes < 0 {

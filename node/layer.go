@@ -1,9 +1,12 @@
 package node
 
 import (
+	"cmp"
+
 	"github.com/sirupsen/logrus"
 
 	"paxon/register"
+	"paxon/tob"
 )
 
 // The methods of this file are for layers with parts of their own (seasons.Variant.Own), such as package
@@ -36,6 +39,23 @@ func (n *Node) Batches(from register.Instance) ([]register.Value, error) {
 		return nil, nil
 	}
 	return batches, err
+}
+
+// CopyBatches is Batches for a reader with a fixed buffer, however long a batch is. It is the Copy of
+// storage.History. The error is that of Cursor.Next.
+func (n *Node) CopyBatches(
+	parts [][]byte, p []byte, from register.Instance, offset int,
+) (_ [][]byte, rest int, err error) {
+	n.reading.RLock()
+	defer n.reading.RUnlock()
+	if err := cmp.Or(n.Err(), n.notLearner); err != nil {
+		return parts, 0, err
+	}
+	all, rest, err := n.storage.History.Copy(parts, p, from, offset)
+	if first, _ := n.Bounds(); from < first {
+		return parts, 0, &TruncatedError{From: tob.Position{Instance: from}, First: first}
+	}
+	return all, rest, err
 }
 
 // Config returns the configuration that the process was opened with. The caller must not change its maps.

@@ -146,6 +146,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 		heard:     map[process.ID]heartbeat{},
 		retention: newRetention(n.config.RetainBytes, n.config.AbsentBytes, n.options, n.log),
 		behind:    behind{log: n.log},
+		gaps:      gaps{post: n.inbox.post},
 		malformed: malformed{log: n.log},
 		indicate:  n.config.Deliver, batches: n.config.DeliverBatch,
 	}

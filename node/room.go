@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"sync/atomic"
 
 	"golang.org/x/sync/semaphore"
 
@@ -14,6 +15,7 @@ import (
 type room struct {
 	size, least int64
 	free        *semaphore.Weighted
+	waiting     atomic.Int64 // How many callers wait.
 }
 
 // frameBytes is the most bytes that a message takes besides its payload.
@@ -48,6 +50,11 @@ func (r *room) take(ctx, stop context.Context, n int64) error {
 	if r.free.TryAcquire(n) {
 		return nil
 	}
+	if ctx.Err() != nil {
+		return context.Cause(ctx)
+	}
+	r.waiting.Add(1)
+	defer r.waiting.Add(-1)
 	waiting, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	defer context.AfterFunc(stop, func() { cancel(context.Cause(stop)) })()
@@ -57,8 +64,11 @@ func (r *room) take(ctx, stop context.Context, n int64) error {
 	return nil
 }
 
+// wanted reports whether a caller waits for room.
+func (r *room) wanted() bool { return r.waiting.Load() > 0 }
+
 // give returns room, of one or of several messages.
 func (r *room) give(n int64) { r.free.Release(n) }
 
 // drain waits until no broadcast is pending, and takes all the room.
-func (r *room) drain(ctx context.Context) error { return r.free.Acquire(ctx, r.size) }
+func (r *room) drain(ctx context.Context) error { return r.take(ctx, ctx, r.size) }

@@ -9,7 +9,7 @@
 //	Implements   total order broadcast: TOB, by New (Fig. 9 without a Disk, Fig. 13 with one)
 //	Uses         consensus.Array, leader.Leader, retransmit.Net[Message], History;
 //	             for Fig. 13 also process.Disk[Checkpoint]
-//	Requests     Broadcast, BroadcastAll and BroadcastAs; Truncate, Install
+//	Requests     Broadcast, BroadcastAll and BroadcastAs; Withdraw, Truncate, Install
 //	Driven by    the host, which is the program that runs the event loop (seasons.Process): it calls Receive
 //	             for each message, and Launch after each iteration; Ω calls Progress and Heard at heartbeats
 //	Indications  Parts.Deliver for each instance; the done of each broadcast
@@ -89,6 +89,7 @@
 //	What are a run, a frame and a batch?                        package frame
 //	How much may wait, and how long is a batch?                 limits.go
 //	Which messages go next? Which are duplicates?               package internal/pool, table.go
+//	What if a message of a client never comes?                  withdraw.go
 //	What ends a duel of leaders?                                duel.go
 //	How does a process skip instances that were dropped?        install.go
 //	When may history be dropped?                                checkpoint.go, history.go

@@ -69,6 +69,12 @@ func (s asking) acceptAs(m Broadcast, done func(Outcome)) Outcome {
 	return o
 }
 
+func (s asking) withdrawn(c Client) {
+	if s.t.pool.QueueOf(c) == nil {
+		delete(s.t.remote.waits, c)
+	}
+}
+
 func (s asking) forward() {
 	for t := s.t; !t.withholds(); {
 		frames := t.forward()

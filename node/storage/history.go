@@ -10,8 +10,8 @@ import (
 
 // History has the delivered batches, in the order of their instances. It means what tob.History does, with
 // one difference: Force and Read call done on a goroutine of the storage, and done should post to the
-// caller's loop. ReadAt and Stored are safe for concurrent use. One goroutine calls all other methods, the
-// same as the Storage's.
+// caller's loop. ReadAt, Copy and Stored are safe for concurrent use. One goroutine calls all other methods,
+// the same as the Storage's.
 type History struct {
 	forcer  *forcer
 	table   *rowTable
@@ -21,11 +21,13 @@ type History struct {
 
 	first, next atomic.Uint64
 	readers     sync.WaitGroup
+	copying     chan struct{} // Has an element for each Copy that reads the disk.
 }
 
 func newHistory(f *forcer) *History {
 	x := f.history
 	h := &History{forcer: f, table: x.table, tail: x.tail, files: f.log.files, failure: f.failure}
+	h.copying = make(chan struct{}, mostCopies)
 	h.first.Store(f.log.first)
 	h.next.Store(x.next)
 	return h

@@ -261,9 +261,12 @@ func (p *Pool) removeAt(q *Queue, i int) Entry {
 
 // Disown removes the callers at this process from a queue, and returns the entries that had some.
 // Entries that no other process has forwarded leave the queue.
-func (p *Pool) Disown(q *Queue) []Entry {
+func (p *Pool) Disown(q *Queue) []Entry { return p.DisownFrom(q, 0) }
+
+// DisownFrom is Disown for the entries from an index on.
+func (p *Pool) DisownFrom(q *Queue, from int) []Entry {
 	var owned []Entry
-	for i := 0; i < len(q.Entries); {
+	for i := len(q.Entries) - 1; i >= from; i-- { // In this order no entry that leaves is moved.
 		e := &q.Entries[i]
 		if e.Done != nil {
 			owned = append(owned, *e)
@@ -275,9 +278,21 @@ func (p *Pool) Disown(q *Queue) []Entry {
 		p.count(*e, -1)
 		e.Done, e.Waits = nil, 0
 		p.count(*e, 1)
-		i++
 	}
+	slices.Reverse(owned)
 	return owned
+}
+
+// Gap finds the first message that keeps callers at this process from going out. A message that only another
+// process has forwarded is such a gap too, because that process may have crashed.
+func (q *Queue) Gap(known *Table) (missing uint64, found bool) {
+	missing = max(q.Sent, known.Last(q.Client)) + 1
+	rest := q.Entries[q.Find(missing):]
+	for len(rest) > 0 && rest[0].First <= missing && rest[0].Done != nil {
+		missing, rest = rest[0].Last()+1, rest[1:]
+	}
+	owned := slices.ContainsFunc(rest, func(e Entry) bool { return e.Done != nil })
+	return missing, owned && !known.Forgotten(q.Client)
 }
 
 // Rewind makes all entries of a queue go out again.
