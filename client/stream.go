@@ -187,10 +187,12 @@ func (s *Stream) decode() (Answer, error) {
 			return a, nil
 		}
 	}
-	if reason, malformed := strings.CutPrefix(status, "malformed: "); malformed {
-		return Answer{}, &RefusedError{
-			URL: s.client.base, Code: http.StatusBadRequest, Status: "malformed", Message: reason,
-		}
+	cause, reason, _ := strings.Cut(status, ": ")
+	if code := map[string]int{
+		"malformed": http.StatusBadRequest, "busy": http.StatusServiceUnavailable,
+		"timeout": http.StatusGatewayTimeout,
+	}[cause]; code != 0 {
+		return Answer{}, &RefusedError{URL: s.client.base, Code: code, Status: cause, Message: reason}
 	}
 	return Answer{}, &AnswerError{
 		s.client.base, fmt.Sprintf("status %q", status),

@@ -18,6 +18,8 @@ type Budget struct {
 	mu      sync.Mutex
 	free    int
 	waiting []*step // In the order of their calls.
+	// newest gives the newest step the first turn. It holds from a Forfeit to the next Release.
+	newest bool
 }
 
 // New returns a budget of so many bytes.
@@ -28,6 +30,13 @@ func (b *Budget) Free() int {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.free
+}
+
+// Contended reports whether a share waits for bytes.
+func (b *Budget) Contended() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return len(b.waiting) > 0
 }
 
 // Share returns an empty share, which can grow to at most so many bytes.
@@ -70,20 +79,45 @@ func (s *Share) Grow(ctx context.Context, to int) bool {
 	return false
 }
 
+// TryGrow is Grow without a wait.
+func (s *Share) TryGrow(to int) bool {
+	if to <= s.held {
+		return true
+	}
+	b := s.budget
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if s.most-s.held > b.free || s.held == 0 && len(b.waiting) > 0 {
+		return false
+	}
+	b.free, s.held = b.free-(to-s.held), to
+	return true
+}
+
 // Release returns all that the share holds.
-func (s *Share) Release() {
+func (s *Share) Release() { s.release(false) }
+
+// Forfeit is Release for a payload whose sender has stalled. The bytes go to the steps that came last. Those
+// that have waited longer may have stalled too, and each would keep a live sender waiting again.
+func (s *Share) Forfeit() { s.release(true) }
+
+func (s *Share) release(stalled bool) {
 	if s.held == 0 {
 		return
 	}
 	b := s.budget
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.free, s.held = b.free+s.held, 0
+	b.free, s.held, b.newest = b.free+s.held, 0, stalled
 	b.grant()
 }
 
 // grant ends the wait of each step that is safe. The caller holds the lock.
 func (b *Budget) grant() {
+	if b.newest {
+		slices.Reverse(b.waiting)
+		defer func() { slices.Reverse(b.waiting) }()
+	}
 	behind := false // An earlier step still waits.
 	b.waiting = slices.DeleteFunc(b.waiting, func(next *step) bool {
 		s := next.share

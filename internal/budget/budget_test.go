@@ -55,3 +55,28 @@ func TestShortPayloadsDoNotStarveALongOne(t *testing.T) {
 		assert.Equal(t, 10, long.held)
 	})
 }
+
+func TestAForfeitedShareGoesToTheNewestStep(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b, granted := New(2), make(chan int)
+		shares := []Share{b.Share(2), b.Share(2), b.Share(2), b.Share(2)}
+		require.True(t, shares[0].TryGrow(1))
+		require.False(t, shares[1].TryGrow(1), "all that it may need is not free")
+		require.False(t, b.Contended())
+		for i := 1; i < len(shares); i++ {
+			go func() {
+				shares[i].Grow(t.Context(), 2)
+				granted <- i
+			}()
+			synctest.Wait()
+		}
+		require.True(t, b.Contended())
+		require.False(t, new(b.Share(1)).TryGrow(1), "it does not overtake")
+		shares[0].Forfeit()
+		for _, want := range []int{3, 1, 2} {
+			require.Equal(t, want, <-granted)
+			shares[want].Release()
+		}
+		require.Equal(t, 2, b.Free())
+	})
+}

@@ -9,9 +9,13 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
+
+	"golang.org/x/sync/semaphore"
 
 	"paxon/internal/budget"
 	"paxon/internal/envelope"
+	"paxon/internal/ports"
 	"paxon/node"
 	"paxon/node/metrics"
 	"paxon/process"
@@ -51,7 +55,13 @@ type handler struct {
 	node *node.Node
 	save func(ctx context.Context, w io.Writer, o node.BackupOptions) error
 
-	bodies *budget.Budget // Nil for a server without broadcasts.
+	// These are nil for a server without broadcasts.
+	bodies, readers, streams *budget.Budget
+
+	documents *budget.Budget
+	backups   *semaphore.Weighted
+	requests  atomic.Int64 // Those in progress.
+	most      int          // The limit of connections, or of requests.
 }
 
 // route is one kind of request. docs/api.md describes each.
@@ -77,7 +87,7 @@ func (h *handler) monitorRoutes() []route {
 		{http.MethodGet, "/v1/status", h.status, true},
 		{http.MethodGet, "/v1/log", h.level, true},
 		{http.MethodPut, "/v1/log", h.setLevel, true},
-		{http.MethodGet, "/metrics", h.monitor.Handler().ServeHTTP, true},
+		{http.MethodGet, "/metrics", inTurns(h.monitor.Handler()), true},
 		{http.MethodGet, healthPath, h.health, true},
 		{http.MethodGet, readyPath, h.ready, true},
 	}
@@ -92,6 +102,7 @@ func newAPI(n *node.Node) *handler {
 	h := &handler{
 		monitor: metrics.OfNode(n), meter: newMeter(),
 		node: n, bodies: budget.New(max(bodyBytes, n.PayloadLimit()+1)),
+		readers: budget.New(readerBytes), streams: budget.New(streamBytes),
 	}
 	h.save = func(ctx context.Context, w io.Writer, o node.BackupOptions) error {
 		_, err := n.Backup(ctx, w, o)
@@ -115,6 +126,10 @@ func newMonitoring(m *metrics.Monitor, a Access) *handler {
 
 // build makes the handler serve routes.
 func (h *handler) build(routes []route, a Access) {
+	h.documents, h.backups = budget.New(documentBytes), semaphore.NewWeighted(mostBackups)
+	if h.most = ports.Connections(); h.node != nil {
+		h.most = min(h.most, cmp.Or(h.node.Config().APIConnections, h.most))
+	}
 	h.monitor.Register(h.meter.all...)
 	h.guard = newGuard(a, h.monitor.Log())
 	h.monitor.WatchFiles("apiTLS", h.guard.files)
@@ -122,7 +137,7 @@ func (h *handler) build(routes []route, a Access) {
 	mux, methods := http.NewServeMux(), map[string][]string{}
 	var paths []string
 	for _, r := range routes {
-		mux.HandleFunc(r.method+" "+r.path, h.meter.counted(r.path, refuseExcess(r)))
+		mux.HandleFunc(r.method+" "+r.path, h.meter.counted(r.path, h.bounded(r)))
 		methods[r.path] = append(methods[r.path], r.method)
 		if r.method == http.MethodGet {
 			methods[r.path] = append(methods[r.path], http.MethodHead)
@@ -135,7 +150,7 @@ func (h *handler) build(routes []route, a Access) {
 	mux.HandleFunc("/", notFound(strings.Join(slices.Compact(paths), ", ")))
 	origins := http.NewCrossOriginProtection()
 	origins.SetDenyHandler(http.HandlerFunc(foreign))
-	h.Handler = h.meter.before(h.guard.before(origins.Handler(h.named(mux))))
+	h.Handler = impatiently(h.meter.before(h.guard.before(origins.Handler(h.named(mux)))))
 }
 
 // foreign answers a browser that sends a request for a page of another origin.

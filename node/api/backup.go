@@ -1,6 +1,8 @@
 package api
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"io"
 	"net/http"
@@ -13,8 +15,8 @@ import (
 const (
 	// backupType is the media type of backups.
 	backupType = "application/octet-stream"
-	// backupSilence is how long a client may leave a block of a backup unread. Truncation waits meanwhile.
-	backupSilence = time.Minute
+	// mostBackups is how many backups are written at a time. Each holds some batches, or a snapshot.
+	mostBackups = 4
 )
 
 func (h *handler) backupRoutes() []route {
@@ -31,11 +33,18 @@ func (h *handler) backup(w http.ResponseWriter, r *http.Request) {
 	if r.Method == http.MethodHead {
 		return
 	}
-	out := &begun{Writer: impatient{w}}
+	waiting, cancel := context.WithTimeout(r.Context(), cmp.Or(options.Wait, defaultTimeout))
+	defer cancel()
+	if h.backups.Acquire(waiting, 1) != nil {
+		answerError(w, refusal(http.StatusServiceUnavailable, "busy",
+			"%d other backups are being written: try again later, or at another process", mostBackups))
+		return
+	}
+	defer h.backups.Release(1)
+	out := &begun{Writer: w}
 	err = h.save(r.Context(), out, options)
 	switch {
 	case err == nil:
-		_ = http.NewResponseController(w).SetWriteDeadline(time.Time{}) // The connection may be used again.
 	case out.yes:
 		breakOff(w, r)
 	case errors.Is(err, node.ErrNoQuorum):
@@ -43,15 +52,6 @@ func (h *handler) backup(w http.ResponseWriter, r *http.Request) {
 	default:
 		answerError(w, err)
 	}
-}
-
-// impatient is a writer that fails if one write takes backupSilence.
-type impatient struct{ http.ResponseWriter }
-
-func (w impatient) Write(p []byte) (int, error) {
-	// Not every ResponseWriter has deadlines.
-	_ = http.NewResponseController(w.ResponseWriter).SetWriteDeadline(time.Now().Add(backupSilence))
-	return w.ResponseWriter.Write(p)
 }
 
 // backupOptionsOf reads the query of a request for a backup.

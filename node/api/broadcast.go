@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"time"
 
+	"paxon/internal/wait"
 	"paxon/node"
 	"paxon/process"
 	"paxon/tob"
@@ -56,7 +57,8 @@ func timeoutOf(r *http.Request) (time.Duration, error) {
 	return timeout, nil
 }
 
-// broadcastRequest reads a message and broadcasts it. Meanwhile its size counts against bodyBytes.
+// broadcastRequest reads a message and broadcasts it. Its size counts against bodyBytes until the process
+// accepts it.
 func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.Position, error) {
 	m, err := messageOf(r)
 	if err != nil {
@@ -81,7 +83,7 @@ func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.
 	waiting, cancel := context.WithTimeout(r.Context(), timeout)
 	defer cancel()
 	body := arrive(h.bodies, http.NewResponseController(w).SetReadDeadline, r.Body, most)
-	defer body.Release()
+	defer body.end()
 	switch m.Payload, err = body.payload(waiting); {
 	case err != nil:
 	case len(m.Payload) > limit:
@@ -96,16 +98,17 @@ func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.
 	}
 	body.until(time.Time{})
 	begun := time.Now()
-	at, err := h.deliver(r.Context(), m, signature, timeout)
+	at, err := h.deliver(r.Context(), m, signature, timeout, body.end)
 	if err == nil {
 		h.meter.broadcast.Observe(time.Since(begun).Seconds())
 	}
 	return at, err
 }
 
-// deliver broadcasts a message and waits for its delivery.
+// deliver broadcasts a message and waits for its delivery. It calls accepted once the limits of the process
+// count the message.
 func (h *handler) deliver(
-	ctx context.Context, m tob.Broadcast, s process.Signature, timeout time.Duration,
+	ctx context.Context, m tob.Broadcast, s process.Signature, timeout time.Duration, accepted func(),
 ) (tob.Position, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -116,22 +119,56 @@ func (h *handler) deliver(
 		}
 	}
 	ended := make(chan tob.Outcome, 1)
-	if err := submit(ctx, h.node, m, s, func(o tob.Outcome) { ended <- o }); err != nil {
+	done := func(o tob.Outcome) { ended <- o }
+	if err := submit(ctx, h.node, m, s, done); err != nil {
 		if ctx.Err() != nil {
 			err = errBusy()
 		}
 		return tob.Position{}, err
 	}
-	select {
-	case o := <-ended:
-		return o.Position, errorOf(o, len(m.Payload), h.node.PayloadLimit())
-	case <-ctx.Done():
-		return tob.Position{}, lateError(m, timeout, h.node.Leader() != 0)
-	case <-h.node.Done():
-		p := problemOf(h.node.Err()) // The reason is in the log.
-		return tob.Position{}, &problem{p.code, p.status, unknown, fmt.Errorf(
-			"the process has stopped: the message may still be delivered: %s", repeatAdvice(m))}
+	for accepted(); ; {
+		select {
+		case o := <-ended:
+			if o.Status != tob.Full {
+				return o.Position, errorOf(o, len(m.Payload), h.node.PayloadLimit())
+			}
+			if err := h.resubmit(ctx, m, s, done); err != nil {
+				return tob.Position{}, errGap(m.Sequence)
+			}
+		case <-ctx.Done():
+			return tob.Position{}, lateError(m, timeout, h.node.Leader() != 0)
+		case <-h.node.Done():
+			p := problemOf(h.node.Err()) // The reason is in the log.
+			return tob.Position{}, &problem{p.code, p.status, unknown, fmt.Errorf(
+				"the process has stopped: the message may still be delivered: %s", repeatAdvice(m))}
+		}
 	}
+}
+
+// resubmitPause lets others take the room that a message behind a gap has lost.
+const resubmitPause = 20 * time.Millisecond
+
+// resubmit submits a message again that has lost its room behind a gap. No budget counts a long one
+// meanwhile, so it does not wait for room.
+func (h *handler) resubmit(
+	ctx context.Context, m tob.Broadcast, s process.Signature, done func(tob.Outcome),
+) error {
+	if err := wait.For(ctx, resubmitPause); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	if len(m.Payload) > unbudgeted {
+		cancel()
+	}
+	return submit(ctx, h.node, m, s, done)
+}
+
+// errGap says that a message has waited in vain for an earlier one. Another process may have it too.
+func errGap(sequence uint64) error {
+	return &problem{http.StatusGatewayTimeout, "timeout", unknown, fmt.Errorf(
+		"message %d waits for an earlier one of its client, which has not come or was refused: send that "+
+			"one, and then all messages without an answer again", sequence)}
 }
 
 // lateError says that a message was accepted, and not delivered in time.

@@ -66,6 +66,7 @@ func (c *connections) Accept() (net.Conn, error) {
 		c.free <- struct{}{}
 		return nil, err
 	}
+	limitUnsent(conn)
 	if int(c.open.Add(1)) > c.served() {
 		c.makeRoom()
 	}
@@ -109,8 +110,12 @@ func refuseExcess(r route) http.HandlerFunc {
 			r.serve(w, request)
 			return
 		}
-		refuse(w, request, refusal(http.StatusServiceUnavailable, "too many connections",
-			"more than %d connections: close some, ask another process, or allow this one more file "+
-				"descriptors (ulimit -n, LimitNOFILE=)", c.from.served()))
+		refuse(w, request, errTooMany(c.from.served()))
 	}
+}
+
+func errTooMany(most int) error {
+	return refusal(http.StatusServiceUnavailable, "too many connections",
+		"more than %d connections: close some, ask another process, or allow this one more by apiConnections "+
+			"and file descriptors (ulimit -n, LimitNOFILE=)", most)
 }

@@ -1,16 +1,13 @@
 package api
 
 import (
+	"context"
 	"errors"
 	"mime"
 	"net/http"
-	"sort"
 	"strconv"
 	"strings"
 
-	"paxon/internal/envelope"
-	"paxon/node"
-	"paxon/register"
 	"paxon/tob"
 )
 
@@ -20,67 +17,65 @@ func (h *handler) deliveries(w http.ResponseWriter, r *http.Request) {
 		answerError(w, err)
 		return
 	}
-	cursor := h.node.Cursor(from)
-	_, end := h.node.Bounds()
-	first, err := cursor.Next() // It fails if from is truncated, which can still be answered.
-	if err != nil {
-		answerError(w, err)
-		return
+	if from.Instance == 0 {
+		from = tob.Position{Instance: 1}
 	}
-	out := &deliveryWriter{to: w, msgpack: acceptsMsgpack(r)}
-	if out.msgpack {
+	c := &copier{
+		node: h.node, from: from, at: tob.Position{Instance: from.Instance}, msgpack: acceptsMsgpack(r),
+		in: newBuffer(h.readers, wideBytes), out: outlet{buffer: newBuffer(h.readers, wideBytes), to: w},
+	}
+	defer c.in.shrink()
+	defer c.out.shrink()
+	if c.msgpack {
 		w.Header().Set("Content-Type", msgpackType)
 	} else {
 		w.Header().Set("Content-Type", "application/x-ndjson")
 	}
-	if r.Method == http.MethodHead {
-		return // The answer to a GET may have no end.
-	}
-	if follow {
-		err = copyFollowing(r, cursor, first, out)
-	} else {
-		err = copyUntil(end, cursor, first, out)
+	flush := func() error { return errors.Join(c.rests(), http.NewResponseController(w).Flush()) }
+	switch {
+	case r.Method == http.MethodHead: // The answer to a GET may have no end.
+		if _, err = c.load(0); err == nil {
+			return
+		}
+	case follow:
+		err = copyFollowing(r.Context(), c, flush)
+	default:
+		err = copyDelivered(c)
 	}
 	switch {
 	case r.Context().Err() != nil: // The reader has gone.
-	case err != nil && !out.begun:
+	case err != nil && !c.out.begun:
 		answerError(w, err)
-	case errors.Join(err, out.flush()) != nil:
+	case errors.Join(err, flush()) != nil:
 		// The reader learns the reason when it requests the next position.
 		breakOff(w, r)
 	}
 }
 
 // copyFollowing writes deliveries without an end. It flushes whenever it has to wait for more.
-func copyFollowing(r *http.Request, cursor *node.Cursor, at []node.Delivery, out *deliveryWriter) error {
+func copyFollowing(ctx context.Context, c *copier, flush func() error) error {
 	for {
-		if err := out.add(at); err != nil {
-			return err
-		}
-		if len(at) == 0 {
-			if err := out.flush(); err != nil {
-				return err
-			}
-			if err := cursor.Wait(r.Context()); err != nil {
-				return err
+		found, err := c.batch()
+		if !found && err == nil {
+			if err = flush(); err == nil {
+				err = c.node.Cursor(c.at).Wait(ctx)
 			}
 		}
-		var err error
-		if at, err = cursor.Next(); err != nil {
+		if err != nil {
 			return err
 		}
 	}
 }
 
-// copyUntil writes the deliveries of the instances below end.
-func copyUntil(end register.Instance, cursor *node.Cursor, at []node.Delivery, out *deliveryWriter) error {
-	for len(at) > 0 {
-		below := sort.Search(len(at), func(i int) bool { return at[i].Position.Instance >= end })
-		if err := out.add(at[:below]); err != nil || below < len(at) {
-			return err
-		}
-		var err error
-		if at, err = cursor.Next(); err != nil {
+// copyDelivered writes the deliveries of the instances that are delivered now.
+func copyDelivered(c *copier) error {
+	_, end := c.node.Bounds()
+	if c.at.Instance >= end {
+		_, err := c.load(0) // A process that has stopped, or has no history, says so.
+		return err
+	}
+	for c.at.Instance < end {
+		if _, err := c.batch(); err != nil {
 			return err
 		}
 	}
@@ -120,60 +115,4 @@ func acceptsMsgpack(r *http.Request) bool {
 		}
 	}
 	return false
-}
-
-// writeBytes is the size from which a deliveryWriter writes its buffer.
-const writeBytes = 64 << 10
-
-// deliveryWriter encodes deliveries into one buffer, which costs less than a Write for each.
-type deliveryWriter struct {
-	to      http.ResponseWriter
-	msgpack bool // Otherwise the form is NDJSON.
-	names   envelope.Names
-	buffer  []byte
-	begun   bool // A part of the answer was sent.
-}
-
-func (w *deliveryWriter) add(deliveries []node.Delivery) error {
-	for i := range deliveries {
-		d := &deliveries[i]
-		name := w.names.Of(d.Client)
-		var long []byte // A payload that is not worth a copy.
-		if w.msgpack {
-			w.buffer = envelope.AppendDelivery(w.buffer, d.Position, name, d.Sequence, len(d.Payload))
-			if len(d.Payload) < writeBytes {
-				w.buffer = append(w.buffer, d.Payload...)
-			} else {
-				long = d.Payload
-			}
-		} else {
-			w.buffer = envelope.AppendLine(w.buffer, d.Position, name, d.Sequence, d.Payload)
-		}
-		if len(w.buffer)+len(long) >= writeBytes {
-			if err := w.write(long); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// write sends the buffer, and then more bytes.
-func (w *deliveryWriter) write(more []byte) error {
-	w.begun = true
-	_, err := w.to.Write(w.buffer)
-	if w.buffer = w.buffer[:0]; cap(w.buffer) > 4*writeBytes {
-		w.buffer = nil // A long line has made it grow.
-	}
-	if err == nil && len(more) > 0 {
-		_, err = w.to.Write(more)
-	}
-	return err
-}
-
-func (w *deliveryWriter) flush() error {
-	if err := w.write(nil); err != nil {
-		return err
-	}
-	return http.NewResponseController(w.to).Flush()
 }

@@ -12,9 +12,9 @@
 // Properties:
 //
 //	A1 Same face      an answer says what the Node has returned
-//	A2 Bounded        a request holds at most one message, and a stream also 64 KiB of short ones and
-//	                  maxUnanswered answers; the long payloads of all requests hold bodyBytes together, and
-//	                  must arrive within bodyTime; beyond that nothing more is read
+//	A2 Bounded        a request holds a fixed amount of memory, and more only from a budget: bodyBytes,
+//	                  readerBytes, streamBytes, documentBytes or one of mostBackups; a payload must arrive
+//	                  within bodyTime, and a write must be read within stallTime
 //	A3 No panic       any input is answered with a status, or ends the connection
 //	A4 No false end   an incomplete answer is broken off, and does not end like a complete one
 //	A5 In time        a broadcast is answered within the time that the request names, or 10 seconds

@@ -18,12 +18,10 @@ const (
 
 func (h *handler) join(w http.ResponseWriter, r *http.Request) {
 	var a node.Applicant
-	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTime)) // As in readBody.
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, editBytes)).Decode(&a); err != nil {
 		answerError(w, malformed("the body: %w: expected the JSON of a node.Applicant", err))
 		return
 	}
-	_ = http.NewResponseController(w).SetReadDeadline(time.Time{})
 	ctx, cancel := context.WithTimeout(r.Context(), joinTime)
 	defer cancel()
 	t, err := h.node.Admit(ctx, a)

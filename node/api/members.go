@@ -26,8 +26,8 @@ const (
 func (h *handler) memberRoutes() []route {
 	return []route{
 		{http.MethodGet, membersPath, h.members, true},
-		{http.MethodPost, membersPath, h.edit, true},
-		{http.MethodPost, joinPath, h.join, true},
+		{http.MethodPost, membersPath, h.whole(h.edit), true},
+		{http.MethodPost, joinPath, h.whole(h.join), true},
 	}
 }
 

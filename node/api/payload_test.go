@@ -153,11 +153,16 @@ func TestStreamsShareTheBudget(t *testing.T) {
 			assert.Equal(t, i < 2, all[i].isSent(), "only two payloads have room")
 		}
 		assert.Contains(t, <-p.send(0, broadcastHead(2)+"hi").answer, "instance", "a short message goes on")
-		assert.Contains(t, <-p.send(0, broadcastHead(longPayload)+xs(longPayload)).answer, "busy")
-		for _, s := range all {
+		hasty := strings.Replace(broadcastHead(longPayload), "broadcast", "broadcast?timeout=1s", 1)
+		assert.Contains(t, <-p.send(0, hasty+xs(longPayload)).answer, "busy")
+		for i, s := range all {
 			var last reply
 			require.NoError(t, msgpack.Unmarshal([]byte(<-s.answer), &last))
-			assert.Regexp(t, "^malformed: .* has not arrived within 30s", last.Status)
+			if i < 2 {
+				assert.Regexp(t, "^busy: .* while others wait", last.Status)
+			} else {
+				assert.Regexp(t, "^malformed: .* has not arrived within 30s", last.Status)
+			}
 			assert.True(t, s.isSent(), "the wait for room does not count")
 		}
 	})

@@ -59,10 +59,11 @@ func Listen(address string) (net.Listener, error) {
 }
 
 // Serve serves the API of a process on a listener, such as that of Listen. It applies the keys apiTLS,
-// apiTokens and apiTokenFile of the process's configuration. It limits the connections, so that enough file
-// descriptors are left for the rest of the process.
+// apiTokens and apiTokenFile of the process's configuration. It limits the connections to apiConnections,
+// and so that enough file descriptors are left for the rest of the process.
 func Serve(n *node.Node, l net.Listener) *Server {
-	s := newServer(newAPI(n), l, ports.Connections())
+	h := newAPI(n)
+	s := newServer(h, l, h.most)
 	go s.run()
 	return s
 }

@@ -1,7 +1,7 @@
 package api
 
 import (
-	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -21,28 +21,31 @@ import (
 // maxUnanswered is how many messages of one stream may be without a written answer.
 const maxUnanswered = 1 << 16
 
-// answerBuffer is the most bytes of answers in one write.
-const answerBuffer = 32 << 10
+// Outcomes wait in memory while the client does not read. A stream holds freeAnswers runs of them, and more
+// only within streamBytes. Each takes answerBytes, with the slack of its slice.
+const freeAnswers, answerBytes = 64, 80
 
 // stream is a request that is answered while its body is still being read.
 type stream struct {
 	node    *node.Node
 	client  tob.Client
 	bodies  *budget.Budget
+	spare   *budget.Budget // For wide buffers, and what else makes a stream fast.
 	control *http.ResponseController
 	latency prometheus.Observer
 
-	// These two belong to the reader.
-	count    uint64   // How many messages were read.
-	payloads [][]byte // Memory for those that are submitted together.
+	count uint64 // How many messages were read. It belongs to the reader.
 
 	mu          sync.Mutex
 	changed     sync.Cond
 	unanswered  int // How many messages were read and have no written answer.
 	answers     []answered
-	end         error // Why reading has ended: io.EOF at the end of the body. Nil before.
-	stopped     bool  // No more is written.
-	interrupted bool  // The deadline of reads has passed for good.
+	writing     int          // How many runs of answers are being written.
+	kept        budget.Share // For both, beyond freeAnswers.
+	gap         error        // Why the process has given up messages, nil if it has not.
+	end         error        // Why reading has ended: io.EOF at the end of the body. Nil before.
+	stopped     bool         // No more is written.
+	interrupted bool         // The deadline of reads has passed for good.
 }
 
 // answered is the outcome of count messages, from a sequence on. See tob.Outcome.After.
@@ -72,7 +75,11 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 		answerError(w, err)
 		return
 	}
-	s := &stream{node: h.node, client: client, bodies: h.bodies, control: control, latency: h.meter.stream}
+	s := &stream{
+		node: h.node, client: client, bodies: h.bodies, spare: h.streams, control: control,
+		latency: h.meter.stream, kept: h.streams.Share(maxUnanswered * answerBytes),
+	}
+	defer s.kept.Release()
 	s.changed.L = &s.mu
 	ctx, cancel := context.WithCancel(r.Context())
 	context.AfterFunc(ctx, s.stop)
@@ -91,7 +98,7 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	cancel()
 	s.interrupt()
 	helpers.Wait()
-	if !whole && errors.Is(s.end, errSlow) {
+	if !whole && (errors.Is(s.end, errSlow) || errors.Is(s.end, errStalled)) {
 		// The server ends the context of a request whose read has failed, but this client has not gone.
 		whole, gone = s.writeEnd(w, control.Flush), false
 	}
@@ -140,13 +147,19 @@ func (s *stream) interrupt() {
 func (s *stream) await() (room int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for s.unanswered >= maxUnanswered && !s.stopped {
+	for (s.unanswered >= maxUnanswered || !s.keeps()) && !s.stopped {
 		s.changed.Wait()
 	}
 	if s.stopped {
 		return 0
 	}
 	return maxUnanswered - s.unanswered
+}
+
+// keeps reports whether the unwritten answers have room. The caller holds the lock.
+func (s *stream) keeps() bool {
+	runs := min(len(s.answers)+s.writing, maxUnanswered)
+	return runs <= freeAnswers || s.kept.TryGrow(runs*answerBytes)
 }
 
 // finish ends reading. After the end of the body all messages are still answered. After any other error the
@@ -163,6 +176,13 @@ func (s *stream) finish(err error) {
 func (s *stream) answer(a answered) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if a.outcome.Status == tob.Full {
+		if s.gap == nil {
+			s.gap, s.stopped = errGap(a.sequence), true
+			s.changed.Broadcast()
+		}
+		return
+	}
 	if last := len(s.answers) - 1; last >= 0 && s.answers[last].continues(a) {
 		s.answers[last].count += a.count
 		return
@@ -183,19 +203,26 @@ func (s *stream) stop() {
 // complete, so that the client knows how the stream has ended.
 func (s *stream) write(w io.Writer, flush func() error) bool {
 	var answers []answered
-	buffer := bufio.NewWriterSize(w, answerBuffer)
+	out := outlet{buffer: newBuffer(s.spare, wideBytes), to: w}
+	defer out.shrink()
 	for {
+		if cap(answers) > freeAnswers {
+			answers = nil
+		}
 		if answers = s.take(answers[:0]); len(answers) == 0 {
 			break
 		}
 		for _, a := range answers {
 			status := a.outcome.Status.String()
 			for i := range a.count {
-				_, _ = buffer.Write(envelope.AppendAnswer( // Flush returns the same error.
-					buffer.AvailableBuffer(), a.sequence+uint64(i), status, a.outcome.After(i).Position))
+				if out.room() != nil {
+					return false
+				}
+				at := a.outcome.After(i).Position
+				out.bytes = envelope.AppendAnswer(out.bytes, a.sequence+uint64(i), status, at)
 			}
 		}
-		if buffer.Flush() != nil || flush() != nil {
+		if out.drain() != nil || flush() != nil {
 			return false
 		}
 	}
@@ -205,9 +232,9 @@ func (s *stream) write(w io.Writer, flush func() error) bool {
 // writeEnd tells the client of its mistake, if one has ended the stream. Its result is that of write.
 func (s *stream) writeEnd(w io.Writer, flush func() error) bool {
 	s.mu.Lock()
-	end, unanswered := s.end, s.unanswered
+	end, unanswered, given := cmp.Or(s.gap, s.end), s.unanswered, s.gap != nil
 	s.mu.Unlock()
-	if end == nil || problemOf(end).code != http.StatusBadRequest {
+	if end == nil || !given && !errors.Is(end, errStalled) && problemOf(end).code != http.StatusBadRequest {
 		return end == io.EOF && unanswered == 0 //nolint:errorlint // As in finish.
 	}
 	_, err := w.Write(envelope.AppendAnswer(nil, 0, problemOf(end).status+": "+end.Error(), tob.Position{}))
@@ -218,10 +245,14 @@ func (s *stream) writeEnd(w io.Writer, flush func() error) bool {
 func (s *stream) take(empty []answered) (answers []answered) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.writing = 0; len(s.answers) <= freeAnswers {
+		s.kept.Release()
+		s.changed.Broadcast()
+	}
 	for len(s.answers) == 0 && !s.stopped && (s.end == nil || s.unanswered > 0) {
 		s.changed.Wait()
 	}
-	answers, s.answers = s.answers, empty
+	answers, s.answers, s.writing = s.answers, empty, len(s.answers)
 	for _, a := range answers {
 		s.unanswered -= a.count
 	}

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bufio"
 	"bytes"
 	"context"
 	"io"
@@ -17,9 +16,14 @@ import (
 // timedEvery is how many messages of a stream share one sample of the latency.
 const timedEvery = 64
 
+// listedBytes is the memory that a payload takes in a list.
+const listedBytes = 24
+
 // read submits messages until the body ends or is not valid.
 func (s *stream) read(ctx context.Context, body io.Reader) {
-	in := bufio.NewReaderSize(body, atOnce)
+	// The cost is the buffer, the copy that waits for room, and the list of its payloads.
+	in := &inlet{buffer: newBuffer(s.spare, 3*wideBytes), from: body}
+	defer in.shrink()
 	d := msgpack.NewDecoder(in)
 	for room := s.await(); room > 0; room = s.await() {
 		if err := s.readSome(ctx, d, in, room); err != nil {
@@ -31,26 +35,26 @@ func (s *stream) read(ctx context.Context, body io.Reader) {
 
 // readSome waits for a message, and submits it together with those that have arrived behind it, at most room
 // in all. At the end of the body the error is io.EOF.
-func (s *stream) readSome(ctx context.Context, d *msgpack.Decoder, in *bufio.Reader, room int) error {
-	if _, err := in.Peek(1); err == io.EOF {
+func (s *stream) readSome(ctx context.Context, d *msgpack.Decoder, in *inlet, room int) error {
+	arrived, err := in.arrived()
+	if err == io.EOF { //nolint:errorlint // It is that very error at the end.
 		return err
 	} else if err != nil {
 		return errNoArray(err)
 	}
-	arrived, _ := in.Peek(in.Buffered()) // Buffered bytes cannot fail.
+	room = min(room, cap(in.bytes)/listedBytes)
 	first, count, length := consecutive(arrived, room, s.node.PayloadLimit())
 	if count == 0 {
 		return s.readOne(ctx, d, in)
 	}
 	own := bytes.Clone(arrived[:length]) // The process holds the payloads until their answers.
-	_, _ = in.Discard(length)
-	s.payloads = s.payloads[:0]
+	in.at += length
+	payloads := make([][]byte, 0, count)
 	for len(own) > 0 {
 		_, payload, n := envelope.ParseMessage(own)
-		s.payloads, own = append(s.payloads, payload), own[n:]
+		payloads, own = append(payloads, payload), own[n:]
 	}
-	defer clear(s.payloads)
-	_, err := s.node.SubmitAllAs(ctx, s.client, first, s.payloads, s.expect(first, count))
+	_, err = s.node.SubmitAllAs(ctx, s.client, first, payloads, s.expect(first, count))
 	return err
 }
 
@@ -92,7 +96,7 @@ func errNoArray(err error) error {
 }
 
 // readOne reads a message of any form, waits until it is whole, and submits it.
-func (s *stream) readOne(ctx context.Context, d *msgpack.Decoder, in *bufio.Reader) error {
+func (s *stream) readOne(ctx context.Context, d *msgpack.Decoder, in *inlet) error {
 	n, err := d.DecodeArrayLen()
 	if err != nil {
 		return errNoArray(err)
@@ -120,11 +124,13 @@ func (s *stream) readOne(ctx context.Context, d *msgpack.Decoder, in *bufio.Read
 	}
 	var payload []byte
 	var signature process.Signature
-	if size <= atOnce {
+	medium := s.spare.Share(size)
+	defer medium.Release()
+	if size <= unbudgeted || size <= atOnce && medium.TryGrow(size) {
 		payload, signature, err = readShort(d, in, size, n)
 	} else {
 		long := arrive(s.bodies, s.setDeadline, in, size)
-		defer long.Release() // After submit, the limits of the process count the payload.
+		defer long.end() // After submit, the limits of the process count the payload.
 		payload, signature, err = readLong(ctx, d, long, n)
 	}
 	if err != nil {
@@ -151,8 +157,8 @@ func readSignature(d *msgpack.Decoder, in io.Reader, elements int) (process.Sign
 	return signature, nil
 }
 
-// atOnce is the size up to which a payload gets its memory before it has arrived, and without a share of the
-// budget. A stream holds one such payload at a time, or short ones of that size together.
+// atOnce is the size up to which a payload gets its memory before it has arrived, and has no deadline, while
+// streamBytes has room.
 const atOnce = 64 << 10
 
 // readShort reads a payload and the rest of a message with so many elements.

@@ -1,0 +1,154 @@
+package api
+
+import (
+	"io"
+	"sync"
+
+	"paxon/internal/budget"
+)
+
+// Each request has narrow buffers, which are part of the fixed cost of its connection. A busy one borrows
+// wide buffers while a budget has room. So a stalled client can slow the others down, but not stop them.
+const (
+	narrowBytes = 4 << 10
+	wideBytes   = 64 << 10
+	// readerBytes is the budget for the readers of deliveries, and streamBytes that for streams.
+	readerBytes = 32 << 20
+	streamBytes = 16 << 20
+)
+
+// wideBuffers keeps the wide buffers that are not in use.
+var wideBuffers = sync.Pool{ //nolint:gochecknoglobals // A pool has no state that shows.
+	New: func() any { return new([wideBytes]byte) },
+}
+
+// buffer is memory that is narrow or wide. It belongs to one goroutine, which calls shrink at its end.
+type buffer struct {
+	share  budget.Share
+	cost   int // What it holds of the budget while it is wide.
+	narrow []byte
+	wide   *[wideBytes]byte
+}
+
+func newBuffer(b *budget.Budget, cost int) buffer { return buffer{share: b.Share(cost), cost: cost} }
+
+// widest returns the memory, which is wide if the budget has room.
+func (b *buffer) widest() []byte {
+	if b.wide == nil && b.share.TryGrow(b.cost) {
+		b.wide = wideBuffers.Get().(*[wideBytes]byte)
+	}
+	if b.wide != nil {
+		return b.wide[:]
+	}
+	return b.narrowest()
+}
+
+// narrowest returns the narrow memory.
+func (b *buffer) narrowest() []byte {
+	if b.shrink(); b.narrow == nil {
+		b.narrow = make([]byte, narrowBytes)
+	}
+	return b.narrow
+}
+
+// shrink returns the wide memory to the budget.
+func (b *buffer) shrink() {
+	if b.wide != nil {
+		wideBuffers.Put(b.wide)
+		b.wide = nil
+		b.share.Release()
+	}
+}
+
+// outlet collects the bytes of an answer, which costs less than a Write for each message.
+type outlet struct {
+	buffer
+	to    io.Writer
+	bytes []byte
+	begun bool // A part of the answer was sent.
+}
+
+// lineBytes is more than a delivery or an answer has besides its payload.
+const lineBytes = 256
+
+// room makes room for more than lineBytes.
+func (o *outlet) room() error {
+	if cap(o.bytes)-len(o.bytes) > lineBytes {
+		return nil
+	}
+	return o.renew()
+}
+
+func (o *outlet) renew() (err error) {
+	if len(o.bytes) > 0 {
+		err = o.write()
+	}
+	o.bytes = o.widest()[:0]
+	return err
+}
+
+func (o *outlet) write() error {
+	_, err := o.to.Write(o.bytes)
+	o.begun, o.bytes = true, nil
+	return err
+}
+
+// drain writes all that is collected, and holds no wide memory afterwards.
+func (o *outlet) drain() error {
+	defer o.shrink()
+	return o.write()
+}
+
+// inlet buffers the body of a stream. It is wide while its reads find much.
+type inlet struct {
+	buffer
+	from   io.Reader
+	bytes  []byte // The result of the last read.
+	at     int    // How many of them are used.
+	failed error
+}
+
+// arrived waits for bytes, and returns all that are buffered.
+func (in *inlet) arrived() ([]byte, error) {
+	for in.at == len(in.bytes) {
+		if in.failed != nil {
+			return nil, in.failed
+		}
+		var p []byte
+		if len(in.bytes) >= narrowBytes/2 {
+			p = in.widest()
+		} else {
+			p = in.narrowest()
+		}
+		n, err := in.from.Read(p)
+		in.bytes, in.at, in.failed = p[:n], 0, err
+	}
+	return in.bytes[in.at:], nil
+}
+
+func (in *inlet) Read(p []byte) (n int, err error) {
+	if in.at == len(in.bytes) && in.failed == nil && len(p) >= narrowBytes {
+		in.bytes, in.at = in.narrowest(), narrowBytes // A long payload needs no buffer, nor keeps a wide one.
+		n, in.failed = in.from.Read(p)
+		return n, in.failed
+	}
+	arrived, err := in.arrived()
+	n = copy(p, arrived)
+	in.at += n
+	return n, err
+}
+
+// ReadByte and UnreadByte keep the decoder of MessagePack from adding a buffer of its own.
+func (in *inlet) ReadByte() (byte, error) {
+	arrived, err := in.arrived()
+	if err != nil {
+		return 0, err
+	}
+	in.at++
+	return arrived[0], nil
+}
+
+func (in *inlet) UnreadByte() error {
+	in.at--
+	return nil
+}
