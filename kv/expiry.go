@@ -3,6 +3,7 @@ package kv
 import (
 	"container/heap"
 	"context"
+	"hash/maphash"
 	"math/rand/v2"
 	"sync"
 	"time"
@@ -22,6 +23,8 @@ type Expiry struct {
 	heard   map[string]*watch // Likewise, for items that only other processes have seen: see Learn.
 	due     dueHeap
 	wake    chan struct{} // Of one element: another watch is the first that is due.
+
+	lengths lengths
 }
 
 // watch is one version of a key with a TTL.
@@ -68,6 +71,7 @@ func NewExpiry(engine Engine, timeout time.Duration, log logrus.FieldLogger) *Ex
 		engine: engine, log: log, timeout: timeout,
 		watches: map[string]*watch{}, heard: map[string]*watch{}, wake: make(chan struct{}, 1),
 	}
+	x.lengths.seed, x.lengths.of = maphash.MakeSeed(), map[uint64]int{}
 	engine.Watch(func(key string, item Item) { x.note(key, item, witness) })
 	return x
 }
@@ -151,6 +155,7 @@ func (x *Expiry) Len() int {
 func (x *Expiry) note(key string, item Item, as role) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
+	x.lengths.note(key, len(item.Value))
 	x.noteLocked(key, item, as)
 }
 

@@ -27,7 +27,7 @@ func (a *about) note(d *command, now time.Time) {
 // uncounted has the fields of CLIENT LIST that libraries expect, and that this server does not count.
 const uncounted = "multi=-1 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 obl=0 oll=0 omem=0 tot-mem=0 events=r "
 
-// line returns a line of CLIENT LIST. The caller holds the server's lock.
+// line returns a line of CLIENT LIST. Another client calls it with the server's lock.
 func (c *client) line() string {
 	last, idle := "NULL", time.Since(c.since)
 	if at := c.about.active.Load(); at > 0 {
@@ -76,7 +76,15 @@ func (c *call) clientSetName() error {
 	if !isName(c.args[0]) {
 		return errClientName
 	}
-	c.tell(&c.about.name, string(c.args[0]))
+	return c.keep(&c.about.name, c.args[0])
+}
+
+// keep is tell for an argument, and answers the command.
+func (c *client) keep(what *string, arg []byte) error {
+	if err := c.keeps(); err != nil {
+		return err
+	}
+	c.tell(what, string(arg))
 	return c.ok()
 }
 
@@ -107,29 +115,37 @@ func (c *call) clientSetInfo() error {
 		return replyError("ERR " + strings.ToLower(option) +
 			" cannot contain spaces, newlines or special characters.")
 	}
-	c.tell(what, string(c.args[1]))
-	return c.ok()
+	return c.keep(what, c.args[1])
 }
 
 func (c *call) clientInfo() error {
-	c.server.mu.Lock()
-	defer c.server.mu.Unlock()
-	return c.lines([]*client{c.client})
+	if a := &c.about; !c.fits(len(a.name) + len(a.library) + len(a.libraryVersion)) {
+		return nil
+	}
+	return c.verbatim(c.line())
 }
 
-// lines answers a line for each of some clients. The caller holds the server's lock.
-func (c *client) lines(all []*client) error {
-	size := 0
-	for _, other := range all {
-		a := &other.about
-		if size += len(uncounted) + len(a.name) + len(a.library) + len(a.libraryVersion); !c.fits(size) {
-			return nil
+// lines answers a line for each client that a filter accepts. It does not hold the server's lock while it
+// waits for memory.
+func (c *client) lines(fits func(*client) bool) error {
+	const usual = 3 * len(uncounted) // Bytes of a line without its names.
+	s, size := c.server, 0
+	s.mu.Lock()
+	for other := range s.clients {
+		if a := &other.about; fits(other) {
+			size += usual + len(a.name) + len(a.library) + len(a.libraryVersion)
 		}
 	}
+	s.mu.Unlock()
+	if !c.fits(size) {
+		return nil
+	}
 	var b strings.Builder
-	for _, other := range all {
+	s.mu.Lock()
+	for _, other := range s.others(fits) {
 		b.WriteString(other.line())
 	}
+	s.mu.Unlock()
 	return c.verbatim(b.String())
 }
 
@@ -157,9 +173,7 @@ func (c *call) clientList() error {
 	default:
 		return errSyntax
 	}
-	c.server.mu.Lock()
-	defer c.server.mu.Unlock()
-	return c.lines(c.server.others(fits))
+	return c.lines(fits)
 }
 
 // isNormal reports whether a type of clients is "normal". This server has no other clients.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/tls"
 	"io"
+	"math"
 	"net"
 	"time"
 
@@ -16,6 +17,8 @@ const defaultUser = "default"
 const (
 	// handshakeTime is how long a client may take for the handshake of TLS.
 	handshakeTime = 10 * time.Second
+	// handshakeBytes is how much a client may send in it. TLS keeps a buffer of that size.
+	handshakeBytes = 32 << 10
 	// handshakeRecord is the first byte that a client of TLS sends. No request begins with it.
 	handshakeRecord = 0x16
 )
@@ -42,14 +45,16 @@ func (c *client) handshake() bool {
 		return false
 	}
 	arrived, _ := c.in.in.Peek(c.in.in.Buffered()) // These bytes are there.
-	all := io.MultiReader(bytes.NewReader(bytes.Clone(arrived)), c.socket)
-	conn := tls.Server(rewound{c.socket, all}, config)
+	all := &io.LimitedReader{
+		R: io.MultiReader(bytes.NewReader(bytes.Clone(arrived)), c.socket), N: handshakeBytes,
+	}
+	conn := tls.Server(rewound{c.conn, all}, config)
 	c.in.in.Reset(c)
 	if err := conn.HandshakeContext(c.base); err != nil {
 		c.refuse(refusedTLS, err, "closed a connection whose TLS handshake has failed")
 		return false
 	}
-	c.conn = conn
+	c.conn, c.more, all.N = conn, false, math.MaxInt64
 	return true
 }
 

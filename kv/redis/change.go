@@ -60,6 +60,11 @@ func (c *call) change(
 		if c.command.refuses(cur) {
 			return edit{}, errWrongType
 		}
+		if n := len(cur.value.Data); n > ownAnswer && c.steps == nil {
+			if is, _ := c.copying(); is && !c.affords(n) {
+				return edit{}, errBusy
+			}
+		}
 		return f(cur)
 	})
 	c.then = func() error {
@@ -204,6 +209,11 @@ func (c *call) read(then func(cur current) error) error {
 		if c.command.refuses(cur) {
 			return errWrongType
 		}
+		if c.command.holds != kv.String {
+			if err := c.needs(openBytes(cur.value)); err != nil {
+				return err
+			}
+		}
 		return then(cur)
 	}
 	return nil
@@ -258,12 +268,13 @@ func look(item kv.Item) (current, error) {
 }
 
 // each begins an operation for each i from 0 to n-1, and calls then when all have ended. At most
-// Limits.Pipeline operations are in flight. After a failure no more are begun, and the first error is the
-// answer.
+// Limits.Pipeline operations are in flight, and fewer on long values. After a failure no more are begun, and
+// the first error is the answer.
 func (c *call) each(n int, begin func(i int) (end func() error), then func() error) error {
 	together := n
 	if c.steps == nil {
-		together = min(n, c.server.config.Limits.Pipeline)
+		fit := c.server.memory.values.most / max(c.longest, 1)
+		together = min(n, c.server.config.Limits.Pipeline, max(fit, 1))
 	}
 	ends := make([]func() error, together)
 	for i := range ends {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"sync/atomic"
 	"time"
 
 	"github.com/tidwall/redcon"
@@ -15,7 +16,7 @@ import (
 type client struct {
 	server *Server
 	conn   net.Conn
-	socket net.Conn // Below TLS, or else conn. Other goroutines use only this.
+	socket net.Conn // Below conn. Other goroutines use only this.
 	id     int64
 	since  time.Time
 	about  about
@@ -26,6 +27,15 @@ type client struct {
 	stop context.CancelFunc
 	in   reader
 	more bool // The last read filled its buffer, so more may have arrived.
+	// ahead has bytes that have arrived, of which the reader has taken some. It is nil without any.
+	ahead   []byte
+	taken   int
+	timed   bool // Reads have a deadline.
+	holding pace // Of the reads since the client has a loan.
+	writing writing
+
+	requests, values loan
+	overdraft        atomic.Int64 // Its part of the server's.
 
 	out   []byte // Answers that are not written yet.
 	begun int    // Where in out the current answer begins.
@@ -44,65 +54,33 @@ type client struct {
 	multi    *transaction // The commands since MULTI; nil outside of a transaction.
 	watched  *watches
 	tracking tracking
+	matched  int // See call.matches.
 }
 
 // Answers are collected until they have writeAt bytes, or no command is left to read. One write then
-// sends them. A buffer of more than keepOut bytes is freed after the write.
+// sends them. Without a long buffer they are written at ownAt bytes, so that a short answer always has room.
 const (
 	writeAt = 64 << 10
-	keepOut = 256 << 10
+	ownAt   = 7 << 10
 )
 
 func newClient(s *Server, conn net.Conn) *client {
-	c := &client{server: s, conn: conn, socket: conn, id: s.ids.Add(1), since: time.Now()}
+	c := &client{server: s, socket: conn, id: s.ids.Add(1), since: time.Now()}
+	c.conn, c.requests, c.values = wire{conn, c}, s.memory.requests.loan(), s.memory.values.loan()
 	c.base, c.stop = context.WithCancel(s.base)
 	c.batch.keys = map[string]*access{}
 	c.in = reader{
-		in: bufio.NewReaderSize(c, maxInline), limits: s.config.Limits, stranger: s.config.Password != nil,
+		in: bufio.NewReaderSize(c, shortBuffer), limits: s.config.Limits, room: c.admits,
+		stranger: s.config.Password != nil,
 	}
 	return c
 }
 
-// Read reads from the connection, for the reader. Before it waits for more bytes, it carries out the
-// commands that have arrived, and writes their answers.
-func (c *client) Read(p []byte) (int, error) {
-	if err := c.carryOut(); err != nil {
-		return 0, err
-	}
-	if err := c.flush(); err != nil {
-		return 0, err
-	}
-	if !c.more {
-		c.overdue = false
-	}
-	c.batch.copies.forget()
-	n, err := c.conn.Read(p)
-	c.more = n == len(p)
-	return n, err
-}
-
-// flush writes the answers. After a failure nothing more is written.
-func (c *client) flush() error {
-	if len(c.out) == 0 || c.late.failed != nil {
-		return c.late.failed
-	}
-	err := c.conn.SetWriteDeadline(time.Now().Add(c.server.config.Unread))
-	if err == nil {
-		_, err = c.conn.Write(c.out)
-	}
-	c.out, c.begun = c.out[:0], 0
-	if cap(c.out) > keepOut {
-		c.out = nil
-	}
-	c.late.failed = err
-	return err
-}
-
 // serve answers requests until the connection ends: because the client closes it, breaks the protocol or
-// leaves answers unread, or because the server closes.
+// stalls, or because the server closes.
 func (c *client) serve() {
 	defer c.late.end()
-	for !c.quit && !c.server.isClosing() {
+	for !c.quit && !c.server.closing.Load() {
 		q, err := c.in.next()
 		if err == nil {
 			if c.take(q) != nil {
@@ -116,6 +94,8 @@ func (c *client) serve() {
 		if wrong, ok := errors.AsType[protocolError](err); ok {
 			c.server.counts.refused(refusedProtocol)
 			c.out = redcon.AppendError(c.out, wrong.Error())
+		} else if errors.Is(err, errStalled) {
+			c.out = redcon.AppendError(c.out, err.Error())
 		}
 		break
 	}

@@ -46,6 +46,9 @@ type call struct {
 	command *command
 	args    [][]byte // Without the names of the command and the subcommand.
 	size    int      // Bytes of all arguments.
+	cost    int      // The memory of its request.
+	weight  int      // Bytes of the long values that it has in flight: see weigh.
+	longest int      // Bytes of the longest of them.
 	keys    [][]byte // The arguments that are keys.
 	key     string   // The only key, if single.
 	single  bool     // The command has exactly one key.
@@ -65,7 +68,7 @@ type call struct {
 // carried out.
 func (s *Server) find(c *client, q request) *call {
 	s.handled.Add(1)
-	found := &call{client: c, err: q.err}
+	found := &call{client: c, err: q.err, cost: c.in.cost}
 	if q.err != nil {
 		return found
 	}

@@ -32,7 +32,8 @@ type Config struct {
 	// of them. SCAN, KEYS and DBSIZE have five times as long.
 	Timeout time.Duration
 	// Unread is how long one write of answers may take, by default 10 s. Then the connection ends,
-	// because the client does not read.
+	// because the client does not read. It also ends if neither the rest of a request nor 128 KiB of it
+	// arrive in that time.
 	Unread time.Duration
 	Limits Limits
 	// Commands are those of the host, beside the server's own.
@@ -49,6 +50,9 @@ type Command struct {
 }
 
 // Limits bound the memory that clients can make the server use. A limit of 0 means its default.
+//
+// All connections share the memory for long commands. For requests that is 2.5 times Request, and 640
+// bytes for each of Arguments. For values and answers it is 2.75 times Answer. The defaults make 256 MiB.
 type Limits struct {
 	Connections int // By default 1024.
 	Key         int // Bytes of a key, by default 64 KiB.

@@ -106,6 +106,9 @@ func (c *call) hello() error {
 			if !isName(c.args[i]) {
 				return errClientName
 			}
+			if err := c.keeps(); err != nil {
+				return err
+			}
 			name = string(c.args[i])
 		default:
 			return replyError(fmt.Sprintf("ERR Syntax error in HELLO option '%s'", printable(c.args[i], 128)))

@@ -21,6 +21,9 @@
 //	KR7 Whole      a transaction takes effect as one change, or not at all; with a kv.Transactor so
 //	               does each command on several keys
 //	KR8 Closed     with Config.Password, a client that has not given it reaches no key and no other client
+//	KR9 Shared     all connections together hold the memory that Limits states, and a fixed amount each;
+//	               a short command never waits for memory; a long one waits up to Config.Timeout, and is
+//	               then refused by OOM; a client that stalls in a request or an answer is closed
 //
 // Every command on one key is linearizable, across all processes. A version stands for one value: if a
 // key is deleted and set again, its versions go on rising. docs/store.md is the manual for users. It has
@@ -41,6 +44,7 @@
 // their answers say so.
 //
 // Below this comment, doc.go explains pipelines, transactions and SCAN, and lists the departures from Redis.
+// memory.go explains KR9.
 package redis
 
 // # Pipelines

@@ -76,6 +76,12 @@ const (
 // These errors are Paxon's own.
 const (
 	errNotBegun  = replyError("ERR not carried out: a command that came before it had no answer in time")
+	errBusy      = replyError("OOM other clients hold all memory for long commands: send it again later")
+	errBusyAfter = replyError("ERR the command was carried out, but this answer is left out: other " +
+		"clients hold all memory for long answers")
+	errStalled = replyError("ERR the connection is closed: it has stalled in a request, or with memory " +
+		"that other clients wait for")
+	errPattern   = replyError("ERR the pattern takes too long to match: use a shorter one")
 	errOrder     = replyError("ERR PAXON.ORDER takes CONNECTION or KEY")
 	errCrossSlot = replyError("CROSSSLOT Keys in request don't hash to the same slot: a transaction is " +
 		"about one key, send commands on others outside of MULTI")

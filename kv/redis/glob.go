@@ -1,36 +1,53 @@
 package redis
 
+// matches is match with a bound. The patterns of a batch may take matchSteps, and stepsPerByte more for each
+// byte that they are matched with.
+func (c *client) matches(pattern, s string) (bool, error) {
+	const matchSteps, stepsPerByte = 1 << 27, 64
+	c.matched -= stepsPerByte * (len(s) + 1)
+	is, left := match(pattern, s, matchSteps-c.matched)
+	if c.matched = matchSteps - left; left < 0 {
+		return false, errPattern
+	}
+	return is, nil
+}
+
 // match reports whether a pattern of Redis matches all of s. An asterisk matches any bytes, and ? one
 // byte. [a-c], [abc] and [^abc] match one byte of a class. A backslash makes the next byte literal. The
-// search takes at most len(pattern) * len(s) steps.
-func match(pattern, s string) bool {
+// search takes at most len(pattern) * len(s) steps. It returns how many of the given steps are left, and
+// gives up below 0.
+func match(pattern, s string, steps int) (is bool, left int) {
 	// After a mismatch only the last star is tried again: it can match more bytes in place of the earlier
 	// ones.
 	star, from := -1, 0 // The index after the last star, and where in s the rest of the pattern is tried.
 	p, i := 0, 0
 	for i < len(s) {
+		if steps--; steps < 0 {
+			return false, steps
+		}
 		if p < len(pattern) && pattern[p] == '*' {
 			p++
 			star, from = p, i
 			continue
 		}
 		if p < len(pattern) {
-			if size, ok := matchOne(pattern[p:], s[i]); ok {
+			size, ok := matchOne(pattern[p:], s[i])
+			if steps -= size; ok {
 				p += size
 				i++
 				continue
 			}
 		}
 		if star < 0 {
-			return false
+			return false, steps
 		}
 		from++
 		p, i = star, from
 	}
 	for p < len(pattern) && pattern[p] == '*' {
-		p++
+		p, steps = p+1, steps-1
 	}
-	return p == len(pattern)
+	return p == len(pattern), steps
 }
 
 // matchOne matches c with the first element of the pattern, which is not a star. It returns the length of

@@ -27,7 +27,7 @@ type hash struct {
 
 // openHash reads a hash. It shares the memory of data.
 func openHash(data []byte) *hash {
-	h := &hash{}
+	h := &hash{fields: make([]field, 0, countFields(data)+1)}
 	for len(data) > 0 {
 		var f field
 		f.name, data = cutBytes(data)
@@ -35,6 +35,29 @@ func openHash(data []byte) *hash {
 		h.fields = append(h.fields, f)
 	}
 	return h
+}
+
+func countFields(data []byte) (n int) {
+	for ; len(data) > 0; n++ {
+		_, data = cutBytes(data)
+		_, data = cutBytes(data)
+	}
+	return n
+}
+
+// perField is the memory that a read takes for a field of a hash, or a member of a sorted set.
+const perField = 160
+
+// openBytes returns the memory that a read of a hash or a sorted set takes, or 0 for a short one.
+func openBytes(v kv.Value) int {
+	data := v.Data
+	if len(data) <= ownAnswer/2 {
+		return 0
+	}
+	if v.Type == kv.SortedSet {
+		data = data[8:]
+	}
+	return len(data) + perField*countFields(data)
 }
 
 // cutBytes reads bytes that appendBytes wrote. If they are damaged, it returns what is there.

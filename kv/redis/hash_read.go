@@ -103,7 +103,9 @@ func (c *call) scanned(pairs [][]byte) error {
 	}
 	var fit [][]byte
 	for i := 0; i < len(pairs); i += 2 {
-		if match(o.pattern, string(pairs[i])) {
+		if is, err := c.matches(o.pattern, string(pairs[i])); err != nil {
+			return err
+		} else if is {
 			fit = append(fit, pairs[i], pairs[i+1])
 		}
 	}

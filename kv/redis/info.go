@@ -28,11 +28,14 @@ func (c *call) configGet() error {
 	for _, arg := range c.args {
 		pattern := strings.ToLower(string(arg))
 		for name := range settings {
+			matches, err := c.matches(pattern, name)
 			switch _, is := told[name]; {
+			case err != nil:
+				return err
 			case is:
 			case pattern == name:
 				told[name] = string(arg) // Spelled as the client does, like Redis.
-			case match(pattern, name):
+			case matches:
 				told[name] = name
 			}
 		}

@@ -27,6 +27,16 @@ func split(line []byte) ([][]byte, error) {
 	}
 }
 
+// words returns the most arguments that a line can have.
+func words(line []byte) (n int) {
+	for i, c := range line {
+		if !isSpace(c) && (i == 0 || isSpace(line[i-1])) {
+			n++
+		}
+	}
+	return n
+}
+
 // splitOne returns the first argument and the rest of the line. A quote may begin in the middle of an
 // argument. The closing quote ends the argument.
 func splitOne(line []byte) (arg, rest []byte, err error) {

@@ -128,6 +128,7 @@ func TestManual(t *testing.T) {
 // TestRoom shows that the reader allocates no memory for bytes that a client has only announced.
 func TestRoom(t *testing.T) {
 	r := reader{limits: Limits{Key: 1, Value: maxBulk, Arguments: maxCount, Request: math.MaxInt}}
+	r.room = func(int) error { return nil }
 	for _, text := range []string{
 		"*1048576\r\n$536870912\r\nx", "*1\r\n$536870912\r\n" + strings.Repeat("x", 1000),
 	} {
@@ -236,14 +237,23 @@ func FuzzMatch(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, pattern, s string) {
 		pattern, s = pattern[:min(len(pattern), 12)], s[:min(len(s), 16)] // The other takes its time.
-		assert.Equal(t, slowMatch(pattern, s), match(pattern, s), "%q %q", pattern, s)
+		is, _ := match(pattern, s, math.MaxInt)
+		assert.Equal(t, slowMatch(pattern, s), is, "%q %q", pattern, s)
 	})
 }
 
-// TestMatchTime matches a pattern that takes the recursive algorithm exponential time.
+// TestMatchTime matches a pattern that takes the recursive algorithm exponential time, and one that takes
+// this one too long.
 func TestMatchTime(t *testing.T) {
-	assert.False(t, match(strings.Repeat("a*", 1000)+"b", strings.Repeat("a", 10_000)))
-	assert.True(t, match(strings.Repeat("*a", 1000)+"*", strings.Repeat("a", 10_000)))
+	for pattern, want := range map[string]bool{
+		strings.Repeat("a*", 1000) + "b": false, strings.Repeat("*a", 1000) + "*": true,
+	} {
+		is, err := new(client).matches(pattern, strings.Repeat("a", 10_000))
+		require.NoError(t, err)
+		assert.Equal(t, want, is)
+	}
+	_, err := new(client).matches("*"+strings.Repeat("a", 4<<20)+"b", strings.Repeat("a", 8<<20))
+	assert.Equal(t, errPattern, err)
 }
 
 // stream is a connection whose client has sent everything, and reads every answer.
@@ -259,6 +269,7 @@ func (s *stream) Write(p []byte) (int, error) {
 	s.writes = append(s.writes, len(p))
 	return s.out.Write(p)
 }
+func (s *stream) SetReadDeadline(time.Time) error  { return nil }
 func (s *stream) SetWriteDeadline(time.Time) error { return nil }
 func (s *stream) LocalAddr() net.Addr              { return nil }
 func (s *stream) RemoteAddr() net.Addr             { return nil }

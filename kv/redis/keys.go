@@ -69,6 +69,9 @@ const (
 	listCount = 4000   // By commands that go through all keys.
 )
 
+// perKey is the memory of a key that is listed, beside its bytes.
+const perKey = 64
+
 func (c *call) scan() error {
 	cursor, ok := parseCursor(c.args[0])
 	if !ok {
@@ -84,7 +87,9 @@ func (c *call) scan() error {
 	}
 	var keys []string
 	for _, key := range listed {
-		if match(o.pattern, key) {
+		if is, err := c.matches(o.pattern, key); err != nil {
+			return err
+		} else if is {
 			keys = append(keys, key)
 		}
 	}
@@ -95,6 +100,9 @@ func (c *call) scan() error {
 	}
 	if o.kind == "" {
 		return answer()
+	}
+	if err := c.needsAll(keys); err != nil {
+		return err
 	}
 	fits := make([]bool, len(keys))
 	return c.each(len(keys), func(i int) func() error {
@@ -171,6 +179,9 @@ func parseCursor(text []byte) (cursor uint64, ok bool) {
 func (c *call) listPart(
 	ctx context.Context, cursor uint64, count int,
 ) (keys []string, next uint64, err error) {
+	if err := c.needs(max(c.room.work, count*perKey)); err != nil {
+		return nil, 0, err
+	}
 	c.waits()
 	keys, next, err = c.server.config.Engine.List(ctx, cursor, count)
 	c.goesOn()
@@ -201,7 +212,9 @@ func (c *call) allKeys() error {
 	size, limit := 0, c.server.config.Limits.Answer
 	err := c.list(c.ctx, func(part []string) error {
 		for _, key := range part {
-			if found[key] || !match(pattern, key) {
+			if is, err := c.matches(pattern, key); err != nil {
+				return err
+			} else if !is || found[key] {
 				continue
 			}
 			found[key] = true
@@ -210,7 +223,7 @@ func (c *call) allKeys() error {
 				return errAnswer(limit)
 			}
 		}
-		return nil
+		return c.needs(size + perKey*(len(keys)+len(part)))
 	})
 	if err != nil {
 		return err
@@ -257,6 +270,9 @@ func (c *call) flushAll() error {
 // removeAll deletes some keys together, within the time-out of a command.
 func (c *call) removeAll(keys []string) error {
 	one := *c
+	if err := one.needsAll(keys); err != nil {
+		return err
+	}
 	var cancel context.CancelFunc
 	one.ctx, cancel = context.WithTimeout(c.server.base, c.server.config.Timeout)
 	defer cancel()

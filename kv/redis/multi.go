@@ -1,6 +1,10 @@
 package redis
 
-import "github.com/tidwall/redcon"
+import (
+	"errors"
+
+	"github.com/tidwall/redcon"
+)
 
 // transaction has the commands between MULTI and EXEC. Their effects are one change of the engine, which
 // happens as a whole or not at all. Unless the engine is a kv.Transactor, all their keys are the same.
@@ -10,6 +14,7 @@ type transaction struct {
 	keyed   bool   // There is such a key, of a command or of WATCH.
 	args    int
 	size    int   // Bytes of all arguments.
+	cost    int   // The memory of the calls.
 	refused error // The answer of EXEC if a command was refused.
 	steps   steps
 }
@@ -27,6 +32,7 @@ func (c *call) isNow() bool {
 	c.transaction, c.multi = c.multi, nil
 	t := c.transaction
 	t.steps.watched, c.watched = c.watched, nil
+	c.cost += t.cost + t.steps.watched.cost()
 	c.key, c.single, c.size = t.key, t.keyed, c.size+t.size
 	if c.err == nil {
 		c.err = t.refused
@@ -48,15 +54,16 @@ func (c *client) queue(next *call) error {
 		return c.settle(next, err)
 	}
 	if t.refused == nil {
-		t.calls = append(t.calls, next)
+		t.calls, t.cost = append(t.calls, next), t.cost+next.cost
 	}
+	c.in.cost = 0
 	return c.settle(next, c.status("QUEUED"))
 }
 
 // refuse makes EXEC answer with an error if err is not nil. The first refusal counts.
 func (t *transaction) refuse(err, answer error) {
 	if err != nil && t.refused == nil {
-		t.refused, t.calls = answer, nil
+		t.refused, t.calls, t.cost = answer, nil, 0
 	}
 }
 
@@ -73,6 +80,9 @@ func (t *transaction) admit(next *call) error {
 		return errRequest(limits.Request)
 	case len(next.keys) == 0 && !next.command.local, next.command.outside:
 		return errNotInMulti(next.command.name)
+	}
+	if err := next.keeps(); err != nil {
+		return err
 	}
 	if next.server.transactor != nil {
 		return nil
@@ -118,10 +128,11 @@ func (c *call) exec() error {
 	for _, one := range t.calls {
 		if len(one.keys) > 0 {
 			one.ctx, one.steps = c.ctx, s
+			s.copying, _ = one.copying()
 			one.err = one.command.run(one)
 		}
 	}
-	apply := func(all []current) ([]edit, any) { return s.apply(all, c.server) }
+	apply := func(all []current) ([]edit, any) { return s.apply(all, c) }
 	answer := func(told any) error {
 		var is bool
 		if s.results, is = told.([]result); !is {
@@ -161,7 +172,9 @@ func (c *call) answers(calls []*call) error {
 		case one.err == nil:
 			one.err = one.then()
 		}
-		if one.err == nil && !c.fits(0) {
+		if errors.Is(one.err, errBusy) {
+			one.err = errBusyAfter
+		} else if one.err == nil && !c.fits(0) {
 			one.err = one.errNoRoom(true)
 		}
 		if one.err != nil {

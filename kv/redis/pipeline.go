@@ -16,6 +16,8 @@ type batch struct {
 	size   int                // Bytes of their arguments.
 	keys   map[string]*access // By key, of the commands with one key. It stays empty with a kv.Transactor.
 	copies copies
+
+	cost, weight int // The sums of those of the calls.
 }
 
 // access says how the commands of a batch use one key.
@@ -28,10 +30,12 @@ type access struct {
 // first.
 func (c *client) take(q request) error {
 	next := c.server.find(c, q)
+	c.overdue = c.overdue || q.err == errBusy //nolint:errorlint // The reader wraps none.
 	if c.multi != nil && !next.isNow() {
 		return c.queue(next)
 	}
-	if !c.joins(next) {
+	c.in.cost = next.cost // That of EXEC has its transaction.
+	if next.weigh(); !c.joins(next) {
 		if err := c.carryOut(); err != nil {
 			return err
 		}
@@ -39,8 +43,14 @@ func (c *client) take(q request) error {
 	if c.overdue && next.err == nil && !next.command.local {
 		next.err = errNotBegun
 	}
+	if next.weight > 0 && next.err == nil {
+		if err := c.reserve(next); err != nil {
+			return err
+		}
+	}
 	b := &c.batch
 	b.countCopy(next)
+	b.cost, b.weight, c.in.cost = b.cost+next.cost, b.weight+next.weight, 0
 	b.calls = append(b.calls, next)
 	b.size += next.size
 	if !next.shares() {
@@ -65,7 +75,7 @@ func (c *client) joins(next *call) bool {
 		return true
 	case !next.shares() || len(b.calls) >= l.Pipeline || b.size+next.size > l.Request:
 		return false
-	case b.copies.bytes+b.copyBytes(next) > l.Answer:
+	case b.copies.bytes+b.copyBytes(next) > l.Answer, next.weight > 0 && b.weight+next.weight > l.Value:
 		return false
 	default:
 		return c.byKey || c.server.transactor != nil || b.keys[next.key] != nil
@@ -90,7 +100,10 @@ func (c *client) carryOut() error {
 		clear(b.calls)
 		clear(b.keys)
 		b.copies.next(b.size)
-		b.calls, b.size, c.pending = b.calls[:0], 0, nil
+		b.calls, b.size, b.cost, b.weight, c.pending, c.matched = b.calls[:0], 0, 0, 0, nil, 0
+		if c.clearOverdraft(); c.late.failed == nil { // Otherwise leave returns the memory.
+			c.repay()
+		}
 	}()
 	now, longest := time.Now(), time.Duration(0)
 	c.about.note(b.calls[len(b.calls)-1].command, now)
@@ -106,7 +119,7 @@ func (c *client) carryOut() error {
 			one.err = one.command.run(one)
 		}
 	}
-	alone := len(b.calls) == 1 && c.in.in.Buffered() == 0
+	alone := len(b.calls) == 1 && c.in.in.Buffered() == 0 && c.ahead == nil
 	for i, one := range b.calls {
 		one.alone = alone
 		if one.err == nil && one.then != nil {
@@ -115,7 +128,9 @@ func (c *client) carryOut() error {
 		if err := c.settle(one, one.err); err != nil {
 			return err
 		}
-		c.forget(one)
+		if c.forget(one); c.tracking.on && c.collect() != nil {
+			return c.late.failed
+		}
 		b.calls[i] = nil // Frees the values that the call holds for its answer.
 	}
 	return nil
@@ -154,10 +169,21 @@ func (c *client) settle(one *call, err error) error {
 		c.out = c.out[:c.begun]
 	}
 	c.begun = len(c.out)
-	if len(c.out) >= writeAt {
-		return c.flush()
+	return c.collect()
+}
+
+// collect writes the answers, unless there is room to collect more.
+func (c *client) collect() error {
+	switch n := len(c.out); {
+	case n >= writeAt:
+	case n <= ownAt, cap(c.out) >= longBuffer:
+		return nil
+	case c.values.spare(longBuffer - ownAnswer):
+		c.moveOut(longBuffer)
+		return nil
 	}
-	return nil
+	c.repay()
+	return c.flush()
 }
 
 // The arguments of PAXON.ORDER: which commands of a client keep their order.

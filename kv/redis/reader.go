@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"math"
-	"slices"
 )
 
 // request is one command with its arguments, or the error why it cannot be carried out.
@@ -40,19 +39,38 @@ type reader struct {
 	limits Limits
 	// stranger is set until the client has given the password. Its requests must be small.
 	stranger bool
+
+	cost   int                    // The memory of the request so far, until the client takes it.
+	room   func(coming int) error // Borrows it. An error is the answer to the request.
+	within bool                   // A request has begun.
+	pace   pace                   // Of that request.
+}
+
+// grow adds bytes to the memory of a request, unless that has an error. Without room it gets one. The client
+// has announced so many coming bytes more.
+func (r *reader) grow(q *request, bytes, coming int) bool {
+	if q.err == nil {
+		r.cost += bytes
+		q.err = r.room(coming)
+	}
+	if q.err != nil {
+		q.args, r.cost = nil, 0
+	}
+	return q.err == nil
 }
 
 // next reads a request. The error ends the connection: it is a protocolError, or the network's.
 func (r *reader) next() (request, error) {
 	for {
-		line, err := r.line(protocolError("too big inline request"))
+		var q request
+		r.cost, r.within, r.pace = 0, false, pace{}
+		line, err := r.line(&q, protocolError("too big inline request"))
 		if err != nil {
 			return request{}, err
 		}
 		if len(line) == 0 || line[0] != '*' {
-			args, err := split(line)
-			if err != nil || len(args) > 0 {
-				return r.inline(args), err
+			if err := r.inline(&q, line); err != nil || q.err != nil || len(q.args) > 0 {
+				return q, err
 			}
 			continue // An empty line is ignored.
 		}
@@ -69,24 +87,27 @@ func (r *reader) next() (request, error) {
 	}
 }
 
-// inline applies the limit on arguments to a command that came as a line of text.
-func (r *reader) inline(args [][]byte) request {
-	if len(args) > r.limits.Arguments {
-		return request{err: errTooMany(len(args), r.limits.Arguments)}
+// inline reads a command that came as a line of text.
+func (r *reader) inline(q *request, line []byte) (err error) {
+	if !r.grow(q, len(line)+words(line)*perArgument, 0) {
+		return nil
 	}
-	return request{args: args}
+	if q.args, err = split(line); len(q.args) > r.limits.Arguments {
+		*q = request{err: errTooMany(len(q.args), r.limits.Arguments)}
+	}
+	return err
 }
 
 // multibulk reads count arguments. If they are too many or too long it skips the rest.
 func (r *reader) multibulk(count int) (request, error) {
 	var q request
-	if count > r.limits.Arguments {
+	if r.within = true; count > r.limits.Arguments {
 		q.err = errTooMany(count, r.limits.Arguments)
 	}
 	left := r.limits.Request
 	q.args = make([][]byte, 0, min(count, 32))
 	for range count {
-		size, err := r.bulkLength()
+		size, err := r.bulkLength(&q)
 		if err != nil {
 			return request{}, err
 		}
@@ -97,19 +118,10 @@ func (r *reader) multibulk(count int) (request, error) {
 		case size > left:
 			q.err = errRequest(r.limits.Request)
 		}
-		if q.err != nil {
-			q.args = nil
-			if _, err := r.in.Discard(size); err != nil {
-				return request{}, err
-			}
-		} else {
-			arg, err := r.bytes(size)
-			if err != nil {
-				return request{}, err
-			}
-			q.args = append(q.args, arg)
-			left -= size
+		if err := r.argument(&q, size); err != nil {
+			return request{}, err
 		}
+		left -= size
 		if _, err := r.in.Discard(2); err != nil { // Like Redis, it does not check that these are a line end.
 			return request{}, err
 		}
@@ -117,8 +129,8 @@ func (r *reader) multibulk(count int) (request, error) {
 	return q, nil
 }
 
-func (r *reader) bulkLength() (int, error) {
-	line, err := r.line(protocolError("too big bulk count string"))
+func (r *reader) bulkLength(q *request) (int, error) {
+	line, err := r.line(q, protocolError("too big bulk count string"))
 	if err != nil {
 		return 0, err
 	}
@@ -139,28 +151,54 @@ func (r *reader) bulkLength() (int, error) {
 	return int(size), nil
 }
 
-// bytes reads size bytes. It allocates at most twice what has arrived, or chunk.
-func (r *reader) bytes(size int) ([]byte, error) {
-	b := make([]byte, min(size, chunk))
-	for read := 0; ; {
-		n, err := io.ReadFull(r.in, b[read:])
-		if err != nil {
+// argument adds size bytes to a request, or skips them once that has an error. It allocates at most twice
+// what has arrived, or chunk.
+func (r *reader) argument(q *request, size int) error {
+	var b []byte
+	for more, extra := min(size, chunk), perArgument; r.grow(q, more+extra, size-len(b)-more); extra = 0 {
+		before := b
+		b = make([]byte, len(before)+more)
+		if _, err := io.ReadFull(r.in, b[copy(b, before):]); err != nil {
+			return err
+		}
+		if more = min(size-len(b), len(b)); more == 0 {
+			q.args = append(q.args, b)
+			return nil
+		}
+	}
+	_, err := r.in.Discard(size - len(b))
+	return err
+}
+
+// longLine reads the rest of a line that is longer than the buffer. Without room for it, the request gets an
+// error, and the result is only its first byte and its end.
+func (r *reader) longLine(q *request, part []byte, tooLong error) (line []byte, _ error) {
+	r.within = true
+	first, size := part[0], 0
+	for err := bufio.ErrBufferFull; ; part, err = r.in.ReadSlice('\n') {
+		full := errors.Is(err, bufio.ErrBufferFull)
+		if size += len(part); size > maxInline || full && size == maxInline {
+			return nil, tooLong
+		}
+		if err != nil && !full {
 			return nil, err
 		}
-		read += n
-		if read == size {
-			return b, nil
+		if r.grow(q, len(part), 0) {
+			line = append(line, part...)
+		} else {
+			line = []byte{first, '\n'}
 		}
-		more := min(size-read, read)
-		b = slices.Grow(b, more)[:read+more]
+		if !full {
+			return line, nil
+		}
 	}
 }
 
-// line returns a line without its line end. The result is valid until the next read.
-func (r *reader) line(tooLong error) ([]byte, error) {
+// line returns a line of a request without its line end. The result is valid until the next read.
+func (r *reader) line(q *request, tooLong error) ([]byte, error) {
 	line, err := r.in.ReadSlice('\n')
-	if errors.Is(err, bufio.ErrBufferFull) {
-		return nil, tooLong
+	if err != nil && errors.Is(err, bufio.ErrBufferFull) {
+		line, err = r.longLine(q, line, tooLong)
 	}
 	if err != nil {
 		return nil, err

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"math"
 	"net"
+	"os"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -36,10 +37,12 @@ type Server struct {
 	ids     atomic.Int64
 	handled atomic.Int64 // Commands, for INFO.
 	counts  counts
+	memory  memories
+	buffers buffers
 
 	mu      sync.Mutex
 	clients map[*client]struct{}
-	closing bool
+	closing atomic.Bool // It is set under the lock.
 }
 
 // Listen starts a server. The error is a *ConfigError, or wraps one of the network.
@@ -68,6 +71,7 @@ func newServer(config Config) (*Server, error) {
 		s.spreadAt = math.MaxInt // The parts of a spread set could be in no transaction.
 	}
 	s.commands = table(config.Commands, s.transactor != nil)
+	s.memory.init(config.Limits)
 	s.base, s.stop = context.WithCancel(context.Background())
 	return s, nil
 }
@@ -80,7 +84,7 @@ func (s *Server) Addr() net.Addr { return s.listener.Addr() }
 // all.
 func (s *Server) Close(ctx context.Context) error {
 	s.mu.Lock()
-	s.closing = true
+	s.closing.Store(true)
 	for c := range s.clients {
 		// This ends the wait for the next request. Answers are still written.
 		_ = c.socket.SetReadDeadline(time.Unix(1, 0))
@@ -138,7 +142,7 @@ func (s *Server) admit(conn net.Conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	full := len(s.clients) >= s.config.Limits.Connections
-	serves := !full && !s.closing
+	serves := !full && !s.closing.Load()
 	if serves {
 		s.clients[c] = struct{}{}
 	}
@@ -168,13 +172,15 @@ func (s *Server) leave(c *client) {
 	delete(s.clients, c)
 	s.mu.Unlock()
 	c.stop()
+	c.out, c.ahead, c.multi, c.watched = nil, nil, nil, nil // A change without an outcome keeps the client.
+	unread := errors.Is(c.late.failed, os.ErrDeadlineExceeded)
+	c.requests.end(unread || c.obstructs(c.holding))
+	c.values.end(unread)
+	if tcp, is := c.socket.(*net.TCPConn); is && unread {
+		_ = tcp.SetLinger(0) // The system drops the unread answers.
+		_ = tcp.Close()      // TLS would wait to write its last record.
+	}
 	_ = c.conn.Close()
-}
-
-func (s *Server) isClosing() bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.closing
 }
 
 func (s *Server) connected() int {

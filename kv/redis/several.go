@@ -79,6 +79,8 @@ func (c *call) move(replace bool, then func(told any) error) error {
 			return nil, errNoKey
 		case keys[0] == keys[1], all[1].exists && !replace:
 			return nil, false
+		case c.steps == nil && !c.affords(len(all[0].value.Data)):
+			return nil, errBusy
 		}
 		return []edit{{kind: remove}, copied(all[0])}, true
 	}, then)
@@ -106,6 +108,9 @@ func (c *call) copyKey() error {
 	return c.changeAll(keys, func(all []current) ([]edit, any) {
 		if !all[0].exists || all[1].exists && !replace {
 			return nil, false
+		}
+		if c.steps == nil && !c.affords(len(all[0].value.Data)) {
+			return nil, errBusy
 		}
 		return []edit{{}, copied(all[0])}, true
 	}, c.did)

@@ -185,6 +185,9 @@ func (c *call) rescoreParts(
 	s sortedSet, members [][]byte, at func(i int) scoring, then func([]rescored) error,
 ) error {
 	results := make([]rescored, len(members))
+	if err := c.needsParts(s, len(members)); err != nil {
+		return err
+	}
 	return c.now(len(members), func(one *call, i int) func() error {
 		end := one.beginChange(partKey(s.spread, partOf(members[i])), func(cur current) (edit, any) {
 			h := openHash(cur.value.Data)
@@ -207,6 +210,12 @@ func (c *call) rescoreParts(
 			return err
 		}
 	}, func() error { return then(results) })
+}
+
+// needsParts borrows the memory for so many operations on parts. The parts are about equally long.
+func (c *call) needsParts(s sortedSet, n int) error {
+	one := c.server.config.Expiry.Bytes(partKey(s.spread, 0)) + perArgument
+	return c.needs(c.room.work + one*min(n, c.server.config.Limits.Pipeline))
 }
 
 // now carries out operations on other keys than that of the call, while the call is being answered.

@@ -31,6 +31,9 @@ func (c *call) readScores(members [][]byte, then func([]float64) error) error {
 			}
 			return then(scores)
 		}
+		if err := c.needsParts(s, len(members)); err != nil {
+			return err
+		}
 		return c.now(len(members), func(one *call, i int) func() error {
 			end := one.beginRead(partKey(s.spread, partOf(members[i])))
 			return func() error {
@@ -69,6 +72,10 @@ func (c *call) readMembers(fits func(scored) bool, then func([]scored) error) er
 		for _, f := range s.members.fields {
 			above[string(f.name)] = false
 		}
+		if err := c.needsParts(s, spread); err != nil {
+			return err
+		}
+		inFlight := c.room.work
 		return c.now(spread, func(one *call, i int) func() error {
 			end := one.beginRead(partKey(s.spread, i))
 			return func() error {
@@ -76,7 +83,7 @@ func (c *call) readMembers(fits func(scored) bool, then func([]scored) error) er
 				if err != nil {
 					return err
 				}
-				part := openHash(cur.value.Data)
+				part, before := openHash(cur.value.Data), len(all)
 				for _, f := range part.fields {
 					if _, both := above[string(f.name)]; both {
 						above[string(f.name)] = true
@@ -85,7 +92,10 @@ func (c *call) readMembers(fits func(scored) bool, then func([]scored) error) er
 				if add(part, nil); size > limit {
 					return errAnswer(limit)
 				}
-				return nil
+				if len(all) > before { // A member keeps the memory of its part.
+					inFlight += len(cur.value.Data)
+				}
+				return c.needs(inFlight + perField*len(all))
 			}
 		}, func() error {
 			add(s.members, above)

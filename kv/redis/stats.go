@@ -13,7 +13,7 @@ type Stats struct {
 	Commands map[string]CommandStats
 	// Errors counts the answers that are errors, by their first word.
 	Errors map[string]uint64
-	// Refusals counts by reason: max_clients, tls, password, http and protocol.
+	// Refusals counts by reason: max_clients, tls, password, http, protocol, memory and stalled.
 	Refusals map[string]uint64
 	// Transactions counts EXEC by outcome: committed, watch_failed and failed.
 	Transactions map[string]uint64
@@ -76,19 +76,22 @@ const (
 	refusedPassword
 	refusedHTTP
 	refusedProtocol
+	refusedMemory
+	refusedStalled
 	refusals
 )
 
 func (r refusal) String() string {
-	return [refusals]string{"max_clients", "tls", "password", "http", "protocol"}[r]
+	return [refusals]string{"max_clients", "tls", "password", "http", "protocol", "memory", "stalled"}[r]
 }
 
-const codes = 9
+const codes = 10
 
 // errorCodes are the first words of errors. Any other counts as the first.
 func errorCodes() [codes]string {
 	return [codes]string{
 		"ERR", "WRONGTYPE", "UNKNOWN", "TRYAGAIN", "EXECABORT", "CROSSSLOT", "NOAUTH", "WRONGPASS", "NOPROTO",
+		"OOM",
 	}
 }
 

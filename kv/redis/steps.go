@@ -9,13 +9,15 @@ type steps struct {
 	all     []step
 	// reads says that an outcome depends on a value, and writes that a step is a change.
 	reads, writes bool
+	copying       bool     // For the steps that are added next.
 	results       []result // Once the change has ended.
 }
 
 // step is a change of the keys at some places, or a read of one key if f is nil.
 type step struct {
-	places []int
-	f      func([]current) ([]edit, any)
+	places  []int
+	copying bool // It goes through its value, even if it fails or changes nothing.
+	f       func([]current) ([]edit, any)
 }
 
 // result is the value that a step has found at its first key, and what it returned.
@@ -63,7 +65,7 @@ func (s *steps) add(keys []string, blind bool, f func([]current) ([]edit, any)) 
 		places[i] = s.place(key)
 	}
 	i := len(s.all)
-	s.all = append(s.all, step{places, f})
+	s.all = append(s.all, step{places, s.copying, f})
 	s.reads, s.writes = s.reads || !blind, s.writes || f != nil
 	return func() result { return s.results[i] }
 }
@@ -82,7 +84,8 @@ func (s *steps) addOne(key string, blind bool, f func(current) (edit, any)) (end
 // apply runs all steps, each on the values that those before it have left. Its result is a []result, or nil
 // if a watched key has changed. As in Redis, a step that fails changes nothing, and the other steps still
 // run.
-func (s *steps) apply(now []current, server *Server) ([]edit, any) {
+func (s *steps) apply(now []current, exec *call) ([]edit, any) {
+	server := exec.server
 	if s.watched != nil {
 		for i, key := range s.watched.keys {
 			if !s.watched.found[key].still(now[i], server.transactor != nil) {
@@ -97,16 +100,22 @@ func (s *steps) apply(now []current, server *Server) ([]edit, any) {
 		edits := step.run(now, r, limits)
 		// The results of all steps together are bounded, because they stay in memory until the engine has
 		// decided.
-		held += r.size()
+		size := r.size()
 		for k, e := range edits {
-			held += len(e.value.Data)
+			size += len(e.value.Data)
 			if at := step.places[k]; e.kind != keep {
 				last[at] = e
 				now[at] = current{exists: e.kind == put, made: true, value: e.value, left: e.value.TTL}
 			}
 		}
-		if held > limits.Answer {
+		if step.copying { // So the work is bounded too, which holds up the changes of all clients.
+			size = max(size, len(r.before.value.Data))
+		}
+		if held += size; held > limits.Answer {
 			return nil, errTransaction(limits.Answer)
+		}
+		if s.writes && !exec.affords(held-exec.size) {
+			return nil, errAborted(errBusy)
 		}
 	}
 	return last, results

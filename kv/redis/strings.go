@@ -132,7 +132,7 @@ func (c *call) mget() error {
 			if cur.value.Type == kv.String {
 				found[i] = cur
 			}
-			return nil
+			return c.needs(size)
 		}
 	}, func() error {
 		c.array(len(found))

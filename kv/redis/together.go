@@ -3,6 +3,7 @@ package redis
 import (
 	"context"
 	"math/rand/v2"
+	"sync/atomic"
 
 	"paxon/kv"
 )
@@ -17,6 +18,26 @@ type pipeline struct {
 
 // operate begins a change of one key, or a read if f is nil.
 func (c *call) operate(key string, f func(kv.Item) (kv.Item, any)) (end func() (kv.Item, any, error)) {
+	const light = 2 << 10
+	if f == nil || c.cost <= light {
+		return c.start(key, f)
+	}
+	// Without a quorum an engine may keep a change after its time-out. It must not keep the request then.
+	var wanted atomic.Pointer[func(kv.Item) (kv.Item, any)]
+	wanted.Store(new(f))
+	ended := c.start(key, func(item kv.Item) (kv.Item, any) {
+		if f := wanted.Load(); f != nil {
+			return (*f)(item)
+		}
+		return item, nil
+	})
+	return func() (kv.Item, any, error) {
+		defer wanted.Store(nil)
+		return ended()
+	}
+}
+
+func (c *call) start(key string, f func(kv.Item) (kv.Item, any)) (end func() (kv.Item, any, error)) {
 	if c.server.transactor == nil {
 		return c.server.config.Engine.Begin(c.ctx, key, f)
 	}

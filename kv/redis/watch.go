@@ -7,6 +7,14 @@ type watches struct {
 	size  int // Bytes of the keys.
 }
 
+// cost returns the memory of the watches, which may be nil.
+func (w *watches) cost() int {
+	if w == nil {
+		return 0
+	}
+	return w.size + len(w.keys)*perArgument
+}
+
 type watched struct {
 	exists  bool
 	version uint64
@@ -24,6 +32,9 @@ func (w watched) still(cur current, exact bool) bool {
 func (c *call) watch() error {
 	if c.multi != nil {
 		return errWatch
+	}
+	if err := c.keeps(); err != nil {
+		return err
 	}
 	keys := c.keyNames()
 	if c.server.transactor != nil {

@@ -10,6 +10,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/sirupsen/logrus"
+
+	"paxon/internal/ports"
 )
 
 // mostExcess is the most connections beyond those that are served.
@@ -66,7 +68,7 @@ func (c *connections) Accept() (net.Conn, error) {
 		c.free <- struct{}{}
 		return nil, err
 	}
-	limitUnsent(conn)
+	ports.LimitUnsent(conn, wideBytes)
 	if int(c.open.Add(1)) > c.served() {
 		c.makeRoom()
 	}

@@ -134,7 +134,11 @@ func (t *table) freeze() (shards []shard, release func()) {
 	return slices.Clone(t.shards[:]), func() { t.reading.Add(-1) }
 }
 
-// list returns count keys from a place on, and further ones that have the place of the last.
+// listBytes is about the most bytes of the keys of one list.
+const listBytes = 1 << 20
+
+// list returns count keys from a place on, or fewer long ones, and further ones that have the place of the
+// last.
 func (t *table) list(cursor uint64, count int) (keys []string, next uint64) {
 	var found []cell
 	i := cursor >> (placeBits - shardBits)
@@ -146,10 +150,12 @@ func (t *table) list(cursor uint64, count int) (keys []string, next uint64) {
 		}
 	}
 	slices.SortFunc(found, func(a, b cell) int { return cmp.Compare(a.hash, b.hash) })
+	size := 0
 	for n, c := range found {
-		if n >= count && placeOf(c.hash) != placeOf(found[n-1].hash) {
+		if (n >= count || size >= listBytes) && placeOf(c.hash) != placeOf(found[n-1].hash) {
 			return keys, placeOf(c.hash)
 		}
+		size += int(c.keyBytes)
 		keys = append(keys, string(c.record[:c.keyBytes])) // A copy does not keep the memory of the value.
 	}
 	if i >= uint64(len(t.shards)) {

@@ -103,6 +103,9 @@ func (q *Queue) Ready(now time.Time) []*Group {
 	if !q.lapse.IsZero() && !now.Before(q.lapse) {
 		q.dropClaims(now)
 	}
+	if q.seen > 0 && q.waiting[0].Context.Err() != nil { // Without a quorum such requests would pile up.
+		q.seen = 0
+	}
 	if q.seen == 0 {
 		clear(q.wanted)
 		q.waiting, q.retries = slices.Insert(q.waiting, 0, q.retries...), nil

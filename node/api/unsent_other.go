@@ -1,7 +1,0 @@
-//go:build !linux
-
-package api
-
-import "net"
-
-func limitUnsent(net.Conn) {}
