@@ -186,7 +186,7 @@ package storage
 //	closed segment with live records     any damage, at Open: its length is known
 //	closed segment with batches only     at Open, that it is missing or was cut; the rest when it is read
 //	active segment, after a Close        any damage, at Open
-//	active segment, after a crash        at Open, any cut of its file, and damage that a later force contradicts
+//	active segment, after a crash        at Open, any cut, and damage before a whole chunk of a later force
 //
 // Not noticed:
 //
