@@ -17,6 +17,9 @@ import (
 	"paxon/seasons/catalog"
 )
 
+// liveFolder has the tests that need root. Each is a ground of its own.
+const liveFolder = "deploy/live"
+
 // grounds lists all grounds. The jobs of each depend only on the seed and on the clone.
 func grounds(clone string, seed uint64) ([]*ground, error) {
 	tests, err := laws.Tests(os.DirFS(clone))
@@ -28,7 +31,7 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		switch {
 		case strings.HasPrefix(t.Name, "Fuzz") && !slices.Contains(fuzzed, t.Dir):
 			fuzzed = append(fuzzed, t.Dir)
-		case t.Tag == laws.HuntTag && !slices.Contains(searched, t.Dir):
+		case t.Tag == laws.HuntTag && t.Dir != liveFolder && !slices.Contains(searched, t.Dir):
 			searched = append(searched, t.Dir)
 		}
 	}
@@ -59,6 +62,10 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		g("torture", 3, short, "histories", draw().torture(listed)),
 		g("fuzz", 4, long, of("packages", fuzzed), draw().fuzz(scripts, fuzzed)),
 		g("searches", 6, long, of("packages", searched), draw().searches(scripts, searched)),
+		g("ext4", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfExt4")),
+		g("xfs", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfXFS")),
+		g("systemd", 1, long, "test", once(draw().live(clone, "TestUnitsUnderSystemd"))),
+		g("kubernetes", 1, long, "test", once(draw().live(clone, "TestManifestsUnderKubernetes"))),
 	}, nil
 }
 
@@ -205,5 +212,24 @@ func (d *drawer) searches(scripts string, packages []string) func() (job, bool) 
 		}
 		left--
 		return job{[]string{"bash", filepath.Join(scripts, "tagged"), laws.HuntTag, next()}, 1, true}, true
+	}
+}
+
+// live runs one test of the liveFolder.
+func (d *drawer) live(clone, test string) func() (job, bool) {
+	return func() (job, bool) {
+		const flags = "-tags %s -count=1 ./%s -run ^%s$ -seed %d"
+		args := commandf(flags, laws.HuntTag, liveFolder, test, d.seeds(1))
+		return job{args: append([]string{"go", "test", "-C", clone}, args...), units: 1}, true
+	}
+}
+
+// once draws only the first job. It is for tests without random choices.
+func once(next func() (job, bool)) func() (job, bool) {
+	drawn := 0
+	return func() (job, bool) {
+		j, ok := next()
+		drawn++
+		return j, ok && drawn == 1
 	}
 }

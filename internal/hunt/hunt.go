@@ -10,6 +10,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -25,6 +26,9 @@ const mostFindings = 20
 
 // programs says how to get those that the command of a finding names.
 const programs = "go build ./cmd/paxon makes paxon, and go test -c ./internal/walk makes walk.test."
+
+// notRun matches what a job says before it fails on a machine that cannot run it.
+var notRun = regexp.MustCompile(`not run: it needs .*`)
 
 // job is one command line.
 type job struct {
@@ -43,6 +47,7 @@ type ground struct {
 	next func() (job, bool)
 
 	closed                  bool
+	lacks                   string // What notRun has matched.
 	running                 int
 	passed, units, findings int
 	spent                   time.Duration
@@ -51,6 +56,7 @@ type ground struct {
 // hunt gives the time to the grounds by their shares.
 type hunt struct {
 	grounds  []*ground
+	named    bool // The user has named the grounds, so one that cannot run is an error.
 	workers  int
 	duration time.Duration // Only the first job of a ground begins later.
 	folder   string        // Of the findings. It exists afterwards only if there is one.
@@ -87,6 +93,11 @@ func (h *hunt) run(ctx context.Context) error {
 		return errors.Join(errors.Join(errs...), fmt.Errorf("findings: %d, in %s", h.findings, h.folder))
 	}
 	_ = os.Remove(h.folder) // It stays if an earlier hunt with this seed left findings.
+	for _, g := range h.grounds {
+		if h.named && g.lacks != "" {
+			errs = append(errs, fmt.Errorf("the ground %s was %s", g.name, g.lacks))
+		}
+	}
 	return errors.Join(errs...)
 }
 
@@ -125,6 +136,10 @@ func (h *hunt) do(ctx context.Context, g *ground, j job) error {
 	begun := time.Now()
 	failure := execute(ctx, j, dir, g.patience)
 	command := strings.Join(j.args, " ")
+	var output []byte
+	if failure != nil {
+		output, _ = os.ReadFile(filepath.Join(dir, "output.txt")) // Without it, the job is a finding.
+	}
 
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -136,6 +151,8 @@ func (h *hunt) do(ctx context.Context, g *ground, j job) error {
 		g.units += j.units
 	case ctx.Err() != nil:
 		h.say("Interrupted, without a result: %s\n", command)
+	case notRun.Match(output):
+		g.closed, g.lacks = true, string(notRun.Find(output))
 	default:
 		h.findings++
 		g.findings++
@@ -199,8 +216,8 @@ func (h *hunt) printTable() {
 	columns := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
 	_, _ = fmt.Fprintln(columns, "ground\ttime\tfindings\tjobs passed\twith") // A Builder never fails.
 	for _, g := range h.grounds {
-		_, _ = fmt.Fprintf(columns, "%s\t%v\t%d\t%d\t%d %s\n",
-			g.name, g.spent.Round(time.Second), g.findings, g.passed, g.units, g.unit)
+		_, _ = fmt.Fprintf(columns, "%s\t%v\t%d\t%d\t%s\n", g.name, g.spent.Round(time.Second),
+			g.findings, g.passed, cmp.Or(g.lacks, fmt.Sprint(g.units, " ", g.unit)))
 	}
 	_ = columns.Flush()
 	h.say("\n%s", &text)

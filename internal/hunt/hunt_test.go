@@ -14,6 +14,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"paxon/internal/laws"
 )
 
 // scripted is a ground that runs each script once.
@@ -60,6 +62,41 @@ func TestAHuntWithoutFindingsLeavesNothing(t *testing.T) {
 	h, _ := newHunt(t, scripted("good", "echo 1 >left"))
 	require.NoError(t, h.run(t.Context()))
 	assert.NoDirExists(t, h.folder)
+}
+
+func TestAGroundThatCannotRunIsNeitherAPassNorAFinding(t *testing.T) {
+	for _, named := range []bool{false, true} {
+		h, out := newHunt(t, scripted("cuts", "echo 'x_test.go:1: not run: it needs FUSE'; exit 1", "true"))
+		h.workers, h.named = 1, named
+		if err := h.run(t.Context()); named {
+			require.EqualError(t, err, "the ground cuts was not run: it needs FUSE")
+		} else {
+			require.NoError(t, err)
+		}
+		assert.Regexp(t, `cuts +\S+ +0 +0 +not run: it needs FUSE\n`, out.String())
+		assert.NoDirExists(t, h.folder)
+	}
+}
+
+// A name without a test would pass each time.
+func TestTheLiveGroundsHaveAllTestsOfTheirFolder(t *testing.T) {
+	tests, err := laws.Tests(os.DirFS("../.."))
+	require.NoError(t, err)
+	var want, got []string
+	for _, test := range tests {
+		if test.Dir == liveFolder && test.Tag == laws.HuntTag && test.Name != "TestMain" {
+			want = append(want, "^"+test.Name+"$")
+		}
+	}
+	all, err := grounds("../..", 1)
+	require.NoError(t, err)
+	for _, g := range all {
+		if j, _ := g.next(); slices.Contains(j.args, "./"+liveFolder) {
+			got = append(got, j.args[slices.Index(j.args, "-run")+1])
+		}
+	}
+	require.NotEmpty(t, want)
+	assert.ElementsMatch(t, want, got)
 }
 
 func TestAGroundClosesAfterManyFindings(t *testing.T) {

@@ -6,7 +6,8 @@
 // the hunt. A job is a command line, and a finding is a job that fails. Each finding leaves a folder with the
 // command, its output and the files that it wrote.
 //
-// Exit status: 1 after a finding, 2 for a wrong command line, 130 after Ctrl-C.
+// Exit status: 1 after a finding, or if the machine cannot run a ground that was named. It is 2 for a wrong
+// command line, and 130 after Ctrl-C.
 package main
 
 import (
@@ -69,7 +70,7 @@ func run(ctx context.Context, args []string, seedText string, out, progress io.W
 		return 2, err
 	}
 	h := hunt{
-		grounds: chosen, workers: runtime.GOMAXPROCS(0), duration: duration,
+		grounds: chosen, named: len(args) > 1, workers: runtime.GOMAXPROCS(0), duration: duration,
 		folder: filepath.Join(clone, fmt.Sprint("hunt-", seed)), out: out, progress: progress,
 	}
 	h.say("The first seed is %d. To draw the same jobs again: SEED=%[1]d bash .ci/hunt %s\n",
