@@ -7,10 +7,12 @@ COPY . .
 ARG TARGETOS TARGETARCH
 RUN CGO_ENABLED=0 GOOS=$TARGETOS GOARCH=$TARGETARCH \
     go build -trimpath -ldflags="-s -w" -o image/paxon ./cmd/paxon && mkdir image/volume
+RUN bash tools/release --notices --platforms $TARGETOS/$TARGETARCH >image/NOTICES.txt
 
-# The program and an empty directory: no shell, no libraries.
+# The program, the licences of what it links, and an empty directory: no shell, no libraries.
 FROM scratch
 COPY --from=build /src/image/paxon /usr/bin/paxon
+COPY --from=build /src/image/NOTICES.txt /usr/share/doc/paxon/NOTICES.txt
 COPY --from=build --chown=65532:65532 /src/image/volume /var/lib/paxon
 USER 65532:65532
 # The storage is below the mount point, which may have a lost+found.

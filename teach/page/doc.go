@@ -13,6 +13,7 @@
 //	content.js                      sets paxonContent, a teach.Content
 //	chapters.js                     sets paxonChapters: the chapters' texts, and the first screen's run
 //	engine.js                       sets paxonEngine, the loader of the programs
+//	NOTICES.txt                     the licences of Go and of the libraries
 //
 // The first screen needs no more. The page loads a program when it needs it: chapters.wasm for the chapters,
 // and paxon.wasm for all else. A folder has them packed, in chapters.wasm.js and paxon.wasm.js.

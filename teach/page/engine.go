@@ -24,6 +24,8 @@ type Engine struct {
 	Exec []byte // The file wasm_exec.js of the Go that built it.
 	// Chapters is a smaller program of the same Go, which runs only the chapters. Without it, Wasm runs them.
 	Chapters []byte
+
+	notices []byte // The licences of what the engine and the front end contain.
 }
 
 // The programs of the standard engine, below the root of the module.
@@ -61,6 +63,9 @@ func builtIn(files fs.FS) (e Engine, err error) {
 	}
 	if err == nil {
 		e.Exec, err = fs.ReadFile(files, "released/wasm_exec.js")
+	}
+	if err == nil {
+		e.notices, err = fs.ReadFile(files, "released/"+noticesFile)
 	}
 	return e, err
 }
@@ -110,7 +115,18 @@ func Build(ctx context.Context, dir, pkg string, flags ...string) (e Engine, err
 	if e.Exec, err = os.ReadFile(filepath.Join(root, "lib", "wasm", "wasm_exec.js")); err != nil {
 		return Engine{}, fmt.Errorf("%w: expected a complete Go; %s", err, installGo)
 	}
+	e.notices = noticesOfGo(root)
 	return e, nil
+}
+
+// noticesOfGo are those of an engine that no release has built. Paxon's own engine links no other module.
+func noticesOfGo(root string) []byte {
+	licence, err := os.ReadFile(filepath.Join(root, "LICENSE"))
+	if err != nil { // Some distributions keep it elsewhere.
+		licence = []byte("https://go.dev/LICENSE\n")
+	}
+	return fmt.Appendf(nil, "The file page.js ends with the licences of its libraries.\n"+
+		"The engine contains parts of Go, which has this licence:\n\n%s", licence)
 }
 
 const installGo = "install Go from https://go.dev/dl"

@@ -24,6 +24,7 @@ func TestBuild(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "\x00asm", string(e.Wasm[:4]))
 	require.Contains(t, string(e.Exec), "globalThis.Go = ")
+	require.Regexp(t, "The Go Authors|go.dev/LICENSE", string(e.notices))
 
 	_, err = Build(t.Context(), dir, "./wrong")
 	require.ErrorContains(t, err, "main.go:3:15: undefined: propose")

@@ -18,6 +18,7 @@ func siteAt(start string) Site {
 	return Site{
 		Engine: Engine{
 			Wasm: []byte("\x00asm"), Chapters: []byte("small"), Exec: []byte("load() // A comment ends it."),
+			notices: []byte("licences"),
 		},
 		Content: teach.Content{Start: start},
 		Extra:   map[string][]byte{"notes.html": []byte("notes")},
@@ -25,8 +26,8 @@ func siteAt(start string) Site {
 }
 
 var siteFiles = []string{
-	"chapters.js", "chapters.wasm.js", "content.js", "engine.js", "index.html", "notes.html", "page.css",
-	"page.js", "paxon.wasm.js",
+	"NOTICES.txt", "chapters.js", "chapters.wasm.js", "content.js", "engine.js", "index.html", "notes.html",
+	"page.css", "page.js", "paxon.wasm.js",
 }
 
 func names(t *testing.T, dir string) (all []string) {
@@ -58,6 +59,7 @@ func TestFolderHasTheEngine(t *testing.T) {
 		FindStringSubmatch(textOf(t, dir, engineFile))
 	require.NotNil(t, script)
 	release := fstest.MapFS{"released/wasm_exec.js": {Data: []byte(script[1])}}
+	release["released/"+noticesFile] = &fstest.MapFile{Data: []byte(textOf(t, dir, noticesFile))}
 	for _, name := range []string{wasmFile, chaptersFile} {
 		text := regexp.MustCompile(`^paxonEngine.packed\["` + name + `"\] = "(.*)";`).
 			FindStringSubmatch(textOf(t, dir, name+".js"))

@@ -25,6 +25,7 @@ const (
 	engineFile   = "engine.js"
 	wasmFile     = "paxon.wasm"
 	chaptersFile = "chapters.wasm"
+	noticesFile  = "NOTICES.txt"
 	zipFolder    = "paxon-teach"
 )
 
@@ -40,6 +41,9 @@ func (s Site) common() map[string][]byte {
 	maps.Copy(files, s.Extra)
 	for _, name := range []string{indexFile, "page.js", "page.css"} {
 		files[name], _ = dist.ReadFile("dist/" + name) // The compiler has found it.
+	}
+	if s.Engine.notices != nil {
+		files[noticesFile] = s.Engine.notices
 	}
 	content, _ := json.Marshal(s.Content) // It has only plain values.
 	files["content.js"] = fmt.Appendf(nil, "globalThis.paxonContent = %s;\n", content)

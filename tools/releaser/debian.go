@@ -87,6 +87,11 @@ func (r *release) content(architecture string) (tree, error) {
 	if err != nil {
 		return nil, err
 	}
+	notices, err := os.ReadFile(r.notices("linux", architecture))
+	if err != nil {
+		return nil, err
+	}
+	content["usr/share/doc/paxon/"+noticesName] = file{mode: 0o644, text: string(notices)}
 	content["usr/bin/paxon"] = file{mode: 0o755, text: string(program)}
 	content["usr/share/doc/paxon/changelog.gz"] = file{mode: 0o644, text: r.changes()}
 	if licence := r.files.licence(); licence != "" {

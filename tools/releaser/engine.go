@@ -43,6 +43,11 @@ func (r *release) makeEngine(ctx context.Context) error {
 		return err
 	}
 	files[engineFolder+"wasm_exec.js"] = file{mode: 0o644, text: string(script)}
+	notices, err := sources{r.tree, r.goVariables}.notices(ctx)
+	if err != nil {
+		return err
+	}
+	files[engineFolder+noticesName] = file{mode: 0o644, text: notices}
 	return files.write(r.tree)
 }
 

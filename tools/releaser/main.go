@@ -32,11 +32,12 @@ func main() {
 // run makes a release and gives the exit status.
 func run(ctx context.Context, args []string, out, problems io.Writer) int {
 	order, err := parse(args, problems)
-	if err == nil {
-		err = order.check(ctx)
-	}
-	if err == nil {
-		err = order.make(ctx, out)
+	if err == nil && order.onlyNotices {
+		err = order.printNotices(ctx, out)
+	} else if err == nil {
+		if err = order.check(ctx); err == nil {
+			err = order.make(ctx, out)
+		}
 	}
 	var mistake *mistakeError
 	switch {
@@ -68,17 +69,26 @@ func parse(args []string, problems io.Writer) (order, error) {
 	}
 	f.StringVar(&o.source, "source", ".", "the clone of Paxon that is released")
 	platforms := f.String("platforms", "linux/amd64,linux/arm64,darwin/arm64", "what to build programs for")
+	f.BoolVar(&o.onlyNotices, "notices", false, "only print the licences of what the programs link")
 	if err := f.Parse(args); err != nil {
 		if errors.Is(err, flag.ErrHelp) {
 			return o, err
 		}
 		return o, &mistakeError{err.Error()}
 	}
-	if f.NArg() != 3 {
+	o.platforms = strings.Split(*platforms, ",")
+	for _, p := range o.platforms {
+		if system, architecture, ok := strings.Cut(p, "/"); !ok || system == "" || architecture == "" {
+			return o, mistake("platform %q: expected a system and an architecture, such as linux/amd64", p)
+		}
+	}
+	if o.onlyNotices && f.NArg() > 0 {
+		return o, mistake("%d arguments, expected none with --notices", f.NArg())
+	}
+	if !o.onlyNotices && f.NArg() != 3 {
 		return o, mistake("%d arguments, expected three: MODULE VERSION OUT", f.NArg())
 	}
 	o.module, o.version, o.out = f.Arg(0), f.Arg(1), f.Arg(2)
-	o.platforms = strings.Split(*platforms, ",")
 	return o, nil
 }
 

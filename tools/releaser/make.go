@@ -60,6 +60,7 @@ func (o order) make(ctx context.Context, log io.Writer) (err error) {
 		{"the repository " + repositoryName, r.makeRepository},
 		{"the module, as a proxy serves it", r.makeProxy},
 		{"programs", r.makePrograms},
+		{"the notices of the programs", r.makeNotices},
 		{"Debian packages", r.makePackages},
 		{sumsName, r.makeSums},
 	} {

@@ -24,6 +24,8 @@ type order struct {
 	version   string
 	out       string
 	platforms []string // Such as linux/amd64.
+
+	onlyNotices bool // They are printed, and no release is made.
 }
 
 // check says what is wrong with an order.
@@ -39,11 +41,6 @@ func (o order) check(ctx context.Context) error {
 	}
 	if err := checkMajor(o.module, o.version); err != nil {
 		return err
-	}
-	for _, p := range o.platforms {
-		if system, architecture, ok := strings.Cut(p, "/"); !ok || system == "" || architecture == "" {
-			return mistake("platform %q: expected a system and an architecture, such as linux/amd64", p)
-		}
 	}
 	if _, err := os.Lstat(o.out); !errors.Is(err, fs.ErrNotExist) {
 		if err != nil {

@@ -50,6 +50,11 @@ func main() {}
 package main
 
 func main() { println("small/teach") }
+-- teach/page/dist/page.js --
+/*! The bundle has
+library: Copyright Somebody */
+-- teach/page/package-lock.json --
+{"packages": {"": {}, "node_modules/library": {}, "node_modules/tool": {"dev": true}}}
 -- internal/laws/testdata/src/small/inside/inside.go --
 package inside
 -- nested/go.mod --
@@ -97,6 +102,12 @@ func clone(t *testing.T) string {
 		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
 		require.NoError(t, os.WriteFile(path, f.Data, 0o600))
 	}
+	commitAll(t, dir)
+	return dir
+}
+
+func commitAll(t *testing.T, dir string) {
+	t.Helper()
 	for _, args := range [][]string{
 		{"init", "--quiet"},
 		{"add", "--all"},
@@ -105,7 +116,6 @@ func clone(t *testing.T) string {
 		_, err := git(t.Context(), dir, args...)
 		require.NoError(t, err)
 	}
-	return dir
 }
 
 // runWith runs the program with arguments and gives its exit status and what it says of problems.
@@ -133,6 +143,7 @@ func TestMistakes(t *testing.T) {
 		"expected the path example.com/paxon/v3":        {path + "/v2", "v3.0.0", out},
 		"expected the path example.com/paxon, without":  {path + "/v2", "v1.0.0", out},
 		"exists: expected a name":                       {path, "v0.1.0", parent},
+		"expected none with --notices":                  {"--notices", out},
 		`platform "linux": expected a system`:           {"--platforms", "linux", path, "v0.1.0", out},
 	} {
 		status, problems := runWith(t, append([]string{"--source", source}, args...)...)
@@ -216,6 +227,8 @@ const requirement = "module small.example/paxon/v2\n\nrequire small.example/paxo
 		assert.Contains(t, released[name].text, want, name)
 	}
 
+	assertNotices(t, first, released)
+	assert.Contains(t, sums[0], "_linux_arm64."+noticesName+"\n")
 	assert.Contains(t, released[engineFolder+"wasm_exec.js"].text, "globalThis.Go = ")
 	assert.NotEmpty(t, released[engineFolder+"chapters.wasm.gz"].text)
 	unpacker, err := gzip.NewReader(strings.NewReader(released[engineFolder+"paxon.wasm.gz"].text))

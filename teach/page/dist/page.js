@@ -540,8 +540,14 @@ ch"?n(Dr,{}):n(Sr,{})}):n("main",{children:n("p",{class:pn.value?"door thought":
 n(Xs,{}),n(ol,{}),n(Wr,{}),n(nl,{}),X.value&&n(js,{...X.value},X.value.title)]})}var Vr=document.getElementById("page"),rl=dn(location.hash);Vr.textContent="";Vo(n(sl,{}),Vr);lr();addEventListener("ha\
 shchange",e=>dn(new URL(e.newURL).hash));rl.then(()=>requestAnimationFrame(()=>setTimeout(()=>performance.mark("first picture"))));paxonEngine.watch&&(new EventSource("changes").onmessage=({data:e})=>{
 e!==paxonEngine.version&&location.replace(location.pathname)});})();
-/*! This bundle holds Preact (Copyright (c) 2015-present Jason Miller), its signals (Copyright (c) 2022-present
-Preact Team) and client-zip (Copyright 2020 David Junger). Each has this licence:
+/*! This bundle holds these packages:
+
+preact: Copyright (c) 2015-present Jason Miller
+@preact/signals: Copyright (c) 2022-present Preact Team
+@preact/signals-core: Copyright (c) 2022-present Preact Team
+client-zip: Copyright 2020 David Junger
+
+Each has this licence:
 
 Permission is hereby granted, free of charge, to any person obtaining a copy
 of this software and associated documentation files (the "Software"), to deal

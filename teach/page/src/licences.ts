@@ -1,5 +1,11 @@
-/*! This bundle holds Preact (Copyright (c) 2015-present Jason Miller), its signals (Copyright (c) 2022-present
-Preact Team) and client-zip (Copyright 2020 David Junger). Each has this licence:
+/*! This bundle holds these packages:
+
+preact: Copyright (c) 2015-present Jason Miller
+@preact/signals: Copyright (c) 2022-present Preact Team
+@preact/signals-core: Copyright (c) 2022-present Preact Team
+client-zip: Copyright 2020 David Junger
+
+Each has this licence:
 
 Permission is hereby granted, free of charge, to any person obtaining a copy
 of this software and associated documentation files (the "Software"), to deal
