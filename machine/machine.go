@@ -20,6 +20,8 @@ type (
 	Durable = state.Durable
 	// Digester is a Machine that hashes its own state, for Config.DigestEvery.
 	Digester = state.Digester
+	// Abridger is a Machine that shortens the results of an earlier build, and still agrees with that build.
+	Abridger = state.Abridger
 	// Command is the bytes of a command, with its position, time, version and term.
 	Command = state.Command
 	// Image is a snapshot: it writes a state that the method Snapshot has captured.

@@ -151,8 +151,13 @@ func (a *Applier) run() (err error) {
 		})
 	} else {
 		err = guarded("Apply", &a.last, func() error {
+			abridger, _ := a.machine.(Abridger)
 			for b.Next() {
-				b.Return(a.machine.Apply(b.Command()))
+				result := a.machine.Apply(b.Command())
+				if abridger != nil {
+					b.unabridged = abridger.Unabridged()
+				}
+				b.Return(result)
 			}
 			return nil
 		})

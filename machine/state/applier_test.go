@@ -6,6 +6,8 @@ import (
 	"errors"
 	"io"
 	"math/rand/v2"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -111,6 +113,39 @@ func TestResultsAreBounded(t *testing.T) {
 	recent.Sequence += 2
 	require.Equal(t, state.Expired, apply(t, a, recent, "d").Status, "a command is missing")
 	require.Equal(t, 3, m.applied)
+}
+
+// inMemory is an echo that is not Durable.
+type inMemory struct{ state.Machine }
+
+// abridging returns one byte of each command but the shortest, and stands for an echo.
+type abridging struct {
+	inMemory
+	command []byte
+}
+
+func (m *abridging) Apply(c state.Command) []byte { m.command = c.Bytes; return c.Bytes[:1] }
+
+func (m *abridging) Unabridged() func(io.Writer) {
+	if len(m.command) == 1 {
+		return nil
+	}
+	return func(w io.Writer) {
+		for piece := range slices.Chunk(m.command, 1000) {
+			_, _ = w.Write(piece)
+		}
+	}
+}
+
+func TestAnAbridgerAgreesWithTheEarlierBuild(t *testing.T) {
+	earlier := recovered(t, inMemory{&echo{}}, &files{})
+	later := recovered(t, &abridging{inMemory: inMemory{&echo{}}}, &files{})
+	for _, n := range []int{2, 1, 17, 240, 241, 1024, 1025, 1, 1088, 4096, 100_000} {
+		command := strings.Repeat("abcdefg", n)[:n]
+		require.Len(t, apply(t, earlier, state.Ticket{}, command).Value, n)
+		require.Len(t, apply(t, later, state.Ticket{}, command).Value, 1)
+		require.Equal(t, earlier.Head().Sum, later.Head().Sum, "%d bytes", n)
+	}
 }
 
 // TestMarkAndHead recovers after every instance, with stored heads of every age.

@@ -2,6 +2,7 @@ package state
 
 import (
 	"encoding/binary"
+	"io"
 	"time"
 
 	"github.com/zeebo/xxh3"
@@ -50,6 +51,8 @@ type Batch struct {
 	next     tob.Position // Of the next entry.
 	open     bool         // The current command has no result yet.
 	marked   bool
+
+	unabridged func(io.Writer) // It writes what replicas compare of the current command, unless it is nil.
 
 	incarnation process.Incarnation // Of the sender.
 	version     uint32              // It holds for the whole instance.
@@ -141,7 +144,13 @@ func (b *Batch) Return(result []byte) {
 	}
 	a := b.applier
 	b.open = false
-	a.sum = xxh3.HashSeed(result, a.sum+uint64(a.last.Instance)<<32+uint64(a.last.Offset))
+	if seed := a.sum + uint64(a.last.Instance)<<32 + uint64(a.last.Offset); b.unabridged == nil {
+		a.sum = xxh3.HashSeed(result, seed)
+	} else {
+		hash := xxh3.NewSeed(seed)
+		b.unabridged(hash)
+		a.sum = hash.Sum64()
+	}
 	if ticket := b.parcel.ticket; ticket != (Ticket{}) {
 		digest := xxh3.Hash(b.parcel.command())
 		table, _ := a.sessions.find(ticket.Session)

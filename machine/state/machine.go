@@ -63,6 +63,16 @@ type Durable interface {
 	Sync() error
 }
 
+// Abridger is a Machine that returns a short result where an earlier build has returned one that is too long
+// for memory. Replicas compare their results, so those of both builds would otherwise differ. A session keeps
+// the short result.
+type Abridger interface {
+	Machine
+	// Unabridged is called after each Apply. It returns nil, or a function that writes the result of the
+	// earlier build. Replicas then compare these bytes. The writer never fails.
+	Unabridged() func(w io.Writer)
+}
+
 // PanicError says that a machine has panicked.
 type PanicError struct {
 	Method string
