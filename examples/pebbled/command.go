@@ -44,16 +44,19 @@ func execute(write *pebble.Batch, command []byte) (result []byte, err error) {
 		return []byte(Invalid), nil
 	}
 	key, value := command[1+n:][:length], command[1+n:][length:]
+	store, size := write.Set, len(value)
 	if command[0] == kindAppend {
 		old, err := get(write, dataKey(key)) // It sees the earlier commands of this write.
 		if err != nil {
 			return nil, err
 		}
-		value = slices.Concat(old, value)
-		result = strconv.AppendInt(nil, int64(len(value)), 10)
+		// Pebble's merge appends. A Set of the whole value would add up to 16 MiB to the write for a command
+		// of a few bytes, and a batch of such commands would exhaust the memory of every replica.
+		store, size = write.Merge, len(old)+len(value)
+		result = strconv.AppendInt(nil, int64(size), 10)
 	}
-	if len(key)+len(value) > maxBytes {
+	if len(key)+size > maxBytes {
 		return []byte(TooLarge), nil
 	}
-	return result, write.Set(dataKey(key), value, nil)
+	return result, store(dataKey(key), value, nil)
 }
