@@ -13,6 +13,7 @@ import (
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/proto"
 
+	"paxon/examples/etcd/internal/room"
 	"paxon/examples/etcd/store"
 	"paxon/machine"
 	"paxon/node"
@@ -31,6 +32,9 @@ const (
 	electionTime = time.Second
 )
 
+// firstRoom is the memory for the keys in the response to a write, until the replicas ask for more.
+const firstRoom = 4 << 10
+
 // response is any response of etcd's API.
 type response interface {
 	proto.Message
@@ -46,17 +50,85 @@ func write[R response](ctx context.Context, s *Server, request store.Request, em
 	if s.lacksLeader(ctx) {
 		return none, rpctypes.ErrGRPCNoLeader
 	}
-	limited, cancel := context.WithTimeout(ctx, requestTime)
-	defer cancel()
-	result, err := s.replica.Do(limited, command)
-	if err != nil {
-		return none, s.translate(ctx, err)
+	room.Of(ctx).Prepaid() // A response without keys is short.
+	if needsRoom(request) {
+		err = s.applyWithin(ctx, request, command, empty)
+	} else {
+		err = s.apply(ctx, command, empty)
 	}
-	if err := store.DecodeResult(result.Value, empty); err != nil {
+	if err != nil {
 		return none, err
 	}
 	s.sign(empty.GetHeader())
 	return empty, nil
+}
+
+// needsRoom reports whether a request may return or copy keys of the store.
+func needsRoom(request store.Request) bool {
+	switch r := request.(type) {
+	case *pb.PutRequest:
+		return r.PrevKv || r.IgnoreValue
+	case *pb.DeleteRangeRequest:
+		return r.PrevKv
+	case *pb.TxnRequest:
+		return true
+	}
+	return false
+}
+
+// applyWithin takes the memory for the keys of a response before it sends the command. If the replicas find
+// that it is too little, the command has no effect, and is sent again with more.
+func (s *Server) applyWithin(
+	ctx context.Context, request store.Request, command []byte, empty response,
+) error {
+	const copies = 3 // The result, the response, and its encoding.
+	call, waiting := room.Of(ctx), ctx
+	for bytes := firstRoom; ; {
+		err := call.Await(ctx, copies*bytes)
+		if err == nil && !s.limited.Load() { // In version 1, only this check protects the other processes.
+			s.replica.View(func(state *store.Store) { err = state.Admit(request, bytes) })
+		}
+		if err == nil {
+			err = s.apply(waiting, store.Within(slices.Clip(command), bytes), empty)
+		}
+		lack, lacks := errors.AsType[*store.RoomError](err)
+		if !lacks {
+			return err
+		}
+		call.Take(-copies * bytes)
+		// The keys may grow meanwhile. The result needs its memory also if the client has gone by then.
+		bytes, waiting = lack.Bytes+lack.Bytes/4, context.WithoutCancel(ctx)
+		if ctx.Err() != nil {
+			return s.translate(ctx, ctx.Err())
+		}
+	}
+}
+
+func (s *Server) apply(ctx context.Context, command []byte, empty response) error {
+	limited, cancel := context.WithTimeout(ctx, requestTime)
+	defer cancel()
+	result, err := s.replica.Do(limited, command)
+	if err != nil {
+		return s.translate(ctx, err)
+	}
+	return store.DecodeResult(result.Value, empty)
+}
+
+// readMany is read for an answer that may have any number of keys.
+func readMany[R response](
+	ctx context.Context, s *Server, serializable bool, answer func(*store.Store) (R, error),
+) (none R, err error) {
+	if !serializable { // The store is then new enough for each later view.
+		nothing := func(*store.Store) (*pb.RangeResponse, error) {
+			return &pb.RangeResponse{Header: &pb.ResponseHeader{}}, nil
+		}
+		if _, err := read(ctx, s, false, nothing); err != nil {
+			return none, err
+		}
+	} else if s.lacksLeader(ctx) {
+		return none, rpctypes.ErrGRPCNoLeader
+	}
+	return room.Build(ctx, func() (R, error) { return readHere(ctx, s, true, answer) })
 }
 
 // read answers from the store. The answer is linearizable, unless the client is content with a serializable
@@ -67,6 +139,13 @@ func read[R response](
 	if s.lacksLeader(ctx) {
 		return r, rpctypes.ErrGRPCNoLeader
 	}
+	return readHere(ctx, s, serializable, answer)
+}
+
+// readHere is read, also without a leader.
+func readHere[R response](
+	ctx context.Context, s *Server, serializable bool, answer func(*store.Store) (R, error),
+) (r R, err error) {
 	limited, cancel := context.WithTimeout(ctx, requestTime)
 	defer cancel()
 	see := func(state *store.Store) { r, err = answer(state) }

@@ -92,6 +92,13 @@ func (s *Server) sweep(ctx context.Context) error {
 	}
 }
 
+// noteVersion notices that the replicas check the limits of commands.
+func (s *Server) noteVersion(ctx context.Context) error {
+	status, err := s.replica.Status(ctx)
+	s.limited.Store(status.Version >= store.Version)
+	return err
+}
+
 // every calls a chore at an interval, until ctx ends. A chore that fails finds its work again the next time.
 func every(ctx context.Context, interval time.Duration, chore func(context.Context) error) {
 	for ticks := time.Tick(interval); ; {

@@ -26,6 +26,11 @@ type Config struct {
 
 	// QuotaBytes is the size of the store from which this process refuses puts and leases, by default 2 GiB.
 	QuotaBytes int64 `yaml:"quotaBytes"`
+	// ClientBytes is the memory for the calls, messages and watchers of all clients, by default 256 MiB.
+	ClientBytes int64 `yaml:"clientBytes"`
+	// MaxConnections is the most connections of clients, by default 6,000. The limit on file descriptors may
+	// lower it.
+	MaxConnections int `yaml:"maxConnections"`
 	// KeepRevisions makes the cluster compact all but so many revisions. By default only clients compact.
 	KeepRevisions int64 `yaml:"keepRevisions"`
 	// ProgressInterval is the time between the progress notifications of an idle watch, by default 10 min.
@@ -38,7 +43,8 @@ type Config struct {
 
 	// Node describes the process in its cluster.
 	Node node.Config `yaml:"node"`
-	// Options are added to those of the gRPC server.
+	// Options are added to those of the gRPC server, which has a tap handle. Credentials among them
+	// switch ClientBytes and MaxConnections off.
 	Options []grpc.ServerOption `yaml:"-"`
 }
 
@@ -62,11 +68,12 @@ func (c Config) checkOwn() error {
 	return cmp.Or(
 		notNegative("quotaBytes", c.QuotaBytes), notNegative("keepRevisions", c.KeepRevisions),
 		notNegative("progressInterval", c.ProgressInterval), notNegative("imageBytes", c.ImageBytes),
+		notNegative("clientBytes", c.ClientBytes), notNegative("maxConnections", c.MaxConnections),
 		node.CheckTLSKeys("tls", c.TLS),
 	)
 }
 
-func notNegative[N ~int64](key string, n N) error {
+func notNegative[N ~int | ~int64](key string, n N) error {
 	if n < 0 {
 		return &node.ConfigError{Key: key, Came: fmt.Sprint(n), Expected: "more than 0, or 0 for the default"}
 	}
@@ -83,6 +90,7 @@ func (c Config) Effective() Config {
 		c.Advertise = cmp.Or(c.Advertise, scheme+c.Listen)
 	}
 	c.QuotaBytes = cmp.Or(c.QuotaBytes, 2<<30)
+	c.ClientBytes, c.MaxConnections = cmp.Or(c.ClientBytes, 256<<20), cmp.Or(c.MaxConnections, 6000)
 	c.ProgressInterval = cmp.Or(c.ProgressInterval, 10*time.Minute)
 	return c
 }

@@ -1,7 +1,7 @@
 // Package server serves etcd's v3 API over gRPC, on one replica of a store.
 //
 //	Implements   etcd's services KV, Watch and Lease; Status, the list of alarms, and MemberList
-//	Uses         machine.Replica, store, watch
+//	Uses         machine.Replica, store, watch, and room for the memory of clients
 //	Requests     Open, Serve, Close
 //
 // Each call of a client becomes one call of the replica:

@@ -22,9 +22,11 @@ func (s kvService) Range(ctx context.Context, r *pb.RangeRequest) (*pb.RangeResp
 	if err := checkRange(r); err != nil {
 		return nil, err
 	}
-	return read(ctx, s.Server, r.Serializable, func(state *store.Store) (*pb.RangeResponse, error) {
-		return state.Range(r)
-	})
+	answer := func(state *store.Store) (*pb.RangeResponse, error) { return state.Range(r) }
+	if len(r.RangeEnd) == 0 {
+		return read(ctx, s.Server, r.Serializable, answer)
+	}
+	return readMany(ctx, s.Server, r.Serializable, answer)
 }
 
 // RangeStream sends the response of Range in parts. The last part has the header and the count.
@@ -76,7 +78,7 @@ func (s kvService) Txn(ctx context.Context, r *pb.TxnRequest) (*pb.TxnResponse, 
 	if readOnly, serializable := store.ReadOnly(r); readOnly {
 		// A transaction without operations is not serializable here: its comparisons are a read.
 		serializable = serializable && len(r.Success)+len(r.Failure) > 0
-		return read(ctx, s.Server, serializable, func(state *store.Store) (*pb.TxnResponse, error) {
+		return readMany(ctx, s.Server, serializable, func(state *store.Store) (*pb.TxnResponse, error) {
 			return state.ReadTxn(r)
 		})
 	}

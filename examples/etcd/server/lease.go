@@ -11,11 +11,15 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"golang.org/x/sync/errgroup"
 
+	"paxon/examples/etcd/internal/room"
 	"paxon/examples/etcd/store"
 )
 
 // renewals is how many renewals of one stream are in flight. A client sends those of all its leases together.
 const renewals = 256
+
+// renewalBytes estimates the memory of a renewal in flight, with its response.
+const renewalBytes = 8 << 10
 
 // leaseService is etcd's service Lease.
 type leaseService struct {
@@ -46,6 +50,7 @@ func (s leaseService) LeaseKeepAlive(client pb.Lease_LeaseKeepAliveServer) error
 	return s.stream(client.Context(), func(ctx context.Context, fail func(error)) error {
 		var inFlight errgroup.Group
 		var sending sync.Mutex
+		call := room.Of(ctx)
 		inFlight.SetLimit(renewals)
 		for {
 			r, err := client.Recv()
@@ -54,7 +59,12 @@ func (s leaseService) LeaseKeepAlive(client pb.Lease_LeaseKeepAliveServer) error
 			} else if err != nil {
 				return err
 			}
+			r.ProtoReflect().SetUnknown(nil) // They may have megabytes.
+			if err := call.Await(ctx, renewalBytes); err != nil {
+				return err
+			}
 			inFlight.Go(func() error {
+				defer call.Take(-renewalBytes)
 				renewed, err := write(ctx, s.Server, r, &pb.LeaseKeepAliveResponse{})
 				if err != nil {
 					fail(err)
@@ -72,7 +82,7 @@ func (s leaseService) LeaseTimeToLive(
 	ctx context.Context, r *pb.LeaseTimeToLiveRequest,
 ) (*pb.LeaseTimeToLiveResponse, error) {
 	status, _ := s.replica.Status(ctx) // The read fails for the same reasons.
-	return read(ctx, s.Server, false, func(state *store.Store) (*pb.LeaseTimeToLiveResponse, error) {
+	return readMany(ctx, s.Server, false, func(state *store.Store) (*pb.LeaseTimeToLiveResponse, error) {
 		return state.TimeToLive(r, cmp.Or(status.Clock, status.Time)), nil
 	})
 }
@@ -80,7 +90,7 @@ func (s leaseService) LeaseTimeToLive(
 func (s leaseService) LeaseLeases(
 	ctx context.Context, _ *pb.LeaseLeasesRequest,
 ) (*pb.LeaseLeasesResponse, error) {
-	return read(ctx, s.Server, false, func(state *store.Store) (*pb.LeaseLeasesResponse, error) {
+	return readMany(ctx, s.Server, false, func(state *store.Store) (*pb.LeaseLeasesResponse, error) {
 		return state.Leases(), nil
 	})
 }

@@ -7,16 +7,20 @@ import (
 	"hash/fnv"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
+	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/keepalive"
 
+	"paxon/examples/etcd/internal/room"
 	"paxon/examples/etcd/store"
 	"paxon/examples/etcd/watch"
+	"paxon/internal/ports"
 	"paxon/machine"
 	"paxon/node"
 )
@@ -29,7 +33,9 @@ type Server struct {
 	size      func() int64 // Store.Size, the one method that needs no Read or View.
 	hub       *watch.Hub
 	grpc      *grpc.Server
+	room      *room.Room
 	journal   journal
+	limited   atomic.Bool // The version in force is known to have the limits of store.Admit.
 
 	running context.Context // It ends with the replica.
 	chores  sync.WaitGroup
@@ -43,12 +49,13 @@ func open(c Config, clock func() time.Time) (*Server, error) {
 		return nil, err
 	}
 	s := &Server{config: c.Effective(), hub: watch.NewHub()}
+	s.room = room.New(s.config.ClientBytes, min(s.config.MaxConnections, ports.Connections()))
 	state := store.New(s.hub)
 	if err := s.journal.open(c.Journal, state); err != nil {
 		return nil, node.AtKey("journal", err)
 	}
 	replica, err := machine.Open(machine.Config{
-		Node: c.Node, ImageBytes: c.ImageBytes, FirstVersion: 1, Clock: clock,
+		Node: c.Node, ImageBytes: c.ImageBytes, FirstVersion: 1, Version: store.Version, Clock: clock,
 	}, state)
 	if err != nil {
 		return nil, errors.Join(err, s.journal.close())
@@ -66,25 +73,29 @@ func open(c Config, clock func() time.Time) (*Server, error) {
 	s.chores.Go(func() { _ = replica.Lead(running, s.lead) }) // Close returns why the replica has stopped.
 	s.chores.Go(func() { s.announce(running) })
 	s.chores.Go(func() { every(running, time.Second, s.sweep) })
+	s.chores.Go(func() { every(running, time.Second, s.noteVersion) })
+	s.chores.Go(func() { s.room.Run(running) })
 	return s, nil
 }
 
 func (s *Server) newGRPC() (*grpc.Server, error) {
-	options := []grpc.ServerOption{
-		grpc.MaxRecvMsgSize(requestBytes + 512<<10), // A request just above the limit gets etcd's error.
-		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 5 * time.Second}),
-		// A new goroutine for each call would grow its stack each time, which takes a tenth of a read.
-		grpc.NumStreamWorkers(1024),
-		// Windows that adapt would cost a ping for each burst of requests.
-		grpc.StaticStreamWindowSize(2 << 20), grpc.StaticConnWindowSize(16 << 20),
-	}
+	with := insecure.NewCredentials()
 	if s.config.TLS.Cert != "" {
 		config, err := s.config.TLS.Server(s.replica.Node().Log())
 		if err != nil {
 			return nil, node.AtKey("tls", err)
 		}
-		options = append(options, grpc.Creds(credentials.NewTLS(config)))
+		with = credentials.NewTLS(config)
 	}
+	isStream := func(method string) bool {
+		return method == pb.Watch_Watch_FullMethodName || method == pb.Lease_LeaseKeepAlive_FullMethodName
+	}
+	options := append(
+		s.room.Options(with, requestBytes+512<<10, isStream), // A request just too long gets etcd's error.
+		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 5 * time.Second}),
+		// A new goroutine for each call would grow its stack each time, which takes a tenth of a read.
+		grpc.NumStreamWorkers(1024),
+	)
 	g := grpc.NewServer(append(options, s.config.Options...)...)
 	pb.RegisterKVServer(g, kvService{Server: s})
 	pb.RegisterWatchServer(g, watchService{Server: s})

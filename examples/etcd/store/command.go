@@ -1,7 +1,10 @@
 package store
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
+	"strconv"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc/codes"
@@ -99,7 +102,11 @@ func emptyRequest(kind byte) Request {
 }
 
 // encodeResult returns a gRPC code as one byte. The response follows the code OK, and a message any other.
+// The code Aborted stands for a *RoomError.
 func encodeResult(response proto.Message, err error) []byte {
+	if lack, ok := errors.AsType[*RoomError](err); ok {
+		return strconv.AppendInt([]byte{byte(codes.Aborted)}, int64(lack.Bytes), 10)
+	}
 	if err != nil {
 		s := status.Convert(err)
 		return append([]byte{byte(s.Code())}, s.Message()...)
@@ -109,10 +116,15 @@ func encodeResult(response proto.Message, err error) []byte {
 
 // DecodeResult reads a result of Apply into the response that fits the request, or returns etcd's error.
 func DecodeResult(result []byte, response proto.Message) error {
-	if code := codes.Code(result[0]); code != codes.OK {
+	switch code := codes.Code(result[0]); code {
+	case codes.OK:
+		return proto.Unmarshal(result[1:], response)
+	case codes.Aborted:
+		bytes, err := strconv.Atoi(string(result[1:]))
+		return cmp.Or[error](err, &RoomError{bytes})
+	default:
 		return status.Error(code, string(result[1:]))
 	}
-	return proto.Unmarshal(result[1:], response)
 }
 
 // marshal returns a byte and a message. Replicas compare their results, so the encoding is deterministic.

@@ -47,7 +47,7 @@ func (s *Store) read(r *pb.RangeRequest) *pb.RangeResponse {
 	})
 	sortVersions(found, r.SortTarget, r.SortOrder)
 	if r.Limit > 0 && int64(len(found)) > r.Limit {
-		found, response.More = found[:r.Limit], true
+		found, response.More = slices.Clone(found[:r.Limit]), true // The response must not keep the others.
 	}
 	if r.KeysOnly {
 		for i, v := range found {

@@ -29,6 +29,9 @@ type Store struct {
 	leases  leases
 	members map[uint64]*pb.Member
 
+	// unabridged is the response to the last command, if its result says that it is too large.
+	unabridged proto.Message
+
 	size     atomic.Int64 // The weight of all versions and leases.
 	observer Observer
 }
@@ -66,7 +69,11 @@ func (s *Store) Apply(c machine.Command) []byte {
 	if s.OnApply != nil {
 		s.OnApply(c)
 	}
+	s.unabridged = nil
 	request, err := Decode(c.Bytes)
+	if err == nil && c.Version >= Version {
+		err = s.Admit(request, roomOf(request))
+	}
 	if err != nil {
 		return encodeResult(nil, err)
 	}
@@ -75,10 +82,13 @@ func (s *Store) Apply(c machine.Command) []byte {
 	if s.revision > before && s.observer != nil {
 		s.observer.Changed(s.revision, s.log[s.logIndex(s.revision):])
 	}
+	if err == nil && c.Version < Version {
+		err = s.abridge(response)
+	}
 	return encodeResult(response, err)
 }
 
-// execute changes nothing if it returns an error.
+// execute changes nothing if it returns an error, unless that is errUnanswered.
 func (s *Store) execute(request Request, now time.Time) (proto.Message, error) {
 	w := writer{s, s.revision + 1}
 	switch r := request.(type) {

@@ -3,6 +3,7 @@ package store
 import (
 	"bytes"
 	"cmp"
+	"math"
 	"slices"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
@@ -33,12 +34,22 @@ func ReadOnly(r *pb.TxnRequest) (readOnly, serializable bool) {
 	return true, serializable
 }
 
-// ReadTxn executes a transaction that is ReadOnly.
+// ReadTxn executes a transaction that is ReadOnly. Its response may be as large as the store, like that of
+// one range.
 func (s *Store) ReadTxn(r *pb.TxnRequest) (*pb.TxnResponse, error) {
 	if readOnly, _ := ReadOnly(r); !readOnly {
 		return nil, status.Error(codes.Internal, "store: a transaction with writes: expected it as a command")
 	}
-	return writer{Store: s}.txn(r)
+	if _, err := s.measure(r, max(resultBytes, s.Size())); err != nil {
+		return nil, err
+	}
+	p, err := s.plan(r)
+	if err != nil {
+		return nil, err
+	}
+	response := writer{Store: s}.follow(p, new(int64(math.MaxInt64)))
+	response.Header.Revision = s.revision
+	return response, nil
 }
 
 func (w writer) txn(r *pb.TxnRequest) (*pb.TxnResponse, error) {
@@ -46,7 +57,11 @@ func (w writer) txn(r *pb.TxnRequest) (*pb.TxnResponse, error) {
 	if err != nil {
 		return nil, err
 	}
-	response := w.follow(p)
+	left := int64(foundBytes)
+	response := w.follow(p, &left)
+	if left < 0 {
+		return nil, errUnanswered
+	}
 	response.Header.Revision = w.revision
 	return response, nil
 }
@@ -76,21 +91,26 @@ func (s *Store) plan(r *pb.TxnRequest) (p plan, err error) {
 	return p, nil
 }
 
-// follow executes a plan. Each operation sees the writes of the earlier ones.
-func (w writer) follow(p plan) *pb.TxnResponse {
+// follow executes a plan. Each operation sees the writes of the earlier ones. The keys that ranges find
+// take their memory from left. Once that is negative, only the writes are executed.
+func (w writer) follow(p plan, left *int64) *pb.TxnResponse {
 	response := &pb.TxnResponse{Header: &pb.ResponseHeader{}, Succeeded: p.succeeded}
 	for _, op := range p.operations {
 		done := &pb.ResponseOp{}
 		switch op := op.Request.(type) {
 		case *pb.RequestOp_RequestRange:
-			done.Response = &pb.ResponseOp_ResponseRange{ResponseRange: w.read(op.RequestRange)}
+			if *left >= 0 {
+				found := w.read(op.RequestRange)
+				done.Response = &pb.ResponseOp_ResponseRange{ResponseRange: found}
+				*left -= foundWeight(op.RequestRange, found)
+			}
 		case *pb.RequestOp_RequestPut:
 			done.Response = &pb.ResponseOp_ResponsePut{ResponsePut: w.put(op.RequestPut)}
 		case *pb.RequestOp_RequestDeleteRange:
 			deleted := w.deleteRange(op.RequestDeleteRange)
 			done.Response = &pb.ResponseOp_ResponseDeleteRange{ResponseDeleteRange: deleted}
 		case *pb.RequestOp_RequestTxn:
-			done.Response = &pb.ResponseOp_ResponseTxn{ResponseTxn: w.follow(p.nested[0])}
+			done.Response = &pb.ResponseOp_ResponseTxn{ResponseTxn: w.follow(p.nested[0], left)}
 			p.nested = p.nested[1:]
 		}
 		response.Responses = append(response.Responses, done)

@@ -12,23 +12,30 @@ type Hub struct {
 	// held while a response is sent.
 	mu      sync.Mutex
 	current index
+	// reading is held by the one stream that reads the log. The others wait outside the replica's lock, where
+	// they hold up neither the applier nor the current watchers.
+	reading chan struct{}
 }
 
 // NewHub returns a hub for store.New.
 func NewHub() *Hub {
-	return &Hub{current: index{byStem: map[string]map[*watcher]struct{}{}, lengths: map[int]int{}}}
+	return &Hub{
+		current: index{byStem: map[string]map[*watcher]struct{}{}, lengths: map[int]int{}},
+		reading: make(chan struct{}, 1),
+	}
 }
 
 // Changed implements store.Observer.
 func (h *Hub) Changed(revision int64, changes []store.Change) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	for _, c := range changes {
+	for i, c := range changes {
 		h.current.each(c.After.Key, func(w *watcher) {
 			if !w.wants(c) {
 				return
 			}
-			if w.stream.full() && w.queued < revision { // A revision that has begun is completed.
+			// A revision that has begun is completed.
+			if w.queued < revision && (w.stream.full() || !w.stream.reserve(len(changes)-i)) {
 				h.dropBehind(w, revision)
 			} else {
 				w.enqueue(c, revision)

@@ -10,6 +10,7 @@ import (
 	"go.etcd.io/etcd/api/v3/mvccpb"
 	"google.golang.org/protobuf/proto"
 
+	"paxon/examples/etcd/internal/room"
 	"paxon/examples/etcd/store"
 )
 
@@ -26,11 +27,11 @@ type Client interface {
 type View func(ctx context.Context, see func(*store.Store)) error
 
 // Serve runs one stream, until ctx ends or a call fails. The interval is that of the periodic progress
-// notifications.
+// notifications. In package server, the watchers and their events take their memory from the call of ctx.
 func (h *Hub) Serve(ctx context.Context, c Client, view View, interval time.Duration) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
-	st := &stream{hub: h, watchers: map[int64]*watcher{}, wake: make(chan struct{}, 1)}
+	st := &stream{hub: h, room: room.Of(ctx), watchers: map[int64]*watcher{}, wake: make(chan struct{}, 1)}
 	defer st.close()
 	requests := make(chan *pb.WatchRequest)
 	go func() {
@@ -42,14 +43,15 @@ func (h *Hub) Serve(ctx context.Context, c Client, view View, interval time.Dura
 		var in input
 		select {
 		case <-st.wake:
+		case <-st.retry:
 		case in.request = <-requests:
 		case <-ticks:
 			in.tick = true
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		}
-		var queue []outgoing
-		if err := view(ctx, func(s *store.Store) { queue = st.turn(s, in) }); err != nil {
+		queue, taken, err := st.take(ctx, view, in)
+		if err != nil {
 			return err
 		}
 		for _, out := range queue {
@@ -57,7 +59,25 @@ func (h *Hub) Serve(ctx context.Context, c Client, view View, interval time.Dura
 				return err
 			}
 		}
+		st.room.Queue(-taken)
 	}
+}
+
+// take runs one turn. It returns the responses, and what they hold of the room.
+func (st *stream) take(ctx context.Context, view View, in input) (queue []outgoing, taken int, err error) {
+	st.hub.mu.Lock()
+	reads := len(st.behind) > 0 || in.request.GetCreateRequest().GetStartRevision() > 0
+	st.hub.mu.Unlock()
+	if reads {
+		select {
+		case st.hub.reading <- struct{}{}:
+			defer func() { <-st.hub.reading }()
+		case <-ctx.Done():
+			return nil, 0, context.Cause(ctx)
+		}
+	}
+	err = view(ctx, func(s *store.Store) { queue, taken = st.turn(s, in) })
+	return queue, taken, err
 }
 
 func receive(ctx context.Context, c Client, requests chan<- *pb.WatchRequest) error {

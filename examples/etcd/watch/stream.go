@@ -3,16 +3,20 @@ package watch
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 
+	"paxon/examples/etcd/internal/room"
 	"paxon/examples/etcd/store"
 )
 
 const (
 	// queueBytes is the weight of events at which the queue of a stream is full.
 	queueBytes = 1 << 20
+	// longestPause bounds the time between two tries of a stream that lacks room.
+	longestPause = time.Second / 2
 	// noWatcher is the id in a refusal, and in a progress notification for all watchers of a stream.
 	noWatcher = -1
 )
@@ -29,6 +33,12 @@ type stream struct {
 	queue []outgoing
 	bytes int
 	wake  chan struct{} // Has a token if there may be work.
+
+	room  *room.Call
+	taken int // What the queue has taken from the room.
+	// retry fires after a pause, if the room has refused a watcher that is behind.
+	retry <-chan time.Time
+	pause time.Duration
 }
 
 // outgoing is a response in the queue. If it has events, eventsOf is their watcher.
@@ -45,7 +55,7 @@ type input struct {
 
 // turn does the work that is due, and takes the queue. The applier waits meanwhile, so each current watcher
 // has all its events up to the store's revision.
-func (st *stream) turn(s *store.Store, in input) (queue []outgoing) {
+func (st *stream) turn(s *store.Store, in input) (queue []outgoing, taken int) {
 	st.hub.mu.Lock()
 	defer st.hub.mu.Unlock()
 	switch r := in.request.GetRequestUnion().(type) {
@@ -65,13 +75,14 @@ func (st *stream) turn(s *store.Store, in input) (queue []outgoing) {
 	if in.tick {
 		st.notifyIdle(s.Revision())
 	}
-	queue, st.queue, st.bytes = st.queue, nil, 0
+	queue, taken = st.queue, st.taken
+	st.queue, st.bytes, st.taken = nil, 0, 0
 	for _, out := range queue {
 		if out.eventsOf != nil {
 			out.eventsOf.open = nil
 		}
 	}
-	return queue
+	return queue, taken
 }
 
 func (st *stream) create(r *pb.WatchCreateRequest, revision int64) {
@@ -102,7 +113,7 @@ func (st *stream) create(r *pb.WatchCreateRequest, revision int64) {
 	}
 }
 
-// refusal returns etcd's reason not to create a watcher, or "".
+// refusal returns etcd's reason not to create a watcher. Or it takes the watcher's memory, and returns "".
 func (st *stream) refusal(r *pb.WatchCreateRequest, span store.Span) string {
 	switch {
 	case r.StartRevision < 0:
@@ -111,6 +122,8 @@ func (st *stream) refusal(r *pb.WatchCreateRequest, span store.Span) string {
 		return "mvcc: watcher range is empty"
 	case r.WatchId != 0 && st.watchers[r.WatchId] != nil:
 		return "mvcc: duplicate watch ID provided on the WatchStream"
+	case !st.room.Keep(watcherWeight(r)):
+		return rpctypes.ErrTooManyRequests.Error()
 	}
 	return ""
 }
@@ -122,6 +135,7 @@ func (st *stream) makeCurrent(w *watcher) {
 
 func (st *stream) cancel(w *watcher, revision int64) *pb.WatchResponse {
 	delete(st.watchers, w.id)
+	st.room.Keep(-watcherWeight(w.request))
 	st.hub.current.remove(w)
 	st.behind = slices.DeleteFunc(st.behind, func(other *watcher) bool { return other == w })
 	response := st.respond(w.id, revision)
@@ -134,7 +148,7 @@ func (st *stream) advance(s *store.Store) {
 	if len(st.behind) == 0 {
 		return
 	}
-	w := st.behind[0]
+	w, from := st.behind[0], st.behind[0].next
 	st.behind[0], st.behind = nil, st.behind[1:]
 	switch {
 	case w.next < s.Compacted():
@@ -142,9 +156,13 @@ func (st *stream) advance(s *store.Store) {
 	case w.catchUp(s):
 		st.makeCurrent(w)
 	default:
-		st.behind = append(st.behind, w)
+		if st.behind = append(st.behind, w); w.next == from && len(st.queue) == 0 {
+			st.pause = min(2*st.pause+time.Millisecond, longestPause)
+			st.retry = time.After(st.pause)
+			return
+		}
 	}
-	if len(st.behind) > 0 {
+	if st.pause = 0; len(st.behind) > 0 {
 		st.signal()
 	}
 }
@@ -180,6 +198,16 @@ func (st *stream) respond(id, revision int64) *pb.WatchResponse {
 }
 
 func (st *stream) full() bool { return st.bytes >= queueBytes }
+
+// reserve reports whether the queue has got the memory for the response with so many events.
+func (st *stream) reserve(events int) bool {
+	bytes := events*eventWeight + responseWeight
+	if !st.room.Queue(bytes) {
+		return false
+	}
+	st.taken += bytes
+	return true
+}
 
 func (st *stream) signal() {
 	select {

@@ -5,6 +5,7 @@ import (
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
+	"google.golang.org/protobuf/proto"
 
 	"paxon/examples/etcd/store"
 )
@@ -12,6 +13,8 @@ import (
 const (
 	// eventWeight estimates the memory of an event without its keys and values.
 	eventWeight = 100
+	// responseWeight estimates the memory of a response without its events.
+	responseWeight = 300
 	// readChanges is how much of the log a watcher reads at a time. The applier waits meanwhile.
 	readChanges = 4096
 )
@@ -33,6 +36,9 @@ type watcher struct {
 	// busy says that there was an event since the last periodic notification.
 	busy bool
 }
+
+// watcherWeight estimates the memory of a watcher, with its entries in the index and its notification.
+func watcherWeight(r *pb.WatchCreateRequest) int { return 1024 + 4*proto.Size(r) }
 
 // leastProgress is the lowest revision of a progress notification. Clients resume after that revision, so a
 // replica that lags must not tell them a lower one than they have asked for, or have seen.
@@ -65,7 +71,7 @@ func (w *watcher) enqueue(c store.Change, revision int64) {
 	w.stream.bytes += eventWeight + len(e.Kv.Key) + len(e.Kv.Value) + len(e.PrevKv.GetValue())
 }
 
-// catchUp enqueues at least one revision from the log, and reports whether it has reached the end.
+// catchUp enqueues from the log, with room at least one revision. It reports whether it has reached the end.
 func (w *watcher) catchUp(s *store.Store) (done bool) {
 	changes := s.Changes(w.next)
 	for i, c := range changes {
@@ -78,10 +84,28 @@ func (w *watcher) catchUp(s *store.Store) (done bool) {
 		if revision == s.Compacted() {
 			c.Before = nil // It belongs to a compacted revision.
 		}
-		if w.wants(c) {
-			w.enqueue(c, s.Revision())
+		if !w.wants(c) {
+			continue
 		}
+		if w.queued < revision && !w.stream.reserve(w.wanted(changes[i:])) {
+			w.next = revision
+			return false
+		}
+		w.enqueue(c, s.Revision())
 	}
 	w.next = max(w.next, s.Revision()+1)
 	return true
+}
+
+// wanted counts the events for the watcher in the first revision of some changes.
+func (w *watcher) wanted(changes []store.Change) (n int) {
+	for _, c := range changes {
+		if c.After.ModRevision > changes[0].After.ModRevision {
+			break
+		}
+		if w.wants(c) {
+			n++
+		}
+	}
+	return n
 }

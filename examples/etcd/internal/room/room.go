@@ -1,0 +1,153 @@
+package room
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+)
+
+const (
+	// ownBytes is the reserve of each connection. It is enough for a watch and a short call.
+	ownBytes = 48 << 10
+	// ownQueueBytes is what the events of a stream may take of it. Their encoding needs the rest.
+	ownQueueBytes = 2 << 10
+	// A client lags by the time that it has lost against leastRate, in bytes a second, while a message of it
+	// was under way.
+	leastRate   = 64 << 10
+	stallTime   = 30 * time.Second
+	crowdedTime = time.Second
+	// waitTime is the longest that a request or a response of a unary call waits for room.
+	waitTime = 7 * time.Second
+	// builders is how many large values are built at a time, before their size is known.
+	builders = 4
+)
+
+// The pools of a call. Clients that fill one of them leave the others free.
+const (
+	lasting = iota // Streams and watchers.
+	queued         // Events that are not encoded yet.
+	short          // Unary calls, and messages up to shortBytes.
+	long           // The other messages.
+	own            // The reserve of the connection.
+	pools
+)
+
+// pool is a number of bytes.
+type pool struct {
+	used  atomic.Int64
+	limit int64
+}
+
+// take reports whether it has got so many bytes. With overdraw, any number fits into a half-free pool.
+func (p *pool) take(n int64, overdraw bool) bool {
+	need := n
+	if overdraw {
+		need = min(n, p.limit/2)
+	}
+	for used := p.used.Load(); used+need <= p.limit; used = p.used.Load() {
+		if p.used.CompareAndSwap(used, used+n) {
+			return true
+		}
+	}
+	return false
+}
+
+// Room is the memory of all clients of a server.
+type Room struct {
+	pools              [own]pool
+	crowded            atomic.Bool // A pool has refused since the last round of Run.
+	building, decoding chan struct{}
+	undecoded          pool // The requests that wait for decoding. Their calls may have been cancelled.
+
+	mu    sync.Mutex
+	conns map[*conn]struct{}
+	most  int
+}
+
+// New returns a room of so many bytes, for at most so many connections.
+func New(bytes int64, connections int) *Room {
+	r := &Room{
+		building: make(chan struct{}, builders), decoding: make(chan struct{}, builders),
+		conns: map[*conn]struct{}{}, most: connections, undecoded: pool{limit: bytes / 4},
+	}
+	for i, eighths := range [...]int64{lasting: 3, queued: 1, short: 1, long: 3} {
+		r.pools[i].limit = bytes / 8 * eighths
+	}
+	return r
+}
+
+// Used returns how many bytes the calls hold, without the reserves of their connections.
+func (r *Room) Used() (bytes int64) {
+	for i := range r.pools {
+		bytes += r.pools[i].used.Load()
+	}
+	return bytes
+}
+
+// Run closes the connections that lag, until ctx ends.
+func (r *Room) Run(ctx context.Context) {
+	for ticks := time.Tick(crowdedTime / 4); ; {
+		select {
+		case <-ticks:
+		case <-ctx.Done():
+			return
+		}
+		patience := stallTime
+		if r.crowded.Swap(false) {
+			patience = crowdedTime
+		}
+		r.mu.Lock()
+		conns := slices.Collect(maps.Keys(r.conns))
+		r.mu.Unlock()
+		for _, c := range conns {
+			if c.lagsSince(time.Now().Add(-patience)) {
+				c.drop()
+			}
+		}
+	}
+}
+
+// admit reports whether there is a place for a connection. The one that has had no call for longest gives up
+// its place. Its client connects again when it needs to.
+func (r *Room) admit(c *conn) bool {
+	r.mu.Lock()
+	var idlest *conn
+	if len(r.conns) >= r.most {
+		r.crowded.Store(true)
+		oldest := time.Now().Add(-crowdedTime).UnixNano() // A new connection gets time for a first call.
+		for other := range r.conns {
+			if since := other.idleSince.Load(); since != 0 && since <= oldest {
+				idlest, oldest = other, since
+			}
+		}
+		delete(r.conns, idlest)
+	}
+	fits := len(r.conns) < r.most
+	if fits {
+		r.conns[c] = struct{}{}
+	}
+	r.mu.Unlock()
+	if idlest != nil {
+		idlest.drop()
+	}
+	return fits
+}
+
+// await calls try until it succeeds, for at most a time. The pauses grow, so a crowd that waits costs little,
+// and does not stand in the way of a newcomer.
+func await(ctx context.Context, most time.Duration, try func() bool) bool {
+	for pause := time.Millisecond; !try(); pause = min(2*pause, crowdedTime/2) {
+		if most -= pause; most < 0 {
+			return false
+		}
+		select {
+		case <-time.After(pause):
+		case <-ctx.Done():
+			return false
+		}
+	}
+	return true
+}

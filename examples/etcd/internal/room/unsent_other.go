@@ -1,0 +1,7 @@
+//go:build !linux
+
+package room
+
+import "net"
+
+func limitUnsent(net.Conn) {}
