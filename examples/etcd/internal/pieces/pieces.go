@@ -1,4 +1,3 @@
-// Package pieces encodes a protocol buffer without a copy of its long values.
 package pieces
 
 import (
