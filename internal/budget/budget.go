@@ -39,11 +39,21 @@ func (b *Budget) Contended() bool {
 	return len(b.waiting) > 0
 }
 
+// Stalled reports whether the last share that has ended was forfeited.
+func (b *Budget) Stalled() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.newest
+}
+
 // Share returns an empty share, which can grow to at most so many bytes.
 func (b *Budget) Share(most int) Share { return Share{budget: b, most: most} }
 
 // Share is the part of a budget that one payload holds. It belongs to one goroutine.
 type Share struct {
+	// Proven says that its sender has completed a payload before. After a Forfeit such shares come first.
+	Proven bool
+
 	budget *Budget
 	most   int // The most that it will hold, which is at most the whole budget.
 	held   int
@@ -114,13 +124,22 @@ func (s *Share) release(stalled bool) {
 
 // grant ends the wait of each step that is safe. The caller holds the lock.
 func (b *Budget) grant() {
+	behind := false
 	if b.newest {
 		slices.Reverse(b.waiting)
 		defer func() { slices.Reverse(b.waiting) }()
+		behind = b.grantTo(true, behind)
 	}
-	behind := false // An earlier step still waits.
+	b.grantTo(false, behind)
+}
+
+// grantTo is grant in the order of waiting. Behind says that an earlier step still waits.
+func (b *Budget) grantTo(onlyProven, behind bool) bool {
 	b.waiting = slices.DeleteFunc(b.waiting, func(next *step) bool {
 		s := next.share
+		if onlyProven && !s.Proven {
+			return false
+		}
 		if s.most-s.held > b.free || behind && s.held == 0 {
 			behind = true
 			return false
@@ -129,4 +148,5 @@ func (b *Budget) grant() {
 		close(next.granted)
 		return true
 	})
+	return behind
 }

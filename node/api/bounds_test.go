@@ -136,6 +136,25 @@ func TestALongMessageOvertakesManyStalledOnes(t *testing.T) {
 	})
 }
 
+// Stalled payloads come before and behind a long message. A stream that has brought a message overtakes them.
+func TestNoSenderWaitsLongAmongStalledOnes(t *testing.T) {
+	withPipes(t, func(t *testing.T, p *pipes) {
+		t.Helper()
+		stall := func() {
+			for range 40 {
+				p.send(0, p.longHead()+xs(longPayload-1))
+			}
+		}
+		stall()
+		first, second := message(t, 1, ""), message(t, 2, xs(longPayload))
+		unknown := p.send(0, p.streamHead(len(second))+second)
+		proven := p.send(0, p.streamHead(len(first+second))+first+second)
+		stall()
+		require.Equal(t, 2, strings.Count(<-proven.answer, "delivered"))
+		require.Contains(t, <-unknown.answer, "busy: too many messages wait")
+	})
+}
+
 // replies decodes all answers of a stream.
 func replies(t *testing.T, body string) (all []reply) {
 	t.Helper()

@@ -84,6 +84,8 @@ func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.
 	defer cancel()
 	body := arrive(h.bodies, http.NewResponseController(w).SetReadDeadline, r.Body, most)
 	defer body.end()
+	conn := connectionOf(r)
+	body.share.Proven = conn != nil && conn.proven
 	switch m.Payload, err = body.payload(waiting); {
 	case err != nil:
 	case len(m.Payload) > limit:
@@ -97,6 +99,9 @@ func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.
 		return tob.Position{}, err
 	}
 	body.until(time.Time{})
+	if conn != nil && len(m.Payload) > unbudgeted {
+		conn.proven = true
+	}
 	begun := time.Now()
 	at, err := h.deliver(r.Context(), m, signature, timeout, body.end)
 	if err == nil {

@@ -23,10 +23,11 @@ type connection struct {
 	excess bool // It is beyond those that are served.
 	once   sync.Once
 
-	// The first Read sets in and state. Requests come later, one at a time, and may set verified.
+	// The first Read sets in and state. Requests come later, one at a time, and may set verified and proven.
 	in       io.Reader
 	state    *tls.ConnectionState // Nil without TLS.
 	verified bool                 // The certificate of the client is accepted.
+	proven   bool                 // It has brought a long payload.
 	secured  atomic.Pointer[tls.Conn]
 }
 

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"paxon/internal/budget"
+	"paxon/internal/wait"
 )
 
 const (
@@ -104,7 +105,7 @@ func (a *arrival) await(ctx context.Context, size int) error {
 		a.unwatch()
 		left := time.Until(a.deadline)
 		a.until(time.Time{}) // Once a buffer has the end of the body, the server reads in the background.
-		granted := a.share.Grow(ctx, a.most)
+		granted := a.queue(ctx)
 		a.until(time.Now().Add(left))
 		if !granted {
 			return errBusy()
@@ -116,6 +117,19 @@ func (a *arrival) await(ctx context.Context, size int) error {
 		a.pace, a.gained, a.stalled = time.AfterFunc(paceTime, a.look), 0, false
 	}
 	return nil
+}
+
+// queue waits for all room. Behind stalled payloads it gives up after defaultTimeout, because each of them
+// takes paceTime.
+func (a *arrival) queue(ctx context.Context) bool {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer time.AfterFunc(defaultTimeout, func() {
+		for !a.of.Stalled() && wait.For(ctx, paceTime) == nil {
+		}
+		cancel()
+	}).Stop()
+	return a.share.Grow(ctx, a.most)
 }
 
 // gain counts bytes that have arrived, and reports whether they were too few.

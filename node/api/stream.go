@@ -7,6 +7,7 @@ import (
 	"io"
 	"mime"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 
@@ -229,12 +230,12 @@ func (s *stream) write(w io.Writer, flush func() error) bool {
 	return s.writeEnd(w, flush)
 }
 
-// writeEnd tells the client of its mistake, if one has ended the stream. Its result is that of write.
+// writeEnd tells the client why the stream has failed, if it has. Its result is that of write.
 func (s *stream) writeEnd(w io.Writer, flush func() error) bool {
 	s.mu.Lock()
 	end, unanswered, given := cmp.Or(s.gap, s.end), s.unanswered, s.gap != nil
 	s.mu.Unlock()
-	if end == nil || !given && !errors.Is(end, errStalled) && problemOf(end).code != http.StatusBadRequest {
+	if end == nil || !given && !slices.Contains([]string{"malformed", "busy"}, problemOf(end).status) {
 		return end == io.EOF && unanswered == 0 //nolint:errorlint // As in finish.
 	}
 	_, err := w.Write(envelope.AppendAnswer(nil, 0, problemOf(end).status+": "+end.Error(), tob.Position{}))

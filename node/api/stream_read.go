@@ -130,6 +130,7 @@ func (s *stream) readOne(ctx context.Context, d *msgpack.Decoder, in *inlet) err
 		payload, signature, err = readShort(d, in, size, n)
 	} else {
 		long := arrive(s.bodies, s.setDeadline, in, size)
+		long.share.Proven = s.count > 0
 		defer long.end() // After submit, the limits of the process count the payload.
 		payload, signature, err = readLong(ctx, d, long, n)
 	}
