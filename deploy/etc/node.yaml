@@ -24,6 +24,9 @@ dir: /var/lib/paxon
 # HTTP. Programs that reach this address may broadcast and read, unless apiTokenFile is set.
 api: 127.0.0.1:7201
 
+# The most connections to it. It bounds the memory: see "Memory" in operations.md.
+#apiConnections: 2048
+
 # true for a process that "paxon members add" adds to a cluster.
 #join: false
 

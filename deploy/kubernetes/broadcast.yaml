@@ -11,6 +11,9 @@ data:
   PAXON_PEERS: 1=paxon-1.paxon-peers:7101,2=paxon-2.paxon-peers:7101,3=paxon-3.paxon-peers:7101
   PAXON_LOG_FORMAT: json
   PAXON_API: ":7201"
+  # These two fit the limit on memory below, by the formula in docs/operations.md.
+  PAXON_API_CONNECTIONS: "2048"
+  GOMEMLIMIT: 1700MiB
   # Older messages are dropped. The sum must leave room on the volume.
   PAXON_RETAIN_BYTES: 4GB
   PAXON_ABSENT_BYTES: 4GB
@@ -111,8 +114,8 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 3
           resources: # No limit on the CPU: a throttled process misses heartbeats.
-            requests: {cpu: 500m, memory: 1Gi}
-            limits: {memory: 1Gi}
+            requests: {cpu: 500m, memory: 2Gi}
+            limits: {memory: 2Gi}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
