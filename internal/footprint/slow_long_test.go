@@ -83,13 +83,15 @@ func start(t *testing.T, program string) *process {
 	dir := t.TempDir()
 	addresses, err := ports.Free(2)
 	require.NoError(t, err)
-	config := launch.Config{Cluster: "c", Process: 1, API: addresses[0], Peers: map[int]string{1: addresses[1]}}
+	config := launch.Config{Cluster: "c", Process: 1, API: addresses[0]}
+	config.Peers = map[int]string{1: addresses[1]}
 	require.NoError(t, config.Write(dir))
 	p, url := &process{t: t, address: addresses[0]}, "http://"+addresses[0]
 	c := child.Command(t.Context(), dir, program, "node", "--config", launch.Path(dir, 1, ".yaml"))
 	c.Env = append(os.Environ(), "GOGC=100", "GOMEMLIMIT=off")
 	if *withTLS {
-		out, err := child.Command(t.Context(), dir, program, "certs", "--cluster", "c", "1=127.0.0.1").Output()
+		certs := child.Command(t.Context(), dir, program, "certs", "--cluster", "c", "1=127.0.0.1")
+		out, err := certs.CombinedOutput()
 		require.NoError(t, err, "%s", out)
 		c.Env = append(c.Env, "PAXON_API_TLS_CERT=certs/p1.crt", "PAXON_API_TLS_KEY=certs/p1.key")
 		p.tls, err = secure.Files{CA: filepath.Join(dir, "certs/ca.crt")}.Client("127.0.0.1", logrus.New())

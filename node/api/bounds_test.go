@@ -38,7 +38,8 @@ func TestDeliveriesInPiecesAreThoseOfACursor(t *testing.T) {
 		})
 		n, random := c.Node(1), rand.NewChaCha8([32]byte{})
 		var payloads [][]byte
-		for _, size := range slices.Repeat([]int{0, 1, 2, 3, 255, 256, narrowBytes - 9, 17, wideBytes + 1}, 3) {
+		sizes := []int{0, 1, 2, 3, 255, 256, narrowBytes - 9, 17, 5 * wideBytes}
+		for _, size := range slices.Repeat(sizes, 3) {
 			payloads = append(payloads, make([]byte, size))
 			_, _ = random.Read(payloads[len(payloads)-1])
 			c.Broadcast(1, payloads[len(payloads)-1])
@@ -74,7 +75,8 @@ func requireDeliveries(t *testing.T, h *handler, all []node.Delivery) {
 		arrays = append(arrays, d.Payload...)
 	}
 	for kind, want := range map[string][]byte{"text/plain": lines, msgpackType: arrays} {
-		r := httptest.NewRequest(http.MethodGet, "/v1/deliveries?follow=false&from="+all[0].Position.String(), nil)
+		target := "/v1/deliveries?follow=false&from=" + all[0].Position.String()
+		r := httptest.NewRequest(http.MethodGet, target, nil)
 		r.Header.Set("Accept", kind)
 		w := httptest.NewRecorder()
 		h.ServeHTTP(w, r)
@@ -96,7 +98,7 @@ func get(path string) string { return "GET " + path + " HTTP/1.1\r\nHost: p\r\n\
 func TestAStalledReaderIsClosedAndHoldsUpNoOther(t *testing.T) {
 	withPipes(t, func(t *testing.T, p *pipes) {
 		t.Helper()
-		p.handler.readers = budget.New(4 * wideBytes)
+		p.handler.readers = budget.New(5 * wideBytes)
 		require.Contains(t, <-p.send(0, broadcastHead(longPayload)+xs(longPayload)).answer, "instance")
 		idle := bufio.NewReader(p.stall(get("/v1/deliveries?from=2/0")))
 		followed, err := http.ReadResponse(idle, nil)
@@ -116,7 +118,7 @@ func TestAStalledReaderIsClosedAndHoldsUpNoOther(t *testing.T) {
 
 		<-time.After(2 * stallTime) // By the clock of the bubble.
 		require.EqualValues(t, 1, p.handler.requests.Load(), "only the reader that has read all is left")
-		require.Equal(t, 4*wideBytes, p.handler.readers.Free())
+		require.Equal(t, 5*wideBytes, p.handler.readers.Free())
 		require.Greater(t, len(<-p.send(0, get("/v1/backup")).answer), longPayload)
 		require.Contains(t, <-p.send(0, broadcastHead(2)+"hi").answer, "instance")
 		require.NoError(t, json.NewDecoder(followed.Body).Decode(&d))
@@ -267,8 +269,8 @@ func TestAServerOfTheProgramHasALimitOfRequests(t *testing.T) {
 		require.Contains(t, <-p.send(0, get("/v1/status")).answer, "nextBatch")
 		long := "GET /v1/status HTTP/1.1\r\nHost: p\r\n" + strings.Repeat("A: b\r\n", headerFields+1) + "\r\n"
 		require.Contains(t, <-p.send(0, long).answer, "a header of 129 fields")
-		require.Contains(t, <-p.send(0, "POST /v1/members HTTP/1.1\r\nHost: p\r\nContent-Length: 9\r\n\r\n").answer,
-			"within 30s")
+		edit := strings.Replace(broadcastHead(9), "broadcast", "members", 1)
+		require.Contains(t, <-p.send(0, edit).answer, "within 30s")
 	})
 }
 

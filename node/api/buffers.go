@@ -17,28 +17,41 @@ const (
 	streamBytes = 16 << 20
 )
 
-// wideBuffers keeps the wide buffers that are not in use.
-var wideBuffers = sync.Pool{ //nolint:gochecknoglobals // A pool has no state that shows.
-	New: func() any { return new([wideBytes]byte) },
+// width is a kind of wide buffers, and keeps those that are not in use.
+type width struct {
+	bytes int
+	cost  int // What one holds of its budget.
+	free  sync.Pool
 }
+
+//nolint:gochecknoglobals // A pool has no state that shows.
+var (
+	forAnswers = &width{bytes: wideBytes, cost: wideBytes}
+	// A read of the disk has a fixed cost of two blocks.
+	forHistory = &width{bytes: 4 * wideBytes, cost: 4 * wideBytes}
+	// A stream also holds the copy that waits for room, and the list of its payloads.
+	forStreams = &width{bytes: wideBytes, cost: 3 * wideBytes}
+)
 
 // buffer is memory that is narrow or wide. It belongs to one goroutine, which calls shrink at its end.
 type buffer struct {
 	share  budget.Share
-	cost   int // What it holds of the budget while it is wide.
+	width  *width
 	narrow []byte
-	wide   *[wideBytes]byte
+	wide   *[]byte
 }
 
-func newBuffer(b *budget.Budget, cost int) buffer { return buffer{share: b.Share(cost), cost: cost} }
+func newBuffer(b *budget.Budget, w *width) buffer { return buffer{share: b.Share(w.cost), width: w} }
 
 // widest returns the memory, which is wide if the budget has room.
 func (b *buffer) widest() []byte {
-	if b.wide == nil && b.share.TryGrow(b.cost) {
-		b.wide = wideBuffers.Get().(*[wideBytes]byte)
+	if b.wide == nil && b.share.TryGrow(b.width.cost) {
+		if b.wide, _ = b.width.free.Get().(*[]byte); b.wide == nil {
+			b.wide = new(make([]byte, b.width.bytes))
+		}
 	}
 	if b.wide != nil {
-		return b.wide[:]
+		return *b.wide
 	}
 	return b.narrowest()
 }
@@ -54,7 +67,7 @@ func (b *buffer) narrowest() []byte {
 // shrink returns the wide memory to the budget.
 func (b *buffer) shrink() {
 	if b.wide != nil {
-		wideBuffers.Put(b.wide)
+		b.width.free.Put(b.wide)
 		b.wide = nil
 		b.share.Release()
 	}
@@ -93,6 +106,15 @@ func (o *outlet) write() error {
 	return err
 }
 
+// pass writes all that is collected, and then bytes that are not worth a copy.
+func (o *outlet) pass(p []byte) error {
+	if err := o.write(); err != nil {
+		return err
+	}
+	_, err := o.to.Write(p)
+	return err
+}
+
 // drain writes all that is collected, and holds no wide memory afterwards.
 func (o *outlet) drain() error {
 	defer o.shrink()
@@ -106,6 +128,7 @@ type inlet struct {
 	bytes  []byte // The result of the last read.
 	at     int    // How many of them are used.
 	failed error
+	list   [][]byte // Memory for the payloads among them.
 }
 
 // arrived waits for bytes, and returns all that are buffered.
@@ -118,7 +141,7 @@ func (in *inlet) arrived() ([]byte, error) {
 		if len(in.bytes) >= narrowBytes/2 {
 			p = in.widest()
 		} else {
-			p = in.narrowest()
+			p, in.list = in.narrowest(), nil
 		}
 		n, err := in.from.Read(p)
 		in.bytes, in.at, in.failed = p[:n], 0, err
@@ -128,7 +151,7 @@ func (in *inlet) arrived() ([]byte, error) {
 
 func (in *inlet) Read(p []byte) (n int, err error) {
 	if in.at == len(in.bytes) && in.failed == nil && len(p) >= narrowBytes {
-		in.bytes, in.at = in.narrowest(), narrowBytes // A long payload needs no buffer, nor keeps a wide one.
+		in.bytes, in.at, in.list = in.narrowest(), narrowBytes, nil // A long payload needs no buffer.
 		n, in.failed = in.from.Read(p)
 		return n, in.failed
 	}

@@ -118,6 +118,6 @@ func refuseExcess(r route) http.HandlerFunc {
 
 func errTooMany(most int) error {
 	return refusal(http.StatusServiceUnavailable, "too many connections",
-		"more than %d connections: close some, ask another process, or allow this one more by apiConnections "+
-			"and file descriptors (ulimit -n, LimitNOFILE=)", most)
+		"more than %d connections: close some, ask another process, or allow this one more by "+
+			"apiConnections and file descriptors (ulimit -n, LimitNOFILE=)", most)
 }

@@ -53,7 +53,7 @@ func (c *copier) batch() (found bool, err error) {
 // load fills the buffer with the current batch from an offset on, and with the batches behind it.
 func (c *copier) load(offset int) (found bool, err error) {
 	p := c.in.widest()
-	if most := len(p) / lineBytes; cap(c.parts) != most {
+	if most := min(len(p), wideBytes) / lineBytes; cap(c.parts) != most {
 		c.parts = make([][]byte, 0, most)
 	}
 	parts, rest, err := c.node.CopyBatches(c.parts, p, c.at.Instance, offset)
@@ -162,10 +162,15 @@ func (c *copier) message(client string, sequence uint64, size int) error {
 			return err
 		}
 		n, free := min(size, len(c.part)), cap(out.bytes)-len(out.bytes)-len(envelope.LineEnd)
-		if c.msgpack {
+		switch {
+		case c.msgpack && n >= wideBytes:
+			if err := out.pass(c.part[:n]); err != nil {
+				return err
+			}
+		case c.msgpack:
 			n = min(n, free)
 			out.bytes = append(out.bytes, c.part[:n]...)
-		} else {
+		default:
 			if n = min(n, free/4*group); n < size {
 				n -= n % group
 			}

@@ -204,7 +204,7 @@ func (s *stream) stop() {
 // complete, so that the client knows how the stream has ended.
 func (s *stream) write(w io.Writer, flush func() error) bool {
 	var answers []answered
-	out := outlet{buffer: newBuffer(s.spare, wideBytes), to: w}
+	out := outlet{buffer: newBuffer(s.spare, forAnswers), to: w}
 	defer out.shrink()
 	for {
 		if cap(answers) > freeAnswers {

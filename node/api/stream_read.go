@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/vmihailenco/msgpack/v5"
@@ -21,8 +22,7 @@ const listedBytes = 24
 
 // read submits messages until the body ends or is not valid.
 func (s *stream) read(ctx context.Context, body io.Reader) {
-	// The cost is the buffer, the copy that waits for room, and the list of its payloads.
-	in := &inlet{buffer: newBuffer(s.spare, 3*wideBytes), from: body}
+	in := &inlet{buffer: newBuffer(s.spare, forStreams), from: body}
 	defer in.shrink()
 	d := msgpack.NewDecoder(in)
 	for room := s.await(); room > 0; room = s.await() {
@@ -49,11 +49,13 @@ func (s *stream) readSome(ctx context.Context, d *msgpack.Decoder, in *inlet, ro
 	}
 	own := bytes.Clone(arrived[:length]) // The process holds the payloads until their answers.
 	in.at += length
-	payloads := make([][]byte, 0, count)
+	in.list = slices.Grow(in.list[:0], count)
+	payloads := in.list
 	for len(own) > 0 {
 		_, payload, n := envelope.ParseMessage(own)
 		payloads, own = append(payloads, payload), own[n:]
 	}
+	defer clear(payloads)
 	_, err = s.node.SubmitAllAs(ctx, s.client, first, payloads, s.expect(first, count))
 	return err
 }

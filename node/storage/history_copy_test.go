@@ -14,7 +14,7 @@ func TestCopyGivesEachBatchInParts(t *testing.T) {
 	fs, random := vfs.NewCrashableMem(), rand.NewChaCha8([32]byte{})
 	s := openTest(t, fs)
 	var want []string
-	for _, size := range []int{5, 0, 1, 3*blockBytes + 1, 999, 1000, 1001, 0, blockBytes - headerBytes, 7, 7} {
+	for _, size := range []int{5, 0, 1, 3*blockBytes + 1, 999, 1000, 1001, 0, blockBytes - headerBytes, 7} {
 		batch := make([]byte, size)
 		_, _ = random.Read(batch)
 		s.History.Append(batch, false)
@@ -24,7 +24,8 @@ func TestCopyGivesEachBatchInParts(t *testing.T) {
 		for _, size := range []int{61, 1000, 2 * blockBytes} {
 			got, offset, p := []string{""}, 0, make([]byte, size)
 			for len(got) <= len(want) {
-				parts, rest, err := s.History.Copy(make([][]byte, 0, 3), p, register.Instance(len(got)), offset)
+				from := register.Instance(len(got))
+				parts, rest, err := s.History.Copy(make([][]byte, 0, 3), p, from, offset)
 				require.NoError(t, err)
 				require.Contains(t, []int{1, 2, 3}, len(parts))
 				for i, part := range parts {
