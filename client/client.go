@@ -42,8 +42,9 @@ type Client struct {
 	base  string
 	token string
 	http  *http.Client
-	most  int64 // The most bytes of an answer that are read.
-	pin   *Pin  // Nil if any cluster will do.
+	most  int64  // The most bytes of an answer that are read.
+	pin   *Pin   // Nil if any cluster will do.
+	pulse *pulse // Nil unless a Group watches the deliveries.
 }
 
 // New makes a Client for the process whose API has that URL, such as "http://127.0.0.1:7201". It does not

@@ -2,15 +2,19 @@ package client
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"io"
 	"iter"
+	"math"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 
 	"paxon/internal/envelope"
+	"paxon/internal/wait"
 	"paxon/register"
 	"paxon/tob"
 )
@@ -31,12 +35,13 @@ func (d Delivery) Next() tob.Position {
 // ends after the messages that are delivered now. The last element may be an error: an *UnreachableError, a
 // *RefusedError (Code 410 if from is truncated) or an *AnswerError. A caller that continues after an error
 // needs a Pin.
+//
+// The caller may take any time for a message: if the process closes the answer meanwhile, the rest is
+// requested. A process that is frozen or cut off yields nothing, and no error either: see Group.
 func (c *Client) Deliveries(
 	ctx context.Context, from tob.Position, follow bool,
 ) iter.Seq2[Delivery, error] {
-	return func(yield func(Delivery, error) bool) {
-		read(ctx, c, from, follow, (*deliveryReader).next, yield)
-	}
+	return singly(c.read(ctx, from, follow, (*deliveryReader).nextAlone))
 }
 
 // DeliveryBatches is Deliveries for a reader of many messages. Each batch has the deliveries that have
@@ -45,51 +50,124 @@ func (c *Client) Deliveries(
 func (c *Client) DeliveryBatches(
 	ctx context.Context, from tob.Position, follow bool,
 ) iter.Seq2[[]Delivery, error] {
-	return func(yield func([]Delivery, error) bool) {
-		read(ctx, c, from, follow, (*deliveryReader).nextBatch, yield)
+	return c.read(ctx, from, follow, (*deliveryReader).nextBatch)
+}
+
+// nextFunc waits for at least one delivery.
+type nextFunc func(*deliveryReader) ([]Delivery, error)
+
+// singly yields the deliveries of batches that have one each.
+func singly(batches iter.Seq2[[]Delivery, error]) iter.Seq2[Delivery, error] {
+	return func(yield func(Delivery, error) bool) {
+		for batch, err := range batches {
+			var d Delivery
+			if err == nil {
+				d = batch[0]
+			}
+			if !yield(d, err) {
+				return
+			}
+		}
 	}
 }
 
-// read requests deliveries, and yields the results of next.
-func read[T any](
-	ctx context.Context, c *Client, from tob.Position, follow bool,
-	next func(*deliveryReader) (T, error), yield func(T, error) bool,
-) {
-	body, err := c.deliveries(ctx, from, follow)
-	if err != nil {
-		var none T
-		yield(none, err)
-		return
+// read requests deliveries, and yields the results of next. A process breaks off an answer that is read too
+// slowly, so read requests the rest of an answer that has brought something.
+func (c *Client) read(
+	ctx context.Context, from tob.Position, follow bool, next nextFunc,
+) iter.Seq2[[]Delivery, error] {
+	return func(yield func([]Delivery, error) bool) {
+		r := reading{Client: c, from: from, follow: follow, end: math.MaxUint64, next: next, yield: yield}
+		response, err := c.deliveries(ctx, from, follow)
+		for err == nil {
+			before := r.from
+			if err = r.copy(response.Body); err == nil {
+				return
+			}
+			if r.from != before && Retryable(err) {
+				response, err = r.resume(ctx, response.Header, err)
+			}
+		}
+		yield(nil, err)
 	}
+}
+
+// reading is one call of read.
+type reading struct {
+	*Client
+	from   tob.Position
+	follow bool
+	end    register.Instance // The first that is not wanted.
+	next   nextFunc
+	yield  func([]Delivery, error) bool
+}
+
+// copy yields the deliveries of an answer, and closes it. It returns nil if the call is over.
+func (r *reading) copy(body io.ReadCloser) error {
 	defer body.Close() //nolint:errcheck // It was only read.
-	d := &deliveryReader{r: newReader(body, c.base)}
+	in := io.Reader(body)
+	if r.pulse != nil {
+		in = pulsing{body, r.pulse}
+	}
+	for d := (&deliveryReader{r: newReader(in, r.base)}); ; {
+		batch, err := r.next(d)
+		switch {
+		case errors.Is(err, io.EOF) && !r.follow:
+			return nil
+		case errors.Is(err, io.EOF):
+			return &UnreachableError{r.base, io.ErrUnexpectedEOF}
+		case err != nil:
+			return err
+		}
+		r.from = batch[len(batch)-1].Next()
+		if r.from.Instance >= r.end {
+			unwanted := func(d Delivery) bool { return d.Position.Instance >= r.end }
+			if batch = slices.DeleteFunc(batch, unwanted); len(batch) > 0 {
+				r.yield(batch, nil)
+			}
+			return nil
+		}
+		if !r.yield(batch, nil) {
+			return nil
+		}
+	}
+}
+
+// resume requests the rest of an answer from the same cluster. The error is broken if the process is gone.
+func (r *reading) resume(ctx context.Context, of http.Header, broken error) (*http.Response, error) {
+	name, _ := url.PathUnescape(of.Get(headerCluster))
+	if name == "" { // Such a build waits for a reader for ever.
+		return nil, broken
+	}
+	r.Client = r.Pinned(cmp.Or(r.pin, NewPin(name)))
+	if !r.follow && r.end == math.MaxUint64 { // Otherwise a slow reader would never reach the end.
+		s, err := r.Status(ctx)
+		if err != nil {
+			return nil, broken
+		}
+		r.end = s.NextBatch
+	}
 	for {
-		some, err := next(d)
-		if errors.Is(err, io.EOF) && !follow {
-			return
+		response, err := r.deliveries(ctx, r.from, r.follow)
+		if !Retryable(err) {
+			return response, err
 		}
-		if errors.Is(err, io.EOF) {
-			err = &UnreachableError{c.base, io.ErrUnexpectedEOF}
-		}
-		if !yield(some, err) || err != nil {
-			return
+		refused, _ := errors.AsType[*RefusedError](err)
+		if refused == nil || refused.Status != "busy" || wait.For(ctx, pause) != nil {
+			return nil, broken
 		}
 	}
 }
 
 func (c *Client) deliveries(
 	ctx context.Context, from tob.Position, follow bool,
-) (io.ReadCloser, error) {
+) (*http.Response, error) {
 	if from.Instance == 0 {
 		from = tob.Position{Instance: 1}
 	}
 	query := url.Values{"from": {from.String()}, "follow": {strconv.FormatBool(follow)}}
-	response, err := c.Do(ctx, http.MethodGet, "/v1/deliveries?"+query.Encode(),
+	return c.Do(ctx, http.MethodGet, "/v1/deliveries?"+query.Encode(),
 		http.Header{"Accept": {typeMsgpack}}, nil)
-	if err != nil {
-		return nil, err
-	}
-	return response.Body, nil
 }
 
 // deliveryReader reads deliveries. It parses the name of a client only when it changes, because deliveries of
@@ -110,6 +188,13 @@ func (d *deliveryReader) next() (Delivery, error) {
 		return m, nil
 	}
 	return d.decode()
+}
+
+// nextAlone is next as a batch.
+func (d *deliveryReader) nextAlone() ([]Delivery, error) {
+	m, err := d.next()
+	d.batch = append(d.batch[:0], m)
+	return d.batch, err
 }
 
 // nextBatch waits for a delivery, and adds those that have arrived behind it. Their payloads stay in the

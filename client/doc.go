@@ -1,7 +1,8 @@
 // Package client is the Go client of the HTTP API: it broadcasts messages through a running process, and
 // reads what the process delivers.
 //
-//	Implements   Client, Stream; Quorum, for a cluster in which processes may lie
+//	Implements   Client, Stream; Group, for a reader with several processes;
+//	             Quorum, for a cluster in which processes may lie
 //	Uses         the HTTP API of a process (package node/api), tob for names and positions
 //	Requests     New, NewWith, Pinned; NewClient, Broadcast, BroadcastAs, BroadcastSigned, Stream,
 //	             Deliveries, DeliveryBatches; Status, Healthy, Ready, LogLevel, SetLogLevel; Call and Do for
@@ -18,6 +19,7 @@
 //	CL4 True    a Quorum returns only positions, deliveries and refusals that a correct process has answered
 //	CL5 Live    liars that answer anything, or nothing, do not hold up a Quorum
 //	CL6 Same    Clients with one Pin yield deliveries of one cluster, and so does one call of a Quorum
+//	CL7 Move    a Group leaves a process that fails, is frozen or is cut off, if another one does better
 //
 // Assumptions: the process of a Client implements the API. So do all processes of a Quorum but its liars.
 //

@@ -100,7 +100,9 @@ func (m *merge) read(ctx context.Context, c *Client, s *source) {
 		if err == io.EOF { //nolint:errorlint // Likewise.
 			err = &UnreachableError{c.base, io.ErrUnexpectedEOF}
 		}
-		m.change(func() { s.err = err })
+		if s.next == from || !Retryable(err) { // Otherwise the process may only have closed a slow reader.
+			m.change(func() { s.err = err })
+		}
 		_ = wait.For(ctx, pause) // The loop sees the end of ctx.
 	}
 }
@@ -108,15 +110,15 @@ func (m *merge) read(ctx context.Context, c *Client, s *source) {
 // request reads one answer into a source.
 func (m *merge) request(ctx context.Context, c *Client, s *source, from tob.Position, follow bool) error {
 	own := NewPin(cmp.Or(m.pin.Cluster(), s.cluster))
-	body, err := c.Pinned(own).deliveries(ctx, from, follow)
+	response, err := c.Pinned(own).deliveries(ctx, from, follow)
 	if err != nil {
 		return err
 	}
-	defer body.Close() //nolint:errcheck // It was only read.
+	defer response.Body.Close() //nolint:errcheck // It was only read.
 	if !m.admits(s, own.Cluster()) {
 		return c.otherCluster(s.cluster, m.pin)
 	}
-	limited := &io.LimitedReader{R: body}
+	limited := &io.LimitedReader{R: response.Body}
 	for r := (deliveryReader{r: newReader(limited, c.base)}); ctx.Err() == nil; {
 		limited.N = c.most
 		d, err := r.next()

@@ -36,67 +36,40 @@ func (o Tail) Run(ctx context.Context, w io.Writer, note Note) error {
 	if err != nil {
 		return err
 	}
-	all, err := o.sources(processes)
+	all, err := o.source(processes, note)
 	if err != nil {
 		return err
 	}
 	return o.follow(ctx, all, from, w, note)
 }
 
-// follow reads from one process after the other. It advises a skip only once all of them in a row have
-// answered that they have truncated the position.
-func (o Tail) follow(ctx context.Context, all []source, from tob.Position, w io.Writer, note Note) error {
-	var failed failures
-	for at := 0; ; at = (at + 1) % len(all) {
-		next, err := o.print(ctx, all[at], from, w)
+// follow prints until the end, or until an error that lasts. It advises a skip if the source has truncated
+// the position.
+func (o Tail) follow(ctx context.Context, all source, from tob.Position, w io.Writer, note Note) error {
+	for noted := false; ; noted = true {
+		next, err := o.print(ctx, all, from, w)
 		if err == nil {
 			return nil
 		}
 		if next != from {
-			from, failed = next, failures{}
+			from, noted = next, false
 		}
-		g, noted := gapOf(err, from), failed.other != nil
-		failed.add(err, g)
-		switch {
+		switch g := gapOf(err, from); {
 		case ctx.Err() != nil:
 			return o.resumeAt(from, err)
 		case refusedAs(err, client.OtherCluster):
 			return fmt.Errorf("stopped before %v: %w: to read the other cluster, begin again, or at a "+
 				"position that its backup has", from, err)
-		case failed.gaps == len(all):
-			return o.skip(from, failed.least)
-		case g == nil && !client.Retryable(err), o.NoFollow && failed.count >= len(all):
-			return o.resumeAt(from, Advise(failed.other))
-		case g == nil && !noted:
+		case g != nil:
+			return o.skip(from, g)
+		case o.NoFollow || !client.Retryable(err):
+			return o.resumeAt(from, Advise(err))
+		case !noted: // Only a quorum comes here. A group waits by itself.
 			note("%v: continuing from %v as soon as a process answers", err, from)
-		case g != nil && failed.count > len(all) && failed.count <= 2*len(all): // Once for each process.
-			note("%v: waiting for a process that may have kept %v", err, from)
 		}
-		if failed.count >= len(all) {
-			if err := wait.For(ctx, retryPause); err != nil {
-				return o.resumeAt(from, err)
-			}
+		if err := wait.For(ctx, retryPause); err != nil {
+			return o.resumeAt(from, err)
 		}
-	}
-}
-
-// failures are the answers since the last new message.
-type failures struct {
-	count int
-	other error // The last one that was no gap, or nil.
-	gaps  int   // The number of those after it.
-	least *gap  // The smallest of them.
-}
-
-// add notes an answer and its gap, which may be nil.
-func (f *failures) add(err error, g *gap) {
-	f.count++
-	if g == nil {
-		f.other, f.gaps, f.least = err, 0, nil
-		return
-	}
-	if f.gaps++; f.least == nil || g.first.Less(f.least.first) {
-		f.least = g
 	}
 }
 
@@ -111,7 +84,7 @@ type gap struct {
 }
 
 // gapOf returns nil for any other error. Every build names the first position in its reason. The reason of a
-// quorum may quote several processes. Then the lowest position counts, so that no liar makes a reader skip.
+// source may quote several processes. Then the lowest position counts, so that no liar makes a reader skip.
 func gapOf(err error, from tob.Position) *gap {
 	if !refusedAs(err, "truncated") {
 		return nil
@@ -135,7 +108,7 @@ func (o Tail) skip(from tob.Position, g *gap) error {
 	return o.resumeAt(g.first, fmt.Errorf("%w; that skips the messages from %v up to there", g.err, from))
 }
 
-// source is a process, or a quorum of them.
+// source is a group of processes, or a quorum.
 type source interface {
 	DeliveryBatches(ctx context.Context, from tob.Position, follow bool) iter.Seq2[[]client.Delivery, error]
 }
@@ -155,16 +128,13 @@ func (q believing) DeliveryBatches(
 	}
 }
 
-// sources returns the processes, or with --liars their quorum.
-func (o Tail) sources(processes []*client.Client) (all []source, err error) {
+// source returns the group of the processes, or with --liars their quorum.
+func (o Tail) source(processes []*client.Client, note Note) (source, error) {
 	if o.value("liars") != "" {
 		q, _, err := o.quorum(processes, 0)
-		return []source{believing{q}}, err
+		return believing{q}, err
 	}
-	for _, c := range processes {
-		all = append(all, c)
-	}
-	return all, nil
+	return client.NewGroup(processes, func(err error) { note("%v", err) })
 }
 
 // print prints deliveries from a position on, and returns the one after the last that is printed whole. It

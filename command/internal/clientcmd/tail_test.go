@@ -1,23 +1,19 @@
 package clientcmd
 
 import (
-	"context"
 	"fmt"
 	"io"
-	"iter"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"testing/iotest"
-	"testing/synctest"
 	"time"
 
 	"github.com/spf13/pflag"
 	"github.com/stretchr/testify/require"
 
-	"paxon/client"
 	"paxon/node"
 	"paxon/node/api"
 	"paxon/node/nodetest"
@@ -142,49 +138,45 @@ func TestTailFromATruncatedPosition(t *testing.T) {
 	require.Equal(t, "kept\n", out.String())
 }
 
-// answering is a source whose requests get these errors. The next one gets a message, and ends well.
-type answering []error
-
-func (a *answering) DeliveryBatches(context.Context, tob.Position, bool) iter.Seq2[[]client.Delivery, error] {
-	var err error
-	if len(*a) > 0 {
-		err, *a = (*a)[0], (*a)[1:]
-	}
-	d := client.Delivery{Position: tob.Position{Instance: 1}}
-	d.Payload = []byte("kept")
-	return func(yield func([]client.Delivery, error) bool) { yield([]client.Delivery{d}, err) }
+// answering returns the URL of a process whose requests for deliveries get these statuses. The next one gets
+// a message.
+func answering(t *testing.T, kept http.Handler, codes ...int) string {
+	t.Helper()
+	var asked atomic.Int32
+	return serving(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != "/v1/deliveries" {
+			w.WriteHeader(http.StatusNotFound)
+		} else if n := int(asked.Add(1)); n > len(codes) {
+			kept.ServeHTTP(w, r)
+		} else if w.WriteHeader(codes[n-1]); codes[n-1] == http.StatusGone {
+			_, _ = io.WriteString(w, `{"error":"expected 9/0 or later","status":"truncated"}`)
+		}
+	}))
 }
 
 func TestTailSkipsOnlyWhatAllHaveTruncated(t *testing.T) {
-	gone := &client.RefusedError{Code: http.StatusGone, Status: "truncated", Message: "expected 9/0 or later"}
-	down := &client.UnreachableError{Err: io.ErrUnexpectedEOF}
-	denied := &client.RefusedError{Code: http.StatusUnauthorized}
-	_, closed := io.Pipe()
+	const gone, down, denied = http.StatusGone, http.StatusServiceUnavailable, http.StatusUnauthorized
+	kept := delivering(t, "demo", false, "kept")
+	_, closed := io.Pipe() // The first message ends the command.
 	require.NoError(t, closed.Close())
 	for _, c := range []struct {
-		other    answering
-		noFollow bool
-		out      io.Writer
-		err      error
-		from     string
+		other      []int
+		noFollow   bool
+		says, from string
 	}{
-		{answering{down, down}, false, io.Discard, nil, ""},
-		{answering{down, gone}, false, io.Discard, gone, "9/0"},
-		{answering{down}, true, io.Discard, down, "1/0"},
-		{answering{denied}, false, io.Discard, denied, "1/0"},
-		{nil, false, closed, io.ErrClosedPipe, "1/0"},
+		{[]int{down, down}, false, io.ErrClosedPipe.Error(), "1/0"},
+		{[]int{down, gone}, false, "skips", "9/0"},
+		{[]int{down}, true, "503", "1/0"},
+		{[]int{denied}, false, "401", "1/0"},
 	} {
 		for first := range 2 {
-			synctest.Test(t, func(t *testing.T) {
-				all := []source{&answering{gone, gone, gone}, new(c.other)}
-				all[0], all[first] = all[first], all[0]
-				o := Tail{NoFollow: c.noFollow}
-				err := o.follow(t.Context(), all, tob.Position{Instance: 1}, c.out, t.Logf)
-				require.ErrorIs(t, err, c.err)
-				if c.err != nil {
-					require.ErrorContains(t, err, "to continue: --from "+c.from)
-				}
-			})
+			all := []string{answering(t, kept, gone, gone, gone), answering(t, kept, c.other...)}
+			all[0], all[first] = all[first], all[0]
+			o := &Tail{From: "1/0", Format: "text", NoFollow: c.noFollow}
+			aim(t, &o.Connection, all)
+			err := o.Run(t.Context(), closed, t.Logf)
+			require.ErrorContains(t, err, c.says)
+			require.ErrorContains(t, err, "to continue: --from "+c.from)
 		}
 	}
 }

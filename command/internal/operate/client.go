@@ -72,10 +72,14 @@ func newTailCommand() *cobra.Command {
 		Use:   "tail",
 		Short: "Print the messages that a process delivers, in order",
 		Long: `Print the messages that a process has delivered, from a position on, and then
-new ones as they are delivered. If the process stops, the command continues with
-the next --to, or waits until a process is back. When the command ends before
-that, it prints the position to continue from. It stops at a cluster of another
-name, such as a restored one, whose positions may belong to other messages.
+new ones as they are delivered. If the process stops, hangs or is cut off, the
+command continues with another --to, or waits until a process is back. When the
+command ends before that, it prints the position to continue from. It stops at a
+cluster of another name, such as a restored one, whose positions may belong to
+other messages.
+
+With --no-follow it ends behind the newest message that any --to has. It warns
+if none of them is ready, because the cluster may then have delivered more.
 
 The format text prints one payload a line. A payload that has a newline looks
 like two. The format json tells them apart: it prints one object a line, with
