@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/sirupsen/logrus"
@@ -57,6 +58,7 @@ func (k *clocks) stamps(c *cluster, at process.ID, plus time.Duration) {
 }
 
 func (k *clocks) warned(of string) bool {
+	synctest.Wait()
 	for _, e := range k.said.AllEntries() {
 		if e.Level == logrus.WarnLevel && strings.Contains(e.Message, of) {
 			return true

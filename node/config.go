@@ -139,7 +139,9 @@ type Config struct {
 	// perhaps before Open returns. The connection is closed when Stream returns, or when the process stops.
 	// Close waits for Stream. Nil refuses all streams.
 	Stream func(from process.ID, conn net.Conn) `yaml:"-"`
-	// Logger is where the process logs, by default NewLogger of Log and LogFormat.
+	// Logger is where the process logs, by default NewLogger of Log and LogFormat. Lines reach it through a
+	// queue of 1 MiB, which drops the oldest ones if it is full. Open waits up to 1 s for the lines so far,
+	// and Close up to 3 s. A line to a closed pipe does not end the program.
 	Logger logrus.FieldLogger `yaml:"-"`
 	// Slog takes the log if there is no Logger. Without Log, its handler's level at the start counts.
 	Slog *slog.Logger `yaml:"-"`

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/sirupsen/logrus"
+
+	"paxon/internal/logqueue"
 )
 
 // The values of Config.LogFormat.
@@ -39,13 +41,26 @@ func NewLogger(level, format string) (*logrus.Logger, error) {
 	return log, nil
 }
 
-// logger returns Logger, that of Slog, or its default.
-func (c Config) logger() (logrus.FieldLogger, error) {
+// logger returns Logger, that of Slog, or its default, behind a queue. The caller drains that at its end.
+func (c Config) logger() (*logrus.Entry, error) {
 	switch {
 	case c.Logger != nil:
-		return c.Logger, nil
+		return logqueue.Wrap(c.Logger), nil
 	case c.Slog != nil:
 		return slogger(c.Slog.Handler(), c.Log)
 	}
-	return NewLogger(c.Log, c.LogFormat)
+	log, err := NewLogger(c.Log, c.LogFormat)
+	if err != nil {
+		return nil, err
+	}
+	return logqueue.Own(log), nil
+}
+
+// awaitLog waits for the lines of a start. A program may exit at once after a start that has failed.
+func awaitLog(log *logrus.Entry, started bool) {
+	if started {
+		logqueue.Of(log).Settle()
+	} else {
+		logqueue.Of(log).Drain()
+	}
 }

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"errors"
 
+	"github.com/sirupsen/logrus"
+
 	"paxon/node/link"
 	"paxon/node/secure"
 )
 
 // network returns Network or its default, with TLS if that is configured.
-func (c Config) network() link.Network {
+func (c Config) network(log logrus.FieldLogger) link.Network {
 	plain := cmp.Or(c.Network, link.Network(link.Sockets{}))
 	if c.Listener != nil {
 		plain = supplied{plain, c.Listener}
@@ -17,11 +19,7 @@ func (c Config) network() link.Network {
 	if c.TLS.IsZero() {
 		return plain
 	}
-	log, err := c.logger()
-	if err != nil {
-		panic(err) // Open has checked the configuration.
-	}
-	return c.secured(plain, log.WithField("process", c.Process.String()))
+	return c.secured(plain, log)
 }
 
 // LinkFiles observes the files of TLS that the links use. It is nil without TLS.

@@ -8,11 +8,13 @@ import (
 	"slices"
 
 	"github.com/sirupsen/logrus"
+
+	"paxon/internal/logqueue"
 )
 
 // slogger returns a logger whose lines go to a handler of log/slog. Without a level, it takes the least
 // severe one that the handler has enabled now.
-func slogger(to slog.Handler, level string) (*logrus.Logger, error) {
+func slogger(to slog.Handler, level string) (*logrus.Entry, error) {
 	log, err := NewLogger(level, "")
 	if err != nil {
 		return nil, err
@@ -26,9 +28,11 @@ func slogger(to slog.Handler, level string) (*logrus.Logger, error) {
 		}
 	}
 	log.SetOutput(io.Discard)
-	log.SetFormatter(toSlog{to})
-	log.AddHook(toSlog{to})
-	return log, nil
+	queued := logqueue.Wrap(log)
+	hook := toSlog{to, logqueue.Of(queued)}
+	log.SetFormatter(hook)
+	log.AddHook(hook)
+	return queued, nil
 }
 
 func slogLevel(l logrus.Level) slog.Level {
@@ -47,7 +51,10 @@ func slogLevel(l logrus.Level) slog.Level {
 }
 
 // toSlog is the hook that passes each line on, and a formatter that does no work.
-type toSlog struct{ handler slog.Handler }
+type toSlog struct {
+	handler slog.Handler
+	queue   *logqueue.Queue
+}
 
 func (toSlog) Levels() []logrus.Level               { return logrus.AllLevels }
 func (toSlog) Format(*logrus.Entry) ([]byte, error) { return nil, nil }
@@ -61,5 +68,8 @@ func (s toSlog) Fire(e *logrus.Entry) error {
 	for _, key := range slices.Sorted(maps.Keys(e.Data)) {
 		line.AddAttrs(slog.Any(key, e.Data[key]))
 	}
-	return s.handler.Handle(ctx, line)
+	if s.handler.Handle(ctx, line) != nil {
+		s.queue.Failed()
+	}
+	return nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/logqueue"
 	"paxon/internal/wait"
 	"paxon/node/storage"
 	"paxon/process"
@@ -102,6 +103,7 @@ func (c Config) apply(ctx context.Context, claim string) (storage.Join, error) {
 	if err != nil {
 		return storage.Join{}, err
 	}
+	defer logqueue.Of(log).Drain()
 	ask, end, err := c.Joining.asker(log)
 	if err != nil {
 		return storage.Join{}, err
@@ -115,7 +117,7 @@ func (c Config) apply(ctx context.Context, claim string) (storage.Join, error) {
 	if err != nil {
 		return storage.Join{}, err
 	}
-	chain, err := future.rehearse(terms)
+	chain, err := future.rehearse(terms, log)
 	if err != nil {
 		return storage.Join{}, err
 	}

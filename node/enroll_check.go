@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/sirupsen/logrus"
+
 	"paxon/node/disks"
 	"paxon/node/link"
 	"paxon/node/secure"
@@ -11,14 +13,14 @@ import (
 
 // rehearse returns what would fail the start of a newcomer, or keep it from its links. It runs before the
 // claim, which uses up a number. The configuration is an enrolled one. The chain is that of its certificate.
-func (c Config) rehearse(t Ticket) (chain [][]byte, err error) {
+func (c Config) rehearse(t Ticket, log logrus.FieldLogger) (chain [][]byte, err error) {
 	if err := c.CheckFiles(); err != nil {
 		return nil, err
 	}
 	if err := c.compareDisks(t.Disks); err != nil {
 		return nil, err
 	}
-	files := secure.WatchOf(c.network())
+	files := secure.WatchOf(c.network(log))
 	if err := files.Accepts(t.Chain); err != nil {
 		return nil, &ConfigError{
 			Key: "tls: ca", Came: fmt.Sprintf("%q rejects the member, which has %v", c.TLS.CA, err), Err: err,

@@ -95,6 +95,7 @@ func TestWithoutFailoverTheLogNamesTheTimeout(t *testing.T) {
 			c.Timeouts.Failover, c.Logger = "timeout", logger
 		}})
 		require.Greater(t, gap(c, c.Stop), 200*time.Millisecond)
+		synctest.Wait()
 		var causes []any
 		for _, e := range log.AllEntries() {
 			if e.Message == "leader changed" && e.Data["former"] == "p1" {

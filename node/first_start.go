@@ -9,6 +9,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/logqueue"
 	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
@@ -49,6 +50,7 @@ func (c Config) askBeforeFounding() error {
 	if err != nil {
 		return err
 	}
+	defer logqueue.Of(log).Drain()
 	for _, t := range c.Joining.askAll(log) {
 		// An earlier build does not tell who has run. Its cluster cannot exist without a sole founder.
 		ran := slices.Contains(t.Ran, c.Process) || t.Ran == nil && len(c.Peers) == 1

@@ -61,5 +61,5 @@ func (n *Node) CopyBatches(
 // Config returns the configuration that the process was opened with. The caller must not change its maps.
 func (n *Node) Config() Config { return n.config }
 
-// Log returns the logger of the process.
+// Log returns the logger of the process. It never waits, so the event loop may use it: see Config.Logger.
 func (n *Node) Log() logrus.FieldLogger { return n.log }

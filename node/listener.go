@@ -25,7 +25,7 @@ type port struct {
 
 // listen begins to accept connections, before the directory changes. The error is a *link.ListenError.
 func (r *running) listen(c Config) (err error) {
-	r.port.network = c.network()
+	r.port.network = c.network(r.log)
 	r.files = secure.WatchOf(r.port.network)
 	if r.port.listener, err = r.port.network.Listen(c.Listen); err != nil {
 		return &link.ListenError{Address: c.Listen, Err: err}

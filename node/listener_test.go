@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/logqueue"
 	"paxon/node/link"
 )
 
@@ -55,6 +56,7 @@ func TestSlogGetsTheLog(t *testing.T) {
 		require.NoError(t, err)
 		log.Info("below the level of the handler")
 		log.WithField("process", "p1").WithError(net.ErrClosed).Warn("seen")
+		logqueue.Of(log).Drain()
 		var line map[string]string
 		require.NoError(t, json.Unmarshal(out.Bytes(), &line))
 		delete(line, "time")

@@ -81,6 +81,7 @@ func Open(config Config) (opened *Node, err error) {
 	if err != nil {
 		return nil, err
 	}
+	defer func() { awaitLog(log, opened != nil) }()
 	variant, err := config.composition()
 	if err != nil {
 		return nil, err

@@ -45,7 +45,7 @@ func (n *Node) leaderChanged(to process.ID, incarnation process.Incarnation, cha
 	n.election.leader.Store(uint32(to))
 	n.election.changes.Fire()
 	if n.config.LeaderChanged != nil {
-		defer n.config.LeaderChanged(to) // After the line in the log.
+		defer n.config.LeaderChanged(to) // Its lines follow this one in the log.
 	}
 	if to == 0 {
 		n.log.WithFields(fields).Warn("no leader")

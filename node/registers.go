@@ -83,6 +83,7 @@ func OpenRegisters(config RegistersConfig) (opened *Registers, err error) {
 	if err != nil {
 		return nil, err
 	}
+	defer func() { awaitLog(log, opened != nil) }()
 	variant, err := config.registers()
 	if err != nil {
 		return nil, err

@@ -215,4 +215,4 @@ func (c RegistersConfig) ids() []process.ID { return c.config().ids() }
 
 func (c RegistersConfig) codec() wire.Kind { return c.config().codec() }
 
-func (c RegistersConfig) logger() (logrus.FieldLogger, error) { return c.config().logger() }
+func (c RegistersConfig) logger() (*logrus.Entry, error) { return c.config().logger() }

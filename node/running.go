@@ -10,6 +10,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/logqueue"
 	"paxon/internal/wait"
 	"paxon/node/link"
 	"paxon/node/secure"
@@ -22,8 +23,9 @@ import (
 // returns. After that nothing of it runs, and release unlocks its directory.
 type running struct {
 	id    process.ID
-	log   logrus.FieldLogger
-	liars int // How many processes may lie.
+	log   logrus.FieldLogger // It never waits.
+	lines *logqueue.Queue    // Behind log.
+	liars int                // How many processes may lie.
 	begun time.Time
 	now   func() time.Time
 
@@ -46,9 +48,10 @@ type running struct {
 
 func newRunning(id process.ID, log logrus.FieldLogger, free func() error) *running {
 	r := &running{
-		id: id, log: log.WithField("process", id.String()), begun: time.Now(), now: time.Now,
+		id: id, log: logqueue.Wrap(log).WithField("process", id.String()), begun: time.Now(), now: time.Now,
 		ended: make(chan struct{}), free: free,
 	}
+	r.lines = logqueue.Of(r.log)
 	r.stopped, r.stop = context.WithCancelCause(context.Background())
 	r.release = sync.OnceValue(r.releaseAll)
 	return r
@@ -116,6 +119,7 @@ func (r *running) Err() error { return context.Cause(r.stopped) }
 
 // releaseAll closes everything that the process has opened, once it has stopped.
 func (r *running) releaseAll() error {
+	defer r.lines.Drain()
 	failed := r.Err()
 	select {
 	case <-r.ended:

@@ -10,11 +10,16 @@ type Vitals struct {
 	Links   link.Stats
 	Storage storage.Stats
 	Fsyncs  storage.Fsyncs
+	// DroppedLogLines counts the lines that the logger has not taken in time, or could not write.
+	DroppedLogLines uint64
 }
 
 // Vitals returns at once, also while the event loop is blocked and after the process has stopped.
 func (r *running) Vitals() Vitals {
-	return Vitals{Links: r.links.Stats(), Storage: r.storage.Stats(), Fsyncs: r.storage.Fsyncs()}
+	return Vitals{
+		Links: r.links.Stats(), Storage: r.storage.Stats(), Fsyncs: r.storage.Fsyncs(),
+		DroppedLogLines: r.lines.Dropped(),
+	}
 }
 
 // Space returns how much room the directory of the process takes, and how much is left. It blocks while the

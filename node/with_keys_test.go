@@ -78,7 +78,7 @@ func impostor(t *testing.T, c Config, victim *Node, change func(*link.Config)) *
 		Self: c.Process, Incarnation: 1, Cluster: c.Cluster, Codec: packets, Log: c.Logger,
 		Variant: variant.Name + ", " + options.Agreed() + vouched(options),
 		Listen:  "127.0.0.1:0", Peers: map[process.ID]string{victim.id: victim.Addr().String()},
-		Network: c.network(), Receive: func(process.ID, []retransmit.Packet) {},
+		Network: c.network(c.Logger), Receive: func(process.ID, []retransmit.Packet) {},
 		Connected: func(process.ID) {},
 		Introduce: saying(victim, link.Introduction{}),
 		Judge:     func(process.ID, link.Introduction) error { return nil },

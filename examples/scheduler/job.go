@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"encoding/json"
-	"log/slog"
 	"time"
 
 	"paxon/machine"
@@ -20,7 +19,6 @@ const (
 type job struct {
 	replica      *machine.Replica[scheduler]
 	name, ledger string // The name of this process, and the address of the ledger.
-	log          *slog.Logger
 }
 
 // lead competes for terms, until ctx ends or the replica stops.
@@ -30,7 +28,7 @@ func (j job) lead(ctx context.Context) {
 		if ctx.Err() != nil || j.replica.Err() != nil {
 			return
 		}
-		j.log.Warn("the job has given up its term", "error", err)
+		j.replica.Node().Log().WithError(err).Warn("the job has given up its term") // It never waits.
 		select {
 		case <-ctx.Done():
 		case <-time.After(time.Second):

@@ -37,6 +37,7 @@ func main() {
 	flag.UintVar(&o.version, "version", 2, "the `version` of the machine, 1 or 2")
 	flag.Parse()
 
+	signal.Ignore(syscall.SIGPIPE)
 	var err error
 	switch args := flag.Args(); {
 	case len(args) == 0:
@@ -50,6 +51,7 @@ func main() {
 		os.Exit(2)
 	}
 	if err != nil {
+		time.AfterFunc(time.Second, func() { os.Exit(1) }) // The pipe may be full.
 		fmt.Fprintln(os.Stderr, "scheduler:", err)
 		os.Exit(1)
 	}
@@ -76,7 +78,7 @@ func (o options) run() error {
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	go job{r, o.name, o.ledger, log}.lead(ctx)
+	go job{r, o.name, o.ledger}.lead(ctx)
 	server, served := &http.Server{Handler: routes(r), ReadTimeout: patience}, make(chan error, 1)
 	go func() { served <- server.Serve(clients) }()
 	select {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/logqueue"
 	"paxon/internal/ports"
 	"paxon/kv"
 	"paxon/kv/internal/handover"
@@ -57,11 +58,15 @@ func Open(config Config) (_ *Process, err error) {
 		return nil, err
 	}
 	if config.Logger == nil {
-		if config.Logger, err = node.NewLogger(config.Log, config.LogFormat); err != nil {
+		log, err := node.NewLogger(config.Log, config.LogFormat)
+		if err != nil {
 			return nil, err // Unreachable: Check has parsed both.
 		}
+		config.Logger = logqueue.Own(log)
 	}
+	config.Logger = logqueue.Wrap(config.Logger) // The engine shares this queue.
 	p := &Process{log: config.Logger.WithField("process", config.Process.String())}
+	defer logqueue.Of(p.log).Settle()
 	serving, err := p.serverOf(config)
 	if err != nil {
 		return nil, err
@@ -132,6 +137,7 @@ func (p *Process) Clients() net.Addr { return p.server.Addr() }
 // Close waits up to two seconds for commands in flight, and stops the process. The error is that of the
 // engine's Close. It is nil for a process that the cluster has removed, whose Err is node.ErrRemoved.
 func (p *Process) Close() error {
+	defer logqueue.Of(p.log).Drain()
 	ctx, cancel := context.WithTimeout(context.Background(), drainTime)
 	defer cancel()
 	if p.server.Close(ctx) != nil {

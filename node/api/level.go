@@ -10,16 +10,17 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/internal/envelope"
+	"paxon/internal/logqueue"
 )
 
 // levelBytes is the longest body that names a log level.
 const levelBytes = 256
 
-// logger returns the logger below all fields of the process.
-func (h *handler) logger() *logrus.Logger { return h.monitor.Log().WithFields(nil).Logger }
+// logger returns the queue in front of the logger of the process.
+func (h *handler) logger() *logqueue.Queue { return logqueue.Of(h.monitor.Log()) }
 
 func (h *handler) level(w http.ResponseWriter, _ *http.Request) {
-	answer(w, http.StatusOK, envelope.Level{Level: h.logger().GetLevel().String()})
+	answer(w, http.StatusOK, envelope.Level{Level: h.logger().Level().String()})
 }
 
 func (h *handler) setLevel(w http.ResponseWriter, r *http.Request) {
@@ -28,13 +29,12 @@ func (h *handler) setLevel(w http.ResponseWriter, r *http.Request) {
 		answerError(w, err)
 		return
 	}
-	// The line is written under the more verbose of the two levels.
-	before := h.logger().GetLevel()
-	h.logger().SetLevel(max(before, level))
-	h.monitor.Log().WithFields(logrus.Fields{
-		"from": before.String(), "to": level.String(), "client": r.RemoteAddr,
-	}).Info("log level changed")
-	h.logger().SetLevel(level)
+	before := h.logger().Level()
+	h.logger().SetLevel(level, func() {
+		h.monitor.Log().WithFields(logrus.Fields{
+			"from": before.String(), "to": level.String(), "client": r.RemoteAddr,
+		}).Info("log level changed")
+	})
 	answer(w, http.StatusOK, envelope.Level{Level: level.String()})
 }
 

@@ -48,6 +48,8 @@ func collectVitals(out emitter, v node.Vitals) {
 		describe("paxon_fsync_duration_seconds", "Duration of the fsyncs of the log.", nil),
 		v.Fsyncs.Count, v.Fsyncs.Sum.Seconds(), buckets)
 
+	out.counter("paxon_logger_dropped_lines_total", "Lines that a blocked or closed logger has lost.",
+		v.DroppedLogLines)
 	out.counter("paxon_peer_refusals_total", "Connections of other processes that this one has refused.",
 		v.Links.Refused)
 	out.counter("paxon_strangers_total", "Connections to the port for peers without a valid greeting.",

@@ -136,6 +136,7 @@ func (c *Cluster) Broadcast(id process.ID, payload []byte) tob.Position {
 	if err != nil {
 		c.fatal(fmt.Errorf("a broadcast at %v: %w", id, err))
 	}
+	c.settle()
 	return at
 }
 

@@ -85,7 +85,7 @@ func (c *Cluster) configure(m *member, d *disk) (node.Config, error) {
 	if c.config.Configure != nil {
 		c.config.Configure(m.id, &config)
 	}
-	if config.Logger == nil {
+	if config.Logger == nil && config.Slog == nil {
 		level, err := logrus.ParseLevel(cmp.Or(config.Log, logrus.InfoLevel.String()))
 		if err != nil {
 			return config, err

@@ -75,6 +75,7 @@ func (m *member) status() string {
 
 // lastWords returns the last lines of each process's log.
 func (c *Cluster) lastWords() string {
+	c.settle()
 	var all strings.Builder
 	for _, id := range c.ids {
 		if said := c.members[id].said.text(); said != "" || int(id) <= c.config.Processes {

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/internal/logqueue"
 	"paxon/node"
 	"paxon/process"
 	"paxon/tob"
@@ -58,6 +59,7 @@ func (c *Cluster) AwaitDelivered(at tob.Position, ids ...process.ID) {
 			c.fatal(fmt.Errorf("%v has not delivered %v: %w", id, at, err))
 		}
 	}
+	c.settle()
 }
 
 // AwaitEnd waits until a process has ended by itself, and returns the reason. A process does so if its disk
@@ -73,7 +75,17 @@ func (c *Cluster) AwaitEnd(id process.ID) error {
 	case <-ctx.Done():
 		c.fatal(fmt.Errorf("%v has not ended: %w", id, context.Cause(ctx)))
 	}
+	c.settle()
 	return now.node.Err()
+}
+
+// settle waits for the lines that the processes have logged, so that a test can read them after a wait.
+func (c *Cluster) settle() {
+	for _, id := range c.ids {
+		if now := c.members[id].now.Load(); now != nil {
+			logqueue.Of(now.node.Log()).Settle()
+		}
+	}
 }
 
 // Eventually calls check every millisecond, on the goroutine of the caller, until it returns nil.
@@ -86,6 +98,7 @@ func (c *Cluster) Eventually(check func() error) {
 	for {
 		err := check()
 		if err == nil {
+			c.settle()
 			return
 		}
 		if lost := c.lost(); lost != nil {

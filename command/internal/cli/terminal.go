@@ -28,10 +28,13 @@ func Guard(w io.Writer) io.Writer {
 	return w
 }
 
-// Unguarded undoes Guard.
+// Unguarded undoes Guard and Interruptible.
 func Unguarded(w io.Writer) io.Writer {
 	if guarded, ok := w.(*text.PrintableWriter); ok {
 		return guarded.To
+	}
+	if pipe, ok := w.(interface{ unwrap() io.Writer }); ok {
+		return pipe.unwrap()
 	}
 	return w
 }

@@ -74,6 +74,7 @@ func (c Cluster) Run(ctx context.Context, out, notes io.Writer) error {
 	if err := c.prepare(notes); err != nil {
 		return err
 	}
+	cli.SurviveClosedPipes() // The processes end with this one.
 	var children []*cluster.Child
 	defer func() { stopAll(children) }()
 	for id := 1; id <= c.Processes; id++ {

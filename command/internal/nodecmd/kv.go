@@ -35,7 +35,7 @@ func (KV) load(from node.Source) (*configured, error) {
 		setting{key: "prepare", value: quorums(all.Prepare), founders: true},
 		setting{key: "accept", value: quorums(all.Accept), founders: true})
 	c.checkFiles, c.checkMachine = l.Config.CheckFiles, l.Config.CheckDirectory
-	c.run = func(ctx context.Context, log *logrus.Logger) error { return runKV(ctx, l.Config, log) }
+	c.run = func(ctx context.Context, log *logrus.Entry) error { return runKV(ctx, l.Config, log) }
 	return c, nil
 }
 
@@ -46,7 +46,7 @@ func quorums(q host.Quorums) string {
 	return fmt.Sprint(q.Least)
 }
 
-func runKV(ctx context.Context, config host.Config, log *logrus.Logger) error {
+func runKV(ctx context.Context, config host.Config, log *logrus.Entry) error {
 	config.Logger = log
 	p, err := host.Open(config)
 	if err != nil {

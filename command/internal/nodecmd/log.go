@@ -8,16 +8,19 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/command/internal/cli"
+	"paxon/internal/logqueue"
 	"paxon/node"
 )
 
-// newLog returns the one logger of a process.
-func newLog(c node.Config, stderr io.Writer) (*logrus.Logger, error) {
+// newLog returns the one logger of a process. It never waits, and conclude drains it.
+func newLog(c node.Config, stderr io.Writer) (*logrus.Entry, error) {
 	log, err := node.NewLogger(c.Log, c.LogFormat)
-	if err == nil {
-		log.SetOutput(stderr)
+	if err != nil {
+		return nil, err
 	}
-	return log, err
+	log.SetOutput(cli.Unguarded(stderr))
+	return logqueue.Own(log), nil
 }
 
 // captureStandardLog sends the lines of Go's package log to a logger. Libraries use it, such as net/http for
@@ -42,7 +45,7 @@ func (w warnings) Write(line []byte) (int, error) {
 
 // reload reads the configuration again, and applies its log level. It names the other keys that differ from
 // those that the process has started with.
-func (c *configured) reload(p Process, from node.Source, log *logrus.Logger) {
+func (c *configured) reload(p Process, from node.Source, log *logrus.Entry) {
 	entry := c.entry(log)
 	later, err := p.load(from)
 	var level logrus.Level
@@ -53,12 +56,11 @@ func (c *configured) reload(p Process, from node.Source, log *logrus.Logger) {
 		entry.WithError(err).Error("configuration not read again: the process goes on as it was")
 		return
 	}
-	// The answer to the signal is logged at the more verbose one of the two levels.
-	log.SetLevel(max(level, log.GetLevel()))
-	defer log.SetLevel(level)
 	keys := slices.DeleteFunc(c.changed(later), func(key string) bool { return key == "log" })
-	if len(keys) > 0 {
-		entry.WithField("keys", strings.Join(keys, ", ")).Warn("changed keys need a restart")
-	}
-	entry.WithField("log", level.String()).Info("configuration read again")
+	logqueue.Of(log).SetLevel(level, func() {
+		if len(keys) > 0 {
+			entry.WithField("keys", strings.Join(keys, ", ")).Warn("changed keys need a restart")
+		}
+		entry.WithField("log", level.String()).Info("configuration read again")
+	})
 }

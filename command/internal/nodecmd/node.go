@@ -62,11 +62,11 @@ func (n Node) load(from node.Source) (*configured, error) {
 	c.checkMachine = func() error {
 		return cmp.Or(config.CheckDirectory(), findDisks(config.Disks), config.CheckMemory())
 	}
-	c.run = func(ctx context.Context, log *logrus.Logger) error { return n.run(ctx, config, log) }
+	c.run = func(ctx context.Context, log *logrus.Entry) error { return n.run(ctx, config, log) }
 	return c, nil
 }
 
-func (n Node) run(ctx context.Context, config node.Config, logger *logrus.Logger) error {
+func (n Node) run(ctx context.Context, config node.Config, logger *logrus.Entry) error {
 	config.Logger = logger
 	config, err := enroll(ctx, config)
 	if err != nil && ctx.Err() != nil {

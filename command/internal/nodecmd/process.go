@@ -14,6 +14,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/logqueue"
 	"paxon/kv/host"
 	"paxon/node"
 	"paxon/seasons/catalog"
@@ -42,7 +43,7 @@ type configured struct {
 	// changed returns the keys that differ in a later configuration of the same kind.
 	changed func(later *configured) []string
 	// run runs the process until ctx ends or the process stops.
-	run func(ctx context.Context, log *logrus.Logger) error
+	run func(ctx context.Context, log *logrus.Entry) error
 }
 
 // loaded is a node.Loaded of either kind.
@@ -77,6 +78,7 @@ var errStdinEnded = errors.New("standard input has ended: this process ends with
 func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) error {
 	hangUps := make(chan os.Signal, 1)
 	signal.Notify(hangUps, syscall.SIGHUP) // Until the program exits, or a late one would kill it.
+	cli.SurviveClosedPipes()
 	c, err := p.load(from)
 	if err == nil {
 		err = c.Locate(c.checkFiles())
@@ -119,9 +121,9 @@ func Run(ctx context.Context, p Process, from node.Source, stderr io.Writer) err
 }
 
 // entry returns the log with the number of the process, if the configuration has one.
-func (c *configured) entry(log *logrus.Logger) *logrus.Entry {
+func (c *configured) entry(log *logrus.Entry) *logrus.Entry {
 	if c.common.Process == 0 {
-		return logrus.NewEntry(log)
+		return log
 	}
 	return log.WithField("process", c.common.Process.String())
 }
@@ -137,11 +139,13 @@ func refuse(err error, c *configured, from node.Source, stderr io.Writer) error 
 	if unexpected != nil {
 		return errors.Join(err, unexpected)
 	}
-	return conclude(logrus.NewEntry(log), err)
+	return conclude(log, err)
 }
 
 // conclude logs why a process has ended, and returns its exit status as an error.
 func conclude(log *logrus.Entry, err error) error {
+	lines := logqueue.Of(log)
+	defer lines.Drain()
 	if err == nil {
 		return nil
 	}
@@ -153,8 +157,7 @@ func conclude(log *logrus.Entry, err error) error {
 	if _, ok := errors.AsType[*cli.UsageError](err); ok {
 		status = 2
 	}
-	log.Logger.SetLevel(max(log.Logger.GetLevel(), logrus.ErrorLevel))
-	log.WithField("status", status).Error(err)
+	lines.SetLevel(max(lines.Level(), logrus.ErrorLevel), func() { log.WithField("status", status).Error(err) })
 	return &cli.EndedError{Status: status}
 }
 

@@ -32,7 +32,8 @@ func Execute(root *cobra.Command, args []string) (status int) {
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	root.SetOut(cli.Guard(os.Stdout))
+	root.SetOut(cli.Guard(cli.Interruptible(ctx, os.Stdout)))
+	root.SetErr(cli.Interruptible(ctx, os.Stderr))
 	return Run(ctx, root, args[min(1, len(args)):])
 }
 

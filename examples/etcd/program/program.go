@@ -10,6 +10,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"syscall"
+	"time"
 
 	"paxon/seasons"
 	"paxon/seasons/catalog"
@@ -34,6 +35,7 @@ func Main(own ...seasons.Season) {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	// A second Ctrl-C kills. SIGTERM does not, because a cluster sends it to its processes after the first.
 	context.AfterFunc(ctx, func() { signal.Reset(os.Interrupt) })
+	signal.Ignore(syscall.SIGPIPE)
 	status := run(ctx, os.Args, own, os.Stdout, os.Stderr)
 	stop()
 	os.Exit(status) //nolint:revive // The program is this function.
@@ -87,5 +89,15 @@ func parse(
 	return func(ctx context.Context) error { return Serve(ctx, config, stdout) }, err
 }
 
-// say prints a line. A reader that is gone stops nothing.
-func say(w io.Writer, format string, args ...any) { _, _ = fmt.Fprintf(w, format+"\n", args...) }
+// say prints a line. A reader that is gone stops nothing, and one that does not read costs 3 s.
+func say(w io.Writer, format string, args ...any) {
+	said := make(chan struct{})
+	go func() {
+		defer close(said)
+		_, _ = fmt.Fprintf(w, format+"\n", args...)
+	}()
+	select {
+	case <-said:
+	case <-time.After(3 * time.Second):
+	}
+}

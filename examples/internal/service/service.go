@@ -33,7 +33,9 @@ func Main[M machine.Machine](m M, routes func(*machine.Replica[M]) Routes) int {
 		fmt.Fprintln(os.Stderr, err)
 		return 2
 	}
+	signal.Ignore(syscall.SIGPIPE)
 	if err := run(config, m, routes); err != nil {
+		time.AfterFunc(time.Second, func() { os.Exit(1) }) //nolint:revive // The pipe may be full.
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}

@@ -1,0 +1,5 @@
+//go:build !unix
+
+package logqueue
+
+func catchBrokenPipes() (stop func()) { return func() {} }
