@@ -33,7 +33,7 @@ func (e *Error) Error() string {
 // Decode reads a text into the struct that into points to, and gives the line of each key, as Error has
 // them. Fields of keys without a value stay as they are. The error is an *Error.
 func Decode(text string, into any) (map[string]int, error) {
-	text = straighten(text)
+	text = yamltree.Straighten(text)
 	d := decoder{lines: map[string]int{}, anchors: map[string]ast.Node{}}
 	body, err := parse(text)
 	if err == nil {
@@ -48,7 +48,7 @@ var keyOnLine = regexp.MustCompile(`(?m)^\w+`)
 // words that begin a line.
 func KeysIn(text string) []string {
 	var keys []string
-	body, err := parse(straighten(text))
+	body, err := parse(yamltree.Straighten(text))
 	if err == nil {
 		d := decoder{anchors: map[string]ast.Node{}}
 		err = d.pairs(d.resolve(body), "", "", func(name scalar, _ ast.Node) error {

@@ -14,44 +14,12 @@ import (
 	"paxon/internal/yamltree"
 )
 
-// unseen are characters without a width, which text copied from web pages and chats has.
-const unseen = "\u200b\u2060\ufeff"
-
-// odd says whether a character looks like a space or like nothing, and is neither to YAML.
-func odd(r rune) bool {
-	return r != ' ' && unicode.Is(unicode.Zs, r) || strings.ContainsRune(unseen, r)
-}
-
-// straighten puts ordinary spaces where odd ones stand between the parts of YAML, not in the middle of a
-// text.
-func straighten(text string) string {
-	if !strings.ContainsFunc(text, odd) {
-		return text
-	}
-	lines := strings.Split(text, "\n")
-	for i, line := range lines {
-		body := strings.TrimFunc(line, func(r rune) bool { return r == ' ' || odd(r) })
-		indent, _, _ := strings.Cut(line, body)
-		key, value, found := strings.Cut(body, ":")
-		if found && strings.IndexFunc(value, odd) == 0 {
-			body = key + ": " + strings.TrimLeftFunc(value, func(r rune) bool { return r == ' ' || odd(r) })
-		}
-		lines[i] = strings.Map(func(r rune) rune {
-			if strings.ContainsRune(unseen, r) {
-				return -1
-			}
-			return ' '
-		}, indent) + body
-	}
-	return strings.Join(lines, "\n")
-}
-
 var shell = regexp.MustCompile(`^~(/|$)|^\$\w|/\$\w|\$\{\w+\}`)
 
 // deceives says what was expected instead of a text that looks like another one, nothing if it does not.
 func (s scalar) deceives() (expected string) {
 	trimmed := strings.TrimSpace(s.typed)
-	switch at := strings.IndexFunc(s.typed, odd); {
+	switch at := strings.IndexFunc(s.typed, yamltree.Odd); {
 	case s.canonical != "" && s.canonical != s.text:
 		return fmt.Sprintf("quotes around it, because YAML may read it as %s", s.canonical)
 	case shell.MatchString(strings.Trim(trimmed, `"`)):

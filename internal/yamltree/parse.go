@@ -35,6 +35,7 @@ func Parse(text string) (*ast.File, error) {
 		return nil, err
 	}
 	if tokens.InvalidToken() == nil { // Otherwise the parser reports that token before it begins.
+		tokens = joinColons(tokens)
 		if err := checkShape(tokens); err != nil {
 			return nil, err
 		}
@@ -69,6 +70,30 @@ func scan(text string) (tokens token.Tokens) {
 			return tokens
 		}
 	}
+}
+
+// joinColons mends the plain values of a list within braces. The scanner splits them at a colon, as in
+// {via: [host:7201]}, although YAML needs a space behind the colon of a key.
+func joinColons(tokens token.Tokens) (joined token.Tokens) {
+	plain := func(t *token.Token) bool { return t.Indicator == token.NotIndicator }
+	var open []token.Type
+	for i := 0; i < len(tokens); i++ {
+		t := tokens[i]
+		switch n := len(open); {
+		case t.Type == token.SequenceStartType, t.Type == token.MappingStartType:
+			open = append(open, t.Type)
+		case n > 0 && (t.Type == token.SequenceEndType || t.Type == token.MappingEndType):
+			open = open[:n-1]
+		case n > 0 && open[n-1] == token.SequenceStartType && plain(t) && i+2 < len(tokens):
+			colon, rest := tokens[i+1], tokens[i+2]
+			if colon.Type == token.MappingValueType && plain(rest) && strings.HasPrefix(rest.Origin, rest.Value) {
+				t = token.String(t.Value+":"+rest.Value, t.Origin+":"+rest.Origin, t.Position)
+				i += 2
+			}
+		}
+		joined.Add(t)
+	}
+	return joined
 }
 
 // mostPrinted bounds the estimate of what Excerpt lets Node.String make.

@@ -75,3 +75,24 @@ func TestExcerpt(t *testing.T) {
 	require.NoError(t, err)
 	assert.Less(t, allocated.By(func() { assert.Equal(t, "[", Excerpt(file.Docs[0].Body)) }), 1<<20)
 }
+
+func TestAColonInAListWithinBraces(t *testing.T) {
+	for list, want := range map[string][]string{
+		"[http://10.0.0.1:7201]":           {"http://10.0.0.1:7201"},
+		"[ a:1 , https://b:2/c:d,\n e:3 ]": {"a:1", "https://b:2/c:d", "e:3"},
+		"[unix:/a:b, 'c:1', 1:2]":          {"unix:/a:b", "c:1", "1:2"},
+		"[a: 1, {b:2}]":                    {"a mapping", "a mapping"},
+	} {
+		file, err := Parse("{via: " + list + ", role: spare}")
+		require.NoError(t, err, list)
+		pairs := file.Docs[0].Body.(*ast.MappingNode).Values
+		require.Len(t, pairs, 2, list)
+		var got []string
+		for _, n := range pairs[0].Value.(*ast.SequenceNode).Values {
+			if got = append(got, "a mapping"); n.Type() == ast.StringType {
+				got[len(got)-1] = n.GetToken().Value
+			}
+		}
+		assert.Equal(t, want, got, list)
+	}
+}
