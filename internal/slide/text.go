@@ -178,12 +178,14 @@ func (p *Page) Write(at Point, s Style, f Phrase) {
 		if c.spaced && n > 0 {
 			at.X += s.Measure(" ")
 		}
+		text := []byte(c.text)
 		for ; !c.value && n+1 < len(f) && !f[n+1].value && f[n+1].strong == c.strong; n++ {
 			if f[n+1].spaced {
-				c.text += " "
+				text = append(text, ' ')
 			}
-			c.text += f[n+1].text
+			text = append(text, f[n+1].text...)
 		}
+		c.text = string(text)
 		width := c.width(s)
 		if token := tokenStyle(s); c.value {
 			p.Box(Area{at.X, at.Y - 0.92*s.Size, width, 1.12 * s.Size}, s.Size/4, ColourOf(c.text), None)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/goccy/go-yaml"
 	"github.com/goccy/go-yaml/ast"
@@ -31,12 +32,30 @@ func ReadLecture(name string, data []byte, known []teach.Story) (teach.Lecture, 
 	}
 	l, err := parseLecture(source, known)
 	if err != nil {
-		return teach.Lecture{}, fmt.Errorf("%s: %w", name, err)
+		return teach.Lecture{}, fmt.Errorf("%s: %w%s", name, err, oddSpace(source))
 	}
 	return l, nil
 }
 
+// oddSpace names the first character of a lecture that looks like a space, and stands beside a dash, a key
+// or a value. It is empty if there is none.
+func oddSpace(source string) string {
+	for n, line := range strings.Split(yamltree.Straighten(source), "\n") {
+		at := strings.IndexFunc(line, yamltree.Odd)
+		if at < 0 {
+			continue
+		}
+		before := strings.TrimLeft(line[:at], "- ")
+		if !strings.Contains(before, " ") || strings.ContainsAny(before, "{[") {
+			r, _ := utf8.DecodeRuneInString(line[at:])
+			return fmt.Sprintf("; line %d has the character %U: expected an ordinary space", n+1, r)
+		}
+	}
+	return ""
+}
+
 func parseLecture(source string, known []teach.Story) (l teach.Lecture, _ error) {
+	source = yamltree.Straighten(source)
 	root, err := document(source)
 	if err != nil {
 		return l, err

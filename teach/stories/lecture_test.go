@@ -29,7 +29,10 @@ func TestLectureIsReadHoweverItIsSaved(t *testing.T) {
 		Title: "Ω",
 		Parts: []teach.Part{{Story: "a", Minutes: 5, Notes: "One. Two."}, {Story: "b", Minutes: 10}},
 	}
-	for name, text := range savings(sampleLecture) {
+	files := savings(sampleLecture)
+	files["no-break spaces"] = strings.NewReplacer("minutes: 5", "minutes:\u00a05", "Title: ", "Title:\u00a0").
+		Replace(sampleLecture)
+	for name, text := range files {
 		got, err := stories.ReadLecture(name, []byte(text), twoStories)
 		if err != nil || !reflect.DeepEqual(got, expected) {
 			t.Errorf("%s: got %+v, %v", name, got, err)
@@ -60,6 +63,15 @@ func TestMistakesOfALecture(t *testing.T) {
 		text := strings.Replace(sampleLecture, m[0], m[1], 1)
 		_, err := stories.ReadLecture("l.yaml", []byte(text), twoStories)
 		expectError(t, err, "l.yaml"+m[2])
+	}
+}
+
+func TestANoBreakSpaceIsNamed(t *testing.T) {
+	for old, wrong := range map[string]string{
+		"- story": "-\u00a0story", "minutes: 5": "minutes\u00a0: 5", "minutes: 10": "minutes:\u00a010",
+	} {
+		_, err := stories.ReadLecture("l.yaml", []byte(strings.Replace(sampleLecture, old, wrong, 1)), twoStories)
+		require.ErrorContains(t, err, "has the character U+00A0")
 	}
 }
 

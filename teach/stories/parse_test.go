@@ -82,6 +82,18 @@ func TestEveryKeyIsReadHoweverTheFileIsSaved(t *testing.T) {
 	}
 }
 
+func TestCommentsAreSkippedAndListsAreKept(t *testing.T) {
+	text := "<!-- A note\n## for the author -->\n" + strings.NewReplacer(
+		"First.", "<!-- a --> First <!-- b -->`<!--`:\n- one\n- two\n\n1. three\n2) four",
+		"proposes X", "proposes X <!-- c -->",
+	).Replace(sample)
+	step := readOne(t, folder("story.md", text)).Steps[0]
+	const expected = "First `<!--`:\n\n- one\n\n- two\n\n1. three\n\n2) four\n\nSecond."
+	if step.Text != expected || step.Orders[1] != "p1 proposes X" {
+		t.Errorf("got %q and %q, expected %q", step.Text, step.Orders, expected)
+	}
+}
+
 var mistakes = []struct{ old, wrong, expected string }{
 	{sample, "", "line 1: the file is empty"},
 	{"# Ω", "Ω", `line 1: "Ω, at last": expected the title`},
@@ -90,6 +102,7 @@ var mistakes = []struct{ old, wrong, expected string }{
 	{"do: open paxos consensus", "do: heal", "line 6: the first step has no run"},
 	{"    do: p1", "do: p1", `line 13: "do: p1 proposes X" is not indented`},
 	{"do: p1", "p1", `line 13: "p1 proposes X": expected a key`},
+	{"Second.", "<!-- todo", "line 10: a comment without an end"},
 	{"## Ask", "### Ask", `line 17: "### Ask": expected the heading`},
 	{"Which value?", "", `line 17: "Ask" has no text`},
 	{"right:", "wrong:", "line 17: all answers"},

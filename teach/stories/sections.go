@@ -1,6 +1,7 @@
 package stories
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -26,7 +27,10 @@ const (
 )
 
 // sections splits a story.md. The first section has the title.
-func sections(source string) (all []section, _ error) {
+func sections(source string) (all []section, err error) {
+	if source, err = uncommented(source); err != nil {
+		return nil, err
+	}
 	for n, raw := range strings.Split(source, "\n") {
 		line := strings.TrimSpace(raw)
 		heading := strings.TrimLeft(line, "#")
@@ -51,6 +55,28 @@ func sections(source string) (all []section, _ error) {
 	return all, nil
 }
 
+var (
+	// codeOrComment matches `code`, or a comment with the spaces behind it.
+	codeOrComment = regexp.MustCompile("`[^`\n]*`|(?s:<!--.*?)(?:-->[ \t]*|$)")
+	// item matches the beginning of an item of a list.
+	item = regexp.MustCompile(`^(?:[-+*]|\d{1,2}[.)])\s`)
+)
+
+// uncommented drops the comments of Markdown. The other lines keep their numbers.
+func uncommented(source string) (_ string, err error) {
+	rest := codeOrComment.ReplaceAllStringFunc(source, func(found string) string {
+		if found[0] == '`' {
+			return found
+		}
+		if !strings.Contains(found, "-->") {
+			err = atLine(1+strings.Count(source[:len(source)-len(found)], "\n"),
+				"a comment without an end: expected --> behind it, or backticks around <!--")
+		}
+		return strings.Repeat("\n", strings.Count(found, "\n"))
+	})
+	return rest, err
+}
+
 func (s *section) add(number int, raw string) error {
 	line := strings.TrimSpace(raw)
 	indented := line != "" && strings.IndexFunc(raw, unicode.IsSpace) == 0
@@ -58,6 +84,8 @@ func (s *section) add(number int, raw string) error {
 	switch {
 	case !indented && value != "" && slices.Contains(strings.Split(stepKeys+", "+taskKeys, ", "), key):
 		return atLine(number, "%.40q is not indented: expected four spaces before a key", line)
+	case !indented && item.MatchString(line): // Each item is a paragraph.
+		s.prose = append(s.prose, "", line)
 	case !indented:
 		s.prose = append(s.prose, line)
 	case value == "":
