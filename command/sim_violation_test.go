@@ -1,14 +1,17 @@
 package command
 
 import (
+	"encoding/json"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/shell"
+	"paxon/sim"
 )
 
 // A violation leaves a folder, whose schedule shows the same violation again.
@@ -24,6 +27,7 @@ func TestSimLeavesAFolder(t *testing.T) {
 	status, out, again := simulated(t, "--replay", filepath.Join(dir, "schedule.json"), "--trace", trace)
 	require.Equal(t, shell.StatusFailure, status)
 	require.Contains(t, out, " interventions in a run of broken/minority with ")
+	require.NotContains(t, out, "matched nothing")
 	property, _, _ := strings.Cut(strings.SplitAfterN(problems, ": ", 3)[2], " is violated")
 	require.Contains(t, again, "paxon: "+property+" is violated")
 	played, err := os.ReadFile(trace)
@@ -35,6 +39,19 @@ func TestSimLeavesAFolder(t *testing.T) {
 	status, _, problems = simulated(t, args...)
 	require.Equal(t, shell.StatusUsage, status)
 	require.Contains(t, problems, "--out: "+dir+" exists: expected a name for a folder that does not")
+}
+
+func TestSimNamesAnInterventionThatMatchesNothing(t *testing.T) {
+	for _, rank := range []int{0, 1} { // Recorded, and by hand.
+		s := sim.Schedule{Variant: "paxos", Processes: 3, Duration: time.Second, Interventions: []sim.Intervention{
+			{Act: sim.ActLoss, From: 1, To: 2, Message: "RAED", Rank: rank},
+		}}
+		text, err := json.Marshal(s)
+		require.NoError(t, err)
+		status, out, problems := simulated(t, "--replay", write(t, string(text)))
+		require.Zero(t, status, problems)
+		require.Regexp(t, "has matched nothing: .*RAED", out)
+	}
 }
 
 // A schedule of something that was repaired violates nothing.

@@ -44,6 +44,28 @@ func (s Schedule) Play(v seasons.Variant, trace *Trace) Result {
 	return result
 }
 
+// Unmatched plays a schedule, and lists the interventions that have found no event to change. A wrong name
+// of a message is such a case. One by hand is also listed if it was not possible at its time.
+func (s Schedule) Unmatched(v seasons.Variant) (unmatched []Intervention) {
+	var p *player
+	if s.stepwise() {
+		session := s.Open(v, nil)
+		session.Finish()
+		p, unmatched = session.player, session.missed
+	} else {
+		p = s.player(v, nil)
+		p.config.Until = (*Violation).Plain
+		p.calendar()
+		p.finish()
+	}
+	for n, i := range p.interventions {
+		if !p.effective[n] && i.thing() != (thing{}) && !i.byHand() && i.At <= p.world.now {
+			unmatched = append(unmatched, i)
+		}
+	}
+	return unmatched
+}
+
 // play does the run and lists the interventions that changed anything.
 func (s Schedule) play(
 	v seasons.Variant, trace *Trace, until func(v *Violation) bool,

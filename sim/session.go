@@ -48,6 +48,7 @@ type Session struct {
 	dropped  map[int]bool   // By their indices.
 	done     []Intervention // By hand.
 	plans    []Intervention // By hand, still to come.
+	missed   []Intervention // By hand, and not possible at their time.
 	rank     int            // Events that have happened by themselves at the present time.
 	elected  map[process.ID]process.ID
 	deadline time.Duration // For all that is owed, 0 if there is none.
@@ -253,7 +254,7 @@ func (s *Session) followPlan() {
 	s.plans = s.plans[1:]
 	s.advance(i.At)
 	if s.Do(i) != nil {
-		s.world.now, s.rank = now, rank
+		s.world.now, s.rank, s.missed = now, rank, append(s.missed, i)
 	}
 }
 

@@ -26,6 +26,10 @@ func (o *Options) replay(out io.Writer) error {
 	_, err = fmt.Fprintf(out, "%d interventions in a run of %s with %d processes: "+
 		"%d messages in %d instances delivered, %d events\n", len(s.Interventions), s.Variant,
 		s.Processes, r.Delivered, r.Batches, r.Steps)
+	for _, i := range s.Unmatched(v) {
+		_, said := fmt.Fprintf(out, "this intervention has matched nothing: %v\n", i)
+		err = errors.Join(err, said)
+	}
 	if r.Violation != nil {
 		return errors.Join(readable{r.Violation}, err)
 	}
