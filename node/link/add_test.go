@@ -113,7 +113,13 @@ func TestStopDialing(t *testing.T) {
 	p1.Rest(2)        // The old name.
 	p1.StopDialing(7) // It is no peer, so this does nothing.
 	p2.Close()
-	eventually(t, func() bool { return !p1.Stats().Peers[2].Connected })
+	eventually(t, func() bool { // Its goroutine ends.
+		out := p1.peer(2).outgoing
+		out.mu.Lock()
+		defer out.mu.Unlock()
+		return out.parked
+	})
+	require.True(t, p1.Stats().Peers[2].Left)
 	start(t, r, 2, func(c *Config) { c.Incarnation = 2 })
 	p1.awaitConnected(t, 2)
 }

@@ -71,7 +71,7 @@ func (p *outgoing) move(address string) {
 	}
 	p.mu.Unlock()
 	if p.passive.Swap(false) || moved {
-		signal(p.heard)
+		p.rouse()
 	}
 }
 

@@ -74,6 +74,7 @@ type outgoing struct {
 	since   time.Time          // When the last attempt began.
 	cancel  context.CancelFunc // Ends that attempt, or the connection that came of it. Nil before the first.
 	problem string             // Why the last attempt failed, or its connection ended.
+	parked  bool               // No goroutine is in run.
 
 	write writeState
 	// conn carries the packets. The process with the lower number has dialled it. It is nil if disconnected.
@@ -136,10 +137,30 @@ func (p *outgoing) hear(incarnation process.Incarnation, c card) {
 		p.cancel()
 	}
 	p.mu.Unlock()
-	signal(p.heard)
+	p.rouse()
 }
 
-// run dials the peer again and again until the links close.
+// rouse ends the wait for the next attempt. The links must not be closed, or must still wait for the caller.
+func (p *outgoing) rouse() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.parked {
+		p.parked = false
+		p.links.goroutines.Go(p.run)
+	} else {
+		signal(p.heard)
+	}
+}
+
+// park says that run ends, unless an attempt is due. So a process that has left costs no goroutine.
+func (p *outgoing) park() (parked bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.parked = len(p.heard) == 0
+	return p.parked
+}
+
+// run dials the peer again and again until the links close, or the peer is parked.
 func (p *outgoing) run() {
 	config := &p.links.config
 	pace := backoff{start: config.BackoffStart, max: config.BackoffMax}
@@ -190,18 +211,17 @@ func (p *outgoing) report(err error, reported *string) {
 }
 
 // wait returns true when the next attempt is due: after d, or when the peer has greeted this process. It
-// returns false when the links close.
+// returns false when the links close, or a passive peer is parked.
 func (p *outgoing) wait(d time.Duration) bool {
 	timer := time.NewTimer(d)
 	defer timer.Stop()
-	elapsed := timer.C
 	if p.passive.Load() {
-		if timer.Reset(seldomPause); !p.seldom.Load() {
-			elapsed = nil
+		if timer.Reset(seldomPause); !p.seldom.Load() && p.park() {
+			return false
 		}
 	}
 	select {
-	case <-elapsed:
+	case <-timer.C:
 		return true
 	case <-p.heard:
 		return true

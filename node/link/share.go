@@ -23,7 +23,8 @@ const (
 
 // Share divides the connections of one port. Links gets those of other processes, and others gets the rest,
 // such as HTTP or gRPC. Either may use TLS. Share tells them by their first bytes, so the client must speak
-// first, within 5 s. The port closes when both listeners are closed, and both end when the port closes.
+// first, within 5 s. At most 1,024 connections wait for that or for Accept: beyond, the host with the most
+// loses one. The port closes when both listeners are closed, and both end when the port closes.
 func Share(port net.Listener) (links, others net.Listener) {
 	s := &shared{port: port, lobby: newLobby(maxUnsorted)}
 	s.ctx, s.end = context.WithCancelCause(context.Background())

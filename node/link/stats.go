@@ -23,6 +23,8 @@ type Stats struct {
 type PeerStats struct {
 	// Connected says whether packets for this peer go out now.
 	Connected bool
+	// Left says that the peer has left the cluster: see Links.StopDialing.
+	Left bool
 	// Answered is the address at which the peer has answered, while the connection made there lasts.
 	Answered string
 	// Problem is why the last attempt to connect failed, or its connection ended. It is empty while
@@ -72,6 +74,7 @@ func (l *Links) Stats() Stats {
 		}
 		s.Peers[id] = PeerStats{
 			Connected:       connected,
+			Left:            p.passive.Load(),
 			Answered:        p.answering(),
 			Problem:         problem,
 			Version:         version,

@@ -55,7 +55,9 @@ func collectVitals(out emitter, v node.Vitals) {
 	out.counter("paxon_strangers_total", "Connections to the port for peers without a valid greeting.",
 		v.Links.Strangers)
 	for id, p := range v.Links.Peers {
-		collectLink(out, id.String(), p)
+		if p.Connected || !p.Left {
+			collectLink(out, id.String(), p)
+		}
 	}
 }
 
