@@ -1,7 +1,6 @@
 package command
 
 import (
-	"encoding/json"
 	"os"
 	"path/filepath"
 	"strings"
@@ -46,9 +45,9 @@ func TestSimNamesAnInterventionThatMatchesNothing(t *testing.T) {
 		s := sim.Schedule{Variant: "paxos", Processes: 3, Duration: time.Second, Interventions: []sim.Intervention{
 			{Act: sim.ActLoss, From: 1, To: 2, Message: "RAED", Rank: rank},
 		}}
-		text, err := json.Marshal(s)
-		require.NoError(t, err)
-		status, out, problems := simulated(t, "--replay", write(t, string(text)))
+		var text strings.Builder
+		require.NoError(t, s.Write(&text))
+		status, out, problems := simulated(t, "--replay", write(t, text.String()))
 		require.Zero(t, status, problems)
 		require.Regexp(t, "has matched nothing: .*RAED", out)
 	}

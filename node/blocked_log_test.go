@@ -14,6 +14,14 @@ import (
 	"paxon/process"
 )
 
+// unread is a writer that blocks until it is closed.
+type unread chan struct{}
+
+func (u unread) Write(p []byte) (int, error) {
+	<-u
+	return len(p), nil
+}
+
 func TestABlockedLogStopsNoProcess(t *testing.T) {
 	for name, configure := range map[string]func(*node.Config, io.Writer){
 		"logrus": func(c *node.Config, w io.Writer) {
@@ -27,8 +35,8 @@ func TestABlockedLogStopsNoProcess(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				unread, w := io.Pipe()
-				t.Cleanup(func() { require.NoError(t, unread.Close()) })
+				w := make(unread)
+				t.Cleanup(func() { close(w) })
 				c := nodetest.New(t, nodetest.Config{
 					Configure: func(_ process.ID, c *node.Config) { configure(c, w) },
 				})

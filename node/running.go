@@ -43,7 +43,7 @@ type running struct {
 	ended   chan struct{} // Closed when the event loop has ended.
 	watcher sync.WaitGroup
 	free    func() error // Closes the links, the storage and the disks.
-	release func() error // The method releaseAll, which runs once.
+	release func() error // It runs releaseAll once, and waits for the last lines of the log.
 }
 
 func newRunning(id process.ID, log logrus.FieldLogger, free func() error) *running {
@@ -53,7 +53,11 @@ func newRunning(id process.ID, log logrus.FieldLogger, free func() error) *runni
 	}
 	r.lines = logqueue.Of(r.log)
 	r.stopped, r.stop = context.WithCancelCause(context.Background())
-	r.release = sync.OnceValue(r.releaseAll)
+	once := sync.OnceValue(r.releaseAll)
+	r.release = func() error {
+		defer r.lines.Drain()
+		return once()
+	}
 	return r
 }
 
@@ -119,7 +123,6 @@ func (r *running) Err() error { return context.Cause(r.stopped) }
 
 // releaseAll closes everything that the process has opened, once it has stopped.
 func (r *running) releaseAll() error {
-	defer r.lines.Drain()
 	failed := r.Err()
 	select {
 	case <-r.ended:

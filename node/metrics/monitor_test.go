@@ -144,6 +144,20 @@ func TestMetricsFollowTheConfiguration(t *testing.T) {
 			"paxon_configuration_epoch": float64(made.Epoch),
 		})
 	})
+
+	member := patient(OfNode(c.Node(1)))
+	require.Contains(t, scrape(t, member), "paxon_peer_connects_total p2")
+	_, err = c.Node(1).Edit(t.Context(), node.Edit{Remove: []process.ID{2}})
+	require.NoError(t, err)
+	require.ErrorIs(t, c.AwaitEnd(2), node.ErrRemoved)
+	c.Eventually(func() error {
+		for name := range scrape(t, member) {
+			if strings.HasSuffix(name, " p2") {
+				return fmt.Errorf("%s is still exported", name)
+			}
+		}
+		return nil
+	})
 }
 
 func TestO2AScrapeAnswersWhileTheEventLoopIsBlocked(t *testing.T) {
