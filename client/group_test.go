@@ -113,7 +113,8 @@ func TestAGroupLeavesAProcessThatIsCutOffOrFrozen(t *testing.T) {
 		}))
 		require.NotEmpty(t, notes)
 		if !frozen {
-			require.Equal(t, "a b end", texts(t, g.Deliveries(t.Context(), tob.Position{}, false), func(string) {}))
+			now := g.Deliveries(t.Context(), tob.Position{}, false)
+			require.Equal(t, "a b end", texts(t, now, func(string) {}))
 		}
 	}
 }

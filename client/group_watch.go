@@ -19,8 +19,8 @@ const (
 	// quietTime and statusTime are Group.quiet and Group.patience.
 	quietTime  = 2 * time.Second
 	statusTime = 2 * time.Second
-	// A Group gives a note after noteLooks bad looks at its process in a row. Without follow it gives up after
-	// lastLooks without an answer.
+	// A Group gives a note after noteLooks bad looks at its process in a row. Without follow it gives up
+	// after lastLooks without an answer.
 	noteLooks = 2
 	lastLooks = 5
 )

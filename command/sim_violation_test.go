@@ -1,11 +1,11 @@
 package command
 
 import (
+	"bytes"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -41,10 +41,15 @@ func TestSimLeavesAFolder(t *testing.T) {
 }
 
 func TestSimNamesAnInterventionThatMatchesNothing(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "found")
+	simulated(t, "--variant", "broken/minority", "--out", dir)
+	found, err := os.ReadFile(filepath.Join(dir, "schedule.json"))
+	require.NoError(t, err)
+	s, err := sim.ReadSchedule(bytes.NewReader(found))
+	require.NoError(t, err)
+	s.Variant = "paxos"
 	for _, rank := range []int{0, 1} { // Recorded, and by hand.
-		s := sim.Schedule{Variant: "paxos", Processes: 3, Duration: time.Second, Interventions: []sim.Intervention{
-			{Act: sim.ActLoss, From: 1, To: 2, Message: "RAED", Rank: rank},
-		}}
+		s.Interventions = []sim.Intervention{{Act: sim.ActLoss, From: 1, To: 2, Message: "RAED", Rank: rank}}
 		var text strings.Builder
 		require.NoError(t, s.Write(&text))
 		status, out, problems := simulated(t, "--replay", write(t, text.String()))

@@ -95,7 +95,8 @@ func TestFailedWritesAreCounted(t *testing.T) {
 		log.Info("written")
 		Of(log).Drain()
 		require.Len(t, seen.AllEntries(), 2)
-		require.Equal(t, []any{uint64(3), uint64(3)}, []any{Of(log).Dropped(), seen.AllEntries()[0].Data["lines"]})
+		require.EqualValues(t, 3, Of(log).Dropped())
+		require.EqualValues(t, 3, seen.AllEntries()[0].Data["lines"])
 	})
 }
 

@@ -16,6 +16,13 @@ import (
 	"paxon/teach/scene"
 )
 
+func TestALongWordMakesFewShapes(t *testing.T) {
+	var p slide.Page
+	p.Paragraph(slide.Area{W: 800, H: 100}, slide.Style{Size: 20}, strings.Repeat("X-", 500_000))
+	require.Less(t, len(p.Shapes), 20_000)
+	require.Contains(t, p.Shapes[len(p.Shapes)-1].Text, "...")
+}
+
 func TestTextStaysText(t *testing.T) {
 	const value = `<svg onload="a&b">` + "\x00"
 	s := scene.Still{Title: value, Text: value, Scene: scene.Scene{

@@ -100,11 +100,18 @@ func unmarked(text string) string {
 	return b.String() + text
 }
 
-// Words reads a text with `code` and *emphasis*. The values X, Y, Z, W and U become tokens.
+// mostPieces is more than fit on a page. Each may become a shape.
+const mostPieces = 10_000
+
+// Words reads a text with `code` and *emphasis*. The values X, Y, Z, W and U become tokens. A text that no
+// page can hold ends with an ellipsis.
 func Words(text string) (all Phrase) {
 	strong := false
 	for word := range strings.FieldsSeq(unmarked(text)) {
 		for spaced := true; word != ""; {
+			if len(all) == mostPieces {
+				return append(all, piece{text: "...", spaced: true})
+			}
 			if word[0] == emphasis {
 				strong, word = !strong, word[1:]
 				continue

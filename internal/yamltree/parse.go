@@ -86,7 +86,8 @@ func joinColons(tokens token.Tokens) (joined token.Tokens) {
 			open = open[:n-1]
 		case n > 0 && open[n-1] == token.SequenceStartType && plain(t) && i+2 < len(tokens):
 			colon, rest := tokens[i+1], tokens[i+2]
-			if colon.Type == token.MappingValueType && plain(rest) && strings.HasPrefix(rest.Origin, rest.Value) {
+			adjacent := strings.HasPrefix(rest.Origin, rest.Value)
+			if colon.Type == token.MappingValueType && plain(rest) && adjacent {
 				t = token.String(t.Value+":"+rest.Value, t.Origin+":"+rest.Origin, t.Position)
 				i += 2
 			}

@@ -30,8 +30,7 @@ func TestLectureIsReadHoweverItIsSaved(t *testing.T) {
 		Parts: []teach.Part{{Story: "a", Minutes: 5, Notes: "One. Two."}, {Story: "b", Minutes: 10}},
 	}
 	files := savings(sampleLecture)
-	files["no-break spaces"] = strings.NewReplacer("minutes: 5", "minutes:\u00a05", "Title: ", "Title:\u00a0").
-		Replace(sampleLecture)
+	files["no-break spaces"] = strings.Replace(sampleLecture, ": ", ":\u00a0", 3)
 	for name, text := range files {
 		got, err := stories.ReadLecture(name, []byte(text), twoStories)
 		if err != nil || !reflect.DeepEqual(got, expected) {
@@ -70,7 +69,8 @@ func TestANoBreakSpaceIsNamed(t *testing.T) {
 	for old, wrong := range map[string]string{
 		"- story": "-\u00a0story", "minutes: 5": "minutes\u00a0: 5", "minutes: 10": "minutes:\u00a010",
 	} {
-		_, err := stories.ReadLecture("l.yaml", []byte(strings.Replace(sampleLecture, old, wrong, 1)), twoStories)
+		text := strings.Replace(sampleLecture, old, wrong, 1)
+		_, err := stories.ReadLecture("l.yaml", []byte(text), twoStories)
 		require.ErrorContains(t, err, "has the character U+00A0")
 	}
 }

@@ -157,7 +157,9 @@ func conclude(log *logrus.Entry, err error) error {
 	if _, ok := errors.AsType[*cli.UsageError](err); ok {
 		status = 2
 	}
-	lines.SetLevel(max(lines.Level(), logrus.ErrorLevel), func() { log.WithField("status", status).Error(err) })
+	lines.SetLevel(max(lines.Level(), logrus.ErrorLevel), func() {
+		log.WithField("status", status).Error(err)
+	})
 	return &cli.EndedError{Status: status}
 }
 
