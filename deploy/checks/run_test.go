@@ -241,7 +241,7 @@ func (c *cluster) expect(t *testing.T, want string, ask func() (string, error)) 
 
 func TestClusters(t *testing.T) {
 	i := buildImage(t)
-	notices := read(t, filepath.Join(i.unpack(t), "usr/share/doc/paxon/NOTICES.txt"))
+	notices := read(t, i.unpack(t)+"/usr/share/doc/paxon/NOTICES.txt")
 	require.Contains(t, notices, "\ngithub.com/cockroachdb/pebble/")
 	for _, kind := range []string{"broadcast", "store"} {
 		platforms := map[string]platform{"compose": compose{kind}, "kubernetes": kubernetes{load(t, kind)}}

@@ -23,7 +23,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-var seed = flag.Uint64("seed", 1, "of the messages and the power cuts") //nolint:gochecknoglobals // A flag.
+var seed = flag.Uint64("seed", 1, "of the messages and the power cuts")
 
 const (
 	api = "http://127.0.0.1:7201"
@@ -52,7 +52,7 @@ func TestPowerCutsOfXFS(t *testing.T) {
 		hardware{System: "xfs", Format: format, SectorBytes: 4096})
 }
 
-// powerCuts finds no loss on any hardware, and does find one if fdatasync does nothing.
+// powerCuts finds no loss on any hardware, and does find one if the disk forgets or fdatasync is faked.
 func powerCuts(t *testing.T, all ...hardware) {
 	t.Helper()
 	needPrograms(t, all[0].Format[0])
@@ -72,8 +72,9 @@ func powerCuts(t *testing.T, all ...hardware) {
 			h, b.cuts, b.cutStarts, b.cutDirect)
 	}
 
-	b.Lying = true
-	var err error
+	_, err := b.life(empty, false)
+	require.ErrorIs(t, err, errLost, "the test does not notice a disk that forgets all")
+	b.Lying, err = true, nil
 	for try := 0; err == nil && try < 20; try++ { // All cuts of a run may come before its first message.
 		err = b.run(empty)
 	}

@@ -93,12 +93,13 @@ func (h *hunt) run(ctx context.Context) error {
 		return errors.Join(errors.Join(errs...), fmt.Errorf("findings: %d, in %s", h.findings, h.folder))
 	}
 	_ = os.Remove(h.folder) // It stays if an earlier hunt with this seed left findings.
+	err := errors.Join(errs...)
 	for _, g := range h.grounds {
 		if h.named && g.lacks != "" {
-			errs = append(errs, fmt.Errorf("the ground %s was %s", g.name, g.lacks))
+			err = errors.Join(err, fmt.Errorf("the ground %s was %s", g.name, g.lacks))
 		}
 	}
-	return errors.Join(errs...)
+	return err
 }
 
 // take draws a job of the ground that is furthest behind its share. The ground is nil at the end of the hunt.

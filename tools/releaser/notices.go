@@ -223,10 +223,11 @@ func (s sources) bundled() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	text := ""
+	var comments strings.Builder
 	for _, comment := range regexp.MustCompile(`(?s)/\*!(.*?)\*/`).FindAllSubmatch(script, -1) {
-		text += "\n" + strings.TrimSpace(string(comment[1])) + "\n"
+		say(&comments, "\n%s\n", strings.TrimSpace(string(comment[1])))
 	}
+	text := comments.String()
 	var lock struct{ Packages map[string]struct{ Dev bool } }
 	data, err := os.ReadFile(filepath.Join(s.dir, "teach", "page", "package-lock.json"))
 	if err == nil {

@@ -118,7 +118,7 @@ func assertNotices(t *testing.T, out string, released tree) {
 	unpacked := t.TempDir()
 	_, err = command(t.Context(), out, nil, "dpkg-deb", "--extract", "paxon_2.1.0~rc.1_arm64.deb", unpacked)
 	require.NoError(t, err)
-	packaged, err := os.ReadFile(filepath.Join(unpacked, "usr/share/doc/paxon", noticesName))
+	packaged, err := os.ReadFile(unpacked + "/usr/share/doc/paxon/" + noticesName)
 	require.NoError(t, err)
 	assert.Equal(t, beside, packaged)
 }
