@@ -1,4 +1,3 @@
-// Package budget bounds the memory that the connections of a server hold together.
 package budget
 
 import (

@@ -12,8 +12,11 @@ import (
 
 // The functions of this file read the frames of package tob/frame without having them whole.
 
-// FrameHeadBytes is the longest head of a frame, and BinaryHeadBytes that of a payload or a signature.
-const FrameHeadBytes, BinaryHeadBytes = 1 + 6*9 + 5, 5
+// The longest heads of a frame, and of a payload or a signature.
+const (
+	FrameHeadBytes  = 1 + 6*9 + BinaryHeadBytes
+	BinaryHeadBytes = 5
+)
 
 // FrameHead is what precedes the payloads of a frame. Each payload is a binary.
 type FrameHead struct {
@@ -25,7 +28,7 @@ type FrameHead struct {
 // ParseFrameHead reads the head that b begins with. The length is 0 if there is none, as in a no-op and in a
 // configuration.
 func ParseFrameHead(b []byte) (h FrameHead, length int) {
-	single, signed := msgpcode.FixedArrayLow | 6, msgpcode.FixedArrayLow | 8
+	single, signed := msgpcode.FixedArrayLow|6, msgpcode.FixedArrayLow|8
 	if len(b) == 0 || b[0] < single || b[0] > signed {
 		return h, 0
 	}

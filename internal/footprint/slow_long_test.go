@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"encoding/binary"
 	"flag"
 	"fmt"
@@ -22,7 +23,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/sirupsen/logrus"
 	"github.com/stretchr/testify/require"
 
 	"paxon/client"
@@ -30,14 +30,12 @@ import (
 	"paxon/internal/child"
 	"paxon/internal/launch"
 	"paxon/internal/ports"
-	"paxon/node/secure"
 	"paxon/tob"
 )
 
 var (
-	counts  = flag.String("clients", "100", "the numbers of slow clients, with commas")
-	withTLS = flag.Bool("tls", false, "serve the API with TLS")
-	cgroup  = flag.String("cgroup", "", "a memory cgroup, below which each process gets a cap of 1 GiB")
+	counts = flag.String("clients", "100", "the numbers of slow clients, with commas")
+	cgroup = flag.String("cgroup", "", "a memory cgroup, below which each process gets a cap of 1 GiB")
 )
 
 const short, long = 256, 8_000_000
@@ -46,20 +44,22 @@ const short, long = 256, 8_000_000
 func TestSlowClients(t *testing.T) {
 	program, f := builds.Today(t, "./cmd/paxon"), manual(t)
 	for _, kind := range []string{"readers", "writers"} {
-		for _, size := range []int{short, long} {
+		for _, cell := range []struct {
+			scheme     string
+			size, cost int
+		}{{"http", short, f.plain}, {"http", long, f.plain}, {"https", short, f.secure}} {
 			for text := range strings.SplitSeq(*counts, ",") {
 				count, err := strconv.Atoi(text)
 				require.NoError(t, err, "-clients")
-				t.Run(fmt.Sprintf("%s/%d/%d", kind, size, count), func(t *testing.T) {
-					p, payload := start(t, program), make([]byte, size)
+				t.Run(fmt.Sprintf("%s/%s/%d/%d", kind, cell.scheme, cell.size, count), func(t *testing.T) {
+					p, payload := start(t, program, cell.scheme == "https"), make([]byte, cell.size)
 					request := p.writer(payload)
 					if kind == "readers" {
 						request = p.reader(payload)
 					}
 					slowest := p.beside(count, request, payload)
 					// The log has one message at a time, in place of pendingBytes and ahead.
-					cost := map[bool]int{false: f.plain, true: f.secure}[*withTLS]
-					peak, bound := p.peak(), 2*(f.base+4*size+count*cost+f.budgets)
+					peak, bound := p.peak(), 2*(f.base+4*cell.size+count*cell.cost+f.budgets)
 					t.Logf("a peak of %d MiB, of at most %d; the healthy client has waited %v at most",
 						peak/mib, bound/mib, slowest.Round(time.Millisecond))
 					require.LessOrEqual(t, peak, bound)
@@ -78,7 +78,7 @@ type process struct {
 	healthy *client.Client
 }
 
-func start(t *testing.T, program string) *process {
+func start(t *testing.T, program string, withTLS bool) *process {
 	t.Helper()
 	dir := t.TempDir()
 	addresses, err := ports.Free(2)
@@ -89,13 +89,15 @@ func start(t *testing.T, program string) *process {
 	p, url := &process{t: t, address: addresses[0]}, "http://"+addresses[0]
 	c := child.Command(t.Context(), dir, program, "node", "--config", launch.Path(dir, 1, ".yaml"))
 	c.Env = append(os.Environ(), "GOGC=100", "GOMEMLIMIT=off")
-	if *withTLS {
+	if withTLS {
 		certs := child.Command(t.Context(), dir, program, "certs", "--cluster", "c", "1=127.0.0.1")
 		out, err := certs.CombinedOutput()
 		require.NoError(t, err, "%s", out)
 		c.Env = append(c.Env, "PAXON_API_TLS_CERT=certs/p1.crt", "PAXON_API_TLS_KEY=certs/p1.key")
-		p.tls, err = secure.Files{CA: filepath.Join(dir, "certs/ca.crt")}.Client("127.0.0.1", logrus.New())
+		ca, err := os.ReadFile(filepath.Join(dir, "certs", "ca.crt"))
 		require.NoError(t, err)
+		p.tls = &tls.Config{RootCAs: x509.NewCertPool(), ServerName: "127.0.0.1"}
+		require.True(t, p.tls.RootCAs.AppendCertsFromPEM(ca))
 		url = "https://" + p.address
 	}
 	enter := capped(t)
@@ -120,8 +122,8 @@ func capped(t *testing.T) (enter func(pid int)) {
 		return func(int) {}
 	}
 	const needs = "-cgroup needs root, and a cgroup whose children have the memory controller"
-	dir, err := os.MkdirTemp(*cgroup, "paxon-")
-	require.NoError(t, err, needs)
+	dir := filepath.Join(*cgroup, fmt.Sprint("paxon-", os.Getpid()))
+	require.NoError(t, os.Mkdir(dir, 0o755), needs)
 	t.Cleanup(func() { require.NoError(t, os.Remove(dir)) })
 	limit := filepath.Join(dir, "memory.max")
 	if _, err := os.Stat(limit); err != nil {

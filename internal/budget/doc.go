@@ -1,0 +1,2 @@
+// Package budget bounds the memory that the connections of a server hold together.
+package budget
