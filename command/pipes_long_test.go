@@ -91,7 +91,11 @@ func TestAFilterEndsWithBrokenPipes(t *testing.T) {
 	full := brokenPipe(t, false)
 	c.Stdout, c.Stderr = full, full
 	require.NoError(t, c.Start())
-	<-read
+	select {
+	case <-read:
+	case <-ctx.Done():
+		require.FailNow(t, "the command has read nothing")
+	}
 	require.NoError(t, c.Process.Signal(syscall.SIGTERM))
 	require.Error(t, c.Wait())
 	require.Equal(t, shell.StatusInterrupted, c.ProcessState.ExitCode())

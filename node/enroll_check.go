@@ -14,8 +14,10 @@ import (
 // rehearse returns what would fail the start of a newcomer, or keep it from its links. It runs before the
 // claim, which uses up a number. The configuration is an enrolled one. The chain is that of its certificate.
 func (c Config) rehearse(t Ticket, log logrus.FieldLogger) (chain [][]byte, err error) {
-	if err := c.CheckFiles(); err != nil {
-		return nil, err
+	if t.TLS {
+		if err := c.checkCertificate(); err != nil {
+			return nil, AtKey("tls", err)
+		}
 	}
 	if err := c.compareDisks(t.Disks); err != nil {
 		return nil, err
@@ -32,16 +34,16 @@ func (c Config) rehearse(t Ticket, log logrus.FieldLogger) (chain [][]byte, err 
 
 // CheckJoinPort returns a *link.ListenError if a process that enrolls cannot listen for its links now, or the
 // error of Check. Open calls it. A program that calls Enroll itself should call it first, because a join uses
-// up a number.
+// up a number. It does not try a Network of the program, which may have only one listener.
 func (c Config) CheckJoinPort() error {
-	if !c.Enrolls() || c.Listener != nil {
+	if !c.Enrolls() || c.Listener != nil || c.Network != nil {
 		return nil
 	}
 	if err := c.Check(); err != nil {
 		return err
 	}
 	address := cmp.Or(c.Listen, c.JoinAs)
-	port, err := cmp.Or(c.Network, link.Network(link.Sockets{})).Listen(address)
+	port, err := link.Sockets{}.Listen(address)
 	if err != nil {
 		return &link.ListenError{Address: address, Err: err}
 	}

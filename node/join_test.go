@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -19,6 +20,7 @@ import (
 
 	"paxon/node"
 	"paxon/node/disks"
+	"paxon/node/link"
 	"paxon/node/nodetest"
 	"paxon/node/secure/credentials"
 	"paxon/process"
@@ -361,9 +363,7 @@ func TestAJoinThatCannotWorkChangesNothing(t *testing.T) {
 			"joinAs: missing":             func(c *node.Config) { c.JoinAs = "" },
 			"joinAs: 0.0.0.0:1":           func(c *node.Config) { c.JoinAs = "0.0.0.0:1" },
 			"joinAs: :1":                  func(c *node.Config) { c.JoinAs = ":1" },
-			"not that of p2":              func(c *node.Config) { c.Listen, c.JoinAs = c.JoinAs, "p2:1" },
-			"apiTokenFile: \"x\" cannot":  func(c *node.Config) { c.APITokenFile = "x" },
-			"cannot listen at":            func(c *node.Config) { c.Listen = nodetest.Address(2) },
+			"not that of p2":              func(c *node.Config) { c.JoinAs = nodetest.Address(2) },
 			"never had, such as 4":        func(c *node.Config) { c.Process = 2 },
 			`joining: role: "boss"`:       func(c *node.Config) { c.Joining.Role = "boss" },
 			"meta: 1025 bytes":            func(c *node.Config) { c.Meta = strings.Repeat("x", 1025) },
@@ -500,4 +500,18 @@ func TestACertificateOfAnotherCAUsesNoNumber(t *testing.T) {
 		g.Start(4)
 		g.await(4, "1 2 3 4:m4")
 	})
+}
+
+func TestANewcomerWhosePortIsInUseAsksNobody(t *testing.T) {
+	t.Parallel()
+	taken, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	defer taken.Close()
+	c := node.Config{Dir: "dir", JoinAs: taken.Addr().String()}
+	c.Storage.FS = vfs.NewMem()
+	c.Joining.Ask = func(context.Context, node.Applicant) (node.Ticket, error) {
+		return node.Ticket{}, &node.ConfigError{Key: "asked"}
+	}
+	_, err = node.Open(c)
+	require.ErrorAs(t, err, new(*link.ListenError))
 }

@@ -166,8 +166,8 @@ func TestTailSkipsOnlyWhatAllHaveTruncated(t *testing.T) {
 	}{
 		{[]int{down, down}, false, io.ErrClosedPipe.Error(), "1/0"},
 		{[]int{down, gone}, false, "skips", "9/0"},
-		{[]int{down}, true, "503", "1/0"},
-		{[]int{denied}, false, "401", "1/0"},
+		{[]int{down}, true, " 503", "1/0"},
+		{[]int{denied}, false, " 401", "1/0"},
 	} {
 		for first := range 2 {
 			all := []string{answering(t, kept, gone, gone, gone), answering(t, kept, c.other...)}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"net"
 	"time"
 
 	"paxon/examples/etcd/server"
@@ -33,19 +34,23 @@ func Serve(ctx context.Context, c server.Config, out io.Writer) (err error) {
 	if err != nil {
 		return err
 	}
+	defer clients.Close() //nolint:errcheck // Its server may have closed it.
+	var operators net.Listener
+	if c.Node.API != "" { // Both ports come before a join, which uses up a number.
+		if operators, err = api.Listen(c.Node.API); err != nil {
+			return err
+		}
+		defer operators.Close() //nolint:errcheck // Likewise.
+	}
 	s, err := server.Open(c)
 	if err != nil {
-		return errors.Join(err, clients.Close())
+		return err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
 	served := make(chan error, 1)
 	go func() { served <- s.Serve(clients) }()
-	if c.Node.API != "" {
-		l, err := api.Listen(c.Node.API)
-		if err != nil {
-			return err
-		}
-		defer closeSoon(api.ServeReplica(s.Replica(), l))
+	if operators != nil {
+		defer closeSoon(api.ServeReplica(s.Replica(), operators))
 	}
 	go func() {
 		err := s.Replica().CatchUp(ctx)

@@ -48,6 +48,11 @@ func open(c Config, clock func() time.Time) (*Server, error) {
 	if err := c.checkOwn(); err != nil {
 		return nil, err
 	}
+	if c.TLS.Cert != "" { // A join would use up a number before newGRPC fails.
+		if err := c.TLS.Check(); err != nil {
+			return nil, node.AtKey("tls", err)
+		}
+	}
 	s := &Server{config: c.Effective(), hub: watch.NewHub()}
 	s.room = room.New(s.config.ClientBytes, min(s.config.MaxConnections, ports.Connections()))
 	state := store.New(s.hub)
