@@ -44,6 +44,9 @@ type Config struct {
 	Dir string `yaml:"dir"`
 	// Redis is host:port where the server for clients listens.
 	Redis string `yaml:"redis"`
+	// RedisConnections is the most open connections of clients, by default 10,000. There are fewer if the
+	// file descriptors do not suffice.
+	RedisConnections int `yaml:"redisConnections,omitempty"`
 	// RedisTLS has the files for TLS of the server for clients. With a CA, clients need a certificate too.
 	RedisTLS secure.Files `yaml:"redisTLS"`
 	// RequirePass is the password that clients must give with AUTH. RequirePassFile is a file with one on
@@ -159,6 +162,11 @@ func (c Config) Check() error {
 	if c.CommandTimeout < 0 {
 		return &node.ConfigError{
 			Key: "commandTimeout", Came: c.CommandTimeout.String(), Expected: "more than 0",
+		}
+	}
+	if c.RedisConnections < 0 {
+		return &node.ConfigError{
+			Key: "redisConnections", Came: strconv.Itoa(c.RedisConnections), Expected: "more than 0",
 		}
 	}
 	return c.checkServers()

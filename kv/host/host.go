@@ -1,6 +1,7 @@
 package host
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net"
@@ -101,15 +102,16 @@ func Open(config Config) (_ *Process, err error) {
 	return p, nil
 }
 
-// maxConnections is how many clients may be connected, if there are file descriptors for them.
+// maxConnections is how many clients may be connected by default, if there are file descriptors for them.
 const maxConnections = 10_000
 
 // serverOf returns the configuration of the server for clients, without an engine. It keeps the watches of
 // its files.
 func (p *Process) serverOf(c Config) (s redis.Config, err error) {
+	connections := cmp.Or(c.RedisConnections, maxConnections)
 	s = redis.Config{
 		Address: c.Redis, Logger: p.log, Timeout: c.CommandTimeout,
-		Limits: redis.Limits{Connections: min(maxConnections, ports.Connections())},
+		Limits: redis.Limits{Connections: min(connections, ports.Connections())},
 	}
 	if !c.RedisTLS.IsZero() {
 		if s.TLS, p.redisTLS, err = c.RedisTLS.WatchedServer(p.log); err != nil {

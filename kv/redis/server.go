@@ -39,6 +39,7 @@ type Server struct {
 	counts  counts
 	memory  memories
 	buffers buffers
+	turn    chan struct{} // Of one element: see giveWay.
 
 	mu      sync.Mutex
 	clients map[*client]struct{}
@@ -66,6 +67,7 @@ func newServer(config Config) (*Server, error) {
 	}
 	s := &Server{
 		config: config, started: time.Now(), spreadAt: spreadAt, clients: map[*client]struct{}{},
+		turn: make(chan struct{}, 1),
 	}
 	if s.transactor, _ = config.Engine.(kv.Transactor); s.transactor != nil {
 		s.spreadAt = math.MaxInt // The parts of a spread set could be in no transaction.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net"
 	"os"
+	"runtime"
 	"sync"
 	"time"
 
@@ -69,7 +70,11 @@ func (c *client) Read(p []byte) (int, error) {
 // short buffer waits for a client.
 func (c *client) readAhead() {
 	const moment = time.Millisecond
-	if !c.requests.spare(c.requestBytes()+longBuffer-ownRequest) || !c.readUntil(time.Now().Add(moment)) {
+	spared := c.requests.spare(c.requestBytes() + longBuffer - ownRequest)
+	if skips := c.in.within && c.in.cost == 0; skips || !c.borrows() {
+		c.server.giveWay()
+	}
+	if !spared || !c.readUntil(time.Now().Add(moment)) {
 		return
 	}
 	b := c.server.buffers.get(longBuffer)[:longBuffer]
@@ -81,6 +86,14 @@ func (c *client) readAhead() {
 	c.ahead, c.more = b[:n], n == len(b)
 	c.in.pace.add(n, 0)
 	c.holding.add(n, 0)
+}
+
+// giveWay lets all other goroutines run first. Connections that flood the server queue up here. In the queue
+// of Go's scheduler, thousands of them would hold up each short command for seconds.
+func (s *Server) giveWay() {
+	s.turn <- struct{}{}
+	runtime.Gosched()
+	<-s.turn
 }
 
 // readUntil sets the deadline of reads. It returns false if the server closes, whose deadline may be lost.
