@@ -24,6 +24,9 @@ dir: /var/lib/paxon-kv
 # For clients of Redis. Programs that reach this address may read and write, unless requirepassFile is set.
 redis: 127.0.0.1:6379
 
+# The most connections to it. It bounds the memory: see "Memory" in operations.md.
+#redisConnections: 10000
+
 # HTTP for /metrics, the probes and "paxon status".
 #metrics: 127.0.0.1:7211
 

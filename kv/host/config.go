@@ -46,7 +46,7 @@ type Config struct {
 	Redis string `yaml:"redis"`
 	// RedisConnections is the most open connections of clients, by default 10,000. There are fewer if the
 	// file descriptors do not suffice.
-	RedisConnections int `yaml:"redisConnections,omitempty"`
+	RedisConnections int `yaml:"redisConnections"`
 	// RedisTLS has the files for TLS of the server for clients. With a CA, clients need a certificate too.
 	RedisTLS secure.Files `yaml:"redisTLS"`
 	// RequirePass is the password that clients must give with AUTH. RequirePassFile is a file with one on
@@ -248,6 +248,7 @@ func (c Config) Complete() Config {
 		c.Fsync = new(true)
 	}
 	c.LogFormat, c.Preset = cmp.Or(c.LogFormat, node.LogText), cmp.Or(c.Preset, node.LAN)
+	c.RedisConnections = cmp.Or(c.RedisConnections, maxConnections)
 	c.CommandTimeout = cmp.Or(c.CommandTimeout, 2*time.Second)
 	if c.Engine = cmp.Or(c.Engine, DefaultEngine); !c.onRegisters() {
 		return c

@@ -47,6 +47,7 @@ func TestMistakesInAConfig(t *testing.T) {
 		three + "redisTLS: {ca: a}":       "kv.yaml:6: redisTLS: cert: missing",
 		three + "limits: {window: 4}":     "kv.yaml:6: limits: the engine registers: expected no limits",
 		three + "timeouts: {suspect: 1s}": "kv.yaml:6: timeouts: suspect: 1s: expected none",
+		three + "redisConnections: -1":    "kv.yaml:6: redisConnections: -1: expected more than 0",
 		three + "listen: a":               `kv.yaml:6: listen: "a": expected host:port`,
 	} {
 		_, err := host.ReadConfig(write(t, text))
@@ -69,6 +70,7 @@ listen: a:1  # default
 join: false  # default
 dir: ./data/1
 redis: 127.0.0.1:6379
+redisConnections: 10000  # default
 engine: registers  # default
 prepare: 2  # default
 accept: [[1, 2], [1, 3], [2, 3]]

@@ -1,7 +1,6 @@
 package host
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"net"
@@ -108,10 +107,9 @@ const maxConnections = 10_000
 // serverOf returns the configuration of the server for clients, without an engine. It keeps the watches of
 // its files.
 func (p *Process) serverOf(c Config) (s redis.Config, err error) {
-	connections := cmp.Or(c.RedisConnections, maxConnections)
 	s = redis.Config{
 		Address: c.Redis, Logger: p.log, Timeout: c.CommandTimeout,
-		Limits: redis.Limits{Connections: min(connections, ports.Connections())},
+		Limits: redis.Limits{Connections: min(c.Complete().RedisConnections, ports.Connections())},
 	}
 	if !c.RedisTLS.IsZero() {
 		if s.TLS, p.redisTLS, err = c.RedisTLS.WatchedServer(p.log); err != nil {

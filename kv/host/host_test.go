@@ -34,6 +34,18 @@ func open(t *testing.T, id process.ID, join bool, peers map[process.ID]string) *
 	return client
 }
 
+func TestRedisConnectionsIsTheLimit(t *testing.T) {
+	p, err := host.Open(host.Config{
+		Cluster: "test", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Log: "error",
+		Dir: t.TempDir(), Redis: "127.0.0.1:0", RedisConnections: 7,
+	})
+	require.NoError(t, err)
+	defer p.Close()
+	client := redis.NewClient(&redis.Options{Addr: p.Clients().String()})
+	defer client.Close()
+	require.Contains(t, client.Info(t.Context(), "clients").Val(), "maxclients:7\r\n")
+}
+
 // TestMembers adds a second process to a cluster of one, and then removes the first.
 func TestMembers(t *testing.T) {
 	addresses, err := ports.Free(2)
