@@ -260,6 +260,7 @@ linters:
             - "!${config-path}/internal/envelope/*.go" # The formats of the HTTP API, for client and node/api.
             - "!${config-path}/internal/grid/*.go" # Only commands and benchmarks print tables.
             - "!${config-path}/internal/launch/*.go" # Writes configurations, for commands.
+            - "!${config-path}/internal/logqueue/*.go" # Stands in front of the logger of a host.
             - "!${config-path}/internal/owner/*.go" # Keeps a file, for node/storage and machine.
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.
             - "!${config-path}/internal/yamltree/*.go" # Parses them, and lectures.

@@ -64,13 +64,13 @@ func (v view) trouble() error {
 	if Retryable(v.err) {
 		return v.err
 	}
-	if v.err != nil || v.Ready || v.Problem == "" && v.Leader != 0 {
-		return nil
+	if v.err == nil && !v.Ready && (v.Problem != "" || v.Leader == 0) {
+		return &RefusedError{
+			URL: v.url, Code: http.StatusServiceUnavailable, Status: "not ready",
+			Message: "not ready: " + cmp.Or(v.Problem, "it knows no leader"),
+		}
 	}
-	return &RefusedError{
-		URL: v.url, Code: http.StatusServiceUnavailable, Status: "not ready",
-		Message: "not ready: " + cmp.Or(v.Problem, "it knows no leader"),
-	}
+	return nil
 }
 
 // look asks a process for its status. That must not name the Pin, because all are asked at once.

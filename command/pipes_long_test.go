@@ -45,7 +45,7 @@ func TestAProcessServesAndStopsWithBrokenPipes(t *testing.T) {
 	for _, closed := range []bool{false, true} {
 		for key, args := range map[string][]string{"PAXON_API=": {"node"}, "PAXON_METRICS=": {"kv", "node"}} {
 			ctx, cancel := context.WithTimeout(t.Context(), patience)
-			defer cancel()
+			t.Cleanup(cancel)
 			free, err := ports.Free(1)
 			require.NoError(t, err)
 			c := exec.CommandContext(ctx, program, args...)

@@ -44,7 +44,7 @@ func (c Config) askBeforeFounding() error {
 		return nil
 	}
 	if started, err := storage.Prepared(c.Dir, c.Storage); started || err != nil {
-		return nil //nolint:nilerr // The start fails with the reason.
+		return nil // The start fails with the reason.
 	}
 	log, err := c.logger()
 	if err != nil {
