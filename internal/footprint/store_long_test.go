@@ -4,6 +4,8 @@ package footprint
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"flag"
 	"fmt"
 	"os"
@@ -15,14 +17,12 @@ import (
 	"time"
 
 	"github.com/redis/go-redis/v9"
-	"github.com/sirupsen/logrus"
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/builds"
 	"paxon/internal/child"
 	"paxon/internal/launch"
 	"paxon/internal/ports"
-	"paxon/node/secure"
 )
 
 var (
@@ -53,14 +53,15 @@ func slowRequests() map[string][]string {
 func TestSlowClientsOfTheStore(t *testing.T) {
 	program, f := builds.Today(t, "./cmd/paxon"), ofStore(t)
 	for _, engine := range []string{"registers", "ordered"} {
-		for _, kind := range []string{"readers", "writers", "others"} {
+		for _, kind := range []string{"readers", "writers", "others", "others-tls"} {
+			requests, withTLS := strings.CutSuffix(kind, "-tls")
 			for text := range strings.SplitSeq(*counts, ",") {
 				count, err := strconv.Atoi(text)
 				require.NoError(t, err, "-clients")
 				t.Run(fmt.Sprintf("%s/%s/%d", engine, kind, count), func(t *testing.T) {
-					all := startStore(t, program, engine)
-					served := all[0].serveBeside(count, slowRequests()[kind])
-					cost := map[bool]int{false: f.plain, true: f.secure}[*withTLS]
+					all := startStore(t, program, engine, withTLS)
+					served := all[0].serveBeside(count, slowRequests()[requests])
+					cost := map[bool]int{false: f.plain, true: f.secure}[withTLS]
 					// The keys, and the log of ordered, have a few values of 1 MiB. The base covers them.
 					bound := 2 * (f.base + count*cost + f.budgets)
 					t.Logf("peaks of %d, %d and %d MiB, of at most %d; %s",
@@ -74,7 +75,7 @@ func TestSlowClientsOfTheStore(t *testing.T) {
 	}
 }
 
-func startStore(t *testing.T, program, engine string) (all []*process) {
+func startStore(t *testing.T, program, engine string, withTLS bool) (all []*process) {
 	t.Helper()
 	dir := t.TempDir()
 	at, err := ports.Free(6)
@@ -89,11 +90,12 @@ func startStore(t *testing.T, program, engine string) (all []*process) {
 		}.Write(dir))
 		c := child.Command(t.Context(), dir, program, "kv", "node", "--config", launch.Path(dir, id, ".yaml"))
 		c.Env = append(os.Environ(), "GOGC=100", "GOMEMLIMIT=off", "PAXON_COMMAND_TIMEOUT="+patience.String())
-		if *withTLS {
+		if withTLS {
 			c.Env = append(c.Env, "PAXON_REDIS_TLS_CERT=certs/p1.crt", "PAXON_REDIS_TLS_KEY=certs/p1.key")
-			files := secure.Files{CA: filepath.Join(dir, "certs/ca.crt")}
-			p.tls, err = files.Client("127.0.0.1", logrus.New())
+			ca, err := os.ReadFile(filepath.Join(dir, "certs/ca.crt"))
 			require.NoError(t, err)
+			p.tls = &tls.Config{RootCAs: x509.NewCertPool(), ServerName: "127.0.0.1"}
+			require.True(t, p.tls.RootCAs.AppendCertsFromPEM(ca))
 		}
 		enter := capped(t)
 		require.NoError(t, c.Start())
