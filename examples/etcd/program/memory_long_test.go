@@ -82,6 +82,7 @@ func slowCall(t *testing.T, method string, calls, times int, request proto.Messa
 }
 
 // stall sends the parts of a call, and reads nothing. It returns when the server has closed the connection.
+// It cannot see a refusal, so it gives up after 5 s.
 func stall(ctx context.Context, address string, parts [][]byte) (connected bool) {
 	small := func(_, _ string, raw syscall.RawConn) error { // They spare the kernel's memory of the test.
 		return raw.Control(func(fd uintptr) {
@@ -94,6 +95,8 @@ func stall(ctx context.Context, address string, parts [][]byte) (connected bool)
 		return false
 	}
 	defer conn.Close()
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
 	defer context.AfterFunc(ctx, func() { conn.Close() })()
 	const probe = "\x00\x00\x04\x08\x00\x00\x00\x00\x00\x00\x00\x00\x01" // A WINDOW_UPDATE.
 	for ticks := time.Tick(time.Second / 2); err == nil; <-ticks {
@@ -170,7 +173,7 @@ func watchOf(r *pb.WatchCreateRequest) *pb.WatchRequest {
 	return &pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: r}}
 }
 
-// The slow clients connect again when they are closed. The test logs the figures of docs/etcd.md.
+// The slow clients connect again and again. The test logs the figures of docs/etcd.md.
 func TestMemoryWithSlowClients(t *testing.T) {
 	list := &pb.RangeRequest{Key: []byte("k"), RangeEnd: []byte("l")}
 	put := &pb.PutRequest{Key: []byte("slow"), Value: make([]byte, 1<<20)}

@@ -112,7 +112,8 @@ func (c *conn) announce(call *Call) bool {
 	} else {
 		fits = call.take(cost)
 	}
-	if !fits && len(c.calls) == 1 && call.unary {
+	if !fits && len(c.calls) == 1 && call.unary && c.room.waiting.take(1, false) {
+		defer c.room.waiting.used.Add(-1)
 		call.paced = time.Time{}
 		c.mu.Unlock()
 		fits = call.Await(c.open, cost) == nil

@@ -21,6 +21,8 @@ const (
 	crowdedTime = time.Second
 	// waitTime is the longest that a request or a response of a unary call waits for room.
 	waitTime = 7 * time.Second
+	// waiters is how many connections wait with a request. The kernel holds their unread bytes meanwhile.
+	waiters = 256
 	// builders is how many large values are built at a time, before their size is known.
 	builders = 4
 )
@@ -60,6 +62,7 @@ type Room struct {
 	pools              [own]pool
 	crowded            atomic.Bool // A pool has refused since the last round of Run.
 	building, decoding chan struct{}
+	waiting            pool // It counts the waiters.
 	undecoded          pool // The requests that wait for decoding. Their calls may have been cancelled.
 
 	mu    sync.Mutex
@@ -71,7 +74,8 @@ type Room struct {
 func New(bytes int64, connections int) *Room {
 	r := &Room{
 		building: make(chan struct{}, builders), decoding: make(chan struct{}, builders),
-		conns: map[*conn]struct{}{}, most: connections, undecoded: pool{limit: bytes / 4},
+		conns: map[*conn]struct{}{}, most: connections,
+		waiting: pool{limit: waiters}, undecoded: pool{limit: bytes / 4},
 	}
 	for i, eighths := range [...]int64{lasting: 3, queued: 1, short: 1, long: 3} {
 		r.pools[i].limit = bytes / 8 * eighths
