@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/mvccpb"
 	"google.golang.org/grpc/mem"
 	"google.golang.org/protobuf/proto"
 
@@ -29,7 +30,7 @@ func (codec) Marshal(v any) (mem.BufferSlice, error) {
 	if !ok {
 		return nil, fmt.Errorf("a %T: expected a protocol buffer", v)
 	}
-	if size := proto.Size(m); size <= pieces.Short {
+	if size, whole := copiedWhole(m); whole {
 		return mem.BufferSlice{mem.SliceBuffer(pieces.Append(make([]byte, 0, size), m))}, nil
 	}
 	copied, _, _ := count(m)
@@ -68,6 +69,15 @@ func (c codec) Unmarshal(data mem.BufferSlice, v any) error {
 	return proto.Unmarshal(whole.ReadOnlyData(), m)
 }
 
+// copiedWhole returns the size of a response, and whether it is short, or a list without a long value. Pieces
+// would double the time of such a list.
+func copiedWhole(m proto.Message) (size int, whole bool) {
+	size = proto.Size(m)
+	list, isList := m.(*pb.RangeResponse)
+	long := func(kv *mvccpb.KeyValue) bool { return len(kv.Value) > pieces.Short/2 }
+	return size, size <= pieces.Short || isList && !slices.ContainsFunc(list.Kvs, long)
+}
+
 // count returns how many bytes of a response are copied and shared, and how many pieces it has.
 func count(m proto.Message) (copied, shared, n int) {
 	pieces.Split(m, pieces.Sink{
@@ -81,8 +91,9 @@ func count(m proto.Message) (copied, shared, n int) {
 // cost returns the memory of a response that waits for its client, and the length of its encoding.
 func cost(response any) (memory, size int) {
 	m, _ := response.(proto.Message)
-	if size := proto.Size(m); size <= pieces.Short {
-		return messageBytes + size, size
+	if size, whole := copiedWhole(m); whole {
+		list, _ := m.(*pb.RangeResponse)
+		return messageBytes + size + len(list.GetKvs())*pieceBytes, size
 	}
 	copied, shared, n := count(m)
 	return messageBytes + copied + n*pieceBytes, copied + shared

@@ -2,6 +2,7 @@ package room
 
 import (
 	"bytes"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -27,6 +28,7 @@ func TestResponsesHaveTheUsualEncodingAndShareLongValues(t *testing.T) {
 		}},
 	}}
 	for _, m := range []proto.Message{
+		&pb.RangeResponse{Kvs: slices.Repeat([]*mvccpb.KeyValue{{Value: long[:1000]}}, 3)},
 		&pb.PutResponse{}, found, txn, &pb.RangeStreamResponse{RangeResponse: found},
 		&pb.TxnResponse{Responses: []*pb.ResponseOp{
 			{Response: &pb.ResponseOp_ResponseTxn{ResponseTxn: txn}},

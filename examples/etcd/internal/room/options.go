@@ -14,6 +14,7 @@ import (
 	"google.golang.org/grpc/mem"
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/tap"
+	"google.golang.org/protobuf/proto"
 )
 
 // Options returns the options that keep a server within the room. Its requests have at most largest bytes.
@@ -126,7 +127,12 @@ func serveUnary(
 	if err != nil {
 		return nil, err
 	}
-	need, size := cost(response)
+	var need, size int
+	if m, ok := response.(proto.Message); ok && c.prepaid { // Only this goroutine sets it.
+		size = proto.MarshalOptions{UseCachedSize: true}.Size(m)
+	} else {
+		need, size = cost(response)
+	}
 	if !await(ctx, waitTime, func() bool { return c.send(size, need) }) {
 		return nil, ErrFull
 	}
