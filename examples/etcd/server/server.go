@@ -78,7 +78,7 @@ func open(c Config, clock func() time.Time) (*Server, error) {
 	s.chores.Go(func() { _ = replica.Lead(running, s.lead) }) // Close returns why the replica has stopped.
 	s.chores.Go(func() { s.announce(running) })
 	s.chores.Go(func() { every(running, time.Second, s.sweep) })
-	s.chores.Go(func() { every(running, time.Second, s.noteVersion) })
+	s.chores.Go(func() { every(running, leadInterval, s.noteVersion) })
 	s.chores.Go(func() { s.room.Run(running) })
 	return s, nil
 }

@@ -26,6 +26,8 @@ var ErrFull = rpctypes.ErrGRPCRequestTooManyRequests
 // account is the bytes that a call holds for one purpose, by their pool.
 type account [pools]int64
 
+func (a *account) sum() int64 { return a[lasting] + a[queued] + a[short] + a[long] + a[own] }
+
 // message is a response that is not written whole.
 type message struct{ unwritten, cost int }
 
@@ -176,7 +178,7 @@ func (c *Call) settle(moved int) {
 	switch {
 	case c.closed && !c.running:
 		for _, a := range [...]*account{&c.kept, &c.queue, &c.messages} {
-			c.change(a, -int(a[lasting]+a[queued]+a[short]+a[long]+a[own]))
+			c.change(a, -int(a.sum()))
 		}
 	case !awaitsClient:
 		c.paced = time.Time{}

@@ -150,9 +150,16 @@ func (c *conn) close(stream uint32) {
 	}
 }
 
-func (c *conn) lagsSince(t time.Time) bool {
+// lags reports whether the connection must be closed.
+func (c *conn) lags(now time.Time, crowded bool) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	t := now.Add(-stallTime)
+	if crowded && c.held.sum() > ownBytes {
+		t = now.Add(-crowdedTime)
+	} else if crowded {
+		t = now.Add(-modestTime)
+	}
 	for _, call := range c.calls {
 		if !call.paced.IsZero() && call.paced.Before(t) {
 			return true

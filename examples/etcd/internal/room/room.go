@@ -3,6 +3,7 @@ package room
 import (
 	"context"
 	"maps"
+	"runtime"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -19,6 +20,8 @@ const (
 	leastRate   = 64 << 10
 	stallTime   = 30 * time.Second
 	crowdedTime = time.Second
+	// modestTime replaces crowdedTime for a connection that holds no more than ownBytes.
+	modestTime = 10 * time.Second
 	// waitTime is the longest that a request or a response of a unary call waits for room.
 	waitTime = 7 * time.Second
 	// waiters is how many connections wait with a request. The kernel holds their unread bytes meanwhile.
@@ -99,15 +102,13 @@ func (r *Room) Run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-		patience := stallTime
-		if r.crowded.Swap(false) {
-			patience = crowdedTime
-		}
+		now, crowded := time.Now(), r.crowded.Swap(false)
+		runtime.Gosched() // A lag must not come from goroutines that wait for a processor.
 		r.mu.Lock()
 		conns := slices.Collect(maps.Keys(r.conns))
 		r.mu.Unlock()
 		for _, c := range conns {
-			if c.lagsSince(time.Now().Add(-patience)) {
+			if c.lags(now, crowded) {
 				c.drop()
 			}
 		}
