@@ -52,8 +52,8 @@ func (c Config) CheckJoinPort() error {
 
 const sameCA = `run "paxon certs" in the folder that has made the certificates of the members`
 
-// compareDisks returns a *ConfigError unless the shared disks are of the set that the cluster uses. An earlier
-// build names no set.
+// compareDisks returns a *ConfigError unless the shared disks are of the set that the cluster uses. An
+// earlier build names no set.
 func (c Config) compareDisks(set string) error {
 	if len(c.Disks) == 0 {
 		return nil

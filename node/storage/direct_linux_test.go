@@ -19,7 +19,7 @@ func TestTheBufferOfDirectWritesIsResidentAndNotForked(t *testing.T) {
 	address, err := strconv.ParseUint(fmt.Sprintf("%p", page), 0, 64)
 	require.NoError(t, err)
 
-	mapping := regexp.MustCompile(`(?ms)^(\w+)-(\w+) .*?\nRss: +(\d+) kB.*?\nVmFlags:(.*?)$`)
+	mapping := regexp.MustCompile(`(?ms)^(\w+)-(\w+) .*?\nRss: +(\d+) kB.*?\nVmFlags:([^\n]*)`)
 	for _, m := range mapping.FindAllStringSubmatch(string(mappings), -1) {
 		var from, to, resident uint64
 		_, err := fmt.Sscanf(m[1]+" "+m[2]+" "+m[3], "%x %x %d", &from, &to, &resident)
