@@ -214,6 +214,7 @@ linters:
             - github.com/tidwall/redcon
             - github.com/zeebo/xxh3
             - golang.org/x/sync
+            - paxon/internal/budget
             - paxon/internal/ports
             - paxon/kv$
         broken:

@@ -27,7 +27,7 @@ import (
 
 var (
 	stay     = flag.Duration("stay", time.Second, "how long the slow clients of the store stay")
-	patience = flag.Duration("patience", time.Minute, "commandTimeout of the store")
+	patience = flag.Duration("patience", 10*time.Second, "commandTimeout of the store")
 )
 
 // slowRequests are what the slow clients of a kind send in turn. None of them reads an answer.
@@ -92,7 +92,7 @@ func startStore(t *testing.T, program, engine string, withTLS bool) (all []*proc
 		c.Env = append(os.Environ(), "GOGC=100", "GOMEMLIMIT=off", "PAXON_COMMAND_TIMEOUT="+patience.String())
 		if withTLS {
 			c.Env = append(c.Env, "PAXON_REDIS_TLS_CERT=certs/p1.crt", "PAXON_REDIS_TLS_KEY=certs/p1.key")
-			ca, err := os.ReadFile(filepath.Join(dir, "certs/ca.crt"))
+			ca, err := os.ReadFile(filepath.Join(dir, "certs", "ca.crt"))
 			require.NoError(t, err)
 			p.tls = &tls.Config{RootCAs: x509.NewCertPool(), ServerName: "127.0.0.1"}
 			require.True(t, p.tls.RootCAs.AppendCertsFromPEM(ca))

@@ -130,6 +130,7 @@ func TestSlowClients(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			tight(t, kvtest.NewTransactional(), func(t *testing.T, s *Server) {
+				t.Helper()
 				healthy := connect(t, s)
 				require.Equal(t, "+OK", healthy.ask("SET", "long", long))
 				require.Equal(t, "+OK", healthy.ask(numbered(900, "%0300d v", "MSET")...))
@@ -166,6 +167,7 @@ func TestSlowClients(t *testing.T) {
 // TestLongCommandsTakeTurns shows that clients which keep up wait for each other, and get no error.
 func TestLongCommandsTakeTurns(t *testing.T) {
 	tight(t, kvtest.NewMemory(), func(t *testing.T, s *Server) {
+		t.Helper()
 		long, answers := strings.Repeat("x", mib), make(chan string)
 		for range 20 {
 			p := connect(t, s)
@@ -182,6 +184,7 @@ func TestLongCommandsTakeTurns(t *testing.T) {
 // TestRefusal shows that a client which keeps moving keeps its memory, and what the others are told.
 func TestRefusal(t *testing.T) {
 	tight(t, kvtest.NewMemory(), func(t *testing.T, s *Server) {
+		t.Helper()
 		long, other := strings.Repeat("x", mib), connect(t, s)
 		require.Equal(t, "+OK", other.ask("SET", "k", long))
 		steady := []peer{connect(t, s), connect(t, s)}
@@ -211,6 +214,7 @@ func TestRefusal(t *testing.T) {
 // TestStalledRequest shows that only a request has a deadline, and only one that does not get on.
 func TestStalledRequest(t *testing.T) {
 	tight(t, kvtest.NewMemory(), func(t *testing.T, s *Server) {
+		t.Helper()
 		slow, stalled, idle := connect(t, s), connect(t, s), connect(t, s)
 		stalled.send([]byte("GET "))
 		require.Equal(t, "+OK", idle.ask("MULTI"))
@@ -254,6 +258,7 @@ func newHoarding() hoarding {
 func TestAChangeWithoutAnOutcomeKeepsNoRequest(t *testing.T) {
 	engine := newHoarding()
 	tight(t, engine, func(t *testing.T, s *Server) {
+		t.Helper()
 		p, long, before := connect(t, s), strings.Repeat("x", mib), heap()
 		for range 20 {
 			require.Contains(t, p.ask("SET", "k", long), "-UNKNOWN")
@@ -267,6 +272,7 @@ func TestAChangeWithoutAnOutcomeKeepsNoRequest(t *testing.T) {
 func TestAValueGrowsUnderItsChanges(t *testing.T) {
 	engine := newHoarding()
 	tight(t, engine, func(t *testing.T, s *Server) {
+		t.Helper()
 		value, copied := kv.Value{Data: make([]byte, mib/2)}, 0
 		item := kv.Item{Exists: true, Version: 1, Value: value.Encode()}
 		for range 50 {
@@ -282,6 +288,7 @@ func TestAValueGrowsUnderItsChanges(t *testing.T) {
 // TestTransactionWork shows that steps count which go through a long value, and change nothing.
 func TestTransactionWork(t *testing.T) {
 	tight(t, kvtest.NewMemory(), func(t *testing.T, s *Server) {
+		t.Helper()
 		p := connect(t, s)
 		require.Equal(t, ":1", p.ask("HSET", "h", "f", strings.Repeat("x", mib/2)))
 		require.Equal(t, "+OK", p.ask("MULTI"))
