@@ -43,7 +43,7 @@ type Config struct {
 
 	// Node describes the process in its cluster.
 	Node node.Config `yaml:"node"`
-	// Options are added to those of the gRPC server, which has a tap handle. Credentials among them
+	// Options are added to those of the gRPC server. Credentials or a tap handle among them
 	// switch ClientBytes and MaxConnections off.
 	Options []grpc.ServerOption `yaml:"-"`
 }

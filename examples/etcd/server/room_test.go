@@ -6,6 +6,7 @@ import (
 	"net"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/status"
+	"google.golang.org/grpc/tap"
 
 	"paxon/examples/etcd/store"
 )
@@ -239,5 +241,17 @@ func TestALargeTransactionIsAppliedOnceOrRefused(t *testing.T) {
 			require.Equal(c.t, before+1, done.Header.Revision)
 			pass(5 * time.Second)
 		}
+	})
+}
+
+func TestAProgramMayHaveATapHandleOfItsOwn(t *testing.T) {
+	var calls atomic.Int64
+	count := grpc.InTapHandle(func(ctx context.Context, _ *tap.Info) (context.Context, error) {
+		calls.Add(1)
+		return ctx, nil
+	})
+	run(t, Config{Options: []grpc.ServerOption{count}}, func(c *cluster) {
+		c.put(c.at(1), "k", 0)
+		require.Positive(c.t, calls.Load())
 	})
 }

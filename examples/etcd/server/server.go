@@ -95,13 +95,13 @@ func (s *Server) newGRPC() (*grpc.Server, error) {
 	isStream := func(method string) bool {
 		return method == pb.Watch_Watch_FullMethodName || method == pb.Lease_LeaseKeepAlive_FullMethodName
 	}
-	options := append(
-		s.room.Options(with, requestBytes+512<<10, isStream), // A request just too long gets etcd's error.
+	options := append([]grpc.ServerOption{
 		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 5 * time.Second}),
 		// A new goroutine for each call would grow its stack each time, which takes a tenth of a read.
 		grpc.NumStreamWorkers(1024),
-	)
-	g := grpc.NewServer(append(options, s.config.Options...)...)
+	}, s.config.Options...)
+	const largest = requestBytes + 512<<10 // A request just too long gets etcd's error.
+	g := grpc.NewServer(s.room.Options(with, largest, isStream, options)...)
 	pb.RegisterKVServer(g, kvService{Server: s})
 	pb.RegisterWatchServer(g, watchService{Server: s})
 	pb.RegisterLeaseServer(g, leaseService{Server: s})

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"slices"
 	"time"
 
 	"google.golang.org/grpc"
@@ -18,15 +19,23 @@ import (
 )
 
 // Options returns the options that keep a server within the room. Its requests have at most largest bytes.
-// IsStream reports whether the client of a method may send more than one.
+// IsStream reports whether the client of a method may send more than one. The server's other options follow.
+// Credentials or a tap handle among them switch the room off.
 func (r *Room) Options(
 	with credentials.TransportCredentials, largest int, isStream func(method string) bool,
+	others []grpc.ServerOption,
 ) []grpc.ServerOption {
-	begin := func(ctx context.Context, info *tap.Info) (context.Context, error) {
-		return begin(ctx, info, !isStream(info.FullMethodName))
+	follow := []grpc.ServerOption{
+		grpc.Creds(handshaker{with, r, largest}),
+		grpc.InTapHandle(func(ctx context.Context, info *tap.Info) (context.Context, error) {
+			return begin(ctx, info, !isStream(info.FullMethodName))
+		}),
 	}
-	return []grpc.ServerOption{
-		grpc.Creds(handshaker{with, r, largest}), grpc.InTapHandle(begin), grpc.ForceServerCodecV2(codec{r}),
+	if !compatible(slices.Concat(follow, others)) {
+		follow = []grpc.ServerOption{grpc.Creds(with)}
+	}
+	return slices.Concat(follow, []grpc.ServerOption{
+		grpc.ForceServerCodecV2(codec{r}),
 		grpc.ChainUnaryInterceptor(serveUnary), grpc.ChainStreamInterceptor(serveStream),
 		grpc.MaxRecvMsgSize(largest), grpc.MaxHeaderListSize(16 << 10), grpc.ConnectionTimeout(stallTime),
 		grpc.ReadBufferSize(0), grpc.WriteBufferSize(16 << 10),
@@ -35,7 +44,15 @@ func (r *Room) Options(
 		// A stream's window is the least, and gRPC widens it for each request that it reads. Windows that
 		// adapt would cost a ping for each burst of requests.
 		grpc.StaticStreamWindowSize(64 << 10), grpc.StaticConnWindowSize(16 << 20),
-	}
+	}, others)
+}
+
+// compatible reports whether gRPC takes some options together. It panics at a second tap handle, and has no
+// other way to tell of one.
+func compatible(options []grpc.ServerOption) (ok bool) {
+	defer func() { _ = recover() }()
+	grpc.NewServer(options...).Stop()
+	return true
 }
 
 // handshaker puts a conn inside the TLS of each connection.
