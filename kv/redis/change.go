@@ -56,14 +56,13 @@ type told struct {
 func (c *call) change(
 	f func(current) (edit, any), then func(item kv.Item, told any) error,
 ) error {
+	copying, _ := c.copying() // The engine calls the function on its own goroutine.
 	end := c.beginChange(c.key, func(cur current) (edit, any) {
 		if c.command.refuses(cur) {
 			return edit{}, errWrongType
 		}
-		if n := len(cur.value.Data); n > ownAnswer && c.steps == nil {
-			if is, _ := c.copying(); is && !c.affords(n) {
-				return edit{}, errBusy
-			}
+		if n := len(cur.value.Data); n > ownAnswer && copying && c.steps == nil && !c.affords(n) {
+			return edit{}, errBusy
 		}
 		return f(cur)
 	})

@@ -153,11 +153,12 @@ func TestSlowClients(t *testing.T) {
 					assert.Equal(t, began, time.Now(), "a short command does not wait")
 					<-time.After(time.Second)
 				}
-				assert.Equal(t, "+OK", healthy.ask("SET", "long", long))
-				assert.Equal(t, "$524288", healthy.ask("GET", "long"))
+				// Slow clients may still wait for one pool, and hold a part of the other one meanwhile.
+				assert.Contains(t, []string{"+OK", "-" + errBusy.Error()}, healthy.ask("SET", "long", long))
 				<-time.After(time.Minute)
 				assert.Equal(t, slow.idle, s.connected() > 1, "only an idle connection stays")
-				assert.Equal(t, "+PONG", healthy.ask("PING"))
+				assert.Equal(t, "+OK", healthy.ask("SET", "long", long), "idle holders give way")
+				assert.Equal(t, "$524288", healthy.ask("GET", "long"))
 				assert.Less(t, heap()-before, all+s.connected()*32<<10)
 			})
 		})
