@@ -82,7 +82,7 @@ func slowCall(t *testing.T, method string, calls, times int, request proto.Messa
 }
 
 // stall sends the parts of a call, and reads nothing. It returns when the server has closed the connection.
-// It cannot see a refusal, so it gives up after 10 s.
+// It cannot see a refusal, so it gives up after 5 s.
 func stall(ctx context.Context, address string, parts [][]byte) (connected bool) {
 	small := func(_, _ string, raw syscall.RawConn) error { // They spare the kernel's memory of the test.
 		return raw.Control(func(fd uintptr) {
@@ -95,7 +95,7 @@ func stall(ctx context.Context, address string, parts [][]byte) (connected bool)
 		return false
 	}
 	defer conn.Close()
-	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
 	defer context.AfterFunc(ctx, func() { conn.Close() })()
 	const probe = "\x00\x00\x04\x08\x00\x00\x00\x00\x00\x00\x00\x00\x01" // A WINDOW_UPDATE.

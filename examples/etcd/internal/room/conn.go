@@ -22,8 +22,9 @@ type conn struct {
 	open        context.Context
 	end         func()
 
-	in, out frames // Each belongs to one goroutine of gRPC.
-	newest  uint32 // The stream of the last HEADERS that was read.
+	in, out  frames // Each belongs to one goroutine of gRPC.
+	newest   uint32 // The stream of the last HEADERS that was read.
+	refusing *Call  // The next frame waits for the end of this call.
 
 	mu      sync.Mutex
 	calls   map[uint32]*Call
@@ -47,6 +48,11 @@ func (c *conn) pool(i int) *pool {
 }
 
 func (c *conn) Read(b []byte) (int, error) {
+	if call := c.refusing; call != nil && c.in.got == 0 {
+		// gRPC buffers the rest of a refused request until its call has ended. No pool counts those bytes.
+		await(c.open, waitTime, func() bool { return call.locked(func() bool { return call.closed }) })
+		c.refusing = nil
+	}
 	n, err := io.ReadAtLeast(c.reader, b, min(len(b), prefixBytes)) // gRPC needs all of b anyway.
 	c.mu.Lock()
 	c.in.follow(b[:n], c.arrive, func() {
@@ -93,6 +99,7 @@ func (c *conn) arrive(data []byte) {
 		n, announced, whole := call.request.next(b)
 		if announced && !c.announce(call) {
 			call.refuse(b[:n])
+			c.refusing = call
 		}
 		b, call.requested = b[n:], call.requested || whole
 	}
