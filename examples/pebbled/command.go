@@ -51,7 +51,7 @@ func execute(write *pebble.Batch, command []byte) (result []byte, err error) {
 			return nil, err
 		}
 		// Pebble's merge appends. A Set of the whole value would add up to 16 MiB to the write for a command
-		// of a few bytes, and a batch of such commands would exhaust the memory of every replica.
+		// of a few bytes. A batch of such commands would exhaust the memory of every replica.
 		store, size = write.Merge, len(old)+len(value)
 		result = strconv.AppendInt(nil, int64(size), 10)
 	}

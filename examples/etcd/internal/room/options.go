@@ -16,6 +16,8 @@ import (
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/tap"
 	"google.golang.org/protobuf/proto"
+
+	"paxon/internal/ports"
 )
 
 // Options returns the options that keep a server within the room. Its requests have at most largest bytes.
@@ -71,7 +73,7 @@ func (h handshaker) ServerHandshake(raw net.Conn) (net.Conn, credentials.AuthInf
 	if c.idleSince.Store(time.Now().UnixNano()); !h.room.admit(c) {
 		return nil, nil, errors.New("all connections have calls")
 	}
-	limitUnsent(raw)
+	ports.LimitUnsent(raw, 32<<10)
 	secured, info, err := h.TransportCredentials.ServerHandshake(raw)
 	if err != nil {
 		c.drop()

@@ -1,7 +1,0 @@
-//go:build !linux
-
-package room
-
-import "net"
-
-func limitUnsent(net.Conn) {}
