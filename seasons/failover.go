@@ -27,6 +27,14 @@ func (p *Process) Hint(of process.ID) {
 	}
 }
 
+// Arriving tells that bytes of a packet have come from another process, and that the rest is still missing.
+// Its heartbeats wait behind that packet.
+func (p *Process) Arriving(from process.ID) {
+	if p.failover != nil {
+		p.failover.Alive(from)
+	}
+}
+
 // Resign makes this incarnation lead no more, and tells the others so. The host calls it before a planned
 // stop. Without failover it does nothing.
 func (p *Process) Resign() {

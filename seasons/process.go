@@ -55,6 +55,10 @@ type Host struct {
 	Configurations *tob.Configurations
 	// Directory is tob.Editing.Directory. It may be nil.
 	Directory func(p process.ID) string
+	// Ordered reports whether the link to a process keeps the order of packets, and that process answers the
+	// probes of package retransmit. Nothing then goes to it again while its first copy is on the way. Nil is
+	// for never. A wrong true for the order costs bytes, and a wrong true for the probes costs liveness.
+	Ordered func(p process.ID) bool
 
 	// Heard is retransmit.Links.Heard. Build sets it. It may be nil in a suite.
 	Heard func(p process.ID) process.Incarnation
