@@ -13,3 +13,11 @@ const doublings = 4
 func backoff(clock process.Clock, interval time.Duration) func(pauses int, resume func()) {
 	return func(pauses int, resume func()) { clock.After(interval>>max(doublings-pauses, 0), resume) }
 }
+
+// pacing is tob.Parts.Pacing. It needs a host with ordered links, whose clock tells the time.
+func pacing(h Host) process.Monotonic {
+	if clock, tells := h.Clock.(process.Monotonic); tells && h.Ordered != nil {
+		return clock
+	}
+	return nil
+}

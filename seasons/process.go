@@ -58,6 +58,7 @@ type Host struct {
 	// Ordered reports whether the link to a process keeps the order of packets, and that process answers the
 	// probes of package retransmit. Nothing then goes to it again while its first copy is on the way. Nil is
 	// for never. A wrong true for the order costs bytes, and a wrong true for the probes costs liveness.
+	// Unless it is nil, a Clock that is Monotonic also becomes tob.Parts.Pacing.
 	Ordered func(p process.ID) bool
 
 	// Heard is retransmit.Links.Heard. Build sets it. It may be nil in a suite.
@@ -163,7 +164,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 		Net: retransmit.For[tob.Message](p.links), Incarnation: h.Incarnation,
 		Consensus: p.consensus, Leader: p.leader, History: h.History,
 		Volatile: v.Recovers && v.Storage == None, Backoff: backoff(h.Clock, o.Omega.Interval),
-		Limits: o.Limits, Deliver: h.Deliver, Stable: h.Stable,
+		Pacing: pacing(h), Limits: o.Limits, Deliver: h.Deliver, Stable: h.Stable,
 		Configurations: h.Configurations, Editing: v.editing(h, p.omega), Failover: p.failover != nil,
 	})
 	p.links.Deliver(p.route, p.restarted)

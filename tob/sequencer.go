@@ -109,7 +109,7 @@ const (
 func (g Log) Waits() bool { return g.t.pool.Waits(g.t.clients) }
 
 // Take makes a batch of the messages that have not gone out, each client's in order. It is empty if there are
-// none. Only a batch of one frame can exceed maxBytes.
+// none, or during a pause of Parts.Pacing, which a turn follows. Only a batch of one frame can exceed maxBytes.
 //
 // The messages stay in the pool until they are delivered. Take finds them again after Return, after their
 // proposal has failed, and after a change of the leader.
@@ -117,7 +117,7 @@ func (g Log) Waits() bool { return g.t.pool.Waits(g.t.clients) }
 // Own, and so Forward, stops at the first message of a client that was only forwarded here. All goes on from
 // there.
 func (g Log) Take(whose Whose, maxBytes int) register.Value {
-	g.t.taken.Value = g.t.take(whose, maxBytes)
+	g.t.taken.Value = g.t.takePaced(&g.t.pacing.proposals, whose, maxBytes)
 	return g.t.taken.Value
 }
 
