@@ -134,6 +134,8 @@ func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
 		strings.Join(append(sim.FaultNames(), sim.UpsetNames()...), ",")+"; all or none")
 	f.StringVar(&o.Failover, "failover", string(sim.OddSeeds),
 		"the `SEEDS` whose runs have failover: odd, all or none")
+	f.StringVar(&o.Links, "links", string(sim.PlainLinks),
+		"the `KIND` of links: plain, ordered, thin, or mixed for some runs of each")
 	f.StringVar(&o.Trace, "trace", "", "write every event to `FILE`, as NDJSON; for a single run")
 	f.StringVar(&o.Out, "out", "", "write the folder of a violation to `DIR`, which must not exist "+
 		"(default violation-VARIANT-SEED)")

@@ -71,6 +71,7 @@ func (h *Host) crash() {
 	h.world.Trace.crash(h.world.now, h.id)
 	h.actor, h.stopping = nil, nil
 	h.dropPause()
+	h.world.lines.reset(h.id)
 	if h.world.fallen != nil {
 		h.world.fallen(h.id)
 	}
@@ -148,11 +149,15 @@ func (h *Host) Suspects(p process.ID) bool { return !h.world.Host(p).up || h.wor
 
 // Offer is the capabilities of the present incarnation, for the parts of a process.
 func (h *Host) Offer() seasons.Host {
+	var ordered func(process.ID) bool
+	if h.world.has(Ordered) {
+		ordered = func(process.ID) bool { return true }
+	}
 	return seasons.Host{
 		Net: h.Net(), Incarnation: h.Incarnation(), Clock: h.Clock(), Store: h.Store,
 		Disks: h.Disks(), Memory: h.Memory(), History: h.History, Signer: Signer(h.id, len(h.world.all)),
 		Healthy: func() bool { return h.Store.Healthy(hanging) }, Rows: hostRows{h},
-		Rand: h.Rand(), Suspects: h.Suspects,
+		Rand: h.Rand(), Suspects: h.Suspects, Ordered: ordered,
 	}
 }
 

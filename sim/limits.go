@@ -26,6 +26,7 @@ func (r *runner) limits() tob.Limits {
 	}
 	limits.Ahead = limits.Window * (2 + uint64(r.random.IntN(2)))
 	limits.ClientIdle = r.plan.fairIdle(r.config.Processes, limits)
+	r.lengthen(&limits)
 	return limits
 }
 
@@ -73,6 +74,8 @@ func (m *Monitor) doubtLimits() (text string) {
 // ackDelay is how long links wait for a packet that can carry an acknowledgement.
 const ackDelay = 3 * time.Millisecond
 
+const heartbeatInterval = 8 * time.Millisecond
+
 // options are short times. In half of the runs a process may lead however far it lags, as with detectors
 // that do not compare: such leaders find more bugs. The limits decide which runs, because a replay has the
 // same limits.
@@ -87,7 +90,7 @@ func options(limits tob.Limits) seasons.Options {
 			AckDelay: ackDelay, Burst: 8, Window: seasons.RetransmitWindow(limits),
 		},
 		Omega: omega.Config{
-			Interval: 8 * time.Millisecond, Timeout: 30 * time.Millisecond,
+			Interval: heartbeatInterval, Timeout: 30 * time.Millisecond,
 			Increase: 10 * time.Millisecond, MaxTimeout: 300 * time.Millisecond, Lag: lag,
 		},
 		Limits: limits,

@@ -52,6 +52,7 @@ type Monitor struct {
 	edits     *editing        // Nil in a run without edits.
 	views     *viewMonitor    // Nil in a variant without Liars.
 	calm      calm            // Of a run with failover.
+	load      *load           // Nil unless the run is steady.
 }
 
 // NewMonitor makes a monitor of a world.
@@ -115,6 +116,7 @@ func (m *Monitor) observe(o Observation) {
 		m.views.see(o)
 	}
 	m.seen.See(o)
+	m.load.see(o)
 	if v := m.seen.violation; v != nil && m.last == nil {
 		m.seen.violation = nil // It keeps one only.
 		m.violate(*v)
@@ -250,7 +252,7 @@ func (m *Monitor) demand(fail failure) {
 	}
 	for _, b := range m.seen.broadcast.waited {
 		if p, waits := m.waits(b); waits {
-			fail(Termination, "%v broadcast %q, but has not delivered it%s", p, b.payload, m.doubtLimits())
+			fail(Termination, "%v broadcast %.64q, but has not delivered it%s", p, b.payload, m.doubtLimits())
 		}
 	}
 	if p, behind := m.behind(); behind {

@@ -6,8 +6,9 @@ import (
 	"paxon/seasons"
 )
 
-// relaxed says which relaxations a variant has: LateReads, SharedRounds, NoopIsValid and NoLeader.
-type relaxed struct{ reads, rounds, noop, leader bool }
+// relaxed says which relaxations a variant has: LateReads, SharedRounds, NoopIsValid, NoLeader and
+// ManyCopies.
+type relaxed struct{ reads, rounds, noop, leader, many bool }
 
 func relaxedBy(all []seasons.Relaxation) (relaxed, error) {
 	for _, r := range all {
@@ -18,7 +19,16 @@ func relaxedBy(all []seasons.Relaxation) (relaxed, error) {
 	has := func(r seasons.Relaxation) bool { return slices.Contains(all, r) }
 	return relaxed{
 		has(seasons.LateReads), has(seasons.SharedRounds), has(seasons.NoopIsValid), has(seasons.NoLeader),
+		has(seasons.ManyCopies),
 	}, nil
+}
+
+// copies is how often one of so many processes may be sent each message.
+func (r relaxed) copies(processes int) int {
+	if r.many {
+		return processes
+	}
+	return 1
 }
 
 func (r relaxed) demand(d *demands) {

@@ -54,6 +54,8 @@ type Config struct {
 	// Upsets are the further kinds of fault of those runs. With nil they follow Faults: hints go with
 	// Partitions, stops with Crashes, and pauses with Delay.
 	Upsets *Upsets
+	// Links says which runs have ordered links, and which have a limit of bandwidth.
+	Links Linking
 }
 
 // DefaultConfig is a run with all kinds of fault.
@@ -109,6 +111,12 @@ type runner struct {
 	upsets *upsetting  // Nil in a run without failover, and if a schedule is played.
 	doomed uint64      // A bit for each shared disk that is lost, or will be.
 
+	switches []Switch
+	lines    []Line
+	thin     *rand.Rand // Draws for a run with lines. It is nil in others, and if a schedule is played.
+	steady   bool       // See Throughput.
+	mayLeave bool       // The kinds of fault allow the absence in a steady run.
+
 	arrivals []time.Duration // Of the last Message.
 	memory   *Memory         // Nil if there is none of an earlier run.
 }
@@ -125,18 +133,20 @@ func newRunner(c Config, seed uint64) *runner {
 		crashed: map[process.ID]bool{}, gone: map[process.ID]bool{},
 	}
 	r.faults = c.Faults.draw(r.random)
+	r.drawLinks(seed)
 	r.drawPoints(seed)
 	r.drawTogether()
 	r.drawEdits(seed)
 	r.drawLiars(seed)
 	r.drawFailover(seed)
+	r.drawLines()
 	return r
 }
 
 // prepare makes the world of a run, without anything on its calendar.
 func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
 	r.world = NewWorld(r.config.Processes+r.edits.spareCount(), driver)
-	r.world.Seed = r.seed
+	r.world.Seed, r.world.switches, r.world.lines = r.seed, r.switches, newLines(r.world, r.lines)
 	r.memory.give(&r.world.events)
 	r.world.Trace, r.world.roles = trace, r.plan.roles
 	r.plan.trust.equip(r.world)
@@ -151,6 +161,9 @@ func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
 		r.edits.attach(limits)
 	}
 	r.world.Build = r.monitor.build(r.plan, options(limits))
+	if r.steady {
+		r.monitor.watchLoad()
+	}
 }
 
 // run does a run whose faults are drawn.
@@ -202,6 +215,7 @@ func (r *runner) phases() {
 	r.runEncore()
 	r.loop(func() bool { return r.world.now >= c.Duration+c.Bound || r.monitor.settled() })
 	r.monitor.views.finish()
+	r.monitor.load.finish()
 	r.monitor.Demand()
 	r.monitor.demandLeader(r.monitor.fail)
 	if r.world.now >= c.Duration+c.Bound {
@@ -213,6 +227,9 @@ func (r *runner) phases() {
 func (r *runner) loop(done func() bool) {
 	m := r.monitor
 	for m.last == nil && !done() && (m.most == 0 || r.world.steps < m.most) && r.world.Step() {
+		if m.load != nil {
+			m.load.check()
+		}
 		if r.config.Steps > 0 && r.world.steps > r.config.Steps {
 			m.fail(Termination, "not all messages are delivered after %d events%s", r.world.steps,
 				m.doubtLimits())
@@ -246,6 +263,10 @@ func (r *runner) within(most time.Duration) time.Duration {
 
 // scheduleFirstPhase puts the broadcasts and the faults on the calendar.
 func (r *runner) scheduleFirstPhase() {
+	if r.steady {
+		r.scheduleSteady()
+		return
+	}
 	for range r.config.Broadcasts {
 		r.world.At(r.within(r.config.Duration), r.broadcast)
 	}
@@ -311,7 +332,9 @@ func (r *runner) drawTogether() {
 
 // payload makes the payload of a message.
 func (r *runner) payload() string {
-	r.sent++
+	if r.sent++; r.thin != nil {
+		r.faults.padding = padding(r.thin)
+	}
 	return fmt.Sprintf("m%d", r.sent) + strings.Repeat(".", r.faults.padding)
 }
 

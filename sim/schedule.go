@@ -25,6 +25,8 @@ type Schedule struct {
 	Bound     time.Duration // As in Config.
 	Steps     uint64        // As in Config.
 	Limits    tob.Limits
+	Switches  []Switch
+	Lines     []Line // One for each process and spare, or none if the bandwidth has no limit.
 	Seed      uint64 // Of the run that was recorded. It is the World.Seed of a replay.
 	// Property is the one that the run violates, and Detail what was seen; both are empty if it violates
 	// none.
@@ -133,6 +135,9 @@ const (
 
 // actResume names the end of a pause among the coming events of a Session. No schedule has it.
 const actResume Act = "resume"
+
+// actPiece likewise names the end of a piece on a Line.
+const actPiece Act = "piece"
 
 // timersFirst is the Message of an ActPause after which messages come last.
 const timersFirst = "timers"

@@ -22,6 +22,7 @@ const (
 	editedVersion   = 2 // Of a schedule with spares, edits or kills.
 	lyingVersion    = 3 // Of a schedule with liars.
 	upsetVersion    = 4 // Of a schedule with failover, hints, stops or pauses.
+	linkedVersion   = 5 // Of a schedule with switches or lines.
 )
 
 // mostScheduleBytes is how long a schedule's file may be.
@@ -53,6 +54,8 @@ type jsonSchedule struct {
 	Bound     span       `json:"bound"`
 	Steps     uint64     `json:"steps,omitempty"`
 	Limits    jsonLimits `json:"limits"`
+	Switches  []Switch   `json:"switches,omitempty"`
+	Lines     []Line     `json:"lines,omitempty"`
 	Seed      uint64     `json:"seed"`
 	Property  string     `json:"property,omitempty"`
 	Detail    string     `json:"detail,omitempty"`
@@ -127,11 +130,14 @@ func (s Schedule) Write(out io.Writer) error {
 	if s.upset() {
 		version = upsetVersion
 	}
+	if len(s.Switches)+len(s.Lines) > 0 {
+		version = linkedVersion
+	}
 	head, err := encoded(jsonSchedule{
 		Format: scheduleFormat, Version: version, Variant: s.Variant, Spares: s.Spares,
 		Processes: s.Processes, Disks: s.Disks, Duration: span(s.Duration), Bound: span(s.Bound),
 		Steps: s.Steps, Limits: jsonLimits(s.Limits), Seed: s.Seed, Property: s.Property,
-		Detail: s.Detail, Level: s.Level, Events: s.Events,
+		Detail: s.Detail, Level: s.Level, Events: s.Events, Switches: s.Switches, Lines: s.Lines,
 	}, "  ")
 	if err != nil {
 		return fmt.Errorf("write the schedule: %w", err)
@@ -248,9 +254,9 @@ func ReadSchedule(in io.Reader) (Schedule, error) {
 	if kind.Format != scheduleFormat {
 		return Schedule{}, fmt.Errorf("schedule: format %q: expected %q", kind.Format, scheduleFormat)
 	}
-	if kind.Version < scheduleVersion || kind.Version > upsetVersion {
+	if kind.Version < scheduleVersion || kind.Version > linkedVersion {
 		return Schedule{}, fmt.Errorf("schedule: version %d: expected %d to %d; "+
-			"play it with the paxon that wrote it", kind.Version, scheduleVersion, upsetVersion)
+			"play it with the paxon that wrote it", kind.Version, scheduleVersion, linkedVersion)
 	}
 	var file struct {
 		jsonSchedule
@@ -266,6 +272,7 @@ func ReadSchedule(in io.Reader) (Schedule, error) {
 		Duration: time.Duration(file.Duration), Bound: time.Duration(file.Bound),
 		Steps: file.Steps, Limits: tob.Limits(file.Limits), Seed: file.Seed,
 		Property: file.Property, Detail: file.Detail, Level: file.Level, Events: file.Events,
+		Switches: append([]Switch(nil), file.Switches...), Lines: append([]Line(nil), file.Lines...),
 	}
 	if s.Interventions, err = s.readInterventions(text, file.Interventions); err != nil {
 		return Schedule{}, fmt.Errorf("schedule: %w", err)

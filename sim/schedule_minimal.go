@@ -165,7 +165,7 @@ func plainer() []func(s Schedule, v seasons.Variant) (Schedule, bool) {
 		}
 	}
 	return []func(s Schedule, v seasons.Variant) (Schedule, bool){
-		fewer, shorter,
+		fewer, shorter, plainerLinks,
 		limit(func(l *tob.Limits) { l.Window, l.Ahead = 1, 2 }),
 		limit(func(l *tob.Limits) { l.Batch = 160 }),
 		limit(func(l *tob.Limits) { l.Update = 288 }),
@@ -189,6 +189,7 @@ func fewer(s Schedule, v seasons.Variant) (Schedule, bool) {
 	if s.Processes < 1 || v.Check(s.Processes) != nil || slices.ContainsFunc(s.Interventions, names) {
 		return s, false
 	}
+	s.Lines = s.Lines[:min(len(s.Lines), int(last)-1)]
 	var kept []Intervention
 	isLast := func(p process.ID) bool { return p == last }
 	for _, i := range s.Interventions {
@@ -206,6 +207,16 @@ func fewer(s Schedule, v seasons.Variant) (Schedule, bool) {
 	}
 	s.Interventions = kept
 	return s, CheckLiars(v, s.Processes, len(s.Liars())) == nil
+}
+
+// plainerLinks takes the lines away, or else the switches.
+func plainerLinks(s Schedule, _ seasons.Variant) (Schedule, bool) {
+	had := len(s.Lines)+len(s.Switches) > 0
+	if len(s.Lines) == 0 {
+		s.Switches = nil
+	}
+	s.Lines = nil
+	return s, had
 }
 
 // shorter ends the faults when the last of them has happened.

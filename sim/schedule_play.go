@@ -90,7 +90,7 @@ func (s Schedule) player(v seasons.Variant, trace *Trace) *player {
 			Variant: v, Processes: s.Processes, Disks: s.Disks, Duration: s.Duration,
 			Bound: s.Bound, Steps: s.Steps,
 		},
-		plan: planFor(v), seed: s.Seed,
+		plan: planFor(v), seed: s.Seed, switches: s.Switches, lines: s.Lines,
 		faults:  drawn{stalled: map[process.ID]time.Duration{}},
 		crashed: map[process.ID]bool{}, gone: map[process.ID]bool{},
 	}
@@ -100,6 +100,9 @@ func (s Schedule) player(v seasons.Variant, trace *Trace) *player {
 	p := newPlayer(r, s.Interventions)
 	r.prepare(p, s.Limits, trace)
 	r.plan.medium.replay(p)
+	if s.steady(r.plan, r.world.all) {
+		r.monitor.watchLoad()
+	}
 	return p
 }
 

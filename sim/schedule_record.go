@@ -18,9 +18,9 @@ func Record(c Config, seed uint64) (Schedule, Result) {
 	r.record = &recorder{runner: r, names: messageNames{}, moments: map[thing]moment{}}
 	result := r.run(r.record, limits, nil)
 	s := Schedule{
-		Variant: r.plan.name, Processes: c.Processes, Duration: c.Duration, Bound: c.Bound,
+		Variant: r.plan.name, Processes: c.Processes, Duration: r.config.Duration, Bound: c.Bound,
 		Steps: c.Steps, Limits: limits, Seed: seed, Spares: r.edits.spareCount(),
-		Disks: r.plan.medium.disks(c.Disks),
+		Disks: r.plan.medium.disks(c.Disks), Switches: r.switches, Lines: r.lines,
 	}
 	if v := result.Violation; v != nil {
 		s.Property, s.Detail = v.Property, v.Detail

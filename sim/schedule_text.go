@@ -47,6 +47,8 @@ func (i Intervention) What() string {
 		return fmt.Sprintf("%v %s", i.Process, i.predicate())
 	case ActFailover, ActHint, ActStop, ActPause, actResume:
 		return i.whatUpsets()
+	case actPiece:
+		return fmt.Sprintf("bytes from %v reach %v", i.From, i.To)
 	case ActKill:
 		return fmt.Sprintf("%v is down for good", i.Process)
 	case ActCut:

@@ -19,6 +19,7 @@ const (
 	mostScheduled = 63 // Processes, or shared disks.
 	longest       = time.Hour
 	mostLimit     = 1 << 20
+	mostRate      = 1 << 30 // Bytes a second.
 )
 
 // Check says why a composition cannot play the schedule, nil if it can.
@@ -60,6 +61,9 @@ func (s Schedule) Valid() error {
 		return fmt.Errorf("schedule: limits %+v: expected 1 to %d each, and ahead above window",
 			s.Limits, mostLimit)
 	}
+	if err := s.validLinks(); err != nil {
+		return fmt.Errorf("schedule: %w", err)
+	}
 	if s.Edited() && s.Disks > 0 {
 		s.Disks = mostScheduled // Edits add disks.
 	}
@@ -67,6 +71,23 @@ func (s Schedule) Valid() error {
 	for n, i := range s.Interventions {
 		if err := s.validIntervention(i); err != nil {
 			return fmt.Errorf("schedule: intervention %d, %s: %w", n+1, i.Act, err)
+		}
+	}
+	return nil
+}
+
+func (s Schedule) validLinks() error {
+	for _, name := range s.Switches {
+		if !slices.Contains(switches(), name) {
+			return fmt.Errorf("switch %.20q: expected one of %v", name, switches())
+		}
+	}
+	if n := s.Processes + s.Spares; len(s.Lines) > 0 && (len(s.Lines) != n || s.Level != "") {
+		return fmt.Errorf("%d lines: expected none, or %d and no level", len(s.Lines), n)
+	}
+	for _, l := range s.Lines {
+		if min(l.Up, l.Down, l.Queue) < 1 || max(l.Up, l.Down, l.Queue) > mostRate {
+			return fmt.Errorf("line %+v: expected 1 to %d each", l, mostRate)
 		}
 	}
 	return nil

@@ -194,6 +194,14 @@ func (t *twins) Receive(from process.ID, packet retransmit.Packet) {
 	}
 }
 
+func (t *twins) Arriving(from process.ID) {
+	for number, p := range t.both {
+		if t.sees(number, from) {
+			p.Arriving(from)
+		}
+	}
+}
+
 // twinNet is the links of one twin.
 type twinNet struct {
 	process.Net[retransmit.Packet]

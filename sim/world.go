@@ -10,7 +10,8 @@ import (
 	"paxon/seasons"
 )
 
-// Actor is what runs as a process; *seasons.Process is one.
+// Actor is what runs as a process; *seasons.Process is one. If it has the method Arriving of that type, it
+// hears of each piece of a packet that a Line has not carried whole.
 type Actor interface {
 	Start()
 	Receive(from process.ID, packet retransmit.Packet)
@@ -54,6 +55,9 @@ type World struct {
 	failsOver bool               // The run has given some process a setting of failover.
 	failover  FailoverMarks      // Counted beside Marks.
 	fallen    func(p process.ID) // Is called after each crash; it may be nil.
+
+	switches []Switch
+	lines    *lines // Nil if the bandwidth has no limit.
 
 	driver Driver
 	roles  *seasons.Roles // For the trace.
@@ -196,6 +200,8 @@ func (w *World) arrive(e event) {
 	case w.cut[e.from-1][e.to-1]:
 		w.Trace.lost(w.now, e, "cut")
 		w.disturb(0, e.from, e.to)
+	case w.lines != nil && e.from != e.to:
+		w.lines.enter(e)
 	case !h.defers(&e):
 		w.receive(h, &e)
 	}
@@ -241,7 +247,7 @@ func (w *World) send(from, to process.ID, packet retransmit.Packet) {
 		w.Trace.lost(w.now, e, "link")
 	}
 	for _, delay := range arrivals {
-		w.events.push(w.now+delay, e)
+		w.events.push(w.lines.inOrder(from, to, w.now+delay), e)
 	}
 }
 

@@ -141,6 +141,9 @@ func (o *Options) again(h hunted) string {
 	if o.given("failover") {
 		what += " --failover " + o.Failover
 	}
+	if o.given("links") {
+		what += " --links " + o.Links
+	}
 	if o.given("lies") {
 		what += " --lies " + o.Lies
 	}

@@ -31,6 +31,7 @@ type Options struct {
 	Steps         uint64 // The maximum number of events of a run.
 	Faults        string
 	Failover      string // A sim.Failing.
+	Links         string // A sim.Linking.
 	Broadcasts    int
 	Together      int
 	Edits         int
@@ -111,14 +112,18 @@ func (o *Options) plan(notes io.Writer) ([]simulate.Kind, error) {
 	return kinds, o.checkFiles(kinds)
 }
 
-// faults is a configuration that has only the faults, the upsets and the runs with failover.
+// faults is a configuration that has only the faults, the upsets, the links and the runs with failover.
 func (o *Options) faults() (sim.Config, error) {
-	c, err := sim.Config{Failover: sim.Failing(o.Failover)}.WithFaults(o.Faults)
+	c, err := sim.Config{Failover: sim.Failing(o.Failover), Links: sim.Linking(o.Links)}.WithFaults(o.Faults)
 	if err != nil {
 		return c, cli.Usagef("--faults: %w", err)
 	}
 	if !slices.Contains([]sim.Failing{"", sim.OddSeeds, sim.AllSeeds, sim.NoSeeds}, c.Failover) {
 		return c, cli.Usagef("--failover %q: expected odd, all or none", o.Failover)
+	}
+	links := []sim.Linking{"", sim.PlainLinks, sim.OrderedLinks, sim.ThinLinks, sim.MixedLinks}
+	if !slices.Contains(links, c.Links) {
+		return c, cli.Usagef("--links %q: expected plain, ordered, thin or mixed", o.Links)
 	}
 	return c, nil
 }
@@ -159,6 +164,9 @@ func (o *Options) fillIn() error {
 		if !o.given("liars") && o.brokenMachine().Change.Liars {
 			o.Liars = 1
 		}
+		if !o.given("links") {
+			o.Links = ""
+		}
 		if !o.given("joins") {
 			o.Joins = o.brokenMachine().Change.Joins
 		}
@@ -176,6 +184,7 @@ func (o *Options) fillIn() error {
 		"processes":  func() { o.Processes = runs.Processes },
 		"faults":     func() { o.Faults = runs.FaultList() },
 		"failover":   func() { o.Failover = string(runs.Failover) },
+		"links":      func() { o.Links = string(runs.Links) },
 		"broadcasts": func() { o.Broadcasts = runs.Broadcasts },
 		"together":   func() { o.Together = runs.Together },
 		"edits":      func() { o.Edits = runs.Edits },
@@ -197,6 +206,7 @@ func (o *Options) checkPart() error {
 	}
 	for _, flag := range []string{
 		"steps", "faults", "failover", "broadcasts", "together", "duration", "edits", "joins", "liars",
+		"links",
 	} {
 		if o.given(flag) && !o.broken() {
 			return cli.Usagef("--%s with --part %s: it is for --part tob", flag, o.Part)
@@ -292,7 +302,7 @@ func (o *Options) enough(v seasons.Variant) int {
 // config is the whole runs of one variant.
 func (o *Options) config(v seasons.Variant, faults sim.Config) sim.Config {
 	c := sim.DefaultConfig(v, v.Roles.Processes(o.enough(v)))
-	c.Faults, c.Upsets, c.Failover = faults.Faults, faults.Upsets, faults.Failover
+	c.Faults, c.Upsets, c.Failover, c.Links = faults.Faults, faults.Upsets, faults.Failover, faults.Links
 	c.Broadcasts, c.Together = o.Broadcasts, o.Together
 	c.Duration, c.Steps, c.Edits = o.Duration, o.Steps, o.Edits
 	c.Liars, c.Lies, c.Joins = o.Liars, o.lies, o.Joins

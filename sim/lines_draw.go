@@ -1,0 +1,165 @@
+package sim
+
+import (
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"paxon/process"
+	"paxon/tob"
+)
+
+// Linking says which links runs have.
+type Linking string
+
+// The choices. The empty one is PlainLinks.
+const (
+	// PlainLinks have no limit of bandwidth, and their runs have no Switch.
+	PlainLinks Linking = "plain"
+	// OrderedLinks are the same links in runs with each Switch, as on real machines. Packets still overtake
+	// each other, which the parts must survive.
+	OrderedLinks Linking = "ordered"
+	// ThinLinks give each process a Line as well, and make the messages long. Half of these runs are steady:
+	// see Throughput. The others have all faults but duplicates, which TCP does not make.
+	ThinLinks Linking = "thin"
+	// MixedLinks are ordered for the seeds that leave 4, 5 or 6 when divided by 7. Of these, the seeds that
+	// leave 13 when divided by 35 are thin.
+	MixedLinks Linking = "mixed"
+)
+
+// of chooses the links of a seed.
+func (l Linking) of(seed uint64) Linking {
+	switch {
+	case l != MixedLinks:
+		return l
+	case seed%35 == 13:
+		return ThinLinks
+	case seed%7 >= 4:
+		return OrderedLinks
+	}
+	return PlainLinks
+}
+
+// Switch names a behaviour of real processes that the parts have only if their host asks for it. A schedule
+// lists those of its run, so an earlier schedule plays as it did. Host.Offer and Host.Options apply them.
+type Switch string
+
+// Ordered makes seasons.Host.Ordered true for all links.
+const Ordered Switch = "ordered"
+
+// switches lists all. A random run has all of them, or none.
+func switches() []Switch { return []Switch{Ordered} }
+
+// has reports whether the run has a switch.
+func (w *World) has(s Switch) bool { return slices.Contains(w.switches, s) }
+
+// longer is by how much the limits in bytes grow in a run with long messages.
+const longer = 64
+
+// drawLinks gives a run its switches and lines, if its seed has those. It must come before all other draws
+// but that of the faults, because a steady run has none of these.
+func (r *runner) drawLinks(seed uint64) {
+	links := r.config.Links.of(seed)
+	if links == OrderedLinks || links == ThinLinks {
+		r.switches = switches()
+	}
+	if links != ThinLinks {
+		return
+	}
+	r.thin = rng(seed, 17)
+	r.faults.duplicates, r.faults.old = 0, 0
+	if c := &r.config; c.Broadcasts > 0 && !c.Joins && c.Liars == 0 && r.thin.IntN(2) == 0 {
+		r.steady, r.mayLeave = true, c.Faults.Partitions || c.Faults.Crashes
+		c.Faults, c.Upsets, c.Edits, c.Together, c.Duration = Faults{}, &Upsets{}, 0, 0, 2*c.Duration
+		r.faults = c.Faults.draw(r.thin)
+		r.faults.truncations = 0
+	}
+}
+
+// drawLines draws the lines of a thin run. The slowest one carries about twice the load.
+func (r *runner) drawLines() {
+	if r.thin == nil {
+		return
+	}
+	n := r.config.Processes + r.edits.spareCount()
+	rate := (150_000 + r.thin.IntN(150_000)) * r.plan.relaxed.copies(n)
+	if r.config.Broadcasts == 0 { // The messages of a layer are short.
+		rate /= 8
+	}
+	wide, queue := rate*max(1, n-1)<<(2*r.thin.IntN(2)), mostLimit
+	if !r.steady {
+		queue = 4096 << r.thin.IntN(6)
+	}
+	r.lines = slices.Repeat([]Line{{wide + idleRate(n), wide + idleRate(n), queue}}, n)
+	narrow := n - 1
+	if !r.steady {
+		narrow = r.thin.IntN(n)
+		r.lines[r.thin.IntN(n)].Up = rate*max(1, n-1) + idleRate(n)
+	}
+	r.lines[narrow].Down = rate + idleRate(n)
+}
+
+// idleRate is the bytes a second that heartbeats may take of a line, among so many processes.
+func idleRate(n int) int { return (n - 1) * (64 + 8*n) * int(time.Second/heartbeatInterval) }
+
+// lengthen adapts the limits to long messages. Batch stays odd or even: see options.
+func (r *runner) lengthen(l *tob.Limits) {
+	if r.thin == nil || r.config.Broadcasts == 0 {
+		return
+	}
+	l.Payload, l.PendingBytes, l.Batch = 4*longer*l.Payload, 2*longer*l.PendingBytes, longer*l.Batch+l.Batch%2
+	l.Update, l.CheckpointBytes = longer*l.Update, longer*l.CheckpointBytes
+	if r.steady { // The frames of a forgotten client travel again.
+		l.ClientIdle, l.Clients = l.ClientIdle+1000, l.Clients+r.config.Processes
+	}
+}
+
+// padding draws how many bytes a payload has beside its name. A long one outlasts a time-out on a thin line.
+func padding(thin *rand.Rand) int {
+	if thin.IntN(6) == 0 {
+		return 8000 + thin.IntN(6000)
+	}
+	return thin.IntN(3000)
+}
+
+// scheduleSteady puts the load of a steady run on the calendar, once the processes have had time to elect.
+// In most runs the last process is away for a while, and must catch up under that load.
+func (r *runner) scheduleSteady() {
+	all, span := r.world.all, r.config.Duration
+	last, others := all[len(all)-1], all[:max(1, len(all)-1)]
+	for range r.config.Broadcasts {
+		r.world.At(min(electsWithin, span/2)+r.within(span-min(electsWithin, span/2)), func() {
+			i := Intervention{Act: ActBroadcast, Process: others[r.thin.IntN(len(others))], Payload: r.payload()}
+			r.record.note(i)
+			r.own(i.Process, i.payloads())
+		})
+	}
+	if !r.mayLeave || !r.plan.spares(all) || r.thin.IntN(4) == 0 {
+		return
+	}
+	r.world.At(span/8+r.within(span/8), func() {
+		i := Intervention{Act: ActCut, For: span/8 + r.within(span/4)}
+		if r.plan.recovers && r.mayCrash(last) && r.thin.IntN(2) == 0 {
+			r.record.note(Intervention{Act: ActCrash, Process: last, For: i.For})
+			r.fell(last)
+			r.recover(last, i.For)
+			return
+		}
+		i.Links = linksOf(last, others)
+		r.record.note(i)
+		r.cut(i.Links, i.For)
+	})
+}
+
+// spares reports whether the processes make progress without the last one.
+func (t *tolerance) spares(all []process.ID) bool {
+	return len(all) > 2 && t.progresses(all, all[:len(all)-1])
+}
+
+// linksOf lists both directions between a process and some others.
+func linksOf(p process.ID, others []process.ID) (links []Link) {
+	for _, q := range others {
+		links = append(links, Link{p, q}, Link{q, p})
+	}
+	return links
+}

@@ -1,0 +1,157 @@
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"paxon/process"
+)
+
+// The properties of links with a limit of bandwidth. They apply to a steady run: one with lines, whose only
+// fault is that the last process may be away once, cut off or down.
+const (
+	// Throughput says that the processes keep their leader, and deliver as fast as the lines allow. The slowest
+	// line may take 1.25 times what it needs for the messages so far, and for those that the absent process has
+	// missed. Each process has delivered a message 150 ms after that.
+	Throughput = "BW1 Progress"
+	// Economy says that a process is sent at most 1.25 times the bytes that are delivered, beside heartbeats
+	// and the messages that were on their way when it left. With seasons.ManyCopies, each process may send it
+	// so many.
+	Economy = "BW2 Economy"
+)
+
+const (
+	electsWithin = 60 * time.Millisecond  // After the beginning. Later changes of the leader count.
+	grace        = 150 * time.Millisecond // For round trips, disks, and timers that have backed off.
+	envelope     = 128                    // The bytes that each message may cost beside its own.
+)
+
+// load judges a steady run. It follows an ideal network, which carries one message after the other.
+type load struct {
+	*Monitor
+	copies  int // Of each message, to one process.
+	rate    int // The bytes of messages a second that the slowest line allows.
+	last    process.ID
+	leaders []process.ID // By ID − 1.
+
+	bytes int           // Of the messages so far, with their envelopes.
+	free  time.Duration // When the ideal network has carried these.
+	owed  []owed        // The messages whose time has not come.
+
+	away   bool
+	missed int           // The bytes that the last process lacks, while it is away.
+	lost   int           // Those that were on their way when it left.
+	back   time.Duration // From then on, it must keep up again.
+}
+
+type owed struct {
+	*broadcast
+	bytes int
+	due   time.Duration
+}
+
+// watchLoad makes the monitor judge Throughput and Economy.
+func (m *Monitor) watchLoad() {
+	n := len(m.world.all)
+	l := &load{Monitor: m, copies: m.plan.relaxed.copies(n), rate: mostRate, last: process.ID(n)}
+	for _, line := range m.world.lines.of {
+		l.rate = min(l.rate, (line.Up-idleRate(n))/max(1, n-1), line.Down-idleRate(n))
+	}
+	if l.rate, l.leaders = l.rate/l.copies, make([]process.ID, n); l.rate > 0 {
+		m.load = l
+	}
+}
+
+// carry gives the ideal network more bytes, and returns when they must have been delivered.
+func (l *load) carry(bytes int) time.Duration {
+	l.free = max(l.free, l.world.now, electsWithin) + takes(bytes+bytes/4, l.rate)
+	return l.free + grace
+}
+
+// see takes an observation after the other properties. It does nothing for nil.
+func (l *load) see(o Observation) {
+	if l == nil || o.Kind != Broadcast {
+		return
+	}
+	b, _ := l.seen.broadcast.observed(o)
+	bytes := len(o.Payload) + envelope
+	l.bytes, l.missed = l.bytes+bytes, l.missed+bytes
+	l.owed = append(l.owed, owed{b, bytes, l.carry(bytes)})
+}
+
+// check follows each event. It judges Throughput.
+func (l *load) check() {
+	w := l.world
+	if away := !w.Host(l.last).up && w.now > startsWithin || w.Broken(1, l.last); away != l.away {
+		if l.away = away; away {
+			for _, o := range l.owed {
+				if !l.has(l.last, o) {
+					l.lost += o.bytes
+				}
+			}
+			l.missed = l.lost
+		} else {
+			l.back = l.carry(l.missed)
+		}
+	}
+	for _, h := range w.hosts[:l.last-1] {
+		now, before := h.elects(), l.leaders[h.id-1]
+		if l.leaders[h.id-1] = now; now != before && w.now > electsWithin && !l.plan.relaxed.leader {
+			l.fail(Throughput, "%v elects %v in place of %v, which has had no fault", h.id, now, before)
+		}
+	}
+	for ; len(l.owed) > 0 && l.owed[0].due < w.now; l.owed = l.owed[1:] {
+		for _, p := range w.all {
+			if o := l.owed[0]; !l.has(p, o) && (p != l.last || !l.away && l.back < w.now) {
+				l.fail(Throughput, "%v has not delivered %.8q, although lines for %d bytes of messages a second "+
+					"could have carried it %v ago", p, o.payload, l.rate, grace)
+			}
+		}
+	}
+}
+
+// has reports whether a process has delivered a message, or need not.
+func (l *load) has(p process.ID, o owed) bool {
+	return o.rejected || !l.keeps(p) || o.delivered && l.seen.broadcast.next[p] > o.at.Instance
+}
+
+// finish judges Economy at the end of a run. It does nothing for nil.
+func (l *load) finish() {
+	if l == nil {
+		return
+	}
+	w, delivered := l.world, 0
+	for _, batch := range l.seen.broadcast.batches {
+		delivered += len(batch) + envelope
+	}
+	idle := idleRate(len(w.all)) * int(w.now/time.Millisecond) / 1000
+	for i, got := range w.lines.got {
+		if most := l.copies*(delivered+delivered/4+l.lost) + idle; got > most {
+			l.fail(Economy, "%v was sent %d bytes for %d that are delivered: expected at most %d",
+				w.all[i], got, delivered, most)
+		}
+	}
+}
+
+// steady reports whether Throughput and Economy apply to the run of a schedule.
+func (s Schedule) steady(p *plan, all []process.ID) bool {
+	last, absences := all[len(all)-1], 0
+	fault := func(i Intervention) bool {
+		switch i.Act {
+		case ActStart:
+			return i.At > startsWithin
+		case ActBroadcast:
+			return i.Client > 0 || i.Process == last && last > 1
+		case ActDelay, ActDisk:
+			return i.For > timely
+		case ActCrash, ActCut:
+			absences++
+			return absences > 1 || !p.spares(all) || i.Act == ActCrash && (i.Process != last || !p.recovers) ||
+				i.Act == ActCut && !slices.Equal(i.Links, linksOf(last, all[:last-1]))
+		default:
+			return i.Act != ActFailover && i.Act != ActKept
+		}
+	}
+	return len(s.Lines) > 0 && !s.stepwise() && !s.Edited() && !slices.ContainsFunc(s.Interventions, fault) &&
+		!slices.ContainsFunc(s.Lines, func(l Line) bool { return l.Queue < mostLimit })
+}
