@@ -72,6 +72,7 @@ func Check(v seasons.Variant) error {
 // Build makes a process. It uses only the registers of the variant, which must have passed Check.
 func Build(v seasons.Variant, h seasons.Host, o Options, s Setting) *Process {
 	p := &Process{links: retransmit.New(h.Net, h.Clock, h.Incarnation, o.Retransmit)}
+	p.links.Order(h.Ordered)
 	p.CASPaxos = Over(v, h, retransmit.For[Message](p.links), p.links.Kept, o.Limits, s)
 	p.links.Deliver(p.route, p.Restarted)
 	return p

@@ -194,7 +194,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) error {
 		Variant: n.config.Variant + ", " + n.options.Agreed(),
 		Listen:  n.config.Listen, Peers: n.config.Peers, Log: n.log,
 		Receive: n.loop.arrived, Connected: n.connected, Lost: n.lost, Stream: n.config.Stream,
-		Features: []string{featureFailover},
+		Features: []string{featureFailover, featureProbes},
 	}
 	founders := names(n.roster.configurations.Latest().Members)
 	n.recognize(&config, variant, founders, replaceOrLeave(variant))
@@ -220,7 +220,7 @@ func (n *Node) build(variant seasons.Variant) error {
 	host := seasons.Host{
 		Net: n.loop.network, Incarnation: n.storage.Incarnation(), Clock: newStopwatch(n.loop.rang),
 		Rand: newRand(), History: h, Deliver: n.loop.deliver, Stable: n.config.Stable,
-		Configurations: n.roster.configurations, Directory: n.directoryOf,
+		Configurations: n.roster.configurations, Directory: n.directoryOf, Ordered: n.answersProbes,
 	}
 	s := n.loop.store
 	if s != nil {

@@ -152,7 +152,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 		Cluster: r.config.Cluster, Codec: packets, Variant: r.config.variant(),
 		Listen: r.config.Listen, Peers: r.config.Peers,
 		Log: r.log, Receive: r.loop.arrived, Connected: r.connected, Stream: r.config.Stream,
-		Features: []string{featureStreams}, StreamFeature: featureStreams,
+		Features: []string{featureStreams, featureProbes}, StreamFeature: featureStreams,
 	}
 	r.recognize(&config, variant, "", func(p process.ID) string {
 		return fmt.Sprintf("replace it by a process with another id: "+
@@ -186,7 +186,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 func (r *Registers) build(variant seasons.Variant) error {
 	host := seasons.Host{
 		Net: r.loop.network, Incarnation: r.storage.Incarnation(), Clock: newClock(r.loop.rang),
-		Rand: newRand(),
+		Rand: newRand(), Ordered: r.answersProbes,
 	}
 	s := r.loop.store
 	if s != nil {

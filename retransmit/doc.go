@@ -16,6 +16,8 @@
 //	RT4 Bounded              at most Config.Window messages wait for one peer; SSend panics beyond, so
 //	                         parts must cancel what they no longer need
 //	RT5 Growing              a process has a link as soon as it is among All of the links below
+//	RT6 Once on a pipe       on a link that keeps the order of packets (Links.Order), no copy of a message
+//	                         is sent while an earlier one is on its way
 //
 // Messages may arrive in another order than they were sent.
 //
@@ -34,6 +36,7 @@
 //     acknowledges all messages up to it. It travels with any packet that goes back, or after
 //     Config.AckDelay in a packet of its own.
 //   - The time between attempts grows.
+//   - On a link that keeps the order of packets, a short probe precedes each attempt (pipe.go).
 //   - A message can be cancelled. It is not sent any more, and Packet.Base tells the receiver not to
 //     wait for it.
 //   - The receiver may reject a message. It is then not acknowledged, and comes again.

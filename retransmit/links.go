@@ -40,6 +40,7 @@ type Links struct {
 	config      Config
 	peers       []*peer             // By process.ID − 1, nil for this process.
 	among       func() []process.ID // Nil for all.
+	ordered     func(p process.ID) bool
 	loop        loop
 
 	receive   func(from process.ID, m process.Message) (accepted bool)
@@ -137,7 +138,7 @@ func (r *Links) Receive(from process.ID, packet Packet) {
 // Reconnected is called by a host that has connections when the one to p is back. Messages that p has
 // not acknowledged are sent again at once, not at the next tick of the timer.
 func (r *Links) Reconnected(p process.ID) {
-	r.peer(p).resend(r.config.Window)
+	r.peer(p).repeat(r.config.Window)
 }
 
 // Waits reports whether a message is neither acknowledged nor cancelled.

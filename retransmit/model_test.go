@@ -20,6 +20,7 @@ type model struct {
 	ends   [2]*modelEnd
 	flying []packet
 	healed bool
+	probed bool // The processes take the link for a pipe.
 }
 
 type packet struct {
@@ -46,6 +47,7 @@ func (m *model) start(e *modelEnd) {
 	e.net, e.clock = fake.NewNet[retransmit.Packet](e.id, 2), &fake.Clock{}
 	e.Links = retransmit.New(e.net, e.clock, e.incarnation, config())
 	e.owed, e.got = map[string]retransmit.Ticket{}, map[string]bool{}
+	e.Order(func(process.ID) bool { return m.probed })
 	e.Deliver(e.receive, func(process.ID) {})
 }
 
@@ -150,7 +152,7 @@ func (m *model) heal() bool {
 func TestRT1RT2RT3OverAnyLink(t *testing.T) {
 	received := 0
 	for seed := range uint64(500) {
-		m := &model{Rand: rand.New(rand.NewPCG(seed, 0)), t: t}
+		m := &model{Rand: rand.New(rand.NewPCG(seed, 0)), t: t, probed: seed%2 == 1}
 		for i := range m.ends {
 			m.ends[i] = &modelEnd{
 				model: m, id: process.ID(i + 1), other: process.ID(2 - i),

@@ -11,6 +11,7 @@ type Packet struct {
 	// To is the receiver's incarnation as far as the sender knows, or 0. Ack counts only if To is right.
 	To process.Incarnation
 	// Seq numbers the messages that From has s-sent to this receiver, from 1. It is 0 for a plain send.
+	// Without a Body it numbers a probe or its echo (pipe.go).
 	Seq uint64
 	// Base is the lowest number that the sender may still send again. All messages below it are
 	// acknowledged or cancelled, and the receiver need not wait for them. To the process itself it is the

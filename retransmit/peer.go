@@ -33,6 +33,8 @@ type peer struct {
 	ackDue      bool // A message has come that no packet has acknowledged yet.
 	ackTimer    bool // The timer for an acknowledgement runs.
 
+	probing probing // See pipe.go.
+
 	onTick, onAckDelay func() // The methods tick and sendAck, made function values once.
 }
 
@@ -43,8 +45,10 @@ func newPeer(links *Links, id process.ID) *peer {
 }
 
 type entry struct {
-	seq  uint64
-	body process.Message // Nil if it was cancelled.
+	seq    uint64
+	body   process.Message // Nil if it was cancelled.
+	probes uint64          // So many probes have preceded its last copy.
+	held   bool            // Pipe.Hold has kept its last copy back.
 }
 
 // send sends a packet with a message, or with nil. It also acknowledges what has come.
@@ -69,9 +73,9 @@ func (p *peer) base() uint64 {
 func (p *peer) keep(m process.Message) Ticket {
 	seq := p.next
 	p.next++
-	p.queue = process.Push(p.queue, &p.memory, entry{seq, m})
+	p.queue = process.Push(p.queue, &p.memory, entry{seq: seq, body: m})
 	p.live++
-	p.send(seq, m)
+	p.transmit(&p.queue[len(p.queue)-1])
 	if p.pace == 0 {
 		p.startTimer()
 	}
@@ -151,7 +155,7 @@ func (p *peer) tick() {
 		return
 	}
 	if base := p.base(); base == p.lastBase {
-		p.resend(p.links.config.Burst)
+		p.repeat(p.links.config.Burst)
 		p.pace = min(2*p.pace, p.links.config.MaxInterval)
 	} else {
 		p.lastBase, p.pace = base, p.links.config.Interval
@@ -159,17 +163,16 @@ func (p *peer) tick() {
 	p.links.clock.After(p.pace, p.onTick)
 }
 
-// resend sends the oldest messages again, up to a number of them.
-func (p *peer) resend(most int) {
-	for _, e := range p.queue {
-		if most == 0 {
-			return
-		}
-		if e.body != nil {
-			p.send(e.seq, e.body)
-			most--
+// resend sends the oldest messages again that have preceded a probe, up to a number of them. It returns how
+// many there were.
+func (p *peer) resend(most int, probe uint64) (count int) {
+	for i := 0; i < len(p.queue) && count < most; i++ {
+		if e := &p.queue[i]; e.body != nil && e.probes < probe {
+			p.transmit(e)
+			count++
 		}
 	}
+	return count
 }
 
 // receive takes a packet (Fig. 11, lines 12–17).
@@ -187,6 +190,8 @@ func (p *peer) receive(packet Packet) {
 		p.advance(packet.Base - 1)
 	}
 	switch {
+	case packet.Body == nil && packet.Seq != 0:
+		p.receiveProbe(packet)
 	case packet.Body == nil:
 	case packet.Seq == 0:
 		p.links.receive(p.id, packet.Body)
@@ -208,7 +213,7 @@ func (p *peer) newIncarnation(incarnation process.Incarnation) {
 	p.incarnation = incarnation
 	p.cumulative, p.beyond = 0, nil
 	if known {
-		p.resend(p.links.config.Window)
+		p.repeat(p.links.config.Window)
 	}
 	if incarnation > 1 {
 		p.links.restarted(p.id)

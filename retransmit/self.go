@@ -49,7 +49,7 @@ func (l *loop) remove(seq uint64) {
 // ssendToSelf is lines 10–11 of Fig. 11. The message cannot be lost, so only a rejection repeats it.
 func (r *Links) ssendToSelf(m process.Message) Ticket {
 	r.loop.last++
-	e := entry{r.loop.last, m}
+	e := entry{seq: r.loop.last, body: m}
 	r.loop.queue = process.Push(r.loop.queue, &r.loop.memory, looped{entry: e})
 	r.sendToSelf(e)
 	return Ticket{r.net.Self(), e.seq}

@@ -30,6 +30,7 @@ func (p *Process) Hint(of process.ID) {
 // Arriving tells that bytes of a packet have come from another process, and that the rest is still missing.
 // Its heartbeats wait behind that packet.
 func (p *Process) Arriving(from process.ID) {
+	p.broadcast.Arriving(from)
 	if p.failover != nil {
 		p.failover.Alive(from)
 	}

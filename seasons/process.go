@@ -152,6 +152,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 		h.Net = p.tap
 	}
 	p.links = retransmit.New(h.Net, h.Clock, h.Incarnation, o.Retransmit)
+	p.links.Order(h.Ordered)
 	h, config := v.configure(h, p.links)
 	p.own = v.BuildOwn(h, retransmit.For[process.Message](p.links))
 	p.registers = v.Registers(h, retransmit.For[register.Message](p.links), config)
@@ -164,7 +165,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 		Net: retransmit.For[tob.Message](p.links), Incarnation: h.Incarnation,
 		Consensus: p.consensus, Leader: p.leader, History: h.History,
 		Volatile: v.Recovers && v.Storage == None, Backoff: backoff(h.Clock, o.Omega.Interval),
-		Pacing: pacing(h), Limits: o.Limits, Deliver: h.Deliver, Stable: h.Stable,
+		Pacing: pacing(h), Pipe: p.links.Pipe, Limits: o.Limits, Deliver: h.Deliver, Stable: h.Stable,
 		Configurations: h.Configurations, Editing: v.editing(h, p.omega), Failover: p.failover != nil,
 	})
 	p.links.Deliver(p.route, p.restarted)

@@ -49,11 +49,11 @@ func (t *TOB) newcomer() bool {
 
 func (t *TOB) onPullBase(from process.ID) {
 	switch first, _ := t.History.Bounds(); {
-	case t.copying.covers(t.next):
+	case t.copying.covers(t.next), t.onTheWay(from):
 	case t.assists(from):
-		t.Net.Send(from, Base{first, t.Configurations.checkpoint(t.next)})
+		t.answer(from, Base{first, t.Configurations.checkpoint(t.next)})
 	default:
-		t.Net.Send(from, Base{first, t.table().Checkpoint()})
+		t.answer(from, Base{first, t.table().Checkpoint()})
 	}
 }
 

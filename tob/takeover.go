@@ -56,7 +56,8 @@ func (t *TOB) takeOver() {
 
 // pullUrgently pulls from a process that is ahead, in the interval after a change of leader.
 func (t *TOB) pullUrgently(from process.ID) {
-	if o := t.peer(from); o.early.urgent && o.next > t.next && t.delivers && !t.copying.tableless {
+	if o := t.peer(from); o.early.urgent && o.next > t.next && t.delivers && !t.copying.tableless &&
+		t.hurriesTo(from) {
 		t.pull(from)
 	}
 }

@@ -112,7 +112,7 @@ func (s doubting) receive(from process.ID, m Message) (accepted bool) {
 			t.onDecision(m)
 		}
 	case Pull:
-		t.onPull(from, m)
+		t.onDoubtedPull(from, m)
 	case Update:
 		t.onDoubtedUpdate(from, m)
 	}

@@ -16,6 +16,7 @@ type doubtedPeer struct {
 	update Update            // Its last UPDATE, while that waits for equal ones.
 	pulled register.Instance // The instance that it was last asked for,
 	pulls  int               // and how often.
+	asked  register.Instance // What it has last asked for, through a pipe.
 }
 
 // heard ignores which instances the sender claims to have begun.
@@ -33,6 +34,18 @@ func (t *TOB) pullDoubted(from process.ID) {
 	}
 	o.pulls++
 	t.Net.Send(from, Pull{t.next})
+}
+
+// onDoubtedPull begins no feed, because the sender keeps only one UPDATE. It asks again at each heartbeat.
+func (t *TOB) onDoubtedPull(from process.ID, m Pull) {
+	o := t.peer(from)
+	if t.pipe(from) != nil {
+		if m.Next == o.asked && t.onTheWay(from) {
+			return
+		}
+		o.asked = m.Next
+	}
+	t.update(from, m.Next)
 }
 
 // onDoubtedUpdate delivers the batches that an UPDATE confirms, and pulls the rest.

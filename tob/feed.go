@@ -1,0 +1,187 @@
+package tob
+
+import (
+	"slices"
+
+	"paxon/process"
+	"paxon/register"
+	"paxon/retransmit"
+)
+
+// How a process that is behind gets each missing byte once, over a link that keeps the order of packets
+// (Parts.Pipe). Its PULL begins a feed: UPDATEs follow each other, and later PULLs only acknowledge them. The
+// process would reject new WRITEs, so the leader holds them back until the feed has reached them:
+//
+//	p3 → p1   PULL(L5)
+//	p1 → p3   UPDATE(L5+3,next=12)
+//	p1 → p3   UPDATE(L8+4,next=13)    p1 has decided instance 12 without p3, and has opened 13
+//	p1 → p3   WRITE(L13)              p3 takes part again
+//	p1 → p3   UPDATE(L12+1,next=13)
+//
+// If an UPDATE has passed the link and has not helped, the feed ends. The next PULL begins another one.
+
+// The UPDATEs in flight to one process are at most so many, and have at most so many bytes. A single one may
+// be longer. The bytes fill 1 Gbit/s over a round trip of 130 ms.
+const (
+	feedUpdates = 16
+	feedBytes   = 16 << 20
+)
+
+// feed is the UPDATEs from this process to another one.
+type feed struct {
+	to      process.ID
+	pipe    *retransmit.Pipe
+	flight  []fed
+	end     register.Instance // The first instance that was not sent.
+	until   register.Instance // The feed ends before this instance. While that is 0, it holds WRITEs back.
+	reading bool
+	held    []Decision // Those that were not sent, of instances that are not delivered here.
+}
+
+// fed is an UPDATE in flight.
+type fed struct {
+	end   register.Instance
+	bytes int
+	mark  uint64
+}
+
+// pipe is the link to a process, if that keeps the order of packets.
+func (t *TOB) pipe(p process.ID) *retransmit.Pipe {
+	if t.Pipe == nil {
+		return nil
+	}
+	return t.Pipe(p)
+}
+
+// onFedPull takes a PULL that has come through a pipe.
+func (t *TOB) onFedPull(from process.ID, pipe *retransmit.Pipe, next register.Instance) {
+	o := t.peer(from)
+	if f := o.feed; f != nil && f.helps(next) {
+		t.fill(f)
+		return
+	}
+	if !t.answers(from, next) {
+		t.endFeed(o)
+		return
+	}
+	f := &feed{to: from, pipe: pipe, end: next}
+	if o.feed != nil {
+		f.held = o.feed.held
+	}
+	o.feed = f
+	pipe.Hold(isRequest)
+	t.fill(f)
+}
+
+func isRequest(m process.Message) bool {
+	switch m.(type) {
+	case register.Read, register.Write:
+		return true
+	}
+	return false
+}
+
+// helps hears how far the receiver has come, and reports whether the feed still brings what it lacks.
+func (f *feed) helps(next register.Instance) bool {
+	before := len(f.flight)
+	f.flight = slices.DeleteFunc(f.flight, func(u fed) bool { return u.end <= next })
+	if len(f.flight) > 0 {
+		return len(f.flight) < before || !f.pipe.Passed(f.flight[0].mark)
+	}
+	return f.reading || next == f.end && f.end != f.until
+}
+
+// followFeed follows a regular heartbeat. A receiver that sends no more PULLs has another source.
+func (t *TOB) followFeed(o *peer) {
+	if f := o.feed; f != nil && (!f.helps(o.next) || len(f.flight) == 0) && !f.reading {
+		t.endFeed(o)
+	}
+}
+
+// fill sends UPDATEs while there is room for them. Those that follow the held WRITEs cannot wait.
+func (t *TOB) fill(f *feed) {
+	bytes := t.Limits.Update
+	for _, u := range f.flight {
+		bytes += u.bytes
+	}
+	full := len(f.flight) >= feedUpdates || len(f.flight) > 0 && bytes > feedBytes
+	if f.reading || f.end == f.until || f.until == 0 && full {
+		return
+	}
+	f.reading = true
+	goal := t.next
+	t.History.Read(f.end, t.Limits.Update, func(batches []register.Value) {
+		switch o := t.peer(f.to); {
+		case o.feed != f:
+		case len(batches) == 0: // They were truncated meanwhile.
+			t.endFeed(o)
+		default:
+			f.reading = false
+			t.sendFed(f, batches, goal)
+			t.fill(f)
+		}
+	})
+}
+
+// sendFed sends an UPDATE. Goal was nextBatch when the batches were asked for. Under load no UPDATE ever
+// reaches the present nextBatch, so the one that reaches the goal fixes the end of the feed.
+func (t *TOB) sendFed(f *feed, batches []register.Value, goal register.Instance) {
+	next := t.next
+	if f.until != 0 {
+		next, batches = f.until, batches[:min(len(batches), int(f.until-f.end))]
+	}
+	t.Net.Send(f.to, Update{f.end, batches, next})
+	f.end += register.Instance(len(batches))
+	u := fed{end: f.end, mark: f.pipe.Mark()}
+	for _, batch := range batches {
+		u.bytes += len(batch)
+	}
+	f.flight = append(f.flight, u)
+	if f.until == 0 && f.end >= goal {
+		t.resume(f)
+	}
+}
+
+// resume sends what a feed has held back and will not bring.
+func (t *TOB) resume(f *feed) {
+	f.until = t.next
+	f.pipe.Release()
+	for _, d := range f.held {
+		if d.Instance >= f.until {
+			t.Net.Send(f.to, d)
+		}
+	}
+	f.held = nil
+}
+
+func (t *TOB) endFeed(o *peer) {
+	if o.feed != nil && o.feed.until == 0 {
+		t.resume(o.feed)
+	}
+	o.feed = nil
+}
+
+// holdsBack keeps a decision, with its value, for a process whose WRITEs are held back.
+func (t *TOB) holdsBack(p process.ID, d Decision) bool {
+	o := t.peers[p]
+	if o == nil || o.feed == nil || o.feed.until != 0 {
+		return false
+	}
+	delivered := func(d Decision) bool { return d.Instance < t.next }
+	o.feed.held = append(slices.DeleteFunc(o.feed.held, delivered), d)
+	return true
+}
+
+// onTheWay reports whether the last answer to a process may still wait in a pipe.
+func (t *TOB) onTheWay(to process.ID) bool {
+	pipe, mark := t.pipe(to), t.peer(to).answered
+	return pipe != nil && !pipe.Passed(mark)
+}
+
+// answer sends a long answer to a request that the receiver repeats at each heartbeat.
+func (t *TOB) answer(to process.ID, m Message) {
+	t.Net.Send(to, m)
+	if pipe := t.pipe(to); pipe != nil {
+		t.peer(to).answered = pipe.Mark()
+	}
+}

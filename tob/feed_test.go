@@ -1,0 +1,202 @@
+package tob_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/process"
+	"paxon/register"
+	"paxon/retransmit"
+	"paxon/tob"
+)
+
+// piped is an end whose links are pipes. An UPDATE has one batch.
+type piped struct {
+	*end
+	probes map[process.ID]uint64 // How many each process has got.
+}
+
+func newPiped(t *testing.T, instances int) *piped {
+	t.Helper()
+	p := &piped{newEnd(t, func(l *tob.Limits) { l.Update, l.Window, l.Ahead = 1, 4, 8 }), map[process.ID]uint64{}}
+	p.links.Order(func(process.ID) bool { return true })
+	p.Pipe = p.links.Pipe
+	p.deliverMore(instances)
+	return p
+}
+
+func (p *piped) deliverMore(instances int) {
+	for range instances {
+		p.learn(p.Next(), batch(stranger(0), uint64(p.Next()), "a"))
+	}
+}
+
+// out completes all reads of the history, and returns the messages that were sent, without the probes.
+func (p *piped) out() (all []string) {
+	for p.history.Serve() > 0 {
+	}
+	for _, s := range p.links.Take() {
+		if s.Message == nil {
+			p.probes[s.To]++
+		} else {
+			all = append(all, fmt.Sprint(s.To, " ", s.Message))
+		}
+	}
+	return all
+}
+
+// echo answers the last probe to a process.
+func (p *piped) echo(from process.ID) {
+	p.links.Receive(from, retransmit.Packet{From: 1, To: 1, Seq: 2*p.probes[from] + 1})
+}
+
+// beats is so many heartbeats of a process, and returns what they have caused.
+func (p *piped) beats(count int, from process.ID, next uint64) []string {
+	for range count {
+		p.heard(from, next)
+	}
+	return p.out()
+}
+
+func (p *piped) write(to process.ID, l register.Instance) retransmit.Ticket {
+	return p.links.SSend(to, register.Write{Instance: l})
+}
+
+func TestAFeedSendsEachInstanceOnce(t *testing.T) {
+	p := newPiped(t, 18)
+	p.Receive(3, tob.Pull{Next: 1})
+	require.Len(t, p.out(), 16, "the UPDATEs that may be in flight")
+	p.Receive(3, tob.Pull{Next: 1})
+	require.Empty(t, p.beats(5, 3, 1), "they are on their way")
+	p.Receive(3, tob.Pull{Next: 2})
+	require.Equal(t, []string{"p3 UPDATE(L17+1,next=L19)"}, p.out())
+	p.Receive(3, tob.Pull{Next: 9})
+	require.Equal(t, []string{"p3 UPDATE(L18+1,next=L19)"}, p.out())
+	p.deliverMore(1)
+	p.Receive(3, tob.Pull{Next: 18})
+	require.Empty(t, p.out(), "WRITEs and DECISIONs have followed the feed")
+}
+
+func TestAFeedBeginsAgainAfterALoss(t *testing.T) {
+	p := newPiped(t, 2)
+	p.Receive(3, tob.Pull{Next: 1})
+	require.Len(t, p.out(), 2)
+	p.Receive(3, tob.Pull{Next: 2})
+	p.Receive(3, tob.Pull{Next: 2})
+	require.Empty(t, p.out())
+	p.echo(3)
+	p.Receive(3, tob.Pull{Next: 2})
+	require.Equal(t, []string{"p3 UPDATE(L2+1,next=L3)"}, p.out())
+}
+
+func TestWritesFollowTheFeed(t *testing.T) {
+	p := newPiped(t, 1)
+	p.lead(1)
+	p.broadcast("b")
+	p.broadcast("c")
+	p.broadcast("d")
+	p.out()
+	p.Receive(3, tob.Pull{Next: 1})
+	p.links.Cancel(p.write(3, 2))
+	p.decide(p.consensus.proposals[0])
+	p.write(3, 3)
+	p.decide(p.consensus.proposals[2])
+	require.Equal(t, []string{
+		"p2 DECISION(L2,1.p1.1)", "p2 DECISION(L4,1.p1.1)",
+		"p3 UPDATE(L1+1,next=L3)",
+		fmt.Sprint("p3 ", register.Write{Instance: 3}), "p3 DECISION(L4,1.p1.1,9 bytes)",
+		"p3 UPDATE(L2+1,next=L3)",
+	}, p.out())
+}
+
+// The receiver may be needed for a quorum.
+func TestNoWriteIsHeldForEver(t *testing.T) {
+	for name, happen := range map[string]func(p *piped){
+		"the UPDATEs are lost":  func(p *piped) { p.beats(1, 3, 1); p.echo(3); p.heard(3, 1) },
+		"it has another source": func(p *piped) { p.heard(3, 17) },
+		"it restarts":           func(p *piped) { p.Restarted(3) },
+		"the history is gone":   func(p *piped) { p.Receive(3, tob.Pull{Next: 2}); p.history.Truncate(19) },
+		"it has all":            func(p *piped) { p.Receive(3, tob.Pull{Next: 21}) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newPiped(t, 20)
+			p.Receive(3, tob.Pull{Next: 1})
+			p.out()
+			p.write(3, 21)
+			require.Empty(t, p.out())
+			happen(p)
+			require.Equal(t, []string{fmt.Sprint("p3 ", register.Write{Instance: 21})}, p.out())
+		})
+	}
+}
+
+func TestABaseIsSentOnceWhileItIsOnItsWay(t *testing.T) {
+	p := newPiped(t, 1)
+	p.Receive(3, tob.PullBase{})
+	p.Receive(3, tob.PullBase{})
+	require.Equal(t, []string{"p3 BASE(L1,L2)"}, p.out())
+	p.echo(3)
+	p.Receive(3, tob.PullBase{})
+	require.Equal(t, []string{"p3 BASE(L1,L2)"}, p.out())
+}
+
+// following is p1 behind the leader p2, with nothing to catch up yet.
+func following(t *testing.T) *piped {
+	t.Helper()
+	p := newPiped(t, 0)
+	p.lead(2)
+	p.heard(2, 1)
+	p.heard(3, 1)
+	return p
+}
+
+func TestAStartPullsFromTheLeaderAlone(t *testing.T) {
+	p := newPiped(t, 0)
+	p.heard(3, 9)
+	p.lead(3)
+	require.Empty(t, p.out(), "a process that is not heard yet may lead")
+	p.leader = 2
+	require.Equal(t, []string{"p2 PULL(L1)"}, p.beats(1, 2, 9))
+	p.Launch()
+	require.NotContains(t, p.beats(3, 3, 9), "p3 PULL(L1)")
+}
+
+func TestNoPullOfWhatWaitsInTheLinkOfTheLeader(t *testing.T) {
+	p := following(t)
+	for range 20 {
+		p.Arriving(2)
+		require.Empty(t, p.beats(3, 3, 99))
+	}
+	for range 20 {
+		p.deliverMore(1)
+		require.Empty(t, p.beats(3, 3, 99))
+	}
+	require.Equal(t, []string{"p3 PULL(L21)"}, p.beats(5, 3, 99), "the link has stopped")
+}
+
+func TestALeaderThatDoesNotHearIsPassedOver(t *testing.T) {
+	p := following(t)
+	require.Equal(t, []string{"p2 PULL(L1)"}, p.beats(2, 2, 99))
+	beats := 0
+	for ; beats < 1000 && len(p.beats(1, 3, 99)) == 0; beats++ {
+		p.Arriving(2)
+	}
+	require.InDelta(t, 512, beats, 8)
+	p.Receive(3, tob.Update{First: 1, Batches: []register.Value{batch(stranger(0), 1, "a")}, Next: 99})
+	require.Equal(t, []string{"p3 PULL(L2)"}, p.beats(3, 2, 99))
+}
+
+func TestTheLeaderTakesOverAFeed(t *testing.T) {
+	p := following(t)
+	require.Equal(t, []string{"p3 PULL(L1)"}, p.beats(8, 3, 99))
+	update := func() []string {
+		l := p.Next()
+		p.Receive(3, tob.Update{First: l, Batches: []register.Value{batch(stranger(0), uint64(l), "a")}, Next: 99})
+		return p.out()
+	}
+	require.Equal(t, []string{"p3 PULL(L2)"}, update())
+	require.Equal(t, []string{"p2 PULL(L2)"}, p.beats(2, 2, 99))
+	require.Empty(t, update(), "the feed of p3 must end")
+}

@@ -1,0 +1,121 @@
+package tob
+
+import (
+	"slices"
+
+	"paxon/process"
+	"paxon/register"
+)
+
+// Whom a process asks for a feed (feed.go). What it lacks may wait in a full link, while the heartbeats of
+// others overtake it. So it pulls only when it stands still: it delivers nothing, and no bytes arrive that
+// may help. It prefers the leader, which alone can join its UPDATEs to its WRITEs.
+
+// These count the regular heartbeats of one process.
+const (
+	// stillBeats are enough to pull, unless another process is the source or the leader.
+	stillBeats = 2
+	// switchBeats are enough in any case. A PULL, a read of the history and the first byte take less.
+	switchBeats = 8
+	// stalledBeats without a delivery make arriving bytes count no more. They may be WRITEs to reject, of a
+	// leader that does not hear this process.
+	stalledBeats = 512
+)
+
+// stillness counts the regular heartbeats of a peer since this process last delivered.
+type stillness struct {
+	stalled int // All of them.
+	still   int // Those since the last bytes that may help, and since the last change of source.
+}
+
+// source is the process that this one has asked, if that one has what it lacks. Otherwise it is 0.
+func (t *TOB) source() process.ID {
+	if p := t.pulling.source; p != 0 && t.has(p) {
+		return p
+	}
+	return 0
+}
+
+// has reports whether a process has the instance that this one has to deliver next, as far as it has told.
+func (t *TOB) has(p process.ID) bool { return t.peer(p).next > t.next && !t.dropped(p) }
+
+// feeder is the leader, if this process would pull from it. Otherwise it is 0.
+func (t *TOB) feeder() process.ID {
+	l, _ := t.Leader.Leader()
+	if l != 0 && l != t.pulling.deaf && t.pipe(l) != nil && t.peer(l).next > 0 && !t.dropped(l) {
+		return l
+	}
+	return 0
+}
+
+// Arriving hears that bytes of a long packet have come from a process.
+func (t *TOB) Arriving(from process.ID) {
+	source := t.source()
+	if from != source && (source != 0 || from != t.leader && t.has(from)) {
+		return
+	}
+	for _, p := range t.Configurations.All() {
+		if s := &t.peer(p).stillness; p != from && s.stalled < stalledBeats {
+			s.still = 0
+		}
+	}
+}
+
+// heardThroughPipe follows a regular heartbeat. The sender's previous one had before as its Next.
+func (t *TOB) heardThroughPipe(from process.ID, before register.Instance) {
+	o := t.peer(from)
+	t.followFeed(o)
+	if !t.pulling.started && (before > 0 || t.heardAll()) {
+		t.pulling.started = true
+		if l := t.feeder(); l != 0 && t.has(l) && t.delivers && !t.copying.tableless {
+			t.pull(l)
+		}
+	}
+	if from == t.pulling.source && o.next <= t.next {
+		t.pulling.source = 0
+	}
+	if t.pulling.at != t.next {
+		t.pulling.at = t.next
+		for _, q := range t.peers {
+			q.stillness = stillness{}
+		}
+	}
+	o.stillness.stalled = min(o.stillness.stalled+1, stalledBeats)
+	o.stillness.still = min(o.stillness.still+1, switchBeats)
+}
+
+// heardAll reports whether each other process has told how far it is.
+func (t *TOB) heardAll() bool {
+	unheard := func(p process.ID) bool { return p != t.self && t.peer(p).next == 0 }
+	return !slices.ContainsFunc(t.Configurations.All(), unheard)
+}
+
+// chooseSource follows the heartbeat of a process that is ahead, through a pipe.
+func (t *TOB) chooseSource(from process.ID) {
+	source, feeder, still := t.source(), t.feeder(), t.peer(from).stillness.still
+	switch {
+	case from == source:
+		if still >= stillBeats {
+			t.Net.Send(from, Pull{t.next}) // The PULL or an UPDATE may be lost.
+		}
+		return
+	case from == feeder && source != 0 && t.catchingUp:
+	case t.pulling.from != 0 && t.dropped(t.pulling.from) && !t.dropped(from):
+	case still >= stillBeats && (from == feeder || feeder == 0 && source == 0):
+	case still < switchBeats:
+		return
+	case source != 0 && source == feeder:
+		t.pulling.deaf = feeder
+	}
+	t.pull(from)
+	for _, q := range t.peers {
+		q.stillness.still = 0
+	}
+}
+
+// hurriesTo reports whether a change of leader is a reason to pull from a process at once. It is none while
+// this process starts and may not know the leader yet, or if the leader has what it lacks.
+func (t *TOB) hurriesTo(p process.ID) bool {
+	feeder := t.feeder()
+	return t.pipe(p) == nil || t.pulling.started && (p == feeder || feeder == 0 || !t.has(feeder))
+}
