@@ -1,6 +1,7 @@
 package tob_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -98,6 +99,30 @@ func TestCheckpointOfManyClients(t *testing.T) {
 	require.NotContains(t, e.events, "force")
 	e.learn(2, nil)
 	require.Contains(t, e.events, "force")
+}
+
+// More bytes go by as well, unless the host asks for a checkpoint.
+func TestCheckpointOfManyClientsByBytes(t *testing.T) {
+	const known, due = 300, (300 - 256) * 512
+	crowded := func() *end {
+		e := newEnd(t, func(l *tob.Limits) { l.CheckpointBytes, l.Clients = 64, 2*known })
+		var all register.Value
+		for number := range uint64(known) {
+			all = append(all, batch(stranger(number), 1, "a")...)
+		}
+		e.learn(1, all)
+		e.learn(2, batch(stranger(0), 2, strings.Repeat("a", due-len(all)-32)))
+		require.NotContains(t, e.events, "force")
+		return e
+	}
+	e := crowded()
+	e.learn(3, batch(stranger(0), 3, strings.Repeat("a", 32)))
+	require.Contains(t, e.events, "force")
+
+	e = crowded()
+	e.CheckpointSoon()
+	e.learn(3, batch(stranger(known), 1, "a"))
+	require.Contains(t, e.events, "force", "also if one more client has come")
 }
 
 // RETRIEVE: nothing is delivered again, and duplicates are known as before.

@@ -52,10 +52,10 @@ type Limits struct {
 	Update int
 
 	// CheckpointBytes and CheckpointBatches say when a checkpoint is due: so many bytes, or so many
-	// instances, after the last one began. A checkpoint stores all known clients. If a 16th of their
-	// number is more than CheckpointBatches, it takes the place of that. Rare checkpoints cost fewer
-	// fsyncs. Until the next one, the registers keep all that was delivered, and a restart reads it
-	// again.
+	// instances, after the last one began. A checkpoint stores all known clients. So both limits grow
+	// with the clients: to 512 bytes for each one beyond 256, and to an instance for 16 of them. Rare
+	// checkpoints cost fewer fsyncs. Until the next one, the registers keep all that was delivered, and a
+	// restart reads it again.
 	// Defaults: 4 MiB and 1,024 instances.
 	CheckpointBytes   int
 	CheckpointBatches uint64

@@ -91,6 +91,12 @@ func (s *sink) putByHand(v any) bool {
 		s.bytes(v.Value)
 	case omega.Heartbeat:
 		s.heartbeat(v)
+	case tob.Checkpoint:
+		s.checkpoint(v)
+	case tob.Base:
+		s.array(2)
+		s.instance(v.First)
+		s.checkpoint(v.Checkpoint)
 	default:
 		return s.putRegisters(v)
 	}
@@ -197,6 +203,11 @@ func (s *source) getByHand(zero any) (v any, ok bool) {
 		v = tob.Decision{Instance: s.instance(), Round: s.round(), Value: s.bytes()}
 	case omega.Heartbeat:
 		v = s.heartbeat()
+	case tob.Checkpoint:
+		v = s.checkpoint()
+	case tob.Base:
+		s.array(2)
+		v = tob.Base{First: s.instance(), Checkpoint: s.checkpoint()}
 	default:
 		if v, ok = s.getRegisters(zero); !ok {
 			return nil, false

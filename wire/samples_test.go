@@ -74,6 +74,8 @@ func typesByHand() []any {
 		register.Copy{},
 		tob.Forward{},
 		tob.Decision{},
+		tob.Checkpoint{},
+		tob.Base{},
 		omega.Heartbeat{},
 		caspaxos.Ask{},
 		caspaxos.Answer{},

@@ -131,21 +131,11 @@ func (p *Part) measureWork(v view) {
 		return
 	}
 	// Only a delivery ends the count, because broadcasts also stop waiting when they expire.
-	if last := p.lastOwn(); last > o.decided {
+	if last := p.tob.LastOwn(o.decided); last > 0 {
 		o.decided, o.undecided = last, 0
 	} else if waits && p.condition().Works() { // After an outage, they need some time to go out again.
 		o.undecided = min(o.undecided+1, p.halfTimeout())
 	}
-}
-
-// lastOwn is the last instance with a message of this process, 0 if the broadcast has forgotten that.
-func (p *Part) lastOwn() (last register.Instance) {
-	for _, c := range p.tob.Table().Clients {
-		if c.Client.Process == p.net.Self() {
-			last = max(last, c.Position.Instance)
-		}
-	}
-	return last
 }
 
 // hindered reports whether this replica holds a term, and cannot work. A known leader does not prove that it

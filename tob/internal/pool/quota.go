@@ -16,6 +16,9 @@ type quotas struct {
 	horizons map[process.ID]register.Instance
 	// used is how many clients each key has in the table. It is nil until a signed frame needs it.
 	used process.Derived[map[process.ID]int]
+	// oldest has the clients of a key as they were at the last search, the longest silent first.
+	// Otherwise each new client of one key would cost a walk past the silent clients of all others.
+	oldest process.Derived[map[process.ID][]frame.ClientState]
 }
 
 func (q *quotas) count(key process.ID, more int) {
@@ -33,18 +36,23 @@ func (c *Table) horizonOf(client frame.Client) register.Instance {
 func (c *Table) forgetSurplusOf(key process.ID, l register.Instance) {
 	q := &c.quotas
 	if q.used.Value == nil {
-		q.used.Value = map[process.ID]int{}
-		for e := c.order.Front(); e != nil; e = e.Next() {
-			q.count(state(e).Client.Process, 1)
+		q.used.Value, q.oldest.Value = map[process.ID]int{}, map[process.ID][]frame.ClientState{}
+		for e := range c.order.all {
+			q.count(e.Client.Process, 1)
 		}
 	}
-	for e := c.order.Front(); q.used.Value[key] > c.Most; {
-		next := e.Next()
-		if state(e).Client.Process == key {
+	for oldest := q.oldest.Value; q.used.Value[key] > c.Most; oldest[key] = oldest[key][1:] {
+		if len(oldest[key]) == 0 {
+			for e := range c.order.all {
+				if e.Client.Process == key {
+					oldest[key] = append(oldest[key], e.ClientState)
+				}
+			}
+		}
+		if e := c.find(oldest[key][0].Client); e != nil && e.ClientState == oldest[key][0] { // Still silent.
 			c.forget(e)
 			q.raise(key, l+1)
 		}
-		e = next
 	}
 }
 

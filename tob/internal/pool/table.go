@@ -1,7 +1,6 @@
 package pool
 
 import (
-	"container/list"
 	"slices"
 
 	"paxon/process"
@@ -37,18 +36,16 @@ type Table struct {
 	Most    int
 	Lazy    bool // Only an instance that delivers nothing forgets clients.
 	Horizon register.Instance
-	known   map[frame.Client]*list.Element // The elements of order, by client.
-	order   list.List                      // Of *frame.ClientState, the longest silent first.
+	known   map[frame.Client]*row
+	order   lineup // The longest silent client comes first.
 	quotas  quotas
-	// recent is the element that was looked up last. Messages of one client often follow each other.
-	recent process.Derived[*list.Element]
+	// recent is the row that was looked up last. Messages of one client often follow each other.
+	recent process.Derived[*row]
 }
 
 // NewTable makes an empty table.
 func NewTable(idle register.Instance, most int) *Table {
-	c := &Table{Idle: idle, Most: most, known: map[frame.Client]*list.Element{}}
-	c.order.Init()
-	return c
+	return &Table{Idle: idle, Most: most, known: map[frame.Client]*row{}}
 }
 
 // Limit sets the limits that a configuration has.
@@ -60,12 +57,12 @@ func (c *Table) Get(client frame.Client) *frame.ClientState {
 	if e == nil {
 		return nil
 	}
-	return state(e)
+	return &e.ClientState
 }
 
-// find is the element of a client in order, nil if the table does not have it.
-func (c *Table) find(client frame.Client) *list.Element {
-	if e := c.recent.Value; e != nil && state(e).Client == client {
+// find is the row of a client, nil if the table does not have it.
+func (c *Table) find(client frame.Client) *row {
+	if e := c.recent.Value; e != nil && e.Client == client {
 		return e
 	}
 	e := c.known[client]
@@ -73,14 +70,6 @@ func (c *Table) find(client frame.Client) *list.Element {
 		c.recent.Value = e
 	}
 	return e
-}
-
-func state(e *list.Element) *frame.ClientState {
-	s, ok := e.Value.(*frame.ClientState)
-	if !ok {
-		panic("tob: the list of clients holds something else")
-	}
-	return s
 }
 
 // Last is the sequence of a client's last delivered message, 0 if the table does not have the client.
@@ -156,7 +145,7 @@ func (c *Table) begin(l register.Instance) {
 // forgetSurplus forgets clients at instance l until there are at most as many as allowed.
 func (c *Table) forgetSurplus(l register.Instance) {
 	for len(c.known) > c.Most {
-		c.forget(c.order.Front())
+		c.forget(c.order.rows[0])
 		c.Horizon = l + 1
 	}
 }
@@ -167,10 +156,8 @@ func (c *Table) forgetSilent(l register.Instance) {
 		return
 	}
 	c.Horizon = max(c.Horizon, l-c.Idle)
-	for e := c.order.Front(); e != nil && state(e).Position.Instance < l-c.Idle; {
-		next := e.Next()
-		c.forget(e)
-		e = next
+	for len(c.known) > 0 && c.order.rows[0].Position.Instance < l-c.Idle {
+		c.forget(c.order.rows[0])
 	}
 }
 
@@ -190,46 +177,59 @@ func (c *Table) deliver(r *frame.Run, at frame.Position) (from uint64, some bool
 		}
 		return 1, true
 	}
-	s := state(e)
-	from = s.Sequence + 1
+	from = e.Sequence + 1
 	if from < r.First || from > r.Last() {
 		return 0, false
 	}
-	s.Sequence, s.Position = r.Last(), at.Plus(r.Last()-from)
-	c.order.MoveToBack(e)
+	e.Sequence, e.Position = r.Last(), at.Plus(r.Last()-from)
+	c.order.moveToBack(e)
 	return from, true
 }
 
 func (c *Table) add(s frame.ClientState) {
-	c.known[s.Client] = c.order.PushBack(&s)
+	e := &row{ClientState: s}
+	c.known[s.Client] = e
+	c.order.push(e)
 	c.quotas.count(s.Client.Process, 1)
 }
 
-func (c *Table) forget(e *list.Element) {
+func (c *Table) forget(e *row) {
 	if c.recent.Value == e {
 		c.recent.Value = nil
 	}
-	c.order.Remove(e)
-	delete(c.known, state(e).Client)
-	c.quotas.count(state(e).Client.Process, -1)
+	c.order.remove(e)
+	delete(c.known, e.Client)
+	c.quotas.count(e.Client.Process, -1)
 }
 
-// all copies the table. The client that has been silent for longest comes first.
-func (c *Table) all() []frame.ClientState {
-	states := make([]frame.ClientState, 0, len(c.known))
-	for e := c.order.Front(); e != nil; e = e.Next() {
-		states = append(states, *state(e))
+// LastOf is the last instance with a message of a client of a process, or 0 if none is above after.
+func (c *Table) LastOf(p process.ID, after register.Instance) register.Instance {
+	for _, e := range slices.Backward(c.order.rows) {
+		switch {
+		case e == nil:
+		case e.Position.Instance <= after:
+			return 0
+		case e.Client.Process == p:
+			return e.Position.Instance
+		}
 	}
-	return states
+	return 0
 }
 
 // Len is the number of clients in the table.
 func (c *Table) Len() int { return len(c.known) }
 
-// Rows is the table in a checkpoint: the horizons of keys, and then all clients.
-func (c *Table) Rows() []frame.ClientState { return slices.Insert(c.all(), 0, c.quotas.rows()...) }
+// AppendRows appends the table as a checkpoint has it: the horizons of keys, and then all clients, the
+// longest silent first. It leaves room for one more row.
+func (c *Table) AppendRows(rows []frame.ClientState) []frame.ClientState {
+	rows = slices.Grow(append(rows, c.quotas.rows()...), len(c.known)+1)
+	for e := range c.order.all {
+		rows = append(rows, e.ClientState)
+	}
+	return rows
+}
 
-// Adopt fills an empty table with the result of Rows.
+// Adopt fills an empty table with the result of AppendRows.
 func (c *Table) Adopt(rows []frame.ClientState) {
 	for _, s := range c.quotas.adopt(rows) {
 		c.add(s)
@@ -244,9 +244,9 @@ func (c *Table) Cache(s frame.ClientState, own frame.Client) {
 	}
 	c.add(s)
 	if e := c.find(own); e != nil {
-		c.order.MoveToBack(e)
+		c.order.moveToBack(e)
 	}
 	if len(c.known) > c.Most+1 {
-		c.forget(c.order.Front())
+		c.forget(c.order.rows[0])
 	}
 }

@@ -98,14 +98,14 @@ func TestClientsAreForgottenWhenTooMany(t *testing.T) {
 	require.Equal(t, []frame.ClientState{
 		{Client: d, Sequence: 1, Position: position(3, 0)},
 		{Client: client(4, 4), Sequence: 1, Position: position(4, 0)},
-	}, c.all())
+	}, c.AppendRows(nil))
 }
 
 // copyOf is the table after a checkpoint and recovery.
 func copyOf(c *Table) *Table {
 	recovered := NewTable(c.Idle, c.Most)
 	recovered.Horizon = c.Horizon
-	for _, s := range c.all() {
+	for _, s := range c.AppendRows(nil) {
 		recovered.add(s)
 	}
 	return recovered
@@ -151,7 +151,7 @@ func TestTO3NothingIsDeliveredTwice(t *testing.T) {
 			if random.IntN(4) == 0 {
 				other = copyOf(other)
 			}
-			require.Equal(t, one.all(), other.all())
+			require.Equal(t, one.AppendRows(nil), other.AppendRows(nil))
 			require.Equal(t, one.Horizon, other.Horizon)
 		}
 	}
@@ -224,7 +224,7 @@ func TestSignedClientsDisplaceOnlyThoseOfTheirKey(t *testing.T) {
 		table.Apply(1, frame.AppendSigned(nil, frame.Broadcast{Client: who, Sequence: 1}, nil), nil)
 	}
 	adopted := NewTable(10, 2)
-	adopted.Adopt(table.Rows())
+	adopted.Adopt(table.AppendRows(nil))
 	for _, table := range []*Table{table, adopted} {
 		require.Equal(t, 3, table.Len())
 		require.True(t, table.Forgotten(a))
@@ -244,11 +244,46 @@ func TestACacheKeepsTheOwnClientAndTheLatestOthers(t *testing.T) {
 	for i, who := range []frame.Client{a, b, c, c} {
 		table.Cache(frame.ClientState{Client: who, Sequence: uint64(i + 1)}, a)
 	}
-	require.Equal(t, []frame.ClientState{{Client: c, Sequence: 4}, {Client: a, Sequence: 1}}, table.Rows())
+	want := []frame.ClientState{{Client: c, Sequence: 4}, {Client: a, Sequence: 1}}
+	require.Equal(t, want, table.AppendRows(nil))
 }
 
 func TestApplyKeepsTheSignatureOfAWholeRun(t *testing.T) {
 	signed := frame.AppendSigned(nil, frame.Broadcast{Client: a, Sequence: 1}, nil)
 	delivered, _ := NewTable(10, 5).Apply(1, slices.Concat(runOf(b, 2, "-"), signed), nil)
 	require.EqualValues(t, signed, delivered)
+}
+
+// A table that was just adopted searches anew for the longest silent client of a key. One that has run for
+// long remembers its last search. Both must forget the same clients.
+func TestAKeyLosesItsLongestSilentClient(t *testing.T) {
+	r, table := rand.New(rand.NewPCG(4, 6)), NewTable(25, 4)
+	var known []frame.Client
+	for l := register.Instance(1); l < 2000; l++ {
+		who := frame.Client{Process: process.ID(1 + r.IntN(3)), Number: uint64(l), Born: l}
+		if r.IntN(2) == 0 && len(known) > 0 {
+			who = known[max(0, len(known)-1-r.IntN(12))]
+		} else {
+			known = append(known, who)
+		}
+		adopted := NewTable(25, 4)
+		adopted.Horizon = table.Horizon
+		adopted.Adopt(table.AppendRows(nil))
+		batch := frame.AppendSigned(nil, frame.Broadcast{Client: who, Sequence: table.Last(who) + 1}, nil)
+		table.Apply(l, batch, nil)
+		adopted.Apply(l, batch, nil)
+		require.Equal(t, adopted.AppendRows(nil), table.AppendRows(nil), "instance %d", l)
+	}
+	require.Len(t, table.quotas.horizons, 3)
+}
+
+func TestTheLastInstanceOfAProcess(t *testing.T) {
+	table := NewTable(10, 9)
+	for i, who := range []frame.Client{a, b, {Process: 2, Born: 1}} {
+		require.True(t, table.deliverOne(who, 1, position(register.Instance(5+i), 0)))
+	}
+	require.EqualValues(t, 6, table.LastOf(1, 5))
+	require.Zero(t, table.LastOf(1, 6))
+	require.EqualValues(t, 7, table.LastOf(2, 0))
+	require.Zero(t, table.LastOf(3, 0))
 }
