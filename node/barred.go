@@ -1,12 +1,9 @@
 package node
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
-
-	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"paxon/internal/text"
 	"paxon/node/durable"
@@ -31,7 +28,7 @@ func (n *Node) diverged(e *DivergedError) { n.bar(e, e) }
 
 // bar stops the process, and bars its directory. It runs on the event loop, so nothing is served meanwhile.
 func (n *Node) bar(why error, diverged *DivergedError) {
-	fs, path := n.config.barredPath()
+	fs, path := n.config.path(barredName)
 	content, err := json.Marshal(barredFile{barredFormat, why.Error(), diverged})
 	if err == nil {
 		err = durable.Replace(fs, path, content)
@@ -42,14 +39,9 @@ func (n *Node) bar(why error, diverged *DivergedError) {
 	n.fail(why)
 }
 
-func (c Config) barredPath() (vfs.FS, string) {
-	fs := cmp.Or(c.Storage.FS, vfs.Default)
-	return fs, fs.PathJoin(c.Dir, barredName)
-}
-
 // checkBarred returns why the directory is barred, or nil.
 func (c Config) checkBarred() error {
-	fs, path := c.barredPath()
+	fs, path := c.path(barredName)
 	if _, err := fs.Stat(path); err != nil {
 		return nil //nolint:nilerr // The storage explains a directory that cannot be read.
 	}

@@ -35,6 +35,7 @@ func (h *history) Begin(next register.Instance) {
 
 // Force implements tob.History. The process learns of a failure by the storage's Failed.
 func (h *history) Force(done func()) {
+	done = h.order.forced(done)
 	h.History.Force(func(err error) {
 		if err == nil {
 			h.post(done)

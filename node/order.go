@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/sirupsen/logrus"
 
-	"paxon/internal/wait"
 	"paxon/node/internal/digest"
 	"paxon/process"
 	"paxon/register"
@@ -63,10 +63,6 @@ const (
 	reportEvery = 200 * time.Millisecond
 	// maxDifferenceLines bounds the lines in the log about one peer. A liar may show ever new differences.
 	maxDifferenceLines = 16
-	// scanRate is how many bytes of the history from before the start are read in a second. Each batch counts
-	// scanOverhead more, because it may take a system call.
-	scanRate     = 32 << 20
-	scanOverhead = 256
 )
 
 // order compares what this process has delivered with what its peers have. It belongs to the event loop.
@@ -77,7 +73,9 @@ type order struct {
 	peers      map[process.ID]orderPeer
 	// unscanned is the end of the history from before the start, 0 once its scan has begun.
 	unscanned register.Instance
-	off       bool // Only BenchmarkDigests sets it.
+	unsaved   int         // The weight of the instances that the file of digests lacks.
+	saving    atomic.Bool // That file is being written.
+	off       bool        // Only BenchmarkDigests sets it.
 }
 
 type orderPeer struct {
@@ -95,6 +93,7 @@ func newOrder(n *Node) *order {
 func (o *order) delivered(l register.Instance, batch register.Value) {
 	if !o.off {
 		o.comparison.Add(l, batch)
+		o.unsaved += weight(batch)
 	}
 }
 
@@ -158,7 +157,8 @@ func (o *order) differs(p process.ID) (in Interval, configuration bool) {
 func (o *order) hear(from process.ID, r digest.Report) {
 	n := o.node
 	if first, _ := n.Bounds(); first < o.unscanned { // Without a peer that compares, a scan has no use.
-		go n.scan(o.unscanned)
+		next := o.unscanned
+		n.watcher.Go(func() { o.scan(next) })
 	}
 	o.unscanned = 0
 	o.comparison.Hear(from, r)
@@ -186,32 +186,4 @@ func (o *order) log(peer process.ID, r digest.Result) {
 	o.node.log.WithFields(logrus.Fields{
 		"peer": peer.String(), "first": uint64(in.First), "last": uint64(in.Last),
 	}).Error("the orders differ: a peer has delivered other messages in these instances: see " + orderManual)
-}
-
-// scan adds the instances below next, which are from before the start, to the comparison. It runs beside the
-// event loop, at scanRate. It ends when the process stops.
-func (n *Node) scan(next register.Instance) {
-	var older digest.Ledger
-	var pause time.Duration
-	for l, _ := n.Bounds(); l < next; {
-		if wait.For(n.stopped, pause) != nil {
-			return
-		}
-		batches, err := n.Batches(l)
-		if err != nil {
-			if n.Err() == nil {
-				n.log.WithError(err).Error("the history from before the start is not compared with the peers")
-			}
-			return
-		}
-		pause = 0
-		for _, batch := range batches[:min(register.Instance(len(batches)), next-l)] {
-			older.Add(l, batch)
-			pause += time.Duration(len(batch)+scanOverhead) * time.Second / scanRate
-			l++
-		}
-		first, _ := n.Bounds()
-		l = max(l, first)
-	}
-	n.inbox.post(func() { n.loop.order.comparison.Prepend(&older) })
 }

@@ -40,10 +40,10 @@ type running struct {
 
 	stopped context.Context // Ends when the process halts. The cause is the reason.
 	stop    context.CancelCauseFunc
-	ended   chan struct{} // Closed when the event loop has ended.
-	watcher sync.WaitGroup
-	free    func() error // Closes the links, the storage and the disks.
-	release func() error // It runs releaseAll once, and waits for the last lines of the log.
+	ended   chan struct{}  // Closed when the event loop has ended.
+	watcher sync.WaitGroup // The goroutines that must end before the directory is unlocked.
+	free    func() error   // Closes the links, the storage and the disks.
+	release func() error   // It runs releaseAll once, and waits for the last lines of the log.
 }
 
 func newRunning(id process.ID, log logrus.FieldLogger, free func() error) *running {

@@ -2,7 +2,7 @@
 // have the same configuration. It has no goroutine, clock or I/O.
 //
 //	Implements   the comparison of orders, for package node
-//	Requests     Ledger: Add, Prepend; Comparison: Report, Hear, With, Outvoted;
+//	Requests     Ledger: Add, Prepend, Stored, Load; Comparison: Report, Hear, With, Outvoted;
 //	             Configurations: Hear, With, Outvoted
 //
 // Properties:
@@ -15,6 +15,7 @@
 //	DG4 Bounded          a Ledger takes at most 256 KiB, and a report has at most maxMarks marks
 //	DG5 Configured       processes find that their configurations differ once both have passed the first
 //	                     instance of the later one; a process that only lags is no difference
+//	DG6 Stored           a loaded Ledger goes on as the stored one would, or is empty
 //
 // Assumptions: a change of a batch changes its 64-bit xxh3. That holds against bugs, and not against liars.
 //
