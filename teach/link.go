@@ -69,6 +69,8 @@ func (l *Link) slots() []slot {
 		{"checkpointBatches=", &m.CheckpointBatches},
 		{"clientIdle=", &m.ClientIdle},
 		{"clients=", &m.Clients},
+		{"switches=", &s.Switches},
+		{"lines=", &s.Lines},
 		{"do=", &s.Interventions},
 		{"at=", &l.At},
 	}
@@ -132,6 +134,16 @@ func written(value any) string {
 	case *[]sim.Link:
 		for _, l := range *v {
 			parts = append(parts, fmt.Sprintf("%d-%d", l.From, l.To))
+		}
+		return strings.Join(parts, ":")
+	case *[]sim.Line:
+		for _, l := range *v {
+			parts = append(parts, fmt.Sprintf("u%d,d%d,q%d", l.Up, l.Down, l.Queue))
+		}
+		return strings.Join(parts, ":")
+	case *[]sim.Switch:
+		for _, name := range *v {
+			parts = append(parts, written(&name))
 		}
 		return strings.Join(parts, ":")
 	case *[]string:
@@ -224,6 +236,12 @@ func read(value any, text string) error {
 			}
 			return read(&l.To, to)
 		})
+	case *[]sim.Line:
+		return readList(v, text, ":", func(l *sim.Line, text string) error {
+			return fill([]slot{{"u", &l.Up}, {"d", &l.Down}, {"q", &l.Queue}}, strings.Split(text, ","))
+		})
+	case *[]sim.Switch:
+		return readList(v, text, ":", func(s *sim.Switch, text string) error { return read(s, text) })
 	case *[]string:
 		return readList(v, text, ":", func(s *string, text string) error { return read(s, text) })
 	case *process.ID:

@@ -131,6 +131,9 @@ func (r *story) enough(b *strings.Builder) {
 	}
 	fmt.Fprintf(b, "\nWithout them processes start at once, and a message or an operation on a disk "+
 		"takes %v.\n", sim.Calm)
+	for i, l := range s.Lines {
+		fmt.Fprintf(b, "The line of p%d carries %d bytes a second up, and %d down.\n", i+1, l.Up, l.Down)
+	}
 	if r.Report.Complete {
 		fmt.Fprintf(b, "None of them can be removed: %d runs were tried.\n\n", r.Report.Plays)
 	} else {
