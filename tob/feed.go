@@ -68,7 +68,7 @@ func (t *TOB) onFedPull(from process.ID, pipe *retransmit.Pipe, next register.In
 	if o.feed != nil {
 		f.held = o.feed.held
 	}
-	o.feed = f
+	o.feed, o.rejected = f, t.highest
 	pipe.Hold(isRequest)
 	t.fill(f)
 }
@@ -161,14 +161,20 @@ func (t *TOB) endFeed(o *peer) {
 	o.feed = nil
 }
 
-// holdsBack keeps a decision, with its value, for a process whose WRITEs are held back.
-func (t *TOB) holdsBack(p process.ID, d Decision) bool {
-	o := t.peers[p]
-	if o == nil || o.feed == nil || o.feed.until != 0 {
+// feeds takes the decision for a process that cannot have the value, and reports whether it has. It keeps the
+// decision while WRITEs are held back.
+func (t *TOB) feeds(p process.ID, d Decision) bool {
+	switch o := t.peers[p]; {
+	case o == nil:
+		return false
+	case o.feed != nil && o.feed.until == 0:
+		delivered := func(d Decision) bool { return d.Instance < t.next }
+		o.feed.held = append(slices.DeleteFunc(o.feed.held, delivered), d)
+	case d.Instance <= o.rejected:
+		t.Net.Send(p, d)
+	default:
 		return false
 	}
-	delivered := func(d Decision) bool { return d.Instance < t.next }
-	o.feed.held = append(slices.DeleteFunc(o.feed.held, delivered), d)
 	return true
 }
 

@@ -109,6 +109,11 @@ func TestWritesFollowTheFeed(t *testing.T) {
 		fmt.Sprint("p3 ", register.Write{Instance: 3}), "p3 DECISION(L4,1.p1.1,9 bytes)",
 		"p3 UPDATE(L2+1,next=L3)",
 	}, p.out())
+	p.decide(p.consensus.proposals[1])
+	require.Contains(t, p.out(), "p3 DECISION(L3,1.p1.1,9 bytes)", "its first WRITE has preceded the feed")
+	p.broadcast("e")
+	p.decide(p.consensus.last())
+	require.Contains(t, p.out(), "p3 DECISION(L5,1.p1.1)")
 }
 
 // The receiver may be needed for a quorum.

@@ -112,7 +112,7 @@ func (t *TOB) tellKeepers(decision Decision) {
 		if !t.SendValues && t.Roles.accepts(p) {
 			m.Value = nil
 		}
-		if p != t.self && !t.holdsBack(p, decision) {
+		if p != t.self && !t.feeds(p, decision) {
 			t.Net.Send(p, m)
 		}
 	}
