@@ -39,6 +39,9 @@ func (s Setting) benchmark(cores int) string {
 	if s.Fault != "" {
 		who += "/fault=" + string(s.Fault)
 	}
+	if s.Bandwidth > 0 {
+		who += fmt.Sprint("/bandwidth=", s.Bandwidth)
+	}
 	if s.TLS {
 		who += "/tls=on"
 	}

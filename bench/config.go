@@ -101,6 +101,9 @@ func (c Config) Check() error {
 		if err := s.check(c.Catalog); err != nil {
 			return err
 		}
+		if s.Bandwidth > 0 && len(c.Machines) > 0 {
+			return wrong("bandwidth", s.linkRate(), "none with --hosts, which have their own links")
+		}
 	}
 	switch {
 	case c.Duration <= 0:
@@ -169,6 +172,8 @@ func (s Setting) check(of *catalog.Catalog) error {
 		return wrong("window", s.Window, fmt.Sprintf("1 to %d, or 0 for the default", maxWindow))
 	case s.Batch < 0:
 		return wrong("batch", s.Batch, "1 or more bytes, or 0 for the default")
+	case s.Bandwidth < 0 || s.Bandwidth > 0 && s.Processes == 1:
+		return wrong("bandwidth", s.linkRate(), "more than 0, and at least 2 processes")
 	case s.Outstanding != 0 && s.Rate != 0:
 		return wrong("rate", s.Rate, "none with messages outstanding: it is another load")
 	case s.Rate < 0 || s.Rate > MaxRate || math.IsNaN(s.Rate):
@@ -198,6 +203,9 @@ func (s Setting) checkVariant(of *catalog.Catalog) error {
 		return &ConfigError{
 			Setting: "variant", Came: s.Variant + ": " + err.Error(), Expected: expected, Err: err,
 		}
+	}
+	if s.Bandwidth > 0 && (v.Disks || v.Rows) {
+		return wrong("bandwidth", s.linkRate(), "none with "+v.Name+", whose messages bypass the links")
 	}
 	if s.Fsync && !v.Recovers {
 		return wrong("fsync", "on", "off with "+v.Name+", which stores nothing")

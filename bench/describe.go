@@ -18,6 +18,8 @@ type SystemInfo struct {
 	Direct string `json:"direct,omitempty"`
 	// Faults says that its members are Survivors. Direct does not hold under faults.
 	Faults bool `json:"faults,omitempty"`
+	// AnyNumber says that a cluster without faults may have another number of members than three.
+	AnyNumber bool `json:"anyNumber,omitempty"`
 	// Least is the fewest messages in flight with which it can be measured.
 	Least int `json:"leastOutstanding,omitempty"`
 }

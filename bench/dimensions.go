@@ -17,6 +17,7 @@ type dimensions []dimension
 // dimensions are those in which the points of a report differ, and those that they share. The load
 // is always among the first.
 func (r Report) dimensions() (varying, constant dimensions) {
+	limited := slices.ContainsFunc(r.Points, func(p Point) bool { return p.Bandwidth > 0 })
 	for _, d := range []dimension{
 		{name: "fault", of: func(s Setting) string { return s.Fault.title() }},
 		{name: "processes", of: func(s Setting) string { return strconv.Itoa(s.Processes) }},
@@ -26,11 +27,13 @@ func (r Report) dimensions() (varying, constant dimensions) {
 		{name: "in one process", of: func(s Setting) string { return onOff(s.InProcess) }},
 		{name: "window", of: paxonOnly(func(s Setting) string { return strconv.FormatUint(s.Window, 10) })},
 		{name: "batch", of: paxonOnly(func(s Setting) string { return byteSize(s.Batch) })},
+		{name: "bandwidth", of: func(s Setting) string { return s.linkRate().String() }},
 		{name: "at", of: func(s Setting) string { return string(s.At) }},
 		{name: "size", of: func(s Setting) string { return byteSize(s.Size) }},
 		{name: "load", of: Setting.Load},
 	} {
-		if d.name == "fault" && !r.faulty() || d.name == "at" && r.faulty() {
+		if d.name == "fault" && !r.faulty() || d.name == "at" && r.faulty() ||
+			d.name == "bandwidth" && !limited {
 			continue
 		}
 		d.value = d.of(r.Points[0].Setting)

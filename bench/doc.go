@@ -15,6 +15,7 @@
 //
 //	Setting.System       another system, by the program Peers
 //	RoundTrip            delays between the processes, as between distant places
+//	Setting.Bandwidth    an uplink and a downlink of a limited rate for each process: Traffic
 //	Machines, LoadFrom   the processes and the load on other machines, by a command such as ssh
 //	Client               the load in a process of its own, which submits messages over TCP
 //	Kill                 a crash during the measurement: Gap is the longest time without an answer

@@ -88,12 +88,15 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 	if open.Disks, err = shareDisks(dir, c.setting, r.Catalog, again); err != nil {
 		return open, err
 	}
-	if r.RoundTrip == nil && c.setting.Fault != Drop {
+	if r.RoundTrip == nil && c.setting.Fault != Drop && c.setting.Bandwidth == 0 {
 		return open, nil
 	}
 	c.links = links.New()
 	open.Reach = map[process.ID][]string{}
 	for from := range open.Peers {
+		if c.setting.Bandwidth > 0 {
+			c.links.Limit(from, c.setting.Bandwidth)
+		}
 		if open.Reach[idOf(from)], err = c.delayed(from, open.Peers); err != nil {
 			return open, err
 		}

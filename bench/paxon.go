@@ -73,7 +73,7 @@ func (s Setup) Node() (node.Config, error) {
 		config.Storage.SegmentBytes = preparedSegment
 		config.Storage.Spares, config.Storage.Prepared = preparedFiles, preparedFiles
 	}
-	if s.Faults {
+	if s.Faults || setting.Bandwidth > 0 {
 		config.LeaderChanged = func(leader process.ID) { s.Led(memberOf(leader)) }
 	}
 	if s.Applied != nil && !s.Again {

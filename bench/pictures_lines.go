@@ -37,6 +37,11 @@ func abscissas() []abscissa {
 			func(s *Setting) { s.Size = 0 },
 		},
 		{
+			"bandwidth", "bandwidth, Mbit/s", true,
+			func(s Setting) float64 { return float64(s.Bandwidth) / 1e6 },
+			func(s *Setting) { s.Bandwidth = 0 },
+		},
+		{
 			"window", "maximum number of instances in flight", true,
 			func(s Setting) float64 { return float64(s.Window) },
 			func(s *Setting) { s.Window = 0 },

@@ -59,9 +59,9 @@ func (r Report) Table(w io.Writer) error {
 			}
 		}
 	}
-	_, err := fmt.Fprintf(w, "%s\n%s%s%s\n%s\n%s%s%s"+
+	_, err := fmt.Fprintf(w, "%s\n%s%s%s%s\n%s\n%s%s%s"+
 		"every process delivered each message once, in one order\n",
-		speed.String(), r.ratiosTable(), r.crashTable(), costs.String(), r.limitsTable(),
+		speed.String(), r.trafficTable(), r.ratiosTable(), r.crashTable(), costs.String(), r.limitsTable(),
 		r.Conditions.text(constant), note(changes), r.warnings())
 	return err
 }
@@ -92,16 +92,16 @@ func (r Report) limitsTable() string {
 			logs[b.Logs] = true
 			t.Add(
 				fmt.Sprintf("forced writes of %s, each of %d logs", byteSize(ForcedBlock), b.Logs),
-				bandwidth(b.ForcedEach),
+				megabytes(b.ForcedEach),
 			)
 		}
 	}
 	b := r.Points[0].Bandwidths
-	t.Add("the same, one log", bandwidth(b.ForcedOne))
-	t.Add("loopback TCP, one connection", bandwidth(b.Loopback))
-	t.Add("memory copy", bandwidth(b.Copy))
-	t.Add("CRC32C", bandwidth(b.CRC32C))
-	t.Add("XXH3", bandwidth(b.XXH3))
+	t.Add("the same, one log", megabytes(b.ForcedOne))
+	t.Add("loopback TCP, one connection", megabytes(b.Loopback))
+	t.Add("memory copy", megabytes(b.Copy))
+	t.Add("CRC32C", megabytes(b.CRC32C))
+	t.Add("XXH3", megabytes(b.XXH3))
 	return t.String()
 }
 

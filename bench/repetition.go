@@ -21,6 +21,7 @@ type measurement struct {
 	leaderChanged bool
 	crash         *Crash
 	outage        *Outage
+	traffic       *Traffic
 	marks         []mark // With Config.Messages.
 }
 
@@ -31,6 +32,11 @@ func (c *cluster) measure(
 	if c.leads, err = c.leader(ctx); err != nil {
 		return m, err
 	}
+	traffic, err := c.watchTraffic(ctx)
+	if err != nil {
+		return m, err
+	}
+	drain := c.setting.drainTime()
 	load := request{Do: doLoad, At: c.setting.broadcasters(c.leads), Seed: seed}
 	if c.setting.Fault != "" {
 		load.At = []process.ID{c.home()}
@@ -64,10 +70,10 @@ func (c *cluster) measure(
 	if err != nil {
 		return m, err
 	}
-	if m.after, err = c.every(ctx, "a delivery", 0, request{Do: doEnd}); err != nil {
+	if m.after, err = c.every(ctx, "a delivery", 2*drain, request{Do: doEnd}); err != nil {
 		return m, err
 	}
-	if m.stopped, err = c.every(ctx, "all answers", duration, request{Do: doStop}); err != nil {
+	if m.stopped, err = c.every(ctx, "all answers", duration+drain, request{Do: doStop}); err != nil {
 		return m, err
 	}
 	after, err := c.agreed(ctx)
@@ -75,7 +81,10 @@ func (c *cluster) measure(
 		return m, err
 	}
 	m.leaderChanged = after != c.leads && m.crash == nil
-	err = c.settle(ctx, &m, readTimes*(warmUp+duration))
+	if err := c.settle(ctx, &m, readTimes*(warmUp+duration)+drain); err != nil {
+		return m, err
+	}
+	m.traffic, err = traffic(m.settled[0].Count)
 	return m, err
 }
 
@@ -159,7 +168,7 @@ func compare(settled []settledReply) error {
 // repetition puts together what the processes and the broadcasters measured.
 func (m measurement) repetition(s Setting, slice time.Duration) (Repetition, error) {
 	r := Repetition{
-		LeaderChanged: m.leaderChanged, Crash: m.crash, Outage: m.outage,
+		LeaderChanged: m.leaderChanged, Crash: m.crash, Outage: m.outage, Traffic: m.traffic,
 		Delivered: m.settled[0].Count, Digest: m.settled[0].Digest, Repeated: m.settled[0].Repeated,
 	}
 	all, lateness := NewHistogram(), NewHistogram()

@@ -64,6 +64,8 @@ type Repetition struct {
 	Repeated uint64 `json:"repeated,omitempty"`
 	// Outage is set if the setting has a Fault.
 	Outage *Outage `json:"outage,omitempty"`
+	// Traffic is set if the setting has a Bandwidth.
+	Traffic *Traffic `json:"traffic,omitempty"`
 	// CPU is user and system time, and Allocations is the number of objects, for a million messages. Both
 	// are those of all processes, with their loads and readers.
 	CPU            float64 `json:"cpuSecondsPerMillion"`

@@ -44,6 +44,8 @@ type Setting struct {
 	// package seasons.
 	Window uint64 `json:"window"`
 	Batch  int    `json:"batchBytes"`
+	// Bandwidth limits the uplink and the downlink of each process, in bits a second. 0 is no limit.
+	Bandwidth int64 `json:"bitsPerSecond,omitempty"`
 
 	At   At  `json:"at"`        // "" is AtLeader.
 	Size int `json:"sizeBytes"` // Of a payload, MinSize to MaxSize.
@@ -118,6 +120,10 @@ func (s Setting) String() string {
 		s.Fault = ""
 		return fmt.Sprintf("fault=%s %s", fault, s.String())
 	}
+	if bits := s.Bandwidth; bits != 0 {
+		s.Bandwidth = 0
+		return fmt.Sprintf("%s bandwidth=%d", s.String(), bits)
+	}
 	if s.System != "" {
 		return fmt.Sprintf("system=%s fsync=%s size=%d %s", s.System, onOff(s.Fsync), s.Size, s.Load())
 	}
@@ -156,6 +162,7 @@ type Dimensions struct {
 	Fsync        []bool
 	Windows      []uint64
 	Batches      []int
+	Bandwidths   []int64
 	At           []At
 	Sizes        []int
 	Outstandings []int     // Closed loops,
@@ -177,6 +184,7 @@ func (d Dimensions) Settings() []Setting {
 	all = product(all, d.Fsync, func(s *Setting, on bool) { s.Fsync = on })
 	all = product(all, d.Windows, func(s *Setting, w uint64) { s.Window = w })
 	all = product(all, d.Batches, func(s *Setting, b int) { s.Batch = b })
+	all = product(all, d.Bandwidths, func(s *Setting, bits int64) { s.Bandwidth = bits })
 	all = product(all, d.At, func(s *Setting, at At) { s.At = at })
 	all = product(all, d.Sizes, func(s *Setting, n int) { s.Size = n })
 	all = product(all, d.loads(), func(s *Setting, l amount) {

@@ -36,7 +36,8 @@ type Setup struct {
 	Faults  bool // The setting has a Fault, so the member must be a Survivor.
 	// Patience is how long a Survivor waits for a message that it may have lost.
 	Patience time.Duration
-	// Led is for a Survivor, which calls it with each new result of Member.Leader. It does not block.
+	// Led counts the changes of leader, under faults and on limited links. A member calls it with each new
+	// result of Member.Leader. It does not block.
 	Led func(leader int)
 
 	child *child

@@ -36,8 +36,8 @@ func memory(s Spread) string {
 	return s.scaled("%.0f", 1./mib, "MiB")
 }
 
-// bandwidth writes bytes a second.
-func bandwidth(s Spread) string { return s.scaled("%.0f", 1e-6, "MB/s") }
+// megabytes writes bytes a second.
+func megabytes(s Spread) string { return s.scaled("%.0f", 1e-6, "MB/s") }
 
 // span writes times given in seconds, in the unit that suits the longest.
 func span(s Spread) string {

@@ -23,6 +23,9 @@ const benchExamples = `  paxon bench --quick
   paxon bench --rate 1000,10000,100000 --processes 3,5,7 --json results.ndjson --plots plots
   paxon bench --variant fall+spring,paxos,crash-stop --window 1,16 --batch 1,1048576
 
+  # Full links, beside etcd/raft.
+  paxon bench --bandwidth 100Mbit --size 4096 --outstanding 64 --processes 3,5 --peer etcd-raft
+
   # How long a client waits when the leader fails, beside three Raft libraries.
   paxon bench --kill all --peer all --plots plots
 
@@ -63,6 +66,10 @@ rate, and latencies count from when a message is due.
 median latency, divided by the time that an fsync and the round trips take.
 Otherwise it is the share of the bandwidth of fsynced writes, or of loopback TCP
 if fsync is off.
+
+With --bandwidth a second table has the throughput as a share of what a leader's
+link allows, the bytes on the busiest link for each delivered byte, and the
+changes of leader.
 
 After each measurement, all processes must have delivered the same messages in
 the same order, each once.

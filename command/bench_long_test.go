@@ -59,3 +59,22 @@ func TestBenchByzantine(t *testing.T) {
 	assert.Regexp(t, `fall\+spring +│ off`, r.stdout)
 	assert.Regexp(t, `byzantine\+fall +│ on`, r.stdout)
 }
+
+// A leader of three sends each byte twice, so no machine delivers more than half of a link.
+func TestBenchBandwidth(t *testing.T) {
+	r := paxon(t, "", "bench", "--bandwidth", "8Mbit", "--size", "1000", "--outstanding", "2", "--json", "-",
+		"--fsync", "off", "--duration", "200ms", "--warm-up", "0s", "--repeat", "1", "--dir", t.TempDir())
+	require.Zero(t, r.status, r.stderr)
+	var p bench.Point
+	require.NoError(t, json.Unmarshal([]byte(r.stdout), &p))
+	assert.EqualValues(t, 8e6, p.Bandwidth)
+	traffic := p.Repetitions[0].Traffic
+	assert.Positive(t, traffic.Share)
+	assert.Greater(t, traffic.Busiest, 1.0)
+	assert.LessOrEqual(t, traffic.Share*traffic.Busiest/2, 1.01, "the load of the busiest link")
+
+	var table strings.Builder
+	require.NoError(t, bench.Report{Points: []bench.Point{p}}.Table(&table))
+	assert.Contains(t, table.String(), "bytes on the busiest link for a delivered byte")
+	assert.Contains(t, table.String(), "bandwidth 8 Mbit/s")
+}

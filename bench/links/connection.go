@@ -2,6 +2,7 @@ package links
 
 import (
 	"context"
+	"io"
 	"net"
 	"sync"
 	"sync/atomic"
@@ -35,7 +36,7 @@ func (k link) reach(ctx context.Context) string {
 func (k link) carry(ctx context.Context, end func(), dialer, target net.Conn) {
 	c := k.connection()
 	var group sync.WaitGroup
-	pass := func(from, to net.Conn, identify func(b []byte) (int, bool)) {
+	pass := func(from io.Reader, to net.Conn, identify func(b []byte) (int, bool)) {
 		q := newQueue()
 		group.Go(func() {
 			defer q.end()
@@ -46,9 +47,27 @@ func (k link) carry(ctx context.Context, end func(), dialer, target net.Conn) {
 			c.write(ctx, to, q)
 		})
 	}
-	pass(dialer, target, k.identify)
-	pass(target, dialer, nil)
+	pass(k.links.limit(ctx, &group, dialer, k.from, k.to), target, k.identify)
+	pass(k.links.limit(ctx, &group, target, k.to, k.from), dialer, nil)
 	group.Wait()
+}
+
+// limit returns the bytes of a connection as they pass the uplink of one process and the downlink of another.
+func (l *Links) limit(ctx context.Context, group *sync.WaitGroup, c net.Conn, from, to int) io.Reader {
+	if !l.limited.Load() {
+		return c
+	}
+	if tcp, ok := c.(*net.TCPConn); ok {
+		_ = tcp.SetReadBuffer(queueBytes / 4) // Without it, the queue is only longer.
+	}
+	r, w := io.Pipe()
+	stream := l.network.Writer(from, to, w)
+	context.AfterFunc(ctx, stream.Abort)
+	group.Go(func() {
+		_, _ = io.Copy(stream, c) // An error ends the connection, as the end of the stream does.
+		_ = stream.Close()        // It never fails.
+	})
+	return r
 }
 
 // Bytes are read into blocks, which many small messages share.
@@ -58,7 +77,7 @@ const (
 )
 
 func (c *connection) read(
-	ctx context.Context, from net.Conn, q *queue, identify func(b []byte) (int, bool),
+	ctx context.Context, from io.Reader, q *queue, identify func(b []byte) (int, bool),
 ) {
 	var free []byte
 	for {

@@ -1,9 +1,9 @@
-// Package links delays TCP connections between processes on one machine, as a network between distant
-// places does.
+// Package links delays TCP connections between processes on one machine and limits their bandwidth, as a
+// network between distant places does.
 //
 //	Implements   Links: relays on the loopback interface, each with a delay
-//	Used by      bench/tables, and bench/etcd through it; no package of bench is imported
-//	Requests     Add, AddShared, Isolate, Close
+//	Used by      bench, bench/tables, and bench/etcd through it; no package of bench is imported
+//	Requests     Add, AddShared, Limit, Carried, Isolate, Close
 //
 // Properties:
 //
@@ -11,8 +11,10 @@
 //	N2 Delay   each byte is delivered one delay after the relay has read it. On Linux the scheduler alone
 //	           adds to that: some 0.1 ms on an idle machine
 //	N3 Hold    an isolated process sends and receives nothing; afterwards all bytes are delivered
+//	N4 Limit   after Limit, a byte passes its sender's uplink and its receiver's downlink before its delay.
+//	           Connections take turns there. A byte that must wait may come a millisecond late
 //
-// A delay may be 0. A relay does not limit the bandwidth, and copies a few hundred MB/s or more. Up to 64 MB
+// A delay may be 0. Without a limit, a relay copies a few hundred MB/s or more. Up to 64 MB
 // are in flight in each direction of a connection. BenchmarkRoundTrip and BenchmarkBandwidth measure both.
 //
 //	l := links.New()

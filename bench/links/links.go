@@ -2,17 +2,24 @@ package links
 
 import (
 	"sync"
+	"sync/atomic"
 	"time"
 
+	"paxon/internal/bandwidth"
 	"paxon/internal/proxy"
 )
+
+// queueBytes is how many bytes of a connection wait for its bandwidth, besides those in the sockets.
+const queueBytes = 1 << 20
 
 // Links stand between processes that reach each other over TCP, one for each ordered pair. Each delays
 // bytes in both directions of its connections, and keeps the time between them. A link that is held lets
 // no bytes through until it is released. To TCP it looks like a network that loses all packets meanwhile.
 // The methods are safe for concurrent use.
 type Links struct {
-	proxy *proxy.Proxy
+	proxy   *proxy.Proxy
+	network *bandwidth.Network
+	limited atomic.Bool
 
 	mu      sync.Mutex
 	held    map[int]bool  // Processes whose links are held.
@@ -21,8 +28,22 @@ type Links struct {
 
 // New returns Links without any link.
 func New() *Links {
-	return &Links{proxy: proxy.New(), held: map[int]bool{}, changed: make(chan struct{})}
+	return &Links{
+		proxy: proxy.New(), network: bandwidth.New(queueBytes),
+		held: map[int]bool{}, changed: make(chan struct{}),
+	}
 }
+
+// Limit gives a process an uplink and a downlink of so many bits a second each, which its connections share.
+// Connections that were made before the first call stay without a limit. A link of AddShared has only the
+// limits of its target.
+func (l *Links) Limit(process int, bitsPerSecond int64) {
+	l.limited.Store(true)
+	l.network.Limit(process, bandwidth.Rate(bitsPerSecond), bandwidth.Rate(bitsPerSecond))
+}
+
+// Carried returns the bytes that a process has sent and received on connections with a limit.
+func (l *Links) Carried(process int) (up, down int64) { return l.network.Carried(process) }
 
 // Add makes the link from one process to another one, which listens at an address. It returns the address
 // to connect to. It must not be called after Close.
@@ -56,7 +77,10 @@ func (l *Links) Isolate(process int, isolated bool) {
 }
 
 // Close ends all connections, and returns when all goroutines of the links have ended.
-func (l *Links) Close() { l.proxy.Close() }
+func (l *Links) Close() {
+	l.proxy.Close()
+	l.network.Close()
+}
 
 // link is that of one pair, or of all others to one.
 type link struct {

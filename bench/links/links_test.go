@@ -5,6 +5,7 @@ import (
 	"io"
 	"net"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -158,5 +159,22 @@ func BenchmarkBandwidth(b *testing.B) {
 				require.NoError(b, err)
 			}
 		})
+	}
+}
+
+// N4. Each direction of a connection counts at the uplink of its sender, and at the downlink of its receiver.
+func TestLimit(t *testing.T) {
+	l := links.New()
+	defer l.Close()
+	l.Limit(0, 100e6)
+	address, err := l.Add(0, 1, echo(t), time.Millisecond)
+	require.NoError(t, err)
+	c, err := net.Dial("tcp", address)
+	require.NoError(t, err)
+	defer c.Close()
+	exchange(t, c, strings.Repeat("0123456789", 5000))
+	for p := range 2 {
+		up, down := l.Carried(p)
+		require.Equal(t, []int64{50_000, 50_000}, []int64{up, down})
 	}
 }

@@ -115,10 +115,11 @@ type etcdNode struct {
 	network  *etcdNetwork
 	applied  *bench.Sequence
 	store    *etcdStore       // Takes the place of applied, unless it is nil.
-	led      func(leader int) // Nil without faults.
-	patience time.Duration    // With faults.
-	ticks    time.Duration    // Between two ticks.
-	failed   context.Context  // Its cause is what failed.
+	led      func(leader int) // Setup.Led.
+	faults   bool
+	patience time.Duration   // With faults.
+	ticks    time.Duration   // Between two ticks.
+	failed   context.Context // Its cause is what failed.
 	fail     context.CancelCauseFunc
 	appends  chan []raftpb.Message // To the append thread, nil without forced writes.
 	running  sync.WaitGroup        // The loop and its clock.
@@ -141,7 +142,7 @@ type etcdNode struct {
 
 func newEtcdNode(s bench.Setup, store *etcdStore) (n *etcdNode, err error) {
 	n = &etcdNode{
-		id: uint64(s.Member + 1), storage: newEtcdStorage(etcdVoters()),
+		id: uint64(s.Member + 1), storage: newEtcdStorage(etcdVoters(len(s.Addresses))),
 		applied: s.Applied, store: store, ticks: s.Suspicion / etcdElection,
 	}
 	n.inbox = newEtcdInbox(n.handle)
@@ -152,9 +153,7 @@ func newEtcdNode(s bench.Setup, store *etcdStore) (n *etcdNode, err error) {
 	if store != nil {
 		c.ReadOnlyOption = store.reads
 	}
-	if s.Faults {
-		n.led, n.patience = s.Led, s.Patience
-	}
+	n.led, n.faults, n.patience = s.Led, s.Faults, s.Patience
 	if s.Again {
 		n.log, err = reopenEtcdLog(s.Dir, s.Fsync, n.storage)
 	} else {
@@ -173,8 +172,8 @@ func newEtcdNode(s bench.Setup, store *etcdStore) (n *etcdNode, err error) {
 }
 
 // etcdVoters are all members, who are known from the start.
-func etcdVoters() (voters []uint64) {
-	for v := range members {
+func etcdVoters(n int) (voters []uint64) {
+	for v := range n {
 		voters = append(voters, uint64(v+1))
 	}
 	return voters
@@ -241,7 +240,7 @@ func (n *etcdNode) turn() error {
 			return err
 		}
 	}
-	if n.led != nil {
+	if n.faults {
 		n.survive()
 	}
 	for i := range n.mail.messages {
@@ -287,7 +286,7 @@ func (n *etcdNode) propose() error {
 	}
 	n.pending = append(n.pending, n.mail.proposals...)
 	err := n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, From: n.id, Entries: n.entries})
-	if n.led != nil && errors.Is(err, raft.ErrProposalDropped) {
+	if n.faults && errors.Is(err, raft.ErrProposalDropped) {
 		n.refuse()
 		return nil
 	}
@@ -296,9 +295,10 @@ func (n *etcdNode) propose() error {
 
 // ready handles a Ready.
 func (n *etcdNode) ready(rd raft.Ready) error {
-	if rd.SoftState != nil && n.lead.Swap(rd.Lead) != rd.Lead && n.led != nil {
-		n.led(int(rd.Lead) - 1)
-		n.refuse()
+	if rd.SoftState != nil && n.lead.Swap(rd.Lead) != rd.Lead {
+		if n.led(int(rd.Lead) - 1); n.faults {
+			n.refuse()
+		}
 	}
 	n.toAppend, n.local = nil, n.local[:0]
 	for i := range rd.Messages {

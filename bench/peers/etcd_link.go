@@ -99,7 +99,7 @@ func readFrame(r io.Reader) (raftpb.Message, error) {
 // etcdNetwork is the connections of a member, one with each other member. A member dials those after it, and
 // says who it is. A connection that has ended is made again.
 type etcdNetwork struct {
-	links     [members]*etcdLink // nil for the member itself.
+	links     []*etcdLink // nil for the member itself.
 	self      int
 	addresses []string
 	listener  net.Listener
@@ -110,7 +110,7 @@ type etcdNetwork struct {
 
 // connect connects a member with all others.
 func connect(ctx context.Context, s bench.Setup) (_ *etcdNetwork, err error) {
-	n := &etcdNetwork{self: s.Member, addresses: s.Addresses}
+	n := &etcdNetwork{self: s.Member, addresses: s.Addresses, links: make([]*etcdLink, len(s.Addresses))}
 	if n.listener, err = net.Listen("tcp", s.Addresses[s.Member]); err != nil {
 		return nil, err
 	}

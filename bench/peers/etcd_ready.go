@@ -64,11 +64,11 @@ func (etcdReadySystem) Open(ctx context.Context, s bench.Setup) (bench.Member, e
 func newEtcdReady(s bench.Setup) (n *etcdReady, err error) {
 	n = &etcdReady{
 		id: uint64(s.Member + 1), applied: s.Applied, storage: raft.NewMemoryStorage(),
-		ticks: s.Suspicion / etcdElection,
+		ticks: s.Suspicion / etcdElection, led: s.Led,
 	}
 	n.running, n.stop = context.WithCancelCause(context.Background())
 	if err := n.storage.ApplySnapshot(raftpb.Snapshot{Metadata: raftpb.SnapshotMetadata{
-		ConfState: raftpb.ConfState{Voters: etcdVoters()}, Index: 1, Term: 1,
+		ConfState: raftpb.ConfState{Voters: etcdVoters(len(s.Addresses))}, Index: 1, Term: 1,
 	}}); err != nil {
 		return nil, err
 	}
@@ -84,6 +84,7 @@ type etcdReady struct {
 	log        *etcdLog
 	network    *etcdNetwork
 	applied    *bench.Sequence
+	led        func(leader int)
 	ticks      time.Duration   // Between two ticks.
 	running    context.Context // Its cause is what failed, or errEnded.
 	stop       context.CancelCauseFunc
@@ -196,6 +197,7 @@ func (n *etcdReady) ready(rd *raft.Ready) error {
 func (n *etcdReady) persist(rd *raft.Ready, send func([]raftpb.Message)) error {
 	if rd.SoftState != nil {
 		n.lead.Store(rd.Lead)
+		n.led(int(rd.Lead) - 1)
 	}
 	leads := n.lead.Load() == n.id
 	if leads {

@@ -34,7 +34,7 @@ func TestFaults(t *testing.T) {
 // TestEtcdLogIsReadAgain has a later record replace entries, and the log go on after a restart.
 func TestEtcdLogIsReadAgain(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "log")
-	_, err := reopenEtcdLog(dir, false, newEtcdStorage(etcdVoters()))
+	_, err := reopenEtcdLog(dir, false, newEtcdStorage(etcdVoters(members)))
 	require.ErrorContains(t, err, "no log")
 	l, err := openEtcdLog(dir, false)
 	require.NoError(t, err)
@@ -44,7 +44,7 @@ func TestEtcdLogIsReadAgain(t *testing.T) {
 	} {
 		require.NoError(t, l.write([]raftpb.Message{m}, 0))
 		require.NoError(t, l.close())
-		s := newEtcdStorage(etcdVoters())
+		s := newEtcdStorage(etcdVoters(members))
 		l, err = reopenEtcdLog(dir, false, s)
 		require.NoError(t, err)
 		require.Equal(t, raftpb.HardState{Term: m.Term, Vote: m.Vote, Commit: m.Commit}, s.state)
@@ -52,6 +52,6 @@ func TestEtcdLogIsReadAgain(t *testing.T) {
 	}
 	require.NoError(t, l.write([]raftpb.Message{{Entries: etcdEntries(9, 1, 8)}}, 0))
 	require.NoError(t, l.close())
-	_, err = reopenEtcdLog(dir, false, newEtcdStorage(etcdVoters()))
+	_, err = reopenEtcdLog(dir, false, newEtcdStorage(etcdVoters(members)))
 	require.ErrorContains(t, err, "entry 9 after 4")
 }

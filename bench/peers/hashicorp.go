@@ -64,7 +64,7 @@ func (h hashicorpSystem) Settings(fsync bool) string {
 func (h hashicorpSystem) Open(_ context.Context, s bench.Setup) (bench.Member, error) {
 	m := &hashicorpMember{self: s.Member, applied: s.Applied, collector: newCollector(s)}
 	err := m.open(s, h.memory)
-	if err == nil && s.Faults {
+	if err == nil {
 		m.raft.RegisterObserver(raft.NewObserver(nil, false, func(o *raft.Observation) bool {
 			if l, ok := o.Data.(raft.LeaderObservation); ok {
 				s.Led(hashicorpMemberOf(l.LeaderID))
@@ -94,7 +94,7 @@ func hashicorpID(member int) raft.ServerID {
 
 // hashicorpMemberOf is the reverse of hashicorpID, and −1 for no member.
 func hashicorpMemberOf(id raft.ServerID) int {
-	for i := range members {
+	for i := range bench.MaxProcesses {
 		if hashicorpID(i) == id {
 			return i
 		}

@@ -40,7 +40,11 @@ func main() {
 
 // serveChild runs a member of a measured cluster, and returns the exit status.
 func serveChild() int {
-	return bench.ServeChildOf(append(served(), machines.Systems(machinePeers())...))
+	of, err := withCoded()
+	if err != nil {
+		return statusOf(context.Background(), os.Stderr, err)
+	}
+	return bench.ServeChildWith(of, append(served(), machines.Systems(machinePeers())...)...)
 }
 
 // statusOf says what went wrong, and gives the exit status.
@@ -109,7 +113,7 @@ which; 2 for a mistake in the command line; 130 if interrupted.`,
 	}
 	c.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return &usageError{err} })
 	c.CompletionOptions.DisableDefaultCmd = true
-	c.AddCommand(newMachinesCommand(), newMembersCommand())
+	c.AddCommand(newMachinesCommand(), newMembersCommand(), newLinksCommand())
 	f := c.Flags()
 	f.StringSliceVar(&p.Systems, "systems", allNames(), "`NAMES` of what to measure")
 	f.StringVar(&fsync, "fsync", "both", "whether members force what they promise: on, off or both")

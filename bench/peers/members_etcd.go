@@ -44,6 +44,7 @@ func (c *etcdEdits) start(id int) (err error) {
 		return err
 	}
 	ready, err := newEtcdReady(bench.Setup{
+		Addresses: make([]string, members), Led: func(int) {}, // It has links of its own.
 		Member: id - 1, Dir: dirOf(c.dir, id), Fsync: true, Suspicion: editSuspicion,
 	})
 	if err != nil {

@@ -134,11 +134,12 @@ func (d described) Describe() bench.SystemInfo {
 	case hashicorpSystem:
 		info.Faults = !s.memory
 	case natsSystem:
-		info.Direct = "its servers tell each other their own addresses, and would go around the delays"
+		info.Direct = "its servers tell each other their own addresses, and would go around the links"
 	case dragonboatSystem:
 		info.Direct = "its members accept a peer at one address only"
 		info.Faults = true
 	}
+	info.AnyNumber = info.Direct == ""
 	return info
 }
 

@@ -56,6 +56,20 @@ func TestServed(t *testing.T) {
 	}
 }
 
+// A system that takes any number of members runs with five, on limited links.
+func TestFiveMembersOnLimitedLinks(t *testing.T) {
+	for _, name := range []string{"etcd", "etcd-ready", "hashicorp-memory"} {
+		r, err := bench.Measure(t.Context(), bench.Config{
+			Settings: []bench.Setting{
+				{System: name, Processes: 5, InProcess: true, Bandwidth: 20e6, Size: 1000, Outstanding: 4},
+			},
+			Duration: 10 * time.Millisecond, Repeat: 1, Dir: t.TempDir(),
+		}, "")
+		require.NoError(t, err, name)
+		require.Greater(t, r.Traffic.Busiest, 2.0, "%s: a majority has each message", name)
+	}
+}
+
 // TestHas has both modes for all but what writes nothing.
 func TestHas(t *testing.T) {
 	var unforced []string

@@ -10,7 +10,7 @@
 //	B1 Rate    a byte passes the uplink of its sender and the downlink of its receiver. Neither is ever more
 //	           than 50 µs ahead of its rate. A late timer delays bytes, but costs no bandwidth
 //	B2 Share   the connections of a link take turns, in pieces of 1,500 bytes or 250 µs of the thinnest link
-//	B3 Queue   a write returns once its bytes are in the queue of the connection, and waits while that is full
+//	B3 Queue   a write puts its bytes into the queue of the connection, and waits while that is full
 //	B4 Order   bytes arrive in order and once, also those that wait when their writer closes
 //
 // The headers of packets cost nothing, and nothing is lost.

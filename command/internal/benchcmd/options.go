@@ -20,6 +20,7 @@ type Options struct {
 	Dimensions      bench.Dimensions
 	Windows         []int
 	At, Rates       []string
+	Bandwidths      []string
 	Fsync           string
 	Consecutive     bool
 	Quick           bool

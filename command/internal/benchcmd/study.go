@@ -46,6 +46,9 @@ func (o *Options) planStudy() error {
 	if err := o.planDelays(); err != nil {
 		return err
 	}
+	if err := o.planBandwidths(); err != nil {
+		return err
+	}
 	if o.Curve && o.given("outstanding") {
 		return cli.Usagef("--curve and --outstanding: expected one of them, because a curve is by rates")
 	}
@@ -162,10 +165,6 @@ func (o *Options) addPeers(ctx context.Context, notes io.Writer) error {
 		return nil
 	}
 	d := o.Dimensions
-	if len(d.Processes) != 1 || d.Processes[0] != peerProcesses {
-		return cli.Usagef("--peer and --processes %v: expected %d, as the other systems have",
-			d.Processes, peerProcesses)
-	}
 	if len(d.At) != 1 || d.At[0] != bench.AtLeader {
 		return cli.Usagef(
 			"--peer and --at %v: expected leader, because others take no messages elsewhere", d.At)
@@ -186,11 +185,10 @@ func (o *Options) addPeers(ctx context.Context, notes io.Writer) error {
 		if wanted, err = o.survivors(wanted); err != nil {
 			return err
 		}
-	} else if o.Bench.RoundTrip != nil {
-		for _, peer := range wanted {
-			if peer.Direct != "" {
-				return cli.Usagef("--rtt and --peer %s: expected another system: %s", peer.Name, peer.Direct)
-			}
+	}
+	for _, peer := range wanted {
+		if err := o.checkLinks(peer); err != nil {
+			return err
 		}
 	}
 	if d.TLS {
@@ -211,7 +209,7 @@ func (o *Options) addPeers(ctx context.Context, notes io.Writer) error {
 	return nil
 }
 
-// peerProcesses is how many members the clusters of other systems have.
+// peerProcesses is how many members the clusters of other systems have by default.
 const peerProcesses = 3
 
 // chosenPeers finds systems by names such as etcd-raft, which is etcd, or all.

@@ -1,0 +1,49 @@
+package benchcmd
+
+import (
+	"slices"
+
+	"paxon/bench"
+	"paxon/command/internal/cli"
+	"paxon/internal/bandwidth"
+)
+
+// planBandwidths reads the rates of the links. Of all variants, it leaves out those that bypass the links.
+func (o *Options) planBandwidths() error {
+	if !o.given("bandwidth") {
+		return nil
+	}
+	if len(o.Bandwidths) == 0 {
+		return cli.Usagef("--bandwidth: none given, expected a rate such as 100Mbit")
+	}
+	d := &o.Dimensions
+	for _, text := range o.Bandwidths {
+		rate, err := bandwidth.Parse(text)
+		if err != nil {
+			return cli.Usagef("--bandwidth %w", err)
+		}
+		d.Bandwidths = append(d.Bandwidths, int64(rate))
+	}
+	if slices.Equal(d.Variants, []string{cli.Everything}) {
+		d.Variants = slices.DeleteFunc(o.Program.Catalog.Names(), func(name string) bool {
+			v, err := o.Program.Catalog.ByName(name)
+			return err == nil && (v.Disks || v.Rows)
+		})
+	}
+	return nil
+}
+
+// checkLinks refuses another system that cannot run on the links, or with the processes, of the flags.
+func (o *Options) checkLinks(peer bench.SystemInfo) error {
+	for _, flag := range []string{"rtt", "bandwidth"} {
+		if o.given(flag) && peer.Direct != "" && len(o.faults) == 0 {
+			return cli.Usagef("--%s and --peer %s: expected another system: %s", flag, peer.Name, peer.Direct)
+		}
+	}
+	n := o.Dimensions.Processes
+	if !slices.Equal(n, []int{peerProcesses}) && (!peer.AnyNumber || len(o.faults) > 0) {
+		return cli.Usagef("--peer %s and --processes %v: expected %d, as its driver has",
+			peer.Name, n, peerProcesses)
+	}
+	return nil
+}
