@@ -55,6 +55,10 @@ func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 		l.order.hearConfigured(from, c)
 		return
 	}
+	if _, ok := p.Body.(incomplete); ok {
+		l.parts.Arriving(from)
+		return
+	}
 	if _, ok := p.Body.(connectionEnd); ok {
 		l.parts.Hint(from)
 		return

@@ -36,6 +36,7 @@ type inbox struct {
 	taken  sync.Cond // Signals the readers of peers: their packets were taken.
 	mail   mail
 	queued map[process.ID]bool // Peers that have packets in mail.
+	begun  map[process.ID]bool // Peers whose last packet in mail is an incomplete.
 	state  loopState
 }
 
@@ -64,7 +65,7 @@ const keptMail = 1 << 14
 
 // newInbox makes an inbox whose mail waits for the first call of release.
 func newInbox(admit func() bool) *inbox {
-	in := &inbox{admit: admit, queued: map[process.ID]bool{}}
+	in := &inbox{admit: admit, queued: map[process.ID]bool{}, begun: map[process.ID]bool{}}
 	in.wake.L, in.taken.L = &in.mu, &in.mu
 	return in
 }
@@ -128,9 +129,23 @@ func (in *inbox) receive(from process.ID, batch []retransmit.Packet, m *mail) (t
 		return false
 	}
 	in.queued[from] = true
+	delete(in.begun, from)
 	for _, p := range batch {
 		in.mail.packets = append(in.mail.packets, arrival{from, p})
 	}
+	return in.tryTake(m)
+}
+
+// arriving adds an incomplete behind the packets of a peer, unless one is there. It returns true as receive
+// does, and never blocks: the reader must go on with the packet while the loop is busy.
+func (in *inbox) arriving(from process.ID, m *mail) (taken bool) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	if in.isClosed() || in.begun[from] {
+		return false
+	}
+	in.begun[from] = true
+	in.mail.packets = append(in.mail.packets, arrival{from, retransmit.Packet{Body: incomplete{}}})
 	return in.tryTake(m)
 }
 
@@ -204,6 +219,7 @@ func (in *inbox) swap(m *mail, packets bool) {
 	if packets {
 		m.packets, in.mail.packets = in.mail.packets, m.packets
 		clear(in.queued)
+		clear(in.begun)
 		in.taken.Broadcast()
 	}
 }

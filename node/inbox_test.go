@@ -161,3 +161,19 @@ func TestBuffersOfALargeIterationAreNotKept(t *testing.T) {
 	require.Empty(t, emptied(kept))
 	require.Nil(t, kept[0], "the old element can be garbage-collected")
 }
+
+func TestArrivingBytesKeepTheirPlaceAndNeverWait(t *testing.T) {
+	in := newInbox(always)
+	var m mail
+	for range 2 {
+		in.arriving(2, &m)
+	}
+	in.receive(2, []retransmit.Packet{packet(1)}, &m)
+	for range 2 {
+		in.arriving(2, &m)
+	}
+	in.release()
+	require.True(t, in.take(&m))
+	bytes := arrival{2, retransmit.Packet{Body: incomplete{}}}
+	require.Equal(t, []arrival{bytes, {2, packet(1)}, bytes}, m.packets)
+}

@@ -51,6 +51,16 @@ func (l *loop) arrived(from process.ID, packets []retransmit.Packet) {
 	}
 }
 
+// incomplete is the body of a packet that no peer has sent. It stands for the first bytes of the next one.
+type incomplete struct{}
+
+// arriving is link.Config.Arriving.
+func (l *loop) arriving(from process.ID) {
+	if l.inbox.arriving(from, &l.mail) {
+		l.iterate()
+	}
+}
+
 // rang runs the call of a timer on the loop. The timer's goroutine runs the iteration if none is running.
 func (l *loop) rang(call func()) {
 	if l.inbox.call(call, &l.mail) {

@@ -193,8 +193,8 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) error {
 		// With the agreed options in the name, processes with other ones refuse each other.
 		Variant: n.config.Variant + ", " + n.options.Agreed(),
 		Listen:  n.config.Listen, Peers: n.config.Peers, Log: n.log,
-		Receive: n.loop.arrived, Connected: n.connected, Lost: n.lost, Stream: n.config.Stream,
-		Features: []string{featureFailover, featureProbes},
+		Receive: n.loop.arrived, Arriving: n.loop.arriving, Connected: n.connected, Lost: n.lost,
+		Stream: n.config.Stream, Features: []string{featureFailover, featureProbes},
 	}
 	founders := names(n.roster.configurations.Latest().Members)
 	n.recognize(&config, variant, founders, replaceOrLeave(variant))

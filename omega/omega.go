@@ -96,6 +96,7 @@ type other struct {
 	timeout   time.Duration       // How long it may be silent.
 	suspect   func()              // Is called at the end of the time-out.
 	stop      func()              // Cancels the time-out.
+	prolonged func()              // Cancels the end of a prolongation (Arriving). Nil without one.
 	fit       bool                // It is able to lead, according to its last heartbeat.
 	hearsMe   bool                // It hears this process.
 	wasAhead  bool                // It was ahead by more than Config.Lag at its last heartbeat.
@@ -243,9 +244,7 @@ func (d *Detector) hear(o *other, h Heartbeat, early bool) {
 	}
 	d.compare(o, h, early)
 	o.fit, o.trusts = h.Fit, h.Trusts
-	if o.stop != nil {
-		o.stop()
-	}
+	o.cancel()
 	o.stop = d.clock.After(o.timeout, o.suspect)
 	d.hooks.Hear(o.id, h)
 	d.update()

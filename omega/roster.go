@@ -51,9 +51,8 @@ func (d *Detector) enrol() {
 				d.others[i] = o
 			}
 		case o != nil:
-			if d.others[i] = nil; o.stop != nil {
-				o.stop()
-			}
+			d.others[i] = nil
+			o.cancel()
 		}
 	}
 	d.hears = nil

@@ -6,16 +6,21 @@ import (
 	"paxon/process"
 )
 
-// innermost is where a process finds its failover part, which wrappers of Ω would hide.
-type innermost struct{ failover *failover.Part }
+// innermost is where a process finds the parts that wrappers of Ω would hide.
+type innermost struct {
+	failover *failover.Part
+	arriving func(from process.ID)
+}
 
 // detector makes the Ω of Fig. 28, with the failover part around it if the configuration asks for that.
 func detector(h Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks) omega.Part {
 	if c.Failover == omega.ByTimeout {
-		return omega.New(net, h.Clock, h.Incarnation, c, hooks)
+		d := omega.New(net, h.Clock, h.Incarnation, c, hooks)
+		Meet[innermost](h).arriving = d.Arriving
+		return d
 	}
 	part := failover.New(net, h.Clock, h.Incarnation, c, hooks)
-	Meet[innermost](h).failover = part
+	*Meet[innermost](h) = innermost{part, part.Arriving}
 	return part
 }
 
@@ -28,11 +33,12 @@ func (p *Process) Hint(of process.ID) {
 }
 
 // Arriving tells that bytes of a packet have come from another process, and that the rest is still missing.
-// Its heartbeats wait behind that packet.
+// Its heartbeats wait behind that packet, so the bytes end the doubt and prolong the time-out. The host calls
+// it in the order of the packets. Among processes that lie, the bytes do not count for the leader.
 func (p *Process) Arriving(from process.ID) {
 	p.broadcast.Arriving(from)
-	if p.failover != nil {
-		p.failover.Alive(from)
+	if p.arriving != nil {
+		p.arriving(from)
 	}
 }
 

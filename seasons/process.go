@@ -4,7 +4,6 @@ import (
 	"paxon/consensus"
 	"paxon/leader"
 	"paxon/omega"
-	"paxon/omega/failover"
 	"paxon/process"
 	"paxon/quorum"
 	"paxon/register"
@@ -87,12 +86,13 @@ type Process struct {
 	registers register.Array
 	consensus consensus.Array
 	omega     omega.Part
-	failover  *failover.Part // Below omega and its wrappers. Nil if leaders fail over by time-outs.
+	innermost // Below omega and its wrappers. Its failover is nil if leaders fail over by time-outs.
 	trust     *trust
 	leader    leader.Leader
 	broadcast *tob.TOB
 	own       *Owned
-	tap       Tap // Nil for a correct process.
+	tap       Tap  // Nil for a correct process.
+	ordered   bool // The host has Host.Ordered, so its links may have a bandwidth.
 	refused   uint64
 }
 
@@ -146,7 +146,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 	h.Options, h.Enough, h.Suspects, h.place = o, v.Enough, nil, nil
 	h = v.Needs(h)
 	o.Retransmit.Window += v.Waiting(o.Limits)
-	p := &Process{}
+	p := &Process{ordered: h.Ordered != nil}
 	if v.Tap != nil {
 		p.tap = v.Tap(h)
 		h.Net = p.tap
@@ -186,7 +186,7 @@ func (v Variant) buildOmega(h Host, o Options, p *Process) {
 		Changed:    h.LeaderChanged, Enough: v.Roles.counting(v.Enough),
 		Roster: v.roster(h), Subscribe: h.Configurations.Subscribe,
 	})
-	p.trust, p.failover = Meet[trust](h), Meet[innermost](h).failover
+	p.trust, p.innermost = Meet[trust](h), *Meet[innermost](h)
 	p.trust.follow(p.omega)
 }
 
@@ -205,6 +205,9 @@ func (p *Process) Receive(from process.ID, packet retransmit.Packet) {
 	}
 	if p.failover != nil {
 		p.failover.Alive(from)
+		if w, is := packet.Body.(register.Write); is && p.ordered {
+			p.failover.Carried(from, len(w.Value))
+		}
 	}
 	p.links.Receive(from, packet)
 }

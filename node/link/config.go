@@ -73,6 +73,9 @@ type Config struct {
 	// peer has a goroutine for it. While Receive blocks, nothing more is read from that peer (backpressure),
 	// and a new connection to it waits as well. The slice is reused after the call; the packets may be kept.
 	Receive func(from process.ID, batch []retransmit.Packet)
+	// Arriving is called, if it is set, when bytes of a packet have come and the rest is missing. It runs on
+	// the goroutine of Receive, at most once in a millisecond for one packet, and must not wait.
+	Arriving func(from process.ID)
 	// Connected is called when a peer is connected, for the first time or again: packets for it go out from
 	// now on. It runs on a goroutine of that peer, which writes nothing before Connected returns.
 	Connected func(p process.ID)

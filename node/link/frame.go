@@ -59,7 +59,8 @@ type frameReader struct {
 	batch      []retransmit.Packet
 	// unknown counts the frames that were skipped, because they have a message of a later build.
 	unknown   *atomic.Uint64
-	byzantine bool // Config.Wary.
+	byzantine bool   // Config.Wary.
+	waits     func() // Is called before each read for the rest of a frame. It may be nil.
 }
 
 func newFrameReader(in io.Reader, c *wire.Codec, maxFrame int) *frameReader {
@@ -149,6 +150,9 @@ func (r *frameReader) fill() error {
 		r.replace(max(needs, readBuffer))
 	case left == len(r.buf)-r.start:
 		r.replace(max(2*left, readBuffer))
+	}
+	if left > 0 && r.waits != nil {
+		r.waits()
 	}
 	n, err := r.in.Read(r.buf[r.end:])
 	r.end += n

@@ -257,7 +257,18 @@ func (l *Links) read(conn net.Conn, from process.ID) error {
 	counters := &l.peer(from).outgoing.counters
 	r := newFrameReader(conn, l.config.Codec, l.config.Limits.MaxFrame)
 	r.unknown, r.byzantine = &counters.unknown, l.config.Wary
+	var told time.Time // Of the packet that is incomplete.
+	r.waits = func() {
+		if l.config.Arriving != nil && time.Since(told) >= time.Millisecond {
+			told = time.Now()
+			l.config.Arriving(from)
+		}
+	}
+	if secure, ok := conn.(interface{ WhileIncomplete(call func()) }); ok {
+		secure.WhileIncomplete(r.waits) // A record of TLS takes 26 ms at 5 Mbit/s.
+	}
 	for {
+		told = time.Time{}
 		batch, size, err := r.next()
 		if err != nil {
 			return err

@@ -1,7 +1,9 @@
 package link
 
 import (
+	"errors"
 	"net"
+	"os"
 	"slices"
 	"syscall"
 	"time"
@@ -11,8 +13,7 @@ import (
 	"paxon/retransmit"
 )
 
-// writeAtOnce is the most bytes that one call of the writer goroutine writes. So WriteTimeout bounds the time
-// without progress, and not the time that a long value takes.
+// writeAtOnce is the most bytes that one call of the writer goroutine writes.
 const writeAtOnce = 1 << 20
 
 // flushBytes is how many queued bytes go out without a Flush, so that the peer reads them while the event
@@ -212,11 +213,14 @@ func (p *outgoing) writeAll(conn net.Conn, iovecs [][]byte) error {
 			}
 			together = append(together[:0], encrypted)
 		}
-		if err := conn.SetWriteDeadline(time.Now().Add(p.links.config.WriteTimeout)); err != nil {
-			return err
-		}
-		if _, err := together.WriteTo(below(conn)); err != nil {
-			return err
+		for len(together) > 0 { // A thin link may need longer than WriteTimeout, and still make progress.
+			if err := conn.SetWriteDeadline(time.Now().Add(p.links.config.WriteTimeout)); err != nil {
+				return err
+			}
+			n, err := together.WriteTo(below(conn))
+			if err != nil && (n == 0 || !errors.Is(err, os.ErrDeadlineExceeded)) {
+				return err
+			}
 		}
 	}
 	return nil

@@ -131,6 +131,7 @@ func (c *conn) Read(p []byte) (int, error) {
 	if c.tls == nil {
 		return 0, errNoHandshake
 	}
+	c.below.begun = false
 	n, err := c.tls.Read(p)
 	c.below.polling = true
 	for more := n; more > 0 && n < len(p) && err == nil; n += more {
@@ -139,6 +140,9 @@ func (c *conn) Read(p []byte) (int, error) {
 	c.below.polling = false
 	return n, err
 }
+
+// WhileIncomplete makes Read call a function before it waits for the rest of a record.
+func (c *conn) WhileIncomplete(call func()) { c.below.waits = call }
 
 // Write implements net.Conn.
 func (c *conn) Write(p []byte) (int, error) {
@@ -183,6 +187,8 @@ type spool struct {
 	net.Conn
 	in      *bufio.Reader // Reads Conn.
 	polling bool          // Read must not wait for Conn.
+	begun   bool          // TLS has got bytes, and has not returned a record for them.
+	waits   func()        // Of WhileIncomplete, or nil.
 
 	mu          sync.Mutex // The reader of TLS may write an alert.
 	holding     bool
@@ -194,6 +200,10 @@ func (s *spool) Read(p []byte) (int, error) {
 	if s.polling && s.in.Buffered() == 0 {
 		return 0, os.ErrDeadlineExceeded
 	}
+	if s.begun && s.waits != nil && s.in.Buffered() == 0 {
+		s.waits()
+	}
+	s.begun = true
 	return s.in.Read(p)
 }
 

@@ -106,7 +106,7 @@ func (f *Part) tick() {
 	d := &f.doubt
 	d.ticking = false
 	d.now++
-	waiting := f.waiting()
+	waiting, gauging := f.waiting(), f.gauge()
 	if waiting {
 		d.quiet, d.waited = d.quiet+1, true
 	} else {
@@ -117,14 +117,14 @@ func (f *Part) tick() {
 	}
 	f.judge()
 	f.announce()
-	if !d.silent && (waiting || d.of != 0) || f.probing() {
+	if !d.silent && (waiting || d.of != 0) || gauging || f.probing() {
 		f.arm()
 	}
 }
 
 // patience is in ticks, and is spent twice: before the probe, and for the answer. It follows the slowest
 // recent answer of the quickest other follower. Of the leader only the quickest answer counts, or its limp
-// would become normal. If the time-out is as good, ok is false.
+// would become normal. If the time-out is as good, or the links of the leader are full, ok is false.
 func (f *Part) patience() (ticks int, ok bool) {
 	noise, distance := -1, 0
 	for _, p := range f.net.All() {
@@ -137,7 +137,7 @@ func (f *Part) patience() (ticks int, ok bool) {
 		}
 	}
 	ticks = max(leastPatience, 2*noise/fine, 2*distance) << f.doubt.doublings
-	return ticks, 2*ticks < f.timeout()
+	return ticks, 2*ticks < f.timeout() && !f.congested()
 }
 
 // timeout is Config.Timeout in ticks.

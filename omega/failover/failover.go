@@ -44,6 +44,7 @@ type Part struct {
 
 	resignation resignation
 	doubt       doubt
+	congestion  congestion
 	probation   int // The regular heartbeats since this process was deposed.
 }
 
@@ -64,6 +65,7 @@ type life struct {
 	trusts      process.ID
 	hints       hints
 	probes      probes
+	incomplete  int // 1 more than the ticks for which its next packet has been arriving, or 0.
 }
 
 // New makes the part of one process, with its Detector. It does nothing before Start.
@@ -142,6 +144,9 @@ func (f *Part) Receive(from process.ID, h omega.Heartbeat) {
 		f.Alive(from)
 		f.revive(from, o)
 		f.merge(s.Records)
+		if s.Receives && h.Trusts == f.trusted {
+			f.Detector.Arriving(f.trusted)
+		}
 	}
 	if s.Early {
 		f.ReceiveEarly(from, h)
@@ -224,6 +229,7 @@ func (f *Part) send(h omega.Heartbeat, early bool) {
 	}
 	f.sendAll(h, early)
 	if !early {
+		f.congestion.endInterval()
 		f.serveProbation()
 	}
 }
@@ -231,6 +237,7 @@ func (f *Part) send(h omega.Heartbeat, early bool) {
 // sendAll sends a heartbeat to all other processes.
 func (f *Part) sendAll(h omega.Heartbeat, early bool) {
 	f.told.fit, f.told.trusts, f.stale = h.Fit, h.Trusts, false
+	f.congestion.toldAll, f.congestion.toldAny = f.congestion.ticks > 0, false
 	for _, p := range f.net.All() {
 		if p != f.net.Self() {
 			f.sendTo(p, h, early)
@@ -250,8 +257,10 @@ func (f *Part) sendTo(p process.ID, h omega.Heartbeat, early bool) {
 	s := Standing{
 		Early: early, Resigned: f.resignation.given, Doubts: f.doubt.of, Silent: f.doubt.silent,
 		Rallies: f.doubt.rallies, Probe: o.probes.open, Answer: o.probes.heard, Left: f.left,
-		Records: f.records(),
+		Records: f.records(), Congested: f.congestion.ticks > 0,
 	}
+	s.Receives = s.Congested && f.congestion.receives
+	f.congestion.toldAny = f.congestion.toldAny || s.Congested
 	h.Extras = append(slices.Clip(h.Extras), omega.Extra{Of: Extra, Bytes: s.Bytes()})
 	h.Fit = h.Fit && (o.speaks || f.demerits(self) == 0 || h.Trusts == self)
 	f.net.Send(p, h)

@@ -70,6 +70,7 @@ func (f *Part) revive(from process.ID, o *peer) {
 func (f *Part) Alive(p process.ID) {
 	if o := f.known(p); o != nil {
 		o.hints.cancel()
+		o.incomplete = 0
 	}
 	if p != f.trusted {
 		return

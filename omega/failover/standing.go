@@ -24,6 +24,10 @@ type Standing struct {
 	// Silent says that a quorum has answered the sender, and that leader has not.
 	Doubts          process.ID
 	Rallies, Silent bool
+	// Congested says that packets between the sender and the leader arrive slowly. No process doubts then.
+	// Receives adds that bytes of that leader have reached the sender in this interval. They prolong its
+	// time-out everywhere, because TCP can starve one connection of a full uplink for seconds.
+	Congested, Receives bool
 	// Probe asks for an answer at once, if it is higher than the last one. Answer is the last Probe of the
 	// receiver.
 	Probe, Answer uint64
@@ -47,8 +51,8 @@ func (s Standing) Bytes() []byte {
 			b = binary.AppendUvarint(b, n)
 		}
 	}
-	put(bits(s.Early, s.Resigned, s.Rallies, s.Silent), uint64(s.Doubts), s.Probe, s.Answer,
-		uint64(s.Left.Process), uint64(s.Left.Cause), uint64(len(s.Records)))
+	put(bits(s.Early, s.Resigned, s.Rallies, s.Silent, s.Congested, s.Receives), uint64(s.Doubts),
+		s.Probe, s.Answer, uint64(s.Left.Process), uint64(s.Left.Cause), uint64(len(s.Records)))
 	for _, r := range s.Records {
 		put(uint64(r.Process), r.Times, r.Demerits, bits(r.Pardoned))
 	}
@@ -79,6 +83,7 @@ func ParseStanding(b []byte) (s Standing, ok bool) {
 	id := func() process.ID { return process.ID(get(math.MaxUint32)) }
 	flags := get(math.MaxUint64)
 	s.Early, s.Resigned, s.Rallies, s.Silent = flags&1 != 0, flags&2 != 0, flags&4 != 0, flags&8 != 0
+	s.Congested, s.Receives = flags&16 != 0, flags&32 != 0
 	s.Doubts, s.Probe, s.Answer = id(), get(math.MaxUint64), get(math.MaxUint64)
 	s.Left = Departure{id(), omega.Cause(get(math.MaxUint8))}
 	for range get(mostRecords) {

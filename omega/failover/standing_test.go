@@ -25,6 +25,8 @@ func TestStandingFormat(t *testing.T) {
 		{failover.Standing{Resigned: true}, []byte{2, 0, 0, 0, 0, 0, 0}},
 		{failover.Standing{Rallies: true}, []byte{4, 0, 0, 0, 0, 0, 0}},
 		{failover.Standing{Silent: true}, []byte{8, 0, 0, 0, 0, 0, 0}},
+		{failover.Standing{Congested: true}, []byte{16, 0, 0, 0, 0, 0, 0}},
+		{failover.Standing{Receives: true}, []byte{32, 0, 0, 0, 0, 0, 0}},
 		{failover.Standing{Doubts: 3, Probe: 300, Answer: 5}, []byte{0, 3, 0xac, 0x02, 5, 0, 0, 0}},
 		{left(omega.Outranked), []byte{0, 0, 0, 0, 9, 0, 0}},
 		{left(omega.Resigned), []byte{0, 0, 0, 0, 9, 1, 0}},
@@ -41,7 +43,7 @@ func TestStandingFormat(t *testing.T) {
 	} {
 		require.Equal(t, c.bytes, c.standing.Bytes())
 		later := append(slices.Clone(c.bytes), 0xff) // A later build may add flags, and append bytes.
-		later[0] |= 16
+		later[0] |= 64
 		for _, b := range [][]byte{c.bytes, later} {
 			parsed, ok := failover.ParseStanding(b)
 			require.True(t, ok, b)
