@@ -78,6 +78,11 @@ func (l *broadcasts) own(from process.ID, p retransmit.Packet) { l.parts.Receive
 
 func (l *broadcasts) guards() { l.parts.Turn() }
 
+func (l *broadcasts) leads() bool {
+	leader, _ := l.parts.Leader()
+	return leader == l.network.self && len(l.network.all) > 2
+}
+
 func (l *broadcasts) ended() {
 	if l.delivered {
 		l.delivered = false

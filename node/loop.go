@@ -33,6 +33,8 @@ type hosted interface {
 	guards()
 	// ended is called at the end of each iteration.
 	ended()
+	// leads reports whether the other processes wait for this one, and could decide without its disk.
+	leads() bool
 }
 
 // run runs iterations until the inbox is closed.
@@ -99,7 +101,7 @@ func (l *loop) handle() {
 // messages have been written already.
 func (l *loop) end() {
 	l.launch()
-	for l.store != nil && l.store.force(l.idle()) {
+	for l.store != nil && l.store.put > 0 && l.store.force(l.idle()) {
 		l.launch()
 	}
 	l.hosted.ended()
@@ -126,5 +128,5 @@ func (l *loop) launch() {
 
 // idle says that the loop has nothing else to do during an fsync: no mail waits, and this program has
 // requested nothing in this iteration. After a request other processes fsync at the same time, and a free
-// loop handles their answers soonest.
-func (l *loop) idle() bool { return !l.busy && l.inbox.quiet() }
+// loop handles their answers soonest. A leader is never idle: answers and probes must not wait for its disk.
+func (l *loop) idle() bool { return !l.busy && !l.hosted.leads() && l.inbox.quiet() }

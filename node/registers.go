@@ -65,6 +65,7 @@ func (l *changes) receive(from process.ID, p retransmit.Packet) {
 
 func (l *changes) own(from process.ID, p retransmit.Packet) { l.parts.Receive(from, p) }
 func (l *changes) guards()                                  { l.parts.Turn() }
+func (l *changes) leads() bool                              { return false }
 
 func (l *changes) ended() {
 	if l.over > 0 {

@@ -86,3 +86,21 @@ func TestRetainBytesCountTheHistoryFromBeforeTheStart(t *testing.T) {
 		require.Greater(t, first, register.Instance(1))
 	})
 }
+
+func TestALeaderWaitsForNoDisk(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{Configure: func(_ process.ID, c *node.Config) {
+			c.Timeouts.Failover = "doubt"
+		}})
+		c.Broadcast(2, []byte("first"))
+		<-time.After(time.Second) // The followers learn the leader's distance, and can doubt it.
+		leader, changes := c.Node(2).Leader(), c.Node(2).LeaderChanges()
+		require.EqualValues(t, 1, leader)
+		c.StallDisk(leader)
+		for range 100 {
+			c.Broadcast(2, []byte("more"))
+			<-time.After(10 * time.Millisecond)
+		}
+		require.Equal(t, changes, c.Node(2).LeaderChanges())
+	})
+}
