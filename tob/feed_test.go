@@ -3,9 +3,11 @@ package tob_test
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -204,4 +206,34 @@ func TestTheLeaderTakesOverAFeed(t *testing.T) {
 	require.Equal(t, []string{"p3 PULL(L2)"}, update())
 	require.Equal(t, []string{"p2 PULL(L2)"}, p.beats(2, 2, 99))
 	require.Empty(t, update(), "the feed of p3 must end")
+}
+
+func TestHeartbeatsThatHaveWaitedTogetherCauseNoPull(t *testing.T) {
+	t.Run("behind a decision", func(t *testing.T) {
+		p := following(t)
+		p.Receive(2, tob.Decision{Instance: 1, Value: batch(stranger(0), 1, "a")})
+		require.Empty(t, p.beats(9, 2, 2))
+	})
+	t.Run("after a change of leader", func(t *testing.T) {
+		p := following(t)
+		p.Failover = true
+		p.lead(3)
+		p.Receive(3, tob.Decision{Instance: 1, Value: batch(stranger(0), 1, "a")})
+		p.HeardEarly(3, omega.Progress{Next: 2})
+		require.Empty(t, p.out())
+		p.Launch()
+		p.HeardEarly(3, omega.Progress{Next: 3})
+		require.Equal(t, []string{"p3 PULL(L2)"}, p.out())
+	})
+	t.Run("during a pause", func(t *testing.T) {
+		p := following(t)
+		clock := &paced{now: time.Hour}
+		p.Pacing = clock
+		require.Empty(t, p.beats(99, 3, 9))
+		for range 7 {
+			clock.now += time.Millisecond
+			p.heard(3, 9)
+		}
+		require.Equal(t, []string{"p3 PULL(L1)"}, p.out())
+	})
 }

@@ -25,6 +25,7 @@ type pacing struct {
 	proposals, forwards pacer
 	instance            register.Instance // The proposal that is being timed.
 	ticket              retransmit.Ticket // The FORWARD that is being timed.
+	long                bool              // An open proposal may have several places.
 }
 
 // pacer spreads the batches of one window. It times one batch in a round trip, and none while less than half
@@ -43,9 +44,31 @@ func (t *TOB) takePaced(p *pacer, whose Whose, maxBytes int) register.Value {
 	if p.due != 0 && t.pool.Waits(t.clients) && t.halfSpent(p) && p.pauses(t.Pacing) {
 		return nil
 	}
+	if p == &t.pacing.proposals && t.pacing.long && t.crowded() {
+		return nil
+	}
 	batch := t.take(whose, maxBytes)
 	p.taken = p.taken || len(batch) > 0 && t.Pacing != nil
 	return batch
+}
+
+// places is how many places of a window a batch takes. One long message may be several times Limits.Batch,
+// and a whole window of those would overflow the queue of a link.
+func (t *TOB) places(batch []byte) int {
+	if t.Pacing == nil {
+		return 1
+	}
+	return max(1, len(batch)/t.Limits.Batch)
+}
+
+// crowded reports whether the open proposals take all places of the window.
+func (t *TOB) crowded() bool {
+	places := 0
+	for _, p := range t.open {
+		places += t.places(p.batch)
+	}
+	t.pacing.long = places > len(t.open)
+	return t.pacing.long && uint64(places) >= t.Configurations.Window(t.next)
 }
 
 // halfSpent reports whether at least half of a window is in flight.

@@ -141,3 +141,12 @@ func TestABacklogIsNotPaced(t *testing.T) {
 		require.Equal(t, 1, p.send(0), "eight have gone in two windows, without any time")
 	})
 }
+
+func TestALongMessageTakesSeveralPlaces(t *testing.T) {
+	inBothWindows(t, func(t *testing.T, p *paced) {
+		p.Limits.Batch = len(batch(stranger(0), 1, "a")) / 2
+		require.Equal(t, 2, p.send(3))
+		p.answer()
+		require.Equal(t, 1, p.send(0))
+	})
+}

@@ -2,6 +2,7 @@ package tob
 
 import (
 	"slices"
+	"time"
 
 	"paxon/process"
 	"paxon/register"
@@ -27,6 +28,9 @@ type stillness struct {
 	stalled int // All of them.
 	still   int // Those since the last bytes that may help, and since the last change of source.
 }
+
+// bunched is the distance of heartbeats that have waited in a link together. They count as one.
+const bunched = time.Millisecond
 
 // source is the process that this one has asked, if that one has what it lacks. Otherwise it is 0.
 func (t *TOB) source() process.ID {
@@ -74,14 +78,30 @@ func (t *TOB) heardThroughPipe(from process.ID, before register.Instance) {
 	if from == t.pulling.source && o.next <= t.next {
 		t.pulling.source = 0
 	}
-	if t.pulling.at != t.next {
+	if t.pulling.at != t.next || t.deliverable() {
 		t.pulling.at = t.next
 		for _, q := range t.peers {
 			q.stillness = stillness{}
 		}
 	}
+	if t.Pacing != nil {
+		now := t.Pacing.Now()
+		if now-o.counted < bunched {
+			return
+		}
+		o.counted = now
+	}
 	o.stillness.stalled = min(o.stillness.stalled+1, stalledBeats)
 	o.stillness.still = min(o.stillness.still+1, switchBeats)
+}
+
+// deliverable reports whether the end of this turn will deliver an instance.
+func (t *TOB) deliverable() bool {
+	d, ok := t.awaiting[t.next]
+	if ok && !d.known {
+		_, ok = t.Consensus.Accepted(t.next, d.round)
+	}
+	return ok
 }
 
 // heardAll reports whether each other process has told how far it is.
@@ -114,8 +134,9 @@ func (t *TOB) chooseSource(from process.ID) {
 }
 
 // hurriesTo reports whether a change of leader is a reason to pull from a process at once. It is none while
-// this process starts and may not know the leader yet, or if the leader has what it lacks.
+// this process starts and may not know the leader yet, while it delivers, or if the leader has what it lacks.
 func (t *TOB) hurriesTo(p process.ID) bool {
 	feeder := t.feeder()
-	return t.pipe(p) == nil || t.pulling.started && (p == feeder || feeder == 0 || !t.has(feeder))
+	return t.pipe(p) == nil ||
+		t.pulling.started && !t.deliverable() && (p == feeder || feeder == 0 || !t.has(feeder))
 }
