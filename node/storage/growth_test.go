@@ -43,13 +43,13 @@ func TestANewDirectoryIsSmall(t *testing.T) {
 
 func TestSegmentsGrowAcrossRestarts(t *testing.T) {
 	fs := vfs.NewMem()
-	for range 40 {
+	for range 70 {
 		s := openTest(t, growing{fs})
 		s.History.Append(patterned(300, 'a'), false)
 		require.NoError(t, forceHistory(s.History))
 		require.NoError(t, s.Close())
 	}
-	require.Equal(t, []int64{512, 2 << 10, 8 << 10, 8 << 10}, segmentLengths(t, fs)[:4])
+	require.Equal(t, []int64{512, 1 << 10, 2 << 10, 4 << 10, 8 << 10, 8 << 10}, segmentLengths(t, fs)[:6])
 }
 
 // A log whose segments all have the full length, as in the released builds, goes on in its segment.
@@ -63,7 +63,7 @@ func TestAFullSegmentStaysInUse(t *testing.T) {
 	require.Equal(t, []int64{8 << 10}, segmentLengths(t, fs))
 }
 
-// A log grows through two lengths of segments. It crashes on the way, and again while it recovers. The
+// A log grows through several lengths of segments. It crashes on the way, and again while it recovers. The
 // recovery has growing segments, or wants the full length at once, as a released build does.
 func TestCrashesWhileSegmentsGrow(t *testing.T) {
 	for seed := range uint64(12) {

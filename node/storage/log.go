@@ -123,7 +123,8 @@ func (l *forcedLog) flush() error {
 }
 
 // growth is how many times a segment is longer than the one before it, until segments have their full size.
-const growth = 4
+// The next file is filled while the log takes forces. With 4, a log of 13 MiB would fill 64 MiB at once.
+const growth = 2
 
 // nextSize is the length of the segment that follows the active one.
 func (l *forcedLog) nextSize() int64 {

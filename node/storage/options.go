@@ -14,9 +14,9 @@ type Options struct {
 	// machine can make the process forget a promise and break it, and then processes may deliver different
 	// sequences.
 	Unforced bool
-	// SegmentBytes is the length of each segment of the log. By default the segments grow with the log: they
-	// have 1, 4 and 16 MiB, and 64 MiB from then on. With Prepared all have 64 MiB. A record that is longer
-	// than its segment gets a longer one of its own.
+	// SegmentBytes is the length of each segment of the log. By default the segments grow with the log: the
+	// first has 1 MiB, and each next one twice as much, up to 64 MiB. With Prepared all have 64 MiB. A record
+	// that is longer than its segment gets a longer one of its own.
 	SegmentBytes int64
 	// Spares is how many files of SegmentBytes are kept at most to be overwritten, 2 by default. The file
 	// that is prepared for the next segment does not count.
