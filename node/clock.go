@@ -76,10 +76,25 @@ func (c *clock) wind(now time.Duration) {
 	}
 	due := c.timers[0].due
 	if c.rings = max(due, 1); c.alarm == nil {
-		c.alarm = time.AfterFunc(due-now, func() { c.post(c.ring) })
+		c.alarm = time.AfterFunc(due-now, c.alarmed)
 	} else {
 		c.alarm.Reset(due - now)
 	}
+}
+
+// alarmed runs on a new goroutine, which may then run an iteration of the loop.
+func (c *clock) alarmed() {
+	growStack(0)
+	c.post(c.ring)
+}
+
+// growStack gives a goroutine a stack of 16 KiB in one step, while there is little to copy. Otherwise the
+// runtime doubles the stack several times within an iteration, which takes longer than the iteration.
+//
+//go:noinline
+func growStack(i int) byte {
+	var frame [10 << 10]byte
+	return frame[i]
 }
 
 // ring fires the timers that are due. Those that they set wait for a later iteration, also without a delay.
