@@ -111,9 +111,11 @@ func (e *Engine) BeginAll(ctx context.Context, steps []kv.Step) (end func() ([]k
 }
 
 func (e *Engine) readAll(ctx context.Context, steps []kv.Step) ([]kv.Outcome, error) {
-	outcomes := make([]kv.Outcome, len(steps))
+	outcomes, single := make([]kv.Outcome, len(steps)), make([]kv.Item, len(steps))
 	for i, step := range steps {
-		outcomes[i].Items = make([]kv.Item, len(step.Keys))
+		if outcomes[i].Items = single[i : i+1 : i+1]; len(step.Keys) != 1 {
+			outcomes[i].Items = make([]kv.Item, len(step.Keys))
+		}
 	}
 	err := e.read(ctx, func(s *items.State) {
 		for i, step := range steps {
