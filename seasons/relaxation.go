@@ -19,13 +19,15 @@ const (
 	NoopIsValid Relaxation = "a no-op is valid"
 	// NoLeader says that the variant needs no leader. No property of Ω or the election is demanded.
 	NoLeader Relaxation = "no leader"
-	// ManyCopies lets each process send a message on to each other one. BW1 and BW2 allow for that.
+	// TwoCopies lets a process be sent the bytes of a message twice. BW1 and BW2 allow for that.
+	TwoCopies Relaxation = "two copies"
+	// ManyCopies lets it be sent them twice by each process.
 	ManyCopies Relaxation = "many copies"
 )
 
 // Check returns an error unless the relaxation is one of these.
 func (r Relaxation) Check() error {
-	all := []Relaxation{LateReads, SharedRounds, NoopIsValid, NoLeader, ManyCopies}
+	all := []Relaxation{LateReads, SharedRounds, NoopIsValid, NoLeader, TwoCopies, ManyCopies}
 	if !slices.Contains(all, r) {
 		return fmt.Errorf("Variant.Relaxes has %q: expected only some of %q", r, all)
 	}

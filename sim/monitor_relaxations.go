@@ -6,9 +6,8 @@ import (
 	"paxon/seasons"
 )
 
-// relaxed says which relaxations a variant has: LateReads, SharedRounds, NoopIsValid, NoLeader and
-// ManyCopies.
-type relaxed struct{ reads, rounds, noop, leader, many bool }
+// relaxed says which relaxations a variant has: see seasons.Relaxation.
+type relaxed struct{ reads, rounds, noop, leader, twice, many bool }
 
 func relaxedBy(all []seasons.Relaxation) (relaxed, error) {
 	for _, r := range all {
@@ -19,14 +18,17 @@ func relaxedBy(all []seasons.Relaxation) (relaxed, error) {
 	has := func(r seasons.Relaxation) bool { return slices.Contains(all, r) }
 	return relaxed{
 		has(seasons.LateReads), has(seasons.SharedRounds), has(seasons.NoopIsValid), has(seasons.NoLeader),
-		has(seasons.ManyCopies),
+		has(seasons.TwoCopies), has(seasons.ManyCopies),
 	}, nil
 }
 
 // copies is how often one of so many processes may be sent each message.
 func (r relaxed) copies(processes int) int {
-	if r.many {
-		return processes
+	switch {
+	case r.many:
+		return 2 * processes
+	case r.twice:
+		return 2
 	}
 	return 1
 }
