@@ -155,7 +155,9 @@ func (p *peer) tick() {
 		return
 	}
 	if base := p.base(); base == p.lastBase {
-		p.repeat(p.links.config.Burst)
+		if p.drained() {
+			p.repeat(p.links.config.Burst)
+		}
 		p.pace = min(2*p.pace, p.links.config.MaxInterval)
 	} else {
 		p.lastBase, p.pace = base, p.links.config.Interval

@@ -21,6 +21,8 @@ type Pipe peer
 type probing struct {
 	sent, echoed uint64 // The numbers of the last probe, and of the last one that was answered.
 	due          int    // So many messages may be sent again at the next echo.
+	asked        uint64 // The echo of this probe ends that.
+	repeated     uint64 // The Mark of the last messages that were sent again.
 	holds        func(m process.Message) bool
 }
 
@@ -54,7 +56,9 @@ func (p *Pipe) Hold(which func(m process.Message) bool) { p.probing.holds = whic
 // Release ends Hold. It sends the held messages that still wait, and repeats those that were rejected.
 func (p *Pipe) Release() {
 	p.probing.holds = nil
-	(*peer)(p).repeat(p.links.config.Window)
+	if (*peer)(p).drained() {
+		(*peer)(p).repeat(p.links.config.Window)
+	}
 	for i := range p.queue {
 		if e := &p.queue[i]; e.body != nil && e.held {
 			(*peer)(p).transmit(e)
@@ -85,8 +89,15 @@ func (p *peer) repeat(most int) {
 		p.resend(most, p.probing.sent+1)
 		return
 	}
-	p.probing.due = max(p.probing.due, most)
+	p.probing.due, p.probing.asked = max(p.probing.due, most), pipe.Mark()
 	pipe.probe()
+}
+
+// drained reports whether the last repetitions have left the link. The next ones wait for a later tick.
+// Otherwise rejected messages could keep the queue full, and shut out the packet that ends the rejection.
+func (p *peer) drained() bool {
+	pipe := p.links.Pipe(p.id)
+	return pipe == nil || pipe.Passed(p.probing.repeated)
 }
 
 // receiveProbe takes a probe or an echo. An echo counts only if it answers a probe of this incarnation.
@@ -97,7 +108,11 @@ func (p *peer) receiveProbe(packet Packet) {
 		p.send(packet.Seq+1, nil)
 	case packet.To == p.links.incarnation && s.echoed < n && n <= s.sent:
 		s.echoed = n
-		if s.due -= p.resend(s.due, n); n == s.sent {
+		count := p.resend(s.due, n)
+		if count > 0 {
+			s.repeated = (*Pipe)(p).Mark()
+		}
+		if s.due -= count; n >= s.asked {
 			s.due = 0
 		}
 	}
