@@ -32,6 +32,7 @@ type feed struct {
 	to      process.ID
 	pipe    *retransmit.Pipe
 	flight  []fed
+	room    int               // For so many in flight. It grows with each that helps.
 	end     register.Instance // The first instance that was not sent.
 	until   register.Instance // The feed ends before this instance. While that is 0, it holds WRITEs back.
 	reading bool
@@ -64,7 +65,10 @@ func (t *TOB) onFedPull(from process.ID, pipe *retransmit.Pipe, next register.In
 		t.endFeed(o)
 		return
 	}
-	f := &feed{to: from, pipe: pipe, end: next}
+	f := &feed{to: from, pipe: pipe, end: next, room: feedUpdates}
+	if t.leader != 0 && t.leader != t.self { // The receiver may turn to the leader as soon as it hears that.
+		f.room = 1
+	}
 	if o.feed != nil {
 		f.held = o.feed.held
 	}
@@ -85,6 +89,7 @@ func isRequest(m process.Message) bool {
 func (f *feed) helps(next register.Instance) bool {
 	before := len(f.flight)
 	f.flight = slices.DeleteFunc(f.flight, func(u fed) bool { return u.end <= next })
+	f.room = min(f.room+before-len(f.flight), feedUpdates)
 	if len(f.flight) > 0 {
 		return len(f.flight) < before || !f.pipe.Passed(f.flight[0].mark)
 	}
@@ -104,7 +109,7 @@ func (t *TOB) fill(f *feed) {
 	for _, u := range f.flight {
 		bytes += u.bytes
 	}
-	full := len(f.flight) >= feedUpdates || len(f.flight) > 0 && bytes > feedBytes
+	full := len(f.flight) >= f.room || len(f.flight) > 0 && bytes > feedBytes
 	if f.reading || f.end == f.until || f.until == 0 && full {
 		return
 	}

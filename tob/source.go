@@ -55,6 +55,9 @@ func (t *TOB) feeder() process.ID {
 // Arriving hears that bytes of a long packet have come from a process.
 func (t *TOB) Arriving(from process.ID) {
 	source := t.source()
+	if from != source && from != t.leader && t.leader != t.self {
+		t.pulling.unheard = from
+	}
 	if from != source && (source != 0 || from != t.leader && t.has(from)) {
 		return
 	}
@@ -69,9 +72,13 @@ func (t *TOB) Arriving(from process.ID) {
 func (t *TOB) heardThroughPipe(from process.ID, before register.Instance) {
 	o := t.peer(from)
 	t.followFeed(o)
+	if from == t.pulling.unheard {
+		t.pulling.unheard = 0
+	}
 	if !t.pulling.started && (before > 0 || t.heardAll()) {
 		t.pulling.started = true
-		if l := t.feeder(); l != 0 && t.has(l) && t.delivers && !t.copying.tableless {
+		l := t.feeder()
+		if l != 0 && t.has(l) && t.pulling.unheard == 0 && t.delivers && !t.copying.tableless {
 			t.pull(l)
 		}
 	}
@@ -79,7 +86,7 @@ func (t *TOB) heardThroughPipe(from process.ID, before register.Instance) {
 		t.pulling.source = 0
 	}
 	if t.pulling.at != t.next || t.deliverable() {
-		t.pulling.at = t.next
+		t.pulling.at, t.pulling.unheard = t.next, 0
 		for _, q := range t.peers {
 			q.stillness = stillness{}
 		}
@@ -134,9 +141,11 @@ func (t *TOB) chooseSource(from process.ID) {
 }
 
 // hurriesTo reports whether a change of leader is a reason to pull from a process at once. It is none while
-// this process starts and may not know the leader yet, while it delivers, or if the leader has what it lacks.
+// this process starts and may not know the leader yet, while it delivers, or if the leader or its source has
+// what it lacks.
 func (t *TOB) hurriesTo(p process.ID) bool {
 	feeder := t.feeder()
-	return t.pipe(p) == nil ||
-		t.pulling.started && !t.deliverable() && (p == feeder || feeder == 0 || !t.has(feeder))
+	first := t.source() == 0 || t.leader == t.self
+	return t.pipe(p) == nil || t.pulling.started && !t.deliverable() && t.pulling.unheard == 0 &&
+		(p == feeder || first && (feeder == 0 || !t.has(feeder)))
 }
