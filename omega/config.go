@@ -50,6 +50,11 @@ type Config struct {
 	// time-out also makes the followers more patient.
 	// Default: 2ms.
 	Tick time.Duration
+
+	// OrderlyStart gives a start without faults one leader. A process then waits for the process that ranks
+	// first, for about Timeout at most.
+	// Default: true.
+	OrderlyStart bool
 }
 
 // EffectiveTick is Tick, or its default.
@@ -111,6 +116,8 @@ type Hooks struct {
 
 	// Roster gives the present configuration. With nil, all processes vote and may lead.
 	Roster func() Roster
+	// MayLead reports whether a voter may lead. Config.OrderlyStart waits for no other. Nil is for all.
+	MayLead func(p process.ID) bool
 	// Subscribe is called by New, with the function to call whenever Roster or Net.All has changed.
 	Subscribe func(changed func())
 

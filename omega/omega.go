@@ -86,6 +86,7 @@ type Detector struct {
 	trusted process.ID            // 0 if none.
 	outputs []process.ID          // The memory that Outputs returns.
 	hurry   hurry
+	start   start
 }
 
 // other is what this process knows of another one.
@@ -113,6 +114,7 @@ func New(
 		config.Lag = 0 // There is nothing to compare.
 	}
 	d := &Detector{net: net, clock: clock, config: config, hooks: hooks}
+	d.start.lasts = config.OrderlyStart
 	d.enrol()
 	d.epochs[net.Self()-1] = incarnation
 	if hooks.Subscribe != nil {
@@ -170,6 +172,7 @@ func (d *Detector) beat() {
 	if d.hurry.beats--; d.hurry.beats <= 0 {
 		d.hurry = hurry{}
 	}
+	d.start.beat(d.config.Interval)
 	d.choose()
 	d.send(false)
 	d.clock.After(d.config.Interval, d.beat)
@@ -344,7 +347,7 @@ func (d *Detector) choose() {
 			best = p
 		}
 	}
-	if best == d.trusted {
+	if best = d.first(best); best == d.trusted {
 		return
 	}
 	d.trusted = best

@@ -20,6 +20,7 @@ import (
 //	Omega.MaxTimeout          5 s        10 s    the same, for longer pauses
 //	Omega.Failover            ByDoubt            more ways to replace a leader before its time-out
 //	Omega.Tick                2 ms       13 ms   a silent leader is deposed later; fewer false changes
+//	Omega.OrderlyStart        true               a start without faults has one leader
 //	Omega.Lag                 Window             a process may lead although it is further behind
 //	Retransmit.Interval       200 ms     1 s     later repetition of lost messages; less of it in vain
 //	Retransmit.MaxInterval    2 s        5 s     fewer repetitions to a process that is down
@@ -66,6 +67,7 @@ func DefaultOptions() Options {
 		Omega: omega.Config{
 			Interval: 50 * time.Millisecond, Timeout: 300 * time.Millisecond,
 			Increase: 100 * time.Millisecond, MaxTimeout: 5 * time.Second, Failover: omega.ByDoubt,
+			OrderlyStart: true,
 		},
 		Limits: limits,
 	}

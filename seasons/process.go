@@ -177,6 +177,7 @@ func (v Variant) buildOmega(h Host, o Options, p *Process) {
 	if o.Omega.Lag == 0 {
 		o.Omega.Lag = o.Limits.Window
 	}
+	roles, configurations, alone := v.Roles, h.Configurations, v.alone()
 	p.omega = v.Omega(h, retransmit.For[omega.Heartbeat](p.links), o.Omega, omega.Hooks{
 		Healthy:    h.Healthy,
 		Progress:   func() omega.Progress { return p.broadcast.Progress() },
@@ -185,6 +186,9 @@ func (v Variant) buildOmega(h Host, o Options, p *Process) {
 		Waiting:    func() bool { return p.broadcast.Expects() },
 		Changed:    h.LeaderChanged, Enough: v.Roles.counting(v.Enough),
 		Roster: v.roster(h), Subscribe: h.Configurations.Subscribe,
+		MayLead: func(q process.ID) bool {
+			return roles.Proposes(q) && configurations.Current().MayLead(q, alone)
+		},
 	})
 	p.trust, p.innermost = Meet[trust](h), *Meet[innermost](h)
 	p.trust.follow(p.omega)

@@ -63,9 +63,10 @@ const (
 // tick is omega.Config.Tick in runs with failover.
 const tick = time.Millisecond
 
-// Options returns o with the setting of failover that the run has given the present incarnation. It is o if
-// the run has given none.
+// Options returns o with the setting of failover that the run has given the present incarnation. It also
+// applies OrderlyStart.
 func (h *Host) Options(o seasons.Options) seasons.Options {
+	o.Omega.OrderlyStart = h.world.has(OrderlyStart)
 	if h.setting != "" {
 		o.Omega.Failover, o.Omega.Tick = settings()[h.setting], tick
 	}

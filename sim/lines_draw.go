@@ -14,7 +14,7 @@ type Linking string
 
 // The choices. The empty one is PlainLinks.
 const (
-	// PlainLinks have no limit of bandwidth, and their runs have no Switch.
+	// PlainLinks have no limit of bandwidth, and are not Ordered.
 	PlainLinks Linking = "plain"
 	// OrderedLinks are the same links in runs with each Switch, as on real machines. Packets still overtake
 	// each other, which the parts must survive.
@@ -47,8 +47,12 @@ type Switch string
 // Ordered makes seasons.Host.Ordered true for all links.
 const Ordered Switch = "ordered"
 
-// switches lists all. A random run has all of them, or none.
-func switches() []Switch { return []Switch{Ordered} }
+// OrderlyStart sets omega.Config.OrderlyStart. Each random run without Faults has it. In a run with faults
+// and PlainLinks, the first leaders duel.
+const OrderlyStart Switch = "start"
+
+// switches lists all.
+func switches() []Switch { return []Switch{Ordered, OrderlyStart} }
 
 // has reports whether the run has a switch.
 func (w *World) has(s Switch) bool { return slices.Contains(w.switches, s) }
@@ -62,6 +66,8 @@ func (r *runner) drawLinks(seed uint64) {
 	links := r.config.Links.of(seed)
 	if links == OrderedLinks || links == ThinLinks {
 		r.switches = switches()
+	} else if r.config.Faults == (Faults{}) {
+		r.switches = []Switch{OrderlyStart}
 	}
 	if links != ThinLinks {
 		return

@@ -107,7 +107,7 @@ func (d *Desk) change(q Request) (err error) {
 	case "visit":
 		return d.visit(q.Text)
 	case "open":
-		return d.replace(d.Library.opened(q.Text))
+		return d.replace(d.Library.opened(q.Text, true))
 	case "import":
 		return d.replace(d.Library.imported(q.Text))
 	case "order":

@@ -261,3 +261,12 @@ func FuzzLink(f *testing.F) {
 		require.NotNil(t, d.Handle(teach.Request{Op: "order", Text: order}).View)
 	})
 }
+
+func TestFreePlayBeginsWithOneLeader(t *testing.T) {
+	linked := load(t, "run=multi&level=all&n=5", teach.Content{})
+	for _, d := range []*desk{open(t, "paxos all"), linked} {
+		d.orders("p1 broadcasts X", "...")
+		require.NotEmpty(t, d.Record.Hops)
+		require.LessOrEqual(t, len(d.Record.Delays), 5, d.Record.Delays)
+	}
+}

@@ -78,6 +78,9 @@ func (l Library) Open(s sim.Schedule) (*Run, error) {
 
 // Follow opens the run of a link, and goes to its event.
 func (l Library) Follow(link Link) (*Run, error) {
+	if s := link.Schedule; link.Hash == "" && link.At+s.Events+len(s.Interventions) == 0 {
+		link.Schedule = fresh(s)
+	}
 	r, err := l.Open(link.Schedule)
 	if err == nil {
 		r.Seek(link.Schedule.Events)
@@ -86,9 +89,17 @@ func (l Library) Follow(link Link) (*Run, error) {
 	return r, err
 }
 
+// fresh gives free play the start of real processes. Stories and recorded runs keep the start that they have.
+func fresh(s sim.Schedule) sim.Schedule {
+	if len(s.Switches) == 0 && (s.Level == sim.LevelLeader || s.Level == sim.LevelAll) {
+		s.Switches = []sim.Switch{sim.OrderlyStart}
+	}
+	return s
+}
+
 // begin opens a run without interventions. With 0 processes it takes the fewest from 3 on that suit the
 // composition.
-func (l Library) begin(variant string, level sim.Level, processes, window int) (*Run, error) {
+func (l Library) begin(variant string, level sim.Level, processes, window int, free bool) (*Run, error) {
 	u, err := l.Subject(variant)
 	if err != nil {
 		return nil, err
@@ -101,6 +112,9 @@ func (l Library) begin(variant string, level sim.Level, processes, window int) (
 		}
 	}
 	s := sim.NewSchedule(u.Variant, level, processes)
+	if free {
+		s = fresh(s)
+	}
 	if window > 1 {
 		s.Limits.Window, s.Limits.Ahead = uint64(window), 2*uint64(window)
 	}

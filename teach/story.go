@@ -81,7 +81,7 @@ func (s *Scene) play(l Library, step Step) error {
 func (s *Scene) order(l Library, line string) (err error) {
 	switch verb, rest, _ := strings.Cut(line, " "); {
 	case verb == "open":
-		if s.Run, err = l.opened(rest); err == nil {
+		if s.Run, err = l.opened(rest, false); err == nil {
 			s.From, s.Run.name = 0, storyBranch
 		}
 		return err
@@ -107,7 +107,7 @@ func (s *Scene) order(l Library, line string) (err error) {
 }
 
 // opened begins the run of "VARIANT LEVEL [PROCESSES [WINDOW]]".
-func (l Library) opened(text string) (*Run, error) {
+func (l Library) opened(text string, free bool) (*Run, error) {
 	words := strings.Fields(text)
 	var numbers [2]int
 	if len(words) < 2 || len(words) > 2+len(numbers) {
@@ -118,7 +118,7 @@ func (l Library) opened(text string) (*Run, error) {
 			return nil, err
 		}
 	}
-	return l.begin(words[0], sim.Level(words[1]), numbers[0], numbers[1])
+	return l.begin(words[0], sim.Level(words[1]), numbers[0], numbers[1], free)
 }
 
 // attempt is the run on which a learner tries the task.
