@@ -8,7 +8,7 @@
 //
 //	Implements   Omega and Part, by New
 //	Uses         process.Net[Heartbeat] (plain sends, which may be lost), process.Clock
-//	Requests     Start(), Trusted(), Receive(from, heartbeat)
+//	Requests     Start(), Trusted(), Receive(from, heartbeat), Arriving(from)
 //	Indications  Hooks.Changed, Hooks.Heard
 //
 // Properties:
@@ -45,6 +45,9 @@
 //     a process that it is in touch with. In the figure, a process that was cut off leads as soon as it
 //     is back, because it has the lowest epoch. All broadcasts then wait until it has caught up.
 //   - A time-out grows only if the suspected process turns out not to have crashed, and up to a bound.
+//   - Heartbeats may wait behind long packets. So their bytes prolong the time-out, up to a bound.
+//   - With Config.OrderlyStart, a process waits at its start for the process that ranks first. Otherwise
+//     each would trust itself until it hears that the others are fit.
 //   - Of the processes with the lowest epoch, the figure trusts the first. With Hooks.Cost it is the
 //     one of least cost, such as the nearest. Processes can tell each other their costs with their
 //     heartbeats (Hooks.WithTeller).

@@ -4,7 +4,7 @@
 //
 //	Implements   omega.Part and omega.Sourced, by New
 //	Uses         omega.Detector, process.Net[omega.Heartbeat], process.Clock
-//	Requests     Resign(), Hint(p), Alive(p), Turn()
+//	Requests     Resign(), Hint(p), Alive(p), Arriving(p), Carried(p, bytes), Turn()
 //
 // Each way in which a leader fails has its rule:
 //
@@ -12,6 +12,7 @@
 //	it crashes             its connection ends, which is a hint                          hints.go
 //	it freezes or limps    the followers doubt it, probe it, and depose it by a quorum   doubt.go
 //	                       demerits then keep the leadership away from it                demerits.go
+//	its links are full     no process doubts it, so only its time-out counts             congestion.go
 //
 // A process sends an early heartbeat, one between two intervals, whenever it has news. The part has no other
 // message, and nothing on disk. What it tells is a Standing, in an omega.Extra of each heartbeat.
