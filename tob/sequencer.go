@@ -14,7 +14,8 @@ import (
 //
 // TO3 to TO5 hold wherever a sequencer proposes the batches of Log.Take in the rounds of Log.Round. It
 // answers for progress: each message must reach some batch, and each instance that has begun must be decided.
-// It also answers for all other rounds that it uses, and for Log.Learn.
+// It also answers for all other rounds that it uses, and for Log.Learn. If it has the method Arriving of TOB,
+// it gets those calls too.
 type Sequencer interface {
 	// Turn is called at each Launch, after the deliveries.
 	Turn(log Log)

@@ -54,6 +54,9 @@ func (t *TOB) feeder() process.ID {
 
 // Arriving hears that bytes of a long packet have come from a process.
 func (t *TOB) Arriving(from process.ID) {
+	if s, listens := t.Sequencer.(interface{ Arriving(from process.ID) }); listens {
+		s.Arriving(from)
+	}
 	source := t.source()
 	if from != source && from != t.leader && t.leader != t.self {
 		t.pulling.unheard = from

@@ -22,6 +22,7 @@ type coordinator struct {
 	broadcast *tob.TOB
 	round     register.Round // That of its suggestions.
 	patience  time.Duration
+	ordered   bool // The host has Host.Ordered.
 
 	// Its own instances, in ascending order of these bounds.
 	doubtful  register.Instance // Earlier incarnations may have used those from here to floor.
@@ -35,6 +36,7 @@ type coordinator struct {
 	claimed   register.Instance // Some process waits for all below.
 	late      register.Instance // The leader revokes all below.
 	watched   progress          // That at the start of the timer, zero if none runs.
+	arriving  bool              // Since that start, a packet has been on its way over a full link.
 }
 
 // progress is how far a process has come.
@@ -46,6 +48,7 @@ func (c *coordinator) retrieve(h seasons.Host, net retransmit.Net[Message]) {
 		net: net, disk: process.DiskOf[Reserved](h.Store, 0), clock: h.Clock, suspects: h.Suspects,
 		witness: h.Witness, round: register.Round{Process: net.Self(), Incarnation: h.Incarnation},
 		patience: max(h.Options.Omega.Timeout, h.Options.Retransmit.Interval), floor: 1,
+		ordered: h.Ordered != nil,
 	}
 	c.disk.Stored(func(_ uint64, r Reserved) bool {
 		c.floor = r.Below
@@ -80,7 +83,7 @@ func (c *coordinator) reserve(log tob.Log) {
 // suggest proposes the messages of this process in its next instances (rule 1). Those of a revoked suggestion
 // return to the pool, and are suggested again (rule 4).
 func (c *coordinator) suggest(log tob.Log) {
-	for _, limit := log.Window(); log.Waits() && c.index < min(limit, c.reserved); {
+	for limit := c.limit(log); log.Waits() && c.index < min(limit, c.reserved); {
 		if l := c.index; log.State(l) == tob.Vacant { // Otherwise it is revoked.
 			batch := log.Take(tob.Own, log.Limits().Batch)
 			if len(batch) == 0 {
@@ -91,6 +94,16 @@ func (c *coordinator) suggest(log tob.Log) {
 		}
 		c.index = c.own(c.index + 1)
 	}
+}
+
+// limit is the end of the instances in which the owners suggest now. If links may be full, each owner gets
+// equally many: the answers wait behind the suggestions, so all would wait for an owner with one more.
+func (c *coordinator) limit(log tob.Log) register.Instance {
+	next, limit := log.Window()
+	if owners := register.Instance(len(c.net.All())); c.ordered && limit > next+owners {
+		return limit - (limit-next)%owners
+	}
+	return limit
 }
 
 // skip gives up the instances that others wait for (rule 2). Revocations do not count, or those ahead would
@@ -115,7 +128,7 @@ func (c *coordinator) skip(log tob.Log) {
 
 // claim asks the other owners to move the window on, if messages wait for an instance beyond it.
 func (c *coordinator) claim(log tob.Log) {
-	if _, limit := log.Window(); !log.Waits() || c.index < limit {
+	if !log.Waits() || c.index < c.limit(log) {
 		return
 	}
 	log.Begin(c.index - 1) // If a CLAIM is lost, heartbeats tell of these instances, and they become late.
@@ -162,20 +175,24 @@ func proposeNoop(log tob.Log, l register.Instance) {
 }
 
 // watch runs a timer while an instance has begun and is not delivered. If nothing is delivered in time, all
-// those instances count as claimed. Only those of the window become late: their owners have had time.
+// those instances count as claimed. Only those of the window become late: their owners have had time. That
+// is not so while a link is full, because a suggestion, an answer or a decision may wait there.
 func (c *coordinator) watch(log tob.Log) {
 	next, limit := log.Window()
 	if c.watched.next != 0 || log.Highest() < next {
 		return
 	}
-	c.watched = progress{next, limit, log.Highest()}
+	c.watched, c.arriving = progress{next, limit, log.Highest()}, false
 	c.clock.After(c.patience, func() {
-		if w := c.watched; w.next == c.broadcast.Next() {
+		if w := c.watched; w.next == c.broadcast.Next() && !c.arriving {
 			c.claimed, c.late = max(c.claimed, w.highest+1), min(w.highest+1, w.limit)
 		}
 		c.watched = progress{}
 	})
 }
+
+// Arriving is that of tob.TOB.
+func (c *coordinator) Arriving(process.ID) { c.arriving = true }
 
 // Receive is "on SKIP" and "on CLAIM".
 func (c *coordinator) Receive(from process.ID, m Message) bool {

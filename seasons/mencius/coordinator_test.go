@@ -10,6 +10,7 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
+	"paxon/seasons"
 	"paxon/seasons/internal/traffictest"
 	"paxon/seasons/mencius"
 	"paxon/sim"
@@ -100,6 +101,29 @@ func TestAnOwnerTriesADoubtfulInstanceOnce(t *testing.T) {
 	hand(c, 3, 2, mencius.Claim{Instance: 3})
 	c.Pass(4 * roundTrip)
 	require.Len(t, slices.Compact(rounds), 1)
+}
+
+// The suggestion in L2 may be what is arriving, so the leader does not revoke L2 meanwhile.
+func TestNothingIsLateWhileALongPacketArrives(t *testing.T) {
+	c := traffictest.Start(t, "mencius", 3, windowOf(4))
+	c.Broadcast(1)
+	revoked := false
+	c.Lose = func(_ process.ID, m process.Message) bool {
+		_, isRead := m.(register.Read)
+		_, isOwn := m.(mencius.Message)
+		_, isUpdate := m.(tob.Update)
+		revoked = revoked || isRead
+		return isOwn || isUpdate
+	}
+	c.Send(3)
+	patience := seasons.DefaultOptions().Omega.Timeout
+	for range 8 {
+		c.Call(1, func() { c.Process(1).Arriving(2) })
+		c.Pass(patience / 2)
+	}
+	require.False(t, revoked)
+	c.Pass(3 * patience)
+	require.True(t, revoked)
 }
 
 func TestME1ASuggestionCountsAsAUse(t *testing.T) {

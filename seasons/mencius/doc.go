@@ -14,7 +14,7 @@
 // An owner skips when it sees a suggestion or a CLAIM for a later instance. The leader revokes the instances
 // of the owners that Ω suspects, up to a window ahead of the last suggestion. It also revokes every instance
 // that is late: it has begun, and nothing was delivered for Omega.Timeout or Retransmit.Interval, whichever
-// is longer.
+// is longer. A time in which a long packet is arriving does not count.
 //
 // Properties: those of the variant, and three more. A judge checks the first.
 //
