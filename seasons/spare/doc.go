@@ -17,6 +17,10 @@
 // asks its own copy, if it has one. Next it prefers acceptors that propose or learn, because they need the
 // value anyway. Then it prefers lower numbers.
 //
+// If no spare acceptor learns, sparing saves bandwidth, and a full link must not end that. On a host with
+// Host.Ordered the patience then grows by 1 µs for each byte that the longest open WRITE sends. It also
+// begins again if each awaited acceptor has answered another request.
+//
 // A late or suspected acceptor moves to the end of this order. The order is restored about once in
 // Options.Omega.MaxTimeout, but suspected acceptors stay last. So a dead acceptor costs the patience at most
 // once. A slow acceptor that sends heartbeats costs it once in each such period.

@@ -8,6 +8,7 @@ import (
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/retransmit/reluctant"
+	"paxon/seasons"
 )
 
 // proposer is the links of the registers at one process.
@@ -17,6 +18,8 @@ type proposer struct {
 	patience time.Duration
 	config   register.Config
 	policy   Policy
+	roles    *seasons.Roles
+	ordered  bool // The host has Host.Ordered, so its links may be full.
 
 	order      order
 	operations []*operation // The last one of each instance that is not settled.
@@ -36,6 +39,7 @@ type operation struct {
 	substitute register.Message  // Nil if spare acceptors get nothing.
 	spare      []process.ID      // The acceptors that were not asked.
 	awaited    []process.ID      // The acceptors that were asked first, and have not acknowledged.
+	silent     []process.ID      // Those of them that have acknowledged nothing since the time-out began.
 	held       retransmit.Ticket // Of a request to a spare acceptor. The register cancels it when it returns.
 	stop       func()            // Cancels the time-out. Nil if no acceptor was spare.
 	doubts     process.Derived[[]process.ID]
@@ -90,12 +94,32 @@ func (p *proposer) begin(r request, m register.Message) *operation {
 			o.substitute = p.policy.Substitute(write)
 		}
 	}
-	o.stop = p.clock.After(p.patience, func() {
-		if p.widen(o) {
+	p.watch(o)
+	return o
+}
+
+// byteTime is how long a copy of a byte may take on a full link. It stands for 8 Mbit/s.
+const byteTime = time.Microsecond
+
+// watch starts the time-out of an operation. A request may wait in a full link, where the copies for spare
+// acceptors that do not learn would take the bandwidth of the others. So these are asked only if an awaited
+// acceptor has not answered any request, in a time that suffices for the longest value.
+func (p *proposer) watch(o *operation) {
+	patience, saves := p.patience, p.ordered && !slices.ContainsFunc(o.spare, p.roles.Learns)
+	if saves {
+		o.silent = o.awaited
+		for _, other := range p.operations {
+			patience = max(patience, p.patience+time.Duration(len(other.value)*len(o.awaited))*byteTime)
+		}
+	}
+	o.stop = p.clock.After(patience, func() {
+		switch {
+		case saves && len(o.silent) == 0 && len(o.awaited) > 0 && len(o.spare) > 0 && p.Waits(o.held):
+			p.watch(o)
+		case p.widen(o):
 			p.avoid(o.awaited)
 		}
 	})
-	return o
 }
 
 // widen asks the spare acceptors, if the operation is in flight and has any. It reports whether it did.
@@ -124,6 +148,11 @@ func (p *proposer) avoid(failed []process.ID) {
 func (p *proposer) acked(from process.ID, r request) {
 	if o := p.find(r); o != nil {
 		o.awaited = without(o.awaited, from)
+	}
+	for _, o := range p.operations {
+		if slices.Contains(o.silent, from) {
+			o.silent = without(o.silent, from)
+		}
 	}
 }
 

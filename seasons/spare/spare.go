@@ -38,6 +38,7 @@ func Ask(regular seasons.Variant, policy Policy) seasons.Variant {
 		*p = proposer{
 			Net: reluctant.New(net), clock: h.Clock, patience: h.Options.Retransmit.Interval,
 			config: c, policy: policy, order: newOrder(net.Self(), net.All(), h.Roles),
+			roles: h.Roles, ordered: h.Ordered != nil,
 		}
 		h.Configurations.Subscribe(func() { p.order = newOrder(net.Self(), net.All(), h.Roles) })
 		return registers{regular.Registers(h, p, c), p}
