@@ -293,11 +293,17 @@ func (n *etcdNode) propose() error {
 	return err
 }
 
+// errDeposed ends a measurement without faults, in which no client sends a message again.
+var errDeposed = errors.New("the leader was deposed, and its messages may be lost: on a full link the " +
+	"heartbeats wait behind the entries, so raise --suspicion or lower the load")
+
 // ready handles a Ready.
 func (n *etcdNode) ready(rd raft.Ready) error {
 	if rd.SoftState != nil && n.lead.Swap(rd.Lead) != rd.Lead {
 		if n.led(int(rd.Lead) - 1); n.faults {
 			n.refuse()
+		} else if len(n.pending) > 0 && rd.Lead != n.id {
+			return errDeposed
 		}
 	}
 	n.toAppend, n.local = nil, n.local[:0]

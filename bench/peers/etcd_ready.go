@@ -186,6 +186,9 @@ func (n *etcdReady) run(ready func(rd *raft.Ready) error) {
 
 // ready handles a Ready.
 func (n *etcdReady) ready(rd *raft.Ready) error {
+	if rd.SoftState != nil && rd.Lead != n.id && n.lead.Load() == n.id {
+		return errDeposed
+	}
 	if err := n.persist(rd, n.send); err != nil {
 		return err
 	}

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"os"
 	"slices"
 	"time"
@@ -38,6 +39,10 @@ func contestants() []contestant {
 	return []contestant{
 		// Each process sends an nth of the messages to n − 1 others.
 		{variant: "mencius", bound: bound{"n / (n − 1)", func(n float64) float64 { return n / (n - 1) }}},
+		// Only the odd processes deliver, and the leader sends to no other.
+		{variant: "cheap+fall+spring", bound: bound{
+			"2 / (n − 1), n odd", func(n float64) float64 { return 1 / math.Ceil(n/2-1) },
+		}},
 		{variant: catalog.Default, bound: leader},
 		{variant: "thrifty+fall+spring", bound: leader}, // A spare acceptor gets the value with the decision.
 		{system: "etcd", bound: leader},
@@ -61,10 +66,11 @@ func withCoded() (*catalog.Catalog, error) {
 	return catalog.New(season)
 }
 
-// The load of each process.
+// The messages in flight take linksSeconds at the bound. A longer queue would make etcd/raft's driver miss
+// heartbeats.
 const (
-	linksSize        = 4 << 10
-	linksOutstanding = 8
+	linksSize    = 4 << 10
+	linksSeconds = 0.4
 )
 
 func newLinksCommand() *cobra.Command {
@@ -77,8 +83,8 @@ func newLinksCommand() *cobra.Command {
 		Long: `Give each process an uplink and a downlink of one bandwidth. Measure what compositions of
 Paxon and other systems deliver, beside the bound that each has on paper.
 
-Each process of Paxon keeps 8 messages of 4 KiB in flight. Another system gets all of them at its
-leader, which is its best case. docs/benchmarks.md explains the bounds.`,
+Messages have 4 KiB, and those in flight take 0.4 s at the bound. Paxon gets them at all processes.
+Another system gets them at its leader, which is its best case. docs/benchmarks.md explains the bounds.`,
 		Example: "  go run . links --plots plots",
 		Args:    noArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -89,14 +95,16 @@ leader, which is its best case. docs/benchmarks.md explains the bounds.`,
 			if config.Catalog, err = withCoded(); err != nil {
 				return err
 			}
-			slices.Sort(processes)
+			if slices.Sort(processes); len(processes) == 0 || processes[0] < members {
+				return &usageError{fmt.Errorf("--processes %v: expected %d or more", processes, members)}
+			}
 			return runLinks(c, config, rate, slices.Compact(processes), plots)
 		},
 	}
 	f := c.Flags()
 	f.StringVar(&text, "bandwidth", "20Mbit", "`RATE` of each uplink and each downlink")
 	f.IntSliceVar(&processes, "processes", []int{3, 5, 7, 9}, "numbers of processes: a `LIST`")
-	f.DurationVar(&config.Duration, "duration", 8*time.Second, "how long one measurement takes")
+	f.DurationVar(&config.Duration, "duration", 5*time.Second, "how long one measurement takes")
 	f.IntVar(&config.Repeat, "repeat", 1, "how often each point is measured")
 	f.StringVarP(&config.Dir, "dir", "d", "",
 		"where to make the directories of the members (default that of the system)")
@@ -108,12 +116,13 @@ func runLinks(c *cobra.Command, config bench.Config, rate bandwidth.Rate, proces
 	var who []int // The contestant of each setting.
 	for i, one := range contestants() {
 		for _, n := range processes {
+			inFlight := int(linksSeconds * rate.Bytes() * one.bound.of(float64(n)) / linksSize)
 			s := bench.Setting{
 				Processes: n, Variant: one.variant, System: one.system, Fsync: true, Bandwidth: int64(rate),
-				At: bench.AtAll, Size: linksSize, Outstanding: linksOutstanding,
+				At: bench.AtAll, Size: linksSize, Outstanding: max(2, inFlight/n),
 			}
 			if one.system != "" {
-				s.At, s.Outstanding = bench.AtLeader, n*linksOutstanding
+				s.At, s.Outstanding = bench.AtLeader, max(2, inFlight)
 			}
 			if n >= one.least {
 				config.Settings, who = append(config.Settings, s), append(who, i)
@@ -133,7 +142,7 @@ func runLinks(c *cobra.Command, config bench.Config, rate bandwidth.Rate, proces
 		return err
 	}
 	table, picture := showLinks(report.Points, who, rate)
-	if _, err := fmt.Fprint(c.OutOrStdout(), table); err != nil || dir == "" {
+	if _, err := fmt.Fprintln(c.OutOrStdout(), table); err != nil || dir == "" {
 		return err
 	}
 	return plot.Style{}.Save(dir, "full-links", picture)

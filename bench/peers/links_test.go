@@ -25,5 +25,5 @@ func TestShowLinks(t *testing.T) {
 	require.Regexp(t, `hashicorp/raft[ │]+5[ │]+1.50[ │]+2.50[ │]+0.60`, table)
 	require.Regexp(t, `coded=3\S*[ │]+5[ │]+1.50[ │]+1.88[ │]+0.80`, table)
 	require.NoError(t, picture.Check())
-	require.Len(t, picture.Lines, len(contestants())+3, "each bound is drawn once")
+	require.Len(t, picture.Lines, len(contestants())+4, "each bound is drawn once")
 }
