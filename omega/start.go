@@ -27,8 +27,8 @@ func (s *start) beat(interval time.Duration) {
 // first returns best, the best fit process, or 0 while a better one may still become fit. A process learns of
 // its own fitness before that of the others. So each would lead for a moment, and the leaders would duel.
 //
-// The wait ends when a peer trusts best, or after Config.Timeout. It is longer for a process that is heard, by
-// the time that best has needed. That time grows with the round trip.
+// The wait ends when a peer trusts best, or after Config.Timeout. It is longer for a process that is heard,
+// by the time that best has needed. That time grows with the round trip.
 func (d *Detector) first(best process.ID) process.ID {
 	s := &d.start
 	if !s.lasts {

@@ -71,9 +71,8 @@ func (f *Part) gauge() (again bool) {
 		c.ticks = min(c.ticks+1+slowTicks, f.timeout())
 	}
 	// The gap after a burst is at most that of a thin link, and twice that of the recent rate.
-	burst := time.Duration(c.burst)
-	gap := min(burst*thinByte*time.Duration(len(f.net.All())-1),
-		2*f.config.Interval*burst/time.Duration(max(c.lately+c.before, 1)))
+	gap := min(time.Duration(c.burst*(len(f.net.All())-1))*thinByte,
+		time.Duration(2*c.burst)*f.config.Interval/time.Duration(max(c.lately+c.before, 1)))
 	if c.burst = 0; gap > leastPatience*f.config.Tick {
 		c.ticks = max(c.ticks, int(gap/f.config.Tick))
 	}
