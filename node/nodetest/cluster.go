@@ -64,7 +64,7 @@ func New(t testing.TB, config Config) *Cluster {
 		c.ids = append(c.ids, id)
 		c.members[id] = &member{id: id, files: vfs.NewCrashableMem()}
 	}
-	c.network = newNetwork(c.ids)
+	c.network = newNetwork(c.ids, config.Bandwidth)
 	t.Cleanup(c.close)
 	c.Start(c.ids[:config.Processes]...)
 	return c
@@ -87,6 +87,7 @@ func (c *Cluster) close() {
 			now.end()
 		}
 	}
+	c.network.links.Close()
 }
 
 // Processes returns all processes, whether they run or not.
@@ -107,6 +108,10 @@ func (c *Cluster) Node(id process.ID) *node.Node {
 	}
 	return now.node
 }
+
+// Carried returns the bytes that a process has sent and received, over all its starts. They are counted only
+// with Config.Bandwidth.
+func (c *Cluster) Carried(id process.ID) (up, down int64) { return c.network.links.Carried(int(id)) }
 
 // member finds a process.
 func (c *Cluster) member(id process.ID) *member {

@@ -39,6 +39,9 @@ type Config struct {
 	// Started is called, if it is set, after each start of a process. An application begins here, and knows
 	// only what it has kept in files.
 	Started func(n *node.Node)
+	// Bandwidth returns, if it is set, the bits a second of the uplink and the downlink of a process. Zero is
+	// no limit. The connections of a link share it, and a write waits while 4 MiB are queued before it.
+	Bandwidth func(id process.ID) (up, down int64)
 	// Patience is the longest that a method waits, by default a minute.
 	Patience time.Duration
 }

@@ -4,7 +4,7 @@
 //
 //	Uses       node, node/storage, node/disks; vfs.MemFS for the disks
 //	Requests   New(t, config); Kill, PowerFailure, Stop, Start, TryStart; Cut, Isolate, Delay, Heal;
-//	           StallDisk, ResumeDisk, FailDisk, Files; Broadcast;
+//	           StallDisk, ResumeDisk, FailDisk, Files; Broadcast, Carried;
 //	           AwaitLeader, AwaitDelivered, AwaitEnd, Eventually
 //
 // Properties:

@@ -215,7 +215,8 @@ func (c *Cluster) Heal() {
 	}
 }
 
-// Delay delays everything that one process sends to another from now on.
+// Delay delays everything that one process sends to another from now on. A connection holds 256 KiB during
+// that time, like a window of TCP.
 func (c *Cluster) Delay(from, to process.ID, by time.Duration) {
 	c.t.Helper()
 	l := c.lane(from, to)

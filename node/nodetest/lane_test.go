@@ -21,7 +21,7 @@ import (
 // connected returns the two ends of a connection from p1 to p2, and the lane from p1 to p2.
 func connected(t *testing.T) (near, far net.Conn, there *lane) {
 	t.Helper()
-	n := newNetwork([]process.ID{1, 2})
+	n := newNetwork([]process.ID{1, 2}, nil)
 	l, err := endpoint{n, 2}.Listen("p2:1")
 	require.NoError(t, err)
 	_, err = endpoint{n, 2}.Listen("p2:1")
@@ -87,7 +87,7 @@ func TestWhatIsCutOffArrivesLater(t *testing.T) {
 
 func TestDialWaitsWhileALaneIsCut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		n := newNetwork([]process.ID{1, 2})
+		n := newNetwork([]process.ID{1, 2}, nil)
 		l, err := endpoint{n, 2}.Listen("p2:1")
 		require.NoError(t, err)
 		back := n.lanes[direction{2, 1}]

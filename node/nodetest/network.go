@@ -7,6 +7,7 @@ import (
 	"syscall"
 	"time"
 
+	"paxon/internal/bandwidth"
 	"paxon/process"
 )
 
@@ -15,6 +16,8 @@ type network struct {
 	mu        sync.Mutex
 	listeners map[string]*listener
 	lanes     map[direction]*lane
+	links     *bandwidth.Network
+	limited   bool // Connections pass the links.
 }
 
 // direction is a pair of processes: a sender and a receiver.
@@ -28,9 +31,14 @@ func (address) Network() string { return "memory" }
 
 func (a address) String() string { return process.ID(a).String() + ":1" }
 
-func newNetwork(processes []process.ID) *network {
+func newNetwork(processes []process.ID, rates func(process.ID) (up, down int64)) *network {
 	n := &network{listeners: map[string]*listener{}, lanes: map[direction]*lane{}}
+	n.links, n.limited = bandwidth.New(4<<20), rates != nil // A socket of Linux holds as much.
 	for _, from := range processes {
+		if n.limited {
+			up, down := rates(from)
+			n.links.Limit(int(from), bandwidth.Rate(up), bandwidth.Rate(down))
+		}
 		for _, to := range processes {
 			if from != to {
 				n.lanes[direction{from, to}] = newLane()
@@ -38,6 +46,14 @@ func newNetwork(processes []process.ID) *network {
 		}
 	}
 	return n
+}
+
+// through returns an end of a connection, whose writes pass the links if those are limited.
+func (n *network) through(c *conn) net.Conn {
+	if !n.limited {
+		return c
+	}
+	return n.links.Conn(int(c.local), int(c.remote), c)
 }
 
 // endpoint is the network as one process uses it: a link.Network.
@@ -54,7 +70,7 @@ func (e endpoint) Listen(at string) (net.Listener, error) {
 		return nil, syscall.EADDRINUSE
 	}
 	l := &listener{
-		network: e.network, self: e.self, at: at, dialled: make(chan net.Conn), closed: make(chan struct{}),
+		network: e.network, self: e.self, at: at, dialled: make(chan *conn), closed: make(chan struct{}),
 	}
 	e.listeners[at] = l
 	return l, nil
@@ -80,7 +96,7 @@ func (e endpoint) Dial(ctx context.Context, at string) (net.Conn, error) {
 	out, in := &stream{lane: there}, &stream{lane: back}
 	select {
 	case l.dialled <- &conn{in: out, out: in, local: address(l.self), remote: address(e.self)}:
-		return &conn{in: in, out: out, local: address(e.self), remote: address(l.self)}, nil
+		return e.through(&conn{in: in, out: out, local: address(e.self), remote: address(l.self)}), nil
 	case <-l.closed:
 		return nil, syscall.ECONNREFUSED
 	case <-ctx.Done():
@@ -93,7 +109,7 @@ type listener struct {
 	network *network
 	self    process.ID
 	at      string
-	dialled chan net.Conn
+	dialled chan *conn
 	closed  chan struct{}
 	once    sync.Once
 }
@@ -102,7 +118,7 @@ type listener struct {
 func (l *listener) Accept() (net.Conn, error) {
 	select {
 	case c := <-l.dialled:
-		return c, nil
+		return l.network.through(c), nil
 	case <-l.closed:
 		return nil, net.ErrClosed
 	}
