@@ -77,6 +77,7 @@ func (o *operator) judge(must bool) {
 		if err == nil {
 			if !o.troubled() {
 				o.settle()
+				o.judgeBytes()
 			}
 			return
 		}
@@ -146,7 +147,7 @@ func (o *operator) write(h *host, size int) (err error) {
 }
 
 func (o *operator) writeOnce(h *host, size int) error {
-	ctx, cancel := o.within(glance)
+	ctx, cancel := o.within(glance + o.passage(size))
 	defer cancel()
 	value := o.newValue()
 	at, err := h.program.write(ctx, fmt.Appendf(nil, "%-*s", size, value))

@@ -42,6 +42,7 @@ type operator struct {
 	subject subject
 	backup  *saved // The last one.
 	names   int    // So many values and addresses were made up.
+	hauled  int    // The bytes of all floods.
 	*site
 }
 
@@ -105,13 +106,14 @@ type host struct {
 	// The last look has shown these.
 	status   node.Status
 	hasState bool
+	meter    meter
 }
 
 func newOperator(t *testing.T, s Setting) *operator {
 	t.Helper()
 	o := &operator{Setting: s, t: t}
 	o.subject = map[Subject]subject{
-		Broadcast: &broadcasts{}, Machine: &machines{operator: o}, Store: stores{},
+		Broadcast: &broadcasts{}, Machine: &machines{operator: o}, Store: stores{s},
 	}[s.Subject]
 	return o
 }
@@ -166,10 +168,14 @@ func (o *operator) found(founders int, origin *saved) {
 		o.now.Members = append(o.now.Members, o.newHost(id+1).id)
 	}
 	o.quorums = [][]process.ID{o.now.Members}
-	o.cluster = nodetest.New(o.trial, nodetest.Config{
+	config := nodetest.Config{
 		Processes: founders, Spares: lastID - founders, Variant: o.Variant,
 		Configure: o.configure, Open: o.open,
-	})
+	}
+	if o.Thin > 0 {
+		config.Bandwidth = func(process.ID) (up, down int64) { return int64(o.Thin), int64(o.Thin) }
+	}
+	o.cluster = nodetest.New(o.trial, config)
 	for _, from := range o.cluster.Processes() {
 		for _, to := range o.cluster.Processes() {
 			if from != to {
@@ -181,6 +187,7 @@ func (o *operator) found(founders int, origin *saved) {
 
 func (o *operator) newHost(id process.ID) *host {
 	o.hosts[id] = &host{id: id, address: o.newAddress("host"), name: "of " + id.String()}
+	o.hosts[id].meter.at = time.Now()
 	return o.hosts[id]
 }
 
@@ -234,12 +241,12 @@ func (o *operator) configure(id process.ID, c *node.Config) {
 		c.Cluster = o.origin.cluster
 	}
 	if o.Retain {
-		c.RetainBytes, c.AbsentBytes = retainBytes, absentBytes
+		c.RetainBytes, c.AbsentBytes = int64(o.scaled(retainBytes)), int64(o.scaled(absentBytes))
 	}
 	c.Timeouts = node.Timeouts{
 		Heartbeat: heartbeat, Suspect: suspect, Retransmit: time.Second, Failover: "doubt",
 	}
-	c.Limits = node.Limits{Window: window, CheckpointBytes: 2 * floodBytes, CheckpointBatches: 32}
+	c.Limits = node.Limits{Window: window, CheckpointBytes: o.scaled(2 * floodBytes), CheckpointBatches: 32}
 	if small(&c.Storage); o.Tended {
 		o.name(h, c)
 	}

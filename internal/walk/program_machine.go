@@ -22,6 +22,7 @@ import (
 // list is a machine that keeps the values of its commands. The result of a command is the new length.
 type list struct {
 	values []string
+	size   int // Of an image, at least.
 	// flaw is TooOld, Broken or 0. The first call of such a machine takes flawTime.
 	flaw    int
 	called  bool
@@ -72,7 +73,7 @@ func (l *list) Apply(c machine.Command) []byte {
 func (l *list) Snapshot() (machine.Image, error) {
 	values := l.values
 	return func(w io.Writer) error {
-		_, err := fmt.Fprintf(w, "%-*s", floodBytes, strings.Join(values, " "))
+		_, err := fmt.Fprintf(w, "%-*s", l.size, strings.Join(values, " "))
 		return err
 	}, nil
 }
@@ -88,10 +89,10 @@ func (l *list) Restore(r io.Reader) error {
 
 // replicated is the configuration of a machine or a store. An image takes seconds, so that commands can
 // overtake it.
-func replicated(c node.Config) machine.Config {
-	m := machine.Config{Node: c, ImageRate: floodBytes / 2}
+func (s Setting) replicated(c node.Config) machine.Config {
+	m := machine.Config{Node: c, ImageRate: int64(s.scaled(floodBytes / 2))}
 	if c.RetainBytes > 0 {
-		m.ImageBytes = absentBytes
+		m.ImageBytes = c.AbsentBytes
 	}
 	return m
 }
@@ -114,7 +115,7 @@ type replica struct {
 
 // config is replicated. A tended cluster rises to version 2 once its founders are up.
 func (m *machines) config(c node.Config) machine.Config {
-	o, config := m.operator, replicated(c)
+	o, config := m.operator, m.operator.replicated(c)
 	if o.Tended {
 		config.FirstVersion, config.Version = 1, 2
 	}
@@ -122,13 +123,13 @@ func (m *machines) config(c node.Config) machine.Config {
 		config.Version = 1
 	}
 	if o.Slow {
-		config.ImageRate = floodBytes / int64(longWait/time.Second)
+		config.ImageRate = int64(o.scaled(floodBytes)) / int64(longWait/time.Second)
 	}
 	return config
 }
 
 func (m *machines) open(c node.Config) (_ program, err error) {
-	o, r := m.operator, &replica{machines: m, list: &list{}}
+	o, r := m.operator, &replica{machines: m, list: &list{size: m.operator.scaled(floodBytes)}}
 	if h := o.hosts[c.Process]; h.unable() {
 		r.list.flaw = h.joiner
 	}

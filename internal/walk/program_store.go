@@ -19,19 +19,19 @@ import (
 const listKey, payloadKey = "list", "payload"
 
 // stores is the subject Store. It is the engine without package kv/host, whose server needs a real port.
-type stores struct{}
+type stores struct{ Setting }
 
 type store struct{ *ordered.Engine }
 
-func (stores) open(c node.Config) (program, error) {
-	e, err := ordered.Open(replicated(c))
+func (s stores) open(c node.Config) (program, error) {
+	e, err := ordered.Open(s.replicated(c))
 	return store{e}, err
 }
 
-func (stores) restore(ctx context.Context, c node.Config, b *saved) (err error) {
+func (s stores) restore(ctx context.Context, c node.Config, b *saved) (err error) {
 	if !c.Join {
 		_, err = backup.Read(ctx, b.reader(), func(r *backup.Reader) error {
-			return ordered.Restore(ctx, replicated(c), r.Items())
+			return ordered.Restore(ctx, s.replicated(c), r.Items())
 		})
 	}
 	return err
@@ -71,7 +71,7 @@ func (s store) write(ctx context.Context, payload []byte) (tob.Position, error) 
 			return []kv.Item{{Exists: true, Value: longer}, now[1]}, nil
 		}
 		// A command has only the bytes that change, so spaces would fill no history.
-		filler := bytes.Repeat([]byte(valueOf(payload)), floodBytes/2)[:floodBytes]
+		filler := bytes.Repeat([]byte(valueOf(payload)), len(payload)/2)[:len(payload)]
 		return []kv.Item{{Exists: true, Value: longer}, {Exists: true, Value: filler}}, nil
 	})
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"testing/synctest"
 
+	"paxon/internal/bandwidth"
 	"paxon/seasons/catalog"
 	"paxon/sim/shrink"
 )
@@ -35,6 +36,8 @@ type Setting struct {
 	Tended bool
 	// Slow makes an image of a machine take longer than replaceAfter.
 	Slow bool
+	// Thin is the rate of each uplink and downlink, or 0. With it, floods, images and retention are larger.
+	Thin bandwidth.Rate
 }
 
 // Script is a walk that can be played again.
@@ -53,6 +56,9 @@ func (s Script) String() string {
 	}
 	if s.Tended {
 		fmt.Fprintf(&b, ", with names, replaceAfter %v, slow images: %t", replaceAfter, s.Slow)
+	}
+	if s.Thin > 0 {
+		fmt.Fprintf(&b, ", on links of %v, with all sizes times %d", s.Thin, thinScale)
 	}
 	for i, step := range s.Steps {
 		fmt.Fprintf(&b, "\n  %2d. %v", i+1, step)
@@ -74,6 +80,8 @@ const (
 	Spared   Property = "OW7 Spared"
 	Able     Property = "OW8 Able"
 	Terms    Property = "OW9 Terms"
+	Moves    Property = "OW10 Moves"
+	Once     Property = "OW11 Once"
 )
 
 // Failure is a property that a walk has broken.
@@ -91,9 +99,9 @@ func Draw(t *testing.T, seed uint64) (Script, *Failure) {
 	t.Helper()
 	d := drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
 	if seed%3 == 0 {
-		return play(t, d.tendedSetting(), d.next)
+		return play(t, d.thin(seed, d.tendedSetting()), d.next)
 	}
-	return play(t, d.setting(), d.next)
+	return play(t, d.thin(seed, d.setting()), d.next)
 }
 
 // Play carries out a script. It returns the steps that were possible, up to the failure.
@@ -136,6 +144,7 @@ func (s Script) Shorten(t *testing.T, f *Failure) (Script, *Failure) {
 			func(s *Setting) { s.Variant = "" },
 			func(s *Setting) { s.Retain = false },
 			func(s *Setting) { s.Slow = false },
+			func(s *Setting) { s.Thin = 0 },
 			func(s *Setting) { s.Founders = min(s.Founders, 3) },
 		} {
 			candidate := s

@@ -69,7 +69,7 @@ func (o *operator) take(s Step) {
 		must = must && s.Do == Start
 		o.suffer(s)
 	case Flood:
-		o.flood()
+		o.flood(must)
 	case Truncate:
 		o.truncate()
 	case MoveAll:
@@ -132,8 +132,9 @@ func (o *operator) suffer(s Step) {
 	}
 }
 
-// flood writes so much that a process which is down is left behind, or needs an image.
-func (o *operator) flood() {
+// flood writes so much that a process which is down is left behind, or needs an image. With must,
+// a thin walk judges OW10.
+func (o *operator) flood(must bool) {
 	at := o.taker(0)
 	if at == nil {
 		return
@@ -141,7 +142,11 @@ func (o *operator) flood() {
 	o.flooded = true
 	_, before := at.program.Node().Bounds()
 	for range floodWrites {
-		if o.write(at, floodBytes) != nil {
+		size := o.scaled(floodBytes)
+		o.hauled += size
+		if err := o.write(at, size); err != nil && must && o.Thin > 0 {
+			o.fail(Moves, "%v answers no write that needs %v: %v", at.id, o.passage(size), err)
+		} else if err != nil {
 			break // The judge tries again.
 		}
 		time.Sleep(heartbeat / 4) // Replicas measure their history once a heartbeat.
