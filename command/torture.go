@@ -55,6 +55,11 @@ and what clients choose, but not the timing, so another run with it is similar
 and not the same. With an odd seed, processes take checkpoints and forget
 clients all the time, instead of after millions of bytes.
 
+With --bandwidth each process has an uplink and a downlink of that rate, and
+some messages fill it for up to 0.4 s. After the faults three such messages
+must be answered, and no link may carry more than three times their bytes.
+With all faults, every fifth seed has 20Mbit by itself.
+
 With --machine the processes run a replicated state machine, once in memory and
 once Durable. Clients send commands, retry them in sessions at other processes,
 and read. Small limits make images, truncations and installs frequent, and the
@@ -73,7 +78,7 @@ A failure names its property:
 
 --network namespaces gives each process a network namespace, where packets
 vanish instead of connections. It needs Linux with the tools ip and nsenter, and
-root or the right to create namespaces. It has no delays.
+root or the right to create namespaces. It has no delays and no bandwidth.
 
 After a failure the directory of the history is kept, and its path printed:
 failure.txt, history.ndjson (for "paxon history check"), history.html (a
@@ -114,6 +119,7 @@ func newTortureCommand(p cli.Program) *cobra.Command {
 		cli.List(torture.Kinds())+"; with --machine empty and image in place of restore; all or none")
 	f.StringVar(&o.Lies, "lies", "", "kinds of lie with a Byzantine variant: a `LIST` of "+
 		cli.List(liar.Lies())+"; all (the default) or none")
+	f.StringVar(&o.Bandwidth, "bandwidth", "", "`RATE` of each uplink and downlink, such as 20Mbit")
 	f.BoolVar(&o.Machine, "machine", false, "check a replicated state machine, in memory and Durable")
 	f.Uint64Var(&o.Seed, "seed", 1, "seed of the first history")
 	f.StringVarP(&o.Dir, "dir", "d", "",

@@ -14,7 +14,7 @@ import (
 func TestTorture(t *testing.T) {
 	for _, args := range []string{
 		"--variant summer", "--variant crash-stop --faults kill,stop",
-		"--faults restart,damage,edit,full", "--faults members --seed 2",
+		"--faults restart,damage,edit,full", "--faults members --seed 2", "--faults kill --bandwidth 5Mbit",
 	} {
 		dir := t.TempDir()
 		args += " --duration 800ms --clients 3 --dir " + dir

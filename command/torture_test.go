@@ -93,6 +93,8 @@ func TestTortureUsage(t *testing.T) {
 		"--processes 3 leftover": "expected none",
 		"--network wireless":     "--network \"wireless\": expected proxies or namespaces",
 		"--network namespaces --faults kill,delay": "expected no delay with --network namespaces",
+		"--network namespaces --bandwidth 1Mbit":   "--bandwidth with --network namespaces: expected proxies",
+		"--bandwidth 100":                          "--bandwidth \"100\": expected bits a second",
 	} {
 		r := paxon(t, "", append([]string{"torture"}, strings.Fields(args)...)...)
 		assert.Equal(t, shell.StatusUsage, r.status, args)

@@ -42,11 +42,20 @@ func (*broadcasts) copied(*member) bool { return true }
 func (r *broadcasts) settle(ctx context.Context) error {
 	var group errgroup.Group
 	for _, c := range r.callers {
-		group.Go(c.last)
+		group.Go(func() error { return c.last(c.value()) })
 	}
 	if err := group.Wait(); err != nil {
 		return err
 	}
+	return r.haul(ctx, func(size int) error {
+		c := r.callers[0]
+		c.sent++
+		return c.last(newValue(c.number, c.sent, size))
+	}, r.equal)
+}
+
+// equal waits until all processes have delivered the same.
+func (r *broadcasts) equal(ctx context.Context) error {
 	return r.eventually(ctx, "equal sequences", func() (string, error) {
 		same, state, err := r.compare()
 		if same {
@@ -57,13 +66,12 @@ func (r *broadcasts) settle(ctx context.Context) error {
 }
 
 // last broadcasts a message that must be answered.
-func (c *caller) last() error {
+func (c *caller) last(value string) error {
 	s := c.session()
 	if s == nil {
 		return errNobody
 	}
 	defer s.leave()
-	value := c.value()
 	answered, err := c.try(s, 0, value, false, c.round.Settle)
 	if err == nil && !answered {
 		err = &SettleError{

@@ -32,6 +32,9 @@ func (c *chooser) value() string {
 	if c.random.IntN(oneInLarge) == 0 {
 		size = c.random.IntN(largePayload)
 	}
+	if c.round.long > 0 && c.random.IntN(oneInLong) == 0 {
+		size = c.random.IntN(c.round.long)
+	}
 	return newValue(c.number, c.sent, size)
 }
 

@@ -37,7 +37,11 @@ func (r *replicas) settle(ctx context.Context) error {
 	if err := c.absence(ctx, alive); err != nil {
 		return err
 	}
-	if err := c.demand(ctx, alive, 0, journals.Do, journals.Read, journals.View); err != nil {
+	settled := func(ctx context.Context) error {
+		return c.demand(ctx, alive, 0, journals.Do, journals.Read, journals.View)
+	}
+	long := func(size int) error { return c.demand(ctx, alive[:1], size, journals.Do) }
+	if err := r.haul(ctx, long, settled); err != nil {
 		return err
 	}
 	return c.demand(ctx, alive[:1], 0, journal.Whole)

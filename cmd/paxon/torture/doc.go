@@ -24,6 +24,8 @@
 //	TT7 Edited        an edit of the members is in force after the faults at the latest; a process that it
 //	                  has removed is killed for good at once, and the properties above hold without it
 //	TT8 Continued     the properties above hold for the whole history, across a Move and a Restore
+//	TT9 Moves         on thin links (Proxies.Limit), three long messages are answered after the faults
+//	TT10 Frugal       no link carries more than three times their bytes
 //
 // Move and Restore concern the whole cluster. The other faults and the calls end before each, and begin again
 // after it. So a backup has all that a client has seen.
@@ -37,9 +39,9 @@
 // In a MachineRound the processes run package journal. Clients send commands, with and without sessions, and
 // read after each. One replica at a time may lose its state, until it has answered a read again.
 //
-// TT4 and TT6 hold as above. After the faults, each replica must answer a command and a read. Package
-// history/journals judges SM1 to SM4. The round judges one more property, if the variant can do without a
-// replica:
+// TT4, TT6, TT9 and TT10 hold as above. After the faults, each replica must answer a command and a read.
+// Package history/journals judges SM1 to SM4. The round judges one more property, if the variant can do
+// without a replica:
 //
 //	SM5 Alone  one replica stays down while the others apply more than 6 MiB of commands; the directory of
 //	           each must then shrink to less than it has applied meanwhile

@@ -1,14 +1,17 @@
 package torture
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
 	"net"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
+	"paxon/internal/bandwidth"
 	"paxon/internal/proxy"
 	"paxon/process"
 )
@@ -31,6 +34,8 @@ const dialTime = 2 * time.Second
 // bytes ends when the link is mended, because the rest of the stream would make no sense.
 type Proxies struct {
 	proxy *proxy.Proxy
+	rate  bandwidth.Rate // See Limit.
+	lines *bandwidth.Network
 
 	mu     sync.Mutex
 	links  map[arrow]*link
@@ -39,16 +44,28 @@ type Proxies struct {
 
 // NewProxies returns Proxies without any link.
 func NewProxies() *Proxies {
-	return &Proxies{proxy: proxy.New(), links: map[arrow]*link{}}
+	return &Proxies{proxy: proxy.New(), lines: bandwidth.New(64 << 10), links: map[arrow]*link{}}
 }
+
+// Limit gives each process an uplink and a downlink of so many bits a second. Call it before Add. A round on
+// such proxies has long messages, and judges TT9 and TT10.
+func (n *Proxies) Limit(bits int64) { n.rate = bandwidth.Rate(bits) }
 
 // Add starts the proxy for connections that a process dials to another one, which listens at an address. It
 // returns the address to dial instead. Do not call it after Close.
 func (n *Proxies) Add(from, to process.ID, listens string) (string, error) {
 	there, back := n.link(from, to), n.link(to, from)
+	n.lines.Limit(int(to), n.rate, n.rate)
+	n.lines.Limit(int(cmp.Or(from, to)), n.rate, n.rate) // Share does not know who dials.
 	return n.proxy.Listen(proxy.Route{
 		Target: func(context.Context) string { return listens }, DialTime: dialTime, Reset: true,
 		Carry: func(ctx context.Context, end func(), dialer, target net.Conn) {
+			if n.rate > 0 {
+				target = n.lines.Conn(int(from), int(to), target)
+				dialer = n.lines.Conn(int(to), int(from), dialer)
+				defer target.Close()
+				defer dialer.Close()
+			}
 			var group sync.WaitGroup
 			group.Go(func() { copyBytes(ctx, end, there, target, dialer) })
 			group.Go(func() { copyBytes(ctx, end, back, dialer, target) })
@@ -71,7 +88,10 @@ func (n *Proxies) Share(to process.ID, listens string) (string, error) {
 func (n *Proxies) Abandon() { n.proxy.Abandon() }
 
 // Close breaks all connections and returns once all proxies have ended.
-func (n *Proxies) Close() { n.proxy.Close() }
+func (n *Proxies) Close() {
+	n.proxy.Close()
+	n.lines.Close()
+}
 
 // Cut implements Network.
 func (n *Proxies) Cut(from, to process.ID, hold bool) (func() error, error) {
@@ -120,6 +140,7 @@ type link struct {
 	delay     time.Duration
 	changed   chan struct{} // Closed at the next change.
 	torn      []func()      // Each ends a connection that has lost bytes.
+	carried   atomic.Int64
 }
 
 // set changes the faults of the link. If it is not cut any more, it ends the connections that have lost
@@ -174,6 +195,7 @@ func copyBytes(ctx context.Context, end func(), l *link, to io.Writer, from io.R
 			lost = !l.admit(ctx, end) // What follows lost bytes is lost as well.
 		}
 		if !lost {
+			l.carried.Add(int64(n))
 			_, failed := to.Write(buffer[:n])
 			err = errors.Join(err, failed)
 		}

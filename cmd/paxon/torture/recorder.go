@@ -55,7 +55,7 @@ func newValue(caller, n, size int) string { return fmt.Sprintf("%d.%d/%d", calle
 func payloadOf(value string) []byte {
 	_, size, _ := strings.Cut(value, "/")
 	n, _ := strconv.Atoi(size) // A value that newValue has not made has no message.
-	return fmt.Appendf(nil, "%-*s", n, value)
+	return append([]byte(value), bytes.Repeat([]byte(" "), max(n-len(value), 0))...)
 }
 
 // valueOf is the value of a payload. For a payload without a value it is a quotation.

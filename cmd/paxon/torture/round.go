@@ -118,6 +118,7 @@ type round struct {
 	members  []*member
 	work     workload
 	operator operator
+	long     int // The size of the longest messages on thin links, else 0.
 
 	mu      sync.Mutex
 	faults  map[Kind]int
@@ -155,7 +156,7 @@ func (r *round) run(ctx context.Context, work workload) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	defer r.close()
-	r.work = work
+	r.work, r.long = work, longBytes(r.Network)
 	if err := r.startAll(ctx, fail); err != nil {
 		return err
 	}

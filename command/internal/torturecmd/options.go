@@ -9,6 +9,7 @@ import (
 
 	"paxon/cmd/paxon/torture"
 	"paxon/command/internal/cli"
+	"paxon/internal/bandwidth"
 	"paxon/node"
 	"paxon/process"
 	"paxon/seasons"
@@ -38,6 +39,7 @@ type Options struct {
 	Dir           string
 	Network       string
 	Machine       bool
+	Bandwidth     string // As bandwidth.Parse reads it. Empty leaves it to the seed.
 	Lies          string // Those of the liars of a Byzantine variant, as liar.Parse reads them. Empty is all.
 }
 
@@ -62,7 +64,13 @@ func (o Options) Plan(notes io.Writer) ([]seasons.Variant, []torture.Kind, error
 	if _, err := liar.Parse(o.lies()); err != nil {
 		return nil, nil, cli.Usagef("--lies: %w", err)
 	}
+	if _, err := bandwidth.Parse(o.Bandwidth); err != nil && o.Bandwidth != "" {
+		return nil, nil, cli.Usagef("--bandwidth %w", err)
+	}
 	if o.Network == Namespaces {
+		if o.Bandwidth != "" {
+			return nil, nil, cli.Usagef("--bandwidth with --network %s: expected %s", Namespaces, Proxies)
+		}
 		if o.Faults != cli.Everything && slices.Contains(kinds, torture.Delay) {
 			return nil, nil, cli.Usagef("--faults %s: expected no delay with --network %s",
 				o.Faults, Namespaces)
@@ -81,6 +89,15 @@ func (o Options) Plan(notes io.Writer) ([]seasons.Variant, []torture.Kind, error
 		variants = append(variants, e.Variant)
 	}
 	return variants, kinds, nil
+}
+
+// rate is the bandwidth of a history. With all faults, every fifth seed has thin links.
+func (o Options) rate(seed uint64) bandwidth.Rate {
+	if o.Bandwidth == "" && o.Faults == cli.Everything && seed%5 == 0 {
+		return 20 * bandwidth.Mbit
+	}
+	rate, _ := bandwidth.Parse(o.Bandwidth) // Plan has checked it, and an empty one is no limit.
+	return rate
 }
 
 func (o Options) lies() string { return cmp.Or(o.Lies, cli.Everything) }

@@ -9,6 +9,7 @@ import (
 	"paxon/cmd/paxon/cluster"
 	"paxon/cmd/paxon/torture"
 	"paxon/command/internal/cli"
+	"paxon/internal/bandwidth"
 	"paxon/process"
 )
 
@@ -20,6 +21,7 @@ const keptProxies = 3
 type site struct {
 	dir        string
 	local      *cluster.Local
+	rate       bandwidth.Rate
 	namespaces *torture.Namespaces // Nil with proxies.
 	proxies    []*torture.Proxies  // The last ones work.
 }
@@ -56,6 +58,7 @@ func (s *site) route(c *torture.Config) (err error) {
 		s.proxies = s.proxies[1:]
 	}
 	proxies, shared := torture.NewProxies(), map[process.ID]string{}
+	proxies.Limit(int64(s.rate))
 	s.proxies, c.Network = append(s.proxies, proxies), proxies
 	for i := range c.Spares {
 		id := process.ID(c.Processes + i + 1)
