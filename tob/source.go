@@ -64,8 +64,8 @@ func (t *TOB) Arriving(from process.ID) {
 	if from != source && (source != 0 || from != t.leader && t.has(from)) {
 		return
 	}
-	for _, p := range t.Configurations.All() {
-		if s := &t.peer(p).stillness; p != from && s.stalled < stalledBeats {
+	for p, o := range t.peers { // A newcomer has no configuration with them yet.
+		if s := &o.stillness; p != from && s.stalled < stalledBeats {
 			s.still = 0
 		}
 	}
