@@ -58,7 +58,7 @@ clients all the time, instead of after millions of bytes.
 With --bandwidth each process has an uplink and a downlink of that rate, and
 some messages fill it for up to 0.4 s. After the faults three such messages
 must be answered, and no link may carry more than three times their bytes.
-With all faults, every fifth seed has 20Mbit by itself.
+With all faults, every fifth seed has 20Mbit, unless the variant is Byzantine.
 
 With --machine the processes run a replicated state machine, once in memory and
 once Durable. Clients send commands, retry them in sessions at other processes,

@@ -1,6 +1,7 @@
 package tob
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -64,8 +65,8 @@ func (t *TOB) Arriving(from process.ID) {
 	if from != source && (source != 0 || from != t.leader && t.has(from)) {
 		return
 	}
-	for p, o := range t.peers { // A newcomer has no configuration with them yet.
-		if s := &o.stillness; p != from && s.stalled < stalledBeats {
+	for _, p := range slices.Sorted(maps.Keys(t.peers)) { // A newcomer has no configuration with them yet.
+		if s := &t.peer(p).stillness; p != from && s.stalled < stalledBeats {
 			s.still = 0
 		}
 	}

@@ -60,18 +60,29 @@ func (n *Proxies) Add(from, to process.ID, listens string) (string, error) {
 	return n.proxy.Listen(proxy.Route{
 		Target: func(context.Context) string { return listens }, DialTime: dialTime, Reset: true,
 		Carry: func(ctx context.Context, end func(), dialer, target net.Conn) {
-			if n.rate > 0 {
-				target = n.lines.Conn(int(from), int(to), target)
-				dialer = n.lines.Conn(int(to), int(from), dialer)
-				defer target.Close()
-				defer dialer.Close()
-			}
 			var group sync.WaitGroup
-			group.Go(func() { copyBytes(ctx, end, there, target, dialer) })
-			group.Go(func() { copyBytes(ctx, end, back, dialer, target) })
+			group.Go(func() { copyBytes(ctx, end, there, n.through(from, to, outlet{target, end}), dialer) })
+			group.Go(func() { copyBytes(ctx, end, back, n.through(to, from, outlet{dialer, end}), target) })
 			group.Wait()
+			<-ctx.Done() // An outlet may still be writing.
 		},
 	})
+}
+
+// outlet is where the bytes of one direction go. Its Close ends both connections.
+type outlet struct {
+	io.Writer
+	end func()
+}
+
+func (o outlet) Close() error { o.end(); return nil }
+
+// through leads to an outlet. On thin links, the bytes that wait arrive before it is closed.
+func (n *Proxies) through(from, to process.ID, o outlet) io.WriteCloser {
+	if n.rate == 0 {
+		return o
+	}
+	return n.lines.Writer(int(from), int(to), o)
 }
 
 // Share starts one proxy at which all processes with lower ids dial a process, because an edit gives all the
@@ -186,8 +197,8 @@ func (l *link) admit(ctx context.Context, end func()) bool {
 
 // copyBytes forwards the bytes of one direction as its link admits them. At the end of either connection it
 // ends both.
-func copyBytes(ctx context.Context, end func(), l *link, to io.Writer, from io.Reader) {
-	defer end()
+func copyBytes(ctx context.Context, end func(), l *link, to io.WriteCloser, from io.Reader) {
+	defer to.Close()
 	buffer := make([]byte, 64<<10)
 	for lost := false; ; {
 		n, err := from.Read(buffer)

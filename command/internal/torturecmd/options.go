@@ -91,9 +91,10 @@ func (o Options) Plan(notes io.Writer) ([]seasons.Variant, []torture.Kind, error
 	return variants, kinds, nil
 }
 
-// rate is the bandwidth of a history. With all faults, every fifth seed has thin links.
-func (o Options) rate(seed uint64) bandwidth.Rate {
-	if o.Bandwidth == "" && o.Faults == cli.Everything && seed%5 == 0 {
+// rate is the bandwidth of a history. With all faults, every fifth seed has thin links. A Byzantine
+// variant needs a longer time-out for those (docs/byzantine.md).
+func (o Options) rate(v seasons.Variant, seed uint64) bandwidth.Rate {
+	if o.Bandwidth == "" && o.Faults == cli.Everything && seed%5 == 0 && v.Liars == nil {
 		return 20 * bandwidth.Mbit
 	}
 	rate, _ := bandwidth.Parse(o.Bandwidth) // Plan has checked it, and an empty one is no limit.

@@ -138,7 +138,7 @@ func (o Options) round(ctx context.Context, dir string, v subject, kinds []tortu
 		round = torture.MachineRound
 		local.AddFlags("--"+journal.Flag, v.form)
 	}
-	s := &site{dir: dir, local: local, rate: o.rate(seed)}
+	s := &site{dir: dir, local: local, rate: o.rate(v.Variant, seed)}
 	defer s.close()
 	config := torture.Config{
 		Variant: v.Variant, Processes: o.Processes, Clients: o.Clients, Faults: kinds, Seed: seed,
