@@ -61,7 +61,7 @@ func (r Report) trafficTable() string {
 		"share of the limit", "bytes on the busiest link for a delivered byte", "changes of leader")...)
 	text := ""
 	for _, p := range r.Points {
-		if p.Repetitions == nil || p.Repetitions[0].Traffic == nil {
+		if len(p.Repetitions) == 0 || p.Repetitions[0].Traffic == nil {
 			continue
 		}
 		changes := 0

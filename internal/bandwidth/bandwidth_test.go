@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/bandwidth"
+	"paxon/internal/wait"
 )
 
 const queue = 256 << 10
@@ -67,7 +68,7 @@ func TestConnectionsShareTheirLinks(t *testing.T) {
 					sinks = append(sinks, flood(n, f.from, f.to, 1000<<(i%8)))
 				}
 				const bytes = 20e6
-				time.Sleep(rate.Time(bytes))
+				require.NoError(t, wait.For(t.Context(), rate.Time(bytes)))
 				synctest.Wait()
 				var sent int64
 				for i, f := range flows {
@@ -143,7 +144,7 @@ func BenchmarkRealTime(b *testing.B) {
 			n.Limit(0, rate, rate)
 			one, two := flood(n, 0, 1, 64<<10), flood(n, 0, 2, 64<<10)
 			for b.Loop() {
-				time.Sleep(time.Millisecond)
+				require.NoError(b, wait.For(b.Context(), time.Millisecond))
 			}
 			b.ReportMetric(float64(one.Load()+two.Load())/b.Elapsed().Seconds()/rate.Bytes(), "share")
 		})

@@ -155,7 +155,9 @@ func (c conn) Close() error {
 	return c.out.Close()
 }
 
-func (c conn) SetDeadline(t time.Time) error { return cmp.Or(c.SetWriteDeadline(t), c.SetReadDeadline(t)) }
+func (c conn) SetDeadline(t time.Time) error {
+	return cmp.Or(c.SetWriteDeadline(t), c.SetReadDeadline(t))
+}
 
 func (c conn) SetWriteDeadline(t time.Time) error {
 	c.out.change(func() { c.out.deadline = t })

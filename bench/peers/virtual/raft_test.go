@@ -16,7 +16,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// rafts is etcd/raft with the Ready loop of its documentation. It has the settings of etcd's server. As there,
+// rafts is etcd/raft with the Ready loop of its documentation. It has etcd's settings. As in etcd,
 // entries have a connection of their own, so that heartbeats do not wait behind them.
 type rafts struct {
 	*world

@@ -1,7 +1,6 @@
 package virtual
 
 import (
-	"flag"
 	"fmt"
 	"math"
 	"runtime"
@@ -19,17 +18,15 @@ import (
 	"paxon/tob"
 )
 
-var all = flag.Bool("all", false, "measure all rows of each table, at their full length")
-
 const (
 	thin   = 20 * bandwidth.Mbit
 	medium = 100 * bandwidth.Mbit
 	wide   = bandwidth.Gbit
 )
 
-// some is all values with -all, and otherwise the first.
+// some is all values with the tag hunt, and otherwise the first.
 func some[T any](values ...T) []T {
-	if *all {
+	if all {
 		return values
 	}
 	return values[:1]
@@ -104,7 +101,7 @@ func TestSeasons(t *testing.T) {
 		bound float64
 	}
 	systems := []row{{"mencius", 5}, {"cheap+fall+spring", 2}}
-	if *all {
+	if all {
 		systems = append(systems, row{"fall+spring", 1}, row{"thrifty+fall+spring", 1},
 			row{"hash+fall+spring", 1}, row{"coded=3+fall+spring", 0.75}, row{"raft", 1})
 	}
@@ -156,7 +153,7 @@ func TestCatchUp(t *testing.T) {
 		const count, size = 1000, 64 << 10
 		w.stop(3)
 		w.closedLoop(1, count, 64, size)
-		time.Sleep(5 * time.Second)
+		pass(5 * time.Second)
 		require.Greater(w.t, w.delivered[1].Load(), int64(count))
 		w.limit(rate)
 		return w.catchUp(size)
@@ -165,9 +162,9 @@ func TestCatchUp(t *testing.T) {
 		const size = 4 << 10
 		w.links.Limit(3, rate, rate)
 		w.openLoop(1, rate.Bytes()/2/size, size)
-		time.Sleep(time.Second)
+		pass(time.Second)
 		w.stop(3)
-		time.Sleep(2 * time.Second)
+		pass(2 * time.Second)
 		return w.catchUp(size)
 	}
 	type row struct {
@@ -199,9 +196,9 @@ func TestLongRoundTrips(t *testing.T) {
 		t.Run(trip.String(), func(t *testing.T) {
 			ours, theirs := beside(t, setting{roundTrip: trip}, func(w *world) [2]float64 {
 				latencies := w.openLoop(1, 20_000, 128)
-				time.Sleep(20 * trip)
+				pass(20 * trip)
 				latencies()
-				time.Sleep(20 * trip)
+				pass(20 * trip)
 				l := latencies()
 				require.InEpsilon(w.t, 20_000*20*trip.Seconds(), len(l), 0.1)
 				p50, p99 := l[len(l)/2], l[len(l)*99/100]
@@ -221,7 +218,7 @@ func TestLeaderStays(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			ours, theirs := beside(t, s, func(w *world) int64 {
 				load(w)
-				time.Sleep(length)
+				pass(length)
 				require.Greater(w.t, float64(w.everywhere()), 100*length.Seconds())
 				return w.changes.Load()
 			})
@@ -250,7 +247,7 @@ func TestSilentClients(t *testing.T) {
 	}
 	rows := table(t, "silent clients", "processor time for a message, of all three processes")
 	count, rounds := 1<<12, []int{100}
-	if *all {
+	if all {
 		count, rounds = 1<<20, slices.Repeat([]int{0, 65_000}, 5)
 	}
 	for _, clients := range rounds {
@@ -262,7 +259,7 @@ func TestSilentClients(t *testing.T) {
 				m := tob.Broadcast{Client: client, Sequence: 1}
 				require.NoError(w.t, leader.Submit(w.ctx, m, func(tob.Outcome) {}))
 			}
-			time.Sleep(time.Second)
+			pass(time.Second)
 			before, want := used(), int64(first+clients+count)
 			w.closedLoop(1, count, 1024, 128)
 			w.await(time.Minute, func() bool { return w.everywhere() == want })

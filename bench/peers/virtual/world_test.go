@@ -74,14 +74,17 @@ func (s setting) run(t *testing.T, measure func(*world)) {
 		for p := 1; p <= s.processes; p++ {
 			w.start(p)
 		}
-		time.Sleep(2 * time.Second)
+		pass(2 * time.Second)
 		w.closedLoop(1, first, 1, 16)
 		w.await(time.Minute, func() bool { return w.everywhere() == first })
-		time.Sleep(time.Second)
+		pass(time.Second)
 		w.changes.Store(0)
 		measure(w)
 	})
 }
+
+// pass lets virtual time pass.
+func pass(d time.Duration) { _ = wait.For(context.Background(), d) }
 
 // limit gives each process an uplink and a downlink.
 func (w *world) limit(rate bandwidth.Rate) {
@@ -101,7 +104,7 @@ func (w *world) led(p, leader int) {
 func (*world) await(limit time.Duration, happened func() bool) time.Duration {
 	begun := time.Now()
 	for !happened() && time.Since(begun) < limit {
-		time.Sleep(time.Millisecond)
+		pass(time.Millisecond)
 	}
 	return time.Since(begun)
 }
@@ -170,7 +173,7 @@ func (w *world) disk(p int) (fsync func()) {
 			next = time.Now().Add(4*time.Second + time.Duration(random.Int64N(int64(2*time.Second))))
 		}
 		mu.Unlock()
-		time.Sleep(took)
+		pass(took)
 	}
 }
 
@@ -202,7 +205,7 @@ func (w *world) delay(c net.Conn) net.Conn {
 		for {
 			select {
 			case p := <-d.pieces:
-				time.Sleep(time.Until(p.due))
+				pass(time.Until(p.due))
 				if _, err := c.Write(p.bytes); err != nil {
 					return
 				}

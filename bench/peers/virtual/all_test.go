@@ -1,0 +1,5 @@
+//go:build !hunt
+
+package virtual
+
+const all = false
