@@ -38,7 +38,7 @@ func TestARestoreMustKeepTheMessages(t *testing.T) {
 			return http.HandlerFunc(func(w http.ResponseWriter, request *http.Request) {
 				if request.URL.Path != "/v1/backup" {
 					member.ServeHTTP(w, request)
-				} else if assert.NoError(t, work.callers[0].last()) {
+				} else if assert.NoError(t, work.callers[0].last(work.callers[0].value())) {
 					_, _ = io.WriteString(w, "the backup")
 				}
 			})
