@@ -36,9 +36,20 @@ func (t *TOB) Overdue(patience int) (ticks int) {
 		}
 	}
 	t.callDone()
-	t.relay(toAll, t.Configurations.All()...)
-	t.relay(toLeader, t.leader)
+	if len(toAll)+len(toLeader) == 0 {
+		return ticks
+	}
+	to := slices.DeleteFunc(slices.Clone(t.Configurations.All()), t.relaying)
+	if t.relay(toAll, to...); slices.Contains(to, t.leader) {
+		t.relay(toLeader, t.leader)
+	}
 	return ticks
+}
+
+// relaying reports whether the last relay to a process may still wait in a pipe. Further ones would fill it.
+func (t *TOB) relaying(to process.ID) bool {
+	pipe := t.pipe(to)
+	return pipe != nil && !pipe.Passed(t.peer(to).relayed)
 }
 
 // inTurn reports whether the next instance would deliver some of a client's messages.
@@ -55,6 +66,10 @@ func (t *TOB) relay(frames [][]byte, to ...process.ID) {
 		for _, p := range to {
 			if p != t.self && p != 0 {
 				t.Net.Send(p, m)
+				if pipe := t.pipe(p); pipe != nil {
+					t.peer(p).relayed = pipe.Mark()
+					t.relaying(p) // It sends the probe.
+				}
 			}
 		}
 	}

@@ -13,10 +13,11 @@ import (
 
 // doubtedPeer is what a process has answered to PULLs.
 type doubtedPeer struct {
-	update Update            // Its last UPDATE, while that waits for equal ones.
-	pulled register.Instance // The instance that it was last asked for,
-	pulls  int               // and how often.
-	asked  register.Instance // What it has last asked for, through a pipe.
+	update  Update            // Its last UPDATE, while that waits for equal ones.
+	pulled  register.Instance // The instance that it was last asked for,
+	pulls   int               // and how often.
+	asked   register.Instance // What it has last asked for, through a pipe.
+	relayed uint64            // The Mark of the last FORWARD that was relayed to it.
 }
 
 // heard ignores which instances the sender claims to have begun.
