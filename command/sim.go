@@ -45,6 +45,13 @@ Every third run (seeds 2, 5, 8 and so on) also changes the members, if the varia
 allows it. It adds, replaces and removes processes, moves the leader, and changes
 the window. A process is switched off as soon as it is said to have left.
 
+Three runs in seven (seeds 4, 5, 6, 11 and so on) tell the parts that links keep
+the order of packets, as real processes do. One run in 35 (seeds 13, 48 and so
+on) also has thin links: each process has a limit of bandwidth, and messages have
+some KiB. Half of these runs are twice as long, and have no fault but the absence
+of one follower. The processes must then keep their leader, deliver as fast as the
+links allow, and get each byte about once. --links gives all runs one kind.
+
 --joins gives every run the automatic edits of real processes. Machines join, as
 members or spares, lose their disks, and come back under their names. Pauses and
 single cut links outlast the time after which a member is replaced. With --part
@@ -100,6 +107,9 @@ func newSimCommand(p cli.Program) *cobra.Command {
   paxon sim --variant broken/rounds-restart --seeds 10000 --out restart
   paxon sim --replay restart/schedule.json
 
+  # Links that are full.
+  paxon sim --links thin --seeds 1000
+
   # A replicated state machine.
   paxon sim --part machine --variant winter --seeds 2000 --coverage
 
@@ -134,7 +144,7 @@ func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
 		strings.Join(append(sim.FaultNames(), sim.UpsetNames()...), ",")+"; all or none")
 	f.StringVar(&o.Failover, "failover", string(sim.OddSeeds),
 		"the `SEEDS` whose runs have failover: odd, all or none")
-	f.StringVar(&o.Links, "links", string(sim.PlainLinks),
+	f.StringVar(&o.Links, "links", string(sim.MixedLinks),
 		"the `KIND` of links: plain, ordered, thin, or mixed for some runs of each")
 	f.StringVar(&o.Trace, "trace", "", "write every event to `FILE`, as NDJSON; for a single run")
 	f.StringVar(&o.Out, "out", "", "write the folder of a violation to `DIR`, which must not exist "+

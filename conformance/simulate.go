@@ -1,6 +1,8 @@
 package conformance
 
 import (
+	"cmp"
+
 	"paxon/seasons"
 	"paxon/sim"
 )
@@ -24,6 +26,6 @@ func (a Assumptions) Simulate() sim.Config {
 		Delay: a.Reordering, Old: a.Duplicates && a.Reordering,
 		Crashes: a.Crashes != 0, Disks: true,
 	}
-	c.Failover = a.Failover
+	c.Failover, c.Links = a.Failover, cmp.Or(a.Links, sim.MixedLinks)
 	return c
 }

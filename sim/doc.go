@@ -25,6 +25,11 @@
 //
 //	FO1 FO2             few early heartbeats, and none in the end   see FewHeartbeats and Quiet
 //
+// With Config.Links, some runs have each Switch of real processes, and some also have a Line for each process
+// and long messages. In those that are steady, two more properties apply:
+//
+//	BW1 BW2             the pace of the lines, and each byte about once   see Throughput and Economy
+//
 // With Config.Edits, every third run changes its members and limits. It starts spare processes that join, and
 // switches a process off as soon as that is said to have left. It makes no fault that a configuration of the
 // run would not tolerate.

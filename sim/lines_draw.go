@@ -135,9 +135,10 @@ func (r *runner) scheduleSteady() {
 	last, others := all[len(all)-1], all[:max(1, len(all)-1)]
 	for range r.config.Broadcasts {
 		r.world.At(min(electsWithin, span/2)+r.within(span-min(electsWithin, span/2)), func() {
-			i := Intervention{Act: ActBroadcast, Process: others[r.thin.IntN(len(others))], Payload: r.payload()}
+			p := others[r.thin.IntN(len(others))]
+			i := Intervention{Act: ActBroadcast, Process: p, Payload: r.payload()}
 			r.record.note(i)
-			r.own(i.Process, i.payloads())
+			r.own(p, i.payloads())
 		})
 	}
 	if !r.mayLeave || !r.plan.spares(all) || r.thin.IntN(4) == 0 {

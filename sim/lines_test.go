@@ -13,6 +13,7 @@ import (
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/seasons"
+	"paxon/seasons/catalog"
 	"paxon/sim"
 	"paxon/tob"
 )
@@ -195,5 +196,30 @@ func TestBadLinksInASchedule(t *testing.T) {
 	} {
 		_, err := sim.ReadSchedule(bytes.NewBufferString(strings.Replace(file, c[0], c[1], 1)))
 		require.ErrorContains(t, err, c[2])
+	}
+}
+
+// Each of these runs has once violated a property.
+func TestFindingsOnThinLinks(t *testing.T) {
+	for _, f := range []struct {
+		what, variant string
+		processes     int
+		links         sim.Linking
+		seeds         []uint64
+	}{
+		{"long messages depose the leader", "fall+spring", 3, sim.ThinLinks, []uint64{0, 1}},
+		{"a process that returns pulls from two", "paxos", 3, sim.ThinLinks, []uint64{7, 182}},
+		{"it pulls from all followers", "fall+spring", 5, sim.ThinLinks, []uint64{1}},
+		{"repetitions shut out an UPDATE", "fall+spring", 3, sim.ThinLinks, []uint64{36, 544}},
+		{"relays shut out heartbeats", "byzantine+fall", 4, sim.ThinLinks, []uint64{17}},
+		{"a held decision loses its value", "vertical", 3, sim.OrderedLinks, []uint64{62}},
+	} {
+		v, err := catalog.ByName(f.variant)
+		require.NoError(t, err)
+		c := sim.DefaultConfig(v, f.processes)
+		c.Links, c.Edits = f.links, sim.DefaultEdits
+		for _, seed := range f.seeds {
+			assert.Nil(t, sim.Run(c, seed, nil).Violation, "%s: seed %d", f.what, seed)
+		}
 	}
 }

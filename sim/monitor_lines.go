@@ -10,13 +10,13 @@ import (
 // The properties of links with a limit of bandwidth. They apply to a steady run: one with lines, whose only
 // fault is that the last process may be away once, cut off or down.
 const (
-	// Throughput says that the processes keep their leader, and deliver as fast as the lines allow. The slowest
-	// line may take 1.25 times what it needs for the messages so far, and for those that the absent process has
-	// missed. Each process has delivered a message 150 ms after that.
+	// Throughput says that the other processes keep their leader, and that all deliver as fast as the lines
+	// allow. The slowest line may take 1.25 times what it needs for the copies that Economy allows, also of
+	// what the absent process has missed. Each process has delivered a message 150 ms after that.
 	Throughput = "BW1 Progress"
-	// Economy says that a process is sent at most 1.25 times the bytes that are delivered, beside heartbeats
-	// and the messages that were on their way when it left. With seasons.ManyCopies, each process may send it
-	// so many.
+	// Economy says that a process is sent at most 1.25 times the delivered bytes, beside heartbeats. After an
+	// absence it may get twice what was on its way when it left, and one UPDATE. The relaxations
+	// seasons.TwoCopies and seasons.ManyCopies multiply the bound.
 	Economy = "BW2 Economy"
 )
 
@@ -40,7 +40,7 @@ type load struct {
 
 	away   bool
 	missed int           // The bytes that the last process lacks, while it is away.
-	lost   int           // Those that were on their way when it left.
+	lost   int           // Those that it may get twice.
 	back   time.Duration // From then on, it must keep up again.
 }
 
@@ -91,7 +91,8 @@ func (l *load) check() {
 			}
 			l.missed = l.lost
 		} else {
-			l.back = l.carry(l.missed)
+			spare := min(l.missed, max(l.options.Limits.Update, l.options.Limits.Payload))
+			l.lost, l.back = l.lost+spare, l.carry(l.missed+spare)
 		}
 	}
 	for _, h := range w.hosts[:l.last-1] {
@@ -103,7 +104,7 @@ func (l *load) check() {
 	for ; len(l.owed) > 0 && l.owed[0].due < w.now; l.owed = l.owed[1:] {
 		for _, p := range w.all {
 			if o := l.owed[0]; !l.has(p, o) && (p != l.last || !l.away && l.back < w.now) {
-				l.fail(Throughput, "%v has not delivered %.8q, although lines for %d bytes of messages a second "+
+				l.fail(Throughput, "%v has not delivered %.8q, although lines for %d bytes a second "+
 					"could have carried it %v ago", p, o.payload, l.rate, grace)
 			}
 		}
@@ -127,7 +128,8 @@ func (l *load) finish() {
 	idle := idleRate(len(w.all)) * int(w.now/time.Millisecond) / 1000
 	for i, got := range w.lines.got {
 		if most := l.copies*(delivered+delivered/4+l.lost) + idle; got > most {
-			l.fail(Economy, "%v was sent %d bytes for %d that are delivered: expected at most %d",
+			l.fail(Economy, "%v was sent %d bytes for %d that are delivered: expected at most %d; "+
+				"a variant that needs more declares seasons.ManyCopies",
 				w.all[i], got, delivered, most)
 		}
 	}
@@ -146,7 +148,8 @@ func (s Schedule) steady(p *plan, all []process.ID) bool {
 			return i.For > timely
 		case ActCrash, ActCut:
 			absences++
-			return absences > 1 || !p.spares(all) || i.Act == ActCrash && (i.Process != last || !p.recovers) ||
+			return absences > 1 || !p.spares(all) ||
+				i.Act == ActCrash && (i.Process != last || !p.recovers) ||
 				i.Act == ActCut && !slices.Equal(i.Links, linksOf(last, all[:last-1]))
 		default:
 			return i.Act != ActFailover && i.Act != ActKept

@@ -70,7 +70,7 @@ func check(v seasons.Variant, change rig.Change, a conformance.Assumptions) *con
 			report.Add(failure(besideForger(c, change, seed), conformance.Script, name))
 		}
 	}
-	if change.Joins {
+	if c.Links = a.Simulate().Links; change.Joins {
 		c.Joins, c.Duration = true, sim.JoinsDuration
 	}
 	report.Storm(Deterministic, func(seed uint64, trace *sim.Trace) *conformance.Failure {

@@ -71,6 +71,7 @@ func (c Changes) apply(v seasons.Variant) seasons.Variant {
 		Name: "byzantine", Messages: proven.Messages(), Records: records(), New: newParts,
 	})
 	v.Properties = append(slices.Clip(v.Properties), proven.Agreement)
+	v.Relaxes = append(slices.Clip(v.Relaxes), seasons.ManyCopies) // No single peer is believed.
 	v.Registers, v.Omega, v.Broadcast = c.registers, c.views, wary(v.Broadcast)
 	v.Asymmetric, v.Entangled = true, true
 	return v

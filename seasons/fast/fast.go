@@ -71,6 +71,7 @@ func (rules Rules) Season(recovery Recovery) seasons.Season {
 	}
 	s.Apply = seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant {
 		v = base.Apply(withParts(v))
+		v.Relaxes = append(slices.Clip(v.Relaxes), seasons.ManyCopies) // Each vote has its value.
 		v.Properties = append(slices.Clip(v.Properties), OneOffer, OneRecovery)
 		v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
 			Name: "fast", Messages: []Message{Any{}, Offer{}}, Waiting: 1,

@@ -36,6 +36,8 @@ func apply(regular seasons.Variant) seasons.Variant {
 	v.Asymmetric, v.Stride = true, func(processes int) int { return processes }
 	v.Properties = append(slices.Clip(v.Properties), OneUse)
 	v.Relaxes = append(slices.Clip(v.Relaxes), seasons.NoopIsValid)
+	// Only one owner holds WRITEs back for a catch-up.
+	v.Relaxes = append(v.Relaxes, seasons.TwoCopies)
 	v.Rare = append(slices.Clip(v.Rare), "FORWARD received") // No message travels to a leader.
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
 		Name: "mencius", Messages: []Message{Skip{}, Claim{}}, Records: []process.Record{Reserved{}},

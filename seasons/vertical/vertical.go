@@ -40,7 +40,8 @@ func apply(regular seasons.Variant) seasons.Variant {
 	v.Fixed = "the master of vertical has a copy at each process, and these copies cannot move"
 	v.Properties = append(slices.Clip(v.Properties), Lineage, Handover)
 	v.Relaxes = append(slices.Clip(v.Relaxes), seasons.LateReads) // An ended epoch may still read.
-	v.Relaxes = append(v.Relaxes, seasons.TwoCopies)              // A slow member ends its epoch, and the next one writes.
+	// A slow member ends its epoch, and the next one writes.
+	v.Relaxes = append(v.Relaxes, seasons.TwoCopies)
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[register.SuffixMessage]{
 		Name: "vertical", Messages: register.SuffixMessages(), Records: []process.Record{register.Promise{}},
 		Waiting: register.SuffixWaiting, New: newSuffix,

@@ -52,6 +52,7 @@ func apply(v seasons.Variant) seasons.Variant {
 		Of(h).Acceptor.Bind()
 		return regular(h, r, c)
 	}
+	v.Relaxes = append(slices.Clip(v.Relaxes), seasons.TwoCopies) // Votes for held WRITEs lead to UPDATEs.
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		parts.NoDecisions = true
 		t := broadcast(h, parts)

@@ -2,6 +2,7 @@ package tobtest
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -131,10 +132,11 @@ func configure(v seasons.Variant, a conformance.Assumptions) sim.Config {
 	return c
 }
 
-// failure is a violation in the form of the suite, nil if there is none. Leadership is not a property
-// of this suite.
+// failure is a violation in the form of the suite, nil if there is none. Leadership and the use of
+// bandwidth are no properties of this suite.
 func failure(v *sim.Violation, layer, replay string) *conformance.Failure {
-	if v == nil || v.Property == sim.EventualLeadership {
+	others := []string{sim.EventualLeadership, sim.Throughput, sim.Economy}
+	if v == nil || slices.Contains(others, v.Property) {
 		return nil
 	}
 	if layer == conformance.Seeds && (v.Property == Termination || v.Property == Agreement) {

@@ -1,0 +1,30 @@
+package flawed
+
+import (
+	"paxon/omega"
+	"paxon/seasons"
+	"paxon/sim"
+	"paxon/tob"
+)
+
+// ofLines are compositions that take no notice of a full link.
+func ofLines() []Composition {
+	deaf, pulling := seasons.Paxos(), seasons.Paxos()
+	deaf.Omega = func(h seasons.Host, net heartbeats, c omega.Config, hooks omega.Hooks) omega.Part {
+		return omega.New(net, h.Clock, h.Incarnation, c, hooks) // Process.Arriving does not reach this one.
+	}
+	pulling.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+		parts.Pipe = nil
+		return seasons.Paxos().Broadcast(h, parts)
+	}
+	thin := func(name, broken, property string, v seasons.Variant) Composition {
+		return Composition{
+			Flaw: flaw(name, broken, "", []string{property}), Variant: v, Sound: "paxos", Seeds: 20,
+			Narrow: func(c *sim.Config) { c.Links, c.Failover = sim.ThinLinks, sim.NoSeeds },
+		}
+	}
+	return []Composition{
+		thin("deaf-to-bytes", "only a whole heartbeat is a sign of life", sim.Throughput, deaf),
+		thin("pulls-again", "a PULL is repeated while its UPDATE is on the way", sim.Economy, pulling),
+	}
+}
