@@ -198,7 +198,7 @@ func (l *link) admit(ctx context.Context, end func()) bool {
 // copyBytes forwards the bytes of one direction as its link admits them. At the end of either connection it
 // ends both.
 func copyBytes(ctx context.Context, end func(), l *link, to io.WriteCloser, from io.Reader) {
-	defer to.Close()
+	defer func() { _ = to.Close() }() // It never fails.
 	buffer := make([]byte, 64<<10)
 	for lost := false; ; {
 		n, err := from.Read(buffer)
