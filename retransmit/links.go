@@ -136,7 +136,7 @@ func (r *Links) Receive(from process.ID, packet Packet) {
 }
 
 // Reconnected is called by a host that has connections when the one to p is back. Messages that p has
-// not acknowledged are sent again at once, not at the next tick of the timer.
+// not acknowledged are sent again at once, or after a probe, and not at the next tick of the timer.
 func (r *Links) Reconnected(p process.ID) {
 	r.peer(p).repeat(r.config.Window)
 }

@@ -33,7 +33,7 @@ import (
 //	Limits.Batch              1 MiB              more bytes in an instance
 //	Limits.Window *           16                 more instances in flight; more work for a new leader
 //	Limits.Ahead              64                 more decisions kept that wait for an earlier one
-//	Limits.Update             1 MiB      8 MiB   more bytes in a round trip for a process that was away
+//	Limits.Update             1 MiB      8 MiB   fewer UPDATEs for a process that was away
 //	Limits.CheckpointBytes    4 MiB              fewer checkpoints; more memory, longer starts
 //	Limits.CheckpointBatches  1,024              the same in instances
 //	Limits.ClientIdle *       1,048,576          silent clients are remembered for more instances

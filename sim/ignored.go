@@ -29,6 +29,14 @@ type numbered struct {
 	seq  uint64
 }
 
+// number is that of an s-sent message. It is 0 for all other packets, also for a probe or its echo.
+func number(packet retransmit.Packet) uint64 {
+	if packet.Body == nil {
+		return 0
+	}
+	return packet.Seq
+}
+
 // ignores says why a packet has no effect in a life of the receiver, "" if its message is handed over.
 func (i *inbox) ignores(packet retransmit.Packet, life int) string {
 	if i.life != life {
@@ -43,7 +51,7 @@ func (i *inbox) ignores(packet retransmit.Packet, life int) string {
 	i.base = max(i.base, packet.Base)
 	taken, known := i.got[numbered{packet.From, packet.Seq}]
 	switch {
-	case packet.Seq == 0:
+	case number(packet) == 0:
 		return ""
 	case known && (taken == life || packet.Seq < i.base):
 		return duplicate
@@ -68,7 +76,7 @@ func (w *World) take(h *Host, e *event) (ignored string) {
 	switch {
 	case refusedBy(actor) > before:
 		return rejected
-	case ignored == "" && e.packet.Seq > 0:
+	case ignored == "" && number(e.packet) > 0:
 		i.got[numbered{e.packet.From, e.packet.Seq}] = i.life
 	}
 	return ignored

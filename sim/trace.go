@@ -101,7 +101,7 @@ func (t *Trace) crash(at time.Duration, p process.ID) {
 
 func (t *Trace) message(at time.Duration, name string, e event, reason string) {
 	t.write(at, TraceEvent{
-		Event: name, From: e.from, To: e.to, Message: e.id, Sequence: e.packet.Seq,
+		Event: name, From: e.from, To: e.to, Message: e.id, Sequence: number(e.packet),
 		Text: text(e.packet.Body), Reason: reason,
 	})
 }

@@ -47,8 +47,8 @@ type Limits struct {
 	Ahead uint64
 
 	// Update is the most bytes of batches in an UPDATE. A single batch may be longer, and then goes
-	// alone. With longer ones a process catches up in fewer round trips, and other messages on the link
-	// wait longer.
+	// alone. With longer ones a process catches up with fewer reads of a history, and other messages on the
+	// link wait longer.
 	// Default: 1 MiB.
 	Update int
 
