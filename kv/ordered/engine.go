@@ -111,11 +111,9 @@ func (e *Engine) BeginAll(ctx context.Context, steps []kv.Step) (end func() ([]k
 }
 
 func (e *Engine) readAll(ctx context.Context, steps []kv.Step) ([]kv.Outcome, error) {
-	outcomes, single := make([]kv.Outcome, len(steps)), make([]kv.Item, len(steps))
+	outcomes := make([]kv.Outcome, len(steps))
 	for i, step := range steps {
-		if outcomes[i].Items = single[i : i+1 : i+1]; len(step.Keys) != 1 {
-			outcomes[i].Items = make([]kv.Item, len(step.Keys))
-		}
+		outcomes[i].Items = make([]kv.Item, len(step.Keys))
 	}
 	err := e.read(ctx, func(s *items.State) {
 		for i, step := range steps {

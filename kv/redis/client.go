@@ -45,7 +45,6 @@ type client struct {
 	quit  bool
 
 	batch   batch
-	last    *command  // Of the last request, or nil.
 	pending *pipeline // The steps for a kv.Transactor that are not begun yet.
 	byKey   bool      // After PAXON.ORDER KEY: commands keep their order at each key, and not between keys.
 	// overdue is set when a command had no answer in time. Commands that arrived after it are not begun,

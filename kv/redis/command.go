@@ -53,12 +53,12 @@ type call struct {
 	key     string   // The only key, if single.
 	single  bool     // The command has exactly one key.
 	alone   bool     // The client sent no other command with it.
-	blind   bool     // Its change puts values, whatever the keys had: see kv.Step.
 	err     error
 	then    func() error
 	access  *access // What the batch does with the only key; nil if the command has none, or several.
 
 	transaction *transaction // For EXEC: what it carries out.
+	blind       bool         // Its change puts values, whatever the keys had: see kv.Step.
 	began       time.Time    // When its batch began. It is zero for a command that is queued.
 
 	steps *steps // For a command in a transaction: the steps of that.
@@ -76,11 +76,8 @@ func (s *Server) find(c *client, q request) *call {
 	for _, arg := range args {
 		found.size += len(arg)
 	}
-	d := c.last // A comparison needs no allocation, and pipelines repeat their commands.
-	if d == nil || len(args[0]) != len(d.name) || !strings.EqualFold(string(args[0]), d.name) {
-		d = s.commands[strings.ToLower(string(args[0]))]
-	}
-	if c.last = d; d == nil {
+	d := s.commands[strings.ToLower(string(args[0]))]
+	if d == nil {
 		found.err = errUnknown(args)
 		return found
 	}

@@ -54,7 +54,7 @@ func (c *call) start(key string, f func(kv.Item) (kv.Item, any)) (end func() (kv
 // addStep adds a step to the client's next pipeline, and returns its place.
 func (c *call) addStep(step kv.Step) (p *pipeline, i int) {
 	if c.pending == nil {
-		c.pending = &pipeline{ctx: c.ctx, steps: make([]kv.Step, 0, len(c.batch.calls))}
+		c.pending = &pipeline{ctx: c.ctx}
 	}
 	p, step.Blind = c.pending, c.blind
 	p.steps = append(p.steps, step)
