@@ -9,18 +9,18 @@ import (
 // innermost is where a process finds the parts that wrappers of Ω would hide.
 type innermost struct {
 	failover *failover.Part
-	arriving func(from process.ID)
+	detector interface{ Arriving(from process.ID) }
 }
 
 // detector makes the Ω of Fig. 28, with the failover part around it if the configuration asks for that.
 func detector(h Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks) omega.Part {
 	if c.Failover == omega.ByTimeout {
 		d := omega.New(net, h.Clock, h.Incarnation, c, hooks)
-		Meet[innermost](h).arriving = d.Arriving
+		Meet[innermost](h).detector = d
 		return d
 	}
 	part := failover.New(net, h.Clock, h.Incarnation, c, hooks)
-	*Meet[innermost](h) = innermost{part, part.Arriving}
+	*Meet[innermost](h) = innermost{part, part}
 	return part
 }
 
@@ -37,8 +37,8 @@ func (p *Process) Hint(of process.ID) {
 // it in the order of the packets. Among processes that lie, the bytes do not count for the leader.
 func (p *Process) Arriving(from process.ID) {
 	p.broadcast.Arriving(from)
-	if p.arriving != nil {
-		p.arriving(from)
+	if p.detector != nil {
+		p.detector.Arriving(from)
 	}
 }
 

@@ -1,6 +1,7 @@
 package tob
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -64,8 +65,8 @@ func (t *TOB) places(batch []byte) int {
 // crowded reports whether the open proposals take all places of the window.
 func (t *TOB) crowded() bool {
 	places := 0
-	for _, p := range t.open {
-		places += t.places(p.batch)
+	for _, l := range slices.Sorted(maps.Keys(t.open)) {
+		places += t.places(t.open[l].batch)
 	}
 	t.pacing.long = places > len(t.open)
 	return t.pacing.long && uint64(places) >= t.Configurations.Window(t.next)

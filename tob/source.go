@@ -41,6 +41,9 @@ func (t *TOB) source() process.ID {
 	return 0
 }
 
+// known are the processes that this one has heard of. A newcomer has no configuration with them yet.
+func (t *TOB) known() []process.ID { return slices.Sorted(maps.Keys(t.peers)) }
+
 // has reports whether a process has the instance that this one has to deliver next, as far as it has told.
 func (t *TOB) has(p process.ID) bool { return t.peer(p).next > t.next && !t.dropped(p) }
 
@@ -65,7 +68,7 @@ func (t *TOB) Arriving(from process.ID) {
 	if from != source && (source != 0 || from != t.leader && t.has(from)) {
 		return
 	}
-	for _, p := range slices.Sorted(maps.Keys(t.peers)) { // A newcomer has no configuration with them yet.
+	for _, p := range t.known() {
 		if s := &t.peer(p).stillness; p != from && s.stalled < stalledBeats {
 			s.still = 0
 		}
@@ -91,8 +94,8 @@ func (t *TOB) heardThroughPipe(from process.ID, before register.Instance) {
 	}
 	if t.pulling.at != t.next || t.deliverable() {
 		t.pulling.at, t.pulling.unheard = t.next, 0
-		for _, q := range t.peers {
-			q.stillness = stillness{}
+		for _, p := range t.known() {
+			t.peers[p].stillness = stillness{}
 		}
 	}
 	if t.Pacing != nil {
@@ -139,8 +142,8 @@ func (t *TOB) chooseSource(from process.ID) {
 		t.pulling.deaf = feeder
 	}
 	t.pull(from)
-	for _, q := range t.peers {
-		q.stillness.still = 0
+	for _, p := range t.known() {
+		t.peers[p].stillness.still = 0
 	}
 }
 
