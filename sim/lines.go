@@ -146,7 +146,7 @@ func sizeOf(v reflect.Value, depth int) (size int) {
 	switch kind := v.Kind(); {
 	case depth > deepest:
 	case kind == reflect.Struct:
-		for i := range v.NumField() {
+		for i := range v.NumField() { //nolint:modernize // Fields would also describe each field.
 			size += sizeOf(v.Field(i), depth+1)
 		}
 		return size
