@@ -22,7 +22,8 @@ type piped struct {
 
 func newPiped(t *testing.T, instances int) *piped {
 	t.Helper()
-	p := &piped{newEnd(t, func(l *tob.Limits) { l.Update, l.Window, l.Ahead = 1, 4, 8 }), map[process.ID]uint64{}}
+	e := newEnd(t, func(l *tob.Limits) { l.Update, l.Window, l.Ahead = 1, 4, 8 })
+	p := &piped{e, map[process.ID]uint64{}}
 	p.links.Order(func(process.ID) bool { return true })
 	p.Pipe = p.links.Pipe
 	p.deliverMore(instances)
@@ -199,8 +200,8 @@ func TestTheLeaderTakesOverAFeed(t *testing.T) {
 	p := following(t)
 	require.Equal(t, []string{"p3 PULL(L1)"}, p.beats(8, 3, 99))
 	update := func() []string {
-		l := p.Next()
-		p.Receive(3, tob.Update{First: l, Batches: []register.Value{batch(stranger(0), uint64(l), "a")}, Next: 99})
+		batches := []register.Value{batch(stranger(0), uint64(p.Next()), "a")}
+		p.Receive(3, tob.Update{First: p.Next(), Batches: batches, Next: 99})
 		return p.out()
 	}
 	require.Equal(t, []string{"p3 PULL(L2)"}, update())

@@ -30,7 +30,7 @@ type Parts struct {
 	// Failover says that the leader may change at any moment, with decisions in flight (omega/failover). A
 	// process then pulls what it lacks at once after a change, and keeps a FORWARD that follows a gap.
 	Failover bool
-	// Pipe is retransmit.Links.Pipe, by which a process catches up without duplicates (feed.go). It may be nil.
+	// Pipe is retransmit.Links.Pipe, for a catch-up without duplicates (feed.go). It may be nil.
 	Pipe   func(to process.ID) *retransmit.Pipe
 	Limits Limits
 	// Configurations are those that the other parts of this incarnation ask. With nil, all processes of Net
