@@ -105,6 +105,9 @@ func Over(
 			return v.Registers(h, net, c)
 		},
 	}
+	if h.Ordered != nil {
+		parts.Stopwatch, _ = h.Clock.(process.Monotonic)
+	}
 	if h.Store != nil && !v.Disks {
 		parts.Cells = process.DiskOf[Cell](h.Store, cellSpace)
 		parts.Standings = process.DiskOf[Standing](h.Store, standingSpace)

@@ -61,6 +61,7 @@ type operation struct {
 	outcomes          []Outcome // the outcomes of the first requests once it is acknowledged,
 	everywhere        bool      // and whether it must reach all acceptors.
 	conflicts         int
+	trials            trials
 	cancel            func() // Ends the wait after a conflict.
 }
 
@@ -302,7 +303,7 @@ func (o *operation) accepted(ok bool, higher register.Round) {
 	}
 	standing := &o.part.standing
 	*o.cell.knows(standing) = cache{o.number, true, standing.Configuration.Epoch, standing.Age, state}
-	o.conflicts, o.attempts, o.everywhere = 0, nil, false
+	o.conflicts, o.trials, o.attempts, o.everywhere = 0, trials{}, nil, false
 	o.complete(outcomes)
 	o.finish()
 }
@@ -324,14 +325,27 @@ func (o *operation) conflict(higher register.Round) {
 	k := o.cell.knows(&o.part.standing)
 	k.valid = false
 	k.number = max(k.number, higher.Number)
+	if clock := o.part.parts.Stopwatch; clock != nil && o.conflicts > 0 {
+		o.trials.end(clock.Now())
+	}
 	o.conflicts++
 	o.cancel = o.part.parts.Clock.After(o.backoff(), o.waited)
 }
 
 // waited is called at the end of the wait.
 func (o *operation) waited() {
-	o.cancel = nil
+	if o.cancel = nil; o.part.parts.Stopwatch != nil {
+		o.trials.begun = o.part.parts.Stopwatch.Now()
+	}
 	o.prepare()
+}
+
+// trials times the rounds of an operation after its first conflict.
+type trials struct{ begun, longest, second time.Duration }
+
+func (t *trials) end(now time.Duration) {
+	took := now - t.begun
+	t.longest, t.second = max(t.longest, took), max(t.second, min(t.longest, took))
 }
 
 // conflictsAlike is the number of conflicts after which the wait doubles.
@@ -340,10 +354,14 @@ const conflictsAlike = 8
 // backoff is how long to wait after a conflict: a random time, with the same mean for the first conflicts.
 // If the mean doubled at once, a proposer that has just succeeded would wait less than one that has failed
 // often, and would succeed again. The mean grows only if that does not help, because a round takes longer
-// than the wait.
+// than the wait. A round on a full link may outlast MaxBackoff, and the mean is then two rounds. The second
+// longest round counts, because one may have waited for the end of a partition.
 func (o *operation) backoff() time.Duration {
 	l := &o.part.parts.Limits
 	most := min(l.Backoff<<min(o.conflicts/conflictsAlike, 16), l.MaxBackoff)
+	if 2*o.trials.second > l.MaxBackoff {
+		most = 2 * o.trials.second
+	}
 	return time.Duration(o.part.parts.Rand.Int64N(int64(2*most))) + 1
 }
 

@@ -3,6 +3,8 @@
 package node_test
 
 import (
+	"context"
+	"errors"
 	"math/rand/v2"
 	"slices"
 	"sync"
@@ -12,7 +14,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/caspaxos"
 	"paxon/internal/bandwidth"
+	"paxon/internal/wait"
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
@@ -40,7 +44,7 @@ func onLinks(t *testing.T, rate bandwidth.Rate, limited []process.ID, test func(
 			},
 		})}
 		c.distance(500 * time.Microsecond)
-		time.Sleep(time.Second)
+		pass(time.Second)
 		for range 20 { // The leader needs no READ from then on.
 			c.AwaitDelivered(c.Broadcast(1, nil))
 		}
@@ -48,6 +52,9 @@ func onLinks(t *testing.T, rate bandwidth.Rate, limited []process.ID, test func(
 		test(t, c)
 	})
 }
+
+// pass lets virtual time pass.
+func pass(d time.Duration) { _ = wait.For(context.Background(), d) }
 
 // distance sets the round trip of all links.
 func (c wired) distance(roundTrip time.Duration) {
@@ -83,7 +90,7 @@ func (c wired) load(at process.ID, size int, distance, lasts time.Duration) (too
 			took = append(took, time.Since(begun))
 			pending.Done()
 		}))
-		time.Sleep(time.Duration(random.Int64N(int64(2 * distance))))
+		pass(time.Duration(random.Int64N(int64(2 * distance))))
 	}
 	pending.Wait()
 	return took
@@ -98,7 +105,7 @@ func TestLongMessagesPassOnceAndDeposeNobody(t *testing.T) {
 			c.Broadcast(1, make([]byte, size))
 		}
 		require.InEpsilon(t, rate.Time(2*count*size), time.Since(begun), 0.05)
-		time.Sleep(time.Second) // Repetitions would follow.
+		pass(time.Second) // Repetitions would follow.
 		require.Equal(t, changes, c.Node(2).LeaderChanges())
 		require.InEpsilon(t, count*size, second(), 0.01)
 		require.InEpsilon(t, count*size, third(), 0.01)
@@ -131,7 +138,7 @@ func TestAnIdleCatchUpMovesEachByteOnce(t *testing.T) {
 		c.Start(3)
 		c.AwaitDelivered(last)
 		require.InEpsilon(t, rate.Time(count*size), time.Since(begun), 0.2)
-		time.Sleep(time.Second)
+		pass(time.Second)
 		require.InEpsilon(t, count*size, third(), 0.15)
 	})
 }
@@ -148,7 +155,7 @@ func TestANewcomerGetsEachByteOnce(t *testing.T) {
 		_, err := c.Node(1).Edit(t.Context(),
 			node.Edit{Add: []process.ID{4}, Addresses: map[process.ID]string{4: nodetest.Address(4)}})
 		require.NoError(t, err)
-		time.Sleep(time.Second)
+		pass(time.Second)
 		require.InEpsilon(t, count*size, fourth(), 0.15)
 	})
 }
@@ -167,4 +174,42 @@ func TestAMessageTakesItsRoundTripsUnderLoad(t *testing.T) {
 			}
 		})
 	}
+}
+
+// Each round takes longer than the longest back-off of the defaults.
+func TestRivalsChangeALongValueOnThinLinks(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var spare node.Config // The registers take the links and disks of the spares.
+		c := nodetest.New(t, nodetest.Config{
+			Processes: 1, Spares: 3,
+			Bandwidth: func(process.ID) (up, down int64) { return 20e6, 20e6 },
+			Open: func(c node.Config) (*node.Node, error) {
+				if spare = c; c.Process > 1 {
+					return nil, errors.ErrUnsupported
+				}
+				return node.Open(c)
+			},
+		})
+		var all []*node.Registers
+		for p := range process.ID(3) {
+			require.ErrorIs(t, c.TryStart(p+2), errors.ErrUnsupported)
+			r, err := node.OpenRegisters(node.RegistersConfig{
+				Cluster: "c", Process: p + 1, Dir: "r", Network: spare.Network, Storage: spare.Storage,
+				Log: "error", Peers: map[process.ID]string{1: "a:1", 2: "b:1", 3: "c:1"},
+			})
+			require.NoError(t, err)
+			t.Cleanup(func() { require.NoError(t, r.Close()) })
+			all = append(all, r)
+		}
+		pass(time.Second)
+		ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+		defer cancel()
+		var group sync.WaitGroup
+		errs := make([]error, len(all))
+		for i, r := range all {
+			group.Go(func() { _, errs[i] = r.Change(ctx, "k", caspaxos.Set{Value: make([]byte, 1<<20-100)}) })
+		}
+		group.Wait()
+		require.NoError(t, errors.Join(errs...))
+	})
 }

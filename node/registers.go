@@ -186,7 +186,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 // build makes the parts from what the storage returns.
 func (r *Registers) build(variant seasons.Variant) error {
 	host := seasons.Host{
-		Net: r.loop.network, Incarnation: r.storage.Incarnation(), Clock: newClock(r.loop.rang),
+		Net: r.loop.network, Incarnation: r.storage.Incarnation(), Clock: newStopwatch(r.loop.rang),
 		Rand: newRand(), Ordered: r.answersProbes,
 	}
 	s := r.loop.store
