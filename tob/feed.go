@@ -23,7 +23,7 @@ import (
 // The UPDATEs in flight to one process are at most so many, and have at most so many bytes. A single one may
 // be longer. The bytes fill 1 Gbit/s over a round trip of 130 ms.
 const (
-	feedUpdates = 16
+	feedUpdates = 32
 	feedBytes   = 16 << 20
 )
 

@@ -68,17 +68,17 @@ func (p *piped) write(to process.ID, l register.Instance) retransmit.Ticket {
 }
 
 func TestAFeedSendsEachInstanceOnce(t *testing.T) {
-	p := newPiped(t, 18)
+	p := newPiped(t, 34)
 	p.Receive(3, tob.Pull{Next: 1})
-	require.Len(t, p.out(), 16, "the UPDATEs that may be in flight")
+	require.Len(t, p.out(), 32, "the UPDATEs that may be in flight")
 	p.Receive(3, tob.Pull{Next: 1})
 	require.Empty(t, p.beats(5, 3, 1), "they are on their way")
 	p.Receive(3, tob.Pull{Next: 2})
-	require.Equal(t, []string{"p3 UPDATE(L17+1,next=L19)"}, p.out())
+	require.Equal(t, []string{"p3 UPDATE(L33+1,next=L35)"}, p.out())
 	p.Receive(3, tob.Pull{Next: 9})
-	require.Equal(t, []string{"p3 UPDATE(L18+1,next=L19)"}, p.out())
+	require.Equal(t, []string{"p3 UPDATE(L34+1,next=L35)"}, p.out())
 	p.deliverMore(1)
-	p.Receive(3, tob.Pull{Next: 18})
+	p.Receive(3, tob.Pull{Next: 34})
 	require.Empty(t, p.out(), "WRITEs and DECISIONs have followed the feed")
 }
 
@@ -123,19 +123,19 @@ func TestWritesFollowTheFeed(t *testing.T) {
 func TestNoWriteIsHeldForEver(t *testing.T) {
 	for name, happen := range map[string]func(p *piped){
 		"the UPDATEs are lost":  func(p *piped) { p.beats(1, 3, 1); p.echo(3); p.heard(3, 1) },
-		"it has another source": func(p *piped) { p.heard(3, 17) },
+		"it has another source": func(p *piped) { p.heard(3, 33) },
 		"it restarts":           func(p *piped) { p.Restarted(3) },
-		"the history is gone":   func(p *piped) { p.Receive(3, tob.Pull{Next: 2}); p.history.Truncate(19) },
-		"it has all":            func(p *piped) { p.Receive(3, tob.Pull{Next: 21}) },
+		"the history is gone":   func(p *piped) { p.Receive(3, tob.Pull{Next: 2}); p.history.Truncate(39) },
+		"it has all":            func(p *piped) { p.Receive(3, tob.Pull{Next: 41}) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := newPiped(t, 20)
+			p := newPiped(t, 40)
 			p.Receive(3, tob.Pull{Next: 1})
 			p.out()
-			p.write(3, 21)
+			p.write(3, 41)
 			require.Empty(t, p.out())
 			happen(p)
-			require.Equal(t, []string{fmt.Sprint("p3 ", register.Write{Instance: 21})}, p.out())
+			require.Equal(t, []string{fmt.Sprint("p3 ", register.Write{Instance: 41})}, p.out())
 		})
 	}
 }

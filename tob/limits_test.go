@@ -31,6 +31,7 @@ func TestCommentsTellTheDefaults(t *testing.T) {
 			fmt.Sprint(w.Interval), fmt.Sprint(w.Timeout), fmt.Sprintf("%v and %v", w.Increase, w.MaxTimeout),
 			fmt.Sprintf("%v and true with Summer", w.Alone), "tob.Limits.Window",
 			[]string{"ByTimeout", "ByHints", "ByDoubt"}[w.Failover], fmt.Sprint(w.EffectiveTick()),
+			fmt.Sprint(w.OrderlyStart),
 		},
 		"../retransmit/config.go": {
 			fmt.Sprintf("%v and %v", r.Interval, r.MaxInterval), fmt.Sprint(r.AckDelay),
