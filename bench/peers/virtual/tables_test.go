@@ -184,7 +184,8 @@ func TestCatchUp(t *testing.T) {
 				return r.measure(w, r.rate)
 			})
 			rows.Add(r.name, r.rate, r.roundTrip, ours, theirs)
-			assert.LessOrEqual(t, ours.took.Seconds(), 1.2*theirs.took.Seconds())
+			// Only Paxon's connections begin with greetings here, which take up to four round trips.
+			assert.LessOrEqual(t, ours.took.Seconds(), 1.2*theirs.took.Seconds()+r.roundTrip.Seconds())
 			assert.LessOrEqual(t, ours.bytes, 1.15)
 		})
 	}
