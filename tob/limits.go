@@ -26,7 +26,7 @@ type Limits struct {
 	PendingBytes int
 
 	// Batch is the most bytes in a batch or a FORWARD. A single frame may be longer, and then goes alone.
-	// On real machines it then takes as many places of Window as it has multiples of Batch.
+	// On real machines it takes one place of Window for each multiple of Batch, or of 1 MiB if that is more.
 	// Longer batches need fewer instances for the same messages, and delay what is behind them. While less
 	// than a quarter of Window is open, batches have 256 KiB at most (shortBatch).
 	// Default: 1 MiB.

@@ -53,13 +53,16 @@ func (t *TOB) takePaced(p *pacer, whose Whose, maxBytes int) register.Value {
 	return batch
 }
 
-// places is how many places of a window a batch takes. One long message may be several times Limits.Batch,
-// and a whole window of those would overflow the queue of a link.
+// leastPlace is the bytes of one place in a window, unless Limits.Batch is more.
+const leastPlace = 1 << 20
+
+// places is how many places of a window a batch takes. One message may have many MiB, and a whole window of
+// those would overflow the queue of a link.
 func (t *TOB) places(batch []byte) int {
 	if t.Pacing == nil {
 		return 1
 	}
-	return max(1, len(batch)/t.Limits.Batch)
+	return max(1, len(batch)/max(t.Limits.Batch, leastPlace))
 }
 
 // crowded reports whether the open proposals take all places of the window.

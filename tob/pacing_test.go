@@ -1,6 +1,7 @@
 package tob_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -143,10 +144,15 @@ func TestABacklogIsNotPaced(t *testing.T) {
 }
 
 func TestALongMessageTakesSeveralPlaces(t *testing.T) {
-	inBothWindows(t, func(t *testing.T, p *paced) {
-		p.Limits.Batch = len(batch(stranger(0), 1, "a")) / 2
-		require.Equal(t, 2, p.send(3))
-		p.answer()
-		require.Equal(t, 1, p.send(0))
-	})
+	for size, inFlight := range map[int]int{2 << 20: 2, 1 << 10: 4} {
+		inBothWindows(t, func(t *testing.T, p *paced) {
+			p.Limits.Batch, p.Limits.Payload, p.Limits.PendingBytes = 1, size, 1<<30
+			for range 5 {
+				p.broadcast(strings.Repeat("a", size))
+			}
+			require.Equal(t, inFlight, p.send(0))
+			p.answer()
+			require.Equal(t, min(inFlight, 5-inFlight), p.send(0))
+		})
+	}
 }
