@@ -166,12 +166,13 @@ func (p *peer) tick() {
 }
 
 // resend sends the oldest messages again that have preceded a probe, up to a number of them. It returns how
-// many there were.
+// many have left.
 func (p *peer) resend(most int, probe uint64) (count int) {
 	for i := 0; i < len(p.queue) && count < most; i++ {
 		if e := &p.queue[i]; e.body != nil && e.probes < probe {
-			p.transmit(e)
-			count++
+			if p.transmit(e); !e.held {
+				count++
+			}
 		}
 	}
 	return count

@@ -111,6 +111,7 @@ func (p *peer) receiveProbe(packet Packet) {
 		count := p.resend(s.due, n)
 		if count > 0 {
 			s.repeated = (*Pipe)(p).Mark()
+			(*Pipe)(p).probe() // So the next loss finds the pipe drained.
 		}
 		if s.due -= count; n >= s.asked {
 			s.due = 0

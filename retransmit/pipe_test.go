@@ -58,7 +58,7 @@ func TestAnEchoRepeatsWhatIsLostOnce(t *testing.T) {
 	for _, probe := range probes {
 		e.echo(probe, 1)
 	}
-	require.Equal(t, messages{"lost"}, e.bodies(t))
+	require.Equal(t, messages{"lost", nil}, e.bodies(t), "a probe follows")
 }
 
 func TestANewConnectionOrIncarnationIsProbed(t *testing.T) {
@@ -75,7 +75,7 @@ func TestANewConnectionOrIncarnationIsProbed(t *testing.T) {
 			happen(e)
 			probe := e.probes(t)[0]
 			e.Receive(2, retransmit.Packet{From: probe.To, To: 1, Seq: probe.Seq + 1})
-			require.Equal(t, messages{"a", "b", "c"}, e.bodies(t), "more than Burst")
+			require.Equal(t, messages{"a", "b", "c", nil}, e.bodies(t), "more than Burst")
 		})
 	}
 }
@@ -118,5 +118,12 @@ func TestHeldMessagesLeaveAtTheirRelease(t *testing.T) {
 	require.Len(t, sent, 2)
 	require.Equal(t, "WRITE held", sent[1].Body)
 	e.echo(sent[0], 0)
-	require.Equal(t, messages{"WRITE rejected", "other"}, e.bodies(t), "the held one may be on its way")
+	sent = e.take(t)
+	require.Len(t, sent, 3, "the held one may be on its way")
+	require.Equal(t, messages{"WRITE rejected", "other"}, messages{sent[0].Body, sent[1].Body})
+
+	e.echo(sent[2], 0)
+	e.Pipe(2).Release()
+	e.echo(e.probes(t)[0], 0)
+	require.Contains(t, e.bodies(t), "WRITE rejected", "an earlier repetition delays no later one")
 }
