@@ -351,6 +351,9 @@ func (t *trials) end(now time.Duration) {
 // conflictsAlike is the number of conflicts after which the wait doubles.
 const conflictsAlike = 8
 
+// longestBackoff bounds a mean that follows the rounds.
+const longestBackoff = 15 * time.Second
+
 // backoff is how long to wait after a conflict: a random time, with the same mean for the first conflicts.
 // If the mean doubled at once, a proposer that has just succeeded would wait less than one that has failed
 // often, and would succeed again. The mean grows only if that does not help, because a round takes longer
@@ -360,7 +363,7 @@ func (o *operation) backoff() time.Duration {
 	l := &o.part.parts.Limits
 	most := min(l.Backoff<<min(o.conflicts/conflictsAlike, 16), l.MaxBackoff)
 	if 2*o.trials.second > l.MaxBackoff {
-		most = 2 * o.trials.second
+		most = max(most, min(2*o.trials.second, longestBackoff))
 	}
 	return time.Duration(o.part.parts.Rand.Int64N(int64(2*most))) + 1
 }
