@@ -40,12 +40,13 @@ func (c *cluster) watchTraffic(ctx context.Context) (func(delivered uint64) (*Tr
 		return bytes
 	}
 	earlier, err := c.takeovers(ctx)
-	s, before, begun := c.setting, carried(), time.Now()
+	s, begun, before := c.setting, time.Now(), carried()
 	return func(delivered uint64) (*Traffic, error) {
 		payload := float64(delivered) * float64(s.Size)
+		after := carried()
 		capacity := time.Since(begun).Seconds() * s.linkRate().Bytes()
 		t := &Traffic{Share: payload * float64(s.Processes-1) / capacity}
-		for i, bytes := range carried() {
+		for i, bytes := range after {
 			t.Busiest = max(t.Busiest, float64(bytes-before[i])/payload)
 		}
 		changes, err := c.takeovers(ctx)

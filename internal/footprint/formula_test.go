@@ -31,13 +31,14 @@ func number(t *testing.T, path, pattern string) int {
 }
 
 // formula has the constants of the manual, in bytes.
-type formula struct{ base, plain, secure, budgets, kernel int }
+type formula struct{ base, client, plain, secure, budgets, kernel int }
 
 func manual(t *testing.T) formula {
 	t.Helper()
 	const page, row = "docs/operations.md", `\| the \[HTTP API\].*`
 	return formula{
 		base:    number(t, page, `log += (\d+) MiB`) * mib,
+		client:  number(t, page, `(\d+) B × clients`),
 		plain:   number(t, page, row+`\| (\d+) KiB`) * kib,
 		secure:  number(t, page, row+`(?:, )(\d+) KiB with TLS`) * kib,
 		budgets: number(t, page, row+`\| (\d+) MiB`) * mib,
@@ -49,7 +50,7 @@ func manual(t *testing.T) formula {
 func (f formula) live(processes, connections int) int {
 	l := node.Config{}.Effective().Limits
 	log := f.base + (processes+2)*l.PendingBytes + l.Ahead*max(l.BatchBytes, l.PayloadBytes)
-	return log + connections*f.secure + f.budgets
+	return log + l.Clients*f.client + connections*f.secure + f.budgets
 }
 
 // The other files of deploy set no limit on memory.
