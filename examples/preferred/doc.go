@@ -2,11 +2,10 @@
 // leads, such as one near the clients.
 //
 //	Implements   leader.Leader
-//	Uses         omega.Part: that of the variant, for what the heartbeats carry; process.Clock
+//	Uses         omega.Part: that of the variant, for what the heartbeats carry; seasons.Host.Suspects
 //
 // Properties: WL1 of package leader.
 //
-// Assumptions: after some time, every heartbeat of a process that is up arrives within
-// omega.Config.Timeout. And no process crashes and recovers for ever, so the season cannot be combined with
-// Spring.
+// Assumptions: those of package omega. And no process crashes and recovers for ever, so the season cannot be
+// combined with Spring.
 package preferred

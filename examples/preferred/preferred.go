@@ -3,7 +3,6 @@ package preferred
 import (
 	"fmt"
 	"slices"
-	"time"
 
 	"paxon/leader"
 	"paxon/omega"
@@ -39,8 +38,8 @@ func apply(v seasons.Variant, order []process.ID) seasons.Variant {
 		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
 	) omega.Part {
 		return &election{
-			Part: detector(h, net, c, hooks), order: order, self: net.Self(), clock: h.Clock,
-			timeout: c.Timeout, up: map[process.ID]func(){},
+			Part: detector(h, net, c, hooks), order: order, self: net.Self(), suspects: h.Suspects,
+			fit: map[process.ID]bool{},
 		}
 	}
 	v.Leader = func(_ seasons.Host, o omega.Part) leader.Leader { return leader.New(o) }
@@ -51,29 +50,24 @@ func apply(v seasons.Variant, order []process.ID) seasons.Variant {
 // (Fig. 7).
 type election struct {
 	omega.Part
-	order   []process.ID
-	self    process.ID
-	clock   process.Clock
-	timeout time.Duration
-	up      map[process.ID]func() // The other processes that are up; the function cancels their time-out.
+	order []process.ID
+	self  process.ID
+	// suspects is the verdict of the embedded Ω. A time-out of this type's own would also end while a
+	// heartbeat waits behind a long message, and no leader would last on a full link.
+	suspects func(p process.ID) bool
+	fit      map[process.ID]bool
 }
 
-// Receive notes that a process is up if it is fit to lead: its disk works, and a majority hears it.
+// Receive notes whether a process is fit to lead: its disk works, and a majority hears it.
 func (e *election) Receive(from process.ID, h omega.Heartbeat) {
+	e.fit[from] = h.Fit
 	e.Part.Receive(from, h)
-	if stop := e.up[from]; stop != nil {
-		stop()
-		delete(e.up, from)
-	}
-	if h.Fit {
-		e.up[from] = e.clock.After(e.timeout, func() { delete(e.up, from) })
-	}
 }
 
 // Trusted is the first process of the order that is up. This process counts as up.
 func (e *election) Trusted() (process.ID, bool) {
 	for _, p := range e.order {
-		if p == e.self || e.up[p] != nil {
+		if p == e.self || e.fit[p] && !e.suspects(p) {
 			return p, true
 		}
 	}

@@ -1,6 +1,7 @@
 package preferred
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -8,7 +9,6 @@ import (
 
 	"paxon/omega"
 	"paxon/process"
-	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 	"paxon/seasons/spring"
@@ -55,21 +55,11 @@ type part struct{ omega.Part }
 
 func (part) Receive(process.ID, omega.Heartbeat) {}
 
-// idle is a process whose clock the test borrows.
-type idle struct{}
-
-func (idle) Start()                                {}
-func (idle) Receive(process.ID, retransmit.Packet) {}
-func (idle) Turn()                                 {}
-
 func TestElection(t *testing.T) {
-	w := sim.NewWorld(1, nil)
-	w.Build = func(*sim.Host) sim.Actor { return idle{} }
-	w.Start(1)
-	advance := func(d time.Duration) { w.Until(w.Now() + d) }
+	var suspected []process.ID
 	e := &election{
-		Part: part{}, order: []process.ID{3, 1, 2}, self: 2, clock: w.Host(1).Clock(), timeout: 10,
-		up: map[process.ID]func(){},
+		Part: part{}, order: []process.ID{3, 1, 2}, self: 2, fit: map[process.ID]bool{},
+		suspects: func(p process.ID) bool { return slices.Contains(suspected, p) },
 	}
 	trusts := func(want process.ID) {
 		t.Helper()
@@ -81,18 +71,17 @@ func TestElection(t *testing.T) {
 	trusts(2)
 	e.Receive(1, fit)
 	trusts(1)
-	advance(5)
 	e.Receive(3, fit)
 	trusts(3)
 	e.Receive(1, fit)
 	e.Receive(3, omega.Heartbeat{})
 	trusts(1)
 	e.Receive(3, fit)
-	advance(9)
 	trusts(3)
-	advance(1)
+	suspected = []process.ID{3}
+	trusts(1)
+	suspected = []process.ID{1, 3}
 	trusts(2)
-	require.False(t, w.Step(), "a timer is left")
 }
 
 func TestRefused(t *testing.T) {
