@@ -68,7 +68,8 @@ type Assumptions struct {
 	// Failover says which random runs have failover, hints, stops and pauses: those of odd seeds if it is
 	// empty. The suites of Ω, of leader election, of the broadcast and of machines use it.
 	Failover sim.Failing
-	// Links says which links the random runs of the broadcast and of machines have: sim.MixedLinks if empty.
+	// Links says which links the random runs of the broadcast and of machines have. If it is empty, they are
+	// sim.MixedLinks, or plain in runs with joins.
 	Links sim.Linking
 }
 

@@ -70,8 +70,8 @@ func check(v seasons.Variant, change rig.Change, a conformance.Assumptions) *con
 			report.Add(failure(besideForger(c, change, seed), conformance.Script, name))
 		}
 	}
-	if c.Links = a.Simulate().Links; change.Joins {
-		c.Joins, c.Duration = true, sim.JoinsDuration
+	if c.Links = a.Simulate().Links; change.Joins { // These runs are long and few, and aim at the steward.
+		c.Joins, c.Duration, c.Links = true, sim.JoinsDuration, a.Links
 	}
 	report.Storm(Deterministic, func(seed uint64, trace *sim.Trace) *conformance.Failure {
 		return failure(Hunt(c, change, seed, trace), conformance.Seeds, fmt.Sprintf("seed %d", seed))
