@@ -99,6 +99,7 @@ func (c wired) load(at process.ID, size int, distance, lasts time.Duration) (too
 func TestLongMessagesPassOnceAndDeposeNobody(t *testing.T) {
 	const size, count, rate = 4 << 20, 5, 100 * bandwidth.Mbit
 	onLinks(t, rate, []process.ID{1, 2, 3}, func(t *testing.T, c wired) {
+		t.Helper()
 		changes, second, third := c.Node(2).LeaderChanges(), c.received(2), c.received(3)
 		begun := time.Now()
 		for range count {
@@ -116,6 +117,7 @@ func TestLongMessagesPassOnceAndDeposeNobody(t *testing.T) {
 func TestAFollowerOnAHalfLoadedLineCatchesUp(t *testing.T) {
 	const size, rate, away = 16 << 10, 20 * bandwidth.Mbit, 2 * time.Second
 	onLinks(t, rate, []process.ID{3}, func(t *testing.T, c wired) {
+		t.Helper()
 		c.Stop(3)
 		c.load(1, size, 2*rate.Time(size), away)
 		c.Start(3)
@@ -129,6 +131,7 @@ func TestAFollowerOnAHalfLoadedLineCatchesUp(t *testing.T) {
 func TestAnIdleCatchUpMovesEachByteOnce(t *testing.T) {
 	const size, count, rate = 64 << 10, 128, 20 * bandwidth.Mbit
 	onLinks(t, rate, []process.ID{3}, func(t *testing.T, c wired) {
+		t.Helper()
 		c.Stop(3)
 		var last tob.Position
 		for range count {
@@ -147,6 +150,7 @@ func TestAnIdleCatchUpMovesEachByteOnce(t *testing.T) {
 func TestANewcomerGetsEachByteOnce(t *testing.T) {
 	const size, count = 1 << 20, 3
 	onLinks(t, 20*bandwidth.Mbit, []process.ID{4}, func(t *testing.T, c wired) {
+		t.Helper()
 		for range count {
 			c.Broadcast(1, make([]byte, size))
 		}
@@ -162,12 +166,14 @@ func TestANewcomerGetsEachByteOnce(t *testing.T) {
 
 // The pace follows a round trip that grows, and one that shrinks.
 func TestAMessageTakesItsRoundTripsUnderLoad(t *testing.T) {
-	for at, trips := range map[process.ID]time.Duration{1: 1, 2: 2} {
+	for at, trips := range map[process.ID]int{1: 1, 2: 2} {
 		onLinks(t, 0, nil, func(t *testing.T, c wired) {
-			for _, ms := range []time.Duration{25, 100, 25} {
-				c.distance(ms * time.Millisecond)
-				least := trips * ms * time.Millisecond
-				took := c.load(at, 128, time.Second/20_000, 12*ms*time.Millisecond)
+			t.Helper()
+			for _, ms := range []int{25, 100, 25} {
+				trip := time.Duration(ms) * time.Millisecond
+				c.distance(trip)
+				least := time.Duration(trips) * trip
+				took := c.load(at, 128, time.Second/20_000, 12*trip)
 				took = slices.Sorted(slices.Values(took[len(took)*3/4:]))
 				require.LessOrEqual(t, took[len(took)/2], least*105/100, "p50 at %v", at)
 				require.LessOrEqual(t, took[len(took)*99/100], least*115/100, "p99 at %v", at)

@@ -84,6 +84,7 @@ const far, near = 100 * time.Millisecond, time.Millisecond
 
 func TestBatchesKeepAShareOfALongRoundTrip(t *testing.T) {
 	inBothWindows(t, func(t *testing.T, p *paced) {
+		t.Helper()
 		p.measure(far, far, far)
 		require.Equal(t, 2, p.send(9), "half of the window goes at once")
 		p.pass(far/4 - 1)
@@ -98,6 +99,7 @@ func TestBatchesKeepAShareOfALongRoundTrip(t *testing.T) {
 
 func TestThePaceFollowsTheRoundTrip(t *testing.T) {
 	inBothWindows(t, func(t *testing.T, p *paced) {
+		t.Helper()
 		p.measure(far, far, far, near)
 		require.Equal(t, 4, p.send(4), "one short round trip ends the pauses")
 		p.answer()
@@ -114,6 +116,7 @@ func TestThePaceFollowsTheRoundTrip(t *testing.T) {
 
 func TestAShortRoundTripCostsTwoLooksAtTheClock(t *testing.T) {
 	inBothWindows(t, func(t *testing.T, p *paced) {
+		t.Helper()
 		for range 5 {
 			p.send(1)
 			p.pass(far)
@@ -132,6 +135,7 @@ func TestAShortRoundTripCostsTwoLooksAtTheClock(t *testing.T) {
 
 func TestABacklogIsNotPaced(t *testing.T) {
 	inBothWindows(t, func(t *testing.T, p *paced) {
+		t.Helper()
 		p.measure(far, far, far)
 		p.Limits.Batch = 1
 		for range 9 {
@@ -146,6 +150,7 @@ func TestABacklogIsNotPaced(t *testing.T) {
 func TestALongMessageTakesSeveralPlaces(t *testing.T) {
 	for size, inFlight := range map[int]int{2 << 20: 2, 1 << 10: 4} {
 		inBothWindows(t, func(t *testing.T, p *paced) {
+			t.Helper()
 			p.Limits.Batch, p.Limits.Payload, p.Limits.PendingBytes = 1, size, 1<<30
 			for range 5 {
 				p.broadcast(strings.Repeat("a", size))
