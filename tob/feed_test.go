@@ -205,7 +205,11 @@ func TestTheLeaderTakesOverAFeed(t *testing.T) {
 		return p.out()
 	}
 	require.Equal(t, []string{"p3 PULL(L2)"}, update())
-	require.Equal(t, []string{"p2 PULL(L2)"}, p.beats(2, 2, 99))
+	p.heard(2, 9)
+	p.Arriving(3)
+	require.Empty(t, p.beats(1, 2, 9), "the feed of p3 ends soon")
+	p.Arriving(3)
+	require.Equal(t, []string{"p2 PULL(L2)"}, p.beats(1, 2, 99))
 	require.Empty(t, update(), "the feed of p3 must end")
 }
 

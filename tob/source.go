@@ -133,7 +133,7 @@ func (t *TOB) chooseSource(from process.ID) {
 			t.Net.Send(from, Pull{t.next}) // The PULL or an UPDATE may be lost.
 		}
 		return
-	case from == feeder && source != 0 && t.catchingUp:
+	case from == feeder && source != 0 && t.catchingUp && t.farBehind(feeder):
 	case t.pulling.from != 0 && t.dropped(t.pulling.from) && !t.dropped(from):
 	case still >= stillBeats && (from == feeder || feeder == 0 && source == 0):
 	case still < switchBeats:
@@ -147,11 +147,19 @@ func (t *TOB) chooseSource(from process.ID) {
 	}
 }
 
+// farBehind reports whether a feed from the leader is worth the duplicates of a change of source.
+func (t *TOB) farBehind(leader process.ID) bool {
+	return t.peer(leader).next > t.next+2*register.Instance(t.Limits.Ahead)
+}
+
 // hurriesTo reports whether a change of leader is a reason to pull from a process at once. It is none while
 // this process starts and may not know the leader yet, while it delivers, or if the leader or its source has
 // what it lacks.
 func (t *TOB) hurriesTo(p process.ID) bool {
 	feeder := t.feeder()
+	if p == feeder && p != t.source() && t.source() != 0 && t.catchingUp && !t.farBehind(feeder) {
+		return false
+	}
 	first := t.source() == 0 || t.leader == t.self
 	return t.pipe(p) == nil || t.pulling.started && !t.deliverable() && t.pulling.unheard == 0 &&
 		(p == feeder || first && (feeder == 0 || !t.has(feeder)))
