@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"paxon/process"
+	"paxon/tob"
 )
 
 // Line is the bandwidth of a process, which its connections to all others share.
@@ -26,6 +27,7 @@ type lines struct {
 	up, down    []time.Duration // Until when they are busy.
 	got         []int           // The bytes that were sent to a process while it could be reached.
 	connections []connection    // By sender and receiver.
+	pulled      process.ID      // The sender of the last PULL that has passed.
 }
 
 // connection is one direction between two processes. As with TCP, its packets keep their order.
@@ -48,7 +50,8 @@ func newLines(w *World, of []Line) *lines {
 	}
 	n := len(w.all)
 	return &lines{
-		w, of, make([]time.Duration, n), make([]time.Duration, n), make([]int, n), make([]connection, n*n),
+		w, of, make([]time.Duration, n), make([]time.Duration, n), make([]int, n),
+		make([]connection, n*n), 0,
 	}
 }
 
@@ -105,6 +108,9 @@ func (l *lines) moved(from, to process.ID) {
 		first.left, c.moving, c.waiting = first.left-n, c.moving-n, c.waiting-n
 		h := w.Host(to)
 		if e := first.event; first.left == 0 {
+			if _, pull := e.packet.Body.(tob.Pull); pull {
+				l.pulled = from
+			}
 			if c.queue = c.queue[1:]; !h.defers(&e) {
 				w.receive(h, &e)
 			}

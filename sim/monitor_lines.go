@@ -15,8 +15,8 @@ const (
 	// what the absent process has missed. Each process has delivered a message 150 ms after that.
 	Throughput = "BW1 Progress"
 	// Economy says that a process is sent at most 1.25 times the delivered bytes, beside heartbeats. After an
-	// absence it may get twice what was on its way when it left, and one UPDATE. The relaxations
-	// seasons.TwoCopies and seasons.ManyCopies multiply the bound.
+	// absence it may get twice what was on its way when it left, what it is sent before its first PULL
+	// arrives, and one UPDATE. The relaxations seasons.TwoCopies and seasons.ManyCopies multiply the bound.
 	Economy = "BW2 Economy"
 )
 
@@ -42,6 +42,9 @@ type load struct {
 	missed int           // The bytes that the last process lacks, while it is away.
 	lost   int           // Those that it may get twice.
 	back   time.Duration // From then on, it must keep up again.
+
+	returning bool // It is back, and no PULL of it has reached another process yet.
+	before    int  // The bytes that it was sent until its return.
 }
 
 type owed struct {
@@ -76,7 +79,13 @@ func (l *load) see(o Observation) {
 	b, _ := l.seen.broadcast.observed(o)
 	bytes := len(o.Payload) + envelope
 	l.bytes, l.missed = l.bytes+bytes, l.missed+bytes
-	l.owed = append(l.owed, owed{b, bytes, l.carry(bytes)})
+	due := l.carry(bytes)
+	for i := range l.owed {
+		if l.owed[i].due-grace > l.world.now { // The new message may overtake this one.
+			l.owed[i].due = due
+		}
+	}
+	l.owed = append(l.owed, owed{b, bytes, due})
 }
 
 // check follows each event. It judges Throughput.
@@ -93,7 +102,12 @@ func (l *load) check() {
 		} else {
 			spare := min(l.missed, max(l.options.Limits.Update, l.options.Limits.Payload))
 			l.lost, l.back = l.lost+spare, l.carry(l.missed+spare)
+			l.returning, l.before, w.lines.pulled = true, w.lines.got[l.last-1], 0
 		}
+	}
+	if l.returning && w.lines.pulled == l.last { // A PULL does not say which later instances its sender has.
+		early := w.lines.got[l.last-1] - l.before
+		l.returning, l.lost, l.back = false, l.lost+early, l.carry(early)
 	}
 	for _, h := range w.hosts[:l.last-1] {
 		now, before := h.elects(), l.leaders[h.id-1]
