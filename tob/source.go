@@ -9,9 +9,9 @@ import (
 	"paxon/register"
 )
 
-// Whom a process asks for a feed (feed.go). What it lacks may wait in a full link, while the heartbeats of
-// others overtake it. So it pulls only when it stands still: it delivers nothing, and no bytes arrive that
-// may help. It prefers the leader, which alone can join its UPDATEs to its WRITEs.
+// This file chooses the source of a feed (feed.go). A missing instance may still wait in a full link. The
+// heartbeats of other processes overtake it there. So a process pulls only while it delivers nothing, and no
+// useful bytes arrive. The leader is the preferred source, because only its WRITEs can follow its UPDATEs.
 
 // These count the regular heartbeats of one process.
 const (
