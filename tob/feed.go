@@ -183,9 +183,9 @@ func (t *TOB) feeds(p process.ID, d Decision) bool {
 	return true
 }
 
-// onTheWay reports whether the last answer to a process may still wait in a pipe.
-func (t *TOB) onTheWay(to process.ID) bool {
-	pipe, mark := t.pipe(to), t.peer(to).answered
+// onTheWay reports whether the packets of a mark may still wait in the pipe to a process.
+func (t *TOB) onTheWay(to process.ID, mark uint64) bool {
+	pipe := t.pipe(to)
 	return pipe != nil && !pipe.Passed(mark)
 }
 

@@ -49,7 +49,7 @@ func (t *TOB) newcomer() bool {
 
 func (t *TOB) onPullBase(from process.ID) {
 	switch first, _ := t.History.Bounds(); {
-	case t.copying.covers(t.next), t.onTheWay(from):
+	case t.copying.covers(t.next), t.onTheWay(from, t.peer(from).answered):
 	case t.assists(from):
 		t.answer(from, Base{first, t.Configurations.checkpoint(t.next)})
 	default:

@@ -47,10 +47,7 @@ func (t *TOB) Overdue(patience int) (ticks int) {
 }
 
 // relaying reports whether the last relay to a process may still wait in a pipe. Further ones would fill it.
-func (t *TOB) relaying(to process.ID) bool {
-	pipe := t.pipe(to)
-	return pipe != nil && !pipe.Passed(t.peer(to).relayed)
-}
+func (t *TOB) relaying(to process.ID) bool { return t.onTheWay(to, t.peer(to).relayed) }
 
 // inTurn reports whether the next instance would deliver some of a client's messages.
 func (t *TOB) inTurn(c Client, first, last uint64) bool {

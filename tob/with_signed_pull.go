@@ -41,7 +41,7 @@ func (t *TOB) pullDoubted(from process.ID) {
 func (t *TOB) onDoubtedPull(from process.ID, m Pull) {
 	o := t.peer(from)
 	if t.pipe(from) != nil {
-		if m.Next == o.asked && t.onTheWay(from) {
+		if m.Next == o.asked && t.onTheWay(from, t.peer(from).answered) {
 			return
 		}
 		o.asked = m.Next
