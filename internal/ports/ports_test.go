@@ -23,3 +23,16 @@ func TestFree(t *testing.T) {
 	_, err = ports.Free(100_000)
 	require.ErrorContains(t, err, "expected 100000")
 }
+
+// Without claims, 100 random ranges of 10 ports would overlap about eight times.
+func TestUnusedPortsAreNotHandedOutAgain(t *testing.T) {
+	seen := map[string]bool{}
+	for range 100 {
+		addresses, err := ports.Free(10)
+		require.NoError(t, err)
+		for _, a := range addresses {
+			require.False(t, seen[a], a)
+			seen[a] = true
+		}
+	}
+}
