@@ -35,7 +35,7 @@ type editable interface {
 const (
 	watcher       = members + 1
 	lastProcess   = 10
-	editTime      = time.Minute
+	editTime      = 5 * time.Minute // Ends a measurement that hangs.
 	editSuspicion = time.Second
 )
 
