@@ -77,6 +77,7 @@ func TestBesideALiar(t *testing.T) {
 	require.NoError(t, all[0].End()) // A crash might bring back the history.
 	require.NoError(t, os.RemoveAll(filepath.Join(all[0].Config.Dir, "machine")))
 	all[0].Start()
+	said.agree(t, all[0]) // The image could cover a command that is sent before it, and take its result.
 	said.say(t, "hello", all[:]...)
 	said.agree(t, all[:]...)
 	require.Positive(t, status(all[0]).Fetched)
