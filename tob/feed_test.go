@@ -197,20 +197,30 @@ func TestALeaderThatDoesNotHearIsPassedOver(t *testing.T) {
 }
 
 func TestTheLeaderTakesOverAFeed(t *testing.T) {
-	p := following(t)
-	require.Equal(t, []string{"p3 PULL(L1)"}, p.beats(8, 3, 99))
-	update := func() []string {
+	update := func(p *piped) []string {
 		batches := []register.Value{batch(stranger(0), uint64(p.Next()), "a")}
 		p.Receive(3, tob.Update{First: p.Next(), Batches: batches, Next: 99})
 		return p.out()
 	}
-	require.Equal(t, []string{"p3 PULL(L2)"}, update())
-	p.heard(2, 9)
-	p.Arriving(3)
-	require.Empty(t, p.beats(1, 2, 9), "the feed of p3 ends soon")
-	p.Arriving(3)
-	require.Equal(t, []string{"p2 PULL(L2)"}, p.beats(1, 2, 99))
-	require.Empty(t, update(), "the feed of p3 must end")
+	fed := func() *piped {
+		p := following(t)
+		require.Equal(t, []string{"p3 PULL(L1)"}, p.beats(8, 3, 99))
+		require.Equal(t, []string{"p3 PULL(L2)"}, update(p))
+		p.heard(2, 9)
+		p.Arriving(3)
+		return p
+	}
+	p := fed()
+	require.Equal(t, []string{"p2 PULL(L2)"}, p.beats(1, 2, 9), "at its second heartbeat")
+	require.Empty(t, update(p), "the feed of p3 must end")
+	require.Equal(t, []string{"p2 PULL(L3)"}, update(fed()), "at the next UPDATE")
+}
+
+func TestAnIdleTimeGivesAFollowerNoHeadStart(t *testing.T) {
+	p := following(t)
+	require.Empty(t, p.beats(99, 3, 1))
+	require.Empty(t, p.beats(2, 3, 9))
+	require.Equal(t, []string{"p2 PULL(L1)"}, p.beats(2, 2, 9))
 }
 
 func TestHeartbeatsThatHaveWaitedTogetherCauseNoPull(t *testing.T) {

@@ -24,7 +24,7 @@ const (
 	stalledBeats = 512
 )
 
-// stillness counts the regular heartbeats of a peer since this process last delivered.
+// stillness counts the regular heartbeats of a peer that is ahead, since this process last delivered.
 type stillness struct {
 	stalled int // All of them.
 	still   int // Those since the last bytes that may help, and since the last change of source.
@@ -89,14 +89,17 @@ func (t *TOB) heardThroughPipe(from process.ID, before register.Instance) {
 			t.pull(l)
 		}
 	}
-	if from == t.pulling.source && o.next <= t.next {
-		t.pulling.source = 0
-	}
 	if t.pulling.at != t.next || t.deliverable() {
 		t.pulling.at, t.pulling.unheard = t.next, 0
 		for _, p := range t.known() {
 			t.peers[p].stillness = stillness{}
 		}
+	}
+	if o.next <= t.next {
+		if o.stillness = (stillness{}); from == t.pulling.source {
+			t.pulling.source = 0
+		}
+		return
 	}
 	if t.Pacing != nil {
 		now := t.Pacing.Now()
@@ -133,7 +136,7 @@ func (t *TOB) chooseSource(from process.ID) {
 			t.Net.Send(from, Pull{t.next}) // The PULL or an UPDATE may be lost.
 		}
 		return
-	case from == feeder && source != 0 && t.catchingUp && t.farBehind(feeder):
+	case from == feeder && source != 0: // Its WRITEs would double the rest of that feed.
 	case t.pulling.from != 0 && t.dropped(t.pulling.from) && !t.dropped(from):
 	case still >= stillBeats && (from == feeder || feeder == 0 && source == 0):
 	case still < switchBeats:
@@ -147,19 +150,11 @@ func (t *TOB) chooseSource(from process.ID) {
 	}
 }
 
-// farBehind reports whether a feed from the leader is worth the duplicates of a change of source.
-func (t *TOB) farBehind(leader process.ID) bool {
-	return t.peer(leader).next > t.next+2*register.Instance(t.Limits.Ahead)
-}
-
 // hurriesTo reports whether a change of leader is a reason to pull from a process at once. It is none while
 // this process starts and may not know the leader yet, while it delivers, or if the leader or its source has
 // what it lacks.
 func (t *TOB) hurriesTo(p process.ID) bool {
 	feeder := t.feeder()
-	if p == feeder && p != t.source() && t.source() != 0 && t.catchingUp && !t.farBehind(feeder) {
-		return false
-	}
 	first := t.source() == 0 || t.leader == t.self
 	return t.pipe(p) == nil || t.pulling.started && !t.deliverable() && t.pulling.unheard == 0 &&
 		(p == feeder || first && (feeder == 0 || !t.has(feeder)))
