@@ -48,10 +48,9 @@ the window. A process is switched off as soon as it is said to have left.
 Three runs in seven (seeds 4, 5, 6, 11 and so on) tell the parts that links keep
 the order of packets, as real processes do. One run in 35 (seeds 13, 48 and so
 on) also has thin links: each process has a limit of bandwidth, and messages have
-some KiB. --links gives all runs one kind. With --links thin, half of the runs are
-twice as long, and have no fault but the absence of one follower. The processes
-must then keep their leader, deliver as fast as the links allow, and get each byte
-about once.
+some KiB. Half of these runs are twice as long, and have no fault but the absence
+of one follower. The processes must then keep their leader, deliver as fast as the
+links allow, and get each byte about once. --links gives all runs one kind.
 
 --joins gives every run the automatic edits of real processes. Machines join, as
 members or spares, lose their disks, and come back under their names. Pauses and

@@ -23,7 +23,7 @@ const (
 	// see Throughput. The others have all faults but duplicates, which TCP does not make.
 	ThinLinks Linking = "thin"
 	// MixedLinks are ordered for the seeds that leave 4, 5 or 6 when divided by 7. Of these, the seeds that
-	// leave 13 when divided by 35 are thin, and never steady.
+	// leave 13 when divided by 35 are thin.
 	MixedLinks Linking = "mixed"
 )
 
@@ -75,7 +75,7 @@ func (r *runner) drawLinks(seed uint64) {
 	r.thin = rng(seed, 17)
 	r.faults.duplicates, r.faults.old = 0, 0
 	c := &r.config
-	if c.Links == ThinLinks && c.Broadcasts > 0 && !c.Joins && c.Liars == 0 && r.thin.IntN(2) == 0 {
+	if c.Broadcasts > 0 && !c.Joins && c.Liars == 0 && r.thin.IntN(2) == 0 {
 		r.steady, r.mayLeave = true, c.Faults.Partitions || c.Faults.Crashes
 		c.Faults, c.Upsets, c.Edits, c.Together, c.Duration = Faults{}, &Upsets{}, 0, 0, 2*c.Duration
 		r.faults = c.Faults.draw(r.thin)
@@ -116,7 +116,8 @@ func (r *runner) lengthen(l *tob.Limits) {
 	}
 	l.Payload, l.PendingBytes, l.Batch = 4*longer*l.Payload, 2*longer*l.PendingBytes, longer*l.Batch+l.Batch%2
 	l.Update, l.CheckpointBytes = longer*l.Update, longer*l.CheckpointBytes
-	if r.steady { // The frames of a forgotten client travel again.
+	l.ClientIdle = max(l.ClientIdle, 2*l.Ahead+1) // As a node demands: a thin line keeps a process behind.
+	if r.steady {                                 // The frames of a forgotten client travel again.
 		l.ClientIdle, l.Clients = l.ClientIdle+1000, l.Clients+r.config.Processes
 	}
 }

@@ -209,6 +209,9 @@ func TestFindingsOnThinLinks(t *testing.T) {
 	}{
 		{"long messages depose the leader", "fall+spring", 3, sim.ThinLinks, []uint64{0, 1}},
 		{"a process that returns pulls from two", "paxos", 3, sim.ThinLinks, []uint64{7, 182}},
+		{"it asks a follower, and the leader writes on", "fall+spring", 3, sim.ThinLinks, []uint64{12826, 52856}},
+		{"a decision waits behind later WRITEs", "fall+spring", 3, sim.ThinLinks, []uint64{70347}},
+		{"a process lags by more than ClientIdle", "fall+spring", 3, sim.ThinLinks, []uint64{60394}},
 		{"it pulls from all followers", "fall+spring", 5, sim.ThinLinks, []uint64{1}},
 		{"repetitions shut out an UPDATE", "fall+spring", 3, sim.ThinLinks, []uint64{36, 544}},
 		{"relays shut out heartbeats", "byzantine+fall", 4, sim.ThinLinks, []uint64{17}},

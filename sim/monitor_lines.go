@@ -12,7 +12,8 @@ import (
 const (
 	// Throughput says that the other processes keep their leader, and that all deliver as fast as the lines
 	// allow. The slowest line may take 1.25 times what it needs for the copies that Economy allows, also of
-	// what the absent process has missed. Each process has delivered a message 150 ms after that.
+	// what the absent process has missed. Each process has delivered a message 150 ms after that, plus the
+	// time for the messages that are broadcast meanwhile.
 	Throughput = "BW1 Progress"
 	// Economy says that a process is sent at most 1.25 times the delivered bytes, beside heartbeats. After an
 	// absence it may get twice what was on its way when it left, what it is sent before its first PULL
@@ -49,8 +50,9 @@ type load struct {
 
 type owed struct {
 	*broadcast
-	bytes int
-	due   time.Duration
+	bytes   int
+	carried time.Duration // By the ideal network.
+	due     time.Duration
 }
 
 // watchLoad makes the monitor judge Throughput and Economy.
@@ -81,11 +83,14 @@ func (l *load) see(o Observation) {
 	l.bytes, l.missed = l.bytes+bytes, l.missed+bytes
 	due := l.carry(bytes)
 	for i := range l.owed {
-		if l.owed[i].due-grace > l.world.now { // The new message may overtake this one.
-			l.owed[i].due = due
+		switch o := &l.owed[i]; {
+		case o.carried > l.world.now: // The new message may overtake this one.
+			o.carried, o.due = l.free, max(o.due, due)
+		case o.carried+grace > l.world.now: // The decision of this one may wait behind it.
+			o.due += takes(bytes, l.rate)
 		}
 	}
-	l.owed = append(l.owed, owed{b, bytes, due})
+	l.owed = append(l.owed, owed{b, bytes, l.free, due})
 }
 
 // check follows each event. It judges Throughput.
