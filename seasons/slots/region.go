@@ -110,6 +110,9 @@ func (r *region) adopt(table []byte) {
 			r.ring.taken = slices.Insert(kept, i, t)
 		}
 	}
+	if len(all) > 0 {
+		r.ring.resume(all[0].offset + all[0].length)
+	}
 }
 
 // live reports whether an extent has the value of a block that this process still needs.

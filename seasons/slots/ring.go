@@ -1,6 +1,10 @@
 package slots
 
-import "paxon/process"
+import (
+	"slices"
+
+	"paxon/process"
+)
 
 // ring hands out the extents of a heap, one behind the other. So old values stay readable for long.
 type ring struct {
@@ -42,4 +46,20 @@ func (r *ring) take(t taken, live func(taken) bool) (offset uint64, ok bool) {
 
 func (r *ring) pass(t taken) {
 	r.taken, r.next = process.Push(r.taken, &r.memory, t), t.offset+t.length
+}
+
+// resume finds the place to go on in a ring whose extents are in the order of their offsets. Peers may still
+// need the values that this process has forgotten. So a wide gap comes first, and then the end of the newest.
+func (r *ring) resume(newest uint64) {
+	r.next = newest
+	widest, from := r.size/4, uint64(0)
+	for _, t := range append(slices.Clip(r.taken), taken{extent: extent{offset: r.size}}) {
+		if t.offset-from > widest {
+			widest, r.next = t.offset-from, from
+		}
+		from = t.offset + t.length
+	}
+	if i := slices.IndexFunc(r.taken, func(t taken) bool { return t.offset >= r.next }); i > 0 {
+		r.taken = slices.Concat(r.taken[i:], r.taken[:i])
+	}
 }
