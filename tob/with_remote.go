@@ -38,6 +38,7 @@ type remotePeer struct {
 	// A remote acceptor expects the next heartbeat to report due. Otherwise the process lags: see withholds.
 	due  register.Instance
 	lags bool
+	mark uint64 // Of the pipe when due was set. Heartbeats before its echo may be older than that.
 }
 
 // request is a FORWARD in flight.
@@ -127,7 +128,7 @@ func (s historyless) heard(from process.ID, _ register.Instance, p omega.Progres
 	t.highest = max(t.highest, register.Instance(p.Highest))
 	t.advance(register.Instance(p.Next))
 	if o := t.peers[from]; t.Roles.accepts(t.self) && !o.early.heard {
-		o.due, o.lags = t.next, o.next < o.due
+		t.followLag(from, o)
 	}
 	if t.withholds() && len(t.forwards) > 0 {
 		t.cancelForwards()
@@ -140,6 +141,17 @@ func (s historyless) heard(from process.ID, _ register.Instance, p omega.Progres
 		t.assist(from)
 	} else {
 		t.release()
+	}
+}
+
+// followLag follows a regular heartbeat at a remote acceptor.
+func (t *TOB) followLag(from process.ID, o *peer) {
+	if o.next < o.due && t.onTheWay(from, o.mark) {
+		return
+	}
+	o.due, o.lags = t.next, o.next < o.due
+	if pipe := t.pipe(from); pipe != nil {
+		o.mark = pipe.Mark()
 	}
 }
 
