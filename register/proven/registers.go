@@ -5,6 +5,7 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/retransmit"
 )
 
 // Config configures the registers of one incarnation.
@@ -30,6 +31,8 @@ type Config struct {
 	Decided func(l register.Instance, k register.Round, v register.Value)
 	// Entered is called when View has changed.
 	Entered func()
+	// Pipe is retransmit.Links.Pipe, so that no proposal is repeated while it waits in a link. It may be nil.
+	Pipe    func(to process.ID) *retransmit.Pipe
 	Witness process.Witness
 }
 
@@ -73,6 +76,9 @@ type peer struct {
 	status Status
 	fresh  bool              // The status has come since the last Tick.
 	before register.Instance // Status.Next as of the last Tick.
+	// The proposals up to marked precede the mark of the pipe to the peer.
+	mark   uint64
+	marked register.Instance
 }
 
 // New makes the registers of a process from its storage. It sends nothing.

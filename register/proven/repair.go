@@ -5,6 +5,7 @@ import (
 
 	"paxon/process"
 	"paxon/register"
+	"paxon/retransmit"
 )
 
 // Nothing is s-sent: a liar never acknowledges, and a restart forgets what was acknowledged. Each process
@@ -29,9 +30,14 @@ func (r *Registers) Tick() {
 	}
 	for i := range r.peers {
 		p := &r.peers[i]
+		passed, repeated := r.passed(i, end), false
 		if p.fresh {
 			r.repeatStanding(r.all[i], p.status)
-			r.repeatClaims(i, lacked, end) // Also to itself: a restart has emptied the tallies.
+			repeated = r.repeatClaims(i, lacked, end, passed) // Also to itself: a restart empties the tallies.
+		}
+		if pipe := r.pipe(i); pipe != nil && (repeated || p.marked != r.begun && passed == p.marked) {
+			p.mark, p.marked = pipe.Mark(), r.begun
+			pipe.Passed(p.mark) // It sends the probe.
 		}
 		p.fresh, p.before = false, p.status.Next
 	}
@@ -43,6 +49,25 @@ func (r *Registers) Tick() {
 			s.old = true
 		}
 	}
+}
+
+// pipe is the link of the leader to a member, if that keeps the order of packets.
+func (r *Registers) pipe(i int) *retransmit.Pipe {
+	if r.Pipe == nil || !r.leads() {
+		return nil
+	}
+	return r.Pipe(r.all[i])
+}
+
+// passed is the instance up to which no proposal waits in the link to a member. Without a pipe it is end.
+func (r *Registers) passed(i int, end register.Instance) register.Instance {
+	switch pipe := r.pipe(i); {
+	case pipe == nil:
+		return end
+	case pipe.Passed(r.peers[i].mark):
+		return r.peers[i].marked
+	}
+	return 0
 }
 
 func (r *Registers) onStatus(i int, m Status) {
@@ -69,8 +94,9 @@ func (r *Registers) repeatStanding(to process.ID, has Status) {
 }
 
 // repeatClaims sends a member what this process has said of some instances in this view. The leader also
-// repeats up to a window of proposals that the member has not answered.
-func (r *Registers) repeatClaims(i int, from, end register.Instance) {
+// repeats up to a window of proposals that the member has not answered, up to the instance passed. It
+// reports whether there were any.
+func (r *Registers) repeatClaims(i int, from, end, passed register.Instance) (repeated bool) {
 	to, v, proposals := r.all[i], r.View(), r.Window
 	for l := from; l < end; l++ {
 		s := r.slots[l]
@@ -78,7 +104,7 @@ func (r *Registers) repeatClaims(i int, from, end register.Instance) {
 			continue
 		}
 		if s.Accept.View == v {
-			if r.leads() && s.first[i].view < v && proposals > 0 {
+			if r.leads() && s.first[i].view < v && proposals > 0 && l <= passed {
 				proposals--
 				r.net.Send(to, s.Accept)
 			}
@@ -88,4 +114,5 @@ func (r *Registers) repeatClaims(i int, from, end register.Instance) {
 			r.net.Send(to, s.secondClaim())
 		}
 	}
+	return proposals < r.Window
 }

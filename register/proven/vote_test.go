@@ -5,9 +5,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/fake"
 	"paxon/process"
 	"paxon/register"
 	"paxon/register/proven"
+	"paxon/retransmit"
 )
 
 func TestLiarsByProcesses(t *testing.T) {
@@ -113,6 +115,27 @@ func TestLostMessagesAreRepeated(t *testing.T) {
 				c.requireAll(1, "a")
 			})
 		})
+	}
+}
+
+func TestAProposalIsRepeatedOnlyBehindAnEcho(t *testing.T) {
+	c, links, sent := newCluster(t, proven.ThreeSteps, 4), fake.NewLinks(1, 4), 0
+	links.Order(func(process.ID) bool { return true })
+	c.at(1).Pipe = links.Pipe
+	c.lose = func(from, to process.ID, m proven.Message) bool {
+		_, proposal := m.(proven.Accept)
+		if proposal && to == 2 {
+			sent++
+		}
+		return proposal && to != from
+	}
+	c.propose(1, 1, "a")
+	for want := 1; want <= 3; want++ {
+		c.tick()
+		c.tick()
+		require.Equal(t, want, sent)
+		probe := links.Pipe(2).Mark() - 1
+		links.Receive(2, retransmit.Packet{From: 1, To: 1, Seq: 2*probe + 1})
 	}
 }
 

@@ -68,6 +68,12 @@ func (c Changes) registers(
 			p.broadcast.Receive(h.Net.Self(), tob.Decision{Instance: l, Round: k, Value: v})
 		},
 		Entered: func() { p.Views.Entered() },
+		Pipe: func(to process.ID) *retransmit.Pipe {
+			if p.broadcast == nil || p.broadcast.Pipe == nil {
+				return nil
+			}
+			return p.broadcast.Pipe(to)
+		},
 	}
 	if c.Registers != nil {
 		c.Registers(h, &config)
