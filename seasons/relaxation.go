@@ -23,11 +23,13 @@ const (
 	TwoCopies Relaxation = "two copies"
 	// ManyCopies lets it be sent them twice by each process.
 	ManyCopies Relaxation = "many copies"
+	// AnyCopies is ManyCopies for BW1, and BW2 is not demanded.
+	AnyCopies Relaxation = "any copies"
 )
 
 // Check returns an error unless the relaxation is one of these.
 func (r Relaxation) Check() error {
-	all := []Relaxation{LateReads, SharedRounds, NoopIsValid, NoLeader, TwoCopies, ManyCopies}
+	all := []Relaxation{LateReads, SharedRounds, NoopIsValid, NoLeader, TwoCopies, ManyCopies, AnyCopies}
 	if !slices.Contains(all, r) {
 		return fmt.Errorf("Variant.Relaxes has %q: expected only some of %q", r, all)
 	}

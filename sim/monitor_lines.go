@@ -13,11 +13,13 @@ const (
 	// Throughput says that the other processes keep their leader, and that all deliver as fast as the lines
 	// allow. The slowest line may take 1.25 times what it needs for the copies that Economy allows, also of
 	// what the absent process has missed. Each process has delivered a message 150 ms after that, plus the
-	// time for the messages that are broadcast meanwhile.
+	// time for the messages that are broadcast meanwhile. A Byzantine variant may change its leader: a liar
+	// can send bytes slowly, so they excuse no delay.
 	Throughput = "BW1 Progress"
 	// Economy says that a process is sent at most 1.25 times the delivered bytes, beside heartbeats. After an
-	// absence it may get twice what was on its way when it left, what it is sent before its first PULL
-	// arrives, and one UPDATE. The relaxations seasons.TwoCopies and seasons.ManyCopies multiply the bound.
+	// absence it may get twice what was on its way when it left, what it is sent until it knows the leader
+	// and a PULL has arrived, and one UPDATE. The relaxations seasons.TwoCopies and seasons.ManyCopies
+	// multiply the bound, and seasons.AnyCopies lifts it.
 	Economy = "BW2 Economy"
 )
 
@@ -44,7 +46,7 @@ type load struct {
 	lost   int           // Those that it may get twice.
 	back   time.Duration // From then on, it must keep up again.
 
-	returning bool // It is back, and no PULL of it has reached another process yet.
+	returning bool // It is back, and has not yet pulled, or does not know the leader.
 	before    int  // The bytes that it was sent until its return.
 }
 
@@ -110,13 +112,15 @@ func (l *load) check() {
 			l.returning, l.before, w.lines.pulled = true, w.lines.got[l.last-1], 0
 		}
 	}
-	if l.returning && w.lines.pulled == l.last { // A PULL does not say which later instances its sender has.
+	// A PULL does not say which later instances its sender has. The leader's heartbeat may wait behind them.
+	if l.returning && w.lines.pulled == l.last && w.Host(l.last).elects() == w.Host(1).elects() {
 		early := w.lines.got[l.last-1] - l.before
 		l.returning, l.lost, l.back = false, l.lost+early, l.carry(early)
 	}
+	kept := w.now > electsWithin && !l.plan.relaxed.leader && l.plan.failsOver
 	for _, h := range w.hosts[:l.last-1] {
 		now, before := h.elects(), l.leaders[h.id-1]
-		if l.leaders[h.id-1] = now; now != before && w.now > electsWithin && !l.plan.relaxed.leader {
+		if l.leaders[h.id-1] = now; now != before && kept {
 			l.fail(Throughput, "%v elects %v in place of %v, which has had no fault", h.id, now, before)
 		}
 	}
@@ -137,7 +141,7 @@ func (l *load) has(p process.ID, o owed) bool {
 
 // finish judges Economy at the end of a run. It does nothing for nil.
 func (l *load) finish() {
-	if l == nil {
+	if l == nil || l.plan.relaxed.lavish {
 		return
 	}
 	w, delivered := l.world, 0

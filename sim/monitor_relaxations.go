@@ -7,7 +7,7 @@ import (
 )
 
 // relaxed says which relaxations a variant has: see seasons.Relaxation.
-type relaxed struct{ reads, rounds, noop, leader, twice, many bool }
+type relaxed struct{ reads, rounds, noop, leader, twice, many, lavish bool }
 
 func relaxedBy(all []seasons.Relaxation) (relaxed, error) {
 	for _, r := range all {
@@ -18,14 +18,14 @@ func relaxedBy(all []seasons.Relaxation) (relaxed, error) {
 	has := func(r seasons.Relaxation) bool { return slices.Contains(all, r) }
 	return relaxed{
 		has(seasons.LateReads), has(seasons.SharedRounds), has(seasons.NoopIsValid), has(seasons.NoLeader),
-		has(seasons.TwoCopies), has(seasons.ManyCopies),
+		has(seasons.TwoCopies), has(seasons.ManyCopies), has(seasons.AnyCopies),
 	}, nil
 }
 
 // copies is how often one of so many processes may be sent each message.
 func (r relaxed) copies(processes int) int {
 	switch {
-	case r.many:
+	case r.many, r.lavish:
 		return 2 * processes
 	case r.twice:
 		return 2

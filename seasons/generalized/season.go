@@ -130,7 +130,7 @@ func SeasonBy(c Config, r Rules) seasons.Season {
 func apply(v seasons.Variant, c Config, r Rules) seasons.Variant {
 	sound := c.Rules()
 	v.Preordered = true
-	v.Relaxes = append(slices.Clip(v.Relaxes), seasons.ManyCopies) // Each acceptor tells all its commands.
+	v.Relaxes = append(slices.Clip(v.Relaxes), seasons.AnyCopies) // Each recovery repeats the history.
 	v.Asymmetric = v.Asymmetric || c.Recovery == Unique
 	v.Properties = append(slices.Clip(v.Properties),
 		Nontriviality, Stability, Consistency, Liveness, Delivery)
