@@ -33,7 +33,8 @@ func (r *Registers) Tick() {
 		passed, repeated := r.passed(i, end), false
 		if p.fresh {
 			r.repeatStanding(r.all[i], p.status)
-			repeated = r.repeatClaims(i, lacked, end, passed) // Also to itself: a restart empties the tallies.
+			// Also to itself: a restart has emptied the tallies.
+			repeated = r.repeatClaims(i, lacked, end, passed)
 		}
 		if pipe := r.pipe(i); pipe != nil && (repeated || p.marked != r.begun && passed == p.marked) {
 			p.mark, p.marked = pipe.Mark(), r.begun
