@@ -215,8 +215,15 @@ func (s inEpochs) applied(messages, bytes int) {
 }
 
 func (s inEpochs) delivered(messages int) {
-	if messages == 0 { // An epoch has ended.
-		s.t.expireForgotten()
+	if messages > 0 {
+		return
+	}
+	t := s.t
+	t.expireForgotten() // An epoch has ended.
+	for _, q := range t.pool.All {
+		if t.clients.Forgotten(q.Client) {
+			t.pool.Enqueue(q) // Forwarded messages behind a gap are Unstable until an instance skips them.
+		}
 	}
 }
 
