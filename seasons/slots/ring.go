@@ -49,13 +49,14 @@ func (r *ring) pass(t taken) {
 }
 
 // resume finds the place to go on in a ring whose extents are in the order of their offsets. Peers may still
-// need the values that this process has forgotten. So a wide gap comes first, and then the end of the newest.
+// need the values that this process has forgotten. So it takes a gap of half the ring, which no lap
+// leaves. Without one it goes on behind the newest extent.
 func (r *ring) resume(newest uint64) {
 	r.next = newest
-	widest, from := r.size/4, uint64(0)
+	var from uint64
 	for _, t := range append(slices.Clip(r.taken), taken{extent: extent{offset: r.size}}) {
-		if t.offset-from > widest {
-			widest, r.next = t.offset-from, from
+		if t.offset-from >= r.size/2 {
+			r.next = from
 		}
 		from = t.offset + t.length
 	}
