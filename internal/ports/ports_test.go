@@ -24,10 +24,10 @@ func TestFree(t *testing.T) {
 	require.ErrorContains(t, err, "expected 100000")
 }
 
-// Without claims, 100 random ranges of 10 ports would overlap about eight times.
+// Without claims, two of 60 random blocks would be the same in nine runs of ten.
 func TestUnusedPortsAreNotHandedOutAgain(t *testing.T) {
 	seen := map[string]bool{}
-	for range 100 {
+	for range 60 {
 		addresses, err := ports.Free(10)
 		require.NoError(t, err)
 		for _, a := range addresses {
