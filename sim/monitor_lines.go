@@ -12,9 +12,9 @@ import (
 const (
 	// Throughput says that the other processes keep their leader, and that all deliver as fast as the lines
 	// allow. The slowest line may take 1.25 times what it needs for the copies that Economy allows, also of
-	// what the absent process has missed. Each process has delivered a message 150 ms after that, plus the
-	// time for the messages that are broadcast meanwhile. A Byzantine variant may change its leader: a liar
-	// can send bytes slowly, so they excuse no delay.
+	// what the absent process has missed or may get twice. Each process has delivered a message 150 ms after
+	// that, plus the time for the messages that are broadcast meanwhile. A Byzantine variant may change its
+	// leader: a liar can send bytes slowly, so they excuse no delay.
 	Throughput = "BW1 Progress"
 	// Economy says that a process is sent at most 1.25 times the delivered bytes, beside heartbeats. After an
 	// absence it may get twice what was on its way when it left, what it is sent until it knows the leader
@@ -112,9 +112,10 @@ func (l *load) check() {
 			l.returning, l.before, w.lines.pulled = true, w.lines.got[l.last-1], 0
 		}
 	}
+	l.returning = l.returning && w.now < l.back
 	// A PULL does not say which later instances its sender has. The leader's heartbeat may wait behind them.
 	if l.returning && w.lines.pulled == l.last && w.Host(l.last).elects() == w.Host(1).elects() {
-		early := w.lines.got[l.last-1] - l.before
+		early := (w.lines.got[l.last-1] - l.before) / l.copies
 		l.returning, l.lost, l.back = false, l.lost+early, l.carry(early)
 	}
 	kept := w.now > electsWithin && !l.plan.relaxed.leader && l.plan.failsOver

@@ -12,6 +12,7 @@ import (
 // This file chooses the source of a feed (feed.go). A missing instance may still wait in a full link. The
 // heartbeats of other processes overtake it there. So a process pulls only while it delivers nothing, and no
 // useful bytes arrive. The leader is the preferred source, because only its WRITEs can follow its UPDATEs.
+// A process leaves another feed for it at once.
 
 // These count the regular heartbeats of one process.
 const (
