@@ -53,10 +53,12 @@ func (p *Pipe) Passed(mark uint64) bool {
 // before Release.
 func (p *Pipe) Hold(which func(m process.Message) bool) { p.probing.holds = which }
 
-// Release ends Hold. It sends the held messages that still wait, and repeats those that were rejected.
-func (p *Pipe) Release() {
+// Release ends Hold. It sends the held messages that still wait, and repeats those that were rejected or
+// lost. That is done when the returned Mark has passed. The Mark is 0 if they must wait for a tick.
+func (p *Pipe) Release() (repeated uint64) {
 	p.probing.holds = nil
 	if (*peer)(p).drained() {
+		repeated = p.Mark()
 		(*peer)(p).repeat(p.links.config.Window)
 	}
 	for i := range p.queue {
@@ -64,6 +66,7 @@ func (p *Pipe) Release() {
 			(*peer)(p).transmit(e)
 		}
 	}
+	return repeated
 }
 
 func (p *Pipe) probe() {

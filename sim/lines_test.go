@@ -215,6 +215,7 @@ func TestFindingsOnThinLinks(t *testing.T) {
 		{"late heartbeats make an auxiliary forward again", "cheap", 3, sim.ThinLinks, []uint64{118, 800}},
 		{"a ring begins anew, and loses recent values", "grant", 3, sim.ThinLinks, []uint64{137, 369}},
 		{"a message behind a gap ends each epoch", "generalized=unique", 3, sim.ThinLinks, []uint64{137}},
+		{"an early decision is lost before a feed", "fall+spring", 3, sim.ThinLinks, []uint64{87189}},
 		{"it pulls from all followers", "fall+spring", 5, sim.ThinLinks, []uint64{1}},
 		{"repetitions shut out an UPDATE", "fall+spring", 3, sim.ThinLinks, []uint64{36, 544}},
 		{"relays shut out heartbeats", "byzantine+fall", 4, sim.ThinLinks, []uint64{17}},

@@ -1,6 +1,7 @@
 package tob
 
 import (
+	"maps"
 	"slices"
 
 	"paxon/process"
@@ -36,7 +37,6 @@ type feed struct {
 	end     register.Instance // The first instance that was not sent.
 	until   register.Instance // The feed ends before this instance. While that is 0, it holds WRITEs back.
 	reading bool
-	held    []Decision // Those that were not sent, of instances that are not delivered here.
 }
 
 // fed is an UPDATE in flight.
@@ -69,10 +69,7 @@ func (t *TOB) onFedPull(from process.ID, pipe *retransmit.Pipe, next register.In
 	if t.leader != 0 && t.leader != t.self { // The receiver may turn to the leader as soon as it hears that.
 		f.room = 1
 	}
-	if o.feed != nil {
-		f.held = o.feed.held
-	}
-	o.feed, o.rejected = f, t.highest
+	o.feed, o.rejected, o.repeated = f, t.highest, 0
 	pipe.Hold(isRequest)
 	t.fill(f)
 }
@@ -147,16 +144,16 @@ func (t *TOB) sendFed(f *feed, batches []register.Value, goal register.Instance)
 	}
 }
 
-// resume sends what a feed has held back and will not bring.
+// resume sends the WRITEs that a feed has held back, and the decisions that it will not bring. Those were
+// held back too, or may be lost with the instances of the feed.
 func (t *TOB) resume(f *feed) {
 	f.until = t.next
-	f.pipe.Release()
-	for _, d := range f.held {
-		if d.Instance >= f.until {
-			t.Net.Send(f.to, d)
+	t.peer(f.to).repeated = f.pipe.Release()
+	for _, l := range slices.Sorted(maps.Keys(t.awaiting)) {
+		if d := t.awaiting[l]; d.known {
+			t.Net.Send(f.to, Decision{Instance: l, Value: d.value})
 		}
 	}
-	f.held = nil
 }
 
 func (t *TOB) endFeed(o *peer) {
@@ -166,16 +163,14 @@ func (t *TOB) endFeed(o *peer) {
 	o.feed = nil
 }
 
-// feeds takes the decision for a process that cannot have the value, and reports whether it has. It keeps the
-// decision while WRITEs are held back.
+// feeds takes the decision for a process that may lack the value, and reports whether it has. While WRITEs
+// are held back, it leaves the decision to the feed.
 func (t *TOB) feeds(p process.ID, d Decision) bool {
 	switch o := t.peers[p]; {
 	case o == nil:
 		return false
 	case o.feed != nil && o.feed.until == 0:
-		delivered := func(d Decision) bool { return d.Instance < t.next }
-		o.feed.held = append(slices.DeleteFunc(o.feed.held, delivered), d)
-	case d.Instance <= o.rejected:
+	case d.Instance <= o.rejected && (o.repeated == 0 || t.onTheWay(p, o.repeated)):
 		t.Net.Send(p, d)
 	default:
 		return false

@@ -109,7 +109,7 @@ func TestWritesFollowTheFeed(t *testing.T) {
 	require.Equal(t, []string{
 		"p2 DECISION(L2,1.p1.1)", "p2 DECISION(L4,1.p1.1)",
 		"p3 UPDATE(L1+1,next=L3)",
-		fmt.Sprint("p3 ", register.Write{Instance: 3}), "p3 DECISION(L4,1.p1.1,9 bytes)",
+		fmt.Sprint("p3 ", register.Write{Instance: 3}), "p3 DECISION(L4,0,9 bytes)",
 		"p3 UPDATE(L2+1,next=L3)",
 	}, p.out())
 	p.decide(p.consensus.proposals[1])
@@ -251,4 +251,20 @@ func TestHeartbeatsThatHaveWaitedTogetherCauseNoPull(t *testing.T) {
 		}
 		require.Equal(t, []string{"p3 PULL(L1)"}, p.out())
 	})
+}
+
+func TestAFeedIsFollowedByEachLaterValueOnce(t *testing.T) {
+	p := newPiped(t, 1)
+	p.lead(1)
+	p.broadcast("b")
+	p.broadcast("c")
+	p.write(3, 2)
+	p.decide(p.consensus.proposals[1])
+	p.out()
+	p.Receive(3, tob.Pull{Next: 1})
+	require.Equal(t, []string{"p3 UPDATE(L1+1,next=L2)", "p3 DECISION(L3,0,9 bytes)"}, p.out())
+	p.echo(3)
+	require.Equal(t, []string{fmt.Sprint("p3 ", register.Write{Instance: 2})}, p.out())
+	p.decide(p.consensus.proposals[0])
+	require.Contains(t, p.out(), "p3 DECISION(L2,1.p1.1)", "its WRITE was repeated")
 }
