@@ -14,8 +14,11 @@ import (
 	"paxon/internal/wait"
 )
 
-// dragonboatAttempt is the time after which a read is made again. A read that went to a dead leader is lost.
-const dragonboatAttempt = 100 * time.Millisecond
+// A call that went to a former leader is lost, and dragonboat reports only its time-out.
+const (
+	dragonboatAttempt = 100 * time.Millisecond // After this time a read is made again.
+	dragonboatLost    = 10 * time.Second       // After this time a write counts as lost.
+)
 
 // dragonboatStore is a table on dragonboat, which batches reads by itself.
 type dragonboatStore struct {
@@ -56,7 +59,10 @@ func (d dragonboatStore) Read(ctx context.Context, key uint64) (uint64, error) {
 // Write implements machines.Store. It repeats only a proposal that was not accepted.
 func (d dragonboatStore) Write(ctx context.Context, command []byte) error {
 	for {
-		_, err := d.host.SyncPropose(timeout{ctx, dragonboatTimeout}, d.session, command)
+		_, err := d.host.SyncPropose(timeout{ctx, dragonboatLost}, d.session, command)
+		if errors.Is(err, dragonboat.ErrTimeout) || errors.Is(err, dragonboat.ErrShardNotReady) {
+			return machines.ErrLost
+		}
 		if !errors.Is(err, dragonboat.ErrSystemBusy) {
 			return err
 		}

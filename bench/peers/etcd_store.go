@@ -23,7 +23,7 @@ type etcdStore struct {
 	mu      sync.Mutex
 	next    chan struct{}            // The reads that wait for the next ReadIndex, nil if there are none.
 	writes  []raftpb.Entry           // Not proposed yet.
-	writers map[uint64]chan struct{} // By the value that they write.
+	writers map[uint64]chan struct{} // By their value. A token says that the write may be lost.
 
 	// Of the goroutine that makes a turn.
 	asked       chan struct{} // The reads of the ReadIndex under way, nil if there is none.
@@ -72,7 +72,7 @@ func (e *etcdStore) Read(ctx context.Context, key uint64) (uint64, error) {
 
 // Write implements machines.Store.
 func (e *etcdStore) Write(ctx context.Context, command []byte) error {
-	done := make(chan struct{})
+	done := make(chan struct{}, 1)
 	e.mu.Lock()
 	first := len(e.writes) == 0
 	e.writes = append(e.writes, raftpb.Entry{Data: command})
@@ -87,7 +87,10 @@ func (e *etcdStore) await(ctx context.Context, first bool, done <-chan struct{})
 		e.inbox.call()
 	}
 	select {
-	case <-done:
+	case _, lost := <-done:
+		if lost {
+			return machines.ErrLost
+		}
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
@@ -135,6 +138,19 @@ func (e *etcdStore) ready(n *etcdNode, rd *raft.Ready) {
 		return r.index <= n.appliedUpTo
 	})
 	e.ask(n, rd.SoftState != nil) // A new leader is asked at once.
+	if rd.SoftState != nil {
+		e.loseWrites()
+	}
+}
+
+// loseWrites releases all writers. At a change of leader, etcd/raft drops proposals without a report.
+func (e *etcdStore) loseWrites() {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	for _, done := range e.writers {
+		done <- struct{}{}
+	}
+	clear(e.writers)
 }
 
 // apply applies entries, and releases their writers.

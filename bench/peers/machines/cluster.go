@@ -90,7 +90,8 @@ type total struct {
 	each          [members]period
 	reads, writes float64 // A second.
 	latency       *hdrhistogram.Histogram
-	checked       int // Calls that Porcupine has seen.
+	checked       int  // Calls that Porcupine has seen.
+	lost          bool // A change of leader has held up callers.
 }
 
 // millis returns a percentile of the latencies.
@@ -110,7 +111,7 @@ func (c *cluster) after(ctx context.Context, d time.Duration, do step, point str
 		p := t.each[m]
 		t.reads += float64(p.Reads) / p.Elapsed.Seconds()
 		t.writes += float64(p.Writes) / p.Elapsed.Seconds()
-		history = append(history, p.History...)
+		history, t.lost = append(history, p.History...), t.lost || p.Lost > 0
 		if err := bench.UnpackHistogram(t.latency, p.Latency); err != nil {
 			return t, err
 		}

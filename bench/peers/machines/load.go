@@ -49,6 +49,7 @@ type load struct {
 	value         atomic.Uint64 // The last that was written.
 	watched       atomic.Int64
 	reads, writes atomic.Int64 // Answers since the last cut.
+	lost          atomic.Int64 // Writes of a closed loop that have ended with ErrLost.
 
 	mu      sync.Mutex
 	latency *hdrhistogram.Histogram
@@ -144,6 +145,9 @@ func (l *load) call(ctx context.Context, key uint64, write bool, due time.Time) 
 	switch {
 	case err != nil && write && l.WriteRate > 0:
 		return nil // A killed leader takes writes with it. The history has them without an answer.
+	case errors.Is(err, ErrLost):
+		l.lost.Add(1)
+		return nil
 	case err != nil:
 		return err
 	}
@@ -170,7 +174,7 @@ func (l *load) note(o operation, answered bool) {
 func (l *load) cut(p *period) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	p.Reads, p.Writes = l.reads.Swap(0), l.writes.Swap(0)
+	p.Reads, p.Writes, p.Lost = l.reads.Swap(0), l.writes.Swap(0), l.lost.Load()
 	p.Latency = bench.PackHistogram(l.latency)
 	l.latency.Reset()
 }

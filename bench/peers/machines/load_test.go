@@ -76,3 +76,25 @@ func TestOpenLoop(t *testing.T) {
 	require.NoError(t, bench.UnpackHistogram(latency, p.Latency))
 	require.Equal(t, s.reads.Load(), latency.TotalCount())
 }
+
+// deposed is a Store that loses each write.
+type deposed struct{ Store }
+
+func (deposed) Write(context.Context, []byte) error { return ErrLost }
+
+// A write that a peer loses does not end the load. The period counts it, and the table shows it.
+func TestLostWrites(t *testing.T) {
+	l := startLoad(t.Context(), deposed{}, work{At: []int{0}, Callers: 1, Writes: 1}, 0)
+	require.NoError(t, l.stop())
+	var p period
+	l.cut(&p)
+	require.Positive(t, p.Lost)
+	require.Zero(t, p.Writes)
+
+	found, m := figures{}, mix{64, 10}
+	turn := trial{system: "peer", found: found}
+	turn.note(m, "reads", 1)
+	require.NotContains(t, found.rate("peer", m), "void")
+	turn.note(m, "deposed", 1)
+	require.Contains(t, found.rate("peer", m), "void")
+}

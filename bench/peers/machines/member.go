@@ -68,6 +68,7 @@ type period struct {
 	observed
 	Elapsed       time.Duration
 	Reads, Writes int64
+	Lost          int64 // Writes of the whole load that have ended with ErrLost.
 	Latency       [][2]int64
 	Profile       []byte
 	History       []operation // doStop: of the whole load.

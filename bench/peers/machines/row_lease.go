@@ -39,7 +39,7 @@ func measureLease(ctx context.Context, t trial, _ int) error {
 			}
 			t.note(m, "reads", sum.reads)
 			t.note(m, "checked", float64(sum.checked))
-			if sum.each[c.leader].Leader != c.leader {
+			if sum.lost || sum.each[c.leader].Leader != c.leader {
 				t.note(m, "deposed", 1)
 			}
 		}
@@ -53,10 +53,7 @@ func (p Plan) leaseTable(f figures) string {
 	checked := 0
 	rate := func(system string, m mix) string {
 		checked += f.of(system, m, "checked").sum()
-		if f.of(system, m, "deposed") != nil {
-			return f.of(system, m, "reads").String() + ", **void**: the leader changed"
-		}
-		return f.of(system, m, "reads").String()
+		return f.rate(system, m)
 	}
 	for _, m := range leaseMixes() {
 		cells := []any{m.callers, fmt.Sprint(m.percent, " %"), rate(leased(ours), m)}

@@ -35,6 +35,9 @@ func measureReads(ctx context.Context, t trial, _ int) error {
 			}
 			t.note(m, "reads", sum.reads)
 			t.note(m, "checked", float64(sum.checked))
+			if sum.lost {
+				t.note(m, "deposed", 1)
+			}
 		}
 		return nil
 	})
@@ -55,6 +58,14 @@ func control(ctx context.Context, t trial) error {
 	})
 }
 
+// rate is the cell of a system's reads a second.
+func (f figures) rate(system string, m mix) string {
+	if f.of(system, m, "deposed") != nil {
+		return f.of(system, m, "reads").String() + ", **void**: the leader changed"
+	}
+	return f.of(system, m, "reads").String()
+}
+
 func (p Plan) readsTable(f figures) string {
 	table := head("Linearizable reads a second",
 		"readers | writes | "+strings.Join(p.stores(), " | ")+" | to the better peer")
@@ -67,7 +78,7 @@ func (p Plan) readsTable(f figures) string {
 			if system != ours && (best == nil || reads.median() > best.median()) {
 				best = reads
 			}
-			cells = append(cells, reads)
+			cells = append(cells, f.rate(system, m))
 			checked += f.of(system, m, "checked").sum()
 		}
 		table.line(append(cells, f.of(ours, m, "reads").over(best))...)

@@ -3,6 +3,7 @@ package machines
 import (
 	"context"
 	"encoding/binary"
+	"errors"
 	"sync"
 
 	"paxon/bench"
@@ -19,6 +20,10 @@ type Store interface {
 	Leader() (int, error)
 	Close() error
 }
+
+// ErrLost is the error of a peer's Write that a change of leader may have dropped. Paxon repeats such a
+// write, and never returns this error.
+var ErrLost = errors.New("the write may be lost with a leader")
 
 // Peer is a system that has a Store.
 type Peer struct {
