@@ -368,7 +368,8 @@ func (h *held) together() []string {
 	return slices.Clone(h.begun)
 }
 
-// TestTogether shows which commands are in flight together, and KR4: they keep the limits.
+// TestTogether shows which commands are in flight together, and KR4: they keep the limits. Each batch
+// fits the server's first read of 4 KiB. A further read waits for only 1 ms, which a busy machine exceeds.
 func TestTogether(t *testing.T) {
 	sets := func(n, size int, keys ...string) string {
 		var b strings.Builder
@@ -384,8 +385,8 @@ func TestTogether(t *testing.T) {
 		"one key":                {"CONNECTION", sets(1000, 1, "a"), 20},
 		"other keys":             {"CONNECTION", sets(1000, 1, "a", "b"), 1},
 		"other keys, together":   {"KEY", sets(1000, 1, "a", "b"), 20},
-		"long values":            {"KEY", sets(1000, 900, "a", "b"), 6},
-		"one key, long values":   {"CONNECTION", sets(1000, 900, "a"), 6},
+		"long values":            {"KEY", sets(1000, 200, "a", "b"), 6},
+		"one key, long values":   {"CONNECTION", sets(1000, 200, "a"), 6},
 		"reads of one key share": {"CONNECTION", strings.Repeat("GET a\r\n", 10) + "PING\r\n", 1},
 		"unless there are changes": {
 			"CONNECTION", strings.Repeat("GET a\r\n", 10) + "SET a b\r\nPING\r\n", 11,
@@ -399,7 +400,7 @@ func TestTogether(t *testing.T) {
 			engine := newHeld()
 			server := start(t, func(config *redis.Config) {
 				config.Engine = engine
-				config.Limits = redis.Limits{Key: 1000, Value: 1000, Request: 6000, Pipeline: 20}
+				config.Limits = redis.Limits{Key: 300, Value: 1000, Request: 1300, Pipeline: 20}
 			})
 			conn, in := raw(t, server)
 			write(t, conn, "PAXON.ORDER "+c.order+"\r\n")
