@@ -50,9 +50,9 @@ func (p *piped) out() (all []string) {
 	return all
 }
 
-// echo answers the last probe to a process.
-func (p *piped) echo(from process.ID) {
-	p.links.Receive(from, retransmit.Packet{From: 1, To: 1, Seq: 2*p.probes[from] + 1})
+// echo answers the last probe to p3.
+func (p *piped) echo() {
+	p.links.Receive(3, retransmit.Packet{From: 1, To: 1, Seq: 2*p.probes[3] + 1})
 }
 
 // beats is so many heartbeats of a process, and returns what they have caused.
@@ -63,8 +63,9 @@ func (p *piped) beats(count int, from process.ID, next uint64) []string {
 	return p.out()
 }
 
-func (p *piped) write(to process.ID, l register.Instance) retransmit.Ticket {
-	return p.links.SSend(to, register.Write{Instance: l})
+// write sends a WRITE to p3.
+func (p *piped) write(l register.Instance) retransmit.Ticket {
+	return p.links.SSend(3, register.Write{Instance: l})
 }
 
 func TestAFeedSendsEachInstanceOnce(t *testing.T) {
@@ -89,7 +90,7 @@ func TestAFeedBeginsAgainAfterALoss(t *testing.T) {
 	p.Receive(3, tob.Pull{Next: 2})
 	p.Receive(3, tob.Pull{Next: 2})
 	require.Empty(t, p.out())
-	p.echo(3)
+	p.echo()
 	p.Receive(3, tob.Pull{Next: 2})
 	require.Equal(t, []string{"p3 UPDATE(L2+1,next=L3)"}, p.out())
 }
@@ -102,9 +103,9 @@ func TestWritesFollowTheFeed(t *testing.T) {
 	p.broadcast("d")
 	p.out()
 	p.Receive(3, tob.Pull{Next: 1})
-	p.links.Cancel(p.write(3, 2))
+	p.links.Cancel(p.write(2))
 	p.decide(p.consensus.proposals[0])
-	p.write(3, 3)
+	p.write(3)
 	p.decide(p.consensus.proposals[2])
 	require.Equal(t, []string{
 		"p2 DECISION(L2,1.p1.1)", "p2 DECISION(L4,1.p1.1)",
@@ -122,7 +123,7 @@ func TestWritesFollowTheFeed(t *testing.T) {
 // The receiver may be needed for a quorum.
 func TestNoWriteIsHeldForEver(t *testing.T) {
 	for name, happen := range map[string]func(p *piped){
-		"the UPDATEs are lost":  func(p *piped) { p.beats(1, 3, 1); p.echo(3); p.heard(3, 1) },
+		"the UPDATEs are lost":  func(p *piped) { p.beats(1, 3, 1); p.echo(); p.heard(3, 1) },
 		"it has another source": func(p *piped) { p.heard(3, 33) },
 		"it restarts":           func(p *piped) { p.Restarted(3) },
 		"the history is gone":   func(p *piped) { p.Receive(3, tob.Pull{Next: 2}); p.history.Truncate(39) },
@@ -132,7 +133,7 @@ func TestNoWriteIsHeldForEver(t *testing.T) {
 			p := newPiped(t, 40)
 			p.Receive(3, tob.Pull{Next: 1})
 			p.out()
-			p.write(3, 41)
+			p.write(41)
 			require.Empty(t, p.out())
 			happen(p)
 			require.Equal(t, []string{fmt.Sprint("p3 ", register.Write{Instance: 41})}, p.out())
@@ -145,7 +146,7 @@ func TestABaseIsSentOnceWhileItIsOnItsWay(t *testing.T) {
 	p.Receive(3, tob.PullBase{})
 	p.Receive(3, tob.PullBase{})
 	require.Equal(t, []string{"p3 BASE(L1,L2)"}, p.out())
-	p.echo(3)
+	p.echo()
 	p.Receive(3, tob.PullBase{})
 	require.Equal(t, []string{"p3 BASE(L1,L2)"}, p.out())
 }
@@ -258,12 +259,12 @@ func TestAFeedIsFollowedByEachLaterValueOnce(t *testing.T) {
 	p.lead(1)
 	p.broadcast("b")
 	p.broadcast("c")
-	p.write(3, 2)
+	p.write(2)
 	p.decide(p.consensus.proposals[1])
 	p.out()
 	p.Receive(3, tob.Pull{Next: 1})
 	require.Equal(t, []string{"p3 UPDATE(L1+1,next=L2)", "p3 DECISION(L3,0,9 bytes)"}, p.out())
-	p.echo(3)
+	p.echo()
 	require.Equal(t, []string{fmt.Sprint("p3 ", register.Write{Instance: 2})}, p.out())
 	p.decide(p.consensus.proposals[0])
 	require.Contains(t, p.out(), "p3 DECISION(L2,1.p1.1)", "its WRITE was repeated")
