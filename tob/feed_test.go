@@ -217,6 +217,17 @@ func TestTheLeaderTakesOverAFeed(t *testing.T) {
 	require.Equal(t, []string{"p2 PULL(L3)"}, update(fed()), "at the next UPDATE")
 }
 
+// The leader's heartbeats wait behind its UPDATEs, so its last one tells too little.
+func TestAnUpdateOfAFormerSourceTakesNoFeedFromTheLeader(t *testing.T) {
+	p := following(t)
+	require.Equal(t, []string{"p3 PULL(L1)"}, p.beats(8, 3, 99))
+	require.Equal(t, []string{"p2 PULL(L1)"}, p.beats(2, 2, 2))
+	p.Receive(3, tob.Update{First: 1, Batches: []register.Value{batch(stranger(0), 1, "a")}, Next: 99})
+	require.Empty(t, p.out())
+	p.heard(2, 2)
+	require.Equal(t, []string{"p3 PULL(L2)"}, p.beats(8, 3, 99), "the leader has no more after all")
+}
+
 func TestAnIdleTimeGivesAFollowerNoHeadStart(t *testing.T) {
 	p := following(t)
 	require.Empty(t, p.beats(99, 3, 1))

@@ -151,6 +151,19 @@ func (t *TOB) chooseSource(from process.ID) {
 	}
 }
 
+// pullRest follows an UPDATE that has helped, and whose sender has more.
+func (t *TOB) pullRest(from process.ID) {
+	switch feeder := t.feeder(); {
+	case feeder == 0 || feeder == from:
+		t.pull(from)
+	case feeder == t.pulling.source: // Its feed is under way, and its heartbeats wait behind it.
+	case t.has(feeder):
+		t.pull(feeder)
+	default:
+		t.pull(from)
+	}
+}
+
 // hurriesTo reports whether a change of leader is a reason to pull from a process at once. It is none while
 // this process starts and may not know the leader yet, while it delivers, or if the leader or its source has
 // what it lacks.
