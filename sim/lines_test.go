@@ -209,7 +209,7 @@ func TestFindingsOnThinLinks(t *testing.T) {
 	}{
 		{"long messages depose the leader", "fall+spring", 3, sim.ThinLinks, []uint64{0, 1}},
 		{"a process that returns pulls from two", "paxos", 3, sim.ThinLinks, []uint64{7, 182}},
-		{"it asks a follower first", "fall+spring", 3, sim.ThinLinks, []uint64{12826, 32024}},
+		{"it asks a follower first", "fall+spring", 3, sim.ThinLinks, []uint64{12826, 32024, 52856}},
 		{"a decision waits behind later WRITEs", "fall+spring", 3, sim.ThinLinks, []uint64{70347}},
 		{"a process lags by more than ClientIdle", "fall+spring", 3, sim.ThinLinks, []uint64{60394}},
 		{"late heartbeats make an auxiliary forward again", "cheap", 3, sim.ThinLinks, []uint64{118, 800}},

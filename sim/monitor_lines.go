@@ -18,8 +18,9 @@ const (
 	Throughput = "BW1 Progress"
 	// Economy says that a process is sent at most 1.25 times the delivered bytes, beside heartbeats. After an
 	// absence it may get twice what was on its way when it left, what it is sent until it knows the leader
-	// and a PULL has arrived, and one UPDATE. The relaxations seasons.TwoCopies and seasons.ManyCopies
-	// multiply the bound, and seasons.AnyCopies lifts it.
+	// and a PULL has arrived, and one UPDATE. The second part ends earlier if the process must keep up by
+	// then. The relaxations seasons.TwoCopies and seasons.ManyCopies multiply the bound, and
+	// seasons.AnyCopies lifts it.
 	Economy = "BW2 Economy"
 )
 

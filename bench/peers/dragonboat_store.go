@@ -60,13 +60,16 @@ func (d dragonboatStore) Read(ctx context.Context, key uint64) (uint64, error) {
 func (d dragonboatStore) Write(ctx context.Context, command []byte) error {
 	for {
 		_, err := d.host.SyncPropose(timeout{ctx, dragonboatLost}, d.session, command)
-		if errors.Is(err, dragonboat.ErrTimeout) || errors.Is(err, dragonboat.ErrShardNotReady) {
+		pause := dragonboatBusy
+		switch {
+		case errors.Is(err, dragonboat.ErrTimeout):
 			return machines.ErrLost
-		}
-		if !errors.Is(err, dragonboat.ErrSystemBusy) {
+		case errors.Is(err, dragonboat.ErrShardNotReady): // The member knows no leader.
+			pause = dragonboatTick
+		case !errors.Is(err, dragonboat.ErrSystemBusy):
 			return err
 		}
-		if err := wait.For(ctx, dragonboatBusy); err != nil {
+		if err := wait.For(ctx, pause); err != nil {
 			return err
 		}
 	}

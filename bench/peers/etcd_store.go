@@ -29,6 +29,7 @@ type etcdStore struct {
 	asked       chan struct{} // The reads of the ReadIndex under way, nil if there is none.
 	first, last uint64        // The numbers of the requests for them.
 	indexed     []etcdReads
+	term        uint64
 }
 
 // etcdReads are reads that may look once an index is applied.
@@ -137,8 +138,9 @@ func (e *etcdStore) ready(n *etcdNode, rd *raft.Ready) {
 		}
 		return r.index <= n.appliedUpTo
 	})
-	e.ask(n, rd.SoftState != nil) // A new leader is asked at once.
-	if rd.SoftState != nil {
+	e.ask(n, rd.SoftState != nil)                          // A new leader is asked at once.
+	if rd.SoftState != nil || rd.HardState.Term > e.term { // A new term may have the former leader.
+		e.term = max(e.term, rd.HardState.Term)
 		e.loseWrites()
 	}
 }

@@ -97,4 +97,5 @@ func TestLostWrites(t *testing.T) {
 	require.NotContains(t, found.rate("peer", m), "void")
 	turn.note(m, "deposed", 1)
 	require.Contains(t, found.rate("peer", m), "void")
+	require.Contains(t, found.ratio(ours, "peer", m), "void")
 }

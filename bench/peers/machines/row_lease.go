@@ -58,8 +58,7 @@ func (p Plan) leaseTable(f figures) string {
 	for _, m := range leaseMixes() {
 		cells := []any{m.callers, fmt.Sprint(m.percent, " %"), rate(leased(ours), m)}
 		for _, rival := range p.leaseRivals() {
-			ratio := f.of(leased(ours), m, "reads").over(f.of(rival, m, "reads"))
-			cells = append(cells, rate(rival, m), ratio)
+			cells = append(cells, rate(rival, m), f.ratio(leased(ours), rival, m))
 		}
 		table.line(cells...)
 	}

@@ -66,22 +66,30 @@ func (f figures) rate(system string, m mix) string {
 	return f.of(system, m, "reads").String()
 }
 
+// ratio is the cell of a system's reads over a rival's.
+func (f figures) ratio(system, rival string, m mix) string {
+	if f.of(system, m, "deposed") != nil || f.of(rival, m, "deposed") != nil {
+		return "**void**"
+	}
+	return fmt.Sprint(f.of(system, m, "reads").over(f.of(rival, m, "reads")))
+}
+
 func (p Plan) readsTable(f figures) string {
 	table := head("Linearizable reads a second",
 		"readers | writes | "+strings.Join(p.stores(), " | ")+" | to the better peer")
 	checked := 0
 	for _, m := range mixes() {
 		cells := []any{m.callers, fmt.Sprint(m.percent, " %")}
-		var best series
+		best := ""
 		for _, system := range p.stores() {
 			reads := f.of(system, m, "reads")
-			if system != ours && (best == nil || reads.median() > best.median()) {
-				best = reads
+			if system != ours && (best == "" || reads.median() > f.of(best, m, "reads").median()) {
+				best = system
 			}
 			cells = append(cells, f.rate(system, m))
 			checked += f.of(system, m, "checked").sum()
 		}
-		table.line(append(cells, f.of(ours, m, "reads").over(best))...)
+		table.line(append(cells, f.ratio(ours, best, m))...)
 	}
 	stale := "a violation"
 	if f.of(viewing, nil, "caught") == nil {
