@@ -26,7 +26,7 @@ import (
 type saving struct {
 	*nodetest.Cluster
 	t     *testing.T
-	reads atomic.Int64 // Of the log of p3, since its start.
+	reads atomic.Int64 // Of the log of p3.
 }
 
 func newSaving(t *testing.T, config nodetest.Config) *saving {
@@ -37,7 +37,6 @@ func newSaving(t *testing.T, config nodetest.Config) *saving {
 		if id != 3 {
 			return
 		}
-		s.reads.Store(0)
 		c.Storage.FS = errorfs.Wrap(c.Storage.FS, errorfs.InjectorFunc(func(op errorfs.Op) error {
 			if op.Kind == errorfs.OpFileReadAt && strings.HasSuffix(op.Path, ".seg") {
 				s.reads.Add(1)
@@ -58,9 +57,11 @@ func (s *saving) fill(messages int) (last tob.Position) {
 	return last
 }
 
-// restart starts p3, and returns how often it reads its log until it has compared all from first on.
+// restart starts p3, and returns how often it reads its log until it has compared all from first on. The reads
+// that open the storage do not count: they depend on the last checkpoint. The scan begins at a peer's report.
 func (s *saving) restart(first tob.Position) int64 {
 	s.Start(3)
+	s.reads.Store(0)
 	requireOneOrder(s.t, s.Cluster, first, 1, 2, 3)
 	requireOneOrder(s.t, s.Cluster, s.Broadcast(1, []byte("last")), 1, 2, 3)
 	return s.reads.Load()
@@ -89,6 +90,7 @@ func TestN7AStartHashesOnlyWhatTheSavedDigestsLack(t *testing.T) {
 		s := newSaving(t, nodetest.Config{Patience: soon})
 		first := s.Broadcast(1, []byte("first"))
 		last := s.fill(100)
+		synctest.Wait() // The digests are saved beside the event loop.
 		s.PowerFailure(3)
 		few := s.restart(first)
 		s.Stop(2, 3)
