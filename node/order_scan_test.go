@@ -57,8 +57,9 @@ func (s *saving) fill(messages int) (last tob.Position) {
 	return last
 }
 
-// restart starts p3, and returns how often it reads its log until it has compared all from first on. The reads
-// that open the storage do not count: they depend on the last checkpoint. The scan begins at a peer's report.
+// restart starts p3, and returns how often it reads its log until it has compared all from first on. The
+// reads that open the storage do not count: they depend on the last checkpoint. The scan begins at a
+// peer's report.
 func (s *saving) restart(first tob.Position) int64 {
 	s.Start(3)
 	s.reads.Store(0)
