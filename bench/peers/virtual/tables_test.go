@@ -238,7 +238,8 @@ func TestLeaderStays(t *testing.T) {
 	})
 }
 
-// Each silent client has sent one message. The processor time is real, so the test only prints it.
+// Each silent client has sent one message. The processor time is real and that of all three processes, so the
+// test only prints it. Many clients make checkpoints rarer, so the first load must create more log files.
 func TestSilentClients(t *testing.T) {
 	used := func() time.Duration {
 		var u syscall.Rusage
@@ -246,7 +247,7 @@ func TestSilentClients(t *testing.T) {
 		require.NoError(t, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
 		return time.Duration(u.Utime.Nano() + u.Stime.Nano())
 	}
-	rows := table(t, "silent clients", "processor time for a message, of all three processes")
+	rows := table(t, "silent clients", "processor time for a message, while the log grows", "afterwards")
 	count, rounds := 1<<12, []int{100}
 	if all {
 		count, rounds = 1<<20, slices.Repeat([]int{0, 65_000}, 5)
@@ -261,11 +262,14 @@ func TestSilentClients(t *testing.T) {
 				require.NoError(w.t, leader.Submit(w.ctx, m, func(tob.Outcome) {}))
 			}
 			pass(time.Second)
-			before, want := used(), int64(first+clients+count)
-			w.closedLoop(1, count, 1024, 128)
-			w.await(time.Minute, func() bool { return w.everywhere() == want })
-			require.Equal(w.t, want, w.everywhere())
-			rows.Add(clients, (used()-before)/time.Duration(count))
+			load := func(want int64) time.Duration {
+				before := used()
+				w.closedLoop(1, count, 1024, 128)
+				w.await(time.Minute, func() bool { return w.everywhere() == want })
+				require.Equal(w.t, want, w.everywhere())
+				return (used() - before) / time.Duration(count)
+			}
+			rows.Add(clients, load(int64(first+clients+count)), load(int64(first+clients+2*count)))
 		})
 	}
 }
