@@ -8,9 +8,9 @@ import (
 	"paxon/internal/builds"
 )
 
-// A released build runs version 1, and this one version 2.
+// The newest release runs version 1, and this one version 2.
 func TestUpgrade(t *testing.T) {
 	s := newSite(t)
-	s.earlier = builds.Of(t, "f52f1456", "./examples/scheduler")
+	s.earlier = builds.Of(t, "61266683", "./examples/scheduler")
 	s.joinAndUpgrade()
 }

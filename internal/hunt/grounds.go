@@ -20,17 +20,22 @@ import (
 // liveFolder has the tests that need root. Each is a ground of its own.
 const liveFolder = "deploy/live"
 
+// upgradeTest is the name of the tests that upgrade from the releases that .ci/run leaves out.
+const upgradeTest = "TestUpgradeFromTheOthers"
+
 // grounds lists all grounds. The jobs of each depend only on the seed and on the clone.
 func grounds(clone string, seed uint64) ([]*ground, error) {
 	tests, err := laws.Tests(os.DirFS(clone))
 	if err != nil {
 		return nil, err
 	}
-	var fuzzed, searched []string // Folders of packages.
+	var fuzzed, upgraded, searched []string // Folders of packages.
 	for _, t := range tests {
 		switch {
 		case strings.HasPrefix(t.Name, "Fuzz") && !slices.Contains(fuzzed, t.Dir):
 			fuzzed = append(fuzzed, t.Dir)
+		case t.Tag == laws.HuntTag && t.Name == upgradeTest:
+			upgraded = append(upgraded, t.Dir)
 		case t.Tag == laws.HuntTag && t.Dir != liveFolder && !slices.Contains(searched, t.Dir):
 			searched = append(searched, t.Dir)
 		}
@@ -62,6 +67,7 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		g("torture", 3, short, "histories", draw().torture(listed)),
 		g("fuzz", 4, long, of("packages", fuzzed), draw().fuzz(scripts, fuzzed)),
 		g("searches", 6, long, of("packages", searched), draw().searches(scripts, searched)),
+		g("upgrades", 1, long, "packages", once(upgrades(scripts, upgraded))),
 		g("ext4", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfExt4")),
 		g("xfs", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfXFS")),
 		g("systemd", 1, long, "test", once(draw().live(clone, "TestUnitsUnderSystemd"))),
@@ -213,6 +219,12 @@ func (d *drawer) searches(scripts string, packages []string) func() (job, bool) 
 		left--
 		return job{[]string{"bash", filepath.Join(scripts, "tagged"), laws.HuntTag, next()}, 1, true}, true
 	}
+}
+
+// upgrades has all its packages in one job, so that even the shortest hunt runs them.
+func upgrades(scripts string, packages []string) func() (job, bool) {
+	args := append([]string{"bash", filepath.Join(scripts, "tagged"), laws.HuntTag}, packages...)
+	return func() (job, bool) { return job{args: args, units: len(packages)}, len(packages) > 0 }
 }
 
 // live runs one test of the liveFolder.

@@ -167,6 +167,14 @@ func TestTheSeedDeterminesTheJobs(t *testing.T) {
 	})
 }
 
+func TestOneJobHasAllUpgrades(t *testing.T) {
+	all, err := grounds("../..", 1)
+	require.NoError(t, err)
+	j, ok := all[slices.IndexFunc(all, func(g *ground) bool { return g.name == "upgrades" })].next()
+	require.True(t, ok)
+	assert.Equal(t, "bash ../../.ci/tagged hunt examples/scheduler node/released", strings.Join(j.args, " "))
+}
+
 func TestMistakes(t *testing.T) {
 	for _, c := range []struct{ args, seed, want string }{
 		{"", "", "no minutes: expected bash .ci/hunt MINUTES"},

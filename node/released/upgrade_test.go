@@ -1,4 +1,4 @@
-//go:build upgrade
+//go:build upgrade || hunt
 
 package released_test
 
@@ -40,12 +40,16 @@ const (
 	most = 7
 )
 
-// TestUpgrade replaces an earlier build by this one, one process at a time and under load. It needs git, and
-// a clone with its history. The commits are one for each form of the greeting, and every release.
-func TestUpgrade(t *testing.T) {
+// commits has every release, and a commit for each form of the greeting. The oldest comes first.
+var commits = []string{"bdddd68", "9a53b85", "3c37db8e", "f52f1456", "61266683"}
+
+// upgradeFrom replaces each earlier build by this one, one process at a time and under load. It needs git,
+// and a clone with its history.
+func upgradeFrom(t *testing.T, from ...string) {
+	t.Helper()
 	today := builds.Today(t, "./cmd/paxon")
 	logging.Disable() // The client of Redis logs each dial of a process that is down.
-	for _, commit := range []string{"bdddd68", "9a53b85", "3c37db8e", "f52f1456"} {
+	for _, commit := range from {
 		t.Run(commit, func(t *testing.T) {
 			earlier := builds.Of(t, commit, "./cmd/paxon")
 			t.Run("broadcast", func(t *testing.T) { upgrade(t, earlier, today, broadcasts()) })

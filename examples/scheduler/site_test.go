@@ -1,4 +1,4 @@
-//go:build long || upgrade
+//go:build long || upgrade || hunt
 
 package main
 
@@ -204,8 +204,6 @@ func (s *site) awaitMembers() {
 		return voters == 3
 	})
 }
-
-func TestJoinedAndUpgradedUnderLoadAndKills(t *testing.T) { newSite(t).joinAndUpgrade() }
 
 // joinAndUpgrade makes a cluster of version 1, and upgrades one process at a time. It checks SC1 and SC2.
 func (s *site) joinAndUpgrade() {

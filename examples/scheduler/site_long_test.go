@@ -1,0 +1,7 @@
+//go:build long
+
+package main
+
+import "testing"
+
+func TestJoinedAndUpgradedUnderLoadAndKills(t *testing.T) { newSite(t).joinAndUpgrade() }

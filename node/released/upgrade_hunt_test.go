@@ -1,0 +1,7 @@
+//go:build hunt
+
+package released_test
+
+import "testing"
+
+func TestUpgradeFromTheOthers(t *testing.T) { upgradeFrom(t, commits[1:len(commits)-1]...) }
