@@ -21,6 +21,7 @@ func TestEarlierFormatsKeepTheirTraces(t *testing.T) {
 		"testdata/formats/2.json": "bcca03ed0b4b993a",
 		"testdata/formats/3.json": "292816fbd72c4055",
 		"testdata/formats/4.json": "426f458ad232f4cf",
+		"testdata/formats/5.json": "0bb7ac8f18109da5",
 	} {
 		file, err := os.ReadFile(name)
 		require.NoError(t, err)

@@ -26,11 +26,18 @@
 //	commuting   p1 to p3 of the engine generalized, with snapshots and a truncated history
 //	etcd        the only process of examples/etcd, with a snapshot; a test of that module opens it
 //
+// Commit 61266683 has written:
+//
+//	rewound    the two clusters of machines, with owners; the history sets the agreed time back
+//	diverged   p1, which is barred because its order differs, and p2 and p3 with their digests
+//	family2    as family, for mencius and raft
+//	etcd2      as etcd, at version 2; a command in the history has too little room for its response
+//
 // Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes
-// be upgraded one after the other. testdata/tags.txt has the tag of every message. With the build tag
-// upgrade, a test builds earlier commits and upgrades running clusters: see docs/upgrade.md.
+// be upgraded one after the other. testdata/tags.txt has the tag of every message. With the build tags
+// upgrade and hunt, tests build earlier commits and upgrade running clusters: see docs/upgrade.md.
 //
 // The script write makes an archive, except the Byzantine ones: node/released/write PAXON NAME. The archive
 // of a released build never changes.

@@ -4,7 +4,6 @@ package released_test
 
 import (
 	"context"
-	"os"
 	"path/filepath"
 	"testing"
 	"time"
@@ -18,16 +17,19 @@ import (
 
 // The directories of seasons with records of their own have their messages, and go on.
 func TestFamily(t *testing.T) {
-	all := released.Unpack(t, "family")
-	variants, err := os.ReadDir(all)
-	require.NoError(t, err)
-	require.Len(t, variants, 7)
-	for _, v := range variants {
-		t.Run(v.Name(), func(t *testing.T) {
+	var all []string
+	for _, archive := range []string{"family", "family2"} {
+		dirs, err := filepath.Glob(filepath.Join(released.Unpack(t, archive), "*"))
+		require.NoError(t, err)
+		all = append(all, dirs...)
+	}
+	require.Len(t, all, 9)
+	for _, dir := range all {
+		variant := filepath.Base(dir)
+		t.Run(variant, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			defer cancel()
-			dir := filepath.Join(all, v.Name())
-			n := open(t, node.Config{Cluster: "local", Variant: v.Name()}, dir, "", 1, 2, 3)[0]
+			n := open(t, node.Config{Cluster: "local", Variant: variant}, dir, "", 1, 2, 3)[0]
 			_, err := n.Broadcast(ctx, []byte("more"))
 			require.NoError(t, err)
 			var found []string

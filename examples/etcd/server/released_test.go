@@ -66,13 +66,18 @@ func contents(t *testing.T, at client) string {
 	return strings.Join(lines, "\n") + "\n"
 }
 
-// The archive has a snapshot, and commands of each kind behind it.
+// Each archive has a snapshot, and commands behind it. Those of etcd are of each kind. One of etcd2 has too
+// little room, and must stay without effect.
 func TestReleasedDirectory(t *testing.T) {
-	dir := released.Unpack(t, "etcd")
-	expected, err := os.ReadFile(filepath.Join(dir, "contents"))
-	require.NoError(t, err)
-	_, at := single(t, dir)
-	require.Equal(t, string(expected), contents(t, at))
-	_, err = at.Put(t.Context(), &pb.PutRequest{Key: []byte("more"), Lease: 10})
-	require.NoError(t, err)
+	for _, name := range []string{"etcd", "etcd2"} {
+		t.Run(name, func(t *testing.T) {
+			dir := released.Unpack(t, name)
+			expected, err := os.ReadFile(filepath.Join(dir, "contents"))
+			require.NoError(t, err)
+			_, at := single(t, dir)
+			require.Equal(t, string(expected), contents(t, at))
+			_, err = at.Put(t.Context(), &pb.PutRequest{Key: []byte("more"), Lease: 10})
+			require.NoError(t, err)
+		})
+	}
 }

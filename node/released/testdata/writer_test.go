@@ -13,6 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/machine"
+	"paxon/node"
+	"paxon/process"
+	"paxon/register"
 	"paxon/tob"
 )
 
@@ -94,4 +97,55 @@ func TestWriteCommuting(t *testing.T) {
 			time.Sleep(20 * time.Millisecond)
 		}
 	}
+}
+
+func TestWriteRewound(t *testing.T) {
+	must := func(_ any, err error) { require.NoError(t, err) }
+	for _, kind := range kindsOfMachine() {
+		ctx, dir := t.Context(), filepath.Join(os.Getenv("INTO"), kind)
+		all := replicas(t, machine.Config{Clock: func() time.Time { return noon().Add(time.Hour) }}, dir)
+		must(all[0].Do(ctx, []byte("ahead")))
+		for _, r := range all {
+			require.NoError(t, r.CatchUp(ctx))
+			must(r.Truncate(ctx))
+		}
+		for _, r := range all {
+			require.NoError(t, r.Close())
+		}
+
+		all = replicas(t, machine.Config{Clock: noon}, dir)
+		require.Eventually(t, func() bool { // All replicas must have reported.
+			by, _ := all[0].RewindTime(ctx)
+			return by > 0
+		}, patience, 10*time.Millisecond)
+		must(all[0].Do(ctx, []byte("rewound")))
+		for _, r := range all {
+			require.NoError(t, r.CatchUp(ctx))
+		}
+		for _, r := range all {
+			require.NoError(t, r.Close())
+		}
+	}
+}
+
+func TestWriteDiverged(t *testing.T) {
+	c, dir := node.Config{Cluster: "released", Peers: peers(t), Logger: quiet()}, os.Getenv("INTO")
+	c.Storage.SegmentBytes = 1 << 20 // The digests are saved after so many bytes.
+	for id := process.ID(1); id <= processes; id++ {
+		c.Process, c.Dir = id, filepath.Join(dir, id.String())
+		require.NoError(t, node.RestoreHistory(c, 1, func(yield func(register.Value, error) bool) {
+			for l := uint64(1); l <= 20; l++ {
+				payload := make([]byte, 64<<10)
+				if id == 1 && l == 7 {
+					payload[0] = 1
+				}
+				if !yield(tob.AppendRun(nil, tob.Client{Process: 1}, l, [][]byte{payload}), nil) {
+					return
+				}
+			}
+		}))
+	}
+	odd := open(t, c, dir, "p", 1, 2, 3)[0]
+	require.Eventually(t, func() bool { return odd.Err() != nil }, patience, time.Millisecond)
+	t.Log(odd.Err())
 }

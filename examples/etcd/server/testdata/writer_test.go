@@ -47,3 +47,16 @@ func TestWriteEtcd(t *testing.T) {
 	t.Log(contents(t, at))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "contents"), []byte(contents(t, at)), 0o600))
 }
+
+func TestWriteEtcd2(t *testing.T) {
+	ctx, dir := t.Context(), os.Getenv("INTO")
+	must := func(_ any, err error) { require.NoError(t, err) }
+	s, at := single(t, dir)
+	require.Eventually(t, s.limited.Load, time.Minute, 10*time.Millisecond)
+	must(at.LeaseGrant(ctx, &pb.LeaseGrantRequest{ID: 10, TTL: 9e9}))
+	must(at.Put(ctx, &pb.PutRequest{Key: []byte("key"), Value: fmt.Appendf(nil, "%*s", 2*firstRoom, "long")}))
+	must(s.Replica().Truncate(ctx))
+	// The first command of this call has too little room, so only the second one makes a revision.
+	must(at.Put(ctx, &pb.PutRequest{Key: []byte("key"), Value: []byte("short"), PrevKv: true}))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "contents"), []byte(contents(t, at)), 0o600))
+}
