@@ -13,8 +13,8 @@ import (
 	"paxon/teach/internal/living"
 )
 
-// Serve answers the page for ever. It defines the function paxonHandle, which takes a teach.Request as JSON and
-// returns a teach.Reply as JSON. Its second argument hears of the progress of a search. It also defines
+// Serve answers the page for ever. It defines the function paxonHandle, which takes a teach.Request as JSON
+// and returns a teach.Reply as JSON. Its second argument hears of the progress of a search. It also defines
 // paxonLearn, which answers the chapters, and paxonLiving, which runs the living log.
 func Serve(library teach.Library) {
 	debug.SetGCPercent(400) // The heap is small, and a collection stops the page.
