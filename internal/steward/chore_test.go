@@ -30,7 +30,6 @@ func joins(p process.ID, name string, w tob.Wish) tob.Edit {
 }
 
 func TestChores(t *testing.T) {
-	const patience, lost = 10, 100
 	type edits = []tob.Edit
 	type seen = map[process.ID]Condition // All other processes are ready.
 	down := func(ticks int) Condition { return Condition{Silence: ticks, Idle: ticks, Met: true} }
