@@ -13,7 +13,6 @@ import (
 	"paxon/internal/wait"
 	"paxon/omega"
 	"paxon/process"
-	"paxon/register"
 	"paxon/seasons"
 	"paxon/tob"
 )
@@ -102,8 +101,8 @@ func (n *Node) awaitLeader(ctx context.Context, wanted func(p process.ID) bool) 
 	}
 }
 
-// Ready returns nil if the process can serve. It must be Healthy, in the configuration, connected to the
-// leader, and not too far behind to catch up. A learner must have caught up, and a machine must keep up. The
+// Ready returns nil if the process can serve. It must be Healthy, in the configuration, and connected to the
+// leader. It must have caught up (tob.Pace), so a quorum can count on it. A machine must keep up too. The
 // error is that of Healthy, ErrNoLeader, or a *StalledError.
 func (n *Node) Ready(ctx context.Context) error {
 	if n.closing.Load() {
@@ -172,18 +171,16 @@ func (s Status) ready() error {
 			"have only those from %d on: replace it by \"paxon members replace\"",
 			s.Process, s.NextBatch, s.LeftBehind)}
 	}
-	learner := slices.Contains(c.Learners, s.Process) && !slices.Contains(c.Members, s.Process)
+	ahead := s.NextBatch + 1
 	for _, p := range s.Peers {
-		switch {
-		case p.ID != s.Leader:
-		case !p.Connected:
+		if ahead = max(ahead, p.Next); p.ID == s.Leader && !p.Connected {
 			return &StalledError{fmt.Sprintf("%v is not connected to the leader %v: check whether its "+
 				"address %s can be reached from here", s.Process, p.ID, p.Address)}
-		// A heartbeat may overtake the decisions of one window.
-		case learner && p.Next > s.NextBatch+register.Instance(c.Limits.Window):
-			return &StalledError{fmt.Sprintf("%v is a learner, and still lacks %d instances: use another "+
-				"one for now", s.Process, p.Next-s.NextBatch)}
 		}
+	}
+	if s.CatchingUp {
+		return &StalledError{fmt.Sprintf("%v catches up, and still lacks %d instances: use another one for "+
+			"now, and stop no other process", s.Process, ahead-s.NextBatch)}
 	}
 	return nil
 }

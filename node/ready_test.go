@@ -38,12 +38,12 @@ func TestReadyWhenItCanServe(t *testing.T) {
 	require.ErrorContains(t, s.ready(), "not connected to the leader p2")
 	s.Peers[0].Connected = true
 	require.NoError(t, s.ready())
-	s.NextBatch, s.Peers[0].Next = 10, 15
-	require.ErrorContains(t, s.ready(), "p1 is a learner, and still lacks 5 instances")
-	s.NextBatch++
-	require.NoError(t, s.ready())
-	s.NextBatch, s.Configuration.Members = 1, []process.ID{1, 2, 3}
-	require.NoError(t, s.ready(), "a member serves while it is behind")
+	s.NextBatch, s.Peers[0].Next, s.CatchingUp = 10, 15, true
+	require.ErrorContains(t, s.ready(), "p1 catches up, and still lacks 5 instances")
+	s.Configuration.Members = []process.ID{1, 2, 3}
+	require.ErrorContains(t, s.ready(), "stop no other process")
+	s.CatchingUp = false
+	require.NoError(t, s.ready(), "its decisions are in flight")
 	s.LeftBehind = 7
 	require.ErrorContains(t, s.ready(), "cannot catch up")
 	s.Leader = 0

@@ -38,6 +38,8 @@ type Status struct {
 	// HeldFor, which has not delivered it durably.
 	HeldBytes int64
 	HeldFor   process.ID
+	// CatchingUp says that this process takes no part in new instances yet (tob.Behind).
+	CatchingUp bool
 	// LeftBehind is above 0 if this process cannot catch up. It is then the oldest instance that the others
 	// keep, which is beyond NextBatch.
 	LeftBehind register.Instance
@@ -92,6 +94,7 @@ func (n *Node) status() Status {
 	}
 	s.Address = n.config.own(s.Configuration.Home(n.id).Address)
 	s.HeldBytes, s.HeldFor = n.loop.retention.held()
+	s.CatchingUp = n.loop.parts.TOB().Pace(n.id) == tob.Behind
 	s.LeftBehind, _ = n.loop.behind.find(n.loop.parts.TOB())
 	for _, a := range n.attachments {
 		a.status(&s)

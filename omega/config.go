@@ -35,9 +35,9 @@ type Config struct {
 
 	// Lag is how many instances a leader may be behind another process. A process that is further behind
 	// does not lead, so that broadcasts do not wait until it has caught up. Zero is for any number. If it
-	// is zero, package seasons takes tob.Limits.Window: a leader begins no instance further ahead than
-	// that, so that it never gets further behind by itself.
-	// Default: tob.Limits.Window.
+	// is zero, package seasons sets Hooks.Trails, which goes by time. It also puts tob.Limits.Window here,
+	// for detectors that do not know that hook.
+	// Default: 0.
 	Lag uint64
 
 	// Failover says what replaces a leader before its time-out has passed. Package omega/failover reads it,
@@ -93,6 +93,13 @@ type Hooks struct {
 	Beat func(from process.ID, h Heartbeat)
 	// Waiting reports whether this process waits for a decision. Only then does it doubt a silent leader.
 	Waiting func() bool
+	// Trails reports whether this process gets new instances much later than another one. It then leaves the
+	// leadership to the others, if that one is fit. Trails takes the place of Config.Lag.
+	Trails func(p process.ID) bool
+	// Behind reports whether another process catches up, so that a quorum with it would wait.
+	Behind func(p process.ID) bool
+	// Met is called when this process begins to hear another one, and when that one begins to hear it.
+	Met func(p process.ID, told Progress)
 	// Lags reports whether this process lags behind another one, although by less than Config.Lag.
 	Lags func(behind process.ID) bool
 	// Changed is called when Trusted has changed.

@@ -21,7 +21,7 @@ import (
 //	Omega.Failover            ByDoubt            more ways to replace a leader before its time-out
 //	Omega.Tick                2 ms       13 ms   a silent leader is deposed later; fewer false changes
 //	Omega.OrderlyStart        true               a start without faults has one leader
-//	Omega.Lag                 Window             a process may lead although it is further behind
+//	Omega.Lag                 0, for tob.Pace    a process may lead although it is further behind
 //	Retransmit.Interval       200 ms     1 s     later repetition of lost messages; less of it in vain
 //	Retransmit.MaxInterval    2 s        5 s     fewer repetitions to a process that is down
 //	Retransmit.AckDelay       50 ms              fewer packets that only acknowledge
@@ -47,7 +47,7 @@ import (
 // times Limits.Batch bounds the bytes that are decided in a round trip.
 type Options struct {
 	Retransmit retransmit.Config
-	Omega      omega.Config // Lag is Limits.Window if it is 0.
+	Omega      omega.Config
 	Limits     tob.Limits
 }
 

@@ -174,11 +174,8 @@ func (v Variant) Build(h Host, o Options) *Process {
 
 // buildOmega makes the failure detector of a process, whose broadcast comes later.
 func (v Variant) buildOmega(h Host, o Options, p *Process) {
-	if o.Omega.Lag == 0 {
-		o.Omega.Lag = o.Limits.Window
-	}
 	roles, configurations, alone := v.Roles, h.Configurations, v.alone()
-	p.omega = v.Omega(h, retransmit.For[omega.Heartbeat](p.links), o.Omega, omega.Hooks{
+	hooks := omega.Hooks{
 		Healthy:    h.Healthy,
 		Progress:   func() omega.Progress { return p.broadcast.Progress() },
 		Heard:      func(from process.ID, told omega.Progress) { p.broadcast.Heard(from, told) },
@@ -189,7 +186,16 @@ func (v Variant) buildOmega(h Host, o Options, p *Process) {
 		MayLead: func(q process.ID) bool {
 			return roles.Proposes(q) && configurations.Current().MayLead(q, alone)
 		},
-	})
+	}
+	if o.Omega.Lag == 0 {
+		o.Omega.Lag = o.Limits.Window
+		hooks.Trails = func(q process.ID) bool { return p.broadcast.Trails(q) }
+		hooks.Behind = func(q process.ID) bool {
+			return p.links.Pipe(q) != nil && roles.Keeps(q) && p.broadcast.Pace(q) == tob.Behind
+		}
+		hooks.Met = func(q process.ID, told omega.Progress) { p.broadcast.Met(q, told) }
+	}
+	p.omega = v.Omega(h, retransmit.For[omega.Heartbeat](p.links), o.Omega, hooks)
 	p.trust, p.innermost = Meet[trust](h), *Meet[innermost](h)
 	p.trust.follow(p.omega)
 }

@@ -60,7 +60,8 @@
 //	Which messages go next? Which are duplicates?               package internal/pool, table.go
 //	What if a message of a client never comes?                  withdraw.go
 //	What ends a duel of leaders?                                duel.go
-//	How does a process catch up over a full link?               feed.go, source.go
+//	How does a process catch up over a full link?               feed.go, source.go, catchup.go
+//	Does a process take part in new instances?                  pace.go
 //	When does a batch wait though the window has room?          pacing.go
 //	How does a process skip instances that were dropped?        install.go
 //	When may history be dropped?                                checkpoint.go, history.go

@@ -65,7 +65,7 @@ func (e *end) start(incarnation process.Incarnation, disk process.Disk[tob.Check
 	e.TOB = tob.New(tob.Parts{
 		Net: retransmit.For[tob.Message](e.links.Links), Incarnation: incarnation,
 		Consensus: e.consensus, Leader: e, History: e.history, Disk: disk, Limits: e.limits, Images: e.images,
-		Wary: e.wary,
+		Wary: e.wary, Pipe: e.links.Pipe,
 		Deliver: func(l register.Instance, batch register.Value) {
 			var offset uint32
 			for m := range tob.Unpack(batch) {

@@ -25,7 +25,6 @@ func newPiped(t *testing.T, instances int) *piped {
 	e := newEnd(t, func(l *tob.Limits) { l.Update, l.Window, l.Ahead = 1, 4, 8 })
 	p := &piped{e, map[process.ID]uint64{}}
 	p.links.Order(func(process.ID) bool { return true })
-	p.Pipe = p.links.Pipe
 	p.deliverMore(instances)
 	return p
 }

@@ -29,7 +29,7 @@ func TestCommentsTellTheDefaults(t *testing.T) {
 		},
 		"../omega/config.go": {
 			fmt.Sprint(w.Interval), fmt.Sprint(w.Timeout), fmt.Sprintf("%v and %v", w.Increase, w.MaxTimeout),
-			fmt.Sprintf("%v and true with Summer", w.Alone), "tob.Limits.Window",
+			fmt.Sprintf("%v and true with Summer", w.Alone), fmt.Sprint(w.Lag),
 			[]string{"ByTimeout", "ByHints", "ByDoubt"}[w.Failover], fmt.Sprint(w.EffectiveTick()),
 			fmt.Sprint(w.OrderlyStart),
 		},

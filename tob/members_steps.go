@@ -47,38 +47,6 @@ type Editing struct {
 	Works func(p process.ID) bool
 }
 
-// pace tells whether a process keeps up with the leader. Under load it is never within a window of it.
-type pace struct {
-	goal   register.Instance // The leader's nextBatch at an earlier heartbeat of the process.
-	missed int               // So many heartbeats since then have not reached the goal.
-	kept   int               // So many goals in a row were reached, up to keptUp.
-}
-
-const (
-	// keptUp is 2, because a non-voter may still pull at the first heartbeat that reaches its goal.
-	keptUp = 2
-	// goalBeats is how many heartbeats a process has to reach a goal. Each one is a round trip out of date.
-	goalBeats = 4
-)
-
-// paceForReconfiguration follows a heartbeat at a leader whose configuration has a target.
-func (t *TOB) paceForReconfiguration(o *peer) {
-	if t.Configurations.view.Value.latest.Target != nil && t.leader == t.self && !o.early.heard {
-		o.pace.heard(o.next, t.next)
-	}
-}
-
-func (p *pace) heard(follower, leader register.Instance) {
-	switch {
-	case p.goal != 0 && follower >= p.goal:
-		*p = pace{goal: leader, kept: min(p.kept+1, keptUp)}
-	case p.goal != 0 && p.missed+1 < goalBeats:
-		p.missed++
-	default:
-		*p = pace{goal: leader}
-	}
-}
-
 // reconfigure is Log.Amendment. A leader proposes one configuration at a time.
 func (t *TOB) reconfigure(free register.Instance) (batch register.Value) {
 	a, c := &t.reconfiguring, t.Configurations
@@ -170,7 +138,7 @@ func (t *TOB) lagging(c Configuration) []process.ID {
 }
 
 func (t *TOB) keepsUp(p process.ID) bool {
-	return (p == t.self || t.peer(p).pace.kept >= keptUp) && t.hears(p)
+	return p == t.self && t.hears(p) || t.Pace(p) == Abreast
 }
 
 // quorate reports whether c would have a quorum with other members, of which only some count. An auxiliary

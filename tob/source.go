@@ -36,7 +36,7 @@ const bunched = time.Millisecond
 
 // source is the process that this one has asked, if that one has what it lacks. Otherwise it is 0.
 func (t *TOB) source() process.ID {
-	if p := t.pulling.source; p != 0 && t.has(p) {
+	if p := t.catchUp.source(); p != 0 && t.has(p) {
 		return p
 	}
 	return 0
@@ -51,7 +51,7 @@ func (t *TOB) has(p process.ID) bool { return t.peer(p).next > t.next && !t.drop
 // feeder is the leader, if this process would pull from it. Otherwise it is 0.
 func (t *TOB) feeder() process.ID {
 	l, _ := t.Leader.Leader()
-	if l != 0 && l != t.pulling.deaf && t.pipe(l) != nil && t.peer(l).next > 0 && !t.dropped(l) {
+	if l != 0 && l != t.catchUp.stall.deaf && t.pipe(l) != nil && t.peer(l).next > 0 && !t.dropped(l) {
 		return l
 	}
 	return 0
@@ -64,7 +64,7 @@ func (t *TOB) Arriving(from process.ID) {
 	}
 	source := t.source()
 	if from != source && from != t.leader && t.leader != t.self {
-		t.pulling.unheard = from
+		t.catchUp.stall.unheard = from
 	}
 	if from != source && (source != 0 || from != t.leader && t.has(from)) {
 		return
@@ -80,25 +80,25 @@ func (t *TOB) Arriving(from process.ID) {
 func (t *TOB) heardThroughPipe(from process.ID, before register.Instance) {
 	o := t.peer(from)
 	t.followFeed(o)
-	if from == t.pulling.unheard {
-		t.pulling.unheard = 0
+	if from == t.catchUp.stall.unheard {
+		t.catchUp.stall.unheard = 0
 	}
-	if !t.pulling.started && (before > 0 || t.heardAll()) {
-		t.pulling.started = true
+	if t.catchUp.stage == starting && (before > 0 || t.heardAll()) {
+		t.catchUp.stage = following
 		l := t.feeder()
-		if l != 0 && t.has(l) && t.pulling.unheard == 0 && t.delivers && !t.copying.tableless {
+		if l != 0 && t.has(l) && t.catchUp.stall.unheard == 0 && t.delivers && !t.copying.tableless {
 			t.pull(l)
 		}
 	}
-	if t.pulling.at != t.next || t.deliverable() {
-		t.pulling.at, t.pulling.unheard = t.next, 0
+	if t.catchUp.stall.at != t.next || t.deliverable() {
+		t.catchUp.stall.at, t.catchUp.stall.unheard = t.next, 0
 		for _, p := range t.known() {
 			t.peers[p].stillness = stillness{}
 		}
 	}
 	if o.next <= t.next {
-		if o.stillness = (stillness{}); from == t.pulling.source {
-			t.pulling.source = 0
+		if o.stillness = (stillness{}); from == t.catchUp.source() {
+			t.catchUp.leaveSource()
 		}
 		return
 	}
@@ -138,12 +138,12 @@ func (t *TOB) chooseSource(from process.ID) {
 		}
 		return
 	case from == feeder && source != 0: // Its WRITEs would double the rest of that feed.
-	case t.pulling.from != 0 && t.dropped(t.pulling.from) && !t.dropped(from):
+	case t.catchUp.from != 0 && t.dropped(t.catchUp.from) && !t.dropped(from):
 	case still >= stillBeats && (from == feeder || feeder == 0 && source == 0):
 	case still < switchBeats:
 		return
 	case source != 0 && source == feeder:
-		t.pulling.deaf = feeder
+		t.catchUp.stall.deaf = feeder
 	}
 	t.pull(from)
 	for _, p := range t.known() {
@@ -156,7 +156,7 @@ func (t *TOB) pullRest(from process.ID) {
 	switch feeder := t.feeder(); {
 	case feeder == 0 || feeder == from:
 		t.pull(from)
-	case feeder == t.pulling.source: // Its feed is under way, and its heartbeats wait behind it.
+	case feeder == t.catchUp.source(): // Its feed is under way, and its heartbeats wait behind it.
 	case t.has(feeder):
 		t.pull(feeder)
 	default:
@@ -170,6 +170,7 @@ func (t *TOB) pullRest(from process.ID) {
 func (t *TOB) hurriesTo(p process.ID) bool {
 	feeder := t.feeder()
 	first := t.source() == 0 || t.leader == t.self
-	return t.pipe(p) == nil || t.pulling.started && !t.deliverable() && t.pulling.unheard == 0 &&
+	informed := t.catchUp.stage != starting && t.catchUp.stall.unheard == 0
+	return t.pipe(p) == nil || informed && !t.deliverable() &&
 		(p == feeder || first && (feeder == 0 || !t.has(feeder)))
 }

@@ -21,7 +21,8 @@ type doubtedPeer struct {
 }
 
 // heard ignores which instances the sender claims to have begun.
-func (s doubting) heard(from process.ID, before register.Instance, _ omega.Progress) {
+func (s doubting) heard(from process.ID, before register.Instance, p omega.Progress) {
+	s.t.followPaces(from, min(register.Instance(p.Next), s.t.ahead()))
 	if s.t.behind(from, before) {
 		s.t.pullDoubted(from)
 	}
@@ -72,7 +73,9 @@ func (t *TOB) onDoubtedUpdate(from process.ID, m Update) {
 			}
 		}
 	}
-	if t.catchingUp = t.ahead() > t.next; !t.catchingUp {
+	if t.ahead() > t.next {
+		t.catchUp.helped()
+	} else {
 		t.caughtUp()
 	}
 }

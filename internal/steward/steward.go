@@ -200,7 +200,7 @@ func (s *Part) announce(c tob.Configuration) {
 	}
 }
 
-// explain tells why a learner that runs gets no vote, if only an operator can change that.
+// explain tells why a learner that runs gets no vote, if an operator can change that.
 func (s *Part) explain(c tob.Configuration) {
 	for _, p := range c.Learners {
 		seen, old := s.Look(p), c.Succeeds(p)
@@ -213,6 +213,9 @@ func (s *Part) explain(c tob.Configuration) {
 		case old != 0 && s.Look(old).Heard && !slices.Contains(c.Target, p):
 			s.tellOnce(p, what, fmt.Errorf("%v has its name %q, and runs: expected one machine for a name: "+
 				"stop one of the two", old, c.Home(p).Label.Name))
+		case s.peer(p).slow >= s.limits.patience:
+			s.tellOnce(p, what, fmt.Errorf("%v has not caught up with the leader: expected room on the link "+
+				"between them: if this lasts, lower the load", p))
 		}
 	}
 }

@@ -71,25 +71,8 @@ type peer struct {
 	met, sentStatuses bool
 
 	silence, awaited, idle int
-	pace                   pace
+	slow                   int               // For so long this leader has seen it work without keeping up.
 	goal                   register.Instance // What this leader had when the peer came up, 0 if unknown.
-}
-
-// pace tells whether a learner keeps up. Under load it never has all that the leader has.
-type pace struct {
-	goal register.Instance // What the leader had delivered some ticks ago.
-	age  int
-	kept bool // The learner has reached the last goal in time.
-}
-
-// paceTicks is the time for a goal. The broadcast allows as many heartbeats before it changes the members.
-const paceTicks = 4
-
-func (p *pace) follow(learner, leader register.Instance) {
-	if reached := p.goal != 0 && learner >= p.goal; reached || p.goal == 0 || p.age == paceTicks {
-		*p = pace{goal: leader, kept: reached}
-	}
-	p.age++
 }
 
 func (w *watch) peer(p process.ID) *peer {
@@ -191,7 +174,7 @@ func (w *watch) count(c tob.Configuration) {
 		if slices.Contains(c.Learners, p) {
 			w.countLearner(c, q, leader)
 		} else {
-			q.goal, q.awaited, q.idle, q.speaks, q.pace = 0, 0, 0, false, pace{}
+			q.goal, q.awaited, q.idle, q.slow, q.speaks = 0, 0, 0, 0, false
 		}
 	}
 	for _, q := range w.peers {
@@ -213,7 +196,10 @@ func (w *watch) countLearner(c tob.Configuration, q *peer, leader process.ID) {
 	case q.goal == 0:
 		q.goal = w.tob.Next()
 	}
-	if q.pace.follow(r.Next, w.tob.Next()); !slices.Contains(c.Target, q.id) {
+	if q.slow = min(q.slow+1, forEver); q.goal == 0 || !w.slow(q.id) {
+		q.slow = 0
+	}
+	if !slices.Contains(c.Target, q.id) {
 		q.awaited = 0
 	} else if leader != 0 {
 		q.awaited = min(q.awaited+1, forEver)
@@ -224,6 +210,8 @@ func (w *watch) countLearner(c tob.Configuration, q *peer, leader process.ID) {
 		q.idle = min(q.idle+1, forEver)
 	}
 }
+
+func (w *watch) slow(p process.ID) bool { return w.tob.Pace(p) != tob.Abreast }
 
 // lacks returns the version that a peer needs for a vote, or 0 if it has that. That is the lowest version of
 // the members. A rise to it may be on its way since before the peer has joined, and would stop the peer.
@@ -254,7 +242,7 @@ func (w *watch) condition(p process.ID) Condition {
 	}
 	q, directory := w.peer(p), w.tob.Editing.Directory
 	c := Condition{
-		Heard: w.heard(q), Lacks: w.lacks(q), Slow: !q.pace.kept, Awaited: q.awaited, Idle: q.idle,
+		Heard: w.heard(q), Lacks: w.lacks(q), Slow: w.slow(p), Awaited: q.awaited, Idle: q.idle,
 		Met: q.met || w.tob.Configurations.Latest().Home(p).Directory != "" ||
 			directory != nil && directory(p) != "",
 	}

@@ -8,7 +8,6 @@ import (
 	"paxon/internal/report"
 	"paxon/omega"
 	"paxon/process"
-	"paxon/register"
 )
 
 // replicas is a machine that has heard of the states of some peers.
@@ -41,15 +40,5 @@ func TestTheReportOfAnEarlierBuild(t *testing.T) {
 			}
 		}
 		require.Equal(t, c.work, work, name)
-	}
-}
-
-func TestALearnerKeepsUpWithinSomeTicks(t *testing.T) {
-	for lag, keeps := range map[register.Instance]bool{0: true, paceTicks: true, paceTicks + 1: false} {
-		var p pace
-		for leader := register.Instance(100); leader < 120; leader++ { // One instance in each tick.
-			p.follow(leader-lag, leader)
-		}
-		require.Equal(t, keeps, p.kept, "%d ticks behind", lag)
 	}
 }

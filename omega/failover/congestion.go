@@ -9,7 +9,11 @@ import (
 
 // On a full link the bytes of the leader come in bursts, with gaps longer than the patience. Its uplink is
 // shared, so one follower may hear nothing while another one receives. A probe may also wait behind a long
-// FORWARD. So no process doubts while any process tells of congestion. The time-out still runs.
+// FORWARD. So no process doubts while a process tells of congestion. The time-out still runs.
+//
+// That process may only have a thin line of its own, on which the bytes are seconds old. So its word does not
+// outweigh what a quorum sees. A follower stops believing it while the leader answers that follower promptly.
+// And its bytes prolong the time-out of the others only while no quorum is without any.
 
 const (
 	// slowTicks is for how many ticks a packet must be incomplete to be slow. Each further tick adds as many
@@ -81,10 +85,37 @@ func (f *Part) gauge() (again bool) {
 	return again || c.ticks > 0
 }
 
-// congested reports whether any process tells of congestion.
+// congested reports whether this process sees congestion, or believes another one that tells of it.
 func (f *Part) congested() bool {
-	return f.congestion.ticks > 0 || slices.ContainsFunc(f.net.All(), func(p process.ID) bool {
+	return f.congestion.ticks > 0 || f.congestionTold(samples)
+}
+
+// congestionTold reports whether a process tells of congestion, against fewer prompt answers of the leader.
+func (f *Part) congestionTold(answers int) bool {
+	return slices.ContainsFunc(f.net.All(), func(p process.ID) bool {
 		o := f.speaker(p)
-		return o != nil && o.standing.Congested
+		return o != nil && o.standing.Congested && o.refuted < answers
 	})
+}
+
+// weigh takes an answer of the leader, or a change of leader. A prompt answer speaks against a full uplink.
+func (f *Part) weigh(prompt bool) {
+	for _, o := range f.peers {
+		if o != nil && prompt && o.standing.Congested {
+			o.refuted = min(o.refuted+1, samples)
+		} else if o != nil {
+			o.refuted = 0
+		}
+	}
+}
+
+// hearCongestion takes the flags of a heartbeat.
+func (f *Part) hearCongestion(o *peer) {
+	if !o.standing.Congested {
+		o.refuted = 0
+	}
+	starves := func(o *peer) bool { return !o.standing.Receives || o.trusts != f.trusted }
+	if !starves(o) && !f.quorum(starves) {
+		f.Detector.Arriving(f.trusted)
+	}
 }

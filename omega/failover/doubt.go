@@ -192,7 +192,10 @@ func (f *Part) probing() bool {
 func (f *Part) exchangeProbes(from process.ID, o *peer) {
 	s, p := o.standing, &o.probes
 	if p.timed != 0 && s.Answer >= p.timed {
-		p.measure(min(f.doubt.now-p.sent+1, f.timeout()), from == f.trusted)
+		took := min(f.doubt.now-p.sent+1, f.timeout())
+		if p.measure(took, from == f.trusted); from == f.trusted {
+			f.weigh(took < p.distance+slowTicks)
+		}
 	}
 	if s.Answer == p.open {
 		p.open = 0
@@ -217,10 +220,11 @@ func (f *Part) judge() {
 		return
 	}
 	patience, ok := f.patience()
+	answered := func(o *peer) bool { return o.speaks && o.probes.open == 0 }
 	switch {
 	case !ok:
 		f.acquit()
-	case !d.silent && d.now-d.since >= patience && f.quorum(func(o *peer) bool { return o.probes.open == 0 }):
+	case !d.silent && d.now-d.since >= patience && f.quorum(answered):
 		d.silent, f.stale = true, true
 	}
 	if d.silent && f.quorum(func(o *peer) bool { return o.standing.Silent && o.standing.Doubts == d.of }) {
@@ -228,12 +232,12 @@ func (f *Part) judge() {
 	}
 }
 
-// quorum reports whether this process and those that agree could decide without the doubted leader.
+// quorum reports whether this process and those that agree could decide without the leader.
 func (f *Part) quorum(agrees func(o *peer) bool) bool {
 	voters := f.givenRoster().Voters
 	var some []process.ID
 	for _, p := range voters {
-		if o := f.speaker(p); p == f.net.Self() || p != f.doubt.of && o != nil && agrees(o) {
+		if o := f.known(p); p == f.net.Self() || p != f.trusted && o != nil && !f.Suspects(p) && agrees(o) {
 			some = append(some, p)
 		}
 	}
@@ -241,7 +245,8 @@ func (f *Part) quorum(agrees func(o *peer) bool) bool {
 }
 
 // ageDoubt precedes each regular heartbeat. That heartbeat probes new peers, and all while requests wait. So
-// the patience knows the noise of the present load before the first doubt.
+// the patience knows the noise of the present load before the first doubt. It probes the leader while a
+// process tells of congestion.
 func (f *Part) ageDoubt() {
 	d := &f.doubt
 	for _, p := range f.net.All() {
@@ -250,7 +255,8 @@ func (f *Part) ageDoubt() {
 			continue
 		}
 		o.probes.noise -= (o.probes.noise + fade - 1) / fade
-		sample := o.probes.answers < samples || d.waited && p != f.trusted
+		sample := o.probes.answers < samples || d.waited && p != f.trusted ||
+			p == f.trusted && f.congestionTold(samples+1)
 		if f.founded && f.doubts() && d.of == 0 && o.probes.open == 0 && sample {
 			f.probe(o)
 		}

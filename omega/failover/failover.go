@@ -66,6 +66,7 @@ type life struct {
 	hints       hints
 	probes      probes
 	incomplete  int // 1 more than the ticks for which its next packet has been arriving, or 0.
+	refuted     int // The leader's prompt answers in a row while it tells of congestion, up to samples.
 }
 
 // New makes the part of one process, with its Detector. It does nothing before Start.
@@ -144,9 +145,7 @@ func (f *Part) Receive(from process.ID, h omega.Heartbeat) {
 		f.Alive(from)
 		f.revive(from, o)
 		f.merge(s.Records)
-		if s.Receives && h.Trusts == f.trusted {
-			f.Detector.Arriving(f.trusted)
-		}
+		f.hearCongestion(o)
 	}
 	if s.Early {
 		f.ReceiveEarly(from, h)
@@ -182,6 +181,7 @@ func (f *Part) changed() {
 		f.peer(f.trusted).deposed = false
 	}
 	f.acquit()
+	f.weigh(false)
 	if f.hooks.Changed != nil {
 		f.hooks.Changed()
 	}

@@ -24,9 +24,9 @@ type Standing struct {
 	// Silent says that a quorum has answered the sender, and that leader has not.
 	Doubts          process.ID
 	Rallies, Silent bool
-	// Congested says that packets between the sender and the leader arrive slowly. No process doubts then.
+	// Congested says that packets between the sender and the leader arrive slowly. That suspends the doubt.
 	// Receives adds that bytes of that leader have reached the sender in this interval. They prolong its
-	// time-out everywhere, because TCP can starve one connection of a full uplink for seconds.
+	// time-out at a minority, because TCP can starve one connection of a full uplink for seconds.
 	Congested, Receives bool
 	// Probe asks for an answer at once, if it is higher than the last one. Answer is the last Probe of the
 	// receiver.

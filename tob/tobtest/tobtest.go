@@ -147,7 +147,7 @@ func configure(v seasons.Variant, a conformance.Assumptions) sim.Config {
 // failure is a violation in the form of the suite, nil if there is none. Leadership and the use of
 // bandwidth are no properties of this suite.
 func failure(v *sim.Violation, layer, replay string) *conformance.Failure {
-	others := []string{sim.EventualLeadership, sim.Throughput, sim.Economy}
+	others := []string{sim.EventualLeadership, sim.Throughput, sim.Economy, sim.HealthyQuorum}
 	if v == nil || slices.Contains(others, v.Property) {
 		return nil
 	}

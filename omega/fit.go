@@ -1,0 +1,84 @@
+package omega
+
+import (
+	"slices"
+
+	"paxon/process"
+)
+
+// This file decides whether a process is fit to lead (trap 3).
+
+// Fit reports whether this process is able to lead:
+//
+//   - The roster lets it, and its storage makes progress.
+//   - Enough voters hear it, or Config.Alone says that none need to. Voters that catch up count only if
+//     the others have no quorum without them.
+//   - It lags behind no process that it hears and is heard by. From such a process it can get what it
+//     lacks.
+func (d *Detector) Fit() bool {
+	r := d.roster()
+	heardBy := append(make([]process.ID, 0, len(r.Voters)), d.net.Self())
+	for _, o := range d.others {
+		if o != nil && o.onList && o.hearsMe {
+			if d.lags(o) {
+				return false
+			}
+			if slices.Contains(r.Voters, o.id) {
+				heardBy = append(heardBy, o.id)
+			}
+		}
+	}
+	return r.Leads && d.healthy &&
+		(d.config.Alone || d.hooks.Enough.Both(r.Voters, heardBy) && !d.hindered(r.Voters, heardBy))
+}
+
+// lags reports whether this process is too far behind another one to lead.
+func (d *Detector) lags(o *other) bool {
+	h := &d.hooks
+	return o.ahead || o.fit && h.Trails != nil && h.Trails(o.id) || h.Lags != nil && h.Lags(o.id)
+}
+
+// hindered reports whether this process is heard by a quorum only with processes that catch up, while a fit
+// process hears a quorum of others. Some links of this process are then cut.
+func (d *Detector) hindered(voters, heardBy []process.ID) bool {
+	behind := func(p process.ID) bool {
+		o := d.other(p)
+		return o != nil && o.hearsMe && !o.fit && d.hooks.Behind(p)
+	}
+	if d.hooks.Behind == nil || len(heardBy) == len(voters) ||
+		d.hooks.Enough.Both(voters, slices.DeleteFunc(heardBy, behind)) {
+		return false
+	}
+	useless := func(p process.ID) bool { return p == d.net.Self() || behind(p) || !slices.Contains(voters, p) }
+	return slices.ContainsFunc(d.others, func(o *other) bool {
+		return o != nil && o.fit && d.hooks.Enough.Both(voters, slices.DeleteFunc(slices.Clone(o.hears), useless))
+	})
+}
+
+// compare finds out from a heartbeat whether its sender is fit, and whether it hears this process.
+func (d *Detector) compare(o *other, h Heartbeat, early bool) {
+	heardMe := o.hearsMe
+	o.fit, o.trusts = h.Fit, h.Trusts
+	o.hearsMe = slices.Contains(h.Hears, d.net.Self())
+	if (!o.met || o.hearsMe && !heardMe) && d.hooks.Met != nil {
+		d.hooks.Met(o.id, h.Progress)
+	}
+	if o.met = true; d.hooks.Behind != nil {
+		o.hears = h.Hears
+	}
+	if d.config.Lag > 0 && (!heardMe || d.trusted != d.net.Self()) {
+		d.countLag(o, h, early)
+	}
+}
+
+// countLag is the rule of Config.Lag. A process counts as ahead until two regular heartbeats in a row say
+// otherwise. After the first one, this process may still lack what was decided while it caught up.
+func (d *Detector) countLag(o *other, h Heartbeat, early bool) {
+	own, before := d.hooks.Progress().Next, o.wasAhead
+	now := h.Progress.Next > own && h.Progress.Next-own > d.config.Lag
+	if early && !now {
+		return
+	}
+	o.wasAhead = now
+	o.ahead = o.wasAhead || before
+}

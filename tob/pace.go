@@ -1,0 +1,149 @@
+package tob
+
+import (
+	"paxon/omega"
+	"paxon/process"
+	"paxon/register"
+)
+
+// Pace says whether a process takes part in new instances. Readiness, changes of the members and the choice
+// of a leader all go by it. A count of instances would not do: one long value can take seconds, and hundreds
+// of short ones a millisecond. So a process has some heartbeats to deliver what another one has told of.
+type Pace uint8
+
+// The paces, from the slowest.
+const (
+	// Behind is a process that catches up. A quorum with it would wait for its backlog.
+	Behind Pace = iota
+	// Trailing is a process that gets each new instance, but later than others. It should not lead.
+	Trailing
+	// Abreast is a process that no quorum would wait for.
+	Abreast
+)
+
+const (
+	// goalBeats is how many heartbeats a process has to reach a goal. Each one is a round trip out of date.
+	goalBeats = 4
+	// trailBeats is for how many it may trail by more than Limits.Ahead. The followers of a full uplink drift
+	// apart, because the leader waits only for the quickest.
+	trailBeats = 40
+	// queuedWindows is by how many times the open instances a peer may lack their decisions. On a full link a
+	// decision waits behind the later WRITEs, and a non-voter gets each value one such wait after the voters.
+	queuedWindows = 4
+)
+
+// chase follows how quickly one process delivers what another one has.
+type chase struct {
+	pace  Pace
+	goal  register.Instance // What the other one had at an earlier heartbeat, 0 before the first.
+	beats int               // The heartbeats since then, up to trailBeats.
+}
+
+// follow takes a regular heartbeat. Each goal that is reached in time raises the pace, unless a catch-up has
+// brought it. A late process may trail, or else begins anew.
+func (c *chase) follow(next, goal register.Instance, fed, mayTrail bool) {
+	if next < c.goal {
+		c.beats = min(c.beats+1, trailBeats)
+	}
+	switch timely := c.beats < goalBeats; {
+	case next >= c.goal:
+		if timely && !fed && c.goal != 0 {
+			c.pace = min(c.pace+1, Abreast)
+		}
+	case timely:
+		return
+	case mayTrail && !fed && c.pace != Behind:
+		c.pace = Trailing
+		return
+	default:
+		c.pace = Behind
+	}
+	c.goal, c.beats = goal, 0
+}
+
+// ownChase is the chase of this process after a peer.
+type ownChase struct {
+	chase
+	told register.Instance // The last nextBatch of the peer.
+	led  bool              // This process has led when it took the goal.
+}
+
+// Pace compares another process with this one, or this one with all that it hears. Without a pipe, only a
+// leader with non-voters or a target follows another process. A process without a history calls itself
+// Abreast.
+func (t *TOB) Pace(p process.ID) Pace {
+	if !t.hears(p) {
+		return Behind
+	}
+	if p != t.self {
+		return t.peer(p).chase.pace
+	}
+	pace := Abreast
+	for _, q := range t.Configurations.All() {
+		if t.hears(q) {
+			pace = min(pace, t.paceBeside(q))
+		}
+	}
+	return pace
+}
+
+// Trails reports whether this process is not Abreast of another one. It is omega.Hooks.Trails.
+func (t *TOB) Trails(p process.ID) bool { return t.paceBeside(p) != Abreast }
+
+func (t *TOB) paceBeside(p process.ID) Pace {
+	if c := &t.peer(p).own.Value; c.goal != 0 {
+		return c.pace
+	}
+	return Abreast
+}
+
+// hasAll reports whether this process lacks nothing of a peer's nextBatch. During a catch-up it cannot know,
+// because heartbeats wait behind UPDATEs.
+func (t *TOB) hasAll(told register.Instance) bool { return t.next >= told && !t.catchUp.unfinished() }
+
+// Met hears that this process and another one have got in touch. Either may have been away, so both must show
+// their pace anew. It is omega.Hooks.Met.
+func (t *TOB) Met(p process.ID, told omega.Progress) {
+	if o := t.peer(p); t.delivers {
+		o.chase, o.own.Value = chase{}, ownChase{}
+		t.followOwnPace(&o.own.Value, register.Instance(told.Next))
+	}
+}
+
+// followPaces follows a heartbeat, whose sender is believed to have the instances below told.
+func (t *TOB) followPaces(from process.ID, told register.Instance) {
+	o := t.peer(from)
+	if o.early.heard {
+		return
+	}
+	t.followOwnPace(&o.own.Value, told)
+	for _, p := range t.Configurations.All() { // A peer may have sent its last heartbeat.
+		if c := &t.peer(p).own.Value; c.goal != 0 && t.hasAll(c.told) {
+			c.pace = Abreast
+		}
+	}
+	if c := &t.Configurations.view.Value.latest; t.pipe(from) != nil {
+		queued := min(t.next-1, register.Instance(queuedWindows*len(t.open)))
+		o.chase.follow(o.next, t.next-queued, o.feed != nil, false)
+	} else if t.leader == t.self && (c.Target != nil || c.Learners != nil) {
+		o.chase.follow(o.next, t.next, false, false)
+	}
+}
+
+// followOwnPace compares this process with a peer. A leader needs only what was decided before it led.
+// Where followers count votes or propose, they may be quicker, and the leadership would go to and fro.
+func (t *TOB) followOwnPace(c *ownChase, told register.Instance) {
+	leads := t.leader == t.self
+	if t.hasAll(told) || leads && c.led && t.hasAll(c.goal) {
+		*c = ownChase{chase{pace: Abreast, goal: t.next}, told, leads}
+		return
+	}
+	c.told = told
+	near := c.beats < trailBeats || t.hasRoomFor(c.goal)
+	if c.follow(t.next, told, t.catchUp.unfinished(), near); c.beats == 0 {
+		c.led = leads
+	}
+	if !t.hasRoomFor(told) { // It would reject the next WRITE, however quickly it pulls.
+		c.pace = min(c.pace, Trailing)
+	}
+}
