@@ -154,7 +154,7 @@ func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
 	f.StringVar(&o.Failover, "failover", string(sim.OddSeeds),
 		"the `SEEDS` whose runs have failover: odd, all or none")
 	f.StringVar(&o.Links, "links", string(sim.MixedLinks),
-		"the `KIND` of links: plain, ordered, thin, or mixed for some runs of each")
+		"the `KIND` of links: plain, ordered, thin, uneven, or mixed for some runs of each")
 	f.StringVar(&o.Aim, "aim", string(sim.AimSome),
 		"the `SEEDS` whose runs aim faults at recoveries: some, all or none")
 	f.StringVar(&o.Trace, "trace", "", "write every event to `FILE`, as NDJSON; for a single run")

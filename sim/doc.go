@@ -31,6 +31,10 @@
 //
 //	BW1 BW2             the pace of the lines, and each byte about once   see Throughput and Economy
 //
+// In others a minority is slow, far behind, frozen, restarting or cut off until the faults heal:
+//
+//	HQ1                 a healthy quorum waits for no other process   see HealthyQuorum
+//
 // With Config.Aim, some runs aim faults at new leaders, fresh decisions, and rare types of message or record.
 // So one recovery interrupts another: see Aiming.
 //

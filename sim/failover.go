@@ -64,9 +64,12 @@ const (
 const tick = time.Millisecond
 
 // Options returns o with the setting of failover that the run has given the present incarnation. It also
-// applies OrderlyStart.
+// applies OrderlyStart. With Ordered, tob.Pace replaces a Lag of one window, as on real machines.
 func (h *Host) Options(o seasons.Options) seasons.Options {
 	o.Omega.OrderlyStart = h.world.has(OrderlyStart)
+	if h.world.has(Ordered) && o.Omega.Lag == o.Limits.Window {
+		o.Omega.Lag = 0
+	}
 	if h.setting != "" {
 		o.Omega.Failover, o.Omega.Tick = settings()[h.setting], tick
 	}

@@ -22,8 +22,12 @@ const (
 	// ThinLinks give each process a Line as well, and make the messages long. Half of these runs are steady:
 	// see Throughput. The others have all faults but duplicates, which TCP does not make.
 	ThinLinks Linking = "thin"
+	// UnevenLinks give each process a Line, and a minority faults that last: see HealthyQuorum. They are
+	// OrderedLinks in a run that lacks crashes, partitions, messages of its own or a third process. That is
+	// also so with joins, and for a variant that may wait for any process.
+	UnevenLinks Linking = "uneven"
 	// MixedLinks are ordered for the seeds that leave 4, 5 or 6 when divided by 7. Of these, the seeds that
-	// leave 13 when divided by 35 are thin.
+	// leave 13 when divided by 35 are thin, and those that leave 27 when divided by 70 are uneven.
 	MixedLinks Linking = "mixed"
 )
 
@@ -34,6 +38,8 @@ func (l Linking) of(seed uint64) Linking {
 		return l
 	case seed%35 == 13:
 		return ThinLinks
+	case seed%70 == 27:
+		return UnevenLinks
 	case seed%7 >= 4:
 		return OrderedLinks
 	}
@@ -64,17 +70,21 @@ const longer = 64
 // but that of the faults, because a steady run has none of these.
 func (r *runner) drawLinks(seed uint64) {
 	links := r.config.Links.of(seed)
-	if links == OrderedLinks || links == ThinLinks {
+	if links == OrderedLinks || links == ThinLinks || links == UnevenLinks {
 		r.switches = switches()
 	} else if r.config.Faults == (Faults{}) {
 		r.switches = []Switch{OrderlyStart}
+	}
+	c := &r.config
+	if links == UnevenLinks && c.Faults.Crashes && c.Faults.Partitions && c.Broadcasts > 0 && !c.Joins &&
+		c.Processes > 2 && r.plan.unhindered {
+		r.drawUneven(seed)
 	}
 	if links != ThinLinks {
 		return
 	}
 	r.thin = rng(seed, 17)
 	r.faults.duplicates, r.faults.old = 0, 0
-	c := &r.config
 	if c.Broadcasts > 0 && !c.Joins && c.Liars == 0 && r.thin.IntN(2) == 0 {
 		r.steady, r.mayLeave = true, c.Faults.Partitions || c.Faults.Crashes
 		c.Faults, c.Upsets, c.Edits, c.Together, c.Duration = Faults{}, &Upsets{}, 0, 0, 2*c.Duration
@@ -85,6 +95,9 @@ func (r *runner) drawLinks(seed uint64) {
 
 // drawLines draws the lines of a thin run. The slowest one carries about twice the load.
 func (r *runner) drawLines() {
+	if r.uneven != nil {
+		r.uneven.drawLines()
+	}
 	if r.thin == nil {
 		return
 	}
@@ -111,6 +124,9 @@ func idleRate(n int) int { return (n - 1) * (64 + 8*n) * int(time.Second/heartbe
 
 // lengthen adapts the limits to long messages. Batch stays odd or even: see options.
 func (r *runner) lengthen(l *tob.Limits) {
+	if r.uneven != nil {
+		r.uneven.widen(l)
+	}
 	if r.thin == nil || r.config.Broadcasts == 0 {
 		return
 	}

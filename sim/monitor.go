@@ -53,6 +53,7 @@ type Monitor struct {
 	views     *viewMonitor    // Nil in a variant without Liars.
 	calm      calm            // Of a run with failover.
 	load      *load           // Nil unless the run is steady.
+	health    *health         // Nil unless it has UnevenLinks.
 }
 
 // NewMonitor makes a monitor of a world.
@@ -118,6 +119,7 @@ func (m *Monitor) observe(o Observation) {
 	}
 	m.seen.See(o)
 	m.load.see(o)
+	m.health.see(o)
 	if v := m.seen.violation; v != nil && m.last == nil {
 		m.seen.violation = nil // It keeps one only.
 		m.violate(*v)

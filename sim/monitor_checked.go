@@ -32,6 +32,7 @@ func (m *Monitor) checked() string {
 	add(m.edits != nil, OneSet, Steps, Free, InTheEnd)
 	add(m.load != nil, Throughput)
 	add(m.load != nil && !seen.relaxed.lavish, Economy)
+	add(m.health != nil, HealthyQuorum)
 	add(len(seen.judges) > 0, m.plan.judged...)
 	return scope.IDs(all...)
 }

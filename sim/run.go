@@ -117,9 +117,10 @@ type runner struct {
 
 	switches []Switch
 	lines    []Line
-	thin     *rand.Rand // Draws for a run with lines. It is nil in others, and if a schedule is played.
-	steady   bool       // See Throughput.
-	mayLeave bool       // The kinds of fault allow the absence in a steady run.
+	thin     *rand.Rand  // Draws for a run with lines. It is nil in others, and if a schedule is played.
+	steady   bool        // See Throughput.
+	mayLeave bool        // The kinds of fault allow the absence in a steady run.
+	uneven   *straggling // Nil unless the run has UnevenLinks, and if a schedule is played.
 
 	arrivals []time.Duration // Of the last Message.
 	memory   *Memory         // Nil if there is none of an earlier run.
@@ -168,6 +169,8 @@ func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
 	r.world.Build = r.monitor.build(r.plan, options(limits))
 	if r.steady {
 		r.monitor.watchLoad()
+	} else if r.uneven != nil {
+		r.monitor.watchHealth()
 	}
 }
 
@@ -234,6 +237,8 @@ func (r *runner) loop(done func() bool) {
 	for m.last == nil && !done() && (m.most == 0 || r.world.steps < m.most) && r.world.Step() {
 		if m.load != nil {
 			m.load.check()
+		} else if m.health != nil && !r.healed {
+			m.health.check()
 		}
 		if r.config.Steps > 0 && r.world.steps > r.config.Steps {
 			m.fail(Termination, "not all messages are delivered after %d events%s", r.world.steps,
@@ -270,6 +275,10 @@ func (r *runner) within(most time.Duration) time.Duration {
 func (r *runner) scheduleFirstPhase() {
 	if r.steady {
 		r.scheduleSteady()
+		return
+	}
+	if r.uneven != nil {
+		r.uneven.schedule()
 		return
 	}
 	for range r.config.Broadcasts {

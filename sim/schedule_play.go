@@ -102,6 +102,8 @@ func (s Schedule) player(v seasons.Variant, trace *Trace) *player {
 	r.plan.medium.replay(p)
 	if s.steady(r.plan, r.world.all) {
 		r.monitor.watchLoad()
+	} else if s.uneven() {
+		r.monitor.watchHealth()
 	}
 	return p
 }

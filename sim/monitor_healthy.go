@@ -1,0 +1,175 @@
+package sim
+
+import (
+	"slices"
+	"time"
+
+	"paxon/process"
+	"paxon/tob"
+)
+
+// HealthyQuorum says that a healthy quorum waits for no other process. A process is healthy if it runs, has
+// the widest line and whole links, and has been ready since its last fault: it knows a leader, and is not
+// tob.Behind. While a quorum is healthy, each message of a healthy process is delivered there within 150 ms,
+// plus three times what the lines need for the messages that wait. A removal of other processes takes at most
+// three times as long. No backlog of another process counts. Each fault of a healthy process starts the
+// times anew. So does a live leader that has caught up, but has a thin or cut link.
+//
+// The property applies to the runs of UnevenLinks.
+const HealthyQuorum = "HQ1 Healthy quorum"
+
+const (
+	// settling is the time in which a process hears, after a fault, that it is behind.
+	settling = 6 * heartbeatInterval
+	// trips is how often a message may travel: to the leader, in a WRITE, and again after a change of leader.
+	trips = 3
+	// editSteps is the number of configurations that a removal takes.
+	editSteps = 3
+)
+
+// health judges HealthyQuorum.
+type health struct {
+	*Monitor
+	widest  Line
+	checked time.Duration
+	faulty  []time.Duration // By ID − 1: when the process has last had a fault.
+	healthy []process.ID
+	waits   []*healthyWait
+	edited  int // So many edits are among the waits.
+}
+
+// healthyWait is the wait of a process for a message or an edit.
+type healthyWait struct {
+	by    waiter
+	what  string
+	bytes int
+	steps time.Duration
+	over  func() bool
+
+	since time.Duration
+	most  int // Of the bytes that have waited with it.
+}
+
+// watchHealth makes the monitor judge HealthyQuorum.
+func (m *Monitor) watchHealth() {
+	m.health = &health{
+		Monitor: m, faulty: make([]time.Duration, len(m.world.all)),
+		widest: slices.MaxFunc(m.world.lines.of, func(a, b Line) int { return a.Down - b.Down }),
+	}
+}
+
+// end follows the healing of the faults, of which the thin lines are one. It does nothing for nil.
+func (q *health) end() {
+	if q != nil {
+		q.world.lines.of = slices.Repeat([]Line{q.widest}, len(q.world.all))
+	}
+}
+
+// see takes an observation after the other properties. It does nothing for nil.
+func (q *health) see(o Observation) {
+	if q == nil || o.Kind != Broadcast {
+		return
+	}
+	b, _ := q.seen.broadcast.observed(o)
+	q.waits = append(q.waits, &healthyWait{
+		by: waiter{o.Process, o.Incarnation}, what: "the message " + o.Payload[:min(len(o.Payload), 6)],
+		bytes: len(o.Payload) + envelope, steps: 1, since: q.world.now,
+		over: func() bool { return len(b.waiting) == 0 },
+	})
+}
+
+// check follows each event, and looks once in a tick.
+func (q *health) check() {
+	w := q.world
+	if w.now < q.checked+tick {
+		return
+	}
+	q.checked = w.now
+	for ; q.edits != nil && q.edited < len(q.edits.calls); q.edited++ {
+		if c := q.edits.calls[q.edited]; c.Add == nil && c.Remove != nil {
+			q.waits = append(q.waits, &healthyWait{
+				by: c.by, what: c.String(), steps: editSteps, since: w.now, over: func() bool { return c.ended },
+			})
+		}
+	}
+	q.waits = slices.DeleteFunc(q.waits, func(x *healthyWait) bool {
+		h := w.Host(x.by.process)
+		return x.over() || !h.up || h.incarnation != x.by.incarnation
+	})
+	bytes, before := 0, q.healthy
+	for _, x := range q.waits {
+		bytes += x.bytes
+	}
+	q.healthy = q.examine()
+	lost := slices.ContainsFunc(before, func(p process.ID) bool { return !slices.Contains(q.healthy, p) })
+	n, quorate := len(w.all), q.quorate()
+	rate := max(1, (q.widest.Up-idleRate(n))/max(1, n-1)/q.plan.relaxed.copies(n))
+	for _, x := range q.waits {
+		if p := x.by.process; lost || !quorate || !slices.Contains(q.healthy, p) || q.ledFromAfar(p) {
+			x.since = w.now
+		}
+		x.most = max(x.most, bytes)
+		if bound := x.steps * (grace + takes(trips*x.most, rate)); w.now-x.since > bound {
+			q.fail(HealthyQuorum, "%v has waited over %v for %s, although %v are healthy", x.by.process,
+				bound.Truncate(time.Millisecond), x.what, q.healthy)
+		}
+	}
+}
+
+// examine lists the healthy processes. A cut link counts against the end that has more of them.
+func (q *health) examine() (healthy []process.ID) {
+	w := q.world
+	cuts := func(p process.ID) (ends []process.ID) {
+		for _, o := range w.all {
+			if w.Broken(p, o) || w.Broken(o, p) {
+				ends = append(ends, o)
+			}
+		}
+		return ends
+	}
+	for _, h := range w.hosts {
+		own := cuts(h.id)
+		cut := slices.ContainsFunc(own, func(o process.ID) bool {
+			return len(own) > len(cuts(o)) || len(own) == len(cuts(o)) && h.id > o
+		})
+		if cut || !q.counts(h.id) || h.pause != nil || w.lines.of[h.id-1] != q.widest {
+			q.faulty[h.id-1] = w.now
+		} else if slices.Contains(q.healthy, h.id) ||
+			w.now > q.faulty[h.id-1]+settling && h.elects() != 0 && broadcastOf(h).Pace(h.id) != tob.Behind {
+			healthy = append(healthy, h.id)
+		}
+	}
+	return healthy
+}
+
+// quorate reports whether the healthy processes are enough for each configuration so far.
+func (q *health) quorate() bool {
+	enough := func(members []process.ID) bool {
+		return q.plan.progresses(members, slices.DeleteFunc(slices.Clone(members), func(p process.ID) bool {
+			return !slices.Contains(q.healthy, p)
+		}))
+	}
+	if q.edits == nil {
+		return enough(q.world.all)
+	}
+	return !slices.ContainsFunc(q.edits.chain, func(c tob.Configuration) bool { return !enough(c.Goal()) })
+}
+
+// ledFromAfar reports whether a live leader has all that a process has, behind a thin or cut link.
+func (q *health) ledFromAfar(p process.ID) bool {
+	w, next := q.world, q.seen.broadcast.next
+	return slices.ContainsFunc(w.hosts, func(h *Host) bool {
+		return h.elects() == h.id && h.pause == nil && next[h.id] >= next[p] &&
+			(w.lines.of[h.id-1] != q.widest || w.Broken(h.id, p) || w.Broken(p, h.id))
+	})
+}
+
+// uneven reports whether HealthyQuorum applies to the run of a schedule.
+func (s Schedule) uneven() bool {
+	return len(s.Lines) > 0 && !s.stepwise() &&
+		!slices.ContainsFunc(s.Lines, func(l Line) bool { return l.Queue != unevenQueue }) &&
+		!slices.ContainsFunc(s.Interventions, func(i Intervention) bool {
+			slow := (i.Act == ActDelay || i.Act == ActDisk) && i.For > timely
+			return slow || i.Act == ActLoss || i.Act == ActStall || i.Act == ActVanish
+		})
+}
