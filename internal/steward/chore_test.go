@@ -30,6 +30,7 @@ func joins(p process.ID, name string, w tob.Wish) tob.Edit {
 }
 
 func TestChores(t *testing.T) {
+	const patience, lost = 10, 100
 	type edits = []tob.Edit
 	type seen = map[process.ID]Condition // All other processes are ready.
 	down := func(ticks int) Condition { return Condition{Silence: ticks, Idle: ticks, Met: true} }
@@ -66,6 +67,14 @@ func TestChores(t *testing.T) {
 		"it holds up a join":       {edits{newcomer, replace, other}, seen{4: down(lost - 1)}, nil},
 		"but not for ever":         {edits{newcomer, replace, other}, seen{4: down(lost)}, list{1, 2, 3}},
 		"the spare falls behind":   {edits{spare, swapped}, seen{3: down(lost), 4: slow}, list{1, 2, 3}},
+		"a lost spare stays":       {edits{spare}, seen{4: down(lost)}, nil},
+		"a busy successor waits":   {edits{successor}, seen{3: down(lost), 4: busy}, nil},
+		"a slow newcomer has time": {
+			edits{newcomer, promoted}, seen{4: {Slow: true, Awaited: slow.Awaited - 1}}, nil,
+		},
+		"another newcomer steps in": {
+			edits{newcomer, promoted, {Remove: list{3}}, other}, seen{4: down(patience)}, list{1, 2, 5},
+		},
 		"the members fall behind": {
 			edits{newcomer, promoted}, seen{4: {Heard: true, Ready: true, Awaited: lost}}, nil,
 		},

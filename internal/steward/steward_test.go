@@ -120,3 +120,14 @@ func TestTheLeaderExplainsWhyALearnerGetsNoVote(t *testing.T) {
 	require.Len(t, r.told, 1, "p5 wants no vote")
 	require.Contains(t, r.told[0], "the machine of p4 lacks version 2")
 }
+
+func TestTheLeaderExplainsThatALearnerStaysSlow(t *testing.T) {
+	r := begin(t, 3, joins(4, "m4", tob.WishMember))
+	for range patience {
+		require.Empty(t, r.told)
+		r.status(4, report.State{Applied: 1})
+		r.pass(1)
+	}
+	require.Len(t, r.told, 1)
+	require.Contains(t, r.told[0], "p4 has not caught up with the leader")
+}
