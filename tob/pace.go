@@ -123,7 +123,8 @@ func (t *TOB) followPaces(from process.ID, told register.Instance) {
 		}
 	}
 	if c := &t.Configurations.view.Value.latest; t.pipe(from) != nil {
-		queued := min(t.next-1, register.Instance(queuedWindows*len(t.open)))
+		// No allowance reaches back before the latest configuration, which a new member must have.
+		queued := min(t.next-min(t.next, max(c.From, 1)), register.Instance(queuedWindows*len(t.open)))
 		o.chase.follow(o.next, t.next-queued, o.feed != nil, false)
 	} else if t.leader == t.self && (c.Target != nil || c.Learners != nil) {
 		o.chase.follow(o.next, t.next, false, false)
