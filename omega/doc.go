@@ -15,8 +15,8 @@
 //
 //	OM1 Eventual leadership   there is a time after which every correct process trusts the same
 //	                          correct process, for ever
-//	OM2 No leader that lags   with Config.Lag, a process that comes back behind the others is not
-//	                          trusted before it has caught up; an exception is Config.Alone
+//	OM2 No leader that lags   with Hooks.Trails or Config.Lag, a process that comes back behind a fit one is
+//	                          not trusted before it has caught up; an exception is Config.Alone
 //
 // Assumptions, from some time on: heartbeats between correct processes arrive within a bound below
 // Config.MaxTimeout, and a majority is correct. With Hooks.Enough, the correct processes are enough for
@@ -43,9 +43,9 @@
 //     leads. Its storage makes progress, and a majority hears it (or the processes that Hooks.Enough
 //     asks for). Heartbeats name the processes that their sender hears, so each process knows who hears
 //     it.
-//   - A process that lags is not fit either: one that has delivered over Config.Lag instances less than
-//     a process that it is in touch with. In the figure, a process that was cut off leads as soon as it
-//     is back, because it has the lowest epoch. All broadcasts then wait until it has caught up.
+//   - A process that lags behind one that it is in touch with is not fit either (fit.go). In the figure, a
+//     process that was cut off leads as soon as it is back, because it has the lowest epoch. All broadcasts
+//     then wait until it has caught up.
 //   - A time-out grows only if the suspected process turns out not to have crashed, and up to a bound.
 //   - Heartbeats may wait behind long packets. So their bytes prolong the time-out, up to a bound.
 //   - With Config.OrderlyStart, a process waits at its start for the process that ranks first. Otherwise

@@ -49,9 +49,12 @@ func (d *Detector) hindered(voters, heardBy []process.ID) bool {
 		d.hooks.Enough.Both(voters, slices.DeleteFunc(heardBy, behind)) {
 		return false
 	}
-	useless := func(p process.ID) bool { return p == d.net.Self() || behind(p) || !slices.Contains(voters, p) }
+	useless := func(p process.ID) bool {
+		return p == d.net.Self() || behind(p) || !slices.Contains(voters, p)
+	}
 	return slices.ContainsFunc(d.others, func(o *other) bool {
-		return o != nil && o.fit && d.hooks.Enough.Both(voters, slices.DeleteFunc(slices.Clone(o.hears), useless))
+		return o != nil && o.fit &&
+			d.hooks.Enough.Both(voters, slices.DeleteFunc(slices.Clone(o.hears), useless))
 	})
 }
 

@@ -171,6 +171,12 @@ func TestAStartPullsFromTheLeaderAlone(t *testing.T) {
 	require.NotContains(t, p.beats(3, 3, 9), "p3 PULL(L1)")
 }
 
+func TestAStartWaitsForALeaderThatConnectsLate(t *testing.T) {
+	p := newPiped(t, 0)
+	require.Empty(t, p.beats(7, 3, 9))
+	require.Equal(t, []string{"p3 PULL(L1)"}, p.beats(1, 3, 9), "p2 may be down")
+}
+
 func TestNoPullOfWhatWaitsInTheLinkOfTheLeader(t *testing.T) {
 	p := following(t)
 	for range 20 {

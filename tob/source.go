@@ -128,6 +128,12 @@ func (t *TOB) heardAll() bool {
 	return !slices.ContainsFunc(t.Configurations.All(), unheard)
 }
 
+// leaderUnheard reports whether a process that has sent no heartbeat yet may lead. It may still be dialling.
+func (t *TOB) leaderUnheard() bool {
+	l, _ := t.Leader.Leader()
+	return l != t.self && (l == 0 || t.peer(l).next == 0) && !t.heardAll()
+}
+
 // chooseSource follows the heartbeat of a process that is ahead, through a pipe.
 func (t *TOB) chooseSource(from process.ID) {
 	source, feeder, still := t.source(), t.feeder(), t.peer(from).stillness.still
@@ -139,7 +145,7 @@ func (t *TOB) chooseSource(from process.ID) {
 		return
 	case from == feeder && source != 0: // Its WRITEs would double the rest of that feed.
 	case t.catchUp.from != 0 && t.dropped(t.catchUp.from) && !t.dropped(from):
-	case still >= stillBeats && (from == feeder || feeder == 0 && source == 0):
+	case still >= stillBeats && (from == feeder || feeder == 0 && source == 0 && !t.leaderUnheard()):
 	case still < switchBeats:
 		return
 	case source != 0 && source == feeder:

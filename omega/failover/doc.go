@@ -12,7 +12,7 @@
 //	it crashes             its connection ends, which is a hint                          hints.go
 //	it freezes or limps    the followers doubt it, probe it, and depose it by a quorum   doubt.go
 //	                       demerits then keep the leadership away from it                demerits.go
-//	its links are full     no process doubts it, so only its time-out counts             congestion.go
+//	its links are full     no quorum doubts it, so only its time-out counts              congestion.go
 //
 // A process sends an early heartbeat, one between two intervals, whenever it has news. The part has no other
 // message, and nothing on disk. What it tells is a Standing, in an omega.Extra of each heartbeat.

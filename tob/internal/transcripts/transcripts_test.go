@@ -1,4 +1,4 @@
-// Package transcripts_test shows each seam of the broadcast at work, on whole simulated processes.
+// Package transcripts_test shows each seam of the broadcast at work, and a feed, on simulated processes.
 //
 // A file in testdata is a script in the language of the stories (docs/stories.md). The indented lines below
 // an order are what has happened during it. The flag -rewrite records them, and a diff then shows what a
@@ -41,7 +41,7 @@ func TestTranscripts(t *testing.T) {
 }
 
 // play carries out a script, and returns it with the events of this run. The line "show: A, B" selects the
-// events that contain A or B, from there on.
+// events that contain A or B, from there on. The line "start: LINK" opens the run of a link.
 func play(t *testing.T, script string) string {
 	t.Helper()
 	lines := slices.DeleteFunc(slices.Collect(strings.Lines(script)), func(line string) bool {
@@ -51,6 +51,8 @@ func play(t *testing.T, script string) string {
 	for _, line := range lines {
 		if order, is := orderOf(line); is {
 			story.Steps = append(story.Steps, teach.Step{Orders: []string{order}})
+		} else if link, is := strings.CutPrefix(line, "start: "); is {
+			story.Start = strings.TrimSpace(link)
 		}
 	}
 	scenes, err := teach.Library{}.Stage(story)

@@ -1,0 +1,65 @@
+package omega_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/fake"
+	"paxon/omega"
+	"paxon/process"
+)
+
+// hooked starts p1 of n processes.
+func hooked(n int, hooks omega.Hooks) *omega.Detector {
+	hooks.Progress = func() omega.Progress { return omega.Progress{} }
+	d := omega.New(fake.NewNet[omega.Heartbeat](1, n), &fake.Clock{}, 1, config(), hooks)
+	d.Start()
+	return d
+}
+
+func hearing(fit bool, some ...process.ID) omega.Heartbeat {
+	return omega.Heartbeat{Fit: fit, Hears: some}
+}
+
+func TestOM2AProcessThatTrailsLeadsOnlyIfNoOtherCan(t *testing.T) {
+	trails := false
+	d := hooked(3, omega.Hooks{Trails: func(process.ID) bool { return trails }})
+	d.Receive(2, at(99))
+	require.True(t, d.Fit(), "Config.Lag does not count")
+	trails = true
+	require.False(t, d.Fit())
+	d.Receive(2, hearing(false, 1, 2))
+	require.True(t, d.Fit())
+}
+
+func TestEachDirectionOfATouchIsTold(t *testing.T) {
+	met := 0
+	d := hooked(3, omega.Hooks{Met: func(process.ID, omega.Progress) { met++ }})
+	for i, h := range []omega.Heartbeat{hearing(true, 2), hearing(true, 1, 2)} {
+		d.Receive(2, h)
+		d.Receive(2, h)
+		require.Equal(t, i+1, met)
+	}
+	d.Suspect(2)
+	d.Receive(2, hearing(true, 2))
+	require.Equal(t, 3, met)
+}
+
+// Of five processes, p1 reaches only p2 and p3.
+func TestALeaderWhoseQuorumCatchesUpYieldsToAnotherQuorum(t *testing.T) {
+	for name, c := range map[string]struct {
+		behind, fit bool
+		third       omega.Heartbeat
+	}{
+		"p3 reaches all":   {true, false, hearing(true, 1, 2, 3, 4, 5)},
+		"p2 has caught up": {false, true, hearing(true, 1, 2, 3, 4, 5)},
+		"p5 is down":       {true, true, hearing(true, 1, 2, 3, 4)},
+		"p3 cannot lead":   {true, true, hearing(false, 1, 2, 3, 4, 5)},
+	} {
+		d := hooked(5, omega.Hooks{Behind: func(p process.ID) bool { return p == 2 && c.behind }})
+		d.Receive(2, hearing(false, 1, 2, 3))
+		d.Receive(3, c.third)
+		require.Equal(t, c.fit, d.Fit(), name)
+	}
+}
