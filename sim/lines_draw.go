@@ -24,10 +24,11 @@ const (
 	ThinLinks Linking = "thin"
 	// UnevenLinks give each process a Line, and a minority faults that last: see HealthyQuorum. They are
 	// OrderedLinks in a run that lacks crashes, partitions, messages of its own or a third process. That is
-	// also so with joins, and for a variant that may wait for any process.
+	// also so with joins, and for a Byzantine variant.
 	UnevenLinks Linking = "uneven"
 	// MixedLinks are ordered for the seeds that leave 4, 5 or 6 when divided by 7. Of these, the seeds that
-	// leave 13 when divided by 35 are thin, and those that leave 27 when divided by 70 are uneven.
+	// leave 13 when divided by 35 are thin. Those that leave 27 when divided by 70 are uneven, unless the
+	// variant has parts of its own. Such a part may wait for longer than HealthyQuorum allows.
 	MixedLinks Linking = "mixed"
 )
 
@@ -77,7 +78,7 @@ func (r *runner) drawLinks(seed uint64) {
 	}
 	c := &r.config
 	if links == UnevenLinks && c.Faults.Crashes && c.Faults.Partitions && c.Broadcasts > 0 && !c.Joins &&
-		c.Processes > 2 && r.plan.unhindered {
+		c.Processes > 2 && r.plan.failsOver && (c.Links == UnevenLinks || !r.plan.ownParts) {
 		r.drawUneven(seed)
 	}
 	if links != ThinLinks {

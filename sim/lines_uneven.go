@@ -13,10 +13,10 @@ import (
 
 // A run of UnevenLinks has a healthy quorum, and stragglers whose faults last. Its time has 16 parts:
 //
-//	2        some stragglers go away
-//	3 to 7   long messages make a backlog
-//	8        those stragglers return, and the leader may freeze
-//	9        the operator may stop a further process, or remove one while the lines are full
+//	1        some stragglers go away
+//	2 to 7   long messages make a backlog
+//	8        those stragglers return, and the leader may freeze; the operator may stop a further process
+//	9        the operator may remove a straggler while the lines are full; that adds 16 parts
 const (
 	unevenParts = 16
 	// unevenQueue holds any backlog of the run. No other run has it, so it marks the schedule.
@@ -31,6 +31,8 @@ type straggling struct {
 	draws      *rand.Rand
 	stragglers []process.ID
 	others     []process.ID // The other founders.
+	part       time.Duration
+	removes    bool
 }
 
 // drawUneven gives a run only the faults of stragglers. The first processes rank first, so half of the runs
@@ -38,7 +40,10 @@ type straggling struct {
 func (r *runner) drawUneven(seed uint64) {
 	c := &r.config
 	c.Faults, c.Upsets, c.Together, c.Aim, c.Duration = Faults{}, &Upsets{}, 0, AimNone, 6*c.Duration
-	s := &straggling{runner: r, draws: rng(seed, 23)}
+	s := &straggling{runner: r, draws: rng(seed, 23), part: max(tick, c.Duration/unevenParts)}
+	if s.removes = c.Edited(seed) && s.oneIn(2); s.removes {
+		c.Duration *= 2
+	}
 	r.uneven, r.faults = s, c.Faults.draw(s.draws)
 	order := s.draws.Perm(c.Processes)
 	if s.oneIn(2) {
@@ -72,13 +77,13 @@ func (s *straggling) drawLines() {
 
 // widen gives the limits the proportions of a real process: a few instances hold a long backlog.
 func (s *straggling) widen(l *tob.Limits) {
-	l.Window = 4 << s.draws.IntN(3)
+	l.Window = 16 >> (s.draws.IntN(4) / 3 * 2)
 	l.Payload, l.PendingBytes, l.Batch, l.Update = 1<<16, 1<<18, 1<<12, 1<<13
 	l.Ahead, l.CheckpointBytes, l.ClientIdle, l.Clients = 4*l.Window, 1<<16, 10_000, 100
 }
 
 func (s *straggling) schedule() {
-	part, sender := s.config.Duration/unevenParts, s.others[0]
+	part, sender := s.part, s.others[0]
 	if s.edits.spareCount() > 0 {
 		nonVoter := process.ID(s.config.Processes + 1)
 		s.world.At(part/2, func() {
@@ -92,21 +97,27 @@ func (s *straggling) schedule() {
 			s.straggle(p, part)
 		}
 	}
-	for at, distance := 3*part, part/time.Duration(1+s.draws.IntN(4)); at < 7*part; at += distance {
+	for at, distance := 2*part, part/time.Duration(1+s.draws.IntN(3)); at < 7*part; at += distance {
 		s.send(at, sender, min(int(unevenRate*distance/time.Second), 1<<15))
 	}
 	for at := 8*part + part/4; at < s.config.Duration; at += part / 2 {
 		s.send(at, s.others[s.draws.IntN(len(s.others))], 0)
 	}
 	switch {
-	case s.edits != nil && s.oneIn(2):
-		for at := 8 * part; at < s.config.Duration; at += heartbeatInterval {
-			s.send(at, sender, 2500)
-		}
+	case s.removes:
+		s.world.At(8*part, s.flood)
 		s.world.At(9*part, func() { s.edits.edit(sender, tob.Edit{Remove: s.stragglers[:1]}) })
 	case s.oneIn(3):
-		at := 8*part + s.within(4*part)
+		at := 8*part + s.within(part<<(2*s.draws.IntN(2)))
 		s.plot(at, Intervention{Act: ActCrash, Process: s.others[len(s.others)-1]})
+	}
+}
+
+// flood keeps the lines full until the removal has ended.
+func (s *straggling) flood() {
+	if !s.healed && !s.edits.left[s.stragglers[0]] {
+		s.send(0, s.others[0], 8000)
+		s.world.At(heartbeatInterval, s.flood)
 	}
 }
 
@@ -124,10 +135,13 @@ func (s *straggling) straggle(p process.ID, part time.Duration) {
 	i := faults[s.draws.IntN(len(faults))]
 	switch s.draws.IntN(5) {
 	case 0, 1: // It returns far behind.
-		i.For = 6 * part
-		s.plot(2*part, i)
+		i.For = 7 * part
+		s.plot(part, i)
 	case 2, 3: // It fails while others have a backlog.
-		i.For = 8 * part
+		if s.oneIn(2) {
+			i = Intervention{Act: ActPause, Process: p}
+		}
+		i.For = s.config.Duration - 8*part
 		s.plot(8*part, i)
 	default: // It restarts again and again.
 		for at := 2 * part; at < s.config.Duration; at += 2 * part {

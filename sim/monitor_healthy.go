@@ -32,10 +32,16 @@ type health struct {
 	*Monitor
 	widest  Line
 	checked time.Duration
-	faulty  []time.Duration // By ID − 1: when the process has last had a fault.
+	of      []condition // By ID − 1.
 	healthy []process.ID
 	waits   []*healthyWait
 	edited  int // So many edits are among the waits.
+}
+
+// condition is what the monitor remembers of a process.
+type condition struct {
+	faulty, cut time.Duration // When it has last had a fault, and a cut link.
+	reigns      bool          // It leads, and has had all deliveries at some time since it began.
 }
 
 // healthyWait is the wait of a process for a message or an edit.
@@ -45,6 +51,8 @@ type healthyWait struct {
 	bytes int
 	steps time.Duration
 	over  func() bool
+	// travels reports whether the bytes are still on their way to a healthy process. It is nil for an edit.
+	travels func() bool
 
 	since time.Duration
 	most  int // Of the bytes that have waited with it.
@@ -53,7 +61,7 @@ type healthyWait struct {
 // watchHealth makes the monitor judge HealthyQuorum.
 func (m *Monitor) watchHealth() {
 	m.health = &health{
-		Monitor: m, faulty: make([]time.Duration, len(m.world.all)),
+		Monitor: m, of: make([]condition, len(m.world.all)),
 		widest: slices.MaxFunc(m.world.lines.of, func(a, b Line) int { return a.Down - b.Down }),
 	}
 }
@@ -75,6 +83,11 @@ func (q *health) see(o Observation) {
 		by: waiter{o.Process, o.Incarnation}, what: "the message " + o.Payload[:min(len(o.Payload), 6)],
 		bytes: len(o.Payload) + envelope, steps: 1, since: q.world.now,
 		over: func() bool { return len(b.waiting) == 0 },
+		travels: func() bool {
+			return b.delivered && slices.ContainsFunc(q.healthy, func(p process.ID) bool {
+				return q.keeps(p) && q.seen.broadcast.next[p] <= b.at.Instance
+			})
+		},
 	})
 }
 
@@ -88,17 +101,22 @@ func (q *health) check() {
 	for ; q.edits != nil && q.edited < len(q.edits.calls); q.edited++ {
 		if c := q.edits.calls[q.edited]; c.Add == nil && c.Remove != nil {
 			q.waits = append(q.waits, &healthyWait{
-				by: c.by, what: c.String(), steps: editSteps, since: w.now, over: func() bool { return c.ended },
+				by: c.by, what: c.String(), steps: editSteps, since: w.now,
+				over: func() bool { return c.ended },
 			})
 		}
 	}
 	q.waits = slices.DeleteFunc(q.waits, func(x *healthyWait) bool {
 		h := w.Host(x.by.process)
-		return x.over() || !h.up || h.incarnation != x.by.incarnation
+		return x.over() && (x.travels == nil || !x.travels()) || !h.up || h.incarnation != x.by.incarnation
 	})
-	bytes, before := 0, q.healthy
+	undecided, travelling, before := 0, 0, q.healthy
 	for _, x := range q.waits {
-		bytes += x.bytes
+		if x.over() {
+			travelling += x.bytes
+		} else {
+			undecided += x.bytes
+		}
 	}
 	q.healthy = q.examine()
 	lost := slices.ContainsFunc(before, func(p process.ID) bool { return !slices.Contains(q.healthy, p) })
@@ -108,15 +126,16 @@ func (q *health) check() {
 		if p := x.by.process; lost || !quorate || !slices.Contains(q.healthy, p) || q.ledFromAfar(p) {
 			x.since = w.now
 		}
-		x.most = max(x.most, bytes)
-		if bound := x.steps * (grace + takes(trips*x.most, rate)); w.now-x.since > bound {
+		x.most = max(x.most, undecided, travelling)
+		if bound := x.steps * (grace + takes(trips*x.most, rate)); w.now-x.since > bound && !x.over() {
 			q.fail(HealthyQuorum, "%v has waited over %v for %s, although %v are healthy", x.by.process,
 				bound.Truncate(time.Millisecond), x.what, q.healthy)
 		}
 	}
 }
 
-// examine lists the healthy processes. A cut link counts against the end that has more of them.
+// examine lists the healthy processes. A cut link counts against the end that has more of them. The other
+// end may fall behind too, so it counts only while it is ready.
 func (q *health) examine() (healthy []process.ID) {
 	w := q.world
 	cuts := func(p process.ID) (ends []process.ID) {
@@ -132,10 +151,19 @@ func (q *health) examine() (healthy []process.ID) {
 		cut := slices.ContainsFunc(own, func(o process.ID) bool {
 			return len(own) > len(cuts(o)) || len(own) == len(cuts(o)) && h.id > o
 		})
+		c := &q.of[h.id-1]
+		c.reigns = h.elects() == h.id && h.pause == nil &&
+			(c.reigns || int(q.seen.broadcast.next[h.id]) > len(q.seen.broadcast.batches))
+		if own != nil {
+			c.cut = w.now
+		}
 		if cut || !q.counts(h.id) || h.pause != nil || w.lines.of[h.id-1] != q.widest {
-			q.faulty[h.id-1] = w.now
-		} else if slices.Contains(q.healthy, h.id) ||
-			w.now > q.faulty[h.id-1]+settling && h.elects() != 0 && broadcastOf(h).Pace(h.id) != tob.Behind {
+			c.faulty = w.now
+			continue
+		}
+		was := slices.Contains(q.healthy, h.id)
+		informed := was || w.now > c.faulty+settling && h.elects() != 0
+		if was && w.now > c.cut+settling || informed && broadcastOf(h).Pace(h.id) != tob.Behind {
 			healthy = append(healthy, h.id)
 		}
 	}
@@ -155,11 +183,11 @@ func (q *health) quorate() bool {
 	return !slices.ContainsFunc(q.edits.chain, func(c tob.Configuration) bool { return !enough(c.Goal()) })
 }
 
-// ledFromAfar reports whether a live leader has all that a process has, behind a thin or cut link.
+// ledFromAfar reports whether a live leader that has caught up is behind a thin or cut link.
 func (q *health) ledFromAfar(p process.ID) bool {
-	w, next := q.world, q.seen.broadcast.next
+	w := q.world
 	return slices.ContainsFunc(w.hosts, func(h *Host) bool {
-		return h.elects() == h.id && h.pause == nil && next[h.id] >= next[p] &&
+		return q.of[h.id-1].reigns &&
 			(w.lines.of[h.id-1] != q.widest || w.Broken(h.id, p) || w.Broken(p, h.id))
 	})
 }

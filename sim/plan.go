@@ -32,8 +32,6 @@ type plan struct {
 	judged  []string        // Those that the seasons' own judges check.
 	// preordered says that TO6 applies.
 	preordered bool
-	// unhindered says that HQ1 applies.
-	unhindered bool
 
 	// Marks, beside those that depend on the fields above.
 	permission bool     // Rounds of number 0 occur.
@@ -60,7 +58,6 @@ func planFor(v seasons.Variant) *plan {
 		ownParts: len(v.Own) > 0, undeposed: v.Disks || v.Roles.Assisted() || v.Quorums != nil,
 	}
 	p.relaxed, p.unknown = relaxedBy(v.Relaxes)
-	p.unhindered = v.Liars == nil
 	if v.Liars != nil {
 		p.trust = lyingAllowed{&v}
 	}

@@ -23,8 +23,18 @@ func ofLines() []Composition {
 			Narrow: func(c *sim.Config) { c.Links, c.Failover = sim.ThinLinks, sim.NoSeeds },
 		}
 	}
+	counting := thin("counts-instances", "a process leads if it lacks few instances, however long",
+		sim.HealthyQuorum, onOmega(countsInstances))
+	counting.Seeds = 150
+	counting.Narrow = func(c *sim.Config) { c.Links, c.Failover = sim.UnevenLinks, sim.AllSeeds }
 	return []Composition{
+		counting,
 		thin("deaf-to-bytes", "only a whole heartbeat is a sign of life", sim.Throughput, deaf),
 		thin("pulls-again", "a PULL is repeated while its UPDATE is on the way", sim.Economy, pulling),
 	}
+}
+
+func countsInstances(sound makeOmega, net heartbeats, c omega.Config, hooks omega.Hooks) omega.Part {
+	hooks.Trails = nil
+	return sound(net, c, hooks)
 }

@@ -137,7 +137,9 @@ func (o *Options) faults() (sim.Config, error) {
 	if !slices.Contains([]sim.Failing{"", sim.OddSeeds, sim.AllSeeds, sim.NoSeeds}, c.Failover) {
 		return c, cli.Usagef("--failover %q: expected odd, all or none", o.Failover)
 	}
-	links := []sim.Linking{"", sim.PlainLinks, sim.OrderedLinks, sim.ThinLinks, sim.UnevenLinks, sim.MixedLinks}
+	links := []sim.Linking{
+		"", sim.PlainLinks, sim.OrderedLinks, sim.ThinLinks, sim.UnevenLinks, sim.MixedLinks,
+	}
 	if !slices.Contains(links, c.Links) {
 		return c, cli.Usagef("--links %q: expected plain, ordered, thin, uneven or mixed", o.Links)
 	}
