@@ -27,8 +27,8 @@ const (
 	// trailBeats is for how many it may trail by more than Limits.Ahead. The followers of a full uplink drift
 	// apart, because the leader waits only for the quickest.
 	trailBeats = 40
-	// queuedWindows is by how many times the open instances a peer may lack their decisions. On a full link a
-	// decision waits behind the later WRITEs, and a non-voter gets each value one such wait after the voters.
+	// queuedWindows is by how many times the open instances a process may lag, and still take part. On a full
+	// link a decision waits behind the later WRITEs, and a non-voter gets each value later still.
 	queuedWindows = 4
 )
 
@@ -65,6 +65,7 @@ func (c *chase) follow(next, goal register.Instance, fed, mayTrail bool) {
 type ownChase struct {
 	chase
 	told register.Instance // The last nextBatch of the peer.
+	had  register.Instance // The own one at that time.
 	led  bool              // This process has led when it took the goal.
 }
 
@@ -106,12 +107,12 @@ func (t *TOB) hasAll(told register.Instance) bool { return t.next >= told && !t.
 func (t *TOB) Met(p process.ID, told omega.Progress) {
 	if o := t.peer(p); t.delivers {
 		o.chase, o.own.Value = chase{}, ownChase{}
-		t.followOwnPace(&o.own.Value, register.Instance(told.Next))
+		t.followOwnPace(&o.own.Value, told)
 	}
 }
 
-// followPaces follows a heartbeat, whose sender is believed to have the instances below told.
-func (t *TOB) followPaces(from process.ID, told register.Instance) {
+// followPaces follows a heartbeat, as far as its sender is believed.
+func (t *TOB) followPaces(from process.ID, told omega.Progress) {
 	o := t.peer(from)
 	if o.early.heard {
 		return
@@ -133,16 +134,21 @@ func (t *TOB) followPaces(from process.ID, told register.Instance) {
 
 // followOwnPace compares this process with a peer. A leader needs only what was decided before it led.
 // Where followers count votes or propose, they may be quicker, and the leadership would go to and fro.
-func (t *TOB) followOwnPace(c *ownChase, told register.Instance) {
-	leads := t.leader == t.self
+func (t *TOB) followOwnPace(c *ownChase, p omega.Progress) {
+	leads, told := t.leader == t.self, register.Instance(p.Next)
 	if t.hasAll(told) || leads && c.led && t.hasAll(c.goal) {
-		*c = ownChase{chase{pace: Abreast, goal: t.next}, told, leads}
+		*c = ownChase{chase{pace: Abreast, goal: t.next}, told, t.next, leads}
 		return
 	}
-	c.told = told
+	follows := c.goal != 0 && t.next > c.had && !t.catchUp.unfinished()
+	c.told, c.had = told, t.next
 	near := c.beats < trailBeats || t.hasRoomFor(c.goal)
 	if c.follow(t.next, told, t.catchUp.unfinished(), near); c.beats == 0 {
 		c.led = leads
+	}
+	open := min(max(p.Highest+1, p.Next)-p.Next, t.Configurations.Window(t.next))
+	if follows && t.next+register.Instance(queuedWindows*open) >= told {
+		c.pace = max(c.pace, Trailing)
 	}
 	if !t.hasRoomFor(told) { // It would reject the next WRITE, however quickly it pulls.
 		c.pace = min(c.pace, Trailing)

@@ -74,6 +74,20 @@ func TestThePaceOfALateFollower(t *testing.T) {
 	}
 }
 
+// On a full link even a follower of the quorum never gets as far as the quickest one.
+func TestAWrongSuspicionOnAFullLinkLeavesNoVoterBehind(t *testing.T) {
+	for open, want := range map[uint64]tob.Pace{2: tob.Behind, 3: tob.Trailing} {
+		p, told := following(t), omega.Progress{Next: 14, Highest: 13 + open}
+		p.deliverMore(1)
+		p.Met(3, told)
+		p.Heard(3, told)
+		require.Equal(t, tob.Behind, p.Pace(1), "it may have missed a WRITE")
+		p.deliverMore(1)
+		p.Heard(3, told)
+		require.Equal(t, want, p.Pace(1), "%d open instances", open)
+	}
+}
+
 func TestAShortCatchUpKeepsThePace(t *testing.T) {
 	p := following(t)
 	p.heard(2, 4)

@@ -22,7 +22,7 @@ type doubtedPeer struct {
 
 // heard ignores which instances the sender claims to have begun.
 func (s doubting) heard(from process.ID, before register.Instance, p omega.Progress) {
-	s.t.followPaces(from, min(register.Instance(p.Next), s.t.ahead()))
+	s.t.followPaces(from, omega.Progress{Next: min(p.Next, uint64(s.t.ahead()))})
 	if s.t.behind(from, before) {
 		s.t.pullDoubted(from)
 	}
