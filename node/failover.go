@@ -95,6 +95,10 @@ type connectionEnd struct{}
 // lost is called by the links when the connection to a peer has ended.
 func (n *Node) lost(p process.ID) { n.loop.arrived(p, []retransmit.Packet{{Body: connectionEnd{}}}) }
 
+// writeTimeout lets the links keep a silent connection for 2.5 s, or until Ω suspects the peer if that is
+// later. An earlier end would be a hint, and would undo a long time-out.
+func (n *Node) writeTimeout() time.Duration { return max(10*time.Second, 4*n.options.Omega.Timeout) }
+
 func (n *Node) failsOver(p process.ID) bool {
 	knows, _ := n.links.Knows(p, featureFailover)
 	return knows

@@ -195,6 +195,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) error {
 		Listen:  n.config.Listen, Peers: n.config.Peers, Log: n.log,
 		Receive: n.loop.arrived, Arriving: n.loop.arriving, Connected: n.connected, Lost: n.lost,
 		Stream: n.config.Stream, Features: []string{featureFailover, featureProbes},
+		WriteTimeout: n.writeTimeout(),
 	}
 	founders := names(n.roster.configurations.Latest().Members)
 	n.recognize(&config, variant, founders, replaceOrLeave(variant))

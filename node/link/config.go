@@ -59,6 +59,7 @@ type Config struct {
 	// GreetTimeout bounds the time for connecting, and again that for greeting, by default 5 s.
 	GreetTimeout time.Duration
 	// WriteTimeout is how long a connection may make no progress before it is closed, by default 10 s.
+	// A quarter of it is the limit of LK9.
 	WriteTimeout time.Duration
 
 	// MaxDelay is how long a packet of SendDelayed may wait for another one, by default 500 µs.

@@ -27,6 +27,8 @@
 //	                  a packet that is too large to send is dropped
 //	LK8 Found         two peers connect if either has a right address of the other one, and both have
 //	                  their own in Config.Peers; no new address ends a connection
+//	LK9 Redialled     on Linux, a peer is dialled anew if its kernel answers nothing on the connection for
+//	                  2.5 s; a paused peer and a full link that moves keep their connection
 //
 // Assumptions: the network does not forge, or the Network has TLS (package secure). Without TLS, a program
 // that can connect and knows the cluster's name passes for a process. Receive returns, at the latest when the

@@ -34,10 +34,8 @@ func (TCP) Dial(ctx context.Context, address string) (net.Conn, error) {
 // tune sets the options of a TCP connection, so that a dead peer is noticed. Other connections stay as they
 // are.
 func (l *Links) tune(c net.Conn) error {
-	tcp, ok := below(c).(*net.TCPConn)
-	if sorted, shared := below(c).(*tcpReplay); shared {
-		tcp = sorted.TCPConn
-	} else if !ok {
+	tcp := tcpOf(c)
+	if tcp == nil {
 		return nil
 	}
 	if err := tcp.SetNoDelay(true); err != nil {
@@ -45,12 +43,39 @@ func (l *Links) tune(c net.Conn) error {
 	}
 	err := tcp.SetKeepAliveConfig(net.KeepAliveConfig{
 		Enable:   true,
-		Idle:     5 * time.Second,
-		Interval: 2 * time.Second,
-		Count:    3,
+		Idle:     time.Second,
+		Interval: time.Second,
+		Count:    10,
 	})
 	if err != nil {
 		return err
 	}
 	return boundSilence(tcp, l.config.WriteTimeout)
+}
+
+// tcpOf returns the TCP connection below c, or nil.
+func tcpOf(c net.Conn) *net.TCPConn {
+	if sorted, shared := below(c).(*tcpReplay); shared {
+		return sorted.TCPConn
+	}
+	tcp, _ := below(c).(*net.TCPConn)
+	return tcp
+}
+
+// watch closes a connection that has gone silent (LK9). It returns then, or once gone is closed.
+//
+// The silence of a process would prove nothing: a process may pause, and CASPaxos has no heartbeats. But its
+// kernel answers data and keep-alive probes, also on a full link.
+func (p *outgoing) watch(tcp *net.TCPConn, gone <-chan struct{}) {
+	limit := p.links.config.WriteTimeout / 4
+	for unanswered(tcp) <= limit {
+		select {
+		case <-time.After(limit / 10):
+		case <-gone:
+			return
+		}
+	}
+	p.links.config.Log.WithField("peer", p.id.String()).Warn("closed a silent connection")
+	_ = tcp.SetLinger(0) // A reset tells the peer at once, if that direction still works.
+	closeConn(tcp)
 }

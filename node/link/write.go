@@ -127,6 +127,9 @@ func (p *outgoing) exchange(conn net.Conn, who acquaintance) error {
 		defer close(gone)
 		p.links.parted(p.id, p.links.read(conn, p.id))
 	})
+	if tcp := tcpOf(conn); tcp != nil {
+		p.links.goroutines.Go(func() { p.watch(tcp, gone) })
+	}
 	p.counters.connects.Add(1)
 	p.links.config.Log.WithFields(logrus.Fields{
 		"peer": p.id.String(), "address": p.at(), "incarnation": uint64(who.Incarnation),
