@@ -6,14 +6,66 @@ import (
 	"slices"
 	"sync"
 
+	"paxon/node/link"
 	"paxon/process"
 )
+
+const stopsManual = `"When a process stops itself" in docs/operations.md`
 
 // accusations has the peers that say that this process has lost its directory, and the reason of each. It is
 // safe for concurrent use.
 type accusations struct {
 	mu sync.Mutex
 	by map[process.ID]error
+	// doubted has the peers whose refusal is logged, and not believed. It belongs to the event loop.
+	doubted []process.ID
+}
+
+// believes reports whether a refusal for its directory or its removal must stop this process. A leftover of
+// an earlier cluster of the same name refuses in the same words, so the word of one peer is not enough. It
+// runs on the event loop.
+func (r *running) believes(e *link.RefusedError, hasData bool) bool {
+	voters := *r.voters.Load()
+	met := r.met(voters)
+	seen, _ := r.storage.Seen(e.Peer)
+	switch {
+	case met < process.Majority(len(voters)), met < len(voters) && !hasData:
+		return true // No quorum has worked with this directory.
+	case seen != "" && !e.Foreign:
+		return true // The two have talked before, so they are of one cluster.
+	case e.Quorate && (!e.Foreign || !r.quorate()):
+		return true // Two quorums that disown each other both go on.
+	}
+	if a := &r.accusations; !slices.Contains(a.doubted, e.Peer) && len(a.doubted) < MaxID {
+		a.doubted = append(a.doubted, e.Peer)
+		r.log.WithField("peer", e.Peer.String()).WithField("address", e.Address).Error(
+			"a peer seems to be of another cluster of this name: this process goes on: keep all " +
+				"directories, and see " + stopsManual)
+	}
+	return false
+}
+
+// met counts the members that this process has ever agreed to talk to, and itself if it is one.
+func (r *running) met(members []process.ID) int {
+	met := 0
+	for _, p := range members {
+		if _, last := r.storage.Seen(p); p == r.id || last.Incarnation > 0 {
+			met++
+		}
+	}
+	return met
+}
+
+// quorate reports whether this process is connected to a majority of the voters. Unlike a known leader, that
+// outlasts an election. It is safe for concurrent use.
+func (r *running) quorate() bool {
+	voters := r.voters.Load()
+	if voters == nil {
+		return false
+	}
+	peers := r.links.Stats().Peers
+	absent := func(p process.ID) bool { return p != r.id && !peers[p].Connected }
+	return len(slices.DeleteFunc(slices.Clone(*voters), absent)) >= process.Majority(len(*voters))
 }
 
 // accused notes that a peer says that this process has lost its directory. The process stops once more

@@ -16,6 +16,10 @@ const (
 	barredFormat = 1
 )
 
+// liftBar is the way back for a second cluster. It also follows the reason of an earlier build.
+const liftBar = "if this cluster is the right one, keep its directories: stop the processes of the other " +
+	"one, delete only " + barredName + ", and start again"
+
 // barredFile is the content of that file. Any file of the name bars a start, also one that cannot be read.
 type barredFile struct {
 	Format   int            `json:"format"`
@@ -36,6 +40,9 @@ func (n *Node) bar(why error, diverged *DivergedError) {
 	if err != nil {
 		why = fmt.Errorf("%w; do not start it again, since %s cannot be written: %w", why, path, err)
 	}
+	if diverged == nil {
+		why = fmt.Errorf("%w; %s", why, liftBar)
+	}
 	n.fail(why)
 }
 
@@ -52,11 +59,11 @@ func (c Config) checkBarred() error {
 	}
 	switch {
 	case err != nil:
-		err = fmt.Errorf("%w: see %s", err, orderManual)
+		err = fmt.Errorf("%w: see %s", err, stopsManual)
 	case b.Diverged != nil:
 		err = b.Diverged
 	default:
-		err = errors.New(text.OneLine(b.Reason))
+		err = fmt.Errorf("%s; %s", text.OneLine(b.Reason), liftBar)
 	}
 	return fmt.Errorf("node: %s bars every start, because an earlier one has stopped: %w", path, err)
 }

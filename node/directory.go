@@ -27,7 +27,9 @@ type LostDirectoryError struct {
 	Err error
 }
 
-func (e *LostDirectoryError) Error() string { return e.Err.Error() }
+func (e *LostDirectoryError) Error() string {
+	return fmt.Sprintf("%v; delete no directory before you have read %s", e.Err, stopsManual)
+}
 
 // Unwrap returns the underlying error.
 func (e *LostDirectoryError) Unwrap() error { return e.Err }
@@ -88,7 +90,7 @@ func (r *running) recognize(
 		}
 		return restore(otherwise(p))
 	}
-	c.Directory = r.storage.Directory()
+	c.Directory, c.Quorate = r.storage.Directory(), r.quorate
 	c.Recognize = func(p process.ID, directory string) error {
 		first, _ := r.storage.Seen(p)
 		if first == "" || directory == "" || first == directory {

@@ -2,7 +2,9 @@ package node
 
 import (
 	"os"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -101,4 +103,26 @@ func disowned(t *testing.T, late <-chan struct{}, lost stops, words ...string) *
 		require.ErrorContains(t, err, word)
 	}
 	return directory
+}
+
+// A store is set up anew with the same files. Later p3 starts on its directory of the first one.
+func TestALeftoverStopsNoOtherRegisters(t *testing.T) {
+	t.Parallel()
+	c := newRegistersCluster(t, nil)
+	c.fill(100, "first")
+	c.close(1, 2, 3)
+	first := c.dir
+	c.dir += "/second"
+	c.open(1, 2, 3)
+	c.fill(100, "second")
+	c.close(1, 2, 3)
+	c.dir = first
+	c.open(3)
+	c.dir += "/second"
+	c.open(1)
+	refuses := func() bool { return strings.HasPrefix(c.running[1].Vitals().Links.Refusal, "p3 does not") }
+	require.Eventually(t, refuses, guard, time.Millisecond)
+	c.open(2)
+	refused(t, c.ctx.Done(), c.running[3], "p3 has come with the directory")
+	c.holds(1, "second")
 }

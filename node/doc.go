@@ -157,7 +157,8 @@ package node
 //
 // In each case the process stops with a *LostDirectoryError, which says what to do. These checks have gaps,
 // which can break agreement: see "The rules that protect your data" in docs/operations.md. So never restore
-// a directory from a backup.
+// a directory from a backup. A peer that knows another name may itself be left over from an earlier cluster.
+// So it stops a process that has worked in a quorum only if it has a quorum too.
 //
 // A process without stable storage, such as one of crash-stop, has only one start. Its directory is marked,
 // and a second start fails. With a new directory its peers refuse it.

@@ -22,7 +22,7 @@ import (
 //   - A founder with Joining asks those members first, and does not start if they know its number.
 //   - Each first start of a founder is a warning in the log.
 //   - The members keep dialling the retired processes in their Peers. A founder that is refused by a process
-//     of which it knows nothing stops for good.
+//     of which it knows nothing stops for good, if that process has a quorum.
 
 // foundingTime is how long a founder waits for an answer. At a real first start there may be none.
 const foundingTime = 3 * time.Second
@@ -117,20 +117,20 @@ func (n *Node) logFounding() {
 }
 
 // isSecondCluster reports whether a refusal shows that this process decides in a second cluster. The peer
-// knows another directory of it, and the two disagree on the members.
+// has a quorum and knows another directory of it, and the two disagree on the members.
 func (n *Node) isSecondCluster(refusal *link.RefusedError, c *tob.Configuration) bool {
 	_, next := n.Bounds()
 	decides := len(n.config.Peers) == 1 || next > 1
-	return decides && !n.config.Join && refusal.Unknown &&
+	return decides && !n.config.Join && refusal.Unknown && refusal.Quorate &&
 		(refusal.Removed || !slices.Contains(c.Processes(), refusal.Peer))
 }
 
-// endSecondCluster stops the process for good.
+// endSecondCluster stops the process for good. It runs on the event loop.
 func (n *Node) endSecondCluster(refusal *link.RefusedError) {
-	err := fmt.Errorf("node: %v has begun a second cluster %q on a new directory, and the first one lacks "+
-		"what it has acknowledged: save that by \"paxon backup --dir\", and join with an empty directory "+
-		"and the file of a new process: %w", n.id, n.config.Cluster, refusal)
-	n.inbox.post(func() { n.bar(&LostDirectoryError{Directory: n.storage.Directory(), Err: err}, nil) })
+	err := fmt.Errorf("node: %v has begun a second cluster %q beside that of %v, which has a quorum and "+
+		"other data: save both by \"paxon backup\", and choose one: %w",
+		n.id, n.config.Cluster, refusal.Peer, refusal)
+	n.bar(&LostDirectoryError{Directory: n.storage.Directory(), Err: err}, nil)
 }
 
 // retire ends the dialling of a retired process, unless its file may still found a cluster. It runs on the

@@ -17,9 +17,9 @@ import (
 	"paxon/tob"
 )
 
-// movedOn returns a cluster whose next process has become a member. Its founders have lost their disks. With
-// retire, they were removed before.
-func movedOn(t *testing.T, config nodetest.Config, retire bool) (c *nodetest.Cluster, heir process.ID) {
+// movedOn returns a cluster whose next process has become a member. Its founders were removed, and have lost
+// their disks.
+func movedOn(t *testing.T, config nodetest.Config) (c *nodetest.Cluster, heir process.ID) {
 	t.Helper()
 	config.Spares, config.Patience = 1, 4*soon
 	c = nodetest.New(t, config)
@@ -29,16 +29,10 @@ func movedOn(t *testing.T, config nodetest.Config, retire bool) (c *nodetest.Clu
 	c.Start(heir)
 	mustEdit(t, c.Node(1), adding([]process.ID{heir}))
 	c.AwaitDelivered(c.Broadcast(1, []byte("first")))
-	if retire {
-		mustEdit(t, c.Node(heir), node.Edit{Remove: founders})
-	} else {
-		c.Kill(founders...)
-	}
+	mustEdit(t, c.Node(heir), node.Edit{Remove: founders})
 	for _, id := range founders {
-		if retire {
-			require.ErrorIs(t, c.AwaitEnd(id), node.ErrRemoved)
-			_ = c.Node(id).Close() // It frees the directory.
-		}
+		require.ErrorIs(t, c.AwaitEnd(id), node.ErrRemoved)
+		_ = c.Node(id).Close() // It frees the directory.
 		require.NoError(t, c.Files(id).RemoveAll(id.String()))
 	}
 	return c, heir
@@ -60,7 +54,7 @@ func TestAFounderAsksBeforeItsFirstStart(t *testing.T) {
 			}
 			c, heir := movedOn(t, nodetest.Config{
 				Processes: 1, Configure: func(_ process.ID, c *node.Config) { c.Joining.Ask = ask },
-			}, true)
+			})
 			member = c.Node(heir)
 			var wrong *node.ConfigError
 			require.ErrorAs(t, c.TryStart(1), &wrong)
@@ -100,28 +94,52 @@ func TestALateFounderStartsAlthoughItsClusterAnswers(t *testing.T) {
 // The files of the founders have no address of the cluster as it is now.
 func TestASecondClusterIsStoppedForGood(t *testing.T) {
 	for _, founders := range []int{1, 3} {
-		for _, retire := range []bool{false, true} {
-			synctest.Test(t, func(t *testing.T) {
-				c, heir := movedOn(t, nodetest.Config{Processes: founders}, retire)
-				c.Isolate(heir)
-				c.Start()
-				c.AwaitDelivered(c.Broadcast(1, []byte("lost")), c.Processes()[:founders]...)
-				c.Heal()
-				for _, id := range c.Processes()[:founders] {
-					var lost *node.LostDirectoryError
-					require.ErrorAs(t, c.AwaitEnd(id), &lost)
-					require.ErrorContains(t, c.TryStart(id), "has begun a second cluster")
-				}
-				require.NoError(t, c.Node(heir).Err())
-			})
-		}
+		synctest.Test(t, func(t *testing.T) {
+			c, heir := movedOn(t, nodetest.Config{Processes: founders})
+			second := c.Processes()[:founders]
+			c.Isolate(heir)
+			c.Start()
+			at := c.Broadcast(1, []byte("second"))
+			c.AwaitDelivered(at, second...)
+			c.Heal()
+			for _, id := range second {
+				var lost *node.LostDirectoryError
+				require.ErrorAs(t, c.AwaitEnd(id), &lost)
+				require.ErrorContains(t, c.TryStart(id), "has begun a second cluster")
+				require.ErrorContains(t, c.TryStart(id), "delete only barred.json")
+			}
+			c.Stop(heir) // The operator takes that way back.
+			for _, id := range second {
+				require.NoError(t, c.Files(id).Remove(id.String()+"/barred.json"))
+			}
+			c.Start(second...)
+			require.Greater(t, c.Broadcast(1, []byte("later")).Instance, at.Instance)
+		})
 	}
+}
+
+// The founder is still a member of the first cluster, which comes back one process after the other.
+func TestASecondClusterIsStoppedOnceTheFirstHasAQuorum(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{Processes: 1, Spares: 2})
+		c.Start()
+		mustEdit(t, c.Node(1), adding([]process.ID{2, 3}))
+		c.AwaitDelivered(c.Broadcast(1, []byte("first")))
+		c.Stop()
+		require.NoError(t, c.Files(1).RemoveAll("p1"))
+		c.Start(1, 2)
+		awaitConflict(t, c, 1)
+		c.Broadcast(1, []byte("second"))
+		c.Start(3)
+		require.ErrorContains(t, c.AwaitEnd(1), "has begun a second cluster")
+		c.AwaitDelivered(c.Broadcast(2, []byte("later")))
+	})
 }
 
 // The second cluster has retired the number of the heir, and tells the heir so.
 func TestASecondClusterStopsNoProcessOfTheFirst(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c, heir := movedOn(t, nodetest.Config{Processes: 1}, true)
+		c, heir := movedOn(t, nodetest.Config{Processes: 1})
 		c.Isolate(heir)
 		c.Start(1)
 		second := c.Node(1)

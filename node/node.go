@@ -239,6 +239,7 @@ func (n *Node) build(variant seasons.Variant) error {
 	}
 	variant.Broadcast = n.reporting(n.continuing(variant.Broadcast))
 	n.loop.parts = variant.Build(host, n.options)
+	n.voters.Store(&n.roster.latest.Load().Members)
 	if s != nil && s.err != nil {
 		return s.err
 	}

@@ -159,6 +159,13 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 		return fmt.Sprintf("replace it by a process with another id: "+
 			"paxon kv members replace %d ID=HOST:PORT", p)
 	})
+	config.Disowned = func(err *link.RefusedError) {
+		r.inbox.post(func() {
+			if r.believes(err, r.loop.parts.Copies() > 0) {
+				r.accused(err.Peer, err)
+			}
+		})
+	}
 	if err := r.startLinks(config); err != nil {
 		return err
 	}
@@ -202,6 +209,7 @@ func (r *Registers) build(variant seasons.Variant) error {
 			}
 		},
 	})
+	r.voters.Store(new(r.loop.parts.Configuration().Acceptors()))
 	if s != nil && s.err != nil {
 		return s.err
 	}
@@ -215,6 +223,7 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 		r.loop.book[a.Process] = cmp.Or(r.config.Addresses[a.Process], a.At)
 	}
 	r.members.Store(&c.Proposers)
+	r.voters.Store(new(c.Acceptors()))
 	members := c.Members()
 	for id, address := range r.loop.book {
 		if id == r.id {

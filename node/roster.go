@@ -62,6 +62,7 @@ func (n *Node) configured() {
 		// configuration would need a quorum of the earlier members, and would refuse the later ones.
 		n.inbox.post(func() { n.loop.parts.TOB().CheckpointSoon() })
 	}
+	n.voters.Store(&c.Members)
 	before := r.latest.Swap(&c)
 	if before.Epoch == c.Epoch {
 		return
@@ -127,7 +128,8 @@ func (n *Node) directoryOf(p process.ID) string {
 // leave stops a process that the cluster has removed.
 func (n *Node) leave() {
 	if n.Err() == nil {
-		n.log.Info("this process was removed from the cluster, and stops: its directory may be deleted")
+		n.log.Info("this process was removed from the cluster, and stops: its directory may be deleted " +
+			"once the others serve with all data")
 		n.halt(ErrRemoved)
 		go n.release() //nolint:errcheck // Close gives the same error.
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/sirupsen/logrus"
@@ -36,7 +37,8 @@ type running struct {
 	inbox   *inbox
 
 	accusations accusations
-	connects    wait.Event // Fires whenever a peer is connected.
+	voters      atomic.Pointer[[]process.ID] // Of the newest configuration. It is nil until the parts are built.
+	connects    wait.Event                   // Fires whenever a peer is connected.
 
 	stopped context.Context // Ends when the process halts. The cause is the reason.
 	stop    context.CancelCauseFunc

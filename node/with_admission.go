@@ -80,21 +80,24 @@ func (a *admission) links(c *link.Config) {
 	}
 }
 
-// heedRefusals stops a process that is removed, or that has begun a second cluster.
+// heedRefusals stops a process that is removed, has lost its directory, or has begun a second cluster.
 func (a *admission) heedRefusals(c *link.Config) {
 	n, disowned := a.node, c.Disowned
 	heed := func(err *link.RefusedError) {
+		_, next := n.Bounds()
 		switch latest := a.newest(); {
 		case slices.Contains(latest.Retired, err.Peer): // Its address may belong to a second cluster.
+		case !n.believes(err, next > 1):
 		case n.isSecondCluster(err, latest):
 			n.endSecondCluster(err)
-		case err.Removed:
-			n.inbox.post(n.leave)
+		case err.Removed && !err.Foreign:
+			n.leave()
 		default:
 			disowned(err)
 		}
 	}
-	c.Removed, c.Disowned = heed, heed
+	c.Removed = func(err *link.RefusedError) { n.inbox.post(func() { heed(err) }) }
+	c.Disowned = c.Removed
 }
 
 // checkFounder refuses a peer that says that it has founded the cluster, and has not. A process that has

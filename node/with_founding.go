@@ -18,20 +18,8 @@ func (f *founding) host(_ *seasons.Host, v *seasons.Variant) error {
 	enough := v.Enough
 	v.Enough = func(reading bool, members, acked []process.ID) bool {
 		majority := process.Majority(len(members))
-		f.founded = f.founded || f.met(members) >= majority
+		f.founded = f.founded || f.node.met(members) >= majority
 		return (f.founded || len(acked) >= majority) && enough(reading, members, acked)
 	}
 	return nil
-}
-
-// met counts the members that this process has ever agreed to talk to, and itself if it is one. They have
-// the same quorum rule.
-func (f *founding) met(members []process.ID) int {
-	met := 0
-	for _, p := range members {
-		if _, last := f.node.storage.Seen(p); p == f.node.id || last.Incarnation > 0 {
-			met++
-		}
-	}
-	return met
 }

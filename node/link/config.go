@@ -98,6 +98,9 @@ type Config struct {
 	// reason. If the error is ErrUnknown, the peer's Disowned is called. Nil accepts all. Recognize must be
 	// safe for concurrent use.
 	Recognize func(p process.ID, directory string) error
+	// Quorate reports, if it is set, whether this process reaches a quorum. A refusal by Recognize tells the
+	// peer so. Quorate must be safe for concurrent use.
+	Quorate func() bool
 	// Introduce returns what a peer is told about this process. Judge returns why the links must refuse a
 	// peer that has told this, or nil; the peer is told the reason. Give both or neither. Both must
 	// be safe for concurrent use, and may block for some seconds. A peer without Introduce is not judged, nor

@@ -75,6 +75,10 @@ type RefusedError struct {
 	Unknown bool
 	// Removed says that the peer's reason is ErrRemoved.
 	Removed bool
+	// Quorate says that the peer's Config.Quorate holds. Earlier builds never tell that.
+	Quorate bool
+	// Foreign says that this process has first seen the peer with another directory.
+	Foreign bool
 }
 
 // Error gives the peer's reason.

@@ -175,7 +175,7 @@ func (l *Links) welcome(conn net.Conn) (g guest, err error) {
 	}
 	if a.Refusal == "" {
 		if err := l.recognize(h.From, h.Directory); err != nil {
-			a.Refusal, a.Unknown = told(err), errors.Is(err, ErrUnknown)
+			a.Refusal, a.Unknown = told(l.attest(err)), errors.Is(err, ErrUnknown)
 		}
 	}
 	if a.Refusal == "" && stream {

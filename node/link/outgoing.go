@@ -313,12 +313,14 @@ func (p *outgoing) hail(conn net.Conn, version byte) (who acquaintance, err erro
 		return who, err
 	}
 	if a.Refusal != "" {
-		return who, p.links.refusedBy(
-			&RefusedError{Peer: p.id, Address: p.at(), Reason: a.Refusal, Unknown: a.Unknown})
+		return who, p.links.refusedBy(&RefusedError{
+			Peer: p.id, Address: p.at(), Reason: a.Refusal, Unknown: a.Unknown,
+			Foreign: errors.Is(p.links.recognize(p.id, a.Directory), ErrUnknown),
+		})
 	}
 	if err := p.links.recognize(p.id, a.Directory); err != nil {
-		if a.Unknown && (errors.Is(err, ErrRemoved) || errors.Is(err, ErrUnknown)) { // It expects a card.
-			refuse(conn, err)
+		if a.Unknown && accuses(err) { // It expects a card.
+			refuse(conn, p.links.attest(err))
 		}
 		return who, err
 	}

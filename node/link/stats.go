@@ -13,7 +13,8 @@ type Stats struct {
 	// too late or not at all, or there were too many such connections.
 	Strangers uint64
 	// Refused counts the greetings of processes that this one has refused. It includes the accepted
-	// connections on which either side has rejected the other one's certificate.
+	// connections on which either side has rejected the other one's certificate, and the refusals of this
+	// process for its directory or its removal.
 	Refused uint64
 	// Refusal is the reason for the last of these, empty if there was none.
 	Refusal string

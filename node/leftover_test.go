@@ -1,0 +1,128 @@
+package node_test
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/node"
+	"paxon/node/nodetest"
+	"paxon/process"
+)
+
+// twice is a cluster that is set up a second time with the same files.
+type twice struct {
+	*nodetest.Cluster
+	dir string // Of the next start.
+}
+
+// setUpTwice runs a first cluster of three, and then the founders of a second one.
+func setUpTwice(t *testing.T, first func(c *nodetest.Cluster), founders ...process.ID) *twice {
+	t.Helper()
+	c := &twice{dir: "first"}
+	c.Cluster = nodetest.New(t, nodetest.Config{
+		Spares: 2, Configure: func(_ process.ID, config *node.Config) { config.Dir = c.dir },
+	})
+	c.AwaitDelivered(c.Broadcast(1, []byte("first")))
+	first(c.Cluster)
+	c.Stop()
+	c.dir = "second"
+	c.Start(founders...)
+	c.AwaitLeader()
+	return c
+}
+
+func (c *twice) startLeftovers(ids ...process.ID) {
+	c.dir = "first"
+	c.Start(ids...)
+	c.dir = "second"
+}
+
+// awaitConflict waits until processes report that another one knows other directories.
+func awaitConflict(t *testing.T, c *nodetest.Cluster, ids ...process.ID) {
+	t.Helper()
+	for _, id := range ids {
+		c.Eventually(func() error {
+			s, err := c.Node(id).Status(t.Context())
+			if err == nil && !strings.Contains(s.Links.Refusal, "does not accept the directory") {
+				return errors.New("no conflict is reported")
+			}
+			return err
+		})
+	}
+}
+
+func TestLeftoversWithoutAQuorumStopNoMember(t *testing.T) {
+	for name, edit := range map[string]node.Edit{
+		"one":                      adding([]process.ID{4}),
+		"two":                      adding([]process.ID{4, 5}),
+		"one that has replaced p3": adding([]process.ID{4}, 3),
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				c := setUpTwice(t, func(c *nodetest.Cluster) {
+					c.Kill(3) // So a newcomer that replaces it never learns its directory.
+					c.Start(edit.Add...)
+					mustEdit(t, c.Node(1), edit)
+					c.AwaitDelivered(c.Broadcast(1, nil))
+				}, 1, 2, 3)
+				c.startLeftovers(edit.Add...)
+				awaitConflict(t, c.Cluster, 1, 2, 3)
+				c.AwaitDelivered(c.Broadcast(1, []byte("second")), 1, 2, 3)
+				c.Kill(1, 2, 3)
+				for _, id := range []process.ID{3, 2, 1} { // The first of a cold start has no quorum.
+					c.Start(id)
+					awaitConflict(t, c.Cluster, id)
+				}
+				c.AwaitDelivered(c.Broadcast(1, []byte("later")), 1, 2, 3)
+			})
+		})
+	}
+}
+
+func TestALeftoverWithTheNumberOfAMemberStopsNoOther(t *testing.T) {
+	for _, founders := range [][]process.ID{{1, 2}, {1, 2, 3}} {
+		synctest.Test(t, func(t *testing.T) {
+			c := setUpTwice(t, func(*nodetest.Cluster) {}, founders...)
+			c.AwaitDelivered(c.Broadcast(1, []byte("second")))
+			c.Stop(founders[1:]...)
+			c.startLeftovers(3)
+			awaitConflict(t, c.Cluster, 1)
+			c.Start(2)
+			if slices.Contains(founders, 3) { // Now a quorum knows another directory of it.
+				require.ErrorAs(t, c.AwaitEnd(3), new(*node.LostDirectoryError))
+			}
+			c.AwaitDelivered(c.Broadcast(1, []byte("later")), 1, 2)
+		})
+	}
+}
+
+// The leftover was the last member of its cluster, and so is a quorum.
+func TestALeftoverThatHasRetiredTheOtherMembersStopsNone(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := setUpTwice(t, func(c *nodetest.Cluster) {
+			mustEdit(t, c.Node(3), node.Edit{Remove: []process.ID{1, 2}})
+			require.ErrorIs(t, c.AwaitEnd(1), node.ErrRemoved)
+			require.ErrorIs(t, c.AwaitEnd(2), node.ErrRemoved)
+		}, 1, 2, 3)
+		c.Stop(3)
+		c.startLeftovers(3)
+		awaitConflict(t, c.Cluster, 1, 2)
+		c.AwaitDelivered(c.Broadcast(1, []byte("second")), 1, 2)
+	})
+}
+
+// Two founders have lost their disks, and p3 has the only data.
+func TestOneMemberStopsFoundersThatHaveDecidedNothing(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := setUpTwice(t, func(*nodetest.Cluster) {}, 1, 2)
+		c.startLeftovers(3)
+		require.ErrorAs(t, c.AwaitEnd(1), new(*node.LostDirectoryError))
+		require.ErrorAs(t, c.AwaitEnd(2), new(*node.LostDirectoryError))
+		require.NoError(t, c.Node(3).Err())
+	})
+}
