@@ -1,7 +1,7 @@
 // Package walk is an operator's random walk on the real host. It draws steps from the manual, and carries
 // them out on a cluster of package nodetest, in virtual time. It reaches what the simulator lacks:
 // addresses, restores, retention and the files of a machine. Every third walk is tended, and every fourth
-// has thin links: see Setting.
+// has thin links: see Setting. Every sixth follows procedures of the manual under load.
 //
 //	Uses       node/nodetest, machine, kv/ordered; sim/shrink
 //	Requests   Draw(t, seed); Script.Play, Script.Shorten
@@ -23,6 +23,8 @@
 //	OW9 Terms      no two jobs get one fencing number; while a majority serves, a job's commands are applied
 //	OW10 Moves     on thin links, a long write is answered in about the time that its bytes need
 //	OW11 Once      on thin links, a process gets little more than the bytes that it lacks
+//	OW12 Unhindered  a healthy quorum waits for nobody: during a procedure it answers each write in a time
+//	               that no backlog prolongs, and it removes a dead member although its link is full
 //
 // A walk ends with the start of all processes that still have a directory. The cluster must then serve.
 // The directory of a process is deleted as soon as it stops after its removal. So OW2 also fails if that

@@ -42,7 +42,7 @@ func (d *drawer) setting() Setting {
 	d.fill(MoveAll, []int{
 		Start: 1, Stop: 2, Kill: 4, PowerCut: 4, Lose: 2, Empty: 6, Flood: 4, Truncate: 2,
 		Add: 5, Learn: 2, Replace: 6, ReplaceAll: 2, Remove: 6, Cancel: 1, Lead: 2, Window: 1, Clients: 1,
-		Announce: 1, Mistype: 3, Move: 3, MoveAll: 2, Backup: 2, Salvage: 1, Restore: 2,
+		Announce: 1, Mistype: 3, Move: 3, MoveAll: 2, Backup: 2, Salvage: 1, Restore: 2, Leftover: 1,
 	})
 	s := Setting{
 		Subject:  pick(d, Broadcast, Broadcast, Machine, Store),
@@ -122,7 +122,11 @@ func (d *drawer) step(o *operator) Step {
 		s.P, s.N = 0, 1+d.IntN(2*window)
 	case Move:
 		s.N = d.IntN(2)
-	case MoveAll:
+	case Roll:
+		s.Q, s.N = pick(d, o.now.Members...), pick(d, window-1, 3*window)
+	case Evict:
+		s.Q = pick(d, 0, 0, fresh)
+	case MoveAll, Leftover:
 		s.P, s.N = 0, d.IntN(2)
 	case Restore:
 		s.P, s.N = 0, pick(d, 1, 1, 2, 3)

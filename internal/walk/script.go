@@ -71,17 +71,18 @@ type Property string
 
 // The properties of a walk.
 const (
-	OneOrder Property = "OW1 One order"
-	Serves   Property = "OW2 Serves"
-	AsAsked  Property = "OW3 As asked"
-	Ends     Property = "OW4 Ends"
-	Runs     Property = "OW5 Runs"
-	Voters   Property = "OW6 Voters"
-	Spared   Property = "OW7 Spared"
-	Able     Property = "OW8 Able"
-	Terms    Property = "OW9 Terms"
-	Moves    Property = "OW10 Moves"
-	Once     Property = "OW11 Once"
+	OneOrder   Property = "OW1 One order"
+	Serves     Property = "OW2 Serves"
+	AsAsked    Property = "OW3 As asked"
+	Ends       Property = "OW4 Ends"
+	Runs       Property = "OW5 Runs"
+	Voters     Property = "OW6 Voters"
+	Spared     Property = "OW7 Spared"
+	Able       Property = "OW8 Able"
+	Terms      Property = "OW9 Terms"
+	Moves      Property = "OW10 Moves"
+	Once       Property = "OW11 Once"
+	Unhindered Property = "OW12 Unhindered"
 )
 
 // Failure is a property that a walk has broken.
@@ -100,6 +101,9 @@ func Draw(t *testing.T, seed uint64) (Script, *Failure) {
 	d := drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
 	if seed%3 == 0 {
 		return play(t, d.thin(seed, d.tendedSetting()), d.next)
+	}
+	if seed%6 == 1 {
+		return play(t, d.maintained(), d.next)
 	}
 	return play(t, d.thin(seed, d.setting()), d.next)
 }

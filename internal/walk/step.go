@@ -36,6 +36,11 @@ const (
 	Backup                 // Take a backup at P.
 	Salvage                // Kill P, and take a backup from its directory.
 	Restore                // Begin a cluster of N founders on the last backup.
+	// These kinds are procedures, during which clients write.
+	Roll     // Restart all members, then P, which misses a backlog of N writes, and then Q.
+	Evict    // Kill P. Remove it on a full link, or replace it by the newcomer Q if any.
+	Freeze   // Pause the leader while the non-voter P has a backlog on a thinner line.
+	Leftover // Run a process of an earlier cluster. With N = 1, all others restart beside it.
 	// The other kinds are for tended walks.
 	Join      // The newcomer Q joins under a new name. N is a Joiner.
 	Rejoin    // The newcomer Q joins under the name of P, whose directory is gone, and with the same file.
@@ -116,10 +121,19 @@ func (s Step) fault() string {
 		AsMember: "a member", AsSpare: "a spare", AsLearner: "a learner",
 		TooOld: "a member with too old a machine", Broken: "a member whose machine fails",
 	}[s.N]
+	evict := "remove it"
+	if s.Q != 0 {
+		evict = "replace it by " + s.Q.String()
+	}
 	return map[Kind]string{
-		Join:   fmt.Sprintf("%v joins as %s", s.Q, as),
-		Rejoin: fmt.Sprintf("%v joins with the file of %v", s.Q, s.P),
-		Cut:    "cut the link between " + both, Partition: "cut " + both + " off", Mend: "mend all links",
+		Roll: fmt.Sprintf("restart the other members, then %v, which misses %d long writes, and then %v, "+
+			"each once the last is ready", s.P, s.N, s.Q),
+		Evict:    "kill -9 " + who + ", fill the leader's link, and " + evict,
+		Freeze:   "pause the leader while " + who + " receives a burst on a thinner line",
+		Leftover: fmt.Sprintf("run a process of an earlier cluster; all others restart: %t", s.N == 1),
+		Join:     fmt.Sprintf("%v joins as %s", s.Q, as),
+		Rejoin:   fmt.Sprintf("%v joins with the file of %v", s.Q, s.P),
+		Cut:      "cut the link between " + both, Partition: "cut " + both + " off", Mend: "mend all links",
 		Pause: fmt.Sprintf("pause %s for %v", both, longWait), Wait: fmt.Sprint("wait for ", longWait),
 		Block: fmt.Sprintf("the machine of %v blocks while %v restarts", s.P, s.Q),
 		Start: "start " + who, Stop: "stop " + who, Kill: "kill -9 " + who,

@@ -37,6 +37,8 @@ func (o *operator) can(s Step) bool {
 		return runs && h.proven && h.hasState && o.Subject != Machine && slices.Contains(o.now.Members, s.P)
 	case Restore:
 		return o.backup != nil
+	case Roll, Evict, Freeze, Leftover:
+		return o.canFollow(s)
 	case Join, Rejoin, Cut, Partition, Mend, Pause, Block, Wait:
 		return o.Tended && o.canTend(s)
 	default:
@@ -83,6 +85,14 @@ func (o *operator) take(s Step) {
 		must = true
 		o.close()
 		o.found(s.N, o.backup)
+	case Roll:
+		o.roll(o.hosts[s.P], o.hosts[s.Q], s.N)
+	case Evict:
+		o.evict(s.P, s.Q)
+	case Freeze:
+		o.freeze(s.P)
+	case Leftover:
+		o.leftover(s.N == 1)
 	case Join, Rejoin, Cut, Partition, Mend, Pause, Block, Wait:
 		must = false
 		o.tend(s)

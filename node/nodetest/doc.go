@@ -3,7 +3,7 @@
 // cause faults.
 //
 //	Uses       node, node/storage, node/disks; vfs.MemFS for the disks
-//	Requests   New(t, config); Kill, PowerFailure, Stop, Start, TryStart; Cut, Isolate, Delay, Heal;
+//	Requests   New(t, config); Kill, PowerFailure, Stop, Start, TryStart; Cut, Isolate, Delay, Limit, Heal;
 //	           StallDisk, ResumeDisk, FailDisk, Files; Broadcast, Carried;
 //	           AwaitLeader, AwaitDelivered, AwaitEnd, Eventually
 //

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/internal/bandwidth"
 	"paxon/node"
 	"paxon/process"
 )
@@ -221,6 +222,15 @@ func (c *Cluster) Delay(from, to process.ID, by time.Duration) {
 	c.t.Helper()
 	l := c.lane(from, to)
 	l.change(func() { l.delay = by })
+}
+
+// Limit changes the bits a second of the uplink and the downlink of a process. It needs Config.Bandwidth.
+func (c *Cluster) Limit(id process.ID, up, down int64) {
+	c.t.Helper()
+	if !c.network.limited {
+		c.t.Fatalf("nodetest: a limit for %v: expected a cluster with Config.Bandwidth", id)
+	}
+	c.network.links.Limit(int(c.member(id).id), bandwidth.Rate(up), bandwidth.Rate(down))
 }
 
 // lane returns the lane from one process to another.
