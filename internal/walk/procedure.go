@@ -28,7 +28,7 @@ func (d *drawer) maintained() Setting {
 	s := d.setting()
 	s.Founders, s.Thin = pick(d, 3, 3, 3, 4, 5), 256*bandwidth.Kbit
 	s.Retain = s.Retain && s.Subject != Broadcast
-	d.urn, d.left = []Kind{Roll, Roll, Evict, Freeze, Freeze, Leftover, Lead, Kill}, 3
+	d.urn, d.left = []Kind{Roll, Roll, Evict, Freeze, Freeze, Leftover, Lead, Stop}, 3
 	if d.IntN(2) == 0 {
 		d.ahead = []Step{{Do: Learn, P: process.ID(s.Founders + 1)}}
 	}
@@ -137,7 +137,9 @@ func (o *operator) leftover(cold bool) {
 		o.fail(Runs, "the directory of the earlier cluster cannot be copied: %v", err)
 	}
 	if cold {
-		o.crash(o.cluster.Kill, o.staying()...)
+		for _, id := range o.staying() {
+			o.stop(o.hosts[id])
+		}
 	}
 	h := o.newHost(lastID)
 	o.start(h)
