@@ -37,7 +37,7 @@ type running struct {
 	inbox   *inbox
 
 	accusations accusations
-	voters      atomic.Pointer[[]process.ID] // Of the newest configuration. It is nil until the parts are built.
+	voters      atomic.Pointer[[]process.ID] // The newest ones, nil until the parts are built.
 	connects    wait.Event                   // Fires whenever a peer is connected.
 
 	stopped context.Context // Ends when the process halts. The cause is the reason.

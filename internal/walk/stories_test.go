@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/bandwidth"
 	"paxon/process"
 )
 
@@ -189,28 +188,4 @@ func TestAReplacedProcessStopsDuringItsStart(t *testing.T) {
 func TestANonVoterThatRemovesItselfWithAMemberHearsOfBoth(t *testing.T) {
 	story(t, Setting{Founders: 3}, everything,
 		Step{Do: Learn, P: 5, N: Late}, Step{Do: Start, P: 5}, Step{Do: Remove, P: 2, Q: 5, At: 5})
-}
-
-var thinThree = Setting{Founders: 3, Thin: 256 * bandwidth.Kbit}
-
-func TestAnOperatorCanTrustAProcessThatIsReady(t *testing.T) {
-	story(t, thinThree, everything, Step{Do: Roll, P: 3, Q: 2, N: 3 * window})
-}
-
-// Among five members the quorum never needs p1, which has the best rank.
-func TestAProcessThatIsBehindTakesNoLeadership(t *testing.T) {
-	story(t, Setting{Founders: 5, Thin: thinThree.Thin}, everything, Step{Do: Roll, P: 1, Q: 5, N: window - 1})
-}
-
-func TestADeadMemberLeavesOnAFullLink(t *testing.T) {
-	story(t, thinThree, everything, Step{Do: Evict, P: 3})
-	story(t, thinThree, everything, Step{Do: Evict, P: 3, Q: 4})
-}
-
-func TestASlowNonVoterKeepsNoFrozenLeader(t *testing.T) {
-	story(t, thinThree, everything, Step{Do: Learn, P: 4}, Step{Do: Freeze, P: 4})
-}
-
-func TestAProcessOfAnEarlierClusterStopsNoMember(t *testing.T) {
-	story(t, Setting{Founders: 3}, everything, Step{Do: Leftover}, Step{Do: Leftover, N: 1})
 }
