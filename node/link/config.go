@@ -59,6 +59,7 @@ type Config struct {
 	// GreetTimeout bounds the time for connecting, and again that for greeting, by default 5 s.
 	GreetTimeout time.Duration
 	// WriteTimeout is how long a connection may make no progress before it is closed, by default 10 s.
+	// A quarter of it is the limit of LK9.
 	WriteTimeout time.Duration
 
 	// MaxDelay is how long a packet of SendDelayed may wait for another one, by default 500 µs.
@@ -97,6 +98,9 @@ type Config struct {
 	// reason. If the error is ErrUnknown, the peer's Disowned is called. Nil accepts all. Recognize must be
 	// safe for concurrent use.
 	Recognize func(p process.ID, directory string) error
+	// Quorate reports, if it is set, whether this process reaches a quorum. A refusal by Recognize tells the
+	// peer so. Quorate must be safe for concurrent use.
+	Quorate func() bool
 	// Introduce returns what a peer is told about this process. Judge returns why the links must refuse a
 	// peer that has told this, or nil; the peer is told the reason. Give both or neither. Both must
 	// be safe for concurrent use, and may block for some seconds. A peer without Introduce is not judged, nor
