@@ -83,7 +83,7 @@ func (o *operator) edit(s Step) {
 	before, quiet, due := o.now, o.quiet(), s.Haste == 0 && o.due(s, e)
 	wait := glance
 	if due {
-		wait = patience
+		wait = patience + o.Thin.Time(o.hauled*len(e.Add)) // All newcomers may copy from one process.
 	} else if s.Haste > 0 {
 		wait = s.Haste
 	}
