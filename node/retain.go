@@ -19,8 +19,8 @@ type retention struct {
 	absent int64 // Config.AbsentBytes: how much more a process may lack; 0 is no limit.
 	// implied says that Config.AbsentBytes is 0, and that absent comes from distrust.
 	implied bool
-	// lag is omega.Config.Lag, or a window. A process that lacks so few instances may lead. It is never left
-	// behind, because all would wait for it for ever.
+	// lag is omega.Config.Lag, or a window. A process that lacks so few instances is never left behind. It
+	// may only wait for decisions, and may be the next leader.
 	lag register.Instance
 	log logrus.FieldLogger
 

@@ -94,8 +94,10 @@ type Hooks struct {
 	// Waiting reports whether this process waits for a decision. Only then does it doubt a silent leader.
 	Waiting func() bool
 	// Trails reports whether this process gets new instances much later than another one. It then leaves the
-	// leadership to the others, if that one is fit. Trails takes the place of Config.Lag.
-	Trails func(p process.ID) bool
+	// leadership to the others, if that one is fit or has another leader. Trails takes the place of a
+	// Config.Lag that equals DefaultLag. With any other Lag it is not called.
+	Trails     func(p process.ID) bool
+	DefaultLag uint64
 	// Behind reports whether another process catches up, so that a quorum with it would wait.
 	Behind func(p process.ID) bool
 	// Met is called when this process begins to hear another one, and when that one begins to hear it.

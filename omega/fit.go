@@ -34,8 +34,8 @@ func (d *Detector) Fit() bool {
 
 // lags reports whether this process is too far behind another one to lead.
 func (d *Detector) lags(o *other) bool {
-	h := &d.hooks
-	return o.ahead || o.fit && h.Trails != nil && h.Trails(o.id) || h.Lags != nil && h.Lags(o.id)
+	h, led := &d.hooks, o.fit || o.trusts != 0 && o.trusts != d.net.Self()
+	return o.ahead || led && h.Trails != nil && h.Trails(o.id) || h.Lags != nil && h.Lags(o.id)
 }
 
 // hindered reports whether this process is heard by a quorum only with processes that catch up, while a fit

@@ -24,13 +24,21 @@ func hearing(fit bool, some ...process.ID) omega.Heartbeat {
 
 func TestOM2AProcessThatTrailsLeadsOnlyIfNoOtherCan(t *testing.T) {
 	trails := false
-	d := hooked(3, omega.Hooks{Trails: func(process.ID) bool { return trails }})
+	d := hooked(3, omega.Hooks{Trails: func(process.ID) bool { return trails }, DefaultLag: config().Lag})
 	d.Receive(2, at(99))
 	require.True(t, d.Fit(), "Config.Lag does not count")
 	trails = true
 	require.False(t, d.Fit())
 	d.Receive(2, hearing(false, 1, 2))
 	require.True(t, d.Fit())
+	d.Receive(2, omega.Heartbeat{Hears: []process.ID{1, 2, 3}, Trusts: 3})
+	require.False(t, d.Fit(), "p2 has a leader")
+}
+
+func TestALagOfTheProgramStays(t *testing.T) {
+	d := hooked(3, omega.Hooks{Trails: func(process.ID) bool { return false }, DefaultLag: 1000})
+	d.Receive(2, at(99))
+	require.False(t, d.Fit())
 }
 
 func TestEachDirectionOfATouchIsTold(t *testing.T) {

@@ -14,9 +14,6 @@ type innermost struct {
 
 // detector makes the Ω of Fig. 28, with the failover part around it if the configuration asks for that.
 func detector(h Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks) omega.Part {
-	if c.Lag != h.Options.Limits.Window { // A season has set its own.
-		hooks.Trails = nil
-	}
 	if c.Failover == omega.ByTimeout {
 		d := omega.New(net, h.Clock, h.Incarnation, c, hooks)
 		Meet[innermost](h).detector = d

@@ -180,6 +180,7 @@ func (v Variant) buildOmega(h Host, o Options, p *Process) {
 		Progress:   func() omega.Progress { return p.broadcast.Progress() },
 		Heard:      func(from process.ID, told omega.Progress) { p.broadcast.Heard(from, told) },
 		HeardEarly: func(from process.ID, told omega.Progress) { p.broadcast.HeardEarly(from, told) },
+		Met:        func(q process.ID, told omega.Progress) { p.broadcast.Met(q, told) },
 		Waiting:    func() bool { return p.broadcast.Expects() },
 		Changed:    h.LeaderChanged, Enough: v.Roles.counting(v.Enough),
 		Roster: v.roster(h), Subscribe: h.Configurations.Subscribe,
@@ -188,12 +189,11 @@ func (v Variant) buildOmega(h Host, o Options, p *Process) {
 		},
 	}
 	if o.Omega.Lag == 0 {
-		o.Omega.Lag = o.Limits.Window
+		o.Omega.Lag, hooks.DefaultLag = o.Limits.Window, o.Limits.Window
 		hooks.Trails = func(q process.ID) bool { return p.broadcast.Trails(q) }
 		hooks.Behind = func(q process.ID) bool {
 			return p.links.Pipe(q) != nil && roles.Keeps(q) && p.broadcast.Pace(q) == tob.Behind
 		}
-		hooks.Met = func(q process.ID, told omega.Progress) { p.broadcast.Met(q, told) }
 	}
 	p.omega = v.Omega(h, retransmit.For[omega.Heartbeat](p.links), o.Omega, hooks)
 	p.trust, p.innermost = Meet[trust](h), *Meet[innermost](h)

@@ -294,7 +294,9 @@ func (r *runner) heal() {
 	}
 	r.world.Trace.Event(r.world.now, TraceEvent{Event: "heal"})
 	r.endUpsets()
-	r.monitor.health.end()
+	if r.monitor != nil { // A Storm has none.
+		r.monitor.health.end()
+	}
 	for _, p := range r.world.all {
 		for _, q := range r.world.all {
 			r.world.Cut(p, q, false)

@@ -44,6 +44,7 @@ func (r *runner) drawUneven(seed uint64) {
 	if s.removes = c.Edited(seed) && s.oneIn(2); s.removes {
 		c.Duration *= 2
 	}
+	c.Steps = max(c.Steps, 12*c.Steps) // The run may be so many times as long.
 	r.uneven, r.faults = s, c.Faults.draw(s.draws)
 	order := s.draws.Perm(c.Processes)
 	if s.oneIn(2) {
@@ -141,7 +142,7 @@ func (s *straggling) straggle(p process.ID, part time.Duration) {
 		if s.oneIn(2) {
 			i = Intervention{Act: ActPause, Process: p}
 		}
-		i.For = s.config.Duration - 8*part
+		i.For = max(part, s.config.Duration-8*part)
 		s.plot(8*part, i)
 	default: // It restarts again and again.
 		for at := 2 * part; at < s.config.Duration; at += 2 * part {

@@ -19,7 +19,7 @@ func Record(c Config, seed uint64) (Schedule, Result) {
 	result := r.run(r.record, limits, nil)
 	s := Schedule{
 		Variant: r.plan.name, Processes: c.Processes, Duration: r.config.Duration, Bound: c.Bound,
-		Steps: c.Steps, Limits: limits, Seed: seed, Spares: r.edits.spareCount(),
+		Steps: r.config.Steps, Limits: limits, Seed: seed, Spares: r.edits.spareCount(),
 		Disks: r.plan.medium.disks(c.Disks), Switches: r.switches, Lines: r.lines,
 	}
 	if v := result.Violation; v != nil {

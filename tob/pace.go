@@ -24,8 +24,8 @@ const (
 const (
 	// goalBeats is how many heartbeats a process has to reach a goal. Each one is a round trip out of date.
 	goalBeats = 4
-	// trailBeats is for how many it may trail by more than Limits.Ahead. The followers of a full uplink drift
-	// apart, because the leader waits only for the quickest.
+	// trailBeats is for how many it may trail. The followers of a full uplink drift apart, because the leader
+	// waits only for the quickest.
 	trailBeats = 40
 	// queuedWindows is by how many times the open instances a process may lag, and still take part. On a full
 	// link a decision waits behind the later WRITEs, and a non-voter gets each value later still.
@@ -100,13 +100,24 @@ func (t *TOB) paceBeside(p process.ID) Pace {
 
 // hasAll reports whether this process lacks nothing of a peer's nextBatch. During a catch-up it cannot know,
 // because heartbeats wait behind UPDATEs.
-func (t *TOB) hasAll(told register.Instance) bool { return t.next >= told && !t.catchUp.unfinished() }
+func (t *TOB) hasAll(told register.Instance) bool { return t.next >= told && !t.fed() }
+
+// fed reports whether more UPDATEs are to come. The rest may never come once their sender is gone.
+func (t *TOB) fed() bool {
+	return t.catchUp.unfinished() && (t.catchUp.from == 0 || t.hears(t.catchUp.from))
+}
 
 // Met hears that this process and another one have got in touch. Either may have been away, so both must show
 // their pace anew. It is omega.Hooks.Met.
 func (t *TOB) Met(p process.ID, told omega.Progress) {
-	if o := t.peer(p); t.delivers {
-		o.chase, o.own.Value = chase{}, ownChase{}
+	o := t.peer(p)
+	if t.pipe(p) != nil {
+		o.chase = chase{}
+	}
+	if o.own.Value = (ownChase{}); t.leader == t.self && told.Next <= uint64(t.next)+uint64(len(t.open)) {
+		o.own.Value.pace = Abreast // A follower that counts votes may know these decisions first.
+	}
+	if t.delivers {
 		t.followOwnPace(&o.own.Value, told)
 	}
 }
@@ -140,14 +151,14 @@ func (t *TOB) followOwnPace(c *ownChase, p omega.Progress) {
 		*c = ownChase{chase{pace: Abreast, goal: t.next}, told, t.next, leads}
 		return
 	}
-	follows := c.goal != 0 && t.next > c.had && !t.catchUp.unfinished()
+	follows := c.goal != 0 && t.next > c.had && !t.fed()
 	c.told, c.had = told, t.next
-	near := c.beats < trailBeats || t.hasRoomFor(c.goal)
-	if c.follow(t.next, told, t.catchUp.unfinished(), near); c.beats == 0 {
+	open := min(max(p.Highest+1, p.Next)-p.Next, t.Configurations.Window(t.next))
+	near := t.next+register.Instance(queuedWindows*open) >= told
+	if c.follow(t.next, told, t.fed(), near || c.beats < trailBeats); c.beats == 0 {
 		c.led = leads
 	}
-	open := min(max(p.Highest+1, p.Next)-p.Next, t.Configurations.Window(t.next))
-	if follows && t.next+register.Instance(queuedWindows*open) >= told {
+	if follows && near {
 		c.pace = max(c.pace, Trailing)
 	}
 	if !t.hasRoomFor(told) { // It would reject the next WRITE, however quickly it pulls.

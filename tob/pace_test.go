@@ -64,7 +64,7 @@ func TestAProcessIsBehindUntilItsFeedEnds(t *testing.T) {
 
 func TestThePaceOfALateFollower(t *testing.T) {
 	for lag, want := range map[uint64]tob.Pace{
-		4: tob.Abreast, 5: tob.Trailing, 48: tob.Trailing, 49: tob.Behind,
+		4: tob.Abreast, 5: tob.Trailing, 41: tob.Trailing, 42: tob.Behind,
 	} {
 		p := following(t)
 		for _, pace := range p.trail(150, lag)[50:] {
@@ -110,6 +110,27 @@ func TestALeaderNeedsOnlyWhatPrecedesIt(t *testing.T) {
 	fresh.lead(1)
 	fresh.beats(5, 3, 3)
 	require.True(t, fresh.Trails(3))
+}
+
+func TestALeaderHasTimeForItsOwnInstancesAfterAWrongSuspicion(t *testing.T) {
+	for next, trails := range map[uint64]bool{2: false, 3: true} {
+		p := following(t)
+		p.lead(1)
+		p.broadcast("b")
+		p.Met(3, omega.Progress{Next: next})
+		require.Equal(t, trails, p.Trails(3))
+		p.beats(4, 3, next)
+		require.True(t, p.Trails(3))
+	}
+}
+
+func TestALostSourceLeavesNoProcessBehind(t *testing.T) {
+	p := newPiped(t, 0)
+	p.heard(3, 2)
+	p.update(9)
+	p.Editing.Hears = func() ids { return ids{1, 3} }
+	p.heard(3, 2)
+	require.Equal(t, tob.Abreast, p.Pace(1))
 }
 
 func TestALeaderAllowsForDecisionsBehindItsWrites(t *testing.T) {

@@ -172,11 +172,12 @@ func (t *TOB) pullRest(from process.ID) {
 
 // hurriesTo reports whether a change of leader is a reason to pull from a process at once. It is none while
 // this process starts and may not know the leader yet, while it delivers, or if the leader or its source has
-// what it lacks.
+// what it lacks. After a feed of the leader, the rest still waits in that link.
 func (t *TOB) hurriesTo(p process.ID) bool {
 	feeder := t.feeder()
 	first := t.source() == 0 || t.leader == t.self
+	queued := t.catchUp.from == feeder && t.paceBeside(p) == Behind
 	informed := t.catchUp.stage != starting && t.catchUp.stall.unheard == 0
 	return t.pipe(p) == nil || informed && !t.deliverable() &&
-		(p == feeder || first && (feeder == 0 || !t.has(feeder)))
+		(p == feeder || first && (feeder == 0 || !t.has(feeder) && !queued))
 }

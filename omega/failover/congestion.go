@@ -32,7 +32,7 @@ type congestion struct {
 	toldAll, toldAny bool
 	// The bytes of the leader's values in this tick, in this interval, and in the one before.
 	burst, lately, before int
-	receives              bool // A piece of a packet of the leader has come in this interval.
+	receives              bool // Bytes of the leader have come in this interval.
 }
 
 func (c *congestion) endInterval() { c.before, c.lately, c.receives = c.lately, 0, false }
@@ -43,7 +43,6 @@ func (f *Part) Arriving(p process.ID) {
 	if o := f.speaker(p); o != nil {
 		incomplete := max(o.incomplete, 1)
 		f.Alive(p)
-		f.congestion.receives = f.congestion.receives || p == f.trusted
 		if o.incomplete = incomplete; p == f.trusted || f.trusted == f.net.Self() {
 			f.arm()
 		}
@@ -90,6 +89,9 @@ func (f *Part) congested() bool {
 	return f.congestion.ticks > 0 || f.congestionTold(samples)
 }
 
+// anyCongestionTold is congestionTold, however promptly the leader answers.
+func (f *Part) anyCongestionTold() bool { return f.congestionTold(samples + 1) }
+
 // congestionTold reports whether a process tells of congestion, against fewer prompt answers of the leader.
 func (f *Part) congestionTold(answers int) bool {
 	return slices.ContainsFunc(f.net.All(), func(p process.ID) bool {
@@ -115,7 +117,7 @@ func (f *Part) hearCongestion(o *peer) {
 		o.refuted = 0
 	}
 	starves := func(o *peer) bool { return !o.standing.Receives || o.trusts != f.trusted }
-	if !starves(o) && !f.quorum(starves) {
+	if o.standing.Congested && !starves(o) && !f.quorum(starves) {
 		f.Detector.Arriving(f.trusted)
 	}
 }

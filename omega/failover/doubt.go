@@ -256,7 +256,7 @@ func (f *Part) ageDoubt() {
 		}
 		o.probes.noise -= (o.probes.noise + fade - 1) / fade
 		sample := o.probes.answers < samples || d.waited && p != f.trusted ||
-			p == f.trusted && f.congestionTold(samples+1)
+			p == f.trusted && f.anyCongestionTold()
 		if f.founded && f.doubts() && d.of == 0 && o.probes.open == 0 && sample {
 			f.probe(o)
 		}

@@ -259,7 +259,7 @@ func (f *Part) sendTo(p process.ID, h omega.Heartbeat, early bool) {
 		Rallies: f.doubt.rallies, Probe: o.probes.open, Answer: o.probes.heard, Left: f.left,
 		Records: f.records(), Congested: f.congestion.ticks > 0,
 	}
-	s.Receives = s.Congested && f.congestion.receives
+	s.Receives = f.congestion.receives && (s.Congested || f.anyCongestionTold())
 	f.congestion.toldAny = f.congestion.toldAny || s.Congested
 	h.Extras = append(slices.Clip(h.Extras), omega.Extra{Of: Extra, Bytes: s.Bytes()})
 	h.Fit = h.Fit && (o.speaks || f.demerits(self) == 0 || h.Trusts == self)

@@ -21,7 +21,7 @@ func TestAThinLineKeepsNoFrozenLeader(t *testing.T) {
 		before, within time.Duration
 	}{
 		"the leader has answered promptly since": {timeout, 15 * ms},
-		"the congestion is new":                  {interval, timeout + interval},
+		"the congestion is new":                  {interval, timeout + 2*interval},
 	} {
 		c := started(t, 5)
 		c.trickle(x.before)
@@ -31,6 +31,15 @@ func TestAThinLineKeepsNoFrozenLeader(t *testing.T) {
 		c.trickle(x.within)
 		require.Equal(t, ids{2, 2, 2}, c.trusted(2, 3, 4), name)
 	}
+}
+
+// Only p5 gets long packets, as beside auxiliaries.
+func TestVotersThatHearTheLeaderWellDoNotStarve(t *testing.T) {
+	c := started(t, 5)
+	c.clog(3*timeout, ms, func(from, to process.ID) bool { return from == 1 && to == 2 }, func() {
+		c.at(5).Arriving(1)
+	})
+	c.requireNoChange(t)
 }
 
 // The short packets of the others wait in the same queue, and one of them may be lost there.

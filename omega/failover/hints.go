@@ -75,6 +75,7 @@ func (f *Part) Alive(p process.ID) {
 	if p != f.trusted {
 		return
 	}
+	f.congestion.receives = true
 	silent := f.doubt.silent
 	if f.acquit(); silent {
 		f.announce()

@@ -25,8 +25,9 @@ type Standing struct {
 	Doubts          process.ID
 	Rallies, Silent bool
 	// Congested says that packets between the sender and the leader arrive slowly. That suspends the doubt.
-	// Receives adds that bytes of that leader have reached the sender in this interval. They prolong its
-	// time-out at a minority, because TCP can starve one connection of a full uplink for seconds.
+	// Receives says, while any process tells of congestion, that bytes of that leader have reached the sender
+	// in this interval. They prolong its time-out at a minority, because TCP can starve one connection of a
+	// full uplink for seconds.
 	Congested, Receives bool
 	// Probe asks for an answer at once, if it is higher than the last one. Answer is the last Probe of the
 	// receiver.
