@@ -223,7 +223,9 @@ func (c *Client) do(request *http.Request) (*http.Response, error) {
 	}
 	refused := &RefusedError{URL: c.base, Code: response.StatusCode}
 	var reason envelope.Failure
-	if err := json.Unmarshal(text, &reason); err != nil || reason.Error == "" {
+	if Retryable(refused) && strings.HasPrefix(response.Header.Get("Content-Type"), "text/html") {
+		refused.Message = "a proxy has no answer of its process: see whether that runs, or ask another one"
+	} else if err := json.Unmarshal(text, &reason); err != nil || reason.Error == "" {
 		refused.Message = strings.TrimSpace(string(text)) // Another program may have answered.
 	} else {
 		refused.Message, refused.Status, refused.Outcome = reason.Error, reason.Status, reason.Outcome

@@ -17,6 +17,7 @@ type reader struct {
 	buffer *bufio.Reader // The decoder reads from it, and has none of its own.
 	input  *input
 	url    string // The URL of the process, for errors.
+	marked bool   // Only nil ends the input.
 	err    error
 }
 
@@ -51,8 +52,10 @@ func (in *input) Read(p []byte) (int, error) {
 func (r *reader) array(want int) {
 	n, err := r.d.DecodeArrayLen()
 	switch {
-	case errors.Is(err, io.EOF):
+	case errors.Is(err, io.EOF) && !r.marked:
 		r.err = io.EOF
+	case err == nil && n < 0:
+		r.err, r.marked = io.EOF, true
 	case err != nil:
 		r.fail(err)
 	case n != want:

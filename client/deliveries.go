@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"time"
 
 	"paxon/internal/envelope"
 	"paxon/internal/wait"
@@ -71,8 +72,8 @@ func singly(batches iter.Seq2[[]Delivery, error]) iter.Seq2[Delivery, error] {
 	}
 }
 
-// read requests deliveries, and yields the results of next. A process breaks off an answer that is read too
-// slowly, so read requests the rest of an answer that has brought something.
+// read requests deliveries, and yields the results of next. A process may break off an answer that is read
+// slowly, and a proxy one that is quiet. So read requests the rest of one that has brought or lasted some.
 func (c *Client) read(
 	ctx context.Context, from tob.Position, follow bool, next nextFunc,
 ) iter.Seq2[[]Delivery, error] {
@@ -80,11 +81,11 @@ func (c *Client) read(
 		r := reading{Client: c, from: from, follow: follow, end: math.MaxUint64, next: next, yield: yield}
 		response, err := c.deliveries(ctx, from, follow)
 		for err == nil {
-			before := r.from
-			if err = r.copy(response.Body); err == nil {
+			before, began := r.from, time.Now()
+			if err = r.copy(response); err == nil {
 				return
 			}
-			if r.from != before && Retryable(err) {
+			if (r.from != before || follow && time.Since(began) > quietTime) && Retryable(err) {
 				response, err = r.resume(ctx, response.Header, err)
 			}
 		}
@@ -103,16 +104,19 @@ type reading struct {
 }
 
 // copy yields the deliveries of an answer, and closes it. It returns nil if the call is over.
-func (r *reading) copy(body io.ReadCloser) error {
+func (r *reading) copy(response *http.Response) error {
+	body, before := response.Body, r.from
 	defer body.Close() //nolint:errcheck // It was only read.
 	in := io.Reader(body)
 	if r.pulse != nil {
 		in = pulsing{body, r.pulse}
 	}
-	for d := (&deliveryReader{r: newReader(in, r.base)}); ; {
+	for d := r.readerOf(response, in); ; {
 		batch, err := r.next(d)
+		// A build that marks no end confirms it by an empty answer. Resume needs the name of the cluster.
+		sure := d.r.marked || r.from == before || response.Header.Get(headerCluster) == ""
 		switch {
-		case errors.Is(err, io.EOF) && !r.follow:
+		case errors.Is(err, io.EOF) && !r.follow && sure:
 			return nil
 		case errors.Is(err, io.EOF):
 			return &UnreachableError{r.base, io.ErrUnexpectedEOF}
@@ -167,7 +171,14 @@ func (c *Client) deliveries(
 	}
 	query := url.Values{"from": {from.String()}, "follow": {strconv.FormatBool(follow)}}
 	return c.Do(ctx, http.MethodGet, "/v1/deliveries?"+query.Encode(),
-		http.Header{"Accept": {typeMsgpack}}, nil)
+		http.Header{"Accept": {typeMsgpack}, envelope.EndHeader: {envelope.EndMarked}}, nil)
+}
+
+// readerOf returns the reader for the body of a result of deliveries.
+func (c *Client) readerOf(response *http.Response, body io.Reader) *deliveryReader {
+	r := newReader(body, c.base)
+	r.marked = response.Header.Get(envelope.EndHeader) == envelope.EndMarked
+	return &deliveryReader{r: r}
 }
 
 // deliveryReader reads deliveries. It parses the name of a client only when it changes, because deliveries of

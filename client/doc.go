@@ -20,6 +20,7 @@
 //	CL5 Live    liars that answer anything, or nothing, do not hold up a Quorum
 //	CL6 Same    Clients with one Pin yield deliveries of one cluster, and so does one call of a Quorum
 //	CL7 Move    a Group leaves a process that fails, is frozen or is cut off, if another one does better
+//	CL8 Whole   deliveries and the answers of a Stream end with an error if they were cut, also by a proxy
 //
 // Assumptions: the process of a Client implements the API. So do all processes of a Quorum but its liars.
 //

@@ -131,8 +131,8 @@ func (e *NotDeliveredError) Error() string {
 }
 
 // Retryable says whether the request may succeed later, or at another process of the cluster. The process did
-// not answer, or not in time, or it has no leader, or it is stopping, or its certificate has expired. Other
-// failures of TLS are mistakes of the caller.
+// not answer the client or its proxy in time, or it has no leader, or it is stopping, or its certificate has
+// expired. Other failures of TLS are mistakes of the caller.
 func Retryable(err error) bool {
 	if none, ok := errors.AsType[*NoQuorumError](err); ok {
 		return !none.final
@@ -145,7 +145,7 @@ func Retryable(err error) bool {
 		return true
 	}
 	refused, ok := errors.AsType[*RefusedError](err)
-	return ok && (refused.Code == http.StatusServiceUnavailable || refused.Code == http.StatusGatewayTimeout)
+	return ok && refused.Code >= http.StatusBadGateway && refused.Code <= http.StatusGatewayTimeout
 }
 
 // MayBeDelivered says whether the message of a failed broadcast may still be delivered, or may have been.

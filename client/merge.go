@@ -119,7 +119,7 @@ func (m *merge) request(ctx context.Context, c *Client, s *source, from tob.Posi
 		return c.otherCluster(s.cluster, m.pin)
 	}
 	limited := &io.LimitedReader{R: response.Body}
-	for r := (deliveryReader{r: newReader(limited, c.base)}); ctx.Err() == nil; {
+	for r := c.readerOf(response, limited); ctx.Err() == nil; {
 		limited.N = c.most
 		d, err := r.next()
 		if err != nil {

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"strings"
+	"sync/atomic"
 
 	"paxon/internal/envelope"
 	"paxon/process"
@@ -28,6 +29,10 @@ type Stream struct {
 	client *Client
 	pipe   *io.PipeWriter
 	buffer *bufio.Writer
+
+	// The answers are whole once there is one for each message. A proxy can hide that they were cut.
+	messages, answered int
+	total              atomic.Pointer[int] // The messages, after CloseSend.
 
 	cancel  context.CancelFunc
 	begun   chan struct{} // Closed once answers and body, or failed, are set.
@@ -85,6 +90,7 @@ func (s *Stream) SendSigned(sequence uint64, payload []byte, signature process.S
 
 // add writes a message up to the end of its payload.
 func (s *Stream) add(sequence uint64, payload []byte, signed bool) error {
+	s.messages++
 	head := envelope.AppendMessage(s.buffer.AvailableBuffer(), sequence, len(payload), signed)
 	_, err := s.buffer.Write(head)
 	if err == nil {
@@ -93,8 +99,8 @@ func (s *Stream) add(sequence uint64, payload []byte, signed bool) error {
 	return err
 }
 
-// added ends a Send. The end of a long message does not stay in the buffer, because the process waits for it
-// only for a time.
+// added ends a Send. The end of a long message does not stay in the buffer, because the process holds memory
+// for it.
 func (s *Stream) added(payload []byte, err error) error {
 	if err == nil && len(payload) > bufferBytes {
 		return s.Flush()
@@ -108,6 +114,7 @@ func (s *Stream) Flush() error { return s.sent(s.buffer.Flush()) }
 // CloseSend ends the messages of the stream. The process still answers all of them, and Receive then returns
 // io.EOF. The error is that of Send.
 func (s *Stream) CloseSend() error {
+	s.total.Store(new(s.messages))
 	err := s.Flush()
 	return errors.Join(err, s.pipe.Close())
 }
@@ -136,6 +143,7 @@ func (s *Stream) Receive() (Answer, error) {
 	}
 	if a, n := parseDelivered(s.answers.arrived()); n > 0 {
 		s.answers.skip(n)
+		s.answered++
 		return a, nil
 	}
 	return s.decode()
@@ -157,6 +165,7 @@ func (s *Stream) ReceiveBatch(answers []Answer) ([]Answer, error) {
 			return answers, nil
 		}
 		read += n
+		s.answered++
 	}
 }
 
@@ -177,6 +186,9 @@ func (s *Stream) decode() (Answer, error) {
 	a := Answer{Sequence: r.uint64()}
 	status := r.string()
 	a.Position.Instance, a.Position.Offset = register.Instance(r.uint64()), r.uint32()
+	if total := s.total.Load(); errors.Is(r.err, io.EOF) && (total == nil || s.answered < *total) {
+		r.fail(io.ErrUnexpectedEOF)
+	}
 	if r.err != nil {
 		return Answer{}, r.err
 	}
@@ -184,6 +196,7 @@ func (s *Stream) decode() (Answer, error) {
 	for _, known := range final {
 		if known.String() == status {
 			a.Status = known
+			s.answered++
 			return a, nil
 		}
 	}

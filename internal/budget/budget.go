@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"time"
 )
 
 // Budget is a number of bytes for payloads. A payload takes its share step by step, as its bytes arrive.
@@ -14,28 +15,28 @@ import (
 //
 // A payload without a share does not overtake one that waits, so short payloads do not starve a long one.
 type Budget struct {
+	// Lag is the lag at which a holder is closed while a share waits. New sets it to MemoryLag.
+	Lag time.Duration
+
 	mu      sync.Mutex
 	free    int
 	waiting []*step // In the order of their calls.
 	// newest gives the newest step the first turn. It holds from a Forfeit to the next Release.
-	newest bool
+	newest   bool
+	holders  map[*Pace]struct{}
+	pressing bool // A call of press will come.
 }
 
 // New returns a budget of so many bytes.
-func New(bytes int) *Budget { return &Budget{free: bytes} }
+func New(bytes int) *Budget {
+	return &Budget{Lag: MemoryLag, free: bytes, holders: map[*Pace]struct{}{}}
+}
 
 // Free returns how many bytes no share holds.
 func (b *Budget) Free() int {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.free
-}
-
-// Contended reports whether a share waits for bytes.
-func (b *Budget) Contended() bool {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return len(b.waiting) > 0
 }
 
 // Stalled reports whether the last share that has ended was forfeited.
@@ -45,13 +46,16 @@ func (b *Budget) Stalled() bool {
 	return b.newest
 }
 
-// Share returns an empty share, which can grow to at most so many bytes.
+// Share returns an empty share, which can grow to at most so many bytes. With 0 it gets any step that is
+// free. Such shares can block each other, so their waits need a deadline.
 func (b *Budget) Share(most int) Share { return Share{budget: b, most: most} }
 
 // Share is the part of a budget that one payload holds. It belongs to one goroutine.
 type Share struct {
 	// Proven says that its sender has completed a payload before. After a Forfeit such shares come first.
 	Proven bool
+	// Pace is that of its client, which has one share of a budget at a time. With nil no client is closed.
+	Pace *Pace
 
 	budget *Budget
 	most   int // The most that it will hold, which is at most the whole budget.
@@ -70,7 +74,10 @@ func (s *Share) Grow(ctx context.Context, to int) bool {
 	b, next := s.budget, &step{s, to - s.held, make(chan struct{})}
 	b.mu.Lock()
 	b.waiting = append(b.waiting, next)
-	b.grant()
+	if b.grant(); len(b.waiting) > 0 && !b.pressing {
+		b.pressing = true
+		go b.press(nil)
+	}
 	b.mu.Unlock()
 	select {
 	case <-next.granted:
@@ -96,10 +103,10 @@ func (s *Share) TryGrow(to int) bool {
 	b := s.budget
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if s.most-s.held > b.free || s.held == 0 && len(b.waiting) > 0 {
+	if max(s.most, to)-s.held > b.free || s.held == 0 && len(b.waiting) > 0 {
 		return false
 	}
-	b.free, s.held = b.free-(to-s.held), to
+	s.hold(to)
 	return true
 }
 
@@ -117,7 +124,8 @@ func (s *Share) release(stalled bool) {
 	b := s.budget
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.free, s.held, b.newest = b.free+s.held, 0, stalled
+	s.hold(0)
+	b.newest = stalled
 	b.grant()
 }
 
@@ -139,11 +147,11 @@ func (b *Budget) grantTo(onlyProven, behind bool) bool {
 		if onlyProven && !s.Proven {
 			return false
 		}
-		if s.most-s.held > b.free || behind && s.held == 0 {
+		if max(s.most-s.held, next.bytes) > b.free || behind && s.held == 0 {
 			behind = true
 			return false
 		}
-		b.free, s.held = b.free-next.bytes, s.held+next.bytes
+		s.hold(s.held + next.bytes)
 		close(next.granted)
 		return true
 	})

@@ -62,7 +62,7 @@ func TestAForfeitedShareGoesToTheNewestStep(t *testing.T) {
 		shares := []Share{b.Share(2), b.Share(2), b.Share(2), b.Share(2)}
 		require.True(t, shares[0].TryGrow(1))
 		require.False(t, shares[1].TryGrow(1), "all that it may need is not free")
-		require.False(t, b.Contended())
+		require.Empty(t, b.waiting)
 		for i := 1; i < len(shares); i++ {
 			go func() {
 				shares[i].Grow(t.Context(), 2)
@@ -70,7 +70,7 @@ func TestAForfeitedShareGoesToTheNewestStep(t *testing.T) {
 			}()
 			synctest.Wait()
 		}
-		require.True(t, b.Contended())
+		require.NotEmpty(t, b.waiting)
 		require.False(t, new(b.Share(1)).TryGrow(1), "it does not overtake")
 		shares[0].Forfeit()
 		for _, want := range []int{3, 1, 2} {

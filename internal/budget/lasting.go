@@ -13,6 +13,6 @@ func (s *Share) Shrink(to int) {
 	b := s.budget
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.free, s.held = b.free+s.held-to, to
+	s.hold(to)
 	b.grant()
 }

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/tidwall/redcon"
+
+	"paxon/internal/budget"
 )
 
 // client is one connection. One goroutine reads its commands, carries them out in batches, and answers
@@ -31,8 +33,8 @@ type client struct {
 	ahead   []byte
 	taken   int
 	timed   bool // Reads have a deadline.
-	holding pace // Of the reads since the client has a loan.
-	writing writing
+	backlog backlog
+	pace    budget.Pace
 
 	requests, values loan
 	overdraft        atomic.Int64 // Its part of the server's.
@@ -65,8 +67,10 @@ const (
 )
 
 func newClient(s *Server, conn net.Conn) *client {
-	c := &client{server: s, socket: conn, id: s.ids.Add(1), since: time.Now()}
-	c.conn, c.requests, c.values = wire{conn, c}, s.memory.requests.loan(), s.memory.values.loan()
+	c := &client{server: s, conn: conn, socket: conn, id: s.ids.Add(1), since: time.Now()}
+	c.requests, c.values = s.memory.requests.loan(&c.pace), s.memory.values.loan(&c.pace)
+	c.backlog.share = s.memory.backlogs.Share(0)
+	c.backlog.share.Pace, c.pace.Interrupt = &c.pace, c.interrupt
 	c.base, c.stop = context.WithCancel(s.base)
 	c.batch.keys = map[string]*access{}
 	c.in = reader{
@@ -80,7 +84,7 @@ func newClient(s *Server, conn net.Conn) *client {
 // stalls, or because the server closes.
 func (c *client) serve() {
 	defer c.late.end()
-	for !c.quit && !c.server.closing.Load() {
+	for !c.quit && !c.ends() {
 		q, err := c.in.next()
 		if err == nil {
 			if c.take(q) != nil {
@@ -94,8 +98,10 @@ func (c *client) serve() {
 		if wrong, ok := errors.AsType[protocolError](err); ok {
 			c.server.counts.refused(refusedProtocol)
 			c.out = redcon.AppendError(c.out, wrong.Error())
-		} else if errors.Is(err, errStalled) {
-			c.out = redcon.AppendError(c.out, err.Error())
+		} else if c.pace.Closed() {
+			c.out = redcon.AppendError(c.out, errStalled.Error())
+		} else if c.backlog.dropped {
+			c.refuseRest()
 		}
 		break
 	}

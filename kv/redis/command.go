@@ -57,9 +57,10 @@ type call struct {
 	then    func() error
 	access  *access // What the batch does with the only key; nil if the command has none, or several.
 
-	transaction *transaction // For EXEC: what it carries out.
-	blind       bool         // Its change puts values, whatever the keys had: see kv.Step.
-	began       time.Time    // When its batch began. It is zero for a command that is queued.
+	transaction *transaction    // For EXEC: what it carries out.
+	blind       bool            // Its change puts values, whatever the keys had: see kv.Step.
+	began       time.Time       // When its batch began. It is zero for a command that is queued.
+	extended    context.Context // If not nil, new operations have it in place of ctx: see finish.
 
 	steps *steps // For a command in a transaction: the steps of that.
 }

@@ -25,15 +25,15 @@ type Config struct {
 	// is nil, clients need none.
 	Password func(given string) bool
 
-	// Timeout is how long one command may take, by default 2 s. After that its outcome is unknown.
+	// Timeout is how long one command may take, with its waits for memory, by default 2 s. After that its
+	// outcome is unknown.
 	//
 	// It must be shorter than the read time-out of clients. A client that gives up first sends the command
 	// again, and a change then counts twice. A command on many keys has this time for each Limits.Pipeline
 	// of them. SCAN, KEYS and DBSIZE have five times as long.
 	Timeout time.Duration
-	// Unread is how long one write of answers may take, by default 10 s. Then the connection ends,
-	// because the client does not read. It also ends if neither the rest of a request nor 128 KiB of it
-	// arrive in that time.
+	// Unread, if it is not 0, closes a client that stalls for so long in a request or an answer. By default a
+	// slow client is closed only while others lack its memory or its connection.
 	Unread time.Duration
 	Limits Limits
 	// Commands are those of the host, beside the server's own.
@@ -52,7 +52,8 @@ type Command struct {
 // Limits bound the memory that clients can make the server use. A limit of 0 means its default.
 //
 // All connections share the memory for long commands. For requests that is 2.5 times Request, and 640
-// bytes for each of Arguments. For values and answers it is 2.75 times Answer. The defaults make 256 MiB.
+// bytes for each of Arguments. For values and answers it is 2.75 times Answer. For pipelines whose
+// answers are not read yet it is twice Answer. The defaults make 384 MiB.
 type Limits struct {
 	Connections int // By default 1024.
 	Key         int // Bytes of a key, by default 64 KiB.
@@ -75,6 +76,9 @@ func (l *Limits) fill() {
 	fill(&l.Pipeline, 128)
 }
 
+// backlog returns the bytes of all backlogs together.
+func (l *Limits) backlog() int { return max(2*l.Answer, 1<<20) }
+
 func fill(limit *int, value int) {
 	if *limit == 0 {
 		*limit = value
@@ -92,9 +96,6 @@ func (c *Config) fill() error {
 	if c.Timeout == 0 {
 		c.Timeout = 2 * time.Second
 	}
-	if c.Unread == 0 {
-		c.Unread = 10 * time.Second
-	}
 	c.Limits.fill()
 	switch l := c.Limits; {
 	case c.Engine == nil, c.Expiry == nil, c.Logger == nil:
@@ -102,7 +103,7 @@ func (c *Config) fill() error {
 	case c.Timeout < 0:
 		return &ConfigError{Key: "Timeout", Came: c.Timeout.String(), Expected: "more than 0"}
 	case c.Unread < 0:
-		return &ConfigError{Key: "Unread", Came: c.Unread.String(), Expected: "more than 0"}
+		return &ConfigError{Key: "Unread", Came: c.Unread.String(), Expected: "0 or more"}
 	case min(l.Connections, l.Key, l.Value, l.Arguments, l.Answer, l.Pipeline) < 1:
 		return &ConfigError{
 			Key: "Limits", Came: fmt.Sprintf("%+v", l), Expected: "nothing below 0",

@@ -22,8 +22,10 @@
 //	               does each command on several keys
 //	KR8 Closed     with Config.Password, a client that has not given it reaches no key and no other client
 //	KR9 Shared     all connections together hold the memory that Limits states, and a fixed amount each;
-//	               a short command never waits for memory; a long one waits up to Config.Timeout, and is
-//	               then refused by OOM; a client that stalls in a request or an answer is closed
+//	               a short command never waits for memory; a long one waits within Config.Timeout, and is
+//	               then refused by OOM; a slow client is closed while others lack its memory or connection
+//	KR10 Duplex    a connection reads on while its answers wait; beyond the memory for that, each further
+//	               command gets an error, and the connection ends
 //
 // Every command on one key is linearizable, across all processes. A version stands for one value: if a
 // key is deleted and set again, its versions go on rising. docs/store.md is the manual for users. It has
@@ -44,7 +46,7 @@
 // their answers say so.
 //
 // Below this comment, doc.go explains pipelines, transactions and SCAN, and lists the departures from Redis.
-// memory.go explains KR9.
+// memory.go explains KR9, and backlog.go KR10.
 package redis
 
 // # Pipelines

@@ -79,7 +79,7 @@ const (
 	errBusy      = replyError("OOM other clients hold all memory for long commands: send it again later")
 	errBusyAfter = replyError("ERR the command was carried out, but this answer is left out: other " +
 		"clients hold all memory for long answers")
-	errStalled = replyError("ERR the connection is closed: it has stalled in a request, or with memory " +
+	errStalled = replyError("ERR the connection is closed: it has stalled with memory or a connection " +
 		"that other clients wait for")
 	errPattern   = replyError("ERR the pattern takes too long to match: use a shorter one")
 	errOrder     = replyError("ERR PAXON.ORDER takes CONNECTION or KEY")
@@ -193,4 +193,9 @@ func errTooMany(came, limit int) error {
 
 func errRequest(limit int) error {
 	return replyError(fmt.Sprintf("ERR the arguments have more than %d bytes together", limit))
+}
+
+func errPipeline(limit int) error {
+	return replyError(fmt.Sprintf("ERR not carried out: more than %d MiB of commands wait behind unread "+
+		"answers: connect again, and send shorter pipelines", limit>>20))
 }

@@ -33,8 +33,10 @@ type loan struct {
 	coming      int // Bytes that the client has announced. They tell early that a loan will be long.
 }
 
-func (p *pool) loan() loan {
-	return loan{short: p.short.Share(shortLoan), long: p.long.Share(p.most), pool: p}
+func (p *pool) loan(of *budget.Pace) loan {
+	l := loan{short: p.short.Share(shortLoan), long: p.long.Share(p.most), pool: p}
+	l.short.Pace, l.long.Pace = of, of
+	return l
 }
 
 func (l *loan) held() int { return l.short.Held() + l.long.Held() }
@@ -78,9 +80,7 @@ func (l *loan) moved(granted bool) bool {
 }
 
 // spare is try for memory that only makes a connection faster.
-func (l *loan) spare(bytes int) bool { return !l.pressed() && l.try(bytes) }
-
-func (l *loan) pressed() bool { return l.pool.wanted.Load() > 0 }
+func (l *loan) spare(bytes int) bool { return l.pool.wanted.Load() == 0 && l.try(bytes) }
 
 func (l *loan) shrink(bytes int) {
 	l.short.Shrink(l.round(bytes))

@@ -1,6 +1,11 @@
 package redis
 
-import "sync/atomic"
+import (
+	"sync/atomic"
+	"time"
+
+	"paxon/internal/budget"
+)
 
 // A connection has a little memory of its own, which is enough for a short command. It borrows all further
 // memory from two pools of the server (KR9):
@@ -8,7 +13,7 @@ import "sync/atomic"
 //   - requests: the arguments of commands, with those that MULTI, WATCH and names keep;
 //   - values: the values that commands work on, and their answers.
 //
-// It waits for a loan as long as a command may take. Meanwhile the stalled holders are closed (socket.go).
+// The wait for a loan is part of the time of its command. Meanwhile the holders that lag are closed.
 const (
 	ownRequest = 10 << 10
 	ownAnswer  = 16 << 10
@@ -20,6 +25,7 @@ const (
 // memories are the pools of a server.
 type memories struct {
 	requests, values pool
+	backlogs         *budget.Budget
 	// overdraft has the bytes that changes in flight copy beyond their weight. Their functions cannot wait.
 	overdraft atomic.Int64
 }
@@ -29,12 +35,21 @@ func (m *memories) init(l Limits) {
 	request, value := max(l.Request+l.Arguments*perArgument, least), max(l.Answer, l.Value, least)
 	m.requests.init(request/2, 2*request, request)
 	m.values.init(value/4, value+value/2, value)
+	m.backlogs = budget.New(l.backlog())
 }
 
-// borrow makes a loan cover so many bytes. It waits as long as a command may take. After a refusal the
-// commands that have arrived are not begun.
+// borrow makes a loan cover so many bytes. After a refusal the commands that have arrived are not begun.
 func (c *client) borrow(l *loan, bytes int) error {
-	if l.try(bytes) || !c.overdue && l.await(c.base, bytes, c.server.config.Timeout) {
+	if l.try(bytes) {
+		return nil
+	}
+	b, began := &c.batch, time.Now()
+	left := c.server.config.Timeout*9/10 - b.waited // A change that begins too late would have no outcome.
+	if !b.deadline.IsZero() {
+		left = b.deadline.Sub(began) + b.blocked
+	}
+	granted := !c.overdue && l.await(c.base, bytes, left)
+	if b.waited += time.Since(began); granted {
 		return nil
 	}
 	c.overdue = true

@@ -15,11 +15,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/budget"
 	"paxon/kv"
 	"paxon/kv/kvtest"
 )
 
-const mib = 1 << 20
+const mib, piece = 1 << 20, 2 * budget.Piece
 
 // tight runs a test on a server whose pools have some 10 MiB. They must be whole in the end.
 func tight(t *testing.T, engine kv.Engine, test func(*testing.T, *Server)) {
@@ -43,7 +44,8 @@ func tight(t *testing.T, engine kv.Engine, test func(*testing.T, *Server)) {
 
 func free(s *Server) int {
 	m := &s.memory
-	return m.requests.short.Free() + m.requests.long.Free() + m.values.short.Free() + m.values.long.Free()
+	return m.requests.short.Free() + m.requests.long.Free() + m.values.short.Free() + m.values.long.Free() +
+		m.backlogs.Free()
 }
 
 // peer is the client's end of a connection without buffers.
@@ -111,17 +113,18 @@ func TestSlowClients(t *testing.T) {
 	long, cut := strings.Repeat("x", mib/2), func(s string) string { return s[:len(s)-3] }
 	queued := "MULTI\r\n" + strings.Repeat("SET k "+long[:500]+"\r\n", 600)
 	for name, slow := range map[string]struct {
-		sends       string
-		reads, idle bool
+		sends string
+		reads bool
 	}{
 		"argument":  {sends: cut(encoded("SET", "k", long))},
 		"arguments": {sends: cut(encoded(numbered(1900, "%0200d", "DEL")...))},
 		"inline":    {sends: "EXISTS " + strings.Repeat("k ", 30_000) + "\r\n" + long[:60_000], reads: true},
-		"multi":     {sends: queued, reads: true, idle: true},
-		"watch":     {sends: encoded(numbered(1000, "%0300d", "WATCH")...), reads: true, idle: true},
-		"name":      {sends: encoded("CLIENT", "SETNAME", long), reads: true, idle: true},
-		"idle":      {sends: encoded("SET", "long", long) + "GET long\r\n", reads: true, idle: true},
+		"multi":     {sends: queued, reads: true},
+		"watch":     {sends: encoded(numbered(1000, "%0300d", "WATCH")...), reads: true},
+		"name":      {sends: encoded("CLIENT", "SETNAME", long), reads: true},
+		"idle":      {sends: encoded("SET", "long", long) + "GET long\r\n", reads: true},
 		"get":       {sends: strings.Repeat("GET long\r\n", 1000)},
+		"pipeline":  {sends: strings.Repeat("PING\r\n", 100_000)},
 		"mget":      {sends: encoded(numbered(1000, "%0300d", "MGET", "long")...)},
 		"hgetall":   {sends: "HGETALL hash\r\n"},
 		"zrange":    {sends: "ZRANGE set 0 -1 WITHSCORES\r\n"},
@@ -156,8 +159,7 @@ func TestSlowClients(t *testing.T) {
 				// Slow clients may still wait for one pool, and hold a part of the other one meanwhile.
 				assert.Contains(t, []string{"+OK", "-" + errBusy.Error()}, healthy.ask("SET", "long", long))
 				<-time.After(time.Minute)
-				assert.Equal(t, slow.idle, s.connected() > 1, "only an idle connection stays")
-				assert.Equal(t, "+OK", healthy.ask("SET", "long", long), "idle holders give way")
+				assert.Equal(t, "+OK", healthy.ask("SET", "long", long), "holders give way")
 				assert.Equal(t, "$524288", healthy.ask("GET", "long"))
 				assert.Less(t, heap()-before, all+s.connected()*32<<10)
 			})
@@ -194,7 +196,7 @@ func TestRefusal(t *testing.T) {
 			go func() {
 				_, err := io.WriteString(p, "GET k\r\n")
 				for left := len(encoded(long)) - len("*1\r\n"); left > 0 && err == nil; left -= piece {
-					<-time.After(grace / 2)
+					<-time.After(budget.MemoryLag / 2)
 					_, err = io.CopyN(io.Discard, p, int64(min(left, piece)))
 				}
 				done <- err
@@ -212,10 +214,11 @@ func TestRefusal(t *testing.T) {
 	})
 }
 
-// TestStalledRequest shows that only a request has a deadline, and only one that does not get on.
+// TestStalledRequest shows that Config.Unread closes neither an idle client nor one that gets on.
 func TestStalledRequest(t *testing.T) {
 	tight(t, kvtest.NewMemory(), func(t *testing.T, s *Server) {
 		t.Helper()
+		s.config.Unread = 10 * time.Second
 		slow, stalled, idle := connect(t, s), connect(t, s), connect(t, s)
 		stalled.send([]byte("GET "))
 		require.Equal(t, "+OK", idle.ask("MULTI"))

@@ -18,6 +18,11 @@ type batch struct {
 	copies copies
 
 	cost, weight int // The sums of those of the calls.
+
+	// All waits of a command share one deadline (KR3).
+	waited   time.Duration // For memory, since the last batch.
+	deadline time.Time     // Zero until the batch is carried out.
+	blocked  time.Duration // How long the client has held up the answers since. The deadline moves by that.
 }
 
 // access says how the commands of a batch use one key.
@@ -101,6 +106,7 @@ func (c *client) carryOut() error {
 		clear(b.keys)
 		b.copies.next(b.size)
 		b.calls, b.size, b.cost, b.weight, c.pending, c.matched = b.calls[:0], 0, 0, 0, nil, 0
+		b.waited, b.deadline = 0, time.Time{}
 		if c.clearOverdraft(); c.late.failed == nil { // Otherwise leave returns the memory.
 			c.repay()
 		}
@@ -110,7 +116,8 @@ func (c *client) carryOut() error {
 	for _, one := range b.calls {
 		longest = max(longest, one.time())
 	}
-	ctx, cancel := context.WithDeadline(c.base, now.Add(longest))
+	b.deadline, b.blocked = now.Add(longest-b.waited), 0
+	ctx, cancel := context.WithDeadline(c.base, b.deadline)
 	defer cancel()
 	c.begun = len(c.out)
 	for _, one := range b.calls {
@@ -123,7 +130,7 @@ func (c *client) carryOut() error {
 	for i, one := range b.calls {
 		one.alone = alone
 		if one.err == nil && one.then != nil {
-			one.err = one.then()
+			one.err = one.finish()
 		}
 		if err := c.settle(one, one.err); err != nil {
 			return err
@@ -133,7 +140,20 @@ func (c *client) carryOut() error {
 		}
 		b.calls[i] = nil // Frees the values that the call holds for its answer.
 	}
+	if b.waited+time.Since(now) > patience { // These answers must not also wait with the next command.
+		return c.flush()
+	}
 	return nil
+}
+
+// finish calls then. The operations that it begins do not lose the time of a slow reader.
+func (c *call) finish() error {
+	if b := &c.batch; b.blocked > 0 {
+		ctx, cancel := context.WithDeadline(c.base, b.deadline.Add(b.blocked))
+		defer cancel()
+		c.extended = ctx
+	}
+	return c.then()
 }
 
 // time returns how long a command may take.

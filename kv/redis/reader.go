@@ -43,7 +43,6 @@ type reader struct {
 	cost   int                    // The memory of the request so far, until the client takes it.
 	room   func(coming int) error // Borrows it. An error is the answer to the request.
 	within bool                   // A request has begun.
-	pace   pace                   // Of that request.
 }
 
 // grow adds bytes to the memory of a request, unless that has an error. Without room it gets one. The client
@@ -63,7 +62,7 @@ func (r *reader) grow(q *request, bytes, coming int) bool {
 func (r *reader) next() (request, error) {
 	for {
 		var q request
-		r.cost, r.within, r.pace = 0, false, pace{}
+		r.cost, r.within = 0, false
 		line, err := r.line(&q, protocolError("too big inline request"))
 		if err != nil {
 			return request{}, err

@@ -14,6 +14,7 @@ import (
 
 	"github.com/tidwall/redcon"
 
+	"paxon/internal/budget"
 	"paxon/internal/ports"
 	"paxon/kv"
 )
@@ -39,6 +40,7 @@ type Server struct {
 	counts  counts
 	memory  memories
 	buffers buffers
+	crowd   budget.Crowd
 	turn    chan struct{} // Of one element: see giveWay.
 
 	mu      sync.Mutex
@@ -138,15 +140,17 @@ func (s *Server) accept() {
 	}
 }
 
-// admit serves a connection, or closes it if there are too many.
+// admit serves a connection, or closes it if there are too many and none of them lags.
 func (s *Server) admit(conn net.Conn) {
 	c := newClient(s, conn)
+	ports.LimitUnsent(conn, longBuffer)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	full := len(s.clients) >= s.config.Limits.Connections
+	full := len(s.clients) >= s.config.Limits.Connections && !s.crowd.MakeRoom()
 	serves := !full && !s.closing.Load()
 	if serves {
 		s.clients[c] = struct{}{}
+		s.crowd.Join(&c.pace)
 	}
 	s.running.Go(func() {
 		defer s.leave(c)
@@ -173,10 +177,13 @@ func (s *Server) leave(c *client) {
 	s.mu.Lock()
 	delete(s.clients, c)
 	s.mu.Unlock()
+	s.crowd.Leave(&c.pace)
 	c.stop()
 	c.out, c.ahead, c.multi, c.watched = nil, nil, nil, nil // A change without an outcome keeps the client.
+	c.backlog.parts = nil
+	c.backlog.share.Release()
 	unread := errors.Is(c.late.failed, os.ErrDeadlineExceeded)
-	c.requests.end(unread || c.obstructs(c.holding))
+	c.requests.end(unread || c.pace.Closed())
 	c.values.end(unread)
 	if tcp, is := c.socket.(*net.TCPConn); is && unread {
 		_ = tcp.SetLinger(0) // The system drops the unread answers.

@@ -13,7 +13,7 @@ type Stats struct {
 	Commands map[string]CommandStats
 	// Errors counts the answers that are errors, by their first word.
 	Errors map[string]uint64
-	// Refusals counts by reason: max_clients, tls, password, http, protocol, memory and stalled.
+	// Refusals counts by reason: max_clients, tls, password, http, protocol, memory, stalled and pipeline.
 	Refusals map[string]uint64
 	// Transactions counts EXEC by outcome: committed, watch_failed and failed.
 	Transactions map[string]uint64
@@ -78,11 +78,14 @@ const (
 	refusedProtocol
 	refusedMemory
 	refusedStalled
+	refusedPipeline
 	refusals
 )
 
 func (r refusal) String() string {
-	return [refusals]string{"max_clients", "tls", "password", "http", "protocol", "memory", "stalled"}[r]
+	return [refusals]string{
+		"max_clients", "tls", "password", "http", "protocol", "memory", "stalled", "pipeline",
+	}[r]
 }
 
 const codes = 10

@@ -1,6 +1,7 @@
 package redis
 
 import (
+	"cmp"
 	"context"
 	"math/rand/v2"
 	"sync/atomic"
@@ -39,7 +40,7 @@ func (c *call) operate(key string, f func(kv.Item) (kv.Item, any)) (end func() (
 
 func (c *call) start(key string, f func(kv.Item) (kv.Item, any)) (end func() (kv.Item, any, error)) {
 	if c.server.transactor == nil {
-		return c.server.config.Engine.Begin(c.ctx, key, f)
+		return c.server.config.Engine.Begin(cmp.Or(c.extended, c.ctx), key, f)
 	}
 	p, i := c.addStep(kv.StepOf(key, f))
 	return func() (kv.Item, any, error) {
@@ -54,7 +55,7 @@ func (c *call) start(key string, f func(kv.Item) (kv.Item, any)) (end func() (kv
 // addStep adds a step to the client's next pipeline, and returns its place.
 func (c *call) addStep(step kv.Step) (p *pipeline, i int) {
 	if c.pending == nil {
-		c.pending = &pipeline{ctx: c.ctx}
+		c.pending = &pipeline{ctx: cmp.Or(c.extended, c.ctx)}
 	}
 	p, step.Blind = c.pending, c.blind
 	p.steps = append(p.steps, step)

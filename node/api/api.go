@@ -11,8 +11,6 @@ import (
 	"strings"
 	"sync/atomic"
 
-	"golang.org/x/sync/semaphore"
-
 	"paxon/internal/budget"
 	"paxon/internal/envelope"
 	"paxon/internal/ports"
@@ -30,6 +28,9 @@ const (
 
 // signatureHeader has the signature of a client with a key of its own, in base64.
 const signatureHeader = "Paxon-Signature"
+
+// bufferingHeader keeps nginx from holding back a part of an answer.
+const bufferingHeader = "X-Accel-Buffering"
 
 // Paths with rules of their own.
 const (
@@ -59,7 +60,9 @@ type handler struct {
 	bodies, readers, streams *budget.Budget
 
 	documents *budget.Budget
-	backups   *semaphore.Weighted
+	backups   *budget.Budget // Each backup holds 1.
+	crowd     budget.Crowd
+	warned    atomic.Int64 // The second since 1970 in which a slow client was last logged.
 	requests  atomic.Int64 // Those in progress.
 	most      int          // The limit of connections, or of requests.
 }
@@ -86,7 +89,7 @@ func (h *handler) monitorRoutes() []route {
 	return []route{
 		{http.MethodGet, "/v1/status", h.status, true},
 		{http.MethodGet, "/v1/log", h.level, true},
-		{http.MethodPut, "/v1/log", h.setLevel, true},
+		{http.MethodPut, "/v1/log", h.whole(h.setLevel), true},
 		{http.MethodGet, "/metrics", inTurns(h.monitor.Handler()), true},
 		{http.MethodGet, healthPath, h.health, true},
 		{http.MethodGet, readyPath, h.ready, true},
@@ -96,12 +99,15 @@ func (h *handler) monitorRoutes() []route {
 // New returns the API of a process. It applies the keys apiTLS, apiTokens and apiTokenFile of the process's
 // configuration. With apiTLS it therefore rejects requests that have come without TLS. A server that is not
 // that of Serve must then request the certificates of clients, if they need some.
+//
+// With HTTP/2, long messages that wait for room fill the window of their connection. Its other messages may
+// then get "busy", and are safe to send again. HTTP/1.1 avoids that.
 func New(n *node.Node) http.Handler { return newAPI(n) }
 
 func newAPI(n *node.Node) *handler {
 	h := &handler{
 		monitor: metrics.OfNode(n), meter: newMeter(),
-		node: n, bodies: budget.New(max(bodyBytes, n.PayloadLimit()+1)),
+		node: n, bodies: newBudget(max(bodyBytes, n.PayloadLimit()+1)),
 		readers: budget.New(readerBytes), streams: budget.New(streamBytes),
 	}
 	h.save = func(ctx context.Context, w io.Writer, o node.BackupOptions) error {
@@ -126,7 +132,7 @@ func newMonitoring(m *metrics.Monitor, a Access) *handler {
 
 // build makes the handler serve routes.
 func (h *handler) build(routes []route, a Access) {
-	h.documents, h.backups = budget.New(documentBytes), semaphore.NewWeighted(mostBackups)
+	h.documents, h.backups = newBudget(documentBytes), newBudget(mostBackups)
 	if h.most = ports.Connections(); h.node != nil {
 		h.most = min(h.most, cmp.Or(h.node.Config().APIConnections, h.most))
 	}
@@ -150,7 +156,7 @@ func (h *handler) build(routes []route, a Access) {
 	mux.HandleFunc("/", notFound(strings.Join(slices.Compact(paths), ", ")))
 	origins := http.NewCrossOriginProtection()
 	origins.SetDenyHandler(http.HandlerFunc(foreign))
-	h.Handler = impatiently(h.meter.before(h.guard.before(origins.Handler(h.named(mux)))))
+	h.Handler = h.paced(h.meter.before(h.guard.before(origins.Handler(h.named(mux)))))
 }
 
 // foreign answers a browser that sends a request for a page of another origin.

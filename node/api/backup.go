@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"time"
 
+	"paxon/internal/wait"
 	"paxon/node"
 )
 
@@ -17,6 +18,8 @@ const (
 	backupType = "application/octet-stream"
 	// mostBackups is how many backups are written at a time. Each holds some batches, or a snapshot.
 	mostBackups = 4
+	// backupLag is the lag at which a backup ends. It keeps the process from truncating its history.
+	backupLag = 10 * time.Minute
 )
 
 func (h *handler) backupRoutes() []route {
@@ -33,14 +36,21 @@ func (h *handler) backup(w http.ResponseWriter, r *http.Request) {
 	if r.Method == http.MethodHead {
 		return
 	}
-	waiting, cancel := context.WithTimeout(r.Context(), cmp.Or(options.Wait, defaultTimeout))
+	deadline := time.Now().Add(cmp.Or(options.Wait, defaultTimeout))
+	waiting, cancel := context.WithDeadline(r.Context(), deadline)
 	defer cancel()
-	if h.backups.Acquire(waiting, 1) != nil {
+	turn := h.backups.Share(1)
+	if turn.Pace = paceOf(r); !turn.Grow(waiting, 1) {
 		answerError(w, refusal(http.StatusServiceUnavailable, "busy",
 			"%d other backups are being written: try again later, or at another process", mostBackups))
 		return
 	}
-	defer h.backups.Release(1)
+	defer turn.Release()
+	go func() {
+		for wait.For(r.Context(), time.Minute) == nil && !turn.Pace.CloseAt(backupLag) {
+		}
+	}()
+	options.Wait = max(time.Until(deadline), 1)
 	out := &begun{Writer: w}
 	err = h.save(r.Context(), out, options)
 	switch {

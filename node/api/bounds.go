@@ -2,17 +2,13 @@ package api
 
 import (
 	"bytes"
-	"context"
 	"io"
 	"net/http"
-	"time"
 
 	"golang.org/x/sync/semaphore"
 )
 
 const (
-	// stallTime is how long a client may leave one write of an answer unread.
-	stallTime = time.Minute
 	// headerFields is the most fields in the header of a request. Each costs far more memory than its bytes.
 	headerFields = 128
 	// documentBytes is the budget for the bodies of edits and joins.
@@ -20,45 +16,6 @@ const (
 	// mostScrapes is how many answers of /metrics are made at a time.
 	mostScrapes = 2
 )
-
-// impatiently returns a handler that breaks off an answer which its client does not read.
-func impatiently(next http.Handler) http.Handler {
-	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		limited := &impatient{w, *http.NewResponseController(w)}
-		defer limited.until(stallTime) // The server writes the end.
-		next.ServeHTTP(limited, r)
-	})
-}
-
-// impatient is an answer that fails if one write takes stallTime.
-type impatient struct {
-	http.ResponseWriter
-	control http.ResponseController
-}
-
-// until sets the deadline of writes, and 0 removes it. HTTP/2 applies it even while nothing is written.
-func (w *impatient) until(d time.Duration) {
-	var deadline time.Time
-	if d > 0 {
-		deadline = time.Now().Add(d)
-	}
-	_ = w.control.SetWriteDeadline(deadline) // Not every ResponseWriter has deadlines.
-}
-
-func (w *impatient) Write(p []byte) (int, error) {
-	w.until(stallTime)
-	defer w.until(0)
-	return w.ResponseWriter.Write(p)
-}
-
-// FlushError is for http.ResponseController, like Unwrap.
-func (w *impatient) FlushError() error {
-	w.until(stallTime)
-	defer w.until(0)
-	return w.control.Flush()
-}
-
-func (w *impatient) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 // bounded limits the header of a route's requests, and their number. A server of the program has no limit on
 // its connections, and with HTTP/2 each carries many requests.
@@ -76,7 +33,7 @@ func (h *handler) bounded(r route) http.HandlerFunc {
 			w.Header().Set("Connection", "close")
 			refuse(w, request, refusal(http.StatusRequestHeaderFieldsTooLarge, "malformed",
 				"a header of %d fields: expected at most %d", fields, headerFields))
-		case open > int64(h.most) && !r.always && connectionOf(request) == nil:
+		case open > int64(h.most) && !r.always && connectionOf(request) == nil && !h.crowd.MakeRoom():
 			w.Header().Set("Connection", "close")
 			refuse(w, request, errTooMany(h.most))
 		default:
@@ -85,18 +42,14 @@ func (h *handler) bounded(r route) http.HandlerFunc {
 	}
 }
 
-// whole reads a body of JSON within documentBytes and bodyTime, before it serves the request.
+// whole reads a body of JSON within documentBytes, before it serves the request.
 func (h *handler) whole(serve http.HandlerFunc) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		waiting, cancel := context.WithTimeout(r.Context(), defaultTimeout)
-		defer cancel()
-		body := arrive(h.documents, http.NewResponseController(w).SetReadDeadline, r.Body, editBytes+1)
+		body := arrive(h.documents, paceOf(r), r.Body, editBytes+1)
 		defer body.end()
-		text, err := body.payload(waiting)
+		text, err := body.payload(r.Context(), defaultTimeout)
 		if err != nil || len(text) > editBytes {
-			w.Header().Set("Connection", "close") // As for a broadcast.
-		} else {
-			body.until(time.Time{})
+			abandon(w)
 		}
 		if err != nil {
 			answerError(w, err)

@@ -80,13 +80,11 @@ func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.
 	if most < 0 {
 		most = limit + 1 // One more byte shows that a body of unknown length is too long.
 	}
-	waiting, cancel := context.WithTimeout(r.Context(), timeout)
-	defer cancel()
-	body := arrive(h.bodies, http.NewResponseController(w).SetReadDeadline, r.Body, most)
+	body := arrive(h.bodies, paceOf(r), r.Body, most)
 	defer body.end()
 	conn := connectionOf(r)
 	body.share.Proven = conn != nil && conn.proven
-	switch m.Payload, err = body.payload(waiting); {
+	switch m.Payload, err = body.payload(r.Context(), timeout); {
 	case err != nil:
 	case len(m.Payload) > limit:
 		err = &node.TooLargeError{Size: len(m.Payload), Limit: limit}
@@ -94,28 +92,26 @@ func (h *handler) broadcastRequest(w http.ResponseWriter, r *http.Request) (tob.
 		err = malformed("a body of %d bytes: expected %d, as in Content-Length", len(m.Payload), most)
 	}
 	if err != nil {
-		// Otherwise the server would wait for the rest of the body before it sends the answer.
-		w.Header().Set("Connection", "close")
+		abandon(w)
 		return tob.Position{}, err
 	}
-	body.until(time.Time{})
 	if conn != nil && len(m.Payload) > unbudgeted {
 		conn.proven = true
 	}
 	begun := time.Now()
-	at, err := h.deliver(r.Context(), m, signature, timeout, body.end)
+	at, err := h.deliver(r.Context(), m, signature, timeout, body)
 	if err == nil {
 		h.meter.broadcast.Observe(time.Since(begun).Seconds())
 	}
 	return at, err
 }
 
-// deliver broadcasts a message and waits for its delivery. It calls accepted once the limits of the process
-// count the message.
+// deliver broadcasts a message and waits for its delivery. It ends the arrival once the limits of the process
+// count the message. The wait for room is part of the timeout.
 func (h *handler) deliver(
-	ctx context.Context, m tob.Broadcast, s process.Signature, timeout time.Duration, accepted func(),
+	ctx context.Context, m tob.Broadcast, s process.Signature, timeout time.Duration, body *arrival,
 ) (tob.Position, error) {
-	ctx, cancel := context.WithTimeout(ctx, timeout)
+	ctx, cancel := context.WithTimeout(ctx, timeout-body.waited)
 	defer cancel()
 	if m.Sequence == 0 {
 		// The client cannot send it again safely once it was accepted. So wait for a leader before that.
@@ -131,7 +127,7 @@ func (h *handler) deliver(
 		}
 		return tob.Position{}, err
 	}
-	for accepted(); ; {
+	for body.end(); ; {
 		select {
 		case o := <-ended:
 			if o.Status != tob.Full {

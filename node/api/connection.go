@@ -8,8 +8,11 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"os"
 	"sync"
 	"sync/atomic"
+
+	"paxon/internal/budget"
 )
 
 // handshakeRecord is the first byte that a client of TLS sends.
@@ -20,6 +23,7 @@ const handshakeRecord = 0x16
 type connection struct {
 	net.Conn
 	from   *connections
+	pace   *budget.Pace
 	excess bool // It is beyond those that are served.
 	once   sync.Once
 
@@ -45,6 +49,9 @@ func connectionOf(r *http.Request) *connection {
 }
 
 func (c *connection) Read(p []byte) (int, error) {
+	if c.pace.Closed() { // The server renews the deadlines for each request.
+		return 0, os.ErrDeadlineExceeded
+	}
 	if c.in == nil {
 		if err := c.begin(); err != nil {
 			return 0, err
@@ -80,14 +87,19 @@ func (c *connection) begin() error {
 }
 
 func (c *connection) Write(p []byte) (int, error) {
+	to := c.Conn
 	if secured := c.secured.Load(); secured != nil {
-		return secured.Write(p)
+		to = secured
 	}
-	return c.Conn.Write(p)
+	n, err := c.pace.Write(to, p)
+	if err != nil { // A reset drops the unread bytes, and shows that the answer is incomplete.
+		_, _ = c.SetLinger(0), c.Conn.Close()
+	}
+	return n, err
 }
 
 func (c *connection) Close() error {
-	defer c.once.Do(c.from.release)
+	defer c.once.Do(func() { c.from.release(c) })
 	if secured := c.secured.Load(); secured != nil {
 		return secured.Close()
 	}

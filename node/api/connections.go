@@ -21,6 +21,7 @@ const mostExcess = 64
 // connections: their requests are answered that there are too many.
 type connections struct {
 	net.Listener
+	handler  *handler
 	most     int
 	makeRoom func() // Closes idle connections when there is an excess one.
 	open     atomic.Int64
@@ -36,7 +37,7 @@ type connections struct {
 
 func limit(l net.Listener, most int, h *handler, makeRoom func()) *connections {
 	c := &connections{
-		Listener: l, most: most, makeRoom: makeRoom,
+		Listener: l, handler: h, most: most, makeRoom: makeRoom,
 		free: make(chan struct{}, most), closed: make(chan struct{}),
 		tls: h.guard.tls, log: h.monitor.Log(),
 		handshakes: prometheus.NewCounter(prometheus.CounterOpts{
@@ -58,10 +59,14 @@ func limit(l net.Listener, most int, h *handler, makeRoom func()) *connections {
 
 // Accept waits for a connection, and for room for it.
 func (c *connections) Accept() (net.Conn, error) {
-	select {
-	case <-c.free:
-	case <-c.closed:
-		return nil, net.ErrClosed
+	for free := false; !free; {
+		select {
+		case _, free = <-c.free:
+		case <-time.After(farewellTime): // Slow clients may hold the excess connections too.
+			c.handler.crowd.MakeRoom()
+		case <-c.closed:
+			return nil, net.ErrClosed
+		}
 	}
 	conn, err := c.Listener.Accept()
 	if err != nil {
@@ -72,7 +77,9 @@ func (c *connections) Accept() (net.Conn, error) {
 	if int(c.open.Add(1)) > c.served() {
 		c.makeRoom()
 	}
-	return &connection{Conn: conn, from: c, excess: int(c.open.Load()) > c.served()}, nil
+	excess := int(c.open.Load()) > c.served() && !c.handler.crowd.MakeRoom()
+	pace := c.handler.newPace(conn, conn.RemoteAddr().String())
+	return &connection{Conn: conn, from: c, pace: pace, excess: excess}, nil
 }
 
 // served returns how many connections are served at a time.
@@ -85,7 +92,8 @@ func (c *connections) Close() error {
 }
 
 // release makes room for another connection.
-func (c *connections) release() {
+func (c *connections) release(conn *connection) {
+	c.handler.crowd.Leave(conn.pace)
 	c.open.Add(-1)
 	c.free <- struct{}{}
 }

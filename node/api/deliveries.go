@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"paxon/internal/envelope"
 	"paxon/tob"
 )
 
@@ -31,6 +32,11 @@ func (h *handler) deliveries(w http.ResponseWriter, r *http.Request) {
 	} else {
 		w.Header().Set("Content-Type", "application/x-ndjson")
 	}
+	marks := !follow && r.Header.Get(envelope.EndHeader) == envelope.EndMarked
+	if marks {
+		w.Header().Set(envelope.EndHeader, envelope.EndMarked)
+	}
+	w.Header().Set(bufferingHeader, "no")
 	flush := func() error { return errors.Join(c.rests(), http.NewResponseController(w).Flush()) }
 	switch {
 	case r.Method == http.MethodHead: // The answer to a GET may have no end.
@@ -40,7 +46,9 @@ func (h *handler) deliveries(w http.ResponseWriter, r *http.Request) {
 	case follow:
 		err = copyFollowing(r.Context(), c, flush)
 	default:
-		err = copyDelivered(c)
+		if err = copyDelivered(c); err == nil && marks {
+			c.out.bytes = envelope.AppendEnd(c.out.bytes, c.msgpack)
+		}
 	}
 	switch {
 	case r.Context().Err() != nil: // The reader has gone.

@@ -13,8 +13,8 @@
 //
 //	A1 Same face      an answer says what the Node has returned
 //	A2 Bounded        a request holds a fixed amount of memory, and more only from a budget: bodyBytes,
-//	                  readerBytes, streamBytes, documentBytes or one of mostBackups; a payload must arrive
-//	                  within bodyTime, and a write must be read within stallTime
+//	                  readerBytes, streamBytes, documentBytes or one of mostBackups; a slow client is closed
+//	                  while others wait for its share or its connection
 //	A3 No panic       any input is answered with a status, or ends the connection
 //	A4 No false end   an incomplete answer is broken off, and does not end like a complete one
 //	A5 In time        a broadcast is answered within the time that the request names, or 10 seconds

@@ -5,7 +5,6 @@ import (
 	"io"
 	"net/http"
 	"strings"
-	"time"
 
 	"github.com/sirupsen/logrus"
 
@@ -24,7 +23,7 @@ func (h *handler) level(w http.ResponseWriter, _ *http.Request) {
 }
 
 func (h *handler) setLevel(w http.ResponseWriter, r *http.Request) {
-	level, err := levelOf(w, r)
+	level, err := levelOf(r)
 	if err != nil {
 		answerError(w, err)
 		return
@@ -39,8 +38,7 @@ func (h *handler) setLevel(w http.ResponseWriter, r *http.Request) {
 }
 
 // levelOf reads a body that is the name of a level, or an envelope.Level.
-func levelOf(w http.ResponseWriter, r *http.Request) (logrus.Level, error) {
-	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTime)) // As in readBody.
+func levelOf(r *http.Request) (logrus.Level, error) {
 	body, err := io.ReadAll(io.LimitReader(r.Body, levelBytes))
 	if err != nil {
 		return 0, malformed("the body cannot be read: %w", err)

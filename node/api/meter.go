@@ -9,6 +9,7 @@ import (
 // meter has the metrics of the HTTP server.
 type meter struct {
 	requests, errors *prometheus.CounterVec
+	slow             prometheus.Counter
 	// broadcast and stream take the time from the end of a message to its delivery.
 	broadcast, stream prometheus.Observer
 	all               []prometheus.Collector
@@ -30,11 +31,14 @@ func newMeter() *meter {
 		errors: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "paxon_api_errors_total", Help: "Errors of HTTP requests other than probes.",
 		}, []string{"status"}),
+		slow: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "paxon_api_slow_clients_total", Help: "Slow HTTP clients that were closed.",
+		}),
 	}
 	for _, status := range commonStatuses() {
 		m.errors.WithLabelValues(status)
 	}
-	m.all = []prometheus.Collector{m.requests, m.errors}
+	m.all = []prometheus.Collector{m.requests, m.errors, m.slow}
 	return m
 }
 

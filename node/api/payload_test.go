@@ -17,7 +17,6 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/vmihailenco/msgpack/v5"
 
-	"paxon/internal/budget"
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
@@ -42,7 +41,7 @@ func withPipes(t *testing.T, test func(*testing.T, *pipes)) {
 			Configure: func(_ process.ID, c *node.Config) { c.Options.Limits.Payload = longPayload },
 		}).Node(1)
 		p := &pipes{t: t, handler: newAPI(n), dialed: make(chan net.Conn)}
-		p.handler.bodies = budget.New(2 * longPayload)
+		p.handler.bodies = newBudget(2 * longPayload)
 		server := &http.Server{Handler: p.handler}
 		go func() { _ = server.Serve(p) }()
 		t.Cleanup(func() {
@@ -155,15 +154,15 @@ func TestStreamsShareTheBudget(t *testing.T) {
 		assert.Contains(t, <-p.send(0, broadcastHead(2)+"hi").answer, "instance", "a short message goes on")
 		hasty := strings.Replace(broadcastHead(longPayload), "broadcast", "broadcast?timeout=1s", 1)
 		assert.Contains(t, <-p.send(0, hasty+xs(longPayload)).answer, "busy")
-		for i, s := range all {
+		for _, s := range all[:2] {
 			var last reply
 			require.NoError(t, msgpack.Unmarshal([]byte(<-s.answer), &last))
-			if i < 2 {
-				assert.Regexp(t, "^busy: .* while others wait", last.Status)
-			} else {
-				assert.Regexp(t, "^malformed: .* has not arrived within 30s", last.Status)
-			}
+			assert.Regexp(t, "^busy: .* while others wait", last.Status)
+		}
+		<-time.After(time.Minute) // By the clock of the bubble.
+		for _, s := range all[2:] {
 			assert.True(t, s.isSent(), "the wait for room does not count")
+			assert.Empty(t, s.answer, "no other payload lacks the room")
 		}
 	})
 }
@@ -172,16 +171,19 @@ func TestAStreamMayPauseBetweenLongMessages(t *testing.T) {
 	withPipes(t, func(t *testing.T, p *pipes) {
 		t.Helper()
 		first, second := message(t, 1, xs(longPayload)), message(t, 2, xs(longPayload))
-		s := p.send(2*bodyTime, p.streamHead(2*len(first))+first, second)
+		s := p.send(time.Minute, p.streamHead(2*len(first))+first, second)
 		assert.Equal(t, 2, strings.Count(<-s.answer, "delivered"))
 	})
 }
 
-func TestASignatureMustArriveInTime(t *testing.T) {
+func TestAStalledSignatureLosesItsRoom(t *testing.T) {
 	withPipes(t, func(t *testing.T, p *pipes) {
 		t.Helper()
 		signed := "\x93" + message(t, 1, xs(longPayload))[1:]
-		assert.Contains(t, <-p.send(0, p.streamHead(len(signed)+66)+signed).answer, "within 30s")
+		stalled := p.send(0, p.streamHead(len(signed)+66)+signed)
+		p.send(0, p.streamHead(len(signed)+66)+signed)
+		assert.Contains(t, <-p.send(0, broadcastHead(longPayload)+xs(longPayload)).answer, "instance")
+		assert.Contains(t, <-stalled.answer, "while others wait")
 	})
 }
 
@@ -197,7 +199,7 @@ func TestAChunkedBodyTakesWhatHasArrived(t *testing.T) {
 		assert.Contains(t, <-p.send(0, chunkedHead+chunk(longPayload)+chunk(0)).answer, "instance")
 		assert.Contains(t, <-p.send(0, chunkedHead+chunk(longPayload+1)+chunk(0)).answer, "too large")
 		for _, s := range slow {
-			assert.Contains(t, <-s.answer, "within 30s")
+			assert.Empty(t, s.answer, "no other payload lacks the room")
 		}
 	})
 }

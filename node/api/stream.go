@@ -32,21 +32,20 @@ type stream struct {
 	client  tob.Client
 	bodies  *budget.Budget
 	spare   *budget.Budget // For wide buffers, and what else makes a stream fast.
-	control *http.ResponseController
+	pace    *budget.Pace
 	latency prometheus.Observer
 
 	count uint64 // How many messages were read. It belongs to the reader.
 
-	mu          sync.Mutex
-	changed     sync.Cond
-	unanswered  int // How many messages were read and have no written answer.
-	answers     []answered
-	writing     int          // How many runs of answers are being written.
-	kept        budget.Share // For both, beyond freeAnswers.
-	gap         error        // Why the process has given up messages, nil if it has not.
-	end         error        // Why reading has ended: io.EOF at the end of the body. Nil before.
-	stopped     bool         // No more is written.
-	interrupted bool         // The deadline of reads has passed for good.
+	mu         sync.Mutex
+	changed    sync.Cond
+	unanswered int // How many messages were read and have no written answer.
+	answers    []answered
+	writing    int          // How many runs of answers are being written.
+	kept       budget.Share // For both, beyond freeAnswers.
+	gap        error        // Why the process has given up messages, nil if it has not.
+	end        error        // Why reading has ended: io.EOF at the end of the body. Nil before.
+	stopped    bool         // No more is written.
 }
 
 // answered is the outcome of count messages, from a sequence on. See tob.Outcome.After.
@@ -77,7 +76,7 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	s := &stream{
-		node: h.node, client: client, bodies: h.bodies, spare: h.streams, control: control,
+		node: h.node, client: client, bodies: h.bodies, spare: h.streams, pace: paceOf(r),
 		latency: h.meter.stream, kept: h.streams.Share(maxUnanswered * answerBytes),
 	}
 	defer s.kept.Release()
@@ -92,14 +91,18 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	// The body of this full-duplex request may not be read to its end. The server of Go 1.26 would then panic
 	// on the next request of the connection: golang/go#68560.
 	w.Header().Set("Connection", "close")
+	w.Header().Set(bufferingHeader, "no")
+	if r.Close && r.ContentLength > 0 { // So asks nginx, which stops sending the body once it has an answer.
+		s.awaitBody()
+	}
 	w.WriteHeader(http.StatusOK)
 	whole := control.Flush() == nil && s.write(w, control.Flush)
 	gone := r.Context().Err() != nil
 	// No more can be answered, so reading ends.
 	cancel()
-	s.interrupt()
+	_ = control.SetReadDeadline(time.Now()) // It fails only without a connection, where no read blocks.
 	helpers.Wait()
-	if !whole && (errors.Is(s.end, errSlow) || errors.Is(s.end, errStalled)) {
+	if !whole && errors.Is(s.end, errStalled) {
 		// The server ends the context of a request whose read has failed, but this client has not gone.
 		whole, gone = s.writeEnd(w, control.Flush), false
 	}
@@ -126,29 +129,23 @@ func (s *stream) watch(ctx context.Context) {
 	}
 }
 
-// setDeadline sets the deadline of reads, unless the stream is interrupted.
-func (s *stream) setDeadline(t time.Time) error {
+// awaitBody waits until the body is read, or no more of it can be read before answers are written.
+func (s *stream) awaitBody() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.interrupted {
-		return nil
+	for s.end == nil && !s.stopped && !s.full() {
+		s.changed.Wait()
 	}
-	return s.control.SetReadDeadline(t)
 }
 
-// interrupt makes the current read fail, and all later ones.
-func (s *stream) interrupt() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.interrupted = true
-	_ = s.control.SetReadDeadline(time.Now()) // It fails only without a connection, where no read blocks.
-}
+func (s *stream) full() bool { return s.unanswered >= maxUnanswered || !s.keeps() }
 
 // await waits until more messages may be read, and returns how many. That is 0 if the stream has stopped.
 func (s *stream) await() (room int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for (s.unanswered >= maxUnanswered || !s.keeps()) && !s.stopped {
+	for s.full() && !s.stopped {
+		s.changed.Broadcast() // For awaitBody.
 		s.changed.Wait()
 	}
 	if s.stopped {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vmihailenco/msgpack/v5"
 
+	"paxon/internal/budget"
 	"paxon/internal/envelope"
 	"paxon/process"
 	"paxon/tob"
@@ -131,7 +132,7 @@ func (s *stream) readOne(ctx context.Context, d *msgpack.Decoder, in *inlet) err
 	if size <= unbudgeted || size <= atOnce && medium.TryGrow(size) {
 		payload, signature, err = readShort(d, in, size, n)
 	} else {
-		long := arrive(s.bodies, s.setDeadline, in, size)
+		long := arrive(s.bodies, s.pace, in, size)
 		long.share.Proven = s.count > 0
 		defer long.end() // After submit, the limits of the process count the payload.
 		payload, signature, err = readLong(ctx, d, long, n)
@@ -160,8 +161,7 @@ func readSignature(d *msgpack.Decoder, in io.Reader, elements int) (process.Sign
 	return signature, nil
 }
 
-// atOnce is the size up to which a payload gets its memory before it has arrived, and has no deadline, while
-// streamBytes has room.
+// atOnce is the size up to which a payload gets its memory before it has arrived, while streamBytes has room.
 const atOnce = 64 << 10
 
 // readShort reads a payload and the rest of a message with so many elements.
@@ -174,24 +174,21 @@ func readShort(d *msgpack.Decoder, in io.Reader, size, elements int) ([]byte, pr
 	return payload, signature, err
 }
 
-// readLong is readShort within the budget, and within bodyTime.
+// readLong is readShort within the budget.
 func readLong(
 	ctx context.Context, d *msgpack.Decoder, a *arrival, elements int,
 ) ([]byte, process.Signature, error) {
-	payload, err := a.payload(ctx)
+	payload, err := a.payload(ctx, longestTimeout)
 	if err != nil {
 		return nil, nil, err
 	}
 	if len(payload) < a.most {
 		return nil, nil, malformed("a payload that ends too early: %w", io.ErrUnexpectedEOF)
 	}
+	a.share.Pace.Begin()
 	signature, err := readSignature(d, a.in, elements)
-	if err != nil && a.late() {
-		err = malformed("the signature cannot be read: %w", errSlow)
+	if a.share.Pace.End(budget.Piece); a.share.Pace.Closed() { // The next message begins without a lag.
+		err = errStalled
 	}
-	if err != nil {
-		return nil, nil, err
-	}
-	a.until(time.Time{})
-	return payload, signature, nil
+	return payload, signature, err
 }
