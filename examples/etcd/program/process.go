@@ -7,9 +7,14 @@ import (
 	"net"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"paxon/examples/etcd/server"
+	"paxon/examples/etcd/store"
+	"paxon/machine"
 	"paxon/node"
 	"paxon/node/api"
+	"paxon/node/metrics"
 	"paxon/seasons/catalog"
 )
 
@@ -50,7 +55,7 @@ func Serve(ctx context.Context, c server.Config, out io.Writer) (err error) {
 	served := make(chan error, 1)
 	go func() { served <- s.Serve(clients) }()
 	if operators != nil {
-		defer closeSoon(api.ServeReplica(s.Replica(), operators))
+		defer closeSoon(api.ServeReplica(monitored{s.Replica(), s}, operators))
 	}
 	go func() {
 		err := s.Replica().CatchUp(ctx)
@@ -66,6 +71,20 @@ func Serve(ctx context.Context, c server.Config, out io.Writer) (err error) {
 	case err = <-served:
 	}
 	return err
+}
+
+// monitored is a replica with the metrics of its server.
+type monitored struct {
+	*machine.Replica[*store.Store]
+	server *server.Server
+}
+
+func (m monitored) Monitor() *metrics.Monitor {
+	monitor := m.Replica.Monitor()
+	monitor.Register(prometheus.NewCounterFunc(prometheus.CounterOpts{
+		Name: "paxon_etcd_slow_clients_total", Help: "Slow clients of etcd's API that were closed.",
+	}, func() float64 { return float64(m.server.SlowClients()) }))
+	return monitor
 }
 
 // closeSoon gives the requests of operators a second.

@@ -49,9 +49,14 @@ func (s *stalling) Write(b []byte) (int, error) {
 
 // stalled returns a connection to p1 that reads and writes only so many bytes.
 func (c *cluster) stalled(reads, writes int) *grpc.ClientConn {
+	return c.through(func(conn net.Conn) net.Conn { return &stalling{conn, reads, writes, c.ctx.Done()} })
+}
+
+// through returns a wrapped connection to p1.
+func (c *cluster) through(wrap func(net.Conn) net.Conn) *grpc.ClientConn {
 	dial := func(ctx context.Context, _ string) (net.Conn, error) {
 		conn, err := c.listeners[1].DialContext(ctx)
-		return &stalling{conn, reads, writes, c.ctx.Done()}, err
+		return wrap(conn), err
 	}
 	conn, err := grpc.NewClient("passthrough:///localhost", grpc.WithContextDialer(dial),
 		grpc.WithTransportCredentials(insecure.NewCredentials()))
@@ -87,7 +92,7 @@ func watchOf(r *pb.WatchCreateRequest) *pb.WatchRequest {
 	return &pb.WatchRequest{RequestUnion: &pb.WatchRequest_CreateRequest{CreateRequest: r}}
 }
 
-func TestSlowClientsStayInTheRoomAndAreClosed(t *testing.T) {
+func TestSlowClientsStayInTheRoomAndGiveWay(t *testing.T) {
 	const plenty = 1 << 30
 	large := &pb.PutRequest{Key: []byte("large"), Value: make([]byte, 300_000)}
 	for name, slow := range map[string]func(c *cluster){
@@ -110,7 +115,9 @@ func TestSlowClientsStayInTheRoomAndAreClosed(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			run(t, Config{ClientBytes: smallRoom}, func(c *cluster) {
+			run(t, Config{ClientBytes: smallRoom, MaxConnections: 21}, func(c *cluster) {
+				watching, leave := context.WithCancel(c.ctx)
+				defer leave()
 				at, room := c.at(1), c.servers[1].room
 				c.fill(at)
 				for range 20 {
@@ -129,7 +136,16 @@ func TestSlowClientsStayInTheRoomAndAreClosed(t *testing.T) {
 				all, err := at.Range(c.ctx, filledKeys())
 				require.NoError(c.t, err)
 				require.Len(c.t, all.Kvs, 512)
-				pass(40 * time.Second)
+				pass(20 * time.Second)
+				for range 21 { // These need the places of the slow ones, and keep them by a watch.
+					if s, err := c.at(1).Watch(watching); err == nil {
+						require.NoError(c.t, s.Send(watchOf(&pb.WatchCreateRequest{Key: []byte("none")})))
+					}
+					pass(time.Millisecond)
+				}
+				leave()
+				pass(time.Second)
+				require.Positive(c.t, c.servers[1].SlowClients())
 				require.Zero(c.t, room.Used())
 			})
 		})

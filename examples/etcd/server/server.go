@@ -54,7 +54,6 @@ func open(c Config, clock func() time.Time) (*Server, error) {
 		}
 	}
 	s := &Server{config: c.Effective(), hub: watch.NewHub()}
-	s.room = room.New(s.config.ClientBytes, min(s.config.MaxConnections, ports.Connections()))
 	state := store.New(s.hub)
 	if err := s.journal.open(c.Journal, state); err != nil {
 		return nil, node.AtKey("journal", err)
@@ -66,6 +65,8 @@ func open(c Config, clock func() time.Time) (*Server, error) {
 		return nil, errors.Join(err, s.journal.close())
 	}
 	s.replica, s.size, s.clusterID = replica, state.Size, hash(replica.Node().Config().Cluster)
+	s.room = room.New(s.config.ClientBytes, min(s.config.MaxConnections, ports.Connections()),
+		replica.Node().Log())
 	if s.grpc, err = s.newGRPC(); err != nil {
 		return nil, errors.Join(err, replica.Close(), s.journal.close())
 	}
@@ -131,6 +132,9 @@ func (s *Server) Serve(l net.Listener) error {
 
 // Replica is the replica under the server, for its status, members and backups.
 func (s *Server) Replica() *machine.Replica[*store.Store] { return s.replica }
+
+// SlowClients returns how many slow clients were closed because others lacked their memory or their place.
+func (s *Server) SlowClients() uint64 { return s.room.Slow() }
 
 // Close waits up to 5 s for the writes in flight, and stops the process. It returns the failure of the
 // process, if there was one.

@@ -3,10 +3,11 @@ package room
 import (
 	"context"
 	"slices"
-	"time"
 
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"google.golang.org/protobuf/proto"
+
+	"paxon/internal/budget"
 )
 
 // These estimate memory, mostly the stacks of goroutines.
@@ -50,8 +51,8 @@ type Call struct {
 	sending   []message
 	prepaid   bool // The call holds the memory of its responses until its end.
 	answered  bool // The handler has returned.
-	// paced is when a client at leastRate would have come as far. It is zero if nothing is under way.
-	paced time.Time
+	pace      budget.Pace
+	awaited   bool // A message is under way, so the pace runs.
 }
 
 type callKey struct{}
@@ -148,7 +149,7 @@ func (c *Call) change(a *account, bytes int, from ...int) bool {
 	if n <= 0 {
 		for i := own; i >= 0 && n < 0; i-- {
 			back := min(a[i], -n)
-			c.conn.pool(i).used.Add(-back)
+			c.conn.pool(i).used.Add(c.charge(i, a[i]-back) - c.charge(i, a[i]))
 			a[i], c.conn.held[i], n = a[i]-back, c.conn.held[i]-back, n+back
 		}
 		return true
@@ -157,8 +158,12 @@ func (c *Call) change(a *account, bytes int, from ...int) bool {
 		return false
 	}
 	take := func(i int) bool {
-		p := c.conn.pool(i)
-		if i == lasting && c.conn.held[i]+n > p.limit/2 || !p.take(n, i == long || i == queued) {
+		p, need := c.conn.pool(i), n
+		if i == long || i == queued { // Any number fits into a half-free pool.
+			need = min(n, p.limit/2)
+		}
+		if i == lasting && c.conn.held[i]+n > p.limit/2 || a[i]+need > p.limit ||
+			!p.take(c.charge(i, a[i]+n)-c.charge(i, a[i]), need) {
 			return false
 		}
 		a[i], c.conn.held[i] = a[i]+n, c.conn.held[i]+n
@@ -167,26 +172,43 @@ func (c *Call) change(a *account, bytes int, from ...int) bool {
 	if slices.ContainsFunc(from, take) {
 		return true
 	}
-	c.conn.room.crowded.Store(true)
+	for _, i := range from {
+		c.conn.lacks[i]++
+	}
 	return (a != &c.queue || a[own]+n <= ownQueueBytes) && take(own)
+}
+
+// charge returns what so many bytes of a call take from a pool. A list of any size takes just over half of
+// its pool. So a second such list waits, and the requests of others have the rest.
+func (c *Call) charge(pool int, bytes int64) int64 {
+	if pool == long && c.unary {
+		return min(bytes, c.conn.pool(long).limit/2+1)
+	}
+	return bytes
 }
 
 // settle follows each change of what is under way, in which so many bytes have moved.
 func (c *Call) settle(moved int) {
-	awaitsClient := c.request.begun() && !c.refused || c.unary && !c.requested && !c.refused ||
-		len(c.sending) > 0 || c.answered
-	switch {
-	case c.closed && !c.running:
+	c.awaits(c.request.begun() && !c.refused || c.unary && !c.requested && !c.refused ||
+		len(c.sending) > 0 || c.answered)
+	if moved > 0 && c.awaited {
+		c.pace.Moved(moved)
+	}
+	if c.closed && !c.running {
 		for _, a := range [...]*account{&c.kept, &c.queue, &c.messages} {
 			c.change(a, -int(a.sum()))
 		}
-	case !awaitsClient:
-		c.paced = time.Time{}
-	case c.paced.IsZero():
-		c.paced = time.Now()
-	case moved > 0:
-		c.paced = c.paced.Add(min(time.Duration(moved)*time.Second/leastRate, time.Since(c.paced)))
 	}
+}
+
+// awaits notes whether the server waits for the client. The end of a wait also ends the lag.
+func (c *Call) awaits(client bool) {
+	if client && !c.awaited {
+		c.pace.Begin()
+	} else if !client && c.awaited {
+		c.pace.End(budget.Piece)
+	}
+	c.awaited = client
 }
 
 // send reports whether there is room for a response. The call then holds it until its last byte is written.

@@ -57,7 +57,7 @@ func (c codec) Unmarshal(data mem.BufferSlice, v any) error {
 	}
 	if _, txn := v.(*pb.TxnRequest); txn && data.Len() > pieces.Short {
 		size := int64(data.Len())
-		if !c.room.undecoded.take(size, true) {
+		if !c.room.undecoded.take(size, min(size, c.room.undecoded.limit/2)) {
 			return ErrFull
 		}
 		defer c.room.undecoded.used.Add(-size)

@@ -8,19 +8,22 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"paxon/internal/budget"
 )
 
 // conn is a connection inside its TLS. gRPC reads it without a buffer, so conn is never ahead of gRPC.
 type conn struct {
 	net.Conn
-	raw         net.Conn
-	room        *Room
-	reader      *bufio.Reader
-	largest     int          // gRPC refuses a longer request by itself.
-	idleSince   atomic.Int64 // In Unix nanoseconds. It is 0 while there are calls.
-	writesSince atomic.Int64 // Likewise. It is 0 between writes.
-	open        context.Context
-	end         func()
+	raw       net.Conn
+	room      *Room
+	reader    *bufio.Reader
+	largest   int          // gRPC refuses a longer request by itself.
+	idleSince atomic.Int64 // In Unix nanoseconds. It is 0 while there are calls.
+	lag       atomic.Int64 // At the last look.
+	writes    budget.Pace
+	open      context.Context
+	end       func()
 
 	in, out  frames // Each belongs to one goroutine of gRPC.
 	newest   uint32 // The stream of the last HEADERS that was read.
@@ -29,6 +32,7 @@ type conn struct {
 	mu      sync.Mutex
 	calls   map[uint32]*Call
 	held    account
+	lacks   account // How often each pool has refused since the last look.
 	reserve pool
 }
 
@@ -68,9 +72,8 @@ func (c *conn) Read(b []byte) (int, error) {
 }
 
 func (c *conn) Write(b []byte) (int, error) {
-	c.writesSince.Store(time.Now().UnixNano())
-	n, err := c.Conn.Write(b)
-	c.writesSince.Store(0)
+	n, err := c.writes.Write(c.Conn, b)
+	c.writes.Reset()
 	c.mu.Lock()
 	c.out.follow(b[:n], func(data []byte) {
 		if call := c.calls[c.out.stream()]; call != nil {
@@ -119,9 +122,9 @@ func (c *conn) announce(call *Call) bool {
 	} else {
 		fits = call.take(cost)
 	}
-	if !fits && len(c.calls) == 1 && call.unary && c.room.waiting.take(1, false) {
+	if !fits && len(c.calls) == 1 && call.unary && c.room.waiting.take(1, 1) {
 		defer c.room.waiting.used.Add(-1)
-		call.paced = time.Time{}
+		call.awaits(false)
 		c.mu.Unlock()
 		fits = call.Await(c.open, cost) == nil
 		c.mu.Lock()
@@ -155,25 +158,6 @@ func (c *conn) close(stream uint32) {
 	if delete(c.calls, stream); len(c.calls) == 0 {
 		c.idleSince.Store(time.Now().UnixNano())
 	}
-}
-
-// lags reports whether the connection must be closed.
-func (c *conn) lags(now time.Time, crowded bool) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	t := now.Add(-stallTime)
-	if crowded && c.held.sum() > ownBytes {
-		t = now.Add(-crowdedTime)
-	} else if crowded {
-		t = now.Add(-modestTime)
-	}
-	for _, call := range c.calls {
-		if !call.paced.IsZero() && call.paced.Before(t) {
-			return true
-		}
-	}
-	since := c.writesSince.Load()
-	return since != 0 && since < t.UnixNano()
 }
 
 func (c *conn) Close() error {

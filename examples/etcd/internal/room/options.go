@@ -39,7 +39,7 @@ func (r *Room) Options(
 	return slices.Concat(follow, []grpc.ServerOption{
 		grpc.ForceServerCodecV2(codec{r}),
 		grpc.ChainUnaryInterceptor(serveUnary), grpc.ChainStreamInterceptor(serveStream),
-		grpc.MaxRecvMsgSize(largest), grpc.MaxHeaderListSize(16 << 10), grpc.ConnectionTimeout(stallTime),
+		grpc.MaxRecvMsgSize(largest), grpc.MaxHeaderListSize(16 << 10), grpc.ConnectionTimeout(longTime),
 		grpc.ReadBufferSize(0), grpc.WriteBufferSize(16 << 10),
 		// The buffers of gRPC's pool are up to 32 times as large as their content.
 		experimental.BufferPool(mem.NopBufferPool{}),
@@ -204,7 +204,7 @@ func (s *stream) RecvMsg(m any) error {
 // SendMsg waits long for room, because the end of a stream costs its client more than that of a unary call.
 func (s *stream) SendMsg(m any) error {
 	need, size := cost(m)
-	if !await(s.ctx, stallTime, func() bool { return s.call.send(size, need) }) {
+	if !await(s.ctx, longTime, func() bool { return s.call.send(size, need) }) {
 		return cmp.Or(context.Cause(s.ctx), ErrFull)
 	}
 	return s.ServerStream.SendMsg(m)

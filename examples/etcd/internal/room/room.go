@@ -1,13 +1,15 @@
 package room
 
 import (
+	"cmp"
 	"context"
-	"maps"
-	"runtime"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/sirupsen/logrus"
+
+	"paxon/internal/budget"
 )
 
 const (
@@ -15,13 +17,8 @@ const (
 	ownBytes = 48 << 10
 	// ownQueueBytes is what the events of a stream may take of it. Their encoding needs the rest.
 	ownQueueBytes = 2 << 10
-	// A client lags by the time that it has lost against leastRate, in bytes a second, while a message of it
-	// was under way.
-	leastRate   = 64 << 10
-	stallTime   = 30 * time.Second
-	crowdedTime = time.Second
-	// modestTime replaces crowdedTime for a connection that holds no more than ownBytes.
-	modestTime = 10 * time.Second
+	// longTime is the longest that a handshake takes, or that a response of a stream waits for room.
+	longTime = 30 * time.Second
 	// waitTime is the longest that a request or a response of a unary call waits for room.
 	waitTime = 7 * time.Second
 	// waiters is how many connections wait with a request. The kernel holds their unread bytes meanwhile.
@@ -46,12 +43,8 @@ type pool struct {
 	limit int64
 }
 
-// take reports whether it has got so many bytes. With overdraw, any number fits into a half-free pool.
-func (p *pool) take(n int64, overdraw bool) bool {
-	need := n
-	if overdraw {
-		need = min(n, p.limit/2)
-	}
+// take reports whether it has got so many bytes. They are granted only if the bytes of need are free.
+func (p *pool) take(n, need int64) bool {
 	for used := p.used.Load(); used+need <= p.limit; used = p.used.Load() {
 		if p.used.CompareAndSwap(used, used+n) {
 			return true
@@ -63,7 +56,10 @@ func (p *pool) take(n int64, overdraw bool) bool {
 // Room is the memory of all clients of a server.
 type Room struct {
 	pools              [own]pool
-	crowded            atomic.Bool // A pool has refused since the last round of Run.
+	bytes              int64
+	log                logrus.FieldLogger
+	slow               atomic.Uint64 // The connections that were closed for their lag.
+	warned             atomic.Int64  // The second since 1970 in which the last of them was logged.
 	building, decoding chan struct{}
 	waiting            pool // It counts the waiters.
 	undecoded          pool // The requests that wait for decoding. Their calls may have been cancelled.
@@ -74,10 +70,10 @@ type Room struct {
 }
 
 // New returns a room of so many bytes, for at most so many connections.
-func New(bytes int64, connections int) *Room {
+func New(bytes int64, connections int, log logrus.FieldLogger) *Room {
 	r := &Room{
 		building: make(chan struct{}, builders), decoding: make(chan struct{}, builders),
-		conns: map[*conn]struct{}{}, most: connections,
+		conns: map[*conn]struct{}{}, most: connections, bytes: bytes, log: log,
 		waiting: pool{limit: waiters}, undecoded: pool{limit: bytes / 4},
 	}
 	for i, eighths := range [...]int64{lasting: 3, queued: 1, short: 1, long: 3} {
@@ -94,41 +90,23 @@ func (r *Room) Used() (bytes int64) {
 	return bytes
 }
 
-// Run closes the connections that lag, until ctx ends.
-func (r *Room) Run(ctx context.Context) {
-	for ticks := time.Tick(crowdedTime / 4); ; {
-		select {
-		case <-ticks:
-		case <-ctx.Done():
-			return
-		}
-		now, crowded := time.Now(), r.crowded.Swap(false)
-		runtime.Gosched() // A lag must not come from goroutines that wait for a processor.
-		r.mu.Lock()
-		conns := slices.Collect(maps.Keys(r.conns))
-		r.mu.Unlock()
-		for _, c := range conns {
-			if c.lags(now, crowded) {
-				c.drop()
-			}
-		}
-	}
-}
-
 // admit reports whether there is a place for a connection. The one that has had no call for longest gives up
-// its place. Its client connects again when it needs to.
+// its place. Its client connects again when it needs to. Without such a one, the slowest does.
 func (r *Room) admit(c *conn) bool {
 	r.mu.Lock()
-	var idlest *conn
+	var idlest, slowest *conn
 	if len(r.conns) >= r.most {
-		r.crowded.Store(true)
-		oldest := time.Now().Add(-crowdedTime).UnixNano() // A new connection gets time for a first call.
+		most := budget.PlaceLag
+		oldest := time.Now().Add(-time.Second).UnixNano() // A new connection gets time for a first call.
 		for other := range r.conns {
 			if since := other.idleSince.Load(); since != 0 && since <= oldest {
 				idlest, oldest = other, since
 			}
+			if lag := time.Duration(other.lag.Load()); lag >= most {
+				slowest, most = other, lag
+			}
 		}
-		delete(r.conns, idlest)
+		delete(r.conns, cmp.Or(idlest, slowest))
 	}
 	fits := len(r.conns) < r.most
 	if fits {
@@ -137,6 +115,8 @@ func (r *Room) admit(c *conn) bool {
 	r.mu.Unlock()
 	if idlest != nil {
 		idlest.drop()
+	} else if slowest != nil {
+		r.closeSlow(slowest)
 	}
 	return fits
 }
@@ -144,7 +124,7 @@ func (r *Room) admit(c *conn) bool {
 // await calls try until it succeeds, for at most a time. The pauses grow, so a crowd that waits costs little,
 // and does not stand in the way of a newcomer.
 func await(ctx context.Context, most time.Duration, try func() bool) bool {
-	for pause := time.Millisecond; !try(); pause = min(2*pause, crowdedTime/2) {
+	for pause := time.Millisecond; !try(); pause = min(2*pause, time.Second/2) {
 		if most -= pause; most < 0 {
 			return false
 		}
