@@ -3,6 +3,7 @@ package clients
 import (
 	"bytes"
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -14,6 +15,7 @@ import (
 	"github.com/gomodule/redigo/redis"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/builds"
 	"paxon/internal/ports"
 )
 
@@ -25,15 +27,19 @@ type cluster struct {
 	running [processes]*exec.Cmd
 }
 
-func startCluster(t *testing.T) *cluster {
+var other = flag.String("paxon", "", "the program to test, in place of that of the working tree")
+
+func build(t *testing.T) (program string) {
+	t.Helper()
+	if *other != "" {
+		return *other
+	}
+	return builds.Today(t, "./cmd/paxon")
+}
+
+func startCluster(t *testing.T, program, engine string) *cluster {
 	t.Helper()
 	dir := t.TempDir()
-	program := filepath.Join(dir, "paxon")
-	build := exec.CommandContext(t.Context(), "go", "build", "-o", program, "./cmd/paxon")
-	build.Dir = filepath.Join("..", "..")
-	out, err := build.CombinedOutput()
-	require.NoError(t, err, string(out))
-
 	addresses, err := ports.Free(2 * processes)
 	require.NoError(t, err)
 	links, redises := addresses[:processes], addresses[processes:]
@@ -41,24 +47,36 @@ func startCluster(t *testing.T) *cluster {
 	for i := range c.running {
 		config := filepath.Join(dir, fmt.Sprintf("%d.yaml", i+1))
 		text := fmt.Sprintf("cluster: clients\nprocess: %d\ndir: %s\nredis: %s\n"+
-			"peers: {1: %s, 2: %s, 3: %s}\n",
-			i+1, filepath.Join(dir, fmt.Sprint(i+1)), redises[i], links[0], links[1], links[2])
+			"peers: {1: %s, 2: %s, 3: %s}\nengine: %s\n",
+			i+1, filepath.Join(dir, fmt.Sprint(i+1)), redises[i], links[0], links[1], links[2], engine)
 		require.NoError(t, os.WriteFile(config, []byte(text), 0o600))
-		said := &bytes.Buffer{}
-		run := exec.Command(program, "kv", "node", "--config", config)
-		run.Stderr = said
-		require.NoError(t, run.Start())
-		c.running[i] = run
-		t.Cleanup(func() {
-			_ = run.Process.Kill()
-			_ = run.Wait() // It was killed.
-			if t.Failed() {
-				t.Logf("process %d:\n%s", i+1, said)
-			}
-		})
+		c.running[i] = start(t, program, "kv", "node", "--config", config)
 	}
+	await(t, c.address)
+	return c
+}
+
+// start runs a server until the end of the test.
+func start(t *testing.T, program string, args ...string) *exec.Cmd {
+	t.Helper()
+	said, run := &bytes.Buffer{}, exec.Command(program, args...)
+	run.Stderr = said
+	require.NoError(t, run.Start())
+	t.Cleanup(func() {
+		_ = run.Process.Kill()
+		_ = run.Wait() // It was killed.
+		if t.Failed() {
+			t.Logf("%s:\n%s", args, said)
+		}
+	})
+	return run
+}
+
+// await waits until a server takes a change.
+func await(t *testing.T, address string) {
+	t.Helper()
 	require.Eventually(t, func() bool {
-		connection, err := redis.Dial("tcp", c.address)
+		connection, err := redis.Dial("tcp", address)
 		if err != nil {
 			return false
 		}
@@ -66,7 +84,6 @@ func startCluster(t *testing.T) *cluster {
 		_, err = connection.Do("SET", "started", "yes")
 		return err == nil
 	}, time.Minute, 10*time.Millisecond)
-	return c
 }
 
 // withoutMajority stops the other processes while do runs.
