@@ -1,0 +1,80 @@
+//go:build nginx
+
+package api
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/client"
+	"paxon/internal/child"
+	"paxon/internal/launch"
+	"paxon/internal/ports"
+	"paxon/tob"
+)
+
+// behindNginx returns a client of nginx. That has its defaults, but takes a body that fills the buffers of
+// loopback. On other links a short body does.
+func behindNginx(t *testing.T, url string) *client.Client {
+	t.Helper()
+	free, err := ports.Free(1)
+	require.NoError(t, err)
+	dir, text := t.TempDir(), "daemon off; master_process off; pid pid; events {} http { access_log off;"
+	for _, kind := range []string{"client_body", "proxy", "fastcgi", "uwsgi", "scgi"} {
+		text += fmt.Sprintf("%s_temp_path %[1]s;", kind)
+	}
+	text += fmt.Sprintf("client_max_body_size 0; server { listen %s; location / { proxy_pass %s; } } }",
+		free[0], url)
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "conf"), []byte(text), 0o600))
+	nginx := child.Command(t.Context(), dir, "nginx", "-p", dir, "-e", "log", "-c", "conf")
+	require.NoError(t, nginx.Start())
+	t.Cleanup(func() { _ = nginx.Wait() }) // The end of the test has killed it.
+	c, err := client.New("http://" + free[0])
+	require.NoError(t, err)
+	t.Cleanup(c.Close)
+	require.NoError(t, launch.Await(t.Context(), nil, func(ctx context.Context) bool {
+		return c.Ready(ctx) == nil
+	}))
+	return c
+}
+
+func TestBehindNginx(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Second) // After 60 s nginx ends a quiet answer.
+	defer cancel()
+	h := New(openNode(t))
+	lost, running := httptest.NewServer(h), httptest.NewServer(h)
+	t.Cleanup(running.Close)
+	first, c := behindNginx(t, lost.URL), behindNginx(t, running.URL)
+	lost.Close()
+
+	_, err := c.Broadcast(ctx, []byte("one"))
+	require.NoError(t, err)
+	group, err := client.NewGroup([]*client.Client{first, c}, nil)
+	require.NoError(t, err)
+	for d, err := range group.Deliveries(ctx, tob.Position{}, true) {
+		if require.NoError(t, err); string(d.Payload) == "one" {
+			break
+		}
+	}
+
+	name, err := c.NewClient(ctx)
+	require.NoError(t, err)
+	s, err := c.Stream(ctx, name)
+	require.NoError(t, err)
+	defer s.Close()
+	for i := range uint64(20_000) {
+		require.NoError(t, s.Send(i+1, make([]byte, 1000)))
+	}
+	for err = s.CloseSend(); err == nil; {
+		_, err = s.Receive()
+	}
+	require.Equal(t, io.EOF, err)
+}
