@@ -30,6 +30,7 @@ import (
 	"paxon/internal/child"
 	"paxon/internal/launch"
 	"paxon/internal/ports"
+	"paxon/internal/wait"
 	"paxon/tob"
 )
 
@@ -43,7 +44,7 @@ const short, long = 256, 8_000_000
 // Slow readers pause at different positions. Slow writers stop one byte before the end of a message.
 func TestSlowClients(t *testing.T) {
 	program, f := builds.Today(t, "./cmd/paxon"), manual(t)
-	for _, kind := range []string{"readers", "writers"} {
+	for _, kind := range []string{"readers", "writers", "trickle"} {
 		for _, cell := range []struct {
 			scheme     string
 			size, cost int
@@ -53,6 +54,7 @@ func TestSlowClients(t *testing.T) {
 				require.NoError(t, err, "-clients")
 				t.Run(fmt.Sprintf("%s/%s/%d/%d", kind, cell.scheme, cell.size, count), func(t *testing.T) {
 					p, payload := start(t, program, cell.scheme == "https"), make([]byte, cell.size)
+					p.trickles = kind == "trickle"
 					request := p.writer(payload)
 					if kind == "readers" {
 						request = p.reader(payload)
@@ -76,6 +78,8 @@ type process struct {
 	address string
 	tls     *tls.Config // Nil without TLS.
 	healthy *client.Client
+	// trickles says that its slow clients go on by a little each second.
+	trickles bool
 }
 
 func start(t *testing.T, program string, withTLS bool) *process {
@@ -186,7 +190,8 @@ func (p *process) writer(payload []byte) request {
 		fmt.Appendf(nil, head, "/v1/broadcast?timeout=10m", len(payload), ""),
 		slices.Concat(fmt.Appendf(nil, head, "/v1/stream", len(message)+len(payload), fields), message),
 	}
-	return func(i int) [][]byte { return [][]byte{heads[i%2], payload[1:]} }
+	missing := map[bool]int{false: 1, true: short}[p.trickles]
+	return func(i int) [][]byte { return [][]byte{heads[i%2], payload[missing:]} }
 }
 
 // beside connects the slow clients. The healthy one broadcasts a message and reads it again and again, until
@@ -256,9 +261,16 @@ func (p *process) connect(ctx context.Context, slow *sync.WaitGroup, parts [][]b
 		w = tls.Client(conn, p.tls)
 	}
 	_, err = w.Write(parts[0])
-	if len(parts) > 1 {
-		slow.Go(func() { _, _ = w.Write(parts[1]) }) // It ends with the connection.
-	}
+	slow.Go(func() { // It ends with the connection.
+		for _, part := range parts[1:] {
+			_, _ = w.Write(part)
+		}
+		for p.trickles && wait.For(ctx, time.Second) == nil {
+			_, _ = w.Write([]byte("v"))
+			_ = conn.SetReadDeadline(time.Now().Add(10 * time.Millisecond))
+			_, _ = conn.Read(make([]byte, kib))
+		}
+	})
 	return err
 }
 

@@ -30,12 +30,14 @@ var (
 	patience = flag.Duration("patience", 10*time.Second, "commandTimeout of the store")
 )
 
-// slowRequests are what the slow clients of a kind send in turn. None of them reads an answer.
+// slowRequests are what the slow clients of a kind send in turn. None of them reads a whole answer.
 func slowRequests() map[string][]string {
 	value, lines := strings.Repeat("v", mib), strings.Repeat
 	return map[string][]string{
-		"readers": {lines("GET long\r\n", 16)},
-		"writers": {"*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1048576\r\n" + value[1:]},
+		"readers":   {lines("GET long\r\n", 16)},
+		"writers":   {"*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1048576\r\n" + value[1:]},
+		"trickle":   {lines("GET long\r\n", 16), "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1048576\r\n" + value[1000:]},
+		"pipelines": {"GET long\r\n" + lines("GET short\r\n", 500_000), lines("GET medium\r\n", 500_000)},
 		"others": {
 			"*60000\r\n$3\r\nDEL\r\n" + lines("$1\r\nk\r\n", 59_000),
 			"EXISTS " + lines("k ", 30_000),
@@ -53,13 +55,14 @@ func slowRequests() map[string][]string {
 func TestSlowClientsOfTheStore(t *testing.T) {
 	program, f := builds.Today(t, "./cmd/paxon"), ofStore(t)
 	for _, engine := range []string{"registers", "ordered"} {
-		for _, kind := range []string{"readers", "writers", "others", "others-tls"} {
+		for _, kind := range []string{"readers", "writers", "trickle", "pipelines", "others", "others-tls"} {
 			requests, withTLS := strings.CutSuffix(kind, "-tls")
 			for text := range strings.SplitSeq(*counts, ",") {
 				count, err := strconv.Atoi(text)
 				require.NoError(t, err, "-clients")
 				t.Run(fmt.Sprintf("%s/%s/%d", engine, kind, count), func(t *testing.T) {
 					all := startStore(t, program, engine, withTLS)
+					all[0].trickles = kind == "trickle"
 					served := all[0].serveBeside(count, slowRequests()[requests])
 					cost := map[bool]int{false: f.plain, true: f.secure}[withTLS]
 					// The keys, and the log of ordered, have a few values of 1 MiB. The base covers them.
