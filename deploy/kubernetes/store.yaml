@@ -13,7 +13,7 @@ data:
   PAXON_REDIS: ":6379"
   PAXON_METRICS: ":7201"
   PAXON_ENGINE: registers # Or ordered, for transactions over several keys. Only a restore changes it.
-  # These two fit the limit on memory below, by the formula in docs/operations.md, with 500 MiB of keys and
+  # These two fit the limit on memory below, by the formula in docs/operations.md, with 400 MiB of keys and
   # values. The engine ordered needs 1700 MiB more, here and in that limit.
   PAXON_REDIS_CONNECTIONS: "2048"
   GOMEMLIMIT: 1700MiB
