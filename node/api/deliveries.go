@@ -51,7 +51,9 @@ func (h *handler) deliveries(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	switch {
-	case r.Context().Err() != nil: // The reader has gone.
+	case paceOf(r).Closed(): // That ends the context too.
+		breakOff(w, r)
+	case follow && r.Context().Err() != nil: // The reader has gone.
 	case err != nil && !c.out.begun:
 		answerError(w, err)
 	case errors.Join(err, flush()) != nil:

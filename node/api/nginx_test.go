@@ -6,9 +6,11 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -21,9 +23,8 @@ import (
 	"paxon/tob"
 )
 
-// behindNginx returns a client of nginx. That has its defaults, but takes a body that fills the buffers of
-// loopback. On other links a short body does.
-func behindNginx(t *testing.T, url string) *client.Client {
+// behindNginx returns a client of nginx, which has its defaults and some settings.
+func behindNginx(t *testing.T, url, settings string) *client.Client {
 	t.Helper()
 	free, err := ports.Free(1)
 	require.NoError(t, err)
@@ -31,8 +32,8 @@ func behindNginx(t *testing.T, url string) *client.Client {
 	for _, kind := range []string{"client_body", "proxy", "fastcgi", "uwsgi", "scgi"} {
 		text += fmt.Sprintf("%s_temp_path %[1]s;", kind)
 	}
-	text += fmt.Sprintf("client_max_body_size 0; server { listen %s; location / { proxy_pass %s; } } }",
-		free[0], url)
+	text += fmt.Sprintf("%s server { listen %s; location / { proxy_pass %s; } } }",
+		settings, free[0], url)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "conf"), []byte(text), 0o600))
 	nginx := child.Command(t.Context(), dir, "nginx", "-p", dir, "-e", "log", "-c", "conf")
 	require.NoError(t, nginx.Start())
@@ -52,7 +53,8 @@ func TestBehindNginx(t *testing.T) {
 	h := New(openNode(t))
 	lost, running := httptest.NewServer(h), httptest.NewServer(h)
 	t.Cleanup(running.Close)
-	first, c := behindNginx(t, lost.URL), behindNginx(t, running.URL)
+	// The stream must fill the buffers of loopback. On other links a short one does that.
+	first, c := behindNginx(t, lost.URL, ""), behindNginx(t, running.URL, "client_max_body_size 0;")
 	lost.Close()
 
 	_, err := c.Broadcast(ctx, []byte("one"))
@@ -77,4 +79,22 @@ func TestBehindNginx(t *testing.T) {
 		_, err = s.Receive()
 	}
 	require.Equal(t, io.EOF, err)
+}
+
+func TestAQuietFollowerOutlastsTheTimeoutOfNginx(t *testing.T) {
+	h := New(openNode(t))
+	var asked atomic.Int64
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/v1/deliveries" && asked.Add(1) == 2 {
+			h.ServeHTTP(httptest.NewRecorder(), httptest.NewRequest(http.MethodPost, broadcastPath, nil))
+		}
+		h.ServeHTTP(w, r)
+	}))
+	t.Cleanup(server.Close)
+	for _, err := range behindNginx(t, server.URL, "proxy_read_timeout 4s;").Deliveries(
+		t.Context(), tob.Position{}, true) {
+		require.NoError(t, err)
+		break
+	}
+	require.EqualValues(t, 2, asked.Load())
 }

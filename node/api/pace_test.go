@@ -133,3 +133,19 @@ func TestAHeaderHasALimitAndADeadline(t *testing.T) {
 		require.Contains(t, <-p.send(0, head+xs(2*headerBytes)+end).answer, "431")
 	})
 }
+
+func TestAReaderThatIsClosedGetsNoFalseEnd(t *testing.T) {
+	withPipes(t, func(t *testing.T, p *pipes) {
+		t.Helper()
+		require.Contains(t, <-p.send(0, broadcastHead(longPayload)+xs(longPayload)).answer, "instance")
+		for _, request := range []string{
+			get("/v1/deliveries?follow=false"), get("/v1/deliveries"),
+		} {
+			conn := p.stall(request)
+			<-time.After(budget.PlaceLag)
+			require.True(t, p.handler.crowd.MakeRoom())
+			<-time.After(farewellTime / 2)
+			require.Error(t, finish(conn), request)
+		}
+	})
+}

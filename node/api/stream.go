@@ -97,14 +97,13 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	}
 	w.WriteHeader(http.StatusOK)
 	whole := control.Flush() == nil && s.write(w, control.Flush)
-	gone := r.Context().Err() != nil
+	gone := r.Context().Err() != nil && !s.pace.Closed() // A read that has failed ends the context too.
 	// No more can be answered, so reading ends.
 	cancel()
 	_ = control.SetReadDeadline(time.Now()) // It fails only without a connection, where no read blocks.
 	helpers.Wait()
 	if !whole && errors.Is(s.end, errStalled) {
-		// The server ends the context of a request whose read has failed, but this client has not gone.
-		whole, gone = s.writeEnd(w, control.Flush), false
+		whole = s.writeEnd(w, control.Flush)
 	}
 	if !whole && !gone {
 		breakOff(w, r)
@@ -165,7 +164,9 @@ func (s *stream) keeps() bool {
 func (s *stream) finish(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.end = err
+	if s.end = err; err != io.EOF && s.pace.Closed() { //nolint:errorlint // As below.
+		s.end = errStalled
+	}
 	s.stopped = s.stopped || err != io.EOF //nolint:errorlint // In the middle of a message it is wrapped.
 	s.changed.Broadcast()
 }
