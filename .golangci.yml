@@ -4,7 +4,7 @@
 version: "2"
 
 run:
-  build-tags: [long, hunt, redistools, upgrade, openssl, prometheus, containers]
+  build-tags: [long, hunt, redistools, upgrade, openssl, nginx, prometheus, containers]
 
 linters:
   default: none

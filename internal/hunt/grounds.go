@@ -20,6 +20,9 @@ import (
 // liveFolder has the tests that need root. Each is a ground of its own.
 const liveFolder = "deploy/live"
 
+// controlFolder is the module that compares the store with redis-server.
+const controlFolder = "kv/clients"
+
 // upgradeTest is the name of the tests that upgrade from the releases that .ci/run leaves out.
 const upgradeTest = "TestUpgradeFromTheOthers"
 
@@ -36,6 +39,7 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 			fuzzed = append(fuzzed, t.Dir)
 		case t.Tag == laws.HuntTag && t.Name == upgradeTest:
 			upgraded = append(upgraded, t.Dir)
+		case t.Dir == controlFolder:
 		case t.Tag == laws.HuntTag && t.Dir != liveFolder && !slices.Contains(searched, t.Dir):
 			searched = append(searched, t.Dir)
 		}
@@ -68,6 +72,7 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		g("fuzz", 4, long, of("packages", fuzzed), draw().fuzz(scripts, fuzzed)),
 		g("searches", 6, long, of("packages", searched), draw().searches(scripts, searched)),
 		g("upgrades", 1, long, "packages", once(upgrades(scripts, upgraded))),
+		g("redis", 1, long, "runs", draw().control(clone)),
 		g("ext4", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfExt4")),
 		g("xfs", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfXFS")),
 		g("systemd", 1, long, "test", once(draw().live(clone, "TestUnitsUnderSystemd"))),
@@ -225,6 +230,15 @@ func (d *drawer) searches(scripts string, packages []string) func() (job, bool) 
 func upgrades(scripts string, packages []string) func() (job, bool) {
 	args := append([]string{"bash", filepath.Join(scripts, "tagged"), laws.HuntTag}, packages...)
 	return func() (job, bool) { return job{args: args, units: len(packages)}, len(packages) > 0 }
+}
+
+// control runs the long comparison of the controlFolder.
+func (d *drawer) control(clone string) func() (job, bool) {
+	return func() (job, bool) {
+		args := commandf("-tags %s -count=1 -timeout 0 . -run LongControl -seed %d", laws.HuntTag, d.seeds(1))
+		folder := filepath.Join(clone, controlFolder)
+		return job{args: append([]string{"go", "test", "-C", folder}, args...), units: 1}, true
+	}
 }
 
 // live runs one test of the liveFolder.

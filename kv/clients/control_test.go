@@ -8,6 +8,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"net"
+	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -36,6 +37,8 @@ const patient = "redigo redis-py"
 // control runs each trial against redis-server and both engines. Answers and final keys must be equal.
 func control(t *testing.T, trials []trial) {
 	t.Helper()
+	probe := exec.Command("sh", "-c", "redis-server -v && /usr/bin/python3 -c 'import redis'")
+	require.NoError(t, probe.Run(), "not run: it needs Debian's redis-server and python3-redis")
 	t.Setenv("PAXON_COMMAND_TIMEOUT", "1m") // A busy machine must not make an outcome unknown.
 	free, err := ports.Free(1)
 	require.NoError(t, err)
