@@ -86,6 +86,13 @@ func TestAFileIsPrivateAndWhole(t *testing.T) {
 	}))
 	err = command(t, cut, serve(t, working)).Take(t.Context(), file, Streams{})
 	require.ErrorContains(t, err, cut+" has sent no whole backup")
+	for n := len(whole) - 100; n < len(whole); n++ {
+		part := source{open: func(context.Context) (io.ReadCloser, error) {
+			return io.NopCloser(bytes.NewReader(whole[:n])), nil
+		}}
+		_, _, err := part.copy(t.Context(), io.Discard, time.Minute)
+		require.Error(t, err, "a proxy has ended the answer after %d bytes", n)
+	}
 	left, err := filepath.Glob(file + "*")
 	require.NoError(t, err)
 	require.Equal(t, []string{file}, left)
