@@ -73,7 +73,7 @@ func singly(batches iter.Seq2[[]Delivery, error]) iter.Seq2[Delivery, error] {
 }
 
 // read requests deliveries, and yields the results of next. A process may break off an answer that is read
-// slowly, and a proxy one that is quiet. So read requests the rest of one that has brought or lasted some.
+// slowly, and a proxy one that is quiet. So read requests the rest after a delivery, or after quietTime.
 func (c *Client) read(
 	ctx context.Context, from tob.Position, follow bool, next nextFunc,
 ) iter.Seq2[[]Delivery, error] {

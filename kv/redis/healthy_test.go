@@ -116,7 +116,9 @@ func (d delayed) Begin(
 
 // The command waits half a second for each pool, and then for the engine.
 func TestAllWaitsOfACommandShareOneDeadline(t *testing.T) {
-	for takes, want := range map[time.Duration]string{time.Second - 1: ":1000000", time.Second + 1: "-UNKNOWN"} {
+	for takes, want := range map[time.Duration]string{
+		time.Second - 1: ":1000000", time.Second + 1: "-UNKNOWN",
+	} {
 		tight(t, delayed{kvtest.NewMemory(), takes}, func(t *testing.T, s *Server) {
 			t.Helper()
 			for i, b := range []*budget.Budget{s.memory.requests.long, s.memory.values.long} {

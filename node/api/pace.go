@@ -35,7 +35,8 @@ func (h *handler) newPace(of deadlines, address string) *budget.Pace {
 		h.meter.slow.Inc()
 		now := time.Now()
 		if h.warned.Swap(now.Unix()) != now.Unix() {
-			h.monitor.Log().WithField("client", address).Warn("closed a slow HTTP client that holds up others")
+			h.monitor.Log().WithField("client", address).Warn(
+				"closed a slow HTTP client that holds up others")
 		}
 		_, _ = of.SetReadDeadline(now), of.SetWriteDeadline(now.Add(farewellTime)) // It may have gone.
 	}}

@@ -92,7 +92,9 @@ func TestASteadyPayloadKeepsItsRoom(t *testing.T) {
 
 // A message waits 6 s for room, and then for its predecessor.
 func TestAllWaitsOfABroadcastShareOneDeadline(t *testing.T) {
-	for after, want := range map[time.Duration]string{9 * time.Second: "instance", 11 * time.Second: "timeout"} {
+	for after, want := range map[time.Duration]string{
+		9 * time.Second: "instance", 11 * time.Second: "timeout",
+	} {
 		withPipes(t, func(t *testing.T, p *pipes) {
 			t.Helper()
 			all := p.handler.bodies.Share(0)
@@ -100,7 +102,8 @@ func TestAllWaitsOfABroadcastShareOneDeadline(t *testing.T) {
 			time.AfterFunc(6*time.Second, all.Release)
 			fields := clientHeader + ": " + newClient(t, p.handler.node) + "\r\n" + sequenceHeader + ": "
 			send := func(sequence string) sender {
-				return p.send(0, strings.Replace(broadcastHead(9000), "Host", fields+sequence+"\r\nHost", 1)+xs(9000))
+				head := strings.Replace(broadcastHead(9000), "Host", fields+sequence+"\r\nHost", 1)
+				return p.send(0, head+xs(9000))
 			}
 			second := send("2")
 			<-time.After(after)

@@ -16,7 +16,8 @@ const unbudgeted = 4 << 10
 
 // errStalled says that a payload has lost its share or its connection.
 var errStalled = refusal(http.StatusServiceUnavailable, "busy", "less than %d KiB of the payload have "+
-	"arrived in %v, while others wait for its room: send it again without a pause", budget.Piece>>10, paceTime)
+	"arrived in %v, while others wait for its room: send it again without a pause",
+	budget.Piece>>10, paceTime)
 
 // arrival reads one payload, into memory that grows with the bytes that have arrived. It belongs to one
 // goroutine. The caller calls end when it no longer holds the payload.

@@ -92,7 +92,7 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	// on the next request of the connection: golang/go#68560.
 	w.Header().Set("Connection", "close")
 	w.Header().Set(bufferingHeader, "no")
-	if r.Close && r.ContentLength > 0 { // So asks nginx, which stops sending the body once it has an answer.
+	if r.Close && r.ContentLength > 0 { // nginx asks like this, and stops sending once it has an answer.
 		s.awaitBody()
 	}
 	w.WriteHeader(http.StatusOK)

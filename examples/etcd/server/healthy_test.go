@@ -84,7 +84,9 @@ func TestUnreadValuesStayWithinTheRoom(t *testing.T) {
 
 func TestARequestAtTheLimitIsServed(t *testing.T) {
 	run(t, Config{}, func(c *cluster) {
-		for size, want := range map[int]error{requestBytes - 16: nil, requestBytes: rpctypes.ErrGRPCRequestTooLarge} {
+		for size, want := range map[int]error{
+			requestBytes - 16: nil, requestBytes: rpctypes.ErrGRPCRequestTooLarge,
+		} {
 			_, err := c.at(1).Put(c.ctx, &pb.PutRequest{Key: []byte("k"), Value: make([]byte, size)})
 			require.ErrorIs(c.t, err, want)
 		}
