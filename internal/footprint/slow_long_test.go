@@ -126,8 +126,8 @@ func capped(t *testing.T) (enter func(pid int)) {
 		return func(int) {}
 	}
 	const needs = "-cgroup needs root, and a cgroup whose children have the memory controller"
-	dir := filepath.Join(*cgroup, fmt.Sprint("paxon-", os.Getpid()))
-	require.NoError(t, os.Mkdir(dir, 0o755), needs)
+	dir, err := os.MkdirTemp(*cgroup, "paxon-")
+	require.NoError(t, err, needs)
 	t.Cleanup(func() { require.NoError(t, os.Remove(dir)) })
 	limit := filepath.Join(dir, "memory.max")
 	if _, err := os.Stat(limit); err != nil {
