@@ -83,6 +83,7 @@ func (c *client) extendBacklog(ctx context.Context, left *time.Duration) bool {
 	}
 	c.pace.End(0) // The wait for memory is no lag of the client.
 	defer c.pace.Begin()
+	c.server.giveWay()
 	until := time.Now().Add(*left)
 	waiting, cancel := context.WithDeadline(ctx, until)
 	defer cancel()
@@ -129,7 +130,7 @@ func (c *client) dropBacklog() {
 	for _, part := range b.parts {
 		b.lines += bytes.Count(part, []byte("\n"))
 	}
-	b.parts, b.dropped = [][]byte{make([]byte, 0, ownAnswer)}, true
+	b.parts, b.dropped = [][]byte{make([]byte, 0, shortBuffer)}, true
 	b.share.Release()
 	c.refuse(refusedPipeline, nil, "refused the rest of a pipeline: its client does not read the answers")
 	_ = c.socket.SetWriteDeadline(time.Now().Add(refusalTime)) // The connection may have ended.

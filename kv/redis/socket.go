@@ -31,6 +31,7 @@ func (c *client) Read(p []byte) (int, error) {
 		n = c.backlog.take(p)
 	}
 	if n > 0 {
+		c.server.giveWay()
 		c.more = len(c.backlog.parts) > 0 || n == len(p)
 		return n, nil
 	}
