@@ -154,11 +154,14 @@ func (t *TOB) followOwnPace(c *ownChase, p omega.Progress) {
 	follows := c.goal != 0 && t.next > c.had && !t.fed()
 	c.told, c.had = told, t.next
 	open := min(max(p.Highest+1, p.Next)-p.Next, t.Configurations.Window(t.next))
-	near := t.next+register.Instance(queuedWindows*open) >= told
-	if c.follow(t.next, told, t.fed(), near || c.beats < trailBeats); c.beats == 0 {
+	queued := register.Instance(queuedWindows * open)
+	if t.next+queued >= told {
+		c.beats = min(c.beats, goalBeats)
+	}
+	if c.follow(t.next, told, t.fed(), c.beats < trailBeats); c.beats == 0 {
 		c.led = leads
 	}
-	if follows && near {
+	if follows && t.next+queued/2 >= told { // The stricter way back prevents flapping.
 		c.pace = max(c.pace, Trailing)
 	}
 	if !t.hasRoomFor(told) { // It would reject the next WRITE, however quickly it pulls.

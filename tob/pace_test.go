@@ -77,7 +77,7 @@ func TestThePaceOfALateFollower(t *testing.T) {
 // On a full link even a follower of the quorum never gets as far as the quickest one.
 func TestAWrongSuspicionOnAFullLinkLeavesNoVoterBehind(t *testing.T) {
 	for open, want := range map[uint64]tob.Pace{2: tob.Behind, 3: tob.Trailing} {
-		p, told := following(t), omega.Progress{Next: 14, Highest: 13 + open}
+		p, told := following(t), omega.Progress{Next: 9, Highest: 8 + open}
 		p.deliverMore(1)
 		p.Met(3, told)
 		p.Heard(3, told)
@@ -86,6 +86,16 @@ func TestAWrongSuspicionOnAFullLinkLeavesNoVoterBehind(t *testing.T) {
 		p.Heard(3, told)
 		require.Equal(t, want, p.Pace(1), "%d open instances", open)
 	}
+}
+
+func TestALateFollowerOnAFullLinkStaysReadyWhileTheLoadVaries(t *testing.T) {
+	p := following(t)
+	for i := range uint64(200) {
+		p.Heard(3, omega.Progress{Next: 13, Highest: 12 + i%4})
+		require.NotEqual(t, tob.Behind, p.Pace(1))
+	}
+	p.beats(40, 3, 13)
+	require.Equal(t, tob.Behind, p.Pace(1), "the load has ended")
 }
 
 func TestAShortCatchUpKeepsThePace(t *testing.T) {

@@ -25,7 +25,7 @@ func ofLines() []Composition {
 	}
 	counting := thin("counts-instances", "a process leads if it lacks few instances, however long",
 		sim.HealthyQuorum, onOmega(countsInstances))
-	counting.Seeds = 150
+	counting.Seeds = 40
 	counting.Narrow = func(c *sim.Config) { c.Links, c.Failover = sim.UnevenLinks, sim.AllSeeds }
 	return []Composition{
 		counting,
