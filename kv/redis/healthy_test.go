@@ -133,7 +133,24 @@ func TestAllWaitsOfACommandShareOneDeadline(t *testing.T) {
 	}
 }
 
-// The second range of a spread set begins to read its parts after the first answer is written.
+func TestALateAnswerDoesNotWaitWithTheNextCommand(t *testing.T) {
+	tight(t, delayed{kvtest.NewMemory(), time.Second}, func(t *testing.T, s *Server) {
+		t.Helper()
+		for _, b := range []*budget.Budget{s.memory.values.short, s.memory.values.long} {
+			all := b.Share(0)
+			require.True(t, all.TryGrow(b.Free()))
+			t.Cleanup(all.Release)
+		}
+		p := connect(t, s)
+		p.write(t, "INCR n\r\nCOMMAND INFO"+strings.Repeat(" get", 900)+"\r\n")
+		for _, want := range []string{":1", "-" + errBusy.Error()} {
+			require.NoError(t, p.SetReadDeadline(time.Now().Add(s.config.Timeout+patience)))
+			require.Equal(t, want, p.answer())
+		}
+	})
+}
+
+// ZCARD begins to read the parts of a spread set after the first answer is written.
 func TestASlowReaderTakesNoTimeFromItsCommands(t *testing.T) {
 	tight(t, delayed{Engine: kvtest.NewMemory()}, func(t *testing.T, s *Server) {
 		t.Helper()

@@ -40,7 +40,8 @@ func quietServer(tb testing.TB, engine kv.Engine) *Server {
 
 // ask carries out a command of words.
 func (s *Server) ask(words string) string {
-	c := newClient(s, nil)
+	conn := &stream{in: strings.NewReader("")}
+	c := newClient(s, conn)
 	defer c.stop()
 	var args [][]byte
 	for word := range strings.FieldsSeq(words) {
@@ -48,7 +49,7 @@ func (s *Server) ask(words string) string {
 	}
 	_ = c.take(request{args: args}) // Nothing is written that could fail.
 	_ = c.carryOut()
-	return string(c.out)
+	return conn.out.String() + string(c.out)
 }
 
 // TestChangeAfterTTL shows that a change treats an item as deleted once its TTL has passed, before the
@@ -318,14 +319,16 @@ func TestWrites(t *testing.T) {
 		{set + strings.Repeat("GET a\r\n", asked), 8, writeAt + value + 20},
 		{set + strings.Repeat("GETSET a "+strings.Repeat("x", value)+"\r\n", 60), 1, writeAt},
 	} {
-		s := quietServer(t, kvtest.NewMemory())
-		conn := &stream{in: strings.NewReader(c.text)}
-		client := newClient(s, conn)
-		client.serve()
-		client.stop()
-		s.stop()
-		assert.Len(t, conn.writes, c.writes)
-		assert.LessOrEqual(t, slices.Max(conn.writes), c.most)
+		synctest.Test(t, func(t *testing.T) { // A slow batch would get a write of its own.
+			s := quietServer(t, kvtest.NewMemory())
+			conn := &stream{in: strings.NewReader(c.text)}
+			client := newClient(s, conn)
+			client.serve()
+			client.stop()
+			s.stop()
+			assert.Len(t, conn.writes, c.writes)
+			assert.LessOrEqual(t, slices.Max(conn.writes), c.most)
+		})
 	}
 }
 

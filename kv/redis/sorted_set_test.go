@@ -80,7 +80,8 @@ func TestSpreadRefused(t *testing.T) {
 	assert.Equal(t, refused, s.ask("EXPIRE z 10"))
 	assert.Equal(t, refused, s.ask("WATCH z"))
 	for _, command := range []string{"ZADD z 1 b", "ZCARD z", "ZSCORE z a", "ZREM z a"} {
-		c := newClient(s, nil)
+		conn := &stream{in: strings.NewReader("")}
+		c := newClient(s, conn)
 		for _, line := range []string{"MULTI", command, "EXEC"} {
 			var args [][]byte
 			for word := range strings.FieldsSeq(line) {
@@ -89,7 +90,7 @@ func TestSpreadRefused(t *testing.T) {
 			require.NoError(t, c.take(request{args: args}))
 		}
 		require.NoError(t, c.carryOut())
-		assert.Equal(t, "+OK\r\n+QUEUED\r\n*1\r\n"+refused, string(c.out))
+		assert.Equal(t, "+OK\r\n+QUEUED\r\n*1\r\n"+refused, conn.out.String()+string(c.out))
 		c.stop()
 	}
 	assert.Equal(t, "*1\r\n$1\r\na\r\n", s.ask("ZRANGE z 0 -1"))
