@@ -1,8 +1,12 @@
 package redis
 
 import (
+	"bufio"
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"io"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -187,4 +191,23 @@ func TestARequestAtEachLimitIsServed(t *testing.T) {
 			}
 		}
 	})
+}
+
+// The deadline ends with the handshake.
+func TestAHandshakeHasADeadline(t *testing.T) {
+	certified := httptest.NewTLSServer(nil)
+	certified.Close()
+	roots := x509.NewCertPool()
+	roots.AddCert(certified.Certificate())
+	for _, late := range []time.Duration{-1, 1} {
+		tight(t, kvtest.NewMemory(), func(t *testing.T, s *Server) {
+			t.Helper()
+			s.config.TLS = certified.TLS
+			conn := tls.Client(connect(t, s), &tls.Config{RootCAs: roots, ServerName: "127.0.0.1"})
+			<-time.After(handshakeTime + late)
+			require.Equal(t, late > 0, conn.Handshake() != nil)
+			<-time.After(time.Hour)
+			require.Equal(t, late < 0, peer{conn, bufio.NewReader(conn)}.ask("PING") == "+PONG")
+		})
+	}
 }

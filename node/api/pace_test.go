@@ -152,3 +152,19 @@ func TestAReaderThatIsClosedGetsNoFalseEnd(t *testing.T) {
 		}
 	})
 }
+
+func TestOnlyAConnectionWithoutARequestIsIdle(t *testing.T) {
+	withPipes(t, func(t *testing.T, p *pipes) {
+		t.Helper()
+		conn := p.own().stall(get("/v1/log"))
+		for _, late := range []time.Duration{-1, 1} {
+			<-time.After(idleTime + 1)
+			response, err := http.ReadResponse(bufio.NewReader(conn), nil)
+			require.NoError(t, err)
+			require.NoError(t, response.Body.Close())
+			<-time.After(idleTime + late)
+			_, err = io.WriteString(conn, get("/v1/log"))
+			require.Equal(t, late > 0, err != nil)
+		}
+	})
+}
