@@ -97,6 +97,21 @@ func TestASlowClientStaysUntilItsConnectionIsNeeded(t *testing.T) {
 	}
 }
 
+func TestUnreadClosesAClientOnceItsPipelineStalls(t *testing.T) {
+	tight(t, kvtest.NewMemory(), func(t *testing.T, s *Server) {
+		t.Helper()
+		s.config.Unread = 10 * time.Second
+		p := connect(t, s)
+		p.write(t, "PING\r\n")
+		<-time.After(9 * time.Second)
+		p.write(t, encoded("ECHO", strings.Repeat("x", budget.Piece)))
+		for _, connected := range []int{1, 0} {
+			<-time.After(9 * time.Second)
+			require.Equal(t, connected, s.connected())
+		}
+	})
+}
+
 // delayed is an engine whose operations take a time.
 type delayed struct {
 	kv.Engine

@@ -4,6 +4,7 @@ import (
 	"net"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -102,12 +103,23 @@ func (c *client) receive(p []byte) (n int, err error) {
 }
 
 // limit applies Config.Unread to one read or write.
-func (c *client) limit() (stop func() bool) {
+func (c *client) limit() (stop func()) {
 	most := c.server.config.Unread
 	if most == 0 {
-		return func() bool { return false }
+		return func() {}
 	}
-	return time.AfterFunc(most, func() { c.pace.CloseAt(most / 2) }).Stop // The timer precedes the wait.
+	var over atomic.Bool
+	var look func()
+	look = func() { // The timer precedes the wait, and a backlog may end the lag during a write.
+		if !over.Load() && !c.pace.CloseAt(most/2) {
+			time.AfterFunc(most, look)
+		}
+	}
+	timer := time.AfterFunc(most, look)
+	return func() {
+		over.Store(true)
+		timer.Stop()
+	}
 }
 
 // interrupt closes a client that lags.
