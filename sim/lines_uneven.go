@@ -23,6 +23,8 @@ const (
 	unevenQueue = 1_000_000
 	// unevenRate is the bytes a second that a healthy line carries for each peer.
 	unevenRate = 200_000
+	// unevenWindow is the widest window of such a run, and floodBytes the length of a message of its flood.
+	unevenWindow, floodBytes = 16, 8000
 )
 
 // straggling draws such a run.
@@ -78,7 +80,7 @@ func (s *straggling) drawLines() {
 
 // widen gives the limits the proportions of a real process: a few instances hold a long backlog.
 func (s *straggling) widen(l *tob.Limits) {
-	l.Window = 16 >> (s.draws.IntN(4) / 3 * 2)
+	l.Window = unevenWindow >> (s.draws.IntN(4) / 3 * 2)
 	l.Payload, l.PendingBytes, l.Batch, l.Update = 1<<16, 1<<18, 1<<12, 1<<13
 	l.Ahead, l.CheckpointBytes, l.ClientIdle, l.Clients = 4*l.Window, 1<<16, 10_000, 100
 }
@@ -114,10 +116,17 @@ func (s *straggling) schedule() {
 	}
 }
 
-// flood keeps the lines full until the removal has ended.
+// flood keeps the lines full until the removal has ended. It offers five times what they carry. A quorum of
+// acceptors pushes back, but shared disks have no line. So the flood also ends once a healthy process has a
+// backlog of two windows. Its bytes would otherwise need longer than Config.Bound.
 func (s *straggling) flood() {
-	if !s.healed && !s.edits.left[s.stragglers[0]] {
-		s.send(0, s.others[0], 8000)
+	swamped := func(to process.ID) bool {
+		return slices.ContainsFunc(s.world.all, func(from process.ID) bool {
+			return s.world.lines.between(from, to).waiting > 2*unevenWindow*floodBytes
+		})
+	}
+	if !s.healed && !s.edits.left[s.stragglers[0]] && !slices.ContainsFunc(s.others, swamped) {
+		s.send(0, s.others[0], floodBytes)
 		s.world.At(heartbeatInterval, s.flood)
 	}
 }
