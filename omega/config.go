@@ -100,6 +100,9 @@ type Hooks struct {
 	DefaultLag uint64
 	// Behind reports whether another process catches up, so that a quorum with it would wait.
 	Behind func(p process.ID) bool
+	// Elected says that a leader also needs the votes of a majority. Config.Alone then makes no process fit
+	// that hears none: the others would trust it, and it would never know that it leads.
+	Elected bool
 	// Met is called when this process begins to hear another one, and when that one begins to hear it.
 	Met func(p process.ID, told Progress)
 	// Lags reports whether this process lags behind another one, although by less than Config.Lag.

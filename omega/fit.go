@@ -28,8 +28,9 @@ func (d *Detector) Fit() bool {
 			}
 		}
 	}
+	alone := d.config.Alone && !d.hooks.Elected
 	return r.Leads && d.healthy &&
-		(d.config.Alone || d.hooks.Enough.Both(r.Voters, heardBy) && !d.hindered(r.Voters, heardBy))
+		(alone || d.hooks.Enough.Both(r.Voters, heardBy) && !d.hindered(r.Voters, heardBy))
 }
 
 // lags reports whether this process is too far behind another one to lead.

@@ -182,7 +182,7 @@ func (v Variant) buildOmega(h Host, o Options, p *Process) {
 		HeardEarly: func(from process.ID, told omega.Progress) { p.broadcast.HeardEarly(from, told) },
 		Met:        func(q process.ID, told omega.Progress) { p.broadcast.Met(q, told) },
 		Waiting:    func() bool { return p.broadcast.Expects() },
-		Changed:    h.LeaderChanged, Enough: v.Roles.counting(v.Enough),
+		Changed:    h.LeaderChanged, Enough: v.Roles.counting(v.Enough), Elected: v.MajorityLeads,
 		Roster: v.roster(h), Subscribe: h.Configurations.Subscribe,
 		MayLead: func(q process.ID) bool {
 			return roles.Proposes(q) && configurations.Current().MayLead(q, alone)

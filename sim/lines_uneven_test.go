@@ -50,3 +50,14 @@ func TestMixedLinksAreUnevenWithoutOwnParts(t *testing.T) {
 		require.Equal(t, uneven, strings.Contains(sim.Run(c, 27, nil).Checked, "HQ1"), variant)
 	}
 }
+
+// On shared disks a process may lead unheard. With an election by votes, it must hear those votes.
+func TestADeafProcessYieldsIfTheLeaderNeedsVotes(t *testing.T) {
+	require.Nil(t, sim.Run(unevenRuns(t, "spring+summer"), 2827, nil).Violation)
+}
+
+// A leader on shared disks decides whatever its line carries. An endless flood would outlast the run.
+func TestAFloodEndsIfNothingPushesBack(t *testing.T) {
+	c := unevenRuns(t, "spring+summer")
+	require.Nil(t, sim.Run(c, 1007, nil).Violation)
+}

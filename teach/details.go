@@ -206,7 +206,8 @@ func (r *Run) detector(p process.ID) Section {
 	case !inside.field("healthy").IsValid():
 	case !as[bool](inside.field("healthy")):
 		unfit = "its disk hangs"
-	case !as[bool](inside.field("Alone")) && !r.subject.Variant.Enough.Both(acceptors, heardBy):
+	case as[bool](inside.field("Alone")) && !r.subject.Variant.MajorityLeads:
+	case !r.subject.Variant.Enough.Both(acceptors, heardBy):
 		unfit = "it knows of no quorum that hears it"
 	}
 	if unfit != "" {
