@@ -49,7 +49,7 @@ type healthyWait struct {
 	by    waiter
 	what  string
 	bytes int
-	steps time.Duration
+	steps int
 	over  func() bool
 	// travels reports whether the bytes are still on their way to a healthy process. It is nil for an edit.
 	travels func() bool
@@ -127,7 +127,8 @@ func (q *health) check() {
 			x.since = w.now
 		}
 		x.most = max(x.most, undecided, travelling)
-		if bound := x.steps * (grace + takes(trips*x.most, rate)); w.now-x.since > bound && !x.over() {
+		bound := time.Duration(x.steps) * (grace + takes(trips*x.most, rate))
+		if w.now-x.since > bound && !x.over() {
 			q.fail(HealthyQuorum, "%v has waited over %v for %s, although %v are healthy", x.by.process,
 				bound.Truncate(time.Millisecond), x.what, q.healthy)
 		}

@@ -2,7 +2,10 @@ package envelope
 
 // A proxy can make an answer that was cut look whole. So a reader of deliveries may ask for a mark at their
 // end, by this header and value. A process that will write the mark answers with the same header.
-const EndHeader, EndMarked = "Paxon-End", "null"
+const (
+	EndHeader = "Paxon-End"
+	EndMarked = "null"
+)
 
 // AppendEnd appends that mark: nil in MessagePack, or else the line "null".
 func AppendEnd(b []byte, msgpack bool) []byte {

@@ -126,7 +126,7 @@ func capped(t *testing.T) (enter func(pid int)) {
 		return func(int) {}
 	}
 	const needs = "-cgroup needs root, and a cgroup whose children have the memory controller"
-	dir, err := os.MkdirTemp(*cgroup, "paxon-")
+	dir, err := os.MkdirTemp(*cgroup, "paxon-") //nolint:usetesting // The folder is the cgroup.
 	require.NoError(t, err, needs)
 	t.Cleanup(func() { require.NoError(t, os.Remove(dir)) })
 	limit := filepath.Join(dir, "memory.max")

@@ -61,7 +61,7 @@ func (a *arrival) payload(ctx context.Context, patience time.Duration) ([]byte, 
 		if a.share.Pace.Closed() {
 			return nil, errStalled
 		}
-		if err == io.EOF {
+		if err == io.EOF { //nolint:errorlint // A reader does not wrap the regular end.
 			break
 		}
 		if err != nil {
