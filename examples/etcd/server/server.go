@@ -65,8 +65,10 @@ func open(c Config, clock func() time.Time) (*Server, error) {
 		return nil, errors.Join(err, s.journal.close())
 	}
 	s.replica, s.size, s.clusterID = replica, state.Size, hash(replica.Node().Config().Cluster)
-	s.room = room.New(s.config.ClientBytes, min(s.config.MaxConnections, ports.Connections()),
-		replica.Node().Log())
+	warn := func(client string) {
+		replica.Node().Log().WithField("client", client).Warn("closed a slow client that holds up others")
+	}
+	s.room = room.New(s.config.ClientBytes, min(s.config.MaxConnections, ports.Connections()), warn)
 	if s.grpc, err = s.newGRPC(); err != nil {
 		return nil, errors.Join(err, replica.Close(), s.journal.close())
 	}

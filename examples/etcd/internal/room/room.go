@@ -7,8 +7,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/sirupsen/logrus"
-
 	"paxon/internal/budget"
 )
 
@@ -57,7 +55,7 @@ func (p *pool) take(n, need int64) bool {
 type Room struct {
 	pools              [own]pool
 	bytes              int64
-	log                logrus.FieldLogger
+	warn               func(client string)
 	slow               atomic.Uint64 // The connections that were closed for their lag.
 	warned             atomic.Int64  // The second since 1970 in which the last of them was logged.
 	building, decoding chan struct{}
@@ -69,11 +67,12 @@ type Room struct {
 	most  int
 }
 
-// New returns a room of so many bytes, for at most so many connections.
-func New(bytes int64, connections int, log logrus.FieldLogger) *Room {
+// New returns a room of so many bytes, for at most so many connections. The room calls warn with the
+// address of a slow client that it closes, at most once a second.
+func New(bytes int64, connections int, warn func(client string)) *Room {
 	r := &Room{
 		building: make(chan struct{}, builders), decoding: make(chan struct{}, builders),
-		conns: map[*conn]struct{}{}, most: connections, bytes: bytes, log: log,
+		conns: map[*conn]struct{}{}, most: connections, bytes: bytes, warn: warn,
 		waiting: pool{limit: waiters}, undecoded: pool{limit: bytes / 4},
 	}
 	for i, eighths := range [...]int64{lasting: 3, queued: 1, short: 1, long: 3} {

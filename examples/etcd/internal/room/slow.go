@@ -77,8 +77,7 @@ func (c *conn) look() standing {
 func (r *Room) closeSlow(c *conn) {
 	r.slow.Add(1)
 	if now := time.Now().Unix(); r.warned.Swap(now) != now {
-		r.log.WithField("client", c.raw.RemoteAddr().String()).Warn(
-			"closed a slow client that holds up others")
+		r.warn(c.raw.RemoteAddr().String())
 	}
 	c.drop()
 }
