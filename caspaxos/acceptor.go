@@ -301,6 +301,7 @@ func (p *CASPaxos) adopt(c Configuration, done func()) {
 	p.restartAll()
 	p.collector.rest()
 	p.pull()
+	p.filler.start()
 	p.driver.configured()
 }
 
@@ -375,6 +376,7 @@ func (p *CASPaxos) onRemove(from process.ID, m Remove) (accepted bool) {
 			continue
 		}
 		p.table.remove(c, nil)
+		p.filler.removed(t.Key)
 	}
 	p.store(func() { p.parts.Net.SSend(from, Removed{m.Number}) })
 	return true
@@ -382,7 +384,7 @@ func (p *CASPaxos) onRemove(from process.ID, m Remove) (accepted bool) {
 
 // onPull answers with a page of copies.
 func (p *CASPaxos) onPull(from process.ID, m Pull) (accepted bool) {
-	if p.parts.Cells == nil || p.full(from) || p.differs(from, m.Epoch) {
+	if !p.serves(from, m.Epoch) {
 		return false
 	}
 	now := p.table.now()

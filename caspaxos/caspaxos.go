@@ -74,6 +74,9 @@ type Limits struct {
 	Batch   int
 	// Rescan rewrites all keys (§2.3.1) also where a new acceptor could copy a prepare quorum (§2.3.3).
 	Rescan bool
+	// Fill is the time between two sweeps, in which an acceptor compares its copies with those of the others,
+	// and copies what it has missed. A sweep pauses for a thousandth of it after each page. 0 is for never.
+	Fill time.Duration
 }
 
 // DefaultLimits suit processes on one local network.
@@ -82,7 +85,7 @@ func DefaultLimits() Limits {
 		Pending: 1 << 16, Keys: 1 << 12, Kept: 1 << 14, Arrays: 1 << 10,
 		Key: 64 << 10, Value: 8<<20 + 1<<10, Page: 256 << 10,
 		Backoff: 8 * time.Millisecond, MaxBackoff: 200 * time.Millisecond,
-		Collect: time.Second, Batch: 1 << 12,
+		Collect: time.Second, Batch: 1 << 12, Fill: 10 * time.Second,
 	}
 }
 
@@ -106,6 +109,8 @@ func (l Limits) Check() error {
 	case l.Backoff <= 0 || l.MaxBackoff < l.Backoff || l.Collect <= 0:
 		return fmt.Errorf("caspaxos: limits Backoff %v, MaxBackoff %v, Collect %v: expected times above 0, "+
 			"and MaxBackoff not below Backoff", l.Backoff, l.MaxBackoff, l.Collect)
+	case l.Fill < 0:
+		return fmt.Errorf("caspaxos: limit Fill is %v: expected a time above 0, or 0 for never", l.Fill)
 	}
 	return nil
 }
@@ -177,6 +182,7 @@ type CASPaxos struct {
 	listers   []*lister
 	driver    driver
 	collector collector
+	filler    filler
 }
 
 // New makes the CASPaxos of one process, from what its storage holds (RETRIEVE).
@@ -199,11 +205,11 @@ func New(parts Parts) *CASPaxos {
 		p.parts.Removable = removable
 	}
 	p.looks = looks{of: map[uint64]*look{}}
-	p.driver.part, p.collector.part = p, p
+	p.driver.part, p.collector.part, p.filler.part = p, p, p
 	return p
 }
 
-// Start starts the collector and the driver, and copies registers if this process is a learner.
+// Start starts the collector, the driver and the filler, and copies registers if this process is a learner.
 func (p *CASPaxos) Start() {
 	if p.configured() {
 		p.parts.Configured(p.standing.Configuration)
@@ -215,6 +221,7 @@ func (p *CASPaxos) Start() {
 	p.collector.start()
 	p.driver.start()
 	p.pull()
+	p.filler.start()
 }
 
 // greet tells all processes that this is a new incarnation. Some may wait for answers that were lost with
@@ -327,6 +334,14 @@ func (p *CASPaxos) Receive(from process.ID, m Message) (accepted bool) {
 		return p.onRemove(from, m)
 	case Removed:
 		p.collector.onRemoved(from, m)
+	case Compare:
+		p.onCompare(from, m)
+	case Sums:
+		p.filler.onSums(from, m)
+	case Differ:
+		return p.onDiffer(from, m)
+	case Fetch:
+		return p.onFetch(from, m)
 	}
 	return true
 }
@@ -343,6 +358,7 @@ func (p *CASPaxos) Restarted(q process.ID) {
 	}
 	p.looks.restarted(q)
 	p.driver.restarted(q)
+	p.filler.restarted(q)
 	p.collector.poll.restarted(q)
 	for _, l := range p.listers {
 		l.poll.restarted(q)

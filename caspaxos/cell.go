@@ -100,6 +100,15 @@ func (c *cell) copy() register.Copy {
 	return register.Copy{Read: read, Written: written, Value: c.value, Permitted: a.permitted}
 }
 
+// record is the copy as a page has it. A bare one has no value.
+func (c *cell) record(bare bool) Record {
+	r := Record{Key: c.key, Written: c.written(), Exists: exists(c.value)}
+	if !bare {
+		r.Value = c.value
+	}
+	return r
+}
+
 // keep replaces the copy.
 func (c *cell) keep(now register.Copy) {
 	w, read := now.Written, now.Read

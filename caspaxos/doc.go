@@ -19,6 +19,7 @@
 //	floor      the number of a round. A proposer uses only rounds above its own floor, and those of its
 //	           configuration. For registers that it does not hold, an acceptor refuses rounds up to its
 //	           floor.
+//	hole       a state that an acceptor has missed, and that another one holds
 //	descendant a state that was made from another one, by one or more changes
 //	epoch      the number of a configuration, which says who proposes, and what the quorums are
 //
@@ -31,12 +32,13 @@
 //	                 deletion comes back
 //	Progress         with a correct quorum for each phase, every change of a proposer that does not crash is
 //	                 acknowledged
+//	Wholeness        once changes and faults end, all acceptors come to hold the same value, or none does
 //
 // Assumptions: those of the registers. Each variant offers something else:
 //
 //	paxos, spring       everything, because they have stable storage
 //	crash-stop, winter  Change and Read. Ages and configurations would not survive a crash, so nothing is
-//	                    collected or listed, and the membership does not change.
+//	                    collected, listed or filled, and the membership does not change.
 //	summer              Change and Read. Its registers have numbers, so keys share them: see shared.go.
 //	fall                nothing. Its permission is for the next instance of a sequence, and there is none.
 //
@@ -92,10 +94,16 @@ package caspaxos
 //   - Proposers can change alone (§2.3.4), in one step. A process that was no proposer for a while gives up
 //     what it had begun, because marks may have been collected without it (Configuration.Newcomers).
 //
+// # Holes
+//
+// A change needs only a quorum, so an acceptor that is down or cut off misses it. Each acceptor therefore
+// compares hashes of its copies with those of the others now and then, and copies the newer states. No
+// quorum waits for that: see fill.go.
+//
 // # Messages
 //
-// Most are s-sent. Stale, Younger and Collect are sent once, as are the Install and Behind that a process
-// repeats now and then. The last column is what must be durable before.
+// Most are s-sent. Stale, Younger, Collect, Compare and Sums are sent once, as are the Install and Behind
+// that a process repeats now and then. The last column is what must be durable before.
 //
 //	Ask         proposer → copy       prepare, or accept
 //	Answer      copy → proposer       the answer of package register       as that says
@@ -117,3 +125,7 @@ package caspaxos
 //	Forbidden   copy → collector      done                                 ages and floor
 //	Remove      collector → copy      step (d)
 //	Removed     copy → collector      done                                 the removal
+//	Compare     copy → copy           asks for Sums
+//	Sums        copy → copy           a hash of each group of keys
+//	Differ      copy → copy           asks for a Page of the keys whose hashes differ
+//	Fetch       copy → copy           asks for a Page with the states of some keys

@@ -179,6 +179,41 @@ type Tombstone struct {
 	Ballot register.Round
 }
 
+// Compare asks an acceptor for its Sums.
+type Compare struct{ Number, Epoch uint64 }
+
+// Sums has a hash for each of 128 equal ranges of positions, the groups. It covers the rounds of all values.
+type Sums struct {
+	Number uint64
+	Of     []uint64
+}
+
+// Differ asks for a Page without values, from a place to the end of its group at most. Sums are those of the
+// group's 128 buckets at the sender. The page leaves out the buckets that have the same sum at the receiver.
+type Differ struct {
+	Number, Epoch uint64
+	From          Place
+	Sums          []uint64
+}
+
+// Fetch asks for a Page with a record for each of the first keys.
+type Fetch struct {
+	Number, Epoch uint64
+	Keys          []string
+}
+
+// WireTag is wire.Tagged: earlier builds do not know this message.
+func (Compare) WireTag() uint16 { return 2000 }
+
+// WireTag is wire.Tagged.
+func (Sums) WireTag() uint16 { return 2001 }
+
+// WireTag is wire.Tagged.
+func (Differ) WireTag() uint16 { return 2002 }
+
+// WireTag is wire.Tagged.
+func (Fetch) WireTag() uint16 { return 2003 }
+
 func (Ask) of()       {}
 func (Answer) of()    {}
 func (Look) of()      {}
@@ -199,6 +234,10 @@ func (Forbid) of()    {}
 func (Forbidden) of() {}
 func (Remove) of()    {}
 func (Removed) of()   {}
+func (Compare) of()   {}
+func (Sums) of()      {}
+func (Differ) of()    {}
+func (Fetch) of()     {}
 
 // Messages lists the types of message of this package, for codecs.
 func Messages() []process.Message {
@@ -223,6 +262,10 @@ func Messages() []process.Message {
 		Forbidden{},
 		Remove{},
 		Removed{},
+		Compare{},
+		Sums{},
+		Differ{},
+		Fetch{},
 	}
 }
 
@@ -249,6 +292,12 @@ func (m Look) String() string { return fmt.Sprintf("look(%q,#%d,e%d)", m.Key, m.
 
 func (m Seen) String() string {
 	return fmt.Sprintf("seen(#%d,%v%s)", m.Number, m.Written, shown(m.Value))
+}
+
+func (m Sums) String() string { return fmt.Sprintf("sums(#%d)", m.Number) }
+
+func (m Differ) String() string {
+	return fmt.Sprintf("differ(#%d,e%d,group %d)", m.Number, m.Epoch, m.From.At/groupSpan)
 }
 
 func (m Stale) String() string     { return fmt.Sprintf("stale(e%d)", m.Configuration.Epoch) }

@@ -80,9 +80,9 @@ func (u *puller) end() {
 	}
 }
 
-// onPage takes a page for a lister, or copies what is newer than this process has.
+// onPage takes a page for a lister or the filler, or copies what is newer than this process has.
 func (p *CASPaxos) onPage(from process.ID, m Page) {
-	if p.listing(from, m) || p.puller == nil {
+	if p.listing(from, m) || p.filler.onPage(from, m) || p.puller == nil {
 		return
 	}
 	u := p.puller

@@ -50,9 +50,13 @@ func positionOf(key string) uint64 {
 	for i := range len(key) {
 		h = (h ^ uint64(key[i])) * 1099511628211
 	}
+	return mix(h) % Positions
+}
+
+func mix(h uint64) uint64 {
 	h = (h ^ h>>33) * 0xff51afd7ed558ccd
 	h = (h ^ h>>33) * 0xc4ceb9fe1a85ec53
-	return (h ^ h>>33) % Positions
+	return h ^ h>>33
 }
 
 // buckets is the number of buckets that keys are in, by the first bits of their positions. A bucket is
@@ -63,7 +67,12 @@ const (
 )
 
 // group is some consecutive buckets. It is made with its first key, so that a table of few keys is small.
-type group [groupSize][]held
+type group struct {
+	buckets [groupSize][]held
+	// sums has the XOR of the summands in each bucket, and sum that of all. Acceptors compare them.
+	sums [groupSize]uint64
+	sum  uint64
+}
 
 // held is a cell with a copy, and its position, so that a search need not read the keys of other cells.
 type held struct {
@@ -81,8 +90,8 @@ func bucketOf(key string) uint32 { return uint32(positionOf(key) / bucketSize) }
 // Where registers were removed, the copies in the lowest slots therefore move to new ones.
 type table struct {
 	disk    process.Disk[Cell]
-	others  map[string]*cell            // Cells without a copy, by key.
-	groups  [buckets / groupSize]*group // Cells with a copy, in buckets.
+	others  map[string]*cell // Cells without a copy, by key.
+	groups  [groups]*group   // Cells with a copy, in buckets.
 	copies  int
 	slots   []uint16 // For each slot from floor on, 1 + the bucket of its copy; 0 if it has none any more.
 	floor   uint64   // The lowest slot that is not forgotten.
@@ -121,7 +130,7 @@ func newTable(disk process.Disk[Cell], from uint64) *table {
 			t.hold(c)
 		}
 		t.give(c)
-		c.keep(stored.Copy)
+		t.keep(c, stored.Copy)
 		t.saw(stored.Copy)
 		t.bury(c)
 		return true
@@ -198,7 +207,7 @@ func (t *table) place(key string) (b *[]held, i int, found bool) {
 	if *g == nil {
 		*g = new(group)
 	}
-	b = &(*g)[n%groupSize]
+	b = &(*g).buckets[n%groupSize]
 	i, found = slices.BinarySearchFunc(*b, at, byPlace)
 	return b, i, found
 }
@@ -206,7 +215,7 @@ func (t *table) place(key string) (b *[]held, i int, found bool) {
 // bucket is the cells of a bucket.
 func (t *table) bucket(n uint32) []held {
 	if g := t.groups[n/groupSize]; g != nil {
-		return g[n%groupSize]
+		return g.buckets[n%groupSize]
 	}
 	return nil
 }
@@ -219,7 +228,7 @@ func (t *table) put(c *cell, now register.Copy, done func()) {
 		t.hold(c)
 		t.give(c)
 	}
-	c.keep(now)
+	t.keep(c, now)
 	t.saw(now)
 	t.bury(c)
 	c.changed = t.moment
@@ -270,6 +279,7 @@ func (t *table) remove(c *cell, done func()) {
 	slot := t.slotOf(c)
 	t.slots[slot-t.floor] = 0
 	t.disk.Put(slot, Cell{}, done)
+	t.keep(c, register.Copy{})
 	if b, i, found := t.place(c.key); found {
 		*b = slices.Delete(*b, i, i+1)
 	}
@@ -350,7 +360,7 @@ func (t *table) all() []*cell {
 		if g == nil {
 			continue
 		}
-		for _, b := range g {
+		for _, b := range &g.buckets {
 			for _, h := range b {
 				all = append(all, h.cell)
 			}
@@ -376,10 +386,7 @@ func (t *table) page(from Place, since uint64, bare bool, most int) (records []R
 			if size >= most {
 				return records, from
 			}
-			r := Record{Key: c.key, Written: c.written(), Exists: exists(c.value)}
-			if !bare {
-				r.Value = c.value
-			}
+			r := c.record(bare)
 			records = append(records, r)
 			size += recordBytes + len(c.key) + len(r.Value)
 			from = Place{At: h.at, After: c.key}
@@ -393,7 +400,7 @@ func (t *table) nextBucket(after Place) Place {
 	for n := after.At/bucketSize + 1; n < buckets; n++ {
 		if g := t.groups[n/groupSize]; g == nil {
 			n |= groupSize - 1
-		} else if len(g[n%groupSize]) > 0 {
+		} else if len(g.buckets[n%groupSize]) > 0 {
 			return Place{At: n * bucketSize, Whole: true}
 		}
 	}

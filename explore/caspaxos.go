@@ -37,6 +37,7 @@ type CASPaxosBounds struct {
 //
 //   - Call: a call;
 //   - Collect: garbage-collect the tombstones that the process has made;
+//   - Fill: copy what the process has missed from the other acceptors;
 //   - Target: make these processes the acceptors;
 //   - Proposers: make these processes the proposers;
 //   - GoOn: continue a change of membership that no other process is heard to drive.
@@ -44,7 +45,11 @@ type Asked struct {
 	Call              caspaxostest.Call // Its number counts all requests, and is always set.
 	Collect, GoOn     bool
 	Target, Proposers []process.ID
+	Fill              bool
 }
+
+// calls says whether the request is a call.
+func (a Asked) calls() bool { return !a.Collect && !a.GoOn && !a.Fill && !a.changes() }
 
 // changes says whether the request is to change the membership.
 func (a Asked) changes() bool { return a.Target != nil || a.Proposers != nil }
@@ -97,6 +102,10 @@ func (c *changer) Receive(from process.ID, m process.Message) bool {
 	if c.Copies() < before {
 		collected.at(c.host)
 	}
+	if _, page := m.(caspaxos.Page); page && c.clock.fills && c.Copies() > before {
+		filled.at(c.host)
+	}
+	c.clock.resume()
 	return true
 }
 
@@ -105,12 +114,15 @@ func (c *changer) Restarted(p process.ID) {
 }
 
 func buildCASPaxos(h *Host, over Over, b CASPaxosBounds) Part {
-	clock := &waits{Clock: h.Clock()}
+	clock := &waits{Clock: h.Clock(), fills: b.asks(func(a Asked) bool { return a.Fill })}
 	base := func(v seasons.Variant) caspaxostest.Factory {
 		return caspaxostest.Bare(noted(v, h))
 	}
 	limits := caspaxos.DefaultLimits()
-	limits.Collect = 2 * long
+	limits.Collect, limits.Fill = 2*long, 0
+	if clock.fills {
+		limits.Fill = 1000 * pause
+	}
 	host := seasons.Host{
 		Net: packets{h}, Incarnation: h.Incarnation(), Clock: clock, Store: copies{h.Store(), h},
 		Rand: h.Rand(),
@@ -130,16 +142,21 @@ func buildCASPaxos(h *Host, over Over, b CASPaxosBounds) Part {
 // long is longer than any wait after a conflict, and shorter than those for collections.
 const long = time.Hour
 
+// pause is how long a sweep for holes waits between two requests. Its other waits are longer.
+const pause = 8 * long
+
 // always is a random source that repeats one number. Which wait ends first is still a choice of the search.
 type always struct{}
 
 func (always) Uint64() uint64 { return 1<<64/3 - 1 }
 
-// waits is a clock for the waits after conflicts only. Periodic work happens on request instead: collect
-// and drive are the latest timers of that kind.
+// waits is a clock for the waits after conflicts only. Periodic work happens on request instead: collect,
+// drive and fill are the latest timers of that kind.
 type waits struct {
 	process.Clock
 	collect, drive func() // Nil if the process never does it.
+	fills          bool   // The search has sweeps for holes.
+	fill, paused   func() // Nil if a sweep does not wait so.
 }
 
 // After is process.Clock. The durations tell the timers apart. With this Limits.Collect and this random
@@ -150,10 +167,26 @@ func (w *waits) After(d time.Duration, fire func()) (cancel func()) {
 		return w.Clock.After(d, fire)
 	case d < 2*long:
 		w.collect = fire
-	default:
+	case d < pause:
 		w.drive = fire
+	case d == pause:
+		w.paused = fire
+		return func() { w.paused = nil }
+	default:
+		w.fill = fire
+		return func() { w.fill = nil }
 	}
 	return func() {}
+}
+
+// resume ends the pause of a sweep. The next request may be in flight for any time instead.
+func (w *waits) resume() { expire(&w.paused) }
+
+func expire(timer *func()) {
+	if fire := *timer; fire != nil {
+		*timer = nil
+		fire()
+	}
 }
 
 // patience is more than the number of times that a process checks for another driver before it drives itself.
@@ -244,6 +277,11 @@ func (a Asked) ask() Call {
 			if collect := part(h).clock.collect; collect != nil {
 				collect()
 			}
+		}}
+	case a.Fill:
+		return Call{fmt.Sprintf("fill (%d)", number), func(h *Host) {
+			part(h).clock.resume()
+			expire(&part(h).clock.fill)
 		}}
 	case a.GoOn:
 		return Call{fmt.Sprintf("go on (%d)", number), func(h *Host) {
@@ -392,7 +430,7 @@ func (b CASPaxosBounds) marks() []Mark {
 	var marks []Mark
 	calls := func(of int) (n int) {
 		for _, a := range b.Asked[of] {
-			if !a.Collect && !a.GoOn && !a.changes() {
+			if a.calls() {
 				n++
 			}
 		}
@@ -418,6 +456,9 @@ func (b CASPaxosBounds) marks() []Mark {
 	}
 	if b.asks(func(a Asked) bool { return a.Collect }) {
 		marks = append(marks, happens(collected))
+	}
+	if b.asks(func(a Asked) bool { return a.Fill }) {
+		marks = append(marks, happens(filled))
 	}
 	if b.asks(Asked.changes) {
 		marks = append(marks, happens(configured))
@@ -451,7 +492,7 @@ func (b CASPaxosBounds) others(s caspaxostest.Sight, _ bool) bool {
 
 // makes says that a value is made where nothing hinders it.
 func (a Asked) makes() bool {
-	return !a.Collect && !a.GoOn && !a.changes() && a.Call.Kind != keys.Delete && a.Call.Kind != keys.Read
+	return a.calls() && a.Call.Kind != keys.Delete && a.Call.Kind != keys.Read
 }
 
 // shows is a mark of a call that is answered in some way.
@@ -473,6 +514,7 @@ type happening string
 const (
 	afterConflict happening = "a process writes after its round was refused"
 	collected     happening = "a copy is removed"
+	filled        happening = "a hole is filled"
 	configured    happening = "a configuration that was asked for is taken over"
 )
 

@@ -54,6 +54,10 @@ func (b bare) Receive(from process.ID, packet retransmit.Packet) {
 		number = m.Number
 	case caspaxos.Pull:
 		number = m.Number
+	case caspaxos.Differ:
+		number = m.Number
+	case caspaxos.Fetch:
+		number = m.Number
 	}
 	o := once{from, number}
 	if b.took[o] {

@@ -2,6 +2,7 @@ package caspaxostest
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -94,7 +95,7 @@ func hunt(s randomRun, seed uint64) Outcome {
 	}
 	for _, f := range o.Failures {
 		f.Layer, f.Replay = conformance.Seeds, fmt.Sprintf("seed %d", seed)
-		if f.Property == Progress || f.Property == Membership || f.Property == Collection {
+		if slices.Contains([]string{Progress, Membership, Collection, Wholeness}, f.Property) {
 			f.Layer = conformance.Progress
 		}
 		s.World.Trace.Event(s.World.Now(), sim.TraceEvent{

@@ -21,6 +21,7 @@ const (
 	Ballots         = "Ballots" // Copies accept one state in one round.
 	Progress        = "Progress"
 	Collection      = "Collection"     // In the end nothing is left of what was deleted.
+	Wholeness       = "Wholeness"      // In the end all acceptors hold the same values.
 	Membership      = "Membership"     // A change of membership ends as it was asked for.
 	Listing         = "Listing"        // A list has the keys that exist.
 	Storage         = "Storage"        // No record is put below those that were dropped.

@@ -14,6 +14,7 @@
 //	Ballots          all that copies accept in one round is one state
 //	Progress         once the faults are over, every process that is up answers its callers
 //	Collection       then no acceptor holds more than what exists, and the configuration
+//	Wholeness        then all acceptors hold the same value, or none does, unless Limits.Fill is 0
 //	Membership       then every change of membership has ended as it was asked for, and has undone
 //	                 no other; the proposers of the configuration propose, and no other process
 //	Listing          then a list has every key that exists once, and no other key that is sure

@@ -40,10 +40,33 @@ func (s *stage) end() {
 		s.fail(Membership, "%s", s.unsettled())
 		return
 	}
-	if s.plan.proposals > 0 && !(s.last() && s.admitted()) {
+	if !s.whole() || s.plan.proposals > 0 && !(s.last() && s.whole() && s.admitted()) {
 		return
 	}
 	s.rest()
+}
+
+// whole demands that the acceptors fill their holes. No call helps them meanwhile.
+func (s *stage) whole() bool {
+	if s.plan.options.Limits.Fill == 0 || s.until(func() bool { return s.hole() == "" }) {
+		return true
+	}
+	s.fail(Wholeness, "%s", s.hole())
+	return false
+}
+
+// hole says which acceptors have stored different values of a key, "" if none have.
+func (s *stage) hole() string {
+	all := s.newest().Acceptors()
+	for k := range s.plan.keys {
+		key := numbered(k)
+		for _, p := range all[1:] {
+			if a, b := s.copies[all[0]].value(key), s.copies[p].value(key); a != b {
+				return fmt.Sprintf("of %q, %v holds %s, and %v holds %s", key, all[0], a, p, b)
+			}
+		}
+	}
+	return ""
 }
 
 // admitted demands that every proposer takes changes, and no other process does.

@@ -138,6 +138,7 @@ func quietly(processes, members int) plan {
 	p.initial = caspaxos.Initial([]process.ID{1, 2, 3}[:members])
 	p.options.Limits = caspaxos.DefaultLimits()
 	p.options.Limits.Backoff, p.options.Limits.Collect = time.Millisecond, 10*time.Millisecond
+	p.options.Limits.Fill = 0 // Most stories need the holes that they make.
 	p.options.Retransmit = retransmission(p.options.Limits)
 	return p
 }

@@ -1,6 +1,7 @@
 package caspaxostest
 
 import (
+	"fmt"
 	"slices"
 
 	"paxon/caspaxos"
@@ -55,14 +56,17 @@ type Copies struct {
 	process.Store
 	Of   map[string]register.Copy
 	Took func(key string, c register.Copy)
+
+	slots map[string]uint64 // Where each copy was put.
+	from  uint64            // The copies in lower slots were dropped.
 }
 
 // WatchCopies makes a Store show its copies.
 func WatchCopies(store process.Store) *Copies {
-	c := &Copies{Store: store, Of: map[string]register.Copy{}}
+	c := &Copies{Store: store, Of: map[string]register.Copy{}, slots: map[string]uint64{}}
 	for space := range process.Space(8) {
-		store.Stored(space, func(_ uint64, r process.Record) bool {
-			c.saw(r)
+		store.Stored(space, func(slot uint64, r process.Record) bool {
+			c.saw(slot, r)
 			return true
 		})
 	}
@@ -71,18 +75,29 @@ func WatchCopies(store process.Store) *Copies {
 
 // Put is process.Store.
 func (c *Copies) Put(space process.Space, key uint64, r process.Record, done func()) {
-	if cell, ok := c.saw(r); ok && c.Took != nil {
+	if cell, ok := c.saw(key, r); ok && c.Took != nil {
 		c.Took(cell.Key, cell.Copy)
 	}
 	c.Store.Put(space, key, r, done)
 }
 
-func (c *Copies) saw(r process.Record) (cell caspaxos.Cell, ok bool) {
+func (c *Copies) saw(slot uint64, r process.Record) (cell caspaxos.Cell, ok bool) {
+	if s, ok := r.(caspaxos.Standing); ok {
+		c.from = s.Slots
+	}
 	if cell, ok = r.(caspaxos.Cell); !ok || cell.Key == "" {
 		return cell, false
 	}
-	c.Of[cell.Key] = cell.Copy
+	c.Of[cell.Key], c.slots[cell.Key] = cell.Copy, slot
 	return cell, true
+}
+
+// value is the state of a key that a backup of the store would have, "∅" if the key does not exist there.
+func (c *Copies) value(key string) string {
+	if s, err := caspaxos.Decode(c.Of[key].Value); err == nil && s.Exists && c.slots[key] >= c.from {
+		return fmt.Sprintf("%s@%d", s.Value, s.Version)
+	}
+	return "∅"
 }
 
 // markConfiguration marks a new configuration.

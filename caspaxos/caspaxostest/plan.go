@@ -73,6 +73,10 @@ func newPlan(a conformance.Assumptions, r *rand.Rand) plan {
 	if p.reconfigurations > 0 && r.IntN(5) == 0 {
 		p.edits = 1 + r.IntN(3)
 	}
+	p.options.Limits.Fill = 0 // Holes that stay show other mistakes.
+	if r.IntN(2) == 0 {
+		p.options.Limits.Fill = time.Duration(20+r.IntN(200)) * time.Millisecond
+	}
 	return p
 }
 

@@ -13,6 +13,7 @@ import (
 func scripts() []script {
 	return slices.Concat(
 		roundScripts(), collectionScripts(), memberScripts(), learnerScripts(), diskScripts(), editScripts(),
+		holeScripts(),
 	)
 }
 

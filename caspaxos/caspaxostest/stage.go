@@ -61,6 +61,7 @@ type stage struct {
 	changes    []*reconfiguration
 	seen       map[uint64]caspaxos.Configuration // By epoch.
 	floors     map[area]uint64                   // Keys below which all records were dropped, durably.
+	copies     map[process.ID]*Copies            // Of the last incarnations.
 	failures   []*conformance.Failure
 	puts       int  // How many there were.
 	healed     bool // There are no faults any more.
@@ -76,6 +77,7 @@ func newStage(f Factory, p plan, w *sim.World, random *rand.Rand, seed uint64) *
 	s := &stage{
 		World: w, Random: random, plan: p, tree: newTree(), ballots: ballots{},
 		seen: map[uint64]caspaxos.Configuration{}, floors: map[area]uint64{},
+		copies: map[process.ID]*Copies{},
 	}
 	w.Build = func(h *sim.Host) sim.Actor { return s.build(f, h, seed) }
 	return s
@@ -101,7 +103,7 @@ func (s *stage) build(f Factory, h *sim.Host, seed uint64) sim.Actor {
 			s.fail(Ballots, "%s", difference)
 		}
 	}
-	offer.Store = held
+	offer.Store, s.copies[self] = held, held
 	part := f(offer, s.plan.options, setting)
 	if s.World.Marks == nil {
 		return part

@@ -41,7 +41,7 @@ func TestRunsThatShowRareBugs(t *testing.T) {
 			}
 			a := conformance.CrashRecovery()
 			a.Processes = run.processes
-			o := caspaxostest.Hunt(f, a, run.seed, nil)
+			o := caspaxostest.HuntWithHoles(f, a, run.seed)
 			require.Empty(t, o.Failures, "seed %d shows again that %s", run.seed, run.bug)
 		})
 	}

@@ -21,7 +21,7 @@ import (
 func Kinds() []string {
 	return []string{
 		"append", "set", "initialise", "cas", "delete", "read", "look", "collect", "members", "proposers",
-		"go-on",
+		"go-on", "fill",
 	}
 }
 
@@ -117,6 +117,8 @@ func parseAsked(word string, processes int) (a explore.Asked, err error) {
 		a.Call.Kind, a.Call.Look = keys.Read, true
 	case "collect":
 		a.Collect = true
+	case "fill":
+		a.Fill = true
 	case "go-on":
 		a.GoOn = true
 	case "members":

@@ -38,7 +38,7 @@ func lost() []string {
 
 // Parts is the gallery.
 func Parts() []Part {
-	return slices.Concat(rounds(), collections(), memberships(), proposers(), hygiene())
+	return slices.Concat(rounds(), collections(), memberships(), proposers(), holes(), hygiene())
 }
 
 // ByName finds a part of the gallery.
@@ -135,6 +135,16 @@ func proposers() []Part {
 			caspaxostest.Membership),
 		part("keeps-tombstones", "a copy does not ask a proposer to collect its tombstones", "",
 			KeepsTombstones, caspaxostest.Collection),
+	}
+}
+
+// holes are broken in how an acceptor gets what it has missed.
+func holes() []Part {
+	return []Part{
+		part("never-fills", "an acceptor does not copy what it has missed", "the paper is silent on holes",
+			NeverFills, caspaxostest.Wholeness),
+		part("fills-collected", "an acceptor copies a state that it has asked for before a collection", "§3.1",
+			FillsCollected, lost()...),
 	}
 }
 

@@ -2,10 +2,12 @@ package broken
 
 import (
 	"math"
+	"slices"
 
 	"paxon/caspaxos"
 	"paxon/caspaxos/caspaxostest"
 	"paxon/process"
+	"paxon/seasons"
 )
 
 // PullsOnce tells a learner that has pulled everything that nothing has changed since.
@@ -44,4 +46,28 @@ func MomentsOutliveRestarts(on caspaxostest.Base) caspaxostest.Factory {
 		}
 		return m
 	}, nil)
+}
+
+// NeverFills does not compare its copies with those of other acceptors.
+func NeverFills(on caspaxostest.Base) caspaxostest.Factory {
+	return func(h seasons.Host, o caspaxos.Options, s caspaxos.Setting) caspaxostest.Part {
+		o.Limits.Fill = 0
+		return on(seasons.Paxos())(h, o, s)
+	}
+}
+
+// FillsCollected takes the answer to any Fetch for that to the last one, even if a removal came between them.
+func FillsCollected(on caspaxostest.Base) caspaxostest.Factory {
+	return messages(on, func(w *wrapped, m caspaxos.Message) caspaxos.Message {
+		if page, ok := m.(caspaxos.Page); ok && slices.Contains(w.fetches, page.Number) {
+			page.Number = slices.Max(w.fetches)
+			return page
+		}
+		return m
+	}, func(w *wrapped, _ process.ID, m caspaxos.Message) caspaxos.Message {
+		if fetch, ok := m.(caspaxos.Fetch); ok {
+			w.fetches = append(w.fetches, fetch.Number)
+		}
+		return m
+	})
 }

@@ -17,9 +17,10 @@ type wrapped struct {
 	in   func(w *wrapped, m caspaxos.Message) caspaxos.Message
 	out  func(w *wrapped, to process.ID, m caspaxos.Message) caspaxos.Message
 	// The state of the changes is here and not in closures, so that an exhaustive search sees it.
-	looks []uint64  // The numbers of looks, in the order in which they were sent.
-	posed []message // Messages to receive as if other processes had sent them.
-	told  uint64    // The moment of the last page that was sent.
+	looks   []uint64  // The numbers of looks, in the order in which they were sent.
+	posed   []message // Messages to receive as if other processes had sent them.
+	told    uint64    // The moment of the last page that was sent.
+	fetches []uint64  // The numbers of those that were sent.
 }
 
 // message is a message and its sender.
