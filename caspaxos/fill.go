@@ -55,8 +55,8 @@ const (
 
 // Filling says how far an acceptor is in filling its holes, the states that it has missed.
 type Filling struct {
-	// Whole says that the last sweep has left no hole, and that no new one was found. The acceptor then has
-	// every change that was acknowledged before that sweep began.
+	// Whole says that the last sweep has copied all that a prepare quorum holds, and that no hole was found
+	// since. The acceptor then has every change that was acknowledged before that sweep began.
 	Whole bool
 	// Source is the acceptor that it compares its copies with now, 0 for none. Percent of the keys are done.
 	Source  process.ID

@@ -112,6 +112,16 @@ func (o *odd) message() caspaxos.Message {
 		return caspaxos.Advance{
 			Number: o.number(), Epoch: epoch, Keys: []string{o.key()}, Floor: o.number(),
 		}
+	case 49:
+		return caspaxos.Compare{Number: o.number(), Epoch: epoch}
+	case 50:
+		return caspaxos.Sums{Number: 1<<40 + o.number(), Of: make([]uint64, 64*o.process())}
+	case 51, 52:
+		return caspaxos.Differ{
+			Number: o.number(), Epoch: epoch, From: o.place(), Sums: make([]uint64, 64*o.process()),
+		}
+	case 53:
+		return caspaxos.Fetch{Number: o.number(), Epoch: epoch, Keys: []string{o.key(), o.key()}}
 	case 48:
 		return caspaxos.Collect{Epoch: epoch, Keys: []string{o.key()}}
 	case 40:

@@ -14,24 +14,22 @@ const (
 
 // keep replaces the copy of a cell that is in its bucket, and updates the sums.
 func (t *table) keep(c *cell, now register.Copy) {
-	change := c.summand()
+	at := positionOf(c.key)
+	before := c.summand(at)
 	c.keep(now)
-	if change ^= c.summand(); change != 0 {
-		n := bucketOf(c.key)
-		g := t.groups[n/groupSize]
-		g.sums[n%groupSize] ^= change
-		g.sum ^= change
-	}
+	g, change := t.groups[at/groupSpan], before^c.summand(at)
+	g.sums[at%groupSpan/bucketSize] ^= change
+	g.sum ^= change
 }
 
-// summand is a hash of the round in which the value was written. No round is used for two keys or states.
-// A copy without a value adds nothing, so a collection changes no sum.
-func (c *cell) summand() uint64 {
+// summand is a hash of the key's position, and of the round in which its value was written. A copy
+// without a value adds nothing, so a collection changes no sum.
+func (c *cell) summand(at uint64) uint64 {
 	if !exists(c.value) || c.key == configurationKey {
 		return 0
 	}
 	w := c.written()
-	return mix(mix(mix(w.Number)^uint64(w.Process)) ^ uint64(w.Incarnation))
+	return mix(mix(mix(mix(at)^w.Number)^uint64(w.Process)) ^ uint64(w.Incarnation))
 }
 
 // sum is the sum of a group.

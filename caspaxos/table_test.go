@@ -163,6 +163,16 @@ func (m *tables) compare() {
 		at = next
 	}
 	require.Equal(m.t, len(held), listed)
+	values := newTable(&plate{durable: map[uint64]Cell{}}, 0) // The sums depend on the values alone.
+	for key, c := range held {
+		if exists(c.Value) {
+			values.put(values.at(key), c, nil)
+		}
+	}
+	for n := range uint64(groups) {
+		require.Equal(m.t, values.sum(n), m.table.sum(n))
+		require.Equal(m.t, values.sums(n), m.table.sums(n))
+	}
 }
 
 // What is put, removed and moved is what the table has, also after crashes.
@@ -181,6 +191,23 @@ func TestTable(t *testing.T) {
 		}
 		m.compare()
 	}
+}
+
+// A restore writes all keys in one round. Any two of them in a bucket still show in its sum.
+func TestKeysOfOneRoundDoNotCancel(t *testing.T) {
+	table := newTable(&plate{durable: map[uint64]Cell{}}, 0)
+	c := register.Copy{Written: register.Round{Number: 1}, Value: State{Version: 1, Exists: true}.Encode()}
+	for n := 0; table.copies < 2; n++ {
+		if key := fmt.Sprint(n); bucketOf(key) == 0 {
+			table.put(table.at(key), c, nil)
+		}
+	}
+	records, next := table.differing(first(), make([]uint64, groupSize), 1)
+	require.Len(t, records, 1)
+	more, next := table.differing(next, make([]uint64, groupSize), 1)
+	require.Len(t, more, 1)
+	require.NotEqual(t, records, more)
+	require.Equal(t, Place{At: groupSpan, Whole: true}, next)
 }
 
 // TestCellSize holds what there is for each key to a size class of the allocator.

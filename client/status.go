@@ -91,6 +91,18 @@ type Storage struct {
 type Registers struct {
 	Copies    int          `json:"copies"` // Of registers, tombstones included.
 	Proposers []process.ID `json:"proposers"`
+	// Filling is nil for a process that is no acceptor or has no stable storage, and for an earlier build.
+	Filling *Filling `json:"filling,omitempty"`
+}
+
+// Filling is how far a process of CASPaxos is in copying the changes that it has missed.
+type Filling struct {
+	// Whole says that it has every change that was acknowledged before its last sweep began.
+	Whole bool `json:"whole"`
+	// Source is the process that it compares its keys with now, 0 for none. Percent of them are done.
+	Source  process.ID `json:"source"`
+	Percent int        `json:"percent"`
+	Filled  uint64     `json:"filled"` // How many keys it has copied since its start.
 }
 
 // Status returns the status of the process. The error is an *UnreachableError, a *RefusedError or an

@@ -98,13 +98,12 @@ type changer struct {
 
 func (c *changer) Receive(from process.ID, m process.Message) bool {
 	before := c.Copies()
+	_, c.clock.paging = m.(caspaxos.Page)
 	c.Part.Receive(from, retransmit.Packet{Body: m})
 	if c.Copies() < before {
 		collected.at(c.host)
 	}
-	if _, page := m.(caspaxos.Page); page && c.clock.fills && c.Copies() > before {
-		filled.at(c.host)
-	}
+	c.clock.paging = false
 	c.clock.resume()
 	return true
 }
@@ -124,7 +123,7 @@ func buildCASPaxos(h *Host, over Over, b CASPaxosBounds) Part {
 		limits.Fill = 1000 * pause
 	}
 	host := seasons.Host{
-		Net: packets{h}, Incarnation: h.Incarnation(), Clock: clock, Store: copies{h.Store(), h},
+		Net: packets{h}, Incarnation: h.Incarnation(), Clock: clock, Store: copies{h.Store(), h, clock},
 		Rand: h.Rand(),
 	}
 	part := over(base)(host, caspaxos.Options{Limits: limits}, caspaxos.Setting{
@@ -156,6 +155,7 @@ type waits struct {
 	process.Clock
 	collect, drive func() // Nil if the process never does it.
 	fills          bool   // The search has sweeps for holes.
+	paging         bool   // The process is receiving a Page.
 	fill, paused   func() // Nil if a sweep does not wait so.
 }
 
@@ -195,13 +195,17 @@ const patience = 4
 // copies is stable storage that reports the copies that are put there.
 type copies struct {
 	process.Store
-	host *Host
+	host  *Host
+	clock *waits
 }
 
 // Put is process.Store.
 func (c copies) Put(space process.Space, key uint64, r process.Record, done func()) {
 	if s, ok := caspaxostest.TakenOn(r); ok {
 		c.host.Observe(s.By(c.host.Self()))
+		if c.clock.fills && c.clock.paging {
+			filled.at(c.host)
+		}
 	}
 	c.Store.Put(space, key, r, done)
 }

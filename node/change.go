@@ -246,6 +246,9 @@ type RegistersStatus struct {
 	// Scanned is how many registers this process has rewritten so far for the present change of members, 0 if
 	// that needs none.
 	Scanned int
+	// Filling is how far the process is in copying the changes that it has missed. It is nil for a process
+	// that copies none, such as one that is no acceptor.
+	Filling *caspaxos.Filling
 	// Collected counts the garbage collections that this process has completed.
 	Collected uint64
 	// Refused counts the messages that were rejected, to be retried.
@@ -264,12 +267,16 @@ func (r *Registers) Status(ctx context.Context) (RegistersStatus, error) {
 			addresses[p] = cmp.Or(links.Peers[p].Answered, known)
 		}
 		addresses[r.id] = r.config.config().own(addresses[r.id])
+		var filling *caspaxos.Filling
+		if now, ok := r.loop.parts.Filling(); ok {
+			filling = &now
+		}
 		return RegistersStatus{
 			Cluster: r.config.Cluster, Process: r.id, Registers: r.config.Registers,
 			Incarnation:   r.storage.Incarnation(),
 			Configuration: r.loop.parts.Configuration(), Addresses: addresses,
-			Copies: r.loop.parts.Copies(),
-			Phase:  r.loop.parts.MembershipPhase(), Scanned: r.loop.parts.Scanned(),
+			Copies: r.loop.parts.Copies(), Filling: filling,
+			Phase: r.loop.parts.MembershipPhase(), Scanned: r.loop.parts.Scanned(),
 			Collected: r.loop.parts.Collected(),
 			Refused:   r.loop.parts.Refused(),
 			Healthy:   r.loop.store == nil || r.loop.store.healthy(),

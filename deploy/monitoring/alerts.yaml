@@ -77,6 +77,13 @@ groups:
         annotations:
           summary: "{{ $labels.peer }} of {{ $labels.job }} is more than 10,000 instances behind."
 
+      - alert: PaxonStoreLacksChanges
+        expr: paxon_registers_whole == 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.process }} of {{ $labels.job }} may lack changes that the others have."
+
       - alert: PaxonPeersRefused
         expr: rate(paxon_peer_refusals_total[2m]) > 0
         for: 5m

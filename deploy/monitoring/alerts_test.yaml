@@ -292,6 +292,18 @@ tests:
   # A renewal whose key comes a minute late, and one whose key never comes.
   - interval: 1m
     input_series:
+      - {series: 'paxon_registers_whole{job="paxon", instance="a", process="p1"}', values: 0x9 1 0x40}
+    alert_rule_test:
+      - {alertname: PaxonStoreLacksChanges, eval_time: 35m}
+      - alertname: PaxonStoreLacksChanges
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: p1 of paxon may lack changes that the others have.
+
+  - interval: 1m
+    input_series:
       - {series: 'paxon_files_refused{job="paxon", instance="a", process="p1", key="tls"}', values: 0 1 0 1x10}
     alert_rule_test:
       - {alertname: PaxonFilesRefused, eval_time: 7m}

@@ -47,6 +47,7 @@ func AllFallen() []Fallen {
 		fallen("no-fast-forward", caspaxostest.Theorem1, 40, deletes("set;delete,collect,set")),
 		large(fallen("collection-by-value", caspaxostest.Linearizability, 45,
 			deletes("set,delete,collect,read;set,delete"))),
+		large(fallen("fills-collected", caspaxostest.Removal, 45, deletes("set,delete,collect;fill,read"))),
 		large(fallen("prepare-first", caspaxostest.Linearizability, 53,
 			keyed("", 2, 0, "set,members=2;read").members(1))),
 		large(fallen("one-key-rescan", caspaxostest.Linearizability, 70, deletes("members=1,read;set"))),

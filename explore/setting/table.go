@@ -141,8 +141,8 @@ func Table() []Row {
 		ofGrant(), ofMencius(), ofRaft(), ofReads(), ofMachines(), ofEdits(), ofLiars())
 }
 
-// changes are the searches of CASPaxos: a key that several change, also after each other's, a collection, and
-// a change of membership.
+// changes are the searches of CASPaxos: a key that several change, also after each other's, a collection, a
+// change of membership, and the filling of a hole.
 func changes() []Row {
 	return []Row{
 		{keyed("paxos", 3, 0, "append;cas"), 30453, 101944, 30, false},
@@ -167,6 +167,9 @@ func changes() []Row {
 		{keyed("paxos", 2, 0, "set,members=12,read;").members(1), 308177, 1869171, 106, true},
 		{keyed("paxos", 2, 0, "members=1;set").oneAccepts(), 138655, 794692, 114, true},
 		{keyed("paxos", 2, 0, "set,proposers=2;read"), 1939, 4871, 49, false},
+		{keyed("paxos", 2, 1, "set;fill").oneAccepts(), 2284, 8801, 24, false},
+		{keyed("paxos", 2, 0, "set,delete,collect;fill").oneAccepts(), 11157, 50552, 47, false},
+		{keyed("paxos", 2, 0, "set,delete,collect;fill,read").oneAccepts(), 655647, 3199162, 68, true},
 	}
 }
 

@@ -1,6 +1,7 @@
 package registers
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strconv"
@@ -89,6 +90,7 @@ func (e *Engine) Info() []kv.Section {
 		received += p.BytesReceived
 	}
 	number := func(n uint64) string { return strconv.FormatUint(n, 10) }
+	filling := cmp.Or(s.Filling, &caspaxos.Filling{})
 	return []kv.Section{{Name: "Registers", Fields: []kv.Field{
 		{Name: "cluster", Value: s.Cluster},
 		{Name: "process", Value: s.Process.String()},
@@ -100,6 +102,9 @@ func (e *Engine) Info() []kv.Section {
 		{Name: "connected", Value: strconv.Itoa(connected)},
 		{Name: "healthy", Value: strconv.FormatBool(s.Healthy)},
 		{Name: "copies", Value: strconv.Itoa(s.Copies)},
+		{Name: "whole", Value: strconv.FormatBool(filling.Whole)},
+		{Name: "sweep_percent", Value: strconv.Itoa(filling.Percent)},
+		{Name: "filled", Value: number(filling.Filled)},
 		{Name: "collections", Value: number(s.Collected)},
 		{Name: "pushed_back", Value: number(s.Refused)},
 		{Name: "bytes_sent", Value: number(sent)},

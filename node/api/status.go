@@ -211,6 +211,7 @@ func registersStatusOf(s node.RegistersStatus) status {
 	}
 	out := statusOf(shared)
 	out.Registers = &client.Registers{Copies: s.Copies, Proposers: append([]process.ID{}, c.Proposers...)}
+	out.Registers.Filling = (*client.Filling)(s.Filling)
 	out.Configuration = configuration{
 		Epoch: c.Epoch, Members: append([]process.ID{}, c.Acceptors()...), Target: c.Target,
 	}

@@ -39,6 +39,12 @@ func collectRegisters(out emitter, s node.RegistersStatus) {
 		s.Collected)
 	out.counter("paxon_register_rejected_messages_total", "Messages that were rejected, to be retried.",
 		s.Refused)
+	if f := s.Filling; f != nil {
+		out.flag("paxon_registers_whole", "1 if the last sweep has found or copied all that a quorum holds.",
+			f.Whole)
+		out.counter("paxon_registers_filled_total", "Missed changes that were copied from other processes.",
+			f.Filled)
+	}
 	for _, id := range c.Members() {
 		if id != s.Process {
 			collectConnected(out, id, s.Links.Peers[id].Connected)

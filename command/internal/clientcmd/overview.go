@@ -197,7 +197,7 @@ func rowOf(id process.ID, answers []answer[client.Status]) row {
 	}
 	if own.Ready {
 		// The process serves, but perhaps with one failure less to spare than the table suggests.
-		r.State, r.Problem = ready, brokenLinks(own, answers)
+		r.State, r.Problem = ready, cmp.Or(brokenLinks(own, answers), holes(own.Registers))
 	}
 	return r
 }
@@ -236,6 +236,18 @@ func brokenLinks(own client.Status, answers []answer[client.Status]) string {
 		}
 	}
 	return strings.Join(broken, "; ")
+}
+
+// holes says how far a process of CASPaxos is in copying what it has missed, "" if it is whole.
+func holes(r *client.Registers) string {
+	switch {
+	case r == nil || r.Filling == nil || r.Filling.Whole:
+		return ""
+	case r.Filling.Source == 0:
+		return "may lack changes: it has not compared its keys with a quorum of this build yet"
+	}
+	return fmt.Sprintf("copies the changes that it has missed: %d%% of the keys compared with %v, %d copied",
+		r.Filling.Percent, r.Filling.Source, r.Filling.Filled)
 }
 
 func roleOf(id, leader process.ID, s client.Status) string {

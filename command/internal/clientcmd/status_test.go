@@ -155,6 +155,22 @@ p1 follows p1, p2 follows p3: if that lasts, check their links
 `, v.text())
 }
 
+func TestAProcessWithHolesIsReadyAndSaysHowFarItIs(t *testing.T) {
+	for note, f := range map[string]*client.Filling{
+		"": {Whole: true, Source: 2, Percent: 40},
+		"may lack changes: it has not compared its keys with a quorum of this build yet": {},
+		"copies the changes that it has missed: 40% of the keys compared with p2, 7 copied": {
+			Source: 2, Percent: 40, Filled: 7,
+		},
+	} {
+		s := client.Status{Process: 1, Ready: true, Registers: &client.Registers{Filling: f}}
+		v := overviewOf([]answer[client.Status]{{url: "http://a", value: s}}, time.Time{})
+		require.NoError(t, v.failure())
+		require.Equal(t, ready, v.Processes[0].State)
+		require.Equal(t, note, v.Processes[0].Problem)
+	}
+}
+
 func TestTheLastChangeOfLeader(t *testing.T) {
 	follows := func(p, leader process.ID, cause string, age float64) answer[client.Status] {
 		return answer[client.Status]{value: client.Status{
