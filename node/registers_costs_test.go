@@ -34,7 +34,7 @@ func newRegistersCosts(t *testing.T) *registersCosts {
 	c := &registersCosts{newRegistersCluster(t, func(c *RegistersConfig) {
 		o := caspaxos.DefaultOptions()
 		o.Retransmit.Interval, o.Retransmit.MaxInterval = guard, guard
-		o.Limits.Collect = guard
+		o.Limits.Collect, o.Limits.Fill = guard, 0
 		c.Options = &o
 		c.Storage.Unforced = true // Each fsync is counted all the same.
 		c.Storage.SegmentBytes = 0

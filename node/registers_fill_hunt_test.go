@@ -71,9 +71,16 @@ func (c *registersCluster) setAll(prefix string, keys int, letter string) {
 	require.NoError(c.t, g.Wait())
 }
 
-// write starts 64 clients at p1 and p2, with 100 keys each. Rate tells their changes per second during a call.
-func (c *registersCluster) write() (rate func(during func()) float64, stop func()) {
-	var changes atomic.Int64
+// changeRate is the changes per second during a call.
+func changeRate(changes *atomic.Int64, during func()) float64 {
+	before, begun := changes.Load(), time.Now()
+	during()
+	return float64(changes.Load()-before) / time.Since(begun).Seconds()
+}
+
+// write starts 64 clients at p1 and p2, with 100 keys each.
+func (c *registersCluster) write() (changes *atomic.Int64, stop func()) {
+	changes = &atomic.Int64{}
 	var stopped atomic.Bool
 	var g errgroup.Group
 	for client := range 64 {
@@ -87,12 +94,7 @@ func (c *registersCluster) write() (rate func(during func()) float64, stop func(
 			return err
 		})
 	}
-	rate = func(during func()) float64 {
-		before, begun := changes.Load(), time.Now()
-		during()
-		return float64(changes.Load()-before) / time.Since(begun).Seconds()
-	}
-	return rate, func() {
+	return changes, func() {
 		stopped.Store(true)
 		require.NoError(c.t, g.Wait())
 	}
@@ -101,7 +103,7 @@ func (c *registersCluster) write() (rate func(during func()) float64, stop func(
 // TestFillingBesideClients prints what it costs when a process has missed a thousand changes. Half of them
 // overwrite a key. It does so three times, in turns with the usual rate.
 func TestFillingBesideClients(t *testing.T) {
-	const missed, usualTime = 1000, 12 * time.Second
+	const missed, warm, usualChanges = 1000, 20_000, 200_000
 	c := newRegistersCluster(t, func(c *RegistersConfig) { c.Storage.SegmentBytes = 0 })
 	c.ctx = context.Background()
 	codec, err := wire.New(c.running[1].config.codec(), anys(caspaxos.Messages())...)
@@ -118,12 +120,15 @@ func TestFillingBesideClients(t *testing.T) {
 	for round := range 3 {
 		prefix := fmt.Sprint("missed", round, ":")
 		c.setAll(prefix, missed/2, "a")
-		rate, stop := c.write()
-		time.Sleep(2 * time.Second) // The clients get their promises.
+		changes, stop := c.write()
+		await := func(n int64) {
+			require.Eventually(t, func() bool { return changes.Load() >= n }, 5*guard, 10*time.Millisecond)
+		}
+		await(warm) // The clients get their promises.
 		counts.bytes.Store(0)
-		usual := rate(func() { time.Sleep(usualTime) })
-		t.Logf("usual: %.0f changes/s; sweeps send %.0f bytes/s", usual,
-			float64(counts.bytes.Load())/usualTime.Seconds())
+		usual := changeRate(changes, func() { await(warm + usualChanges) })
+		t.Logf("usual: %.0f changes/s; sweeps send %.1f bytes for each", usual,
+			float64(counts.bytes.Load())/usualChanges)
 		stop()
 		require.Eventually(t, func() bool { return len(c.stored(3)) == len(c.stored(1)) }, guard, time.Second)
 
@@ -135,9 +140,9 @@ func TestFillingBesideClients(t *testing.T) {
 		c.open(3)
 		opened := time.Now()
 		count(3)
-		rate, stop = c.write()
+		changes, stop = c.write()
 		c.awaitFilling(3, func(f caspaxos.Filling) bool { return f.Source != 0 || f.Whole })
-		meanwhile := rate(func() { c.awaitFilling(3, isWhole) })
+		meanwhile := changeRate(changes, func() { c.awaitFilling(3, isWhole) })
 		t.Logf("whole %.1f s after its start, by %d bytes with %d missed values and %d of the clients; "+
 			"%.0f changes/s meanwhile, %.2f of the usual rate", time.Since(opened).Seconds(),
 			counts.bytes.Load(), counts.missed.Load(), counts.others.Load(), meanwhile, meanwhile/usual)
