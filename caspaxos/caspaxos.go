@@ -334,14 +334,8 @@ func (p *CASPaxos) Receive(from process.ID, m Message) (accepted bool) {
 		return p.onRemove(from, m)
 	case Removed:
 		p.collector.onRemoved(from, m)
-	case Compare:
-		p.onCompare(from, m)
-	case Sums:
-		p.filler.onSums(from, m)
-	case Differ:
-		return p.onDiffer(from, m)
-	case Fetch:
-		return p.onFetch(from, m)
+	default:
+		return p.onSweep(from, m)
 	}
 	return true
 }

@@ -281,6 +281,21 @@ func (f *filler) restarted(q process.ID) {
 	}
 }
 
+// onSweep is Receive for the messages of sweeps.
+func (p *CASPaxos) onSweep(from process.ID, m Message) (accepted bool) {
+	switch m := m.(type) {
+	case Compare:
+		p.onCompare(from, m)
+	case Sums:
+		p.filler.onSums(from, m)
+	case Differ:
+		return p.onDiffer(from, m)
+	case Fetch:
+		return p.onFetch(from, m)
+	}
+	return true
+}
+
 // serves reports whether this process answers a request for its copies now.
 func (p *CASPaxos) serves(from process.ID, epoch uint64) bool {
 	return p.parts.Cells != nil && !p.full(from) && !p.differs(from, epoch)

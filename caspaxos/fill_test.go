@@ -90,12 +90,12 @@ func (s *sweeping) held(p process.ID) map[string]string {
 	return all
 }
 
-// awaitWhole requires that a process has the values of p1 as soon as it says that it is whole.
-func (s *sweeping) awaitWhole(p process.ID, most time.Duration) {
+// awaitWhole requires that p3 has the values of p1 as soon as it says that it is whole.
+func (s *sweeping) awaitWhole(most time.Duration) {
 	s.t.Helper()
-	require.False(s.t, s.filling(p).Whole)
-	s.until(most, func() bool { return s.filling(p).Whole })
-	require.Equal(s.t, s.held(1), s.held(p))
+	require.False(s.t, s.filling(3).Whole)
+	s.until(most, func() bool { return s.filling(3).Whole })
+	require.Equal(s.t, s.held(1), s.held(3))
 }
 
 func TestWholenessCopiesOnlyWhatWasMissed(t *testing.T) {
@@ -107,7 +107,7 @@ func TestWholenessCopiesOnlyWhatWasMissed(t *testing.T) {
 	s.until(time.Minute, func() bool { return s.filling(3).Percent >= 50 })
 	require.NotZero(t, s.filling(3).Source)
 	require.InDelta(t, 100, s.filling(3).Filled, 30)
-	s.awaitWhole(3, time.Minute)
+	s.awaitWhole(time.Minute)
 	require.ElementsMatch(t, missed, s.values)
 	want := s.held(3)
 	s.world.Crash(3) // The copies are durable by now.
@@ -119,14 +119,14 @@ func TestWholenessCopiesOnlyWhatWasMissed(t *testing.T) {
 func TestWholenessAfterACutWithOneSourceDown(t *testing.T) {
 	s := newSweeping(t)
 	s.set(0, 10, "old")
-	s.awaitWhole(3, time.Minute)
+	s.awaitWhole(time.Minute)
 	s.cut = 3
 	s.set(5, 15, "new")
 	s.change(1, "0", caspaxos.Delete{})
 	s.world.Crash(2)
 	s.pass(30 * time.Second)
 	s.cut = 0
-	s.awaitWhole(3, time.Minute)
+	s.awaitWhole(time.Minute)
 	require.EqualValues(t, 11, s.filling(3).Filled)
 }
 
@@ -140,7 +140,7 @@ func TestWholenessWaitsForASecondUpgrade(t *testing.T) {
 	s.change(3, "beside", caspaxos.Set{Value: []byte("the links work")})
 	require.Zero(t, s.filling(3))
 	s.old = s.old[:1]
-	s.awaitWhole(3, time.Minute)
+	s.awaitWhole(time.Minute)
 }
 
 // The source comes back as an earlier build, and never gets the request that is in flight.
@@ -155,7 +155,7 @@ func TestADowngradedSourceIsGivenUp(t *testing.T) {
 	s.world.Crash(source)
 	s.pass(50 * time.Millisecond)
 	s.world.Start(source)
-	s.awaitWhole(3, caspaxos.DefaultLimits().Fill)
+	s.awaitWhole(caspaxos.DefaultLimits().Fill)
 	s.world.Crash(3 - source)
 	s.change(3, "with the source", caspaxos.Set{})
 }
@@ -166,7 +166,7 @@ func TestWholenessOnLinksThatOutlastTheWait(t *testing.T) {
 	s.world.Crash(3)
 	s.set(0, 1, "long")
 	s.world.Start(3)
-	s.awaitWhole(3, time.Hour)
+	s.awaitWhole(time.Hour)
 }
 
 func TestWholenessAcrossAChangeOfMembers(t *testing.T) {
@@ -179,7 +179,7 @@ func TestWholenessAcrossAChangeOfMembers(t *testing.T) {
 	s.pass(time.Minute)
 	require.Len(t, s.at(1).Configuration().Prepare.Members(), 4)
 	s.world.Start(3)
-	s.awaitWhole(3, time.Minute)
+	s.awaitWhole(time.Minute)
 	require.True(t, s.filling(4).Whole)
 	s.reconfigure(1, 1, 3, 4)
 	_, fills = s.at(2).Filling()

@@ -143,8 +143,8 @@ func holes() []Part {
 	return []Part{
 		part("never-fills", "an acceptor does not copy what it has missed", "the paper is silent on holes",
 			NeverFills, caspaxostest.Wholeness),
-		part("fills-collected", "an acceptor copies a state that it has asked for before a collection", "§3.1",
-			FillsCollected, lost()...),
+		part("fills-collected", "an acceptor copies a state that it has asked for before a collection",
+			"§3.1", FillsCollected, lost()...),
 	}
 }
 
