@@ -37,6 +37,7 @@ type CASPaxosBounds struct {
 //
 //   - Call: a call;
 //   - Collect: garbage-collect the tombstones that the process has made;
+//   - Fill: copy what the process has missed from the other acceptors;
 //   - Target: make these processes the acceptors;
 //   - Proposers: make these processes the proposers;
 //   - GoOn: continue a change of membership that no other process is heard to drive.
@@ -44,7 +45,11 @@ type Asked struct {
 	Call              caspaxostest.Call // Its number counts all requests, and is always set.
 	Collect, GoOn     bool
 	Target, Proposers []process.ID
+	Fill              bool
 }
+
+// calls says whether the request is a call.
+func (a Asked) calls() bool { return !a.Collect && !a.GoOn && !a.Fill && !a.changes() }
 
 // changes says whether the request is to change the membership.
 func (a Asked) changes() bool { return a.Target != nil || a.Proposers != nil }
@@ -93,10 +98,13 @@ type changer struct {
 
 func (c *changer) Receive(from process.ID, m process.Message) bool {
 	before := c.Copies()
+	_, c.clock.paging = m.(caspaxos.Page)
 	c.Part.Receive(from, retransmit.Packet{Body: m})
 	if c.Copies() < before {
 		collected.at(c.host)
 	}
+	c.clock.paging = false
+	c.clock.resume()
 	return true
 }
 
@@ -105,14 +113,17 @@ func (c *changer) Restarted(p process.ID) {
 }
 
 func buildCASPaxos(h *Host, over Over, b CASPaxosBounds) Part {
-	clock := &waits{Clock: h.Clock()}
+	clock := &waits{Clock: h.Clock(), fills: b.asks(func(a Asked) bool { return a.Fill })}
 	base := func(v seasons.Variant) caspaxostest.Factory {
 		return caspaxostest.Bare(noted(v, h))
 	}
 	limits := caspaxos.DefaultLimits()
-	limits.Collect = 2 * long
+	limits.Collect, limits.Fill = 2*long, 0
+	if clock.fills {
+		limits.Fill = 1000 * pause
+	}
 	host := seasons.Host{
-		Net: packets{h}, Incarnation: h.Incarnation(), Clock: clock, Store: copies{h.Store(), h},
+		Net: packets{h}, Incarnation: h.Incarnation(), Clock: clock, Store: copies{h.Store(), h, clock},
 		Rand: h.Rand(),
 	}
 	part := over(base)(host, caspaxos.Options{Limits: limits}, caspaxos.Setting{
@@ -130,16 +141,22 @@ func buildCASPaxos(h *Host, over Over, b CASPaxosBounds) Part {
 // long is longer than any wait after a conflict, and shorter than those for collections.
 const long = time.Hour
 
+// pause is how long a sweep for holes waits between two requests. Its other waits are longer.
+const pause = 8 * long
+
 // always is a random source that repeats one number. Which wait ends first is still a choice of the search.
 type always struct{}
 
 func (always) Uint64() uint64 { return 1<<64/3 - 1 }
 
-// waits is a clock for the waits after conflicts only. Periodic work happens on request instead: collect
-// and drive are the latest timers of that kind.
+// waits is a clock for the waits after conflicts only. Periodic work happens on request instead: collect,
+// drive and fill are the latest timers of that kind.
 type waits struct {
 	process.Clock
 	collect, drive func() // Nil if the process never does it.
+	fills          bool   // The search has sweeps for holes.
+	paging         bool   // The process is receiving a Page.
+	fill, paused   func() // Nil if a sweep does not wait so.
 }
 
 // After is process.Clock. The durations tell the timers apart. With this Limits.Collect and this random
@@ -150,10 +167,26 @@ func (w *waits) After(d time.Duration, fire func()) (cancel func()) {
 		return w.Clock.After(d, fire)
 	case d < 2*long:
 		w.collect = fire
-	default:
+	case d < pause:
 		w.drive = fire
+	case d == pause:
+		w.paused = fire
+		return func() { w.paused = nil }
+	default:
+		w.fill = fire
+		return func() { w.fill = nil }
 	}
 	return func() {}
+}
+
+// resume ends the pause of a sweep. The next request may be in flight for any time instead.
+func (w *waits) resume() { expire(&w.paused) }
+
+func expire(timer *func()) {
+	if fire := *timer; fire != nil {
+		*timer = nil
+		fire()
+	}
 }
 
 // patience is more than the number of times that a process checks for another driver before it drives itself.
@@ -162,13 +195,17 @@ const patience = 4
 // copies is stable storage that reports the copies that are put there.
 type copies struct {
 	process.Store
-	host *Host
+	host  *Host
+	clock *waits
 }
 
 // Put is process.Store.
 func (c copies) Put(space process.Space, key uint64, r process.Record, done func()) {
 	if s, ok := caspaxostest.TakenOn(r); ok {
 		c.host.Observe(s.By(c.host.Self()))
+		if c.clock.fills && c.clock.paging {
+			filled.at(c.host)
+		}
 	}
 	c.Store.Put(space, key, r, done)
 }
@@ -244,6 +281,11 @@ func (a Asked) ask() Call {
 			if collect := part(h).clock.collect; collect != nil {
 				collect()
 			}
+		}}
+	case a.Fill:
+		return Call{fmt.Sprintf("fill (%d)", number), func(h *Host) {
+			part(h).clock.resume()
+			expire(&part(h).clock.fill)
 		}}
 	case a.GoOn:
 		return Call{fmt.Sprintf("go on (%d)", number), func(h *Host) {
@@ -392,7 +434,7 @@ func (b CASPaxosBounds) marks() []Mark {
 	var marks []Mark
 	calls := func(of int) (n int) {
 		for _, a := range b.Asked[of] {
-			if !a.Collect && !a.GoOn && !a.changes() {
+			if a.calls() {
 				n++
 			}
 		}
@@ -418,6 +460,9 @@ func (b CASPaxosBounds) marks() []Mark {
 	}
 	if b.asks(func(a Asked) bool { return a.Collect }) {
 		marks = append(marks, happens(collected))
+	}
+	if b.asks(func(a Asked) bool { return a.Fill }) {
+		marks = append(marks, happens(filled))
 	}
 	if b.asks(Asked.changes) {
 		marks = append(marks, happens(configured))
@@ -451,7 +496,7 @@ func (b CASPaxosBounds) others(s caspaxostest.Sight, _ bool) bool {
 
 // makes says that a value is made where nothing hinders it.
 func (a Asked) makes() bool {
-	return !a.Collect && !a.GoOn && !a.changes() && a.Call.Kind != keys.Delete && a.Call.Kind != keys.Read
+	return a.calls() && a.Call.Kind != keys.Delete && a.Call.Kind != keys.Read
 }
 
 // shows is a mark of a call that is answered in some way.
@@ -473,6 +518,7 @@ type happening string
 const (
 	afterConflict happening = "a process writes after its round was refused"
 	collected     happening = "a copy is removed"
+	filled        happening = "a hole is filled"
 	configured    happening = "a configuration that was asked for is taken over"
 )
 
