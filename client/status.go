@@ -37,6 +37,8 @@ type Status struct {
 	Byzantine *Byzantine `json:"byzantine"`
 	// LastChange is nil while the first leader that the process has known leads, and for an earlier build.
 	LastChange *LeaderChange `json:"lastChange"`
+	// Damaged are the files of its history and the snapshot that the process has found damaged.
+	Damaged []string `json:"damaged,omitempty"`
 	// Raw is the whole answer, with the fields that Status does not have.
 	Raw json.RawMessage `json:"-"`
 }

@@ -1,10 +1,12 @@
 package machine
 
 import (
+	"errors"
 	"sync"
 	"sync/atomic"
 
 	"paxon/machine/state"
+	"paxon/node"
 	"paxon/register"
 	"paxon/tob"
 )
@@ -73,7 +75,9 @@ func (h *host) applyFrom(l register.Instance) (more bool, err error) {
 		return false, nil
 	}
 	batches, err := h.node.Batches(l)
-	if err != nil {
+	if _, unreadable := errors.AsType[*node.UnreadableError](err); unreadable {
+		return false, nil // The part fetches an image from behind that instance.
+	} else if err != nil {
 		return false, err
 	}
 	a := &h.applier

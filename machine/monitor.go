@@ -17,7 +17,7 @@ func (h *host) Monitor() *metrics.Monitor {
 		r := metrics.Replica{
 			Applied: s.Applied, Next: s.Next, ImageBytes: s.ImageSize, Written: s.Written, Fetched: s.Fetched,
 			NeedsImage: s.NeedsImage, Failed: s.Failed, Stalled: s.Stalled,
-			ClockOffset: s.ClockOffset, TimeAhead: s.TimeAhead,
+			ClockOffset: s.ClockOffset, TimeAhead: s.TimeAhead, DamagedImage: s.DamagedImage,
 		}
 		if s.Blocked != nil {
 			r.Blocked = s.Blocked

@@ -47,6 +47,9 @@ func (h *host) checkMark(line string, hasHead bool) error {
 
 // logMissing tells what a start has not found.
 func (h *host) logMissing() {
+	if _, err := h.images.Damaged(); err != nil {
+		h.node.Log().WithError(err).Error(damagedImage)
+	}
 	missing := h.applier.state.Missing()
 	switch log := h.node.Log().WithField("missing", missing); {
 	case missing == "":

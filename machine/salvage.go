@@ -80,6 +80,7 @@ func salvage(ctx context.Context, s *node.Survivor, c state.Config, m Machine) (
 		return nil, errors.New("machine: Salvage of a Durable machine: expected one that stores nothing")
 	}
 	var files state.Files = noImages{} // The directory of a Follower may be one of node.Open.
+	damaged := func() (string, error) { return "", nil }
 	dir := s.FS.PathJoin(s.Dir, folder)
 	if _, err := s.FS.Stat(dir); !errors.Is(err, os.ErrNotExist) || !c.Plain {
 		images, err := image.Open(untouched{s.FS}, dir, image.Options{Cluster: s.Identity.Cluster})
@@ -87,15 +88,16 @@ func salvage(ctx context.Context, s *node.Survivor, c state.Config, m Machine) (
 			return nil, err
 		}
 		defer images.Close()
-		files = images
+		files, damaged = images, images.Damaged
 	}
 	a, err := state.Recover(c, m, files)
 	if err != nil {
 		return nil, err
 	}
 	if a.Next() < s.First {
-		return nil, fmt.Errorf("machine: %s has no whole image for its history, which begins at "+
-			"instance %d: take the directory of another process", s.Dir, s.First)
+		_, why := damaged()
+		return nil, errors.Join(why, fmt.Errorf("machine: %s has no whole image for its history, which "+
+			"begins at instance %d: take the directory of another process", s.Dir, s.First))
 	}
 	for batch, err := range s.Batches(a.Next()) {
 		if err == nil {
@@ -106,6 +108,31 @@ func salvage(ctx context.Context, s *node.Survivor, c state.Config, m Machine) (
 		}
 	}
 	return a, nil
+}
+
+// CheckSnapshots reads all snapshots in the directory of a stopped process, and the head of a Durable machine.
+// The error names each damaged file. A process without a machine has none. Nothing changes in the directory.
+func CheckSnapshots(ctx context.Context, s *node.Survivor) error {
+	dir := s.FS.PathJoin(s.Dir, folder)
+	if _, err := s.FS.Stat(dir); errors.Is(err, os.ErrNotExist) && (!s.Machine() || s.First <= 1) {
+		return nil
+	}
+	images, err := image.Open(untouched{s.FS}, dir, image.Options{Cluster: s.Identity.Cluster})
+	if err != nil {
+		return err
+	}
+	defer images.Close()
+	defer context.AfterFunc(ctx, images.Close)()
+	_, err = images.Damaged()
+	head, failed := images.Head()
+	if s.Machine() && head == nil && max(images.Newest().Next, 1) < s.First {
+		err = cmp.Or(err, fmt.Errorf("machine: %s has no image for the history, which begins at instance %d",
+			dir, s.First))
+	}
+	for _, b := range images.All() {
+		err = errors.Join(err, state.Verify(images, b))
+	}
+	return errors.Join(err, failed)
 }
 
 // noImages is the files of a directory without images, as far as a machine that is not Durable reads them.

@@ -34,6 +34,8 @@ type Status struct {
 	Failed uint64 `json:"failed,omitempty"`
 	// NeedsImage says that the replica waits for a snapshot, or restores one.
 	NeedsImage bool `json:"needsImage"`
+	// DamagedImage is the path of a damaged snapshot, until a later state is durable.
+	DamagedImage string `json:"damagedImage,omitempty"`
 	// ImagesDiffer says that snapshots differ: the replica has logged a *DisputeError since its start.
 	ImagesDiffer bool `json:"imagesDiffer,omitempty"`
 	// Reads is how Read finds the latest state with this variant.
@@ -68,6 +70,7 @@ func (h *host) Status(ctx context.Context) (Status, error) {
 	}
 	s := Status{Written: h.counts.written.Load(), Fetched: h.counts.fetched.Load(), Blocked: h.blocked()}
 	s.ImagesDiffer, s.Failed = h.counts.disputed.Load(), h.counts.failed.Load()
+	s.DamagedImage, _ = h.images.Damaged()
 	done := make(chan struct{})
 	h.node.Post(func() {
 		newest := h.images.Newest()

@@ -26,11 +26,14 @@ type counts struct {
 	unwritten atomic.Pointer[error]
 }
 
+const damagedImage = "an image is damaged: its file stays until the replica has saved or fetched a later " +
+	`state: see "A file is damaged" in docs/operations.md`
+
 // run does some work, and then calls done on the event loop. Any error but a damaged image stops the process.
 func (w worker) run(done func(), work func() error) {
 	w.spawn(func() {
 		if err := work(); errors.Is(err, state.ErrDamaged) {
-			w.node.Log().WithError(err).Error("an image is damaged, and was discarded")
+			w.node.Log().WithError(err).Error(damagedImage)
 		} else if err != nil {
 			w.fail(err)
 			return
@@ -47,6 +50,14 @@ func (w worker) log(b state.Base) logrus.FieldLogger {
 func (w worker) Look(see func(*state.Trail)) { w.applier.progress.look(see) }
 func (w worker) Newest() state.Base          { return w.images.Newest() }
 func (w worker) Fetched() int64              { return w.images.Fetched() }
+
+// Unreadable implements replica.Damaged.
+func (w worker) Unreadable() (all [][2]register.Instance) {
+	for _, d := range w.node.Damaged() {
+		all = append(all, [2]register.Instance{d.In.First, d.In.Last})
+	}
+	return all
+}
 
 // Snapshot stops the process only for a panic. Any other failure leaves the state and the history intact.
 func (w worker) Snapshot(done func()) {
@@ -87,8 +98,10 @@ func (w worker) Sync(done func()) {
 	w.run(done, func() error {
 		var sync func() error
 		var synced func()
+		var next register.Instance
 		err := w.change(func() error {
 			sync, synced = w.applier.state.Sync()
+			next = w.applier.state.Next()
 			return nil
 		})
 		if err == nil {
@@ -97,6 +110,7 @@ func (w worker) Sync(done func()) {
 		if err != nil {
 			return err
 		}
+		_ = w.images.Replaced(next) // A file that stays takes only room.
 		return w.change(func() error {
 			synced()
 			return nil

@@ -22,6 +22,9 @@ type BackupOptions struct {
 	Stale bool
 	// Wait is how long the process may take to catch up with a quorum, by default 10 s.
 	Wait time.Duration
+	// From, unless it is 0, asks for a part: about 1 MiB of batches from this instance on. It completes a
+	// backup that has failed at another process. It needs a quorum only if the instance is not delivered yet.
+	From register.Instance
 }
 
 // ErrNoQuorum says that a process could not find out in time how far the cluster has come.
@@ -32,7 +35,7 @@ var ErrNoQuorum = errors.New("node: the process has not caught up with a quorum 
 // call, unless that was truncated. The history is not truncated ahead of the backup meanwhile. Restore begins
 // a new cluster on it. A process with a state machine needs the Backup of package machine instead.
 //
-// The error is ErrNoQuorum, a *NotLearnerError, that of ctx or w, ErrClosed or the failure of the process.
+// The error is ErrNoQuorum, that of ctx or w, or one of Cursor.Next.
 func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup.Summary, error) {
 	if n.notLearner != nil {
 		return backup.Summary{}, n.notLearner
@@ -41,13 +44,16 @@ func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup
 		Kind: backup.Broadcast, Source: backup.Process,
 		Cluster: n.config.Cluster, Process: n.config.Process, Variant: n.config.Variant,
 	}
-	if !o.Stale {
+	if _, next := n.Bounds(); !o.Stale && (o.From == 0 || o.From >= next) {
 		waiting, cancel := context.WithTimeoutCause(ctx, cmp.Or(o.Wait, 10*time.Second), ErrNoQuorum)
 		defer cancel()
 		if err := n.catchUp(waiting); err != nil {
 			return backup.Summary{}, err
 		}
 		h.Source = backup.Quorum
+	}
+	if o.From > 0 {
+		return n.backupPart(ctx, w, h, o.From)
 	}
 	var needed atomic.Uint64
 	defer n.inbox.post(func() { n.loop.retention.pins().remove(&needed) })
@@ -61,6 +67,27 @@ func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup
 	h.First, h.Next = n.Bounds()
 	h.Decided = h.Next
 	return backup.Write(ctx, w, h, func(to *backup.Writer) error { return n.copyHistory(to, h, &needed) })
+}
+
+// backupPart reads its batches first, so that its header ends before one that cannot be read.
+func (n *Node) backupPart(
+	ctx context.Context, w io.Writer, h backup.Header, from register.Instance,
+) (backup.Summary, error) {
+	batches, err := n.Batches(from)
+	if first, _ := n.Bounds(); from < first && len(batches) == 0 {
+		err = &TruncatedError{From: tob.Position{Instance: from}, First: first}
+	}
+	if err != nil {
+		return backup.Summary{}, err
+	}
+	h.Source, h.First, h.Next = backup.Process, from, from+register.Instance(len(batches))
+	h.Decided = h.Next
+	return backup.Write(ctx, w, h, func(to *backup.Writer) (err error) {
+		for _, batch := range batches {
+			err = cmp.Or(err, to.Batch(batch))
+		}
+		return err
+	})
 }
 
 // catchUp waits until this process has delivered all that any process had delivered before the call. It

@@ -45,7 +45,7 @@ func (n *Node) Cursor(from tob.Position) *Cursor {
 
 // Next returns the next deliveries, or none if there are no more yet: see Wait. The slice is valid until the
 // next call. Deliveries may be kept, but each payload may keep the memory of its whole batch. The error is a
-// *TruncatedError, a *NotLearnerError, ErrClosed or the failure of the process.
+// *TruncatedError, an *UnreadableError, a *NotLearnerError, ErrClosed or the failure of the process.
 func (c *Cursor) Next() ([]Delivery, error) {
 	c.read = c.read[:0]
 	for len(c.read) < readDeliveries {
@@ -113,9 +113,9 @@ func (c *Cursor) Wait(ctx context.Context) error {
 }
 
 // Deliveries is TO-Deliver: it yields the messages that the process delivers, in order. It begins at a
-// position, which may not be reached yet. At the end it waits for more. It ends with an error: ctx's, a
-// *TruncatedError, a *NotLearnerError, ErrClosed or the failure of the process. Any number of goroutines may
-// read. To continue later, begin at the Next of the last delivery.
+// position, which may not be reached yet. At the end it waits for more. It ends with an error: ctx's, or
+// one of Cursor.Next. Any number of goroutines may read. To continue later, begin at the Next of the last
+// delivery.
 func (n *Node) Deliveries(ctx context.Context, from tob.Position) iter.Seq2[Delivery, error] {
 	return func(yield func(Delivery, error) bool) {
 		c := n.Cursor(from)

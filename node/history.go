@@ -13,8 +13,9 @@ type history struct {
 	retention *retention
 	order     *order
 	post      func(call func()) bool
-	fail      func(err error)
-	err       error // Why the stored history cannot be read. Open returns it.
+	// unreadable is Node.unreadable.
+	unreadable func(l register.Instance, err error) error
+	err        error // Why the stored history cannot be read. Open returns it.
 }
 
 // Append implements tob.History. A batch that a register has put is not stored again.
@@ -55,10 +56,7 @@ func (h *history) Read(
 	from register.Instance, maxBytes int, done func(batches []register.Value),
 ) {
 	h.History.ReadSome(from, maxRead(maxBytes), maxBytes, func(batches []register.Value, err error) {
-		if err != nil {
-			h.fail(err)
-			return
-		}
+		_ = h.unreadable(from, err) // There are no batches then, so the peer pulls elsewhere.
 		h.post(func() { done(batches) })
 	})
 }

@@ -27,7 +27,7 @@ func (n *Node) Post(call func()) bool { return n.inbox.submit(request(call)) }
 func (n *Node) Peek(see func()) (called bool) { return n.inbox.peek(see) }
 
 // Batches returns delivered batches from an instance on: about 1 MiB of them, or none if the history lacks
-// the instance. The error is ErrClosed or the failure of the process.
+// the instance. The error is an *UnreadableError for that instance, ErrClosed or the failure of the process.
 func (n *Node) Batches(from register.Instance) ([]register.Value, error) {
 	n.reading.RLock()
 	defer n.reading.RUnlock()
@@ -38,7 +38,7 @@ func (n *Node) Batches(from register.Instance) ([]register.Value, error) {
 	if first, _ := n.Bounds(); from < first {
 		return nil, nil
 	}
-	return batches, err
+	return batches, n.unreadable(from, err)
 }
 
 // CopyBatches is Batches for a reader with a fixed buffer, however long a batch is. It is the Copy of
@@ -55,7 +55,7 @@ func (n *Node) CopyBatches(
 	if first, _ := n.Bounds(); from < first {
 		return parts, 0, &TruncatedError{From: tob.Position{Instance: from}, First: first}
 	}
-	return all, rest, err
+	return all, rest, n.unreadable(from, err)
 }
 
 // Config returns the configuration that the process was opened with. The caller must not change its maps.

@@ -53,6 +53,7 @@ type Node struct {
 	editing  *semaphore.Weighted // Limits the edits in flight.
 	room     *room
 	pools    *pools
+	damages  damages
 
 	drain   time.Duration // How long Close waits for pending broadcasts.
 	closing atomic.Bool   // No more broadcasts are accepted.
@@ -216,7 +217,7 @@ func (n *Node) build(variant seasons.Variant) error {
 	n.loop.network.beat, n.loop.network.failsOver = n.loop.order.report, n.failsOver
 	h := &history{
 		History: n.storage.History, store: n.loop.store, retention: &n.loop.retention,
-		order: n.loop.order, post: n.inbox.post, fail: n.fail,
+		order: n.loop.order, post: n.inbox.post, unreadable: n.unreadable,
 	}
 	host := seasons.Host{
 		Net: n.loop.network, Incarnation: n.storage.Incarnation(), Clock: newStopwatch(n.loop.rang),

@@ -95,7 +95,7 @@ func (o *order) scan(next register.Instance) {
 		batches, err := n.Batches(l)
 		if err != nil {
 			if n.Err() == nil {
-				n.log.WithError(err).Error("the history from before the start is not compared with the peers")
+				n.log.WithError(err).Warn("the history from before the start is not compared with the peers")
 			}
 			return
 		}

@@ -16,8 +16,8 @@ func (r *Registers) Log() logrus.FieldLogger { return r.log }
 // Config returns the configuration of the process. The caller must not change its maps and slices.
 func (r *Registers) Config() RegistersConfig { return r.config }
 
-// Healthy returns nil if the event loop answers before ctx ends and the disk makes progress. The error is a
-// *StalledError, ErrClosed or the failure of the process.
+// Healthy returns nil if the event loop answers before ctx ends and the disk makes progress. The error is
+// that of Gone, a *StalledError, ErrClosed or the failure of the process.
 func (r *Registers) Healthy(ctx context.Context) error {
 	_, err := r.healthyStatus(ctx)
 	return err
@@ -25,7 +25,9 @@ func (r *Registers) Healthy(ctx context.Context) error {
 
 func (r *Registers) healthyStatus(ctx context.Context) (RegistersStatus, error) {
 	s, err := r.Status(ctx)
-	switch {
+	switch gone := r.Gone(); {
+	case gone != nil && r.Err() == nil:
+		err = gone
 	case err == nil && !s.Healthy:
 		err = &StalledError{"an fsync has not ended for seconds: check the disk"}
 	case err != nil && ctx.Err() != nil && r.Err() == nil:

@@ -38,6 +38,7 @@ type running struct {
 
 	accusations accusations
 	voters      atomic.Pointer[[]process.ID] // The newest ones, nil until the parts are built.
+	gone        atomic.Pointer[error]        // See Gone.
 	connects    wait.Event                   // Fires whenever a peer is connected.
 
 	stopped context.Context // Ends when the process halts. The cause is the reason.
@@ -79,6 +80,7 @@ func (r *running) openStorage(
 // run starts the event loop.
 func (r *running) run(l *loop) {
 	r.watcher.Go(r.watchStorage) // Before the loop: if that fails at once, releaseAll waits for the watcher.
+	r.watcher.Go(r.watchDirectory)
 	go func() {
 		defer close(r.ended)
 		l.run()

@@ -34,6 +34,8 @@ type Status struct {
 	Pending int
 	// Healthy says that the disk makes progress.
 	Healthy bool
+	// Damaged is that of Node.Damaged.
+	Damaged []Damage
 	// HeldBytes is how much of the history is kept beyond Config.RetainBytes. It is kept for the process
 	// HeldFor, which has not delivered it durably.
 	HeldBytes int64
@@ -90,7 +92,7 @@ func (n *Node) status() Status {
 		Delivered: n.loop.parts.TOB().Delivered(), Pending: n.loop.parts.TOB().Waiting(),
 		Healthy: n.loop.store == nil || n.loop.store.healthy(),
 		Links:   n.links.Stats(), Storage: n.storage.Stats(), Uptime: time.Since(n.begun),
-		Configuration: n.roster.configurations.Latest(),
+		Configuration: n.roster.configurations.Latest(), Damaged: n.Damaged(),
 	}
 	s.Address = n.config.own(s.Configuration.Home(n.id).Address)
 	s.HeldBytes, s.HeldFor = n.loop.retention.held()
@@ -113,8 +115,11 @@ func (n *Node) status() Status {
 }
 
 // Healthy returns nil if the event loop answers before ctx ends and the disk makes progress. Of shared disks
-// a majority must work. The error is a *StalledError, ErrClosed or the failure of the process.
+// a majority must work. The error is that of Gone, a *StalledError, ErrClosed or the failure of the process.
 func (n *Node) Healthy(ctx context.Context) error {
+	if err := n.Gone(); err != nil && n.Err() == nil {
+		return err
+	}
 	s, err := n.Status(ctx)
 	switch {
 	case err == nil && !s.Healthy:

@@ -3,6 +3,7 @@ package node
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"iter"
@@ -110,6 +111,24 @@ func (s *Survivor) Batches(from register.Instance) iter.Seq2[register.Value, err
 			more = yield(s.accepted[l-s.Decided], nil)
 		}
 	}
+}
+
+// Check reads the whole history. The error names each file that has a batch which cannot be read. The records
+// are whole, because OpenSurvivor has read them.
+func (s *Survivor) Check(ctx context.Context) (all error) {
+	var last string
+	for l := s.First; l < s.Decided && ctx.Err() == nil; l++ {
+		err := s.stored.Batches(l, func(register.Instance, register.Value) bool {
+			l++
+			return ctx.Err() == nil
+		})
+		if corrupt, ok := errors.AsType[*storage.CorruptError](err); ok && corrupt.File != last {
+			all, last = errors.Join(all, &UnreadableError{l, err}), corrupt.File
+		} else if !ok && err != nil {
+			return errors.Join(all, err)
+		}
+	}
+	return errors.Join(all, context.Cause(ctx))
 }
 
 // salvage finds the batches that follow the history. After a crash the history ends at about the last

@@ -115,12 +115,20 @@ func (t *TOB) fill(f *feed) {
 	t.History.Read(f.end, t.Limits.Update, func(batches []register.Value) {
 		switch o := t.peer(f.to); {
 		case o.feed != f:
-		case len(batches) == 0: // They were truncated meanwhile.
-			t.endFeed(o)
-		default:
+		case len(batches) > 0:
 			f.reading = false
 			t.sendFed(f, batches, goal)
 			t.fill(f)
+		case !t.unreadable(f.end): // They were truncated meanwhile.
+			t.endFeed(o)
+		case len(f.flight) == 0:
+			t.refuse(f.to, f.end)
+			t.endFeed(o)
+		default: // The feed ends here. The PULLs that acknowledge it must not begin another one.
+			if f.until == 0 {
+				t.resume(f)
+			}
+			f.until, f.reading = f.end, false
 		}
 	})
 }

@@ -16,7 +16,7 @@ type History interface {
 	// Force calls done once everything that was appended before the call is durable.
 	Force(done func())
 	// Read calls done with the batches from an instance on, in order: at least one, and then as many as
-	// fit into maxBytes. If the instance is out of bounds, there are none.
+	// fit into maxBytes. If the instance is out of bounds or its batch cannot be read, there are none.
 	Read(from register.Instance, maxBytes int, done func(batches []register.Value))
 	// Stored calls yield with the batches from an instance on, in order, until yield returns false. It
 	// is for constructors.

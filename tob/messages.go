@@ -29,7 +29,8 @@ type Pull struct{ Next register.Instance }
 
 // Update is UPDATE: the batches that the sender delivered in First and the instances after it. Next is
 // the sender's nextBatch. An UPDATE without batches says that the sender cannot help. The receiver has
-// asked for an instance below First, and the sender's history begins there.
+// asked for an instance below First, and the sender's history begins there. A sender that cannot read a batch
+// gives the next instance as First.
 type Update struct {
 	First   register.Instance
 	Batches []register.Value

@@ -12,6 +12,8 @@ type History struct {
 	Batches []register.Value
 	// Note hears of each operation when it is asked for; it may be nil.
 	Note func(operation string)
+	// Unreadable has the instances that a Read ends before.
+	Unreadable map[register.Instance]bool
 
 	forces, reads []func()
 }
@@ -51,12 +53,12 @@ func (h *History) Read(
 
 func (h *History) read(from register.Instance, maxBytes int) []register.Value {
 	first, next := h.Bounds()
-	if from < first || from >= next {
+	if from < first || from >= next || h.Unreadable[from] {
 		return nil
 	}
 	kept := h.Batches[from-first:]
 	n, size := 1, len(kept[0])
-	for n < len(kept) && size+len(kept[n]) <= maxBytes {
+	for n < len(kept) && size+len(kept[n]) <= maxBytes && !h.Unreadable[from+register.Instance(n)] {
 		size += len(kept[n])
 		n++
 	}

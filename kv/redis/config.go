@@ -38,6 +38,8 @@ type Config struct {
 	Limits Limits
 	// Commands are those of the host, beside the server's own.
 	Commands []Command
+	// ReadOnly, unless it is nil, is asked before each write. Its error refuses the write.
+	ReadOnly func() error
 }
 
 // Command is a command that the server offers for its host.

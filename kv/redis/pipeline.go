@@ -3,6 +3,7 @@ package redis
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/tidwall/redcon"
@@ -123,6 +124,9 @@ func (c *client) carryOut() error {
 	for _, one := range b.calls {
 		one.ctx, one.began = ctx, now
 		if one.err == nil {
+			one.err = one.refused()
+		}
+		if one.err == nil {
 			one.err = one.command.run(one)
 		}
 	}
@@ -142,6 +146,18 @@ func (c *client) carryOut() error {
 	}
 	if b.waited+time.Since(now) > patience { // These answers must not also wait with the next command.
 		return c.flush()
+	}
+	return nil
+}
+
+// refused follows Config.ReadOnly. MISCONF is the code of Redis for a server that cannot save.
+func (c *call) refused() error {
+	writes := func(one *call) bool { return one.command.write }
+	readOnly, t := c.server.config.ReadOnly, c.transaction
+	if readOnly != nil && (writes(c) || t != nil && slices.ContainsFunc(t.calls, writes)) {
+		if err := readOnly(); err != nil {
+			return replyError("MISCONF " + err.Error())
+		}
 	}
 	return nil
 }

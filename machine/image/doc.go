@@ -6,7 +6,7 @@
 //
 //	Implements   state.Files
 //	Uses         a file system with fsync and atomic rename; a connection for each transfer
-//	Requests     Open, Newest, WriteImage, ReadImage, Prune, Head, SetHead, Serve, Fetch, Close;
+//	Requests     Open, Newest, WriteImage, ReadImage, Prune, Head, SetHead, Serve, Fetch, Damaged, Replaced, Close;
 //	             All, Prove, FetchProven, Abandon among processes that lie; Write and Read for backups
 //
 // Properties:
@@ -29,7 +29,8 @@
 //	*.tmp                   a file that is being written; Open removes it
 //
 // Open checks the first and the last block of each image, so a start takes no longer for a larger one.
-// ReadImage and Serve find damage between these.
+// ReadImage and Serve find damage between these. A damaged image is not used any more. Its file stays until a
+// state of the same or a later instance is durable.
 //
 // The log shares the disk, and its fsyncs must not wait for an image. So a file is written back after each
 // block. On Linux a large file is freed in steps, after its name is removed.

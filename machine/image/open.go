@@ -13,6 +13,7 @@ import (
 
 	"paxon/machine/state"
 	"paxon/node/durable"
+	"paxon/register"
 )
 
 // Options are the parameters of a Store.
@@ -25,9 +26,9 @@ type Options struct {
 	Silence time.Duration
 }
 
-// Open opens the images in dir, which it makes if that is missing. It removes unfinished files, and images
-// that are cut or damaged at an end. An image of another cluster or format is an error, and nothing is
-// removed then. The caller must Close the store.
+// Open opens the images in dir, which it makes if that is missing. It removes unfinished files. It sets
+// images aside that are cut or damaged at an end: see Damaged. An image of another cluster or format is an
+// error, and nothing is removed then. The caller must Close the store.
 func Open(fs vfs.FS, dir string, o Options) (*Store, error) {
 	if o.Rate < 0 || o.Silence < 0 {
 		return nil, fmt.Errorf("image: Rate %d and Silence %v: expected 0 or more", o.Rate, o.Silence)
@@ -69,7 +70,8 @@ func (s *Store) load() error {
 		case err == nil:
 			leftovers = append(leftovers, s.list(f)...)
 		case errors.Is(err, state.ErrDamaged):
-			leftovers = append(leftovers, f)
+			f.base = state.Base{Next: register.Instance(next)}
+			s.setAside(f, err)
 		default:
 			return explain(f.path, err)
 		}

@@ -27,7 +27,7 @@ func (s *Store) All() []state.Base {
 }
 
 // Prove reads a whole image, and returns its proof. The error matches state.ErrDamaged if the image is
-// missing, or is damaged and now discarded.
+// missing, or is damaged and now set aside.
 func (s *Store) Prove(b state.Base) (proof state.Proof, err error) {
 	err = s.use(b, func(f vfs.File) (err error) {
 		proof, err = s.prove(f, b)

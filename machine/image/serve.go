@@ -15,7 +15,7 @@ import (
 )
 
 // Serve answers one Fetch. The error matches state.ErrDamaged if the image is missing, or is damaged and now
-// discarded. The caller closes conn.
+// set aside. The caller closes conn.
 func (s *Store) Serve(conn net.Conn) error {
 	return s.transfer(context.Background(), conn, func(context.Context) error {
 		l := line{conn, s.options.Silence, new(atomic.Int64)}

@@ -36,8 +36,9 @@ type Store struct {
 	changing sync.Mutex // Held while files get or lose their final names.
 	serial   uint64     // The highest in a name. Guarded by changing.
 
-	mu     sync.Mutex // Never held during I/O.
-	images []*file    // Durable, and each with another Next.
+	mu      sync.Mutex // Never held during I/O.
+	images  []*file    // Durable, and each with another Next.
+	damaged []*file    // They stay on the disk until they are replaced.
 
 	partial chan *partial // Has one element, perhaps nil, unless a Fetch runs.
 	fetched atomic.Int64
@@ -48,6 +49,7 @@ type file struct {
 	path    string
 	base    state.Base
 	readers sync.WaitGroup // Grows only while the file is in Store.images.
+	damage  error          // Set once the file is in Store.damaged.
 }
 
 // Newest implements state.Files. It never waits for I/O.
@@ -140,12 +142,13 @@ func (s *Store) add(t *temp, b state.Base) error {
 			_ = s.unlink(f) // If it stays, the next Open finds a whole image.
 			return err
 		}
-		_ = s.remove(s.list(f)) // If the replaced image stays, the next Open removes it.
+		// If a replaced image stays, the next Open finds it.
+		_ = s.remove(append(s.list(f), s.takeDamaged(b.Next)...))
 		return nil
 	})
 }
 
-// use calls do with the file of an image. It discards the image if that is damaged.
+// use calls do with the file of an image. It sets the image aside if that is damaged.
 func (s *Store) use(b state.Base, do func(vfs.File) error) error {
 	f := s.acquire(b)
 	if f == nil {
@@ -163,9 +166,12 @@ func (s *Store) use(b state.Base, do func(vfs.File) error) error {
 		return own.error
 	}
 	if errors.Is(err, state.ErrDamaged) {
-		err = errors.Join(err, s.change(func() error {
-			return s.remove(s.unlist(func(other *file) bool { return other == f }))
-		}))
+		_ = s.change(func() error { // After Close the lists do not matter.
+			if len(s.unlist(func(other *file) bool { return other == f })) > 0 && !errors.Is(err, errMissing) {
+				s.setAside(f, err)
+			}
+			return nil
+		})
 	}
 	return explain(f.path, err)
 }

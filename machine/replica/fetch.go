@@ -76,6 +76,8 @@ func (p *Part) needs(v view) register.Instance {
 		return v.next + 1
 	case v.stranded():
 		return v.first
+	case v.stuck:
+		return v.applied.Next + 1
 	}
 	return 0
 }

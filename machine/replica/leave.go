@@ -24,7 +24,7 @@ func (p *Part) hasState(id process.ID, at register.Instance) bool {
 		return false
 	}
 	v := p.view()
-	return !v.stranded() && v.next >= at
+	return !v.stranded() && v.reach() >= at
 }
 
 // noteState follows a REPORT. Before the first edit no process can leave, so nothing is noted.

@@ -211,7 +211,7 @@ func (p *Part) tick() {
 		p.want(v)
 	}
 	p.sendAll(Report{
-		v.first, v.next, v.applied.Next, v.applied.Entries, uint32(v.applied.Sum), p.worker.Fetched(),
+		v.first, v.reach(), v.applied.Next, v.applied.Entries, uint32(v.applied.Sum), p.worker.Fetched(),
 	})
 	p.tickStance(v)
 	p.tickClocks()
@@ -228,13 +228,14 @@ type view struct {
 	first, next register.Instance // The bounds of the history.
 	applied     state.Progress
 	image       state.Base // The newest.
+	stuck       bool       // The applier waits for a batch that cannot be read.
 }
 
 func (p *Part) view() (v view) {
 	v.first, v.next = p.tob.History.Bounds()
 	v.image = p.worker.Newest()
 	p.worker.Look(func(t *state.Trail) { v.applied = t.Progress })
-	return v
+	return p.readable(v)
 }
 
 // stranded reports whether the history lacks the instance that the applier needs next.
@@ -243,13 +244,13 @@ func (v view) stranded() bool { return v.applied.Next < v.first }
 // step begins the work that is due.
 func (p *Part) step() {
 	v := p.view()
-	switch {
+	switch goesOn := !v.stranded() && (!v.stuck || v.image.Next <= v.applied.Next); {
 	case p.busy:
 	case v.image.Next > v.next:
 		p.install(v.image)
-	case !v.stranded() && p.byzantine != nil:
+	case goesOn && p.byzantine != nil:
 		p.snapshotAtCut(v)
-	case !v.stranded():
+	case goesOn:
 		p.snapshotIfDue(v)
 	case v.image.Next >= v.first && !p.syncing:
 		p.busy, p.keeping.saved = true, v.applied.Bytes

@@ -85,6 +85,12 @@ func Recover(c Config, m Machine, f Files) (*Applier, error) {
 		return nil, err
 	}
 	_, durable := m.(Durable)
+	// A Restore that meets damage leaves no state. It must not cost a database, or the replay of a history.
+	for b := f.Newest(); b.Next > a.Next() && (durable || c.First <= 1); b = f.Newest() {
+		if !errors.Is(Verify(f, b), ErrDamaged) || f.Newest() == b {
+			break
+		}
+	}
 	if newest := f.Newest(); newest.Next > a.Next() && (!durable || newest.Next >= c.First) {
 		if err := a.Restore(newest); err != nil && !errors.Is(err, ErrDamaged) {
 			return a, err

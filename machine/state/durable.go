@@ -46,7 +46,7 @@ func (a *Applier) openDurable() (empty bool, err error) {
 	stored, err := a.files.Head()
 	switch {
 	case errors.Is(err, ErrDamaged):
-		a.missing = "the stored head is damaged"
+		a.missing = "the stored head is damaged: " + err.Error()
 		return false, nil
 	case err != nil:
 		return false, err

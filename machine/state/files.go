@@ -28,6 +28,14 @@ func (p Proof) String() string { return fmt.Sprintf("L%d=%.4x", p.Image.Next, p.
 // ErrDamaged matches the errors of files that are missing or fail their checksum.
 var ErrDamaged = errors.New("the file is damaged")
 
+// Verify reads a whole image. The error is that of Files.ReadImage.
+func Verify(f Files, b Base) error {
+	return f.ReadImage(b, func(_ []byte, body io.Reader) error {
+		_, err := io.Copy(io.Discard, body)
+		return err
+	})
+}
+
 // Files is the stable storage of an Applier. Each change is atomic, and durable when its call returns.
 // Package machine/image has the real one.
 type Files interface {
@@ -35,8 +43,8 @@ type Files interface {
 	Newest() Base
 	// WriteImage stores an image: a head, and the bytes that body writes. It replaces one of the same Next.
 	WriteImage(next register.Instance, head []byte, body func(io.Writer) error) (Base, error)
-	// ReadImage calls read with an image. Body yields no unchecked byte. A damaged image is discarded, and
-	// the error is then ErrDamaged, whatever read returns.
+	// ReadImage calls read with an image. Body yields no unchecked byte. Newest does not return a damaged
+	// image again. The error is then ErrDamaged, whatever read returns.
 	ReadImage(b Base, read func(head []byte, body io.Reader) error) error
 	// Head returns the head of a Durable machine, nil if there is none.
 	Head() ([]byte, error)

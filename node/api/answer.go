@@ -38,6 +38,7 @@ func problemOf(err error) *problem {
 		tooLarge   *node.TooLargeError
 		truncated  *node.TruncatedError
 		notLearner *node.NotLearnerError
+		unreadable *node.UnreadableError
 	)
 	switch {
 	case errors.As(err, &known):
@@ -48,6 +49,8 @@ func problemOf(err error) *problem {
 		return &problem{http.StatusGone, "truncated", "", err}
 	case errors.As(err, &notLearner):
 		return &problem{http.StatusMisdirectedRequest, "not a learner", "", err}
+	case errors.As(err, &unreadable), errors.Is(err, node.ErrDirectoryGone):
+		return &problem{http.StatusServiceUnavailable, "damaged", "", err}
 	case errors.Is(err, node.ErrExpired):
 		return &problem{http.StatusConflict, tob.Expired.String(), unknown, err}
 	case errors.Is(err, node.ErrForgotten):

@@ -11,6 +11,7 @@ import (
 
 	"paxon/internal/wait"
 	"paxon/node"
+	"paxon/register"
 )
 
 const (
@@ -68,8 +69,9 @@ func (h *handler) backup(w http.ResponseWriter, r *http.Request) {
 func backupOptionsOf(r *http.Request) (o node.BackupOptions, err error) {
 	query := r.URL.Query()
 	for key, values := range query {
-		if len(values) != 1 || key != "stale" && key != "timeout" {
-			return o, malformed("query %s=%q: expected stale and timeout, each at most once", key, values)
+		if len(values) != 1 || key != "stale" && key != "timeout" && key != "from" {
+			return o, malformed("query %s=%q: expected stale and timeout, or also from, each at most once",
+				key, values)
 		}
 	}
 	if query.Has("stale") {
@@ -80,6 +82,12 @@ func backupOptionsOf(r *http.Request) (o node.BackupOptions, err error) {
 	if query.Has("timeout") {
 		if o.Wait, err = time.ParseDuration(query.Get("timeout")); err != nil || o.Wait <= 0 {
 			return o, malformed("query timeout=%q: expected a time such as 30s", query.Get("timeout"))
+		}
+	}
+	if query.Has("from") {
+		from, err := strconv.ParseUint(query.Get("from"), 10, 63)
+		if o.From = register.Instance(from); err != nil || from == 0 {
+			return o, malformed("query from=%.80q: expected an instance, 1 or more", query.Get("from"))
 		}
 	}
 	return o, nil

@@ -30,6 +30,10 @@ const (
 )
 
 func (h *handler) broadcast(w http.ResponseWriter, r *http.Request) {
+	if err := h.node.Gone(); err != nil {
+		refuse(w, r, err)
+		return
+	}
 	at, err := h.broadcastRequest(w, r)
 	if err != nil {
 		p := *problemOf(err)

@@ -38,6 +38,9 @@ func ServeReplica(r Replica, l net.Listener) *Server {
 func newOperating(r Replica) *handler {
 	h := &handler{monitor: r.Monitor(), meter: newMeter(), node: r.Node()}
 	h.save = func(ctx context.Context, w io.Writer, o node.BackupOptions) error {
+		if o.From > 0 {
+			return malformed("query from: the backup of a state machine has no parts: leave it out")
+		}
 		if !o.Stale {
 			waiting, cancel := context.WithTimeoutCause(ctx, cmp.Or(o.Wait, 10*time.Second), node.ErrNoQuorum)
 			defer cancel()

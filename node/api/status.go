@@ -50,6 +50,7 @@ type status struct {
 	Byzantine     *client.Byzantine `json:"byzantine,omitempty"`
 
 	LastChange *client.LeaderChange `json:"lastChange,omitempty"`
+	Damaged    []string             `json:"damaged,omitempty"` // Files.
 }
 
 func byzantineOf(s *node.ByzantineStatus) *client.Byzantine {
@@ -144,6 +145,7 @@ func (h *handler) status(w http.ResponseWriter, r *http.Request) {
 	if m := s.Replica; m != nil {
 		out.Machine = &machine{uint64(m.Applied), m.ImageBytes, m.NeedsImage, m.Stalled}
 	}
+	out.Damaged = s.Damaged()
 	out.Version, out.NoHistory, out.Ready = build.Short(), s.NoHistory, true
 	if err := h.monitor.Ready(ctx); err != nil {
 		out.Ready, out.Problem = false, err.Error()
@@ -223,7 +225,9 @@ func registersStatusOf(s node.RegistersStatus) status {
 func (h *handler) health(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), healthTime)
 	defer cancel()
-	if err := h.monitor.Healthy(ctx); err != nil {
+	// A restart of a process without its directory would lose what it has in memory.
+	spared := r.URL.Query().Get("exclude") == "directory"
+	if err := h.monitor.Healthy(ctx); err != nil && (!spared || !errors.Is(err, node.ErrDirectoryGone)) {
 		answerError(w, err)
 		return
 	}

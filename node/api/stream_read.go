@@ -43,6 +43,9 @@ func (s *stream) readSome(ctx context.Context, d *msgpack.Decoder, in *inlet, ro
 	} else if err != nil {
 		return errNoArray(err)
 	}
+	if err := s.node.Gone(); err != nil {
+		return err
+	}
 	room = min(room, cap(in.bytes)/listedBytes)
 	first, count, length := consecutive(arrived, room, s.node.PayloadLimit())
 	if count == 0 {

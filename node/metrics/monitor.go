@@ -41,6 +41,7 @@ type host interface {
 	Log() logrus.FieldLogger
 	Healthy(ctx context.Context) error
 	Ready(ctx context.Context) error
+	Gone() error
 	Vitals() node.Vitals
 	LinkFiles() *secure.Watch
 	Space() (storage.Space, error)
@@ -65,6 +66,19 @@ type Status struct {
 	Replica   *Replica
 	// NoHistory is set beside Node if the process does not deliver: see node.Node.KeepsHistory.
 	NoHistory bool
+}
+
+// Damaged returns the files of the history and the snapshot that the process has found damaged.
+func (s Status) Damaged() (files []string) {
+	if s.Node != nil {
+		for _, d := range s.Node.Damaged {
+			files = append(files, d.File)
+		}
+	}
+	if s.Replica != nil && s.Replica.DamagedImage != "" {
+		files = append(files, s.Replica.DamagedImage)
+	}
+	return files
 }
 
 // checkup is the answer of the event loop to a scrape.
@@ -127,6 +141,9 @@ func (m *Monitor) Leader() process.ID { return m.subject.Leader() }
 // Healthy returns nil if the process works: see node.Node.Healthy and node.Registers.Healthy.
 func (m *Monitor) Healthy(ctx context.Context) error { return m.subject.Healthy(ctx) }
 
+// Gone is node.Node.Gone.
+func (m *Monitor) Gone() error { return m.subject.Gone() }
+
 // Ready returns nil if the process can serve: see node.Node.Ready, node.Registers.Ready and OfReplica.
 func (m *Monitor) Ready(ctx context.Context) error { return m.subject.Ready(ctx) }
 
@@ -142,8 +159,11 @@ func (m *Monitor) collect(out emitter) {
 		answered)
 	out.flag("paxon_healthy", "1 if the process works, as /healthz says.", c.healthy)
 	out.flag("paxon_ready", "1 if the process can serve, as /readyz says.", c.ready)
+	out.flag("paxon_directory_gone", "1 if the directory was removed or moved.", m.Gone() != nil)
 	if c.Node != nil {
 		collectNode(out, *c.Node)
+		out.gauge("paxon_damaged_files", "Files of the history and snapshots that were found damaged.",
+			float64(len(c.Damaged())))
 	}
 	if c.Registers != nil {
 		collectRegisters(out, *c.Registers)

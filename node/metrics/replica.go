@@ -28,6 +28,8 @@ type Replica struct {
 	ClockOffset, TimeAhead time.Duration
 	// Stalled says that the machine is too far behind to serve.
 	Stalled bool
+	// DamagedImage is that of machine.Status.
+	DamagedImage string
 }
 
 // OfReplica observes a process with a state machine. Programs call machine.Replica.Monitor instead. The

@@ -201,15 +201,22 @@ package storage
 //     are written to.
 //   - In a directory whose last build did not write down where the log ends, a cut between two records.
 //   - Damage behind the end of a segment. Nothing reads that.
+//   - A whole block of 32 KiB that a disk has written over another one of the same segment, if both lie
+//     within long batches. The checksum of a chunk covers the number of its segment, but not its offset.
+//     Readers and backups then get wrong bytes. A misplaced page of 4 KiB is noticed.
 //
 // The error says what to do:
 //
 //   - history/ can always be removed. Open makes it anew from the log. Index records stay in the segments
-//     for as long as the batches do, even when they are forgotten.
+//     for as long as the batches do, even when they are forgotten. If damage has taken an index record, its
+//     batches cannot be read, and all others can.
 //   - agreed.json, peers.json, starts.json and newest can be removed if they are damaged, and are written
 //     again.
-//   - If identity.json or a segment is damaged, promises of the process are lost. Restore the file as it
-//     was, or give the process up: it must not start on an empty or older directory.
+//   - Damage that only a read of the history meets has taken decided batches, and no promise. The storage
+//     goes on.
+//   - If Open refuses identity.json or a segment, promises may be lost. Restore the file as it was, or
+//     replace the process once a majority serves without it. It must not start on an empty or older
+//     directory.
 //
 // After a CorruptError of Open nothing that can be read has changed in the directory, except that Pebble
 // may have begun files of its own.

@@ -24,8 +24,8 @@ type CorruptError struct {
 }
 
 func (e *CorruptError) Error() string {
-	remedy := cmp.Or(e.Remedy, "restore the file as it was, or give up this process: its promises are lost, "+
-		"so it must not start on an empty or older directory")
+	remedy := cmp.Or(e.Remedy, "restore the file as it was, or replace this process once a majority serves "+
+		"without it; until then keep its directory, and never start it on an empty or older one")
 	return fmt.Sprintf("%s is corrupt at offset %d: %s; %s", e.File, e.Offset, e.What, remedy)
 }
 
@@ -59,7 +59,8 @@ type RecordsError struct {
 
 func (e *RecordsError) Error() string {
 	return fmt.Sprintf("%s has records in the format %s, expected %s: run the build that has written them, "+
-		"or give up this process and start another one with a new id and a new directory",
+		"or, once a majority serves without it, give up this process and start another one with a new id "+
+		"and a new directory",
 		e.Dir, e.Found, e.Wanted)
 }
 

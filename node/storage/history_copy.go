@@ -22,7 +22,7 @@ func (h *History) Copy(
 	if l < h.first.Load() {
 		return parts, 0, nil // It was dropped meanwhile, as in readSome.
 	}
-	if err != nil {
+	if err != nil && len(all) <= len(parts) { // Otherwise the error is about a later instance.
 		return parts, 0, h.files.explain(err)
 	}
 	return all, rest, nil
@@ -47,7 +47,7 @@ func (t *tail) copy(parts [][]byte, p []byte, from uint64, most, offset int) (_ 
 	return parts, rest, true
 }
 
-// copyRows is Copy of at most so many batches from the disk.
+// copyRows is Copy of at most so many batches from the disk. With an error it returns those before it.
 func (h *History) copyRows(
 	parts [][]byte, p []byte, from uint64, most, offset int,
 ) (_ [][]byte, rest int, _ error) {
@@ -64,14 +64,14 @@ func (h *History) copyRows(
 		if offset == 0 { // The head of the entry shows that the row is right.
 			head = append(head[:0], make([]byte, w.skip)...)
 			if _, err := r.batch(from+uint64(i), w, head); err != nil {
-				return nil, 0, err
+				return parts, 0, err
 			}
 		}
 		left := max(int(w.length)-offset, 0)
 		n := min(left, len(p))
 		if n > 0 {
 			if err := r.read(w.segment, p[:n], behind(w.offset, int64(w.skip)+int64(offset))); err != nil {
-				return nil, 0, err
+				return parts, 0, err
 			}
 		}
 		parts, p, rest, offset = append(parts, p[:n:n]), p[n:], left-n, 0

@@ -7,8 +7,9 @@ import (
 )
 
 // ReadAt returns the batches from an instance on, in order: as many as fit into maxBytes, and at least
-// one. It returns none if from is out of bounds. The batches must not be changed: those at the end of the
-// history are not copies, see Options.TailBytes.
+// one. It returns none if from is out of bounds. It ends before a batch that cannot be read, so an error is
+// about instance from. The batches must not be changed: those at the end of the history are not copies, see
+// Options.TailBytes.
 func (h *History) ReadAt(from register.Instance, maxBytes int) ([]register.Value, error) {
 	return h.readSome(from, math.MaxInt32, maxBytes)
 }
@@ -38,10 +39,11 @@ func (h *History) readSome(from register.Instance, most, maxBytes int) ([]regist
 		if uint64(from) < h.first.Load() {
 			return nil, nil // It was dropped meanwhile. Its file may be reused, or a row be that of Begin.
 		}
-		if err != nil {
+		if batches = append(batches, read...); err != nil && len(batches) > 0 {
+			return batches, nil
+		} else if err != nil {
 			return nil, h.files.explain(err)
 		}
-		batches = append(batches, read...)
 		l += uint64(len(read))
 		for _, b := range read {
 			left -= len(b)
@@ -50,7 +52,7 @@ func (h *History) readSome(from register.Instance, most, maxBytes int) ([]regist
 }
 
 // readRows reads the batches of some rows into one piece of memory. The first row is that of instance
-// from.
+// from. With an error it returns the batches before it.
 func (h *History) readRows(from uint64, rows []row) ([]register.Value, error) {
 	size := 0
 	for _, r := range rows {
@@ -64,7 +66,7 @@ func (h *History) readRows(from uint64, rows []row) ([]register.Value, error) {
 		n := int(w.skip) + int(w.length)
 		batch, err := r.batch(from+uint64(i), w, memory[:n:n])
 		if err != nil {
-			return nil, err
+			return batches, err
 		}
 		memory = memory[n:]
 		batches = append(batches, batch)

@@ -156,7 +156,8 @@ func (d *Stopped) Bounds() (first, next register.Instance) { return d.storage.Hi
 func (d *Stopped) Batches(
 	from register.Instance, yield func(l register.Instance, batch register.Value) bool,
 ) error {
-	return d.storage.History.Stored(from, yield)
+	return withRemedy(d.storage.History.Stored(from, yield),
+		"keep this directory, and take that batch from another process")
 }
 
 // Close frees the directory.

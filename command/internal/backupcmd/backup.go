@@ -79,7 +79,8 @@ func writePrivate(file string, write func(io.Writer) error) error {
 	return output.Write(file, output.Private, write)
 }
 
-// fetch copies a backup from the first process that gives one, and verifies it on the way.
+// fetch copies a backup from the first process that gives one, and verifies it on the way. The others may
+// complete a history.
 func (b *Backup) fetch(ctx context.Context, out io.Writer) (backup.Summary, error) {
 	sources, err := b.sources()
 	if err != nil {
@@ -87,7 +88,7 @@ func (b *Backup) fetch(ctx context.Context, out io.Writer) (backup.Summary, erro
 	}
 	var failures error
 	for _, s := range sources {
-		summary, begun, err := s.copy(ctx, out, b.Timeout+silence)
+		summary, begun, err := s.copy(ctx, out, sources)
 		if err == nil {
 			return summary, nil
 		}
@@ -116,7 +117,7 @@ func (b *Backup) salvage(ctx context.Context, out io.Writer) (summary backup.Sum
 // Verify reads a whole backup, and describes it.
 func Verify(ctx context.Context, file string, s Streams) error {
 	summary, err := readFile(ctx, file, "verify", s, func(r io.Reader) (backup.Summary, error) {
-		verify, whole, err := recognize(ctx, r)
+		_, verify, whole, err := recognize(ctx, r)
 		if err != nil {
 			return backup.Summary{}, err
 		}

@@ -19,6 +19,7 @@ import (
 	"paxon/command/internal/clientcmd"
 	"paxon/command/internal/kvcmd"
 	"paxon/node/backup"
+	"paxon/register"
 )
 
 // silence is how long a process may send nothing, beyond its wait for a quorum.
@@ -26,8 +27,9 @@ const silence = 20 * time.Second
 
 // source is a running process that gives backups.
 type source struct {
-	name string
-	open func(ctx context.Context) (io.ReadCloser, error)
+	name     string
+	patience time.Duration // How long it may send nothing.
+	open     func(ctx context.Context, from register.Instance) (io.ReadCloser, error)
 }
 
 // sources returns the processes of --to. The error is a *cli.UsageError.
@@ -49,7 +51,7 @@ func (b *Backup) sources() (all []source, err error) {
 	}
 	for _, address := range addresses {
 		access := kvcmd.Access{Password: b.Password, PasswordFile: b.PasswordFile, Files: files}
-		s, err := overRedis(address, access)
+		s, err := b.overRedis(address, access)
 		if err != nil {
 			return nil, err
 		}
@@ -58,24 +60,25 @@ func (b *Backup) sources() (all []source, err error) {
 	return all, nil
 }
 
-// copy copies a backup and verifies it. Begun says whether out has got a part.
-func (s source) copy(
-	ctx context.Context, out io.Writer, patience time.Duration,
-) (summary backup.Summary, begun bool, err error) {
+// read calls use with a backup of the source: the whole one, or one that has the instance from.
+func (s source) read(
+	ctx context.Context, from register.Instance, use func(context.Context, io.Reader) error,
+) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	silent := fmt.Errorf("%s has sent nothing for %v", s.name, patience)
-	timer := time.AfterFunc(patience, func() { cancel(silent) })
+	silent := fmt.Errorf("%s has sent nothing for %v", s.name, s.patience)
+	timer := time.AfterFunc(s.patience, func() { cancel(silent) })
 	defer timer.Stop()
-	body, err := s.open(ctx)
+	body, err := s.open(ctx, from)
 	if err != nil {
-		return summary, false, cmp.Or(context.Cause(ctx), err)
+		return cmp.Or(context.Cause(ctx), err)
 	}
 	defer body.Close() //nolint:errcheck // It was only read.
-	verify, whole, err := recognize(ctx, watched{body, timer, patience})
-	if begun = err == nil; begun {
-		summary, err = verify(ctx, io.TeeReader(whole, out))
-	}
+	return s.explain(ctx, use(ctx, watched{body, timer, s.patience}))
+}
+
+// explain words the error of reading a backup. Nil stays nil.
+func (s source) explain(ctx context.Context, err error) error {
 	if _, cut := errors.AsType[*backup.InvalidError](err); cut {
 		err = fmt.Errorf("%s has sent no whole backup: see its log, and try again: %w",
 			s.name, errors.Unwrap(err))
@@ -83,6 +86,27 @@ func (s source) copy(
 	if err != nil {
 		err = cmp.Or(context.Cause(ctx), err)
 	}
+	return err
+}
+
+// copy copies a backup and verifies it. Begun says whether out has got a part. The rest of a history that
+// breaks off comes from any of all.
+func (s source) copy(
+	ctx context.Context, out io.Writer, all []source,
+) (summary backup.Summary, begun bool, err error) {
+	err = s.read(ctx, 0, func(watching context.Context, r io.Reader) error {
+		h, verify, whole, err := recognize(watching, r)
+		switch begun = err == nil; {
+		case begun && h.Kind == backup.Broadcast:
+			summary, err = backup.Write(ctx, out, h, func(to *backup.Writer) error {
+				c := &history{header: h, to: to, next: h.First}
+				return c.complete(ctx, all, s.explain(watching, c.add(watching, whole)))
+			})
+		case begun:
+			summary, err = verify(watching, io.TeeReader(whole, out))
+		}
+		return err
+	})
 	return summary, begun, err
 }
 
@@ -90,13 +114,14 @@ func (s source) copy(
 type verifier func(context.Context, io.Reader) (backup.Summary, error)
 
 // recognize tells the backup of a state machine from the others by its beginning. Whole yields all of r.
-func recognize(ctx context.Context, r io.Reader) (verify verifier, whole io.Reader, err error) {
+// The header is zero for a state machine.
+func recognize(ctx context.Context, r io.Reader) (h backup.Header, _ verifier, whole io.Reader, err error) {
 	var begun bytes.Buffer
-	_, _, err = backup.Peek(ctx, io.TeeReader(r, &begun))
+	h, _, err = backup.Peek(ctx, io.TeeReader(r, &begun))
 	if whole = io.MultiReader(&begun, r); errors.Is(err, backup.ErrImage) {
-		return backup.VerifyImage, whole, nil
+		return h, backup.VerifyImage, whole, nil
 	}
-	return backup.Verify, whole, err
+	return h, backup.Verify, whole, err
 }
 
 // watched is a reader whose timer runs during each Read. A slow consumer does not count.
@@ -114,25 +139,36 @@ func (w watched) Read(p []byte) (int, error) {
 
 func (b *Backup) overHTTP(c *client.Client) source {
 	query := url.Values{"stale": {strconv.FormatBool(b.Stale)}, "timeout": {b.Timeout.String()}}
-	return source{c.BaseURL(), func(ctx context.Context) (io.ReadCloser, error) {
-		response, err := c.Do(ctx, http.MethodGet, "/v1/backup?"+query.Encode(), nil, nil)
+	whole := "/v1/backup?" + query.Encode()
+	open := func(ctx context.Context, from register.Instance) (io.ReadCloser, error) {
+		path := whole
+		if from > 0 {
+			path += fmt.Sprintf("&from=%d", from)
+		}
+		response, err := c.Do(ctx, http.MethodGet, path, nil, nil)
+		if old, ok := errors.AsType[*client.RefusedError](err); ok && from > 0 &&
+			old.Code == http.StatusBadRequest { // An earlier release gives no parts.
+			response, err = c.Do(ctx, http.MethodGet, whole, nil, nil)
+		}
 		if refused, ok := errors.AsType[*client.RefusedError](err); ok && refused.Status == "no quorum" {
 			return nil, fmt.Errorf("%w: see --timeout and --stale", err)
 		} else if err != nil {
 			return nil, clientcmd.Advise(err)
 		}
 		return response.Body, nil
-	}}
+	}
+	return source{c.BaseURL(), b.Timeout + silence, open}
 }
 
-func overRedis(address string, access kvcmd.Access) (source, error) {
+func (b *Backup) overRedis(address string, access kvcmd.Access) (source, error) {
 	u, err := url.Parse(address)
 	if err != nil || u.Scheme != "redis" && u.Scheme != "rediss" || u.Port() == "" || u.User != nil {
 		return source{}, cli.Usagef("--to: expected redis://HOST:PORT or rediss://HOST:PORT in each, " +
 			"and a password by --password-file")
 	}
 	access.TLS = u.Scheme == "rediss"
-	return source{u.Host, func(ctx context.Context) (io.ReadCloser, error) {
+	open := func(ctx context.Context, _ register.Instance) (io.ReadCloser, error) {
 		return access.OpenBackup(ctx, u.Host)
-	}}, nil
+	}
+	return source{u.Host, b.Timeout + silence, open}, nil
 }

@@ -101,6 +101,10 @@ func overviewOf(answers []answer[client.Status], now time.Time) overview {
 		r.Role = roleOf(id, v.Leader, newest)
 		v.Serves, highest = v.Serves || r.State == ready, max(highest, r.Next)
 		v.Processes = append(v.Processes, r)
+		if r.own != nil && len(r.own.Damaged) > 0 {
+			v.Problems = append(v.Problems, fmt.Sprintf("%v has found damage in %s: keep it running, and "+
+				`see "A file is damaged" in docs/operations.md`, id, strings.Join(r.own.Damaged, ", ")))
+		}
 	}
 	if newest.Byzantine != nil {
 		highest = v.distrust(answers)

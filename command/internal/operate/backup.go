@@ -23,7 +23,8 @@ func newBackupCommand() *cobra.Command {
 		Long: `Save the history of a broadcast cluster, or the keys of a store, while it runs.
 The backup has everything that was acknowledged before it began. FILE appears
 once it is complete, and "-" is standard output. "paxon restore" begins a new
-cluster on it.
+cluster on it. If a process cannot read a part of its history, the other
+processes of --to supply that part.
 
 For a store, --to is redis://HOST:PORT, or rediss:// for TLS. Only the engine
 ordered gives all keys as of one moment.

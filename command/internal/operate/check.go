@@ -1,11 +1,13 @@
 package operate
 
 import (
+	"cmp"
 	"os"
 	"slices"
 
 	"github.com/spf13/cobra"
 
+	"paxon/command/internal/backupcmd"
 	"paxon/command/internal/cli"
 	"paxon/command/internal/nodecmd"
 	"paxon/node"
@@ -13,9 +15,10 @@ import (
 
 func newCheckCommand(p cli.Program) *cobra.Command {
 	k := nodecmd.Check{Program: p}
+	var dir string
 	c := &cobra.Command{
 		Use:   "check --config FILE...",
-		Short: "Check the configuration of a process, or compare those of a cluster",
+		Short: "Check the configuration or the data of a process, or compare configurations",
 		Long: `Check a node.yaml or a kv.yaml, and print how it is understood. The check covers:
 
   - every key, with the PAXON_* variables that override it;
@@ -31,14 +34,29 @@ Several files are also compared: they must describe different processes of one
 cluster. The environment is ignored then. Without a file, the environment alone
 is checked.
 
-The exit status is 0 if all is valid, and 2 after a mistake.`,
+With --dir the command checks data instead. It reads all records, the history
+and the snapshots of a stopped process, and names each damaged file.
+
+The exit status is 0 if all is valid, 2 after a mistake, and 1 after damage.`,
 		Example: `  # Before a start or a restart, as the user of the process.
   paxon check --config /etc/paxon/node.yaml
 
   # Compare the files of a cluster before they are copied to its machines.
-  paxon check --keys-only 1.yaml 2.yaml 3.yaml`,
+  paxon check --keys-only 1.yaml 2.yaml 3.yaml
+
+  # Look for damage in old data.
+  paxon check --dir /var/lib/paxon`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(c *cobra.Command, args []string) error {
+			if c.Flags().Changed("dir") {
+				if dir == "" || len(args) > 0 {
+					return cli.Usagef("--dir: expected the directory of a stopped process, and no file")
+				}
+				if err := cmp.Or(alone(c.Flags(), "dir"), cli.CheckDirectory("dir", dir)); err != nil {
+					return err
+				}
+				return backupcmd.Check(c.Context(), dir, c.OutOrStdout())
+			}
 			k.Files, k.Environment = append(k.Files, args...), os.Environ()
 			if slices.Contains(k.Files, "") ||
 				len(k.Files) == 0 && !(node.Source{Environment: k.Environment}).Has("cluster") {
@@ -51,5 +69,6 @@ The exit status is 0 if all is valid, and 2 after a mistake.`,
 	c.Flags().StringArrayVar(&k.Files, "config", nil, "configuration `FILE`; more may follow")
 	c.Flags().BoolVar(&k.KeysOnly, "keys-only", false,
 		"do not look at directories and other files, because the process runs elsewhere")
+	c.Flags().StringVar(&dir, "dir", "", "read all data in the `DIRECTORY` of a stopped process instead")
 	return c
 }

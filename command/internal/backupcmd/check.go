@@ -1,0 +1,29 @@
+package backupcmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"paxon/machine"
+	"paxon/node"
+	"paxon/node/storage"
+)
+
+// Check reads all data in the directory of a stopped process. The error names each damaged file.
+func Check(ctx context.Context, dir string, out io.Writer) (err error) {
+	s, err := node.OpenSurvivor(dir, storage.Options{})
+	if _, runs := errors.AsType[*storage.LockedError](err); runs {
+		return fmt.Errorf("%s is in use by a running process: take a backup, and stop it", dir)
+	} else if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, s.Close()) }()
+	if err := errors.Join(s.Check(ctx), machine.CheckSnapshots(ctx, s)); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(out, "%s: the records, the history and the snapshots of %v are whole\n",
+		dir, s.Identity.Process)
+	return err
+}

@@ -1,0 +1,61 @@
+package backupcmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"paxon/node/backup"
+	"paxon/register"
+)
+
+// history is the backup of a broadcast cluster that is being written. Its first source gives the header. If
+// that source fails, any source gives the next batches. So each batch must be whole at only one of them.
+type history struct {
+	header backup.Header
+	to     *backup.Writer
+	next   register.Instance
+	failed error // Of the output. No other source helps then.
+}
+
+// complete asks the sources for the batches that the first one has not given, because of an error. It stays
+// with a source while that helps, and gives up once none does.
+func (c *history) complete(ctx context.Context, sources []source, first error) error {
+	var failures []error
+	for at := 0; c.next < c.header.Next && c.failed == nil; {
+		if len(failures) == len(sources) || ctx.Err() != nil {
+			return errors.Join(first, errors.Join(failures...))
+		}
+		before := c.next
+		if err := sources[at%len(sources)].read(ctx, before, c.add); c.next == before {
+			failures, at = append(failures, err), at+1
+		} else {
+			failures = nil
+		}
+	}
+	return c.failed
+}
+
+// add copies those batches of a backup that come next. It fails if there are none.
+func (c *history) add(ctx context.Context, from io.Reader) error {
+	_, err := backup.Read(ctx, from, func(r *backup.Reader) error {
+		h := r.Header()
+		if h.Kind != backup.Broadcast || h.Cluster != c.header.Cluster || c.next < h.First || h.Next <= c.next {
+			return fmt.Errorf("%v has the instances %d to %d of the cluster %q: expected instance %d of %q",
+				h.Process, h.First, h.Next-1, h.Cluster, c.next, c.header.Cluster)
+		}
+		l := h.First
+		for batch, err := range r.Batches() {
+			if err == nil && l == c.next && l < c.header.Next {
+				c.failed, c.next = c.to.Batch(batch), l+1
+				err = c.failed
+			}
+			if l++; err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return err
+}
