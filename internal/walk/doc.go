@@ -1,7 +1,8 @@
 // Package walk is an operator's random walk on the real host. It draws steps from the manual, and carries
 // them out on a cluster of package nodetest, in virtual time. It reaches what the simulator lacks:
 // addresses, restores, retention and the files of a machine. Every third walk is tended, and every fourth
-// has thin links: see Setting. Every sixth follows procedures of the manual under load.
+// has thin links: see Setting. Every sixth follows procedures of the manual under load. Every twelfth has
+// damage in old files and snapshots, and only these have Durable machines.
 //
 //	Uses       node/nodetest, machine, kv/ordered; sim/shrink
 //	Requests   Draw(t, seed); Script.Play, Script.Shorten
@@ -25,6 +26,8 @@
 //	OW11 Once      on thin links, a process gets little more than the bytes that it lacks
 //	OW12 Unhindered  a healthy quorum waits for nobody: during a procedure it answers each write in a time
 //	               that no backlog prolongs, and it removes a dead member although its link is full
+//	OW14 Named     a process names a damaged file in its status; a damaged snapshot stays until the replica
+//	               has a state again
 //
 // A walk ends with the start of all processes that still have a directory. The cluster must then serve.
 // The directory of a process is deleted as soon as it stops after its removal. So OW2 also fails if that

@@ -124,6 +124,8 @@ func (d *drawer) step(o *operator) Step {
 		s.N = d.IntN(2)
 	case Roll:
 		s.Q, s.N = pick(d, o.now.Members...), pick(d, window-1, 3*window)
+	case RotHistory, RotSnapshot:
+		s.Q, s.N, s.Haste = pick(d, 0, pick(d, o.now.Members...)), d.IntN(2), 0
 	case Evict:
 		s.Q = pick(d, 0, 0, fresh)
 	case MoveAll, Leftover:

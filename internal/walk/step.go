@@ -1,6 +1,7 @@
 package walk
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -41,6 +42,9 @@ const (
 	Evict    // Kill P. Remove it on a full link, or replace it by the newcomer Q if any.
 	Freeze   // Pause the leader while the non-voter P has a backlog on a thinner line.
 	Leftover // Run a process of an earlier cluster. With N = 1, all others restart beside it.
+	// These kinds flip bits at P, and at Q unless that is 0.
+	RotHistory  // In an old batch. With N = 1, a further member is lost.
+	RotSnapshot // In the snapshots, or in the head of a Durable machine.
 	// The other kinds are for tended walks.
 	Join      // The newcomer Q joins under a new name. N is a Joiner.
 	Rejoin    // The newcomer Q joins under the name of P, whose directory is gone, and with the same file.
@@ -87,10 +91,7 @@ type Step struct {
 
 // String tells an operator what to do.
 func (s Step) String() string {
-	words := s.fault()
-	if words == "" {
-		words = s.command()
-	}
+	words := cmp.Or(s.fault(), s.rotWords(), s.command())
 	if s.At != 0 {
 		words += fmt.Sprintf(" (at %v)", s.At)
 	}

@@ -39,6 +39,8 @@ func (o *operator) can(s Step) bool {
 		return o.backup != nil
 	case Roll, Evict, Freeze, Leftover:
 		return o.canFollow(s)
+	case RotHistory, RotSnapshot:
+		return o.canRot(s)
 	case Join, Rejoin, Cut, Partition, Mend, Pause, Block, Wait:
 		return o.Tended && o.canTend(s)
 	default:
@@ -93,6 +95,10 @@ func (o *operator) take(s Step) {
 		o.freeze(s.P)
 	case Leftover:
 		o.leftover(s.N == 1)
+	case RotHistory:
+		o.rotHistory(without([]process.ID{s.P, s.Q}, 0), s.N == 1)
+	case RotSnapshot:
+		o.rotSnapshots(without([]process.ID{s.P, s.Q}, 0))
 	case Join, Rejoin, Cut, Partition, Mend, Pause, Block, Wait:
 		must = false
 		o.tend(s)
