@@ -168,7 +168,8 @@ func (s Status) ready() error {
 	}
 	if s.LeftBehind > 0 {
 		return &StalledError{fmt.Sprintf("%v cannot catch up: it needs instance %d next, and the others "+
-			"have only those from %d on: replace it by \"paxon members replace\"",
+			"have only those from %d on: replace it by \"paxon members replace\", unless a process that is "+
+			"down has that instance",
 			s.Process, s.NextBatch, s.LeftBehind)}
 	}
 	ahead := s.NextBatch + 1

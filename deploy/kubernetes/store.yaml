@@ -105,8 +105,8 @@ spec:
             httpGet: {path: /healthz, port: http}
             periodSeconds: 2
             failureThreshold: 450
-          livenessProbe: # It does not depend on other processes.
-            httpGet: {path: /healthz, port: http}
+          livenessProbe: # It does not depend on other processes, and spares one that has lost its volume.
+            httpGet: {path: "/healthz?exclude=directory", port: http}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6

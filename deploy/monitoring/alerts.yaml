@@ -17,11 +17,25 @@ groups:
           summary: "{{ $labels.instance }} of {{ $labels.job }} does not answer scrapes."
 
       - alert: PaxonProcessStalled
-        expr: paxon_healthy == 0
+        expr: paxon_healthy == 0 unless paxon_directory_gone == 1
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: The event loop or the disk of {{ $labels.process }} of {{ $labels.job }} is blocked.
+
+      - alert: PaxonDirectoryGone
+        expr: paxon_directory_gone == 1
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.process }} of {{ $labels.job }} has lost its directory. Do not restart it."
+
+      - alert: PaxonFileDamaged
+        expr: paxon_damaged_files > 0
+        for: 0m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.process }} of {{ $labels.job }} has a damaged file. Keep it running."
 
       - alert: PaxonProcessNotReady
         expr: paxon_ready == 0

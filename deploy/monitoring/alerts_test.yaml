@@ -45,6 +45,28 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'paxon_healthy{job="paxon", instance="a", process="p1"}', values: 1 1 0x10}
+      - {series: 'paxon_directory_gone{job="paxon", instance="a", process="p1"}', values: 0 0 1x10}
+      - {series: 'paxon_damaged_files{job="paxon", instance="a", process="p1"}', values: 0 0 2x10}
+    alert_rule_test:
+      - {alertname: PaxonDirectoryGone, eval_time: 1m}
+      - {alertname: PaxonFileDamaged, eval_time: 1m}
+      - {alertname: PaxonProcessStalled, eval_time: 5m}
+      - alertname: PaxonDirectoryGone
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: p1 of paxon has lost its directory. Do not restart it.
+      - alertname: PaxonFileDamaged
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: p1 of paxon has a damaged file. Keep it running.
+
+  - interval: 1m
+    input_series:
       - {series: 'paxon_ready{job="paxon", instance="a", process="p1"}', values: 1 0x10}
     alert_rule_test:
       - {alertname: PaxonProcessNotReady, eval_time: 5m}

@@ -83,7 +83,7 @@ func (o *operator) readFile(id process.ID, path string) []byte {
 	if err != nil {
 		o.fail(Named, "%s is gone, although nothing has replaced it: %v", path, err)
 	}
-	defer f.Close() //nolint:errcheck // It was only read.
+	defer f.Close()             //nolint:errcheck // It was only read.
 	content, _ := io.ReadAll(f) // A file in memory does not fail.
 	return content
 }

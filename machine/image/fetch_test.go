@@ -36,14 +36,17 @@ func TestIM3FetchResumesAfterACut(t *testing.T) {
 	}
 }
 
-func TestAServerDiscardsItsDamagedImage(t *testing.T) {
+func TestAServerSetsItsDamagedImageAside(t *testing.T) {
 	from, other, to := open(t, vfs.NewMem()), open(t, vfs.NewMem()), open(t, vfs.NewMem())
 	b := save(t, from, 7, large)
 	alter(t, from, flip(blockBytes+99))
 	fetched, served := fetch(t, to, from, b, uncut)
 	require.ErrorIs(t, fetched, ErrGone)
 	require.ErrorIs(t, served, state.ErrDamaged)
-	require.Empty(t, names(t, from))
+	require.Zero(t, from.Newest())
+	require.Len(t, names(t, from), 1)
+	save(t, from, 8, small)
+	require.Len(t, names(t, from), 1, "the new image replaces it")
 
 	save(t, other, 7, large)
 	require.NoError(t, errors.Join(fetch(t, to, other, b, uncut)))

@@ -50,7 +50,7 @@ func TestReplaceAndPrune(t *testing.T) {
 	require.Zero(t, s.Newest())
 }
 
-func TestOpenDiscardsDamagedImages(t *testing.T) {
+func TestOpenSetsDamagedImagesAside(t *testing.T) {
 	for _, damage := range []func([]byte) []byte{
 		flip(0), flip(11), flip(99), flip(2*blockBytes + 99),
 		cut(0), cut(preambleBytes + blockBytes), cut(2*blockBytes + 99),
@@ -59,8 +59,15 @@ func TestOpenDiscardsDamagedImages(t *testing.T) {
 		save(t, s, 9, large)
 		alter(t, s, damage)
 		older := save(t, s, 5, small)
-		require.Equal(t, older, open(t, s.fs).Newest())
-		require.Len(t, names(t, s), 1)
+		s = open(t, s.fs)
+		require.Equal(t, older, s.Newest())
+		save(t, s, 8, small)
+		require.NoError(t, errors.Join(s.Replaced(8), s.Prune(99, nil)))
+		path, err := s.Damaged()
+		require.Equal(t, s.path(names(t, s)[0]), path, "no older state replaces it")
+		require.ErrorContains(t, err, path+": the file is damaged: from byte")
+		require.NoError(t, s.Replaced(9))
+		require.Empty(t, names(t, s))
 	}
 }
 
@@ -77,10 +84,10 @@ func TestOpenRefusesForeignImages(t *testing.T) {
 	require.ErrorContains(t, err, "expected 0 or more")
 }
 
-func TestReadImageDiscardsOnlyDamagedImages(t *testing.T) {
+func TestReadImageSetsOnlyDamagedImagesAside(t *testing.T) {
 	s := open(t, vfs.NewMem())
 	other, _ := encode(t, testHead, small)
-	for _, damage := range []func(){
+	for i, damage := range []func(){
 		func() { alter(t, s, flip(blockBytes+99)) },
 		func() { alter(t, s, func([]byte) []byte { return other }) },
 		func() { require.NoError(t, s.fs.Remove(s.path(names(t, s)[0]))) },
@@ -93,7 +100,9 @@ func TestReadImageDiscardsOnlyDamagedImages(t *testing.T) {
 		damage()
 		require.ErrorIs(t, s.ReadImage(b, drain), state.ErrDamaged)
 		require.Zero(t, s.Newest())
-		require.Empty(t, names(t, s))
+		path, _ := s.Damaged()
+		require.Equal(t, i < 2, path != "", "the last one is missing")
+		require.Equal(t, i < 2, len(names(t, s)) == 1)
 	}
 }
 

@@ -63,7 +63,7 @@ func (f *files) WriteImage(l register.Instance, head []byte, body func(io.Writer
 }
 
 func (f *files) ReadImage(_ state.Base, read func([]byte, io.Reader) error) error {
-	return read(f.image, nil)
+	return read(f.image, io.MultiReader())
 }
 
 var config = state.Config{

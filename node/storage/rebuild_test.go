@@ -93,3 +93,39 @@ func TestIndexRecordsStayWithTheirBatches(t *testing.T) {
 	require.EqualValues(t, 1, first)
 	require.Equal(t, []string{"first", "second", "third"}, batches)
 }
+
+// Damage in an old segment costs a rebuilt history only batches near it. Their error names the file.
+func TestTheHistoryIsMadeAnewAroundDamage(t *testing.T) {
+	const batches, damaged = 400, testDir + "/log/000002.seg"
+	fs := vfs.NewMem()
+	options := Options{FS: fs, SegmentBytes: 8 * blockBytes}
+	s, err := Open(testDir, testIdentity, options)
+	require.NoError(t, err)
+	for l := range batches {
+		s.History.Append(patterned(4000+l, 1), false)
+		require.NoError(t, forceHistory(s.History))
+		if l%20 == 0 {
+			flushTable(t, s)
+		}
+	}
+	require.NoError(t, s.Close())
+	content, err := fs.UnsafeGetFileDataBuffer(damaged)
+	require.NoError(t, err)
+	clear(content[2*blockBytes+99 : 4*blockBytes+99])
+
+	stopped, err := OpenStopped(testDir, options)
+	require.NoError(t, err)
+	lost := 0
+	for l := range batches {
+		err := stopped.Batches(register.Instance(l+1), func(_ register.Instance, b register.Value) bool {
+			require.EqualValues(t, patterned(4000+l, 1), b)
+			return false
+		})
+		if err != nil {
+			require.ErrorContains(t, err, damaged+" is corrupt")
+			lost++
+		}
+	}
+	require.InDelta(t, 3*blockBytes/4100, lost, 3, "the batches of three blocks")
+	require.NoError(t, stopped.Close())
+}

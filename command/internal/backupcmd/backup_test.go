@@ -24,6 +24,7 @@ import (
 	"paxon/node/backup"
 	"paxon/node/nodetest"
 	"paxon/process"
+	"paxon/register"
 )
 
 func command(t *testing.T, to ...string) *Backup {
@@ -84,13 +85,13 @@ func TestAFileIsPrivateAndWhole(t *testing.T) {
 	cut := serve(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = w.Write(whole[:len(whole)-1])
 	}))
-	err = command(t, cut, serve(t, working)).Take(t.Context(), file, Streams{})
+	err = command(t, cut).Take(t.Context(), file, Streams{})
 	require.ErrorContains(t, err, cut+" has sent no whole backup")
 	for n := len(whole) - 100; n < len(whole); n++ {
-		part := source{open: func(context.Context) (io.ReadCloser, error) {
+		part := source{patience: time.Minute, open: func(context.Context, register.Instance) (io.ReadCloser, error) {
 			return io.NopCloser(bytes.NewReader(whole[:n])), nil
 		}}
-		_, _, err := part.copy(t.Context(), io.Discard, time.Minute)
+		_, _, err := part.copy(t.Context(), io.Discard, nil)
 		require.Error(t, err, "a proxy has ended the answer after %d bytes", n)
 	}
 	left, err := filepath.Glob(file + "*")
@@ -100,11 +101,11 @@ func TestAFileIsPrivateAndWhole(t *testing.T) {
 }
 
 func TestASilentProcessIsGivenUp(t *testing.T) {
-	s := source{"p1", func(ctx context.Context) (io.ReadCloser, error) {
+	s := source{"p1", time.Millisecond, func(ctx context.Context, _ register.Instance) (io.ReadCloser, error) {
 		<-ctx.Done()
 		return nil, ctx.Err()
 	}}
-	_, begun, err := s.copy(t.Context(), io.Discard, time.Millisecond)
+	_, begun, err := s.copy(t.Context(), io.Discard, nil)
 	require.ErrorContains(t, err, "p1 has sent nothing")
 	require.False(t, begun)
 }
