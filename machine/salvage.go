@@ -110,7 +110,7 @@ func salvage(ctx context.Context, s *node.Survivor, c state.Config, m Machine) (
 	return a, nil
 }
 
-// CheckSnapshots reads all snapshots in the directory of a stopped process, and the head of a Durable machine.
+// CheckSnapshots reads all snapshots of a stopped process, and the head of a Durable machine.
 // The error names each damaged file. A process without a machine has none. Nothing changes in the directory.
 func CheckSnapshots(ctx context.Context, s *node.Survivor) error {
 	dir := s.FS.PathJoin(s.Dir, folder)

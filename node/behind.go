@@ -37,5 +37,6 @@ func (b *behind) look(t *tob.TOB) {
 	}
 	b.log.WithFields(logrus.Fields{"next": uint64(t.Next()), "first": uint64(first)}).Error(
 		"this process cannot catch up: the others have dropped the instances that it needs next, or cannot " +
-			"read them: start a process that still has them, or replace this one by \"paxon members replace\"")
+			"read them: start a process that still has them, or replace this one by " +
+			"\"paxon members replace\"")
 }

@@ -225,7 +225,7 @@ func (o *operator) findDamage(h *host, bits []bit) {
 		}
 		return
 	}
-	if first, _ := n.Bounds(); first == 1 || o.Subject == Broadcast { // A replica may have skipped to an image.
+	if first, _ := n.Bounds(); first == 1 || o.Subject == Broadcast { // A replica may skip to an image.
 		o.fail(Named, "%v reports no damage, although it has %v", h.id, bits)
 	}
 }

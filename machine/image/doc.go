@@ -6,7 +6,8 @@
 //
 //	Implements   state.Files
 //	Uses         a file system with fsync and atomic rename; a connection for each transfer
-//	Requests     Open, Newest, WriteImage, ReadImage, Prune, Head, SetHead, Serve, Fetch, Damaged, Replaced, Close;
+//	Requests     Open, Newest, WriteImage, ReadImage, Prune, Head, SetHead, Serve, Fetch, Close;
+//	             Damaged and Replaced for images that fail a check;
 //	             All, Prove, FetchProven, Abandon among processes that lie; Write and Read for backups
 //
 // Properties:

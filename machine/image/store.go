@@ -167,7 +167,8 @@ func (s *Store) use(b state.Base, do func(vfs.File) error) error {
 	}
 	if errors.Is(err, state.ErrDamaged) {
 		_ = s.change(func() error { // After Close the lists do not matter.
-			if len(s.unlist(func(other *file) bool { return other == f })) > 0 && !errors.Is(err, errMissing) {
+			listed := len(s.unlist(func(other *file) bool { return other == f })) > 0
+			if listed && !errors.Is(err, errMissing) {
 				s.setAside(f, err)
 			}
 			return nil

@@ -2,11 +2,11 @@ package replica
 
 import "paxon/register"
 
-// A replica treats a batch that it cannot read as the end of its history. The usual rules then apply, also at
+// A replica treats a batch that it cannot read as a bound of its history. The usual rules then apply, also at
 // peers of earlier builds:
 //
-//   - If the batch is applied, the history begins behind it. So the replica saves its machine, and a peer that
-//     needs the batch fetches an image, unless another process has the batch.
+//   - If the batch is applied, the history begins behind it. So the replica saves its machine, and a peer
+//     that needs the batch fetches an image, unless another process has the batch.
 //   - If the applier waits for the batch, the history ends before it. The replica needs a later image. It
 //     still lends its own state, which may take a peer past the damage there.
 

@@ -61,8 +61,8 @@ func (x *historyIndex) rebuildRows(table *rowTable, dir string) error {
 		"it is missing, and the log does not tell where the batch of instance %d is", r.next)}
 }
 
-// rebuilder sets the rows of index records. Damage in a segment costs only the rows that it has taken. Each of
-// those points at the damage, so a read of its batch fails, and names the file.
+// rebuilder sets the rows of index records. Damage in a segment costs only the rows that it has taken. Each
+// of those points at the damage, so a read of its batch fails, and names the file.
 type rebuilder struct {
 	table *rowTable
 	next  uint64 // The first instance without a row.

@@ -88,7 +88,7 @@ func TestAFileIsPrivateAndWhole(t *testing.T) {
 	err = command(t, cut).Take(t.Context(), file, Streams{})
 	require.ErrorContains(t, err, cut+" has sent no whole backup")
 	for n := len(whole) - 100; n < len(whole); n++ {
-		part := source{patience: time.Minute, open: func(context.Context, register.Instance) (io.ReadCloser, error) {
+		part := source{"p1", time.Minute, func(context.Context, register.Instance) (io.ReadCloser, error) {
 			return io.NopCloser(bytes.NewReader(whole[:n])), nil
 		}}
 		_, _, err := part.copy(t.Context(), io.Discard, nil)
@@ -101,11 +101,11 @@ func TestAFileIsPrivateAndWhole(t *testing.T) {
 }
 
 func TestASilentProcessIsGivenUp(t *testing.T) {
-	s := source{"p1", time.Millisecond, func(ctx context.Context, _ register.Instance) (io.ReadCloser, error) {
+	open := func(ctx context.Context, _ register.Instance) (io.ReadCloser, error) {
 		<-ctx.Done()
 		return nil, ctx.Err()
-	}}
-	_, begun, err := s.copy(t.Context(), io.Discard, nil)
+	}
+	_, begun, err := source{"p1", time.Millisecond, open}.copy(t.Context(), io.Discard, nil)
 	require.ErrorContains(t, err, "p1 has sent nothing")
 	require.False(t, begun)
 }

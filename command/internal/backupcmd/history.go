@@ -41,7 +41,8 @@ func (c *history) complete(ctx context.Context, sources []source, first error) e
 func (c *history) add(ctx context.Context, from io.Reader) error {
 	_, err := backup.Read(ctx, from, func(r *backup.Reader) error {
 		h := r.Header()
-		if h.Kind != backup.Broadcast || h.Cluster != c.header.Cluster || c.next < h.First || h.Next <= c.next {
+		if h.Kind != backup.Broadcast || h.Cluster != c.header.Cluster ||
+			c.next < h.First || h.Next <= c.next {
 			return fmt.Errorf("%v has the instances %d to %d of the cluster %q: expected instance %d of %q",
 				h.Process, h.First, h.Next-1, h.Cluster, c.next, c.header.Cluster)
 		}
