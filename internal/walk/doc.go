@@ -1,8 +1,8 @@
 // Package walk is an operator's random walk on the real host. It draws steps from the manual, and carries
 // them out on a cluster of package nodetest, in virtual time. It reaches what the simulator lacks:
 // addresses, restores, retention and the files of a machine. Every third walk is tended, and every fourth
-// has thin links: see Setting. Every sixth follows procedures of the manual under load. Every twelfth has
-// damage in old files and snapshots, and only these have Durable machines.
+// has thin links: see Setting. Every sixth follows procedures of the manual under load. The last ten of each
+// hundred have damage in old files and snapshots instead, and some of them a Durable machine.
 //
 //	Uses       node/nodetest, machine, kv/ordered; sim/shrink
 //	Requests   Draw(t, seed); Script.Play, Script.Shorten

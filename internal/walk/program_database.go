@@ -7,10 +7,9 @@ import (
 	"os"
 	"sync"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"paxon/machine"
 	"paxon/node/durable"
+	"paxon/node/storage"
 )
 
 // databaseName is the file of a database. It lies beside the directory of its process.
@@ -19,7 +18,7 @@ const databaseName = "database"
 // database is a list as a Durable machine. A crash takes all since the last Sync.
 type database struct {
 	*list
-	files vfs.FS
+	disk storage.Options
 
 	mu      sync.Mutex
 	written content
@@ -31,7 +30,7 @@ type content struct {
 }
 
 func (d *database) Open() ([]byte, error) {
-	f, err := d.files.Open(databaseName)
+	f, err := d.disk.FS.Open(databaseName)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, nil
 	} else if err != nil {
@@ -55,7 +54,7 @@ func (d *database) Sync() error {
 	d.mu.Lock()
 	written := d.written
 	d.mu.Unlock()
-	return durable.ReplaceBy(d.files, databaseName, func(w io.Writer) error {
+	return durable.ReplaceBy(d.disk.FS, databaseName, func(w io.Writer) error {
 		return json.NewEncoder(w).Encode(written)
 	})
 }

@@ -138,7 +138,7 @@ func (m *machines) open(c node.Config) (_ program, err error) {
 	r.list.closed, r.hasten = context.WithCancel(context.Background())
 	state := machine.Machine(r.list)
 	if o.Durable {
-		state = &database{list: r.list, files: c.Storage.FS}
+		state = &database{list: r.list, disk: c.Storage}
 	}
 	if r.Replica, err = machine.Open(m.config(c), state); err != nil {
 		return nil, err

@@ -104,11 +104,11 @@ func (f *Failure) Error() string { return fmt.Sprintf("%s: %s", f.Property, f.Wh
 func Draw(t *testing.T, seed uint64) (Script, *Failure) {
 	t.Helper()
 	d := drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
+	if seed%100 >= 90 {
+		return play(t, d.rotting(), d.next)
+	}
 	if seed%3 == 0 {
 		return play(t, d.thin(seed, d.tendedSetting()), d.next)
-	}
-	if seed%12 == 10 {
-		return play(t, d.rotting(), d.next)
 	}
 	if seed%6 == 1 {
 		return play(t, d.maintained(), d.next)

@@ -42,10 +42,7 @@ const (
 	Evict    // Kill P. Remove it on a full link, or replace it by the newcomer Q if any.
 	Freeze   // Pause the leader while the non-voter P has a backlog on a thinner line.
 	Leftover // Run a process of an earlier cluster. With N = 1, all others restart beside it.
-	// These kinds flip bits at P, and at Q unless that is 0.
-	RotHistory  // In an old batch. With N = 1, a further member is lost.
-	RotSnapshot // In the snapshots, or in the head of a Durable machine.
-	// The other kinds are for tended walks.
+	// These kinds are for tended walks.
 	Join      // The newcomer Q joins under a new name. N is a Joiner.
 	Rejoin    // The newcomer Q joins under the name of P, whose directory is gone, and with the same file.
 	Cut       // Cut the link between P and Q.
@@ -54,6 +51,9 @@ const (
 	Pause     // Pause P, and Q unless that is 0, for longer than replaceAfter.
 	Block     // The machine of P blocks while Q restarts in order.
 	Wait      // Wait for longer than replaceAfter.
+	// These kinds flip bits at P, and at Q unless that is 0.
+	RotHistory  // In an old batch. With N = 1, a further member is lost.
+	RotSnapshot // In the snapshots, or in the head of a Durable machine.
 	kinds
 )
 
