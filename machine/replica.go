@@ -176,6 +176,7 @@ func (h *host) start(m Machine, fromBackup bool) (err error) {
 	}
 	h.logMissing()
 	h.spawn(h.apply)
+	h.spawn(h.makeRoom)
 	h.node.Post(func() {
 		if c.Clock != nil {
 			h.part.StampBy(func() state.Entry { return state.Stamp(c.Clock()) })

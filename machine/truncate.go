@@ -31,3 +31,13 @@ func (h *host) Truncate(ctx context.Context) (first register.Instance, err error
 	}
 	return first, err
 }
+
+// makeRoom saves the machine and drops its history whenever the disk is nearly full. It ends with the process.
+func (h *host) makeRoom() {
+	for err := h.await(h.stopped, h.opened); err == nil; {
+		if err = h.await(h.stopped, h.node.ShortOfRoom()); err == nil {
+			h.node.Log().Warn("the disk is nearly full: the replica saves its state, and drops its history")
+			h.node.Post(func() { h.part.Truncate(h.applier.progress.applied()) })
+		}
+	}
+}

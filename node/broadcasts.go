@@ -66,6 +66,7 @@ func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 	if h, ok := p.Body.(omega.Heartbeat); ok {
 		l.heard[from] = heartbeat{register.Instance(h.Progress.Next), time.Now()}
 		l.behind.look(l.parts.TOB())
+		l.retention.review()
 		for _, a := range l.attachments {
 			a.heard(from, h.Progress)
 		}

@@ -100,6 +100,21 @@ func (r *retention) retain() {
 	}
 }
 
+// review follows heartbeats and the start, so that a truncation needs no further delivery. It waits until all
+// other processes were heard. Before that, one that runs could be taken for absent.
+func (r *retention) review() {
+	if r.keep == 0 {
+		return
+	}
+	if p, lacks := r.slowest(); p == 0 || lacks > 0 {
+		r.retain()
+	}
+}
+
+// ShortOfRoom returns a channel that gets a value whenever the disk of the process is nearly full. A layer
+// that can truncate the history should do so then. The channel holds one value, and is meant for one receiver.
+func (n *Node) ShortOfRoom() <-chan struct{} { return n.storage.Short() }
+
 // truncate drops the history below an instance, except what a process lacks within the limit. It returns the
 // first instance that is left.
 func (r *retention) truncate(below register.Instance) register.Instance {

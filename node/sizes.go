@@ -99,7 +99,10 @@ func (n *Node) measure(next register.Instance, step int64) {
 		first, _ := n.Bounds()
 		l = max(l, first)
 	}
-	n.inbox.post(func() { n.loop.retention.prepend(older) })
+	n.inbox.post(func() {
+		n.loop.retention.prepend(older)
+		n.loop.retention.review()
+	})
 }
 
 // batchSizes is Sizes of the storage's history, while the process runs.

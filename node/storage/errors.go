@@ -138,6 +138,20 @@ func explainAccess(dir string, err error) error {
 	return err
 }
 
+// fullAdvice says what to do about a full disk.
+const fullAdvice = "the disk is full: enlarge it, or stop the clients, remove " + fullName + " (and no other " +
+	"file) from the directory, set or lower retainBytes for a broadcast, and restart all processes; " +
+	"then delete keys or other state of a store or a machine"
+
+// explainFull adds advice to an error of Open if the disk is full.
+func explainFull(err error) error {
+	if _, advised := errors.AsType[*FailedError](err); advised || !errors.Is(err, syscall.ENOSPC) {
+		return err
+	}
+	return fmt.Errorf("%w: the disk has no room for the small files of a start: free 2 MiB outside the "+
+		"directory, or enlarge the disk", err)
+}
+
 // CrashStopError reports the second start of a process that may start only once. A crash-stop process has
 // no forced log, so it never comes back.
 type CrashStopError struct {
@@ -161,6 +175,9 @@ type FailedError struct {
 func (e *FailedError) Error() string {
 	if c, ok := errors.AsType[*CorruptError](e.Err); ok {
 		return fmt.Sprintf("stable storage failed: %v", c)
+	}
+	if errors.Is(e.Err, syscall.ENOSPC) {
+		return fmt.Sprintf("stable storage failed (%v): %s", e.Err, fullAdvice)
 	}
 	advice := "make room on the disk or repair it"
 	if errors.Is(e.Err, syscall.EMFILE) || errors.Is(e.Err, syscall.ENFILE) {

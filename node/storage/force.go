@@ -106,9 +106,13 @@ func (f *forcer) enqueue() {
 // writeIfLarge lets the gathered work be written, without a force, if it is large. It waits while far too
 // much is unwritten.
 func (f *forcer) writeIfLarge() {
-	if len(f.adding.entries) < largeEntries && f.adding.batches < largeBytes {
-		return
+	if len(f.adding.entries) >= largeEntries || f.adding.batches >= largeBytes {
+		f.writeSoon()
 	}
+}
+
+// writeSoon is writeIfLarge for work of any size.
+func (f *forcer) writeSoon() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.enqueue()

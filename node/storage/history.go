@@ -62,24 +62,33 @@ func (h *History) Append(batch register.Value, put bool) {
 
 // Truncate drops the batches below an instance. A crash may bring them back. Their room on the disk is
 // free once a Force has made the rest of the history durable, and no live record is in the same segments.
+// That needs no further call.
 func (h *History) Truncate(below register.Instance) {
+	if h.truncate(below) {
+		h.forcer.writeSoon()
+	}
+}
+
+// truncate only gathers a truncation. It reports whether that drops anything.
+func (h *History) truncate(below register.Instance) bool {
 	to := min(uint64(below), h.next.Load())
 	if h.failure.get() != nil || to <= h.first.Load() {
-		return
+		return false
 	}
 	h.first.Store(to)
 	h.forcer.add(entry{kind: kindTruncate, key: to})
+	return true
 }
 
 // Begin drops all batches, and makes next both bounds. It panics if next is below the end of the history.
 // Records stay. The change is durable after a Force: a crash before that leaves the old history or the new
-// one. Room on the disk becomes free as after Truncate.
+// one. That Force frees room on the disk as Truncate does.
 func (h *History) Begin(next register.Instance) {
 	switch to, end := uint64(next), h.next.Load(); {
 	case to < end:
 		panic(fmt.Sprintf("storage: the history cannot begin at instance %d: expected %d or more", to, end))
 	case to == end:
-		h.Truncate(next)
+		h.truncate(next)
 	case h.failure.get() == nil:
 		h.first.Store(to)
 		h.tail.begin(to)

@@ -153,7 +153,7 @@ func (x *historyIndex) recordRows() error {
 // A crash may take the rest of the history, and then the older batches are needed.
 func (x *historyIndex) advanceFirst() {
 	if first := min(x.truncateBelow, x.recoverableBelow()); first > x.log.first {
-		x.log.first, x.truncatePending = first, true
+		x.log.first, x.log.truncated, x.truncatePending = first, true, true
 	}
 }
 

@@ -14,6 +14,8 @@ type forcedLog struct {
 	spares spares
 	files  *handles
 
+	reserve reserve
+
 	live  *liveIndex
 	first uint64 // The oldest instance whose batch is needed.
 
@@ -26,6 +28,8 @@ type forcedLog struct {
 	headerOnly    bool // The active segment has only its header and copied records.
 	headerPending bool // The header of the active segment is not yet durable.
 	remains       bool // A crash left chunks behind the end of the active segment.
+	nextAsked     bool // The file of the next segment was asked for, or the disk had no room for it.
+	truncated     bool // First has moved since freeTruncated.
 
 	firstBytes int64 // The length of the first segment.
 	knownBytes int64 // The fileBytes of the watermark that Open has found.
@@ -34,6 +38,8 @@ type forcedLog struct {
 	// at checkpoints of the history.
 	onDurable  func(m watermark, newSegment bool)
 	checkpoint bool // The next force is one of these.
+	// noteNow is onDurable, but waits until the watermark is durable. It is nil for a crash-stop process.
+	noteNow func(m watermark) error
 
 	file     vfs.File // Of the active segment.
 	w        chunkWriter
@@ -92,7 +98,7 @@ func (l *forcedLog) has(number uint32) bool {
 // its value.
 func (l *forcedLog) add(e *entry) (at int64, skip int, err error) {
 	if !l.headerOnly && l.w.position()+sizeOf(e.bytes()) > l.size {
-		if err := l.roll(); err != nil {
+		if err := l.roll(sizeOf(e.bytes())); err != nil {
 			return 0, 0, err
 		}
 	}
@@ -116,8 +122,13 @@ func (l *forcedLog) put(e *entry) (at int64, skip int) {
 func (l *forcedLog) flush() error {
 	l.endRecord()
 	l.w.flush()
-	if l.halfFull() && !l.headerOnly { // With the header alone, startWriting may yet tidy the directory.
-		l.spares.prepare(l.active.number+1, l.nextSize(), l.bulk())
+	// With the header alone, startWriting may yet tidy the directory.
+	if l.halfFull() && !l.headerOnly && !l.nextAsked {
+		if l.nextAsked = true; l.hasRoom(l.nextSize()) {
+			l.spares.prepare(l.active.number+1, l.nextSize(), l.bulk())
+		} else {
+			l.reserve.warn()
+		}
 	}
 	return l.w.err
 }
@@ -183,7 +194,10 @@ func (l *forcedLog) sync() error {
 	}
 	clear(l.unneeded)
 	l.unneeded = l.unneeded[:0]
-	return nil
+	if l.reserve.fits(l.spares.size) {
+		return nil
+	}
+	return l.spares.removeAll()
 }
 
 // Close closes the files.

@@ -17,13 +17,12 @@ import (
 // *LockedError, *AccessError, *ForeignError, *IdentityError, *AgreedError, *RecordsError, *CrashStopError,
 // *CorruptError, or one of the file system.
 func Open(dir string, id Identity, opts Options) (*Storage, error) {
-	opts = opts.withDefaults()
-	s := &Storage{fs: opts.FS, dir: dir, failure: newFailure(), volatile: opts.Volatile}
+	s := &Storage{fs: opts.withDefaults().FS, dir: dir, failure: newFailure(), volatile: opts.Volatile}
 	if err := s.lockDir(); err != nil {
 		return nil, explainAccess(dir, err)
 	}
-	if err := s.open(id, opts); err != nil {
-		return nil, explainAccess(dir, closeAfter(err, s))
+	if err := s.open(id, opts.forDisk(dir)); err != nil {
+		return nil, explainFull(explainAccess(dir, closeAfter(err, s)))
 	}
 	return s, nil
 }
@@ -90,9 +89,6 @@ func (s *Storage) open(id Identity, opts Options) error {
 	if s.peers, err = openPeers(fs, s.path(peersName)); err != nil {
 		return err
 	}
-	if err := s.agree(id); err != nil {
-		return err
-	}
 	if s.starts, err = openStarts(fs, s.path(startsName)); err != nil {
 		return err
 	}
@@ -105,6 +101,12 @@ func (s *Storage) open(id Identity, opts Options) error {
 	log, err := s.openLog(fs, opts)
 	if err != nil {
 		return err
+	}
+	if err = s.startOnDisk(log, opts); err == nil {
+		err = s.agree(id)
+	}
+	if err != nil {
+		return closeAfter(err, log)
 	}
 	history, err := openHistoryIndex(fs, s.path(historyName), log, opts, s.failure)
 	if err != nil {

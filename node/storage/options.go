@@ -15,8 +15,9 @@ type Options struct {
 	// sequences.
 	Unforced bool
 	// SegmentBytes is the length of each segment of the log. By default the segments grow with the log: the
-	// first has 1 MiB, and each next one twice as much, up to 64 MiB. With Prepared all have 64 MiB. A record
-	// that is longer than its segment gets a longer one of its own.
+	// first has 1 MiB, and each next one twice as much, up to 64 MiB. With Prepared all have 64 MiB. On a disk
+	// below 1 GiB, a sixteenth of the disk takes the place of 64 MiB. A record that is longer than its
+	// segment gets a longer one of its own.
 	SegmentBytes int64
 	// Spares is how many files of SegmentBytes are kept at most to be overwritten, 2 by default. The file
 	// that is prepared for the next segment does not count.
@@ -38,9 +39,24 @@ type Options struct {
 	// Reading is called by Open after each segment of the log that it has read, with their number and how
 	// many it must read. It may be nil.
 	Reading func(segments, of int)
+	// Retention stands for the caller's bounds on the history. A start on a full disk releases more of the
+	// reserve if it has changed. Package node sets it.
+	Retention int64
 
 	firstBytes int64 // The length of the first segment.
 	direct     directIO
+}
+
+// forDisk is withDefaults for the disk of a directory.
+func (o Options) forDisk(dir string) Options {
+	given := o.SegmentBytes > 0
+	o = o.withDefaults()
+	if usage, err := o.FS.GetDiskUsage(dir); !given && err == nil && usage.TotalBytes > 0 {
+		part := max(usage.TotalBytes/diskSegments/smallBytes, 1) * smallBytes
+		o.SegmentBytes = min(o.SegmentBytes, int64(part))
+		o.firstBytes = min(o.firstBytes, o.SegmentBytes)
+	}
+	return o
 }
 
 // withDefaults fills in the defaults.

@@ -69,7 +69,7 @@ func rewrite(file vfs.File, from, to int64) error {
 func (l *forcedLog) startWriting(prepared int) error {
 	var err error
 	if l.active.number == 0 {
-		if err = l.beginSegment(1); err == nil {
+		if err = l.beginSegment(l.size, l.size); err == nil {
 			err = l.sync()
 		}
 	} else {
@@ -86,6 +86,9 @@ func (l *forcedLog) startWriting(prepared int) error {
 	}
 	if err != nil {
 		return err
+	}
+	if !l.reserve.fits(int64(prepared+1) * l.spares.size) {
+		return nil
 	}
 	err = l.spares.fillUp(l.active.number+1, prepared)
 	if vfs.IsNoSpaceError(err) {

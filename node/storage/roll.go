@@ -3,6 +3,8 @@ package storage
 import (
 	"cmp"
 	"slices"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
 // Live records take live bytes / segment size segments at least. A new segment begins with copies of some
@@ -22,11 +24,55 @@ func (l *forcedLog) rollEarly() error {
 	if l.headerOnly || l.size-l.w.position() > l.size/rollsWith || !l.durable() || !l.spares.isPrepared() {
 		return nil
 	}
-	return l.roll()
+	return l.roll(0)
 }
 
-// roll closes the active segment and begins the next one.
-func (l *forcedLog) roll() error {
+// roll closes the active segment, and begins the next one for an entry of so many bytes.
+func (l *forcedLog) roll(entry int64) error {
+	want := l.nextSize()
+	if l.spares.preparing == nil && !l.hasRoom(want) {
+		l.reserve.warn()
+		if err := l.compact(want, entry); err != nil {
+			return err
+		}
+	}
+	return l.rollTo(want, entry)
+}
+
+// hasRoom reports whether a segment of that size leaves the whole reserve free.
+func (l *forcedLog) hasRoom(size int64) bool {
+	if len(l.spares.names) > 0 {
+		size = 0
+	}
+	return l.reserve.fits(size)
+}
+
+// rollTo is roll for a segment of that size, or a shorter one if the disk is short of room. The segment
+// begins with copies of live records if too many segments have some. The segments that they are copied from
+// stay in the list until the next segment begins. By then the copies are durable.
+func (l *forcedLog) rollTo(size, entry int64) (err error) {
+	least := min(size, roundUp(l.headerBytes()+entry, pageBytes))
+	if l.spares.preparing == nil && !l.hasRoom(size) {
+		if err = l.spares.removeAll(); err == nil {
+			size, err = l.ration(size, least)
+		}
+	} else if l.reserve.floor < l.reserve.bytes && l.reserve.fits(l.spares.size) {
+		err = l.reserve.restore()
+	}
+	if err == nil {
+		err = l.closeActive()
+	}
+	if err == nil {
+		err = l.beginSegment(size, least)
+	}
+	if err != nil {
+		return err
+	}
+	return l.copyEmptiest()
+}
+
+// closeActive makes the active segment durable, and closes it.
+func (l *forcedLog) closeActive() error {
 	if !l.durable() {
 		if err := l.sync(); err != nil {
 			return err
@@ -40,27 +86,35 @@ func (l *forcedLog) roll() error {
 	}
 	l.closed = append(l.closed, l.active)
 	l.closedBytes += l.active.length
-	return l.beginSegment(l.active.number + 1)
+	return nil
 }
 
-// beginSegment makes the segment of that number the active one. It writes the header, and copies of live
-// records if too many segments have some. The segments that they are copied from stay in the list until
-// the next segment begins. By then the copies are durable.
-func (l *forcedLog) beginSegment(number uint32) error {
+// beginSegment makes the next segment the active one, and writes its header. Its file has that size, or down
+// to least bytes if the disk has less room than it has told.
+func (l *forcedLog) beginSegment(size, least int64) error {
 	l.dropUnneeded()
-	size := l.nextSize()
-	file, err := l.spares.takeNext(number, size, l.bulk())
-	if err != nil {
+	if err := l.shorten(size); err != nil {
 		return err
 	}
-	l.size = size
-	l.file, l.active, l.headerOnly, l.headerPending = file, &segment{number: number}, true, true
-	l.w, l.smallForces = chunkWriter{file: l.fsyncs.writerOf(file), number: number, buf: l.w.buf[:0]}, 0
+	number := l.active.number + 1
+	next := l.spares.takeNext(number, size, l.bulk())
+	if vfs.IsNoSpaceError(next.err) && size > least && l.reserve.free() != unknownRoom {
+		return l.beginSegment(max(roundUp(size/4, pageBytes), least), least)
+	} else if next.err != nil {
+		return next.err
+	}
+	l.size = next.size
+	l.file, l.active, l.headerOnly, l.headerPending = next.file, &segment{number: number}, true, true
+	l.w = chunkWriter{file: l.fsyncs.writerOf(l.file), number: number, buf: l.w.buf[:0]}
+	l.smallForces, l.nextAsked = 0, false
 	l.w.beginRecord()
 	_, _ = l.w.Write(l.header().encode())
 	l.w.endRecord()
-	return l.copyEmptiest()
+	return nil
 }
+
+// headerBytes returns about how much the next header takes at most.
+func (l *forcedLog) headerBytes() int64 { return sizeOf(256 + 16*len(l.closed)) }
 
 // dropUnneeded takes the segments that are not needed off the list of closed ones.
 func (l *forcedLog) dropUnneeded() {
@@ -103,7 +157,6 @@ func (l *forcedLog) copyEmptiest() error {
 			break
 		}
 	}
-	defer l.endRecord()
 	for _, found := range l.live.inSegments(emptiest) {
 		if err := l.copy(found); err != nil {
 			return err
@@ -116,6 +169,7 @@ func (l *forcedLog) copyEmptiest() error {
 func (l *forcedLog) copy(records []liveRecord) error {
 	r := segmentReader{handles: l.files}
 	defer r.close()
+	defer l.endRecord()
 	for _, f := range records {
 		e, err := r.entry(f)
 		if err != nil {

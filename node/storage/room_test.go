@@ -88,7 +88,7 @@ func TestNearlyEmptySegmentsAreTrimmed(t *testing.T) {
 		next++
 		require.NoError(t, forceHistory(s.History))
 		s.forcer.close()
-		require.NoError(t, s.forcer.log.roll())
+		require.NoError(t, s.forcer.log.roll(0))
 		require.NoError(t, s.Close())
 	}
 	s := open()

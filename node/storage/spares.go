@@ -26,6 +26,7 @@ type spares struct {
 // preparedFile is the open file of a coming segment. It has its name durably.
 type preparedFile struct {
 	file vfs.File
+	size int64
 	err  error
 }
 
@@ -38,14 +39,13 @@ func (s *spares) prepare(number uint32, size int64, bulk bool) {
 	}
 	ready := make(chan preparedFile, 1)
 	s.preparing, s.preparedNumber = ready, number
-	from := ""
+	from, n := "", preparedFile{size: size}
 	if len(s.names) > 0 {
-		from, s.names = s.names[0], s.names[1:]
+		from, s.names, n.size = s.names[0], s.names[1:], s.size
 	} else if s.unfilled {
 		size, bulk = 0, false
 	}
 	go func() {
-		var n preparedFile
 		n.file, n.err = s.openNext(from, number, size, bulk)
 		ready <- n
 	}()
@@ -107,21 +107,21 @@ func (s *spares) isPrepared() bool { return len(s.preparing) > 0 }
 
 // takeNext returns the file for the next segment, which has that number. The arguments are those of
 // prepare.
-func (s *spares) takeNext(number uint32, size int64, bulk bool) (vfs.File, error) {
+func (s *spares) takeNext(number uint32, size int64, bulk bool) preparedFile {
 	s.prepare(number, size, bulk)
-	file, err := s.await()
-	if vfs.IsNoSpaceError(err) { // There may be room by now.
+	n := s.await()
+	if vfs.IsNoSpaceError(n.err) { // There may be room by now.
 		s.prepare(number, size, bulk)
 		return s.await()
 	}
-	return file, err
+	return n
 }
 
 // await waits for the file that is being prepared.
-func (s *spares) await() (vfs.File, error) {
+func (s *spares) await() preparedFile {
 	n := <-s.preparing
 	s.preparing = nil
-	return n.file, n.err
+	return n
 }
 
 // close makes a spare file of the prepared one. Only here is it certain that nothing was written to that
@@ -130,11 +130,11 @@ func (s *spares) close() error {
 	if s.preparing == nil {
 		return nil
 	}
-	file, err := s.await()
-	if err != nil {
+	n := s.await()
+	if n.err != nil {
 		return nil //nolint:nilerr // The file is not needed any more.
 	}
-	if err := file.Close(); err != nil {
+	if err := n.file.Close(); err != nil {
 		return err
 	}
 	return s.fs.Rename(s.fs.PathJoin(s.dir, fileName(s.preparedNumber, segmentSuffix)),
@@ -164,6 +164,16 @@ func (s *spares) recycle(name string) error {
 		}
 	}
 	s.names = append(s.names, name)
+	return nil
+}
+
+// removeAll removes the spare files.
+func (s *spares) removeAll() error {
+	for ; len(s.names) > 0; s.names = s.names[1:] {
+		if err := s.fs.Remove(s.fs.PathJoin(s.dir, s.names[0])); err != nil {
+			return err
+		}
+	}
 	return nil
 }
 

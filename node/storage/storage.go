@@ -15,6 +15,7 @@ const (
 	agreedName   = "agreed.json"
 	peersName    = "peers.json"
 	startsName   = "starts.json"
+	fullName     = "full.json"
 	logName      = "log"
 	historyName  = "history"
 	newestName   = "newest"

@@ -119,6 +119,9 @@ func (f *forcer) writeAll(works []*work, force bool) (synced bool, err error) {
 // maintain does what can wait until the callbacks were called.
 func (f *forcer) maintain() error {
 	err := f.history.maintain()
+	if err == nil && f.log.truncated {
+		err = f.log.freeTruncated()
+	}
 	if err == nil {
 		err = f.log.rollEarly()
 	}
