@@ -26,6 +26,11 @@
 //	OW12 Unhindered  a healthy quorum waits for nobody: during a procedure it answers each write in a time
 //	               that no backlog prolongs, and it removes a dead member although its link is full
 //
+// The step Fill, in every twelfth walk, gives all processes small disks. It has a property of its own:
+//
+//	OW13 Room      after the steps of the manual, all processes serve again on the disks that were full;
+//	               the room comes back without further writes; retainBytes keeps a disk from filling
+//
 // A walk ends with the start of all processes that still have a directory. The cluster must then serve.
 // The directory of a process is deleted as soon as it stops after its removal. So OW2 also fails if that
 // process had the only state of a machine.

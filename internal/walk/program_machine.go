@@ -107,7 +107,7 @@ type machines struct {
 
 type replica struct {
 	*machines
-	*machine.Replica[*list]
+	*machine.Replica[machine.Machine]
 	list   *list
 	hasten func() // Ends list.closed.
 	lead   sync.WaitGroup
@@ -136,7 +136,11 @@ func (m *machines) open(c node.Config) (_ program, err error) {
 	r.list.opening.Store(o.Tended)
 	defer r.list.opening.Store(false)
 	r.list.closed, r.hasten = context.WithCancel(context.Background())
-	if r.Replica, err = machine.Open(m.config(c), r.list); err != nil {
+	state := machine.Machine(r.list)
+	if o.Durable {
+		state = &database{list: r.list, files: c.Storage.FS}
+	}
+	if r.Replica, err = machine.Open(m.config(c), state); err != nil {
 		return nil, err
 	}
 	if o.Tended {
@@ -170,7 +174,7 @@ func (r *replica) write(ctx context.Context, payload []byte) (tob.Position, erro
 }
 
 func (r *replica) read(ctx context.Context) (v view, err error) {
-	err = r.Read(ctx, func(l *list) { v = listed(l.values) })
+	err = r.Read(ctx, func(machine.Machine) { v = listed(r.list.values) })
 	return v, err
 }
 

@@ -36,6 +36,8 @@ type Setting struct {
 	Tended bool
 	// Slow makes an image of a machine take longer than replaceAfter.
 	Slow bool
+	// Durable makes a machine store its state itself.
+	Durable bool
 	// Thin is the rate of each uplink and downlink, or 0. With it, floods, images and retention are larger.
 	Thin bandwidth.Rate
 }
@@ -53,6 +55,9 @@ func (s Script) String() string {
 		cmp.Or(s.Variant, catalog.Default))
 	if s.Retain {
 		fmt.Fprintf(&b, ", retainBytes %d, absentBytes %d", retainBytes, absentBytes)
+	}
+	if s.Durable {
+		b.WriteString(", Durable")
 	}
 	if s.Tended {
 		fmt.Fprintf(&b, ", with names, replaceAfter %v, slow images: %t", replaceAfter, s.Slow)
@@ -104,6 +109,9 @@ func Draw(t *testing.T, seed uint64) (Script, *Failure) {
 	}
 	if seed%6 == 1 {
 		return play(t, d.maintained(), d.next)
+	}
+	if seed%12 == 4 {
+		return play(t, d.filling(), d.next)
 	}
 	return play(t, d.thin(seed, d.setting()), d.next)
 }

@@ -50,6 +50,8 @@ const (
 	Pause     // Pause P, and Q unless that is 0, for longer than replaceAfter.
 	Block     // The machine of P blocks while Q restarts in order.
 	Wait      // Wait for longer than replaceAfter.
+	// Fill makes all disks small, and fills them. A supervisor restarts the processes N times.
+	Fill
 	kinds
 )
 
@@ -141,6 +143,7 @@ func (s Step) fault() string {
 		Lose:     "kill -9 " + who + ", and delete its directory",
 		Empty:    "stop " + who + ", delete machine/ in its directory, and start it",
 		Flood:    fmt.Sprintf("write %d messages of %d bytes", floodWrites, floodBytes),
+		Fill:     fmt.Sprintf("fill all disks, restart %d times under load, and follow the manual", s.N),
 		Truncate: "truncate the history at all processes",
 		MoveAll:  "stop all processes, write " + addresses + " into all files, and start those that ran",
 		Backup:   "paxon backup --to " + who,

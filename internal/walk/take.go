@@ -29,6 +29,8 @@ func (o *operator) can(s Step) bool {
 		return o.served
 	case Truncate:
 		return o.served && o.Subject != Store
+	case Fill:
+		return o.canFill()
 	case MoveAll:
 		return true
 	case Backup:
@@ -74,6 +76,8 @@ func (o *operator) take(s Step) {
 		o.flood(must)
 	case Truncate:
 		o.truncate()
+	case Fill:
+		o.fill(s.N)
 	case MoveAll:
 		o.moveAll(s.N == 1)
 	case Backup:

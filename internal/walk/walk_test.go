@@ -41,7 +41,7 @@ func walks(t *testing.T, first, count uint64) {
 			t.Errorf("seed %d: %v\n%v", seed, failure, script)
 		}
 	}
-	for kind := walk.Start; kind <= walk.Wait; kind++ {
+	for kind := walk.Start; kind <= walk.Fill; kind++ {
 		example := walk.Step{Do: kind, P: 1, Q: 2, N: 1}
 		t.Logf("%6d steps such as: %v", taken[kind], example)
 		if taken[kind] == 0 && count >= usual {

@@ -114,17 +114,18 @@ func (l *forcedLog) freeable() (bytes int64) {
 }
 
 // ration returns the length of the next segment on a disk that is short of room: from least to want bytes.
-// Only a segment that frees as much as it takes may go below the floor of the reserve.
-func (l *forcedLog) ration(want, least int64) (int64, error) {
+// It leaves half of the room above the floor of the reserve, for a machine's files. Only a segment without an
+// entry may go below that floor, if it frees as much as it takes.
+func (l *forcedLog) ration(want, least, entry int64) (int64, error) {
 	free, left := l.reserve.free(), l.room()-l.reserve.floor
 	switch {
 	case l.reserve.floor == 0: // The file system may keep room for this user that it does not tell.
 		return want, nil
-	case left < least && l.freeable() < least:
+	case left < least && (entry > 0 || l.freeable() < least):
 		return 0, fmt.Errorf("the log needs a file of %d bytes, %d are free, and it keeps %d in reserve: %w",
 			least, free, l.reserve.floor, syscall.ENOSPC)
 	}
-	return max(min(want, left, free/2)/pageBytes*pageBytes, least), nil
+	return max(min(want, left/2, free/2)/pageBytes*pageBytes, least), nil
 }
 
 // scavenge frees room without taking any: spare files, and the unused ends of the segments.

@@ -54,7 +54,7 @@ func (l *forcedLog) rollTo(size, entry int64) (err error) {
 	least := min(size, roundUp(l.headerBytes()+entry, pageBytes))
 	if l.spares.preparing == nil && !l.hasRoom(size) {
 		if err = l.spares.removeAll(); err == nil {
-			size, err = l.ration(size, least)
+			size, err = l.ration(size, least, entry)
 		}
 	} else if l.reserve.floor < l.reserve.bytes && l.reserve.fits(l.spares.size) {
 		err = l.reserve.restore()
