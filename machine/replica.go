@@ -137,6 +137,7 @@ func (h *host) nodeConfig(origin string) node.Config {
 		}
 		return broadcast(on, parts)
 	}
+	c.Storage.Retention, c.Storage.Imaged = c.RetainBytes, true
 	c.Variant, c.Composition, c.RetainBytes, c.AbsentBytes, c.Stream = "", &v, 0, 0, h.serve
 	return c
 }

@@ -110,7 +110,7 @@ func Open(config Config) (opened *Node, err error) {
 		Records: recordFormat(variant, records), Members: config.founders(), Limits: n.options.Agreed(),
 		Keys: fingerprint(n.signer),
 	}
-	config.Storage.Retention = config.RetainBytes + config.AbsentBytes
+	config.Storage.Retention = cmp.Or(config.RetainBytes+config.AbsentBytes, config.Storage.Retention)
 	if err := n.openStorage(config.Dir, id, config.Storage, variant); err != nil {
 		return nil, err
 	}

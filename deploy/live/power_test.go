@@ -52,7 +52,8 @@ func TestPowerCutsOfXFS(t *testing.T) {
 		hardware{System: "xfs", Format: format, SectorBytes: 4096})
 }
 
-// powerCuts finds no loss on any hardware, and does find one if the disk forgets or fdatasync is faked.
+// powerCuts finds no loss on any hardware, and does find one if the disk forgets or fdatasync is faked. It
+// also fills the file system once.
 func powerCuts(t *testing.T, all ...hardware) {
 	t.Helper()
 	needPrograms(t, all[0].Format[0])
@@ -71,6 +72,8 @@ func powerCuts(t *testing.T, all ...hardware) {
 		t.Logf("%+v: so far %d cuts, %d of them in a start and %d with direct writes",
 			h, b.cuts, b.cutStarts, b.cutDirect)
 	}
+
+	fillOnce(t, all[0])
 
 	_, err := b.life(empty, false)
 	require.ErrorIs(t, err, errLost, "the test does not notice a disk that forgets all")

@@ -31,6 +31,7 @@
 //	rewound    the two clusters of machines, with owners; the history sets the agreed time back
 //	diverged   p1, which is barred because its order differs, and p2 and p3 with their digests
 //	family2    as family, for mencius and raft
+//	filled     p1 to p3 of a broadcast, which have stopped on full disks of 24 MiB
 //	etcd2      as etcd, at version 2; a command in the history has too little room for its response
 //
 // Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.

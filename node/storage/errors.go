@@ -139,9 +139,9 @@ func explainAccess(dir string, err error) error {
 }
 
 // fullAdvice says what to do about a full disk.
-const fullAdvice = "the disk is full: enlarge it, or stop the clients, remove " + fullName + " (and no other " +
-	"file) from the directory, set or lower retainBytes for a broadcast, and restart all processes; " +
-	"then delete keys or other state of a store or a machine"
+const fullAdvice = "the disk is full: enlarge it, or take these steps: stop the clients, remove " + fullName +
+	" from each directory that has one (and no other file), set or lower retainBytes for a broadcast, " +
+	"and restart all processes; in a store or a machine, then delete keys or other state"
 
 // explainFull adds advice to an error of Open if the disk is full.
 func explainFull(err error) error {

@@ -13,8 +13,11 @@ import (
 
 // A crash before any write leaves the history that was forced, or more of what was appended. So does a
 // crash of the process that recovers from it. A truncated batch is never missed.
-func TestHistoryCrashAtEveryWrite(t *testing.T) {
-	for seed := range uint64(4) {
+func TestHistoryCrashAtEveryWrite(t *testing.T) { historyCrashAtEveryWrite(t, 4, filling) }
+
+func historyCrashAtEveryWrite(t *testing.T, seeds uint64, on func(vfs.FS) vfs.FS) {
+	t.Helper()
+	for seed := range seeds {
 		d := newDelivering(seed)
 		fs := vfs.NewCrashableMem()
 		for round := range uint64(10) {
@@ -27,7 +30,7 @@ func TestHistoryCrashAtEveryWrite(t *testing.T) {
 					return historyClone{fs, forced, d.below.Load(), d.mayHave.Load()}
 				},
 			}
-			s := openDelivering(t, errorfs.Wrap(fs, c))
+			s := openDelivering(t, on(errorfs.Wrap(fs, c)))
 			for range 250 {
 				d.step(t, s)
 			}

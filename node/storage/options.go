@@ -39,9 +39,12 @@ type Options struct {
 	// Reading is called by Open after each segment of the log that it has read, with their number and how
 	// many it must read. It may be nil.
 	Reading func(segments, of int)
-	// Retention stands for the caller's bounds on the history. A start on a full disk releases more of the
-	// reserve if it has changed. Package node sets it.
+	// Retention is how many bytes of the history the caller keeps, 0 for all. A start on a full disk releases
+	// more of the reserve if it has changed. Packages node and machine set it.
 	Retention int64
+	// Imaged says that the history goes only after an image of a state machine. The reserve then grows with
+	// the history beyond Retention. Package machine sets it.
+	Imaged bool
 
 	firstBytes int64 // The length of the first segment.
 	direct     directIO

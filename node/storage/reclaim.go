@@ -68,7 +68,7 @@ func (l *forcedLog) compact(want, entry int64) error {
 	copied := int64(0)
 	for _, s := range sparse {
 		room := l.room()
-		if room >= l.reserve.bytes+want || copied >= l.spares.size && room >= l.reserve.floor+entry+smallBytes {
+		if room >= l.reserve.size()+want || copied >= l.spares.size && room >= l.reserve.floor()+entry+smallBytes {
 			break
 		}
 		size := roundUp(l.headerBytes()+live(s), pageBytes)
@@ -117,13 +117,13 @@ func (l *forcedLog) freeable() (bytes int64) {
 // It leaves half of the room above the floor of the reserve, for a machine's files. Only a segment without an
 // entry may go below that floor, if it frees as much as it takes.
 func (l *forcedLog) ration(want, least, entry int64) (int64, error) {
-	free, left := l.reserve.free(), l.room()-l.reserve.floor
+	free, left := l.reserve.free(), l.room()-l.reserve.floor()
 	switch {
-	case l.reserve.floor == 0: // The file system may keep room for this user that it does not tell.
+	case l.reserve.floor() == 0: // The file system may keep room for this user that it does not tell.
 		return want, nil
 	case left < least && (entry > 0 || l.freeable() < least):
 		return 0, fmt.Errorf("the log needs a file of %d bytes, %d are free, and it keeps %d in reserve: %w",
-			least, free, l.reserve.floor, syscall.ENOSPC)
+			least, free, l.reserve.floor(), syscall.ENOSPC)
 	}
 	return max(min(want, left/2, free/2)/pageBytes*pageBytes, least), nil
 }

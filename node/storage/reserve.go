@@ -13,6 +13,9 @@ const (
 	// reserveSegments is the size of the reserve, in full-grown segments. A start releases half of it, and
 	// the other half holds the copies of one segment.
 	reserveSegments = 2
+	// deletesWith is the part of a machine's history, one in so many, that its reserve has besides. The
+	// commands that delete its state must fit there, because nothing is freed before the next image.
+	deletesWith = 4
 	// diskSegments is how many full-grown segments a disk has room for at least, by default.
 	diskSegments = 16
 	// unknownRoom is the free room of a file system that does not tell it.
@@ -23,9 +26,9 @@ const (
 // for large.
 type reserve struct {
 	fs    vfs.FS
-	dir   string // Of the process.
-	bytes int64  // Of the whole reserve.
-	floor int64  // How much of it must stay free. It is less than bytes while full.json exists.
+	dir   string       // Of the process.
+	size  func() int64 // Of the whole reserve, in bytes.
+	full  *fullFile    // Nil unless a part is released.
 	short chan struct{}
 }
 
@@ -50,7 +53,15 @@ func (r *reserve) free() int64 {
 }
 
 // fits reports whether so many bytes leave the whole reserve free.
-func (r *reserve) fits(bytes int64) bool { return r.free() >= r.bytes+bytes }
+func (r *reserve) fits(bytes int64) bool { return r.fs == nil || r.free() >= r.size()+bytes }
+
+// floor returns how much must stay free.
+func (r *reserve) floor() int64 {
+	if r.full != nil {
+		return min(r.full.Floor, r.size())
+	}
+	return r.size()
+}
 
 // unfinished returns the room of the images that are being written. It counts as free: an image gives up
 // before the disk is full, or else it replaces older data.
@@ -75,13 +86,13 @@ func (r *reserve) release(retention int64) error {
 			return err
 		}
 	}
-	r.floor = min(f.Floor, r.bytes-1)
+	r.full = &f
 	return nil
 }
 
 // restore ends a release.
 func (r *reserve) restore() error {
-	r.floor = r.bytes
+	r.full = nil
 	if err := r.fs.Remove(r.fs.PathJoin(r.dir, fullName)); !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
@@ -104,8 +115,12 @@ func (s *Storage) Short() <-chan struct{} { return s.forcer.log.reserve.short }
 // startOnDisk gives the log its reserve. On a disk that is short of room, it frees what the files of the
 // log do not use, and releases a part of the reserve. It comes before the first write that needs room.
 func (s *Storage) startOnDisk(l *forcedLog, opts Options) error {
-	bytes := reserveSegments * opts.SegmentBytes
-	l.reserve = reserve{fs: l.fs, dir: s.dir, bytes: bytes, floor: bytes, short: make(chan struct{}, 1)}
+	l.reserve = reserve{fs: l.fs, dir: s.dir, short: make(chan struct{}, 1), size: func() int64 {
+		if opts.Imaged {
+			return reserveSegments*opts.SegmentBytes + max(l.closedBytes-opts.Retention, 0)/deletesWith
+		}
+		return reserveSegments * opts.SegmentBytes
+	}}
 	l.truncated = true // The last start may have ended before it freed the files.
 	if s.watermarks != nil {
 		l.noteNow = s.watermarks.writeNow

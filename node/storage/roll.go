@@ -56,7 +56,7 @@ func (l *forcedLog) rollTo(size, entry int64) (err error) {
 		if err = l.spares.removeAll(); err == nil {
 			size, err = l.ration(size, least, entry)
 		}
-	} else if l.reserve.floor < l.reserve.bytes && l.reserve.fits(l.spares.size) {
+	} else if l.reserve.full != nil && l.reserve.fits(l.spares.size) {
 		err = l.reserve.restore()
 	}
 	if err == nil {

@@ -1,0 +1,137 @@
+//go:build long
+
+package released_test
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/smalldisk"
+	"paxon/node"
+	"paxon/node/released"
+	"paxon/node/storage"
+	"paxon/process"
+	"paxon/register"
+	"paxon/tob"
+)
+
+// directories returns the directory of one process of each cluster below a folder.
+func directories(t *testing.T, root string) (dirs []string) {
+	t.Helper()
+	require.NoError(t, filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
+		dir := filepath.Dir(path)
+		sibling := len(dirs) > 0 && filepath.Dir(dirs[len(dirs)-1]) == filepath.Dir(dir)
+		if filepath.Base(path) == "identity.json" && !sibling {
+			dirs = append(dirs, dir)
+		}
+		return err
+	}))
+	return dirs
+}
+
+// withoutRoom is the disk of a directory, without a free byte.
+func withoutRoom(dir string) vfs.FS {
+	return smalldisk.New(vfs.Default, dir, smalldisk.Used(vfs.Default, dir))
+}
+
+// The storage of each released directory opens on a disk without a free byte, with its whole history, and
+// takes a write. The other tests show that the parts understand it.
+func TestEachDirectoryOpensOnAFullDisk(t *testing.T) {
+	archives, err := filepath.Glob("testdata/*.tar.gz")
+	require.NoError(t, err)
+	require.NotEmpty(t, archives)
+	for _, archive := range archives {
+		name := strings.TrimSuffix(filepath.Base(archive), ".tar.gz")
+		t.Run(name, func(t *testing.T) {
+			dirs := directories(t, released.Unpack(t, name))
+			require.NotEmpty(t, dirs)
+			for _, dir := range dirs {
+				opensWithoutRoom(t, dir)
+			}
+		})
+	}
+}
+
+func opensWithoutRoom(t *testing.T, dir string) {
+	t.Helper()
+	all := func(to *[]register.Value) func(register.Instance, register.Value) bool {
+		return func(_ register.Instance, batch register.Value) bool {
+			*to = append(*to, batch)
+			return true
+		}
+	}
+	var expected, found []register.Value
+	stopped, err := storage.OpenStopped(dir, storage.Options{})
+	require.NoError(t, err)
+	first, _ := stopped.Bounds()
+	require.NoError(t, stopped.Batches(first, all(&expected)))
+	require.NoError(t, stopped.Close())
+
+	s, err := storage.Open(dir, stopped.Identity, storage.Options{FS: withoutRoom(dir)})
+	require.NoError(t, err, dir)
+	s.History.Append(register.Value("more"), false)
+	require.NoError(t, s.Close(), dir)
+	s, err = storage.Open(dir, stopped.Identity, storage.Options{})
+	require.NoError(t, err, dir)
+	require.NoError(t, s.History.Stored(first, all(&found)))
+	require.NoError(t, s.Close())
+	require.Equal(t, append(expected, register.Value("more")), found, dir)
+}
+
+// A release has filled its disks. With retainBytes the cluster serves again on these, and takes more than
+// they hold.
+func TestAClusterThatAReleaseHasFilledComesBack(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), 5*patience)
+	defer cancel()
+	dir, all := released.Unpack(t, "filled"), peers(t)
+	acknowledged, err := strconv.Atoi(lines(t, filepath.Join(dir, "acknowledged"))[0])
+	require.NoError(t, err)
+	var nodes []*node.Node
+	for id := process.ID(1); id <= processes; id++ {
+		own := filepath.Join(dir, id.String())
+		n, err := node.Open(node.Config{
+			Cluster: "released", Process: id, Dir: own, Peers: all, Logger: quiet(), RetainBytes: 1 << 20,
+			Storage: storage.Options{FS: smalldisk.New(vfs.Default, own, 24<<20)},
+			// Each new leader would write the last instances again, which such small disks have no room for.
+			Timeouts: node.Timeouts{Suspect: patience},
+		})
+		require.NoError(t, err)
+		t.Cleanup(func() { _ = n.Close() })
+		nodes = append(nodes, n)
+	}
+	message := func(i int) []byte { return fmt.Appendf(nil, "%-65536d", i) }
+	at, err := nodes[0].Broadcast(ctx, []byte("more"))
+	require.NoError(t, err)
+	var before [][]byte
+	for d, err := range nodes[0].Deliveries(ctx, tob.Position{Instance: at.Instance - 8}) {
+		if require.NoError(t, err); d.Position == at {
+			break
+		}
+		before = append(before, d.Payload)
+	}
+	require.Contains(t, before, message(acknowledged))
+	truncated := func() bool { // The client does not outrun the heartbeats and the checkpoints.
+		return !slices.ContainsFunc(nodes, func(n *node.Node) bool {
+			first, next := n.Bounds()
+			return next-first > 140
+		})
+	}
+	for i := range 400 {
+		require.Eventually(t, truncated, patience, time.Millisecond)
+		_, err := nodes[i%processes].Broadcast(ctx, message(i))
+		require.NoError(t, err)
+	}
+	for _, n := range nodes {
+		require.NoError(t, n.Close())
+	}
+}
