@@ -94,7 +94,9 @@ func (f *filler) life(use func(alive context.Context), environment ...string) (l
 	return ""
 }
 
-func fullMessage(number int) string { return strings.Repeat(fmt.Sprintf("%7d ", number), fullMessageBytes/8) }
+func fullMessage(number int) string {
+	return strings.Repeat(fmt.Sprintf("%7d ", number), fullMessageBytes/8)
+}
 
 // send broadcasts so many bytes, in numbered messages.
 func (f *filler) send(ctx context.Context, bytes int) error {

@@ -109,6 +109,15 @@ groups:
         annotations:
           summary: Less than 5% of the disk of {{ $labels.process }} of {{ $labels.job }} is free.
 
+      - alert: PaxonMemoryAlmostFull
+        expr: >-
+          min_over_time(go_memstats_heap_alloc_bytes[10m]) / go_gc_gomemlimit_bytes
+          * on (job, instance) group_left (process) paxon_build_info > 0.8
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The live memory of {{ $labels.process }} of {{ $labels.job }} is above 80% of GOMEMLIMIT.
+
       - alert: PaxonSharedDiskFailing
         expr: paxon_shared_disk_failing == 1
         for: 2m

@@ -177,6 +177,20 @@ tests:
 
   - interval: 1m
     input_series:
+      - {series: 'go_memstats_heap_alloc_bytes{job="paxon", instance="a"}', values: 400 950x8 400 950x20}
+      - {series: 'go_gc_gomemlimit_bytes{job="paxon", instance="a"}', values: 1000x30}
+      - {series: 'paxon_build_info{job="paxon", instance="a", process="p1"}', values: 1x30}
+    alert_rule_test:
+      - {alertname: PaxonMemoryAlmostFull, eval_time: 18m}
+      - alertname: PaxonMemoryAlmostFull
+        eval_time: 29m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon, instance: a, process: p1}
+            exp_annotations:
+              summary: The live memory of p1 of paxon is above 80% of GOMEMLIMIT.
+
+  - interval: 1m
+    input_series:
       - {series: 'paxon_shared_disk_failing{job="paxon", instance="a", process="p1", disk="/mnt/a"}', values: 0 1x5}
     alert_rule_test:
       - {alertname: PaxonSharedDiskFailing, eval_time: 2m}

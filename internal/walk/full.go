@@ -27,7 +27,7 @@ import (
 const Room Property = "OW13 Room"
 
 const (
-	// A disk gets fillRoom bytes beyond what it holds, and each write takes fillBytes.
+	// The disks get fillRoom bytes beyond what the fullest holds, and each write takes fillBytes.
 	fillRoom, fillBytes = 384 << 10, 6 << 10
 	fillWrites          = fillRoom / fillBytes * 5 / 4
 	// A value that ends in grows takes fillBytes in a ballasted database. One that ends in frees gives all back.
@@ -60,7 +60,7 @@ func (o *operator) canFill() bool {
 type smallDisks struct {
 	subject
 	o       *operator
-	sizes   map[process.ID]int64
+	size    int64                          // Of each disk, 0 while they are large.
 	disks   map[process.ID]*smalldisk.Disk // Of the last starts.
 	bounded *site                          // Its files have retainBytes since its disks were full.
 	keys    int                            // So many were added to the store.
@@ -70,11 +70,10 @@ func (s *smallDisks) open(c node.Config) (program, error) {
 	if s.bounded == s.o.site && c.RetainBytes == 0 {
 		c.RetainBytes = retainBytes
 	}
-	size, small := s.sizes[c.Process]
-	if !small {
+	if s.size == 0 {
 		return s.subject.open(c)
 	}
-	disk := smalldisk.New(c.Storage.FS, "/", size)
+	disk := smalldisk.New(c.Storage.FS, "/", s.size)
 	s.disks[c.Process], c.Storage.FS = disk, disk
 	config := s.o.replicated(c)
 	config.ImageRate = fillRoom
@@ -129,7 +128,7 @@ func (b ballasted) weigh(size int64) error {
 	return err
 }
 
-// fill gives all processes small disks, and writes until these are full. A supervisor restarts the processes
+// fill gives all processes equal disks, and writes until these are full. A supervisor restarts the processes
 // so many times while the client goes on. Then the operator frees room. At last the disks are large again.
 func (o *operator) fill(restarts int) {
 	s, wrapped := o.subject.(*smallDisks)
@@ -137,11 +136,11 @@ func (o *operator) fill(restarts int) {
 		s = &smallDisks{subject: o.subject, o: o}
 		o.subject = s
 	}
-	s.sizes, s.disks, s.keys = map[process.ID]int64{}, map[process.ID]*smalldisk.Disk{}, 0
+	s.disks = map[process.ID]*smalldisk.Disk{}
 	o.truncated = o.truncated || o.Subject != Broadcast // A replica that is short of room drops its history.
 	for _, id := range o.staying() {
 		o.stop(o.hosts[id])
-		s.sizes[id] = smalldisk.Used(o.cluster.Files(id), "/") + fillRoom
+		s.size = max(s.size, smalldisk.Used(o.cluster.Files(id), "/")+fillRoom)
 	}
 	s.start()
 	o.judge(true)
@@ -159,9 +158,8 @@ func (o *operator) fill(restarts int) {
 		s.follow()
 	}
 	s.shrink(full)
-	if s.load(func(h *host) error { return o.write(h, fillBytes) }) {
-		o.fail(Room, "a disk is full again after the steps of the manual")
-	}
+	s.load(func(h *host) error { return o.write(h, fillBytes) })
+	s.requireAll()
 	o.judge(true)
 	if behind := o.those(o.staying(), func(h *host) bool { return !h.proven }); len(behind) > 0 {
 		o.fail(Room, "%v do not serve after their disks were full", behind)
@@ -169,7 +167,7 @@ func (o *operator) fill(restarts int) {
 	for _, disk := range s.disks {
 		disk.Resize(math.MaxInt64)
 	}
-	s.sizes = nil
+	s.size = 0
 }
 
 func (s *smallDisks) start() {
@@ -195,6 +193,14 @@ func (s *smallDisks) stop() {
 // running returns the processes that have not ended.
 func (s *smallDisks) running() []process.ID {
 	return s.o.those(s.o.staying(), func(h *host) bool { return h.program.Node().Err() == nil })
+}
+
+func (s *smallDisks) requireAll() {
+	for _, id := range s.o.staying() {
+		if err := s.o.hosts[id].program.Node().Err(); err != nil {
+			s.o.fail(Room, "%v has ended after the steps of the manual: %v", id, err)
+		}
+	}
 }
 
 // load writes more than the disks hold, while a majority runs. It reports whether a process has ended.
@@ -264,9 +270,7 @@ func (s *smallDisks) follow() {
 func (s *smallDisks) shrink(full bool) {
 	o, freed := s.o, !s.o.Durable
 	for begun := time.Now(); ; time.Sleep(heartbeat) {
-		if len(s.running()) < len(o.staying()) {
-			o.fail(Room, "only %v run after the steps of the manual", s.running())
-		}
+		s.requireAll()
 		h := o.hosts[o.now.Members[0]]
 		for s.keys > 0 && s.set(h, s.keys, nil) == nil {
 			s.keys--

@@ -34,7 +34,7 @@
 //	S6  ownership     one process at a time, and always the same one, uses a directory
 //	S7  bounds        the log's files are segments of bounded size. At most 4·live bytes/size + a constant
 //	                  hold live records, which were neither replaced nor forgotten. Others stay only
-//	                  while the history needs them. A start takes no room
+//	                  while the history needs them. A start takes no room, and neither does freeing it
 //	S8  history       what is read of the history is what was appended, or an error that names
 //	                  the file; after a crash it is a prefix of what was appended, and no
 //	                  shorter than at the last done(nil) of its Force; after a Close, all of it
@@ -59,6 +59,7 @@
 //	peers.json       the names of the peers' directories, as they were when first seen
 //	starts.json      the last starts of this process, and the last start of each peer that it talked to
 //	newest           how far the log is known to be durable: a segment, and a position in it
+//	full.json        only while the disk is nearly full: how much of the reserve a start has released
 //	log/*.seg        the segments of the log, in the order of their numbers
 //	log/*.spare      used segments, to be overwritten by the next ones
 //	log/*.zero       files of zeros, to be overwritten by their first segment
@@ -71,8 +72,8 @@
 //
 // A file whose name ends in .tmp was being written at a crash.
 //
-// Below this comment, doc.go explains the log, the history, what a start does, how a torn end is told from
-// damage, and whose directory it is.
+// Below this comment, doc.go explains the log, the history, a full disk, what a start does, how a torn end is
+// told from damage, and whose directory it is.
 package storage
 
 // # The log
@@ -154,6 +155,26 @@ package storage
 //
 // Begin skips to an instance N with one index record. That has an empty row for N − 1, and N as the first
 // instance. Only such a record may follow a gap. A start ignores the index records before it.
+//
+// # A full disk
+//
+// Only a new header frees a file, and a header needs a new segment. So the log leaves a reserve free on the
+// disk: two segments, and with Options.Imaged a quarter of the history beyond Options.Retention. The disk is
+// short of room once a full-grown segment does not fit beside the reserve. The log then does this:
+//
+//   - It tells Storage.Short, and keeps no spare files.
+//   - It compacts. The live records of the emptiest segments are copied, each into a file of just their
+//     length. The copies may use the reserve, because the next header frees more.
+//   - It goes on in shorter segments. The file newest says so first, or a start would take them for cut.
+//   - It fails with ENOSPC if an entry would need the reserve.
+//
+// A start on such a disk removes the spare files, and cuts the unused ends off the segments. That needs no
+// room. It then releases half of the free room to the log, and writes that down in full.json. Later starts
+// release no more, so restarts under load do not use the reserve up. Another Options.Retention, or the
+// removal of that file, releases half again. The file goes once the disk has room.
+//
+// A truncation begins a small segment at once if the disk is short of room, or if it frees much more than the
+// log keeps as spare files. Otherwise its files wait for the end of the active segment.
 //
 // # What a start does
 //

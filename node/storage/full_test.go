@@ -112,6 +112,9 @@ func TestRestartsDoNotUseUpTheReserve(t *testing.T) {
 				require.ErrorIs(t, err, syscall.ENOSPC)
 				require.ErrorContains(t, err, "remove full.json")
 				require.Len(t, s.Short(), 1)
+				space, err := s.Space()
+				require.NoError(t, err)
+				require.Less(t, space.Free, uint64(smallSegment/4), "the reserve is not free")
 				require.NoError(t, s.Close())
 				require.True(t, n > 0 || start > 1, "the first restart has room")
 				total += n

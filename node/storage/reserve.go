@@ -5,6 +5,7 @@ import (
 	"math"
 	"os"
 	"strings"
+	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
@@ -30,6 +31,7 @@ type reserve struct {
 	size  func() int64 // Of the whole reserve, in bytes.
 	full  *fullFile    // Nil unless a part is released.
 	short chan struct{}
+	kept  atomic.Int64 // The floor when the active segment began, for Space.
 }
 
 // fullFile is the content of full.json. It keeps a process that is restarted again and again from using up
@@ -57,7 +59,9 @@ func (r *reserve) fits(bytes int64) bool { return r.fs == nil || r.free() >= r.s
 
 // floor returns how much must stay free.
 func (r *reserve) floor() int64 {
-	if r.full != nil {
+	if r.fs == nil {
+		return 0
+	} else if r.full != nil {
 		return min(r.full.Floor, r.size())
 	}
 	return r.size()
@@ -121,6 +125,7 @@ func (s *Storage) startOnDisk(l *forcedLog, opts Options) error {
 		}
 		return reserveSegments * opts.SegmentBytes
 	}}
+	defer func() { l.reserve.kept.Store(l.reserve.floor()) }()
 	l.truncated = true // The last start may have ended before it freed the files.
 	if s.watermarks != nil {
 		l.noteNow = s.watermarks.writeNow

@@ -104,6 +104,7 @@ func (l *forcedLog) beginSegment(size, least int64) error {
 		return next.err
 	}
 	l.size = next.size
+	l.reserve.kept.Store(l.reserve.floor())
 	l.file, l.active, l.headerOnly, l.headerPending = next.file, &segment{number: number}, true, true
 	l.w = chunkWriter{file: l.fsyncs.writerOf(l.file), number: number, buf: l.w.buf[:0]}
 	l.smallForces, l.nextAsked = 0, false

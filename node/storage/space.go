@@ -11,8 +11,8 @@ import (
 type Space struct {
 	// Used is the size of all files in the directory and below it, spare segments and images included.
 	Used int64
-	// Free is what the process may still write to the file system, and Size the size of that. Both are 0 if
-	// the file system does not tell them.
+	// Free is what the process may still write to the file system, and Size the size of that. The reserve of
+	// the log is not free. Both are 0 if the file system does not tell them.
 	Free, Size uint64
 }
 
@@ -26,7 +26,8 @@ func (s *Storage) Space() (Space, error) {
 	if err != nil && !errors.Is(err, vfs.ErrUnsupported) {
 		return Space{}, err
 	}
-	return Space{Used: used, Free: usage.AvailBytes, Size: usage.TotalBytes}, nil
+	kept := min(uint64(s.forcer.log.reserve.kept.Load()), usage.AvailBytes)
+	return Space{Used: used, Free: usage.AvailBytes - kept, Size: usage.TotalBytes}, nil
 }
 
 // bytesBelow returns the size of a file, or of all files in a directory. A file that is removed meanwhile has
