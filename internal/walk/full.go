@@ -157,7 +157,11 @@ func (o *operator) fill(restarts int) {
 	if full {
 		s.follow()
 	}
-	s.shrink(full)
+	if !s.shrink(full) && full { // The manual says to repeat the steps if a process stops during them.
+		s.follow()
+		s.shrink(full)
+	}
+	s.requireAll()
 	s.load(func(h *host) error { return o.write(h, fillBytes) })
 	s.requireAll()
 	o.judge(true)
@@ -266,11 +270,10 @@ func (s *smallDisks) follow() {
 }
 
 // shrink deletes what grow has added. If the disks were full, it then waits without a write until a third
-// of the room is back.
-func (s *smallDisks) shrink(full bool) {
+// of the room is back. It returns false if a process ends meanwhile.
+func (s *smallDisks) shrink(full bool) bool {
 	o, freed := s.o, !s.o.Durable
-	for begun := time.Now(); ; time.Sleep(heartbeat) {
-		s.requireAll()
+	for begun := time.Now(); len(s.running()) == len(o.staying()); time.Sleep(heartbeat) {
 		h := o.hosts[o.now.Members[0]]
 		for s.keys > 0 && s.set(h, s.keys, nil) == nil {
 			s.keys--
@@ -278,9 +281,10 @@ func (s *smallDisks) shrink(full bool) {
 		freed = freed || s.write(h, frees) == nil
 		tight := o.those(o.staying(), func(h *host) bool { return s.disks[h.id].Free() < fillRoom/3 })
 		if s.keys == 0 && freed && (len(tight) == 0 || !full) {
-			return
+			return true
 		} else if time.Since(begun) > patience {
-			o.fail(Room, "after %v, %d keys are left, and the disks of %v are still full", patience, s.keys, tight)
+			o.fail(Room, "after %v, %d keys are left, and %v have full disks", patience, s.keys, tight)
 		}
 	}
+	return false
 }

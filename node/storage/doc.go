@@ -159,14 +159,14 @@ package storage
 // # A full disk
 //
 // Only a new header frees a file, and a header needs a new segment. So the log leaves a reserve free on the
-// disk: two segments, and with Options.Imaged a quarter of the history beyond Options.Retention. The disk is
-// short of room once a full-grown segment does not fit beside the reserve. The log then does this:
+// disk: two segments. With Options.Imaged it has four, and a quarter of the history beyond Options.Retention.
+// The disk is short of room once a full-grown segment does not fit beside the reserve. The log then does this:
 //
 //   - It tells Storage.Short, and keeps no spare files.
 //   - It compacts. The live records of the emptiest segments are copied, each into a file of just their
 //     length. The copies may use the reserve, because the next header frees more.
 //   - It goes on in shorter segments. The file newest says so first, or a start would take them for cut.
-//   - It fails with ENOSPC if an entry would need the reserve.
+//   - It fails with ENOSPC if the next segment would need the reserve, although its header frees files.
 //
 // A start on such a disk removes the spare files, and cuts the unused ends off the segments. That needs no
 // room. It then releases half of the free room to the log, and writes that down in full.json. Later starts

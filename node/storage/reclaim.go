@@ -98,10 +98,8 @@ func (l *forcedLog) copyOut(s *segment, size int64) error {
 }
 
 // room returns how much of the disk is free once the next header is durable.
-func (l *forcedLog) room() int64 { return l.reserve.free() + l.reserve.unfinished() + l.freeable() }
-
-// freeable returns the room of the files that the next header frees.
-func (l *forcedLog) freeable() (bytes int64) {
+func (l *forcedLog) room() int64 {
+	bytes := l.reserve.free() + l.reserve.unfinished()
 	for _, s := range slices.Concat(l.closed, []*segment{l.active}) {
 		if s.needed(l.first) {
 			continue
@@ -114,14 +112,13 @@ func (l *forcedLog) freeable() (bytes int64) {
 }
 
 // ration returns the length of the next segment on a disk that is short of room: from least to want bytes.
-// It leaves half of the room above the floor of the reserve, for a machine's files. Only a segment without an
-// entry may go below that floor, if it frees as much as it takes.
-func (l *forcedLog) ration(want, least, entry int64) (int64, error) {
+// It leaves half of the room above the floor of the reserve, for a machine's files.
+func (l *forcedLog) ration(want, least int64) (int64, error) {
 	free, left := l.reserve.free(), l.room()-l.reserve.floor()
 	switch {
 	case l.reserve.floor() == 0: // The file system may keep room for this user that it does not tell.
 		return want, nil
-	case left < least && (entry > 0 || l.freeable() < least):
+	case left < least:
 		return 0, fmt.Errorf("the log needs a file of %d bytes, %d are free, and it keeps %d in reserve: %w",
 			least, free, l.reserve.floor(), syscall.ENOSPC)
 	}

@@ -31,7 +31,7 @@ type reserve struct {
 	size  func() int64 // Of the whole reserve, in bytes.
 	full  *fullFile    // Nil unless a part is released.
 	short chan struct{}
-	kept  atomic.Int64 // The floor when the active segment began, for Space.
+	kept  *atomic.Int64 // Storage.kept.
 }
 
 // fullFile is the content of full.json. It keeps a process that is restarted again and again from using up
@@ -59,12 +59,17 @@ func (r *reserve) fits(bytes int64) bool { return r.fs == nil || r.free() >= r.s
 
 // floor returns how much must stay free.
 func (r *reserve) floor() int64 {
-	if r.fs == nil {
-		return 0
-	} else if r.full != nil {
+	if r.full != nil {
 		return min(r.full.Floor, r.size())
 	}
 	return r.size()
+}
+
+// publish tells Storage.Space of the floor.
+func (r *reserve) publish() {
+	if r.kept != nil {
+		r.kept.Store(r.floor())
+	}
 }
 
 // unfinished returns the room of the images that are being written. It counts as free: an image gives up
@@ -119,13 +124,14 @@ func (s *Storage) Short() <-chan struct{} { return s.forcer.log.reserve.short }
 // startOnDisk gives the log its reserve. On a disk that is short of room, it frees what the files of the
 // log do not use, and releases a part of the reserve. It comes before the first write that needs room.
 func (s *Storage) startOnDisk(l *forcedLog, opts Options) error {
-	l.reserve = reserve{fs: l.fs, dir: s.dir, short: make(chan struct{}, 1), size: func() int64 {
+	l.reserve = reserve{fs: l.fs, dir: s.dir, kept: &s.kept, short: make(chan struct{}, 1), size: func() int64 {
 		if opts.Imaged {
-			return reserveSegments*opts.SegmentBytes + max(l.closedBytes-opts.Retention, 0)/deletesWith
+			// The database of a machine may grow as fast as the log.
+			return 2*reserveSegments*opts.SegmentBytes + max(l.closedBytes-opts.Retention, 0)/deletesWith
 		}
 		return reserveSegments * opts.SegmentBytes
 	}}
-	defer func() { l.reserve.kept.Store(l.reserve.floor()) }()
+	defer l.reserve.publish()
 	l.truncated = true // The last start may have ended before it freed the files.
 	if s.watermarks != nil {
 		l.noteNow = s.watermarks.writeNow

@@ -54,7 +54,7 @@ func (l *forcedLog) rollTo(size, entry int64) (err error) {
 	least := min(size, roundUp(l.headerBytes()+entry, pageBytes))
 	if l.spares.preparing == nil && !l.hasRoom(size) {
 		if err = l.spares.removeAll(); err == nil {
-			size, err = l.ration(size, least, entry)
+			size, err = l.ration(size, least)
 		}
 	} else if l.reserve.full != nil && l.reserve.fits(l.spares.size) {
 		err = l.reserve.restore()
@@ -104,7 +104,7 @@ func (l *forcedLog) beginSegment(size, least int64) error {
 		return next.err
 	}
 	l.size = next.size
-	l.reserve.kept.Store(l.reserve.floor())
+	l.reserve.publish()
 	l.file, l.active, l.headerOnly, l.headerPending = next.file, &segment{number: number}, true, true
 	l.w = chunkWriter{file: l.fsyncs.writerOf(l.file), number: number, buf: l.w.buf[:0]}
 	l.smallForces, l.nextAsked = 0, false

@@ -26,7 +26,7 @@ func (s *Storage) Space() (Space, error) {
 	if err != nil && !errors.Is(err, vfs.ErrUnsupported) {
 		return Space{}, err
 	}
-	kept := min(uint64(s.forcer.log.reserve.kept.Load()), usage.AvailBytes)
+	kept := min(uint64(s.kept.Load()), usage.AvailBytes)
 	return Space{Used: used, Free: usage.AvailBytes - kept, Size: usage.TotalBytes}, nil
 }
 

@@ -2,6 +2,7 @@ package storage
 
 import (
 	"io"
+	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -42,6 +43,7 @@ type Storage struct {
 	volatile    bool
 	peers       *peers
 	starts      *starts
+	kept        atomic.Int64 // The bytes of the reserve that had to stay free when the active segment began.
 }
 
 func (s *Storage) path(name string) string { return s.fs.PathJoin(s.dir, name) }
