@@ -32,7 +32,7 @@ func (h *host) Truncate(ctx context.Context) (first register.Instance, err error
 	return first, err
 }
 
-// makeRoom saves the machine and drops its history whenever the disk is nearly full. It ends with the process.
+// makeRoom saves the machine and drops its history whenever the disk is nearly full.
 func (h *host) makeRoom() {
 	for err := h.await(h.stopped, h.opened); err == nil; {
 		if err = h.await(h.stopped, h.node.ShortOfRoom()); err == nil {

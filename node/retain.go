@@ -112,7 +112,7 @@ func (r *retention) review() {
 }
 
 // ShortOfRoom returns a channel that gets a value whenever the disk of the process is nearly full. A layer
-// that can truncate the history should do so then. The channel holds one value, and is meant for one receiver.
+// that can truncate the history should do so then. The channel holds one value, for one receiver.
 func (n *Node) ShortOfRoom() <-chan struct{} { return n.storage.Short() }
 
 // truncate drops the history below an instance, except what a process lacks within the limit. It returns the

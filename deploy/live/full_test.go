@@ -47,7 +47,7 @@ func fillOnce(t *testing.T, h hardware) {
 	})
 	require.Contains(t, log, "set or lower retainBytes")
 	require.Greater(t, f.acknowledged*fullMessageBytes, room*2/3)
-	t.Logf("%s: %d MiB of messages have filled %d MiB", h.System, f.acknowledged*fullMessageBytes>>20, room>>20)
+	t.Logf("%d MiB of messages have filled %d MiB", f.acknowledged*fullMessageBytes>>20, room>>20)
 	_, err = output(exec.Command("dd", "if=/dev/zero", "bs=64k", "of="+filepath.Join(f.dir, "other")))
 	require.ErrorContains(t, err, "No space left")
 
@@ -70,8 +70,10 @@ func (f *filler) free() int {
 func (f *filler) life(use func(alive context.Context), environment ...string) (log string) {
 	var said strings.Builder
 	process := exec.Command(paxon(), "node")
-	process.Env = append(environment, "PAXON_CLUSTER=c", "PAXON_PROCESS=1", "PAXON_PEERS=1=127.0.0.1:7101",
-		"PAXON_API=127.0.0.1:7201", "PAXON_DIR="+f.dir+"/data")
+	process.Env = append([]string{
+		"PAXON_CLUSTER=c", "PAXON_PROCESS=1", "PAXON_PEERS=1=127.0.0.1:7101", "PAXON_API=127.0.0.1:7201",
+		"PAXON_DIR=" + f.dir + "/data",
+	}, environment...)
 	process.Stdout, process.Stderr = &said, &said
 	require.NoError(f.t, process.Start())
 	alive, ended := context.WithCancel(context.Background())

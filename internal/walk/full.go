@@ -30,7 +30,7 @@ const (
 	// The disks get fillRoom bytes beyond what the fullest holds, and each write takes fillBytes.
 	fillRoom, fillBytes = 384 << 10, 6 << 10
 	fillWrites          = fillRoom / fillBytes * 5 / 4
-	// A value that ends in grows takes fillBytes in a ballasted database. One that ends in frees gives all back.
+	// A value that ends in grows takes fillBytes in a ballasted database. The ending frees gives all back.
 	grows, frees = "+", "-"
 	ballastName  = "ballast"
 )
@@ -187,7 +187,8 @@ func (s *smallDisks) stop() {
 	for _, id := range s.o.staying() {
 		h := s.o.hosts[id]
 		err := h.program.Close()
-		if _ = s.o.cluster.AwaitEnd(id); err != nil && !strings.Contains(err.Error(), syscall.ENOSPC.Error()) {
+		_ = s.o.cluster.AwaitEnd(id) // Close has returned the same.
+		if err != nil && !strings.Contains(err.Error(), syscall.ENOSPC.Error()) {
 			s.o.fail(Runs, "%v has ended: %v", id, err)
 		}
 		h.release()

@@ -28,7 +28,7 @@ func collectMembers(out emitter, number uint64, members, learners, auxiliaries i
 func collectSpace(out emitter, s storage.Space) {
 	out.gauge("paxon_disk_used_bytes", "Size of all files in the directory of the process.", float64(s.Used))
 	if s.Size > 0 {
-		out.gauge("paxon_disk_free_bytes", "Room that is left on the file system of the directory, less the reserve.",
+		out.gauge("paxon_disk_free_bytes", "Room left on the file system of the directory, less the reserve.",
 			float64(s.Free))
 		out.gauge("paxon_disk_size_bytes", "Size of the file system of the directory.", float64(s.Size))
 	}

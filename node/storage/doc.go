@@ -160,7 +160,7 @@ package storage
 //
 // Only a new header frees a file, and a header needs a new segment. So the log leaves a reserve free on the
 // disk: two segments. With Options.Imaged it has four, and a quarter of the history beyond Options.Retention.
-// The disk is short of room once a full-grown segment does not fit beside the reserve. The log then does this:
+// The disk is short of room once a full-grown segment does not fit beside the reserve. Then the log acts:
 //
 //   - It tells Storage.Short, and keeps no spare files.
 //   - It compacts. The live records of the emptiest segments are copied, each into a file of just their

@@ -21,11 +21,11 @@ const (
 	smallDisk    = 16 * smallSegment
 )
 
-func openSmall(t *testing.T, fs vfs.FS, dir string, retention int64) *Storage {
+func openSmall(t *testing.T, fs vfs.FS, retention int64) *Storage {
 	t.Helper()
 	opts := testOptions(fs)
 	opts.SegmentBytes, opts.Retention = smallSegment, retention
-	s, err := Open(dir, testIdentity, opts)
+	s, err := Open(testDir, testIdentity, opts)
 	require.NoError(t, err)
 	return s
 }
@@ -67,7 +67,7 @@ func requireBatches(t *testing.T, s *Storage, first, next register.Instance) {
 func TestATruncationFreesItsFilesWithoutAWrite(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fs := vfs.NewCrashableMem()
-		s := openSmall(t, fs, testDir, 0)
+		s := openSmall(t, fs, 0)
 		appendAll(t, s, 300)
 		require.Greater(t, logBytes(t, fs), int64(18*smallSegment))
 		s.History.Truncate(299)
@@ -75,7 +75,7 @@ func TestATruncationFreesItsFilesWithoutAWrite(t *testing.T) {
 		require.LessOrEqual(t, logBytes(t, fs), int64(5*smallSegment), "two closed, one active, two spare")
 		crashed := fs.CrashClone(vfs.CrashCloneCfg{})
 		require.NoError(t, s.Close())
-		s = openSmall(t, crashed, testDir, 0)
+		s = openSmall(t, crashed, 0)
 		requireBatches(t, s, 299, 301)
 		require.NoError(t, s.Close())
 	})
@@ -85,7 +85,7 @@ func TestATruncationFreesItsFilesWithoutAWrite(t *testing.T) {
 func TestASteadyTruncationBeginsNoSegment(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		segments := func(keep register.Instance) uint32 {
-			s := openSmall(t, vfs.NewMem(), testDir, 0)
+			s := openSmall(t, vfs.NewMem(), 0)
 			for l := range register.Instance(300) {
 				appendAll(t, s, 1)
 				s.History.Truncate(l - min(l, keep))
@@ -107,7 +107,7 @@ func TestRestartsDoNotUseUpTheReserve(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			disk, total := smalldisk.New(vfs.NewMem(), "/", smallDisk), 0
 			for start := range 12 {
-				s := openSmall(t, disk, testDir, 0)
+				s := openSmall(t, disk, 0)
 				n, err := appendUpTo(s, 1000)
 				require.ErrorIs(t, err, syscall.ENOSPC)
 				require.ErrorContains(t, err, "remove full.json")
@@ -124,7 +124,7 @@ func TestRestartsDoNotUseUpTheReserve(t *testing.T) {
 			if retention == 0 {
 				require.NoError(t, disk.Remove(testDir+"/"+fullName))
 			}
-			s := openSmall(t, disk, testDir, retention)
+			s := openSmall(t, disk, retention)
 			requireBatches(t, s, 1, register.Instance(total+1))
 			for range 400 {
 				appendAll(t, s, 1)
@@ -144,7 +144,7 @@ func TestRestartsDoNotUseUpTheReserve(t *testing.T) {
 func TestRecordsCanBeDeletedOnAFullDisk(t *testing.T) {
 	for _, size := range []int{100, 3000} {
 		disk, count := smalldisk.New(vfs.NewMem(), "/", smallDisk), 0
-		s := openSmall(t, disk, testDir, 0)
+		s := openSmall(t, disk, 0)
 		for ; s.Err() == nil; count++ {
 			if s.Put(1, uint64(count), patterned(size, byte(count))); count%(6000/size) == 0 {
 				_ = forceErr(s) // Err has it.
@@ -152,7 +152,7 @@ func TestRecordsCanBeDeletedOnAFullDisk(t *testing.T) {
 		}
 		require.ErrorIs(t, s.Err(), syscall.ENOSPC)
 		require.NoError(t, s.Close())
-		s = openSmall(t, disk, testDir, 0)
+		s = openSmall(t, disk, 0)
 		before := contents(s, 1)
 		require.Greater(t, len(before)*size, smallDisk/2)
 		for i, key := range rand.New(rand.NewPCG(1, 1)).Perm(len(before)) {
@@ -171,7 +171,7 @@ func TestRecordsCanBeDeletedOnAFullDisk(t *testing.T) {
 		}
 		forced(t, s)
 		require.NoError(t, s.Close())
-		s = openSmall(t, disk, testDir, 0)
+		s = openSmall(t, disk, 0)
 		require.Equal(t, before, contents(s, 1))
 		require.NoError(t, s.Close())
 	}
@@ -200,7 +200,7 @@ func TestStartWithoutAFreeByte(t *testing.T) {
 // Files in memory cannot be cut, so this start has nothing to free.
 func TestAStartWithoutAnyRoomSaysWhatToDo(t *testing.T) {
 	fs := vfs.NewMem()
-	s := openSmall(t, fs, testDir, 0)
+	s := openSmall(t, fs, 0)
 	_, err := appendUpTo(s, 3)
 	require.NoError(t, err)
 	require.NoError(t, s.Close())
@@ -209,7 +209,7 @@ func TestAStartWithoutAnyRoomSaysWhatToDo(t *testing.T) {
 	require.ErrorIs(t, err, syscall.ENOSPC)
 	require.ErrorContains(t, err, "free 2 MiB outside the directory")
 	disk.Resize(smallDisk)
-	s = openSmall(t, disk, testDir, 0)
+	s = openSmall(t, disk, 0)
 	requireBatches(t, s, 1, 4)
 	require.NoError(t, s.Close())
 }
@@ -217,7 +217,7 @@ func TestAStartWithoutAnyRoomSaysWhatToDo(t *testing.T) {
 // An image that is being written takes the reserve for a while. That must not stop the log.
 func TestAnUnfinishedImageCountsAsFree(t *testing.T) {
 	disk := smalldisk.New(vfs.NewMem(), "/", smallDisk)
-	s := openSmall(t, disk, testDir, 0)
+	s := openSmall(t, disk, 0)
 	require.NoError(t, disk.MkdirAll(testDir+"/"+machineName, 0o700))
 	path := testDir + "/" + machineName + "/image" + tempSuffix
 	require.NoError(t, Fill(disk, path, disk.Free()-smallSegment*3/2))

@@ -15,8 +15,8 @@ type Options struct {
 	// sequences.
 	Unforced bool
 	// SegmentBytes is the length of each segment of the log. By default the segments grow with the log: the
-	// first has 1 MiB, and each next one twice as much, up to 64 MiB. With Prepared all have 64 MiB. On a disk
-	// below 1 GiB, a sixteenth of the disk takes the place of 64 MiB. A record that is longer than its
+	// first has 1 MiB, and each next one twice as much, up to 64 MiB. With Prepared all have 64 MiB. On a
+	// disk below 1 GiB, a sixteenth of the disk takes the place of 64 MiB. A record that is longer than its
 	// segment gets a longer one of its own.
 	SegmentBytes int64
 	// Spares is how many files of SegmentBytes are kept at most to be overwritten, 2 by default. The file

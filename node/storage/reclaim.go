@@ -68,7 +68,8 @@ func (l *forcedLog) compact(want, entry int64) error {
 	copied := int64(0)
 	for _, s := range sparse {
 		room := l.room()
-		if room >= l.reserve.size()+want || copied >= l.spares.size && room >= l.reserve.floor()+entry+smallBytes {
+		enough := copied >= l.spares.size && room >= l.reserve.floor()+entry+smallBytes
+		if enough || room >= l.reserve.size()+want {
 			break
 		}
 		size := roundUp(l.headerBytes()+live(s), pageBytes)

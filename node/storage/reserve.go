@@ -78,7 +78,8 @@ func (r *reserve) unfinished() (bytes int64) {
 	dir := r.fs.PathJoin(r.dir, machineName)
 	names, _ := r.fs.List(dir) // Only a machine has this folder.
 	for _, name := range names {
-		if info, err := r.fs.Stat(r.fs.PathJoin(dir, name)); err == nil && strings.HasSuffix(name, tempSuffix) {
+		info, err := r.fs.Stat(r.fs.PathJoin(dir, name))
+		if err == nil && strings.HasSuffix(name, tempSuffix) {
 			bytes += info.Size()
 		}
 	}
@@ -124,13 +125,14 @@ func (s *Storage) Short() <-chan struct{} { return s.forcer.log.reserve.short }
 // startOnDisk gives the log its reserve. On a disk that is short of room, it frees what the files of the
 // log do not use, and releases a part of the reserve. It comes before the first write that needs room.
 func (s *Storage) startOnDisk(l *forcedLog, opts Options) error {
-	l.reserve = reserve{fs: l.fs, dir: s.dir, kept: &s.kept, short: make(chan struct{}, 1), size: func() int64 {
+	l.reserve = reserve{fs: l.fs, dir: s.dir, kept: &s.kept, short: make(chan struct{}, 1)}
+	l.reserve.size = func() int64 {
 		if opts.Imaged {
 			// The database of a machine may grow as fast as the log.
 			return 2*reserveSegments*opts.SegmentBytes + max(l.closedBytes-opts.Retention, 0)/deletesWith
 		}
 		return reserveSegments * opts.SegmentBytes
-	}}
+	}
 	defer l.reserve.publish()
 	l.truncated = true // The last start may have ended before it freed the files.
 	if s.watermarks != nil {
