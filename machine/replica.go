@@ -137,6 +137,7 @@ func (h *host) nodeConfig(origin string) node.Config {
 		}
 		return broadcast(on, parts)
 	}
+	c.Storage.Retention, c.Storage.Imaged = c.RetainBytes, true
 	c.Variant, c.Composition, c.RetainBytes, c.AbsentBytes, c.Stream = "", &v, 0, 0, h.serve
 	return c
 }
@@ -176,6 +177,7 @@ func (h *host) start(m Machine, fromBackup bool) (err error) {
 	}
 	h.logMissing()
 	h.spawn(h.apply)
+	h.spawn(h.makeRoom)
 	h.node.Post(func() {
 		if c.Clock != nil {
 			h.part.StampBy(func() state.Entry { return state.Stamp(c.Clock()) })

@@ -29,6 +29,11 @@
 //	OW14 Named     a process names a damaged file in its status; a damaged snapshot stays until the replica
 //	               has a state again
 //
+// The step Fill, in every twelfth walk, gives all processes small disks. It has a property of its own:
+//
+//	OW13 Room      after the steps of the manual, all processes serve again on the disks that were full;
+//	               the room comes back without further writes; retainBytes keeps a disk from filling
+//
 // A walk ends with the start of all processes that still have a directory. The cluster must then serve.
 // The directory of a process is deleted as soon as it stops after its removal. So OW2 also fails if that
 // process had the only state of a machine.

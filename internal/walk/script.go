@@ -113,6 +113,9 @@ func Draw(t *testing.T, seed uint64) (Script, *Failure) {
 	if seed%6 == 1 {
 		return play(t, d.maintained(), d.next)
 	}
+	if seed%12 == 4 {
+		return play(t, d.filling(), d.next)
+	}
 	return play(t, d.thin(seed, d.setting()), d.next)
 }
 

@@ -54,6 +54,8 @@ const (
 	// These kinds flip bits at P, and at Q unless that is 0.
 	RotHistory  // In an old batch. With N = 1, a further member is lost.
 	RotSnapshot // In the snapshots, or in the head of a Durable machine.
+	// Fill makes all disks small, and fills them. A supervisor restarts the processes N times.
+	Fill
 	kinds
 )
 
@@ -142,6 +144,7 @@ func (s Step) fault() string {
 		Lose:     "kill -9 " + who + ", and delete its directory",
 		Empty:    "stop " + who + ", delete machine/ in its directory, and start it",
 		Flood:    fmt.Sprintf("write %d messages of %d bytes", floodWrites, floodBytes),
+		Fill:     fmt.Sprintf("fill all disks, restart %d times under load, and follow the manual", s.N),
 		Truncate: "truncate the history at all processes",
 		MoveAll:  "stop all processes, write " + addresses + " into all files, and start those that ran",
 		Backup:   "paxon backup --to " + who,
