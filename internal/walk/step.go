@@ -51,11 +51,11 @@ const (
 	Pause     // Pause P, and Q unless that is 0, for longer than replaceAfter.
 	Block     // The machine of P blocks while Q restarts in order.
 	Wait      // Wait for longer than replaceAfter.
+	// Fill makes all disks small, and fills them. A supervisor restarts the processes N times.
+	Fill
 	// These kinds flip bits at P, and at Q unless that is 0.
 	RotHistory  // In an old batch. With N = 1, a further member is lost.
 	RotSnapshot // In the snapshots, or in the head of a Durable machine.
-	// Fill makes all disks small, and fills them. A supervisor restarts the processes N times.
-	Fill
 	kinds
 )
 

@@ -9,8 +9,9 @@ import (
 	"paxon/internal/walk"
 )
 
-// A change gets the first few walks, and a landing the usual ones. These must have each kind of step.
-const few, usual = 8, 60
+// A change gets the first few walks, and a landing the usual ones. These must have each kind of step, but
+// those with damage: only the last ten of a hundred walks have them.
+const few, usual, all = 8, 60, 100
 
 var (
 	first   = flag.Uint64("walk.first", 1, "the seed of the first walk")
@@ -41,10 +42,10 @@ func walks(t *testing.T, first, count uint64) {
 			t.Errorf("seed %d: %v\n%v", seed, failure, script)
 		}
 	}
-	for kind := walk.Start; kind <= walk.Fill; kind++ {
+	for kind := walk.Start; kind <= walk.RotSnapshot; kind++ {
 		example := walk.Step{Do: kind, P: 1, Q: 2, N: 1}
 		t.Logf("%6d steps such as: %v", taken[kind], example)
-		if taken[kind] == 0 && count >= usual {
+		if taken[kind] == 0 && (count >= all || count >= usual && kind <= walk.Fill) {
 			t.Errorf("no walk has a step such as: %v", example)
 		}
 	}
