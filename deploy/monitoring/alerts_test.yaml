@@ -289,7 +289,7 @@ tests:
             exp_annotations:
               summary: The certificates in use under tls of p1 of paxon expire within 14 days.
 
-  # A renewal whose key comes a minute late, and one whose key never comes.
+  # Holes that are filled within ten minutes, and others that stay.
   - interval: 1m
     input_series:
       - {series: 'paxon_registers_whole{job="paxon", instance="a", process="p1"}', values: 0x9 1 0x40}
@@ -302,6 +302,7 @@ tests:
             exp_annotations:
               summary: p1 of paxon may lack changes that the others have.
 
+  # A renewal whose key comes a minute late, and one whose key never comes.
   - interval: 1m
     input_series:
       - {series: 'paxon_files_refused{job="paxon", instance="a", process="p1", key="tls"}', values: 0 1 0 1x10}
