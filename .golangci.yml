@@ -269,7 +269,7 @@ linters:
             - "!${config-path}/internal/owner/*.go" # Keeps a file, for node/storage and machine.
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.
             - "!${config-path}/internal/smalldisk/*.go" # A file system for tests of node/storage.
-            - "!${config-path}/internal/walk/*.go" # Runs real hosts, and handles their files.
+            - "!${config-path}/internal/walk/*.go" # Handles the files of package nodetest.
             - "!${config-path}/internal/yamltree/*.go" # Parses them, and lectures.
             - "!${config-path}/teach/stories/*.go" # Reads lectures; not in the WebAssembly.
             - "!${config-path}/tob/frame/frame_test.go" # Checks frames against both codecs.

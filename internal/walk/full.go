@@ -154,12 +154,16 @@ func (o *operator) fill(restarts int) {
 		s.start()
 		s.load(s.grow)
 	}
+	wanted := map[process.ID]int64{}
 	if full {
+		for id, disk := range s.disks {
+			wanted[id] = disk.Free() + fillRoom/4
+		}
 		s.follow()
 	}
-	if !s.shrink(full) && full { // The manual says to repeat the steps if a process stops during them.
+	if !s.shrink(wanted) && full { // The manual says to repeat the steps if a process stops during them.
 		s.follow()
-		s.shrink(full)
+		s.shrink(wanted)
 	}
 	s.requireAll()
 	s.load(func(h *host) error { return o.write(h, fillBytes) })
@@ -270,9 +274,9 @@ func (s *smallDisks) follow() {
 	s.start()
 }
 
-// shrink deletes what grow has added. If the disks were full, it then waits without a write until a third
-// of the room is back. It returns false if a process ends meanwhile.
-func (s *smallDisks) shrink(full bool) bool {
+// shrink deletes what grow has added. Then it waits, without a write, until each disk has the wanted
+// room. It returns false if a process ends meanwhile.
+func (s *smallDisks) shrink(wanted map[process.ID]int64) bool {
 	o, freed := s.o, !s.o.Durable
 	for begun := time.Now(); len(s.running()) == len(o.staying()); time.Sleep(heartbeat) {
 		h := o.hosts[o.now.Members[0]]
@@ -280,8 +284,8 @@ func (s *smallDisks) shrink(full bool) bool {
 			s.keys--
 		}
 		freed = freed || s.write(h, frees) == nil
-		tight := o.those(o.staying(), func(h *host) bool { return s.disks[h.id].Free() < fillRoom/3 })
-		if s.keys == 0 && freed && (len(tight) == 0 || !full) {
+		tight := o.those(o.staying(), func(h *host) bool { return s.disks[h.id].Free() < wanted[h.id] })
+		if s.keys == 0 && freed && len(tight) == 0 {
 			return true
 		} else if time.Since(begun) > patience {
 			o.fail(Room, "after %v, %d keys are left, and %v have full disks", patience, s.keys, tight)

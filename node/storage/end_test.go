@@ -46,11 +46,12 @@ func newestFile(t *testing.T, fs *vfs.MemFS) (path string, m watermark) {
 }
 
 // requireCutMissed cuts the last segment of a copy of a file system somewhere. It requires that Open
-// notices this. The file newest may not yet tell of that segment.
+// notices this. The file newest may not yet tell of that segment, and has only the least length of its file.
 func requireCutMissed(t *testing.T, full *vfs.MemFS, rng *rand.Rand) {
 	t.Helper()
 	fs := copyOf(full)
-	if path, _ := newestFile(t, fs); path == "" {
+	told, m := newestFile(t, fs)
+	if told == "" {
 		return
 	}
 	names, err := fs.List(testDir + "/" + logName)
@@ -61,7 +62,7 @@ func requireCutMissed(t *testing.T, full *vfs.MemFS, rng *rand.Rand) {
 		last = max(last, number)
 	}
 	path, length := testDir+"/"+logName+"/"+fileName(last, segmentSuffix), int64(0)
-	change(t, fs, path, func(b []byte) { length = rng.Int64N(int64(len(b))) })
+	change(t, fs, path, func(b []byte) { length = rng.Int64N(min(int64(len(b)), m.fileBytes)) })
 	cut(t, fs, path, length)
 	requireCorrupt(t, fs, path, "cut to %d bytes", length)
 }
