@@ -19,6 +19,8 @@ const (
 	deletesWith = 4
 	// diskSegments is how many full-grown segments a disk has room for at least, by default.
 	diskSegments = 16
+	// fullFormat is the format of full.json. A file of another one counts as missing.
+	fullFormat = 1
 	// unknownRoom is the free room of a file system that does not tell it.
 	unknownRoom = math.MaxInt64 / 2
 )
@@ -37,6 +39,7 @@ type reserve struct {
 // fullFile is the content of full.json. It keeps a process that is restarted again and again from using up
 // the reserve.
 type fullFile struct {
+	Format    int    `json:"format"`
 	Floor     int64  `json:"floor"`
 	Retention int64  `json:"retention"` // Options.Retention at the release.
 	Checksum  string `json:"checksum"`  // Of this file without it.
@@ -90,8 +93,8 @@ func (r *reserve) unfinished() (bytes int64) {
 func (r *reserve) release(retention int64) error {
 	path := r.fs.PathJoin(r.dir, fullName)
 	var f fullFile
-	if readSummed(r.fs, path, &f, &f.Checksum) != nil || f.Retention != retention {
-		f = fullFile{Floor: r.free() / 2, Retention: retention}
+	if readSummed(r.fs, path, &f, &f.Checksum) != nil || f.Format != fullFormat || f.Retention != retention {
+		f = fullFile{Format: fullFormat, Floor: r.free() / 2, Retention: retention}
 		if err := writeSummed(r.fs, path, &f, &f.Checksum); err != nil {
 			return err
 		}
