@@ -157,7 +157,9 @@ func (o *operator) fill(restarts int) {
 	wanted := map[process.ID]int64{}
 	if full {
 		for id, disk := range s.disks {
-			wanted[id] = disk.Free() + fillRoom/4
+			if !slices.Contains(s.running(), id) || disk.Free() < fillRoom/3 { // Others may free nothing.
+				wanted[id] = disk.Free() + fillRoom/4
+			}
 		}
 		s.follow()
 	}
