@@ -214,16 +214,19 @@ func TestAStartWithoutAnyRoomSaysWhatToDo(t *testing.T) {
 	require.NoError(t, s.Close())
 }
 
-// An image that is being written takes the reserve for a while. That must not stop the log.
-func TestAnUnfinishedImageCountsAsFree(t *testing.T) {
-	disk := smalldisk.New(vfs.NewMem(), "/", smallDisk)
-	s := openSmall(t, disk, 0)
-	require.NoError(t, disk.MkdirAll(testDir+"/"+machineName, 0o700))
-	path := testDir + "/" + machineName + "/image" + tempSuffix
-	require.NoError(t, Fill(disk, path, disk.Free()-smallSegment*3/2))
-	_, err := appendUpTo(s, 22)
-	require.NoError(t, err)
-	require.NoError(t, s.Close())
+// The next image takes the reserve for a while, also after it has got its name. That must not stop the log.
+func TestASecondImageCountsAsFree(t *testing.T) {
+	for _, second := range []string{"2" + tempSuffix, "2.image"} {
+		disk := smalldisk.New(vfs.NewMem(), "/", smallDisk)
+		s := openSmall(t, disk, 0)
+		folder, size := testDir+"/"+machineName+"/", (disk.Free()-smallSegment*3/2)/2
+		require.NoError(t, disk.MkdirAll(folder, 0o700))
+		require.NoError(t, Fill(disk, folder+"1.image", size))
+		require.NoError(t, Fill(disk, folder+second, size))
+		_, err := appendUpTo(s, 22)
+		require.NoError(t, err)
+		require.NoError(t, s.Close())
+	}
 }
 
 func TestSegmentsFitTheDisk(t *testing.T) {

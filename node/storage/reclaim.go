@@ -100,7 +100,7 @@ func (l *forcedLog) copyOut(s *segment, size int64) error {
 
 // room returns how much of the disk is free once the next header is durable.
 func (l *forcedLog) room() int64 {
-	bytes := l.reserve.free() + l.reserve.unfinished()
+	bytes := l.reserve.free() + l.reserve.passing()
 	for _, s := range slices.Concat(l.closed, []*segment{l.active}) {
 		if s.needed(l.first) {
 			continue

@@ -72,18 +72,23 @@ func (r *reserve) publish() {
 	}
 }
 
-// unfinished returns the room of the images that are being written. It counts as free: an image gives up
-// before the disk is full, or else it replaces older data.
-func (r *reserve) unfinished() (bytes int64) {
+// passing returns the room of all images but the largest whole one. It counts as free: an unfinished image
+// gives up before the disk is full, and a finished one replaces its predecessor.
+func (r *reserve) passing() int64 {
 	dir := r.fs.PathJoin(r.dir, machineName)
 	names, _ := r.fs.List(dir) // Only a machine has this folder.
+	var all, largest int64
 	for _, name := range names {
 		info, err := r.fs.Stat(r.fs.PathJoin(dir, name))
-		if err == nil && strings.HasSuffix(name, tempSuffix) {
-			bytes += info.Size()
+		switch {
+		case err != nil:
+		case strings.HasSuffix(name, tempSuffix):
+			all += info.Size()
+		case strings.HasSuffix(name, ".image"):
+			all, largest = all+info.Size(), max(largest, info.Size())
 		}
 	}
-	return bytes
+	return all - largest
 }
 
 // release lets the log use half of the free room, unless an earlier start with this retention has done that.
