@@ -11,7 +11,7 @@ import (
 
 // A change gets the first few walks, and a landing the usual ones. These must have each kind of step, but
 // those with damage: only the last ten of a hundred walks have them.
-const few, usual, all = 8, 60, 100
+const few, usual = 8, 60
 
 var (
 	first   = flag.Uint64("walk.first", 1, "the seed of the first walk")
@@ -45,7 +45,11 @@ func walks(t *testing.T, first, count uint64) {
 	for kind := walk.Start; kind <= walk.RotSnapshot; kind++ {
 		example := walk.Step{Do: kind, P: 1, Q: 2, N: 1}
 		t.Logf("%6d steps such as: %v", taken[kind], example)
-		if taken[kind] == 0 && (count >= all || count >= usual && kind <= walk.Fill) {
+		due := count >= usual
+		if kind > walk.Fill {
+			due = first <= 90 && first+count >= 100
+		}
+		if taken[kind] == 0 && due {
 			t.Errorf("no walk has a step such as: %v", example)
 		}
 	}
