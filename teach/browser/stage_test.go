@@ -32,6 +32,7 @@ func (p *tab) walk(names string) (found []string, steps int) {
 				location.hash = "story=" + name;
 			});
 			for (let n = 1; n <= steps.length + 1; n++, result.Steps++, key("PageDown")) {
+				await new Promise((done) => setTimeout(done)); // The page shows by now whether it is busy.
 				await %[2]s;
 				key("a");
 				await %[3]s;
