@@ -100,9 +100,6 @@ type Hooks struct {
 	DefaultLag uint64
 	// Behind reports whether another process catches up, so that a quorum with it would wait.
 	Behind func(p process.ID) bool
-	// Rumour is called with the output of Ω at a process outside of Net.All, before Heard. A newcomer hears
-	// only such processes.
-	Rumour func(trusted process.ID)
 	// Elected says that a leader also needs the votes of a majority. Config.Alone then makes no process fit
 	// that hears none: the others would trust it, and it would never know that it leads.
 	Elected bool

@@ -181,7 +181,6 @@ func (v Variant) buildOmega(h Host, o Options, p *Process) {
 		Heard:      func(from process.ID, told omega.Progress) { p.broadcast.Heard(from, told) },
 		HeardEarly: func(from process.ID, told omega.Progress) { p.broadcast.HeardEarly(from, told) },
 		Met:        func(q process.ID, told omega.Progress) { p.broadcast.Met(q, told) },
-		Rumour:     func(q process.ID) { p.broadcast.Rumour(q) },
 		Waiting:    func() bool { return p.broadcast.Expects() },
 		Changed:    h.LeaderChanged, Enough: v.Roles.counting(v.Enough), Elected: v.MajorityLeads,
 		Roster: v.roster(h), Subscribe: h.Configurations.Subscribe,

@@ -30,8 +30,6 @@ type catchUp struct {
 	// patience is how many heartbeats of others this process still waits for that one, without a pipe.
 	patience int
 	stall    stall
-	// rumour is the leader of the process that a newcomer has heard last, while it knows no members.
-	rumour process.ID
 }
 
 // stall is what this process has seen of its pipes while it delivers nothing. Each peer has a stillness too.

@@ -171,22 +171,6 @@ func TestAStartPullsFromTheLeaderAlone(t *testing.T) {
 	require.NotContains(t, p.beats(3, 3, 9), "p3 PULL(L1)")
 }
 
-func TestANewcomerPullsFromTheLeaderOfItsPeers(t *testing.T) {
-	newcomer := func() *piped {
-		p := newPiped(t, 0)
-		p.rebuild(func(p *tob.Parts) { p.Configurations = tob.Joining(1, p.Limits) })
-		p.Rumour(2)
-		require.Empty(t, p.beats(7, 3, 9), "the leader is not heard yet")
-		return p
-	}
-	require.Equal(t, []string{"p2 PULL(L1)"}, newcomer().beats(2, 2, 9))
-
-	p := newcomer()
-	p.Arriving(2)
-	require.Empty(t, p.beats(7, 3, 9), "its heartbeat waits behind a long packet")
-	require.Equal(t, []string{"p3 PULL(L1)"}, p.beats(1, 3, 9), "it may be dead")
-}
-
 func TestAStartWaitsForALeaderThatConnectsLate(t *testing.T) {
 	p := newPiped(t, 0)
 	require.Empty(t, p.beats(7, 3, 9))

@@ -48,29 +48,10 @@ func (t *TOB) known() []process.ID { return slices.Sorted(maps.Keys(t.peers)) }
 // has reports whether a process has the instance that this one has to deliver next, as far as it has told.
 func (t *TOB) has(p process.ID) bool { return t.peer(p).next > t.next && !t.dropped(p) }
 
-// Rumour hears whom a process trusts that is in no configuration here. It is omega.Hooks.Rumour. Without it a
-// newcomer would pull from any process, and would reject the leader's values during that whole feed.
-func (t *TOB) Rumour(trusted process.ID) {
-	if t.Pipe != nil && trusted != 0 && t.memberless() {
-		t.catchUp.rumour = trusted
-	}
-}
-
-// memberless reports whether this process is a newcomer that has delivered no configuration yet.
-func (t *TOB) memberless() bool { return len(t.Configurations.view.Value.latest.Members) == 0 }
-
-// orRumour is the given leader. A newcomer cannot elect one yet, so it goes by the rumour.
-func (t *TOB) orRumour(leader process.ID) process.ID {
-	if leader == 0 && t.memberless() {
-		return t.catchUp.rumour
-	}
-	return leader
-}
-
 // feeder is the leader, if this process would pull from it. Otherwise it is 0.
 func (t *TOB) feeder() process.ID {
 	l, _ := t.Leader.Leader()
-	if l = t.orRumour(l); t.hasTold(l) && l != t.catchUp.stall.deaf && t.pipe(l) != nil && !t.dropped(l) {
+	if l != 0 && l != t.catchUp.stall.deaf && t.pipe(l) != nil && t.peer(l).next > 0 && !t.dropped(l) {
 		return l
 	}
 	return 0
@@ -81,11 +62,11 @@ func (t *TOB) Arriving(from process.ID) {
 	if s, listens := t.Sequencer.(interface{ Arriving(from process.ID) }); listens {
 		s.Arriving(from)
 	}
-	source, leader := t.source(), t.orRumour(t.leader)
-	if from != source && from != leader && leader != t.self {
+	source := t.source()
+	if from != source && from != t.leader && t.leader != t.self {
 		t.catchUp.stall.unheard = from
 	}
-	if from != source && (source != 0 || from != leader && t.has(from)) {
+	if from != source && (source != 0 || from != t.leader && t.has(from)) {
 		return
 	}
 	for _, p := range t.known() {
@@ -141,22 +122,16 @@ func (t *TOB) deliverable() bool {
 	return ok
 }
 
-// hasTold reports whether a process has told how far it is. A rumour may name any number.
-func (t *TOB) hasTold(p process.ID) bool { return t.peers[p] != nil && t.peers[p].next > 0 }
-
 // heardAll reports whether each other process has told how far it is.
 func (t *TOB) heardAll() bool {
-	unheard := func(p process.ID) bool { return p != t.self && !t.hasTold(p) }
+	unheard := func(p process.ID) bool { return p != t.self && t.peer(p).next == 0 }
 	return !slices.ContainsFunc(t.Configurations.All(), unheard)
 }
 
 // leaderUnheard reports whether a process that has sent no heartbeat yet may lead. It may still be dialling.
 func (t *TOB) leaderUnheard() bool {
 	l, _ := t.Leader.Leader()
-	if rumoured := t.orRumour(l); rumoured != l {
-		return !t.hasTold(rumoured)
-	}
-	return l != t.self && !t.hasTold(l) && !t.heardAll()
+	return l != t.self && (l == 0 || t.peer(l).next == 0) && !t.heardAll()
 }
 
 // chooseSource follows the heartbeat of a process that is ahead, through a pipe.
