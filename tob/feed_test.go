@@ -171,6 +171,18 @@ func TestAStartPullsFromTheLeaderAlone(t *testing.T) {
 	require.NotContains(t, p.beats(3, 3, 9), "p3 PULL(L1)")
 }
 
+// A newcomer learns of its leader at the end of a feed. The rest still waits in the link of that leader.
+func TestAFeedOfTheLeaderIsFollowedByNoSecondOne(t *testing.T) {
+	p := newPiped(t, 0)
+	p.rebuild(func(p *tob.Parts) { p.Failover = true })
+	p.leader = 0
+	require.Equal(t, []string{"p2 PULL(L1)"}, p.beats(8, 2, 2))
+	require.Empty(t, p.beats(2, 3, 99))
+	p.Receive(2, tob.Update{First: 1, Batches: noops(1), Next: 2})
+	p.lead(2)
+	require.Empty(t, p.out())
+}
+
 func TestAStartWaitsForALeaderThatConnectsLate(t *testing.T) {
 	p := newPiped(t, 0)
 	require.Empty(t, p.beats(7, 3, 9))

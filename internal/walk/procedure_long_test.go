@@ -32,11 +32,3 @@ func TestASlowNonVoterKeepsNoFrozenLeader(t *testing.T) {
 func TestAProcessOfAnEarlierClusterStopsNoMember(t *testing.T) {
 	story(t, Setting{Founders: 3}, everything, Step{Do: Leftover}, Step{Do: Leftover, N: 1})
 }
-
-// The newcomer learns of its leader at the end of a feed.
-func TestANewcomerOnAFullLinkTakesNoSecondFeed(t *testing.T) {
-	s := thinThree
-	s.Variant = "fall+first-round"
-	story(t, s, []Subject{Broadcast},
-		Step{Do: Roll, P: 3, Q: 2, N: 3 * window}, Step{Do: Lead, P: 3}, Step{Do: Evict, P: 3, Q: 4})
-}
