@@ -234,6 +234,30 @@ func TestTheLeaderTakesOverAFeed(t *testing.T) {
 	require.Equal(t, []string{"p2 PULL(L3)"}, update(fed()), "at the next UPDATE")
 }
 
+// A newcomer learns of the leader while UPDATEs of a follower are in flight.
+func TestANewcomerTakesTheUpdatesInFlightBeforeItTurnsToTheLeader(t *testing.T) {
+	fed := func() *piped {
+		p := newPiped(t, 0)
+		p.rebuild(func(p *tob.Parts) { p.Failover, p.Configurations = true, tob.Joining(1, p.Limits) })
+		p.leader = 0
+		require.Equal(t, []string{"p3 PULL(L1)"}, p.beats(2, 3, 99))
+		p.heard(2, 99)
+		p.lead(2)
+		return p
+	}
+	p := fed()
+	for range 20 {
+		p.Arriving(3)
+		require.Empty(t, p.beats(1, 2, 99), "bytes of p3 arrive")
+	}
+	p.Receive(3, tob.Update{First: 1, Batches: noops(1), Next: 99})
+	require.Empty(t, p.beats(3, 3, 99), "p3 may have sent more, and must send no further UPDATE")
+	require.Equal(t, []string{"p2 PULL(L2)"}, p.beats(2, 2, 99))
+
+	require.Equal(t, []string{"p2 PULL(L1)"}, fed().beats(2, 2, 99), "p3 is silent")
+	require.Equal(t, []string{"p3 PULL(L1)"}, fed().beats(8, 3, 99), "p2 is silent, and the PULL may be lost")
+}
+
 // The leader's heartbeats wait behind its UPDATEs, so its last one tells too little.
 func TestAnUpdateOfAFormerSourceTakesNoFeedFromTheLeader(t *testing.T) {
 	p := following(t)

@@ -42,9 +42,12 @@ func (c copying) covers(l register.Instance) bool { return c.tableless || l < c.
 func (t *TOB) Copying() bool { return t.copying.covers(t.next) }
 
 // newcomer reports whether this process may skip instances without a snapshot.
-func (t *TOB) newcomer() bool {
+func (t *TOB) newcomer() bool { return !t.Images && t.outside() }
+
+// outside reports whether this process joins, and is no member yet.
+func (t *TOB) outside() bool {
 	c := t.Configurations
-	return c.Joins() && !t.Images && !slices.Contains(c.Latest().Members, t.self)
+	return c.Joins() && !slices.Contains(c.Latest().Members, t.self)
 }
 
 func (t *TOB) onPullBase(from process.ID) {

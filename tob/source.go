@@ -12,7 +12,7 @@ import (
 // This file chooses the source of a feed (feed.go). A missing instance may still wait in a full link. The
 // heartbeats of other processes overtake it there. So a process pulls only while it delivers nothing, and no
 // useful bytes arrive. The leader is the preferred source, because only its WRITEs can follow its UPDATEs.
-// A process leaves another feed for it at once.
+// A member leaves another feed for it at once. A newcomer first takes the UPDATEs that are in flight.
 
 // These count the regular heartbeats of one process.
 const (
@@ -55,6 +55,13 @@ func (t *TOB) feeder() process.ID {
 		return l
 	}
 	return 0
+}
+
+// drains reports whether this process lets the feed of a follower run dry before it turns to the leader. The
+// UPDATEs in flight would come twice. A member accepts that, because a quorum may wait for it.
+func (t *TOB) drains() bool {
+	source, feeder := t.source(), t.feeder()
+	return source != 0 && feeder != 0 && source != feeder && t.has(feeder) && t.outside()
 }
 
 // Arriving hears that bytes of a long packet have come from a process.
@@ -139,11 +146,11 @@ func (t *TOB) chooseSource(from process.ID) {
 	source, feeder, still := t.source(), t.feeder(), t.peer(from).stillness.still
 	switch {
 	case from == source:
-		if still >= stillBeats {
+		if still >= stillBeats && !t.drains() || still >= switchBeats {
 			t.Net.Send(from, Pull{t.next}) // The PULL or an UPDATE may be lost.
 		}
 		return
-	case from == feeder && source != 0: // Its WRITEs would double the rest of that feed.
+	case from == feeder && source != 0 && !t.drains(): // Its WRITEs would double the rest of that feed.
 	case t.catchUp.from != 0 && t.dropped(t.catchUp.from) && !t.dropped(from):
 	case still >= stillBeats && (from == feeder || feeder == 0 && source == 0 && !t.leaderUnheard()):
 	case still < switchBeats:
@@ -163,6 +170,7 @@ func (t *TOB) pullRest(from process.ID) {
 	case feeder == 0 || feeder == from:
 		t.pull(from)
 	case feeder == t.catchUp.source(): // Its feed is under way, and its heartbeats wait behind it.
+	case t.drains(): // The leader gets a PULL once no more bytes arrive.
 	case t.has(feeder):
 		t.pull(feeder)
 	default:
@@ -178,6 +186,6 @@ func (t *TOB) hurriesTo(p process.ID) bool {
 	first := t.source() == 0 || t.leader == t.self
 	queued := t.catchUp.from == feeder && t.paceBeside(p) == Behind
 	informed := t.catchUp.stage != starting && t.catchUp.stall.unheard == 0
-	return t.pipe(p) == nil || informed && !t.deliverable() &&
+	return t.pipe(p) == nil || informed && !t.deliverable() && !t.drains() &&
 		(p == feeder || first && (feeder == 0 || !t.has(feeder) && !queued))
 }
