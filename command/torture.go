@@ -31,17 +31,21 @@ Kinds of fault:
   limp       the process runs for 10 ms in each 100, for a time
   partition  links between processes break
   delay      links between processes become slow
-  restart    SIGTERM, and a new start; the process must show all messages that it has shown before
-  damage     like restart, with a damaged file in the storage; the process goes on without any loss, or
-             refuses to start and names its storage, until the file is put back
-  edit       like restart, with another cluster, variant or list of peers; the process must refuse to start
+  restart    SIGTERM, and a new start; the process must show all messages that it has
+             shown before
+  damage     like restart, with a damaged file in the storage; the process goes on
+             without any loss, or refuses to start and names its storage, until the
+             file is put back
+  edit       like restart, with another cluster, variant or list of peers; the process
+             must refuse to start
   full       the disk of a process is full for a time (Linux only)
-  members    an edit adds, removes or replaces processes, or moves the leader and changes the window; a
-             replaced process may have lost its disk (variants with stable storage whose members can change)
-  move       kill -9 of all processes, which start at new addresses with updated files (variants that survive
-             the crash of all processes)
-  restore    a backup, and a new cluster on it, which adds a member if it can; the history goes on (not with
-             crash-stop or --machine)
+  members    a membership change adds, removes or replaces processes, or moves the
+             leader and changes the window; a replaced process may have lost its disk
+             (variants with stable storage whose members can change)
+  move       kill -9 of all processes, which start at new addresses with updated files
+             (variants that survive the crash of all processes)
+  restore    a backup, and a new cluster on it, which adds a member if it can; the
+             history goes on (not with crash-stop or --machine)
 
 The assumptions of a variant are kept: with crash-stop a minority is killed, for
 good, and with winter no more different processes than it allows.
@@ -62,18 +66,18 @@ With all faults, every fifth seed has 20Mbit, unless the variant is Byzantine.
 
 With --machine the processes run a replicated state machine, once in memory and
 once Durable. Clients send commands, retry them in sessions at other processes,
-and read. Small limits make images, truncations and installs frequent, and the
-table counts them. Two more faults occur, at one replica at a time:
+and read. Small limits make snapshots, truncations and installs frequent, and
+the table counts them. Two more faults occur, at one replica at a time:
 
   empty      like restart, without the state of the machine
-  image      like restart, with a damaged image; the process must start
+  image      like restart, with a damaged snapshot; the process must start
 
 A failure names its property:
 
   SM1 Same    all replicas have the same state at the same position
   SM2 Once    a command takes effect at most once, and has one result
   SM3 Latest  commands and reads are linearizable
-  SM4 Image   SM1 holds for a replica that has restored an image
+  SM4 Image   SM1 holds for a replica that has restored a snapshot
   SM5 Alone   the storage of a replica stays bounded while another one is down
 
 --network namespaces gives each process a network namespace, where packets

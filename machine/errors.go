@@ -34,7 +34,7 @@ var (
 var ErrTermEnded = errors.New("its term has ended")
 
 // errSkipped is the cause if the replica has not applied a command itself.
-var errSkipped = errors.New("this replica has caught up by an image")
+var errSkipped = errors.New("this replica has caught up by a snapshot")
 
 type (
 	// PanicError is why a process has stopped whose machine has panicked.

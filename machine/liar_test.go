@@ -146,8 +146,8 @@ func TestImagesThatAreNotDeterministicAreReported(t *testing.T) {
 			said += fmt.Sprintln(e.Data[logrus.ErrorKey])
 		}
 	}
-	require.Contains(t, said, "the Image of the machine is not deterministic: ")
-	require.Contains(t, said, "the Image of the machine is not deterministic, unless one of them lies")
+	require.Contains(t, said, "the Snapshot of the machine is not deterministic: ")
+	require.Contains(t, said, "the Snapshot of the machine is not deterministic, unless one of them lies")
 }
 
 func TestASessionNeedsItsSecret(t *testing.T) {

@@ -77,24 +77,24 @@ func RestoreMap[M ~map[K]V, K cmp.Ordered, V any](m M, r io.Reader) error {
 	buffered := bufio.NewReader(r)
 	if first, err := buffered.Peek(1); err == nil && first[0] != 0 {
 		if err := gob.NewDecoder(buffered).Decode(&m); err != nil {
-			return fmt.Errorf("machine: the image of a map: expected MapImage or encoding/gob: %w", err)
+			return fmt.Errorf("machine: the snapshot of a map: expected MapImage or encoding/gob: %w", err)
 		}
 		return nil
 	}
 	d := msgpack.NewDecoder(buffered)
 	var zero, format, entries int
 	if err := d.DecodeMulti(&zero, &format, &entries); err != nil {
-		return fmt.Errorf("machine: the beginning of a map's image: %w", err)
+		return fmt.Errorf("machine: the beginning of a map's snapshot: %w", err)
 	}
 	if format != mapFormat {
-		return fmt.Errorf("machine: the image of a map has format %d: expected %d: run the build that has "+
+		return fmt.Errorf("machine: a map's snapshot has format %d: expected %d: run the build that has "+
 			"written it", format, mapFormat)
 	}
 	for i := range entries {
 		var key K
 		var value V
 		if err := d.DecodeMulti(&key, &value); err != nil {
-			return fmt.Errorf("machine: entry %d of %d in the image of a %T: %w", i+1, entries, m, err)
+			return fmt.Errorf("machine: entry %d of %d in the snapshot of a %T: %w", i+1, entries, m, err)
 		}
 		toUTC(reflect.ValueOf(&value))
 		m[key] = value

@@ -40,7 +40,7 @@ func (w worker) FetchProven(from process.ID, p state.Proof, round int, done func
 		defer w.images.Abandon()
 		limit := w.config.fetchTime(p.Image.Size, round)
 		ctx, cancel := context.WithTimeoutCause(w.stopped, limit,
-			fmt.Errorf("the peer has not sent the image within %v", limit))
+			fmt.Errorf("the peer has not sent the snapshot within %v", limit))
 		defer cancel()
 		for {
 			before := w.images.Fetched()
@@ -65,5 +65,5 @@ func (c Config) fetchTime(size int64, round int) time.Duration {
 
 func (w worker) Disputes(e *DisputeError) {
 	w.counts.disputed.Store(true)
-	w.node.Log().WithError(e).Error("images differ")
+	w.node.Log().WithError(e).Error("snapshots differ")
 }

@@ -27,7 +27,7 @@ func (h *host) checkFolder() error {
 		return err
 	}
 	return fmt.Errorf("machine: %s belongs to %v: expected that of %v, or of a peer: bring back the right "+
-		"folder, or move this one away and let the replica fetch an image", h.folder(), found, h.owner())
+		"folder, or move this one away and let the replica fetch a snapshot", h.folder(), found, h.owner())
 }
 
 // claimFolder writes down whose images these are. The replica has a state.
@@ -41,7 +41,7 @@ func (h *host) checkMark(line string, hasHead bool) error {
 		return nil
 	}
 	return fmt.Errorf("machine: the database of the Durable machine belongs to %v: expected that of %v: "+
-		"bring back the right database, or start on an empty one and let the replica fetch an image",
+		"bring back the right database, or start on an empty one and let the replica fetch a snapshot",
 		found, h.owner())
 }
 
@@ -55,8 +55,8 @@ func (h *host) logMissing() {
 	case missing == "":
 	case h.stranded():
 		log.Error("the replica finds less state than it has had, and changes none of it until a peer sends " +
-			"an image: if a volume is missing or older, stop the process and bring back the right one")
+			"a snapshot: if a volume is missing or older, stop the process and bring back the right one")
 	default:
-		log.Warn("the replica has found less state than it has had, and has restored its own image instead")
+		log.Warn("the replica has found less state than it has had, and has restored its own snapshot")
 	}
 }

@@ -96,7 +96,7 @@ func salvage(ctx context.Context, s *node.Survivor, c state.Config, m Machine) (
 	}
 	if a.Next() < s.First {
 		_, why := damaged()
-		return nil, errors.Join(why, fmt.Errorf("machine: %s has no whole image for its history, which "+
+		return nil, errors.Join(why, fmt.Errorf("machine: %s has no whole snapshot for its history, which "+
 			"begins at instance %d: take the directory of another process", s.Dir, s.First))
 	}
 	for batch, err := range s.Batches(a.Next()) {
@@ -126,8 +126,8 @@ func CheckSnapshots(ctx context.Context, s *node.Survivor) error {
 	_, err = images.Damaged()
 	head, failed := images.Head()
 	if s.Machine() && head == nil && max(images.Newest().Next, 1) < s.First {
-		err = cmp.Or(err, fmt.Errorf("machine: %s has no image for the history, which begins at instance %d",
-			dir, s.First))
+		err = cmp.Or(err, fmt.Errorf(
+			"machine: %s has no snapshot for the history, which begins at instance %d", dir, s.First))
 	}
 	for _, b := range images.All() {
 		err = errors.Join(err, state.Verify(images, b))

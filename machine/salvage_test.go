@@ -38,7 +38,7 @@ func TestSalvageAppliesTheHistoryBehindTheImage(t *testing.T) {
 
 		require.NoError(c.t, s.FS.RemoveAll("p1/machine"))
 		require.NoError(c.t, s.FS.MkdirAll("p1/machine", 0o700))
-		require.ErrorContains(c.t, machine.Salvage(c.ctx, s, newCounter()), "has no whole image")
+		require.ErrorContains(c.t, machine.Salvage(c.ctx, s, newCounter()), "has no whole snapshot")
 	})
 }
 

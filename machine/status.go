@@ -155,7 +155,7 @@ func (h *host) blocked() *BlockedError {
 	return nil
 }
 
-var errStranded = errors.New("the replica restores an image, or waits for a peer that has one")
+var errStranded = errors.New("the replica restores a snapshot, or waits for a peer that has one")
 
 func (h *host) stranded() bool {
 	first, _ := h.node.Bounds()

@@ -26,7 +26,7 @@ func (h *host) serve(from process.ID, conn net.Conn) {
 	select {
 	case <-h.opened:
 		if err := h.images.Serve(conn); err != nil && h.Err() == nil {
-			h.node.Log().WithField("peer", from.String()).WithError(err).Warn("sending an image has failed")
+			h.node.Log().WithField("peer", from.String()).WithError(err).Warn("sending a snapshot has failed")
 		}
 	default:
 	}

@@ -27,7 +27,7 @@ func (h *host) Truncate(ctx context.Context) (first register.Instance, err error
 		err = h.await(ctx, later)
 	}
 	if unwritten := h.counts.unwritten.Load(); err != nil && unwritten != nil {
-		err = fmt.Errorf("%w (the last image has failed: %w)", err, *unwritten)
+		err = fmt.Errorf("%w (the last snapshot has failed: %w)", err, *unwritten)
 	}
 	return first, err
 }

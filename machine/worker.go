@@ -26,7 +26,7 @@ type counts struct {
 	unwritten atomic.Pointer[error]
 }
 
-const damagedImage = "an image is damaged: its file stays until the replica has saved or fetched a later " +
+const damagedImage = "a snapshot is damaged: its file stays until the replica has saved or fetched a later " +
 	`state: see "A file is damaged" in docs/operations.md`
 
 // run does some work, and then calls done on the event loop. Any error but a damaged image stops the process.
@@ -67,13 +67,13 @@ func (w worker) Snapshot(done func()) {
 		case err == nil:
 			w.counts.written.Add(1)
 			w.counts.unwritten.Store(nil)
-			w.log(b).Debug("image written")
+			w.log(b).Debug("snapshot written")
 		case panicked, w.Err() != nil:
 			return err
 		default:
 			w.counts.failed.Add(1)
 			w.counts.unwritten.Store(&err)
-			w.node.Log().WithError(err).Warn("writing an image has failed, and will be retried: " +
+			w.node.Log().WithError(err).Warn("writing a snapshot has failed, and will be retried: " +
 				"the history grows until then: make room on the disk, or correct the machine")
 		}
 		return nil
@@ -131,7 +131,7 @@ func (w worker) fetch(from process.ID, b state.Base, done func(ok bool), transfe
 	ok := false
 	w.run(func() { done(ok) }, func() error {
 		log := w.log(b).WithField("peer", from.String())
-		log.Info("fetching an image")
+		log.Info("fetching a snapshot")
 		kept := w.images.Resumable()
 		err := transfer()
 		if ok = err == nil; ok {
@@ -140,7 +140,7 @@ func (w worker) fetch(from process.ID, b state.Base, done func(ok bool), transfe
 		} else if w.Err() == nil {
 			pause := w.nextFetchPause(w.images.Resumable() > kept)
 			log.WithError(err).WithField("pause", pause).
-				Warn("the fetch of an image has failed, and will be retried")
+				Warn("the fetch of a snapshot has failed, and will be retried")
 			select {
 			case <-time.After(pause):
 			case <-w.Done():
@@ -182,7 +182,7 @@ func (w worker) Restore(b state.Base, done func()) {
 	w.run(done, func() error {
 		err := w.change(func() error { return w.applier.state.Restore(b) })
 		if err == nil {
-			w.log(b).Info("image restored")
+			w.log(b).Info("snapshot restored")
 			err = w.claimFolder()
 		}
 		return err
@@ -192,7 +192,7 @@ func (w worker) Restore(b state.Base, done func()) {
 func (w worker) Prune(below register.Instance, keep []state.Base, done func()) {
 	w.run(done, func() error {
 		if err := w.images.Prune(below, keep); err != nil && w.Err() == nil {
-			w.node.Log().WithError(err).Warn("removing an old image has failed: it stays until a restart")
+			w.node.Log().WithError(err).Warn("removing an old snapshot has failed: it stays until a restart")
 		}
 		return nil
 	})

@@ -131,7 +131,7 @@ func TestAFailedFetchIsRetriedAfterAGrowingPause(t *testing.T) {
 		c.empty(3)
 		c.pass(8 * time.Second)
 		fetches := slices.DeleteFunc(log.AllEntries(), func(e *logrus.Entry) bool {
-			return e.Message != "fetching an image"
+			return e.Message != "fetching a snapshot"
 		})
 		require.InDelta(c.t, 7, len(fetches), 2)
 		full.Store(false)

@@ -22,8 +22,9 @@ var ErrRemoved = tob.ErrRemoved
 type UndoneError struct{ Configuration tob.Configuration }
 
 func (e *UndoneError) Error() string {
-	return fmt.Sprintf("node: another edit has undone this one, and the cluster is at %v: expected one "+
-		"operator to change these processes: ask again if this edit is the right one", e.Configuration)
+	return fmt.Sprintf("node: another membership change has undone this one, and the cluster is at %v: "+
+		"expected one operator to change these processes: ask again if this change is the right one",
+		e.Configuration)
 }
 
 // featureMembers is the feature of builds that know configurations.

@@ -20,7 +20,7 @@ type WaitError struct {
 }
 
 func (e *WaitError) Error() string {
-	return fmt.Sprintf("node: %v: the edit waits for %s", e.Err, e.For)
+	return fmt.Sprintf("node: %v: the membership change waits for %s", e.Err, e.For)
 }
 
 // Unwrap returns the cause of the context.

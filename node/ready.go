@@ -116,7 +116,7 @@ func (n *Node) Ready(ctx context.Context) error {
 		return err
 	}
 	if s.LeftBehind > 0 && n.loop.parts.TOB().Images {
-		return &StalledError{fmt.Sprintf("%v catches up by an image: use another one for now", s.Process)}
+		return &StalledError{fmt.Sprintf("%v catches up by a snapshot: use another one for now", s.Process)}
 	}
 	if err := s.ready(); err != nil {
 		return err

@@ -51,9 +51,9 @@ func (n *Node) askAsSteward(e tob.Edit, ended func(error)) (cancel func()) {
 // logSteward is steward.Config.Tell.
 func (n *Node) logSteward(what string, err error) {
 	if log := n.log.WithField("edit", what); err != nil {
-		log.WithError(err).Warn("an edit is not possible yet")
+		log.WithError(err).Warn("a membership change must wait")
 	} else {
-		log.Info("asked for an edit")
+		log.Info("asked for a membership change")
 	}
 }
 

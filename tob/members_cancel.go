@@ -29,9 +29,9 @@ func (t *TOB) unblocks(e Edit, next Configuration) (does bool, err error) {
 		return does, nil
 	}
 	return true, &EditError{
-		Came: fmt.Sprintf("the removal of %v waits for a quorum of %v, and this edit could complete it",
+		Came: fmt.Sprintf("the removal of %v waits for a quorum of %v, and this change could complete it",
 			unnamed, c.Target),
-		Expected: `that the edit names them too, or that "members cancel" calls the removal off first`,
+		Expected: `that the change names them too, or that "members cancel" calls the removal off first`,
 	}
 }
 

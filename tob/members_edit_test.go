@@ -292,7 +292,7 @@ func TestEditsThatAreRejected(t *testing.T) {
 		},
 		"no member would be left":                {Remove: ids{1, 2}},
 		"p7 is to be removed, and is unknown":    {Remove: ids{7}},
-		"p4 has two roles in one edit":           {Add: ids{4}, Remove: ids{4}},
+		"p4 has two roles at once":               {Add: ids{4}, Remove: ids{4}},
 		"process 1000: expected numbers from 1":  {Add: ids{1000}},
 		"p4 is to lead: expected one of the mem": {Learn: ids{4}, Leader: 4},
 		"a window of 1025: expected 1 to 1024":   {Limits: tob.Agreed{Window: 1025}},

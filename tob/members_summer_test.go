@@ -136,7 +136,7 @@ func TestADiskIsFreeOnceAllMembersHaveItsInstances(t *testing.T) {
 
 func TestEditsOfDisksThatAreRejected(t *testing.T) {
 	_, err := newChanging(t, "paxos").tryEdit(1, tob.Edit{AddDisks: newDisks("d")})
-	require.EqualError(t, err, "an edit of shared disks: expected a cluster of a variant with summer")
+	require.EqualError(t, err, "a change of shared disks: expected a cluster of a variant with summer")
 	c := newChanging(t, "summer")
 	c.edit(1, tob.Edit{AddDisks: newDisks("d")})
 	c.edit(1, tob.Edit{RemoveDisks: []int{4}})

@@ -52,11 +52,11 @@ func (s *Store) Restore(r io.Reader) error {
 		keyBytes := int64(binary.BigEndian.Uint32(lengths[:]))
 		size := keyBytes + int64(binary.BigEndian.Uint32(lengths[4:]))
 		if size > maxBytes {
-			return fmt.Errorf("pebbled: an image entry of %d bytes: expected at most %d", size, maxBytes)
+			return fmt.Errorf("pebbled: a snapshot entry of %d bytes: expected at most %d", size, maxBytes)
 		}
 		entry = slices.Grow(entry[:0], int(size))[:size]
 		if _, err := io.ReadFull(in, entry); err != nil {
-			return fmt.Errorf("pebbled: an image entry of %d bytes: %w", size, err)
+			return fmt.Errorf("pebbled: a snapshot entry of %d bytes: %w", size, err)
 		}
 		if err := s.db.Set(dataKey(entry[:keyBytes]), entry[keyBytes:], pebble.NoSync); err != nil {
 			return err

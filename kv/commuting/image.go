@@ -59,7 +59,7 @@ func readImage(r *bufio.Reader) (map[string]kv.Item, error) {
 		return nil, err
 	}
 	if string(header) != imageHeader {
-		return nil, fmt.Errorf("the image begins with %q, expected %q: use the build and the engine that "+
+		return nil, fmt.Errorf("the snapshot begins with %q, expected %q: use the build and the engine that "+
 			"have written it", header, imageHeader)
 	}
 	items := map[string]kv.Item{}
@@ -71,15 +71,15 @@ func readImage(r *bufio.Reader) (map[string]kv.Item, error) {
 		case err != nil:
 			return nil, err
 		case length > maxEntry:
-			return nil, fmt.Errorf("an image entry has %d bytes, expected at most %d", length, maxEntry)
+			return nil, fmt.Errorf("a snapshot entry has %d bytes, expected at most %d", length, maxEntry)
 		}
 		entry := make([]byte, length)
 		if _, err := io.ReadFull(r, entry); err != nil {
-			return nil, fmt.Errorf("an entry of the image: %w", err)
+			return nil, fmt.Errorf("an entry of the snapshot: %w", err)
 		}
 		c := decode(string(entry))
 		if !c.writes() {
-			return nil, fmt.Errorf("the image has the entry %.40q, expected a write", entry)
+			return nil, fmt.Errorf("the snapshot has the entry %.40q, expected a write", entry)
 		}
 		items[strings.Clone(c.key)] = c.item()
 	}

@@ -20,7 +20,7 @@ const (
 	blockBytes   = lengthBytes + contentBytes + sumBytes
 )
 
-var errEnded = errors.New("image: a write after the end of the image: write before the function returns")
+var errEnded = errors.New("snapshot: a write after its end: write before the function returns")
 
 // position is the end of the preamble or of a block.
 type position struct {
@@ -54,7 +54,7 @@ func (p position) verify(piece []byte) error {
 func (p position) fill(r io.Reader, part []byte) error {
 	_, err := io.ReadFull(r, part)
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return p.damaged("an early end, expected the rest of the image")
+		return p.damaged("an early end, expected the rest of the snapshot")
 	}
 	return err
 }
@@ -135,7 +135,7 @@ func (r *blockReader) next() error {
 	}
 	at, last := r.at.behind(r.block), n < contentBytes
 	if r.end != (position{}) && (last && at != r.end || !last && at.offset >= r.end.offset) {
-		return r.at.damaged("a block of another image, expected one of %d bytes with the checksum %016x",
+		return r.at.damaged("a block of another snapshot, expected one of %d bytes with the checksum %016x",
 			r.end.offset, r.end.sum)
 	}
 	r.at, r.ended = at, last

@@ -12,7 +12,7 @@ import (
 )
 
 // ErrGone matches the error of a Fetch whose peer does not have the image.
-var ErrGone = errors.New("the peer does not have the image any more: ask for another one")
+var ErrGone = errors.New("the peer does not have the snapshot any more: ask for another one")
 
 // partial is an image that is being fetched.
 type partial struct {
@@ -32,7 +32,7 @@ func (s *Store) Fetch(ctx context.Context, conn net.Conn, b state.Base) error {
 // fetch is Fetch with one more check of the whole file. Check may be nil.
 func (s *Store) fetch(ctx context.Context, conn net.Conn, b state.Base, check func(io.ReaderAt) error) error {
 	if b.Size <= preambleBytes {
-		return fmt.Errorf("image: fetching %v: expected the base of an image", b)
+		return fmt.Errorf("snapshot: fetching %v: expected the base of a snapshot", b)
 	}
 	err := s.transfer(ctx, conn, func(ctx context.Context) error {
 		var p *partial

@@ -27,7 +27,7 @@ func Write(
 	w io.Writer, cluster string, next register.Instance, head []byte, body func(io.Writer) error,
 ) (state.Base, error) {
 	if len(cluster) > maxCluster || len(head) > maxHead {
-		return state.Base{}, fmt.Errorf("image: %s", tooLong(int64(len(cluster)), int64(len(head))))
+		return state.Base{}, fmt.Errorf("snapshot: %s", tooLong(int64(len(cluster)), int64(len(head))))
 	}
 	label := binary.BigEndian.AppendUint64(nil, uint64(next))
 	label = binary.BigEndian.AppendUint32(label, uint32(len(cluster)))
@@ -128,13 +128,13 @@ func readPreamble(r io.Reader) (at position, err error) {
 		return at, err
 	}
 	if came := string(p[:len(magic)]); came != magic {
-		return at, at.damaged("%q, expected %q, as each image begins", came, magic)
+		return at, at.damaged("%q, expected %q, as each snapshot begins", came, magic)
 	}
 	if err := at.verify(p); err != nil {
 		return at, err
 	}
 	if came := binary.BigEndian.Uint32(p[len(magic):]); came != formatVersion {
-		return at, fmt.Errorf("an image of format %d, expected format %d: run the build that wrote it",
+		return at, fmt.Errorf("a snapshot of format %d, expected format %d: run the build that wrote it",
 			came, formatVersion)
 	}
 	return at.behind(p), nil

@@ -24,7 +24,7 @@ func (s *Store) Serve(conn net.Conn) error {
 			return explain("no FETCH came", err)
 		}
 		if r.Tag != tagFetch || r.Offset >= r.Base.Size || r.Offset != blockStart(r.Offset) {
-			return fmt.Errorf("image: the request %q for byte %d of %v, expected a FETCH of a block: "+
+			return fmt.Errorf("snapshot: the request %q for byte %d of %v, expected a FETCH of a block: "+
 				"run the same build everywhere", r.Tag, r.Offset, r.Base)
 		}
 		err := s.use(r.Base, func(f vfs.File) error { return send(s.paced(l), f, r) })

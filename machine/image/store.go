@@ -21,7 +21,7 @@ import (
 const nameFormat = "%020d-%020d.image"
 
 // ErrClosed matches the errors of calls that Close has ended, or that came after it.
-var ErrClosed = errors.New("the store of images is closed")
+var ErrClosed = errors.New("the store of snapshots is closed")
 
 var errMissing = fmt.Errorf("%w or missing", state.ErrDamaged)
 
@@ -181,7 +181,7 @@ func (s *Store) use(b state.Base, do func(vfs.File) error) error {
 func (s *Store) decode(f io.ReaderAt, end position) (*decoder, error) {
 	d, err := decode(readerUntil{s.open, io.NewSectionReader(f, 0, math.MaxInt64)}, end)
 	if err == nil && d.cluster != s.options.Cluster {
-		err = fmt.Errorf("an image of cluster %q, expected %q: check the directory and the cluster's name",
+		err = fmt.Errorf("a snapshot of cluster %q, expected %q: check the directory and the cluster's name",
 			d.cluster, s.options.Cluster)
 	}
 	return d, err
@@ -228,5 +228,5 @@ func explain(subject string, err error) error {
 	if err == nil {
 		return nil
 	}
-	return fmt.Errorf("image: %s: %w", subject, err)
+	return fmt.Errorf("snapshot: %s: %w", subject, err)
 }

@@ -57,7 +57,7 @@ const reserveBytes = 64 << 20
 func (t *temp) leaveRoom() error {
 	least := uint64(min(t.size, reserveBytes))
 	if usage, err := t.store.fs.GetDiskUsage(t.store.dir); err == nil && usage.AvailBytes < least {
-		return fmt.Errorf("%d bytes are free after %d of the image, expected %d for the log: %w",
+		return fmt.Errorf("%d bytes are free after %d of the snapshot, expected %d for the log: %w",
 			usage.AvailBytes, t.size, least, syscall.ENOSPC)
 	}
 	return nil

@@ -31,7 +31,7 @@ func (e *DiffersError) Error() string {
 	if e.States {
 		return fmt.Sprintf("machine: %v and %v have different states after the command %v: expected the "+
 			"same digest: remove clocks, randomness and map order from Apply and from the digest, let "+
-			"images keep the whole state, and empty the state of the process that is wrong",
+			"snapshots keep the whole state, and empty the state of the process that is wrong",
 			e.Process, e.Peers, e.At)
 	}
 	where := "a command at or before"

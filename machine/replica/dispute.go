@@ -22,8 +22,8 @@ func (e *DisputeError) Error() string {
 	if !e.Certain {
 		unless = ", unless one of them lies"
 	}
-	return fmt.Sprintf("machine: %v have different images of instance %d: expected the same bytes: "+
-		"the Image of the machine is not deterministic%s: no replica can catch up by such an image: "+
+	return fmt.Sprintf("machine: %v have different snapshots of instance %d: expected the same bytes: "+
+		"the Snapshot of the machine is not deterministic%s: no replica can catch up by such a snapshot: "+
 		"remove map order from it (machine.MapImage sorts keys, encoding/gob does not)",
 		e.Processes, e.Cut, unless)
 }

@@ -105,7 +105,7 @@ func Recover(c Config, m Machine, f Files) (*Applier, error) {
 		return a, err
 	}
 	if a.missing == "" && c.First > 1 {
-		a.missing = fmt.Sprintf("the folder of the images has no state from instance %d on, where the "+
+		a.missing = fmt.Sprintf("the folder of the snapshots has no state from instance %d on, where the "+
 			"history begins", c.First)
 	}
 	return a, nil
@@ -203,7 +203,7 @@ type ImageWriter func(next register.Instance, head []byte, body func(io.Writer) 
 // concurrently with other methods.
 func (a *Applier) Snapshot() (save func(to ImageWriter) (Base, error), err error) {
 	if a.order == nil {
-		return nil, errors.New("machine: the replica has no state: wait until it has fetched an image")
+		return nil, errors.New("machine: the replica has no state: wait until it has fetched a snapshot")
 	}
 	var image Image
 	err = guarded("Snapshot", &a.last, func() (err error) {

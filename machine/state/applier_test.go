@@ -267,7 +267,7 @@ func FuzzApply(f *testing.F) {
 		m := &echo{}
 		a, err := state.Recover(config, m, &files{base: state.Base{Next: 1}, image: head})
 		if err != nil {
-			require.ErrorContains(t, err, "the head of the image")
+			require.ErrorContains(t, err, "the head of the snapshot")
 			return
 		}
 		outcomes, err := a.Apply(batchOf(a, payload))

@@ -87,7 +87,7 @@ func (a *Applier) openMark(marked []byte, head Head) error {
 	}
 	switch {
 	case stored == 0:
-		a.missing = fmt.Sprintf("the folder of the images has no head for the database at instance %d", at)
+		a.missing = fmt.Sprintf("the folder of the snapshots has no head for the database at instance %d", at)
 	case at < stored:
 		a.missing = fmt.Sprintf("the database is at instance %d, and older than the stored head at %d",
 			at, stored)

@@ -166,7 +166,7 @@ func readImage(f Files, b Base, read func(h Head, body io.Reader) error) error {
 	return f.ReadImage(b, func(head []byte, body io.Reader) error {
 		h, err := DecodeHead(head)
 		if err != nil {
-			return fmt.Errorf("machine: the head of the image at instance %d: %w", b.Next, err)
+			return fmt.Errorf("machine: the head of the snapshot at instance %d: %w", b.Next, err)
 		}
 		return read(h, body)
 	})

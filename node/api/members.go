@@ -138,8 +138,8 @@ func editProblem(err error, wait time.Duration) error {
 	case errors.As(err, &undone):
 		return refusal(http.StatusConflict, "undone", "%w", err)
 	case errors.Is(err, context.DeadlineExceeded) && errors.As(err, &waiting):
-		return refusal(http.StatusGatewayTimeout, "unfinished", "the edit is not in force after %v, and may "+
-			"go on: it waits for %s: repeat the request to wait again, "+
+		return refusal(http.StatusGatewayTimeout, "unfinished", "the membership change is not in force "+
+			"after %v, and may go on: it waits for %s: repeat the request to wait again, "+
 			`or call the change off by {"cancel":true}`, wait, waiting.For)
 	}
 	return err

@@ -14,7 +14,7 @@ import (
 const Machine Kind = "machine"
 
 // ErrImage is in the *InvalidError for the backup of a state machine, which only VerifyImage takes.
-var ErrImage = errors.New("it is the image of a state machine: its program restores it by machine.Begin")
+var ErrImage = errors.New("it is the snapshot of a state machine: its program restores it by machine.Begin")
 
 // VerifyImage is Verify for the backup of a state machine. The summary has Kind, Cluster, Next and Bytes.
 func VerifyImage(ctx context.Context, r io.Reader) (s Summary, err error) {

@@ -25,7 +25,7 @@ type InvalidError struct{ Err error }
 
 func (e *InvalidError) Error() string {
 	if _, what, found := strings.Cut(e.Err.Error(), state.ErrDamaged.Error()+": "); found {
-		return "it is cut or damaged, or no backup: " + strings.ReplaceAll(what, "image", "backup") +
+		return "it is cut or damaged, or no backup: " + strings.ReplaceAll(what, "snapshot", "backup") +
 			": use another copy or another backup"
 	}
 	return "it is no usable backup: " + e.Err.Error()

@@ -60,7 +60,7 @@ type GreetingError struct {
 
 // Error says what came and what was expected.
 func (e *GreetingError) Error() string {
-	return fmt.Sprintf("link: %s in place of a greeting, expected %s", e.Came, e.Expected)
+	return fmt.Sprintf("link: %s in place of a handshake, expected %s", e.Came, e.Expected)
 }
 
 // Unwrap returns the error below.

@@ -16,7 +16,7 @@ import (
 var ErrUnknown = errors.New("link: another directory than when the process was first seen")
 
 var (
-	errTooMany    = errors.New("link: too many connections that have not greeted")
+	errTooMany    = errors.New("link: too many connections that have not finished the handshake")
 	errSuperseded = errors.New("link: the peer has dialled again meanwhile")
 )
 
@@ -216,7 +216,7 @@ func (l *Links) awaitHello(conn net.Conn) (h hello, stream bool, err error) {
 		return h, false, l.turnDown(conn, mixed("the process that has dialled", l.config.Self))
 	}
 	// A dialer with another version of greetings finds this process's version in the answer's header.
-	_ = l.turnDown(conn, "the greeting was not understood")
+	_ = l.turnDown(conn, "the handshake was not understood")
 	return h, false, err
 }
 
@@ -246,7 +246,7 @@ func (l *Links) unwelcome(conn net.Conn, from process.ID, err error) {
 		l.refusal.Store(&own.reason)
 		l.unwanted.warn(entry.WithField("reason", own.reason), "refused a process")
 	case errors.As(err, &other):
-		l.unwanted.warn(entry.WithField("reason", other.Reason), "a process ended the greeting")
+		l.unwanted.warn(entry.WithField("reason", other.Reason), "a peer broke off the handshake")
 	default:
 		l.stranger(conn, err)
 	}
@@ -302,5 +302,5 @@ func (l *Links) parted(from process.ID, err error) {
 func (l *Links) stranger(conn net.Conn, err error) {
 	l.strangers.Add(1)
 	entry := l.config.Log.WithField("address", conn.RemoteAddr().String()).WithError(err)
-	l.strange.warn(entry, "closed a connection that did not greet")
+	l.strange.warn(entry, "closed a connection without a valid handshake")
 }

@@ -164,7 +164,7 @@ func TestGarbageAtThePeerPort(t *testing.T) {
 		awaitEnd(t, conn)
 		eventually(t, func() bool { return p1.Stats().Strangers == uint64(i+1) })
 	}
-	p1.awaitLog(t, "did not greet")
+	p1.awaitLog(t, "without a valid handshake")
 	p2 := start(t, r, 2, nil)
 	p2.awaitConnected(t, 1)
 	p2.Send(1, packet(1, 1))
@@ -178,7 +178,7 @@ func TestSilentStrangerIsClosed(t *testing.T) {
 	_, err := io.WriteString(slow, "PAX")
 	require.NoError(t, err)
 	awaitEnd(t, slow)
-	p1.awaitLog(t, "did not greet", "timeout")
+	p1.awaitLog(t, "without a valid handshake", "timeout")
 }
 
 func TestLK5TooManyStrangers(t *testing.T) {
@@ -225,14 +225,14 @@ func TestNothingIsSentBeforeBothAgree(t *testing.T) {
 	conn := helloAs(t, 1, p2, 1)
 	require.NoError(t, conn.(*net.TCPConn).CloseWrite())
 	awaitEnd(t, conn)
-	p2.awaitLog(t, "ended the greeting")
+	p2.awaitLog(t, "broke off the handshake")
 	require.Zero(t, p2.Stats().Peers[1].Connects)
 	require.Zero(t, p2.Stats().Strangers)
 
 	conn = helloAs(t, 1, p2, 1)
 	require.NoError(t, writeGreeting(conn, p2.greetings, answer{}))
 	awaitEnd(t, conn)
-	p2.awaitLog(t, "did not greet", "expected link.agreement")
+	p2.awaitLog(t, "without a valid handshake", "expected link.agreement")
 	require.Zero(t, p2.Stats().Peers[1].Connects)
 }
 
@@ -266,7 +266,7 @@ func TestALateHelloLeavesTheConnectionAlone(t *testing.T) {
 	conn := greetAs(t, 1, p2, 1)
 	p2.awaitConnected(t, 1)
 	closeConn(helloAs(t, 1, p2, 1))
-	p2.awaitLog(t, "ended the greeting")
+	p2.awaitLog(t, "broke off the handshake")
 	_, err := conn.Write(frames(t, p2.config.Codec, packet(1, 10)))
 	require.NoError(t, err)
 	require.Equal(t, received{1, packet(1, 10)}, await(t, p2.received, anything))

@@ -42,6 +42,6 @@ func (l *Links) hasty(from process.ID) string {
 	if !l.config.Wary || p == nil || p.greetings.take(time.Now()) {
 		return ""
 	}
-	return fmt.Sprintf("%v greets %v more than %d times a second: try again later",
+	return fmt.Sprintf("%v begins a handshake with %v more than %d times a second: try again later",
 		from, l.config.Self, time.Second/greetEvery)
 }

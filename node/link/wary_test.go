@@ -76,7 +76,7 @@ func TestLK7GreetingsArePaced(t *testing.T) {
 	p1 := start(t, r, 1, byzantine)
 	require.True(t, p1.peer(2).greetings.take(now.Add(time.Hour)))
 	start(t, r, 2, nil)
-	p1.awaitLog(t, "refused a process", "p2 greets p1 more than 10 times a second")
+	p1.awaitLog(t, "refused a process", "p2 begins a handshake with p1 more than 10 times a second")
 }
 
 func TestLK7BatchesAreShortAndKeepNoBuffer(t *testing.T) {

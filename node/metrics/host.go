@@ -52,7 +52,7 @@ func collectVitals(out emitter, v node.Vitals) {
 		v.DroppedLogLines)
 	out.counter("paxon_peer_refusals_total", "Connections of other processes that this one has refused.",
 		v.Links.Refused)
-	out.counter("paxon_strangers_total", "Connections to the port for peers without a valid greeting.",
+	out.counter("paxon_strangers_total", "Connections to the port for peers without a valid handshake.",
 		v.Links.Strangers)
 	for id, p := range v.Links.Peers {
 		if p.Connected || !p.Left {

@@ -223,7 +223,7 @@ func TestAReplicaIsReadyWithAMachineThatWorks(t *testing.T) {
 	state.Blocked = errors.New("blocked")
 	require.Equal(t, state.Blocked, m.Ready(t.Context()))
 	state.NeedsImage = true
-	require.ErrorContains(t, m.Ready(t.Context()), "p1 waits for an image")
+	require.ErrorContains(t, m.Ready(t.Context()), "p1 waits for a snapshot")
 	require.NoError(t, shows(scrape(t, m), map[string]float64{
 		"paxon_ready": 0, "paxon_healthy": 1, "paxon_image_needed": 1, "paxon_machine_blocked": 1,
 	}))

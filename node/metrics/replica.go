@@ -61,7 +61,9 @@ func (r replica) Ready(ctx context.Context) error {
 	case unready != nil && !state.Stalled:
 		return unready
 	case state.NeedsImage:
-		return &node.StalledError{What: fmt.Sprintf("%v waits for an image: use another one for now", r.ID())}
+		return &node.StalledError{
+			What: fmt.Sprintf("%v waits for a snapshot: use another one for now", r.ID()),
+		}
 	case state.Blocked != nil:
 		return state.Blocked
 	}
@@ -78,9 +80,9 @@ func collectReplica(out emitter, r Replica) {
 	out.gauge("paxon_machine_time_ahead_seconds",
 		"How far the agreed time is ahead of the members' clocks, 0 within the tolerance.",
 		r.TimeAhead.Seconds())
-	out.flag("paxon_image_needed", "1 while the replica waits for an image, or restores one.", r.NeedsImage)
-	out.gauge("paxon_image_size_bytes", "Size of the newest image, 0 without one.", float64(r.ImageBytes))
-	out.counter("paxon_images_written_total", "Images that the replica has written.", r.Written)
-	out.counter("paxon_images_failed_total", "Images that the replica could not write.", r.Failed)
-	out.counter("paxon_images_fetched_total", "Images that the replica has fetched from peers.", r.Fetched)
+	out.flag("paxon_image_needed", "1 while the replica waits for a snapshot, or restores one.", r.NeedsImage)
+	out.gauge("paxon_image_size_bytes", "Size of the newest snapshot, 0 without one.", float64(r.ImageBytes))
+	out.counter("paxon_images_written_total", "Snapshots that the replica has written.", r.Written)
+	out.counter("paxon_images_failed_total", "Snapshots that the replica could not write.", r.Failed)
+	out.counter("paxon_images_fetched_total", "Snapshots that the replica has fetched from peers.", r.Fetched)
 }

@@ -116,5 +116,5 @@ func (x *historyIndex) requireRow(next uint64) error {
 	if _, n, err := x.table.bounds(); err != nil || n >= next || next == 1 {
 		return err
 	}
-	return x.table.corrupt("expected rows up to instance %d, which was forced, found fewer", next-1)
+	return x.table.corrupt("expected rows up to instance %d, which was fsynced, found fewer", next-1)
 }

@@ -171,7 +171,7 @@ func TestHistoryBelowItsForceIsCorrupt(t *testing.T) {
 	_, err = Open(testDir, testIdentity, testOptions(fs))
 	var corrupt *CorruptError
 	require.ErrorAs(t, err, &corrupt)
-	require.Regexp(t, "expected rows up to instance \\d{4,5}, which was forced, found fewer", corrupt.What)
+	require.Regexp(t, "expected rows up to instance \\d{4,5}, which was fsynced, found fewer", corrupt.What)
 }
 
 // Close makes the history durable that was never forced.

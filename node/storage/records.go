@@ -62,7 +62,7 @@ func (s *Storage) Stored(space byte, yield func(key uint64, rec []byte) bool) {
 
 func (s *Storage) log() *forcer {
 	if s.volatile {
-		panic("storage: a crash-stop process has no forced log")
+		panic("storage: a crash-stop process has no write-ahead log")
 	}
 	return s.forcer
 }

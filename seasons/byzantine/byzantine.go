@@ -85,7 +85,7 @@ func (c Changes) finish(v seasons.Variant) seasons.Variant {
 
 func (c Changes) fits(v seasons.Variant, processes int) error {
 	if c.Leaderless && !v.Permission {
-		return errors.New("byzantine=leaderless takes two steps: expected byzantine=leaderless+fall")
+		return errors.New("byzantine=leaderless takes two message delays: expected byzantine=leaderless+fall")
 	}
 	least := processes
 	for v.Liars(least) < 1 {

@@ -115,7 +115,7 @@ func SeasonBy(c Config, r Rules) seasons.Season {
 	return seasons.Season{
 		Name: "generalized", Parameters: c.parameters(),
 		Assumes: "that messages commute unless they are declared to conflict; a message is stable in " +
-			"two steps while a fast quorum is up and no conflicting message is in flight",
+			"two message delays while a fast quorum is up and no conflicting message is in flight",
 		Takes:   []seasons.Claim{seasons.Sequencing.Part("in which order")},
 		Needs:   []seasons.Claim{seasons.Acceptors, seasons.FixedAcceptors, seasons.OneLeader},
 		Departs: "the leader of generalized proposes messages in the order in which they are stable",

@@ -78,7 +78,7 @@ func editing(e tob.Editing, disks process.Disks[Block]) tob.Editing {
 				return fits(c)
 			}
 			return &tob.EditError{
-				Came: fmt.Sprintf("an edit on shared disks of type %T", disks), Expected: "a process.Sharer",
+				Came: fmt.Sprintf("a change on shared disks of type %T", disks), Expected: "a process.Sharer",
 			}
 		}
 	}

@@ -18,7 +18,7 @@ import (
 func Season() seasons.Season {
 	return seasons.Season{
 		Name:    "votes",
-		Assumes: "that a communication step costs more than n² messages, for speed alone",
+		Assumes: "that a message delay costs more than n² messages, for speed alone",
 		// A VOTE refers to the value of a WRITE, which every acceptor must get.
 		Needs: []seasons.Claim{
 			seasons.Acceptors, seasons.FixedAcceptors, seasons.AskingAll, seasons.WholeValues,

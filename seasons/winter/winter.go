@@ -38,15 +38,15 @@ func (e *FaultyError) Error() string {
 // is a number from 0 on, or Most. The Check of the season returns a *FaultyError if there are too few
 // processes.
 func Season(faulty int) seasons.Season {
-	some, more := fmt.Sprintf("at most %d", faulty), fmt.Sprintf("more than %d", faulty)
+	f := fmt.Sprintf("f = %d", faulty)
 	if faulty == Most {
-		some, more = "less than half", "more than these"
+		f = "f < n/2"
 	}
 	return seasons.Season{
 		Name: "winter", Registers: true,
 		Editable: true,
-		Assumes: "processes without stable storage, " + some + " down for good or restarting for ever, and " +
-			more + " never down",
+		Assumes: "that at most " + f + " processes are faulty, and f + 1 never crash; " +
+			"none needs stable storage",
 		Takes: []seasons.Claim{
 			seasons.StableStorage, seasons.MajorityQuorums, seasons.Acceptors.Part("after a restart"),
 		},

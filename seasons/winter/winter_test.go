@@ -93,9 +93,7 @@ func TestNoSummerInWinter(t *testing.T) {
 	}
 	_, err := seasons.Compose(winter.Season(1), summer)
 	require.EqualError(t, err, "summer and winter cannot be combined: summer assumes disks; winter "+
-		"assumes processes without stable storage, at most 1 down for good or restarting for ever, and "+
-		"more than 1 never down")
+		"assumes that at most f = 1 processes are faulty, and f + 1 never crash; none needs stable storage")
 	_, err = seasons.Compose(winter.Season(winter.Most), summer)
-	require.ErrorContains(t, err,
-		"less than half down for good or restarting for ever, and more than these never down")
+	require.ErrorContains(t, err, "at most f < n/2 processes are faulty, and f + 1 never crash")
 }

@@ -26,7 +26,7 @@ func (e Edit) applyToDisks(c Configuration) ([]process.SharedDisk, error) {
 		return c.Disks, nil
 	}
 	if c.Disks == nil {
-		return nil, &EditError{"an edit of shared disks", "a cluster of a variant with summer"}
+		return nil, &EditError{"a change of shared disks", "a cluster of a variant with summer"}
 	}
 	next := Configuration{Disks: slices.Clone(c.Disks)}
 	for _, number := range e.RemoveDisks {
@@ -57,7 +57,7 @@ func (e Edit) applyToDisks(c Configuration) ([]process.SharedDisk, error) {
 	case len(next.Disks) > MaxDisks:
 		return nil, &EditError{fmt.Sprintf("disk %d", len(next.Disks)), fmt.Sprintf("1 to %d", MaxDisks)}
 	case next.DisksIn(process.DiskUsed) == nil:
-		return nil, &EditError{"no disk would be left", "at least one: add another in the same edit"}
+		return nil, &EditError{"no disk would be left", "at least one: add another in the same change"}
 	}
 	return next.Disks, nil
 }

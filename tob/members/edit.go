@@ -95,7 +95,7 @@ func (e Edit) Apply(c Configuration) (Configuration, error) {
 	}
 	switch {
 	case len(goal) == 0:
-		return Configuration{}, &EditError{"no member would be left", "one: add another in the same edit"}
+		return Configuration{}, &EditError{"no member would be left", "one: add another in the same change"}
 	case e.Leader != 0 && !slices.Contains(goal, e.Leader):
 		return Configuration{}, &EditError{
 			fmt.Sprintf("%v is to lead", e.Leader), fmt.Sprintf("one of the members %v", goal),
@@ -114,7 +114,7 @@ func (e Edit) check(c Configuration) error {
 	known, gone := c.Processes(), ids.Union(c.Leaving, c.Retired)
 	switch {
 	case len(c.Members) == 0:
-		return &EditError{"this process knows no members yet", "an edit at a process that was added"}
+		return &EditError{"this process knows no members yet", "a change at a process that was added"}
 	case e.Epoch != 0 && e.Epoch != c.Epoch+1:
 		return &EditError{fmt.Sprintf("the cluster is at epoch %d", c.Epoch), fmt.Sprint("epoch ", e.Epoch-1)}
 	case slices.Max(known) > MaxID:
@@ -135,7 +135,7 @@ func (e Edit) check(c Configuration) error {
 		case p == 0 || p > MaxID:
 			return &EditError{fmt.Sprintf("process %d", p), idRange()}
 		case roles > 1:
-			return &EditError{fmt.Sprintf("%v has two roles in one edit", p), "one of add, learn and remove"}
+			return &EditError{fmt.Sprintf("%v has two roles at once", p), "one of add, learn and remove"}
 		case removed && !slices.Contains(known, p) && !slices.Contains(gone, p):
 			return &EditError{
 				fmt.Sprintf("%v is to be removed, and is unknown", p), fmt.Sprint("one of ", known),

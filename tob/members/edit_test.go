@@ -68,7 +68,7 @@ func TestARejectedEditSaysWhy(t *testing.T) {
 		"a number that was never used, such as 6": {Add: ids{5}},
 		"no member would be left":                 {Remove: ids{1, 2, 3}},
 		"p7 is to be removed, and is unknown":     {Remove: ids{7}},
-		"p6 has two roles in one edit":            {Add: ids{6}, Learn: ids{6}},
+		"p6 has two roles at once":                {Add: ids{6}, Learn: ids{6}},
 		"process 0: expected numbers from 1":      {Add: ids{0}},
 		"process 1000: expected numbers from 1":   {Add: ids{1000}},
 		"p6 is to lead":                           {Learn: ids{6}, Leader: 6},
@@ -76,7 +76,7 @@ func TestARejectedEditSaysWhy(t *testing.T) {
 		"-1 clients":                              {Limits: members.Agreed{Clients: -1}},
 		"p3 keeps a history":                      {Assist: ids{3}},
 		"p4 is an auxiliary":                      {Learn: ids{4}},
-		"an edit of shared disks":                 {RemoveDisks: []int{1}},
+		"a change of shared disks":                {RemoveDisks: []int{1}},
 	} {
 		_, err := e.Apply(c)
 		require.ErrorContains(t, err, want)

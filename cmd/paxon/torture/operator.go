@@ -126,13 +126,13 @@ func (r *round) insist(ctx, faulty context.Context, e client.Edit, random *rand.
 		all := r.serving()
 		s := all[random.IntN(len(all))].enter()
 		if s == nil {
-			return "no process had taken the edit", nil
+			return "no process had taken the membership change", nil
 		}
 		defer s.leave()
 		waiting, cancel := context.WithTimeout(s.ctx, r.Patience)
 		defer cancel()
 		if now, _ := s.client.Members(waiting); now.Leader == 0 { // Also if it does not answer.
-			return fmt.Sprintf("%v had no leader for the edit", s.process), nil
+			return fmt.Sprintf("%v had no leader for the membership change", s.process), nil
 		}
 		_, err = s.client.Edit(waiting, e)
 		refused, _ := errors.AsType[*client.RefusedError](err)
@@ -143,7 +143,7 @@ func (r *round) insist(ctx, faulty context.Context, e client.Edit, random *rand.
 			return "", err
 		}
 		// A process that is behind may reject the edit, because it lacks the last one.
-		return fmt.Sprintf("the edit %+v was not in force: %v", e, err), nil
+		return fmt.Sprintf("the membership change %+v was not in force: %v", e, err), nil
 	}
 	for wait(faulty, betweenLooks) {
 		if amiss, err := try(); amiss == "" {

@@ -61,5 +61,5 @@ func TestACheckNamesTheDamagedSnapshot(t *testing.T) {
 	for _, image := range images {
 		require.NoError(t, os.Remove(image))
 	}
-	require.ErrorContains(t, Check(t.Context(), dir, io.Discard), "has no image for the history")
+	require.ErrorContains(t, Check(t.Context(), dir, io.Discard), "has no snapshot for the history")
 }

@@ -77,5 +77,5 @@ func TestCancel(t *testing.T) {
 			out.String())
 		require.Equal(t, note, notes.String())
 	}
-	require.ErrorContains(t, <-undone, "another edit has undone this one")
+	require.ErrorContains(t, <-undone, "another membership change has undone this one")
 }

@@ -37,7 +37,7 @@ func printTable(w io.Writer, kinds []torture.Kind, rows []*tortured, machine boo
 	header := []string{"variant", "histories", "messages", "calls", "reads", "unknown", "of them\ndelivered"}
 	if machine {
 		header[2], header[6] = "commands", "of them\napplied"
-		header = append(header, "images", "trun-\ncations", "installs", "SM5\nchecks")
+		header = append(header, "snap-\nshots", "trun-\ncations", "installs", "SM5\nchecks")
 	}
 	for _, k := range kinds {
 		header = append(header, string(k))

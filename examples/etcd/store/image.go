@@ -80,14 +80,14 @@ func (s *Store) Restore(from io.Reader) error {
 	s.reset()
 	r := bufio.NewReader(from)
 	if err := s.restoreHead(r); err != nil {
-		return fmt.Errorf("store: the head of an image: %w", err)
+		return fmt.Errorf("store: the head of a snapshot: %w", err)
 	}
 	for {
 		v := &version{}
 		if err := readMessage(r, v); errors.Is(err, io.EOF) {
 			return nil
 		} else if err != nil {
-			return fmt.Errorf("store: a key of an image: %w", err)
+			return fmt.Errorf("store: a key of a snapshot: %w", err)
 		}
 		h := s.keys.history(v.Key)
 		v.Key = h.key // All versions share it.

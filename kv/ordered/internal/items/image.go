@@ -59,17 +59,17 @@ func (s *State) Snapshot() (state.Image, error) {
 func (s *State) Restore(from io.Reader) error {
 	r := imageReader{in: bufio.NewReaderSize(from, 64<<10)}
 	if magic := r.read(nil, uint64(len(imageMagic))); r.err == nil && string(magic) != imageMagic {
-		return fmt.Errorf("the image begins with %q, expected %q: it is not of a store", magic, imageMagic)
+		return fmt.Errorf("the snapshot begins with %q, expected %q: it is not of a store", magic, imageMagic)
 	}
 	if format := r.number(); r.err == nil && format != imageFormat {
-		return fmt.Errorf("the image has format %d, expected %d: use the build that has written it",
+		return fmt.Errorf("the snapshot has format %d, expected %d: use the build that has written it",
 			format, imageFormat)
 	}
 	clear(s.table.shards[:])
 	s.keys.Store(0)
 	s.bytes.Store(0)
 	if s.version, s.deleted = r.number(), nil; s.version > maxVersion {
-		return fmt.Errorf("the image has %d changes, expected at most %d", s.version, uint64(maxVersion))
+		return fmt.Errorf("the snapshot has %d changes, expected at most %d", s.version, uint64(maxVersion))
 	}
 	for count := r.number(); count > 0 && r.err == nil; count-- {
 		if c := r.cell(s.version); r.err == nil {
@@ -105,7 +105,7 @@ func (r *imageReader) cell(newest uint64) cell {
 		version: r.number(), exists: r.number() != 0,
 	}
 	if r.err == nil && (c.version == 0 || c.version > newest) {
-		r.err = fmt.Errorf("the image has an item of version %d, expected 1 to %d", c.version, newest)
+		r.err = fmt.Errorf("the snapshot has an item of version %d, expected 1 to %d", c.version, newest)
 	}
 	var size uint64
 	if c.exists {
@@ -118,7 +118,7 @@ func (r *imageReader) cell(newest uint64) cell {
 // read appends n bytes.
 func (r *imageReader) read(b []byte, n uint64) []byte {
 	if r.err == nil && n > MaxBytes {
-		r.err = fmt.Errorf("the image has a key or value of %d bytes, expected at most %d", n, MaxBytes)
+		r.err = fmt.Errorf("the snapshot has a key or value of %d bytes, expected at most %d", n, MaxBytes)
 	}
 	if r.err != nil {
 		return nil
