@@ -41,7 +41,7 @@ func TestVariantsWithANumberOfTheirOwn(t *testing.T) {
 	}
 	r = ballot(t, "variants")
 	require.Regexp(t, `weighted=2.1.1.1 +│.*\n│ \(4 processes\) `, r.stdout)
-	require.Contains(t, r.stdout, "(not counted: it takes none of 3 to 63")
+	require.Regexp(t, `\(not counted: it takes none .*\n│ of 3 to 63`, r.stdout)
 }
 
 // A program is called by its own name in all that it says.
@@ -70,5 +70,6 @@ func TestNameOfTheProgram(t *testing.T) {
 	require.Contains(t, r.stderr, `See "ballot draw --help"`)
 	r = ballot(t, "sim", "--variant", "pair+winter+summer")
 	require.Contains(t, r.stderr, ": leave one of them out\n")
-	require.Contains(t, ballot(t, "sim", "--help").stdout, ", pair, or several seasons joined by +; ")
+	help := strings.Join(strings.Fields(ballot(t, "sim", "--help").stdout), " ")
+	require.Contains(t, help, ", pair, or several seasons joined by +; ")
 }

@@ -36,6 +36,7 @@ func TestRegionsMistakes(t *testing.T) {
 	three, eight := saved(t, threePlaces), saved(t, many.String())
 	for want, args := range map[string][]string{
 		"--latency open nowhere":  {"variants", "--latency", "nowhere"},
+		"expected one of them":    {"variants", "--latency", eight, "--assumptions"},
 		"expected 2 to 7":         {"variants", "--latency", eight},
 		"1µs between a and b":     {"variants", "--latency", saved(t, "a,b,0.001\n")},
 		"rtt.csv: 8 places":       {"bench", "--table", "regions", "--rtt", eight},

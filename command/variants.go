@@ -33,8 +33,11 @@ const (
 	countedWindow    = 4
 )
 
+// titleColumns is the length of the longest name of a built-in variant.
+const titleColumns = 29
+
 func newVariantsCommand(p cli.Program) *cobra.Command {
-	var asJSON bool
+	var asJSON, assumptions bool
 	var latency string
 	c := &cobra.Command{
 		Use:   "variants",
@@ -42,7 +45,8 @@ func newVariantsCommand(p cli.Program) *cobra.Command {
 		Long: fmt.Sprintf(`List the variants that --variant takes. A variant is a set of algorithms, named
 by the seasons that it combines. All combinations of the four seasons of the
 paper "Deconstructing Paxos" come first. The usual ones of the Paxos family
-follow (docs/family.md). Each row has its grade, its assumptions and its costs:
+follow (docs/family.md). Each row has the name by which the field knows the
+variant, such as Multi-Paxos or Disk Paxos, its grade and its costs:
 
   grade         production, experimental or for teaching: the lowest of its seasons
                 (docs/grades.md)
@@ -50,10 +54,10 @@ follow (docs/family.md). Each row has its grade, its assumptions and its costs:
   delivery      what another process waits for, from its broadcast to its delivery
                 (stable: until the application may act, if that is earlier)
   messages      sent for one delivery, by all processes together
-  forced logs   fsyncs for one delivery, at all processes together
+  fsyncs        for one delivery, at all processes together
 
-"2 steps, 1 force" is a message and its answer, with one fsync on the way. A
-read is one of a shared disk.
+A delay is one message delay. So "2 delays, 1 fsync" is a message and its answer,
+with one fsync on the way. A disk read is one of a shared disk.
 
 The costs are counted in a simulated run of %d processes without faults that
 decide %d instances at a time. For a variant that refuses %d processes, the next
@@ -68,6 +72,9 @@ trips in milliseconds, as a table or in lines such as
 			countedProcesses, countedWindow, countedProcesses, regions.MaxPlaces),
 		Example: `  paxon variants
 
+  # What each variant needs of its processes, disks and clocks.
+  paxon variants --assumptions
+
   # With the costs of a broadcast by the leader, too.
   paxon variants --json
 
@@ -76,16 +83,23 @@ trips in milliseconds, as a table or in lines such as
 		Args: shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if c.Flags().Changed("latency") {
+				if assumptions {
+					return cli.Usagef("--assumptions with --latency: expected one of them")
+				}
 				return advise(c, p, latency, asJSON)
 			}
 			variants := listVariants(p.Catalog)
-			if asJSON {
+			switch {
+			case asJSON:
 				return printIndented(c.OutOrStdout(), variants)
+			case assumptions:
+				return printAssumptions(c.OutOrStdout(), variants)
 			}
 			return printVariants(c.OutOrStdout(), variants)
 		},
 	}
-	c.Flags().BoolVar(&asJSON, "json", false, "print the list as JSON")
+	c.Flags().BoolVar(&asJSON, "json", false, "print the list as JSON, with costs and assumptions")
+	c.Flags().BoolVar(&assumptions, "assumptions", false, "print what each variant assumes, not its costs")
 	c.Flags().StringVar(&latency, "latency", "",
 		"find the best variant for the round trips in this CSV `FILE`")
 	return c
@@ -100,6 +114,7 @@ func printIndented(w io.Writer, v any) error {
 // jsonVariant is a composition for programs.
 type jsonVariant struct {
 	Name    string   `json:"name"`
+	KnownAs string   `json:"knownAs,omitempty"`
 	Default bool     `json:"default"`
 	Assumes []string `json:"assumes"`
 	// Grade is the lowest of its seasons.
@@ -118,7 +133,7 @@ func listVariants(c *catalog.Catalog) []jsonVariant {
 	for _, e := range c.All() {
 		v := jsonVariant{
 			Name: e.Name, Default: e.Name == catalog.Default, Assumes: e.Assumes,
-			Grade: c.Grade(e.Name).Grade, Editable: e.Fixed == "",
+			Grade: c.Grade(e.Name).Grade, Editable: e.Fixed == "", KnownAs: c.KnownAs(e.Name),
 		}
 		if err := v.count(e.Variant); err != nil {
 			v.Processes, v.Uncounted = 0, err.Error()
@@ -153,31 +168,56 @@ func (v *jsonVariant) count(of seasons.Variant) error {
 	return err
 }
 
-// printVariants prints the list for people.
+// printVariants prints the list for people, in 100 columns.
 func printVariants(w io.Writer, variants []jsonVariant) error {
-	const widest = 44
-	t := grid.New("variant", "grade", "assumes", "decision", "delivery", "messages", "forced\nlogs")
-	t.Wrap(widest, 2)
+	t := grid.New("variant", "grade", "decision", "delivery", "messages", "fsyncs")
 	for _, v := range variants {
 		t.Rule()
-		name := v.Name
-		if v.Default {
-			name += "\n(default)"
-		}
-		assumes := strings.Join(v.Assumes, ";\n")
 		if v.Uncounted != "" {
-			t.Add(name, v.Grade, assumes+"\n(not counted: "+v.Uncounted+")")
+			t.Add(v.title()+"\n"+grid.Wrapped("(not counted: "+v.Uncounted+")", titleColumns), v.Grade)
 			continue
 		}
-		if v.Processes != countedProcesses {
-			name += fmt.Sprintf("\n(%d processes)", v.Processes)
-		}
-		delivery := v.Another.Delivery.String()
+		delivery := inLines(v.Another.Delivery)
 		if stable := v.Another.Stable; stable != (costs.Path{}) {
-			delivery += "\nstable: " + stable.String()
+			delivery += "\nstable after\n" + inLines(stable)
 		}
-		t.Add(name, v.Grade, assumes, v.Leader.Decision, delivery, v.Another.Messages, v.Another.Forced)
+		t.Add(v.title(), v.Grade, inLines(v.Leader.Decision), delivery, v.Another.Messages, v.Another.Forced)
+	}
+	_, err := fmt.Fprintf(w, "%s\nA delay is one message delay. The flag --assumptions shows what each "+
+		"variant assumes.\n", t)
+	return err
+}
+
+// printAssumptions prints what each variant assumes, in 100 columns.
+func printAssumptions(w io.Writer, variants []jsonVariant) error {
+	const assumesColumns = 60
+	t := grid.New("variant", "assumes")
+	t.Wrap(assumesColumns, 1)
+	for _, v := range variants {
+		t.Rule()
+		t.Add(v.title(), strings.Join(v.Assumes, ";\n"))
 	}
 	_, err := fmt.Fprintln(w, t.String())
 	return err
+}
+
+// title is the first cell of a row. The name is never broken, so that it can be copied.
+func (v *jsonVariant) title() string {
+	title := v.Name
+	if v.Default {
+		title += " (default)"
+	}
+	if v.KnownAs != "" {
+		title += "\n  " + strings.ReplaceAll(grid.Wrapped(v.KnownAs, titleColumns-2), "\n", "\n  ")
+	}
+	if v.Processes > countedProcesses {
+		title += fmt.Sprintf("\n(%d processes)", v.Processes)
+	}
+	return title
+}
+
+// inLines is a path with a line for each kind of cost.
+func inLines(p costs.Path) string {
+	return strings.NewReplacer("step", "delay", "force", "fsync", "read", "disk read", ", ", "\n").
+		Replace(p.String())
 }

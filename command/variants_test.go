@@ -2,8 +2,11 @@ package command
 
 import (
 	"bytes"
+	"strings"
 	"testing"
+	"unicode/utf8"
 
+	"github.com/spf13/cobra"
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/cli"
@@ -29,13 +32,44 @@ func TestVariantsForPeople(t *testing.T) {
 	for _, e := range append(catalog.Variants(), catalog.Family()...) {
 		require.Contains(t, out, "│ "+e.Name+" ")
 	}
-	require.Contains(t, out, "4 steps, 2 forces")
-	require.Contains(t, out, "2 steps, 1 force ")
-	require.Contains(t, out, "stable: 2 steps, 1 force")
-	require.Contains(t, out, "(default)")
-	require.Regexp(t, `│ fall\+spring +│ production `, out)
+	requireColumns(t, out)
+	require.Regexp(t, `│ multi +│ experimental │ 2 delays +│ 4 delays +│ +7 │ +3 │\n`+
+		`│   Multi-Paxos +│ +│ 1 fsync +│ 1 fsync +│`, out)
+	require.Regexp(t, `│ summer .*│ 2 fsyncs .*\n│   Disk Paxos +│ +│ 3 disk reads │`, out)
+	require.Regexp(t, `│ stable after .*\n.*│ 2 delays .*\n.*│ 1 fsync `, out)
+	require.Regexp(t, `│ fall\+spring \(default\) +│ production `, out)
 	require.Regexp(t, `│ cheap\+fall\+spring +│ experimental `, out)
 	require.Regexp(t, `│ vertical +│ for teaching `, out)
+}
+
+func requireColumns(t *testing.T, text string) {
+	t.Helper()
+	for line := range strings.SplitSeq(text, "\n") {
+		require.LessOrEqual(t, utf8.RuneCountInString(line), 100, line)
+	}
+}
+
+func TestAssumptionsComeOnDemand(t *testing.T) {
+	t.Parallel()
+	out := listed(t, "--assumptions")
+	requireColumns(t, out)
+	require.Regexp(t, `│ summer +│ one correct process and a majority of the shared disks`, out)
+}
+
+// The description of each flag fits the terminal, and loses nothing but spaces.
+func TestTheHelpOfFlagsIsWrapped(t *testing.T) {
+	t.Parallel()
+	dense := strings.NewReplacer(" ", "", "\n", "").Replace
+	for all := []*cobra.Command{newRootCommand(cli.Program{})}; len(all) > 0; all = all[1:] {
+		c := all[0]
+		all = append(all, c.Commands()...)
+		var out bytes.Buffer
+		c.SetOut(&out)
+		require.NoError(t, c.Help())
+		require.Contains(t, dense(out.String()), dense(c.UsageString()))
+		_, flags, _ := strings.Cut(out.String(), "Flags:\n")
+		requireColumns(t, flags)
+	}
 }
 
 func TestVariantsTakesNoArguments(t *testing.T) {

@@ -41,6 +41,9 @@ func (t *Table) Wrap(width int, columns ...int) {
 	}
 }
 
+// Wrapped is Wrap for a part of a cell.
+func Wrapped(s string, width int) string { return text.WrapSoft(s, width) }
+
 // Break is Wrap for a column of long words. It breaks within them.
 func (t *Table) Break(width, column int) {
 	t.columns[column].WidthMax, t.columns[column].WidthMaxEnforcer = width, text.WrapText

@@ -28,10 +28,10 @@ These keys are optional:
   listen: 0.0.0.0:7101      # where the other processes connect, if not at the address in peers
   fsync: true               # false may lose acknowledged changes if a machine crashes
   prepare: 2                # size of a prepare quorum, or lists of ids; by default a majority
-  accept: [[1, 2], [1, 3], [2, 3]]   # the same for accept quorums; each must meet every prepare quorum
+  accept: [[1, 2], [1, 3], [2, 3]]   # the same for accept quorums; each meets every prepare quorum
   engine: registers         # or ordered, for transactions over several keys; or generalized
   requirepassFile: pass     # clients must give one of its lines; or requirepass: TEXT
-  redisTLS: {cert: p1.crt, key: p1.key}             # TLS for clients; with ca, they need certificates
+  redisTLS: {cert: p1.crt, key: p1.key}   # TLS for clients; with ca, they need certificates
   tls: {cert: p1.crt, key: p1.key, ca: ca.crt}      # mutual TLS between the processes
   metrics: 127.0.0.1:9101   # serves /metrics, /healthz and /readyz over HTTP
   preset: lan               # or wan, with longer time-outs

@@ -39,8 +39,8 @@ processes, if so many have answered. A leader that has signed two proposals for
 one instance is named, with both signatures. With --public-keys this command
 verifies them, and marks the process as a liar. Otherwise it is only accused.
 
-Exit status: 0 if a process of --to is ready, so that the cluster can serve, and
-1 otherwise.`,
+Exit status: 0 if a process of --to is ready, so that the cluster can serve.
+It is 1 if none is ready, or if the orders of the processes differ.`,
 		Example: `  paxon status
 
   export PAXON_TO=http://10.0.0.1:7201,http://10.0.0.2:7201,http://10.0.0.3:7201

@@ -22,6 +22,7 @@ func Root(p cli.Program, root *cobra.Command, groups ...Group) *cobra.Command {
 	root.CompletionOptions.HiddenDefaultCmd = true
 	withVersion(root)
 	root.SetFlagErrorFunc(flagMistake)
+	root.SetHelpFunc(printHelp)
 	for _, g := range groups {
 		root.AddGroup(&cobra.Group{ID: g.Title, Title: g.Title})
 		for _, c := range g.Commands {
