@@ -29,7 +29,9 @@ func (l *load) done(messages []*Message, err error) {
 		}
 	}
 	l.answered += uint64(len(messages))
-	l.free = append(l.free, messages...)
+	if !l.callers {
+		l.free = append(l.free, messages...)
+	}
 	woken := l.waiting || l.err != nil
 	l.waiting = false
 	l.mu.Unlock()

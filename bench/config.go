@@ -174,6 +174,8 @@ func (s Setting) check(of *catalog.Catalog) error {
 		return wrong("batch", s.Batch, "1 or more bytes, or 0 for the default")
 	case s.Bandwidth < 0 || s.Bandwidth > 0 && s.Processes == 1:
 		return wrong("bandwidth", s.linkRate(), "more than 0, and at least 2 processes")
+	case s.Callers && (s.Outstanding < 1 || s.Outstanding > MaxOutstanding):
+		return wrong("callers", s.Outstanding, fmt.Sprintf("1 to %d", MaxOutstanding))
 	case s.Outstanding != 0 && s.Rate != 0:
 		return wrong("rate", s.Rate, "none with messages outstanding: it is another load")
 	case s.Rate < 0 || s.Rate > MaxRate || math.IsNaN(s.Rate):

@@ -33,6 +33,9 @@ type load struct {
 	handed atomic.Uint64 // given, for other goroutines. It grows before the member gets the messages.
 	wake   chan struct{} // Has a token if run may go on.
 
+	callers    bool       // See Setting.
+	submitting sync.Mutex // Lets one caller at a time use a Member that is no Caller.
+
 	// The following are run's.
 	given uint64     // Messages submitted.
 	room  []*Message // Those that can be submitted.
@@ -63,7 +66,7 @@ func newLoad(member Member, id process.ID, s Setting, index, of int, seed uint64
 	l := &load{
 		member: member, id: id, number: index, wake: make(chan struct{}, 1), latency: NewHistogram(),
 	}
-	l.timeline.plain = s.Fault != ""
+	l.timeline.plain, l.callers = s.Fault != "", s.Callers
 	outstanding := s.Outstanding
 	if s.Rate > 0 {
 		outstanding = openRoom(s.Size)
@@ -83,6 +86,9 @@ func newLoad(member Member, id process.ID, s Setting, index, of int, seed uint64
 
 // run submits until over, and then waits until everything is answered.
 func (l *load) run(ctx context.Context) error {
+	if l.callers {
+		return l.runCallers(ctx)
+	}
 	for {
 		if err := l.refill(ctx); err != nil {
 			return err

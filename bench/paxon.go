@@ -161,6 +161,12 @@ func (m *paxonMember) Submit(messages []*Message) {
 	}
 }
 
+// Call implements Caller.
+func (m *paxonMember) Call(ctx context.Context, payload []byte) error {
+	_, err := m.node.Broadcast(ctx, payload)
+	return err
+}
+
 // paxonBatch is messages that were submitted together. It is used again when all are finished.
 type paxonBatch struct {
 	messages []*Message

@@ -47,6 +47,8 @@ type Sequence struct {
 	// ordered demands that the messages of each load come in its order. Repeats says that messages may come
 	// again, because a load has sent them again after a crash. An application ignores them, and so does this.
 	ordered, repeats bool
+	// callers says that goroutines number the messages, and may wait for any time before they send them.
+	callers bool
 
 	place    tob.Position // Of the next message.
 	loads    [maxLoads]applied
@@ -62,7 +64,7 @@ type Sequence struct {
 type applied struct {
 	next  uint64
 	shown atomic.Uint64       // The same, as of the last call of Show.
-	ahead map[uint64]struct{} // At most MaxOutstanding.
+	ahead map[uint64]struct{} // At most MaxOutstanding, except with callers.
 }
 
 // NewSequence returns a sequence of payloads of a size. Members get theirs by Setup.
@@ -117,7 +119,7 @@ func (s *Sequence) early(a *applied, n uint64) bool {
 	case came:
 		s.fail(fmt.Sprintf("message %d twice", n), "each message once")
 		return false
-	case s.ordered || n > a.next+MaxOutstanding:
+	case !s.callers && (s.ordered || n > a.next+MaxOutstanding):
 		s.fail(fmt.Sprintf("message %d", n), fmt.Sprintf("message %d", a.next))
 		return false
 	case a.ahead == nil:

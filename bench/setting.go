@@ -54,6 +54,9 @@ type Setting struct {
 	// spread over the broadcasters and over time. One of the two is 0.
 	Outstanding int     `json:"outstanding,omitempty"`
 	Rate        float64 `json:"ratePerSecond,omitempty"`
+	// Callers gives each outstanding message a goroutine that makes one blocking call at a time. Otherwise one
+	// goroutine submits all that there is room for.
+	Callers bool `json:"callers,omitempty"`
 	// Poisson has the messages of an open loop due like those of many independent clients, and not evenly.
 	Poisson bool `json:"poisson,omitempty"`
 	// Fault happens in the middle of the measured time, "" for an undisturbed measurement of speed. The load
@@ -106,10 +109,13 @@ func (s Setting) mostOutstanding() int {
 	return s.Outstanding
 }
 
-// Load returns a short name of the load: "C=64" or "rate=1000".
+// Load returns a short name of the load: "C=64", "callers=64" or "rate=1000".
 func (s Setting) Load() string {
 	if s.Rate > 0 {
 		return "rate=" + strconv.FormatFloat(s.Rate, 'f', -1, 64)
+	}
+	if s.Callers {
+		return fmt.Sprintf("callers=%d", s.Outstanding)
 	}
 	return fmt.Sprintf("C=%d", s.Outstanding)
 }
@@ -166,6 +172,7 @@ type Dimensions struct {
 	At           []At
 	Sizes        []int
 	Outstandings []int     // Closed loops,
+	Callers      []int     // those of blocking callers,
 	Rates        []float64 // and open ones after them.
 	Poisson      bool      // See Setting.
 	InProcess    bool
@@ -188,20 +195,24 @@ func (d Dimensions) Settings() []Setting {
 	all = product(all, d.At, func(s *Setting, at At) { s.At = at })
 	all = product(all, d.Sizes, func(s *Setting, n int) { s.Size = n })
 	all = product(all, d.loads(), func(s *Setting, l amount) {
-		s.Outstanding, s.Rate, s.Poisson = l.c, l.rate, d.Poisson && l.rate > 0
+		s.Outstanding, s.Callers, s.Rate, s.Poisson = l.c, l.callers, l.rate, d.Poisson && l.rate > 0
 	})
 	return distinct(all, d.Catalog)
 }
 
-// amount is a load of one of both kinds.
+// amount is a load of any kind.
 type amount struct {
-	c    int
-	rate float64
+	c       int
+	callers bool
+	rate    float64
 }
 
 func (d Dimensions) loads() (all []amount) {
 	for _, c := range d.Outstandings {
 		all = append(all, amount{c: c})
+	}
+	for _, c := range d.Callers {
+		all = append(all, amount{c: c, callers: true})
 	}
 	for _, r := range d.Rates {
 		all = append(all, amount{rate: r})

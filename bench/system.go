@@ -56,10 +56,19 @@ type Member interface {
 	Close() error
 }
 
+// Caller is a Member with a blocking call of its own, which the load uses for Setting.Callers. With another
+// Member, the callers take turns to Submit their message, and each waits until it is finished.
+type Caller interface {
+	Member
+	// Call returns once the message was applied by a majority. Many goroutines call it at the same time, so
+	// the messages may be applied in another order than that of their numbers.
+	Call(ctx context.Context, payload []byte) error
+}
+
 // Flusher is a Member that gives some messages back only when more are submitted.
 type Flusher interface {
 	Member
-	// Flush gives back all messages. It is called after the last Submit, on the same goroutine.
+	// Flush gives back all messages. It is called after the last Submit has returned.
 	Flush()
 }
 
@@ -83,6 +92,7 @@ type Message struct {
 
 	finish func(messages []*Message, err error) // The same for all messages of a load.
 	from   time.Duration                        // Where its latency counts from.
+	back   chan error                           // Wakes its blocking caller.
 	alone  [1]*Message                          // Itself.
 	number uint32                               // What a client calls it,
 	visit  *visit                               // which came this way.

@@ -59,7 +59,8 @@ measured --repeat times, each time on a new cluster. The table has the median,
 with the least and the greatest value in brackets.
 
 The load is a closed loop by default: each broadcaster has --outstanding
-messages in flight. With --rate it is an open loop: messages are due at that
+messages in flight. With --callers each message in flight has a goroutine, which
+calls Broadcast. With --rate the load is an open loop: messages are due at that
 rate, and latencies count from when a message is due.
 
 "Of the limit" compares with the machine. With one message in flight it is the
@@ -130,6 +131,8 @@ func addBenchFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	f.IntSliceVar(&d.Sizes, "size", []int{128}, "sizes of a message, in bytes: a `LIST`")
 	f.IntSliceVar(&d.Outstandings, "outstanding", []int{1, 64, 1024, 8192},
 		"number of messages in flight at each broadcaster: a `LIST`")
+	f.IntSliceVar(&d.Callers, "callers", nil, "number of goroutines at each broadcaster that each make one "+
+		"blocking call at a time, instead of --outstanding: a `LIST`")
 	f.StringSliceVar(&o.Rates, "rate", nil,
 		"messages per second in total, instead of --outstanding: a `LIST`")
 	f.DurationVar(&o.Bench.Duration, "duration", 3*time.Second, "time of one measurement")

@@ -75,6 +75,7 @@ func (e *usageError) Unwrap() error { return e.err }
 func newCommand() *cobra.Command {
 	var p plan
 	var fsync, json string
+	var callers []int
 	c := &cobra.Command{
 		Use:   "peers",
 		Short: "Measure Paxon and its peers side by side",
@@ -101,6 +102,12 @@ which; 2 for a mistake in the command line; 130 if interrupted.`,
 		SilenceUsage:  true,
 		Args:          noArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
+			if p.Callers = len(callers) > 0; p.Callers {
+				if c.Flags().Changed("outstanding") {
+					return &usageError{errors.New("--callers and --outstanding: expected one of them")}
+				}
+				p.Outstanding = callers
+			}
 			var err error
 			if p.Fsync, err = modes(fsync); err == nil {
 				err = p.check()
@@ -119,6 +126,8 @@ which; 2 for a mistake in the command line; 130 if interrupted.`,
 	f.StringVar(&fsync, "fsync", "both", "whether members force what they promise: on, off or both")
 	f.IntSliceVar(&p.Outstanding, "outstanding", []int{1, 64, 1024, 8192},
 		"number of messages in flight: a `LIST` of points to measure")
+	f.IntSliceVar(&callers, "callers", nil,
+		"number of goroutines that each make one blocking call at a time, instead of --outstanding: a `LIST`")
 	f.IntVar(&p.Size, "size", 128, fmt.Sprintf("`BYTES` of a message, at least %d", bench.MinSize))
 	f.IntVar(&p.Processes, "processes", members, fmt.Sprintf("in how many processes the %d members are, "+
 		"1 or %d; the load is in that of the leader", members, members))

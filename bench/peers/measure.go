@@ -37,6 +37,7 @@ type cell struct {
 	System      string
 	Fsync       bool
 	Outstanding int
+	Callers     bool
 	Size        int
 	Processes   int // 1 or members.
 	goal
@@ -56,7 +57,7 @@ type goal struct {
 func measure(ctx context.Context, c cell) (Result, error) {
 	s := bench.Setting{
 		System: c.System, Processes: members, Fsync: c.Fsync, InProcess: c.Processes == 1, Size: c.Size,
-		Outstanding: c.Outstanding,
+		Outstanding: c.Outstanding, Callers: c.Callers,
 	}
 	if isPaxon(c.System) {
 		s.System = ""

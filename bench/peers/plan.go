@@ -22,6 +22,7 @@ type plan struct {
 	Systems     []string
 	Fsync       []bool
 	Outstanding []int
+	Callers     bool // Each outstanding message has a goroutine.
 	Size        int
 	Processes   int // 1, or one for each member.
 	goal
@@ -175,7 +176,7 @@ func (p plan) make(ctx context.Context, l *line) error {
 	}
 	result, failure := making(ctx, cell{
 		System: l.System, Fsync: l.Fsync, Outstanding: l.Outstanding, Size: p.Size, Processes: p.Processes,
-		goal: p.goal, Dir: p.Dir, Profiles: p.Profiles,
+		Callers: p.Callers, goal: p.goal, Dir: p.Dir, Profiles: p.Profiles,
 		Name: fmt.Sprintf("%s-fsync-%s-%d-%d", l.System, onOff(l.Fsync), l.Outstanding, l.Repetition),
 	})
 	if ctx.Err() != nil {

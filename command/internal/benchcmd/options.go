@@ -183,7 +183,7 @@ func (o *Options) planRates() error {
 		}
 		d.Rates = append(d.Rates, r)
 	}
-	if (len(d.Rates) > 0 || o.Curve) && !o.given("outstanding") {
+	if (len(d.Rates)+len(d.Callers) > 0 || o.Curve) && !o.given("outstanding") {
 		d.Outstandings = nil
 	}
 	if o.Curve {

@@ -1,0 +1,80 @@
+package bench
+
+import (
+	"cmp"
+	"context"
+	"sync"
+	"time"
+)
+
+// runCallers is run for blocking callers: each message in flight has a goroutine, which waits for its answer.
+func (l *load) runCallers(ctx context.Context) error {
+	var callers sync.WaitGroup
+	for _, m := range l.room {
+		m.finish, m.back = wakeCallers, make(chan error, 1)
+		callers.Go(func() {
+			for one := []*Message{m}; l.call(ctx, one); {
+			}
+		})
+	}
+	err := l.wait(ctx) // For stop, or for the first error.
+	l.submitting.Lock()
+	l.over.Store(true)
+	if err == nil {
+		flush(l.member)
+	}
+	l.submitting.Unlock()
+	callers.Wait()
+	l.given = l.handed.Load()
+	return cmp.Or(context.Cause(ctx), l.err)
+}
+
+// call sends one message and waits for its answer. It reports whether the caller goes on.
+func (l *load) call(ctx context.Context, one []*Message) bool {
+	m := one[0]
+	m.from = time.Since(l.begun)
+	var err error
+	if c, ok := l.member.(Caller); ok {
+		if !l.next(m) {
+			return false
+		}
+		err = c.Call(ctx, m.Payload)
+	} else {
+		if !l.submitAlone(one) {
+			return false
+		}
+		select {
+		case err = <-m.back:
+		case <-ctx.Done():
+			return false
+		}
+	}
+	l.done(one, err)
+	return err == nil
+}
+
+// submitAlone submits a message while no other caller does, unless the load is over.
+func (l *load) submitAlone(one []*Message) bool {
+	l.submitting.Lock()
+	defer l.submitting.Unlock()
+	if !l.next(one[0]) {
+		return false
+	}
+	l.member.Submit(one)
+	return true
+}
+
+// next gives a message the next number, unless the load is over.
+func (l *load) next(m *Message) bool {
+	if l.over.Load() {
+		return false
+	}
+	writeNumber(m.Payload, l.number, l.handed.Add(1)-1)
+	return true
+}
+
+func wakeCallers(messages []*Message, err error) {
+	for _, m := range messages {
+		m.back <- err
+	}
+}
