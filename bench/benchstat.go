@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"runtime"
@@ -35,7 +36,10 @@ func (r Report) Benchstat(w io.Writer) error {
 
 // benchmark returns the name of a setting as a Go benchmark.
 func (s Setting) benchmark(cores int) string {
-	who := s.who()
+	who := cmp.Or(s.System, s.Variant)
+	if s.Storage == TunedStorage {
+		who += "/storage=tuned"
+	}
 	if s.Fault != "" {
 		who += "/fault=" + string(s.Fault)
 	}

@@ -1,12 +1,15 @@
 package bench
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"os"
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"strings"
 )
 
@@ -22,6 +25,10 @@ type Host struct {
 	Governor   string `json:"governor"` // Of the processor's frequency.
 	Go         string `json:"go"`
 	Commit     string `json:"commit"` // With "+changes" if the source was not as committed.
+	// PeersCommit is that of the program with the other systems, if the run has some.
+	PeersCommit string `json:"peersCommit,omitempty"`
+	// Journal is "on" or "off". With a journal, an fsync of a file that grows writes to a second place.
+	Journal string `json:"journal"`
 }
 
 // Conditions apply to all points of a run.
@@ -30,7 +37,10 @@ type Conditions struct {
 	WarmUp   float64 `json:"warmUpSeconds"`
 	Duration float64 `json:"durationSeconds"`
 	Repeat   int     `json:"repetitions"`
+	Messages int64   `json:"messagesAsked,omitempty"` // Instead of Duration.
 	Busy     int     `json:"busyPrograms,omitempty"`
+	// Missing is how many repetitions have no result, because they failed or the run ended early.
+	Missing int `json:"missingRepetitions,omitempty"`
 	Quiet
 	*Others
 }
@@ -68,6 +78,24 @@ func (c Conditions) roundTrips() (least, most float64) {
 	return least, most
 }
 
+// text describes a machine in a line.
+func (h Host) text() string {
+	text := fmt.Sprintf("%s, %d cores, %s, kernel %s, file system %s on %s, journal %s, %s, commit %s", h.CPU,
+		h.Cores, h.System, h.Kernel, h.FileSystem, h.Disk, cmp.Or(h.Journal, unknown), h.Go, h.Commit)
+	if h.PeersCommit != "" && h.PeersCommit != h.Commit {
+		text += ", other systems at commit " + h.PeersCommit
+	}
+	return text
+}
+
+// hosts names the other machines of the run, in order.
+func (c Conditions) hosts() []string {
+	if c.Others == nil {
+		return nil
+	}
+	return slices.Sorted(maps.Keys(c.Machines))
+}
+
 const unknown = "unknown"
 
 // conditionsOf finds the conditions of a run.
@@ -75,7 +103,7 @@ func conditionsOf(c Config) Conditions {
 	return Conditions{
 		Host:   HostOf(c.Dir),
 		WarmUp: c.WarmUp.Seconds(), Duration: c.Duration.Seconds(), Repeat: c.Repeat, Busy: c.Busy,
-		Quiet: Quiet{LoadAverage: firstNumber(read("/proc/loadavg"))},
+		Messages: c.Messages, Quiet: Quiet{LoadAverage: firstNumber(read("/proc/loadavg"))},
 	}
 }
 
@@ -85,6 +113,7 @@ func HostOf(dir string) Host {
 		CPU: cpuModel(read("/proc/cpuinfo")), Cores: runtime.NumCPU(),
 		System: runtime.GOOS + "/" + runtime.GOARCH, Kernel: unknown, FileSystem: unknown,
 		Mount: unknown, Disk: unknown, Governor: governor(), Go: runtime.Version(), Commit: unknown,
+		Journal: unknown,
 	}
 	if release := strings.TrimSpace(read("/proc/sys/kernel/osrelease")); release != "" {
 		out.Kernel = release
@@ -93,6 +122,7 @@ func HostOf(dir string) Host {
 		if dir, err = filepath.EvalSymlinks(dir); err == nil {
 			m := mountOf(read("/proc/self/mountinfo"), dir)
 			out.FileSystem, out.Mount, out.Disk = m.kind, m.options, diskOf(m.device)
+			out.Journal = journalOf(os.DirFS("/sys"), m)
 		}
 	}
 	if info, ok := debug.ReadBuildInfo(); ok {

@@ -31,9 +31,13 @@ type Config struct {
 	// Peers is the command of the processes that run other systems, for a Setting with a System. It must call
 	// ServeChildOf if IsChild returns true. By default it is Program.
 	Peers []string
-	// Prepare keeps as much of the history as the drivers of other systems do, and makes the files of the log
-	// before the load. Run sets it if a Setting has another system, and no Fault.
+	// Prepare gives TunedStorage to the settings that name no Storage. Run sets it if a Setting has another
+	// system, and no Fault.
 	Prepare bool
+	// KeepGoing goes on after a repetition that has failed. Report.Failures has the errors.
+	KeepGoing bool
+	// Majority also measures Limits.Decision and Limits.Rate.
+	Majority bool
 	// RoundTrip puts delays between the processes, and between the load and the others: it returns the round
 	// trip between two places, from 0. The process with ID n is in place n − 1. Nil is for no delays.
 	RoundTrip func(a, b int) time.Duration
@@ -168,6 +172,10 @@ func (s Setting) check(of *catalog.Catalog) error {
 		return wrong("size", s.Size, fmt.Sprintf("%d to %d bytes", MinSize, MaxSize))
 	case !slices.Contains(at, s.At):
 		return wrong("at", strconv.Quote(string(s.At)), "leader, other, others or all")
+	case !slices.Contains([]Storage{"", DefaultStorage, TunedStorage}, s.Storage):
+		return wrong("storage", strconv.Quote(string(s.Storage)), "defaults or tuned")
+	case s.Storage == TunedStorage && s.Fault == Roll:
+		return wrong("storage", s.Storage, "defaults with the fault roll, which replays the whole history")
 	case s.Window > maxWindow:
 		return wrong("window", s.Window, fmt.Sprintf("1 to %d, or 0 for the default", maxWindow))
 	case s.Batch < 0:

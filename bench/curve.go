@@ -55,7 +55,7 @@ func RunCurves(ctx context.Context, config Config, c Curve) (Report, error) {
 		if err := r.climb(ctx, climbs); err != nil {
 			return err
 		}
-		return r.measure(ctx, len(r.settings)) // The first round is done.
+		return r.measure(ctx, 1) // The first round is done.
 	})
 	sortByRate(report.Points)
 	return report, err
@@ -86,7 +86,10 @@ func (r *run) climb(ctx context.Context, climbs []climb) error {
 			if err := r.once(ctx, 0, at); err != nil {
 				return err
 			}
-			c.goOn(r.points[at][0])
+			if c.next = 0; len(r.points[at]) > 0 { // A failure ends the curve.
+				c.next = s.Rate
+				c.goOn(r.points[at][0])
+			}
 		}
 	}
 	// Two rates between the last good one and the next step show where the curve bends.

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -24,6 +25,18 @@ type SystemInfo struct {
 	Least int `json:"leastOutstanding,omitempty"`
 }
 
+// Takes reports whether the system can be measured with the fsync and the load of a setting.
+func (i SystemInfo) Takes(s Setting) bool {
+	return i.settings(s.Fsync) != "" && (s.Rate > 0 || s.Outstanding >= i.Least)
+}
+
+func (i SystemInfo) settings(fsync bool) string {
+	if fsync {
+		return i.Settings[1]
+	}
+	return i.Settings[0]
+}
+
 // Described is a System that describes itself. Others have their name as title, and both modes of fsync.
 type Described interface {
 	System
@@ -37,32 +50,50 @@ func infoOf(s System) SystemInfo {
 	return SystemInfo{Name: s.Name(), Title: s.Name(), Settings: [2]string{"defaults", "defaults"}}
 }
 
-// systems asks the program of Config.Peers for the systems that the settings have. The error says which there
-// are. If there are any, Paxon is prepared as they are, except under faults.
-func (r *run) systems(ctx context.Context) ([]SystemInfo, error) {
-	var wanted []string
-	for _, s := range r.settings {
-		if s.System != "" && !slices.Contains(wanted, s.System) {
-			wanted = append(wanted, s.System)
+// others describes the systems, machines and round trips of the run. Beside other systems, Paxon is prepared
+// as they are, except under faults.
+func (r *run) others(ctx context.Context, c *Conditions) error {
+	o := Others{Machines: map[string]Host{}, RoundTrips: r.roundTrips()}
+	peers := slices.ContainsFunc(r.settings, func(s Setting) bool { return s.System != "" })
+	for _, m := range append(slices.Clone(r.Machines), r.LoadFrom) {
+		if _, known := o.Machines[m.Name]; known || m.isHere() {
+			continue
 		}
-	}
-	if len(wanted) == 0 {
-		return nil, nil
-	}
-	r.Prepare = r.Prepare || !r.faulty()
-	all, err := Systems(ctx, r.Peers)
-	if err != nil {
-		return nil, err
-	}
-	var found []SystemInfo
-	for _, name := range wanted {
-		info, err := SystemNamed(all, name)
+		answer, err := describe(ctx, r.program(m, false), m)
 		if err != nil {
-			return nil, err
+			return fmt.Errorf("%s: %w", m.Name, err)
 		}
-		found = append(found, info)
+		if peers && slices.ContainsFunc(r.Machines, func(other Machine) bool { return other.Name == m.Name }) {
+			other, err := describe(ctx, r.program(m, true), m)
+			if err != nil {
+				return fmt.Errorf("%s: %w", m.Name, err)
+			}
+			answer.Host.PeersCommit = other.Host.Commit
+		}
+		o.Machines[m.Name] = *answer.Host
 	}
-	return found, nil
+	if peers {
+		r.Prepare = r.Prepare || !r.faulty()
+		answer, err := describe(ctx, r.Peers, Machine{})
+		if err != nil {
+			return err
+		}
+		c.PeersCommit = answer.Host.Commit
+		for _, s := range r.settings {
+			if _, err := SystemNamed(o.Systems, s.System); s.System == "" || err == nil {
+				continue
+			}
+			info, err := SystemNamed(answer.Systems, s.System)
+			if err != nil {
+				return err
+			}
+			o.Systems = append(o.Systems, info)
+		}
+	}
+	if len(o.Systems)+len(o.Machines)+len(o.RoundTrips) > 0 {
+		c.Others = &o
+	}
+	return nil
 }
 
 // SystemNamed finds a system by its name. The error is a *ConfigError, which says what there is.
@@ -84,11 +115,20 @@ func Systems(ctx context.Context, program []string) ([]SystemInfo, error) {
 	if len(program) == 0 {
 		return nil, &ConfigError{Setting: "peer", Came: "no program", Expected: "one that has other systems"}
 	}
-	child, err := startRemote(program, Machine{}, nil)
+	r, err := describe(ctx, program, Machine{})
+	return r.Systems, err
+}
+
+// describe asks a program on a machine what it has, and where it runs.
+func describe(ctx context.Context, program []string, on Machine) (reply, error) {
+	child, err := startRemote(program, on, nil)
 	if err != nil {
-		return nil, err
+		return reply{}, err
 	}
 	defer child.kill()
-	r, err := askOne(ctx, "a description", child, request{Do: doDescribe})
-	return r.Systems, err
+	r, err := askOne(ctx, "a description", child, request{Do: doDescribe, Dir: on.Dir})
+	if err == nil && r.Host == nil {
+		err = fmt.Errorf("%s does not describe its machine: expected a program of Paxon", program[0])
+	}
+	return r, err
 }

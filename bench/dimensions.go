@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 )
@@ -8,7 +9,7 @@ import (
 // dimension is one thing that settings differ in.
 type dimension struct {
 	name  string
-	value string // Of the first setting.
+	value string // Of the first setting that has one.
 	of    func(Setting) string
 }
 
@@ -36,10 +37,17 @@ func (r Report) dimensions() (varying, constant dimensions) {
 			d.name == "bandwidth" && !limited {
 			continue
 		}
-		d.value = d.of(r.Points[0].Setting)
+		for _, p := range r.Points {
+			d.value = cmp.Or(d.value, d.of(p.Setting))
+		}
 		same := func(p Point) bool { v := d.of(p.Setting); return v == d.value || v == "" }
 		if d.name != "load" && !slices.ContainsFunc(r.Points, func(p Point) bool { return !same(p) }) {
-			constant = append(constant, d)
+			if slices.ContainsFunc(r.Points, func(p Point) bool { return d.of(p.Setting) == "" }) {
+				d.name = "Paxon's " + d.name
+			}
+			if d.value != "" {
+				constant = append(constant, d)
+			}
 			continue
 		}
 		varying = append(varying, d)

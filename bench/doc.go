@@ -9,11 +9,13 @@
 //	Requests     Run(config), RunCurves(config, curve), Measure(config) for a single repetition;
 //	             Dimensions.Settings, the product of lists; Systems(program);
 //	             Drive(config, use), a cluster for a measurement of one's own
-//	Indications  Progress during the run; a Report, or the first violation as an error
+//	Indications  Progress during the run; a Report of what was finished, and a violation as an error
 //
 // A Config can change what is measured:
 //
 //	Setting.System       another system, by the program Peers
+//	Setting.Storage      Paxon with its default storage, or with that of the other systems
+//	Setting.Callers      a goroutine with a blocking call for each message in flight
 //	RoundTrip            delays between the processes, as between distant places
 //	Setting.Bandwidth    an uplink and a downlink of a limited rate for each process: Traffic
 //	Machines, LoadFrom   the processes and the load on other machines, by a command such as ssh
@@ -34,12 +36,13 @@
 //	                when a message was due, and messages that were due and never sent count too
 //	B3 Checked      every correct learner applied each message of the run once, unaltered,
 //	                and in the same order as every other process; Paxon keeps the order of each
-//	                broadcaster, too. After a crash a load sends messages again: Repeated counts those
-//	                that were applied before, and they are ignored
+//	                broadcaster, too, except among Callers. After a crash a load sends messages again:
+//	                Repeated counts those that were applied before, and they are ignored
 //	B4 Side by side the limits are measured in each round, between repetitions, on the disk of this
 //	                machine and while no cluster runs
 //	B5 Alone        each repetition has a new cluster, in new processes and a new directory, and
-//	                inherits nothing from another; repetitions go round the settings in turn
+//	                inherits nothing from another; settings with the same load follow each other, and each
+//	                round begins with another one of them
 //	B6 Bound        memory grows with the messages in flight, the slices of a timeline and the number of
 //	                repetitions, not with the number of messages
 //	B7 Light        the load uses its buffers again, and allocates nothing for a message; each process
@@ -53,7 +56,7 @@
 //	B2   TestWholeBroadcast, TestOpenLoop, TestLate
 //	B3   TestSequence, TestSequenceOutOfOrder, TestSequenceWithRepeats, TestCompare
 //	B4   TestRun has limits for each point; run.once has the order
-//	B5   TestRunCurves: a message of an earlier repetition would violate B3
+//	B5   TestRunCurves: a message of an earlier repetition would violate B3; TestOrder
 //	B6   TestOpenLoopIsBounded
 //	B7   TestLoadAllocatesNothing
 //	B8   TestWindows, TestRunWithFaults; TestFaults in bench/peers

@@ -39,9 +39,8 @@ func (r Report) faultTable(w io.Writer) error {
 		}
 		t.Add(row...)
 	}
-	_, err := fmt.Fprintf(w, "%s\n%s%s%s"+
-		"every remaining process delivered each message once, in one order\n",
-		t.String(), faultLegend, r.faultConditions(), r.Conditions.text(constant))
+	_, err := fmt.Fprint(w, t.String(), "\n", faultLegend, r.faultConditions(), r.Conditions.text(constant),
+		r.remarks(), r.checked("every remaining process"))
 	return err
 }
 

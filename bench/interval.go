@@ -62,10 +62,13 @@ func signedRankCut(n int) (cut int, missed float64) {
 	return cut, missed
 }
 
-// String returns the estimate and the interval. A star says that there is no difference beyond chance.
+// Differs reports whether the ratio differs from 1 beyond chance. With too few rounds it never does.
+func (i Interval) Differs() bool { return i.Level > 0 && (i.Low > 1 || i.High < 1) }
+
+// String returns the estimate and the interval. A star says that they show no difference beyond chance.
 func (i Interval) String() string {
 	text := fmt.Sprintf("%.2f (%.2f to %.2f)", i.Estimate, i.Low, i.High)
-	if i.Low <= 1 && i.High >= 1 {
+	if !i.Differs() {
 		text += "*"
 	}
 	return text

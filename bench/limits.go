@@ -26,6 +26,11 @@ type Limits struct {
 	ForcedPage Spread `json:"forcedWrite4KiBSeconds"`
 	// RoundTrip is the time to send a message's bytes over a loopback TCP connection, and to get them back.
 	RoundTrip Spread `json:"roundTripSeconds"`
+	// Decision and Rate are measured for Config.Majority, in closed loops with fsync. Decision is the time
+	// until a majority of the logs has fsynced a message's bytes. Rate is how many messages a second a
+	// majority can fsync with as many in flight as the point has. No protocol is expected to deliver more.
+	Decision Spread `json:"forcedByMajoritySeconds,omitzero"`
+	Rate     Spread `json:"messagesPerSecondForcedByMajority,omitzero"`
 }
 
 // Prober measures the Limits for messages of one size. It belongs to one goroutine.
@@ -135,5 +140,8 @@ func (p *Prober) trip(b []byte) error {
 
 // Limits returns the results of all calls of Measure. There must have been at least one.
 func (p *Prober) Limits() Limits {
-	return Limits{SpreadOf(p.forcedWrite), SpreadOf(p.forcedPage), SpreadOf(p.roundTrip)}
+	return Limits{
+		ForcedWrite: SpreadOf(p.forcedWrite), ForcedPage: SpreadOf(p.forcedPage),
+		RoundTrip: SpreadOf(p.roundTrip),
+	}
 }

@@ -39,6 +39,10 @@ type load struct {
 	// The following are run's.
 	given uint64     // Messages submitted.
 	room  []*Message // Those that can be submitted.
+	batch []*Message // Those that due has taken.
+	// unmade is how many more messages of a size an open loop may make. It makes only those that it needs,
+	// because they count as the memory of the process.
+	unmade, size int
 
 	mu       sync.Mutex // Guards everything below.
 	free     []*Message // Those that have come back since run looked.
@@ -67,16 +71,15 @@ func newLoad(member Member, id process.ID, s Setting, index, of int, seed uint64
 		member: member, id: id, number: index, wake: make(chan struct{}, 1), latency: NewHistogram(),
 	}
 	l.timeline.plain, l.callers = s.Fault != "", s.Callers
-	outstanding := s.Outstanding
-	if s.Rate > 0 {
-		outstanding = openRoom(s.Size)
+	if l.size = s.Size; s.Rate > 0 {
+		l.unmade = openRoom(s.Size)
 		l.pace = evenPace(s.Rate, index, of)
 		if s.Poisson {
 			l.pace = poissonPace(s.Rate/float64(of), rand.New(rand.NewPCG(seed, uint64(index))))
 		}
 		l.lateness = NewHistogram()
 	}
-	l.room = make([]*Message, outstanding)
+	l.room = make([]*Message, s.Outstanding)
 	for i := range l.room {
 		l.room[i] = NewMessage(newPayload(s.Size), l.done)
 	}
@@ -96,16 +99,15 @@ func (l *load) run(ctx context.Context) error {
 		if l.over.Load() {
 			break
 		}
-		batch, now := l.room, time.Since(l.begun)
-		if l.pace != nil {
-			if now < l.pace.next && len(l.room) > 0 {
-				Pause(min(l.pace.next-now, maxPause))
-				continue
-			}
-			batch = l.due(now)
+		switch now := time.Since(l.begun); {
+		case l.pace == nil:
+			l.submit(l.room, now)
+			l.room = l.room[:0]
+		case now < l.pace.next:
+			Pause(min(l.pace.next-now, maxPause))
+		default:
+			l.submit(l.due(now), now)
 		}
-		l.room = l.room[:len(l.room)-len(batch)]
-		l.submit(batch, now)
 	}
 	flush(l.member)
 	for {
@@ -131,10 +133,10 @@ func (l *load) refill(ctx context.Context) error {
 		} else {
 			l.room, l.free = append(l.room, l.free...), l.free[:0]
 		}
-		l.waiting = len(l.room) == 0
+		l.waiting = len(l.room)+l.unmade == 0
 		err := l.err
 		l.mu.Unlock()
-		if err != nil || len(l.room) > 0 || l.over.Load() {
+		if err != nil || len(l.room)+l.unmade > 0 || l.over.Load() {
 			return err
 		}
 		if err := l.wait(ctx); err != nil {
@@ -145,17 +147,16 @@ func (l *load) refill(ctx context.Context) error {
 
 // due takes messages for all that are due, as far as there is room.
 func (l *load) due(now time.Duration) []*Message {
-	n := 0
-	for ; n < len(l.room) && l.pace.next <= now; n++ {
-		m := l.room[len(l.room)-1-n]
-		m.from = l.pace.next
-		l.pace.advance()
+	l.batch = l.batch[:0]
+	for ; len(l.room)+l.unmade > 0 && l.pace.next <= now; l.pace.advance() {
+		if len(l.room) == 0 {
+			l.room = append(l.room, NewMessage(newPayload(l.size), l.done))
+			l.unmade--
+		}
+		m := l.room[len(l.room)-1]
+		m.from, l.room, l.batch = l.pace.next, l.room[:len(l.room)-1], append(l.batch, m)
 	}
-	batch := l.room[len(l.room)-n:]
-	for i, j := 0, n-1; i < j; i, j = i+1, j-1 { // The first that was due is submitted first.
-		batch[i], batch[j] = batch[j], batch[i]
-	}
-	return batch
+	return l.batch
 }
 
 // submit submits messages with the next numbers. In a closed loop they all count as sent when the first one

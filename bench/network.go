@@ -58,7 +58,7 @@ func (c *cluster) prepare(ctx context.Context, dir string, again bool) (open ope
 	r := c.run
 	open = openRequest{
 		Setting: c.setting, Again: again, Suspicion: r.Suspicion, Repeats: r.Kill != nil || r.faulty(),
-		RoundTrip: r.longest(c.setting.Processes), Prepare: r.Prepare && c.setting.Fault != Roll,
+		RoundTrip: r.longest(c.setting.Processes), Prepare: r.storage(c.setting) == TunedStorage,
 		MayLie: r.Lie != nil, Peers: make([]string, c.setting.Processes),
 	}
 	each := 1

@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -17,6 +18,9 @@ func (r Report) Plots(dir string) error { return r.Draw(dir, plot.Style{}) }
 // number. Each combination of the other settings has a line. If no number differs, each has a bar.
 // Points with faults have one picture, faults, with their timelines side by side.
 func (r Report) Draw(dir string, style plot.Style) error {
+	if len(r.Points) == 0 {
+		return nil
+	}
 	if r.faulty() {
 		return style.SaveSheet(dir, "faults", r.faultSheet())
 	}
@@ -131,6 +135,9 @@ func (r Report) sentence() string {
 	}
 	if s := r.Points[0].Setting; r.oneLoad() {
 		load := fmt.Sprintf("%d messages in flight at each broadcaster", s.Outstanding)
+		if s.Callers {
+			load = fmt.Sprintf("%d blocking callers at each broadcaster", s.Outstanding)
+		}
 		if s.Rate > 0 {
 			load = fmt.Sprintf("%g messages/s due", s.Rate)
 		}
@@ -144,8 +151,16 @@ func (r Report) sentence() string {
 	if c.Repeat > 1 {
 		measured = fmt.Sprintf("median and range of %d measurements", c.Repeat)
 	}
-	return fmt.Sprintf("%s; %s; %s, %d cores, %s", strings.Join(shared, ", "), measured, c.CPU, c.Cores,
-		c.FileSystem)
+	if c.Missing > 0 {
+		measured += fmt.Sprintf(", of which %d are missing in all", c.Missing)
+	}
+	machine := func(h Host) string { return fmt.Sprintf("%s, %d cores, %s", h.CPU, h.Cores, h.FileSystem) }
+	var machines []string
+	for _, name := range c.hosts() {
+		machines = append(machines, name+": "+machine(c.Machines[name]))
+	}
+	return strings.Join(shared, ", ") + "; " + measured + "; " +
+		cmp.Or(strings.Join(machines, "; "), machine(c.Host))
 }
 
 // oneLoad says whether all points have the same load.

@@ -27,7 +27,7 @@ func (r Report) faultSheet() plot.Sheet {
 	}
 	for _, fault := range Faults() {
 		points := slices.DeleteFunc(slices.Clone(r.Points), func(p Point) bool { return p.Fault != fault })
-		if len(points) == 0 {
+		if len(points) == 0 || len(points) < len(s.Columns) { // The run has ended before this row did.
 			continue
 		}
 		row := plot.Row{Name: fault.title(), To: math.Inf(1)}
@@ -38,9 +38,8 @@ func (r Report) faultSheet() plot.Sheet {
 		}
 		row.From = max(row.From, -shownBefore*row.To)
 		for _, p := range points {
-			name := r.columnOf(p.Setting)
-			if !slices.Contains(s.Columns, name) {
-				s.Columns = append(s.Columns, name)
+			if len(s.Rows) == 0 {
+				s.Columns = append(s.Columns, r.columnOf(p.Setting))
 			}
 			row.Panels = append(row.Panels, panelOf(p.Fault, p.Repetitions[0], row.From, row.To))
 		}

@@ -20,7 +20,12 @@ func abscissas() []abscissa {
 	return []abscissa{
 		{
 			"outstanding", "messages in flight at each broadcaster", true,
-			func(s Setting) float64 { return float64(s.Outstanding) },
+			func(s Setting) float64 { return float64(map[bool]int{false: s.Outstanding}[s.Callers]) },
+			func(s *Setting) { s.Outstanding = 0 },
+		},
+		{
+			"callers", "blocking callers at each broadcaster", true,
+			func(s Setting) float64 { return float64(map[bool]int{true: s.Outstanding}[s.Callers]) },
 			func(s *Setting) { s.Outstanding = 0 },
 		},
 		{
@@ -76,7 +81,7 @@ func (r Report) linesBy(x abscissa) []line {
 		points[key] = append(points[key], p)
 	}
 	omit := []string{x.name}
-	if x.name == "outstanding" || x.name == "rate" {
+	if x.name == "outstanding" || x.name == "callers" || x.name == "rate" {
 		omit = append(omit, "load")
 	}
 	var lines []line

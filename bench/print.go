@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -32,6 +31,9 @@ func (r Report) JSON(w io.Writer) error {
 // Table writes the report for people. Settings that differ between the points are in the tables, the
 // others below.
 func (r Report) Table(w io.Writer) error {
+	if len(r.Points) == 0 {
+		return nil
+	}
 	if r.faulty() {
 		return r.faultTable(w)
 	}
@@ -59,10 +61,9 @@ func (r Report) Table(w io.Writer) error {
 			}
 		}
 	}
-	_, err := fmt.Fprintf(w, "%s\n%s%s%s%s\n%s\n%s%s%s"+
-		"every process delivered each message once, in one order\n",
-		speed.String(), r.trafficTable(), r.ratiosTable(), r.crashTable(), costs.String(), r.limitsTable(),
-		r.Conditions.text(constant), note(changes), r.warnings())
+	_, err := fmt.Fprint(w, speed.String(), "\n", r.trafficTable(), r.ratiosTable(), r.bestTable(),
+		r.crashTable(), r.longTables(), costs.String(), "\n", r.limitsTable(), "\n", r.systemsTable(),
+		r.Conditions.text(constant), note(changes), r.warnings(), r.remarks(), r.checked("every process"))
 	return err
 }
 
@@ -96,6 +97,14 @@ func (r Report) limitsTable() string {
 			)
 		}
 	}
+	loads := map[Setting]bool{}
+	for _, p := range r.Points {
+		if l := p.Limits; l.Rate.Median > 0 && !loads[p.logLoad()] {
+			loads[p.logLoad()] = true
+			t.Add(fmt.Sprintf("%d messages of %s in flight, forced by a majority of %d", p.Outstanding,
+				byteSize(p.Size), p.Processes), rate(l.Rate)+"/s")
+		}
+	}
 	b := r.Points[0].Bandwidths
 	t.Add("the same, one log", megabytes(b.ForcedOne))
 	t.Add("loopback TCP, one connection", megabytes(b.Loopback))
@@ -123,13 +132,60 @@ func note(changes int) string {
 		changes)
 }
 
-// places says which machines ran the processes, if they were others than this one.
-func (c Conditions) places() string {
-	if c.Others == nil || len(c.Machines) == 0 {
+// places describes the machines that ran the processes, if they were others than this one.
+func (c Conditions) places() (text string) {
+	for _, name := range c.hosts() {
+		host := c.Machines[name]
+		if text += name + ": " + host.text() + "\n"; host.Commit != c.Commit {
+			text += name + " ran another build than this program.\n"
+		}
+	}
+	if text == "" {
 		return ""
 	}
-	return fmt.Sprintf("the processes and the load ran on %s; the limits are those of this machine\n",
-		strings.Join(slices.Sorted(maps.Keys(c.Machines)), ", "))
+	return fmt.Sprintf("the processes and the load ran on %s; the limits are those of this machine\n%s",
+		strings.Join(c.hosts(), ", "), text)
+}
+
+// systemsTable shows the versions and settings of the other systems.
+func (r Report) systemsTable() string {
+	if r.Conditions.Others == nil || len(r.Conditions.Systems) == 0 {
+		return ""
+	}
+	t := grid.Verbatim("system", "fsync", "versions", "configuration")
+	t.Break(48, 2)
+	t.Wrap(90, 3)
+	for _, s := range r.Conditions.Systems {
+		for _, fsync := range []bool{true, false} {
+			if slices.ContainsFunc(r.Points, func(p Point) bool { return p.System == s.Name && p.Fsync == fsync }) {
+				t.Add(s.Title, onOff(fsync), strings.Join(s.Versions, "\n"), s.settings(fsync))
+			}
+		}
+	}
+	return t.String() + "\n"
+}
+
+// remarks explain the tuned storage, and say what the report lacks.
+func (r Report) remarks() (text string) {
+	if slices.ContainsFunc(r.Points, func(p Point) bool { return p.Storage == TunedStorage }) {
+		text = fmt.Sprintf("tuned: Paxon retains %s of its history, and makes its log files before the load\n",
+			byteSize(retainBytes))
+	}
+	if n := r.Conditions.Missing; n > 0 {
+		text += fmt.Sprintf("The run is incomplete: %d of its repetitions have no result.\n", n)
+	}
+	for _, f := range r.Failures {
+		text += fmt.Sprintf("Round %d failed: %v\n", f.Round, f.Err)
+	}
+	return text
+}
+
+// checked is the last line of a table. It speaks of the repetitions that the table has.
+func (r Report) checked(who string) string {
+	if r.Conditions.Missing > 0 {
+		who = "in the repetitions with a result, " + who
+	}
+	return who + " delivered each message once, in one order\n"
 }
 
 // text is the conditions in a few lines, with the dimensions that all points share.
@@ -141,11 +197,14 @@ func (c Conditions) text(constant dimensions) string {
 	if delays := c.delays(); delays != "" {
 		all = append(all, delays)
 	}
-	return fmt.Sprintf("median (min to max) of %d repetitions of %v, each after a warm-up of %v\n"+
-		"all points: %s\n%s, %d cores, %s, kernel %s, file system %s on %s, %s, commit %s\n"+
+	length := duration(c.Duration).String()
+	if c.Messages > 0 {
+		length = fmt.Sprintf("%d messages", c.Messages)
+	}
+	return fmt.Sprintf("median (min to max) of %d repetitions of %s, each after a warm-up of %v\n"+
+		"all points: %s\n%s\n"+
 		"load average before the run %.2f, %.1f %% of the processor time stolen by other machines\n%s",
-		c.Repeat, duration(c.Duration), duration(c.WarmUp), strings.Join(all, ", "),
-		c.CPU, c.Cores, c.System, c.Kernel, c.FileSystem, c.Disk, c.Go, c.Commit,
+		c.Repeat, length, duration(c.WarmUp), strings.Join(all, ", "), c.Host.text(),
 		c.LoadAverage, 100*c.Steal, c.places())
 }
 

@@ -16,6 +16,8 @@ type probes struct {
 	longest    time.Duration // No bandwidth is measured for longer.
 	latencies  map[int]*probe[*Prober]
 	bandwidths map[int]*probe[*BandwidthProber]
+	// decisions and rates are those of Limits, with a value for each round. Their keys are by logLoad.
+	decisions, rates map[Setting][]float64
 }
 
 type prober interface {
@@ -30,7 +32,10 @@ type probe[P prober] struct {
 }
 
 func newProbes(dir string, longest time.Duration) *probes {
-	return &probes{dir, longest, map[int]*probe[*Prober]{}, map[int]*probe[*BandwidthProber]{}}
+	return &probes{
+		dir, longest, map[int]*probe[*Prober]{}, map[int]*probe[*BandwidthProber]{},
+		map[Setting][]float64{}, map[Setting][]float64{},
+	}
 }
 
 // measure measures what a setting is compared with, unless this was done in this round, from 0.
@@ -39,6 +44,28 @@ func (p *probes) measure(ctx context.Context, round int, s Setting) error {
 		measureOnce(ctx, p.latencies, s.Size, round, filepath.Join(p.dir, "latency"), NewProber),
 		measureOnce(ctx, p.bandwidths, s.Processes, round, filepath.Join(p.dir, "bandwidth"),
 			p.newBandwidthProber))
+}
+
+// logLoad is what the limits of a majority depend on.
+func (s Setting) logLoad() Setting {
+	return Setting{Processes: s.Processes, Fsync: s.Fsync, Size: s.Size, Outstanding: s.Outstanding}
+}
+
+// measureMajority is like measure, and follows it.
+func (p *probes) measureMajority(ctx context.Context, round int, s Setting) error {
+	if s = s.logLoad(); !s.Fsync || s.Outstanding == 0 || len(p.rates[s]) > round {
+		return nil
+	}
+	b := p.bandwidths[s.Processes].prober
+	decision, err := b.logs.Decision(ctx, s.Size, b.each/4)
+	if err != nil {
+		return err
+	}
+	rate, err := b.logs.Rate(ctx, s.Size, s.Outstanding, b.each)
+	if err == nil {
+		p.decisions[s], p.rates[s] = append(p.decisions[s], decision), append(p.rates[s], rate)
+	}
+	return err
 }
 
 func (p *probes) newBandwidthProber(dir string, logs int) (*BandwidthProber, error) {
@@ -76,7 +103,11 @@ func measureOnce[P prober](
 
 // found is what a setting is compared with.
 func (p *probes) found(s Setting) (Limits, Bandwidths) {
-	return p.latencies[s.Size].prober.Limits(), p.bandwidths[s.Processes].prober.Bandwidths()
+	limits := p.latencies[s.Size].prober.Limits()
+	if key := s.logLoad(); len(p.rates[key]) > 0 {
+		limits.Decision, limits.Rate = SpreadOf(p.decisions[key]), SpreadOf(p.rates[key])
+	}
+	return limits, p.bandwidths[s.Processes].prober.Bandwidths()
 }
 
 // close ends the use of all.

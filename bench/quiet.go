@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -65,6 +66,22 @@ func orUnknown(text string) string {
 		return unknown
 	}
 	return text
+}
+
+// journalOf says whether a file system has a journal, given the files of /sys.
+func journalOf(sys fs.FS, m mount) string {
+	if m.kind == "xfs" {
+		return "on"
+	}
+	device, err := fs.ReadLink(sys, "dev/block/"+m.device)
+	if err != nil {
+		return unknown
+	}
+	task, err := fs.ReadFile(sys, "fs/ext4/"+filepath.Base(device)+"/journal_task")
+	if err != nil {
+		return unknown
+	}
+	return onOff(strings.TrimSpace(string(task)) != "<none>")
 }
 
 // diskOf describes the disk of a device such as "254:0", by what Linux tells of it.

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"cmp"
+	"fmt"
 )
 
 // Ratio compares a point with the same load on another system or variant. Each is the ratio of First's figure
@@ -29,44 +30,89 @@ func (r Report) Ratios() []Ratio {
 			continue
 		}
 		for _, q := range r.Points {
-			if q.who() == first && q.sameLoad(p.Setting) {
-				all = append(all, ratioOf(q, p))
+			if rate := q.over(p, perSecondOf); q.who() == first && q.sameLoad(p.Setting) && rate.Estimate != 0 {
+				all = append(all, Ratio{
+					q.Setting, p.Setting, rate, q.over(p, p50Of), q.over(p, p99Of), q.over(p, cpuOf),
+				})
 			}
 		}
 	}
 	return all
 }
 
-// who is the system or variant of a setting.
-func (s Setting) who() string { return cmp.Or(s.System, s.Variant) }
+// who is the system of a setting, or the variant with its tuning.
+func (s Setting) who() string {
+	if s.System == "" && s.Storage == TunedStorage {
+		return s.Variant + " (tuned)"
+	}
+	return cmp.Or(s.System, s.Variant)
+}
 
-// sameLoad says whether two settings differ in nothing but the system or variant, and what only one of them
-// has.
+// work is a setting without the system or variant, and without what only some of them have.
+func (s Setting) work() Setting {
+	s.System, s.Variant, s.Storage, s.Volatile, s.TLS, s.Window, s.Batch = "", "", "", false, false, 0, 0
+	return s
+}
+
+// sameLoad says whether two settings have the same work, and the same limits if both have some.
 func (s Setting) sameLoad(t Setting) bool {
-	t.System, t.Variant, t.Volatile, t.TLS = s.System, s.Variant, s.Volatile, s.TLS
-	t.Window, t.Batch = cmp.Or(t.Window, s.Window), cmp.Or(t.Batch, s.Batch)
-	s.Window, s.Batch = cmp.Or(s.Window, t.Window), cmp.Or(s.Batch, t.Batch)
-	return s == t
+	return s.work() == t.work() &&
+		cmp.Or(s.Window, t.Window) == cmp.Or(t.Window, s.Window) &&
+		cmp.Or(s.Batch, t.Batch) == cmp.Or(t.Batch, s.Batch)
 }
 
-func ratioOf(first, second Point) Ratio {
-	of := func(figure func(Repetition) float64) Interval {
-		var ratios []float64
-		for i := range min(len(first.Repetitions), len(second.Repetitions)) {
-			ratios = append(ratios, figure(first.Repetitions[i])/figure(second.Repetitions[i]))
+// over returns the ratio of a figure of two points, from the rounds that both have. It is zero if there is
+// none.
+func (p Point) over(q Point, figure func(Repetition) float64) Interval {
+	var ratios []float64
+	for i, a := range p.Repetitions {
+		for j, b := range q.Repetitions {
+			if cmp.Or(a.Round, i+1) == cmp.Or(b.Round, j+1) {
+				ratios = append(ratios, figure(a)/figure(b))
+			}
 		}
-		return IntervalOf(ratios)
 	}
-	return Ratio{
-		First: first.Setting, Second: second.Setting,
-		PerSecond: of(func(r Repetition) float64 { return r.PerSecond }),
-		P50:       of(func(r Repetition) float64 { return r.P50 }),
-		P99:       of(func(r Repetition) float64 { return r.P99 }),
-		CPU:       of(func(r Repetition) float64 { return r.CPU }),
+	if len(ratios) == 0 {
+		return Interval{}
 	}
+	return IntervalOf(ratios)
 }
 
-// ratiosTable shows them, and nothing if there is only one system or variant.
+func perSecondOf(r Repetition) float64 { return r.PerSecond }
+func p50Of(r Repetition) float64       { return r.P50 }
+func p99Of(r Repetition) float64       { return r.P99 }
+func cpuOf(r Repetition) float64       { return r.CPU }
+func peakOf(r Repetition) float64    { return float64(r.PeakMemory) }
+
+// OverBest returns the ratio of a figure of a point to that of the best other system under the same load, and
+// that system. The best has the highest median if more is better, and else the lowest. The ratio is zero if
+// there is nothing to compare.
+func (r Report) OverBest(p Point, figure func(Repetition) float64, more bool) (Interval, Setting) {
+	var best Point
+	median := func(p Point) float64 { return spreadBy(p.Repetitions, figure).Median }
+	for _, q := range r.Points {
+		if q.System != "" && q.Setting != p.Setting && q.sameLoad(p.Setting) &&
+			(best.System == "" || more == (median(q) > median(best))) {
+			best = q
+		}
+	}
+	return p.over(best, figure), best.Setting
+}
+
+// legend explains the ratios of a table.
+func (r Report) legend() string {
+	rounds := len(r.Points[0].Repetitions)
+	for _, p := range r.Points {
+		rounds = min(rounds, len(p.Repetitions))
+	}
+	how := "its interval at a confidence of at least 95 %"
+	if cut, _ := signedRankCut(rounds); cut < 0 {
+		how = "the range, because an interval takes six repetitions"
+	}
+	return "the ratio with " + how + "; * shows no difference beyond chance\n"
+}
+
+// ratiosTable shows the Ratios, and nothing if there is only one system or variant.
 func (r Report) ratiosTable() string {
 	all := r.Ratios()
 	if len(all) == 0 {
@@ -77,10 +123,28 @@ func (r Report) ratiosTable() string {
 	for _, ratio := range all {
 		t.Add(append(varying.row(ratio.Second), ratio.PerSecond, ratio.P50, ratio.P99, ratio.CPU)...)
 	}
-	how := "its interval at a confidence of at least 95 %"
-	if all[0].PerSecond.Level == 0 {
-		how = "the range, because an interval takes six repetitions"
+	return r.Points[0].who() + " over each other one: " + r.legend() + t.String() + "\n"
+}
+
+// bestTable compares each point of Paxon with the other system that is best in each figure.
+func (r Report) bestTable() string {
+	varying, _ := r.dimensions()
+	t := newTable(len(varying), append(varying.names(), "messages/s", "p50", "p99", "CPU", "peak memory")...)
+	compared := false
+	for _, p := range r.Points {
+		if ratio, _ := r.OverBest(p, perSecondOf, true); p.System != "" || ratio.Estimate == 0 {
+			continue
+		}
+		row := varying.row(p.Setting)
+		for i, figure := range []func(Repetition) float64{perSecondOf, p50Of, p99Of, cpuOf, peakOf} {
+			ratio, best := r.OverBest(p, figure, i == 0)
+			row = append(row, fmt.Sprint(ratio, " ", best.System))
+		}
+		t.Add(row...)
+		compared = true
 	}
-	return r.Points[0].who() + " over each other one: the ratio with " + how +
-		"; * is no difference beyond chance\n" + t.String() + "\n"
+	if !compared {
+		return ""
+	}
+	return "Paxon over the best other system: " + r.legend() + t.String() + "\n"
 }

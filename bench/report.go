@@ -3,7 +3,15 @@ package bench
 // Report has the results of a run.
 type Report struct {
 	Conditions Conditions
-	Points     []Point // As in Config.Settings. A curve has one for each rate.
+	Points     []Point   // As in Config.Settings. A curve has one for each rate.
+	Failures   []Failure // With Config.KeepGoing.
+}
+
+// Failure is a repetition without a result.
+type Failure struct {
+	Setting Setting
+	Round   int // From 1.
+	Err     error
 }
 
 // Point has the results of one setting. Each figure is the median of the repetitions, with the least and
@@ -38,7 +46,8 @@ type Point struct {
 // Repetition is one measurement. Latencies are in seconds. They end when the broadcaster knows the
 // position of the message. They begin when the message is sent, or in an open loop when it is due.
 type Repetition struct {
-	Messages    int64   `json:"messages"` // Delivered where they were broadcast, while measured.
+	Round       int     `json:"round,omitempty"` // Of the run, from 1.
+	Messages    int64   `json:"messages"`        // Delivered where they were broadcast, while measured.
 	Elapsed     float64 `json:"elapsedSeconds"`
 	PerSecond   float64 `json:"messagesPerSecond"`
 	MBPerSecond float64 `json:"megabytesPerSecond"` // Of payload, 10⁶ bytes each.
@@ -132,7 +141,7 @@ func pointOf(s Setting, all []Repetition, limits Limits, bandwidths Bandwidths) 
 
 // LeastLatency returns the shortest possible time of a broadcast, in seconds. It is a round trip to
 // another process, one more if another process than the leader broadcasts, and a forced write with fsync
-// on. A cluster of one process needs no round trip.
+// on. A cluster of one process needs no round trip. A limited link takes its time for the payload.
 func LeastLatency(s Setting, l Limits) float64 {
 	trips := 1.0
 	switch {
@@ -142,6 +151,9 @@ func LeastLatency(s Setting, l Limits) float64 {
 		trips = 2
 	}
 	least := trips * l.RoundTrip.Median
+	if s.Bandwidth > 0 {
+		least += s.linkRate().Time(s.Size).Seconds()
+	}
 	if s.Fsync {
 		least += l.ForcedWrite.Median
 	}
@@ -150,9 +162,13 @@ func LeastLatency(s Setting, l Limits) float64 {
 
 // MostBandwidth returns the most bytes of payload a second that the machine allows. With fsync on, it is
 // the bandwidth of one log, while all processes write theirs. With fsync off, each message crosses the
-// loopback to all processes except one; a single process copies it.
+// loopback to all processes except one; a single process copies it. With limited links it is at most what a
+// leader can send to all others.
 func MostBandwidth(s Setting, b Bandwidths) float64 {
-	switch {
+	switch link := s.linkRate().Bytes(); {
+	case s.Bandwidth > 0:
+		s.Bandwidth = 0
+		return min(link/float64(s.Processes-1), MostBandwidth(s, b))
 	case s.Fsync:
 		return b.ForcedEach.Median
 	case s.Processes == 1:

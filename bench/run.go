@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"time"
 
 	"paxon/internal/output"
@@ -23,11 +22,13 @@ type run struct {
 	settings []Setting // Without gaps.
 	probes   *probes
 	points   [][]Repetition // By setting.
+	failures []Failure
 }
 
 // Run measures each setting Repeat times, in turn with the others and with the limits in between, and
 // checks the deliveries. When it returns, all its processes have ended, and all its files except profiles
 // are removed. The error is a *ConfigError, another one of this package, or the cause of ctx.
+// After an error the report has the repetitions that were finished, and no point without one.
 func Run(ctx context.Context, config Config) (report Report, err error) {
 	return reported(ctx, config, func(r *run) error { return r.measure(ctx, 0) })
 }
@@ -46,25 +47,22 @@ func Measure(ctx context.Context, config Config, name string) (result Repetition
 func reported(ctx context.Context, config Config, measure func(r *run) error) (report Report, err error) {
 	err = prepared(ctx, config, func(r *run) error {
 		report.Conditions = conditionsOf(config)
-		machines, err := r.machineHosts(ctx)
-		if err != nil {
+		if err := r.others(ctx, &report.Conditions); err != nil {
 			return err
 		}
-		systems, err := r.systems(ctx)
-		if err != nil {
-			return err
-		}
-		trips := r.roundTrips()
-		if len(systems)+len(machines)+len(trips) > 0 {
-			report.Conditions.Others = &Others{systems, machines, trips}
+		for i, s := range r.settings {
+			if s.System == "" {
+				r.settings[i].Storage = r.storage(s)
+			}
 		}
 		r.probes = newProbes(r.Dir, r.WarmUp+r.Duration)
 		processors := read("/proc/stat")
-		if err := errors.Join(measure(r), r.probes.close()); err != nil {
-			return err
-		}
-		report.Conditions.Steal = stealSince(processors)
+		err := errors.Join(measure(r), r.probes.close())
+		report.Conditions.Steal, report.Failures = stealSince(processors), r.failures
 		for i, s := range r.settings {
+			if report.Conditions.Missing += r.Repeat - len(r.points[i]); len(r.points[i]) == 0 {
+				continue
+			}
 			var limits Limits
 			var bandwidths Bandwidths
 			if s.Fault == "" {
@@ -72,9 +70,20 @@ func reported(ctx context.Context, config Config, measure func(r *run) error) (r
 			}
 			report.Points = append(report.Points, pointOf(s, r.points[i], limits, bandwidths))
 		}
-		return nil
+		for _, f := range r.failures {
+			err = errors.Join(err, f.Err)
+		}
+		return err
 	})
 	return report, err
+}
+
+// storage is that of Paxon in a setting, and of a System that is built on Setup.Node.
+func (r *run) storage(s Setting) Storage {
+	if r.Prepare && s.Fault != Roll {
+		return cmp.Or(s.Storage, TunedStorage)
+	}
+	return cmp.Or(s.Storage, DefaultStorage)
 }
 
 // prepared does something with a directory and complete settings.
@@ -131,32 +140,60 @@ func Overhead(settings []Setting) time.Duration {
 	return sum + time.Duration(len(sizes))*3*limitTime + time.Duration(len(logs))*6*bandwidthTime
 }
 
-// measure goes round the settings. So many repetitions are done already.
-func (r *run) measure(ctx context.Context, done int) error {
+// measure goes round the settings, from a round on.
+func (r *run) measure(ctx context.Context, round int) error {
 	all := r.Repeat * len(r.settings)
-	for ; done < all; done++ {
-		round, i := done/len(r.settings), done%len(r.settings)
-		r.progress(done, all, r.settings[i])
-		if err := r.once(ctx, round, i); err != nil {
-			return err
+	for ; round < r.Repeat; round++ {
+		for done, i := range order(r.settings, round) {
+			r.progress(round*len(r.settings)+done, all, r.settings[i])
+			if err := r.once(ctx, round, i); err != nil {
+				return err
+			}
 		}
 	}
 	r.progress(all, all, Setting{})
 	return nil
 }
 
-// once measures one repetition of a setting, and then the limits for it.
+// order returns the indexes of the settings for a round. Those with the same load follow each other, and in
+// each round another one of them is the first (B5).
+func order(settings []Setting, round int) (indexes []int) {
+	rivals := map[Setting][]int{}
+	for i, s := range settings {
+		rivals[s.work()] = append(rivals[s.work()], i)
+	}
+	for i, s := range settings {
+		if all := rivals[s.work()]; all[0] == i {
+			first := round % len(all)
+			indexes = append(append(indexes, all[first:]...), all[:first]...)
+		}
+	}
+	return indexes
+}
+
+// once measures the limits for a setting, and then one repetition of it.
 func (r *run) once(ctx context.Context, round, i int) error {
 	s := r.settings[i]
+	if s.Fault == "" { // No limit of the machine bounds a gap.
+		err := r.probes.measure(ctx, round, s)
+		if err == nil && r.Majority {
+			err = r.probes.measureMajority(ctx, round, s)
+		}
+		if err != nil {
+			return err
+		}
+	}
 	repetition, err := r.repetition(ctx, s, round, fmt.Sprintf("point%d-round%d", i+1, round+1))
-	if err != nil {
-		return fmt.Errorf("%s: %w", s, err)
+	if err == nil {
+		repetition.Round = round + 1
+		r.points[i] = append(r.points[i], repetition)
+		return nil
 	}
-	r.points[i] = append(r.points[i], repetition)
-	if s.Fault != "" {
-		return nil // No limit of the machine bounds a gap.
+	if err = fmt.Errorf("%s: %w", s, err); !r.KeepGoing || ctx.Err() != nil {
+		return err
 	}
-	return r.probes.measure(ctx, round, s)
+	r.failures = append(r.failures, Failure{s, round + 1, err})
+	return nil
 }
 
 func (r *run) progress(done, all int, next Setting) {
@@ -271,27 +308,6 @@ func (r *run) roundTrips() (all [][]float64) {
 		all = append(all, row)
 	}
 	return all
-}
-
-// machineHosts describes the machines that run the processes and the load.
-func (r *run) machineHosts(ctx context.Context) (map[string]Host, error) {
-	found := map[string]Host{}
-	for _, m := range append(slices.Clone(r.Machines), r.LoadFrom) {
-		if _, known := found[m.Name]; known || m.isHere() {
-			continue
-		}
-		child, err := startRemote(r.program(m, false), m, nil)
-		if err != nil {
-			return nil, err
-		}
-		answer, err := askOne(ctx, "an answer of "+m.Name, child, request{Do: doDescribe, Dir: m.Dir})
-		child.kill()
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", m.Name, err)
-		}
-		found[m.Name] = *answer.Host
-	}
-	return found, nil
 }
 
 // clean removes what a child has stored on another machine.

@@ -20,13 +20,28 @@ const (
 	AtAll    At = "all"    // Every process.
 )
 
+// Storage says how Paxon keeps its log.
+type Storage string
+
+// The values of Storage.
+const (
+	// DefaultStorage keeps the whole history, and makes the files of the log under load.
+	DefaultStorage Storage = "defaults"
+	// TunedStorage retains 32 MiB of the history, as the drivers of other systems do, and makes the files of
+	// the log before the load.
+	TunedStorage Storage = "tuned"
+)
+
 // Setting is one point to measure: a cluster, and a load on it.
 type Setting struct {
 	Processes int `json:"processes"` // 1 to MaxProcesses, all of them new.
-	// System is another system that Config.Peers has, "" for Paxon. It has no Variant, Window and Batch.
+	// System is another system that Config.Peers has, "" for Paxon. It has no Variant, Storage, Window
+	// and Batch.
 	System string `json:"system,omitempty"`
 	// Variant is the name of a variant in Config.Catalog; "" is the default.
 	Variant string `json:"variant"`
+	// Storage is that of Paxon. For "", Run sets TunedStorage with Config.Prepare, and else DefaultStorage.
+	Storage Storage `json:"storage,omitempty"`
 	// Fsync says that the storage calls fsync. It must be false for a variant that stores nothing, and
 	// true for one with shared disks.
 	Fsync bool `json:"fsync"`
@@ -134,7 +149,7 @@ func (s Setting) String() string {
 		return fmt.Sprintf("system=%s fsync=%s size=%d %s", s.System, onOff(s.Fsync), s.Size, s.Load())
 	}
 	return fmt.Sprintf("processes=%d variant=%s fsync=%s window=%d batch=%d at=%s size=%d %s%s",
-		s.Processes, s.Variant, onOff(s.Fsync), s.Window, s.Batch, s.At, s.Size, s.Load(),
+		s.Processes, s.who(), onOff(s.Fsync), s.Window, s.Batch, s.At, s.Size, s.Load(),
 		map[bool]string{true: " in-process"}[s.InProcess]+map[bool]string{true: " tls"}[s.TLS])
 }
 
@@ -165,6 +180,7 @@ func (s Setting) broadcasters(leader process.ID) []process.ID {
 type Dimensions struct {
 	Processes    []int
 	Variants     []string
+	Storages     []Storage
 	Fsync        []bool
 	Windows      []uint64
 	Batches      []int
@@ -188,6 +204,7 @@ func (d Dimensions) Settings() []Setting {
 	all := []Setting{{InProcess: d.InProcess, TLS: d.TLS}}
 	all = product(all, d.Processes, func(s *Setting, n int) { s.Processes = n })
 	all = product(all, d.Variants, func(s *Setting, v string) { s.Variant = v })
+	all = product(all, d.Storages, func(s *Setting, kept Storage) { s.Storage = kept })
 	all = product(all, d.Fsync, func(s *Setting, on bool) { s.Fsync = on })
 	all = product(all, d.Windows, func(s *Setting, w uint64) { s.Window = w })
 	all = product(all, d.Batches, func(s *Setting, b int) { s.Batch = b })

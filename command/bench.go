@@ -56,7 +56,8 @@ that you want to measure.
 
 Flags that take a LIST are combined: each combination is a point. Each point is
 measured --repeat times, each time on a new cluster. The table has the median,
-with the least and the greatest value in brackets.
+with the least and the greatest value in brackets. After Ctrl-C or a failure,
+the table and the files have the measurements that were finished.
 
 The load is a closed loop by default: each broadcaster has --outstanding
 messages in flight. With --callers each message in flight has a goroutine, which
@@ -66,7 +67,7 @@ rate, and latencies count from when a message is due.
 "Of the limit" compares with the machine. With one message in flight it is the
 median latency, divided by the time that an fsync and the round trips take.
 Otherwise it is the share of the bandwidth of fsynced writes, or of loopback TCP
-if fsync is off.
+if fsync is off, or of a leader's link if --bandwidth allows less.
 
 With --bandwidth a second table has the throughput as a share of what a leader's
 link allows, the bytes on the busiest link for each delivered byte, and the
@@ -117,6 +118,8 @@ func addBenchFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 			bench.MaxProcesses))
 	f.StringSliceVar(&d.Variants, "variant", []string{catalog.Default},
 		"variants of the algorithm: a `LIST`, or all, which leaves out the Paxos family; see paxon variants")
+	f.StringSliceVar(&o.Storages, "storage", nil, "how Paxon keeps its log: a `LIST` of defaults and tuned, "+
+		"which retains 32 MiB and makes its files before the load (default tuned with --peer, else defaults)")
 	f.StringVar(&o.Fsync, "fsync", "both", "whether the processes fsync what they store: on, off or both")
 	f.BoolVar(&d.TLS, "tls", false, "link the processes by mutual TLS, as Byzantine variants always do")
 	f.BoolVar(&d.InProcess, "in-process", false,

@@ -74,27 +74,26 @@ func (e *usageError) Unwrap() error { return e.err }
 
 func newCommand() *cobra.Command {
 	var p plan
-	var fsync, json string
-	var callers []int
 	c := &cobra.Command{
 		Use:   "peers",
 		Short: "Measure Paxon and its peers side by side",
 		Long: `Start three members of each system, in one process or each in its own, submit messages at the
 leader in a closed loop, and check that all members applied the same sequence with each message once.
-The systems take turns. Before each round the limits of the machine are measured: a forced write of
-the same bytes, a round trip over loopback TCP, and what three logs get that are written and forced
-side by side. Before each point with forces it is measured how many messages a majority of these logs
-forces if nothing else is done.
+The systems take turns, and each round begins with another one. The runner and the tables are those
+of "paxon bench". Each round also measures how many messages a majority of three logs can fsync if
+nothing else is done.
 
 With --messages, each tenth of the load is shown, what the members take on the disk at the end, and, for
 systems that can, how long members take to open again after all processes were killed.
 
 A system that has only one of the two modes of --fsync is left out of the other.
 
-Exit status: 0 if every measurement succeeded, however slow; 1 if one failed, and the table says
+The run goes on after a failed measurement. After Ctrl-C, the tables and files have what was finished.
+
+Exit status: 0 if every measurement succeeded, however slow; 1 if one failed, and the report says
 which; 2 for a mistake in the command line; 130 if interrupted.`,
 		Example: `  go run .
-  go run . --systems paxon,etcd --fsync on --outstanding 1,64 --repeat 3
+  go run . --systems paxon,etcd --fsync on --outstanding 1,64 --callers 64,512
   go run . --processes 1
   go run . --systems paxon --fsync on --outstanding 1024 --repeat 1 --messages 10000000
   go run . --size 1024 --outstanding 8192 --fsync on --json results.ndjson`,
@@ -102,49 +101,51 @@ which; 2 for a mistake in the command line; 130 if interrupted.`,
 		SilenceUsage:  true,
 		Args:          noArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
-			if p.Callers = len(callers) > 0; p.Callers {
-				if c.Flags().Changed("outstanding") {
-					return &usageError{errors.New("--callers and --outstanding: expected one of them")}
-				}
-				p.Outstanding = callers
+			if len(p.callers) > 0 && !c.Flags().Changed("outstanding") {
+				p.outstanding = nil
 			}
-			var err error
-			if p.Fsync, err = modes(fsync); err == nil {
-				err = p.check()
+			if p.Messages != 0 && c.Flags().Changed("duration") {
+				c.PrintErrln("peers: warning: --duration has no effect with --messages")
 			}
-			if err != nil {
+			if err := p.settle(c.ErrOrStderr()); err != nil {
 				return &usageError{err}
 			}
-			return runPlan(c, p, json)
+			return p.run(c)
 		},
 	}
 	c.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return &usageError{err} })
 	c.CompletionOptions.DisableDefaultCmd = true
-	c.AddCommand(newMachinesCommand(), newMembersCommand(), newLinksCommand())
+	c.AddCommand(newMachinesCommand(), newMembersCommand(), newLinksCommand(), newPublishCommand())
+	addTimeFlags(c, &p.Config)
 	f := c.Flags()
-	f.StringSliceVar(&p.Systems, "systems", allNames(), "`NAMES` of what to measure")
-	f.StringVar(&fsync, "fsync", "both", "whether members force what they promise: on, off or both")
-	f.IntSliceVar(&p.Outstanding, "outstanding", []int{1, 64, 1024, 8192},
+	f.StringSliceVar(&p.systems, "systems", allNames(), "`NAMES` of what to measure")
+	f.StringVar(&p.fsync, "fsync", "both", "whether members force what they promise: on, off or both")
+	f.IntSliceVar(&p.outstanding, "outstanding", []int{1, 64, 1024, 8192},
 		"number of messages in flight: a `LIST` of points to measure")
-	f.IntSliceVar(&callers, "callers", nil,
+	f.IntSliceVar(&p.callers, "callers", nil,
 		"number of goroutines that each make one blocking call at a time, instead of --outstanding: a `LIST`")
-	f.IntVar(&p.Size, "size", 128, fmt.Sprintf("`BYTES` of a message, at least %d", bench.MinSize))
-	f.IntVar(&p.Processes, "processes", members, fmt.Sprintf("in how many processes the %d members are, "+
+	f.IntVar(&p.size, "size", 128, fmt.Sprintf("`BYTES` of a message, at least %d", bench.MinSize))
+	f.IntVar(&p.processes, "processes", members, fmt.Sprintf("in how many processes the %d members are, "+
 		"1 or %d; the load is in that of the leader", members, members))
-	f.DurationVar(&p.Duration, "duration", 3*time.Second, "how long one measurement takes")
-	f.DurationVar(&p.WarmUp, "warm-up", time.Second, "how long it runs before that")
 	f.Int64Var(&p.Messages, "messages", 0, "measure so `MANY` messages instead of --duration, and "+
 		"show each tenth, the disk space and the recovery")
-	f.IntVar(&p.Repeat, "repeat", 6, "how often each point is measured")
-	f.StringVarP(&p.Dir, "dir", "d", "",
-		"where to make the directories of the members (default that of the system)")
 	f.StringVar(&p.Profiles, "profiles", "",
 		"also write CPU profiles of all processes to `DIR` for each measurement, which makes it a "+
 			"little slower")
-	f.StringVar(&p.Plots, "plots", "", "also draw pictures into `DIR`, as SVG and PNG")
-	f.StringVar(&json, "json", "", "also write a line of JSON for each measurement to `FILE`, which "+
+	f.StringVar(&p.plots, "plots", "", "also draw the pictures of \"paxon bench\" into `DIR`")
+	f.StringVar(&p.json, "json", "", "also write a line of JSON for each measurement to `FILE`, which "+
 		"is replaced at the end; if interrupted as well, by what was measured until then, if anything")
 	return c
+}
+
+// addTimeFlags adds the flags that say how long a command measures, and on which disk.
+func addTimeFlags(c *cobra.Command, config *bench.Config) {
+	f := c.Flags()
+	f.DurationVar(&config.Duration, "duration", 3*time.Second, "how long one measurement takes")
+	f.DurationVar(&config.WarmUp, "warm-up", time.Second, "how long it runs before that")
+	f.IntVar(&config.Repeat, "repeat", 6, "how often each point is measured")
+	f.StringVarP(&config.Dir, "dir", "d", "",
+		"where to make the directories of the members (default that of the system)")
 }
 
 func noArguments(_ *cobra.Command, args []string) error {
@@ -152,108 +153,6 @@ func noArguments(_ *cobra.Command, args []string) error {
 		return &usageError{fmt.Errorf("argument %q: expected none", args[0])}
 	}
 	return nil
-}
-
-// modes are what --fsync says.
-func modes(fsync string) ([]bool, error) {
-	switch fsync {
-	case "on":
-		return []bool{true}, nil
-	case "off":
-		return []bool{false}, nil
-	case "both":
-		return []bool{true, false}, nil
-	}
-	return nil, fmt.Errorf("--fsync %q: expected on, off or both", fsync)
-}
-
-// Bounds of --messages.
-const (
-	leastMessages = 10 // One for each tenth.
-	maxMessages   = 10_000_000_000
-)
-
-// check says which setting cannot be used, nil if all can.
-func (p plan) check() error {
-	if _, err := chosen(p.Systems); err != nil {
-		return err
-	}
-	if len(p.Outstanding) == 0 {
-		return errors.New("--outstanding: none given, expected at least one number")
-	}
-	for _, n := range p.Outstanding {
-		if n < 1 || n > bench.MaxOutstanding {
-			return fmt.Errorf("--outstanding %d: expected 1 to %d", n, bench.MaxOutstanding)
-		}
-	}
-	switch {
-	case p.Size < bench.MinSize || p.Size > maxSize:
-		return fmt.Errorf("--size %d: expected %d to %d bytes", p.Size, bench.MinSize, maxSize)
-	case p.Duration <= 0:
-		return fmt.Errorf("--duration %v: expected more than 0", p.Duration)
-	case p.WarmUp < 0:
-		return fmt.Errorf("--warm-up %v: expected 0 or more", p.WarmUp)
-	case p.Processes != 1 && p.Processes != members:
-		return fmt.Errorf("--processes %d: expected 1 or %d", p.Processes, members)
-	case p.Messages != 0 && p.Messages < leastMessages || p.Messages > maxMessages:
-		return fmt.Errorf("--messages %d: expected %d to %d", p.Messages, leastMessages, maxMessages)
-	case p.Repeat < 1:
-		return fmt.Errorf("--repeat %d: expected at least 1", p.Repeat)
-	case p.cells() == 0:
-		return p.nothing()
-	}
-	return nil
-}
-
-// nothing says why no system can be measured at any point.
-func (p plan) nothing() error {
-	systems := strings.Join(p.Systems, ",")
-	for _, fsync := range p.Fsync {
-		if len(p.measured(fsync)) > 0 {
-			return fmt.Errorf("--systems %s --outstanding 1: expected at least 2 messages in flight", systems)
-		}
-	}
-	return fmt.Errorf("--systems %s: it writes nothing, expected --fsync off or a system that does", systems)
-}
-
-// runPlan measures, and prints the report even if a measurement failed.
-func runPlan(c *cobra.Command, p plan, lines string) (err error) {
-	for _, dir := range []string{p.Profiles, p.Plots} {
-		if dir == "" {
-			continue
-		}
-		if err := os.MkdirAll(dir, 0o700); err != nil {
-			return err
-		}
-	}
-	if p.Dir, err = os.MkdirTemp(p.Dir, "paxon-peers-"); err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, os.RemoveAll(p.Dir)) }()
-	out := io.Discard
-	if lines != "" {
-		f, err := createLines(lines)
-		if err != nil {
-			return err
-		}
-		defer func() { err = errors.Join(err, f.finish()) }()
-		out = f
-	}
-	show, finish := bar(c.ErrOrStderr(), p.cells())
-	r, err := p.run(c.Context(), out, show)
-	finish()
-	if err != nil {
-		return err
-	}
-	if _, err := fmt.Fprint(c.OutOrStdout(), r.text()); err != nil {
-		return err
-	}
-	if p.Plots != "" {
-		if err := r.draw(p.Plots); err != nil {
-			return err
-		}
-	}
-	return r.failed()
 }
 
 // bar shows the progress on a terminal, and nothing elsewhere.

@@ -6,14 +6,11 @@ import (
 
 // The names of Paxon's two rows.
 const (
-	// ours is Paxon with the storage that the drivers of the others have. All ratios of a row are to it.
+	// ours is Paxon with the storage that the drivers of the others have.
 	ours = "paxon"
 	// oursByDefault is Paxon with the default storage.
 	oursByDefault = "paxon-defaults"
 )
-
-// isPaxon reports whether a system is one of Paxon's rows, and so no peer.
-func isPaxon(system string) bool { return system == ours || system == oursByDefault }
 
 // paxonSystem is Paxon as a program uses it. Package bench runs it.
 type paxonSystem struct {
@@ -40,7 +37,8 @@ func (p paxonSystem) Settings(fsync bool) string {
 		storage = "the whole history is kept; log files are made under load"
 	}
 	s := "variant " + catalog.Default + ", defaults but for suspicion after 1 s as in the peers; " + storage +
-		"; SubmitAll at the leader; each member applies in Config.DeliverBatch"
+		"; SubmitAll at the leader, or Broadcast for each caller;" +
+		" each member applies in Config.DeliverBatch"
 	if !fsync {
 		s += "; storage.Options.Unforced (written, not forced)"
 	}

@@ -1,193 +1,142 @@
 package main
 
 import (
-	"context"
-	"encoding/json"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
-	"os/exec"
-	"runtime"
-	"slices"
+	"os"
+	"path/filepath"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"paxon/bench"
+	"paxon/bench/plot"
 )
 
 // maxSize is the most bytes of a payload. All systems take that by default.
 const maxSize = 512 << 10
 
-// plan is what to measure.
+// plan is what the flags ask for. Package bench measures it.
 type plan struct {
-	Systems     []string
-	Fsync       []bool
-	Outstanding []int
-	Callers     bool // Each outstanding message has a goroutine.
-	Size        int
-	Processes   int // 1, or one for each member.
-	goal
-	Repeat   int
-	Dir      string
-	Profiles string // A directory for CPU profiles, or empty.
-	Plots    string // A directory for pictures, or empty.
-	// measure makes one measurement. Nil is for the function of this name.
-	measure func(context.Context, cell) (Result, error)
+	bench.Config
+	systems              []string
+	fsync                string
+	outstanding, callers []int
+	size, processes      int
+	plots, json          string
 }
 
-// measured are the systems that are measured with forced writes, or without.
-func (p plan) measured(fsync bool) []string {
-	var names []string
-	for _, name := range p.Systems {
-		if found, err := chosen([]string{name}); err != nil || has(found[0], fsync) {
-			names = append(names, name) // One that is unknown shows when it is measured.
+// under gives a load to a system.
+func under(load bench.Setting, system string) bench.Setting {
+	switch system {
+	case ours:
+		load.Storage = bench.TunedStorage
+	case oursByDefault:
+		load.Storage = bench.DefaultStorage
+	default:
+		load.System = system
+	}
+	return load
+}
+
+// nameOf is the system of a setting, as --systems takes it.
+func nameOf(s bench.Setting) string {
+	if s.Storage == bench.DefaultStorage {
+		return oursByDefault
+	}
+	return cmp.Or(s.System, ours)
+}
+
+// settle makes the settings of the flags, and notes what it leaves out. The error is a mistake in the flags.
+func (p *plan) settle(notes io.Writer) error {
+	found, err := chosen(p.systems)
+	modes := map[string][]bool{"on": {true}, "off": {false}, "both": {true, false}}[p.fsync]
+	switch {
+	case err != nil:
+		return err
+	case modes == nil:
+		return fmt.Errorf("--fsync %q: expected on, off or both", p.fsync)
+	case p.size < bench.MinSize || p.size > maxSize:
+		return fmt.Errorf("--size %d: expected %d to %d bytes", p.size, bench.MinSize, maxSize)
+	case p.processes != 1 && p.processes != members:
+		return fmt.Errorf("--processes %d: expected 1 or %d", p.processes, members)
+	}
+	var skipped error
+	for _, load := range (bench.Dimensions{
+		Processes: []int{members}, InProcess: p.processes == 1, Fsync: modes, Sizes: []int{p.size},
+		Outstandings: p.outstanding, Callers: p.callers,
+	}).Settings() {
+		if err := load.Check(); err != nil {
+			return fmt.Errorf("--%w", err)
 		}
-	}
-	return names
-}
-
-// measuredAt are the systems that are measured at a point.
-func (p plan) measuredAt(at point) []string {
-	return slices.DeleteFunc(p.measured(at.fsync), func(name string) bool {
-		return leftOut(name, at.outstanding) != ""
-	})
-}
-
-// cells is how many measurements there are.
-func (p plan) cells() int {
-	n := 0
-	for _, at := range p.points() {
-		n += len(p.measuredAt(at)) * p.Repeat
-	}
-	return n
-}
-
-// line is one measurement with all that is needed to understand it alone, as a line of JSON.
-type line struct {
-	System      string `json:"system"`
-	Fsync       bool   `json:"fsync"`
-	Outstanding int    `json:"outstanding"`
-	Repetition  int    `json:"repetition"` // From 1.
-	*Result
-	Error string `json:"error,omitempty"` // Why there is no result.
-	// Limits are those that were measured last before it.
-	Limits     limits     `json:"limits"`
-	Conditions conditions `json:"conditions"`
-	Settings   string     `json:"settings"`
-	Versions   []string   `json:"versions"`
-}
-
-// conditions are what all measurements of a run have in common.
-type conditions struct {
-	bench.Host
-	MaxProcs int `json:"gomaxprocs"`
-	Members  int `json:"members"`
-	// Processes is in how many processes the members are.
-	Processes int     `json:"processes"`
-	Size      int     `json:"sizeBytes"`
-	WarmUp    float64 `json:"warmUpSeconds"`
-	Duration  float64 `json:"durationSeconds"`
-	Asked     int64   `json:"messagesAsked,omitempty"` // Instead of Duration.
-	Repeat    int     `json:"repetitions"`
-}
-
-func (p plan) conditions() conditions {
-	c := conditions{
-		Host: bench.HostOf(p.Dir), MaxProcs: runtime.GOMAXPROCS(0), Members: members,
-		Processes: p.Processes, Size: p.Size, Asked: p.Messages,
-		WarmUp: p.WarmUp.Seconds(), Duration: p.Duration.Seconds(), Repeat: p.Repeat,
-	}
-	// "go run" does not say what it was built from.
-	if text, err := exec.Command("git", "describe", "--always", "--abbrev=40", "--match=",
-		"--dirty=+changes").Output(); err == nil {
-		c.Commit = strings.TrimSpace(string(text))
-	}
-	return c
-}
-
-// run makes all measurements, the systems in turn, and in each round another one first, so that
-// none always follows the same. A measurement that fails does not end it. Each is written to w
-// once it is made.
-func (p plan) run(
-	ctx context.Context, w io.Writer, show func(done int, next string),
-) (r report, err error) {
-	r = report{plan: p, conditions: p.conditions()}
-	encoder := json.NewEncoder(w)
-	g, err := openGauges(p.Dir, p.Size)
-	if err != nil {
-		return r, err
-	}
-	defer func() { err = errors.Join(err, g.close()) }()
-	var last line // Measured last.
-	err = p.each(func(l line) error {
-		show(len(r.lines), fmt.Sprintf("%s, fsync %s, %d outstanding", l.System, onOff(l.Fsync),
-			l.Outstanding))
-		newRound, at := l.Repetition != last.Repetition, point{l.Fsync, l.Outstanding}
-		if newRound {
-			if err := g.measureRound(ctx); err != nil {
-				return err
+		for _, system := range found {
+			switch s, name := under(load, system.Name()), system.Name(); {
+			case !has(system, s.Fsync):
+				skipped = fmt.Errorf("--systems %s: it writes nothing, expected --fsync off or a system that does",
+					name)
+			case leftOut(name, s.Outstanding) != "":
+				skipped = fmt.Errorf("--systems %s %s: expected at least 2 messages in flight", name, s.Load())
+				_, _ = fmt.Fprintf(notes, "peers: %s: %s\n", s, leftOut(name, s.Outstanding))
+			default:
+				p.Settings = append(p.Settings, s)
 			}
 		}
-		if newRound || at != (point{last.Fsync, last.Outstanding}) {
-			if err := g.measurePoint(ctx, at); err != nil {
-				return err
-			}
-		}
-		last = l
-		if err := p.make(ctx, &l); err != nil {
-			return err
-		}
-		l.Conditions, l.Limits = r.conditions, g.latest
-		r.lines = append(r.lines, l)
-		return encoder.Encode(l)
-	})
-	return r, err
-}
-
-// each calls do for each measurement, in the order in which they are made.
-func (p plan) each(do func(l line) error) error {
-	for round := range p.Repeat {
-		for _, fsync := range p.Fsync {
-			for _, outstanding := range p.Outstanding {
-				systems := p.measuredAt(point{fsync, outstanding})
-				for i := range systems {
-					name := systems[(i+round)%len(systems)]
-					if err := do(line{
-						System: name, Fsync: fsync, Outstanding: outstanding, Repetition: round + 1,
-					}); err != nil {
-						return err
-					}
-				}
-			}
-		}
+	}
+	if len(p.Settings) == 0 {
+		return skipped
+	}
+	if err := p.Check(); err != nil {
+		return fmt.Errorf("--%w", err)
 	}
 	return nil
 }
 
-// make makes one measurement. The error is the cause of ctx; one of the measurement is in l.
-func (p plan) make(ctx context.Context, l *line) error {
-	found, err := chosen([]string{l.System})
+// run measures, and writes what was measured even after an error.
+func (p *plan) run(c *cobra.Command) (err error) {
+	for _, dir := range []string{p.Profiles, p.plots} {
+		if err := os.MkdirAll(cmp.Or(dir, "."), 0o700); err != nil {
+			return err
+		}
+	}
+	lines, err := beginLines(p.json)
 	if err != nil {
 		return err
 	}
-	l.Settings, l.Versions = found[0].Settings(l.Fsync), versions(found[0])
-	making := p.measure
-	if making == nil {
-		making = measure
+	report, err := measureAll(c, p.Config)
+	if err = errors.Join(err, lines(report), p.nameProfiles()); p.plots != "" {
+		err = errors.Join(err, report.Draw(p.plots, plot.Style{}))
 	}
-	result, failure := making(ctx, cell{
-		System: l.System, Fsync: l.Fsync, Outstanding: l.Outstanding, Size: p.Size, Processes: p.Processes,
-		Callers: p.Callers, goal: p.goal, Dir: p.Dir, Profiles: p.Profiles,
-		Name: fmt.Sprintf("%s-fsync-%s-%d-%d", l.System, onOff(l.Fsync), l.Outstanding, l.Repetition),
-	})
-	if ctx.Err() != nil {
-		return context.Cause(ctx)
+	return err
+}
+
+// measureAll goes on after failures, and prints the tables.
+func measureAll(c *cobra.Command, config bench.Config) (bench.Report, error) {
+	show, finish := bar(c.ErrOrStderr(), config.Repeat*len(config.Settings))
+	config.KeepGoing, config.Majority = true, true
+	config.Progress = func(done, _ int, next bench.Setting) { show(done, nameOf(next)+" "+next.Load()) }
+	report, err := bench.Run(c.Context(), config)
+	finish()
+	return report, errors.Join(err, report.Table(c.OutOrStdout()))
+}
+
+// nameProfiles names the profiles after their systems and loads, in place of the numbers of their points.
+func (p *plan) nameProfiles() error {
+	if p.Profiles == "" {
+		return nil
 	}
-	if failure != nil {
-		l.Error = failure.Error()
-	} else {
-		l.Result = &result
+	files, err := os.ReadDir(p.Profiles)
+	for i, s := range p.Settings {
+		name := fmt.Sprintf("%s-fsync-%s-%s-", nameOf(s), onOff(s.Fsync), strings.TrimPrefix(s.Load(), "C="))
+		for _, f := range files {
+			if rest, ok := strings.CutPrefix(f.Name(), fmt.Sprintf("point%d-round", i+1)); ok {
+				err = errors.Join(err,
+					os.Rename(filepath.Join(p.Profiles, f.Name()), filepath.Join(p.Profiles, name+rest)))
+			}
+		}
 	}
-	return nil
+	return err
 }
 
 func onOff(on bool) string {

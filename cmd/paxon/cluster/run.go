@@ -94,6 +94,7 @@ func Run(ctx context.Context, config Config) (Report, error) {
 			return Report{}, cmp.Or(context.Cause(promoting), err)
 		}
 	}
+	r.awaitReady(ctx)
 	if err := r.prepare(ctx); err != nil {
 		return Report{}, err
 	}
@@ -139,6 +140,28 @@ func (r *run) startAll(ctx context.Context, fail context.CancelCauseFunc) error 
 		group.Go(func() error { return m.run(started) })
 	}
 	return errors.Join(group.Wait(), context.Cause(ctx))
+}
+
+// awaitReady waits until the correct processes can serve, so that no latency has the first election in it.
+// If that takes long, the run begins all the same, and reports a stall or an error by itself.
+func (r *run) awaitReady(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, statusTime)
+	defer cancel()
+	all, _ := split(r.Processes, nil)
+	for _, id := range r.correct(all) {
+		for {
+			c, err := r.members[id-1].up(ctx)
+			if err != nil {
+				return
+			}
+			if s, err := c.Status(ctx); err != nil || s.Ready || s.Problem == "" {
+				break
+			}
+			if wait.For(ctx, time.Millisecond) != nil {
+				return
+			}
+		}
+	}
 }
 
 // prepare creates the clients, a session for each, and a follower for each learner. No line of this run is

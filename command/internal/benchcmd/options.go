@@ -20,6 +20,7 @@ type Options struct {
 	Dimensions      bench.Dimensions
 	Windows         []int
 	At, Rates       []string
+	Storages        []string
 	Bandwidths      []string
 	Fsync           string
 	Consecutive     bool
@@ -47,6 +48,7 @@ func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 	if err := errors.Join(o.planCheck(), o.planPictures()); err != nil {
 		return err
 	}
+	o.warn(notes)
 	switch {
 	case o.given("table") && o.checks():
 		return o.checkTables(ctx, out)
@@ -136,6 +138,9 @@ func (o *Options) planDimensions() error {
 	}
 	for _, at := range o.At {
 		d.At = append(d.At, bench.At(at))
+	}
+	for _, storage := range o.Storages {
+		d.Storages = append(d.Storages, bench.Storage(storage))
 	}
 	if o.Consecutive && o.given("window") {
 		return cli.Usagef("--consecutive and --window: expected one of them")

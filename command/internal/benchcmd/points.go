@@ -34,10 +34,10 @@ func (o *Options) runPoints(ctx context.Context, out, notes io.Writer) (err erro
 	}
 	report, err := o.measure(ctx)
 	bar.Clear()
-	if err != nil {
+	if len(report.Points) == 0 {
 		return err
 	}
-	err = reports.write(out, report)
+	err = errors.Join(err, reports.write(out, report)) // What was measured before an error is kept.
 	if o.Plots != "" {
 		err = errors.Join(err, report.Draw(o.Plots, o.style))
 	}

@@ -49,8 +49,10 @@ func (o *Options) planStudy() error {
 	if err := o.planBandwidths(); err != nil {
 		return err
 	}
-	if o.Curve && o.given("outstanding") {
-		return cli.Usagef("--curve and --outstanding: expected one of them, because a curve is by rates")
+	for _, flag := range []string{"outstanding", "callers"} {
+		if o.Curve && o.given(flag) {
+			return cli.Usagef("--curve and --%s: expected one of them, because a curve is by rates", flag)
+		}
 	}
 	return o.planHosts()
 }
@@ -194,15 +196,13 @@ func (o *Options) addPeers(ctx context.Context, notes io.Writer) error {
 	if d.TLS {
 		return cli.Usagef("--peer and --tls: expected one of them, because the other systems run without TLS")
 	}
-	d.Variants, d.Windows, d.Batches = nil, nil, nil
+	d.Variants, d.Storages, d.Windows, d.Batches = nil, nil, nil, nil
 	for _, s := range d.Settings() {
 		for _, peer := range wanted {
-			if s.Rate == 0 && s.Outstanding < peer.Least {
-				continue
-			}
-			if fsync := map[bool]int{true: 1}[s.Fsync]; peer.Settings[fsync] != "" {
-				s.System = peer.Name
+			if s.System = peer.Name; peer.Takes(s) {
 				o.Bench.Settings = append(o.Bench.Settings, s)
+			} else {
+				cli.Say(notes, "%s: skipped: %s: its driver has no such mode\n", o.Program.Name, s)
 			}
 		}
 	}

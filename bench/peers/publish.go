@@ -1,0 +1,159 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"paxon/bench"
+	"paxon/internal/output"
+)
+
+// publishedFile has the run of README and docs/benchmarks.md. Its path begins at the root of a clone.
+const publishedFile = "docs/benchmarks/published.ndjson"
+
+// publishedSettings are the points of that run. The slower libraries take only two loads, which saves time.
+func publishedSettings() (all []bench.Setting) {
+	for _, load := range []bench.Setting{
+		{Size: 128, Outstanding: 1},
+		{Size: 128, Outstanding: 64},
+		{Size: 128, Outstanding: 1024},
+		{Size: 128, Outstanding: 8192},
+		{Size: 4096, Outstanding: 64},
+		{Size: 128, Outstanding: 64, Callers: true},
+		{Size: 128, Outstanding: 512, Callers: true},
+	} {
+		systems := []string{oursByDefault, ours, "etcd", "etcd-packed"}
+		if load.Outstanding == 1 || load.Outstanding == 512 {
+			systems = append(systems, "hashicorp", "dragonboat")
+		}
+		load.Processes, load.Fsync = members, true
+		for _, system := range systems {
+			all = append(all, under(load, system))
+		}
+	}
+	return all
+}
+
+func newPublishCommand() *cobra.Command {
+	config := bench.Config{Settings: publishedSettings()}
+	var root string
+	var again bool
+	c := &cobra.Command{
+		Use:   "publish",
+		Short: "Measure the tables of README.md and docs/benchmarks.md",
+		Long: `Measure the published comparison, replace ` + publishedFile + `, and make the
+tables of README.md and docs/benchmarks.md from that file. Nothing else should run on the machine.
+
+After Ctrl-C or a failure, the terminal has what was measured, and no file is changed.`,
+		Example: "  go run -buildvcs=true . publish\n  go run . publish --tables-only",
+		Args:    noArguments,
+		RunE: func(c *cobra.Command, _ []string) error {
+			if _, err := os.Stat(filepath.Join(root, filepath.Dir(publishedFile))); err != nil {
+				return &usageError{fmt.Errorf("--clone %s: %w: expected a clone of Paxon", root, err)}
+			}
+			if err := config.Check(); err != nil {
+				return &usageError{fmt.Errorf("--%w", err)}
+			}
+			if again && slices.ContainsFunc([]string{"duration", "warm-up", "repeat", "dir"}, c.Flags().Changed) {
+				return &usageError{errors.New("--tables-only measures nothing: expected no flag but --clone")}
+			}
+			if !again {
+				if err := publish(c, config, root); err != nil {
+					return err
+				}
+			}
+			pages, err := publishedPages(root)
+			for path, text := range pages {
+				err = errors.Join(err, output.WriteBytes(path, output.Public, []byte(text)))
+			}
+			return err
+		},
+	}
+	addTimeFlags(c, &config)
+	c.Flags().StringVar(&root, "clone", "../..", "`DIR` of the clone whose files are replaced")
+	c.Flags().BoolVar(&again, "tables-only", false, "make the tables from the file, and measure nothing")
+	return c
+}
+
+// row is a line of publishedFile, after a first one with the bench.Conditions. It keeps a few figures of a
+// point, with a value for each round.
+type row struct {
+	bench.Setting
+	PerSecond []float32 `json:"messagesPerSecond"`
+	P50       []float32 `json:"latencyP50Seconds"`
+	P99       []float32 `json:"latencyP99Seconds"`
+	CPU       []float32 `json:"cpuSecondsPerMillion"`
+	// These are medians of bench.Limits.
+	Forced    float32 `json:"forcedWriteSeconds"`
+	RoundTrip float32 `json:"roundTripSeconds"`
+	Limit     float32 `json:"messagesPerSecondForcedByMajority"`
+}
+
+// publish measures, and replaces publishedFile if every repetition has a result.
+func publish(c *cobra.Command, config bench.Config, root string) error {
+	if bench.HostOf(config.Dir).Commit == "unknown" {
+		return &usageError{errors.New("this build does not know its commit: expected -buildvcs=true in a clone")}
+	}
+	report, err := measureAll(c, config)
+	if err != nil {
+		return err
+	}
+	var text bytes.Buffer
+	encoder := json.NewEncoder(&text)
+	err = encoder.Encode(report.Conditions)
+	for _, p := range report.Points {
+		r := row{
+			Setting: p.Setting, Limit: float32(p.Limits.Rate.Median),
+			Forced: float32(p.Limits.ForcedWrite.Median), RoundTrip: float32(p.Limits.RoundTrip.Median),
+		}
+		for _, one := range p.Repetitions {
+			r.PerSecond, r.CPU = append(r.PerSecond, float32(one.PerSecond)), append(r.CPU, float32(one.CPU))
+			r.P50, r.P99 = append(r.P50, float32(one.P50)), append(r.P99, float32(one.P99))
+		}
+		err = errors.Join(err, encoder.Encode(r))
+	}
+	if err != nil {
+		return err
+	}
+	return output.WriteBytes(filepath.Join(root, publishedFile), output.Public, text.Bytes())
+}
+
+// readPublished returns the report with the figures that publishedFile keeps.
+func readPublished(path string) (report bench.Report, err error) {
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return report, err
+	}
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	for err = decoder.Decode(&report.Conditions); err == nil && decoder.More(); {
+		var r row
+		err = decoder.Decode(&r)
+		p := bench.Point{Setting: r.Setting}
+		p.Limits.ForcedWrite.Median, p.Limits.RoundTrip.Median = float64(r.Forced), float64(r.RoundTrip)
+		p.Limits.Rate.Median = float64(r.Limit)
+		for i := range min(len(r.PerSecond), len(r.P50), len(r.P99), len(r.CPU)) {
+			p.Repetitions = append(p.Repetitions, bench.Repetition{
+				PerSecond: float64(r.PerSecond[i]), P50: float64(r.P50[i]), P99: float64(r.P99[i]),
+				CPU: float64(r.CPU[i]),
+			})
+		}
+		if err == nil && len(p.Repetitions) != max(1, report.Conditions.Repeat) {
+			err = fmt.Errorf("%v has %d of %d rounds", p.Setting, len(p.Repetitions), report.Conditions.Repeat)
+		}
+		report.Points = append(report.Points, p)
+	}
+	if err == nil && len(report.Points) == 0 {
+		err = errors.New("it has no points")
+	}
+	if err != nil {
+		return report, fmt.Errorf("%s: %w: expected the file as the command publish writes it", path, err)
+	}
+	return report, nil
+}

@@ -1,0 +1,177 @@
+package main
+
+import (
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"paxon/bench"
+)
+
+// A page has its tables between these two lines.
+const (
+	beginTables = "<!--published-->\n"
+	endTables   = "<!--/published-->\n"
+)
+
+// publishedPages returns the texts of the pages with the tables of publishedFile, by their paths.
+func publishedPages(root string) (map[string]string, error) {
+	r, err := readPublished(filepath.Join(root, publishedFile))
+	if err != nil {
+		return nil, err
+	}
+	pages := map[string]string{}
+	for name, tables := range map[string]string{"README.md": headline(r), "docs/benchmarks.md": details(r)} {
+		path := filepath.Join(root, name)
+		text, err := os.ReadFile(path)
+		if err != nil {
+			return nil, err
+		}
+		before, rest, _ := strings.Cut(string(text), beginTables)
+		_, after, ok := strings.Cut(rest, endTables)
+		if !ok {
+			return nil, fmt.Errorf("%s: expected the lines %q and %q", path, beginTables, endTables)
+		}
+		pages[path] = before + beginTables + "\n" + tables + "\n" + endTables + after
+	}
+	return pages, nil
+}
+
+// A column has a title, and a cell for each load.
+type column struct {
+	title string
+	cell  func(systems map[string]bench.Point) string
+}
+
+// byLoad is a Markdown table with a row for each load.
+func byLoad(r bench.Report, columns ...column) string {
+	var loads []string
+	systems := map[string]map[string]bench.Point{}
+	for _, p := range r.Points {
+		load := rounded(float64(p.Outstanding), 5)
+		if p.Callers {
+			load += " callers"
+		}
+		if p.Size != r.Points[0].Size {
+			load += fmt.Sprintf(" of %d KiB", p.Size>>10)
+		}
+		if systems[load] == nil {
+			loads, systems[load] = append(loads, load), map[string]bench.Point{}
+		}
+		systems[load][nameOf(p.Setting)] = p
+	}
+	text := "| in flight |"
+	for _, c := range columns {
+		text += " " + c.title + " |"
+	}
+	text += "\n| --- |" + strings.Repeat(" --: |", len(columns))
+	for _, load := range loads {
+		text += "\n| " + load + " |"
+		for _, c := range columns {
+			text += " " + c.cell(systems[load]) + " |"
+		}
+	}
+	return text + "\n"
+}
+
+func rateOf(r bench.Repetition) float64 { return r.PerSecond }
+func p50Of(r bench.Repetition) float64  { return r.P50 }
+func p99Of(r bench.Repetition) float64  { return r.P99 }
+func cpuOf(r bench.Repetition) float64  { return r.CPU }
+
+func median(p bench.Point, figure func(bench.Repetition) float64) float64 {
+	var values []float64
+	for _, r := range p.Repetitions {
+		values = append(values, figure(r))
+	}
+	if len(values) == 0 {
+		return math.NaN()
+	}
+	return bench.SpreadOf(values).Median
+}
+
+// rounded writes a number to some significant digits, with commas.
+func rounded(v float64, digits int) string {
+	v, _ = strconv.ParseFloat(strconv.FormatFloat(v, 'g', digits, 64), 64) // It has just been written.
+	text := strconv.FormatFloat(v, 'f', -1, 64)
+	for i := strings.IndexByte(text+".", '.') - 3; i > 0; i -= 3 {
+		text = text[:i] + "," + text[i:]
+	}
+	return text
+}
+
+// verdict writes a ratio of rates, its interval, and what that shows. It always has three words.
+func verdict(i bench.Interval) string {
+	word := "level"
+	switch {
+	case i.Level == 0:
+		word = "undecided"
+	case i.Differs() && i.Estimate > 1:
+		word = "ahead"
+	case i.Differs():
+		word = "behind"
+	}
+	return fmt.Sprintf("%.2f (%.2f–%.2f) %s", i.Estimate, i.Low, i.High, word)
+}
+
+// leads are the columns of README.
+func leads(r bench.Report) []column {
+	lead := func(system string) func(map[string]bench.Point) string {
+		return func(at map[string]bench.Point) string {
+			ratio, _ := r.OverBest(at[system], rateOf, true)
+			return verdict(ratio)
+		}
+	}
+	rate := func(at map[string]bench.Point) string { return rounded(median(at[oursByDefault], rateOf), 2) }
+	return []column{{"messages/s", rate}, {"ratio", lead(oursByDefault)}, {"ratio, tuned", lead(ours)}}
+}
+
+func headline(r bench.Report) string { return byLoad(r, leads(r)...) }
+
+// details are the conditions and the tables of docs/benchmarks.md.
+func details(r bench.Report) string {
+	c, limits := r.Conditions, r.Points[0].Limits
+	text := fmt.Sprintf("The run has %d rounds of %g s, each after a warm-up of %g s, at commit `%s`.\n"+
+		"The machine has %d cores (%s), kernel %s, %s with its journal %s, and %s.\n"+
+		"Its load average was %.1f before the run, and other machines stole %.1f %% of its processor time.\n"+
+		"An fsync takes %s µs there, and a loopback round trip %s µs.\n\n",
+		c.Repeat, c.Duration, c.WarmUp, c.Commit[:min(12, len(c.Commit))]+c.Commit[min(40, len(c.Commit)):],
+		c.Cores, c.CPU, c.Kernel, c.FileSystem, c.Journal, c.Go, c.LoadAverage, 100*c.Steal,
+		rounded(limits.ForcedWrite.Median*1e6, 2), rounded(limits.RoundTrip.Median*1e6, 2))
+	text += "This table has the rate of Paxon's defaults, and the ratio of each setting to the best rival:\n\n"
+	text += byLoad(r, append(leads(r),
+		column{"best rival", func(at map[string]bench.Point) string {
+			_, best := r.OverBest(at[ours], rateOf, true)
+			return "`" + best.System + "`"
+		}},
+		column{"upper limit", func(at map[string]bench.Point) string {
+			return rounded(at[ours].Limits.Rate.Median, 2)
+		}})...)
+	each := func(caption string, cell func(bench.Point) string) {
+		var columns []column
+		for _, p := range r.Points {
+			name := nameOf(p.Setting)
+			if !slices.ContainsFunc(columns, func(c column) bool { return c.title == titleOf(name) }) {
+				columns = append(columns, column{titleOf(name), func(at map[string]bench.Point) string {
+					if p, measured := at[name]; measured {
+						return cell(p)
+					}
+					return "–"
+				}})
+			}
+		}
+		text += "\n" + caption + "\n\n" + byLoad(r, columns...)
+	}
+	each("The medians of all systems follow. These are messages/s, and µs of processor time for a message:",
+		func(p bench.Point) string {
+			return fmt.Sprintf("%s (%s)", rounded(median(p, rateOf), 3), rounded(median(p, cpuOf), 2))
+		})
+	each("These are the median latency and the 99th percentile, in ms:", func(p bench.Point) string {
+		return fmt.Sprintf("%s (%s)", rounded(median(p, p50Of)*1e3, 2), rounded(median(p, p99Of)*1e3, 2))
+	})
+	return text
+}
