@@ -20,7 +20,10 @@ import (
 
 // etcdSystem is etcd/raft with a driver of our own, since the library has none; README.md says what is in
 // it.
-type etcdSystem struct{}
+type etcdSystem struct {
+	// packs puts the messages that wait together into one entry, and gathers callers, as Paxon does.
+	packs bool
+}
 
 // The settings of etcd/raft: README.md has the reasons.
 const (
@@ -29,42 +32,49 @@ const (
 	etcdMessage   = 1 << 20
 	etcdInflight  = 512
 	etcdApply     = 64 << 20 // Bytes being applied at a time.
-	// etcdKept is how many entries the members that do not lead keep at least, and etcdCompact
-	// after how many they look again. The leader keeps what some member lacks.
-	etcdKept    = 1 << 15
-	etcdCompact = 1 << 14
+	// etcdOnLoop is the most bytes that a follower writes and fsyncs on its loop, as in Paxon.
+	etcdOnLoop = 64 << 10
 )
 
 // Name implements System.
-func (etcdSystem) Name() string { return "etcd" }
+func (e etcdSystem) Name() string {
+	if e.packs {
+		return "etcd-packed"
+	}
+	return "etcd"
+}
 
 // Modules implements System.
 func (etcdSystem) Modules() []string { return []string{"go.etcd.io/raft/v3"} }
 
 // Settings implements System.
-func (etcdSystem) Settings(fsync bool) string {
+func (e etcdSystem) Settings(fsync bool) string {
 	log := "one write and fdatasync for all that waits, on zero-filled recycled files, by an append " +
-		"thread"
+		"thread or an idle follower's loop"
 	if !fsync {
 		log = "one write for all of a Ready, in the turn (written, not forced)"
 	}
-	return fmt.Sprintf("RawNode, AsyncStorageWrites, storage in memory over a log: %s; proposals batched, "+
-		"MaxSizePerMsg %d, MaxInflightMsgs %d, PreVote, CheckQuorum; plain TCP, hand-set frames",
-		log, etcdMessage, etcdInflight)
+	entries := "an entry for each message"
+	if e.packs {
+		entries = fmt.Sprintf("callers gathered, messages packed into entries of up to %d B", etcdPack)
+	}
+	return fmt.Sprintf("RawNode, AsyncStorageWrites, storage in memory over a log: %s; %s; proposals "+
+		"batched, MaxSizePerMsg %d, MaxInflightMsgs %d, PreVote, CheckQuorum; plain TCP, hand-set frames",
+		log, entries, etcdMessage, etcdInflight)
 }
 
 // Open implements System. The first member campaigns once all are connected.
-func (etcdSystem) Open(ctx context.Context, s bench.Setup) (bench.Member, error) {
-	n, err := openEtcd(ctx, s, nil)
+func (e etcdSystem) Open(ctx context.Context, s bench.Setup) (bench.Member, error) {
+	n, err := e.open(ctx, s, nil)
 	if err != nil {
 		return nil, err
 	}
 	return n, nil
 }
 
-// openEtcd starts a member. Without a store it applies to the Sequence of the Setup.
-func openEtcd(ctx context.Context, s bench.Setup, store *etcdStore) (*etcdNode, error) {
-	n, err := newEtcdNode(s, store)
+// open starts a member. Without a store it applies to the Sequence of the Setup.
+func (e etcdSystem) open(ctx context.Context, s bench.Setup, store *etcdStore) (*etcdNode, error) {
+	n, err := e.newNode(s, store)
 	if err != nil {
 		return nil, err
 	}
@@ -105,7 +115,7 @@ func (n *etcdNode) Close() error {
 }
 
 // etcdNode is one member: a loop that owns the RawNode, and with forced writes a goroutine that
-// owns the log.
+// writes the log.
 type etcdNode struct {
 	id       uint64
 	raw      *raft.RawNode
@@ -117,6 +127,7 @@ type etcdNode struct {
 	store    *etcdStore       // Takes the place of applied, unless it is nil.
 	led      func(leader int) // Setup.Led.
 	faults   bool
+	packs    bool
 	patience time.Duration   // With faults.
 	ticks    time.Duration   // Between two ticks.
 	failed   context.Context // Its cause is what failed.
@@ -125,6 +136,7 @@ type etcdNode struct {
 	running  sync.WaitGroup        // The loop and its clock.
 
 	appending sync.WaitGroup
+	queued    atomic.Int64 // Messages that the append thread has not finished. At 0 the loop may use the log.
 
 	lead      atomic.Uint64
 	compacted atomic.Uint64
@@ -137,15 +149,20 @@ type etcdNode struct {
 	copies      copies
 	pending     []*bench.Message // Proposed here and not applied yet, in order.
 	appliedUpTo uint64
+	marks       etcdMarks
 	waited      int // Ticks since a pending message was applied.
 }
 
-func newEtcdNode(s bench.Setup, store *etcdStore) (n *etcdNode, err error) {
+func (e etcdSystem) newNode(s bench.Setup, store *etcdStore) (n *etcdNode, err error) {
 	n = &etcdNode{
 		id: uint64(s.Member + 1), storage: newEtcdStorage(etcdVoters(len(s.Addresses))),
-		applied: s.Applied, store: store, ticks: s.Suspicion / etcdElection,
+		applied: s.Applied, store: store, ticks: s.Suspicion / etcdElection, packs: e.packs,
+		marks: etcdMarks{step: etcdStep},
 	}
-	n.inbox = newEtcdInbox(n.handle)
+	if s.Faults {
+		n.marks.step = etcdStepWithFaults
+	}
+	n.inbox = newEtcdInbox(n.handle, e.packs)
 	n.failed, n.fail = context.WithCancelCause(context.Background())
 	c := etcdConfig(n.id)
 	c.Storage, c.AsyncStorageWrites = n.storage, true
@@ -281,8 +298,14 @@ func (n *etcdNode) propose() error {
 		return nil
 	}
 	n.entries = n.entries[:0]
-	for _, m := range n.mail.proposals {
-		n.entries = append(n.entries, raftpb.Entry{Data: n.copies.of(m.Payload)})
+	for rest := n.mail.proposals; len(rest) > 0; {
+		var data []byte
+		if n.packs {
+			data, rest = pack(rest)
+		} else {
+			data, rest = n.copies.of(rest[0].Payload), rest[1:]
+		}
+		n.entries = append(n.entries, raftpb.Entry{Data: data})
 	}
 	n.pending = append(n.pending, n.mail.proposals...)
 	err := n.raw.Step(raftpb.Message{Type: raftpb.MsgProp, From: n.id, Entries: n.entries})
@@ -321,7 +344,8 @@ func (n *etcdNode) ready(rd raft.Ready) error {
 	}
 	if len(n.toAppend) > 0 {
 		n.network.flush() // The others write while this member does.
-		if n.appends != nil {
+		if n.needsThread() {
+			n.queued.Add(int64(len(n.toAppend)))
 			n.appends <- n.toAppend
 		} else if err := n.written(n.toAppend, func(m raftpb.Message) {
 			n.local = append(n.local, m)
@@ -338,6 +362,16 @@ func (n *etcdNode) ready(rd raft.Ready) error {
 		n.store.ready(n, &rd)
 	}
 	return n.compact()
+}
+
+// needsThread says whether the writes of this Ready go to the append thread. Waking it is not worth while for
+// a commit index alone, nor for a small fsync of a follower. A leader must stay free for the answers.
+func (n *etcdNode) needsThread() bool {
+	if n.appends == nil {
+		return false
+	}
+	return n.queued.Load() > 0 ||
+		n.log.needs(n.toAppend) && (n.lead.Load() == n.id || recordBytes(n.toAppend) > etcdOnLoop)
 }
 
 // append is the append thread: it writes all that waits, forces it, and sends the answers.
@@ -362,6 +396,7 @@ func (n *etcdNode) append() {
 			return
 		}
 		n.network.flush()
+		n.queued.Add(-int64(len(batch)))
 		n.inbox.add(own)
 	}
 }
@@ -391,21 +426,27 @@ func (n *etcdNode) written(messages []raftpb.Message, own func(raftpb.Message)) 
 
 // apply applies entries, and tells of those that were proposed here.
 func (n *etcdNode) apply(entries []raftpb.Entry) {
+	n.appliedUpTo = entries[len(entries)-1].Index
+	for i := range entries {
+		n.marks.add(&entries[i])
+	}
 	if n.store != nil {
 		n.store.apply(entries)
-		n.appliedUpTo = entries[len(entries)-1].Index
 		return
 	}
 	told := 0
 	for i := range entries {
-		e := &entries[i]
-		n.appliedUpTo = e.Index
-		if len(e.Data) == 0 {
-			continue // What a leader begins with.
-		}
-		n.applied.Add(e.Data)
-		if told < len(n.pending) && carries(e, n.pending[told]) {
-			told++
+		for rest := entries[i].Data; len(rest) > 0; { // The first entry of a leader is empty.
+			var payload []byte
+			if n.packs {
+				payload, rest = unpack(rest)
+			} else {
+				payload, rest = rest, nil
+			}
+			n.applied.Add(payload)
+			if told < len(n.pending) && carries(payload, n.pending[told]) {
+				told++
+			}
 		}
 	}
 	n.applied.Show()
@@ -415,24 +456,22 @@ func (n *etcdNode) apply(entries []raftpb.Entry) {
 	}
 }
 
-// carries says whether an entry has a message. A new leader also applies entries that the old one has
+// carries says whether a payload is that of a message. A new leader also applies entries that the old one has
 // proposed.
-func carries(e *raftpb.Entry, m *bench.Message) bool {
-	return bytes.Equal(e.Data[:bench.MinSize], m.Payload[:bench.MinSize])
+func carries(payload []byte, m *bench.Message) bool {
+	return bytes.Equal(payload[:bench.MinSize], m.Payload[:bench.MinSize])
 }
 
 // compact lets go of entries that all members have, in bounds.
 func (n *etcdNode) compact() error {
-	below := n.appliedUpTo - min(n.appliedUpTo, etcdKept)
-	if n.raw.BasicStatus().RaftState == raft.StateLeader {
-		below = n.appliedUpTo
-		if n.appliedUpTo >= n.compacted.Load()+etcdCompact {
-			n.raw.WithProgress(func(_ uint64, _ raft.ProgressType, p tracker.Progress) {
-				below = min(below, p.Match)
-			})
-		}
-	}
-	if below < n.compacted.Load()+etcdCompact {
+	below := n.marks.due(n.lead.Load() == n.id, func() uint64 {
+		least := n.appliedUpTo
+		n.raw.WithProgress(func(_ uint64, _ raft.ProgressType, p tracker.Progress) {
+			least = min(least, p.Match)
+		})
+		return least
+	})
+	if below == 0 {
 		return nil
 	}
 	last, err := n.storage.LastIndex() // What is not written yet is not in it.

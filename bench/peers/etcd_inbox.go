@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"paxon/bench"
+	"paxon/internal/wait"
 )
 
 // etcdInbox has the input that waits for a node, and decides which goroutine runs the next iteration of
@@ -21,6 +22,9 @@ type etcdInbox struct {
 	spare  etcdMail // Empty buffers for the next iteration.
 	busy   bool     // A goroutine runs iterations, and will look at the mail again.
 	closed bool     // There are no more iterations.
+	// gathers makes the loop let callers that are ready to run go first, as Paxon's does.
+	gathers bool
+	crowd   wait.Crowd
 }
 
 // etcdMail has the input of one iteration of the loop.
@@ -33,8 +37,8 @@ type etcdMail struct {
 	proposals []*bench.Message
 }
 
-func newEtcdInbox(turn func(*etcdMail)) *etcdInbox {
-	in := &etcdInbox{turn: turn}
+func newEtcdInbox(turn func(*etcdMail), gathers bool) *etcdInbox {
+	in := &etcdInbox{turn: turn, gathers: gathers}
 	in.wake.L = &in.mu
 	return in
 }
@@ -53,7 +57,14 @@ func (in *etcdInbox) put(change func(m *etcdMail)) (open bool) {
 func (in *etcdInbox) tick() bool { return in.put(func(m *etcdMail) { m.ticks++ }) }
 func (in *etcdInbox) campaign()  { in.put(func(m *etcdMail) { m.campaign = true }) }
 func (in *etcdInbox) resign()    { in.put(func(m *etcdMail) { m.resign = true }) }
-func (in *etcdInbox) call()      { in.put(func(m *etcdMail) { m.calls = true }) }
+
+// call announces new calls of an etcdStore.
+func (in *etcdInbox) call() {
+	in.put(func(m *etcdMail) {
+		m.calls = true
+		in.crowd.Came()
+	})
+}
 
 // add adds messages, and keeps the slice no longer than the call.
 func (in *etcdInbox) add(batch []raftpb.Message) {
@@ -75,6 +86,7 @@ func (in *etcdInbox) receive(batch []raftpb.Message) {
 func (in *etcdInbox) propose(messages []*bench.Message) {
 	in.mu.Lock()
 	in.mail.proposals = append(in.mail.proposals, messages...)
+	in.crowd.Came()
 	idle := !in.busy
 	in.mu.Unlock()
 	if idle {
@@ -101,6 +113,10 @@ func (in *etcdInbox) loop() {
 func (in *etcdInbox) turns() {
 	in.busy = true
 	for !in.closed && !in.mail.empty() {
+		if in.gathers {
+			in.crowd.Gather(&in.mu)
+			in.crowd.Taken()
+		}
 		mail := in.mail
 		in.mail, in.spare = in.spare, etcdMail{}
 		in.mu.Unlock()

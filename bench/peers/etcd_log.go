@@ -41,6 +41,9 @@ type etcdLog struct {
 	older  []etcdFile
 	spare  chan etcdSpare // Holds a file that is being made, nil if none is.
 	buf    []byte
+
+	state  raftpb.HardState // The latest. The next record has it.
+	fsyncs int
 }
 
 // etcdFile is a file that is full.
@@ -107,17 +110,17 @@ func (l *etcdLog) prepare() {
 	}()
 }
 
-// write writes what messages to the append thread carry, and forces it if one of them has responses.
-func (l *etcdLog) write(messages []raftpb.Message, compacted uint64) error {
-	answers := slices.ContainsFunc(messages, func(m raftpb.Message) bool {
-		return len(m.Responses) > 0
+// needs says whether messages have something that must be durable. As in raft.MustSync, a new commit index
+// alone need not be: a member learns it again after a restart.
+func (l *etcdLog) needs(messages []raftpb.Message) bool {
+	return slices.ContainsFunc(messages, func(m raftpb.Message) bool {
+		return len(m.Entries) > 0 || m.Term != 0 && (m.Term != l.state.Term || m.Vote != l.state.Vote)
 	})
-	return l.writeAll(messages, answers, compacted)
 }
 
-// writeAll writes the entries and states of messages, with one write and at most one fsync. Entries below
-// compacted are not needed any more.
-func (l *etcdLog) writeAll(messages []raftpb.Message, force bool, compacted uint64) error {
+// write makes the entries and states of messages durable, with one write and one fsync. A commit index alone
+// waits for the next record. Entries below compacted are not needed any more.
+func (l *etcdLog) write(messages []raftpb.Message, compacted uint64) error {
 	if l.offset > 0 && l.offset+recordBytes(messages) > etcdSegment {
 		if err := l.begin(compacted); err != nil {
 			return err
@@ -125,23 +128,27 @@ func (l *etcdLog) writeAll(messages []raftpb.Message, force bool, compacted uint
 	}
 	l.buf = l.buf[:0]
 	for i := range messages {
-		m := &messages[i]
-		if len(m.Entries) > 0 || m.Term != 0 {
-			l.record(m)
+		m, needed := &messages[i], l.needs(messages[i:i+1])
+		if m.Term != 0 {
+			l.state = raftpb.HardState{Term: m.Term, Vote: m.Vote, Commit: m.Commit}
+		}
+		if needed {
+			l.record(m.Entries)
 		}
 	}
-	if len(l.buf) > 0 {
-		if _, err := l.file.WriteAt(l.buf, l.offset); err != nil {
-			return err
-		}
-		l.offset += int64(len(l.buf))
-	}
-	if l.offset > etcdSegment/2 && !l.reusable(compacted) {
-		l.prepare()
-	}
-	if !l.force || !force {
+	if len(l.buf) == 0 {
 		return nil
 	}
+	if _, err := l.file.WriteAt(l.buf, l.offset); err != nil {
+		return err
+	}
+	if l.offset += int64(len(l.buf)); l.offset > etcdSegment/2 && !l.reusable(compacted) {
+		l.prepare()
+	}
+	if !l.force {
+		return nil
+	}
+	l.fsyncs++
 	return unix.Fdatasync(int(l.file.Fd()))
 }
 
@@ -161,20 +168,20 @@ func recordBytes(messages []raftpb.Message) int64 {
 }
 
 // record adds a record to what is written next.
-func (l *etcdLog) record(m *raftpb.Message) {
+func (l *etcdLog) record(entries []raftpb.Entry) {
 	le := binary.LittleEndian
 	at := len(l.buf)
 	l.buf = append(l.buf, make([]byte, 8)...)
 	first := uint64(0)
-	if len(m.Entries) > 0 {
-		first = m.Entries[0].Index
-		l.last = m.Entries[len(m.Entries)-1].Index
+	if len(entries) > 0 {
+		first = entries[0].Index
+		l.last = entries[len(entries)-1].Index
 	}
-	for _, n := range [...]uint64{l.number, m.Term, m.Vote, m.Commit, first} {
+	for _, n := range [...]uint64{l.number, l.state.Term, l.state.Vote, l.state.Commit, first} {
 		l.buf = le.AppendUint64(l.buf, n)
 	}
-	for i := range m.Entries {
-		l.buf = appendEntry(l.buf, &m.Entries[i])
+	for i := range entries {
+		l.buf = appendEntry(l.buf, &entries[i])
 	}
 	body := l.buf[at+8:]
 	le.PutUint32(l.buf[at:], crc32.Checksum(body, castagnoli))

@@ -46,6 +46,7 @@ func reopenEtcdLog(dir string, force bool, into *etcdStorage) (*etcdLog, error) 
 	if err != nil {
 		return nil, errors.Join(err, l.close())
 	}
+	l.state = into.state
 	newest := files[len(files)-1]
 	l.older = l.older[:len(l.older)-1]
 	l.file, l.last, l.number, l.offset = newest.file, newest.last, max(1, newest.number), newest.length

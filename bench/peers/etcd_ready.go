@@ -64,7 +64,7 @@ func (etcdReadySystem) Open(ctx context.Context, s bench.Setup) (bench.Member, e
 func newEtcdReady(s bench.Setup) (n *etcdReady, err error) {
 	n = &etcdReady{
 		id: uint64(s.Member + 1), applied: s.Applied, storage: raft.NewMemoryStorage(),
-		ticks: s.Suspicion / etcdElection, led: s.Led,
+		ticks: s.Suspicion / etcdElection, led: s.Led, marks: etcdMarks{step: etcdStep},
 	}
 	n.running, n.stop = context.WithCancelCause(context.Background())
 	if err := n.storage.ApplySnapshot(raftpb.Snapshot{Metadata: raftpb.SnapshotMetadata{
@@ -98,6 +98,7 @@ type etcdReady struct {
 
 	// The loop's.
 	index, compacted uint64 // Of what was applied last, and compacted.
+	marks            etcdMarks
 }
 
 // errEnded is why a member that was closed does not run.
@@ -231,7 +232,7 @@ func (n *etcdReady) save(rd *raft.Ready) error {
 			return err
 		}
 	}
-	if err := n.log.writeAll([]raftpb.Message{m}, rd.MustSync, n.compacted); err != nil {
+	if err := n.log.write([]raftpb.Message{m}, n.compacted); err != nil {
 		return err
 	}
 	return n.storage.Append(rd.Entries)
@@ -246,11 +247,12 @@ func (n *etcdReady) apply(entries []raftpb.Entry) {
 	for i := range entries {
 		e := &entries[i]
 		n.index = e.Index
+		n.marks.add(e)
 		if len(e.Data) == 0 {
 			continue // What a leader begins with.
 		}
 		n.applied.Add(e.Data)
-		if told < len(pending) && carries(e, pending[told]) {
+		if told < len(pending) && carries(e.Data, pending[told]) {
 			told++
 		}
 	}
@@ -264,17 +266,14 @@ func (n *etcdReady) apply(entries []raftpb.Entry) {
 
 // compact lets go of entries that all members have, in bounds.
 func (n *etcdReady) compact() error {
-	if n.index < n.compacted+etcdCompact {
-		return nil
-	}
-	below := n.index - min(n.index, etcdKept)
-	if n.lead.Load() == n.id {
-		below = n.index
+	below := n.marks.due(n.lead.Load() == n.id, func() uint64 {
+		least := n.index
 		for _, p := range n.node.Status().Progress {
-			below = min(below, p.Match)
+			least = min(least, p.Match)
 		}
-	}
-	if below < n.compacted+etcdCompact {
+		return least
+	})
+	if below == 0 {
 		return nil
 	}
 	n.compacted = below

@@ -14,7 +14,8 @@ import (
 )
 
 // etcdStore is a table on etcd/raft. As in etcd's server, all waiting reads share one ReadIndex, and one is
-// under way at a time. Followers forward their writes.
+// under way at a time. Writes that wait together share an entry, as commands do in Paxon. Followers forward
+// their writes.
 type etcdStore struct {
 	*etcdNode
 	table *machines.Shared
@@ -23,6 +24,7 @@ type etcdStore struct {
 	mu      sync.Mutex
 	next    chan struct{}            // The reads that wait for the next ReadIndex, nil if there are none.
 	writes  []raftpb.Entry           // Not proposed yet.
+	count   int                      // The commands in them.
 	writers map[uint64]chan struct{} // By their value. A token says that the write may be lost.
 
 	// Of the goroutine that makes a turn.
@@ -52,7 +54,7 @@ func openEtcdReading(ctx context.Context, s bench.Setup, o raft.ReadOnlyOption) 
 		last: uint64(s.Member) << 56, // The leader tells requests of all members apart by their numbers.
 	}
 	var err error
-	e.etcdNode, err = openEtcd(ctx, s, e)
+	e.etcdNode, err = etcdSystem{packs: true}.open(ctx, s, e)
 	return e, err
 }
 
@@ -75,16 +77,21 @@ func (e *etcdStore) Read(ctx context.Context, key uint64) (uint64, error) {
 func (e *etcdStore) Write(ctx context.Context, command []byte) error {
 	done := make(chan struct{}, 1)
 	e.mu.Lock()
-	first := len(e.writes) == 0
-	e.writes = append(e.writes, raftpb.Entry{Data: command})
+	if n := len(e.writes); n == 0 || len(e.writes[n-1].Data)+len(command) > etcdPack {
+		e.writes = append(e.writes, raftpb.Entry{})
+	}
+	last := &e.writes[len(e.writes)-1]
+	last.Data = appendPacked(last.Data, command)
+	e.count++
+	tells := e.count&(e.count-1) == 0 // Of the first write, and then of each doubling, for the crowd.
 	e.writers[machines.ValueOf(command)] = done
 	e.mu.Unlock()
-	return e.await(ctx, first, done)
+	return e.await(ctx, tells, done)
 }
 
-// await waits for the end of a call. The first call of a batch asks for a turn.
-func (e *etcdStore) await(ctx context.Context, first bool, done <-chan struct{}) error {
-	if first {
+// await waits for the end of a call. With tells, it first asks for a turn.
+func (e *etcdStore) await(ctx context.Context, tells bool, done <-chan struct{}) error {
+	if tells {
 		e.inbox.call()
 	}
 	select {
@@ -103,7 +110,7 @@ func (e *etcdStore) turn(n *etcdNode) error {
 	e.ask(n, n.mail.ticks > 0)
 	e.mu.Lock()
 	writes := e.writes
-	e.writes = nil
+	e.writes, e.count = nil, 0
 	e.mu.Unlock()
 	if len(writes) == 0 {
 		return nil
@@ -162,14 +169,14 @@ func (e *etcdStore) apply(entries []raftpb.Entry) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for i := range entries {
-		command := entries[i].Data
-		if len(command) == 0 {
-			continue // The first entry of a leader.
-		}
-		e.table.Put(command)
-		if done, ok := e.writers[machines.ValueOf(command)]; ok {
-			delete(e.writers, machines.ValueOf(command))
-			close(done)
+		for rest := entries[i].Data; len(rest) > 0; { // The first entry of a leader is empty.
+			var command []byte
+			command, rest = unpack(rest)
+			e.table.Put(command)
+			if done, ok := e.writers[machines.ValueOf(command)]; ok {
+				delete(e.writers, machines.ValueOf(command))
+				close(done)
+			}
 		}
 	}
 }

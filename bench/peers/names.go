@@ -9,6 +9,8 @@ func titleOf(system string) string {
 		return "Paxon (defaults)"
 	case "etcd":
 		return "etcd/raft (our driver)"
+	case "etcd-packed":
+		return "etcd/raft (our driver, packed)"
 	case "etcd-ready":
 		return "etcd/raft (documented driver)"
 	case "hashicorp":

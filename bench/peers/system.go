@@ -61,6 +61,7 @@ func systems() []System {
 		paxonSystem{},
 		paxonSystem{defaults: true},
 		etcdSystem{},
+		etcdSystem{packs: true},
 		etcdReadySystem{},
 		hashicorpSystem{},
 		hashicorpSystem{memory: true},

@@ -1,2 +1,2 @@
-// Package wait waits for a time that a context may cut short, and for an event.
+// Package wait waits for a time that a context may cut short, for an event, and for a crowd of callers.
 package wait
