@@ -100,6 +100,10 @@ func (o *outbox) submit(ctx context.Context, e entry, done func(Result, error)) 
 	p.bytes += size
 	o.bytes += size
 	o.commands++
+	if n := len(p.dones); n > 1 && n&(n-1) == 0 {
+		// The loop lets callers go first for as long as requests come. One for each doubling costs little.
+		o.host.node.Post(func() {})
+	}
 	return nil
 }
 

@@ -19,8 +19,9 @@ type submission struct {
 	payloads [][]byte
 	room     int64
 	left     int                 // How many outcomes are still to come.
-	done     func(tob.Outcome)   // Gets the outcome of a single message.
-	many     tob.Done            // Gets those of several. Nil for a single one.
+	each     []func(tob.Outcome) // Get the outcomes of messages that were submitted one by one.
+	open     int                 // How many more bytes of such messages may join.
+	many     tob.Done            // Gets the outcomes of messages that were submitted together. Nil otherwise.
 	first    int                 // The index of the first message, for many.
 	ended    tob.Done            // The method end. It is made a value once, to save allocations.
 	endedOne func(o tob.Outcome) // The method endOne, likewise.
@@ -44,18 +45,19 @@ func (s *submission) begin() {
 
 // end reports the outcome of count messages, from the i-th on. It runs on the loop.
 func (s *submission) end(i, count int, o tob.Outcome) {
-	done, many, index := s.done, s.many, s.first+i
+	if s.many != nil {
+		s.many(s.first+i, count, o)
+	} else {
+		for j, done := range s.each[i : i+count] {
+			done(o.After(j))
+		}
+	}
 	if s.left -= count; s.left == 0 {
 		s.loop.done += s.room
-		s.message, s.payloads, s.done, s.many = tob.Broadcast{}, emptied(s.payloads), nil, nil
-		s.proof = proof{}
+		s.message, s.payloads, s.each, s.many = tob.Broadcast{}, emptied(s.payloads), emptied(s.each), nil
+		s.proof, s.room, s.open = proof{}, 0, 0
 		s.loop.over = append(s.loop.over, s)
 	}
-	if many != nil {
-		many(index, count, o)
-		return
-	}
-	done(o)
 }
 
 func (s *submission) endOne(o tob.Outcome) { s.end(0, 1, o) }
@@ -92,7 +94,7 @@ func (p *pools) give(list []*submission) {
 	defer p.mu.Unlock()
 	for _, s := range list[:min(len(list), keptSubmissions-len(p.free))] {
 		if len(p.free) >= keptLong && cap(s.payloads) > 1 {
-			s.payloads = nil
+			s.payloads, s.each = nil, nil
 		}
 		p.free = append(p.free, s)
 	}
@@ -186,17 +188,33 @@ func (n *Node) Submit(ctx context.Context, m tob.Broadcast, done func(tob.Outcom
 	return n.submit(ctx, m, proof{}, done)
 }
 
+// sharedBytes bounds the messages of different calls that share a frame. A frame is never split, so a longer
+// one would hold up a slow link.
+const sharedBytes = 16 << 10
+
+// submit lets messages of the process's client share a submission, and so a frame, while they wait for the
+// loop. Each has taken its own room, and gets its own outcome.
 func (n *Node) submit(ctx context.Context, m tob.Broadcast, p proof, done func(tob.Outcome)) error {
 	needs := n.room.needs(len(m.Payload))
 	if err := n.room.take(ctx, n.stopped, needs); err != nil {
 		return err
 	}
-	s := n.pools.take()
-	s.room, s.left, s.done, s.proof = needs, 1, done, p
-	if s.message = m; m.Client == (tob.Client{}) && !p.signed {
-		s.message, s.payloads = tob.Broadcast{}, append(s.payloads, m.Payload)
+	own, size := m.Client == (tob.Client{}) && !p.signed, len(m.Payload)+frameBytes
+	add := func(last submitted) (fresh submitted) {
+		s, _ := last.(*submission)
+		if !own || s == nil || s.open < size {
+			s = n.pools.take()
+			fresh, s.open = s, sharedBytes
+		}
+		s.room, s.left, s.each = s.room+needs, s.left+1, append(s.each, done)
+		if own {
+			s.payloads, s.open = append(s.payloads, m.Payload), s.open-size
+		} else {
+			s.message, s.proof, s.open = m, p, 0
+		}
+		return fresh
 	}
-	if n.closing.Load() || !n.inbox.submit(s) {
+	if n.closing.Load() || !n.inbox.join(add) {
 		n.room.give(needs)
 		return n.notTaken()
 	}

@@ -3,6 +3,7 @@ package node
 import (
 	"sync"
 
+	"paxon/internal/wait"
 	"paxon/process"
 	"paxon/retransmit"
 )
@@ -38,6 +39,7 @@ type inbox struct {
 	queued map[process.ID]bool // Peers that have packets in mail.
 	begun  map[process.ID]bool // Peers whose last packet in mail is an incomplete.
 	state  loopState
+	crowd  wait.Crowd // Of the submissions.
 }
 
 // mail is the work for one iteration of the loop.
@@ -99,13 +101,26 @@ func (in *inbox) call(call func(), m *mail) (taken bool) {
 
 // submit makes a request begin in the next iteration. It returns false if the inbox is closed.
 func (in *inbox) submit(s submitted) (taken bool) {
+	return in.join(func(submitted) submitted { return s })
+}
+
+// join is submit for a request that may become a part of the last one that waits. Add gets that one, or nil.
+// It returns nil if the request has joined, and otherwise a new one. It runs under the lock.
+func (in *inbox) join(add func(last submitted) submitted) (taken bool) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	if in.isClosed() {
 		return false
 	}
-	in.mail.submissions = append(in.mail.submissions, s)
-	in.alert()
+	in.crowd.Came()
+	var last submitted
+	if n := len(in.mail.submissions); n > 0 {
+		last = in.mail.submissions[n-1]
+	}
+	if s := add(last); s != nil {
+		in.mail.submissions = append(in.mail.submissions, s)
+		in.alert()
+	}
 	return true
 }
 
@@ -156,10 +171,15 @@ func (in *inbox) take(m *mail) (open bool) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	for in.state != loopClosed {
+		if in.state == loopIdle {
+			in.crowd.Gather(&in.mu)
+		}
 		if in.tryTake(m) {
 			return true
 		}
-		in.wake.Wait()
+		if in.state != loopClosed { // Gather releases the lock.
+			in.wake.Wait()
+		}
 	}
 	return false
 }
@@ -214,6 +234,7 @@ func (in *inbox) quiet() bool {
 }
 
 func (in *inbox) swap(m *mail, packets bool) {
+	in.crowd.Taken()
 	m.calls, in.mail.calls = in.mail.calls, m.calls
 	m.submissions, in.mail.submissions = in.mail.submissions, m.submissions
 	if packets {
