@@ -11,7 +11,7 @@ import (
 func TestIntervalOf(t *testing.T) {
 	i := IntervalOf([]float64{1.1, 1.2, 1.3, 1.4, 1.5})
 	require.Zero(t, i.Level, "five rounds are too few")
-	require.Equal(t, "1.30 (1.10 to 1.50)", Interval{Estimate: 1.3, Low: i.Low, High: i.High}.String())
+	require.Equal(t, "1.30 (1.10 to 1.50)*", Interval{Estimate: 1.3, Low: i.Low, High: i.High}.String())
 
 	i = IntervalOf([]float64{1.1, 1.2, 1.3, 1.4, 1.5, 1.6})
 	require.InDelta(t, 1-2./64, i.Level, 1e-12)

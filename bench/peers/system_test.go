@@ -18,8 +18,8 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// TestConformance has each system carry messages, with forced writes and without. Package bench checks that
-// all members have the same sequence, with each message once.
+// TestConformance has each system carry messages, with forced writes, and of callers without. Package bench
+// checks that all members have the same sequence, with each message once.
 func TestConformance(t *testing.T) {
 	for _, system := range systems() {
 		for _, fsync := range []bool{true, false} {
@@ -27,13 +27,15 @@ func TestConformance(t *testing.T) {
 				continue
 			}
 			t.Run(system.Name()+", fsync "+onOff(fsync), func(t *testing.T) {
-				r, err := measure(t.Context(), cell{
-					System: system.Name(), Fsync: fsync, Outstanding: 16, Size: 40, Processes: 1,
-					Dir: t.TempDir(), goal: goal{Duration: 10 * time.Millisecond},
-				})
+				load := bench.Setting{Processes: members, InProcess: true, Fsync: fsync, Outstanding: 16, Size: 40}
+				load.Callers = !fsync
+				r, err := bench.Measure(t.Context(), bench.Config{
+					Settings: []bench.Setting{under(load, system.Name())},
+					Duration: 10 * time.Millisecond, Repeat: 1, Dir: t.TempDir(),
+				}, "")
 				require.NoError(t, err)
 				require.Positive(t, r.Messages)
-				require.GreaterOrEqual(t, r.Applied, uint64(r.Messages))
+				require.GreaterOrEqual(t, r.Delivered, uint64(r.Messages))
 				require.NotEmpty(t, r.Latencies)
 				require.NotEmpty(t, system.Settings(fsync))
 				for _, v := range versions(system) {

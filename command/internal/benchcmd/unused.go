@@ -26,7 +26,7 @@ func (o *Options) warn(notes io.Writer) {
 	}{
 		{[]string{"etcd"}, !figure && !table("wan", "isolation", "kv"), "without --table wan, isolation or kv"},
 		{[]string{"clients", "keys"}, !figure && !table("kv", "engines"), "without --table kv or engines"},
-		{[]string{"scale"}, !figure && !table("wan", "isolation"), "without --figure, or --table wan or isolation"},
+		{[]string{"scale"}, !figure && !table("wan"), "without --figure or --table wan"},
 		{[]string{"seeds"}, points || figure && o.Scale == string(figures.Machine), "without a simulated --figure"},
 		{
 			[]string{"dir", "duration", "warm-up", "repeat"},

@@ -1,0 +1,60 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/bench"
+)
+
+func TestPagesHaveThePublishedRun(t *testing.T) {
+	pages, err := publishedPages("../..")
+	require.NoError(t, err)
+	require.Len(t, pages, 2)
+	for path, want := range pages {
+		got, err := os.ReadFile(path)
+		require.NoError(t, err)
+		assert.Equal(t, want, string(got), "%s: run go run . publish --tables-only", path)
+	}
+}
+
+// Ratios are over the best rival, round by round, although the machine slows down. Paxon is no rival.
+func TestHeadline(t *testing.T) {
+	var r bench.Report
+	add := func(load bench.Setting, system string, rates ...float64) {
+		p := bench.Point{Setting: under(load, system)}
+		for round := range 6 {
+			rate := rates[round%len(rates)] / float64(round+1)
+			p.Repetitions = append(p.Repetitions, bench.Repetition{PerSecond: rate})
+		}
+		r.Points = append(r.Points, p)
+	}
+	many := bench.Setting{Size: 128, Outstanding: 8192}
+	add(many, oursByDefault, 4_200_000)
+	add(many, ours, 16_800_000)
+	add(many, "etcd", 100)
+	add(many, "etcd-packed", 8_400_000)
+	callers := bench.Setting{Size: 4096, Outstanding: 64, Callers: true}
+	add(callers, oursByDefault, 2400)
+	add(callers, ours, 1200, 4800)
+	add(callers, "etcd", 2400)
+	assert.Equal(t, `| in flight | messages/s | ratio | ratio, tuned |
+| --- | --: | --: | --: |
+| 8,192 | 1,200,000 | 0.50 (0.50–0.50) behind | 2.00 (2.00–2.00) ahead |
+| 64 callers of 4 KiB | 700 | 1.00 (1.00–1.00) level | 1.00 (0.50–2.00) level |
+`, headline(r))
+	assert.Equal(t, "2.00 (2.00–2.00) undecided", verdict(bench.IntervalOf([]float64{2, 2, 2, 2, 2})))
+}
+
+func TestDamagedResultsAreRefused(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "results")
+	for _, text := range []string{"", "{}", "{}\n{", `{"repetitions":6}` + "\n" + `{"messagesPerSecond":[1]}`} {
+		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
+		_, err := readPublished(path)
+		assert.ErrorContains(t, err, "expected the file as the command publish writes it", text)
+	}
+}
