@@ -29,7 +29,7 @@ func sampleReport() Report {
 	one, rate := goodSetting().withDefaults(nil), goodSetting().withDefaults(nil)
 	one.Outstanding = 1
 	rate.Outstanding, rate.Rate = 0, 100_000
-	return Report{conditionsOf(c), []Point{
+	return Report{Conditions: conditionsOf(c), Points: []Point{
 		pointOf(one, []Repetition{
 			{Messages: 6, PerSecond: 2000, MBPerSecond: 0.032, P50: 4e-4, CPU: 1500, Forces: 3},
 			{Messages: 7, PerSecond: 2200, MBPerSecond: 0.035, P50: 5e-4, CPU: 1400, Forces: 3},

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -41,7 +42,7 @@ func TestRun(t *testing.T) {
 	other, all, rate, disks, none := closed, closed, closed, closed, closed
 	closed.InProcess, closed.Fsync = false, true
 	other.At, other.Window, other.Batch = AtOther, 1, 1
-	all.At = AtAll
+	all.At, all.Callers = AtAll, true
 	rate.At, rate.Outstanding, rate.Rate = AtOthers, 0, 1000
 	slower := rate
 	slower.Rate = 500
@@ -58,7 +59,9 @@ func TestRun(t *testing.T) {
 	require.Equal(t, []int{0, 1, 2, 3, 4, 5, 6, 7}, progress)
 	require.Len(t, r.Points, 7)
 	for i, p := range r.Points {
-		require.Equal(t, c.Settings[i].withDefaults(nil), p.Setting)
+		want := c.Settings[i].withDefaults(nil)
+		want.Storage = DefaultStorage
+		require.Equal(t, want, p.Setting)
 		require.Len(t, p.Repetitions, 1)
 		got := p.Repetitions[0]
 		require.Positive(t, got.Messages)
@@ -114,6 +117,52 @@ func TestRunIsInterrupted(t *testing.T) {
 	c.Progress = func(int, int, Setting) { cancel(interrupt) }
 	_, err := smallRun(ctx, t, c)
 	require.ErrorIs(t, err, interrupt)
+}
+
+// An interruption keeps the repetitions that were finished, and leaves out the points without one.
+func TestRunKeepsWhatWasMeasured(t *testing.T) {
+	s := Setting{Processes: 1, Size: 16, Outstanding: 1}
+	c := Config{Settings: []Setting{s, s}, Duration: time.Millisecond, Repeat: 3, Prepare: true}
+	c.Settings[0].Storage = DefaultStorage
+	ctx, cancel := context.WithCancel(t.Context())
+	c.Progress = func(done, _ int, next Setting) {
+		if done == 1 {
+			assert.Equal(t, TunedStorage, next.Storage)
+			cancel()
+		}
+	}
+	r, err := smallRun(ctx, t, c)
+	require.ErrorIs(t, err, context.Canceled)
+	require.Len(t, r.Points, 1)
+	require.Equal(t, DefaultStorage, r.Points[0].Storage)
+	require.Contains(t, tableOf(t, r), "5 of its repetitions have no result")
+}
+
+func TestRunKeepsGoing(t *testing.T) {
+	s := Setting{Processes: 1, Size: 16, Outstanding: 1}
+	c := Config{Settings: []Setting{s}, Duration: time.Millisecond, Repeat: 2, KeepGoing: true}
+	c.Program = []string{ // Only its first start fails.
+		"sh", "-c", `mkdir "$0" 2>/dev/null && exit 3; exec "$1"`, filepath.Join(t.TempDir(), "once"), os.Args[0],
+	}
+	r, err := smallRun(t.Context(), t, c)
+	require.ErrorContains(t, err, "exit status 3")
+	require.Len(t, r.Points[0].Repetitions, 1)
+	require.Equal(t, 2, r.Points[0].Repetitions[0].Round)
+	require.Contains(t, tableOf(t, r), "Round 1 failed: ")
+}
+
+// Rivals follow each other, and each of them is first in turn: B5.
+func TestOrder(t *testing.T) {
+	all := []Setting{
+		{Variant: "paxos", Window: 4, Outstanding: 1},
+		{Variant: "paxos", Window: 4, Outstanding: 64},
+		{Variant: "paxos", Storage: TunedStorage, Outstanding: 1},
+		{System: "etcd", Outstanding: 1},
+		{System: "etcd", Outstanding: 64},
+	}
+	for round, want := range [][]int{{0, 2, 3, 1, 4}, {2, 3, 0, 4, 1}, {3, 0, 2, 1, 4}, {0, 2, 3, 4, 1}} {
+		require.Equal(t, want, order(all, round))
+	}
 }
 
 // TestLosesPorts tries again as often as it may.

@@ -12,7 +12,7 @@ import (
 	"paxon/bench"
 )
 
-// A page has its tables between these two lines.
+// A page has its tables between these two markers.
 const (
 	beginTables = "<!--published-->\n"
 	endTables   = "<!--/published-->\n"
@@ -34,9 +34,9 @@ func publishedPages(root string) (map[string]string, error) {
 		before, rest, _ := strings.Cut(string(text), beginTables)
 		_, after, ok := strings.Cut(rest, endTables)
 		if !ok {
-			return nil, fmt.Errorf("%s: expected the lines %q and %q", path, beginTables, endTables)
+			return nil, fmt.Errorf("%s: expected the markers %q and %q", path, beginTables, endTables)
 		}
-		pages[path] = before + beginTables + "\n" + tables + "\n" + endTables + after
+		pages[path] = before + beginTables + "\n" + tables + endTables + after
 	}
 	return pages, nil
 }
@@ -127,7 +127,7 @@ func leads(r bench.Report) []column {
 		}
 	}
 	rate := func(at map[string]bench.Point) string { return rounded(median(at[oursByDefault], rateOf), 2) }
-	return []column{{"messages/s", rate}, {"ratio", lead(oursByDefault)}, {"ratio, tuned", lead(ours)}}
+	return []column{{"messages/s, defaults", rate}, {"ratio", lead(oursByDefault)}, {"ratio, tuned", lead(ours)}}
 }
 
 func headline(r bench.Report) string { return byLoad(r, leads(r)...) }

@@ -42,7 +42,7 @@ func TestHeadline(t *testing.T) {
 	add(callers, oursByDefault, 2400)
 	add(callers, ours, 1200, 4800)
 	add(callers, "etcd", 2400)
-	assert.Equal(t, `| in flight | messages/s | ratio | ratio, tuned |
+	assert.Equal(t, `| in flight | messages/s, defaults | ratio | ratio, tuned |
 | --- | --: | --: | --: |
 | 8,192 | 1,200,000 | 0.50 (0.50–0.50) behind | 2.00 (2.00–2.00) ahead |
 | 64 callers of 4 KiB | 700 | 1.00 (1.00–1.00) level | 1.00 (0.50–2.00) level |
