@@ -159,7 +159,7 @@ func TestOpenLoopIsBounded(t *testing.T) {
 	require.Equal(t, 32, openRoom(MaxSize))
 	f := newFakeMember()
 	l := newLoad(f, 2, Setting{Size: 16, Rate: MaxRate}, 0, 1, 1)
-	l.room = l.room[:2]
+	l.unmade = 2
 	ended := running(t, l)
 	f.answer(6)
 	require.Eventually(t, func() bool { return len(f.given) == 2 }, guard, time.Millisecond)

@@ -24,11 +24,6 @@ func abscissas() []abscissa {
 			func(s *Setting) { s.Outstanding = 0 },
 		},
 		{
-			"callers", "blocking callers at each broadcaster", true,
-			func(s Setting) float64 { return float64(map[bool]int{true: s.Outstanding}[s.Callers]) },
-			func(s *Setting) { s.Outstanding = 0 },
-		},
-		{
 			"rate", "offered load, messages/s", true, func(s Setting) float64 { return s.Rate },
 			func(s *Setting) { s.Rate = 0 },
 		},
@@ -55,6 +50,11 @@ func abscissas() []abscissa {
 			"batch", "maximum size of a batch, bytes", true,
 			func(s Setting) float64 { return float64(s.Batch) },
 			func(s *Setting) { s.Batch = 0 },
+		},
+		{
+			"callers", "blocking callers at each broadcaster", true,
+			func(s Setting) float64 { return float64(map[bool]int{true: s.Outstanding}[s.Callers]) },
+			func(s *Setting) { s.Outstanding = 0 },
 		},
 	}
 }

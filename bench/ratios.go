@@ -82,7 +82,7 @@ func perSecondOf(r Repetition) float64 { return r.PerSecond }
 func p50Of(r Repetition) float64       { return r.P50 }
 func p99Of(r Repetition) float64       { return r.P99 }
 func cpuOf(r Repetition) float64       { return r.CPU }
-func peakOf(r Repetition) float64    { return float64(r.PeakMemory) }
+func peakOf(r Repetition) float64      { return float64(r.PeakMemory) }
 
 // OverBest returns the ratio of a figure of a point to that of the best other system under the same load, and
 // that system. The best has the highest median if more is better, and else the lowest. The ratio is zero if

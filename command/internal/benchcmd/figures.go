@@ -93,7 +93,7 @@ func (o *Options) runFigures(ctx context.Context, out, notes io.Writer) (err err
 	})
 	bar.Clear()
 	if err != nil {
-		return err
+		return errors.Join(err, results.keep())
 	}
 	return errors.Join(results.keep(), o.conclude(charts, out))
 }

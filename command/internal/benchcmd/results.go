@@ -12,6 +12,7 @@ type results struct {
 	out   io.Writer
 	lines bool
 	file  *output.File // Nil if there is none.
+	whole bool         // The file has some results, and no part of one.
 }
 
 // newResults begins the file, unless path is "" or "-" for standard output.
@@ -34,15 +35,17 @@ func (r *results) add(one result) error {
 		return one.JSON(r.out)
 	}
 	if r.file != nil {
-		if err := one.JSON(r.file); err != nil {
+		err := one.JSON(r.file)
+		if r.whole = err == nil; err != nil {
 			return err
 		}
 	}
 	return one.Text(r.out)
 }
 
+// keep gives the file its name, also after an interruption. Without results, an older file stays.
 func (r *results) keep() error {
-	if r.file == nil {
+	if !r.whole {
 		return nil
 	}
 	return r.file.Keep()

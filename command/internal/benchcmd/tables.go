@@ -121,8 +121,5 @@ func (o *Options) runTables(ctx context.Context, out, notes io.Writer) (err erro
 		return errors.Join(r.Draw(o.Plots, o.style), results.add(r))
 	})
 	bar.Clear()
-	if err != nil {
-		return err
-	}
-	return results.keep()
+	return errors.Join(err, results.keep())
 }
