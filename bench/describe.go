@@ -63,7 +63,7 @@ func (r *run) others(ctx context.Context, c *Conditions) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", m.Name, err)
 		}
-		if peers && slices.ContainsFunc(r.Machines, func(other Machine) bool { return other.Name == m.Name }) {
+		if peers && slices.ContainsFunc(r.Machines, func(n Machine) bool { return n.Name == m.Name }) {
 			other, err := describe(ctx, r.program(m, true), m)
 			if err != nil {
 				return fmt.Errorf("%s: %w", m.Name, err)

@@ -17,7 +17,8 @@ func (r Report) longTables() string {
 				"memory MiB")
 			first := l.Long.Tenths[0]
 			for i, part := range l.Long.Tenths {
-				t.Add(i+1, fmt.Sprintf("%.0f", part.PerSecond), fmt.Sprintf("%.2f", part.PerSecond/first.PerSecond),
+				t.Add(i+1, fmt.Sprintf("%.0f", part.PerSecond),
+					fmt.Sprintf("%.2f", part.PerSecond/first.PerSecond),
 					fmt.Sprintf("%.2f", part.CPU), fmt.Sprintf("%.2f", part.CPU/first.CPU), part.Memory>>20)
 			}
 			fmt.Fprintf(&b, "%s, round %d: %d messages\n%s\ndisk space of all members at the end: %d MiB\n",

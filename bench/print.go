@@ -157,7 +157,8 @@ func (r Report) systemsTable() string {
 	t.Wrap(90, 3)
 	for _, s := range r.Conditions.Systems {
 		for _, fsync := range []bool{true, false} {
-			if slices.ContainsFunc(r.Points, func(p Point) bool { return p.System == s.Name && p.Fsync == fsync }) {
+			measured := func(p Point) bool { return p.System == s.Name && p.Fsync == fsync }
+			if slices.ContainsFunc(r.Points, measured) {
 				t.Add(s.Title, onOff(fsync), strings.Join(s.Versions, "\n"), s.settings(fsync))
 			}
 		}
@@ -168,8 +169,8 @@ func (r Report) systemsTable() string {
 // remarks explain the tuned storage, and say what the report lacks.
 func (r Report) remarks() (text string) {
 	if slices.ContainsFunc(r.Points, func(p Point) bool { return p.Storage == TunedStorage }) {
-		text = fmt.Sprintf("tuned: Paxon retains %s of its history, and makes its log files before the load\n",
-			byteSize(retainBytes))
+		text = fmt.Sprintf("tuned: Paxon retains %s of its history, and makes its log files before "+
+			"the load\n", byteSize(retainBytes))
 	}
 	if n := r.Conditions.Missing; n > 0 {
 		text += fmt.Sprintf("The run is incomplete: %d of its repetitions have no result.\n", n)

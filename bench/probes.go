@@ -33,8 +33,9 @@ type probe[P prober] struct {
 
 func newProbes(dir string, longest time.Duration) *probes {
 	return &probes{
-		dir, longest, map[int]*probe[*Prober]{}, map[int]*probe[*BandwidthProber]{},
-		map[Setting][]float64{}, map[Setting][]float64{},
+		dir: dir, longest: longest,
+		latencies: map[int]*probe[*Prober]{}, bandwidths: map[int]*probe[*BandwidthProber]{},
+		decisions: map[Setting][]float64{}, rates: map[Setting][]float64{},
 	}
 }
 

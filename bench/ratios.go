@@ -30,7 +30,10 @@ func (r Report) Ratios() []Ratio {
 			continue
 		}
 		for _, q := range r.Points {
-			if rate := q.over(p, perSecondOf); q.who() == first && q.sameLoad(p.Setting) && rate.Estimate != 0 {
+			if q.who() != first || !q.sameLoad(p.Setting) {
+				continue
+			}
+			if rate := q.over(p, perSecondOf); rate.Estimate != 0 {
 				all = append(all, Ratio{
 					q.Setting, p.Setting, rate, q.over(p, p50Of), q.over(p, p99Of), q.over(p, cpuOf),
 				})

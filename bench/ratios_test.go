@@ -55,11 +55,12 @@ func TestOverBest(t *testing.T) {
 func TestReportNamesWhatChangesAResult(t *testing.T) {
 	r := rivalsReport()
 	r.Conditions.PeersCommit = "beef"
-	r.Conditions.Others = &Others{Machines: map[string]Host{"node1": {CPU: "Z80", Commit: "cafe", Journal: "on"}}}
+	host := Host{CPU: "Z80", Commit: "cafe", Journal: "on"}
+	r.Conditions.Others = &Others{Machines: map[string]Host{"node1": host}}
 	table := tableOf(t, r)
 	for _, want := range []string{
-		"fall+spring (tuned)", "tuned: Paxon retains 32 MiB", "Paxon's window", "other systems at commit beef",
-		"node1: Z80", "journal on", "node1 ran another build",
+		"fall+spring (tuned)", "tuned: Paxon retains 32 MiB", "Paxon's window",
+		"other systems at commit beef", "node1: Z80", "journal on", "node1 ran another build",
 	} {
 		assert.Contains(t, table, want)
 	}

@@ -142,7 +142,8 @@ func TestRunKeepsGoing(t *testing.T) {
 	s := Setting{Processes: 1, Size: 16, Outstanding: 1}
 	c := Config{Settings: []Setting{s}, Duration: time.Millisecond, Repeat: 2, KeepGoing: true}
 	c.Program = []string{ // Only its first start fails.
-		"sh", "-c", `mkdir "$0" 2>/dev/null && exit 3; exec "$1"`, filepath.Join(t.TempDir(), "once"), os.Args[0],
+		"sh", "-c", `mkdir "$0" 2>/dev/null && exit 3; exec "$1"`,
+		filepath.Join(t.TempDir(), "once"), os.Args[0],
 	}
 	r, err := smallRun(t.Context(), t, c)
 	require.ErrorContains(t, err, "exit status 3")

@@ -69,8 +69,8 @@ type Setting struct {
 	// spread over the broadcasters and over time. One of the two is 0.
 	Outstanding int     `json:"outstanding,omitempty"`
 	Rate        float64 `json:"ratePerSecond,omitempty"`
-	// Callers gives each outstanding message a goroutine that makes one blocking call at a time. Otherwise one
-	// goroutine submits all that there is room for.
+	// Callers gives each outstanding message a goroutine that makes one blocking call at a time. Otherwise
+	// one goroutine submits all that there is room for.
 	Callers bool `json:"callers,omitempty"`
 	// Poisson has the messages of an open loop due like those of many independent clients, and not evenly.
 	Poisson bool `json:"poisson,omitempty"`

@@ -74,10 +74,11 @@ func (p *plan) settle(notes io.Writer) error {
 		for _, system := range found {
 			switch s, name := under(load, system.Name()), system.Name(); {
 			case !has(system, s.Fsync):
-				skipped = fmt.Errorf("--systems %s: it writes nothing, expected --fsync off or a system that does",
-					name)
+				skipped = fmt.Errorf("--systems %s: it writes nothing, "+
+					"expected --fsync off or a system that does", name)
 			case leftOut(name, s.Outstanding) != "":
-				skipped = fmt.Errorf("--systems %s %s: expected at least 2 messages in flight", name, s.Load())
+				skipped = fmt.Errorf("--systems %s %s: expected at least 2 messages in flight",
+					name, s.Load())
 				_, _ = fmt.Fprintf(notes, "peers: %s: %s\n", s, leftOut(name, s.Outstanding))
 			default:
 				p.Settings = append(p.Settings, s)

@@ -53,11 +53,13 @@ func TestLines(t *testing.T) {
 	written, err := os.ReadFile(path)
 	require.NoError(t, err)
 	failed, result, _ := strings.Cut(string(written), "\n")
-	require.Contains(t, failed, `"system":"etcd","fsync":true,"outstanding":4,"repetition":1,"error":"no quorum"`)
+	require.Contains(t, failed,
+		`"system":"etcd","fsync":true,"outstanding":4,"repetition":1,"error":"no quorum"`)
 	require.Contains(t, result, `"applied":7`)
 	for key := range strings.FieldsSeq(`messages elapsedSeconds messagesPerSecond latencyP50Seconds
-		latencyP99Seconds latencyMaxSeconds cpuSecondsPerMillion allocationsPerMillion allocatedBytesPerMillion
-		peakMemoryBytes xxh3 leaderChanged limits forcedByMajoritySeconds conditions commit gomaxprocs members
+		latencyP99Seconds latencyMaxSeconds cpuSecondsPerMillion allocationsPerMillion
+		allocatedBytesPerMillion peakMemoryBytes xxh3 leaderChanged limits forcedByMajoritySeconds
+		conditions commit gomaxprocs members
 		processes sizeBytes warmUpSeconds durationSeconds repetitions settings versions`) {
 		require.Contains(t, result, `"`+key+`":`)
 	}
@@ -122,7 +124,8 @@ func TestCommand(t *testing.T) {
 	require.NoError(t, c.ExecuteContext(t.Context()))
 	require.Empty(t, stderr.String(), "no bar without a terminal")
 	for _, want := range []string{
-		"\nevery process delivered", "fall+spring (tuned)", "over the best other system", "go.etcd.io/raft/v3 v3",
+		"\nevery process delivered", "fall+spring (tuned)", "over the best other system",
+		"go.etcd.io/raft/v3 v3",
 	} {
 		require.Contains(t, stdout.String(), want)
 	}

@@ -61,7 +61,8 @@ After Ctrl-C or a failure, the terminal has what was measured, and no file is ch
 			if err := config.Check(); err != nil {
 				return &usageError{fmt.Errorf("--%w", err)}
 			}
-			if again && slices.ContainsFunc([]string{"duration", "warm-up", "repeat", "dir"}, c.Flags().Changed) {
+			measuring := []string{"duration", "warm-up", "repeat", "dir"}
+			if again && slices.ContainsFunc(measuring, c.Flags().Changed) {
 				return &usageError{errors.New("--tables-only measures nothing: expected no flag but --clone")}
 			}
 			if !again {
@@ -99,7 +100,7 @@ type row struct {
 // publish measures, and replaces publishedFile if every repetition has a result.
 func publish(c *cobra.Command, config bench.Config, root string) error {
 	if bench.HostOf(config.Dir).Commit == "unknown" {
-		return &usageError{errors.New("this build does not know its commit: expected -buildvcs=true in a clone")}
+		return &usageError{errors.New("this build has no commit: expected -buildvcs=true in a clone")}
 	}
 	report, err := measureAll(c, config)
 	if err != nil {
@@ -145,7 +146,7 @@ func readPublished(path string) (report bench.Report, err error) {
 			})
 		}
 		if err == nil && len(p.Repetitions) != max(1, report.Conditions.Repeat) {
-			err = fmt.Errorf("%v has %d of %d rounds", p.Setting, len(p.Repetitions), report.Conditions.Repeat)
+			err = fmt.Errorf("%v has %d rounds", p.Setting, len(p.Repetitions))
 		}
 		report.Points = append(report.Points, p)
 	}

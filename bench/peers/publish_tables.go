@@ -104,7 +104,7 @@ func rounded(v float64, digits int) string {
 	return text
 }
 
-// verdict writes a ratio of rates, its interval, and what that shows. It always has three words.
+// verdict writes a ratio of rates, its interval, and what that shows, in three words.
 func verdict(i bench.Interval) string {
 	word := "level"
 	switch {
@@ -139,10 +139,11 @@ func details(r bench.Report) string {
 		"The machine has %d cores (%s), kernel %s, %s with its journal %s, and %s.\n"+
 		"Its load average was %.1f before the run, and other machines stole %.1f %% of its processor time.\n"+
 		"An fsync takes %s µs there, and a loopback round trip %s µs.\n\n",
-		c.Repeat, c.Duration, c.WarmUp, c.Commit[:min(12, len(c.Commit))]+c.Commit[min(40, len(c.Commit)):],
+		c.Repeat, c.Duration, c.WarmUp,
+		c.Commit[:min(12, len(c.Commit))]+c.Commit[min(40, len(c.Commit)):],
 		c.Cores, c.CPU, c.Kernel, c.FileSystem, c.Journal, c.Go, c.LoadAverage, 100*c.Steal,
 		rounded(limits.ForcedWrite.Median*1e6, 2), rounded(limits.RoundTrip.Median*1e6, 2))
-	text += "This table has the rate of Paxon's defaults, and the ratio of each setting to the best rival:\n\n"
+	text += "This table has the rate of Paxon's defaults, and the ratios to the best rival:\n\n"
 	text += byLoad(r, append(leads(r),
 		column{"best rival", func(at map[string]bench.Point) string {
 			_, best := r.OverBest(at[ours], rateOf, true)

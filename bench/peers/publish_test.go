@@ -52,7 +52,7 @@ func TestHeadline(t *testing.T) {
 
 func TestDamagedResultsAreRefused(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "results")
-	for _, text := range []string{"", "{}", "{}\n{", `{"repetitions":6}` + "\n" + `{"messagesPerSecond":[1]}`} {
+	for _, text := range []string{"", "{}", "{} {", `{"repetitions":6} {"messagesPerSecond":[1]}`} {
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
 		_, err := readPublished(path)
 		assert.ErrorContains(t, err, "expected the file as the command publish writes it", text)

@@ -27,8 +27,8 @@ func TestConformance(t *testing.T) {
 				continue
 			}
 			t.Run(system.Name()+", fsync "+onOff(fsync), func(t *testing.T) {
-				load := bench.Setting{Processes: members, InProcess: true, Fsync: fsync, Outstanding: 16, Size: 40}
-				load.Callers = !fsync
+				load := bench.Setting{Processes: members, InProcess: true, Outstanding: 16, Size: 40}
+				load.Fsync, load.Callers = fsync, !fsync
 				r, err := bench.Measure(t.Context(), bench.Config{
 					Settings: []bench.Setting{under(load, system.Name())},
 					Duration: 10 * time.Millisecond, Repeat: 1, Dir: t.TempDir(),

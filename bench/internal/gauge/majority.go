@@ -12,13 +12,14 @@ import (
 
 // Rate returns how many messages a second a majority fsyncs if it does nothing else, with a number of them
 // in flight. It forces them at once and in parts, each for a time, because disks differ in which is faster.
-func (l Logs) Rate(ctx context.Context, size, outstanding int, d time.Duration) (best float64, err error) {
+func (all Logs) Rate(ctx context.Context, size, outstanding int, d time.Duration) (float64, error) {
+	best := 0.0
 	outstanding = min(outstanding, LogBytes/size)
 	for _, parts := range []int{1, 4} {
 		if parts > outstanding {
 			break
 		}
-		rate, err := l.rate(ctx, size*outstanding/parts, parts, d)
+		rate, err := all.rate(ctx, size*outstanding/parts, parts, d)
 		if err != nil {
 			return 0, err
 		}
@@ -29,23 +30,23 @@ func (l Logs) Rate(ctx context.Context, size, outstanding int, d time.Duration) 
 
 // Decision returns the median time until a majority has forced so many bytes, in seconds.
 // It tries for a time.
-func (l Logs) Decision(ctx context.Context, size int, d time.Duration) (float64, error) {
+func (all Logs) Decision(ctx context.Context, size int, d time.Duration) (float64, error) {
 	block, took := blockOf(size), []float64{}
-	each, next := make([]float64, len(l)), make([]int64, len(l))
+	each, next := make([]float64, len(all)), make([]int64, len(all))
 	for first := time.Now(); len(took) == 0 || time.Since(first) < d; {
 		if ctx.Err() != nil {
 			return 0, context.Cause(ctx)
 		}
-		var all errgroup.Group
+		var group errgroup.Group
 		begun := time.Now()
-		for i, f := range l {
-			all.Go(func() error {
+		for i, f := range all {
+			group.Go(func() error {
 				err := f.Force(block, &next[i])
 				each[i] = time.Since(begun).Seconds()
 				return err
 			})
 		}
-		if err := all.Wait(); err != nil {
+		if err := group.Wait(); err != nil {
 			return 0, err
 		}
 		slices.Sort(each)
@@ -57,10 +58,10 @@ func (l Logs) Decision(ctx context.Context, size int, d time.Duration) (float64,
 
 // rate returns how many times a second a majority fsyncs a part. A number of parts are in flight, and
 // each is written to all logs again as soon as a majority has it.
-func (l Logs) rate(ctx context.Context, size, parts int, d time.Duration) (float64, error) {
-	waiting := make([]chan chan<- error, len(l))
+func (all Logs) rate(ctx context.Context, size, parts int, d time.Duration) (float64, error) {
+	waiting := make([]chan chan<- error, len(all))
 	var writers, loops errgroup.Group
-	for i, f := range l {
+	for i, f := range all {
 		waiting[i] = make(chan chan<- error, parts)
 		writers.Go(func() error { return forceWaiting(f, blockOf(size), waiting[i]) })
 	}
@@ -72,11 +73,11 @@ func (l Logs) rate(ctx context.Context, size, parts int, d time.Duration) (float
 				if ctx.Err() != nil {
 					return context.Cause(ctx)
 				}
-				answers := make(chan error, len(l))
+				answers := make(chan error, len(all))
 				for _, w := range waiting {
 					w <- answers
 				}
-				for range len(l)/2 + 1 {
+				for range len(all)/2 + 1 {
 					if err := <-answers; err != nil {
 						return err
 					}

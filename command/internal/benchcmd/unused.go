@@ -19,30 +19,21 @@ func (o *Options) warn(notes io.Writer) {
 		})
 	}
 	figure, points := o.given("figure"), !o.given("figure") && !o.given("table")
-	for _, rule := range []struct {
-		flags []string
-		idle  bool
-		why   string
-	}{
-		{[]string{"etcd"}, !figure && !table("wan", "isolation", "kv"), "without --table wan, isolation or kv"},
-		{[]string{"clients", "keys"}, !figure && !table("kv", "engines"), "without --table kv or engines"},
-		{[]string{"scale"}, !figure && !table("wan"), "without --figure or --table wan"},
-		{[]string{"seeds"}, points || figure && o.Scale == string(figures.Machine), "without a simulated --figure"},
-		{
-			[]string{"dir", "duration", "warm-up", "repeat"},
-			figure && o.Scale == string(figures.Paper), "with --scale paper, which is simulated",
-		},
-		{[]string{"arrivals"}, points && len(o.Rates) == 0 && !o.Curve, "without --rate or --curve"},
-		{[]string{"peers-program"}, points && len(o.Peer) == 0, "without --peer"},
-		{
-			[]string{"window", "consecutive", "batch"},
-			points && len(o.Peer) > 0, "on the systems of --peer, so it limits Paxon alone",
-		},
-	} {
-		for _, flag := range rule.flags {
-			if rule.idle && o.given(flag) {
-				cli.Say(notes, "%s: warning: --%s has no effect %s\n", o.Program.Name, flag, rule.why)
+	idle := func(is bool, why string, flags ...string) {
+		for _, flag := range flags {
+			if is && o.given(flag) {
+				cli.Say(notes, "%s: warning: --%s has no effect %s\n", o.Program.Name, flag, why)
 			}
 		}
 	}
+	idle(!figure && !table("wan", "isolation", "kv"), "without --table wan, isolation or kv", "etcd")
+	idle(!figure && !table("kv", "engines"), "without --table kv or engines", "clients", "keys")
+	idle(!figure && !table("wan"), "without --figure or --table wan", "scale")
+	idle(points || figure && o.Scale == string(figures.Machine), "without a simulated --figure", "seeds")
+	idle(figure && o.Scale == string(figures.Paper), "with --scale paper, which is simulated",
+		"dir", "duration", "warm-up", "repeat")
+	idle(points && len(o.Rates) == 0 && !o.Curve, "without --rate or --curve", "arrivals")
+	idle(points && len(o.Peer) == 0, "without --peer", "peers-program")
+	idle(points && len(o.Peer) > 0, "on the systems of --peer, so it limits Paxon alone",
+		"window", "consecutive", "batch")
 }

@@ -9,12 +9,13 @@ import (
 )
 
 func TestIdleFlagsAreNamed(t *testing.T) {
+	const modal = "etcd clients keys scale seeds arrivals peers-program"
+	warning := regexp.MustCompile(`warning: --(\S+) has`)
 	for _, c := range []struct {
 		given, want string
 		set         func(*Options)
 	}{
-		{"etcd clients keys scale seeds arrivals peers-program window", "etcd clients keys scale seeds arrivals " +
-			"peers-program", func(*Options) {}},
+		{modal + " window", modal, func(*Options) {}},
 		{"table etcd clients keys scale", "", func(o *Options) { o.Table = "all" }},
 		{"table etcd clients scale", "etcd scale", func(o *Options) { o.Table = "engines" }},
 		{"figure scale seeds repeat", "repeat", func(o *Options) { o.Scale = "paper" }},
@@ -27,7 +28,7 @@ func TestIdleFlagsAreNamed(t *testing.T) {
 		var notes strings.Builder
 		o.warn(&notes)
 		var named []string
-		for _, m := range regexp.MustCompile(`warning: --(\S+) has`).FindAllStringSubmatch(notes.String(), -1) {
+		for _, m := range warning.FindAllStringSubmatch(notes.String(), -1) {
 			named = append(named, m[1])
 		}
 		assert.Equal(t, c.want, strings.Join(named, " "), c.given)
