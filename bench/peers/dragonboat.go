@@ -41,9 +41,9 @@ func (dragonboatSystem) Modules() []string { return []string{"github.com/lni/dra
 
 // Settings implements System.
 func (dragonboatSystem) Settings(fsync bool) string {
-	s := "tan log store, one shard, engine of one worker a stage, buffers of 4 MiB, built-in TCP " +
-		"transport, concurrent state machine; Propose without session, results collected in order; " +
-		"no snapshots"
+	s := "tan log store without fsyncs for unchanged states, one shard, engine of one worker a stage, " +
+		"buffers of 4 MiB, built-in TCP transport, concurrent state machine; Propose without session, " +
+		"results collected in order; no snapshots"
 	if !fsync {
 		s += "; file system whose Sync does nothing (written, not forced)"
 	}
@@ -118,7 +118,7 @@ var dragonboatQuiet = sync.OnceFunc(func() { //nolint:gochecknoglobals // Its lo
 // dragonboatHost is the configuration of a member's host.
 func dragonboatHost(s bench.Setup) config.NodeHostConfig {
 	expert := config.GetDefaultExpertConfig()
-	expert.LogDBFactory = tan.Factory
+	expert.LogDBFactory = dragonboatLogs{tan.Factory}
 	expert.LogDB = config.GetTinyMemLogDBConfig() // Of it, tan uses the size of 16 buffers.
 	expert.Engine = config.EngineConfig{
 		ExecShards: 1, CommitShards: 1, ApplyShards: 1, SnapshotShards: 1, CloseShards: 1,

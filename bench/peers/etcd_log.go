@@ -121,6 +121,7 @@ func (l *etcdLog) needs(messages []raftpb.Message) bool {
 // write makes the entries and states of messages durable, with one write and one fsync. A commit index alone
 // waits for the next record. Entries below compacted are not needed any more.
 func (l *etcdLog) write(messages []raftpb.Message, compacted uint64) error {
+	compacted = max(compacted, 1) // The first entry is 2. So files that were never written are free.
 	if l.offset > 0 && l.offset+recordBytes(messages) > etcdSegment {
 		if err := l.begin(compacted); err != nil {
 			return err

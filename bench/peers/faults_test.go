@@ -14,7 +14,7 @@ import (
 // TestFaults has each driver hand over, start again on its log, and lose its leader behind a link. Package
 // bench checks that all members have the same sequence.
 func TestFaults(t *testing.T) {
-	for _, system := range []string{"etcd", "hashicorp", "dragonboat"} {
+	for _, system := range []string{"etcd", "etcd-packed", "hashicorp", "dragonboat"} {
 		for _, fault := range []bench.Fault{bench.Roll, bench.Drop} {
 			t.Run(system+", "+string(fault), func(t *testing.T) {
 				t.Parallel()

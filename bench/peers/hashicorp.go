@@ -19,7 +19,10 @@ import (
 )
 
 // hashicorpSystem is hashicorp/raft on raft-wal, forced or not, or in memory.
-type hashicorpSystem struct{ memory bool }
+type hashicorpSystem struct {
+	memory bool
+	files  types.VFS // Of raft-wal, for tests. Nil follows Setup.Fsync.
+}
 
 // The settings of hashicorp/raft: README.md has the reasons.
 const (
@@ -63,7 +66,7 @@ func (h hashicorpSystem) Settings(fsync bool) string {
 // Open implements System.
 func (h hashicorpSystem) Open(_ context.Context, s bench.Setup) (bench.Member, error) {
 	m := &hashicorpMember{self: s.Member, applied: s.Applied, collector: newCollector(s)}
-	err := m.open(s, h.memory)
+	err := m.open(s, h)
 	if err == nil {
 		m.raft.RegisterObserver(raft.NewObserver(nil, false, func(o *raft.Observation) bool {
 			if l, ok := o.Data.(raft.LeaderObservation); ok {
@@ -127,7 +130,7 @@ type hashicorpMember struct {
 }
 
 // open makes the Raft.
-func (h *hashicorpMember) open(s bench.Setup, memory bool) error {
+func (h *hashicorpMember) open(s bench.Setup, system hashicorpSystem) error {
 	log := hclog.New(&hclog.LoggerOptions{Level: hclog.Error, Output: os.Stderr})
 	transport, err := raft.NewTCPTransportWithConfig(s.Addresses[s.Member], nil,
 		&raft.NetworkTransportConfig{
@@ -145,7 +148,7 @@ func (h *hashicorpMember) open(s bench.Setup, memory bool) error {
 	config.HeartbeatTimeout, config.ElectionTimeout = s.Suspicion, s.Suspicion
 	config.LeaderLeaseTimeout = s.Suspicion / 2
 
-	logs, stable, err := h.openStores(s, memory, log)
+	logs, stable, err := h.openStores(s, system, log)
 	if err != nil {
 		return err
 	}
@@ -156,16 +159,16 @@ func (h *hashicorpMember) open(s bench.Setup, memory bool) error {
 
 // openStores opens what keeps the log, and what keeps term and vote.
 func (h *hashicorpMember) openStores(
-	s bench.Setup, memory bool, log hclog.Logger,
+	s bench.Setup, system hashicorpSystem, log hclog.Logger,
 ) (raft.LogStore, raft.StableStore, error) {
-	if memory {
+	if system.memory {
 		store := raft.NewInmemStore()
 		return store, store, nil // A cache of what is in memory would be more work.
 	}
 	if err := os.MkdirAll(s.Dir, 0o700); err != nil {
 		return nil, nil, err
 	}
-	store, err := openWAL(s, log)
+	store, err := openWAL(s, system.files, log)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -175,12 +178,13 @@ func (h *hashicorpMember) openStores(
 }
 
 // openWAL opens the log. Without forced writes it writes the same to the same files.
-func openWAL(s bench.Setup, log hclog.Logger) (*wal.WAL, error) {
-	if s.Fsync {
-		return wal.Open(s.Dir, wal.WithLogger(log))
+func openWAL(s bench.Setup, files types.VFS, log hclog.Logger) (*wal.WAL, error) {
+	if files == nil {
+		if files = fs.New(); !s.Fsync {
+			files = unforcedWAL{files}
+		}
 	}
-	return wal.Open(s.Dir, wal.WithLogger(log),
-		wal.WithSegmentFiler(segment.NewFiler(s.Dir, unforcedWAL{fs.New()})))
+	return wal.Open(s.Dir, wal.WithLogger(log), wal.WithSegmentFiler(segment.NewFiler(s.Dir, files)))
 }
 
 // unforcedWAL is a file system of raft-wal on which a force does nothing.
