@@ -7,9 +7,16 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// bulkBytes is the size from which a force counts as large. A force into reserved room must also write the
-// file's metadata. That takes about as long as to fill so many bytes with zeros first.
-const bulkBytes = 64 << 10
+const (
+	// bulkBytes is the size from which a force counts as large, so that new files are reserved. Smaller forces
+	// seldom need a new file. Their bytes stay in the page cache, for readers of the history.
+	bulkBytes = 2 << 10
+	// bareBytes is the usual size of writes from which no zeros are written ahead. A force into reserved room
+	// must also write the file's metadata. That takes about as long as to write so many zeros.
+	bareBytes = 64 << 10
+	// aheadBytes is how many zeros are written ahead at a time. The force that brings them waits for them.
+	aheadBytes = 256 << 10
+)
 
 // hugePageBytes is the size of the buffer of a directFile.
 const hugePageBytes = 2 << 20
@@ -30,7 +37,7 @@ func (d directIO) reserve(fs vfs.FS, path string, size int64) error {
 		return fmt.Errorf("a file of %d bytes, expected whole pages: %w", size, errors.ErrUnsupported)
 	}
 	return makeFile(fs, path, size, func(plain vfs.File) error {
-		f, err := d.wrap(plain)
+		f, err := d.wrap(plain, size)
 		if err != nil {
 			return err
 		}
@@ -44,8 +51,19 @@ func (d directIO) reserve(fs vfs.FS, path string, size int64) error {
 	})
 }
 
-// wrap returns a directFile that owns f. After an error f is closed.
-func (d directIO) wrap(f vfs.File) (vfs.File, error) {
+// Allocate makes and opens a file that reads as zeros, as the log does under load. It is for comparisons with
+// other logs. Each write must begin where the last one has ended. A file that cannot be reserved is filled.
+func Allocate(fs vfs.FS, path string, size int64) (vfs.File, error) {
+	s := spares{fs: fs, direct: directIO{enable: enableDirect}}
+	reserved, err := s.create(path, size, true)
+	if err != nil {
+		return nil, err
+	}
+	return s.open(path, size, reserved)
+}
+
+// wrap returns a directFile that owns f, which has that size. After an error f is closed.
+func (d directIO) wrap(f vfs.File, size int64) (vfs.File, error) {
 	if err := d.enable(f); err != nil {
 		return nil, closeAfter(err, f)
 	}
@@ -53,16 +71,23 @@ func (d directIO) wrap(f vfs.File) (vfs.File, error) {
 	if err != nil {
 		return nil, closeAfter(err, f)
 	}
-	return &directFile{File: f, buf: buf, free: free}, nil
+	return &directFile{File: f, buf: buf, free: free, size: size}, nil
 }
 
 // directFile writes whole pages from aligned memory, as direct I/O demands. It writes what the page cache
 // would: a page that is partly used is padded with zeros, and is written again when more is added.
+//
+// A short write that reaches reserved room goes on with zeros. The next ones then overwrite blocks, and their
+// forces have no metadata to write.
 type directFile struct {
 	vfs.File
 	buf  []byte       // It begins with the used part of the last page.
 	free func() error // Frees buf.
 	end  int64        // Of the last write, without the padding.
+
+	size    int64 // Of the file, which no zeros exceed.
+	touched int64 // The room from here on is only reserved.
+	usual   int   // A moving mean of the lengths of writes.
 }
 
 // WriteAt implements io.WriterAt. A write begins where the last one has ended, or with a page. The file must
@@ -71,13 +96,19 @@ func (f *directFile) WriteAt(p []byte, at int64) (written int, err error) {
 	if at != f.end && at%pageBytes != 0 {
 		return 0, fmt.Errorf("a direct write at byte %d, expected one at byte %d or at a page", at, f.end)
 	}
+	f.usual += (len(p) - f.usual) / 8
 	for f.end = at; written < len(p); {
 		kept := int(f.end % pageBytes)
 		n := copy(f.buf[kept:], p[written:])
 		used := kept + n
 		padded := (used + pageBytes - 1) / pageBytes * pageBytes
+		from := f.end - int64(kept)
+		if from+int64(padded) > f.touched && max(len(p), f.usual) < bareBytes {
+			padded = max(padded, int(min(int64(padded+aheadBytes), f.size-from, int64(len(f.buf)))))
+		}
+		f.touched = max(f.touched, from+int64(padded))
 		clear(f.buf[used:padded])
-		if _, err := f.File.WriteAt(f.buf[:padded], f.end-int64(kept)); err != nil {
+		if _, err := f.File.WriteAt(f.buf[:padded], from); err != nil {
 			return written, err
 		}
 		copy(f.buf, f.buf[used-used%pageBytes:used])

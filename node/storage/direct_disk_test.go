@@ -28,7 +28,7 @@ func TestReadersFollowDirectWrites(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 1))
 	var batches []register.Value
 	for i := range 40 {
-		batch := patterned(bulkBytes+rng.IntN(bulkBytes), byte(i))
+		batch := patterned(bareBytes/2+rng.IntN(2*bareBytes), byte(i))
 		batches = append(batches, batch)
 		s.History.Append(batch, false)
 		require.NoError(t, forceHistory(s.History))

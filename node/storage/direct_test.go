@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -86,6 +87,39 @@ func TestDirectFileWritesWholePages(t *testing.T) {
 	}
 	_, err = f.WriteAt([]byte{1}, 1)
 	require.ErrorContains(t, err, "a direct write at byte 1, expected one at byte")
+}
+
+// lengths is a file that notes the length of each write.
+type lengths struct {
+	vfs.File
+	all *[]int
+}
+
+func (f lengths) WriteAt(p []byte, at int64) (int, error) {
+	*f.all = append(*f.all, len(p))
+	return f.File.WriteAt(p, at)
+}
+
+func TestOnlyShortWritesHaveZerosAhead(t *testing.T) {
+	const size = 4 * aheadBytes
+	for each, longer := range map[int]int{pageBytes: 4, bareBytes: 0} {
+		fs, written := vfs.NewMem(), []int{}
+		plain, err := fs.Create("file", category)
+		require.NoError(t, err)
+		f := &directFile{File: lengths{wholePages{plain}, &written}, buf: make([]byte, size), size: size}
+		var want []byte
+		for len(want) < size {
+			p := patterned(each, byte(1+len(written)))
+			_, err := f.WriteAt(p, int64(len(want)))
+			require.NoError(t, err)
+			if want = append(want, p...); written[len(written)-1] > each {
+				ahead := contentOf(t, fs, "file")[len(want):]
+				require.Equal(t, make([]byte, min(aheadBytes, size-len(want))), ahead)
+			}
+		}
+		require.True(t, slices.Equal(want, contentOf(t, fs, "file")), "the file has its size, and all bytes")
+		require.Len(t, slices.DeleteFunc(written, func(n int) bool { return n == each }), longer)
+	}
 }
 
 // putAndForce makes so many forces, each of one record that stays live.

@@ -98,8 +98,11 @@ package storage
 // load of the active segment decides how it is made:
 //
 //	most bytes came with   the new file is                    which costs
-//	small forces           filled with zeros                  each byte twice
-//	large forces           reserved, and written directly     an update of its block list in each force
+//	forces under 2 KiB     filled with zeros                  each byte twice
+//	larger forces          reserved, and written directly     an update of its block list in each force
+//
+// Writes under 64 KiB avoid most of those updates: they go on with 256 KiB of zeros when they reach reserved
+// room. That delays forces less than to fill a whole file beside them.
 //
 // A reserved file needs Linux with ext4 or XFS. Its writes bypass the page cache, because a growing log would
 // need new memory for each byte. They are whole pages, as the page cache would write them, and an fdatasync

@@ -67,11 +67,16 @@ func (s *spares) openNext(from string, number uint32, size int64, bulk bool) (vf
 	if err := durable.SyncDir(s.fs, s.dir); err != nil {
 		return nil, err
 	}
-	file, err := s.fs.OpenReadWrite(to, category)
+	return s.open(to, size, reserved)
+}
+
+// open opens a file for writing: directly, if it was just reserved with that size.
+func (s *spares) open(path string, size int64, reserved bool) (vfs.File, error) {
+	file, err := s.fs.OpenReadWrite(path, category)
 	if err != nil || !reserved {
 		return file, err
 	}
-	return s.direct.wrap(file)
+	return s.direct.wrap(file, size)
 }
 
 // create makes a new file. For large forces it only reserves the room, if the file system can. Otherwise it
