@@ -213,12 +213,16 @@ func (r *Run) parseSigned(b []byte, at int) error {
 // Complete reports whether there is a payload for each message, and nothing else.
 func (r *Run) Complete() bool {
 	rest := r.Payloads
-	for range r.Count {
+	for left := r.Count; left > 0; {
 		_, n := pack.ParseBin(rest)
 		if n == 0 {
 			return false
 		}
-		rest = rest[n:]
+		// While lengths repeat, the processor knows where the next header is before it has loaded this one.
+		for same := n; same == n && left > 0; left-- {
+			rest = rest[n:]
+			_, same = pack.ParseBin(rest)
+		}
 	}
 	return len(rest) == 0
 }
