@@ -216,6 +216,24 @@ func TestEtcdLogNeedsNoNewFiles(t *testing.T) {
 	}
 }
 
+func TestEtcdLogThatKeepsHasAllEntries(t *testing.T) {
+	for _, force := range []bool{true, false} {
+		dir := t.TempDir()
+		l, err := (&etcdLog{dir: dir, force: force, keeps: true}).open(1)
+		require.NoError(t, err)
+		next := uint64(2)
+		for ; l.number < 3; next++ {
+			require.NoError(t, l.write([]raftpb.Message{{Entries: etcdEntries(next, 1, 3<<20)}}, next))
+		}
+		require.NoError(t, l.close())
+		s := newEtcdStorage(etcdVoters(members))
+		l, err = reopenEtcdLog(dir, force, s)
+		require.NoError(t, err)
+		require.Len(t, s.entries, int(next-1))
+		require.NoError(t, l.close())
+	}
+}
+
 func TestEtcdLeaderKeepsWhatAMemberLacks(t *testing.T) {
 	marks := etcdMarks{step: 2 * (etcdEntryHeader + 8)}
 	for _, e := range etcdEntries(1, 9, 8) {

@@ -23,6 +23,8 @@ import (
 type etcdSystem struct {
 	// packs puts the messages that wait together into one entry, and gathers callers, as Paxon does.
 	packs bool
+	// keeps never overwrites the log, as Paxon's defaults keep their history.
+	keeps bool
 }
 
 // The settings of etcd/raft: README.md has the reasons.
@@ -38,7 +40,10 @@ const (
 
 // Name implements System.
 func (e etcdSystem) Name() string {
-	if e.packs {
+	switch {
+	case e.keeps:
+		return "etcd-keeping"
+	case e.packs:
 		return "etcd-packed"
 	}
 	return "etcd"
@@ -49,10 +54,14 @@ func (etcdSystem) Modules() []string { return []string{"go.etcd.io/raft/v3"} }
 
 // Settings implements System.
 func (e etcdSystem) Settings(fsync bool) string {
-	log := "one write and fdatasync for all that waits, on zero-filled recycled files, by an append " +
-		"thread or an idle follower's loop"
+	files := "zero-filled recycled files"
+	if e.keeps {
+		files = "files that are kept, and made under load as those of Paxon's defaults"
+	}
+	log := "one write and fdatasync for all that waits, by an append thread or an idle follower's loop, on " +
+		files
 	if !fsync {
-		log = "one write for all of a Ready, in the turn (written, not forced)"
+		log = "one write for all of a Ready, in the turn (written, not forced), on " + files
 	}
 	entries := "an entry for each message"
 	if e.packs {
@@ -171,9 +180,12 @@ func (e etcdSystem) newNode(s bench.Setup, store *etcdStore) (n *etcdNode, err e
 		c.ReadOnlyOption = store.reads
 	}
 	n.led, n.faults, n.patience = s.Led, s.Faults, s.Patience
-	if s.Again {
+	switch {
+	case s.Again:
 		n.log, err = reopenEtcdLog(s.Dir, s.Fsync, n.storage)
-	} else {
+	case e.keeps:
+		n.log, err = (&etcdLog{dir: s.Dir, force: s.Fsync, keeps: true}).open(1)
+	default:
 		n.log, err = openEtcdLog(s.Dir, s.Fsync)
 	}
 	if err != nil {

@@ -11,7 +11,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"go.etcd.io/raft/v3/raftpb"
-	"golang.org/x/sys/unix"
 
 	"paxon/node/storage"
 )
@@ -32,8 +31,10 @@ const (
 type etcdLog struct {
 	dir   string
 	force bool
+	// keeps says that no file is used again. After the first one, files are made as Paxon's under load.
+	keeps bool
 
-	file   *os.File
+	file   vfs.File
 	number uint64 // Of files begun.
 	made   int    // Files.
 	offset int64
@@ -48,23 +49,27 @@ type etcdLog struct {
 
 // etcdFile is a file that is full.
 type etcdFile struct {
-	file *os.File
+	file vfs.File
 	last uint64 // The highest index in it.
 }
 
 type etcdSpare struct {
-	file *os.File
+	file vfs.File
 	err  error
 }
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli) //nolint:gochecknoglobals // A constant.
 
 func openEtcdLog(dir string, force bool) (*etcdLog, error) {
-	l := &etcdLog{dir: dir, force: force}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
+	return (&etcdLog{dir: dir, force: force}).open(etcdFiles)
+}
+
+// open makes the first files.
+func (l *etcdLog) open(files int) (*etcdLog, error) {
+	if err := os.MkdirAll(l.dir, 0o700); err != nil {
 		return nil, err
 	}
-	for range etcdFiles {
+	for range files {
 		if err := l.begin(0); err != nil {
 			return nil, errors.Join(err, l.close())
 		}
@@ -92,7 +97,7 @@ func (l *etcdLog) begin(compacted uint64) error {
 
 // reusable says whether all that is in the oldest file is compacted.
 func (l *etcdLog) reusable(compacted uint64) bool {
-	return len(l.older) > 0 && l.older[0].last < compacted
+	return !l.keeps && len(l.older) > 0 && l.older[0].last < compacted
 }
 
 // prepare begins to make a file if none is being made.
@@ -104,8 +109,15 @@ func (l *etcdLog) prepare() {
 	l.spare = made
 	l.made++
 	path := filepath.Join(l.dir, fmt.Sprintf("%06d.wal", l.made))
+	create := zeroFile
+	switch {
+	case l.keeps && !l.force:
+		create = emptyFile
+	case l.keeps && l.made > 1:
+		create = storage.Allocate
+	}
 	go func() {
-		f, err := zeroFile(path, etcdSegment)
+		f, err := create(vfs.Default, path, etcdSegment)
 		made <- etcdSpare{f, err}
 	}()
 }
@@ -150,7 +162,7 @@ func (l *etcdLog) write(messages []raftpb.Message, compacted uint64) error {
 		return nil
 	}
 	l.fsyncs++
-	return unix.Fdatasync(int(l.file.Fd()))
+	return l.file.SyncData()
 }
 
 // etcdRecordHeader is how long a record without entries is.
@@ -207,11 +219,16 @@ func (l *etcdLog) close() error {
 	return err
 }
 
+// emptyFile makes a file that grows as it is written, like those of Paxon's defaults without fsync.
+func emptyFile(fs vfs.FS, path string, _ int64) (vfs.File, error) {
+	return fs.Create(path, vfs.WriteCategoryUnspecified)
+}
+
 // zeroFile makes a file as Paxon's log overwrites them. Its zeros are forced even where nothing else is, or
 // they are written behind the back of the load.
-func zeroFile(path string, size int64) (*os.File, error) {
-	if err := storage.Fill(vfs.Default, path, size); err != nil {
+func zeroFile(fs vfs.FS, path string, size int64) (vfs.File, error) {
+	if err := storage.Fill(fs, path, size); err != nil {
 		return nil, err
 	}
-	return os.OpenFile(path, os.O_RDWR, 0)
+	return fs.OpenReadWrite(path, vfs.WriteCategoryUnspecified)
 }

@@ -8,10 +8,10 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
@@ -55,7 +55,7 @@ func reopenEtcdLog(dir string, force bool, into *etcdStorage) (*etcdLog, error) 
 
 // readEtcdFile opens a file, and reads up to its zeros, or up to the records of its previous use.
 func readEtcdFile(path string) (f etcdRead, err error) {
-	if f.file, err = os.OpenFile(path, os.O_RDWR, 0); err != nil {
+	if f.file, err = vfs.Default.OpenReadWrite(path, vfs.WriteCategoryUnspecified); err != nil {
 		return f, err
 	}
 	le, in := binary.LittleEndian, bufio.NewReader(f.file)

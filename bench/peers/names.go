@@ -11,6 +11,8 @@ func titleOf(system string) string {
 		return "etcd/raft (our driver)"
 	case "etcd-packed":
 		return "etcd/raft (our driver, packed)"
+	case "etcd-keeping":
+		return "etcd/raft (packed, keeps its log)"
 	case "etcd-ready":
 		return "etcd/raft (documented driver)"
 	case "hashicorp":

@@ -62,6 +62,7 @@ func systems() []System {
 		paxonSystem{defaults: true},
 		etcdSystem{},
 		etcdSystem{packs: true},
+		etcdSystem{packs: true, keeps: true},
 		etcdReadySystem{},
 		hashicorpSystem{},
 		hashicorpSystem{memory: true},
@@ -131,7 +132,7 @@ func (d described) Describe() bench.SystemInfo {
 	}
 	switch s := d.driver.(type) {
 	case etcdSystem:
-		info.Faults = true
+		info.Faults = !s.keeps
 	case hashicorpSystem:
 		info.Faults = !s.memory
 	case natsSystem:
