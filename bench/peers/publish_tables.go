@@ -64,18 +64,19 @@ func byLoad(r bench.Report, columns ...column) string {
 		}
 		systems[load][nameOf(p.Setting)] = p
 	}
-	text := "| in flight |"
+	var b strings.Builder
+	b.WriteString("| in flight |")
 	for _, c := range columns {
-		text += " " + c.title + " |"
+		b.WriteString(" " + c.title + " |")
 	}
-	text += "\n| --- |" + strings.Repeat(" --: |", len(columns))
+	b.WriteString("\n| --- |" + strings.Repeat(" --: |", len(columns)))
 	for _, load := range loads {
-		text += "\n| " + load + " |"
+		b.WriteString("\n| " + load + " |")
 		for _, c := range columns {
-			text += " " + c.cell(systems[load]) + " |"
+			b.WriteString(" " + c.cell(systems[load]) + " |")
 		}
 	}
-	return text + "\n"
+	return b.String() + "\n"
 }
 
 func rateOf(r bench.Repetition) float64 { return r.PerSecond }
@@ -127,7 +128,11 @@ func leads(r bench.Report) []column {
 		}
 	}
 	rate := func(at map[string]bench.Point) string { return rounded(median(at[oursByDefault], rateOf), 2) }
-	return []column{{"messages/s, defaults", rate}, {"ratio", lead(oursByDefault)}, {"ratio, tuned", lead(ours)}}
+	return []column{
+		{"messages/s, defaults", rate},
+		{"ratio", lead(oursByDefault)},
+		{"ratio, tuned", lead(ours)},
+	}
 }
 
 func headline(r bench.Report) string { return byLoad(r, leads(r)...) }
