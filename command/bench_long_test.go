@@ -34,6 +34,7 @@ func TestBenchFiles(t *testing.T) {
 		assert.Equal(t, bench.Setting{
 			Processes: 2, Variant: "crash-stop", Volatile: true, InProcess: true, Window: 1, Batch: 1,
 			At: []bench.At{bench.AtAll, bench.AtOther}[i], Size: 1000, Rate: 2000, Poisson: true,
+			Storage: bench.DefaultStorage,
 		}, line.Setting)
 		require.Len(t, line.Repetitions, 2)
 		assert.Positive(t, line.Repetitions[1].Messages)

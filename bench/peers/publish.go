@@ -30,6 +30,9 @@ func publishedSettings() (all []bench.Setting) {
 		{Size: 128, Outstanding: 512, Callers: true},
 	} {
 		systems := []string{oursByDefault, ours, "etcd", "etcd-packed"}
+		if load.Outstanding == 1 {
+			systems = systems[:3] // There is nothing to pack.
+		}
 		if load.Outstanding == 1 || load.Outstanding == 512 {
 			systems = append(systems, "hashicorp", "dragonboat")
 		}
@@ -51,7 +54,7 @@ func newPublishCommand() *cobra.Command {
 		Long: `Measure the published comparison, replace ` + publishedFile + `, and make the
 tables of README.md and docs/benchmarks.md from that file. Nothing else should run on the machine.
 
-After Ctrl-C or a failure, the terminal has what was measured, and no file is changed.`,
+After Ctrl-C or a failure, the files have what was measured, provided that each point has a result.`,
 		Example: "  go run -buildvcs=true . publish\n  go run . publish --tables-only",
 		Args:    noArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -65,16 +68,10 @@ After Ctrl-C or a failure, the terminal has what was measured, and no file is ch
 			if again && slices.ContainsFunc(measuring, c.Flags().Changed) {
 				return &usageError{errors.New("--tables-only measures nothing: expected no flag but --clone")}
 			}
-			if !again {
-				if err := publish(c, config, root); err != nil {
-					return err
-				}
+			if again {
+				return writePages(root)
 			}
-			pages, err := publishedPages(root)
-			for path, text := range pages {
-				err = errors.Join(err, output.WriteBytes(path, output.Public, []byte(text)))
-			}
-			return err
+			return publish(c, config, root)
 		},
 	}
 	addTimeFlags(c, &config)
@@ -87,6 +84,7 @@ After Ctrl-C or a failure, the terminal has what was measured, and no file is ch
 // point, with a value for each round.
 type row struct {
 	bench.Setting
+	Rounds    []int     `json:"rounds"` // Those with a result.
 	PerSecond []float32 `json:"messagesPerSecond"`
 	P50       []float32 `json:"latencyP50Seconds"`
 	P99       []float32 `json:"latencyP99Seconds"`
@@ -97,18 +95,30 @@ type row struct {
 	Limit     float32 `json:"messagesPerSecondForcedByMajority"`
 }
 
-// publish measures, and replaces publishedFile if every repetition has a result.
+// publish measures, and replaces publishedFile and the tables if every point has a result.
 func publish(c *cobra.Command, config bench.Config, root string) error {
 	if bench.HostOf(config.Dir).Commit == "unknown" {
 		return &usageError{errors.New("this build has no commit: expected -buildvcs=true in a clone")}
 	}
 	report, err := measureAll(c, config)
-	if err != nil {
+	if len(report.Points) < len(config.Settings) {
 		return err
 	}
+	return errors.Join(err, writePublished(filepath.Join(root, publishedFile), report), writePages(root))
+}
+
+func writePages(root string) error {
+	pages, err := publishedPages(root)
+	for path, text := range pages {
+		err = errors.Join(err, output.WriteBytes(path, output.Public, []byte(text)))
+	}
+	return err
+}
+
+func writePublished(path string, report bench.Report) error {
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
-	err = encoder.Encode(report.Conditions)
+	err := encoder.Encode(report.Conditions)
 	for _, p := range report.Points {
 		r := row{
 			Setting: p.Setting, Limit: float32(p.Limits.Rate.Median),
@@ -116,6 +126,7 @@ func publish(c *cobra.Command, config bench.Config, root string) error {
 		}
 		for _, one := range p.Repetitions {
 			r.PerSecond, r.CPU = append(r.PerSecond, float32(one.PerSecond)), append(r.CPU, float32(one.CPU))
+			r.Rounds = append(r.Rounds, one.Round)
 			r.P50, r.P99 = append(r.P50, float32(one.P50)), append(r.P99, float32(one.P99))
 		}
 		err = errors.Join(err, encoder.Encode(r))
@@ -123,7 +134,7 @@ func publish(c *cobra.Command, config bench.Config, root string) error {
 	if err != nil {
 		return err
 	}
-	return output.WriteBytes(filepath.Join(root, publishedFile), output.Public, text.Bytes())
+	return output.WriteBytes(path, output.Public, text.Bytes())
 }
 
 // readPublished returns the report with the figures that publishedFile keeps.
@@ -139,14 +150,14 @@ func readPublished(path string) (report bench.Report, err error) {
 		p := bench.Point{Setting: r.Setting}
 		p.Limits.ForcedWrite.Median, p.Limits.RoundTrip.Median = float64(r.Forced), float64(r.RoundTrip)
 		p.Limits.Rate.Median = float64(r.Limit)
-		for i := range min(len(r.PerSecond), len(r.P50), len(r.P99), len(r.CPU)) {
+		for i := range min(len(r.Rounds), len(r.PerSecond), len(r.P50), len(r.P99), len(r.CPU)) {
 			p.Repetitions = append(p.Repetitions, bench.Repetition{
 				PerSecond: float64(r.PerSecond[i]), P50: float64(r.P50[i]), P99: float64(r.P99[i]),
-				CPU: float64(r.CPU[i]),
+				CPU: float64(r.CPU[i]), Round: r.Rounds[i],
 			})
 		}
-		if err == nil && len(p.Repetitions) != max(1, report.Conditions.Repeat) {
-			err = fmt.Errorf("%v has %d rounds", p.Setting, len(p.Repetitions))
+		if err == nil && len(p.Repetitions) != max(1, len(r.Rounds)) {
+			err = fmt.Errorf("%v lacks figures", p.Setting)
 		}
 		report.Points = append(report.Points, p)
 	}

@@ -148,6 +148,9 @@ func details(r bench.Report) string {
 		c.Commit[:min(12, len(c.Commit))]+c.Commit[min(40, len(c.Commit)):],
 		c.Cores, c.CPU, c.Kernel, c.FileSystem, c.Journal, c.Go, c.LoadAverage, 100*c.Steal,
 		rounded(limits.ForcedWrite.Median*1e6, 2), rounded(limits.RoundTrip.Median*1e6, 2))
+	if c.Missing > 0 {
+		text += fmt.Sprintf("The run is incomplete: %d of its repetitions have no result.\n\n", c.Missing)
+	}
 	text += "This table has the rate of Paxon's defaults, and the ratios to the best rival:\n\n"
 	text += byLoad(r, append(leads(r),
 		column{"best rival", func(at map[string]bench.Point) string {

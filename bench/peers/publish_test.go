@@ -29,7 +29,7 @@ func TestHeadline(t *testing.T) {
 		p := bench.Point{Setting: under(load, system)}
 		for round := range 6 {
 			rate := rates[round%len(rates)] / float64(round+1)
-			p.Repetitions = append(p.Repetitions, bench.Repetition{PerSecond: rate})
+			p.Repetitions = append(p.Repetitions, bench.Repetition{Round: round + 1, PerSecond: rate})
 		}
 		r.Points = append(r.Points, p)
 	}
@@ -42,6 +42,10 @@ func TestHeadline(t *testing.T) {
 	add(callers, oursByDefault, 2400)
 	add(callers, ours, 1200, 4800)
 	add(callers, "etcd", 2400)
+	path := filepath.Join(t.TempDir(), "results")
+	require.NoError(t, writePublished(path, r))
+	r, err := readPublished(path)
+	require.NoError(t, err)
 	assert.Equal(t, `| in flight | messages/s, defaults | ratio | ratio, tuned |
 | --- | --: | --: | --: |
 | 8,192 | 1,200,000 | 0.50 (0.50–0.50) behind | 2.00 (2.00–2.00) ahead |
