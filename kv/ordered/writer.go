@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"paxon/internal/wait"
 	"paxon/kv"
 	"paxon/kv/ordered/internal/items"
 	"paxon/kv/ordered/internal/queue"
@@ -27,7 +28,8 @@ type writer struct {
 
 	mu    sync.Mutex
 	inbox inbox
-	err   error // Why the goroutine has ended.
+	crowd wait.Crowd // Of the requests.
+	err   error      // Why the goroutine has ended.
 }
 
 type inbox struct {
@@ -57,6 +59,7 @@ func (w *writer) begin(ctx context.Context, steps []kv.Step) (end func() ([]kv.O
 	}
 	if w.err == nil {
 		in.requests = append(in.requests, r)
+		w.crowd.Came()
 	} else {
 		r.End(w.err)
 	}
@@ -113,6 +116,7 @@ func (w *writer) run(replica *machine.Replica[*items.State]) {
 	w.serving.Store(true)
 	var spare inbox
 	for replica.Err() == nil {
+		w.gather()
 		now := time.Now()
 		spare = w.take(spare, now)
 		w.send(replica, w.queue.Ready(now))
@@ -132,6 +136,14 @@ func (w *writer) run(replica *machine.Replica[*items.State]) {
 	w.serving.Store(false)
 	w.take(spare, time.Now())
 	w.queue.Fail(replica.Err())
+}
+
+// gather lets the callers that are ready to run add their requests first.
+func (w *writer) gather() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.crowd.Gather(&w.mu)
+	w.crowd.Taken()
 }
 
 // take hands the inbox to the queue. It swaps the inbox for an empty one, and returns its memory.
