@@ -30,8 +30,9 @@ type group struct {
 // startTime bounds how long members take until they serve.
 const startTime = 30 * time.Second
 
-// open starts members at the places of a layout, and has the first of them lead.
-func open(ctx context.Context, p tables.Places, t tables.Timing) (g *group, err error) {
+// open starts members at the places of a layout, and has the first of them lead. Unless they are linked,
+// they reach each other directly.
+func open(ctx context.Context, p tables.Places, t tables.Timing, linked bool) (g *group, err error) {
 	g = &group{
 		links: tables.NewLinks(), members: make([]*embed.Etcd, len(p.Region)),
 		clients: make([]*clientv3.Client, len(p.Region)),
@@ -52,9 +53,11 @@ func open(ctx context.Context, p tables.Places, t tables.Timing) (g *group, err 
 	if err != nil {
 		return g, err
 	}
-	advertised, err := g.link(p, peers)
-	if err != nil {
-		return g, err
+	advertised := peers
+	if linked {
+		if advertised, err = g.link(p, peers); err != nil {
+			return g, err
+		}
 	}
 	for i := range g.members {
 		c := config(i, p.Dir, t, peers[i], clients[i], advertised)

@@ -27,7 +27,7 @@ func (p peer) Open(ctx context.Context, l tables.Layout, t tables.Timing) (c tab
 
 // OpenPlaces implements tables.PlacesPeer.
 func (peer) OpenPlaces(ctx context.Context, p tables.Places, t tables.Timing) (all tables.Group, err error) {
-	g, err := open(ctx, p, t)
+	g, err := open(ctx, p, t, true)
 	if err != nil {
 		return all, err
 	}

@@ -22,11 +22,12 @@ type store struct {
 	value     string
 }
 
-// OpenStore implements tables.Peer. The links have no delay, and etcd has its default time-outs.
+// OpenStore implements tables.Peer. As in `paxon kv`, no link lies between the members. Etcd has its default
+// time-outs.
 func (peer) OpenStore(ctx context.Context, dir string) (tables.Store, error) {
 	here := tables.Layout{Dir: dir, RoundTrip: func(int, int) time.Duration { return 0 }}
 	timing := tables.Timing{Heartbeat: 100 * time.Millisecond, Election: time.Second}
-	g, err := open(ctx, here.Places(), timing)
+	g, err := open(ctx, here.Places(), timing, false)
 	if err != nil {
 		return nil, err
 	}
