@@ -23,6 +23,7 @@ type etcdStore struct {
 
 	mu      sync.Mutex
 	next    chan struct{}            // The reads that wait for the next ReadIndex, nil if there are none.
+	readers int                      // How many they are.
 	writes  []raftpb.Entry           // Not proposed yet.
 	count   int                      // The commands in them.
 	writers map[uint64]chan struct{} // By their value. A token says that the write may be lost.
@@ -61,13 +62,13 @@ func openEtcdReading(ctx context.Context, s bench.Setup, o raft.ReadOnlyOption) 
 // Read implements machines.Store.
 func (e *etcdStore) Read(ctx context.Context, key uint64) (uint64, error) {
 	e.mu.Lock()
-	first := e.next == nil
-	if first {
-		e.next = make(chan struct{})
+	if e.next == nil {
+		e.next, e.readers = make(chan struct{}), 0
 	}
-	done := e.next
+	e.readers++
+	done, count := e.next, e.readers
 	e.mu.Unlock()
-	if err := e.await(ctx, first, done); err != nil {
+	if err := e.await(ctx, count, done); err != nil {
 		return 0, err
 	}
 	return e.table.Get(key), nil
@@ -83,15 +84,16 @@ func (e *etcdStore) Write(ctx context.Context, command []byte) error {
 	last := &e.writes[len(e.writes)-1]
 	last.Data = appendPacked(last.Data, command)
 	e.count++
-	tells := e.count&(e.count-1) == 0 // Of the first write, and then of each doubling, for the crowd.
+	count := e.count
 	e.writers[machines.ValueOf(command)] = done
 	e.mu.Unlock()
-	return e.await(ctx, tells, done)
+	return e.await(ctx, count, done)
 }
 
-// await waits for the end of a call. With tells, it first asks for a turn.
-func (e *etcdStore) await(ctx context.Context, tells bool, done <-chan struct{}) error {
-	if tells {
+// await waits for the end of a call, which has brought its batch to count calls. The first one asks for a
+// turn, and each doubling lets the loop gather further.
+func (e *etcdStore) await(ctx context.Context, count int, done <-chan struct{}) error {
+	if count&(count-1) == 0 {
 		e.inbox.call()
 	}
 	select {
