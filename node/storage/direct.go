@@ -8,8 +8,8 @@ import (
 )
 
 const (
-	// bulkBytes is the size from which a force counts as large, so that new files are reserved. Smaller forces
-	// seldom need a new file. Their bytes stay in the page cache, for readers of the history.
+	// bulkBytes is the size from which a force counts as large, so that new files are reserved. Smaller
+	// forces seldom need a new file. Their bytes stay in the page cache, for readers of the history.
 	bulkBytes = 2 << 10
 	// bareBytes is the usual size of writes from which no zeros are written ahead. A force into reserved room
 	// must also write the file's metadata. That takes about as long as to write so many zeros.
