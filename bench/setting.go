@@ -20,13 +20,28 @@ const (
 	AtAll    At = "all"    // Every process.
 )
 
+// Storage says how Paxon keeps its log.
+type Storage string
+
+// The values of Storage.
+const (
+	// DefaultStorage keeps the whole history, and makes the files of the log under load.
+	DefaultStorage Storage = "defaults"
+	// TunedStorage retains 32 MiB of the history, as the drivers of other systems do, and makes the files of
+	// the log before the load.
+	TunedStorage Storage = "tuned"
+)
+
 // Setting is one point to measure: a cluster, and a load on it.
 type Setting struct {
 	Processes int `json:"processes"` // 1 to MaxProcesses, all of them new.
-	// System is another system that Config.Peers has, "" for Paxon. It has no Variant, Window and Batch.
+	// System is another system that Config.Peers has, "" for Paxon. It has no Variant, Storage, Window
+	// and Batch.
 	System string `json:"system,omitempty"`
 	// Variant is the name of a variant in Config.Catalog; "" is the default.
 	Variant string `json:"variant"`
+	// Storage is that of Paxon. For "", Run sets TunedStorage with Config.Prepare, and else DefaultStorage.
+	Storage Storage `json:"storage,omitempty"`
 	// Fsync says that the storage calls fsync. It must be false for a variant that stores nothing, and
 	// true for one with shared disks.
 	Fsync bool `json:"fsync"`
@@ -54,6 +69,9 @@ type Setting struct {
 	// spread over the broadcasters and over time. One of the two is 0.
 	Outstanding int     `json:"outstanding,omitempty"`
 	Rate        float64 `json:"ratePerSecond,omitempty"`
+	// Callers gives each outstanding message a goroutine that makes one blocking call at a time. Otherwise
+	// one goroutine submits all that there is room for.
+	Callers bool `json:"callers,omitempty"`
 	// Poisson has the messages of an open loop due like those of many independent clients, and not evenly.
 	Poisson bool `json:"poisson,omitempty"`
 	// Fault happens in the middle of the measured time, "" for an undisturbed measurement of speed. The load
@@ -106,10 +124,13 @@ func (s Setting) mostOutstanding() int {
 	return s.Outstanding
 }
 
-// Load returns a short name of the load: "C=64" or "rate=1000".
+// Load returns a short name of the load: "C=64", "callers=64" or "rate=1000".
 func (s Setting) Load() string {
 	if s.Rate > 0 {
 		return "rate=" + strconv.FormatFloat(s.Rate, 'f', -1, 64)
+	}
+	if s.Callers {
+		return fmt.Sprintf("callers=%d", s.Outstanding)
 	}
 	return fmt.Sprintf("C=%d", s.Outstanding)
 }
@@ -128,7 +149,7 @@ func (s Setting) String() string {
 		return fmt.Sprintf("system=%s fsync=%s size=%d %s", s.System, onOff(s.Fsync), s.Size, s.Load())
 	}
 	return fmt.Sprintf("processes=%d variant=%s fsync=%s window=%d batch=%d at=%s size=%d %s%s",
-		s.Processes, s.Variant, onOff(s.Fsync), s.Window, s.Batch, s.At, s.Size, s.Load(),
+		s.Processes, s.who(), onOff(s.Fsync), s.Window, s.Batch, s.At, s.Size, s.Load(),
 		map[bool]string{true: " in-process"}[s.InProcess]+map[bool]string{true: " tls"}[s.TLS])
 }
 
@@ -159,6 +180,7 @@ func (s Setting) broadcasters(leader process.ID) []process.ID {
 type Dimensions struct {
 	Processes    []int
 	Variants     []string
+	Storages     []Storage
 	Fsync        []bool
 	Windows      []uint64
 	Batches      []int
@@ -166,6 +188,7 @@ type Dimensions struct {
 	At           []At
 	Sizes        []int
 	Outstandings []int     // Closed loops,
+	Callers      []int     // those of blocking callers,
 	Rates        []float64 // and open ones after them.
 	Poisson      bool      // See Setting.
 	InProcess    bool
@@ -181,6 +204,7 @@ func (d Dimensions) Settings() []Setting {
 	all := []Setting{{InProcess: d.InProcess, TLS: d.TLS}}
 	all = product(all, d.Processes, func(s *Setting, n int) { s.Processes = n })
 	all = product(all, d.Variants, func(s *Setting, v string) { s.Variant = v })
+	all = product(all, d.Storages, func(s *Setting, kept Storage) { s.Storage = kept })
 	all = product(all, d.Fsync, func(s *Setting, on bool) { s.Fsync = on })
 	all = product(all, d.Windows, func(s *Setting, w uint64) { s.Window = w })
 	all = product(all, d.Batches, func(s *Setting, b int) { s.Batch = b })
@@ -188,20 +212,24 @@ func (d Dimensions) Settings() []Setting {
 	all = product(all, d.At, func(s *Setting, at At) { s.At = at })
 	all = product(all, d.Sizes, func(s *Setting, n int) { s.Size = n })
 	all = product(all, d.loads(), func(s *Setting, l amount) {
-		s.Outstanding, s.Rate, s.Poisson = l.c, l.rate, d.Poisson && l.rate > 0
+		s.Outstanding, s.Callers, s.Rate, s.Poisson = l.c, l.callers, l.rate, d.Poisson && l.rate > 0
 	})
 	return distinct(all, d.Catalog)
 }
 
-// amount is a load of one of both kinds.
+// amount is a load of any kind.
 type amount struct {
-	c    int
-	rate float64
+	c       int
+	callers bool
+	rate    float64
 }
 
 func (d Dimensions) loads() (all []amount) {
 	for _, c := range d.Outstandings {
 		all = append(all, amount{c: c})
+	}
+	for _, c := range d.Callers {
+		all = append(all, amount{c: c, callers: true})
 	}
 	for _, r := range d.Rates {
 		all = append(all, amount{rate: r})

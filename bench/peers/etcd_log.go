@@ -11,7 +11,6 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"go.etcd.io/raft/v3/raftpb"
-	"golang.org/x/sys/unix"
 
 	"paxon/node/storage"
 )
@@ -32,8 +31,10 @@ const (
 type etcdLog struct {
 	dir   string
 	force bool
+	// keeps says that no file is used again. After the first one, files are made as Paxon's under load.
+	keeps bool
 
-	file   *os.File
+	file   vfs.File
 	number uint64 // Of files begun.
 	made   int    // Files.
 	offset int64
@@ -41,27 +42,34 @@ type etcdLog struct {
 	older  []etcdFile
 	spare  chan etcdSpare // Holds a file that is being made, nil if none is.
 	buf    []byte
+
+	state  raftpb.HardState // The latest. The next record has it.
+	fsyncs int
 }
 
 // etcdFile is a file that is full.
 type etcdFile struct {
-	file *os.File
+	file vfs.File
 	last uint64 // The highest index in it.
 }
 
 type etcdSpare struct {
-	file *os.File
+	file vfs.File
 	err  error
 }
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli) //nolint:gochecknoglobals // A constant.
 
 func openEtcdLog(dir string, force bool) (*etcdLog, error) {
-	l := &etcdLog{dir: dir, force: force}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
+	return (&etcdLog{dir: dir, force: force}).open(etcdFiles)
+}
+
+// open makes the first files.
+func (l *etcdLog) open(files int) (*etcdLog, error) {
+	if err := os.MkdirAll(l.dir, 0o700); err != nil {
 		return nil, err
 	}
-	for range etcdFiles {
+	for range files {
 		if err := l.begin(0); err != nil {
 			return nil, errors.Join(err, l.close())
 		}
@@ -89,7 +97,7 @@ func (l *etcdLog) begin(compacted uint64) error {
 
 // reusable says whether all that is in the oldest file is compacted.
 func (l *etcdLog) reusable(compacted uint64) bool {
-	return len(l.older) > 0 && l.older[0].last < compacted
+	return !l.keeps && len(l.older) > 0 && l.older[0].last < compacted
 }
 
 // prepare begins to make a file if none is being made.
@@ -101,23 +109,31 @@ func (l *etcdLog) prepare() {
 	l.spare = made
 	l.made++
 	path := filepath.Join(l.dir, fmt.Sprintf("%06d.wal", l.made))
+	create := zeroFile
+	switch {
+	case l.keeps && !l.force:
+		create = emptyFile
+	case l.keeps && l.made > 1:
+		create = storage.Allocate
+	}
 	go func() {
-		f, err := zeroFile(path, etcdSegment)
+		f, err := create(vfs.Default, path, etcdSegment)
 		made <- etcdSpare{f, err}
 	}()
 }
 
-// write writes what messages to the append thread carry, and forces it if one of them has responses.
-func (l *etcdLog) write(messages []raftpb.Message, compacted uint64) error {
-	answers := slices.ContainsFunc(messages, func(m raftpb.Message) bool {
-		return len(m.Responses) > 0
+// needs says whether messages have something that must be durable. As in raft.MustSync, a new commit index
+// alone need not be: a member learns it again after a restart.
+func (l *etcdLog) needs(messages []raftpb.Message) bool {
+	return slices.ContainsFunc(messages, func(m raftpb.Message) bool {
+		return len(m.Entries) > 0 || m.Term != 0 && (m.Term != l.state.Term || m.Vote != l.state.Vote)
 	})
-	return l.writeAll(messages, answers, compacted)
 }
 
-// writeAll writes the entries and states of messages, with one write and at most one fsync. Entries below
-// compacted are not needed any more.
-func (l *etcdLog) writeAll(messages []raftpb.Message, force bool, compacted uint64) error {
+// write makes the entries and states of messages durable, with one write and one fsync. A commit index alone
+// waits for the next record. Entries below compacted are not needed any more.
+func (l *etcdLog) write(messages []raftpb.Message, compacted uint64) error {
+	compacted = max(compacted, 1) // The first entry is 2. So files that were never written are free.
 	if l.offset > 0 && l.offset+recordBytes(messages) > etcdSegment {
 		if err := l.begin(compacted); err != nil {
 			return err
@@ -125,24 +141,28 @@ func (l *etcdLog) writeAll(messages []raftpb.Message, force bool, compacted uint
 	}
 	l.buf = l.buf[:0]
 	for i := range messages {
-		m := &messages[i]
-		if len(m.Entries) > 0 || m.Term != 0 {
-			l.record(m)
+		m, needed := &messages[i], l.needs(messages[i:i+1])
+		if m.Term != 0 {
+			l.state = raftpb.HardState{Term: m.Term, Vote: m.Vote, Commit: m.Commit}
+		}
+		if needed {
+			l.record(m.Entries)
 		}
 	}
-	if len(l.buf) > 0 {
-		if _, err := l.file.WriteAt(l.buf, l.offset); err != nil {
-			return err
-		}
-		l.offset += int64(len(l.buf))
-	}
-	if l.offset > etcdSegment/2 && !l.reusable(compacted) {
-		l.prepare()
-	}
-	if !l.force || !force {
+	if len(l.buf) == 0 {
 		return nil
 	}
-	return unix.Fdatasync(int(l.file.Fd()))
+	if _, err := l.file.WriteAt(l.buf, l.offset); err != nil {
+		return err
+	}
+	if l.offset += int64(len(l.buf)); l.offset > etcdSegment/2 && !l.reusable(compacted) {
+		l.prepare()
+	}
+	if !l.force {
+		return nil
+	}
+	l.fsyncs++
+	return l.file.SyncData()
 }
 
 // etcdRecordHeader is how long a record without entries is.
@@ -161,20 +181,20 @@ func recordBytes(messages []raftpb.Message) int64 {
 }
 
 // record adds a record to what is written next.
-func (l *etcdLog) record(m *raftpb.Message) {
+func (l *etcdLog) record(entries []raftpb.Entry) {
 	le := binary.LittleEndian
 	at := len(l.buf)
 	l.buf = append(l.buf, make([]byte, 8)...)
 	first := uint64(0)
-	if len(m.Entries) > 0 {
-		first = m.Entries[0].Index
-		l.last = m.Entries[len(m.Entries)-1].Index
+	if len(entries) > 0 {
+		first = entries[0].Index
+		l.last = entries[len(entries)-1].Index
 	}
-	for _, n := range [...]uint64{l.number, m.Term, m.Vote, m.Commit, first} {
+	for _, n := range [...]uint64{l.number, l.state.Term, l.state.Vote, l.state.Commit, first} {
 		l.buf = le.AppendUint64(l.buf, n)
 	}
-	for i := range m.Entries {
-		l.buf = appendEntry(l.buf, &m.Entries[i])
+	for i := range entries {
+		l.buf = appendEntry(l.buf, &entries[i])
 	}
 	body := l.buf[at+8:]
 	le.PutUint32(l.buf[at:], crc32.Checksum(body, castagnoli))
@@ -199,11 +219,16 @@ func (l *etcdLog) close() error {
 	return err
 }
 
+// emptyFile makes a file that grows as it is written, like those of Paxon's defaults without fsync.
+func emptyFile(fs vfs.FS, path string, _ int64) (vfs.File, error) {
+	return fs.Create(path, vfs.WriteCategoryUnspecified)
+}
+
 // zeroFile makes a file as Paxon's log overwrites them. Its zeros are forced even where nothing else is, or
 // they are written behind the back of the load.
-func zeroFile(path string, size int64) (*os.File, error) {
-	if err := storage.Fill(vfs.Default, path, size); err != nil {
+func zeroFile(fs vfs.FS, path string, size int64) (vfs.File, error) {
+	if err := storage.Fill(fs, path, size); err != nil {
 		return nil, err
 	}
-	return os.OpenFile(path, os.O_RDWR, 0)
+	return fs.OpenReadWrite(path, vfs.WriteCategoryUnspecified)
 }

@@ -8,10 +8,10 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
@@ -46,6 +46,7 @@ func reopenEtcdLog(dir string, force bool, into *etcdStorage) (*etcdLog, error) 
 	if err != nil {
 		return nil, errors.Join(err, l.close())
 	}
+	l.state = into.state
 	newest := files[len(files)-1]
 	l.older = l.older[:len(l.older)-1]
 	l.file, l.last, l.number, l.offset = newest.file, newest.last, max(1, newest.number), newest.length
@@ -54,7 +55,7 @@ func reopenEtcdLog(dir string, force bool, into *etcdStorage) (*etcdLog, error) 
 
 // readEtcdFile opens a file, and reads up to its zeros, or up to the records of its previous use.
 func readEtcdFile(path string) (f etcdRead, err error) {
-	if f.file, err = os.OpenFile(path, os.O_RDWR, 0); err != nil {
+	if f.file, err = vfs.Default.OpenReadWrite(path, vfs.WriteCategoryUnspecified); err != nil {
 		return f, err
 	}
 	le, in := binary.LittleEndian, bufio.NewReader(f.file)

@@ -9,6 +9,10 @@ func titleOf(system string) string {
 		return "Paxon (defaults)"
 	case "etcd":
 		return "etcd/raft (our driver)"
+	case "etcd-packed":
+		return "etcd/raft (our driver, packed)"
+	case "etcd-keeping":
+		return "etcd/raft (packed, keeps its log)"
 	case "etcd-ready":
 		return "etcd/raft (documented driver)"
 	case "hashicorp":
