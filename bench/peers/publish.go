@@ -33,6 +33,9 @@ func publishedSettings() (all []bench.Setting) {
 		if load.Outstanding == 1 {
 			systems = systems[:3] // There is nothing to pack.
 		}
+		if load.Outstanding*load.Size >= 256<<10 { // New disk blocks bound the defaults.
+			systems = append(systems, "etcd-keeping")
+		}
 		if load.Outstanding == 1 || load.Outstanding == 512 {
 			systems = append(systems, "hashicorp", "dragonboat")
 		}
