@@ -19,17 +19,24 @@ func newExploreCommand(p cli.Program) *cobra.Command {
 	o := explorecmd.Options{Program: p}
 	c := &cobra.Command{
 		Use:   "explore",
-		Short: "Check a variant in every state that it can reach within bounds",
-		Long: `Search all states that a few processes can reach, with every message, crash,
-fsync and timer at every possible time. The flags bound the search: how many
-proposals, rounds and crashes there are. Every property is checked in each
-state. A lost message is one that never arrives.
+		Short: "Model-check a variant, within bounds",
+		Long: `Model-check a variant, within bounds. The search visits all states that a few
+processes can reach, with every delay, loss and duplicate of a message. The flags
+set the bounds: how many proposals, rounds and crashes there are, and whether
+timers fire. Every safety property is checked in each state.
 
-The result is "complete", or says at which bound the search was cut. It names
-the parts that ran, and the properties that were checked. No search runs Ω or the
-leader election. The search is breadth-first, so the violation that it finds
-takes the fewest steps. It leaves a folder with these steps, their trace and
-diagram, and a test.
+Without bounds, consensus gets two searches with two proposers and one round. The
+first has no crash. The second has a crash and a restart, and ends early. No
+timer fires in either.
+
+The result is "complete", or says where the search was cut. It has the bounds,
+what they leave out, and the flags that go further. It names the parts that ran,
+the types of message that were never sent, and the properties that were checked.
+docs/properties.md explains these. No search runs the failure detector, the leader
+election, or the catch-up on ordered links.
+
+The search is breadth-first, so the violation that it finds takes the fewest
+steps. It leaves a folder with these steps, their trace and diagram, and a test.
 
 To save time and memory, the search merges states that differ in nothing that
 matters. docs/verification.md explains these reductions.
@@ -47,7 +54,7 @@ complete search that must happen in some run.`,
   paxon explore --variant fall --part broadcast --broadcasts 1,1 --elections 1,1 --instances 2
   paxon explore --part caspaxos --changes 'append,append;cas' --waits 1
 
-  # A replicated machine that fetches an image, and crashes at any step.
+  # A replicated machine that fetches a snapshot, and crashes at any step.
   paxon explore --part machine --scene fetch --machine durable --crashes 1 --recoveries 1
 
   # A process that lies, and leads three views.

@@ -4,7 +4,6 @@ package command
 
 import (
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -12,6 +11,7 @@ import (
 	"paxon/command/internal/cli"
 	"paxon/command/internal/shell"
 	"paxon/command/internal/simcmd"
+	"paxon/seasons"
 	"paxon/sim"
 	"paxon/sim/liar"
 )
@@ -52,17 +52,17 @@ some KiB. Half of these runs are twice as long, and have no fault but the absenc
 of one follower. The processes must then keep their leader, deliver as fast as the
 links allow, and get each byte about once. --links gives all runs one kind.
 
-Of the runs without edits, two in five (seeds 1, 4, 6, 9, 16 and so on) aim
-faults at recoveries. They cut a process off when it begins to lead, or is the
-first to know a decision. They restart processes then, and at rare types of
-message or record. They have up to twice as many broadcasts. --aim all or none
-changes that.
+Of the runs without membership changes, two in five (seeds 1, 4, 6, 9, 16 and so
+on) aim faults at recoveries. They cut a process off when it begins to lead, or
+is the first to know a decision. They restart processes then, and at rare types
+of message or record. They have up to twice as many broadcasts. --aim all or
+none changes that.
 
---joins gives every run the automatic edits of real processes. Machines join, as
-members or spares, lose their disks, and come back under their names. Pauses and
-single cut links outlast the time after which a member is replaced. With --part
-machine, these runs also have terms, slow newcomers, and newcomers that are too
-old. A violation leaves no folder: its seed repeats it.
+--joins gives every run the automatic membership changes of real processes.
+Machines join, as members or spares, lose their disks, and come back under their
+names. Pauses and single cut links outlast the time after which a member is
+replaced. With --part machine, these runs also have terms, slow newcomers, and
+newcomers that are too old. A violation leaves no folder: its seed repeats it.
 
 --liars makes processes of a Byzantine variant lie, also after the faults end.
 A liar drops, delays, replays and rewrites messages, and forges all that its key
@@ -78,11 +78,15 @@ print a table. The registers and consensus of a Byzantine variant do not run
 alone.
 
 --part machine runs a replicated state machine on the variant, with sessions,
-reads, images and lost files. It has three calls for each of --broadcasts.
+reads, snapshots and lost files. It has three calls for each of --broadcasts.
 
 --coverage counts how often rare situations occurred, and fails if one never did
 that should. It needs a thousand runs or more, of at least three processes and
 with all kinds of fault.
+
+A pass ends with the properties whose checks have run, and the types of message
+that no run has sent. docs/properties.md explains each property. In Go,
+sim.UsualConfig gives the same runs as this command without flags.
 
 The seed and the property of a violation are printed first. A panic of a part
 is a violation too. The run is then minimised, for about a minute at most, and
@@ -139,6 +143,7 @@ func newSimCommand(p cli.Program) *cobra.Command {
 }
 
 func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
+	usual := sim.UsualConfig(seasons.Variant{}, 0)
 	shell.AddProcessesFlag(f, &o.Processes, simcmd.MaxProcesses)
 	addVariantFlag(f, o.Program, &o.Variant)
 	f.Lookup("variant").Usage += "; all runs every variant in turn"
@@ -147,30 +152,31 @@ func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
 			"machine or all")
 	f.Uint64Var(&o.Seed, "seed", 0, "seed of the first run")
 	f.Uint64Var(&o.Seeds, "seeds", 1, "number of runs, each with the next seed")
-	f.Uint64Var(&o.Steps, "steps", 1_000_000,
+	f.Uint64Var(&o.Steps, "steps", usual.Steps,
 		"maximum number of events per run; a run that needs more has failed")
 	f.StringVar(&o.Faults, "faults", "all", "kinds of fault that runs may have: a `LIST` of "+
 		strings.Join(append(sim.FaultNames(), sim.UpsetNames()...), ",")+"; all or none")
 	f.StringVar(&o.Failover, "failover", string(sim.OddSeeds),
 		"the `SEEDS` whose runs have failover: odd, all or none")
-	f.StringVar(&o.Links, "links", string(sim.MixedLinks),
+	f.StringVar(&o.Links, "links", string(usual.Links),
 		"the `KIND` of links: plain, ordered, thin, uneven, or mixed for some runs of each")
-	f.StringVar(&o.Aim, "aim", string(sim.AimSome),
+	f.StringVar(&o.Aim, "aim", string(usual.Aim),
 		"the `SEEDS` whose runs aim faults at recoveries: some, all or none")
 	f.StringVar(&o.Trace, "trace", "", "write every event to `FILE`, as NDJSON; for a single run")
 	f.StringVar(&o.Out, "out", "", "write the folder of a violation to `DIR`, which must not exist "+
 		"(default violation-VARIANT-SEED)")
 	f.StringVar(&o.Replay, "replay", "", "run the schedule in `FILE` again, from the folder of a violation")
-	f.IntVar(&o.Broadcasts, "broadcasts", 24, "number of broadcasts per run")
-	f.IntVar(&o.Together, "together", 8, "maximum number of messages in one broadcast; 0 for one")
-	f.IntVar(&o.Edits, "edits", sim.DefaultEdits,
-		"maximum number of edits of the members, in every third run; 0 for none")
+	f.IntVar(&o.Broadcasts, "broadcasts", usual.Broadcasts, "number of broadcasts per run")
+	f.IntVar(&o.Together, "together", usual.Together, "maximum number of messages in one broadcast; 0 for one")
+	f.IntVar(&o.Edits, "edits", usual.Edits,
+		"maximum number of membership changes, in every third run; 0 for none")
 	f.BoolVar(&o.Joins, "joins", false,
-		"let machines join by name and as spares, and check the automatic edits; --duration becomes 1.2s")
+		"let machines join by name and as spares, and check the automatic membership changes; "+
+			"--duration becomes 1.2s")
 	f.IntVar(&o.Liars, "liars", 0, "number of processes that lie; for a Byzantine variant")
 	f.StringVar(&o.Lies, "lies", "all", "kinds of lie that runs may have: a `LIST` of "+
 		liar.Format(liar.Lies())+"; all, or none for twins only")
-	f.DurationVar(&o.Duration, "duration", 400*time.Millisecond, "virtual time with faults, per run")
+	f.DurationVar(&o.Duration, "duration", usual.Duration, "virtual time with faults, per run")
 	f.BoolVar(&o.Coverage, "coverage", false,
 		"count rare situations, and fail if one never occurred that should")
 }

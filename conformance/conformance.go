@@ -68,10 +68,11 @@ type Assumptions struct {
 	// Failover says which random runs have failover, hints, stops and pauses: those of odd seeds if it is
 	// empty. The suites of Ω, of leader election, of the broadcast and of machines use it.
 	Failover sim.Failing
-	// Links says which links the random runs of the broadcast and of machines have. If it is empty, they are
-	// sim.MixedLinks, or plain in runs with joins.
+	// Links says which links the random runs have: those of sim.UsualConfig if it is empty. The suites of
+	// registers and of consensus have links of their own.
 	Links sim.Linking
-	// Aim says which random runs of the broadcast aim faults at recoveries: sim.AimSome if it is empty.
+	// Aim says which random runs of the broadcast and of machines aim faults at recoveries: those of
+	// sim.UsualConfig if it is empty.
 	Aim sim.Aiming
 }
 

@@ -33,7 +33,7 @@ func Example_readme() {
 		return v
 	}
 	if v, err := seasons.Compose(flexible, multi.Season()); err == nil {
-		fmt.Println(v.Name, sim.Run(sim.DefaultConfig(v, 5), 1, nil).Violation) // flexible+multi <nil>
+		fmt.Println(v.Name, sim.Run(sim.UsualConfig(v, 5), 1, nil).Violation) // flexible+multi <nil>
 	}
 	// Output: flexible+multi <nil>
 }

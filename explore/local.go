@@ -309,6 +309,7 @@ func (x *search) intern(l *local, made ...any) *local {
 func (x *search) message(h *Host, to process.ID, body process.Message) uint32 {
 	hashes := x.hashes(h.self, to, h.incarnation, body)
 	id, _ := x.messages.intern(hashes[0], func(id uint32) *message {
+		x.sends(body)
 		return &message{id, hashes, h.self, to, h.incarnation, body}
 	})
 	return id

@@ -147,6 +147,8 @@ func (serves) Judge() process.Judge { return &catchingUp{} }
 // catchingUp is the judge of CatchingUp.
 type catchingUp struct{ next register.Instance }
 
+func (*catchingUp) Checks(process.Fact) []string { return []string{CatchingUp} }
+
 func (j *catchingUp) See(p process.ID, f process.Fact, fail func(property, format string, args ...any)) {
 	switch f := f.(type) {
 	case rests:

@@ -35,6 +35,9 @@ func (x *search) see(v *verdict, o uint32) *verdict {
 	for _, o := range slices.Backward(seen) {
 		p.See(x.observations.at(o).Observation)
 	}
+	if recorded, is := p.(interface{ Checked() []string }); is {
+		x.checks(recorded.Checked()...)
+	}
 	to := x.verdict(&verdict{from: v, via: o, violation: p.Violation()}, p)
 	if v.next == nil {
 		v.next = map[uint32]*verdict{}

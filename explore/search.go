@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"paxon/internal/scope"
 	"paxon/process"
 	"paxon/sim"
 )
@@ -59,8 +60,11 @@ type Result struct {
 	Schedule  []string
 	// Never has the marks of the model that no run showed.
 	Never []string
-	Time  time.Duration
-	Bytes uint64 // Memory in use at the end.
+	// Checked has the properties whose checks have run, and Sent the types of message that were sent. Both
+	// are sorted. A Model.Properties needs a method Checked() []string to appear there.
+	Checked, Sent []string
+	Time          time.Duration
+	Bytes         uint64 // Memory in use at the end.
 }
 
 // search is the state of a search.
@@ -90,10 +94,11 @@ type search struct {
 	depth       int
 	level       atomic.Pointer[level]
 
-	mu      sync.Mutex
-	found   []finding // Violations at the present depth.
-	twins   []twins
-	refused error // The first *UnsearchableError of a worker.
+	mu            sync.Mutex
+	found         []finding // Violations at the present depth.
+	twins         []twins
+	refused       error // The first *UnsearchableError of a worker.
+	checked, sent scope.Names
 }
 
 // finding is a violation, and the state in which it was seen.
@@ -188,6 +193,7 @@ func Run(ctx context.Context, c Config) (r Result, err error) {
 	r = Result{
 		States: x.visited.count(), Transitions: x.transitions.Load(), Depth: x.depth,
 		Locals: x.space.localStates(), Cut: cut, Time: time.Since(begun), Bytes: inUse(),
+		Checked: slices.Sorted(slices.Values(x.checked)), Sent: slices.Sorted(slices.Values(x.sent)),
 	}
 	for i, m := range c.Model.Sometimes {
 		if x.marks.Load()>>i&1 == 0 {
@@ -327,6 +333,24 @@ func (x *search) refuse(err error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.refused = cmp.Or(x.refused, err)
+}
+
+// checks records that the checks of some properties have run.
+func (x *search) checks(properties ...string) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	for _, p := range properties {
+		if x.config.Property == "" || p == x.config.Property {
+			x.checked.Add(p)
+		}
+	}
+}
+
+// sends records the type of a message.
+func (x *search) sends(body process.Message) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.sent.AddType(body)
 }
 
 // worker expands states.

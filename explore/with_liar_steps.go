@@ -160,6 +160,7 @@ func (s *liarStep) flush() {
 	for len(h.outbox) > 0 {
 		o := h.outbox[0]
 		h.outbox = h.outbox[1:]
+		s.x.sends(o.body)
 		m, ours := o.body.(proven.Message)
 		if !ours {
 			continue
@@ -212,9 +213,10 @@ func (s *liarStep) judge(f process.Fact) {
 	}
 	switch f := f.(type) {
 	case proven.Decides:
+		s.x.checks(sim.ByzantineValidity, sim.ByzantineAgreement) // In lying.after.
 		s.decides.add(int(s.valueOf(f.Digest)))
 	case proven.Convicts:
-		if f.Liar != s.Liar {
+		if s.x.checks(sim.Innocence); f.Liar != s.Liar {
 			s.fault = &sim.Violation{
 				Property: sim.Innocence,
 				Detail:   fmt.Sprintf("%v is convicted, and is correct", f.Liar),

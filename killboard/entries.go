@@ -176,7 +176,7 @@ func links() []Entry {
 func broadcasts() []Entry {
 	var all []Entry
 	for _, p := range tobbroken.Parts() {
-		runs := sim.DefaultConfig(p.Variant, 3)
+		runs := sim.UsualConfig(p.Variant, 3)
 		e := composed(p.Flaw, p.Variant, conformance.CrashRecovery(), runs)
 		e.Part, e.suite = TOB, p.Check
 		if p.By != nil {
@@ -241,7 +241,7 @@ func (e Entry) plug(composition string, in func(v *seasons.Variant)) *sim.Config
 	}
 	v.Enough = e.assumptions.Enough
 	in(&v)
-	runs := sim.DefaultConfig(v, max(3, e.assumptions.Processes))
+	runs := sim.UsualConfig(v, max(3, e.assumptions.Processes))
 	runs.Steps = 200_000
 	return &runs
 }

@@ -17,6 +17,14 @@ type Judge interface {
 	See(p ID, f Fact, fail func(property, format string, args ...any))
 }
 
+// NamingJudge is a Judge that tells a verdict which of its checks have run. Once any other judge has seen a
+// fact, a verdict lists all of Variant.Properties.
+type NamingJudge interface {
+	Judge
+	// Checks names the properties that See checks for a fact.
+	Checks(f Fact) []string
+}
+
 // Witness takes the facts of one process to their judges. It is nil on real hosts.
 type Witness func(f Fact)
 

@@ -38,6 +38,11 @@ func (p *Properties) judge(of process.ID, f process.Fact) {
 	if p.judges[kind] == nil {
 		p.judges[kind] = fresh
 	}
+	if named, is := fresh.(process.NamingJudge); is {
+		p.checks(named.Checks(f)...)
+	} else {
+		p.checks(p.declared.Value...)
+	}
 	p.judges[kind].See(of, f, func(property, format string, args ...any) {
 		for i, arg := range args {
 			if v, is := arg.(register.Value); is {

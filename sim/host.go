@@ -24,6 +24,7 @@ type Host struct {
 	actor       Actor
 	random      process.Rand // Nil until the present incarnation is offered it.
 	row         *row         // A pointer keeps Host comparable.
+	peers       *peers       // Nil if it has links to all processes.
 	lying       *lying       // Nil for a correct process.
 
 	setting  string    // Of failover, for its next start. It is empty if the run gives none.
@@ -166,8 +167,14 @@ type hostNet struct {
 	life int
 }
 
-func (n hostNet) Self() process.ID  { return n.host.id }
-func (n hostNet) All() []process.ID { return n.host.world.all }
+func (n hostNet) Self() process.ID { return n.host.id }
+
+func (n hostNet) All() []process.ID {
+	if n.host.peers != nil {
+		return n.host.peers.linked
+	}
+	return n.host.world.all
+}
 
 func (n hostNet) Send(to process.ID, packet retransmit.Packet) {
 	if n.host.life == n.life && n.host.up {

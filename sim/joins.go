@@ -45,7 +45,7 @@ func (j *joining) equip(v seasons.Variant) seasons.Variant {
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		p, s := h.Net.Self(), steward.Of(h)
 		parts.Editing.Directory = func(q process.ID) string {
-			if q != p && h.Heard(q) == 0 {
+			if q != p && (!h.Linked(q) || h.Heard(q) == 0) {
 				return ""
 			}
 			return q.String()

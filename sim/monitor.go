@@ -152,6 +152,9 @@ func (m *Monitor) leader() (leader process.ID) {
 
 // demandLeader fails if the processes that are up do not have one leader.
 func (m *Monitor) demandLeader(fail failure) {
+	if !m.seen.relaxed.leader {
+		m.seen.checks(EventualLeadership)
+	}
 	if m.led() {
 		return
 	}
@@ -257,6 +260,12 @@ func (m *Monitor) Demand() { m.demand(m.fail) }
 type failure func(property, format string, args ...any)
 
 func (m *Monitor) demand(fail failure) {
+	if log := m.seen.broadcast; len(log.sent) > 0 || len(log.batches) > 0 {
+		m.seen.checks(Termination, Agreement)
+	}
+	if m.seen.byzantine.decided > 0 {
+		m.seen.checks(ByzantineTermination)
+	}
 	if p, lacks := m.undelivered(); lacks {
 		fail(ByzantineTermination, "L%d was decided, but %v has delivered only the instances below L%d",
 			m.seen.byzantine.decided, p, m.seen.broadcast.next[p])

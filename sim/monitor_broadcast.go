@@ -176,6 +176,7 @@ func (p *Properties) recovered(q process.ID, next register.Instance) {
 // it is the first there, against what was delivered before.
 func (p *Properties) delivered(q process.ID, l register.Instance, batch register.Value) {
 	log := p.broadcast
+	p.checks(TotalOrder)
 	if l != log.next[q] {
 		p.fail(TotalOrder, "%v delivers L%d, but L%d is next", q, l, log.next[q])
 		return
@@ -207,6 +208,7 @@ func (p *Properties) delivered(q process.ID, l register.Instance, batch register
 func (p *Properties) first(q process.ID, message tob.Broadcast, at tob.Position) {
 	log := p.broadcast
 	b := log.of(message)
+	p.checks(Validity)
 	switch {
 	case p.byzantine.tolerated > 0 && !p.authentic(q, message, b, at):
 		return
@@ -234,6 +236,7 @@ func (p *Properties) first(q process.ID, message tob.Broadcast, at tob.Position)
 // inSequence checks that a message is the next one of its client.
 func (p *Properties) inSequence(q process.ID, message tob.Broadcast, at tob.Position) {
 	log := p.broadcast
+	p.checks(ClientOrder)
 	if last := log.sequences[message.Client]; message.Sequence != last+1 {
 		p.fail(ClientOrder, "%v delivers message %d of client %v at %v after its message %d",
 			q, message.Sequence, message.Client, at, last)

@@ -50,6 +50,7 @@ func (p *Properties) proposed(c *consensusLog, o Observation) {
 		c.shared = append(c.shared, o.Round)
 		slices.SortFunc(c.shared, register.Round.Compare)
 	}
+	p.checks(RoundOnce)
 	i, twice := slices.BinarySearchFunc(c.rounds, o.Round, register.Round.Compare)
 	if twice && !ownerless(o.Round) && !c.shares(o.Round) {
 		p.fail(RoundOnce, "L%d: a second propose in round %v", o.Instance, o.Round)
@@ -64,6 +65,7 @@ func (p *Properties) proposed(c *consensusLog, o Observation) {
 }
 
 func (p *Properties) proposeReturned(c *consensusLog, o Observation) {
+	p.checks(ConsensusTermination)
 	l, k, before := o.Instance, o.Round, c.underWay.end(o.Process)
 	if !o.OK {
 		highest := c.rounds[len(c.rounds)-1].Max(p.suffix.highest(l))
@@ -87,6 +89,7 @@ func (p *Properties) proposeReturned(c *consensusLog, o Observation) {
 
 // demandProposed checks CV.
 func (p *Properties) demandProposed(c *consensusLog, l register.Instance, decision register.Value) {
+	p.checks(ConsensusValidity)
 	same := func(v register.Value) bool { return bytes.Equal(v, decision) }
 	if !slices.ContainsFunc(c.proposed, same) && !(p.relaxed.noop && same(tob.Noop())) {
 		p.fail(ConsensusValidity, "L%d: %s was decided, but never proposed", l, shown(decision))
@@ -95,6 +98,7 @@ func (p *Properties) demandProposed(c *consensusLog, l register.Instance, decisi
 
 // decided checks a decision against the one known.
 func (p *Properties) decided(c *consensusLog, o Observation) {
+	p.checks(ConsensusAgreement)
 	switch {
 	case c.learned && !bytes.Equal(c.decision, o.Value):
 		p.differ(ConsensusAgreement, c.decision, o.Value, "L%d: %s was learned, and round %v decided %s",

@@ -51,6 +51,7 @@ func (e *editing) waits(c *editCall) bool {
 func (e *editing) delivered(l register.Instance, c tob.Configuration) {
 	last := e.chain.latest()
 	c.From = l + register.Instance(last.Limits.Window)
+	e.monitor.seen.checks(Steps)
 	if c.Epoch != last.Epoch+1 || l < last.From {
 		e.monitor.fail(Steps, "L%d delivers %v, but epoch %d is the last one, from L%d on",
 			l, c, last.Epoch, last.From)
@@ -154,6 +155,7 @@ func (e *editing) demandInForce(call *editCall, c tob.Configuration) {
 // demandFree checks MC3 for a process that is said to have left. The instances of its copies must be decided,
 // and the decisions must outlast it.
 func (e *editing) demandFree(p process.ID) {
+	e.monitor.seen.checks(Free)
 	end := e.chain.end(p)
 	if end == 0 || end > e.next() {
 		e.monitor.fail(Free, "%v is said to have left, but it has copies of instances that are "+
@@ -180,6 +182,7 @@ func (e *editing) keeps(h *Host) register.Instance {
 
 // owed checks MC4, and reports whether it holds. A target may wait for a newcomer that is dead.
 func (e *editing) owed(fail failure) (paid bool) {
+	e.monitor.seen.checks(InTheEnd)
 	c := e.chain.latest()
 	stuck := slices.ContainsFunc(c.Target, func(p process.ID) bool {
 		return !slices.Contains(c.Members, p) && (e.gone[p] || e.joins.outdated(p))
@@ -242,6 +245,7 @@ func (e *editing) offer(h *Host, offer *seasons.Host, limits tob.Limits) {
 	if founders := e.founders(); slices.Contains(founders, h.id) && !e.reused[h.id] {
 		offer.Configurations = tob.Founding(h.id, tob.Homeless(founders), limits)
 	}
+	e.link(h, offer.Configurations)
 	if e.layered {
 		return // The layer reports where it skips to.
 	}

@@ -51,6 +51,7 @@ func (m *Monitor) watchLeader() {
 
 // calmed reports whether a stretch has passed without faults, a change of leader or an early heartbeat.
 func (m *Monitor) calmed() bool {
+	m.seen.checks(Quiet)
 	return m.world.now-max(m.calm.changed, m.calm.early, m.config.Duration) >= stretch
 }
 
@@ -124,6 +125,7 @@ func (n *heartbeats) Send(to process.ID, h omega.Heartbeat) {
 	if m.world.Marks != nil {
 		n.mark(s)
 	}
+	m.seen.checks(FewHeartbeats)
 	if !s.Early && m.world.now >= b.due {
 		*b = beats{due: m.world.now + n.interval}
 		return

@@ -122,6 +122,7 @@ func (q *health) check() {
 	lost := slices.ContainsFunc(before, func(p process.ID) bool { return !slices.Contains(q.healthy, p) })
 	n, quorate := len(w.all), q.quorate()
 	rate := max(1, (q.widest.Up-idleRate(n))/max(1, n-1)/q.plan.relaxed.copies(n))
+	q.seen.checks(HealthyQuorum)
 	for _, x := range q.waits {
 		if p := x.by.process; lost || !quorate || !slices.Contains(q.healthy, p) || q.ledFromAfar(p) {
 			x.since = w.now

@@ -86,6 +86,7 @@ func (j *joining) judge(by process.ID, e tob.Edit) {
 	if err != nil {
 		return
 	}
+	j.monitor.seen.checks(VotersStay, Spared)
 	wanted := machines(last, last.Goal())
 	if len(last.Auxiliaries) == 0 { // Newcomers that do not come may be given up.
 		wanted = min(wanted, machines(last, last.Members))
@@ -131,6 +132,7 @@ func (j *joining) noted(p process.ID, f process.Fact) {
 
 // checkAble checks ST3.
 func (j *joining) checkAble(c tob.Configuration) {
+	j.monitor.seen.checks(Able)
 	if voters := ids.Those(j.unable, ids.In(c.Members)); voters != nil {
 		j.monitor.fail(Able, "%v cannot run the machine, and votes in %v", voters[0], c)
 	}
@@ -182,6 +184,7 @@ func (j *joining) restored(fail failure) bool {
 	if j == nil || j.barred > j.chain.latest().Epoch {
 		return true
 	}
+	j.monitor.seen.checks(Restored)
 	c := j.chain.latest()
 	dead := ids.Those(c.Goal(), func(p process.ID) bool { return j.gone[p] })
 	if len(c.Auxiliaries) == 0 {

@@ -42,6 +42,7 @@ func (p *Properties) repeats(o Observation) bool {
 // learned checks CA and CV.
 func (p *Properties) learned(by process.ID, f Learns) {
 	c, batch := p.instance(f.Instance), register.Value(f.Batch)
+	p.checks(ConsensusAgreement)
 	switch {
 	case bytes.Equal(c.decision, batch):
 		return

@@ -119,6 +119,7 @@ func (l *load) check() {
 		early := (w.lines.got[l.last-1] - l.before) / l.copies
 		l.returning, l.lost, l.back = false, l.lost+early, l.carry(early)
 	}
+	l.seen.checks(Throughput)
 	kept := w.now > electsWithin && !l.plan.relaxed.leader && l.plan.failsOver
 	for _, h := range w.hosts[:l.last-1] {
 		now, before := h.elects(), l.leaders[h.id-1]
@@ -146,17 +147,22 @@ func (l *load) finish() {
 	if l == nil || l.plan.relaxed.lavish {
 		return
 	}
+	l.seen.checks(Economy)
 	w, delivered := l.world, 0
 	for _, batch := range l.seen.broadcast.batches {
 		delivered += len(batch) + envelope
 	}
 	idle := idleRate(len(w.all)) * int(w.now/time.Millisecond) / 1000
-	more := "ManyCopies"
-	if l.plan.relaxed.many {
-		more = "AnyCopies"
-	}
+	one := delivered + delivered/4 + l.lost
 	for i, got := range w.lines.got {
-		if most := l.copies*(delivered+delivered/4+l.lost) + idle; got > most {
+		if most := l.copies*one + idle; got > most {
+			more := "AnyCopies"
+			switch {
+			case got <= 2*one+idle:
+				more = "TwoCopies"
+			case !l.plan.relaxed.many:
+				more = "ManyCopies"
+			}
 			l.fail(Economy, "%v was sent %d bytes for %d that are delivered: expected at most %d; "+
 				"a variant that needs more declares seasons.%s", w.all[i], got, delivered, most, more)
 		}

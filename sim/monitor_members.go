@@ -51,6 +51,7 @@ func (u uses) String() string {
 // used checks MC1. The quorums of the instance are those of its members from now on.
 func (p *Properties) used(by process.ID, u uses) {
 	r := p.register(u.instance)
+	p.checks(OneSet)
 	if r.members == 0 {
 		r.members = u.members
 	}

@@ -18,7 +18,7 @@ func (p *Properties) assume(of *plan, all []process.ID) {
 	if of.unknown != nil {
 		panic("sim: " + of.unknown.Error())
 	}
-	p.relaxed, p.conflicts = of.relaxed, of.parts.Conflict
+	p.relaxed, p.conflicts, p.declared.Value = of.relaxed, of.parts.Conflict, of.judged
 	if of.trust.assume(p, len(all)); of.quorums == nil {
 		return
 	}

@@ -75,6 +75,7 @@ func (p *Properties) registerReturned(r *registerLog, o Observation, before regi
 	if o.Kind == ReturnRead {
 		op = "read"
 	}
+	p.checks(ReadWriteAbort, ReadWriteCommit)
 	switch {
 	case !o.OK && !k.Less(highest):
 		p.fail(ReadWriteAbort, "%s(%v) aborted, but the highest round is %v", op, k, highest)
@@ -105,6 +106,7 @@ func (p *Properties) registerReturned(r *registerLog, o Observation, before regi
 // readCommitted checks RC and WC for a read.
 func (p *Properties) readCommitted(r *registerLog, read written) {
 	r.reads.add(read)
+	p.checks(ReadCommit, WriteCommit)
 	known := len(read.value) == 0
 	for _, w := range r.writes {
 		known = known ||
@@ -122,6 +124,7 @@ func (p *Properties) readCommitted(r *registerLog, read written) {
 // writeCommitted checks WC for a write, with the reads of higher rounds that it was overtaken by.
 func (p *Properties) writeCommitted(r *registerLog, w written) {
 	r.committed.add(w)
+	p.checks(WriteCommit)
 	for _, read := range r.reads {
 		p.checkWriteCommit(r, w, read)
 	}

@@ -59,6 +59,7 @@ func (p *Properties) becameStable(q process.ID, m stable) {
 	if p.stable.at[q] == nil {
 		p.stable.at[q] = map[stable]bool{}
 	}
+	p.checks(StableOrder)
 	here := p.stable.at[q]
 	switch delivered := m.sequence <= p.broadcast.sequences[m.client]; {
 	case here[m], p.followsDelivered(q, m) != delivered:

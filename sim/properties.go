@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"paxon/internal/scope"
 	"paxon/process"
 	"paxon/register"
 	"paxon/tob"
@@ -21,6 +22,8 @@ type Properties struct {
 	judges    map[[2]string]process.Judge // By the package and the name of their type.
 	byzantine byzantineLog
 	violation *Violation
+	checked   process.Derived[scope.Names]
+	declared  process.Derived[[]string] // Variant.Properties.
 	// apart says whether two read quorums, or two write quorums, of some members need not meet. With nil
 	// they do. No members stands for the founders.
 	apart   func(members uint64) (reads, writes bool)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/internal/scope"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/sim/liar"
@@ -60,7 +61,18 @@ type Config struct {
 	Aim Aiming
 }
 
-// DefaultConfig is a run with all kinds of fault.
+// UsualConfig is the configuration to check a variant with. A seed gives the same run as in paxon sim. The
+// runs have all kinds of fault. Some have the ordered or thin links of real processes, some aim their faults
+// at recoveries, and a third change the membership, if the variant allows that.
+func UsualConfig(v seasons.Variant, processes int) Config {
+	c := DefaultConfig(v, processes)
+	c.Links, c.Aim, c.Edits, c.Steps = MixedLinks, AimSome, DefaultEdits, 1_000_000
+	return c
+}
+
+// DefaultConfig has all kinds of fault, but only PlainLinks, no aim and no membership changes. So its runs
+// never catch up as real processes do. It is for tests that pin the run of a seed. To check a variant, use
+// UsualConfig.
 func DefaultConfig(v seasons.Variant, processes int) Config {
 	return Config{
 		Variant: v, Processes: processes, Faults: AllFaults(), Disks: 3, Broadcasts: 24, Together: 8,
@@ -83,7 +95,8 @@ type Result struct {
 	Lies      LieMarks      // Likewise.
 	Memory    MemoryMarks   // Likewise.
 	Failover  FailoverMarks // Likewise.
-	Checked   string        // The properties that applied, such as "CA, CV, TO1".
+	Checked   string        // The properties whose checks have run, such as "CA, CV, TO1".
+	Sent      string        // The types of message that were sent, such as "register.Read, tob.Pull".
 }
 
 // runner is one run: the driver, and what it does to the world.
@@ -229,6 +242,9 @@ func (r *runner) phases() {
 	if r.world.now >= c.Duration+c.Bound {
 		r.monitor.demandCalm(r.monitor.fail)
 	}
+	if c.Edits == 0 && !c.Joins {
+		r.monitor.askAboutNewcomer()
+	}
 }
 
 // loop runs events until done says so or a property is violated.
@@ -252,7 +268,7 @@ func (r *runner) result() Result {
 	result := Result{
 		Violation: r.monitor.violation, Last: r.monitor.last, Steps: r.world.steps,
 		Batches: len(r.monitor.seen.broadcast.batches), Time: r.world.now,
-		Received: r.world.received, Checked: r.monitor.checked(),
+		Received: r.world.received, Checked: r.monitor.Checked(), Sent: scope.List(r.world.sent),
 	}
 	if r.world.Marks != nil {
 		result.Marks, result.Machine, result.Edits = *r.world.Marks, r.world.machine, r.world.edits

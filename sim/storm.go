@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"time"
 
@@ -20,7 +21,8 @@ type Storm struct {
 }
 
 // NewStorm makes a storm with the processes and faults of a configuration. Only the assumptions of its
-// variant matter. Its broadcasts, disks and bounds are not used. The trace may be nil.
+// variant matter. Its broadcasts, disks, edits, aim and bounds are not used. All links but PlainLinks are
+// OrderedLinks. The trace may be nil.
 func NewStorm(c Config, seed uint64, trace *Trace) *Storm {
 	c.Broadcasts = 0
 	r := &runner{
@@ -32,6 +34,9 @@ func NewStorm(c Config, seed uint64, trace *Trace) *Storm {
 	r.world = NewWorld(c.Processes, r)
 	r.world.Trace, r.world.Seed = trace, seed
 	r.world.Volatile = !r.plan.stable
+	if cmp.Or(c.Links.of(seed), PlainLinks) != PlainLinks {
+		r.world.switches = switches()
+	}
 	return &Storm{World: r.world, Random: r.random, runner: r}
 }
 

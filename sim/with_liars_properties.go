@@ -68,6 +68,7 @@ func (p *Properties) seeByzantine(o Observation) (done bool) {
 }
 
 func (p *Properties) notedByzantine(of process.ID, f process.Fact) {
+	p.checks(Innocence)
 	switch f := f.(type) {
 	case proven.Decides:
 		p.byzantine.decided = max(p.byzantine.decided, f.Instance)
@@ -93,6 +94,7 @@ func (p *Properties) certified(
 	default:
 		return
 	}
+	p.checks(Certificate)
 	have := 0
 	for q := process.ID(1); int(q) <= len(p.broadcast.next); q++ {
 		if !p.byzantine.lies(q) && reached(q) >= below {
@@ -107,6 +109,7 @@ func (p *Properties) certified(
 
 // authentic checks BV for a delivered message. The broadcast is the one with its payload, or nil.
 func (p *Properties) authentic(q process.ID, m tob.Broadcast, b *broadcast, at tob.Position) bool {
+	p.checks(ByzantineValidity)
 	switch {
 	case b == nil:
 	case b.client == tob.Client{}: // The observation does not say whose it is.

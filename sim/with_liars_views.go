@@ -115,6 +115,7 @@ func (r *viewMonitor) punctual() bool { return r.config != nil && r.verdict == n
 
 // entered checks BL.
 func (r *viewMonitor) entered(p process.ID, v process.View) {
+	r.seen.checks(Tenure)
 	if v <= r.view {
 		return
 	}

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"paxon/internal/scope"
 	"paxon/process"
 	"paxon/retransmit"
 	"paxon/seasons"
@@ -80,6 +81,7 @@ type World struct {
 	links    []link                   // For marks, by the numbers of sender and receiver.
 	inboxes  map[[2]process.ID]*inbox // For the trace, by sender and receiver.
 	values   *valueNames              // For the trace of a Byzantine variant.
+	sent     scope.Names              // The types of all messages.
 	skipping bool                     // The trace goes on later, and needs the inboxes then.
 }
 
@@ -196,6 +198,9 @@ func (w *World) void(e *event) bool {
 
 func (w *World) arrive(e event) {
 	h := w.Host(e.to)
+	if h.up && !w.cut[e.from-1][e.to-1] {
+		h.peers.meet(e.from)
+	}
 	switch {
 	case !h.up || e.from == e.to && h.life != e.life:
 		w.Trace.lost(w.now, e, "down")
@@ -229,6 +234,7 @@ func (w *World) receive(h *Host, e *event) {
 // send hands a packet to the driver, or at once to the process itself.
 func (w *World) send(from, to process.ID, packet retransmit.Packet) {
 	w.messages++
+	w.sent.AddType(packet.Body)
 	e := event{kind: arrival, from: from, to: to, packet: packet, id: w.messages}
 	if w.values != nil {
 		w.values.see(packet.Body)

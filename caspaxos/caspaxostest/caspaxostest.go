@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"paxon/conformance"
+	"paxon/internal/scope"
 	"paxon/sim"
 )
 
@@ -72,6 +73,7 @@ type Outcome struct {
 	Received uint64 // How many messages processes received.
 	Time     time.Duration
 	Marks    sim.Marks // Zero without coverage.
+	Checked  string    // As in sim.Result.
 }
 
 // Hunt does one random run; the seed determines it. The trace may be nil.
@@ -92,6 +94,7 @@ func hunt(s randomRun, seed uint64) Outcome {
 	s.protect(s.run)
 	o := Outcome{
 		Failures: s.failures, Events: s.World.Steps(), Received: s.World.Received(), Time: s.World.Now(),
+		Checked: scope.List(s.checked),
 	}
 	for _, f := range o.Failures {
 		f.Layer, f.Replay = conformance.Seeds, fmt.Sprintf("seed %d", seed)

@@ -10,6 +10,7 @@ import (
 	"paxon/caspaxos"
 	"paxon/conformance"
 	"paxon/history/keys"
+	"paxon/internal/scope"
 )
 
 // The names of the properties: those of package caspaxos, and others of the suite.
@@ -42,8 +43,8 @@ type history struct {
 	line *lineage
 }
 
-// check checks the answers to all operations.
-func check(t *tree, all []*operation) []*conformance.Failure {
+// check checks the answers to all operations, and adds the names of its checks to ran.
+func check(t *tree, all []*operation, ran *scope.Names) []*conformance.Failure {
 	by := map[string]*history{}
 	for _, o := range all {
 		if by[o.key] == nil {
@@ -53,17 +54,18 @@ func check(t *tree, all []*operation) []*conformance.Failure {
 	}
 	var found []*conformance.Failure
 	for _, key := range slices.Sorted(maps.Keys(by)) {
-		found = append(found, by[key].check()...)
+		found = append(found, by[key].check(ran)...)
 	}
 	return found
 }
 
-func (h *history) check() (found []*conformance.Failure) {
+func (h *history) check(ran *scope.Names) (found []*conformance.Failure) {
 	fail := func(property, format string, args ...any) {
 		found = append(found, &conformance.Failure{
 			Property: property, Detail: fmt.Sprintf("of %q, ", h.key) + fmt.Sprintf(format, args...),
 		})
 	}
+	ran.Add(ExactlyOnce, Theorem1, Removal, Linearizability)
 	seen := h.acknowledged()
 	for _, s := range seen {
 		if name, twice := twice(s.node); twice {

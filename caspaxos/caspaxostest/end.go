@@ -31,6 +31,7 @@ func (s *stage) within(every int, so func() bool) bool {
 
 // end demands everything that must hold once there are no faults any more.
 func (s *stage) end() {
+	s.checked.Add(Progress, Membership)
 	if !s.until(func() bool { return s.waiting() == nil }) {
 		o := s.waiting()
 		s.fail(Progress, "%s does not answer %s", o.by, o.text())
@@ -48,7 +49,10 @@ func (s *stage) end() {
 
 // whole demands that the acceptors fill their holes. No call helps them meanwhile.
 func (s *stage) whole() bool {
-	if s.plan.options.Limits.Fill == 0 || s.until(func() bool { return s.hole() == "" }) {
+	if s.plan.options.Limits.Fill == 0 {
+		return true
+	}
+	if s.checked.Add(Wholeness); s.until(func() bool { return s.hole() == "" }) {
 		return true
 	}
 	s.fail(Wholeness, "%s", s.hole())
@@ -109,7 +113,7 @@ func (s *stage) rest() {
 		if live, ok = s.look(); !ok || !slices.Equal(before, live) {
 			continue
 		}
-		if !collected {
+		if s.checked.Add(Collection, Listing); !collected {
 			s.fail(Collection, "%s", s.excess(live))
 		}
 		if !slices.Equal(listed, live) {

@@ -98,7 +98,7 @@ func (t small) run(f Factory, a conformance.Assumptions, all ...deviation) (
 		s.World.Until(2 * toldIn)
 		s.healed = true
 		s.end()
-		s.failures = append(s.failures, check(s.tree, s.operations)...)
+		s.failures = append(s.failures, check(s.tree, s.operations, &s.checked)...)
 	})
 	return s.failures, sent
 }

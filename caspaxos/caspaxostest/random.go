@@ -59,7 +59,7 @@ func (s randomRun) run() {
 	s.healed = true
 	s.end()
 	s.follows()
-	s.failures = append(s.failures, check(s.tree, s.operations)...)
+	s.failures = append(s.failures, check(s.tree, s.operations, &s.checked)...)
 }
 
 // target draws the next acceptors.

@@ -44,7 +44,7 @@ func (r script) run(f Factory) []*conformance.Failure {
 		s.heal()
 		s.plan.keys = s.used()
 		s.end()
-		s.failures = append(s.failures, check(s.tree, s.operations)...)
+		s.failures = append(s.failures, check(s.tree, s.operations, &s.checked)...)
 	})
 	for _, f := range s.failures {
 		f.Layer, f.Replay = conformance.Script, r.name

@@ -7,6 +7,7 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/conformance"
+	"paxon/internal/scope"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -50,6 +51,8 @@ func Ours(h seasons.Host, o caspaxos.Options, s caspaxos.Setting) Part {
 
 // stage is one run of some processes, random or told by a script, and what was seen in it.
 type stage struct {
+	checked scope.Names // The properties whose checks have run.
+
 	World  *sim.World
 	Random *rand.Rand
 	plan   plan
@@ -99,6 +102,7 @@ func (s *stage) build(f Factory, h *sim.Host, seed uint64) sim.Actor {
 	}
 	held := WatchCopies(offer.Store)
 	held.Took = func(key string, c register.Copy) {
+		s.checked.Add(Ballots)
 		if difference := s.ballots.took(key, c); difference != "" {
 			s.fail(Ballots, "%s", difference)
 		}

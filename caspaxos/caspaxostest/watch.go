@@ -8,6 +8,7 @@ import (
 
 	"paxon/caspaxos"
 	"paxon/history/keys"
+	"paxon/internal/scope"
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
@@ -144,6 +145,8 @@ func (s Sight) Event() (e sim.TraceEvent, ok bool) {
 // them, and of answers without a call between them. That order cannot matter, and a search finds fewer
 // different states.
 type Watch struct {
+	checked process.Derived[scope.Names]
+
 	calls     []watched // In the order of their numbers.
 	ballots   ballots
 	moment    int
@@ -172,6 +175,7 @@ func (w *Watch) See(o sim.Observation) {
 		if w.ballots == nil {
 			w.ballots = ballots{}
 		}
+		w.checked.Value.Add(Ballots)
 		c := register.Copy{Written: s.Round, Value: register.Value(s.Value)}
 		if difference := w.ballots.took(s.Key, c); difference != "" {
 			w.fail(Ballots, difference)
@@ -199,6 +203,7 @@ func (w *Watch) See(o sim.Observation) {
 	case of.answered > 0:
 		w.fail(DoneOnce, fmt.Sprintf("%v is answered twice", s.Call))
 	default:
+		w.checked.Value.Add(DoneOnce)
 		w.answering = true
 		of.answered, of.answer = w.moment, s
 		w.judge()
@@ -219,6 +224,9 @@ func (o *watched) deleting(s Sight) {
 
 // Violation is the first violation seen, nil if none was.
 func (w *Watch) Violation() *sim.Violation { return w.violation }
+
+// Checked lists the properties whose checks have run.
+func (w *Watch) Checked() []string { return w.checked.Value }
 
 func (w *Watch) fail(property, detail string) {
 	if w.violation == nil && (w.Only == "" || w.Only == property) {
@@ -259,7 +267,7 @@ func (w *Watch) judge() {
 			t.answered(all[i])
 		}
 	}
-	for _, f := range check(t, all) {
+	for _, f := range check(t, all, &w.checked.Value) {
 		w.fail(f.Property, f.Detail)
 	}
 }

@@ -70,6 +70,8 @@ type judge struct{ instances map[register.Instance]cast }
 // cast has the voters of each ballot of an instance.
 type cast map[ballot]map[process.ID]bool
 
+func (*judge) Checks(process.Fact) []string { return []string{Learned, OneVote, Bound} }
+
 func (j *judge) See(p process.ID, seen process.Fact, fail func(property, format string, args ...any)) {
 	f, _ := seen.(fact)
 	l, b := f.instance, f.ballot

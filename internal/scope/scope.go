@@ -22,6 +22,9 @@ const (
 	Leader    Part = "leader election"
 )
 
+// CASPaxos runs in place of all parts above the registers.
+const CASPaxos Part = "CASPaxos"
+
 // UpTo lists the parts from the registers up to one. A checker of that part runs them.
 func UpTo(last Part) []Part {
 	all := []Part{Registers, Consensus, Broadcast, Omega, Leader}
@@ -70,6 +73,48 @@ type Verdict struct {
 	Variant seasons.Variant
 	Ran     []Part
 	Checked []string // The properties, by their names or as IDs has them.
+	Sent    []string // The types of message, as Names.AddType has them.
+}
+
+// Explained says where a reader finds the properties of a verdict.
+const Explained = "docs/properties.md explains each property"
+
+// Names is the record that a checker keeps while it runs. It has each name once.
+type Names []string
+
+// Add adds the names that are new.
+func (n *Names) Add(names ...string) {
+	for _, name := range names {
+		if !slices.Contains(*n, name) {
+			*n = append(*n, name)
+		}
+	}
+}
+
+// AddType adds the name of a value's type, such as "register.Read". It does nothing for nil.
+func (n *Names) AddType(of any) {
+	if of != nil {
+		n.Add(reflect.TypeOf(of).String())
+	}
+}
+
+// Unsent lists the types of message that the variant has, and that were never sent. Own are those of its own
+// parts, and common those of every variant.
+func (v Verdict) Unsent() (own, common Names) {
+	if slices.Contains(v.Ran, CASPaxos) { // It has other messages than the variant.
+		return nil, nil
+	}
+	shared := len(seasons.Messages())
+	for i, m := range v.Variant.Messages() {
+		switch name := reflect.TypeOf(m).String(); {
+		case slices.Contains(v.Sent, name):
+		case i < shared:
+			common.Add(name)
+		default:
+			own.Add(name)
+		}
+	}
+	return own, common
 }
 
 // Missed lists the changed parts that have not run.
@@ -84,11 +129,18 @@ func (v Verdict) String() string {
 	if missed := v.Missed(); len(missed) > 0 {
 		text += fmt.Sprintf("NOT COVERED: %s, which %s has changed\n", List(missed), v.Variant.Name)
 	}
+	own, common := v.Unsent()
+	if len(own) > 0 {
+		text += fmt.Sprintf("NOT COVERED: %s, which %s has added and never sent\n", List(own), v.Variant.Name)
+	}
+	if len(common) > 0 {
+		text += "never sent: " + List(common) + "\n"
+	}
 	text += "checked: " + IDs(v.Checked...) + "\n"
 	if relaxed := v.Relaxed(); relaxed != "" {
 		text += "relaxed: " + relaxed + "\n"
 	}
-	return text
+	return text + Explained + "\n"
 }
 
 // Relaxed lists what the checkers do not demand of a variant.
@@ -126,6 +178,19 @@ func IDs(properties ...string) string {
 	}
 	slices.Sort(ids)
 	return List(slices.Compact(ids))
+}
+
+// Merge joins two results of List or IDs. It returns the first one if the other has nothing new.
+func Merge(list, more string) string {
+	if list == more {
+		return list
+	}
+	all := Names(Split(list))
+	known := len(all)
+	if all.Add(Split(more)...); len(all) == known {
+		return list
+	}
+	return IDs(all...)
 }
 
 // Split is the reverse of IDs, for any number of its results.

@@ -57,8 +57,12 @@ func (h *hunt) drawClocks(c *rig.Config, seed uint64, config sim.Config) {
 
 // demandNear checks the agreed time at all replicas.
 func (c *cluster) demandNear() {
+	if !c.rig.ComparesClocks || c.unchecked {
+		return
+	}
+	c.Checks(Near)
 	for r := range c.up() {
-		if by := r.Agreed().Now().Sub(c.clock()); c.rig.ComparesClocks && !c.unchecked && by > nearBy {
+		if by := r.Agreed().Now().Sub(c.clock()); by > nearBy {
 			c.Fail(Near, "the agreed time at %v is %v ahead of all clocks but one",
 				r.Self(), by.Round(time.Second))
 		}

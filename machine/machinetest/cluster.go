@@ -70,7 +70,9 @@ func newCluster(config sim.Config, r rig.Config, seed uint64, trace *sim.Trace) 
 			return rand.New(rand.NewPCG(c.Random.Uint64(), 0))
 		}
 	}
+	declared := config.Variant.Properties
 	config.Variant = rig.With(config.Variant, r)
+	config.Variant.Properties = declared // The judges of the rig name their own.
 	broadcast := config.Variant.Broadcast
 	config.Variant.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		c.replicas[h.Net.Self()] = rig.Of(h)

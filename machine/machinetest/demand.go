@@ -39,6 +39,7 @@ func (c *cluster) demand() {
 	for r := range c.up() {
 		r.Audit(before)
 	}
+	c.Checks(rig.Detection)
 	if r := c.outlast(c.outvoted); r != nil {
 		c.Fail(rig.Detection, "%v differs from a majority, but has not stopped", r.Self())
 	}
@@ -58,6 +59,7 @@ func (c *cluster) grow(bytes int64, instances uint64) (ok bool) {
 
 // settle waits until all replicas have applied all instances, and answered all calls.
 func (c *cluster) settle() bool {
+	c.Checks(Progress)
 	r := c.outlast(func(r *rig.Replica) bool {
 		return c.waiting[r] > 0 || !r.Serving() && !r.Stopped() || r.Applied() < c.delivered()
 	})

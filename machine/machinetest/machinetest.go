@@ -34,14 +34,15 @@ func Check(v seasons.Variant, change rig.Change, a conformance.Assumptions) erro
 
 func check(v seasons.Variant, change rig.Change, a conformance.Assumptions) *conformance.Report {
 	a = a.WithDefaults()
-	c := sim.DefaultConfig(v, v.Usual(a.Processes))
+	c := sim.UsualConfig(v, v.Usual(a.Processes))
 	if v.Liars != nil {
 		c.Liars = v.Liars(c.Processes)
 	}
-	c.Faults, c.Disks, c.Steps = a.Simulate().Faults, cmp.Or(a.Disks, c.Disks), 1_000_000
-	c.Failover = a.Failover
-	if change.Edits {
-		c.Edits = sim.DefaultEdits
+	random := a.Simulate()
+	c.Faults, c.Disks, c.Failover = random.Faults, cmp.Or(a.Disks, c.Disks), a.Failover
+	c.Links, c.Aim = sim.PlainLinks, sim.AimNone // Scripts make their own faults.
+	if !change.Edits {
+		c.Edits = 0
 	}
 	if len(a.Until) > 0 {
 		c.Until = func(v *sim.Violation) bool { return slices.Contains(a.Until, v.Property) }
@@ -70,8 +71,8 @@ func check(v seasons.Variant, change rig.Change, a conformance.Assumptions) *con
 			report.Add(failure(besideForger(c, change, seed), conformance.Script, name))
 		}
 	}
-	if c.Links = a.Simulate().Links; change.Joins { // These runs are long and few, and aim at the steward.
-		c.Joins, c.Duration, c.Links = true, sim.JoinsDuration, a.Links
+	if c.Links, c.Aim = random.Links, random.Aim; change.Joins {
+		c.Joins, c.Duration = true, sim.JoinsDuration
 	}
 	report.Storm(Deterministic, func(seed uint64, trace *sim.Trace) *conformance.Failure {
 		return failure(Hunt(c, change, seed, trace), conformance.Seeds, fmt.Sprintf("seed %d", seed))

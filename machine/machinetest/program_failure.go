@@ -37,7 +37,8 @@ func (m Mistake) advice() string {
 		MapOrder: "Range over slices.Sorted(maps.Keys(m)) instead of m. Draw random numbers before the " +
 			"call, and send them in the command. Keep all state in the machine.",
 		LosesState: "Write every field in Snapshot, and read it in Restore. Gob and JSON skip unexported " +
-			"fields, and JSON changes strings that are not UTF-8. Restore must not depend on map order.",
+			"fields, and JSON changes strings that are not UTF-8. Restore must not depend on map order. " +
+			"Use io.ReadFull, because a Read may return fewer bytes than it is asked for.",
 		KeepsState: "Reset every field at the beginning of Restore. A decoder adds to a map, and leaves a " +
 			"field alone that the image lacks.",
 		SharesState: "Copy the state in Snapshot, with its maps, slices and pointers. Apply goes on while " +

@@ -113,8 +113,8 @@ func (p *plan) config() sim.Config {
 	if err != nil {
 		panic(err)
 	}
-	c, lossy := sim.DefaultConfig(v, founders), p.has(withLoss)
-	c.Duration, c.Failover = p.duration, sim.NoSeeds
+	c, lossy := sim.UsualConfig(v, founders), p.has(withLoss)
+	c.Duration, c.Failover, c.Steps = p.duration, sim.NoSeeds, 0 // A program chooses the length.
 	c.Faults = sim.Faults{
 		Loss: lossy, Duplicates: lossy, Delay: lossy, Old: lossy,
 		Partitions: p.has(withPartitions), Crashes: p.has(withCrashes), Disks: p.has(withSlowness),
@@ -122,8 +122,8 @@ func (p *plan) config() sim.Config {
 	if p.has(withFailover) {
 		c.Failover = sim.AllSeeds
 	}
-	if p.has(withEdits) {
-		c.Edits = sim.DefaultEdits
+	if !p.has(withEdits) {
+		c.Edits = 0
 	}
 	return c
 }

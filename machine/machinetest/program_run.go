@@ -69,18 +69,55 @@ func (s *subject) play(p plan, trace *sim.Trace) outcome {
 	s.bubble(func() {
 		r.began = time.Now()
 		r.prepare(trace)
-		defer r.close()
-		r.guard(0, func() *finding {
-			r.reference = s.reference()
-			return nil
-		})
-		r.cluster.Guard(r.story)
-		r.guard(0, r.checkModel)
+		r.runCluster()
+		if p.seed%2 == 1 {
+			r.guard(0, r.replayYearsLater)
+		}
 	})
 	if v := r.cluster.Result().Violation; v != nil && v.Property != property {
 		r.finding = &finding{InPaxon, v.Error() + "\n" + v.Stack}
 	}
 	return r.outcome
+}
+
+// runCluster plays the story, and ends all machines.
+func (r *run) runCluster() {
+	defer r.close()
+	r.guard(0, func() *finding {
+		r.reference = r.subject.reference()
+		return nil
+	})
+	r.cluster.Guard(r.story)
+	r.guard(0, r.checkModel)
+}
+
+// replayYearsLater applies the commands again, as a replica does that replays its log. It restarts from an
+// image in between, and years pass before each start. No machine is open meanwhile, because its tickers would
+// fire all the time.
+func (r *run) replayYearsLater() *finding {
+	const years = 11*366*24*time.Hour + 45*24*time.Hour + 7*time.Hour + 61*time.Second + 1_001_001
+	var i image
+	of, cut := r.reference, int(r.plan.seed/2%uint64(len(r.commands)+1))
+	time.Sleep(years)
+	if f := of.with(false, func(m *specimen) (f *finding) {
+		if f = of.follow(m, cut); f == nil {
+			i, f = of.imageOf(m, cut)
+		}
+		return f
+	}); f != nil {
+		return blame(f, f.mistake, "replays its commands years later, and")
+	}
+	time.Sleep(years)
+	r.transfers = append(r.transfers, transfer{image: i})
+	return of.with(false, func(m *specimen) (f *finding) {
+		if f = of.restore(m, i); f == nil {
+			f = of.follow(m, len(r.commands))
+		}
+		if f != nil {
+			f.detail = "restores an image years later, and " + f.detail
+		}
+		return f
+	})
 }
 
 // prepare makes the cluster, and puts the steps on its calendar.

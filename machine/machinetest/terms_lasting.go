@@ -69,6 +69,7 @@ func (h *hunt) endure() {
 	if !t.watch(t.timeout) || !alone || victim == holder || t.slow[victim] == 0 {
 		return
 	}
+	t.Checks(Steady)
 	if _, now := t.holder(); now != term {
 		t.Fail(Steady, "%v has lost term %d, although only the machine of %v is slow", holder, term, victim)
 	}
@@ -143,6 +144,7 @@ func (t *ordeal) watch(while time.Duration) bool {
 			}
 		}
 		t.sent = slices.DeleteFunc(t.sent, func(c jobCommand) bool { return c.at <= t.worked })
+		t.Checks(rig.Working)
 		since := t.World.Now() - t.limit()
 		if serving, enough := t.serving(since); enough && since > max(begun, t.worked) {
 			holder, term := t.holder()

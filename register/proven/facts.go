@@ -61,6 +61,8 @@ func (Convicts) Judge() process.Judge { return nil }
 // decisions has the decided value of each instance.
 type decisions map[register.Instance]Digest
 
+func (decisions) Checks(process.Fact) []string { return []string{Agreement} }
+
 func (j decisions) See(p process.ID, f process.Fact, fail func(property, format string, args ...any)) {
 	d, _ := f.(Decides)
 	if before, decided := j[d.Instance]; decided && before != d.Digest {

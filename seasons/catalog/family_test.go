@@ -27,7 +27,7 @@ func simulate(t *testing.T, v seasons.Variant) {
 		t.Parallel()
 		for _, n := range compositions.Sizes(v, 3, 5) {
 			for seed := range *seeds {
-				require.Nil(t, sim.Run(sim.DefaultConfig(v, n), seed, nil).Violation,
+				require.Nil(t, sim.Run(sim.UsualConfig(v, n), seed, nil).Violation,
 					"paxon sim --variant %s -n %d --seed %d", v.Name, n, seed)
 			}
 		}

@@ -138,6 +138,8 @@ type work struct {
 	last  stores
 }
 
+func (idleness) Checks(process.Fact) []string { return []string{Idle} }
+
 func (j idleness) See(p process.ID, fact process.Fact, fail func(property, format string, args ...any)) {
 	switch f := fact.(type) {
 	case wakes:
@@ -190,6 +192,8 @@ type succession struct {
 	newest knows
 	known  map[process.ID]uint64
 }
+
+func (*succession) Checks(process.Fact) []string { return []string{Succession} }
 
 func (j *succession) See(p process.ID, fact process.Fact, fail func(property, format string, args ...any)) {
 	f, _ := fact.(knows)

@@ -34,6 +34,8 @@ func (recovers) Judge() process.Judge { return recoveries{} }
 // lastOffers judges FP1.
 type lastOffers map[process.ID]offers
 
+func (lastOffers) Checks(process.Fact) []string { return []string{OneOffer} }
+
 func (j lastOffers) See(p process.ID, seen process.Fact, fail func(property, format string, args ...any)) {
 	f, _ := seen.(offers)
 	if last := j[p]; last.incarnation == f.incarnation && last.instance >= f.next {
@@ -44,6 +46,8 @@ func (j lastOffers) See(p process.ID, seen process.Fact, fail func(property, for
 
 // recoveries judges FP2.
 type recoveries map[register.Instance]string
+
+func (recoveries) Checks(process.Fact) []string { return []string{OneRecovery} }
 
 func (j recoveries) See(p process.ID, seen process.Fact, fail func(property, format string, args ...any)) {
 	f, _ := seen.(recovers)

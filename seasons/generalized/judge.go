@@ -53,6 +53,16 @@ type view struct {
 	batches int      // So many instances are delivered.
 }
 
+func (*judge) Checks(f process.Fact) []string {
+	seen, _ := f.(fact)
+	if seen.verb == learns {
+		return []string{Nontriviality, Stability, Consistency}
+	} else if seen.verb == stable || seen.verb == delivers {
+		return []string{Liveness, Delivery}
+	}
+	return nil
+}
+
 func (j *judge) See(p process.ID, seen process.Fact, fail failure) {
 	f := seen.(fact) //nolint:forcetypeassert // Only a fact names this judge.
 	if j.conflict == nil {

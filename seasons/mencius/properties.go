@@ -19,6 +19,8 @@ func (uses) Judge() process.Judge { return used{} }
 // used judges ME1. An owner uses its instances in ascending order, so the end of its last range is enough.
 type used map[process.ID]register.Instance
 
+func (used) Checks(process.Fact) []string { return []string{OneUse} }
+
 func (j used) See(p process.ID, seen process.Fact, fail func(property, format string, args ...any)) {
 	f, _ := seen.(uses)
 	if f.from < j[p] {

@@ -63,6 +63,13 @@ func newJudge() *judge {
 	return &judge{map[place]stores{}, map[uint64]process.ID{}, map[uint64]place{}, map[uint64]place{}}
 }
 
+func (*judge) Checks(f process.Fact) []string {
+	if _, is := f.(stores); is {
+		return []string{LogMatching}
+	}
+	return []string{ElectionSafety, LeaderCompleteness}
+}
+
 // See judges RA3 at both of its facts, because late answers can commit an entry after the next election.
 func (j *judge) See(p process.ID, seen process.Fact, fail func(property, format string, args ...any)) {
 	complete := func(earlier, later uint64) {

@@ -35,6 +35,8 @@ type message struct {
 // responses has the position that receipts have given to each message.
 type responses struct{ positions map[message]tob.Position }
 
+func (*responses) Checks(process.Fact) []string { return []string{ResponseOrder, ResponseAgreement} }
+
 func (j *responses) See(p process.ID, fact process.Fact, fail func(property, format string, args ...any)) {
 	f, _ := fact.(responded)
 	r := f.receipt
@@ -69,6 +71,8 @@ func (forgot) Judge() process.Judge { return &releases{} }
 
 // releases has the last checkpoint of each keeper, by ID.
 type releases struct{ stable []register.Instance }
+
+func (*releases) Checks(process.Fact) []string { return []string{Release} }
 
 func (j *releases) See(p process.ID, fact process.Fact, fail func(property, format string, args ...any)) {
 	f, _ := fact.(forgot)

@@ -77,6 +77,8 @@ func (refers) Judge() process.Judge { return judge{} }
 
 type judge map[asks]bool
 
+func (judge) Checks(process.Fact) []string { return []string{UsableDecision} }
+
 func (j judge) See(p process.ID, f process.Fact, fail func(property, format string, args ...any)) {
 	switch f := f.(type) {
 	case asks:

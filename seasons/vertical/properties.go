@@ -49,6 +49,13 @@ type judge struct {
 	held     map[holds][]process.ID
 }
 
+func (*judge) Checks(f process.Fact) []string {
+	if _, is := f.(begins); is {
+		return []string{Lineage}
+	}
+	return []string{Handover}
+}
+
 func (j *judge) See(p process.ID, f process.Fact, fail func(property, format string, args ...any)) {
 	switch f := f.(type) {
 	case begins:

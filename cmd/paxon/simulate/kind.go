@@ -49,7 +49,8 @@ type Result struct {
 	Lies      sim.LieMarks
 	Memory    sim.MemoryMarks
 	Failover  sim.FailoverMarks
-	Checked   string // As in sim.Result. It is empty for a part alone.
+	Checked   string // As in sim.Result.
+	Sent      string // Likewise. It is empty for CASPaxos.
 }
 
 // Broadcast is runs of total order broadcast.
@@ -82,6 +83,7 @@ func whole(c sim.Config, part sim.Part, do func(sim.Config, uint64, *sim.Trace) 
 			Violation: r.Violation, Steps: r.Steps, Received: r.Received,
 			Delivered: uint64(r.Delivered), Batches: uint64(r.Batches), Marks: r.Marks, Machine: r.Machine,
 			Edits: r.Edits, Lies: r.Lies, Memory: r.Memory, Failover: r.Failover, Checked: r.Checked,
+			Sent: r.Sent,
 		}
 	}
 	return Kind{
@@ -133,7 +135,7 @@ func CASPaxos(processes int) Kind {
 			hunt = caspaxostest.Cover
 		}
 		o := hunt(caspaxostest.Ours, a, seed, trace)
-		r := Result{Steps: o.Events, Received: o.Received, Marks: o.Marks}
+		r := Result{Steps: o.Events, Received: o.Received, Marks: o.Marks, Checked: o.Checked}
 		if len(o.Failures) > 0 {
 			f := o.Failures[0]
 			r.Violation = &sim.Violation{Property: f.Property, Detail: f.Detail, At: o.Time}
@@ -157,6 +159,6 @@ func salted(seed uint64, v seasons.Variant) uint64 {
 func result(o stage.Outcome) Result {
 	return Result{
 		Violation: o.Violation, Log: o.Log, Steps: o.Events, Received: o.Received, Marks: o.Marks,
-		Memory: o.Memory,
+		Memory: o.Memory, Checked: o.Checked, Sent: o.Sent,
 	}
 }

@@ -38,6 +38,7 @@ type Report struct {
 	Failover  sim.FailoverMarks
 	Time      time.Duration // Of the wall clock.
 	Checked   string        // The properties that any run has checked, as in sim.Result.
+	Sent      string        // The types of message that any run has sent, likewise.
 }
 
 // Add adds the result of a run.
@@ -53,9 +54,7 @@ func (r *Report) Add(o Result) {
 	r.Lies.Add(&o.Lies)
 	r.Memory.Add(&o.Memory)
 	r.Failover.Add(&o.Failover)
-	if o.Checked != r.Checked {
-		r.Checked = scope.IDs(scope.Split(r.Checked, o.Checked)...)
-	}
+	r.Checked, r.Sent = scope.Merge(r.Checked, o.Checked), scope.Merge(r.Sent, o.Sent)
 }
 
 // PerSecond is a count for each second of the wall clock.

@@ -32,7 +32,9 @@ type Options struct {
 	// Given names the flags that the command line has, in alphabetical order.
 	Given []string
 
-	contends bool // The bounds are those of contend.
+	contends bool           // The bounds are those of contend.
+	crashes  bool           // They are those of withCrash.
+	result   explore.Result // Once the search has ended.
 }
 
 // Text has the flags that become parts of the Setting once they are read.
@@ -69,6 +71,9 @@ func (o *Options) plan() (explore.Config, error) {
 	}
 	if o.contends { // Not every variant can make the other marks within these bounds.
 		c.Model.Sometimes = c.Model.Sometimes[:1]
+	}
+	if o.crashes { // The search without a crash has demanded the marks.
+		c.Model.Sometimes = nil
 	}
 	c.States, c.Depth, c.Bytes = o.States, o.Depth, o.Memory<<20
 	c.Workers, c.Twins = o.Workers, o.Twins

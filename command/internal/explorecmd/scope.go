@@ -1,6 +1,7 @@
 package explorecmd
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -9,8 +10,6 @@ import (
 	"paxon/explore"
 	"paxon/explore/setting"
 	"paxon/internal/scope"
-	"paxon/machine/machinetest/rig"
-	"paxon/machine/survey/surveytest"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/sim"
@@ -24,7 +23,7 @@ func (o *Options) variant() (v seasons.Variant, is bool) {
 }
 
 // searches lists what a command line asks for. Without --part it depends on what the variant has changed:
-// a search of consensus, one of the broadcast, or both. Bounds on the command line are for the first alone.
+// searches of consensus, one of the broadcast, or both. Bounds on the command line are for the first alone.
 func (o *Options) searches() ([]*Options, error) {
 	v, is := o.variant()
 	if !is || o.given("part") || o.Table || v.Liars != nil || v.Rows {
@@ -53,9 +52,21 @@ func (o *Options) searches() ([]*Options, error) {
 			"elections", "edit", "reads", "handed") && o.Processes > 1 {
 			one.contend(v)
 		}
-		all = append(all, &one)
+		if all = append(all, &one); part == setting.Consensus && !bounded {
+			all = append(all, one.withCrash())
+		}
 	}
 	return all, nil
+}
+
+// withCrash is the same search with a crash and a restart. A complete one has 30 times the states, so it ends
+// early. It finds the violations that take few steps.
+func (o *Options) withCrash() *Options {
+	const states = 25_000
+	with := *o
+	with.Crashes, with.Recoveries, with.crashes = 1, 1, true
+	with.States = min(cmp.Or(o.States, states), states)
+	return &with
 }
 
 // contend gives a search of the broadcast two messages to order, and two leaders. Few such searches are
@@ -76,6 +87,9 @@ func (o *Options) contend(v seasons.Variant) {
 // chosen is the flags of a search whose part the command line has left open.
 func (o *Options) chosen() string {
 	text := "--part " + string(o.Part)
+	if o.crashes {
+		text += fmt.Sprintf(" --crashes 1 --recoveries 1 --max-states %d", o.States)
+	}
 	if o.Part == setting.Broadcast {
 		text += fmt.Sprintf(" --broadcasts %s --elections %s --instances %d",
 			setting.Numbers(o.Broadcasts), setting.Numbers(o.Elections), o.Instances)
@@ -88,23 +102,27 @@ func (o *Options) givenAny(flags ...string) bool { return slices.ContainsFunc(fl
 // printScope says what some searches without a violation have covered.
 func printScope(w io.Writer, searches []*Options) error {
 	var verdict scope.Verdict
-	for _, o := range searches { // A later one runs more parts.
+	for _, o := range searches {
 		verdict.Variant, _ = o.variant()
-		verdict.Ran = o.ran()
-		verdict.Checked = append(verdict.Checked, o.checked(verdict.Variant)...)
+		if len(o.ran()) > len(verdict.Ran) {
+			verdict.Ran = o.ran()
+		}
+		verdict.Checked = append(verdict.Checked, o.result.Checked...)
+		verdict.Sent = append(verdict.Sent, o.result.Sent...)
 	}
 	if verdict.Variant.Name == "" {
 		verdict.Variant = seasons.Paxos()
 	}
 	if only := searches[0].Property; only != "" {
-		also := []string{explore.NoPanic, sim.Termination, explore.CatchingUp} // Checked in part.
-		if !slices.Contains(verdict.Checked, only) && !slices.Contains(also, only) {
-			return fmt.Errorf("this search cannot violate %s, so it has checked nothing: expected another "+
-				"--part, or one of %s", only, scope.IDs(verdict.Checked...))
+		also := []string{explore.NoPanic, sim.Termination} // They have no check of their own.
+		if len(verdict.Checked) == 0 && !slices.Contains(also, only) {
+			return fmt.Errorf("this search never came to a check of %s, so it has checked nothing: expected "+
+				"another --part or wider bounds; without --property, the verdict lists what is checked", only)
 		}
 		verdict.Checked = []string{only}
 	}
-	_, err := fmt.Fprint(w, verdict)
+	_, err := fmt.Fprintf(w, "no search runs the failure detector, the leader election, or the catch-up on "+
+		"ordered links:\n  %s sim does\n%v", searches[0].Program.Name, verdict)
 	return err
 }
 
@@ -123,36 +141,6 @@ func (o *Options) ran() []scope.Part {
 		setting.Consensus: scope.UpTo(scope.Consensus),
 		setting.Broadcast: scope.UpTo(scope.Broadcast),
 		setting.Machine:   append(scope.UpTo(scope.Broadcast), "replica"),
-		setting.CASPaxos:  {"CASPaxos"},
+		setting.CASPaxos:  {scope.CASPaxos},
 	}[o.Part]
-}
-
-// checked lists the properties of a search. A search checks no progress.
-func (o *Options) checked(v seasons.Variant) (all []string) {
-	switch {
-	case o.untilStable():
-		return append([]string{sim.StableOrder}, v.Properties...)
-	case o.Part == setting.CASPaxos:
-		return setting.CASPaxosProperties()
-	case v.Liars != nil:
-		return []string{sim.ByzantineValidity, sim.ByzantineAgreement, sim.Innocence}
-	}
-	add := func(applies bool, properties ...string) {
-		if applies {
-			all = append(all, properties...)
-		}
-	}
-	runs := func(p scope.Part) bool { return slices.Contains(o.ran(), p) }
-	add(scope.Uses(v, scope.Registers),
-		sim.WriteCommit, sim.ReadCommit, sim.ReadWriteCommit, sim.ReadWriteAbort)
-	add(runs(scope.Consensus), sim.ConsensusAgreement)
-	add(runs(scope.Consensus) && scope.Uses(v, scope.Consensus),
-		sim.ConsensusValidity, sim.ConsensusTermination, sim.RoundOnce)
-	add(runs(scope.Broadcast), sim.Validity, sim.TotalOrder, sim.ClientOrder)
-	add(runs(scope.Broadcast) && v.Preordered, sim.StableOrder)
-	add(runs(scope.Broadcast) || !slices.Contains(scope.Changed(v), scope.Broadcast), v.Properties...)
-	add(len(o.Reads) > 0, surveytest.Latest)
-	add(o.Edit != "", sim.OneSet)
-	add(o.Part == setting.Machine, rig.Same, rig.Once, rig.Imaged, rig.Alone, rig.Detection)
-	return all
 }

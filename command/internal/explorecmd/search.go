@@ -62,11 +62,17 @@ func (o *Options) run(ctx context.Context, out, notes io.Writer) error {
 	if err = errors.Join(err, printResult(out, r)); err != nil {
 		return err
 	}
+	if o.result = r; r.Violation == nil {
+		if _, err := fmt.Fprint(out, o.bounds(config)); err != nil {
+			return err
+		}
+	}
 	switch {
 	case r.Violation != nil:
 		return errors.Join(violated(r.Violation), o.leave(r, out))
 	case r.Cut == "" && len(r.Never) > 0:
-		return fmt.Errorf("the search is complete, and in no run: %s; expected each in some",
+		return fmt.Errorf("the search is complete, and in no run: %s; expected each in some: "+
+			"try a flag of the line \"left out\", such as --timers for a part that waits for a timer",
 			strings.Join(r.Never, "; "))
 	}
 	return nil

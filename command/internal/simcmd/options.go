@@ -327,7 +327,7 @@ func (o *Options) enough(v seasons.Variant) int {
 
 // config is the whole runs of one variant.
 func (o *Options) config(v seasons.Variant, faults sim.Config) sim.Config {
-	c := sim.DefaultConfig(v, v.Roles.Processes(o.enough(v)))
+	c := sim.UsualConfig(v, v.Roles.Processes(o.enough(v)))
 	c.Faults, c.Upsets, c.Failover, c.Links = faults.Faults, faults.Upsets, faults.Failover, faults.Links
 	c.Aim, c.Broadcasts, c.Together = faults.Aim, o.Broadcasts, o.Together
 	c.Duration, c.Steps, c.Edits = o.Duration, o.Steps, o.Edits

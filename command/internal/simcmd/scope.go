@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"paxon/explore/setting"
 	"paxon/internal/scope"
 	"paxon/sim"
 )
@@ -22,6 +21,10 @@ func printScope(w io.Writer, all []hunted) error {
 	for _, h := range all {
 		if n := len(verdicts); n == 0 || verdicts[n-1].Variant.Name != h.Variant.Name {
 			verdicts = append(verdicts, h.verdict()) // The first runs of a variant have the most parts.
+		} else {
+			v := &verdicts[n-1]
+			v.Checked = append(v.Checked, scope.Split(h.Checked)...)
+			v.Sent = append(v.Sent, scope.Split(h.Sent)...)
 		}
 	}
 	if len(verdicts) == 1 {
@@ -43,9 +46,12 @@ func printScope(w io.Writer, all []hunted) error {
 	lines := []string{"parts that ran: " + scope.List(verdicts[0].Ran), "checked: " + scope.IDs(usual...)}
 	for _, v := range verdicts {
 		checked := scope.Split(scope.IDs(v.Checked...))
+		own, common := v.Unsent()
 		var notes []string
 		for _, note := range [][2]string{
 			{"NOT COVERED: ", scope.List(v.Missed())},
+			{"NOT COVERED, as never sent: ", scope.List(own)},
+			{"never sent: ", scope.List(common)},
 			{"not checked: ", without(usual, checked)},
 			{"also checked: ", without(checked, usual)},
 			{"relaxed: ", v.Relaxed()},
@@ -58,28 +64,19 @@ func printScope(w io.Writer, all []hunted) error {
 			lines = append(lines, v.Variant.Name+": "+strings.Join(notes, "; "))
 		}
 	}
-	_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))
+	_, err := fmt.Fprintln(w, strings.Join(append(lines, scope.Explained), "\n"))
 	return err
 }
 
 func (h hunted) verdict() scope.Verdict {
-	v := scope.Verdict{Variant: h.Variant, Ran: scope.UpTo(scope.Leader), Checked: scope.Split(h.Checked)}
-	ofPart := []string{sim.Progress}
-	if scope.Uses(h.Variant, scope.Registers) {
-		ofPart = append(ofPart, sim.WriteCommit, sim.ReadCommit, sim.ReadWriteCommit, sim.ReadWriteAbort)
+	return scope.Verdict{
+		Variant: h.Variant, Checked: scope.Split(h.Checked), Sent: scope.Split(h.Sent),
+		Ran: map[sim.Part][]scope.Part{
+			sim.OfRegister:  scope.UpTo(scope.Registers),
+			sim.OfConsensus: scope.UpTo(scope.Consensus),
+			sim.OfBroadcast: scope.UpTo(scope.Leader),
+			sim.OfMachine:   append(scope.UpTo(scope.Leader), "replica"),
+			sim.OfCASPaxos:  {scope.CASPaxos},
+		}[h.Part],
 	}
-	switch h.Part {
-	case sim.OfRegister:
-		v.Ran, v.Checked = scope.UpTo(scope.Registers), ofPart
-	case sim.OfConsensus:
-		ofPart = append(ofPart, sim.ConsensusAgreement, sim.ConsensusValidity, sim.ConsensusTermination,
-			sim.RoundOnce)
-		v.Ran, v.Checked = scope.UpTo(scope.Consensus), ofPart
-	case sim.OfCASPaxos:
-		v.Ran, v.Checked = []scope.Part{"CASPaxos"}, setting.CASPaxosProperties()
-	case sim.OfMachine:
-		v.Ran = append(v.Ran, "replica")
-	case sim.OfBroadcast:
-	}
-	return v
 }

@@ -62,6 +62,33 @@ func first[K comparable, V any](m *map[K]V, key K, value V) V {
 	return (*m)[key]
 }
 
+// Checks is process.NamingJudge.
+func (*judge) Checks(f process.Fact) []string {
+	switch f := f.(type) {
+	case Executes, Answers:
+		return []string{Once}
+	case Reaches:
+		return []string{f.property()}
+	case Clients, Starts:
+		return []string{Imaged}
+	case Sees:
+		return []string{Latest}
+	case Keeps:
+		return []string{Alone}
+	case Differs, Disputes:
+		return []string{Detection}
+	}
+	return nil
+}
+
+// property is the one that demands the state of a replica.
+func (f Reaches) property() string {
+	if f.From == FromImage {
+		return Imaged
+	}
+	return Same
+}
+
 func (j *judge) See(p process.ID, f process.Fact, fail failure) {
 	switch f := f.(type) {
 	case Executes:
@@ -122,11 +149,7 @@ func (j *judge) reaches(p process.ID, f Reaches, fail failure) {
 		set(&j.stained, p, true)
 		return
 	}
-	property := Same
-	if f.From == FromImage {
-		property = Imaged
-	}
-	switch e := first(&j.states, f.Next, f); {
+	switch e, property := first(&j.states, f.Next, f), f.property(); {
 	case e.Ledger != f.Ledger:
 		fail(property, "%v %v with the commands %q, but a replica had %q there", p, f, f.Ledger, e.Ledger)
 	case e.Head != f.Head:

@@ -77,6 +77,17 @@ type termsJudge struct {
 	rewound time.Time // The time may go back to this one.
 }
 
+// Checks is process.NamingJudge.
+func (*termsJudge) Checks(f process.Fact) []string {
+	switch f.(type) {
+	case Holds, Refuses:
+		return []string{Fenced}
+	case Gets:
+		return []string{Agreed}
+	}
+	return nil
+}
+
 func (j *termsJudge) See(p process.ID, f process.Fact, fail failure) {
 	switch f := f.(type) {
 	case Holds:

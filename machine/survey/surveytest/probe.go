@@ -95,6 +95,8 @@ type judge struct {
 	owed map[process.ID][]register.Instance // The value of next at the call of each read in flight.
 }
 
+func (*judge) Checks(process.Fact) []string { return []string{Latest} }
+
 func (j *judge) See(p process.ID, f process.Fact, fail func(property, format string, args ...any)) {
 	switch s, _ := f.(Step); s.Kind {
 	case Delivers:

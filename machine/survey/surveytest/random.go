@@ -18,7 +18,7 @@ const (
 // Random does one run with faults. The variant must come from survey.With. No user broadcasts after the
 // faults have healed. The trace may be nil.
 func Random(v seasons.Variant, processes int, seed uint64, trace *sim.Trace) (*Cluster, *sim.Violation) {
-	config := sim.DefaultConfig(v, processes)
+	config := sim.UsualConfig(v, processes)
 	storm := sim.NewStorm(config, seed, trace)
 	storm.FailOver()
 	if v.Disks {

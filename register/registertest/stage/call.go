@@ -78,7 +78,7 @@ func (c *Call) Ended(k register.Round, ok bool, higher register.Round) bool {
 	if s.logging {
 		s.logf("end %v L%d %s(%v) %v %v", c.at.process, c.at.instance, c.what, k, ok, higher)
 	}
-	switch {
+	switch s.checked.Add(AbortLegality); {
 	case c.why != "":
 		s.Fail(c.why, "%v's %s(%v) called done once more, or too late", c.at.process, c.what, k)
 		return false

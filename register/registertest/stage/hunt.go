@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"paxon/conformance"
+	"paxon/internal/scope"
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
@@ -18,6 +19,8 @@ type Outcome struct {
 	Log       string          // The last events of the shortest run found with such a violation.
 	Marks     sim.Marks       // Zero without coverage.
 	Memory    sim.MemoryMarks // Likewise.
+	Checked   string          // As in sim.Result.
+	Sent      string          // Likewise.
 }
 
 // Hunt does a whole random run. At first processes begin operations while there are faults, of kinds that
@@ -35,6 +38,7 @@ func Hunt(subject Subject, a conformance.Assumptions, seed uint64, coverage bool
 	h.run(subject, a)
 	o.Events, o.Received = h.World.Steps()+h.received, h.received
 	o.Memory = h.World.MemoryMarks()
+	o.Checked, o.Sent = scope.List(append(h.checked, h.Monitor.Checked())), scope.List(h.sent)
 	if h.failed() {
 		o.Violation = h.Monitor.Violation()
 		if o.Violation == nil {

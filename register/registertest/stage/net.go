@@ -103,7 +103,7 @@ func (n *net) send(to process.ID, body process.Message, owed bool) *message {
 	m := &message{
 		from: n.Self(), to: to, incarnation: n.incarnation, body: body, owed: owed,
 	}
-	if n.constructing {
+	if s.sent.AddType(body); n.constructing {
 		s.Fail(Constructor, "%v sent %v to %v while it was constructed", n.Self(), body, to)
 		return m
 	}

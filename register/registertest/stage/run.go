@@ -123,6 +123,7 @@ func (s *Stage) Commit(p process.ID, l register.Instance, property string) {
 
 // demandReturns fails if an operation is still in flight.
 func (s *Stage) demandReturns() {
+	s.checked.Add(Progress)
 	for _, p := range s.World.All() {
 		for l := range register.Instance(s.subject.Instances) {
 			if c := s.calls[place{p, l + 1}]; c != nil {

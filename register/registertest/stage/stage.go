@@ -8,6 +8,7 @@ import (
 
 	"paxon/conformance"
 	"paxon/explore"
+	"paxon/internal/scope"
 	"paxon/internal/suite"
 	"paxon/process"
 	"paxon/register"
@@ -64,6 +65,8 @@ type Subject struct {
 
 // Stage is one run.
 type Stage struct {
+	checked, sent scope.Names // The stage's own checks that have run, and the types of message.
+
 	World   *sim.World
 	Monitor *sim.Monitor
 
