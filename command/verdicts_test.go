@@ -1,6 +1,8 @@
 package command
 
 import (
+	"bytes"
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -9,13 +11,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/command/internal/shell"
+	"paxon/seasons/catalog"
+	"paxon/sim"
 )
 
 func TestExploreChoosesItsParts(t *testing.T) {
+	const consensus = "--part consensus; --part consensus --crashes 1 --recoveries 1 --max-states 500; "
 	for line, wanted := range map[string]string{
-		"paxos": "--part consensus; parts that ran: registers, consensus",
-		"multi": "--part consensus; --part broadcast; " +
-			"parts that ran: registers, consensus, broadcast",
+		"paxos":                      consensus + "parts that ran: registers, consensus",
+		"multi":                      consensus + "--part broadcast; parts that ran: registers, consensus, broadcast",
 		"broken/generalized-longest": "--part broadcast; parts that ran: registers, consensus, broadcast",
 		"mencius --part register": "parts that ran: registers; " +
 			"NOT COVERED: consensus, broadcast, which mencius has changed",
@@ -25,7 +29,8 @@ func TestExploreChoosesItsParts(t *testing.T) {
 		require.Zero(t, status, problems)
 		var said []string
 		for text := range strings.Lines(out) {
-			if strings.HasPrefix(text, "--part") || strings.HasPrefix(text, "parts") || text[0] == 'N' {
+			if strings.HasPrefix(text, "--part") || strings.HasPrefix(text, "parts") ||
+				strings.HasSuffix(text, "has changed\n") {
 				text, _, _ = strings.Cut(text, " --broadcasts 1,1 ")
 				said = append(said, strings.TrimSpace(text))
 			}
@@ -71,6 +76,50 @@ func TestSimListsOnlyWhatItsRunsHaveJudged(t *testing.T) {
 	require.NotContains(t, checked("--seed", "0", "--seeds", "1"), "FO1")
 	require.Contains(t, checked("--seed", "0", "--seeds", "2"), "FO1")
 	require.NotContains(t, checked("--seeds", "1", "--broadcasts", "0", "--edits", "0"), "CA")
-	require.Regexp(t, "GP1, .* TO6, .*\nrelaxed: any copies\n$",
+	require.Regexp(t, "GP1, .* TO6, .*\nrelaxed: any copies\ndocs/properties.md ",
 		checked("--variant", "generalized", "--seeds", "1"))
+}
+
+func TestSimListsTheChecksOfJoins(t *testing.T) {
+	status, out, problems := simulated(t, "--joins", "--part", "machine", "--seeds", "3")
+	require.Zero(t, status, problems)
+	require.Contains(t, out, "SM7, ST1, ST2, ST3, ST4")
+	require.NotContains(t, out, "OM1", "no run of a machine demands a leader")
+}
+
+func TestVerdictsNameUnsentMessages(t *testing.T) {
+	status, out, problems := simulated(t, "--variant", "raft", "--broadcasts", "0", "--faults", "none")
+	require.Zero(t, status, problems)
+	require.Contains(t, out, "\nnever sent: register.Read, ")
+	require.NotContains(t, out, "omega.Heartbeat")
+
+	status, out, problems = explored(t.Context(), t, "--variant", "votes", "--part", "tob", "--max-depth", "1")
+	require.Zero(t, status, problems)
+	require.Regexp(t, `NOT COVERED: votes\..*, which votes has added and never sent`, out)
+}
+
+func TestExploreStatesItsBounds(t *testing.T) {
+	status, out, problems := explored(t.Context(), t, "--variant", "broken/promise-lost", "--workers", "1",
+		"--out", filepath.Join(t.TempDir(), "found"))
+	require.Equal(t, shell.StatusFailure, status)
+	require.Contains(t, out, "2 proposers, 1 round, 1 instance, no crash, no restart, no timer\n")
+	require.Contains(t, out, "more crashes (--crashes 1 --recoveries 1), timers (--timers)")
+	require.Contains(t, problems, "RWC", "the second search has a crash")
+}
+
+// The seeds have aim, edits, and ordered, thin and uneven links.
+func TestSimRepeatsTheUsualRun(t *testing.T) {
+	v, err := catalog.ByName("multi+spring")
+	require.NoError(t, err)
+	for _, seed := range []uint64{1, 5, 13, 27} {
+		file, usual := filepath.Join(t.TempDir(), "run.ndjson"), bytes.Buffer{}
+		status, _, problems := simulated(t, "--variant", v.Name, "--seed", fmt.Sprint(seed), "--trace", file)
+		require.Zero(t, status, problems)
+		trace := sim.NewTrace(&usual)
+		sim.Run(sim.UsualConfig(v, 3), seed, trace)
+		require.NoError(t, trace.Err())
+		printed, err := os.ReadFile(file)
+		require.NoError(t, err)
+		require.True(t, bytes.Equal(printed, usual.Bytes()), "seed %d", seed)
+	}
 }

@@ -156,6 +156,7 @@ func (m *member) After(d time.Duration, fire func()) func() {
 		}
 		fire()
 	}
-	cancel = m.clock.After(d*100/time.Duration(m.percent), due)
+	rate := time.Duration(m.percent)
+	cancel = m.clock.After((d*100+rate-1)/rate, due) // Rounded up, because no timer fires early.
 	return func() { cancel() }
 }
