@@ -25,7 +25,7 @@ var writeProperties = flag.Bool("write-properties", false, "write the table of p
 // property is a name that a checker reports.
 type property struct {
 	name, dir string
-	comment   string // Of its constant.
+	comment   string // The first sentence of the comment at its constant.
 }
 
 // definitions has the rows of the package comments, by directory and name.
@@ -44,7 +44,10 @@ func words(text string) string { return strings.Join(strings.Fields(text), " ") 
 func readProperties(t *testing.T) (all []property, rows definitions) {
 	t.Helper()
 	rows = definitions{}
-	others := []string{"bench", "examples", "teach", "tools", "internal/walk", "internal/scope"}
+	others := []string{
+		"bench", "examples", "tools", "internal/walk", "internal/scope",
+		"teach", "internal/lockstep", // A lab prints the meaning beside each name.
+	}
 	require.NoError(t, fs.WalkDir(os.DirFS(".."), ".", func(file string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -98,7 +101,8 @@ func constants(t *testing.T, dir, text string) (all []property) {
 				comment = block.Doc
 			}
 			if coded.MatchString(name) || strings.Contains(block.Doc.Text(), "propert") {
-				all = append(all, property{name, dir, lead.ReplaceAllString(words(comment.Text()), "")})
+				sentence, _, _ := strings.Cut(lead.ReplaceAllString(words(comment.Text()), ""), ". ")
+				all = append(all, property{name, dir, strings.ReplaceAll(sentence, ", and that ", ", and ")})
 			}
 		}
 	}
@@ -108,7 +112,6 @@ func constants(t *testing.T, dir, text string) (all []property) {
 // explain returns the meaning of a property, and the package that defines it. A code means the same in all
 // packages. The shortest path then has its definition, and the others refer to it.
 func (rows definitions) explain(p property) (meaning, dir string) {
-	dir = p.dir
 	for _, key := range slices.SortedFunc(maps.Keys(rows), func(a, b [2]string) int {
 		return cmp.Or(strings.Count(a[0], "/")-strings.Count(b[0], "/"), cmp.Compare(a[0], b[0]))
 	}) {
@@ -117,7 +120,7 @@ func (rows definitions) explain(p property) (meaning, dir string) {
 			return rows[key], key[0]
 		}
 	}
-	return p.comment, dir
+	return p.comment, p.dir
 }
 
 func TestPropertiesAreExplained(t *testing.T) {
@@ -125,7 +128,7 @@ func TestPropertiesAreExplained(t *testing.T) {
 	lines, explained := map[string]string{}, map[string]bool{}
 	for _, p := range all {
 		meaning, dir := rows.explain(p)
-		key := p.name + " " + dir
+		key := p.name + "\t" + dir
 		if coded.MatchString(p.name) || strings.HasPrefix(p.name, "Hygiene") {
 			key = p.name
 		}

@@ -18,8 +18,8 @@ import (
 // MachineProcesses is the number of processes in a search of a replicated machine.
 const MachineProcesses = 3
 
-// CatchingUp is the property that the epilogue brings all replicas to the same instance, without a new
-// command. A new command is then applied as well.
+// CatchingUp is the property that all replicas come to the same instance after the faults, without a new
+// command. The epilogue checks it, and that a new command is then applied as well.
 const CatchingUp = "Catching up"
 
 // MachineBounds are those of a search of a replicated machine.

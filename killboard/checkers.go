@@ -18,7 +18,7 @@ const Sim = "sim"
 // defaultRuns is how many whole runs an entry gets, unless it or the budget has another number.
 const defaultRuns = 300
 
-// NoPanic is the property that is violated when a panic ends a run.
+// NoPanic is the property that no panic ends a run.
 const NoPanic = "Assertions hold"
 
 // Columns names the checkers in the order of a board.

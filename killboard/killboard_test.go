@@ -175,3 +175,15 @@ func TestBudget(t *testing.T) {
 			"ten times that, or a reason", c.Name, c.Seeds)
 	}
 }
+
+func TestPropertiesAreExplained(t *testing.T) {
+	page, err := os.ReadFile("../docs/properties.md")
+	require.NoError(t, err)
+	for _, e := range killboard.Entries() {
+		for _, p := range e.Properties {
+			if !strings.Contains(string(page), "\n| "+p+" | ") {
+				t.Errorf("docs/properties.md lacks %q, which %s breaks", p, e.ID())
+			}
+		}
+	}
+}

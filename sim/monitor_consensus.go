@@ -14,7 +14,8 @@ const (
 	ConsensusValidity    = "CV Validity"
 	ConsensusAgreement   = "CA Agreement"
 	ConsensusTermination = "CT Termination"
-	RoundOnce            = "R1 A round belongs to one propose for ever"
+	// RoundOnce says that no two proposes of an instance use one round, even across a restart.
+	RoundOnce = "R1 A round belongs to one propose for ever"
 )
 
 // consensusLog is what the proposes of one instance have shown.

@@ -13,11 +13,11 @@
 //	Removal          after an acknowledged deletion nothing from before it is shown or built on
 //	Ballots          all that copies accept in one round is one state
 //	Progress         once the faults are over, every process that is up answers its callers
-//	Collection       then no acceptor holds more than what exists, and the configuration
-//	Wholeness        then all acceptors hold the same value, or none does, unless Limits.Fill is 0
-//	Membership       then every change of membership has ended as it was asked for, and has undone
+//	Collection       in the end no acceptor holds more than what exists, and the configuration
+//	Wholeness        in the end all acceptors hold the same value, or none does, unless Limits.Fill is 0
+//	Membership       in the end every membership change has ended as it was asked for, and has undone
 //	                 no other; the proposers of the configuration propose, and no other process
-//	Listing          then a list has every key that exists once, and no other key that is sure
+//	Listing          in the end a list has every key that exists once, and no other key that is sure
 //	Storage          a process puts no record below those that it has dropped
 //	Non-triviality   a process refuses a call only if it was no proposer in some configuration since
 //	Hygiene: ...     done is called at most once, never before the call returns, never after a

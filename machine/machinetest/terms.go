@@ -12,7 +12,7 @@ import (
 	"paxon/sim"
 )
 
-// Steady is the property that a holder which can work keeps its term.
+// Steady is the property that a replica which can work keeps the term of its job.
 const Steady = "Steady terms"
 
 // newestVersion is the last version of the machine in a run.

@@ -10,7 +10,7 @@
 //	RT2 Finite duplication   as there, for messages that are s-sent
 //	RT3 Stubborn delivery    as there; a message that the receiver has rejected comes again
 //	RT4 Bounded              a message that was s-received does not wait any more, and is not sent again
-//	Cancel                   the same for a cancelled message
+//	Cancel                   a cancelled message does not wait any more, and is not sent again
 //	Restarted                a process is told of the last crash of each other process, and of no crash
 //	                         that did not happen
 //	Non-triviality           on links without faults, plain sends arrive
