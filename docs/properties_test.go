@@ -20,7 +20,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-var writeProperties = flag.Bool("write-properties", false, "write the table of properties.md from the source")
+var rewrite = flag.Bool("rewrite", false, "write the table of properties.md from the source")
 
 // property is a name that a checker reports.
 type property struct {
@@ -159,9 +159,9 @@ func TestPropertiesAreExplained(t *testing.T) {
 		}
 	}
 	head, has, _ := strings.Cut(fileText(t, "properties.md"), "| property |")
-	if *writeProperties {
+	if *rewrite {
 		require.NoError(t, os.WriteFile("properties.md", []byte(head+table), 0o600))
 		return
 	}
-	require.Equal(t, table, "| property |"+has, "expected: go test ./docs -run Properties -write-properties")
+	require.Equal(t, table, "| property |"+has, "expected: go test ./docs -run Properties -rewrite")
 }

@@ -5,13 +5,18 @@ import (
 	"paxon/explore/setting"
 	"paxon/machine/machinetest"
 	"paxon/machine/machinetest/broken"
+	"paxon/sim"
 )
 
 func machines() []Entry {
 	var all []Entry
 	for _, p := range broken.Parts() {
+		a := conformance.CrashRecovery()
+		if p.Change.Joins { // These runs are long and few. They are pinned, as in paxon sim.
+			a.Links, a.Aim = sim.PlainLinks, sim.AimNone
+		}
 		all = append(all, Entry{
-			Flaw: p.Flaw, Part: Machine, assumptions: conformance.CrashRecovery(),
+			Flaw: p.Flaw, Part: Machine, assumptions: a,
 			suite: func(a conformance.Assumptions) error {
 				return machinetest.Check(p.Variant(), p.Change, a)
 			},

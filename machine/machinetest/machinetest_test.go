@@ -118,6 +118,9 @@ func falls(t *testing.T, change rig.Change, layer, property string) {
 	t.Helper()
 	a := conformance.CrashRecovery()
 	a.Layers, a.Until = []string{layer}, []string{property}
+	if change.Joins { // The pinned runs of a broken steward, as on the kill board.
+		a.Links, a.Aim = sim.PlainLinks, sim.AimNone
+	}
 	err := machinetest.Check(broken.Part{Change: change}.Variant(), change, a)
 	require.Contains(t, conformance.Properties(err), property)
 }

@@ -130,7 +130,15 @@ func twice(c sim.Config, seed uint64) *conformance.Failure {
 // than they offer: it still states its own needs.
 func configure(v seasons.Variant, a conformance.Assumptions) sim.Config {
 	c := a.Simulate()
-	v.Recovers, v.Crashes = a.Recovers, c.Variant.Crashes
+	own, assumed, founders := v.Crashes, c.Variant.Crashes, c.Processes
+	if v.Recovers, v.Crashes = a.Recovers, assumed; own != nil && assumed != nil {
+		v.Crashes = func(members int) int { // The assumptions speak of the founders, and edits change those.
+			if members == founders {
+				return assumed(members)
+			}
+			return min(own(members), assumed(members))
+		}
+	}
 	if v.Faulty == nil {
 		v.Faulty = c.Variant.Faulty
 	}
