@@ -2,7 +2,6 @@ package docs
 
 import (
 	"cmp"
-	"flag"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -19,8 +18,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 )
-
-var rewrite = flag.Bool("rewrite", false, "write the table of properties.md from the source")
 
 // property is a name that a checker reports.
 type property struct {
