@@ -161,7 +161,7 @@ func ofComposition(lab int, yours seasons.Variant, processes int, demands ...sce
 
 func (e *Exam) addBroadcast(name string, v seasons.Variant, processes int) {
 	a := conformance.CrashRecovery()
-	a.Processes = processes
+	a.Processes, v.Fixed = processes, "the labs follow the paper, whose members never change"
 	e.add(name, a, func(a conformance.Assumptions) error {
 		return tobtest.Check(func() seasons.Variant { return v }, a)
 	})
