@@ -167,7 +167,8 @@ func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
 		"(default violation-VARIANT-SEED)")
 	f.StringVar(&o.Replay, "replay", "", "run the schedule in `FILE` again, from the folder of a violation")
 	f.IntVar(&o.Broadcasts, "broadcasts", usual.Broadcasts, "number of broadcasts per run")
-	f.IntVar(&o.Together, "together", usual.Together, "maximum number of messages in one broadcast; 0 for one")
+	f.IntVar(&o.Together, "together", usual.Together,
+		"maximum number of messages in one broadcast; 0 for one")
 	f.IntVar(&o.Edits, "edits", usual.Edits,
 		"maximum number of membership changes, in every third run; 0 for none")
 	f.BoolVar(&o.Joins, "joins", false,

@@ -18,8 +18,9 @@ import (
 func TestExploreChoosesItsParts(t *testing.T) {
 	const consensus = "--part consensus; --part consensus --crashes 1 --recoveries 1 --max-states 500; "
 	for line, wanted := range map[string]string{
-		"paxos":                      consensus + "parts that ran: registers, consensus",
-		"multi":                      consensus + "--part broadcast; parts that ran: registers, consensus, broadcast",
+		"paxos": consensus + "parts that ran: registers, consensus",
+		"multi": consensus + "--part broadcast; " +
+			"parts that ran: registers, consensus, broadcast",
 		"broken/generalized-longest": "--part broadcast; parts that ran: registers, consensus, broadcast",
 		"mencius --part register": "parts that ran: registers; " +
 			"NOT COVERED: consensus, broadcast, which mencius has changed",
@@ -93,7 +94,8 @@ func TestVerdictsNameUnsentMessages(t *testing.T) {
 	require.Contains(t, out, "\nnever sent: register.Read, ")
 	require.NotContains(t, out, "omega.Heartbeat")
 
-	status, out, problems = explored(t.Context(), t, "--variant", "votes", "--part", "tob", "--max-depth", "1")
+	status, out, problems = explored(t.Context(), t, "--variant", "votes", "--part", "tob",
+		"--max-depth", "1")
 	require.Zero(t, status, problems)
 	require.Regexp(t, `NOT COVERED: votes\..*, which votes has added and never sent`, out)
 }

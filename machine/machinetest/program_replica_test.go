@@ -51,9 +51,10 @@ func TestSimulateIsAsHardAsAReplica(t *testing.T) {
 		})
 	}
 	agreed := func(c machine.Command) time.Time { return c.Time }
+	local := func(machine.Command) time.Time { return time.Now() }
 	require.Nil(t, find(quota{now: agreed, read: io.ReadFull}))
 	for mistake, q := range map[machinetest.Mistake]quota{
-		machinetest.ReadsClock: {now: func(machine.Command) time.Time { return time.Now() }, read: io.ReadFull},
+		machinetest.ReadsClock: {now: local, read: io.ReadFull},
 		machinetest.LosesState: {now: agreed, read: io.Reader.Read},
 	} {
 		f := find(q)
