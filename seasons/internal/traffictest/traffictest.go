@@ -25,7 +25,7 @@ func Runs(t *testing.T, name string, processes int, watcher func() func(e sim.Tr
 	require.NoError(t, v.Check(processes))
 	for seed := range uint64(20) {
 		watch := watcher()
-		r := sim.Run(sim.UsualConfig(v, processes), seed, sim.TraceTo(func(e sim.TraceEvent) {
+		r := sim.Run(sim.DefaultConfig(v, processes), seed, sim.TraceTo(func(e sim.TraceEvent) {
 			if watch(e) {
 				seen++
 			}
