@@ -57,7 +57,8 @@ func (*judge) Checks(f process.Fact) []string {
 	seen, _ := f.(fact)
 	if seen.verb == learns {
 		return []string{Nontriviality, Stability, Consistency}
-	} else if seen.verb == stable || seen.verb == delivers {
+	}
+	if seen.verb == stable || seen.verb == delivers {
 		return []string{Liveness, Delivery}
 	}
 	return nil
