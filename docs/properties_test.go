@@ -131,7 +131,7 @@ func TestPropertiesAreExplained(t *testing.T) {
 		}
 		if meaning != "" && lines[key] == "" {
 			meaning = strings.ToUpper(meaning[:1]) + strings.TrimSuffix(meaning[1:], ".")
-			lines[key] = fmt.Sprintf("| %s | %s. | `%s` |\n", p.name, meaning, dir)
+			lines[key] = fmt.Sprintf("| %s | %s. | %#q |\n", p.name, meaning, dir)
 		}
 		explained[key] = lines[key] != ""
 	}
