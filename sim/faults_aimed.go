@@ -28,6 +28,13 @@ func (c Config) Aimed(seed uint64) bool {
 	return c.Aim == AimAll || c.Aim == AimSome && !c.Edited(seed) && (seed%5 == 1 || seed%5 == 4)
 }
 
+// aimer is an aiming, as a World has it. A program without random runs then links none of their code, which
+// keeps the teaching page small.
+type aimer interface {
+	stored(p process.ID, record process.Record, takes time.Duration)
+	observe(o Observation)
+}
+
 // aiming is the part of a run that aims. It knows no protocol: it sees the types of messages and records, who
 // leads, and who decides. It has a random source of its own.
 type aiming struct {
@@ -134,7 +141,7 @@ func (a *aiming) sent(from, to process.ID, m process.Message, arrivals []time.Du
 
 // stored sees a record that will be durable after some time.
 func (a *aiming) stored(p process.ID, record process.Record, takes time.Duration) {
-	if a != nil && !a.healed {
+	if !a.healed {
 		a.see(a.typeOf(record), cue{p, p, takes})
 	}
 }
@@ -164,7 +171,7 @@ func (a *aiming) see(t *watched, c cue) {
 
 // observe strikes at the first process that decides an instance, or at which a message is stable.
 func (a *aiming) observe(o Observation) {
-	if a == nil || a.healed {
+	if a.healed {
 		return
 	}
 	var what any

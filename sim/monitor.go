@@ -112,7 +112,9 @@ func (m *Monitor) observe(o Observation) {
 	if m.verdict != nil {
 		m.verdict.see(o)
 	}
-	m.world.aim.observe(o)
+	if m.world.aim != nil {
+		m.world.aim.observe(o)
+	}
 	m.edits.see(o)
 	if m.views != nil && correct {
 		m.views.see(o)

@@ -173,7 +173,9 @@ func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
 	if r.config.Coverage {
 		r.world.Marks = &Marks{}
 	}
-	r.world.Volatile, r.world.aim = !r.plan.stable, r.aim
+	if r.world.Volatile = !r.plan.stable; r.aim != nil {
+		r.world.aim = r.aim
+	}
 	r.monitor = NewMonitor(r.world)
 	r.monitor.config = &r.config
 	if r.edits != nil {

@@ -40,7 +40,9 @@ func (s *Store) Put(space process.Space, key uint64, record process.Record, done
 		w.Marks.Make(StalledLeading)
 	}
 	s.last = max(s.last, w.now+took)
-	w.aim.stored(s.host.id, record, s.last-w.now)
+	if w.aim != nil {
+		w.aim.stored(s.host.id, record, s.last-w.now)
+	}
 	s.host.later(s.last-w.now, func() {
 		for s.commit().record == nil { // A Forget goes with the Put that follows it.
 		}

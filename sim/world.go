@@ -57,7 +57,7 @@ type World struct {
 	failover  FailoverMarks      // Counted beside Marks.
 	fallen    func(p process.ID) // Is called after each crash; it may be nil.
 
-	aim *aiming // Nil unless the run is aimed.
+	aim aimer // Nil unless the run is aimed.
 
 	switches []Switch
 	lines    *lines // Nil if the bandwidth has no limit.
