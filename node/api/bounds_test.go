@@ -138,16 +138,19 @@ func TestALongMessageOvertakesManyStalledOnes(t *testing.T) {
 func TestNoSenderWaitsLongAmongStalledOnes(t *testing.T) {
 	withPipes(t, func(t *testing.T, p *pipes) {
 		t.Helper()
-		stall := func() {
-			for range 40 {
+		stall := func(senders int) {
+			for range senders {
 				p.send(0, p.longHead()+xs(longPayload-1))
 			}
 		}
-		stall()
+		stall(2)
+		// These holders are closed at whole seconds. No wait may end then, or it could still get their room.
+		<-time.After(300 * time.Millisecond) // By the clock of the bubble.
+		stall(38)
 		first, second := message(t, 1, ""), message(t, 2, xs(longPayload))
 		unknown := p.send(0, p.streamHead(len(second))+second)
 		proven := p.send(0, p.streamHead(len(first+second))+first+second)
-		stall()
+		stall(40)
 		require.Equal(t, 2, strings.Count(<-proven.answer, "delivered"))
 		require.Contains(t, <-unknown.answer, "busy: too many messages wait")
 	})
