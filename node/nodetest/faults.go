@@ -180,6 +180,7 @@ func (c *Cluster) ResumeDisk(id process.ID) {
 
 // FailDisk makes all operations on the disk of a process fail until its next Start. The process ends at its
 // next fsync, which comes with one of the next broadcasts: see AwaitEnd.
+// Only the manifest of the history's index is spared, so that the index can be closed.
 func (c *Cluster) FailDisk(id process.ID, err error) {
 	c.t.Helper()
 	now := c.thatRun([]process.ID{id})[0].now.Load()
