@@ -100,6 +100,9 @@ func (r *Run) card(p process.ID) Card {
 	if c.dense() && card.Copy != "" { // The copy and the squares share a row.
 		card.Squares = card.Squares[max(0, len(card.Squares)-1):]
 	}
+	if n := len(card.Squares); n > 0 && r.isTaped() {
+		card.Operation = fmt.Sprint("up to ", uint64(card.Squares[n-1].Instance))
+	}
 	if q := r.leader(p); q != 0 {
 		card.Leader = q.String()
 	}
@@ -216,7 +219,9 @@ func (r *Run) squares(p process.ID, most int) (all []Square) {
 			set(o.Instance, "decided", o.Value)
 		}
 	}
-	if r.session.Elects() {
+	if r.isTaped() {
+		all = r.deliveries(p)
+	} else if r.session.Elects() {
 		for l, decision := range r.inside(p).field("broadcast").field("awaiting").byInstance() {
 			v := as[register.Value](decision.field("value"))
 			c := r.inside(p).copies()[l]

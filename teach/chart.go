@@ -83,6 +83,9 @@ func (r *Run) chart() *chart {
 }
 
 func (r *Run) restyle(s style) {
+	if r.isTaped() {
+		s.words = tell.Paper // They leave the names of a program as they are.
+	}
 	if s != r.style {
 		r.style, r.drawn = s, nil
 	}

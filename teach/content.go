@@ -136,4 +136,6 @@ type Verdict struct {
 	Sound string `json:"sound,omitempty"`
 	// Tape has the answers of a program that no browser can run, as JSON. The run of Link repeats them.
 	Tape string `json:"tape,omitempty"`
+	// Events has a text for each event of that run, from 0: what the program has got and done.
+	Events []string `json:"events,omitempty"`
 }

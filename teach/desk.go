@@ -167,7 +167,10 @@ func (d *Desk) move(q Request) error {
 	default:
 		return fmt.Errorf("the request %.20q: expected one that teach.Request lists", q.Op)
 	}
-	if d.catchUp(); !moved {
+	if d.catchUp(); !moved && d.run.isTaped() {
+		d.run.Seek(d.run.subject.Recorded) // Only folded events are left.
+	}
+	if !moved {
 		return cmp.Or(d.run.session.Ended(), errCalm)
 	}
 	return nil

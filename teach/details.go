@@ -46,6 +46,8 @@ func (r *Run) explain(key string) ([]Section, error) {
 	switch p, arrows := process.ID(lane+1), r.chart().arrows; {
 	case lane >= processes:
 		sections = []Section{r.blocks(lane - processes)}
+	case lane >= 0 && r.isTaped():
+		sections = []Section{r.instances(p), r.records(p)}
 	case lane >= 0:
 		sections = []Section{
 			r.copies(p), r.operations(p), r.instances(p), r.detector(p), r.queues(p), r.records(p),

@@ -24,7 +24,7 @@ type File struct {
 func (d *Desk) export(kind string) ([]File, error) {
 	r, out := d.run, &strings.Builder{}
 	o := draw.DefaultOptions()
-	o.Words, o.Height = d.style.words, 0
+	o.Words, o.Height = r.style.words, 0
 	if d.style.unfolded {
 		o.Without = nil
 	}

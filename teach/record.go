@@ -47,7 +47,7 @@ type Hop struct {
 type Mark struct {
 	X     int    `json:"x"`
 	Lane  int    `json:"lane"`
-	Kind  string `json:"kind"` // "call", "decision", "crash", "start", "fsync", "violation" or "marked".
+	Kind  string `json:"kind"` // That of a scene.Turn, or "fsync".
 	Value string `json:"value,omitempty"`
 }
 
@@ -71,7 +71,8 @@ func (c *chart) deepen(event int) {
 	depth := max(c.floor, c.reached[lane])
 	switch {
 	case !c.loud[event] || t.coming.ToSelf():
-	case travels(t.coming) && t.happened() && !c.folded(t.coming.Text(), t.coming.From, t.coming.To):
+	case travels(t.coming) && t.happened() &&
+		(t.hand != nil || !c.folded(t.coming.Text(), t.coming.From, t.coming.To)):
 		depth = max(depth, c.depth[t.coming.Cause]+1)
 	case has("crash"):
 		depth, c.floor = c.top, c.top
@@ -159,6 +160,9 @@ func (rec *Record) mark(c *chart, event int, marked bool) {
 	}
 	if marked {
 		put(c.laneOf(event), "marked", "")
+	}
+	if t := &c.run.turns[event]; t.coming.Name == sim.TimeOut && t.happened() {
+		put(int(t.coming.To), "time-out", "")
 	}
 	for _, e := range c.run.Of(event) {
 		switch kind, values := c.markOf(event, e); kind {

@@ -207,7 +207,8 @@ func (r *Run) until(stop func(event int) bool) bool {
 	from, seen := r.At(), r.seen()
 	s := r.session
 	end := max(s.World().Now(), s.Schedule().Duration) + patience
-	for s.World().Now() < end || r.At() < seen || len(s.Plans()) > 0 || s.Healed() && !s.Settled() {
+	known := max(seen, r.subject.Recorded)
+	for s.World().Now() < end || r.At() < known || len(s.Plans()) > 0 || s.Healed() && !s.Settled() {
 		if !r.Step() {
 			break
 		}

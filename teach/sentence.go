@@ -12,15 +12,10 @@ import (
 
 // sentence tells the column of an event, up to that event. It tells a folded event alone.
 func (r *Run) sentence(event int) string {
-	c := r.chart()
-	o := &c.columns[c.of[event]]
 	if event == 0 {
 		return "Nothing has happened yet."
 	}
-	first := o.first
-	if event > o.last {
-		first = event
-	}
+	c, first := r.chart(), r.toldFrom(event)
 	clauses := r.Clauses(first)
 	if t := &r.turns[first]; t.hand != nil && (len(t.hand.Links) > 0 || t.hand.Kept > 0) {
 		clauses = []string{t.hand.What()}
@@ -36,6 +31,14 @@ func (r *Run) sentence(event int) string {
 		}
 	}
 	return r.plainly(joined(clauses))
+}
+
+// toldFrom is the first event that the sentence of an event tells.
+func (r *Run) toldFrom(event int) int {
+	if c := r.chart(); event <= c.columns[c.of[event]].last {
+		return c.columns[c.of[event]].first
+	}
+	return event
 }
 
 // consequence tells a line of the trace if a listener needs it.

@@ -41,6 +41,10 @@ type View struct {
 	Branch     int        `json:"branch"`
 	Story      *Telling   `json:"story,omitempty"`
 	Judged     bool       `json:"judged,omitempty"` // The runs are those of the verdict.
+	// Recorded is the last event of a run that cannot change, and otherwise 0. Step is then the text of the
+	// events in Sentence, from Verdict.Events.
+	Recorded int    `json:"recorded,omitempty"`
+	Step     string `json:"step,omitempty"`
 
 	// The operations of a process, with a value and a round that are not used yet.
 	Calls  []sim.Call `json:"calls,omitempty"`
@@ -63,6 +67,9 @@ func (d *Desk) view() *View {
 	}
 	for _, b := range d.branches {
 		v.Branches = append(v.Branches, d.style.words.Say(b.name))
+	}
+	if r.isTaped() && d.content.Verdict != nil {
+		v.Judged, v.Recorded, v.Step = true, r.subject.Recorded, r.step(d.content.Verdict.Events)
 	}
 	var marked []int
 	fall := r.fall

@@ -3,9 +3,11 @@ package course
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -154,6 +156,27 @@ func TestTheProofNamesStoriesThatExist(t *testing.T) {
 		}
 	}
 	require.Equal(t, 5, named, "one for each rule: %s", text)
+}
+
+func TestEachPlanIntroducesTheLogBeforeItUsesIt(t *testing.T) {
+	content := builtIn(t)
+	for _, l := range content.Lectures {
+		for _, part := range l.Parts {
+			if part.Slides == "log" {
+				break
+			}
+			n := slices.IndexFunc(content.Stories, func(s teach.Story) bool { return s.Name == part.Story })
+			for i := 0; n >= 0 && i < len(content.Stories[n].Steps); i++ {
+				text := content.Stories[n].Steps[i].Text
+				assert.NotRegexp(t, `\b(log|instance|learner|deliver|broadcast)s?\b`, text, l.Name)
+			}
+		}
+	}
+}
+
+func TestTheRuleOfTheDiskStandsOnce(t *testing.T) {
+	rules := fmt.Sprint(printer.Algorithm())
+	assert.Len(t, regexp.MustCompile(`(?i)fsync|disk`).FindAllString(rules, -1), 1, rules)
 }
 
 func TestEachTopicHasSlides(t *testing.T) {

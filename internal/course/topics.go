@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"paxon/internal/slide"
+	"paxon/teach/scene"
 )
 
 // topic is some slides without a run. Their texts have the paper's words.
@@ -19,6 +20,7 @@ func topics() map[string]topic {
 		"problem":   {"The problem", (*deck).problem},
 		"algorithm": {"The algorithm", (*deck).algorithm},
 		"proof":     {"The proof", (*deck).proof},
+		"log":       {"The log", (*deck).log},
 		"living":    {"A living log", (*deck).living},
 		"raft":      {"Multi-Paxos and Raft", (*deck).raft},
 		"parts":     {"The parts", (*deck).parts},
@@ -113,6 +115,29 @@ func (d *deck) algorithm() {
 		p.Paragraph(slide.Area{X: a.X + 134, Y: a.Y + 8, W: a.W - 134, H: 28}, body(20), line.Text)
 		a.Y += a.H
 	}
+}
+
+func (d *deck) log() {
+	const title = "The log"
+	p, a := d.begin(title, "One consensus orders one request. For many, the servers fill a *log*: each "+
+		"position, or *instance*, has a consensus of its own. p3 has not heard of Z yet.", "")
+	g := scene.Grid{Head: []string{d.Words.Say("instance"), "1", "2", "3", "4"}}
+	for n, known := range []string{"XYZ", "XYZ", "XY"} {
+		row := scene.Row{Name: "p" + strconv.Itoa(n+1), Cells: make([]scene.Cell, 4)}
+		for l, value := range known {
+			row.Cells[l] = scene.Cell{State: "decided", Values: []string{string(value)}}
+		}
+		g.Rows = append(g.Rows, row)
+	}
+	p.Grid(slide.Area{X: 180, Y: a.Y, W: 600, H: 2 * a.H}, g, 26)
+
+	d.table(title, "All servers apply the same requests in the same order, so their data stay alike.",
+		[]float64{0.2, 0.8},
+		[]string{"", ""},
+		[]string{"*A client*", "*broadcasts* a request: it hands it in, and waits for a RESPONSE."},
+		[]string{"*The leader*", "gets each request in a FORWARD, and proposes it in the next free instance."},
+		[]string{"*A learner*", "finds out what is chosen, from the votes or from the leader's DECISION."},
+		[]string{"*Each server*", "learns, and *delivers* the requests to its application, instance by instance."})
 }
 
 func (d *deck) living() {

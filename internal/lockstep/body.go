@@ -3,7 +3,7 @@ package lockstep
 import (
 	"bytes"
 	"encoding/json"
-	"strconv"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -13,8 +13,26 @@ import (
 // body is a message or record of a program, as the simulator carries and shows it.
 type body struct {
 	raw    json.RawMessage
-	known  bool // The receiver has got the same message before. Pictures hide it as they hide heartbeats.
-	ledger *Ledger
+	known  bool // The receiver has got the same message before. Pictures hide it, unless it matters.
+	number int  // Of a message, from 1. The messages of a run count in the order of their sending.
+	rig    *Rig
+}
+
+// mattering tells, by their numbers, the messages that were news to their receivers or had an effect. An
+// effect is a delivery, a write, a failure, or the sending of a message that matters.
+func mattering(steps []Step) map[int]bool {
+	matters, sent := map[int]bool{}, 0
+	for _, s := range steps {
+		sent += len(s.Answer.Send)
+	}
+	for _, s := range slices.Backward(steps) {
+		effect := len(s.Answer.Deliver)+len(s.Answer.Store) > 0 || s.Failure != ""
+		for range s.Answer.Send {
+			effect, sent = effect || matters[sent], sent-1
+		}
+		matters[s.Message] = matters[s.Message] || effect || !s.Known
+	}
+	return matters
 }
 
 // Text shows a message or record as in Accept(ballot=3, value="x1").
@@ -31,19 +49,19 @@ func (b body) MessageName() string {
 	return name
 }
 
-// Look has the type, the first field if that is short, and the requests that the body mentions.
+// Look has the type, the first field if that is short, and the requests in the order of the body.
 func (b body) Look() (look process.Look) {
 	name, fields := fieldsOf(b.raw)
 	if look.Label = name; len(fields) > 0 && len(fields[0]) <= 14 && !strings.Contains(fields[0], `"`) {
 		look.Label += " " + fields[0]
 	}
 	var values []string
-	for _, value := range b.ledger.requests {
-		if bytes.Contains(b.raw, []byte(strconv.Quote(value))) {
-			values = append(values, value)
+	for text := range bytes.SplitSeq(b.raw, []byte(`"`)) { // No request has a quote.
+		if slices.Contains(b.rig.Ledger.requests, string(text)) {
+			values = append(values, string(text))
 		}
 	}
-	if look.Value = []byte(strings.Join(values, " ")); b.known {
+	if look.Value = []byte(strings.Join(values, " ")); b.known && !b.rig.matters[b.number] {
 		look.Like = "HEARTBEAT"
 	}
 	return look

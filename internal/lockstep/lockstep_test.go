@@ -108,7 +108,7 @@ func FuzzAnswer(f *testing.F) {
 	f.Fuzz(func(t *testing.T, line []byte) {
 		a, _ := ParseAnswer(line, 1, 3)
 		for _, raw := range append(a.Store, line) {
-			assert.NotEmpty(t, body{raw: raw, ledger: &Ledger{}}.Look().Label)
+			assert.NotEmpty(t, body{raw: raw, rig: &Rig{Ledger: &Ledger{}}}.Look().Label)
 		}
 	})
 }

@@ -29,7 +29,8 @@ type Step struct {
 	Event   Event `json:"-"` // A repetition of the run gives it again.
 	Answer  Answer
 	Failure string `json:",omitempty"`
-	Known   bool   `json:"-"` // The process has got the same message before.
+	Known   bool   `json:",omitempty"` // The process has got the same message before.
+	Message int    `json:",omitempty"` // The number of that message.
 }
 
 // Rig is the programs of one run. After the first violation, it asks none of them again.
@@ -42,6 +43,9 @@ type Rig struct {
 	seed   uint64
 	bytes  int
 	fallen []sim.Violation
+
+	sent    int          // Messages.
+	matters map[int]bool // See mattering. Only the repetition of a Tape knows it.
 }
 
 // Calls is sim.Rig. A broadcast is a request.
@@ -115,7 +119,7 @@ func (a *actor) Receive(from process.ID, packet retransmit.Packet) {
 	key := from.String() + string(m.raw)
 	known := a.got[key]
 	a.got[key] = true
-	a.handle(Step{Event: Event{Kind: Message, From: from, Body: m.raw}, Known: known})
+	a.handle(Step{Event: Event{Kind: Message, From: from, Body: m.raw}, Known: known, Message: m.number})
 }
 
 func (*actor) Turn() {}
@@ -148,14 +152,15 @@ func (a *actor) carryOut(answer Answer) error {
 	}
 	for _, l := range answer.Send {
 		to, up := a.world.Host(l.To).Actor().(*actor)
-		m := body{l.Body, up && to.got[a.id.String()+string(l.Body)], a.Ledger}
+		a.sent++
+		m := body{l.Body, up && to.got[a.id.String()+string(l.Body)], a.sent, a.Rig}
 		a.host.Net().Send(l.To, retransmit.Packet{Body: m})
 		a.bytes += len(l.Body)
 	}
 	for _, record := range answer.Store {
 		a.written, a.bytes = a.written+1, a.bytes+len(record)
 		done := Step{Event: Event{Kind: Stored, Count: a.written}}
-		a.host.Store.Put(0, uint64(a.stored+a.written), body{record, false, a.Ledger},
+		a.host.Store.Put(0, uint64(a.stored+a.written), body{raw: record, rig: a.Rig},
 			func() { a.handle(done) })
 	}
 	for _, t := range answer.Timers {

@@ -38,8 +38,9 @@ type Tape struct {
 
 // Subject repeats the answers. The function hears of the rig of each session, and may be nil.
 func (t Tape) Subject(opened func(r *Rig)) sim.Subject {
+	matters := mattering(t.Steps)
 	u := t.Setting.Subject(func(r *Rig) Ask {
-		if opened != nil {
+		if r.matters = matters; opened != nil {
 			opened(r)
 		}
 		return func(p process.ID, e Event) (Answer, error) {

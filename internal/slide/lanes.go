@@ -154,6 +154,10 @@ func (l *lanes) drawMarks() {
 			l.page.Cross(Point{at.X + crashOffset, at.Y}, 8)
 		case "start":
 			l.page.Dot(at, 6, Good)
+		case "time-out":
+			at.X += crashOffset
+			l.page.Dot(at, 6, Bad)
+			l.label(at, false, Label("time-out", nil, ""))
 		case "decision":
 			l.drawDecisions(at, m)
 		}

@@ -48,6 +48,16 @@ func (p *tab) moving() {
 	}})
 }
 
+// covering lists the names of messages that reach into the disc of a server.
+const covering = `[...document.querySelectorAll(".token span, .in-flight")].filter((name) => {
+	const range = new Range();
+	range.selectNodeContents(name);
+	return [...range.getClientRects()].some((a) => [...document.querySelectorAll(".server")].some((server) => {
+		const b = server.getBoundingClientRect(), x = b.x + b.width / 2, y = b.y + b.height / 2;
+		return Math.hypot(Math.max(a.left - x, 0, x - a.right), Math.max(a.top - y, 0, y - a.bottom)) < b.width / 2;
+	}));
+}).map((name) => name.textContent)`
+
 // TestLivingLog kills the leader and brings it back, in both protocols, on a wall and on a phone.
 func TestLivingLog(t *testing.T) {
 	const fits = `document.documentElement.scrollHeight <= innerHeight`
@@ -62,6 +72,9 @@ func TestLivingLog(t *testing.T) {
 					p.picture(fmt.Sprintf("living-%s-%s-%s", c.name, device, moment))
 					assert.Empty(t, p.flaws(16), moment)
 					assert.True(t, eval[bool](p, fits), moment)
+					if s == phone {
+						assert.Empty(t, eval[[]string](p, covering), moment)
+					}
 				}
 				p.moving()
 				p.live("[data-log=p1] .cell:not(.decided)", "F", 3)

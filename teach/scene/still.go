@@ -28,7 +28,7 @@ type Flight struct {
 type Turn struct {
 	Column int
 	Node   string
-	Kind   string // "call", "decision", "crash" or "start".
+	Kind   string // "call", "decision", "crash", "start", "time-out", "violation" or "marked".
 	Value  string
 }
 

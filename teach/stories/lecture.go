@@ -22,7 +22,7 @@ const (
 
 // Topics lists the slides that a lecture can have beside its stories.
 func Topics() []string {
-	return []string{"problem", "algorithm", "proof", "parts", "summary", "pause", "living", "raft"}
+	return []string{"problem", "algorithm", "proof", "parts", "summary", "pause", "living", "raft", "log"}
 }
 
 // ReadLecture reads a lecture in YAML, of at most 64 KiB. Its stories must be among the known ones. Errors

@@ -173,11 +173,9 @@ func layers() []layer {
 	}
 }
 
-// Algorithm is classic Paxos as the page states it, with one more line on the disk.
+// Algorithm is classic Paxos as the page states it.
 func (p Printer) Algorithm() []scene.Line {
 	var d teach.Desk
 	d.Handle(teach.Request{Op: "load", Text: "run=paxos&level=consensus"})
-	lines := d.Handle(teach.Request{Op: "words", Text: string(p.Words)}).View.Algorithm.Lines
-	const disk = "Save each promise and value on the disk before answering"
-	return append(lines, scene.Line{Role: lines[len(lines)-1].Role, Text: disk})
+	return d.Handle(teach.Request{Op: "words", Text: string(p.Words)}).View.Algorithm.Lines
 }

@@ -17,7 +17,7 @@ import (
 func TestSomePicturesShowWhatTheirStepsSay(t *testing.T) {
 	holdAgainstPictures(t, []teach.Story{
 		story(t, "no-failure"), story(t, "winter"), story(t, "byzantine-equivocation"),
-		story(t, "fast-coordinated"), story(t, "raft"),
+		story(t, "fast-coordinated"), story(t, "raft"), story(t, "figure-3"),
 	})
 }
 
@@ -237,6 +237,8 @@ func (p *picture) lacks(sentence string) (faults []string) {
 		return has(card, "silent|saving") || has(card, "crash") && !has(card, "start")
 	})
 	each(`holds (a|the) permission`, "", func([]string) bool { return has(p.drawn, "permission for") })
+	each(`time-outs? (for|of) p\d fires?`, "that the ", func([]string) bool { return has(p.drawn, "time-out") })
+	each(`names a leader by heartbeats`, "how it ", func([]string) bool { return has(p.drawn, "HEARTBEAT") })
 	each(`fsync`, "an ", func([]string) bool { return has(p.drawn, "fsync|saving") })
 	if list := regexp.MustCompile(`[XY], [XY] and [XY]`).FindString(said); list != "" {
 		named := regexp.MustCompile(value).FindAllString(list, -1)

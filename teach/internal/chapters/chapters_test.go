@@ -239,6 +239,13 @@ func TestPuzzleHasItsAnswer(t *testing.T) {
 	}
 }
 
+func TestTheLogNamesEachChosenValue(t *testing.T) {
+	c := noPrepare()
+	moves := c.solution()
+	require.Equal(t, []string{"X"}, played(t, &c, moves[:len(moves)-1]).slots().Rows[0].Note.Values)
+	require.Equal(t, []string{"X", "Y"}, played(t, &c, moves).slots().Rows[0].Note.Values)
+}
+
 func TestProofShowsALeftoverAndALaterRound(t *testing.T) {
 	g := withLeftover()
 	require.Nil(t, g.checker.Violation())

@@ -243,7 +243,12 @@ func (r *run) slots() *scene.Grid {
 		switch a := r.chosenIn(slot); {
 		case a == nil:
 		case !r.counted:
-			row.Note = &scene.Fact{Text: "chosen", Values: values(a.value), Final: true}
+			row.Note = &scene.Fact{Text: "chosen", Final: true}
+			for _, b := range r.chosen { // A broken protocol chooses several.
+				if b.slot == slot && !slices.Contains(row.Note.Values, b.value) {
+					row.Note.Values = append(row.Note.Values, b.value)
+				}
+			}
 		case a.trips == 1:
 			row.Note = &scene.Fact{Text: "1 trip", Final: true}
 		default:

@@ -42,6 +42,7 @@ type cluster struct {
 	flights []flight      // The oldest first.
 	sent    int           // Flights so far.
 	stands  [servers]stand
+	office  stand // The highest one that was won.
 	heard   [servers][servers]time.Duration // When the last heartbeat arrives, by receiver and sender.
 
 	snapshot *tob.Clients // As of the slot before those of chosen.
@@ -64,6 +65,8 @@ type flight struct {
 type stand struct {
 	ballot uint64
 	won    bool
+	by     process.ID
+	epoch  process.Incarnation
 }
 
 type entry struct {
@@ -83,6 +86,10 @@ func newCluster(p protocol) *cluster {
 		parts.Images = true
 		return broadcast(h, parts)
 	}
+	plain := v.Omega
+	v.Omega = func(h seasons.Host, n process.Net[omega.Heartbeat], o omega.Config, k omega.Hooks) omega.Part {
+		return plain(h, n, o, c.loyal(n.Self(), k))
+	}
 	c.world = sim.NewWorld(servers, c)
 	c.world.Build = func(h *sim.Host) sim.Actor {
 		offer := h.Offer()
@@ -98,6 +105,20 @@ func newCluster(p protocol) *cluster {
 		c.pass(fsync)
 	}
 	return c
+}
+
+// loyal makes Ω prefer the last winner until that restarts. Plain Ω ranks by restarts and numbers. It would
+// depose a healthy leader for a server that has returned later, or has lost the election. The winner
+// also stays fit while it learns what the others have decided earlier.
+func (c *cluster) loyal(self process.ID, hooks omega.Hooks) omega.Hooks {
+	roster, trails := hooks.Roster, hooks.Trails
+	hooks.Trails = func(p process.ID) bool { return c.stands[self-1] != c.office && trails(p) }
+	hooks.Roster = func() omega.Roster {
+		r := roster()
+		r.Preferred, r.PreferredEpoch = c.office.by, c.office.epoch
+		return r
+	}
+	return hooks
 }
 
 // pass lets some time pass.
@@ -204,7 +225,11 @@ func (c *cluster) Message(from, to process.ID, packet retransmit.Packet) []time.
 	}
 	m := read(packet.Body)
 	if s := &c.stands[from-1]; m.ballot > 0 && m.ballot >= s.ballot {
-		*s = stand{m.ballot, m.kind != asks || s.won && m.ballot == s.ballot}
+		won := m.kind != asks || s.won && m.ballot == s.ballot
+		*s = stand{m.ballot, won, from, c.world.Host(from).Incarnation()}
+		if won && m.ballot > c.office.ballot {
+			c.office = *s
+		}
 	}
 	if m.kind != "" {
 		c.draw(from, to, m)

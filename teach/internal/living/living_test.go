@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"runtime"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -98,6 +99,44 @@ func TestWithoutAQuorumTheLogWaits(t *testing.T) {
 	l.Pass(time.Minute)
 	require.Greater(t, l.Scene(false).Last, before[0]+5)
 	require.Greater(t, l.Scene(true).Last, before[1]+5)
+}
+
+// TestALeaderAtWorkStays restarts all five, in any order and at any pace. An election may have rivals. But
+// a leader that has decided a slot stays, whoever returns later.
+func TestALeaderAtWorkStays(t *testing.T) {
+	for seed := uint64(26); seed < 38; seed++ {
+		l, random := New(), rand.New(rand.NewPCG(seed, 0))
+		for _, n := range random.Perm(servers) {
+			l.Pass(time.Duration(random.IntN(10)) * glance)
+			l.Tap(n + 1)
+		}
+		l.Pass(5 * time.Second)
+		leaders := map[bool]string{}
+		look := func(glances int) {
+			for range glances {
+				l.Pass(glance)
+				for _, inRaft := range []bool{false, true} {
+					s := l.Scene(inRaft)
+					said, _, _ := strings.Cut(s.Sentence, " ")
+					if leaders[inRaft] != "" {
+						require.Equal(t, leaders[inRaft], said, "seed %d", seed)
+					} else if s.Leader != 0 && hasDecided(s.Servers[s.Leader-1]) {
+						leaders[inRaft] = said
+					}
+				}
+			}
+		}
+		for _, n := range random.Perm(servers) {
+			l.Tap(n + 1)
+			look(random.IntN(1 + 10*int(seed%4)))
+		}
+		look(200)
+		require.Len(t, leaders, 2, "seed %d", seed)
+	}
+}
+
+func hasDecided(s Server) bool {
+	return slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Decided && c.Ballot == s.Ballot })
 }
 
 // TestRandomTaps holds the logs on the screen against each other, and against the order of the requests.

@@ -112,7 +112,8 @@ func (c *cluster) server(p process.ID, from register.Instance) Server {
 	h, stand := c.world.Host(p), c.stands[p-1]
 	ballot, copies := stored(h)
 	s := Server{Name: p.String(), Role: c.follower, Ballot: max(ballot, stand.ballot), Down: !h.Up()}
-	s.Stands = stand.ballot > 0 && stand.ballot >= ballot && (c.keepsOffice || c.trusted(p) == p)
+	lost := c.keepsOffice && !stand.won && stand.ballot == c.office.ballot // Another has won its term.
+	s.Stands = stand.ballot > 0 && stand.ballot >= ballot && !lost && (c.keepsOffice || c.trusted(p) == p)
 	switch {
 	case s.Down:
 		s.Role = "crashed"

@@ -64,8 +64,32 @@ export function reorder(key: string, other: string) {
   }
 }
 
+function Unfold({ caption }: { caption: string }) {
+  const { unfolded } = view.value;
+  return (
+    <Button
+      aria-pressed={Boolean(unfolded)}
+      onClick={() => send({ op: "unfold", number: Number(!unfolded) })}
+    >
+      {caption}
+    </Button>
+  );
+}
+
+/** A recording has the text of its present step in place of the list. */
+export function Step() {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: Keys must reach what scrolls.
+    <section class="coming wanted step" tabIndex={0} aria-labelledby="coming-title">
+      <h2 id="coming-title">This step in run.txt</h2>
+      <pre>{view.value.step}</pre>
+      <Unfold caption="Repeated messages" />
+    </section>
+  );
+}
+
 export function ComingList() {
-  const { coming = [], folded = 0, unfolded } = view.value;
+  const { coming = [], folded = 0 } = view.value;
   const list = useRef<HTMLOListElement>(null);
   const [over, setOver] = useState("");
   const chosen = coming.find((c) => c.key === selected.value);
@@ -119,12 +143,7 @@ export function ComingList() {
         ))}
       </ol>
       {coming.length === 0 && <p>Nothing is in flight. Give a process work, or crash it.</p>}
-      <Button
-        aria-pressed={Boolean(unfolded)}
-        onClick={() => send({ op: "unfold", number: Number(!unfolded) })}
-      >
-        Heartbeats and the like{folded > 0 && ` (${folded})`}
-      </Button>
+      <Unfold caption={`Heartbeats and the like${folded > 0 ? ` (${folded})` : ""}`} />
     </section>
   );
 }

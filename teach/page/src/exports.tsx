@@ -3,7 +3,7 @@
 import { downloadZip } from "client-zip";
 import { framed, frameOf } from "./address";
 import { served } from "./engine";
-import { address, leave, notice, send } from "./state";
+import { address, leave, notice, recorded, send } from "./state";
 import { Button, Form, show } from "./widgets";
 
 const report = (text: unknown) => {
@@ -63,24 +63,29 @@ const kinds: [kind: string, title: string, ...formats: string[]][] = [
   ["shiviz", "The trace for ShiViz", "log"],
 ];
 
+/** The others need the program, or the state of a protocol that Paxon knows. */
+const ofRecording = ["diagram", "trace", "shiviz"];
+
 export function showExports() {
   show(
     "Export the run up to now",
     <ul class="list exports">
-      {kinds.map(([kind, title, ...formats]) => (
-        <li key={kind} class="row">
-          <span>{title}</span>
-          {formats.map((format) => (
-            <Button
-              key={format}
-              aria-label={`${title}: ${format}`}
-              onClick={() => save(kind, format).catch(report)}
-            >
-              {format}
-            </Button>
-          ))}
-        </li>
-      ))}
+      {kinds
+        .filter(([kind]) => !recorded.value || ofRecording.includes(kind))
+        .map(([kind, title, ...formats]) => (
+          <li key={kind} class="row">
+            <span>{title}</span>
+            {formats.map((format) => (
+              <Button
+                key={format}
+                aria-label={`${title}: ${format}`}
+                onClick={() => save(kind, format).catch(report)}
+              >
+                {format}
+              </Button>
+            ))}
+          </li>
+        ))}
       {served && (
         <li class="row">
           <span>This page as a folder that works offline</span>

@@ -6,11 +6,25 @@ import { showActions } from "./process";
 import { Properties } from "./properties";
 import { look, presenter } from "./settings";
 import { Player } from "./stage";
-import { atEnd, detailed, order, playing, search, seek, send, togglePlay, toggleSearch, view } from "./state";
+import {
+  atEnd,
+  detailed,
+  order,
+  playing,
+  recorded,
+  search,
+  seek,
+  send,
+  togglePlay,
+  toggleSearch,
+  view,
+} from "./state";
 import { Button, drag } from "./widgets";
 
 /** A press of this many milliseconds runs until something happens. */
 const longPress = 500;
+
+const ended = () => view.value.event === view.value.recorded;
 
 function Next() {
   const held = useRef(false);
@@ -29,6 +43,7 @@ function Next() {
   return (
     <Button
       class={view.value.story || view.value.seen === 0 ? "" : "main"}
+      disabled={ended()}
       onPointerDown={press}
       onClick={click}
       onContextMenu={(event) => event.preventDefault()}
@@ -47,10 +62,13 @@ function Steps() {
   return (
     <>
       <div class="transport row">
-        <Button onClick={() => send({ op: "back" })}>◀ back</Button>
+        <Button disabled={recorded.value && event === 0} onClick={() => send({ op: "back" })}>
+          ◀ back
+        </Button>
         <Next />
         <Button
           class="far"
+          disabled={ended()}
           aria-label="Run until something happens"
           title="Run until something happens"
           onClick={() => send({ op: "onward" })}
@@ -129,15 +147,17 @@ export function Footer() {
   return (
     <footer class={told ? "told" : ""}>
       <div class="row controls">
-        {!records && (
+        {!records && !ended() && (
           <Player playing={playing.value} onToggle={togglePlay} label={atEnd() ? "Play again" : "Play"} />
         )}
         {!told && <Steps />}
         <div class="row looks">
-          {!told && <Button onClick={showActions}>Act…</Button>}
-          <Button class="quiet" onClick={toggleLook}>
-            {detailed.value ? "Stage" : "Every event"}
-          </Button>
+          {!told && !recorded.value && <Button onClick={showActions}>Act…</Button>}
+          {!recorded.value && (
+            <Button class="quiet" onClick={toggleLook}>
+              {detailed.value ? "Stage" : "Every event"}
+            </Button>
+          )}
           {presenter.value && (
             <Button class="quiet" onClick={leave}>
               Leave presenter
@@ -145,7 +165,7 @@ export function Footer() {
           )}
         </div>
       </div>
-      {(!story || story.away || detailed.value) && <Branches />}
+      {recorded.value ? <Properties /> : (!story || story.away || detailed.value) && <Branches />}
     </footer>
   );
 }

@@ -6,7 +6,7 @@ import { showExports, showLink } from "./exports";
 import { showLabs } from "./labs";
 import { showHelp } from "./menus";
 import { enlarge, invert, presenter, words } from "./settings";
-import { content, place, send, view } from "./state";
+import { content, place, recorded, send, view } from "./state";
 import { Button, Choice, show } from "./widgets";
 
 function Settings() {
@@ -16,13 +16,15 @@ function Settings() {
   };
   return (
     <div class="row">
-      <Choice
-        label="Words"
-        value={words.value}
-        among={["paper", "lamport"]}
-        caption={(name) => (name === "paper" ? "The paper's words: READ" : "Textbook words: Prepare")}
-        choose={say}
-      />
+      {!(recorded.value && place.value === "run") && (
+        <Choice
+          label="Words"
+          value={words.value}
+          among={["paper", "lamport"]}
+          caption={(name) => (name === "paper" ? "The paper's words: READ" : "Textbook words: Prepare")}
+          choose={say}
+        />
+      )}
       <Button title="Smaller letters" onClick={() => enlarge(-1)}>
         A−
       </Button>

@@ -11,6 +11,7 @@ import {
   notice,
   order,
   place,
+  recorded,
   reveal,
   seek,
   selected,
@@ -64,7 +65,7 @@ const actions: Record<string, (shift: boolean) => unknown> = {
   home: () => seek(0),
   arrowdown: (shift) => choose(1, shift),
   arrowup: (shift) => choose(-1, shift),
-  enter: () => (card() ? onCard(showProcess) : onEvent("now")),
+  enter: () => (card() || recorded.value ? onCard(showProcess) : onEvent("now")),
   l: () => onEvent("lose"),
   d: () => onEvent("double"),
   h: () => onEvent("hold"),
@@ -94,15 +95,18 @@ const actions: Record<string, (shift: boolean) => unknown> = {
   },
 };
 
+/** The keys that a recording has no use for. */
+const changing = [..."ldhcrbxfe", "arrowdown", "arrowup"];
+
 function pressed(event: KeyboardEvent) {
   const key = event.key.toLowerCase();
   const target = event.target as HTMLElement;
   tabbed ||= key === "tab";
   const own = target.matches("input, select") || (target.matches("button") && [" ", "enter"].includes(key));
   if (place.value !== "run" || !view.value || sheet.value) return;
-  if (tabbed && target.matches(".record section, .panels") && key.startsWith("arrow")) return; // They scroll.
+  if (tabbed && target.matches(".record section, .panels, .step") && key.startsWith("arrow")) return; // They scroll.
   if (event.ctrlKey || event.metaKey || event.altKey || (tabbed && own)) return;
-  const action = actions[key];
+  const action = recorded.value && changing.includes(key) ? undefined : actions[key];
   const digit = /^\d$/.test(key);
   if (!action && !digit) return;
   event.preventDefault();

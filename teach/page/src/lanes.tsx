@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { explain } from "./coming";
 import { Line, type Scale, Stretch, Turn } from "./shapes";
-import { order, seek, selected, send, view } from "./state";
+import { order, recorded, seek, selected, send, view } from "./state";
 import type { Arrow, Picture } from "./types";
 import { drag, Kept } from "./widgets";
 
@@ -90,9 +90,10 @@ export function Lanes({ picture, still }: { picture: Picture; still?: boolean })
     const { left, top } = (start.currentTarget as Element).getBoundingClientRect();
     const lane = (e: PointerEvent) =>
       Math.max(1, Math.min(picture.lanes.length, Math.ceil((e.clientY - top) / band)));
-    gripped.current = Math.abs(start.clientY - top - scale.y(lane(start))) <= 22;
+    gripped.current = !recorded.value && Math.abs(start.clientY - top - scale.y(lane(start))) <= 22;
     const point = (e: PointerEvent) => `${e.clientX - left} ${e.clientY - top}`;
     const sideways = (e: PointerEvent) =>
+      recorded.value || // It has no scissors.
       Math.abs(e.clientX - start.clientX) > Math.abs(e.clientY - start.clientY);
     drag(
       (event) => {
@@ -158,7 +159,9 @@ export function Lanes({ picture, still }: { picture: Picture; still?: boolean })
                 transform={`translate(${a.end * em} ${scale.y(a.to)})`}
               >
                 <circle r={0.7 * em} />
-                <text y=".35em">{1 + (view.value.coming?.findIndex((c) => c.key === a.key) ?? 0)}</text>
+                <text y=".35em">
+                  {recorded.value ? "?" : 1 + (view.value.coming?.findIndex((c) => c.key === a.key) ?? 0)}
+                </text>
               </g>
             ))}
           </g>

@@ -97,6 +97,9 @@ function Ring({ scene, tap }: { scene: Scene; tap: (n: number) => void }) {
         client
       </span>
       <Messages {...scene} />
+      <b class="in-flight" aria-hidden="true">
+        {[...new Set(scene.flights?.filter((f) => f.from && f.text).map((f) => f.text))].join(", ")}
+      </b>
       {scene.servers.map((s, n) => (
         <Button
           key={s.name}

@@ -1,5 +1,6 @@
 // The sheet that lists signs and keys.
 
+import { recorded } from "./state";
 import { Sections, show } from "./widgets";
 
 const keys = [
@@ -25,7 +26,10 @@ const stage = [
   ],
   ["a coloured letter", "a value; it has the same colour everywhere"],
   ["a shaded set", "the processes that have promised or accepted alike; those in two sets are lit"],
-  ["the record", "the past, with one column for each message delay; a tap goes to a column"],
+  [
+    "the record",
+    "the past, with one column for each message delay, and an hourglass for a time-out; a tap goes to a column",
+  ],
   ["a dotted underline", "a word that explains itself on a tap"],
 ];
 
@@ -41,15 +45,24 @@ const signs = [
   ["▲, ▼, ♛, ↻, a key", "broadcast, delivery, leader, messages in retransmission, permission"],
 ];
 
+const ofRecording = [
+  { title: "Signs", head: ["sign", "meaning"], rows: [3, 4, 7, 8].map((n) => signs[n] ?? []) },
+  { title: "Keys", head: ["key", "action"], rows: [0, 3, 4].map((n) => keys[n] ?? []) },
+];
+
 export function showHelp() {
   show(
     "Help",
     <Sections
-      sections={[
-        { title: "The stage", head: ["sign", "meaning"], rows: stage },
-        { title: "Every event", head: ["sign", "meaning"], rows: signs },
-        { title: "Keys", head: ["key", "action"], rows: keys },
-      ]}
+      sections={
+        recorded.value
+          ? ofRecording
+          : [
+              { title: "The stage", head: ["sign", "meaning"], rows: stage },
+              { title: "Every event", head: ["sign", "meaning"], rows: signs },
+              { title: "Keys", head: ["key", "action"], rows: keys },
+            ]
+      }
     />,
   );
 }

@@ -2,7 +2,7 @@
 
 import { ComingList } from "./coming";
 import { words } from "./settings";
-import { detailed, notice, order, send, view } from "./state";
+import { detailed, notice, order, recorded, send, view } from "./state";
 import type { Call, Card } from "./types";
 import { Button, Form, Sections, show } from "./widgets";
 
@@ -189,6 +189,8 @@ export function showActions() {
 
 export function showProcess(card: Card) {
   const works = !card.down && !isDisk(card);
+  const details = <Sections sections={send({ op: "explain", text: card.name }).sections} />;
+  if (recorded.value) return show(card.name, details);
   show(
     card.name,
     <>
@@ -202,7 +204,7 @@ export function showProcess(card: Card) {
       </div>
       {works && view.value.elects && <Elections card={card} />}
       {works && view.value.lies && <Lie card={card} />}
-      <Sections sections={send({ op: "explain", text: card.name }).sections} />
+      {details}
     </>,
   );
 }

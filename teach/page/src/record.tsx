@@ -52,7 +52,7 @@ function Sign({ mark, place, scale }: { mark: Mark; place: number; scale: Scale 
   const text =
     whole.length * 0.65 * em < column || whole.length < 3 ? whole : whole.replace(/^(\S)\S+ /, "$1");
   const w = Math.max(h, (0.66 * text.length + 0.5) * em);
-  const upset = mark.kind === "crash" || (mark.kind === "start" && place > 0);
+  const upset = ["crash", "time-out"].includes(mark.kind) || (mark.kind === "start" && place > 0);
   const shift = upset ? 0.3 * column + place * em : mark.value ? w / 2 + place * Math.min(w, 1.3 * em) : 0;
   return (
     <g
@@ -64,6 +64,7 @@ function Sign({ mark, place, scale }: { mark: Mark; place: number; scale: Scale 
       {mark.value && <rect x={-w / 2} y={-h / 2} width={w} height={h} rx={0.3 * em} />}
       {mark.value && <text y=".35em">{text}</text>}
       {mark.kind === "crash" && <path d={cross(0.35 * em)} />}
+      {mark.kind === "time-out" && <path d="M-5 -7h10l-10 14h10z" />}
       {mark.kind === "fsync" && <path d="M-3.5 -3.5h7v7h-7z" />}
       {mark.kind === "start" && <path d="M-5 -6l10 6l-10 6z" />}
       {(mark.kind === "marked" || mark.kind === "violation") && <circle r={0.75 * em} />}

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import { Banner } from "./banner";
 import { Cards } from "./cards";
-import { ComingList, showBundle } from "./coming";
+import { ComingList, Step, showBundle } from "./coming";
 import { Footer } from "./footer";
 import { Lanes } from "./lanes";
 import { crash, recover } from "./process";
@@ -11,7 +11,7 @@ import { Fall } from "./properties";
 import { RecordView } from "./record";
 import { Algorithm, Stage, Table, useBeat, Words } from "./stage";
 import { useSize } from "./stage/size";
-import { beat, commit, detailed, jumped, order, playing, selected, sheet, view } from "./state";
+import { beat, commit, detailed, jumped, order, playing, recorded, selected, sheet, view } from "./state";
 import type { Record } from "./types";
 import { Button, Notice } from "./widgets";
 
@@ -45,7 +45,7 @@ function Events() {
       <div class={picture.dense ? "events dense" : "events"} style={{ "--lanes": picture.lanes.length }}>
         <Cards />
         <Lanes picture={picture} />
-        <ComingList />
+        {recorded.value ? <Step /> : <ComingList />}
       </div>
     </>
   );

@@ -28,9 +28,11 @@ export const playing = signal(false);
 /** Whether the present view does not follow from the one before. */
 export const jumped = signal(true);
 export const busy = signal<Busy | undefined>(undefined);
+/** Whether the run is the recording of a program. The page then offers nothing that would change it. */
+export const recorded = computed(() => Boolean(view.value?.recorded));
 /** Whether the lanes with every event take the place of the stage. */
 export const detailed = computed(
-  () => look.value === "events" || (!look.value && Boolean(view.value?.judged)),
+  () => recorded.value || look.value === "events" || (!look.value && Boolean(view.value?.judged)),
 );
 
 let addressTimer = 0;

@@ -13,6 +13,7 @@ const topics: Record<string, string> = {
   problem: "The problem",
   algorithm: "The algorithm",
   proof: "The proof",
+  log: "The log",
   living: "A living log",
   raft: "Multi-Paxos and Raft",
   parts: "The parts",

@@ -95,6 +95,8 @@ export interface View {
   branch: number;
   story?: Telling;
   judged?: boolean;
+  recorded?: number;
+  step?: string;
   calls?: Call[];
   elects?: boolean;
   lies?: boolean;

@@ -40,7 +40,7 @@ parts:
     notes: >
       Go slowly at the order of the promise and the vote. Ask which line of the algorithm each step uses.
   - slides: pause
-    minutes: 7
+    minutes: 5
     notes: >
       The first half was about safety, and never used a clock.
   - story: ack-before-force
@@ -52,10 +52,14 @@ parts:
     notes: >
       Safety holds in every run, and progress does not. Collect ideas for ending the duel before you show the
       leader.
-  - story: multi-following
-    minutes: 7
+  - slides: log
+    minutes: 3
     notes: >
-      A log is one consensus for each slot. Ask why the one Prepare cannot be left out too.
+      Return to the problem of the first slide. Ask what a server does that knows slot 3, and not slot 2.
+  - story: multi-steady
+    minutes: 6
+    notes: >
+      Count the round trips together. Ask why the one Prepare cannot be left out too.
   - story: raft
     minutes: 6
     notes: >

@@ -12,25 +12,29 @@ parts:
     notes: >
       Let the hall dictate the rules from the first week, before you show the slide.
   - story: duelling-proposers
-    minutes: 8
+    minutes: 7
     notes: >
       Safety holds in every run, and progress does not. Collect ideas for ending the duel before you show the
       leader.
+  - slides: log
+    minutes: 3
+    notes: >
+      Ask why one consensus is not enough for a database.
   - story: figure-3
     minutes: 7
     notes: >
       All assumptions about time live in Ω. Ask for the cost of a time-out that is too short, and of one that
       is too long.
   - story: figure-8b
-    minutes: 6
+    minutes: 5
     notes: >
       Count the message delays together. The rest of the lecture is about saving some of them.
   - story: hole
     minutes: 8
     notes: >
       A log is one consensus for each slot. Ask why the new leader cannot simply skip the open one.
-  - story: multi-following
-    minutes: 8
+  - story: multi-steady
+    minutes: 7
     notes: >
       This is the Paxos of most systems. Ask why the one Prepare cannot be left out too.
   - story: raft

@@ -54,11 +54,10 @@ func (e Exam) verdict(r *run) *judge.Result {
 	v.Link = teach.Fragment(teach.Link{Schedule: r.schedule, At: wrong})
 	tape, _ := json.Marshal(r.Tape) // Its bodies were parsed.
 	v.Tape, result.Picture = string(tape), picture(moments[:wrong+1], strings.Split(text, "\n")[0])
-	var transcript strings.Builder
 	for _, m := range moments {
-		transcript.WriteString(m.text)
+		v.Events = append(v.Events, m.text)
 	}
-	result.Transcript = transcript.String()
+	result.Transcript = strings.Join(v.Events, "")
 	for _, i := range r.schedule.Interventions {
 		result.Steps = append(result.Steps, strings.Replace(clipped(i.String()), "broadcasts",
 			"gets the request", 1))
