@@ -100,8 +100,8 @@ func (r *Run) card(p process.ID) Card {
 	if c.dense() && card.Copy != "" { // The copy and the squares share a row.
 		card.Squares = card.Squares[max(0, len(card.Squares)-1):]
 	}
-	if n := len(card.Squares); n > 0 && r.isTaped() {
-		card.Operation = fmt.Sprint("up to ", uint64(card.Squares[n-1].Instance))
+	if n := len(card.Squares); n > 0 && r.isTaped() && card.Squares[0].Instance > 1 {
+		card.Operation = fmt.Sprint(uint64(card.Squares[n-1].Instance), " in all")
 	}
 	if q := r.leader(p); q != 0 {
 		card.Leader = q.String()

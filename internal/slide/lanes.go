@@ -19,6 +19,7 @@ type lanes struct {
 	pitch  float64 // Of the columns.
 	letter float64 // The size of labels.
 	taken  []Area  // By labels.
+	losses []Area  // The crosses of lost messages.
 }
 
 // Lengths of the lanes.
@@ -135,6 +136,7 @@ func (l *lanes) drawFlights() {
 		if f.Fate == "lost" {
 			l.page.Line(colour, thickness, from, to)
 			l.page.Cross(to, 5)
+			l.losses = append(l.losses, Area{to.X - 3, to.Y - 3, 6, 6})
 		} else {
 			l.page.Arrow(colour, thickness, from, to).Dashed = f.Fate == "flying"
 		}
@@ -199,17 +201,17 @@ func (l *lanes) drawLabels() {
 	}
 }
 
-// label writes a phrase above or below a lane. It is left out if neither side is free.
+// label writes a phrase above or below a lane. It covers a loss only if it must, and no other label.
 func (l *lanes) label(at Point, above bool, f Phrase) {
 	s := f.fitted(Style{l.letter, Ink, false}, l.W/2)
 	width := f.Width(s) + 4
 	x := min(max(at.X-width/2, l.X+nameWidth-8), l.X+l.W-width-2)
-	for _, up := range []bool{above, !above} {
+	for try, up := range []bool{above, !above, above, !above} {
 		a := Area{x, at.Y + 0.6*l.letter, width, 1.25 * s.Size}
 		if up {
 			a.Y = at.Y - 0.6*l.letter - a.H
 		}
-		if !slices.ContainsFunc(l.taken, a.meets) {
+		if !slices.ContainsFunc(l.taken, a.meets) && (try > 1 || !slices.ContainsFunc(l.losses, a.meets)) {
 			l.taken = append(l.taken, a)
 			l.page.Box(a, 3, Paper, None)
 			l.page.Write(Point{a.X + 2, a.Y + 0.98*s.Size}, s, f)

@@ -28,16 +28,17 @@ func Picture(s scene.Still) *Page {
 
 // Still draws the runs of a still into an area.
 func (p *Page) Still(a Area, s scene.Still) {
-	const gridWidth, gap, crowd = 236, 20, 9
-	for _, t := range s.Turns { // Too many columns would make the labels tiny.
-		if t.Kind == "call" && s.Now-s.From > crowd {
+	const gridWidth, gap = 236, 20
+	const besideGrid, alone = 6, 9 // More columns make the labels tiny.
+	for _, t := range s.Turns {
+		if t.Kind == "call" && s.Now-s.From > alone {
 			s.From = max(s.From, t.Column)
 		}
 	}
 	switch {
 	case len(s.Beside) > 0:
 		p.beside(a, s.Beside)
-	case s.Grid != nil && len(s.Grid.Rows) > 0 && s.Now-s.From < crowd:
+	case s.Grid != nil && len(s.Grid.Rows) > 0 && s.Now-s.From <= besideGrid:
 		p.Grid(Area{a.X + a.W - gridWidth, a.Y, gridWidth, a.H}, *s.Grid, 14)
 		a.W -= gridWidth + gap
 		fallthrough

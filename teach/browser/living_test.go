@@ -52,9 +52,9 @@ func (p *tab) moving() {
 const covering = `[...document.querySelectorAll(".token span, .in-flight")].filter((name) => {
 	const range = new Range();
 	range.selectNodeContents(name);
-	return [...range.getClientRects()].some((a) => [...document.querySelectorAll(".server")].some((server) => {
-		const b = server.getBoundingClientRect(), x = b.x + b.width / 2, y = b.y + b.height / 2;
-		return Math.hypot(Math.max(a.left - x, 0, x - a.right), Math.max(a.top - y, 0, y - a.bottom)) < b.width / 2;
+	return [...range.getClientRects()].some((a) => [...document.querySelectorAll(".server")].some((s) => {
+		const b = s.getBoundingClientRect(), r = b.width / 2, x = b.x + r, y = b.y + r;
+		return Math.hypot(Math.max(a.left - x, 0, x - a.right), Math.max(a.top - y, 0, y - a.bottom)) < r;
 	}));
 }).map((name) => name.textContent)`
 

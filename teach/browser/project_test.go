@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// twice fails in any run with two requests. p1 delivers a pair, and tells the others the reverse order, twice.
-// They deliver at the repetition.
+// twice fails in any run with two requests. p1 delivers a pair, and keeps telling the others the reverse
+// order. They deliver at the first repetition.
 const twice = `from kit import Process
 
 class Node(Process):
@@ -64,21 +64,23 @@ func TestAFailedProject(t *testing.T) {
 
 	step := p.text(".step pre")
 	require.Contains(t, file("run.txt"), step)
-	m := regexp.MustCompile(`(p\d) gets from p1: Order\(round=7, values=\["(x\d+)","(x\d+)"\], note="<b>"\)` +
-		`\s+logs: heard it twice\s+delivers`).FindStringSubmatch(step)
+	m := regexp.MustCompile(`(p\d) gets from p1: Order\(round=7, values=\["(x\d+)","(x\d+)"\], ` +
+		`note="<b>"\)\s+logs: heard it twice\s+delivers`).FindStringSubmatch(step)
 	require.NotNil(t, m, step)
 	culprit, first, second := m[1], m[3], m[2]
 	label := "Order round=7: " + second + " " + first
 	assert.Contains(t, p.text(".sentence"), label)
 	assert.Equal(t, 2, strings.Count(p.text(".lanes text"), label), "the repetition has an effect")
-	assert.Equal(t, 2, strings.Count(regexp.MustCompile("<[^>]*>").ReplaceAllString(file("verdict.svg"), ""), label))
+	svg := regexp.MustCompile("<[^>]*>").ReplaceAllString(file("verdict.svg"), "")
+	assert.Equal(t, 2, strings.Count(svg, label))
 	assert.Equal(t, first+"|"+second, p.text("[data-lane=p1] .square.delivered"))
 	assert.Equal(t, second, p.text("[data-lane="+culprit+"] .square.delivered"))
 	assert.Empty(t, append(p.findings(), p.flaws(16)...))
 	p.picture("project")
 
 	const enabled = `main button:not(.term, :disabled), footer button:not(:disabled)`
-	for n := range eval[int](p, fmt.Sprintf(`document.querySelectorAll(%q).length`, enabled)) {
+	buttons := eval[int](p, fmt.Sprintf(`document.querySelectorAll(%q).length`, enabled))
+	for n := buttons - 1; n >= 0; n-- { // The first one has the hints, and may vanish.
 		p.visit("")
 		name := eval[string](p, fmt.Sprintf(`(async (b) => (b.click(), await %s, b.textContent))(
 			document.querySelectorAll(%q)[%d])`, frames, enabled, n))

@@ -9,6 +9,7 @@ import { Player } from "./stage";
 import {
   atEnd,
   detailed,
+  ended,
   order,
   playing,
   recorded,
@@ -23,8 +24,6 @@ import { Button, drag } from "./widgets";
 
 /** A press of this many milliseconds runs until something happens. */
 const longPress = 500;
-
-const ended = () => view.value.event === view.value.recorded;
 
 function Next() {
   const held = useRef(false);
@@ -147,7 +146,7 @@ export function Footer() {
   return (
     <footer class={told ? "told" : ""}>
       <div class="row controls">
-        {!records && !ended() && (
+        {!records && (
           <Player playing={playing.value} onToggle={togglePlay} label={atEnd() ? "Play again" : "Play"} />
         )}
         {!told && <Steps />}

@@ -30,6 +30,7 @@ export const jumped = signal(true);
 export const busy = signal<Busy | undefined>(undefined);
 /** Whether the run is the recording of a program. The page then offers nothing that would change it. */
 export const recorded = computed(() => Boolean(view.value?.recorded));
+export const ended = () => view.value.event === view.value.recorded;
 /** Whether the lanes with every event take the place of the stage. */
 export const detailed = computed(
   () => recorded.value || look.value === "events" || (!look.value && Boolean(view.value?.judged)),
@@ -97,7 +98,7 @@ function direct({ op, number = 0 }: Request, before?: View) {
   jumped.value = !["wave", "next", "order", "deliver"].includes(op);
   if (!["wave", "order", "words", "unfold"].includes(op) || (fall && !before?.fall)) playing.value = false;
   if (op === "order" && story && !story.goals) playing.value = false;
-  if (op === "wave" && before?.left && !left) playing.value = false;
+  if (op === "wave" && ((before?.left && !left) || ended())) playing.value = false;
   if (!story) return;
   const isTask = story.step === story.steps;
   if (isTask && !done.value.split(" ").includes(story.name)) done.value = `${done.value} ${story.name}`;
@@ -122,6 +123,7 @@ export function atEnd(): boolean {
 }
 
 export function play(atOnce: boolean) {
+  if (ended()) seek(0);
   const again = atEnd();
   if (again) send({ op: "replay" });
   playing.value = !again || Boolean(view.value.left);
