@@ -157,9 +157,9 @@ func (l *lanes) drawMarks() {
 		case "start":
 			l.page.Dot(at, 6, Good)
 		case "time-out":
-			at.X += crashOffset
-			l.page.Dot(at, 6, Bad)
-			l.label(at, false, Label("time-out", nil, ""))
+			if l.page.Dot(at, 6, Bad); m.Column == l.still.Now { // Later, messages need the room.
+				l.label(at, false, Label("time-out", nil, ""))
+			}
 		case "decision":
 			l.drawDecisions(at, m)
 		}

@@ -52,7 +52,7 @@ function Sign({ mark, place, scale }: { mark: Mark; place: number; scale: Scale 
   const text =
     whole.length * 0.65 * em < column || whole.length < 3 ? whole : whole.replace(/^(\S)\S+ /, "$1");
   const w = Math.max(h, (0.66 * text.length + 0.5) * em);
-  const upset = ["crash", "time-out"].includes(mark.kind) || (mark.kind === "start" && place > 0);
+  const upset = mark.kind === "crash" || (mark.kind === "start" && place > 0);
   const shift = upset ? 0.3 * column + place * em : mark.value ? w / 2 + place * Math.min(w, 1.3 * em) : 0;
   return (
     <g
