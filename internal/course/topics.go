@@ -135,9 +135,9 @@ func (d *deck) log() {
 		[]float64{0.2, 0.8},
 		[]string{"", ""},
 		[]string{"*A client*", "*broadcasts* a request: it hands it in, and waits for a RESPONSE."},
-		[]string{"*The leader*", "gets each request in a FORWARD, and proposes it in the next free instance."},
+		[]string{"*The leader*", "gets each request in a FORWARD, and proposes it in a free instance."},
 		[]string{"*A learner*", "finds out what is chosen, from the votes or from the leader's DECISION."},
-		[]string{"*Each server*", "learns, and *delivers* the requests to its application, instance by instance."})
+		[]string{"*Each server*", "learns, and *delivers* the requests to its application, in order."})
 }
 
 func (d *deck) living() {

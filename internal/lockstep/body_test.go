@@ -10,9 +10,9 @@ import (
 func TestALookHasTheValuesOfItsBodyInOrder(t *testing.T) {
 	rig := &Rig{Ledger: &Ledger{requests: []string{"x3", "x1", "x2"}}}
 	for raw, values := range map[string]string{
-		`{"entries":[[1,"x2"],[1,"x3"]]}`:       "x2 x3",
-		`{"log":["x1","x2","x1"]}`:              "x1 x2 x1",
-		`{"say":"\"","a":{"x2":1},"b":"x1"}`:    "x2 x1",
+		`{"entries":[[1,"x2"],[1,"x3"]]}`:        "x2 x3",
+		`{"log":["x1","x2","x1"]}`:               "x1 x2 x1",
+		`{"say":"\"","a":{"x2":1},"b":"x1"}`:     "x2 x1",
 		`{"a":"x12","b":"no x1","c":"x4","d":1}`: "",
 	} {
 		assert.Equal(t, values, string(body{raw: json.RawMessage(raw), rig: rig}.Look().Value), raw)

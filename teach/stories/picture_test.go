@@ -237,7 +237,7 @@ func (p *picture) lacks(sentence string) (faults []string) {
 		return has(card, "silent|saving") || has(card, "crash") && !has(card, "start")
 	})
 	each(`holds (a|the) permission`, "", func([]string) bool { return has(p.drawn, "permission for") })
-	each(`time-outs? (for|of) p\d fires?`, "that the ", func([]string) bool { return has(p.drawn, "time-out") })
+	each(`time-outs? \w+ p\d fires?`, "that the ", func([]string) bool { return has(p.drawn, "time-out") })
 	each(`names a leader by heartbeats`, "how it ", func([]string) bool { return has(p.drawn, "HEARTBEAT") })
 	each(`fsync`, "an ", func([]string) bool { return has(p.drawn, "fsync|saving") })
 	if list := regexp.MustCompile(`[XY], [XY] and [XY]`).FindString(said); list != "" {

@@ -42,7 +42,7 @@ type cluster struct {
 	flights []flight      // The oldest first.
 	sent    int           // Flights so far.
 	stands  [servers]stand
-	office  stand // The highest one that was won.
+	office  stand                           // The highest one that was won.
 	heard   [servers][servers]time.Duration // When the last heartbeat arrives, by receiver and sender.
 
 	snapshot *tob.Clients // As of the slot before those of chosen.
