@@ -6,7 +6,20 @@ import { showActions } from "./process";
 import { Properties } from "./properties";
 import { look, presenter } from "./settings";
 import { Player } from "./stage";
-import { atEnd, detailed, order, playing, search, seek, send, togglePlay, toggleSearch, view } from "./state";
+import {
+  atEnd,
+  detailed,
+  ended,
+  order,
+  playing,
+  recorded,
+  search,
+  seek,
+  send,
+  togglePlay,
+  toggleSearch,
+  view,
+} from "./state";
 import { Button, drag } from "./widgets";
 
 /** A press of this many milliseconds runs until something happens. */
@@ -29,6 +42,7 @@ function Next() {
   return (
     <Button
       class={view.value.story || view.value.seen === 0 ? "" : "main"}
+      disabled={ended()}
       onPointerDown={press}
       onClick={click}
       onContextMenu={(event) => event.preventDefault()}
@@ -47,10 +61,13 @@ function Steps() {
   return (
     <>
       <div class="transport row">
-        <Button onClick={() => send({ op: "back" })}>◀ back</Button>
+        <Button disabled={recorded.value && event === 0} onClick={() => send({ op: "back" })}>
+          ◀ back
+        </Button>
         <Next />
         <Button
           class="far"
+          disabled={ended()}
           aria-label="Run until something happens"
           title="Run until something happens"
           onClick={() => send({ op: "onward" })}
@@ -134,10 +151,12 @@ export function Footer() {
         )}
         {!told && <Steps />}
         <div class="row looks">
-          {!told && <Button onClick={showActions}>Act…</Button>}
-          <Button class="quiet" onClick={toggleLook}>
-            {detailed.value ? "Stage" : "Every event"}
-          </Button>
+          {!told && !recorded.value && <Button onClick={showActions}>Act…</Button>}
+          {!recorded.value && (
+            <Button class="quiet" onClick={toggleLook}>
+              {detailed.value ? "Stage" : "Every event"}
+            </Button>
+          )}
           {presenter.value && (
             <Button class="quiet" onClick={leave}>
               Leave presenter
@@ -145,7 +164,7 @@ export function Footer() {
           )}
         </div>
       </div>
-      {(!story || story.away || detailed.value) && <Branches />}
+      {recorded.value ? <Properties /> : (!story || story.away || detailed.value) && <Branches />}
     </footer>
   );
 }
