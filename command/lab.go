@@ -3,8 +3,6 @@
 package command
 
 import (
-	"time"
-
 	"github.com/spf13/cobra"
 
 	"paxon/command/internal/cli"
@@ -145,11 +143,16 @@ func newLabGradeCommand() *cobra.Command {
 		Use:   "grade --key SECRET SUBMISSION...",
 		Short: "Give points to the submissions of a course",
 		Long: `This command grades submissions to one lab, and writes a CSV with points for each
-property. A submission is a folder or a single file. Only the student's part
-counts, and not its go.mod or its tests. The same key gives the same grades.
+property. A submission is a folder, a zip file or a single file. The export of a
+course system may be the only argument. Of a numbered lab, only the student's
+part counts, and not its go.mod or its tests. The same key gives the same grades.
+
+Exit status: 1 if a submission could not be judged. Its row then has no number,
+and its note has the reason.
 
 Submissions are programs: run this command in a container without a network.`,
 		Example: `  paxon lab grade --key SECRET --out grades.csv submissions/*
+  paxon lab grade --key SECRET --lab log --out grades.csv export.zip
   paxon lab grade --key SECRET --lab 2 --tests hidden --json submissions/ada
   paxon lab grade --key SECRET --lab 6 --own-goals submissions/*
   paxon lab grade --story lost-promise links/*`,
@@ -172,7 +175,7 @@ Submissions are programs: run this command in a container without a network.`,
 }
 
 func addLabLimits(c *cobra.Command, l *labcmd.Limits) {
-	c.Flags().DurationVar(&l.Timeout, "timeout", 2*time.Minute,
-		"limit of time for one part, or for one stage")
+	c.Flags().DurationVar(&l.Timeout, "timeout", 0,
+		"give no verdict if a build, a part or a stage takes longer; 0 for no limit")
 	c.Flags().Uint64Var(&l.Memory, "memory", 1024, "limit of memory for one part, in MiB")
 }

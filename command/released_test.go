@@ -73,6 +73,9 @@ func corrected() map[string]string {
 	return map[string]string{
 		// An interval at a confidence of 95 % takes six measurements, also that of benchstat.
 		"paxon bench --repeat int 5": "paxon bench --repeat int 6",
+		// The load of the machine must not decide a verdict. A program that hangs is ended without this flag.
+		"paxon lab check --timeout duration 2m0s": "paxon lab check --timeout duration 0s",
+		"paxon lab grade --timeout duration 2m0s": "paxon lab grade --timeout duration 0s",
 		// It is three quarters of the memory of the machine.
 		"paxon explore --max-memory uint64 18078": fmt.Sprint("paxon explore --max-memory uint64 ",
 			explorecmd.DefaultMemory()>>20),

@@ -2,6 +2,7 @@ package labcmd
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -100,6 +101,14 @@ func (o Check) Run(ctx context.Context, out, notes io.Writer) error {
 func (c *checking) round(ctx context.Context, s snapshot) (site page.Site, err error) {
 	describe, stop := cli.Spin(c.notes)
 	r, err := c.judge(ctx, s, describe)
+	if trouble, is := errors.AsType[project.Trouble](err); is { // The next save may be judged.
+		r, err = judge.Result{Verdict: teach.Verdict{
+			Title: c.lab.String() + " — not judged", Text: "The check gives no verdict.", Output: string(trouble),
+		}}, nil
+	}
+	if len(s.omitted) > 0 {
+		r.Verdict.Text += "\n\n" + omission(s.omitted)
+	}
 	if err == nil && c.paged() && c.engine.Wasm == nil {
 		describe("the page")
 		c.engine, err = page.Standard(ctx)

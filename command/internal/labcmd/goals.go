@@ -38,7 +38,7 @@ func Goals(key string, learners []string, out io.Writer) error {
 	return table.Flush()
 }
 
-// learnerOf is the learner of a submission: ada for ada, ada.txt and ada/link.txt.
+// learnerOf is the learner of a submission: ada for ada, ada.txt, ada.zip and ada/link.txt.
 func learnerOf(path string) string {
 	if whole, err := filepath.Abs(path); err == nil {
 		path = whole
@@ -50,7 +50,7 @@ func learnerOf(path string) string {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		return name
 	}
-	return strings.TrimSuffix(strings.TrimSuffix(name, ".txt"), ".json")
+	return strings.TrimSuffix(strings.TrimSuffix(strings.TrimSuffix(name, ".zip"), ".txt"), ".json")
 }
 
 func (s submission) ownGoal() (labs.Goal, error) {

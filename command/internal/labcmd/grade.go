@@ -5,11 +5,13 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 
 	"github.com/schollz/progressbar/v3"
@@ -17,6 +19,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/labcmd/project"
+	"paxon/internal/text"
 	"paxon/teach"
 	"paxon/teach/labs"
 	"paxon/teach/labs/judge"
@@ -39,6 +42,8 @@ type grading struct {
 	module files
 	hidden hidden
 	story  *teach.Story // Its task is graded in place of a lab. It may be nil.
+	places []*place     // The submissions.
+	broken error        // Why this machine can judge none of them.
 }
 
 func (o Grade) check() error {
@@ -63,38 +68,73 @@ func (o Grade) check() error {
 	return o.Limits.check()
 }
 
-// commonLab is the lab of the flag, or else that of all readable submissions.
-func (o Grade) commonLab() (common labs.Lab, err error) {
-	if o.Lab != "" {
-		return numbered(o.Lab)
+// find explores the arguments, and lists the submissions in them. It names the files that are none.
+func (g *grading) find(ctx context.Context, e *explorer, notes io.Writer) {
+	var given, stray []*place
+	for _, path := range g.Submissions {
+		most := e.each
+		if len(g.Submissions) == 1 {
+			most = e.left
+		}
+		given = append(given, e.explore(ctx, path, path, 0, most))
 	}
-	first := ""
-	for _, path := range o.Submissions {
-		s, unread := readSubmission(path)
-		switch l, unknown := s.lab(); {
-		case unread != nil || unknown != nil:
-		case first == "":
-			common, first = l, path
-		case l.Number != common.Number:
-			return l, cli.Usagef(
-				"%s looks like lab %s, and %s like lab %s: expected one lab; name it with --lab",
-				first, common.Name(), path, l.Name())
+	alone := len(slices.DeleteFunc(slices.Clone(given), (*place).isStray)) == 1
+	for _, argument := range given {
+		for _, p := range argument.submissions(alone) {
+			if p.isStray() {
+				stray = append(stray, p)
+			} else {
+				g.places = append(g.places, p)
+			}
 		}
 	}
-	if first == "" {
-		return common, cli.Usagef(
-			"no submission belongs to a lab: expected folders of paxon lab start, or --lab")
+	if len(g.places) == 0 {
+		g.places, stray = stray, nil
 	}
-	return common, nil
+	for _, p := range stray {
+		cli.Say(notes, "Skipped %s, which is no submission.\n", text.OneLine(p.name))
+	}
 }
 
-// Run grades all submissions. A bad submission gets no points, and is no error.
+// commonLab is the lab of the flag, or else that of all readable submissions.
+func (g *grading) commonLab() (labs.Lab, error) {
+	if g.Lab != "" {
+		return numbered(g.Lab)
+	}
+	class := &place{inside: g.places}
+	answers := class.all(func(p *place) bool { return p.lab != nil })
+	if len(answers) == 0 {
+		why := ""
+		if unread := class.all(func(p *place) bool { return p.err != nil }); len(unread) > 0 {
+			why = fmt.Sprintf(" (%v)", unread[0].named(unread[0].err))
+		}
+		return labs.Lab{}, cli.Usagef(
+			"no submission belongs to a lab%s: expected folders of paxon lab start, or --lab", why)
+	}
+	for _, p := range answers {
+		if first := answers[0]; p.lab.Number != first.lab.Number {
+			return labs.Lab{}, cli.Usagef(
+				"%s looks like lab %s, and %s like lab %s: expected one lab; name it with --lab",
+				first.name, first.lab.Name(), p.name, p.lab.Name())
+		}
+	}
+	return *answers[0].lab, nil
+}
+
+// Run grades all submissions. A wrong one gets no points, and is no error. One that cannot be judged gets no
+// number, and is an error after the table is written.
 func (o Grade) Run(ctx context.Context, out, notes io.Writer) (err error) {
 	if err := o.check(); err != nil {
 		return err
 	}
+	dir, err := os.MkdirTemp("", "paxon-export-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir) //nolint:errcheck // A temporary file that stays changes no grade.
 	g := &grading{Grade: o}
-	if err := g.choose(); err != nil {
+	g.find(ctx, newExplorer(dir), notes)
+	if err := cmp.Or(ctx.Err(), g.choose()); err != nil {
 		return err
 	}
 	var rows []row
@@ -110,20 +150,24 @@ func (o Grade) Run(ctx context.Context, out, notes io.Writer) (err error) {
 	case o.JSON:
 		err = table(io.Discard)
 	default:
-		return table(out)
+		err = table(out)
 	}
-	if err != nil {
-		return err
+	if err == nil && o.JSON {
+		err = writeJSON(out, rows)
+	} else if err == nil && o.Out != "" {
+		err = writeSummary(out, rows)
 	}
-	if o.JSON {
-		return writeJSON(out, rows)
+	rows = slices.DeleteFunc(rows, func(r row) bool { return r.Points != nil })
+	if err == nil && len(rows) > 0 {
+		return fmt.Errorf("not judged: %d of %d submissions; their notes say why", len(rows), len(g.places))
 	}
-	return writeSummary(out, rows)
+	return err
 }
 
 // choose finds what is graded.
 func (g *grading) choose() (err error) {
 	if g.Story != "" {
+		g.lab, _ = numbered("6") // Its answers are links, too.
 		g.story, err = storyOf(g.Story)
 		return err
 	}
@@ -143,30 +187,23 @@ func (g *grading) choose() (err error) {
 }
 
 func (g *grading) all(ctx context.Context, notes io.Writer) ([]row, error) {
-	rows := make([]row, len(g.Submissions))
-	if g.story != nil {
-		for n, path := range g.Submissions {
-			rows[n] = g.storyRow(path)
-		}
-		return rows, ctx.Err()
-	}
-	bar := cli.NewBar(notes, int64(len(g.Submissions)), progressbar.OptionShowCount())
+	rows := make([]row, len(g.places))
+	bar := cli.NewBar(notes, int64(len(rows)), progressbar.OptionShowCount())
 	defer bar.Clear()
-	bar.Describe("%v", g.lab)
-	if err := g.prepare(ctx); err != nil {
-		return nil, err
+	bar.Describe("%s", cmp.Or(g.Story, g.lab.String()))
+	g.broken = g.prepare(ctx)
+	if _, usage := errors.AsType[*cli.UsageError](g.broken); usage {
+		return nil, g.broken
 	}
-	group, ctx := errgroup.WithContext(ctx)
+	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
-	for n, path := range g.Submissions {
+	for n, p := range g.places {
 		group.Go(func() error {
-			r, passed, err := g.one(ctx, path)
-			if err != nil {
-				return fmt.Errorf("grade %s: %w", path, err)
+			if ctx.Err() == nil {
+				rows[n] = g.one(ctx, p)
 			}
-			rows[n] = g.row(path, r, passed)
 			bar.Turn()
-			return nil
+			return ctx.Err()
 		})
 	}
 	if err := group.Wait(); err != nil {
@@ -216,41 +253,64 @@ func (g *grading) seed() uint64 {
 	return binary.BigEndian.Uint64(sum[:]) >> 2 // The later seeds fit an int64, too.
 }
 
-// one judges a submission, and says which hidden tests it passes.
-func (g *grading) one(ctx context.Context, path string) (r judge.Result, passed map[string]bool, err error) {
-	s, problem := readSubmission(path)
-	l, unknown := s.lab()
+// one grades a submission.
+func (g *grading) one(ctx context.Context, p *place) row {
+	var s submission
+	var r judge.Result
+	var passed map[string]bool
+	answer, omitted, err := p.answer(g.lab)
+	if err == nil {
+		if s, err = readSubmission(answer.path); err != nil {
+			err = answer.named(err)
+		}
+	}
+	if err = cmp.Or(err, g.broken); err == nil && g.story == nil {
+		r, passed, err = g.judge(ctx, s, learnerOf(p.name))
+	}
+	row := g.row(r, passed)
+	if g.story != nil {
+		mark, note := g.storyMark(s)
+		row.Lab, row.Marks, row.Points, row.Most, row.Note = 0, []judge.Mark{mark}, &mark.Points, mark.Most, note
+	} else if answer != nil {
+		row.Hints = len(openedHints(answer.path))
+	}
+	if err != nil {
+		row.Points, row.Trouble = nil, strings.Join(strings.Fields(err.Error()), " ")
+		row.Note = "Not judged: " + row.Trouble + "."
+	}
+	for _, name := range s.omitted {
+		omitted = append(omitted, p.below(filepath.Join(answer.name, name)))
+	}
+	if row.Submission, row.Omitted = p.name, omitted; len(omitted) > 0 {
+		row.Note = strings.TrimSpace(row.Note + " " + omission(omitted))
+	}
+	return row
+}
+
+// judge judges an answer, and says which hidden tests it passes. An error is not the learner's.
+func (g *grading) judge(
+	ctx context.Context, s submission, learner string,
+) (r judge.Result, passed map[string]bool, err error) {
 	switch {
-	case ctx.Err() != nil:
-		return r, nil, ctx.Err()
-	case g.lab.IsProject() && (problem != nil || s.project == nil):
-		return project.Refused("The submission is no readable folder with "+project.CommandsFile+".",
-			fmt.Sprint(cmp.Or[any](problem, ""))), nil, nil
 	case g.lab.IsProject():
 		r, err = g.judgeProject(ctx, s, project.Exam{
-			Grade: true, Seed: g.seed(), Workers: max(1, runtime.GOMAXPROCS(0)/len(g.Submissions)),
+			Grade: true, Seed: g.seed(), Workers: max(1, runtime.GOMAXPROCS(0)/len(g.places)),
 			Progress: func(string) {},
 		})
 		return r, nil, err
-	case problem != nil:
-		return judge.Refused(g.lab.Number, "The submission cannot be read.", fmt.Sprint(problem)), nil, nil
-	case unknown != nil || l.Number != g.lab.Number:
-		return judge.Refused(g.lab.Number, "The submission is no answer to this lab.", ""), nil, nil
 	case g.OwnGoals:
-		return judge.Lab6For(labs.GoalOf(g.Key, learnerOf(path)), s.schedule), nil, nil
-	case l.Link != "":
+		return judge.Lab6For(labs.GoalOf(g.Key, learner), s.schedule), nil, nil
+	case g.lab.Link != "":
 		return judge.Lab6(s.schedule), nil, nil
 	}
-	w, err := newWorkspace(l, g.Limits, g.module, s.sources)
+	w, err := newWorkspace(g.lab, g.Limits, g.module, s.sources)
 	if err != nil {
 		return r, nil, err
 	}
 	defer w.remove()
-	limited, cancel := context.WithTimeout(ctx, g.Timeout)
+	limited, cancel := project.Within(ctx, g.Timeout, "the build")
 	defer cancel()
 	switch refused, err := w.admit(limited); {
-	case limited.Err() != nil:
-		return w.late(), nil, ctx.Err()
 	case err != nil:
 		return r, nil, err
 	case refused != nil:
@@ -263,11 +323,8 @@ func (g *grading) one(ctx context.Context, path string) (r judge.Result, passed 
 	return r, passed, err
 }
 
-func (g *grading) row(path string, r judge.Result, passed map[string]bool) row {
-	row := row{
-		Submission: path, Lab: g.lab.Number, Marks: r.Marks(g.lab.Number),
-		Hints: len(openedHints(path)),
-	}
+func (g *grading) row(r judge.Result, passed map[string]bool) row {
+	row := row{Lab: g.lab.Number, Points: new(0), Marks: r.Marks(g.lab.Number)}
 	if g.lab.IsProject() {
 		row.Lab, row.Marks = labs.ProjectName, project.Marks(r)
 	}
@@ -282,7 +339,7 @@ func (g *grading) row(path string, r judge.Result, passed map[string]bool) row {
 		row.Marks = append(row.Marks, m)
 	}
 	for _, m := range row.Marks {
-		row.Points, row.Most = row.Points+m.Points, row.Most+m.Most
+		*row.Points, row.Most = *row.Points+m.Points, row.Most+m.Most
 	}
 	switch v := r.Verdict; {
 	case g.lab.IsProject():

@@ -1,6 +1,7 @@
 package labcmd
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"go/ast"
@@ -11,6 +12,8 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/command/internal/labcmd/meter"
+	"paxon/command/internal/labcmd/project"
 	"paxon/internal/child"
 	"paxon/teach/labs"
 )
@@ -82,11 +85,16 @@ func (h hidden) run(ctx context.Context, w *workspace, seed uint64) (passed map[
 	}
 	passed = map[string]bool{}
 	for _, name := range h.names {
-		limited, cancel := context.WithTimeout(ctx, w.limits.Timeout)
+		limited, cancel := project.Within(ctx, w.limits.Timeout, name)
 		c := child.Command(limited, w.dir, "judge/tests", "-test.run=^"+name+"$")
 		c.Env = []string{fmt.Sprint("PAXON_SEED=", seed), "TMPDIR=" + w.dir}
-		passed[name] = c.Run() == nil
-		cancel()
+		hung, failure := meter.Run(c, meter.Long)
+		if passed[name] = failure == nil; failure != nil && !hung {
+			err = cmp.Or(context.Cause(limited), project.TroubleOf(c, failure, ""))
+		}
+		if cancel(); err != nil {
+			return nil, err
+		}
 	}
-	return passed, ctx.Err()
+	return passed, nil
 }

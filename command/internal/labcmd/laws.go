@@ -26,7 +26,7 @@ func (w *workspace) brokenLaws(ctx context.Context) (string, error) {
 		BuildFlags: buildFlags(),
 	}, patterns...)
 	if err != nil {
-		return "", fmt.Errorf("check the laws: %w", cmp.Or(ctx.Err(), err))
+		return "", fmt.Errorf("check the laws: %w", cmp.Or(context.Cause(ctx), err))
 	}
 	graph, err := checker.Analyze([]*analysis.Analyzer{laws.Analyzer, laws.Learner}, loaded, nil)
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -18,6 +19,7 @@ import (
 	"paxon/command/internal/labcmd/project"
 	"paxon/process"
 	"paxon/teach/labs/judge"
+	"paxon/teach/page"
 )
 
 // Files and folders that paxon lab makes in the folder of the project.
@@ -27,42 +29,86 @@ const (
 )
 
 // readProject reads all files of the term project, with text as UTF-8. It leaves out what tools have made.
-func readProject(dir string) (files, error) {
-	const most = 32 << 20
-	found, left := files{}, int64(most)
-	made := []string{transcriptFile, hintsFile, dataFolder, "verdict.svg", "README.md", "target"}
-	has := func(name, file string) bool {
-		_, err := os.Stat(filepath.Join(dir, name, file))
-		return err == nil
+func readProject(dir string) (submission, error) {
+	const mostFiles, most = 10_000, 128 << 20
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return submission{}, err
 	}
-	return found, fs.WalkDir(os.DirFS(dir), ".", func(name string, e fs.DirEntry, err error) error {
-		if err != nil || name == "." {
-			return err
-		}
-		if e.Name()[0] == '.' || e.Name() == "__pycache__" || slices.Contains(made, name) ||
-			has(name, "pyvenv.cfg") || has(name, "engine.js") { // The last is the page of --out.
-			if e.IsDir() {
-				return fs.SkipDir
-			}
-			return nil
-		}
+	defer root.Close() //nolint:errcheck // A folder has nothing to lose.
+	s, left := submission{project: files{}, links: map[string]string{}}, int64(most)
+	own := regexp.MustCompile(`^(run\.txt|hints\.txt|verdict\.svg|data/p[123](\.jsonl)?)$`)
+	var walk func(folder string) error
+	read := func(name string, e fs.DirEntry) error {
 		path := filepath.Join(dir, name)
 		info, err := e.Info()
 		switch {
-		case err != nil || e.IsDir():
+		case isLitter(e.Name()) || own.MatchString(name):
+		case err != nil:
 			return err
-		case !info.Mode().IsRegular():
-			return fmt.Errorf("%s is a link or a device: expected a plain file", path)
-		case info.Size() > left || len(found) >= 2000:
-			return fmt.Errorf("%s is too much: expected at most 2,000 files, with %d MiB in all", path,
+		case name == "target" || e.IsDir() && isMade(path):
+			s.omitted = append(s.omitted, name)
+		case info.Size() > left && !e.IsDir() || len(s.project)+len(s.links) >= mostFiles:
+			return fmt.Errorf("%s is too much: expected at most 10,000 files, with %d MiB in all", path,
 				most>>20)
+		case e.IsDir():
+			s.links[name] = ""
+			return walk(name)
+		case info.Mode().IsRegular():
+			left -= info.Size()
+			if s.project[name], err = readText(path, most); err != nil { // It is no text, or not UTF-8.
+				s.project[name], err = os.ReadFile(path)
+			}
+			return err
+		default:
+			s.links[name], err = root.Readlink(name)
+			if _, lost := root.Stat(name); err != nil || name == project.CommandsFile ||
+				lost != nil && !errors.Is(lost, fs.ErrNotExist) {
+				return fmt.Errorf("%s is a device, or a link that leads outside: expected a plain file", path)
+			}
 		}
-		left -= info.Size()
-		if found[name], err = readText(path, most); err != nil { // It is no text, or in another encoding.
-			found[name], err = os.ReadFile(path)
+		return nil
+	}
+	walk = func(folder string) error {
+		entries, err := os.ReadDir(filepath.Join(dir, folder))
+		for _, e := range entries {
+			if err == nil {
+				err = read(filepath.Join(folder, e.Name()), e)
+			}
 		}
 		return err
-	})
+	}
+	err = walk(".")
+	return s, err
+}
+
+// isMade says whether a folder is a cache, a virtual environment of Python, or the page of --out.
+func isMade(dir string) bool {
+	has := func(file string) bool {
+		_, err := os.Stat(filepath.Join(dir, file))
+		return err == nil
+	}
+	return has("CACHEDIR.TAG") || has("pyvenv.cfg") || has("engine.js") && page.CheckFolder(dir) == nil ||
+		slices.Contains([]string{".gradle", ".cache", ".idea"}, filepath.Base(dir))
+}
+
+func omission(names []string) string { return "Left out: " + few(names) + "." }
+
+// prepare copies the project into a new folder, and builds it.
+func (s submission) prepare(ctx context.Context, dir string, memory uint64) (project.Program, error) {
+	for name, target := range s.links {
+		path := filepath.Join(dir, name)
+		var err error
+		if target == "" {
+			err = os.MkdirAll(path, 0o700)
+		} else if err = os.MkdirAll(filepath.Dir(path), 0o700); err == nil {
+			err = os.Symlink(target, path)
+		}
+		if err != nil {
+			return project.Program{}, err
+		}
+	}
+	return project.Prepare(ctx, s.project, dir, memory)
 }
 
 // judgeProject builds the program of a submission, and gives it to an exam that lacks only the program.
@@ -73,15 +119,13 @@ func (l Limits) judgeProject(ctx context.Context, s submission, e project.Exam) 
 		return judge.Result{}, err
 	}
 	defer os.RemoveAll(dir) //nolint:errcheck // A temporary file that stays changes no verdict.
-	limited, cancel := context.WithTimeout(ctx, l.Timeout)
+	limited, cancel := project.Within(ctx, l.Timeout, "the build")
 	defer cancel()
 	e.Progress("the build")
-	e.Program, err = project.Prepare(limited, s.project, filepath.Join(dir, "program"), l.Memory<<20)
+	e.Program, err = s.prepare(limited, filepath.Join(dir, "program"), l.Memory<<20)
 	switch refusal, refused := errors.AsType[*project.Refusal](err); {
 	case refused:
 		return project.Refused(refusal.Text, refusal.Output), nil
-	case limited.Err() != nil:
-		return project.Refused(fmt.Sprintf("The build has not finished within %v.", l.Timeout), ""), ctx.Err()
 	case err != nil:
 		return judge.Result{}, err
 	}
@@ -154,7 +198,7 @@ func (o Serve) Run(ctx context.Context, in io.Reader, out, notes io.Writer) erro
 	if h.File, err = dir+".jsonl", os.RemoveAll(dir); err != nil {
 		return err
 	}
-	if h.Program, err = project.Prepare(ctx, s.project, dir, 1<<30); err != nil {
+	if h.Program, err = s.prepare(ctx, dir, 1<<30); err != nil {
 		return err
 	}
 	cli.Say(notes, "%v is process %d, with its records in %s. Each line that you type is a request.\n", h.ID,

@@ -26,24 +26,18 @@ func storyOf(name string) (*teach.Story, error) {
 	return &all[n], nil
 }
 
-// storyRow grades the link of a story's task. A solved one has all points.
-func (g *grading) storyRow(path string) row {
-	r := row{Submission: path, Lab: 0, Most: 100}
-	if err := g.solves(path); err != nil {
-		r.Note = fmt.Sprintf("Not solved: %v.", err)
-	} else {
-		r.Points = r.Most
+// storyMark grades the link of a story's task. A solved one has all points.
+func (g *grading) storyMark(s submission) (m judge.Mark, note string) {
+	m = judge.Mark{Name: g.story.Name, Most: 100}
+	if err := g.solves(s); err != nil {
+		return m, fmt.Sprintf("Not solved: %v.", err)
 	}
-	r.Marks = []judge.Mark{{Name: g.story.Name, Points: r.Points, Most: r.Most}}
-	return r
+	m.Points = m.Most
+	return m, ""
 }
 
-func (g *grading) solves(path string) error {
+func (g *grading) solves(s submission) error {
 	const mostEvents = 10_000 // The replay has no limit of time or of memory but this.
-	s, err := readSubmission(path)
-	if err != nil {
-		return err
-	}
 	link, err := teach.ParseLink(s.schedule)
 	if err != nil {
 		return err

@@ -22,10 +22,24 @@ const mostBytes = 4 << 20
 
 // submission is a learner's own work.
 type submission struct {
-	sources  files  // The Go files without the tests, also those of the lab's parts.
-	schedule string // The link or the schedule of a lab without code.
-	goal     string // The code of its own goal, if it has one.
-	project  files  // All files of the term project. It is nil for another lab.
+	sources  files             // The Go files without the tests, also those of the lab's parts.
+	schedule string            // The link or the schedule of a lab without code.
+	goal     string            // The code of its own goal, if it has one.
+	project  files             // All files of the term project. It is nil for another lab.
+	links    map[string]string // Its symbolic links with their targets, and its folders with none.
+	omitted  []string          // What the project lacks of its folder, beside litter.
+}
+
+var errNoAnswer = errors.New("expected a folder of paxon lab start")
+
+// isLitter says whether a name is one that systems and editors leave in folders.
+func isLitter(name string) bool {
+	return slices.ContainsFunc([]string{
+		".git", "__MACOSX", ".DS_Store", "._*", "Thumbs.db", "desktop.ini", "__pycache__", ".#*", ".*.sw?",
+	}, func(pattern string) bool {
+		matches, _ := filepath.Match(pattern, name) // The patterns are valid.
+		return matches
+	})
 }
 
 func isSource(name string) bool {
@@ -48,9 +62,8 @@ func readSubmission(path string) (s submission, err error) {
 		}
 		return submission{schedule: string(content)}, err
 	}
-	if _, err := os.Lstat(filepath.Join(path, project.CommandsFile)); err == nil && !isLab(path) {
-		s.project, err = readProject(path)
-		return s, err
+	if isProject(path) {
+		return readProject(path)
 	}
 	if s.sources, err = readFolder(path, isSource); err != nil {
 		return s, err
@@ -66,16 +79,18 @@ func readSubmission(path string) (s submission, err error) {
 			return submission{schedule: string(content), goal: strings.TrimSpace(string(goal))}, err
 		}
 	}
-	return s, fmt.Errorf(
-		"%s has no Go file, link.txt, schedule.json or %s: expected a folder of paxon lab start", path,
-		project.CommandsFile)
+	return s, fmt.Errorf("%s has no Go file, link.txt, schedule.json or %s: %w", path, project.CommandsFile,
+		errNoAnswer)
 }
 
-// isLab says whether a folder has the Go package of a numbered lab.
-func isLab(dir string) bool {
+// isProject says whether a folder has the commands of the project, and no Go package of a numbered lab.
+func isProject(dir string) bool {
+	if _, err := os.Lstat(filepath.Join(dir, project.CommandsFile)); err != nil {
+		return false
+	}
 	sources, _ := readFolder(dir, isSource) // Files that cannot be read name no package.
 	_, err := submission{sources: sources}.lab()
-	return len(sources) > 0 && err == nil
+	return len(sources) == 0 || err != nil
 }
 
 // readParts adds the folders of the lab's parts.

@@ -1,6 +1,7 @@
 package labcmd
 
 import (
+	"cmp"
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
@@ -17,15 +18,17 @@ import (
 // row is the grade of a submission.
 type row struct {
 	Submission string       `json:"submission"`
-	Lab        any          `json:"lab"` // A number, zero for the task of a story, or the project's name.
-	Points     int          `json:"score"`
+	Lab        any          `json:"lab"`   // A number, zero for the task of a story, or the project's name.
+	Points     *int         `json:"score"` // Nil if the submission was not judged.
 	Most       int          `json:"max_score"`
 	Marks      []judge.Mark `json:"tests"`
 	Hints      int          `json:"hints"`
 	// Interventions and Rank are those of a successful adversary.
-	Interventions int    `json:"interventions,omitempty"`
-	Rank          int    `json:"rank,omitempty"`
-	Note          string `json:"output"`
+	Interventions int      `json:"interventions,omitempty"`
+	Rank          int      `json:"rank,omitempty"`
+	Note          string   `json:"output"`
+	Trouble       string   `json:"not_judged,omitempty"`
+	Omitted       []string `json:"left_out,omitempty"`
 }
 
 // rank puts the shortest schedule first. Equal lengths share a rank.
@@ -40,15 +43,23 @@ func rank(rows []row) {
 	}
 }
 
+// number is the cell for some points of a row.
+func (r row) number(points *int) string {
+	if r.Points == nil {
+		return ""
+	}
+	return strconv.Itoa(*points)
+}
+
 // cells are the headings and the cells of a row.
 func (r row) cells() (headings, cells []string) {
 	add := func(heading, cell string) { headings, cells = append(headings, heading), append(cells, cell) }
 	add("submission", text.Inert(r.Submission))
 	add("lab", fmt.Sprint(r.Lab))
-	add("points", strconv.Itoa(r.Points))
+	add("points", r.number(r.Points))
 	add("of", strconv.Itoa(r.Most))
 	for _, m := range r.Marks {
-		add(text.Inert(fmt.Sprintf("%s (%d)", m.Name, m.Most)), strconv.Itoa(m.Points))
+		add(text.Inert(fmt.Sprintf("%s (%d)", m.Name, m.Most)), r.number(&m.Points))
 	}
 	if n, _ := r.Lab.(int); n > 0 && labs.All()[n-1].Link != "" {
 		// An empty cell sorts last, and a zero first.
@@ -73,6 +84,9 @@ func writeCSV(out io.Writer, rows []row) error {
 // writeJSON writes one object a line. So the output for one submission is one JSON document.
 func writeJSON(out io.Writer, rows []row) error {
 	for _, r := range rows {
+		if r.Points == nil {
+			r.Marks = []judge.Mark{}
+		}
 		if err := json.NewEncoder(out).Encode(r); err != nil {
 			return err
 		}
@@ -83,8 +97,8 @@ func writeJSON(out io.Writer, rows []row) error {
 func writeSummary(out io.Writer, rows []row) error {
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	for _, r := range rows {
-		line := fmt.Sprintf("%s\t%3d of %d  %s",
-			text.OneLine(r.Submission), r.Points, r.Most, text.OneLine(r.Note))
+		line := fmt.Sprintf("%s\t%3s of %d  %s",
+			text.OneLine(r.Submission), cmp.Or(r.number(r.Points), "–"), r.Most, text.OneLine(r.Note))
 		if _, err := fmt.Fprintln(table, strings.TrimSpace(line)); err != nil {
 			return err
 		}

@@ -5,16 +5,16 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
 	"paxon/command/internal/cli"
+	"paxon/command/internal/labcmd/meter"
+	"paxon/command/internal/labcmd/project"
 	"paxon/internal/child"
 	"paxon/teach/labs"
 	"paxon/teach/labs/judge"
@@ -22,8 +22,8 @@ import (
 
 // Limits bound the judging of one part.
 type Limits struct {
-	Timeout time.Duration
-	Memory  uint64 // In MiB.
+	Timeout time.Duration // On the wall clock; 0 for none.
+	Memory  uint64        // In MiB.
 }
 
 func (l Limits) check() error {
@@ -31,7 +31,10 @@ func (l Limits) check() error {
 	if l.Memory < least || l.Memory > most {
 		return cli.Usagef("--memory %d: expected %d to %d, in MiB", l.Memory, least, most)
 	}
-	return cli.CheckPositive("--timeout", l.Timeout)
+	if l.Timeout < 0 {
+		return cli.Usagef("--timeout %v: expected above 0, or 0 for none", l.Timeout)
+	}
+	return nil
 }
 
 // The two programs around a learner's package. Their gaps take its imports and its exam.
@@ -109,12 +112,16 @@ func (w *workspace) compile(ctx context.Context, verb string, args ...string) (c
 	var said head
 	c := goCommand(ctx, w.dir, slices.Concat([]string{verb, "-ldflags=-s -w"}, buildFlags(), args)...)
 	c.Stderr = &said
-	err = c.Run()
-	switch _, ended := errors.AsType[*exec.ExitError](err); {
+	hung, err := meter.Run(c, meter.Long)
+	switch trouble := project.TroubleOf(c, err, string(said)); {
 	case err == nil || ctx.Err() != nil:
-		return "", ctx.Err()
-	case !ended:
+		return "", context.Cause(ctx)
+	case c.Process == nil:
 		return "", fmt.Errorf("%w: a lab needs Go; install it from https://go.dev/dl", err)
+	case hung:
+		return fmt.Sprintf("The compiler has not finished within %v.", meter.Long), nil
+	case trouble != nil:
+		return "", trouble
 	}
 	lines := slices.DeleteFunc(strings.Split(strings.TrimSpace(string(said)), "\n"), func(line string) bool {
 		return strings.HasPrefix(line, "# ")
@@ -141,20 +148,22 @@ func (w *workspace) admit(ctx context.Context) (*judge.Result, error) {
 
 // judge runs the program that admit has built.
 func (w *workspace) judge(ctx context.Context, o judge.Options) (judge.Result, error) {
-	limited, cancel := context.WithTimeout(ctx, w.limits.Timeout)
+	ctx, cancel := project.Within(ctx, w.limits.Timeout, "the part")
 	defer cancel()
 	// A request has only plain values.
 	request, _ := json.Marshal(judge.Request{Options: o, Memory: w.limits.Memory << 20})
 	var said head
-	c := child.Command(limited, w.dir, "judge/program")
+	c := child.Command(ctx, w.dir, "judge/program")
 	c.Stdin, c.Stderr, c.Env = bytes.NewReader(request), &said, []string{"TMPDIR=" + w.dir}
 	out, err := c.StdoutPipe()
 	if err == nil {
 		err = c.Start()
 	}
-	if err != nil && limited.Err() == nil {
-		return judge.Result{}, fmt.Errorf("start the judge: %w; TMPDIR must allow programs", err)
+	if err != nil {
+		return judge.Result{}, cmp.Or(context.Cause(ctx),
+			fmt.Errorf("start the judge: %w; TMPDIR must allow programs", err))
 	}
+	stop := meter.Watch(c, meter.Long)
 	var reply judge.Reply
 	for replies := json.NewDecoder(out); replies.Decode(&reply) == nil && reply.Result == nil; {
 		if reply.Found == "" {
@@ -164,19 +173,17 @@ func (w *workspace) judge(ctx context.Context, o judge.Options) (judge.Result, e
 		}
 		reply = judge.Reply{} // Decode keeps the fields that a line lacks.
 	}
-	switch err := c.Wait(); {
-	case ctx.Err() != nil:
-		return judge.Result{}, ctx.Err()
+	err = c.Wait()
+	switch hung := stop(); {
+	case reply.Result != nil && strings.HasPrefix(reply.Result.Verdict.Text, "The judge cannot run its"):
+		return judge.Result{}, project.Trouble("the judge cannot run its processes: " + reply.Result.Verdict.Output)
 	case reply.Result != nil:
 		return *reply.Result, nil
-	case limited.Err() != nil:
-		return w.late(), nil
-	default:
-		return judge.Stopped(w.lab.Number, cmp.Or(string(said), fmt.Sprint(err))), nil
+	case ctx.Err() != nil:
+		return judge.Result{}, context.Cause(ctx)
+	case hung:
+		return judge.Refused(w.lab.Number, fmt.Sprintf("Your part hangs: it has not finished within %v. "+
+			"Look for work that never ends.", meter.Long), ""), nil
 	}
-}
-
-func (w *workspace) late() judge.Result {
-	return judge.Refused(w.lab.Number, fmt.Sprintf("Your part has not finished within %v. "+
-		"Look for work that never ends, or raise `--timeout`.", w.limits.Timeout), "")
+	return judge.Stopped(w.lab.Number, cmp.Or(string(said), fmt.Sprint(err))), project.TroubleOf(c, err, "")
 }

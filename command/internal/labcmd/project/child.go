@@ -8,13 +8,12 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
-	"strconv"
 	"strings"
 	"sync"
 	"syscall"
 	"time"
 
+	"paxon/command/internal/labcmd/meter"
 	"paxon/internal/child"
 	"paxon/internal/lockstep"
 )
@@ -31,6 +30,8 @@ type instance struct {
 	said      tail
 	processes int
 	ended     bool
+	cancelled func() error
+	outcome   error // Of a program that has ended.
 }
 
 var errCrashed = errors.New("ends by itself")
@@ -49,7 +50,7 @@ func (p Program) start(ctx context.Context, apart bool) (*instance, error) {
 	if !apart {
 		c.SysProcAttr, c.Cancel = nil, func() error { return c.Process.Kill() }
 	}
-	i := &instance{Program: p, command: c, in: in, out: out, answers: bufio.NewReader(out)}
+	i := &instance{Program: p, command: c, in: in, out: out, answers: bufio.NewReader(out), cancelled: ctx.Err}
 	c.Stdin, c.Stdout, c.Stderr, c.Env = theirIn, theirOut, &i.said, environment(c)
 	err := errors.Join(noIn, noOut)
 	if err == nil {
@@ -57,7 +58,10 @@ func (p Program) start(ctx context.Context, apart bool) (*instance, error) {
 	}
 	if err != nil {
 		closeAll(in, out)
-		return nil, fmt.Errorf("cannot start (%w): install that program, or correct %s", err, CommandsFile)
+		if ctx.Err() == nil {
+			p.abort(TroubleOf(c, err, ""))
+		}
+		return nil, fmt.Errorf("cannot start (%w): correct %s", err, CommandsFile)
 	}
 	return i, nil
 }
@@ -72,14 +76,11 @@ func closeAll(files ...*os.File) {
 func (i *instance) ask(e lockstep.Event) (a lockstep.Answer, err error) {
 	i.processes = max(i.processes, len(e.Nodes))
 	line, _ := json.Marshal(e) // Its bodies were parsed.
-	end := time.Now().Add(i.Patience)
-	_ = i.in.SetWriteDeadline(end)
-	_, _ = i.in.Write(append(line, '\n')) // Reading tells whether the program has ended, or hangs.
-	if line, err = i.read(end); err == nil {
+	if line, err = i.exchange(append(line, '\n')); err == nil {
 		a, err = lockstep.ParseAnswer(line, e.Step, i.processes)
 	}
 	if err == nil && e.Step%64 == 1 {
-		err = i.excess()
+		err = i.excess(&meter.Meter{})
 	}
 	if err != nil {
 		i.kill()
@@ -90,10 +91,15 @@ func (i *instance) ask(e lockstep.Event) (a lockstep.Answer, err error) {
 	return a, err
 }
 
-// read waits for a line, and watches the limits meanwhile.
-func (i *instance) read(end time.Time) (line []byte, err error) {
-	for {
-		_ = i.out.SetReadDeadline(time.Now().Add(20 * time.Millisecond))
+// exchange writes an event, waits for a line, and watches the limits meanwhile.
+func (i *instance) exchange(event []byte) (line []byte, err error) {
+	for m := new(meter.Meter); ; {
+		if len(event) > 0 {
+			_ = i.in.SetWriteDeadline(time.Now().Add(meter.Interval))
+			n, _ := i.in.Write(event) // Reading tells whether the program has ended, or hangs.
+			event = event[n:]
+		}
+		_ = i.out.SetReadDeadline(time.Now().Add(meter.Interval))
 		part, err := i.answers.ReadSlice('\n')
 		switch line = append(line, part...); {
 		case len(line) > lockstep.MostLine:
@@ -103,44 +109,31 @@ func (i *instance) read(end time.Time) (line []byte, err error) {
 			return line, nil
 		case errors.Is(err, bufio.ErrBufferFull):
 		case !errors.Is(err, os.ErrDeadlineExceeded):
-			i.await(i.Patience) // It may be writing its last words.
+			// It may be writing its last words.
+			if late, _ := i.await(i.Patience); !late && i.cancelled() == nil {
+				i.abort(TroubleOf(i.command, i.outcome, i.said.lines(i.Dir)))
+			}
 			return nil, errCrashed
-		case time.Now().After(end):
+		case m.Own > i.Patience:
 			_ = i.command.Process.Signal(syscall.SIGTERM) // The kits then say where they are.
 			i.await(i.Patience)
 			return nil, fmt.Errorf("hangs: expected an answer within %v, with a newline and a flush",
 				i.Patience)
 		default:
-			if err := i.excess(); err != nil {
+			if err := i.excess(m); err != nil {
 				return nil, err
 			}
 		}
 	}
 }
 
-func (i *instance) excess() error {
+func (i *instance) excess(m *meter.Meter) error {
 	if i.said.size() > mostNoise {
 		return fmt.Errorf("floods its standard error: expected at most %d MiB", mostNoise>>20)
-	} else if resident(strconv.Itoa(i.command.Process.Pid)) > i.Memory {
+	} else if m.Look(i.command.Process.Pid) > i.Memory {
 		return fmt.Errorf("takes too much memory: expected at most %d MiB", i.Memory>>20)
 	}
 	return nil
-}
-
-// resident is the memory of a process and its descendants, in bytes. Only Linux tells it.
-func resident(pid string) uint64 {
-	var size, pages uint64
-	statm, _ := os.ReadFile("/proc/" + pid + "/statm") // The process may have ended.
-	_, _ = fmt.Sscan(string(statm), &size, &pages)
-	sum := pages * uint64(os.Getpagesize())
-	lists, _ := filepath.Glob("/proc/" + pid + "/task/*/children")
-	for _, list := range lists {
-		children, _ := os.ReadFile(list)
-		for c := range strings.FieldsSeq(string(children)) {
-			sum += resident(c)
-		}
-	}
-	return sum
 }
 
 // await gives the program some time to end, and says whether it has left children. All are killed afterwards.
@@ -149,9 +142,9 @@ func (i *instance) await(patience time.Duration) (late, left bool) {
 		return false, false
 	}
 	i.ended = true
-	timer := time.AfterFunc(patience, func() { _ = i.command.Cancel() })
-	_ = i.command.Wait() // ProcessState has the outcome.
-	late = !timer.Stop()
+	stop := meter.Watch(i.command, patience)
+	i.outcome = i.command.Wait()
+	late = stop()
 	left = i.command.Cancel() == nil // Its group still has members.
 	closeAll(i.in, i.out)
 	return late, left

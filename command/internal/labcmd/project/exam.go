@@ -28,7 +28,7 @@ type Exam struct {
 	Runs  int    // Of each simulated stage; 0 for its own number.
 	// Grade leaves a failing run as it is.
 	Grade    bool
-	Timeout  time.Duration // Of one stage with its own number of runs.
+	Timeout  time.Duration // Of one stage with its own number of runs; 0 for none.
 	Workers  int
 	Folder   string   // The student's, for the command that repeats a run.
 	Serve    []string // The command that calls ServeIfAsked.
@@ -40,23 +40,23 @@ const mostPlays = 150
 
 // Judge runs the stages. Result.Failed has the name of the stage that fails. An error is not the program's.
 func (e Exam) Judge(ctx context.Context) (judge.Result, error) {
+	ctx, e.troubled = context.WithCancelCause(ctx)
+	defer e.troubled(nil)
 	var passed []string
 	for number := 1; number <= Stages; number++ {
 		if e.Stage != 0 && e.Stage != number {
 			continue
 		}
-		limit := e.limit(number)
-		limited, cancel := context.WithTimeout(ctx, limit)
+		limited, cancel := Within(ctx, e.limit(number), fmt.Sprint("stage ", number))
 		r, tried, err := e.stage(limited, number)
-		if r == nil && limited.Err() != nil {
-			r, err = refused(fmt.Sprintf("The stage has not finished within %v. Look for steps that take "+
-				"long, and for needless messages and timers, or raise `--timeout`.", limit), ""), nil
+		if ctx.Err() != nil || r == nil && limited.Err() != nil {
+			err = context.Cause(limited)
 		}
 		cancel()
 		name := fmt.Sprintf("Stage %d, “%s”", number, stageOf(number).name)
 		switch {
-		case ctx.Err() != nil || err != nil:
-			return judge.Result{}, errors.Join(ctx.Err(), err)
+		case err != nil:
+			return judge.Result{}, err
 		case r != nil:
 			r.Verdict.Text = name + ", fails. " + r.Verdict.Text
 			if len(passed) > 0 {
@@ -81,7 +81,7 @@ func (e Exam) limit(number int) time.Duration {
 	return time.Duration(min(int64(e.Timeout), math.MaxInt64/times) * times)
 }
 
-// Refused is the verdict on a program that was not judged.
+// Refused is the verdict on a program that cannot run.
 func Refused(text, output string) judge.Result { return *refused(text, output) }
 
 func refused(text, output string) *judge.Result {

@@ -21,17 +21,23 @@ import (
 	"paxon/process"
 )
 
-// Host runs a program as a real process, with UDP on the loopback interface, a file and the wall clock.
+// Host runs a program as a real process, with UDP on the loopback interface, a file and real timers.
 type Host struct {
 	Program
 	ID    process.ID
 	Ports []int // By ID − 1.
 	File  string
+	// Yields slows the clock while nothing is delivered. So the program's time-outs grow until they fit a
+	// machine with busy processors or slow fsyncs.
+	Yields bool
 }
 
 // unflushed is how long a record stays in the process. A killed process loses nothing that the kernel has,
 // so only a kill in this time acts like a power cut.
 const unflushed = 3 * time.Millisecond
+
+// slowest is how many times longer a timer of a Host that yields may take.
+const slowest = 10
 
 // hosting is a running Host.
 type hosting struct {
@@ -40,7 +46,9 @@ type hosting struct {
 	file   *os.File
 	out    io.Writer
 
-	timers           map[string]time.Time
+	// The clock runs only while the host waits, so steps take no time, as in the simulator.
+	now, delivered   time.Duration
+	timers           map[string]time.Duration
 	writes           []json.RawMessage
 	flush            <-chan time.Time // Nil without writes.
 	ready            []lockstep.Event
@@ -50,8 +58,19 @@ type hosting struct {
 // Serve takes each line of in as a request, and prints each delivery with its position. It ends with the
 // context, or with an error.
 func (h Host) Serve(ctx context.Context, socket *net.UDPConn, in io.Reader, out, notes io.Writer) error {
+	ctx, h.troubled = context.WithCancelCause(ctx)
+	defer h.troubled(nil)
+	err := h.serve(ctx, socket, in, out, notes)
+	if trouble, is := errors.AsType[Trouble](context.Cause(ctx)); is {
+		return trouble
+	}
+	return err
+}
+
+func (h Host) serve(ctx context.Context, socket *net.UDPConn, in io.Reader, out, notes io.Writer) error {
 	file, records, err := openRecords(h.File)
 	if err != nil {
+		h.abort(Trouble(err.Error()))
 		return err
 	}
 	defer closeAll(file)
@@ -60,14 +79,14 @@ func (h Host) Serve(ctx context.Context, socket *net.UDPConn, in io.Reader, out,
 		return fmt.Errorf("%v %w", h.ID, err)
 	}
 	defer program.kill()
-	s := &hosting{Host: h, socket: socket, file: file, out: out, timers: map[string]time.Time{}}
+	s := &hosting{Host: h, socket: socket, file: file, out: out, timers: map[string]time.Duration{}}
 	e := lockstep.Event{Kind: lockstep.Start, ID: h.ID, Seed: 1 + rand.Uint32N(1<<30), Records: records}
 	for n := range h.Ports {
 		e.Nodes = append(e.Nodes, process.ID(n+1))
 	}
-	inputs, began := s.listen(ctx, in), time.Now()
+	inputs := s.listen(ctx, in)
 	for step := 1; err == nil; step++ {
-		e.Step, e.Now = step, time.Since(began).Milliseconds()
+		e.Step, e.Now = step, s.now.Milliseconds()
 		a, failure := program.ask(e)
 		if failure != nil && ctx.Err() == nil {
 			return errors.New(strings.TrimSpace(fmt.Sprintf("%v %v\n%s", h.ID, failure, program.lastLines())))
@@ -147,7 +166,7 @@ func Loopback(port int) *net.UDPAddr { return &net.UDPAddr{IP: net.IPv4(127, 0, 
 
 func (s *hosting) carryOut(a lockstep.Answer) error {
 	for _, value := range a.Deliver {
-		s.entries++
+		s.entries, s.delivered = s.entries+1, s.now
 		if _, err := fmt.Fprintf(s.out, "%d %q\n", s.entries, value); err != nil {
 			return err
 		}
@@ -164,7 +183,7 @@ func (s *hosting) carryOut(a lockstep.Answer) error {
 	}
 	for _, t := range a.Timers {
 		if delete(s.timers, t.Name); t.After != nil {
-			s.timers[t.Name] = time.Now().Add(t.Delay())
+			s.timers[t.Name] = s.now + t.Delay()
 		}
 	}
 	if len(s.timers) > lockstep.MostTimers || len(s.ready)+len(s.writes) > 10_000 {
@@ -177,23 +196,31 @@ func (s *hosting) carryOut(a lockstep.Answer) error {
 // next waits for an event.
 func (s *hosting) next(ctx context.Context, inputs <-chan lockstep.Event) (e lockstep.Event, err error) {
 	for len(s.ready) == 0 && err == nil {
-		first, due := "", time.Now().Add(time.Hour)
+		first, due := "", s.now+time.Hour
 		for name, at := range s.timers {
-			if at.Before(due) {
+			if at < due {
 				first, due = name, at
 			}
 		}
+		pace, began := time.Duration(1), time.Now()
+		if s.Yields {
+			pace = min(slowest, 1+(s.now-s.delivered)/time.Second)
+		}
+		flushes := false
 		select {
 		case <-ctx.Done():
 			return e, ctx.Err()
 		case e = <-inputs:
-			return e, nil
+			s.ready = append(s.ready, e)
 		case <-s.flush:
-			err = s.sync()
-		case <-time.After(time.Until(due)):
+			flushes = true
+		case <-time.After((due - s.now) * pace):
 			if delete(s.timers, first); first != "" {
-				return lockstep.Event{Kind: lockstep.Timer, Name: first}, nil
+				s.ready = append(s.ready, lockstep.Event{Kind: lockstep.Timer, Name: first})
 			}
+		}
+		if s.now = min(due, s.now+time.Since(began)/pace); flushes {
+			err = s.sync()
 		}
 	}
 	if err == nil {
@@ -211,5 +238,8 @@ func (s *hosting) sync() error {
 	}
 	s.writes, s.flush = nil, nil
 	_, err := s.file.Write(lines)
-	return errors.Join(err, s.file.Sync())
+	if err = errors.Join(err, s.file.Sync()); err != nil {
+		s.abort(Trouble(err.Error()))
+	}
+	return err
 }

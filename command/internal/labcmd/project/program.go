@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/command/internal/labcmd/meter"
 	"paxon/internal/child"
 )
 
@@ -21,10 +22,19 @@ type Program struct {
 	Dir      string
 	Command  []string
 	Memory   uint64        // The limit of one process, in bytes.
-	Patience time.Duration // For one answer.
+	Patience time.Duration // For one answer, in the program's own time.
+
+	troubled context.CancelCauseFunc // It ends the work for which the program runs. It may be nil.
 }
 
-// Prepare writes the files of a submission into an empty folder, and builds them. A program that cannot run
+// abort ends the work for which the program runs, unless the trouble is nil.
+func (p Program) abort(trouble error) {
+	if trouble != nil && p.troubled != nil {
+		p.troubled(trouble)
+	}
+}
+
+// Prepare writes the files of a submission into an empty folder, and builds them. A fault of the submission
 // gives a *Refusal.
 func Prepare(ctx context.Context, files map[string][]byte, dir string, memory uint64) (Program, error) {
 	dir, err := filepath.Abs(dir)
@@ -46,13 +56,19 @@ func Prepare(ctx context.Context, files map[string][]byte, dir string, memory ui
 		c := child.Command(ctx, dir, build[0], build[1:]...)
 		c.Stdout, c.Stderr, c.Env = &said, &said, append(environment(c), "GOWORK=off",
 			"TMPDIR="+filepath.Dir(dir))
-		err := c.Run()
+		hung, err := meter.Run(c, meter.Long)
 		if c.Process != nil {
 			_ = c.Cancel() // The build may have left children.
 		}
-		if ctx.Err() != nil {
-			return p, ctx.Err()
-		} else if err != nil {
+		switch trouble := TroubleOf(c, err, said.lines(dir)); {
+		case ctx.Err() != nil:
+			return p, context.Cause(ctx)
+		case hung:
+			return p, &Refusal{fmt.Sprintf("Your build hangs: expected that %#q ends within %v.",
+				strings.Join(build, " "), meter.Long), said.lines(dir)}
+		case trouble != nil:
+			return p, trouble
+		case err != nil:
 			return p, &Refusal{fmt.Sprintf("Your program does not build: %#q ends with: %v.",
 				strings.Join(build, " "), err), said.lines(dir)}
 		}
@@ -68,7 +84,7 @@ func Prepare(ctx context.Context, files map[string][]byte, dir string, memory ui
 	return p, nil
 }
 
-// Refusal says why a program was not judged.
+// Refusal says why a program cannot run.
 type Refusal struct{ Text, Output string }
 
 func (r *Refusal) Error() string { return strings.TrimSpace(r.Text + "\n" + r.Output) }

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/command/internal/labcmd/meter"
 	"paxon/internal/child"
 	"paxon/internal/lockstep"
 	"paxon/process"
@@ -45,11 +46,16 @@ func ServeIfAsked(ctx context.Context) (asked bool, err error) {
 		_, _ = io.Copy(requests, os.Stdin)
 		cancel()
 	}()
-	return true, h.Serve(ctx, socket, in, os.Stdout, io.Discard)
+	err = h.Serve(ctx, socket, in, os.Stdout, io.Discard)
+	if trouble, is := errors.AsType[Trouble](err); is {
+		fmt.Printf("0 %q\n", trouble) // No delivery has this position.
+	}
+	return true, err
 }
 
-// realPatience is how long real processes may take for Delivery. It leaves room for a busy machine.
-const realPatience = time.Minute
+// realPatience is how much of their own time the real processes may take for Delivery. At their slowest,
+// their clocks then have advanced further than a simulated run allows.
+func (p Program) realPatience() time.Duration { return (slowest + 2) * p.Patience }
 
 // cluster is three real processes. After a failure, only kill has an effect.
 type cluster struct {
@@ -79,9 +85,10 @@ type member struct {
 
 // news is a delivery of a member, or its end.
 type news struct {
-	of    *member
-	value string
-	ended bool
+	of       *member
+	position int // Zero if the value is a Trouble.
+	value    string
+	ended    bool
 }
 
 // real kills the leader, all processes, and random ones, while requests are under way.
@@ -137,7 +144,7 @@ func (c *cluster) start(ids ...process.ID) {
 		if c.failed() {
 			return
 		}
-		host, _ := json.Marshal(Host{c.Program, p, c.ports, filepath.Join(c.dir, p.String()+".jsonl")})
+		host, _ := json.Marshal(Host{c.Program, p, c.ports, filepath.Join(c.dir, p.String()+".jsonl"), true})
 		m := &member{command: child.Command(c.ctx, "", c.Serve[0], c.Serve[1:]...), id: p}
 		m.command.Env = append(os.Environ(), hostVariable+"="+string(host))
 		m.command.Stderr, m.command.ExtraFiles = &m.said, c.sockets[p-1:p]
@@ -153,7 +160,7 @@ func (c *cluster) start(ids ...process.ID) {
 			lines := bufio.NewReader(out)
 			for n := (news{of: m}); !n.ended; {
 				line, err := lines.ReadString('\n')
-				_, _ = fmt.Sscanf(line, "%d %q", new(int), &n.value) // A Host has written it.
+				_, _ = fmt.Sscanf(line, "%d %q", &n.position, &n.value) // A Host has written it.
 				n.ended = err != nil
 				select {
 				case c.news <- n:
@@ -176,7 +183,7 @@ func (c *cluster) kill(ids ...process.ID) {
 		}
 	}
 	for left := len(killed); left > 0 && !c.failed(); {
-		if c.hear(time.After(realPatience)).ended {
+		if c.hear(nil).ended {
 			left--
 		}
 	}
@@ -201,28 +208,44 @@ func (c *cluster) request() {
 func (c *cluster) settle() { c.await(func() bool { return c.ledger.Owed() == nil }) }
 
 func (c *cluster) await(holds func() bool) {
-	for late := time.After(realPatience); !c.failed() && !holds(); {
-		c.hear(late)
+	var m meter.Meter
+	for ticks := time.Tick(4 * meter.Interval); !c.failed() && !holds(); {
+		if c.hear(ticks).of != nil {
+			continue
+		}
+		var pids []int
+		for _, running := range c.members {
+			if running != nil {
+				pids = append(pids, running.command.Process.Pid)
+			}
+		}
+		m.Look(pids...)
+		if v := c.ledger.Owed(); v != nil && m.Own > c.realPatience() {
+			c.fail(v.Property, fmt.Sprintf("After %v, %s", c.realPatience(), v.Detail))
+		}
 	}
 }
 
-// hear checks the next news.
-func (c *cluster) hear(late <-chan time.Time) (n news) {
+// hear checks the next news. It returns none after a tick.
+func (c *cluster) hear(ticks <-chan time.Time) (n news) {
 	select {
 	case <-c.ctx.Done():
-	case <-late:
-		if v := c.ledger.Owed(); v != nil {
-			c.fail(v.Property, fmt.Sprintf("After %v, %s", realPatience, v.Detail))
-		}
-		n.ended = true
+	case <-ticks:
 	case n = <-c.news:
 		p, entries := n.of.id, c.ledger.Len()
 		if n.ended && c.members[p-1] == n.of {
 			c.fail(lockstep.Conduct, p.String()+" has ended by itself")
-			c.kill(p)
+			c.members[p-1] = nil
+			_ = n.of.command.Wait()   // ProcessState has the outcome.
+			_ = n.of.command.Cancel() // Its program may be left.
 			c.failure.Verdict.Output += "\n\n" + n.of.said.lines(c.Dir)
+			if n.of.command.ProcessState.ExitCode() < 0 { // A host that reports a failure exits.
+				c.err = Trouble(p.String() + " was killed from outside: see whether the machine lacks memory")
+			}
 		} else if n.ended {
 			break
+		} else if n.position == 0 {
+			c.err = Trouble(n.value)
 		} else if v := c.ledger.Deliver(p, n.value, time.Since(c.began).Round(ms)); v != nil {
 			c.fail(v.Property, v.Detail)
 		} else if c.ledger.Len() > entries {

@@ -1,0 +1,236 @@
+package labcmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"paxon/teach/labs"
+)
+
+// place is a folder, an archive or a file in what a course system has exported.
+type place struct {
+	name   string    // As the lecturer knows it. It may lead through archives.
+	path   string    // Where it is on the disk, unpacked.
+	owner  string    // The student, if its name is one of a course system.
+	lab    *labs.Lab // What it answers, or nil.
+	err    error     // Why it cannot be read.
+	inside []*place  // Its entries, if it is no answer.
+}
+
+// mostArchives is how many archives may lie in each other.
+const mostArchives = 3
+
+// explorer finds the answers in an export.
+type explorer struct {
+	dir        string // For unpacked archives.
+	left, each size   // What all archives may still take, and what a student's may take.
+	owner      *regexp.Regexp
+	link       *regexp.Regexp
+}
+
+func newExplorer(dir string) *explorer {
+	return &explorer{
+		dir: dir, left: size{400_000, 4 << 30}, each: size{20_000, 256 << 20},
+		// Canvas writes ada_12_345_FILE, Moodle Ada_12_assignsubmission_file, and Gradescope submission_12.
+		owner: regexp.MustCompile(`^(.+?_\d+)_(?:\d+|assignsubmission)_|^(submission_\d+)$`),
+		link:  regexp.MustCompile(`(?:^\s*|[#&])(?:run|story)=|(?i)^\s*\{[^{]*"variant"`),
+	}
+}
+
+func (e *explorer) ownerOf(name string) string {
+	m := append(e.owner.FindStringSubmatch(filepath.Base(name)), "", "", "")
+	return m[1] + m[2]
+}
+
+// explore looks for answers at a path, which lies in some archives. An archive there may take so much.
+func (e *explorer) explore(ctx context.Context, name, path string, archives int, most size) *place {
+	p := &place{name: name, path: path, owner: e.ownerOf(name)}
+	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
+		if !strings.EqualFold(filepath.Ext(path), ".zip") {
+			p.lab, p.err = e.fileLab(path)
+			return p
+		}
+		if archives++; archives > mostArchives {
+			p.err = fmt.Errorf("%s lies too deep: expected at most %d archives in each other", name,
+				mostArchives)
+			return p
+		}
+		if p.err = e.unpack(ctx, p, most); p.err != nil {
+			return p
+		}
+	}
+	entries, err := os.ReadDir(p.path)
+	authors := map[string]bool{"": true}
+	for _, entry := range entries {
+		if isSource(entry.Name()) {
+			authors[e.ownerOf(entry.Name())] = true
+		}
+	}
+	// The Go files of several students are no package.
+	if p.err = cmp.Or(err, ctx.Err()); p.err == nil && len(authors) <= 2 {
+		p.lab, p.err = folderLab(p.path)
+	}
+	for _, entry := range entries {
+		name, path := filepath.Join(name, entry.Name()), filepath.Join(p.path, entry.Name())
+		switch {
+		case p.lab != nil || p.err != nil || isLitter(entry.Name()):
+		case entry.Name()[0] == '.' || entry.Name() == "node_modules" ||
+			!entry.IsDir() && !entry.Type().IsRegular(): // A link could lead to another submission.
+			p.inside = append(p.inside, &place{name: name})
+		default:
+			p.inside = append(p.inside, e.explore(ctx, name, path, archives, e.each))
+		}
+	}
+	return p
+}
+
+func (e *explorer) unpack(ctx context.Context, p *place, most size) error {
+	dir, err := os.MkdirTemp(e.dir, "")
+	if err != nil {
+		return err
+	}
+	taken, err := unpack(ctx, p.path, dir, size{min(most.files, e.left.files), min(most.bytes, e.left.bytes)})
+	if e.left = (size{e.left.files - taken.files, e.left.bytes - taken.bytes}); err != nil {
+		return fmt.Errorf("%s cannot be unpacked: %w", filepath.Base(p.name), err)
+	}
+	p.path = dir
+	return nil
+}
+
+// fileLab is the lab that a single file answers, or nil.
+func (e *explorer) fileLab(path string) (*labs.Lab, error) {
+	s, err := readSubmission(path)
+	l, unknown := s.lab()
+	switch {
+	case isSource(path) || slices.Contains(scheduleFiles(), filepath.Base(path)):
+	case err != nil || filepath.Ext(path) == ".html" || !e.link.MatchString(s.schedule):
+		return nil, nil //nolint:nilerr // It is any other file.
+	}
+	if err != nil || unknown != nil {
+		return nil, err
+	}
+	return &l, nil
+}
+
+// folderLab is the lab that the files at the top of a folder answer, or nil.
+func folderLab(dir string) (*labs.Lab, error) {
+	if isProject(dir) {
+		return new(labs.Project()), nil
+	}
+	s, err := readSubmission(dir)
+	if l, unknown := s.lab(); err == nil && unknown == nil {
+		return &l, nil
+	} else if errors.Is(err, errNoAnswer) {
+		err = nil
+	}
+	return nil, err
+}
+
+// all lists the places that fit, from a place downwards.
+func (p *place) all(fits func(*place) bool) (found []*place) {
+	if fits(p) {
+		return []*place{p}
+	}
+	for _, below := range p.inside {
+		found = append(found, below.all(fits)...)
+	}
+	return found
+}
+
+// holds says whether a place has an answer, or might have one.
+func (p *place) holds() bool {
+	return p.lab != nil || p.err != nil || slices.ContainsFunc(p.inside, (*place).holds)
+}
+
+// isStray says whether a place is a course system's own file.
+func (p *place) isStray() bool {
+	base := filepath.Base(p.name)
+	return p.owner == "" && !p.holds() && (base[0] == '.' || isLitter(base) ||
+		slices.Contains([]string{".html", ".yml", ".yaml", ".csv", ".xlsx", ".md"}, filepath.Ext(base)))
+}
+
+// submissions divides a place among the students. It is a class if its entries have the names of a course
+// system, or if it comes alone and has several answers.
+func (p *place) submissions(alone bool) (all []*place) {
+	holders := slices.DeleteFunc(slices.Clone(p.inside), func(q *place) bool { return !q.holds() })
+	owned := map[string][]*place{}
+	for _, q := range p.inside {
+		if q.owner != "" {
+			owned[q.owner] = append(owned[q.owner], q)
+		} else {
+			all = append(all, q.submissions(alone && len(holders) == 1)...)
+		}
+	}
+	unwrapped := len(holders) == 1 && len(owned) == 0 && len(all) > len(p.inside)
+	if len(owned) < 2 && (!alone || len(holders) < 2) && !unwrapped {
+		return []*place{p}
+	}
+	for _, owner := range slices.Sorted(maps.Keys(owned)) {
+		one := owned[owner][0]
+		if len(owned[owner]) > 1 {
+			one = &place{name: filepath.Join(p.name, owner), owner: owner, inside: owned[owner]}
+		}
+		all = append(all, one)
+	}
+	return all
+}
+
+// answer is the only answer of a submission to a lab. The names are those of all that lies beside it.
+func (p *place) answer(l labs.Lab) (found *place, beside []string, err error) {
+	fits := func(q *place) bool { return q.lab != nil && q.lab.Number == l.Number }
+	names := func(places []*place) (names []string) {
+		for _, q := range places {
+			names = append(names, p.below(q.name))
+		}
+		return names
+	}
+	answers := p.all(fits)
+	unread := p.all(func(q *place) bool { return q.err != nil })
+	switch {
+	case len(answers) == 1:
+		return answers[0], names(p.all(func(q *place) bool { return len(q.all(fits)) == 0 })), nil
+	case len(answers) > 1:
+		return nil, nil, fmt.Errorf("it has %d answers (%s): expected one; name the right one, or give a "+
+			"class as the only argument", len(answers), few(names(answers)))
+	case len(unread) > 0:
+		return nil, nil, unread[0].named(unread[0].err)
+	}
+	wanted := "a folder with commands.txt, or a zip file of it"
+	if l.Link != "" {
+		wanted = "link.txt, schedule.json, or a text file with a link"
+	} else if !l.IsProject() {
+		wanted = "Go files of the package " + l.Package() + ", or a zip file of them"
+	}
+	came := names(p.all(func(q *place) bool { return len(q.inside) == 0 }))
+	return nil, nil, fmt.Errorf("it has no answer to this lab (%s): expected %s", few(came), wanted)
+}
+
+// below shortens the name of something in a place.
+func (p *place) below(name string) string {
+	if rest, is := strings.CutPrefix(name, filepath.Clean(p.name)+"/"); is {
+		return rest
+	}
+	return strings.TrimPrefix(name, filepath.Dir(p.name)+"/")
+}
+
+// named puts the name of a place into an error, for that of a temporary folder.
+func (p *place) named(err error) error {
+	return errors.New(strings.ReplaceAll(err.Error(), p.path, p.name))
+}
+
+// few lists the first names, and counts the others.
+func few(names []string) string {
+	const most = 8
+	if len(names) > most {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+	}
+	return strings.Join(names, ", ")
+}
