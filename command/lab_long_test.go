@@ -99,14 +99,14 @@ func TestLabRealProcesses(t *testing.T) {
 	c.lab(0, "start 10 lawless --from copy --from propose")
 	c.solve(5, "lawless/lab5", "const Timeout", "var Timeout")
 	c.save("bare/doc.go", "package lab10")
-	c.lab(0, "grade --key k --timeout 10m --out g.csv right wrong lawless bare")
+	c.lab(1, "grade --key k --out g.csv right wrong lawless bare")
 	grades := c.grades()
 	assert.Equal(t, "100", grades["right"]["points"], grades["right"]["note"])
 	assert.Subset(t, grades["wrong"], map[string]string{
 		"Leader killed (15)": "15", "All killed (20)": "0", "Parts pass their labs (20)": "0",
 	})
 	assert.Regexp(t, `lab5/omega.go:\d+:\d+: global variable`, grades["lawless"]["note"])
-	assert.Contains(t, grades["bare"]["note"], "your part of lab 2")
+	assert.Regexp(t, "^Not judged: .*your part of lab 2", grades["bare"]["note"])
 }
 
 func TestLabWatch(t *testing.T) {
@@ -192,7 +192,7 @@ func TestLabGrade(t *testing.T) {
 	c.save("linked/README.md", "")
 	require.NoError(t, os.Symlink("../right/link.go", filepath.Join(c.dir, "linked", "link.go")))
 	const grade = "grade --key k --lab 4 --tests hidden "
-	assert.Contains(t, c.lab(0, grade+"--out g.csv right =twice global renamed other idle linked"),
+	assert.Contains(t, c.lab(1, grade+"--out g.csv right =twice global renamed other idle linked"),
 		"right 120 of 120")
 	grades := c.grades()
 	assert.Subset(t, grades["right"], map[string]string{"points": "120", "hints": "2", "note": ""})
@@ -204,7 +204,8 @@ func TestLabGrade(t *testing.T) {
 		"other": "no answer to this lab",
 		"idle":  "Calm run", "linked": "expected a plain file",
 	} {
-		assert.Equal(t, "0", grades[name]["points"], name)
+		assert.Equal(t, map[string]string{"global": "0", "renamed": "0", "idle": "0"}[name],
+			grades[name]["points"], name)
 		assert.Contains(t, grades[name]["note"], note)
 	}
 	var again struct{ Score int }

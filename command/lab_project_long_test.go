@@ -61,10 +61,10 @@ func TestLabProject(t *testing.T) {
 	c.project("bob", "go", "raft.go")
 	c.save("bob/node.go", strings.Replace(c.read("bob/node.go"), "n.forward()\r\n\t\tn.replicate()",
 		"if n.Now < 400 { n.forward() }; n.replicate()", 1))
-	c.lab(0, "grade --key k --lab log --out g.csv bob idle kit typo unbuilt six")
+	c.lab(1, "grade --key k --lab log --out g.csv bob idle kit typo unbuilt six")
 	for name, want := range map[string][2]string{
 		"bob": {"15", "Stage 2"}, "idle": {"0", "“Delivery”"}, "kit": {"0", "“Delivery”"},
-		"typo": {"0", "cannot start"}, "unbuilt": {"0", "does not build"}, "six": {"0", "commands.txt"},
+		"typo": {"0", "cannot start"}, "unbuilt": {"0", "does not build"}, "six": {"", "commands.txt"},
 	} {
 		assert.Equal(t, want[0], c.grades()[name]["points"], name)
 		assert.Contains(t, c.grades()[name]["note"], want[1], name)

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -49,7 +50,9 @@ func (c classroom) lab(status int, args string) string {
 	c.Helper()
 	r := resultOf(c.T, c.command(program, "lab "+args), "")
 	require.Equal(c, status, r.status, "%s\n%s%s", args, r.stdout, r.stderr)
-	assert.True(c, r.stdout == "" || r.stderr == "", "progress in a pipe: %s", r.stderr)
+	count := regexp.MustCompile(`^[^\n]*not judged: \d+ of \d+ [^\n]*\n$`)
+	assert.True(c, r.stdout == "" || r.stderr == "" || count.MatchString(r.stderr), "progress in a pipe: %s",
+		r.stderr)
 	return strings.Join(strings.Fields(r.stdout+r.stderr), " ")
 }
 
@@ -97,6 +100,23 @@ func TestLabAdversaries(t *testing.T) {
 	for name, rank := range map[string]string{"idle": "", "long": "3", "short": "1", "short/link.txt": "1"} {
 		assert.Equal(t, rank, c.grades()[name]["rank"], name)
 	}
+}
+
+func TestLabGivesNoNumberWithoutAVerdict(t *testing.T) {
+	c := newClassroom(t)
+	c.save("class/crashes/log/commands.txt", "run: false")
+	c.save("class/crashes/report.pdf", "")
+	c.save("class/exotic/commands.txt", "run: no-such-tool")
+	c.save("class/torn.zip", "PK")
+	c.save("slow/commands.txt", "run: sleep 3600")
+	assert.Regexp(t, `crashes 0 of 100 .* Left out: report.pdf. class/exotic – of 100 Not judged: no-such-tool `+
+		`is not installed.* not judged: 2 of 3 submissions`, c.lab(1, "grade --key k --out g.csv class"))
+	for name, points := range map[string]string{"crashes": "0", "exotic": "", "torn.zip": ""} {
+		assert.Subset(t, c.grades()["class/"+name], map[string]string{"points": points, "No faults (15)": points})
+	}
+	assert.Regexp(t, `"score":null,"max_score":100,"tests":\[\],.*"not_judged":"[^"]* within 1ms`,
+		c.lab(1, "grade --key k --json --timeout 1ms slow"))
+	assert.Regexp(t, "— not judged .* no-such-tool is not installed", c.lab(1, "check class/exotic"))
 }
 
 // A hint counts once, in whichever words it was opened.

@@ -41,7 +41,7 @@ func newExplorer(dir string) *explorer {
 		dir: dir, left: size{400_000, 4 << 30}, each: size{20_000, 256 << 20},
 		// Canvas writes ada_12_345_FILE, Moodle Ada_12_assignsubmission_file, and Gradescope submission_12.
 		owner: regexp.MustCompile(`^(.+?_\d+)_(?:\d+|assignsubmission)_|^(submission_\d+)$`),
-		link:  regexp.MustCompile(`(?:^\s*|[#&])(?:run|story)=|(?i)^\s*\{[^{]*"variant"`),
+		link:  regexp.MustCompile(`(?:^\s*|[#&])(?:run|story)=|(?s)^\s*\{.*"variant"`),
 	}
 }
 

@@ -1,0 +1,137 @@
+package labcmd
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// saved writes pairs as zipped takes them into a new folder.
+func saved(t *testing.T, pairs ...string) string {
+	t.Helper()
+	dir := t.TempDir()
+	for ; len(pairs) > 0; pairs = pairs[2:] {
+		path := filepath.Join(dir, pairs[0])
+		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o700))
+		if target, link := strings.CutPrefix(pairs[1], "->"); link {
+			require.NoError(t, os.Symlink(target, path))
+		} else {
+			require.NoError(t, os.WriteFile(path, []byte(pairs[1]), 0o600))
+		}
+	}
+	return dir
+}
+
+// found has a line for each skipped file, and for each submission with its answer or its error.
+func found(t *testing.T, lab, pattern string, pairs ...string) []string {
+	t.Helper()
+	dir := saved(t, pairs...)
+	paths, _ := filepath.Glob(filepath.Join(dir, pattern))
+	g := &grading{Grade: Grade{Submissions: paths, Lab: lab}}
+	var b strings.Builder
+	g.find(t.Context(), newExplorer(t.TempDir()), &b)
+	require.NoError(t, g.choose())
+	for _, p := range g.places {
+		if answer, beside, err := p.answer(g.lab); err != nil {
+			fmt.Fprintf(&b, "%s: %s\n", p.name, strings.Split(err.Error(), ": expected")[0])
+		} else {
+			fmt.Fprintln(&b, p.name, p.below(answer.name), beside)
+		}
+	}
+	return strings.Split(strings.ReplaceAll(strings.TrimSpace(b.String()), dir+"/", ""), "\n")
+}
+
+func TestExportsOfCourseSystems(t *testing.T) {
+	const commands, part = "log/commands.txt", "package lab4"
+	work := zipped(t, commands, "", "__MACOSX/log/._commands.txt", "")
+	assert.Equal(t, []string{
+		"Skipped moodle.zip/index.html, which is no submission.",
+		"moodle.zip/Ada L_1_assignsubmission_file log []",
+		"moodle.zip/Bob_2 Bob_2_assignsubmission_file/a.ZIP/log [Bob_2_assignsubmission_onlinetext]",
+		"moodle.zip/Cy_3_assignsubmission_file: it has no answer to this lab (log.rar)",
+	}, found(t, "", "*", "moodle.zip", zipped(t, "index.html", "#run=x",
+		"Ada L_1_assignsubmission_file/"+commands, "", "Bob_2_assignsubmission_file/a.ZIP", work,
+		"Bob_2_assignsubmission_onlinetext/onlinetext.html", "", "Cy_3_assignsubmission_file/log.rar", "\x00")))
+	assert.Equal(t, []string{
+		"canvas/ada_1_5_link.go ada_1_5_link.go []",
+		"canvas/bob_LATE_2 bob_LATE_2_6_link-1.go [bob_LATE_2_7_report.pdf]",
+		"canvas/cy_3: it has 2 answers (cy_3_8_a.go, cy_3_9_b.go)",
+	}, found(t, "", "*", "canvas/ada_1_5_link.go", part, "canvas/bob_LATE_2_6_link-1.go", part,
+		"canvas/bob_LATE_2_7_report.pdf", "", "canvas/cy_3_8_a.go", part, "canvas/cy_3_9_b.go", part))
+	assert.Equal(t, []string{
+		"Skipped g.zip/export/submission_metadata.yml, which is no submission.",
+		"g.zip/export/submission_1 log []",
+		"g.zip/export/submission_2: it has no answer to this lab (node.py)",
+	}, found(t, "", "*", "g.zip", zipped(t, "export/submission_1/"+commands, "",
+		"export/submission_2/node.py", "", "export/submission_metadata.yml", "")))
+	for _, pattern := range []string{"*", "class/*"} {
+		assert.Equal(t, []string{"class/labs-ada lab4 [.github lab3]", "class/labs-bob labs-bob []"},
+			found(t, "4", pattern, "class/labs-ada/lab3/a.go", "package lab3", "class/labs-ada/lab4/a.go", part,
+				"class/labs-ada/.github/x.yml", "", "class/labs-ada/.git/HEAD", "", "class/labs-bob/a.go", part))
+	}
+}
+
+func TestSubmissionsThatAreNoClass(t *testing.T) {
+	nested := zipped(t, "commands.txt", "")
+	for range mostArchives - 1 {
+		nested = zipped(t, "a.zip", nested)
+	}
+	assert.Equal(t, []string{
+		"a.zip a.zip/a.zip []",
+		"b.zip: b.zip/a.zip/a.zip/a.zip lies too deep",
+		"c.zip: c.zip cannot be unpacked: zip: not a valid zip file",
+		"d: it has 2 answers (log, old)",
+		"e: it has no answer to this lab (log)",
+		"notes.txt: it has no answer to this lab (notes.txt)",
+	}, found(t, "", "*", "a.zip", nested, "b.zip", zipped(t, "a.zip", nested), "c.zip", "",
+		"d/log/commands.txt", "", "d/old/commands.txt", "", "e/log", "->../d/log", "notes.txt", "Hello"))
+	assert.Equal(t, []string{"ada log [docs]"}, found(t, "", "*", "ada/log/commands.txt", "", "ada/docs/a", ""))
+	assert.Equal(t, []string{"a.json a.json []", "b b []"},
+		found(t, "", "*", "a.json", "{\n\"variant\": \"paxos\"}", "b", "https://example.org/#run=paxos"))
+}
+
+func TestArchivesShareALimit(t *testing.T) {
+	path := filepath.Join(saved(t, "a.zip", zipped(t, "commands.txt", "12345")), "a.zip")
+	e := newExplorer(t.TempDir())
+	e.left.bytes = 10
+	for range 2 {
+		require.NoError(t, e.explore(t.Context(), path, path, 0, e.each).err)
+	}
+	assert.ErrorContains(t, e.explore(t.Context(), path, path, 0, e.each).err, "too large")
+}
+
+func TestAProjectIsCopiedWhole(t *testing.T) {
+	const tool = "node_modules/.bin/tool"
+	dir := saved(t, "commands.txt", "build: "+tool+"\nrun: true", tool, "->../tool/main",
+		"node_modules/tool/main", "#!/bin/sh\r\ncp data/a .env src/engine.js README.md empty/\r\n",
+		"data/a", "", ".env", "", "src/engine.js", "", "README.md", "",
+		"data/p1.jsonl", "", "data/p1/a", "", "run.txt", "", ".git/HEAD", "", ".#node.py", "->/gone",
+		".venv/pyvenv.cfg", "", ".venv/python", "->/bin/sh", "target/a", "")
+	require.NoError(t, os.Mkdir(filepath.Join(dir, "empty"), 0o700))
+	s, err := readSubmission(dir)
+	require.NoError(t, err)
+	assert.Equal(t, []string{".venv", "target"}, s.omitted)
+	assert.Equal(t, []string{
+		".env", "README.md", "commands.txt", "data/a", "node_modules/tool/main", "src/engine.js",
+	}, slices.Sorted(maps.Keys(s.project)))
+	_, err = s.prepare(t.Context(), t.TempDir(), 1<<30)
+	require.NoError(t, err)
+	for _, target := range []string{"..", "here/..", dir} {
+		_, err = readSubmission(saved(t, "commands.txt", "", "here", "->.", "out", "->"+target))
+		assert.ErrorContains(t, err, "leads outside", target)
+	}
+}
+
+func TestAProjectHasALimitOfBytes(t *testing.T) {
+	dir := saved(t, "commands.txt", "", "large", "")
+	require.NoError(t, os.Truncate(filepath.Join(dir, "large"), 128<<20+1))
+	_, err := readSubmission(dir)
+	assert.ErrorContains(t, err, "too much")
+}
