@@ -109,10 +109,12 @@ func TestLabGivesNoNumberWithoutAVerdict(t *testing.T) {
 	c.save("class/exotic/commands.txt", "run: no-such-tool")
 	c.save("class/torn.zip", "PK")
 	c.save("slow/commands.txt", "run: sleep 3600")
-	assert.Regexp(t, `crashes 0 of 100 .* Left out: report.pdf. class/exotic – of 100 Not judged: no-such-tool `+
-		`is not installed.* not judged: 2 of 3 submissions`, c.lab(1, "grade --key k --out g.csv class"))
+	assert.Regexp(t, `crashes 0 of 100 .* Left out: report.pdf. class/exotic – of 100 Not judged: `+
+		`no-such-tool is not installed.* not judged: 2 of 3 submissions`,
+		c.lab(1, "grade --key k --out g.csv class"))
 	for name, points := range map[string]string{"crashes": "0", "exotic": "", "torn.zip": ""} {
-		assert.Subset(t, c.grades()["class/"+name], map[string]string{"points": points, "No faults (15)": points})
+		assert.Subset(t, c.grades()["class/"+name],
+			map[string]string{"points": points, "No faults (15)": points})
 	}
 	assert.Regexp(t, `"score":null,"max_score":100,"tests":\[\],.*"not_judged":"[^"]* within 1ms`,
 		c.lab(1, "grade --key k --json --timeout 1ms slow"))

@@ -102,9 +102,9 @@ func (c *checking) round(ctx context.Context, s snapshot) (site page.Site, err e
 	describe, stop := cli.Spin(c.notes)
 	r, err := c.judge(ctx, s, describe)
 	if trouble, is := errors.AsType[project.Trouble](err); is { // The next save may be judged.
-		r, err = judge.Result{Verdict: teach.Verdict{
-			Title: c.lab.String() + " — not judged", Text: "The check gives no verdict.", Output: string(trouble),
-		}}, nil
+		r, err = judge.Result{}, nil
+		r.Verdict.Title, r.Verdict.Text = c.lab.String()+" — not judged", "The check gives no verdict."
+		r.Verdict.Output = string(trouble)
 	}
 	if len(s.omitted) > 0 {
 		r.Verdict.Text += "\n\n" + omission(s.omitted)

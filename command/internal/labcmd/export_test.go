@@ -58,7 +58,8 @@ func TestExportsOfCourseSystems(t *testing.T) {
 		"moodle.zip/Cy_3_assignsubmission_file: it has no answer to this lab (log.rar)",
 	}, found(t, "", "*", "moodle.zip", zipped(t, "index.html", "#run=x",
 		"Ada L_1_assignsubmission_file/"+commands, "", "Bob_2_assignsubmission_file/a.ZIP", work,
-		"Bob_2_assignsubmission_onlinetext/onlinetext.html", "", "Cy_3_assignsubmission_file/log.rar", "\x00")))
+		"Bob_2_assignsubmission_onlinetext/onlinetext.html", "",
+		"Cy_3_assignsubmission_file/log.rar", "\x00")))
 	assert.Equal(t, []string{
 		"canvas/ada_1_5_link.go ada_1_5_link.go []",
 		"canvas/bob_LATE_2 bob_LATE_2_6_link-1.go [bob_LATE_2_7_report.pdf]",
@@ -73,8 +74,9 @@ func TestExportsOfCourseSystems(t *testing.T) {
 		"export/submission_2/node.py", "", "export/submission_metadata.yml", "")))
 	for _, pattern := range []string{"*", "class/*"} {
 		assert.Equal(t, []string{"class/labs-ada lab4 [.github lab3]", "class/labs-bob labs-bob []"},
-			found(t, "4", pattern, "class/labs-ada/lab3/a.go", "package lab3", "class/labs-ada/lab4/a.go", part,
-				"class/labs-ada/.github/x.yml", "", "class/labs-ada/.git/HEAD", "", "class/labs-bob/a.go", part))
+			found(t, "4", pattern, "class/labs-ada/lab3/a.go", "package lab3",
+				"class/labs-ada/lab4/a.go", part, "class/labs-bob/a.go", part,
+				"class/labs-ada/.github/x.yml", "", "class/labs-ada/.git/HEAD", ""))
 	}
 }
 
@@ -92,7 +94,8 @@ func TestSubmissionsThatAreNoClass(t *testing.T) {
 		"notes.txt: it has no answer to this lab (notes.txt)",
 	}, found(t, "", "*", "a.zip", nested, "b.zip", zipped(t, "a.zip", nested), "c.zip", "",
 		"d/log/commands.txt", "", "d/old/commands.txt", "", "e/log", "->../d/log", "notes.txt", "Hello"))
-	assert.Equal(t, []string{"ada log [docs]"}, found(t, "", "*", "ada/log/commands.txt", "", "ada/docs/a", ""))
+	assert.Equal(t, []string{"ada log [docs]"},
+		found(t, "", "*", "ada/log/commands.txt", "", "ada/docs/a", ""))
 	assert.Equal(t, []string{"a.json a.json []", "b b []"},
 		found(t, "", "*", "a.json", "{\n\"variant\": \"paxos\"}", "b", "https://example.org/#run=paxos"))
 }

@@ -270,7 +270,8 @@ func (g *grading) one(ctx context.Context, p *place) row {
 	row := g.row(r, passed)
 	if g.story != nil {
 		mark, note := g.storyMark(s)
-		row.Lab, row.Marks, row.Points, row.Most, row.Note = 0, []judge.Mark{mark}, &mark.Points, mark.Most, note
+		row.Lab, row.Marks, row.Note = 0, []judge.Mark{mark}, note
+		row.Points, row.Most = &mark.Points, mark.Most
 	} else if answer != nil {
 		row.Hints = len(openedHints(answer.path))
 	}

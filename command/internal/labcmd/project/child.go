@@ -50,7 +50,8 @@ func (p Program) start(ctx context.Context, apart bool) (*instance, error) {
 	if !apart {
 		c.SysProcAttr, c.Cancel = nil, func() error { return c.Process.Kill() }
 	}
-	i := &instance{Program: p, command: c, in: in, out: out, answers: bufio.NewReader(out), cancelled: ctx.Err}
+	i := &instance{Program: p, command: c, in: in, out: out, answers: bufio.NewReader(out)}
+	i.cancelled = ctx.Err
 	c.Stdin, c.Stdout, c.Stderr, c.Env = theirIn, theirOut, &i.said, environment(c)
 	err := errors.Join(noIn, noOut)
 	if err == nil {

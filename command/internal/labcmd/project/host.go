@@ -202,9 +202,9 @@ func (s *hosting) next(ctx context.Context, inputs <-chan lockstep.Event) (e loc
 				first, due = name, at
 			}
 		}
-		pace, began := time.Duration(1), time.Now()
+		pace, began := 1, time.Now()
 		if s.Yields {
-			pace = min(slowest, 1+(s.now-s.delivered)/time.Second)
+			pace = min(slowest, 1+int((s.now-s.delivered).Seconds()))
 		}
 		flushes := false
 		select {
@@ -214,12 +214,12 @@ func (s *hosting) next(ctx context.Context, inputs <-chan lockstep.Event) (e loc
 			s.ready = append(s.ready, e)
 		case <-s.flush:
 			flushes = true
-		case <-time.After((due - s.now) * pace):
+		case <-time.After((due - s.now) * time.Duration(pace)):
 			if delete(s.timers, first); first != "" {
 				s.ready = append(s.ready, lockstep.Event{Kind: lockstep.Timer, Name: first})
 			}
 		}
-		if s.now = min(due, s.now+time.Since(began)/pace); flushes {
+		if s.now = min(due, s.now+time.Since(began)/time.Duration(pace)); flushes {
 			err = s.sync()
 		}
 	}
