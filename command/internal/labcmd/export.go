@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/teach"
 	"paxon/teach/labs"
 )
 
@@ -111,13 +112,20 @@ func (e *explorer) fileLab(path string) (*labs.Lab, error) {
 	l, unknown := s.lab()
 	switch {
 	case isSource(path) || slices.Contains(scheduleFiles(), filepath.Base(path)):
-	case err != nil || filepath.Ext(path) == ".html" || !e.link.MatchString(s.schedule):
+	case err != nil || filepath.Ext(path) == ".html" || !e.isRun(s.schedule):
 		return nil, nil //nolint:nilerr // It is any other file.
 	}
 	if err != nil || unknown != nil {
 		return nil, err
 	}
 	return &l, nil
+}
+
+// isRun says whether a text is a schedule or a link, even one that is cut short or that mail has mangled.
+func (e *explorer) isRun(text string) bool {
+	_, err := teach.ParseLink(text)
+	return e.link.MatchString(text) || err == nil && (strings.Contains(text, "=") ||
+		strings.Contains(text, "%3"))
 }
 
 // folderLab is the lab that the files at the top of a folder answer, or nil.

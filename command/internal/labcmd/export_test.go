@@ -96,8 +96,9 @@ func TestSubmissionsThatAreNoClass(t *testing.T) {
 		"d/log/commands.txt", "", "d/old/commands.txt", "", "e/log", "->../d/log", "notes.txt", "Hello"))
 	assert.Equal(t, []string{"ada log [docs]"},
 		found(t, "", "*", "ada/log/commands.txt", "", "ada/docs/a", ""))
-	assert.Equal(t, []string{"a.json a.json []", "b b []"},
-		found(t, "", "*", "a.json", "{\n\"variant\": \"paxos\"}", "b", "https://example.org/#run=paxos"))
+	assert.Equal(t, []string{"a.json a.json []", "b b []", "c c []", "d: it has no answer to this lab (d)"},
+		found(t, "", "*", "a.json", "{\n\"variant\": \"paxos\"}", "b", "https://example.org/#run=paxos",
+			"c", "https://example.org/%23run%3Dpaxos", "d", "# Notes\nx = 1"))
 }
 
 func TestArchivesShareALimit(t *testing.T) {
