@@ -175,8 +175,8 @@ func (w *workspace) judge(ctx context.Context, o judge.Options) (judge.Result, e
 	}
 	err = c.Wait()
 	switch hung := stop(); {
-	case reply.Result != nil && strings.HasPrefix(reply.Result.Verdict.Text, "The judge cannot run its"):
-		return judge.Result{}, project.Trouble("lab 10 cannot run here: " + reply.Result.Verdict.Output)
+	case reply.Result != nil && reply.Result.Unjudged:
+		return judge.Result{}, project.Trouble("the judge cannot run here: " + reply.Result.Verdict.Output)
 	case reply.Result != nil:
 		return *reply.Result, nil
 	case ctx.Err() != nil:

@@ -76,6 +76,8 @@ type Result struct {
 	Transcript, Excerpt string `json:",omitempty"`
 	// Par is the number of interventions that gets all points for brevity. Zero is for that of Lab6.
 	Par int `json:",omitempty"`
+	// Unjudged says that the machine has failed, and not the part. Verdict.Output has the reason.
+	Unjudged bool `json:",omitempty"`
 }
 
 // Library has the compositions that the links of a verdict name.

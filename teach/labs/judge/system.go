@@ -76,7 +76,9 @@ type lapse struct {
 func (e *Exam) judgeSystem(o Options) Result {
 	lapses, tried, err := e.runTrials(o)
 	if err != nil {
-		return Refused(e.lab, "The judge cannot run its three processes.", err.Error())
+		r := Refused(e.lab, "The judge cannot run its three processes.", err.Error())
+		r.Unjudged = true
+		return r
 	}
 	var failed []string
 	for _, l := range lapses {
