@@ -74,9 +74,14 @@ func (t *TOB) onFedPull(from process.ID, pipe *retransmit.Pipe, next register.In
 	t.fill(f)
 }
 
+// Request is a message of a season's own part that stands for a READ or a WRITE. If it is s-sent, a feed to
+// its receiver holds it back like those. The season cancels it once the instance is settled at the sender,
+// because the feed then brings the decision.
+type Request interface{ IsRequest() }
+
 func isRequest(m process.Message) bool {
 	switch m.(type) {
-	case register.Read, register.Write:
+	case register.Read, register.Write, Request:
 		return true
 	}
 	return false

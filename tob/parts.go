@@ -81,6 +81,9 @@ type Parts struct {
 	Ballot func() register.Round
 	// Preorder makes messages stable ahead of their delivery (with_preorder.go). It may be nil.
 	Preorder Preorder
+	// Upstream is the process that hands this one the WRITEs of another leader. A catch-up prefers it as its
+	// source, because only its WRITEs can follow its UPDATEs (source.go). With nil, that is the leader.
+	Upstream func(leader process.ID) process.ID
 	// Wary is nil unless processes may be Byzantine.
 	Wary *Wary
 }

@@ -12,7 +12,8 @@ import (
 // This file chooses the source of a feed (feed.go). A missing instance may still wait in a full link. The
 // heartbeats of other processes overtake it there. So a process pulls only while it delivers nothing, and no
 // useful bytes arrive. The leader is the preferred source, because only its WRITEs can follow its UPDATEs.
-// A member leaves another feed for it at once. A newcomer first takes the UPDATEs that are in flight.
+// A member leaves another feed for it at once. A newcomer first takes the UPDATEs that are in flight. Where
+// followers pass WRITEs on, Parts.Upstream takes the place of the leader.
 
 // These count the regular heartbeats of one process.
 const (
@@ -48,9 +49,12 @@ func (t *TOB) known() []process.ID { return slices.Sorted(maps.Keys(t.peers)) }
 // has reports whether a process has the instance that this one has to deliver next, as far as it has told.
 func (t *TOB) has(p process.ID) bool { return t.peer(p).next > t.next && !t.dropped(p) }
 
-// feeder is the leader, if this process would pull from it. Otherwise it is 0.
+// feeder is the process that the WRITEs come from, if this one would pull from it. Otherwise it is 0.
 func (t *TOB) feeder() process.ID {
 	l, _ := t.Leader.Leader()
+	if t.Upstream != nil && l != 0 && l != t.self {
+		l = t.Upstream(l)
+	}
 	if l != 0 && l != t.catchUp.stall.deaf && t.pipe(l) != nil && t.peer(l).next > 0 && !t.dropped(l) {
 		return l
 	}
@@ -73,7 +77,8 @@ func (t *TOB) Arriving(from process.ID) {
 	if from != source && from != t.leader && t.leader != t.self {
 		t.catchUp.stall.unheard = from
 	}
-	if from != source && (source != 0 || from != t.leader && t.has(from)) {
+	mayWrite := from == t.leader || t.Upstream != nil // The first WRITE of a new upstream is not whole yet.
+	if from != source && (source != 0 || !mayWrite && t.has(from)) {
 		return
 	}
 	for _, p := range t.known() {
