@@ -9,6 +9,7 @@ import (
 	"paxon/quorum"
 	"paxon/seasons"
 	"paxon/seasons/byzantine"
+	"paxon/seasons/chain"
 	"paxon/seasons/cheap"
 	"paxon/seasons/fast"
 	"paxon/seasons/firstround"
@@ -47,6 +48,7 @@ func relatives() []relative {
 		plain(thrifty.Season(), "fall+thrifty"),
 		plain(told.Season(), "told"),
 		plain(hash.Season(), "fall+hash"),
+		plain(chain.Season(), "chain+fall+spring"),
 		plain(votes.Season(), "fall+votes", "multi+quorums=n-1:2+votes"),
 		{"fast", fastOf, []string{"fast", "fast=uncoordinated"}},
 		{"roles", rolesOf, []string{"roles=" + roles.Separate}},

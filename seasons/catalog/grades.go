@@ -60,7 +60,7 @@ func SeasonGrades() []Graded {
 	return slices.Concat(
 		graded(Production, "", "paxos", "fall", "spring"),
 		graded(Experimental, fewerRuns,
-			"quorums", "multi", "two-votes", "first-round", "thrifty", "told", "hash"),
+			"quorums", "multi", "two-votes", "first-round", "thrifty", "told", "hash", "chain"),
 		graded(Experimental, "it has not run with clocks that drift on real machines", "lease"),
 		graded(Experimental, "after a demotion, a single disk may hold a decision", "cheap"),
 		graded(Experimental, "paxon torture does not change its members", "winter"),

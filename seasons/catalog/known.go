@@ -18,6 +18,7 @@ func knownNames() map[string]knownName {
 		"two-votes": {technique: "followers learn early"}, "first-round": {technique: "no first phase 1"},
 		"thrifty": {technique: "thrifty quorums"}, "told": {technique: "acceptors tell decisions"},
 		"hash": {technique: "votes on hashes"}, "votes": {technique: "all-to-all votes"},
+		"chain": {technique: "values along a chain"},
 		"fast": {algorithm: "Fast Paxos"}, "generalized": {algorithm: "Generalized Paxos"},
 		"roles": {technique: "separate roles"}, "lease": {technique: "leader lease"},
 		"cheap": {algorithm: "Cheap Paxos"}, "vertical": {algorithm: "Vertical Paxos"},

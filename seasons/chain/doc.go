@@ -1,0 +1,31 @@
+// Package chain passes each WRITE from follower to follower. The leader then sends a value once, so its whole
+// uplink carries new values. Answers go to the leader directly.
+//
+//	Implements   the registers and the broadcast of a variant, with one copy of a value on each uplink
+//	Uses         package reluctant, tob.Parts.Upstream, tob.Request, a clock, and the suspicions of Ω
+//
+// Properties: those of packages register and tob. To the registers, a passed WRITE is one on a slow link. So
+// safety depends on nothing in this package.
+//
+// Assumptions: none are added. Speed needs followers whose links are about as wide as that of the leader.
+//
+// Messages:
+//
+//	PASS      process → the next in the route   a WRITE and the rest of its route; s-sent
+//	GOT       follower → leader                 the WRITE has come so far; it need not be durable
+//	DECIDED   process → the next in the route   a DECISION by reference, which must not overtake its value
+//
+// A hop is the link between two neighbours of a route. One rule covers silent, cut and slow followers:
+//
+//  1. A hop is late if it takes twice as long as the first hop for the same values, and a patience more.
+//  2. The first lateness of a hop moves one of its ends to the end of the chain. So reordering ends.
+//  3. A WRITE that needs the late hop for its quorum takes the new chain. Without one, it goes directly.
+//
+// A suspected or restarted follower moves to the end at once. A follower that is behind catches up from the
+// process before it, which spares the uplink of the leader.
+//
+// # Departures from chain replication
+//
+//   - A quorum decides, so no client waits for the end of the chain, and no master repairs it.
+//   - READs and short values go directly. A hop would cost them more time than their copies do.
+package chain

@@ -1,0 +1,77 @@
+package chain
+
+import (
+	"fmt"
+
+	"paxon/process"
+	"paxon/register"
+	"paxon/seasons"
+)
+
+// Message is a message of the season: Pass, Got or Decided.
+type Message interface {
+	register.Bounded
+	ofChain()
+}
+
+// Pass is PASS: a WRITE of the process From. The receiver passes it on to the processes of Rest, in order.
+type Pass struct {
+	From  process.ID
+	Rest  []process.ID
+	Write register.Write
+}
+
+// Got is GOT: the registers of the sender have taken the WRITE of a PASS.
+type Got struct {
+	Instance register.Instance
+	Round    register.Round
+}
+
+// Decided is DECIDED: the WRITE of Round has committed. The receiver passes that on like a PASS.
+type Decided struct {
+	Rest     []process.ID
+	Instance register.Instance
+	Round    register.Round
+}
+
+func (Pass) ofChain()    {}
+func (Got) ofChain()     {}
+func (Decided) ofChain() {}
+
+// IsRequest implements tob.Request.
+func (Pass) IsRequest() {}
+
+// Bound implements register.Bounded.
+func (m Pass) Bound() (register.Instance, uint64) { return m.Write.Instance, m.Write.Round.Number }
+
+// Bound implements register.Bounded.
+func (m Got) Bound() (register.Instance, uint64) { return m.Instance, m.Round.Number }
+
+// Bound implements register.Bounded.
+func (m Decided) Bound() (register.Instance, uint64) { return m.Instance, m.Round.Number }
+
+func (m Pass) String() string {
+	return fmt.Sprintf("PASS(L%d,%v,%v%s)", m.Write.Instance, m.Write.Round, m.Write.Value, onward(m.Rest))
+}
+
+func (m Got) String() string { return fmt.Sprintf("GOT(L%d,%v)", m.Instance, m.Round) }
+
+func (m Decided) String() string {
+	return fmt.Sprintf("DECIDED(L%d,%v%s)", m.Instance, m.Round, onward(m.Rest))
+}
+
+// onward shows the rest of a route in traces, such as ",to p3,to p4".
+func onward(rest []process.ID) (text string) {
+	for _, q := range rest {
+		text += ",to " + q.String()
+	}
+	return text
+}
+
+func init() {
+	seasons.Show([]process.Wording{
+		{Names: "PASS", Like: "WRITE", Meaning: "A WRITE of the leader. The receiver passes it on."},
+		{Names: "GOT", Label: "{name}", Meaning: "The WRITE has come so far along the chain."},
+		{Names: "DECIDED", Like: "DECISION", Label: "{name}", Meaning: "The decision follows its value."},
+	})
+}

@@ -1,0 +1,77 @@
+package chain
+
+import (
+	"slices"
+
+	"paxon/process"
+)
+
+// hop is the link between two neighbours of a route.
+type hop struct{ from, to process.ID }
+
+// order is the places of the followers, and what a proposer holds against their hops.
+type order struct {
+	demoted []process.ID // These end the chain, in this order.
+	faults  []fault
+}
+
+// fault is a hop that has been late.
+type fault struct {
+	hop
+	timely int // So many WRITEs have reached its receiver in time since.
+}
+
+// forgiving is how many timely WRITEs in a row end a fault.
+const forgiving = 64
+
+// place is 0 for a process that was never demoted.
+func (o *order) place(q process.ID) int { return slices.Index(o.demoted, q) + 1 }
+
+func (o *order) demote(q process.ID) { o.demoted = append(without(o.demoted, q), q) }
+
+// note records that a hop is late, and reports whether that is news.
+func (o *order) note(h hop) (news bool) {
+	for i := range o.faults {
+		if o.faults[i].to == h.to {
+			o.faults[i].timely = 0
+		}
+	}
+	if news = !slices.Contains(o.faults, fault{hop: h}); news {
+		o.faults = append(o.faults, fault{hop: h})
+	}
+	return news
+}
+
+// credit hears that a WRITE has reached a process in time.
+func (o *order) credit(q process.ID) {
+	for i := range o.faults {
+		if o.faults[i].to == q {
+			o.faults[i].timely++
+		}
+	}
+	o.faults = slices.DeleteFunc(o.faults, func(f fault) bool { return f.timely == forgiving })
+}
+
+// culprit chooses an end of a late hop between two followers. One hop does not show whether the uplink of its
+// sender is at fault or the downlink of its receiver. So the end with more faults is chosen. At a tie that is
+// the receiver, unless it is last already.
+func (o *order) culprit(h hop, last bool) process.ID {
+	sending, receiving := 0, 0
+	for _, f := range o.faults {
+		if f.from == h.from {
+			sending++
+		}
+		if f.to == h.to {
+			receiving++
+		}
+	}
+	if sending > receiving || sending == receiving && last {
+		return h.from
+	}
+	return h.to
+}
+
+// without returns a copy of all that lacks some.
+func without(all []process.ID, some ...process.ID) []process.ID {
+	return slices.DeleteFunc(slices.Clone(all), func(q process.ID) bool { return slices.Contains(some, q) })
+}

@@ -1,0 +1,112 @@
+package chain
+
+import (
+	"slices"
+
+	"paxon/process"
+	"paxon/register"
+	"paxon/retransmit"
+	"paxon/seasons"
+	"paxon/tob"
+)
+
+// relay is one process of a chain. It takes a message, and sends it one hop further.
+type relay struct {
+	net      retransmit.Net[Message]
+	linked   func(q process.ID) bool
+	suspects func(q process.ID) bool
+	// copies take a passed WRITE, like one from the links.
+	copies interface {
+		Receive(from process.ID, m register.Message) (accepted bool)
+	}
+	broadcast *tob.TOB // Nil where a suite builds the registers alone.
+
+	passed []passed // At most one for each instance, the oldest first.
+	most   int      // Of these: OwnPart.WaitingEach allows so many.
+
+	// before has sent the WRITE of the instance newest. Only a catch-up through pipes asks for it.
+	before process.Derived[process.ID]
+	newest process.Derived[register.Instance]
+}
+
+// passed is an s-sent PASS.
+type passed struct {
+	instance register.Instance
+	ticket   retransmit.Ticket
+}
+
+func newRelay(h seasons.Host, net retransmit.Net[Message]) *relay {
+	return &relay{net: net, linked: h.Linked, suspects: h.Suspects, most: int(h.Options.Limits.Ahead)}
+}
+
+// onPass rejects what the registers reject. So a process that is far behind passes nothing on, and is late.
+func (r *relay) onPass(from process.ID, m Pass) (accepted bool) {
+	r.came(from, m.Write.Instance)
+	if !r.linked(m.From) || !r.copies.Receive(m.From, m.Write) {
+		return false
+	}
+	r.net.Send(m.From, Got{m.Write.Instance, m.Write.Round})
+	r.pass(m.From, m.Rest, m.Write)
+	return true
+}
+
+// pass s-sends the WRITE of a proposer to the first process of a route.
+func (r *relay) pass(proposer process.ID, route []process.ID, w register.Write) {
+	if len(route) == 0 || !r.linked(route[0]) {
+		return
+	}
+	r.cancel(func(l register.Instance) bool { return l == w.Instance })
+	if len(r.passed) == r.most {
+		oldest := r.passed[0].instance
+		r.cancel(func(l register.Instance) bool { return l == oldest })
+	}
+	r.passed = append(r.passed, passed{w.Instance, r.net.SSend(route[0], Pass{proposer, route[1:], w})})
+}
+
+// settle ends the PASSes of delivered instances. A process that still lacks one pulls it.
+func (r *relay) settle(next register.Instance) {
+	r.cancel(func(l register.Instance) bool { return l < next })
+}
+
+func (r *relay) cancel(which func(l register.Instance) bool) {
+	r.passed = slices.DeleteFunc(r.passed, func(p passed) bool {
+		ends := which(p.instance)
+		if ends {
+			r.net.Cancel(p.ticket)
+		}
+		return ends
+	})
+}
+
+func (r *relay) onDecided(from process.ID, m Decided) {
+	r.tell(m.Rest, m.Instance, m.Round)
+	r.broadcast.Receive(from, tob.Decision{Instance: m.Instance, Round: m.Round})
+}
+
+// tell sends a decision to the first process of a route.
+func (r *relay) tell(route []process.ID, l register.Instance, k register.Round) {
+	if len(route) > 0 && r.linked(route[0]) {
+		r.net.Send(route[0], Decided{route[1:], l, k})
+	}
+}
+
+// came notes who has sent a WRITE. The registers show a passed one again, as from its proposer.
+func (r *relay) came(from process.ID, l register.Instance) {
+	if l > r.newest.Value && from != r.net.Self() {
+		r.before.Value, r.newest.Value = from, l
+	}
+}
+
+// upstream is tob.Parts.Upstream. A process that has no live predecessor guesses the last follower. A wrong
+// guess of the leader would cost more: a feed takes half of its uplink.
+func (r *relay) upstream(leader process.ID) process.ID {
+	if q := r.before.Value; slices.Contains(r.net.All(), q) && !r.suspects(q) {
+		return q
+	}
+	for _, q := range slices.Backward(r.net.All()) {
+		if q != leader && q != r.net.Self() && !r.suspects(q) {
+			return q
+		}
+	}
+	return leader
+}
