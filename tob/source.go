@@ -158,7 +158,7 @@ func (t *TOB) chooseSource(from process.ID) {
 	case from == feeder && source != 0 && !t.drains(): // Its WRITEs would double the rest of that feed.
 	case t.catchUp.from != 0 && t.dropped(t.catchUp.from) && !t.dropped(from):
 	case still >= stillBeats && (from == feeder || feeder == 0 && source == 0 && !t.leaderUnheard()):
-	case still < switchBeats:
+	case still < switchBeats, source == 0 && t.awaitsUpstream(feeder, from):
 		return
 	case source != 0 && source == feeder:
 		t.catchUp.stall.deaf = feeder
@@ -167,6 +167,13 @@ func (t *TOB) chooseSource(from process.ID) {
 	for _, p := range t.known() {
 		t.peers[p].stillness.still = 0
 	}
+}
+
+// awaitsUpstream reports whether the next WRITE may still be on its way to a follower that passes it on. Each
+// follower before that one may take as long as a change of source.
+func (t *TOB) awaitsUpstream(feeder, ahead process.ID) bool {
+	return t.Upstream != nil && feeder != 0 && feeder != t.leader && !t.has(feeder) &&
+		t.peer(ahead).stillness.stalled < switchBeats*(len(t.Configurations.All())-2)
 }
 
 // pullRest follows an UPDATE that has helped, and whose sender has more.

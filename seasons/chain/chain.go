@@ -3,6 +3,7 @@ package chain
 import (
 	"slices"
 
+	"paxon/omega"
 	"paxon/process"
 	"paxon/register"
 	"paxon/retransmit"
@@ -33,7 +34,7 @@ func apply(regular seasons.Variant) seasons.Variant {
 	v := regular
 	v.Entangled, v.Asymmetric = true, true
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
-		Name: "chain", Messages: []Message{Pass{}, Got{}, Decided{}}, WaitingEach: 1,
+		Name: "chain", Messages: []Message{Pass{}, Got{}, Decided{}, Behind{}}, WaitingEach: 1,
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
 			p := seasons.Meet[part](h)
 			p.relay = newRelay(h, net)
@@ -49,8 +50,18 @@ func apply(regular seasons.Variant) seasons.Variant {
 		p.relay.copies = copies // A suite may build the registers alone.
 		return copies
 	}
+	v.Omega = func(h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, k omega.Hooks) omega.Part {
+		if p, heard := seasons.Meet[part](h).proposer, k.Heard; p != nil { // A suite may build Ω alone.
+			k.Heard = func(from process.ID, told omega.Progress) {
+				p.watch.hear(from)
+				heard(from, told)
+			}
+		}
+		return regular.Omega(h, net, c, k)
+	}
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		p := seasons.Meet[part](h)
+		p.proposer.learners = parts.Net
 		parts.Net, parts.Upstream = decisions{parts.Net, p.proposer}, p.relay.upstream
 		p.relay.copies, p.relay.broadcast = parts.Consensus, regular.Broadcast(h, parts)
 		return p.relay.broadcast
@@ -70,6 +81,8 @@ func (p *part) Receive(from process.ID, m Message) (accepted bool) {
 		return p.relay.onPass(from, m)
 	case Decided:
 		p.relay.onDecided(from, m)
+	case Behind:
+		p.relay.onBehind(m)
 	case Got:
 		p.proposer.onGot(from, m)
 	}

@@ -8,7 +8,7 @@ import (
 	"paxon/seasons"
 )
 
-// Message is a message of the season: Pass, Got or Decided.
+// Message is a message of the season: Pass, Got, Decided or Behind.
 type Message interface {
 	register.Bounded
 	ofChain()
@@ -19,12 +19,14 @@ type Pass struct {
 	From  process.ID
 	Rest  []process.ID
 	Write register.Write
+	Again uint64 // So many routes of this WRITE have preceded this one.
 }
 
 // Got is GOT: the registers of the sender have taken the WRITE of a PASS.
 type Got struct {
 	Instance register.Instance
 	Round    register.Round
+	Again    uint64 // That of the PASS.
 }
 
 // Decided is DECIDED: the WRITE of Round has committed. The receiver passes that on like a PASS.
@@ -34,6 +36,13 @@ type Decided struct {
 	Round    register.Round
 }
 
+// Behind is BEHIND: from Instance on, the receiver gets its PASSes from the process Of.
+type Behind struct {
+	Of       process.ID
+	Instance register.Instance
+}
+
+func (Behind) ofChain()  {}
 func (Pass) ofChain()    {}
 func (Got) ofChain()     {}
 func (Decided) ofChain() {}
@@ -49,6 +58,11 @@ func (m Got) Bound() (register.Instance, uint64) { return m.Instance, m.Round.Nu
 
 // Bound implements register.Bounded.
 func (m Decided) Bound() (register.Instance, uint64) { return m.Instance, m.Round.Number }
+
+// Bound implements register.Bounded.
+func (m Behind) Bound() (register.Instance, uint64) { return m.Instance, 0 }
+
+func (m Behind) String() string { return fmt.Sprintf("BEHIND(L%d,%v)", m.Instance, m.Of) }
 
 func (m Pass) String() string {
 	return fmt.Sprintf("PASS(L%d,%v,%v%s)", m.Write.Instance, m.Write.Round, m.Write.Value, onward(m.Rest))
@@ -71,6 +85,7 @@ func onward(rest []process.ID) (text string) {
 func init() {
 	seasons.Show([]process.Wording{
 		{Names: "PASS", Like: "WRITE", Meaning: "A WRITE of the leader. The receiver passes it on."},
+		{Names: "BEHIND", Label: "{name}", Meaning: "The receiver has a new place in the chain."},
 		{Names: "GOT", Label: "{name}", Meaning: "The WRITE has come so far along the chain."},
 		{Names: "DECIDED", Like: "DECISION", Label: "{name}", Meaning: "The decision follows its value."},
 	})

@@ -36,10 +36,14 @@ func (o *order) note(h hop) (news bool) {
 			o.faults[i].timely = 0
 		}
 	}
-	if news = !slices.Contains(o.faults, fault{hop: h}); news {
+	if news = !o.knows(h); news {
 		o.faults = append(o.faults, fault{hop: h})
 	}
 	return news
+}
+
+func (o *order) knows(h hop) bool {
+	return slices.ContainsFunc(o.faults, func(f fault) bool { return f.hop == h })
 }
 
 // credit hears that a WRITE has reached a process in time.
@@ -52,23 +56,9 @@ func (o *order) credit(q process.ID) {
 	o.faults = slices.DeleteFunc(o.faults, func(f fault) bool { return f.timely == forgiving })
 }
 
-// culprit chooses an end of a late hop between two followers. One hop does not show whether the uplink of its
-// sender is at fault or the downlink of its receiver. So the end with more faults is chosen. At a tie that is
-// the receiver, unless it is last already.
-func (o *order) culprit(h hop, last bool) process.ID {
-	sending, receiving := 0, 0
-	for _, f := range o.faults {
-		if f.from == h.from {
-			sending++
-		}
-		if f.to == h.to {
-			receiving++
-		}
-	}
-	if sending > receiving || sending == receiving && last {
-		return h.from
-	}
-	return h.to
+// doubts reports whether the receiver of a hop has also been late with another sender.
+func (o *order) doubts(h hop) bool {
+	return slices.ContainsFunc(o.faults, func(f fault) bool { return f.to == h.to && f.from != h.from })
 }
 
 // without returns a copy of all that lacks some.

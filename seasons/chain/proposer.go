@@ -16,31 +16,34 @@ import (
 // proposer is the links of the registers. It holds their WRITEs back, and sends one PASS instead.
 type proposer struct {
 	*reluctant.Net[register.Message]
-	relay  *relay
-	config register.Config
-	watch  watch
+	relay    *relay
+	learners retransmit.Net[tob.Message] // The links of the broadcast.
+	config   register.Config
+	watch    *watch
 
 	short int               // A value of fewer bytes may go directly.
 	until register.Instance // Below this instance, short values take the chain too.
 
-	order   order
-	down    []process.ID // The suspected processes.
-	flights []*flight    // The oldest first.
+	order     order
+	announced []process.ID // The chain that the others were told.
+	down      []process.ID // The suspected processes.
+	flights   []*flight    // The oldest first.
 }
 
 // flight is a WRITE on its way along a route.
 type flight struct {
-	write register.Write
-	held  []retransmit.Ticket // Of the direct WRITEs. The register cancels them when the write ends.
-	has   []process.ID        // These have sent GOT.
+	write   register.Write
+	held    []retransmit.Ticket // Of the direct WRITEs. The register cancels them when the write ends.
+	has     []process.ID        // These have sent GOT.
+	decided bool
 
 	route   []process.ID
-	reached int // So many processes at the beginning of the route have the WRITE.
-	awaited int // The hops to so many are watched.
+	again   uint64 // So many routes have preceded this one.
+	reached int    // So many processes at the beginning of the route have the WRITE.
+	awaited int    // The hops to so many are watched.
 
 	since time.Duration // When it has reached the last process.
 	took  time.Duration // The time of its first hop.
-	told  bool          // Its DECIDED has left.
 }
 
 // shortShare is the length of Limits.Batch in short values. By default they are below 1 KiB.
@@ -80,15 +83,38 @@ func (p *proposer) chains(w register.Write) bool {
 	if len(w.Value) >= p.short {
 		p.until = max(p.until, w.Instance+register.Instance(p.config.Ahead))
 	}
+	if w.Instance >= p.until {
+		p.announced = nil
+	}
 	return w.Instance < p.until
 }
 
 // send sends a WRITE along the present chain, to the processes that lack it.
 func (p *proposer) send(f *flight) {
-	f.route = without(p.chain(f.write.Instance), f.has...)
+	chain := p.chain(f.write.Instance)
+	p.announce(chain)
+	f.route = without(chain, f.has...)
 	f.reached, f.awaited, f.since = 0, len(without(f.route, p.down...)), p.watch.now()
-	p.relay.pass(p.Self(), f.route, f.write)
+	f.took = 0
+	p.relay.pass(Pass{p.Self(), f.route, f.write, f.again})
+	if f.decided {
+		p.relay.tell(f.route, f.write.Instance, f.write.Round)
+	}
 	p.arm()
+}
+
+// announce tells each process of a new chain its predecessor. The first PASS may take long to come, and the
+// process would meanwhile pull it from the former one.
+func (p *proposer) announce(chain []process.ID) {
+	if slices.Equal(chain, p.announced) {
+		return
+	}
+	p.announced = chain
+	before, newest := p.Self(), p.flights[len(p.flights)-1].write.Instance
+	for _, q := range chain {
+		p.relay.net.Send(q, Behind{before, newest})
+		before = q
+	}
 }
 
 // chain lists the other processes: first the members of an instance, then non-voters, then suspected ones.
@@ -118,11 +144,18 @@ func (p *proposer) follows(to process.ID, d tob.Decision) bool {
 		return false
 	}
 	rest := f.route[max(f.reached-1, 0):]
-	if slices.Contains(rest, to) && !f.told {
-		f.told = true
+	if !f.decided {
+		f.decided = true
 		p.relay.tell(rest, d.Instance, d.Round)
 	}
-	return slices.Contains(rest, to)
+	return slices.Contains(rest, to) && (to == rest[0] || !slices.Contains(f.has, to))
+}
+
+// confirm sends a decision directly to a process that has got its value. DECIDED may wait behind later WRITEs.
+func (p *proposer) confirm(to process.ID, f *flight) {
+	if f.decided {
+		p.learners.Send(to, tob.Decision{Instance: f.write.Instance, Round: f.write.Round})
+	}
 }
 
 // followSuspicions avoids each process that Ω has begun to suspect.
@@ -136,49 +169,49 @@ func (p *proposer) followSuspicions() {
 	}
 }
 
-// avoid moves a process to the end that has failed by itself. The fault of its hop from the proposer makes it
-// the culprit of later delays.
+// avoid takes a process that has failed by itself. The fault of its hop from the proposer makes it the
+// culprit of later delays.
 func (p *proposer) avoid(q process.ID) {
 	p.order.note(hop{p.Self(), q})
 	p.order.demote(q)
-	p.bypass(func(h hop) bool { return h.from == q || h.to == q }, p.send)
+	p.announced = nil
+	p.bypass(func(h hop) bool { return h.from == q || h.to == q }, q)
 }
 
-// onLate takes a late hop. A new chain precedes direct WRITEs: those fill the uplink, which makes the next
-// WRITEs late as well.
-func (p *proposer) onLate(f *flight, late hop) {
-	again := p.release
+// onLate takes a late hop. One hop does not show whether the uplink of its sender is at fault, or its
+// receiver. The sender goes first, because the WRITEs that are sent again then test the receiver.
+func (p *proposer) onLate(late hop) {
+	var culprit process.ID
 	if p.order.note(late) {
-		culprit := late.to
-		if late.from != p.Self() {
-			live := without(f.route, p.down...)
-			culprit = p.order.culprit(late, slices.Index(live, late.to) == len(live)-1)
+		culprit = late.from
+		if late.from == p.Self() || p.order.doubts(late) || p.watch.silent(late.to) {
+			culprit = late.to
 		}
 		p.order.demote(culprit)
-		again = p.send
 	}
-	p.bypass(func(h hop) bool { return h == late }, again)
+	p.bypass(func(h hop) bool { return h == late }, culprit)
 }
 
-// bypass gives up some hops. A WRITE that needs one for its quorum goes out again. Of any other WRITE, the
-// processes behind that hop pull the decision.
-func (p *proposer) bypass(broken func(h hop) bool, again func(f *flight)) {
+// bypass gives up the broken hops. If a culprit has moved, the processes behind it get their WRITEs along the
+// new chain. That includes decided ones: a catch-up within the chain would make further hops late.
+func (p *proposer) bypass(broken func(h hop) bool, culprit process.ID) {
 	for _, f := range p.flights {
 		for i := f.reached; i < f.awaited; i++ {
-			if broken(p.hopTo(f, i)) {
-				f.awaited = i
-				ahead := without(slices.Concat(f.has, f.route[:i], []process.ID{p.Self()}), p.down...)
-				slices.Sort(ahead)
-				if p.open(f) && !p.config.Quorum(f.write.Instance, false, slices.Compact(ahead)...) {
-					again(f)
-				}
-				break
+			if !broken(p.hopTo(f, i)) {
+				continue
 			}
+			behind := without(f.route[i:f.awaited], culprit)
+			if f.awaited = i; culprit != 0 && len(behind) > 0 {
+				f.again++
+				p.send(f)
+			}
+			break
 		}
 	}
 }
 
-// release sends a WRITE directly to the members that lack it.
+// release sends a WRITE directly to the members that lack it. That is the last resort: direct copies fill the
+// uplink, which makes the next WRITEs late as well.
 func (p *proposer) release(f *flight) {
 	p.Release(func(to process.ID, m register.Message) bool {
 		w, _ := m.(register.Write)

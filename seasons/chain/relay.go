@@ -45,22 +45,24 @@ func (r *relay) onPass(from process.ID, m Pass) (accepted bool) {
 	if !r.linked(m.From) || !r.copies.Receive(m.From, m.Write) {
 		return false
 	}
-	r.net.Send(m.From, Got{m.Write.Instance, m.Write.Round})
-	r.pass(m.From, m.Rest, m.Write)
+	r.net.Send(m.From, Got{m.Write.Instance, m.Write.Round, m.Again})
+	r.pass(m)
 	return true
 }
 
-// pass s-sends the WRITE of a proposer to the first process of a route.
-func (r *relay) pass(proposer process.ID, route []process.ID, w register.Write) {
-	if len(route) == 0 || !r.linked(route[0]) {
+// pass s-sends a PASS to the first process of its rest.
+func (r *relay) pass(m Pass) {
+	if len(m.Rest) == 0 || !r.linked(m.Rest[0]) {
 		return
 	}
-	r.cancel(func(l register.Instance) bool { return l == w.Instance })
+	r.cancel(func(l register.Instance) bool { return l == m.Write.Instance })
 	if len(r.passed) == r.most {
 		oldest := r.passed[0].instance
 		r.cancel(func(l register.Instance) bool { return l == oldest })
 	}
-	r.passed = append(r.passed, passed{w.Instance, r.net.SSend(route[0], Pass{proposer, route[1:], w})})
+	next := m.Rest[0]
+	m.Rest = m.Rest[1:]
+	r.passed = append(r.passed, passed{m.Write.Instance, r.net.SSend(next, m)})
 }
 
 // settle ends the PASSes of delivered instances. A process that still lacks one pulls it.
@@ -96,6 +98,8 @@ func (r *relay) came(from process.ID, l register.Instance) {
 		r.before.Value, r.newest.Value = from, l
 	}
 }
+
+func (r *relay) onBehind(m Behind) { r.before.Value, r.newest.Value = m.Of, m.Instance }
 
 // upstream is tob.Parts.Upstream. A process that has no live predecessor guesses the last follower. A wrong
 // guess of the leader would cost more: a feed takes half of its uplink.

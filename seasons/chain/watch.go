@@ -8,35 +8,47 @@ import (
 	"paxon/seasons"
 )
 
-// This file finds late hops. The GOTs tell when a WRITE has reached each process. A later hop may take twice
-// the time of the first one, so that limit suits any bandwidth. The first hop has nothing to be compared with.
-// Its limit is a time for each byte, which grows when it has proved too short.
+// This file finds late hops. The GOTs tell when a WRITE has reached each process. The first hop may take twice
+// the time of its best rate, and a later hop twice the time of the first. So the limits suit any bandwidth.
 
 const (
 	// leastPatience outlasts the usual pauses of a process.
 	leastPatience = 100 * time.Millisecond
+	// slack is the factor of these limits. It lets a link carry two streams, such as a chain and a catch-up.
+	slack = 3
 	// ticks is how often the flights are checked within a patience.
 	ticks = 4
-	// The time for a byte on the first hop lies between those of 8 Mbit/s and 125 kbit/s.
-	leastByteTime, mostByteTime = time.Microsecond, 64 * time.Microsecond
+	// The first hop may take so long for a KiB before any measurement, and at most. That is 8 and 1 Mbit/s.
+	firstKiB, longestKiB = time.Millisecond, 8 * time.Millisecond
 )
 
 // watch is the times of a proposer.
 type watch struct {
 	clock    process.Clock
 	patience time.Duration // By so much a hop may exceed its limit.
-	byteTime time.Duration
-	// free is when each hop has had its last WRITE, or should have. So small delays add up.
-	free    map[hop]time.Duration
-	ticking bool
-	ticked  time.Duration // The time by the ticks, for a clock that does not tell it.
+	interval time.Duration // Of heartbeats.
+	ticking  bool
+	ticked   time.Duration // The time by the ticks, for a clock that does not tell it.
+
+	// free is when each hop has passed its last WRITE, or should have. So small delays add up.
+	free  map[hop]time.Duration
+	heard process.Derived[map[process.ID]time.Duration] // The last heartbeats. A search has none.
+
+	// The first hop.
+	perKiB time.Duration // Its limit.
+	passed time.Duration // When it has passed its last WRITE.
+	busy   time.Duration // For so long it has carried the bytes of the present measurement.
+	bytes  int
 }
 
-func newWatch(h seasons.Host) watch {
-	return watch{
-		clock: h.Clock, patience: max(h.Options.Omega.Timeout/3, leastPatience), byteTime: leastByteTime,
-		free: map[hop]time.Duration{},
+func newWatch(h seasons.Host) *watch {
+	o := h.Options.Omega
+	w := &watch{
+		clock: h.Clock, patience: max(o.Timeout/3, leastPatience), interval: o.Interval,
+		free: map[hop]time.Duration{}, perKiB: firstKiB,
 	}
+	w.heard.Value = map[process.ID]time.Duration{}
+	return w
 }
 
 func (w *watch) now() time.Duration {
@@ -46,30 +58,49 @@ func (w *watch) now() time.Duration {
 	return w.ticked
 }
 
-// begun is since when a WRITE has had its present hop for itself.
-func (w *watch) begun(f *flight, h hop) time.Duration { return max(f.since, w.free[h]) }
+func (w *watch) hear(q process.ID) { w.heard.Value[q] = w.now() }
 
-// due is when a WRITE should have passed its present hop.
-func (w *watch) due(f *flight, h hop) time.Duration {
-	if f.reached == 0 {
-		return w.begun(f, h) + time.Duration(len(f.write.Value))*w.byteTime
-	}
-	return w.begun(f, h) + 2*f.took
+// silent reports whether a heartbeat of a process is missing. Ω would suspect it only later.
+func (w *watch) silent(q process.ID) bool {
+	last, heard := w.heard.Value[q]
+	return heard && w.now()-last > w.interval+w.interval/2
 }
 
-// onGot moves a flight over the hops that it has passed.
+// due is when a WRITE should have passed a hop.
+func (w *watch) due(f *flight, h hop) time.Duration {
+	return max(f.since, w.free[h]) + max(time.Duration(len(f.write.Value))*w.perKiB>>10, slack*f.took)
+}
+
+// measure hears that a WRITE has passed the first hop. GOTs may come in bunches, so a rate needs a patience.
+func (w *watch) measure(f *flight, now time.Duration) {
+	f.took, w.passed = now-max(f.since, w.passed), now
+	if w.busy, w.bytes = w.busy+f.took, w.bytes+len(f.write.Value); w.busy >= w.patience {
+		w.perKiB = min(w.perKiB, 1+slack*w.busy<<10/time.Duration(w.bytes+1))
+		w.busy, w.bytes = 0, 0
+	}
+}
+
+// onGot moves a flight over the hops that it has passed. GOTs may overtake each other.
 func (p *proposer) onGot(from process.ID, m Got) {
-	f, w := p.find(m.Instance, m.Round), &p.watch
-	if f == nil || slices.Contains(f.has, from) {
+	f, w, now := p.find(m.Instance, m.Round), p.watch, p.watch.now()
+	if f == nil {
 		return
 	}
-	f.has = append(f.has, from)
-	for now := w.now(); f.reached < len(f.route) && slices.Contains(f.has, f.route[f.reached]); f.reached++ {
+	if !slices.Contains(f.has, from) {
+		f.has = append(f.has, from)
+		p.confirm(from, f)
+	}
+	place := slices.Index(f.route, from)
+	if m.Again != f.again && place >= 0 { // The copy of a former route has come, and has delayed others.
+		h := p.hopTo(f, place)
+		w.free[h] = min(now, w.due(f, h))
+		return
+	}
+	for ; f.reached <= place; f.reached++ {
 		h := p.hopTo(f, f.reached)
 		due := w.due(f, h)
 		if f.reached == 0 {
-			f.took, due = now-w.begun(f, h), now
-			w.byteTime = min(w.byteTime, max(leastByteTime, 4*f.took/time.Duration(len(f.write.Value)+1)))
+			w.measure(f, now)
 		}
 		if f.reached < f.awaited && now <= due+w.patience/ticks {
 			p.order.credit(h.to)
@@ -79,7 +110,7 @@ func (p *proposer) onGot(from process.ID, m Got) {
 }
 
 func (p *proposer) arm() {
-	if w := &p.watch; !w.ticking {
+	if w := p.watch; !w.ticking {
 		w.ticking = true
 		w.clock.After(w.patience/ticks, p.tick)
 	}
@@ -87,22 +118,19 @@ func (p *proposer) arm() {
 
 // tick judges the oldest WRITE of each hop, because the others wait behind it.
 func (p *proposer) tick() {
-	w := &p.watch
+	w := p.watch
 	w.ticking, w.ticked = false, w.ticked+w.patience/ticks
 	now := w.now()
 	var judged []hop
 	for _, f := range p.flights {
 		if f.reached >= f.awaited {
-			if now > f.since+w.patience && p.open(f) { // A process that has the WRITE does not answer.
+			if now > f.since+w.patience && p.open(f) { // The chain has brought no quorum.
 				p.release(f)
 			}
 		} else if h := p.hopTo(f, f.reached); !slices.Contains(judged, h) {
 			judged = append(judged, h)
-			if now > w.due(f, h)+w.patience {
-				if f.reached == 0 {
-					w.byteTime = min(2*w.byteTime, mostByteTime)
-				}
-				p.onLate(f, h)
+			if now > w.due(f, h)+w.patience && !p.excuses(h) {
+				p.onLate(h)
 			}
 		}
 	}
@@ -110,4 +138,15 @@ func (p *proposer) tick() {
 	if len(p.flights) > 0 {
 		p.arm()
 	}
+}
+
+// excuses doubles the limit of a late first hop, because the own uplink may be slow. It reports whether the
+// hop stays in use. That is so if the proposer has tried another chain already.
+func (p *proposer) excuses(h hop) bool {
+	w := p.watch
+	if h.from != p.Self() || w.perKiB == longestKiB {
+		return false
+	}
+	w.perKiB, w.free[h] = min(2*w.perKiB, longestKiB), w.passed
+	return p.order.knows(h)
 }
