@@ -56,3 +56,22 @@ func TestDecodeAllocatesWhatComes(t *testing.T) {
 		}), most, "%T", body.Body)
 	}
 }
+
+// A season's own message costs no allocation on its way out, and none for its value on its way in.
+func TestOwnMessageAllocatesNoValue(t *testing.T) {
+	for _, kind := range kinds() {
+		c, p := newCodec(t, kind), sampleRouted(1<<16)
+		buffer, pieces := make([]byte, 0, 256), make([]Piece, 0, 1)
+		require.Zero(t, testing.AllocsPerRun(1000, func() {
+			if _, _, err := c.AppendPacketPieces(buffer, pieces, p, 1024); err != nil {
+				t.Fatal(err)
+			}
+		}), kind)
+		b := inPieces(t, c, p, 1024)
+		require.LessOrEqual(t, testing.AllocsPerRun(1000, func() {
+			if _, _, err := c.DecodePacket(b, 1024); err != nil {
+				t.Fatal(err)
+			}
+		}), 2.0, "%s: the message and its route", kind)
+	}
+}

@@ -12,12 +12,15 @@ import (
 // code what they write.
 
 // sink takes the encoding of one value. The first byte slice of at least apart bytes is not copied: it
-// becomes value, and belongs between buf[:cut] and buf[cut:].
+// becomes value, and belongs between buf[:cut] and buf[cut:]. If every is set, each such slice is added to
+// pieces instead.
 type sink struct {
-	buf   []byte
-	apart int
-	cut   int
-	value []byte
+	buf    []byte
+	apart  int
+	cut    int
+	value  []byte
+	every  bool
+	pieces []Piece
 }
 
 func (s *sink) uint(v uint64)                { s.buf = AppendUint(s.buf, v) }
@@ -38,6 +41,10 @@ func (s *sink) bytes(p []byte) {
 		return
 	}
 	s.buf = appendBytesHeader(s.buf, len(p))
+	if s.every {
+		s.pieces = append(s.pieces, Piece{len(s.buf), p})
+		return
+	}
 	s.cut, s.value = len(s.buf), p
 }
 

@@ -213,10 +213,11 @@ func BenchmarkByHand(b *testing.B) {
 			Value: make([]byte, n),
 		}}
 		var encoded []byte
+		var pieces []Piece
 		b.Run(fmt.Sprintf("append/%d", n), func(b *testing.B) {
 			b.ReportAllocs()
 			for b.Loop() {
-				encoded, _, _, _ = c.AppendPacketApart(encoded[:0], p, 1024)
+				encoded, pieces, _ = c.AppendPacketPieces(encoded[:0], pieces[:0], p, 1024)
 			}
 		})
 		encoded, err := c.AppendPacket(nil, p)

@@ -172,6 +172,10 @@ func (c *Codec) append(s *sink, v any) error {
 	if s.putByHand(v) {
 		return nil
 	}
+	if p, _ := c.typeOf(tag); s.every && p.layout.values || p.layout.named {
+		s.put(p.layout, reflect.ValueOf(v))
+		return nil
+	}
 	b, err := c.library.encode(s.buf, v)
 	if err != nil {
 		return &EncodeError{Type: reflect.TypeOf(v), Err: err}
@@ -212,8 +216,7 @@ func (c *Codec) decode(b []byte, total, share int) (v any, shared bool, err erro
 	if v, ok := s.getByHand(p.zero); ok {
 		return v, s.shared, nil
 	}
-	v, err = c.decodeByLibrary(p, body, total)
-	return v, false, err
+	return c.decodeChecked(p, body, total, share)
 }
 
 // typeOf returns the type that a tag stands for.
@@ -232,26 +235,29 @@ func (c *Codec) typeOf(tag uint64) (*prototype, *DecodeError) {
 	}
 }
 
-// decodeByLibrary decodes a body of one type.
-func (c *Codec) decodeByLibrary(p *prototype, body []byte, total int) (any, error) {
+// decodeChecked checks a body against the layout of its type, and decodes it.
+func (c *Codec) decodeChecked(p *prototype, body []byte, total, share int) (v any, shared bool, err error) {
 	after, bad := p.layout.check(body, total)
 	if bad == nil && len(after) > 0 {
 		bad = trailing(len(after)).at(p.layout.name, total-len(after))
 	}
 	if bad != nil {
-		return nil, bad
+		return nil, false, bad
 	}
-	s := p.zeros.Get().(*scratch)
-	if err := c.library.decode(body, s.pointer); err != nil {
-		return nil, (&DecodeError{
+	s, in := p.zeros.Get().(*scratch), source{rest: body, share: share}
+	// A bound is for senders that lie. One short value of theirs would keep a long input in memory.
+	if p.layout.values && share < math.MaxInt && c.bound == 0 {
+		in.get(p.layout, s.variable)
+	} else if err := c.library.decode(body, s.pointer); err != nil {
+		return nil, false, (&DecodeError{
 			Came:     fmt.Sprintf("something that the library refuses (%v)", err),
 			Expected: "a value of this type",
 		}).at(p.layout.name, total-len(body))
 	}
-	v := s.variable.Interface()
+	v = s.variable.Interface()
 	s.variable.SetZero()
 	p.zeros.Put(s)
-	return v, nil
+	return v, in.shared, nil
 }
 
 func trailing(n int) *DecodeError {

@@ -4,8 +4,8 @@
 //	Implements   the bytes of messages, records and packets
 //	Uses         one of two independent MessagePack libraries (Kind)
 //	Requests     New(kind, types), Append(v), Decode(b), AppendPacket(p), DecodePacket(b, share),
-//	             Fingerprint(), Types(), Added(), Tag(v), Bounded(bytes); AppendApart and AppendPacketApart,
-//	             which do not copy a long value
+//	             Fingerprint(), Types(), Added(), Tag(v), Bounded(bytes); AppendApart and AppendPacketPieces,
+//	             which do not copy long values
 //
 // Properties:
 //
@@ -39,4 +39,8 @@
 // Types that are sent or stored for every batch are encoded and decoded without a library, to the same bytes
 // (byhand.go). If that fails for an input, the check finds the reason. Heartbeats are done so, too: they
 // alone have a field that may be missing (byhand_heartbeat.go).
+//
+// AppendPacketPieces and DecodePacket need no library for any other type with a byte slice either, such as a
+// season's own message. They follow its layout, and copy no long value (bylayout.go). Only a Bounded codec
+// still decodes these types by the library.
 package wire

@@ -57,6 +57,7 @@ func FuzzDecodePacket(f *testing.F) {
 				return nil, nil, err
 			}
 			again, err := c.AppendPacket(nil, p)
+			require.Equal(t, again, inPieces(t, c, p, 2))
 			return again, p, err
 		}, v, h)
 	})

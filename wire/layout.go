@@ -30,6 +30,9 @@ type layout struct {
 	elem *layout
 	// size is the memory of that element. growth is the largest size within the type, 0 if it has no slice.
 	size, growth int
+	// values says that the type has a byte slice, at any depth. named says that the elements of one have a
+	// named type: the library Hashicorp would write a list, which no codec reads.
+	values, named bool
 }
 
 type field struct {
@@ -66,7 +69,8 @@ func layoutOf(t reflect.Type, name string, within ...reflect.Type) (*layout, err
 		return &layout{name: name, shape: shapeString}, nil
 	case reflect.Slice:
 		if t.Elem().Kind() == reflect.Uint8 {
-			return &layout{name: name, shape: shapeBytes}, nil
+			named := t.Elem() != reflect.TypeFor[byte]()
+			return &layout{name: name, shape: shapeBytes, values: true, named: named}, nil
 		}
 		elem, err := layoutOf(t.Elem(), name+"[]", within...)
 		if err != nil {
@@ -75,6 +79,7 @@ func layoutOf(t reflect.Type, name string, within ...reflect.Type) (*layout, err
 		size := int(t.Elem().Size())
 		return &layout{
 			name: name, shape: shapeSlice, elem: elem, size: size, growth: max(size, elem.growth),
+			values: elem.values, named: elem.named,
 		}, nil
 	case reflect.Struct:
 		return layoutOfStruct(t, name, within)
@@ -108,6 +113,7 @@ func layoutOfStruct(t reflect.Type, name string, within []reflect.Type) (*layout
 			return nil, err
 		}
 		l.growth = max(l.growth, part.growth)
+		l.values, l.named = l.values || part.values, l.named || part.named
 		if t == reflect.TypeFor[omega.Heartbeat]() && f.Name == extrasOf && len(within) == 1 {
 			l.extra = part
 			continue

@@ -16,15 +16,45 @@ const (
 
 // AppendPacket appends the encoding of p to dst. The error is that of Append for the body.
 func (c *Codec) AppendPacket(dst []byte, p retransmit.Packet) ([]byte, error) {
-	b, _, _, err := c.AppendPacketApart(dst, p, math.MaxInt)
-	return b, err
+	s := sink{buf: dst, apart: math.MaxInt}
+	if err := c.appendPacket(&s, p); err != nil {
+		return dst, err
+	}
+	return s.buf, nil
+}
+
+// Piece is a byte slice that was left out of an encoding. It belongs before the byte at index At.
+type Piece struct {
+	At    int
+	Value []byte
+}
+
+// AppendPacketPieces is AppendPacket without the copy of long byte slices, for a body of any type. It appends
+// each one of at least apart bytes to pieces, in order. After an error it returns dst and pieces unchanged.
+func (c *Codec) AppendPacketPieces(
+	dst []byte, pieces []Piece, p retransmit.Packet, apart int,
+) ([]byte, []Piece, error) {
+	s := sink{buf: dst, apart: apart, every: true, pieces: pieces}
+	if err := c.appendPacket(&s, p); err != nil {
+		return dst, pieces, err
+	}
+	return s.buf, s.pieces, nil
 }
 
 // AppendPacketApart is AppendPacket without the copy of a long byte slice: see AppendApart.
+//
+// Deprecated: use AppendPacketPieces.
 func (c *Codec) AppendPacketApart(
 	dst []byte, p retransmit.Packet, apart int,
 ) (out []byte, cut int, value []byte, err error) {
 	s := sink{buf: dst, apart: apart}
+	if err := c.appendPacket(&s, p); err != nil {
+		return dst, 0, nil, err
+	}
+	return s.buf, s.cut, s.value, nil
+}
+
+func (c *Codec) appendPacket(s *sink, p retransmit.Packet) error {
 	s.array(packetFields)
 	s.uint(uint64(p.From))
 	s.uint(uint64(p.To))
@@ -32,12 +62,10 @@ func (c *Codec) AppendPacketApart(
 	s.uint(p.Base)
 	s.uint(p.Ack)
 	if p.Body == nil {
-		return append(s.buf, formNil), 0, nil, nil
+		s.buf = append(s.buf, formNil)
+		return nil
 	}
-	if err := c.append(&s, p.Body); err != nil {
-		return dst, 0, nil, err
-	}
-	return s.buf, s.cut, s.value, nil
+	return c.append(s, p.Body)
 }
 
 // DecodePacket returns the packet that is encoded in b. Its byte slices of at least share bytes may share the

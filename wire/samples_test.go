@@ -3,6 +3,7 @@ package wire
 import (
 	"math/rand"
 	"reflect"
+	"slices"
 	"testing"
 	"testing/quick"
 
@@ -60,8 +61,23 @@ type nested struct {
 
 type empty struct{}
 
+// routed is a season's own message, with values at several depths.
+type routed struct {
+	Route   []process.ID
+	Write   register.Write
+	Numbers integers
+	Shares  []share
+	Nothing []empty
+	Beat    omega.Heartbeat
+}
+
+type share struct {
+	Of    int
+	Bytes []byte
+}
+
 func samples() []any {
-	return append([]any{integers{}, texts{}, lists{}, nested{}, empty{}}, typesByHand()...)
+	return slices.Concat([]any{integers{}, texts{}, lists{}, nested{}, empty{}}, typesByHand(), []any{routed{}})
 }
 
 // typesByHand are the types that are encoded and decoded by hand.

@@ -13,16 +13,10 @@ const apartBytes = 2 << 10
 
 // queue is frames for one peer. Its zero value is empty.
 type queue struct {
-	own     []byte  // The encoded frames, without the values apart.
-	apart   []apart // Values that belong between two parts of own, in order.
+	own     []byte       // The encoded frames, without the values apart.
+	apart   []wire.Piece // Values that belong between two parts of own, in order.
 	packets int
 	size    int // Bytes in all.
-}
-
-// apart is a value that comes before own[at:].
-type apart struct {
-	at    int
-	value []byte
 }
 
 // add encodes a packet as a frame. It returns full, and adds nothing, if the frame takes more than room
@@ -31,8 +25,14 @@ func (q *queue) add(
 	c *wire.Codec, p retransmit.Packet, maxFrame, room int,
 ) (full bool, err error) {
 	begin := len(q.own)
-	b, cut, value, err := c.AppendPacketApart(append(q.own, 0, 0, 0, 0), p, apartBytes)
-	size := len(b) - begin + len(value)
+	b, apart, err := c.AppendPacketPieces(append(q.own, 0, 0, 0, 0), q.apart, p, apartBytes)
+	size, added := len(b)-begin, apart[len(q.apart):]
+	for _, a := range added {
+		size += len(a.Value)
+	}
+	if size > min(maxFrame, room) {
+		clear(added) // The spare room of q.apart must not keep them in memory.
+	}
 	switch {
 	case err != nil:
 		return false, err
@@ -43,10 +43,7 @@ func (q *queue) add(
 		return true, nil
 	}
 	binary.BigEndian.PutUint32(b[begin:], uint32(size-frameHeader))
-	q.own = b
-	if value != nil {
-		q.apart = append(q.apart, apart{cut, value})
-	}
+	q.own, q.apart = b, apart
 	q.packets++
 	q.size += size
 	return false, nil
@@ -56,8 +53,8 @@ func (q *queue) add(
 func (q *queue) iovecs(to [][]byte) [][]byte {
 	from := 0
 	for _, a := range q.apart {
-		to = append(to, q.own[from:a.at], a.value)
-		from = a.at
+		to = append(to, q.own[from:a.At], a.Value)
+		from = a.At
 	}
 	if from < len(q.own) {
 		to = append(to, q.own[from:])

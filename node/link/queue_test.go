@@ -9,6 +9,7 @@ import (
 
 	"paxon/register"
 	"paxon/retransmit"
+	"paxon/wire"
 )
 
 // written is a packet with a WRITE of a value of some bytes.
@@ -74,4 +75,34 @@ func TestQueueBounds(t *testing.T) {
 	_, err = q.add(c, written(1, 5000), 4000, math.MaxInt)
 	require.ErrorContains(t, err, "Limits.MaxFrame")
 	require.Empty(t, q.iovecs(nil))
+}
+
+// A process passes on the values of a season's own message from the buffer that it has read them into.
+func TestOwnMessageIsPassedOnWithoutACopy(t *testing.T) {
+	type pass struct {
+		Route  []uint32
+		Writes []register.Write
+	}
+	c, err := wire.New(wire.Vmihailenco, pass{})
+	require.NoError(t, err)
+	first, second := bytes.Repeat([]byte{1}, apartBytes), bytes.Repeat([]byte{2}, 2*apartBytes)
+	whole := frames(t, c, retransmit.Packet{
+		Body: pass{[]uint32{3, 4}, []register.Write{{Value: first}, {Value: []byte{3}}, {Value: second}}},
+	})
+	r := newFrameReader(bytes.NewReader(whole), c, 1<<20)
+	got, _, err := r.next()
+	require.NoError(t, err)
+	require.True(t, r.shared, "the buffer is not used again")
+
+	var q queue
+	full, err := q.add(c, got[0], math.MaxInt, len(whole)-1)
+	require.NoError(t, err)
+	require.True(t, full, "both values count")
+	full, err = q.add(c, got[0], len(whole), len(whole))
+	require.NoError(t, err)
+	require.False(t, full)
+	out := q.iovecs(nil)
+	require.Equal(t, whole, bytes.Join(out, nil))
+	require.Same(t, &r.buf[bytes.Index(whole, first)], &out[1][0])
+	require.Same(t, &r.buf[bytes.Index(whole, second)], &out[3][0])
 }
