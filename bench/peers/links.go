@@ -21,7 +21,8 @@ import (
 // A contestant is a variant of Paxon or another system, on full links.
 type contestant struct {
 	variant, system string
-	least           int // Processes.
+	least           int  // Processes.
+	atLeader        bool // A variant has its load there, like another system.
 	bound           bound
 }
 
@@ -39,6 +40,8 @@ func contestants() []contestant {
 	return []contestant{
 		// Each process sends an nth of the messages to n − 1 others.
 		{variant: "mencius", bound: bound{"n / (n − 1)", func(n float64) float64 { return n / (n - 1) }}},
+		// Each process sends a message to the next one.
+		{variant: "chain+fall+spring", atLeader: true, bound: bound{"1", func(float64) float64 { return 1 }}},
 		// Only the odd processes deliver, and the leader sends to no other.
 		{variant: "cheap+fall+spring", bound: bound{
 			"2 / (n − 1), n odd", func(n float64) float64 { return 1 / math.Ceil(n/2-1) },
@@ -83,8 +86,9 @@ func newLinksCommand() *cobra.Command {
 		Long: `Give each process an uplink and a downlink of one bandwidth. Measure what compositions of
 Paxon and other systems deliver, beside the bound that each has on paper.
 
-Messages have 4 KiB, and those in flight take 0.4 s at the bound. Paxon gets them at all processes.
-Another system gets them at its leader, which is its best case. docs/benchmarks.md explains the bounds.`,
+Messages have 4 KiB, and those in flight take 0.4 s at the bound. Other systems and the season chain
+get them at the leader, which is their best case. Other variants get them at all processes.
+docs/benchmarks.md explains the bounds.`,
 		Example: "  go run . links --plots plots",
 		Args:    noArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -121,7 +125,7 @@ func runLinks(c *cobra.Command, config bench.Config, rate bandwidth.Rate, proces
 				Processes: n, Variant: one.variant, System: one.system, Fsync: true, Bandwidth: int64(rate),
 				At: bench.AtAll, Size: linksSize, Outstanding: max(2, inFlight/n),
 			}
-			if one.system != "" {
+			if one.system != "" || one.atLeader {
 				s.At, s.Outstanding = bench.AtLeader, max(2, inFlight)
 			}
 			if n >= one.least {
@@ -155,7 +159,7 @@ func showLinks(points []bench.Point, who []int, rate bandwidth.Rate) (string, pl
 	p := plot.Picture{
 		Title: "Throughput on full links",
 		Conditions: fmt.Sprintf("uplinks and downlinks of %v, messages of 4 KiB, fsync on; "+
-			"Paxon has its load at all processes, the others at the leader", rate),
+			"load at the leader for chain and Raft, otherwise at all processes", rate),
 		X: plot.Axis{Label: "number of processes, n", Free: true},
 		Y: plot.Axis{Label: "delivered payload, MB/s", Log: true},
 	}
