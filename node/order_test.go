@@ -111,6 +111,7 @@ func TestN7AProcessThatDiffersFromAMajorityStops(t *testing.T) {
 		"fall+spring": {}, "crash-stop": {}, "winter": {}, "summer": {}, "multi": {}, "fast": {},
 		"generalized": {}, "thrifty": {}, "vertical": {}, "fall+lease+spring": {}, "grant": {},
 		"mencius":               {},
+		"chain+fall+spring":     {},
 		"byzantine":             {4, []process.ID{1, 2, 3, 4}},
 		"cheap+fall+spring":     {5, []process.ID{1, 3, 5}},
 		"roles=pal.a.al.a.l.ca": {6, []process.ID{1, 3, 5}},

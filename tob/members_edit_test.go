@@ -14,7 +14,7 @@ import (
 var editable = []string{
 	"crash-stop", "paxos", "fall+spring", "winter", "multi", "fall+spring+two-votes", "first-round+multi",
 	"fall+thrifty", "fall+hash", "told", "fall+lease+spring", "multi+quorums=n-1:2",
-	"summer", "fall+spring+summer",
+	"summer", "fall+spring+summer", "chain+fall+spring",
 }
 
 // Without traffic (MC4), and the old processes may stop as soon as the edit has returned (MC3).

@@ -14,7 +14,7 @@ func Forms() []string {
 		two-votes first-round thrifty told hash votes fast fast=uncoordinated generalized generalized=centered
 		byzantine byzantine=leaderless
 		generalized=unique roles=pal.pal.al.a.c roles=a.a.a.pl.p.l.c lease=20ms vertical cheap grant
-		table mencius raft`)
+		table mencius raft chain`)
 }
 
 // All names the two variants without a season, and every set of Forms that the catalog accepts.

@@ -30,7 +30,7 @@ func TestSM3BySurvey(t *testing.T) {
 
 func TestSM3ByLease(t *testing.T) {
 	for other := range strings.FieldsSeq(`fall+spring two-votes votes multi+quorums=n-1:2 thrifty+told hash
-		first-round generalized roles=a.a.a.pl.p.l.c`) {
+		first-round chain generalized roles=a.a.a.pl.p.l.c`) {
 		v := variant(t, "lease=20ms+"+other)
 		check(t, v)
 		c, _ := surveytest.Random(survey.With(v), v.Roles.Processes(3), 2, nil)

@@ -66,7 +66,7 @@ func TestOwnSeasonHidesARelative(t *testing.T) {
 }
 
 func TestCASPaxosRefusesRegistersOfTheBroadcast(t *testing.T) {
-	const names = "multi two-votes thrifty told hash votes fast generalized roles vertical cheap"
+	const names = "multi two-votes thrifty told hash votes fast generalized roles vertical cheap chain"
 	for name := range strings.FieldsSeq(names) {
 		v, err := catalog.ByName(name)
 		require.NoError(t, err)

@@ -33,6 +33,7 @@ func Season() seasons.Season {
 func apply(regular seasons.Variant) seasons.Variant {
 	v := regular
 	v.Entangled, v.Asymmetric = true, true
+	v.Relaxes = append(slices.Clip(v.Relaxes), seasons.TwoCopies) // A new chain repeats the WRITEs under way.
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
 		Name: "chain", Messages: []Message{Pass{}, Got{}, Decided{}, Behind{}}, WaitingEach: 1,
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
@@ -50,7 +51,9 @@ func apply(regular seasons.Variant) seasons.Variant {
 		p.relay.copies = copies // A suite may build the registers alone.
 		return copies
 	}
-	v.Omega = func(h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, k omega.Hooks) omega.Part {
+	v.Omega = func(
+		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, k omega.Hooks,
+	) omega.Part {
 		if p, heard := seasons.Meet[part](h).proposer, k.Heard; p != nil { // A suite may build Ω alone.
 			k.Heard = func(from process.ID, told omega.Progress) {
 				p.watch.hear(from)

@@ -14,12 +14,14 @@
 //	PASS      process → the next in the route   a WRITE and the rest of its route; s-sent
 //	GOT       follower → leader                 the WRITE has come so far; it need not be durable
 //	DECIDED   process → the next in the route   a DECISION by reference, which must not overtake its value
+//	BEHIND    leader → follower                 its predecessor in a new chain
 //
 // A hop is the link between two neighbours of a route. One rule covers silent, cut and slow followers:
 //
-//  1. A hop is late if it takes twice as long as the first hop for the same values, and a patience more.
-//  2. The first lateness of a hop moves one of its ends to the end of the chain. So reordering ends.
-//  3. A WRITE that needs the late hop for its quorum takes the new chain. Without one, it goes directly.
+//  1. A hop is late if it takes three times as long as the leader's for the same values, and 100 ms more.
+//  2. Only the first lateness of a hop moves one of its ends to the end of the chain. So reordering ends.
+//  3. The processes behind that hop get their WRITEs along the new chain.
+//  4. A WRITE that no chain brings to a quorum goes directly.
 //
 // A suspected or restarted follower moves to the end at once. A follower that is behind catches up from the
 // process before it, which spares the uplink of the leader.

@@ -49,7 +49,9 @@ type flight struct {
 // shortShare is the length of Limits.Batch in short values. By default they are below 1 KiB.
 const shortShare = 1024
 
-func newProposer(h seasons.Host, net retransmit.Net[register.Message], c register.Config, r *relay) *proposer {
+func newProposer(
+	h seasons.Host, net retransmit.Net[register.Message], c register.Config, r *relay,
+) *proposer {
 	return &proposer{
 		Net: reluctant.New(net), relay: r, config: c, watch: newWatch(h),
 		short: h.Options.Limits.Batch / shortShare,
@@ -151,7 +153,7 @@ func (p *proposer) follows(to process.ID, d tob.Decision) bool {
 	return slices.Contains(rest, to) && (to == rest[0] || !slices.Contains(f.has, to))
 }
 
-// confirm sends a decision directly to a process that has got its value. DECIDED may wait behind later WRITEs.
+// confirm sends a decision directly to a process that has got its value. DECIDED may wait in a full link.
 func (p *proposer) confirm(to process.ID, f *flight) {
 	if f.decided {
 		p.learners.Send(to, tob.Decision{Instance: f.write.Instance, Round: f.write.Round})

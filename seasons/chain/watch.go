@@ -8,8 +8,8 @@ import (
 	"paxon/seasons"
 )
 
-// This file finds late hops. The GOTs tell when a WRITE has reached each process. The first hop may take twice
-// the time of its best rate, and a later hop twice the time of the first. So the limits suit any bandwidth.
+// This file finds late hops. The GOTs tell when a WRITE has reached each process. A hop may take thrice as
+// long as the first hop takes, or has taken at its best. So the limits suit any bandwidth.
 
 const (
 	// leastPatience outlasts the usual pauses of a process.
@@ -18,8 +18,8 @@ const (
 	slack = 3
 	// ticks is how often the flights are checked within a patience.
 	ticks = 4
-	// The first hop may take so long for a KiB before any measurement, and at most. That is 8 and 1 Mbit/s.
-	firstKiB, longestKiB = time.Millisecond, 8 * time.Millisecond
+	// The first hop may take so long for a KiB before any measurement, and at most. That is 6 and 1 Mbit/s.
+	firstKiB, longestKiB = 1400 * time.Microsecond, 8 * time.Millisecond
 )
 
 // watch is the times of a proposer.
@@ -68,13 +68,21 @@ func (w *watch) silent(q process.ID) bool {
 
 // due is when a WRITE should have passed a hop.
 func (w *watch) due(f *flight, h hop) time.Duration {
-	return max(f.since, w.free[h]) + max(time.Duration(len(f.write.Value))*w.perKiB>>10, slack*f.took)
+	limit := max(time.Duration(len(f.write.Value))*w.perKiB>>10, slack*f.took)
+	if f.again > 0 { // Such WRITEs begin at several processes, and share their links with the former copies.
+		limit *= 2
+	}
+	return max(f.since, w.free[h]) + limit
 }
 
-// measure hears that a WRITE has passed the first hop. GOTs may come in bunches, so a rate needs a patience.
+// measure hears that a WRITE has passed the first hop. GOTs may come in bunches, so a rate needs some time.
 func (w *watch) measure(f *flight, now time.Duration) {
+	if f.again > 0 {
+		f.took = now - max(f.since, w.passed)
+		return
+	}
 	f.took, w.passed = now-max(f.since, w.passed), now
-	if w.busy, w.bytes = w.busy+f.took, w.bytes+len(f.write.Value); w.busy >= w.patience {
+	if w.busy, w.bytes = w.busy+f.took, w.bytes+len(f.write.Value); w.busy >= slack*w.patience {
 		w.perKiB = min(w.perKiB, 1+slack*w.busy<<10/time.Duration(w.bytes+1))
 		w.busy, w.bytes = 0, 0
 	}
@@ -134,7 +142,9 @@ func (p *proposer) tick() {
 			}
 		}
 	}
-	p.flights = slices.DeleteFunc(p.flights, func(f *flight) bool { return f.reached >= f.awaited && !p.open(f) })
+	p.flights = slices.DeleteFunc(p.flights, func(f *flight) bool {
+		return f.reached >= f.awaited && !p.open(f)
+	})
 	if len(p.flights) > 0 {
 		p.arm()
 	}

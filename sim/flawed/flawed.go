@@ -52,7 +52,7 @@ func (c Composition) Kills(r sim.Result) bool {
 func All() []Composition {
 	all := slices.Concat(paxos(), broadcasts(), ofWinter(), ofSummer(), ofFall(), ofQuorums(),
 		ofMulti(), ofThrifty(), ofVotes(), ofRoles(), ofGeneralized(), ofCheap(), ofVertical(), ofMembers(),
-		ofGrant(), ofByzantine(), ofMencius(), ofRaft(), ofFailover(), ofLines(), ofPreorders())
+		ofGrant(), ofByzantine(), ofMencius(), ofRaft(), ofFailover(), ofLines(), ofPreorders(), ofChain())
 	for i := range all {
 		all[i].Variant.Name = Prefix + all[i].Name
 		if all[i].Processes == 0 {

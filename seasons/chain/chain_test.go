@@ -1,0 +1,45 @@
+package chain_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/internal/traced"
+	"paxon/seasons/internal/seasontest"
+	"paxon/sim"
+)
+
+func TestBriefConformance(t *testing.T) { seasontest.ConformsBriefly(t, "chain+fall", 3) }
+
+func TestRandomRunsHaveEachMessage(t *testing.T) {
+	seen := map[string]bool{}
+	for seed := range uint64(10) {
+		c := sim.DefaultConfig(seasontest.Variant(t, chained), 4)
+		r := sim.Run(c, seed, sim.TraceTo(func(e sim.TraceEvent) {
+			if e.Event == "send" && e.From != e.To {
+				seen[traced.Name(e.Text)] = true
+			}
+		}))
+		require.Nil(t, r.Violation, "seed %d", seed)
+	}
+	for _, name := range []string{"PASS", "GOT", "DECIDED", "BEHIND"} {
+		assert.True(t, seen[name], name)
+	}
+}
+
+func TestAShortValueGoesDirectly(t *testing.T) {
+	require.Equal(t, []string{"READ ackREAD WRITE ackWRITE DECISION"},
+		seasontest.Play(t, "chain", 3, 1, 3, seasontest.Broadcast(1)))
+}
+
+func TestTheLeaderSendsEachByteOnce(t *testing.T) {
+	setting{variant: chained, processes: 3, size: 16 << 10, flight: 32, offer: 0.8}.run(t, func(c *cluster) {
+		pass(100 * time.Millisecond)
+		f := c.measure(500 * time.Millisecond)
+		assert.InDelta(t, 0.8, f.slowest, 0.05)
+		assert.InDelta(t, 1, f.copies, 0.05)
+	})
+}
