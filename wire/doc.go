@@ -4,8 +4,8 @@
 //	Implements   the bytes of messages, records and packets
 //	Uses         one of two independent MessagePack libraries (Kind)
 //	Requests     New(kind, types), Append(v), Decode(b), AppendPacket(p), DecodePacket(b, share),
-//	             Fingerprint(), Types(), Added(), Tag(v), Bounded(bytes); AppendApart and AppendPacketPieces,
-//	             which do not copy long values
+//	             Fingerprint(), Types(), Added(), Tag(v), Bounded(bytes); AppendApart and
+//	             AppendPacketPieces, which do not copy long values
 //
 // Properties:
 //

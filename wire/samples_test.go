@@ -77,7 +77,8 @@ type share struct {
 }
 
 func samples() []any {
-	return slices.Concat([]any{integers{}, texts{}, lists{}, nested{}, empty{}}, typesByHand(), []any{routed{}})
+	shapes := []any{integers{}, texts{}, lists{}, nested{}, empty{}}
+	return slices.Concat(shapes, typesByHand(), []any{routed{}})
 }
 
 // typesByHand are the types that are encoded and decoded by hand.
