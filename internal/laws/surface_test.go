@@ -39,7 +39,7 @@ func TestTheSurfaceDoesNotGrow(t *testing.T) {
 		return fields
 	}
 	assert.Equal(t, 30, exported(reflect.TypeFor[seasons.Variant]()), "fields of seasons.Variant")
-	assert.Equal(t, 28, exported(reflect.TypeFor[tob.Parts]()), "fields of tob.Parts")
+	assert.Equal(t, 29, exported(reflect.TypeFor[tob.Parts]()), "fields of tob.Parts")
 }
 
 func TestUnlisted(t *testing.T) {

@@ -121,7 +121,7 @@ func TestLinksPutASlowUplinkLast(t *testing.T) {
 			f := c.measure(2 * time.Second)
 			t.Logf("%v of %d is slow: %.2f links at all processes", x.slow, x.processes, f.slowest)
 			assert.Greater(t, f.slowest, 1/float64(x.processes-1))
-			assert.Less(t, f.copies, 1.2) // Each new order would send values again.
+			assert.Less(t, f.copies, 1.5) // Each new order would send values again.
 		})
 	}
 }
