@@ -29,7 +29,7 @@ func TestTheSurfaceDoesNotGrow(t *testing.T) {
 	t.Parallel()
 	public, err := laws.PublicPackages(os.DirFS("../.."))
 	require.NoError(t, err)
-	assert.Len(t, public, 152, "public packages")
+	assert.Len(t, public, 153, "public packages")
 	exported := func(of reflect.Type) (fields int) {
 		for f := range of.Fields() {
 			if f.IsExported() {
@@ -39,7 +39,7 @@ func TestTheSurfaceDoesNotGrow(t *testing.T) {
 		return fields
 	}
 	assert.Equal(t, 30, exported(reflect.TypeFor[seasons.Variant]()), "fields of seasons.Variant")
-	assert.Equal(t, 28, exported(reflect.TypeFor[tob.Parts]()), "fields of tob.Parts")
+	assert.Equal(t, 29, exported(reflect.TypeFor[tob.Parts]()), "fields of tob.Parts")
 }
 
 func TestUnlisted(t *testing.T) {

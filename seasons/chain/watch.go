@@ -1,0 +1,162 @@
+package chain
+
+import (
+	"slices"
+	"time"
+
+	"paxon/process"
+	"paxon/seasons"
+)
+
+// This file finds late hops. The GOTs tell when a WRITE has reached each process. A hop may take thrice as
+// long as the first hop takes, or has taken at its best. So the limits suit any bandwidth.
+
+const (
+	// leastPatience outlasts the usual pauses of a process.
+	leastPatience = 100 * time.Millisecond
+	// slack is the factor of these limits. It lets a link carry two streams, such as a chain and a catch-up.
+	slack = 3
+	// ticks is how often the flights are checked within a patience.
+	ticks = 4
+	// The first hop may take so long for a KiB before any measurement, and at most. That is 6 and 1 Mbit/s.
+	firstKiB, longestKiB = 1400 * time.Microsecond, 8 * time.Millisecond
+)
+
+// watch is the times of a proposer.
+type watch struct {
+	clock    process.Clock
+	patience time.Duration // By so much a hop may exceed its limit.
+	interval time.Duration // Of heartbeats.
+	ticking  bool
+	ticked   time.Duration // The time by the ticks, for a clock that does not tell it.
+
+	// free is when each hop has passed its last WRITE, or should have. So small delays add up.
+	free  map[hop]time.Duration
+	heard process.Derived[map[process.ID]time.Duration] // The last heartbeats. A search has none.
+
+	// The first hop.
+	perKiB time.Duration // Its limit.
+	passed time.Duration // When it has passed its last WRITE.
+	busy   time.Duration // For so long it has carried the bytes of the present measurement.
+	bytes  int
+}
+
+func newWatch(h seasons.Host) *watch {
+	o := h.Options.Omega
+	w := &watch{
+		clock: h.Clock, patience: max(o.Timeout/3, leastPatience), interval: o.Interval,
+		free: map[hop]time.Duration{}, perKiB: firstKiB,
+	}
+	w.heard.Value = map[process.ID]time.Duration{}
+	return w
+}
+
+func (w *watch) now() time.Duration {
+	if clock, tells := w.clock.(process.Monotonic); tells {
+		return clock.Now()
+	}
+	return w.ticked
+}
+
+func (w *watch) hear(q process.ID) { w.heard.Value[q] = w.now() }
+
+// silent reports whether a heartbeat of a process is missing. Ω would suspect it only later.
+func (w *watch) silent(q process.ID) bool {
+	last, heard := w.heard.Value[q]
+	return heard && w.now()-last > w.interval+w.interval/2
+}
+
+// due is when a WRITE should have passed a hop.
+func (w *watch) due(f *flight, h hop) time.Duration {
+	limit := max(time.Duration(len(f.write.Value))*w.perKiB>>10, slack*f.took)
+	if f.again > 0 { // Such WRITEs begin at several processes, and share their links with the former copies.
+		limit *= 2
+	}
+	return max(f.since, w.free[h]) + limit
+}
+
+// measure hears that a WRITE has passed the first hop. GOTs may come in bunches, so a rate needs some time.
+func (w *watch) measure(f *flight, now time.Duration) {
+	if f.again > 0 {
+		f.took = now - max(f.since, w.passed)
+		return
+	}
+	f.took, w.passed = now-max(f.since, w.passed), now
+	if w.busy, w.bytes = w.busy+f.took, w.bytes+len(f.write.Value); w.busy >= slack*w.patience {
+		w.perKiB = min(w.perKiB, 1+slack*w.busy<<10/time.Duration(w.bytes+1))
+		w.busy, w.bytes = 0, 0
+	}
+}
+
+// onGot moves a flight over the hops that it has passed. GOTs may overtake each other.
+func (p *proposer) onGot(from process.ID, m Got) {
+	f, w, now := p.find(m.Instance, m.Round), p.watch, p.watch.now()
+	if f == nil {
+		return
+	}
+	if !slices.Contains(f.has, from) {
+		f.has = append(f.has, from)
+		p.confirm(from, f)
+	}
+	place := slices.Index(f.route, from)
+	if m.Again != f.again && place >= 0 { // The copy of a former route has come, and has delayed others.
+		h := p.hopTo(f, place)
+		w.free[h] = min(now, w.due(f, h))
+		return
+	}
+	for ; f.reached <= place; f.reached++ {
+		h := p.hopTo(f, f.reached)
+		due := w.due(f, h)
+		if f.reached == 0 {
+			w.measure(f, now)
+		}
+		if f.reached < f.awaited && now <= due+w.patience/ticks {
+			p.order.credit(h.to)
+		}
+		w.free[h], f.since = min(now, due), now
+	}
+}
+
+func (p *proposer) arm() {
+	if w := p.watch; !w.ticking {
+		w.ticking = true
+		w.clock.After(w.patience/ticks, p.tick)
+	}
+}
+
+// tick judges the oldest WRITE of each hop, because the others wait behind it.
+func (p *proposer) tick() {
+	w := p.watch
+	w.ticking, w.ticked = false, w.ticked+w.patience/ticks
+	now := w.now()
+	var judged []hop
+	for _, f := range p.flights {
+		if f.reached >= f.awaited {
+			if now > f.since+w.patience && p.open(f) { // The chain has brought no quorum.
+				p.release(f)
+			}
+		} else if h := p.hopTo(f, f.reached); !slices.Contains(judged, h) {
+			judged = append(judged, h)
+			if now > w.due(f, h)+w.patience && !p.excuses(h) {
+				p.onLate(h)
+			}
+		}
+	}
+	p.flights = slices.DeleteFunc(p.flights, func(f *flight) bool {
+		return f.reached >= f.awaited && !p.open(f)
+	})
+	if len(p.flights) > 0 {
+		p.arm()
+	}
+}
+
+// excuses doubles the limit of a late first hop, because the own uplink may be slow. It reports whether the
+// hop stays in use. That is so if the proposer has tried another chain already.
+func (p *proposer) excuses(h hop) bool {
+	w := p.watch
+	if h.from != p.Self() || w.perKiB == longestKiB {
+		return false
+	}
+	w.perKiB, w.free[h] = min(2*w.perKiB, longestKiB), w.passed
+	return p.order.knows(h)
+}
