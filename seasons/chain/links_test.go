@@ -78,7 +78,9 @@ func (s setting) run(t *testing.T, script func(c *cluster)) {
 	})
 }
 
-func pass(d time.Duration) { <-time.After(d) }
+func pass(d time.Duration) { <-time.After(d) } //nolint:forbidigo // The time is virtual.
+
+func now() time.Time { return time.Now() } //nolint:forbidigo // Likewise.
 
 func (c *cluster) locked(do func()) {
 	c.mu.Lock()
@@ -124,10 +126,10 @@ func (c *cluster) submit(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-		begun := time.Now()
+		begun := now()
 		// A message that fails is missed in the rate.
 		_ = leader.Submit(ctx, tob.Broadcast{Payload: payload}, func(tob.Outcome) {
-			c.locked(func() { c.waits = append(c.waits, time.Since(begun)) })
+			c.locked(func() { c.waits = append(c.waits, now().Sub(begun)) })
 			<-room
 		})
 	}
