@@ -151,7 +151,7 @@ func (s *Session) Forget() {
 
 // Coming lists the events that can happen, in their order. Step passes over those that are held or blocked.
 func (s *Session) Coming() []Coming {
-	var all []Coming
+	all := slices.Grow([]Coming(nil), len(s.agenda.items))
 	for _, it := range s.agenda.items {
 		if !s.agenda.void(it) {
 			c := it.Coming

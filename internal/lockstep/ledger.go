@@ -60,6 +60,19 @@ func NewLedger(processes int, up func(p process.ID) bool) *Ledger {
 // Len is the length of the longest log so far.
 func (l *Ledger) Len() int { return len(l.log) }
 
+// Requests is the number of requests so far.
+func (l *Ledger) Requests() int { return len(l.requests) }
+
+// Pending counts the requests that a process has got in its present life, and that no process has delivered.
+func (l *Ledger) Pending(p process.ID) (count int) {
+	for n, taker := range l.takers {
+		if taker == p && l.position(l.requests[n]) < 0 {
+			count++
+		}
+	}
+	return count
+}
+
 // Start notes that a process begins with an empty memory.
 func (l *Ledger) Start(p process.ID) {
 	l.delivered[p-1] = 0

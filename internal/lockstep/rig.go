@@ -30,6 +30,7 @@ type Step struct {
 	Answer  Answer
 	Failure string `json:",omitempty"`
 	Known   bool   `json:"-"` // The process has got the same message before.
+	First   bool   `json:"-"` // The answer has the first delivery in some position.
 }
 
 // Rig is the programs of one run. After the first violation, it asks none of them again.
@@ -130,7 +131,9 @@ func (a *actor) handle(s Step) {
 	if s.Answer, err = a.ask(a.id, s.Event); err != nil {
 		s.Failure = err.Error()
 	} else {
+		entries := a.Ledger.Len()
 		err = a.carryOut(s.Answer)
+		s.First = a.Ledger.Len() > entries
 	}
 	if a.Steps = append(a.Steps, s); err != nil {
 		a.fallen = append(a.fallen, *violation(Conduct, "%v %v", a.id, err))

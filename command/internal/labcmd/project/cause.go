@@ -3,6 +3,7 @@ package project
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"paxon/internal/lockstep"
@@ -22,8 +23,8 @@ func (r *run) wrongStep(moments []moment, values []string, detail string) (event
 			detail, values[0], event)
 	}
 	if w := lostWrite(moments); w != nil {
-		text += fmt.Sprintf("\n\nThe crash in event %d has lost the unfinished write %s.%s", w.crash,
-			clipped(w.record), w.overtaken)
+		text += fmt.Sprintf("\n\nThe crash in event %d has lost the unfinished write %s. %s, while that write "+
+			"was unfinished.", w.crash, clipped(w.record), w.overtaken)
 	}
 	return event, text
 }
@@ -31,15 +32,32 @@ func (r *run) wrongStep(moments []moment, values []string, detail string) (event
 // write is a record that is not durable yet.
 type write struct {
 	record    string
-	overtaken string // A sentence about the first message that has left meanwhile.
-	answered  bool   // That message had one receiver, as an acknowledgement has.
-	crash     int    // The event that has lost it.
+	asker     process.ID // The sender of the message that has caused it, or 0.
+	overtaken string     // What its process has done too early. It is empty if there is nothing.
+	answered  bool       // That was an answer to the asker.
+	crash     int        // The event that has lost it.
 }
 
-// lostWrite finds a write that a restart lacks. It prefers one that an answer has overtaken, because a leader
-// may send its proposals before its own write is durable. It is nil if no write was lost.
-func lostWrite(moments []moment) *write {
-	var lost []write
+// overtake notes whether a step relies on the write. A leader may propose a value before its own write is
+// durable, so most messages do not count. A fresh write is one of this step.
+func (w *write) overtake(s lockstep.Step, event int, fresh bool) {
+	for _, l := range s.Answer.Send {
+		answers := l.To == w.asker && l.To == s.Event.From && len(s.Answer.Send) == 1
+		if !w.answered && (answers || fresh && s.Event.Kind == lockstep.Timer && !requested.Match(l.Body)) {
+			w.answered = answers
+			w.overtaken = fmt.Sprintf("%v has sent %s in event %d", s.Process, clipped(lockstep.Text(l.Body)),
+				event)
+		}
+	}
+	for _, value := range s.Answer.Deliver {
+		if w.overtaken == "" && s.First && strings.Contains(w.record, strconv.Quote(value)) {
+			w.overtaken = fmt.Sprintf("%v has delivered %q in event %d", s.Process, value, event)
+		}
+	}
+}
+
+// lostWrite finds the last write that a restart lacks, and that something has overtaken. It may be nil.
+func lostWrite(moments []moment) (lost *write) {
 	open, durable := map[process.ID][]write{}, map[process.ID]int{}
 	for n, m := range moments {
 		for _, e := range m.trace {
@@ -48,31 +66,39 @@ func lostWrite(moments []moment) *write {
 			}
 		}
 		for _, s := range m.steps {
-			p, sent := s.Process, s.Answer.Send
+			p := s.Process
 			switch s.Event.Kind {
 			case lockstep.Stored:
 				open[p], durable[p] = open[p][1:], durable[p]+1
 			case lockstep.Start:
-				lost = append(lost, open[p][len(s.Event.Records)-durable[p]:]...)
+				for _, w := range open[p][len(s.Event.Records)-durable[p]:] {
+					if w.answered || w.overtaken != "" && (lost == nil || !lost.answered) {
+						lost = &w
+					}
+				}
 				open[p], durable[p] = nil, len(s.Event.Records)
 			}
+			older := len(open[p])
 			for _, record := range s.Answer.Store {
-				open[p] = append(open[p], write{record: lockstep.Text(record)})
+				open[p] = append(open[p], write{record: lockstep.Text(record), asker: s.Event.From})
 			}
-			for i, w := range open[p] {
-				if w.overtaken == "" && len(sent) > 0 {
-					open[p][i].answered = len(sent) == 1
-					open[p][i].overtaken = fmt.Sprintf(" %v has sent %s in event %d, while that write was "+
-						"unfinished.",
-						p, clipped(lockstep.Text(sent[0].Body)), n)
-				}
+			for i := range open[p] {
+				open[p][i].overtake(s, n, i >= older)
 			}
 		}
 	}
-	if len(lost) == 0 {
-		return nil
+	return lost
+}
+
+// proposers are the processes that have sent a value to several others, as a leader does.
+func (r *run) proposers() (all group) {
+	h := habits{}
+	for _, s := range r.Steps {
+		if kind, is := h.broadcast(s); is && h[kind].carries {
+			all |= only(s.Process)
+		}
 	}
-	return &lost[max(0, slices.IndexFunc(lost, func(w write) bool { return w.answered }))]
+	return all
 }
 
 // keeper is a process that has got the one value of a violation in a message, and has never crashed. It is 0

@@ -1,6 +1,7 @@
 package project
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"time"
@@ -21,11 +22,12 @@ type driver struct {
 	due     []task
 	cued    []*move // They wait for their cues.
 	windows []move  // Their times have begun.
-	split   *move   // The present partition.
+	bidders group   // As in reaction.
+	habits  habits  // Nil before the first scene.
 	leader  process.ID
 
-	steps, entries, coming int // What react has seen.
-	messages               uint64
+	steps, coming int // What react has seen.
+	messages      uint64
 }
 
 type task struct {
@@ -57,7 +59,7 @@ func (d *driver) do(i sim.Intervention) bool { return d.sound() && d.Do(i) == ni
 func (d *driver) run(moves []move) {
 	d.leader = 1
 	for _, m := range moves {
-		if !m.late {
+		if !m.late && m.act != direct {
 			d.at(m.at, func() { d.begin(&m) })
 		}
 	}
@@ -69,6 +71,7 @@ func (d *driver) run(moves []move) {
 			d.Step()
 		}
 	}
+	d.perform(moves)
 	d.do(sim.Intervention{Act: sim.ActHeal})
 	for _, m := range moves {
 		if m.late {
@@ -77,7 +80,12 @@ func (d *driver) run(moves []move) {
 	}
 	for d.sound() && !d.Settled() && d.Step() {
 	}
-	for end := d.now() + epilogue; d.sound() && !d.Wait(end) && d.Step(); {
+	d.pass(epilogue, func() bool { return true })
+}
+
+// pass lets the program run for a time, or while something holds.
+func (d *driver) pass(length time.Duration, while func() bool) {
+	for end := d.now() + length; d.sound() && while() && !d.Wait(end) && d.Step(); {
 	}
 }
 
@@ -108,13 +116,12 @@ func (d *driver) react() {
 	}
 	for ; d.steps < len(d.rig.Steps); d.steps++ {
 		s := d.rig.Steps[d.steps]
-		first := d.rig.Ledger.Len() > d.entries && len(s.Answer.Deliver) > 0
-		if first {
-			d.leader, d.entries = s.Process, d.rig.Ledger.Len()
+		if s.First {
+			d.leader = s.Process
 		}
 		d.give(func(m *move) bool {
-			return m.cue == onDelivery && first || m.cue == onWrite && len(s.Answer.Store) > 0 ||
-				m.cue == onAnswer && s.Event.Kind == lockstep.Stored && len(s.Answer.Send) > 0
+			return m.cue == onDelivery && s.First || m.cue == onWrite && len(s.Answer.Store) > 0 ||
+				m.cue == onStored && s.Event.Kind == lockstep.Stored && len(s.Answer.Send) > 0
 		}, s.Process)
 	}
 }
@@ -161,16 +168,18 @@ func (d *driver) fire(m *move, by process.ID) {
 	}
 	switch m.act {
 	case request:
+		value := m.value
+		if d.habits != nil { // Scenes make as many requests as they need.
+			value = fmt.Sprint("x", d.rig.Ledger.Requests()+1)
+		}
 		for n, all := 0, d.World().All(); n < len(all); n++ { // A client tries the next process.
 			p := all[(int(who)-1+n)%len(all)]
-			if d.do(sim.Intervention{Act: sim.ActBroadcast, Process: p, Payload: m.value}) {
+			if d.do(sim.Intervention{Act: sim.ActBroadcast, Process: p, Payload: value}) {
 				break
 			}
 		}
 	case crash:
 		d.crash(m, who)
-	case partition:
-		d.partition(m, who)
 	default:
 		d.windows = append(d.windows, *m)
 		d.at(m.at+m.length, func() {}) // The faults end no earlier.
@@ -194,29 +203,6 @@ func (d *driver) crash(m *move, p process.ID) {
 	if d.restarts {
 		d.at(d.now()+m.length, func() { d.do(sim.Intervention{Act: sim.ActStart, Process: p}) })
 	}
-}
-
-// partition puts a process into a minority. At times it cuts only one direction, or only one link.
-func (d *driver) partition(m *move, p process.ID) {
-	dice, all := rand.New(rand.NewPCG(m.seed, 0)), d.World().All()
-	other := all[(int(p)+dice.IntN(len(all)-1))%len(all)]
-	shape := dice.IntN(8)
-	inside := func(q process.ID) bool { return q == p || q == other && len(all) > 3 && shape > 4 }
-	d.split = m
-	d.cut(func(from, to process.ID) bool {
-		switch shape {
-		case 0:
-			return from == p
-		case 1:
-			return from == p && to == other || from == other && to == p
-		}
-		return inside(from) != inside(to)
-	})
-	d.at(d.now()+m.length, func() {
-		if d.split == m {
-			d.cut(func(_, _ process.ID) bool { return false })
-		}
-	})
 }
 
 // cut leaves exactly the links broken that a function names.

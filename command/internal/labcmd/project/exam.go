@@ -113,6 +113,9 @@ func (e Exam) stage(ctx context.Context, number int) (r *judge.Result, tried str
 	if runs == 0 {
 		runs = stageOf(number).runs
 	}
+	if e.Grade && number <= lossy { // They meet a mistake of a later stage only by chance.
+		e.Seed = 1
+	}
 	var first *run
 	var mutex sync.Mutex
 	var workers sync.WaitGroup

@@ -3,6 +3,7 @@
 package project
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -13,6 +14,31 @@ func TestSolutionsPassAllRuns(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r, _ := judged(t, examOf(t, name, testdata(t, name)))
 			assert.True(t, r.Verdict.Passed)
+		})
+	}
+}
+
+func TestTheKeyHardlyMatters(t *testing.T) {
+	stages := func(words string) (all []int) {
+		for key := range uint64(10) {
+			all = append(all, firstFailure(words, crashing, 1000*(key+1), 70))
+		}
+		return all
+	}
+	for _, words := range unsafeStudents() {
+		for _, times := range []string{"", " beat=100 low=1000"} {
+			t.Run(words+times, func(t *testing.T) {
+				t.Parallel()
+				all := stages(words + times)
+				assert.NotContains(t, all, 0)
+				assert.LessOrEqual(t, slices.Max(all)-slices.Min(all), 1, all)
+			})
+		}
+	}
+	for _, words := range correctStudents() {
+		t.Run(words, func(t *testing.T) {
+			t.Parallel()
+			assert.Zero(t, slices.Max(stages(words)))
 		})
 	}
 }

@@ -23,6 +23,16 @@ func TestSolutionsPass(t *testing.T) {
 	}
 }
 
+// The tag hunt has ten keys, and all runs of the correct programs.
+func TestScenesTellUnsafeFromCorrect(t *testing.T) {
+	for _, words := range unsafeStudents() {
+		assert.NotZero(t, firstFailure(words, partitioned, 1, 70), words)
+	}
+	for _, words := range correctStudents() {
+		assert.Zero(t, firstFailure(words, restarting, 1, 2), words)
+	}
+}
+
 func TestEightMistakesFail(t *testing.T) { mistakesFail(t, 0, 8) }
 
 func TestAFixedLeaderCannotHide(t *testing.T) {

@@ -56,15 +56,16 @@ func TestPlansKeepTheirLimits(t *testing.T) {
 	for stage := calm; stage < Stages; stage++ {
 		for seed := range uint64(200) {
 			_, moves := plan(stage, seed)
-			requests := 0
+			requests := 1 // The driver makes one before the first scene.
 			for _, m := range moves {
 				if m.act == request {
 					requests++
 				}
+				requests += m.requests
 				first := map[act]int{
 					lose: lossy, delay: lossy, double: lossy, crash: crashing,
-					slow:      restarting,
-					partition: partitioned,
+					slow:   restarting,
+					direct: restarting,
 				}[m.act]
 				require.LessOrEqual(t, first, stage)
 			}

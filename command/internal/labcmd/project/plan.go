@@ -40,23 +40,26 @@ func stageOf(number int) stage {
 type act int
 
 const (
-	request   act = iota
-	lose          // Some messages are lost for a while.
-	delay         // Some are late.
-	double        // Some arrive twice.
-	slow          // The writes of a process take long.
-	crash         // The process restarts after the while, if the stage has restarts.
-	partition     // It replaces the one before.
+	request act = iota
+	lose        // Some messages are lost for a while.
+	delay       // Some are late.
+	double      // Some arrive twice.
+	slow        // The writes of a process take long.
+	crash       // The process restarts after the while, if the stage has restarts.
+	direct      // The move is a scene.
 )
 
-// cue is a moment that a move waits for.
+// cue is a moment that a timed move waits for, or that ends a scene.
 type cue int
 
 const (
 	noCue      cue = iota
 	onDelivery     // A process is the first to deliver in a position.
 	onWrite        // A process begins a write.
-	onAnswer       // A process sends something because a write has finished.
+	onStored       // A process sends something because a write has finished.
+	onBid          // The process of a scene asks for the lead.
+	onAnswer       // Another one sends it something.
+	onLead         // It acts as a leader.
 )
 
 // move is a request or a fault in a plan.
@@ -73,6 +76,7 @@ type move struct {
 	share   float64 // Of the messages that are hit. For a crash, of those that the process has in flight.
 	forgets bool    // The crash loses unfinished writes.
 	seed    uint64
+	scene
 }
 
 // planner draws the plan of a seed.
@@ -86,7 +90,7 @@ type planner struct {
 
 const ms = time.Millisecond
 
-// plan is episodes of requests and faults, with pauses in which a new leader can settle.
+// plan is the requests and faults of a seed. Its moves are timed ones, or scenes.
 func plan(stage int, seed uint64) (processes int, moves []move) {
 	p := &planner{Rand: rand.New(rand.NewPCG(seed, uint64(stage))), processes: 3}
 	if seed%4 == 0 {
@@ -95,9 +99,25 @@ func plan(stage int, seed uint64) (processes int, moves []move) {
 	if stage == crashing && seed%5 == 0 { // A fixed leader may let the others deliver first.
 		p.victim = process.ID(1 + seed/5%uint64(p.processes))
 	}
+	late := seed%5 != 4 // A new request hides a leader that does not finish older entries by itself.
+	if stage == partitioned || stage == restarting && seed%3 != 0 {
+		p.processes = 3 + 2*int(seed%5%2)
+		p.episodes(stage, !late)
+	} else {
+		p.timed(stage)
+	}
+	if late {
+		p.request(p.anyone(), 0, 0)
+		p.moves[len(p.moves)-1].late = true
+	}
+	return p.processes, p.moves
+}
+
+// timed adds requests and faults at times of their own, with pauses in which a new leader can settle.
+func (p *planner) timed(stage int) {
 	p.request(p.anyone(), 0, 300*ms)
 	p.at = 400 * ms
-	for range map[bool]int{false: 5, true: 12}[stage == partitioned] {
+	for range 5 {
 		p.at += p.upTo(500 * ms)
 		if stage == lossy || stage > lossy && p.IntN(3) == 0 {
 			p.weather()
@@ -107,19 +127,12 @@ func plan(stage int, seed uint64) (processes int, moves []move) {
 			p.strike()
 		case restarting:
 			p.outage()
-		case partitioned:
-			p.split()
 		}
 		for range 1 + p.IntN(3) {
 			p.request(process.ID(p.IntN(p.processes+1)), p.at, 2*ms)
 		}
 		p.at += 200 * ms
 	}
-	if seed%5 != 4 { // A new request hides a leader that does not finish older entries by itself.
-		p.request(p.anyone(), 0, 0)
-		p.moves[len(p.moves)-1].late = true
-	}
-	return p.processes, p.moves
 }
 
 func (p *planner) upTo(most time.Duration) time.Duration {
@@ -180,19 +193,6 @@ func (p *planner) outage() {
 	}
 }
 
-// split cuts off the leader, or another process. Some processes restart at once, and may forget the past.
-func (p *planner) split() {
-	m := move{act: partition, cue: cue(p.IntN(4)), length: 400*ms + p.upTo(1200*ms)}
-	if p.IntN(4) == 0 {
-		m.who = p.anyone()
-	}
-	p.add(m)
-	for n := p.IntN(3) * p.IntN(2); n > 0; n-- {
-		p.add(move{act: crash, who: p.anyone(), cue: m.cue, forgets: true})
-	}
-	p.request(p.anyone(), p.at, 400*ms)
-}
-
 // simpler lists moves that may take the place of one.
 func simpler(m move) (all []move) {
 	try := func(fits bool, change func(m *move)) {
@@ -203,6 +203,9 @@ func simpler(m move) (all []move) {
 	}
 	half := (m.length / 2).Truncate(ms)
 	window := m.act >= lose && m.act <= double && half > 0
+	try(m.victims != 0, func(m *move) { m.victims = 0 })
+	try(m.requests > 1, func(m *move) { m.requests = 1 })
+	try(m.keeps || m.echoes || m.doubles, func(m *move) { m.keeps, m.echoes, m.doubles = false, false, false })
 	try(m.forgets, func(m *move) { m.forgets = false })
 	try(m.act == crash && m.share > 0, func(m *move) { m.share = 0 })
 	try(window && half > 16*ms, func(m *move) { m.length = 4 * ms })

@@ -3,7 +3,6 @@ package project
 import (
 	"encoding/json"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -44,7 +43,7 @@ func (e Exam) verdict(r *run) *judge.Result {
 		return result
 	}
 	moments := r.repeat()
-	values := regexp.MustCompile(`"x\d+"`).FindAllString(detail, -1)
+	values := requested.FindAllString(detail, -1)
 	wrong, text := r.wrongStep(moments, values, detail)
 	v.Text += text
 	if property != lockstep.Conduct {
@@ -60,8 +59,10 @@ func (e Exam) verdict(r *run) *judge.Result {
 	}
 	result.Transcript = transcript.String()
 	for _, i := range r.schedule.Interventions {
-		result.Steps = append(result.Steps, strings.Replace(clipped(i.String()), "broadcasts",
-			"gets the request", 1))
+		if i.Message != sim.Timer { // The transcript has the late timers.
+			result.Steps = append(result.Steps, strings.Replace(clipped(i.String()), "broadcasts",
+				"gets the request", 1))
+		}
 	}
 	result.Steps = slices.Compact(result.Steps)
 	if more := len(result.Steps) - mostInterventions; more > 1 {

@@ -1,0 +1,52 @@
+//go:build long || hunt
+
+package project
+
+import (
+	"paxon/internal/lockstep"
+	"paxon/sim"
+)
+
+// unsafeStudents are the words of a class whose log can break.
+func unsafeStudents() []string {
+	return []string{
+		"vote-not-stored", "term-not-stored", "votes-twice", "vote-before-fsync", "heartbeat-clears-vote",
+		"old-votes-count", "figure-8", "longest-log", "no-log-check", "leader-counts-itself-early",
+		"ack-before-fsync", "match-not-reset", "old-acks-count", "match-is-own-length", "always-truncates",
+		"no-prev-term", "old-leader-obeyed", "majority-of-three", "votes-counted-not-named", "no-dedup",
+		"commit-without-min batch=1", "no-noop",
+		"paxos promise-not-stored", "paxos ballot-without-id", "paxos old-promises-count",
+		"paxos promises-counted-not-named", "paxos adopts-last-report", "paxos adopts-first-report",
+		"paxos promise-ignored", "paxos accept-keeps-old-promise", "paxos old-accepteds-count",
+		"paxos commit-ignores-ballot",
+	}
+}
+
+func correctStudents() []string {
+	return []string{
+		"raft", "beat=100 low=1000", "batch=1 back-by-one", "eager beat=10", "paxos",
+		"paxos stores-repeats beat=100 low=1000",
+	}
+}
+
+// firstFailure plays some runs of each stage from one on, and returns the first stage that fails, or 0.
+func firstFailure(words string, from int, seed uint64, runs int) int {
+	for stage := from; stage < Stages; stage++ {
+		for n := range uint64(min(runs, stageOf(stage).runs)) {
+			processes, moves := plan(stage, seed+n)
+			d := &driver{restarts: stage >= restarting, stopped: func() bool { return false }}
+			u := lockstep.Setting{Seed: seed + n, Restarts: d.restarts}.Subject(
+				func(rig *lockstep.Rig) lockstep.Ask {
+					d.rig = rig
+					return newClass(words).ask
+				})
+			begin := sim.NewSchedule(u.Variant, sim.LevelAll, processes)
+			begin.Bound = lockstep.Bound
+			d.Session = u.Open(begin, nil)
+			if d.run(moves); !d.sound() {
+				return stage
+			}
+		}
+	}
+	return 0
+}
