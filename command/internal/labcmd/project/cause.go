@@ -23,8 +23,8 @@ func (r *run) wrongStep(moments []moment, values []string, detail string) (event
 			detail, values[0], event)
 	}
 	if w := lostWrite(moments); w != nil {
-		text += fmt.Sprintf("\n\nThe crash in event %d has lost the unfinished write %s. %s, while that write "+
-			"was unfinished.", w.crash, clipped(w.record), w.overtaken)
+		text += fmt.Sprintf("\n\nThe crash in event %d has lost the unfinished write %s. %s, while "+
+			"that write was unfinished.", w.crash, clipped(w.record), w.overtaken)
 	}
 	return event, text
 }

@@ -205,7 +205,8 @@ func simpler(m move) (all []move) {
 	window := m.act >= lose && m.act <= double && half > 0
 	try(m.victims != 0, func(m *move) { m.victims = 0 })
 	try(m.requests > 1, func(m *move) { m.requests = 1 })
-	try(m.keeps || m.echoes || m.doubles, func(m *move) { m.keeps, m.echoes, m.doubles = false, false, false })
+	try(m.keeps || m.echoes, func(m *move) { m.keeps, m.echoes = false, false })
+	try(m.doubles, func(m *move) { m.doubles = false })
 	try(m.forgets, func(m *move) { m.forgets = false })
 	try(m.act == crash && m.share > 0, func(m *move) { m.share = 0 })
 	try(window && half > 16*ms, func(m *move) { m.length = 4 * ms })

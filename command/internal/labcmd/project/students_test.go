@@ -230,7 +230,8 @@ func (r *raft) termAt(n int) int {
 }
 
 func (r *raft) save(keep int) {
-	r.store(note{Type: "State", Term: r.term, Last: r.voted, At: keep, Entries: r.log[min(keep, len(r.log)):]})
+	added := r.log[min(keep, len(r.log)):]
+	r.store(note{Type: "State", Term: r.term, Last: r.voted, At: keep, Entries: added})
 }
 
 func (r *raft) offer(values []item) {

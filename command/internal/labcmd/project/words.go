@@ -18,8 +18,8 @@ const (
 		"each slot, the value with the highest ballot among the Promises. In Raft only a candidate " +
 		"whose log is at least as up to date as the voter's gets a vote, and a follower checks the " +
 		"term of the entry before."
-	quorum = "A process may lead, or deliver a value, only when a quorum of different processes has agreed, " +
-		"in one ballot or term."
+	quorum = "A process may lead, or deliver a value, only when a quorum of different processes has " +
+		"agreed, in one ballot or term."
 	unique = "A ballot or term has at most one leader."
 	stale  = "This run has late or doubled messages. An answer counts once, and only for what it answers."
 	again  = "After a restart, a process delivers again from position 1, also if no new request comes."
