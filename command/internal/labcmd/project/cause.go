@@ -42,7 +42,7 @@ type write struct {
 // durable, so most messages do not count. A fresh write is one of this step.
 func (w *write) overtake(s lockstep.Step, event int, fresh bool) {
 	for _, l := range s.Answer.Send {
-		answers := l.To == w.asker && l.To == s.Event.From && len(s.Answer.Send) == 1
+		answers := l.To == w.asker && s.Event.From == w.asker && len(s.Answer.Send) == 1
 		if !w.answered && (answers || fresh && s.Event.Kind == lockstep.Timer && !requested.Match(l.Body)) {
 			w.answered = answers
 			w.overtaken = fmt.Sprintf("%v has sent %s in event %d", s.Process, clipped(lockstep.Text(l.Body)),
