@@ -37,6 +37,9 @@ func (p *Process) Hint(of process.ID) {
 // it in the order of the packets. Among processes that lie, the bytes do not count for the leader.
 func (p *Process) Arriving(from process.ID) {
 	p.broadcast.Arriving(from)
+	for _, part := range p.own.parts {
+		part.arriving(from)
+	}
 	if p.detector != nil {
 		p.detector.Arriving(from)
 	}

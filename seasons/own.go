@@ -45,7 +45,8 @@ type OwnPart[M any] struct {
 
 // Receiver has the methods of an OwnPart that the event loop of its process calls. All parts, timers and
 // callbacks of a process run on this one loop. Other parts of the season reach the part by Meet. At the end
-// of each iteration, the broadcast asks for the leader and proposes.
+// of each iteration, the broadcast asks for the leader and proposes. A part that has the method Arriving of
+// Process gets those calls too.
 type Receiver[M any] interface {
 	// Receive takes a message. If it returns false, an s-sent message comes again later.
 	Receive(from process.ID, m M) (accepted bool)
@@ -63,6 +64,7 @@ type receiver interface {
 	// receive reports whether the message is for this part, and whether the part accepted it.
 	receive(from process.ID, m process.Message) (own, accepted bool)
 	turner() (t Turner, is bool)
+	arriving(from process.ID)
 	Restarted(p process.ID)
 }
 
@@ -76,6 +78,12 @@ func (r receiverOf[M]) receive(from process.ID, m process.Message) (own, accepte
 func (r receiverOf[M]) turner() (t Turner, is bool) {
 	t, is = r.Receiver.(Turner)
 	return t, is
+}
+
+func (r receiverOf[M]) arriving(from process.ID) {
+	if part, listens := r.Receiver.(interface{ Arriving(from process.ID) }); listens {
+		part.Arriving(from)
+	}
 }
 
 func (o OwnPart[M]) name() string              { return o.Name }

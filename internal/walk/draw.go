@@ -58,7 +58,7 @@ func (d *drawer) setting() Setting {
 func variants() []string {
 	return []string{
 		"fall", "spring", "multi", "first-round+multi", "fall+first-round", "fall+lease+spring", "fall+hash",
-		"multi+thrifty", "multi+told",
+		"multi+thrifty", "multi+told", "chain+fall+spring",
 	}
 }
 

@@ -2,9 +2,12 @@ package walk
 
 import (
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	"paxon/internal/bandwidth"
+	"paxon/seasons"
+	"paxon/seasons/catalog"
 )
 
 const (
@@ -42,14 +45,18 @@ type meter struct {
 }
 
 // judgeBytes judges OW11 for the processes that have all writes. Each may have got an image besides, and the
-// last write again from a new leader.
+// last write again from a new leader. A variant with seasons.TwoCopies may send each write twice.
 func (o *operator) judgeBytes() {
+	copies := 1
+	if v, err := catalog.ByName(o.Variant); err == nil && slices.Contains(v.Relaxes, seasons.TwoCopies) {
+		copies = 2
+	}
 	for _, id := range o.those(o.staying(), func(h *host) bool { return o.Thin > 0 && h.proven }) {
 		_, received := o.cluster.Carried(id)
 		h, now := o.hosts[id], meter{time.Now(), int(received), o.hauled}
 		lacked, got := now.hauled-h.meter.hauled, now.received-h.meter.received
 		talk := int(now.at.Sub(h.meter.at).Seconds() * chatter * float64(len(o.hosts)))
-		if most := lacked + lacked/8 + 2*o.scaled(floodBytes) + talk; got > most {
+		if most := copies*lacked + lacked/8 + 2*o.scaled(floodBytes) + talk; got > most {
 			o.fail(Once, "%v has got %d bytes for floods of %d: expected at most %d", id, got, lacked, most)
 		}
 		h.meter = now

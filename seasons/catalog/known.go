@@ -19,7 +19,7 @@ func knownNames() map[string]knownName {
 		"thrifty": {technique: "thrifty quorums"}, "told": {technique: "acceptors tell decisions"},
 		"hash": {technique: "votes on hashes"}, "votes": {technique: "all-to-all votes"},
 		"chain": {technique: "values along a chain"},
-		"fast": {algorithm: "Fast Paxos"}, "generalized": {algorithm: "Generalized Paxos"},
+		"fast":  {algorithm: "Fast Paxos"}, "generalized": {algorithm: "Generalized Paxos"},
 		"roles": {technique: "separate roles"}, "lease": {technique: "leader lease"},
 		"cheap": {algorithm: "Cheap Paxos"}, "vertical": {algorithm: "Vertical Paxos"},
 		"grant": {algorithm: "after Mu"}, "table": {algorithm: "after Derecho"},

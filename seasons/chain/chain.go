@@ -35,7 +35,7 @@ func apply(regular seasons.Variant) seasons.Variant {
 	v.Entangled, v.Asymmetric = true, true
 	v.Relaxes = append(slices.Clip(v.Relaxes), seasons.TwoCopies) // A new chain repeats the WRITEs under way.
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
-		Name: "chain", Messages: []Message{Pass{}, Got{}, Decided{}, Behind{}}, WaitingEach: 1,
+		Name: "chain", Messages: []Message{Pass{}, Coming{}, Got{}, Decided{}, Behind{}}, WaitingEach: 1,
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
 			p := seasons.Meet[part](h)
 			p.relay = newRelay(h, net)
@@ -64,7 +64,7 @@ func apply(regular seasons.Variant) seasons.Variant {
 	}
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		p := seasons.Meet[part](h)
-		p.proposer.learners = parts.Net
+		p.proposer.learners, p.leader = parts.Net, parts.Leader.Leader
 		parts.Net, parts.Upstream = decisions{parts.Net, p.proposer}, p.relay.upstream
 		p.relay.copies, p.relay.broadcast = parts.Consensus, regular.Broadcast(h, parts)
 		return p.relay.broadcast
@@ -76,6 +76,7 @@ func apply(regular seasons.Variant) seasons.Variant {
 type part struct {
 	proposer *proposer
 	relay    *relay
+	leader   func() (process.ID, bool)
 }
 
 func (p *part) Receive(from process.ID, m Message) (accepted bool) {
@@ -86,6 +87,8 @@ func (p *part) Receive(from process.ID, m Message) (accepted bool) {
 		p.relay.onDecided(from, m)
 	case Behind:
 		p.relay.onBehind(m)
+	case Coming:
+		p.proposer.watch.moves(from)
 	case Got:
 		p.proposer.onGot(from, m)
 	}
@@ -93,7 +96,17 @@ func (p *part) Receive(from process.ID, m Message) (accepted bool) {
 }
 
 // Restarted moves a process to the end of the chain, where its catch-up holds up no other.
-func (p *part) Restarted(q process.ID) { p.proposer.avoid(q) }
+func (p *part) Restarted(q process.ID) {
+	p.proposer.down = without(p.proposer.down, q)
+	p.proposer.avoid(q)
+}
+
+// Arriving tells the leader that its bytes come, once in a patience.
+func (p *part) Arriving(from process.ID) {
+	if leader, _ := p.leader(); from == leader && p.proposer.watch.mayTell() {
+		p.relay.net.Send(from, Coming{})
+	}
+}
 
 // Turn implements seasons.Turner.
 func (p *part) Turn() {

@@ -126,6 +126,21 @@ func TestLinksPutASlowUplinkLast(t *testing.T) {
 	}
 }
 
+// Each first hop is late here, until the leader has found that its own uplink is slow.
+func TestThinLinksAreNoFault(t *testing.T) {
+	for _, n := range []int{3, 5} {
+		setting{variant: chained, processes: n, size: 16 << 10, flight: 1}.run(t, func(c *cluster) {
+			for _, p := range c.Running() {
+				c.Limit(p, 256_000, 256_000)
+			}
+			pass(6 * time.Second)
+			f := c.measure(12 * time.Second)
+			t.Logf("%d processes: the leader sends %.2f bytes for each delivered one", n, f.copies)
+			assert.Less(t, f.copies, 2.0) // Heartbeats count too. Direct WRITEs would make it n or more.
+		})
+	}
+}
+
 func TestLinksCostEachHopOfTheQuorum(t *testing.T) {
 	for _, n := range []int{3, 5} {
 		for _, size := range []int{128, 64 << 10} {

@@ -18,6 +18,9 @@ func TestRandomRunsHaveEachMessage(t *testing.T) {
 	seen := map[string]bool{}
 	for seed := range uint64(10) {
 		c := sim.DefaultConfig(seasontest.Variant(t, chained), 4)
+		if seed < 2 {
+			c.Links = sim.ThinLinks
+		}
 		r := sim.Run(c, seed, sim.TraceTo(func(e sim.TraceEvent) {
 			if e.Event == "send" && e.From != e.To {
 				seen[traced.Name(e.Text)] = true
@@ -25,7 +28,7 @@ func TestRandomRunsHaveEachMessage(t *testing.T) {
 		}))
 		require.Nil(t, r.Violation, "seed %d", seed)
 	}
-	for _, name := range []string{"PASS", "GOT", "DECIDED", "BEHIND"} {
+	for _, name := range []string{"PASS", "COMING", "GOT", "DECIDED", "BEHIND"} {
 		assert.True(t, seen[name], name)
 	}
 }

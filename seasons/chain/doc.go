@@ -12,6 +12,7 @@
 // Messages:
 //
 //	PASS      process → the next in the route   a WRITE and the rest of its route; s-sent
+//	COMING    follower → leader                 bytes of the leader arrive, so its link is slow at worst
 //	GOT       follower → leader                 the WRITE has come so far; it need not be durable
 //	DECIDED   process → the next in the route   a DECISION by reference, which must not overtake its value
 //	BEHIND    leader → follower                 its predecessor in a new chain
@@ -22,6 +23,9 @@
 //  2. Only the first lateness of a hop moves one of its ends to the end of the chain. So reordering ends.
 //  3. The processes behind that hop get their WRITEs along the new chain.
 //  4. A WRITE that no chain brings to a quorum goes directly.
+//
+// A late first hop may show the leader's own uplink. The leader believes that once too many followers are
+// slow for a quorum without them. The limit then grows for as long as bytes arrive.
 //
 // A suspected or restarted follower moves to the end at once. A follower that is behind catches up from the
 // process before it, which spares the uplink of the leader.

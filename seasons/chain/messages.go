@@ -8,7 +8,7 @@ import (
 	"paxon/seasons"
 )
 
-// Message is a message of the season: Pass, Got, Decided or Behind.
+// Message is a message of the season: Pass, Coming, Got, Decided or Behind.
 type Message interface {
 	register.Bounded
 	ofChain()
@@ -21,6 +21,9 @@ type Pass struct {
 	Write register.Write
 	Again uint64 // So many routes of this WRITE have preceded this one.
 }
+
+// Coming is COMING: a part of a long packet of the leader has reached the sender.
+type Coming struct{}
 
 // Got is GOT: the registers of the sender have taken the WRITE of a PASS.
 type Got struct {
@@ -44,6 +47,7 @@ type Behind struct {
 
 func (Behind) ofChain()  {}
 func (Pass) ofChain()    {}
+func (Coming) ofChain()  {}
 func (Got) ofChain()     {}
 func (Decided) ofChain() {}
 
@@ -61,6 +65,11 @@ func (m Decided) Bound() (register.Instance, uint64) { return m.Instance, m.Roun
 
 // Bound implements register.Bounded.
 func (m Behind) Bound() (register.Instance, uint64) { return m.Instance, 0 }
+
+// Bound implements register.Bounded.
+func (Coming) Bound() (register.Instance, uint64) { return 0, 0 }
+
+func (Coming) String() string { return "COMING" }
 
 func (m Behind) String() string { return fmt.Sprintf("BEHIND(L%d,%v)", m.Instance, m.Of) }
 
@@ -86,6 +95,7 @@ func init() {
 	seasons.Show([]process.Wording{
 		{Names: "PASS", Like: "WRITE", Meaning: "A WRITE of the leader. The receiver passes it on."},
 		{Names: "BEHIND", Label: "{name}", Meaning: "The receiver has a new place in the chain."},
+		{Names: "COMING", Label: "{name}", Meaning: "A long message of the leader is still arriving."},
 		{Names: "GOT", Label: "{name}", Meaning: "The WRITE has come so far along the chain."},
 		{Names: "DECIDED", Like: "DECISION", Label: "{name}", Meaning: "The decision follows its value."},
 	})

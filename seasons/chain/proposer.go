@@ -21,8 +21,9 @@ type proposer struct {
 	config   register.Config
 	watch    *watch
 
-	short int               // A value of fewer bytes may go directly.
-	until register.Instance // Below this instance, short values take the chain too.
+	short  int               // A value of fewer bytes may go directly.
+	until  register.Instance // Below this instance, short values take the chain too.
+	newest register.Instance // That of the last WRITE that has taken the chain.
 
 	order     order
 	announced []process.ID // The chain that the others were told.
@@ -68,7 +69,7 @@ func (p *proposer) SSend(to process.ID, m register.Message) retransmit.Ticket {
 	if f == nil {
 		p.followSuspicions()
 		f = &flight{write: w}
-		p.flights = append(p.flights, f)
+		p.flights, p.newest = append(p.flights, f), w.Instance
 		p.send(f)
 	}
 	if slices.Contains(f.has, to) { // It has restarted, and may have lost the WRITE.
@@ -94,7 +95,9 @@ func (p *proposer) chains(w register.Write) bool {
 // send sends a WRITE along the present chain, to the processes that lack it.
 func (p *proposer) send(f *flight) {
 	chain := p.chain(f.write.Instance)
-	p.announce(chain)
+	if !slices.Equal(chain, p.announced) {
+		p.announce(chain)
+	}
 	f.route = without(chain, f.has...)
 	f.reached, f.awaited, f.since = 0, len(without(f.route, p.down...)), p.watch.now()
 	f.took = 0
@@ -108,13 +111,10 @@ func (p *proposer) send(f *flight) {
 // announce tells each process of a new chain its predecessor. The first PASS may take long to come, and the
 // process would meanwhile pull it from the former one.
 func (p *proposer) announce(chain []process.ID) {
-	if slices.Equal(chain, p.announced) {
-		return
-	}
 	p.announced = chain
-	before, newest := p.Self(), p.flights[len(p.flights)-1].write.Instance
+	before := p.Self()
 	for _, q := range chain {
-		p.relay.net.Send(q, Behind{before, newest})
+		p.relay.net.Send(q, Behind{before, p.newest})
 		before = q
 	}
 }
@@ -176,7 +176,9 @@ func (p *proposer) followSuspicions() {
 func (p *proposer) avoid(q process.ID) {
 	p.order.note(hop{p.Self(), q})
 	p.order.demote(q)
-	p.announced = nil
+	if p.announced != nil { // A process that has restarted is about to choose the source of its catch-up.
+		p.announce(p.chain(p.newest))
+	}
 	p.bypass(func(h hop) bool { return h.from == q || h.to == q }, q)
 }
 

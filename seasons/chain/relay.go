@@ -41,6 +41,9 @@ func newRelay(h seasons.Host, net retransmit.Net[Message]) *relay {
 
 // onPass rejects what the registers reject. So a process that is far behind passes nothing on, and is late.
 func (r *relay) onPass(from process.ID, m Pass) (accepted bool) {
+	if m.Again > 0 { // Its route leaves out those that have the WRITE, so it does not show the chain.
+		from = r.before.Value
+	}
 	r.came(from, m.Write.Instance)
 	if !r.linked(m.From) || !r.copies.Receive(m.From, m.Write) {
 		return false

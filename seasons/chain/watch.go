@@ -18,7 +18,8 @@ const (
 	slack = 3
 	// ticks is how often the flights are checked within a patience.
 	ticks = 4
-	// The first hop may take so long for a KiB before any measurement, and at most. That is 6 and 1 Mbit/s.
+	// The first hop may take so long for a KiB before any measurement, and at most while no bytes arrive.
+	// That is 6 and 1 Mbit/s.
 	firstKiB, longestKiB = 1400 * time.Microsecond, 8 * time.Millisecond
 )
 
@@ -39,6 +40,10 @@ type watch struct {
 	passed time.Duration // When it has passed its last WRITE.
 	busy   time.Duration // For so long it has carried the bytes of the present measurement.
 	bytes  int
+	slow   []process.ID // These were late as the first follower while bytes arrived.
+
+	moved process.Derived[map[process.ID]time.Duration] // The last COMING or GOT of each process.
+	quiet process.Derived[bool]                         // This process has just sent a COMING.
 }
 
 func newWatch(h seasons.Host) *watch {
@@ -47,7 +52,7 @@ func newWatch(h seasons.Host) *watch {
 		clock: h.Clock, patience: max(o.Timeout/3, leastPatience), interval: o.Interval,
 		free: map[hop]time.Duration{}, perKiB: firstKiB,
 	}
-	w.heard.Value = map[process.ID]time.Duration{}
+	w.heard.Value, w.moved.Value = map[process.ID]time.Duration{}, map[process.ID]time.Duration{}
 	return w
 }
 
@@ -59,6 +64,18 @@ func (w *watch) now() time.Duration {
 }
 
 func (w *watch) hear(q process.ID) { w.heard.Value[q] = w.now() }
+
+func (w *watch) moves(q process.ID) { w.moved.Value[q] = w.now() }
+
+// mayTell reports whether a COMING is due.
+func (w *watch) mayTell() bool {
+	if w.quiet.Value {
+		return false
+	}
+	w.quiet.Value = true
+	w.clock.After(w.patience, func() { w.quiet.Value = false })
+	return true
+}
 
 // silent reports whether a heartbeat of a process is missing. Ω would suspect it only later.
 func (w *watch) silent(q process.ID) bool {
@@ -83,7 +100,12 @@ func (w *watch) measure(f *flight, now time.Duration) {
 	}
 	f.took, w.passed = now-max(f.since, w.passed), now
 	if w.busy, w.bytes = w.busy+f.took, w.bytes+len(f.write.Value); w.busy >= slack*w.patience {
-		w.perKiB = min(w.perKiB, 1+slack*w.busy<<10/time.Duration(w.bytes+1))
+		if limit := 1 + slack*w.busy<<10/time.Duration(w.bytes+1); limit < w.perKiB {
+			if w.perKiB > 2*limit { // A faster link may show other followers as slow.
+				w.slow = nil
+			}
+			w.perKiB = limit
+		}
 		w.busy, w.bytes = 0, 0
 	}
 }
@@ -91,7 +113,7 @@ func (w *watch) measure(f *flight, now time.Duration) {
 // onGot moves a flight over the hops that it has passed. GOTs may overtake each other.
 func (p *proposer) onGot(from process.ID, m Got) {
 	f, w, now := p.find(m.Instance, m.Round), p.watch, p.watch.now()
-	if f == nil {
+	if w.moves(from); f == nil {
 		return
 	}
 	if !slices.Contains(f.has, from) {
@@ -137,7 +159,7 @@ func (p *proposer) tick() {
 			}
 		} else if h := p.hopTo(f, f.reached); !slices.Contains(judged, h) {
 			judged = append(judged, h)
-			if now > w.due(f, h)+w.patience && !p.excuses(h) {
+			if now > w.due(f, h)+w.patience && !p.excuses(f, h) {
 				p.onLate(h)
 			}
 		}
@@ -151,12 +173,18 @@ func (p *proposer) tick() {
 }
 
 // excuses doubles the limit of a late first hop, because the own uplink may be slow. It reports whether the
-// hop stays in use. That is so if the proposer has tried another chain already.
-func (p *proposer) excuses(h hop) bool {
+// hop stays in use. That is so if the proposer has tried other chains already.
+func (p *proposer) excuses(f *flight, h hop) bool {
 	w := p.watch
-	if h.from != p.Self() || w.perKiB == longestKiB {
+	last, told := w.moved.Value[h.to]
+	arrives := told && w.now()-last < slack*w.patience
+	if h.from != p.Self() || !arrives && w.perKiB >= longestKiB {
 		return false
 	}
-	w.perKiB, w.free[h] = min(2*w.perKiB, longestKiB), w.passed
-	return p.order.knows(h)
+	w.perKiB, w.free[h] = 2*w.perKiB, w.passed
+	if arrives {
+		w.slow = append(without(w.slow, h.to), h.to)
+	}
+	spare := (len(p.config.Members(f.write.Instance)) - 1) / 2 // A majority can do without so many.
+	return p.order.knows(h) || arrives && len(w.slow) > spare
 }
