@@ -46,6 +46,10 @@ func (o *order) knows(h hop) bool {
 	return slices.ContainsFunc(o.faults, func(f fault) bool { return f.hop == h })
 }
 
+func (o *order) forget(h hop) {
+	o.faults = slices.DeleteFunc(o.faults, func(f fault) bool { return f.hop == h })
+}
+
 // credit hears that a WRITE has reached a process in time.
 func (o *order) credit(q process.ID) {
 	for i := range o.faults {

@@ -160,13 +160,17 @@ func (p *proposer) confirm(to process.ID, f *flight) {
 	}
 }
 
-// followSuspicions avoids each process that Ω has begun to suspect.
+// followSuspicions avoids each process that Ω has begun to suspect. One that returns has to catch up, so it
+// stays at the end.
 func (p *proposer) followSuspicions() {
-	p.down = slices.DeleteFunc(p.down, func(q process.ID) bool { return !p.relay.suspects(q) })
 	for _, q := range p.All() {
-		if q != p.Self() && !slices.Contains(p.down, q) && p.relay.suspects(q) {
+		switch was, is := slices.Contains(p.down, q), q != p.Self() && p.relay.suspects(q); {
+		case is && !was:
 			p.down = append(p.down, q)
 			p.avoid(q)
+		case was && !is:
+			p.down = without(p.down, q)
+			p.order.demote(q)
 		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 const (
 	// leastPatience outlasts the usual pauses of a process.
-	leastPatience = 100 * time.Millisecond
+	leastPatience = 30 * time.Millisecond
 	// slack is the factor of these limits. It lets a link carry two streams, such as a chain and a catch-up.
 	slack = 3
 	// ticks is how often the flights are checked within a patience.
@@ -181,10 +181,13 @@ func (p *proposer) excuses(f *flight, h hop) bool {
 	if h.from != p.Self() || !arrives && w.perKiB >= longestKiB {
 		return false
 	}
-	w.perKiB, w.free[h] = 2*w.perKiB, w.passed
-	if arrives {
-		w.slow = append(without(w.slow, h.to), h.to)
+	if w.perKiB, w.free[h] = 2*w.perKiB, w.passed; !arrives {
+		return p.order.knows(h)
 	}
-	spare := (len(p.config.Members(f.write.Instance)) - 1) / 2 // A majority can do without so many.
-	return p.order.knows(h) || arrives && len(w.slow) > spare
+	w.slow = append(without(w.slow, h.to), h.to)
+	if members := p.config.Members(f.write.Instance); len(without(members, w.slow...)) <= len(members)/2 {
+		return true // Each majority has a slow follower.
+	}
+	p.order.forget(h) // So this lateness is news.
+	return false
 }
