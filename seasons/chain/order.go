@@ -60,6 +60,15 @@ func (o *order) credit(q process.ID) {
 	o.faults = slices.DeleteFunc(o.faults, func(f fault) bool { return f.timely == forgiving })
 }
 
+// acquit gives their places back to the processes that were demoted for their hops to a culprit.
+func (o *order) acquit(culprit process.ID) {
+	for _, f := range o.faults {
+		if f.to == culprit && !slices.ContainsFunc(o.faults, func(g fault) bool { return g.to == f.from }) {
+			o.demoted = without(o.demoted, f.from)
+		}
+	}
+}
+
 // doubts reports whether the receiver of a hop has also been late with another sender.
 func (o *order) doubts(h hop) bool {
 	return slices.ContainsFunc(o.faults, func(f fault) bool { return f.to == h.to && f.from != h.from })

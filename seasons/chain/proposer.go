@@ -194,6 +194,7 @@ func (p *proposer) onLate(late hop) {
 		culprit = late.from
 		if late.from == p.Self() || p.order.doubts(late) || p.watch.silent(late.to) {
 			culprit = late.to
+			p.order.acquit(late.to)
 		}
 		p.order.demote(culprit)
 	}

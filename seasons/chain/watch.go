@@ -181,13 +181,13 @@ func (p *proposer) excuses(f *flight, h hop) bool {
 	if h.from != p.Self() || !arrives && w.perKiB >= longestKiB {
 		return false
 	}
-	if w.perKiB, w.free[h] = 2*w.perKiB, w.passed; !arrives {
-		return p.order.knows(h)
+	if arrives {
+		w.slow = append(without(w.slow, h.to), h.to)
+		if members := p.config.Members(f.write.Instance); len(without(members, w.slow...)) > len(members)/2 {
+			p.order.forget(h) // A majority may be faster, so this lateness is news.
+			return false
+		}
 	}
-	w.slow = append(without(w.slow, h.to), h.to)
-	if members := p.config.Members(f.write.Instance); len(without(members, w.slow...)) <= len(members)/2 {
-		return true // Each majority has a slow follower.
-	}
-	p.order.forget(h) // So this lateness is news.
-	return false
+	w.perKiB, w.free[h] = 2*w.perKiB, w.passed
+	return arrives || p.order.knows(h)
 }
