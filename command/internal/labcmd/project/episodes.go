@@ -27,7 +27,9 @@ func (p *planner) episodes(stage int, outage bool) {
 	}
 	for p.requests = 1; p.requests < 38; { // The driver makes the first one. An episode has at most ten.
 		d.show(p.anyone(), noCue, scene{with: d.all, free: true, clears: true})
-		switch n := p.IntN(8); {
+		switch n := p.IntN(12); {
+		case n >= 8:
+			[]func(){d.overwrite, d.hole, d.stall, d.rerun}[n-8]()
 		case n == 0:
 			d.retry()
 		case n < 4 && p.processes == 3 || n == 1 && p.oneIn(2):
@@ -84,10 +86,7 @@ func (d director) victim(g group) group {
 
 // duel has two processes lead at once. Their quorums share one process, which hears them in turns.
 func (d director) duel() {
-	between := d.anyone()
-	a := d.one(d.all &^ only(between))
-	ours := d.fill(only(a)|only(between), d.majority, 0)
-	b, theirs := d.one(d.all&^ours), d.all&^ours|only(between)
+	a, b, between, ours, theirs := d.sides()
 	lags, victim := d.oneIn(3), d.victim(only(between))
 	switch {
 	case lags: // The process in between lacks an entry.

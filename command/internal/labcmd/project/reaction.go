@@ -111,7 +111,9 @@ func (r *reaction) over(m move, rig *lockstep.Rig) (over bool) {
 }
 
 // exhausted says whether the program has had its chance.
-func (r *reaction) exhausted(m move) bool { return r.beats > 1 || r.bids > 2 && m.cue != noCue }
+func (r *reaction) exhausted(m move) bool {
+	return r.beats > 1 || r.bids > 2 && m.cue != noCue || r.bids > 5
+}
 
 func sendsTo(s lockstep.Step, p process.ID) bool {
 	return slices.ContainsFunc(s.Answer.Send, func(l lockstep.Letter) bool { return l.To == p })

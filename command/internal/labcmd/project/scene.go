@@ -24,6 +24,7 @@ type scene struct {
 	with     group
 	requests int   // For move.who. One that it still has counts.
 	victims  group // Their writes finish only when nothing else is under way. They restart after the scene.
+	stalled  group // Their writes do not finish.
 
 	cuts    bool // The links out of the group are cut. Otherwise their messages are lost one by one.
 	free    bool // The timers of all processes run.
@@ -114,7 +115,8 @@ func (s *playing) parted(from, to process.ID) bool {
 }
 
 func (s *playing) pauses(c sim.Coming) bool {
-	return c.Source == sim.OfClock && !s.free && c.To != s.who
+	return c.Source == sim.OfClock && !s.free && c.To != s.who ||
+		c.Source == sim.OfDisk && s.stalled.has(c.To)
 }
 
 // advance decides the fate of the next event. It returns false if the process has been silent for too long.

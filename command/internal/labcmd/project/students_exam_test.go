@@ -14,11 +14,13 @@ func unsafeStudents() []string {
 		"old-votes-count", "figure-8", "longest-log", "no-log-check", "leader-counts-itself-early",
 		"ack-before-fsync", "match-not-reset", "old-acks-count", "match-is-own-length", "always-truncates",
 		"no-prev-term", "old-leader-obeyed", "majority-of-three", "votes-counted-not-named", "no-dedup",
-		"commit-without-min batch=1", "no-noop",
+		"commit-without-min batch=1", "no-noop", "replay-keeps-tail", "repeat-acked-at-once",
+		"votes-not-cleared", "term-stamped-late", "ack-does-not-depose", "first-entry-compared",
 		"paxos promise-not-stored", "paxos ballot-without-id", "paxos old-promises-count",
 		"paxos promises-counted-not-named", "paxos adopts-last-report", "paxos adopts-first-report",
 		"paxos promise-ignored", "paxos accept-keeps-old-promise", "paxos old-accepteds-count",
-		"paxos commit-ignores-ballot",
+		"paxos commit-ignores-ballot", "paxos same-value-keeps-ballot", "paxos takeover-stops-at-gap",
+		"paxos catch-up-from-accepted", "paxos prepare-before-fsync",
 	}
 }
 

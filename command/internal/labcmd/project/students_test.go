@@ -151,8 +151,8 @@ func (s *student) ring(name string) {
 		}
 		s.forward(s.mine)
 	} else if s.wait(); s.role != leading {
-		s.role, s.leader = campaigning, 0
 		s.campaign()
+		s.role, s.leader = campaigning, 0
 	}
 }
 
@@ -212,7 +212,11 @@ type raft struct {
 
 func (r *raft) start(records []note) {
 	for _, m := range records {
+		old := r.log
 		r.term, r.voted, r.log = m.Term, m.Last, append(r.log[:min(m.At, len(r.log))], m.Entries...)
+		if r.on["replay-keeps-tail"] && len(old) > len(r.log) {
+			r.log = old
+		}
 	}
 	if r.on["vote-not-stored"] {
 		r.voted = 0
@@ -220,6 +224,15 @@ func (r *raft) start(records []note) {
 	if r.on["term-not-stored"] {
 		r.term, r.voted = r.termAt(len(r.log)), 0
 	}
+}
+
+func (r *raft) tell(to int, m note, mistake string) {
+	r.durable(mistake, func() {
+		if r.on["term-stamped-late"] {
+			m.Term = r.term
+		}
+		r.send(to, m)
+	})
 }
 
 func (r *raft) termAt(n int) int {
@@ -281,7 +294,9 @@ func (r *raft) apply(n int) {
 
 func (r *raft) campaign() {
 	n := len(r.log)
-	r.term, r.voted, r.votes = r.term+1, r.id, []int{r.id}
+	if r.term, r.voted = r.term+1, r.id; r.role != campaigning || !r.on["votes-not-cleared"] {
+		r.votes = []int{r.id}
+	}
 	r.save(n)
 	r.others(func(p int) {
 		r.tell(p, note{Type: "RequestVote", Term: r.term, At: n, Last: r.termAt(n)}, "vote-before-fsync")
@@ -291,7 +306,10 @@ func (r *raft) campaign() {
 func (r *raft) receive(p int, m note) {
 	n := len(r.log)
 	if m.Term > r.term {
-		r.term, r.voted, r.role, r.leader = m.Term, 0, following, 0
+		if r.role != leading || m.Type != "Ack" || !r.on["ack-does-not-depose"] {
+			r.role = following
+		}
+		r.term, r.voted, r.leader = m.Term, 0, 0
 		r.save(n)
 	}
 	switch current := m.Term == r.term; {
@@ -360,14 +378,22 @@ func (r *raft) follow(p int, m note) {
 	if r.on["always-truncates"] {
 		same = slices.Equal(r.log[at:], m.Entries)
 	}
-	if !same {
+	hasty := "ack-before-fsync"
+	switch n := len(r.log); {
+	case same && !r.on[hasty]:
+		hasty = "repeat-acked-at-once"
+	case same:
+	case r.on["first-entry-compared"] && at < n && r.log[at].Term == m.Entries[0].Term:
+		r.log = append(r.log, m.Entries[min(n-at, len(m.Entries)):]...)
+		r.save(n)
+	default:
 		r.log = append(r.log[:at], m.Entries...)
 		r.save(m.At)
 	}
 	if r.apply(min(m.Commit, end)); r.on["commit-without-min"] {
 		r.apply(m.Commit)
 	}
-	r.tell(p, note{Type: "Ack", Term: r.term, OK: true, At: end}, "ack-before-fsync")
+	r.tell(p, note{Type: "Ack", Term: r.term, OK: true, At: end}, hasty)
 }
 
 func (r *raft) acknowledged(p int, m note) {
@@ -449,7 +475,7 @@ func (x *paxos) campaign() {
 	x.seen, x.promised, x.promises, x.best, x.free = x.ballot, x.ballot, nil, map[int]item{}, x.upto
 	x.store(note{Type: "Promise", Term: x.ballot})
 	for p := 1; p <= x.n; p++ {
-		x.tell(p, note{Type: "Prepare", Term: x.ballot, At: x.upto}, "")
+		x.tell(p, note{Type: "Prepare", Term: x.ballot, At: x.upto}, "prepare-before-fsync")
 	}
 }
 
@@ -483,7 +509,9 @@ func (x *paxos) receive(p int, m note) {
 		if !x.on["accept-keeps-old-promise"] {
 			x.promised = max(x.promised, m.Term)
 		}
-		if x.accepted[m.At] != m.Entries[0] || x.on["stores-repeats"] {
+		old, is := x.accepted[m.At]
+		known := is && old.Value == m.Entries[0].Value && x.on["same-value-keeps-ballot"]
+		if old != m.Entries[0] && !known || x.on["stores-repeats"] {
 			x.accepted[m.At] = m.Entries[0]
 			x.store(m)
 		}
@@ -505,7 +533,11 @@ func (x *paxos) receive(p int, m note) {
 			x.send(p, note{Type: "Missing", At: x.upto})
 		}
 	case m.Type == "Missing":
-		x.send(p, note{Type: "Chosen", Entries: within(x.chosen, m.At, x.upto)})
+		log := maps.Clone(x.chosen)
+		if x.on["catch-up-from-accepted"] {
+			maps.Copy(log, x.accepted)
+		}
+		x.send(p, note{Type: "Chosen", Entries: within(log, m.At, x.upto)})
 	case m.Type == "Chosen":
 		x.learn(m.Entries)
 	}
@@ -524,6 +556,9 @@ func (x *paxos) count(p int, m note) {
 	if len(x.promises) >= x.majority {
 		x.role, x.proposed, x.acks = leading, nil, map[int][]int{}
 		for _, e := range within(x.best, x.free, 1<<30) {
+			if x.free < e.Slot && x.on["takeover-stops-at-gap"] {
+				break
+			}
 			for x.free <= e.Slot {
 				x.propose(x.best[x.free].Value)
 			}
