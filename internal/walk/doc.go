@@ -23,7 +23,8 @@
 //	OW8 Able       no process votes that cannot run the machine
 //	OW9 Terms      no two jobs get one fencing number; while a majority serves, a job's commands are applied
 //	OW10 Moves     on thin links, a long write is answered in about the time that its bytes need
-//	OW11 Once      on thin links, a process gets little more than the bytes that it lacks
+//	OW11 Once      on thin links, a process gets little more than the bytes that it lacks, or twice these
+//	               with a variant that has seasons.TwoCopies
 //	OW12 Unhindered  a healthy quorum waits for nobody: during a procedure it answers each write in a time
 //	               that no backlog prolongs, and it removes a dead member although its link is full
 //	OW14 Named     a process names a damaged file in its status; a damaged snapshot stays until the replica

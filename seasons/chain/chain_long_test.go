@@ -16,11 +16,23 @@ import (
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/seasons/internal/seasontest"
+	"paxon/sim"
 )
 
 // The tests of links print the figures of docs/family.md. Their times are virtual.
 
 func TestSuites(t *testing.T) { seasontest.Conforms(t, "chain+fall", 3) }
+
+// In these runs a straggler was ahead of a healthy follower, or a healthy one got the blame for it.
+func TestAHealthyQuorumWaitsForNoStraggler(t *testing.T) {
+	for n, seeds := range map[int][]uint64{3: {278, 305, 320, 419}, 5: {136, 586}} {
+		c := sim.UsualConfig(seasontest.Variant(t, chained), n)
+		c.Links = sim.UnevenLinks
+		for _, seed := range seeds {
+			assert.Nil(t, sim.Run(c, seed, nil).Violation, "%d processes, seed %d", n, seed)
+		}
+	}
+}
 
 func TestLinksAreFull(t *testing.T) {
 	for _, n := range []int{3, 5, 7} {

@@ -19,7 +19,8 @@
 //
 // A hop is the link between two neighbours of a route. One rule covers silent, cut and slow followers:
 //
-//  1. A hop is late if it takes three times as long as the leader's for the same values, and 100 ms more.
+//  1. A hop is late if it takes three times as long as the leader's for the same values, and a patience
+//     more. The patience is a third of the time-out of Ω.
 //  2. Only the first lateness of a hop moves one of its ends to the end of the chain. So reordering ends.
 //  3. The processes behind that hop get their WRITEs along the new chain.
 //  4. A WRITE that no chain brings to a quorum goes directly.

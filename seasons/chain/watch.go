@@ -12,7 +12,7 @@ import (
 // long as the first hop takes, or has taken at its best. So the limits suit any bandwidth.
 
 const (
-	// leastPatience outlasts the usual pauses of a process.
+	// leastPatience outlasts a turn of the scheduler, where the time-out of Ω is short.
 	leastPatience = 30 * time.Millisecond
 	// slack is the factor of these limits. It lets a link carry two streams, such as a chain and a catch-up.
 	slack = 3
