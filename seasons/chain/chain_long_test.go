@@ -140,8 +140,12 @@ func TestLinksPutASlowUplinkLast(t *testing.T) {
 
 // Each first hop is late here, until the leader has found that its own uplink is slow.
 func TestThinLinksAreNoFault(t *testing.T) {
-	for _, n := range []int{3, 5} {
+	for i, n := range []int{3, 5, 3} {
+		down := i == 2
 		setting{variant: chained, processes: n, size: 16 << 10, flight: 1}.run(t, func(c *cluster) {
+			if down {
+				c.Kill(2) // No other majority is left to try.
+			}
 			for _, p := range c.Running() {
 				c.Limit(p, 256_000, 256_000)
 			}

@@ -183,7 +183,8 @@ func (p *proposer) excuses(f *flight, h hop) bool {
 	}
 	if arrives {
 		w.slow = append(without(w.slow, h.to), h.to)
-		if members := p.config.Members(f.write.Instance); len(without(members, w.slow...)) > len(members)/2 {
+		members := p.config.Members(f.write.Instance)
+		if len(without(members, slices.Concat(w.slow, p.down)...)) > len(members)/2 {
 			p.order.forget(h) // A majority may be faster, so this lateness is news.
 			return false
 		}
