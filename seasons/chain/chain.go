@@ -64,7 +64,7 @@ func apply(regular seasons.Variant) seasons.Variant {
 	}
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		p := seasons.Meet[part](h)
-		p.proposer.learners, p.leader = parts.Net, parts.Leader.Leader
+		p.proposer.learners, p.relay.leader = parts.Net, parts.Leader.Leader
 		parts.Net, parts.Upstream = decisions{parts.Net, p.proposer}, p.relay.upstream
 		p.relay.copies, p.relay.broadcast = parts.Consensus, regular.Broadcast(h, parts)
 		return p.relay.broadcast
@@ -76,7 +76,6 @@ func apply(regular seasons.Variant) seasons.Variant {
 type part struct {
 	proposer *proposer
 	relay    *relay
-	leader   func() (process.ID, bool)
 }
 
 func (p *part) Receive(from process.ID, m Message) (accepted bool) {
@@ -103,7 +102,7 @@ func (p *part) Restarted(q process.ID) {
 
 // Arriving tells the leader that its bytes come, once in a patience.
 func (p *part) Arriving(from process.ID) {
-	if leader, _ := p.leader(); from == leader && p.proposer.watch.mayTell() {
+	if leader, _ := p.relay.leader(); from == leader && p.proposer.watch.mayTell() {
 		p.relay.net.Send(from, Coming{})
 	}
 }

@@ -138,6 +138,18 @@ func TestLinksPutASlowUplinkLast(t *testing.T) {
 	}
 }
 
+func TestLinksPutSlowDownlinksLast(t *testing.T) {
+	setting{variant: chained, processes: 5, size: 32 << 10, flight: 16}.run(t, func(c *cluster) {
+		c.Limit(4, 8*link, 8*link/100)
+		c.Limit(5, 8*link, 8*link/100)
+		pass(5 * time.Second)
+		f := c.measure(2 * time.Second)
+		t.Logf("%.2f links at the leader, which sends %.2f bytes for each delivered one", f.rate, f.copies)
+		assert.Greater(t, f.rate, 0.5)
+		assert.Less(t, f.copies, 1.5)
+	})
+}
+
 // Each first hop is late here, until the leader has found that its own uplink is slow.
 func TestThinLinksAreNoFault(t *testing.T) {
 	for i, n := range []int{3, 5, 3} {

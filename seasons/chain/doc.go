@@ -25,8 +25,8 @@
 //  3. The processes behind that hop get their WRITEs along the new chain.
 //  4. A WRITE that no chain brings to a quorum goes directly.
 //
-// A late first hop may show the leader's own uplink. The leader believes that once too many followers are
-// slow for a quorum without them. The limit then grows for as long as bytes arrive.
+// A late first hop that carries bytes may show the leader's own uplink. The leader tries followers that were
+// not slow yet, until too many are slow for a quorum without them. The limit then grows while bytes arrive.
 //
 // A suspected or restarted follower moves to the end at once. A follower that is behind catches up from the
 // process before it, which spares the uplink of the leader.

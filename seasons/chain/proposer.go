@@ -180,7 +180,9 @@ func (p *proposer) followSuspicions() {
 func (p *proposer) avoid(q process.ID) {
 	p.order.note(hop{p.Self(), q})
 	p.order.demote(q)
-	if p.announced != nil { // A process that has restarted is about to choose the source of its catch-up.
+	if leader, _ := p.relay.leader(); leader != p.Self() {
+		p.announced = nil
+	} else if p.announced != nil { // A process that has restarted is about to choose its source.
 		p.announce(p.chain(p.newest))
 	}
 	p.bypass(func(h hop) bool { return h.from == q || h.to == q }, q)

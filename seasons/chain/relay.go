@@ -15,6 +15,7 @@ type relay struct {
 	net      retransmit.Net[Message]
 	linked   func(q process.ID) bool
 	suspects func(q process.ID) bool
+	leader   func() (process.ID, bool) // It names none where a suite builds the registers alone.
 	// copies take a passed WRITE, like one from the links.
 	copies interface {
 		Receive(from process.ID, m register.Message) (accepted bool)
@@ -36,7 +37,10 @@ type passed struct {
 }
 
 func newRelay(h seasons.Host, net retransmit.Net[Message]) *relay {
-	return &relay{net: net, linked: h.Linked, suspects: h.Suspects, most: int(h.Options.Limits.Ahead)}
+	return &relay{
+		net: net, linked: h.Linked, suspects: h.Suspects, most: int(h.Options.Limits.Ahead),
+		leader: func() (process.ID, bool) { return 0, false },
+	}
 }
 
 // onPass rejects what the registers reject. So a process that is far behind passes nothing on, and is late.

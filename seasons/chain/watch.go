@@ -65,7 +65,12 @@ func (w *watch) now() time.Duration {
 
 func (w *watch) hear(q process.ID) { w.heard.Value[q] = w.now() }
 
-func (w *watch) moves(q process.ID) { w.moved.Value[q] = w.now() }
+// moves notes that bytes reach a process. The clock of a search tells no time, so its states have none.
+func (w *watch) moves(q process.ID) {
+	if clock, tells := w.clock.(process.Monotonic); tells {
+		w.moved.Value[q] = clock.Now()
+	}
+}
 
 // mayTell reports whether a COMING is due.
 func (w *watch) mayTell() bool {
@@ -184,8 +189,10 @@ func (p *proposer) excuses(f *flight, h hop) bool {
 	if arrives {
 		w.slow = append(without(w.slow, h.to), h.to)
 		members := p.config.Members(f.write.Instance)
-		if len(without(members, slices.Concat(w.slow, p.down)...)) > len(members)/2 {
-			p.order.forget(h) // A majority may be faster, so this lateness is news.
+		if others := without(members, slices.Concat(w.slow, p.down)...); len(others) > len(members)/2 {
+			if len(without(f.route, others...)) < len(f.route) {
+				p.order.forget(h) // One of the route may be faster, so this lateness is news.
+			}
 			return false
 		}
 	}
