@@ -204,6 +204,7 @@ func simpler(m move) (all []move) {
 	half := (m.length / 2).Truncate(ms)
 	window := m.act >= lose && m.act <= double && half > 0
 	try(m.victims != 0, func(m *move) { m.victims = 0 })
+	try(m.stalled != 0, func(m *move) { m.stalled = 0 })
 	try(m.requests > 1, func(m *move) { m.requests = 1 })
 	try(m.keeps || m.echoes, func(m *move) { m.keeps, m.echoes = false, false })
 	try(m.doubles, func(m *move) { m.doubles = false })
