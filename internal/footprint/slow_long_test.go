@@ -202,11 +202,14 @@ func (p *process) beside(count int, r request, payload []byte) (slowest time.Dur
 	defer slow.Wait()
 	defer cancel()
 	p.round(payload)
-	connected := make(chan error, 1)
+	connected, together := make(chan error, 1), 0
 	slow.Go(func() {
 		var err error
 		for i := 0; i < count && err == nil; i++ {
 			err = p.connect(ctx, &slow, r(i))
+		}
+		if err == nil { // A round that is under way may end only when stalled clients are closed.
+			together, err = p.connections()
 		}
 		connected <- err
 	})
@@ -215,13 +218,15 @@ func (p *process) beside(count int, r request, payload []byte) (slowest time.Dur
 		if len(connected) > 0 {
 			left--
 		}
-		most = max(most, p.connections())
+		open, err := p.connections()
+		require.NoError(p.t, err)
+		most = max(most, open)
 		begun := time.Now()
 		p.round(payload)
 		slowest = max(slowest, time.Since(begun))
 	}
 	require.NoError(p.t, <-connected, "the test and the process each need a file descriptor for a client")
-	require.Greater(p.t, most, count*3/4, "the slow clients were there together")
+	require.Greater(p.t, max(most, together), count*3/4, "the slow clients were there together")
 	return slowest
 }
 
@@ -274,16 +279,19 @@ func (p *process) connect(ctx context.Context, slow *sync.WaitGroup, parts [][]b
 	return err
 }
 
-func (p *process) connections() (open int) {
+func (p *process) connections() (open int, err error) {
 	transport := &http.Transport{TLSClientConfig: p.tls}
 	defer transport.CloseIdleConnections()
 	response, err := (&http.Client{Transport: transport}).Get(p.healthy.BaseURL() + "/metrics")
-	require.NoError(p.t, err)
+	if err != nil {
+		return 0, err
+	}
 	defer response.Body.Close()
 	text, err := io.ReadAll(response.Body)
-	require.NoError(p.t, err)
+	if err != nil {
+		return 0, err
+	}
 	_, line, _ := strings.Cut(string(text), "\npaxon_api_connections{process=\"p1\"}")
 	_, err = fmt.Sscan(line, &open)
-	require.NoError(p.t, err)
-	return open
+	return open, err
 }
