@@ -10,7 +10,11 @@ import (
 
 // An earlier release runs version 1, and this one version 2.
 func TestUpgradeFromTheOthers(t *testing.T) {
-	s := newSite(t)
-	s.earlier = builds.Of(t, "f52f1456", "./examples/scheduler")
-	s.joinAndUpgrade()
+	for _, commit := range []string{"f52f1456", "61266683"} {
+		t.Run(commit, func(t *testing.T) {
+			s := newSite(t)
+			s.earlier = builds.Of(t, commit, "./examples/scheduler")
+			s.joinAndUpgrade()
+		})
+	}
 }

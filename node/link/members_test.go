@@ -130,3 +130,12 @@ func TestAPassivePeerMayGoWithoutAWarning(t *testing.T) {
 	line := await(t, p1.log, func(line string) bool { return strings.Contains(line, "not connected") })
 	require.Contains(t, line, "level=debug")
 }
+
+// Commit bda10feb writes and reads this text.
+func TestTheQuorumPrefixOfARefusal(t *testing.T) {
+	l := &Links{config: Config{Quorate: func() bool { return true }}}
+	refused := &RefusedError{Reason: "[quorum] " + ErrUnknown.Error()}
+	require.Equal(t, refused.Reason, told(l.attest(ErrUnknown)))
+	require.Error(t, l.refusedBy(refused))
+	require.Equal(t, &RefusedError{Reason: ErrUnknown.Error(), Quorate: true}, refused)
+}

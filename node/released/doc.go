@@ -34,6 +34,10 @@
 //	filled     p1 to p3 of a broadcast, which have stopped on full disks of 24 MiB
 //	etcd2      as etcd, at version 2; a command in the history has too little room for its response
 //
+// Commit bda10feb has written:
+//
+//	reserve   p1, which has filled its disk, and then the part of the reserve that full.json releases
+//
 // Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes

@@ -10,8 +10,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/smalldisk"
 	"paxon/machine"
 	"paxon/node"
 	"paxon/process"
@@ -148,4 +150,21 @@ func TestWriteDiverged(t *testing.T) {
 	odd := open(t, c, dir, "p", 1, 2, 3)[0]
 	require.Eventually(t, func() bool { return odd.Err() != nil }, patience, time.Millisecond)
 	t.Log(odd.Err())
+}
+
+func TestWriteReserve(t *testing.T) {
+	c := node.Config{
+		Cluster: "released", Process: 1, Peers: map[process.ID]string{1: "127.0.0.1:0"}, Logger: quiet(),
+		Dir: filepath.Join(os.Getenv("INTO"), "p1"),
+	}
+	for range 2 {
+		c.Storage.FS = smalldisk.New(vfs.Default, c.Dir, 4<<20)
+		n, err := node.Open(c)
+		require.NoError(t, err)
+		for err == nil {
+			_, err = n.Broadcast(t.Context(), make([]byte, 16<<10))
+		}
+		t.Log(err, n.Close())
+	}
+	require.FileExists(t, filepath.Join(c.Dir, "full.json"))
 }
