@@ -33,6 +33,9 @@ type Survivor struct {
 	FS  vfs.FS
 	// First, Decided and Next are those of backup.Header. They are 0 for a process of CASPaxos.
 	First, Decided, Next register.Instance
+	// Opaque is the instance of a vote that is no batch, if the backup ends there, and otherwise 0. A season
+	// may store hashes, shares or compressed values.
+	Opaque register.Instance
 
 	stored   *storage.Stopped
 	records  *wire.Codec
@@ -132,7 +135,7 @@ func (s *Survivor) Check(ctx context.Context) (all error) {
 }
 
 // salvage finds the batches that follow the history. After a crash the history ends at about the last
-// checkpoint, and only the copies of the registers have the rest. It ends at the first copy without a value.
+// checkpoint, and only the copies of the registers have the rest. It ends at the first copy without a batch.
 // A variant that decides no-ops without a proposal leaves such gaps all the time, so there a gap is a no-op.
 func (s *Survivor) salvage() (err error) {
 	var like seasons.Variant
@@ -159,18 +162,31 @@ func (s *Survivor) salvage() (err error) {
 	}
 	skips := slices.Contains(like.Relaxes, seasons.NoopIsValid)
 	err = s.eachAccepted(func(l uint64, batch register.Value) {
-		if len(batch) == 0 || catalog.StandsIn(batch) {
+		if len(batch) == 0 || s.Opaque != 0 {
 			return
 		}
 		for skips && clients.Next() < register.Instance(l) {
 			s.accepted = append(s.accepted, clients.Decide(tob.Noop()))
 		}
-		if register.Instance(l) == clients.Next() {
+		switch {
+		case register.Instance(l) != clients.Next():
+		case isBatch(batch):
 			s.accepted = append(s.accepted, clients.Decide(batch))
+		default:
+			s.Opaque = clients.Next()
 		}
 	})
 	s.Next = clients.Next()
 	return err
+}
+
+// isBatch reports whether a vote is a well-formed batch. The broadcast would deliver nothing for other bytes.
+func isBatch(vote register.Value) bool {
+	if tob.IsEdit(vote) { // That looks only at the first byte.
+		_, ok := tob.ParseConfiguration(vote)
+		return ok
+	}
+	return tob.Valid(vote) && !catalog.StandsIn(vote)
 }
 
 // eachAccepted calls see with the batch of each copy of a register.

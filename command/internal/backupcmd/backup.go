@@ -49,7 +49,9 @@ func (b *Backup) Take(ctx context.Context, file string, s Streams) error {
 	}
 	take := b.fetch
 	if b.Dir != "" {
-		take = b.salvage
+		take = func(ctx context.Context, out io.Writer) (backup.Summary, error) {
+			return b.salvage(ctx, out, s.Notes)
+		}
 	}
 	var summary backup.Summary
 	write := func(out io.Writer) (err error) {
@@ -100,7 +102,7 @@ func (b *Backup) fetch(ctx context.Context, out io.Writer) (backup.Summary, erro
 }
 
 // salvage writes a backup from the directory of a stopped process.
-func (b *Backup) salvage(ctx context.Context, out io.Writer) (summary backup.Summary, err error) {
+func (b *Backup) salvage(ctx context.Context, out, notes io.Writer) (summary backup.Summary, err error) {
 	s, err := node.OpenSurvivor(b.Dir, storage.Options{})
 	if _, runs := errors.AsType[*storage.LockedError](err); runs {
 		return summary, fmt.Errorf("%s is in use by a running process: stop it, or use --to", b.Dir)
@@ -108,6 +110,11 @@ func (b *Backup) salvage(ctx context.Context, out io.Writer) (summary backup.Sum
 		return summary, err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
+	if s.Opaque != 0 {
+		_, _ = fmt.Fprintf(notes, "warning: the backup ends before instance %d, whose vote in %s is no "+
+			"batch: acknowledged writes may be missing; try another survivor, or --to with a quorum\n",
+			s.Opaque, s.Identity.Variant)
+	}
 	if host.Owns(s) {
 		return host.Salvage(ctx, s, out)
 	}
