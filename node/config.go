@@ -260,10 +260,8 @@ func (c Config) checkAssumptions(variant seasons.Variant) error {
 	if c.Join {
 		return c.checkJoin(variant)
 	}
-	if err := variant.Check(len(c.Peers)); err != nil {
-		return &ConfigError{
-			Key: "peers", Came: err.Error(), Expected: "as many as " + variant.Name + " assumes", Err: err,
-		}
+	if err := refusal(variant.CheckAmong(c.ids()), variant.Name, c.Dir, c.Storage); err != nil {
+		return err
 	}
 	return c.checkRoles(variant)
 }

@@ -178,6 +178,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	if n.config.Storage.Unforced {
 		n.log.Warn("fsync is off: a crash of the machine may break the cluster")
 	}
+	n.warnIfUnsound(variant.CheckAmong(n.lastMembers()))
 	n.logFounding()
 	n.startRetention(variant)
 	n.inbox.post(n.loop.parts.Start)

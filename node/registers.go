@@ -182,6 +182,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 		"incarnation": uint64(r.storage.Incarnation()), "address": r.links.Addr().String(),
 		"copies": r.loop.parts.Copies(), "epoch": r.loop.parts.Configuration().Epoch,
 	}).Info("process started")
+	r.warnIfUnsound(variant.Check(len(r.config.Peers)))
 	if r.config.Storage.Unforced {
 		r.log.Warn("fsync is off: a crash of the machine may lose acknowledged changes")
 	}

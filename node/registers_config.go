@@ -103,10 +103,8 @@ func (c RegistersConfig) checkRegisters() error {
 	if err != nil {
 		return err
 	}
-	if err := variant.Check(len(c.Peers)); err != nil && !c.Join {
-		return &ConfigError{
-			Key: "peers", Came: err.Error(), Expected: "as many as " + variant.Name + " assumes", Err: err,
-		}
+	if err := refusal(variant.Check(len(c.Peers)), variant.Name, c.Dir, c.Storage); err != nil && !c.Join {
+		return err
 	}
 	if c.Join && (len(c.Peers) < 2 || !variant.Recovers) {
 		return &ConfigError{

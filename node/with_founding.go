@@ -3,6 +3,7 @@ package node
 import (
 	"paxon/process"
 	"paxon/seasons"
+	"paxon/tob"
 )
 
 // founding is the attachment of a variant with a quorum rule of its own. Until this process has once talked
@@ -15,7 +16,13 @@ type founding struct {
 }
 
 func (f *founding) host(_ *seasons.Host, v *seasons.Variant) error {
-	enough := v.Enough
+	enough, fits, broadcast := v.Enough, v.Fits, v.Broadcast
+	if v.Fixed == "" {
+		v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+			parts.Editing.Fits = fits // The rule itself judges an edit, whose members must found nothing.
+			return broadcast(h, parts)
+		}
+	}
 	v.Enough = func(reading bool, members, acked []process.ID) bool {
 		majority := process.Majority(len(members))
 		f.founded = f.founded || f.node.met(members) >= majority

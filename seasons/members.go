@@ -94,7 +94,7 @@ func (v Variant) Fits(c tob.Configuration) error {
 		}
 	}
 	members := c.Goal()
-	err := v.Check(len(members))
+	err := v.checkEdit(members)
 	if err == nil && v.Quorums != nil {
 		if err = v.Quorums.Check(members); err == nil && v.Permission {
 			err = v.Quorums.WritesMeet(members)

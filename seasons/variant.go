@@ -1,6 +1,7 @@
 package seasons
 
 import (
+	"errors"
 	"fmt"
 
 	"paxon/consensus"
@@ -127,7 +128,8 @@ func (v Variant) Complete() error {
 	return v.checkOwn()
 }
 
-// Check returns an error if the variant cannot run with so many processes.
+// Check returns an error if the variant cannot run with so many processes. Errors that match ErrUnsound come
+// last, such as a *QuorumError.
 func (v Variant) Check(processes int) error {
 	for _, r := range v.Relaxes {
 		if err := r.Check(); err != nil {
@@ -135,11 +137,11 @@ func (v Variant) Check(processes int) error {
 		}
 	}
 	for _, check := range v.checks {
-		if err := check(v, processes); err != nil {
+		if err := check(v, processes); err != nil && !errors.Is(err, errAnyQuorums) {
 			return err
 		}
 	}
-	return nil
+	return v.checkQuorums(quorum.Processes(max(processes, 0)))
 }
 
 // Symmetric reports whether processes that propose nothing differ only in their names.

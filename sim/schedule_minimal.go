@@ -186,7 +186,8 @@ func fewer(s Schedule, v seasons.Variant) (Schedule, bool) {
 		e := i.Edit
 		return e.Leader == last || slices.Contains(slices.Concat(e.Add, e.Learn, e.Remove), last)
 	}
-	if s.Processes < 1 || v.Check(s.Processes) != nil || slices.ContainsFunc(s.Interventions, names) {
+	if s.Processes < 1 || v.WithAnyQuorums().Check(s.Processes) != nil ||
+		slices.ContainsFunc(s.Interventions, names) {
 		return s, false
 	}
 	s.Lines = s.Lines[:min(len(s.Lines), int(last)-1)]

@@ -24,7 +24,7 @@ const (
 
 // Check says why a composition cannot play the schedule, nil if it can.
 func (s Schedule) Check(v seasons.Variant) error {
-	if err := v.Check(s.Processes); err != nil {
+	if err := v.WithAnyQuorums().Check(s.Processes); err != nil {
 		return fmt.Errorf("schedule: %w", err)
 	}
 	p := planFor(v)

@@ -55,6 +55,7 @@ func All() []Composition {
 		ofGrant(), ofByzantine(), ofMencius(), ofRaft(), ofFailover(), ofLines(), ofPreorders(), ofChain())
 	for i := range all {
 		all[i].Variant.Name = Prefix + all[i].Name
+		all[i].Variant = all[i].Variant.WithAnyQuorums()
 		if all[i].Processes == 0 {
 			all[i].Processes = 3
 		}

@@ -78,3 +78,12 @@ func TestKills(t *testing.T) {
 	require.True(t, c.Kills(sim.Result{Violation: &sim.Violation{Property: sim.WriteCommit}}))
 	require.Nil(t, sim.Run(sim.DefaultConfig(seasons.Paxos(), 3), 0, nil).Violation)
 }
+
+// The commands and the lessons check a variant before they run it.
+func TestNoFlawIsRefusedAsUnsound(t *testing.T) {
+	for _, c := range flawed.All() {
+		for n := 1; n <= 7; n++ {
+			require.NotErrorIs(t, c.Variant.Check(n), seasons.ErrUnsound, c.Name)
+		}
+	}
+}

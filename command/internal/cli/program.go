@@ -61,7 +61,8 @@ func CheckNumber(v seasons.Variant, processes, most int) error {
 	if err == nil {
 		return nil
 	}
-	if _, ok := errors.AsType[*winter.FaultyError](err); !ok { // That says it itself.
+	_, faulty := errors.AsType[*winter.FaultyError](err)
+	if !faulty && !errors.Is(err, seasons.ErrUnsound) { // These name the remedy themselves.
 		err = fmt.Errorf("%s refuses %d processes: %w: expected %s",
 			v.Name, processes, err, accepted(v, most))
 	}

@@ -41,6 +41,12 @@ type Options struct {
 	JSON      bool
 }
 
+// continues reports whether Dir has an earlier run. Its processes open even with an unsound variant.
+func (o Options) continues() bool {
+	_, err := os.Stat(filepath.Join(o.Dir, "cluster.json"))
+	return o.Dir != "" && err == nil
+}
+
 // plan checks what can be checked on the command line alone. The error is a *cli.UsageError.
 func (o Options) plan() (seasons.Variant, []cluster.Crash, error) {
 	if o.Processes < 1 || o.Processes > node.MaxProcesses {
@@ -48,7 +54,7 @@ func (o Options) plan() (seasons.Variant, []cluster.Crash, error) {
 			o.Processes, node.MaxProcesses)
 	}
 	variant, err := o.Program.Hosted(o.Variant, o.Processes)
-	if err != nil {
+	if err != nil && (!errors.Is(err, seasons.ErrUnsound) || !o.continues()) {
 		return seasons.Variant{}, nil, err
 	}
 	if o.Memory != "" && !variant.Disks && !variant.Rows {

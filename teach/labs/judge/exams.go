@@ -129,7 +129,7 @@ func soundOmega(h seasons.Host, net process.Net[omega.Heartbeat], hooks omega.Ho
 // Lab8 is the exam of a quorum rule.
 func Lab8(enough process.Quorums) *Exam {
 	const processes = 5
-	yours := seasons.Paxos()
+	yours := seasons.Paxos().WithAnyQuorums() // The exam shows what a wrong rule leads to.
 	yours.Enough = enough
 	e := ofComposition(8, yours, processes, commits(near, "cut p1 p2 |", 1), commits(near, "cut p1 p2 |", 2))
 	e.differ = differInQuorums
@@ -141,6 +141,7 @@ func Lab9(season func() seasons.Season) *Exam {
 	const processes = 3
 	yours, alone := seasons.Compose(season())
 	fast, together := seasons.Compose(season(), fall.Season())
+	yours = yours.WithAnyQuorums()
 	if err := cmp.Or(alone, together, yours.Complete(), yours.Check(processes)); err != nil {
 		panic(err)
 	}

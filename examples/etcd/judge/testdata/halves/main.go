@@ -27,7 +27,7 @@ func main() {
 			v.Enough = func(reading bool, _, acked []process.ID) bool {
 				return len(acked) >= readers || !reading && len(acked) >= writers
 			}
-			return v
+			return v.WithAnyQuorums()
 		},
 	})
 }
