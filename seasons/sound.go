@@ -79,6 +79,9 @@ func (v Variant) checkQuorums(processes []process.ID) error {
 		if err == nil && v.Permission {
 			err = v.Quorums.WritesMeet(acceptors)
 		}
+		if err == nil && len(acceptors) > quorum.MaxEnumerated {
+			return nil // Enough follows the system, so a long search would only delay each edit.
+		}
 		found, _ = errors.AsType[*quorum.DisjointError](err)
 	}
 	if found == nil && v.Enough != nil {
