@@ -148,22 +148,26 @@ func padding(thin *rand.Rand) int {
 }
 
 // scheduleSteady puts the load of a steady run on the calendar, once the processes have had time to elect.
-// In most runs the last process is away for a while, and must catch up under that load.
+// In most runs the last follower is away for a while, and must catch up under that load.
 func (r *runner) scheduleSteady() {
-	all, span := r.world.all, r.config.Duration
-	last, others := all[len(all)-1], all[:max(1, len(all)-1)]
+	all, span, l := r.world.all, r.config.Duration, r.monitor.load
 	for range r.config.Broadcasts {
 		r.world.At(min(electsWithin, span/2)+r.within(span-min(electsWithin, span/2)), func() {
+			others := allBut(all, l.last)
 			p := others[r.thin.IntN(len(others))]
 			i := Intervention{Act: ActBroadcast, Process: p, Payload: r.payload()}
 			r.record.note(i)
 			r.own(p, i.payloads())
 		})
 	}
-	if !r.mayLeave || !r.plan.spares(all) || r.thin.IntN(4) == 0 {
+	if !r.mayLeave || !r.plan.spares(all, l.last) || r.thin.IntN(4) == 0 {
 		return
 	}
 	r.world.At(span/8+r.within(span/8), func() {
+		last := l.last
+		if !r.plan.spares(all, last) { // The election has made another process the last follower.
+			return
+		}
 		i := Intervention{Act: ActCut, For: span/8 + r.within(span/4)}
 		if r.plan.recovers && r.mayCrash(last) && r.thin.IntN(2) == 0 {
 			r.record.note(Intervention{Act: ActCrash, Process: last, For: i.For})
@@ -171,15 +175,20 @@ func (r *runner) scheduleSteady() {
 			r.recover(last, i.For)
 			return
 		}
-		i.Links = linksOf(last, others)
+		i.Links = linksOf(last, allBut(all, last))
 		r.record.note(i)
 		r.cut(i.Links, i.For)
 	})
 }
 
-// spares reports whether the processes make progress without the last one.
-func (t *tolerance) spares(all []process.ID) bool {
-	return len(all) > 2 && t.progresses(all, all[:len(all)-1])
+// spares reports whether the processes make progress without p.
+func (t *tolerance) spares(all []process.ID, p process.ID) bool {
+	return len(all) > 2 && t.progresses(all, allBut(all, p))
+}
+
+// allBut lists the processes other than p. A single process remains.
+func allBut(all []process.ID, p process.ID) []process.ID {
+	return slices.DeleteFunc(slices.Clone(all), func(q process.ID) bool { return q == p && len(all) > 1 })
 }
 
 // linksOf lists both directions between a process and some others.

@@ -133,7 +133,7 @@ func (s *straggling) flood() {
 
 // straggle draws the fault of a straggler.
 func (s *straggling) straggle(p process.ID, part time.Duration) {
-	rest := slices.DeleteFunc(slices.Clone(s.world.all), func(q process.ID) bool { return q == p })
+	rest := allBut(s.world.all, p)
 	faults := []Intervention{
 		{Act: ActCrash, Process: p},
 		{Act: ActPause, Process: p},

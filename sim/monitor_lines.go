@@ -8,7 +8,8 @@ import (
 )
 
 // The properties of links with a limit of bandwidth. They apply to a steady run: one with lines, whose only
-// fault is that the last process may be away once, cut off or down.
+// fault is that the last follower may be away once, cut off or down. That is the process with the highest ID,
+// or the one before it if the first election makes it the leader.
 const (
 	// Throughput says that the other processes keep their leader, and that all deliver as fast as the lines
 	// allow. The slowest line may take 1.25 times what it needs for the copies that Economy allows, also of
@@ -33,9 +34,10 @@ const (
 // load judges a steady run. It follows an ideal network, which carries one message after the other.
 type load struct {
 	*Monitor
-	copies  int // Of each message, to one process.
-	rate    int // The bytes of messages a second that the slowest line allows.
-	last    process.ID
+	copies  int          // Of each message, to one process.
+	rate    int          // The bytes of messages a second that the slowest line allows.
+	last    process.ID   // The last follower.
+	steady  []process.ID // The run is steady if one of these is the last follower.
 	leaders []process.ID // By ID − 1.
 
 	bytes int           // Of the messages so far, with their envelopes.
@@ -43,7 +45,7 @@ type load struct {
 	owed  []owed        // The messages whose time has not come.
 
 	away   bool
-	missed int           // The bytes that the last process lacks, while it is away.
+	missed int           // The bytes that the last follower lacks, while it is away.
 	lost   int           // Those that it may get twice.
 	back   time.Duration // From then on, it must keep up again.
 
@@ -59,9 +61,9 @@ type owed struct {
 }
 
 // watchLoad makes the monitor judge Throughput and Economy.
-func (m *Monitor) watchLoad() {
+func (m *Monitor) watchLoad(steady []process.ID) {
 	n := len(m.world.all)
-	l := &load{Monitor: m, copies: m.plan.relaxed.copies(n), rate: mostRate, last: process.ID(n)}
+	l := &load{Monitor: m, copies: m.plan.relaxed.copies(n), rate: mostRate, last: process.ID(n), steady: steady}
 	for _, line := range m.world.lines.of {
 		l.rate = min(l.rate, (line.Up-idleRate(n))/max(1, n-1), line.Down-idleRate(n))
 	}
@@ -99,6 +101,14 @@ func (l *load) see(o Observation) {
 // check follows each event. It judges Throughput.
 func (l *load) check() {
 	w := l.world
+	if w.now <= electsWithin && l.bytes == 0 && !l.away {
+		if l.last = w.all[len(w.all)-1]; l.last > 1 && w.Host(1).elects() == l.last {
+			l.last--
+		}
+	} else if !slices.Contains(l.steady, l.last) {
+		l.load = nil
+		return
+	}
 	if away := !w.Host(l.last).up && w.now > startsWithin || w.Broken(1, l.last); away != l.away {
 		if l.away = away; away {
 			for _, o := range l.owed {
@@ -121,9 +131,9 @@ func (l *load) check() {
 	}
 	l.seen.checks(Throughput)
 	kept := w.now > electsWithin && !l.plan.relaxed.leader && l.plan.failsOver
-	for _, h := range w.hosts[:l.last-1] {
+	for _, h := range w.hosts {
 		now, before := h.elects(), l.leaders[h.id-1]
-		if l.leaders[h.id-1] = now; now != before && kept {
+		if l.leaders[h.id-1] = now; now != before && kept && h.id != l.last {
 			l.fail(Throughput, "%v elects %v in place of %v, which has had no fault", h.id, now, before)
 		}
 	}
@@ -169,22 +179,22 @@ func (l *load) finish() {
 	}
 }
 
-// steady reports whether Throughput and Economy apply to the run of a schedule.
-func (s Schedule) steady(p *plan, all []process.ID) bool {
-	last, absences := all[len(all)-1], 0
+// steady reports whether Throughput and Economy apply to the run of a schedule with that last follower.
+func (s Schedule) steady(p *plan, all []process.ID, last process.ID) bool {
+	absences := 0
 	fault := func(i Intervention) bool {
 		switch i.Act {
 		case ActStart:
 			return i.At > startsWithin
 		case ActBroadcast:
-			return i.Client > 0 || i.Process == last && last > 1
+			return i.Client > 0 || i.Process == last && len(all) > 1
 		case ActDelay, ActDisk:
 			return i.For > timely
 		case ActCrash, ActCut:
 			absences++
-			return absences > 1 || !p.spares(all) ||
+			return absences > 1 || !p.spares(all, last) ||
 				i.Act == ActCrash && (i.Process != last || !p.recovers) ||
-				i.Act == ActCut && !slices.Equal(i.Links, linksOf(last, all[:last-1]))
+				i.Act == ActCut && !slices.Equal(i.Links, linksOf(last, allBut(all, last)))
 		default:
 			return i.Act != ActFailover && i.Act != ActKept
 		}

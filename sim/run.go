@@ -183,7 +183,7 @@ func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
 	}
 	r.world.Build = r.monitor.build(r.plan, options(limits))
 	if r.steady {
-		r.monitor.watchLoad()
+		r.monitor.watchLoad(r.world.all)
 	} else if r.uneven != nil {
 		r.monitor.watchHealth()
 	}

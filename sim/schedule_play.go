@@ -100,8 +100,9 @@ func (s Schedule) player(v seasons.Variant, trace *Trace) *player {
 	p := newPlayer(r, s.Interventions)
 	r.prepare(p, s.Limits, trace)
 	r.plan.medium.replay(p)
-	if s.steady(r.plan, r.world.all) {
-		r.monitor.watchLoad()
+	unsteady := func(last process.ID) bool { return !s.steady(r.plan, r.world.all, last) }
+	if steady := slices.DeleteFunc(slices.Clone(r.world.all), unsteady); len(steady) > 0 {
+		r.monitor.watchLoad(steady)
 	} else if s.uneven() {
 		r.monitor.watchHealth()
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/process"
 	"paxon/seasons"
 	"paxon/sim"
 )
@@ -28,7 +29,7 @@ type Config struct {
 	// InFlight is another number of messages in flight, 0 for Window. It is for variants that spend several
 	// instances on one message.
 	InFlight int
-	// Leader says whether the leader broadcasts, or the process with the highest id. With roles that is
+	// Leader says whether the leader broadcasts, or the follower with the highest id. With roles that is
 	// the last client. Its Delivery ends with the response, and Elsewhere at the learners.
 	Leader bool
 }
@@ -73,12 +74,9 @@ func Count(c Config) (Costs, error) {
 	for _, p := range w.All() {
 		w.Start(p)
 	}
-	r := &run{world: w, monitor: m, broadcaster: c.Variant.Roles.ProposersOf(w.All())[0]}
-	if !c.Leader {
-		r.broadcaster = slices.Max(c.Variant.Roles.ClientsOf(w.All()))
-	}
-	// The first messages are for a leader that has to find out where it is.
 	until(w, settleTime)
+	r := &run{world: w, monitor: m, broadcaster: broadcaster(w, c.Variant.Roles, c.Leader)}
+	// The first messages are for a leader that has to find out where it is.
 	inFlight := cmp.Or(c.InFlight, int(c.Window))
 	r.load(inFlight, 2*int(c.Window))
 	until(w, w.Now()+quietTime)
@@ -92,6 +90,20 @@ func Count(c Config) (Costs, error) {
 		return Costs{}, m.Violation()
 	}
 	return count.costs()
+}
+
+// broadcaster is the elected leader, or else the last client that does not lead.
+func broadcaster(w *sim.World, roles *seasons.Roles, leads bool) process.ID {
+	leader := roles.ProposersOf(w.All())[0]
+	if p, elected := w.Host(leader).Actor().(*seasons.Process).Leader(); elected {
+		leader = p
+	}
+	for _, p := range slices.Backward(slices.Sorted(slices.Values(roles.ClientsOf(w.All())))) {
+		if !leads && p != leader {
+			return p
+		}
+	}
+	return leader
 }
 
 // String is such as "2 steps, 1 force".

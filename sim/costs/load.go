@@ -31,8 +31,8 @@ func Loads(v seasons.Variant, processes int) ([]Load, error) {
 	for _, p := range w.All() {
 		w.Start(p)
 	}
-	r := &run{world: w, monitor: m, broadcaster: v.Roles.ProposersOf(w.All())[0]}
 	until(w, settleTime)
+	r := &run{world: w, monitor: m, broadcaster: broadcaster(w, v.Roles, true)}
 	for _, messages := range []int{2, counted} { // The first ones start the leader.
 		clear(loads)
 		r.load(1, messages)
