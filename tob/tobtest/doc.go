@@ -17,7 +17,8 @@
 //	Hygiene: never synchronously   done is called after the broadcast has returned
 //	Hygiene: no panic              no part panics; the failure has the seed or script, and the stack
 //
-// The properties of registers and of consensus are checked as well, by the names of package sim.
+// All other properties of package sim are checked as well, by their names there: those of registers,
+// consensus, leadership and bandwidth.
 //
 // Some properties say that something happens in the end. In a run, the end is Bound of virtual time
 // after the last fault.

@@ -2,7 +2,6 @@ package tobtest
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 	"time"
 
@@ -152,11 +151,9 @@ func configure(v seasons.Variant, a conformance.Assumptions) sim.Config {
 	return c
 }
 
-// failure is a violation in the form of the suite, nil if there is none. Leadership and the use of
-// bandwidth are no properties of this suite.
+// failure is a violation in the form of the suite, nil if there is none.
 func failure(v *sim.Violation, layer, replay string) *conformance.Failure {
-	others := []string{sim.EventualLeadership, sim.Throughput, sim.Economy, sim.HealthyQuorum}
-	if v == nil || slices.Contains(others, v.Property) {
+	if v == nil {
 		return nil
 	}
 	if layer == conformance.Seeds && (v.Property == Termination || v.Property == Agreement) {
