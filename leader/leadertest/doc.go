@@ -1,7 +1,8 @@
 // Package leadertest is the conformance suite of weak leader election. It reports each property of
 // package leader that an election does not hold.
 //
-//	Implements   Run for go test, Check for any other program
+//	Implements   Run for go test, Check for any other program; RunVariant and CheckVariant for an
+//	             election with messages of its own
 //	Uses         omegatest, because WL1 says of Leader what OM1 says of Ω; conformance.Assumptions
 //
 // Properties:
