@@ -158,7 +158,22 @@ const (
 
 // CopiesOf is the space of the registers, by instance. Registers with another type of copy than register.Copy
 // list it in OwnPart.Records as well. A real host writes a batch only once if the copy has it.
-func CopiesOf[R any](h Host) process.Disk[R] { return process.DiskOf[R](h.Store, registerSpace) }
+// Without Host.Store, each use of the space panics.
+func CopiesOf[R any](h Host) process.Disk[R] {
+	if h.Store == nil {
+		return noCopies[R]("seasons.CopiesOf in a variant without stable storage: expected Host.Store; " +
+			"add seasons.StableStorage to the Needs of your season, " +
+			"or keep the copies in memory if Host.Store is nil, and heed register.Config.Silent")
+	}
+	return process.DiskOf[R](h.Store, registerSpace)
+}
+
+// noCopies is the reason for which a process cannot store copies.
+type noCopies[R any] string
+
+func (why noCopies[R]) Put(uint64, R, func())       { panic(string(why)) }
+func (why noCopies[R]) Forget(uint64)               { panic(string(why)) }
+func (why noCopies[R]) Stored(func(uint64, R) bool) { panic(string(why)) }
 
 // Records lists the type of record of each space that every variant has, for codecs.
 func Records() []process.Record {
