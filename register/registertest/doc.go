@@ -29,6 +29,9 @@
 //
 // All layers keep within the assumptions, so every failure is a violation.
 //
+// No layer calls Settle or Forget. Only a broadcast knows when these are due, so check them with package
+// tobtest and some thousand seeds of package sim.
+//
 // A part must use only the capabilities that its factory is given. Host.Rand follows from the seed, and is
 // one fixed sequence in scripts and searches. Host.Suspects reports the processes that are down or cut off.
 // A panic is a failure with its seed and stack. The suite never uses a round for two attempts.
