@@ -15,7 +15,7 @@ const operating = `The process with the fewest restarts leads, and of several th
 So the lead moves on when p1 restarts. "paxon members lead 1" moves it back.
 A variant with fixed members refuses that command: restart the others one at a
 time there, until each has restarted as often.
-examples/preferred is an election by a fixed list, for variants without spring.
+examples/preferred replaces "the lowest" by a list of your own.
 A directory belongs to one variant, so another variant needs a new cluster.`
 
 // Text writes the advice for people.

@@ -36,7 +36,7 @@ func runs(t *testing.T, seeds uint64) {
 		require.NoError(t, err)
 		require.NoError(t, v.Check(processes))
 		for seed := range seeds {
-			require.Nil(t, sim.Run(sim.DefaultConfig(v, processes), seed, nil).Violation,
+			require.Nil(t, sim.Run(sim.UsualConfig(v, processes), seed, nil).Violation,
 				"%s, seed %d", name, seed)
 		}
 	}
@@ -84,10 +84,10 @@ func withEachSeason(t *testing.T, seeds uint64) {
 	for i := range others {
 		processes := first[i].Usual(4)
 		for seed := range seeds {
-			one := sim.Run(sim.DefaultConfig(first[i], processes), seed, nil)
+			one := sim.Run(sim.UsualConfig(first[i], processes), seed, nil)
 			require.Nil(t, one.Violation, "%s, seed %d", first[i].Name, seed)
 			if seed == 0 {
-				require.Equal(t, one, sim.Run(sim.DefaultConfig(last[i], processes), seed, nil), others[i])
+				require.Equal(t, one, sim.Run(sim.UsualConfig(last[i], processes), seed, nil), others[i])
 			}
 		}
 	}

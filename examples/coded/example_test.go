@@ -19,7 +19,7 @@ func Example() {
 	if err != nil {
 		panic(err)
 	}
-	result := sim.Run(sim.DefaultConfig(v, 5), 1, nil)
+	result := sim.Run(sim.UsualConfig(v, 5), 1, nil)
 	fmt.Println(v.Name, "delivers:", result.Delivered > 0, "violation:", result.Violation)
 	fmt.Println(v.Correct(5), "of 5 must be correct")
 	fmt.Println(v.Check(4))

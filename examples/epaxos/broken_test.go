@@ -83,7 +83,7 @@ func (n forgetful) Send(to process.ID, m message) {
 func finds(t *testing.T, property string, v seasons.Variant, processes int) {
 	t.Helper()
 	for seed := range uint64(5000) {
-		if found := sim.Run(sim.DefaultConfig(v, processes), seed, nil).Violation; found != nil {
+		if found := sim.Run(sim.UsualConfig(v, processes), seed, nil).Violation; found != nil {
 			require.Equal(t, property, found.Property, "%s, seed %d: %v", v.Name, seed, found)
 			return
 		}

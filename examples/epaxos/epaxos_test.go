@@ -38,7 +38,7 @@ func runs(t *testing.T, seeds uint64) {
 	for _, name := range forms() {
 		for _, processes := range []int{1, 3, 4, 5, 7} {
 			for seed := range max(1, 3*seeds/uint64(processes*processes)) {
-				r := sim.Run(sim.DefaultConfig(compose(t, name), processes), seed, nil)
+				r := sim.Run(sim.UsualConfig(compose(t, name), processes), seed, nil)
 				require.Nil(t, r.Violation, "%s, %d processes, seed %d", name, processes, seed)
 			}
 		}
@@ -59,7 +59,7 @@ func TestOnlyPositionsNeedALeader(t *testing.T) {
 			parts.Leader = nobody{}
 			return regular(h, parts)
 		}
-		return sim.Run(sim.DefaultConfig(v, 3), seed, nil).Violation
+		return sim.Run(sim.UsualConfig(v, 3), seed, nil).Violation
 	}
 	for seed := range uint64(10) {
 		require.Nil(t, run("epaxos=total", seed), "seed %d", seed)
@@ -84,7 +84,7 @@ func TestWithEachSeason(t *testing.T) {
 			require.NoError(t, err)
 			accepted = append(accepted, name)
 			for seed := range uint64(3) {
-				require.Nil(t, sim.Run(sim.DefaultConfig(v, v.Usual(3)), seed, nil).Violation, name)
+				require.Nil(t, sim.Run(sim.UsualConfig(v, v.Usual(3)), seed, nil).Violation, name)
 			}
 		}
 	}
@@ -108,7 +108,7 @@ func TestForgets(t *testing.T) {
 			replicas, parts.Limits.CheckpointBatches = append(replicas, seasons.Meet[replica](h)), 4
 			return regular(h, parts)
 		}
-		c := sim.DefaultConfig(v, 3)
+		c := sim.UsualConfig(v, 3)
 		c.Faults, c.Broadcasts, c.Duration = sim.Faults{}, 300, 3*time.Second
 		require.Nil(t, sim.Run(c, 0, nil).Violation)
 		require.NotEmpty(t, replicas)

@@ -22,7 +22,7 @@ func Example() {
 	if err != nil {
 		panic(err)
 	}
-	result := sim.Run(sim.DefaultConfig(v, 6), 1, nil)
+	result := sim.Run(sim.UsualConfig(v, 6), 1, nil)
 	fmt.Println(v.Name, "delivers:", result.Delivered > 0, "violation:", result.Violation)
 
 	_, err = flexible.Season(flexible.System{

@@ -51,7 +51,7 @@ func runs(t *testing.T, seeds uint64) {
 	} {
 		require.NoError(t, c.variant.Check(c.processes))
 		for seed := range seeds {
-			r := sim.Run(sim.DefaultConfig(c.variant, c.processes), seed, nil)
+			r := sim.Run(sim.UsualConfig(c.variant, c.processes), seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", c.variant.Name, seed)
 		}
 	}
@@ -98,7 +98,7 @@ func TestFallWithWritesThatNeedNotMeet(t *testing.T) {
 func violated(t *testing.T, v seasons.Variant, processes int) bool {
 	t.Helper()
 	for seed := range uint64(1000) {
-		if found := sim.Run(sim.DefaultConfig(v, processes), seed, nil).Violation; found != nil {
+		if found := sim.Run(sim.UsualConfig(v, processes), seed, nil).Violation; found != nil {
 			require.NotEqual(t, sim.NoPanic, found.Property, found.Detail)
 			return true
 		}

@@ -9,7 +9,7 @@
 //	PROBE               any → all      answer this, round by round
 //	PROBE with answer   any → sender   here you are
 //
-// Each incarnation measures 50 round trips, one after the other. From then on, its heartbeats tell its
+// Each incarnation measures 16 round trips, one after the other. From then on, its heartbeats tell its
 // speed: the number of round trips in 1000 s. This never changes again, because Ω needs costs that settle.
 // A process that has not told its speed yet comes last.
 package nearest

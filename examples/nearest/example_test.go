@@ -18,7 +18,7 @@ func Example() {
 	for _, m := range v.Messages()[len(seasons.Messages()):] {
 		fmt.Printf("%T\n", m)
 	}
-	result := sim.Run(sim.DefaultConfig(v, 3), 1, nil)
+	result := sim.Run(sim.UsualConfig(v, 3), 1, nil)
 	fmt.Println(v.Name, "delivers:", result.Delivered > 0, "violation:", result.Violation)
 	// Output:
 	// nearest.probe

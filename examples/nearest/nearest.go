@@ -32,7 +32,9 @@ func Season() seasons.Season {
 	}
 }
 
-const rounds = 50 // How many round trips are measured, one after the other.
+// rounds is how many round trips are measured, one after the other. Each new cost may move the leader, and
+// sim.Throughput allows that only at the start.
+const rounds = 16
 
 // probe is a question, or the answer to it.
 type probe struct {
@@ -64,7 +66,7 @@ func (m *meter) tick() {
 		m.speeds[m.net.Self()] = rounds * 1_000_000 / m.took
 		return
 	}
-	if m.took%100 == 0 { // At first, and again if messages get lost.
+	if m.took%10 == 0 { // At first, and again if messages get lost.
 		m.ask()
 	}
 	m.took++

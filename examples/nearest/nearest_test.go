@@ -36,7 +36,7 @@ func runs(t *testing.T, seeds uint64) {
 	} {
 		v := compose(t, others...)
 		for seed := range seeds {
-			r := sim.Run(sim.DefaultConfig(v, 3), seed, nil)
+			r := sim.Run(sim.UsualConfig(v, 3), seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", v.Name, seed)
 		}
 	}
@@ -57,7 +57,7 @@ func TestRunsFindCostsThatDiffer(t *testing.T) {
 		return detector(h, net, c, hooks)
 	}
 	for seed := range uint64(300) {
-		if found := sim.Run(sim.DefaultConfig(v, 3), seed, nil).Violation; found != nil {
+		if found := sim.Run(sim.UsualConfig(v, 3), seed, nil).Violation; found != nil {
 			require.NotEqual(t, sim.NoPanic, found.Property, found.Detail)
 			return
 		}

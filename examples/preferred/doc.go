@@ -1,11 +1,10 @@
-// Package preferred is an example of a leader election of your own. The first process of a list that is up
-// leads, such as one near the clients.
+// Package preferred is an example of a leader of your choice, such as one near the clients. A list ranks the
+// processes, and the variant's own Ω and failover do the rest.
 //
-//	Implements   leader.Leader
-//	Uses         omega.Part: that of the variant, for what the heartbeats carry; seasons.Host.Suspects
+//	Uses   omega.Hooks.Cost
 //
-// Properties: WL1 of package leader.
+// Properties: WL1 of package leader. Restarts count before the list, so a process in a crash loop does not
+// take the lead again.
 //
-// Assumptions: those of package omega. And no process crashes and recovers for ever, so the season cannot be
-// combined with Spring.
+// Assumptions: those of package omega. All processes have the same list.
 package preferred

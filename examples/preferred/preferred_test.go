@@ -1,12 +1,13 @@
 package preferred
 
 import (
-	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/node/nodetest"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/seasons"
@@ -20,12 +21,12 @@ func TestRuns(t *testing.T) { runs(t, 20) }
 // runs wants no violation with the first seeds.
 func runs(t *testing.T, seeds uint64) {
 	t.Helper()
-	for _, others := range [][]seasons.Season{nil, {fall.Season()}} {
+	for _, others := range [][]seasons.Season{nil, {fall.Season(), spring.Season()}} {
 		v, err := seasons.Compose(append(others, Season(3, 1, 2))...)
 		require.NoError(t, err)
 		require.NoError(t, v.Check(3))
 		for seed := range seeds {
-			r := sim.Run(sim.DefaultConfig(v, 3), seed, nil)
+			r := sim.Run(sim.UsualConfig(v, 3), seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", v.Name, seed)
 		}
 	}
@@ -42,7 +43,7 @@ func TestRunsFindAnElectionThatForgetsTimeouts(t *testing.T) {
 		return detector(h, net, c, hooks)
 	}
 	for seed := range uint64(300) {
-		if found := sim.Run(sim.DefaultConfig(v, 3), seed, nil).Violation; found != nil {
+		if found := sim.Run(sim.UsualConfig(v, 3), seed, nil).Violation; found != nil {
 			require.NotEqual(t, sim.NoPanic, found.Property, found.Detail)
 			return
 		}
@@ -50,38 +51,25 @@ func TestRunsFindAnElectionThatForgetsTimeouts(t *testing.T) {
 	t.Fatal("expected a violation in 300 runs")
 }
 
-// part is an Ω that ignores everything.
-type part struct{ omega.Part }
+// Real processes follow the order. The time-out of Ω is not what replaces the leader.
+func TestFailover(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		v, err := seasons.Compose(Season(3, 2, 1), fall.Season(), spring.Season())
+		require.NoError(t, err)
+		c := nodetest.New(t, nodetest.Config{Composition: &v})
+		c.AwaitDelivered(c.Broadcast(1, []byte("before")))
+		require.Equal(t, process.ID(3), c.AwaitLeader())
 
-func (part) Receive(process.ID, omega.Heartbeat) {}
+		killed := time.Now() // Virtual time.
+		c.Kill(3)
+		at := c.Broadcast(1, []byte("after"))
+		require.Less(t, time.Since(killed), seasons.DefaultOptions().Omega.Timeout/4)
+		require.Equal(t, process.ID(2), c.AwaitLeader())
 
-func TestElection(t *testing.T) {
-	var suspected []process.ID
-	e := &election{
-		Part: part{}, order: []process.ID{3, 1, 2}, self: 2, fit: map[process.ID]bool{},
-		suspects: func(p process.ID) bool { return slices.Contains(suspected, p) },
-	}
-	trusts := func(want process.ID) {
-		t.Helper()
-		p, ok := e.Trusted()
-		require.True(t, ok)
-		require.Equal(t, want, p)
-	}
-	fit := omega.Heartbeat{Fit: true}
-	trusts(2)
-	e.Receive(1, fit)
-	trusts(1)
-	e.Receive(3, fit)
-	trusts(3)
-	e.Receive(1, fit)
-	e.Receive(3, omega.Heartbeat{})
-	trusts(1)
-	e.Receive(3, fit)
-	trusts(3)
-	suspected = []process.ID{3}
-	trusts(1)
-	suspected = []process.ID{1, 3}
-	trusts(2)
+		c.Start(3)
+		c.AwaitDelivered(at)
+		require.Equal(t, process.ID(2), c.AwaitLeader(), "restarts count before the order")
+	})
 }
 
 func TestRefused(t *testing.T) {
@@ -90,7 +78,4 @@ func TestRefused(t *testing.T) {
 		require.NoError(t, err)
 		require.ErrorContains(t, v.Check(3), "expected each process of 3 once", "%v", order)
 	}
-	_, err := seasons.Compose(Season(1, 2, 3), spring.Season())
-	require.ErrorContains(t, err, "preferred assumes that no process crashes and recovers for ever; "+
-		"spring assumes")
 }

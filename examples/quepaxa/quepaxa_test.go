@@ -29,7 +29,7 @@ func runs(t *testing.T, seeds uint64) {
 	t.Helper()
 	for _, processes := range []int{3, 5} {
 		for seed := range seeds {
-			r := sim.Run(sim.DefaultConfig(compose(t), processes), seed, nil)
+			r := sim.Run(sim.UsualConfig(compose(t), processes), seed, nil)
 			require.Nil(t, r.Violation, "%d processes, seed %d", processes, seed)
 		}
 	}
@@ -37,7 +37,7 @@ func runs(t *testing.T, seeds uint64) {
 
 func TestMessagesAreDrawnLikeWrites(t *testing.T) {
 	likes := map[string]string{}
-	sim.Run(sim.DefaultConfig(compose(t), 3), 0, sim.TraceTo(func(e sim.TraceEvent) {
+	sim.Run(sim.UsualConfig(compose(t), 3), 0, sim.TraceTo(func(e sim.TraceEvent) {
 		label, _, _ := strings.Cut(tell.Label(e.Text), ": ")
 		likes[label] = tell.Like(e.Text)
 	}))
@@ -58,7 +58,7 @@ func TestRunsNeedNoLeader(t *testing.T) {
 			parts.Leader = nobody{}
 			return regular(h, parts)
 		}
-		return sim.Run(sim.DefaultConfig(v, 3), seed, nil).Violation
+		return sim.Run(sim.UsualConfig(v, 3), seed, nil).Violation
 	}
 	for seed := range uint64(10) {
 		require.Nil(t, run(compose(t), seed), "seed %d", seed)
@@ -83,7 +83,7 @@ func TestWithEachSeason(t *testing.T) {
 		require.NoError(t, err)
 		accepted = append(accepted, g.Name)
 		for seed := range uint64(3) {
-			require.Nil(t, sim.Run(sim.DefaultConfig(v, v.Usual(3)), seed, nil).Violation, v.Name)
+			require.Nil(t, sim.Run(sim.UsualConfig(v, v.Usual(3)), seed, nil).Violation, v.Name)
 		}
 	}
 	require.Contains(t, accepted, "spring")

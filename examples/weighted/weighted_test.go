@@ -42,7 +42,7 @@ func runs(t *testing.T, seeds uint64) {
 	} {
 		composed := compose(t, v.votes, v.others...)
 		for seed := range seeds {
-			r := sim.Run(sim.DefaultConfig(composed, len(v.votes)), seed, nil)
+			r := sim.Run(sim.UsualConfig(composed, len(v.votes)), seed, nil)
 			require.Nil(t, r.Violation, "%s, seed %d", composed.Name, seed)
 		}
 	}
@@ -54,7 +54,7 @@ func TestRunsFindTooFewVotes(t *testing.T) {
 	v := compose(t, votes)
 	v.Enough = enough(votes, 2)
 	for seed := range uint64(300) {
-		if r := sim.Run(sim.DefaultConfig(v, 4), seed, nil); r.Violation != nil {
+		if r := sim.Run(sim.UsualConfig(v, 4), seed, nil); r.Violation != nil {
 			require.NotEqual(t, sim.NoPanic, r.Violation.Property, r.Violation.Detail)
 			t.Log(r.Violation)
 			return
