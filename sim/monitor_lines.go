@@ -63,7 +63,9 @@ type owed struct {
 // watchLoad makes the monitor judge Throughput and Economy.
 func (m *Monitor) watchLoad(steady []process.ID) {
 	n := len(m.world.all)
-	l := &load{Monitor: m, copies: m.plan.relaxed.copies(n), rate: mostRate, last: process.ID(n), steady: steady}
+	l := &load{
+		Monitor: m, copies: m.plan.relaxed.copies(n), rate: mostRate, last: process.ID(n), steady: steady,
+	}
 	for _, line := range m.world.lines.of {
 		l.rate = min(l.rate, (line.Up-idleRate(n))/max(1, n-1), line.Down-idleRate(n))
 	}
