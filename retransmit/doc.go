@@ -2,7 +2,7 @@
 // package adds s-send, which sends a message again and again until the receiver has acknowledged it,
 // and drops duplicates at the receiver.
 //
-//	Implements   Links, and Net for each part: s-send with cancel, beside the plain send of the links below
+//	Implements   Module by Links, and Net for each part: s-send with cancel, beside the plain send
 //	Uses         process.Net[Packet], process.Clock
 //	Requests     SSend(to, m), Cancel(ticket), Send(to, m), Receive(from, packet), Reconnected(p)
 //	Indications  the receive and restarted that were given to Links.Deliver

@@ -181,11 +181,3 @@ func (r *Links) add(p process.ID) {
 	}
 	r.peers[p-1] = newPeer(r, p)
 }
-
-// For is the links of the part that has messages of type M.
-func For[M any](r *Links) Net[M] { return partNet[M]{r} }
-
-type partNet[M any] struct{ *Links }
-
-func (n partNet[M]) Send(to process.ID, m M)         { n.Links.Send(to, m) }
-func (n partNet[M]) SSend(to process.ID, m M) Ticket { return n.Links.SSend(to, m) }

@@ -26,6 +26,9 @@ type probing struct {
 	holds        func(m process.Message) bool
 }
 
+// Piped reports that Order makes pipes, on which a probe precedes each repetition.
+func (*Links) Piped() bool { return true }
+
 // Order names the processes whose links are pipes. Without a call, or with nil, there are none.
 func (r *Links) Order(ordered func(p process.ID) bool) { r.ordered = ordered }
 
