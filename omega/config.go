@@ -132,6 +132,9 @@ type Hooks struct {
 	MayLead func(p process.ID) bool
 	// Subscribe is called by New, with the function to call whenever Roster or Net.All has changed.
 	Subscribe func(changed func())
+	// Built tells the host of a detector, so that the host's events reach it below any wrapper (Layers). New
+	// calls it. A constructor of your own must call it only for a detector that it wraps by itself.
+	Built func(layer Part)
 
 	tellers []teller // See WithTeller.
 }

@@ -104,3 +104,18 @@ func (d disk[R]) Stored(yield func(key uint64, r R) bool) {
 		return yield(key, r)
 	})
 }
+
+// KeepTime returns a wrapper of a clock that is Monotonic if the wrapped clock is.
+func KeepTime(wrapper, wrapped Clock) Clock {
+	if tells, is := wrapped.(Monotonic); is {
+		return timekeeper{wrapper, tells}
+	}
+	return wrapper
+}
+
+type timekeeper struct {
+	Clock
+	tells Monotonic
+}
+
+func (k timekeeper) Now() time.Duration { return k.tells.Now() }

@@ -90,6 +90,8 @@ type Config struct {
 	// Promised is a round that the copy of an instance has promised without a READ of its own: see Suffix.
 	// The copy refuses lower rounds. Nil is for none.
 	Promised func(l Instance) Round
+	// Built is called by New and NewCrashStop, so that a host finds copies below wrappers. It may be nil.
+	Built func(r *Registers)
 }
 
 // WindowAt is W of instance l: permission for l + W comes with its write.
@@ -180,11 +182,15 @@ func newRegisters(net retransmit.Net[Message], store copyStore, config Config) *
 	if config.Anew == nil {
 		config.Anew = func(process.ID) bool { return false }
 	}
-	return &Registers{
+	r := &Registers{
 		net: net, store: store, config: config,
 		copies: map[Instance]*copyState{}, operations: map[Instance]*operations{},
 		floor: 1, next: 1,
 	}
+	if config.Built != nil {
+		config.Built(r)
+	}
+	return r
 }
 
 // memory is Fig. 5: there is nothing to store.

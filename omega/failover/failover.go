@@ -86,7 +86,11 @@ func New(
 			})
 		}
 	}
+	hooks.Built = nil // This part has the methods of its Detector.
 	f.Detector = omega.New(net, clock, incarnation, config, hooks)
+	if f.hooks.Built != nil {
+		f.hooks.Built(f)
+	}
 	return f
 }
 

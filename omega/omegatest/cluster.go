@@ -8,7 +8,6 @@ import (
 	"paxon/omega"
 	"paxon/process"
 	"paxon/retransmit"
-	"paxon/seasons"
 	"paxon/sim"
 )
 
@@ -45,8 +44,9 @@ func watch(f Factory, w *sim.World, enough process.Quorums) *cluster {
 		a.part = f(offer, a, omega.Hooks{
 			Healthy:  func() bool { return !c.stuck[a.Self()] },
 			Progress: func() omega.Progress { return c.progress(a.Self()) },
-			Heard:    a.heard, Enough: enough, Waiting: func() bool { return c.waiting },
+			Heard:    a.heard, Enough: enough, Waiting: func() bool { return c.waiting }, Built: a.Add,
 		})
+		a.Add(a.part)
 		return a
 	}
 	return c
@@ -180,10 +180,11 @@ func (c *cluster) demandProgress() {
 
 // actor is one process: the host of a detector, and its links.
 type actor struct {
-	cluster *cluster
-	part    omega.Part
-	net     process.Net[retransmit.Packet]
-	started bool
+	omega.Layers // They get the events of the simulated host.
+	cluster      *cluster
+	part         omega.Part
+	net          process.Net[retransmit.Packet]
+	started      bool
 }
 
 func (a *actor) detector() omega.Part { return a.part }
@@ -194,37 +195,14 @@ func (a *actor) Start() {
 }
 
 func (a *actor) Receive(from process.ID, packet retransmit.Packet) {
+	a.Alive(from)
 	if h, ok := packet.Body.(omega.Heartbeat); ok {
 		a.part.Receive(from, h)
 	}
 }
 
-func (a *actor) Turn() {
-	if t, turns := a.part.(seasons.Turner); turns {
-		t.Turn()
-	}
-}
-
 // Leader lets a storm aim its faults at the trusted process.
 func (a *actor) Leader() (process.ID, bool) { return a.part.Trusted() }
-
-// Hint, Resign and Relieved implement sim.Yielder. They do nothing unless the detector is one.
-func (a *actor) Hint(p process.ID) {
-	if y, yields := a.part.(sim.Yielder); yields {
-		y.Hint(p)
-	}
-}
-
-func (a *actor) Resign() {
-	if y, yields := a.part.(sim.Yielder); yields {
-		y.Resign()
-	}
-}
-
-func (a *actor) Relieved() bool {
-	y, yields := a.part.(sim.Yielder)
-	return !yields || y.Relieved()
-}
 
 func (a *actor) Self() process.ID  { return a.net.Self() }
 func (a *actor) All() []process.ID { return a.net.All() }

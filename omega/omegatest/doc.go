@@ -36,7 +36,7 @@
 //	             majority has more than two processes, a search sees only some of the runs.
 //	seeds        random faults. If the assumptions have unstable processes, a minority crashes and
 //	             recovers for ever. Runs of odd seeds also have pauses (Assumptions.Failover). In them, a
-//	             detector that is a sim.Yielder resigns, and gets false hints for ever.
+//	             detector resigns, and gets false hints for ever (omega.Layers).
 //	hygiene      the rest
 //
 // In exhaustive, time has no meaning, so OM1 cannot fail. Output, Epoch, Silent while unhealthy,
