@@ -48,7 +48,7 @@ type Setting struct {
 // Process is one incarnation of a process: CASPaxos with links of its own, on the registers of a variant.
 type Process struct {
 	*CASPaxos
-	links   *retransmit.Links
+	links   retransmit.Module
 	refused uint64
 }
 
@@ -69,11 +69,11 @@ func Check(v seasons.Variant) error {
 	return nil
 }
 
-// Build makes a process. It uses only the registers of the variant, which must have passed Check.
+// Build makes a process. It uses only the links and registers of a variant that has passed Check.
 func Build(v seasons.Variant, h seasons.Host, o Options, s Setting) *Process {
-	p := &Process{links: retransmit.New(h.Net, h.Clock, h.Incarnation, o.Retransmit)}
-	p.links.Order(h.Ordered)
-	p.CASPaxos = Over(v, h, retransmit.For[Message](p.links), p.links.Kept, o.Limits, s)
+	h = v.Needs(h)
+	p := &Process{links: v.BuildLinks(h, o.Retransmit)}
+	p.CASPaxos = Over(v, h, retransmit.Over[Message](p.links, h.Net), p.links.Kept, o.Limits, s)
 	p.links.Deliver(p.route, p.Restarted)
 	return p
 }

@@ -242,6 +242,9 @@ func (n *Node) build(variant seasons.Variant) error {
 	}
 	variant.Broadcast = n.reporting(n.continuing(variant.Broadcast))
 	n.loop.parts = variant.Build(host, n.options)
+	for _, lack := range n.loop.parts.Lacks() {
+		n.log.Warn(lack)
+	}
 	n.voters.Store(&n.roster.latest.Load().Members)
 	if s != nil && s.err != nil {
 		return s.err

@@ -8,26 +8,22 @@ import (
 	"paxon/process"
 )
 
-// trust is where Host.Suspects finds the trust list of Ω.
-type trust struct{ list omega.Sourced }
+// Lacks names the optional capabilities that the parts of this process do not have, each with its price.
+// Hosts tell their user. It is empty for the built-in parts.
+func (p *Process) Lacks() []string { return p.lacks }
 
-// follow takes the trust list of a detector, if it shows one. Inner detectors come first, so the outermost
-// list counts, and a wrapper that hides its list leaves the one below it.
-func (t *trust) follow(o omega.Part) {
-	if list, shows := o.(omega.Sourced); shows {
-		t.list = list
+func (v Variant) lacks(p *Process) (all []string) {
+	if _, shows := omega.Outermost[omega.Sourced](p.layers); !shows && v.Liars == nil {
+		all = append(all, "Ω is no omega.Sourced, so no other part learns of a suspicion")
 	}
-}
-
-// suspects is Host.Suspects.
-func (t *trust) suspects(p process.ID) bool {
-	switch list := t.list.(type) {
-	case nil:
-		return false
-	case interface{ Suspects(p process.ID) bool }:
-		return list.Suspects(p) // Sources would allocate.
+	if _, hears := omega.Outermost[process.Listener](p.layers); !hears && v.Liars == nil && p.ordered {
+		all = append(all, "Ω is no process.Listener, so it suspects a process whose link is full")
 	}
-	return !slices.Contains(t.list.Sources(), p)
+	if p.ordered && !p.links.Piped() && !slices.Contains(v.Relaxes, NoPipes) {
+		all = append(all, "retransmission has no pipes, so repetitions may clog a full link: "+
+			"such a variant declares seasons.NoPipes")
+	}
+	return all
 }
 
 // fixedRand is Host.Rand for a host without one. A suite may give no links either.

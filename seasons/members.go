@@ -38,14 +38,13 @@ func (h Host) Linked(p process.ID) bool {
 }
 
 // configure makes a host, its links and its registers follow the configurations.
-func (v Variant) configure(h Host, links *retransmit.Links) (Host, register.Config) {
+func (v Variant) configure(h Host, links retransmit.Module) (Host, register.Config) {
 	limits := h.Options.Limits
 	if h.Configurations == nil {
 		h.Configurations = tob.Founding(h.Net.Self(), tob.Homeless(h.Net.All()), limits)
 	}
 	c := h.Configurations
-	h.Net, h.Heard = configured{h.Net, c}, links.Heard
-	links.Among(c.All)
+	h.Net = configured{h.Net, c}
 	c.Subscribe(func() {
 		for _, of := range []tob.Configuration{c.Current(), c.Latest()} {
 			l := limits.With(of.Limits)
@@ -53,6 +52,7 @@ func (v Variant) configure(h Host, links *retransmit.Links) (Host, register.Conf
 		}
 	})
 	config := v.RegisterConfig(h.Net.All(), limits)
+	config.Built = Meet[Reading](h).follow()
 	if v.Roles == nil || v.Roles.Assisted() {
 		config.Members, config.WindowOf = c.Acceptors, c.Window
 	}
@@ -79,8 +79,8 @@ func (v Variant) editing(h Host, o omega.Part) tob.Editing {
 	e := tob.Editing{
 		Fits: v.Fits, Enough: v.Enough, Alone: v.alone(), Incarnation: o.Epoch, Directory: h.Directory,
 	}
-	if sourced, ok := o.(omega.Sourced); ok {
-		e.Hears = sourced.Sources
+	if list := h.TrustList(o); list != nil {
+		e.Hears = list.Sources
 	}
 	return e
 }

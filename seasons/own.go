@@ -81,7 +81,7 @@ func (r receiverOf[M]) turner() (t Turner, is bool) {
 }
 
 func (r receiverOf[M]) arriving(from process.ID) {
-	if part, listens := r.Receiver.(interface{ Arriving(from process.ID) }); listens {
+	if part, listens := r.Receiver.(process.Listener); listens {
 		part.Arriving(from)
 	}
 }

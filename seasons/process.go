@@ -82,18 +82,19 @@ type Tap interface {
 
 // Process is one incarnation of a process: the parts of a variant, put together.
 type Process struct {
-	links     *retransmit.Links
+	links     retransmit.Module
+	heard     incarnations
 	registers register.Array
 	consensus consensus.Array
 	omega     omega.Part
-	innermost // Below omega and its wrappers. Its failover is nil if leaders fail over by time-outs.
-	trust     *trust
+	layers    *omega.Layers // Of omega.
 	leader    leader.Leader
 	broadcast *tob.TOB
 	own       *Owned
 	tap       Tap  // Nil for a correct process.
 	ordered   bool // The host has Host.Ordered, so its links may have a bandwidth.
 	refused   uint64
+	lacks     []string
 }
 
 // Needs returns the host without the storage and the disks that the variant does not use, and with Rand and
@@ -106,7 +107,8 @@ func (v Variant) Needs(h Host) Host {
 		h.Rand = fixedRand(h)
 	}
 	if h.Suspects == nil {
-		h.Suspects = Meet[trust](h).suspects
+		layers := Meet[omega.Layers](h)
+		h.Suspects = func(p process.ID) bool { return suspects(layers, p) }
 	}
 	h.Roles = v.Roles
 	if v.Enough != nil {
@@ -146,29 +148,33 @@ func (v Variant) Build(h Host, o Options) *Process {
 	h.Options, h.Enough, h.Suspects, h.place = o, v.Enough, nil, nil
 	h = v.Needs(h)
 	o.Retransmit.Window += v.Waiting(o.Limits)
-	p := &Process{ordered: h.Ordered != nil}
+	p := &Process{ordered: h.Ordered != nil, layers: Meet[omega.Layers](h)}
+	p.heard.note(h.Net.Self(), h.Incarnation)
+	h.Heard = p.heard.of
 	if v.Tap != nil {
 		p.tap = v.Tap(h)
 		h.Net = p.tap
 	}
-	p.links = retransmit.New(h.Net, h.Clock, h.Incarnation, o.Retransmit)
-	p.links.Order(h.Ordered)
+	p.links = v.BuildLinks(h, o.Retransmit)
 	h, config := v.configure(h, p.links)
-	p.own = v.BuildOwn(h, retransmit.For[process.Message](p.links))
-	p.registers = v.Registers(h, retransmit.For[register.Message](p.links), config)
+	p.own = v.BuildOwn(h, retransmit.Over[process.Message](p.links, h.Net))
+	p.registers = v.Registers(h, retransmit.Over[register.Message](p.links, h.Net), config)
 	p.consensus = v.Consensus(h, p.registers, config)
 	v.buildOmega(h, o, p)
 	electing := h
 	electing.Enough = v.Roles.counting(v.Enough)
 	p.leader = v.Leader(electing, p.omega)
+	_, hinted := omega.Outermost[omega.Hinted](p.layers)
+	_, resigns := omega.Outermost[omega.Resigner](p.layers)
 	p.broadcast = v.Broadcast(h, tob.Parts{
-		Net: retransmit.For[tob.Message](p.links), Incarnation: h.Incarnation,
+		Net: retransmit.Over[tob.Message](p.links, h.Net), Incarnation: h.Incarnation,
 		Consensus: p.consensus, Leader: p.leader, History: h.History,
 		Volatile: v.Recovers && v.Storage == None, Backoff: backoff(h.Clock, o.Omega.Interval),
 		Pacing: pacing(h), Pipe: p.links.Pipe, Limits: o.Limits, Deliver: h.Deliver, Stable: h.Stable,
-		Configurations: h.Configurations, Editing: v.editing(h, p.omega), Failover: p.failover != nil,
+		Configurations: h.Configurations, Editing: v.editing(h, p.omega), Failover: hinted || resigns,
 	})
 	p.links.Deliver(p.route, p.restarted)
+	p.lacks = v.lacks(p)
 	return p
 }
 
@@ -195,9 +201,11 @@ func (v Variant) buildOmega(h Host, o Options, p *Process) {
 			return p.links.Pipe(q) != nil && roles.Keeps(q) && p.broadcast.Pace(q) == tob.Behind
 		}
 	}
-	p.omega = v.Omega(h, retransmit.For[omega.Heartbeat](p.links), o.Omega, hooks)
-	p.trust, p.innermost = Meet[trust](h), *Meet[innermost](h)
-	p.trust.follow(p.omega)
+	var net process.Net[omega.Heartbeat] = retransmit.Over[omega.Heartbeat](p.links, h.Net)
+	if v.MajorityLeads {
+		net = voting{net, p}
+	}
+	p.omega = layered(v.Omega)(h, net, o.Omega, hooks)
 }
 
 // Start starts the heartbeats.
@@ -213,11 +221,10 @@ func (p *Process) Receive(from process.ID, packet retransmit.Packet) {
 	if p.tap != nil {
 		packet = p.tap.Hear(from, packet)
 	}
-	if p.failover != nil {
-		p.failover.Alive(from)
-		if w, is := packet.Body.(register.Write); is && p.ordered {
-			p.failover.Carried(from, len(w.Value))
-		}
+	p.heard.note(from, packet.From)
+	p.layers.Alive(from)
+	if w, is := packet.Body.(register.Write); is && p.ordered {
+		p.layers.Carried(from, len(w.Value))
 	}
 	p.links.Receive(from, packet)
 }
@@ -230,9 +237,7 @@ func (p *Process) Reconnected(to process.ID) { p.links.Reconnected(to) }
 func (p *Process) Turn() {
 	p.own.Turn()
 	p.broadcast.Launch()
-	if p.failover != nil {
-		p.failover.Turn()
-	}
+	p.layers.Turn()
 }
 
 // TOB is the total order broadcast of this process.

@@ -9,10 +9,23 @@ import (
 // Reading is what the parts of one incarnation offer to linearizable reads (docs/reads.md). Constructors
 // reach it by Meet.
 type Reading struct {
-	// Surveyor is the registers that hold the values, below all wrappers. Their constructor sets it.
+	// Surveyor is the registers that hold the values, below all wrappers. Those of package register are
+	// found. The constructor of any others sets it.
 	Surveyor register.Surveyor
 	// Lease is nil unless a season grants leases.
 	Lease Lease
+}
+
+// follow is register.Config.Built. Among several arrays of one process, none is known to hold all values.
+func (r *Reading) follow() func(*register.Registers) {
+	var first *register.Registers
+	return func(built *register.Registers) {
+		if first == nil && r.Surveyor == nil {
+			first, r.Surveyor = built, built
+		} else if r.Surveyor == first {
+			r.Surveyor = nil
+		}
+	}
 }
 
 // Lease lets its holder read without a message.

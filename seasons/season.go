@@ -126,6 +126,9 @@ func (s Season) checkParameters() error {
 // Compose applies seasons to plain Paxos, by layer and then by name. The name of the variant consists of
 // their names in alphabetical order. The error is a *ContradictionError, a *ParametersError, a *MessageError,
 // or another one if a season is named twice.
+//
+// If two seasons set one constructor, Compose finds out whether the later one drops the other's part: see
+// Variant.Dropped. For that it calls Apply several times, and the later constructor on an inert host.
 func Compose(seasons ...Season) (Variant, error) {
 	sorted := slices.Clone(seasons)
 	slices.SortStableFunc(sorted, func(a, b Season) int { return strings.Compare(a.Name, b.Name) })
@@ -139,8 +142,9 @@ func Compose(seasons ...Season) (Variant, error) {
 	slices.SortStableFunc(sorted, func(a, b Season) int { return cmp.Compare(a.Layer, b.Layer) })
 	v := Paxos()
 	var owners []string // The season of each part in v.Own.
+	var by authors
 	for _, s := range sorted {
-		v = s.applyTo(v)
+		v = by.take(step{s, s.applyTo, v})
 		for len(owners) < len(v.Own) {
 			owners = append(owners, s.Name)
 		}
@@ -149,7 +153,7 @@ func Compose(seasons ...Season) (Variant, error) {
 	v.Own = byOwner(v.Own, owners)
 	for _, s := range sorted {
 		if s.Finish != nil {
-			v = s.Finish(v)
+			v = by.take(step{s, s.Finish, v})
 		}
 	}
 	if err := v.checkOwn(); err != nil {

@@ -14,9 +14,6 @@ import (
 // still opens an existing directory, with a warning.
 var ErrUnsound = errors.New("the variant is unsound")
 
-// errAnyQuorums is the mark of WithAnyQuorums among the checks of a variant.
-var errAnyQuorums = errors.New("the quorums need not meet")
-
 // mostQuestions bounds the calls of a quorum rule in one search. They cover every way to split
 // quorum.MaxEnumerated acceptors in two.
 const mostQuestions = 2 << quorum.MaxEnumerated
@@ -40,7 +37,7 @@ func (e *QuorumError) Unwrap() []error { return []error{ErrUnsound, e.Disjoint} 
 // WithAnyQuorums returns a variant for which no check returns a *QuorumError. It is for lessons and tests
 // that run a broken rule on purpose.
 func (v Variant) WithAnyQuorums() Variant {
-	v.checks = append(slices.Clip(v.checks), func(Variant, int) error { return errAnyQuorums })
+	v.anyQuorums = true
 	return v
 }
 
@@ -64,13 +61,8 @@ func (v Variant) checkEdit(members []process.ID) error {
 
 // checkQuorums returns a *QuorumError if it finds quorums that must meet among the processes, and do not.
 func (v Variant) checkQuorums(processes []process.ID) error {
-	if v.Enough == nil && v.Quorums == nil || v.Disks || v.Rows || len(processes) == 0 {
+	if v.Enough == nil && v.Quorums == nil || v.Disks || v.Rows || v.anyQuorums || len(processes) == 0 {
 		return nil // With disks or rows, the rule only elects the leader.
-	}
-	for _, check := range v.checks {
-		if errors.Is(check(v, len(processes)), errAnyQuorums) {
-			return nil
-		}
 	}
 	acceptors := v.Roles.AcceptorsOf(processes)
 	var found *quorum.DisjointError

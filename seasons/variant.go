@@ -1,7 +1,7 @@
 package seasons
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
 
 	"paxon/consensus"
@@ -27,6 +27,8 @@ type Variant struct {
 		hooks omega.Hooks) omega.Part
 	Leader    func(h Host, o omega.Part) leader.Leader
 	Broadcast func(h Host, parts tob.Parts) *tob.TOB
+	// Retransmit makes the links of all other parts. Nil is for retransmit.New.
+	Retransmit func(h Host, c retransmit.Config) retransmit.Module
 
 	// Own are parts with messages of their own. A season adds its part to a copy of the list:
 	// v.Own = append(slices.Clip(v.Own), part).
@@ -97,6 +99,8 @@ type Variant struct {
 
 	checks     []func(v Variant, processes int) error // Those of the seasons.
 	surveyable string                                 // The deciders that are known to allow surveys.
+	anyQuorums bool
+	dropped    error
 }
 
 // Storage is what the host of a process must keep in a crash.
@@ -137,11 +141,11 @@ func (v Variant) Check(processes int) error {
 		}
 	}
 	for _, check := range v.checks {
-		if err := check(v, processes); err != nil && !errors.Is(err, errAnyQuorums) {
+		if err := check(v, processes); err != nil {
 			return err
 		}
 	}
-	return v.checkQuorums(quorum.Processes(max(processes, 0)))
+	return cmp.Or(v.dropped, v.checkQuorums(quorum.Processes(max(processes, 0))))
 }
 
 // Symmetric reports whether processes that propose nothing differ only in their names.
@@ -212,13 +216,7 @@ func CrashStop() Variant {
 		Consensus: func(_ Host, registers register.Array, _ register.Config) consensus.Array {
 			return consensus.New(registers)
 		},
-		Omega: func(
-			h Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
-		) omega.Part {
-			o := detector(h, net, c, hooks)
-			Meet[trust](h).follow(o)
-			return o
-		},
+		Retransmit: links, Omega: detector,
 		Leader: func(_ Host, o omega.Part) leader.Leader { return leader.New(o) },
 		Broadcast: func(h Host, parts tob.Parts) *tob.TOB {
 			if h.Store != nil {

@@ -114,7 +114,7 @@ func (l *lines) moved(from, to process.ID) {
 			if c.queue = c.queue[1:]; !h.defers(&e) {
 				w.receive(h, &e)
 			}
-		} else if a, hears := h.actor.(interface{ Arriving(from process.ID) }); hears {
+		} else if a, hears := h.actor.(process.Listener); hears {
 			w.Call(to, func() { a.Arriving(from) })
 		}
 	}

@@ -40,6 +40,8 @@ func (v *Violation) Error() string {
 
 // Monitor checks the properties of all parts while a World runs. It keeps the first violation.
 type Monitor struct {
+	lacks []string // As seasons.Process.Lacks. Each may be the cause of a violation.
+
 	world     *World
 	seen      *Properties
 	violation *Violation
@@ -83,6 +85,9 @@ func (m *Monitor) violate(v Violation) {
 	ends := m.config == nil || m.config.Until == nil || v.Property == NoPanic || m.config.Until(&v)
 	if m.violation != nil && !ends {
 		return
+	}
+	if len(m.lacks) > 0 {
+		v.Detail += "; " + strings.Join(m.lacks, "; ")
 	}
 	if m.violation == nil {
 		m.violation, m.most = &v, m.world.steps+mostAfter
@@ -194,6 +199,9 @@ func (m *Monitor) build(of *plan, o seasons.Options) func(h *Host) Actor {
 	}
 	watched = of.trust.watch(m, watched)
 	return func(h *Host) Actor {
+		if err := v.Dropped(); err != nil {
+			panic(err) // The run reports it as a violation.
+		}
 		var p *seasons.Process
 		offer, o := listed(v, h.Offer()), h.Options(o)
 		offer.Witness = m.WatchFacts(h.id)
@@ -208,6 +216,7 @@ func (m *Monitor) build(of *plan, o seasons.Options) func(h *Host) Actor {
 		}
 		if h.lying == nil {
 			p = watched.Build(offer, o)
+			m.lacks = p.Lacks()
 			return p
 		}
 		actor := h.lying.build(h, watched, v, offer, o)

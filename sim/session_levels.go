@@ -114,7 +114,8 @@ func (s *Session) steered(v seasons.Variant) seasons.Variant {
 		if s.schedule.Level != "" {
 			hooks.Changed = func() {} // The election below tells the trace.
 		}
-		return v.Omega(named(h, "omega"), net, c, hooks)
+		h.Clock = process.KeepTime(named(h, "omega").Clock, h.Clock)
+		return v.Omega(h, net, c, hooks)
 	}
 	w.Leader = func(h seasons.Host, o omega.Part) leader.Leader {
 		return &election{part: v.Leader(named(h, "leader"), o), session: s, self: h.Net.Self()}

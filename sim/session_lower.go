@@ -23,7 +23,7 @@ type lower struct {
 
 // caller is a process that has links, registers and consensus. Its fields are named as in seasons.Process.
 type caller struct {
-	links     *retransmit.Links
+	links     retransmit.Module
 	registers register.Array
 	consensus consensus.Array
 	own       *seasons.Owned
@@ -50,12 +50,14 @@ func (r lower) build(host *Host) Actor {
 	h := v.Needs(host.Offer())
 	h.Options, h.Witness = r.options, r.monitor.WatchFacts(host.id)
 	config := v.RegisterConfig(r.world.all, limits)
+	unordered := h
+	unordered.Ordered = nil // These levels send no probes.
 	c := &caller{
-		links: retransmit.New(h.Net, h.Clock, h.Incarnation, links),
+		links: v.BuildLinks(unordered, links),
 		host:  host, calls: map[register.Instance]*call{},
 	}
-	c.own = v.BuildOwn(h, retransmit.For[process.Message](c.links))
-	c.registers = v.Registers(h, retransmit.For[register.Message](c.links), config)
+	c.own = v.BuildOwn(h, retransmit.Over[process.Message](c.links, h.Net))
+	c.registers = v.Registers(h, retransmit.Over[register.Message](c.links, h.Net), config)
 	c.consensus = v.Consensus(h, c.registers, config)
 	c.links.Deliver(c.route, func(p process.ID) {
 		c.consensus.Restarted(p)
@@ -65,7 +67,7 @@ func (r lower) build(host *Host) Actor {
 }
 
 func (c *caller) Start() {
-	for _, p := range c.links.All() {
+	for _, p := range c.host.Net().All() {
 		if c.host.incarnation > 1 && p != c.host.id {
 			c.links.SSend(p, recovered{})
 		}

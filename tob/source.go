@@ -70,7 +70,7 @@ func (t *TOB) drains() bool {
 
 // Arriving hears that bytes of a long packet have come from a process.
 func (t *TOB) Arriving(from process.ID) {
-	if s, listens := t.Sequencer.(interface{ Arriving(from process.ID) }); listens {
+	if s, listens := t.Sequencer.(process.Listener); listens {
 		s.Arriving(from)
 	}
 	source := t.source()

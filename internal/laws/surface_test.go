@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/laws"
+	"paxon/omega"
+	"paxon/register"
 	"paxon/seasons"
 	"paxon/tob"
 )
@@ -24,12 +26,12 @@ func TestEachPublicPackageIsSupportedOrTooling(t *testing.T) {
 }
 
 // Each public package and each exported field must be kept for ever. Raise a number only after looking for
-// another way: an internal package, a Relaxation, an optional interface, or a field of the season's own type.
+// another way: an internal package, a Relaxation, or a field of the season's own type.
 func TestTheSurfaceDoesNotGrow(t *testing.T) {
 	t.Parallel()
 	public, err := laws.PublicPackages(os.DirFS("../.."))
 	require.NoError(t, err)
-	assert.Len(t, public, 153, "public packages")
+	assert.Len(t, public, 155, "public packages")
 	exported := func(of reflect.Type) (fields int) {
 		for f := range of.Fields() {
 			if f.IsExported() {
@@ -38,8 +40,17 @@ func TestTheSurfaceDoesNotGrow(t *testing.T) {
 		}
 		return fields
 	}
-	assert.Equal(t, 30, exported(reflect.TypeFor[seasons.Variant]()), "fields of seasons.Variant")
-	assert.Equal(t, 29, exported(reflect.TypeFor[tob.Parts]()), "fields of tob.Parts")
+	for of, fields := range map[reflect.Type]int{
+		reflect.TypeFor[seasons.Variant](): 31,
+		reflect.TypeFor[seasons.Season]():  16,
+		reflect.TypeFor[seasons.Host]():    24,
+		reflect.TypeFor[tob.Parts]():       29,
+		reflect.TypeFor[tob.Editing]():     11,
+		reflect.TypeFor[omega.Hooks]():     21,
+		reflect.TypeFor[register.Config](): 12,
+	} {
+		assert.Equal(t, fields, exported(of), "fields of %v", of)
+	}
 }
 
 func TestUnlisted(t *testing.T) {

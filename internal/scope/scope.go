@@ -9,7 +9,7 @@ import (
 	"paxon/seasons"
 )
 
-// Part is one of the five parts that every variant has. A part of Variant.Own counts with those that the
+// Part is one of the parts that every variant has. A part of Variant.Own counts with those that the
 // variant changes, or else with the broadcast.
 type Part string
 
@@ -21,6 +21,10 @@ const (
 	Omega     Part = "Ω"
 	Leader    Part = "leader election"
 )
+
+// Retransmission runs only in whole processes. A verdict names it only if the variant has
+// changed it.
+const Retransmission Part = "retransmission"
 
 // CASPaxos runs in place of all parts above the registers.
 const CASPaxos Part = "CASPaxos"
@@ -63,7 +67,10 @@ func Changed(v seasons.Variant) []Part {
 	}
 	changed := slices.DeleteFunc(UpTo(Leader), func(p Part) bool { return !differs[p] || !Uses(v, p) })
 	if len(changed) == 0 && len(v.Own) > 0 {
-		return []Part{Broadcast}
+		changed = []Part{Broadcast}
+	}
+	if v.Retransmit != nil && other(v.Retransmit, plain.Retransmit) {
+		changed = append(changed, Retransmission)
 	}
 	return changed
 }

@@ -63,7 +63,7 @@ func (c *Catalog) Variants() []Entry {
 	return entries
 }
 
-// compose makes an entry of seasons, unless they contradict each other.
+// compose makes an entry of seasons, unless they contradict each other or one drops a part.
 func compose(chosen []seasons.Season) (Entry, bool) {
 	register := "a majority of correct processes, and stable storage that survives crashes"
 	var assumes []string
@@ -75,5 +75,5 @@ func compose(chosen []seasons.Season) (Entry, bool) {
 		}
 	}
 	v, err := seasons.Compose(chosen...)
-	return Entry{v, append([]string{register}, assumes...)}, err == nil
+	return Entry{v, append([]string{register}, assumes...)}, err == nil && v.Dropped() == nil
 }

@@ -42,8 +42,8 @@ func apply(regular seasons.Variant) seasons.Variant {
 		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
 	) omega.Part {
 		part := detect(h, net, c, hooks)
-		if sourced, ok := part.(omega.Sourced); ok {
-			seasons.Meet[silence](h).start(h.Clock, net, sourced, c)
+		if list := h.TrustList(part); list != nil {
+			seasons.Meet[silence](h).start(h.Clock, net, list, c)
 		}
 		return part
 	}

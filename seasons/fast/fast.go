@@ -95,9 +95,11 @@ func withParts(v seasons.Variant) seasons.Variant {
 	) register.Array {
 		p, array := seasons.Meet[parts](h), classic.Registers(h, net, c)
 		copies, ok := array.(register.Voter)
+		if !ok { // A vote passes the wrappers by, as it does those of a higher layer.
+			copies, ok = seasons.Meet[seasons.Reading](h).Surveyor.(register.Voter)
+		}
 		if !ok {
-			panic(fmt.Sprintf("fast: the registers are a %T: expected a register.Voter; wrap them in "+
-				"a season of a higher Layer", array))
+			panic(fmt.Sprintf("fast: the registers are a %T: expected a register.Voter", array))
 		}
 		p.acceptor.copies = copies
 		return newRegisters(p.view, array)

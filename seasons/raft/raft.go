@@ -85,5 +85,5 @@ func (q sequencer) Turn(log tob.Log) {
 	q.server.serve(log) // It moves each follower behind the new base.
 }
 
-// Arriving is that of tob.TOB. An APPEND or a vote may wait behind the long packet.
-func (q sequencer) Arriving(process.ID) { q.server.silence = 0 }
+// Arriving implements process.Listener. An APPEND or a vote may wait behind the long packet.
+func (s *server) Arriving(process.ID) { s.silence = 0 }

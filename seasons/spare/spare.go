@@ -53,9 +53,9 @@ func Ask(regular seasons.Variant, policy Policy) seasons.Variant {
 		s := &suspicions{
 			clock: h.Clock, proposer: p, interval: c.Interval, period: int(c.MaxTimeout / c.Interval),
 		}
-		h.Clock = s
+		h.Clock = process.KeepTime(s, h.Clock)
 		part := regular.Omega(h, net, c, hooks)
-		s.omega, _ = part.(omega.Sourced)
+		s.omega = h.TrustList(part)
 		return part
 	}
 	return v

@@ -18,7 +18,11 @@ func Season() seasons.Season {
 		Apply: func(v seasons.Variant) seasons.Variant {
 			v.MajorityLeads = true
 			v.Leader = func(h seasons.Host, o omega.Part) leader.Leader {
-				return following{o, h}
+				list := h.TrustList(o)
+				if list != nil && h.Net != nil {
+					o = voter{o, list, h.Net.Self()}
+				}
+				return following{o, list, h}
 			}
 			return v
 		},
@@ -71,6 +75,9 @@ type quorate struct {
 func (e quorate) Leader() (process.ID, bool) {
 	outputs := e.omega.Outputs()
 	sources := e.sourced.Sources()
+	if len(sources) != len(outputs) { // A wrapper has changed the outputs, and does not tell whose they are.
+		return election{e.omega, process.Majority(len(e.all))}.Leader()
+	}
 	for _, candidate := range outputs {
 		var by []process.ID
 		for i, output := range outputs {
@@ -85,9 +92,31 @@ func (e quorate) Leader() (process.ID, bool) {
 	return 0, false
 }
 
+// voter is an Ω whose own output is Trusted, also if a wrapper has replaced only that method.
+type voter struct {
+	omega.Part
+	list omega.Sourced
+	self process.ID
+}
+
+func (v voter) Outputs() []process.ID {
+	trusted, ok := v.Trusted()
+	if !ok {
+		trusted = 0
+	}
+	outputs := v.Part.Outputs()
+	if len(outputs) > 0 && outputs[0] != trusted { // Sources would allocate in each turn.
+		if sources := v.list.Sources(); len(sources) == len(outputs) && sources[0] == v.self {
+			outputs[0] = trusted
+		}
+	}
+	return outputs
+}
+
 // following is the election among the members of the next instance.
 type following struct {
 	omega omega.Part
+	list  omega.Sourced // Nil if Ω shows none.
 	host  seasons.Host
 }
 
@@ -101,9 +130,8 @@ func (e following) Leader() (process.ID, bool) {
 
 func (e following) named() (process.ID, bool) {
 	members, enough := e.host.Members(), e.host.Enough
-	sourced, ok := e.omega.(omega.Sourced)
-	if !ok || enough == nil && slices.Equal(members, e.host.Net.All()) {
+	if e.list == nil || enough == nil && slices.Equal(members, e.host.Net.All()) {
 		return election{e.omega, process.Majority(len(members))}.Leader()
 	}
-	return quorate{e.omega, sourced, members, enough}.Leader()
+	return quorate{e.omega, e.list, members, enough}.Leader()
 }

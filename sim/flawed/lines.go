@@ -11,7 +11,12 @@ import (
 func ofLines() []Composition {
 	deaf, pulling := seasons.Paxos(), seasons.Paxos()
 	deaf.Omega = func(h seasons.Host, net heartbeats, c omega.Config, hooks omega.Hooks) omega.Part {
-		return omega.New(net, h.Clock, h.Incarnation, c, hooks) // Process.Arriving does not reach this one.
+		hooks.Built = nil // So Process.Arriving does not reach the detector.
+		d := omega.New(net, h.Clock, h.Incarnation, c, hooks)
+		return struct {
+			omega.Part
+			omega.Sourced
+		}{d, d}
 	}
 	pulling.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
 		parts.Pipe = nil

@@ -41,7 +41,7 @@ func (o *Options) searches() ([]*Options, error) {
 		parts = append(parts, setting.Broadcast)
 	}
 	if len(parts) == 0 {
-		return nil, cli.Usagef("--variant %s changes only %s, and a search has a leader of its own: "+
+		return nil, cli.Usagef("--variant %s changes only %s, and a search has its own links and leader: "+
 			"expected %s sim --variant %s, or --part to search the rest",
 			v.Name, scope.List(changed), o.Program.Name, v.Name)
 	}

@@ -69,7 +69,7 @@ func printScope(w io.Writer, all []hunted) error {
 }
 
 func (h hunted) verdict() scope.Verdict {
-	return scope.Verdict{
+	v := scope.Verdict{
 		Variant: h.Variant, Checked: scope.Split(h.Checked), Sent: scope.Split(h.Sent),
 		Ran: map[sim.Part][]scope.Part{
 			sim.OfRegister:  scope.UpTo(scope.Registers),
@@ -79,4 +79,9 @@ func (h hunted) verdict() scope.Verdict {
 			sim.OfCASPaxos:  {scope.CASPaxos},
 		}[h.Part],
 	}
+	alone := h.Part == sim.OfRegister || h.Part == sim.OfConsensus // These have links of their own.
+	if !alone && slices.Contains(v.Missed(), scope.Retransmission) {
+		v.Ran = append(v.Ran, scope.Retransmission)
+	}
+	return v
 }
