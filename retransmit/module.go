@@ -5,8 +5,9 @@ import "paxon/process"
 // Module is retransmission as a composition (package seasons) uses it. *Links documents each method. A module
 // of your own implements the first six, and embeds Basic for the others.
 //
-// The numbers of a Packet are the module's own, except From and the greatest Ack. A Body is the unchanged
-// message of a part, or nil: hosts read it, and the codec knows no other types.
+// Packet.Seq is 0 for a plain send, and the same in all copies of an s-sent message. To, Base and Ack are the
+// module's own, except the greatest Ack. A Body is the unchanged message of a part, or nil: hosts read it,
+// and the codec knows no other types.
 type Module interface {
 	Send(to process.ID, m process.Message)
 	SSend(to process.ID, m process.Message) Ticket
@@ -23,8 +24,7 @@ type Module interface {
 	Pipe(to process.ID) *Pipe
 }
 
-// Basic has the methods of a Module that Fig. 11 lacks. Such a module has no pipes, so its variant declares
-// seasons.NoPipes.
+// Basic has the methods of a Module that Fig. 11 lacks.
 type Basic struct{}
 
 // Widen does nothing. A module that enforces Config.Window must replace it.
@@ -36,7 +36,7 @@ func (Basic) Reconnected(process.ID) {}
 // Kept is 0. Metrics then show no queue, and CASPaxos sends to a silent peer without a bound.
 func (Basic) Kept(process.ID) int { return 0 }
 
-// Piped is false.
+// Piped is false, so the module gets the pipes of WithPipes.
 func (Basic) Piped() bool { return false }
 
 // Order does nothing.

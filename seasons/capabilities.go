@@ -1,8 +1,6 @@
 package seasons
 
 import (
-	"slices"
-
 	"paxon/internal/fixedrand"
 	"paxon/omega"
 	"paxon/process"
@@ -18,10 +16,6 @@ func (v Variant) lacks(p *Process) (all []string) {
 	}
 	if _, hears := omega.Outermost[process.Listener](p.layers); !hears && v.Liars == nil && p.ordered {
 		all = append(all, "Ω is no process.Listener, so it suspects a process whose link is full")
-	}
-	if p.ordered && !p.links.Piped() && !slices.Contains(v.Relaxes, NoPipes) {
-		all = append(all, "retransmission has no pipes, so repetitions may clog a full link: "+
-			"such a variant declares seasons.NoPipes")
 	}
 	return all
 }

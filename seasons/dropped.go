@@ -81,7 +81,9 @@ func (s step) replaces(slot int) bool {
 	v.Retransmit, v.Registers, v.Consensus = plain.Retransmit, plain.Registers, plain.Consensus
 	v.Omega, v.Leader, v.Broadcast, v.Own, v.Tap = plain.Omega, plain.Leader, plain.Broadcast, nil, nil
 	v.slots()[slot].trap()
-	v = s.change(v)
+	if panicOf(func() { v = s.change(v) }) != nil {
+		return false // The step builds on the parts of other seasons.
+	}
 	n := v.Roles.Processes(3)
 	for n < quorum.MaxEnumerated && s.Check != nil && s.Check(n) != nil {
 		n++
@@ -103,25 +105,17 @@ func panicOf(f func()) (value any) {
 	return nil
 }
 
-// authors has, by slot, the last step that has set the constructor, and the season that has made it idle.
-type authors [6]struct {
-	last  *step
-	idler string
-}
+// authors has, by slot, the last season that has set the constructor, and the one that has made it idle.
+type authors [6]struct{ last, idler string }
 
 // take takes a step, and notes in the result if a part is dropped.
 func (a *authors) take(s step) Variant {
 	var reason string
 	for i, part := range s.before.slots() {
-		last := a[i].last
-		if last == nil || last.Name == s.Name || !s.replaces(i) {
-			continue
-		}
-		if reason = fmt.Sprintf("%s replaces Variant.%s, so the part of %s never runs: expected ",
-			s.Name, part.name, last.Name); last.replaces(i) {
-			reason += "one of the two seasons, or one that wraps the other's part"
-		} else {
-			reason += fmt.Sprintf("a higher Season.Layer for %s than for %s", last.Name, s.Name)
+		if last := a[i].last; last != "" && last != s.Name && s.replaces(i) {
+			reason = fmt.Sprintf("%s replaces Variant.%s, so the part of %s never runs: expected one of "+
+				"the two seasons, or a higher Season.Layer for %[3]s than for %[1]s if it is a wrapper",
+				s.Name, part.name, last)
 		}
 	}
 	v := s.change(s.before)
@@ -129,15 +123,15 @@ func (a *authors) take(s step) Variant {
 	for i, part := range v.slots() {
 		author, earlier := &a[i], a[i].last
 		if part.code != before[i].code {
-			author.last = &s
+			author.last = s.Name
 		}
 		if part.idle && !before[i].idle {
 			author.idler = s.Name
 		}
-		for _, of := range []*step{earlier, author.last} {
-			if part.idle && of != nil && of.Name != author.idler {
+		for _, of := range []string{earlier, author.last} {
+			if part.idle && of != "" && of != author.idler {
 				reason = fmt.Sprintf("%s decides without Variant.%s, so the part of %s never runs: "+
-					"expected one of the two seasons", author.idler, part.name, of.Name)
+					"expected one of the two seasons", author.idler, part.name, of)
 			}
 		}
 	}

@@ -15,21 +15,13 @@ func (v Variant) BuildLinks(h Host, c retransmit.Config) retransmit.Module {
 	if v.Retransmit == nil {
 		v.Retransmit = links
 	}
-	h.Net = stamping{h.Net, h.Incarnation}
-	m := retransmit.Probed(v.Retransmit(h, c), h.Net, h.Clock, h.Incarnation, c)
+	m := retransmit.WithPipes(func(below process.Net[retransmit.Packet]) retransmit.Module {
+		offer := h
+		offer.Net = below
+		return v.Retransmit(offer, c)
+	}, h.Net, h.Clock, h.Incarnation)
 	m.Order(h.Ordered)
 	return m
-}
-
-// stamping sets Packet.From for any module. The quorums of a variant without stable storage depend on it.
-type stamping struct {
-	process.Net[retransmit.Packet]
-	incarnation process.Incarnation
-}
-
-func (n stamping) Send(to process.ID, p retransmit.Packet) {
-	p.From = n.incarnation
-	n.Net.Send(to, p)
 }
 
 // incarnations has the last one that a packet has come from, by process.ID.

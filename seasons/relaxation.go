@@ -31,16 +31,13 @@ const (
 	ManyCopies Relaxation = "many copies"
 	// AnyCopies is ManyCopies for BW1, and BW2 is not demanded.
 	AnyCopies Relaxation = "any copies"
-	// NoPipes says that Variant.Retransmit may repeat a message whose first copy still waits in a link. A
-	// full link may then carry mostly repetitions. BW1, BW2 and HQ1 are not demanded.
-	NoPipes Relaxation = "no pipes (a full link may clog)"
 )
 
 // Check returns an error unless the relaxation is one of these.
 func (r Relaxation) Check() error {
 	all := []Relaxation{
 		LateReads, SharedRounds, NoopIsValid, NoLeader, NoRounds, NoProposes,
-		TwoCopies, ManyCopies, AnyCopies, NoPipes,
+		TwoCopies, ManyCopies, AnyCopies,
 	}
 	if !slices.Contains(all, r) {
 		return fmt.Errorf("Variant.Relaxes has %q: expected only some of %q", r, all)

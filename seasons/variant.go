@@ -205,6 +205,7 @@ func CrashStop() Variant {
 		Crashes: func(processes int) int { return processes - process.Majority(processes) },
 		Registers: func(h Host, net retransmit.Net[register.Message], c register.Config) register.Array {
 			var r *register.Registers
+			c.Built = nil // These hold the values, whatever other arrays a wrapper builds.
 			if h.Store == nil {
 				r = register.NewCrashStop(net, c)
 			} else {

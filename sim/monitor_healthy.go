@@ -60,9 +60,6 @@ type healthyWait struct {
 
 // watchHealth makes the monitor judge HealthyQuorum.
 func (m *Monitor) watchHealth() {
-	if m.plan.relaxed.pipeless { // Its messages make more than three trips.
-		return
-	}
 	m.health = &health{
 		Monitor: m, of: make([]condition, len(m.world.all)),
 		widest: slices.MaxFunc(m.world.lines.of, func(a, b Line) int { return a.Down - b.Down }),

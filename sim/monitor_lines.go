@@ -107,7 +107,7 @@ func (l *load) check() {
 		if l.last = w.all[len(w.all)-1]; l.last > 1 && w.Host(1).elects() == l.last {
 			l.last--
 		}
-	} else if !slices.Contains(l.steady, l.last) || l.plan.relaxed.pipeless {
+	} else if !slices.Contains(l.steady, l.last) {
 		l.load = nil
 		return
 	}
@@ -131,9 +131,7 @@ func (l *load) check() {
 		early := (w.lines.got[l.last-1] - l.before) / l.copies
 		l.returning, l.lost, l.back = false, l.lost+early, l.carry(early)
 	}
-	if !l.plan.relaxed.pipeless {
-		l.seen.checks(Throughput)
-	}
+	l.seen.checks(Throughput)
 	kept := w.now > electsWithin && !l.plan.relaxed.leader && l.plan.failsOver
 	for _, h := range w.hosts {
 		now, before := h.elects(), l.leaders[h.id-1]

@@ -7,10 +7,7 @@ import (
 )
 
 // relaxed says which relaxations a variant has: see seasons.Relaxation.
-type relaxed struct {
-	reads, rounds, noop, leader, roundless, proposeless bool
-	twice, many, lavish, pipeless                       bool
-}
+type relaxed struct{ reads, rounds, noop, leader, roundless, proposeless, twice, many, lavish bool }
 
 func relaxedBy(all []seasons.Relaxation) (relaxed, error) {
 	for _, r := range all {
@@ -22,7 +19,7 @@ func relaxedBy(all []seasons.Relaxation) (relaxed, error) {
 	return relaxed{
 		has(seasons.LateReads), has(seasons.SharedRounds), has(seasons.NoopIsValid), has(seasons.NoLeader),
 		has(seasons.NoRounds) || has(seasons.NoProposes), has(seasons.NoProposes),
-		has(seasons.TwoCopies), has(seasons.ManyCopies), has(seasons.AnyCopies), has(seasons.NoPipes),
+		has(seasons.TwoCopies), has(seasons.ManyCopies), has(seasons.AnyCopies),
 	}, nil
 }
 

@@ -4,5 +4,5 @@
 //	Implements   retransmit.Module
 //	Uses         process.Net[retransmit.Packet], process.Clock
 //
-// The module repeats a message that still waits in a full link, so its season declares seasons.NoPipes.
+// The links below the module lose a repetition whose earlier copy is on its way: see retransmit.WithPipes.
 package stubborn

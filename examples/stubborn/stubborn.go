@@ -2,7 +2,6 @@ package stubborn
 
 import (
 	"maps"
-	"slices"
 	"time"
 
 	"paxon/process"
@@ -13,9 +12,8 @@ import (
 // Season replaces retransmission.
 func Season() seasons.Season {
 	return seasons.Season{
-		Name: "stubborn", Layer: -1, Editable: true, Assumes: "that no link stays full",
+		Name: "stubborn", Layer: -1, Editable: true, Assumes: "nothing more than plain Paxos",
 		Apply: func(v seasons.Variant) seasons.Variant {
-			v.Relaxes = append(slices.Clip(v.Relaxes), seasons.NoPipes)
 			v.Retransmit = func(h seasons.Host, c retransmit.Config) retransmit.Module {
 				return New(h.Net, h.Clock, h.Incarnation, c.Interval)
 			}
@@ -68,13 +66,12 @@ func (l *links) SSend(to process.ID, m process.Message) retransmit.Ticket {
 	l.peer(to).sent++
 	t := retransmit.NewTicket(to, l.peer(to).sent)
 	l.xmitmsg[t] = m
-	l.retransmit(to, t, l.interval)
+	l.retransmit(to, t)
 	return t
 }
 
-// retransmit repeats a message while it is kept (lines 18–21). The pause grows, or else the repetitions
-// would keep a thin link full for ever.
-func (l *links) retransmit(to process.ID, t retransmit.Ticket, pause time.Duration) {
+// retransmit repeats a message while it is kept (lines 18–21).
+func (l *links) retransmit(to process.ID, t retransmit.Ticket) {
 	if !l.Waits(t) {
 		return
 	}
@@ -84,7 +81,7 @@ func (l *links) retransmit(to process.ID, t retransmit.Ticket, pause time.Durati
 	}
 	m := l.xmitmsg[t]
 	l.net.Send(to, retransmit.Packet{From: l.incarnation, Seq: t.Number(), Base: p.oldest, Body: m})
-	l.clock.After(pause, func() { l.retransmit(to, t, min(2*pause, 32*l.interval)) })
+	l.clock.After(l.interval, func() { l.retransmit(to, t) })
 }
 
 func (l *links) Cancel(t retransmit.Ticket)     { delete(l.xmitmsg, t) }
@@ -110,14 +107,26 @@ func (l *links) Receive(from process.ID, packet retransmit.Packet) {
 	case packet.Seq < p.base: // The sender does not wait for this one.
 	case p.received[packet.Seq] || l.receive(from, packet.Body): // 16–17
 		l.net.Send(from, retransmit.Packet{From: l.incarnation, To: packet.From, Ack: packet.Seq})
-		p.received[packet.Seq], p.base = true, max(p.base, packet.Base)
-		maps.DeleteFunc(p.received, func(seq uint64, _ bool) bool { return seq < p.base })
+		if p.received[packet.Seq] = true; packet.Base > p.base {
+			p.base = packet.Base
+			maps.DeleteFunc(p.received, func(seq uint64, _ bool) bool { return seq < p.base })
+		}
 	}
+}
+
+// Kept is optional. Metrics show it, and CASPaxos sends less to a peer for which much is kept.
+func (l *links) Kept(p process.ID) (n int) {
+	for seq := l.peer(p).oldest; seq <= l.peer(p).sent; seq++ {
+		if l.Waits(retransmit.NewTicket(p, seq)) {
+			n++
+		}
+	}
+	return n
 }
 
 func (l *links) peer(p process.ID) *peer {
 	if l.peers[p] == nil {
-		l.peers[p] = &peer{}
+		l.peers[p] = &peer{received: map[uint64]bool{}}
 	}
 	return l.peers[p]
 }

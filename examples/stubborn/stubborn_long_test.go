@@ -14,11 +14,3 @@ import (
 func TestSuite(t *testing.T) { retransmittest.Run(t, factory, conformance.CrashRecovery()) }
 
 func TestSeeds(t *testing.T) { require.Nil(t, violation(variant(t), 300)) }
-
-func TestAVerdictNamesTheMissingPipes(t *testing.T) {
-	v := variant(t)
-	v.Relaxes = nil
-	found := violation(v, 200)
-	require.NotNil(t, found)
-	require.Contains(t, found.Detail, "declares seasons.NoPipes")
-}

@@ -105,9 +105,10 @@ func (v voter) Outputs() []process.ID {
 		trusted = 0
 	}
 	outputs := v.Part.Outputs()
-	if len(outputs) > 0 && outputs[0] != trusted { // Sources would allocate in each turn.
-		if sources := v.list.Sources(); len(sources) == len(outputs) && sources[0] == v.self {
-			outputs[0] = trusted
+	if slices.ContainsFunc(outputs, func(p process.ID) bool { return p != trusted }) { // Sources allocates.
+		sources := v.list.Sources()
+		if i := slices.Index(sources, v.self); i >= 0 && len(sources) == len(outputs) {
+			outputs[i] = trusted
 		}
 	}
 	return outputs
