@@ -13,7 +13,8 @@ type canvas struct{ strings.Builder }
 
 // coordinate writes a number with at most one decimal, which is a tenth of a pixel.
 func coordinate(v float64) string {
-	text := strconv.FormatFloat(v, 'f', 1, 64)
+	// Some processors fuse a multiplication with an addition. The last bits must not decide a tie.
+	text := strconv.FormatFloat(math.Round(v*1e6)/1e6, 'f', 1, 64)
 	text = strings.TrimSuffix(text, ".0")
 	if text == "-0" {
 		return "0"
