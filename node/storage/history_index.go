@@ -20,7 +20,8 @@ const (
 // says how long the history is.
 type historyIndex struct {
 	log      *forcedLog
-	table    *rowTable
+	table    rowTable
+	failure  *failure
 	tail     *tail
 	volatile bool // Nothing is ever recovered, so no row is recorded.
 
@@ -216,8 +217,8 @@ func (x *historyIndex) awaitFlush() error {
 	case <-x.flushDone:
 		x.rowsFlushing = 0
 		return nil
-	case <-x.table.failure.broken:
-		return x.table.failure.get()
+	case <-x.failure.broken:
+		return x.failure.get()
 	}
 }
 

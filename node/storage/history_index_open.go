@@ -28,6 +28,7 @@ func openHistoryIndex(
 			}
 		}
 	}
+	x.failure = failure
 	if x.table, err = openTable(fs, dir, opts, failure); err != nil {
 		return nil, err
 	}

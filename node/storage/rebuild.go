@@ -44,7 +44,7 @@ func (x *historyIndex) rebuildTable(fs vfs.FS, dir string, opts Options, failure
 
 // rebuildRows sets all rows in a table that the history needs. It returns a CorruptError if the log does
 // not have one, although no segment is damaged.
-func (x *historyIndex) rebuildRows(table *rowTable, dir string) error {
+func (x *historyIndex) rebuildRows(table rowTable, dir string) error {
 	if x.log.first == x.next { // No row is needed, except one that shows that the table belongs to this log.
 		return table.set(x.next-1, []row{{}})
 	}
@@ -64,7 +64,7 @@ func (x *historyIndex) rebuildRows(table *rowTable, dir string) error {
 // rebuilder sets the rows of index records. Damage in a segment costs only the rows that it has taken. Each
 // of those points at the damage, so a read of its batch fails, and names the file.
 type rebuilder struct {
-	table *rowTable
+	table rowTable
 	next  uint64 // The first instance without a row.
 	lost  row    // Points at the last damage. It is zero before the first.
 }

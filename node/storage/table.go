@@ -25,9 +25,23 @@ const (
 	unlimited = 1 << 20
 )
 
-// rowTable has the rows of the history by instance. It is a Pebble database without a log of its own. If a
-// crash takes rows from its end, the index records in the log give them back.
-type rowTable struct {
+// rowTable has the rows of the history by instance. The interface hides Pebble's types from the compiler.
+// Otherwise it would compile their generic methods again in each package that names a process.
+type rowTable interface {
+	bounds() (first, next uint64, err error)
+	read(from, to uint64, maxBytes int) ([]row, error)
+	set(from uint64, rows []row) error
+	dropBelow(below uint64) error
+	dropFrom(from uint64) error
+	flush() (done <-chan struct{}, err error)
+	corrupt(format string, args ...any) error
+	isStuck() bool
+	Close() error
+}
+
+// pebbleTable is a Pebble database without a log of its own. If a crash takes rows from its end, the index
+// records in the log give them back.
+type pebbleTable struct {
 	dir     string
 	db      *pebble.DB
 	failure *failure
@@ -35,8 +49,8 @@ type rowTable struct {
 	once    sync.Once     // Closes stuck.
 }
 
-func openTable(fs vfs.FS, dir string, opts Options, failure *failure) (*rowTable, error) {
-	t := &rowTable{dir: dir, failure: failure, stuck: make(chan struct{})}
+func openTable(fs vfs.FS, dir string, opts Options, failure *failure) (rowTable, error) {
+	t := &pebbleTable{dir: dir, failure: failure, stuck: make(chan struct{})}
 	cache := pebble.NewCache(opts.CacheBytes)
 	defer cache.Unref()
 	if err := t.open(t.options(fs, cache, opts)); err != nil {
@@ -47,7 +61,7 @@ func openTable(fs vfs.FS, dir string, opts Options, failure *failure) (*rowTable
 
 // open opens the database on a goroutine of its own. A fatal error may end that goroutine, or leave it
 // waiting for ever for another one that has ended.
-func (t *rowTable) open(options *pebble.Options) error {
+func (t *pebbleTable) open(options *pebble.Options) error {
 	opened := make(chan error, 1)
 	go func() {
 		defer close(opened)
@@ -69,7 +83,7 @@ func (t *rowTable) open(options *pebble.Options) error {
 	}
 }
 
-func (t *rowTable) options(fs vfs.FS, cache *pebble.Cache, opts Options) *pebble.Options {
+func (t *pebbleTable) options(fs vfs.FS, cache *pebble.Cache, opts Options) *pebble.Options {
 	options := &pebble.Options{
 		FS:                          tableFS{fs, t.fatal},
 		Cache:                       cache,
@@ -93,7 +107,7 @@ func (t *rowTable) options(fs vfs.FS, cache *pebble.Cache, opts Options) *pebble
 }
 
 // quietLogger keeps messages of the database out of the process's output.
-type quietLogger struct{ table *rowTable }
+type quietLogger struct{ table *pebbleTable }
 
 func (quietLogger) Infof(string, ...any)  {}
 func (quietLogger) Errorf(string, ...any) {}
@@ -105,7 +119,7 @@ func (l quietLogger) Fatalf(format string, args ...any) {
 
 // fatal is called with errors after which the database cannot go on. It ends the calling goroutine, which
 // belongs to the database. Because of the failure the process ends soon.
-func (t *rowTable) fatal(err error) {
+func (t *pebbleTable) fatal(err error) {
 	t.failure.set(t.explain(err))
 	t.once.Do(func() { close(t.stuck) })
 	runtime.Goexit()
@@ -113,7 +127,7 @@ func (t *rowTable) fatal(err error) {
 
 // explain turns an error of the database into a CorruptError if something is damaged or missing. It names
 // the file if the database does.
-func (t *rowTable) explain(err error) error {
+func (t *pebbleTable) explain(err error) error {
 	if !pebble.IsCorruptionError(err) && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
@@ -121,7 +135,7 @@ func (t *rowTable) explain(err error) error {
 }
 
 // explainOpen is explain for errors of opening. The database does not mark all of them as damage that are.
-func (t *rowTable) explainOpen(err error) error {
+func (t *pebbleTable) explainOpen(err error) error {
 	err = t.explain(err)
 	if corrupt, ok := errors.AsType[*CorruptError](err); ok {
 		return corrupt
@@ -135,7 +149,7 @@ func (t *rowTable) explainOpen(err error) error {
 }
 
 // damaged turns an error of the database into a CorruptError.
-func (t *rowTable) damaged(err error) error {
+func (t *pebbleTable) damaged(err error) error {
 	file := t.dir
 	if info := pebble.ExtractDataCorruptionInfo(err); info != nil {
 		file = info.Path
@@ -144,12 +158,12 @@ func (t *rowTable) damaged(err error) error {
 	return &CorruptError{File: file, What: what, Remedy: t.remedy()}
 }
 
-func (t *rowTable) corrupt(format string, args ...any) error {
+func (t *pebbleTable) corrupt(format string, args ...any) error {
 	return &CorruptError{File: t.dir, What: fmt.Sprintf(format, args...), Remedy: t.remedy()}
 }
 
 // remedy says what to do about any damage to the table.
-func (t *rowTable) remedy() string {
+func (t *pebbleTable) remedy() string {
 	return fmt.Sprintf("stop the process if it runs, remove the directory %s, and start the process: "+
 		"it makes the directory anew from its log", t.dir)
 }
@@ -166,7 +180,7 @@ func instanceOf(key []byte) uint64 {
 
 // bounds returns the oldest instance that has a row, and the one behind the newest. Both are 0 if there is
 // no row.
-func (t *rowTable) bounds() (first, next uint64, err error) {
+func (t *pebbleTable) bounds() (first, next uint64, err error) {
 	it, err := t.db.NewIter(nil)
 	if err != nil {
 		return 0, 0, t.explain(err)
@@ -180,7 +194,7 @@ func (t *rowTable) bounds() (first, next uint64, err error) {
 }
 
 // set adds the rows of consecutive instances.
-func (t *rowTable) set(from uint64, rows []row) error {
+func (t *pebbleTable) set(from uint64, rows []row) error {
 	if len(rows) == 0 {
 		return nil
 	}
@@ -198,17 +212,17 @@ func (t *rowTable) set(from uint64, rows []row) error {
 }
 
 // dropBelow drops the rows below an instance.
-func (t *rowTable) dropBelow(below uint64) error {
+func (t *pebbleTable) dropBelow(below uint64) error {
 	return t.explain(t.db.DeleteRange(keyOf(0), keyOf(below), pebble.NoSync))
 }
 
 // dropFrom drops the rows from an instance on.
-func (t *rowTable) dropFrom(from uint64) error {
+func (t *pebbleTable) dropFrom(from uint64) error {
 	return t.explain(t.db.DeleteRange(keyOf(from), keyOf(math.MaxUint64), pebble.NoSync))
 }
 
 // flush begins to make all rows durable. It closes done when they are.
-func (t *rowTable) flush() (done <-chan struct{}, err error) {
+func (t *pebbleTable) flush() (done <-chan struct{}, err error) {
 	done, err = t.db.AsyncFlush()
 	return done, t.explain(err)
 }
@@ -216,7 +230,7 @@ func (t *rowTable) flush() (done <-chan struct{}, err error) {
 // read returns the rows from an instance on and below another one. It stops at readRows, or when the
 // batches of the rows have maxBytes together, but returns at least one row. If an instance has no row, the
 // error is a CorruptError.
-func (t *rowTable) read(from, to uint64, maxBytes int) ([]row, error) {
+func (t *pebbleTable) read(from, to uint64, maxBytes int) ([]row, error) {
 	it, err := t.db.NewIter(&pebble.IterOptions{LowerBound: keyOf(from), UpperBound: keyOf(to)})
 	if err != nil {
 		return nil, t.explain(err)
@@ -253,7 +267,7 @@ func (t *rowTable) read(from, to uint64, maxBytes int) ([]row, error) {
 }
 
 // isStuck reports whether a fatal error has ended a goroutine of the database.
-func (t *rowTable) isStuck() bool {
+func (t *pebbleTable) isStuck() bool {
 	select {
 	case <-t.stuck:
 		return true
@@ -264,7 +278,7 @@ func (t *rowTable) isStuck() bool {
 
 // Close closes the database. After a fatal error it leaves the database as it is, because closing would
 // never end.
-func (t *rowTable) Close() error {
+func (t *pebbleTable) Close() error {
 	if t.isStuck() {
 		return nil
 	}

@@ -144,9 +144,9 @@ func TestTheTableFailsWhileItIsClosed(t *testing.T) {
 }
 
 // isClosed reports whether the table's database is closed, or is being closed.
-func isClosed(t *rowTable) (closed bool) {
+func isClosed(t rowTable) (closed bool) {
 	defer func() { closed = recover() != nil }()
-	it, err := t.db.NewIter(nil)
+	it, err := t.(*pebbleTable).db.NewIter(nil)
 	if err == nil {
 		_ = it.Close()
 	}
@@ -212,7 +212,7 @@ func TestTheForcerWaitsForTheFlush(t *testing.T) {
 			synctest.Wait()
 			k := s.forcer.history
 			waits := len(told) == 0
-			rows, memory := k.rowsSet+k.rowsFlushing, k.table.db.Metrics().MemTable.Size
+			rows, memory := k.rowsSet+k.rowsFlushing, k.table.(*pebbleTable).db.Metrics().MemTable.Size
 			close(hold)
 			require.NoError(t, <-told)
 			require.True(t, waits)
@@ -245,7 +245,7 @@ func TestACompactionTakesLong(t *testing.T) {
 			}
 			require.NoError(t, <-told)
 		}
-		levels := s.History.table.db.Metrics().Levels[0].Sublevels
+		levels := s.History.table.(*pebbleTable).db.Metrics().Levels[0].Sublevels
 		close(hold)
 		if waits > 0 {
 			require.NoError(t, <-told)

@@ -23,7 +23,8 @@ type ring[T any] struct {
 	next int
 }
 
-func (r *ring[T]) add(things ...T) {
+// keep is no method, because each package that imports the simulator would compile that again for each T.
+func keep[T any](r *ring[T], things ...T) {
 	for _, t := range things {
 		if len(r.all) < remembered {
 			r.all = append(r.all, t)
@@ -59,7 +60,7 @@ func (y *memory) follow(m process.Message) {
 
 func (y *memory) note(from process.ID, m process.Message) {
 	signed := func(v process.View, l register.Instance, d proven.Digest, s process.Signature) {
-		y.votes.add(proven.Vote{
+		keep(&y.votes, proven.Vote{
 			Instance: l, View: v, Digest: d, Proof: []proven.Signed{{By: from, Signature: s}},
 		})
 	}
@@ -78,10 +79,10 @@ func (y *memory) note(from process.ID, m process.Message) {
 	case proven.NewView:
 		y.noteChanges(m.Changes...)
 	case proven.Open:
-		y.openings.add(m.Opening)
-		y.checkpoints.add(m.Checkpoint)
+		keep(&y.openings, m.Opening)
+		keep(&y.checkpoints, m.Checkpoint)
 	case proven.Stable:
-		y.stables.add(m)
+		keep(&y.stables, m)
 	case proven.Fetched:
 		size = len(m.Value)
 		y.noteValue(m.Value)
@@ -94,16 +95,16 @@ func (y *memory) note(from process.ID, m process.Message) {
 		}
 	}
 	if size <= longest {
-		y.messages[typeOf(m)].add(m)
+		keep(&y.messages[typeOf(m)], m)
 	}
 }
 
 func (y *memory) noteChanges(changes ...proven.ViewChange) {
 	for _, c := range changes {
-		y.changes.add(c)
-		y.votes.add(c.Votes...)
-		y.openings.add(c.Openings...)
-		y.checkpoints.add(c.Checkpoint)
+		keep(&y.changes, c)
+		keep(&y.votes, c.Votes...)
+		keep(&y.openings, c.Openings...)
+		keep(&y.checkpoints, c.Checkpoint)
 	}
 }
 
@@ -113,7 +114,7 @@ func (y *memory) noteValue(v register.Value) (kept bool) {
 	if len(v) > longest || slices.ContainsFunc(y.values.all, same) {
 		return false
 	}
-	y.values.add(v)
+	keep(&y.values, v)
 	return true
 }
 
