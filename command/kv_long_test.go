@@ -21,7 +21,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/command/internal/kvcmd"
 	"paxon/command/internal/shell"
 )
 
@@ -87,7 +86,7 @@ func (p *kvProcesses) load(clients int, processes ...int) *kvLoad {
 	})
 	var at []*redis.Client
 	for _, id := range processes {
-		client := kvcmd.NewClient(p.redis[id-1])
+		client := redisClient(p.redis[id-1], "")
 		p.t.Cleanup(func() { _ = client.Close() }) // Nothing is left to be done with it.
 		at = append(at, client)
 	}
@@ -161,7 +160,7 @@ func (l *kvLoad) check(p *kvProcesses, processes ...int) {
 	l.stop()
 	l.ended.Wait()
 	for _, id := range processes {
-		client := kvcmd.NewClient(p.redis[id-1])
+		client := redisClient(p.redis[id-1], "")
 		for k := range kvKeys {
 			key := fmt.Sprint("k", k)
 			o := porcupine.Operation{
@@ -231,7 +230,7 @@ func TestKVMembers(t *testing.T) {
 	for _, id := range []int{1, 4, 5} {
 		p.start(id)
 	}
-	client := kvcmd.NewClient(p.redis[4])
+	client := redisClient(p.redis[4], "")
 	defer client.Close()
 	for k := range kvKeys {
 		require.NoError(t, client.Append(t.Context(), fmt.Sprint("k", k), "x").Err())
@@ -290,7 +289,7 @@ func (p *kvProcesses) parts(at int) (parts []string) {
 
 // set sets a key at a process.
 func (p *kvProcesses) set(at int) error {
-	client := kvcmd.NewClient(p.redis[at-1])
+	client := redisClient(p.redis[at-1], "")
 	defer client.Close()
 	return client.Set(p.t.Context(), "a key", "v", 0).Err()
 }

@@ -23,8 +23,6 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"paxon/command/internal/kvcmd"
 )
 
 var spaceKeys = flag.Int("kv-keys", 3000, "how many keys TestKVSpace fills and deletes")
@@ -48,7 +46,7 @@ type space struct {
 }
 
 func (s *space) client(id int) *redis.Client {
-	client := kvcmd.NewClient(s.redis[id-1])
+	client := redisClient(s.redis[id-1], "")
 	s.t.Cleanup(func() { _ = client.Close() }) // Nothing is left to be done with it.
 	return client
 }

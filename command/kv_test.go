@@ -18,7 +18,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/command/internal/kvcmd"
 	"paxon/command/internal/shell"
 	"paxon/internal/ports"
 	"paxon/node/secure/securetest"
@@ -81,7 +80,7 @@ func (p *kvProcesses) start(id int) {
 	p.mu.Lock()
 	p.running[id] = c
 	p.mu.Unlock()
-	client := kvcmd.NewClient(p.redis[id-1])
+	client := redisClient(p.redis[id-1], "")
 	defer client.Close()
 	require.Eventually(p.t, func() bool {
 		err := client.Ping(p.t.Context()).Err()
@@ -143,8 +142,7 @@ func TestKVLocal(t *testing.T) {
 	passwords := filepath.Join(t.TempDir(), "passwords")
 	require.NoError(t, os.WriteFile(passwords, []byte("secret\n"), 0o600))
 	for start, file := range []string{"", passwords} {
-		client, err := kvcmd.Access{PasswordFile: file}.Client(fmt.Sprint("127.0.0.1:", port+1))
-		require.NoError(t, err)
+		client := redisClient(fmt.Sprint("127.0.0.1:", port+1), []string{"", "secret"}[start])
 		t.Cleanup(func() { _ = client.Close() })
 		c := exec.Command(program, "kv", "--dir", dir, "--port", fmt.Sprint(port), "--password-file", file)
 		out, err := c.StdoutPipe()
@@ -236,4 +234,12 @@ func TestKVUsage(t *testing.T) {
 	r = paxon(t, "", "kv", "members", "list", "--to", addresses[0])
 	assert.Equal(t, shell.StatusFailure, r.status)
 	assert.Contains(t, r.stderr, "expected the address for clients of a running process")
+}
+
+// redisClient is a client of one process, which does not retry.
+func redisClient(address, password string) *redis.Client {
+	return redis.NewClient(&redis.Options{
+		Addr: address, Password: password, Protocol: 2, DisableIdentity: true, MaxRetries: -1,
+		DialerRetries: 1, ReadTimeout: 12 * time.Second,
+	})
 }

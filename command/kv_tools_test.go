@@ -18,7 +18,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/command/internal/kvcmd"
 	"paxon/internal/ports"
 )
 
@@ -93,7 +92,7 @@ func (s *toolsSession) again(id int) {
 		_ = c.Process.Kill() // It may have been killed.
 		_ = c.Wait()
 	})
-	client := kvcmd.NewClient("127.0.0.1:" + s.at(id))
+	client := redisClient("127.0.0.1:"+s.at(id), "")
 	defer client.Close()
 	require.Eventually(s.t, func() bool { return client.Ping(s.t.Context()).Err() == nil },
 		time.Minute, 10*time.Millisecond, said.String())

@@ -7,24 +7,25 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/redis/go-redis/v9"
+	"github.com/gomodule/redigo/redis"
 )
 
 // redisRecords is a connection to a store that speaks the protocol of Redis.
-type redisRecords struct{ *redis.Client }
+type redisRecords struct{ redis.Conn }
 
 // Read implements Records.
-func (r redisRecords) Read(ctx context.Context, key string) ([]byte, error) {
-	value, err := r.Get(ctx, key).Bytes()
-	if errors.Is(err, redis.Nil) {
+func (r redisRecords) Read(_ context.Context, key string) ([]byte, error) {
+	value, err := redis.Bytes(r.Do("GET", key))
+	if errors.Is(err, redis.ErrNil) {
 		return nil, nil
 	}
 	return value, err
 }
 
 // Write implements Records.
-func (r redisRecords) Write(ctx context.Context, key string, value []byte) error {
-	return r.Set(ctx, key, value, 0).Err()
+func (r redisRecords) Write(_ context.Context, key string, value []byte) error {
+	_, err := r.Do("SET", key, value)
+	return err
 }
 
 // orderByKey has a connection to Paxon keep the order of commands only at each key.
@@ -41,17 +42,18 @@ func orderByKey(c io.Writer, in *bufio.Reader) error {
 
 // workload runs a workload with a connection for each client.
 func (s *redisStore) workload(ctx context.Context, l Load) (speed Speed, err error) {
-	clients := make([]Records, l.Clients)
+	var clients []Records
 	defer func() {
 		for _, c := range clients {
 			err = errors.Join(err, c.(redisRecords).Close())
 		}
 	}()
-	for i := range clients {
-		c := redis.NewClient(&redis.Options{
-			Addr: s.addresses[0], PoolSize: 1, MaxRetries: -1, ReadTimeout: startTime, DisableIdentity: true,
-		})
-		clients[i] = redisRecords{c}
+	for range l.Clients {
+		c, err := redis.DialContext(ctx, "tcp", s.addresses[0], redis.DialReadTimeout(startTime))
+		if err != nil {
+			return speed, err
+		}
+		clients = append(clients, redisRecords{c})
 	}
 	return Drive(ctx, l, clients)
 }

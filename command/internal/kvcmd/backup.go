@@ -7,19 +7,20 @@ import (
 	"io"
 	"strings"
 
-	"github.com/redis/go-redis/v9"
+	"github.com/gomodule/redigo/redis"
 )
 
 // OpenBackup begins a backup at a process, and returns its bytes. The caller closes them.
 func (a Access) OpenBackup(ctx context.Context, address string) (io.ReadCloser, error) {
-	client, err := a.Client(address)
+	client, err := a.client(address)
 	if err != nil {
 		return nil, err
 	}
 	t := &transfer{ctx: ctx, client: client}
 	answer, err := t.ask(ctx, "BEGIN")
 	if err != nil {
-		return nil, errors.Join(err, client.Close())
+		client.close()
+		return nil, err
 	}
 	t.name = answer[0]
 	return t, nil
@@ -28,7 +29,7 @@ func (a Access) OpenBackup(ctx context.Context, address string) (io.ReadCloser, 
 // transfer reads a backup from a process of the store, by PAXON.BACKUP.
 type transfer struct {
 	ctx    context.Context
-	client *redis.Client
+	client *client
 	name   string
 	unread string
 	ended  bool
@@ -36,15 +37,16 @@ type transfer struct {
 
 // ask returns an answer of at least one string.
 func (t *transfer) ask(ctx context.Context, args ...any) ([]string, error) {
-	answer, err := t.client.Do(ctx, append([]any{"PAXON.BACKUP"}, args...)...).StringSlice()
+	answer, err := redis.Strings(t.client.do(ctx, "PAXON.BACKUP", args...))
 	if err == nil && len(answer) == 0 {
 		err = errors.New("an empty answer: expected a process of Paxon's store")
 	}
-	if err != nil && strings.Contains(err.Error(), "HTTP/1.") {
-		err = errors.New("it speaks HTTP: expected the port for clients of Redis, or http://")
+	if err != nil && strings.Contains(err.Error(), "unexpected response line") {
+		err = errors.New("it speaks HTTP or another protocol: " +
+			"expected the port for clients of Redis, or http://")
 	}
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", t.client.Options().Addr, advise(err))
+		return nil, fmt.Errorf("%s: %w", t.client.address, advise(err))
 	}
 	return answer, nil
 }
@@ -70,5 +72,6 @@ func (t *transfer) Close() error {
 	if !t.ended {
 		_, _ = t.ask(context.WithoutCancel(t.ctx), "END", t.name) // Otherwise it ends after a minute.
 	}
-	return t.client.Close()
+	t.client.close()
+	return nil
 }

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/redis/go-redis/v9"
+	"github.com/gomodule/redigo/redis"
 	"github.com/spf13/pflag"
 
 	"paxon/command/internal/cli"
@@ -19,23 +19,34 @@ import (
 // answerTime is how long an answer may take: longer than a process has for a command.
 const answerTime = 12 * time.Second
 
-// NewClient is a client of one process, without password and TLS. It does not retry: its callers do, and say
-// so.
-func NewClient(address string) *redis.Client { return redis.NewClient(options(address)) }
+const connectTime = 5 * time.Second
 
-func options(address string) *redis.Options {
-	redis.SetLogger(silent{})
-	return &redis.Options{
-		Addr: address, Protocol: 2, DisableIdentity: true, MaxRetries: -1, DialerRetries: 1,
-		ReadTimeout: answerTime,
-	}
+// client talks to one process. It does not retry: its callers do, and say so.
+type client struct {
+	address string
+	options []redis.DialOption
+	conn    redis.Conn // Nil before the first command.
 }
 
-// silent drops what the client library logs: its errors are reported where they are handled.
-type silent struct{}
+// do sends a command. It connects first, unless the last connection still works.
+func (c *client) do(ctx context.Context, command string, args ...any) (_ any, err error) {
+	if c.conn == nil || c.conn.Err() != nil {
+		o := []redis.DialOption{
+			redis.DialConnectTimeout(connectTime), redis.DialTLSHandshakeTimeout(connectTime),
+			redis.DialReadTimeout(answerTime),
+		}
+		if c.conn, err = redis.DialContext(ctx, "tcp", c.address, append(o, c.options...)...); err != nil {
+			return nil, err
+		}
+	}
+	return redis.DoContext(c.conn, ctx, command, args...)
+}
 
-// Printf is for the library.
-func (silent) Printf(context.Context, string, ...any) {}
+func (c *client) close() {
+	if c.conn != nil {
+		_ = c.conn.Close() // Each command has had its answer or its error.
+	}
+}
 
 // Access has the flags with which a command gets into a store. The environment stands in for absent ones.
 type Access struct {
@@ -57,12 +68,14 @@ func AddAccessFlags(f *pflag.FlagSet, a *Access) {
 	f.StringVar(&a.Files.Key, "key", "", "`FILE` of the private key of --cert (or PAXON_KEY)")
 }
 
-// Client is NewClient with the password and TLS. The error is a *cli.UsageError.
-func (a Access) Client(address string) (_ *redis.Client, err error) {
-	o := options(address)
-	if o.Password, err = a.password(); err != nil {
+// client makes one with the password and TLS. The error is a *cli.UsageError.
+func (a Access) client(address string) (*client, error) {
+	password, err := a.password()
+	if err != nil {
 		return nil, err
 	}
+	// With a user's name, a store without passwords accepts any.
+	o := []redis.DialOption{redis.DialUsername("default"), redis.DialPassword(password)}
 	files := secure.Files{
 		CA:   cmp.Or(a.Files.CA, os.Getenv("PAXON_CA")),
 		Cert: cmp.Or(a.Files.Cert, os.Getenv("PAXON_CERT")),
@@ -70,11 +83,13 @@ func (a Access) Client(address string) (_ *redis.Client, err error) {
 	}
 	if a.TLS || !files.IsZero() {
 		host, _, _ := net.SplitHostPort(address) // The dialer reports a malformed address.
-		if o.TLSConfig, err = files.Client(cmp.Or(host, "localhost"), nil); err != nil {
+		config, err := files.Client(cmp.Or(host, "localhost"), nil)
+		if err != nil {
 			return nil, &cli.UsageError{Err: err}
 		}
+		o = append(o, redis.DialUseTLS(true), redis.DialTLSConfig(config))
 	}
-	return redis.NewClient(o), nil
+	return &client{address: address, options: o}, nil
 }
 
 // password returns the password, which may be empty. Either flag overrides both variables.

@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
-	"github.com/redis/go-redis/v9"
+	"github.com/gomodule/redigo/redis"
 
 	"paxon/cmd/paxon/cluster"
 	"paxon/command/internal/cli"
@@ -214,11 +214,11 @@ func (c Cluster) remember() (d directory, err error) {
 
 // answers waits until a process answers clients.
 func answers(ctx context.Context, child *cluster.Child, address string) error {
-	client := NewClient(address)
-	defer client.Close() //nolint:errcheck // Nothing is left to be done with it.
+	client := &client{address: address}
+	defer client.close()
 	err := launch.Await(ctx, child.Done(), func(ctx context.Context) bool {
 		// Another program at this port would answer, too, while the child ends because the port is taken.
-		info, err := client.Info(ctx, "registers", "ordered", "generalized").Result()
+		info, err := redis.String(client.do(ctx, "INFO", "registers", "ordered", "generalized"))
 		_, refused := errors.AsType[redis.Error](err) // It wants a password.
 		return refused || err == nil && strings.Contains(info, "process:")
 	})

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/redis/go-redis/v9"
+	"github.com/gomodule/redigo/redis"
 
 	"paxon/command/internal/cli"
 	"paxon/internal/text"
@@ -177,12 +177,12 @@ func (m membership) progress() (text string) {
 func (m Members) ask(ctx context.Context, args ...any) ([]string, error) {
 	var failed error
 	for _, to := range m.To {
-		client, err := m.Client(to)
+		client, err := m.client(to)
 		if err != nil {
 			return nil, err
 		}
-		answer, err := client.Do(ctx, append([]any{"PAXON.MEMBERS"}, args...)...).StringSlice()
-		_ = client.Close() // Nothing is left to be done with it.
+		answer, err := redis.Strings(client.do(ctx, "PAXON.MEMBERS", args...))
+		client.close()
 		if _, refused := errors.AsType[redis.Error](err); err == nil || refused {
 			return answer, advise(err)
 		}
