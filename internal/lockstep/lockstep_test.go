@@ -66,7 +66,7 @@ func TestTheRigGivesNoHelp(t *testing.T) {
 	for _, step := range rig.Steps[4:] {
 		e := step.Event
 		seen = append(seen, fmt.Sprintf("%d %v %s %s%s%s", e.Now, step.Process, e.Kind, e.Records,
-			e.Body, e.Name))
+			string(e.Body), e.Name))
 	}
 	assert.Equal(t, []string{
 		`0 p1 start [{"n":1}]`, "0 p3 request []", `0 p2 message []{"type":"B"}`, "0 p3 stored []",
@@ -92,7 +92,7 @@ func TestWrongAnswers(t *testing.T) {
 		`{"step":1} done`:                   "standard output",
 		`{"step":1,"sends":[]}`:             `unknown field "sends"`,
 		`{"sends":[],"step":1}`:             `unknown field "sends"`,
-		`{"step":1,"deliver":[7]}`:          `(number) in "deliver"`,
+		`{"step":1,"deliver":[7]}`:          `(number) in "deliver`, // Go 1.27 adds the index.
 		`{"step":1,"send":[{"to":1}]}`:      "expected a JSON object",
 		`{"step":1,"send":[{"to":0}]}`:      "expected 1 to 3",
 		`{"step":1,"timers":[{"after":1}]}`: "without a name",

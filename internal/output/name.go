@@ -57,10 +57,18 @@ func descriptor(name string) (fd int, own, is bool) {
 func StandsFor(name string, w io.Writer) bool {
 	file, ok := w.(*os.File)
 	target, err := resolve(name)
-	if _, _, is := descriptor(target); !ok || err != nil || !is {
+	fd, own, is := descriptor(target)
+	if !ok || err != nil || !is {
 		return false
 	}
 	named, err := os.Stat(name)
+	if own { // On macOS, the name has the device of /dev.
+		var same *os.File
+		if same, err = duplicate(fd, name); err == nil {
+			named, err = same.Stat()
+			_ = same.Close() // Nothing was written to it.
+		}
+	}
 	if err != nil {
 		return false
 	}
