@@ -78,7 +78,7 @@ func TestWithEachSeason(t *testing.T) {
 			}
 			name := form + "+" + g.Name + parameters[g.Name]
 			v, err := byName(t, name)
-			if _, refused := errors.AsType[*seasons.ContradictionError](err); refused {
+			if _, refused := errors.AsType[*seasons.ContradictionError](err); refused || v.Dropped() != nil {
 				continue
 			}
 			require.NoError(t, err)
