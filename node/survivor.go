@@ -160,6 +160,8 @@ func (s *Survivor) salvage() (err error) {
 	}); err != nil {
 		return err
 	}
+	name, _, _ := strings.Cut(s.Identity.Variant, ", ")
+	_, unknown := catalog.ByName(name)
 	skips := slices.Contains(like.Relaxes, seasons.NoopIsValid)
 	err = s.eachAccepted(func(l uint64, batch register.Value) {
 		if len(batch) == 0 || s.Opaque != 0 {
@@ -170,7 +172,7 @@ func (s *Survivor) salvage() (err error) {
 		}
 		switch {
 		case register.Instance(l) != clients.Next():
-		case isBatch(batch):
+		case isBatch(batch), unknown == nil && !catalog.StandsIn(batch): // Built-in seasons change no value.
 			s.accepted = append(s.accepted, clients.Decide(batch))
 		default:
 			s.Opaque = clients.Next()

@@ -21,7 +21,8 @@ type outputs struct {
 	of []process.ID
 }
 
-func (o outputs) Outputs() []process.ID { return o.of }
+func (o outputs) Trusted() (process.ID, bool) { return o.of[0], o.of[0] != 0 }
+func (o outputs) Outputs() []process.ID       { return o.of }
 
 func TestElect(t *testing.T) {
 	for _, c := range []struct {

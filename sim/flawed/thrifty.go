@@ -30,9 +30,9 @@ func ofThrifty() []Composition {
 // neverWidens gives season thrifty a clock that stands still, and an Ω that hides its trust list.
 func neverWidens() seasons.Variant {
 	v := seasons.Paxos()
-	detector := v.Omega
 	v.Omega = func(h seasons.Host, n process.Net[omega.Heartbeat], c omega.Config, k omega.Hooks) omega.Part {
-		return struct{ omega.Part }{detector(h, n, c, k)}
+		k.Built = nil
+		return struct{ omega.Part }{omega.New(n, h.Clock, h.Incarnation, c, k)}
 	}
 	v = thrifty.Season().Apply(v)
 	sound := v.Registers
