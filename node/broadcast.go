@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 
 	"paxon/internal/wait"
@@ -17,6 +18,7 @@ type submission struct {
 	// process's client. With both, message has the client and the sequence of the first payload.
 	message  tob.Broadcast
 	payloads [][]byte
+	copies   []byte // The memory of borrowed payloads.
 	room     int64
 	left     int                 // How many outcomes are still to come.
 	each     []func(tob.Outcome) // Get the outcomes of messages that were submitted one by one.
@@ -28,10 +30,11 @@ type submission struct {
 	proof
 }
 
-// proof is the signature that a message came with.
+// proof is the signature that a message came with, and whose its bytes are.
 type proof struct {
 	signed    bool
 	signature process.Signature
+	borrowed  bool // The caller may return before the loop has read the payload.
 }
 
 // begin starts the broadcasts. It runs on the loop.
@@ -55,7 +58,7 @@ func (s *submission) end(i, count int, o tob.Outcome) {
 	if s.left -= count; s.left == 0 {
 		s.loop.done += s.room
 		s.message, s.payloads, s.each, s.many = tob.Broadcast{}, emptied(s.payloads), emptied(s.each), nil
-		s.proof, s.room, s.open = proof{}, 0, 0
+		s.proof, s.room, s.open, s.copies = proof{}, 0, 0, s.copies[:0]
 		s.loop.over = append(s.loop.over, s)
 	}
 }
@@ -93,8 +96,8 @@ func (p *pools) give(list []*submission) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, s := range list[:min(len(list), keptSubmissions-len(p.free))] {
-		if len(p.free) >= keptLong && cap(s.payloads) > 1 {
-			s.payloads, s.each = nil, nil
+		if len(p.free) >= keptLong && (cap(s.payloads) > 1 || s.copies != nil) {
+			s.payloads, s.each, s.copies = nil, nil, nil
 		}
 		p.free = append(p.free, s)
 	}
@@ -108,8 +111,8 @@ func (n *Node) NewClient(ctx context.Context) (tob.Client, error) {
 }
 
 // Broadcast is TO-Broadcast of a message. It waits until this process has delivered the message, and returns
-// its position. The payload has at most PayloadLimit bytes. It must not change before Broadcast has returned,
-// nor after an error of ctx.
+// its position. The payload has at most PayloadLimit bytes. Broadcast copies it, so the caller may use it
+// again after any return.
 //
 // The error is a *TooLargeError, ErrExpired, ctx's, ErrClosed, or the failure of the process. Only after a
 // *TooLargeError it is certain that the message is not delivered. Callers that want to send a message again
@@ -130,6 +133,13 @@ func (n *Node) BroadcastAs(ctx context.Context, m tob.Broadcast) (tob.Position, 
 }
 
 func (n *Node) broadcast(ctx context.Context, m tob.Broadcast, p proof) (tob.Position, error) {
+	if ctx.Err() != nil {
+		return tob.Position{}, context.Cause(ctx)
+	}
+	if len(m.Payload) > n.PayloadLimit() {
+		return tob.Position{}, n.errorOf(tob.Outcome{Status: tob.TooLarge}, len(m.Payload))
+	}
+	p.signature, p.borrowed = slices.Clone(p.signature), true
 	for {
 		w := n.pools.waiters.take()
 		if err := n.submit(ctx, m, p, w.tell); err != nil {
@@ -200,6 +210,9 @@ func (n *Node) submit(ctx context.Context, m tob.Broadcast, p proof, done func(t
 		return err
 	}
 	own, size := m.Client == (tob.Client{}) && !p.signed, len(m.Payload)+frameBytes
+	if p.borrowed && size > sharedBytes { // A long copy must not hold the lock of the inbox.
+		m.Payload, p.borrowed = slices.Clone(m.Payload), false
+	}
 	add := func(last submitted) (fresh submitted) {
 		s, _ := last.(*submission)
 		if !own || s == nil || s.open < size {
@@ -207,6 +220,10 @@ func (n *Node) submit(ctx context.Context, m tob.Broadcast, p proof, done func(t
 			fresh, s.open = s, sharedBytes
 		}
 		s.room, s.left, s.each = s.room+needs, s.left+1, append(s.each, done)
+		if at := len(s.copies); p.borrowed {
+			s.copies = append(s.copies, m.Payload...)
+			m.Payload = slices.Clip(s.copies[at:])
+		}
 		if own {
 			s.payloads, s.open = append(s.payloads, m.Payload), s.open-size
 		} else {

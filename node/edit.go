@@ -51,6 +51,9 @@ func (n *Node) Configuration(ctx context.Context) (tob.Configuration, error) {
 // *WaitError with that of ctx, ErrRemoved, ErrClosed or the failure of the process. After those the cluster
 // may still complete the edit.
 func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
+	// The event loop may read the edit after ctx has ended.
+	e.Add, e.Remove, e.Learn = slices.Clone(e.Add), slices.Clone(e.Remove), slices.Clone(e.Learn)
+	e.Addresses, e.RemoveDisks = maps.Clone(e.Addresses), slices.Clone(e.RemoveDisks)
 	c, err := n.edit(ctx, e)
 	return c, n.explainWait(ctx, err)
 }

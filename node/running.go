@@ -131,9 +131,9 @@ func (r *running) releaseAll() error {
 	select {
 	case <-r.ended:
 	case <-time.After(releaseTime):
-		r.links.Close()
-		return errors.Join(failed, errors.New("node: the disk blocks the event loop: the directory stays "+
-			"locked until this program ends"))
+		go r.links.Close() // One of their goroutines may run the blocked iteration.
+		return errors.Join(failed, errors.New("node: a callback, such as Deliver, or the disk blocks the "+
+			"event loop: the directory stays locked until this program ends"))
 	}
 	r.watcher.Wait()
 	err := r.free()

@@ -127,7 +127,9 @@ func (n *Node) Healthy(ctx context.Context) error {
 	case err == nil:
 		return n.attachments.each(attachment.healthy)
 	case ctx.Err() != nil && n.Err() == nil:
-		return &StalledError{"the event loop does not answer: it is overloaded, or the disk blocks it"}
+		return &StalledError{
+			"the event loop does not answer: it is overloaded, or a callback or the disk blocks it",
+		}
 	}
 	return err
 }
