@@ -2,7 +2,6 @@ package machine
 
 import (
 	"errors"
-	"sync"
 	"sync/atomic"
 
 	"paxon/machine/state"
@@ -13,7 +12,7 @@ import (
 
 // applier shares a state.Applier between goroutines.
 type applier struct {
-	mu    sync.RWMutex // Guards state and the machine.
+	mu    stateLock // Guards state and the machine.
 	state *state.Applier
 
 	progress progress

@@ -30,18 +30,50 @@ func (h *host) Backup(ctx context.Context, w io.Writer) (tob.Position, error) {
 		return tob.Position{}, err
 	}
 	defer h.tasks.Done()
-	h.applier.mu.Lock()
-	at := h.applier.state.Last()
-	save, err := h.applier.state.Snapshot()
-	h.applier.mu.Unlock()
+	at, save, err := h.capture(ctx)
 	if err != nil {
 		return tob.Position{}, err
 	}
-	_, err = save(func(next register.Instance, head []byte, body func(io.Writer) error) (state.Base, error) {
+	write := func(next register.Instance, head []byte, body func(io.Writer) error) (state.Base, error) {
 		w := image.Until(ctx, image.Until(h.stopped, w))
 		return image.Write(w, h.config.Node.Cluster, next, head, body)
-	})
+	}
+	_, err = save(h.warning(write))
 	return at, err
+}
+
+type saver = func(state.ImageWriter) (state.Base, error)
+
+// capture takes a snapshot on a goroutine of its own, because the machine may outlast ctx. The caller has
+// entered.
+func (h *host) capture(ctx context.Context) (tob.Position, saver, error) {
+	var at tob.Position
+	var save saver
+	captured := make(chan error)
+	h.tasks.Go(func() {
+		err := h.change(func() (err error) {
+			if err = context.Cause(ctx); err == nil {
+				at = h.applier.state.Last()
+				save, err = h.applier.state.Snapshot()
+			}
+			return err
+		})
+		select {
+		case captured <- err:
+		case <-ctx.Done():
+			if err == nil { // An Image that is not needed must still release its state.
+				_, _ = save(func(register.Instance, []byte, func(io.Writer) error) (state.Base, error) {
+					return state.Base{}, nil
+				})
+			}
+		}
+	})
+	select {
+	case err := <-captured:
+		return at, save, err
+	case <-ctx.Done():
+		return tob.Position{}, nil, context.Cause(ctx)
+	}
 }
 
 // Begin prepares the empty directory of a process for a new cluster that continues a backup. Every process of

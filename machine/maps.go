@@ -9,8 +9,13 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"sync"
 
+	"github.com/sirupsen/logrus"
 	"github.com/vmihailenco/msgpack/v5"
+
+	"paxon/machine/state"
+	"paxon/register"
 )
 
 // The image of a map is MessagePack:
@@ -24,31 +29,84 @@ const mapFormat = 1
 // variant with liars demands. Strings keep all their bytes, whereas encoding/json replaces those that are no
 // UTF-8.
 //
-// A value may be a number, a string, a time, or a slice, map, pointer or struct of exported fields with such
-// values. A time is restored in UTC, the zone of Command.Time.
+// A value may be a number, a string, a time, a type with MarshalBinary and UnmarshalBinary, or a slice, map,
+// pointer or struct of such values. A time is restored in UTC, the zone of Command.Time. Two pointers to one
+// value are restored as two values.
 //
-// If the values can hold maps or pointers, MapImage encodes them before it returns, and Apply may change them
-// in place. Otherwise the copy is shallow and faster, so Apply must replace a slice instead of changing it.
+// The snapshot fails for a value that would come back empty or not at all, and the replica keeps its history.
+// Examples are a struct without exported fields, a struct in an interface, and a cycle. The replica warns
+// once of an unexported field beside exported ones, and of a number or a list in an interface. The tag
+// `msgpack:"-"` exempts a field.
+//
+// If the values can hold maps or pointers, the copy is deep, and Apply may change them in place. Otherwise it
+// is shallow and faster, so Apply must replace a slice instead of changing its elements.
 func MapImage[M ~map[K]V, K cmp.Ordered, V any](m M) Image {
-	if refers(reflect.TypeFor[V]()) {
-		o := newOrderly()
-		err := writeMap(o.e, m, func(value V) error { return o.value(reflect.ValueOf(&value).Elem()) })
-		return func(w io.Writer) error {
-			if err != nil {
-				return err
+	deep, fixed := refers(reflect.TypeFor[V]()), maps.Clone(m)
+	inspect := sync.OnceValue(func() *copier {
+		c := &copier{plans: map[site]*detach{}, path: map[[2]any]bool{}}
+		var value V
+		at := reflect.ValueOf(&value).Elem()
+		if d := c.plan(site{at.Type(), fmt.Sprintf("a value of %T", m)}); d != nil {
+			for key, original := range fixed {
+				value = original
+				if c.run(d, at); deep && key == key { //nolint:gocritic,staticcheck // NaN would add entries.
+					fixed[key] = value
+				}
 			}
-			_, err := w.Write(o.Bytes())
-			return err
+		}
+		return c
+	})
+	if deep {
+		inspect()
+	}
+	return func(w io.Writer) error {
+		c := inspect()
+		if c.err != nil {
+			return c.err
+		}
+		warn(w, c.warnings)
+		buffered, o := bufio.NewWriter(w), newOrderly()
+		e := newEncoder(buffered)
+		err := writeMap(e, fixed, func(value V) error {
+			if !deep {
+				return e.Encode(value)
+			}
+			err := o.value(reflect.ValueOf(new(value)).Elem())
+			_, unwritten := o.WriteTo(buffered)
+			return cmp.Or(err, unwritten)
+		})
+		return cmp.Or(err, buffered.Flush())
+	}
+}
+
+// warner is the writer that a replica gives to an Image, so that MapImage finds the log.
+type warner struct {
+	io.Writer
+	log    logrus.FieldLogger
+	warned *sync.Map
+}
+
+// warnedAnywhere is for all other writers, as when a machine compresses its image.
+var warnedAnywhere sync.Map //nolint:gochecknoglobals // MapImage has no receiver.
+
+func warn(w io.Writer, warnings []string) {
+	to, is := w.(warner)
+	if !is {
+		to = warner{w, logrus.StandardLogger(), &warnedAnywhere}
+	}
+	for _, text := range warnings {
+		if _, again := to.warned.LoadOrStore(text, nil); !again {
+			to.log.Warn("MapImage: " + text)
 		}
 	}
-	fixed := maps.Clone(m)
-	return func(w io.Writer) error {
-		buffered := bufio.NewWriter(w)
-		e := newEncoder(buffered)
-		if err := writeMap(e, fixed, func(value V) error { return e.Encode(value) }); err != nil {
-			return err
-		}
-		return buffered.Flush()
+}
+
+// warning gives the body of an image a warner.
+func (h *host) warning(write state.ImageWriter) state.ImageWriter {
+	return func(next register.Instance, head []byte, body func(io.Writer) error) (state.Base, error) {
+		return write(next, head, func(w io.Writer) error {
+			return body(warner{w, h.node.Log(), &h.counts.warned})
+		})
 	}
 }
 

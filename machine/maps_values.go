@@ -27,6 +27,9 @@ func refers(t reflect.Type, path ...reflect.Type) bool {
 	case reflect.Slice, reflect.Array:
 		return refers(t.Elem(), append(path, t)...)
 	case reflect.Struct:
+		if !t.Comparable() && encodesItself(t) {
+			return true // Its methods may change a slice in place, as those of big.Int do.
+		}
 		for field := range t.Fields() {
 			if refers(field.Type, append(path, t)...) {
 				return true

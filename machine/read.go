@@ -25,7 +25,10 @@ func (r *Replica[M]) Read(ctx context.Context, see func(M)) error {
 		if err := r.Wait(ctx, tob.Position{Instance: next - 1}); err != nil {
 			return err
 		}
-		if r.applier.mu.RLock(); r.applier.progress.applied() >= next {
+		if err := r.share(ctx); err != nil {
+			return err
+		}
+		if r.applier.progress.applied() >= next {
 			break
 		}
 		r.applier.mu.RUnlock() // A Restore has failed meanwhile.
@@ -39,18 +42,22 @@ func (r *Replica[M]) Read(ctx context.Context, see func(M)) error {
 }
 
 // View is Read of the machine as it is here, which may be stale. It returns the position of the last command
-// applied. A replica without a valid state does not call see, and returns the zero Position.
+// applied. A replica that has stopped, or has no valid state, does not call see. It returns the zero
+// Position.
 func (r *Replica[M]) View(see func(M)) tob.Position {
-	r.applier.mu.RLock()
+	if r.share(context.Background()) != nil {
+		return tob.Position{}
+	}
 	defer r.applier.mu.RUnlock()
-	if r.applier.progress.applied() == 0 {
+	if r.applier.progress.applied() == 0 || r.stopped.Err() != nil {
 		return tob.Position{}
 	}
 	see(r.machine)
 	return r.applier.state.Last()
 }
 
-// Wait waits until the command at a position is applied here. A later View sees its effect.
+// Wait waits until the command at a position is applied here. A later View sees its effect, unless the
+// replica stops.
 func (h *host) Wait(ctx context.Context, at tob.Position) error {
 	if h.notReplica != nil {
 		return h.notReplica
@@ -61,6 +68,9 @@ func (h *host) Wait(ctx context.Context, at tob.Position) error {
 				return err
 			}
 		}
+	}
+	if h.stopped.Err() != nil {
+		return h.Err()
 	}
 	return nil
 }

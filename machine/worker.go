@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -23,6 +24,7 @@ type counts struct {
 	written, fetched, failed atomic.Uint64
 	disputed                 atomic.Bool
 	// unwritten is why the last image could not be written, nil after a success.
+	warned    sync.Map // Its keys are the warnings of MapImage.
 	unwritten atomic.Pointer[error]
 }
 
@@ -91,7 +93,7 @@ func (w worker) writeImage() (state.Base, error) {
 		return state.Base{}, err
 	}
 	w.applier.signal()
-	return save(w.images.WriteImage)
+	return save(w.warning(w.images.WriteImage))
 }
 
 func (w worker) Sync(done func()) {

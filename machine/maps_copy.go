@@ -1,0 +1,288 @@
+package machine
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vmihailenco/msgpack/v5"
+)
+
+// copier detaches the values of MapImage from the machine, and finds those that RestoreMap would not bring
+// back. It makes one function for each type, so that a value costs no look at its type.
+type copier struct {
+	plans    map[site]*detach
+	depth    int
+	path     map[[2]any]bool // The types and addresses that enclose the present value, below cycleDepth.
+	warnings []string
+	err      error
+}
+
+// site is a type, with the field or the map that has it.
+type site struct {
+	reflect.Type
+	name string
+}
+
+// detach replaces what an addressable value refers to by copies. It is nil if there is nothing to do.
+type detach func(v reflect.Value)
+
+const cycleDepth = 200
+
+func (c *copier) fail(at site, why, remedy string) {
+	if c.err == nil {
+		c.err = fmt.Errorf("machine: MapImage cannot store %s, a %v: %s: %s, or exempt a field by the tag "+
+			"`msgpack:\"-\"`", at.name, at.Type, why, remedy)
+	}
+}
+
+func (c *copier) warn(name, what string) {
+	if text := name + " " + what; !slices.Contains(c.warnings, text) {
+		c.warnings = append(c.warnings, text)
+	}
+}
+
+func (c *copier) run(d detach, v reflect.Value) {
+	if d != nil && c.err == nil {
+		d(v)
+	}
+}
+
+func (c *copier) plan(at site) detach {
+	if d := c.plans[at]; d != nil {
+		return *d
+	}
+	d := new(detach)
+	c.plans[at], *d = d, func(v reflect.Value) { c.run(*d, v) } // For a type that contains itself.
+	switch kind := at.Kind(); {
+	case at.Type == reflect.TypeFor[time.Time]():
+		*d = nil
+	case kind == reflect.Interface:
+		*d = c.ofInterface(at)
+	case kind != reflect.Pointer && encodesItself(at.Type), isOpaque(at.Type):
+		*d = c.byEncoding(at)
+	case kind == reflect.Struct:
+		*d = c.ofStruct(at)
+	case kind == reflect.Array:
+		*d = c.ofElements(at)
+	case kind == reflect.Pointer, kind == reflect.Slice, kind == reflect.Map:
+		*d = c.acyclic(at, c.ofReference(at))
+	default:
+		*d = nil
+	}
+	return *d
+}
+
+func (c *copier) ofElements(at site) detach {
+	element := c.plan(site{at.Elem(), at.name})
+	if element == nil {
+		return nil
+	}
+	return func(v reflect.Value) {
+		for i := range v.Len() {
+			c.run(element, v.Index(i))
+		}
+	}
+}
+
+func (c *copier) ofReference(at site) detach {
+	element := c.plan(site{at.Elem(), at.name})
+	switch at.Kind() {
+	case reflect.Pointer:
+		return func(v reflect.Value) { v.Set(c.copied(element, v.Elem()).Addr()) }
+	case reflect.Slice:
+		elements := c.ofElements(at)
+		return func(v reflect.Value) {
+			v.Set(reflect.AppendSlice(v.Slice3(0, 0, 0), v))
+			c.run(elements, v)
+		}
+	default:
+	}
+	key := c.plan(site{at.Key(), at.name})
+	return func(v reflect.Value) {
+		m := reflect.MakeMapWithSize(at.Type, v.Len())
+		k, e := reflect.New(at.Key()).Elem(), reflect.New(at.Elem()).Elem()
+		for entry := v.MapRange(); entry.Next(); m.SetMapIndex(k, e) {
+			k.SetIterKey(entry)
+			e.SetIterValue(entry)
+			c.run(key, k)
+			c.run(element, e)
+		}
+		v.Set(m)
+	}
+}
+
+func (c *copier) copied(d detach, v reflect.Value) reflect.Value {
+	fresh := reflect.New(v.Type()).Elem()
+	fresh.Set(v)
+	c.run(d, fresh)
+	return fresh
+}
+
+// acyclic follows a reference unless it is nil, or leads back to itself.
+func (c *copier) acyclic(at site, follow detach) detach {
+	return func(v reflect.Value) {
+		if v.IsNil() {
+			return
+		}
+		if c.depth++; c.depth > cycleDepth {
+			self := [2]any{at.Type, v.UnsafePointer()}
+			if c.path[self] {
+				c.fail(at, "it is part of a cycle", "refer to other entries by their keys")
+			}
+			c.path[self] = true
+			defer delete(c.path, self)
+		}
+		c.run(follow, v)
+		c.depth--
+	}
+}
+
+// stateFields returns those fields of a struct that the library writes, and those that it omits unasked.
+func stateFields(t reflect.Type) (written, omitted []reflect.StructField) {
+	for f := range t.Fields() {
+		base := f.Type
+		if base.Kind() == reflect.Pointer {
+			base = base.Elem()
+		}
+		switch tag, _, _ := strings.Cut(f.Tag.Get("msgpack"), ","); {
+		case tag == "-" || f.Name == "_" || f.Type.Size() == 0:
+		case base.PkgPath() == "sync" && base.Name() != "Map",
+			!f.IsExported() && (!f.Anonymous || base.Kind() == reflect.Struct &&
+				!slices.ContainsFunc(reflect.VisibleFields(base), reflect.StructField.IsExported)):
+			omitted = append(omitted, f)
+		default:
+			written = append(written, f)
+		}
+	}
+	return written, omitted
+}
+
+// isOpaque reports whether a type is a struct with state, of which the library sees nothing.
+func isOpaque(t reflect.Type) bool {
+	if t.Kind() != reflect.Struct {
+		return false
+	}
+	written, omitted := stateFields(t)
+	return len(written) == 0 && len(omitted) > 0
+}
+
+const isOmitted = "is in no snapshot, and is zero after a restart: export it, or tag it `msgpack:\"-\"`"
+
+func (c *copier) ofStruct(at site) detach {
+	written, omitted := stateFields(at.Type)
+	for _, f := range omitted {
+		c.warn(at.String()+"."+f.Name, isOmitted)
+	}
+	var steps []detach
+	for _, f := range written {
+		field := site{f.Type, at.String() + "." + f.Name}
+		d := c.plan(field)
+		if !f.IsExported() && (f.Type.Kind() != reflect.Struct || encodesItself(f.Type) || isOpaque(f.Type)) {
+			d = func(v reflect.Value) {
+				if !v.IsZero() {
+					c.fail(field, "RestoreMap cannot set it", "give the field an exported name")
+				}
+			}
+		}
+		if i := f.Index[0]; d != nil {
+			steps = append(steps, func(v reflect.Value) { d(v.Field(i)) })
+		}
+	}
+	if steps == nil {
+		return nil
+	}
+	return func(v reflect.Value) {
+		for _, step := range steps {
+			c.run(step, v)
+		}
+	}
+}
+
+// restored encodes a value, and decodes it again.
+func (c *copier) restored(at site, v reflect.Value) (back reflect.Value, encoding string) {
+	const remedy = "use a concrete type with exported fields, or with MarshalBinary and UnmarshalBinary"
+	defer func() {
+		if why := recover(); why != nil {
+			c.fail(at, fmt.Sprintf("it would not come back (%v)", why), remedy)
+		}
+	}()
+	back = reflect.New(at.Type).Elem()
+	var b strings.Builder
+	err := newEncoder(&b).EncodeValue(v)
+	if err == nil {
+		err = msgpack.NewDecoder(strings.NewReader(b.String())).DecodeValue(back)
+	}
+	if err != nil {
+		c.fail(at, fmt.Sprintf("it would not come back (%v)", err), remedy)
+	}
+	return back, b.String()
+}
+
+// byEncoding copies a value whose methods, or functions registered with the library, know its inside.
+func (c *copier) byEncoding(at site) detach {
+	var beside []reflect.StructField // The methods of an embedded type know nothing of these.
+	embedded := func(f reflect.StructField) bool { return f.Anonymous && encodesItself(f.Type) }
+	if at.Kind() == reflect.Struct && slices.ContainsFunc(reflect.VisibleFields(at.Type), embedded) {
+		written, omitted := stateFields(at.Type)
+		beside = slices.DeleteFunc(append(written, omitted...), embedded)
+	}
+	return func(v reflect.Value) {
+		if v.IsZero() {
+			return
+		}
+		back, encoding := c.restored(at, v)
+		if encoding == "\x80" && !encodesItself(at.Type) {
+			c.fail(at, "it would come back empty",
+				"export its fields, or add MarshalBinary and UnmarshalBinary")
+		}
+		for _, f := range beside {
+			switch i := f.Index[0]; {
+			case v.Field(i).IsZero() || !back.Field(i).IsZero():
+			case f.IsExported():
+				c.fail(at, "the methods of its embedded type omit "+f.Name, "give the embedded field a name")
+			default:
+				c.warn(at.String()+"."+f.Name, isOmitted)
+			}
+		}
+		v.Set(back)
+	}
+}
+
+func (c *copier) ofInterface(at site) detach {
+	tried := map[reflect.Type]bool{} // All values of these types come back alike, apart from their elements.
+	return func(v reflect.Value) {
+		if v.IsNil() {
+			return
+		}
+		t := v.Elem().Type()
+		if d := c.plan(site{t, at.name}); d != nil && at.Type != reflect.TypeFor[error]() {
+			v.Set(c.copied(d, v.Elem()))
+		}
+		if c.err != nil || tried[t] {
+			return
+		}
+		tried[t] = t.Kind() <= reflect.Float64 || t.Kind() == reflect.String ||
+			t == reflect.TypeFor[[]any]() || t == reflect.TypeFor[map[string]any]()
+		integer := v.Elem().CanInt() || v.Elem().CanUint() // Its size follows its value.
+		switch back, _ := c.restored(at, v); {
+		case c.err != nil, !back.IsNil() && back.Elem().Type() == t && !integer:
+		case at.NumMethod() == 0 && !back.IsNil() && hasStruct(t):
+			c.fail(site{t, at.name}, "an interface forgets the type of a struct", "use a concrete type")
+		default:
+			c.warn(at.name, "is an interface, whose value may have another type after a restart, "+
+				"such as int8 for int: use a concrete type")
+		}
+	}
+}
+
+// hasStruct reports whether a type is a struct with state other than a time, or a collection of such.
+func hasStruct(t reflect.Type) bool {
+	collections := []reflect.Kind{reflect.Pointer, reflect.Slice, reflect.Array, reflect.Map}
+	for depth := 0; depth < cycleDepth && slices.Contains(collections, t.Kind()); depth++ {
+		t = t.Elem()
+	}
+	return t.Kind() == reflect.Struct && t.Size() > 0 && t != reflect.TypeFor[time.Time]()
+}

@@ -1,0 +1,124 @@
+package machine_test
+
+import (
+	"container/list"
+	"errors"
+	"fmt"
+	"io"
+	"math/big"
+	"net/netip"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/sirupsen/logrus/hooks/test"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"paxon/machine"
+	"paxon/node/nodetest"
+)
+
+func imageOf[V any](v V) machine.Image { return machine.MapImage(map[string]V{"k": v}) }
+
+func valueOf[V any](t *testing.T, image machine.Image) V {
+	t.Helper()
+	m := map[string]V{}
+	require.NoError(t, machine.RestoreMap(m, written(t, image)))
+	return m["k"]
+}
+
+func comesBack[V any](t *testing.T, v V) {
+	t.Helper()
+	assert.Equal(t, v, valueOf[V](t, imageOf(v)))
+}
+
+type (
+	account struct{ balance int }
+	expiry  time.Time
+	cell    struct{ Next *cell }
+	stamped struct {
+		time.Time
+		Owner string
+	}
+	cached struct {
+		sync.Mutex
+		Balance int
+		cache   map[int]int
+		exempt  int `msgpack:"-"`
+		Any     any
+	}
+)
+
+func TestAValueThatWouldBeLostFailsTheImage(t *testing.T) {
+	now, queue, ring, loop, hits := time.Unix(5, 0), list.New(), &cell{}, map[string]any{}, &atomic.Int64{}
+	queue.PushBack(1)
+	hits.Add(1)
+	ring.Next, loop["self"] = ring, loop
+	for names, image := range map[string]machine.Image{
+		"machine_test.account: it would come back empty": imageOf(account{1}),
+		"[]machine_test.account, a machine_test.account": imageOf([]account{{1}}),
+		"bool, a machine_test.account":                   imageOf(map[account]bool{{1}: true}),
+		"End, a machine_test.expiry":                     imageOf(struct{ End expiry }{expiry(now)}),
+		"a list.List":                                    imageOf(queue),
+		"a atomic.Int64":                                 imageOf(hits),
+		"omit Owner":                                     imageOf(stamped{now, "ada"}),
+		"a fmt.Stringer: it would not come back":         imageOf[fmt.Stringer](time.Second),
+		"a interface {}: it would not come back":         imageOf[any](map[int]string{1: "a"}),
+		"cell: an interface forgets":                     imageOf[any]([]any{cell{}}),
+		"cell: it is part of a cycle":                    imageOf(ring),
+		"{}: it is part of a cycle":                      imageOf(loop),
+		"cannot set":                                     imageOf(struct{ *branch }{&branch{}}),
+	} {
+		assert.ErrorContains(t, image(io.Discard), names)
+	}
+}
+
+func TestOtherValuesKeepTheirImages(t *testing.T) {
+	var chain *cell
+	for range 300 {
+		chain = &cell{chain}
+	}
+	comesBack(t, chain)
+	comesBack(t, struct{}{})
+	comesBack(t, [][]int{nil, {}, {1}})
+	comesBack(t, [2]*int{new(1)})
+	comesBack(t, netip.MustParseAddr("::1"))
+	comesBack(t, struct{ Sum big.Int }{*big.NewInt(7)})
+	comesBack(t, struct{ Err error }{errors.New("no")})
+	comesBack[any](t, map[string]any{"a": []any{1.5, "b", true, nil}})
+	assert.Equal(t, &cached{Balance: 1, Any: int8(2)},
+		valueOf[*cached](t, imageOf(&cached{Balance: 1, cache: map[int]int{1: 1}, exempt: 1, Any: 2})))
+
+	sum, nested := big.NewInt(7), newTree(newTree(nil))
+	ofSum, ofTree := imageOf(sum), imageOf(nested)
+	sum.SetInt64(8)
+	nested.Next.Leaves["1"][0], nested.List[0]["1"] = time.Time{}, false
+	clear(nested.Any.(map[string]any))
+	assert.Equal(t, big.NewInt(7), valueOf[*big.Int](t, ofSum))
+	assert.Equal(t, newTree(newTree(nil)), valueOf[*tree](t, ofTree))
+}
+
+func TestAReplicaWarnsOnceOfEachField(t *testing.T) {
+	log, logged := test.NewNullLogger()
+	run(t, nodetest.Config{Processes: 1}, func(c *machine.Config, m *counter) {
+		c.Node.Logger = log
+		m.snapshot = func(machine.Image) (machine.Image, error) { return imageOf(&cached{Any: 1}), nil }
+	}, func(c *cluster) {
+		for i := range 2 {
+			c.do(c.at[1], "a", i+1)
+			c.truncate(1)
+		}
+		synctest.Wait()
+		var fields []string
+		for _, e := range logged.AllEntries() {
+			if text, is := strings.CutPrefix(e.Message, "MapImage: machine_test.cached."); is {
+				fields = append(fields, strings.Fields(text)[0])
+			}
+		}
+		assert.Equal(c.t, []string{"Mutex", "cache", "Any"}, fields)
+	})
+}
