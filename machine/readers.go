@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"paxon/machine/survey"
+	"paxon/process"
 	"paxon/register"
+	"paxon/seasons"
 )
 
 // A select on two channels costs an eighth of a read. So the readers of a round beyond the first fewReaders
@@ -60,9 +62,32 @@ type readers struct {
 	mu       sync.Mutex
 	waiting  atomic.Pointer[round] // It changes under mu.
 	inFlight bool
-	// direct says that no round is under way, and that the lease held after the last one. It changes under
-	// mu. It is only a hint, because each read looks at the lease again.
-	direct atomic.Bool
+	pass     atomic.Pointer[pass] // Nil without a lease.
+}
+
+// pass is a survey.Pass on Go's clocks.
+type pass struct {
+	next  register.Instance
+	until time.Time
+	used  atomic.Int64
+}
+
+// passReads is for how many reads a pass is good. The readers then take a round, which brings a new one.
+// Readers that never block would keep the processors from the links and the loop.
+const passReads = 4096
+
+// follow takes the reads of a process, and their passes.
+func (r *readers) follow(on seasons.Host) {
+	r.survey = survey.Of(on)
+	clock, _ := on.Clock.(process.Monotonic) // No other host holds a lease.
+	r.survey.Publish(func(p survey.Pass) {
+		before := time.Now() // A pause between the two clocks must shorten the pass.
+		if lasts := p.Lasts(clock.Now()); lasts > 0 {
+			r.pass.Store(&pass{next: p.Next, until: before.Add(lasts)})
+		} else {
+			r.pass.Store(nil)
+		}
+	})
 }
 
 // latest returns the first instance that a read does not need. Usually all others are applied by then.
@@ -87,13 +112,14 @@ func (h *host) latest(ctx context.Context) (register.Instance, error) {
 	}
 }
 
-// immediate reads under the lease, without a switch of goroutines. Once two readers collide, all take rounds
-// until the load pauses. Readers that never block would keep the processors from the links and the loop.
+// immediate reads under the lease, without the event loop.
 func (h *host) immediate() (next register.Instance, ok bool) {
-	if h.readers.direct.Load() {
-		h.node.Peek(func() { next, ok = h.readers.survey.Immediate() })
+	p := h.readers.pass.Load()
+	if p == nil || p.used.Add(1) > passReads {
+		return 0, false
 	}
-	return next, ok
+	now := time.Now() // The monotonic clock may stand still while the machine is suspended.
+	return p.next, now.Before(p.until) && now.Round(0).Before(p.until)
 }
 
 func (h *host) join() *round {
@@ -108,7 +134,6 @@ func (h *host) join() *round {
 		r.waiting.Store(&round{ctx: ctx, done: ctx.Done(), end: end})
 	}
 	if !r.inFlight {
-		r.direct.Store(false)
 		r.inFlight = h.node.Post(h.survey)
 	}
 	return r.waiting.Load()
@@ -120,7 +145,6 @@ func (h *host) survey() {
 	r.mu.Lock()
 	round := r.waiting.Swap(nil)
 	r.inFlight = round != nil
-	r.direct.Store(round == nil && r.survey.Method() == survey.ByLease)
 	r.mu.Unlock()
 	if round == nil {
 		return

@@ -116,7 +116,8 @@ func open(c Config, m Machine, plain bool) (*host, error) {
 func (h *host) nodeConfig(origin string) node.Config {
 	c := h.config.Node
 	v := replica.With(survey.With(*c.Composition), func(on seasons.Host, p *replica.Part) {
-		h.part, h.readers.survey = p, survey.Of(on)
+		h.part = p
+		h.readers.follow(on)
 		if h.config.Clock != nil {
 			p.CompareClocks(func() time.Duration { return h.config.Clock().Sub(epoch()) }, h.clocksCompared)
 		}

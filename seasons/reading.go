@@ -2,6 +2,7 @@ package seasons
 
 import (
 	"fmt"
+	"time"
 
 	"paxon/register"
 )
@@ -14,6 +15,8 @@ type Reading struct {
 	Surveyor register.Surveyor
 	// Lease is nil unless a season grants leases.
 	Lease Lease
+	// ProposerFirst is Variant.ProposerFirst. The reads set it before the seasons build the broadcast.
+	ProposerFirst bool
 }
 
 // follow is register.Config.Built. Among several arrays of one process, none is known to hold all values.
@@ -35,6 +38,37 @@ type Lease interface {
 	Undecided() (l register.Instance, holds bool)
 }
 
+// Lender is a Lease that readers may use outside the event loop. A wrapper that hides it costs only speed.
+type Lender interface {
+	Lease
+	// Until is the time up to which the last result of Undecided stays true, unless the lease changes.
+	Until() time.Duration
+	// Notify sets a function that is called at each change, before another process can learn of it.
+	Notify(changed func())
+}
+
+// ProposerFirst reports whether no process learns a decision before the Propose that made it has returned. A
+// lease then lets reads pass writes in flight. That holds for CrashStop and Paxos. It ends with any change of
+// a part or of the quorums outside of KeepProposerFirst.
+func (v Variant) ProposerFirst() bool { return v.proposerFirst == v.parts() }
+
+// KeepProposerFirst is KeepSurveys for a season that also keeps ProposerFirst.
+func KeepProposerFirst(apply func(Variant) Variant) func(Variant) Variant {
+	return func(before Variant) Variant {
+		v := KeepSurveys(apply)(before)
+		if before.ProposerFirst() {
+			v.proposerFirst = v.parts()
+		}
+		return v
+	}
+}
+
+// parts is deciders for all parts.
+func (v Variant) parts() string {
+	return fmt.Sprintf("%s %p %p %p %p %d",
+		v.deciders(), v.Retransmit, v.Omega, v.Leader, v.Enough, len(v.Own))
+}
+
 // Surveyable reports whether a survey of Reading.Surveyor finds every decision of the variant. That holds for
 // CrashStop and Paxos. It ends when Registers, Consensus or Broadcast is replaced outside of KeepSurveys.
 func (v Variant) Surveyable() bool { return v.surveyable == v.deciders() }
@@ -44,7 +78,7 @@ func (v Variant) Surveyable() bool { return v.surveyable == v.deciders() }
 func KeepSurveys(apply func(Variant) Variant) func(Variant) Variant {
 	return func(before Variant) Variant {
 		v := apply(before)
-		v.surveyable = ""
+		v.surveyable, v.proposerFirst = "", ""
 		if before.Surveyable() {
 			v.surveyable = v.deciders()
 		}

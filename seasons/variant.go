@@ -97,10 +97,11 @@ type Variant struct {
 	// Tap makes a process faulty on purpose: see package sim/liar. It is nil for a correct process.
 	Tap func(h Host) Tap
 
-	checks     []func(v Variant, processes int) error // Those of the seasons.
-	surveyable string                                 // The deciders that are known to allow surveys.
-	anyQuorums bool
-	dropped    error
+	checks        []func(v Variant, processes int) error // Those of the seasons.
+	surveyable    string                                 // The deciders that are known to allow surveys.
+	proposerFirst string                                 // Likewise, the parts.
+	anyQuorums    bool
+	dropped       error
 }
 
 // Storage is what the host of a process must keep in a crash.
@@ -226,7 +227,7 @@ func CrashStop() Variant {
 			return tob.New(parts)
 		},
 	}
-	v.surveyable = v.deciders()
+	v.surveyable, v.proposerFirst = v.deciders(), v.parts()
 	return v
 }
 

@@ -35,6 +35,8 @@ type Reads struct {
 	busy    bool // BEGIN or a no-op is in flight, or a survey that no quorum has answered.
 	asking  bool // It is such a survey.
 	ticking bool // The timer runs.
+
+	issue func() // Publishes a pass. Nil without Publish.
 }
 
 type read struct {
@@ -125,6 +127,7 @@ func (r *Reads) begin() {
 		r.inquire()
 		return
 	}
+	r.reissue()
 	r.cover()
 	r.busy = false
 	r.bound(l, r.broadcast.Next())

@@ -13,7 +13,7 @@ import (
 // With adds reads to a variant, and keeps its name. They go through the order unless v is Surveyable and
 // has no liars. So wrappers that only watch the parts belong around the result.
 func With(v seasons.Variant) seasons.Variant {
-	sound, broadcast := v.Surveyable() && v.Liars == nil, v.Broadcast
+	sound, first, broadcast := v.Surveyable() && v.Liars == nil, v.ProposerFirst(), v.Broadcast
 	v.Own = append(slices.Clip(v.Own), seasons.OwnPart[Message]{
 		Name: "survey", Messages: []Message{Survey{}, Held{}, Begin{}},
 		New: func(h seasons.Host, net retransmit.Net[Message]) seasons.Receiver[Message] {
@@ -28,6 +28,7 @@ func With(v seasons.Variant) seasons.Variant {
 		r.method, r.parts = ByOrder, &seasons.Reading{}
 		if sound && offered.Surveyor != nil {
 			r.parts, r.poll.config = offered, offered.Surveyor.Surveyed()
+			offered.ProposerFirst = offered.ProposerFirst || first
 			if h.Roles.Keeps(h.Net.Self()) {
 				r.method = BySurvey
 			}
@@ -52,5 +53,6 @@ type settling struct {
 
 func (s settling) Settle(next register.Instance) {
 	s.Array.Settle(next)
+	s.reads.reissue()
 	s.reads.release(next)
 }

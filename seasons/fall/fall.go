@@ -16,7 +16,7 @@ func Season() seasons.Season {
 		Assumes:  "that stable periods are common, for speed alone",
 		Takes:    []seasons.Claim{seasons.Phase1, seasons.LowestRound.Part("after a decision")},
 		Departs:  "fall lets the process that has decided an instance write a later one without a read",
-		Apply: seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant {
+		Apply: seasons.KeepProposerFirst(func(v seasons.Variant) seasons.Variant {
 			regular := v.Consensus
 			v.Permission = true
 			v.Consensus = func(

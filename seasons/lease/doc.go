@@ -1,7 +1,7 @@
 // Package lease is the season in which the leader reads without a message (docs/reads.md). It is the only
 // season whose safety depends on clocks. A wrong clock can make a read stale, but never changes a decision.
 //
-//	Implements   seasons.Lease, by Season
+//	Implements   seasons.Lender, by Season
 //	Uses         register.Surveyor, leader.Leader, process.Monotonic
 //	Requests     Undecided()
 //
@@ -11,6 +11,7 @@
 //
 // A process holds the lease while the grants of a read quorum last. Each write quorum has one of these
 // copies. So the value of a decided instance was durable before the grant, or the holder has written it.
+// Its own write counts from the WRITE on, or from the decision with seasons.Variant.ProposerFirst.
 //
 // Properties: SM3 of package machine/survey, for the reads of the holder. Those of the variant stay.
 //

@@ -21,8 +21,10 @@ type holder struct {
 	broadcast   *tob.TOB
 
 	grants   map[process.ID]Grant          // To the latest request that each copy has answered.
-	written  register.Instance             // The highest instance that this incarnation has sent a WRITE of.
+	written  register.Instance             // The highest own instance that another process may deliver.
 	grantors process.Derived[[]process.ID] // The memory of Undecided.
+	first    bool                          // As seasons.Reading.ProposerFirst.
+	changed  func()                        // See Notify. It may be nil.
 
 	releases bool          // The holder gives its lease up when it stops leading.
 	asked    bool          // It has asked for grants since the last RELEASE.
@@ -55,6 +57,7 @@ func (h *holder) turn() {
 	}
 	h.asked, h.released = false, h.clock.Now()
 	clear(h.grants)
+	h.notify()
 	for _, p := range h.net.All() {
 		h.net.Send(p, Release{Request{h.incarnation, h.released}})
 	}
@@ -67,13 +70,13 @@ func (h *holder) onGrant(from process.ID, m Grant) {
 	}
 	if h.grants != nil && m.To.Incarnation == h.incarnation && m.To.Asked >= h.grants[from].To.Asked {
 		h.grants[from] = m
+		h.notify()
 	}
 }
 
-// Undecided implements seasons.Lease. The holder's own writes count from their start, because a follower may
-// deliver one before the holder does.
+// Undecided implements seasons.Lease.
 func (h *holder) Undecided() (l register.Instance, holds bool) {
-	oldest := h.clock.Now() - h.duration*9/10
+	oldest := h.clock.Now() - h.term()
 	l, grantors := h.written+1, h.grantors.Value[:0]
 	for _, p := range h.config.Members(h.broadcast.Next()) {
 		if g, granted := h.grants[p]; granted && g.To.Asked > oldest {
@@ -82,4 +85,34 @@ func (h *holder) Undecided() (l register.Instance, holds bool) {
 	}
 	h.grantors.Value = grantors
 	return l, h.config.Quorum(l, true, grantors...)
+}
+
+// term is how long the holder counts on a grant, from its request on.
+func (h *holder) term() time.Duration { return h.duration * 9 / 10 }
+
+// expose notes that another process may deliver an instance from now on. That begins with its WRITE, or with
+// its decision here if the proposer learns first.
+func (h *holder) expose(l register.Instance) {
+	if l > h.written {
+		h.written = l
+		h.notify()
+	}
+}
+
+// Until implements seasons.Lender. It is the end of the oldest grant that Undecided has counted.
+func (h *holder) Until() time.Duration {
+	oldest := h.clock.Now()
+	for _, p := range h.grantors.Value {
+		oldest = min(oldest, h.grants[p].To.Asked)
+	}
+	return oldest + h.term()
+}
+
+// Notify implements seasons.Lender.
+func (h *holder) Notify(changed func()) { h.changed = changed }
+
+func (h *holder) notify() {
+	if h.changed != nil {
+		h.changed()
+	}
 }

@@ -63,7 +63,7 @@ func Season(d time.Duration) seasons.Season {
 			"fast": "a lease lets one process decide, and fast rounds let all",
 		},
 		Check: func(int) error { return check(d, d.String()) },
-		Apply: seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant { return apply(v, d) }),
+		Apply: seasons.KeepProposerFirst(func(v seasons.Variant) seasons.Variant { return apply(v, d) }),
 	}
 	if d != Default {
 		s.Parameters = fmt.Sprintf("%dms", d.Milliseconds())
@@ -94,7 +94,11 @@ func apply(regular seasons.Variant, d time.Duration) seasons.Variant {
 		return regular.Registers(h, links{p.grantor.answers, p}, c)
 	}
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
-		p, reading, t := seasons.Meet[part](h), seasons.Meet[seasons.Reading](h), regular.Broadcast(h, parts)
+		p, reading := seasons.Meet[part](h), seasons.Meet[seasons.Reading](h)
+		if p.holder.first = reading.ProposerFirst; p.holder.first {
+			parts.Consensus = deciding{parts.Consensus, &p.holder}
+		}
+		t := regular.Broadcast(h, parts)
 		if reading.Surveyor == nil {
 			return t // Other registers cannot name their values, so there are no grants.
 		}
@@ -143,7 +147,9 @@ func (n links) SSend(to process.ID, m register.Message) retransmit.Ticket {
 	switch request := m.(type) {
 	case register.Read:
 	case register.Write:
-		n.part.holder.written = max(n.part.holder.written, request.Instance)
+		if h := &n.part.holder; !h.first {
+			h.expose(request.Instance)
+		}
 	default:
 		if n.part.grantor.excludes(to) {
 			return n.Hold(to, m)

@@ -15,7 +15,7 @@ func Season() seasons.Season {
 		Name:     "spring",
 		Editable: true,
 		Assumes:  "a correct majority; the other processes may crash and recover for ever",
-		Apply: func(v seasons.Variant) seasons.Variant {
+		Apply: seasons.KeepProposerFirst(func(v seasons.Variant) seasons.Variant {
 			v.MajorityLeads = true
 			v.Leader = func(h seasons.Host, o omega.Part) leader.Leader {
 				list := h.TrustList(o)
@@ -25,7 +25,7 @@ func Season() seasons.Season {
 				return following{o, list, h}
 			}
 			return v
-		},
+		}),
 	}
 }
 

@@ -31,6 +31,8 @@ type Probe struct {
 	broadcast *tob.TOB
 	keeps     bool
 	waiting   int
+	clock     process.Monotonic
+	pass      survey.Pass
 }
 
 // Watch gives each process a Probe. The variant must come from survey.With.
@@ -47,13 +49,18 @@ func Watch(v seasons.Variant) seasons.Variant {
 			p.witness.Note(Step{Kind: Resumes})
 		}
 		p.broadcast = broadcast(h, parts)
+		p.clock, _ = h.Clock.(process.Monotonic)
+		survey.Of(h).Publish(func(pass survey.Pass) { p.pass = pass })
 		return p.broadcast
 	}
 	return v
 }
 
-// Read begins a read.
+// Read begins a read. If a pass holds, the judge sees its result too.
 func (p *Probe) Read() {
+	if p.clock != nil && p.pass.Lasts(p.clock.Now()) > 0 {
+		p.witness.Note(Step{Kind: Passes, Next: p.pass.Next})
+	}
 	p.waiting++
 	p.witness.Note(Step{Kind: Calls})
 	p.Reader.Read(func(next register.Instance) {
@@ -71,6 +78,7 @@ const (
 	Resumes  Kind = "resumes" // The reads of earlier incarnations never return.
 	Calls    Kind = "reads"
 	Returns  Kind = "sees"
+	Passes   Kind = "passes" // A read by a survey.Pass, which returns at once.
 )
 
 // Step is a fact that SM3 speaks of.
@@ -105,6 +113,11 @@ func (j *judge) See(p process.ID, f process.Fact, fail func(property, format str
 		delete(j.owed, p)
 	case Calls:
 		j.owed[p] = append(j.owed[p], j.next)
+	case Passes:
+		if s.Next < j.next {
+			fail(Latest, "the pass of %v has the instances below L%d, but L%d is delivered",
+				p, s.Next, j.next-1)
+		}
 	case Returns:
 		if owed := j.owed[p][0]; s.Next < owed {
 			fail(Latest, "a read at %v sees the instances below L%d, but L%d was delivered before its call",

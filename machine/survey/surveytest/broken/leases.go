@@ -136,3 +136,31 @@ func (k *keeper) Turn() {
 	}
 	k.led = now == k.net.Self()
 }
+
+func forcedFirst(v *seasons.Variant) {
+	beforeBroadcast(v, func(h *seasons.Host, _ tob.Parts) {
+		seasons.Meet[seasons.Reading](*h).ProposerFirst = true
+	})
+}
+
+func neverRevoked(v *seasons.Variant) {
+	sound := v.Broadcast
+	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+		t, reading := sound(h, parts), seasons.Meet[seasons.Reading](h)
+		if lender, lends := reading.Lease.(seasons.Lender); lends {
+			reading.Lease = unrevoked{lender}
+		}
+		return t
+	}
+}
+
+// unrevoked tells only of changes after which the lease holds.
+type unrevoked struct{ seasons.Lender }
+
+func (u unrevoked) Notify(changed func()) {
+	u.Lender.Notify(func() {
+		if _, holds := u.Undecided(); holds {
+			changed()
+		}
+	})
+}

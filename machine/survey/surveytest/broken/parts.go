@@ -50,6 +50,10 @@ func Parts() []Part {
 		part("lease-ends-on-hint", "a copy ends its grant when it suspects the holder", "trap F13",
 			"lease", endsOnHint),
 		part("lease-kept", "the holder keeps its lease after RELEASE", "trap F13", "lease", keptAfterRelease),
+		part("pass-never-revoked", "readers keep their pass when the lease changes", "",
+			"lease", neverRevoked),
+		part("first-forced", "reads pass a write in flight, although a follower may deliver it first", "",
+			short+"+two-votes", forcedFirst),
 	}
 }
 
