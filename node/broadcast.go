@@ -34,7 +34,7 @@ type submission struct {
 type proof struct {
 	signed    bool
 	signature process.Signature
-	borrowed  bool // The caller may return before the loop has read the payload.
+	borrowed  bool // The caller blocks, but may return before the loop has read the payload.
 }
 
 // begin starts the broadcasts. It runs on the loop.
@@ -210,8 +210,9 @@ func (n *Node) submit(ctx context.Context, m tob.Broadcast, p proof, done func(t
 		return err
 	}
 	own, size := m.Client == (tob.Client{}) && !p.signed, len(m.Payload)+frameBytes
-	if p.borrowed && size > sharedBytes { // A long copy must not hold the lock of the inbox.
-		m.Payload, p.borrowed = slices.Clone(m.Payload), false
+	long := size > sharedBytes
+	if p.borrowed && long { // A long copy must not hold the lock of the inbox.
+		m.Payload = slices.Clone(m.Payload)
 	}
 	add := func(last submitted) (fresh submitted) {
 		s, _ := last.(*submission)
@@ -220,7 +221,7 @@ func (n *Node) submit(ctx context.Context, m tob.Broadcast, p proof, done func(t
 			fresh, s.open = s, sharedBytes
 		}
 		s.room, s.left, s.each = s.room+needs, s.left+1, append(s.each, done)
-		if at := len(s.copies); p.borrowed {
+		if at := len(s.copies); p.borrowed && !long {
 			s.copies = append(s.copies, m.Payload...)
 			m.Payload = slices.Clip(s.copies[at:])
 		}
@@ -231,7 +232,7 @@ func (n *Node) submit(ctx context.Context, m tob.Broadcast, p proof, done func(t
 		}
 		return fresh
 	}
-	if n.closing.Load() || !n.inbox.join(add) {
+	if n.closing.Load() || !n.inbox.join(p.borrowed, add) {
 		n.room.give(needs)
 		return n.notTaken()
 	}

@@ -43,6 +43,17 @@ func framesOf(t *testing.T, n *Node) (counts []uint64) {
 }
 
 // Each message has its own outcome, also beside one that is too large or whose caller has left.
+// leaving is a context that ends as soon as its caller waits.
+type leaving struct {
+	context.Context
+	cancel func()
+}
+
+func (l leaving) Done() <-chan struct{} {
+	l.cancel()
+	return l.Context.Done()
+}
+
 func TestCallsThatWaitTogetherShareAFrame(t *testing.T) {
 	c := newCluster(t, 1, "paxos", func(c *Config) { c.Options.Limits.Payload = sharedBytes / 2 })
 	c.open()
@@ -60,8 +71,7 @@ func TestCallsThatWaitTogetherShareAFrame(t *testing.T) {
 	together(t, n, func() {
 		submit("a")
 		left, cancel := context.WithCancel(c.ctx)
-		cancel()
-		_, err := n.Broadcast(left, []byte("b"))
+		_, err := n.Broadcast(leaving{left, cancel}, []byte("b"))
 		require.ErrorIs(t, err, context.Canceled)
 		for _, payload := range []string{"c", half + "!", "d", "e", half, "g"} {
 			submit(payload)

@@ -39,7 +39,8 @@ type inbox struct {
 	queued map[process.ID]bool // Peers that have packets in mail.
 	begun  map[process.ID]bool // Peers whose last packet in mail is an incomplete.
 	state  loopState
-	crowd  wait.Crowd // Of the submissions.
+	gate   wait.Gate  // Of the blocking broadcasts.
+	crowd  wait.Crowd // Of the other requests, whose callers sleep where the process cannot count them.
 }
 
 // mail is the work for one iteration of the loop.
@@ -69,8 +70,18 @@ const keptMail = 1 << 14
 func newInbox(admit func() bool) *inbox {
 	in := &inbox{admit: admit, queued: map[process.ID]bool{}, begun: map[process.ID]bool{}}
 	in.wake.L, in.taken.L = &in.mu, &in.mu
+	in.gate.Opened = func() {
+		in.mu.Lock()
+		defer in.mu.Unlock()
+		if in.requested() {
+			in.alert()
+		}
+	}
 	return in
 }
+
+// requested reports whether the loop may take requests now. It is called with the lock held.
+func (in *inbox) requested() bool { return len(in.mail.submissions) > 0 && in.gate.Open() }
 
 // isClosed is called with the lock held.
 func (in *inbox) isClosed() bool { return in.state >= loopClosing }
@@ -101,25 +112,29 @@ func (in *inbox) call(call func(), m *mail) (taken bool) {
 
 // submit makes a request begin in the next iteration. It returns false if the inbox is closed.
 func (in *inbox) submit(s submitted) (taken bool) {
-	return in.join(func(submitted) submitted { return s })
+	return in.join(false, func(submitted) submitted { return s })
 }
 
 // join is submit for a request that may become a part of the last one that waits. Add gets that one, or nil.
 // It returns nil if the request has joined, and otherwise a new one. It runs under the lock.
-func (in *inbox) join(add func(last submitted) submitted) (taken bool) {
+func (in *inbox) join(blocking bool, add func(last submitted) submitted) (taken bool) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	if in.isClosed() {
 		return false
 	}
-	in.crowd.Came()
+	if !blocking {
+		in.crowd.Came()
+	}
 	var last submitted
 	if n := len(in.mail.submissions); n > 0 {
 		last = in.mail.submissions[n-1]
 	}
 	if s := add(last); s != nil {
 		in.mail.submissions = append(in.mail.submissions, s)
-		in.alert()
+		if in.gate.Open() {
+			in.alert()
+		}
 	}
 	return true
 }
@@ -190,7 +205,7 @@ func (in *inbox) tryTake(m *mail) bool {
 		return false
 	}
 	packets := len(in.mail.packets) > 0 && in.admit()
-	if !packets && len(in.mail.calls) == 0 && len(in.mail.submissions) == 0 {
+	if !packets && len(in.mail.calls) == 0 && !in.requested() {
 		return false
 	}
 	in.state = loopBusy
@@ -208,7 +223,7 @@ func (in *inbox) release() {
 	} else {
 		in.state = loopIdle
 	}
-	if in.isClosed() || !in.mail.empty() {
+	if in.isClosed() || len(in.mail.packets)+len(in.mail.calls) > 0 || in.requested() {
 		in.wake.Signal()
 	}
 }
@@ -234,9 +249,11 @@ func (in *inbox) quiet() bool {
 }
 
 func (in *inbox) swap(m *mail, packets bool) {
-	in.crowd.Taken()
 	m.calls, in.mail.calls = in.mail.calls, m.calls
-	m.submissions, in.mail.submissions = in.mail.submissions, m.submissions
+	if in.requested() {
+		in.crowd.Taken()
+		m.submissions, in.mail.submissions = in.mail.submissions, m.submissions
+	}
 	if packets {
 		m.packets, in.mail.packets = in.mail.packets, m.packets
 		clear(in.queued)

@@ -3,23 +3,36 @@ package node
 import (
 	"context"
 	"sync"
+	"sync/atomic"
+
+	"paxon/internal/wait"
 )
 
 // waiter is where one goroutine waits for an outcome. It is used again after that.
 type waiter[O any] struct {
 	outcome chan O
 	tell    func(O)
+	settled atomic.Bool // The outcome has come, or the caller has left.
 }
 
 // waiters keeps the waiters that are not in use.
-type waiters[O any] struct{ pool sync.Pool }
+type waiters[O any] struct {
+	pool sync.Pool
+	gate *wait.Gate // Nil unless each caller awaits its outcome at once.
+}
 
 func (ws *waiters[O]) take() *waiter[O] {
 	if w, ok := ws.pool.Get().(*waiter[O]); ok {
 		return w
 	}
-	c := make(chan O, 1)
-	return &waiter[O]{c, func(o O) { c <- o }}
+	w := &waiter[O]{outcome: make(chan O, 1)}
+	w.tell = func(o O) {
+		if !w.settled.Swap(true) {
+			ws.gate.Answered(1)
+			w.outcome <- o
+		}
+	}
+	return w
 }
 
 // give returns a waiter that has got its outcome, or will never get one.
@@ -30,17 +43,19 @@ func (ws *waiters[O]) give(w *waiter[O]) { ws.pool.Put(w) }
 func (ws *waiters[O]) await(ctx context.Context, r *running, w *waiter[O]) (o O, err error) {
 	select {
 	case o = <-w.outcome:
-		ws.give(w)
-		return o, nil
 	case <-ctx.Done():
 		err = context.Cause(ctx)
 	case <-r.Done():
 		err = r.Err()
 	}
-	select {
-	case o = <-w.outcome: // It came just before.
-		return o, nil
-	default:
-		return o, err
+	if err != nil {
+		if !w.settled.Swap(true) {
+			return o, err
+		}
+		o = <-w.outcome // It came just before.
 	}
+	w.settled.Store(false)
+	ws.give(w)
+	ws.gate.Awake()
+	return o, nil
 }
