@@ -39,6 +39,10 @@ type Conditions struct {
 	Repeat   int     `json:"repetitions"`
 	Messages int64   `json:"messagesAsked,omitempty"` // Instead of Duration.
 	Busy     int     `json:"busyPrograms,omitempty"`
+	// Flags are the further settings of the run that change a result, in words.
+	Flags string `json:"flags,omitempty"`
+	// Suspicion is Config.Suspicion as it was used. It is 0 if each system had its own.
+	Suspicion float64 `json:"suspicionSeconds,omitempty"`
 	// Missing is how many repetitions have no result, because they failed or the run ended early.
 	Missing int `json:"missingRepetitions,omitempty"`
 	Quiet
@@ -104,7 +108,27 @@ func conditionsOf(c Config) Conditions {
 		Host:   HostOf(c.Dir),
 		WarmUp: c.WarmUp.Seconds(), Duration: c.Duration.Seconds(), Repeat: c.Repeat, Busy: c.Busy,
 		Messages: c.Messages, Quiet: Quiet{LoadAverage: firstNumber(read("/proc/loadavg"))},
+		Flags: c.flags(), Suspicion: c.Suspicion.Seconds(),
 	}
+}
+
+func (c Config) flags() string {
+	var all []string
+	if c.Client {
+		all = append(all, "load in a client")
+	}
+	if c.LoadFrom.Name != "" {
+		all = append(all, "load from "+c.LoadFrom.Name)
+	} else if c.Client && c.RoundTrip != nil {
+		all = append(all, fmt.Sprint("load from place ", c.LoadPlace+1))
+	}
+	if c.Kill != nil {
+		all = append(all, fmt.Sprintf("kill %s@%.0f%%", c.Kill.Who, 100*c.Kill.After))
+	}
+	if c.Profiles != "" {
+		all = append(all, "CPU profiles on")
+	}
+	return strings.Join(all, ", ")
 }
 
 // HostOf describes the machine and this program, with the file system of a directory.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/HdrHistogram/hdrhistogram-go"
 
+	"paxon/internal/wait"
 	"paxon/process"
 )
 
@@ -33,6 +34,7 @@ type load struct {
 	handed atomic.Uint64 // given, for other goroutines. It grows before the member gets the messages.
 	wake   chan struct{} // Has a token if run may go on.
 
+	gate       *wait.Gate // That of a member which gathers callers, or nil.
 	callers    bool       // See Setting.
 	submitting sync.Mutex // Lets one caller at a time use a Member that is no Caller.
 

@@ -5,13 +5,18 @@ import (
 	"context"
 	"sync"
 	"time"
+
+	"paxon/internal/wait"
 )
 
 // runCallers is run for blocking callers: each message in flight has a goroutine, which waits for its answer.
 func (l *load) runCallers(ctx context.Context) error {
 	var callers sync.WaitGroup
+	if gathers, does := l.member.(interface{ Gate() *wait.Gate }); does { // Our driver that packs.
+		l.gate = gathers.Gate()
+	}
 	for _, m := range l.room {
-		m.finish, m.back = wakeCallers, make(chan error, 1)
+		m.finish, m.back = l.wakeCallers, make(chan error, 1)
 		callers.Go(func() {
 			for one := []*Message{m}; l.call(ctx, one); {
 			}
@@ -45,6 +50,7 @@ func (l *load) call(ctx context.Context, one []*Message) bool {
 		}
 		select {
 		case err = <-m.back:
+			l.gate.Awake()
 		case <-ctx.Done():
 			return false
 		}
@@ -73,7 +79,8 @@ func (l *load) next(m *Message) bool {
 	return true
 }
 
-func wakeCallers(messages []*Message, err error) {
+func (l *load) wakeCallers(messages []*Message, err error) {
+	l.gate.Answered(len(messages))
 	for _, m := range messages {
 		m.back <- err
 	}

@@ -198,6 +198,12 @@ func (c Conditions) text(constant dimensions) string {
 	if delays := c.delays(); delays != "" {
 		all = append(all, delays)
 	}
+	if c.Suspicion > 0 {
+		all = append(all, fmt.Sprint("suspicion ", duration(c.Suspicion)))
+	}
+	if c.Flags != "" {
+		all = append(all, c.Flags)
+	}
 	length := duration(c.Duration).String()
 	if c.Messages > 0 {
 		length = fmt.Sprintf("%d messages", c.Messages)

@@ -46,6 +46,7 @@ func Measure(ctx context.Context, config Config, name string) (result Repetition
 // reported has measurements made, with the limits of the machine, and reports them.
 func reported(ctx context.Context, config Config, measure func(r *run) error) (report Report, err error) {
 	err = prepared(ctx, config, func(r *run) error {
+		config.Suspicion = r.Suspicion
 		report.Conditions = conditionsOf(config)
 		if err := r.others(ctx, &report.Conditions); err != nil {
 			return err

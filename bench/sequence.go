@@ -65,6 +65,14 @@ type applied struct {
 	next  uint64
 	shown atomic.Uint64       // The same, as of the last call of Show.
 	ahead map[uint64]struct{} // At most MaxOutstanding, except with callers.
+	// near is a ring of bits in place of ahead, for messages that are a little early. So the check costs the
+	// same whether or not the callers of a system overtake each other.
+	near  [1 << 10]uint64
+	nears int
+}
+
+func (a *applied) bit(n uint64) (*uint64, uint64) {
+	return &a.near[n/64%uint64(len(a.near))], 1 << (n % 64)
 }
 
 // NewSequence returns a sequence of payloads of a size. Members get theirs by Setup.
@@ -91,7 +99,11 @@ func (s *Sequence) Add(payload []byte) {
 	switch a := &s.loads[from]; {
 	case n == a.next:
 		a.next++
-		for len(a.ahead) > 0 {
+		for len(a.ahead)+a.nears > 0 {
+			if word, bit := a.bit(a.next); *word&bit != 0 {
+				*word, a.nears, a.next = *word&^bit, a.nears-1, a.next+1
+				continue
+			}
 			if _, came := a.ahead[a.next]; !came {
 				break
 			}
@@ -112,7 +124,9 @@ func (s *Sequence) Add(payload []byte) {
 // early takes a message that is not the next of its load. It returns false if the message does not count.
 func (s *Sequence) early(a *applied, n uint64) bool {
 	_, came := a.ahead[n]
-	switch came = came || n < a.next; {
+	word, bit := a.bit(n)
+	near := n-a.next < 64*uint64(len(a.near))
+	switch came = came || n < a.next || near && *word&bit != 0; {
 	case came && s.repeats:
 		s.repeated.Add(1)
 		return false
@@ -122,6 +136,9 @@ func (s *Sequence) early(a *applied, n uint64) bool {
 	case !s.callers && (s.ordered || n > a.next+MaxOutstanding):
 		s.fail(fmt.Sprintf("message %d", n), fmt.Sprintf("message %d", a.next))
 		return false
+	case near:
+		*word, a.nears = *word|bit, a.nears+1
+		return true
 	case a.ahead == nil:
 		a.ahead = map[uint64]struct{}{}
 	}
@@ -204,7 +221,7 @@ func (s *Sequence) whole(count uint64) (string, error) {
 	}
 	missing := 0
 	for i := range s.loads {
-		missing += len(s.loads[i].ahead)
+		missing += len(s.loads[i].ahead) + s.loads[i].nears
 	}
 	if s.count != count || missing > 0 {
 		return "", &DeliveryError{

@@ -24,7 +24,8 @@ type etcdInbox struct {
 	closed bool     // There are no more iterations.
 	// gathers makes the loop let callers that are ready to run go first, as Paxon's does.
 	gathers bool
-	crowd   wait.Crowd
+	gate    wait.Gate  // Of the blocking callers of a broadcast.
+	crowd   wait.Crowd // Of the calls of an etcdStore.
 }
 
 // etcdMail has the input of one iteration of the loop.
@@ -40,7 +41,17 @@ type etcdMail struct {
 func newEtcdInbox(turn func(*etcdMail), gathers bool) *etcdInbox {
 	in := &etcdInbox{turn: turn, gathers: gathers}
 	in.wake.L = &in.mu
+	in.gate.Opened = func() { in.put(func(*etcdMail) {}) }
 	return in
+}
+
+// due reports whether there is mail for a turn. Proposals wait behind the gate.
+func (in *etcdInbox) due() bool {
+	m := in.mail
+	if !in.gate.Open() {
+		m.proposals = nil
+	}
+	return !m.empty()
 }
 
 // put changes the mail and wakes the loop. It says whether there will be another turn.
@@ -86,8 +97,7 @@ func (in *etcdInbox) receive(batch []raftpb.Message) {
 func (in *etcdInbox) propose(messages []*bench.Message) {
 	in.mu.Lock()
 	in.mail.proposals = append(in.mail.proposals, messages...)
-	in.crowd.Came()
-	idle := !in.busy
+	idle := !in.busy && in.gate.Open()
 	in.mu.Unlock()
 	if idle {
 		in.wake.Signal()
@@ -98,7 +108,7 @@ func (in *etcdInbox) propose(messages []*bench.Message) {
 func (in *etcdInbox) loop() {
 	for {
 		in.mu.Lock()
-		for !in.closed && (in.busy || in.mail.empty()) {
+		for !in.closed && (in.busy || !in.due()) {
 			in.wake.Wait()
 		}
 		if in.closed {
@@ -112,13 +122,16 @@ func (in *etcdInbox) loop() {
 // turns makes turns as long as there is mail. It is called with the lock held, and unlocks.
 func (in *etcdInbox) turns() {
 	in.busy = true
-	for !in.closed && !in.mail.empty() {
+	for !in.closed && in.due() {
 		if in.gathers {
 			in.crowd.Gather(&in.mu)
 			in.crowd.Taken()
 		}
 		mail := in.mail
 		in.mail, in.spare = in.spare, etcdMail{}
+		if !in.gate.Open() {
+			mail.proposals, in.mail.proposals = in.mail.proposals, mail.proposals
+		}
 		in.mu.Unlock()
 		in.turn(&mail)
 		clear(mail.messages)
@@ -149,4 +162,12 @@ func (in *etcdInbox) isClosed() bool {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	return in.closed
+}
+
+// Gate lets the load count the callers that an answer wakes, as Paxon's Broadcast does.
+func (n *etcdNode) Gate() *wait.Gate {
+	if !n.inbox.gathers {
+		return nil
+	}
+	return &n.inbox.gate
 }

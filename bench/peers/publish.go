@@ -18,7 +18,7 @@ import (
 // publishedFile has the run of README and docs/benchmarks.md. Its path begins at the root of a clone.
 const publishedFile = "docs/benchmarks/published.ndjson"
 
-// publishedSettings are the points of that run. The slower libraries take only two loads, which saves time.
+// publishedSettings are the points of that run. The slower libraries take only the loads of README.
 func publishedSettings() (all []bench.Setting) {
 	for _, load := range []bench.Setting{
 		{Size: 128, Outstanding: 1},
@@ -33,11 +33,9 @@ func publishedSettings() (all []bench.Setting) {
 		if load.Outstanding == 1 {
 			systems = systems[:3] // There is nothing to pack.
 		}
-		if load.Outstanding*load.Size >= 256<<10 { // New disk blocks bound the defaults.
-			systems = append(systems, "etcd-keeping")
-		}
-		if load.Outstanding == 1 || load.Outstanding == 512 {
-			systems = append(systems, "hashicorp", "dragonboat")
+		systems = append(systems, "etcd-keeping")
+		if slices.Contains([]int{1, 512, 8192}, load.Outstanding) {
+			systems = append(systems, "etcd-ready", "hashicorp", "dragonboat")
 		}
 		load.Processes, load.Fsync = members, true
 		for _, system := range systems {

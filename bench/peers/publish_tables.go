@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"maps"
 	"math"
 	"os"
 	"path/filepath"
@@ -119,23 +120,63 @@ func verdict(i bench.Interval) string {
 	return fmt.Sprintf("%.2f (%.2f–%.2f) %s", i.Estimate, i.Low, i.High, word)
 }
 
-// leads are the columns of README.
-func leads(r bench.Report) []column {
-	lead := func(system string) func(map[string]bench.Point) string {
-		return func(at map[string]bench.Point) string {
-			ratio, _ := r.OverBest(at[system], rateOf, true)
-			return verdict(ratio)
+// over is the ratio of a system's rate to that of the best of some rivals, or of all.
+func over(at map[string]bench.Point, system string, rivals ...string) (bench.Interval, bench.Setting) {
+	var r bench.Report
+	for _, name := range slices.Sorted(maps.Keys(at)) {
+		if rivals == nil || slices.Contains(rivals, name) {
+			r.Points = append(r.Points, at[name])
 		}
 	}
-	rate := func(at map[string]bench.Point) string { return rounded(median(at[oursByDefault], rateOf), 2) }
+	return r.OverBest(at[system], rateOf, true)
+}
+
+// ratios put like beside like, and the defaults beside the best rival.
+func ratios() []column {
 	return []column{
-		{"messages/s, defaults", rate},
-		{"ratio", lead(oursByDefault)},
-		{"ratio, tuned", lead(ours)},
+		{"defaults / `etcd-keeping`", func(at map[string]bench.Point) string {
+			ratio, _ := over(at, oursByDefault, "etcd-keeping")
+			return verdict(ratio)
+		}},
+		{"tuned / `etcd-packed`", func(at map[string]bench.Point) string {
+			rival := "etcd-packed"
+			if _, packs := at[rival]; !packs {
+				rival = "etcd"
+			}
+			ratio, _ := over(at, ours, rival)
+			return verdict(ratio)
+		}},
+		{"defaults / best rival", func(at map[string]bench.Point) string {
+			ratio, best := over(at, oursByDefault)
+			return verdict(ratio) + ", `" + best.System + "`"
+		}},
+		{"upper limit", func(at map[string]bench.Point) string {
+			return rounded(at[ours].Limits.Rate.Median, 2)
+		}},
 	}
 }
 
-func headline(r bench.Report) string { return byLoad(r, leads(r)...) }
+// headline is the table of README, with the loads that all its systems have taken.
+func headline(r bench.Report) string {
+	var columns []column
+	for _, name := range []string{oursByDefault, "etcd", "hashicorp", "dragonboat"} {
+		title, _, _ := strings.Cut(titleOf(name), " (")
+		columns = append(columns, column{title, func(at map[string]bench.Point) string {
+			return rounded(median(at[name], rateOf), 3)
+		}})
+	}
+	unmeasured := func(row string) bool { return strings.Contains(row, "NaN") }
+	rows := slices.DeleteFunc(strings.SplitAfter(byLoad(r, columns...), "\n"), unmeasured)
+	least, most := math.Inf(1), 0.0
+	for _, p := range r.Points {
+		if nameOf(p.Setting) == oursByDefault {
+			ratio, _ := r.OverBest(p, rateOf, true)
+			least, most = min(least, ratio.Estimate), max(most, ratio.Estimate)
+		}
+	}
+	return strings.Join(rows, "") + fmt.Sprintf(
+		"\nOver all measured loads, Paxon has %.2f to %.2f of the rate of our best driver.\n", least, most)
+}
 
 // details are the conditions and the tables of docs/benchmarks.md.
 func details(r bench.Report) string {
@@ -151,15 +192,7 @@ func details(r bench.Report) string {
 	if c.Missing > 0 {
 		text += fmt.Sprintf("The run is incomplete: %d of its repetitions have no result.\n\n", c.Missing)
 	}
-	text += "This table has the rate of Paxon's defaults, and the ratios to the best rival:\n\n"
-	text += byLoad(r, append(leads(r),
-		column{"best rival", func(at map[string]bench.Point) string {
-			_, best := r.OverBest(at[ours], rateOf, true)
-			return "`" + best.System + "`"
-		}},
-		column{"upper limit", func(at map[string]bench.Point) string {
-			return rounded(at[ours].Limits.Rate.Median, 2)
-		}})...)
+	text += "These are the ratios of the rates:\n\n" + byLoad(r, ratios()...)
 	each := func(caption string, cell func(bench.Point) string) {
 		var columns []column
 		for _, p := range r.Points {

@@ -38,19 +38,30 @@ func TestHeadline(t *testing.T) {
 	add(many, ours, 16_800_000)
 	add(many, "etcd", 100)
 	add(many, "etcd-packed", 8_400_000)
+	add(many, "etcd-keeping", 2_100_000)
+	add(many, "hashicorp", 24)
+	add(many, "dragonboat", 48)
 	callers := bench.Setting{Size: 4096, Outstanding: 64, Callers: true}
 	add(callers, oursByDefault, 2400)
 	add(callers, ours, 1200, 4800)
 	add(callers, "etcd", 2400)
+	add(callers, "etcd-keeping", 600)
 	path := filepath.Join(t.TempDir(), "results")
 	require.NoError(t, writePublished(path, r))
 	r, err := readPublished(path)
 	require.NoError(t, err)
-	assert.Equal(t, `| in flight | messages/s, defaults | ratio | ratio, tuned |
-| --- | --: | --: | --: |
-| 8,192 | 1,200,000 | 0.50 (0.50–0.50) behind | 2.00 (2.00–2.00) ahead |
-| 64 callers of 4 KiB | 700 | 1.00 (1.00–1.00) level | 1.00 (0.50–2.00) level |
+	assert.Equal(t, `| in flight | Paxon | etcd/raft | hashicorp/raft | dragonboat |
+| --- | --: | --: | --: | --: |
+| 8,192 | 1,220,000 | 29.2 | 7 | 14 |
+
+Over all measured loads, Paxon has 0.50 to 1.00 of the rate of our best driver.
 `, headline(r))
+	for _, row := range []string{
+		"| 8,192 | 2.00 (2.00–2.00) ahead | 2.00 (2.00–2.00) ahead | 0.50 (0.50–0.50) behind, `etcd-packed`",
+		"| 64 callers of 4 KiB | 4.00 (4.00–4.00) ahead | 1.00 (0.50–2.00) level | 1.00 (1.00–1.00) level",
+	} {
+		assert.Contains(t, details(r), row)
+	}
 	assert.Equal(t, "2.00 (2.00–2.00) undecided", verdict(bench.IntervalOf([]float64{2, 2, 2, 2, 2})))
 }
 
