@@ -8,6 +8,7 @@ import (
 	"iter"
 	"net/http"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"paxon/internal/wait"
@@ -16,12 +17,13 @@ import (
 )
 
 // Group reads deliveries from one process of a cluster at a time. It moves on from a process that fails, is
-// frozen, or is cut off from the others. A move loses and repeats no message. Its methods are safe for
-// concurrent use.
+// frozen, or is cut off from the others. A move loses and repeats no message. The Group skips a process
+// of another order than it has read (Status.CheckOrder). Its methods are safe for concurrent use.
 type Group struct {
 	members []*Client
 	pin     *Pin
 	note    func(error)
+	source  atomic.Pointer[Status] // Of the process that has given the last message.
 	// The processes are asked for their status after quiet without a byte, and have patience to answer.
 	quiet, patience time.Duration
 }
@@ -50,7 +52,8 @@ func NewGroup(processes []*Client, note func(error)) (*Group, error) {
 // That end may be stale if none of them is ready, and the Group then gives a note.
 //
 // The last element may be an error. It is one that is not Retryable, or that of ctx, or without follow that
-// of the last process. It has the Code 410 only if all processes have truncated the position.
+// of the last process. It has the Code 410 only if all processes have truncated the position. It is
+// ErrTwoOrders if only a process of another order could go on.
 func (g *Group) Deliveries(ctx context.Context, from tob.Position, follow bool) iter.Seq2[Delivery, error] {
 	return singly(g.read(ctx, from, follow, (*deliveryReader).nextAlone))
 }
@@ -111,7 +114,7 @@ func (t *tour) run(ctx context.Context) error {
 		if chosen {
 			next, err = left.to, left.why
 		}
-		if !Retryable(err) && !truncated(err) {
+		if !Retryable(err) && !truncated(err) && !foreign(err) {
 			return err
 		}
 		t.failed[at] = err
@@ -139,6 +142,9 @@ func (t *tour) noteOnce(at int, err error) {
 
 // pause comes after all processes have failed. It returns the error that ends the call, if any.
 func (t *tour) pause(ctx context.Context) error {
+	if at := slices.IndexFunc(t.failed, foreign); at >= 0 {
+		return t.failed[at]
+	}
 	others := slices.DeleteFunc(slices.Clone(t.failed), truncated)
 	if len(others) == 0 {
 		return errors.Join(t.failed...)
@@ -154,6 +160,8 @@ func (t *tour) pause(ctx context.Context) error {
 	clear(t.failed)
 	return wait.For(ctx, pause)
 }
+
+func foreign(err error) bool { return errors.Is(err, ErrTwoOrders) }
 
 func truncated(err error) bool {
 	refused, ok := errors.AsType[*RefusedError](err)
@@ -187,6 +195,10 @@ func (t *tour) visit(ctx context.Context, at int) error {
 // copy yields the deliveries of a process, until they end or a watch ends them. Stopped says that the caller
 // wants no more.
 func (t *tour) copy(ctx context.Context, at int) (stopped bool, _ error) {
+	v := t.look(ctx, at)
+	if foreign(v.err) || Retryable(v.err) && (t.follow || t.source.Load() != nil) {
+		return false, cmp.Or(context.Cause(ctx), v.err)
+	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	c, ended := *t.members[at], make(chan struct{})
 	c.pulse = &pulse{}
@@ -199,11 +211,19 @@ func (t *tour) copy(ctx context.Context, at int) (stopped bool, _ error) {
 		<-ended
 	}()
 	for batch, err := range c.read(ctx, t.from, t.follow, t.next) {
+		if err == nil && c.pulse.resumed.Swap(false) { // Another process may answer at the address by now.
+			if v = t.look(ctx, at); foreign(v.err) || Retryable(v.err) {
+				err = v.err
+			}
+		}
 		if err != nil {
 			if left, ok := errors.AsType[*move](context.Cause(ctx)); ok {
 				err = left
 			}
 			return false, err
+		}
+		if v.err == nil {
+			t.source.Store(&v.Status)
 		}
 		t.from = batch[len(batch)-1].Next()
 		clear(t.failed)

@@ -29,6 +29,8 @@ const (
 type pulse struct {
 	beats atomic.Uint64 // Grows when bytes come, and when the consumer returns.
 	held  atomic.Bool   // The consumer has a batch.
+	// Ended says that an answer has ended, and resumed that a later one has given bytes.
+	ended, resumed atomic.Bool
 }
 
 // pulsing is the body of an answer. Bytes count, so that a long message on a slow link is no silence.
@@ -39,7 +41,11 @@ type pulsing struct {
 
 func (p pulsing) Read(b []byte) (int, error) {
 	defer p.pulse.beats.Add(1)
-	return p.Reader.Read(b)
+	n, err := p.Reader.Read(b)
+	if p.pulse.ended.Swap(err != nil) && n > 0 {
+		p.pulse.resumed.Store(true)
+	}
+	return n, err
 }
 
 // move says why a Group leaves a process, and which one it takes.
@@ -80,6 +86,8 @@ func (g *Group) look(ctx context.Context, at int) view {
 	v := view{url: g.members[at].base}
 	if v.Status, v.err = g.members[at].Pinned(nil).Status(ctx); errors.Is(v.err, context.DeadlineExceeded) {
 		v.err = &UnreachableError{v.url, fmt.Errorf("no status within %v", g.patience)}
+	} else if source := g.source.Load(); source != nil && v.err == nil {
+		v.err = source.CheckOrder(v.Status)
 	}
 	return v
 }

@@ -3,8 +3,11 @@ package client
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"maps"
 	"net/http"
+	"slices"
 
 	"paxon/process"
 	"paxon/register"
@@ -39,8 +42,41 @@ type Status struct {
 	LastChange *LeaderChange `json:"lastChange"`
 	// Damaged are the files of its history and the snapshot that the process has found damaged.
 	Damaged []string `json:"damaged,omitempty"`
+	// Directories names the directory of this process, and of each one that it has ever talked to.
+	Directories map[process.ID]string `json:"directories,omitempty"`
 	// Raw is the whole answer, with the fields that Status does not have.
 	Raw json.RawMessage `json:"-"`
+}
+
+// ErrTwoOrders matches the error of Status.CheckOrder.
+var ErrTwoOrders = errors.New("the orders of the processes differ")
+
+// CheckOrder returns an error if the data of two processes with one cluster name must not be joined. They
+// know different directories of a process, or one has found that the other differs. Nil proves nothing:
+// earlier builds tell no directories.
+func (s Status) CheckOrder(other Status) error {
+	if s.Cluster != other.Cluster {
+		return nil
+	}
+	for _, pair := range [][2]Status{{s, other}, {other, s}} {
+		differs := func(p Peer) bool { return p.ID == pair[1].Process && p.Differs.First > 0 }
+		if slices.ContainsFunc(pair[0].Peers, differs) {
+			return fmt.Errorf(`%w, at %v and %v: see "The orders differ" in docs/operations.md`,
+				ErrTwoOrders, s.Process, other.Process)
+		}
+	}
+	// If they know each other, no third process counts: it may have met one of them on a wrong directory.
+	compared := []process.ID{s.Process, other.Process}
+	if s.Directories[other.Process] == "" && other.Directories[s.Process] == "" {
+		compared = slices.Sorted(maps.Keys(s.Directories))
+	}
+	for _, p := range compared {
+		if a, b := s.Directories[p], other.Directories[p]; a != "" && b != "" && a != b {
+			return fmt.Errorf("%w: %v has the directory %q for %v, and %v has %q: see \"Two clusters of one "+
+				"name\" in docs/operations.md", ErrTwoOrders, s.Process, a, p, other.Process, b)
+		}
+	}
+	return nil
 }
 
 // LeaderChange is why a former leader leads no more.

@@ -2,6 +2,7 @@ package node
 
 import (
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"sync"
@@ -21,6 +22,42 @@ type accusations struct {
 	doubted []process.ID
 }
 
+// heed is how both hosts treat a refusal for the directory or the removal of this process. It reports whether
+// the process must leave as a removed one. It runs on the event loop.
+func (r *running) heed(c Config, e *link.RefusedError, hasData bool) (removed bool) {
+	if r.Err() != nil || !r.believes(e, hasData) {
+		return false
+	}
+	bar := func(what string) {
+		err := fmt.Errorf("node: %v %s a second cluster %q beside that of %v: save both by "+
+			"\"paxon backup\", and choose one: %w", r.id, what, c.Cluster, e.Peer, e)
+		r.bar(c, &LostDirectoryError{Directory: r.storage.Directory(), Err: err}, nil)
+	}
+	seen, _ := r.storage.Seen(e.Peer)
+	founder, decides := !c.Join && e.Unknown && r.liars == 0, hasData || len(c.Peers) == 1
+	switch {
+	case founder && decides && (r.alone() || e.Quorate && (e.Removed || seen == "")):
+		bar("has begun")
+	case e.Removed && !e.Foreign:
+		return true
+	case founder && r.alone() && r.recovers: // Without stable storage, each start is a first one.
+		bar("could begin")
+	default:
+		r.accused(e.Peer, e)
+	}
+	return false
+}
+
+// directories returns the directory of this process, and of each one that it has ever talked to.
+func (r *running) directories() map[process.ID]string {
+	all := map[process.ID]string{r.id: r.storage.Directory()}
+	maps.Insert(all, r.storage.Directories())
+	return all
+}
+
+// alone reports whether this process has never talked to a peer.
+func (r *running) alone() bool { return len(r.directories()) == 1 }
+
 // believes reports whether a refusal for its directory or its removal must stop this process. A leftover of
 // an earlier cluster of the same name refuses in the same words, so the word of one peer is not enough. It
 // runs on the event loop.
@@ -29,6 +66,8 @@ func (r *running) believes(e *link.RefusedError, hasData bool) bool {
 	met := r.met(voters)
 	seen, _ := r.storage.Seen(e.Peer)
 	switch {
+	case r.alone():
+		return true // A sole founder is its own majority, also on an empty disk.
 	case met < process.Majority(len(voters)), met < len(voters) && !hasData:
 		return true // No quorum has worked with this directory.
 	case seen != "" && !e.Foreign:

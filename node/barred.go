@@ -28,11 +28,11 @@ type barredFile struct {
 }
 
 // diverged stops the process for good. It runs on the event loop.
-func (n *Node) diverged(e *DivergedError) { n.bar(e, e) }
+func (n *Node) diverged(e *DivergedError) { n.bar(n.config, e, e) }
 
 // bar stops the process, and bars its directory. It runs on the event loop, so nothing is served meanwhile.
-func (n *Node) bar(why error, diverged *DivergedError) {
-	fs, path := n.config.path(barredName)
+func (r *running) bar(c Config, why error, diverged *DivergedError) {
+	fs, path := c.path(barredName)
 	content, err := json.Marshal(barredFile{barredFormat, why.Error(), diverged})
 	if err == nil {
 		err = durable.Replace(fs, path, content)
@@ -43,7 +43,7 @@ func (n *Node) bar(why error, diverged *DivergedError) {
 	if diverged == nil {
 		why = fmt.Errorf("%w; %s", why, liftBar)
 	}
-	n.fail(why)
+	r.fail(why)
 }
 
 // checkBarred returns why the directory is barred, or nil.

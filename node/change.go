@@ -257,6 +257,8 @@ type RegistersStatus struct {
 	Links   link.Stats
 	Storage storage.Stats
 	Uptime  time.Duration
+	// Directories are those of Status.
+	Directories map[process.ID]string
 }
 
 // Status returns the present state. The error is ctx's, ErrClosed or the failure of the process.
@@ -281,6 +283,7 @@ func (r *Registers) Status(ctx context.Context) (RegistersStatus, error) {
 			Refused:   r.loop.parts.Refused(),
 			Healthy:   r.loop.store == nil || r.loop.store.healthy(),
 			Links:     links, Storage: r.storage.Stats(), Uptime: time.Since(r.begun),
+			Directories: r.directories(),
 		}
 	})
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/internal/logqueue"
-	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/tob"
@@ -22,7 +21,7 @@ import (
 //   - A founder with Joining asks those members first, and does not start if they know its number.
 //   - Each first start of a founder is a warning in the log.
 //   - The members keep dialling the retired processes in their Peers. A founder that is refused by a process
-//     of which it knows nothing stops for good, if that process has a quorum.
+//     of which it knows nothing stops for good, if that process has a quorum or the founder has met no peer.
 
 // foundingTime is how long a founder waits for an answer. At a real first start there may be none.
 const foundingTime = 3 * time.Second
@@ -107,39 +106,21 @@ func (n *Node) ran(c tob.Configuration) []process.ID {
 }
 
 // logFounding warns of the first start of a founder.
-func (n *Node) logFounding() {
-	if n.config.Join || n.storage.Incarnation() > 1 {
+func (r *running) logFounding(c Config) {
+	if c.Join || r.storage.Incarnation() > 1 {
 		return
 	}
-	n.log.WithFields(logrus.Fields{"cluster": n.config.Cluster, "founders": n.config.founders()}).Warn(
+	r.log.WithFields(logrus.Fields{"cluster": c.Cluster, "founders": c.founders()}).Warn(
 		"founding a new cluster on a new directory: if this process has run before, stop it now: " +
 			`see "A machine is lost" in docs/operations.md`)
 }
 
-// isSecondCluster reports whether a refusal shows that this process decides in a second cluster. The peer
-// has a quorum and knows another directory of it, and the two disagree on the members.
-func (n *Node) isSecondCluster(refusal *link.RefusedError, c *tob.Configuration) bool {
-	_, next := n.Bounds()
-	decides := len(n.config.Peers) == 1 || next > 1
-	return decides && !n.config.Join && refusal.Unknown && refusal.Quorate &&
-		(refusal.Removed || !slices.Contains(c.Processes(), refusal.Peer))
-}
-
-// endSecondCluster stops the process for good. It runs on the event loop.
-func (n *Node) endSecondCluster(refusal *link.RefusedError) {
-	err := fmt.Errorf("node: %v has begun a second cluster %q beside that of %v, which has a quorum and "+
-		"other data: save both by \"paxon backup\", and choose one: %w",
-		n.id, n.config.Cluster, refusal.Peer, refusal)
-	n.bar(&LostDirectoryError{Directory: n.storage.Directory(), Err: err}, nil)
-}
-
 // retire ends the dialling of a retired process, unless its file may still found a cluster. It runs on the
 // event loop.
-func (n *Node) retire(c tob.Configuration, p process.ID) {
-	reused := func(q process.ID) bool { return n.roster.book[q] == n.roster.book[p] }
-	if n.config.Peers[p] == "" || slices.ContainsFunc(c.Processes(), reused) {
-		n.links.StopDialing(p)
+func (r *running) retire(p process.ID, staying []process.ID, peers, book map[process.ID]string) {
+	if peers[p] == "" || slices.ContainsFunc(staying, func(q process.ID) bool { return book[q] == book[p] }) {
+		r.links.StopDialing(p)
 	} else {
-		n.links.DialSeldom(p)
+		r.links.DialSeldom(p)
 	}
 }

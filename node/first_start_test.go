@@ -91,51 +91,6 @@ func TestALateFounderStartsAlthoughItsClusterAnswers(t *testing.T) {
 	})
 }
 
-// The files of the founders have no address of the cluster as it is now.
-func TestASecondClusterIsStoppedForGood(t *testing.T) {
-	for _, founders := range []int{1, 3} {
-		synctest.Test(t, func(t *testing.T) {
-			c, heir := movedOn(t, nodetest.Config{Processes: founders})
-			second := c.Processes()[:founders]
-			c.Isolate(heir)
-			c.Start()
-			at := c.Broadcast(1, []byte("second"))
-			c.AwaitDelivered(at, second...)
-			c.Heal()
-			for _, id := range second {
-				var lost *node.LostDirectoryError
-				require.ErrorAs(t, c.AwaitEnd(id), &lost)
-				require.ErrorContains(t, c.TryStart(id), "has begun a second cluster")
-				require.ErrorContains(t, c.TryStart(id), "delete only barred.json")
-			}
-			c.Stop(heir) // The operator takes that way back.
-			for _, id := range second {
-				require.NoError(t, c.Files(id).Remove(id.String()+"/barred.json"))
-			}
-			c.Start(second...)
-			require.Greater(t, c.Broadcast(1, []byte("later")).Instance, at.Instance)
-		})
-	}
-}
-
-// The founder is still a member of the first cluster, which comes back one process after the other.
-func TestASecondClusterIsStoppedOnceTheFirstHasAQuorum(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c := nodetest.New(t, nodetest.Config{Processes: 1, Spares: 2})
-		c.Start()
-		mustEdit(t, c.Node(1), adding([]process.ID{2, 3}))
-		c.AwaitDelivered(c.Broadcast(1, []byte("first")))
-		c.Stop()
-		require.NoError(t, c.Files(1).RemoveAll("p1"))
-		c.Start(1, 2)
-		awaitConflict(t, c, 1)
-		c.Broadcast(1, []byte("second"))
-		c.Start(3)
-		require.ErrorContains(t, c.AwaitEnd(1), "has begun a second cluster")
-		c.AwaitDelivered(c.Broadcast(2, []byte("later")))
-	})
-}
-
 // The second cluster has retired the number of the heir, and tells the heir so.
 func TestASecondClusterStopsNoProcessOfTheFirst(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

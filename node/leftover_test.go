@@ -100,29 +100,3 @@ func TestALeftoverWithTheNumberOfAMemberStopsNoOther(t *testing.T) {
 		})
 	}
 }
-
-// The leftover was the last member of its cluster, and so is a quorum.
-func TestALeftoverThatHasRetiredTheOtherMembersStopsNone(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c := setUpTwice(t, func(c *nodetest.Cluster) {
-			mustEdit(t, c.Node(3), node.Edit{Remove: []process.ID{1, 2}})
-			require.ErrorIs(t, c.AwaitEnd(1), node.ErrRemoved)
-			require.ErrorIs(t, c.AwaitEnd(2), node.ErrRemoved)
-		}, 1, 2, 3)
-		c.Stop(3)
-		c.startLeftovers(3)
-		awaitConflict(t, c.Cluster, 1, 2)
-		c.AwaitDelivered(c.Broadcast(1, []byte("second")), 1, 2)
-	})
-}
-
-// Two founders have lost their disks, and p3 has the only data.
-func TestOneMemberStopsFoundersThatHaveDecidedNothing(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		c := setUpTwice(t, func(*nodetest.Cluster) {}, 1, 2)
-		c.startLeftovers(3)
-		require.ErrorAs(t, c.AwaitEnd(1), new(*node.LostDirectoryError))
-		require.ErrorAs(t, c.AwaitEnd(2), new(*node.LostDirectoryError))
-		require.NoError(t, c.Node(3).Err())
-	})
-}

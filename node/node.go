@@ -179,7 +179,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 		n.log.Warn("fsync is off: a crash of the machine may break the cluster")
 	}
 	n.warnIfUnsound(variant.CheckAmong(n.lastMembers()))
-	n.logFounding()
+	n.logFounding(n.config)
 	n.startRetention(variant)
 	n.inbox.post(n.loop.parts.Start)
 	n.inbox.post(n.startSteward)

@@ -77,7 +77,7 @@ func (l *changes) ended() {
 // OpenRegisters starts a process of CASPaxos, as a new incarnation on its directory. The caller must Close
 // it, also after a failure. The errors are those of Open.
 func OpenRegisters(config RegistersConfig) (opened *Registers, err error) {
-	if err := config.Check(); err != nil {
+	if err := cmp.Or(config.Check(), config.founding().checkBarred()); err != nil {
 		return nil, err
 	}
 	log, err := config.logger()
@@ -159,10 +159,12 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 		return fmt.Sprintf("replace it by a process with another id: "+
 			"paxon kv members replace %d ID=HOST:PORT", p)
 	})
+	// A process that is no peer stays refused. But it first learns the directory, and may refuse that.
+	config.Admit = func(process.ID, link.Introduction) error { return nil }
 	config.Disowned = func(err *link.RefusedError) {
 		r.inbox.post(func() {
-			if r.believes(err, r.loop.parts.Copies() > 0) {
-				r.accused(err.Peer, err)
+			if !r.links.Stats().Peers[err.Peer].Left { // Its address may belong to a second cluster.
+				r.heed(r.config.founding(), err, r.loop.parts.Copies() > 0)
 			}
 		})
 	}
@@ -182,6 +184,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 		"incarnation": uint64(r.storage.Incarnation()), "address": r.links.Addr().String(),
 		"copies": r.loop.parts.Copies(), "epoch": r.loop.parts.Configuration().Epoch,
 	}).Info("process started")
+	r.logFounding(r.config.founding())
 	r.warnIfUnsound(variant.Check(len(r.config.Peers)))
 	if r.config.Storage.Unforced {
 		r.log.Warn("fsync is off: a crash of the machine may lose acknowledged changes")
@@ -218,7 +221,7 @@ func (r *Registers) build(variant seasons.Variant) error {
 }
 
 // configured is called by the parts for each new configuration. It connects the links to all processes that
-// it names. Once a change of members is complete, the members stop dialling those that have left.
+// it names. Once a change of members is complete, the members retire those that have left.
 func (r *Registers) configured(c caspaxos.Configuration) {
 	for _, a := range c.Addresses {
 		r.loop.book[a.Process] = cmp.Or(r.config.Addresses[a.Process], a.At)
@@ -233,7 +236,7 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 		r.loop.network.add(id)
 		r.links.Add(id, address)
 		if len(c.Target) == 0 && !slices.Contains(members, id) && slices.Contains(members, r.id) {
-			r.links.StopDialing(id)
+			r.retire(id, members, r.config.Peers, r.loop.book)
 		}
 	}
 	r.log.WithFields(logrus.Fields{

@@ -85,6 +85,11 @@ func (c RegistersConfig) config() Config {
 	}
 }
 
+// founding returns the fields that the guard against a second cluster reads.
+func (c RegistersConfig) founding() Config {
+	return Config{Cluster: c.Cluster, Dir: c.Dir, Storage: c.Storage, Peers: c.Peers, Join: c.Join}
+}
+
 func (c RegistersConfig) checkTimeouts() error {
 	const expected = "none: registers have no leader, and only retransmit, retransmitMax and ack"
 	t := c.Timeouts

@@ -85,7 +85,7 @@ func (n *Node) configured() {
 		}
 	}
 	for _, p := range c.Retired {
-		n.retire(c, p)
+		n.retire(p, c.Processes(), n.config.Peers, n.roster.book)
 	}
 	fields := logrus.Fields{"epoch": c.Epoch, "from": uint64(c.From), "window": c.Limits.Window}
 	for name, ids := range map[string][]process.ID{

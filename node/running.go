@@ -36,6 +36,7 @@ type running struct {
 	files   *secure.Watch // Of the links, nil without TLS.
 	inbox   *inbox
 
+	recovers    bool // The storage outlasts a start.
 	accusations accusations
 	voters      atomic.Pointer[[]process.ID] // The newest ones, nil until the parts are built.
 	gone        atomic.Pointer[error]        // See Gone.
@@ -68,7 +69,7 @@ func newRunning(id process.ID, log logrus.FieldLogger, free func() error) *runni
 func (r *running) openStorage(
 	dir string, id storage.Identity, options storage.Options, variant seasons.Variant,
 ) (err error) {
-	options.Volatile = !variant.Recovers
+	r.recovers, options.Volatile = variant.Recovers, !variant.Recovers
 	pace := newPace(r.log, r.now)
 	options.Reading = func(segments, of int) { pace.tell("reading the log", segments, of) }
 	if r.storage, err = storage.Open(dir, id, options); err != nil {

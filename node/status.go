@@ -54,6 +54,8 @@ type Status struct {
 	// Disks are the shared disks or the segments, in the order of the configuration.
 	Disks  []disks.Status
 	Uptime time.Duration
+	// Directories names the directory of this process, and of each one that it has ever talked to.
+	Directories map[process.ID]string
 	// Byzantine is nil unless the variant has liars.
 	Byzantine *ByzantineStatus
 }
@@ -92,7 +94,7 @@ func (n *Node) status() Status {
 		Delivered: n.loop.parts.TOB().Delivered(), Pending: n.loop.parts.TOB().Waiting(),
 		Healthy: n.loop.store == nil || n.loop.store.healthy(),
 		Links:   n.links.Stats(), Storage: n.storage.Stats(), Uptime: time.Since(n.begun),
-		Configuration: n.roster.configurations.Latest(), Damaged: n.Damaged(),
+		Configuration: n.roster.configurations.Latest(), Damaged: n.Damaged(), Directories: n.directories(),
 	}
 	s.Address = n.config.own(s.Configuration.Home(n.id).Address)
 	s.HeldBytes, s.HeldFor = n.loop.retention.held()

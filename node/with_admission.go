@@ -82,21 +82,16 @@ func (a *admission) links(c *link.Config) {
 
 // heedRefusals stops a process that is removed, has lost its directory, or has begun a second cluster.
 func (a *admission) heedRefusals(c *link.Config) {
-	n, disowned := a.node, c.Disowned
-	heed := func(err *link.RefusedError) {
-		_, next := n.Bounds()
-		switch latest := a.newest(); {
-		case slices.Contains(latest.Retired, err.Peer): // Its address may belong to a second cluster.
-		case !n.believes(err, next > 1):
-		case n.isSecondCluster(err, latest):
-			n.endSecondCluster(err)
-		case err.Removed && !err.Foreign:
-			n.leave()
-		default:
-			disowned(err)
-		}
+	n := a.node
+	c.Removed = func(err *link.RefusedError) {
+		n.inbox.post(func() {
+			_, next := n.Bounds()
+			// The address of a retired peer may belong to a second cluster.
+			if !slices.Contains(a.newest().Retired, err.Peer) && n.heed(n.config, err, next > 1) {
+				n.leave()
+			}
+		})
 	}
-	c.Removed = func(err *link.RefusedError) { n.inbox.post(func() { heed(err) }) }
 	c.Disowned = c.Removed
 }
 

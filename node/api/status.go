@@ -51,6 +51,8 @@ type status struct {
 
 	LastChange *client.LeaderChange `json:"lastChange,omitempty"`
 	Damaged    []string             `json:"damaged,omitempty"` // Files.
+
+	Directories map[process.ID]string `json:"directories,omitempty"`
 }
 
 func byzantineOf(s *node.ByzantineStatus) *client.Byzantine {
@@ -162,7 +164,7 @@ func statusOf(s node.Status) status {
 		Delivered: s.Delivered, Pending: s.Pending, Healthy: s.Healthy,
 		HeldBytes: s.HeldBytes, HeldFor: uint32(s.HeldFor), LeftBehind: uint64(s.LeftBehind),
 		Peers: []peer{}, Strangers: s.Links.Strangers, Refused: s.Links.Refused,
-		Refusal: s.Links.Refusal,
+		Refusal: s.Links.Refusal, Directories: s.Directories,
 		Storage: storage{
 			s.Storage.Segments, s.Storage.Bytes, s.Storage.Records, s.Storage.RecordBytes,
 			s.Storage.Forces, s.Storage.Backlog,
@@ -203,7 +205,7 @@ func registersStatusOf(s node.RegistersStatus) status {
 	c := s.Configuration
 	shared := node.Status{
 		Cluster: s.Cluster, Process: s.Process, Variant: s.Variant(), Incarnation: s.Incarnation,
-		Healthy: s.Healthy, Links: s.Links, Storage: s.Storage, Uptime: s.Uptime,
+		Healthy: s.Healthy, Links: s.Links, Storage: s.Storage, Uptime: s.Uptime, Directories: s.Directories,
 	}
 	for _, id := range c.Members() {
 		if id != s.Process {

@@ -3,6 +3,7 @@ package storage
 import (
 	"crypto/rand"
 	"errors"
+	"iter"
 	"maps"
 	"os"
 	"slices"
@@ -150,6 +151,9 @@ func (s *Storage) Deny(seen Start) error { return s.failOn(s.starts.deny(seen)) 
 func (s *Storage) Seen(p process.ID) (directory string, last Start) {
 	return s.peers.directory(p), s.starts.file.Load().Peers[p]
 }
+
+// Directories yields each process of which Seen knows a directory, and that. It is safe for concurrent use.
+func (s *Storage) Directories() iter.Seq2[process.ID, string] { return maps.All(*s.peers.known.Load()) }
 
 // Meet notes a start of another process, durably when it returns. It is safe for concurrent use.
 func (s *Storage) Meet(p process.ID, start Start) error { return s.failOn(s.starts.meet(p, start)) }

@@ -1,11 +1,13 @@
 package backupcmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 
+	"paxon/client"
 	"paxon/node/backup"
 	"paxon/register"
 )
@@ -13,10 +15,12 @@ import (
 // history is the backup of a broadcast cluster that is being written. Its first source gives the header. If
 // that source fails, any source gives the next batches. So each batch must be whole at only one of them.
 type history struct {
-	header backup.Header
-	to     *backup.Writer
-	next   register.Instance
-	failed error // Of the output. No other source helps then.
+	header  backup.Header
+	to      *backup.Writer
+	next    register.Instance
+	failed  error         // Of the output. No other source helps then.
+	origin  client.Status // Of the first source.
+	unknown error         // Why there is no origin. No other source can be trusted then.
 }
 
 // complete asks the sources for the batches that the first one has not given, because of an error. It stays
@@ -27,8 +31,12 @@ func (c *history) complete(ctx context.Context, sources []source, first error) e
 		if len(failures) == len(sources) || ctx.Err() != nil {
 			return errors.Join(first, errors.Join(failures...))
 		}
-		before := c.next
-		if err := sources[at%len(sources)].read(ctx, before, c.add); c.next == before {
+		before, s := c.next, sources[at%len(sources)]
+		status, err := s.status(ctx)
+		if err = cmp.Or(c.unknown, err, c.origin.CheckOrder(status)); err == nil {
+			err = s.read(ctx, before, c.add)
+		}
+		if c.next == before {
 			failures, at = append(failures, err), at+1
 		} else {
 			failures = nil

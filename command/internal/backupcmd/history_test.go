@@ -104,3 +104,20 @@ func TestAnEarlierReleaseCompletesABackupOfItsClusterOnly(t *testing.T) {
 	err := command(t, cut, serve(t, api.New(other.Node(1)))).Take(t.Context(), pipe, Streams{Out: io.Discard})
 	require.ErrorContains(t, err, `of the cluster "other"`)
 }
+
+func TestABackupJoinsNoTwoClustersOfOneName(t *testing.T) {
+	working := broadcasting(t)
+	whole, want := piped(t, command(t, serve(t, working)))
+	cut := serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path == "/v1/backup" {
+			_, _ = w.Write(whole[:len(whole)-1])
+		} else {
+			working.ServeHTTP(w, r)
+		}
+	}))
+	other := serve(t, broadcasting(t))
+	err := command(t, cut, other).Take(t.Context(), pipe, Streams{Out: io.Discard})
+	require.ErrorIs(t, err, client.ErrTwoOrders)
+	_, s := piped(t, command(t, cut, other, serve(t, working)))
+	require.Equal(t, want.Entries, s.Entries)
+}

@@ -25,11 +25,27 @@ import (
 // silence is how long a process may send nothing, beyond its wait for a quorum.
 const silence = 20 * time.Second
 
+// statusTime is how long a process may take for its status.
+const statusTime = 5 * time.Second
+
 // source is a running process that gives backups.
 type source struct {
 	name     string
 	patience time.Duration // How long it may send nothing.
 	open     func(ctx context.Context, from register.Instance) (io.ReadCloser, error)
+	client   *client.Client // Nil for a store.
+}
+
+// status is zero if the source tells none. The error says that a later attempt may get one.
+func (s source) status(ctx context.Context) (status client.Status, err error) {
+	ctx, cancel := context.WithTimeout(ctx, min(s.patience, statusTime))
+	defer cancel()
+	if s.client != nil {
+		if status, err = s.client.Status(ctx); client.Retryable(err) || err != nil && ctx.Err() != nil {
+			return status, fmt.Errorf("%s has given no status, so its order is unknown: %w", s.name, err)
+		}
+	}
+	return status, nil
 }
 
 // sources returns the processes of --to. The error is a *cli.UsageError.
@@ -90,16 +106,17 @@ func (s source) explain(ctx context.Context, err error) error {
 }
 
 // copy copies a backup and verifies it. Begun says whether out has got a part. The rest of a history that
-// breaks off comes from any of all.
+// breaks off comes from any of all that has the same order.
 func (s source) copy(
 	ctx context.Context, out io.Writer, all []source,
 ) (summary backup.Summary, begun bool, err error) {
+	origin, unknown := s.status(ctx)
 	err = s.read(ctx, 0, func(watching context.Context, r io.Reader) error {
 		h, verify, whole, err := recognize(watching, r)
 		switch begun = err == nil; {
 		case begun && h.Kind == backup.Broadcast:
 			summary, err = backup.Write(ctx, out, h, func(to *backup.Writer) error {
-				c := &history{header: h, to: to, next: h.First}
+				c := &history{header: h, to: to, next: h.First, origin: origin, unknown: unknown}
 				return c.complete(ctx, all, s.explain(watching, c.add(watching, whole)))
 			})
 		case begun:
@@ -157,7 +174,7 @@ func (b *Backup) overHTTP(c *client.Client) source {
 		}
 		return response.Body, nil
 	}
-	return source{c.BaseURL(), b.Timeout + silence, open}
+	return source{c.BaseURL(), b.Timeout + silence, open, c}
 }
 
 func (b *Backup) overRedis(address string, access kvcmd.Access) (source, error) {
@@ -170,5 +187,5 @@ func (b *Backup) overRedis(address string, access kvcmd.Access) (source, error) 
 	open := func(ctx context.Context, _ register.Instance) (io.ReadCloser, error) {
 		return access.OpenBackup(ctx, u.Host)
 	}
-	return source{u.Host, b.Timeout + silence, open}, nil
+	return source{u.Host, b.Timeout + silence, open, nil}, nil
 }

@@ -49,6 +49,7 @@ type overview struct {
 	Byzantine *byzantine `json:"byzantine,omitempty"`
 
 	registers bool // The processes run CASPaxos.
+	split     bool // The answers are of two clusters of one name.
 }
 
 // row is one process.
@@ -109,6 +110,7 @@ func overviewOf(answers []answer[client.Status], now time.Time) overview {
 	if newest.Byzantine != nil {
 		highest = v.distrust(answers)
 	}
+	v.findSplit(answers)
 	for i, r := range v.Processes {
 		if r.Next > 0 {
 			v.Processes[i].Lag = highest - min(r.reached(), highest)
@@ -279,7 +281,7 @@ func roleOf(id, leader process.ID, s client.Status) string {
 func (v *overview) failure() error {
 	switch {
 	case v.diverged():
-		return errors.New("the orders of the processes differ")
+		return client.ErrTwoOrders
 	case v.Serves:
 		return nil
 	case len(v.Processes) == 0:

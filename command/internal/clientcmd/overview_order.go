@@ -30,16 +30,39 @@ func (v *overview) findDifferences(answers []answer[client.Status]) {
 	}
 }
 
-// diverged reports whether more processes report a difference than may lie.
+// findSplit notes whether the answers are of two clusters of one name. Each side needs more processes than
+// may lie.
+func (v *overview) findSplit(answers []answer[client.Status]) {
+	sides := map[process.ID]bool{}
+	for _, a := range answers {
+		against := map[process.ID]bool{}
+		for _, b := range answers {
+			if err := a.value.CheckOrder(b.value); err != nil {
+				if against[b.value.Process] = true; len(against) > v.liars() {
+					sides[a.value.Process] = true
+				}
+				if len(sides) > v.liars() && !v.diverged() {
+					v.split, v.Problems = true, append(v.Problems, err.Error())
+				}
+			}
+		}
+	}
+}
+
+func (v *overview) liars() int {
+	if v.Byzantine == nil {
+		return 0
+	}
+	return max(v.Byzantine.Liars, 0)
+}
+
+// diverged reports whether there is a split, or more processes report a difference than may lie.
 func (v *overview) diverged() bool {
-	by, liars := map[process.ID]bool{}, 0
+	by := map[process.ID]bool{}
 	for _, d := range v.Differences {
 		by[d.Process] = true
 	}
-	if v.Byzantine != nil {
-		liars = max(v.Byzantine.Liars, 0)
-	}
-	return len(by) > liars
+	return v.split || len(by) > v.liars()
 }
 
 // differencesText is a paragraph, or empty if all orders are the same.

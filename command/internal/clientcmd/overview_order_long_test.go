@@ -56,3 +56,21 @@ See "The orders differ" in docs/operations.md.
 		return err
 	})
 }
+
+func TestStatusFailsOnTwoClustersOfOneName(t *testing.T) {
+	var urls []string
+	for range 2 {
+		c := nodetest.New(t, nodetest.Config{Processes: 2})
+		c.AwaitDelivered(c.Broadcast(1, nil))
+		urls = append(urls, "http://"+serve(t, c.Node(1)), "http://"+serve(t, c.Node(2)))
+		c.Eventually(func() error { return statusOf(t, urls[len(urls)-2:]...).Run(t.Context(), io.Discard) })
+	}
+	for _, other := range urls[2:] {
+		var out strings.Builder
+		o := statusOf(t, urls[0], other)
+		o.Format = "text"
+		require.EqualError(t, o.Run(t.Context(), &out), "the orders of the processes differ")
+		require.Contains(t, out.String(), "ORDERS DIFFER")
+		require.Contains(t, out.String(), "Two clusters of one name")
+	}
+}

@@ -78,7 +78,7 @@ func (v *overview) headline() string {
 	case !v.registers:
 		parts = append(parts, "no leader")
 	}
-	if len(v.Differences) > 0 {
+	if len(v.Differences) > 0 || v.split {
 		parts = append(parts, "ORDERS DIFFER")
 	}
 	if v.Serves {

@@ -1,0 +1,97 @@
+package client_test
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/client"
+	"paxon/node/api"
+	"paxon/node/nodetest"
+	"paxon/process"
+	"paxon/tob"
+)
+
+// havingDelivered returns a new cluster. All such clusters have one name.
+func havingDelivered(t *testing.T, payloads ...string) *nodetest.Cluster {
+	t.Helper()
+	c := nodetest.New(t, nodetest.Config{Processes: 2})
+	for _, p := range payloads {
+		c.AwaitDelivered(c.Broadcast(1, []byte(p)))
+	}
+	return c
+}
+
+// requireOneOrder reads one message, calls then, and expects the error of two orders.
+func requireOneOrder(t *testing.T, g *client.Group, follow bool, then func()) {
+	t.Helper()
+	var last error
+	for d, err := range g.Deliveries(t.Context(), tob.Position{}, follow) {
+		if last = err; err == nil {
+			require.Equal(t, "new", string(d.Payload))
+			then()
+		}
+	}
+	require.ErrorIs(t, last, client.ErrTwoOrders)
+}
+
+func TestAGroupJoinsNoTwoOrders(t *testing.T) {
+	t.Parallel()
+	old, c := havingDelivered(t, "old", "old", "old"), havingDelivered(t, "new")
+	g, _ := groupOf(t, time.Minute, frontOf(t, c, 1), frontOf(t, old, 2))
+	requireOneOrder(t, g, false, func() {})
+	requireOneOrder(t, g, true, func() { c.Stop() })
+}
+
+func TestAGroupJoinsNoTwoOrdersBehindOneAddress(t *testing.T) {
+	t.Parallel()
+	var behind atomic.Value
+	behind.Store(api.New(havingDelivered(t, "new").Node(1)))
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		behind.Load().(http.Handler).ServeHTTP(w, r)
+	}))
+	t.Cleanup(s.Close)
+	c, err := client.New(s.URL)
+	require.NoError(t, err)
+	g, _ := groupOf(t, time.Minute, &front{Client: c})
+	requireOneOrder(t, g, true, func() {
+		behind.Store(api.New(havingDelivered(t, "old", "old", "old").Node(1)))
+		s.CloseClientConnections()
+	})
+}
+
+func TestAGroupFailsOverPastALeftover(t *testing.T) {
+	t.Parallel()
+	old, c := havingDelivered(t, "old", "old", "old"), nodetest.New(t, nodetest.Config{})
+	c.AwaitDelivered(c.Broadcast(1, []byte("a")))
+	g, _ := groupOf(t, time.Minute, frontOf(t, c, 3), frontOf(t, old, 2), frontOf(t, c, 1))
+	require.Equal(t, "a end", texts(t, g.Deliveries(t.Context(), tob.Position{}, true), func(s string) {
+		require.Equal(t, "a", s)
+		c.Stop(3)
+		c.Broadcast(1, []byte("end"))
+	}))
+}
+
+func TestWhichStatusesAreOfOneOrder(t *testing.T) {
+	type seen = map[process.ID]string
+	first := client.Status{Process: 1, Directories: seen{1: "a", 2: "b", 3: "c"}}
+	differs := []client.Peer{{ID: 1, Differs: client.Interval{First: 1, Last: 1}}}
+	for name, x := range map[string]struct {
+		other client.Status
+		one   bool
+	}{
+		"an earlier build":       {client.Status{Process: 2}, true},
+		"a newcomer":             {client.Status{Process: 4, Directories: seen{4: "d", 2: "b"}}, true},
+		"it has met a wiped p3":  {client.Status{Process: 2, Directories: seen{2: "b", 3: "x"}}, true},
+		"a wiped peer":           {client.Status{Process: 2, Directories: seen{2: "x"}}, false},
+		"a newcomer of another":  {client.Status{Process: 4, Directories: seen{4: "d", 2: "x"}}, false},
+		"it has another history": {client.Status{Process: 2, Peers: differs}, false},
+	} {
+		require.Equal(t, x.one, first.CheckOrder(x.other) == nil, name)
+		require.Equal(t, x.one, x.other.CheckOrder(first) == nil, name)
+	}
+}
