@@ -44,7 +44,9 @@ func (o *operator) canFollow(s Step) bool {
 	member := slices.Contains(o.now.Members, s.P)
 	switch {
 	case s.Do == Leftover:
-		return o.origin == nil && o.hosts[lastID] == nil
+		// A leftover bars a sole founder that has met no peer, since that may have lost its disk.
+		alone := len(o.now.Members) == 1 && len(o.hosts[o.now.Members[0]].status.Directories) < 2
+		return o.origin == nil && o.hosts[lastID] == nil && !alone
 	case o.Thin == 0 || len(o.now.Members) < 3:
 		return false
 	case s.Do == Roll:
