@@ -73,6 +73,8 @@ func newClient(baseURL string, o Options) *Client {
 		http: &http.Client{Transport: &http.Transport{
 			Proxy:               http.ProxyFromEnvironment,
 			TLSClientConfig:     o.TLS,
+			DialContext:         dial,
+			ForceAttemptHTTP2:   o.TLS == nil, // As without DialContext.
 			DisableCompression:  true,
 			MaxIdleConnsPerHost: idleConnections,
 			WriteBufferSize:     bufferBytes,
@@ -84,7 +86,7 @@ func newClient(baseURL string, o Options) *Client {
 // BaseURL returns the URL of the process's API, without a slash at the end.
 func (c *Client) BaseURL() string { return c.base }
 
-// Close closes the connections that are not in use now.
+// Close closes the connections that are not in use now. The Client stays usable.
 func (c *Client) Close() { c.http.CloseIdleConnections() }
 
 // NewClient returns a new client, for messages that may be sent again: see BroadcastAs. It broadcasts
@@ -138,6 +140,7 @@ func (c *Client) broadcast(
 	ctx context.Context, header http.Header, payload []byte,
 ) (tob.Position, error) {
 	var answer tob.Position
+	payload = bytes.Clone(payload) // After an early answer, net/http goes on reading the body.
 	path := "/v1/broadcast?timeout=" + timeoutOf(ctx).String()
 	err := c.known().call(ctx, http.MethodPost, path, header, payload, &answer)
 	return answer, err

@@ -155,9 +155,10 @@ func MayBeDelivered(err error) bool {
 	}
 	if refused, ok := errors.AsType[*RefusedError](err); ok {
 		if refused.Outcome == "" {
-			return refused.Code >= http.StatusInternalServerError || refused.Status == tob.Expired.String()
+			return refused.Code >= http.StatusInternalServerError || refused.Status == tob.Expired.String() ||
+				refused.Status == tob.Forgotten.String()
 		}
-		return refused.Outcome == "unknown"
+		return refused.Outcome != "not delivered"
 	}
 	if connection, ok := errors.AsType[*net.OpError](err); ok && connection.Op == "dial" {
 		return false // There was no connection, so the message was not sent.

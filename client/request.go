@@ -22,7 +22,8 @@ func (c *Client) Call(ctx context.Context, method, path string, request, answer 
 }
 
 // Do is Call for bodies that are not JSON. Header and body may be nil. It returns only a response with the
-// status 200, whose body the caller must close. The error is one of those of NewClient.
+// status 200, whose body the caller must close. The error is one of those of NewClient. As in net/http, the
+// body of the request may still be read after an early answer.
 func (c *Client) Do(
 	ctx context.Context, method, path string, header http.Header, body io.Reader,
 ) (*http.Response, error) {

@@ -2,6 +2,7 @@ package client
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -34,6 +35,7 @@ type Stream struct {
 	messages, answered int
 	total              atomic.Pointer[int] // The messages, after CloseSend.
 
+	ctx     context.Context
 	cancel  context.CancelFunc
 	begun   chan struct{} // Closed once answers and body, or failed, are set.
 	failed  error
@@ -46,16 +48,18 @@ type Stream struct {
 func (c *Client) Stream(ctx context.Context, name tob.Client) (*Stream, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	pr, pw := io.Pipe()
-	request, err := http.NewRequestWithContext(ctx, http.MethodPost, c.base+"/v1/stream", pr)
+	request, err := http.NewRequestWithContext(withBody(ctx, pw), http.MethodPost, c.base+"/v1/stream", pr)
 	if err != nil {
 		cancel()
 		return nil, &AddressError{c.base, err.Error()}
 	}
+	context.AfterFunc(ctx, func() { _ = pw.CloseWithError(context.Cause(ctx)) }) // It always succeeds.
+	request.Close = true                                                         // Otherwise a proxy on net/http drops parts of the body, to reuse the connection.
 	request.Header.Set(headerClient, name.String())
 	request.Header.Set("Content-Type", typeMsgpack)
 	s := &Stream{
 		client: c, pipe: pw, buffer: bufio.NewWriterSize(pw, bufferBytes),
-		cancel: cancel, begun: make(chan struct{}),
+		ctx: ctx, cancel: cancel, begun: make(chan struct{}),
 	}
 	go s.begin(request, pr)
 	return s, nil
@@ -88,8 +92,13 @@ func (s *Stream) SendSigned(sequence uint64, payload []byte, signature process.S
 	return s.added(payload, err)
 }
 
+var errEnded = fmt.Errorf("%w: Send after CloseSend: open a new stream", io.ErrClosedPipe)
+
 // add writes a message up to the end of its payload.
 func (s *Stream) add(sequence uint64, payload []byte, signed bool) error {
+	if s.total.Load() != nil || s.ctx.Err() != nil { // The message would stay in the buffer.
+		return errEnded
+	}
 	s.messages++
 	head := envelope.AppendMessage(s.buffer.AvailableBuffer(), sequence, len(payload), signed)
 	_, err := s.buffer.Write(head)
@@ -131,7 +140,7 @@ func (s *Stream) sent(err error) error {
 		}
 	default:
 	}
-	return &UnreachableError{s.client.base, err}
+	return &UnreachableError{s.client.base, cmp.Or(context.Cause(s.ctx), err)}
 }
 
 // Receive waits for the next answer. After CloseSend and the last answer the error is io.EOF;
@@ -213,11 +222,9 @@ func (s *Stream) decode() (Answer, error) {
 	}
 }
 
-// Close ends the stream at once. Messages without an answer may still be delivered.
+// Close ends the stream at once. Messages without an answer may still be delivered, or be lost.
 func (s *Stream) Close() {
 	s.cancel()
-	// The error closes the side that reads, which always succeeds.
-	_ = s.pipe.CloseWithError(context.Canceled)
 	<-s.begun
 	if s.body != nil {
 		_ = s.body.Close() // Nothing is left that could be lost.
