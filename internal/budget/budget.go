@@ -23,13 +23,14 @@ type Budget struct {
 	waiting []*step // In the order of their calls.
 	// newest gives the newest step the first turn. It holds from a Forfeit to the next Release.
 	newest   bool
-	holders  map[*Pace]struct{}
-	pressing bool // A call of press will come.
+	holders  map[*Pace]int // How many shares of each client hold bytes.
+	missed   int           // The most that a Borrow has not got, until so much is free.
+	pressing bool          // A call of press will come.
 }
 
 // New returns a budget of so many bytes.
 func New(bytes int) *Budget {
-	return &Budget{Lag: MemoryLag, free: bytes, holders: map[*Pace]struct{}{}}
+	return &Budget{Lag: MemoryLag, free: bytes, holders: map[*Pace]int{}}
 }
 
 // Free returns how many bytes no share holds.
@@ -54,7 +55,7 @@ func (b *Budget) Share(most int) Share { return Share{budget: b, most: most} }
 type Share struct {
 	// Proven says that its sender has completed a payload before. After a Forfeit such shares come first.
 	Proven bool
-	// Pace is that of its client, which has one share of a budget at a time. With nil no client is closed.
+	// Pace is that of its client. With nil no client is closed.
 	Pace *Pace
 
 	budget *Budget
@@ -108,6 +109,22 @@ func (s *Share) TryGrow(to int) bool {
 	}
 	s.hold(to)
 	return true
+}
+
+// Borrow is TryGrow for memory that only adds speed. After a failure, holders are closed at SpareLag until
+// that memory is free.
+func (s *Share) Borrow(to int) bool {
+	if s.TryGrow(to) {
+		return true
+	}
+	b := s.budget
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.missed = max(b.missed, to); !b.pressing {
+		b.pressing = true
+		go b.press(nil)
+	}
+	return false
 }
 
 // Release returns all that the share holds.

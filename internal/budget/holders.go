@@ -14,29 +14,37 @@ const tick = MemoryLag / 10
 func (s *Share) hold(bytes int) {
 	b := s.budget
 	if s.Pace != nil && bytes == 0 {
-		delete(b.holders, s.Pace)
+		if b.holders[s.Pace]--; b.holders[s.Pace] <= 0 {
+			delete(b.holders, s.Pace)
+		}
 	} else if s.Pace != nil && s.held == 0 {
-		b.holders[s.Pace] = struct{}{}
+		b.holders[s.Pace]++
 	}
 	b.free, s.held = b.free+s.held-bytes, bytes
 }
 
-// press closes the holders that lag, and repeats that while a share waits. A holder must lag at two looks in
+// press closes the holders that lag, and repeats that while memory lacks. A holder must lag at two looks in
 // a row, because a process that was paused has not yet seen the progress of its clients.
 func (b *Budget) press(lagging []*Pace) {
 	runtime.Gosched() // A lag must not come from goroutines that wait for a processor.
 	b.mu.Lock()
-	if b.pressing = len(b.waiting) > 0; !b.pressing {
+	if b.missed <= b.free {
+		b.missed = 0
+	}
+	if b.pressing = len(b.waiting) > 0 || b.missed > 0; !b.pressing {
 		b.mu.Unlock()
 		return
 	}
-	holders := maps.Clone(b.holders)
+	holders, lag := maps.Clone(b.holders), SpareLag
+	if len(b.waiting) > 0 {
+		lag = b.Lag
+	}
 	b.mu.Unlock()
 	for _, p := range lagging {
 		if _, holds := holders[p]; holds {
-			p.CloseAt(b.Lag)
+			p.CloseAt(lag)
 		}
 	}
-	maps.DeleteFunc(holders, func(p *Pace, _ struct{}) bool { return p.Lag() < b.Lag-tick })
+	maps.DeleteFunc(holders, func(p *Pace, _ int) bool { return p.Lag() < lag-tick })
 	time.AfterFunc(tick, func() { b.press(slices.Collect(maps.Keys(holders))) })
 }

@@ -12,6 +12,8 @@ const (
 	Piece = 64 << 10
 	// MemoryLag is the lag at which a client loses memory that another one waits for.
 	MemoryLag = time.Second
+	// SpareLag is the lag at which a client loses memory that would make another one faster.
+	SpareLag = time.Minute
 	// PlaceLag is the lag at which a client loses its connection to a new one, if the server is full.
 	PlaceLag = 10 * time.Second
 )

@@ -8,7 +8,7 @@ import (
 )
 
 // Each request has narrow buffers, which are part of the fixed cost of its connection. A busy one borrows
-// wide buffers while a budget has room. So a stalled client can slow the others down, but not stop them.
+// wide buffers while a budget has room. So a stalled client can only slow the others, for budget.SpareLag.
 const (
 	narrowBytes = 4 << 10
 	wideBytes   = 64 << 10
@@ -41,11 +41,15 @@ type buffer struct {
 	wide   *[]byte
 }
 
-func newBuffer(b *budget.Budget, w *width) buffer { return buffer{share: b.Share(w.cost), width: w} }
+func newBuffer(b *budget.Budget, p *budget.Pace, w *width) buffer {
+	share := b.Share(w.cost)
+	share.Pace = p
+	return buffer{share: share, width: w}
+}
 
 // widest returns the memory, which is wide if the budget has room.
 func (b *buffer) widest() []byte {
-	if b.wide == nil && b.share.TryGrow(b.width.cost) {
+	if b.wide == nil && b.share.Borrow(b.width.cost) {
 		if b.wide, _ = b.width.free.Get().(*[]byte); b.wide == nil {
 			b.wide = new(make([]byte, b.width.bytes))
 		}

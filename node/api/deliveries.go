@@ -23,7 +23,8 @@ func (h *handler) deliveries(w http.ResponseWriter, r *http.Request) {
 	}
 	c := &copier{
 		node: h.node, from: from, at: tob.Position{Instance: from.Instance}, msgpack: acceptsMsgpack(r),
-		in: newBuffer(h.readers, forHistory), out: outlet{buffer: newBuffer(h.readers, forAnswers), to: w},
+		in:  newBuffer(h.readers, paceOf(r), forHistory),
+		out: outlet{buffer: newBuffer(h.readers, paceOf(r), forAnswers), to: w},
 	}
 	defer c.in.shrink()
 	defer c.out.shrink()

@@ -34,6 +34,7 @@ type stream struct {
 	spare   *budget.Budget // For wide buffers, and what else makes a stream fast.
 	pace    *budget.Pace
 	latency prometheus.Observer
+	half    bool // Bytes that arrive after the answer has begun may have holes. See halfDuplex.
 
 	count uint64 // How many messages were read. It belongs to the reader.
 
@@ -77,8 +78,9 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	}
 	s := &stream{
 		node: h.node, client: client, bodies: h.bodies, spare: h.streams, pace: paceOf(r),
-		latency: h.meter.stream, kept: h.streams.Share(maxUnanswered * answerBytes),
+		latency: h.meter.stream, kept: h.streams.Share(maxUnanswered * answerBytes), half: halfDuplex(r),
 	}
+	s.kept.Pace = s.pace
 	defer s.kept.Release()
 	s.changed.L = &s.mu
 	ctx, cancel := context.WithCancel(r.Context())
@@ -92,7 +94,7 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 	// on the next request of the connection: golang/go#68560.
 	w.Header().Set("Connection", "close")
 	w.Header().Set(bufferingHeader, "no")
-	if r.Close && r.ContentLength > 0 { // nginx asks like this, and stops sending once it has an answer.
+	if s.half || r.Close && r.ContentLength > 0 { // nginx asks like this, and sends no more after an answer.
 		s.awaitBody()
 	}
 	w.WriteHeader(http.StatusOK)
@@ -132,19 +134,23 @@ func (s *stream) watch(ctx context.Context) {
 func (s *stream) awaitBody() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for s.end == nil && !s.stopped && !s.full() {
+	for s.end == nil && !s.stopped && (s.half || !s.full()) {
 		s.changed.Wait()
 	}
 }
 
 func (s *stream) full() bool { return s.unanswered >= maxUnanswered || !s.keeps() }
 
-// await waits until more messages may be read, and returns how many. That is 0 if the stream has stopped.
+// await waits until more messages may be read, and returns how many. That is 0 if reading must end.
 func (s *stream) await() (room int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for s.full() && !s.stopped {
 		s.changed.Broadcast() // For awaitBody.
+		if s.half {
+			s.end = errHalfDuplex
+			return 0
+		}
 		s.changed.Wait()
 	}
 	if s.stopped {
@@ -198,11 +204,18 @@ func (s *stream) stop() {
 	s.changed.Broadcast()
 }
 
+// spoiled reports whether the bytes of the last read may have holes, because a stop has begun the answer.
+func (s *stream) spoiled() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.half && s.stopped
+}
+
 // write writes answers until all are written or the stream is stopped. It returns whether the answer is
 // complete, so that the client knows how the stream has ended.
 func (s *stream) write(w io.Writer, flush func() error) bool {
 	var answers []answered
-	out := outlet{buffer: newBuffer(s.spare, forAnswers), to: w}
+	out := outlet{buffer: newBuffer(s.spare, s.pace, forAnswers), to: w}
 	defer out.shrink()
 	for {
 		if cap(answers) > freeAnswers {

@@ -23,7 +23,7 @@ const listedBytes = 24
 
 // read submits messages until the body ends or is not valid.
 func (s *stream) read(ctx context.Context, body io.Reader) {
-	in := &inlet{buffer: newBuffer(s.spare, forStreams), from: body}
+	in := &inlet{buffer: newBuffer(s.spare, s.pace, forStreams), from: body}
 	defer in.shrink()
 	d := msgpack.NewDecoder(in)
 	for room := s.await(); room > 0; room = s.await() {
@@ -43,7 +43,7 @@ func (s *stream) readSome(ctx context.Context, d *msgpack.Decoder, in *inlet, ro
 	} else if err != nil {
 		return errNoArray(err)
 	}
-	if err := s.node.Gone(); err != nil {
+	if err := s.node.Gone(); err != nil || s.spoiled() {
 		return err
 	}
 	room = min(room, cap(in.bytes)/listedBytes)
@@ -140,7 +140,7 @@ func (s *stream) readOne(ctx context.Context, d *msgpack.Decoder, in *inlet) err
 		defer long.end() // After submit, the limits of the process count the payload.
 		payload, signature, err = readLong(ctx, d, long, n)
 	}
-	if err != nil {
+	if err != nil || s.spoiled() {
 		return err
 	}
 	m := tob.Broadcast{Client: s.client, Sequence: sequence, Payload: payload}

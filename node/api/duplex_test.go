@@ -1,0 +1,138 @@
+package api
+
+import (
+	"bufio"
+	"bytes"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/client"
+	"paxon/internal/envelope"
+	"paxon/tob"
+)
+
+const forwardedFor, gzipped = "X-Forwarded-For: a\r\n", "Accept-Encoding: gzip\r\n"
+
+func (p *pipes) proxiedHead(fields string) string {
+	return "POST /v1/stream HTTP/1.1\r\n" + fields + "Transfer-Encoding: chunked\r\nContent-Type: " +
+		msgpackType + "\r\n" + clientHeader + ": " + newClient(p.t, p.handler.node) + "\r\n\r\n"
+}
+
+func emptyMessages(first, count uint64) string {
+	var b []byte
+	for i := range count {
+		b = envelope.AppendMessage(b, first+i, 0, false)
+	}
+	return fmt.Sprintf("%x\r\n%s\r\n", len(b), b)
+}
+
+func TestAStreamMayAwaitEachAnswer(t *testing.T) {
+	for _, fields := range []string{
+		"Host: direct\r\n" + gzipped, "Host: other\r\n" + forwardedFor, "host: haproxy\r\n",
+		"host: haproxy\r\n" + forwardedFor + gzipped, "host: haproxy\r\nx-forwarded-host: a\r\n",
+	} {
+		withPipes(t, func(t *testing.T, p *pipes) {
+			t.Helper()
+			conn := p.own().stall(p.proxiedHead(fields))
+			defer conn.Close()
+			require.NoError(t, conn.SetDeadline(time.Now().Add(time.Minute)))
+			response, err := http.ReadResponse(bufio.NewReader(conn), nil)
+			require.NoError(t, err, fields)
+			for i := range uint64(3) {
+				_, err = io.WriteString(conn, emptyMessages(i+1, 1))
+				require.NoError(t, err)
+				answer := make([]byte, 100)
+				_, err = response.Body.Read(answer)
+				require.NoError(t, err)
+				require.Contains(t, string(answer), "delivered")
+			}
+		})
+	}
+}
+
+func TestAProxyInGoGetsNoEarlyAnswer(t *testing.T) {
+	for _, fields := range []string{
+		"Host: go\r\n" + forwardedFor + gzipped, "Host: caddy\r\nX-Forwarded-Host: a\r\n",
+		"host: traefik-then-haproxy\r\nx-forwarded-host: a\r\n" + gzipped,
+	} {
+		withPipes(t, func(t *testing.T, p *pipes) {
+			t.Helper()
+			conn := p.own().stall(p.proxiedHead(fields) + emptyMessages(1, 2))
+			require.NoError(t, conn.SetReadDeadline(time.Now().Add(3*time.Second)))
+			_, err := conn.Read(make([]byte, 1))
+			require.ErrorIs(t, err, os.ErrDeadlineExceeded, fields)
+			require.NoError(t, conn.SetReadDeadline(time.Time{}))
+			_, err = io.WriteString(conn, chunk(0))
+			require.NoError(t, err)
+			require.NoError(t, finish(conn))
+		})
+	}
+}
+
+func TestAFullStreamEndsBehindAProxyInGo(t *testing.T) {
+	for _, count := range []int{maxUnanswered - 1, maxUnanswered + 1} {
+		withPipes(t, func(t *testing.T, p *pipes) {
+			t.Helper()
+			head := p.proxiedHead("Host: go\r\n" + forwardedFor + gzipped)
+			answer := <-p.send(0, head+emptyMessages(1, uint64(count))+chunk(0)).answer
+			require.Equal(t, min(count, maxUnanswered), strings.Count(answer, "delivered"))
+			require.Equal(t, count > maxUnanswered, strings.Contains(answer, "busy: "))
+		})
+	}
+}
+
+// A gap begins the answer while a message is half read.
+func TestNoMessageIsTakenFromAProxyInGoAfterTheAnswer(t *testing.T) {
+	withPipes(t, func(t *testing.T, p *pipes) {
+		t.Helper()
+		head := p.proxiedHead("Host: go\r\n" + forwardedFor + gzipped)
+		conn := p.stall(head + emptyMessages(2, 1) + "4\r\n\x92\x01\xc4\x01\r\n")
+		<-time.After(20 * time.Second)
+		_, err := io.WriteString(conn, chunk(1))
+		require.NoError(t, err)
+		<-time.After(time.Second)
+		require.NotContains(t, <-p.send(0, get("/v1/deliveries?follow=false")).answer, "payload")
+	})
+}
+
+func TestPayloadsPassTheProxyOfGoUnchanged(t *testing.T) {
+	for _, forward := range []func(*httputil.ProxyRequest){
+		(*httputil.ProxyRequest).SetXForwarded, func(*httputil.ProxyRequest) {},
+	} {
+		server := httptest.NewServer(New(openNode(t)))
+		t.Cleanup(server.Close)
+		proxy := httptest.NewServer(&httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {
+			r.SetURL(&url.URL{Scheme: "http", Host: server.Listener.Addr().String()})
+			forward(r)
+		}})
+		t.Cleanup(proxy.Close)
+		c, err := client.New(proxy.URL)
+		require.NoError(t, err)
+		name, err := c.NewClient(t.Context())
+		require.NoError(t, err)
+		s, err := c.Stream(t.Context(), name)
+		require.NoError(t, err)
+		t.Cleanup(s.Close)
+		for i := range uint64(200) {
+			require.NoError(t, s.Send(i+1, bytes.Repeat([]byte{byte(i + 1)}, 10_000)))
+		}
+		for err = s.CloseSend(); err == nil; {
+			_, err = s.Receive()
+		}
+		require.Equal(t, io.EOF, err)
+		for d, err := range c.Deliveries(t.Context(), tob.Position{}, false) {
+			require.NoError(t, err)
+			require.Equal(t, 10_000, bytes.Count(d.Payload, []byte{byte(d.Sequence)}))
+		}
+	}
+}
