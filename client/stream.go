@@ -54,7 +54,8 @@ func (c *Client) Stream(ctx context.Context, name tob.Client) (*Stream, error) {
 		return nil, &AddressError{c.base, err.Error()}
 	}
 	context.AfterFunc(ctx, func() { _ = pw.CloseWithError(context.Cause(ctx)) }) // It always succeeds.
-	request.Close = true                                                         // Otherwise a proxy on net/http drops parts of the body, to reuse the connection.
+	// A proxy on net/http drops parts of the body if it may reuse the connection.
+	request.Close = true
 	request.Header.Set(headerClient, name.String())
 	request.Header.Set("Content-Type", typeMsgpack)
 	s := &Stream{

@@ -19,10 +19,13 @@ func TestOnlyAPausedReaderLosesBuffersThatAnotherLacks(t *testing.T) {
 			withPipes(t, func(t *testing.T, p *pipes) {
 				t.Helper()
 				const all = "/v1/deliveries?follow=false"
-				sent := p.send(0, broadcastHead(longPayload)+xs(longPayload))
-				require.Contains(t, <-sent.answer, "instance")
+				for range 4 {
+					sent := p.send(0, broadcastHead(longPayload)+xs(longPayload))
+					require.Contains(t, <-sent.answer, "instance")
+				}
 				conn, rest := p.stall(get(all)), p.handler.readers.Share(0)
 				defer rest.Release()
+				require.NoError(t, conn.SetDeadline(time.Now().Add(3*time.Minute)))
 				<-time.After(time.Second)
 				if c.lacking {
 					require.True(t, rest.TryGrow(p.handler.readers.Free()))
