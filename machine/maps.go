@@ -67,11 +67,13 @@ func MapImage[M ~map[K]V, K cmp.Ordered, V any](m M) Image {
 		warn(w, c.warnings)
 		buffered, o := bufio.NewWriter(w), newOrderly()
 		e := newEncoder(buffered)
+		var current V // Its address gives the library the methods of the pointer.
+		at := reflect.ValueOf(&current).Elem()
 		err := writeMap(e, fixed, func(value V) error {
-			if !deep {
-				return e.Encode(value)
+			if current = value; !deep {
+				return e.EncodeValue(at)
 			}
-			err := o.value(reflect.ValueOf(new(value)).Elem())
+			err := o.value(at)
 			_, unwritten := o.WriteTo(buffered)
 			return cmp.Or(err, unwritten)
 		})

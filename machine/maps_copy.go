@@ -202,7 +202,7 @@ func (c *copier) ofStruct(at site) detach {
 }
 
 // restored encodes a value, and decodes it again.
-func (c *copier) restored(at site, v reflect.Value) (back reflect.Value, encoding string) {
+func (c *copier) restored(at site, v reflect.Value) (back reflect.Value) {
 	const remedy = "use a concrete type with exported fields, or with MarshalBinary and UnmarshalBinary"
 	defer func() {
 		if why := recover(); why != nil {
@@ -218,7 +218,7 @@ func (c *copier) restored(at site, v reflect.Value) (back reflect.Value, encodin
 	if err != nil {
 		c.fail(at, fmt.Sprintf("it would not come back (%v)", err), remedy)
 	}
-	return back, b.String()
+	return back
 }
 
 // byEncoding copies a value whose methods, or functions registered with the library, know its inside.
@@ -229,12 +229,21 @@ func (c *copier) byEncoding(at site) detach {
 		written, omitted := stateFields(at.Type)
 		beside = slices.DeleteFunc(append(written, omitted...), embedded)
 	}
+	var hidden []reflect.StructField
+	if !encodesItself(at.Type) {
+		_, hidden = stateFields(at.Type)
+	}
+	hides := func(v reflect.Value) bool {
+		return slices.ContainsFunc(hidden, func(f reflect.StructField) bool {
+			return !f.IsExported() && !v.FieldByIndex(f.Index).IsZero()
+		})
+	}
 	return func(v reflect.Value) {
 		if v.IsZero() {
 			return
 		}
-		back, encoding := c.restored(at, v)
-		if encoding == "\x80" && !encodesItself(at.Type) {
+		back := c.restored(at, v)
+		if hides(v) && !hides(back) {
 			c.fail(at, "it would come back empty",
 				"export its fields, or add MarshalBinary and UnmarshalBinary")
 		}
@@ -258,7 +267,9 @@ func (c *copier) ofInterface(at site) detach {
 			return
 		}
 		t := v.Elem().Type()
-		if d := c.plan(site{t, at.name}); d != nil && at.Type != reflect.TypeFor[error]() {
+		if at.Type == reflect.TypeFor[error]() {
+			v.Set(c.restored(at, v)) // The library writes only its text.
+		} else if d := c.plan(site{t, at.name}); d != nil {
 			v.Set(c.copied(d, v.Elem()))
 		}
 		if c.err != nil || tried[t] {
@@ -267,7 +278,7 @@ func (c *copier) ofInterface(at site) detach {
 		tried[t] = t.Kind() <= reflect.Float64 || t.Kind() == reflect.String ||
 			t == reflect.TypeFor[[]any]() || t == reflect.TypeFor[map[string]any]()
 		integer := v.Elem().CanInt() || v.Elem().CanUint() // Its size follows its value.
-		switch back, _ := c.restored(at, v); {
+		switch back := c.restored(at, v); {
 		case c.err != nil, !back.IsNil() && back.Elem().Type() == t && !integer:
 		case at.NumMethod() == 0 && !back.IsNil() && hasStruct(t):
 			c.fail(site{t, at.name}, "an interface forgets the type of a struct", "use a concrete type")

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"math/big"
 	"net/netip"
 	"strings"
@@ -17,6 +18,7 @@ import (
 	"github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"github.com/vmihailenco/msgpack/v5"
 
 	"paxon/machine"
 	"paxon/node/nodetest"
@@ -121,4 +123,54 @@ func TestAReplicaWarnsOnceOfEachField(t *testing.T) {
 		}
 		assert.Equal(c.t, []string{"Mutex", "cache", "Any"}, fields)
 	})
+}
+
+// level has its methods on the pointer.
+type level struct{ n byte }
+
+func (l *level) MarshalBinary() ([]byte, error) { return []byte{l.n}, nil }
+func (l *level) UnmarshalBinary(b []byte) error { l.n = b[0]; return nil }
+
+func TestMethodsOfThePointerEncodeAValue(t *testing.T) {
+	comesBack(t, level{1})
+	comesBack(t, struct{ Levels [2]level }{[2]level{{1}}})
+	comesBack(t, map[level]level{{1}: {2}})
+}
+
+func TestAnExportedLockHidesNoLoss(t *testing.T) {
+	type guarded struct {
+		Mu      *sync.Mutex
+		balance int
+	}
+	require.ErrorContains(t, imageOf(guarded{&sync.Mutex{}, 1})(io.Discard), "come back empty")
+	comesBack(t, guarded{Mu: &sync.Mutex{}})
+}
+
+func TestAnImageKeepsTheTextOfAnError(t *testing.T) {
+	failure := &fs.PathError{Op: "open", Path: "a", Err: io.EOF}
+	image := imageOf(struct{ Err error }{failure})
+	failure.Path = "b"
+	require.EqualError(t, valueOf[struct{ Err error }](t, image).Err, "open a: EOF")
+}
+
+func endsWithItsEncoding[V any](t *testing.T, values ...V) {
+	t.Helper()
+	for _, v := range values {
+		var image, plain strings.Builder
+		e := msgpack.NewEncoder(&plain)
+		e.UseCompactInts(true)
+		require.NoError(t, errors.Join(e.EncodeMulti(0, 1, 1, "k", v), imageOf(v)(&image)))
+		assert.Equal(t, plain.String(), image.String())
+	}
+}
+
+// Replicas of two releases compare the bytes of their images.
+func TestAPlainValueHasTheBytesOfTheLibrary(t *testing.T) {
+	endsWithItsEncoding(t, time.Time{}, time.Unix(5, 0), time.Unix(5, 1))
+	endsWithItsEncoding(t, nil, []byte{}, []byte{1})
+	endsWithItsEncoding(t, -1, 200, 1<<30)
+	endsWithItsEncoding(t, 0, time.Hour)
+	endsWithItsEncoding[uint64](t, 0, 1<<63)
+	endsWithItsEncoding(t, 1, 1.5)
+	endsWithItsEncoding(t, [2]byte{1})
 }

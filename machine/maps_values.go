@@ -89,7 +89,10 @@ func (o *orderly) take(from int) string {
 func (o *orderly) entries(m reflect.Value) error {
 	err := o.e.EncodeMapLen(m.Len())
 	from, entries := o.Len(), make([]string, 0, m.Len())
-	for key, value := range m.Seq2() {
+	key, value := reflect.New(m.Type().Key()).Elem(), reflect.New(m.Type().Elem()).Elem()
+	for entry := m.MapRange(); entry.Next(); {
+		key.SetIterKey(entry)
+		value.SetIterValue(entry)
 		err = cmp.Or(err, o.value(key), o.value(value))
 		entries = append(entries, o.take(from))
 	}
