@@ -321,3 +321,65 @@ func TestAFeedIsFollowedByEachLaterValueOnce(t *testing.T) {
 	p.decide(p.consensus.proposals[0])
 	require.Contains(t, p.out(), "p3 DECISION(L2,1.p1.1)", "its WRITE was repeated")
 }
+
+func TestAFollowerBeginsItsFeedWithOneUpdate(t *testing.T) {
+	for leader, updates := range map[process.ID]int{0: 9, 1: 9, 2: 1} {
+		p := newPiped(t, 9)
+		p.lead(leader)
+		p.Receive(3, tob.Pull{Next: 1})
+		require.Len(t, p.out(), updates, "under %v", leader)
+		p.Receive(3, tob.Pull{Next: 2})
+		require.Len(t, p.out(), min(9-updates, 2), "an UPDATE that has helped makes room for two")
+	}
+}
+
+// The heartbeat behind a long packet may show that its sender leads.
+func TestAStartWaitsForTheHeartbeatBehindALongPacket(t *testing.T) {
+	for sender, pulls := range map[process.ID][]string{2: nil, 3: {"p3 PULL(L1)"}} {
+		p := newPiped(t, 0)
+		p.lead(3)
+		p.heard(3, 1)
+		p.Arriving(sender)
+		require.Equal(t, pulls, p.beats(1, 3, 9), "bytes of %v", sender)
+	}
+}
+
+func TestAChangeOfLeaderHurriesOnlyAnInformedProcess(t *testing.T) {
+	change := func(p *piped) []string {
+		p.Failover = true
+		p.lead(3)
+		p.HeardEarly(3, omega.Progress{Next: 9})
+		return p.out()
+	}
+	require.Equal(t, []string{"p3 PULL(L1)"}, change(following(t)))
+	require.Empty(t, change(newPiped(t, 0)), "p2 was not heard yet")
+	p := following(t)
+	p.Arriving(3)
+	require.Empty(t, change(p), "a heartbeat waits behind a long packet")
+}
+
+func TestOnlyANewLeaderPullsAtOnceBesideAFeed(t *testing.T) {
+	for leader, pulls := range map[process.ID][]string{1: {"p3 PULL(L1)"}, 2: nil} {
+		p := following(t)
+		p.lead(3)
+		require.Equal(t, []string{"p3 PULL(L1)"}, p.beats(2, 3, 9))
+		p.Failover = true
+		p.lead(leader)
+		require.Equal(t, pulls, p.out(), "under %v", leader)
+	}
+}
+
+func TestAProcessWaitsForEachFollowerThatPassesAWriteOn(t *testing.T) {
+	for upstreamNext, beats := range map[uint64]int{1: 3 * 8, 9: 8} {
+		p := newPiped(t, 0)
+		p.rebuild(func(p *tob.Parts) {
+			p.Configurations = tob.Founding(1, tob.Homeless([]process.ID{1, 2, 3, 4, 5}), p.Limits)
+			p.Upstream = func(process.ID) process.ID { return 3 }
+		})
+		p.lead(2)
+		p.beats(2, 3, 1)
+		p.heard(3, upstreamNext)
+		require.Empty(t, p.beats(beats-1, 2, 9))
+		require.Equal(t, []string{"p2 PULL(L1)"}, p.beats(1, 2, 9))
+	}
+}
