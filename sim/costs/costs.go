@@ -65,12 +65,20 @@ const (
 // Count runs a composition in a stable period, and counts. The error says what made that
 // impossible: no leader, a property that is violated, or messages that do not all cost the same.
 func Count(c Config) (Costs, error) {
-	var count counter
+	steps, forces := counter{}, counter{prompt: prompt{shift: step - force}}
+	if err := cmp.Or(observe(c, &steps), observe(c, &forces)); err != nil {
+		return Costs{}, err
+	}
+	return steps.costs(&forces)
+}
+
+// observe makes one run.
+func observe(c Config, count *counter) error {
 	count.reset()
-	w := sim.NewWorld(c.Processes, &count)
+	w := sim.NewWorld(c.Processes, count)
 	w.Trace = sim.TraceTo(count.event)
 	m := sim.NewMonitor(w)
-	w.Build = m.Build(traceStable(share(c.Variant, w), w), options(c))
+	w.Build = m.Build(traceStable(share(c.Variant, w, count.prompt), w), options(c))
 	for _, p := range w.All() {
 		w.Start(p)
 	}
@@ -84,12 +92,12 @@ func Count(c Config) (Costs, error) {
 	r.load(inFlight, counted)
 	until(w, w.Now()+quietTime)
 	if r.refused != nil {
-		return Costs{}, r.refused
+		return r.refused
 	}
 	if m.Demand(); m.Violation() != nil {
-		return Costs{}, m.Violation()
+		return m.Violation()
 	}
-	return count.costs()
+	return count.match()
 }
 
 // broadcaster is the elected leader, or else the last client that does not lead.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -39,7 +40,9 @@ type life struct {
 	instance
 }
 
-func (c *counter) reset() { *c = counter{instances: map[register.Instance]*instance{}} }
+func (c *counter) reset() {
+	*c = counter{prompt: c.prompt, instances: map[register.Instance]*instance{}}
+}
 
 // Message counts a packet between two processes, unless it is sent because of time.
 func (c *counter) Message(from, to process.ID, p retransmit.Packet) []time.Duration {
@@ -98,6 +101,12 @@ func (c *counter) progress(e sim.TraceEvent) {
 
 // match gives each message the instance that has delivered it.
 func (c *counter) match() error {
+	if c.unstable != nil {
+		return c.unstable
+	}
+	if len(c.lives) != counted {
+		return fmt.Errorf("%d messages were broadcast: expected %d", len(c.lives), counted)
+	}
 	var full []instance
 	for _, l := range slices.Sorted(maps.Keys(c.instances)) {
 		if c.instances[l].delivers {
@@ -114,17 +123,9 @@ func (c *counter) match() error {
 	return nil
 }
 
-// costs are the averages, and the paths, which must be the same for all.
-func (c *counter) costs() (Costs, error) {
-	if c.unstable != nil {
-		return Costs{}, c.unstable
-	}
-	if len(c.lives) != counted {
-		return Costs{}, fmt.Errorf("%d messages were broadcast: expected %d", len(c.lives), counted)
-	}
-	if err := c.match(); err != nil {
-		return Costs{}, err
-	}
+// costs are the averages, and the paths, which must be the same for all. The forced logs of a path are from
+// the quickest message of a run with slow disks, because others may wait for an earlier message's.
+func (c *counter) costs(slow *counter) (Costs, error) {
 	costs := c.lives[0].costs()
 	for i, l := range c.lives {
 		if other := l.costs(); other != costs {
@@ -132,10 +133,21 @@ func (c *counter) costs() (Costs, error) {
 				i+1, other, costs)
 		}
 	}
+	for i, p := range costs.paths() {
+		least := math.MaxInt
+		for _, l := range slow.lives {
+			least = min(least, new(l.costs()).paths()[i].Steps) // The units are swapped.
+		}
+		if *p != (Path{}) {
+			p.Forced = max(p.Forced, least)
+		}
+	}
 	costs.Messages = float64(c.messages) / counted
 	costs.Forced = float64(c.forced) / counted
 	return costs, nil
 }
+
+func (c *Costs) paths() []*Path { return []*Path{&c.Decision, &c.Delivery, &c.Elsewhere, &c.Stable} }
 
 func (l life) costs() Costs {
 	c := Costs{

@@ -14,11 +14,11 @@ import (
 const sharedDisks = 3
 
 // share gives a world its disks, and makes of a variant one that tells them what it asks.
-func share(v seasons.Variant, w *sim.World) seasons.Variant {
+func share(v seasons.Variant, w *sim.World, driver prompt) seasons.Variant {
 	if !v.Disks {
 		return v
 	}
-	var p pacer
+	p := pacer{force: driver.Disk(0)}
 	w.Disks = sim.NewDisks(w, sharedDisks, p.latency)
 	registers := v.Registers
 	v.Registers = func(
@@ -31,13 +31,16 @@ func share(v seasons.Variant, w *sim.World) seasons.Variant {
 }
 
 // pacer has reads of a shared disk take less than writes, which are forced.
-type pacer struct{ reading bool }
+type pacer struct {
+	force   time.Duration
+	reading bool
+}
 
 func (p *pacer) latency(int) time.Duration {
 	if p.reading {
 		return read
 	}
-	return force
+	return p.force
 }
 
 type pacedDisks struct {

@@ -27,7 +27,7 @@ func Loads(v seasons.Variant, processes int) ([]Load, error) {
 	w := sim.NewWorld(processes, loads)
 	m, o := sim.NewMonitor(w), options(Config{Variant: v, Processes: processes, Window: 1})
 	o.Limits.CheckpointBatches, o.Limits.Clients = counted/4, counted
-	w.Build = m.Build(share(v, w), o)
+	w.Build = m.Build(share(v, w, prompt{}), o)
 	for _, p := range w.All() {
 		w.Start(p)
 	}

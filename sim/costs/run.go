@@ -12,13 +12,15 @@ import (
 )
 
 // prompt is the driver of a stable period.
-type prompt struct{}
-
-func (prompt) Message(process.ID, process.ID, retransmit.Packet) []time.Duration {
-	return []time.Duration{step}
+type prompt struct {
+	shift time.Duration // A forced log takes so much longer, and a step so much less.
 }
-func (prompt) Disk(process.ID) time.Duration { return force }
-func (prompt) Survives(process.ID, int) int  { return 0 }
+
+func (p prompt) Message(process.ID, process.ID, retransmit.Packet) []time.Duration {
+	return []time.Duration{step - p.shift}
+}
+func (p prompt) Disk(process.ID) time.Duration { return force + p.shift }
+func (prompt) Survives(process.ID, int) int    { return 0 }
 
 // options are those of real processes, with one message in a batch.
 func options(c Config) seasons.Options {
