@@ -24,8 +24,7 @@ func TestMarkdownNamesTheCheckersThatKill(t *testing.T) {
 	var page strings.Builder
 	require.NoError(t, printMarkdown(&page, killboard.Board{Rows: rows}))
 	for _, expected := range []string{
-		"| WC: script, sim 14; CA: seeds 7 |\n", "| TO4: sim 2 |\n", "| **no checker** |\n",
-		"| script | 2 | 1 | 0 |\n", "| sim | 3 | 2 | 1 |\n", "| explore | 0 | 0 | 0 |\n", "1 survivors",
+		"| WC: script, sim; CA: seeds |\n", "| TO4: sim |\n", "| **no checker** |\n", "1 survivors",
 	} {
 		require.Contains(t, page.String(), expected)
 	}

@@ -28,7 +28,7 @@ func printTable(w io.Writer, b killboard.Board) error {
 		}
 		t.Add(line...)
 	}
-	_, err := fmt.Fprintf(w, "%s\n%s", t.String(), summary(b, ""))
+	_, err := fmt.Fprintf(w, "%s\n%s", t.String(), summary(b))
 	return err
 }
 
@@ -52,14 +52,19 @@ func short(property string) string {
 	return strings.TrimSuffix(first, ":")
 }
 
-// summary tells what the board comes to, each line after a mark.
-func summary(b killboard.Board, mark string) string {
-	var s strings.Builder
+// total counts the broken parts and the survivors.
+func total(b killboard.Board) string {
 	survivors := "no survivors"
 	if n := len(b.Survivors()); n > 0 {
 		survivors = fmt.Sprintf("%d survivors", n)
 	}
-	fmt.Fprintf(&s, "%s%d broken parts, %s.\n", mark, len(b.Rows), survivors)
+	return fmt.Sprintf("%d broken parts, %s.\n", len(b.Rows), survivors)
+}
+
+// summary is the total, and the most tries that each checker has needed.
+func summary(b killboard.Board) string {
+	var s strings.Builder
+	s.WriteString(total(b))
 	for _, checker := range []string{
 		conformance.Exhaustive, conformance.Seeds, killboard.Sim, killboard.Explore,
 	} {
@@ -67,7 +72,7 @@ func summary(b killboard.Board, mark string) string {
 		if !found {
 			continue
 		}
-		fmt.Fprintf(&s, "%s%s: at most %d to kill (%s)", mark, checker, worst.Of(checker).After, worst.ID())
+		fmt.Fprintf(&s, "%s: at most %d to kill (%s)", checker, worst.Of(checker).After, worst.ID())
 		if alone, found := b.Worst(checker, true); found {
 			fmt.Fprintf(&s, "; %d where nothing else does (%s)", alone.Of(checker).After, alone.ID())
 		}
