@@ -4,7 +4,7 @@
 //	Implements   Count
 //	Uses         sim: a world without faults. A message takes a millisecond, an fsync a microsecond, and
 //	             a read of a shared disk a nanosecond. So a duration says how many of each came one after
-//	             the other. A second run swaps the first two units, or a parallel message would hide an fsync.
+//	             the other. A second run swaps the first two units, because a message can hide an fsync.
 //
 // Count counts the sends and puts of a run. It leaves out heartbeats, and packets that only acknowledge
 // other packets: their number depends on time, not on decisions. A season marks such a message of its own
