@@ -2,6 +2,7 @@ package machine
 
 import (
 	"context"
+	"sync/atomic"
 
 	"paxon/machine/state"
 )
@@ -40,23 +41,26 @@ func (h *host) hasLiars() bool { return h.config.Node.Composition.Liars != nil }
 
 func (h *host) do(ctx context.Context, e entry) (Result, error) {
 	var answer struct {
-		result Result
-		err    error
+		result  Result
+		err     error
+		settled atomic.Bool // The answer has come, or the caller has left.
 	}
 	done := make(chan struct{})
 	e.patient = true
 	err := h.outbox.submit(ctx, e, func(r Result, err error) {
-		answer.result, answer.err = r, err
-		close(done)
+		if !answer.settled.Swap(true) {
+			answer.result, answer.err = r, err
+			h.outbox.gate.Answered(1)
+			close(done)
+		}
 	})
 	if err != nil {
 		return Result{}, err
 	}
-	err = h.await(ctx, done)
-	select {
-	case <-done:
-		return answer.result, answer.err
-	default:
+	if err := h.await(ctx, done); err != nil && !answer.settled.Swap(true) {
 		return Result{}, unknown(err)
 	}
+	<-done
+	h.outbox.gate.Awake()
+	return answer.result, answer.err
 }

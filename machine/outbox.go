@@ -22,6 +22,7 @@ type outbox struct {
 	flush func() // The method broadcast, which is made a value once.
 	// Half of the broadcast's limits, so that it always has room.
 	maxCommands, maxBytes int
+	gate                  wait.Gate // Of the callers of Do.
 
 	mu              sync.Mutex
 	parcels         []*parcel // In flight, in ascending order.
@@ -55,13 +56,20 @@ const (
 func (o *outbox) init(h *host) {
 	l := h.config.Node.Options.Limits
 	o.host, o.flush, o.maxCommands, o.maxBytes = h, o.broadcast, (l.Pending+1)/2, (l.PendingBytes+1)/2
+	o.gate.Opened = func() {
+		o.mu.Lock()
+		defer o.mu.Unlock()
+		if o.sent < o.numbered {
+			h.node.Post(o.flush)
+		}
+	}
 }
 
 // entry is an entry of a parcel. With a session that has a key, its grant goes before its command.
 type entry struct {
 	state.Entry
 	grant []byte
-	// patient says that the entry waits for a leader before it joins a parcel.
+	// patient says that the caller blocks. The entry waits for a leader before it joins a parcel.
 	patient bool
 }
 
@@ -100,7 +108,7 @@ func (o *outbox) submit(ctx context.Context, e entry, done func(Result, error)) 
 	p.bytes += size
 	o.bytes += size
 	o.commands++
-	if n := len(p.dones); n > 1 && n&(n-1) == 0 {
+	if n := len(p.dones); !e.patient && n > 1 && n&(n-1) == 0 {
 		// The loop lets callers go first for as long as requests come. One for each doubling costs little.
 		o.host.node.Post(func() {})
 	}
@@ -118,7 +126,9 @@ func (o *outbox) awaitRoom(ctx context.Context) error {
 // open returns a parcel that is not sent yet, and is new or has at most so many bytes.
 func (o *outbox) open(most int) *parcel {
 	if o.sent == o.numbered {
-		o.host.node.Post(o.flush)
+		if o.gate.Open() {
+			o.host.node.Post(o.flush)
+		}
 	} else if p := o.parcels[len(o.parcels)-1]; len(p.payload) <= most {
 		return p
 	}
@@ -145,10 +155,10 @@ func (p *parcel) sealed(now time.Duration) []byte {
 }
 
 // broadcast hands the new parcels to the broadcast, which copies them. They stay while the replica waits for
-// the clocks of the members. It runs on the event loop.
+// the clocks of the members, or for answered callers. It runs on the event loop.
 func (o *outbox) broadcast() {
 	clocks := o.host.part.Clocks()
-	if clocks.Checked == 0 && clocks.Own > 0 {
+	if clocks.Checked == 0 && clocks.Own > 0 || !o.gate.Open() {
 		return
 	}
 	o.mu.Lock()
