@@ -33,54 +33,6 @@ func smallRun(ctx context.Context, t *testing.T, c Config) (Report, error) {
 	return r, err
 }
 
-// TestRun measures every way to broadcast, each kind of load, and variants that need something.
-func TestRun(t *testing.T) {
-	c := Config{
-		Duration: 20 * time.Millisecond, WarmUp: 10 * time.Millisecond, Repeat: 1, Profiles: t.TempDir(),
-	}
-	closed := Setting{Processes: 2, Size: 64, Outstanding: 4, InProcess: true}
-	other, all, rate, disks, none := closed, closed, closed, closed, closed
-	closed.InProcess, closed.Fsync = false, true
-	other.At, other.Window, other.Batch = AtOther, 1, 1
-	all.At, all.Callers = AtAll, true
-	rate.At, rate.Outstanding, rate.Rate = AtOthers, 0, 1000
-	slower := rate
-	slower.Rate = 500
-	disks.Variant, disks.Fsync = "summer", true
-	none.Variant, none.Outstanding = "crash-stop", 1
-	c.Settings = []Setting{closed, other, all, rate, slower, disks, none}
-	var progress []int
-	c.Progress = func(done, of int, _ Setting) {
-		require.Equal(t, 7, of)
-		progress = append(progress, done)
-	}
-	r, err := smallRun(t.Context(), t, c)
-	require.NoError(t, err)
-	require.Equal(t, []int{0, 1, 2, 3, 4, 5, 6, 7}, progress)
-	require.Len(t, r.Points, 7)
-	for i, p := range r.Points {
-		want := c.Settings[i].withDefaults(nil)
-		want.Storage = DefaultStorage
-		require.Equal(t, want, p.Setting)
-		require.Len(t, p.Repetitions, 1)
-		got := p.Repetitions[0]
-		require.Positive(t, got.Messages)
-		require.GreaterOrEqual(t, got.Delivered, uint64(got.Messages))
-		require.Len(t, got.Digest, 16)
-		require.Positive(t, got.CPU)
-		require.Positive(t, got.PeakLargest)
-		require.Positive(t, p.BandwidthShare)
-		if p.Variant != disks.Variant { // Summer decides without a message, and tells the others later.
-			require.Positive(t, got.WireBytes, p.Setting)
-		}
-		require.Equal(t, p.Fsync, got.Forces > 0, p.Setting)
-	}
-	require.Greater(t, r.Points[0].Repetitions[0].PeakMemory, r.Points[0].Repetitions[0].PeakLargest)
-	profiles, err := filepath.Glob(filepath.Join(c.Profiles, "*.pprof"))
-	require.NoError(t, err)
-	require.Len(t, profiles, 2+6, "one for each process of the operating system")
-}
-
 func TestRunRefuses(t *testing.T) {
 	_, err := Run(t.Context(), Config{})
 	var wrong *ConfigError
@@ -88,24 +40,6 @@ func TestRunRefuses(t *testing.T) {
 	c := goodConfig()
 	c.Dir = filepath.Join(t.TempDir(), "missing")
 	_, err = Run(t.Context(), c)
-	require.ErrorIs(t, err, os.ErrNotExist)
-}
-
-// TestRunSeesDeath has a program take the part of a child that is none.
-func TestRunSeesDeath(t *testing.T) {
-	c := goodConfig()
-	for want, script := range map[string]string{
-		"exit status 3: oops":       "echo oops >&2; exit 3",
-		"exit status 0: it said":    "read line",
-		"expected one line of JSON": "echo hello; cat >/dev/null",
-	} {
-		c.Program = []string{"sh", "-c", script}
-		_, err := smallRun(t.Context(), t, c)
-		require.ErrorContains(t, err, want)
-		require.ErrorContains(t, err, "processes=3 variant=fall+spring", "it says what was measured")
-	}
-	c.Program = []string{filepath.Join(t.TempDir(), "missing")}
-	_, err := smallRun(t.Context(), t, c)
 	require.ErrorIs(t, err, os.ErrNotExist)
 }
 

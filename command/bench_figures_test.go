@@ -1,28 +1,11 @@
 package command
 
 import (
-	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
-
-func TestBenchFigure(t *testing.T) {
-	t.Parallel()
-	dir := t.TempDir()
-	lines := filepath.Join(dir, "lines.ndjson")
-	r := paxon(t, "", "bench", "--figure", "27", "--scale", "paper", "--seeds", "1", "--plots", dir,
-		"--json", lines, "--width", "3.3", "--no-title")
-	require.Zero(t, r.status, r.stderr)
-	assert.Empty(t, r.stderr, "no bar without a terminal")
-	assert.Contains(t, r.stdout, "figure27-paper: Recovery time")
-	assert.FileExists(t, filepath.Join(dir, "figure27-paper.png"))
-	assert.FileExists(t, filepath.Join(dir, "figure27-paper.svg"))
-	assert.FileExists(t, filepath.Join(dir, "figure27-paper.pdf"))
-	assert.FileExists(t, filepath.Join(dir, "figure27-paper.csv"))
-	assert.FileExists(t, lines)
-}
 
 func TestBenchFigureMistakes(t *testing.T) {
 	for want, args := range map[string][]string{

@@ -42,3 +42,16 @@ func TestClusterDir(t *testing.T) {
 	assert.Equal(t, 1, r.status)
 	assert.Contains(t, r.stderr, "belongs to 3 processes of fall+spring")
 }
+
+// TestLines broadcasts lines that are empty, long and binary.
+func TestLines(t *testing.T) {
+	t.Parallel()
+	want := []string{"", "\x00\xff\r", strings.Repeat("long", 2<<20), "", "end"}
+	_, sequences := clusterRun(t, strings.Join(want, "\n"))
+	for _, got := range sequences {
+		require.ElementsMatch(t, want, got)
+	}
+	r := paxon(t, want[2]+"x", "cluster")
+	assert.Equal(t, 1, r.status)
+	assert.Contains(t, r.stderr, "-:1: a line of more than 8388608 bytes")
+}

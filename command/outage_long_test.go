@@ -3,6 +3,8 @@
 package command
 
 import (
+	"os"
+	"os/exec"
 	"syscall"
 	"testing"
 
@@ -34,4 +36,15 @@ func TestSendDuringOutages(t *testing.T) {
 	}
 	r = paxon(t, "", "tail", "--no-follow", "--to", m.urls[2])
 	assert.Equal(t, "frozen\nalone\n", r.stdout)
+}
+
+// The tests send signals with effect, even if they were started by nohup or in the background of a script.
+func TestSignalsThatAreIgnoredAtTheStart(t *testing.T) {
+	t.Parallel()
+	tests, err := os.Executable()
+	require.NoError(t, err)
+	out, err := exec.CommandContext(t.Context(), "sh", "-c", `trap '' HUP INT QUIT; exec "$@"`, "sh", tests,
+		"-test.v", "-test.run=^TestInterruptedSend$", "-test.timeout="+patience.String()).CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	require.Contains(t, string(out), "--- PASS: TestInterruptedSend")
 }

@@ -87,17 +87,6 @@ func TestInterruptedSend(t *testing.T) {
 	assert.Equal(t, "2", resumed(t, stderr)[3])
 }
 
-// The tests send signals with effect, even if they were started by nohup or in the background of a script.
-func TestSignalsThatAreIgnoredAtTheStart(t *testing.T) {
-	t.Parallel()
-	tests, err := os.Executable()
-	require.NoError(t, err)
-	out, err := exec.CommandContext(t.Context(), "sh", "-c", `trap '' HUP INT QUIT; exec "$@"`, "sh", tests,
-		"-test.v", "-test.run=^TestInterruptedSend$", "-test.timeout="+patience.String()).CombinedOutput()
-	require.NoError(t, err, "%s", out)
-	require.Contains(t, string(out), "--- PASS: TestInterruptedSend")
-}
-
 // TestTailGoesOn follows a process that stops in good order, and another one from there on.
 func TestTailGoesOn(t *testing.T) {
 	cluster := clienttest.New()

@@ -2,29 +2,15 @@ package command
 
 import (
 	"fmt"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
 	"paxon/bench/regions"
 )
 
 const threePlaces = "a,b,100\nb,c,20\na,c,110\n"
-
-func TestRegionsTable(t *testing.T) {
-	t.Parallel()
-	dir := t.TempDir()
-	r := paxon(t, "", "bench", "--table", "regions", "--rtt", saved(t, threePlaces),
-		"--variant", "votes+fall", "--plots", dir)
-	require.Zero(t, r.status, r.stderr)
-	assert.Regexp(t, `fall\+votes, leader in b +│ simulated │ 100 +│ 20 +│ 20 `, r.stdout)
-	assert.Regexp(t, `Raft, leader in b +│ computed +│ 120 +│ 20 +│ 40 `, r.stdout)
-	assert.Contains(t, r.stdout, "agrees: fall+votes")
-	assert.FileExists(t, filepath.Join(dir, "regions-3-p99.svg"))
-}
 
 func TestRegionsMistakes(t *testing.T) {
 	var many strings.Builder

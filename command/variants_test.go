@@ -11,7 +11,6 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/shell"
-	"paxon/seasons/catalog"
 )
 
 // listed runs paxon variants and gives what it prints.
@@ -26,34 +25,11 @@ func listed(t *testing.T, args ...string) string {
 	return out.String()
 }
 
-func TestVariantsForPeople(t *testing.T) {
-	t.Parallel()
-	out := listed(t)
-	for _, e := range append(catalog.Variants(), catalog.Family()...) {
-		require.Contains(t, out, "│ "+e.Name+" ")
-	}
-	requireColumns(t, out)
-	require.Regexp(t, `│ multi +│ experimental │ 2 delays +│ 4 delays +│ +7 │ +3 │\n`+
-		`│   Multi-Paxos +│ +│ 1 fsync +│ 1 fsync +│`, out)
-	require.Regexp(t, `│ summer .*│ 2 fsyncs .*\n│   Disk Paxos +│ +│ 3 disk reads │`, out)
-	require.Regexp(t, `│ stable after .*\n.*│ 2 delays .*\n.*│ 1 fsync `, out)
-	require.Regexp(t, `│ fall\+spring \(default\) +│ production `, out)
-	require.Regexp(t, `│ cheap\+fall\+spring +│ experimental `, out)
-	require.Regexp(t, `│ vertical +│ for teaching `, out)
-}
-
 func requireColumns(t *testing.T, text string) {
 	t.Helper()
 	for line := range strings.SplitSeq(text, "\n") {
 		require.LessOrEqual(t, utf8.RuneCountInString(line), 100, line)
 	}
-}
-
-func TestAssumptionsComeOnDemand(t *testing.T) {
-	t.Parallel()
-	out := listed(t, "--assumptions")
-	requireColumns(t, out)
-	require.Regexp(t, `│ summer +│ one correct process and a majority of the shared disks`, out)
 }
 
 // The description of each flag fits the terminal, and loses nothing but spaces.

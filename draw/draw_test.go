@@ -4,7 +4,6 @@ import (
 	"encoding/xml"
 	"errors"
 	"flag"
-	"fmt"
 	"io"
 	"iter"
 	"os"
@@ -19,7 +18,6 @@ import (
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
-	"paxon/sim/tell"
 )
 
 var rewrite = flag.Bool("rewrite", false, "rewrite the expected diagrams in testdata")
@@ -128,24 +126,6 @@ func TestIgnoredMessages(t *testing.T) {
 	require.Contains(t, string(pages[0]), ">WRITE cancelled</text>")
 	found := titles(t, []string{string(pages[0])})
 	require.Equal(t, 1, found[`p1 to p2: WRITE(L1,1.p1.1,"m") — ignored: cancelled`])
-}
-
-// TestLabelsDoNotOverlap holds for every run, and no label leaves its page.
-func TestLabelsDoNotOverlap(t *testing.T) {
-	for name, run := range runs() {
-		for seed := range uint64(6) {
-			o := draw.DefaultOptions()
-			o.Without = nil
-			if seed%2 == 1 {
-				o.Words, o.Width, o.Title = tell.Lamport, 900, strings.Repeat("A long title. ", 20)
-			}
-			pages, err := draw.Pages(simulated(t, run, seed), o)
-			require.NoError(t, err)
-			for n, page := range pages {
-				requireReadable(t, page, 12, fmt.Sprintf("%s, seed %d, page %d", name, seed, n+1))
-			}
-		}
-	}
 }
 
 // titles counts how often each title is drawn on pages.

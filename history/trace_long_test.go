@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/seasons/catalog"
 	"paxon/sim"
 	"paxon/sim/flawed"
 )
@@ -36,4 +37,24 @@ func TestFlawedTraces(t *testing.T) {
 			require.Equal(t, Violation, result.Verdict, "%s, seed %d: %v", name, seed, r.Violation)
 		}
 	}
+}
+
+// TestFromTrace checks simulated runs of every composition from outside.
+func TestFromTrace(t *testing.T) {
+	var sum Counts
+	for _, variant := range catalog.Names() {
+		for seed := range uint64(4) {
+			history, err := FromTrace(bytes.NewReader(trace(t, variant, seed)))
+			require.NoError(t, err)
+			r, err := Check(history, time.Minute)
+			require.NoError(t, err)
+			require.Equal(t, OK, r.Verdict, "%s, seed %d: %s", variant, seed, r.Reason)
+			sum.Add(r.Counts)
+		}
+	}
+	require.Greater(t, sum.Messages, 500)
+	require.Greater(t, sum.Calls, sum.Messages, "some are handed over")
+	require.Greater(t, sum.Reads, 1000)
+	require.Positive(t, sum.Unknown)
+	require.Positive(t, sum.UnknownSeen)
 }

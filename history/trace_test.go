@@ -23,26 +23,6 @@ func trace(t testing.TB, variant string, seed uint64) []byte {
 	return out.Bytes()
 }
 
-// TestFromTrace checks simulated runs of every composition from outside.
-func TestFromTrace(t *testing.T) {
-	var sum Counts
-	for _, variant := range catalog.Names() {
-		for seed := range uint64(4) {
-			history, err := FromTrace(bytes.NewReader(trace(t, variant, seed)))
-			require.NoError(t, err)
-			r, err := Check(history, time.Minute)
-			require.NoError(t, err)
-			require.Equal(t, OK, r.Verdict, "%s, seed %d: %s", variant, seed, r.Reason)
-			sum.Add(r.Counts)
-		}
-	}
-	require.Greater(t, sum.Messages, 500)
-	require.Greater(t, sum.Calls, sum.Messages, "some are handed over")
-	require.Greater(t, sum.Reads, 1000)
-	require.Positive(t, sum.Unknown)
-	require.Positive(t, sum.UnknownSeen)
-}
-
 // TestTraceValues reads values that a trace shows whole, cut, and with signs in them.
 func TestTraceValues(t *testing.T) {
 	const cut = `"0123456789012345678901234567890123456789"…(44 bytes)`

@@ -47,3 +47,12 @@ func TestCheapClusterIsEditedAndDemotes(t *testing.T) {
 	_, err = c.Node(4).Cursor(tob.Position{}).Next()
 	require.ErrorAs(t, err, new(*node.NotLearnerError))
 }
+
+func TestCheapLeaderSendsHalfTheBytes(t *testing.T) {
+	usual, usualFsyncs := leaderWork(t, "fall+spring")
+	cheap, cheapFsyncs := leaderWork(t, "cheap+fall+spring")
+	t.Logf("the leader sends %d bytes with fall+spring, and %d with cheap; p2 fsyncs %d and %d times",
+		usual, cheap, usualFsyncs, cheapFsyncs)
+	require.InDelta(t, 0.5, float64(cheap)/float64(usual), 0.1)
+	require.Zero(t, cheapFsyncs)
+}

@@ -45,12 +45,3 @@ func leaderWork(t *testing.T, variant string) (sent, fsyncs uint64) {
 	work(70)
 	return work(100)
 }
-
-func TestCheapLeaderSendsHalfTheBytes(t *testing.T) {
-	usual, usualFsyncs := leaderWork(t, "fall+spring")
-	cheap, cheapFsyncs := leaderWork(t, "cheap+fall+spring")
-	t.Logf("the leader sends %d bytes with fall+spring, and %d with cheap; p2 fsyncs %d and %d times",
-		usual, cheap, usualFsyncs, cheapFsyncs)
-	require.InDelta(t, 0.5, float64(cheap)/float64(usual), 0.1)
-	require.Zero(t, cheapFsyncs)
-}

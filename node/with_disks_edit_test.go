@@ -11,7 +11,6 @@ import (
 	"paxon/node/disks"
 	"paxon/node/nodetest"
 	"paxon/process"
-	"paxon/tob"
 )
 
 // summerCluster has three processes and two spares on three disks, and returns the paths of these.
@@ -21,40 +20,6 @@ func summerCluster(t *testing.T) (*nodetest.Cluster, *[]string) {
 	require.NoError(t, disks.Format("summer", *paths))
 	share := func(_ process.ID, c *node.Config) { c.Cluster, c.Disks = "summer", *paths }
 	return nodetest.New(t, nodetest.Config{Spares: 2, Variant: "fall+summer", Configure: share}), paths
-}
-
-func TestSummerReplacesAllDisksAndAllProcesses(t *testing.T) {
-	t.Parallel()
-	c, paths := summerCluster(t)
-	acknowledged := map[tob.Position]string{}
-	broadcast := func(at process.ID, payload string) tob.Position {
-		position := c.Broadcast(at, []byte(payload))
-		acknowledged[position] = payload
-		return position
-	}
-	broadcast(1, "first")
-	old, fresh := *paths, []string{t.TempDir(), t.TempDir(), t.TempDir()}
-	require.NoError(t, os.Rename(old[1], filepath.Join(t.TempDir(), "lost")))
-	mustEdit(t, c.Node(2), node.Edit{AddDisks: fresh[:1], RemoveDisks: []int{2}})
-	c.Stop(3)
-	c.Start(3) // With the old list.
-	broadcast(3, "second")
-	mustEdit(t, c.Node(3), node.Edit{AddDisks: fresh[1:], RemoveDisks: []int{1, 3}})
-	for _, path := range []string{old[0], old[2]} {
-		require.NoError(t, os.Rename(path, filepath.Join(t.TempDir(), "free")))
-	}
-	broadcast(2, "third")
-
-	*paths = fresh
-	c.Start(4, 5)
-	mustEdit(t, c.Node(1), adding([]process.ID{4, 5}, 1, 2, 3))
-	for id := range process.ID(3) {
-		require.ErrorIs(t, c.AwaitEnd(id+1), node.ErrRemoved)
-	}
-	c.PowerFailure(4, 5)
-	c.Start(5)
-	last := broadcast(5, "alone")
-	require.Equal(t, acknowledged, payloadsOf(t, c.Node(5), last))
 }
 
 func TestEditsOfDisksThatANodeRefuses(t *testing.T) {

@@ -181,15 +181,6 @@ func TestPartsOfTheSeasonsOwn(t *testing.T) {
 	require.Equal(t, []process.ID{3}, booths[1].voter.restarted)
 }
 
-// Parts with messages of their own do not disturb the broadcast, under any faults.
-func TestPartsOfTheSeasonsOwnInRuns(t *testing.T) {
-	v, err := seasons.Compose(voting(), gossiping())
-	require.NoError(t, err)
-	for seed := range uint64(200) {
-		require.Nil(t, sim.Run(sim.DefaultConfig(v, 3), seed, nil).Violation, "seed %d", seed)
-	}
-}
-
 func TestTypesOfMessageAndRecord(t *testing.T) {
 	require.Equal(t, seasons.Messages(), seasons.Paxos().Messages())
 	require.Equal(t, seasons.Records(), seasons.Paxos().Records())

@@ -2,6 +2,10 @@
 
 package sim_test
 
-import "testing"
+import (
+	"testing"
+)
 
 func TestManyAimedSchedules(t *testing.T) { aimedSchedules(t, 20) }
+
+func TestAimedScheduleIsTheRun(t *testing.T) { aimedSchedules(t, 1) }

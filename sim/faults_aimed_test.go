@@ -52,8 +52,6 @@ func TestAimedViolationReplaysAndShrinks(t *testing.T) {
 	require.Fail(t, "the flaw survives")
 }
 
-func TestAimedScheduleIsTheRun(t *testing.T) { aimedSchedules(t, 1) }
-
 // aimedSchedules shows that aimed runs of all variants pass, and that their schedules have the same traces.
 // The ends may differ, as in TestScheduleIsTheRun.
 func aimedSchedules(t *testing.T, each uint64) {

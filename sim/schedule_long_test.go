@@ -7,6 +7,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/seasons/catalog"
+	"paxon/sim"
 )
 
 // TestMinimal shows that a handful of a run's many interventions are left. They violate the same property,
@@ -36,5 +39,33 @@ func TestMinimal(t *testing.T) {
 				require.False(t, r.Violation != nil && r.Violation.Property == s.Property)
 			}
 		})
+	}
+}
+
+// TestScheduleIsTheRun shows that a schedule has the same trace as its run, to the byte. Without a
+// violation the end may differ: a run checks only after every few events whether all is delivered, and a
+// schedule leaves out events without effect.
+func TestScheduleIsTheRun(t *testing.T) {
+	for _, v := range catalog.Variants() {
+		c := sim.DefaultConfig(v.Variant, 3)
+		for seed := range uint64(2) {
+			s, _ := sim.Record(c, seed)
+			run := traceOf(func(trace *sim.Trace) { sim.Run(c, seed, trace) })
+			played := traceOf(func(trace *sim.Trace) { s.Play(v.Variant, trace) })
+			n := min(len(run), len(played))
+			require.Equal(t, run[:n], played[:n], "%s, seed %d", v.Name, seed)
+			require.Greater(t, n, len(run)*9/10, "%s, seed %d", v.Name, seed)
+		}
+	}
+}
+
+// TestScheduleHasTheViolation shows the same for runs that violate a property.
+func TestScheduleHasTheViolation(t *testing.T) {
+	for _, name := range []string{
+		"minority", "holes-stay", "delivered-again", "winter-nacks", "summer-one-disk",
+	} {
+		flaw, s, recorded := broken(t, name)
+		require.Equal(t, recorded.Violation.Property, s.Property)
+		require.Equal(t, recorded.Violation, s.Play(flaw.Variant, nil).Violation, name)
 	}
 }

@@ -93,3 +93,5 @@ func TestRecordedRunOpens(t *testing.T) {
 		}
 	}
 }
+
+func TestFewClicksAreReplayed(t *testing.T) { clicksAreReplayed(t, 2) }

@@ -42,8 +42,6 @@ func requireReplays(t *testing.T, v seasons.Variant, s *sim.Session, clicked []s
 	}
 }
 
-func TestFewClicksAreReplayed(t *testing.T) { clicksAreReplayed(t, 2) }
-
 // clicksAreReplayed clicks at random in every composition, at every level. No property falls, and the
 // replay is the same run.
 func clicksAreReplayed(t *testing.T, seeds uint64) {

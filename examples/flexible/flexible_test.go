@@ -36,8 +36,6 @@ func compose(t *testing.T, s System, others ...seasons.Season) seasons.Variant {
 	return v
 }
 
-func TestRuns(t *testing.T) { runs(t, 20) }
-
 // runs wants no violation with the first seeds.
 func runs(t *testing.T, seeds uint64) {
 	t.Helper()

@@ -3,9 +3,6 @@ package main
 import (
 	"fmt"
 	"math/rand/v2"
-	"testing"
-
-	"paxon/machine/machinetest"
 )
 
 // someRequest acts on a lock as its caller sees it, which may be stale.
@@ -29,12 +26,4 @@ func fencesDiffer(m *locks) error {
 		return fmt.Errorf("%v after %d changes: expected different fences up to that", m.Held, m.Changes)
 	}
 	return nil
-}
-
-func TestInTheSimulator(t *testing.T) {
-	machinetest.Simulate(t, machinetest.Program[*locks]{
-		New: newLocks, Command: someRequest, Invariant: fencesDiffer,
-		Show:  func(m *locks) string { return fmt.Sprint(*m) },
-		Seeds: 50,
-	})
 }

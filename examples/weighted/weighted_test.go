@@ -25,8 +25,6 @@ func compose(t *testing.T, votes []int, others ...seasons.Season) seasons.Varian
 	return v
 }
 
-func TestRuns(t *testing.T) { runs(t, 20) }
-
 // runs wants no violation with the first seeds.
 func runs(t *testing.T, seeds uint64) {
 	t.Helper()

@@ -12,6 +12,7 @@ import (
 
 	"paxon/kv"
 	"paxon/kv/commuting"
+	"paxon/kv/kvtest"
 	"paxon/node"
 	"paxon/seasons/generalized"
 )
@@ -49,4 +50,11 @@ func TestRestart(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, strconv.Itoa(8*each), string(item.Value))
 	}
+}
+
+func TestConformance(t *testing.T) {
+	kvtest.Run(t, func(t *testing.T) kv.Engine {
+		t.Helper()
+		return open(t, generalized.TwoRoundTrips)
+	})
 }

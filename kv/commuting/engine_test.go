@@ -16,7 +16,6 @@ import (
 	"paxon/internal/ports"
 	"paxon/kv"
 	"paxon/kv/commuting"
-	"paxon/kv/kvtest"
 	"paxon/node"
 	"paxon/process"
 	"paxon/seasons/generalized"
@@ -85,13 +84,6 @@ func (c *cluster) Read(ctx context.Context, key string) (kv.Item, error) {
 
 func (c *cluster) List(ctx context.Context, cursor uint64, count int) ([]string, uint64, error) {
 	return c.turn().List(ctx, cursor, count)
-}
-
-func TestConformance(t *testing.T) {
-	kvtest.Run(t, func(t *testing.T) kv.Engine {
-		t.Helper()
-		return open(t, generalized.TwoRoundTrips)
-	})
 }
 
 func setBytes(n int) func(kv.Item) (kv.Item, any) {

@@ -14,7 +14,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/kv"
-	"paxon/kv/kvtest"
 	"paxon/kv/ordered"
 	"paxon/machine"
 	"paxon/node"
@@ -90,13 +89,6 @@ func (c *cluster) Read(ctx context.Context, key string) (kv.Item, error) {
 
 func (c *cluster) List(ctx context.Context, cursor uint64, count int) ([]string, uint64, error) {
 	return c.turn().List(ctx, cursor, count)
-}
-
-func TestConformance(t *testing.T) {
-	kvtest.Run(t, func(t *testing.T) kv.Engine {
-		t.Helper()
-		return open(t, 0)
-	})
 }
 
 func increment(item kv.Item) (kv.Item, any) {

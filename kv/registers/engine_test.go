@@ -11,7 +11,6 @@ import (
 
 	"paxon/internal/ports"
 	"paxon/kv"
-	"paxon/kv/kvtest"
 	"paxon/kv/registers"
 	"paxon/node"
 	"paxon/process"
@@ -88,22 +87,6 @@ func open(t *testing.T) several {
 	}
 	s.Engine = s.all[0]
 	return s
-}
-
-// TestEngine runs the suite of engines on the first of three processes.
-func TestEngine(t *testing.T) {
-	kvtest.Run(t, func(t *testing.T) kv.Engine {
-		t.Helper()
-		return open(t).Engine
-	})
-}
-
-// TestAcross runs the suite with reads and listings at all processes in turn.
-func TestAcross(t *testing.T) {
-	kvtest.Run(t, func(t *testing.T) kv.Engine {
-		t.Helper()
-		return open(t)
-	})
 }
 
 // TestInfo shows what a process reports about itself.

@@ -5,6 +5,9 @@ package leadertest_test
 import (
 	"testing"
 
+	"github.com/stretchr/testify/require"
+
+	"paxon/conformance"
 	"paxon/leader/leadertest"
 	"paxon/seasons/catalog"
 	"paxon/tob/tobtest"
@@ -17,5 +20,18 @@ func TestWL1OfWholeVariants(t *testing.T) {
 			a.Seeds = 20
 			leadertest.RunVariant(t, v.Variant, a)
 		})
+	}
+}
+
+func TestWL1OfAnElectionWithMessages(t *testing.T) {
+	a := conformance.CrashRecovery()
+	a.Seeds, a.Unstable = 4, true
+	flaws := []string{"elects nobody", "hears only itself", "ignores crashes", "ignores restarts"}
+	for _, flaw := range flaws {
+		err := leadertest.CheckVariant(auctioned(flaw), a)
+		require.Equal(t, []string{leadertest.Leadership}, conformance.Properties(err), "%s: %v", flaw, err)
+	}
+	for _, a.Processes = range []int{1, 2, 3, 5} {
+		leadertest.RunVariant(t, auctioned(""), a)
 	}
 }

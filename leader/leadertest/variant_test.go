@@ -1,14 +1,9 @@
 package leadertest_test
 
 import (
-	"testing"
 	"time"
 
-	"github.com/stretchr/testify/require"
-
-	"paxon/conformance"
 	"paxon/leader"
-	"paxon/leader/leadertest"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/retransmit"
@@ -68,17 +63,4 @@ func auctioned(flaw string) seasons.Variant {
 	})
 	v.Leader = func(h seasons.Host, _ omega.Part) leader.Leader { return seasons.Meet[auction](h) }
 	return v
-}
-
-func TestWL1OfAnElectionWithMessages(t *testing.T) {
-	a := conformance.CrashRecovery()
-	a.Seeds, a.Unstable = 4, true
-	flaws := []string{"elects nobody", "hears only itself", "ignores crashes", "ignores restarts"}
-	for _, flaw := range flaws {
-		err := leadertest.CheckVariant(auctioned(flaw), a)
-		require.Equal(t, []string{leadertest.Leadership}, conformance.Properties(err), "%s: %v", flaw, err)
-	}
-	for _, a.Processes = range []int{1, 2, 3, 5} {
-		leadertest.RunVariant(t, auctioned(""), a)
-	}
 }

@@ -55,3 +55,18 @@ func TestBrokenStewardsFall(t *testing.T) {
 		}
 	}
 }
+
+func TestBrokenPartsFallByTheirFirstProperty(t *testing.T) {
+	for _, p := range broken.Parts() {
+		if p.Change.Joins { // TestBrokenStewardsFall has these.
+			continue
+		}
+		t.Run(p.Name, func(t *testing.T) {
+			if p.Source != "" || p.Breaks(rig.Alone) || p.Change.Edits || p.Change.Liars {
+				falls(t, p.Change, conformance.Script, p.Properties[0])
+			} else {
+				falls(t, p.Change, conformance.Seeds, p.Properties[0])
+			}
+		})
+	}
+}

@@ -125,21 +125,6 @@ func falls(t *testing.T, change rig.Change, layer, property string) {
 	require.Contains(t, conformance.Properties(err), property)
 }
 
-func TestBrokenPartsFallByTheirFirstProperty(t *testing.T) {
-	for _, p := range broken.Parts() {
-		if p.Change.Joins { // TestBrokenStewardsFall has these.
-			continue
-		}
-		t.Run(p.Name, func(t *testing.T) {
-			if p.Source != "" || p.Breaks(rig.Alone) || p.Change.Edits || p.Change.Liars {
-				falls(t, p.Change, conformance.Script, p.Properties[0])
-			} else {
-				falls(t, p.Change, conformance.Seeds, p.Properties[0])
-			}
-		})
-	}
-}
-
 type (
 	deaf      struct{ replica.Worker }
 	vague     struct{ replica.Worker }

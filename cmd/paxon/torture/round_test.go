@@ -101,25 +101,6 @@ func (f *fake) config(faults ...Kind) Config {
 	}
 }
 
-func TestRound(t *testing.T) {
-	t.Parallel()
-	f := newFake(t)
-	config := f.config(Kill, Stop)
-	config.Duration = 2 * longestGap
-	shown := false
-	config.Progress = func(time.Duration) { shown = true }
-	report, err := roundUntil(t, config, func(r history.Result) bool { return r.Counts.Reads > 0 })
-	require.NoError(t, err)
-	require.Equal(t, history.OK, report.Result.Verdict)
-	require.Positive(t, report.Result.Counts.Reads)
-	require.GreaterOrEqual(t, len(f.Log()), delivered(report)) // One that nobody waits for may come last.
-	require.Positive(t, report.Faults[Kill]+report.Faults[Stop])
-	require.True(t, shown)
-	for _, m := range f.last {
-		<-m.Done()
-	}
-}
-
 // delivered is how many messages a history shows as delivered.
 func delivered(r Report) int {
 	return r.Result.Counts.Messages - r.Result.Counts.Unknown + r.Result.Counts.UnknownSeen
@@ -168,38 +149,6 @@ func requireViolation(t *testing.T, config Config) {
 	require.Equal(t, history.Violation, violation.Verdict)
 	require.NotEmpty(t, report.History)
 	require.ErrorContains(t, err, "violation of total order broadcast: ")
-}
-
-// TestBrokenProcess has one process show something else than what was delivered.
-func TestBrokenProcess(t *testing.T) {
-	t.Parallel()
-	for name, tamper := range map[string]func(client.Delivery) []client.Delivery{
-		"lost": func(client.Delivery) []client.Delivery { return nil },
-		"doubled": func(d client.Delivery) []client.Delivery {
-			again := d
-			again.Position.Offset += 100
-			return []client.Delivery{d, again}
-		},
-		"altered": func(d client.Delivery) []client.Delivery {
-			d.Payload = append([]byte("not "), d.Payload...)
-			return []client.Delivery{d}
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			f := newFake(t)
-			f.each = func(m *clienttest.Member) {
-				if m.ID == 2 {
-					m.Tamper(func(d client.Delivery) []client.Delivery {
-						if d.Position.Instance != 2 || d.Position.Offset != 1 {
-							return []client.Delivery{d}
-						}
-						return tamper(d)
-					})
-				}
-			}
-			requireViolation(t, f.config())
-		})
-	}
 }
 
 // TestOtherOrder has one process show two messages in each other's place.

@@ -3,6 +3,7 @@
 package violation_test
 
 import (
+	"bytes"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -105,4 +106,52 @@ func TestEnded(t *testing.T) {
 	readme, err := os.ReadFile(filepath.Join(dir, "README.txt"))
 	require.NoError(t, err)
 	require.Contains(t, string(readme), "Perhaps fewer would do: only 5 runs were tried.")
+}
+
+func TestLeave(t *testing.T) {
+	c := found(t, "holes-stay")
+	plays := 0
+	c.Progress = func(p shrink.Progress, most int) bool {
+		plays++
+		require.Equal(t, plays, p.Plays)
+		require.LessOrEqual(t, plays, most)
+		return true
+	}
+	dir := filepath.Join(t.TempDir(), "found")
+	report, err := c.Leave(dir)
+	require.NoError(t, err)
+	require.Equal(t, plays, report.Plays)
+	require.Less(t, report.After, 10)
+	require.Greater(t, report.Before, 100)
+
+	entries, err := os.ReadDir(dir)
+	require.NoError(t, err)
+	var names []string
+	for _, e := range entries {
+		names = append(names, e.Name())
+	}
+	require.Equal(t, []string{
+		"README.txt", "minimal.ndjson", "minimal.svg", "run.ndjson", "schedule.json",
+		"schedule_test.go",
+	}, names)
+	siblings, err := os.ReadDir(filepath.Dir(dir))
+	require.NoError(t, err)
+	require.Len(t, siblings, 1, "something half-written stays")
+
+	replay.Falls(t, filepath.Join(dir, "schedule.json"))
+	for _, trace := range []string{"minimal.ndjson", "run.ndjson"} {
+		text, err := os.ReadFile(filepath.Join(dir, trace))
+		require.NoError(t, err)
+		last := text[bytes.LastIndexByte(bytes.TrimSpace(text), '\n'):]
+		require.Contains(t, string(last), `"event":"violation"`)
+	}
+	readme, err := os.ReadFile(filepath.Join(dir, "README.txt"))
+	require.NoError(t, err)
+	for _, part := range []string{
+		"TO2 Agreement does not hold.", "broken/holes-stay with 3 processes",
+		"broken on purpose: ", "are enough", "p1 crashes", "paxon sim --seed 1",
+		"--replay schedule.json", "paxon teach schedule.json",
+	} {
+		require.Contains(t, string(readme), part)
+	}
 }

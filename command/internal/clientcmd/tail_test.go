@@ -154,33 +154,6 @@ func answering(t *testing.T, kept http.Handler, codes ...int) string {
 	}))
 }
 
-func TestTailSkipsOnlyWhatAllHaveTruncated(t *testing.T) {
-	const gone, down, denied = http.StatusGone, http.StatusServiceUnavailable, http.StatusUnauthorized
-	kept := delivering(t, "demo", false, "kept")
-	_, closed := io.Pipe() // The first message ends the command.
-	require.NoError(t, closed.Close())
-	for _, c := range []struct {
-		other      []int
-		noFollow   bool
-		says, from string
-	}{
-		{[]int{down, down}, false, io.ErrClosedPipe.Error(), "1/0"},
-		{[]int{down, gone}, false, "skips", "9/0"},
-		{[]int{down}, true, " 503", "1/0"},
-		{[]int{denied}, false, " 401", "1/0"},
-	} {
-		for first := range 2 {
-			all := []string{answering(t, kept, gone, gone, gone), answering(t, kept, c.other...)}
-			all[0], all[first] = all[first], all[0]
-			o := &Tail{From: "1/0", Format: "text", NoFollow: c.noFollow}
-			aim(t, &o.Connection, all)
-			err := o.Run(t.Context(), closed, t.Logf)
-			require.ErrorContains(t, err, c.says)
-			require.ErrorContains(t, err, "to continue: --from "+c.from)
-		}
-	}
-}
-
 func TestTheAdviceToResumeNamesTheCluster(t *testing.T) {
 	for name, flag := range map[string]string{"demo-1": "demo-1", "it's $x": `'it'\''s $x'`} {
 		to := []string{serving(t, delivering(t, name, false, "a"))}

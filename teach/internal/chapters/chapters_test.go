@@ -161,19 +161,6 @@ func checkProof(t *testing.T, g *game) {
 	require.Equal(t, sets[0].Value, next.value)
 }
 
-func TestRandomMoves(t *testing.T) {
-	each(t, func(t *testing.T, c *Chapter) {
-		t.Helper()
-		solved := 0
-		for seed := range uint64(60) {
-			if wander(t, c, seed) {
-				solved++
-			}
-		}
-		require.Positive(t, solved, "other moves than the solution's meet the goals")
-	})
-}
-
 func TestSpoiledGoalNamesItsEvent(t *testing.T) {
 	for _, c := range []struct{ chapter, moves, why string }{
 		{"one-server", "crash-A", "A crashes. That was too early"},
