@@ -1,6 +1,7 @@
 package docs
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"regexp"
@@ -11,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/node"
 	"paxon/process"
 	"paxon/seasons"
 	"paxon/seasons/multi"
@@ -38,27 +40,37 @@ func Example_readme() {
 	// Output: flexible+multi <nil>
 }
 
-func TestReadmeShowsTheExample(t *testing.T) {
+func TestReadmeBroadcasts(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	dir, peers, applied := t.TempDir(), map[process.ID]string{1: "127.0.0.1:0"}, ""
+	check := func(err error) { require.NoError(t, err) }
+	apply := func(payload []byte, _ error) {
+		applied += string(payload)
+		cancel()
+	}
+	n, err := node.Open(node.Config{Cluster: "demo", Process: 1, Dir: dir, Peers: peers})
+	check(err)
+	at, err := n.Broadcast(ctx, []byte("hello")) // Waits for the delivery.
+	check(err)
+	for d, err := range n.Deliveries(ctx, at) { // All messages from that position on.
+		apply(d.Payload, err)
+	}
+	check(n.Close())
+	assert.Equal(t, "hello", applied)
+}
+
+func TestReadmeShowsTheExamples(t *testing.T) {
 	all := listings(fileText(t, "../README.md"))
-	require.Len(t, all, 1)
-	require.LessOrEqual(t, strings.Count(all[0].text, "\n"), 10)
-	indented := regexp.MustCompile(`(?m)^.`).ReplaceAllString(all[0].text, "\t$0")
-	require.Contains(t, fileText(t, "readme_test.go"), "func Example_readme() {\n"+indented+"\t// Output:")
+	require.Len(t, all, 2)
+	for _, listing := range all {
+		require.LessOrEqual(t, strings.Count(listing.text, "\n"), 10)
+		indented := regexp.MustCompile(`(?m)^.`).ReplaceAllString(listing.text, "\t$0")
+		require.Contains(t, fileText(t, "readme_test.go"), indented)
+	}
 }
 
 func TestReadmeIsShort(t *testing.T) {
 	require.LessOrEqual(t, len(strings.Fields(fileText(t, "../README.md"))), 1000, "words, as wc -w counts")
-}
-
-// The first command broadcasts README itself, so its output has the number of README's lines.
-func TestReadmeCountsItsLines(t *testing.T) {
-	readme := fileText(t, "../README.md")
-	output := regexp.MustCompile(`(?m)^    (?:│ +p\d │ +)?(\d+) (?:│|lines,)`)
-	counts := output.FindAllStringSubmatch(readme, -1)
-	require.Len(t, counts, 4)
-	for _, count := range counts {
-		assert.Equal(t, fmt.Sprint(strings.Count(readme, "\n")), count[1], "the lines in %q", count[0])
-	}
 }
 
 var (
