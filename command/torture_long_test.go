@@ -53,6 +53,13 @@ func TestTortureMachine(t *testing.T) {
 	}
 }
 
+// A holder of the lease is stopped, resigns, or is replaced, while clients read at all processes.
+func TestTortureLease(t *testing.T) {
+	r := paxon(t, "", "torture", "--machine", "--variant", "fall+lease=50ms+spring", "--duration", "3s",
+		"--faults", "stop,restart,members", "--dir", t.TempDir())
+	require.Zero(t, r.status, r.stderr)
+}
+
 // TestTortureNamespaces cuts links between network namespaces, where the machine allows them and has
 // the tools; elsewhere it wants to be told.
 func TestTortureNamespaces(t *testing.T) {

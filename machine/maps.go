@@ -49,7 +49,7 @@ func MapImage[M ~map[K]V, K cmp.Ordered, V any](m M) Image {
 		if d := c.plan(site{at.Type(), fmt.Sprintf("a value of %T", m)}); d != nil {
 			for key, original := range fixed {
 				value = original
-				if c.run(d, at); deep && key == key { //nolint:gocritic,staticcheck // NaN would add entries.
+				if c.run(d, at); deep && key == key { //nolint:gocritic // NaN would add entries.
 					fixed[key] = value
 				}
 			}

@@ -24,8 +24,8 @@ type counts struct {
 	written, fetched, failed atomic.Uint64
 	disputed                 atomic.Bool
 	// unwritten is why the last image could not be written, nil after a success.
-	warned    sync.Map // Its keys are the warnings of MapImage.
 	unwritten atomic.Pointer[error]
+	warned    sync.Map // Its keys are the warnings of MapImage.
 }
 
 const damagedImage = "a snapshot is damaged: its file stays until the replica has saved or fetched a later " +

@@ -137,7 +137,7 @@ func (s *site) start(set, dir string) {
 	for _, id := range numbered(set) {
 		require.NoError(s.t, s.try(id, dir))
 	}
-	time.Sleep(5 * time.Second)
+	elapse(5 * time.Second)
 }
 
 func (s *site) close(set string) {
@@ -163,17 +163,17 @@ func (s *site) meet() {
 	s.start(all, "old")
 	if s.added != "" {
 		require.NoError(s.t, s.at[1].edit(ctx, adding(numbered(s.added))))
-		time.Sleep(5 * time.Second)
+		elapse(5 * time.Second)
 	}
 	if s.removed != "" {
 		require.NoError(s.t, s.at[last].edit(ctx, node.Edit{Remove: numbered(s.removed)}))
 	}
 	require.NoError(s.t, s.writeAt(last))
-	time.Sleep(5 * time.Second)
+	elapse(5 * time.Second)
 	s.close(all)
 	if s.start(s.wiped, "new"); s.write {
 		require.NoError(s.t, s.writeAt(1))
-		time.Sleep(time.Second)
+		elapse(time.Second)
 	}
 	s.start(s.old, "old")
 }
@@ -308,3 +308,6 @@ func guardedRegisters(c node.Config) (*guarded, error) {
 		},
 	}, nil
 }
+
+// elapse lets virtual time pass.
+func elapse(d time.Duration) { <-time.After(d) }

@@ -34,7 +34,7 @@ type reached struct{}
 
 func code(constructor any) string { return fmt.Sprintf("%p", constructor) }
 
-func (v *Variant) slots() []slot {
+func slots(v *Variant) []slot {
 	type registerNet = retransmit.Net[register.Message]
 	proposeless := slices.Contains(v.Relaxes, NoProposes)
 	roundless := proposeless || v.Rows || slices.Contains(v.Relaxes, NoRounds)
@@ -80,7 +80,7 @@ func (s step) replaces(slot int) bool {
 	v, plain := s.before, Paxos()
 	v.Retransmit, v.Registers, v.Consensus = plain.Retransmit, plain.Registers, plain.Consensus
 	v.Omega, v.Leader, v.Broadcast, v.Own, v.Tap = plain.Omega, plain.Leader, plain.Broadcast, nil, nil
-	v.slots()[slot].trap()
+	slots(&v)[slot].trap()
 	if panicOf(func() { v = s.change(v) }) != nil {
 		return false // The step builds on the parts of other seasons.
 	}
@@ -91,7 +91,7 @@ func (s step) replaces(slot int) bool {
 	all, o := quorum.Processes(n), DefaultOptions()
 	return !slices.ContainsFunc(all, func(p process.ID) bool {
 		h := v.Needs(inertHost(p, all))
-		end := panicOf(func() { v.slots()[slot].call(h, v.RegisterConfig(all, o.Limits)) })
+		end := panicOf(func() { slots(&v)[slot].call(h, v.RegisterConfig(all, o.Limits)) })
 		if end != nil && end != (reached{}) { // The constructor needs the other parts.
 			end = panicOf(func() { v.Build(inertHost(p, all), o) })
 		}
@@ -111,7 +111,7 @@ type authors [6]struct{ last, idler string }
 // take takes a step, and notes in the result if a part is dropped.
 func (a *authors) take(s step) Variant {
 	var reason string
-	for i, part := range s.before.slots() {
+	for i, part := range slots(&s.before) {
 		if last := a[i].last; last != "" && last != s.Name && s.replaces(i) {
 			reason = fmt.Sprintf("%s replaces Variant.%s, so the part of %s never runs: expected one of "+
 				"the two seasons, or a higher Season.Layer for %[3]s than for %[1]s if it is a wrapper",
@@ -119,8 +119,8 @@ func (a *authors) take(s step) Variant {
 		}
 	}
 	v := s.change(s.before)
-	before := s.before.slots()
-	for i, part := range v.slots() {
+	before := slots(&s.before)
+	for i, part := range slots(&v) {
 		author, earlier := &a[i], a[i].last
 		if part.code != before[i].code {
 			author.last = s.Name

@@ -6,9 +6,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/consensus"
+	"paxon/internal/compositions"
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"
+	"paxon/seasons/catalog"
 	"paxon/seasons/fall"
 	"paxon/seasons/hash"
 	"paxon/tob"
@@ -43,5 +45,16 @@ func TestSurveyable(t *testing.T) {
 				require.Equal(t, keeps, v.Surveyable(), v.Name)
 			}
 		}
+	}
+}
+
+func TestOnlyKnownSeasonsKeepProposerFirst(t *testing.T) {
+	for _, form := range compositions.Forms() {
+		v, err := catalog.ByName(form)
+		require.NoError(t, err)
+		require.Equal(t, form == "fall" || form == "spring" || form == "lease=20ms", v.ProposerFirst(), form)
+		inner := v.Broadcast
+		v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB { return inner(h, parts) }
+		require.False(t, v.ProposerFirst(), "%s with a later wrapper", form)
 	}
 }

@@ -47,12 +47,12 @@ func waitAfter(t *testing.T, v seasons.Variant, end ending) (wait time.Duration)
 	synctest.Test(t, func(t *testing.T) {
 		c := nodetest.New(t, nodetest.Config{Composition: &v})
 		c.Broadcast(1, []byte("before"))
-		<-time.After(time.Second) //nolint:forbidigo // The clock is virtual.
+		<-time.After(time.Second)
 		leader := c.AwaitLeader()
 		end(c, leader)
-		began := time.Now() //nolint:forbidigo // Likewise.
+		began := time.Now()
 		c.Broadcast(leader%3+1, []byte("after"))
-		wait = time.Since(began) //nolint:forbidigo // Likewise.
+		wait = time.Since(began)
 	})
 	return wait
 }

@@ -47,6 +47,7 @@ func withPipes(t *testing.T, test func(*testing.T, *pipes)) {
 		t.Cleanup(func() {
 			assert.NoError(t, server.Close())
 			p.senders.Wait()
+			<-time.After(time.Second) // Go 1.27 lingers on a connection with an unread body.
 			synctest.Wait()
 			assert.Equal(t, 2*longPayload, p.free(), "all room is returned")
 		})
