@@ -53,7 +53,7 @@ func TestTortureMachine(t *testing.T) {
 	}
 }
 
-// A holder of the lease is stopped, resigns, or is replaced, while clients read at all processes.
+// Clients read under a lease, while random processes are stopped, resign, or are replaced.
 func TestTortureLease(t *testing.T) {
 	r := paxon(t, "", "torture", "--machine", "--variant", "fall+lease=50ms+spring", "--duration", "3s",
 		"--faults", "stop,restart,members", "--dir", t.TempDir())

@@ -43,8 +43,8 @@ func Example_readme() {
 func TestReadmeBroadcasts(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	dir, peers, applied := t.TempDir(), map[process.ID]string{1: "127.0.0.1:0"}, ""
-	check := func(err error) { require.NoError(t, err) }
-	apply := func(payload []byte, _ error) {
+	check := func(err error) { require.ErrorIs(t, err, ctx.Err()) }
+	apply := func(payload []byte) {
 		applied += string(payload)
 		cancel()
 	}
@@ -53,9 +53,10 @@ func TestReadmeBroadcasts(t *testing.T) {
 	at, err := n.Broadcast(ctx, []byte("hello")) // Waits for the delivery.
 	check(err)
 	for d, err := range n.Deliveries(ctx, at) { // All messages from that position on.
-		apply(d.Payload, err)
+		check(err)
+		apply(d.Payload)
 	}
-	check(n.Close())
+	require.NoError(t, n.Close())
 	assert.Equal(t, "hello", applied)
 }
 

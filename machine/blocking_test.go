@@ -3,6 +3,7 @@ package machine_test
 import (
 	"context"
 	"io"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -133,5 +134,32 @@ func TestTheBlockingMethodsOfAReplica(t *testing.T) {
 		require.NoError(c.t, r.Close())
 		allFail(c.t, calls, time.Hour, "closed")
 		assert.Zero(c.t, r.View(func(*counter) { c.t.Error("View has reached a closed machine") }))
+	})
+}
+
+// Deadlines end at the same virtual times as round trips. A caller that stayed counted would block all.
+func TestCallersThatLeaveWithTheirAnswersHoldUpNobody(t *testing.T) {
+	race := func(t *testing.T, method call) {
+		t.Helper()
+		var callers sync.WaitGroup
+		for caller := range 64 {
+			callers.Go(func() {
+				for range 20 {
+					ctx, cancel := context.WithTimeout(t.Context(), time.Duration(caller%6)*time.Millisecond)
+					_ = method(ctx, nil) // Either outcome is right.
+					cancel()
+				}
+			})
+		}
+		callers.Wait()
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		require.NoError(t, method(ctx, nil))
+	}
+	run(t, nodetest.Config{}, nil, func(c *cluster) { race(c.t, sending(c.at[c.AwaitLeader()].Do)) })
+	synctest.Test(t, func(t *testing.T) {
+		c := nodetest.New(t, nodetest.Config{Processes: 2})
+		c.Delay(1, 2, time.Millisecond)
+		race(t, sending(c.Node(c.AwaitLeader()).Broadcast))
 	})
 }

@@ -59,3 +59,19 @@ func TestHolderReadsWithoutTheEventLoop(t *testing.T) {
 		c.agree(map[string]int{"a": 2}, 1)
 	})
 }
+
+// SM3: no read waits for the undecided write, also when its pass is used up.
+func TestReadsOfTheHolderPassAWriteInFlight(t *testing.T) {
+	run(t, nodetest.Config{Variant: "fall+lease=2s+spring"}, nil, func(c *cluster) {
+		c.do(c.at[1], "a", 1)
+		c.awaitLease()
+		require.NoError(c.t, c.at[1].Submit(c.ctx, []byte("a"), nil))
+		synctest.Wait()
+		for range 10_000 {
+			see := func(m *counter) { require.Equal(c.t, 1, m.counts["a"]) }
+			require.NoError(c.t, c.at[1].Read(c.ctx, see))
+		}
+		c.do(c.at[2], "a", 3)
+		c.agree(map[string]int{"a": 3}, 1)
+	})
+}

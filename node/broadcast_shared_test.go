@@ -42,7 +42,6 @@ func framesOf(t *testing.T, n *Node) (counts []uint64) {
 	return counts
 }
 
-// Each message has its own outcome, also beside one that is too large or whose caller has left.
 // leaving is a context that ends as soon as its caller waits.
 type leaving struct {
 	context.Context
@@ -54,6 +53,7 @@ func (l leaving) Done() <-chan struct{} {
 	return l.Context.Done()
 }
 
+// Each message has its own outcome, also beside one that is too large or whose caller has left.
 func TestCallsThatWaitTogetherShareAFrame(t *testing.T) {
 	c := newCluster(t, 1, "paxos", func(c *Config) { c.Options.Limits.Payload = sharedBytes / 2 })
 	c.open()

@@ -25,7 +25,8 @@ type etcdInbox struct {
 	// gathers makes the loop let callers that are ready to run go first, as Paxon's does.
 	gathers bool
 	gate    wait.Gate  // Of the blocking callers of a broadcast.
-	crowd   wait.Crowd // Of the calls of an etcdStore.
+	gated   bool       // The load has taken the gate.
+	crowd   wait.Crowd // Of all other requests.
 }
 
 // etcdMail has the input of one iteration of the loop.
@@ -97,6 +98,9 @@ func (in *etcdInbox) receive(batch []raftpb.Message) {
 func (in *etcdInbox) propose(messages []*bench.Message) {
 	in.mu.Lock()
 	in.mail.proposals = append(in.mail.proposals, messages...)
+	if !in.gated {
+		in.crowd.Came()
+	}
 	idle := !in.busy && in.gate.Open()
 	in.mu.Unlock()
 	if idle {
@@ -169,5 +173,6 @@ func (n *etcdNode) Gate() *wait.Gate {
 	if !n.inbox.gathers {
 		return nil
 	}
+	n.inbox.put(func(*etcdMail) { n.inbox.gated = true })
 	return &n.inbox.gate
 }

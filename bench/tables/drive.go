@@ -96,8 +96,8 @@ type driven struct {
 func (c *driven) loop(ctx context.Context) error {
 	for {
 		begun := time.Since(c.begun)
-		if begun > c.load.WarmUp+c.load.Duration {
-			return nil
+		if begun > c.load.WarmUp+c.load.Duration || ctx.Err() != nil {
+			return ctx.Err()
 		}
 		if err := c.operate(ctx); err != nil {
 			return err
