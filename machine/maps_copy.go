@@ -22,7 +22,7 @@ type copier struct {
 
 // site is a type, with the field or the map that has it.
 type site struct {
-	reflect.Type
+	Type reflect.Type // An embedded Type would keep the linker from dropping unused methods.
 	name string
 }
 
@@ -56,7 +56,7 @@ func (c *copier) plan(at site) detach {
 	}
 	d := new(detach)
 	c.plans[at], *d = d, func(v reflect.Value) { c.run(*d, v) } // For a type that contains itself.
-	switch kind := at.Kind(); {
+	switch kind := at.Type.Kind(); {
 	case at.Type == reflect.TypeFor[time.Time]():
 		*d = nil
 	case kind == reflect.Interface:
@@ -76,7 +76,7 @@ func (c *copier) plan(at site) detach {
 }
 
 func (c *copier) ofElements(at site) detach {
-	element := c.plan(site{at.Elem(), at.name})
+	element := c.plan(site{at.Type.Elem(), at.name})
 	if element == nil {
 		return nil
 	}
@@ -88,8 +88,8 @@ func (c *copier) ofElements(at site) detach {
 }
 
 func (c *copier) ofReference(at site) detach {
-	element := c.plan(site{at.Elem(), at.name})
-	switch at.Kind() {
+	element := c.plan(site{at.Type.Elem(), at.name})
+	switch at.Type.Kind() {
 	case reflect.Pointer:
 		return func(v reflect.Value) { v.Set(c.copied(element, v.Elem()).Addr()) }
 	case reflect.Slice:
@@ -100,10 +100,10 @@ func (c *copier) ofReference(at site) detach {
 		}
 	default:
 	}
-	key := c.plan(site{at.Key(), at.name})
+	key := c.plan(site{at.Type.Key(), at.name})
 	return func(v reflect.Value) {
 		m := reflect.MakeMapWithSize(at.Type, v.Len())
-		k, e := reflect.New(at.Key()).Elem(), reflect.New(at.Elem()).Elem()
+		k, e := reflect.New(at.Type.Key()).Elem(), reflect.New(at.Type.Elem()).Elem()
 		for entry := v.MapRange(); entry.Next(); m.SetMapIndex(k, e) {
 			k.SetIterKey(entry)
 			e.SetIterValue(entry)
@@ -174,11 +174,11 @@ const isOmitted = "is in no snapshot, and is zero after a restart: export it, or
 func (c *copier) ofStruct(at site) detach {
 	written, omitted := stateFields(at.Type)
 	for _, f := range omitted {
-		c.warn(at.String()+"."+f.Name, isOmitted)
+		c.warn(at.Type.String()+"."+f.Name, isOmitted)
 	}
 	var steps []detach
 	for _, f := range written {
-		field := site{f.Type, at.String() + "." + f.Name}
+		field := site{f.Type, at.Type.String() + "." + f.Name}
 		d := c.plan(field)
 		if !f.IsExported() && (f.Type.Kind() != reflect.Struct || encodesItself(f.Type) || isOpaque(f.Type)) {
 			d = func(v reflect.Value) {
@@ -225,7 +225,7 @@ func (c *copier) restored(at site, v reflect.Value) (back reflect.Value) {
 func (c *copier) byEncoding(at site) detach {
 	var beside []reflect.StructField // The methods of an embedded type know nothing of these.
 	embedded := func(f reflect.StructField) bool { return f.Anonymous && encodesItself(f.Type) }
-	if at.Kind() == reflect.Struct && slices.ContainsFunc(reflect.VisibleFields(at.Type), embedded) {
+	if at.Type.Kind() == reflect.Struct && slices.ContainsFunc(reflect.VisibleFields(at.Type), embedded) {
 		written, omitted := stateFields(at.Type)
 		beside = slices.DeleteFunc(append(written, omitted...), embedded)
 	}
@@ -253,7 +253,7 @@ func (c *copier) byEncoding(at site) detach {
 			case f.IsExported():
 				c.fail(at, "the methods of its embedded type omit "+f.Name, "give the embedded field a name")
 			default:
-				c.warn(at.String()+"."+f.Name, isOmitted)
+				c.warn(at.Type.String()+"."+f.Name, isOmitted)
 			}
 		}
 		v.Set(back)
@@ -280,7 +280,7 @@ func (c *copier) ofInterface(at site) detach {
 		integer := v.Elem().CanInt() || v.Elem().CanUint() // Its size follows its value.
 		switch back := c.restored(at, v); {
 		case c.err != nil, !back.IsNil() && back.Elem().Type() == t && !integer:
-		case at.NumMethod() == 0 && !back.IsNil() && hasStruct(t):
+		case at.Type.NumMethod() == 0 && !back.IsNil() && hasStruct(t):
 			c.fail(site{t, at.name}, "an interface forgets the type of a struct", "use a concrete type")
 		default:
 			c.warn(at.name, "is an interface, whose value may have another type after a restart, "+
