@@ -8,7 +8,7 @@ import (
 
 // Lacks names the optional capabilities that the parts of this process do not have, each with its price.
 // Hosts tell their user. It is empty for the built-in parts.
-func (p *Process) Lacks() []string { return p.lacks }
+func (p *Process) Lacks() []string { return *p.lacks }
 
 func (v Variant) lacks(p *Process) (all []string) {
 	if _, shows := omega.Outermost[omega.Sourced](p.layers); !shows && v.Liars == nil {

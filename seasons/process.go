@@ -83,7 +83,7 @@ type Tap interface {
 // Process is one incarnation of a process: the parts of a variant, put together.
 type Process struct {
 	links     retransmit.Module
-	heard     incarnations
+	heard     *incarnations
 	registers register.Array
 	consensus consensus.Array
 	omega     omega.Part
@@ -94,7 +94,7 @@ type Process struct {
 	tap       Tap  // Nil for a correct process.
 	ordered   bool // The host has Host.Ordered, so its links may have a bandwidth.
 	refused   uint64
-	lacks     []string
+	lacks     *[]string // A pointer keeps Process comparable.
 }
 
 // Needs returns the host without the storage and the disks that the variant does not use, and with Rand and
@@ -148,7 +148,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 	h.Options, h.Enough, h.Suspects, h.place = o, v.Enough, nil, nil
 	h = v.Needs(h)
 	o.Retransmit.Window += v.Waiting(o.Limits)
-	p := &Process{ordered: h.Ordered != nil, layers: Meet[omega.Layers](h)}
+	p := &Process{heard: new(incarnations), ordered: h.Ordered != nil, layers: Meet[omega.Layers](h)}
 	p.heard.note(h.Net.Self(), h.Incarnation)
 	h.Heard = p.heard.of
 	if v.Tap != nil {
@@ -174,7 +174,7 @@ func (v Variant) Build(h Host, o Options) *Process {
 		Configurations: h.Configurations, Editing: v.editing(h, p.omega), Failover: hinted || resigns,
 	})
 	p.links.Deliver(p.route, p.restarted)
-	p.lacks = v.lacks(p)
+	p.lacks = new(v.lacks(p))
 	return p
 }
 

@@ -40,8 +40,6 @@ func (v *Violation) Error() string {
 
 // Monitor checks the properties of all parts while a World runs. It keeps the first violation.
 type Monitor struct {
-	lacks []string // As seasons.Process.Lacks. Each may be the cause of a violation.
-
 	world     *World
 	seen      *Properties
 	violation *Violation
@@ -56,6 +54,7 @@ type Monitor struct {
 	calm      calm            // Of a run with failover.
 	load      *load           // Nil unless the run is steady.
 	health    *health         // Nil unless it has UnevenLinks.
+	lacks     string          // Of seasons.Process.Lacks. Each may be the cause of a violation.
 }
 
 // NewMonitor makes a monitor of a world.
@@ -86,8 +85,8 @@ func (m *Monitor) violate(v Violation) {
 	if m.violation != nil && !ends {
 		return
 	}
-	if len(m.lacks) > 0 {
-		v.Detail += "; " + strings.Join(m.lacks, "; ")
+	if m.lacks != "" {
+		v.Detail += "; " + m.lacks
 	}
 	if m.violation == nil {
 		m.violation, m.most = &v, m.world.steps+mostAfter
@@ -216,7 +215,7 @@ func (m *Monitor) build(of *plan, o seasons.Options) func(h *Host) Actor {
 		}
 		if h.lying == nil {
 			p = watched.Build(offer, o)
-			m.lacks = p.Lacks()
+			m.lacks = strings.Join(p.Lacks(), "; ")
 			return p
 		}
 		actor := h.lying.build(h, watched, v, offer, o)
