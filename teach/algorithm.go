@@ -210,7 +210,7 @@ func (r *Run) algorithm() *Algorithm {
 	}
 	title, text := protocol(r.lineage())
 	if r.lineage() == "" {
-		broken, _ := flawed.ByName(r.subject.Variant.Name)
+		broken, _ := flawOf(r.subject.Variant.Name)
 		title, text = protocol(soundLineage(broken))
 		title += ", as it should be"
 	}

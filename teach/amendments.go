@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-
-	"paxon/sim/flawed"
 )
 
 // amendments are the lines in which a variant differs from its protocol. A heading has the words that the
@@ -80,7 +78,7 @@ func (r *Run) amended(text string) string {
 
 // seasons lists the words in the name of the run's variant, or of the sound one that it breaks.
 func (r *Run) seasons() []string {
-	if broken, err := flawed.ByName(r.subject.Variant.Name); err == nil {
+	if broken, ok := flawOf(r.subject.Variant.Name); ok {
 		return wordsOfName(cmp.Or(broken.Sound, broken.Name))
 	}
 	return wordsOfName(r.subject.Variant.Name)

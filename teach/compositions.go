@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"paxon/sim"
-	"paxon/sim/flawed"
 )
 
 // Composition is an entry in the page's list of compositions.
@@ -58,7 +57,7 @@ func (l Library) compositions() (all []Composition) {
 		}
 		all = append(all, c)
 	}
-	for _, broken := range flawed.All() {
+	for _, broken := range flaws() {
 		if broken.Config().Edits == 0 {
 			title, _ := protocol(soundLineage(broken))
 			text := "Broken on purpose: " + broken.Broken + "."

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"paxon/seasons/catalog"
 	"paxon/sim"
@@ -37,6 +38,20 @@ func (l Library) Subject(name string) (sim.Subject, error) {
 	return sim.Subject{Variant: v}, err
 }
 
+// flaws describes the broken compositions. Each view asks for them, and flawed.All composes them all anew.
+// No run takes its variant from here, so runs share nothing.
+var flaws = sync.OnceValue(flawed.All) //nolint:gochecknoglobals // A constant that Go cannot declare as one.
+
+// flawOf finds one of the flaws, with flawed.Prefix or without.
+func flawOf(name string) (flawed.Composition, bool) {
+	for _, c := range flaws() {
+		if c.Name == strings.TrimPrefix(name, flawed.Prefix) {
+			return c, true
+		}
+	}
+	return flawed.Composition{}, false
+}
+
 // Names lists all compositions. The broken ones come last.
 func (l Library) Names() (names []string) {
 	for _, u := range l.Subjects {
@@ -45,7 +60,7 @@ func (l Library) Names() (names []string) {
 	for _, e := range l.Catalog.All() {
 		names = append(names, e.Name)
 	}
-	for _, c := range flawed.All() {
+	for _, c := range flaws() {
 		if c.Config().Edits == 0 { // The page makes no edits.
 			names = append(names, c.Variant.Name)
 		}
@@ -105,7 +120,7 @@ func (l Library) begin(variant string, level sim.Level, processes, window int, f
 		return nil, err
 	}
 	if processes == 0 {
-		broken, _ := flawed.ByName(variant) // Zero for a sound one.
+		broken, _ := flawOf(variant) // Zero for a sound one.
 		processes = u.Variant.Usual(max(3, broken.Processes))
 		for processes < MostProcesses && u.Variant.Check(processes) != nil {
 			processes++
