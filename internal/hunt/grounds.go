@@ -72,6 +72,7 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		g("fuzz", 4, long, of("packages", fuzzed), draw().fuzz(scripts, fuzzed)),
 		g("searches", 6, long, of("packages", searched), draw().searches(scripts, searched)),
 		g("upgrades", 1, long, "packages", once(upgrades(scripts, upgraded))),
+		g("races", 1, long, "run", once(races(scripts))),
 		g("redis", 1, long, "runs", draw().control(clone)),
 		g("ext4", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfExt4")),
 		g("xfs", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfXFS")),
@@ -230,6 +231,12 @@ func (d *drawer) searches(scripts string, packages []string) func() (job, bool) 
 func upgrades(scripts string, packages []string) func() (job, bool) {
 	args := append([]string{"bash", filepath.Join(scripts, "tagged"), laws.HuntTag}, packages...)
 	return func() (job, bool) { return job{args: args, units: len(packages)}, len(packages) > 0 }
+}
+
+// races runs the sweeps under the race detector. The script .ci/run has them without it.
+func races(scripts string) func() (job, bool) {
+	args := []string{"bash", filepath.Join(scripts, "tests"), "sweeps"}
+	return func() (job, bool) { return job{args: args, units: 1}, true }
 }
 
 // control runs the long comparison of the controlFolder.

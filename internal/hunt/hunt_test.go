@@ -164,6 +164,7 @@ func TestTheSeedDeterminesTheJobs(t *testing.T) {
 		"paxon sim --part caspaxos --processes 5 --seed 40100 --seeds 40000",
 		"bash " + clone + "/.ci/fuzz 20000x .",
 		"bash " + clone + "/.ci/tagged hunt .",
+		"bash " + clone + "/.ci/tests sweeps",
 	})
 }
 
