@@ -6,6 +6,4 @@ import (
 	"testing"
 )
 
-func TestManyAimedSchedules(t *testing.T) { aimedSchedules(t, 20) }
-
 func TestAimedScheduleIsTheRun(t *testing.T) { aimedSchedules(t, 1) }

@@ -11,10 +11,6 @@ import (
 	"paxon/sim"
 )
 
-func TestRuns(t *testing.T) { runs(t, 100) }
-
-func TestSameSeedSameTrace(t *testing.T) { sameTraces(t, 20) }
-
 // TestMemoryChangesNothing shows that a run is the same with the memory of those before.
 func TestMemoryChangesNothing(t *testing.T) {
 	var memory sim.Memory

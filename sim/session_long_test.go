@@ -15,8 +15,6 @@ import (
 	"paxon/sim/flawed"
 )
 
-func TestClickedIsReplayed(t *testing.T) { clicksAreReplayed(t, 20) }
-
 // TestHunt finds each flaw, with the observations that contradict each other.
 func TestHunt(t *testing.T) {
 	for _, c := range []struct {

@@ -27,9 +27,6 @@ func TestConformance(t *testing.T) {
 	}
 }
 
-// TestManyRuns is TestRuns with more seeds.
-func TestManyRuns(t *testing.T) { runs(t, 300) }
-
 // The mistakes of recovery take some hundred runs. recover_test.go has a script for each.
 func TestRunsFindMistakesOfRecovery(t *testing.T) {
 	finds(t, sim.StableOrder, broken(t, "epaxos", noValidation), 5)

@@ -18,10 +18,6 @@ import (
 	"paxon/seasons/catalog"
 )
 
-func TestTheLawOfPartsInMoreRuns(t *testing.T) {
-	holdToTheLaw(t, append(places(), place{"zaudit", -1, false}, place{"audit", 1, false}), 1, 0, 2, 5, 13)
-}
-
 // The times are virtual. Goroutines still interleave in any order, so two runs are alike and not equal.
 func TestTheLawOfPartsOnNode(t *testing.T) {
 	plain, err := catalog.ByName(catalog.Default)

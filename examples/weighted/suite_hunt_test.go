@@ -1,0 +1,10 @@
+//go:build hunt
+
+package weighted
+
+import (
+	"testing"
+)
+
+// TestManyRuns is TestRuns with more seeds.
+func TestManyRuns(t *testing.T) { runs(t, 300) }
