@@ -216,7 +216,8 @@ func (c Config) CheckDirectory() error {
 	}
 	return c.broadcast().CheckDirectoryOf(func(variant string) error {
 		if found := engineOf(variant); found != c.Engine {
-			return fmt.Errorf("%s belongs to %s, not to the engine %s: give this process its own directory",
+			return fmt.Errorf("%s belongs to %s, not to the engine %s: set the engine back; "+
+				"to change it, take a backup, and restore that into a new cluster",
 				c.Dir, cmp.Or(found, "the variant "+variant), c.Engine)
 		}
 		return nil

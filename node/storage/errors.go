@@ -46,8 +46,12 @@ type IdentityError struct {
 }
 
 func (e *IdentityError) Error() string {
-	return fmt.Sprintf("%s belongs to %s %s, not to %s %s: give this process its own directory",
-		e.Dir, e.Field, e.Found, e.Field, e.Wanted)
+	remedy := "give this process its own directory"
+	if e.Field == "variant" {
+		remedy = "set the variant back; to change it, take a backup, and restore that into a new cluster"
+	}
+	return fmt.Sprintf("%s belongs to %s %s, not to %s %s: %s",
+		e.Dir, e.Field, e.Found, e.Field, e.Wanted, remedy)
 }
 
 // RecordsError reports a directory with records that this build cannot read.

@@ -3,6 +3,7 @@ package storage
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -167,6 +168,7 @@ func TestAnotherProcessIsRefused(t *testing.T) {
 		var identity *IdentityError
 		require.ErrorAs(t, err, &identity)
 		require.Equal(t, field, identity.Field)
+		require.Equal(t, field == "variant", strings.Contains(err.Error(), "take a backup, and restore"), err)
 	}
 	path := testDir + "/" + identityName
 	f, err := readIdentity(fs, path)
