@@ -61,6 +61,8 @@ func (s *site) quiet() bool { return s.served && s.lurks <= s.now.Epoch }
 // judge waits until the cluster has done all that it owes. With must, it owes service whoever runs.
 func (o *operator) judge(must bool) {
 	o.served = false
+	newcomers := o.those(o.staying(), func(h *host) bool { return h.runs() && !h.proven })
+	wait := patience + o.Thin.Time(o.hauled*len(newcomers)) // All may copy from one process.
 	for begun := time.Now(); ; time.Sleep(heartbeat) {
 		o.look()
 		owed := must || o.owes()
@@ -81,8 +83,8 @@ func (o *operator) judge(must bool) {
 			}
 			return
 		}
-		if time.Since(begun) > patience {
-			o.fail(property, "after %v, %v", patience, err)
+		if time.Since(begun) > wait {
+			o.fail(property, "after %v, %v", wait, err)
 		}
 	}
 }

@@ -101,22 +101,29 @@ type Failure struct {
 func (f *Failure) Error() string { return fmt.Sprintf("%s: %s", f.Property, f.What) }
 
 // Draw takes the walk of a seed. It returns the steps up to the failure, which is nil if there is none.
-func Draw(t *testing.T, seed uint64) (Script, *Failure) {
+// A variant that is not empty replaces the drawn one. A machine then replaces the store, which has none.
+func Draw(t *testing.T, seed uint64, variant string) (Script, *Failure) {
 	t.Helper()
 	d := drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
-	if seed%100 >= 90 {
-		return play(t, d.rotting(), d.next)
+	var s Setting
+	switch {
+	case seed%100 >= 90:
+		s = d.rotting()
+	case seed%3 == 0:
+		s = d.thin(seed, d.tendedSetting())
+	case seed%6 == 1:
+		s = d.maintained()
+	case seed%12 == 4:
+		s = d.filling()
+	default:
+		s = d.thin(seed, d.setting())
 	}
-	if seed%3 == 0 {
-		return play(t, d.thin(seed, d.tendedSetting()), d.next)
+	if variant != "" {
+		if s.Variant = variant; s.Subject == Store {
+			s.Subject = Machine
+		}
 	}
-	if seed%6 == 1 {
-		return play(t, d.maintained(), d.next)
-	}
-	if seed%12 == 4 {
-		return play(t, d.filling(), d.next)
-	}
-	return play(t, d.thin(seed, d.setting()), d.next)
+	return play(t, s, d.next)
 }
 
 // Play carries out a script. It returns the steps that were possible, up to the failure.

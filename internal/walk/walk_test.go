@@ -16,6 +16,7 @@ const few, usual = 8, 60
 var (
 	first   = flag.Uint64("walk.first", 1, "the seed of the first walk")
 	count   = flag.Uint64("walk.count", few, "the number of walks")
+	variant = flag.String("walk.variant", "", "the variant of all walks, in place of drawn ones")
 	shorten = flag.Bool("walk.shorten", true, "stop at the first walk that fails, and shorten it")
 )
 
@@ -27,7 +28,7 @@ func walks(t *testing.T, first, count uint64) {
 	for seed := first; seed < first+count; seed++ {
 		// A panic in a goroutine of the cluster ends the program at once, and t.Log would be lost.
 		fmt.Fprintln(os.Stderr, "the walk of seed", seed, "begins")
-		script, failure := walk.Draw(t, seed)
+		script, failure := walk.Draw(t, seed, *variant)
 		for _, step := range script.Steps {
 			taken[step.Do]++
 		}
@@ -37,7 +38,7 @@ func walks(t *testing.T, first, count uint64) {
 			fmt.Fprintf(os.Stderr, "seed %d: %v; shortening its steps\n", seed, failure)
 			script, failure = script.Shorten(t, failure)
 			t.Fatalf("seed %d: %v\n%v\n\n%s\nagain: go test ./internal/walk -run TestWalks -walk.first %d "+
-				"-walk.count 1", seed, failure, script, failure.Details, seed)
+				"-walk.count 1 -walk.variant=%s", seed, failure, script, failure.Details, seed, *variant)
 		default:
 			t.Errorf("seed %d: %v\n%v", seed, failure, script)
 		}
