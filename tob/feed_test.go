@@ -383,3 +383,28 @@ func TestAProcessWaitsForEachFollowerThatPassesAWriteOn(t *testing.T) {
 		require.Equal(t, []string{"p2 PULL(L1)"}, p.beats(1, 2, 9))
 	}
 }
+
+func TestANewUpstreamIsNotAskedWhileTheFirstUpdateArrives(t *testing.T) {
+	p, upstream := following(t), process.ID(3)
+	p.Upstream = func(process.ID) process.ID { return upstream }
+	p.lead(2)
+	p.heard(2, 9)
+	require.Equal(t, []string{"p3 PULL(L1)"}, p.beats(2, 3, 9))
+	upstream = 2
+	for range 20 {
+		p.Arriving(3)
+		require.Empty(t, p.beats(1, 2, 9))
+	}
+	require.Equal(t, []string{"p2 PULL(L1)"}, p.beats(1, 2, 9), "no more bytes arrive")
+}
+
+func TestTheLeaderIsAskedLaterWhileAFollowerMayPassTheWrite(t *testing.T) {
+	for followerNext, beats := range map[uint64]int{1: 8, 9: 2} {
+		p := following(t)
+		p.Upstream = func(leader process.ID) process.ID { return leader }
+		p.lead(2)
+		p.heard(3, followerNext)
+		require.Empty(t, p.beats(beats-1, 2, 9))
+		require.Equal(t, []string{"p2 PULL(L1)"}, p.beats(1, 2, 9))
+	}
+}

@@ -112,7 +112,7 @@ func (t *TOB) fed() bool {
 func (t *TOB) Met(p process.ID, told omega.Progress) {
 	o := t.peer(p)
 	if t.pipe(p) != nil {
-		o.chase = chase{}
+		o.chase, o.ground = chase{}, ground{}
 	}
 	if o.own.Value = (ownChase{}); t.leader == t.self && told.Next <= uint64(t.next)+uint64(len(t.open)) {
 		o.own.Value.pace = Abreast // A follower that counts votes may know these decisions first.
@@ -138,6 +138,7 @@ func (t *TOB) followPaces(from process.ID, told omega.Progress) {
 		// No allowance reaches back before the latest configuration, which a new member must have.
 		queued := min(t.next-min(t.next, max(c.From, 1)), register.Instance(queuedWindows*len(t.open)))
 		o.chase.follow(o.next, t.next-queued, o.feed != nil, false)
+		o.ground.follow(o.next, t.next, len(t.Configurations.All())-1)
 	} else if t.leader == t.self && (c.Target != nil || c.Learners != nil) {
 		o.chase.follow(o.next, t.next, false, false)
 	}

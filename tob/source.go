@@ -62,10 +62,12 @@ func (t *TOB) feeder() process.ID {
 }
 
 // drains reports whether this process lets the feed of a follower run dry before it turns to the leader. The
-// UPDATEs in flight would come twice. A member accepts that, because a quorum may wait for it.
+// UPDATEs in flight would come twice. A member accepts that, because a quorum may wait for it. But an
+// upstream may change several times during one UPDATE, so the first UPDATE is then awaited.
 func (t *TOB) drains() bool {
 	source, feeder := t.source(), t.feeder()
-	return source != 0 && feeder != 0 && source != feeder && t.has(feeder) && t.outside()
+	patient := t.outside() || t.Upstream != nil && t.catchUp.stage == pulling
+	return source != 0 && feeder != 0 && source != feeder && t.has(feeder) && patient
 }
 
 // Arriving hears that bytes of a long packet have come from a process.
@@ -157,6 +159,8 @@ func (t *TOB) chooseSource(from process.ID) {
 		return
 	case from == feeder && source != 0 && !t.drains(): // Its WRITEs would double the rest of that feed.
 	case t.catchUp.from != 0 && t.dropped(t.catchUp.from) && !t.dropped(from):
+	case still < switchBeats && source == 0 && t.mayBePassed():
+		return
 	case still >= stillBeats && (from == feeder || feeder == 0 && source == 0 && !t.leaderUnheard()):
 	case still < switchBeats, source == 0 && t.awaitsUpstream(feeder, from):
 		return
@@ -174,6 +178,13 @@ func (t *TOB) chooseSource(from process.ID) {
 func (t *TOB) awaitsUpstream(feeder, ahead process.ID) bool {
 	return t.Upstream != nil && feeder != 0 && feeder != t.leader && !t.has(feeder) &&
 		t.peer(ahead).stillness.stalled < switchBeats*(len(t.Configurations.All())-2)
+}
+
+// mayBePassed reports whether the next WRITE may wait in the link from a former upstream. The heartbeats of
+// that process then wait behind it.
+func (t *TOB) mayBePassed() bool {
+	lacks := func(p process.ID) bool { return p != t.self && t.hears(p) && !t.has(p) }
+	return t.Upstream != nil && slices.ContainsFunc(t.Configurations.All(), lacks)
 }
 
 // pullRest follows an UPDATE that has helped, and whose sender has more.
