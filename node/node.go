@@ -223,7 +223,7 @@ func (n *Node) build(variant seasons.Variant) error {
 	}
 	host := seasons.Host{
 		Net: n.loop.network, Incarnation: n.storage.Incarnation(), Clock: newStopwatch(n.loop.rang),
-		Rand: newRand(), History: h, Deliver: n.loop.deliver, Stable: n.config.Stable,
+		Rand: newRand(), History: h, Deliver: n.loop.deliver, Stable: n.config.Stable, Log: n.log.Infof,
 		Configurations: n.roster.configurations, Directory: n.directoryOf, Ordered: n.answersProbes,
 	}
 	s := n.loop.store

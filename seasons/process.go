@@ -48,6 +48,8 @@ type Host struct {
 	Options Options
 	// Witness takes the facts that a season's own properties speak of. It is nil on real hosts.
 	Witness process.Witness
+	// Log takes a line for the operator, with the arguments of fmt.Printf. It is nil in the simulator.
+	Log func(format string, args ...any)
 	// Configurations are new for each incarnation: see tob.Founding and tob.Joining. With nil, Build makes
 	// all processes of Net the founders. The parts get a Net whose All follows the configurations. The host's
 	// own Net must reach those processes once its subscription has been called.

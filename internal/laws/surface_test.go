@@ -43,7 +43,7 @@ func TestTheSurfaceDoesNotGrow(t *testing.T) {
 	for of, fields := range map[reflect.Type]int{
 		reflect.TypeFor[seasons.Variant](): 31,
 		reflect.TypeFor[seasons.Season]():  16,
-		reflect.TypeFor[seasons.Host]():    24,
+		reflect.TypeFor[seasons.Host]():    25,
 		reflect.TypeFor[tob.Parts]():       29,
 		reflect.TypeFor[tob.Editing]():     11,
 		reflect.TypeFor[omega.Hooks]():     21,
