@@ -46,6 +46,7 @@ func TestLinksAreFull(t *testing.T) {
 				t.Logf("%d processes, %d bytes: %.2f links", n, load.size, f.rate)
 				assert.GreaterOrEqual(t, f.rate, 0.9)
 				assert.Greater(t, f.slowest, 0.75) // A batch is up to a tenth of the period.
+				assert.Empty(t, f.orders)
 			})
 		}
 	}
@@ -130,7 +131,7 @@ func TestLinksPutASlowUplinkLast(t *testing.T) {
 			pass(300 * time.Millisecond)
 			c.Limit(x.slow, 8*link/5, 8*link)
 			pass(3 * time.Second)
-			f := c.measure(2 * time.Second)
+			f := c.measure(10 * time.Second) // One detour may end the lag from the former order.
 			t.Logf("%v of %d is slow: %.2f links at all processes", x.slow, x.processes, f.slowest)
 			assert.Greater(t, f.slowest, 1/float64(x.processes-1))
 			assert.Less(t, f.copies, 1.5) // Each new order would send values again.

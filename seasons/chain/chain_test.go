@@ -46,3 +46,14 @@ func TestTheLeaderSendsEachByteOnce(t *testing.T) {
 		assert.InDelta(t, 1, f.copies, 0.05)
 	})
 }
+
+func TestAFollowerThatLosesGroundTurnsToTheLeader(t *testing.T) {
+	setting{variant: chained, processes: 3, size: 32 << 10, flight: 8, offer: 0.7}.run(t, func(c *cluster) {
+		c.Limit(2, 4*link, 8*link)
+		assert.Equal(t, []string{
+			"[p2 p3], because [p2 p3] keep up",
+			"[p2], because p3 loses ground, and turns to the leader",
+			"[p3 p2], because p3 returns as the head",
+		}, c.measure(5*time.Second).orders)
+	})
+}

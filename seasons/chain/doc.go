@@ -17,7 +17,7 @@
 //	DECIDED   process → the next in the route   a DECISION by reference, which must not overtake its value
 //	BEHIND    leader → follower                 its predecessor in a new chain
 //
-// A hop is the link between two neighbours of a route. One rule covers silent, cut and slow followers:
+// A hop is the link between two neighbours of a route. These rules cover silent, cut and slow followers:
 //
 //  1. A hop is late if it takes three times as long as the leader's for the same values, and a patience
 //     more. The patience is a third of the time-out of Ω.
@@ -28,8 +28,9 @@
 // A late first hop that carries bytes may show the leader's own uplink. The leader tries followers that were
 // not slow yet, until too many are slow for a quorum without them. The limit then grows while bytes arrive.
 //
-// A suspected or restarted follower moves to the end at once. A follower that is behind catches up from the
-// process before it, which spares the uplink of the leader.
+// A follower that is suspected, restarted or tob.Behind moves to the end. It catches up from the process
+// before it, which spares the uplink of the leader. A follower that loses ground (tob.TOB.Lag) takes a
+// detour: the leader sends to it directly. It returns as the head unless it is slow by itself.
 //
 // # Departures from chain replication
 //

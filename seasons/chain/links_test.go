@@ -2,7 +2,9 @@ package chain_test
 
 import (
 	"context"
+	"log/slog"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -44,6 +46,7 @@ type cluster struct {
 	delivered map[process.ID]int // The last instance of each process.
 	messages  []int              // How many p1 has delivered up to each instance.
 	waits     []time.Duration    // Of the messages since the last measurement.
+	orders    []string           // What p1 has logged about the chain since then.
 	leaders   int                // How often p1 has seen the leader change under load.
 }
 
@@ -102,8 +105,18 @@ func (c *cluster) configure(p process.ID, config *node.Config) {
 		})
 	}
 	if p == 1 {
+		config.Log, config.Slog = "info", slog.New(slog.NewTextHandler(c, nil))
 		config.LeaderChanged = func(process.ID) { c.locked(func() { c.leaders++ }) }
 	}
+}
+
+// Write takes a line of the leader's log.
+func (c *cluster) Write(line []byte) (int, error) {
+	if _, order, is := strings.Cut(string(line), "the chain is "); is {
+		order, _, _ = strings.Cut(order, `"`)
+		c.locked(func() { c.orders = append(c.orders, order) })
+	}
+	return len(line), nil
 }
 
 // upTo counts the messages up to an instance.
@@ -143,6 +156,7 @@ type figures struct {
 	copies  float64 // The bytes that the leader has sent for each delivered one.
 
 	median, longest time.Duration // Of the waits for an answer.
+	orders          []string
 }
 
 func (c *cluster) measure(period time.Duration) (f figures) {
@@ -152,7 +166,7 @@ func (c *cluster) measure(period time.Duration) (f figures) {
 		for p, l := range c.delivered {
 			before[p] = c.upTo(l)
 		}
-		c.waits = nil
+		c.waits, c.orders = nil, nil
 	})
 	sent, _ := c.Carried(1)
 	pass(period)
@@ -163,7 +177,7 @@ func (c *cluster) measure(period time.Duration) (f figures) {
 		rate := func(p process.ID) float64 {
 			return seconds(c.upTo(c.delivered[p])-before[p]) / period.Seconds()
 		}
-		f.rate, f.slowest = rate(1), rate(1)
+		f.rate, f.slowest, f.orders = rate(1), rate(1), c.orders
 		for _, p := range running {
 			f.slowest = min(f.slowest, rate(p))
 			f.lag = max(f.lag, seconds(c.upTo(c.delivered[1])-c.upTo(c.delivered[p])))

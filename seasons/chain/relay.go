@@ -12,10 +12,9 @@ import (
 
 // relay is one process of a chain. It takes a message, and sends it one hop further.
 type relay struct {
-	net      retransmit.Net[Message]
-	linked   func(q process.ID) bool
-	suspects func(q process.ID) bool
-	leader   func() (process.ID, bool) // It names none where a suite builds the registers alone.
+	net    retransmit.Net[Message]
+	host   seasons.Host
+	leader func() (process.ID, bool) // It names none where a suite builds the registers alone.
 	// copies take a passed WRITE, like one from the links.
 	copies interface {
 		Receive(from process.ID, m register.Message) (accepted bool)
@@ -23,7 +22,6 @@ type relay struct {
 	broadcast *tob.TOB // Nil where a suite builds the registers alone.
 
 	passed []passed // At most one for each instance, the oldest first.
-	most   int      // Of these: OwnPart.WaitingEach allows so many.
 
 	// before has sent the WRITE of the instance newest. Only a catch-up through pipes asks for it.
 	before process.Derived[process.ID]
@@ -36,20 +34,13 @@ type passed struct {
 	ticket   retransmit.Ticket
 }
 
-func newRelay(h seasons.Host, net retransmit.Net[Message]) *relay {
-	return &relay{
-		net: net, linked: h.Linked, suspects: h.Suspects, most: int(h.Options.Limits.Ahead),
-		leader: func() (process.ID, bool) { return 0, false },
-	}
-}
-
 // onPass rejects what the registers reject. So a process that is far behind passes nothing on, and is late.
 func (r *relay) onPass(from process.ID, m Pass) (accepted bool) {
 	if m.Again > 0 { // Its route leaves out those that have the WRITE, so it does not show the chain.
 		from = r.before.Value
 	}
 	r.came(from, m.Write.Instance)
-	if !r.linked(m.From) || !r.copies.Receive(m.From, m.Write) {
+	if !r.host.Linked(m.From) || !r.copies.Receive(m.From, m.Write) {
 		return false
 	}
 	r.net.Send(m.From, Got{m.Write.Instance, m.Write.Round, m.Again})
@@ -59,11 +50,11 @@ func (r *relay) onPass(from process.ID, m Pass) (accepted bool) {
 
 // pass s-sends a PASS to the first process of its rest.
 func (r *relay) pass(m Pass) {
-	if len(m.Rest) == 0 || !r.linked(m.Rest[0]) {
+	if len(m.Rest) == 0 || !r.host.Linked(m.Rest[0]) {
 		return
 	}
 	r.cancel(func(l register.Instance) bool { return l == m.Write.Instance })
-	if len(r.passed) == r.most {
+	if len(r.passed) == int(r.host.Options.Limits.Ahead) { // OwnPart.WaitingEach allows no more.
 		oldest := r.passed[0].instance
 		r.cancel(func(l register.Instance) bool { return l == oldest })
 	}
@@ -94,7 +85,7 @@ func (r *relay) onDecided(from process.ID, m Decided) {
 
 // tell sends a decision to the first process of a route.
 func (r *relay) tell(route []process.ID, l register.Instance, k register.Round) {
-	if len(route) > 0 && r.linked(route[0]) {
+	if len(route) > 0 && r.host.Linked(route[0]) {
 		r.net.Send(route[0], Decided{route[1:], l, k})
 	}
 }
@@ -106,16 +97,14 @@ func (r *relay) came(from process.ID, l register.Instance) {
 	}
 }
 
-func (r *relay) onBehind(m Behind) { r.before.Value, r.newest.Value = m.Of, m.Instance }
-
 // upstream is tob.Parts.Upstream. A process that has no live predecessor guesses the last follower. A wrong
 // guess of the leader would cost more: a feed takes half of its uplink.
 func (r *relay) upstream(leader process.ID) process.ID {
-	if q := r.before.Value; slices.Contains(r.net.All(), q) && !r.suspects(q) {
+	if q := r.before.Value; slices.Contains(r.net.All(), q) && !r.host.Suspects(q) {
 		return q
 	}
 	for _, q := range slices.Backward(r.net.All()) {
-		if q != leader && q != r.net.Self() && !r.suspects(q) {
+		if q != leader && q != r.net.Self() && !r.host.Suspects(q) {
 			return q
 		}
 	}
