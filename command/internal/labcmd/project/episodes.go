@@ -95,9 +95,9 @@ func (d director) duel() {
 		d.show(b, onBid, scene{with: only(b)})
 	case d.oneIn(3): // The second is an old leader.
 		d.show(b, noCue, scene{with: d.all})
-	default:
-		d.show(between, noCue, scene{with: d.all})
-		d.show(b, onBid, scene{with: only(b)})
+	default: // With pre-vote, a term rises only when a quorum answers that knows no leader.
+		d.show(between, noCue, scene{with: d.all, victims: d.all})
+		d.show(b, onWrite, scene{with: theirs})
 	}
 	if lags == d.oneIn(4) {
 		d.show(a, onLead, scene{with: ours, keeps: true, victims: victim})

@@ -92,7 +92,7 @@ func (r *reaction) over(m move, rig *lockstep.Rig) (over bool) {
 		switch h := r.habits[kind]; {
 		case s.Process != m.who && !(m.free && m.with.has(s.Process) && m.cue == noCue):
 			over = over || m.cue == onAnswer && m.with.has(s.Process) && sendsTo(s, m.who)
-		case m.cue == onDelivery && s.First:
+		case m.cue == onDelivery && s.First, m.cue == onWrite && len(s.Answer.Store) > 0:
 			over = true
 		case !broadcasts || h.idle.size() > 1:
 		case own && h.idle == 0 && !h.carries:

@@ -21,13 +21,14 @@ func unsafeStudents() []string {
 		"paxos promise-ignored", "paxos accept-keeps-old-promise", "paxos old-accepteds-count",
 		"paxos commit-ignores-ballot", "paxos same-value-keeps-ballot", "paxos takeover-stops-at-gap",
 		"paxos catch-up-from-accepted", "paxos prepare-before-fsync",
+		"pre-vote votes-twice", "pre-vote vote-not-stored",
 	}
 }
 
 func correctStudents() []string {
 	return []string{
 		"raft", "beat=100 low=1000", "batch=1 back-by-one", "eager beat=10", "paxos",
-		"paxos stores-repeats beat=100 low=1000",
+		"paxos stores-repeats beat=100 low=1000", "pre-vote",
 	}
 }
 

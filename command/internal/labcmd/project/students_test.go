@@ -74,6 +74,8 @@ func (c *class) ask(p process.ID, e lockstep.Event) (lockstep.Answer, error) {
 		s.done, s.majority, s.protocol = map[string]bool{}, s.n/2+1, &raft{student: s}
 		if c.on["paxos"] {
 			s.protocol = &paxos{student: s}
+		} else if c.on["pre-vote"] {
+			s.protocol = &preVoter{raft: &raft{student: s}}
 		}
 		if c.on["majority-of-three"] {
 			s.majority = 2
@@ -81,7 +83,7 @@ func (c *class) ask(p process.ID, e lockstep.Event) (lockstep.Answer, error) {
 		c.all[p] = s
 	}
 	s := c.all[p]
-	s.answer = lockstep.Answer{Step: e.Step}
+	s.answer, s.now = lockstep.Answer{Step: e.Step}, int(e.Now)
 	switch e.Kind {
 	case lockstep.Start:
 		var records []note
@@ -131,6 +133,7 @@ type student struct {
 	*class
 	protocol
 	id, n, majority, role, leader int
+	now                           int
 	dice                          *rand.Rand
 	answer                        lockstep.Answer
 	writes                        [][]func()
@@ -314,7 +317,7 @@ func (r *raft) receive(p int, m note) {
 	}
 	switch current := m.Term == r.term; {
 	case m.Type == "RequestVote":
-		fresh := m.Last > r.termAt(n) || m.Last == r.termAt(n) && m.At >= n
+		fresh := r.fresh(m)
 		if r.on["longest-log"] {
 			fresh = m.At >= n
 		}
@@ -335,6 +338,11 @@ func (r *raft) receive(p int, m note) {
 	case m.Type == "Ack" && r.role == leading && (current || r.on["old-acks-count"]):
 		r.acknowledged(p, m)
 	}
+}
+
+func (r *raft) fresh(m note) bool {
+	n := len(r.log)
+	return m.Last > r.termAt(n) || m.Last == r.termAt(n) && m.At >= n
 }
 
 func (r *raft) count(p int) {
@@ -412,6 +420,43 @@ func (r *raft) acknowledged(p int, m note) {
 	r.next[p] = max(r.next[p], n)
 	if r.matched(p, n); more {
 		r.replicate(p)
+	}
+}
+
+// preVoter raises its term only when a majority would vote for it. It ignores candidates for a time-out
+// after it has heard a leader.
+type preVoter struct {
+	*raft
+	backers    group // Empty outside a pre-vote.
+	loyalUntil int
+}
+
+func (r *preVoter) campaign() {
+	n := len(r.log)
+	r.backers = only(process.ID(r.id))
+	r.others(func(p int) { r.send(p, note{Type: "PreVote", Term: r.term + 1, At: n, Last: r.termAt(n)}) })
+}
+
+func (r *preVoter) receive(p int, m note) {
+	switch loyal := r.role == leading || r.now < r.loyalUntil; {
+	case m.Type == "PreVote" && m.Term > r.term && r.fresh(m) && !loyal:
+		r.send(p, note{Type: "PreVoted", Term: m.Term, OK: true})
+	case m.Type == "PreVote":
+		r.send(p, note{Type: "PreVoted", Term: r.term})
+	case m.Type == "PreVoted" && m.OK:
+		if r.role != campaigning || r.backers == 0 || m.Term != r.term+1 {
+			return
+		}
+		if r.backers |= only(process.ID(p)); r.backers.size() >= r.majority {
+			r.backers = 0
+			r.raft.campaign()
+			r.wait()
+		}
+	case m.Type == "RequestVote" && loyal, m.Type == "Vote" && r.backers != 0:
+	default:
+		if r.raft.receive(p, m); m.Type == "Append" && m.Term == r.term {
+			r.loyalUntil = r.now + r.times["low"]
+		}
 	}
 }
 
