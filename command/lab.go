@@ -61,7 +61,7 @@ func newLabGoalsCommand() *cobra.Command {
 		Use:   "goals --key SECRET STUDENT...",
 		Short: "Give each student of a course an own goal for lab 6",
 		Long: `This command prints the code of each student's goal, for paxon lab start 6 --goal.
-A student's name must be that of the folder or the file that is handed in.
+A student's name must be that of the submission, or that in an export's file names.
 paxon lab grade --own-goals finds the same goals from the same key.`,
 		Example: `  paxon lab goals --key SECRET ada bob`,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -106,6 +106,7 @@ serves the page on 127.0.0.1 until Ctrl-C.`,
 	f.StringVar(&o.Out, "out", "", "write the page with the verdict to `FOLDER`, where it works offline")
 	f.BoolVar(&o.NoBrowser, "no-browser", false, "print the address of the page, and open no browser")
 	f.IntVar(&o.Port, "port", 0, "port of the page; 0 for any free one")
+	f.StringVar(&o.Key, "key", "", "repeat the runs of paxon lab grade with this `SECRET`")
 	f.IntVar(&o.Stage, "stage", 0, "lab log: run only the stage `NUMBER`, from 1 to 6")
 	f.Uint64Var(&o.Seed, "seed", 0, "lab log: repeat the run of this `SEED`; with --runs, begin there")
 	f.IntVar(&o.Runs.Runs, "runs", 0, "lab log: the `NUMBER` of runs in each simulated stage")

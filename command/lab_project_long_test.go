@@ -42,6 +42,8 @@ func TestLabProject(t *testing.T) {
 		"start log x":                    "expected python or go",
 		"start 1 x --language go":        "only for the lab log",
 		"check six --seed 1":             "only for the lab log",
+		"check six --key k":              "for lab 6",
+		"check idle --key k --seed 1":    "--key with --seed",
 		"check idle --stage 7":           "expected 1 to 6",
 		"check idle --words paper":       "only for a numbered lab",
 		"serve idle":                     "expected 1, 2 or 3",
@@ -54,6 +56,9 @@ func TestLabProject(t *testing.T) {
 	said := c.lab(1, "check --hint idle")
 	assert.Regexp(t, `“Delivery”.*paxon lab check --stage 1 --seed 1 idle.*Hint 1 of 2`, said)
 	assert.Equal(t, said, c.lab(1, "check --stage 1 --seed 1 idle"))
+	assert.Equal(t, said, c.lab(1, "check --key k idle"))
+	assert.Contains(t, c.lab(1, "check --key k --stage 3 idle"), "--seed 119996244105316914 idle")
+	assert.Contains(t, c.lab(0, "check --key k --stage 1 ada"), "6 runs")
 	assert.Contains(t, c.read("idle/run.txt"), "gets the request")
 	assert.Contains(t, c.read("idle/verdict.svg"), "<svg")
 	assert.Contains(t, c.lab(0, "check --stage 6 ada"), "kill -9")

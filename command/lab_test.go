@@ -155,6 +155,27 @@ func TestLabOwnGoals(t *testing.T) {
 	}
 }
 
+func TestLabOwnGoalsInAnExport(t *testing.T) {
+	c := newClassroom(t)
+	rows := map[string][3]string{
+		"ada_LATE_1_9_link-1.txt":            {ownAnswer, "100", "ada_1"},
+		"ada_2_assignsubmission_file_a.txt":  {ownAnswer, "100", "ada_2"},
+		"=Ada_3_assignsubmission_file_a.txt": {ownAnswer, "", "'=Ada_3"},
+		"anon_aB3xQ_9_link.txt":              {ownAnswer, "", "anon_aB3xQ"},
+		"bob_4_9_link.txt":                   {"#run=broken/promise-lost&level=consensus", "0", "bob_4"},
+		"cy_5_link.html":                     {ownAnswer, "", "cy_5"},
+		"eve.txt":                            {ownAnswer, "0", "eve"},
+	}
+	for name, row := range rows {
+		c.save("x/"+name, row[0])
+	}
+	assert.Contains(t, c.lab(1, "grade --key key --own-goals --out g.csv x"), "save the answer as NAME.txt")
+	assert.Contains(t, c.read("g.csv"), ",note,student\n")
+	for name, row := range rows {
+		assert.Subset(t, c.grades()["x/"+name], map[string]string{"points": row[1], "student": row[2]}, name)
+	}
+}
+
 func TestLabGradesTheTaskOfAStory(t *testing.T) {
 	c := newClassroom(t)
 	all, err := stories.All()

@@ -23,7 +23,7 @@ import (
 type Check struct {
 	Limits
 	Runs
-	Dir, Out, Words              string
+	Dir, Out, Words, Key         string
 	Hint, Open, Watch, NoBrowser bool
 	Port                         int
 }
@@ -81,6 +81,11 @@ func (o Check) Run(ctx context.Context, out, notes io.Writer) error {
 	}
 	if c.lab.IsProject() && words != tell.Lamport {
 		return cli.Usagef("--words %s for the lab log: expected it only for a numbered lab", o.Words)
+	}
+	if o.Key != "" && (o.Seed != 0 || c.lab.Link != "") {
+		return cli.Usagef("--key with --seed, or for lab 6: expected it only where it can choose the seeds")
+	} else if o.Key != "" {
+		c.Seed = seedOf(c.lab, o.Key)
 	}
 	if c.module, err = moduleOf(ctx, c.lab); err != nil {
 		return err
@@ -159,7 +164,7 @@ func (c *checking) judge(
 	if refused != nil {
 		r = *refused
 	} else if err == nil {
-		r, err = w.judge(ctx, judge.Options{Words: c.words, Progress: describe, Found: c.found})
+		r, err = w.judge(ctx, judge.Options{Seed: c.Seed, Words: c.words, Progress: describe, Found: c.found})
 	}
 	if !c.paged() {
 		return r, err

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -21,6 +20,7 @@ type place struct {
 	name   string    // As the lecturer knows it. It may lead through archives.
 	path   string    // Where it is on the disk, unpacked.
 	owner  string    // The student, if its name is one of a course system.
+	author string    // The same for a Go file in it.
 	lab    *labs.Lab // What it answers, or nil.
 	err    error     // Why it cannot be read.
 	inside []*place  // Its entries, if it is no answer.
@@ -33,27 +33,68 @@ const mostArchives = 3
 type explorer struct {
 	dir        string // For unpacked archives.
 	left, each size   // What all archives may still take, and what a student's may take.
-	owner      *regexp.Regexp
 	link       *regexp.Regexp
 }
 
 func newExplorer(dir string) *explorer {
 	return &explorer{
 		dir: dir, left: size{400_000, 4 << 30}, each: size{20_000, 256 << 20},
-		// Canvas writes ada_12_345_FILE, Moodle Ada_12_assignsubmission_file, and Gradescope submission_12.
-		owner: regexp.MustCompile(`^(.+?_\d+)_(?:\d+|assignsubmission)_|^(submission_\d+)$`),
-		link:  regexp.MustCompile(`(?:^\s*|[#&])(?:run|story)=|(?s)^\s*\{.*"variant"`),
+		link: regexp.MustCompile(`(?:^\s*|[#&])(?:run|story)=|(?s)^\s*\{.*"variant"`),
 	}
 }
 
-func (e *explorer) ownerOf(name string) string {
-	m := append(e.owner.FindStringSubmatch(filepath.Base(name)), "", "", "")
-	return m[1] + m[2]
+const moodle = "_assignsubmission_"
+
+// exported finds the student in a name. Moodle writes Ada_12_assignsubmission_file, with no number for its
+// default group. Canvas writes ada_12 or anon_aB3xQ before _345_FILE, _link.html or _text.html. Gradescope
+// writes submission_12.
+var exported = regexp.MustCompile(`^([^_]+|.+?_\d+)` + moodle + `|^(submission_\d+)$|` +
+	`^((?:LATE_)?anon_[[:alnum:]]+|.+?_\d+)_(?:\d+_|(?:link|text)\.html$)`)
+
+// ownerOf is the student in a name that a course system has given. It is empty for any other name.
+func ownerOf(path string) string {
+	if m := exported.FindStringSubmatch(filepath.Base(path)); m != nil && !isLitter(filepath.Base(path)) {
+		return cmp.Or(m[1:]...)
+	}
+	return ""
+}
+
+// punctual removes Canvas's mark of a late submission.
+func punctual(owner string) string { return strings.Replace("_"+owner, "_LATE_", "_", 1)[1:] }
+
+// gathered joins the places that have one owner and lie in one folder.
+func gathered(places []*place) (all []*place) {
+	key := func(p *place) string { return filepath.Join(p.name, "..", punctual(p.owner)) }
+	owned := map[string][]*place{}
+	for _, p := range places {
+		owned[key(p)] = append(owned[key(p)], p)
+	}
+	for _, p := range places {
+		if own := owned[key(p)]; p.owner == "" || len(own) == 1 {
+			all = append(all, p)
+		} else if p == own[0] {
+			all = append(all, &place{name: filepath.Join(p.name, "..", p.owner), owner: p.owner, inside: own})
+		}
+	}
+	return all
+}
+
+// student is the owner of a submission, or empty. An export of one student has the name inside.
+func (p *place) student(inside bool) string {
+	owner := cmp.Or(p.owner, ownerOf(learnerOf(p.name)))
+	if folder, _, is := strings.Cut(p.name, moodle); is {
+		owner = ownerOf(folder + moodle)
+	}
+	named := p.all(func(q *place) bool { return q.owner+q.author != "" && q.holds() == p.holds() })
+	if inside && len(named) > 0 {
+		owner = cmp.Or(owner, named[0].owner, named[0].author)
+	}
+	return punctual(owner)
 }
 
 // explore looks for answers at a path, which lies in some archives. An archive there may take so much.
 func (e *explorer) explore(ctx context.Context, name, path string, archives int, most size) *place {
-	p := &place{name: name, path: path, owner: e.ownerOf(name)}
+	p := &place{name: name, path: path, owner: ownerOf(name)}
 	if info, err := os.Stat(path); err == nil && info.Mode().IsRegular() {
 		if !strings.EqualFold(filepath.Ext(path), ".zip") {
 			p.lab, p.err = e.fileLab(path)
@@ -69,21 +110,22 @@ func (e *explorer) explore(ctx context.Context, name, path string, archives int,
 		}
 	}
 	entries, err := os.ReadDir(p.path)
-	authors := map[string]bool{"": true}
+	owners := map[string]bool{"": true}
 	for _, entry := range entries {
-		if isSource(entry.Name()) {
-			authors[e.ownerOf(entry.Name())] = true
+		if owners[ownerOf(entry.Name())] = true; isSource(entry.Name()) {
+			p.author = cmp.Or(p.author, ownerOf(entry.Name()))
 		}
 	}
-	// The Go files of several students are no package.
-	if p.err = cmp.Or(err, ctx.Err()); p.err == nil && len(authors) <= 2 {
+	// The files of several students are no package.
+	if p.err = cmp.Or(err, ctx.Err()); p.err == nil && (p.author == "" || len(owners) <= 2) {
 		p.lab, p.err = folderLab(p.path)
 	}
 	for _, entry := range entries {
 		name, path := filepath.Join(name, entry.Name()), filepath.Join(p.path, entry.Name())
 		switch {
 		case p.lab != nil || p.err != nil || isLitter(entry.Name()):
-		case entry.Name()[0] == '.' || entry.Name() == "node_modules" ||
+		case entry.Name()[0] == '.' && !strings.Contains(entry.Name(), moodle) ||
+			entry.Name() == "node_modules" ||
 			!entry.IsDir() && !entry.Type().IsRegular(): // A link could lead to another submission.
 			p.inside = append(p.inside, &place{name: name})
 		default:
@@ -161,7 +203,7 @@ func (p *place) holds() bool {
 // isStray says whether a place is a course system's own file.
 func (p *place) isStray() bool {
 	base := filepath.Base(p.name)
-	return p.owner == "" && !p.holds() && (base[0] == '.' || isLitter(base) ||
+	return isLitter(base) || p.owner == "" && !p.holds() && (base[0] == '.' ||
 		slices.Contains([]string{".html", ".yml", ".yaml", ".csv", ".xlsx", ".md"}, filepath.Ext(base)))
 }
 
@@ -169,26 +211,21 @@ func (p *place) isStray() bool {
 // system, or if it comes alone and has several answers.
 func (p *place) submissions(alone bool) (all []*place) {
 	holders := slices.DeleteFunc(slices.Clone(p.inside), func(q *place) bool { return !q.holds() })
-	owned := map[string][]*place{}
+	var owned []*place
 	for _, q := range p.inside {
 		if q.owner != "" {
-			owned[q.owner] = append(owned[q.owner], q)
+			owned = append(owned, q)
 		} else {
 			all = append(all, q.submissions(alone && len(holders) == 1)...)
 		}
 	}
-	unwrapped := len(holders) == 1 && len(owned) == 0 && len(all) > len(p.inside)
+	owned = gathered(owned)
+	unwrapped := (len(holders) == 1 || alone) && len(owned) == 0 && len(all) > len(p.inside)
 	if len(owned) < 2 && (!alone || len(holders) < 2) && !unwrapped {
 		return []*place{p}
 	}
-	for _, owner := range slices.Sorted(maps.Keys(owned)) {
-		one := owned[owner][0]
-		if len(owned[owner]) > 1 {
-			one = &place{name: filepath.Join(p.name, owner), owner: owner, inside: owned[owner]}
-		}
-		all = append(all, one)
-	}
-	return all
+	slices.SortFunc(owned, func(a, b *place) int { return cmp.Compare(a.owner, b.owner) })
+	return append(all, owned...)
 }
 
 // answer is the only answer of a submission to a lab. The names are those of all that lies beside it.

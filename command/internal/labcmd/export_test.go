@@ -2,6 +2,7 @@ package labcmd
 
 import (
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -138,4 +139,49 @@ func TestAProjectHasALimitOfBytes(t *testing.T) {
 	require.NoError(t, os.Truncate(filepath.Join(dir, "large"), 128<<20+1))
 	_, err := readSubmission(dir)
 	assert.ErrorContains(t, err, "too much")
+}
+
+// students saves files in the folder x, and lists the owner of each submission that a pattern gives.
+func students(t *testing.T, pattern, names string) string {
+	t.Helper()
+	texts := map[string]string{".go": "package lab1", ".txt": "#run=x"}
+	var pairs, all []string
+	for name := range strings.SplitSeq(names, ",") {
+		pairs = append(pairs, "x/"+name, texts[filepath.Ext(name)])
+	}
+	paths, _ := filepath.Glob(filepath.Join(saved(t, pairs...), pattern))
+	g := &grading{Grade: Grade{Submissions: paths}}
+	g.find(t.Context(), newExplorer(t.TempDir()), io.Discard)
+	for _, p := range g.places {
+		all = append(all, p.student(!g.plain))
+	}
+	return strings.Join(all, ",")
+}
+
+func TestEachStudentHasOneRow(t *testing.T) {
+	const file, text = "_assignsubmission_file", "_assignsubmission_onlinetext"
+	for _, c := range [][2]string{
+		{"a_1_5_copy.go,b_2_link.html,c_LATE_3_text.html,index.html", "a_1,b_2,c_3"},
+		{"a_1_link.html,a_2_text.html", "a_1,a_2"},
+		{"a_1_5_a.txt,a_LATE_1_6_a-1.txt,b_2_7_a.txt,b_2_8_a.pdf", "a_1,b_2"},
+		{"LATE_anon_Zz9aa_5_a.go,anon_12345_text.html", "anon_Zz9aa,anon_12345"},
+		{"anon_aB3xQ_5_1_a.go,anon_aB3xQ_6_a.pdf,anon_cD4yR_7_a.go", "anon_aB3xQ,anon_cD4yR"},
+		{". A_1" + file + "/a.go,B_2" + file + "/a.go,B_2" + text + "/a.html", ". A_1,B_2"},
+		{"Default group" + file + "_a.go,Team 1_2" + file + "_a.go", "Default group,Team 1_2"},
+		{"submission_1/a.go,submission_2/a.pdf,submission_metadata.yml", "submission_1,submission_2"},
+		{"a_1_5_a.go,._a_1_5_a.go", "a_1"},
+		{"a_1_link.html", "a_1"},
+		{"A_1" + file + "/link.txt", "A_1"},
+	} {
+		for _, pattern := range []string{".", "x", "x/*"} {
+			assert.Equal(t, c[1], students(t, pattern, c[0]), "%s of %s", pattern, c[0])
+		}
+	}
+	assert.Equal(t, "A_1,submission_2", students(t, "x/*/*", "A_1"+file+"/a.txt,submission_2/link.txt"))
+}
+
+func TestPlainNamesKeepTheirRows(t *testing.T) {
+	assert.Equal(t, ",", students(t, "x/*", "ada/link_2026_12_30.txt,bob_2.txt"))
+	assert.Equal(t, ",", students(t, "x", "ada/a.go,ada/run_1_2_a.log,ada/run_2_2_a.log,bob/a.go"))
+	assert.Equal(t, "lab_6,lab_6", students(t, "x/*", "lab_6_1_ada.txt,lab_6_2_bob.txt"))
 }

@@ -53,6 +53,25 @@ func learnerOf(path string) string {
 	return strings.TrimSuffix(strings.TrimSuffix(strings.TrimSuffix(name, ".zip"), ".txt"), ".json")
 }
 
+// gradeOwnGoal judges lab 6 by the goal of a learner. A course system's student, such as ada_12, may have got
+// the goal under another name, so another goal is no reason for a zero.
+func (s submission) gradeOwnGoal(key, learner, student string) (r judge.Result, err error) {
+	names := []string{learner, student}
+	if at := strings.LastIndex(student, "_"); at >= 0 {
+		names = append(names, student[:at], student[at+1:])
+	}
+	for _, name := range names {
+		if r = judge.Lab6For(labs.GoalOf(key, name), s.schedule); r.Verdict.Passed || student == "" {
+			return r, nil
+		}
+	}
+	if r = judge.Lab6(s.schedule); !r.Verdict.Passed {
+		return r, nil
+	}
+	return judge.Result{}, fmt.Errorf("its two decisions are the goal of none of the names %q: expected the "+
+		"name that paxon lab goals has got; save the answer as NAME.txt, and grade that", names[1:])
+}
+
 func (s submission) ownGoal() (labs.Goal, error) {
 	if s.goal == "" {
 		return labs.Goal{}, nil

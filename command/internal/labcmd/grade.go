@@ -43,6 +43,7 @@ type grading struct {
 	hidden hidden
 	story  *teach.Story // Its task is graded in place of a lab. It may be nil.
 	places []*place     // The submissions.
+	plain  bool         // One of them has no name of a course system, not even inside.
 	broken error        // Why this machine can judge none of them.
 }
 
@@ -91,6 +92,12 @@ func (g *grading) find(ctx context.Context, e *explorer, notes io.Writer) {
 	if len(g.places) == 0 {
 		g.places, stray = stray, nil
 	}
+	owned := func(p *place) bool { return p.owner != "" }
+	// Names such as lab_6_1_ada and lab_6_2_bob only seem to have one owner.
+	if class := gathered(g.places); len((&place{inside: class}).all(owned)) > 1 {
+		g.places = class
+	}
+	g.plain = slices.ContainsFunc(g.places, func(p *place) bool { return p.student(true) == "" })
 	for _, p := range stray {
 		cli.Say(notes, "Skipped %s, which is no submission.\n", text.OneLine(p.name))
 	}
@@ -247,9 +254,9 @@ func (g *grading) prepare(ctx context.Context) (err error) {
 	return err
 }
 
-// seed is the same for all submissions of a lab.
-func (g *grading) seed() uint64 {
-	sum := sha256.Sum256([]byte(g.lab.Package() + " " + g.Key))
+// seedOf is the same for all submissions of a lab.
+func seedOf(l labs.Lab, key string) uint64 {
+	sum := sha256.Sum256([]byte(l.Package() + " " + key))
 	return binary.BigEndian.Uint64(sum[:]) >> 2 // The later seeds fit an int64, too.
 }
 
@@ -265,9 +272,10 @@ func (g *grading) one(ctx context.Context, p *place) row {
 		}
 	}
 	if err = cmp.Or(err, g.broken); err == nil && g.story == nil {
-		r, passed, err = g.judge(ctx, s, learnerOf(p.name))
+		r, passed, err = g.judge(ctx, s, p)
 	}
 	row := g.row(r, passed)
+	row.student = cmp.Or(p.student(!g.plain), strings.TrimSuffix(learnerOf(p.name), ".go"))
 	if g.story != nil {
 		mark, note := g.storyMark(s)
 		row.Lab, row.Marks, row.Note = 0, []judge.Mark{mark}, note
@@ -290,17 +298,19 @@ func (g *grading) one(ctx context.Context, p *place) row {
 
 // judge judges an answer, and says which hidden tests it passes. An error is not the learner's.
 func (g *grading) judge(
-	ctx context.Context, s submission, learner string,
+	ctx context.Context, s submission, p *place,
 ) (r judge.Result, passed map[string]bool, err error) {
+	seed := seedOf(g.lab, g.Key)
 	switch {
 	case g.lab.IsProject():
 		r, err = g.judgeProject(ctx, s, project.Exam{
-			Grade: true, Seed: g.seed(), Workers: max(1, runtime.GOMAXPROCS(0)/len(g.places)),
+			Grade: true, Keyed: true, Seed: seed, Workers: max(1, runtime.GOMAXPROCS(0)/len(g.places)),
 			Progress: func(string) {},
 		})
 		return r, nil, err
 	case g.OwnGoals:
-		return judge.Lab6For(labs.GoalOf(g.Key, learner), s.schedule), nil, nil
+		r, err = s.gradeOwnGoal(g.Key, learnerOf(p.name), p.student(!g.plain))
+		return r, nil, err
 	case g.lab.Link != "":
 		return judge.Lab6(s.schedule), nil, nil
 	}
@@ -317,9 +327,9 @@ func (g *grading) judge(
 	case refused != nil:
 		return *refused, nil, nil
 	}
-	r, err = w.judge(ctx, judge.Options{Grade: true, Seed: g.seed(), Progress: func(string) {}})
+	r, err = w.judge(ctx, judge.Options{Grade: true, Seed: seed, Progress: func(string) {}})
 	if err == nil && r.Counts() {
-		passed, err = g.hidden.run(ctx, w, g.seed())
+		passed, err = g.hidden.run(ctx, w, seed)
 	}
 	return r, passed, err
 }

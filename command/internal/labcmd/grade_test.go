@@ -10,7 +10,7 @@ import (
 
 func TestSeedFollowsKeyAndLab(t *testing.T) {
 	seed := func(key string, lab int) uint64 {
-		return (&grading{Grade: Grade{Key: key}, lab: labs.All()[lab]}).seed()
+		return seedOf(labs.All()[lab], key)
 	}
 	first := seed("a", 1)
 	assert.Equal(t, first, seed("a", 1))

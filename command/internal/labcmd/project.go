@@ -156,9 +156,9 @@ func (r Runs) check(isProject bool) error {
 func (c *checking) exam(describe func(step string)) project.Exam {
 	e := project.Exam{
 		Stage: c.Stage, Seed: max(1, c.Seed), Runs: c.Runs.Runs, Workers: runtime.GOMAXPROCS(0),
-		Folder: c.Dir, Progress: describe,
+		Keyed: c.Key != "", Folder: c.Dir, Progress: describe,
 	}
-	if c.Seed != 0 {
+	if c.Seed != 0 && !e.Keyed {
 		e.Runs = max(1, e.Runs)
 	}
 	return e

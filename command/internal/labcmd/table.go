@@ -29,6 +29,7 @@ type row struct {
 	Note          string   `json:"output"`
 	Trouble       string   `json:"not_judged,omitempty"`
 	Omitted       []string `json:"left_out,omitempty"`
+	student       string
 }
 
 // rank puts the shortest schedule first. Equal lengths share a rank.
@@ -68,6 +69,7 @@ func (r row) cells() (headings, cells []string) {
 	}
 	add("hints", strconv.Itoa(r.Hints))
 	add("note", text.Inert(r.Note))
+	add("student", text.Inert(r.student))
 	return headings, cells
 }
 

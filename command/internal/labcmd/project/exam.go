@@ -25,6 +25,7 @@ type Exam struct {
 	Program
 	Stage int    // The only one; 0 for all, up to the first that fails.
 	Seed  uint64 // Of the first run of each stage.
+	Keyed bool   // The seed follows from a key. The first two stages ignore it.
 	Runs  int    // Of each simulated stage; 0 for its own number.
 	// Grade leaves a failing run as it is.
 	Grade    bool
@@ -113,7 +114,7 @@ func (e Exam) stage(ctx context.Context, number int) (r *judge.Result, tried str
 	if runs == 0 {
 		runs = stageOf(number).runs
 	}
-	if e.Grade && number <= lossy { // They meet a mistake of a later stage only by chance.
+	if e.Keyed && number <= lossy { // They meet a mistake of a later stage only by chance.
 		e.Seed = 1
 	}
 	var first *run
