@@ -217,10 +217,17 @@ func (r *Run) workFacts(p process.ID) []scene.Fact {
 	var open scene.Fact
 	var known []string
 	decisions := 0
+	done := func(value string) bool { // A client's offer never returns: a RESPONSE ends it.
+		return slices.ContainsFunc(r.deedsSoFar(), func(d deed) bool {
+			return d.lane == int(p) && d.kind == answered && slices.Contains(d.values, value)
+		})
+	}
 	for _, s := range r.squares(p, 2*mostInstances) {
 		switch s.State {
 		case "proposed":
-			open = scene.Fact{Text: "wants", Values: latest(s.tokens(), mostValues)}
+			if values := slices.DeleteFunc(s.tokens(), done); len(values) > 0 {
+				open = scene.Fact{Text: "wants", Values: latest(values, mostValues)}
+			}
 		case "decided", "delivered":
 			known, decisions = append(known, s.tokens()...), decisions+1
 		}

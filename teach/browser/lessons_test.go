@@ -24,6 +24,20 @@ func TestReleasedNumbersKeepTheirChapters(t *testing.T) {
 	p.visit("learn=10&moves=all,all,swap,all,all,all")
 	p.heading("The paper's parts")
 	p.appears(".won")
+	for n := 11; n <= 13; n++ {
+		p.visit(fmt.Sprint("learn=", n))
+		p.await(fmt.Sprintf(`document.querySelector(".progress")?.textContent.includes("Chapter %d of")`, n))
+	}
+}
+
+func TestAPlanNamesAStoryInItsWords(t *testing.T) {
+	for words, title := range map[string]string{"lamport": "ballot", "paper": "round"} {
+		p := open(t, notebook, site+"#story=highest-round&words="+words)
+		says := `document.querySelector(%q)?.textContent.includes("Why the highest %s")`
+		p.await(fmt.Sprintf(says, ".story h2", title))
+		p.visit("teach")
+		p.await(fmt.Sprintf(says, "ol.panel", title))
+	}
 }
 
 func TestAnEarnedRuleSurvivesAReload(t *testing.T) {

@@ -10,7 +10,7 @@
 // A site has these files:
 //
 //	index.html, page.js, page.css   the front end, bundled from src into dist
-//	content.js                      sets paxonContent, a teach.Content
+//	content.js                      sets paxonContent, a teach.Content with translated titles and summaries
 //	chapters.js                     sets paxonChapters: the chapters' texts, and the first screen's run
 //	engine.js                       sets paxonEngine, the loader of the programs
 //	NOTICES.txt                     the licences of Go and of the libraries

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"maps"
 
+	"paxon/sim/tell"
 	"paxon/teach"
 	"paxon/teach/internal/chapters"
 )
@@ -45,7 +46,18 @@ func (s Site) common() map[string][]byte {
 	if s.Engine.notices != nil {
 		files[noticesFile] = s.Engine.notices
 	}
-	content, _ := json.Marshal(s.Content) // It has only plain values.
+	var textbook [][2]string // The page lists the stories before an engine can translate them.
+	for _, story := range s.Content.Stories {
+		for _, text := range []string{story.Title, story.Summary} {
+			if said := tell.Lamport.Say(text); said != text {
+				textbook = append(textbook, [2]string{text, said})
+			}
+		}
+	}
+	content, _ := json.Marshal(struct { // It has only plain values.
+		teach.Content
+		Textbook [][2]string `json:"textbook,omitempty"`
+	}{s.Content, textbook})
 	files["content.js"] = fmt.Appendf(nil, "globalThis.paxonContent = %s;\n", content)
 	recording, _ := json.Marshal(chapters.Record())
 	files["chapters.js"] = fmt.Appendf(nil, "globalThis.paxonChapters = %s;\n", recording)

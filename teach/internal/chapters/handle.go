@@ -158,7 +158,8 @@ func Record() Recording {
 		all[n].illustrate()
 	}
 	return Recording{Chapters: all, Problem: g.frames, Numbered: strings.Fields(
-		"one-server half first-value overwrite no-promise any-value paxos duel log register")}
+		"one-server half first-value overwrite no-promise any-value paxos duel log register " +
+			"no-prepare multi-paxos register")}
 }
 
 // illustrate sets the pictures that do not depend on the student's moves. Only Record calls it, so the engine

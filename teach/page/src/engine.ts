@@ -15,7 +15,7 @@ declare global {
     watch: boolean;
     version?: string;
   };
-  var paxonContent: Content;
+  var paxonContent: Content & { textbook?: [string, string][] };
   var paxonHandle: (request: string, progress?: Progress) => string;
   var Go: new () => { importObject: WebAssembly.Imports; run(instance: WebAssembly.Instance): void };
 }

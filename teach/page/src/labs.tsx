@@ -3,7 +3,7 @@
 import { computed, effect, signal } from "@preact/signals";
 import { ask } from "./engine";
 import { showLink } from "./exports";
-import { content, leave, tell, view } from "./state";
+import { content, leave, tell, view, worded } from "./state";
 import type { Lab } from "./types";
 import { Button, Prose, show } from "./widgets";
 
@@ -89,7 +89,7 @@ function Entry({ of }: { of: Lab }) {
         {of.link && <Button onClick={() => begin(of)}>Open lab {of.number}</Button>}
         {story && (
           <Button class="quiet" onClick={() => tell(story.name)}>
-            Its story: {story.title}
+            Its story: {worded(story.title)}
           </Button>
         )}
       </div>

@@ -2,7 +2,7 @@
 
 import { useState } from "preact/hooks";
 import { done } from "./settings";
-import { content } from "./state";
+import { content, worded } from "./state";
 import type { Story } from "./types";
 import { Button, Notice } from "./widgets";
 
@@ -44,7 +44,7 @@ function Station(props: {
               <Button class={isDone(s) ? "quiet met" : "quiet"} data-story={s.name} onClick={() => begin(s)}>
                 <span class="tick">{isDone(s) && "✓"}</span>
                 <span class="name">
-                  <b>{s.title}</b> <span class="muted">{s.summary.replace(/[`*]/g, "")}</span>
+                  <b>{worded(s.title)}</b> <span class="muted">{worded(s.summary).replace(/[`*]/g, "")}</span>
                 </span>
                 <span class="muted">{minutesOf(s)} min</span>
               </Button>
@@ -67,7 +67,7 @@ export function Stories() {
         {next && (
           <section class="panel" aria-labelledby="way-story">
             <p class="eyebrow">{stories.some(isDone) ? "Go on here" : "Start here"}</p>
-            <h2 id="way-story">{next.title}</h2>
+            <h2 id="way-story">{worded(next.title)}</h2>
             <p>A story plays a real run, asks what comes next, and ends with a task.</p>
             <Button class="main" onClick={() => begin(next)}>
               Begin the story

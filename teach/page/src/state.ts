@@ -9,6 +9,9 @@ import { calm } from "./stage";
 import type { Busy, Composition, Reply, Request, View } from "./types";
 
 export const content = paxonContent;
+const textbook = new Map(content.textbook);
+/** The title or the summary of a story, in the reader's words. */
+export const worded = (text = "") => (words.value !== "paper" && textbook.get(text)) || text;
 /** What the page shows. The map, the living log and a run are behind the door Playground. */
 export const place = signal<"learn" | "map" | "living" | "run" | "teach">("learn");
 export const view = signal<View>(undefined as never); // The page renders after load.

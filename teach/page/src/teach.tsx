@@ -5,7 +5,7 @@ import { embedded, framed, frameOf, presenting } from "./address";
 import { followed } from "./doors";
 import { showLabs } from "./labs";
 import { Present } from "./present";
-import { address, content, place, view } from "./state";
+import { address, content, place, view, worded } from "./state";
 import type { Lecture, Part } from "./types";
 import { Button } from "./widgets";
 
@@ -24,7 +24,7 @@ const topics: Record<string, string> = {
 const clock = (minutes: number) => `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;
 const length = (parts: Part[]) => parts.reduce((sum, p) => sum + p.minutes, 0);
 const titleOf = (part: Part) =>
-  content.stories?.find((s) => s.name === part.story)?.title ?? topics[part.slides ?? ""];
+  worded(content.stories?.find((s) => s.name === part.story)?.title) || topics[part.slides ?? ""];
 const fragment = (lecture: Lecture, story: string) =>
   `#story=${encodeURIComponent(story)}&lecture=${lecture.name}`;
 

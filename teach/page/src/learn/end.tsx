@@ -1,7 +1,7 @@
 // The screen after the last chapter: all rules, and where to go on.
 
 import { enter } from "../doors";
-import { content } from "../state";
+import { content, worded } from "../state";
 import { Button } from "../widgets";
 import { chapters } from "./course";
 import { Links } from "./parts";
@@ -31,7 +31,7 @@ export function End() {
             ?.filter((s) => further.includes(s.name))
             .map((s) => (
               <a key={s.name} href={`#story=${s.name}`}>
-                <b>{s.title}</b> <span class="muted">{s.summary}</span>
+                <b>{worded(s.title)}</b> <span class="muted">{worded(s.summary)}</span>
               </a>
             ))}
         </div>
