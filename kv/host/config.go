@@ -215,10 +215,12 @@ func (c Config) CheckDirectory() error {
 		return c.registers().CheckDirectory()
 	}
 	return c.broadcast().CheckDirectoryOf(func(variant string) error {
-		if found := engineOf(variant); found != c.Engine {
+		if found := engineOf(variant); found == "" {
+			return fmt.Errorf("%s belongs to the variant %s, not to the engine %s: "+
+				"give this process its own directory", c.Dir, variant, c.Engine)
+		} else if found != c.Engine {
 			return fmt.Errorf("%s belongs to %s, not to the engine %s: set the engine back; "+
-				"to change it, take a backup, and restore that into a new cluster",
-				c.Dir, cmp.Or(found, "the variant "+variant), c.Engine)
+				"to change it, take a backup, and restore that into a new cluster", c.Dir, found, c.Engine)
 		}
 		return nil
 	})

@@ -25,7 +25,7 @@ func TestSuites(t *testing.T) { seasontest.Conforms(t, "chain+fall", 3) }
 
 // In these runs a straggler was ahead of a healthy follower, or a healthy one got the blame for it.
 func TestAHealthyQuorumWaitsForNoStraggler(t *testing.T) {
-	for n, seeds := range map[int][]uint64{3: {278, 305, 320, 419}, 5: {136, 586}} {
+	for n, seeds := range map[int][]uint64{3: {58, 278, 305, 320, 419}, 5: {29, 136, 586}} {
 		c := sim.UsualConfig(seasontest.Variant(t, chained), n)
 		c.Links = sim.UnevenLinks
 		for _, seed := range seeds {

@@ -53,7 +53,7 @@ func TestAFollowerThatLosesGroundTurnsToTheLeader(t *testing.T) {
 		assert.Equal(t, []string{
 			"[p2 p3], because [p2 p3] keep up",
 			"[p2], because p3 loses ground, and turns to the leader",
-			"[p3 p2], because p3 returns as the head",
+			"[p3 p2], because p3 returns from its detour",
 		}, c.measure(5*time.Second).orders)
 	})
 }

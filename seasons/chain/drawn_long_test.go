@@ -32,27 +32,29 @@ func TestLinksLeaveNoFollowerBehind(t *testing.T) {
 			if r.IntN(3) == 0 {
 				share = 0.5 // A reader wants as much of the uplink as the next follower.
 			}
-			play := func(variant string) (steady, failing figures) {
-				s.variant = variant
-				s.run(t, func(c *cluster) {
-					if pass(500 * time.Millisecond); restarts && variant == chained {
-						c.roll(order) // The default has no room for a catch-up.
-					}
-					c.Limit(busy, int64(8*link*share), 8*link)
-					steady = c.measure(10 * time.Second)
-					c.Kill(lost)
-					failing = c.measure(2 * time.Second)
-				})
-				return steady, failing
+			throttled := func(c *cluster) figures {
+				c.Limit(busy, int64(8*link*share), 8*link)
+				return c.measure(10 * time.Second)
 			}
-			control, _ := play(catalog.Default)
-			steady, failing := play(chained)
-			t.Logf("%+v, %v at %.2f: %.2f times the default's rate, a lag of %.2f s; a failure takes %.2f s",
-				s, busy, share, steady.rate/control.rate, steady.lag, failing.longest.Seconds())
-			assert.Greater(t, steady.rate, 0.9*control.rate)
-			assert.Less(t, steady.lag, 1.0)
-			assert.Less(t, failing.longest, time.Second)
-			assert.Greater(t, failing.rate, control.rate/2)
+			var control figures // It has no restarts, because its uplink has no room for a catch-up.
+			s.variant = catalog.Default
+			s.run(t, func(c *cluster) { control = throttled(c) })
+			s.variant = chained
+			s.run(t, func(c *cluster) {
+				if pass(500 * time.Millisecond); restarts {
+					c.roll(order)
+				}
+				first, later := throttled(c), c.measure(10*time.Second)
+				c.Kill(lost)
+				failing := c.measure(2 * time.Second)
+				rate, lag := min(first.rate, later.rate)/control.rate, max(first.lag, later.lag)
+				t.Logf("%+v, %v at %.2f: %.2f of the default, a lag of %.2f s; a failure takes %.2f s",
+					s, busy, share, rate, lag, failing.longest.Seconds())
+				assert.Greater(t, rate, 0.9)
+				assert.Less(t, lag, 1.0)
+				assert.Less(t, failing.longest, time.Second)
+				assert.Greater(t, failing.rate, control.rate/2)
+			})
 		})
 	}
 }

@@ -1,0 +1,67 @@
+//go:build long
+
+package chain_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"paxon/process"
+)
+
+// blaming runs a script on a chain that has 0.6 links of load.
+func blaming(t *testing.T, processes int, script func(c *cluster)) {
+	t.Helper()
+	s := setting{variant: chained, processes: processes, size: 16 << 10, flight: 16, offer: 0.6}
+	s.run(t, func(c *cluster) {
+		pass(time.Second)
+		script(c)
+	})
+}
+
+func TestBlameIsForgiven(t *testing.T) {
+	blaming(t, 3, func(c *cluster) {
+		for _, p := range []process.ID{2, 3, 2} {
+			c.Limit(p, link, 8*link)
+			assert.Contains(t, append(c.measure(time.Second).orders, "")[0], p.String()+" has the blame")
+			c.Limit(p, 8*link, 8*link)
+			pass(2 * time.Second)
+		}
+	})
+}
+
+func TestBlameEndsIfNoOrderHelps(t *testing.T) {
+	setting{variant: chained, processes: 3, size: 16 << 10, flight: 1, offer: 0.05}.run(t, func(c *cluster) {
+		c.Cut(2, 3)
+		c.Cut(3, 2)
+		assert.NotEmpty(t, c.measure(3*time.Second).orders)
+		assert.Empty(t, c.measure(5*time.Second).orders)
+	})
+}
+
+// In a kernel, the GOTs of a feeder wait in its full uplink. A delay stands for that.
+func TestBlameSparesTheEndsOfACatchUp(t *testing.T) {
+	blaming(t, 5, func(c *cluster) {
+		c.Stop(5)
+		pass(2 * time.Second)
+		c.Start(5)
+		pass(500 * time.Millisecond)
+		c.Delay(4, 1, 200*time.Millisecond)
+		assert.Empty(t, c.measure(time.Second).orders)
+	})
+}
+
+// In a kernel, second copies may get a small share of the leader's uplink. A delay stands for that.
+func TestBlameSparesTheReceiverOfSecondCopies(t *testing.T) {
+	setting{variant: chained, processes: 5, size: 16 << 10, flight: 16, offer: 0.3}.run(t, func(c *cluster) {
+		for step := range time.Duration(4) { // One step would make p5 suspect the leader.
+			c.Delay(1, 5, step*150*time.Millisecond)
+			pass(time.Second)
+		}
+		c.Limit(4, link, 8*link)
+		assert.Equal(t, []string{"[p2 p3 p5 p4], because p4 has the blame for the late hop from p4 to p5"},
+			c.measure(2*time.Second).orders)
+	})
+}
