@@ -56,8 +56,8 @@ func TestBlameSparesTheEndsOfACatchUp(t *testing.T) {
 // In a kernel, second copies may get a small share of the leader's uplink. A delay stands for that.
 func TestBlameSparesTheReceiverOfSecondCopies(t *testing.T) {
 	setting{variant: chained, processes: 5, size: 16 << 10, flight: 16, offer: 0.3}.run(t, func(c *cluster) {
-		for step := range time.Duration(4) { // One step would make p5 suspect the leader.
-			c.Delay(1, 5, step*150*time.Millisecond)
+		for step := range 4 { // One step would make p5 suspect the leader.
+			c.Delay(1, 5, time.Duration(150*step)*time.Millisecond)
 			pass(time.Second)
 		}
 		c.Limit(4, link, 8*link)
