@@ -41,15 +41,17 @@ func TestBlameEndsIfNoOrderHelps(t *testing.T) {
 	})
 }
 
-// In a kernel, the GOTs of a feeder wait in its full uplink. A delay stands for that.
+// In a kernel, the GOTs and heartbeats of a feeder wait in its full uplink. A delay stands for that.
 func TestBlameSparesTheEndsOfACatchUp(t *testing.T) {
 	blaming(t, 5, func(c *cluster) {
 		c.Stop(5)
-		pass(2 * time.Second)
+		pass(4 * time.Second)
 		c.Start(5)
 		pass(500 * time.Millisecond)
-		c.Delay(4, 1, 200*time.Millisecond)
-		assert.Empty(t, c.measure(time.Second).orders)
+		for step := range 8 {
+			c.Delay(4, 1, time.Duration(step+1)*150*time.Millisecond)
+			assert.Empty(t, c.measure(400*time.Millisecond).orders)
+		}
 	})
 }
 
@@ -63,5 +65,17 @@ func TestBlameSparesTheReceiverOfSecondCopies(t *testing.T) {
 		c.Limit(4, link, 8*link)
 		assert.Equal(t, []string{"[p2 p3 p5 p4], because p4 has the blame for the late hop from p4 to p5"},
 			c.measure(2*time.Second).orders)
+	})
+}
+
+// The leader takes its own uplink for the cause, although it cannot try p4 or p5 as the head.
+func TestBlameEndsBesideACatchUp(t *testing.T) {
+	blaming(t, 5, func(c *cluster) {
+		c.Stop(4, 5)
+		pass(4 * time.Second)
+		c.Start(4, 5)
+		pass(200 * time.Millisecond)
+		c.Limit(1, link, 8*link)
+		assert.Less(t, len(c.measure(2*time.Second).orders), 3)
 	})
 }

@@ -55,17 +55,12 @@ func (r *relay) pass(m Pass) {
 	}
 	r.cancel(func(l register.Instance) bool { return l == m.Write.Instance })
 	if len(r.passed) == int(r.host.Options.Limits.Ahead) { // OwnPart.WaitingEach allows no more.
-		oldest := r.passed[0].instance
-		r.cancel(func(l register.Instance) bool { return l == oldest })
+		r.net.Cancel(r.passed[0].ticket)
+		r.passed = slices.Delete(r.passed, 0, 1)
 	}
 	next := m.Rest[0]
 	m.Rest = m.Rest[1:]
 	r.passed = append(r.passed, passed{m.Write.Instance, r.net.SSend(next, m)})
-}
-
-// settle ends the PASSes of delivered instances. A process that still lacks one pulls it.
-func (r *relay) settle(next register.Instance) {
-	r.cancel(func(l register.Instance) bool { return l < next })
 }
 
 func (r *relay) cancel(which func(l register.Instance) bool) {
