@@ -79,3 +79,12 @@ func TestBlameEndsBesideACatchUp(t *testing.T) {
 		assert.Less(t, len(c.measure(2*time.Second).orders), 3)
 	})
 }
+
+func TestThePredecessorOfADeadFollowerIsNoFeeder(t *testing.T) {
+	blaming(t, 5, func(c *cluster) {
+		c.Kill(5)
+		pass(time.Second)
+		c.Limit(3, 3*link, 8*link)
+		assert.Less(t, c.measure(7*time.Second).lag, 0.2)
+	})
+}

@@ -26,11 +26,11 @@
 //  4. A WRITE that no chain brings to a quorum goes directly.
 //
 // A late first hop that carries bytes may show the leader's own uplink. The leader tries followers that were
-// not slow yet, until too many are slow for a quorum without them. The limit then grows while bytes arrive.
+// not slow yet, until the untried ones are too few for a quorum. The limit then grows while bytes arrive.
 //
 // A follower that is suspected, restarted or tob.Behind moves to the end. It catches up from the process
 // before it, which spares the uplink of the leader. A follower that loses ground (tob.TOB.Lag) takes a
-// detour: the leader sends to it directly. It returns as the head unless it is slow by itself.
+// detour: the leader sends to it directly. It returns as the head unless it is slow, or far behind.
 //
 // # Departures from chain replication
 //
