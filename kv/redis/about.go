@@ -14,6 +14,8 @@ type about struct {
 	// The client sets these strings under the server's lock, which other clients need to read them.
 	name, library, libraryVersion string
 
+	killed bool // CLIENT KILL has closed its connection. The server's lock guards this field.
+
 	last   atomic.Pointer[command]
 	active atomic.Int64 // When it sent the last command, in nanoseconds since 1970.
 }
@@ -51,11 +53,12 @@ func address(conn net.Conn, end func(net.Conn) net.Addr) string {
 	return ""
 }
 
-// others returns the clients that a filter accepts, in the order of their ids.
+// others returns the clients that a filter accepts, in the order of their ids. A killed client is not among
+// them, although its goroutine may not have ended yet.
 func (s *Server) others(fits func(*client) bool) []*client {
 	var found []*client
 	for c := range s.clients {
-		if fits(c) {
+		if !c.about.killed && fits(c) {
 			found = append(found, c)
 		}
 	}
@@ -263,6 +266,7 @@ func (c *call) kill(fits func(*client) bool) int {
 		if other == c.client {
 			c.quit = true
 		} else {
+			other.about.killed = true
 			_ = other.socket.Close() // Even after an error nothing more is read.
 		}
 	}

@@ -52,6 +52,20 @@ func (s *Server) ask(words string) string {
 	return conn.out.String() + string(c.out)
 }
 
+// The victim has no goroutine here, so it never leaves by itself.
+func TestAKilledClientIsGoneAtOnce(t *testing.T) {
+	s := quietServer(t, kvtest.NewMemory())
+	conn, _ := net.Pipe()
+	victim := newClient(s, conn)
+	defer victim.stop()
+	s.clients[victim] = struct{}{}
+	assert.Equal(t, ":0\r\n", s.ask("CLIENT KILL ID 99"))
+	assert.Contains(t, s.ask("CLIENT LIST"), "id=1 ")
+	assert.Equal(t, ":1\r\n", s.ask("CLIENT KILL ID 1"))
+	assert.Equal(t, ":0\r\n", s.ask("CLIENT KILL ID 1"))
+	assert.NotContains(t, s.ask("CLIENT LIST"), "id=1 ")
+}
+
 // TestChangeAfterTTL shows that a change treats an item as deleted once its TTL has passed, before the
 // item has expired. A counter that is always in use therefore restarts, and counting does not prolong its
 // TTL.
