@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -32,7 +33,8 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 	if err != nil {
 		return nil, err
 	}
-	var fuzzed, upgraded, searched []string // Folders of packages.
+	var fuzzed, upgraded []string // Folders of packages.
+	var searched []string         // Tests, each as FOLDER/NAME.
 	for _, t := range tests {
 		switch {
 		case strings.HasPrefix(t.Name, "Fuzz") && !slices.Contains(fuzzed, t.Dir):
@@ -40,8 +42,8 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		case t.Tag == laws.HuntTag && t.Name == upgradeTest:
 			upgraded = append(upgraded, t.Dir)
 		case t.Dir == controlFolder:
-		case t.Tag == laws.HuntTag && t.Dir != liveFolder && !slices.Contains(searched, t.Dir):
-			searched = append(searched, t.Dir)
+		case t.Tag == laws.HuntTag && t.Dir != liveFolder:
+			searched = append(searched, path.Join(t.Dir, t.Name))
 		}
 	}
 	all := compositions.All()
@@ -70,7 +72,7 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		g("walk", 2, short, "walks", draw().walks()),
 		g("torture", 3, short, "histories", draw().torture(listed)),
 		g("fuzz", 4, long, of("packages", fuzzed), draw().fuzz(scripts, fuzzed)),
-		g("searches", 6, long, of("packages", searched), draw().searches(scripts, searched)),
+		g("searches", 6, long, of("tests", searched), draw().searches(clone, searched)),
 		g("upgrades", 1, long, "packages", once(upgrades(scripts, upgraded))),
 		g("races", 1, long, "run", once(races(scripts))),
 		g("redis", 1, long, "runs", draw().control(clone)),
@@ -216,14 +218,17 @@ func (d *drawer) fuzz(scripts string, packages []string) func() (job, bool) {
 }
 
 // searches runs the tests that are too long for .ci/run. They have no seed, so each runs at most once.
-func (d *drawer) searches(scripts string, packages []string) func() (job, bool) {
-	next, left := d.rounds(packages), len(packages)
+// A job is one test, because all tests of a package may outlast the hunt and the job's patience.
+func (d *drawer) searches(clone string, tests []string) func() (job, bool) {
+	next, left := d.rounds(tests), len(tests)
 	return func() (job, bool) {
 		if left == 0 {
 			return job{}, false
 		}
 		left--
-		return job{[]string{"bash", filepath.Join(scripts, "tagged"), laws.HuntTag, next()}, 1, true}, true
+		folder, name := path.Split(next())
+		args := commandf("-tags %s -count=1 -timeout 0 -run ^%s$", laws.HuntTag, name)
+		return job{append([]string{"go", "test", "-C", filepath.Join(clone, folder)}, args...), 1, true}, true
 	}
 }
 

@@ -163,7 +163,7 @@ func TestTheSeedDeterminesTheJobs(t *testing.T) {
 		"paxon sim --part caspaxos --processes 5 --seed 100 --seeds 40000",
 		"paxon sim --part caspaxos --processes 5 --seed 40100 --seeds 40000",
 		"bash " + clone + "/.ci/fuzz 20000x .",
-		"bash " + clone + "/.ci/tagged hunt .",
+		"go test -C " + clone + " -tags hunt -count=1 -timeout 0 -run ^TestX$",
 		"bash " + clone + "/.ci/tests sweeps",
 	})
 }
@@ -174,6 +174,20 @@ func TestOneJobHasAllUpgrades(t *testing.T) {
 	j, ok := all[slices.IndexFunc(all, func(g *ground) bool { return g.name == "upgrades" })].next()
 	require.True(t, ok)
 	assert.Equal(t, "bash ../../.ci/tagged hunt examples/scheduler node/released", strings.Join(j.args, " "))
+}
+
+func TestEachSearchIsAJobOnce(t *testing.T) {
+	all, err := grounds("../..", 1)
+	require.NoError(t, err)
+	searches := all[slices.IndexFunc(all, func(g *ground) bool { return g.name == "searches" })]
+	var commands []string
+	for j, ok := searches.next(); ok; j, ok = searches.next() {
+		command := strings.Join(j.args, " ")
+		require.NotContains(t, commands, command)
+		commands = append(commands, command)
+	}
+	const judge = "go test -C ../../examples/etcd/judge -tags hunt -count=1 -timeout 0 -run "
+	assert.Subset(t, commands, []string{judge + "^TestEtcdctl$", judge + "^TestEtcdctlLocksAndElects$"})
 }
 
 func TestMistakes(t *testing.T) {
