@@ -3,6 +3,7 @@ package node_test
 import (
 	"context"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -121,6 +122,7 @@ func TestASuccessorTakesTheVoteOfItsName(t *testing.T) {
 		g.Kill(3)
 		g.await(1, "1 2 4:m4")
 		g.Kill(4)
+		synctest.Wait() // The members read the end of its connections, which the cut would hold back.
 		require.NoError(t, g.Files(4).RemoveAll("p4"))
 		g.Isolate(4)
 		g.Start(4)

@@ -189,7 +189,8 @@ func (c *Cluster) FailDisk(id process.ID, err error) {
 }
 
 // Cut stops everything that one process sends to another. Connections stay, as with TCP: the data arrives
-// after Heal, unless the links have closed the connection by then.
+// after Heal, unless the links have closed the connection by then. A cut also holds back what the receiver
+// has not read yet, such as the end of a connection after Kill. synctest.Wait before the cut prevents that.
 func (c *Cluster) Cut(from, to process.ID) {
 	c.t.Helper()
 	l := c.lane(from, to)
