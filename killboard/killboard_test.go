@@ -160,7 +160,7 @@ func TestBudget(t *testing.T) {
 	require.NotNil(t, m, "no line seeds=${SEEDS:-…}")
 	seeds, err := strconv.ParseUint(string(m[1]), 10, 64)
 	require.NoError(t, err)
-	require.Contains(t, string(script), "for variant in crash-stop paxos fall+spring; do")
+	require.Contains(t, string(script), "for variant in paxos fall+spring; do")
 	require.Contains(t, string(script), "$((seeds / 5))")
 	for _, c := range flawed.All() {
 		budget := seeds
