@@ -88,3 +88,18 @@ func TestThePredecessorOfADeadFollowerIsNoFeeder(t *testing.T) {
 		assert.Less(t, c.measure(7*time.Second).lag, 0.2)
 	})
 }
+
+// p5 gains on a long backlog, while its feeder p4 gets less than the load from p3.
+func TestAFeederIsSparedOnlyForAWhile(t *testing.T) {
+	blaming(t, 5, func(c *cluster) {
+		c.Stop(5)
+		pass(8 * time.Second)
+		c.Limit(5, 8*link, 5*link)
+		c.Start(5)
+		pass(time.Second)
+		c.Limit(3, 3*link, 8*link)
+		assert.Empty(t, c.measure(6*time.Second).orders)
+		assert.Contains(t, c.measure(6*time.Second).orders,
+			"[p2 p3 p5], because p4 loses ground, and turns to the leader")
+	})
+}
