@@ -24,7 +24,7 @@ func Season() seasons.Season {
 			seasons.Acceptors, seasons.FixedAcceptors, seasons.AskingAll, seasons.WholeValues,
 		},
 		Contradicts: map[string]string{}, // A caller may add to it.
-		Apply:       seasons.KeepSurveys(apply), Fits: fits,
+		Apply:       seasons.KeepSurveys(apply), Finish: finish, Fits: fits,
 	}
 }
 
@@ -62,6 +62,15 @@ func apply(v seasons.Variant) seasons.Variant {
 			}
 		})
 		return t
+	}
+	return v
+}
+
+// finish declares the cost of a learner that is no acceptor. It gets no WRITE, so each VOTE brings the value.
+func finish(v seasons.Variant) seasons.Variant {
+	apart := func(p process.ID) bool { return !slices.Contains(v.Roles.Acceptors, p) }
+	if v.Roles != nil && slices.ContainsFunc(v.Roles.Learners, apart) {
+		v.Relaxes = append(slices.Clip(v.Relaxes), seasons.ManyCopies)
 	}
 	return v
 }
