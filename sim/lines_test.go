@@ -220,6 +220,16 @@ func TestFindingsOnThinLinks(t *testing.T) {
 		{"repetitions shut out an UPDATE", "fall+spring", 3, sim.ThinLinks, []uint64{36, 544}},
 		{"relays shut out heartbeats", "byzantine+fall", 4, sim.ThinLinks, []uint64{17}},
 		{"a held decision loses its value", "vertical", 3, sim.OrderedLinks, []uint64{62}},
+		{
+			"each vote brings the value", "fall+quorums=n-1:2+roles=a.a.a.pl.p.l.c+spring+votes",
+			7, sim.MixedLinks,
+			[]uint64{1798638527002253},
+		},
+		{
+			"a removal waits for the followers of a full uplink", "fall+spring+summer",
+			5, sim.MixedLinks,
+			[]uint64{1798638527006537},
+		},
 	} {
 		v, err := catalog.ByName(f.variant)
 		require.NoError(t, err)

@@ -125,8 +125,15 @@ func (t *TOB) among(c Configuration, members []process.ID) Configuration {
 
 // ready reports whether the target can decide at once: its non-voters keep up, and so does a quorum of it. A
 // member that is far behind sends heartbeats, and takes part in no instance.
+//
+// With shared disks, the quorum only elects a leader, so one member that keeps up is enough. No decision
+// waits for the followers there, and a full uplink keeps all of them behind.
 func (t *TOB) ready(c Configuration) bool {
-	return t.lagging(c) == nil && t.quorate(c, c.Target, t.keepsUp)
+	counts := t.keepsUp
+	if len(c.Disks) > 0 && slices.ContainsFunc(c.Target, t.keepsUp) {
+		counts = t.hears
+	}
+	return t.lagging(c) == nil && t.quorate(c, c.Target, counts)
 }
 
 // lagging are the non-voters of the target that cannot be members yet.
