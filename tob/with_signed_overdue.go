@@ -30,9 +30,9 @@ func (t *TOB) Overdue(patience int) (ticks int) {
 		switch ticks = max(ticks, q.Age); {
 		case q.Age%patience != 0:
 		case e.Done != nil:
-			toAll = append(toAll, e.Frame)
+			toAll = appendLate(toAll, q.Entries)
 		default:
-			toLeader = append(toLeader, e.Frame)
+			toLeader = appendLate(toLeader, q.Entries)
 		}
 	}
 	t.callDone()
@@ -44,6 +44,24 @@ func (t *TOB) Overdue(patience int) (ticks int) {
 		t.relay(toLeader, t.leader)
 	}
 	return ticks
+}
+
+// mostAlong bounds the bytes of a late frame together with its successors. A full link also makes frames
+// late, and relays add to its load.
+const mostAlong = 16 << 10
+
+// appendLate appends the first frame of a client, and those that follow it without a gap. Otherwise each of
+// them would have to be late in its turn, and the backlog of a process without a link to the leader would
+// grow under a light load.
+func appendLate(frames [][]byte, queue []pool.Entry) [][]byte {
+	size := 0
+	for i, e := range queue {
+		if size += len(e.Frame); i > 0 && (size > mostAlong || e.First != queue[i-1].Last()+1) {
+			break
+		}
+		frames = append(frames, e.Frame)
+	}
+	return frames
 }
 
 // relaying reports whether the last relay to a process may still wait in a pipe. Further ones would fill it.

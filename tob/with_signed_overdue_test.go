@@ -75,6 +75,20 @@ func TestAForgottenClientHidesNoLateMessage(t *testing.T) {
 	require.Equal(t, 1, e.Overdue(9))
 }
 
+func TestALateMessageTakesItsSuccessorsAlong(t *testing.T) {
+	for name, stays := range map[string][]byte{
+		"behind a gap": signed(stranger(0), 4, "d"),
+		"too long":     signed(stranger(0), 3, string(make([]byte, 16<<10))),
+	} {
+		e := newWary(t, func(l *tob.Limits) { l.Payload, l.PendingBytes, l.Batch = 1<<20, 1<<20, 1<<20 })
+		e.lead(3)
+		frames := join(signed(stranger(0), 1, "a"), signed(stranger(0), 2, "b"), stays)
+		e.Receive(2, tob.Forward{Frames: frames})
+		e.Overdue(1)
+		require.Equal(t, []string{"p3 FORWARD[a b]"}, e.sent(), name)
+	}
+}
+
 func TestASignedMessageThatIsLongerThanABatchGoesAlone(t *testing.T) {
 	e := newWary(t, func(l *tob.Limits) { l.Batch = 1 })
 	e.lead(2)

@@ -247,8 +247,8 @@ func TestOverdue(t *testing.T) {
 	require.Equal(t, 1, e.Overdue(2))
 	require.Empty(t, e.sent())
 	require.Equal(t, 2, e.Overdue(2))
-	require.Equal(t, []string{"p2 FORWARD[own]", "p3 FORWARD[own]", "p4 FORWARD[own]", "p3 FORWARD[held]"},
-		e.sent())
+	require.Equal(t,
+		[]string{"p2 FORWARD[own]", "p3 FORWARD[own]", "p4 FORWARD[own]", "p3 FORWARD[held gap]"}, e.sent())
 
 	e.decided(join(signed(stranger(0), 1, "held"), signed(e.own(), 1, "own")))
 	require.Equal(t, 1, e.Overdue(2), "the turn of the message behind the gap has come")
