@@ -180,6 +180,10 @@ func (r *viewMonitor) see(o Observation) {
 		if o.Process == r.view.Leader(r.world.all) && len(o.Value) > 0 {
 			r.serves(o.Value)
 		}
+	case ReturnPropose: // The messages of expired clients take the leader's time too, and are not delivered.
+		if o.OK && o.Process == r.view.Leader(r.world.all) && len(o.Value) > len(tob.Noop()) {
+			r.serves(o.Value)
+		}
 	case Other:
 		if n, is := o.Of.(Noted); is {
 			r.seen.certified(o.Process, n.Fact, "fsynced", func(q process.ID) register.Instance {
@@ -187,11 +191,11 @@ func (r *viewMonitor) see(o Observation) {
 				return h.first + register.Instance(h.forced)
 			})
 		}
-	case InvokeRead, ReturnRead, InvokeWrite, ReturnWrite, InvokePropose, ReturnPropose, Recovered:
+	case InvokeRead, ReturnRead, InvokeWrite, ReturnWrite, InvokePropose, Recovered:
 	}
 }
 
-// serves notes that a correct leader delivers a batch. A backlog that outlasts the time-out may end its view,
+// serves notes that a correct leader decides a batch. A backlog that outlasts the time-out may end its view,
 // because the other processes cannot tell it from censorship. A message may reach the leader three heartbeats
 // late.
 func (r *viewMonitor) serves(batch register.Value) {
