@@ -5,6 +5,7 @@ package machinetest_test
 import (
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
@@ -12,6 +13,7 @@ import (
 	"paxon/machine/machinetest/broken"
 	"paxon/machine/machinetest/rig"
 	"paxon/seasons"
+	"paxon/seasons/catalog"
 	"paxon/sim"
 )
 
@@ -68,5 +70,28 @@ func TestBrokenPartsFallByTheirFirstProperty(t *testing.T) {
 				falls(t, p.Change, conformance.Seeds, p.Properties[0])
 			}
 		})
+	}
+}
+
+func TestFindingsOfByzantineMachines(t *testing.T) {
+	const leaderless = "byzantine=leaderless+fall"
+	for _, f := range []struct {
+		what, variant    string
+		processes, liars int
+		links            sim.Linking
+		seeds            []uint64
+	}{
+		{"commands are relayed singly", "byzantine", 4, 0, sim.MixedLinks, []uint64{1798638527000365}},
+		{"repetitions fill a line", "byzantine", 4, 1, sim.ThinLinks, []uint64{6, 38, 59, 196}},
+		{"repeated votes fill a line", leaderless, 11, 2, sim.MixedLinks, []uint64{1798640112000178}},
+		{"a backlog has expired clients", leaderless, 11, 2, sim.MixedLinks, []uint64{1798640112000405}},
+	} {
+		v, err := catalog.ByName(f.variant)
+		require.NoError(t, err)
+		c := sim.UsualConfig(v, f.processes)
+		c.Liars, c.Links = f.liars, f.links
+		for _, seed := range f.seeds {
+			assert.Nil(t, machinetest.Hunt(c, rig.Change{}, seed, nil).Violation, "%s: seed %d", f.what, seed)
+		}
 	}
 }

@@ -34,7 +34,7 @@ func (r *Registers) Enter(v process.View) {
 	r.storeStanding(func() {
 		if r.View() == v {
 			r.entering = false
-			r.sendViewChange()
+			r.sendViewChange(r.net.Send)
 		}
 	})
 	r.Entered()
@@ -58,7 +58,7 @@ func (r *Registers) needs(votes []Vote, o Opening) bool {
 }
 
 // sendViewChange tells the leader what this process has voted for, until the view is open.
-func (r *Registers) sendViewChange() {
+func (r *Registers) sendViewChange(send sender) {
 	if r.entering || r.Open() {
 		return
 	}
@@ -69,7 +69,7 @@ func (r *Registers) sendViewChange() {
 		}
 	}
 	m.Signed = Signed{r.self, r.Signer.Sign(m.Statement())}
-	r.net.Send(r.leader(), m)
+	send(r.leader(), m)
 }
 
 // awaits reports whether a view may still be opened here.

@@ -31,7 +31,7 @@ type Config struct {
 	Decided func(l register.Instance, k register.Round, v register.Value)
 	// Entered is called when View has changed.
 	Entered func()
-	// Pipe is retransmit.Links.Pipe, so that no proposal is repeated while it waits in a link. It may be nil.
+	// Pipe is retransmit.Links.Pipe, so that no message is repeated while it waits in a link. It may be nil.
 	Pipe    func(to process.ID) *retransmit.Pipe
 	Witness process.Witness
 }
@@ -79,6 +79,8 @@ type peer struct {
 	// The proposals up to marked precede the mark of the pipe to the peer.
 	mark   uint64
 	marked register.Instance
+	// repeated is the mark of that pipe behind the last repetition.
+	repeated uint64
 }
 
 // New makes the registers of a process from its storage. It sends nothing.

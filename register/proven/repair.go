@@ -20,7 +20,9 @@ func (r *Registers) Tick() {
 	}
 	r.sendOthers(status)
 	r.own().status, r.own().fresh = status, true
-	r.sendViewChange()
+	send, mark := r.repetition()
+	defer mark()
+	r.sendViewChange(send)
 	end := r.standing.Checkpoint.Next() + r.span()
 	lacked := end
 	for _, p := range r.peers {
@@ -32,9 +34,9 @@ func (r *Registers) Tick() {
 		p := &r.peers[i]
 		passed, repeated := r.passed(i, end), false
 		if p.fresh {
-			r.repeatStanding(r.all[i], p.status)
+			r.repeatStanding(send, r.all[i], p.status)
 			// Also to itself: a restart has emptied the tallies.
-			repeated = r.repeatClaims(i, lacked, end, passed)
+			repeated = r.repeatClaims(send, i, lacked, end, passed)
 		}
 		if pipe := r.pipe(i); pipe != nil && (repeated || p.marked != r.begun && passed == p.marked) {
 			p.mark, p.marked = pipe.Mark(), r.begun
@@ -48,6 +50,38 @@ func (r *Registers) Tick() {
 				r.Decided(l, r.roundOf(d.view), s.value(d.digest)) // It may have been too far ahead before.
 			}
 			s.old = true
+		}
+	}
+}
+
+// sender sends a message to a member.
+type sender func(to process.ID, m Message)
+
+// repetition returns the sender of one Tick, and the function that ends it. The sender leaves out each member
+// whose pipe may still hold the last repetition. On a thin link, repetitions would otherwise queue without
+// end, and keep that member from the progress that ends them.
+func (r *Registers) repetition() (send sender, mark func()) {
+	if r.Pipe == nil {
+		return r.net.Send, func() {}
+	}
+	var clogged, served []process.ID
+	for i, q := range r.all {
+		if pipe := r.Pipe(q); pipe != nil && !pipe.Passed(r.peers[i].repeated) {
+			clogged = append(clogged, q)
+		}
+	}
+	send = func(to process.ID, m Message) {
+		if !slices.Contains(clogged, to) {
+			r.net.Send(to, m)
+			served = append(served, to)
+		}
+	}
+	return send, func() {
+		for i, q := range r.all {
+			if pipe := r.Pipe(q); pipe != nil && slices.Contains(served, q) {
+				r.peers[i].repeated = pipe.Mark()
+				pipe.Passed(r.peers[i].repeated) // It sends the probe.
+			}
 		}
 	}
 }
@@ -79,25 +113,25 @@ func (r *Registers) onStatus(i int, m Status) {
 }
 
 // repeatStanding sends a process the evidence and the opening that it lacks.
-func (r *Registers) repeatStanding(to process.ID, has Status) {
+func (r *Registers) repeatStanding(send sender, to process.ID, has Status) {
 	for _, e := range r.standing.Evidence {
 		if !slices.Contains(has.Liars, e.Liar(r.all)) {
-			r.net.Send(to, e)
+			send(to, e)
 		}
 	}
 	switch o, open := openingOf(r.View(), r.standing.Openings); {
 	case !r.leads() || to == r.self || has.View > r.View() || has.View == r.View() && has.Open:
 	case open:
-		r.net.Send(to, Open{o, r.standing.Checkpoint})
+		send(to, Open{o, r.standing.Checkpoint})
 	case r.opening != nil:
-		r.net.Send(to, r.opening.NewView)
+		send(to, r.opening.NewView)
 	}
 }
 
 // repeatClaims sends a member what this process has said of some instances in this view. The leader also
 // repeats up to a window of proposals that the member has not answered, up to the instance passed. It
 // reports whether there were any.
-func (r *Registers) repeatClaims(i int, from, end, passed register.Instance) (repeated bool) {
+func (r *Registers) repeatClaims(send sender, i int, from, end, passed register.Instance) (repeated bool) {
 	to, v, proposals := r.all[i], r.View(), r.Window
 	for l := from; l < end; l++ {
 		s := r.slots[l]
@@ -107,12 +141,12 @@ func (r *Registers) repeatClaims(i int, from, end, passed register.Instance) (re
 		if s.Accept.View == v {
 			if r.leads() && s.first[i].view < v && proposals > 0 && l <= passed {
 				proposals--
-				r.net.Send(to, s.Accept)
+				send(to, s.Accept)
 			}
-			r.net.Send(to, r.firstClaim(s))
+			send(to, r.firstClaim(s))
 		}
 		if s.Vote.View == v && (s.Again || r.Steps == ThreeSteps) {
-			r.net.Send(to, s.secondClaim())
+			send(to, s.secondClaim())
 		}
 	}
 	return proposals < r.Window
