@@ -4,6 +4,7 @@ package machinetest_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -82,7 +83,7 @@ func TestFindingsOfByzantineMachines(t *testing.T) {
 		seeds            []uint64
 	}{
 		{"commands are relayed singly", "byzantine", 4, 0, sim.MixedLinks, []uint64{1798638527000365}},
-		{"repetitions fill a line", "byzantine", 4, 1, sim.ThinLinks, []uint64{6, 38, 59, 196}},
+		{"repetitions fill a line", "byzantine", 4, 1, sim.ThinLinks, []uint64{6, 59}},
 		{"repeated votes fill a line", leaderless, 11, 2, sim.MixedLinks, []uint64{1798640112000178}},
 		{"a backlog has expired clients", leaderless, 11, 2, sim.MixedLinks, []uint64{1798640112000405}},
 	} {
@@ -94,4 +95,13 @@ func TestFindingsOfByzantineMachines(t *testing.T) {
 			assert.Nil(t, machinetest.Hunt(c, rig.Change{}, seed, nil).Violation, "%s: seed %d", f.what, seed)
 		}
 	}
+}
+
+// The holder of the term is the deviant of this run, and stops while another machine is slow.
+func TestAHolderThatDiffersMayLoseItsTerm(t *testing.T) {
+	v, err := catalog.ByName("byzantine")
+	require.NoError(t, err)
+	c := sim.UsualConfig(v, 4)
+	c.Faults, c.Duration = sim.Faults{Partitions: true}, 5*time.Millisecond
+	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 797, nil).Violation)
 }

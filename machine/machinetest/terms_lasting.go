@@ -69,6 +69,9 @@ func (h *hunt) endure() {
 	if !t.watch(t.timeout) || !alone || victim == holder || t.slow[victim] == 0 {
 		return
 	}
+	if r := t.replicas[holder]; r != nil && r.Difference() != nil { // The run's deviant is a second fault.
+		return
+	}
 	t.Checks(Steady)
 	if _, now := t.holder(); now != term {
 		t.Fail(Steady, "%v has lost term %d, although only the machine of %v is slow", holder, term, victim)
