@@ -20,7 +20,7 @@ func (r *Registers) Tick() {
 	}
 	r.sendOthers(status)
 	r.own().status, r.own().fresh = status, true
-	send, mark := r.repetition()
+	send, clogged, mark := r.repetition()
 	defer mark()
 	r.sendViewChange(send)
 	end := r.standing.Checkpoint.Next() + r.span()
@@ -32,8 +32,13 @@ func (r *Registers) Tick() {
 	}
 	for i := range r.peers {
 		p := &r.peers[i]
+		fresh := p.fresh
+		p.fresh, p.before = false, p.status.Next
+		if slices.Contains(clogged, r.all[i]) {
+			continue // With a new p.mark, the two marks might never have passed at the same Tick.
+		}
 		passed, repeated := r.passed(i, end), false
-		if p.fresh {
+		if fresh {
 			r.repeatStanding(send, r.all[i], p.status)
 			// Also to itself: a restart has emptied the tallies.
 			repeated = r.repeatClaims(send, i, lacked, end, passed)
@@ -42,7 +47,6 @@ func (r *Registers) Tick() {
 			p.mark, p.marked = pipe.Mark(), r.begun
 			pipe.Passed(p.mark) // It sends the probe.
 		}
-		p.fresh, p.before = false, p.status.Next
 	}
 	for l := r.floor; l < end; l++ {
 		if s := r.slots[l]; s != nil {
@@ -57,14 +61,14 @@ func (r *Registers) Tick() {
 // sender sends a message to a member.
 type sender func(to process.ID, m Message)
 
-// repetition returns the sender of one Tick, and the function that ends it. The sender leaves out each member
-// whose pipe may still hold the last repetition. On a thin link, repetitions would otherwise queue without
-// end, and keep that member from the progress that ends them.
-func (r *Registers) repetition() (send sender, mark func()) {
+// repetition returns the sender of one Tick, and the function that ends it. The sender leaves out the clogged
+// members, whose pipes may still hold the last repetition. On a thin link, repetitions would otherwise queue
+// without end, and keep a member from the progress that ends them.
+func (r *Registers) repetition() (send sender, clogged []process.ID, mark func()) {
 	if r.Pipe == nil {
-		return r.net.Send, func() {}
+		return r.net.Send, nil, func() {}
 	}
-	var clogged, served []process.ID
+	var served []process.ID
 	for i, q := range r.all {
 		if pipe := r.Pipe(q); pipe != nil && !pipe.Passed(r.peers[i].repeated) {
 			clogged = append(clogged, q)
@@ -76,7 +80,7 @@ func (r *Registers) repetition() (send sender, mark func()) {
 			served = append(served, to)
 		}
 	}
-	return send, func() {
+	return send, clogged, func() {
 		for i, q := range r.all {
 			if pipe := r.Pipe(q); pipe != nil && slices.Contains(served, q) {
 				r.peers[i].repeated = pipe.Mark()
