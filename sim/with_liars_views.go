@@ -63,7 +63,7 @@ type viewMonitor struct {
 	// delivered is when each process has delivered each instance, and latest is its last delivery.
 	delivered map[decision]time.Duration
 	latest    map[process.ID]Observation
-	// The leader has delivered messages without a pause from busy until served.
+	// The leader has decided messages without a pause from busy until served.
 	busy, served time.Duration
 	spam         bool // These messages include some of a liar that has flooded.
 	// The last times at which the leader had a long backlog: any, and one with spam. Each is 0 before.

@@ -12,14 +12,15 @@ import (
 // An edit only names a target. The leader gets there by two more configurations:
 //
 //  1. Once the non-voters of the target and a quorum of it keep up, the target becomes the members, in one
-//     step. The other members are leaving.
+//     step. The other members are leaving. Shared disks need less: see ready.
 //  2. Once the members hold all earlier instances, the leaving processes retire (trap B5, docs/traps.md).
 
 // Editing is what reconfigurations need from the other parts. Each field may be nil.
 type Editing struct {
 	// Fits returns an *EditError if the composition cannot run with a configuration.
 	Fits func(c Configuration) error
-	// Enough is the quorum rule. A target waits until a quorum of it keeps up with the leader.
+	// Enough is the quorum rule. A target waits until a quorum of it keeps up with the leader. With
+	// shared disks the quorum must be heard, and only one member must keep up.
 	Enough process.Quorums
 	// Alone says that any one member is enough, in the place of Enough (Summer). A non-voter of the target
 	// then becomes a member only once it has the target durably. It may also begin instances: after a crash,

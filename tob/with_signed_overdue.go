@@ -16,7 +16,7 @@ import (
 // Overdue ages the messages whose turn has come by one tick, and returns the greatest age. It relays each
 // message whose age is a multiple of patience, which is at least 1.
 func (t *TOB) Overdue(patience int) (ticks int) {
-	var toAll, toLeader [][]byte
+	var own, held []*pool.Queue
 	for _, q := range slices.Clone(t.pool.All) {
 		if t.clients.Forgotten(q.Client) {
 			t.discard(q)
@@ -30,11 +30,12 @@ func (t *TOB) Overdue(patience int) (ticks int) {
 		switch ticks = max(ticks, q.Age); {
 		case q.Age%patience != 0:
 		case e.Done != nil:
-			toAll = appendLate(toAll, q.Entries)
+			own = append(own, q)
 		default:
-			toLeader = appendLate(toLeader, q.Entries)
+			held = append(held, q)
 		}
 	}
+	toAll, toLeader := t.lateFrames(own), t.lateFrames(held)
 	t.callDone()
 	if len(toAll)+len(toLeader) == 0 {
 		return ticks
@@ -46,20 +47,25 @@ func (t *TOB) Overdue(patience int) (ticks int) {
 	return ticks
 }
 
-// mostAlong bounds the bytes of a late frame together with its successors. A full link also makes frames
-// late, and relays add to its load.
+// mostAlong bounds the bytes of the successors in a relay. A full link also makes frames late, and relays add
+// to its load.
 const mostAlong = 16 << 10
 
-// appendLate appends the first frame of a client, and those that follow it without a gap. Otherwise each of
-// them would have to be late in its turn, and the backlog of a process without a link to the leader would
-// grow under a light load.
-func appendLate(frames [][]byte, queue []pool.Entry) [][]byte {
-	size := 0
-	for i, e := range queue {
-		if size += len(e.Frame); i > 0 && (size > mostAlong || e.First != queue[i-1].Last()+1) {
-			break
+// lateFrames lists the first frame of each client, and then some that follow these without a gap. Otherwise
+// each would have to be late in its turn, and the backlog of a process without a link to the leader would
+// grow under a light load. The successors may be a liar's, so they take at most half of the receiver's quota.
+func (t *TOB) lateFrames(late []*pool.Queue) (frames [][]byte) {
+	for _, q := range late {
+		frames = append(frames, q.Entries[0].Frame)
+	}
+	room, messages := min(mostAlong, t.Limits.PendingBytes), uint64(t.Limits.Pending)
+	for _, q := range late {
+		for i, e := range q.Entries[1:] {
+			if e.First != q.Entries[i].Last()+1 || len(e.Frame) > room || e.Count > messages {
+				break
+			}
+			frames, room, messages = append(frames, e.Frame), room-len(e.Frame), messages-e.Count
 		}
-		frames = append(frames, e.Frame)
 	}
 	return frames
 }

@@ -89,6 +89,17 @@ func TestALateMessageTakesItsSuccessorsAlong(t *testing.T) {
 	}
 }
 
+func TestSuccessorsCrowdOutNoLateMessage(t *testing.T) {
+	e := newWary(t, func(l *tob.Limits) { l.Pending, l.PendingBytes, l.Batch = 2, 1<<20, 1<<20 })
+	e.lead(3)
+	for i, payload := range []string{"a", "b", "c", "d"} {
+		e.Receive(2, tob.Forward{Frames: signed(stranger(0), uint64(i+1), payload)})
+	}
+	e.Receive(4, tob.Forward{Frames: signed(stranger(1), 1, "x")})
+	e.Overdue(1)
+	require.Equal(t, []string{"p3 FORWARD[a x b c]"}, e.sent())
+}
+
 func TestASignedMessageThatIsLongerThanABatchGoesAlone(t *testing.T) {
 	e := newWary(t, func(l *tob.Limits) { l.Batch = 1 })
 	e.lead(2)
