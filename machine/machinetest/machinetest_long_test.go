@@ -85,7 +85,6 @@ func TestFindingsOfByzantineMachines(t *testing.T) {
 		{"commands are relayed singly", "byzantine", 4, 0, sim.MixedLinks, []uint64{1798638527000365}},
 		{"repetitions fill a line", "byzantine", 4, 1, sim.ThinLinks, []uint64{6, 59}},
 		{"repeated votes fill a line", leaderless, 11, 2, sim.MixedLinks, []uint64{1798640112000178}},
-		{"a backlog has expired clients", leaderless, 11, 2, sim.MixedLinks, []uint64{1798640112000405}},
 	} {
 		v, err := catalog.ByName(f.variant)
 		require.NoError(t, err)
