@@ -72,11 +72,11 @@ func (c *caller) last(value string) error {
 		return errNobody
 	}
 	defer s.leave()
-	answered, err := c.try(s, 0, value, false, c.round.Settle)
+	limit := c.round.settleTime()
+	answered, err := c.try(s, 0, value, false, limit)
 	if err == nil && !answered {
 		err = &SettleError{
-			c.round.Settle, fmt.Sprintf("%v had not answered the broadcast of %s", s.process, value),
-			"an answer",
+			limit, fmt.Sprintf("%v had not answered the broadcast of %s", s.process, value), "an answer",
 		}
 	}
 	return err

@@ -135,6 +135,7 @@ func (c *caller) try(s *session, lane int, value string, named bool, timeout tim
 	}
 	if o.Unknown {
 		o.At, c.lanes[lane] = tob.Position{}, c.round.recorder.lane()
+		c.round.abandon(value)
 	}
 	c.round.recorder.add(o)
 	return !o.Unknown, nil

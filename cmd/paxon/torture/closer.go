@@ -71,7 +71,7 @@ func (c *closer) try(m *member, kind journals.Kind, size int) (amiss string, err
 		c.sent++
 		q.value = newValue(c.Clients, c.sent, size)
 	}
-	c.last, err = c.call(s, &c.lane, q, max(c.Settle, c.Patience))
+	c.last, err = c.call(s, &c.lane, q, max(c.settleTime(), c.Patience))
 	if err != nil || c.last.Outcome == journals.Done {
 		return "", err
 	}

@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -119,6 +120,8 @@ type round struct {
 	work     workload
 	operator operator
 	long     int // The size of the longest messages on thin links, else 0.
+	// unanswered counts the bytes of the calls that ended without an answer, until haul has seen them drain.
+	unanswered atomic.Int64
 
 	mu      sync.Mutex
 	faults  map[Kind]int
@@ -354,17 +357,18 @@ func (r *round) disturb(faulty context.Context, f fault) (err error) {
 	return nil
 }
 
-// eventually calls check until it finds nothing amiss, for the time Settle at most.
+// eventually calls check until it finds nothing amiss, for settleTime at most.
 func (r *round) eventually(ctx context.Context, expected string,
 	check func() (amiss string, err error),
 ) error {
+	limit := r.settleTime()
 	for begun := time.Now(); ctx.Err() == nil; wait(ctx, 10*betweenLooks) {
 		amiss, err := check()
 		if err != nil || amiss == "" {
 			return err
 		}
-		if time.Since(begun) > r.Settle {
-			return &SettleError{r.Settle, amiss, expected}
+		if time.Since(begun) > limit {
+			return &SettleError{limit, amiss, expected}
 		}
 	}
 	return context.Cause(ctx)

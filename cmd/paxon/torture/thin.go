@@ -21,6 +21,20 @@ func longBytes(n Network) int {
 	return 0
 }
 
+// abandon notes a call that has ended without an answer. Its message may still be on its way.
+func (r *round) abandon(value string) { r.unanswered.Add(int64(len(payloadOf(value)))) }
+
+// settleTime is Config.Settle, and the time that a leader's thin uplink needs for the unanswered calls. Each
+// retry of a command is ordered again, so impatient clients can offer in seconds what takes a minute.
+func (r *round) settleTime() time.Duration {
+	n, proxies := r.Network.(*Proxies)
+	if !proxies || n.rate == 0 {
+		return r.Settle
+	}
+	bytes := mostCopies * r.unanswered.Load() * int64(r.Processes-1)
+	return r.Settle + time.Duration(float64(bytes)/n.rate.Bytes())*time.Second
+}
+
 // haul judges TT9 and TT10, once all processes have caught up. Send must wait for the answer to a message of
 // a size, and settled until all processes have it.
 func (r *round) haul(ctx context.Context, send func(int) error, settled func(context.Context) error) error {
@@ -28,6 +42,7 @@ func (r *round) haul(ctx context.Context, send func(int) error, settled func(con
 	if err := settled(ctx); err != nil || !proxies || r.long == 0 {
 		return err
 	}
+	r.unanswered.Store(0)
 	begun, _ := time.Now(), n.busiest()
 	for range hauls {
 		if err := send(r.long); err != nil {
