@@ -53,19 +53,26 @@ const mostAlong = 16 << 10
 
 // lateFrames lists the first frame of each client, and then some that follow these without a gap. Otherwise
 // each would have to be late in its turn, and the backlog of a process without a link to the leader would
-// grow under a light load. The successors may be a liar's, so they take at most half of the receiver's quota.
+// grow under a light load. The successors may be a liar's, so those of one list take at most half of the
+// receiver's quota. The clients take turns.
 func (t *TOB) lateFrames(late []*pool.Queue) (frames [][]byte) {
 	for _, q := range late {
 		frames = append(frames, q.Entries[0].Frame)
 	}
 	room, messages := min(mostAlong, t.Limits.PendingBytes), uint64(t.Limits.Pending)
-	for _, q := range late {
-		for i, e := range q.Entries[1:] {
-			if e.First != q.Entries[i].Last()+1 || len(e.Frame) > room || e.Count > messages {
-				break
+	for i := 1; len(late) > 0; i++ {
+		var longer []*pool.Queue
+		for _, q := range late {
+			if i == len(q.Entries) {
+				continue
 			}
-			frames, room, messages = append(frames, e.Frame), room-len(e.Frame), messages-e.Count
+			e := &q.Entries[i]
+			if e.First == q.Entries[i-1].Last()+1 && len(e.Frame) <= room && e.Count <= messages {
+				frames, room, messages = append(frames, e.Frame), room-len(e.Frame), messages-e.Count
+				longer = append(longer, q)
+			}
 		}
+		late = longer
 	}
 	return frames
 }

@@ -100,6 +100,17 @@ func TestSuccessorsCrowdOutNoLateMessage(t *testing.T) {
 	require.Equal(t, []string{"p3 FORWARD[a x b c]"}, e.sent())
 }
 
+func TestClientsShareTheRoomForSuccessors(t *testing.T) {
+	e := newWary(t, func(l *tob.Limits) { l.Pending, l.PendingBytes, l.Batch = 2, 1<<20, 1<<20 })
+	e.lead(3)
+	for i := range uint64(3) {
+		e.Receive(2, tob.Forward{Frames: signed(stranger(0), i+1, "abc"[i:i+1])})
+		e.Receive(4, tob.Forward{Frames: signed(stranger(1), i+1, "xyz"[i:i+1])})
+	}
+	e.Overdue(1)
+	require.Equal(t, []string{"p3 FORWARD[a x b y]"}, e.sent())
+}
+
 func TestASignedMessageThatIsLongerThanABatchGoesAlone(t *testing.T) {
 	e := newWary(t, func(l *tob.Limits) { l.Batch = 1 })
 	e.lead(2)
