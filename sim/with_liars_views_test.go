@@ -50,6 +50,37 @@ func TestOnlyAFloodExcusesTheBoundOfBT(t *testing.T) {
 	}
 }
 
+// A process proposes without a pause for 100 ms, and delivers nothing. Then p2 leaves the view of p1.
+func TestOnlyDecidedMessagesOfTheLeaderAreABacklogForBL(t *testing.T) {
+	batch := tob.AppendFrame(nil, tob.Broadcast{Client: tob.Client{Process: 3}, Sequence: 1})
+	for name, c := range map[string]struct {
+		proposer         process.ID
+		value            register.Value
+		decided, excused bool
+	}{
+		"messages of expired clients": {1, batch, true, true},
+		"no-ops":                      {1, tob.Noop(), true, false},
+		"aborts":                      {1, batch, false, false},
+		"another proposer":            {2, batch, true, false},
+	} {
+		w := NewWorld(4, nil)
+		for _, h := range w.hosts {
+			h.up = true
+		}
+		m := NewMonitor(w)
+		m.config = &Config{}
+		m.watchViews(seasons.Variant{}, options(tob.Limits{}))
+		for w.now = 0; w.now < 100*time.Millisecond; w.now += time.Millisecond {
+			m.views.see(Observation{Kind: ReturnPropose, Process: c.proposer, Value: c.value, OK: c.decided})
+		}
+		if m.views.entered(2, 2); c.excused {
+			require.Nil(t, m.Violation(), name)
+		} else {
+			require.ErrorContains(t, m.Violation(), Tenure, name)
+		}
+	}
+}
+
 // A client of p2 waits from 50 ms on, and ClientIdle is 8. The bound is 80 ms. Instance 10 has the message.
 func TestOnlyTheTimeBetweenTwoNamesIsOutsideTheBoundOfBT(t *testing.T) {
 	const ms = time.Millisecond
