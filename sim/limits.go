@@ -35,7 +35,7 @@ func (r *runner) limits() tob.Limits {
 // many processes wait for many instances. If all of them expire meanwhile, their senders repeat them under
 // new names, and the queue never gets shorter.
 func (r *runner) leastIdle() uint64 {
-	const few = 7
+	const few = 5
 	if n := r.config.Processes; n > few {
 		return 2 * uint64(n)
 	}

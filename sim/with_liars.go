@@ -58,8 +58,11 @@ func (lyingAllowed) enrol(c *outsider, processes int) {
 	c.key = Signer(c.client.Process, processes)
 }
 
-// layered makes room for payloads that hold signatures.
-func (lyingAllowed) layered(l *tob.Limits) { l.Payload, l.PendingBytes = 1024, 2048 }
+// layered makes room for payloads that hold signatures. Such frames fill more batches, so the queue that
+// leastIdle allows for is longer.
+func (lyingAllowed) layered(l *tob.Limits) {
+	l.Payload, l.PendingBytes, l.ClientIdle = 1024, 2048, max(l.ClientIdle, 6)
+}
 
 func (t lyingAllowed) assume(p *Properties, processes int) {
 	p.byzantine.tolerated = t.variant.Liars(processes)

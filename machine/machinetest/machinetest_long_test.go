@@ -85,6 +85,7 @@ func TestFindingsOfByzantineMachines(t *testing.T) {
 		{"commands are relayed singly", "byzantine", 4, 0, sim.MixedLinks, []uint64{1798638527000365}},
 		{"repetitions fill a line", "byzantine", 4, 1, sim.ThinLinks, []uint64{6, 59}},
 		{"repeated votes fill a line", leaderless, 11, 2, sim.MixedLinks, []uint64{1798640112000178}},
+		{"the queue outlasts its clients", "byzantine", 7, 2, sim.MixedLinks, []uint64{1798652857000653}},
 	} {
 		v, err := catalog.ByName(f.variant)
 		require.NoError(t, err)
@@ -102,5 +103,5 @@ func TestAHolderThatDiffersMayLoseItsTerm(t *testing.T) {
 	require.NoError(t, err)
 	c := sim.UsualConfig(v, 4)
 	c.Faults, c.Duration = sim.Faults{Partitions: true}, 5*time.Millisecond
-	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 797, nil).Violation)
+	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 5789, nil).Violation)
 }
