@@ -62,8 +62,8 @@ clients all the time, instead of after millions of bytes.
 With --bandwidth each process has an uplink and a downlink of that rate, and
 some messages fill it for up to 0.4 s. After the faults three such messages
 must be answered, and no link may carry more than three times their bytes.
-Before that, --settle grows by three times what the leader's uplink needs for
-the calls that clients have given up on.
+Before that, --settle grows up to fivefold, by the time that an uplink needs to
+send the messages of abandoned calls three times to all processes.
 With all faults, every fifth seed has 20Mbit, unless the variant is Byzantine.
 
 With --machine the processes run a replicated state machine, once in memory and

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"paxon/cmd/paxon/torture/journal"
 	"paxon/history/journals"
@@ -34,6 +35,7 @@ func (r *replicas) settle(ctx context.Context) error {
 	if err := c.demand(ctx, alive, 0, journals.Do, journals.View); err != nil {
 		return err
 	}
+	r.drained = time.Time{} // All replicas have caught up.
 	if err := c.absence(ctx, alive); err != nil {
 		return err
 	}

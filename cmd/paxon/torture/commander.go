@@ -53,6 +53,15 @@ func (c *commander) patience() time.Duration {
 	return c.chooser.patience() / (shortestCall / 2)
 }
 
+// call makes one call in a lane of this client.
+func (c *commander) call(s *session, lane int, q request, timeout time.Duration) (journal.Reply, error) {
+	reply, err := c.replicas.call(s, &c.lanes[lane], q, timeout)
+	if reply.Outcome == journals.Unknown {
+		c.round.abandon(q.value)
+	}
+	return reply, err
+}
+
 // once makes one call at any process, and returns the ticket of its reply.
 func (c *commander) once(q request) (ticket string, err error) {
 	s := c.session()
@@ -60,7 +69,7 @@ func (c *commander) once(q request) (ticket string, err error) {
 		return "", nil
 	}
 	defer s.leave()
-	reply, err := c.replicas.call(s, &c.lanes[0], q, c.patience())
+	reply, err := c.call(s, 0, q, c.patience())
 	return reply.Ticket, err
 }
 
@@ -71,7 +80,7 @@ func (c *commander) retry(ctx context.Context, q request) error {
 	for {
 		timeout := c.patience()
 		ended, err := c.hedge(func(s *session, lane int, _ time.Duration) (bool, error) {
-			reply, err := c.replicas.call(s, &c.lanes[lane], q, timeout)
+			reply, err := c.call(s, lane, q, timeout)
 			if reply.Ticket != q.ticket {
 				next.Do(func() { c.ticket = reply.Ticket })
 			}

@@ -157,7 +157,6 @@ func (r *replicas) call(s *session, lane *int, q request, timeout time.Duration)
 	o.Answer, o.Return = reply.Answer, r.recorder.now()
 	if o.Kind == journals.Do && o.Outcome == journals.Unknown {
 		*lane = r.recorder.lane()
-		r.abandon(q.value)
 	}
 	if o.Kind == journals.Do || o.Kind != journal.Session && o.Outcome == journals.Done {
 		r.record(s, o, reply)

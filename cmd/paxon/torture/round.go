@@ -9,7 +9,6 @@ import (
 	"math/rand/v2"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -35,7 +34,7 @@ type Config struct {
 	Seed     uint64        // Determines the faults and the choices of the clients, but not the timing.
 	Duration time.Duration // Of the phase with faults.
 	Patience time.Duration // Maximum time that a call waits for its answer, during faults.
-	Settle   time.Duration // Maximum time after the faults until all processes have delivered everything.
+	Settle   time.Duration // Maximum time to deliver everything after the faults and a thin link's backlog.
 	Check    time.Duration // Maximum time for the checker.
 	// Start starts a process, for the first time or again, and returns once its API answers.
 	Start func(ctx context.Context, id process.ID) (Machine, error)
@@ -120,12 +119,11 @@ type round struct {
 	work     workload
 	operator operator
 	long     int // The size of the longest messages on thin links, else 0.
-	// unanswered counts the bytes of the calls that ended without an answer, until haul has seen them drain.
-	unanswered atomic.Int64
 
 	mu      sync.Mutex
 	faults  map[Kind]int
 	crashed []process.ID // Each once.
+	drained time.Time    // When a thin uplink has sent the messages of all abandoned calls.
 }
 
 // Round runs a new cluster under faults, ends the faults, and checks the history. The error is the cause of

@@ -7,7 +7,8 @@ import (
 )
 
 const (
-	oneInLong = 50
+	oneInLong   = 50
+	mostSettles = 4 // A backlog adds at most so many times Config.Settle.
 	// hauls is the number of longest messages after the faults. A link may carry each of them mostCopies
 	// times, because a busy machine can change the leader, and chatter bytes a second besides.
 	hauls, mostCopies, chatter = 3, 3, 32 << 10
@@ -21,18 +22,27 @@ func longBytes(n Network) int {
 	return 0
 }
 
-// abandon notes a call that has ended without an answer. Its message may still be on its way.
-func (r *round) abandon(value string) { r.unanswered.Add(int64(len(payloadOf(value)))) }
-
-// settleTime is Config.Settle, and the time that a leader's thin uplink needs for the unanswered calls. Each
-// retry of a command is ordered again, so impatient clients can offer in seconds what takes a minute.
-func (r *round) settleTime() time.Duration {
+// abandon notes a call that has ended without an answer. The leader may still have to send its message to
+// all. Each retry of a command is ordered again, so impatient clients can offer in seconds what takes a thin
+// uplink a minute.
+func (r *round) abandon(value string) {
 	n, proxies := r.Network.(*Proxies)
 	if !proxies || n.rate == 0 {
-		return r.Settle
+		return
 	}
-	bytes := mostCopies * r.unanswered.Load() * int64(r.Processes-1)
-	return r.Settle + time.Duration(float64(bytes)/n.rate.Bytes())*time.Second
+	bytes := float64(mostCopies * len(payloadOf(value)) * (r.Processes - 1))
+	takes := time.Duration(bytes * float64(time.Second) / n.rate.Bytes())
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.drained = time.Now().Add(max(0, time.Until(r.drained)) + takes)
+}
+
+// settleTime is Config.Settle, and the whole seconds that the abandoned calls may still take. Some of those
+// may never have reached a link, so the addition is bounded.
+func (r *round) settleTime() time.Duration {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.Settle + min(max(0, time.Until(r.drained)).Truncate(time.Second), mostSettles*r.Settle)
 }
 
 // haul judges TT9 and TT10, once all processes have caught up. Send must wait for the answer to a message of
@@ -42,7 +52,7 @@ func (r *round) haul(ctx context.Context, send func(int) error, settled func(con
 	if err := settled(ctx); err != nil || !proxies || r.long == 0 {
 		return err
 	}
-	r.unanswered.Store(0)
+	r.drained = time.Time{} // No client runs any more.
 	begun, _ := time.Now(), n.busiest()
 	for range hauls {
 		if err := send(r.long); err != nil {

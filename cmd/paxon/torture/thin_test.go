@@ -3,6 +3,7 @@ package torture
 import (
 	"context"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -28,19 +29,25 @@ func TestHaulJudgesAnswersAndBytes(t *testing.T) {
 
 // The uplink needs 32 s to send these retries to four followers once.
 func TestUnansweredCallsOnThinLinksExtendTheTimeToSettle(t *testing.T) {
-	n := NewProxies()
-	defer n.Close()
-	r := newRound(Config{Network: n, Processes: 5, Settle: 30 * time.Second})
-	for range 20 {
-		r.abandon(newValue(1, 4, 1e6))
-	}
-	require.Equal(t, r.Settle, r.settleTime(), "links without a limit")
-	n.Limit(20e6)
-	r.long = longBytes(n)
-	var limits []time.Duration
-	require.NoError(t, r.haul(t.Context(), func(int) error { return nil }, func(context.Context) error {
-		limits = append(limits, r.settleTime())
-		return nil
-	}))
-	require.Equal(t, []time.Duration{r.Settle + 3*32*time.Second, r.Settle}, limits, "TT9 gets no more time")
+	synctest.Test(t, func(t *testing.T) {
+		n := &Proxies{}
+		r := newRound(Config{Network: n, Processes: 5, Settle: 30 * time.Second})
+		retry := func() time.Duration {
+			for range 20 {
+				r.abandon(newValue(1, 4, 1e6))
+			}
+			return r.settleTime() - r.Settle
+		}
+		require.Zero(t, retry(), "links without a limit")
+		n.Limit(20e6)
+		require.Equal(t, 3*32*time.Second, retry())
+		wait(t.Context(), time.Hour)
+		require.Equal(t, 3*32*time.Second, retry(), "earlier calls have drained")
+		require.Equal(t, 4*r.Settle, retry(), "the bound")
+		r.long = longBytes(n)
+		require.NoError(t, r.haul(t.Context(), func(int) error {
+			require.Equal(t, r.Settle, r.settleTime(), "TT9 gets no more time")
+			return nil
+		}, func(context.Context) error { return nil }))
+	})
 }
