@@ -86,6 +86,7 @@ func TestFindingsOfByzantineMachines(t *testing.T) {
 		{"repetitions fill a line", "byzantine", 4, 1, sim.ThinLinks, []uint64{6, 59}},
 		{"repeated votes fill a line", leaderless, 11, 2, sim.MixedLinks, []uint64{1798640112000178}},
 		{"the queue outlasts its clients", "byzantine", 7, 2, sim.MixedLinks, []uint64{1798652857000653}},
+		{"so does that of few processes", "byzantine+fall", 5, 0, sim.MixedLinks, []uint64{10017}},
 	} {
 		v, err := catalog.ByName(f.variant)
 		require.NoError(t, err)
