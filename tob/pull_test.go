@@ -201,6 +201,22 @@ func TestLeftBehind(t *testing.T) {
 	require.Zero(t, left(), "p3 has what comes next")
 }
 
+func TestAPeerThatFallsSilentBeforeItsAnswerIsNoHope(t *testing.T) {
+	e := newEnd(t)
+	left := func(heard ...process.ID) bool {
+		e.Editing.Hears = func() ids { return heard }
+		_, is := e.LeftBehind()
+		return is
+	}
+	e.heard(2, 9)
+	e.heard(3, 9)
+	require.False(t, left(1), "nobody has refused")
+	e.Receive(2, tob.Update{First: 5, Next: 9})
+	require.True(t, left(1, 2))
+	require.True(t, left(1), "the refusal stands")
+	require.False(t, left(1, 2, 3), "p3 is back")
+}
+
 // Heartbeats may arrive together, always in the same order. Two processes that have dropped an instance must
 // not take turns for ever, while a third one has it.
 func TestEachProcessIsAskedForAnInstanceThatOthersHaveDropped(t *testing.T) {

@@ -98,6 +98,12 @@ func TestAProcessKnowsThatItIsLeftBehindByStrangers(t *testing.T) {
 		Step{Do: Kill, P: 1}, Step{Do: Replace, P: 2, Q: 4}, Step{Do: Replace, P: 3, Q: 5}, Step{Do: Flood})
 }
 
+func TestAProcessKnowsThatItIsLeftBehindThoughAPeerNeverAnswered(t *testing.T) {
+	story(t, Setting{Founders: 3, Retain: true}, []Subject{Broadcast},
+		Step{Do: Kill, P: 1}, Step{Do: Flood}, Step{Do: PowerCut},
+		Step{Do: Start, P: 1}, Step{Do: Start, P: 2}, Step{Do: Start, P: 3}, Step{Do: Kill, P: 3})
+}
+
 func TestAnAddressIsAnnouncedThatAnotherMemberHasLeft(t *testing.T) {
 	story(t, Setting{Founders: 2}, []Subject{Broadcast},
 		Step{Do: Add, P: 3}, Step{Do: Add, P: 4}, Step{Do: MoveAll, N: 1},
