@@ -42,8 +42,8 @@ type Status struct {
 	HeldFor   process.ID
 	// CatchingUp says that this process takes no part in new instances yet (tob.Behind).
 	CatchingUp bool
-	// LeftBehind is above 0 if this process cannot catch up. It is then the oldest instance that the others
-	// keep, which is beyond NextBatch.
+	// LeftBehind is above 0 if this process cannot catch up from the peers that it hears. It is then the
+	// oldest instance that the others keep, which is beyond NextBatch.
 	LeftBehind register.Instance
 	// Configuration is the newest that this process has delivered.
 	Configuration tob.Configuration

@@ -258,6 +258,24 @@ func TestAStrangerLeavesAProcessBehindOnlyByItsAnswer(t *testing.T) {
 	}
 }
 
+func TestAProcessThatAStrangerHelpsIsNotLeftBehind(t *testing.T) {
+	e := newEnd(t)
+	e.more = 1
+	e.start(1, e.disk)
+	e.rebuild(func(p *tob.Parts) { p.Configurations = tob.Founding(1, tob.Homeless(ids{1, 2, 3}), e.limits) })
+	e.heard(2, 9)
+	e.heard(4, 9)
+	e.Receive(2, tob.Update{First: 5, Next: 9})
+	e.Receive(4, tob.Update{First: 1, Batches: noops(1), Next: 9})
+	_, left := e.LeftBehind()
+	require.False(t, left)
+	for range 3 {
+		e.heard(2, 9)
+	}
+	_, left = e.LeftBehind()
+	require.True(t, left, "p4 has fallen silent")
+}
+
 func TestAPeerWhoseHistoryBeginsAtTheNextInstanceKeepsItsTurn(t *testing.T) {
 	e := newEnd(t)
 	e.Receive(2, tob.Update{First: 2, Next: 9})
