@@ -39,7 +39,8 @@ func TestKubernetesStorage(t *testing.T) {
 		t.Run(filepath.Dir(files), func(t *testing.T) {
 			tests := "^(" + strings.Join(functions(source, "Test"), "|") + ")$"
 			command := exec.CommandContext(t.Context(), "go", "test", "-trimpath", "-count=1", "-v")
-			command.Args = append(command.Args, "-run", tests)
+			// One case of TestGet waits for 3 s. The others must run beside it, because their object expires.
+			command.Args = append(command.Args, "-run", tests, "-parallel", "2")
 			command.Dir = filepath.Join(storage, filepath.Dir(files))
 			command.Env = append(os.Environ(), "JUDGE_CLUSTERS="+clusters.URL, "GOWORK=off")
 			output, err := command.CombinedOutput()
