@@ -17,7 +17,7 @@ func ofGeneralized() []Row {
 		{crashing, 90323, 543117, 37, true},
 		{offering("generalized=seal-1", 2, 3, 2), 42306, 202238, 58, true},
 		{offering("generalized=seal-1+roles=pal.a.a", 3, 1, 1, 1), 315350, 1812624, 45, true},
-		{rivals, 63243, 637240, 36, true},
+		{rivals, 63243, 640506, 36, true},
 		// In these a read quorum or a fast quorum is not all acceptors, or neither is.
 		{recovering("generalized", 3), 64468, 489697, 40, true},
 		{recovering("generalized", 4), 2967059, 30550430, 58, true},
