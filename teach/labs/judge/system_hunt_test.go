@@ -32,13 +32,13 @@ func TestSystemsWithARightCopy(t *testing.T) {
 		part := p.addSystem("")
 		t.Parallel()
 		j := p.judge(t, part)
-		assert.Regexp(t, `agreed on [1-9]\d entries in 6 trials, under [1-9]\d kills`, j.Verdict.Text)
+		assert.Regexp(t, `agreed on [1-9]\d slots in 6 trials, under [1-9]\d kills`, j.Verdict.Text)
 		assert.Equal(t, 100, points(j.Result, 10))
 	})
 	p.judgeSystems(t,
 		system{
 			"lab3/read ignored", "Calm run",
-			"different lines in one entry.*your propose.*its read has returned",
+			"different lines in one slot.*your propose.*its read has returned",
 		},
 		system{
 			"lab5/no suspicion", "Leader killed", "is not in the log of p2.*your election.*still trusts p1",
