@@ -54,6 +54,7 @@ type viewMonitor struct {
 	*Monitor
 	times omega.Config
 	idle  register.Instance // Limits.ClientIdle.
+	far   register.Instance // A process that lags more can hold up the checkpoint that the leader needs.
 
 	view  process.View  // The highest one that a correct process has entered.
 	since time.Duration // When the first one did.
@@ -92,7 +93,7 @@ func (m *Monitor) watchViews(v seasons.Variant, o seasons.Options) seasons.Varia
 	m.views = &viewMonitor{
 		Monitor: m, times: o.Omega, view: 1, waiting: map[patient]*patience{}, decided: map[decision]bool{},
 		idle: register.Instance(o.Limits.ClientIdle), delivered: map[decision]time.Duration{},
-		latest: map[process.ID]Observation{},
+		latest: map[process.ID]Observation{}, far: 4 * register.Instance(o.Limits.Window),
 	}
 	regular := v.Omega
 	v.Omega = func(
@@ -135,15 +136,32 @@ func (r *viewMonitor) entered(p process.ID, v process.View) {
 // secure reports whether the highest view must last. Its leader is correct, and it began a time-out after the
 // last fault, so that no correct process has a reason to wish for the next one.
 func (r *viewMonitor) secure() bool {
-	w, faulty := r.world, 0
-	for _, h := range w.hosts {
-		if w.Lies(h.id) || !h.up {
+	w := r.world
+	leader, disturbed := r.view.Leader(w.all), max(w.disturbed, r.backlog)
+	return r.punctual() && !w.Lies(leader) && w.Host(leader).up &&
+		r.quorumWithout(func(process.ID) bool { return false }) &&
+		(disturbed == 0 || disturbed+r.timeout() <= r.since)
+}
+
+// quorumWithout reports whether n − f correct processes are up, apart from some.
+func (r *viewMonitor) quorumWithout(some func(process.ID) bool) bool {
+	faulty := 0
+	for _, h := range r.world.hosts {
+		if r.world.Lies(h.id) || !h.up || some(h.id) {
 			faulty++
 		}
 	}
-	leader, disturbed := r.view.Leader(w.all), max(w.disturbed, r.backlog)
-	return r.punctual() && !w.Lies(leader) && w.Host(leader).up && faulty <= r.seen.byzantine.tolerated &&
-		(disturbed == 0 || disturbed+r.timeout() <= r.since)
+	return faulty <= r.seen.byzantine.tolerated
+}
+
+// catchesUp follows a delivery. A fault lasts while a process that it has left far behind catches up, if the
+// next checkpoint needs that process. No leader can go on meanwhile. A pause of a time-out ends the excuse.
+func (r *viewMonitor) catchesUp(p process.ID) {
+	behind := func(q process.ID) bool { return r.latest[q].Instance+r.far < r.seen.byzantine.decided }
+	if w := r.world; w.disturbed > 0 && w.now <= w.disturbed+r.timeout() && behind(p) &&
+		!r.quorumWithout(behind) {
+		w.disturb(0, p)
+	}
 }
 
 // finish marks a run that ends in a view which must last. It does nothing for nil.
@@ -177,6 +195,7 @@ func (r *viewMonitor) see(o Observation) {
 		r.ended(o, r.waiting[patient{o.Process, o.Client}])
 	case Deliver:
 		r.latest[o.Process], r.delivered[decision{o.Process, o.Instance}] = o, r.world.now
+		r.catchesUp(o.Process)
 		if o.Process == r.view.Leader(r.world.all) && len(o.Value) > 0 {
 			r.serves(o.Value)
 		}

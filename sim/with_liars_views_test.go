@@ -81,6 +81,44 @@ func TestOnlyDecidedMessagesOfTheLeaderAreABacklogForBL(t *testing.T) {
 	}
 }
 
+// A fault ends at 1 ms. p4 then delivers an instance at each step, up to 200 ms, when view 2 begins.
+func TestOnlyANeededCatchUpExtendsAFaultForBL(t *testing.T) {
+	const ms = time.Millisecond
+	for name, c := range map[string]struct {
+		fault, step time.Duration
+		lag         register.Instance
+		liars       []process.ID
+		excused     bool
+	}{
+		"the checkpoint needs p4": {ms, 10 * ms, 5, []process.ID{3}, true},
+		"three others are enough": {ms, 10 * ms, 5, nil, false},
+		"p4 is near":              {ms, 10 * ms, 4, []process.ID{3}, false},
+		"p4 pauses":               {ms, 100 * ms, 5, []process.ID{3}, false},
+		"liars alone":             {0, 10 * ms, 5, []process.ID{3}, false},
+	} {
+		w := NewWorld(4, nil)
+		for _, h := range w.hosts {
+			h.up = true
+		}
+		m := NewMonitor(w)
+		m.config, m.seen.byzantine.tolerated, w.liars, w.disturbed = &Config{}, 1, bitsOf(c.liars), c.fault
+		m.watchViews(seasons.Variant{}, options(tob.Limits{Window: 1}))
+		for l := register.Instance(1); w.now < 200*ms; l++ {
+			w.now, m.seen.byzantine.decided = w.now+c.step, l+c.lag
+			for _, p := range []process.ID{1, 2, 3} {
+				m.views.latest[p] = Observation{Instance: l + c.lag}
+			}
+			m.views.see(Observation{Kind: Deliver, Process: 4, Instance: l})
+		}
+		m.views.view, m.views.since = 2, w.now
+		if m.views.entered(1, 3); c.excused {
+			require.Nil(t, m.Violation(), name)
+		} else {
+			require.ErrorContains(t, m.Violation(), Tenure, name)
+		}
+	}
+}
+
 // A client of p2 waits from 50 ms on, and ClientIdle is 8. The bound is 80 ms. Instance 10 has the message.
 func TestOnlyTheTimeBetweenTwoNamesIsOutsideTheBoundOfBT(t *testing.T) {
 	const ms = time.Millisecond
