@@ -28,7 +28,7 @@ const (
 	ByzantineTermination = "BT Termination"
 	// Tenure says that the liars alone end no view of a correct leader with timely links, and skip no view. A
 	// leader is not timely if its backlog takes about a time-out, even if a flood by the liars has caused
-	// that.
+	// that. A view may also end while its checkpoint awaits a process that a fault has left far behind.
 	Tenure = "BL Tenure"
 )
 

@@ -54,7 +54,9 @@ type viewMonitor struct {
 	*Monitor
 	times omega.Config
 	idle  register.Instance // Limits.ClientIdle.
-	far   register.Instance // A process that lags more can hold up the checkpoint that the leader needs.
+	// A process that lags by more than far can hold up the leader. The leader is at most 6 windows beyond the
+	// checkpoint, and a process signs after every 2.
+	far register.Instance
 
 	view  process.View  // The highest one that a correct process has entered.
 	since time.Duration // When the first one did.
@@ -69,6 +71,9 @@ type viewMonitor struct {
 	spam         bool // These messages include some of a liar that has flooded.
 	// The last times at which the leader had a long backlog: any, and one with spam. Each is 0 before.
 	backlog, flood time.Duration
+	top            register.Instance   // The highest decided instance,
+	rose           time.Duration       // and since when.
+	left           map[process.ID]bool // These processes have been far behind since a fault.
 }
 
 type decision struct {
@@ -93,7 +98,8 @@ func (m *Monitor) watchViews(v seasons.Variant, o seasons.Options) seasons.Varia
 	m.views = &viewMonitor{
 		Monitor: m, times: o.Omega, view: 1, waiting: map[patient]*patience{}, decided: map[decision]bool{},
 		idle: register.Instance(o.Limits.ClientIdle), delivered: map[decision]time.Duration{},
-		latest: map[process.ID]Observation{}, far: 4 * register.Instance(o.Limits.Window),
+		latest: map[process.ID]Observation{}, left: map[process.ID]bool{},
+		far: 4 * register.Instance(o.Limits.Window),
 	}
 	regular := v.Omega
 	v.Omega = func(
@@ -154,12 +160,16 @@ func (r *viewMonitor) quorumWithout(some func(process.ID) bool) bool {
 	return faulty <= r.seen.byzantine.tolerated
 }
 
-// catchesUp follows a delivery. A fault lasts while a process that it has left far behind catches up, if the
-// next checkpoint needs that process. No leader can go on meanwhile. A pause of a time-out ends the excuse.
+// catchesUp follows a delivery. A fault lasts while a process that it has left far behind catches up, the
+// next checkpoint needs that process, and nothing is decided.
 func (r *viewMonitor) catchesUp(p process.ID) {
-	behind := func(q process.ID) bool { return r.latest[q].Instance+r.far < r.seen.byzantine.decided }
-	if w := r.world; w.disturbed > 0 && w.now <= w.disturbed+r.timeout() && behind(p) &&
-		!r.quorumWithout(behind) {
+	w := r.world
+	if l := r.seen.byzantine.decided; l > r.top {
+		r.top, r.rose = l, w.now
+	}
+	behind := func(q process.ID) bool { return r.latest[q].Instance+r.far < r.top }
+	r.left[p] = behind(p) && (r.left[p] || w.disturbed > 0 && w.now <= w.disturbed+r.timeout())
+	if r.left[p] && w.now-r.rose >= r.times.Interval && !r.quorumWithout(behind) {
 		w.disturb(0, p)
 	}
 }

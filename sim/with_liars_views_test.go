@@ -81,21 +81,19 @@ func TestOnlyDecidedMessagesOfTheLeaderAreABacklogForBL(t *testing.T) {
 	}
 }
 
-// A fault ends at 1 ms. p4 then delivers an instance at each step, up to 200 ms, when view 2 begins.
+// A fault ends at 1 ms. One process then delivers 20 instances, one in 10 ms, and view 2 begins. At the end
+// only p4 lags.
 func TestOnlyANeededCatchUpExtendsAFaultForBL(t *testing.T) {
 	const ms = time.Millisecond
-	for name, c := range map[string]struct {
-		fault, step time.Duration
-		lag         register.Instance
-		liars       []process.ID
-		excused     bool
-	}{
-		"the checkpoint needs p4": {ms, 10 * ms, 5, []process.ID{3}, true},
-		"three others are enough": {ms, 10 * ms, 5, nil, false},
-		"p4 is near":              {ms, 10 * ms, 4, []process.ID{3}, false},
-		"p4 pauses":               {ms, 100 * ms, 5, []process.ID{3}, false},
-		"liars alone":             {0, 10 * ms, 5, []process.ID{3}, false},
-	} {
+	type scene struct {
+		fault, begins time.Duration
+		lag, gain     register.Instance // The lag at the end; the decisions in each step.
+		liars         []process.ID
+		delivers      process.ID
+	}
+	judge := func(change func(*scene)) *Violation {
+		c := scene{fault: ms, lag: 5, liars: []process.ID{3}, delivers: 4}
+		change(&c)
 		w := NewWorld(4, nil)
 		for _, h := range w.hosts {
 			h.up = true
@@ -103,19 +101,32 @@ func TestOnlyANeededCatchUpExtendsAFaultForBL(t *testing.T) {
 		m := NewMonitor(w)
 		m.config, m.seen.byzantine.tolerated, w.liars, w.disturbed = &Config{}, 1, bitsOf(c.liars), c.fault
 		m.watchViews(seasons.Variant{}, options(tob.Limits{Window: 1}))
-		for l := register.Instance(1); w.now < 200*ms; l++ {
-			w.now, m.seen.byzantine.decided = w.now+c.step, l+c.lag
+		w.now = c.begins
+		for l := range register.Instance(20) {
+			top := 100 + c.gain*l
+			w.now, m.seen.byzantine.decided = w.now+10*ms, top
 			for _, p := range []process.ID{1, 2, 3} {
-				m.views.latest[p] = Observation{Instance: l + c.lag}
+				m.views.latest[p] = Observation{Instance: top}
 			}
-			m.views.see(Observation{Kind: Deliver, Process: 4, Instance: l})
+			m.views.latest[4] = Observation{Instance: top - c.lag - (19 - l)}
+			at := m.views.latest[c.delivers].Instance
+			m.views.see(Observation{Kind: Deliver, Process: c.delivers, Instance: at})
 		}
-		m.views.view, m.views.since = 2, w.now
-		if m.views.entered(1, 3); c.excused {
-			require.Nil(t, m.Violation(), name)
-		} else {
-			require.ErrorContains(t, m.Violation(), Tenure, name)
-		}
+		m.views.view = 2
+		m.views.since = w.now + m.views.timeout() - ms // Only the last step can excuse it.
+		m.views.entered(1, 3)
+		return m.Violation()
+	}
+	require.Nil(t, judge(func(*scene) {}))
+	for name, change := range map[string]func(*scene){
+		"three others are enough": func(c *scene) { c.liars = nil },
+		"p4 is near":              func(c *scene) { c.lag = 4 },
+		"the cluster goes on":     func(c *scene) { c.gain = 1 },
+		"p4 is stuck":             func(c *scene) { c.delivers = 1 },
+		"the lag is no fault's":   func(c *scene) { c.begins = 100 * ms },
+		"liars alone":             func(c *scene) { c.fault = 0 },
+	} {
+		require.ErrorContains(t, judge(change), Tenure, name)
 	}
 }
 
