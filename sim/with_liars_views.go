@@ -69,11 +69,9 @@ type viewMonitor struct {
 	// The leader has decided messages without a pause from busy until served.
 	busy, served time.Duration
 	spam         bool // These messages include some of a liar that has flooded.
-	// The last times at which the leader had a long backlog: any, and one with spam. Each is 0 before.
+	// The last times of a long backlog: any, and one of the leader with spam. Each is 0 before.
 	backlog, flood time.Duration
-	top            register.Instance   // The highest decided instance,
-	rose           time.Duration       // and since when.
-	left           map[process.ID]bool // These processes have been far behind since a fault.
+	lag            map[process.ID]register.Instance // The least one of each process since the last fault.
 }
 
 type decision struct {
@@ -98,7 +96,7 @@ func (m *Monitor) watchViews(v seasons.Variant, o seasons.Options) seasons.Varia
 	m.views = &viewMonitor{
 		Monitor: m, times: o.Omega, view: 1, waiting: map[patient]*patience{}, decided: map[decision]bool{},
 		idle: register.Instance(o.Limits.ClientIdle), delivered: map[decision]time.Duration{},
-		latest: map[process.ID]Observation{}, left: map[process.ID]bool{},
+		latest: map[process.ID]Observation{}, lag: map[process.ID]register.Instance{},
 		far: 4 * register.Instance(o.Limits.Window),
 	}
 	regular := v.Omega
@@ -160,17 +158,18 @@ func (r *viewMonitor) quorumWithout(some func(process.ID) bool) bool {
 	return faulty <= r.seen.byzantine.tolerated
 }
 
-// catchesUp follows a delivery. A fault lasts while a process that it has left far behind catches up, the
-// next checkpoint needs that process, and nothing is decided.
+// catchesUp follows a delivery. A process that a fault has left far behind has a backlog too, if the next
+// checkpoint needs it. Only a new least lag counts, so that backlog ends.
 func (r *viewMonitor) catchesUp(p process.ID) {
-	w := r.world
-	if l := r.seen.byzantine.decided; l > r.top {
-		r.top, r.rose = l, w.now
-	}
-	behind := func(q process.ID) bool { return r.latest[q].Instance+r.far < r.top }
-	r.left[p] = behind(p) && (r.left[p] || w.disturbed > 0 && w.now <= w.disturbed+r.timeout())
-	if r.left[p] && w.now-r.rose >= r.times.Interval && !r.quorumWithout(behind) {
-		w.disturb(0, p)
+	w, top := r.world, r.seen.byzantine.decided
+	behind := func(q process.ID) bool { return r.latest[q].Instance+r.far < top }
+	switch lag := top - min(top, r.latest[p].Instance); {
+	case w.disturbed > 0 && w.now <= w.disturbed+r.timeout():
+		r.lag[p] = lag
+	case lag < r.lag[p]:
+		if r.lag[p] = lag; !r.quorumWithout(behind) {
+			r.backlog = w.now
+		}
 	}
 }
 

@@ -87,12 +87,12 @@ func TestOnlyANeededCatchUpExtendsAFaultForBL(t *testing.T) {
 	const ms = time.Millisecond
 	type scene struct {
 		fault, begins time.Duration
-		lag, gain     register.Instance // The lag at the end; the decisions in each step.
+		lag, gain     register.Instance // That of p4 at the end, and by how much it shrinks in a step.
 		liars         []process.ID
 		delivers      process.ID
 	}
 	judge := func(change func(*scene)) *Violation {
-		c := scene{fault: ms, lag: 5, liars: []process.ID{3}, delivers: 4}
+		c := scene{fault: ms, lag: 5, gain: 1, liars: []process.ID{3}, delivers: 4}
 		change(&c)
 		w := NewWorld(4, nil)
 		for _, h := range w.hosts {
@@ -103,12 +103,12 @@ func TestOnlyANeededCatchUpExtendsAFaultForBL(t *testing.T) {
 		m.watchViews(seasons.Variant{}, options(tob.Limits{Window: 1}))
 		w.now = c.begins
 		for l := range register.Instance(20) {
-			top := 100 + c.gain*l
+			top := 100 + l
 			w.now, m.seen.byzantine.decided = w.now+10*ms, top
 			for _, p := range []process.ID{1, 2, 3} {
 				m.views.latest[p] = Observation{Instance: top}
 			}
-			m.views.latest[4] = Observation{Instance: top - c.lag - (19 - l)}
+			m.views.latest[4] = Observation{Instance: top - c.lag - c.gain*(19-l)}
 			at := m.views.latest[c.delivers].Instance
 			m.views.see(Observation{Kind: Deliver, Process: c.delivers, Instance: at})
 		}
@@ -121,8 +121,8 @@ func TestOnlyANeededCatchUpExtendsAFaultForBL(t *testing.T) {
 	for name, change := range map[string]func(*scene){
 		"three others are enough": func(c *scene) { c.liars = nil },
 		"p4 is near":              func(c *scene) { c.lag = 4 },
-		"the cluster goes on":     func(c *scene) { c.gain = 1 },
-		"p4 is stuck":             func(c *scene) { c.delivers = 1 },
+		"p4 gains no ground":      func(c *scene) { c.gain = 0 },
+		"only p1 delivers":        func(c *scene) { c.delivers = 1 },
 		"the lag is no fault's":   func(c *scene) { c.begins = 100 * ms },
 		"liars alone":             func(c *scene) { c.fault = 0 },
 	} {
