@@ -71,7 +71,8 @@ type viewMonitor struct {
 	spam         bool // These messages include some of a liar that has flooded.
 	// The last times of a long backlog: any, and one of the leader with spam. Each is 0 before.
 	backlog, flood time.Duration
-	lag            map[process.ID]register.Instance // The least one of each process since the last fault.
+	// lag is the least one of each process, from its last delivery within a time-out of a fault on.
+	lag map[process.ID]register.Instance
 }
 
 type decision struct {
@@ -158,8 +159,8 @@ func (r *viewMonitor) quorumWithout(some func(process.ID) bool) bool {
 	return faulty <= r.seen.byzantine.tolerated
 }
 
-// catchesUp follows a delivery. A process that a fault has left far behind has a backlog too, if the next
-// checkpoint needs it. Only a new least lag counts, so that backlog ends.
+// catchesUp follows a delivery. The catch-up after a fault is a backlog too, while the next checkpoint needs
+// a process that is far behind. Only a new least lag of the delivering process counts, so that backlog ends.
 func (r *viewMonitor) catchesUp(p process.ID) {
 	w, top := r.world, r.seen.byzantine.decided
 	behind := func(q process.ID) bool { return r.latest[q].Instance+r.far < top }
