@@ -160,7 +160,7 @@ func (r *viewMonitor) quorumWithout(some func(process.ID) bool) bool {
 }
 
 // catchesUp follows a delivery. The catch-up after a fault is a backlog too, while the next checkpoint needs
-// a process that is far behind. Only a new least lag of the delivering process counts, so that backlog ends.
+// a process that is far behind. Only a new least lag of the delivering process counts, so the backlog ends.
 func (r *viewMonitor) catchesUp(p process.ID) {
 	w, top := r.world, r.seen.byzantine.decided
 	behind := func(q process.ID) bool { return r.latest[q].Instance+r.far < top }
