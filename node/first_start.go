@@ -34,6 +34,9 @@ func (c Config) checkStart() error {
 	if err := c.checkBarred(); err != nil {
 		return err
 	}
+	if err := c.checkDisksUnused(); err != nil {
+		return err
+	}
 	return c.askBeforeFounding()
 }
 

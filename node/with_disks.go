@@ -12,6 +12,7 @@ import (
 	"paxon/internal/text"
 	"paxon/node/disks"
 	"paxon/node/link"
+	"paxon/node/storage"
 	"paxon/process"
 	"paxon/register"
 	"paxon/seasons"
@@ -43,12 +44,35 @@ type sharedDisks struct {
 	all  *disks.Disks[register.Copy] // Nil until they are open.
 }
 
+// checkDisksUnused refuses a new directory if its number has used the shared disks. Blocks that the old
+// directory had stored are gone, so the process would decide their instances again. The check precedes the
+// storage, so a refused directory stays new. A start is durable before it touches a disk.
+func (c Config) checkDisksUnused() error {
+	if len(c.Disks) == 0 || !storage.Unstarted(c.Dir, c.Storage) {
+		return nil
+	}
+	switch used, unread, err := disks.UsedBy(c.Process, c.Cluster, c.Disks); {
+	case err != nil:
+		return fmt.Errorf("node: the shared disks: %w", err)
+	case len(used) > 0:
+		return fmt.Errorf("node: the directory %s is new, but %v has used the shared disk %s before: %s; "+
+			"a new or restored cluster needs new disks",
+			c.Dir, c.Process, used[0], restore(replaceOrLeave(seasons.Variant{})(c.Process)))
+	case len(unread) >= process.Majority(len(c.Disks)) && !c.Join: // The members judge a joiner.
+		return fmt.Errorf("node: the directory %s is new, and the shared disks %v cannot be read: expected "+
+			"at least half of the disks, to see that %v has not used them: mount them, and start again",
+			c.Dir, unread, c.Process)
+	}
+	return nil
+}
+
 // open opens the shared disks. They must be those that the process has used first.
 func (d *sharedDisks) open(records *wire.Codec) (err error) {
 	n := d.node
 	d.all, err = disks.Open(disks.Config[register.Copy]{
 		Cluster: n.config.Cluster, Process: n.config.Process, Processes: n.config.ids(),
 		Paths: n.config.Disks, Post: n.inbox.post, Report: d.changed, Fenced: n.fenced,
+		Warn:    func(path, warning string) { n.log.WithField("path", path).Warn(warning) },
 		Changes: func(b register.Copy) bool { return tob.IsEdit(b.Value) },
 		Encode:  func(dst []byte, b register.Copy) ([]byte, error) { return records.Append(dst, b) },
 		Decode: func(encoded []byte) (register.Copy, error) {

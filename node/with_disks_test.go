@@ -2,6 +2,7 @@ package node
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -64,6 +65,39 @@ func TestSharedDisksStay(t *testing.T) {
 	c.edit(1, func(c *Config) { c.Disks = paths })
 	c.open()
 	require.Equal(t, []string{"first"}, c.payloads(1, 1))
+}
+
+func TestANewDirectoryIsRefusedOnUsedDisks(t *testing.T) {
+	paths, own := shareDisks(t, 3), t.TempDir()
+	move := func(disk int, from, to string) {
+		require.NoError(t, os.Rename(paths[disk]+from, paths[disk]+to))
+	}
+	c := newCluster(t, 2, "summer", func(c *Config) { c.Disks = paths })
+	c.edit(1, func(c *Config) { c.Dir, c.Storage.FS = own, nil })
+	move(0, "", ".away")
+	c.open(1)
+	c.broadcast(1, "first")
+	c.close(1)
+
+	empty := c.configs[1]
+	empty.Dir = t.TempDir()
+	refused := func(why string) {
+		for range 2 {
+			_, err := Open(empty)
+			require.ErrorContains(t, err, why)
+		}
+	}
+	move(1, "", ".away")
+	move(2, "", ".away")
+	refused("check that it is mounted")
+	move(0, ".away", "")
+	refused("at least half of the disks")
+	move(2, ".away", "")
+	refused("p1 has used the shared disk " + paths[2])
+
+	require.NoError(t, os.Remove(filepath.Join(own, "agreed.json")))
+	c.open(1, 2)
+	require.Equal(t, []string{"first"}, c.payloads(2, 1))
 }
 
 // Two processes begin with different sets of disks. Both report it, and neither leads the other.

@@ -13,9 +13,9 @@
 // In the terms of the paper and of this repository:
 //
 //	Implements   process.Disks[B], process.Dropper and process.Sharer, by Open
-//	Uses         the file system; one goroutine for each disk
+//	Uses         the file system; two goroutines for each disk
 //	Requests     Format; Count, Write, Read, Forget, Drop, Share, Prepare, Status, Close
-//	Indications  done of each operation, by Config.Post; Config.Report, Config.Fenced
+//	Indications  done of each operation, by Config.Post; Config.Report, Config.Warn, Config.Fenced
 //
 // Each process writes its blocks in a directory of its own. A disk has these files:
 //
@@ -24,6 +24,7 @@
 //	p2/17          p2's block of key 17
 //	p2/floor       the key below which p2 needs no block
 //	p2/fence       the key below which blocks of p2 may be missing
+//	p2/probe       is there for a moment, while p2 tries whether the disk takes a write
 //
 // A block is written to a temporary file, which is fsynced and renamed. Then its directory is fsynced. So
 // a reader sees the old block or the new one. A block has a checksum, its key and its owner. If these do
@@ -32,7 +33,8 @@
 // Properties: those of process.Disks. Every error, of the file system or of what is stored, is a failure
 // of the disk. It is reported once, and the operation is tried again every Config.Retry until it succeeds
 // or is cancelled. A disk that is missing when a process starts is treated the same way. A disk that hangs
-// blocks only its own goroutine.
+// blocks only its own goroutine, and fails after Config.Timeout without progress. After a failed write, the
+// disk fails until it takes a probe of the same length.
 //
 // A disk whose disk.json is damaged counts as missing. The report has the line that belongs into the file.
 //

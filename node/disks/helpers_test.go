@@ -50,11 +50,14 @@ func config(self process.ID, paths []string) disks.Config[string] {
 		Post:    func(func()) bool { return true },
 		Changes: func(b string) bool { return b == configuration },
 		Retry:   time.Millisecond,
+		Timeout: time.Hour,
 	}
 }
 
 // open has a process use disks until the test ends or close is called.
-func open(t *testing.T, self process.ID, paths []string) (e *end, shut func()) {
+func open(
+	t *testing.T, self process.ID, paths []string, with ...func(*disks.Config[string]),
+) (e *end, shut func()) {
 	t.Helper()
 	e = &end{calls: make(chan func(), 100), reports: make(chan failure, 100)}
 	c := config(self, paths)
@@ -65,6 +68,9 @@ func open(t *testing.T, self process.ID, paths []string) (e *end, shut func()) {
 			panic("the path reported is not that of the disk")
 		}
 		e.reports <- failure{disk, err}
+	}
+	for _, change := range with {
+		change(&c)
 	}
 	d, err := disks.Open(c)
 	require.NoError(t, err)

@@ -71,19 +71,20 @@ func Format(cluster string, paths []string) error {
 	if len(paths) == 0 {
 		return &CountError{0}
 	}
-	for _, path := range paths {
+	sights := make([]sight, len(paths))
+	for i, path := range paths {
 		if err := durable.MakeDir(vfs.Default, path); err != nil {
 			return err
 		}
-		found, err := readIdentity(os.DirFS(path), path)
-		switch {
+		sights[i] = look(path, 0)
+		switch err := sights[i].err; {
 		case err == nil:
-			return &FormattedError{path, found.Cluster}
+			return &FormattedError{path, sights[i].id.Cluster}
 		case !isUnformatted(err):
 			return err
 		}
 	}
-	if err := checkDistinct(paths); err != nil {
+	if err := checkDistinct(paths, sights); err != nil {
 		return err
 	}
 	set := rand.Text()
@@ -199,20 +200,13 @@ func numberOf(id identity) string {
 }
 
 // checkDistinct returns a *DuplicateError if two of the directories are the same one.
-func checkDistinct(paths []string) error {
-	var infos []os.FileInfo
+func checkDistinct(paths []string, sights []sight) error {
 	for i, path := range paths {
-		info, err := os.Stat(path)
-		for j, other := range infos {
-			if filepath.Clean(paths[j]) == filepath.Clean(path) ||
-				err == nil && other != nil && os.SameFile(info, other) {
-				return &DuplicateError{paths[j], paths[i]}
+		for j, other := range paths[:i] {
+			if filepath.Clean(other) == filepath.Clean(path) || os.SameFile(sights[i].dir, sights[j].dir) {
+				return &DuplicateError{other, path}
 			}
 		}
-		if err != nil {
-			info = nil
-		}
-		infos = append(infos, info)
 	}
 	return nil
 }

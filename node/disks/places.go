@@ -1,13 +1,17 @@
 package disks
 
 import (
+	"cmp"
 	"crypto/rand"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
+	"time"
 
 	"paxon/internal/dirs"
 	"paxon/node/durable"
@@ -20,24 +24,72 @@ type places struct {
 	paths []string
 	found map[int]identity // By the index of the path, if it was readable.
 	// edited says that the configuration has changed. Until then, the order of the paths gives the numbers.
-	edited bool
+	edited       bool
+	used, unread []string  // The results of UsedBy.
+	late         *sync.Map // Its keys are the paths that have still not answered.
+}
+
+// sight is what a start finds at a path.
+type sight struct {
+	dir  os.FileInfo // Nil if there is none.
+	id   identity
+	used bool // The process has attached the disk before.
+	err  error
+}
+
+func look(path string, self process.ID) (s sight) {
+	s.dir, _ = os.Stat(path) // The identity has the same error.
+	s.id, s.err = readIdentity(os.DirFS(path), path)
+	if _, err := os.Stat(filepath.Join(path, dirOf(self), lockName)); !errors.Is(err, fs.ErrNotExist) {
+		s.used, s.err = err == nil, cmp.Or(s.err, err)
+	}
+	return s
+}
+
+// lookAll looks at all paths at once. A path that hangs keeps a goroutine until it answers.
+func (p places) lookAll(self process.ID, timeout time.Duration) []sight {
+	var all sync.WaitGroup
+	sights := make([]sight, len(p.paths))
+	for i, path := range p.paths {
+		answer := make(chan sight, 1)
+		p.late.Store(path, true)
+		go func() {
+			s := look(path, self)
+			p.late.Delete(path)
+			answer <- s
+		}()
+		all.Go(func() {
+			select {
+			case sights[i] = <-answer:
+			case <-time.After(timeout):
+				sights[i].err = hungError(path, timeout)
+			}
+		})
+	}
+	all.Wait()
+	return sights
 }
 
 // findPlaces reads the identities of the disks that are there. It takes the set that most of them belong to,
 // and returns an error if any disk is the wrong one.
-func findPlaces(cluster string, paths []string) (places, error) {
+func findPlaces(cluster string, paths []string, self process.ID, timeout time.Duration) (places, error) {
 	if len(paths) == 0 {
 		return places{}, &CountError{0}
 	}
-	if err := checkDistinct(paths); err != nil {
+	p := places{paths: paths, found: map[int]identity{}, late: &sync.Map{}}
+	sights := p.lookAll(self, timeout)
+	if err := checkDistinct(paths, sights); err != nil {
 		return places{}, err
 	}
-	p := places{paths: paths, found: map[int]identity{}}
 	sets, set, count := map[string]int{}, "", len(paths)
 	var missing error
 	for i, path := range paths {
-		id, err := readIdentity(os.DirFS(path), path)
+		if sights[i].used {
+			p.used = append(p.used, path)
+		}
+		id, err := sights[i].id, sights[i].err
 		if err != nil {
+			p.unread = append(p.unread, path)
 			if missing == nil || isUnformatted(missing) {
 				missing = err
 			}
@@ -142,7 +194,7 @@ func (d *Disks[B]) Prepare(path string) (process.SharedDisk, error) {
 
 // claim gives an empty directory an identity. If several processes do so at once, the first identity stays.
 func claim(root *os.Root, id identity) error {
-	names, err := list(root, ".")
+	names, err := list(root, ".", func() {})
 	if err != nil {
 		return err
 	}

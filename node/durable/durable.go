@@ -29,6 +29,11 @@ func ReplaceIn(root *os.Root, name string, content []byte) error {
 	return replace(rootFS{root}, name, writing(content))
 }
 
+// SwapIn is ReplaceIn without the fsync of the directory. Until SyncDirIn, a crash may undo it.
+func SwapIn(root *os.Root, name string, content []byte) error {
+	return swap(rootFS{root}, name, writing(content))
+}
+
 // MakeDir makes dir and the missing directories above it, durably. Only the owner may enter a new dir,
 // whatever the umask is. A directory that exists keeps its permissions.
 func MakeDir(fs vfs.FS, dir string) error {
@@ -65,6 +70,13 @@ func writing(content []byte) func(io.Writer) error {
 }
 
 func replace(fs fileSystem, path string, write func(io.Writer) error) error {
+	if err := swap(fs, path, write); err != nil {
+		return err
+	}
+	return syncDir(fs, fs.PathDir(path))
+}
+
+func swap(fs fileSystem, path string, write func(io.Writer) error) error {
 	temp := path + TempSuffix
 	f, err := fs.create(temp)
 	if err != nil {
@@ -82,9 +94,8 @@ func replace(fs fileSystem, path string, write func(io.Writer) error) error {
 	}
 	if err != nil {
 		_ = fs.Remove(temp) // If it stays, the next replacement overwrites it.
-		return err
 	}
-	return syncDir(fs, fs.PathDir(path))
+	return err
 }
 
 func syncDir(fs fileSystem, dir string) error {

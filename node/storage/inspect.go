@@ -30,6 +30,13 @@ func Inspect(dir string, id Identity, opts Options) (variant string, err error) 
 	return found.Variant, explainAccess(dir, s.rehearse(id, opts.Volatile))
 }
 
+// Unstarted reports whether the next Open of a directory would be its first start. It writes nothing.
+func Unstarted(dir string, opts Options) bool {
+	files := opts.withDefaults().FS
+	found, err := readIdentity(files, files.PathJoin(dir, identityName))
+	return errors.Is(err, fs.ErrNotExist) || err == nil && found.Incarnation == 0
+}
+
 // rehearse does the comparisons of Open on a copy of the small files in memory, which they may change.
 func (s *Storage) rehearse(id Identity, volatile bool) (err error) {
 	memory := vfs.NewMem()
