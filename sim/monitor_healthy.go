@@ -172,16 +172,20 @@ func (q *health) examine() (healthy []process.ID) {
 	return healthy
 }
 
-// quorate reports whether the healthy processes are enough for each configuration so far.
+// quorate reports whether the healthy processes are enough for each configuration so far. Without stable
+// storage, a process counts only in the incarnation that the next instance names.
 func (q *health) quorate() bool {
+	var current tob.Configuration
 	enough := func(members []process.ID) bool {
 		return q.plan.progresses(members, slices.DeleteFunc(slices.Clone(members), func(p process.ID) bool {
-			return !slices.Contains(q.healthy, p)
+			silent := !q.plan.stable && q.world.Host(p).incarnation > current.Life(p)
+			return silent || !slices.Contains(q.healthy, p)
 		}))
 	}
 	if q.edits == nil {
 		return enough(q.world.all)
 	}
+	current = q.edits.chain.at(q.edits.next())
 	return !slices.ContainsFunc(q.edits.chain, func(c tob.Configuration) bool { return !enough(c.Goal()) })
 }
 
