@@ -36,6 +36,13 @@ type Dropper interface {
 	Drop(below uint64)
 }
 
+// Diagnoser is Disks that can tell which of them fail. The answer may be wrong, so only progress may depend
+// on it.
+type Diagnoser interface {
+	// Fails reports whether a disk hangs or returns errors for this process. It does not block.
+	Fails(disk int) bool
+}
+
 // Sharer is Disks whose processes and disks may change. A Read finds the blocks of all processes, also of
 // those that the reader has never heard of.
 type Sharer interface {

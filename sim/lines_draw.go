@@ -58,7 +58,11 @@ const Ordered Switch = "ordered"
 // and PlainLinks, the first leaders duel.
 const OrderlyStart Switch = "start"
 
-// switches lists all.
+// diagnosed lets a process notice a shared disk that is gone (process.Diagnoser). Random runs with shared
+// disks have it together with Ordered.
+const diagnosed Switch = "disks"
+
+// switches lists those that apply to each variant.
 func switches() []Switch { return []Switch{Ordered, OrderlyStart} }
 
 // has reports whether the run has a switch.
@@ -73,6 +77,9 @@ func (r *runner) drawLinks(seed uint64) {
 	links := r.config.Links.of(seed)
 	if links == OrderedLinks || links == ThinLinks || links == UnevenLinks {
 		r.switches = switches()
+		if r.plan.medium.disks(r.config.Disks) > 0 {
+			r.switches = append(r.switches, diagnosed)
+		}
 	} else if r.config.Faults == (Faults{}) {
 		r.switches = []Switch{OrderlyStart}
 	}

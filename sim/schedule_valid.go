@@ -82,8 +82,8 @@ func (s Schedule) Valid() error {
 
 func (s Schedule) validLinks() error {
 	for _, name := range s.Switches {
-		if !slices.Contains(switches(), name) {
-			return fmt.Errorf("switch %.20q: expected one of %v", name, switches())
+		if known := append(switches(), diagnosed); !slices.Contains(known, name) {
+			return fmt.Errorf("switch %.20q: expected one of %v", name, known)
 		}
 	}
 	if n := s.Processes + s.Spares; len(s.Lines) > 0 && (len(s.Lines) != n || s.Level != "") {

@@ -55,6 +55,7 @@ type diskOperation struct {
 	block     *register.Copy
 	change    func()
 	done      func(blocks []process.Block[register.Copy])
+	asked     time.Duration
 	due       bool
 	cancelled bool
 }
@@ -179,6 +180,13 @@ func (d hostDisks) Read(
 	}})
 }
 
+// Fails is process.Diagnoser. A process notices a disk that is gone when an operation has hung there.
+func (d hostDisks) Fails(disk int) bool {
+	s := d.at(disk)
+	pending := s.queues[d.host.id-1].pending
+	return s.gone && d.world.has(diagnosed) && len(pending) > 0 && d.world.now-pending[0].asked > hanging
+}
+
 // Share is process.Sharer.
 func (d hostDisks) Share(s process.Sharing) { d.sharing[d.host.id] = s }
 
@@ -226,7 +234,7 @@ func (d hostDisks) Drop(below uint64) {
 func (d hostDisks) ask(disk int, o *diskOperation) (cancel func()) {
 	s, p, now := d.at(disk), d.host.id, d.world.now
 	q := &s.queues[p-1]
-	q.pending = append(q.pending, o)
+	q.pending, o.asked = append(q.pending, o), now
 	q.last = max(q.last, now+d.latency(disk))
 	d.host.later(q.last-now, func() {
 		o.due = true

@@ -35,6 +35,8 @@
 //
 //   - omega.Config.Alone: a process may lead although no other hears it. Omega elects the leader, which
 //     alone proposes. Without this, the last living process would never lead, and nothing would be decided.
+//   - omega.Roster.Leads: a process does not lead while it lacks a majority of its disks, if these are a
+//     process.Diagnoser. The paper's disks fail for all processes alike, and real mounts do not.
 //   - tob.Parts.SendValues (tob delivers the decided values in order): a decision is sent with its value.
 //     Elsewhere it is only named, because the receivers have accepted the value. Here they hold no copies.
 //     They would have to ask for each value after the next heartbeats.

@@ -34,13 +34,14 @@ func Season() seasons.Season {
 				}
 				Watch(r, h.Clock)
 				seasons.Meet[seasons.Reading](h).Surveyor = r
+				seasons.Meet[incarnation](h).registers = r
 				return r
 			}
 			omegaOf, broadcast := v.Omega, v.Broadcast
 			v.Omega = func(
 				h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
 			) omega.Part {
-				c.Alone = true
+				c.Alone, hooks.Roster = true, seasons.Meet[incarnation](h).yielding(hooks.Roster)
 				return omegaOf(h, net, c, hooks)
 			}
 			v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
