@@ -55,6 +55,9 @@ func (n *Node) attach(v seasons.Variant) error {
 	if v.Storage == seasons.Stable && v.Tap == nil { // A liar is not held to its own heartbeats.
 		with(&reminders{node: n, otherwise: replaceOrLeave(v)(n.id)})
 	}
+	if v.Recovers && v.Crashes != nil {
+		with(&lives{node: n})
+	}
 	if v.Roles != nil {
 		with(newRoles(n, v.Roles))
 	}

@@ -102,8 +102,10 @@ func (n *Node) awaitLeader(ctx context.Context, wanted func(p process.ID) bool) 
 }
 
 // Ready returns nil if the process can serve. It must be Healthy, in the configuration, and connected to the
-// leader. It must have caught up (tob.Pace), so a quorum can count on it. A machine must keep up too. The
-// error is that of Healthy, ErrNoLeader, or a *StalledError.
+// leader. It must have caught up (tob.Pace), so a quorum can count on it. A machine must keep up too. Where a
+// restart costs a vote, the process and a quorum must have theirs.
+//
+// The error is that of Healthy, ErrNoLeader, or a *StalledError.
 func (n *Node) Ready(ctx context.Context) error {
 	if n.closing.Load() {
 		return n.notTaken()
@@ -152,6 +154,8 @@ func (n *Node) reporting(
 func (s Status) ready() error {
 	c := s.Configuration
 	switch {
+	case s.outvoted != nil:
+		return s.outvoted
 	case slices.Contains(c.Leaving, s.Process) || slices.Contains(c.Retired, s.Process):
 		return &StalledError{fmt.Sprintf("%v is being removed from the cluster: use another one", s.Process)}
 	case !slices.Contains(c.Processes(), s.Process):
@@ -183,7 +187,7 @@ func (s Status) ready() error {
 		return &StalledError{fmt.Sprintf("%v catches up, and still lacks %d instances: use another one for "+
 			"now, and stop no other process", s.Process, ahead-s.NextBatch)}
 	}
-	return nil
+	return s.voteless
 }
 
 // KeepsHistory says whether the process delivers. An auxiliary does not, and with the season roles some

@@ -58,6 +58,9 @@ type Status struct {
 	Directories map[process.ID]string
 	// Byzantine is nil unless the variant has liars.
 	Byzantine *ByzantineStatus
+
+	// Only lives sets these reasons against readiness. The first precedes all others, and the second follows.
+	outvoted, voteless error
 }
 
 // Peer is what a process knows about another one.

@@ -18,8 +18,8 @@ const (
 	Spared = "ST2 Spared"
 	// Able says that no process becomes a voter that cannot run the machine.
 	Able = "ST3 Able"
-	// Restored says that in the end each newcomer that works votes, and each member that is down has given
-	// its place to a spare or to its successor, if there is one.
+	// Restored says that in the end each member and each newcomer that works votes. Each member that is
+	// down has given its place to a spare or to its successor, if there is one.
 	Restored = "ST4 Restored"
 )
 
@@ -49,6 +49,7 @@ func (j *joining) watch() {
 		return j.runs(p) && slices.Equal(broadcastOf(j.world.Host(p)).Configurations.All(), all)
 	})
 	for _, p := range all {
+		j.followVote(p)
 		var hearers []process.ID
 		if j.runs(p) {
 			hearers = ids.Those(current, func(m process.ID) bool { return j.linked(p, m) })
@@ -68,6 +69,18 @@ func (j *joining) watch() {
 				a.away += glance
 			}
 		}
+	}
+}
+
+// followVote lets further processes crash once a restarted member says that it votes, as an operator does.
+func (j *joining) followVote(p process.ID) {
+	h := j.world.Host(p)
+	if !h.up || h.incarnation == 1 || j.stewards[p].Voteless() {
+		return
+	}
+	if c := broadcastOf(h).Configurations.Latest(); slices.Contains(c.Members, p) {
+		names := func(c tob.Configuration) bool { return c.Life(p) == h.incarnation }
+		j.held = max(j.held, slices.IndexFunc(j.chain, names))
 	}
 }
 
@@ -186,6 +199,12 @@ func (j *joining) restored(fail failure) bool {
 	}
 	j.monitor.seen.checks(Restored)
 	c := j.chain.latest()
+	for _, p := range c.Members {
+		if j.world.Host(p).up && j.stewards[p].Voteless() {
+			fail(Restored, "%v has restarted, and has no vote at %v", p, c)
+			return false
+		}
+	}
 	dead := ids.Those(c.Goal(), func(p process.ID) bool { return j.gone[p] })
 	if len(c.Auxiliaries) == 0 {
 		dead = ids.Those(c.Members, func(p process.ID) bool { return j.gone[p] })

@@ -22,6 +22,10 @@ func (c *Configurations) Counts(l, next register.Instance, i process.Incarnation
 		l < max(next, v.latest.From)+register.Instance(v.latest.Limits.Window)
 }
 
+// Settled reports whether the newest configuration is in force, and its members hold all earlier instances.
+// No quorum of an earlier configuration is needed any more.
+func (t *TOB) Settled() bool { return !t.Configurations.Pending() && t.held(t.Configurations.Latest()) }
+
 // withIncarnations names the incarnations that this process knows of.
 func (t *TOB) withIncarnations(c Configuration) Configuration {
 	if !t.Editing.Lives {

@@ -1,9 +1,10 @@
 // Package steward makes the edits that no operator asks for. It promotes the processes that have joined,
-// replaces failed members, and announces the name of its own process (docs/members.md).
+// replaces failed members, and announces the name of its own process. It also gets back a vote that a
+// restart has cost (docs/members.md).
 //
 //	Implements   joins, names and spares, on top of tob.TOB.Edit
 //	Uses         links, a clock for its ticks, the heartbeats of Ω, the report of each process
-//	Requests     Start(config), Admission(applicant)
+//	Requests     Start(config), Admission(applicant), Voteless()
 //	Indications  Config.Ask, Config.Tell
 //
 // Properties:
@@ -11,8 +12,8 @@
 //	ST1 Voters    no automatic edit leaves fewer voters than wanted
 //	ST2 Spared    no automatic edit removes a process that runs, and that the members hear
 //	ST3 Able      no process becomes a voter that cannot run the machine
-//	ST4 Restored  after the faults end, each newcomer that works votes, and a spare or a successor takes
-//	              the place of each member that is down
+//	ST4 Restored  after the faults end, each member and each newcomer that works votes, and a spare or a
+//	              successor takes the place of each member that is down
 //
 // The configuration holds the intent, so any leader can go on where another has stopped:
 //

@@ -44,6 +44,7 @@ type Part struct {
 
 	announced           bool
 	announcing, tending request
+	reviving            revival
 	said                map[process.ID]string // The last reason why a learner cannot vote.
 }
 
@@ -110,6 +111,7 @@ func (s *Part) tick() {
 	c := s.tob.Configurations.Latest()
 	s.count(c)
 	s.sendStatus(c)
+	s.revive(c)
 	if s.follow(&s.announcing, c) {
 		s.announce(c)
 	}

@@ -31,8 +31,8 @@
 //
 // Each new configuration names the incarnations that are known by then (tob.Configuration.Life). A process
 // counts for an instance in the incarnation that the configuration of the instance names. It is in R once a
-// later one is known. So any edit makes the restarted processes copies again, even one that adds a member
-// again.
+// later one is known. So any edit makes the restarted processes copies again, even an empty one. In package
+// node, a restarted process asks for that edit by itself.
 //
 // The earlier incarnations had ended before the configuration was decided, and its instances begin only after
 // that. So a revived copy has lost nothing of them, and the proof holds for each configuration by itself. The

@@ -1,0 +1,58 @@
+package node
+
+import (
+	"fmt"
+
+	"paxon/internal/report"
+	"paxon/omega"
+	"paxon/process"
+	"paxon/register"
+	"paxon/seasons"
+	"paxon/tob"
+)
+
+// lives is the attachment of a variant in which a restart costs a process its vote.
+type lives struct {
+	inert
+	node  *Node
+	count func() report.Votes
+	ended bool // The log has told that.
+}
+
+const (
+	restoreAdvice = `restore a backup: see "A majority is lost" in docs/backup.md`
+	votesLost     = "%v have lost their votes by restarts, so nothing is decided any more: " + restoreAdvice
+)
+
+func (l *lives) host(_ *seasons.Host, v *seasons.Variant) error {
+	broadcast, crashes := v.Broadcast, v.Crashes
+	told := func(p process.ID) register.Instance { return l.node.loop.heard[p].next }
+	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
+		t := broadcast(h, parts)
+		l.count = func() report.Votes { return report.CountVotes(h, t, crashes, told) }
+		return t
+	}
+	return nil
+}
+
+func (l *lives) status(s *Status) {
+	switch v := l.count(); {
+	case v.Ended:
+		s.outvoted = &StalledError{fmt.Sprintf(votesLost, v.Lost)}
+	case v.Short:
+		s.voteless = &StalledError{fmt.Sprintf("a decision needs more votes, and %v hears only those of %v: "+
+			"reconnect the others without a restart, which costs a vote; if they have stopped, %s",
+			s.Process, v.Heard, restoreAdvice)}
+	case l.node.steward.Voteless():
+		s.voteless = &StalledError{fmt.Sprintf("%v has restarted, and does not vote yet: stop no other "+
+			"process; if this lasts, see its log", s.Process)}
+	}
+}
+
+func (l *lives) heard(process.ID, omega.Progress) {
+	v := l.count()
+	if v.Ended && !l.ended {
+		l.node.log.Errorf(votesLost, v.Lost)
+	}
+	l.ended = v.Ended
+}
