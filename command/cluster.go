@@ -25,7 +25,7 @@ OUT/ID.log, and prints a table with the SHA-256 of these files.
 --crash kills a process (kill -9) in the middle. Lines that it has not answered
 yet go through another process, and are still delivered once. The process starts
 again a second later. With crash-stop it never does, and a majority must be
-left.
+left. With winter, a further crash may wait until that process votes again.
 
 A Byzantine variant gets enough processes for one liar, and certificates and keys
 in DIR/certs. --liar makes a process sign two proposals for each instance that it

@@ -16,6 +16,7 @@ func TestClusterOfOtherKinds(t *testing.T) {
 		"five":             {"--processes", "5"},
 		"one":              {"--processes", "1"},
 		"all crash":        {"--crash", "1@50", "--crash", "2@50", "--crash", "3@50"},
+		"winter":           {"--variant", "winter", "--crash", "1@30", "--crash", "2@60"},
 		"table":            {"--variant", "table", "--crash", "1@30", "--crash", "2@60"},
 		"grant":            {"--variant", "grant", "--crash", "1@30", "--crash", "2@60", "--crash", "3@60"},
 		"summer in memory": {"--variant", "fall+summer", "--memory", t.TempDir(), "--crash", "1@50"},

@@ -126,7 +126,7 @@ func TestBadInput(t *testing.T) {
 			"cluster --variant crash-stop --crash 1@1 --crash 2@2 " + lines, 2,
 			"2 of 3 processes: expected at most 1 with crash-stop",
 		},
-		{"cluster --variant winter+fall --crash 1@1 --crash 2@2 " + lines, 2, "at most 1 with fall+winter"},
+		{"cluster --variant winter+fall --processes 1 --crash 1@1 " + lines, 2, "at most 0 with fall+winter"},
 		{"cluster --variant summer+winter " + lines, 2, "summer and winter cannot be combined"},
 		{"cluster --processes 0 " + lines, 2, "--processes 0: expected 1 to 99"},
 		{"cluster --processes 100 " + lines, 2, "--processes 100: expected 1 to 99"},

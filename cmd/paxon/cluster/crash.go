@@ -53,7 +53,9 @@ func PlanCrashes(v seasons.Variant, processes int, crashes []Crash) error {
 			crashed = append(crashed, c.Process)
 		}
 	}
-	if !Survives(v, processes, crashed) {
+	// A restarted process gets its vote back, so Run can take the crashes in turn.
+	inTurn := v.Recovers && v.Fixed == "" && Survives(v, processes, crashed[:min(1, len(crashed))])
+	if !inTurn && !Survives(v, processes, crashed) {
 		return tooMany(v, processes, crashed)
 	}
 	slices.SortStableFunc(crashes, func(a, b Crash) int { return cmp.Compare(a.Percent, b.Percent) })

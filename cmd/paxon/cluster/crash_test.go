@@ -36,6 +36,11 @@ func TestPlanCrashes(t *testing.T) {
 	require.ErrorContains(t, PlanCrashes(crashStop, 3, []Crash{{1, 1}, {2, 1}}),
 		"crash of 2 of 3 processes: expected at most 1 with crash-stop")
 	require.NoError(t, PlanCrashes(crashStop, 5, []Crash{{1, 1}, {2, 1}}))
+	forgetful := paxos
+	forgetful.Crashes = func(int) int { return 1 }
+	require.NoError(t, PlanCrashes(forgetful, 3, []Crash{{1, 1}, {2, 1}}), "they crash in turn")
+	forgetful.Fixed = "no vote comes back"
+	require.ErrorContains(t, PlanCrashes(forgetful, 3, []Crash{{1, 1}, {2, 1}}), "at most 1")
 	require.ErrorContains(t, PlanCrashes(crashStop, 2, []Crash{{1, 1}}), "at most 0")
 
 	require.NoError(t, CheckCrashes(crashes, 3, true))

@@ -6,7 +6,9 @@ import (
 	"io"
 	"slices"
 
+	"paxon/internal/ids"
 	"paxon/internal/wait"
+	"paxon/process"
 )
 
 // next waits for some lines of the input.
@@ -96,6 +98,10 @@ func (r *run) crash(ctx context.Context, bytes int64) error {
 		r.due = r.due[1:]
 		if _, err := m.up(ctx); err != nil { // It may still be down from the last time.
 			return err
+		}
+		if r.crashed = ids.Union(r.crashed, []process.ID{m.id}); r.Survives != nil && !r.Survives(r.crashed) {
+			r.awaitReady(ctx, r.RestartAfter+r.Stall)
+			r.crashed = []process.ID{m.id}
 		}
 		m.kill(!r.Recovers)
 		if r.Recovers {

@@ -37,6 +37,9 @@ type Config struct {
 	Input     *Input
 	Out       string // An existing directory for the sequences.
 	Window    Window
+	// Survives reports whether these processes may crash before one of them is ready again. If not, the last
+	// crash waits. Nil is for always.
+	Survives func(crashed []process.ID) bool
 	// RestartAfter is the time until a process that has crashed starts again.
 	RestartAfter time.Duration
 	// Stall is the maximum time without any delivery while lines are not delivered yet.
@@ -66,6 +69,7 @@ type run struct {
 	complete  atomic.Bool   // There are no more.
 	read      atomic.Int64  // Bytes of the input.
 	due       []Crash       // Not done yet.
+	crashed   []process.ID  // Since all were ready.
 	share     [][]byte      // Memory for deal.
 }
 
@@ -94,7 +98,7 @@ func Run(ctx context.Context, config Config) (Report, error) {
 			return Report{}, cmp.Or(context.Cause(promoting), err)
 		}
 	}
-	r.awaitReady(ctx)
+	r.awaitReady(ctx, statusTime)
 	if err := r.prepare(ctx); err != nil {
 		return Report{}, err
 	}
@@ -143,9 +147,9 @@ func (r *run) startAll(ctx context.Context, fail context.CancelCauseFunc) error 
 }
 
 // awaitReady waits until the correct processes can serve, so that no latency has the first election in it.
-// If that takes long, the run begins all the same, and reports a stall or an error by itself.
-func (r *run) awaitReady(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, statusTime)
+// If that takes long, the run goes on all the same, and reports a stall or an error by itself.
+func (r *run) awaitReady(ctx context.Context, most time.Duration) {
+	ctx, cancel := context.WithTimeout(ctx, most)
 	defer cancel()
 	all, _ := split(r.Processes, nil)
 	for _, id := range r.correct(all) {

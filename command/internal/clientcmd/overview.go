@@ -106,6 +106,7 @@ func overviewOf(answers []answer[client.Status], now time.Time) overview {
 			v.Problems = append(v.Problems, fmt.Sprintf("%v has found damage in %s: keep it running, and "+
 				`see "A file is damaged" in docs/operations.md`, id, strings.Join(r.own.Damaged, ", ")))
 		}
+		v.Problems = append(v.Problems, r.failingDisks()...)
 	}
 	if newest.Byzantine != nil {
 		highest = v.distrust(answers)
@@ -117,6 +118,21 @@ func overviewOf(answers []answer[client.Status], now time.Time) overview {
 		}
 	}
 	return v
+}
+
+// failingDisks describes each shared disk that fails at a process.
+func (r *row) failingDisks() (problems []string) {
+	var s struct {
+		Disks []struct{ Path, Failure string }
+	}
+	_ = json.Unmarshal(r.Status, &s) // A process that has not answered has no status.
+	for _, d := range s.Disks {
+		if d.Failure != "" {
+			problems = append(problems, fmt.Sprintf("the shared disk %s fails at %v: %s: mend it, or see "+
+				`"paxon disks replace"`, d.Path, r.Process, d.Failure))
+		}
+	}
+	return problems
 }
 
 // reached is the first instance that a process has not applied, or without a machine not delivered.

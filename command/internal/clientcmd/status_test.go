@@ -86,6 +86,33 @@ func TestStatusFollowsACluster(t *testing.T) {
 		"no process that has answered can serve")
 }
 
+func TestStatusNamesLostVotes(t *testing.T) {
+	c := nodetest.New(t, nodetest.Config{Variant: "winter"})
+	c.Broadcast(1, []byte("a"))
+	o := statusOf(t, "http://"+serve(t, c.Node(1)))
+	c.Kill(2)
+	c.Kill(3)
+	for i, cause := range []string{"hears only those of [p1]", "[p2 p3] have lost their votes"} {
+		c.Start(process.ID(2 + i))
+		c.Eventually(func() error {
+			var out strings.Builder
+			if o.Run(t.Context(), &out) == nil || !strings.Contains(out.String(), cause) {
+				return errors.New(out.String())
+			}
+			require.Contains(t, out.String(), "restore a backup")
+			return nil
+		})
+	}
+}
+
+func TestStatusNamesAFailingDisk(t *testing.T) {
+	v := overviewOf([]answer[client.Status]{{value: client.Status{
+		Process: 2, Raw: []byte(`{"disks": [{"path": "/a"}, {"path": "/b", "failure": "it is full"}]}`),
+	}}}, time.Time{})
+	require.Len(t, v.Problems, 1)
+	require.Contains(t, v.Problems[0], "the shared disk /b fails at p2: it is full")
+}
+
 // rounds ends a watch after three rounds.
 type rounds struct {
 	count int

@@ -139,6 +139,7 @@ func (o Options) Run(ctx context.Context, files []string, in io.Reader, out, not
 			bar.Describe("%d lines delivered everywhere", p.Delivered)
 			bar.Set(p.Read)
 		},
+		Survives:     func(some []process.ID) bool { return cluster.Survives(variant, o.Processes, some) },
 		Window:       windowOf(crashes),
 		RestartAfter: restartAfter, Stall: stallTime,
 	})
