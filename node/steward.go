@@ -50,10 +50,10 @@ func (n *Node) askAsSteward(e tob.Edit, ended func(error)) (cancel func()) {
 	return n.loop.parts.TOB().Edit(e, func(_ tob.Configuration, err error) { ended(err) })
 }
 
-// checkMet holds the first edit of a cluster back while a peer that runs may not have shown its build yet.
+// checkMet delays the request for a vote while a peer that runs may not have shown its build yet.
 func (n *Node) checkMet() error {
 	c := n.roster.configurations.Latest()
-	early := c.Epoch == 0 && time.Since(n.begun) < n.patience()
+	early := c.Epoch == 0 && n.steward.Voteless() && time.Since(n.begun) < n.patience()
 	for _, p := range c.Processes() {
 		if _, met := n.links.Knows(p, featureMembers); !met && early {
 			return fmt.Errorf("node: %v has not met %v yet, whose build may know no edits", n.id, p)

@@ -39,13 +39,13 @@ func (l *lives) status(s *Status) {
 	switch v := l.count(); {
 	case v.Ended:
 		s.outvoted = &StalledError{fmt.Sprintf(votesLost, v.Lost)}
-	case v.Short:
-		s.voteless = &StalledError{fmt.Sprintf("a decision needs more votes, and %v hears only those of %v: "+
-			"reconnect the others without a restart, which costs a vote; if they have stopped, %s",
-			s.Process, v.Heard, restoreAdvice)}
 	case l.node.steward.Voteless():
 		s.voteless = &StalledError{fmt.Sprintf("%v has restarted, and does not vote yet: stop no other "+
-			"process; if this lasts, see its log", s.Process)}
+			"process; if this lasts, see its log and the status of the others", s.Process)}
+	case v.Short:
+		s.voteless = &StalledError{fmt.Sprintf("a decision needs more votes, and %v hears only those of %v: "+
+			"start or reconnect the others, and restart none that runs; if they are lost for good, %s",
+			s.Process, v.Heard, restoreAdvice)}
 	}
 }
 
