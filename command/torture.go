@@ -41,14 +41,22 @@ Kinds of fault:
   full       the disk of a process is full for a time (Linux only)
   members    a membership change adds, removes or replaces processes, or moves the
              leader and changes the window; a replaced process may have lost its disk
-             (variants with stable storage whose members can change)
+             (variants whose processes restart and whose members can change)
   move       kill -9 of all processes, which start at new addresses with updated files
              (variants that survive the crash of all processes)
   restore    a backup, and a new cluster on it, which adds a member if it can; the
              history goes on (not with crash-stop or --machine)
+  disk-hang  one or two of the three shared disks hang at their next write, for one
+             process or for all, for a time (variants with shared disks)
+  disk-full  like disk-hang, but writes fail, for lack of permission; reads succeed
+  disk-gone  like disk-hang, but the disks vanish
+
+The table counts a fault of shared disks only if it shows in the status of a
+process. A leader that alone has lost two disks must give up the lead.
 
 The assumptions of a variant are kept: with crash-stop a minority is killed, for
-good, and with winter no more different processes than it allows.
+good. With winter, no more processes lack their votes than it allows. A process
+has its vote again once it is ready, and no operator helps it.
 
 With a Byzantine variant, as many processes lie as it tolerates, also after the
 faults have ended. The seed chooses them. Clients call only the correct

@@ -15,6 +15,7 @@ func TestTorture(t *testing.T) {
 	for _, args := range []string{
 		"--variant summer", "--variant crash-stop --faults kill,stop",
 		"--faults restart,damage,edit,full", "--faults members --seed 2", "--faults kill --bandwidth 5Mbit",
+		"--variant winter --faults kill,members", "--variant summer+fall --faults disk-full,disk-gone",
 	} {
 		dir := t.TempDir()
 		args += " --duration 800ms --clients 3 --dir " + dir

@@ -84,6 +84,7 @@ func TestTortureUsage(t *testing.T) {
 		"--variant zab":          "zab",
 		"--faults rain":          "--faults: fault \"rain\": expected all, none, or some of",
 		"--faults empty":         "only with --machine",
+		"--faults disk-full":     "expected a variant with shared disks",
 		"--processes 0":          "--processes 0: expected 1 to 99",
 		"--clients 65":           "--clients 65: expected 1 to 64",
 		"--histories 0":          "--histories 0: expected at least 1",

@@ -3,9 +3,11 @@ package cluster
 import (
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 
 	"paxon/node/disks"
+	"paxon/process"
 	"paxon/seasons"
 )
 
@@ -29,4 +31,20 @@ func shareDisks(dir, cluster string, variant seasons.Variant) ([]string, error) 
 		return paths, nil
 	}
 	return paths, err
+}
+
+// LinkDisks lets a shared disk fail for one process. Each process reaches the disks by symbolic links of its
+// own, and heeds their permissions. The result lists these links, and is nil without shared disks. Call
+// LinkDisks after AddSpares, and before Route or Place.
+func (l *Local) LinkDisks() (links func(process.ID) []string, err error) {
+	l.linked = map[int][]string{}
+	for _, disk := range l.disks {
+		links = func(id process.ID) []string { return l.linked[int(id)] }
+		for id := 1; id <= len(l.links); id++ {
+			link := l.path(id, "."+filepath.Base(disk))
+			l.linked[id] = append(l.linked[id], link)
+			err = errors.Join(err, os.Symlink(filepath.Base(disk), link))
+		}
+	}
+	return links, err
 }

@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"syscall"
 
@@ -43,8 +44,9 @@ type Local struct {
 	flags      []string // Further ones of "paxon node".
 	moved      bool     // The addresses that edits have given are out of date.
 
-	keys *Keys
-	lies map[process.ID][]string // The flags of each liar.
+	keys   *Keys
+	lies   map[process.ID][]string // The flags of each liar.
+	linked map[int][]string        // See LinkDisks.
 }
 
 // localConfig is what a directory remembers between runs, in cluster.json.
@@ -230,6 +232,9 @@ func (l *Local) configure(id int, peers []string) error {
 		Cluster: l.name, Process: id, Variant: l.config.Variant, API: l.api[id-1], Disks: l.disks,
 		Memory: l.memory, Peers: map[int]string{}, Addresses: map[int]string{}, Join: id > l.config.Processes,
 	}
+	if len(l.linked) > 0 {
+		c.Disks = l.linked[id]
+	}
 	if l.keys != nil {
 		c.TLS, c.Keys = new(l.credentials().TLS(process.ID(id))), new(l.credentials().Keys(process.ID(id)))
 	}
@@ -260,6 +265,11 @@ func (l *Local) Run(ctx context.Context, id process.ID) (*Child, error) {
 	command := append(l.enter(id),
 		l.executable, "node", "--config", l.path(int(id), ".yaml"), "--"+UntilStdinEnds)
 	command = slices.Concat(command, l.flags, l.lies[id])
+	if len(l.linked) > 0 {
+		runtime.LockOSThread()
+		defer runtime.UnlockOSThread()
+		heedPermissions()
+	}
 	m, err := Spawn(command, l.path(int(id), ".stderr"))
 	if err != nil {
 		return nil, err

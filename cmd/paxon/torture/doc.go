@@ -26,6 +26,9 @@
 //	TT8 Continued     the properties above hold for the whole history, across a Move and a Restore
 //	TT9 Moves         on thin links (Proxies.Limit), three long messages are answered after the faults
 //	TT10 Frugal       no link carries more than three times their bytes
+//	TT11 Back         a process that has lost its vote by a restart becomes ready without an operator; from
+//	                  then on the cluster survives the crash of another one
+//	TT12 Yields       a leader that alone has lost a majority of the shared disks gives up the lead
 //
 // Move and Restore concern the whole cluster. The other faults and the calls end before each, and begin again
 // after it. So a backup has all that a client has seen.
@@ -39,7 +42,7 @@
 // In a MachineRound the processes run package journal. Clients send commands, with and without sessions, and
 // read after each. One replica at a time may lose its state, until it has answered a read again.
 //
-// TT4, TT6, TT9 and TT10 hold as above. After the faults, each replica must answer a command and a read.
+// TT4, TT6 and TT9 to TT12 hold as above. After the faults, each replica must answer a command and a read.
 // Package history/journals judges SM1 to SM4. The round judges one more property, if the variant can do
 // without a replica:
 //

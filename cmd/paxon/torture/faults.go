@@ -47,11 +47,23 @@ const (
 	// Restore takes a backup, destroys the cluster, and begins a new one on the backup. That one adds a
 	// member if it can. A MachineRound lacks this fault.
 	Restore Kind = "restore"
+	// DiskHang makes shared disks hang at their next write, for one process or for all, for a time.
+	DiskHang Kind = "disk-hang"
+	// DiskFull is like DiskHang, but writes fail and reads succeed.
+	DiskFull Kind = "disk-full"
+	// DiskGone is like DiskHang, but the disks vanish.
+	DiskGone Kind = "disk-gone"
 )
+
+// Shared reports whether the kind needs shared disks.
+func (k Kind) Shared() bool { return k == DiskHang || k == DiskFull || k == DiskGone }
 
 // Kinds lists the kinds of a Round.
 func Kinds() []Kind {
-	return []Kind{Kill, Stop, Limp, Partition, Delay, Restart, Damage, Edit, Full, Members, Move, Restore}
+	return []Kind{
+		Kill, Stop, Limp, Partition, Delay, Restart, Damage, Edit, Full, Members, Move, Restore,
+		DiskHang, DiskFull, DiskGone,
+	}
 }
 
 // MachineKinds lists the kinds of a MachineRound.
@@ -137,7 +149,7 @@ func schedule(random *rand.Rand, kinds []Kind, processes int, duration time.Dura
 			f.links, f.hold = drawLinks(random, processes), random.IntN(2) == 0
 		case Delay:
 			f.links, f.delay = drawLinks(random, processes), within(random, time.Millisecond, mostDelay)
-		case Kill, Stop, Limp, Restart, Damage, Edit, Full, Members, Empty, Image, Move, Restore:
+		default:
 		}
 		faults = append(faults, f)
 	}

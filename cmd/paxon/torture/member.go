@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"time"
 
 	"paxon/client"
 	"paxon/cmd/paxon/cluster"
@@ -45,10 +46,11 @@ type session struct {
 
 // member is one process of the round, through all its starts.
 type member struct {
-	ctx  context.Context // Of the round.
-	id   process.ID
-	run  func(ctx context.Context, id process.ID) (Machine, error)
-	died func(error) // Called if it ends although it was not killed.
+	ctx   context.Context // Of the round.
+	id    process.ID
+	run   func(ctx context.Context, id process.ID) (Machine, error)
+	died  func(error) // Called if it ends although it was not killed.
+	risks int         // The open calls of round.risk. The lock of the round guards it.
 
 	mu     sync.Mutex
 	now    *session // Nil while it is down.
@@ -124,6 +126,22 @@ func (m *member) enter() *session {
 }
 
 func (s *session) leave() { s.calls.Done() }
+
+// status asks the process. Without an answer, the result has only a Problem.
+func (m *member) status(patience time.Duration) client.Status {
+	s := m.enter()
+	if s == nil {
+		return client.Status{Problem: "it is down"}
+	}
+	defer s.leave()
+	ctx, cancel := context.WithTimeout(s.ctx, patience)
+	defer cancel()
+	status, err := s.client.Status(ctx)
+	if err != nil {
+		return client.Status{Problem: err.Error()}
+	}
+	return status
+}
 
 // kill kills the current session, and reports whether there was one.
 func (m *member) kill(forGood bool) bool {

@@ -17,9 +17,9 @@ import (
 )
 
 // Editable reports whether the fault Members applies to a variant. Its members must be able to change, and
-// each of them to crash.
+// to restart.
 func Editable(v seasons.Variant) bool {
-	return v.Fixed == "" && (v.Roles == nil || v.Roles.Assisted()) && v.Recovers && v.Crashes == nil
+	return v.Fixed == "" && (v.Roles == nil || v.Roles.Assisted()) && v.Recovers
 }
 
 // operator makes the edits of a round, one at a time.
@@ -50,9 +50,13 @@ func (r *round) reconfigure(ctx, faulty context.Context, f fault) error {
 		m.dismiss()
 	}
 	// With auxiliaries, a main process may be the only member just now.
-	dispensable := len(removed) == 1 && len(r.serving()) > 3 && !r.Variant.Roles.Assisted()
+	dispensable := len(removed) == 1 && len(r.serving()) > 3 && !r.Variant.Roles.Assisted() &&
+		(r.Variant.Faulty == nil || r.Variant.Faulty(r.Processes) > 0)
 	if dispensable && r.Files != nil && random.IntN(2) == 0 {
-		if m := removed[0]; m.kill(true) { // Its machine is lost.
+		m := removed[0]
+		over, allowed := r.risk(m)
+		defer over()
+		if allowed && m.kill(true) { // Its machine is lost.
 			if err := os.RemoveAll(r.Files(m.id).Storage); err != nil {
 				return err
 			}
@@ -145,10 +149,5 @@ func (r *round) insist(ctx, faulty context.Context, e client.Edit, random *rand.
 		// A process that is behind may reject the edit, because it lacks the last one.
 		return fmt.Sprintf("the membership change %+v was not in force: %v", e, err), nil
 	}
-	for wait(faulty, betweenLooks) {
-		if amiss, err := try(); amiss == "" {
-			return err
-		}
-	}
-	return r.eventually(ctx, "that it is (TT7 Edited)", try)
+	return r.persist(ctx, faulty, "that it is (TT7 Edited)", try)
 }

@@ -46,6 +46,8 @@ type Config struct {
 	Network Network
 	// Files returns the files of a process; it may be nil if Faults has no Damage and no Edit.
 	Files func(process.ID) Files
+	// Disks is the result of cluster.Local.LinkDisks. Without it there is no fault of a shared disk.
+	Disks func(process.ID) []string
 	// Move gives all processes, which are down, new addresses in their files. It updates the fields of the
 	// round's configuration that change. Without it there is no fault Move.
 	Move func(c *Config) error
@@ -118,7 +120,8 @@ type round struct {
 	members  []*member
 	work     workload
 	operator operator
-	long     int // The size of the longest messages on thin links, else 0.
+	breaking sync.Mutex // Held during a fault of shared disks.
+	long     int        // The size of the longest messages on thin links, else 0.
 
 	mu      sync.Mutex
 	faults  map[Kind]int
@@ -196,7 +199,11 @@ func (r *round) startAll(ctx context.Context, fail context.CancelCauseFunc) erro
 // suffer is the phase with faults. It returns when all faults and the last calls have ended.
 func (r *round) suffer(ctx context.Context) error {
 	clients, random := r.work.clients(), rand.New(rand.NewPCG(r.Seed, 0))
-	for _, e := range r.eras(schedule(random, r.Faults, len(r.members), r.Duration)) {
+	kinds := r.Faults
+	if r.Disks == nil {
+		kinds = slices.DeleteFunc(slices.Clone(kinds), Kind.Shared)
+	}
+	for _, e := range r.eras(schedule(random, kinds, len(r.members), r.Duration)) {
 		if err := r.endure(ctx, e, clients); err != nil {
 			return err
 		}
@@ -247,7 +254,17 @@ func (r *round) inflict(ctx, faulty context.Context, f fault) error {
 	if now := r.serving(); r.Spares > 0 {
 		m = now[int(f.target-1)%len(now)]
 	}
+	if r.revives() && slices.Contains([]Kind{Kill, Restart, Damage, Edit, Full, Empty, Image}, f.kind) {
+		return r.pace(ctx, faulty, m, f)
+	}
+	return r.hit(ctx, faulty, m, f)
+}
+
+// hit is inflict at a given process.
+func (r *round) hit(ctx, faulty context.Context, m *member, f fault) error {
 	switch f.kind {
+	case DiskHang, DiskFull, DiskGone:
+		return r.breakDisks(ctx, faulty, m, f)
 	case Members:
 		return r.reconfigure(ctx, faulty, f)
 	case Kill:
@@ -353,6 +370,16 @@ func (r *round) disturb(faulty context.Context, f fault) (err error) {
 		wait(faulty, f.lasts)
 	}
 	return nil
+}
+
+// persist is eventually, but its time begins only when faulty ends.
+func (r *round) persist(ctx, faulty context.Context, expected string, check func() (string, error)) error {
+	for wait(faulty, betweenLooks) {
+		if amiss, err := check(); amiss == "" {
+			return err
+		}
+	}
+	return r.eventually(ctx, expected, check)
 }
 
 // eventually calls check until it finds nothing amiss, for settleTime at most.

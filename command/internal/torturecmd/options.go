@@ -82,6 +82,13 @@ func (o Options) Plan(notes io.Writer) ([]seasons.Variant, []torture.Kind, error
 		if err == nil && v.Liars == nil && o.Lies != "" {
 			err = cli.Usagef("--lies with %s: expected a Byzantine variant, such as byzantine+fall", v.Name)
 		}
+		if err == nil && !v.Disks {
+			if o.Faults != cli.Everything && slices.ContainsFunc(kinds, torture.Kind.Shared) {
+				err = cli.Usagef("--faults %s with %s: expected a variant with shared disks",
+					o.Faults, v.Name)
+			}
+			kinds = slices.DeleteFunc(kinds, torture.Kind.Shared)
+		}
 		return []seasons.Variant{v}, kinds, err
 	}
 	var variants []seasons.Variant

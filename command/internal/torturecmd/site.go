@@ -27,7 +27,7 @@ type site struct {
 }
 
 // prepare makes the spares and the network of a new cluster, and enters the cluster into a configuration.
-func (s *site) prepare(c *torture.Config) error {
+func (s *site) prepare(c *torture.Config) (err error) {
 	local := s.local
 	c.Keys = local.Keys()
 	c.Start = func(ctx context.Context, id process.ID) (torture.Machine, error) { return local.Run(ctx, id) }
@@ -40,6 +40,9 @@ func (s *site) prepare(c *torture.Config) error {
 		if err := local.AddSpares(c.Spares); err != nil {
 			return err
 		}
+	}
+	if c.Disks, err = local.LinkDisks(); err != nil {
+		return err
 	}
 	if s.namespaces != nil {
 		c.Network = s.namespaces

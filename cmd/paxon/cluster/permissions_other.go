@@ -1,0 +1,6 @@
+//go:build !linux
+
+package cluster
+
+// heedPermissions cannot bind root here.
+func heedPermissions() {}
