@@ -10,6 +10,7 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
+	"paxon/command/internal/kvcmd"
 	"paxon/internal/output"
 	"paxon/kv/host"
 	"paxon/node"
@@ -32,11 +33,10 @@ type Streams struct {
 // Backup has the flags of paxon backup.
 type Backup struct {
 	Connection clientcmd.Connection
-	// Password and PasswordFile are those of kvcmd.Access.
-	Password, PasswordFile string
-	Dir                    string
-	Stale                  bool
-	Timeout                time.Duration
+	kvcmd.Access
+	Dir     string
+	Stale   bool
+	Timeout time.Duration
 }
 
 // Take writes a backup to a file, which appears once it is complete.

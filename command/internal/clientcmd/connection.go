@@ -33,6 +33,9 @@ type Connection struct {
 
 // AddFlags adds the flags to a command. Several says what it does with more than one --to.
 func (c *Connection) AddFlags(f *pflag.FlagSet, several string) {
+	if c.flags != nil {
+		panic("clientcmd: a Connection heeds only one set of flags: share that set by AddFlagSet")
+	}
 	c.flags = f
 	f.StringArrayVar(&c.to, "to", []string{DefaultURL},
 		"`URL` of the HTTP API of a process; "+several+" (or PAXON_TO, with commas)")

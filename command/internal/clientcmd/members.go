@@ -25,7 +25,7 @@ const lookTime = 3 * time.Second
 type Members struct {
 	Connection
 	Format  string        // Of the result: text or json.
-	Timeout time.Duration // Of an edit, 0 for none.
+	Timeout time.Duration // Of a command, 0 for none.
 }
 
 // Named reads processes as ID, or as ID=HOST:PORT, and puts the addresses into an edit.
@@ -49,17 +49,15 @@ func Named(e *client.Edit, processes ...string) (ids []process.ID, err error) {
 
 // List prints the configuration.
 func (m *Members) List(ctx context.Context, out io.Writer) error {
+	ctx, cancel := m.limited(ctx)
+	defer cancel()
 	return m.atAny(ctx, func(_ *client.Client, now client.Members) error { return m.print(out, now) })
 }
 
 // Edit makes an edit, and prints the configuration once that is in force. A terminal shows what it waits for.
 func (m *Members) Edit(ctx context.Context, out, notes io.Writer, e client.Edit) error {
-	waiting := ctx
-	if m.Timeout > 0 {
-		var cancel context.CancelFunc
-		waiting, cancel = context.WithTimeout(ctx, m.Timeout)
-		defer cancel()
-	}
+	waiting, cancel := m.limited(ctx)
+	defer cancel()
 	describe, stop := cli.Spin(notes)
 	var last, result client.Members
 	waited := false // A change of members waited at the beginning.
@@ -87,6 +85,15 @@ func (m *Members) Edit(ctx context.Context, out, notes io.Writer, e client.Edit)
 		cli.Say(notes, "no change of members was waiting\n")
 	}
 	return m.print(out, result)
+}
+
+// limited returns a context that ends after the time-out, if there is one.
+func (m *Members) limited(ctx context.Context) (context.Context, context.CancelFunc) {
+	if m.Timeout <= 0 {
+		return context.WithCancel(ctx)
+	}
+	late := fmt.Errorf("nothing within %v: %w", m.Timeout, context.DeadlineExceeded)
+	return context.WithTimeoutCause(ctx, m.Timeout, late)
 }
 
 // waits reports whether a change of members has not taken its decisive step.

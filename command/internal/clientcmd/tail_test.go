@@ -93,6 +93,7 @@ func (r *restoring) urls() (all []string) {
 func aim(t *testing.T, c *Connection, to []string, flags ...string) {
 	t.Helper()
 	f := pflag.NewFlagSet("", pflag.ContinueOnError)
+	*c = Connection{}
 	c.AddFlags(f, "")
 	c.AddCluster(f)
 	c.AddLiars(f, "")

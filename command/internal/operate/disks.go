@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"paxon/client"
 	"paxon/command/internal/cli"
@@ -20,7 +21,10 @@ func newDisksCommand() *cobra.Command {
 		Short: "Prepare, list and replace the shared disks of a variant with summer",
 		Long: `Processes of a variant with summer keep their decisions on disks that all of
 them share. Such a disk is a directory on a storage network or an NFS server, or
-for a trial on one machine.
+for a trial on one machine. Mount NFS with hard,noac,lookupcache=none. A mount
+with nocto loses acknowledged messages.
+
+Never restore a shared disk from a copy: it would forget its votes. Replace it.
 
 The disks can change while the cluster serves, if a majority of them works. A new
 disk is an empty directory, with the same absolute path at all processes. A
@@ -33,6 +37,8 @@ waits for that. Afterwards, update "disks" in the configuration files.`,
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	var m clientcmd.Members
+	var flags pflag.FlagSet // They are not persistent, because format connects to no process.
+	addEditFlags(&m, &flags)
 	for _, edit := range []*cobra.Command{
 		{
 			Use: "list", Short: "List the processes and the shared disks of a cluster that runs",
@@ -55,7 +61,7 @@ waits for that. Afterwards, update "disks" in the configuration files.`,
 			Example: "  paxon disks replace 2 /mnt/d/paxon",
 		}, diskReplacement),
 	} {
-		addEditFlags(&m, edit.Flags())
+		edit.Flags().AddFlagSet(&flags)
 		c.AddCommand(edit)
 	}
 	c.AddCommand(newDisksFormatCommand())

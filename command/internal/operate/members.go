@@ -68,7 +68,7 @@ An earlier learner stays a learner. A step that is decided is not undone.`,
 func addEditFlags(m *clientcmd.Members, f *pflag.FlagSet) {
 	m.AddFlags(f, clientcmd.Fallback)
 	f.StringVar(&m.Format, "format", "text", "`FORMAT` of the output: text or json")
-	f.DurationVar(&m.Timeout, "timeout", 0, "how long to wait for a change; 0 is for ever")
+	f.DurationVar(&m.Timeout, "timeout", 0, "how long to wait for the result; 0 is for ever")
 }
 
 // editing completes a command whose arguments make an edit.
