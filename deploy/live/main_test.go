@@ -1,7 +1,7 @@
 //go:build hunt && linux
 
-// These tests run Paxon on real file systems under power cuts, under a real systemd, and against a real API
-// server of Kubernetes. They need root. docs/testing.md lists their other needs.
+// These tests run Paxon on real file systems under power cuts, on NFS, under a real systemd, and against a
+// real API server of Kubernetes. They need root. docs/testing.md lists their other needs.
 //
 // The tests run as PID 1 of namespaces of their own for processes, mounts and the network. So their programs,
 // mounts and loop devices end with them, and no port of the machine is used.
@@ -49,6 +49,8 @@ func TestMain(m *testing.M) {
 		if err = isolate(); err == nil {
 			os.Exit(m.Run())
 		}
+	case "guest":
+		os.Exit(m.Run())
 	case "machine":
 		err = bootMachine(os.Args[1], os.Args[2])
 	case "systemd":

@@ -23,7 +23,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-var seed = flag.Uint64("seed", 1, "of the messages and the power cuts")
+var seed = flag.Uint64("seed", 1, "of the messages, the power cuts and the variant on NFS")
 
 const (
 	api = "http://127.0.0.1:7201"

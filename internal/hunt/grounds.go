@@ -78,6 +78,7 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		g("redis", 1, long, "runs", draw().control(clone)),
 		g("ext4", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfExt4")),
 		g("xfs", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfXFS")),
+		g("nfs", 1, long, "series of takeovers", draw().live(clone, "TestTakeoversOnNFS")),
 		g("systemd", 1, long, "test", once(draw().live(clone, "TestUnitsUnderSystemd"))),
 		g("kubernetes", 1, long, "test", once(draw().live(clone, "TestManifestsUnderKubernetes"))),
 	}, nil
