@@ -42,11 +42,13 @@ func (r *round) breakDisks(ctx, faulty context.Context, m *member, f fault) (err
 	if scope == 1 {
 		victims = r.serving()
 	}
+	var mends []func() error
+	defer func() { err = errors.Join(err, mendAll(mends)) }()
 	for _, v := range victims {
 		for _, d := range broken {
 			switch mend, failed := breakDisk(f.kind, r.Disks(v.id)[d], v.id, before.NextBatch); {
 			case failed == nil:
-				defer func() { err = errors.Join(err, mend()) }()
+				mends = append(mends, mend)
 			case !errors.Is(failed, fs.ErrNotExist): // A newcomer has no folder yet.
 				return failed
 			}

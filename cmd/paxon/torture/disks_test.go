@@ -4,14 +4,13 @@ import (
 	"context"
 	"io"
 	"net/http"
-	"os"
 	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
-	"paxon/node/durable"
+	"paxon/node/disks"
 	"paxon/process"
 )
 
@@ -58,23 +57,31 @@ func TestTT12Yields(t *testing.T) {
 	}
 }
 
-func TestAHungWriteEndsWithTheFault(t *testing.T) {
-	root, err := os.OpenRoot(t.TempDir())
-	require.NoError(t, err)
-	defer root.Close()
-	mend, err := hang(root.Name(), 7)
-	require.NoError(t, err)
-	file, err := root.Create("8" + durable.TempSuffix)
-	require.NoError(t, err)
-	info, err := file.Stat()
-	require.NoError(t, err)
-	require.Equal(t, os.ModeNamedPipe, info.Mode().Type())
-	go func() {
-		_, _ = file.Write(make([]byte, 1<<20))
-		_ = file.Close()
-	}()
-	require.NoError(t, mend()) // It waits for the Close.
-	left, err := filepath.Glob(filepath.Join(root.Name(), "*"))
-	require.NoError(t, err)
-	require.Empty(t, left)
+// DiskHang depends on the names of the files of package disks.
+func TestAWriteWaitsUntilItsDiskIsMended(t *testing.T) {
+	for _, kind := range []Kind{DiskHang, DiskGone} {
+		paths := []string{filepath.Join(t.TempDir(), "disk")}
+		require.NoError(t, disks.Format("test", paths))
+		d, err := disks.Open(disks.Config[[]byte]{
+			Cluster: "test", Process: 1, Processes: []process.ID{1}, Paths: paths, Retry: time.Millisecond,
+			Post: func(f func()) bool { f(); return true }, Report: func(int, string, error) {},
+			Encode: func(dst, b []byte) ([]byte, error) { return append(dst, b...), nil },
+			Decode: func(b []byte) ([]byte, error) { return b, nil },
+		})
+		require.NoError(t, err)
+		t.Cleanup(func() { d.Close(time.Minute) })
+		written := make(chan bool, 1)
+		d.Write(0, 1, nil, func() { written <- true })
+		<-written
+		mend, err := breakDisk(kind, paths[0], 1, 2)
+		require.NoError(t, err)
+		d.Write(0, 3, nil, func() { written <- true })
+		require.Eventually(t, func() bool {
+			s := d.Status()[0]
+			return s.Err != nil || s.Busy.Seconds() > stuck || len(written) > 0
+		}, time.Minute, time.Millisecond)
+		require.Empty(t, written, kind)
+		require.NoError(t, mend())
+		<-written
+	}
 }

@@ -348,11 +348,7 @@ func (r *round) crash(ctx, faulty context.Context, m *member, lasts time.Duratio
 // disturb breaks links, or slows them down.
 func (r *round) disturb(faulty context.Context, f fault) (err error) {
 	var mends []func() error
-	defer func() {
-		for _, mend := range mends {
-			err = errors.Join(err, mend())
-		}
-	}()
+	defer func() { err = errors.Join(err, mendAll(mends)) }()
 	for _, a := range f.links {
 		var mend func() error
 		if f.kind == Partition {
@@ -370,6 +366,13 @@ func (r *round) disturb(faulty context.Context, f fault) (err error) {
 		wait(faulty, f.lasts)
 	}
 	return nil
+}
+
+func mendAll(mends []func() error) (err error) {
+	for _, mend := range mends {
+		err = errors.Join(err, mend())
+	}
+	return err
 }
 
 // persist is eventually, but its time begins only when faulty ends.
