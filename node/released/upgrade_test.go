@@ -65,6 +65,9 @@ func upgradeFrom(t *testing.T, from ...string) {
 			if commit != "3c37db8e" { // That has no joins.
 				t.Run("members", func(t *testing.T) { upgradeMembers(t, earlier, today) })
 			}
+			if slices.Index(commits, commit) >= slices.Index(commits, "7acdc3aa") {
+				upgradeSeasons(t, earlier, today)
+			}
 		})
 	}
 }
