@@ -319,6 +319,8 @@ linters:
       enable-all: true
       disable: [fieldalignment, shadow]
 
+    misspell:
+      ignore-rules: [exportfs] # A program of NFS.
     lll:
       line-length: 110
       tab-width: 4

@@ -73,7 +73,7 @@ func runInGuest(t *testing.T) {
 	}
 	test := fmt.Sprintf("%s=guest %s=/tools tests -test.v -test.run '^%s$' -seed %d",
 		roleVariable, workVariable, t.Name(), *seed)
-	write(t, filepath.Join(dir, "root/init"), fmt.Sprintf(guestInit, test))
+	write(t, filepath.Join(dir, "root", "init"), fmt.Sprintf(guestInit, test))
 	shell(t, `cd "$1/root"; chmod -R +x .; find . | busybox cpio -o -H newc > ../initrd
 		mkfs.ext4 -q ../disk 512M`, dir)
 	qemu := exec.CommandContext(t.Context(), "qemu-system-x86_64", "-accel", "tcg", "-icount", "shift=1",
