@@ -43,7 +43,7 @@ func (l *lives) status(s *Status) {
 		s.voteless = &StalledError{fmt.Sprintf("%v has restarted, and does not vote yet: stop no other "+
 			"process; if this lasts, see its log and the status of the others", s.Process)}
 	case v.Short:
-		s.voteless = &StalledError{fmt.Sprintf("a decision needs more votes, and %v hears only those of %v: "+
+		s.outvoted = &StalledError{fmt.Sprintf("a decision needs more votes, and %v hears only those of %v: "+
 			"start or reconnect the others, and restart none that runs; if they are lost for good, %s",
 			s.Process, v.Heard, restoreAdvice)}
 	}

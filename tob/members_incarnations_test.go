@@ -39,3 +39,14 @@ func TestOnlyWinterNamesLives(t *testing.T) {
 	c.restart(3)
 	require.Empty(t, c.edit(3, tob.Edit{Add: ids{3}}).Lives)
 }
+
+// The leader is heard by a majority only with p3, which has no vote. But p3 reaches both votes.
+func TestALeaderOfWinterWithoutEnoughVotesYields(t *testing.T) {
+	c := newChanging(t, "winter")
+	c.restart(3)
+	c.broadcast(3)
+	c.Cut(1, 2, true)
+	c.Cut(2, 1, true)
+	c.broadcast(1)
+	require.EqualValues(t, 3, c.leader(1))
+}

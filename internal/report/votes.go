@@ -14,7 +14,7 @@ import (
 type Votes struct {
 	Lost  []process.ID // These members have restarted since the configuration was made.
 	Heard []process.ID // This process hears these, and they have their votes.
-	Short bool         // Heard is no quorum, although a leader may be elected.
+	Short bool         // Heard is no quorum, although a majority is heard.
 	Ended bool         // No instance is ever decided again.
 }
 

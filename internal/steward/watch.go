@@ -47,7 +47,7 @@ type Condition struct {
 // forEver bounds all counts of ticks.
 const forEver = math.MaxInt32 - 1
 
-var errUndecided = errors.New("it is not decided: expected a majority of the members to be up")
+var errUndecided = errors.New("it is not decided: expected a majority of the members to be up, and to vote")
 
 // watch follows the other processes.
 type watch struct {

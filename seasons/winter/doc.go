@@ -25,7 +25,9 @@
 //     members, and then restart.
 //
 // A restarted process proposes and leads as before. It needs the copies of the others for that, not its
-// own. As elsewhere, a leader must be heard by a majority. No copy gets its state back after a restart.
+// own. As elsewhere, a leader must be heard by a majority. Where Ω asks who takes part (omega.Hooks.Behind),
+// as on real machines, that majority must also reach the threshold. No copy gets its state back after a
+// restart.
 //
 // # A second life
 //

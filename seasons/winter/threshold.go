@@ -1,9 +1,12 @@
 package winter
 
 import (
+	"slices"
+
 	"paxon/process"
 	"paxon/quorum"
 	"paxon/register"
+	"paxon/tob"
 )
 
 // threshold is the rule of Fig. 15 (lines 12 and 23): an operation needs answers from
@@ -55,9 +58,23 @@ func (t *threshold) restarted(p process.ID, i process.Incarnation) bool {
 func (t *threshold) enough(l register.Instance, _ bool, members, acked []process.ID) bool {
 	f, outside := bounded(t.faulty, len(members)), 0
 	for _, p := range members {
-		if i := t.restarts[p]; i == 0 || i <= t.life(l, p) {
+		if !t.inR(l, p) {
 			outside++
 		}
 	}
 	return quorum.Size(max(f+1, outside-f)).Enough(members, acked)
+}
+
+func (t *threshold) inR(l register.Instance, p process.ID) bool {
+	return t.restarts[p] != 0 && t.restarts[p] > t.life(l, p)
+}
+
+// leads adds the threshold to the quorum that must hear a leader. A process in R sends heartbeats, so a
+// leader with cut links may be heard by a majority that decides nothing.
+func (t *threshold) leads(c *tob.Configurations, before process.Quorums) process.Quorums {
+	return func(reading bool, members, heardBy []process.ID) bool {
+		l := c.Current().From
+		voters := slices.DeleteFunc(slices.Clone(heardBy), func(p process.ID) bool { return t.inR(l, p) })
+		return before.Both(members, heardBy) && t.enough(l, reading, members, voters)
+	}
 }

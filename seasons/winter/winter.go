@@ -78,6 +78,9 @@ func apply(v seasons.Variant, faulty int) seasons.Variant {
 		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
 	) omega.Part {
 		hooks.Progress = nothingStable(hooks.Progress)
+		if rule := seasons.Meet[incarnation](h).rule; rule != nil && hooks.Behind != nil {
+			hooks.Enough = rule.leads(h.Configurations, hooks.Enough)
+		}
 		return detector(h, net, c, hooks)
 	}
 	v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB {
@@ -89,8 +92,11 @@ func apply(v seasons.Variant, faulty int) seasons.Variant {
 	return v
 }
 
-// incarnation is where the registers find the broadcast.
-type incarnation struct{ broadcast *tob.TOB }
+// incarnation is where the registers find the broadcast, and Ω their rule.
+type incarnation struct {
+	broadcast *tob.TOB
+	rule      *threshold
+}
 
 // revives reports whether a host has what a second life needs. Suites of single parts do not.
 func revives(h seasons.Host) bool { return h.Configurations != nil && h.Heard != nil }
@@ -101,7 +107,7 @@ func configure(h seasons.Host, self process.ID, c register.Config, faulty int) r
 	heard := func(process.ID) process.Incarnation { return 2 } // All later ones count alike.
 	if revives(h) {
 		own := seasons.Meet[incarnation](h)
-		heard, rule.life = h.Heard, h.Configurations.Life
+		heard, rule.life, own.rule = h.Heard, h.Configurations.Life, rule
 		c.Revived = func(l register.Instance) (revived, known bool) {
 			return h.Configurations.Counts(l, own.broadcast.Next(), h.Incarnation)
 		}
