@@ -189,12 +189,14 @@ func (q *health) quorate() bool {
 	return !slices.ContainsFunc(q.edits.chain, func(c tob.Configuration) bool { return !enough(c.Goal()) })
 }
 
-// ledFromAfar reports whether a live leader that has caught up is behind a thin or cut link.
+// ledFromAfar reports whether a live leader that has caught up is behind a thin or cut link. The cut link to
+// another process counts while that one still elects the leader, by the word of a congested third one.
 func (q *health) ledFromAfar(p process.ID) bool {
 	w := q.world
 	return slices.ContainsFunc(w.hosts, func(h *Host) bool {
-		return q.of[h.id-1].reigns &&
-			(w.lines.of[h.id-1] != q.widest || w.Broken(h.id, p) || w.Broken(p, h.id))
+		misled := func(o *Host) bool { return w.Broken(h.id, o.id) && o.elects() == h.id }
+		return q.of[h.id-1].reigns && (w.lines.of[h.id-1] != q.widest ||
+			w.Broken(h.id, p) || w.Broken(p, h.id) || slices.ContainsFunc(w.hosts, misled))
 	})
 }
 
