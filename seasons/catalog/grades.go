@@ -58,13 +58,12 @@ func graded(grade Grade, limit string, names ...string) (all []Graded) {
 // SeasonGrades lists the seasons of the paper and of the family, and the two variants without a season.
 func SeasonGrades() []Graded {
 	return slices.Concat(
-		graded(Production, "", "paxos", "fall", "spring"),
+		graded(Production, "", "paxos", "fall", "spring", "summer"),
 		graded(Experimental, fewerRuns,
 			"quorums", "multi", "two-votes", "first-round", "thrifty", "told", "hash", "chain"),
 		graded(Experimental, "it has not run with clocks that drift on real machines", "lease"),
 		graded(Experimental, "after a demotion, a single disk may hold a decision", "cheap"),
-		graded(Experimental, "paxon torture does not change its members", "winter"),
-		graded(Experimental, "its shared disks have only been directories of one machine", "summer"),
+		graded(Experimental, "a crash of all processes loses acknowledged messages", "winter"),
 		graded(ForTeaching, "a process can never restart", "crash-stop"),
 		graded(ForTeaching, fixedMembers,
 			"votes", "fast", "generalized", "roles", "vertical", "byzantine", "grant", "mencius", "raft"),
@@ -86,7 +85,8 @@ func FeatureGrades() []Graded {
 		graded(Production, "", "broadcast in Go and over HTTP", "state machines and their reads",
 			"the protocol of Redis", "changes of members", "truncation", "backup and restore",
 			"rolling upgrades", "TLS, tokens and passwords", "metrics and alerts",
-			"the units for systemd"),
+			"the units for systemd", "shared disks on ext4, and on Linux's NFS 4.2 over ext4"),
+		graded(Experimental, "no test has run them", "shared disks on other file systems"),
 		graded(Experimental, "neither the model checker nor paxon torture runs them",
 			"terms", "versions of a machine", "the agreed time", "joins by one address", "spares"),
 		graded(Experimental, "no test installs it", "the Debian package"),
