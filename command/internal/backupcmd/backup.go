@@ -10,7 +10,6 @@ import (
 
 	"paxon/command/internal/cli"
 	"paxon/command/internal/clientcmd"
-	"paxon/command/internal/kvcmd"
 	"paxon/internal/output"
 	"paxon/kv/host"
 	"paxon/node"
@@ -33,10 +32,11 @@ type Streams struct {
 // Backup has the flags of paxon backup.
 type Backup struct {
 	Connection clientcmd.Connection
-	kvcmd.Access
-	Dir     string
-	Stale   bool
-	Timeout time.Duration
+	// Password and PasswordFile are those of kvcmd.Access.
+	Password, PasswordFile string
+	Dir                    string
+	Stale                  bool
+	Timeout                time.Duration
 }
 
 // Take writes a backup to a file, which appears once it is complete.

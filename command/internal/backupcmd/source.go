@@ -65,9 +65,9 @@ func (b *Backup) sources() (all []source, err error) {
 	if b.Stale {
 		return nil, cli.Usagef("--stale with a store: without a quorum, stop the process and use --dir")
 	}
-	b.Files = files
 	for _, address := range addresses {
-		s, err := b.overRedis(address, b.Access)
+		access := kvcmd.Access{Password: b.Password, PasswordFile: b.PasswordFile, Files: files}
+		s, err := b.overRedis(address, access)
 		if err != nil {
 			return nil, err
 		}

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net"
 	"os"
-	"slices"
 	"strings"
 	"time"
 
@@ -54,12 +53,10 @@ type Access struct {
 	Password, PasswordFile string
 	TLS                    bool
 	Files                  secure.Files
-	Flags                  *pflag.FlagSet // Tells an empty flag from an absent one. It may be nil.
 }
 
 // AddAccessFlags adds the flags to a command.
 func AddAccessFlags(f *pflag.FlagSet, a *Access) {
-	a.Flags = f
 	f.StringVar(&a.Password, "password", "",
 		"`PASSWORD` of the store; other users of this machine can see flags (or PAXON_REQUIREPASS)")
 	f.StringVar(&a.PasswordFile, "password-file", "",
@@ -71,14 +68,6 @@ func AddAccessFlags(f *pflag.FlagSet, a *Access) {
 	f.StringVar(&a.Files.Key, "key", "", "`FILE` of the private key of --cert (or PAXON_KEY)")
 }
 
-// variable reads the environment, unless one of the flags is given.
-func (a Access) variable(name string, flags ...string) string {
-	if a.Flags != nil && slices.ContainsFunc(flags, a.Flags.Changed) {
-		return ""
-	}
-	return os.Getenv(name)
-}
-
 // client makes one with the password and TLS. The error is a *cli.UsageError.
 func (a Access) client(address string) (*client, error) {
 	password, err := a.password()
@@ -88,9 +77,9 @@ func (a Access) client(address string) (*client, error) {
 	// With a user's name, a store without passwords accepts any.
 	o := []redis.DialOption{redis.DialUsername("default"), redis.DialPassword(password)}
 	files := secure.Files{
-		CA:   cmp.Or(a.Files.CA, a.variable("PAXON_CA", "ca")),
-		Cert: cmp.Or(a.Files.Cert, a.variable("PAXON_CERT", "cert")),
-		Key:  cmp.Or(a.Files.Key, a.variable("PAXON_KEY", "key")),
+		CA:   cmp.Or(a.Files.CA, os.Getenv("PAXON_CA")),
+		Cert: cmp.Or(a.Files.Cert, os.Getenv("PAXON_CERT")),
+		Key:  cmp.Or(a.Files.Key, os.Getenv("PAXON_KEY")),
 	}
 	if a.TLS || !files.IsZero() {
 		host, _, _ := net.SplitHostPort(address) // The dialer reports a malformed address.
@@ -111,8 +100,7 @@ func (a Access) password() (string, error) {
 		return "", cli.Usagef("--password and --password-file: expected only one of them")
 	case a.Password == "" && a.PasswordFile == "":
 		source = "PAXON_REQUIREPASS_FILE"
-		a.Password = a.variable("PAXON_REQUIREPASS", "password", "password-file")
-		a.PasswordFile = a.variable(source, "password", "password-file")
+		a.Password, a.PasswordFile = os.Getenv("PAXON_REQUIREPASS"), os.Getenv(source)
 	}
 	if a.Password != "" || a.PasswordFile == "" {
 		return a.Password, nil

@@ -63,7 +63,6 @@ docs/backup.md is the manual.`,
 		},
 	}
 	f := c.Flags()
-	b.Flags = f
 	b.Connection.AddFlags(f, clientcmd.Fallback)
 	f.StringVar(&b.Password, "password", "",
 		"`PASSWORD` of a store; other users of this machine can see flags (or PAXON_REQUIREPASS)")
