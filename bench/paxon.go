@@ -192,7 +192,7 @@ func (m *paxonMember) Settle(ctx context.Context, count uint64) error {
 	return Settle(ctx, m.applied, count)
 }
 
-// Metered implements Metered. On a variant with shared disks, the blocks there count, as each is fsynced.
+// Metered implements Metered. On a variant with shared disks, the fsyncs there count too.
 func (m *paxonMember) Metered() (forces, wireBytes uint64, err error) {
 	s, err := m.node.Status(m.running)
 	if err != nil {

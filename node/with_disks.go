@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"time"
 
@@ -73,6 +74,7 @@ func (d *sharedDisks) open(records *wire.Codec) (err error) {
 		Cluster: n.config.Cluster, Process: n.config.Process, Processes: n.config.ids(),
 		Paths: n.config.Disks, Post: n.inbox.post, Report: d.changed, Fenced: n.fenced,
 		Warn:    func(path, warning string) { n.log.WithField("path", path).Warn(warning) },
+		Equal:   func(a, b register.Copy) bool { return reflect.DeepEqual(a, b) },
 		Changes: func(b register.Copy) bool { return tob.IsEdit(b.Value) },
 		Encode:  func(dst []byte, b register.Copy) ([]byte, error) { return records.Append(dst, b) },
 		Decode: func(encoded []byte) (register.Copy, error) {

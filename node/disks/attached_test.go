@@ -12,7 +12,7 @@ import (
 func TestALongRemovalShowsProgress(t *testing.T) {
 	path, left := t.TempDir(), map[int]bool{}
 	require.NoError(t, Format("test", []string{path}))
-	a, err := attach(path, founding("test", "", 0, 1), 1, func() {
+	a, err := attach(path, founding("test", "", 0, 1), 1, func(bool) {
 		blocks, _ := filepath.Glob(path + "/p1/[0-9]")
 		left[len(blocks)] = true
 	})

@@ -158,7 +158,7 @@ func TestDiskHangs(t *testing.T) {
 	require.NoError(t, syscall.Mkfifo(pipe, 0o600))
 
 	cancel := e.Read(0, 1, func(blocks) { t.Error("cancelled") })
-	e.Write(0, 2, "waits", func() { t.Error("closed") })
+	e.Write(0, 1, "waits", func() { t.Error("closed") })
 	e.write(1, 1, "goes on")
 	require.Equal(t, blocks{{Owner: 1, Block: "goes on"}}, e.read(1, 1))
 	for e.Status()[0].Busy == 0 {
@@ -166,11 +166,11 @@ func TestDiskHangs(t *testing.T) {
 	}
 	require.NoError(t, e.Status()[0].Err)
 	require.Equal(t, 2, e.Status()[0].Waiting)
-	cancel()
 	e.Close(time.Nanosecond)
 
 	writer, err := os.OpenFile(pipe, os.O_WRONLY, 0) //nolint:gosec // A file of this test.
 	require.NoError(t, err)
+	cancel()
 	require.NoError(t, writer.Close())
 	e.Close(time.Minute)
 	require.Empty(t, e.calls)

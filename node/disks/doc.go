@@ -30,6 +30,9 @@
 // a reader sees the old block or the new one. A block has a checksum, its key and its owner. If these do
 // not fit, the disk has failed, and the block is never taken for data.
 //
+// Requests that wait for a disk are carried out as a group. Its writes come first, and share the fsync of the
+// directory. Its reads then share one listing of the owners. No process's directory stays open.
+//
 // Properties: those of process.Disks. Every error, of the file system or of what is stored, is a failure
 // of the disk. It is reported once, and the operation is tried again every Config.Retry until it succeeds
 // or is cancelled. A disk that is missing when a process starts is treated the same way. A disk that hangs

@@ -12,8 +12,10 @@ import (
 )
 
 // content returns the bytes of a file, up to one byte more than maxBlock, and whether the file exists.
+// It opens the file's directory anew. Only that makes a client of NFS with default options forget that a
+// block or a fence was absent.
 func (a *attached) content(name string) (content []byte, exists bool, err error) {
-	defer a.step()
+	defer a.step(false)
 	f, err := a.root.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, false, nil
@@ -21,19 +23,23 @@ func (a *attached) content(name string) (content []byte, exists bool, err error)
 	if err != nil {
 		return nil, false, err
 	}
-	content, err = io.ReadAll(io.LimitReader(f, maxBlock+1))
+	info, err := f.Stat()
+	if err == nil { // A file never changes once it has its name.
+		content = make([]byte, min(info.Size(), maxBlock+1))
+		_, err = io.ReadFull(f, content)
+	}
 	return content, true, errors.Join(err, f.Close())
 }
 
 // list returns the names of the files in a directory. It calls step after each part.
-func list(root *os.Root, dir string, step func()) (names []string, err error) {
+func list(root *os.Root, dir string, step func(bool)) (names []string, err error) {
 	d, err := root.Open(dir)
 	if err != nil {
 		return nil, err
 	}
 	for {
 		part, err := d.Readdirnames(256)
-		step()
+		step(false)
 		if names = append(names, part...); errors.Is(err, io.EOF) {
 			return names, d.Close()
 		} else if err != nil {
@@ -51,12 +57,12 @@ func (a *attached) store(name string, content []byte) error {
 }
 
 // replace is store without the fsync of the directory. A crash before that may bring back the old file.
-func (a *attached) replace(name string, content []byte) error {
-	defer a.step()
+func (a *attached) replace(name string, content []byte) (err error) {
+	defer func() { a.step(err == nil) }()
 	return durable.SwapIn(a.root, path.Join(dirOf(a.self), name), content)
 }
 
-func (a *attached) syncDir(dir string) error {
-	defer a.step()
+func (a *attached) syncDir(dir string) (err error) {
+	defer func() { a.step(err == nil) }()
 	return durable.SyncDirIn(a.root, dir)
 }

@@ -54,6 +54,13 @@ func (v *volume) watch() {
 	}
 }
 
+// step notes that the file system has answered, perhaps after an fsync.
+func (v *volume) step(fsynced bool) {
+	if v.silence.Store(0); fsynced {
+		v.forces.Add(1)
+	}
+}
+
 // probeDue reports whether the disk must show that it takes a write. A follower writes no blocks.
 func (v *volume) probeDue() bool {
 	since := time.Since(v.written)
@@ -73,9 +80,11 @@ func (v *volume) probe() {
 }
 
 // wrote takes account of a write of blocks.
-func (v *volume) wrote(bytes int, err error) {
+func (v *volume) wrote(writes []*request, err error) {
 	if err != nil {
-		v.refused = max(v.refused, bytes)
+		for _, r := range writes {
+			v.refused = max(v.refused, len(r.file))
+		}
 		v.update(func() { v.unwritable = err })
 	} else if v.unwritable == nil {
 		v.written = time.Now()

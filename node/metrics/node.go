@@ -75,7 +75,7 @@ func collectNode(out emitter, s node.Status) {
 		out.flag("paxon_shared_disk_failing", "1 if the shared disk fails.", d.Err != nil, labels...)
 		out.gauge("paxon_shared_disk_busy_seconds", "Time that the current operation on the disk has taken.",
 			d.Busy.Seconds(), labels...)
-		out.counter("paxon_shared_disk_fsyncs_total", "Blocks that the process has written to the disk.",
+		out.counter("paxon_shared_disk_fsyncs_total", "Fsyncs that the process has made on the disk.",
 			d.Forces, labels...)
 	}
 }

@@ -1,0 +1,77 @@
+package disks
+
+import (
+	"cmp"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+)
+
+const (
+	maxGroup = 64 // Requests.
+	writers  = 8  // Blocks that are written at once, so that the file system can merge their fsyncs.
+)
+
+// groupOf returns the first requests of a queue that may be carried out together, writes first. That keeps
+// the order of the requests of each key. A removal concerns all keys, so it is alone.
+func groupOf(queue []*request) []*request {
+	for i, r := range queue {
+		sameKey := func(q *request) bool { return q.key == r.key }
+		overtakes := r.file != nil && slices.ContainsFunc(queue[:i], sameKey)
+		if i > 0 && (overtakes || r.forgets || queue[0].forgets || i == maxGroup) {
+			return queue[:i]
+		}
+	}
+	return queue
+}
+
+// attempt tries a group. Its requests share an fsync of the directory, a listing of the owners, and the
+// check that the disk was in place all the time. All writes are durable before the first read.
+func (v *volume) attempt(group []*request) error {
+	if v.attached == nil {
+		if err := v.attach(); err != nil {
+			return err
+		}
+	}
+	writes := slices.DeleteFunc(slices.Clone(group), func(r *request) bool { return r.file == nil })
+	if len(writes) > 0 {
+		err := v.write(writes)
+		if v.wrote(writes, err); err != nil {
+			return err
+		}
+	}
+	v.attached.listed = nil
+	for _, r := range group {
+		if r.try != nil && !r.cancelled.Load() {
+			if err := r.try(v.attached); err != nil {
+				return err
+			}
+		}
+	}
+	if v.probeDue() {
+		v.probe()
+	}
+	return v.attached.check()
+}
+
+// write replaces this process's blocks of different keys, durably.
+func (v *volume) write(writes []*request) error {
+	a := v.attached
+	if a.format < editedVersion && slices.ContainsFunc(writes, func(r *request) bool { return r.changes }) {
+		if err := a.raiseFormat(editedVersion); err != nil {
+			return err
+		}
+	}
+	if len(a.own) > maxGroup { // Their reads were cancelled.
+		clear(a.own)
+	}
+	var others errgroup.Group
+	others.SetLimit(writers)
+	for _, r := range writes {
+		a.own[r.key] = r.block
+	}
+	for _, r := range writes[1:] {
+		others.Go(func() error { return a.replace(nameOf(r.key), r.file) })
+	}
+	return cmp.Or(a.replace(nameOf(writes[0].key), writes[0].file), others.Wait(), a.syncDir(dirOf(a.self)))
+}
