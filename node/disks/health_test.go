@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/node/disks"
+	"paxon/process"
 )
 
 func timeout(d time.Duration) func(*disks.Config[string]) {
@@ -64,13 +65,13 @@ func TestAFullDiskFailsUntilItHasRoom(t *testing.T) {
 	})
 }
 
-func TestAReaderNoticesThatADiskTakesNoWrite(t *testing.T) {
+func TestAnIdleProcessNoticesThatADiskTakesNoWrite(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		paths := format(t, 1)
 		e, _ := open(t, 1, paths)
-		e.read(0, 1)
 		obstacle := filepath.Join(paths[0], "p1", "probe.tmp")
-		require.NoError(t, os.Mkdir(obstacle, 0o755))
+		require.NoError(t, os.MkdirAll(obstacle, 0o755))
+		e.Share(process.Sharing{Changed: true})
 		require.ErrorIs(t, (<-e.reports).err, syscall.EISDIR)
 		require.NoError(t, os.Remove(obstacle))
 		require.NoError(t, (<-e.reports).err)

@@ -22,11 +22,15 @@ type diskPoll struct {
 	cancels  []func()
 }
 
-// Watch polls the disks every Interval, for ever. It is the only part of Summer with a clock. Safety does
-// not depend on it.
+// Watch polls the disks every Interval, for ever, except while instances are being decided. It is the only
+// part of Summer with a clock. Safety does not depend on it.
 func Watch(r *Registers, clock process.Clock) {
+	next := r.next
 	clock.After(Interval, func() {
-		r.Poll()
+		due := r.next == next || next == 1 // Even in a busy cluster, a process tries its disks at its start.
+		if i := r.instances[r.highest]; due && (i == nil || i.operation == nil) {
+			r.Poll()
+		}
 		Watch(r, clock)
 	})
 }

@@ -83,8 +83,21 @@ func TestPoll(t *testing.T) {
 	clock.Advance(summer.Interval)
 	require.Equal(t, []string{"0: read L3", "1: read L3", "2: read L3"}, s.took(), "it may come later")
 
+	r.Settle(5)
+	clock.Advance(summer.Interval)
+	require.Len(t, s.took(), 3, "a restart settles instances too")
 	r.Settle(9)
+	clock.Advance(summer.Interval)
+	require.Empty(t, s.took(), "decisions come by themselves")
 	clock.Advance(summer.Interval)
 	require.Equal(t, []string{"0: read L9", "1: read L9", "2: read L9"}, s.took())
 	require.Equal(t, 3, s.waits(), "the poll for a decided instance has ended")
+
+	r.At(9).Read(k(1, 1), func(register.Value, bool, register.Round) {})
+	s.took()
+	clock.Advance(summer.Interval)
+	require.Empty(t, s.took(), "it would delay the operation")
+	r.At(9).Cancel()
+	clock.Advance(summer.Interval)
+	require.Equal(t, []string{"0: read L10", "1: read L10", "2: read L10"}, s.took())
 }
