@@ -35,7 +35,8 @@ func TestNoctoIsFound(t *testing.T) {
 33 3 0:43 / /d rw,relatime - nfs s:/d rw,vers=3,nocto
 `), 0o644))
 	for id, want := range map[int]bool{3: false, 31: true, 32: false, 33: true} {
-		require.NoError(t, os.WriteFile(proc+"/fdinfo/7", fmt.Appendf(nil, "pos:\t0\nmnt_id:\t%d\n", id), 0o644))
+		info := fmt.Appendf(nil, "pos:\t0\nmnt_id:\t%d\n", id)
+		require.NoError(t, os.WriteFile(proc+"/fdinfo/7", info, 0o644))
 		require.Equal(t, want, hasNocto(proc, 7), id)
 	}
 }

@@ -15,5 +15,5 @@ func hasNocto(proc string, fd uintptr) bool {
 	info, _ := os.ReadFile(fmt.Sprintf("%s/fdinfo/%d", proc, fd))
 	mounts, _ := os.ReadFile(proc + "/mountinfo")
 	id := regexp.MustCompile(`mnt_id:\s*(\d+)`).FindSubmatch(info)
-	return id != nil && regexp.MustCompile(`(?m)^`+string(id[1])+` .* - nfs4? .*,nocto(,|$)`).Match(mounts)
+	return len(id) > 1 && regexp.MustCompile(`(?m)^`+string(id[1])+` .* - nfs4? .*,nocto(,|$)`).Match(mounts)
 }
