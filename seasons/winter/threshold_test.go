@@ -10,6 +10,8 @@ import (
 	"paxon/register"
 	"paxon/seasons"
 	"paxon/tob"
+	"paxon/seasons"
+	"paxon/tob"
 )
 
 func ids(n int) []process.ID {
@@ -95,6 +97,19 @@ func TestInstancesAreHeldOnceAllButTheFaultyHaveDeliveredThem(t *testing.T) {
 		}
 		require.Equal(t, want, hold(1)(ids(5), progress, 7), lacking)
 	}
+}
+
+func TestACrashLoopBeginsOnlyOneNewAttempt(t *testing.T) {
+	heard := process.Incarnation(2)
+	c := configure(seasons.Host{
+		Configurations: tob.Founding(1, tob.Homeless(ids(3)), seasons.DefaultOptions().Limits),
+		Heard:          func(process.ID) process.Incarnation { return heard },
+		Ordered:        func(process.ID) bool { return true },
+	}, 1, register.Config{}, Most)
+	require.True(t, c.Anew(3))
+	heard++
+	require.False(t, c.Anew(3), "p3 is in R already")
+	require.True(t, c.Anew(2))
 }
 
 func TestAProcessCountsAgainInTheLifeThatItsConfigurationNames(t *testing.T) {

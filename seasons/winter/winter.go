@@ -2,6 +2,7 @@ package winter
 
 import (
 	"fmt"
+	"math"
 
 	"paxon/omega"
 	"paxon/process"
@@ -117,7 +118,11 @@ func configure(h seasons.Host, self process.ID, c register.Config, faulty int) r
 		rule.restarted(self, heard(self))
 	}
 	c.Enough, c.EnoughAt = nil, rule.enough
-	c.Anew = func(p process.ID) bool { return rule.restarted(p, heard(p)) }
+	c.Anew = func(p process.ID) bool {
+		// Ordered links may be full. There a crash loop must not make each operation send its value again.
+		stays := h.Ordered != nil && rule.inR(math.MaxUint64, p) // In the newest configuration, so in all.
+		return rule.restarted(p, heard(p)) && !stays
+	}
 	return c
 }
 
