@@ -85,6 +85,7 @@ func TestANewDirectoryIsRefusedOnUsedDisks(t *testing.T) {
 		for range 2 {
 			_, err := Open(empty)
 			require.ErrorContains(t, err, why)
+			require.ErrorContains(t, empty.CheckDirectory(), why)
 		}
 	}
 	move(1, "", ".away")

@@ -12,6 +12,7 @@ const (
 	probeName  = "probe"
 	probeBytes = 4096 // A file system may keep less in the inode, and so take it although it is full.
 	ticks      = 5    // Of watch, in Config.Timeout.
+	mostGrace  = 12 * ticks
 )
 
 // health has the reasons for which a disk fails.
@@ -19,6 +20,9 @@ type health struct {
 	hung       error // The current call of the file system has not returned in time.
 	failed     error // Of the last try.
 	unwritable error // Of a write. Only a probe clears it, because a full disk still serves reads.
+
+	// In ticks: the silence of the last slow call, and by how much such calls have lengthened the time-out.
+	longest, grace int32
 }
 
 func (h health) err() error { return cmp.Or(h.hung, h.failed, h.unwritable) }
@@ -42,12 +46,18 @@ func (v *volume) update(change func()) {
 }
 
 // watch notices that the disk hangs, and wakes an idle volume for its probe. It counts ticks, so a pause of
-// the whole process is not held against the disk.
+// the whole process is not held against the disk. A late answer lengthens the time-out for a while. On very
+// slow disks, each leader would otherwise give up in the middle of its first write.
 func (v *volume) watch() {
 	for v.pause(v.timeout / ticks) {
 		v.update(func() {
-			if v.hung = nil; !v.trying.IsZero() && v.silence.Add(1) > ticks {
-				v.hung = hungError(v.path, v.timeout)
+			switch v.hung = nil; {
+			case v.trying.IsZero() || v.silence.Add(1) == 1:
+				v.grace, v.longest = max(v.grace-1, min(v.longest, mostGrace)), 0
+			default:
+				if v.longest = v.silence.Load(); v.longest > ticks+v.grace {
+					v.hung = hungError(v.path, v.timeout)
+				}
 			}
 		})
 		v.signal()

@@ -40,6 +40,12 @@ func TestAHungDiskFailsAndASlowOneDoesNot(t *testing.T) {
 		require.Error(t, e.Status()[0].Err)
 		e.read(0, 2)
 		require.NoError(t, e.Status()[0].Err)
+		require.NoError(t, (<-e.reports).err)
+		require.Empty(t, e.reports, "the later blocks are no slower than the first")
+
+		<-time.After(time.Minute)
+		e.read(0, 1)
+		require.NotEmpty(t, e.reports, "the time-out is short again")
 	})
 }
 
