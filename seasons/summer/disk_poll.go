@@ -22,16 +22,19 @@ type diskPoll struct {
 	cancels  []func()
 }
 
-// Watch polls the disks every Interval, for ever, except while instances are being decided. It is the only
-// part of Summer with a clock. Safety does not depend on it.
-func Watch(r *Registers, clock process.Clock) {
+// Watch polls the disks every Interval, for ever. It is the only part of Summer with a clock. Safety does
+// not depend on it.
+func Watch(r *Registers, clock process.Clock) { watch(r, clock, false) }
+
+// watch is Watch. If it is sparing, it skips the poll while instances are being decided.
+func watch(r *Registers, clock process.Clock, sparing bool) {
 	next := r.next
 	clock.After(Interval, func() {
 		due := r.next == next || next == 1 // Even in a busy cluster, a process tries its disks at its start.
-		if i := r.instances[r.highest]; due && (i == nil || i.operation == nil) {
+		if i := r.instances[r.highest]; !sparing || due && (i == nil || i.operation == nil) {
 			r.Poll()
 		}
-		Watch(r, clock)
+		watch(r, clock, sparing)
 	})
 }
 

@@ -42,7 +42,7 @@
 //     They would have to ask for each value after the next heartbeats.
 //   - Watch: each process polls the disks, every Interval, for the first instance in which it knows of no
 //     block. A process may have decided an instance alone, and crashed for good. Without polling, the others
-//     would learn of that only with the next broadcast, which may never come. A process skips the poll
+//     would learn of that only with the next broadcast, which may never come. A real process skips the poll
 //     while it operates on its highest instance, and after an Interval in which an instance was settled.
 //
 // # With Fall

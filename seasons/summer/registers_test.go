@@ -63,7 +63,7 @@ func TestPoll(t *testing.T) {
 	s.put(2, 2, 2, register.Copy{Read: k(1, 2)})
 	r := newRegisters(s, false)
 	clock := &fake.Clock{}
-	summer.Watch(r, clock)
+	summer.WatchSparingly(r, clock)
 	clock.Advance(summer.Interval)
 	require.Equal(t, []string{"0: read L1", "1: read L1", "2: read L1"}, s.took())
 	clock.Advance(summer.Interval)

@@ -32,7 +32,7 @@ func Season() seasons.Season {
 					h.Configurations.FoundDisks(h.Disks.Count())
 					r.Follow(h.Configurations)
 				}
-				Watch(r, h.Clock)
+				watch(r, h.Clock, h.Ordered != nil) // As on real machines. Plain schedules keep their course.
 				seasons.Meet[seasons.Reading](h).Surveyor = r
 				seasons.Meet[incarnation](h).registers = r
 				return r

@@ -10,8 +10,6 @@ import (
 	"paxon/register"
 	"paxon/seasons"
 	"paxon/tob"
-	"paxon/seasons"
-	"paxon/tob"
 )
 
 func ids(n int) []process.ID {
