@@ -195,8 +195,12 @@ func (q *health) ledFromAfar(p process.ID) bool {
 	w := q.world
 	return slices.ContainsFunc(w.hosts, func(h *Host) bool {
 		misled := func(o *Host) bool { return w.Broken(h.id, o.id) && o.elects() == h.id }
-		return q.of[h.id-1].reigns && (w.lines.of[h.id-1] != q.widest ||
-			w.Broken(h.id, p) || w.Broken(p, h.id) || slices.ContainsFunc(w.hosts, misled))
+		congested := func(o process.ID) bool {
+			return w.lines.of[o-1] != q.widest && w.lines.between(h.id, o).waiting > 0
+		}
+		return q.of[h.id-1].reigns &&
+			(w.lines.of[h.id-1] != q.widest || w.Broken(h.id, p) || w.Broken(p, h.id) ||
+				slices.ContainsFunc(w.hosts, misled) && slices.ContainsFunc(w.all, congested))
 	})
 }
 
