@@ -2,6 +2,7 @@ package machine
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"encoding/gob"
 	"fmt"
@@ -31,52 +32,46 @@ const mapFormat = 1
 //
 // A value may be a number, a string, a time, a type with MarshalBinary and UnmarshalBinary, or a slice, map,
 // pointer or struct of such values. A time is restored in UTC, the zone of Command.Time. Two pointers to one
-// value are restored as two values.
+// value are restored as two values. An embedded pointer that is nil may be restored as a zero struct.
 //
 // The snapshot fails for a value that would come back empty or not at all, and the replica keeps its history.
 // Examples are a struct without exported fields, a struct in an interface, and a cycle. The replica warns
 // once of an unexported field beside exported ones, and of a number or a list in an interface. The tag
 // `msgpack:"-"` exempts a field.
 //
-// If the values can hold maps or pointers, the copy is deep, and Apply may change them in place. Otherwise it
-// is shallow and faster, so Apply must replace a slice instead of changing its elements.
+// The copy is deep, so Apply may change values in place. The exception is a []byte or json.RawMessage in a
+// type without maps, pointers and interfaces: Apply must replace it instead of changing its bytes.
 func MapImage[M ~map[K]V, K cmp.Ordered, V any](m M) Image {
 	deep, fixed := refers(reflect.TypeFor[V]()), maps.Clone(m)
-	inspect := sync.OnceValue(func() *copier {
-		c := &copier{plans: map[site]*detach{}, path: map[[2]any]bool{}}
+	c := &copier{plans: map[site]*detach{}, path: map[[2]any]bool{}, deep: deep}
+	values := site{reflect.TypeFor[V](), fmt.Sprintf("a value of %T", m)}
+	d := c.plan(values)
+	inspect := sync.OnceFunc(func() {
 		var value V
-		at := reflect.ValueOf(&value).Elem()
-		if d := c.plan(site{at.Type(), fmt.Sprintf("a value of %T", m)}); d != nil {
+		if at := reflect.ValueOf(&value).Elem(); d != nil {
 			for key, original := range fixed {
 				value = original
-				if c.run(d, at); deep && key == key { //nolint:gocritic // NaN would add entries.
+				if c.run(d, at); (deep || c.lists) && key == key { //nolint:gocritic // NaN would add entries.
 					fixed[key] = value
 				}
 			}
 		}
-		return c
 	})
-	if deep {
+	if deep || c.lists {
 		inspect()
 	}
 	return func(w io.Writer) error {
-		c := inspect()
-		if c.err != nil {
+		if inspect(); c.err != nil {
 			return c.err
 		}
 		warn(w, c.warnings)
-		buffered, o := bufio.NewWriter(w), newOrderly()
-		e := newEncoder(buffered)
-		var current V // Its address gives the library the methods of the pointer.
-		at := reflect.ValueOf(&current).Elem()
-		err := writeMap(e, fixed, func(value V) error {
-			if current = value; !deep {
-				return e.EncodeValue(at)
-			}
-			err := o.value(at)
-			_, unwritten := o.WriteTo(buffered)
-			return cmp.Or(err, unwritten)
-		})
+		buffered := bufio.NewWriter(w)
+		writeKey := writerOf[K](buffered, "a key", reflect.TypeFor[*K]().NumMethod() > 0)
+		writeValue := writerOf[V](buffered, values.name, c.doubts)
+		err := newEncoder(buffered).EncodeMulti(0, mapFormat, len(fixed))
+		for keys := slices.Sorted(maps.Keys(fixed)); len(keys) > 0 && err == nil; keys = keys[1:] {
+			err = cmp.Or(writeKey(keys[0]), writeValue(fixed[keys[0]]))
+		}
 		return cmp.Or(err, buffered.Flush())
 	}
 }
@@ -118,16 +113,28 @@ func newEncoder(w io.Writer) *msgpack.Encoder {
 	return e
 }
 
-func writeMap[M ~map[K]V, K cmp.Ordered, V any](e *msgpack.Encoder, m M, write func(V) error) error {
-	if err := e.EncodeMulti(0, mapFormat, len(m)); err != nil {
-		return err
-	}
-	for _, key := range slices.Sorted(maps.Keys(m)) {
-		if err := cmp.Or(e.Encode(key), write(m[key])); err != nil {
-			return err
+// writerOf returns the writer of keys or of values. With verify, it first decodes each as RestoreMap does.
+func writerOf[T any](w io.Writer, name string, verify bool) func(T) error {
+	var current T // Its address gives the library the methods of the pointer.
+	at, o, unread := reflect.ValueOf(&current).Elem(), newOrderly(), bytes.NewReader(nil)
+	e, d, direct := newEncoder(w), msgpack.NewDecoder(unread), !verify && !refers(at.Type())
+	return func(value T) error {
+		if current = value; direct {
+			return e.EncodeValue(at)
 		}
+		err := site{at.Type(), name}.try(func() error {
+			if err := o.value(at); err != nil || !verify {
+				return err
+			}
+			unread.Reset(o.Bytes())
+			if err := d.Decode(new(T)); err != nil || unread.Len() == 0 {
+				return err
+			}
+			return fmt.Errorf("decoding leaves %d bytes", unread.Len())
+		})
+		_, unwritten := o.WriteTo(w)
+		return cmp.Or(err, unwritten)
 	}
-	return nil
 }
 
 // RestoreMap replaces the entries of a map, which must not be nil, by those of a MapImage. That image must be

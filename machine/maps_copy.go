@@ -1,6 +1,8 @@
 package machine
 
 import (
+	"cmp"
+	"encoding/json"
 	"fmt"
 	"reflect"
 	"slices"
@@ -18,6 +20,9 @@ type copier struct {
 	path     map[[2]any]bool // The types and addresses that enclose the present value, below cycleDepth.
 	warnings []string
 	err      error
+	deep     bool // Even a []byte is copied.
+	lists    bool // A plan copies a slice, so it must run before the next Apply.
+	doubts   bool // Only decoding a whole value shows whether it can be read.
 }
 
 // site is a type, with the field or the map that has it.
@@ -31,12 +36,12 @@ type detach func(v reflect.Value)
 
 const cycleDepth = 200
 
-func (c *copier) fail(at site, why, remedy string) {
-	if c.err == nil {
-		c.err = fmt.Errorf("machine: MapImage cannot store %s, a %v: %s: %s, or exempt a field by the tag "+
-			"`msgpack:\"-\"`", at.name, at.Type, why, remedy)
-	}
+func (at site) refusal(why, remedy string) error {
+	return fmt.Errorf("machine: MapImage cannot store %s, a %v: %s: %s, or exempt a field by the tag "+
+		"`msgpack:\"-\"`", at.name, at.Type, why, remedy)
 }
+
+func (c *copier) fail(at site, why, remedy string) { c.err = cmp.Or(c.err, at.refusal(why, remedy)) }
 
 func (c *copier) warn(name, what string) {
 	if text := name + " " + what; !slices.Contains(c.warnings, text) {
@@ -56,19 +61,21 @@ func (c *copier) plan(at site) detach {
 	}
 	d := new(detach)
 	c.plans[at], *d = d, func(v reflect.Value) { c.run(*d, v) } // For a type that contains itself.
+	c.doubts = c.doubts || decodesItself(at.Type) != encodesItself(at.Type)
 	switch kind := at.Type.Kind(); {
-	case at.Type == reflect.TypeFor[time.Time]():
+	case at.Type == reflect.TypeFor[time.Time](),
+		!c.deep && (at.Type == reflect.TypeFor[[]byte]() || at.Type == reflect.TypeFor[json.RawMessage]()):
 		*d = nil
 	case kind == reflect.Interface:
-		*d = c.ofInterface(at)
+		*d, c.doubts = c.ofInterface(at), true
 	case kind != reflect.Pointer && encodesItself(at.Type), isOpaque(at.Type):
-		*d = c.byEncoding(at)
+		*d, c.lists = c.byEncoding(at), c.lists || !at.Type.Comparable()
 	case kind == reflect.Struct:
 		*d = c.ofStruct(at)
 	case kind == reflect.Array:
 		*d = c.ofElements(at)
 	case kind == reflect.Pointer, kind == reflect.Slice, kind == reflect.Map:
-		*d = c.acyclic(at, c.ofReference(at))
+		*d, c.lists = c.acyclic(at, c.ofReference(at)), true
 	default:
 		*d = nil
 	}
@@ -176,6 +183,9 @@ func (c *copier) ofStruct(at site) detach {
 	for _, f := range omitted {
 		c.warn(at.Type.String()+"."+f.Name, isOmitted)
 	}
+	for f := range at.Type.Fields() {
+		c.doubts = c.doubts || f.Anonymous // The library flattens it by rules of its own.
+	}
 	var steps []detach
 	for _, f := range written {
 		field := site{f.Type, at.Type.String() + "." + f.Name}
@@ -201,23 +211,27 @@ func (c *copier) ofStruct(at site) detach {
 	}
 }
 
-// restored encodes a value, and decodes it again.
-func (c *copier) restored(at site, v reflect.Value) (back reflect.Value) {
-	const remedy = "use a concrete type with exported fields, or with MarshalBinary and UnmarshalBinary"
+// try turns an error or a panic of encoding and decoding into a refusal.
+func (at site) try(code func() error) (err error) {
 	defer func() {
-		if why := recover(); why != nil {
-			c.fail(at, fmt.Sprintf("it would not come back (%v)", why), remedy)
+		if why := cmp.Or[any](recover(), err); why != nil {
+			err = at.refusal(fmt.Sprintf("it would not come back (%v)", why), "use a concrete type with "+
+				"named, exported fields, or with an UnmarshalBinary that reads all that MarshalBinary writes")
 		}
 	}()
-	back = reflect.New(at.Type).Elem()
-	var b strings.Builder
-	err := newEncoder(&b).EncodeValue(v)
-	if err == nil {
-		err = msgpack.NewDecoder(strings.NewReader(b.String())).DecodeValue(back)
-	}
-	if err != nil {
-		c.fail(at, fmt.Sprintf("it would not come back (%v)", err), remedy)
-	}
+	return code()
+}
+
+// restored encodes a value, and decodes it again.
+func (c *copier) restored(at site, v reflect.Value) reflect.Value {
+	back := reflect.New(at.Type).Elem()
+	c.err = cmp.Or(c.err, at.try(func() error {
+		var b strings.Builder
+		if err := newEncoder(&b).EncodeValue(v); err != nil {
+			return err
+		}
+		return msgpack.NewDecoder(strings.NewReader(b.String())).DecodeValue(back)
+	}))
 	return back
 }
 
@@ -240,6 +254,7 @@ func (c *copier) byEncoding(at site) detach {
 	}
 	return func(v reflect.Value) {
 		if v.IsZero() {
+			c.doubts = true // Its struct may omit it.
 			return
 		}
 		back := c.restored(at, v)

@@ -7,7 +7,9 @@ import (
 	"io"
 	"io/fs"
 	"math/big"
+	"net"
 	"net/netip"
+	"runtime"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -173,4 +175,70 @@ func TestAPlainValueHasTheBytesOfTheLibrary(t *testing.T) {
 	endsWithItsEncoding[uint64](t, 0, 1<<63)
 	endsWithItsEncoding(t, 1, 1.5)
 	endsWithItsEncoding(t, [2]byte{1})
+}
+
+func keepsItsMoment[V any](t *testing.T, fresh func() V, change func(V)) {
+	t.Helper()
+	v := fresh()
+	image := imageOf(v)
+	change(v)
+	assert.Equal(t, fresh(), valueOf[V](t, image))
+}
+
+func TestSlicesMayChangeUnderAnImage(t *testing.T) {
+	type bitmap []byte
+	type rows struct{ Of [1][]int }
+	keepsItsMoment(t, func() []string { return []string{"a"} }, func(v []string) { clear(v) })
+	keepsItsMoment(t, func() rows { return rows{[1][]int{{1}}} }, func(v rows) { clear(v.Of[0]) })
+	keepsItsMoment(t, func() [][]byte { return [][]byte{{1}} }, func(v [][]byte) { clear(v) })
+	keepsItsMoment(t, func() bitmap { return bitmap{1} }, func(v bitmap) { clear(v) })
+	keepsItsMoment(t, func() net.IP { return net.ParseIP("::1") }, func(v net.IP) { clear(v) })
+	keepsItsMoment(t, func() *[]byte { return &[]byte{1} }, func(v *[]byte) { clear(*v) })
+}
+
+// color cannot read its zero value, and parsed can read nothing that the library writes.
+type (
+	color  int
+	parsed int
+)
+
+func (c *color) MarshalText() ([]byte, error) { return []byte([]string{"unset", "1"}[*c]), nil }
+func (c *color) UnmarshalText(b []byte) error { return (*parsed)(c).UnmarshalText(b) }
+
+func (p *parsed) UnmarshalText(b []byte) error {
+	_, err := fmt.Sscan(string(b), p)
+	return err
+}
+
+func TestAnUnreadableImageFails(t *testing.T) {
+	type Lease struct{ Until time.Time }
+	type job struct {
+		Name string
+		*Lease
+	}
+	for i, image := range []machine.Image{
+		imageOf(job{Name: "a"}), imageOf([]job{{}}), imageOf(struct{ *time.Time }{}),
+		imageOf(color(0)), imageOf([]color{1, 0}), imageOf(parsed(1)), imageOf(map[any]int{[1]int{}: 1}),
+		machine.MapImage(map[color]int{0: 1}),
+	} {
+		assert.ErrorContains(t, image(io.Discard), "it would not come back", i)
+	}
+	comesBack(t, job{"a", &Lease{time.Unix(1, 0).UTC()}})
+	comesBack(t, color(1))
+	comesBack(t, struct {
+		Color color `msgpack:",omitempty"`
+	}{})
+}
+
+func TestAnImageCopiesNoBytes(t *testing.T) {
+	type file struct {
+		Color color
+		Parts [][]byte
+	}
+	var before, after runtime.MemStats
+	b := make([]byte, 32<<20)
+	runtime.ReadMemStats(&before)
+	require.NoError(t, errors.Join(imageOf(b)(io.Discard), imageOf(file{1, [][]byte{b}})(io.Discard)))
+	runtime.ReadMemStats(&after)
+	assert.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(len(b)))
 }

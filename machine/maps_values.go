@@ -42,10 +42,17 @@ func refers(t reflect.Type, path ...reflect.Type) bool {
 
 // encodesItself reports whether the library leaves a type to its methods.
 func encodesItself(t reflect.Type) bool {
-	return t.Kind() == reflect.Interface && t.NumMethod() > 0 || slices.ContainsFunc([]reflect.Type{
-		reflect.TypeFor[msgpack.CustomEncoder](), reflect.TypeFor[msgpack.Marshaler](),
-		reflect.TypeFor[encoding.BinaryMarshaler](), reflect.TypeFor[encoding.TextMarshaler](),
-	}, func(i reflect.Type) bool { return t.Implements(i) || reflect.PointerTo(t).Implements(i) })
+	return t.Kind() == reflect.Interface && t.NumMethod() > 0 || has[msgpack.CustomEncoder](t) ||
+		has[msgpack.Marshaler](t) || has[encoding.BinaryMarshaler](t) || has[encoding.TextMarshaler](t)
+}
+
+func decodesItself(t reflect.Type) bool {
+	return has[msgpack.CustomDecoder](t) || has[msgpack.Unmarshaler](t) ||
+		has[encoding.BinaryUnmarshaler](t) || has[encoding.TextUnmarshaler](t)
+}
+
+func has[I any](t reflect.Type) bool {
+	return t.Implements(reflect.TypeFor[I]()) || reflect.PointerTo(t).Implements(reflect.TypeFor[I]())
 }
 
 // orderly writes the bytes of the library, but sorts the entries of each map by their bytes.
