@@ -18,7 +18,8 @@ type submission struct {
 	// process's client. With both, message has the client and the sequence of the first payload.
 	message  tob.Broadcast
 	payloads [][]byte
-	copies   []byte // The memory of borrowed payloads.
+	copies   []byte  // The memory of short payloads that were submitted one by one.
+	bulk     *[]byte // The memory of other payloads, from pools.detach.
 	room     int64
 	left     int                 // How many outcomes are still to come.
 	each     []func(tob.Outcome) // Get the outcomes of messages that were submitted one by one.
@@ -30,11 +31,11 @@ type submission struct {
 	proof
 }
 
-// proof is the signature that a message came with, and whose its bytes are.
+// proof is the signature that a message came with, and how its caller waits.
 type proof struct {
 	signed    bool
 	signature process.Signature
-	borrowed  bool // The caller blocks, but may return before the loop has read the payload.
+	blocking  bool
 }
 
 // begin starts the broadcasts. It runs on the loop.
@@ -58,7 +59,10 @@ func (s *submission) end(i, count int, o tob.Outcome) {
 	if s.left -= count; s.left == 0 {
 		s.loop.done += s.room
 		s.message, s.payloads, s.each, s.many = tob.Broadcast{}, emptied(s.payloads), emptied(s.each), nil
-		s.proof, s.room, s.open, s.copies = proof{}, 0, 0, s.copies[:0]
+		if s.bulk != nil {
+			s.loop.pools.bulks.Put(s.bulk)
+		}
+		s.proof, s.room, s.open, s.copies, s.bulk = proof{}, 0, 0, s.copies[:0], nil
 		s.loop.over = append(s.loop.over, s)
 	}
 }
@@ -72,6 +76,25 @@ type pools struct {
 	waiters waiters[tob.Outcome]
 	mu      sync.Mutex
 	free    []*submission
+	bulks   sync.Pool // Of *[]byte. They may be large, so the collector frees those that are idle.
+}
+
+// detach replaces payloads by copies, and returns their memory.
+func (p *pools) detach(payloads [][]byte) *[]byte {
+	bulk, is := p.bulks.Get().(*[]byte)
+	if !is {
+		bulk = new([]byte)
+	}
+	size := 0
+	for _, payload := range payloads {
+		size += len(payload)
+	}
+	*bulk = slices.Grow((*bulk)[:0], size)
+	for i, free := 0, (*bulk)[:size]; i < len(payloads); i++ {
+		n := copy(free, payloads[i])
+		payloads[i], free = free[:n:n], free[n:]
+	}
+	return bulk
 }
 
 // keptSubmissions is the most submissions that are kept. Only keptLong of them keep memory for many payloads.
@@ -139,7 +162,7 @@ func (n *Node) broadcast(ctx context.Context, m tob.Broadcast, p proof) (tob.Pos
 	if len(m.Payload) > n.PayloadLimit() {
 		return tob.Position{}, n.errorOf(tob.Outcome{Status: tob.TooLarge}, len(m.Payload))
 	}
-	p.signature, p.borrowed = slices.Clone(p.signature), true
+	p.blocking = true
 	for {
 		w := n.pools.waiters.take()
 		if err := n.submit(ctx, m, p, w.tell); err != nil {
@@ -183,11 +206,11 @@ func (n *Node) PayloadLimit() int { return n.options.Limits.Payload }
 
 // Submit begins to broadcast a message, and does not wait for its delivery. It waits only while too many
 // messages are pending. A message without a client gets one of the process. Messages that one goroutine
-// submits keep their order.
+// submits keep their order. Submit copies the payload, so the caller may use it again after the return.
 //
 // done is called once, with the outcome: Delivered, Forgotten, Expired, TooLarge or Unsigned. It runs on
-// the event loop, so it must not block, nor call methods of the Node. The payload must not change before. If
-// the process stops first, done is not called.
+// the event loop, so it must not block, nor call methods of the Node. If the process stops first, done is not
+// called.
 //
 // The outcome is Full if an earlier message of m.Client is missing for 5 s, or while others need the room.
 // Submit the missing message then, and this one again.
@@ -210,18 +233,20 @@ func (n *Node) submit(ctx context.Context, m tob.Broadcast, p proof, done func(t
 		return err
 	}
 	own, size := m.Client == (tob.Client{}) && !p.signed, len(m.Payload)+frameBytes
-	long := size > sharedBytes
-	if p.borrowed && long { // A long copy must not hold the lock of the inbox.
-		m.Payload = slices.Clone(m.Payload)
+	p.signature = slices.Clone(p.signature)
+	var bulk *[]byte
+	if one := [][]byte{m.Payload}; size > sharedBytes { // A long copy must not hold the lock of the inbox.
+		bulk = n.pools.detach(one)
+		m.Payload = one[0]
 	}
 	add := func(last submitted) (fresh submitted) {
 		s, _ := last.(*submission)
 		if !own || s == nil || s.open < size {
 			s = n.pools.take()
-			fresh, s.open = s, sharedBytes
+			fresh, s.open, s.bulk = s, sharedBytes, bulk
 		}
 		s.room, s.left, s.each = s.room+needs, s.left+1, append(s.each, done)
-		if at := len(s.copies); p.borrowed && !long {
+		if at := len(s.copies); bulk == nil {
 			s.copies = append(s.copies, m.Payload...)
 			m.Payload = slices.Clip(s.copies[at:])
 		}
@@ -232,7 +257,7 @@ func (n *Node) submit(ctx context.Context, m tob.Broadcast, p proof, done func(t
 		}
 		return fresh
 	}
-	if n.closing.Load() || !n.inbox.join(p.borrowed, add) {
+	if n.closing.Load() || !n.inbox.join(p.blocking, add) {
 		n.room.give(needs)
 		return n.notTaken()
 	}

@@ -20,7 +20,7 @@ func (n *Node) SubmitAllAs(
 		s := n.pools.take()
 		s.message = tob.Broadcast{Client: c, Sequence: sequence + uint64(taken)}
 		s.payloads = append(s.payloads, payloads[taken:taken+count]...)
-		s.room, s.left, s.many, s.first = needs, count, done, taken
+		s.room, s.left, s.many, s.first, s.bulk = needs, count, done, taken, n.pools.detach(s.payloads)
 		if n.closing.Load() || !n.inbox.submit(s) {
 			n.room.give(needs)
 			return taken, n.notTaken()

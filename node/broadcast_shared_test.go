@@ -120,3 +120,27 @@ func TestOtherCallsEndASharedFrame(t *testing.T) {
 	require.Equal(t, []string{"a", "b", "c", "d", "e", "f"}, own)
 	require.ElementsMatch(t, []uint64{2, 1, 1, 1, 2}, framesOf(t, n))
 }
+
+func TestEachSubmitCopiesItsPayload(t *testing.T) {
+	c := newCluster(t, 1, "paxos", nil)
+	c.open()
+	n, one, many := c.nodes[1], func(tob.Outcome) {}, func(int, int, tob.Outcome) {}
+	var want []string
+	for _, text := range []string{large("a", 2*sharedBytes), "b", large("c", sharedBytes)} {
+		client, err := n.NewClient(c.ctx)
+		require.NoError(t, err)
+		together(t, n, func() {
+			b := []byte(text)
+			defer clear(b)
+			named := tob.Broadcast{Client: client, Sequence: 1, Payload: b}
+			require.NoError(t, n.Submit(c.ctx, tob.Broadcast{Payload: b}, one))
+			require.NoError(t, n.SubmitSigned(c.ctx, named, nil, one))
+			_, err := n.SubmitAll(c.ctx, [][]byte{b[1:], b}, many)
+			require.NoError(t, err)
+			_, err = n.SubmitAllAs(c.ctx, client, 2, [][]byte{b}, many)
+			require.NoError(t, err)
+		})
+		want = append(want, text, text, text[1:], text, text)
+		require.ElementsMatch(t, want, payloads(c.delivered(1, len(want))))
+	}
+}

@@ -121,7 +121,7 @@ func (n *Node) BroadcastSigned(
 	return n.broadcast(ctx, m, proof{signed: n.signer != nil, signature: s})
 }
 
-// SubmitSigned is Submit for the messages of BroadcastSigned. The signature must not change before done.
+// SubmitSigned is Submit for the messages of BroadcastSigned. It copies the signature too.
 func (n *Node) SubmitSigned(
 	ctx context.Context, m tob.Broadcast, s process.Signature, done func(tob.Outcome),
 ) error {

@@ -1,7 +1,6 @@
 package api
 
 import (
-	"bytes"
 	"context"
 	"io"
 	"slices"
@@ -51,13 +50,13 @@ func (s *stream) readSome(ctx context.Context, d *msgpack.Decoder, in *inlet, ro
 	if count == 0 {
 		return s.readOne(ctx, d, in)
 	}
-	own := bytes.Clone(arrived[:length]) // The process holds the payloads until their answers.
+	rest := arrived[:length] // SubmitAllAs copies the payloads.
 	in.at += length
 	in.list = slices.Grow(in.list[:0], count)
 	payloads := in.list
-	for len(own) > 0 {
-		_, payload, n := envelope.ParseMessage(own)
-		payloads, own = append(payloads, payload), own[n:]
+	for len(rest) > 0 {
+		_, payload, n := envelope.ParseMessage(rest)
+		payloads, rest = append(payloads, payload), rest[n:]
 	}
 	defer clear(payloads)
 	_, err = s.node.SubmitAllAs(ctx, s.client, first, payloads, s.expect(first, count))
