@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"paxon/internal/envelope"
@@ -45,6 +46,8 @@ type Client struct {
 	most  int64  // The most bytes of an answer that are read.
 	pin   *Pin   // Nil if any cluster will do.
 	pulse *pulse // Nil unless a Group watches the deliveries.
+
+	withheld *atomic.Bool // The last Stream has waited in vain for its header.
 }
 
 // New makes a Client for the process whose API has that URL, such as "http://127.0.0.1:7201". It does not
@@ -70,6 +73,7 @@ func parse(baseURL string) (*url.URL, error) {
 func newClient(baseURL string, o Options) *Client {
 	return &Client{
 		base: strings.TrimRight(baseURL, "/"), token: o.Token, most: math.MaxInt64,
+		withheld: new(atomic.Bool),
 		http: &http.Client{Transport: &http.Transport{
 			Proxy:               http.ProxyFromEnvironment,
 			TLSClientConfig:     o.TLS,

@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"io"
 	"net"
+	"net/http"
 	"net/http/httptrace"
 	"sync/atomic"
 )
@@ -32,9 +33,23 @@ func (c *connection) Close() error {
 	return c.Conn.Close()
 }
 
-// withBody returns the context for a request whose body ends with its connection.
-func withBody(ctx context.Context, body *io.PipeWriter) context.Context {
-	return httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(got httptrace.GotConnInfo) {
+// gate holds the bytes of a Stream until one request is chosen to carry them.
+type gate struct {
+	open chan struct{} // Closed once the pipe is that of the chosen request.
+	in   *io.PipeWriter
+	out  *io.PipeReader
+}
+
+func (g *gate) Write(p []byte) (int, error) {
+	<-g.open
+	return g.in.Write(p)
+}
+
+// attach returns a copy of a request, with a new pipe as its body. That ends with ctx or its connection.
+func (g *gate) attach(ctx context.Context, request *http.Request) *http.Request {
+	out, body := io.Pipe()
+	context.AfterFunc(ctx, func() { _ = body.CloseWithError(context.Cause(ctx)) }) // It always succeeds.
+	traced := httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(got httptrace.GotConnInfo) {
 		if secured, ok := got.Conn.(*tls.Conn); ok {
 			got.Conn = secured.NetConn()
 		}
@@ -44,4 +59,7 @@ func withBody(ctx context.Context, body *io.PipeWriter) context.Context {
 			}
 		}
 	}})
+	request = request.Clone(traced)
+	g.in, g.out, request.Body = body, out, out
+	return request
 }

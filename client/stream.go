@@ -8,10 +8,13 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptrace"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"paxon/internal/envelope"
+	"paxon/internal/wait"
 	"paxon/process"
 	"paxon/register"
 	"paxon/tob"
@@ -28,7 +31,7 @@ type Answer struct {
 // must send, and another one receive.
 type Stream struct {
 	client *Client
-	pipe   *io.PipeWriter
+	pipe   gate
 	buffer *bufio.Writer
 
 	// The answers are whole once there is one for each message. A proxy can hide that they were cut.
@@ -37,6 +40,8 @@ type Stream struct {
 
 	ctx     context.Context
 	cancel  context.CancelFunc
+	waiting context.Context // It ends when messages no longer wait for the header of the response.
+	hurry   context.CancelFunc
 	begun   chan struct{} // Closed once answers and body, or failed, are set.
 	failed  error
 	answers *reader
@@ -44,35 +49,78 @@ type Stream struct {
 }
 
 // Stream opens a stream for the messages of a client. It lasts until Close, until ctx ends, or until the
-// process stops.
+// process stops. A proxy that collects the body, such as nginx, can delay its start by a second.
 func (c *Client) Stream(ctx context.Context, name tob.Client) (*Stream, error) {
-	ctx, cancel := context.WithCancel(ctx)
-	pr, pw := io.Pipe()
-	request, err := http.NewRequestWithContext(withBody(ctx, pw), http.MethodPost, c.base+"/v1/stream", pr)
+	return c.stream(ctx, name, true)
+}
+
+// ShortStream is Stream without that delay. The caller must send fewer than 65,536 messages, and must not
+// need an answer before CloseSend.
+func (c *Client) ShortStream(ctx context.Context, name tob.Client) (*Stream, error) {
+	return c.stream(ctx, name, false)
+}
+
+func (c *Client) stream(ctx context.Context, name tob.Client, waits bool) (*Stream, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, c.base+"/v1/stream", nil)
 	if err != nil {
-		cancel()
 		return nil, &AddressError{c.base, err.Error()}
 	}
-	context.AfterFunc(ctx, func() { _ = pw.CloseWithError(context.Cause(ctx)) }) // It always succeeds.
 	// A proxy on net/http drops parts of the body if it may reuse the connection.
 	request.Close = true
 	request.Header.Set(headerClient, name.String())
 	request.Header.Set("Content-Type", typeMsgpack)
-	s := &Stream{
-		client: c, pipe: pw, buffer: bufio.NewWriterSize(pw, bufferBytes),
-		ctx: ctx, cancel: cancel, begun: make(chan struct{}),
-	}
-	go s.begin(request, pr)
+	s := &Stream{client: c, pipe: gate{open: make(chan struct{})}, begun: make(chan struct{})}
+	s.buffer = bufio.NewWriterSize(&s.pipe, bufferBytes)
+	s.ctx, s.cancel = context.WithCancel(ctx)
+	s.waiting, s.hurry = context.WithCancel(s.ctx)
+	go func() {
+		if !waits || !s.awaitHeader(request) {
+			request = s.pipe.attach(s.ctx, request)
+			close(s.pipe.open)
+			s.begin(c.do(request))
+		}
+	}()
 	return s, nil
 }
 
-// begin waits for the header of the response. The process may send it only after it has read a message.
-func (s *Stream) begin(request *http.Request, pipe *io.PipeReader) {
-	defer close(s.begun)
+// awaitHeader tries a request that sends no byte before the header of its response. No proxy drops a byte
+// after that. The result is false if the request is given up. It has then carried no message.
+func (s *Stream) awaitHeader(request *http.Request) bool {
+	defer s.hurry()
+	ctx, cancel := context.WithCancel(s.ctx)
+	keep := context.AfterFunc(s.waiting, cancel)
+	trace := &httptrace.ClientTrace{WroteHeaders: func() { go s.limitWait() }}
+	request = s.pipe.attach(httptrace.WithClientTrace(ctx, trace), request)
+	request.Header.Set("Paxon-Waits", "header")
 	response, err := s.client.do(request)
-	if err != nil {
-		s.failed = err
-		_ = pipe.CloseWithError(err) // It always succeeds.
+	if !keep() {
+		return false // The end of ctx frees the response.
+	}
+	s.client.withheld.Store(false)
+	s.begin(response, err)
+	close(s.pipe.open)
+	return true
+}
+
+// limitWait ends the wait for a header that is withheld. A later request must have overtaken the header,
+// because the process may only be slow.
+func (s *Stream) limitWait() {
+	pause := 500 * time.Millisecond
+	if s.client.withheld.Load() {
+		pause = 10 * time.Millisecond
+	}
+	if wait.For(s.waiting, pause) == nil {
+		_ = s.client.Healthy(s.waiting) // Any outcome will do.
+		s.client.withheld.Store(wait.For(s.waiting, pause) == nil)
+		s.hurry()
+	}
+}
+
+// begin takes the outcome of the request that carries the messages.
+func (s *Stream) begin(response *http.Response, err error) {
+	defer close(s.begun)
+	if s.failed = err; err != nil {
+		_ = s.pipe.out.CloseWithError(err) // It always succeeds.
 		return
 	}
 	s.body, s.answers = response.Body, newReader(response.Body, s.client.base)
@@ -125,8 +173,9 @@ func (s *Stream) Flush() error { return s.sent(s.buffer.Flush()) }
 // io.EOF. The error is that of Send.
 func (s *Stream) CloseSend() error {
 	s.total.Store(new(s.messages))
-	err := s.Flush()
-	return errors.Join(err, s.pipe.Close())
+	s.hurry() // If the stream still waits, all of it is in the buffer. So it is short.
+	<-s.pipe.open
+	return errors.Join(s.Flush(), s.pipe.in.Close())
 }
 
 // sent returns the error of a Send with its type. An error that begin has found takes precedence.

@@ -79,6 +79,8 @@ func refuse(w http.ResponseWriter, r *http.Request, err error) {
 	p := *problemOf(err)
 	if r.URL.Path == broadcastPath {
 		p.outcome = notDelivered
+	} else if r.Header[waitsHeader] != nil {
+		abandon(w) // Package net/http would wait for the body.
 	}
 	answerError(w, &p)
 }

@@ -64,6 +64,7 @@ func TestAProxyInGoGetsNoEarlyAnswer(t *testing.T) {
 	for _, fields := range []string{
 		"Host: go\r\n" + forwardedFor + gzipped, "Host: caddy\r\nX-Forwarded-Host: a\r\n",
 		"host: traefik-then-haproxy\r\nx-forwarded-host: a\r\n" + gzipped,
+		"Host: nginx\r\nX-Forwarded-Host: a\r\nConnection: close\r\nPaxon-Waits: header\r\n",
 	} {
 		withPipes(t, func(t *testing.T, p *pipes) {
 			t.Helper()
@@ -120,19 +121,22 @@ func TestPayloadsPassTheProxyOfGoUnchanged(t *testing.T) {
 		require.NoError(t, err)
 		name, err := c.NewClient(t.Context())
 		require.NoError(t, err)
-		s, err := c.Stream(t.Context(), name)
+		s, err := c.ShortStream(t.Context(), name)
 		require.NoError(t, err)
 		t.Cleanup(s.Close)
-		for i := range uint64(200) {
-			require.NoError(t, s.Send(i+1, bytes.Repeat([]byte{byte(i + 1)}, 10_000)))
+		for i := range uint64(2000) {
+			require.NoError(t, s.Send(i+1, bytes.Repeat([]byte{byte(i + 1)}, 1000)))
 		}
 		for err = s.CloseSend(); err == nil; {
 			_, err = s.Receive()
 		}
 		require.Equal(t, io.EOF, err)
+		delivered := 0
 		for d, err := range c.Deliveries(t.Context(), tob.Position{}, false) {
 			require.NoError(t, err)
-			require.Equal(t, 10_000, bytes.Count(d.Payload, []byte{byte(d.Sequence)}))
+			require.Equal(t, 1000, bytes.Count(d.Payload, []byte{byte(d.Sequence)}))
+			delivered++
 		}
+		require.Equal(t, 2000, delivered)
 	}
 }

@@ -47,7 +47,7 @@ func TestNoCutAnswerPassesForAWholeOne(t *testing.T) {
 	name, err := n.NewClient(t.Context())
 	require.NoError(t, err)
 	send := func(c *client.Client) error {
-		s, err := c.Stream(t.Context(), name)
+		s, err := c.ShortStream(t.Context(), name)
 		require.NoError(t, err)
 		defer s.Close()
 		require.NoError(t, s.Send(1, nil))

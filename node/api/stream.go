@@ -73,7 +73,7 @@ func (h *handler) stream(w http.ResponseWriter, r *http.Request) {
 		}
 	}
 	if err != nil {
-		answerError(w, err)
+		refuse(w, r, err)
 		return
 	}
 	s := &stream{

@@ -63,7 +63,7 @@ func (s *sender) stream(ctx context.Context, lines [][]byte) []client.Answer {
 	defer cancel()
 	silence := time.AfterFunc(s.timeout, cancel)
 	defer silence.Stop()
-	stream, err := c.Stream(limited, s.name)
+	stream, err := c.ShortStream(limited, s.name)
 	if err != nil {
 		return nil // Nothing is sent, and send meets the same error.
 	}
