@@ -67,14 +67,24 @@ type readers struct {
 
 // pass is a survey.Pass on Go's clocks.
 type pass struct {
-	next  register.Instance
-	until time.Time
-	used  atomic.Int64
+	next         register.Instance
+	fresh, until time.Time    // The ends of passTime and of the lease.
+	late         atomic.Int64 // The reads since fresh.
 }
 
-// passReads is for how many reads a pass is good. The readers then take a round, which brings a new one.
-// Readers that never block would keep the processors from the links and the loop.
-const passReads = 4096
+// A pass is good for passTime, and for lateReads more, which spare a rare reader the event loop. The readers
+// then take a round, which brings a new pass. Readers that never block would keep the processors from the
+// links and the loop.
+const (
+	passTime  = time.Millisecond
+	lateReads = 2
+)
+
+// admits counts a read. It asks the wall clock too, because a suspended host's monotonic one may stand still.
+func (p *pass) admits(now time.Time) bool {
+	return (now.Before(p.fresh) || p.late.Add(1) <= lateReads) &&
+		now.Before(p.until) && now.Round(0).Before(p.until)
+}
 
 // follow takes the reads of a process, and their passes.
 func (r *readers) follow(on seasons.Host) {
@@ -83,7 +93,7 @@ func (r *readers) follow(on seasons.Host) {
 	r.survey.Publish(func(p survey.Pass) {
 		before := time.Now() // A pause between the two clocks must shorten the pass.
 		if lasts := p.Lasts(clock.Now()); lasts > 0 {
-			r.pass.Store(&pass{next: p.Next, until: before.Add(lasts)})
+			r.pass.Store(&pass{next: p.Next, fresh: before.Add(passTime), until: before.Add(lasts)})
 		} else {
 			r.pass.Store(nil)
 		}
@@ -115,11 +125,10 @@ func (h *host) latest(ctx context.Context) (register.Instance, error) {
 // immediate reads under the lease, without the event loop.
 func (h *host) immediate() (next register.Instance, ok bool) {
 	p := h.readers.pass.Load()
-	if p == nil || p.used.Add(1) > passReads {
+	if p == nil {
 		return 0, false
 	}
-	now := time.Now() // The monotonic clock may stand still while the machine is suspended.
-	return p.next, now.Before(p.until) && now.Round(0).Before(p.until)
+	return p.next, p.admits(time.Now())
 }
 
 func (h *host) join() *round {
