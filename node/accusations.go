@@ -29,8 +29,8 @@ func (r *running) heed(c Config, e *link.RefusedError, hasData bool) (removed bo
 		return false
 	}
 	bar := func(what string) {
-		err := fmt.Errorf("node: %v %s a second cluster %q beside that of %v: save both by "+
-			"\"paxon backup\", and choose one: %w", r.id, what, c.Cluster, e.Peer, e)
+		err := fmt.Errorf("node: %v %s a second cluster %q beside that of %v: %w",
+			r.id, what, c.Cluster, e.Peer, e)
 		r.bar(c, &LostDirectoryError{Directory: r.storage.Directory(), Err: err}, nil)
 	}
 	seen, _ := r.storage.Seen(e.Peer)

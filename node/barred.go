@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 
 	"paxon/internal/text"
 	"paxon/node/durable"
@@ -16,9 +17,17 @@ const (
 	barredFormat = 1
 )
 
-// liftBar is the way back for a second cluster. It also follows the reason of an earlier build.
-const liftBar = "if this cluster is the right one, keep its directories: stop the processes of the other " +
-	"one, delete only " + barredName + ", and start again"
+// wayBack gives the steps for a founder that a peer has refused. Only the words of the reason tell whether it
+// has decided anything, also in the file of an earlier build.
+func wayBack(reason string) string {
+	const lift = "delete only " + barredName + ", and start again"
+	if strings.Contains(reason, "could begin a second cluster") {
+		return "bring back the right directory, " + lift + "; if that directory is lost, replace the process"
+	}
+	return `save both clusters by "paxon backup", and choose one; to keep that of the peer, move this ` +
+		"directory away, and bring back the right one or replace the process; to give up that of the " +
+		"peer, stop its processes, " + lift
+}
 
 // barredFile is the content of that file. Any file of the name bars a start, also one that cannot be read.
 type barredFile struct {
@@ -41,7 +50,7 @@ func (r *running) bar(c Config, why error, diverged *DivergedError) {
 		why = fmt.Errorf("%w; do not start it again, since %s cannot be written: %w", why, path, err)
 	}
 	if diverged == nil {
-		why = fmt.Errorf("%w; %s", why, liftBar)
+		why = fmt.Errorf("%w; %s", why, wayBack(why.Error()))
 	}
 	r.fail(why)
 }
@@ -62,8 +71,9 @@ func (c Config) checkBarred() error {
 		err = fmt.Errorf("%w: see %s", err, stopsManual)
 	case b.Diverged != nil:
 		err = b.Diverged
-	default:
-		err = fmt.Errorf("%s; %s", text.OneLine(b.Reason), liftBar)
+	default: // An earlier build has put a step into the reason.
+		reason := strings.Replace(b.Reason, `save both by "paxon backup", and choose one: `, "", 1)
+		err = fmt.Errorf("%s; %s", text.OneLine(reason), wayBack(reason))
 	}
 	return fmt.Errorf("node: %s bars every start, because an earlier one has stopped: %w", path, err)
 }
