@@ -7,10 +7,13 @@ import (
 )
 
 // Lacks names the optional capabilities that the parts of this process do not have, each with its price.
-// Hosts tell their user. It is empty for the built-in parts.
+// It also names each season whose part was not built. Hosts tell their user. It is empty for built-in parts.
 func (p *Process) Lacks() []string { return *p.lacks }
 
 func (v Variant) lacks(p *Process) (all []string) {
+	for _, w := range *p.unbuilt {
+		all = append(all, w.String())
+	}
 	if _, shows := omega.Outermost[omega.Sourced](p.layers); !shows && v.Liars == nil {
 		all = append(all, "Ω is no omega.Sourced, so no other part learns of a suspicion")
 	}

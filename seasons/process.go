@@ -97,6 +97,7 @@ type Process struct {
 	ordered   bool // The host has Host.Ordered, so its links may have a bandwidth.
 	refused   uint64
 	lacks     *[]string // A pointer keeps Process comparable.
+	unbuilt   *[]warning
 }
 
 // Needs returns the host without the storage and the disks that the variant does not use, and with Rand and
@@ -151,6 +152,8 @@ func (v Variant) Build(h Host, o Options) *Process {
 	h = v.Needs(h)
 	o.Retransmit.Window += v.Waiting(o.Limits)
 	p := &Process{heard: new(incarnations), ordered: h.Ordered != nil, layers: Meet[omega.Layers](h)}
+	p.unbuilt = Meet[[]warning](h)
+	*p.unbuilt = append(*p.unbuilt, v.warnings...)
 	p.heard.note(h.Net.Self(), h.Incarnation)
 	h.Heard = p.heard.of
 	if v.Tap != nil {

@@ -63,6 +63,19 @@ func KeepProposerFirst(apply func(Variant) Variant) func(Variant) Variant {
 	}
 }
 
+// keepMarks keeps the marks of KeepSurveys and KeepProposerFirst while swap sets equivalent constructors.
+func keepMarks(v *Variant, swap func()) {
+	surveyable, first := v.Surveyable(), v.proposerFirst == v.parts()
+	swap()
+	v.surveyable, v.proposerFirst = "", ""
+	if surveyable {
+		v.surveyable = v.deciders()
+	}
+	if first {
+		v.proposerFirst = v.parts()
+	}
+}
+
 // parts is deciders for all parts.
 func (v Variant) parts() string {
 	return fmt.Sprintf("%s %p %p %p %p %d",

@@ -127,8 +127,7 @@ func (s Season) checkParameters() error {
 // their names in alphabetical order. The error is a *ContradictionError, a *ParametersError, a *MessageError,
 // or another one if a season is named twice.
 //
-// If two seasons set one constructor, Compose finds out whether the later one drops the other's part: see
-// Variant.Dropped. For that it calls Apply several times, and the later constructor on an inert host.
+// Compose calls each Apply and Finish once, and no constructor. Variant.Dropped tells if a part never runs.
 func Compose(seasons ...Season) (Variant, error) {
 	sorted := slices.Clone(seasons)
 	slices.SortStableFunc(sorted, func(a, b Season) int { return strings.Compare(a.Name, b.Name) })
@@ -144,7 +143,7 @@ func Compose(seasons ...Season) (Variant, error) {
 	var owners []string // The season of each part in v.Own.
 	var by authors
 	for _, s := range sorted {
-		v = by.take(step{s, s.applyTo, v})
+		v = by.take(s.Name, s.applyTo, v)
 		for len(owners) < len(v.Own) {
 			owners = append(owners, s.Name)
 		}
@@ -153,7 +152,7 @@ func Compose(seasons ...Season) (Variant, error) {
 	v.Own = byOwner(v.Own, owners)
 	for _, s := range sorted {
 		if s.Finish != nil {
-			v = by.take(step{s, s.Finish, v})
+			v = by.take(s.Name, s.Finish, v)
 		}
 	}
 	if err := v.checkOwn(); err != nil {

@@ -100,8 +100,11 @@ type Variant struct {
 	checks        []func(v Variant, processes int) error // Those of the seasons.
 	surveyable    string                                 // The deciders that are known to allow surveys.
 	proposerFirst string                                 // Likewise, the parts.
+	composed      string                                 // The parts as Compose has left them.
 	anyQuorums    bool
 	dropped       error
+	replacing     [slotCount]bool // What the season that is being applied has declared.
+	warnings      []warning       // One for each constructor that a later season should call.
 }
 
 // Storage is what the host of a process must keep in a crash.

@@ -2,11 +2,7 @@ package sim
 
 import (
 	"paxon/process"
-	"paxon/register"
 	"paxon/register/proven"
-	"paxon/retransmit"
-	"paxon/seasons"
-	"paxon/seasons/byzantine"
 	"paxon/tob"
 )
 
@@ -60,27 +56,10 @@ func (t lyingAllowed) demand(d *demands) {
 		return
 	}
 	for mark := range lieMarks {
-		if (mark < LiarDeposed || d.liars > 0) && (mark != VotedAgain || leaderless(*t.variant)) {
+		if mark < LiarDeposed || d.liars > 0 {
 			d.lies.need(mark)
 		}
 	}
-}
-
-// leaderless builds a process of a Byzantine variant, and reports whether its registers vote a second time.
-func leaderless(v seasons.Variant) (is bool) {
-	regular := v.Registers
-	v.Registers = func(
-		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
-	) register.Array {
-		array := regular(h, net, c)
-		r := byzantine.Of(h).Registers
-		is = r != nil && r.Steps == proven.Leaderless
-		return array
-	}
-	h := NewWorld(v.Usual(3), nil).Host(1)
-	h.incarnation = 1
-	v.Build(h.Offer(), seasons.DefaultOptions())
-	return is
 }
 
 // mark marks an observation of a correct process, before the properties see it.

@@ -19,6 +19,7 @@ func Season() seasons.Season {
 	return seasons.Season{
 		Name: "phi", Layer: -1, Assumes: "that heartbeats come at a steady rate from some time on",
 		Apply: func(v seasons.Variant) seasons.Variant {
+			v = v.Replacing(v.Omega)
 			v.Omega = New
 			return v
 		},

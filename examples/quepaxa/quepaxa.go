@@ -35,6 +35,7 @@ func apply(regular seasons.Variant) seasons.Variant {
 		Name: "quepaxa", Messages: []message{record{}, recorded{}}, Records: []process.Record{summary{}},
 		WaitingEach: 2, New: retrieve,
 	})
+	v = v.Replacing(v.Consensus)
 	v.Consensus = func(h seasons.Host, _ register.Array, c register.Config) consensus.Array {
 		q := seasons.Meet[part](h)
 		q.ahead, q.window = c.Ahead, register.Instance(c.Window)

@@ -14,6 +14,7 @@ func Season() seasons.Season {
 	return seasons.Season{
 		Name: "stubborn", Layer: -1, Editable: true, Assumes: "nothing more than plain Paxos",
 		Apply: func(v seasons.Variant) seasons.Variant {
+			v = v.Replacing(v.Retransmit)
 			v.Retransmit = func(h seasons.Host, c retransmit.Config) retransmit.Module {
 				return New(h.Net, h.Clock, h.Incarnation, c.Interval)
 			}

@@ -72,6 +72,10 @@ func (c Changes) apply(v seasons.Variant) seasons.Variant {
 	})
 	v.Properties = append(slices.Clip(v.Properties), proven.Agreement)
 	v.Relaxes = append(slices.Clip(v.Relaxes), seasons.ManyCopies) // No single peer is believed.
+	if !c.Leaderless {
+		v.Rare = append(slices.Clip(v.Rare), "retry without the leader")
+	}
+	v = v.Replacing(v.Registers, v.Omega)
 	v.Registers, v.Omega, v.Broadcast = c.registers, c.views, wary(v.Broadcast)
 	v.Asymmetric, v.Entangled = true, true
 	return v

@@ -17,6 +17,7 @@ func Season() seasons.Season {
 		Assumes:  "a correct majority; the other processes may crash and recover for ever",
 		Apply: seasons.KeepProposerFirst(func(v seasons.Variant) seasons.Variant {
 			v.MajorityLeads = true
+			v = v.Replacing(v.Leader)
 			v.Leader = func(h seasons.Host, o omega.Part) leader.Leader {
 				list := h.TrustList(o)
 				if list != nil && h.Net != nil {

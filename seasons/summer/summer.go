@@ -24,6 +24,7 @@ func Season() seasons.Season {
 		Excludes: []string{"winter"},
 		Apply: seasons.KeepSurveys(func(v seasons.Variant) seasons.Variant {
 			v.Disks = true
+			v = v.Replacing(v.Registers)
 			v.Registers = func(
 				h seasons.Host, _ retransmit.Net[register.Message], c register.Config,
 			) register.Array {

@@ -23,6 +23,7 @@ func Season() seasons.Season {
 		Contradicts: map[string]string{}, // A caller may add to it.
 		Apply: func(v seasons.Variant) seasons.Variant {
 			v.Rows, v.Entangled = true, true
+			v = v.Replacing(v.Consensus)
 			v.Consensus = func(h seasons.Host, _ register.Array, _ register.Config) consensus.Array {
 				return seasons.Meet[instances](h)
 			}
