@@ -65,27 +65,6 @@ type readers struct {
 	pass     atomic.Pointer[pass] // Nil without a lease.
 }
 
-// pass is a survey.Pass on Go's clocks.
-type pass struct {
-	next         register.Instance
-	fresh, until time.Time    // The ends of passTime and of the lease.
-	late         atomic.Int64 // The reads since fresh.
-}
-
-// A pass is good for passTime, and for lateReads more, which spare a rare reader the event loop. The readers
-// then take a round, which brings a new pass. Readers that never block would keep the processors from the
-// links and the loop.
-const (
-	passTime  = time.Millisecond
-	lateReads = 2
-)
-
-// admits counts a read. It asks the wall clock too, because a suspended host's monotonic one may stand still.
-func (p *pass) admits(now time.Time) bool {
-	return (now.Before(p.fresh) || p.late.Add(1) <= lateReads) &&
-		now.Before(p.until) && now.Round(0).Before(p.until)
-}
-
 // follow takes the reads of a process, and their passes.
 func (r *readers) follow(on seasons.Host) {
 	r.survey = survey.Of(on)
@@ -93,7 +72,7 @@ func (r *readers) follow(on seasons.Host) {
 	r.survey.Publish(func(p survey.Pass) {
 		before := time.Now() // A pause between the two clocks must shorten the pass.
 		if lasts := p.Lasts(clock.Now()); lasts > 0 {
-			r.pass.Store(&pass{next: p.Next, fresh: before.Add(passTime), until: before.Add(lasts)})
+			r.pass.Store(&pass{next: p.Next, until: before.Add(lasts)})
 		} else {
 			r.pass.Store(nil)
 		}
@@ -128,7 +107,11 @@ func (h *host) immediate() (next register.Instance, ok bool) {
 	if p == nil {
 		return 0, false
 	}
-	return p.next, p.admits(time.Now())
+	if holds, spent := p.use(time.Now()); !spent {
+		return p.next, holds
+	}
+	p.polled.Do(awaitPoll)
+	return 0, false
 }
 
 func (h *host) join() *round {

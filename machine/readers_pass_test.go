@@ -9,14 +9,17 @@ import (
 
 // A reader that computes between its reads must block soon, however few reads that takes.
 func TestAPassEndsByTime(t *testing.T) {
-	for _, work := range []time.Duration{100, 100 * time.Microsecond, 5 * time.Millisecond} {
+	for work, want := range map[time.Duration]int{
+		100 * time.Nanosecond: passReads, 100 * time.Microsecond: 11, 5 * time.Millisecond: rareReads,
+	} {
 		now, reads := time.Now(), 0
-		p := pass{fresh: now.Add(passTime), until: now.Add(time.Second)}
-		for ; p.admits(now); now = now.Add(work) {
-			reads++
+		p := pass{until: now.Add(time.Second)}
+		for holds, spent := p.use(now); holds && !spent; holds, spent = p.use(now) {
+			now, reads = now.Add(work), reads+1
 		}
-		require.Equal(t, max(1, int(passTime/work))+lateReads, reads, work)
+		require.Equal(t, want, reads, work)
 	}
 	now := time.Now()
-	require.False(t, (&pass{fresh: now.Add(passTime), until: now}).admits(now), "the lease has ended")
+	holds, _ := (&pass{until: now}).use(now)
+	require.False(t, holds, "the lease has ended")
 }
