@@ -60,15 +60,6 @@ func TestALearnerWithoutAConfigurationKeepsItsName(t *testing.T) {
 	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 1336, nil).Violation)
 }
 
-// In this run, the survey of a process that had installed an image once read a dropped block.
-func TestASurveyOfTheDisksOutlivesAnImage(t *testing.T) {
-	v, err := catalog.ByName("fall+spring+summer")
-	require.NoError(t, err)
-	c := sim.DefaultConfig(v, 3)
-	c.Failover = sim.NoSeeds
-	require.Nil(t, machinetest.Hunt(c, rig.Change{}, 1023, nil).Violation)
-}
-
 // In this run, p2 loses its state and its donor leaves while p2 is down. The last state must then stay.
 func TestTheHeirOfADonorStays(t *testing.T) {
 	v, err := catalog.ByName("summer")

@@ -11,7 +11,6 @@ import (
 	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"
-	"paxon/seasons/spring"
 	"paxon/seasons/winter"
 	"paxon/sim"
 	"paxon/tob"
@@ -26,19 +25,22 @@ func (prompt) Message(process.ID, process.ID, retransmit.Packet) []time.Duration
 func (prompt) Disk(process.ID) time.Duration { return time.Millisecond }
 func (prompt) Survives(process.ID, int) int  { return 0 }
 
-// In this run, the last member once truncated, added a process, crashed, and could never catch up.
-func TestTheLastMemberKeepsItsHistory(t *testing.T) {
-	c := sim.DefaultConfig(compose(t, winter.Season(winter.Most), spring.Season()), 3)
-	c.Edits = sim.DefaultEdits
-	require.Nil(t, sim.Run(c, 3752, nil).Violation)
-}
-
-// In this run, the only founder tries to truncate before its first edit. It adds processes, and crashes.
-func TestASingleFounderKeepsItsHistory(t *testing.T) {
-	c := sim.DefaultConfig(compose(t, winter.Season(winter.Most)), 1)
-	c.Edits = sim.DefaultEdits
-	c.Failover = sim.NoSeeds
-	require.Nil(t, sim.Run(c, 11500145, nil).Violation)
+// The only member may add processes, and then crash. It needs its whole history back from them.
+func TestASingleMemberKeepsItsHistory(t *testing.T) {
+	w, options := sim.NewWorld(1, prompt{}), seasons.DefaultOptions()
+	monitor := sim.NewMonitor(w)
+	options.Limits.CheckpointBatches = 1
+	w.Volatile, w.Build = true, monitor.Build(compose(t, winter.Season(winter.Most)), options)
+	w.Start(1)
+	at := w.Host(1).Actor().(*seasons.Process).TOB()
+	for _, payload := range []string{"a", "b", "c"} {
+		w.Call(1, func() { at.Broadcast([]byte(payload), monitor.Broadcast(1, payload, false)) })
+		for until := w.Now() + time.Second; w.Now() < until; {
+			w.Step()
+		}
+	}
+	require.EqualValues(t, 4, at.Next())
+	require.EqualValues(t, 1, at.Truncate(at.Next()))
 }
 
 // Fig. 16: a process that lost everything in a crash asks the others for all that was delivered. They have

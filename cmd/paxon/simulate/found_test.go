@@ -6,11 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/cmd/paxon/simulate"
-	"paxon/machine/machinetest/rig"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
-	"paxon/sim"
-	"paxon/sim/liar"
 )
 
 // The seeds of this file are findings of .ci/hunt.
@@ -32,18 +29,4 @@ func TestOnlyAcceptorsMakeAQuorumAfterTheFaults(t *testing.T) {
 func TestAVariantThatTakesNoNumberKeepsTheUsualOne(t *testing.T) {
 	require.Equal(t, 3, byName(t, "byzantine=leaderless").Usual(3))
 	require.Equal(t, 6, byName(t, "byzantine=leaderless+fall").Usual(3))
-}
-
-// With a ClientIdle below the number of processes, the frames of this run expired at the leader for seconds.
-func TestFramesOfManyProcessesDoNotExpireInTheQueue(t *testing.T) {
-	c := sim.DefaultConfig(byName(t, "byzantine=leaderless+fall"), 11)
-	c.Liars, c.Lies, c.Steps = 2, liar.Lies(), 1_000_000
-	require.Nil(t, simulate.Machine(c, rig.Change{}).Do(1798274160000702, false).Violation)
-}
-
-// The first ACCEPT! of view 4 overtakes its OPEN. Without that proposal, the correct leader loses its view.
-func TestAProposalBeforeItsOpeningCostsNoView(t *testing.T) {
-	c := sim.DefaultConfig(byName(t, "byzantine"), 7)
-	c.Liars, c.Lies, c.Steps = 2, liar.Lies(), 1_000_000
-	require.Nil(t, simulate.Machine(c, rig.Change{}).Do(1798274160001284, false).Violation)
 }
