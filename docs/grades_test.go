@@ -32,6 +32,10 @@ func TestGrades(t *testing.T) {
 	tables := gradeTable("Seasons", "%#q", catalog.SeasonGrades()) +
 		gradeTable("Engines of the store", "%#q", catalog.EngineGrades()) +
 		gradeTable("Features", "%s", catalog.FeatureGrades())
-	_, found, _ := strings.Cut(string(page), "\n## ")
-	require.Equal(t, tables, "\n## "+found, "expected at the end of grades.md:\n%s", tables)
+	head, found, _ := strings.Cut(string(page), "\n## ")
+	if *rewrite {
+		require.NoError(t, os.WriteFile("grades.md", []byte(head+tables), 0o600))
+		return
+	}
+	require.Equal(t, tables, "\n## "+found, "run bash .ci/renew")
 }

@@ -160,5 +160,5 @@ func TestPropertiesAreExplained(t *testing.T) {
 		require.NoError(t, os.WriteFile("properties.md", []byte(head+table), 0o600))
 		return
 	}
-	require.Equal(t, table, "| property |"+has, "expected: go test ./docs -run Properties -rewrite")
+	require.Equal(t, table, "| property |"+has, "expected: bash .ci/renew")
 }

@@ -36,7 +36,7 @@ func TestTheTextQuotesTheSource(t *testing.T) {
 		require.NoError(t, os.WriteFile("text.md", []byte(current), 0o644))
 		return
 	}
-	require.Equal(t, current, text, "run go test ./docs -run TheText -rewrite, and read the text around it")
+	require.Equal(t, current, text, "run bash .ci/renew, and read the text around it")
 	require.GreaterOrEqual(t, strings.Count(text, "\nfunc "), 30)
 }
 

@@ -68,12 +68,12 @@ func TestGolden(t *testing.T) {
 				require.NoError(t, os.WriteFile(path, []byte(pages[0]), 0o644))
 			}
 			expected, err := os.ReadFile(path)
-			require.NoError(t, err, "go test ./draw -run Golden -rewrite writes it")
+			require.NoError(t, err, "bash .ci/renew writes it")
 			was, is := strings.Split(string(expected), "\n"), strings.Split(pages[0], "\n")
 			for i := range min(len(was), len(is)) {
-				require.Equal(t, was[i], is[i], "line %d: -rewrite accepts it", i+1)
+				require.Equal(t, was[i], is[i], "line %d: bash .ci/renew accepts it", i+1)
 			}
-			require.Len(t, is, len(was))
+			require.Len(t, is, len(was), "bash .ci/renew accepts it")
 		})
 	}
 }

@@ -50,8 +50,8 @@ func TestShiVizGolden(t *testing.T) {
 		require.NoError(t, os.WriteFile(path, log.Bytes(), 0o644))
 	}
 	expected, err := os.ReadFile(path)
-	require.NoError(t, err, "go test ./draw -rewrite writes it")
-	require.Equal(t, string(expected), log.String(), "go test ./draw -rewrite accepts it")
+	require.NoError(t, err, "bash .ci/renew writes it")
+	require.Equal(t, string(expected), log.String(), "bash .ci/renew accepts it")
 }
 
 // TestShiVizClocks compares the clocks with happened-before, found from the trace itself.

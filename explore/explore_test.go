@@ -104,7 +104,7 @@ func TestRoundsThatRestart(t *testing.T) {
 	}
 	drawn, err := os.ReadFile(trap1)
 	require.NoError(t, err)
-	require.Equal(t, string(drawn), string(pages[0]), "go test ./explore -rewrite draws it")
+	require.Equal(t, string(drawn), string(pages[0]), "bash .ci/renew draws it")
 }
 
 // Symmetric processes are taken for one another on the way to a violation, and the schedule holds.

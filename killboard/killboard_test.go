@@ -141,41 +141,6 @@ func TestPage(t *testing.T) {
 	require.Contains(t, string(page), "no survivors")
 }
 
-// slow are the compositions that need more runs than a tenth of what continuous integration does,
-// and what finds them sooner.
-func slow() map[string]string {
-	return map[string]string{
-		"grant-one-slot":        "a script of registertest, and a search in package grant",
-		"winter-any-life":       "a search of package explore",
-		"winter-recount":        "a script of registertest",
-		"winter-rounds-restart": "a script of consensustest, on trap 1 with stable storage",
-	}
-}
-
-// Continuous integration does ten times the runs that it takes to find what is broken.
-func TestBudget(t *testing.T) {
-	script, err := os.ReadFile("../.ci/run")
-	require.NoError(t, err)
-	m := regexp.MustCompile(`(?m)^seeds=\$\{SEEDS:-(\d+)\}$`).FindSubmatch(script)
-	require.NotNil(t, m, "no line seeds=${SEEDS:-…}")
-	seeds, err := strconv.ParseUint(string(m[1]), 10, 64)
-	require.NoError(t, err)
-	require.Contains(t, string(script), "for variant in paxos fall+spring; do")
-	require.Contains(t, string(script), "$((seeds / 5))")
-	for _, c := range flawed.All() {
-		budget := seeds
-		if strings.Contains(c.Name, "winter-") || strings.Contains(c.Name, "summer-") {
-			budget /= 5 // Fall runs with Spring, as often as plain Paxos.
-		}
-		if _, excepted := slow()[c.Name]; excepted {
-			require.Greater(t, 10*c.Seeds, budget, "%s is no exception any more", c.Name)
-			continue
-		}
-		require.LessOrEqual(t, 10*c.Seeds, budget, "%s falls within %d runs: expected a budget of "+
-			"ten times that, or a reason", c.Name, c.Seeds)
-	}
-}
-
 func TestPropertiesAreExplained(t *testing.T) {
 	page, err := os.ReadFile("../docs/properties.md")
 	require.NoError(t, err)

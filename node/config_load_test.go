@@ -30,7 +30,8 @@ func TestTheEnvironmentOverridesTheFile(t *testing.T) {
 	assert.Equal(t, Command{"/bin/sh", "-c", `echo "$PAXON_LEADER"`}, l.Config.OnLeader)
 	for _, line := range []string{
 		"process: 2  # from PAXON_PROCESS", "log: debug", "  window: 4  # from PAXON_LIMITS_WINDOW",
-		"  suspect: 300ms  # default", "apiTokens: [(hidden)]",
+		"  suspect: " + Config{}.Effective().Timeouts.Suspect.String() + "  # default",
+		"apiTokens: [(hidden)]",
 	} {
 		assert.Contains(t, l.Explain(), "\n"+line+"\n")
 	}

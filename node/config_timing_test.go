@@ -91,7 +91,7 @@ func TestMistakesInNewerKeys(t *testing.T) {
 		"onLeader: {a: b}":               "onLeader: \"{a: b}\": expected a line for /bin/sh, or a list",
 	} {
 		_, err := ReadConfig(writeConfig(t, goodConfig+text))
-		assert.ErrorContains(t, err, says, text)
+		assert.ErrorContains(t, err, says, "%s: if a new default is meant, renew it in this test", text)
 	}
 }
 

@@ -65,8 +65,8 @@ func TestCheck(t *testing.T) {
 			"Omega.Timeout is 50ms: expected more than Omega.Interval (50ms), better some times as long",
 		},
 		{
-			func(o *seasons.Options) { o.Omega.MaxTimeout = o.Omega.Timeout - 1 },
-			"Omega.MaxTimeout is 299.999999ms: expected at least Omega.Timeout (300ms)",
+			func(o *seasons.Options) { o.Omega.Timeout, o.Omega.MaxTimeout = time.Second, time.Second-1 },
+			"Omega.MaxTimeout is 999.999999ms: expected at least Omega.Timeout (1s)",
 		},
 		{
 			func(o *seasons.Options) { o.Retransmit.Interval = 0 },
@@ -95,7 +95,7 @@ func TestCheck(t *testing.T) {
 	} {
 		o := seasons.DefaultOptions()
 		c.change(&o)
-		require.EqualError(t, o.Check(), "option "+c.want)
+		require.EqualError(t, o.Check(), "option "+c.want, "if a new default is meant, renew it in this test")
 	}
 }
 

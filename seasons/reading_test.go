@@ -52,7 +52,8 @@ func TestOnlyKnownSeasonsKeepProposerFirst(t *testing.T) {
 	for _, form := range compositions.Forms() {
 		v, err := catalog.ByName(form)
 		require.NoError(t, err)
-		require.Equal(t, form == "fall" || form == "spring" || form == "lease=20ms", v.ProposerFirst(), form)
+		require.Equal(t, form == "fall" || form == "spring" || form == "lease=20ms", v.ProposerFirst(),
+			"%s: if that is meant, edit the list in this test", form)
 		inner := v.Broadcast
 		v.Broadcast = func(h seasons.Host, parts tob.Parts) *tob.TOB { return inner(h, parts) }
 		require.False(t, v.ProposerFirst(), "%s with a later wrapper", form)

@@ -3,6 +3,7 @@ package sim_test
 import (
 	"bytes"
 	"crypto/sha256"
+	"flag"
 	"fmt"
 	"os"
 	"testing"
@@ -14,15 +15,14 @@ import (
 	"paxon/sim"
 )
 
-// A file of a released format has the trace that it had in the build that wrote it. Only 4 has failover.
+var rewrite = flag.Bool("rewrite", false, "rewrite the expected hashes in testdata")
+
+// The files of released formats never change. Their traces may change with the protocol or the simulator, but
+// not with the reader of schedules. Only 4 has failover.
 func TestEarlierFormatsKeepTheirTraces(t *testing.T) {
-	for name, expected := range map[string]string{
-		"testdata/formats/1.json": "be107411a810511c",
-		"testdata/formats/2.json": "bcca03ed0b4b993a",
-		"testdata/formats/3.json": "292816fbd72c4055",
-		"testdata/formats/4.json": "426f458ad232f4cf",
-		"testdata/formats/5.json": "0bb7ac8f18109da5",
-	} {
+	var sums []byte
+	for format := 1; format <= 5; format++ {
+		name := fmt.Sprintf("testdata/formats/%d.json", format)
 		file, err := os.ReadFile(name)
 		require.NoError(t, err)
 		s, err := sim.ReadSchedule(bytes.NewReader(file))
@@ -31,6 +31,14 @@ func TestEarlierFormatsKeepTheirTraces(t *testing.T) {
 		v, err := catalog.ByName(s.Variant)
 		require.NoError(t, err)
 		sum := sha256.Sum256([]byte(traceOf(func(trace *sim.Trace) { s.Play(v, trace) })))
-		assert.Equal(t, expected, fmt.Sprintf("%x", sum[:8]), name)
+		sums = fmt.Appendf(sums, "%x %s\n", sum[:8], name)
 	}
+	const path = "testdata/traces-of-formats.txt"
+	if *rewrite {
+		require.NoError(t, os.WriteFile(path, sums, 0o600))
+	}
+	expected, err := os.ReadFile(path)
+	require.NoError(t, err)
+	assert.Equal(t, string(expected), string(sums),
+		"old schedules take another course: if that is meant, run bash .ci/renew and note it in upgrade.md")
 }

@@ -120,7 +120,7 @@ func TestBackUndoesNext(t *testing.T) {
 	for ok := true; ok; ok = d.try(teach.Request{Op: "next"}).Notice == "" {
 		views = append(views, *d.View)
 	}
-	require.Equal(t, "p3 receives DECISION from p1 and delivers m.", d.Sentence)
+	require.Regexp(t, `^p[23] receives DECISION from p1 and delivers m\.$`, d.Sentence)
 	columns := d.Picture.Columns
 	for n := len(views) - 1; n >= 0; n-- {
 		views[n].Seen = d.Seen

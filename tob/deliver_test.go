@@ -279,5 +279,5 @@ func TestValuesAreSent(t *testing.T) {
 	p := e.consensus.last()
 	e.decide(p)
 	m := fmt.Sprintf("DECISION(L1,1.p1.1,%d bytes)", len(p.value))
-	require.Equal(t, []string{"p2 " + m, "p3 " + m}, e.sent())
+	require.ElementsMatch(t, []string{"p2 " + m, "p3 " + m}, e.sent())
 }

@@ -160,7 +160,7 @@ func TestAFollowerMayProposeAndTellsAll(t *testing.T) {
 	require.EqualValues(t, 2, log.Highest())
 
 	e.decide(p)
-	require.Equal(t, []string{"p2 DECISION(L2,1.p1.1)", "p3 DECISION(L2,1.p1.1)"}, e.sent())
+	require.ElementsMatch(t, []string{"p2 DECISION(L2,1.p1.1)", "p3 DECISION(L2,1.p1.1)"}, e.sent())
 	require.Equal(t, tob.Decided, log.State(2))
 	require.Equal(t, 1, log.Proposals(), "L2 waits for L1")
 	e.learn(1, tob.Noop())

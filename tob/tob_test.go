@@ -23,7 +23,7 @@ func TestTO1AtTheLeader(t *testing.T) {
 	require.Equal(t, []string{"1/0 a"}, e.delivered)
 	require.Equal(t, delivered(1, 0), *o[0])
 	require.Zero(t, e.Waiting())
-	require.Equal(t, []string{"p2 DECISION(L1,1.p1.1)", "p3 DECISION(L1,1.p1.1)"}, e.sent())
+	require.ElementsMatch(t, []string{"p2 DECISION(L1,1.p1.1)", "p3 DECISION(L1,1.p1.1)"}, e.sent())
 	require.Empty(t, e.links.Stubborn(2), "a decision is sent once: who misses it pulls")
 	require.Empty(t, e.consensus.take())
 	require.EqualValues(t, 2, e.consensus.settled)

@@ -57,9 +57,9 @@ func TestFigures(t *testing.T) {
 				require.NoError(t, os.WriteFile(p.file, pages[0], 0o644))
 			}
 			was, err := os.ReadFile(p.file)
-			require.NoError(t, err, "go test ./docs/figures -rewrite draws it")
+			require.NoError(t, err, "bash .ci/renew draws it")
 			require.True(t, bytes.Equal(was, pages[0]),
-				"%s is not what the script produces: go test ./docs/figures -rewrite draws it", p.file)
+				"%s is not what the script produces: bash .ci/renew draws it", p.file)
 			expected = append(expected, p.file)
 		}
 	}

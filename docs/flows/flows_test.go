@@ -51,7 +51,7 @@ func flows(t *testing.T) (all []flow) {
 func (f flow) play(t *testing.T) (trace []sim.TraceEvent, variant string) {
 	t.Helper()
 	scenes, err := teach.Library{}.Stage(f.Story)
-	require.NoError(t, err)
+	require.NoError(t, err, "if the change is meant, edit that step in teach/stories/shelf/%s", f.Name)
 	if f.Steps[len(scenes)-1].Heading == "The question" { // It may have a run of its own.
 		scenes = scenes[:len(scenes)-1]
 	}
@@ -99,10 +99,11 @@ func TestFlows(t *testing.T) {
 			if *rewrite {
 				require.NoError(t, os.WriteFile(file, svg, 0o644))
 			}
-			require.NoError(t, compare(f.section, trace))
+			require.NoError(t, compare(f.section, trace),
+				"if the change is meant, edit docs/flows.md or the steps in teach/stories/shelf/%s", f.Name)
 			was, err := os.ReadFile(file)
 			require.NoError(t, err)
-			require.True(t, bytes.Equal(was, svg), "%s is out of date: go test ./docs/flows -rewrite", file)
+			require.True(t, bytes.Equal(was, svg), "%s is out of date: bash .ci/renew", file)
 		})
 	}
 	files, err := filepath.Glob("*.svg")

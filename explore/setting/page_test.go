@@ -39,7 +39,7 @@ func TestPage(t *testing.T) {
 		require.NoError(t, os.WriteFile(pageFile, []byte(page), 0o644))
 		return
 	}
-	require.Equal(t, page, string(text), "run go test ./explore/setting -run TestPage -rewrite")
+	require.Equal(t, page, string(text), "run bash .ci/renew")
 }
 
 func sectionOf(r setting.Row) string {

@@ -1,6 +1,7 @@
 package setting
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -80,6 +81,10 @@ func (s Setting) bounds() string {
 	return text
 }
 
+// ErrOtherNumbers marks a search that is complete and sound, and only lacks the numbers of its Row.
+var ErrOtherNumbers = errors.New(
+	"if the change is meant, edit the row in explore/setting, and run bash .ci/renew")
+
 // Check says how a result differs from a complete search with the known numbers.
 func (r Row) Check(found explore.Result) error {
 	switch {
@@ -90,8 +95,8 @@ func (r Row) Check(found explore.Result) error {
 	case len(found.Never) > 0:
 		return fmt.Errorf("%+v: in no run: %q", r.Setting, found.Never)
 	case found.States != r.States || found.Transitions != r.Transitions || found.Depth != r.Depth:
-		return fmt.Errorf("%+v: %d states, %d transitions, depth %d; expected %d, %d, %d", r.Setting,
-			found.States, found.Transitions, found.Depth, r.States, r.Transitions, r.Depth)
+		return fmt.Errorf("%+v: %d states, %d transitions, depth %d; expected %d, %d, %d: %w", r.Setting,
+			found.States, found.Transitions, found.Depth, r.States, r.Transitions, r.Depth, ErrOtherNumbers)
 	}
 	return nil
 }

@@ -13,5 +13,5 @@ import (
 func TestTracesOfEachPairOfSeasons(t *testing.T) {
 	noPair := func(name string) bool { return strings.Count(name, "+") != 1 }
 	pairs := slices.DeleteFunc(compositions.All(), noPair)
-	pin(t, "pairs.txt", alone(pairs), runs{seeds: []uint64{4, 5}, shorter: 2})
+	pin(t, "pairs.txt", pairs, runs{seeds: []uint64{4, 5}, shorter: 2})
 }

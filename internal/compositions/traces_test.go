@@ -5,8 +5,7 @@ import (
 	"crypto/sha256"
 	"flag"
 	"fmt"
-	"hash"
-	"maps"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -28,10 +27,10 @@ var rewrite = flag.Bool("rewrite", false, "rewrite the expected hashes in testda
 // it reaches.
 func TestTracesOfEachSeason(t *testing.T) {
 	names := append(compositions.Forms(), "crash-stop", "paxos", "fall+spring")
-	pin(t, "seasons.txt", alone(names), runs{seeds: []uint64{0, 1, 2}, shorter: 1})
+	pin(t, "seasons.txt", names, runs{seeds: []uint64{0, 1, 2}, shorter: 1})
 }
 
-// A season that does not run alone on 3 to 5 processes has the hash of no trace in seasons.txt. This test
+// A season that does not run alone on 3 to 5 processes has no line in seasons.txt. This test
 // pins it on more processes, and with a second season if it needs one.
 func TestTracesOfEachSeasonThatNeedsMore(t *testing.T) {
 	const most = 7
@@ -52,7 +51,7 @@ func TestTracesOfEachSeasonThatNeedsMore(t *testing.T) {
 		require.NotEqual(t, -1, i, "%s runs neither alone nor in a pair on 3 to %d processes", form, most)
 		names = append(names, with[i])
 	}
-	pin(t, "needs.txt", alone(names), runs{seeds: []uint64{0, 1, 2}, shorter: 2, most: most})
+	pin(t, "needs.txt", names, runs{seeds: []uint64{0, 1, 2}, shorter: 2, most: most})
 }
 
 // usualMost is the largest number of processes in most runs.
@@ -65,25 +64,14 @@ type runs struct {
 	most    int // With 0, it is usualMost.
 }
 
-// alone makes a group of each composition.
-func alone(names []string) map[string][]string {
-	groups := map[string][]string{}
-	for _, name := range names {
-		groups[name] = []string{name}
-	}
-	return groups
-}
-
-// pin compares a hash of the traces of each group of compositions with a file.
-func pin(t *testing.T, file string, groups map[string][]string, r runs) {
+// pin compares a hash of the traces of each composition with a file. A composition without a run has no line.
+func pin(t *testing.T, file string, names []string, r runs) {
 	t.Helper()
 	var lines []string
-	for _, group := range slices.Sorted(maps.Keys(groups)) {
-		sum := sha256.New()
-		for _, name := range groups[group] {
-			r.trace(t, sum, name)
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
+		if sum := sha256.New(); r.trace(t, sum, name) {
+			lines = append(lines, fmt.Sprintf("%x %s\n", sum.Sum(nil)[:8], name))
 		}
-		lines = append(lines, fmt.Sprintf("%x %s\n", sum.Sum(nil)[:8], group))
 	}
 	path := filepath.Join("testdata", file)
 	if *rewrite {
@@ -92,18 +80,18 @@ func pin(t *testing.T, file string, groups map[string][]string, r runs) {
 	expected, err := os.ReadFile(path)
 	require.NoError(t, err)
 	assert.Equal(t, string(expected), strings.Join(lines, ""),
-		"traces have changed: if the change is meant, run this test with -rewrite")
+		"traces have changed: if the change is meant, run bash .ci/renew")
 }
 
 // trace writes the events of some runs with all faults. Every third seed edits the members, and every second
 // one has a liar, if the composition allows that.
-func (r runs) trace(t *testing.T, to hash.Hash, name string) {
+func (r runs) trace(t *testing.T, to io.Writer, name string) (ran bool) {
 	t.Helper()
 	v, err := catalog.ByName(name)
 	require.NoError(t, err)
 	sizes := compositions.Sizes(v, 3, cmp.Or(r.most, usualMost))
 	if len(sizes) == 0 {
-		return
+		return false
 	}
 	for _, seed := range r.seeds {
 		c := sim.DefaultConfig(v, sizes[seed%uint64(len(sizes))])
@@ -116,4 +104,5 @@ func (r runs) trace(t *testing.T, to hash.Hash, name string) {
 		require.Nil(t, sim.Run(c, seed, trace).Violation, "%s, seed %d", name, seed)
 		require.NoError(t, trace.Err())
 	}
+	return true
 }

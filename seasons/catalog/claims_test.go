@@ -39,7 +39,8 @@ func TestClaimsAloneDecideWhatAnOwnSeasonJoins(t *testing.T) {
 				if _, err := own.ByName(name + "+" + form); slices.Contains(strings.Fields(c.joins), season) {
 					assert.NoError(t, err, kind)
 				} else {
-					assert.ErrorAs(t, err, new(*seasons.ContradictionError), "%s and %s", kind, form)
+					assert.ErrorAs(t, err, new(*seasons.ContradictionError),
+						"%s and %s: give the season the claims that it needs, or add it to joins", kind, form)
 				}
 			}
 		}

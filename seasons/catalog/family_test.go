@@ -93,6 +93,7 @@ func TestFamilyByName(t *testing.T) {
 func TestTableTakesOnlySpring(t *testing.T) {
 	for _, form := range append(compositions.Forms(), "byzantine") {
 		_, err := catalog.ByName("table+" + form)
-		require.Equal(t, form == "spring", err == nil, "%s: %v", form, err)
+		require.Equal(t, form == "spring", err == nil,
+			"%s: %v: give the season the claims that it needs, or list it in this test", form, err)
 	}
 }

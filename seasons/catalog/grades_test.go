@@ -27,9 +27,10 @@ func TestEachSeasonHasOneGrade(t *testing.T) {
 		}
 		v, err := ByName(name)
 		require.NoError(t, err)
-		require.Equal(t, v.Fixed != "" || !v.Recovers, g.Grade == ForTeaching, name)
+		require.Equal(t, v.Fixed != "" || !v.Recovers, g.Grade == ForTeaching,
+			"edit the grade of %s: ForTeaching is for fixed members or no recovery", name)
 	}
-	require.ElementsMatch(t, names, listed)
+	require.ElementsMatch(t, names, listed, "give each season one grade in grades.go")
 	for _, g := range slices.Concat(SeasonGrades(), EngineGrades(), FeatureGrades()) {
 		require.Equal(t, g.Grade == Production, g.Limit == "", g.Name)
 	}

@@ -12,10 +12,10 @@ import (
 func TestEachSeasonHasAKnownName(t *testing.T) {
 	var builtIn *Catalog
 	for _, e := range builtIn.All() {
-		assert.NotEmpty(t, builtIn.KnownAs(e.Name), e.Name)
+		assert.NotEmpty(t, builtIn.KnownAs(e.Name), "add %s to known.go", e.Name)
 	}
 	for _, r := range relatives() {
-		assert.NotEmpty(t, builtIn.KnownAs(r.name), r.name)
+		assert.NotEmpty(t, builtIn.KnownAs(r.name), "add %s to known.go", r.name)
 	}
 	assert.Equal(t, "Disk Paxos, stable leader", builtIn.KnownAs("fall+summer"))
 	assert.Equal(t, "Paxos, stable leader, majority election", builtIn.KnownAs("fall+spring"))

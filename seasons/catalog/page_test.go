@@ -49,7 +49,7 @@ func TestPage(t *testing.T) {
 		require.NoError(t, os.WriteFile(pageFile, []byte(page), 0o644))
 		return
 	}
-	require.Equal(t, page, string(text), "run go test ./seasons/catalog -run TestPage -rewrite")
+	require.Equal(t, page, string(text), "run bash .ci/renew")
 }
 
 // observed is a variant, and what a simulated run without faults shows of it.

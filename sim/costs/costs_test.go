@@ -48,7 +48,7 @@ func TestCosts(t *testing.T) {
 	}
 	expected, err := os.ReadFile(path)
 	require.NoError(t, err)
-	require.Equal(t, string(expected), b.String(), "go test ./sim/costs -rewrite accepts it")
+	require.Equal(t, string(expected), b.String(), "bash .ci/renew accepts it")
 }
 
 func TestPath(t *testing.T) {

@@ -28,8 +28,8 @@ func TestFigures(t *testing.T) {
 				require.NoError(t, os.WriteFile(path, []byte(came), 0o644))
 			}
 			expected, err := os.ReadFile(path)
-			require.NoError(t, err, "go test ./sim/figures -rewrite writes it")
-			require.Equal(t, string(expected), came, "go test ./sim/figures -rewrite accepts it")
+			require.NoError(t, err, "bash .ci/renew writes it")
+			require.Equal(t, string(expected), came, "bash .ci/renew accepts it")
 		})
 	}
 }

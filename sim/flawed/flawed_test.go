@@ -25,13 +25,17 @@ func fall(t *testing.T, least, most uint64) {
 		}
 		t.Run(c.Name, func(t *testing.T) {
 			t.Parallel()
-			for seed := range c.Seeds {
+			tried := max(10*c.Seeds, 2000)
+			for seed := range tried {
 				if r := sim.Run(c.Config(), seed, nil); c.Kills(r) {
+					require.Less(t, seed, c.Seeds,
+						"%s still falls, but later: raise its Seeds in sim/flawed to %d", c.Name, 2*seed)
 					t.Logf("seed %d: %v", seed, r.Violation)
 					return
 				}
 			}
-			require.Fail(t, "it survives", "%d seeds", c.Seeds)
+			require.Fail(t, "it survives", "%d seeds: a monitor has gone blind, or the runs miss the flaw. "+
+				"Mend the monitor, or renew the flaw's Narrow", tried)
 		})
 	}
 }

@@ -1,6 +1,7 @@
 package tell_test
 
 import (
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -15,31 +16,47 @@ import (
 	"paxon/sim/tell"
 )
 
-// The copies of these variants are sound, and hold shares. In the first three runs, a copy crashes between
-// its two answers.
+// The copies of these variants are sound, and hold shares. The search ends with a run in which a copy crashes
+// between its two answers.
 func TestWhyBlamesNoSoundCopy(t *testing.T) {
-	for _, c := range []struct {
-		season    seasons.Season
-		processes int
-		seed      uint64
-	}{
-		{broken.ByRound(), 4, 18},
-		{broken.ByRound(), 4, 136},
-		{broken.ByRound(), 4, 181},
-		{broken.Majority(), 5, 53},
-	} {
-		v, err := seasons.Compose(c.season)
+	says := regexp.MustCompile(`\. (p\d) reported what round (\S+) had written.*, but the read did not`)
+	for processes, season := range map[int]seasons.Season{4: broken.ByRound(), 5: broken.Majority()} {
+		v, err := seasons.Compose(season)
 		require.NoError(t, err)
-		var trace []sim.TraceEvent
-		keep := sim.TraceTo(func(e sim.TraceEvent) { trace = append(trace, e) })
-		run := sim.DefaultConfig(v, c.processes)
+		run := sim.DefaultConfig(v, processes)
 		run.Failover = sim.NoSeeds
-		require.NotNil(t, sim.Run(run, c.seed, keep).Violation)
-		r := tell.Why(trace)
-		assert.Regexp(t, `\. p\d reported what round \S+ had written.*, but the read did not return`, r.Text)
-		assert.NotContains(t, r.Text, "crash")
-		assert.Contains(t, tell.Sentence(trace[r.Cause]), "has read")
+		search(t, run, func(trace []sim.TraceEvent) bool {
+			r := tell.Why(trace)
+			require.NotContains(t, r.Text, "crash")
+			m := says.FindStringSubmatch(r.Text)
+			if m == nil {
+				return false
+			}
+			assert.Contains(t, tell.Sentence(trace[r.Cause]), "has read")
+			var own []byte
+			for _, e := range trace[:r.Cause] {
+				if e.Process.String() == m[1] || e.From.String() == m[1] {
+					own = append(own, e.Event+" "+e.Text+";"...)
+				}
+			}
+			return regexp.MustCompile(`send ackWRITE[^;]*,` + m[2] + `.*;crash.*;send ackREAD`).Match(own)
+		})
 	}
+}
+
+// search tries seeds until the trace of a violation has a scene.
+func search(t *testing.T, c sim.Config, scene func(trace []sim.TraceEvent) bool) {
+	t.Helper()
+	for seed := range uint64(5000) {
+		if sim.Run(c, seed, nil).Violation != nil {
+			var trace []sim.TraceEvent
+			sim.Run(c, seed, sim.TraceTo(func(e sim.TraceEvent) { trace = append(trace, e) }))
+			if scene(trace) {
+				return
+			}
+		}
+	}
+	t.Fatalf("no run of %s has the expected reason: mend Why, or raise the seeds of search", c.Variant.Name)
 }
 
 // traceOf reads events of instance 1, one a line: a process, the kind of event, and its text. "p1 >p2 TEXT"

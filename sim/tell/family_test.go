@@ -1,11 +1,14 @@
 package tell_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"paxon/sim"
+	"paxon/sim/flawed"
 	"paxon/sim/tell"
 )
 
@@ -33,10 +36,10 @@ func TestWhyKnowsTheFamily(t *testing.T) {
 	for name, says := range map[string]string{
 		"multi-unbound": "found no value by its READALL", "hashes-are-learned": "held only the hash",
 	} {
-		var reasons string
-		for _, trace := range violations(t, name, false, 3) {
-			reasons += tell.Why(trace).Text
-		}
-		assert.Contains(t, reasons, says)
+		flaw, err := flawed.ByName(name)
+		require.NoError(t, err)
+		search(t, flaw.Config(), func(trace []sim.TraceEvent) bool {
+			return strings.Contains(tell.Why(trace).Text, says)
+		})
 	}
 }

@@ -36,7 +36,7 @@ func violations(t *testing.T, name string, plain bool, most int) (traces [][]sim
 		}
 		traces = append(traces, trace)
 	}
-	require.NotEmpty(t, traces)
+	require.NotEmpty(t, traces, "raise the Seeds of %s, as go test -tags long ./sim/flawed says", name)
 	return traces
 }
 

@@ -46,7 +46,7 @@ func playToTheSolvedTask(t *testing.T, some []teach.Story) {
 	for _, s := range some {
 		t.Run(s.Name, func(t *testing.T) {
 			if err := (teach.Library{}).Check(s); err != nil {
-				t.Fatal(err)
+				t.Fatalf("%v: if the change is meant, edit that step in shelf/%s", err, s.Name)
 			}
 			d, content := &teach.Desk{}, &teach.Content{Stories: []teach.Story{s}}
 			load := teach.Request{Op: "load", Text: "story=" + s.Name, Content: content}

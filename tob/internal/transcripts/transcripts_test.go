@@ -35,7 +35,7 @@ func TestTranscripts(t *testing.T) {
 				require.NoError(t, os.WriteFile(file, []byte(played), 0o600))
 				return
 			}
-			require.Equal(t, string(script), played, "if the change is meant, run this test with -rewrite")
+			require.Equal(t, string(script), played, "if the change is meant, run bash .ci/renew")
 		})
 	}
 }
@@ -56,7 +56,7 @@ func play(t *testing.T, script string) string {
 		}
 	}
 	scenes, err := teach.Library{}.Stage(story)
-	require.NoError(t, err)
+	require.NoError(t, err, "if the change is meant, edit that order of the script")
 	var played strings.Builder
 	var shown []string
 	for _, line := range lines {
