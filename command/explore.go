@@ -113,7 +113,8 @@ func addExploreFlags(f *pflag.FlagSet, o *explorecmd.Options) {
 	f.BoolVar(&o.Table, "table", false,
 		"repeat the searches of docs/explore.md and compare the numbers; with --part, those of one part")
 	f.StringVar(&o.Schedule, "schedule", "", "repeat the steps in `FILE`, from the folder of a violation")
-	f.StringVar(&o.Trace, "trace", "", "write the events of --schedule to `FILE`, as NDJSON")
+	f.StringVar(&o.Trace, "trace", "",
+		"write the events of --schedule to `FILE`, as NDJSON (go doc paxon/sim.TraceEvent)")
 	f.StringVar(&o.Out, "out", "", "write the folder of a violation to `DIR`, which must not exist "+
 		"(default violation-VARIANT)")
 }

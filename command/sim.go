@@ -162,7 +162,8 @@ func addSimFlags(f *pflag.FlagSet, o *simcmd.Options) {
 		"the `KIND` of links: plain, ordered, thin, uneven, or mixed for some runs of each")
 	f.StringVar(&o.Aim, "aim", string(usual.Aim),
 		"the `SEEDS` whose runs aim faults at recoveries: some, all or none")
-	f.StringVar(&o.Trace, "trace", "", "write every event to `FILE`, as NDJSON; for a single run")
+	f.StringVar(&o.Trace, "trace", "",
+		"write every event of a single run to `FILE`, as NDJSON (go doc paxon/sim.TraceEvent)")
 	f.StringVar(&o.Out, "out", "", "write the folder of a violation to `DIR`, which must not exist "+
 		"(default violation-VARIANT-SEED)")
 	f.StringVar(&o.Replay, "replay", "", "run the schedule in `FILE` again, from the folder of a violation")

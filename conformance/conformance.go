@@ -53,7 +53,7 @@ type Assumptions struct {
 	Seeds int
 	// FirstSeed is the seed of the first random run of the layer Seeds. The others follow it.
 	FirstSeed uint64
-	// Schedules bounds each search of the layer Exhaustive: 1500 schedules if zero, and 8000 states for a
+	// Schedules bounds each search of the layer Exhaustive: 1500 schedules if zero, and 10,000 states for a
 	// whole composition.
 	Schedules int
 	// Layers are the layers that a suite does, all of them if empty.
@@ -177,9 +177,14 @@ type Failure struct {
 	Replay   string // The seed, or the schedule, that shows it again.
 	Detail   string // The observation that contradicts the property.
 	Tried    int    // How many runs the layer had done, the failed one included.
+	Beyond   string // What the suite demands here beyond the textbook, and why. It is empty if nothing.
 }
 
 func (f *Failure) Error() string {
+	if f.Beyond != "" {
+		return fmt.Sprintf("a demand beyond the textbook's %s is not met (%s, %s): %s; %s",
+			f.Property, f.Layer, f.Replay, f.Detail, f.Beyond)
+	}
 	return fmt.Sprintf("%s does not hold (%s, %s): %s", f.Property, f.Layer, f.Replay, f.Detail)
 }
 

@@ -6,8 +6,8 @@
 // Each suite has two functions that do the same: Run(t, factory, assumptions) for go test, and
 // Check(factory, assumptions), which returns an error. A suite builds the part with the factory, again after
 // every crash. It makes the part work under the faults that the assumptions allow, and checks each property
-// by name. It reports no false positives: every failure is a violation, and comes with the seed or the
-// schedule that shows it again.
+// by name. Every failure comes with the seed or the schedule that shows it again. Some properties are
+// stronger than their namesakes in the textbook, so a proven algorithm can fail. Failure.Beyond then says so.
 //
 // Assumptions say which faults there may be; Simulate translates them for package sim. A Failure is one
 // property that does not hold, and a Report collects failures. A Flaw describes a part that is broken on

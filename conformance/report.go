@@ -11,6 +11,7 @@ import (
 type Report struct {
 	assumptions Assumptions
 	failures    []*Failure
+	notes       []string
 	layer       string // That was begun last.
 	tried       int    // Runs of the layer.
 	over        bool   // The layer has found one of Assumptions.Until.
@@ -77,13 +78,21 @@ func (r *Report) Add(f *Failure) {
 // Failures are those collected, in the order in which they were found.
 func (r *Report) Failures() []*Failure { return r.failures }
 
-// Tell makes each failure an error of a test, which *testing.T is.
+// Note keeps a remark that is no failure, such as that a search was cut.
+func (r *Report) Note(text string) { r.notes = append(r.notes, text) }
+
+// Tell makes each failure an error of a test, which *testing.T is. It logs the notes if the test has Log.
 func (r *Report) Tell(t interface {
 	Helper()
 	Error(args ...any)
 },
 ) {
 	t.Helper()
+	if l, ok := t.(interface{ Log(args ...any) }); ok {
+		for _, note := range r.notes {
+			l.Log(note)
+		}
+	}
 	for _, f := range r.failures {
 		t.Error(f)
 	}

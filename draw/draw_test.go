@@ -159,7 +159,7 @@ func TestNothingIsLeftOut(t *testing.T) {
 		"p1 to p3: WRITE(L1,1.p1.1,\"m\") — lost, the link is cut",
 		"p3 to p1: ACK — lost, the receiver is down", "p1 to p1: READ(L1,1.p1.1)",
 		"p2 to p3: PULL(L2)", "p1 puts copy(read=1.p1.1,written=0,⊥)",
-		"p1 puts copy(read=1.p1.1,written=1.p1.1,\"m\") — not durable, a crash came first",
+		"p1 puts copy(read=1.p1.1,written=1.p1.1,\"m\") — not fsynced at the crash: it may be lost",
 		"p3 puts copy(read=2.p2.1,written=0,⊥) — not durable yet",
 		"p1: propose(1.p1.1, \"m\") — ended by a crash", "p1: read(1.p1.1) commit ⊥",
 		"p2: read(2.p2.1) abort by 3.p3.1", "p1 is down", "p1 trusts itself as leader",

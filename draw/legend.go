@@ -35,7 +35,7 @@ func signs() []sign {
 		{`class="force"`, "record from put to durable (forced log)", func(c *canvas, y float64) {
 			c.rect("force", 0, y-2, 26, 4)
 		}},
-		{`class="force gone`, "record that a crash took", func(c *canvas, y float64) {
+		{`class="force gone`, "record that a crash may have lost", func(c *canvas, y float64) {
 			c.rect("force gone", 0, y-2, 26, 4)
 		}},
 		{`class="message store`, "block to a shared disk", arrow(" store")},

@@ -213,7 +213,7 @@ func (d pen) allBars() {
 		class, fate := "force", ""
 		switch {
 		case b.lost && !d.ahead(b.end):
-			class, fate = "force gone", " — not durable, a crash came first"
+			class, fate = "force gone", " — not fsynced at the crash: it may be lost"
 		case b.put.end == never, d.ahead(b.end):
 			class, fate = "force open", " — not durable yet"
 		}

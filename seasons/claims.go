@@ -30,6 +30,7 @@ const (
 	MajorityQuorums Claim = "the quorums"
 	// Acceptors is what holds the copies. In plain Paxos processes do. They answer messages, and their
 	// answers still count after a restart. A season that wraps the links of the registers needs this.
+	// A season takes it if its own registers ignore register.Config, or have other messages.
 	Acceptors Claim = "the kind of acceptors"
 	// FixedAcceptors is which processes accept. In plain Paxos only an operator's edit changes that.
 	FixedAcceptors Claim = "the set of acceptors"

@@ -268,7 +268,7 @@ func (m *Monitor) Finished() bool {
 }
 
 // Demand fails if anything that must happen eventually has not. It is called when there was time enough.
-func (m *Monitor) Demand() { m.demand(m.fail) }
+func (m *Monitor) Demand() { m.demand(m.stalled) }
 
 // failure hears of a property that does not hold.
 type failure func(property, format string, args ...any)

@@ -45,7 +45,7 @@ func TestTerminationNamesTheLimits(t *testing.T) {
 		}
 
 		idle := calm(sequenced(func(tob.Log) {}))
-		require.Regexp(t, "has not delivered it$", sim.Run(idle, seed, nil).Violation.Detail)
+		require.Regexp(t, " it; no process proposes[^;]*$", sim.Run(idle, seed, nil).Violation.Detail)
 		idle.Variant.Stride = func(processes int) int { return processes }
 		fair, _ := sim.Record(idle, seed)
 		require.Greater(t, fair.Limits.ClientIdle, 3*2*fair.Limits.Ahead)

@@ -1,13 +1,17 @@
 package sim_test
 
 import (
+	"bytes"
 	"fmt"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/consensus"
+	"paxon/omega"
 	"paxon/process"
+	"paxon/register"
 	"paxon/retransmit"
 	"paxon/seasons"
 	"paxon/sim"
@@ -182,3 +186,33 @@ func TestQuietNamesTheInstanceThatIsNeverDecided(t *testing.T) {
 	require.Equal(t, sim.Quiet, found.Property)
 	require.Contains(t, found.Detail, "waits for L1, which has begun and is not decided")
 }
+
+func TestAStallSaysWhereItIsStuck(t *testing.T) {
+	hanging, unled := seasons.Paxos(), seasons.Paxos()
+	hanging.Consensus = func(h seasons.Host, r register.Array, c register.Config) consensus.Array {
+		return seasons.Paxos().Consensus(h, unread{Array: r}, c)
+	}
+	unled.Omega = func(h seasons.Host, n process.Net[omega.Heartbeat], c omega.Config, k omega.Hooks,
+	) omega.Part {
+		k.Healthy = func() bool { return false }
+		return seasons.Paxos().Omega(h, n, c, k)
+	}
+	free := unled
+	free.Relaxes = []seasons.Relaxation{seasons.NoLeader}
+	for hint, v := range map[string]seasons.Variant{
+		"hangs": hanging, "no common leader": unled, "no process proposes": free,
+	} {
+		var events bytes.Buffer
+		require.ErrorContains(t, sim.Run(calm(v), 0, sim.NewTrace(&events)).Violation, hint)
+		require.Contains(t, events.String(), `has not delivered it"`, "the trace gets no hint")
+	}
+}
+
+// unread registers never end a read.
+type unread struct{ register.Array }
+
+func (u unread) At(l register.Instance) register.Register { return endless{u.Array.At(l)} }
+
+type endless struct{ register.Register }
+
+func (endless) Read(register.Round, func(register.Value, bool, register.Round)) {}

@@ -63,6 +63,8 @@ func (t *Trace) Err() error { return t.err }
 //	heal, violation          Text
 //	hand                     Text: an intervention in a Session that no other event shows
 //
+// A put without a durable before a crash may be lost, or survive. No event says which.
+//
 // If a message or record has a process.Look, its Text goes on with a tab, the word look, and the three fields
 // of the look, each after a tab. Package sim/tell reads that.
 type TraceEvent struct {

@@ -27,6 +27,8 @@ func Search(
 	case r.Violation != nil:
 		replay := plan + ", schedule " + strings.Join(r.Schedule, "; ")
 		return r, Exhaustive(r.Violation.Property, replay, Detail(r.Violation))
+	case r.Cut != "":
+		report.Note(fmt.Sprintf("exhaustive, %s: the search is not complete: cut at %s", plan, r.Cut))
 	}
 	return r, nil
 }

@@ -55,11 +55,15 @@ func storm(v seasons.Variant, a conformance.Assumptions, s *sim.Storm) *conforma
 	}
 	w.Crash(leader)
 	const period = omegatest.Stretch / 2
-	for at := period; a.Unstable && a.Recovers && w.Seed%2 == 1 && at < omegatest.Bound; at += period {
+	unstable := a.Unstable && a.Recovers && w.Seed%2 == 1
+	for at := period; unstable && at < omegatest.Bound; at += period {
 		w.At(at-period/2, func() { w.Start(leader) })
 		w.At(at, func() { w.Crash(leader) })
 	}
-	_, failure = settle(w, correct)
+	if _, failure = settle(w, correct); failure != nil && unstable {
+		failure.Beyond = fmt.Sprintf("classic elections assume that crashes end, but %v restarts for ever, "+
+			"as in the paper's model (Assumptions.Unstable): that must not keep changing the leader", leader)
+	}
 	return failure
 }
 
@@ -83,6 +87,7 @@ func settle(w *sim.World, correct []process.ID) (process.ID, *conformance.Failur
 	return 0, &conformance.Failure{
 		Property: Leadership, Layer: conformance.Seeds, Replay: fmt.Sprintf("seed %d", w.Seed),
 		Detail: fmt.Sprintf("%v after the last fault, the correct processes %v elect %v (p0 is none): "+
-			"expected the same one of them for %v", omegatest.Bound, correct, elected, omegatest.Stretch),
+			"expected the same one of them, without a change for %v",
+			omegatest.Bound, correct, elected, omegatest.Stretch),
 	}
 }

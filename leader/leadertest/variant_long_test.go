@@ -3,6 +3,7 @@
 package leadertest_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -30,6 +31,7 @@ func TestWL1OfAnElectionWithMessages(t *testing.T) {
 	for _, flaw := range flaws {
 		err := leadertest.CheckVariant(auctioned(flaw), a)
 		require.Equal(t, []string{leadertest.Leadership}, conformance.Properties(err), "%s: %v", flaw, err)
+		require.Equal(t, flaw == "ignores restarts", strings.Contains(err.Error(), "beyond"), "%v", err)
 	}
 	for _, a.Processes = range []int{1, 2, 3, 5} {
 		leadertest.RunVariant(t, auctioned(""), a)

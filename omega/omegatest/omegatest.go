@@ -86,7 +86,9 @@ func storm(f Factory, a conformance.Assumptions, seed uint64, trace *sim.Trace) 
 		c.unsettle(s, a)
 	}
 	c.healed()
-	c.settle()
+	if c.settle(); c.property == Leadership && len(c.incorrect) > 0 {
+		c.detail += "; some restart for ever, as the paper's model allows (Assumptions.Unstable)"
+	}
 	return c.failure(conformance.Seeds, fmt.Sprintf("seed %d", seed))
 }
 

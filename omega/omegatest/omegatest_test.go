@@ -57,6 +57,9 @@ func partsFail(t *testing.T, parts []broken.Part) {
 			a.Seeds = 20
 			err := omegatest.Check(part.Factory, a)
 			require.Equal(t, part.Properties, conformance.Properties(err), "%v", err)
+			if part.Name == "ignores-fitness" {
+				require.ErrorContains(t, err, "beyond the textbook's OM1")
+			}
 			t.Log(err)
 		})
 	}

@@ -81,6 +81,12 @@ func check(f Factory, a conformance.Assumptions) *conformance.Report {
 			return storm(f, a, seed, trace)
 		})
 	})
+	for _, failure := range report.Failures() {
+		if failure.Property == Duplication {
+			failure.Beyond = "Fig. 11 hands duplicates on, but parts may rely on package retransmit, " +
+				"which promises each incarnation a message at most once: drop copies by Packet.Seq"
+		}
+	}
 	return report
 }
 

@@ -35,6 +35,7 @@ func TestBroken(t *testing.T) {
 			a.Seeds = 20
 			err := retransmittest.Check(part.Factory, a)
 			require.Subset(t, conformance.Properties(err), part.Properties, "%v", err)
+			require.NotContains(t, err.Error(), retransmittest.Duplication+" does not hold")
 			t.Log(err)
 		})
 	}

@@ -13,9 +13,8 @@ import (
 	"paxon/seasons"
 )
 
-// mostStates ends a search. The largest composition of three processes in this repository has fewer
-// than 6,000 states.
-const mostStates = 8000
+// mostStates ends a search. It lets the first search of the default variant complete, with three processes.
+const mostStates = 10_000
 
 // bounds are those of the two searches (plans) of the layer exhaustive. In the first, p1 broadcasts and
 // may lead, while a process crashes and recovers, as far as the assumptions allow it. In the second, p2
@@ -59,7 +58,7 @@ func exhaustive(v seasons.Variant, a conformance.Assumptions, report *conformanc
 		}
 		r, f := suite.Search(report, plan, c)
 		switch {
-		case r.Cut != "": // It is done only once, to save time.
+		case r.Cut != "": // Search has noted that. It is done only once, to save time.
 		case (f == nil || r.Violation != nil) && !findsAgain(c, r):
 			f = suite.Exhaustive(Deterministic, plan, "the same search, done twice, finds different states")
 		case f == nil && len(r.Never) > 0:

@@ -184,7 +184,8 @@ func (c Case) write(dir string, r *story) error {
 	title := fmt.Sprintf("%s: %s", r.Schedule.Variant, r.Schedule.Property)
 	to := r.Schedule.Duration + enough
 	if r.last != nil && r.last.At > to {
-		title += ": " + tell.Pretty(r.Schedule.Detail) // The violation is beyond the picture.
+		seen, _, _ := strings.Cut(r.Schedule.Detail, "; ") // Advice is too long for a title.
+		title += ": " + tell.Pretty(seen)                  // The violation is beyond the picture.
 	}
 	r.images, err = pictures(dir, events, title, to)
 	return err
