@@ -274,7 +274,7 @@ func TestAnEditNamesWhatItWaitsForAndYieldsToAJoin(t *testing.T) {
 func TestAnEmptyDirectoryUnderAnOldNameReplacesItsProcess(t *testing.T) {
 	t.Parallel()
 	grow(t, "", func(machine process.ID, c *node.Config) {
-		if c.Joining.Timeout = 5 * time.Second; machine == 5 {
+		if c.Joining.Timeout = 20 * c.Effective().Timeouts.Suspect; machine == 5 {
 			c.Name = "m4"
 		}
 	}, func(g *growing) {
