@@ -24,7 +24,8 @@ const (
 	passReads = 4096
 	passTime  = time.Millisecond
 	readTime  = time.Microsecond // Each read adds it to passTime, because a round costs quick readers most.
-	rareReads = 2                // They may come at any time.
+	// So many reads may come at any time. So may all, if they are rareTime apart on average.
+	rareReads, rareTime = 2, 5 * time.Millisecond
 )
 
 // use counts a read. It reports whether the pass holds, and whether its readers have spent their time.
@@ -33,7 +34,8 @@ func (p *pass) use(now time.Time) (holds, spent bool) {
 	if used == 1 {
 		p.first.Store(int64(left))
 	}
-	spent = used > rareReads && time.Duration(p.first.Load())-left >= passTime+time.Duration(used)*readTime
+	age, reads := time.Duration(p.first.Load())-left, time.Duration(used)
+	spent = used > rareReads && age < (reads-1)*rareTime && age >= passTime+reads*readTime
 	// The monotonic clock may stand still while the host is suspended.
 	return used <= passReads && left > 0 && now.Round(0).Before(p.until), spent
 }

@@ -10,7 +10,8 @@ import (
 // A reader that computes between its reads must block soon, however few reads that takes.
 func TestAPassEndsByTime(t *testing.T) {
 	for work, want := range map[time.Duration]int{
-		100 * time.Nanosecond: passReads, 100 * time.Microsecond: 11, 5 * time.Millisecond: rareReads,
+		100 * time.Nanosecond: passReads, 100 * time.Microsecond: 11, 2 * time.Millisecond: rareReads,
+		20 * time.Millisecond: 50, // A rare reader never waits.
 	} {
 		now, reads := time.Now(), 0
 		p := pass{until: now.Add(time.Second)}
