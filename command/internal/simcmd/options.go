@@ -276,7 +276,9 @@ func (o *Options) variants(notes io.Writer) ([]seasons.Variant, error) {
 	if o.Variant == cli.Everything {
 		var all []seasons.Variant
 		for _, e := range o.Program.Accepting(notes, o.Processes, MaxProcesses) {
-			all = append(all, e.Variant)
+			if !dropsAPart(e.Variant, e.Variant.Usual(o.Processes)) {
+				all = append(all, e.Variant)
+			}
 		}
 		return o.tolerant(all)
 	}
@@ -285,6 +287,15 @@ func (o *Options) variants(notes io.Writer) ([]seasons.Variant, error) {
 		return nil, cli.Usagef("--variant: %w", err)
 	}
 	return o.sized(v)
+}
+
+// dropsAPart reports whether a run without faults shows an undeclared replacement. The catalog omits only the
+// mixes with a declared one.
+func dropsAPart(v seasons.Variant, processes int) bool {
+	c := sim.DefaultConfig(v, processes)
+	c.Faults = sim.Faults{}
+	found := sim.Run(c, 0, nil).Violation
+	return found != nil && strings.Contains(found.Detail, " never runs: ")
 }
 
 // sized checks the numbers of processes and liars for a single variant.
