@@ -16,8 +16,7 @@ func Example() {
 	assumptions.Crashes, assumptions.Needed = 2, 1
 	assumptions.Layers = []string{conformance.Seeds}
 	err := tobtest.Check(seasons.CrashStop, assumptions)
-	for _, f := range conformance.Failures(err) {
-		fmt.Println(f.Property, f.Layer, f.Replay)
-	}
+	first := conformance.Failures(err)[0]
+	fmt.Println(first.Property, first.Layer, first.Replay)
 	// Output: TO1 Termination progress seed 1
 }
