@@ -17,7 +17,7 @@ func ofGeneralized() []Composition {
 	for i := range all {
 		c := &all[i]
 		c.Sound, c.Processes, c.Narrow = c.Variant.Name, cmp.Or(c.Processes, 4), colliding
-		c.Seeds = 30
+		c.Seeds = cmp.Or(c.Seeds, 30)
 	}
 	return all
 }
