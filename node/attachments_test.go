@@ -36,7 +36,7 @@ func unopened(t *testing.T, c Config) *Node {
 
 func TestTheAttachmentsOfAVariant(t *testing.T) {
 	for want, c := range map[string]Config{
-		"admission":                       {Variant: "winter"},
+		"admission lives":                 {Variant: "winter"},
 		"admission reminders":             {Variant: "fall+spring"},
 		"admission reminders roles":       {Variant: "roles=pal.pal.a"},
 		"admission reminders founding":    {Variant: "quorums=3:1"},

@@ -59,8 +59,9 @@ func (c Config) inspect(variant, records string) error {
 		Cluster: c.Cluster, Process: c.Process, Variant: variant, Records: records,
 		Members: c.founders(), Limits: c.EffectiveOptions().Agreed(), Keys: fingerprint(signer),
 	}, c.Storage)
-	err = cmp.Or(err, c.checkBarred(), c.checkDisksUnused())
-	return cmp.Or(AtKey("dir", err), checkRestored(c.Cluster, c.Dir, c.Join, c.Storage))
+	err = cmp.Or(err, c.checkBarred())
+	return cmp.Or(AtKey("dir", err), checkRestored(c.Cluster, c.Dir, c.Join, c.Storage),
+		AtKey("disks", c.checkDisksUnused()))
 }
 
 // CheckDirectory is Config.CheckDirectory for registers.

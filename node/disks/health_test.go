@@ -34,7 +34,7 @@ func TestAHungDiskFailsAndASlowOneDoesNot(t *testing.T) {
 		require.Len(t, e.read(0, 1), 3)
 		require.Empty(t, e.reports)
 
-		delay = 10 * time.Second
+		delay = 20 * time.Second
 		e.Read(0, 1, func(blocks) {})
 		require.ErrorContains(t, (<-e.reports).err, "has not answered for 5s")
 		require.Error(t, e.Status()[0].Err)
