@@ -162,7 +162,7 @@ func (c *child) do(asked request) (reply, error) {
 	case doEnd:
 		return c.end()
 	case doStop:
-		return c.stop()
+		return c.stop(asked.GaveUp)
 	case doSettle:
 		return c.settle(asked.Given)
 	case doCrash:
@@ -230,6 +230,9 @@ func (c *child) leaders() (r reply, err error) {
 			return r, err
 		}
 		r.Leaders[i] = idOf(leader)
+		if p, ok := m.Member.(*paxonMember); ok && c.setting.Volatile && c.setting.Fault == Roll {
+			r.Unready = p.node.Ready(c.ctx) != nil
+		}
 		r.Takeovers += int(m.takeovers.count.Load())
 		if m.applied != nil {
 			r.Applied += m.applied.Count()

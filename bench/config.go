@@ -174,8 +174,9 @@ func (s Setting) check(of *catalog.Catalog) error {
 		return wrong("at", strconv.Quote(string(s.At)), "leader, other, others or all")
 	case !slices.Contains([]Storage{"", DefaultStorage, TunedStorage}, s.Storage):
 		return wrong("storage", strconv.Quote(string(s.Storage)), "defaults or tuned")
-	case s.Storage == TunedStorage && s.Fault == Roll:
-		return wrong("storage", s.Storage, "defaults with the fault roll, which replays the whole history")
+	case s.Storage == TunedStorage && s.Fault.restarts():
+		return wrong("storage", s.Storage,
+			"defaults with the fault "+string(s.Fault)+", which replays the whole history")
 	case s.Window > maxWindow:
 		return wrong("window", s.Window, fmt.Sprintf("1 to %d, or 0 for the default", maxWindow))
 	case s.Batch < 0:

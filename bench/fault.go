@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"paxon/process"
+	"paxon/seasons/catalog"
 )
 
 // Fault is what happens to a cluster in the middle of a measurement.
@@ -22,11 +23,26 @@ const (
 	Limp      Fault = "limp"    // The leader runs 10 ms in each 100.
 	Roll      Fault = "roll"    // One member after the other gets SIGTERM, starts again and catches up.
 	PauseAll  Fault = "pause"   // All members pause together, 50 ms in each 100.
+
+	CrashLoop    Fault = "loop"     // The first leader is killed, and again 100 ms after each restart.
+	LostMajority Fault = "majority" // A majority with the leader is killed, and restarts after the window.
 )
+
+// NeverBack stands in a report for a wait that has not ended.
+const NeverBack = "never comes back"
 
 // Faults returns all faults, in the order of a report.
 func Faults() []Fault {
-	return []Fault{NoFault, Terminate, KillNow, Freeze, Drop, Limp, Roll, PauseAll}
+	return []Fault{NoFault, Terminate, KillNow, Freeze, Drop, Limp, Roll, PauseAll, CrashLoop, LostMajority}
+}
+
+// restarts reports whether members start again. They then replay the whole history.
+func (f Fault) restarts() bool { return f == Roll || f == CrashLoop || f == LostMajority }
+
+// Suits reports whether a setting can have the fault. Not every variant lets a process start again.
+func (f Fault) Suits(s Setting, of *catalog.Catalog) bool {
+	v, err := of.ByName(s.withDefaults(of).Variant)
+	return !f.restarts() || s.System != "" || err != nil || v.Recovers // Check reports the error.
 }
 
 // title is the name of a fault in tables and pictures.
@@ -34,6 +50,7 @@ func (f Fault) title() string {
 	return map[Fault]string{
 		NoFault: "no fault", Terminate: "SIGTERM", KillNow: "kill -9", Freeze: "freeze", Drop: "silent link",
 		Limp: "limp", Roll: "rolling restart", PauseAll: "all pause",
+		CrashLoop: "crash loop", LostMajority: "majority lost",
 	}[f]
 }
 
@@ -55,10 +72,14 @@ type Outage struct {
 	Client process.ID `json:"clientAt"`  // and the member that had the client then.
 	At     float64    `json:"atSeconds"` // Since the beginning of the measured time.
 	// Before is the window that ends with the fault. After begins with it, and is equally long. It goes on
-	// until the client has an answer, and until a rolling restart is complete.
+	// until the client has an answer, and until a rolling restart is complete. If the client gives up,
+	// After.Gap is Open, and the deliveries are not compared.
 	Before Window `json:"before"`
 	After  Window `json:"after"`
 }
+
+// final reports whether the client has given up. The outage may be nil.
+func (o *Outage) final() bool { return o != nil && o.After.Gap.Open }
 
 // Window is a part of the measured time.
 type Window struct {
@@ -91,8 +112,8 @@ func (c Config) checkFaults() error {
 			return wrong("kill", s.Fault, "all processes on this machine, which sends the signals")
 		case c.Kill != nil || c.Lie != nil || c.Messages > 0:
 			return wrong("kill", s.Fault, "no other crash, no lie and no number of messages")
-		case s.Fault == Roll && s.withDefaults(c.Catalog).Volatile:
-			return wrong("kill", s.Fault, "a variant with stable storage, which "+s.Variant+" lacks")
+		case !s.Fault.Suits(s, c.Catalog):
+			return wrong("kill", s.Fault, "a variant with recovery, which "+s.Variant+" lacks")
 		}
 	}
 	return nil

@@ -87,7 +87,7 @@ func (c *child) leave() error {
 }
 
 // cut ends the window of the load. It waits for the first answer of the measurement, or with answered for
-// the next one. So no window is empty.
+// the next one. So no window is empty, unless the client gives up.
 func (c *child) cut(answered bool) (reply, error) {
 	_, l, err := c.client()
 	if err != nil {
@@ -97,8 +97,30 @@ func (c *child) cut(answered bool) (reply, error) {
 	if answered {
 		had = l.count()
 	}
-	err = Until(c.ctx, "an answer", func() (bool, error) { return l.count() > had, nil })
-	return reply{Window: new(l.cut())}, err
+	begun, gaveUp := time.Now(), false
+	err = Until(c.ctx, "an answer", func() (bool, error) {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		came := l.counted > had && l.answered > l.earlier // The latter is what load.end waits for.
+		gaveUp = !came && answered && time.Since(begun) > c.setting.giveUp()
+		return came || gaveUp, nil
+	})
+	w := l.cut()
+	if gaveUp {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		w.Gap = Gap{l.timeline.last.Seconds(), (l.timeline.cutAt - l.timeline.last).Seconds(), true}
+	}
+	return reply{Window: &w}, err
+}
+
+// giveUp is how long the client waits after the window of a fault. A majority without storage has no log to
+// read, and so gets less time.
+func (s Setting) giveUp() time.Duration {
+	if s.Volatile && s.Fault == LostMajority {
+		return 5 * time.Second
+	}
+	return stallTime - 2*time.Second // The reply must come before the request stalls.
 }
 
 // spin keeps a core busy until this process ends.

@@ -25,6 +25,7 @@ func TestRunWithFaults(t *testing.T) {
 		require.Positive(t, o.Before.Answers, p.Fault)
 		require.Positive(t, o.After.Answers, p.Fault)
 		require.GreaterOrEqual(t, got.Gap.Seconds, o.After.Gap.Seconds, p.Fault)
+		require.False(t, o.final(), p.Fault)
 		require.NotEmpty(t, got.Timeline, p.Fault)
 	}
 }

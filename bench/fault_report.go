@@ -15,6 +15,12 @@ func (p Point) outages(figure func(*Outage) float64) Spread {
 	return spreadBy(p.Repetitions, func(r Repetition) float64 { return figure(r.Outage) })
 }
 
+// finals counts the repetitions in which the client gave up.
+func (p Point) finals() int {
+	back := func(r Repetition) bool { return !r.Outage.final() }
+	return len(slices.DeleteFunc(slices.Clone(p.Repetitions), back))
+}
+
 // faultTable writes what the client saw of each fault in each system.
 func (r Report) faultTable(w io.Writer) error {
 	varying, constant := r.dimensions()
@@ -25,7 +31,7 @@ func (r Report) faultTable(w io.Writer) error {
 	if trip > 0 {
 		header = append(header, "round trips", "worst")
 	}
-	t := newTable(len(names), header...)
+	t, who := newTable(len(names), header...), "every remaining process"
 	for _, p := range r.Points {
 		gap := p.outages(func(o *Outage) float64 { return o.After.Gap.Seconds * 1e3 })
 		calm := p.outages(func(o *Outage) float64 { return o.Before.Gap.Seconds * 1e3 })
@@ -37,10 +43,15 @@ func (r Report) faultTable(w io.Writer) error {
 		if trip > 0 {
 			row = append(row, tenth(gap.Median/trip), tenth(gap.Max/trip))
 		}
+		if n := p.finals(); n > 0 {
+			row = append(names.row(p.Setting), NeverBack, fmt.Sprintf("in %d of %d", n, len(p.Repetitions)))
+			row = append(row, slices.Repeat([]any{""}, len(header)-len(row))...)
+			who = "where the cluster came back, every remaining process"
+		}
 		t.Add(row...)
 	}
 	_, err := fmt.Fprint(w, t.String(), "\n", faultLegend, r.faultConditions(), r.Conditions.text(constant),
-		r.remarks(), r.checked("every remaining process"))
+		r.remarks(), r.checked(who))
 	return err
 }
 
@@ -66,7 +77,7 @@ func (r Report) faultConditions() string {
 
 // share is the rate under a lasting fault as a share of that before, and nothing for other faults.
 func (p Point) share() string {
-	if p.Fault != Limp && p.Fault != Roll && p.Fault != PauseAll {
+	if p.Fault != Limp && p.Fault != Roll && p.Fault != PauseAll && p.Fault != CrashLoop {
 		return ""
 	}
 	return fmt.Sprintf("%.2f", p.outages((*Outage).share).Median)

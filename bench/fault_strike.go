@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"paxon/internal/wait"
 	"paxon/process"
 )
@@ -41,7 +43,7 @@ func (c *cluster) passFault(ctx context.Context, duration, aftermath time.Durati
 		return nil, err
 	}
 	struck := time.Now()
-	if err := c.strike(ctx, c.children[memberOf(o.Leader)], window); err != nil {
+	if err := c.strike(ctx, o, window); err != nil {
 		return nil, err
 	}
 	if o.After, err = c.cut(ctx, true); err != nil {
@@ -114,7 +116,8 @@ func (c *cluster) takeovers(ctx context.Context) (int, error) {
 }
 
 // strike causes the fault of the setting, and returns when the window has passed.
-func (c *cluster) strike(ctx context.Context, leader *remote, window time.Duration) (err error) {
+func (c *cluster) strike(ctx context.Context, o *Outage, window time.Duration) (err error) {
+	leader := c.children[memberOf(o.Leader)]
 	switch c.setting.Fault {
 	case NoFault:
 		return wait.For(ctx, window)
@@ -124,6 +127,19 @@ func (c *cluster) strike(ctx context.Context, leader *remote, window time.Durati
 		return stutter(ctx, c.children, pauseStopped, window)
 	case Roll:
 		return c.roll(ctx, leader, window)
+	case CrashLoop:
+		for begun := time.Now(); err == nil && time.Since(begun) < window; {
+			err = cmp.Or(c.crashFor(ctx, 0, o.Leader), wait.For(ctx, stutterPeriod))
+		}
+		return err
+	case LostMajority:
+		lost := []process.ID{o.Leader}
+		for id := idOf(0); len(lost) <= len(c.children)/2; id++ {
+			if id != o.Leader && id != o.Client {
+				lost = append(lost, id)
+			}
+		}
+		return c.crashFor(ctx, window, lost...)
 	case Terminate:
 		passed, cancel := context.WithTimeout(ctx, window)
 		defer cancel()
@@ -140,6 +156,22 @@ func (c *cluster) strike(ctx context.Context, leader *remote, window time.Durati
 	}
 	leader.crashed = true
 	return cmp.Or(err, wait.For(ctx, window))
+}
+
+// crashFor kills members, and starts them again after a while.
+func (c *cluster) crashFor(ctx context.Context, down time.Duration, members ...process.ID) error {
+	_, err := c.takeovers(ctx)
+	for _, id := range members {
+		c.children[memberOf(id)].crash()
+	}
+	if err = cmp.Or(err, wait.For(ctx, down)); err != nil {
+		return err
+	}
+	var together errgroup.Group // A driver may open only once it reaches all members.
+	for _, id := range members {
+		together.Go(func() error { return c.restart(ctx, memberOf(id)) })
+	}
+	return together.Wait()
 }
 
 // stutter stops some children for the first part of each period, until the window has passed.
@@ -185,6 +217,7 @@ func (c *cluster) roll(ctx context.Context, leader *remote, window time.Duration
 }
 
 // awaitCaughtUp waits until all members have one leader, and a member has applied what any had at the call.
+// A member without storage must also have its vote back.
 func (c *cluster) awaitCaughtUp(ctx context.Context, member int) error {
 	what := "the return of " + idOf(member).String()
 	ctx, cancel := within(ctx, what, stallTime)
@@ -200,7 +233,7 @@ func (c *cluster) awaitCaughtUp(ctx context.Context, member int) error {
 				goal = max(goal, r.Applied)
 			}
 		}
-		if commonLeader(replies) != 0 && replies[member].Applied >= goal {
+		if commonLeader(replies) != 0 && replies[member].Applied >= goal && !replies[member].Unready {
 			return nil
 		}
 		if err := wait.For(ctx, lookAgain); err != nil {

@@ -100,3 +100,14 @@ func TestFaultPicture(t *testing.T) {
 	require.NoError(t, err)
 	require.Contains(t, string(picture), "rate × 0.50, 0 changes")
 }
+
+func TestAClusterThatNeverComesBack(t *testing.T) {
+	r := faultReport()
+	r.Points[2].Repetitions[0].Outage.After.Gap.Open = true
+	var out strings.Builder
+	require.NoError(t, r.Table(&out))
+	require.Regexp(t, NeverBack+".* in 1 of 3", out.String())
+	r.Points = r.Points[:3] // The other system lacks this fault.
+	require.Equal(t, NeverBack, r.faultSheet().Rows[1].Panels[0].Note)
+	require.NoError(t, r.faultSheet().Check())
+}

@@ -118,12 +118,14 @@ func (c *child) used() (usage, error) {
 }
 
 // stop ends all loads, and tells what they have measured.
-func (c *child) stop() (r reply, err error) {
+func (c *child) stop(gaveUp bool) (r reply, err error) {
 	for _, l := range c.broadcasters() {
 		l.stop()
 	}
-	if err := c.loads.Wait(); err != nil {
-		return r, err
+	if !gaveUp {
+		if err := c.loads.Wait(); err != nil {
+			return r, err
+		}
 	}
 	for _, l := range c.broadcasters() {
 		result, err := l.result()

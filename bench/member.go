@@ -87,6 +87,9 @@ func (m *member) settle(ctx context.Context, count uint64) (settledReply, error)
 
 // account adds what the member has used of what the operating system does not count.
 func (m *member) account(u *usage) error {
+	if p, ok := m.Member.(*paxonMember); ok {
+		return p.account(u)
+	}
 	counts, ok := m.Member.(Metered)
 	if !ok {
 		return nil

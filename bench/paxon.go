@@ -192,20 +192,21 @@ func (m *paxonMember) Settle(ctx context.Context, count uint64) error {
 	return Settle(ctx, m.applied, count)
 }
 
-// Metered implements Metered. On a variant with shared disks, the fsyncs there count too.
-func (m *paxonMember) Metered() (forces, wireBytes uint64, err error) {
+// account is Metered with the packets. On a variant with shared disks, the fsyncs there count too.
+func (m *paxonMember) account(u *usage) error {
 	s, err := m.node.Status(m.running)
 	if err != nil {
-		return 0, 0, err
+		return err
 	}
-	forces = s.Storage.Forces
+	u.Forces += s.Storage.Forces
 	for _, d := range s.Disks {
-		forces += d.Forces
+		u.Forces += d.Forces
 	}
 	for _, p := range s.Links.Peers {
-		wireBytes += p.BytesSent
+		u.WireBytes += p.BytesSent
+		u.Packets += p.PacketsSent
 	}
-	return forces, wireBytes, nil
+	return nil
 }
 
 // Forwards implements Survivor.

@@ -25,12 +25,17 @@ func (r Report) faultSheet() plot.Sheet {
 			"time above it are the longest wait. " + r.faultSentence(),
 		X: "time since the fault, s", Y: "share of the rate before the fault", Level: 1, Top: 1.4,
 	}
+	for _, p := range r.Points {
+		if name := r.columnOf(p.Setting); !slices.Contains(s.Columns, name) {
+			s.Columns = append(s.Columns, name)
+		}
+	}
 	for _, fault := range Faults() {
 		points := slices.DeleteFunc(slices.Clone(r.Points), func(p Point) bool { return p.Fault != fault })
-		if len(points) == 0 || len(points) < len(s.Columns) { // The run has ended before this row did.
+		if len(points) == 0 {
 			continue
 		}
-		row := plot.Row{Name: fault.title(), To: math.Inf(1)}
+		row := plot.Row{Name: fault.title(), To: math.Inf(1), Panels: make([]plot.Panel, len(s.Columns))}
 		for _, p := range points { // A row ends with its shortest timeline.
 			first := p.Repetitions[0]
 			row.To = min(row.To, float64(len(first.instants()))*first.sliceWidth()-first.Outage.At)
@@ -38,10 +43,8 @@ func (r Report) faultSheet() plot.Sheet {
 		}
 		row.From = max(row.From, -shownBefore*row.To)
 		for _, p := range points {
-			if len(s.Rows) == 0 {
-				s.Columns = append(s.Columns, r.columnOf(p.Setting))
-			}
-			row.Panels = append(row.Panels, panelOf(p.Fault, p.Repetitions[0], row.From, row.To))
+			column := slices.Index(s.Columns, r.columnOf(p.Setting))
+			row.Panels[column] = panelOf(p.Fault, p.Repetitions[0], row.From, row.To)
 		}
 		s.Rows = append(s.Rows, row)
 	}
@@ -98,6 +101,9 @@ func panelOf(fault Fault, r Repetition, from, to float64) plot.Panel {
 	case NoFault:
 		p.Note += ", " + changesOf(o.After.Changes)
 	default:
+	}
+	if o.final() {
+		p.Note = NeverBack
 	}
 	for some := range slices.Chunk(r.instants(), max(1, int(math.Ceil((to-from)/width/mostSteps)))) {
 		step := plot.Step{From: some[0].From - o.At, To: some[len(some)-1].From + width - o.At}

@@ -66,6 +66,8 @@ type request struct {
 	Call     json.RawMessage `json:"call,omitempty"`     // call.
 	Lie      LieKind         `json:"lie,omitempty"`      // lie.
 	Answered bool            `json:"answered,omitempty"` // cut: whether to wait for an answer first.
+
+	GaveUp bool `json:"gaveUp,omitempty"` // stop: the missing answers will not come.
 }
 
 // openRequest says what members to run.
@@ -114,6 +116,7 @@ type reply struct {
 	Forwards  bool    `json:"forwards,omitempty"`  // open.
 	Takeovers int     `json:"takeovers,omitempty"` // leader: of all members here.
 	Applied   uint64  `json:"applied,omitempty"`   // leader: by all members here.
+	Unready   bool    `json:"unready,omitempty"`   // leader: a member without storage is not ready.
 	Window    *Window `json:"window,omitempty"`    // cut.
 }
 

@@ -57,8 +57,12 @@ func (s Setting) work() Setting {
 	return s
 }
 
-// sameLoad says whether two settings have the same work, and the same limits if both have some.
+// sameLoad says whether two settings have the same work, and the same limits if both have some. A variant
+// that stores nothing goes with either mode of fsync.
 func (s Setting) sameLoad(t Setting) bool {
+	if s.Volatile || t.Volatile {
+		s.Fsync = t.Fsync
+	}
 	return s.work() == t.work() &&
 		cmp.Or(s.Window, t.Window) == cmp.Or(t.Window, s.Window) &&
 		cmp.Or(s.Batch, t.Batch) == cmp.Or(t.Batch, s.Batch)
@@ -124,6 +128,9 @@ func (r Report) ratiosTable() string {
 	varying, _ := r.dimensions()
 	t := newTable(len(varying), append(varying.names(), "messages/s", "p50", "p99", "CPU")...)
 	for _, ratio := range all {
+		if ratio.Second.Volatile && !ratio.First.Volatile { // The row names the mode of its partner.
+			ratio.Second.Fsync, ratio.Second.Volatile = ratio.First.Fsync, false
+		}
 		t.Add(append(varying.row(ratio.Second), ratio.PerSecond, ratio.P50, ratio.P99, ratio.CPU)...)
 	}
 	return r.Points[0].who() + " over each other one: " + r.legend() + t.String() + "\n"

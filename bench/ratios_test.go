@@ -94,3 +94,12 @@ func TestOpenLoopMakesOnlyMessagesThatAreDue(t *testing.T) {
 	assert.Equal(t, openRoom(4096)-due, l.unmade)
 	assert.Empty(t, l.room)
 }
+
+func TestAVariantWithoutStorageHasRatios(t *testing.T) {
+	var r Report
+	for _, s := range (Dimensions{Variants: []string{"paxos", "winter"}, Fsync: []bool{true}}).Settings() {
+		one := []Repetition{{PerSecond: 1}}
+		r.Points = append(r.Points, Point{Setting: s.withDefaults(nil), Repetitions: one})
+	}
+	require.Len(t, r.Ratios(), 1)
+}

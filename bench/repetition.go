@@ -73,7 +73,8 @@ func (c *cluster) measure(
 	if m.after, err = c.every(ctx, "a delivery", 2*drain, request{Do: doEnd}); err != nil {
 		return m, err
 	}
-	if m.stopped, err = c.every(ctx, "all answers", duration+drain, request{Do: doStop}); err != nil {
+	stop := request{Do: doStop, GaveUp: m.outage.final()}
+	if m.stopped, err = c.every(ctx, "all answers", duration+drain, stop); err != nil {
 		return m, err
 	}
 	after, err := c.agreed(ctx)
@@ -136,6 +137,10 @@ func (c *cluster) settle(ctx context.Context, m *measurement, extra time.Duratio
 	var given uint64
 	for _, r := range m.stopped {
 		m.loads = append(m.loads, r.Loads...)
+	}
+	if m.outage.final() {
+		m.settled = []settledReply{{}}
+		return nil
 	}
 	for _, l := range m.loads {
 		given += l.Given
@@ -224,7 +229,7 @@ func (m measurement) account(r *Repetition, s Setting) {
 	if s.Fsync { // Otherwise a force is none, though it may be counted as one.
 		r.Forces = float64(sum.Forces) / messages
 	}
-	r.WireBytes = float64(sum.WireBytes) / messages
+	r.WireBytes, r.Packets = float64(sum.WireBytes)/messages, float64(sum.Packets)/messages
 }
 
 // timeline adds up the slices of all loads.

@@ -88,6 +88,8 @@ type Repetition struct {
 	// all processes, for each message.
 	Forces    float64 `json:"forcesPerMessage"`
 	WireBytes float64 `json:"wireBytesPerMessage"`
+	// Packets counts the messages between the processes of Paxon in the same way, heartbeats included.
+	Packets float64 `json:"packetsPerMessage,omitempty"`
 	// Delivered is how many messages every process delivered, warm-up included. Digest is a hash of their
 	// sequence (xxh3, chained over instances and messages).
 	Delivered uint64 `json:"delivered"`

@@ -81,7 +81,7 @@ func reported(ctx context.Context, config Config, measure func(r *run) error) (r
 
 // storage is that of Paxon in a setting, and of a System that is built on Setup.Node.
 func (r *run) storage(s Setting) Storage {
-	if r.Prepare && s.Fault != Roll {
+	if r.Prepare && !s.Fault.restarts() {
 		return cmp.Or(s.Storage, TunedStorage)
 	}
 	return cmp.Or(s.Storage, DefaultStorage)

@@ -14,6 +14,7 @@ type usage struct {
 	AllocBytes uint64        `json:"allocBytes"`
 	Resident   uint64        `json:"resident"`   // Bytes, now
 	PeakMemory uint64        `json:"peakMemory"` // and at most until now.
+	Packets    uint64        `json:"packets"`
 }
 
 // plus is what both have used together.
@@ -21,6 +22,7 @@ func (u usage) plus(v usage) usage {
 	return usage{
 		u.CPU + v.CPU, u.Allocs + v.Allocs, u.Forces + v.Forces, u.WireBytes + v.WireBytes,
 		u.AllocBytes + v.AllocBytes, u.Resident + v.Resident, u.PeakMemory + v.PeakMemory,
+		u.Packets + v.Packets,
 	}
 }
 
@@ -47,6 +49,7 @@ func (u usage) since(before usage) usage {
 	u.Allocs -= before.Allocs
 	u.Forces -= before.Forces
 	u.WireBytes -= before.WireBytes
+	u.Packets -= before.Packets
 	u.AllocBytes -= before.AllocBytes
 	return u
 }

@@ -78,12 +78,15 @@ the same order, each once.
 
 --kill with a list of faults measures how long a client at a follower waits when
 the leader stops, is killed, freezes, is cut off or limps, during a rolling
-restart, and when all processes pause. It also counts the changes of leader.
+restart, when all processes pause, in a crash loop, and with a lost majority.
+It also counts the changes of leader.
 The defaults are then one message in flight, fsync, and 3 repetitions of 1s.
 
 --figure measures a figure of the paper "Deconstructing Paxos" instead, and
 --table a table about the store. With --figure, --variant adds lines for
 variants of your choice, and --processes replaces the numbers of processes.
+--table seasons compares the five variants of the paper and the default: speed,
+costs and waits after faults. --variant adds others.
 --table regions simulates the latency of every variant between regions.
 --table engines compares the engine ordered of the store with the registers.
 --table byzantine compares the Byzantine variants with fall+spring, and times
@@ -166,7 +169,8 @@ func addFigureFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 
 func addTableFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	f.StringVar(&o.Table, "table", "",
-		"measure this table instead: wan, isolation, kv, regions, engines, byzantine, memory, api or all")
+		"measure this table instead: seasons, wan, isolation, kv, regions, engines, byzantine, memory, "+
+			"api or all")
 	f.StringVar(&o.Etcd, "etcd", "", "with --table: `PROGRAM` that runs etcd; make it with "+
 		"go build -C bench/etcd -o PROGRAM")
 	f.IntSliceVar(&o.Clients, "clients", []int{1, 16, 64, 256},

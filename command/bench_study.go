@@ -20,7 +20,8 @@ func addStudyFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	f.StringVar(&o.Arrivals, "arrivals", "poisson", "with --rate and --curve: when messages are due, "+
 		"poisson (as from many independent clients) or even")
 	f.StringVar(&o.Kill, "kill", "", "measure how long a client waits after faults: a list of none, "+
-		"sigterm, sigkill, freeze, drop, limp, roll and pause, or all; or kill a process during each "+
+		"sigterm, sigkill, freeze, drop, limp, roll, pause, loop and majority, or all; "+
+		"or kill a process during each "+
 		"measurement of speed: leader@50% or other@50%")
 	f.IntVar(&o.Bench.Busy, "busy", 0, "with a list of faults in --kill: run `N` busy programs meanwhile")
 	f.DurationVar(&o.Bench.Timeline, "timeline", 0,

@@ -15,7 +15,11 @@ import (
 // bench checks that all members have the same sequence.
 func TestFaults(t *testing.T) {
 	for _, system := range []string{"etcd", "etcd-packed", "hashicorp", "dragonboat"} {
-		for _, fault := range []bench.Fault{bench.Roll, bench.Drop} {
+		faults := []bench.Fault{bench.Roll, bench.Drop}
+		if system == "etcd" { // It opens only together with the other members.
+			faults = append(faults, bench.LostMajority)
+		}
+		for _, fault := range faults {
 			t.Run(system+", "+string(fault), func(t *testing.T) {
 				t.Parallel()
 				r, err := bench.Measure(t.Context(), bench.Config{

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -49,34 +50,46 @@ func newPublishCommand() *cobra.Command {
 	config := bench.Config{Settings: publishedSettings()}
 	var root string
 	var again bool
+	var only []string
 	c := &cobra.Command{
 		Use:   "publish",
-		Short: "Measure the tables of README.md and docs/benchmarks.md",
-		Long: `Measure the published comparison, replace ` + publishedFile + `, and make the
-tables of README.md and docs/benchmarks.md from that file. Nothing else should run on the machine.
+		Short: "Measure the tables and pictures of README.md and the manual",
+		Long: `Measure the rates, the seasons and the faults. A finished part replaces its raw results
+and its picture in docs/benchmarks, and its tables in README.md and the manual. Nothing else should run
+on the machine. The seasons and the faults take half of --duration and --repeat, and a fifth of --warm-up.
 
-After Ctrl-C or a failure, the files have what was measured, provided that each point has a result.`,
+After Ctrl-C or a failure, the rates are written if each point has a result. Another part is written
+only if it is complete.`,
 		Example: "  go run -buildvcs=true . publish\n  go run . publish --tables-only",
 		Args:    noArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if _, err := os.Stat(filepath.Join(root, filepath.Dir(publishedFile))); err != nil {
 				return &usageError{fmt.Errorf("--clone %s: %w: expected a clone of Paxon", root, err)}
 			}
-			if err := config.Check(); err != nil {
+			if err := cmp.Or(config.Check(), checkParts(only)); err != nil {
 				return &usageError{fmt.Errorf("--%w", err)}
 			}
 			measuring := []string{"duration", "warm-up", "repeat", "dir"}
 			if again && slices.ContainsFunc(measuring, c.Flags().Changed) {
-				return &usageError{errors.New("--tables-only measures nothing: expected no flag but --clone")}
+				return &usageError{errors.New("--tables-only measures nothing: expected --clone or --only")}
 			}
-			if again {
-				return writePages(root)
+			if !again && bench.HostOf(config.Dir).Commit == "unknown" {
+				return &usageError{errors.New("this build has no commit: expected -buildvcs=true in a clone")}
 			}
-			return publish(c, config, root)
+			var err error
+			for _, part := range only {
+				if again {
+					err = errors.Join(err, writePages(root, part))
+				} else if c.Context().Err() == nil {
+					err = errors.Join(err, publishPart(c, config, root, part))
+				}
+			}
+			return cmp.Or(err, c.Context().Err())
 		},
 	}
 	addTimeFlags(c, &config)
 	c.Flags().StringVar(&root, "clone", "../..", "`DIR` of the clone whose files are replaced")
+	c.Flags().StringSliceVar(&only, "only", parts(), "the `PARTS` to publish")
 	c.Flags().BoolVar(&again, "tables-only", false, "make the tables from the file, and measure nothing")
 	return c
 }
@@ -98,18 +111,16 @@ type row struct {
 
 // publish measures, and replaces publishedFile and the tables if every point has a result.
 func publish(c *cobra.Command, config bench.Config, root string) error {
-	if bench.HostOf(config.Dir).Commit == "unknown" {
-		return &usageError{errors.New("this build has no commit: expected -buildvcs=true in a clone")}
-	}
 	report, err := measureAll(c, config)
 	if len(report.Points) < len(config.Settings) {
 		return err
 	}
-	return errors.Join(err, writePublished(filepath.Join(root, publishedFile), report), writePages(root))
+	return errors.Join(err, writePublished(filepath.Join(root, publishedFile), report),
+		writePages(root, ratesPart))
 }
 
-func writePages(root string) error {
-	pages, err := publishedPages(root)
+func writePages(root, part string) error {
+	pages, err := publishedPages(root, part)
 	for path, text := range pages {
 		err = errors.Join(err, output.WriteBytes(path, output.Public, []byte(text)))
 	}

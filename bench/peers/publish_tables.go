@@ -7,32 +7,28 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"paxon/bench"
+	"paxon/internal/text"
 )
 
-// A page has its tables between these two markers.
-const (
-	beginTables = "<!--published-->\n"
-	endTables   = "<!--/published-->\n"
-)
-
-// publishedPages returns the texts of the pages with the tables of publishedFile, by their paths.
-func publishedPages(root string) (map[string]string, error) {
-	r, err := readPublished(filepath.Join(root, publishedFile))
+// publishedPages returns the texts of a part's pages, by their paths. Only the text between the part's two
+// markers is new.
+func publishedPages(root, part string) (map[string]string, error) {
+	beginTables, endTables := "<!--"+part+"-->\n", "<!--/"+part+"-->\n"
+	blocks, err := blocksOf(root, part)
 	if err != nil {
 		return nil, err
 	}
 	pages := map[string]string{}
-	for name, tables := range map[string]string{"README.md": headline(r), "docs/benchmarks.md": details(r)} {
+	for name, tables := range blocks {
 		path := filepath.Join(root, name)
-		text, err := os.ReadFile(path)
+		page, err := os.ReadFile(path)
 		if err != nil {
 			return nil, err
 		}
-		before, rest, _ := strings.Cut(string(text), beginTables)
+		before, rest, _ := strings.Cut(string(page), beginTables)
 		_, after, ok := strings.Cut(rest, endTables)
 		if !ok {
 			return nil, fmt.Errorf("%s: expected the markers %q and %q", path, beginTables, endTables)
@@ -96,15 +92,7 @@ func median(p bench.Point, figure func(bench.Repetition) float64) float64 {
 	return bench.SpreadOf(values).Median
 }
 
-// rounded writes a number to some significant digits, with commas.
-func rounded(v float64, digits int) string {
-	v, _ = strconv.ParseFloat(strconv.FormatFloat(v, 'g', digits, 64), 64) // It has just been written.
-	text := strconv.FormatFloat(v, 'f', -1, 64)
-	for i := strings.IndexByte(text+".", '.') - 3; i > 0; i -= 3 {
-		text = text[:i] + "," + text[i:]
-	}
-	return text
-}
+func rounded(v float64, digits int) string { return text.Rounded(v, digits) }
 
 // verdict writes a ratio of rates, its interval, and what that shows, in three words.
 func verdict(i bench.Interval) string {
@@ -159,7 +147,7 @@ func ratios() []column {
 // headline is the table of README, with the loads that all its systems have taken.
 func headline(r bench.Report) string {
 	var columns []column
-	for _, name := range []string{oursByDefault, "etcd", "hashicorp", "dragonboat"} {
+	for _, name := range []string{oursByDefault, "etcd-keeping", "hashicorp", "dragonboat"} {
 		title, _, _ := strings.Cut(titleOf(name), " (")
 		columns = append(columns, column{title, func(at map[string]bench.Point) string {
 			return rounded(median(at[name], rateOf), 3)
@@ -167,6 +155,9 @@ func headline(r bench.Report) string {
 	}
 	unmeasured := func(row string) bool { return strings.Contains(row, "NaN") }
 	rows := slices.DeleteFunc(strings.SplitAfter(byLoad(r, columns...), "\n"), unmeasured)
+	r.Points = slices.DeleteFunc(slices.Clone(r.Points), func(p bench.Point) bool {
+		return p.System != "" && !strings.HasPrefix(p.System, "etcd")
+	})
 	least, most := math.Inf(1), 0.0
 	for _, p := range r.Points {
 		if nameOf(p.Setting) == oursByDefault {
@@ -175,13 +166,14 @@ func headline(r bench.Report) string {
 		}
 	}
 	return strings.Join(rows, "") + fmt.Sprintf(
-		"\nOver all measured loads, Paxon has %.2f to %.2f of the rate of our best driver.\n", least, most)
+		"\nOver all measured loads, Paxon has %.2f to %.2f of the rate of our fastest driver of etcd/raft.\n"+
+			"The run is of commit `%.12s`.\n", least, most, r.Conditions.Commit)
 }
 
 // details are the conditions and the tables of docs/benchmarks.md.
 func details(r bench.Report) string {
 	c, limits := r.Conditions, r.Points[0].Limits
-	text := fmt.Sprintf("The run has %d rounds of %g s, each after a warm-up of %g s, at commit `%s`.\n"+
+	out := fmt.Sprintf("The run has %d rounds of %g s, each after a warm-up of %g s, at commit `%s`.\n"+
 		"The machine has %d cores (%s), kernel %s, %s with its journal %s, and %s.\n"+
 		"Its load average was %.1f before the run, and other machines stole %.1f %% of its processor time.\n"+
 		"An fsync takes %s µs there, and a loopback round trip %s µs.\n\n",
@@ -190,9 +182,9 @@ func details(r bench.Report) string {
 		c.Cores, c.CPU, c.Kernel, c.FileSystem, c.Journal, c.Go, c.LoadAverage, 100*c.Steal,
 		rounded(limits.ForcedWrite.Median*1e6, 2), rounded(limits.RoundTrip.Median*1e6, 2))
 	if c.Missing > 0 {
-		text += fmt.Sprintf("The run is incomplete: %d of its repetitions have no result.\n\n", c.Missing)
+		out += fmt.Sprintf("The run is incomplete: %d of its repetitions have no result.\n\n", c.Missing)
 	}
-	text += "These are the ratios of the rates:\n\n" + byLoad(r, ratios()...)
+	out += "These are the ratios of the rates:\n\n" + byLoad(r, ratios()...)
 	each := func(caption string, cell func(bench.Point) string) {
 		var columns []column
 		for _, p := range r.Points {
@@ -206,7 +198,7 @@ func details(r bench.Report) string {
 				}})
 			}
 		}
-		text += "\n" + caption + "\n\n" + byLoad(r, columns...)
+		out += "\n" + caption + "\n\n" + byLoad(r, columns...)
 	}
 	each("The medians of all systems follow. These are messages/s, and µs of processor time for a message:",
 		func(p bench.Point) string {
@@ -215,5 +207,5 @@ func details(r bench.Report) string {
 	each("These are the median latency and the 99th percentile, in ms:", func(p bench.Point) string {
 		return fmt.Sprintf("%s (%s)", rounded(median(p, p50Of)*1e3, 2), rounded(median(p, p99Of)*1e3, 2))
 	})
-	return text
+	return out
 }

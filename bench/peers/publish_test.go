@@ -12,19 +12,22 @@ import (
 )
 
 func TestPagesHaveThePublishedRun(t *testing.T) {
-	pages, err := publishedPages("../..")
-	require.NoError(t, err)
-	require.Len(t, pages, 2)
-	for path, want := range pages {
-		got, err := os.ReadFile(path)
+	for _, part := range parts() {
+		pages, err := publishedPages("../..", part)
 		require.NoError(t, err)
-		assert.Equal(t, want, string(got), "%s: run go run . publish --tables-only", path)
+		require.NotEmpty(t, pages)
+		for path, want := range pages {
+			got, err := os.ReadFile(path)
+			require.NoError(t, err)
+			assert.Equal(t, want, string(got), "%s: run go run . publish --tables-only", path)
+		}
 	}
 }
 
 // Ratios are over the best rival, round by round, although the machine slows down. Paxon is no rival.
 func TestHeadline(t *testing.T) {
 	var r bench.Report
+	r.Conditions.Commit = "abc"
 	add := func(load bench.Setting, system string, rates ...float64) {
 		p := bench.Point{Setting: under(load, system)}
 		for round := range 6 {
@@ -52,10 +55,10 @@ func TestHeadline(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, `| in flight | Paxon | etcd/raft | hashicorp/raft | dragonboat |
 | --- | --: | --: | --: | --: |
-| 8,192 | 1,220,000 | 29.2 | 7 | 14 |
+| 8,192 | 1,220,000 | 612,000 | 7 | 14 |
 
-Over all measured loads, Paxon has 0.50 to 1.00 of the rate of our best driver.
-`, headline(r))
+Over all measured loads, Paxon has 0.50 to 1.00 of the rate of our fastest driver of etcd/raft.
+`+"The run is of commit `abc`.\n", headline(r))
 	for _, row := range []string{
 		"| 8,192 | 2.00 (2.00–2.00) ahead | 2.00 (2.00–2.00) ahead | 0.50 (0.50–0.50) behind, `etcd-packed`",
 		"| 64 callers of 4 KiB | 4.00 (4.00–4.00) ahead | 1.00 (0.50–2.00) level | 1.00 (1.00–1.00) level",

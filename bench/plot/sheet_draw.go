@@ -55,17 +55,22 @@ func centred(size float64, c color.Color) text.Style {
 	return style
 }
 
-// draw fills a canvas that is as large as the page.
-func (l sheetLayout) draw(c draw.Canvas) {
+// below clears a page, writes its heading, and returns the rest within the margins.
+func below(c draw.Canvas, heading []paragraph) draw.Canvas {
 	c.SetColor(grey(255))
 	c.Fill(c.Rectangle.Path())
 	c = draw.Crop(c, margin, -margin, margin, -margin)
-	y := c.Max.Y
-	for _, t := range l.texts {
-		t.draw(c, vg.Point{X: c.Min.X, Y: y})
-		y -= t.height()
+	for _, t := range heading {
+		t.draw(c, vg.Point{X: c.Min.X, Y: c.Max.Y})
+		c.Max.Y -= t.height()
 	}
-	y -= 2 * between
+	return c
+}
+
+// draw fills a canvas that is as large as the page.
+func (l sheetLayout) draw(c draw.Canvas) {
+	c = below(c, l.texts)
+	y := c.Max.Y - 2*between
 	left := func(column int) vg.Length {
 		return c.Min.X + namesWidth + vg.Length(column)*(l.panel+panelApart)
 	}

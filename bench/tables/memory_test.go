@@ -19,7 +19,7 @@ func TestMemoryTable(t *testing.T) {
 		}, nil
 	})
 	require.NoError(t, err)
-	twice := func(v float64) Cell { return Cell{[]float64{v, v}} }
+	twice := func(v float64) Cell { return Cell{Values: []float64{v, v}} }
 	rows := out.Tables[0].Rows
 	require.Len(t, rows, len(local.Contenders()))
 	require.Equal(t, []Cell{twice(1.5), twice(3), twice(700), twice(9000), twice(1000)}, rows[0].Cells)

@@ -24,7 +24,7 @@ type Config struct {
 	// applies to wan.
 	RoundTrips rtt.Matrix
 	// Variants are the compositions of these tables. None stands for the default and plain Paxos in wan, and
-	// for all in regions. Catalog has them. Nil is for those of Paxon.
+	// for all in regions. The table seasons adds them. Catalog has them. Nil is for those of Paxon.
 	Variants []string
 	Catalog  *catalog.Catalog
 	// SimulatedOnly leaves out of the table wan what real processes are measured for.
@@ -57,6 +57,7 @@ type Config struct {
 func Names() []string {
 	return []string{
 		"wan", "isolation", "kv", regionsTable, enginesTable, byzantineTable, MemoryTable, apiTable,
+		SeasonsTable,
 	}
 }
 
@@ -110,7 +111,7 @@ func (c Config) Check() error {
 	case c.Size < 1 || c.Size > MaxSize:
 		return fmt.Errorf("size %d: expected 1 to %d bytes", c.Size, MaxSize)
 	}
-	for _, name := range []string{byzantineTable, MemoryTable, apiTable} {
+	for _, name := range []string{byzantineTable, MemoryTable, apiTable, SeasonsTable} {
 		if c.Size < bench.MinSize && slices.Contains(c.Tables, name) {
 			return fmt.Errorf("size %d: expected %d bytes or more for the table %s",
 				c.Size, bench.MinSize, name)
@@ -120,7 +121,7 @@ func (c Config) Check() error {
 }
 
 // Run measures the tables one after the other, and passes each to result when it is complete. The error
-// is one of a cluster or a program, one of result, or the cause of ctx. For the table byzantine, the main
+// is one of a cluster or a program, one of result, or the cause of ctx. For byzantine and seasons, the main
 // function of the program must call bench.ServeChild if bench.IsChild returns true. For the tables memory and
 // api, it must call bench.ServeChildWith with Systems instead.
 func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
@@ -151,6 +152,8 @@ func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 			out, err = r.memory(ctx, local.Measure)
 		case byzantineTable:
 			out, err = r.byzantine(ctx, bench.Measure)
+		case SeasonsTable:
+			out, err = r.seasons(ctx, bench.Measure)
 		case apiTable:
 			out, err = r.api(ctx, bench.Measure)
 		case regionsTable:
@@ -167,12 +170,13 @@ func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 			return err
 		}
 	}
-	return nil
+	return r.failed
 }
 
 type runner struct {
 	Config
-	etcd *Program // nil if there is none.
+	etcd   *Program // nil if there is none.
+	failed error    // Of measurements after which their table went on.
 }
 
 func (r *runner) progress(next string) {

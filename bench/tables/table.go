@@ -9,6 +9,7 @@ import (
 	"paxon/bench"
 	"paxon/bench/plot"
 	"paxon/internal/grid"
+	"paxon/internal/text"
 )
 
 // Source says where the values of a row come from.
@@ -55,6 +56,7 @@ func (r Row) add(values ...float64) {
 // Cell has the values of all repetitions. An empty cell has none.
 type Cell struct {
 	Values []float64 `json:"values"`
+	Note   string    `json:"note,omitempty"` // Why some repetitions have no value.
 }
 
 func one(v float64) Cell { return Cell{Values: []float64{v}} }
@@ -70,6 +72,7 @@ type Result struct {
 	Tables   []Table
 	Pictures []Drawn
 	Host     bench.Host
+	scores   *plot.Scores // The picture of the seasons, or nil.
 }
 
 // Text writes the tables for people: medians, with the least and the most.
@@ -106,9 +109,17 @@ func (t Table) text(w io.Writer) error {
 // String returns the median with four digits. If the values differ, the range follows.
 func (c Cell) String() string {
 	if len(c.Values) == 0 {
-		return ""
+		return c.Note
 	}
-	return bench.SpreadOf(c.Values).Text(4)
+	return strings.TrimSuffix(bench.SpreadOf(c.Values).Text(4)+", or "+c.Note, ", or ")
+}
+
+// Short returns the note, or else the median with three digits.
+func (c Cell) Short() string {
+	if len(c.Values) == 0 || c.Note != "" {
+		return c.Note
+	}
+	return text.Rounded(c.bar().Y, 3)
 }
 
 // jsonLine is a cell with all that is needed to understand it alone.
@@ -118,10 +129,11 @@ type jsonLine struct {
 	Source Source `json:"source"`
 	Column string `json:"column"`
 	Unit   string `json:"unit,omitempty"`
-	bench.Spread
+	*bench.Spread
 	Values     []float64  `json:"values"`
 	Conditions []string   `json:"conditions"`
 	Host       bench.Host `json:"host"`
+	Note       string     `json:"note,omitempty"`
 }
 
 // JSON writes the tables for programs, with a line for each cell.
@@ -130,12 +142,15 @@ func (r Result) JSON(w io.Writer) error {
 	for _, t := range r.Tables {
 		for _, row := range t.Rows {
 			for i, c := range row.Cells {
-				if len(c.Values) == 0 {
+				var spread *bench.Spread
+				if len(c.Values) > 0 {
+					spread = new(bench.SpreadOf(c.Values))
+				} else if c.Note == "" {
 					continue
 				}
 				if err := encoder.Encode(jsonLine{
-					t.Name, row.Name, row.Source, t.Columns[i], t.Unit, bench.SpreadOf(c.Values),
-					c.Values, t.Conditions, r.Host,
+					t.Name, row.Name, row.Source, t.Columns[i], t.Unit, spread,
+					c.Values, t.Conditions, r.Host, c.Note,
 				}); err != nil {
 					return err
 				}
@@ -153,6 +168,9 @@ func (r Result) Save(dir string) error { return r.Draw(dir, plot.Style{}) }
 func (r Result) Draw(dir string, style plot.Style) error {
 	if dir == "" {
 		return nil
+	}
+	if r.scores != nil {
+		return style.SaveScores(dir, SeasonsTable, *r.scores)
 	}
 	for _, d := range r.Pictures {
 		if err := style.Save(dir, d.Name, d.Picture); err != nil {

@@ -117,7 +117,8 @@ func TestByName(t *testing.T) {
 	require.Equal(t, Names(), got)
 	_, err = ByName("lan")
 	require.EqualError(t, err,
-		`table "lan": expected all or one of wan, isolation, kv, regions, engines, byzantine, memory, api`)
+		`table "lan": expected all or one of wan, isolation, kv, regions, engines, byzantine, memory, `+
+			"api, seasons")
 }
 
 func TestCheck(t *testing.T) {
@@ -148,7 +149,7 @@ func TestOutput(t *testing.T) {
 		Name: "wan", Title: "Loops", Unit: "ms", Columns: []string{"here", "there"},
 		Rows: []Row{
 			{"theirs", Paper, []Cell{{}, one(12.5)}},
-			{"ours", Machine, []Cell{{[]float64{3, 1, 2}}, one(1e6)}},
+			{"ours", Machine, []Cell{{Values: []float64{3, 1, 2}}, one(1e6)}},
 		},
 		Conditions: []string{"on a Sunday"},
 	}}}

@@ -91,7 +91,8 @@ func (o *Options) survivors(peers []bench.SystemInfo) (kept []bench.SystemInfo, 
 	return kept, nil
 }
 
-// addFaults gives each setting once for each fault, so that the systems take turns.
+// addFaults gives each setting once for each fault, so that the systems take turns. Of all faults, it
+// leaves out those that a variant cannot have.
 func (o *Options) addFaults() {
 	if len(o.faults) == 0 {
 		return
@@ -99,8 +100,9 @@ func (o *Options) addFaults() {
 	var all []bench.Setting
 	for _, fault := range o.faults {
 		for _, s := range o.Bench.Settings {
-			s.Fault = fault
-			all = append(all, s)
+			if s.Fault = fault; o.Kill != cli.Everything || fault.Suits(s, o.Program.Catalog) {
+				all = append(all, s)
+			}
 		}
 	}
 	o.Bench.Settings = all

@@ -38,6 +38,9 @@ func (o *Options) planPlaces(c *tables.Config, notes io.Writer) error {
 	if o.Table == "regions" {
 		return o.planRegions(c)
 	}
+	if o.Table == tables.SeasonsTable && o.given("variant") && !o.given("rtt") {
+		return o.addSeasons(c)
+	}
 	if !o.given("rtt") {
 		if o.given("variant") {
 			return cli.Usagef("--table and --variant without --rtt: expected one of them, because a " +

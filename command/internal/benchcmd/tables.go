@@ -81,12 +81,32 @@ func (o *Options) planTables(notes io.Writer) (c tables.Config, err error) {
 	return c, cli.CheckDirectory("plots", o.Plots)
 }
 
-// shortenTables sets what was not given so that all tables take about two minutes.
+// addSeasons gives the table seasons the variants of the command line.
+func (o *Options) addSeasons(c *tables.Config) error {
+	if c.Variants = o.Dimensions.Variants; slices.Equal(c.Variants, []string{cli.Everything}) {
+		c.Variants = c.Catalog.Names()
+	}
+	for _, name := range c.Variants {
+		v, err := c.Catalog.ByName(name)
+		if err == nil {
+			err = v.Check(v.Usual(3))
+		}
+		if err != nil {
+			return cli.Usagef("--variant %s: %w", name, err)
+		}
+	}
+	return nil
+}
+
+// shortenTables sets what was not given so that all tables take about three minutes.
 func (o *Options) shortenTables(c *tables.Config) error {
 	if err := o.refuseTimes(); err != nil {
 		return err
 	}
 	c.Times = tables.Times{WarmUp: quickLeast / quickWarmUp, Duration: quickLeast}
+	if o.Table == tables.SeasonsTable { // A crash loop needs time for some restarts.
+		c.Times = tables.Times{WarmUp: faultWarmUp, Duration: faultDuration}
+	}
 	c.After = quickAfter
 	if !o.given("repeat") {
 		c.Repeat = 1
