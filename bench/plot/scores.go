@@ -27,7 +27,7 @@ type ScoreColumn struct {
 	Labels []string // One for each row. A label stands above its bar, or in the place of a missing one.
 }
 
-// SaveScores is Save for Scores. They are at least 6.5 inches wide.
+// SaveScores is Save for Scores. They are wider than the style if their columns need that.
 func (s Style) SaveScores(dir, name string, scores Scores) error {
 	p, err := Picture{Title: scores.Title, Conditions: scores.Conditions, Groups: scores.Rows}, s.Check()
 	lines := [][]string{{"row", "column", "label", "value", "low", "high"}}
@@ -45,22 +45,26 @@ func (s Style) SaveScores(dir, name string, scores Scores) error {
 	if err = errors.Join(err, p.Check()); err != nil {
 		return err
 	}
-	width := max(s.width(), 6.5*vg.Inch)
+	var names vg.Length
+	for _, row := range scores.Rows {
+		names = max(names, centred(11, grey(0)).Width(row)+2*panelApart)
+	}
+	width := max(s.width(), 2*margin+names+vg.Length(len(scores.Columns))*scoreColumn)
 	texts := s.heading(p.Title, p.Conditions, width-2*margin)
 	height := 2*margin + scoreHead + vg.Length(len(scores.Rows))*scoreRow
 	for _, t := range texts {
 		height += t.height()
 	}
-	return page{width, height, func(c draw.Canvas) { scores.draw(below(c, texts)) }}.save(dir, name,
+	return page{width, height, func(c draw.Canvas) { scores.draw(below(c, texts), names) }}.save(dir, name,
 		func(w io.Writer) error { return csv.NewWriter(w).WriteAll(lines) }, p.caption)
 }
 
 // The lengths of Scores.
-const scoreHead, scoreRow, scoreNames vg.Length = 56, 30, 72
+const scoreHead, scoreRow, scoreColumn vg.Length = 56, 30, 64
 
-func (s Scores) draw(c draw.Canvas) {
+func (s Scores) draw(c draw.Canvas, names vg.Length) {
 	top := func(row int) vg.Length { return c.Max.Y - scoreHead - vg.Length(row)*scoreRow }
-	width := (c.Size().X - scoreNames) / vg.Length(len(s.Columns))
+	width := (c.Size().X - names) / vg.Length(len(s.Columns))
 	style := letters(11, grey(0), plot.DefaultTextHandler)
 	write := func(words string, x, middle, room vg.Length) {
 		p := paragraph{style, wrap(words, style, room)}
@@ -68,12 +72,12 @@ func (s Scores) draw(c draw.Canvas) {
 	}
 	for i, name := range s.Rows {
 		c.StrokeLine2(draw.LineStyle{Color: grey(215), Width: 0.5}, c.Min.X, top(i), c.Max.X, top(i))
-		write(name, c.Min.X, top(i)-scoreRow/2, scoreNames-between)
+		write(name, c.Min.X, top(i)-scoreRow/2, names-between)
 	}
 	style.Font.Size = 9.5
 	var groups []string
 	for n, column := range s.Columns {
-		x, room := c.Min.X+scoreNames+vg.Length(n)*width, width-panelApart
+		x, room := c.Min.X+names+vg.Length(n)*width, width-panelApart
 		if !slices.Contains(groups, column.Group) {
 			c.FillText(letters(11, tone(len(groups)), style.Handler), vg.Point{X: x, Y: c.Max.Y - 10},
 				column.Group)
