@@ -138,7 +138,8 @@ func TestBenchMistakes(t *testing.T) {
 		{"--quick --repeat 500", 2, "--quick with 8 points, 500 repetitions each: expected fewer"},
 		{"--json - --benchstat -", 2, "expected one of them to be a file"},
 		{"--kill p1", 2, `--kill "p1": expected leader@50% or other@50%`},
-		{"--kill freeze,melt", 2, "or a list of [none sigterm sigkill freeze drop limp roll pause], or all"},
+		{"--kill freeze,melt", 2, "or a list of [none sigterm sigkill freeze drop limp roll pause " +
+			"loop majority], or all"},
 		{"--kill all --at other", 2, "--kill all and --at: expected one of them"},
 		{"--kill limp --plots . --timeline 0", 2, "--timeline 0s and --plots: expected more than 0"},
 		{"--busy 4", 2, "--busy 4: expected 0 to 256, and a list of faults in --kill"},
