@@ -173,8 +173,9 @@ func (c *child) do(asked request) (reply, error) {
 
 // describe tells what can be measured here, and where that is.
 func (c *child) describe(dir string) reply {
-	host := HostOf(dir)
-	r := reply{Host: &host}
+	host := Survey(filepath.Clean(dir)) // Without a directory, members store in the working one.
+	_, err := os.Stat(dir)
+	r := reply{Host: &host, Found: err == nil}
 	for _, s := range c.systems {
 		if _, unlisted := s.(Unlisted); !unlisted {
 			r.Systems = append(r.Systems, infoOf(s))

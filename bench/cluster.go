@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 	"slices"
 	"time"
@@ -135,13 +136,26 @@ func askAll(
 	for i, r := range all {
 		group.Go(func() (err error) {
 			replies[i], err = r.ask(asking, asked(r))
-			return err
+			return r.machine.named(err)
 		})
 	}
-	if err := group.Wait(); err != nil {
-		return nil, cause(ctx, err)
+	err := group.Wait()
+	if err == nil {
+		return replies, nil
 	}
-	return replies, nil
+	for _, r := range all { // The first error may only follow from a death on another host.
+		select {
+		case <-r.done:
+			if !r.machine.isHere() && !errors.Is(err, r.err) {
+				err = errors.Join(err, r.machine.named(r.err))
+			}
+		default:
+		}
+	}
+	if errors.Is(err, context.Cause(ctx)) { // It names the host that has stalled.
+		return nil, err
+	}
+	return nil, cause(ctx, err)
 }
 
 func askOne(ctx context.Context, what string, r *remote, asked request) (reply, error) {

@@ -3,6 +3,7 @@ package bench
 import (
 	"cmp"
 	"fmt"
+	"io"
 	"maps"
 	"math"
 	"os"
@@ -11,6 +12,9 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+	"time"
+
+	"github.com/zeebo/xxh3"
 )
 
 // Host describes the machine and the program that measure. A value that cannot be found is "unknown".
@@ -29,6 +33,10 @@ type Host struct {
 	PeersCommit string `json:"peersCommit,omitempty"`
 	// Journal is "on" or "off". With a journal, an fsync of a file that grows writes to a second place.
 	Journal string `json:"journal"`
+	// Build is a hash of the program. Occupied is the share of the processors that was in use just before
+	// the run. Only Survey finds them.
+	Build    string  `json:"build,omitempty"`
+	Occupied float64 `json:"occupiedShare,omitempty"`
 }
 
 // Conditions apply to all points of a run.
@@ -92,6 +100,29 @@ func (h Host) text() string {
 	return text
 }
 
+// Caption names the machine and the commit for a table or a picture. It warns of a busy machine.
+// With fsync, it also warns of storage in memory.
+func (h Host) Caption(fsync bool) string {
+	revision := strings.TrimSuffix(h.Commit, "+changes")
+	text := fmt.Sprintf("%s, %d cores, %s, commit %.12s%s", h.CPU, h.Cores, h.FileSystem, revision,
+		h.Commit[len(revision):])
+	return strings.Join(append([]string{text}, h.warnings(fsync)...), "; ")
+}
+
+// sameBuild compares hashes only where the commit does not tell the source.
+func (h Host) sameBuild(other Host) bool {
+	vague := h.Commit == unknown || strings.HasSuffix(h.Commit, "+changes")
+	return h.Commit == other.Commit && (!vague || h.Build == other.Build)
+}
+
+// occupied is the highest Occupied of the machines.
+func (c Conditions) occupied() float64 {
+	for _, name := range c.hosts() {
+		c.Occupied = max(c.Occupied, c.Machines[name].Occupied)
+	}
+	return c.Occupied
+}
+
 // hosts names the other machines of the run, in order.
 func (c Conditions) hosts() []string {
 	if c.Others == nil {
@@ -105,7 +136,7 @@ const unknown = "unknown"
 // conditionsOf finds the conditions of a run.
 func conditionsOf(c Config) Conditions {
 	return Conditions{
-		Host:   HostOf(c.Dir),
+		Host:   Survey(c.Dir),
 		WarmUp: c.WarmUp.Seconds(), Duration: c.Duration.Seconds(), Repeat: c.Repeat, Busy: c.Busy,
 		Messages: c.Messages, Quiet: Quiet{LoadAverage: firstNumber(read("/proc/loadavg"))},
 		Flags: c.flags(), Suspicion: c.Suspicion.Seconds(),
@@ -131,7 +162,24 @@ func (c Config) flags() string {
 	return strings.Join(all, ", ")
 }
 
-// HostOf describes the machine and this program, with the file system of a directory.
+// Survey is HostOf with Build and Occupied. It watches the processors for 100 ms, so call it before a run.
+// The load average would also count a run that has just ended.
+func Survey(dir string) Host {
+	h, before := HostOf(dir), read("/proc/stat")
+	time.Sleep(100 * time.Millisecond)
+	h.Occupied, h.Build = occupiedBetween(before, read("/proc/stat")), unknown
+	path, _ := os.Executable() // Open fails without it.
+	if program, err := os.Open(path); err == nil {
+		hash := xxh3.New()
+		if _, err := io.Copy(hash, program); cmp.Or(err, program.Close()) == nil {
+			h.Build = fmt.Sprintf("%016x", hash.Sum64())
+		}
+	}
+	return h
+}
+
+// HostOf describes the machine and this program, with the file system of a directory. The directory "" is the
+// temporary one.
 func HostOf(dir string) Host {
 	out := Host{
 		CPU: cpuModel(read("/proc/cpuinfo")), Cores: runtime.NumCPU(),
@@ -142,7 +190,7 @@ func HostOf(dir string) Host {
 	if release := strings.TrimSpace(read("/proc/sys/kernel/osrelease")); release != "" {
 		out.Kernel = release
 	}
-	if dir, err := filepath.Abs(dir); err == nil {
+	if dir, err := filepath.Abs(cmp.Or(dir, os.TempDir())); err == nil {
 		if dir, err = filepath.EvalSymlinks(dir); err == nil {
 			m := mountOf(read("/proc/self/mountinfo"), dir)
 			out.FileSystem, out.Mount, out.Disk = m.kind, m.options, diskOf(m.device)

@@ -35,7 +35,11 @@ type Config struct {
 	// system, and no Fault.
 	Prepare bool
 	// KeepGoing goes on after a repetition that has failed. Report.Failures has the errors.
+	// On other Machines, the third failure in a row still ends the run.
 	KeepGoing bool
+	// Resume is a file that gets each repetition when it is finished, "" for none. Run and RunCurves measure
+	// only what the file lacks. They refuse a file of other settings or of another build.
+	Resume string
 	// Majority also measures Limits.Decision and Limits.Rate.
 	Majority bool
 	// RoundTrip puts delays between the processes, and between the load and the others: it returns the round

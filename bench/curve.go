@@ -36,7 +36,7 @@ func RunCurves(ctx context.Context, config Config, c Curve) (Report, error) {
 			return Report{}, wrong("curve", s.Load(), fmt.Sprintf("settings with the rate %d", FirstRate))
 		}
 	}
-	report, err := reported(ctx, config, func(r *run) error {
+	report, err := reported(ctx, config, &c, func(r *run) error {
 		bases := slices.Clone(r.settings)
 		r.settings = nil
 		if len(c.Rates) > 0 {
@@ -107,15 +107,16 @@ func (r *run) climb(ctx context.Context, climbs []climb) error {
 	return nil
 }
 
+// keptUp says whether enough messages were answered. By chance, fewer than the mean may have been due.
+func keptUp(answered, due float64) bool { return answered >= leastShare*due-3*math.Sqrt(due) }
+
 // goOn decides whether a curve goes on after a repetition.
 func (c *climb) goOn(got Repetition) {
 	rate := c.next
 	if c.first == 0 {
 		c.first = got.P99
 	}
-	due := rate * got.Elapsed
-	chance := 3 * math.Sqrt(due) // So many fewer may be due.
-	if float64(got.Messages) < leastShare*due-chance || got.P99 > mostTimes*c.first {
+	if !keptUp(float64(got.Messages), rate*got.Elapsed) || got.P99 > mostTimes*c.first {
 		c.next = 0
 		return
 	}

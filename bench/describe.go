@@ -1,10 +1,14 @@
 package bench
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
+
+	"paxon/seasons"
 )
 
 // SystemInfo describes another system for the report.
@@ -50,35 +54,70 @@ func infoOf(s System) SystemInfo {
 	return SystemInfo{Name: s.Name(), Title: s.Name(), Settings: [2]string{"defaults", "defaults"}}
 }
 
-// others describes the systems, machines and round trips of the run. Beside other systems, Paxon is prepared
-// as they are, except under faults.
+func (r *run) hasPeers() bool {
+	return slices.ContainsFunc(r.settings, func(s Setting) bool { return s.System != "" })
+}
+
+// variant is that of a setting, and zero for another system.
+func (r *run) variant(s Setting) (v seasons.Variant) {
+	if s.System == "" {
+		v, _ = r.Catalog.ByName(s.Variant) // Check has found it.
+	}
+	return v
+}
+
+// usedMachines are those that get a process. Each must see the directory of a variant that shares one.
+func (r *run) usedMachines(ctx context.Context) ([]Machine, error) {
+	used, seeing := 0, 0
+	for _, s := range r.settings {
+		n, v := min(len(s.shares()), len(r.Machines)), r.variant(s)
+		for used = max(used, n); (v.Disks || v.Rows) && seeing < n; seeing++ {
+			m := r.Machines[seeing]
+			m.Dir = r.Dir // Its name is new.
+			if answer, err := describe(ctx, r.program(m, false), m); err != nil || !answer.Found {
+				return nil, cmp.Or(err, wrong("dir", filepath.Dir(r.Dir)+", which "+m.Name+" does not share",
+					"a directory that this machine and all hosts share, for the variant "+s.Variant))
+			}
+		}
+	}
+	return r.Machines[:used:used], nil
+}
+
+// others describes the systems, machines and round trips of the run, unless it has done so before.
 func (r *run) others(ctx context.Context, c *Conditions) error {
+	if r.described {
+		return nil
+	}
+	r.described = true
 	o := Others{Machines: map[string]Host{}, RoundTrips: r.roundTrips()}
-	peers := slices.ContainsFunc(r.settings, func(s Setting) bool { return s.System != "" })
-	for _, m := range append(slices.Clone(r.Machines), r.LoadFrom) {
+	peers, builds := r.hasPeers(), map[string]any{}
+	used, err := r.usedMachines(ctx)
+	if err != nil {
+		return err
+	}
+	for _, m := range append(used, r.LoadFrom) {
 		if _, known := o.Machines[m.Name]; known || m.isHere() {
 			continue
 		}
 		answer, err := describe(ctx, r.program(m, false), m)
 		if err != nil {
-			return fmt.Errorf("%s: %w", m.Name, err)
+			return err
 		}
 		if peers && slices.ContainsFunc(r.Machines, func(n Machine) bool { return n.Name == m.Name }) {
 			other, err := describe(ctx, r.program(m, true), m)
 			if err != nil {
-				return fmt.Errorf("%s: %w", m.Name, err)
+				return err
 			}
-			answer.Host.PeersCommit = other.Host.Commit
+			answer.Host.PeersCommit, builds[m.Name+"'s peers"] = other.Host.Commit, other.Host.Build
 		}
-		o.Machines[m.Name] = *answer.Host
+		o.Machines[m.Name], builds[m.Name+"'s build"] = *answer.Host, answer.Host.Build
 	}
 	if peers {
-		r.Prepare = r.Prepare || !r.faulty()
 		answer, err := describe(ctx, r.Peers, Machine{})
 		if err != nil {
 			return err
 		}
-		c.PeersCommit = answer.Host.Commit
+		c.PeersCommit, builds["the peers' build"] = answer.Host.Commit, answer.Host.Build
 		for _, s := range r.settings {
 			if _, err := SystemNamed(o.Systems, s.System); s.System == "" || err == nil {
 				continue
@@ -93,7 +132,7 @@ func (r *run) others(ctx context.Context, c *Conditions) error {
 	if len(o.Systems)+len(o.Machines)+len(o.RoundTrips) > 0 {
 		c.Others = &o
 	}
-	return nil
+	return r.journal.Expect(builds)
 }
 
 // SystemNamed finds a system by its name. The error is a *ConfigError, which says what there is.

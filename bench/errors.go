@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -21,7 +22,7 @@ func (e *DiedError) Error() string {
 	for i, id := range e.Processes {
 		names[i] = id.String()
 	}
-	return fmt.Sprintf("%s died: %v", strings.Join(names, ", "), e.Err)
+	return fmt.Sprintf("%s died: %v", cmp.Or(strings.Join(names, ", "), "the program"), e.Err)
 }
 
 // Unwrap returns the reason.

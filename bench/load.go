@@ -98,6 +98,9 @@ func (l *load) run(ctx context.Context) error {
 		if err := l.refill(ctx); err != nil {
 			return err
 		}
+		if l.pace != nil && ctx.Err() != nil { // An open loop with room never waits.
+			return context.Cause(ctx)
+		}
 		if l.over.Load() {
 			break
 		}

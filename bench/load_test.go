@@ -226,3 +226,11 @@ func TestTimeline(t *testing.T) {
 	}
 	require.Equal(t, []int64{4, 0, 0, 5}, counts)
 }
+
+func TestAnOpenLoopEndsWithItsContext(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	f := newFakeMember()
+	require.ErrorIs(t, newLoad(f, 1, Setting{Size: 16, Rate: 1e6}, 0, 1, 1).run(ctx), context.Canceled)
+	require.Empty(t, f.given)
+}

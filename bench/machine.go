@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -15,7 +16,7 @@ type Machine struct {
 	// Program and Peers are the paths of the programs on that machine, "" for those of Config.
 	Program string `json:"program,omitempty"`
 	Peers   string `json:"peersProgram,omitempty"`
-	// Dir is for storage, on the disk to be measured. "" is the system's default.
+	// Dir is for storage, on the disk to be measured. "" is the working directory.
 	Dir string `json:"dir,omitempty"`
 }
 
@@ -43,4 +44,12 @@ func (m Machine) host() string {
 		return "127.0.0.1"
 	}
 	return m.Address
+}
+
+// named adds the name of another machine to its error.
+func (m Machine) named(err error) error {
+	if err == nil || m.isHere() {
+		return err
+	}
+	return fmt.Errorf("on %s: %w", m.Name, err)
 }

@@ -1,7 +1,6 @@
 package bench
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -154,13 +153,7 @@ func (r Report) sentence() string {
 	if c.Missing > 0 {
 		measured += fmt.Sprintf(", of which %d are missing in all", c.Missing)
 	}
-	machine := func(h Host) string { return fmt.Sprintf("%s, %d cores, %s", h.CPU, h.Cores, h.FileSystem) }
-	var machines []string
-	for _, name := range c.hosts() {
-		machines = append(machines, name+": "+machine(c.Machines[name]))
-	}
-	return strings.Join(shared, ", ") + "; " + measured + "; " +
-		cmp.Or(strings.Join(machines, "; "), machine(c.Host))
+	return strings.Join(shared, ", ") + "; " + measured + "; " + r.captionEnd()
 }
 
 // oneLoad says whether all points have the same load.

@@ -76,7 +76,7 @@ func (r Report) faultSentence() string {
 	if delays := c.delays(); delays != "" {
 		parts = append(parts, delays)
 	}
-	return fmt.Sprintf("%s; %s, %d cores.", strings.Join(parts, ", "), c.CPU, c.Cores)
+	return fmt.Sprintf("%s; %s.", strings.Join(parts, ", "), r.captionEnd())
 }
 
 // sliceWidth is that of the timeline in seconds, and 0 without one.

@@ -47,7 +47,7 @@ func (r Report) curve(lines []line, label string, figures ...figure) plot.Pictur
 				drawn.Points = append(drawn.Points, plot.Point{
 					X: point.PerSecond.Median, Y: s.Median * ms, Low: s.Min * ms, High: s.Max * ms,
 				})
-				if point.PerSecond.Median < leastShare*point.Rate {
+				if d := point.Repetitions[0].Elapsed; !keptUp(point.PerSecond.Median*d, point.Rate*d) {
 					break // At higher rates the system only falls further behind.
 				}
 			}

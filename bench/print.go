@@ -38,8 +38,11 @@ func (r Report) Table(w io.Writer) error {
 		return r.faultTable(w)
 	}
 	varying, constant := r.dimensions()
-	speed := newTable(len(varying), append(varying.names(),
-		"messages/s", "MB/s", "p50", "p99", "p99.9", "max", "of the limit")...)
+	header := append(varying.names(), "messages/s", "MB/s", "p50", "p99", "p99.9", "max")
+	if len(r.Conditions.hosts()) == 0 { // The limits are those of this machine.
+		header = append(header, "of the limit")
+	}
+	speed := newTable(len(varying), header...)
 	costs := newTable(len(varying), append(varying.names(),
 		"CPU s per million", "allocations each", "forces each", "wire bytes each",
 		"peak memory", "of the largest process")...)
@@ -47,7 +50,7 @@ func (r Report) Table(w io.Writer) error {
 	for _, p := range r.Points {
 		speed.Add(append(varying.row(p.Setting),
 			rate(p.PerSecond), rate(p.MBPerSecond), span(p.P50), span(p.P99), span(p.P999),
-			span(p.Max), p.ofLimit())...)
+			span(p.Max), p.ofLimit())[:len(header)]...)
 		forces, wireBytes := plain(p.Forces, 1), plain(p.WireBytes, 1)
 		if p.System != "" {
 			forces, wireBytes = "", "" // Only Paxon counts them.
@@ -136,15 +139,15 @@ func note(changes int) string {
 func (c Conditions) places() (text string) {
 	for _, name := range c.hosts() {
 		host := c.Machines[name]
-		if text += name + ": " + host.text() + "\n"; host.Commit != c.Commit {
+		if text += name + ": " + host.text() + "\n"; !host.sameBuild(c.Host) {
 			text += name + " ran another build than this program.\n"
 		}
 	}
 	if text == "" {
 		return ""
 	}
-	return fmt.Sprintf("the processes and the load ran on %s; the limits are those of this machine\n%s",
-		strings.Join(c.hosts(), ", "), text)
+	return fmt.Sprintf("the processes and the load ran on %s; the limits are those of this machine, "+
+		"as is the load average\n%s", strings.Join(c.hosts(), ", "), text)
 }
 
 // systemsTable shows the versions and settings of the other systems.
@@ -166,11 +169,14 @@ func (r Report) systemsTable() string {
 	return t.String() + "\n"
 }
 
-// remarks explain the tuned storage, and say what the report lacks.
+// remarks explain the tuned storage, warn, and say what the report lacks.
 func (r Report) remarks() (text string) {
 	if slices.ContainsFunc(r.Points, func(p Point) bool { return p.Storage == TunedStorage }) {
 		text = fmt.Sprintf("tuned: Paxon retains %s of its history, and makes its log files before "+
 			"the load\n", byteSize(retainBytes))
+	}
+	for _, line := range append(r.ofMachines(Host.warnings), r.partialOrders()...) {
+		text += line + "\n"
 	}
 	if n := r.Conditions.Missing; n > 0 {
 		text += fmt.Sprintf("The run is incomplete: %d of its repetitions have no result.\n", n)

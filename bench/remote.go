@@ -64,7 +64,7 @@ func startRemote(program []string, machine Machine, nodes []process.ID) (*remote
 		return nil, err
 	}
 	if err := r.cmd.Start(); err != nil {
-		return nil, err
+		return nil, machine.named(err)
 	}
 	go r.follow(stdout)
 	return r, nil

@@ -5,6 +5,7 @@ type Report struct {
 	Conditions Conditions
 	Points     []Point   // As in Config.Settings. A curve has one for each rate.
 	Failures   []Failure // With Config.KeepGoing.
+	partial    []string  // The variants with a partial order.
 }
 
 // Failure is a repetition without a result.

@@ -7,14 +7,20 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"time"
 
+	"paxon/bench/internal/journal"
 	"paxon/internal/output"
 	"paxon/process"
 )
 
 // startTries is how often a cluster is started if other programs take its ports.
 const startTries = 3
+
+// mostFailures is how many repetitions in a row fail before a host counts as lost.
+const mostFailures = 3
 
 // run is what Run does.
 type run struct {
@@ -23,6 +29,14 @@ type run struct {
 	probes   *probes
 	points   [][]Repetition // By setting.
 	failures []Failure
+	inARow   int // Failures since the last repetition that was measured.
+
+	journal *journal.File
+	last    map[int]finished // By setting.
+	// now are the present conditions. A resumed run shows those of its busiest part.
+	now, shown Conditions
+	described  bool   // The other programs have been asked.
+	processors string // The text of /proc/stat at the start.
 }
 
 // Run measures each setting Repeat times, in turn with the others and with the limits in between, and
@@ -30,7 +44,7 @@ type run struct {
 // are removed. The error is a *ConfigError, another one of this package, or the cause of ctx.
 // After an error the report has the repetitions that were finished, and no point without one.
 func Run(ctx context.Context, config Config) (report Report, err error) {
-	return reported(ctx, config, func(r *run) error { return r.measure(ctx, 0) })
+	return reported(ctx, config, nil, func(r *run) error { return r.measure(ctx, 0) })
 }
 
 // Measure measures the first setting once, without the limits of the machine. Name is for files of profiles.
@@ -44,32 +58,32 @@ func Measure(ctx context.Context, config Config, name string) (result Repetition
 }
 
 // reported has measurements made, with the limits of the machine, and reports them.
-func reported(ctx context.Context, config Config, measure func(r *run) error) (report Report, err error) {
+func reported(
+	ctx context.Context, config Config, curve *Curve, measure func(r *run) error,
+) (report Report, err error) {
 	err = prepared(ctx, config, func(r *run) error {
-		config.Suspicion = r.Suspicion
-		report.Conditions = conditionsOf(config)
-		if err := r.others(ctx, &report.Conditions); err != nil {
-			return err
-		}
+		r.Prepare = r.Prepare || r.hasPeers() && !r.faulty() // As the other systems are.
 		for i, s := range r.settings {
 			if s.System == "" {
 				r.settings[i].Storage = r.storage(s)
 			}
+			if v := r.variant(s); v.Preordered && !slices.Contains(report.partial, s.Variant) {
+				report.partial = append(report.partial, s.Variant)
+			}
+		}
+		if err := r.resume(ctx, curve); err != nil {
+			return err
 		}
 		r.probes = newProbes(r.Dir, r.WarmUp+r.Duration)
-		processors := read("/proc/stat")
+		r.processors, r.last = read("/proc/stat"), map[int]finished{}
 		err := errors.Join(measure(r), r.probes.close())
-		report.Conditions.Steal, report.Failures = stealSince(processors), r.failures
+		report.Conditions, report.Failures = r.shown, r.failures
 		for i, s := range r.settings {
 			if report.Conditions.Missing += r.Repeat - len(r.points[i]); len(r.points[i]) == 0 {
 				continue
 			}
-			var limits Limits
-			var bandwidths Bandwidths
-			if s.Fault == "" {
-				limits, bandwidths = r.probes.found(s)
-			}
-			report.Points = append(report.Points, pointOf(s, r.points[i], limits, bandwidths))
+			last := r.last[i]
+			report.Points = append(report.Points, pointOf(s, r.points[i], last.Limits, last.Bandwidths))
 		}
 		for _, f := range r.failures {
 			err = errors.Join(err, f.Err)
@@ -172,28 +186,53 @@ func order(settings []Setting, round int) (indexes []int) {
 	return indexes
 }
 
-// once measures the limits for a setting, and then one repetition of it.
+// once adds one repetition of a setting: that of the journal, or a new one.
 func (r *run) once(ctx context.Context, round, i int) error {
-	s := r.settings[i]
-	if s.Fault == "" { // No limit of the machine bounds a gap.
-		err := r.probes.measure(ctx, round, s)
-		if err == nil && r.Majority {
-			err = r.probes.measureMajority(ctx, round, s)
+	s, name := r.settings[i], fmt.Sprintf("point%d-round%d", i+1, round+1)
+	var failed error // Of the cluster. Other errors end the run.
+	f, err := journal.Once(r.journal, name+" "+s.Load(), func() (f finished, err error) {
+		if err := r.others(ctx, &r.now); err != nil {
+			return f, err
 		}
-		if err != nil {
-			return err
+		if s.Fault == "" { // No limit of the machine bounds a gap.
+			if err = r.probes.measure(ctx, round, s); err == nil && r.Majority {
+				err = r.probes.measureMajority(ctx, round, s)
+			}
+			if err != nil {
+				return f, err
+			}
+			f.Limits, f.Bandwidths = r.probes.found(s)
 		}
+		if f.Repetition, failed = r.repetition(ctx, s, round, name); failed == nil {
+			r.inARow = 0
+		}
+		r.now.Steal = stealSince(r.processors)
+		f.Repetition.Round, f.Conditions = round+1, r.now
+		return f, failed
+	})
+	if failed != nil {
+		return r.fail(ctx, Failure{s, round + 1, fmt.Errorf("%s: %w", s, failed)})
 	}
-	repetition, err := r.repetition(ctx, s, round, fmt.Sprintf("point%d-round%d", i+1, round+1))
 	if err == nil {
-		repetition.Round = round + 1
-		r.points[i] = append(r.points[i], repetition)
-		return nil
+		if len(r.last) == 0 || f.Conditions.occupied() >= r.shown.occupied() {
+			r.shown = f.Conditions
+		}
+		r.points[i], r.last[i] = append(r.points[i], f.Repetition), f
 	}
-	if err = fmt.Errorf("%s: %w", s, err); !r.KeepGoing || ctx.Err() != nil {
-		return err
+	return err
+}
+
+// fail records a failure, or returns its error if it ends the run.
+func (r *run) fail(ctx context.Context, f Failure) error {
+	hosts := strings.Join(r.now.hosts(), ", ")
+	if _, stalled := errors.AsType[*StallError](f.Err); stalled && hosts != "" {
+		f.Err = fmt.Errorf("%w; but first check that no firewall closes the ports from 20000 on between %s",
+			f.Err, hosts)
 	}
-	r.failures = append(r.failures, Failure{s, round + 1, err})
+	if r.inARow++; !r.KeepGoing || ctx.Err() != nil || hosts != "" && r.inARow == mostFailures {
+		return f.Err
+	}
+	r.failures = append(r.failures, f)
 	return nil
 }
 

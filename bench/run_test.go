@@ -115,3 +115,22 @@ func TestLosesPorts(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, "again\nagain\nagain\n", string(text))
 }
+
+func TestSharedDisksNeedASharedDirectory(t *testing.T) {
+	c := goodConfig()
+	c.Settings[0].Variant, c.Settings[0].Fsync = "summer", true
+	elsewhere := `head -n 1 | sed s/paxon-bench-/absent-/ | { cat; cat <&3; } | "$@"`
+	c.Machines = []Machine{{Name: "alpha", Command: []string{"sh", "-c", "exec 3<&0; " + elsewhere, "sh"}}}
+	c.Progress = func(int, int, Setting) { t.Error("the run has begun") }
+	_, err := smallRun(t.Context(), t, c)
+	require.ErrorContains(t, err, "which alpha does not share")
+}
+
+func TestAHostThatStaysAwayEndsTheRun(t *testing.T) {
+	r := run{Config: Config{KeepGoing: true}}
+	r.now.Others = &Others{Machines: map[string]Host{"alpha": {}, "beta": {}}}
+	f := Failure{Err: &StallError{"a leader", stallTime}}
+	require.NoError(t, r.fail(t.Context(), f))
+	require.NoError(t, r.fail(t.Context(), f))
+	require.ErrorContains(t, r.fail(t.Context(), f), "ports from 20000 on between alpha, beta")
+}

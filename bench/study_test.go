@@ -27,3 +27,13 @@ func TestMachineCommand(t *testing.T) {
 	require.Equal(t, []string{"ssh", "n1", "'env'", "'PAXON_BENCH_CHILD=1'", "'/opt/my paxon'"},
 		Machine{Command: []string{"ssh", "n1"}}.command(program), "a shell there splits the words again")
 }
+
+func TestADrawnCurveAllowsForChance(t *testing.T) {
+	var r Report
+	for _, at := range [][2]float64{{50, 40}, {200, 200}, {800, 300}, {1600, 300}} {
+		s := Setting{Processes: 3, Size: 16, Rate: at[0]}
+		r.Points = append(r.Points,
+			pointOf(s, []Repetition{{PerSecond: at[1], Elapsed: 1}}, sampleLimits(), sampleBandwidths()))
+	}
+	require.Len(t, r.pictures()["curve"].Lines[0].Points, 3)
+}

@@ -12,7 +12,54 @@ const (
 	mostLate = 0.001
 	// mostLateness is the share of a latency that the load itself may make.
 	mostLateness = 0.1
+	// mostOccupied is the share of the processors that other programs may take.
+	mostOccupied = 0.4
 )
+
+// warnings say why figures from this machine mislead. Fsync says whether the figures depend on the disk.
+func (h Host) warnings(fsync bool) (all []string) {
+	if fsync && (h.FileSystem == "tmpfs" || h.FileSystem == "ramfs") {
+		all = append(all, "warning: the storage is in memory, where an fsync does nothing: "+
+			"give --dir on a disk")
+	}
+	if h.Occupied > mostOccupied {
+		all = append(all, fmt.Sprintf("warning: the machine was busy, with %.0f %% of its processors in use "+
+			"before the run", 100*h.Occupied))
+	}
+	return all
+}
+
+// ofMachines returns the texts about each machine that was measured.
+func (r Report) ofMachines(texts func(h Host, fsync bool) []string) (all []string) {
+	c, fsync := r.Conditions, len(r.withFsync(true).Points) > 0
+	if len(c.hosts()) == 0 {
+		return texts(c.Host, fsync)
+	}
+	for _, name := range c.hosts() {
+		for _, text := range texts(c.Machines[name], fsync) {
+			all = append(all, name+": "+strings.Replace(text, "--dir", "the hosts a dir", 1))
+		}
+	}
+	return all
+}
+
+// partialOrders says what the load measures of each variant with a partial order.
+func (r Report) partialOrders() (all []string) {
+	for _, name := range r.partial {
+		all = append(all, name+": all messages may conflict, and a latency lasts until delivery, not until "+
+			"the message is stable (--table regions has few conflicts)")
+	}
+	return all
+}
+
+// captionEnd is the part of a caption that all pictures share.
+func (r Report) captionEnd() string {
+	all := r.ofMachines(func(h Host, fsync bool) []string { return []string{h.Caption(fsync)} })
+	if s := r.Conditions.Suspicion; s > 0 {
+		all = slices.Insert(all, 0, fmt.Sprint("suspicion ", duration(s)))
+	}
+	return strings.Join(append(all, r.partialOrders()...), "; ")
+}
 
 // warnings tell for which points of open loops the figures are not what they seem.
 func (r Report) warnings() string {

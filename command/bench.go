@@ -151,6 +151,8 @@ func addBenchFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 		"`DIR` for the temporary storage, on the disk to be measured (default that of the system)")
 	f.StringVar(&o.JSON, "json", "",
 		"write a line of JSON for each point to `FILE`, or - for standard output")
+	f.StringVar(&o.Bench.Resume, "resume", "", "save each finished repetition in `FILE` at once, and "+
+		"measure only those that it lacks; a finished run is only printed and drawn again")
 	f.StringVar(&o.Benchstat, "benchstat", "",
 		"write the measurements in the format of benchstat to `FILE`, or - for standard output")
 	f.StringVar(&o.Plots, "plots", "", "draw pictures, as SVG, PNG and PDF, "+

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"runtime"
+	"slices"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -17,7 +18,7 @@ type Config struct {
 	Figures []Figure
 	Scales  []Scale
 	// Bench configures the measurements on the real host by its Duration, WarmUp, Repeat, Dir and
-	// Program. Its Settings and Progress are not used.
+	// Program. Its Settings, Resume and Progress are not used.
 	Bench bench.Config
 	// Seeds is how many runs are simulated for each point, at least 1.
 	Seeds int
@@ -30,6 +31,9 @@ type Config struct {
 // error is one of model, bench or node, one of chart, or the cause of ctx.
 func Run(ctx context.Context, c Config, chart func(Chart) error) error {
 	r := &runner{Config: c, host: bench.HostOf(c.Bench.Dir)}
+	if slices.Contains(c.Scales, Machine) {
+		r.host = bench.Survey(c.Bench.Dir)
+	}
 	type plan struct {
 		scale Scale
 		todo  []measuring
@@ -150,7 +154,7 @@ func (p point) simulate(seed uint64) (float64, error) {
 // bench measures all points of a chart in turn on this machine.
 func (r *runner) bench(ctx context.Context, m measuring) error {
 	c := r.Bench
-	c.Settings = nil
+	c.Settings, c.Resume = nil, ""
 	for _, p := range m.points {
 		c.Settings = append(c.Settings, *p.measured)
 	}
@@ -214,6 +218,6 @@ func (r *runner) conditions(s Scale) string {
 			"unless consecutive; median of %d runs with the range", r.Seeds)
 	}
 	b := r.Bench
-	return fmt.Sprintf("%s, %d cores, %s; median of %d with the range, %s each",
-		r.host.CPU, r.host.Cores, r.host.FileSystem, b.Repeat, b.Duration.Round(time.Millisecond))
+	return fmt.Sprintf("%s; median of %d with the range, %s each",
+		r.host.Caption(true), b.Repeat, b.Duration.Round(time.Millisecond))
 }

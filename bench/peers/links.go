@@ -146,6 +146,7 @@ func runLinks(c *cobra.Command, config bench.Config, rate bandwidth.Rate, proces
 		return err
 	}
 	table, picture := showLinks(report.Points, who, rate)
+	table += "\n" + report.Conditions.Caption(config.Settings[0].Fsync)
 	if _, err := fmt.Fprintln(c.OutOrStdout(), table); err != nil || dir == "" {
 		return err
 	}

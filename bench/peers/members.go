@@ -104,7 +104,7 @@ a mistake in the command line; 130 if interrupted.`,
 }
 
 func (p editPlan) run(ctx context.Context, out, notes io.Writer) error {
-	systems, steps := editSystems(), editSteps()
+	systems, steps, host := editSystems(), editSteps(), bench.Survey(p.dir)
 	show, finish := bar(notes, p.repeat*len(systems))
 	rounds := map[string][][]stall{} // By system, round and step.
 	for i := range p.repeat * len(systems) {
@@ -126,7 +126,7 @@ func (p editPlan) run(ctx context.Context, out, notes io.Writer) error {
 			table.WriteString(editRow(step, s.name, rounds[s.name], i))
 		}
 	}
-	_, err := io.WriteString(out, table.String())
+	_, err := io.WriteString(out, host.Caption(true)+"\n\n"+table.String())
 	return err
 }
 

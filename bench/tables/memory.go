@@ -27,7 +27,7 @@ func (r *runner) memory(ctx context.Context, measure localMeasurer) (Result, err
 			"p50, us", "p99, us", "k/s, 1 a call", fmt.Sprintf("k/s, %d a call", c.Many()), "new leader, us",
 		},
 		Conditions: []string{
-			r.real()[0],
+			r.measured(false),
 			"one caller at the leader; no fsync; segments and Unix sockets in " + local.SharedDir(),
 			"new leader: from its suspicion of a killed leader to its first decision",
 			"consensus alone: the other processes learn nothing; nodes on segments also have Unix sockets",

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"paxon/bench"
+	"paxon/bench/internal/journal"
 	"paxon/bench/local"
 	"paxon/bench/rtt"
 	"paxon/seasons/catalog"
@@ -27,6 +28,8 @@ type Config struct {
 	// for all in regions. The table seasons adds them. Catalog has them. Nil is for those of Paxon.
 	Variants []string
 	Catalog  *catalog.Catalog
+	// Resume is like that of bench.Config, for the table seasons.
+	Resume string
 	// SimulatedOnly leaves out of the table wan what real processes are measured for.
 	SimulatedOnly bool
 	// Times are those of a real loop, and of a load. Repeat is how often each is measured.
@@ -125,7 +128,7 @@ func (c Config) Check() error {
 // function of the program must call bench.ServeChild if bench.IsChild returns true. For the tables memory and
 // api, it must call bench.ServeChildWith with Systems instead.
 func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
-	r := &runner{Config: c}
+	r := &runner{Config: c, host: bench.Survey(c.Dir)}
 	if slices.Contains(c.Tables, "kv") {
 		if _, err := r.rivals(); err != nil {
 			return err // Now, rather than after the other tables.
@@ -153,7 +156,7 @@ func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 		case byzantineTable:
 			out, err = r.byzantine(ctx, bench.Measure)
 		case SeasonsTable:
-			out, err = r.seasons(ctx, bench.Measure)
+			out, err = r.resumedSeasons(ctx, bench.Measure)
 		case apiTable:
 			out, err = r.api(ctx, bench.Measure)
 		case regionsTable:
@@ -175,8 +178,9 @@ func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 
 type runner struct {
 	Config
-	etcd   *Program // nil if there is none.
-	failed error    // Of measurements after which their table went on.
+	etcd   *Program   // nil if there is none.
+	host   bench.Host // Before the first table.
+	failed error      // Of measurements after which their table went on.
 }
 
 func (r *runner) progress(next string) {
@@ -195,13 +199,41 @@ func (r *runner) in(do func(dir string) error) (err error) {
 	return do(dir)
 }
 
+// measured names the machine, the commit and the times. Fsync says whether the table depends on the disk.
+func (r *runner) measured(fsync bool) string {
+	return fmt.Sprintf("%s; median of %d with the range, %s each", r.host.Caption(fsync), r.Repeat,
+		r.Times.Duration.Round(time.Millisecond))
+}
+
+// resumedSeasons measures what Config.Resume lacks of the table seasons. The caption has the busiest start.
+func (r *runner) resumedSeasons(ctx context.Context, measure measurer) (Result, error) {
+	saved, err := journal.Open(r.Resume, map[string]any{
+		"bench": SeasonsTable, "build": r.host.Build, "computer": bench.HostOf(r.Dir).Caption(false),
+		"times": r.Times, "repeat": r.Repeat, "size": r.Size, "variants": r.Variants,
+	})
+	if err != nil {
+		return Result{}, err
+	}
+	type finished struct {
+		Repetition bench.Repetition `json:"repetition"`
+		Occupied   float64          `json:"occupiedShare"`
+	}
+	count, now := 0, r.host.Occupied
+	r.host.Occupied = 0
+	return r.seasons(ctx, func(ctx context.Context, c bench.Config, name string) (bench.Repetition, error) {
+		count++
+		f, err := journal.Once(saved, fmt.Sprint("measurement", count), func() (finished, error) {
+			m, err := measure(ctx, c, name)
+			return finished{m, now}, err
+		})
+		r.host.Occupied = max(r.host.Occupied, f.Occupied)
+		return f.Repetition, err
+	})
+}
+
 // real says how something was measured here.
 func (r *runner) real() []string {
-	h := bench.HostOf(r.Dir)
-	out := []string{
-		fmt.Sprintf("%s, %d cores, %s; median of %d with the range, %s each", h.CPU, h.Cores, h.FileSystem,
-			r.Repeat, r.Times.Duration.Round(time.Millisecond)),
-	}
+	out := []string{r.measured(true)}
 	if r.etcd == nil {
 		out = append(out, "without etcd: --etcd names the program that go build -C bench/etcd -o FILE makes")
 	}

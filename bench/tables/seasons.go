@@ -27,7 +27,6 @@ func (r *runner) seasons(ctx context.Context, measure measurer) (Result, error) 
 		Conditions: []string{
 			fmt.Sprintf("3 real processes, messages of %d B; the majority is down for %v", r.Size,
 				r.Times.Duration/2),
-			r.real()[0], fmt.Sprintf("commit %.12s", bench.HostOf(r.Dir).Commit),
 		},
 	}
 	var clusters []bench.Setting
@@ -44,11 +43,16 @@ func (r *runner) seasons(ctx context.Context, measure measurer) (Result, error) 
 		}
 		if !slices.Contains(clusters, s) {
 			clusters, t.Rows = append(clusters, s), append(t.Rows, emptyRow(name, t))
+			if v.Preordered {
+				t.Conditions = append(t.Conditions,
+					v.Name+": all messages may conflict, and count when delivered, not when stable")
+			}
 		}
 	}
 	for i := 0; i < r.Repeat*len(clusters) && ctx.Err() == nil; i++ {
 		r.season(ctx, measure, clusters[i%len(clusters)], t.Rows[i%len(clusters)])
 	}
+	t.Conditions = append(t.Conditions, r.measured(true))
 	return Result{Tables: []Table{t}, scores: seasonScores(t)}, nil
 }
 

@@ -1,11 +1,13 @@
 package ports
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"net"
 	"slices"
 	"strconv"
+	"syscall"
 	"time"
 )
 
@@ -43,6 +45,9 @@ func FreeAt(host string, n int) ([]string, error) {
 			continue
 		}
 		l, err := net.Listen("tcp", address)
+		if _, unknown := errors.AsType[*net.DNSError](err); unknown || errors.Is(err, syscall.EADDRNOTAVAIL) {
+			return nil, fmt.Errorf("%w: %s", err, Advice(err))
+		}
 		if err != nil {
 			continue // Somebody has it.
 		}

@@ -1,6 +1,6 @@
 // Command beside measures examples/etcd beside etcd's server, and prints the table of docs/etcd.md:
 //
-//	go run -C bench/etcd ./beside
+//	go run -C bench/etcd -buildvcs=true ./beside
 //
 // Both run as three processes of this program, so they are compiled alike. The tests of this package compare
 // their answers.
@@ -18,6 +18,8 @@ import (
 	"syscall"
 	"text/tabwriter"
 	"time"
+
+	"paxon/bench"
 )
 
 // options are the flags.
@@ -58,6 +60,9 @@ func (o options) run(ctx context.Context, out io.Writer) error {
 	if o.rounds < 1 || o.time <= 0 || len(chosen) == 0 {
 		return fmt.Errorf("%d rounds of %d loads for %v: expected more than 0 of each: see --help",
 			o.rounds, len(chosen), o.time)
+	}
+	if _, err := fmt.Fprintf(out, "%s\n\n", bench.Survey(o.dir).Caption(true)); err != nil {
+		return err
 	}
 	rounds := map[string][][]figure{}
 	for range o.rounds {

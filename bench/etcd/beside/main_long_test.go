@@ -24,6 +24,7 @@ func TestTable(t *testing.T) {
 	var out strings.Builder
 	o := options{rounds: 1, time: time.Second / 10, only: regexp.MustCompile("range × 64"), dir: t.TempDir()}
 	require.NoError(t, o.run(t.Context(), &out))
+	require.Contains(t, out.String(), ", commit ")
 	const cell = `\| [\d.]+ \([\d.]+ to [\d.]+\) +`
 	require.Regexp(t, `\| range × 64: requests a second +`+cell+cell, out.String())
 }

@@ -1,7 +1,6 @@
 package machines
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -87,10 +86,10 @@ func (p Plan) Run(ctx context.Context, w io.Writer) (failed error) {
 			return err
 		}
 	}
-	h := bench.HostOf(cmp.Or(p.Dir, os.TempDir()))
-	if _, err := fmt.Fprintf(w, "%s, %d cores, %s, %s. Three processes with fsync.\n"+
+	h := bench.Survey(p.Dir)
+	if _, err := fmt.Fprintf(w, "%s; %s. Three processes with fsync.\n"+
 		"`--duration %v --warm-up %v --repeat %d --image-repeat %d`. Cells have the median and the range.\n",
-		h.CPU, h.Cores, h.FileSystem, h.Go, p.Duration, p.WarmUp, p.Repeat, p.ImageRepeat); err != nil {
+		h.Caption(true), h.Go, p.Duration, p.WarmUp, p.Repeat, p.ImageRepeat); err != nil {
 		return err
 	}
 	for _, r := range p.rows() {

@@ -67,6 +67,9 @@ func (o *Options) conclude(charts []figures.Chart, out io.Writer) error {
 	if !o.Check {
 		return nil
 	}
+	if i := slices.IndexFunc(charts, func(c figures.Chart) bool { return c.Scale != figures.Paper }); i >= 0 {
+		cli.Say(out, "%s\n", charts[i].Host.Caption(true))
+	}
 	verdicts, err := figures.Check(charts, o.expectations())
 	if err != nil {
 		return o.unrecorded(err)

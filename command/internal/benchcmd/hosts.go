@@ -93,6 +93,6 @@ func (o *Options) planHosts() error {
 			all = slices.Delete(all, i, i+1)
 		}
 	}
-	o.Bench.Machines = all
+	o.Bench.Machines, o.Bench.KeepGoing = all, true
 	return nil
 }

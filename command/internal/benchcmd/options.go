@@ -4,11 +4,13 @@ import (
 	"context"
 	"errors"
 	"io"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"time"
 
 	"paxon/bench"
+	"paxon/bench/tables"
 	"paxon/command/internal/cli"
 	"paxon/seasons/catalog"
 )
@@ -45,7 +47,7 @@ func (o *Options) given(flag string) bool { return slices.Contains(o.Given, flag
 
 // Run measures what the flags ask for.
 func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
-	if err := errors.Join(o.planCheck(), o.planPictures()); err != nil {
+	if err := errors.Join(o.planCheck(), o.planPictures(), o.planResume()); err != nil {
 		return err
 	}
 	o.warn(notes)
@@ -60,6 +62,23 @@ func (o *Options) Run(ctx context.Context, out, notes io.Writer) error {
 		return cli.Usagef("--workload and --distribution: expected --table kv with them")
 	}
 	return o.runPoints(ctx, out, notes)
+}
+
+// planResume refuses a file that would get no repetitions, or that a report would replace.
+func (o *Options) planResume() error {
+	same := func(other string) bool {
+		a, errA := filepath.Abs(o.Bench.Resume)
+		b, errB := filepath.Abs(other)
+		return a == b && errA == nil && errB == nil
+	}
+	switch {
+	case !o.given("resume"):
+	case o.given("table") && o.Table != tables.SeasonsTable:
+		return cli.Usagef("--resume and --table %s: expected --table seasons, or no table", o.Table)
+	case slices.ContainsFunc([]string{"", "-", o.JSON, o.Benchstat}, same):
+		return cli.Usagef("--resume %q: expected a file that no other flag names", o.Bench.Resume)
+	}
+	return nil
 }
 
 // Plan completes the configuration with the flags, and checks it. The error is a *cli.UsageError.

@@ -34,6 +34,9 @@ func (o *Options) runPoints(ctx context.Context, out, notes io.Writer) (err erro
 	}
 	report, err := o.measure(ctx)
 	bar.Clear()
+	if wrong, ok := errors.AsType[*bench.ConfigError](err); ok && len(report.Points) == 0 {
+		return cli.Usagef("--%w", wrong)
+	}
 	if len(report.Points) == 0 {
 		return err
 	}

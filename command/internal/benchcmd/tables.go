@@ -26,7 +26,7 @@ func forTables() []string {
 	return []string{
 		"table", "etcd", "clients", "keys", "scale", "size", "quick", "plots", "width", "no-title",
 		"json", "dir", "duration", "warm-up", "repeat", "rtt", "variant",
-		"workload", "distribution",
+		"workload", "distribution", "resume",
 	}
 }
 
@@ -48,7 +48,7 @@ func (o *Options) planTables(notes io.Writer) (c tables.Config, err error) {
 	c = tables.Config{
 		Scale: tableScale, Times: tables.Times{WarmUp: o.Bench.WarmUp, Duration: o.Bench.Duration},
 		Repeat: o.Bench.Repeat, After: tableAfter, Dir: o.Bench.Dir,
-		Etcd: o.Etcd, Clients: o.Clients, Keys: o.Keys,
+		Etcd: o.Etcd, Clients: o.Clients, Keys: o.Keys, Resume: o.Bench.Resume,
 	}
 	if c.Tables, err = tables.ByName(o.Table); err != nil {
 		return c, cli.Usagef("--%w", err)

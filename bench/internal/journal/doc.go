@@ -1,0 +1,5 @@
+// Package journal keeps the results of a benchmark in a file, so that a later run goes on from them.
+//
+// The file has lines of JSON. The first line names the format. Each other line is an object with one key.
+// A last line without its newline is torn, and is dropped.
+package journal

@@ -1,0 +1,35 @@
+package bench
+
+import (
+	"context"
+	"fmt"
+
+	"paxon/bench/internal/journal"
+)
+
+// finished is a repetition as Config.Resume keeps it, with all else that its report needs.
+type finished struct {
+	Repetition Repetition `json:"repetition"`
+	Limits     Limits     `json:"limits"`
+	Bandwidths Bandwidths `json:"bandwidths"`
+	Conditions Conditions `json:"conditions"`
+}
+
+// resume opens the journal, and finds the conditions. A finished run needs none of its hosts.
+func (r *run) resume(ctx context.Context, curve *Curve) (err error) {
+	r.now = conditionsOf(r.Config)
+	r.journal, err = journal.Open(r.Resume, map[string]any{
+		"build": r.now.Build, "computer": r.now.Host.text(), "duration": r.Duration, "warm-up": r.WarmUp,
+		"repeat": r.Repeat, "points": r.settings, "points in full": fmt.Sprintf("%#v", r.settings),
+		"curve": curve, "flags": r.flags(), "hosts": []any{r.Machines, r.LoadFrom}, "kill": r.Kill,
+		"lie": r.Lie, "busy": r.Busy, "messages": r.Messages, "timeline": r.Timeline, "majority": r.Majority,
+		"aftermath": r.Aftermath, "suspicion": r.Suspicion, "round trips": r.roundTrips(), "bench": "points",
+	})
+	if err == nil {
+		r.shown, err = journal.Once(r.journal, "conditions", func() (Conditions, error) {
+			err := r.others(ctx, &r.now)
+			return r.now, err
+		})
+	}
+	return err
+}
