@@ -21,6 +21,7 @@ func fixture(t *testing.T) string {
 	require.NoError(t, os.CopyFS(root, os.DirFS("testdata/fixture")))
 	require.NoError(t, os.MkdirAll(filepath.Join(root, filepath.Dir(scoresFile)), 0o700))
 	write(t, root, pageFile, "Before.\n"+tableBegin+tableEnd+"After.\n")
+	write(t, root, reasonsFile, "")
 	for _, args := range []string{
 		"init", "add .", "-c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -m first",
 	} {
@@ -64,7 +65,7 @@ func TestEachVerdictReachesThePage(t *testing.T) {
 	assert.NoDirExists(t, filepath.Join(root, "small", "litter"))
 
 	_, rest, _ := strings.Cut(out, "\nlived ")
-	write(t, root, pageFile, read(t, root, pageFile)+"`"+strings.Fields(rest)[0]+"` is equivalent.\n")
+	write(t, root, reasonsFile, "`"+strings.Fields(rest)[0]+"` is equivalent.\n")
 	assert.Contains(t, succeed(t, root, "--again", "--with", "user"), "== small: 2 mutants")
 	manual := read(t, root, pageFile)
 	assert.Contains(t, manual, "| `small` | 4 | 4 | 2 | 1 | 1 | 0 | 75.0 % | 1 | 0 | `--with user` |\n")

@@ -20,6 +20,9 @@ const (
 	tableEnd   = "<!-- End of the table. -->\n"
 )
 
+// reasonsFile names the equivalent mutants, and says why no test can kill them.
+const reasonsFile = "tools/mutator/equivalent.md"
+
 // plan says which mutants of a package are tried, and by which tests. The flags describe the fields.
 type plan struct {
 	Sample int      `json:",omitempty"`
@@ -124,7 +127,11 @@ func page(root string, scores map[string]score) (string, error) {
 		return "", fmt.Errorf("%s has no place for the table: expected the lines %q and %q",
 			pageFile, tableBegin, tableEnd)
 	}
-	return before + tableBegin + "\n" + table(scores, after) + "\n" + tableEnd + after, nil
+	reasons, err := os.ReadFile(filepath.Join(root, reasonsFile))
+	if err != nil {
+		return "", err
+	}
+	return before + tableBegin + "\n" + table(scores, string(reasons)) + "\n" + tableEnd + after, nil
 }
 
 // record adds scores to those in the file, and writes the page's table anew.
