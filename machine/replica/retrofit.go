@@ -10,7 +10,7 @@ import (
 )
 
 // Retrofit is With for a variant without liars whose other processes may lack the part. The messages are
-// added ones (docs/upgrade.md), so the fingerprint of the variant stays. A peer that sends heartbeats and no
+// added ones (docs/formats.md), so the fingerprint of the variant stays. A peer that sends heartbeats and no
 // REPORT cannot fetch an image. The history that it lacks is kept.
 func Retrofit(v seasons.Variant, built func(h seasons.Host, p *Part)) seasons.Variant {
 	v = With(v, built)

@@ -42,7 +42,7 @@
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes
 // be upgraded one after the other. testdata/tags.txt has the tag of every message. With the build tags
-// upgrade and hunt, tests build earlier commits and upgrade running clusters: see docs/upgrade.md.
+// upgrade and hunt, tests build earlier commits and upgrade running clusters: see docs/testing.md.
 //
 // The script write makes an archive, except the Byzantine ones: node/released/write PAXON NAME. The archive
 // of a released build never changes.

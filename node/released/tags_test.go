@@ -78,7 +78,7 @@ func TestTagsAreFixed(t *testing.T) {
 	for line := range strings.Lines(string(text)) {
 		pinned = append(pinned, strings.TrimSpace(line))
 		assert.True(t, slices.Contains(now, pinned[len(pinned)-1]),
-			"%q holds no longer, so earlier builds would refuse this one: see docs/upgrade.md", line)
+			"%q holds no longer, so earlier builds would refuse this one: see docs/formats.md", line)
 	}
 	fresh := slices.DeleteFunc(now, func(line string) bool { return slices.Contains(pinned, line) })
 	if *pin && !t.Failed() {

@@ -32,6 +32,22 @@
 // before it, which spares the uplink of the leader. A follower that loses ground (tob.TOB.Lag) takes a
 // detour: the leader sends to it directly. It returns as the head unless it is slow, or far behind.
 //
+// A detour takes at least a second, and each relapse doubles that, up to two minutes. The source of a
+// catch-up may lag by 3 s first. On a full uplink a follower cannot catch up, so clients wait once for its
+// backlog. A lag of 1.5 s then ends the detour early, unless the follower has just failed.
+//
+// # Limits
+//
+//   - A new order sends the values under way again, so the season relaxes BW2 to two copies.
+//   - A new leader on a link below 6 Mbit/s tries up to half of its followers before it blames its uplink.
+//   - A follower pulls a value that needs more than about 0.4 s for each hop before it, and gets it twice.
+//   - A follower with more than 6 s of lag stays on its detour. It gains only while the uplink has room.
+//   - The source of a catch-up may itself lag behind a thin uplink. Its return can make clients wait for
+//     about 7 s. With heartbeats of 5 ms or less, such a source takes no detour during the catch-up.
+//   - A first follower with a thin downlink or a slow processor sets the rate, down to a third of the uplink.
+//   - On full TCP links the last follower falls behind slowly. That costs a short detour about once a minute.
+//   - A cut between the two followers of three leaves the default's rate.
+//
 // # Departures from chain replication
 //
 //   - A quorum decides, so no client waits for the end of the chain, and no master repairs it.

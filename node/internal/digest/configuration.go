@@ -23,7 +23,7 @@ type Configured struct {
 	Differs bool
 }
 
-// WireTag makes Configured an added type, which earlier builds are not sent (docs/upgrade.md).
+// WireTag makes Configured an added type, which earlier builds are not sent (docs/formats.md).
 func (Configured) WireTag() uint16 { return 3001 }
 
 // Configure describes the newest configuration of a process that has delivered all instances below next.

@@ -23,7 +23,7 @@ type Report struct {
 	Agreements []Agreement
 }
 
-// WireTag makes Report an added type, which earlier builds are not sent (docs/upgrade.md).
+// WireTag makes Report an added type, which earlier builds are not sent (docs/formats.md).
 func (Report) WireTag() uint16 { return 3000 }
 
 // Mark is the running sum before an instance.
