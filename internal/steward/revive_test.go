@@ -37,7 +37,8 @@ func tend(t *testing.T, variant string, processes int) tended {
 	require.NoError(t, err)
 	c := tended{
 		sim.NewWorld(processes, tended{}), t,
-		map[process.ID]*steward.Part{}, map[process.ID]func() report.Votes{},
+		map[process.ID]*steward.Part{},
+		map[process.ID]func() report.Votes{},
 	}
 	v = steward.With(v)
 	broadcast := v.Broadcast

@@ -276,7 +276,7 @@ func (o *Options) variants(notes io.Writer) ([]seasons.Variant, error) {
 	if o.Variant == cli.Everything {
 		var all []seasons.Variant
 		for _, e := range o.Program.Accepting(notes, o.Processes, MaxProcesses) {
-			if !dropsAPart(e.Variant, e.Variant.Usual(o.Processes)) {
+			if !dropsAPart(e.Variant, e.Variant.Usual(3)) {
 				all = append(all, e.Variant)
 			}
 		}
