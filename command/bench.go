@@ -85,8 +85,7 @@ The defaults are then one message in flight, fsync, and 3 repetitions of 1s.
 --figure measures a figure of the paper "Deconstructing Paxos" instead, and
 --table a table about the store. With --figure, --variant adds lines for
 variants of your choice, and --processes replaces the numbers of processes.
---table seasons compares the five variants of the paper and the default: speed,
-costs and waits after faults. --variant adds others.
+--table seasons compares the five variants of the paper; --variant adds others.
 --table regions simulates the latency of every variant between regions.
 --table engines compares the engine ordered of the store with the registers.
 --table byzantine compares the Byzantine variants with fall+spring, and times

@@ -34,8 +34,9 @@ func (p *pass) use(now time.Time) (holds, spent bool) {
 	if used == 1 {
 		p.first.Store(int64(left))
 	}
-	age, reads := time.Duration(p.first.Load())-left, time.Duration(used)
-	spent = used > rareReads && age < (reads-1)*rareTime && age >= passTime+reads*readTime
+	age := time.Duration(p.first.Load()) - left
+	rare := used <= rareReads || age >= time.Duration(used-1)*rareTime
+	spent = !rare && age >= passTime+time.Duration(used)*readTime
 	// The monotonic clock may stand still while the host is suspended.
 	return used <= passReads && left > 0 && now.Round(0).Before(p.until), spent
 }

@@ -40,7 +40,8 @@ func Open(path string, settings map[string]any) (*File, error) {
 			return nil, fmt.Errorf("%s:%d: %w: expected JSON; delete that line", path, i+1, err)
 		}
 	}
-	return f, f.Expect(settings)
+	err = f.Expect(settings)
+	return f, err
 }
 
 // Expect saves settings by their names. It refuses those that an earlier run has saved with another value.
