@@ -5,6 +5,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"testing"
 	"testing/synctest"
@@ -64,6 +65,15 @@ func requireBatches(t *testing.T, s *Storage, first, next register.Instance) {
 	require.GreaterOrEqual(t, l, next)
 }
 
+// roomAtRefusal returns the bytes that were free when the log refused to grow, and its reserve among them.
+func roomAtRefusal(t *testing.T, refusal error) (free, reserved int64) {
+	t.Helper()
+	_, room, _ := strings.Cut(refusal.Error(), " bytes, ")
+	_, err := fmt.Sscanf(room, "%d are free, and it keeps %d in reserve", &free, &reserved)
+	require.NoError(t, err, refusal)
+	return free, reserved
+}
+
 func TestATruncationFreesItsFilesWithoutAWrite(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		fs := vfs.NewCrashableMem()
@@ -112,9 +122,12 @@ func TestRestartsDoNotUseUpTheReserve(t *testing.T) {
 				require.ErrorIs(t, err, syscall.ENOSPC)
 				require.ErrorContains(t, err, "remove full.json")
 				require.Len(t, s.Short(), 1)
+				free, reserved := roomAtRefusal(t, err)
+				require.Less(t, free-reserved, int64(smallSegment/4), "the log has used its room")
+				synctest.Wait() // The index may still compact, and free more than the log has lacked.
 				space, err := s.Space()
 				require.NoError(t, err)
-				require.Less(t, space.Free, uint64(smallSegment/4), "the reserve is not free")
+				require.EqualValues(t, max(disk.Free()-reserved, 0), space.Free, "the reserve is not free")
 				require.NoError(t, s.Close())
 				require.True(t, n > 0 || start > 1, "the first restart has room")
 				total += n
