@@ -22,7 +22,8 @@ func (r Report) faultSheet() plot.Sheet {
 	s := plot.Sheet{
 		Title: "What a client sees when the leader fails",
 		Conditions: "Answers over time; the dotted line is the rate before the fault. The red band and the " +
-			"time above it are the longest wait. " + r.faultSentence(),
+			"time above each panel are the longest wait. Changes are those of the leader. " +
+			r.faultSentence(),
 		X: "time since the fault, s", Y: "share of the rate before the fault", Level: 1, Top: 1.4,
 	}
 	for _, p := range r.Points {
@@ -65,7 +66,7 @@ func (r Report) faultSentence() string {
 	_, constant := r.dimensions()
 	parts := []string{"The first repetition of each, with one client"}
 	if r.oneLoad() {
-		parts[0] += " (" + r.Points[0].Load() + ")"
+		parts[0] += " (" + strings.Replace(r.Points[0].Load(), "C=", "messages in flight: ", 1) + ")"
 	}
 	for _, d := range constant {
 		if d.name == "processes" || d.name == "fsync" || d.name == "size" {

@@ -51,6 +51,23 @@ func TestL3ALogarithmicAxisHasTwoLabels(t *testing.T) {
 	}
 }
 
+// A viewer without Liberation Sans may take a wider font, such as DejaVu Sans.
+func TestL3TextsFitInAnyFont(t *testing.T) {
+	p := lines()
+	p.Conditions = strings.Repeat("a <text of conditions ", 30)
+	picture, right := svg(t, p), 0.
+	texts := regexp.MustCompile(`<text textLength="(.*?)" lengthAdjust="spacingAndGlyphs" x="(.*?)"`).
+		FindAllStringSubmatch(picture, -1)
+	require.Len(t, texts, strings.Count(picture, "</text>"))
+	for _, text := range texts {
+		var width, x float64
+		_, err := fmt.Sscan(text[1]+" "+text[2], &width, &x)
+		require.NoError(t, err)
+		right = max(right, x+width)
+	}
+	require.InDelta(t, 580, right, 20, "the picture is 600 wide")
+}
+
 func TestLongNamesOfGroupsStandBesideTheirBars(t *testing.T) {
 	p := groups()
 	require.Contains(t, svg(t, p), "rotate(90)", "the label of the values")

@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"strings"
 
+	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 	"gonum.org/v1/plot/vg/vgimg"
@@ -99,17 +101,33 @@ func (p Picture) SVG(to io.Writer) error { return Style{}.write(p, page.svg, to)
 func (p Picture) PNG(to io.Writer) error { return Style{}.write(p, page.png, to) }
 
 func (p page) svg(to io.Writer) error {
-	canvas := vgsvg.New(p.width, p.height)
+	canvas := &svgCanvas{Canvas: vgsvg.New(p.width, p.height)}
 	p.draw(draw.New(canvas))
 	var all bytes.Buffer
 	if _, err := canvas.WriteTo(&all); err != nil {
 		return err
 	}
-	// Where the font is missing, one that is as wide.
-	const font = "font-family:Liberation Sans"
-	svg := bytes.ReplaceAll(all.Bytes(), []byte(font), []byte(font+",Arial,Helvetica,sans-serif"))
-	_, err := to.Write(svg)
+	// A viewer may lack the font. It then takes another, and fits each text into the same width.
+	const family = "font-family:Liberation Sans"
+	svg := strings.ReplaceAll(all.String(), family, family+",Arial,Helvetica,sans-serif")
+	parts := strings.SplitAfter(svg, "<text ")
+	for i, width := range canvas.widths {
+		parts[i] += fmt.Sprintf(`textLength="%.2f" lengthAdjust="spacingAndGlyphs" `, width)
+	}
+	_, err := io.WriteString(to, strings.Join(parts, ""))
 	return err
+}
+
+// svgCanvas keeps the width of each text.
+type svgCanvas struct {
+	*vgsvg.Canvas
+	widths []vg.Length
+}
+
+// FillString writes one text element.
+func (c *svgCanvas) FillString(f font.Face, at vg.Point, text string) {
+	c.widths = append(c.widths, f.Width(text))
+	c.Canvas.FillString(f, at, text)
 }
 
 func (p page) png(to io.Writer) error {

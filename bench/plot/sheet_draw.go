@@ -14,7 +14,7 @@ import (
 // The lengths of a Sheet.
 const (
 	panelHeight = vg.Length(46)
-	noteHeight  = vg.Length(12) // At the top of a panel.
+	noteHeight  = vg.Length(14) // At the top of a panel.
 	panelApart  = vg.Length(8)  // Between two columns.
 	rowApart    = vg.Length(17) // Between two rows. The labels of X are there.
 	namesWidth  = vg.Length(56) // For the names of the rows.
@@ -106,9 +106,6 @@ func (l sheetLayout) drawPanel(c draw.Canvas, row Row, column int) {
 		c.Fill(vg.Rectangle{Min: vg.Point{X: from, Y: c.Min.Y}, Max: vg.Point{X: to, Y: y(l.Top)}}.Path())
 	}
 	fill(grey(247), c.Min.X, c.Max.X)
-	if from := x(p.Band[0]); p.Band[1] > p.Band[0] {
-		fill(color.RGBA{248, 190, 180, 255}, from, max(x(p.Band[1]), from+leastBand))
-	}
 	if len(p.Steps) > 0 {
 		outline := []vg.Point{{X: x(p.Steps[len(p.Steps)-1].To), Y: y(0)}, {X: x(p.Steps[0].From), Y: y(0)}}
 		for _, s := range p.Steps {
@@ -119,6 +116,9 @@ func (l sheetLayout) drawPanel(c draw.Canvas, row Row, column int) {
 			with = tone(0)
 		}
 		c.FillPolygon(with, outline)
+	}
+	if from := x(p.Band[0]); p.Band[1] > p.Band[0] { // Last, because a wider step would hide it.
+		fill(color.RGBA{248, 190, 180, 255}, from, max(x(p.Band[1]), from+leastBand))
 	}
 	thin := draw.LineStyle{Color: grey(60), Width: 0.5}
 	c.StrokeLine2(thin, c.Min.X, c.Min.Y, c.Max.X, c.Min.Y)

@@ -2,6 +2,7 @@ package plot
 
 import (
 	"math"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -22,6 +23,17 @@ func TestSheetCheck(t *testing.T) {
 		change(&s)
 		require.ErrorContains(t, Style{}.SaveSheet(t.TempDir(), "sheet", s), want)
 	}
+}
+
+func TestAStepDoesNotHideABand(t *testing.T) {
+	panel := Panel{Steps: []Step{{To: 1, Y: 1}}, Band: [2]float64{0.5, 0.6}}
+	page, err := Style{}.laySheet(Sheet{
+		Columns: []string{"c"}, Top: 1, Rows: []Row{{To: 1, Panels: []Panel{panel}}},
+	})
+	require.NoError(t, err)
+	var out strings.Builder
+	require.NoError(t, page.svg(&out))
+	require.Regexp(t, `(?s)fill:#0072B2.*fill:#F8BEB4`, out.String())
 }
 
 func TestRoundTicks(t *testing.T) {
