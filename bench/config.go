@@ -40,6 +40,8 @@ type Config struct {
 	// Resume is a file that gets each repetition when it is finished, "" for none. Run and RunCurves measure
 	// only what the file lacks. They refuse a file of other settings or of another build.
 	Resume string
+	// Unsaved, if not nil, gets the first error of writing to Resume. The run then goes on without saving.
+	Unsaved func(error)
 	// Majority also measures Limits.Decision and Limits.Rate.
 	Majority bool
 	// RoundTrip puts delays between the processes, and between the load and the others: it returns the round

@@ -16,37 +16,7 @@ import (
 	"paxon/seasons/catalog"
 )
 
-const benchExamples = `  paxon bench --quick
-
-  # Combinations of loads, sizes and places.
-  paxon bench --outstanding 1,64,1024 --size 16,1024,65536 --at leader,all --fsync on
-  paxon bench --rate 1000,10000,100000 --processes 3,5,7 --json results.ndjson --plots plots
-  paxon bench --variant fall+spring,paxos,crash-stop --window 1,16 --batch 1,1048576
-
-  # Full links, beside etcd/raft.
-  paxon bench --bandwidth 100Mbit --size 4096 --outstanding 64 --processes 3,5 --peer etcd-raft
-
-  # How long a client waits when the leader fails, beside three Raft libraries.
-  paxon bench --kill all --peer all --plots plots
-
-  # The figures of the paper, and the store beside etcd and Redis.
-  paxon bench --figure all --scale paper --plots plots
-  paxon bench --figure 23a --scale paper --variant spring,fall+spring
-  go build -C bench/etcd -o /tmp/paxon-etcd . && paxon bench --table all --etcd /tmp/paxon-etcd
-
-  # Compare the figures with what the paper claims.
-  paxon bench --figure all --scale paper --check
-
-  # Compare two versions.
-  paxon bench --benchstat new.txt && benchstat old.txt new.txt`
-
-func newBenchCommand(p cli.Program) *cobra.Command {
-	o := benchcmd.Options{Program: p}
-	o.Bench.Catalog, o.Dimensions.Catalog = p.Catalog, p.Catalog
-	c := &cobra.Command{
-		Use:   "bench",
-		Short: "Measure throughput and latency on this machine",
-		Long: `Measure clusters on this machine: messages and megabytes delivered per second,
+const benchHelp = `Measure clusters on this machine: messages and megabytes delivered per second,
 latencies, CPU time, memory, fsyncs and bytes on the network. Between the
 measurements the command measures what the machine allows: fsyncs, loopback TCP,
 memory copies and hashes.
@@ -58,6 +28,11 @@ Flags that take a LIST are combined: each combination is a point. Each point is
 measured --repeat times, each time on a new cluster. The table has the median,
 with the least and the greatest value in brackets. After Ctrl-C or a failure,
 the table and the files have the measurements that were finished.
+
+Each finished repetition of a point or of --table seasons is saved at once. A run
+without --resume gets a new file in paxon/bench of your cache directory, on Linux
+~/.cache/paxon/bench. That file is kept for 30 days. To continue or redraw the
+run, repeat the command with --resume FILE.
 
 The load is a closed loop by default: each broadcaster has --outstanding
 messages in flight. With --callers each message in flight has a goroutine, which
@@ -94,7 +69,39 @@ their recovery from a leader that lies.
 64 bytes unless --size is given.
 --table api compares the routes of the HTTP API with the engine.
 
-Exit status: 0 only if the deliveries were correct, however slow they were.`,
+Exit status: 0 only if the deliveries were correct, however slow they were.`
+
+const benchExamples = `  paxon bench --quick
+
+  # Combinations of loads, sizes and places.
+  paxon bench --outstanding 1,64,1024 --size 16,1024,65536 --at leader,all --fsync on
+  paxon bench --rate 1000,10000,100000 --processes 3,5,7 --json results.ndjson --plots plots
+  paxon bench --variant fall+spring,paxos,crash-stop --window 1,16 --batch 1,1048576
+
+  # Full links, beside etcd/raft.
+  paxon bench --bandwidth 100Mbit --size 4096 --outstanding 64 --processes 3,5 --peer etcd-raft
+
+  # How long a client waits when the leader fails, beside three Raft libraries.
+  paxon bench --kill all --peer all --plots plots
+
+  # The figures of the paper, and the store beside etcd and Redis.
+  paxon bench --figure all --scale paper --plots plots
+  paxon bench --figure 23a --scale paper --variant spring,fall+spring
+  go build -C bench/etcd -o /tmp/paxon-etcd . && paxon bench --table all --etcd /tmp/paxon-etcd
+
+  # Compare the figures with what the paper claims.
+  paxon bench --figure all --scale paper --check
+
+  # Compare two versions.
+  paxon bench --benchstat new.txt && benchstat old.txt new.txt`
+
+func newBenchCommand(p cli.Program) *cobra.Command {
+	o := benchcmd.Options{Program: p}
+	o.Bench.Catalog, o.Dimensions.Catalog = p.Catalog, p.Catalog
+	c := &cobra.Command{
+		Use:     "bench",
+		Short:   "Measure throughput and latency on this machine",
+		Long:    benchHelp,
 		Example: benchExamples,
 		Args:    shell.NoArguments,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -151,7 +158,8 @@ func addBenchFlags(f *pflag.FlagSet, o *benchcmd.Options) {
 	f.StringVar(&o.JSON, "json", "",
 		"write a line of JSON for each point to `FILE`, or - for standard output")
 	f.StringVar(&o.Bench.Resume, "resume", "", "save each finished repetition in `FILE` at once, and "+
-		"measure only those that it lacks; a finished run is only printed and drawn again")
+		"measure only those that it lacks; a finished run is only printed and drawn again "+
+		"(default a new file in your cache directory)")
 	f.StringVar(&o.Benchstat, "benchstat", "",
 		"write the measurements in the format of benchstat to `FILE`, or - for standard output")
 	f.StringVar(&o.Plots, "plots", "", "draw pictures, as SVG, PNG and PDF, "+

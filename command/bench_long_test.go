@@ -106,6 +106,46 @@ func TestBenchInterrupt(t *testing.T) {
 	assert.Empty(t, left)
 }
 
+// A run that was not given --resume is drawn again from its journal, which no other run uses.
+func TestBenchKeepsAJournal(t *testing.T) {
+	cache := t.TempDir()
+	t.Setenv("XDG_CACHE_HOME", cache)
+	run := func(more ...string) (stdout string, journals []string) {
+		r := measured(t, append(more, "--outstanding=1", "--fsync=off", "--repeat=1", "--json=-")...)
+		require.Zero(t, r.status, r.stderr)
+		journals, err := filepath.Glob(filepath.Join(cache, "paxon", "bench", "*"))
+		require.NoError(t, err)
+		return r.stdout, journals
+	}
+	first, journals := run()
+	require.Len(t, journals, 1)
+	again, _ := run("--resume", journals[0])
+	assert.Equal(t, first, again)
+	other, journals := run()
+	assert.NotEqual(t, first, other)
+	assert.Len(t, journals, 2)
+}
+
+func TestBenchSaysHowToResumeTheSeasons(t *testing.T) {
+	cache := t.TempDir()
+	t.Setenv("XDG_CACHE_HOME", cache)
+	c := exec.CommandContext(t.Context(), program, "bench", "--table", "seasons", "--dir", t.TempDir(),
+		"--duration", "50ms", "--warm-up", "0s", "--repeat", "1000")
+	var stderr bytes.Buffer
+	c.Stderr = &stderr
+	require.NoError(t, c.Start())
+	var journals []string
+	require.Eventually(t, func() bool {
+		journals, _ = filepath.Glob(filepath.Join(cache, "paxon", "bench", "*"))
+		text, _ := os.ReadFile(strings.Join(journals, ""))
+		return bytes.Contains(text, []byte("measurement1"))
+	}, patience, 10*time.Millisecond)
+	require.NoError(t, c.Process.Signal(os.Interrupt))
+	require.Error(t, c.Wait())
+	assert.Contains(t, stderr.String(), `--resume "`+journals[0])
+	assert.FileExists(t, journals[0])
+}
+
 func TestBenchMistakes(t *testing.T) {
 	t.Parallel()
 	missing := filepath.Join(t.TempDir(), "missing")

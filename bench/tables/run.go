@@ -28,8 +28,9 @@ type Config struct {
 	// for all in regions. The table seasons adds them. Catalog has them. Nil is for those of Paxon.
 	Variants []string
 	Catalog  *catalog.Catalog
-	// Resume is like that of bench.Config, for the table seasons.
-	Resume string
+	// Resume and Unsaved are like those of bench.Config, for the table seasons.
+	Resume  string
+	Unsaved func(error)
 	// SimulatedOnly leaves out of the table wan what real processes are measured for.
 	SimulatedOnly bool
 	// Times are those of a real loop, and of a load. Repeat is how often each is measured.
@@ -207,7 +208,7 @@ func (r *runner) measured(fsync bool) string {
 
 // resumedSeasons measures what Config.Resume lacks of the table seasons. The caption has the busiest start.
 func (r *runner) resumedSeasons(ctx context.Context, measure measurer) (Result, error) {
-	saved, err := journal.Open(r.Resume, map[string]any{
+	saved, err := journal.Open(r.Resume, r.Unsaved, map[string]any{
 		"bench": SeasonsTable, "build": r.host.Build, "computer": bench.HostOf(r.Dir).Caption(false),
 		"times": r.Times, "repeat": r.Repeat, "size": r.Size, "variants": r.Variants,
 	})

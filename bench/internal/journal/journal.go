@@ -15,13 +15,15 @@ const head = `{"paxonBenchFormat":1}` + "\n"
 
 // File is a journal. A nil File keeps nothing.
 type File struct {
-	path  string
-	size  int64 // Of the whole lines.
-	saved map[string]json.RawMessage
+	path    string // It is "" after a call of unsaved.
+	size    int64  // Of the whole lines.
+	saved   map[string]json.RawMessage
+	unsaved func(error)
 }
 
 // Open reads or begins a journal, and calls Expect. It returns nil for the path "".
-func Open(path string, settings map[string]any) (*File, error) {
+// If unsaved is not nil, the first failure to save goes to it and not to the caller, and ends the saving.
+func Open(path string, unsaved func(error), settings map[string]any) (*File, error) {
 	if path == "" {
 		return nil, nil
 	}
@@ -34,7 +36,7 @@ func Open(path string, settings map[string]any) (*File, error) {
 			path, text)
 	}
 	text = text[:bytes.LastIndexByte(text, '\n')+1]
-	f := &File{path: path, size: int64(len(text))}
+	f := &File{path: path, size: int64(len(text)), unsaved: unsaved}
 	for i, line := range slices.Collect(bytes.Lines(text)) {
 		if err := json.Unmarshal(line, &f.saved); err != nil {
 			return nil, fmt.Errorf("%s:%d: %w: expected JSON; delete that line", path, i+1, err)
@@ -68,14 +70,18 @@ func Once[T any](f *File, key string, measure func() (T, error)) (result T, err 
 		}
 		return result, err
 	}
-	if result, err = measure(); err != nil || f == nil {
+	if result, err = measure(); err != nil || f == nil || f.path == "" {
 		return result, err
 	}
 	line, err := json.Marshal(map[string]T{key: result})
-	if err != nil {
-		return result, err
+	if err == nil {
+		err = f.add(string(line) + "\n")
 	}
-	return result, f.add(string(line) + "\n")
+	if err != nil && f.unsaved != nil {
+		f.unsaved(err)
+		f.path, err = "", nil
+	}
+	return result, err
 }
 
 // add writes a line after the last whole one.

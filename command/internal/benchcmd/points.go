@@ -24,6 +24,8 @@ func (o *Options) runPoints(ctx context.Context, out, notes io.Writer) (err erro
 		return err
 	}
 	defer reports.discard()
+	done := o.keepJournal(notes)
+	defer func() { done(err) }()
 	bar := cli.NewBar(notes, int64(o.Bench.Repeat*len(o.Bench.Settings)),
 		progressbar.OptionSetDescription("measuring"), progressbar.OptionShowCount(),
 		progressbar.OptionSetPredictTime(true))

@@ -48,7 +48,7 @@ func (o *Options) planTables(notes io.Writer) (c tables.Config, err error) {
 	c = tables.Config{
 		Scale: tableScale, Times: tables.Times{WarmUp: o.Bench.WarmUp, Duration: o.Bench.Duration},
 		Repeat: o.Bench.Repeat, After: tableAfter, Dir: o.Bench.Dir,
-		Etcd: o.Etcd, Clients: o.Clients, Keys: o.Keys, Resume: o.Bench.Resume,
+		Etcd: o.Etcd, Clients: o.Clients, Keys: o.Keys,
 	}
 	if c.Tables, err = tables.ByName(o.Table); err != nil {
 		return c, cli.Usagef("--%w", err)
@@ -131,6 +131,11 @@ func (o *Options) runTables(ctx context.Context, out, notes io.Writer) (err erro
 		return err
 	}
 	defer results.discard()
+	if o.Table == tables.SeasonsTable {
+		done := o.keepJournal(notes)
+		defer func() { done(err) }()
+		config.Resume, config.Unsaved = o.Bench.Resume, o.Bench.Unsaved
+	}
 	bar := cli.NewBar(notes, -1)
 	config.Progress = func(next string) {
 		bar.Describe("%s", next)
