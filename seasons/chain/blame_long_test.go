@@ -3,6 +3,7 @@
 package chain_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -66,6 +67,21 @@ func TestBlameSparesTheReceiverOfSecondCopies(t *testing.T) {
 		assert.Equal(t, []string{"[p2 p3 p5 p4], because p4 has the blame for the late hop from p4 to p5"},
 			c.measure(2*time.Second).orders)
 	})
+}
+
+// When p4 gets the blame, a long WRITE is on its way to p2. The second copy of a short one waits behind it.
+func TestBlameSparesAHeadThatTakesALongerWrite(t *testing.T) {
+	s := setting{variant: chained, processes: 5, size: 224 << 10, short: 16 << 10, flight: 4}
+	s.offer = 100 // The pauses give each message a batch of its own.
+	for at := 360; at <= 380; at += 5 {
+		s.run(t, func(c *cluster) {
+			pass(time.Duration(at) * time.Millisecond)
+			c.Limit(4, 8*link/5, 8*link)
+			orders := c.measure(1500 * time.Millisecond).orders
+			assert.Equal(t, "[p2 p3 p5 p4], because p4 has the blame for the late hop from p4 to p5",
+				strings.Join(orders, "; "), "from %d ms on", at)
+		})
+	}
 }
 
 // The leader takes its own uplink for the cause, although it cannot try p4 or p5 as the head.

@@ -33,6 +33,7 @@ type setting struct {
 	processes int
 	spares    int
 	size      int     // The bytes of a message.
+	short     int     // Those of every second message, unless it is 0. Rates do not allow for it.
 	flight    int     // So many messages wait at most.
 	offer     float64 // The load in links. With 0, each answer brings the next message.
 }
@@ -130,7 +131,10 @@ func (c *cluster) upTo(instance int) int {
 // submit makes the load. What finds no room is not made up for.
 func (c *cluster) submit(ctx context.Context) {
 	leader, room, payload := c.Node(1), make(chan struct{}, c.flight), make([]byte, c.size)
-	for {
+	for i := 0; ; i++ {
+		if payload = payload[:c.size]; c.short > 0 && i%2 == 1 {
+			payload = payload[:c.short]
+		}
 		if c.offer > 0 {
 			pass(time.Duration(float64(c.size) / (c.offer * link) * float64(time.Second)))
 		}
