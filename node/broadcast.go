@@ -18,8 +18,7 @@ type submission struct {
 	// process's client. With both, message has the client and the sequence of the first payload.
 	message  tob.Broadcast
 	payloads [][]byte
-	copies   []byte  // The memory of short payloads that were submitted one by one.
-	bulk     *[]byte // The memory of other payloads, from pools.detach.
+	copies   *[]byte // The memory of the payloads, until the loop has framed them.
 	room     int64
 	left     int                 // How many outcomes are still to come.
 	each     []func(tob.Outcome) // Get the outcomes of messages that were submitted one by one.
@@ -38,13 +37,16 @@ type proof struct {
 	blocking  bool
 }
 
-// begin starts the broadcasts. It runs on the loop.
+// begin starts the broadcasts. It runs on the loop. The parts copy each payload into a frame, so the next
+// submission can have the memory while that is still in the cache.
 func (s *submission) begin() {
 	if len(s.payloads) > 0 && s.message.Client != (tob.Client{}) {
 		s.loop.broadcastAs(s)
-		return
+	} else {
+		s.loop.broadcast(s)
 	}
-	s.loop.broadcast(s)
+	s.loop.pools.copies.Put(s.copies)
+	s.message.Payload, s.payloads, s.copies = nil, emptied(s.payloads), nil
 }
 
 // end reports the outcome of count messages, from the i-th on. It runs on the loop.
@@ -58,11 +60,8 @@ func (s *submission) end(i, count int, o tob.Outcome) {
 	}
 	if s.left -= count; s.left == 0 {
 		s.loop.done += s.room
-		s.message, s.payloads, s.each, s.many = tob.Broadcast{}, emptied(s.payloads), emptied(s.each), nil
-		if s.bulk != nil {
-			s.loop.pools.bulks.Put(s.bulk)
-		}
-		s.proof, s.room, s.open, s.copies, s.bulk = proof{}, 0, 0, s.copies[:0], nil
+		s.message, s.each, s.many = tob.Broadcast{}, emptied(s.each), nil
+		s.proof, s.room, s.open = proof{}, 0, 0
 		s.loop.over = append(s.loop.over, s)
 	}
 }
@@ -76,25 +75,24 @@ type pools struct {
 	waiters waiters[tob.Outcome]
 	mu      sync.Mutex
 	free    []*submission
-	bulks   sync.Pool // Of *[]byte. They may be large, so the collector frees those that are idle.
+	copies  sync.Pool // Of *[]byte. They may be large, so the collector frees those that are idle.
 }
 
-// detach replaces payloads by copies, and returns their memory.
-func (p *pools) detach(payloads [][]byte) *[]byte {
-	bulk, is := p.bulks.Get().(*[]byte)
+// memory returns empty memory with room for so many bytes.
+func (p *pools) memory(size int) *[]byte {
+	m, is := p.copies.Get().(*[]byte)
 	if !is {
-		bulk = new([]byte)
+		m = new([]byte)
 	}
-	size := 0
-	for _, payload := range payloads {
-		size += len(payload)
-	}
-	*bulk = slices.Grow((*bulk)[:0], size)
-	for i, free := 0, (*bulk)[:size]; i < len(payloads); i++ {
-		n := copy(free, payloads[i])
-		payloads[i], free = free[:n:n], free[n:]
-	}
-	return bulk
+	*m = slices.Grow((*m)[:0], size)
+	return m
+}
+
+// copyTo appends a payload to some memory, and returns the copy.
+func copyTo(memory *[]byte, payload []byte) []byte {
+	at := len(*memory)
+	*memory = append(*memory, payload...)
+	return slices.Clip((*memory)[at:])
 }
 
 // keptSubmissions is the most submissions that are kept. Only keptLong of them keep memory for many payloads.
@@ -119,8 +117,8 @@ func (p *pools) give(list []*submission) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, s := range list[:min(len(list), keptSubmissions-len(p.free))] {
-		if len(p.free) >= keptLong && (cap(s.payloads) > 1 || s.copies != nil) {
-			s.payloads, s.each, s.copies = nil, nil, nil
+		if len(p.free) >= keptLong && cap(s.payloads) > 1 {
+			s.payloads, s.each = nil, nil
 		}
 		p.free = append(p.free, s)
 	}
@@ -234,21 +232,22 @@ func (n *Node) submit(ctx context.Context, m tob.Broadcast, p proof, done func(t
 	}
 	own, size := m.Client == (tob.Client{}) && !p.signed, len(m.Payload)+frameBytes
 	p.signature = slices.Clone(p.signature)
-	var bulk *[]byte
-	if one := [][]byte{m.Payload}; size > sharedBytes { // A long copy must not hold the lock of the inbox.
-		bulk = n.pools.detach(one)
-		m.Payload = one[0]
+	var alone *[]byte
+	if !own || size > sharedBytes { // Only a copy into shared memory needs the lock of the inbox.
+		alone = n.pools.memory(len(m.Payload))
+		m.Payload = copyTo(alone, m.Payload)
 	}
 	add := func(last submitted) (fresh submitted) {
 		s, _ := last.(*submission)
 		if !own || s == nil || s.open < size {
 			s = n.pools.take()
-			fresh, s.open, s.bulk = s, sharedBytes, bulk
+			if fresh, s.open, s.copies = s, sharedBytes, alone; alone == nil {
+				s.copies = n.pools.memory(sharedBytes)
+			}
 		}
 		s.room, s.left, s.each = s.room+needs, s.left+1, append(s.each, done)
-		if at := len(s.copies); bulk == nil {
-			s.copies = append(s.copies, m.Payload...)
-			m.Payload = slices.Clip(s.copies[at:])
+		if alone == nil {
+			m.Payload = copyTo(s.copies, m.Payload)
 		}
 		if own {
 			s.payloads, s.open = append(s.payloads, m.Payload), s.open-size

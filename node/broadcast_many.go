@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"slices"
 
 	"paxon/tob"
 )
@@ -19,8 +20,8 @@ func (n *Node) SubmitAllAs(
 		}
 		s := n.pools.take()
 		s.message = tob.Broadcast{Client: c, Sequence: sequence + uint64(taken)}
-		s.payloads = append(s.payloads, payloads[taken:taken+count]...)
-		s.room, s.left, s.many, s.first, s.bulk = needs, count, done, taken, n.pools.detach(s.payloads)
+		s.room, s.left, s.many, s.first = needs, count, done, taken
+		s.copy(payloads[taken : taken+count])
 		if n.closing.Load() || !n.inbox.submit(s) {
 			n.room.give(needs)
 			return taken, n.notTaken()
@@ -28,6 +29,18 @@ func (n *Node) SubmitAllAs(
 		taken += count
 	}
 	return taken, nil
+}
+
+// copy gives the submission its own copy of the payloads.
+func (s *submission) copy(payloads [][]byte) {
+	size := 0
+	for _, p := range payloads {
+		size += len(p)
+	}
+	s.copies, s.payloads = s.loop.pools.memory(size), slices.Grow(s.payloads, len(payloads))
+	for _, p := range payloads {
+		s.payloads = append(s.payloads, copyTo(s.copies, p))
+	}
 }
 
 // broadcastAs starts the broadcasts of SubmitAllAs. Each message gets a frame of its own: another process may

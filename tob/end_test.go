@@ -91,9 +91,10 @@ func (e *end) broadcast(payloads ...string) []*tob.Outcome {
 	e.t.Helper()
 	var outcomes []*tob.Outcome
 	for _, p := range payloads {
-		o := &tob.Outcome{}
+		o, payload := &tob.Outcome{}, []byte(p)
 		outcomes = append(outcomes, o)
-		require.Equal(e.t, tob.Outcome{}, e.Broadcast([]byte(p), once(e.t, o)), "it is not pending")
+		require.Equal(e.t, tob.Outcome{}, e.Broadcast(payload, once(e.t, o)), "it is not pending")
+		clear(payload) // Each intake must have copied it.
 	}
 	e.Launch()
 	return outcomes

@@ -56,6 +56,22 @@ func (e *end) decided(b register.Value) {
 	e.Launch()
 }
 
+// Package node uses the memory of a payload again as soon as the call has returned.
+func TestNamedMessagesAreCopied(t *testing.T) {
+	for _, e := range []*end{newEnd(t), newWary(t)} {
+		e.lead(1)
+		own := tob.Broadcast{Client: e.Client(), Sequence: 1, Payload: []byte("first")}
+		other := tob.Broadcast{Client: stranger(0), Sequence: 1, Payload: []byte("second")}
+		e.BroadcastAs(own, func(tob.Outcome) {})
+		e.BroadcastSigned(other, key(other.Client.Process).Sign(tob.Statement(other)), func(tob.Outcome) {})
+		clear(own.Payload)
+		clear(other.Payload)
+		e.Launch()
+		require.Contains(t, string(e.consensus.last().value), "first")
+		require.Contains(t, string(e.consensus.last().value), "second")
+	}
+}
+
 func TestMessagesThatWaitShareASignature(t *testing.T) {
 	e := newWary(t)
 	e.lead(1)
