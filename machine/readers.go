@@ -69,10 +69,12 @@ type readers struct {
 func (r *readers) follow(on seasons.Host) {
 	r.survey = survey.Of(on)
 	clock, _ := on.Clock.(process.Monotonic) // No other host holds a lease.
+	last := &pass{looked: new(atomic.Int64)}
 	r.survey.Publish(func(p survey.Pass) {
 		before := time.Now() // A pause between the two clocks must shorten the pass.
 		if lasts := p.Lasts(clock.Now()); lasts > 0 {
-			r.pass.Store(&pass{next: p.Next, until: before.Add(lasts)})
+			last = last.successor(p.Next, before, lasts)
+			r.pass.Store(last)
 		} else {
 			r.pass.Store(nil)
 		}
@@ -107,7 +109,7 @@ func (h *host) immediate() (next register.Instance, ok bool) {
 	if p == nil {
 		return 0, false
 	}
-	if holds, spent := p.use(time.Now()); !spent {
+	if holds, spent := p.use(time.Now(), allBusy); !spent {
 		return p.next, holds
 	}
 	p.polled.Do(awaitPoll)

@@ -2,6 +2,8 @@ package machine
 
 import (
 	"os"
+	"runtime"
+	"runtime/metrics"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -11,34 +13,61 @@ import (
 
 // pass is a survey.Pass on Go's clocks.
 type pass struct {
-	next   register.Instance
-	until  time.Time
-	first  atomic.Int64 // How long before until its first read came.
-	used   atomic.Int64
-	polled sync.Once
+	next         register.Instance
+	began, until time.Time
+	crowded      bool          // The last pass with reads had more than fewReaders.
+	looked       *atomic.Int64 // When a read has last outlasted passTime, of any pass. In Unix nanoseconds.
+	from         atomic.Int64  // How long after began its passTime begins.
+	used         atomic.Int64
+	polled       sync.Once
 }
 
 // Readers that never block would keep the processors from the links and the loop. So a pass is good for
-// passReads, within passTime of the first. The readers then take a round, which brings a new one.
+// passReads, and for passTime while all processors are busy. The readers then take a round, which brings a
+// new one.
 const (
 	passReads = 4096
 	passTime  = time.Millisecond
 	readTime  = time.Microsecond // Each read adds it to passTime, because a round costs quick readers most.
-	// So many reads may come at any time. So may all, if they are rareTime apart on average.
-	rareReads, rareTime = 2, 5 * time.Millisecond
+	// Reads that are rareTime apart never wait. Readers that compute for so long cost a leader its place
+	// without a lease, too.
+	rareTime = 15 * time.Millisecond
 )
 
-// use counts a read. It reports whether the pass holds, and whether its readers have spent their time.
-func (p *pass) use(now time.Time) (holds, spent bool) {
-	left, used := p.until.Sub(now), p.used.Add(1)
-	if used == 1 {
-		p.first.Store(int64(left))
+// successor returns the pass that follows p.
+func (p *pass) successor(next register.Instance, now time.Time, lasts time.Duration) *pass {
+	used := p.used.Load()
+	return &pass{
+		next: next, began: now, until: now.Add(lasts), looked: p.looked,
+		crowded: used > fewReaders || used == 0 && p.crowded,
 	}
-	age := time.Duration(p.first.Load()) - left
-	rare := used <= rareReads || age >= time.Duration(used-1)*rareTime
-	spent = !rare && age >= passTime+time.Duration(used)*readTime
+}
+
+// use counts a read. It reports whether the pass holds, and whether its readers have spent their time.
+func (p *pass) use(now time.Time, busy func() bool) (holds, spent bool) {
+	age, used := now.Sub(p.began), p.used.Add(1)
+	if used == 1 && p.crowded { // A crowd takes long to wake.
+		p.from.Store(int64(age))
+	}
+	if age-time.Duration(p.from.Load()) >= passTime+time.Duration(used)*readTime {
+		rare := now.UnixNano()-p.looked.Swap(now.UnixNano()) >= int64(rareTime)
+		if spent = !rare && busy(); !spent {
+			p.from.Store(int64(age))
+		}
+	}
 	// The monotonic clock may stand still while the host is suspended.
-	return used <= passReads && left > 0 && now.Round(0).Before(p.until), spent
+	return used <= passReads && now.Before(p.until) && now.Round(0).Before(p.until), spent
+}
+
+// allBusy reports whether Go has a goroutine for each of its processors.
+func allBusy() bool {
+	s := []metrics.Sample{
+		{Name: "/sched/gomaxprocs:threads"},
+		{Name: "/sched/goroutines/running:goroutines"},
+		{Name: "/sched/goroutines/runnable:goroutines"},
+	}
+	metrics.Read(s)
+	return s[1].Value.Uint64()+s[2].Value.Uint64() >= s[0].Value.Uint64()
 }
 
 // awaitPoll returns once Go has polled the network. Go does that every 10 ms, or when a processor is idle.
@@ -48,5 +77,6 @@ func awaitPoll() {
 		go func() { _ = w.Close() }()
 		_, _ = r.Read(make([]byte, 1))
 		_ = r.Close()
+		runtime.Gosched() // The links that the same poll has woken go first.
 	}
 }
