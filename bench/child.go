@@ -175,7 +175,7 @@ func (c *child) do(asked request) (reply, error) {
 func (c *child) describe(dir string) reply {
 	host := Survey(filepath.Clean(dir)) // Without a directory, members store in the working one.
 	_, err := os.Stat(dir)
-	r := reply{Host: &host, Found: err == nil}
+	r := reply{Host: &host, Absent: err != nil}
 	for _, s := range c.systems {
 		if _, unlisted := s.(Unlisted); !unlisted {
 			r.Systems = append(r.Systems, infoOf(s))

@@ -74,7 +74,7 @@ func (r *run) usedMachines(ctx context.Context) ([]Machine, error) {
 		for used = max(used, n); (v.Disks || v.Rows) && seeing < n; seeing++ {
 			m := r.Machines[seeing]
 			m.Dir = r.Dir // Its name is new.
-			if answer, err := describe(ctx, r.program(m, false), m); err != nil || !answer.Found {
+			if answer, err := describe(ctx, r.program(m, false), m); err != nil || answer.Absent {
 				return nil, cmp.Or(err, wrong("dir", filepath.Dir(r.Dir)+", which "+m.Name+" does not share",
 					"a directory that this machine and all hosts share, for the variant "+s.Variant))
 			}

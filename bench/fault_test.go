@@ -101,6 +101,15 @@ func TestFaultPicture(t *testing.T) {
 	require.Contains(t, string(picture), "rate × 0.50, 0 changes")
 }
 
+// A long run tunes the storage, except under the faults that restart processes.
+func TestTunedAndRestartedClustersShareAColumn(t *testing.T) {
+	r := faultReport()
+	r.Points = []Point{r.Points[0], r.Points[0]}
+	r.Points[0].Fault, r.Points[0].Storage = KillNow, TunedStorage
+	r.Points[1].Fault, r.Points[1].Storage = Roll, DefaultStorage
+	require.Equal(t, []string{"Paxon"}, r.faultSheet().Columns)
+}
+
 func TestAClusterThatNeverComesBack(t *testing.T) {
 	r := faultReport()
 	r.Points[2].Repetitions[0].Outage.After.Gap.Open = true

@@ -54,6 +54,9 @@ func (r Report) faultSheet() plot.Sheet {
 
 // columnOf is the name of a setting without its fault.
 func (r Report) columnOf(s Setting) string {
+	if slices.ContainsFunc(r.Points, func(p Point) bool { return p.Fault.restarts() }) {
+		s.Storage = "" // Only the other faults are tuned, and all share a column.
+	}
 	name := r.settingName(s, "fault")
 	if name == catalog.Default {
 		return "Paxon"

@@ -102,7 +102,7 @@ type reply struct {
 	PortLost  bool            `json:"portLost,omitempty"`  // open: another program has a port.
 	Systems   []SystemInfo    `json:"systems,omitempty"`   // describe.
 	Host      *Host           `json:"host,omitempty"`      // describe.
-	Found     bool            `json:"found,omitempty"`     // describe: the directory exists.
+	Absent    bool            `json:"absent,omitempty"`    // describe: the directory is missing.
 	Addresses []string        `json:"addresses,omitempty"` // reserve; open: the gates, by Nodes.
 	Opened    []time.Duration `json:"opened,omitempty"`    // open, by Nodes.
 	Leaders   []process.ID    `json:"leaders,omitempty"`   // leader, by Nodes.

@@ -3,6 +3,7 @@ package bench
 import (
 	"cmp"
 	"fmt"
+	"slices"
 )
 
 // Ratio compares a point with the same load on another system or variant. Each is the ratio of First's figure
@@ -128,10 +129,11 @@ func (r Report) ratiosTable() string {
 	varying, _ := r.dimensions()
 	t := newTable(len(varying), append(varying.names(), "messages/s", "p50", "p99", "CPU")...)
 	for _, ratio := range all {
-		if ratio.Second.Volatile && !ratio.First.Volatile { // The row names the mode of its partner.
-			ratio.Second.Fsync, ratio.Second.Volatile = ratio.First.Fsync, false
+		row := varying.row(ratio.Second)
+		if i := slices.Index(row, "none"); i >= 0 && ratio.Second.Volatile && !ratio.First.Volatile {
+			row[i] = "none, against " + ratio.First.fsync()
 		}
-		t.Add(append(varying.row(ratio.Second), ratio.PerSecond, ratio.P50, ratio.P99, ratio.CPU)...)
+		t.Add(append(row, ratio.PerSecond, ratio.P50, ratio.P99, ratio.CPU)...)
 	}
 	return r.Points[0].who() + " over each other one: " + r.legend() + t.String() + "\n"
 }

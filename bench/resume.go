@@ -17,7 +17,6 @@ type finished struct {
 
 // resume opens the journal, and finds the conditions. A finished run needs none of its hosts.
 func (r *run) resume(ctx context.Context, curve *Curve) (err error) {
-	r.now = conditionsOf(r.Config)
 	r.journal, err = journal.Open(r.Resume, r.Unsaved, map[string]any{
 		"build": r.now.Build, "computer": r.now.Host.text(), "duration": r.Duration, "warm-up": r.WarmUp,
 		"repeat": r.Repeat, "points": r.settings, "points in full": fmt.Sprintf("%#v", r.settings),

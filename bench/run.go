@@ -131,6 +131,7 @@ func prepared(ctx context.Context, config Config, do func(r *run) error) (err er
 			r.Suspicion = max(r.Suspicion, suspicion, suspectedAfter*r.longest(s.Processes))
 		}
 	}
+	r.now = conditionsOf(r.Config) // The busy programs are part of the run, so they come later.
 	stop, err := r.startBusy(ctx)
 	defer stop()
 	if err == nil {

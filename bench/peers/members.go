@@ -80,7 +80,7 @@ func newMembersCommand() *cobra.Command {
 		Short: "Measure how long writes wait while the members change",
 		Long: `Write 1,000 messages a second at a process that stays, while members are added, replaced and
 removed. Print a Markdown table with the longest time without an acknowledgement during each change,
-for Paxon, etcd/raft and dragonboat. docs/members.md has the method.
+for Paxon, etcd/raft and dragonboat.
 
 Exit status: 0 if every measurement succeeded, whether its target is met or not; 1 if one failed; 2 for
 a mistake in the command line; 130 if interrupted.`,
