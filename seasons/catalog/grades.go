@@ -88,7 +88,7 @@ func FeatureGrades() []Graded {
 			"the units for systemd", "shared disks on ext4, and on Linux's NFS 4.2 over ext4"),
 		graded(Experimental, "no test has run them", "shared disks on other file systems"),
 		graded(Experimental, "neither the model checker nor paxon torture runs them",
-			"terms", "versions of a machine", "the agreed time", "joins by one address", "spares"),
+			"terms", "versions of a state machine", "the agreed time", "joins by one address", "spares"),
 		graded(Experimental, "no test installs it", "the Debian package"),
 		graded(Experimental, "no Docker engine has run them", "the image", "the Compose files"),
 		graded(Experimental, "no kubelet has run their pods", "the manifests for Kubernetes"),
