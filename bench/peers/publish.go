@@ -56,7 +56,7 @@ func newPublishCommand() *cobra.Command {
 		Short: "Measure the tables and pictures of README.md and the manual",
 		Long: `Measure the rates, the seasons and the faults. A finished part replaces its raw results
 and its picture in docs/benchmarks, and its tables in README.md and the manual. Nothing else should run
-on the machine. The seasons and the faults take half of --duration and --repeat, and a fifth of --warm-up.
+on the machine. The seasons and the faults take half of --repeat, and a fifth of --warm-up.
 
 After Ctrl-C or a failure, the rates are written if each point has a result. Another part is written
 only if it is complete.`,
