@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"fmt"
+	"math/bits"
 	"slices"
 	"sync"
 
@@ -45,7 +46,7 @@ func (s *submission) begin() {
 	} else {
 		s.loop.broadcast(s)
 	}
-	s.loop.pools.copies.Put(s.copies)
+	s.loop.pools.copies[bits.Len(uint(cap(*s.copies)))-1].Put(s.copies)
 	s.message.Payload, s.payloads, s.copies = nil, emptied(s.payloads), nil
 }
 
@@ -75,16 +76,19 @@ type pools struct {
 	waiters waiters[tob.Outcome]
 	mu      sync.Mutex
 	free    []*submission
-	copies  sync.Pool // Of *[]byte. They may be large, so the collector frees those that are idle.
+	// copies[i] has *[]byte with room for 2^i bytes, but not for twice that. So a short payload holds no large
+	// memory. The collector frees those that are idle.
+	copies [bits.UintSize]sync.Pool
 }
 
 // memory returns empty memory with room for so many bytes.
 func (p *pools) memory(size int) *[]byte {
-	m, is := p.copies.Get().(*[]byte)
+	class := bits.Len(uint(max(size, 1) - 1))
+	m, is := p.copies[class].Get().(*[]byte)
 	if !is {
-		m = new([]byte)
+		return new(make([]byte, 0, 1<<class))
 	}
-	*m = slices.Grow((*m)[:0], size)
+	*m = (*m)[:0]
 	return m
 }
 
@@ -240,9 +244,13 @@ func (n *Node) submit(ctx context.Context, m tob.Broadcast, p proof, done func(t
 	add := func(last submitted) (fresh submitted) {
 		s, _ := last.(*submission)
 		if !own || s == nil || s.open < size {
+			expected := sharedBytes
+			if last != nil && (s == nil || s.open <= 0) { // Among other requests, it may well stay alone.
+				expected = size
+			}
 			s = n.pools.take()
 			if fresh, s.open, s.copies = s, sharedBytes, alone; alone == nil {
-				s.copies = n.pools.memory(sharedBytes)
+				s.copies = n.pools.memory(expected)
 			}
 		}
 		s.room, s.left, s.each = s.room+needs, s.left+1, append(s.each, done)

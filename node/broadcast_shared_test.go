@@ -144,3 +144,28 @@ func TestEachSubmitCopiesItsPayload(t *testing.T) {
 		require.ElementsMatch(t, want, payloads(c.delivered(1, len(want))))
 	}
 }
+
+// Each waiting message holds the memory of its copy, so that must fit the payload.
+func TestShortPayloadsHoldLittleMemory(t *testing.T) {
+	c := newCluster(t, 1, "paxos", nil)
+	c.open()
+	n := c.nodes[1]
+	client, err := n.NewClient(c.ctx)
+	require.NoError(t, err)
+	c.broadcast(1, large("a", 16*sharedBytes)) // Its memory is in the pool now.
+	together(t, n, func() {
+		for i := range uint64(4) {
+			named := tob.Broadcast{Client: client, Sequence: i + 1, Payload: []byte("b")}
+			require.NoError(t, n.Submit(c.ctx, named, func(tob.Outcome) {}))
+			require.NoError(t, n.Submit(c.ctx, tob.Broadcast{Payload: []byte("c")}, func(tob.Outcome) {}))
+		}
+		n.inbox.mu.Lock()
+		defer n.inbox.mu.Unlock()
+		require.Len(t, n.inbox.mail.submissions, 8)
+		for _, waiting := range n.inbox.mail.submissions {
+			s, is := waiting.(*submission)
+			require.True(t, is)
+			require.Less(t, cap(*s.copies), 4*frameBytes)
+		}
+	})
+}
