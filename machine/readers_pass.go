@@ -46,6 +46,9 @@ func (p *pass) successor(next register.Instance, now time.Time, lasts time.Durat
 // use counts a read. It reports whether the pass holds, and whether its readers have spent their time.
 func (p *pass) use(now time.Time, busy func() bool) (holds, spent bool) {
 	age, used := now.Sub(p.began), p.used.Add(1)
+	if used > passReads {
+		return false, true
+	}
 	if used == 1 && p.crowded { // A crowd takes long to wake.
 		p.from.Store(int64(age))
 	}
@@ -56,7 +59,7 @@ func (p *pass) use(now time.Time, busy func() bool) (holds, spent bool) {
 		}
 	}
 	// The monotonic clock may stand still while the host is suspended.
-	return used <= passReads && now.Before(p.until) && now.Round(0).Before(p.until), spent
+	return now.Before(p.until) && now.Round(0).Before(p.until), spent
 }
 
 // allBusy reports whether Go has a goroutine for each of its processors.

@@ -37,6 +37,15 @@ func TestAPassEndsByTime(t *testing.T) {
 	}
 }
 
+// On one processor, a quick reader and its rounds would otherwise leave no moment for the network.
+func TestAPassIsSpentAfterItsLastRead(t *testing.T) {
+	now := time.Now()
+	p := (&pass{looked: new(atomic.Int64)}).successor(1, now, time.Second)
+	require.Equal(t, passReads, readsOf(p, now, 0, false))
+	_, spent := p.use(now, nil)
+	require.True(t, spent)
+}
+
 func TestTheTimeOfACrowdBeginsWithItsFirstRead(t *testing.T) {
 	now, p := time.Now(), &pass{looked: new(atomic.Int64)}
 	p.looked.Store(now.UnixNano())
