@@ -76,8 +76,8 @@ type pools struct {
 	waiters waiters[tob.Outcome]
 	mu      sync.Mutex
 	free    []*submission
-	// copies[i] has *[]byte with room for 2^i bytes, but not for twice that. So a short payload holds no large
-	// memory. The collector frees those that are idle.
+	// copies[i] has *[]byte with room for 2^i bytes, but not for twice that. So a short payload holds no
+	// large memory. The collector frees those that are idle.
 	copies [bits.UintSize]sync.Pool
 }
 
