@@ -28,7 +28,7 @@ type Driven struct{ cluster *cluster }
 // Drive starts a cluster of the first setting, each member in a process of its own, and calls use.
 // Afterwards no process and no file of the cluster is left.
 func Drive(ctx context.Context, config Config, use func(Driven) error) error {
-	return prepared(ctx, config, func(r *run) error {
+	return prepared(ctx, config, false, func(r *run) error {
 		s := r.settings[0]
 		s.InProcess = false
 		return r.onCluster(ctx, s, "driven", func(c *cluster, _ string) error { return use(Driven{c}) })

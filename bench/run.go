@@ -50,7 +50,7 @@ func Run(ctx context.Context, config Config) (report Report, err error) {
 // Measure measures the first setting once, without the limits of the machine. Name is for files of profiles.
 // It is for programs that have rounds and limits of their own. Otherwise it is like Run.
 func Measure(ctx context.Context, config Config, name string) (result Repetition, err error) {
-	err = prepared(ctx, config, func(r *run) error {
+	err = prepared(ctx, config, false, func(r *run) error {
 		result, err = r.repetition(ctx, r.settings[0], 0, cmp.Or(name, "point1-round1"))
 		return err
 	})
@@ -61,7 +61,7 @@ func Measure(ctx context.Context, config Config, name string) (result Repetition
 func reported(
 	ctx context.Context, config Config, curve *Curve, measure func(r *run) error,
 ) (report Report, err error) {
-	err = prepared(ctx, config, func(r *run) error {
+	err = prepared(ctx, config, true, func(r *run) error {
 		r.Prepare = r.Prepare || r.hasPeers() && !r.faulty() // As the other systems are.
 		for i, s := range r.settings {
 			if s.System == "" {
@@ -101,8 +101,9 @@ func (r *run) storage(s Setting) Storage {
 	return cmp.Or(s.Storage, DefaultStorage)
 }
 
-// prepared does something with a directory and complete settings.
-func prepared(ctx context.Context, config Config, do func(r *run) error) (err error) {
+// prepared does something with a directory and complete settings. A survey finds the conditions first,
+// which takes over 100 ms.
+func prepared(ctx context.Context, config Config, survey bool, do func(r *run) error) (err error) {
 	if err := config.Check(); err != nil {
 		return err
 	}
@@ -131,7 +132,9 @@ func prepared(ctx context.Context, config Config, do func(r *run) error) (err er
 			r.Suspicion = max(r.Suspicion, suspicion, suspectedAfter*r.longest(s.Processes))
 		}
 	}
-	r.now = conditionsOf(r.Config) // The busy programs are part of the run, so they come later.
+	if survey { // The busy programs are part of the run, so they come later.
+		r.now = conditionsOf(r.Config)
+	}
 	stop, err := r.startBusy(ctx)
 	defer stop()
 	if err == nil {
