@@ -46,7 +46,7 @@ func (s *submission) begin() {
 	} else {
 		s.loop.broadcast(s)
 	}
-	s.loop.pools.copies[bits.Len(uint(cap(*s.copies)))-1].Put(s.copies)
+	s.loop.pools.release(s.copies)
 	s.message.Payload, s.payloads, s.copies = nil, emptied(s.payloads), nil
 }
 
@@ -91,6 +91,9 @@ func (p *pools) memory(size int) *[]byte {
 	*m = (*m)[:0]
 	return m
 }
+
+// release returns memory to its class. It may have grown meanwhile.
+func (p *pools) release(m *[]byte) { p.copies[bits.Len(uint(cap(*m)))-1].Put(m) }
 
 // copyTo appends a payload to some memory, and returns the copy.
 func copyTo(memory *[]byte, payload []byte) []byte {
