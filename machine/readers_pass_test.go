@@ -35,6 +35,9 @@ func TestAPassEndsByTime(t *testing.T) {
 		first.looked.Store(now.UnixNano())
 		require.Equal(t, c.want, readsOf(first.successor(1, now, time.Second), now, c.work, c.busy), "%+v", c)
 	}
+	now := time.Now()
+	holds, _ := (&pass{began: now, until: now}).use(now, nil)
+	require.False(t, holds, "the lease has ended")
 }
 
 // On one processor, a quick reader and its rounds would otherwise leave no moment for the network.
