@@ -88,6 +88,8 @@ const (
 	Moves      Property = "OW10 Moves"
 	Once       Property = "OW11 Once"
 	Unhindered Property = "OW12 Unhindered"
+	Ready      Property = "OW15 Ready"
+	Paced      Property = "OW16 Paced"
 )
 
 // Failure is a property that a walk has broken.
