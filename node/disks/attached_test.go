@@ -3,26 +3,19 @@ package disks
 import (
 	"fmt"
 	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 )
 
-func TestALongRemovalShowsProgress(t *testing.T) {
-	path, left := t.TempDir(), map[int]bool{}
-	require.NoError(t, Format("test", []string{path}))
-	a, err := attach(path, founding("test", "", 0, 1), 1, func(bool) {
-		blocks, _ := filepath.Glob(path + "/p1/[0-9]")
-		left[len(blocks)] = true
-	})
-	require.NoError(t, err)
-	defer a.close()
-	for key := range 9 {
-		require.NoError(t, os.WriteFile(fmt.Sprint(path, "/p1/", key), nil, 0o644))
+// BeforeUnlink makes the removal of each block on disk 0 call a function first, which may fail it.
+func (d *Disks[B]) BeforeUnlink(call func() error) {
+	d.volumes[0].unlink = func(root *os.Root, name string) error {
+		if err := call(); err != nil {
+			return err
+		}
+		return root.Remove(name)
 	}
-	require.NoError(t, a.remove(9, 9, fencedVersion))
-	require.Len(t, left, 10)
 }
 
 func TestNoctoIsFound(t *testing.T) {

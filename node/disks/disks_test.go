@@ -214,8 +214,7 @@ func TestForget(t *testing.T) {
 	}
 	count := func(key uint64) int { return len(ends[1].read(0, key)) }
 	forget := func(p process.ID, below uint64) {
-		ends[p].Forget(below)
-		ends[p].read(0, 0) // It comes after.
+		ends[p].forget(below)
 	}
 	forget(1, 3)
 	forget(2, 4)

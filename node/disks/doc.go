@@ -13,7 +13,7 @@
 // In the terms of the paper and of this repository:
 //
 //	Implements   process.Disks[B], process.Dropper and process.Sharer, by Open
-//	Uses         the file system; two goroutines for each disk
+//	Uses         the file system; three goroutines for each disk
 //	Requests     Format; Count, Write, Read, Forget, Drop, Share, Prepare, Status, Close
 //	Indications  done of each operation, by Config.Post; Config.Report, Config.Warn, Config.Fenced
 //
@@ -46,8 +46,8 @@
 // bounds how many operations wait for a disk: some for each open instance, and one that looks for
 // decisions.
 //
-// A block is removed by its owner once all processes have forgotten its key. Drop removes it earlier, in
-// three steps. Each is durable before the next begins:
+// A block is removed by its owner once all processes have forgotten its key. Requests do not wait for that.
+// Drop removes it earlier, in three steps. Each is durable before the next begins:
 //
 //  1. The format in disk.json becomes 2. Builds that know no fences check that file after each operation,
 //     so the disk fails for them, even in the middle of a read.

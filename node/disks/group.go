@@ -13,12 +13,12 @@ const (
 )
 
 // groupOf returns the first requests of a queue that may be carried out together, writes first. That keeps
-// the order of the requests of each key. A removal concerns all keys, so it is alone.
+// the order of the requests of each key.
 func groupOf(queue []*request) []*request {
 	for i, r := range queue {
 		sameKey := func(q *request) bool { return q.key == r.key }
 		overtakes := r.file != nil && slices.ContainsFunc(queue[:i], sameKey)
-		if i > 0 && (overtakes || r.forgets || queue[0].forgets || i == maxGroup) {
+		if overtakes || i == maxGroup {
 			return queue[:i]
 		}
 	}
@@ -65,13 +65,20 @@ func (v *volume) write(writes []*request) error {
 	if len(a.own) > maxGroup { // Their reads were cancelled.
 		clear(a.own)
 	}
-	var others errgroup.Group
-	others.SetLimit(writers)
 	for _, r := range writes {
 		a.own[r.key] = r.block
 	}
-	for _, r := range writes[1:] {
-		others.Go(func() error { return a.replace(nameOf(r.key), r.file) })
+	v.added.Add(int32(len(writes)))
+	err := atOnce(writes, writers, func(r *request) error { return a.replace(nameOf(r.key), r.file) })
+	return cmp.Or(err, a.syncDir(dirOf(a.self)))
+}
+
+// atOnce calls do for one or more items, on this goroutine and a limited number of others.
+func atOnce[T any](items []T, limit int, do func(T) error) error {
+	var others errgroup.Group
+	others.SetLimit(limit)
+	for _, item := range items[1:] {
+		others.Go(func() error { return do(item) })
 	}
-	return cmp.Or(a.replace(nameOf(writes[0].key), writes[0].file), others.Wait(), a.syncDir(dirOf(a.self)))
+	return cmp.Or(do(items[0]), others.Wait())
 }

@@ -20,12 +20,13 @@ type health struct {
 	hung       error // The current call of the file system has not returned in time.
 	failed     error // Of the last try.
 	unwritable error // Of a write. Only a probe clears it, because a full disk still serves reads.
+	unremoved  error // Of the remover.
 
 	// In ticks: the silence of the last slow call, and by how much such calls have lengthened the time-out.
 	longest, grace int32
 }
 
-func (h health) err() error { return cmp.Or(h.hung, h.failed, h.unwritable) }
+func (h health) err() error { return cmp.Or(h.hung, h.failed, h.unwritable, h.unremoved) }
 
 func hungError(path string, timeout time.Duration) error {
 	return fmt.Errorf("%s has not answered for %v: check its mount and its server", path, timeout)
@@ -60,7 +61,7 @@ func (v *volume) watch() {
 				}
 			}
 		})
-		v.signal()
+		signal(v.wake)
 	}
 }
 

@@ -15,7 +15,7 @@ type ids = []process.ID
 // forget forgets the keys below one, and waits for disk 0.
 func (e *end) forget(below uint64) {
 	e.Forget(below)
-	e.read(0, 1000)
+	e.settle()
 }
 
 func filesOf(t *testing.T, path ...string) (names []string) {
