@@ -41,7 +41,7 @@ type member struct {
 
 // incarnation is a process from a start to its end.
 type incarnation struct {
-	node *node.Node
+	node host
 	disk *disk
 	// awaited says that the test expects it to end.
 	awaited atomic.Bool
@@ -106,7 +106,11 @@ func (c *Cluster) Node(id process.ID) *node.Node {
 	if now == nil {
 		c.t.Fatalf("nodetest: %v is a spare that has never run: call Start", id)
 	}
-	return now.node
+	n, ok := now.node.(*node.Node)
+	if !ok {
+		c.t.Fatalf("nodetest: %v runs registers, and has no Node: use the result of OpenRegisters", id)
+	}
+	return n
 }
 
 // Carried returns the bytes that a process has sent and received, over all its starts. They are counted only

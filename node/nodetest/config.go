@@ -36,6 +36,9 @@ type Config struct {
 	// Open starts a process, by default node.Open. A test of a machine calls machine.Open here, and returns
 	// the Node of the replica.
 	Open func(c node.Config) (*node.Node, error)
+	// OpenRegisters starts a process of CASPaxos, in place of Open and Started. The test keeps the result.
+	// The cluster then has all faults, and no Node, broadcast or leader.
+	OpenRegisters func(c node.RegistersConfig) (*node.Registers, error)
 	// Started is called, if it is set, after each start of a process. An application begins here, and knows
 	// only what it has kept in files.
 	Started func(n *node.Node)
@@ -65,6 +68,9 @@ func (c Config) complete() Config {
 		}
 	}
 	c.Patience = cmp.Or(c.Patience, defaultPatience)
+	if c.OpenRegisters != nil {
+		c.Started = nil
+	}
 	if c.Open == nil {
 		c.Open = node.Open
 	}

@@ -89,11 +89,12 @@ func (c *Cluster) start(m *member) (*node.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	n, err := c.config.Open(config)
+	opened, err := c.config.open(config)
 	if err != nil {
 		return nil, errors.Join(err, d.unlock())
 	}
-	m.now.Store(&incarnation{node: n, disk: d})
+	m.now.Store(&incarnation{node: opened, disk: d})
+	n, _ := opened.(*node.Node)
 	return n, nil
 }
 

@@ -43,9 +43,13 @@ func (m *member) status() string {
 	if now == nil {
 		return "has not started"
 	}
+	n, ok := now.node.(*node.Node)
+	if !ok {
+		return fmt.Sprint("has registers, whose error is ", now.node.Err())
+	}
 	ctx, cancel := context.WithTimeout(context.Background(), answerTime)
 	defer cancel()
-	s, err := now.node.Status(ctx)
+	s, err := n.Status(ctx)
 	switch end := now.node.Err(); {
 	case errors.Is(end, node.ErrClosed):
 		return "was stopped"
