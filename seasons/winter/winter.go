@@ -119,8 +119,8 @@ func configure(h seasons.Host, self process.ID, c register.Config, faulty int) r
 	}
 	c.Enough, c.EnoughAt = nil, rule.enough
 	c.Anew = func(p process.ID) bool {
-		// Ordered links may be full. There a crash loop must not make each operation send its value again.
-		stays := h.Ordered != nil && rule.inR(math.MaxUint64, p) // In the newest configuration, so in all.
+		// Links may be full, so a crash loop must not make each operation send its value again.
+		stays := rule.inR(math.MaxUint64, p) // In the newest configuration, so in all.
 		return rule.restarted(p, heard(p)) && !stays
 	}
 	return c
