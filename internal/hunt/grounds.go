@@ -138,6 +138,14 @@ func (d *drawer) sim(runs int, format string, args ...any) job {
 	return job{commandf("paxon sim %s --seed %d --seeds %d", flags, d.seeds(runs), runs), runs, true}
 }
 
+// deployed gives half of the jobs the links and the failover of real processes.
+func (d *drawer) deployed(j job) job {
+	if d.IntN(2) == 0 {
+		j.args = append(j.args, "--links", "ordered", "--failover", "all")
+	}
+	return j
+}
+
 // parts simulates the broadcast, the consensus and the registers of one variant after the other.
 func (d *drawer) parts(names []string, runs int) func() (job, bool) {
 	next := d.variants(names)
@@ -145,7 +153,7 @@ func (d *drawer) parts(names []string, runs int) func() (job, bool) {
 		v, n := next()
 		j := d.sim(runs, "--variant %s --processes %d --part all", v.Name, n)
 		j.units = 1
-		return j, true
+		return d.deployed(j), true
 	}
 }
 
@@ -154,7 +162,7 @@ func (d *drawer) machines(all, listed []string) func() (job, bool) {
 	sources := []func() (seasons.Variant, int){d.variants(all), d.variants(listed)}
 	return func() (job, bool) {
 		v, n := pick(d, sources)()
-		return d.sim(30, "--variant %s --processes %d --part machine", v.Name, n), true
+		return d.deployed(d.sim(30, "--variant %s --processes %d --part machine", v.Name, n)), true
 	}
 }
 
@@ -167,7 +175,7 @@ func (d *drawer) joins(names []string) func() (job, bool) {
 			v, n = next()
 		}
 		part := pick(d, []string{"tob", "machine"})
-		return d.sim(30, "--variant %s --processes %d --part %s --joins", v.Name, n, part), true
+		return d.deployed(d.sim(30, "--variant %s --processes %d --part %s --joins", v.Name, n, part)), true
 	}
 }
 
