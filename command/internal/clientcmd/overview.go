@@ -163,22 +163,24 @@ func (v *overview) usable(answers []answer[client.Status]) (kept []answer[client
 	return kept
 }
 
-// findLeader takes the leader of a process that is ready, or else any.
+// findLeader takes the leader that most processes follow. In a tie, followers that are ready count more.
 func (v *overview) findLeader(answers []answer[client.Status]) {
-	var leaders []process.ID
+	weights := map[process.ID]int{}
 	var views []string
-	for _, a := range answers {
+	for i, a := range answers {
 		s := a.value
-		if s.Leader == 0 {
+		if s.Leader == 0 || indexOf(s.Process, answers) < i { // A process may answer at two addresses.
 			continue
 		}
-		if v.Leader == 0 || s.Ready {
+		if weights[s.Leader] += len(answers); s.Ready {
+			weights[s.Leader]++
+		}
+		if weights[s.Leader] > weights[v.Leader] {
 			v.Leader = s.Leader
 		}
-		leaders = append(leaders, s.Leader)
 		views = append(views, fmt.Sprintf("%v follows %v", s.Process, s.Leader))
 	}
-	if len(slices.Compact(leaders)) > 1 {
+	if len(weights) > 1 {
 		v.Problems = append(v.Problems, strings.Join(views, ", ")+": if that lasts, check their links")
 	}
 }

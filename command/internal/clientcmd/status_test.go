@@ -182,6 +182,21 @@ p1 follows p1, p2 follows p3: if that lasts, check their links
 `, v.text())
 }
 
+func TestTheLeaderIsTheOneThatMostProcessesFollow(t *testing.T) {
+	follows := func(p, leader process.ID, ready bool) answer[client.Status] {
+		return answer[client.Status]{value: client.Status{Process: p, Leader: leader, Ready: ready}}
+	}
+	cut := follows(3, 2, true)
+	for name, answers := range map[string][]answer[client.Status]{
+		"last":     {follows(1, 1, true), follows(2, 1, true), cut},
+		"first":    {cut, follows(1, 1, false), follows(2, 1, false)},
+		"repeated": {cut, cut, cut, follows(1, 1, true), follows(2, 1, true)},
+		"a tie":    {follows(3, 2, false), follows(1, 1, true), follows(2, 0, false)},
+	} {
+		require.EqualValues(t, 1, overviewOf(answers, time.Time{}).Leader, name)
+	}
+}
+
 func TestAProcessWithHolesIsReadyAndSaysHowFarItIs(t *testing.T) {
 	for note, f := range map[string]*client.Filling{
 		"": {Whole: true, Source: 2, Percent: 40},
