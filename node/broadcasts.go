@@ -1,8 +1,10 @@
 package node
 
 import (
+	"slices"
 	"time"
 
+	"paxon/internal/report"
 	"paxon/internal/wait"
 	"paxon/node/internal/digest"
 	"paxon/omega"
@@ -32,6 +34,7 @@ type broadcasts struct {
 	retention retention
 	behind    behind
 	gaps      gaps
+	progress  progress
 	malformed malformed
 	order     *order
 	indicate  func(d Delivery)                              // Config.Deliver, perhaps nil.
@@ -42,33 +45,39 @@ type broadcasts struct {
 
 // heartbeat is the last one of a peer.
 type heartbeat struct {
-	next register.Instance
-	at   time.Time
+	next  register.Instance
+	at    time.Time
+	hears bool // The peer has heard this process.
+	// arriving is when bytes of a later packet began to arrive, or were last reported. It is zero before.
+	arriving time.Time
 }
 
 func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
-	if r, ok := p.Body.(digest.Report); ok {
-		l.order.hear(from, r)
+	switch m := p.Body.(type) {
+	case digest.Report:
+		l.order.hear(from, m)
 		return
-	}
-	if c, ok := p.Body.(digest.Configured); ok {
-		l.order.hearConfigured(from, c)
+	case digest.Configured:
+		l.order.hearConfigured(from, m)
 		return
-	}
-	if _, ok := p.Body.(incomplete); ok {
+	case report.Receiving:
+		l.progress.moving = true
+		return
+	case incomplete:
+		l.progress.arriving(from)
 		l.parts.Arriving(from)
 		return
-	}
-	if _, ok := p.Body.(connectionEnd); ok {
+	case connectionEnd:
+		l.progress.lost(from)
 		l.parts.Hint(from)
 		return
-	}
-	if h, ok := p.Body.(omega.Heartbeat); ok {
-		l.heard[from] = heartbeat{register.Instance(h.Progress.Next), time.Now()}
+	case omega.Heartbeat:
+		hears := slices.Contains(m.Hears, l.network.self)
+		l.heard[from] = heartbeat{next: register.Instance(m.Progress.Next), at: time.Now(), hears: hears}
 		l.behind.look(l.parts.TOB())
 		l.retention.review()
 		for _, a := range l.attachments {
-			a.heard(from, h.Progress)
+			a.heard(from, m.Progress)
 		}
 	}
 	l.network.heard(from, p)
@@ -98,6 +107,7 @@ func (l *broadcasts) ended() {
 		l.pools.give(l.over)
 		l.done, l.over = 0, emptied(l.over)
 	}
+	l.progress.watch()
 	l.followLeader()
 	if l.parts.TOB().Removed() {
 		l.leave()

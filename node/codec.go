@@ -1,19 +1,20 @@
 package node
 
 import (
+	"paxon/internal/report"
 	"paxon/node/internal/digest"
 	"paxon/seasons"
 	"paxon/wire"
 )
 
 // messageCodec returns the codec for the messages of a variant. Those of seasons.Added have the same tags in
-// every variant and build. So have the digests, which only hosts exchange.
+// every variant and build. So have the messages that only hosts exchange.
 func messageCodec(kind wire.Kind, variant seasons.Variant) (*wire.Codec, error) {
 	types := anys(variant.Messages())
 	for i, m := range seasons.Added() {
 		types = append(types, wire.Added{Tag: wire.FirstAdded + wire.Tag(i), Type: m})
 	}
-	return wire.New(kind, append(types, digest.Report{}, digest.Configured{})...)
+	return wire.New(kind, append(types, digest.Report{}, digest.Configured{}, report.Receiving{})...)
 }
 
 // ownTypes describes the messages that not every variant has.

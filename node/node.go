@@ -150,6 +150,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 		retention: newRetention(n.config.RetainBytes, n.config.AbsentBytes, n.options, n.log),
 		behind:    behind{log: n.log},
 		gaps:      gaps{post: n.inbox.post},
+		progress:  progress{node: n},
 		malformed: malformed{log: n.log},
 		indicate:  n.config.Deliver, batches: n.config.DeliverBatch,
 	}

@@ -103,7 +103,9 @@ func (n *Node) awaitLeader(ctx context.Context, wanted func(p process.ID) bool) 
 
 // Ready returns nil if the process can serve. It must be Healthy, in the configuration, and connected to the
 // leader. It must have caught up (tob.Pace), so a quorum can count on it. A machine must keep up too. Where a
-// restart costs a vote, the process and a quorum must have theirs.
+// restart costs a vote, the process and a quorum must have theirs. Whatever the cause, a process is not ready
+// once its own messages have waited for about 10 s, with none answered. Slow links and long time-outs prolong
+// that time.
 //
 // The error is that of Healthy, ErrNoLeader, or a *StalledError.
 func (n *Node) Ready(ctx context.Context) error {
@@ -125,12 +127,12 @@ func (n *Node) Ready(ctx context.Context) error {
 	}
 	r, err := ask(ctx, n.running, n.report)
 	switch {
-	case err != nil || r.Works():
+	case err != nil:
 		return err
 	case r.Leader == 0:
 		return ErrNoLeader
-	case !n.KeepsHistory():
-		return nil
+	case r.Works() || !n.KeepsHistory():
+		return s.stalled
 	case r.State.Applied == 0:
 		return &StalledError{fmt.Sprintf("%v restores its machine: use another one for now", n.id)}
 	}
@@ -164,9 +166,6 @@ func (s Status) ready() error {
 	case c.Succeeds(s.Process) != 0:
 		return &StalledError{fmt.Sprintf("%v has not yet taken the place of %v, which has its name: the "+
 			"cluster lacks that voter until then", s.Process, c.Succeeds(s.Process))}
-	case len(c.Auxiliaries) > 0 && c.Labelled() && slices.Contains(c.Joiners(), s.Process):
-		// It may succeed a demoted member, which has left at once.
-		return &StalledError{fmt.Sprintf("%v does not vote yet: the cluster lacks a voter", s.Process)}
 	case s.Leader == 0:
 		return ErrNoLeader
 	}
@@ -188,6 +187,19 @@ func (s Status) ready() error {
 			"now, and stop no other process", s.Process, ahead-s.NextBatch)}
 	}
 	return s.voteless
+}
+
+// demoted returns a reason against readiness while a process beside auxiliaries may lack its vote. The
+// auxiliaries would then not stand in for the next member that stops. It runs on the event loop.
+func (n *Node) demoted() error {
+	c, inForce := n.roster.configurations.Latest(), n.roster.configurations.Current()
+	votes := slices.Contains(c.Members, n.id) && slices.Contains(inForce.Members, n.id)
+	outdated := n.roster.told.Load() > c.Epoch
+	if len(c.Auxiliaries) == 0 || !slices.Contains(c.Goal(), n.id) || votes && !outdated {
+		return nil
+	}
+	return &StalledError{fmt.Sprintf("%v does not vote yet, or lacks a configuration that a peer has: start "+
+		"the other main processes, and stop none", n.id)}
 }
 
 // KeepsHistory says whether the process delivers. An auxiliary does not, and with the season roles some

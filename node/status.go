@@ -59,8 +59,8 @@ type Status struct {
 	// Byzantine is nil unless the variant has liars.
 	Byzantine *ByzantineStatus
 
-	// Only lives sets these reasons against readiness. The first precedes all others, and the second follows.
-	outvoted, voteless error
+	// These are reasons against readiness. The first precedes all others, and the other two follow.
+	outvoted, voteless, stalled error
 }
 
 // Peer is what a process knows about another one.
@@ -103,6 +103,7 @@ func (n *Node) status() Status {
 	s.HeldBytes, s.HeldFor = n.loop.retention.held()
 	s.CatchingUp = n.loop.parts.TOB().Pace(n.id) == tob.Behind
 	s.LeftBehind, _ = n.loop.behind.find(n.loop.parts.TOB())
+	s.voteless, s.stalled = n.demoted(), n.loop.progress.stalled()
 	for _, a := range n.attachments {
 		a.status(&s)
 	}

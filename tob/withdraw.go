@@ -1,6 +1,10 @@
 package tob
 
-import "slices"
+import (
+	"slices"
+
+	"paxon/tob/internal/pool"
+)
 
 // Withdraw makes room that messages behind a gap hold. A gap is a message of BroadcastAs that is neither
 // delivered here nor broadcast here, while later ones of its client are. It may never come.
@@ -17,4 +21,14 @@ func (t *TOB) Withdraw(giveUp func(c Client, missing uint64) bool) {
 		}
 	}
 	t.callDone()
+}
+
+// Answered returns a count that grows with each outcome of a waiting broadcast, except by Withdraw. With due,
+// a message of this process waits, and not behind a gap. A host that sees no growth then has found a stall.
+func (t *TOB) Answered() (count uint64, due bool) {
+	return t.answered.Value, slices.ContainsFunc(t.pool.All, func(q *pool.Queue) bool {
+		missing, _ := q.Gap(t.clients)
+		sent := q.Entries[:q.Find(missing)]
+		return slices.ContainsFunc(sent, func(e pool.Entry) bool { return e.Done != nil })
+	})
 }

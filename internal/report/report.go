@@ -58,3 +58,9 @@ func (s *Source) Report(t *tob.TOB) Report {
 	}
 	return r
 }
+
+// Receiving is RECEIVING, which hosts exchange: the bytes of a long packet keep arriving at the sender.
+type Receiving struct{}
+
+// WireTag makes Receiving an added type, which earlier builds are not sent (docs/formats.md).
+func (Receiving) WireTag() uint16 { return 3002 }
