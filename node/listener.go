@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net"
 
+	"paxon/internal/ports"
 	"paxon/node/link"
 	"paxon/node/secure"
 )
@@ -29,6 +30,11 @@ func (r *running) listen(c Config) (err error) {
 	r.files = secure.WatchOf(r.port.network)
 	if r.port.listener, err = r.port.network.Listen(c.Listen); err != nil {
 		return &link.ListenError{Address: c.Listen, Err: err}
+	}
+	if at, tcp := r.port.listener.Addr().(*net.TCPAddr); tcp && at.IP.IsLoopback() {
+		if warning := ports.LoopbackWarning(c.Listen, c.Peers); warning != "" {
+			r.log.Warn(warning)
+		}
 	}
 	return nil
 }

@@ -7,10 +7,12 @@ import (
 	"net"
 	"testing"
 
+	"github.com/sirupsen/logrus/hooks/test"
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/logqueue"
 	"paxon/node/link"
+	"paxon/process"
 )
 
 func loopback(t *testing.T) net.Listener {
@@ -64,5 +66,16 @@ func TestSlogGetsTheLog(t *testing.T) {
 			"level": "WARN", "msg": "seen", "app": "mine", "process": "p1", "error": net.ErrClosed.Error(),
 		}, line)
 		out.Reset()
+	}
+}
+
+func TestAProcessWarnsOfANameThatIsLoopback(t *testing.T) {
+	for peer, warnings := range map[string]int{"203.0.113.2:1": 1, "127.0.0.2:1": 0} {
+		log, logged := test.NewNullLogger()
+		r := &running{log: log.WithField("process", "p1")}
+		peers := map[process.ID]string{1: "localhost:0", 2: peer}
+		require.NoError(t, r.listen(Config{Listen: peers[1], Peers: peers})) // It dials nobody.
+		require.NoError(t, r.port.listener.Close())
+		require.Len(t, logged.AllEntries(), warnings, peer)
 	}
 }

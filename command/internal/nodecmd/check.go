@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"paxon/command/internal/cli"
+	"paxon/internal/ports"
 	"paxon/node"
 )
 
@@ -98,6 +99,9 @@ func (k Check) check(from node.Source) (c *configured, report string, err error)
 	}
 	state, err := stateOf(c.common.Dir)
 	report = c.report(from, kind, state)
+	if warning := ports.LoopbackWarning(c.common.Listen, c.common.Peers); warning != "" {
+		report += "# Warning: " + warning + ".\n"
+	}
 	return c, report, err
 }
 

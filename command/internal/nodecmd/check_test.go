@@ -2,6 +2,7 @@ package nodecmd
 
 import (
 	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -133,4 +134,29 @@ func TestCheckComparesTheKeysOfAByzantineVariant(t *testing.T) {
 	require.ErrorContains(t, err, "2.yaml:9: limits: batchBytes: 5000")
 	_, err = check(t, Check{}, strings.Replace(text("a", 1), "p1.sign", "p2.sign", 1))
 	require.ErrorContains(t, err, "1.yaml:8: keys: private: ")
+}
+
+func TestCheckWarnsOfANameThatIsLoopback(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const apart = "peers: {1: localhost:1, 2: 203.0.113.2:1}"
+	cases := map[string]bool{
+		apart:                           true,
+		apart + "\nlisten: 0.0.0.0:1":   false,
+		apart + "\nlisten: 127.0.0.1:1": false,
+		"peers: {1: localhost:1, 2: localhost:2}":                          false,
+		"peers: {1: 203.0.113.1:1, 2: 203.0.113.2:1}\nlisten: localhost:1": false,
+	}
+	here, err := net.InterfaceAddrs()
+	require.NoError(t, err)
+	for _, a := range here {
+		peer := net.JoinHostPort(a.(*net.IPNet).IP.String(), "2")
+		cases[fmt.Sprintf("peers: {1: localhost:1, 2: %q}", peer)] = false
+	}
+	for keys, warns := range cases {
+		for _, kind := range []string{"api", "redis"} {
+			out, err := check(t, Check{}, kind+": localhost:9\ncluster: c\ndir: d\nprocess: 1\n"+keys)
+			require.NoError(t, err)
+			assert.Equal(t, warns, strings.Contains(out, "is the loopback address"), out)
+		}
+	}
 }

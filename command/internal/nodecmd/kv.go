@@ -27,7 +27,7 @@ func (KV) load(from node.Source) (*configured, error) {
 	c.common = node.Config{
 		Cluster: all.Cluster, Process: all.Process, Dir: all.Dir, Peers: all.Peers, Join: all.Join,
 		TLS: all.TLS, Log: all.Log, LogFormat: all.LogFormat, Preset: all.Preset,
-		Timeouts: all.Timeouts, Limits: all.Limits,
+		Timeouts: all.Timeouts, Limits: all.Limits, Listen: all.Listen,
 	}
 	c.grade = catalog.GradeIn(catalog.EngineGrades(), all.Engine)
 	c.shared = append([]setting{{key: "engine", value: all.Engine}}, sharedOf(c.common)...)
