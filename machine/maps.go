@@ -43,23 +43,25 @@ const mapFormat = 1
 // type without maps, pointers and interfaces: Apply must replace it instead of changing its bytes.
 func MapImage[M ~map[K]V, K cmp.Ordered, V any](m M) Image {
 	deep, fixed := refers(reflect.TypeFor[V]()), maps.Clone(m)
-	c := &copier{plans: map[site]*detach{}, path: map[[2]any]bool{}, deep: deep}
+	c := &copier{plans: map[site]*detach{}, path: map[[2]any]bool{}, deep: deep, paused: true}
 	values := site{reflect.TypeFor[V](), fmt.Sprintf("a value of %T", m)}
-	d := c.plan(values)
-	inspect := sync.OnceFunc(func() {
+	copies := c.plan(values)
+	visit := func(d detach) {
 		var value V
 		if at := reflect.ValueOf(&value).Elem(); d != nil {
 			for key, original := range fixed {
-				value = original
-				if c.run(d, at); (deep || c.lists) && key == key { //nolint:gocritic // NaN would add entries.
+				if value = original; key != key { //nolint:gocritic // NaN would add entries.
+					continue
+				}
+				if c.run(d, at); deep || copies != nil {
 					fixed[key] = value
 				}
 			}
 		}
-	})
-	if deep || c.lists {
-		inspect()
 	}
+	visit(copies)
+	c.paused, c.plans = false, map[site]*detach{}
+	inspect := sync.OnceFunc(func() { visit(c.plan(values)) })
 	return func(w io.Writer) error {
 		if inspect(); c.err != nil {
 			return c.err

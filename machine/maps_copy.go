@@ -21,7 +21,7 @@ type copier struct {
 	warnings []string
 	err      error
 	deep     bool // Even a []byte is copied.
-	lists    bool // A plan copies a slice, so it must run before the next Apply.
+	paused   bool // Commands wait, so the plans only copy. Later plans check the copy.
 	doubts   bool // Only decoding a whole value shows whether it can be read.
 }
 
@@ -62,24 +62,38 @@ func (c *copier) plan(at site) detach {
 	d := new(detach)
 	c.plans[at], *d = d, func(v reflect.Value) { c.run(*d, v) } // For a type that contains itself.
 	c.doubts = c.doubts || decodesItself(at.Type) != encodesItself(at.Type)
-	switch kind := at.Type.Kind(); {
-	case at.Type == reflect.TypeFor[time.Time](),
+	kind := at.Type.Kind()
+	coded := kind != reflect.Pointer && encodesItself(at.Type) || isOpaque(at.Type)
+	switch {
+	case at.Type == reflect.TypeFor[time.Time](), c.paused && isFlat(at.Type),
+		!c.paused && at.Type == reflect.TypeFor[error](),
 		!c.deep && (at.Type == reflect.TypeFor[[]byte]() || at.Type == reflect.TypeFor[json.RawMessage]()):
 		*d = nil
 	case kind == reflect.Interface:
 		*d, c.doubts = c.ofInterface(at), true
-	case kind != reflect.Pointer && encodesItself(at.Type), isOpaque(at.Type):
-		*d, c.lists = c.byEncoding(at), c.lists || !at.Type.Comparable()
+	case coded && c.paused != isShallow(at.Type):
+		*d = c.byEncoding(at) // It runs once: in the pause only if nothing else can copy the value.
+	case coded && !c.paused:
+		*d = nil
 	case kind == reflect.Struct:
 		*d = c.ofStruct(at)
 	case kind == reflect.Array:
 		*d = c.ofElements(at)
 	case kind == reflect.Pointer, kind == reflect.Slice, kind == reflect.Map:
-		*d, c.lists = c.acyclic(at, c.ofReference(at)), true
+		*d = c.acyclic(at, c.ofReference(at))
 	default:
 		*d = nil
 	}
 	return *d
+}
+
+// isFlat reports whether an assignment copies all of a value that can change.
+func isFlat(t reflect.Type) bool { return t.Comparable() && !refers(t) || t.PkgPath() == "net/netip" }
+
+// isShallow reports whether a type is flat, or a slice or map of flat values.
+func isShallow(t reflect.Type) bool {
+	lists := t.Kind() == reflect.Slice || t.Kind() == reflect.Map && isFlat(t.Key())
+	return isFlat(t) || lists && isFlat(t.Elem())
 }
 
 func (c *copier) ofElements(at site) detach {
@@ -96,18 +110,22 @@ func (c *copier) ofElements(at site) detach {
 
 func (c *copier) ofReference(at site) detach {
 	element := c.plan(site{at.Type.Elem(), at.name})
-	switch at.Type.Kind() {
-	case reflect.Pointer:
+	var key detach
+	if at.Type.Kind() == reflect.Map {
+		key = c.plan(site{at.Type.Key(), at.name})
+	}
+	switch {
+	case !c.paused && element == nil && key == nil:
+		return nil
+	case at.Type.Kind() == reflect.Pointer:
 		return func(v reflect.Value) { v.Set(c.copied(element, v.Elem()).Addr()) }
-	case reflect.Slice:
+	case at.Type.Kind() == reflect.Slice:
 		elements := c.ofElements(at)
 		return func(v reflect.Value) {
 			v.Set(reflect.AppendSlice(v.Slice3(0, 0, 0), v))
 			c.run(elements, v)
 		}
-	default:
 	}
-	key := c.plan(site{at.Type.Key(), at.name})
 	return func(v reflect.Value) {
 		m := reflect.MakeMapWithSize(at.Type, v.Len())
 		k, e := reflect.New(at.Type.Key()).Elem(), reflect.New(at.Type.Elem()).Elem()
@@ -130,6 +148,9 @@ func (c *copier) copied(d detach, v reflect.Value) reflect.Value {
 
 // acyclic follows a reference unless it is nil, or leads back to itself.
 func (c *copier) acyclic(at site, follow detach) detach {
+	if follow == nil {
+		return nil
+	}
 	return func(v reflect.Value) {
 		if v.IsNil() {
 			return
@@ -281,13 +302,13 @@ func (c *copier) ofInterface(at site) detach {
 		if v.IsNil() {
 			return
 		}
-		t := v.Elem().Type()
-		if at.Type == reflect.TypeFor[error]() {
+		t, isError := v.Elem().Type(), at.Type == reflect.TypeFor[error]()
+		if isError {
 			v.Set(c.restored(at, v)) // The library writes only its text.
 		} else if d := c.plan(site{t, at.name}); d != nil {
 			v.Set(c.copied(d, v.Elem()))
 		}
-		if c.err != nil || tried[t] {
+		if c.err != nil || c.paused && !isError || tried[t] {
 			return
 		}
 		tried[t] = t.Kind() <= reflect.Float64 || t.Kind() == reflect.String ||

@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"math/big"
 	"net"
 	"net/netip"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -241,4 +243,43 @@ func TestAnImageCopiesNoBytes(t *testing.T) {
 	require.NoError(t, errors.Join(imageOf(b)(io.Discard), imageOf(file{1, [][]byte{b}})(io.Discard)))
 	runtime.ReadMemStats(&after)
 	assert.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(len(b)))
+}
+
+type (
+	uuid    [16]byte
+	letters map[byte]bool
+)
+
+func (u *uuid) MarshalBinary() ([]byte, error)    { return u[:], nil }
+func (u *uuid) UnmarshalBinary(b []byte) error    { copy(u[:], b); return nil }
+func (l *letters) MarshalBinary() ([]byte, error) { return slices.Sorted(maps.Keys(*l)), nil }
+
+func (l *letters) UnmarshalBinary(b []byte) error {
+	*l = letters{}
+	for _, letter := range b {
+		(*l)[letter] = true
+	}
+	return nil
+}
+
+// pauseOf counts the allocations for each element of a list, while commands wait.
+func pauseOf[V any](t *testing.T, element V) int {
+	t.Helper()
+	list := slices.Repeat([]V{element}, 1000)
+	comesBack(t, list)
+	return int(testing.AllocsPerRun(1, func() { imageOf(list) })) / len(list)
+}
+
+func TestThePauseOnlyCopies(t *testing.T) {
+	assert.Zero(t, pauseOf(t, uuid{1}))
+	assert.Zero(t, pauseOf(t, color(1)))
+	assert.Zero(t, pauseOf(t, struct{ Level level }{level{1}}))
+	assert.Zero(t, pauseOf(t, netip.MustParseAddr("::1")))
+	assert.Zero(t, pauseOf[any](t, time.Unix(1, 0).UTC()))
+	assert.Equal(t, pauseOf(t, &[16]byte{1}), pauseOf(t, &uuid{1}))
+	assert.Equal(t, pauseOf(t, []int{1}), pauseOf(t, net.ParseIP("::1")))
+	assert.Equal(t, pauseOf(t, map[byte]bool{1: true}), pauseOf(t, letters{1: true}))
+	keepsItsMoment(t, func() []uuid { return []uuid{{1}} }, func(v []uuid) { clear(v) })
+	keepsItsMoment(t, func() letters { return letters{1: true} }, func(v letters) { clear(v) })
+	assert.ErrorContains(t, imageOf([]net.IP{{1}})(io.Discard), "it would not come back")
 }
