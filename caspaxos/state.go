@@ -20,7 +20,7 @@ type State struct {
 	Version uint64
 	// Exists is true for a value, and false for a tombstone (§3.1) and for ∅.
 	Exists bool
-	// Value is the value, if the key exists. It must not be modified.
+	// Value is the value, if the key exists. It must not be modified, unless node.Registers has copied it.
 	Value []byte
 	// marks has one mark for each process that has changed the key: see attempt.
 	marks []mark

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -77,11 +78,31 @@ func (c *registerCall) end(o caspaxos.Outcome) {
 	c.key, c.change, c.done = "", nil, nil
 	on.loop.over++
 	on.calls.Put(c)
+	o.State = on.handOut(o.State)
 	done(o)
 }
 
+// handOut returns a state for the program.
+func (r *Registers) handOut(s caspaxos.State) caspaxos.State {
+	if !r.config.SharedValues {
+		s.Value = bytes.Clone(s.Value)
+	}
+	return s
+}
+
+// copying is a change that shares no value with the registers.
+type copying struct{ change caspaxos.Change }
+
+func (c copying) Apply(s caspaxos.State) caspaxos.Next {
+	s.Value = bytes.Clone(s.Value)
+	next := c.change.Apply(s)
+	next.Value = bytes.Clone(next.Value)
+	return next
+}
+
 // Submit begins to change the register of a key, or to read it if change is nil. It does not wait for the
-// outcome, but it waits while too many requests are pending.
+// outcome, but it waits while too many requests are pending. The change must stay as it is until its
+// outcome. The values that it and done get belong to the program, except with SharedValues.
 //
 // done is called once, with the outcome, which Error turns into an error. It runs on the event loop, so it
 // must not block, nor call methods that do. If the process stops first, done is not called.
@@ -98,6 +119,9 @@ func (r *Registers) Submit(
 		if err := r.wait(ctx); err != nil {
 			return err
 		}
+	}
+	if change != nil && !r.config.SharedValues {
+		change = copying{change}
 	}
 	c := r.calls.Get().(*registerCall)
 	c.key, c.change, c.done = key, change, done
@@ -177,8 +201,8 @@ func (r *Registers) Error(o caspaxos.Outcome) error {
 // one. See runs on the event loop, so it must not block.
 func (r *Registers) Watch(see func(key string, s caspaxos.State)) {
 	r.inbox.post(func() {
-		r.loop.watch = see
-		r.loop.parts.Held(see)
+		r.loop.watch = func(key string, s caspaxos.State) { see(key, r.handOut(s)) }
+		r.loop.parts.Held(r.loop.watch)
 	})
 }
 

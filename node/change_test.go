@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/caspaxos"
 )
 
 // A call that cannot be done yet is tried again, until its context ends.
@@ -30,4 +32,31 @@ func TestRetried(t *testing.T) {
 		}
 	}
 	require.Equal(t, 3, tries)
+}
+
+func TestAProgramOwnsTheValuesOfRegisters(t *testing.T) {
+	c := newRegistersCluster(t, nil)
+	for _, r := range c.running {
+		r.Watch(func(_ string, s caspaxos.State) { clear(s.Value) })
+	}
+	given := []byte("value")
+	scribble := caspaxos.Func(func(s caspaxos.State) caspaxos.Next { clear(s.Value); return caspaxos.Next{} })
+	for _, change := range []caspaxos.Change{caspaxos.Set{Value: given}, scribble, nil, caspaxos.Append{}} {
+		o, err := c.running[1].Change(c.ctx, "k", change)
+		require.NoError(t, err)
+		require.Equal(t, "value", string(o.State.Value))
+		clear(o.State.Value)
+		clear(given)
+	}
+	s, err := c.running[2].Read(c.ctx, "k")
+	require.NoError(t, err)
+	require.Equal(t, "value", string(s.Value))
+}
+
+func TestSharedValuesAreNoCopies(t *testing.T) {
+	c := newRegistersCluster(t, func(c *RegistersConfig) { c.SharedValues = true })
+	given := []byte("value")
+	o, err := c.running[1].Change(c.ctx, "k", caspaxos.Set{Value: given})
+	require.NoError(t, err)
+	require.Same(t, &given[0], &o.State.Value[0])
 }

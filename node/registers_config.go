@@ -60,6 +60,9 @@ type RegistersConfig struct {
 	Network link.Network
 	// Stream is that of Config.
 	Stream func(from process.ID, conn net.Conn)
+	// SharedValues saves the copies of all values. The program must then never modify a value that it has
+	// got from the registers or given to them: the disk and the links share it.
+	SharedValues bool
 }
 
 // Check returns the first mistake in the configuration as a *ConfigError, or nil.

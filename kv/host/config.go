@@ -285,7 +285,7 @@ func (c Config) registers() node.RegistersConfig {
 		Cluster: c.Cluster, Process: c.Process, Dir: c.Dir, Peers: c.Peers, Join: c.Join,
 		Prepare: c.Prepare.of(ids), Accept: c.Accept.of(ids), Log: c.Log, Logger: c.Logger,
 		Listen: c.Listen, TLS: c.TLS, LogFormat: c.LogFormat, Preset: c.Preset, Timeouts: c.Timeouts,
-		Addresses: c.Addresses,
+		Addresses: c.Addresses, SharedValues: true,
 	}
 	r.Storage.Unforced = c.Fsync != nil && !*c.Fsync
 	return r
