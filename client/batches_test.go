@@ -2,7 +2,9 @@ package client_test
 
 import (
 	"bytes"
+	"context"
 	"io"
+	"iter"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -77,5 +79,33 @@ func TestABatchEndsBeforeAMistake(t *testing.T) {
 		}
 		assert.Equal(t, 2, count)
 		assert.ErrorContains(t, last, want)
+	}
+}
+
+func TestAReaderThatIsBehindHeedsItsContext(t *testing.T) {
+	url, stop := startProcess(t)
+	defer stop()
+	c, err := client.New(url)
+	require.NoError(t, err)
+	defer c.Close()
+	for range 5 {
+		_, err = c.Broadcast(t.Context(), []byte("a"))
+		require.NoError(t, err)
+	}
+	g, err := client.NewGroup([]*client.Client{c}, nil)
+	require.NoError(t, err)
+	type reader func(context.Context, tob.Position, bool) iter.Seq2[client.Delivery, error]
+	for _, read := range []reader{c.Deliveries, g.Deliveries} {
+		for _, follow := range []bool{false, true} {
+			ctx, cancel := context.WithCancel(t.Context())
+			var came []error
+			for _, err := range read(ctx, tob.Position{}, follow) {
+				came = append(came, err)
+				cancel()
+			}
+			cancel()
+			require.Len(t, came, 2)
+			require.ErrorIs(t, came[1], context.Canceled)
+		}
 	}
 }

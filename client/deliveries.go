@@ -82,7 +82,7 @@ func (c *Client) read(
 		response, err := c.deliveries(ctx, from, follow)
 		for err == nil {
 			before, began := r.from, time.Now()
-			if err = r.copy(response); err == nil {
+			if err = r.copy(ctx, response); err == nil {
 				return
 			}
 			if (r.from != before || follow && time.Since(began) > quietTime) && Retryable(err) {
@@ -104,7 +104,7 @@ type reading struct {
 }
 
 // copy yields the deliveries of an answer, and closes it. It returns nil if the call is over.
-func (r *reading) copy(response *http.Response) error {
+func (r *reading) copy(ctx context.Context, response *http.Response) error {
 	body, before := response.Body, r.from
 	defer body.Close() //nolint:errcheck // It was only read.
 	in := io.Reader(body)
@@ -122,6 +122,8 @@ func (r *reading) copy(response *http.Response) error {
 			return &UnreachableError{r.base, io.ErrUnexpectedEOF}
 		case err != nil:
 			return err
+		case ctx.Err() != nil: // The buffer may hold thousands more.
+			return &UnreachableError{r.base, context.Cause(ctx)}
 		}
 		r.from = batch[len(batch)-1].Next()
 		if r.from.Instance >= r.end {

@@ -86,8 +86,12 @@ func (h *host) latest(ctx context.Context) (register.Instance, error) {
 	if ctx.Err() != nil {
 		return 0, h.explain(context.Cause(ctx))
 	}
-	if next, ok := h.immediate(); ok {
-		return next, nil
+	if p := h.readers.pass.Load(); p != nil { // A read under the lease needs no event loop.
+		if holds, spent := p.use(time.Now(), allBusy); holds && !spent {
+			return p.next, nil
+		} else if spent && !p.yield(ctx, awaitPoll) {
+			return 0, h.explain(context.Cause(ctx))
+		}
 	}
 	r := h.join()
 	crowded := r.present.Add(1) > fewReaders
@@ -101,19 +105,6 @@ func (h *host) latest(ctx context.Context) (register.Instance, error) {
 	case <-ctx.Done():
 		return 0, h.explain(context.Cause(ctx))
 	}
-}
-
-// immediate reads under the lease, without the event loop.
-func (h *host) immediate() (next register.Instance, ok bool) {
-	p := h.readers.pass.Load()
-	if p == nil {
-		return 0, false
-	}
-	if holds, spent := p.use(time.Now(), allBusy); !spent {
-		return p.next, holds
-	}
-	p.polled.Do(awaitPoll)
-	return 0, false
 }
 
 func (h *host) join() *round {

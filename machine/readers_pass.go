@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"context"
 	"os"
 	"runtime"
 	"runtime/metrics"
@@ -19,7 +20,8 @@ type pass struct {
 	looked       *atomic.Int64 // When a read has last outlasted passTime, of any pass. In Unix nanoseconds.
 	from         atomic.Int64  // How long after began its passTime begins.
 	used         atomic.Int64
-	polled       sync.Once
+	polling      sync.Once
+	polled       chan struct{}
 }
 
 // Readers that never block would keep the processors from the links and the loop. So a pass is good for
@@ -60,6 +62,19 @@ func (p *pass) use(now time.Time, busy func() bool) (holds, spent bool) {
 	}
 	// The monotonic clock may stand still while the host is suspended.
 	return now.Before(p.until) && now.Round(0).Before(p.until), spent
+}
+
+// yield waits for one call of poll, which all readers of a spent pass share. It returns false if ctx ends.
+func (p *pass) yield(ctx context.Context, poll func()) bool {
+	p.polling.Do(func() {
+		p.polled = make(chan struct{})
+		go func() { poll(); close(p.polled) }()
+	})
+	select {
+	case <-p.polled:
+	case <-ctx.Done():
+	}
+	return ctx.Err() == nil
 }
 
 // allBusy reports whether Go has a goroutine for each of its processors.

@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"context"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -57,4 +58,13 @@ func TestTheTimeOfACrowdBeginsWithItsFirstRead(t *testing.T) {
 	late := now.Add(2 * passTime)
 	require.Equal(t, 11, readsOf(p, late, 100*time.Microsecond, true))
 	require.Zero(t, readsOf(p.successor(3, now, time.Second), late, 100*time.Microsecond, true), "12 are few")
+}
+
+func TestAReaderOfASpentPassHeedsItsContext(t *testing.T) {
+	p, network := &pass{}, make(chan struct{})
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	require.False(t, p.yield(ctx, func() { cancel(); <-network }))
+	close(network)
+	require.True(t, p.yield(t.Context(), nil), "the readers share one poll")
 }
