@@ -66,3 +66,18 @@ func FuzzResume(f *testing.F) {
 		require.NotRegexp(t, "-0$", string(s.Ticket()), "that would open a session")
 	})
 }
+
+// The change reaches neither a replica that catches up, nor the digest by which a session knows a retry.
+func TestAMachineOwnsItsCommand(t *testing.T) {
+	decrypt := func(_ *machine.Config, m *counter) { m.before = func(c machine.Command) { c.Bytes[0]++ } }
+	run(t, nodetest.Config{}, decrypt, func(c *cluster) {
+		s := c.session(1)
+		ticket := s.Ticket()
+		c.severThird()
+		c.do(s, "a", 1)
+		c.do(c.resume(2, ticket), "a", 1)
+		c.Heal()
+		c.do(c.at[3], "a", 2)
+		c.agree(map[string]int{"b": 2})
+	})
+}

@@ -123,11 +123,11 @@ type Config struct {
 	Storage storage.Options `yaml:"-"`
 	// Deliver is TO-Deliver: it is called, if it is set, with each message that is delivered after the start,
 	// in order. It runs on the event loop, so it must not block, nor call methods of the Node. A Cursor reads
-	// the messages from before the start.
+	// the messages from before the start. A payload must not be changed: the disk and the links share it.
 	Deliver func(d Delivery) `yaml:"-"`
 	// DeliverBatch is called, if it is set, once for each instance, with all messages that it delivers,
 	// perhaps none. That costs less for each message than Deliver, which is called afterwards if both are
-	// set. Payloads may be kept, but each keeps the memory of the whole batch.
+	// set. Payloads must not be changed. They may be kept, but each keeps the memory of the whole batch.
 	DeliverBatch func(in register.Instance, batch tob.Scanner) `yaml:"-"`
 	// Stable is called, if it is set, with each message before Deliver, and under the same rules. The message
 	// will be delivered. With the season generalized it comes as soon as its order among conflicting messages

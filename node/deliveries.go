@@ -9,8 +9,8 @@ import (
 	"paxon/tob"
 )
 
-// Delivery is a message that was TO-delivered, and its position. The payload may be kept, but must not be
-// changed: the history, the disk and the links use the same memory.
+// Delivery is a message that was TO-delivered, and its position. A payload from Deliveries or a Cursor
+// belongs to the reader, which may keep and change it. One from Config.Deliver must not be changed.
 type Delivery struct {
 	Position tob.Position
 	tob.Broadcast
@@ -124,17 +124,17 @@ func (n *Node) Deliveries(ctx context.Context, from tob.Position) iter.Seq2[Deli
 			if err == nil && len(deliveries) == 0 {
 				err = c.Wait(ctx)
 			}
+			for i := 0; i < len(deliveries) && ctx.Err() == nil; i++ {
+				if !yield(deliveries[i], nil) {
+					return
+				}
+			}
 			if err == nil && ctx.Err() != nil {
 				err = context.Cause(ctx)
 			}
 			if err != nil {
 				yield(Delivery{}, err)
 				return
-			}
-			for _, d := range deliveries {
-				if !yield(d, nil) {
-					return
-				}
 			}
 		}
 	}

@@ -127,3 +127,40 @@ func TestDeliverIsToldInOrder(t *testing.T) {
 		}
 	}
 }
+
+func TestAReaderThatIsBehindHeedsItsContext(t *testing.T) {
+	c := newCluster(t, 1, "paxos", nil)
+	c.open()
+	c.broadcast(1, "a", "b", "c")
+	ctx, cancel := context.WithCancel(c.ctx)
+	defer cancel()
+	var came []error
+	for _, err := range c.nodes[1].Deliveries(ctx, tob.Position{}) {
+		came = append(came, err)
+		cancel()
+	}
+	require.Equal(t, []error{nil, context.Canceled}, came)
+}
+
+func TestAReaderOwnsItsBytes(t *testing.T) {
+	c := newCluster(t, 3, "paxos", nil)
+	c.open()
+	c.broadcast(1, "disk")
+	c.requireSame(1)
+	c.close(3, 1)
+	c.open(1)
+	c.broadcast(1, "memory")
+	for _, id := range []process.ID{1, 2} {
+		for _, d := range c.delivered(id, 2) {
+			clear(d.Payload)
+		}
+		require.Equal(t, []string{"disk", "memory"}, payloads(c.delivered(id, 2)))
+		batches, err := c.nodes[id].Batches(1)
+		require.NoError(t, err)
+		for _, batch := range batches {
+			clear(batch)
+		}
+	}
+	c.open(3)
+	require.Equal(t, []string{"disk", "memory"}, payloads(c.requireSame(2)))
+}

@@ -27,14 +27,15 @@ func (n *Node) Post(call func()) bool { return n.inbox.submit(request(call)) }
 func (n *Node) Peek(see func()) (called bool) { return n.inbox.peek(see) }
 
 // Batches returns delivered batches from an instance on: about 1 MiB of them, or none if the history lacks
-// the instance. The error is an *UnreadableError for that instance, ErrClosed or the failure of the process.
+// the instance. They belong to the caller. The error is an *UnreadableError for that instance, ErrClosed or
+// the failure of the process.
 func (n *Node) Batches(from register.Instance) ([]register.Value, error) {
 	n.reading.RLock()
 	defer n.reading.RUnlock()
 	if err := n.Err(); err != nil {
 		return nil, err
 	}
-	batches, err := n.storage.History.ReadAt(from, readBytes)
+	batches, err := n.storage.History.ReadOwn(from, readBytes)
 	if first, _ := n.Bounds(); from < first {
 		return nil, nil
 	}

@@ -104,14 +104,14 @@ func (s *Survivor) Batches(from register.Instance) iter.Seq2[register.Value, err
 	return func(yield func(register.Value, error) bool) {
 		more := true
 		if err := s.stored.Batches(from, func(_ register.Instance, batch register.Value) bool {
-			more = yield(batch, nil)
+			more = yield(slices.Clone(batch), nil)
 			return more
 		}); err != nil {
 			yield(nil, err)
 			return
 		}
 		for l := max(from, s.Decided); more && l < s.Next; l++ {
-			more = yield(s.accepted[l-s.Decided], nil)
+			more = yield(slices.Clone(s.accepted[l-s.Decided]), nil)
 		}
 	}
 }

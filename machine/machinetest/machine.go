@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"paxon/machine/internal/whole"
 	"paxon/machine/state"
 	"paxon/register"
 	"paxon/tob"
@@ -12,7 +13,7 @@ import (
 
 // CheckMachine tests a program's machine on some commands, without a cluster. The rules:
 //
-//   - Apply gives the same results on every machine, and changes neither its command nor an earlier result.
+//   - Apply gives the same results on every machine, and changes no earlier result.
 //   - An Image has the state as of its Snapshot, whatever commands follow.
 //   - Restore replaces the whole state.
 //
@@ -93,8 +94,6 @@ func (t *trial) apply(m state.Machine, from, to int) error {
 			t.results, t.digests = append(t.results, bytes.Clone(result)), append(t.digests, digest(m))
 		}
 		switch {
-		case !bytes.Equal(c.Bytes, command):
-			return fmt.Errorf("the bytes of command %d (%.80q) have changed", i+1, command)
 		case !bytes.Equal(result, t.results[i]):
 			return fmt.Errorf("command %d (%.80q) returns %.80q: expected %.80q",
 				i+1, command, result, t.results[i])
@@ -126,7 +125,7 @@ func (t *trial) transfer(cut, later, used int) error {
 	if err := errors.Join(t.apply(source, cut, later), image(&written)); err != nil {
 		return err
 	}
-	if err := target.Restore(&written); err != nil {
+	if err := target.Restore(whole.Reader(&written)); err != nil {
 		return fmt.Errorf("its Restore fails: %w", err)
 	}
 	return t.apply(target, cut, t.length())

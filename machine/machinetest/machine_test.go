@@ -3,6 +3,7 @@ package machinetest_test
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -44,6 +45,7 @@ type (
 	sharing   struct{ words }
 	forgetful struct{ words }
 	failing   struct{ words }
+	scanning  struct{ words }
 	scribbler struct{ words }
 	reusing   struct {
 		words
@@ -61,7 +63,6 @@ func (m merging) Restore(r io.Reader) error {
 func (m sharing) Snapshot() (state.Image, error) { return m.write, nil }
 func (forgetful) Snapshot() (state.Image, error) { return words{}.write, nil }
 func (failing) Restore(io.Reader) error          { return io.ErrUnexpectedEOF }
-func (scribbler) Apply(c state.Command) []byte   { return append(c.Bytes[:0], 0) }
 func (m reusing) Apply(c state.Command) []byte   { return append(m.buffer[:0], m.words.Apply(c)...) }
 
 func ExampleCheckMachine() {
@@ -78,7 +79,7 @@ func TestCheckMachineNamesTheMistake(t *testing.T) {
 		"copy the state in Snapshot": func() state.Machine { return sharing{words{}} },
 		"must bring back all":        func() state.Machine { return forgetful{words{}} },
 		"its Restore fails":          func() state.Machine { return failing{words{}} },
-		"the bytes of command 1":     func() state.Machine { return scribbler{} },
+		"no rune":                    func() state.Machine { return scanning{words{}} },
 		"has changed afterwards":     func() state.Machine { return reusing{words{}, make([]byte, 8)} },
 	} {
 		require.ErrorContains(t, machinetest.CheckMachine(empty, bytes.Fields([]byte("a b"))), text)
@@ -140,4 +141,22 @@ func TestCheckMachineTakesAnImageBetweenAWriteAndItsRead(t *testing.T) {
 	}
 	require.NoError(t, check(func(w words) state.Machine { return w }))
 	require.ErrorContains(t, check(func(w words) state.Machine { return forgetful{w} }), "bring back all")
+}
+
+// Restore needs a method that the reader of a replica lacks.
+func (m scanning) Restore(r io.Reader) error {
+	if _, is := r.(io.RuneScanner); !is {
+		return errors.New("no rune can be unread")
+	}
+	return m.words.Restore(r)
+}
+
+func (m scribbler) Apply(c state.Command) []byte {
+	defer clear(c.Bytes)
+	return m.words.Apply(c)
+}
+
+func TestCheckMachineLetsAMachineChangeItsCommand(t *testing.T) {
+	empty := func() state.Machine { return scribbler{words{}} }
+	require.NoError(t, machinetest.CheckMachine(empty, bytes.Fields([]byte("a b"))))
 }

@@ -37,8 +37,7 @@ func (m Mistake) advice() string {
 		MapOrder: "Range over slices.Sorted(maps.Keys(m)) instead of m. Draw random numbers before the " +
 			"call, and send them in the command. Keep all state in the machine.",
 		LosesState: "Write every field in Snapshot, and read it in Restore. Gob and JSON skip unexported " +
-			"fields, and JSON changes strings that are not UTF-8. Restore must not depend on map order. " +
-			"Use io.ReadFull, because a Read may return fewer bytes than it is asked for.",
+			"fields, and JSON changes strings that are not UTF-8. Restore must not depend on map order.",
 		KeepsState: "Reset every field at the beginning of Restore. A decoder adds to a map, and leaves a " +
 			"field alone that the image lacks.",
 		SharesState: "Copy the state in Snapshot, with its maps, slices and pointers. Apply goes on while " +
@@ -50,7 +49,7 @@ func (m Mistake) advice() string {
 		BreaksInvariant: "Let Apply check each command against the state. Its caller may have seen an " +
 			"older state, or have lost the lead.",
 		BreaksModel:  "Correct Apply, Read or the Model. An earlier command of the run may be the cause.",
-		ChangesBytes: "Copy Command.Bytes before you change them, and return a new slice for each result.",
+		ChangesBytes: "Return a new slice for each result.",
 		Fails: "Correct the function that is named above. Apply must answer an invalid command with a " +
 			"result. Restore must read each image, and make the maps that Apply needs.",
 		Differs: "Look for state that Snapshot changes or a second Restore loses, and for a function of " +

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"io"
 	"strconv"
-	"testing/iotest"
 
+	"paxon/machine/internal/whole"
 	"paxon/machine/machinetest/rig"
 	"paxon/machine/state"
 )
@@ -154,18 +154,9 @@ func write(i state.Image) ([]byte, *finding) {
 	return b.Bytes(), nil
 }
 
-// reader has no method but Read, as that of a replica. A replica's Read may return less than it is asked for,
-// so half of the images begin with reads of one byte. The others let a buffer read ahead.
-func (i image) reader() io.Reader {
-	const singly = 64 << 10
-	short := min(len(i.bytes), singly) * (i.captured % 2)
-	begin, rest := bytes.NewReader(i.bytes[:short]), bytes.NewReader(i.bytes[short:])
-	return struct{ io.Reader }{io.MultiReader(iotest.OneByteReader(begin), rest)}
-}
-
 // restore gives a machine an image, and compares it.
 func (r *reference) restore(m *specimen, i image) *finding {
-	if err := m.driven.Restore(i.reader()); err != nil {
+	if err := m.driven.Restore(whole.Reader(bytes.NewReader(i.bytes))); err != nil {
 		mistake := Fails
 		if m.old != i.old {
 			mistake = MixesImages

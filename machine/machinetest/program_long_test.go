@@ -41,7 +41,7 @@ func TestSimulateNamesTheMistake(t *testing.T) {
 		{machinetest.LosesState, "wrong after Restore: Sold."},
 		{machinetest.KeepsState, "wrong after Restore: Items."},
 		{machinetest.SharesState, "Copy the state in Snapshot"},
-		{machinetest.ChangesBytes, "Copy Command.Bytes"},
+		{machinetest.ChangesBytes, "Return a new slice"},
 		{machinetest.Fails, "(*shop).Apply"},
 	} {
 		for name, show := range map[string]func(*shop) string{"results": nil, "states": showShop} {

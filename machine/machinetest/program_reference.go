@@ -65,10 +65,7 @@ func (m *specimen) apply(c command) *finding {
 	given, before := c.Command, m.result
 	given.Bytes = bytes.Clone(c.Bytes)
 	m.result = m.driven.Apply(given)
-	switch m.applied++; {
-	case !bytes.Equal(given.Bytes, c.Bytes):
-		return found(ChangesBytes, "changes the bytes of %s to %s", c.name, brief(given.Bytes))
-	case !bytes.Equal(before, m.copied):
+	if m.applied++; !bytes.Equal(before, m.copied) {
 		return found(ChangesBytes, "changes an earlier result from %s to %s, when it applies %s",
 			brief(m.copied), brief(before), c.name)
 	}

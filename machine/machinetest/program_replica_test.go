@@ -53,9 +53,11 @@ func TestSimulateIsAsHardAsAReplica(t *testing.T) {
 	agreed := func(c machine.Command) time.Time { return c.Time }
 	local := func(machine.Command) time.Time { return time.Now() }
 	require.Nil(t, find(quota{now: agreed, read: io.ReadFull}))
+	require.Nil(t, find(quota{now: agreed, read: io.Reader.Read}))
+	asBuffer := func(r io.Reader, p []byte) (int, error) { return r.(io.ReaderAt).ReadAt(p, 0) }
 	for mistake, q := range map[machinetest.Mistake]quota{
 		machinetest.ReadsClock: {now: local, read: io.ReadFull},
-		machinetest.LosesState: {now: agreed, read: io.Reader.Read},
+		machinetest.Fails:      {now: agreed, read: asBuffer},
 	} {
 		f := find(q)
 		require.NotNil(t, f, mistake)

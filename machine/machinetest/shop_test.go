@@ -25,11 +25,13 @@ type stock struct {
 // shop is a machine with at most one mistake.
 type shop struct {
 	stock
-	flaw machinetest.Mistake
-	old  bool // Version 1 has no "clear".
+	flaw   machinetest.Mistake
+	result []byte // The last one, with the flaw ChangesBytes.
+	old    bool   // Version 1 has no "clear".
 }
 
-func (m *shop) Apply(c machine.Command) []byte {
+func (m *shop) Apply(c machine.Command) (result []byte) {
+	defer clear(c.Bytes) // That is no mistake.
 	now, items := c.Time, slices.Sorted(maps.Keys(m.Items))
 	switch m.flaw {
 	case machinetest.ReadsClock:
@@ -37,7 +39,8 @@ func (m *shop) Apply(c machine.Command) []byte {
 	case machinetest.MapOrder:
 		items = slices.Collect(maps.Keys(m.Items))
 	case machinetest.ChangesBytes:
-		defer clear(c.Bytes)
+		clear(m.result)
+		defer func() { m.result = result }()
 	default:
 	}
 	switch verb, item, _ := strings.Cut(string(c.Bytes), " "); {

@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 
+	"paxon/machine/internal/whole"
 	"paxon/process"
 	"paxon/register"
 	"paxon/tob"
@@ -125,8 +126,9 @@ func (a *Applier) Next() register.Instance {
 // Last is the position of the last entry that is applied.
 func (a *Applier) Last() tob.Position { return a.last }
 
-// Apply applies the batch of instance Next. The outcomes are valid until the next Apply. After an
-// instance that raises the version above that of the machine, the error is a *TooOldError.
+// Apply applies the batch of instance Next, whose commands the machine may change. The outcomes are valid
+// until the next Apply. After an instance that raises the version above that of the machine, the error is a
+// *TooOldError.
 func (a *Applier) Apply(batch register.Value) ([]Outcome, error) {
 	if err := a.knows(a.agreed, a.last); err != nil {
 		return nil, err
@@ -246,7 +248,7 @@ func (a *Applier) Restore(b Base) error {
 		if err := a.distrustMark(); err != nil {
 			return err
 		}
-		return guarded("Restore", &h.Last, func() error { return a.machine.Restore(body) })
+		return guarded("Restore", &h.Last, func() error { return a.machine.Restore(whole.Reader(body)) })
 	})
 	if err != nil {
 		return err

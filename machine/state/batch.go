@@ -59,6 +59,7 @@ type Batch struct {
 	time        time.Time
 	stamp       uint64 // The last one in this instance.
 	term        uint64 // Of the current command.
+	hash        uint64 // Of the current command of a session, before the machine may change it.
 	digest      bool   // An entry has asked for one.
 }
 
@@ -124,7 +125,8 @@ func (b *Batch) admit() bool {
 		}
 		b.parcel.from += GrantBytes
 	}
-	o, fresh := table.answer(ticket, b.parcel.command())
+	b.hash = xxh3.Hash(b.parcel.command())
+	o, fresh := table.answer(ticket, b.hash)
 	if !fresh {
 		b.end(o.Status, o.Value, o.At)
 	}
@@ -152,9 +154,8 @@ func (b *Batch) Return(result []byte) {
 		a.sum = hash.Sum64()
 	}
 	if ticket := b.parcel.ticket; ticket != (Ticket{}) {
-		digest := xxh3.Hash(b.parcel.command())
 		table, _ := a.sessions.find(ticket.Session)
-		table.record(Session{Ticket: ticket, Used: a.entries, At: a.last, Digest: digest}, result)
+		table.record(Session{Ticket: ticket, Used: a.entries, At: a.last, Digest: b.hash}, result)
 	}
 	b.end(Applied, result, a.last)
 }

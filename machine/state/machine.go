@@ -20,7 +20,7 @@ type Machine interface {
 	Snapshot() (Image, error)
 	// Restore replaces the whole state by the bytes that an Image has written, at any process. An error stops
 	// the process, unless the image was damaged. After an error or a crash, it is called again before any
-	// command.
+	// command. The reader fills each slice unless the image ends, and is an io.ByteScanner.
 	Restore(r io.Reader) error
 }
 
@@ -34,7 +34,7 @@ type Image func(w io.Writer) error
 
 // Command is a command at its place in the total order.
 type Command struct {
-	// Bytes must not be changed. They may be kept, which keeps the memory of their whole batch.
+	// Bytes belong to the machine, which may change them. Kept bytes keep the memory of their whole batch.
 	Bytes []byte
 	// At is the same at all replicas, and grows from command to command.
 	At tob.Position

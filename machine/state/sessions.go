@@ -5,8 +5,6 @@ import (
 	"container/list"
 	"slices"
 
-	"github.com/zeebo/xxh3"
-
 	"paxon/process"
 	"paxon/tob"
 )
@@ -68,7 +66,7 @@ func newSessions(l Limits, h Head) *sessions {
 }
 
 // answer returns the outcome of an entry that must not be applied. Fresh says that it must be.
-func (t *sessions) answer(ticket Ticket, command []byte) (o Outcome, fresh bool) {
+func (t *sessions) answer(ticket Ticket, digest uint64) (o Outcome, fresh bool) {
 	e := t.known[ticket.Session]
 	if e == nil {
 		return Outcome{Status: Expired}, false
@@ -80,7 +78,7 @@ func (t *sessions) answer(ticket Ticket, command []byte) (o Outcome, fresh bool)
 		return Outcome{}, true
 	case ticket.Sequence < s.Ticket.Sequence:
 		return Outcome{Status: Gone}, false
-	case xxh3.Hash(command) != s.Digest:
+	case digest != s.Digest:
 		return Outcome{Status: Taken, At: s.At}, false
 	case s.Dropped:
 		return Outcome{Status: Gone, At: s.At}, false

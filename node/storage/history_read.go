@@ -1,6 +1,7 @@
 package storage
 
 import (
+	"bytes"
 	"math"
 
 	"paxon/register"
@@ -12,6 +13,16 @@ import (
 // Options.TailBytes.
 func (h *History) ReadAt(from register.Instance, maxBytes int) ([]register.Value, error) {
 	return h.readSome(from, math.MaxInt32, maxBytes)
+}
+
+// ReadOwn is ReadAt for a caller that may change the batches.
+func (h *History) ReadOwn(from register.Instance, maxBytes int) ([]register.Value, error) {
+	shared := max(h.tail.oldest(), uint64(from)) // Earlier ones come from the disk.
+	batches, err := h.ReadAt(from, maxBytes)
+	for i := shared - uint64(from); i < uint64(len(batches)); i++ {
+		batches[i] = bytes.Clone(batches[i])
+	}
+	return batches, err
 }
 
 // readSome is ReadAt for at most so many batches.
