@@ -48,7 +48,7 @@ func (r *running) heed(c Config, e *link.RefusedError, hasData bool) (removed bo
 	return false
 }
 
-// directories returns the directory of this process, and of each one that it has ever talked to.
+// directories returns the directory of this process, and of each one that it has ever met or been told of.
 func (r *running) directories() map[process.ID]string {
 	all := map[process.ID]string{r.id: r.storage.Directory()}
 	maps.Insert(all, r.storage.Directories())

@@ -189,7 +189,7 @@ func (r *Registers) Error(o caspaxos.Outcome) error {
 	case caspaxos.TooLarge:
 		return &OverLimitError{r.options.Limits.Key, r.options.Limits.Value}
 	case caspaxos.NotMember:
-		return &NotMemberError{r.id, *r.members.Load()}
+		return &NotMemberError{r.id, r.latest.Load().Proposers}
 	case caspaxos.Unreadable:
 		return ErrUnreadable
 	case caspaxos.Pending, caspaxos.Full, caspaxos.Invalid, caspaxos.Unled:

@@ -135,9 +135,12 @@ func replaceOrLeave(variant seasons.Variant) func(process.ID) string {
 		if variant.Fixed != "" {
 			return "leave it down: the members do not change here, and the others go on without it"
 		}
-		return fmt.Sprintf("replace it by a process with another id: "+
-			"paxon members replace %d ID=HOST:PORT", p)
+		return replaceBy("paxon members", p)
 	}
+}
+
+func replaceBy(command string, p process.ID) string {
+	return fmt.Sprintf("replace it by a process with another id: %s replace %d ID=HOST:PORT", command, p)
 }
 
 // restore says what to do about a wrong directory.

@@ -34,7 +34,8 @@ type Registers struct {
 	editing *semaphore.Weighted // Makes concurrent edits wait, since the parts take one at a time.
 	keeps   bool                // The registers have stable storage.
 	closing atomic.Bool         // No more requests are accepted.
-	members atomic.Pointer[[]process.ID]
+	latest  atomic.Pointer[caspaxos.Configuration]
+	built chan struct{} // Closed once latest is the stored one, or the start has failed.
 	calls   sync.Pool
 	waiters waiters[caspaxos.Outcome]
 }
@@ -119,7 +120,8 @@ func OpenRegisters(config RegistersConfig) (opened *Registers, err error) {
 }
 
 func newRegisters(config RegistersConfig, log logrus.FieldLogger) *Registers {
-	r := &Registers{config: config, options: config.options()}
+	r := &Registers{config: config, options: config.options(), built: make(chan struct{})}
+	r.latest.Store(new(config.initial()))
 	r.running = newRunning(config.Process, log, r.closeParts)
 	r.size = int64(max(r.options.Limits.Pending/2, 1)) // The rest is for garbage collection and scans.
 	r.room = semaphore.NewWeighted(r.size)
@@ -155,19 +157,8 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 		Log: r.log, Receive: r.loop.arrived, Connected: r.connected, Stream: r.config.Stream,
 		Features: []string{featureStreams, featureProbes}, StreamFeature: featureStreams,
 	}
-	r.recognize(&config, variant, "", func(p process.ID) string {
-		return fmt.Sprintf("replace it by a process with another id: "+
-			"paxon kv members replace %d ID=HOST:PORT", p)
-	})
-	// A process that is no peer stays refused. But it first learns the directory, and may refuse that.
-	config.Admit = func(process.ID, link.Introduction) error { return nil }
-	config.Disowned = func(err *link.RefusedError) {
-		r.inbox.post(func() {
-			if !r.links.Stats().Peers[err.Peer].Left { // Its address may belong to a second cluster.
-				r.heed(r.config.founding(), err, r.loop.parts.Copies() > 0)
-			}
-		})
-	}
+	r.greet(&config, variant)
+	defer close(r.built)
 	if err := r.startLinks(config); err != nil {
 		return err
 	}
@@ -213,7 +204,8 @@ func (r *Registers) build(variant seasons.Variant) error {
 			}
 		},
 	})
-	r.voters.Store(new(r.loop.parts.Configuration().Acceptors()))
+	r.latest.Store(new(r.loop.parts.Configuration()))
+	r.voters.Store(new(r.latest.Load().Acceptors()))
 	if s != nil && s.err != nil {
 		return s.err
 	}
@@ -226,15 +218,14 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 	for _, a := range c.Addresses {
 		r.loop.book[a.Process] = cmp.Or(r.config.Addresses[a.Process], a.At)
 	}
-	r.members.Store(&c.Proposers)
+	r.latest.Store(&c)
 	r.voters.Store(new(c.Acceptors()))
 	members := c.Members()
 	for id, address := range r.loop.book {
 		if id == r.id {
 			continue
 		}
-		r.loop.network.add(id)
-		r.links.Add(id, address)
+		r.welcome(id, address)
 		if len(c.Target) == 0 && !slices.Contains(members, id) && slices.Contains(members, r.id) {
 			r.retire(id, members, r.config.Peers, r.loop.book)
 		}

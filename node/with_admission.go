@@ -2,7 +2,6 @@ package node
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -122,24 +121,18 @@ func (a *admission) checkClaim(p process.ID, i link.Introduction) error {
 		"another number for this one, and an empty directory", p, home.Address)
 }
 
-// admitStranger accepts a process that is no peer, if it knows a later configuration. So a process that was
-// away catches up, even if all others were replaced meanwhile.
+// admitStranger is admitLater for a process that is not retired.
 func (a *admission) admitStranger(p process.ID, i link.Introduction) error {
-	n, latest := a.node, a.newest()
-	switch {
-	case slices.Contains(latest.Retired, p):
+	if slices.Contains(a.newest().Retired, p) {
 		return &removedError{process: p}
-	case i.Epoch <= latest.Epoch || p > MaxID || checkAddress("", i.Address) != nil:
-		return fmt.Errorf("%v is not among the peers of %v: a new process waits until \"paxon members "+
-			"add\" or \"replace\" names it; if it is not new, check the list of processes", p, n.id)
 	}
-	ctx, cancel := context.WithTimeout(n.stopped, startTime)
-	defer cancel()
-	_, err := ask(ctx, n.running, func() bool {
-		if n.roster.book[p] == "" {
-			n.reach(p, i.Address)
-		}
-		return true
-	})
-	return err
+	return a.node.admitLater(a, "paxon members", p, i)
+}
+
+func (a *admission) trails(i link.Introduction) bool { return i.Epoch > a.newest().Epoch }
+
+func (a *admission) welcome(p process.ID, address string) {
+	if a.node.roster.book[p] == "" {
+		a.node.reach(p, address)
+	}
 }

@@ -1,0 +1,89 @@
+package node
+
+import (
+	"cmp"
+	"slices"
+
+	"paxon/caspaxos"
+	"paxon/node/link"
+	"paxon/process"
+	"paxon/seasons"
+)
+
+// greet gives the links the rules that Registers share with a Node: recognize, heed and admitLater. The
+// differences follow from what a configuration of CASPaxos lacks:
+//
+//   - It has no directories, so greetings pass on those of the members.
+//   - It retires no number. A removed process runs on, and may be added again.
+//   - It has no founders, so these are compared only until the first change.
+func (r *Registers) greet(c *link.Config, variant seasons.Variant) {
+	const command = "paxon kv members"
+	r.recognize(c, variant, names(r.config.ids()), func(p process.ID) string { return replaceBy(command, p) })
+	introduce, judge := c.Introduce, c.Judge
+	founding := func() bool { return !r.config.Join && r.newest().Epoch == 1 }
+	c.Introduce = func(to process.ID) link.Introduction {
+		i, latest := introduce(to), r.newest()
+		if !founding() {
+			named, known := ascending(slices.Concat(latest.Members(), latest.Target)), r.directories()
+			i.Members, i.Directories = "", &map[process.ID]string{}
+			for _, p := range named[:min(len(named), MaxProcesses)] {
+				(*i.Directories)[p] = known[p]
+			}
+			i.Invites = slices.Contains(named, to) && !slices.Contains(latest.Acceptors(), to)
+		}
+		i.Epoch, i.Address = latest.Epoch, r.config.Peers[r.id]
+		for _, a := range latest.Addresses {
+			if a.Process == r.id {
+				i.Address = a.At
+			}
+		}
+		return i
+	}
+	c.Judge = func(p process.ID, i link.Introduction) error {
+		if !founding() {
+			i.Members = ""
+		}
+		err := judge(p, i)
+		for q, directory := range toldDirectories(i) {
+			if known, _ := r.storage.Seen(q); err == nil && known == "" && directory != "" && q != r.id {
+				_, err = r.storage.Recognize(q, directory)
+			}
+		}
+		return err
+	}
+	c.Admit = func(p process.ID, i link.Introduction) error { return r.admitLater(r, command, p, i) }
+	c.Disowned = func(err *link.RefusedError) {
+		r.inbox.post(func() {
+			if !r.links.Stats().Peers[err.Peer].Left { // Its address may belong to a second cluster.
+				r.heed(r.config.founding(), err, r.loop.parts.Copies() > 0)
+			}
+		})
+	}
+}
+
+// newest returns the newest configuration to a greeting, once the stored one is read.
+func (r *Registers) newest() *caspaxos.Configuration {
+	<-r.built
+	return r.latest.Load()
+}
+
+func toldDirectories(i link.Introduction) map[process.ID]string {
+	return *cmp.Or(i.Directories, new(map[process.ID]string))
+}
+
+// trails demands more than a later epoch, because the parts adopt any later configuration. The stranger must
+// invite this newcomer, or share a known directory. Neither holds beside a leftover, or for an emptied voter.
+func (r *Registers) trails(i link.Introduction) bool {
+	epoch := r.newest().Epoch
+	related := i.Invites && r.config.Join && epoch == 1
+	for p, directory := range r.directories() {
+		related = related || toldDirectories(i)[p] == directory
+	}
+	return related && i.Epoch > epoch
+}
+
+func (r *Registers) welcome(p process.ID, address string) {
+	r.loop.book[p] = cmp.Or(r.loop.book[p], r.config.Addresses[p], address)
+	r.loop.network.add(p)
+	r.links.Add(p, r.loop.book[p])
+}
