@@ -4,7 +4,6 @@ import (
 	"errors"
 	"maps"
 	"os"
-	"sync"
 	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -17,7 +16,7 @@ type peers struct {
 	fs   vfs.FS
 	path string
 
-	writing sync.Mutex
+	writing chan struct{}                         // A lock. A mutex would stop virtual time beside a stalled disk.
 	known   atomic.Pointer[map[process.ID]string] // Is replaced, never changed.
 }
 
@@ -38,7 +37,7 @@ func openPeers(fs vfs.FS, path string) (*peers, error) {
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return nil, withRemedy(err, peersRemedy)
 	}
-	p := &peers{fs: fs, path: path}
+	p := &peers{fs: fs, path: path, writing: make(chan struct{}, 1)}
 	p.known.Store(&f.Directories)
 	return p, nil
 }
@@ -48,8 +47,8 @@ func (p *peers) directory(id process.ID) string { return (*p.known.Load())[id] }
 
 // recognize does what Storage.Recognize says.
 func (p *peers) recognize(id process.ID, directory string) (first string, err error) {
-	p.writing.Lock()
-	defer p.writing.Unlock()
+	p.writing <- struct{}{}
+	defer func() { <-p.writing }()
 	if known := p.directory(id); known != "" {
 		return known, nil
 	}

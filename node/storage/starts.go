@@ -7,7 +7,6 @@ import (
 	"maps"
 	"os"
 	"slices"
-	"sync"
 	"sync/atomic"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -34,7 +33,7 @@ type Start struct {
 type starts struct {
 	fs      vfs.FS
 	path    string
-	writing sync.Mutex
+	writing chan struct{}              // A lock. A mutex would stop virtual time beside a stalled disk.
 	file    atomic.Pointer[startsFile] // Its content. It is replaced, never changed.
 }
 
@@ -55,7 +54,7 @@ const startsRemedy = "remove the file: it is written again, but then this direct
 
 // openStarts reads the file at path. Directories of older builds do not have it.
 func openStarts(fs vfs.FS, path string) (*starts, error) {
-	s := &starts{fs: fs, path: path}
+	s := &starts{fs: fs, path: path, writing: make(chan struct{}, 1)}
 	var f startsFile
 	err := readSummed(fs, path, &f, &f.Checksum)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
@@ -85,8 +84,8 @@ func (s *starts) change(by func(*startsFile)) error {
 
 // begin draws the token of a start. It is durable before any other process hears of the start.
 func (s *starts) begin(i process.Incarnation) error {
-	s.writing.Lock()
-	defer s.writing.Unlock()
+	s.writing <- struct{}{}
+	defer func() { <-s.writing }()
 	return s.change(func(f *startsFile) {
 		f.Own[i] = rand.Text()[:lotLength]
 		for _, old := range slices.Sorted(maps.Keys(f.Own))[:max(len(f.Own)-maxStarts, 0)] {
@@ -97,8 +96,8 @@ func (s *starts) begin(i process.Incarnation) error {
 
 // meet notes a start of another process, unless a later one is known.
 func (s *starts) meet(p process.ID, start Start) error {
-	s.writing.Lock()
-	defer s.writing.Unlock()
+	s.writing <- struct{}{}
+	defer func() { <-s.writing }()
 	if last := s.file.Load().Peers[p]; last == start || last.Incarnation > start.Incarnation {
 		return nil
 	}
@@ -107,8 +106,8 @@ func (s *starts) meet(p process.ID, start Start) error {
 
 // deny notes that a start was not on this directory. Then that is known even after maxStarts more starts.
 func (s *starts) deny(start Start) error {
-	s.writing.Lock()
-	defer s.writing.Unlock()
+	s.writing <- struct{}{}
+	defer func() { <-s.writing }()
 	if slices.Contains(s.file.Load().Strange, start) {
 		return nil
 	}
