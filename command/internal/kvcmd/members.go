@@ -17,8 +17,8 @@ import (
 	"paxon/internal/text"
 )
 
-// betweenLists is how often a process is asked for the progress of a change.
-const betweenLists = 200 * time.Millisecond
+// betweenLists is how often a process is asked for the progress of a change. See waiting for stillTime.
+const betweenLists, stillTime = 200 * time.Millisecond, 3 * time.Second
 
 // Members lists and changes the processes of a cluster while it serves.
 type Members struct {
@@ -210,7 +210,7 @@ func (m Members) List(ctx context.Context, w io.Writer) error {
 	return nil
 }
 
-// change requests a change and waits until it is done. On a terminal the notes show its progress.
+// change requests a change and waits until it is done. The notes say what it waits for.
 func (m Members) change(ctx context.Context, out, notes io.Writer, wanted change, command ...string) error {
 	args := make([]any, len(command))
 	for i, s := range command {
@@ -221,10 +221,7 @@ func (m Members) change(ctx context.Context, out, notes io.Writer, wanted change
 		return err
 	}
 	made := parseMembership(answer)
-	progress := io.Discard
-	if file := cli.Terminal(notes); file != nil {
-		progress = file
-	}
+	progress := waiting{to: notes, terminal: cli.Terminal(notes) != nil}
 	ticker := time.NewTicker(betweenLists)
 	defer ticker.Stop()
 	for {
@@ -233,19 +230,20 @@ func (m Members) change(ctx context.Context, out, notes io.Writer, wanted change
 		switch {
 		case ctx.Err() != nil:
 		case err != nil:
-			show(progress, "no process answers, trying again: "+err.Error())
+			progress.explain(now, "no process answers, trying again: "+err.Error())
 		case now.epoch < made.epoch:
-			show(progress, "another process answers that has not heard of the change yet")
+			progress.explain(now, "another process answers that has not heard of the change yet")
 			m.To = slices.Concat(m.To[1:], m.To[:1]) // It may never hear of it, so the next one is asked.
 		case now.done(wanted):
-			show(progress, "")
+			progress.show("")
 			cli.Say(out, "members: %s%s\n", now.with("member"), now.partial())
 			return nil
 		case len(now.target) > 0:
-			show(progress, fmt.Sprintf("epoch %d: members %s, on the way to %s%s", now.epoch,
+			progress.explain(now, now.awaited())
+			progress.show(fmt.Sprintf("epoch %d: members %s, on the way to %s%s", now.epoch,
 				now.with("member"), strings.Join(now.target, " "), now.progress()))
 		default:
-			show(progress, "")
+			progress.show("")
 			return undone(made.epoch, now)
 		}
 		select {
@@ -263,5 +261,45 @@ func undone(made uint64, now membership) error {
 		made, now.epoch, now.with("member"), now.partial())
 }
 
-// show replaces the line that shows the progress.
-func show(w io.Writer, line string) { _, _ = io.WriteString(w, "\r\x1b[K"+text.OneLine(line)) }
+// awaited says what a change waits for.
+func (m membership) awaited() string {
+	what, absent := "a quorum of the members", ""
+	for _, line := range slices.Backward(m.lines) {
+		f := strings.Fields(line)
+		part, id, address, state := f[0], f[1], f[2], f[3]
+		stays := slices.Contains(m.target, id)
+		if stays && part != "member" {
+			what = "process " + id + " to copy the keys from a quorum"
+		}
+		if (stays || part != "none") && state != "here" && state != "connected" {
+			absent = fmt.Sprintf("; %s at %s is %s%s", id, address, state, absent)
+		}
+	}
+	return "waits for " + what + absent
+}
+
+// waiting shows a change. A terminal has its progress on one line. Any writer gets what it waits for, once
+// it has stood still for stillTime.
+type waiting struct {
+	to            io.Writer
+	terminal      bool
+	reached, said string
+	since         time.Time // Of reached.
+}
+
+func (w *waiting) show(line string) {
+	if w.terminal {
+		cli.Say(w.to, "\r\x1b[K%s", text.OneLine(line))
+	}
+}
+
+func (w *waiting) explain(now membership, why string) {
+	if reached := fmt.Sprint(now.epoch, " ", now.scan); reached != w.reached {
+		w.reached, w.since = reached, time.Now()
+	}
+	if why != w.said && time.Since(w.since) >= stillTime {
+		w.show("")
+		cli.Say(w.to, "%s: see \"paxon status\"\n", text.OneLine(why))
+		w.said = why
+	}
+}

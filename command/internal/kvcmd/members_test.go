@@ -5,6 +5,8 @@ import (
 	"io"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -79,4 +81,29 @@ func TestProgressFromAnother(t *testing.T) {
 	m := Members{To: []string{behind, fresh}}
 	require.NoError(t, m.Add(t.Context(), &out, io.Discard, "2=a:2", false))
 	require.Equal(t, "members: 1 2\n", out.String())
+}
+
+func TestAPipeIsToldOnceWhatAStillChangeWaitsFor(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var notes bytes.Buffer
+		w := waiting{to: &notes}
+		look := func(lines ...string) {
+			now := parseMembership(append(lines, "target 2 4", "none 1 a:1 unreachable", "member 2 a:2 here"))
+			w.explain(now, now.awaited())
+			w.show("progress")
+			<-time.After(stillTime)
+		}
+		look("epoch 2")
+		look("epoch 3", "rewritten 1 of 9")
+		look("epoch 3", "rewritten 2 of 9")
+		require.Empty(t, notes.String(), "it advances")
+		for range 3 {
+			look("epoch 4", "learner 4 a:4 unreachable")
+		}
+		look("epoch 4", "member 3 a:3 silent", "member 4 a:4 connected")
+		require.Equal(t, `waits for process 4 to copy the keys from a quorum; 4 at a:4 is unreachable: `+
+			`see "paxon status"
+waits for a quorum of the members; 3 at a:3 is silent: see "paxon status"
+`, notes.String())
+	})
 }
