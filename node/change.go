@@ -61,6 +61,7 @@ type registerCall struct {
 
 // begin starts the change or the read. It runs on the loop.
 func (c *registerCall) begin() {
+	c.on.loop.open++
 	var status caspaxos.Status
 	if c.change == nil {
 		status = c.on.loop.parts.Read(c.key, c.ended)
@@ -283,6 +284,10 @@ type RegistersStatus struct {
 	Uptime  time.Duration
 	// Directories are those of Status.
 	Directories map[process.ID]string
+	// Silent has the peers without a sign of life for 4 s or more, and for how long. Their disks may hang.
+	Silent map[process.ID]time.Duration
+
+	broken time.Time // See changes.
 }
 
 // Status returns the present state. The error is ctx's, ErrClosed or the failure of the process.
@@ -293,6 +298,12 @@ func (r *Registers) Status(ctx context.Context) (RegistersStatus, error) {
 			addresses[p] = cmp.Or(links.Peers[p].Answered, known)
 		}
 		addresses[r.id] = r.config.config().own(addresses[r.id])
+		silent := map[process.ID]time.Duration{}
+		for p, beats := range r.loop.quiet {
+			if beats > silentBeats {
+				silent[p] = time.Duration(beats-1) * beatTime
+			}
+		}
 		var filling *caspaxos.Filling
 		if now, ok := r.loop.parts.Filling(); ok {
 			filling = &now
@@ -307,7 +318,7 @@ func (r *Registers) Status(ctx context.Context) (RegistersStatus, error) {
 			Refused:   r.loop.parts.Refused(),
 			Healthy:   r.loop.store == nil || r.loop.store.healthy(),
 			Links:     links, Storage: r.storage.Stats(), Uptime: time.Since(r.begun),
-			Directories: r.directories(),
+			Directories: r.directories(), Silent: silent, broken: r.loop.broken,
 		}
 	})
 }

@@ -17,8 +17,8 @@ const (
 	stayingLook = 20 * time.Millisecond
 )
 
-// awaitStaying returns a *tob.EditError unless a majority of the acceptors that a removal leaves is
-// connected. CASPaxos would decide such a removal, and then nothing more. A new acceptor counts, because the
+// awaitStaying returns a *tob.EditError unless a majority of the acceptors that a removal leaves
+// answers. CASPaxos would decide such a removal, and then nothing more. A new acceptor counts, because the
 // removal waits for it.
 func (r *Registers) awaitStaying(ctx context.Context, e caspaxos.Edit) error {
 	begun, tick := time.Now(), time.NewTicker(stayingLook)
@@ -30,7 +30,7 @@ func (r *Registers) awaitStaying(ctx context.Context, e caspaxos.Edit) error {
 		}
 		acceptors, staying := s.Configuration.Acceptors(), e.Goal(s.Configuration)
 		up := slices.DeleteFunc(slices.Clone(staying), func(p process.ID) bool {
-			return p != r.id && slices.Contains(acceptors, p) && !s.Links.Peers[p].Connected
+			return slices.Contains(acceptors, p) && s.misses(p)
 		})
 		accepts := func(p process.ID) bool { return slices.Contains(acceptors, p) }
 		removes := slices.ContainsFunc(e.Remove, accepts)

@@ -35,7 +35,7 @@ type Registers struct {
 	keeps   bool                // The registers have stable storage.
 	closing atomic.Bool         // No more requests are accepted.
 	latest  atomic.Pointer[caspaxos.Configuration]
-	built chan struct{} // Closed once latest is the stored one, or the start has failed.
+	built   chan struct{} // Closed once latest is the stored one, or the start has failed.
 	calls   sync.Pool
 	waiters waiters[caspaxos.Outcome]
 }
@@ -48,12 +48,20 @@ type changes struct {
 	book  map[process.ID]string              // The known addresses.
 	room  *semaphore.Weighted
 	over  int64 // How many requests have ended in this iteration.
+
+	open   int                // How many requests have begun, and not ended.
+	broken time.Time          // When a link was first connected anew under them, with none answered since; or zero.
+	quiet  map[process.ID]int // The heartbeats of this process since each peer's last sign of life.
 }
 
 func (l *changes) receive(from process.ID, p retransmit.Packet) {
-	// A copy lives long. Without a clone of its value it would keep the whole buffer of the link.
 	switch m := p.Body.(type) {
-	case caspaxos.Ask:
+	case incomplete: // A heartbeat may wait behind it.
+		delete(l.quiet, from)
+		return
+	case caspaxos.Behind, caspaxos.Stale, caspaxos.Answer: // Other messages also come beside a hung disk.
+		delete(l.quiet, from)
+	case caspaxos.Ask: // A copy lives long. Without a clone it would keep the whole buffer of the link.
 		m.Value = slices.Clone(m.Value)
 		p.Body = m
 	case caspaxos.Page:
@@ -71,7 +79,7 @@ func (l *changes) leads() bool                              { return false }
 func (l *changes) ended() {
 	if l.over > 0 {
 		l.room.Release(l.over)
-		l.over = 0
+		l.over, l.open, l.broken = 0, l.open-int(l.over), time.Time{}
 	}
 }
 
@@ -143,6 +151,7 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 	r.inbox = newInbox(func() bool { return r.loop.store == nil || !r.loop.store.behind() })
 	r.loop = &changes{
 		loop: &loop{inbox: r.inbox}, room: r.room, book: r.config.config().corrected(),
+		quiet: map[process.ID]int{},
 	}
 	r.loop.hosted = r.loop
 	if variant.Recovers {
@@ -153,9 +162,9 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 	config := link.Config{
 		Self: r.config.Process, Incarnation: r.storage.Incarnation(),
 		Cluster: r.config.Cluster, Codec: packets, Variant: r.config.variant(),
-		Listen: r.config.Listen, Peers: r.config.Peers,
+		Listen: r.config.Listen, Peers: r.config.Peers, Arriving: r.loop.arriving,
 		Log: r.log, Receive: r.loop.arrived, Connected: r.connected, Stream: r.config.Stream,
-		Features: []string{featureStreams, featureProbes}, StreamFeature: featureStreams,
+		Features: []string{featureStreams, featureProbes, featureHeartbeats}, StreamFeature: featureStreams,
 	}
 	r.greet(&config, variant)
 	defer close(r.built)
@@ -204,6 +213,7 @@ func (r *Registers) build(variant seasons.Variant) error {
 			}
 		},
 	})
+	r.beatOn(host.Clock)
 	r.latest.Store(new(r.loop.parts.Configuration()))
 	r.voters.Store(new(r.latest.Load().Acceptors()))
 	if s != nil && s.err != nil {
@@ -238,7 +248,13 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 // connected is called by the links when a peer is connected, also again.
 func (r *Registers) connected(p process.ID) {
 	r.connects.Fire()
-	r.inbox.post(func() { r.loop.parts.Reconnected(p) })
+	r.inbox.post(func() {
+		if r.loop.open > 0 && r.loop.broken.IsZero() {
+			r.loop.broken = time.Now()
+		}
+		r.beat(p)
+		r.loop.parts.Reconnected(p)
+	})
 }
 
 // closeTime is how long Close waits for pending changes.

@@ -4,11 +4,51 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/caspaxos"
 	"paxon/process"
+	"paxon/retransmit"
 )
+
+// CASPaxos needs no heartbeats, but a hung peer keeps its connection. So the host sends them, for readiness.
+const (
+	featureHeartbeats = "heartbeats"
+	beatTime          = time.Second
+	silentBeats       = 4
+	// brokenTime is how long requests may wait on links that break. A slow link that holds has no limit.
+	brokenTime = 10 * time.Second
+)
+
+// beatOn sends heartbeats from now on. Silence counts in beats, so an own pause makes no peer silent.
+func (r *Registers) beatOn(clock process.Clock) {
+	clock.After(beatTime, func() {
+		for p, peer := range r.links.Stats().Peers {
+			if r.loop.quiet[p]++; peer.Connected {
+				r.beat(p)
+			}
+		}
+		r.beatOn(clock)
+	})
+}
+
+// beat tells a peer the epoch, unless the disk hangs. A build without heartbeats answers the epoch 0.
+func (r *Registers) beat(p process.ID) {
+	var m caspaxos.Behind
+	if beats, _ := r.links.Knows(p, featureHeartbeats); beats {
+		m.Epoch = r.latest.Load().Epoch
+	}
+	if r.loop.store == nil || r.loop.store.healthy() {
+		r.links.Send(p, retransmit.Packet{From: r.storage.Incarnation(), Body: m})
+	}
+}
+
+// misses reports whether another process is not connected, or silent.
+func (s RegistersStatus) misses(p process.ID) bool {
+	return p != s.Process && (!s.Links.Peers[p].Connected || s.Silent[p] > 0)
+}
 
 // Log returns the logger of the process.
 func (r *Registers) Log() logrus.FieldLogger { return r.log }
@@ -36,9 +76,8 @@ func (r *Registers) healthyStatus(ctx context.Context) (RegistersStatus, error) 
 	return s, err
 }
 
-// Ready returns nil if the process can serve. It must be Healthy, a proposer, and connected to a quorum of
-// each phase. CASPaxos has no heartbeats, so a peer that hangs counts until its connection breaks. The error
-// is that of Healthy, a *NotMemberError or a *StalledError.
+// Ready returns nil if the process can serve. It must be Healthy and a proposer, and a quorum of each phase
+// must answer it. The error is that of Healthy, a *NotMemberError or a *StalledError.
 func (r *Registers) Ready(ctx context.Context) error {
 	if r.closing.Load() && r.Err() == nil {
 		return ErrClosed
@@ -51,12 +90,14 @@ func (r *Registers) Ready(ctx context.Context) error {
 	if !slices.Contains(c.Proposers, r.id) {
 		return &NotMemberError{r.id, c.Proposers}
 	}
-	reached := slices.DeleteFunc(slices.Clone(c.Acceptors()), func(p process.ID) bool {
-		return p != r.id && !s.Links.Peers[p].Connected
-	})
+	reached := slices.DeleteFunc(slices.Clone(c.Acceptors()), s.misses)
 	if !c.Prepare.Enough(reached) || !c.Accept.Enough(reached) {
 		return &StalledError{fmt.Sprintf("%v reaches only %v of the acceptors %v, which is no quorum: check "+
-			"whether the others run, and whether this one reaches them", r.id, reached, c.Acceptors())}
+			"whether the others run or hang, and whether this one reaches them", r.id, reached, c.Acceptors())}
+	}
+	if !s.broken.IsZero() && time.Since(s.broken) > brokenTime {
+		return &StalledError{fmt.Sprintf("the links of %v break, and it has answered no request for %v: "+
+			"check whether long packets are lost (the MTU)", r.id, brokenTime)}
 	}
 	return nil
 }

@@ -114,7 +114,7 @@ func (e *UnfinishedError) Error() string {
 func (e *UnfinishedError) Unwrap() error { return e.Err }
 
 // listed returns the answer to LIST: "epoch N", "target IDS", and a line for each process. The line has the
-// process's part, id and address, and whether this process is connected to it.
+// process's part, id and address, and its state: here, connected, silent or unreachable.
 //
 // While this process drives a change, "phase P" stands before the processes (caspaxos.MembershipPhase).
 // While it rewrites all values, "rewritten N of M" follows.
@@ -130,17 +130,19 @@ func listed(s node.RegistersStatus) []string {
 		lines = append(lines, fmt.Sprintf("rewritten %d of %d", s.Scanned, max(s.Scanned, s.Copies)))
 	}
 	for _, id := range slices.Sorted(maps.Keys(s.Addresses)) {
-		lines = append(lines, line(part(c, id), id, s.Addresses[id], s.Process, s.Links))
+		lines = append(lines, line(part(c, id), id, s.Addresses[id], s.Process, s.Links, s.Silent[id] > 0))
 	}
 	return lines
 }
 
 // line describes a process in the answer to LIST, as the process self sees it.
-func line(part string, id process.ID, address string, self process.ID, links link.Stats) string {
+func line(part string, id process.ID, address string, self process.ID, links link.Stats, silent bool) string {
 	state := "unreachable"
 	switch {
 	case id == self:
 		state = "here"
+	case links.Peers[id].Connected && silent:
+		state = "silent"
 	case links.Peers[id].Connected:
 		state = "connected"
 	}

@@ -111,6 +111,9 @@ func progress(c tob.Configuration) []string {
 	return []string{fmt.Sprintf("epoch %d", c.Epoch), "target " + ids(target)}
 }
 
+// silentTime is that of node.RegistersStatus.Silent.
+const silentTime = 4 * time.Second
+
 // listedOrdered is listed for the engine ordered. A learner that stays one is called a proposer.
 func listedOrdered(s node.Status) []string {
 	c := s.Configuration
@@ -120,11 +123,11 @@ func listedOrdered(s node.Status) []string {
 		if part == "learner" && becomes == "" {
 			part = "proposer"
 		}
-		address := s.Address
+		address, silent := s.Address, false
 		if i := slices.IndexFunc(s.Peers, func(p node.Peer) bool { return p.ID == id }); i >= 0 {
-			address = s.Peers[i].Address
+			address, silent = s.Peers[i].Address, s.Peers[i].Silence >= silentTime
 		}
-		lines = append(lines, line(part, id, address, s.Process, s.Links))
+		lines = append(lines, line(part, id, address, s.Process, s.Links, silent))
 	}
 	return lines
 }
