@@ -32,7 +32,7 @@ func (n keyNet) Waits(t retransmit.Ticket) bool { return n.part.parts.Net.Waits(
 
 func (n keyNet) wrap(m register.Message) Message {
 	s := &n.part.standing
-	return wrap(n.cell.key, m, s.Configuration.Epoch, s.Age)
+	return wrap(n.cell.key, m, s.Configuration.Epoch, s.Age, n.cell.live().op)
 }
 
 // cellDisk is the stable storage as the register of one key sees it.
@@ -126,7 +126,7 @@ func (p *CASPaxos) rest(used *cell) {
 		case a.op == nil:
 			c.remember(p.self, p.parts.Incarnation, &p.standing)
 		}
-		a.array, a.inUse = nil, false
+		a.array, a.inUse, a.claim = nil, false, nil
 		if a.read.Less(c.written()) {
 			a.read = register.Round{}
 		}
@@ -208,6 +208,7 @@ func (p *CASPaxos) onAsk(from process.ID, m Ask) (accepted bool) {
 		p.table.drop(c)
 		return true
 	}
+	p.hear(c.wake(), m)
 	return p.arrayOf(c).Receive(from, of)
 }
 

@@ -15,7 +15,7 @@ type Parts struct {
 	Incarnation process.Incarnation
 	Clock       process.Clock
 	Rand        process.Rand
-	// Stopwatch lets the wait after a conflict follow rounds that outlast Limits.MaxBackoff. It may be nil.
+	// Stopwatch lets rivals take turns (see claim), and a scan follow the speed of the links. It may be nil.
 	Stopwatch process.Monotonic
 	// Cells and Standings are stable storage. Both are nil if the registers do not survive a crash. Then
 	// there is no collection, no change of membership, and no list of keys.
@@ -65,7 +65,7 @@ type Limits struct {
 	// may exceed it.
 	Page int
 	// Backoff and MaxBackoff are the mean of the time that a proposer waits after its first conflicts, and
-	// the greatest mean after many, unless rounds take longer (Parts.Stopwatch).
+	// the greatest mean after many. A claim lasts three times MaxBackoff at most, unless phases take longer.
 	Backoff, MaxBackoff time.Duration
 	// Collect is how often a process looks for tombstones to collect, and Batch how many it takes at a
 	// time. Collect is also how often a process that drives a change of membership tells the other
@@ -177,6 +177,7 @@ type CASPaxos struct {
 	arrays    []*cell // Those with a register.Array, the oldest first.
 	recovered []process.ID
 	looks     looks
+	phase     time.Duration // How long the last successful prepare or accept took.
 
 	puller    *puller
 	listers   []*lister

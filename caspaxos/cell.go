@@ -39,6 +39,7 @@ type active struct {
 	array register.Array // nil if the register is not in use.
 	op    *operation     // The operation of this process as a proposer, nil if there is none.
 	known *cache         // What this process knows of the register as a proposer, nil if nothing.
+	claim *claim         // The last one since the register is in use, or nil.
 }
 
 // live is the active part of the cell, to be read.

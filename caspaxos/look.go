@@ -1,6 +1,8 @@
 package caspaxos
 
 import (
+	"time"
+
 	"paxon/process"
 	"paxon/register"
 )
@@ -32,6 +34,7 @@ type look struct {
 	key     string
 	done    func(Outcome)
 	tries   int
+	begun   time.Duration
 	written register.Round // The highest round of all answers, with its value.
 	value   register.Value
 	holders []process.ID // Acceptors that hold this value,
@@ -40,7 +43,7 @@ type look struct {
 }
 
 // looksMost is how often acceptors are asked before a read becomes a change x → x. That takes the promise
-// away from a proposer that is changing the key.
+// away from a proposer that is changing the key. A read that has taken Limits.MaxBackoff is not repeated.
 const looksMost = 3
 
 // Read reads the state of a key. It does the same as Change with Read{}, and is usually cheaper.
@@ -53,7 +56,7 @@ func (p *CASPaxos) Read(key string, done func(Outcome)) Status {
 		return Pending
 	}
 	p.pending++
-	l, k := &p.looks, &look{key: key, done: done}
+	l, k := &p.looks, &look{key: key, done: done, begun: p.now()}
 	if len(l.of) >= p.parts.Limits.Keys {
 		l.waiting = append(l.waiting, k)
 	} else {
@@ -145,7 +148,7 @@ func (l *looks) repeat(p *CASPaxos, number uint64) {
 	k := l.of[number]
 	k.cancel = nil
 	l.end(number)
-	if k.tries < looksMost {
+	if k.tries < looksMost && p.now()-k.begun < p.parts.Limits.MaxBackoff {
 		l.begin(p, k)
 		return
 	}

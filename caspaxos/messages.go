@@ -24,7 +24,7 @@ const (
 )
 
 // Ask is a prepare or an accept: a READ or a WRITE of the register of Key, with the proposer's epoch and
-// age.
+// age. The Value of a prepare is empty, or asks rivals to wait: see claim.
 type Ask struct {
 	Key     string
 	Epoch   uint64
@@ -85,7 +85,7 @@ type Pull struct {
 	Epoch  uint64
 	From   Place  // Where the page begins.
 	Since  uint64 // Only copies that have changed after this moment, as Page.Changes has it; 0 for all.
-	Bare   bool   // Without values.
+	Bare   bool   // Without values. Record.Value may have the length instead, as a varint.
 	Most   uint64 // The bytes in a page, if above 0 and below Limits.Page. One record may exceed it.
 }
 
@@ -281,6 +281,9 @@ func (k Kind) String() string {
 }
 
 func (m Ask) String() string {
+	if m.Kind == Prepare {
+		m.Value = nil // A claim is no state.
+	}
 	return fmt.Sprintf("%v(%q,%v,e%d,a%d%s)", m.Kind, m.Key, m.Round, m.Epoch, m.Age, shown(m.Value))
 }
 
@@ -317,11 +320,11 @@ func shown(v register.Value) string {
 }
 
 // wrap makes a message of this package from one of the register of a key.
-func wrap(key string, m register.Message, epoch, age uint64) Message {
+func wrap(key string, m register.Message, epoch, age uint64, o *operation) Message {
 	switch m := m.(type) {
 	case register.Read:
 		return Ask{
-			Key: key, Epoch: epoch, Age: age, Kind: Prepare, Round: m.Round, Attempt: m.Attempt,
+			Key: key, Epoch: epoch, Age: age, Kind: Prepare, Round: m.Round, Value: o.claim(), Attempt: m.Attempt,
 		}
 	case register.Write:
 		return Ask{

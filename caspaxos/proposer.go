@@ -2,7 +2,6 @@ package caspaxos
 
 import (
 	"slices"
-	"time"
 
 	"paxon/process"
 	"paxon/register"
@@ -190,13 +189,13 @@ func (o *operation) prepare() {
 	k := o.cell.knows(standing)
 	k.valid = false
 	k.number = max(k.number, standing.Floor, standing.Configuration.Floor) + 1
-	o.number, o.requestsAtPrepare = k.number, len(o.requests)
+	o.number, o.requestsAtPrepare, o.trials.begun = k.number, len(o.requests), o.part.now()
 	o.register().Read(o.round(), o.prepared)
 }
 
 // prepared goes on with what a prepare quorum holds.
 func (o *operation) prepared(v register.Value, ok bool, higher register.Round) {
-	if !ok {
+	if o.timed(ok); !ok {
 		o.conflict(higher)
 		return
 	}
@@ -276,6 +275,7 @@ func (o *operation) apply(c Change, s State, round register.Round) (State, Outco
 // The answer is right for requests from before the prepare. A later one is tried again, because its client
 // may have seen a change that was acknowledged since.
 func (o *operation) endUnwritten(outcomes []Outcome) {
+	o.trials = trials{since: o.part.now()}
 	o.complete(outcomes[:o.requestsAtPrepare])
 	o.finish()
 }
@@ -289,7 +289,7 @@ func (o *operation) write(next State, outcomes []Outcome, round register.Round) 
 			outcomes[i].State = next
 		}
 	}
-	o.written, o.outcomes = next, outcomes
+	o.written, o.outcomes, o.trials.begun = next, outcomes, o.part.now()
 	o.register().Write(round, next.Encode(), o.accepted)
 }
 
@@ -297,7 +297,7 @@ func (o *operation) write(next State, outcomes []Outcome, round register.Round) 
 func (o *operation) accepted(ok bool, higher register.Round) {
 	state, outcomes := o.written, o.outcomes
 	o.written, o.outcomes = State{}, nil
-	if !ok {
+	if o.timed(ok); !ok {
 		o.conflict(higher)
 		return
 	}
@@ -325,47 +325,11 @@ func (o *operation) conflict(higher register.Round) {
 	k := o.cell.knows(&o.part.standing)
 	k.valid = false
 	k.number = max(k.number, higher.Number)
-	if clock := o.part.parts.Stopwatch; clock != nil && o.conflicts > 0 {
-		o.trials.end(clock.Now())
+	if o.conflicts == 0 {
+		o.trials.since = o.part.now()
 	}
 	o.conflicts++
 	o.cancel = o.part.parts.Clock.After(o.backoff(), o.waited)
-}
-
-// waited is called at the end of the wait.
-func (o *operation) waited() {
-	if o.cancel = nil; o.part.parts.Stopwatch != nil {
-		o.trials.begun = o.part.parts.Stopwatch.Now()
-	}
-	o.prepare()
-}
-
-// trials times the rounds of an operation after its first conflict.
-type trials struct{ begun, longest, second time.Duration }
-
-func (t *trials) end(now time.Duration) {
-	took := now - t.begun
-	t.longest, t.second = max(t.longest, took), max(t.second, min(t.longest, took))
-}
-
-// conflictsAlike is the number of conflicts after which the wait doubles.
-const conflictsAlike = 8
-
-// longestBackoff bounds a mean that follows the rounds.
-const longestBackoff = 15 * time.Second
-
-// backoff is how long to wait after a conflict: a random time, with the same mean for the first conflicts.
-// If the mean doubled at once, a proposer that has just succeeded would wait less than one that has failed
-// often, and would succeed again. The mean grows only if that does not help, because a round takes longer
-// than the wait. A round on a full link may outlast MaxBackoff, and the mean is then two rounds. The second
-// longest round counts, because one may have waited for the end of a partition.
-func (o *operation) backoff() time.Duration {
-	l := &o.part.parts.Limits
-	most := min(l.Backoff<<min(o.conflicts/conflictsAlike, 16), l.MaxBackoff)
-	if 2*o.trials.second > l.MaxBackoff {
-		most = max(most, min(2*o.trials.second, longestBackoff))
-	}
-	return time.Duration(o.part.parts.Rand.Int64N(int64(2*most))) + 1
 }
 
 // finish goes on with requests that came meanwhile. If there are none, operations at other registers can

@@ -1,0 +1,119 @@
+package caspaxos_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/caspaxos"
+	"paxon/process"
+)
+
+// share runs users of one key for some time. Each process has one letter: w writes, L writes a long value,
+// d deletes, r reads, and - has no user.
+func (c *cluster) share(letters string, during time.Duration) (answers []int, longest time.Duration) {
+	changes := map[rune]caspaxos.Change{'w': zeros(1), 'L': zeros(256 << 10), 'd': caspaxos.Delete{}}
+	var users []*user
+	for i, letter := range letters {
+		if letter != '-' {
+			users = append(users, c.repeat(process.ID(i+1), "k", changes[letter], 0))
+		}
+	}
+	c.world.Until(c.world.Now() + during)
+	for _, u := range users {
+		answers, longest = append(answers, u.answers), max(longest, u.longest())
+	}
+	return answers, longest
+}
+
+func TestEachMemberGetsItsTurn(t *testing.T) {
+	world := []place{{0, 0}, {20, 0}, {70, 30}, {150, 20}, {-110, 60}}
+	for name, scene := range map[string]struct {
+		places
+		users string
+	}{
+		"a far writer":            {places{at: regions()}, "www"},
+		"a far reader":            {places{at: regions()}, "w-r"},
+		"a key that is absent":    {places{at: regions()}, "ddd"},
+		"no stable storage":       {places{at: regions(), volatile: true}, "www"},
+		"a reader at 300 ms":      {places{at: append(ring(2, 10), place{300, 0})}, "wwr"},
+		"one far from four":       {places{at: append(ring(4, 10), place{250, 0})}, "wwwww"},
+		"two far from three":      {places{at: append(ring(3, 10), place{200, 0}, place{201, 0})}, "wwwww"},
+		"five regions":            {places{at: world}, "wwwww"},
+		"five regions, and reads": {places{at: world}, "wwwrr"},
+		"an earlier acceptor":     {places{at: regions(), older: []process.ID{2}}, "w-w"},
+		"an earlier rival":        {places{at: regions(), older: []process.ID{2}}, "ww-"},
+		"mere proposers":          {places{at: ring(5, 5), gateways: 2}, "w--ww"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			_, longest := scene.start(t).share(scene.users, 10*time.Second)
+			require.Less(t, longest, 2*time.Second)
+		})
+	}
+}
+
+func TestEqualWritersGetEqualShares(t *testing.T) {
+	for _, trip := range []time.Duration{2, 20, 200} {
+		g := places{at: ring(3, float64(trip))}
+		answers, _ := g.start(t).share("www", 1000*trip*ms)
+		require.Greater(t, 10*slices.Min(answers), 7*slices.Max(answers), "%d ms: %v", trip, answers)
+	}
+}
+
+func TestAHotKeyKeepsMostOfItsRate(t *testing.T) {
+	alone, _ := (&places{at: ring(3, 0.5)}).start(t).share("w", time.Second)
+	shared, _ := (&places{at: ring(3, 0.5)}).start(t).share("www", time.Second)
+	require.Greater(t, 10*(shared[0]+shared[1]+shared[2]), 9*alone[0])
+}
+
+// A phase takes longer than Limits.MaxBackoff.
+func TestRivalsShareALongValueOnThinLinks(t *testing.T) {
+	_, longest := (&places{at: ring(3, 2), rate: thin}).start(t).share("LLL", 30*time.Second)
+	require.Less(t, longest, 5*time.Second)
+	answers, _ := (&places{at: ring(5, 2), rate: thin, gateways: 2}).start(t).share("---LL", 30*time.Second)
+	require.Greater(t, slices.Min(answers), 5)
+}
+
+// The rival crashes at each point of its round. Its first phase has waited for the end of a partition.
+func TestAClaimEndsSoonAfterACrash(t *testing.T) {
+	for after := time.Duration(0); after < 2*time.Second; after += 100 * ms {
+		c := (&places{at: regions()}).start(t)
+		near := c.repeat(1, "k", zeros(1), 0)
+		c.repeat(3, "k", zeros(1), 0)
+		for _, broken := range []bool{true, false} {
+			c.world.Until(c.world.Now() + 2*time.Second)
+			c.isolate(3, broken)
+		}
+		c.world.Until(c.world.Now() + after)
+		c.world.Crash(3)
+		c.world.Until(c.world.Now() + 2*time.Second)
+		require.Less(t, near.longest(), time.Second)
+	}
+}
+
+// A deletion of an absent key leaves a promise that no accept follows.
+func TestAnUnusedPromiseDelaysNobody(t *testing.T) {
+	c := (&places{at: ring(3, 2)}).start(t)
+	c.change(3, "k", caspaxos.Delete{})
+	c.change(2, "k", caspaxos.Delete{})
+	_, took := c.change(1, "k", zeros(1))
+	require.Less(t, took, 40*ms)
+	_, took = c.change(1, "k", zeros(1))
+	require.Less(t, took, 3*ms, "the next change takes one round trip")
+}
+
+// No bytes in a prepare make a proposer wait without end.
+func FuzzClaim(f *testing.F) {
+	f.Add([]byte{0x80})
+	f.Add([]byte("\xff\xff\xff\xff\xff\xff\x7f\xff\xff\xff\xff\xff\xff\xff\xff\x7f"))
+	f.Fuzz(func(t *testing.T, claim []byte) {
+		c := (&places{at: regions()}).start(t)
+		m := caspaxos.Ask{Key: "k", Epoch: 1, Value: claim}
+		m.Round.Number, m.Round.Process = 9, 3
+		c.world.Call(1, func() { require.True(t, c.at(1).CASPaxos.Receive(3, m)) })
+		u := c.repeat(1, "k", zeros(1), 0)
+		c.until(16*time.Second, func() bool { return u.answers > 0 })
+	})
+}
