@@ -109,6 +109,7 @@ linters:
           files: ["${config-path}/caspaxos/*.go", "!$test"]
           allow:
             - $gostd
+            - paxon/internal/flight$
             - paxon/process$
             - paxon/retransmit$
             - paxon/register$

@@ -1,6 +1,7 @@
 package caspaxos
 
 import (
+	"encoding/binary"
 	"math"
 
 	"paxon/process"
@@ -101,11 +102,16 @@ func (c *cell) copy() register.Copy {
 	return register.Copy{Read: read, Written: written, Value: c.value, Permitted: a.permitted}
 }
 
-// record is the copy as a page has it. A bare one has no value.
+// shortValue is the greatest length that a bare record leaves out. A count of keys bounds such values.
+const shortValue = 256
+
+// record is the copy as a page has it. A bare one has the length of a long value in place of that.
 func (c *cell) record(bare bool) Record {
 	r := Record{Key: c.key, Written: c.written(), Exists: exists(c.value)}
 	if !bare {
 		r.Value = c.value
+	} else if len(c.value) > shortValue {
+		r.Value = binary.AppendUvarint(nil, uint64(len(c.value)))
 	}
 	return r
 }

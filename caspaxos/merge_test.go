@@ -36,6 +36,6 @@ func TestMerge(t *testing.T) {
 		}
 		keys, next := l.merge(c.accepted)
 		require.True(t, next.End())
-		require.Equal(t, []Listed{{"k", PlaceOf("k").At, c.exists, c.unsure}}, keys, name)
+		require.Equal(t, []Listed{{"k", PlaceOf("k").At, c.exists, c.unsure, 0}}, keys, name)
 	}
 }

@@ -2,6 +2,7 @@ package caspaxos
 
 import (
 	"cmp"
+	"encoding/binary"
 	"slices"
 
 	"paxon/process"
@@ -210,6 +211,7 @@ type Listed struct {
 	Key            string
 	At             uint64 // Its position: see Place.
 	Exists, Unsure bool
+	Bytes          int // The length of the longest copy. It is 0 up to 256, or if only earlier builds hold one.
 }
 
 // list lists a page of keys from a place on.
@@ -302,15 +304,16 @@ func (l *lister) merge(accepted bool) (keys []Listed, next Place) {
 		return cmp.Or(a.compare(b.Place), b.Written.Compare(a.Written))
 	})
 	for len(all) > 0 {
-		newest, n, exist := all[0], 0, 0
+		newest, n, exist, bytes := all[0], 0, 0, 0
 		for ; n < len(all) && all[n].Key == newest.Key; n++ {
-			if all[n].Exists {
+			length, _ := binary.Uvarint(all[n].Value)
+			if bytes = max(bytes, int(min(length, 1<<30))); all[n].Exists {
 				exist++
 			}
 		}
 		if all = all[n:]; newest.Key != configurationKey {
 			unsure := exist > 0 && (exist < len(l.pages) || !accepted)
-			keys = append(keys, Listed{newest.Key, newest.At, newest.Exists, unsure})
+			keys = append(keys, Listed{newest.Key, newest.At, newest.Exists, unsure, bytes})
 		}
 	}
 	return keys, next

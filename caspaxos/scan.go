@@ -1,28 +1,37 @@
 package caspaxos
 
-import "paxon/process"
+import (
+	"time"
 
-// scanAtOnce is how many registers a scan has in flight: enough for many to share an fsync.
+	"paxon/internal/flight"
+	"paxon/process"
+)
+
+// scanAtOnce is how many registers a scan has in flight at most: enough for many to share an fsync.
 const scanAtOnce = 512
 
 // scan is the identity transition x → x of every key (§2.3.1), page by page.
 type scan struct {
 	listed   []Listed // Keys of the page that are not begun yet.
 	inFlight int
+	bytes    int // Those of the registers in flight.
+	window   flight.Window
 	next     Place // Where the next page begins.
 	// rewritten is how many registers were rewritten in this run. It is only told to operators.
 	rewritten process.Derived[int]
 }
 
-func (s *scan) stop() { s.listed, s.rewritten.Value = nil, 0 }
+func (s *scan) stop() { s.listed, s.window, s.rewritten.Value = nil, flight.Window{}, 0 }
 
 // scanFrom scans the keys of one page, and then those of the next ones.
-func (d *driver) scanFrom(from Place) { d.part.list(from, 0, scanning{d.run(), from}) }
+func (d *driver) scanFrom(from Place) { d.part.list(from, 0, scanning{run: d.run(), from: from}) }
 
 // scanning is the client of a list of keys, and of their transitions.
 type scanning struct {
 	run
-	from Place
+	from          Place
+	bytes, flying int           // Those of a transition, and of all that were in flight
+	begun         time.Duration // when it began.
 }
 
 func (d scanning) listed(keys []Listed, next Place) {
@@ -32,7 +41,7 @@ func (d scanning) listed(keys []Listed, next Place) {
 	if d.from == first() {
 		keys = append(keys, Listed{Key: configurationKey})
 	}
-	d.scan.listed, d.scan.inFlight, d.scan.next = keys, 0, next
+	d.scan.listed, d.scan.inFlight, d.scan.bytes, d.scan.next = keys, 0, 0, next
 	d.transit()
 }
 
@@ -42,9 +51,11 @@ func (scanning) broken() {}
 // transit begins x → x at the next keys, and goes on once all keys of the page are done.
 func (d scanning) transit() {
 	s := &d.scan
-	for !d.stopped() && len(s.listed) > 0 && s.inFlight < scanAtOnce {
+	for !d.stopped() && len(s.listed) > 0 && s.inFlight < scanAtOnce &&
+		s.window.Admits(s.bytes, s.listed[0].Bytes) {
 		key := s.listed[0].Key
-		s.listed = s.listed[1:]
+		d.bytes, d.flying, d.begun = s.listed[0].Bytes, s.bytes+s.listed[0].Bytes, d.part.now()
+		s.listed, s.bytes = s.listed[1:], d.flying
 		s.inFlight++
 		d.part.change(key, Read{}, false, d)
 	}
@@ -65,7 +76,8 @@ func (d scanning) ended(o Outcome) {
 		d.end(o.Status)
 		return
 	}
-	d.scan.inFlight--
+	d.scan.inFlight, d.scan.bytes = d.scan.inFlight-1, d.scan.bytes-d.bytes
+	d.scan.window.Landed(d.flying, d.part.now()-d.begun)
 	d.scan.rewritten.Value++
 	d.transit()
 }

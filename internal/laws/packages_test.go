@@ -22,7 +22,7 @@ var protocols = []string{
 	"paxon/retransmit/reluctant", "paxon/machine/survey", "paxon/machine/replica",
 	"paxon/register/proven", "paxon/omega/views", "paxon/sim/liar", "paxon/tob/frame",
 	"paxon/tob/members", "paxon/tob/internal/...", "paxon/omega/failover", "paxon/internal/report",
-	"paxon/internal/steward", "paxon/internal/ids", "paxon/internal/traced",
+	"paxon/internal/steward", "paxon/internal/ids", "paxon/internal/traced", "paxon/internal/flight",
 }
 
 // load gives packages with syntax and types, at least one for each pattern and none broken.

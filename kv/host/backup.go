@@ -3,13 +3,12 @@ package host
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"iter"
 	"sync"
-	"time"
 
+	"paxon/internal/items"
 	"paxon/kv"
 	"paxon/kv/commuting"
 	"paxon/kv/ordered"
@@ -19,28 +18,21 @@ import (
 	"paxon/node/backup"
 )
 
-const (
-	// backupPage is how many keys of registers are read at a time.
-	backupPage = 512
-	// backupSilence is how long a backup waits for a quorum at each step.
-	backupSilence = 10 * time.Second
-)
-
 // seeing takes the items of a backup.
 type seeing = func(key string, item kv.Item) error
 
 // backups takes the backups of a running process, one at a time.
 type backups struct {
 	header backup.Header
-	engine kv.Engine
+	engine engine
 	expiry *kv.Expiry
 
 	taking   sync.Mutex
 	transfer transfers
 }
 
-func newBackups(c Config, engine kv.Engine, expiry *kv.Expiry) *backups {
-	_, snapshot := engine.(*ordered.Engine)
+func newBackups(c Config, engine engine, expiry *kv.Expiry) *backups {
+	_, snapshot := engine.Engine.(*ordered.Engine)
 	return &backups{engine: engine, expiry: expiry, header: backup.Header{
 		Kind: backup.Store, Source: backup.Quorum, Cluster: c.Cluster, Process: c.Process,
 		Variant: cmp.Or(c.Engine, DefaultEngine), Snapshot: snapshot,
@@ -70,54 +62,12 @@ func (b *backups) take(ctx context.Context, w io.Writer) (backup.Summary, error)
 
 // items calls see with each item that exists.
 func (b *backups) items(ctx context.Context, see seeing) error {
-	if whole, ok := b.engine.(interface {
+	if whole, ok := b.engine.Engine.(interface {
 		Items(ctx context.Context, see seeing) error
 	}); ok {
-		return patiently(ctx, func(ctx context.Context) error { return whole.Items(ctx, see) })
+		return items.Patiently(ctx, 0, func(ctx context.Context) error { return whole.Items(ctx, see) })
 	}
-	for cursor := uint64(0); ; {
-		var keys []string
-		var items []kv.Item
-		err := patiently(ctx, func(ctx context.Context) (err error) {
-			if keys, cursor, err = b.engine.List(ctx, cursor, backupPage); err == nil {
-				items, err = readAll(ctx, b.engine, keys)
-			}
-			return err
-		})
-		for i := 0; err == nil && i < len(items); i++ {
-			if items[i].Exists {
-				err = see(keys[i], items[i])
-			}
-		}
-		if err != nil || cursor == 0 {
-			return err
-		}
-	}
-}
-
-// patiently runs a step that needs a quorum, with a time-out.
-func patiently(ctx context.Context, step func(context.Context) error) error {
-	timed, cancel := context.WithTimeout(ctx, backupSilence)
-	defer cancel()
-	err := step(timed)
-	if errors.Is(err, context.DeadlineExceeded) && ctx.Err() == nil {
-		return fmt.Errorf("no answer from a quorum within %v: check whether enough processes run, or stop "+
-			"this one and take the backup from its directory", backupSilence)
-	}
-	return err
-}
-
-// readAll reads some keys concurrently.
-func readAll(ctx context.Context, e kv.Engine, keys []string) (items []kv.Item, err error) {
-	ends := make([]func() (kv.Item, any, error), len(keys))
-	for i, key := range keys {
-		ends[i] = e.Begin(ctx, key, nil)
-	}
-	for _, end := range ends {
-		item, _, failed := end()
-		items, err = append(items, item), cmp.Or(err, failed)
-	}
-	return items, err
+	return items.Each(ctx, b.engine.replica.(*node.Registers), see)
 }
 
 // Owns reports whether a stopped process is one of a store, or may be.
@@ -139,9 +89,9 @@ func Salvage(ctx context.Context, s *node.Survivor, w io.Writer) (backup.Summary
 		case OrderedEngine:
 			return ordered.Salvage(ctx, s, see)
 		case DefaultEngine:
-			items, err := s.Items()
-			for i := 0; err == nil && i < len(items); i++ {
-				err = to.Item(items[i])
+			all, err := s.Items()
+			for i := 0; err == nil && i < len(all); i++ {
+				err = to.Item(all[i])
 			}
 			return err
 		}

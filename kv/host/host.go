@@ -82,7 +82,7 @@ func Open(config Config) (_ *Process, err error) {
 	<-asked
 	serving.Engine, serving.Expiry, serving.Commands = p.engine.Engine, expiry, p.engine.commands()
 	serving.ReadOnly = p.engine.monitor.Gone
-	p.backups = newBackups(config, p.engine.Engine, expiry)
+	p.backups = newBackups(config, p.engine, expiry)
 	serving.Commands = append(serving.Commands, p.backups.commands(p.base, &p.running)...)
 	if p.server, err = redis.Listen(serving); err != nil {
 		p.stop()
