@@ -18,11 +18,14 @@ import (
 	"golang.org/x/sys/unix"
 
 	"paxon/client"
+	"paxon/process"
 	"paxon/tob"
 )
 
+const documented = "hard,noac,lookupcache=none" // The manual's options of a mount.
+
 // TestTakeoversOnNFS lets leaders decide alone and die. Only the shared disks tell the successors of those
-// decisions. Four seeds in a row have all variants.
+// decisions. It also cuts the power of machines. Four seeds in a row have all variants.
 func TestTakeoversOnNFS(t *testing.T) {
 	if os.Getenv(roleVariable) != "guest" {
 		runInGuest(t)
@@ -40,11 +43,18 @@ func TestTakeoversOnNFS(t *testing.T) {
 		require.Empty(t, c.lost(1), "p1 has lost acknowledged messages")
 	})
 	t.Run(variant+" with the documented options", func(t *testing.T) {
-		c := newNFSCluster(t, variant, "hard,noac,lookupcache=none") // Each step takes several times as long.
+		c := newNFSCluster(t, variant, documented) // Each step takes several times as long.
 		require.Empty(t, c.takeOver(1), "p2 has lost acknowledged messages")
 	})
+	for victim, role := range []string{"the leader", "a follower"} {
+		t.Run(variant+" with a power cut of "+role, func(t *testing.T) {
+			options := []string{"defaults", documented}[(int(*seed/4%2)+victim)%2]
+			c := newNFSCluster(t, variant, options, "limits: {checkpointBatches: 2, window: 2}")
+			c.cutPower(1+victim, 2-victim)
+		})
+	}
 	t.Run("summer with nocto", func(t *testing.T) {
-		lost := newNFSCluster(t, "summer", "nocto").takeOver(1)
+		lost := newNFSCluster(t, "summer", "nocto,actimeo=900").takeOver(1) // No cache expires meanwhile.
 		require.NotEmpty(t, lost, "the test does not notice a stale cache")
 		t.Logf("lost, as expected: %v", lost)
 	})
@@ -59,7 +69,7 @@ type nfsCluster struct {
 	acknowledged map[string]tob.Position // By payload.
 }
 
-func newNFSCluster(t *testing.T, variant, options string) *nfsCluster {
+func newNFSCluster(t *testing.T, variant, options string, settings ...string) *nfsCluster {
 	t.Helper()
 	c := &nfsCluster{t, t.TempDir(), map[int]*exec.Cmd{}, map[int]*client.Client{}, map[string]tob.Position{}}
 	share := shell(t, "mktemp -d -p /srv")
@@ -77,6 +87,7 @@ variant: %s
 dir: %q
 disks: ["%[4]s/1", "%[4]s/2", "%[4]s/3"]
 `, p, variant, c.path(p, "data"), c.path(p, "mount"))
+		config += strings.Join(settings, "\n") + "\n"
 		suspect := "400ms"
 		if p == 1 {
 			suspect = "1m" // It goes on leading when it is cut off, also with spring.
@@ -156,6 +167,26 @@ func (c *nfsCluster) takeOver(leader int) map[string]tob.Position {
 	}
 	c.send(leader+1, count)
 	return c.lost(leader + 1)
+}
+
+// cutPower cuts the link of a machine and kills its process, so its kernel returns nothing to the server. The
+// others must replace floors, blocks, fences and disk.json before the lease of that machine ends.
+func (c *nfsCluster) cutPower(victim, survivor int) {
+	c.send(1, 5)
+	shell(c.t, "/tools/ip link set v$1 down", fmt.Sprint(victim))
+	defer shell(c.t, "/tools/ip link set v$1 up", fmt.Sprint(victim)) // The unmount needs the server.
+	require.NoError(c.t, c.running[victim].Process.Kill())
+	info := shell(c.t, `grep -lF "10.9.$1.2:" /proc/fs/nfsd/clients/*/info`, fmt.Sprint(victim))
+	states := read(c.t, filepath.Dir(info)+"/states")
+	require.Contains(c.t, states, "type: lock")
+	assert.NotContains(c.t, states, "type: deleg")
+
+	c.send(survivor, 3)
+	_, err := c.clients[survivor].Edit(c.t.Context(), client.Edit{Remove: []process.ID{process.ID(victim)}})
+	require.NoError(c.t, err)
+	c.send(survivor, 3)
+	require.Contains(c.t, read(c.t, info), "status: confirmed", "the lease has ended")
+	require.Empty(c.t, c.lost(survivor), "acknowledged messages are lost")
 }
 
 // cacheAbsence looks for an owner's blocks up to a key, through the mount of p. That NFS client then

@@ -1,5 +1,5 @@
-// Package dirs tells whether a directory is empty, and whose it is.
+// Package dirs tells whether a directory is empty, whose it is, and what its file system offers.
 //
-//	Implements   Contents, Reserved; Owner, CheckOwner
-//	Used by      whatever needs an empty directory; node/disks and node/memory
+//	Implements   Contents, Reserved; Owner, CheckOwner; Room, Undelegated
+//	Used by      whatever needs an empty directory; node/disks, node/durable and node/memory
 package dirs

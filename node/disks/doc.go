@@ -44,7 +44,8 @@
 // Assumptions: renaming in a directory is atomic, and fsync is durable. For NFS this takes a server with
 // stable storage, and a mount that is hard and does not cache: hard,noac,lookupcache=none. The caller
 // bounds how many operations wait for a disk: some for each open instance, and one that looks for
-// decisions.
+// decisions. Linux opens the files without delegations, so no process waits for a machine that has died.
+// Other clients, and NFS 4.0, need a server that gives none: on Linux, fs.leases-enable=0.
 //
 // A block is removed by its owner once all processes have forgotten its key. Requests do not wait for that.
 // Drop removes it earlier, in three steps. Each is durable before the next begins:

@@ -7,16 +7,30 @@ import (
 	"io/fs"
 	"os"
 	"path"
+	"path/filepath"
 
+	"paxon/internal/dirs"
 	"paxon/node/durable"
 )
+
+// Open is fs.FS.
+func (a *attached) Open(name string) (fs.File, error) {
+	return a.root.OpenFile(name, os.O_RDONLY|a.flag, 0)
+}
+
+// unattached is the fs.FS of the disk at a path.
+type unattached string
+
+func (dir unattached) Open(name string) (fs.File, error) {
+	return os.OpenFile(filepath.Join(string(dir), name), os.O_RDONLY|dirs.Undelegated(string(dir)), 0)
+}
 
 // content returns the bytes of a file, up to one byte more than maxBlock, and whether the file exists.
 // It opens the file's directory anew. Only that makes a client of NFS with default options forget that a
 // block or a fence was absent.
 func (a *attached) content(name string) (content []byte, exists bool, err error) {
 	defer a.step(false)
-	f, err := a.root.Open(name)
+	f, err := a.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, false, nil
 	}

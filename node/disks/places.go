@@ -39,7 +39,7 @@ type sight struct {
 
 func look(path string, self process.ID) (s sight) {
 	s.dir, _ = os.Stat(path) // The identity has the same error.
-	s.id, s.err = readIdentity(os.DirFS(path), path)
+	s.id, s.err = readIdentity(unattached(path), path)
 	if _, err := os.Stat(filepath.Join(path, dirOf(self), lockName)); !errors.Is(err, fs.ErrNotExist) {
 		s.used, s.err = err == nil, cmp.Or(s.err, err)
 	}
@@ -177,10 +177,10 @@ func (d *Disks[B]) Prepare(path string) (process.SharedDisk, error) {
 		return process.SharedDisk{}, err
 	}
 	defer root.Close() //nolint:errcheck // All that was written is durable before.
-	id, err := readIdentity(root.FS(), path)
+	id, err := readIdentity(unattached(path), path)
 	if isUnformatted(err) {
 		if err = claim(root, d.places.first.added(rand.Text())); err == nil {
-			id, err = readIdentity(root.FS(), path)
+			id, err = readIdentity(unattached(path), path)
 		}
 	}
 	if err != nil {

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"paxon/internal/dirs"
 )
 
 // TempSuffix ends the name of a file that is being written, or whose writing a crash has interrupted.
@@ -134,6 +136,9 @@ func (fs pebbleFS) openDir(dir string) (file, error) { return fs.OpenDir(dir) }
 
 type rootFS struct{ *os.Root }
 
-func (fs rootFS) create(name string) (file, error) { return fs.Create(name) }
+func (fs rootFS) create(name string) (file, error) {
+	return fs.OpenFile(name, os.O_RDWR|os.O_CREATE|os.O_TRUNC|dirs.Undelegated(fs.Name()), 0o666)
+}
+
 func (fs rootFS) openDir(dir string) (file, error) { return fs.Open(dir) }
 func (rootFS) PathDir(name string) string          { return path.Dir(name) }
