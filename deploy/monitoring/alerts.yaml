@@ -146,6 +146,15 @@ groups:
         annotations:
           summary: The shared disk {{ $labels.disk }} fails for {{ $labels.process }} of {{ $labels.job }}.
 
+      - alert: PaxonSharedDiskAlmostFull
+        expr: >-
+          paxon_shared_disk_free_bytes / paxon_shared_disk_size_bytes < 0.2
+          or paxon_shared_disk_free_inodes / paxon_shared_disk_inodes < 0.2
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Less than 20% of the bytes or inodes of the shared disk {{ $labels.disk }} of {{ $labels.job }} are free.
+
       - alert: PaxonMachineBlocked
         expr: paxon_machine_blocked == 1
         for: 1m

@@ -223,6 +223,33 @@ tests:
             exp_annotations:
               summary: The shared disk /mnt/a fails for p1 of paxon.
 
+  # The disk a runs out of bytes, and b of inodes. The file system of c counts no inodes.
+  - interval: 1m
+    input_series:
+      - {series: 'paxon_shared_disk_free_bytes{job="paxon", disk="/mnt/a"}', values: 21 21 19x5}
+      - {series: 'paxon_shared_disk_size_bytes{job="paxon", disk="/mnt/a"}', values: 100x7}
+      - {series: 'paxon_shared_disk_free_inodes{job="paxon", disk="/mnt/a"}', values: 90x7}
+      - {series: 'paxon_shared_disk_inodes{job="paxon", disk="/mnt/a"}', values: 100x7}
+      - {series: 'paxon_shared_disk_free_bytes{job="paxon", disk="/mnt/b"}', values: 90x7}
+      - {series: 'paxon_shared_disk_size_bytes{job="paxon", disk="/mnt/b"}', values: 100x7}
+      - {series: 'paxon_shared_disk_free_inodes{job="paxon", disk="/mnt/b"}', values: 21 21 19x5}
+      - {series: 'paxon_shared_disk_inodes{job="paxon", disk="/mnt/b"}', values: 100x7}
+      - {series: 'paxon_shared_disk_free_bytes{job="paxon", disk="/mnt/c"}', values: 90x7}
+      - {series: 'paxon_shared_disk_size_bytes{job="paxon", disk="/mnt/c"}', values: 100x7}
+      - {series: 'paxon_shared_disk_free_inodes{job="paxon", disk="/mnt/c"}', values: 0x7}
+      - {series: 'paxon_shared_disk_inodes{job="paxon", disk="/mnt/c"}', values: 0x7}
+    alert_rule_test:
+      - {alertname: PaxonSharedDiskAlmostFull, eval_time: 2m}
+      - alertname: PaxonSharedDiskAlmostFull
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: paxon, disk: /mnt/a}
+            exp_annotations:
+              summary: Less than 20% of the bytes or inodes of the shared disk /mnt/a of paxon are free.
+          - exp_labels: {severity: critical, job: paxon, disk: /mnt/b}
+            exp_annotations:
+              summary: Less than 20% of the bytes or inodes of the shared disk /mnt/b of paxon are free.
+
   - interval: 1m
     input_series:
       - {series: 'paxon_machine_blocked{job="paxon", instance="a", process="p1"}', values: 0 1x5}

@@ -3,8 +3,11 @@ package disks
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"golang.org/x/sync/errgroup"
+
+	"paxon/internal/dirs"
 )
 
 const (
@@ -32,6 +35,11 @@ func (v *volume) attempt(group []*request) error {
 		if err := v.attach(); err != nil {
 			return err
 		}
+	}
+	if time.Since(v.measured) >= v.timeout/ticks {
+		var s Status
+		s.Free, s.Size, s.FreeInodes, s.Inodes = dirs.Room(v.attached.lock.Fd())
+		v.update(func() { v.room, v.measured = s, time.Now() })
 	}
 	writes := slices.DeleteFunc(slices.Clone(group), func(r *request) bool { return r.file == nil })
 	if len(writes) > 0 {

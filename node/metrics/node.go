@@ -77,6 +77,10 @@ func collectNode(out emitter, s node.Status) {
 			d.Busy.Seconds(), labels...)
 		out.counter("paxon_shared_disk_fsyncs_total", "Fsyncs that the process has made on the disk.",
 			d.Forces, labels...)
+		out.gauge("paxon_shared_disk_free_bytes", "Room left on the disk.", float64(d.Free), labels...)
+		out.gauge("paxon_shared_disk_size_bytes", "Total room, 0 if unknown.", float64(d.Size), labels...)
+		out.gauge("paxon_shared_disk_free_inodes", "Unused inodes.", float64(d.FreeInodes), labels...)
+		out.gauge("paxon_shared_disk_inodes", "All inodes, 0 if unknown.", float64(d.Inodes), labels...)
 	}
 }
 

@@ -127,9 +127,13 @@ func (r *row) failingDisks() (problems []string) {
 	}
 	_ = json.Unmarshal(r.Status, &s) // A process that has not answered has no status.
 	for _, d := range s.Disks {
+		advice := `mend it, or see "paxon disks replace"`
+		if strings.Contains(d.Failure, "no space left") || strings.Contains(d.Failure, "quota exceeded") {
+			advice = "stop the clients, enlarge it or delete its ballast, and start or remove absent members"
+		}
 		if d.Failure != "" {
-			problems = append(problems, fmt.Sprintf("the shared disk %s fails at %v: %s: mend it, or see "+
-				`"paxon disks replace"`, d.Path, r.Process, d.Failure))
+			problems = append(problems, fmt.Sprintf("the shared disk %s fails at %v: %s: %s",
+				d.Path, r.Process, d.Failure, advice))
 		}
 	}
 	return problems

@@ -107,10 +107,12 @@ func TestStatusNamesLostVotes(t *testing.T) {
 
 func TestStatusNamesAFailingDisk(t *testing.T) {
 	v := overviewOf([]answer[client.Status]{{value: client.Status{
-		Process: 2, Raw: []byte(`{"disks": [{"path": "/a"}, {"path": "/b", "failure": "it is full"}]}`),
+		Process: 2, Raw: []byte(`{"disks": [{"path": "/a"}, {"path": "/b", "failure": "it hangs"},
+			{"path": "/c", "failure": "openat p2/7.tmp: no space left on device"}]}`),
 	}}}, time.Time{})
-	require.Len(t, v.Problems, 1)
-	require.Contains(t, v.Problems[0], "the shared disk /b fails at p2: it is full")
+	require.Len(t, v.Problems, 2)
+	require.Contains(t, v.Problems[0], "the shared disk /b fails at p2: it hangs: mend it")
+	require.Contains(t, v.Problems[1], "on device: stop the clients, enlarge it or delete its ballast")
 }
 
 // rounds ends a watch after three rounds.
