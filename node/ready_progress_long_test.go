@@ -78,10 +78,11 @@ func TestAProcessWithoutAnswersIsNotReady(t *testing.T) {
 
 func TestLongTimeoutsProlongTheWaitForAnAnswer(t *testing.T) {
 	slow := func(_ process.ID, c *node.Config) { c.Timeouts.Suspect = 40 * time.Second }
-	inReadyCluster(t, nodetest.Config{Configure: slow}, func(t *testing.T, c *nodetest.Cluster) {
+	config := nodetest.Config{Processes: 4, Configure: slow}
+	inReadyCluster(t, config, func(t *testing.T, c *nodetest.Cluster) {
 		t.Helper()
-		c.Cut(3, 1)
-		c.Cut(3, 2)
+		c.Cut(1, 2)
+		c.Cut(1, 4)
 		waits := submitAt(t, c.Node(3), 1)
 		time.AfterFunc(30*time.Second, c.Heal)
 		require.GreaterOrEqual(t, readyUntil(waits, t, c, 3), 30*time.Second)
@@ -97,7 +98,7 @@ func TestTheGapOfAClientLeavesAProcessReady(t *testing.T) {
 			n := c.Node(p)
 			client, err := n.NewClient(ctx)
 			require.NoError(t, err)
-			go n.BroadcastAs(ctx, tob.Broadcast{Client: client, Sequence: 2}) //nolint:errcheck // It is ctx's.
+			go func() { _, _ = n.BroadcastAs(ctx, tob.Broadcast{Client: client, Sequence: 2}) }()
 			<-time.After(time.Second)
 		}
 		readyUntil(ctx, t, c, 1, 3)
@@ -106,7 +107,6 @@ func TestTheGapOfAClientLeavesAProcessReady(t *testing.T) {
 
 func thinLinks(process.ID) (up, down int64) { return 1e6, 1e6 }
 
-// With cheap, no byte of the long message passes the links of p2.
 func TestALongMessageOnThinLinksLeavesAllReady(t *testing.T) {
 	for _, variant := range []string{"fall+spring", "paxos", "cheap+fall+spring"} {
 		config := nodetest.Config{Variant: variant, Bandwidth: thinLinks}
@@ -119,6 +119,16 @@ func TestALongMessageOnThinLinksLeavesAllReady(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTheThinLinksOfOthersLeaveAProcessReady(t *testing.T) {
+	config := nodetest.Config{Processes: 4, Bandwidth: thinLinks}
+	inReadyCluster(t, config, func(t *testing.T, c *nodetest.Cluster) {
+		t.Helper()
+		c.Limit(1, 1e9, 1e9)
+		c.Limit(2, 1e9, 1e9)
+		require.Greater(t, readyUntil(submitAt(t, c.Node(2), 3<<20), t, c, 1, 2), 20*time.Second)
+	})
 }
 
 func TestTheLoadOfOthersLeavesAProcessReady(t *testing.T) {
