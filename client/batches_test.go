@@ -59,6 +59,9 @@ func TestBatchesOfAProcess(t *testing.T) {
 	batches := 0
 	for batch, err := range c.DeliveryBatches(t.Context(), tob.Position{}, false) {
 		require.NoError(t, err)
+		for _, d := range batch {
+			clear(d.Payload[len(d.Payload):cap(d.Payload)]) // As an append may.
+		}
 		require.Equal(t, want[:len(batch)], batch)
 		want, batches = want[len(batch):], batches+1
 	}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"paxon/machine"
@@ -69,7 +70,12 @@ func FuzzResume(f *testing.F) {
 
 // The change reaches neither a replica that catches up, nor the digest by which a session knows a retry.
 func TestAMachineOwnsItsCommand(t *testing.T) {
-	decrypt := func(_ *machine.Config, m *counter) { m.before = func(c machine.Command) { c.Bytes[0]++ } }
+	decrypt := func(_ *machine.Config, m *counter) {
+		m.before = func(c machine.Command) {
+			assert.Len(t, c.Bytes, cap(c.Bytes), "an append must not reach the next command")
+			c.Bytes[0]++
+		}
+	}
 	run(t, nodetest.Config{}, decrypt, func(c *cluster) {
 		s := c.session(1)
 		ticket := s.Ticket()

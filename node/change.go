@@ -101,9 +101,24 @@ func (c copying) Apply(s caspaxos.State) caspaxos.Next {
 	return next
 }
 
+// detached copies the value of a built-in change, which may be applied after its call has returned.
+func detached(change caspaxos.Change) caspaxos.Change {
+	switch c := change.(type) {
+	case caspaxos.Set:
+		return caspaxos.Set{Value: bytes.Clone(c.Value)}
+	case caspaxos.Initialise:
+		return caspaxos.Initialise{Value: bytes.Clone(c.Value)}
+	case caspaxos.Append:
+		return caspaxos.Append{Value: bytes.Clone(c.Value)}
+	case caspaxos.CompareAndSet:
+		return caspaxos.CompareAndSet{Version: c.Version, Value: bytes.Clone(c.Value)}
+	}
+	return change
+}
+
 // Submit begins to change the register of a key, or to read it if change is nil. It does not wait for the
-// outcome, but it waits while too many requests are pending. The change must stay as it is until its
-// outcome. The values that it and done get belong to the program, except with SharedValues.
+// outcome, but it waits while too many requests are pending. All values are copied, except with
+// SharedValues. A change of the program's own type must keep its data until its outcome.
 //
 // done is called once, with the outcome, which Error turns into an error. It runs on the event loop, so it
 // must not block, nor call methods that do. If the process stops first, done is not called.
@@ -122,7 +137,7 @@ func (r *Registers) Submit(
 		}
 	}
 	if change != nil && !r.config.SharedValues {
-		change = copying{change}
+		change = copying{detached(change)}
 	}
 	c := r.calls.Get().(*registerCall)
 	c.key, c.change, c.done = key, change, done

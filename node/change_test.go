@@ -60,3 +60,23 @@ func TestSharedValuesAreNoCopies(t *testing.T) {
 	require.NoError(t, err)
 	require.Same(t, &given[0], &o.State.Value[0])
 }
+
+func TestABufferIsFreeWhileItsChangeWaits(t *testing.T) {
+	c := newRegistersCluster(t, nil)
+	c.close(2, 3)
+	given := []byte("value")
+	var ends []func() (caspaxos.Outcome, error)
+	for key, change := range map[string]caspaxos.Change{
+		"a": caspaxos.Set{Value: given}, "b": caspaxos.Initialise{Value: given},
+		"c": caspaxos.Append{Value: given}, "d": caspaxos.CompareAndSet{Value: given},
+	} {
+		ends = append(ends, c.running[1].Begin(c.ctx, key, change))
+	}
+	clear(given)
+	c.open(2, 3)
+	for _, end := range ends {
+		o, err := end()
+		require.NoError(t, err)
+		require.Equal(t, "value", string(o.State.Value))
+	}
+}

@@ -152,6 +152,7 @@ func TestAReaderOwnsItsBytes(t *testing.T) {
 	c.broadcast(1, "memory")
 	for _, id := range []process.ID{1, 2} {
 		for _, d := range c.delivered(id, 2) {
+			require.Len(t, d.Payload, cap(d.Payload), "an append must not reach the next message")
 			clear(d.Payload)
 		}
 		require.Equal(t, []string{"disk", "memory"}, payloads(c.delivered(id, 2)))
