@@ -141,7 +141,7 @@ package node
 // next start. Greetings compare all three as well. Both sides refuse, with the reason in the log and in
 // Status.
 //
-// The founders of a process with Join are not compared, nor are those of Registers after a change of members.
+// The founders of Registers are not compared, nor are those of a process with Join.
 //
 // # Directories stay
 //

@@ -2,6 +2,7 @@ package node
 
 import (
 	"errors"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -40,4 +41,14 @@ func TestAStrangerNeedsALaterEpochAnIDAndAnAddress(t *testing.T) {
 	later := link.Introduction{Epoch: 1, Address: address}
 	require.ErrorContains(t, a.admitStranger(MaxID+1, later), refusal)
 	require.NoError(t, a.admitStranger(MaxID, later))
+}
+
+func TestOnlyPossibleDirectoriesOfAGreetingCount(t *testing.T) {
+	told := map[process.ID]string{0: "a", 1: "b", 2: "", 3: strings.Repeat("c", maxDirectory), MaxID + 1: "d"}
+	i := link.Introduction{Directories: &told}
+	require.Equal(t, map[process.ID]string{1: "b"}, toldDirectories(i))
+	for p := range process.ID(MaxProcesses + 1) {
+		told[p+1] = "e"
+	}
+	require.Empty(t, toldDirectories(i))
 }

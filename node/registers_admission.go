@@ -2,6 +2,7 @@ package node
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"paxon/caspaxos"
@@ -15,19 +16,18 @@ import (
 //
 //   - It has no directories, so greetings pass on those of the members.
 //   - It retires no number. A removed process runs on, and may be added again.
-//   - It has no founders, so these are compared only until the first change.
+//   - It has no founders, and released stores run with different Peers. So those are not compared.
 func (r *Registers) greet(c *link.Config, variant seasons.Variant) {
 	const command = "paxon kv members"
-	r.recognize(c, variant, names(r.config.ids()), func(p process.ID) string { return replaceBy(command, p) })
+	r.recognize(c, variant, "", func(p process.ID) string { return replaceBy(command, p) })
 	introduce, judge := c.Introduce, c.Judge
-	founding := func() bool { return !r.config.Join && r.newest().Epoch == 1 }
 	c.Introduce = func(to process.ID) link.Introduction {
 		i, latest := introduce(to), r.newest()
-		if !founding() {
+		if latest.Epoch > 1 {
 			named, known := ascending(slices.Concat(latest.Members(), latest.Target)), r.directories()
-			i.Members, i.Directories = "", &map[process.ID]string{}
+			i.Directories = &map[process.ID]string{}
 			for _, p := range named[:min(len(named), MaxProcesses)] {
-				(*i.Directories)[p] = known[p]
+				(*i.Directories)[p] = known[p][:min(len(known[p]), maxDirectory)]
 			}
 			i.Invites = slices.Contains(named, to) && !slices.Contains(latest.Acceptors(), to)
 		}
@@ -40,12 +40,9 @@ func (r *Registers) greet(c *link.Config, variant seasons.Variant) {
 		return i
 	}
 	c.Judge = func(p process.ID, i link.Introduction) error {
-		if !founding() {
-			i.Members = ""
-		}
 		err := judge(p, i)
 		for q, directory := range toldDirectories(i) {
-			if known, _ := r.storage.Seen(q); err == nil && known == "" && directory != "" && q != r.id {
+			if known, _ := r.storage.Seen(q); err == nil && known == "" && q != r.id {
 				_, err = r.storage.Recognize(q, directory)
 			}
 		}
@@ -67,17 +64,27 @@ func (r *Registers) newest() *caspaxos.Configuration {
 	return r.latest.Load()
 }
 
+// maxDirectory exceeds the length of a directory's name. MaxProcesses of them fit into a greeting.
+const maxDirectory = 48
+
+// toldDirectories returns those of a greeting that can be real.
 func toldDirectories(i link.Introduction) map[process.ID]string {
-	return *cmp.Or(i.Directories, new(map[process.ID]string))
+	if i.Directories == nil || len(*i.Directories) > MaxProcesses {
+		return nil
+	}
+	maps.DeleteFunc(*i.Directories, func(p process.ID, name string) bool {
+		return p == 0 || p > MaxID || name == "" || len(name) >= maxDirectory
+	})
+	return *i.Directories
 }
 
 // trails demands more than a later epoch, because the parts adopt any later configuration. The stranger must
 // invite this newcomer, or share a known directory. Neither holds beside a leftover, or for an emptied voter.
 func (r *Registers) trails(i link.Introduction) bool {
-	epoch := r.newest().Epoch
+	epoch, told := r.newest().Epoch, toldDirectories(i)
 	related := i.Invites && r.config.Join && epoch == 1
 	for p, directory := range r.directories() {
-		related = related || toldDirectories(i)[p] == directory
+		related = related || told[p] == directory
 	}
 	return related && i.Epoch > epoch
 }

@@ -111,14 +111,14 @@ func TestAnEmptiedVoterOfRegistersGetsNoVoteFromAStranger(t *testing.T) {
 	})
 }
 
-func TestRegistersCompareFoundersUntilTheFirstChange(t *testing.T) {
+func TestAFounderOfRegistersMayListAFutureMember(t *testing.T) {
 	config := nodetest.Config{Configure: func(id process.ID, c *node.Config) {
 		if id == 3 {
 			c.Peers[4] = nodetest.Address(4)
 		}
 	}}
 	withRegisters(t, config, func(t *testing.T, c *keyed) {
-		require.Contains(t, c.status(3).Links.Peers[1].Problem, "give all founders the same list")
+		require.NoError(t, c.set(3, 1, time.Second))
 		c.start("first", 4)
 		c.edit(1, adding([]process.ID{4}))
 		require.NoError(t, c.set(3, 1, time.Second))
