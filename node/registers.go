@@ -230,12 +230,15 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 	}
 	r.latest.Store(&c)
 	r.voters.Store(new(c.Acceptors()))
-	members := c.Members()
+	members, peers := c.Members(), r.links.Stats().Peers
 	for id, address := range r.loop.book {
 		if id == r.id {
 			continue
 		}
 		r.welcome(id, address)
+		if peers[id].Connected { // Without this, it rejects the next requests until they are repeated.
+			r.tell(id, caspaxos.Stale{Configuration: c})
+		}
 		if len(c.Target) == 0 && !slices.Contains(members, id) && slices.Contains(members, r.id) {
 			r.retire(id, members, r.config.Peers, r.loop.book)
 		}

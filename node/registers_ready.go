@@ -41,8 +41,12 @@ func (r *Registers) beat(p process.ID) {
 		m.Epoch = r.latest.Load().Epoch
 	}
 	if r.loop.store == nil || r.loop.store.healthy() {
-		r.links.Send(p, retransmit.Packet{From: r.storage.Incarnation(), Body: m})
+		r.tell(p, m)
 	}
+}
+
+func (r *Registers) tell(p process.ID, m caspaxos.Message) {
+	r.links.Send(p, retransmit.Packet{From: r.storage.Incarnation(), Body: m})
 }
 
 // misses reports whether another process is not connected, or silent.
