@@ -25,7 +25,8 @@ func (w *Window) Landed(flying int, took time.Duration) {
 	if w.fastest == 0 || took < w.fastest {
 		w.fastest = took
 	}
-	if took > 0 { // Otherwise there is no clock.
-		w.room = int(float64(flying) * min(2, float64(w.fastest+queueing)/float64(took)))
+	if took > w.fastest+queueing { // Only a late request shows that the bound is too high.
+		w.room = 0
 	}
+	w.room = max(w.room, int(float64(flying)*min(2, float64(w.fastest+queueing)/float64(max(took, 1)))))
 }
