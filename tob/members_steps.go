@@ -167,10 +167,10 @@ func (t *TOB) enough(members, some []process.ID) bool {
 }
 
 // held reports whether the members can do without all earlier ones. A member without the state of its
-// application holds nothing.
+// application holds nothing. The first configuration has no earlier state, and replicas report none for it.
 func (t *TOB) held(c Configuration) bool {
 	lacking := ids.Those(c.Members, func(p process.ID) bool {
-		return t.Editing.HasState != nil && !t.Editing.HasState(p, c.From)
+		return c.Epoch > 0 && t.Editing.HasState != nil && !t.Editing.HasState(p, c.From)
 	})
 	if t.Editing.Alone && slices.ContainsFunc(lacking, t.hears) { // Any member that is up may be the last.
 		return false
