@@ -21,8 +21,9 @@ import (
 	"paxon/tob"
 )
 
-// The same steps operate the five variants of the paper. A row plays on three processes, and returns those
-// that its cells are about. These serve with nothing lost, or each says the words of the cell.
+// These steps break a rule of the manual or an assumption of a variant, so internal/walk leaves them out.
+// A row plays on three processes, and returns those that its cells are about. These serve with nothing lost,
+// or each says the words of the cell.
 func TestOperationsOfTheFiveVariants(t *testing.T) {
 	const (
 		serves   = ""
@@ -38,15 +39,11 @@ func TestOperationsOfTheFiveVariants(t *testing.T) {
 		play func(*operated) []process.ID
 		want cells
 	}{
-		{"rolling restart", (*operated).rollingRestart, cells{serves, serves, serves, serves, serves}},
-		{"crashes in turn", (*operated).crashesInTurn, cells{serves, serves, serves, serves, serves}},
-		{"replaced member", (*operated).replacedMember, cells{serves, serves, serves, serves, serves}},
 		{"empty directory", (*operated).emptyDirectory, cells{stranger, stranger, stranger, used, stranger}},
 		{"empty and alone", (*operated).emptyAndAlone, cells{noLeader, noLeader, noLeader, used, noLeader}},
 		{"lost majority", (*operated).lostMajority, cells{noLeader, noLeader, noLeader, serves, noLeader}},
 		{"majority returns", (*operated).majorityReturns, cells{serves, noVotes, serves, serves, serves}},
 		{"all killed", (*operated).allKilled, cells{serves, noVotes, serves, serves, serves}},
-		{"backup and restore", (*operated).backupRestored, cells{serves, serves, serves, serves, serves}},
 		{"survivor restored", (*operated).survivorRestored, cells{serves, serves, serves, serves, serves}},
 	} {
 		for i, variant := range variants {
@@ -76,7 +73,7 @@ type operated struct {
 func newOperated(t *testing.T, variant string) *operated {
 	t.Helper()
 	o := &operated{t: t, variant: variant, acknowledged: map[tob.Position]string{}}
-	o.Cluster = nodetest.New(t, nodetest.Config{Variant: variant, Spares: 1})
+	o.Cluster = nodetest.New(t, nodetest.Config{Variant: variant})
 	o.serve(1, 2, 3)
 	return o
 }
@@ -123,38 +120,6 @@ func (o *operated) refuse(words string, ids []process.ID) {
 	}
 }
 
-// inTurn ends each process as soon as the last one is ready. The cluster is idle in the first lap. In the
-// second, it takes a write while each process is down.
-func (o *operated) inTurn(end func(...process.ID)) []process.ID {
-	all := o.Running()
-	for _, busy := range []bool{false, true} {
-		for _, id := range all {
-			if end(id); busy {
-				o.write(o.Running()[0])
-			}
-			o.Start(id)
-			o.awaitReady(id)
-		}
-	}
-	return all
-}
-
-func (o *operated) rollingRestart() []process.ID { return o.inTurn(o.Stop) }
-
-func (o *operated) crashesInTurn() []process.ID { return o.inTurn(o.PowerFailure) }
-
-// replacedMember then kills another founder, so that a majority needs the newcomer.
-func (o *operated) replacedMember() []process.ID {
-	o.Kill(1)
-	o.Start(4)
-	ctx, cancel := context.WithTimeout(o.t.Context(), time.Minute)
-	defer cancel()
-	_, err := o.Node(2).Edit(ctx, adding([]process.ID{4}, 1))
-	require.NoError(o.t, err)
-	o.Kill(2)
-	return []process.ID{3, 4}
-}
-
 func (o *operated) startEmpty() []process.ID {
 	require.NoError(o.t, o.Files(1).RemoveAll("p1"))
 	o.refusal = o.TryStart(1)
@@ -194,14 +159,6 @@ func (o *operated) allKilled() []process.ID {
 	return []process.ID{1, 2, 3}
 }
 
-func (o *operated) backupRestored() []process.ID {
-	var b bytes.Buffer
-	_, err := o.Node(2).Backup(o.t.Context(), &b, node.BackupOptions{})
-	require.NoError(o.t, err)
-	o.Kill()
-	return o.restore(b.Bytes())
-}
-
 // survivorRestored is the manual's way out of a lost majority. The survivor has delivered the last write.
 func (o *operated) survivorRestored() []process.ID {
 	o.Stop(o.lostMajority()...)
@@ -214,7 +171,7 @@ func (o *operated) survivorRestored() []process.ID {
 	return o.restore(b.Bytes())
 }
 
-// restore begins a new cluster on a backup, with new shared disks. That cluster gets a rolling restart.
+// restore begins a new cluster on a backup, with new shared disks.
 func (o *operated) restore(from []byte) []process.ID {
 	header, _, err := backup.Peek(o.t.Context(), bytes.NewReader(from))
 	require.NoError(o.t, err)
@@ -233,6 +190,5 @@ func (o *operated) restore(from []byte) []process.ID {
 		return node.Open(c)
 	}
 	o.Cluster = nodetest.New(o.t, nodetest.Config{Variant: o.variant, Open: open})
-	o.serve(1, 2, 3)
-	return o.rollingRestart()
+	return o.Running()
 }

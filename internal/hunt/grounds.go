@@ -196,11 +196,16 @@ func (d *drawer) caspaxos() func() (job, bool) {
 	return func() (job, bool) { return d.sim(40_000, "--part caspaxos --processes 5"), true }
 }
 
-// walks runs the operator's walk, whose test .ci/hunt has built.
+// walks runs the operator's walk, whose test .ci/hunt has built. Every second job draws its variants. Each
+// other one has a variant with assumptions of its own.
 func (d *drawer) walks() func() (job, bool) {
 	const count = 30
+	own, jobs := []string{"winter", "fall+summer", "cheap+fall+spring"}, 0
 	return func() (job, bool) {
-		const command = "walk.test -test.run ^TestWalks$ -walk.first %d -walk.count %d"
+		command := "walk.test -test.run ^TestWalks$ -walk.first %d -walk.count %d"
+		if jobs++; jobs%2 == 0 {
+			command += " -walk.variant " + own[jobs/2%len(own)]
+		}
 		return job{args: commandf(command, d.seeds(count), count), units: count}, true
 	}
 }

@@ -4,7 +4,7 @@
 // has thin links: see Setting. Every sixth follows procedures of the manual under load. The last ten of each
 // hundred have damage in old files and snapshots instead, and some of them a Durable machine.
 //
-//	Uses       node/nodetest, machine, kv/ordered; sim/shrink
+//	Uses       node/nodetest, machine, kv/ordered, seasons/catalog; sim/shrink
 //	Requests   Draw(t, seed); Script.Play, Script.Shorten
 //
 // Properties, which are judged after each step that the operator waits for:
@@ -29,6 +29,9 @@
 //	               that no backlog prolongs, and it removes a dead member although its link is full
 //	OW14 Named     a process names a damaged file in its status; a damaged snapshot stays until the replica
 //	               has a state again
+//	OW15 Ready     a process that stays ready takes a write, also during a cut or without a quorum;
+//	               a process that serves becomes ready, and no load takes that away, not even on thin links
+//	OW16 Paced     restarts never stop the cluster if each waits until the last process is ready
 //
 // The step Fill, in every twelfth walk, gives all processes small disks. It has a property of its own:
 //
@@ -40,14 +43,20 @@
 // process had the only state of a machine.
 //
 // The operator keeps the rules of the manual. A majority keeps its disks, and one replica its state. The file
-// of a process that has moved has the addresses of all others.
+// of a process that has moved has the addresses of all others. A newcomer's file may list only founders that
+// have left.
+//
+// The variants are those that the catalog lists with the grade experimental or production. Each runs as plain
+// broadcast and under a machine. Its own quorums take the place of majorities in the properties. The file
+// left_out.go has each step that does not apply to a variant, with the reason.
 //
 // A pause holds up the event loop of a process, and not its other goroutines. One cut or partition lasts at a
 // time.
 //
 // A seed fixes the setting and the choices, but not the order of goroutines. So a failure that depends on
-// timing may take several plays. The variants are those with majorities and stable storage. The store runs
-// with the engine ordered only. The test prints each seed before its walk, so a panic follows its seed.
+// timing may take several plays. The store runs with the engine ordered only. The test prints each seed
+// before its walk, so a panic follows its seed. Shared disks are real files, so TMPDIR=/dev/shm saves time.
 //
 //	go test ./internal/walk -run TestWalks -walk.first 1000 -walk.count 5000
+//	go test ./internal/walk -run TestWalks -walk.variant winter -walk.count 200
 package walk

@@ -11,6 +11,9 @@ import (
 // A walk draws so many steps.
 const fewestSteps, mostSteps = 5, 14
 
+// mostTries ends a walk whose variant leaves out all steps that are possible.
+const mostTries = 1000
+
 // drawer draws the steps of a walk, each from those that are possible after the last.
 type drawer struct {
 	*rand.Rand
@@ -43,22 +46,11 @@ func (d *drawer) setting() Setting {
 		Start: 1, Stop: 2, Kill: 4, PowerCut: 4, Lose: 2, Empty: 6, Flood: 4, Truncate: 2,
 		Add: 5, Learn: 2, Replace: 6, ReplaceAll: 2, Remove: 6, Cancel: 1, Lead: 2, Window: 1, Clients: 1,
 		Announce: 1, Mistype: 3, Move: 3, MoveAll: 2, Backup: 2, Salvage: 1, Restore: 2, Leftover: 1,
+		Cycle: 3,
 	})
-	s := Setting{
+	return Setting{
 		Subject:  pick(d, Broadcast, Broadcast, Machine, Store),
 		Founders: pick(d, 1, 2, 2, 3, 3, 3, 3, 3, 4, 5), Retain: d.IntN(2) == 0,
-	}
-	if s.Subject != Store && d.IntN(3) == 0 {
-		s.Variant = pick(d, variants()...)
-	}
-	return s
-}
-
-// variants are editable compositions with majorities and stable storage, besides the default.
-func variants() []string {
-	return []string{
-		"fall", "spring", "multi", "first-round+multi", "fall+first-round", "fall+lease+spring", "fall+hash",
-		"multi+thrifty", "multi+told", "chain+fall+spring",
 	}
 }
 
@@ -72,7 +64,8 @@ func (d *drawer) next(o *operator) (s Step, more bool) {
 	if o.Tended {
 		step, story = d.tendedStep, d.tendedStory
 	}
-	for o.look(); d.left >= 0; {
+	o.look()
+	for tries := 0; d.left >= 0 && tries < mostTries; tries++ {
 		if s = step(o); o.can(s) {
 			return story(o, s), true
 		}
@@ -82,9 +75,9 @@ func (d *drawer) next(o *operator) (s Step, more bool) {
 
 // step draws a step, which may be impossible. An operator tends to mend what is wrong.
 func (d *drawer) step(o *operator) Step {
-	fresh := process.ID(len(o.hosts) + 1)
+	fresh := o.fresh()
 	arrival := pick(d, Comes, Comes, Comes, Sparse, Sparse, Late, Late, Mistyped)
-	down := o.those(o.staying(), func(h *host) bool { return !h.runs() && !h.gone })
+	down := o.those(o.everybody(), func(h *host) bool { return !h.runs() && !h.gone })
 	switch {
 	case len(down) > 0 && (d.IntN(5) == 0 || !o.owes() && d.IntN(4) > 0):
 		return Step{Do: Start, P: pick(d, down...), Haste: d.haste()}
@@ -94,7 +87,7 @@ func (d *drawer) step(o *operator) Step {
 		another := Step{Do: Replace, P: p, Q: fresh, N: arrival}
 		return pick(d, Step{Do: Cancel}, Step{Do: Remove, P: p}, another)
 	}
-	s := Step{Do: pick(d, d.urn...), P: pick(d, o.staying()...), Haste: d.haste()}
+	s := Step{Do: pick(d, d.urn...), P: pick(d, o.everybody()...), Haste: d.haste()}
 	if s.Do >= Add && s.Do <= Move {
 		s.At, s.Busy = pick(d, o.staying()...), d.busy()
 	}
@@ -122,6 +115,10 @@ func (d *drawer) step(o *operator) Step {
 		s.P, s.N = 0, 1+d.IntN(2*window)
 	case Move:
 		s.N = d.IntN(2)
+	case Cycle:
+		s.N, s.Away = d.IntN(3), d.away()
+	case Freeze:
+		s.P = pick(d, o.now.Learners...)
 	case Roll:
 		s.Q, s.N = pick(d, o.now.Members...), pick(d, window-1, 3*window)
 	case RotHistory, RotSnapshot:
@@ -155,13 +152,18 @@ func (d *drawer) busy() time.Duration {
 	return linkDelay / 2 * time.Duration(1+d.IntN(16))
 }
 
+// away may end before a suspicion, or during a demotion.
+func (d *drawer) away() time.Duration {
+	return pick(d, 0, absence, absence/60*time.Duration(1+d.IntN(60)))
+}
+
 // story lets half of some steps begin a longer story of the manual. It returns the first step.
 func (d *drawer) story(o *operator, s Step) Step {
 	if d.IntN(2) == 0 {
 		return s
 	}
 	other := pick(d, o.those(o.now.Members, func(h *host) bool { return h.id != s.P })...)
-	fresh := process.ID(len(o.hosts) + 1)
+	fresh := o.fresh()
 	switch founders := pick(d, 1, 1, 2, 3); {
 	case (s.Do == Kill || s.Do == Stop) && s.P != 0 && o.Retain: // It stays away for long.
 		s.Haste, d.ahead = 0, []Step{{Do: Flood}, {Do: Start, P: s.P, Haste: d.haste()}}

@@ -54,7 +54,7 @@ func (o *operator) canEdit(s Step) bool {
 	case Move: // The announcement must be decided.
 		others := func(h *host) bool { return (h.id != s.P || s.N == 1) && h.able() }
 		return member && o.hosts[s.P].sound() && o.quiet() && o.now.Target == nil && s.Haste == 0 &&
-			o.majority(goal, others) && o.otherHolds(o.hosts[s.P])
+			o.quorum(goal, others) && o.otherHolds(o.hosts[s.P])
 	default:
 		return true
 	}
@@ -176,6 +176,9 @@ func (o *operator) welcome(id process.ID, arrival int) map[process.ID]string {
 	if arrival == Sparse && !o.refiled && member != nil {
 		h.file = map[process.ID]string{id: h.address, member.id: member.address}
 	}
+	if arrival == Mistyped { // No member can dial it.
+		o.refile(h)
+	}
 	if arrival != Late {
 		o.start(h)
 	}
@@ -201,9 +204,10 @@ func (o *operator) due(s Step, e node.Edit) bool {
 		return o.hosts[s.P].able() && o.now.Target == nil
 	case s.Do == Cancel || s.Do == Window || s.Do == Clients:
 		return true
+	case s.is(Remove, Replace) && s.P == o.demoted():
 	case o.now.Target != nil: // Only another newcomer gets past it, unless a removal lacks its quorum.
 		counts := func(h *host) bool { return h.able() || !slices.Contains(o.now.Members, h.id) }
-		if s.Do != Replace || slices.Contains(o.now.Members, s.P) || !o.majority(o.now.Target, counts) {
+		if s.Do != Replace || slices.Contains(o.now.Members, s.P) || !o.quorum(o.now.Target, counts) {
 			return false
 		}
 	}

@@ -39,9 +39,7 @@ const (
 func (d *drawer) filling() Setting {
 	s := d.setting()
 	s.Subject = pick(d, Broadcast, Broadcast, Machine, Machine, Store)
-	if s.Durable = s.Subject == Machine && d.IntN(3) > 0; s.Subject == Store {
-		s.Variant = ""
-	}
+	s.Durable = s.Subject == Machine && d.IntN(3) > 0
 	s.Retain = s.Retain && d.IntN(2) == 0
 	d.urn, d.left = append(d.urn, slices.Repeat([]Kind{Fill}, len(d.urn)/4)...), min(d.left, fewestSteps)
 	if d.IntN(3) > 0 {
@@ -219,7 +217,7 @@ func (s *smallDisks) load(write func(*host) error) (ended bool) {
 	o := s.o
 	for range fillWrites {
 		running := s.running()
-		if !o.majority(o.now.Members, func(h *host) bool { return slices.Contains(running, h.id) }) {
+		if !o.quorum(o.now.Members, func(h *host) bool { return slices.Contains(running, h.id) }) {
 			break
 		}
 		_ = write(o.hosts[running[0]]) // The ledger has what was acknowledged.

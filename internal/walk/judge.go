@@ -38,12 +38,20 @@ func (s *site) staying() []process.ID {
 }
 
 // owes reports whether a majority runs with its data. During a change that holds for the old members too.
-// Either end of a cut link must be dispensable.
+// Either end of a cut link must be dispensable. During such a fault, a lost vote may not come back.
 func (s *site) owes() bool {
+	voteless := func(h *host) bool { return s.variant.forgets() && s.troubled() && !h.proven }
 	short := func(members []process.ID) bool {
 		return slices.ContainsFunc(append([]process.ID{0}, s.cut...), func(end process.ID) bool {
-			return !s.majority(members, func(h *host) bool { return h.able() && h.id != end })
+			return !s.quorum(members, func(h *host) bool { return h.able() && h.id != end && !voteless(h) })
 		})
+	}
+	// With auxiliaries, a member that has been away may lack what only the absent ones have.
+	abreast := func(h *host) bool { return h.able() && h.proven && !slices.Contains(s.cut, h.id) }
+	members := s.now.Members
+	if s.variant.demotes() && len(s.those(members, abreast)) == 0 &&
+		(s.cut != nil || len(s.those(members, (*host).able)) < len(members)) {
+		return false
 	}
 	holders := s.those(s.staying(), func(h *host) bool { return h.able() && h.hasState && !h.blocked })
 	return !slices.ContainsFunc(s.quorums, short) && len(holders) > 0
@@ -52,26 +60,29 @@ func (s *site) owes() bool {
 // ready reports whether some processes have all that they need to become the members.
 func (s *site) ready(goal []process.ID) bool {
 	absent := s.those(goal, func(h *host) bool { return !slices.Contains(s.now.Members, h.id) && !h.able() })
-	return len(absent) == 0 && s.majority(goal, (*host).able)
+	return len(absent) == 0 && s.quorum(goal, (*host).able)
 }
 
 // quiet reports whether the cluster serves, and the operator knows all changes that may come.
 func (s *site) quiet() bool { return s.served && s.lurks <= s.now.Epoch }
 
 // judge waits until the cluster has done all that it owes. With must, it owes service whoever runs.
-func (o *operator) judge(must bool) {
+func (o *operator) judge(must bool) { o.judgeReady(o.judgeService(must)) }
+
+// judgeService is judge without the processes that need not serve. It returns those that have served.
+func (o *operator) judgeService(must bool) []process.ID {
 	o.served = false
 	newcomers := o.those(o.staying(), func(h *host) bool { return h.runs() && !h.proven })
 	wait := patience + o.Thin.Time(o.hauled*len(newcomers)) // All may copy from one process.
 	for begun := time.Now(); ; time.Sleep(heartbeat) {
 		o.look()
 		owed := must || o.owes()
-		if !owed && !o.majority(o.now.Members, (*host).able) {
-			return
+		if !owed && !o.quorum(o.now.Members, (*host).able) {
+			return nil
 		}
 		property, err := Serves, o.probe()
 		if err != nil && !owed {
-			return
+			return nil
 		}
 		if o.look(); err == nil {
 			property, err = o.outstanding(begun)
@@ -81,7 +92,7 @@ func (o *operator) judge(must bool) {
 				o.settle()
 				o.judgeBytes()
 			}
-			return
+			return o.serving()
 		}
 		if time.Since(begun) > wait {
 			o.fail(property, "after %v, %v", wait, err)
@@ -98,15 +109,23 @@ func (o *operator) outstanding(since time.Time) (Property, error) {
 	if o.troubled() {
 		return "", nil
 	}
-	if err := o.unfinished(); err != nil || !o.Tended {
+	if err := o.unfinished(); err != nil {
 		return Ends, err
+	}
+	if err := o.allReady(o.dueReady()); err != nil || !o.Tended {
+		return Ready, err
 	}
 	return Voters, o.untended()
 }
 
+// serving returns the processes that should serve.
+func (o *operator) serving() []process.ID {
+	return o.those(o.staying(), func(h *host) bool { return h.runs() && !o.excused(h) })
+}
+
 // probe writes and reads at each process that should serve, and judges OW1.
 func (o *operator) probe() error {
-	ids := o.those(o.staying(), func(h *host) bool { return h.runs() && !o.excused(h) })
+	ids := o.serving()
 	if len(ids) == 0 {
 		return errors.New("no member runs with its history")
 	}
@@ -185,9 +204,12 @@ func (o *operator) unfinished() error {
 		return h.able() && (h.status.NextBatch < o.now.From || h.status.Configuration.Epoch < o.now.Epoch)
 	}
 	before := o.those(o.now.Members, early)
+	down := without(o.now.Members, o.those(o.now.Members, (*host).runs)...)
 	switch c := o.now; {
 	case len(before) > 0:
 		return fmt.Errorf("epoch %d is not in force at %v", c.Epoch, before)
+	case len(c.Auxiliaries) > 0 && len(down) > 0:
+		return fmt.Errorf("%v are down, and not demoted", down)
 	case len(c.Leaving) > 0:
 		return fmt.Errorf("%v have not retired", c.Leaving)
 	case c.Target != nil && o.ready(c.Target):
@@ -218,7 +240,7 @@ func (o *operator) settle() {
 			o.fail(Serves, "%v is left behind, and was never down", h.id)
 		}
 		h.missed = h.missed && !h.proven
-		if !o.quiet() || slices.Contains(o.now.Retired, h.id) {
+		if !o.quiet() || slices.Contains(slices.Concat(o.now.Retired, o.now.Auxiliaries), h.id) {
 			continue
 		}
 		switch goal := slices.Contains(o.now.Goal(), h.id); {

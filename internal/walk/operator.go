@@ -16,6 +16,7 @@ import (
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
+	"paxon/seasons/catalog"
 	"paxon/tob"
 )
 
@@ -48,12 +49,14 @@ type operator struct {
 
 // site is one cluster. A restore begins another.
 type site struct {
+	variant  assumptions
 	trial    *trial
 	cluster  *nodetest.Cluster
 	origin   *saved // The backup that it has begun on, or nil.
 	founders int
 	hosts    map[process.ID]*host
 	ledger   *ledger
+	shared   []string // The shared disks.
 
 	// now is the newest configuration that a process has shown.
 	now tob.Configuration
@@ -129,6 +132,9 @@ func (o *operator) end(recovered any) *Failure {
 	if recovered != nil && !failed {
 		panic(recovered)
 	}
+	if o.site == nil { // The variant is unknown.
+		return f
+	}
 	if o.trial.failed = failed; failed {
 		f.Details = o.describe()
 	}
@@ -156,18 +162,26 @@ func (h *host) release() {
 
 // found starts a cluster, on a backup unless that is nil.
 func (o *operator) found(founders int, origin *saved) {
+	v, err := catalog.ByName(cmp.Or(o.Variant, catalog.Default))
+	if err != nil {
+		o.t.Fatal(err)
+	}
 	o.site = &site{
 		trial: &trial{TB: o.t}, origin: origin, founders: founders, hosts: map[process.ID]*host{},
-		ledger: newLedger(view{}), batches: map[uint64]string{}, wanted: founders,
+		ledger: newLedger(view{}), batches: map[uint64]string{}, variant: assumptions{v},
 		jobs: jobs{holders: map[uint64]process.ID{}},
 	}
 	if origin != nil {
 		o.ledger, o.truncated = newLedger(origin.content), origin.content.first > 1
 	}
 	for id := range process.ID(founders) {
-		o.now.Members = append(o.now.Members, o.newHost(id+1).id)
+		if h := o.newHost(id + 1); v.Roles.Assists(h.id) {
+			o.now.Auxiliaries = append(o.now.Auxiliaries, h.id)
+		} else {
+			o.now.Members = append(o.now.Members, h.id)
+		}
 	}
-	o.quorums = [][]process.ID{o.now.Members}
+	o.quorums, o.wanted = [][]process.ID{o.now.Members}, len(o.now.Members)
 	config := nodetest.Config{
 		Processes: founders, Spares: lastID - founders, Variant: o.Variant,
 		Configure: o.configure, Open: o.open,
@@ -209,6 +223,16 @@ func (s *site) those(ids []process.ID, quality func(*host) bool) []process.ID {
 	return slices.DeleteFunc(slices.Clone(ids), func(id process.ID) bool { return !quality(s.hosts[id]) })
 }
 
+// copyFile writes the first file of a process. The manual leaves its peers as a survivor has them: these are
+// the founders, which may all have moved or left.
+func (o *operator) copyFile(h *host) {
+	h.file = map[process.ID]string{h.id: h.address}
+	survivor := cmp.Or(o.taker(0), h)
+	for id := range process.ID(o.founders) {
+		h.file[id+1] = cmp.Or(survivor.file[id+1], o.hosts[id+1].address)
+	}
+}
+
 // refile writes the present addresses into the file of a process, for its next start.
 func (s *site) refile(h *host) {
 	h.file = map[process.ID]string{}
@@ -227,7 +251,7 @@ func (s *site) refile(h *host) {
 func (o *operator) configure(id process.ID, c *node.Config) {
 	h := o.hosts[id]
 	if h.file == nil {
-		o.refile(h)
+		o.copyFile(h)
 	}
 	c.Cluster, c.Peers, c.Addresses = clusterName, map[process.ID]string{}, map[process.ID]string{}
 	for p, address := range h.file {
@@ -240,7 +264,7 @@ func (o *operator) configure(id process.ID, c *node.Config) {
 	if o.origin != nil {
 		c.Cluster = o.origin.cluster
 	}
-	if o.Retain {
+	if c.Disks = o.sharedDisks(c.Cluster); o.Retain {
 		c.RetainBytes, c.AbsentBytes = int64(o.scaled(retainBytes)), int64(o.scaled(absentBytes))
 	}
 	c.Timeouts = node.Timeouts{

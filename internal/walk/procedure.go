@@ -28,9 +28,9 @@ func (d *drawer) maintained() Setting {
 	s := d.setting()
 	s.Founders, s.Thin = pick(d, 3, 3, 3, 4, 5), 256*bandwidth.Kbit
 	s.Retain = s.Retain && s.Subject != Broadcast
-	d.urn, d.left = []Kind{Roll, Roll, Evict, Freeze, Freeze, Leftover, Lead, Stop}, 3
+	d.urn, d.left = []Kind{Roll, Roll, Evict, Freeze, Freeze, Leftover, Cycle, Overload, Lead, Stop}, 3
 	if d.IntN(2) == 0 {
-		d.ahead = []Step{{Do: Learn, P: process.ID(s.Founders + 1)}}
+		d.ahead = []Step{{Do: Learn, P: 7}} // That is no founder, and no auxiliary.
 	}
 	return s
 }
@@ -38,11 +38,18 @@ func (d *drawer) maintained() Setting {
 // canFollow is can for the procedures. They begin in a cluster whose processes all serve.
 func (o *operator) canFollow(s Step) bool {
 	idle := o.those(o.staying(), func(h *host) bool { return !h.proven || !h.able() })
-	if !o.quiet() || o.now.Target != nil || len(idle) > 0 || o.Tended {
+	idle = append(idle, without(o.everybody(), o.dueReady()...)...)
+	if !o.quiet() || o.now.Target != nil || len(idle) > 0 {
 		return false
 	}
 	member := slices.Contains(o.now.Members, s.P)
 	switch {
+	case s.Do == Cycle:
+		return slices.Contains(o.everybody(), s.P)
+	case o.Tended:
+		return false
+	case s.Do == Overload:
+		return o.Thin > 0 && slices.Contains(o.staying(), s.P)
 	case s.Do == Leftover:
 		// A leftover bars a sole founder that has met no peer, since that may have lost its disk.
 		alone := len(o.now.Members) == 1 && len(o.hosts[o.now.Members[0]].status.Directories) < 2
@@ -75,17 +82,6 @@ func (o *operator) roll(late, last *host, messages int) {
 	})
 }
 
-func (o *operator) startAndWait(h *host) {
-	o.start(h)
-	for begun := time.Now(); ; time.Sleep(heartbeat) {
-		if err := h.program.Node().Ready(o.t.Context()); err == nil {
-			return
-		} else if time.Since(begun) > patience {
-			o.fail(Serves, "after %v, %v is not ready: %v", patience, h.id, err)
-		}
-	}
-}
-
 // burst writes messages that together fill a link for some seconds.
 func (o *operator) burst(at *host, messages, seconds int) {
 	size := int(o.Thin.Bytes()) * seconds / messages
@@ -94,6 +90,7 @@ func (o *operator) burst(at *host, messages, seconds int) {
 		if err := o.write(at, size); err != nil {
 			o.fail(Moves, "%v answers no write that needs %v: %v", at.id, o.passage(size), err)
 		}
+		time.Sleep(o.restraint(size))
 	}
 }
 
@@ -144,6 +141,7 @@ func (o *operator) leftover(cold bool) {
 		}
 	}
 	h := o.newHost(lastID)
+	o.refile(h)
 	o.start(h)
 	delete(o.hosts, lastID) // Its status says nothing of this cluster.
 	defer func() {
@@ -167,7 +165,7 @@ func (o *operator) underLoad(at *host, clients, size int, procedure func()) {
 	if o.Subject == Broadcast {
 		write = at.program.Node().Broadcast // The named client sends one message at a time.
 	}
-	bound, begun := longestWait, time.Now()
+	bound, pause, begun := longestWait, heartbeat+o.restraint(clients*size), time.Now()
 	if size > 0 {
 		bound += o.passage(clients * size)
 	}
@@ -180,7 +178,7 @@ func (o *operator) underLoad(at *host, clients, size int, procedure func()) {
 				position, err := write(ctx, fmt.Appendf(nil, "%-*s", size, value))
 				cancel()
 				answers[i] = append(answers[i], answer{receipt{position, value}, at.id, err})
-				time.Sleep(heartbeat + time.Duration(i)*linkDelay)
+				time.Sleep(pause + time.Duration(i)*linkDelay)
 			}
 		})
 	}

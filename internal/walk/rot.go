@@ -30,9 +30,7 @@ const rotWrites, rotBytes = 48, 6 << 10
 func (d *drawer) rotting() Setting {
 	s := d.setting()
 	s.Subject = pick(d, Broadcast, Machine, Machine, Store)
-	if s.Durable = s.Subject == Machine && d.IntN(2) == 0; s.Subject == Store {
-		s.Variant = ""
-	}
+	s.Durable = s.Subject == Machine && d.IntN(2) == 0
 	s.Retain = s.Retain && s.Subject != Broadcast
 	kind := RotHistory
 	if s.Retain {
@@ -69,7 +67,7 @@ func (o *operator) canRot(s Step) bool {
 	if s.Do == RotSnapshot {
 		return o.Subject == Machine || o.Subject == Store && o.Retain
 	}
-	return !o.Retain && len(o.hosts)+3 < lastID
+	return !o.Retain && o.fresh()+4 <= lastID
 }
 
 // bit is a flipped bit.
@@ -183,11 +181,7 @@ func (o *operator) rotHistory(victims []process.ID, lose bool) {
 			o.awaitService(h)
 			o.findDamage(h, bits[id])
 		}
-		fresh := process.ID(1)
-		for o.hosts[fresh] != nil {
-			fresh++
-		}
-		o.edit(Step{Do: Replace, P: id, Q: fresh})
+		o.edit(Step{Do: Replace, P: id, Q: o.fresh()})
 	}
 }
 

@@ -40,6 +40,11 @@ type Setting struct {
 	Durable bool
 	// Thin is the rate of each uplink and downlink, or 0. With it, floods, images and retention are larger.
 	Thin bandwidth.Rate
+	// Disks is the number of shared disks of a variant that needs them, by default one. They are real files,
+	// and take most of the time of such a walk.
+	Disks int
+
+	reckless bool // The operator ignores the assumptions of the variant.
 }
 
 // Script is a walk that can be played again.
@@ -55,6 +60,9 @@ func (s Script) String() string {
 		cmp.Or(s.Variant, catalog.Default))
 	if s.Retain {
 		fmt.Fprintf(&b, ", retainBytes %d, absentBytes %d", retainBytes, absentBytes)
+	}
+	if s.Disks > 0 {
+		fmt.Fprintf(&b, ", %d shared disks", s.Disks)
 	}
 	if s.Durable {
 		b.WriteString(", Durable")
@@ -106,7 +114,13 @@ func (f *Failure) Error() string { return fmt.Sprintf("%s: %s", f.Property, f.Wh
 // A variant that is not empty replaces the drawn one. A machine then replaces the store, which has none.
 func Draw(t *testing.T, seed uint64, variant string) (Script, *Failure) {
 	t.Helper()
-	d := drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
+	d, s := begin(seed, variants(), variant)
+	return play(t, s, d.next)
+}
+
+// begin draws the setting of a seed. Its variant is the wanted one, or else one of some.
+func begin(seed uint64, bySeason map[string][]string, wanted string) (*drawer, Setting) {
+	d := &drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
 	var s Setting
 	switch {
 	case seed%100 >= 90:
@@ -120,12 +134,7 @@ func Draw(t *testing.T, seed uint64, variant string) (Script, *Failure) {
 	default:
 		s = d.thin(seed, d.setting())
 	}
-	if variant != "" {
-		if s.Variant = variant; s.Subject == Store {
-			s.Subject = Machine
-		}
-	}
-	return play(t, s, d.next)
+	return d, vary(seed, s, bySeason, wanted)
 }
 
 // Play carries out a script. It returns the steps that were possible, up to the failure.

@@ -13,6 +13,7 @@ func TestAFailureIsShortenedToItsCause(t *testing.T) {
 	long := Script{Setting{Subject: Broadcast, Variant: "winter", Founders: 3, Retain: true}, []Step{
 		{Do: Backup, P: 2}, {Do: Start, P: 9}, {Do: Window, N: 2, At: 3}, {Do: Kill}, {Do: Start, P: 3},
 	}}
+	long.reckless = true
 	played, failure := long.Play(t)
 	require.NotNil(t, failure)
 	require.Len(t, played.Steps, 4, "there is no p9")

@@ -42,6 +42,8 @@ const (
 	Evict    // Kill P. Remove it on a full link, or replace it by the newcomer Q if any.
 	Freeze   // Pause the leader while the non-voter P has a backlog on a thinner line.
 	Leftover // Run a process of an earlier cluster. With N = 1, all others restart beside it.
+	Cycle    // Restart all processes from P on, paced by readiness. The kind Stop + N ends each.
+	Overload // The clients of P fill the links.
 	// These kinds are for tended walks.
 	Join      // The newcomer Q joins under a new name. N is a Joiner.
 	Rejoin    // The newcomer Q joins under the name of P, whose directory is gone, and with the same file.
@@ -61,10 +63,10 @@ const (
 
 // Arrivals say how a newcomer comes.
 const (
-	Comes    = iota // It starts before the command, and its file lists all processes.
+	Comes    = iota // It starts before the command, and its file lists the founders, even if none is left.
 	Sparse          // Its file lists one member.
 	Late            // It does not start with the command, and perhaps never.
-	Mistyped        // It starts, and the command has a wrong address.
+	Mistyped        // It starts with all processes in its file, and the command has a wrong address.
 	Known           // It is no newcomer, and only its role changes.
 )
 
@@ -89,6 +91,8 @@ type Step struct {
 	Haste time.Duration
 	// Busy is the time by which a client's writes at At precede the step. With 0 no write is in flight.
 	Busy time.Duration
+	// Away is how long each process of a Cycle is down before a client writes. With 0 the cluster is idle.
+	Away time.Duration
 }
 
 // String tells an operator what to do.
@@ -128,7 +132,12 @@ func (s Step) fault() string {
 	if s.Q != 0 {
 		evict = "replace it by " + s.Q.String()
 	}
+	if s.Do == Cycle {
+		return fmt.Sprintf("%v, and start it after %v; likewise all others, each once the last is ready",
+			Step{Do: Stop + Kind(s.N), P: s.P}, s.Away)
+	}
 	return map[Kind]string{
+		Overload: "fill the links by writes at " + who,
 		Roll: fmt.Sprintf("restart the other members, then %v, which misses %d long writes, and then %v, "+
 			"each once the last is ready", s.P, s.N, s.Q),
 		Evict:    "kill -9 " + who + ", fill the leader's link, and " + evict,

@@ -10,8 +10,11 @@ import (
 	"paxon/process"
 )
 
-// can reports whether a step is possible now, and within the rules of the manual.
-func (o *operator) can(s Step) bool {
+// can reports whether the operator may take a step now.
+func (o *operator) can(s Step) bool { return o.possible(s) && o.leftOut(s) == "" }
+
+// possible reports whether a step is possible now, and within the rules that the manual has for all variants.
+func (o *operator) possible(s Step) bool {
 	h := o.hosts[s.P]
 	runs := h != nil && h.runs()
 	switch s.Do {
@@ -39,7 +42,7 @@ func (o *operator) can(s Step) bool {
 		return runs && h.proven && h.hasState && o.Subject != Machine && slices.Contains(o.now.Members, s.P)
 	case Restore:
 		return o.backup != nil
-	case Roll, Evict, Freeze, Leftover:
+	case Roll, Evict, Freeze, Leftover, Cycle, Overload:
 		return o.canFollow(s)
 	case RotHistory, RotSnapshot:
 		return o.canRot(s)
@@ -53,7 +56,10 @@ func (o *operator) can(s Step) bool {
 // spares reports whether the cluster keeps a majority and its state without the directory of a process.
 func (o *operator) spares(h *host) bool {
 	others := func(other *host) bool { return other != h && other.sound() }
-	return o.majority(o.now.Members, others) && o.majority(o.now.Goal(), others) && o.otherHolds(h)
+	keep := func(members []process.ID) bool {
+		return o.quorum(members, others) && (!o.variant.Disks || o.majority(members, others))
+	}
+	return keep(o.now.Members) && keep(o.now.Goal()) && o.otherHolds(h)
 }
 
 // otherHolds reports whether another member has the present state, and is to stay.
@@ -93,6 +99,10 @@ func (o *operator) take(s Step) {
 		o.found(s.N, o.backup)
 	case Roll:
 		o.roll(o.hosts[s.P], o.hosts[s.Q], s.N)
+	case Cycle:
+		o.cycle(s.P, Stop+Kind(s.N), s.Away)
+	case Overload:
+		o.overload(o.hosts[s.P])
 	case Evict:
 		o.evict(s.P, s.Q)
 	case Freeze:
@@ -161,15 +171,22 @@ func (o *operator) flood(must bool) {
 	}
 	o.flooded = true
 	_, before := at.program.Node().Bounds()
-	for range floodWrites {
-		size := o.scaled(floodBytes)
-		o.hauled += size
-		if err := o.write(at, size); err != nil && must && o.Thin > 0 {
-			o.fail(Moves, "%v answers no write that needs %v: %v", at.id, o.passage(size), err)
-		} else if err != nil {
-			break // The judge tries again.
+	load := func() {
+		for range floodWrites {
+			size := o.scaled(floodBytes)
+			o.hauled += size
+			if err := o.write(at, size); err != nil && must && o.Thin > 0 {
+				o.fail(Moves, "%v answers no write that needs %v: %v", at.id, o.passage(size), err)
+			} else if err != nil {
+				break // The judge tries again.
+			}
+			time.Sleep(heartbeat/4 + o.restraint(size)) // Replicas measure their history once a heartbeat.
 		}
-		time.Sleep(heartbeat / 4) // Replicas measure their history once a heartbeat.
+	}
+	if must && o.quiet() {
+		o.staysReady(load)
+	} else {
+		load()
 	}
 	for _, h := range o.all() {
 		h.missed = h.missed || o.Retain && o.Subject == Broadcast && !h.runs()
@@ -238,6 +255,9 @@ func (o *operator) takeBackup(h *host) {
 
 // salvage takes a backup that may lack acknowledged writes. So only the restored cluster is compared with it.
 func (o *operator) salvage(h *host) {
+	if o.variant.forgets() || o.variant.Disks { // The directory holds no votes, so the manual says SIGTERM.
+		o.stop(h)
+	}
 	o.crash(o.cluster.Kill, h.id)
 	s, err := node.OpenSurvivor(h.id.String(), storage.Options{FS: o.cluster.Files(h.id)})
 	if err == nil {

@@ -24,10 +24,10 @@ const (
 
 // canTend is can for the kinds of tended walks.
 func (o *operator) canTend(s Step) bool {
-	fresh := int(s.Q) == len(o.hosts)+1 && s.Q <= lastID
+	fresh := s.Q == o.fresh() && s.Q <= lastID
 	works := func(id process.ID) bool { return slices.Contains(o.staying(), id) && o.hosts[id].proven }
 	calm := o.quiet() && o.now.Target == nil
-	two := calm && len(o.now.Members) > 2 && s.P != s.Q && works(s.P) && works(s.Q)
+	two := calm && len(o.now.Acceptors()) > 2 && s.P != s.Q && works(s.P) && works(s.Q)
 	switch s.Do {
 	case Join:
 		return fresh && (s.N < TooOld || o.Subject == Machine)
@@ -38,7 +38,7 @@ func (o *operator) canTend(s Step) bool {
 		return two
 	case Partition, Pause:
 		return calm && works(s.P) && (s.Q == 0 || s.Q != s.P && works(s.Q)) &&
-			o.majority(o.now.Members, func(h *host) bool { return h.id != s.P && h.id != s.Q })
+			o.quorum(o.now.Members, func(h *host) bool { return h.id != s.P && h.id != s.Q })
 	case Block: // A snapshot would wait for the machine's lock, and virtual time would stand still.
 		return two && o.Subject == Machine && !o.Retain && !o.Slow
 	case Mend:
@@ -179,8 +179,12 @@ func (o *operator) chiefs() (leader, holder process.ID) {
 
 // judgeVoters judges OW6 and OW8 for a new configuration.
 func (o *operator) judgeVoters() {
-	if len(o.now.Members) < o.wanted {
-		o.fail(Voters, "the voters are %v: expected %d", o.now.Members, o.wanted)
+	voters := o.now.Members
+	if o.variant.demotes() {
+		voters = o.now.Goal()
+	}
+	if len(voters) < o.wanted {
+		o.fail(Voters, "the voters are %v: expected %d", voters, o.wanted)
 	}
 	if unable := o.those(o.now.Members, (*host).unable); len(unable) > 0 {
 		o.fail(Able, "%v votes, and cannot run the machine", unable[0])

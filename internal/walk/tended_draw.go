@@ -7,7 +7,7 @@ import "paxon/process"
 func (d *drawer) tendedSetting() Setting {
 	d.fill(Wait, []int{
 		Start: 1, Stop: 2, Kill: 3, PowerCut: 2, Lose: 4, Empty: 1, Flood: 1, Truncate: 2,
-		Replace: 3, Remove: 1, Cancel: 1, Lead: 1, Backup: 2, Restore: 1,
+		Replace: 3, Remove: 1, Cancel: 1, Lead: 1, Backup: 2, Restore: 1, Cycle: 2,
 		Join: 9, Rejoin: 3, Cut: 4, Partition: 4, Pause: 3, Block: 6, Wait: 1,
 	})
 	s := Setting{
@@ -15,23 +15,20 @@ func (d *drawer) tendedSetting() Setting {
 		Tended: true,
 	}
 	s.Retain, s.Slow = s.Subject != Broadcast && d.IntN(3) == 0, s.Subject == Machine && d.IntN(4) == 0
-	if s.Subject != Store && d.IntN(4) == 0 {
-		s.Variant = pick(d, variants()...)
-	}
 	return s
 }
 
 // tendedStep is step for a tended walk. Its faults prefer the leader, the holder of the term and a spare.
 func (d *drawer) tendedStep(o *operator) Step {
-	down := o.those(o.staying(), func(h *host) bool { return !h.runs() && !h.gone })
+	down := o.those(o.everybody(), func(h *host) bool { return !h.runs() && !h.gone })
 	switch {
 	case len(down) > 0 && (d.IntN(6) == 0 || !o.owes() && d.IntN(4) > 0):
 		return Step{Do: Start, P: pick(d, down...), Haste: d.haste()}
 	case o.troubled() && d.IntN(3) == 0:
 		return Step{Do: Mend, Haste: d.haste()}
 	}
-	s := Step{Do: pick(d, d.urn...), P: pick(d, o.staying()...), Haste: d.haste()}
-	fresh, other := process.ID(len(o.hosts)+1), pick(d, o.staying()...)
+	s := Step{Do: pick(d, d.urn...), P: pick(d, o.everybody()...), Haste: d.haste()}
+	fresh, other := o.fresh(), pick(d, o.staying()...)
 	learner := pick(d, without(o.now.Learners, o.now.Members...)...)
 	leader, holder := o.chiefs()
 	switch s.Do {
@@ -51,6 +48,8 @@ func (d *drawer) tendedStep(o *operator) Step {
 		s.P, s.Q = pick(d, s.P, leader, leader), pick(d, other, holder)
 	case Partition, Pause:
 		s.P, s.Q = pick(d, s.P, leader, holder), pick(d, 0, other, learner)
+	case Cycle:
+		s.N, s.Away = d.IntN(3), d.away()
 	case Block:
 		s.Q = holder
 	case Flood, Truncate, Cancel, Wait:
@@ -65,7 +64,7 @@ func (d *drawer) tendedStory(o *operator, s Step) Step {
 	if d.IntN(2) == 0 {
 		return s
 	}
-	fresh, member := process.ID(len(o.hosts)+1), pick(d, o.now.Members...)
+	fresh, member := o.fresh(), pick(d, o.now.Members...)
 	leader, _ := o.chiefs()
 	switch founders := pick(d, 1, 1, 2, 3); {
 	case s.Do == Lose:

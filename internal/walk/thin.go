@@ -7,7 +7,6 @@ import (
 
 	"paxon/internal/bandwidth"
 	"paxon/seasons"
-	"paxon/seasons/catalog"
 )
 
 const (
@@ -48,7 +47,7 @@ type meter struct {
 // last write again from a new leader. A variant with seasons.TwoCopies may send each write twice.
 func (o *operator) judgeBytes() {
 	copies := 1
-	if v, err := catalog.ByName(o.Variant); err == nil && slices.Contains(v.Relaxes, seasons.TwoCopies) {
+	if slices.Contains(o.variant.Relaxes, seasons.TwoCopies) {
 		copies = 2
 	}
 	for _, id := range o.those(o.staying(), func(h *host) bool { return o.Thin > 0 && h.proven }) {

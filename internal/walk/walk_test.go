@@ -20,15 +20,15 @@ var (
 	shorten = flag.Bool("walk.shorten", true, "stop at the first walk that fails, and shorten it")
 )
 
-func TestWalks(t *testing.T) { walks(t, *first, *count) }
+func TestWalks(t *testing.T) { walks(t, *first, *count, *variant) }
 
-func walks(t *testing.T, first, count uint64) {
+func walks(t *testing.T, first, count uint64, variant string) {
 	t.Helper()
 	taken := map[walk.Kind]int{}
 	for seed := first; seed < first+count; seed++ {
 		// A panic in a goroutine of the cluster ends the program at once, and t.Log would be lost.
 		fmt.Fprintln(os.Stderr, "the walk of seed", seed, "begins")
-		script, failure := walk.Draw(t, seed, *variant)
+		script, failure := walk.Draw(t, seed, variant)
 		for _, step := range script.Steps {
 			taken[step.Do]++
 		}
@@ -38,9 +38,9 @@ func walks(t *testing.T, first, count uint64) {
 			fmt.Fprintf(os.Stderr, "seed %d: %v; shortening its steps\n", seed, failure)
 			script, failure = script.Shorten(t, failure)
 			t.Fatalf("seed %d: %v\n%v\n\n%s\nagain: go test ./internal/walk -run TestWalks -walk.first %d "+
-				"-walk.count 1 -walk.variant=%s", seed, failure, script, failure.Details, seed, *variant)
+				"-walk.count 1 -walk.variant=%s", seed, failure, script, failure.Details, seed, variant)
 		default:
-			t.Errorf("seed %d: %v\n%v", seed, failure, script)
+			t.Errorf("seed %d: %v\n%v\n\n%s", seed, failure, script, failure.Details)
 		}
 	}
 	for kind := walk.Start; kind <= walk.RotSnapshot; kind++ {
@@ -50,7 +50,7 @@ func walks(t *testing.T, first, count uint64) {
 		if kind > walk.Fill {
 			due = first <= 90 && first+count >= 100
 		}
-		if taken[kind] == 0 && due {
+		if taken[kind] == 0 && due && variant == "" { // A variant may leave a kind out.
 			t.Errorf("no walk has a step such as: %v", example)
 		}
 	}

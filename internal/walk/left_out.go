@@ -1,0 +1,103 @@
+package walk
+
+import (
+	"slices"
+	"time"
+
+	"paxon/process"
+)
+
+// This file has all steps that the operator leaves out because of the variant.
+
+// leftOut returns why a possible step does not apply to the variant now. It is empty if the step applies.
+func (o *operator) leftOut(s Step) string {
+	switch v := o.variant; {
+	case o.reckless:
+		return ""
+	case s.Do == Restore && !v.founds(s.N), v.Check(o.membersAfter(s)) != nil:
+		return "the variant rejects that number of members"
+	case (s.Do == Rejoin || s.Do == Join && s.N == AsMember) && v.Check(lastID) != nil:
+		return "the variant may have no room for a further voter"
+	case s.Do == Leftover && (v.Check(o.founders+1) != nil || v.Roles.Assists(lastID)):
+		return "the earlier cluster could not have added that process"
+	case v.forgets():
+		return o.leftOutWithoutStorage(s)
+	case v.demotes():
+		return o.leftOutWithAuxiliaries(s)
+	case v.Disks:
+		return o.leftOutWithDisks(s)
+	}
+	return ""
+}
+
+// leftOutWithoutStorage is leftOut for winter.
+func (o *operator) leftOutWithoutStorage(s Step) string {
+	members := o.now.Members
+	lost := len(without(members, o.those(members, (*host).able)...))
+	switch {
+	case s.is(MoveAll, Fill, RotSnapshot), s.is(Kill, PowerCut) && s.P == 0, s.Do == Leftover && s.N == 1,
+		s.Do == RotHistory && (s.Q != 0 || s.N == 1):
+		return "several restarts at once may end the cluster"
+	case !s.is(Stop, Kill, PowerCut, Lose, Empty, Move, Salvage, Roll, Cycle, Evict, Block, RotHistory):
+		return ""
+	case !o.quiet() || o.now.Target != nil:
+		return "a process may end only when the operator knows who has a vote"
+	case lost >= o.variant.Crashes(len(members)):
+		return "too few members would keep their votes"
+	}
+	return ""
+}
+
+// leftOutWithAuxiliaries is leftOut for cheap.
+func (o *operator) leftOutWithAuxiliaries(s Step) string {
+	assists, adds := o.variant.Roles.Assists, s.is(Add, Replace)
+	switch {
+	case s.Do == ReplaceAll, s.Do == Add && (assists(s.P) || s.Q != 0), s.Do == Learn && assists(s.P),
+		s.is(Join, Rejoin, Replace) && assists(s.Q):
+		return "a newcomer with an even number would be an auxiliary"
+	case s.is(Lose, Empty, Rejoin) && assists(s.P):
+		return "an auxiliary has no state, and the walk replaces none"
+	case s.Do == Cancel, adds && (s.N == Late || o.now.Target != nil && s.P != o.demoted()):
+		return "the judge cannot tell a newcomer that waits from a demoted member"
+	}
+	return ""
+}
+
+// leftOutWithDisks is leftOut for summer.
+func (o *operator) leftOutWithDisks(s Step) string {
+	if s.Do == Leftover {
+		return "the shared disks refuse a process of another cluster at its start"
+	}
+	return ""
+}
+
+// restraint is the pause of a client after it has written some bytes. It leaves out a load above the rate of
+// the links where shared disks decide. No write waits for a link there, so followers would lag without bound.
+func (o *operator) restraint(bytes int) time.Duration {
+	if !o.variant.Disks {
+		return 0
+	}
+	return o.passage(bytes)
+}
+
+// demoted returns the only process that waits to be a member again, or 0.
+func (o *operator) demoted() process.ID {
+	if waiting := o.now.Joiners(); o.variant.demotes() && len(waiting) == 1 && !o.hosts[waiting[0]].newcomer {
+		return waiting[0]
+	}
+	return 0
+}
+
+// membersAfter returns the number of members that a step asks for.
+func (o *operator) membersAfter(s Step) int {
+	goal := o.now.Goal()
+	switch {
+	case s.Do == Add:
+		return len(without(goal, s.P)) + len(without([]process.ID{s.P, s.Q}, 0))
+	case s.is(Remove, Learn), s.Do == Evict && s.Q == 0:
+		return len(without(goal, s.P, s.Q))
+	}
+	return len(goal)
+}
+
+func (s Step) is(kinds ...Kind) bool { return slices.Contains(kinds, s.Do) }

@@ -1,0 +1,60 @@
+//go:build long
+
+package walk
+
+import (
+	"testing"
+
+	"paxon/seasons/catalog"
+)
+
+var withVariants = []Subject{Broadcast, Machine}
+
+// After the replacement, a quorum needs the newcomer.
+func TestEachSeasonIsRestartedReplacedAndRestored(t *testing.T) {
+	all := variants()
+	for _, season := range catalog.SeasonGrades() {
+		if season.Grade.Below(catalog.Experimental) {
+			continue
+		}
+		t.Run(season.Name, func(t *testing.T) {
+			story(t, Setting{Founders: 3, Variant: all[season.Name][0]}, withVariants,
+				Step{Do: Cycle, P: 1}, Step{Do: Cycle, P: 1, N: 2, Away: absence},
+				Step{Do: Lose, P: 1}, Step{Do: Replace, P: 1, Q: 5}, Step{Do: Kill, P: 3},
+				Step{Do: Backup, P: 5}, Step{Do: Restore, N: 3}, Step{Do: Cycle, P: 2})
+		})
+	}
+}
+
+func TestNoProcessBehindACutLinkIsReadyInVain(t *testing.T) {
+	for _, variant := range []string{"paxos", "fall", "winter", "summer", "cheap", catalog.Default} {
+		t.Run(variant, func(t *testing.T) {
+			story(t, Setting{Founders: 3, Variant: variant, Tended: true}, withVariants,
+				Step{Do: Cut, P: 1, Q: 3})
+		})
+	}
+}
+
+func TestADemotedProcessIsNotReadyWithoutTheLastMember(t *testing.T) {
+	story(t, Setting{Founders: 3, Variant: "cheap+fall+spring"}, withVariants,
+		Step{Do: Kill, P: 3}, Step{Do: Kill, P: 1}, Step{Do: Start, P: 3})
+}
+
+// The leader demotes a member after about twice suspect. The member returns before, meanwhile, or after.
+func TestAMemberThatReturnsDuringItsDemotionIsReadyOnlyWithItsVote(t *testing.T) {
+	for away := 2*suspect - heartbeat; away < 3*suspect+heartbeat; away += heartbeat / 2 {
+		t.Run(away.String(), func(t *testing.T) {
+			story(t, Setting{Founders: 3, Variant: "cheap+fall+spring"}, []Subject{Broadcast},
+				Step{Do: Cycle, P: 3, N: 1, Away: away})
+		})
+	}
+}
+
+func TestFullLinksTakeNoReadinessAway(t *testing.T) {
+	story(t, thinThree, everything, Step{Do: Overload, P: 3})
+}
+
+func TestANewcomerKnowsOnlyFoundersThatHaveLeft(t *testing.T) {
+	story(t, Setting{Founders: 3}, everything,
+		Step{Do: ReplaceAll, Q: 4}, Step{Do: Lose, P: 4}, Step{Do: Replace, P: 4, Q: 7})
+}
