@@ -6,8 +6,6 @@ import "testing"
 
 func TestTheUsualWalks(t *testing.T) { walks(t, 1, usual, *variant) }
 
-func TestWalksWithDamage(t *testing.T) { walks(t, 90, 10, *variant) }
-
 // These variants have assumptions of their own, and few of the usual walks draw them.
 func TestWalksOfWinterSummerAndCheap(t *testing.T) {
 	for _, name := range []string{"winter", "fall+summer", "cheap+fall+spring"} {

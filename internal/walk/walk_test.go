@@ -9,9 +9,8 @@ import (
 	"paxon/internal/walk"
 )
 
-// A change gets the first few walks, and a landing the usual ones. These must have each kind of step, but
-// those with damage: only the last ten of a hundred walks have them.
-const few, usual = 8, 60
+// A change gets the first few walks, and a landing the usual ones. These must have each kind of step.
+const few, usual = 8, 100
 
 var (
 	first   = flag.Uint64("walk.first", 1, "the seed of the first walk")
@@ -46,11 +45,7 @@ func walks(t *testing.T, first, count uint64, variant string) {
 	for kind := walk.Start; kind <= walk.RotSnapshot; kind++ {
 		example := walk.Step{Do: kind, P: 1, Q: 2, N: 1}
 		t.Logf("%6d steps such as: %v", taken[kind], example)
-		due := count >= usual
-		if kind > walk.Fill {
-			due = first <= 90 && first+count >= 100
-		}
-		if taken[kind] == 0 && due && variant == "" { // A variant may leave a kind out.
+		if taken[kind] == 0 && count >= usual && variant == "" { // A variant may leave a kind out.
 			t.Errorf("no walk has a step such as: %v", example)
 		}
 	}
