@@ -81,7 +81,8 @@ func (r *Registers) healthyStatus(ctx context.Context) (RegistersStatus, error) 
 }
 
 // Ready returns nil if the process can serve. It must be Healthy and a proposer, and a quorum of each phase
-// must answer it. The error is that of Healthy, a *NotMemberError or a *StalledError.
+// must answer it. Unlike a Node, it serves and votes while it catches up, and until its removal.
+// The error is that of Healthy, a *NotMemberError or a *StalledError.
 func (r *Registers) Ready(ctx context.Context) error {
 	if r.closing.Load() && r.Err() == nil {
 		return ErrClosed
