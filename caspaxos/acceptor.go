@@ -197,6 +197,9 @@ func (p *CASPaxos) ageOf(proposer process.ID) uint64 {
 func (p *CASPaxos) onAsk(from process.ID, m Ask) (accepted bool) {
 	of, ok := m.unwrap()
 	if !ok {
+		if c := p.table.find(m.Key); m.Kind == notice && c != nil && c.live().inUse {
+			p.hear(c.active, m)
+		}
 		return true
 	}
 	if p.refuses(from, m.Epoch, m.Age) {

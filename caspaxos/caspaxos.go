@@ -65,7 +65,7 @@ type Limits struct {
 	// may exceed it.
 	Page int
 	// Backoff and MaxBackoff are the mean of the time that a proposer waits after its first conflicts, and
-	// the greatest mean after many. A claim lasts three times MaxBackoff at most, unless phases take longer.
+	// the greatest mean after many, unless rounds take longer. A claim lasts up to three times MaxBackoff.
 	Backoff, MaxBackoff time.Duration
 	// Collect is how often a process looks for tombstones to collect, and Batch how many it takes at a
 	// time. Collect is also how often a process that drives a change of membership tells the other

@@ -10,17 +10,20 @@ import (
 // claim asks the rivals of a proposer to let it finish a round. Without claims, a near proposer prepares
 // again before the accept of a distant one arrives, every time.
 //
-// After a conflict, each prepare has a claim in Ask.Value, which earlier builds ignore. A proposer hears of
-// claims as an acceptor. It yields unless it has waited longer than the rival (wound-wait). Safety does not
-// depend on claims.
+// After a conflict, each prepare has a claim in Ask.Value, which earlier builds ignore. A rival yields
+// unless it has waited longer (wound-wait). Safety does not depend on claims.
 type claim struct {
 	round        register.Round // The highest that was asked for here.
 	since, until time.Duration  // When its proposer began to wait (0 goes first), and when the claim ends.
 	served       bool           // The proposer has gone on from its prepare.
 }
 
-// longestWait bounds the waits that follow from measured times.
-const longestWait = 15 * time.Second
+const (
+	longestWait    = 15 * time.Second      // Bounds the waits that follow from measured times.
+	byteTime       = 20 * time.Microsecond // By so much a byte may reach the last acceptor after the first.
+	conflictsAlike = 8                     // After so many conflicts the back-off doubles,
+	conflictsMost  = 12                    // and after so many it grows by a round.
+)
 
 // now is the time by the stopwatch, 0 without one.
 func (p *CASPaxos) now() time.Duration {
@@ -58,11 +61,21 @@ func (o *operation) claim() register.Value {
 	return binary.AppendUvarint(waited, uint64(o.part.need(o.trials)))
 }
 
-// hear notes what a prepare or an accept means for the claim on a register.
+// notify sends a claim, or its end, to the proposers that get no prepare.
+func (o *operation) notify(round register.Round, claim register.Value) {
+	p := o.part
+	for _, q := range p.standing.Configuration.Proposers {
+		if o.conflicts > 0 && p.parts.Stopwatch != nil && !has(p.acceptors, q) {
+			p.parts.Net.Send(q, Ask{Key: o.cell.key, Kind: notice, Round: round, Value: claim})
+		}
+	}
+}
+
+// hear notes what an Ask means for the claim on a register.
 func (p *CASPaxos) hear(a *active, m Ask) {
 	switch c := a.claim; {
 	case p.parts.Stopwatch == nil || c != nil && !c.round.Less(m.Round):
-	case m.Kind == Prepare && len(m.Value) > 0:
+	case m.Kind != Accept && len(m.Value) > 0:
 		r := reader{rest: m.Value}
 		waited, need := time.Duration(r.uint()), min(time.Duration(r.uint()), longestWait)
 		// The need covers the way of the prepare. So two rivals never both believe that they were first.
@@ -71,7 +84,8 @@ func (p *CASPaxos) hear(a *active, m Ask) {
 	case m.Round.Process != c.round.Process: // It may be an earlier build, which cannot claim.
 		*c = claim{round: m.Round, until: p.now() + p.need(trials{})}
 	case !c.served: // A near proposer gets some more rounds, which need no prepare.
-		*c = claim{round: m.Round, until: p.now() + p.parts.Limits.Backoff/2, served: true}
+		arrived := min(c.until, p.now()+time.Duration(len(m.Value))*byteTime)
+		*c = claim{round: m.Round, until: max(arrived, p.now()+p.parts.Limits.Backoff/2), served: true}
 	default:
 		c.round = m.Round
 	}
@@ -82,7 +96,7 @@ func (o *operation) waited() {
 	p, k := o.part, o.cell.knows(&o.part.standing)
 	if c := o.cell.live().claim; c != nil {
 		if c.round.Process != p.self && p.now() < c.until && c.since <= o.trials.since {
-			o.cancel = p.parts.Clock.After(o.backoff(), o.waited)
+			o.cancel = p.parts.Clock.After(o.backoff(0), o.waited)
 			return
 		}
 		k.number = max(k.number, c.round.Number)
@@ -94,21 +108,11 @@ func (o *operation) waited() {
 	o.prepare()
 }
 
-// conflictsAlike is the number of conflicts after which the wait doubles.
-const conflictsAlike = 8
-
-// backoff is how long to wait after a conflict: a random time. Its mean grows only for a proposer that hears
-// no claims. If it doubled at once, a proposer that has just succeeded would wait less than one that has
-// failed often, and would succeed again. A round on a full link may outlast MaxBackoff, and the mean is then
-// two rounds.
-func (o *operation) backoff() time.Duration {
-	l := &o.part.parts.Limits
-	mean := l.Backoff
-	if o.cell.live().claim == nil || !has(o.part.acceptors, o.part.self) {
-		mean = min(mean<<min(o.conflicts/conflictsAlike, 16), l.MaxBackoff)
-		if o.conflicts > 1 && 4*o.trials.second > l.MaxBackoff {
-			mean = max(mean, min(4*o.trials.second, longestWait))
-		}
-	}
+// backoff is how long to wait after some conflicts: a random time. Its mean grows only if claims do not help,
+// as beside earlier builds. Otherwise a proposer that has just succeeded would wait least, and succeed again.
+func (o *operation) backoff(conflicts int) time.Duration {
+	l, steps := &o.part.parts.Limits, min(conflicts/conflictsAlike, 16)
+	rounds := min(time.Duration(conflicts/conflictsMost)*o.part.need(o.trials), longestWait)
+	mean := max(min(l.Backoff<<steps, l.MaxBackoff), rounds)
 	return time.Duration(o.part.parts.Rand.Int64N(int64(2*mean))) + 1
 }

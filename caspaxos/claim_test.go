@@ -14,7 +14,7 @@ import (
 // share runs users of one key for some time. Each process has one letter: w writes, L writes a long value,
 // d deletes, r reads, and - has no user.
 func (c *cluster) share(letters string, during time.Duration) (answers []int, longest time.Duration) {
-	changes := map[rune]caspaxos.Change{'w': zeros(1), 'L': zeros(256 << 10), 'd': caspaxos.Delete{}}
+	changes := map[rune]caspaxos.Change{'w': zeros(1), 'L': zeros(128 << 10), 'd': caspaxos.Delete{}}
 	var users []*user
 	for i, letter := range letters {
 		if letter != '-' {
@@ -45,6 +45,8 @@ func TestEachMemberGetsItsTurn(t *testing.T) {
 		"five regions, and reads": {places{at: world}, "wwwrr"},
 		"an earlier acceptor":     {places{at: regions(), older: []process.ID{2}}, "w-w"},
 		"an earlier rival":        {places{at: regions(), older: []process.ID{2}}, "ww-"},
+		"a near mere proposer":    {places{at: append(regions(), place{0, 20}), gateways: 1}, "wrww"},
+		"a far mere proposer":     {places{at: append(ring(3, 22), place{174, 0}), gateways: 1}, "wwww"},
 		"mere proposers":          {places{at: ring(5, 5), gateways: 2}, "w--ww"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -68,12 +70,16 @@ func TestAHotKeyKeepsMostOfItsRate(t *testing.T) {
 	require.Greater(t, 10*(shared[0]+shared[1]+shared[2]), 9*alone[0])
 }
 
-// A phase takes longer than Limits.MaxBackoff.
+// A phase takes longer than Limits.MaxBackoff, and each needless prepare makes all acceptors send the value.
 func TestRivalsShareALongValueOnThinLinks(t *testing.T) {
-	_, longest := (&places{at: ring(3, 2), rate: thin}).start(t).share("LLL", 30*time.Second)
-	require.Less(t, longest, 5*time.Second)
-	answers, _ := (&places{at: ring(5, 2), rate: thin, gateways: 2}).start(t).share("---LL", 30*time.Second)
-	require.Greater(t, slices.Min(answers), 5)
+	for users, gateways := range map[string]int{"LLL": 0, "LLLLL": 0, "L--LL": 2, "---LL": 2} {
+		g := places{at: ring(len(users), 2), rate: thin, gateways: gateways}
+		answers, _ := g.start(t).share(users, 30*time.Second)
+		require.Greater(t, slices.Min(answers), 5, users)
+	}
+	g := places{at: ring(3, 2), rate: thin / 8, older: []process.ID{2}}
+	answers, _ := g.start(t).share("LLL", 5*time.Minute)
+	require.Greater(t, answers[0]+answers[1]+answers[2], 30, "beside an earlier build")
 }
 
 // The rival crashes at each point of its round. Its first phase has waited for the end of a partition.

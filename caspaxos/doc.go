@@ -31,7 +31,7 @@
 //	Removal          a register is removed only while it holds a tombstone, and nothing from before the
 //	                 deletion comes back
 //	Progress         with a correct quorum for each phase, every change of a proposer that does not crash is
-//	                 acknowledged. Rivals that are acceptors take turns: see claim.go.
+//	                 acknowledged. Rivals take turns: see claim.go.
 //	Wholeness        once changes and faults end, all acceptors come to hold the same value, or none does
 //
 // Assumptions: those of the registers. Each variant offers something else:

@@ -21,6 +21,7 @@ const (
 	PromiseRefused             // nackREAD
 	Accepted                   // ackWRITE
 	AcceptRefused              // nackWRITE
+	notice                     // None: a claim for a mere proposer. Earlier builds ignore it.
 )
 
 // Ask is a prepare or an accept: a READ or a WRITE of the register of Key, with the proposer's epoch and
@@ -272,7 +273,7 @@ func Messages() []process.Message {
 // String is the paper's name of the message.
 func (k Kind) String() string {
 	names := [...]string{
-		"prepare", "accept", "promised", "prepare refused", "accepted", "accept refused",
+		"prepare", "accept", "promised", "prepare refused", "accepted", "accept refused", "notice",
 	}
 	if int(k) < len(names) {
 		return names[k]
@@ -281,7 +282,7 @@ func (k Kind) String() string {
 }
 
 func (m Ask) String() string {
-	if m.Kind == Prepare {
+	if m.Kind == Prepare || m.Kind == notice {
 		m.Value = nil // A claim is no state.
 	}
 	return fmt.Sprintf("%v(%q,%v,e%d,a%d%s)", m.Kind, m.Key, m.Round, m.Epoch, m.Age, shown(m.Value))
@@ -324,7 +325,8 @@ func wrap(key string, m register.Message, epoch, age uint64, o *operation) Messa
 	switch m := m.(type) {
 	case register.Read:
 		return Ask{
-			Key: key, Epoch: epoch, Age: age, Kind: Prepare, Round: m.Round, Value: o.claim(), Attempt: m.Attempt,
+			Key: key, Epoch: epoch, Age: age, Kind: Prepare, Round: m.Round, Value: o.claim(),
+			Attempt: m.Attempt,
 		}
 	case register.Write:
 		return Ask{
@@ -355,7 +357,7 @@ func (m Ask) unwrap() (of register.Message, ok bool) {
 		return register.Write{
 			Instance: only, Round: m.Round, Value: m.Value, Attempt: m.Attempt,
 		}, true
-	case Promised, PromiseRefused, Accepted, AcceptRefused:
+	case Promised, PromiseRefused, Accepted, AcceptRefused, notice:
 	}
 	return nil, false
 }
@@ -386,7 +388,7 @@ func (m Answer) unwrap() (of register.Message, ok bool) {
 		return register.NackWrite{
 			Instance: only, Round: m.Round, Higher: m.Other, Attempt: m.Attempt,
 		}, true
-	case Prepare, Accept:
+	case Prepare, Accept, notice:
 	}
 	return nil, false
 }

@@ -190,7 +190,9 @@ func (o *operation) prepare() {
 	k.valid = false
 	k.number = max(k.number, standing.Floor, standing.Configuration.Floor) + 1
 	o.number, o.requestsAtPrepare, o.trials.begun = k.number, len(o.requests), o.part.now()
-	o.register().Read(o.round(), o.prepared)
+	round := o.round()
+	o.register().Read(round, o.prepared)
+	o.notify(round, o.claim())
 }
 
 // prepared goes on with what a prepare quorum holds.
@@ -291,6 +293,7 @@ func (o *operation) write(next State, outcomes []Outcome, round register.Round) 
 	}
 	o.written, o.outcomes, o.trials.begun = next, outcomes, o.part.now()
 	o.register().Write(round, next.Encode(), o.accepted)
+	o.notify(round, nil)
 }
 
 // accepted is the end of the second phase.
@@ -329,7 +332,7 @@ func (o *operation) conflict(higher register.Round) {
 		o.trials.since = o.part.now()
 	}
 	o.conflicts++
-	o.cancel = o.part.parts.Clock.After(o.backoff(), o.waited)
+	o.cancel = o.part.parts.Clock.After(o.backoff(o.conflicts), o.waited)
 }
 
 // finish goes on with requests that came meanwhile. If there are none, operations at other registers can

@@ -211,7 +211,7 @@ type Listed struct {
 	Key            string
 	At             uint64 // Its position: see Place.
 	Exists, Unsure bool
-	Bytes          int // The length of the longest copy. It is 0 up to 256, or if only earlier builds hold one.
+	Bytes          int // Of the longest copy. It is 0 up to 256, or if only earlier builds hold one.
 }
 
 // list lists a page of keys from a place on.
