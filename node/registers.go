@@ -50,7 +50,7 @@ type changes struct {
 	over  int64 // How many requests have ended in this iteration.
 
 	open   int                // How many requests have begun, and not ended.
-	broken time.Time          // When a link was first connected anew under them, with none answered since; or zero.
+	broken time.Time          // The first reconnect while they wait. An answer makes it zero.
 	quiet  map[process.ID]int // The heartbeats of this process since each peer's last sign of life.
 }
 

@@ -98,7 +98,7 @@ func (r *Registers) Ready(ctx context.Context) error {
 	reached := slices.DeleteFunc(slices.Clone(c.Acceptors()), s.misses)
 	if !c.Prepare.Enough(reached) || !c.Accept.Enough(reached) {
 		return &StalledError{fmt.Sprintf("%v reaches only %v of the acceptors %v, which is no quorum: check "+
-			"whether the others run or hang, and whether this one reaches them", r.id, reached, c.Acceptors())}
+			"whether the others are down, hang, or cannot be reached", r.id, reached, c.Acceptors())}
 	}
 	if !s.broken.IsZero() && time.Since(s.broken) > brokenTime {
 		return &StalledError{fmt.Sprintf("the links of %v break, and it has answered no request for %v: "+

@@ -209,8 +209,9 @@ func registersStatusOf(s node.RegistersStatus) status {
 	}
 	for _, id := range c.Members() {
 		if id != s.Process {
-			shared.Peers = append(shared.Peers,
-				node.Peer{ID: id, Address: s.Addresses[id], PeerStats: s.Links.Peers[id], Silence: s.Silent[id]})
+			shared.Peers = append(shared.Peers, node.Peer{
+				ID: id, Address: s.Addresses[id], PeerStats: s.Links.Peers[id], Silence: s.Silent[id],
+			})
 		}
 	}
 	out := statusOf(shared)

@@ -16,7 +16,7 @@ type peers struct {
 	fs   vfs.FS
 	path string
 
-	writing chan struct{}                         // A lock. A mutex would stop virtual time beside a stalled disk.
+	writing chan struct{}                         // A lock, as in starts.
 	known   atomic.Pointer[map[process.ID]string] // Is replaced, never changed.
 }
 
