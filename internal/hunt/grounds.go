@@ -197,16 +197,16 @@ func (d *drawer) caspaxos() func() (job, bool) {
 }
 
 // walks runs the operator's walk, whose test .ci/hunt has built. Every second job draws its variants. Each
-// other one has a variant with assumptions of its own.
+// other one has a variant with assumptions of its own. All jobs walk the engine registers too.
 func (d *drawer) walks() func() (job, bool) {
-	const count = 30
+	const count, registers = 30, 10
 	own, jobs := []string{"winter", "fall+summer", "cheap+fall+spring"}, 0
 	return func() (job, bool) {
-		command := "walk.test -test.run ^TestWalks$ -walk.first %d -walk.count %d"
+		command := "walk.test -test.run Walks$ -walk.first %d -walk.count %d -walk.registers %d"
 		if jobs++; jobs%2 == 0 {
 			command += " -walk.variant " + own[jobs/2%len(own)]
 		}
-		return job{args: commandf(command, d.seeds(count), count), units: count}, true
+		return job{args: commandf(command, d.seeds(count), count, registers), units: count + registers}, true
 	}
 }
 

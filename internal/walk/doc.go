@@ -4,8 +4,8 @@
 // has thin links: see Setting. Every sixth follows procedures of the manual under load. The last ten of each
 // hundred have damage in old files and snapshots instead, and some of them a Durable machine.
 //
-//	Uses       node/nodetest, machine, kv/ordered, seasons/catalog; sim/shrink
-//	Requests   Draw(t, seed); Script.Play, Script.Shorten
+//	Uses       node/nodetest, machine, kv/ordered, kv/registers, seasons/catalog; sim/shrink
+//	Requests   Draw(t, seed), DrawRegisters; Script.Play, Script.Shorten
 //
 // Properties, which are judged after each step that the operator waits for:
 //
@@ -53,10 +53,20 @@
 // A pause holds up the event loop of a process, and not its other goroutines. One cut or partition lasts at a
 // time.
 //
+// The store's engine registers has walks of its own, with fewer kinds of steps. Several pauses, cuts and
+// stalled disks may last at a time there, and a removed process runs on. The operator makes one change of
+// members at a time, and moves no process. These walks judge OW1 to OW5, OW15 and OW16, and:
+//
+//	OW11 Once      a removal sends little more than one rewrite of all keys
+//	OW12 Unhindered  without a fault, no backup or change of members delays a write by 2 s
+//	OW17 Fair      each process answers each command at a shared key in 2 s, also in a far region
+//	OW18 Guarded   no member talks to a voter that has come back with an empty directory
+//
 // A seed fixes the setting and the choices, but not the order of goroutines. So a failure that depends on
-// timing may take several plays. The store runs with the engine ordered only. The test prints each seed
-// before its walk, so a panic follows its seed. Shared disks are real files, so TMPDIR=/dev/shm saves time.
+// timing may take several plays. The test prints each seed before its walk, so a panic follows its seed.
+// Shared disks are real files, so TMPDIR=/dev/shm saves time.
 //
 //	go test ./internal/walk -run TestWalks -walk.first 1000 -walk.count 5000
 //	go test ./internal/walk -run TestWalks -walk.variant winter -walk.count 200
+//	go test ./internal/walk -run TestRegisterWalks -walk.registers 300
 package walk

@@ -55,6 +55,9 @@ type Script struct {
 
 // String lists the steps for an operator.
 func (s Script) String() string {
+	if s.Subject == Registers {
+		return s.onRegisters()
+	}
 	var b strings.Builder
 	fmt.Fprintf(&b, "   0. start %d founders of %s, variant %s", s.Founders, s.Subject,
 		cmp.Or(s.Variant, catalog.Default))
@@ -140,6 +143,9 @@ func begin(seed uint64, bySeason map[string][]string, wanted string) (*drawer, S
 // Play carries out a script. It returns the steps that were possible, up to the failure.
 func (s Script) Play(t *testing.T) (Script, *Failure) {
 	t.Helper()
+	if s.Subject == Registers {
+		return playRegisters(t, s.Setting, (&drawer{ahead: s.Steps}).nextOnRegisters)
+	}
 	left := s.Steps
 	return play(t, s.Setting, func(*operator) (next Step, more bool) {
 		if more = len(left) > 0; more {
