@@ -179,7 +179,7 @@ func (c *nfsCluster) cutPower(victim, survivor int) {
 	info := shell(c.t, `grep -lF "10.9.$1.2:" /proc/fs/nfsd/clients/*/info`, fmt.Sprint(victim))
 	states := read(c.t, filepath.Dir(info)+"/states")
 	require.Contains(c.t, states, "type: lock")
-	assert.NotContains(c.t, states, "type: deleg")
+	require.NotContains(c.t, states, "type: deleg")
 
 	c.send(survivor, 3)
 	_, err := c.clients[survivor].Edit(c.t.Context(), client.Edit{Remove: []process.ID{process.ID(victim)}})

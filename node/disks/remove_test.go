@@ -171,7 +171,9 @@ func backlog(t *testing.T, owner string) (p1 *end, paths []string, left func() i
 	for key := range 100 {
 		require.NoError(t, os.WriteFile(filepath.Join(paths[0], owner, fmt.Sprint(key)), nil, 0o644))
 	}
-	p1, _ = open(t, 1, paths, timeout(30*time.Second), func(c *disks.Config[string]) { c.Retry = time.Second })
+	p1, _ = open(t, 1, paths, func(c *disks.Config[string]) {
+		c.Retry, c.Timeout = time.Second, 30*time.Second
+	})
 	p1.BeforeUnlink(func() error { <-time.After(time.Second); return nil })
 	p1.Share(process.Sharing{Changed: true, Processes: ids{1}, Retired: ids{2}})
 	return p1, paths, func() int {
@@ -269,5 +271,18 @@ func TestBlocksGoOnceALateProcessHasForgottenThem(t *testing.T) {
 		p3.forget(10)
 		<-time.After(time.Minute)
 		require.Equal(t, 90, left())
+	})
+}
+
+func TestARemovalEndsAlthoughABlockHasVanished(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p1, paths, left := backlog(t, "p1")
+		p1.Forget(3)
+		require.Equal(t, 100, left())
+		require.NoError(t, os.Remove(filepath.Join(paths[0], "p1", "1")))
+		require.NoError(t, os.WriteFile(filepath.Join(paths[0], "p1", "floor"), nil, 0o644))
+		<-time.After(time.Minute)
+		require.Equal(t, 97, left())
+		require.Empty(t, p1.reports, "a further pass would meet the damaged floor")
 	})
 }
