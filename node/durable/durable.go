@@ -28,12 +28,17 @@ func ReplaceBy(fs vfs.FS, path string, write func(io.Writer) error) error {
 
 // ReplaceIn is Replace for a file below an open directory. Its name has slashes.
 func ReplaceIn(root *os.Root, name string, content []byte) error {
-	return replace(rootFS{root}, name, writing(content))
+	return replace(rootFS{root, dirs.Undelegated(root.Name())}, name, writing(content))
 }
 
 // SwapIn is ReplaceIn without the fsync of the directory. Until SyncDirIn, a crash may undo it.
 func SwapIn(root *os.Root, name string, content []byte) error {
-	return swap(rootFS{root}, name, writing(content))
+	return SwapInWith(root, name, 0, content)
+}
+
+// SwapInWith is SwapIn with a further flag of os.OpenFile.
+func SwapInWith(root *os.Root, name string, flag int, content []byte) error {
+	return swap(rootFS{root, flag}, name, writing(content))
 }
 
 // MakeDir makes dir and the missing directories above it, durably. Only the owner may enter a new dir,
@@ -62,7 +67,7 @@ func makeDir(fs vfs.FS, dir string, mode os.FileMode) error {
 func SyncDir(fs vfs.FS, dir string) error { return syncDir(pebbleFS{fs}, dir) }
 
 // SyncDirIn is SyncDir for a directory below an open one, or that one itself: ".".
-func SyncDirIn(root *os.Root, dir string) error { return syncDir(rootFS{root}, dir) }
+func SyncDirIn(root *os.Root, dir string) error { return syncDir(rootFS{Root: root}, dir) }
 
 func writing(content []byte) func(io.Writer) error {
 	return func(w io.Writer) error {
@@ -134,10 +139,13 @@ func (fs pebbleFS) create(path string) (file, error) {
 
 func (fs pebbleFS) openDir(dir string) (file, error) { return fs.OpenDir(dir) }
 
-type rootFS struct{ *os.Root }
+type rootFS struct {
+	*os.Root
+	flag int
+}
 
 func (fs rootFS) create(name string) (file, error) {
-	return fs.OpenFile(name, os.O_RDWR|os.O_CREATE|os.O_TRUNC|dirs.Undelegated(fs.Name()), 0o666)
+	return fs.OpenFile(name, os.O_RDWR|os.O_CREATE|os.O_TRUNC|fs.flag, 0o666)
 }
 
 func (fs rootFS) openDir(dir string) (file, error) { return fs.Open(dir) }
