@@ -49,8 +49,12 @@ func (l *loan) needs(r Report) register.Instance {
 	return max(l.from, r.Next)
 }
 
-// extend renews the loan if the peer has made progress between two reports.
+// extend renews the loan if the peer has made progress between two reports. It ends the loan of a peer that
+// has got on without the image that it asked for.
 func (l *loan) extend(before, now Report, by int) {
+	if l.least > 0 && min(now.Applied, now.Next) >= l.least {
+		*l = loan{}
+	}
 	if !l.open() || l.least > 0 {
 		return
 	}

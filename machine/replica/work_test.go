@@ -240,6 +240,19 @@ func TestAPeerMayWantAnImageOfAllThatIsApplied(t *testing.T) {
 	require.Equal(t, []string{"snapshot"}, w.take())
 }
 
+func TestNoHistoryStaysForAPeerThatHasGotOnWithoutTheImageItWanted(t *testing.T) {
+	for report, first := range map[Report]register.Instance{
+		{Next: 7, Applied: 7}: 8, {Next: 6, Applied: 7}: 5, {Next: 7, Applied: 1}: 5,
+	} {
+		w := newWorking(nil)
+		w.part.Receive(2, Want{7})
+		w.written()
+		w.hear(report, 2)
+		w.part.Truncate(8)
+		require.Equal(t, first, w.part.view().first, report)
+	}
+}
+
 func TestALongMarkMakesASyncDue(t *testing.T) {
 	w := newWorking(nil)
 	w.progress.Synced, w.progress.MarkBytes = 5, state.SyncMarkBytes
