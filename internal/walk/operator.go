@@ -132,7 +132,7 @@ func (o *operator) end(recovered any) *Failure {
 	if recovered != nil && !failed {
 		panic(recovered)
 	}
-	if o.site == nil { // The variant is unknown.
+	if o.site == nil { // An unknown variant has ended the test, which runs this deferred call.
 		return f
 	}
 	if o.trial.failed = failed; failed {
