@@ -6,7 +6,8 @@ import (
 )
 
 // Relaxation names a promise of plain Paxos that a variant does not make. The checkers then do not demand it.
-// No relaxation touches agreement or a property of the broadcast.
+// Agreement and the properties of the broadcast are always demanded. But the three relaxations of copies
+// widen the simulated links. That weakens the check of termination, which may then miss a livelock.
 type Relaxation string
 
 // The relaxations. There are no others.

@@ -175,7 +175,7 @@ func (l *load) finish() {
 			case !l.plan.relaxed.many:
 				more = "ManyCopies"
 			}
-			l.fail(Economy, "%v was sent %d bytes for %d that are delivered: expected at most %d; "+
+			l.stalled(Economy, "%v was sent %d bytes for %d that are delivered: expected at most %d; "+
 				"a variant that needs more declares seasons.%s", w.all[i], got, delivered, most, more)
 		}
 	}

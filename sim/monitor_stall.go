@@ -2,22 +2,29 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 
 	"paxon/process"
 	"paxon/seasons"
+	"paxon/tob"
 )
 
 // stalled is fail for a run that has had time enough. A violation of TO1 or TO2 also says where the run is
-// stuck. The trace gets no such hint, because links hold its hash.
+// stuck, and one of BW2 what its advice costs. The trace gets no such hint, because links hold its hash.
 func (m *Monitor) stalled(property, format string, args ...any) {
 	first, last := m.violation, m.last
 	m.fail(property, format, args...)
+	v := m.violation
+	if v == first {
+		v = m.last
+	}
 	switch {
-	case property != Termination && property != Agreement:
-	case m.violation != first:
-		m.violation.Detail += m.stuck()
-	case m.last != last:
-		m.last.Detail += m.stuck()
+	case v == last:
+	case property == Termination || property == Agreement:
+		v.Detail += m.stuck()
+	case property == Economy:
+		v.Detail += "; that widens the simulated links, and so weakens the check of termination (TO1): " +
+			"first rule out a livelock"
 	}
 }
 
@@ -30,7 +37,7 @@ func (m *Monitor) stuck() (hint string) {
 			if m.keeps(h.id) && (ahead == 0 || next[h.id] > next[ahead]) {
 				ahead = h.id
 			}
-			if p.TOB().Log().Proposals() > 0 {
+			if log := p.TOB().Log(); log.State(log.Next()) == tob.Proposing { // Later ones wait for it.
 				proposer = h.id
 			}
 		}
@@ -47,12 +54,18 @@ func (m *Monitor) stuck() (hint string) {
 	case relaxed.proposeless:
 		hint = "; look at the part that calls tob.Log.Learn, and at retransmission"
 	case proposer == 0:
-		hint = "; no process proposes: look at the sequencer, and at retransmission, which forwards messages"
+		hint = fmt.Sprintf("; no process proposes in L%d: look at the sequencer, and at retransmission, "+
+			"which forwards messages", next[ahead])
 	case relaxed.roundless:
 		hint = fmt.Sprintf("; a propose of %v hangs: look at consensus and retransmission", proposer)
 	default:
-		hint = fmt.Sprintf("; a propose of %v hangs or keeps aborting: look at the registers, consensus "+
-			"and retransmission", proposer)
+		hint = fmt.Sprintf("; a propose of %v hangs or keeps aborting: look at the registers, consensus, "+
+			"retransmission, and a sequencer that competes with it", proposer)
+	}
+	has := func(h *Host) bool { return h.up && m.keeps(h.id) && next[h.id] > next[ahead] }
+	delivered := ahead != 0 && int(next[ahead]) <= len(m.seen.broadcast.batches)
+	if delivered && !slices.ContainsFunc(m.world.hosts, has) {
+		hint = fmt.Sprintf("; crashes took all deliveries of L%d%s", next[ahead], hint)
 	}
 	return hint
 }
