@@ -237,3 +237,14 @@ func TestLinksOfEarlierReleasesKeepTheirSteps(t *testing.T) {
 		}
 	}
 }
+
+func TestOneGroupHasTheFiveVariantsOfThePaper(t *testing.T) {
+	var titles []string
+	for _, s := range all(t) {
+		if s.Group == "Seasons" {
+			titles = append(titles, s.Title)
+		}
+	}
+	require.Regexp(t, "^Paxos.*/Winter.*/Spring.*/Summer: Disk Paxos/Fall.*Fast Paxos/",
+		strings.Join(titles, "/"))
+}
