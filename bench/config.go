@@ -38,7 +38,8 @@ type Config struct {
 	// On other Machines, the third failure in a row still ends the run.
 	KeepGoing bool
 	// Resume is a file that gets each repetition when it is finished, "" for none. Run and RunCurves measure
-	// only what the file lacks. They refuse a file of other settings or of another build.
+	// only what the file lacks. They refuse a file of other settings, or one in use. Another build or
+	// computer reports what the file has, and adds nothing.
 	Resume string
 	// Unsaved, if not nil, gets the first error of writing to Resume. The run then goes on without saving.
 	Unsaved func(error)

@@ -214,10 +214,14 @@ func (c Conditions) text(constant dimensions) string {
 	if c.Messages > 0 {
 		length = fmt.Sprintf("%d messages", c.Messages)
 	}
-	return fmt.Sprintf("median (min to max) of %d repetitions of %s, each after a warm-up of %v\n"+
+	measured := "one repetition of " + length + ","
+	if c.Repeat > 1 {
+		measured = fmt.Sprintf("median (min to max) of %d repetitions of %s, each", c.Repeat, length)
+	}
+	return fmt.Sprintf("%s after a warm-up of %v\n"+
 		"all points: %s\n%s\n"+
 		"load average before the run %.2f, %.1f %% of the processor time stolen by other machines\n%s",
-		c.Repeat, length, duration(c.WarmUp), strings.Join(all, ", "), c.Host.text(),
+		measured, duration(c.WarmUp), strings.Join(all, ", "), c.Host.text(),
 		c.LoadAverage, 100*c.Steal, c.places())
 }
 

@@ -32,3 +32,11 @@ func (r *run) resume(ctx context.Context, curve *Curve) (err error) {
 	}
 	return err
 }
+
+// RecordedSystems returns the other systems of a file of Config.Resume, or none if it cannot be read.
+func RecordedSystems(path string) []SystemInfo {
+	f, _ := journal.Open(path, nil, nil)
+	defer f.Close()
+	c, _, _ := journal.Saved[Others](f, "conditions")
+	return c.Systems
+}

@@ -5,6 +5,7 @@ package bench
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -45,6 +46,12 @@ func TestARunResumesAfterALostHost(t *testing.T) {
 	redrawn, err := smallRun(t.Context(), t, c)
 	require.NoError(t, err)
 	require.Equal(t, second, redrawn)
+
+	moved := strings.NewReplacer(`{"build":"`, `{"build":"0`, "point1-round1", "lost").Replace(read(c.Resume))
+	require.NoError(t, os.WriteFile(c.Resume, []byte(moved), 0o600))
+	rest, err := smallRun(t.Context(), t, c)
+	require.ErrorContains(t, err, "is unfinished")
+	require.Equal(t, second.Points[0].Repetitions[1:], rest.Points[0].Repetitions)
 
 	c.Settings[0].Size++
 	_, err = smallRun(t.Context(), t, c)

@@ -32,6 +32,7 @@ type run struct {
 	inARow   int // Failures since the last repetition that was measured.
 
 	journal *journal.File
+	foreign error            // Of a repetition that the journal of another build lacks.
 	last    map[int]finished // By setting.
 	// now are the present conditions. A resumed run shows those of its busiest part.
 	now, shown Conditions
@@ -71,6 +72,7 @@ func reported(
 				report.partial = append(report.partial, s.Variant)
 			}
 		}
+		defer func() { r.journal.Close() }()
 		if err := r.resume(ctx, curve); err != nil {
 			return err
 		}
@@ -88,7 +90,7 @@ func reported(
 		for _, f := range r.failures {
 			err = errors.Join(err, f.Err)
 		}
-		return err
+		return errors.Join(err, r.foreign)
 	})
 	return report, err
 }
@@ -217,7 +219,9 @@ func (r *run) once(ctx context.Context, round, i int) error {
 	if failed != nil {
 		return r.fail(ctx, Failure{s, round + 1, fmt.Errorf("%s: %w", s, failed)})
 	}
-	if err == nil {
+	if _, foreign := errors.AsType[*journal.ForeignError](err); foreign && r.KeepGoing {
+		r.foreign, err = err, nil // Later repetitions may be there.
+	} else if err == nil {
 		if len(r.last) == 0 || f.Conditions.occupied() >= r.shown.occupied() {
 			r.shown = f.Conditions
 		}

@@ -32,7 +32,8 @@ the table and the files have the measurements that were finished.
 Each finished repetition of a point or of --table seasons is saved at once. A run
 without --resume gets a new file in paxon/bench of your cache directory, on Linux
 ~/.cache/paxon/bench. That file is kept for 30 days. To continue or redraw the
-run, repeat the command with --resume FILE.
+run, repeat the command with --resume FILE. Any later build redraws a finished run,
+also on another machine.
 
 The load is a closed loop by default: each broadcaster has --outstanding
 messages in flight. With --callers each message in flight has a goroutine, which

@@ -225,3 +225,43 @@ func TestBenchTable(t *testing.T) {
 		assert.Contains(t, r.stdout, want)
 	}
 }
+
+// The journals are those of the release a965d6bc. Each is moved to another processor here.
+func TestBenchRedrawsReleasedJournals(t *testing.T) {
+	t.Parallel()
+	for name, flags := range map[string]string{
+		"seasons": "--table seasons --quick",
+		"points":  "--outstanding 1,4 --fsync off --repeat 1 --duration 200ms --warm-up 20ms",
+	} {
+		read := func(path ...string) string {
+			text, err := os.ReadFile(filepath.Join(path...))
+			require.NoError(t, err)
+			return string(text)
+		}
+		dir := t.TempDir()
+		redraw := func(text string) (string, error) {
+			path := filepath.Join(dir, "journal")
+			require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
+			words := append(strings.Fields("bench --width 3.3 "+flags), "--resume", path, "--plots", dir)
+			out, err := exec.CommandContext(t.Context(), program, words...).CombinedOutput()
+			require.Equal(t, text, read(path))
+			return string(out), err
+		}
+		text := strings.NewReplacer(`"computer":"`, `"computer":"Z80 `, `"cpu":"`, `"cpu":"Z80 `).
+			Replace(read("testdata/journals", name+".ndjson"))
+		out, err := redraw(text)
+		require.NoError(t, err, out)
+		assert.Contains(t, out, "Z80 ")
+		assert.NotRegexp(t, "median.* of 1 ", out)
+		assert.Equal(t, name == "seasons", strings.Contains(out, "--width 3.3: the picture is 7.4 inches"))
+		assert.Equal(t, name == "seasons", strings.Contains(out, "one broadcasts"))
+		values := map[string]string{"seasons": "seasons", "points": "throughput-by-outstanding"}[name]
+		values += ".csv"
+		assert.Equal(t, read("testdata/journals", values), read(dir, values))
+
+		lines := strings.SplitAfter(text, "\n")
+		out, err = redraw(strings.Join(lines[:len(lines)-3], ""))
+		require.Error(t, err)
+		assert.Equal(t, 1, strings.Count(out, "is unfinished"), out)
+	}
+}

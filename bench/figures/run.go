@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"runtime"
 	"slices"
+	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"paxon/bench"
 	"paxon/bench/figures/model"
+	"paxon/internal/text"
 )
 
 // Config says what Run measures, and how.
@@ -215,9 +217,9 @@ func (r *runner) result(s Scale, m measuring) Chart {
 func (r *runner) conditions(s Scale) string {
 	if s == Paper {
 		return fmt.Sprintf("simulated: Ultra 10, Java 1.3, 100 Mb/s, IDE disk; ten instances at a time "+
-			"unless consecutive; median of %d runs with the range", r.Seeds)
+			"unless consecutive; %s", strings.Replace(text.Repetitions(r.Seeds), " with", " runs with", 1))
 	}
 	b := r.Bench
-	return fmt.Sprintf("%s; median of %d with the range, %s each",
-		r.host.Caption(true), b.Repeat, b.Duration.Round(time.Millisecond))
+	return fmt.Sprintf("%s; %s, %s each",
+		r.host.Caption(true), text.Repetitions(b.Repeat), b.Duration.Round(time.Millisecond))
 }

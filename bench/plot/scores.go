@@ -45,11 +45,7 @@ func (s Style) SaveScores(dir, name string, scores Scores) error {
 	if err = errors.Join(err, p.Check()); err != nil {
 		return err
 	}
-	var names vg.Length
-	for _, row := range scores.Rows {
-		names = max(names, centred(11, grey(0)).Width(row)+2*panelApart)
-	}
-	width := max(s.width(), 2*margin+names+vg.Length(len(scores.Columns))*scoreColumn)
+	names, width := scores.names(), max(s.width(), vg.Length(scores.LeastWidth())*vg.Inch)
 	texts := s.heading(p.Title, p.Conditions, width-2*margin)
 	height := 2*margin + scoreHead + vg.Length(len(scores.Rows))*scoreRow
 	for _, t := range texts {
@@ -57,6 +53,18 @@ func (s Style) SaveScores(dir, name string, scores Scores) error {
 	}
 	return page{width, height, func(c draw.Canvas) { scores.draw(below(c, texts), names) }}.save(dir, name,
 		func(w io.Writer) error { return csv.NewWriter(w).WriteAll(lines) }, p.caption)
+}
+
+// LeastWidth is the width that the columns need, in inches.
+func (s Scores) LeastWidth() float64 {
+	return float64((2*margin + s.names() + vg.Length(len(s.Columns))*scoreColumn) / vg.Inch)
+}
+
+func (s Scores) names() (width vg.Length) {
+	for _, row := range s.Rows {
+		width = max(width, centred(11, grey(0)).Width(row)+2*panelApart)
+	}
+	return width
 }
 
 // The lengths of Scores.

@@ -1,11 +1,14 @@
 package tables
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -13,6 +16,7 @@ import (
 	"paxon/bench/internal/journal"
 	"paxon/bench/local"
 	"paxon/bench/rtt"
+	"paxon/internal/text"
 	"paxon/seasons/catalog"
 )
 
@@ -169,7 +173,7 @@ func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 		if err != nil {
 			return fmt.Errorf("table %s: %w", name, err)
 		}
-		out.Host = bench.HostOf(c.Dir)
+		out.Host = cmp.Or(out.Host, bench.HostOf(c.Dir))
 		if err := result(out); err != nil {
 			return err
 		}
@@ -202,7 +206,7 @@ func (r *runner) in(do func(dir string) error) (err error) {
 
 // measured names the machine, the commit and the times. Fsync says whether the table depends on the disk.
 func (r *runner) measured(fsync bool) string {
-	return fmt.Sprintf("%s; median of %d with the range, %s each", r.host.Caption(fsync), r.Repeat,
+	return fmt.Sprintf("%s; %s, %s each", r.host.Caption(fsync), text.Repetitions(r.Repeat),
 		r.Times.Duration.Round(time.Millisecond))
 }
 
@@ -215,11 +219,16 @@ func (r *runner) resumedSeasons(ctx context.Context, measure measurer) (Result, 
 	if err != nil {
 		return Result{}, err
 	}
+	defer saved.Close()
 	type finished struct {
 		Repetition bench.Repetition `json:"repetition"`
 		Occupied   float64          `json:"occupiedShare"`
 	}
 	count, now := 0, r.host.Occupied
+	defer func(here bench.Host) { r.host = here }(r.host)
+	if r.host, err = recordedHost(saved, r.host); err != nil {
+		return Result{}, err
+	}
 	r.host.Occupied = 0
 	return r.seasons(ctx, func(ctx context.Context, c bench.Config, name string) (bench.Repetition, error) {
 		count++
@@ -230,6 +239,20 @@ func (r *runner) resumedSeasons(ctx context.Context, measure measurer) (Result, 
 		r.host.Occupied = max(r.host.Occupied, f.Occupied)
 		return f.Repetition, err
 	})
+}
+
+// recordedHost returns the host that has begun a journal. An earlier release has saved only its caption.
+func recordedHost(saved *journal.File, here bench.Host) (bench.Host, error) {
+	h, err := journal.Once(saved, "host", func() (bench.Host, error) { return here, nil })
+	if _, foreign := errors.AsType[*journal.ForeignError](err); foreign {
+		caption, _, _ := journal.Saved[string](saved, "computer") // Open has read it.
+		form := regexp.MustCompile(`^(.*), (\d+) cores, (.*), commit (.*)$`)
+		if m := form.FindStringSubmatch(caption); m != nil {
+			h.CPU, h.FileSystem, h.Commit = m[1], m[3], m[4]
+			h.Cores, err = strconv.Atoi(m[2])
+		}
+	}
+	return h, err
 }
 
 // real says how something was measured here.

@@ -29,6 +29,11 @@ func TestTheSeasonsResume(t *testing.T) {
 	before := calls
 	whole := table(1)
 	require.Equal(t, whole, table(0))
+	later := runner{Config: c, host: bench.Host{Commit: "def", Build: "another"}}
+	redrawn, err := later.resumedSeasons(t.Context(), measure)
+	require.NoError(t, err)
+	require.Equal(t, whole, redrawn.Tables[0])
+	require.Equal(t, "abc", redrawn.Host.Commit)
 	require.Equal(t, before+1, calls, "only the failed measurement is repeated")
 	require.Contains(t, whole.Conditions[1], "commit abc; warning: the machine was busy")
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"paxon/bench"
+	"paxon/bench/internal/journal"
 	"paxon/bench/plot"
 	"paxon/seasons/catalog"
 )
@@ -25,8 +26,8 @@ func (r *runner) seasons(ctx context.Context, measure measurer) (Result, error) 
 			"leader killed, ms", "crash loop, ms", "majority lost, ms",
 		},
 		Conditions: []string{
-			fmt.Sprintf("3 real processes, messages of %d B; the majority is down for %v", r.Size,
-				r.Times.Duration/2),
+			fmt.Sprintf("3 real processes, of which one broadcasts messages of %d B; "+
+				"the majority is down for %v", r.Size, r.Times.Duration/2),
 		},
 	}
 	var clusters []bench.Setting
@@ -53,7 +54,7 @@ func (r *runner) seasons(ctx context.Context, measure measurer) (Result, error) 
 		r.season(ctx, measure, clusters[i%len(clusters)], t.Rows[i%len(clusters)])
 	}
 	t.Conditions = append(t.Conditions, r.measured(true))
-	return Result{Tables: []Table{t}, scores: seasonScores(t)}, nil
+	return Result{Tables: []Table{t}, Host: r.host, scores: seasonScores(t)}, nil
 }
 
 // season adds one repetition to each cell of a row.
@@ -65,7 +66,9 @@ func (r *runner) season(ctx context.Context, measure measurer, s bench.Setting, 
 		c := r.benchOf(clusterRow{}, "", 0)
 		c.Settings[0] = s
 		m, err := measure(ctx, c, "")
-		if err != nil {
+		if _, foreign := errors.AsType[*journal.ForeignError](err); foreign {
+			row.Cells[column].Note, r.failed = "missing", err
+		} else if err != nil {
 			row.Cells[column].Note = "failed"
 			r.failed = errors.Join(r.failed, fmt.Errorf("%s: %w", name, err))
 		}

@@ -160,6 +160,14 @@ func (r Result) JSON(w io.Writer) error {
 	return nil
 }
 
+// LeastWidth is the width in inches that Draw takes in spite of a narrower style. It is 0 for most tables.
+func (r Result) LeastWidth() float64 {
+	if r.scores == nil {
+		return 0
+	}
+	return r.scores.LeastWidth()
+}
+
 // Save is Draw with the default style.
 func (r Result) Save(dir string) error { return r.Draw(dir, plot.Style{}) }
 

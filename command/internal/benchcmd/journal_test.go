@@ -1,6 +1,8 @@
 package benchcmd
 
 import (
+	"encoding/json"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -8,6 +10,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"paxon/bench"
 )
 
 func cacheIn(t *testing.T, dir string) {
@@ -54,4 +58,21 @@ func TestAnUnwritableCacheOnlyWarns(t *testing.T) {
 	o.keepJournal(&notes)(nil)
 	require.Empty(t, o.Bench.Resume)
 	require.Contains(t, notes.String(), "warning: the repetitions are not saved")
+}
+
+func TestARedrawNeedsNoProgramOfOtherSystems(t *testing.T) {
+	var o Options
+	o.PeersProgram, o.Bench.Resume = filepath.Join(t.TempDir(), "gone"), filepath.Join(t.TempDir(), "run")
+	_, err := o.peerSystems(t.Context(), io.Discard)
+	require.ErrorContains(t, err, "--peers-program")
+	require.NoFileExists(t, o.Bench.Resume)
+
+	want := []bench.SystemInfo{{Name: "etcd", Title: "etcd/raft"}}
+	line, err := json.Marshal(bench.Conditions{Others: &bench.Others{Systems: want}})
+	require.NoError(t, err)
+	text := `{"paxonBenchFormat":1}` + "\n" + `{"conditions":` + string(line) + "}\n"
+	require.NoError(t, os.WriteFile(o.Bench.Resume, []byte(text), 0o600))
+	got, err := o.peerSystems(t.Context(), io.Discard)
+	require.NoError(t, err)
+	require.Equal(t, want, got)
 }

@@ -1,6 +1,7 @@
 package benchcmd
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -8,12 +9,26 @@ import (
 	"os/exec"
 	"path/filepath"
 
+	"paxon/bench"
 	"paxon/command/internal/cli"
 )
 
 // peersName is the program with the drivers of other systems. It is a module of its own, because it needs
 // theirs.
 const peersName = "paxon-peers"
+
+// peerSystems finds the program of the other systems, and asks it. A run that is only redrawn needs none.
+func (o *Options) peerSystems(ctx context.Context, notes io.Writer) (all []bench.SystemInfo, err error) {
+	if o.Bench.Peers, err = findPeers(ctx, o.PeersProgram, notes); err == nil {
+		return bench.Systems(ctx, o.Bench.Peers)
+	}
+	if _, absent := os.Stat(o.Bench.Resume); absent == nil {
+		if all = bench.RecordedSystems(o.Bench.Resume); len(all) > 0 {
+			o.Bench.Peers, err = []string{cmp.Or(o.PeersProgram, peersName)}, nil
+		}
+	}
+	return all, err
+}
 
 // findPeers returns the command that runs other systems: the program that was given, one beside this program
 // or on the path, or one that is built from the repository.

@@ -171,11 +171,7 @@ func (o *Options) addPeers(ctx context.Context, notes io.Writer) error {
 		return cli.Usagef(
 			"--peer and --at %v: expected leader, because others take no messages elsewhere", d.At)
 	}
-	var err error
-	if o.Bench.Peers, err = findPeers(ctx, o.PeersProgram, notes); err != nil {
-		return err
-	}
-	all, err := bench.Systems(ctx, o.Bench.Peers)
+	all, err := o.peerSystems(ctx, notes)
 	if err != nil {
 		return err
 	}
