@@ -59,7 +59,7 @@
 //
 //	OW11 Once      a removal sends little more than one rewrite of all keys
 //	OW12 Unhindered  without a fault, no backup or change of members delays a write by 2 s
-//	OW17 Fair      each process answers each command at a shared key in 2 s, also in a far region
+//	OW17 Fair      connected rivals answer each command at a shared key in 2 s, also in a far region
 //	OW18 Guarded   no member talks to a voter that has come back with an empty directory
 //
 // A seed fixes the setting and the choices, but not the order of goroutines. So a failure that depends on

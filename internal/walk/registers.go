@@ -45,6 +45,7 @@ type shop struct {
 
 	now     caspaxos.Configuration // The newest that a process has shown.
 	goal    []process.ID           // The acceptors that the commands have asked for.
+	asked   node.Edit              // The last of these.
 	settled bool                   // The cluster was judged after the last step.
 	cuts    map[[2]process.ID]bool
 }

@@ -88,6 +88,7 @@ func (k *keeper) unready(p *post) error {
 }
 
 // unfinished returns an error while a change of members goes on that has all the processes that it needs.
+// A cut may part the driver from a newcomer, so nothing is due then.
 func (k *keeper) unfinished() error {
 	able, c := k.around(&post{})
 	awaited := func(id process.ID) bool {
@@ -97,6 +98,7 @@ func (k *keeper) unfinished() error {
 		!c.FormerPrepare.Blocks(able) || !c.FormerAccept.Blocks(able) || k.those(k.owes) == nil {
 		return nil
 	}
+	k.repeat()
 	return fmt.Errorf("%v have not become the members", c.Target)
 }
 

@@ -42,3 +42,8 @@ func TestRegistersServeAtAFarMemberThatDrivesAChange(t *testing.T) {
 	onRegisters(t, Setting{Founders: 2}, Step{Do: Distance, P: 2}, Step{Do: Replace, P: 1, Q: 3},
 		Step{Do: Replace, P: 3, Q: 4}, Step{Do: Add, P: 5}, Step{Do: Replace, P: 4, Q: 6})
 }
+
+func TestRegistersEndAChangeThatIsRepeatedBesideAHungDriver(t *testing.T) {
+	onRegisters(t, Setting{Founders: 3}, Step{Do: Replace, P: 3, Q: 4, N: Late},
+		Step{Do: Stall, P: 1}, Step{Do: Start, P: 4})
+}

@@ -88,9 +88,36 @@ func (k *keeper) can(s Step) bool {
 	case Cycle, Distance:
 		return k.calm() && member
 	case Contend:
-		return k.steady() && len(k.those(k.owes)) > 1
+		return k.steady() && k.rivals()
 	default:
 		return s.Do == Mend
+	}
+}
+
+// rivals reports whether several processes serve, and all reach each other. Claims pass no cut link.
+func (s *shop) rivals() bool {
+	for ends := range s.cuts {
+		if s.owes(s.post(ends[0])) && s.owes(s.post(ends[1])) {
+			return false
+		}
+	}
+	return len(s.those(s.owes)) > 1
+}
+
+// repeat gives an unfinished command to another process if the disk of its driver hangs, as the manual says.
+// Such a driver cannot greet a newcomer, and the others still hear that it drives.
+func (k *keeper) repeat() {
+	drives := func(p *post) bool {
+		ctx, cancel := k.within(linkDelay)
+		defer cancel()
+		s, err := p.Status(ctx)
+		return err == nil && s.Phase != caspaxos.PhaseIdle
+	}
+	at := k.those(func(p *post) bool { return k.owes(p) && !slices.Contains(k.asked.Remove, p.id) })
+	if at != nil && k.those(func(p *post) bool { return p.stalled && drives(p) }) != nil {
+		ctx, cancel := k.within(glance)
+		defer cancel()
+		_, _ = k.post(at[0]).Edit(ctx, k.asked) // OW4 judges the effect.
 	}
 }
 
@@ -292,7 +319,7 @@ func (k *keeper) edit(s Step) {
 		return
 	}
 	k.must(Ends, err, "the command at %v", at.id)
-	if k.goal = goal; !safe {
+	if k.goal, k.asked = goal, e; !safe {
 		k.must(Serves, errors.New("expected a refusal"), "%v reaches only %v of %v", at.id, reached, goal)
 	}
 	if s.Haste > 0 {
