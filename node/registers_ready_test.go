@@ -79,6 +79,8 @@ func TestRegistersAreNotReadyWhileLongPacketsAreLost(t *testing.T) {
 		c.Network = brittle{Network: c.Network, mended: &mended}
 	}}
 	withRegisters(t, lossy, func(t *testing.T, c *keyed) {
+		defer c.settle() // After a failure, a write that waits would block the end of the cluster.
+		defer mended.Store(true)
 		require.ErrorIs(t, c.set(1, 4000, 15*time.Second), context.DeadlineExceeded)
 		for range 10 {
 			<-time.After(time.Second)
