@@ -55,6 +55,9 @@ func (f *File) read() error {
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
+	if bytes.HasPrefix(text, []byte("\ufeff")) {
+		copy(text, "   ") // An editor's byte order mark. Blanks keep the offsets.
+	}
 	if begin := bytes.TrimSpace(text); !strings.HasPrefix(head, string(begin[:min(len(begin), len(head))])) {
 		return fmt.Errorf("%s begins with %.30q: expected a file of --resume in format 1, or a new name",
 			f.path, text)

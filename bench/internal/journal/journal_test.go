@@ -100,7 +100,9 @@ func goesOn(t *testing.T, f *File) {
 func TestAnEditorMayChangeTheEndsOfLines(t *testing.T) {
 	for _, end := range []string{"\r\n", "\n\n", " \r\n\t\r\n"} {
 		edited := strings.ReplaceAll(whole, "\n", end)
-		for _, text := range []string{edited, end + edited, strings.TrimSpace(edited), edited + `{"sec`} {
+		for _, text := range []string{
+			edited, end + edited, strings.TrimSpace(edited), edited + `{"sec`, "\ufeff" + edited,
+		} {
 			f, err := Open(written(t, text), nil, map[string]any{"build": "a"})
 			require.NoError(t, err)
 			got, err := Once(f, "first", eight)
