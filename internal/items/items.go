@@ -1,4 +1,3 @@
-// Package items reads the items of a running store, for a backup.
 package items
 
 import (

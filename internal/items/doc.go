@@ -1,0 +1,2 @@
+// Package items reads the items of a running store, for a backup.
+package items
