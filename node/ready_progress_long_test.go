@@ -105,6 +105,22 @@ func TestTheGapOfAClientLeavesAProcessReady(t *testing.T) {
 	})
 }
 
+// The client is born in an instance that this cluster has not reached.
+func TestAClientOfAnEarlierClusterLeavesAnAuxiliaryReady(t *testing.T) {
+	inReadyCluster(t, nodetest.Config{Variant: "cheap+fall+spring"}, func(t *testing.T, c *nodetest.Cluster) {
+		t.Helper()
+		ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+		defer cancel()
+		m := tob.Broadcast{Client: tob.Client{Process: 1, Incarnation: 1, Number: 1, Born: 31}, Sequence: 1}
+		require.NoError(t, c.Node(2).Submit(ctx, m, func(tob.Outcome) {}))
+		<-time.After(time.Second)
+		for range 40 {
+			c.Broadcast(1, nil)
+		}
+		readyUntil(ctx, t, c, 2)
+	})
+}
+
 func thinLinks(process.ID) (up, down int64) { return 1e6, 1e6 }
 
 func TestALongMessageOnThinLinksLeavesAllReady(t *testing.T) {

@@ -66,6 +66,9 @@ func (s asking) acceptAs(m Broadcast, done func(Outcome)) Outcome {
 	o := s.plain.acceptAs(m, done)
 	if o.Status == Pending {
 		s.t.await(m.Client)
+		if q := s.t.pool.QueueOf(m.Client); m.Client.Born > s.t.next {
+			q.Dubious.Value = true
+		}
 	}
 	return o
 }

@@ -29,6 +29,6 @@ func (t *TOB) Answered() (count uint64, due bool) {
 	return t.answered.Value, slices.ContainsFunc(t.pool.All, func(q *pool.Queue) bool {
 		missing, _ := q.Gap(t.clients)
 		sent := q.Entries[:q.Find(missing)]
-		return slices.ContainsFunc(sent, func(e pool.Entry) bool { return e.Done != nil })
+		return !q.Dubious.Value && slices.ContainsFunc(sent, func(e pool.Entry) bool { return e.Done != nil })
 	})
 }

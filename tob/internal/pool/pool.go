@@ -46,6 +46,8 @@ type Queue struct {
 	ready   bool   // The queue is in Pool.Ready.
 	Age     int    // For how many ticks the first entry has been due (TOB.Overdue).
 	index   int    // The queue's index in Pool.All, −1 before it is there.
+	// Dubious says that the client may be forged. A process without a history hears of no such refusal.
+	Dubious process.Derived[bool]
 	// memory is the whole slice that Entries is the end of.
 	memory process.Derived[[]Entry]
 }
