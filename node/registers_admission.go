@@ -14,7 +14,7 @@ import (
 // greet gives the links the rules that Registers share with a Node: recognize, heed and admitLater. The
 // differences follow from what a configuration of CASPaxos lacks:
 //
-//   - It has no directories, so greetings pass on those of the members.
+//   - It has no directories, so greetings pass on those of the voters. A non-voter's may still be corrected.
 //   - It retires no number. A removed process runs on, and may be added again.
 //   - It has no founders, and released stores run with different Peers. So those are not compared.
 func (r *Registers) greet(c *link.Config, variant seasons.Variant) {
@@ -27,7 +27,9 @@ func (r *Registers) greet(c *link.Config, variant seasons.Variant) {
 			named, known := ascending(slices.Concat(latest.Members(), latest.Target)), r.directories()
 			i.Directories = &map[process.ID]string{}
 			for _, p := range named[:min(len(named), MaxProcesses)] {
-				(*i.Directories)[p] = known[p][:min(len(known[p]), maxDirectory)]
+				if p == to || slices.Contains(latest.Acceptors(), p) {
+					(*i.Directories)[p] = known[p][:min(len(known[p]), maxDirectory)]
+				}
 			}
 			i.Invites = slices.Contains(named, to) && !slices.Contains(latest.Acceptors(), to)
 		}

@@ -111,6 +111,23 @@ func TestAnEmptiedVoterOfRegistersGetsNoVoteFromAStranger(t *testing.T) {
 	})
 }
 
+func TestTheWrongDirectoryOfANonVoterCanBeForgotten(t *testing.T) {
+	withRegisters(t, nodetest.Config{}, func(t *testing.T, c *keyed) {
+		c.start("wrong", 4)
+		e := adding([]process.ID{4})
+		e.Add, e.Propose = nil, e.Add
+		c.edit(1, e)
+		c.Stop(4)
+		for _, id := range []process.ID{1, 2, 3} {
+			c.Stop(id)
+			c.forget(id)
+			c.start("first", id)
+		}
+		c.start("first", 4)
+		require.NoError(t, c.set(4, 1, time.Second))
+	})
+}
+
 func TestAFounderOfRegistersMayListAFutureMember(t *testing.T) {
 	config := nodetest.Config{Configure: func(id process.ID, c *node.Config) {
 		if id == 3 {

@@ -42,7 +42,7 @@ type Introduction struct {
 	Address string `json:"address,omitempty"`
 	// Claim is the text with which the sender has asked for its number, empty if it has not.
 	Claim string `json:"claim,omitempty"`
-	// Directories are those of the members, or nil. An unknown one is empty.
+	// Directories are those of the voters and of the receiver, or nil. An unknown one is empty.
 	Directories *map[process.ID]string `json:"directories,omitempty"`
 	// Invites says that the sender's configuration names the receiver, and gives it no vote.
 	Invites bool `json:"invites,omitempty"`
