@@ -30,6 +30,10 @@ func (o *operator) unready(h *host) error {
 // judgeReady judges OW15 for all processes but some that have just served. A client writes at each until it
 // gets an answer, or until a balancer would turn away. An auxiliary of a machine has no clients.
 func (o *operator) judgeReady(served []process.ID) {
+	if served == nil { // Without a quorum the judge has not waited, and a process may become ready yet.
+		time.Sleep(2 * suspect)
+		o.look()
+	}
 	for _, h := range o.all() {
 		if slices.Contains(served, h.id) || o.Subject != Broadcast && o.variant.Roles.Assists(h.id) {
 			continue

@@ -45,7 +45,7 @@ func TestAMemberThatReturnsDuringItsDemotionIsReadyOnlyWithItsVote(t *testing.T)
 	for away := 2*suspect - heartbeat; away < 3*suspect+heartbeat; away += heartbeat / 2 {
 		t.Run(away.String(), func(t *testing.T) {
 			story(t, Setting{Founders: 3, Variant: "cheap+fall+spring"}, []Subject{Broadcast},
-				Step{Do: Cycle, P: 3, N: 1, Away: away})
+				Step{Do: Cycle, P: 1, N: 1, Away: away})
 		})
 	}
 }

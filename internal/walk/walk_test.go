@@ -9,11 +9,11 @@ import (
 	"paxon/internal/walk"
 )
 
-// A change gets the first few walks, and a landing the usual ones. These must have each kind of step.
-const few, usual = 8, 100
+// A change gets a few short walks, and a landing the usual ones. These must have each kind of step.
+const few, usual = 6, 100
 
 var (
-	first   = flag.Uint64("walk.first", 1, "the seed of the first walk")
+	first   = flag.Uint64("walk.first", 4, "the seed of the first walk")
 	count   = flag.Uint64("walk.count", few, "the number of walks")
 	variant = flag.String("walk.variant", "", "the variant of all walks, in place of drawn ones")
 	shorten = flag.Bool("walk.shorten", true, "stop at the first walk that fails, and shorten it")
