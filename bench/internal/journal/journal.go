@@ -9,12 +9,16 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"paxon/node/durable"
 )
 
 const head = `{"paxonBenchFormat":1}`
+
+// redrawTime is how long Open waits for another run, which may only read.
+const redrawTime = 500 * time.Millisecond
 
 // File is a journal. A nil File keeps nothing.
 type File struct {
@@ -48,8 +52,10 @@ func (f *File) read() error {
 	if info, err := os.Stat(f.path); err != nil || info.Mode().IsRegular() {
 		f.lock, _ = os.OpenFile(f.path, os.O_RDWR|os.O_CREATE, 0o666) // A failure shows in add.
 	}
-	if f.lock != nil && errors.Is(durable.Lock(f.lock.Fd()), durable.ErrLocked) {
-		return fmt.Errorf("%s is in use by another run: wait, or give --resume a new file", f.path)
+	for begun := time.Now(); f.lock != nil && errors.Is(durable.Lock(f.lock.Fd()), durable.ErrLocked); {
+		if time.Sleep(redrawTime / 20); time.Since(begun) > redrawTime {
+			return fmt.Errorf("%s is in use by another run: wait, or give --resume a new file", f.path)
+		}
 	}
 	text, err := os.ReadFile(f.path)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {

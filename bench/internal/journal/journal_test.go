@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 )
@@ -113,13 +115,26 @@ func TestAnEditorMayChangeTheEndsOfLines(t *testing.T) {
 	}
 }
 
+func TestARedrawWaitsForAnother(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		first, err := Open(written(t, whole), nil, nil)
+		require.NoError(t, err)
+		time.AfterFunc(redrawTime/2, first.Close)
+		second, err := Open(first.path, nil, nil)
+		require.NoError(t, err)
+		second.Close()
+	})
+}
+
 func TestASecondRunIsRefused(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "run")
-	first, err := Open(path, nil, map[string]any{"build": "a"})
-	require.NoError(t, err)
-	for range 2 {
-		_, err = Open(path, nil, map[string]any{"build": "a"})
-		require.ErrorContains(t, err, "in use by another run")
-	}
-	goesOn(t, first)
+	synctest.Test(t, func(t *testing.T) {
+		path := filepath.Join(t.TempDir(), "run")
+		first, err := Open(path, nil, map[string]any{"build": "a"})
+		require.NoError(t, err)
+		for range 2 {
+			_, err = Open(path, nil, map[string]any{"build": "a"})
+			require.ErrorContains(t, err, "in use by another run")
+		}
+		goesOn(t, first)
+	})
 }

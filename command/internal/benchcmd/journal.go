@@ -2,6 +2,7 @@ package benchcmd
 
 import (
 	"bytes"
+	"cmp"
 	"io"
 	"os"
 	"path/filepath"
@@ -17,8 +18,15 @@ const (
 
 // keepJournal gives a run without --resume a new journal. Call done with the error of the run.
 func (o *Options) keepJournal(notes io.Writer) (done func(error)) {
-	if o.Bench.Resume != "" {
-		return func(error) {}
+	if path := o.Bench.Resume; path != "" {
+		before, absent := os.Stat(path)
+		return func(failed error) {
+			after, err := os.Stat(path)
+			if cmp.Or(failed, absent, err) == nil && after.Size() == before.Size() {
+				cli.Say(notes, "%s: nothing was measured: all results and conditions are those of %q\n",
+					o.Program.Name, path)
+			}
+		}
 	}
 	o.Bench.Unsaved = func(err error) {
 		cli.Say(notes, "%s: warning: the repetitions are not saved: %v\n", o.Program.Name, err)

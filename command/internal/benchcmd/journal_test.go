@@ -60,6 +60,18 @@ func TestAnUnwritableCacheOnlyWarns(t *testing.T) {
 	require.Contains(t, notes.String(), "warning: the repetitions are not saved")
 }
 
+func TestARedrawSaysThatNothingWasMeasured(t *testing.T) {
+	var o Options
+	o.Bench.Resume = filepath.Join(t.TempDir(), "run")
+	for i, text := range []string{"one", "one two", "one two"} {
+		var notes strings.Builder
+		done := o.keepJournal(&notes)
+		require.NoError(t, os.WriteFile(o.Bench.Resume, []byte(text), 0o600))
+		done(nil)
+		require.Equal(t, i == 2, strings.Contains(notes.String(), "nothing was measured"))
+	}
+}
+
 func TestARedrawNeedsNoProgramOfOtherSystems(t *testing.T) {
 	var o Options
 	o.PeersProgram, o.Bench.Resume = filepath.Join(t.TempDir(), "gone"), filepath.Join(t.TempDir(), "run")
