@@ -167,6 +167,8 @@ func (d *drawer) story(o *operator, s Step) Step {
 	switch founders := pick(d, 1, 1, 2, 3); {
 	case (s.Do == Kill || s.Do == Stop) && s.P != 0 && o.Retain: // It stays away for long.
 		s.Haste, d.ahead = 0, []Step{{Do: Flood}, {Do: Start, P: s.P, Haste: d.haste()}}
+	case s.is(Add, Replace) && s.N == Late:
+		d.ahead = []Step{{Do: Cancel}}
 	case s.Do == Lose:
 		d.ahead = []Step{{Do: Replace, P: s.P, Q: fresh, Haste: d.haste()}}
 	case s.Do == Empty: // The operator goes on while it fetches an image.

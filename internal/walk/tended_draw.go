@@ -1,6 +1,10 @@
 package walk
 
-import "paxon/process"
+import (
+	"slices"
+
+	"paxon/process"
+)
 
 // tendedSetting is setting for a tended walk. Plain broadcast keeps its history, so no process is left
 // behind.
@@ -15,6 +19,9 @@ func (d *drawer) tendedSetting() Setting {
 		Tended: true,
 	}
 	s.Retain, s.Slow = s.Subject != Broadcast && d.IntN(3) == 0, s.Subject == Machine && d.IntN(4) == 0
+	if s.Subject == Machine && !s.Retain && !s.Slow { // Only these few walks can have a Block.
+		d.urn = append(d.urn, slices.Repeat([]Kind{Block}, len(d.urn)/4)...)
+	}
 	return s
 }
 

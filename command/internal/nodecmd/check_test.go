@@ -143,6 +143,7 @@ func TestCheckWarnsOfANameThatIsLoopback(t *testing.T) {
 		apart:                           true,
 		apart + "\nlisten: 0.0.0.0:1":   false,
 		apart + "\nlisten: 127.0.0.1:1": false,
+
 		"peers: {1: localhost:1, 2: localhost:2}":                          false,
 		"peers: {1: 203.0.113.1:1, 2: 203.0.113.2:1}\nlisten: localhost:1": false,
 	}
