@@ -22,7 +22,9 @@ func TestIdleRegistersNoticeSilenceAndItsEnd(t *testing.T) {
 		after := c.status(1)
 		require.Empty(t, after.Silent)
 		require.Equal(t, before.Storage.Forces, after.Storage.Forces)
-		require.Less(t, after.Links.Peers[2].PacketsSent-before.Links.Peers[2].PacketsSent, uint64(80))
+		const heartbeats, sweeps = 61, 7 // Those at both ends of the minute may count.
+		sent := after.Links.Peers[2].PacketsSent - before.Links.Peers[2].PacketsSent
+		require.LessOrEqual(t, sent, uint64(heartbeats+3*sweeps))
 
 		c.Isolate(3)
 		c.settle()
