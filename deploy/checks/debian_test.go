@@ -26,7 +26,7 @@ func TestThePackageMakesOnlyMissingDirectories(t *testing.T) {
 	for _, mode := range []os.FileMode{0o700, 0o750} {
 		maintain(t, root, "postinst", "configure")
 		for _, name := range []string{"paxon", "paxon-kv"} {
-			dir := filepath.Join(root, "var/lib", name)
+			dir := filepath.Join(root, "var", "lib", name)
 			info, err := os.Stat(dir)
 			require.NoError(t, err)
 			require.Equal(t, mode, info.Mode().Perm())
@@ -37,7 +37,7 @@ func TestThePackageMakesOnlyMissingDirectories(t *testing.T) {
 
 func TestOnlyAPurgeDisablesTheUnits(t *testing.T) {
 	root := t.TempDir()
-	wants := filepath.Join(root, "etc/systemd/system/multi-user.target.wants")
+	wants := filepath.Join(root, "etc", "systemd", "system", "multi-user.target.wants")
 	require.NoError(t, os.MkdirAll(wants, 0o700))
 	for _, unit := range []string{"paxon.service", "paxon-kv.service", "paxon-mine.service"} {
 		require.NoError(t, os.Symlink("gone", filepath.Join(wants, unit)))
