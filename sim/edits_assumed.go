@@ -86,6 +86,8 @@ func outcomes(edit tob.Edit, c tob.Configuration) []tob.Configuration {
 	if err != nil {
 		return nil
 	}
+	dropped := bitsOf(c.Members) &^ bitsOf(c.Goal()) &^ bitsOf(c.Learners)
+	c.Leaving = processesOf(bitsOf(c.Leaving) | dropped) // The edit may still name them.
 	c.Members, c.Learners, c.Target = c.Goal(), processesOf(bitsOf(c.Learners)&^bitsOf(c.Target)), nil
 	if late, err := edit.Apply(c); err == nil && !slices.Equal(late.Goal(), early.Goal()) {
 		return []tob.Configuration{early, late}
