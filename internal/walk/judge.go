@@ -53,6 +53,11 @@ func (s *site) owes() bool {
 		(s.cut != nil || len(s.those(members, (*host).able)) < len(members)) {
 		return false
 	}
+	// With shared disks, the ends of a cut link may be the only processes. OW15 alone judges their writes.
+	uncut := func(h *host) bool { return h.able() && !slices.Contains(s.cut, h.id) }
+	if len(s.those(s.staying(), uncut)) == 0 {
+		return false
+	}
 	holders := s.those(s.staying(), func(h *host) bool { return h.able() && h.hasState && !h.blocked })
 	return !slices.ContainsFunc(s.quorums, short) && len(holders) > 0
 }

@@ -35,6 +35,11 @@ func TestNoProcessBehindACutLinkIsReadyInVain(t *testing.T) {
 	}
 }
 
+func TestTheLastTwoProcessesOfSummerAreCutApart(t *testing.T) {
+	story(t, Setting{Founders: 3, Variant: "summer", Tended: true}, withVariants,
+		Step{Do: Kill, P: 1}, Step{Do: Cut, P: 2, Q: 3})
+}
+
 func TestADemotedProcessIsNotReadyWithoutTheLastMember(t *testing.T) {
 	story(t, Setting{Founders: 3, Variant: "cheap+fall+spring"}, withVariants,
 		Step{Do: Kill, P: 3}, Step{Do: Kill, P: 1}, Step{Do: Start, P: 3})
