@@ -91,6 +91,11 @@ func (d *drawer) step(o *operator) Step {
 	if s.Do >= Add && s.Do <= Move {
 		s.At, s.Busy = pick(d, o.staying()...), d.busy()
 	}
+	return d.details(o, s, fresh, arrival)
+}
+
+// details draws what the kind of a step needs.
+func (d *drawer) details(o *operator, s Step, fresh process.ID, arrival int) Step {
 	switch s.Do {
 	case Start:
 		s.P = pick(d, o.all()...).id

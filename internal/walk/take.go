@@ -76,6 +76,21 @@ func (o *operator) take(s Step) {
 	o.fewClients = o.fewClients || s.Do == Clients
 	f := o.launch(s)
 	defer f.abandon()
+	must = o.do(s, must)
+	if o.served = false; s.Haste > 0 {
+		time.Sleep(s.Haste - time.Since(begun))
+		f.abandon()
+	}
+	for _, a := range f.await() {
+		o.note(a)
+	}
+	if s.Haste == 0 {
+		o.judge(must)
+	}
+}
+
+// do carries out a step. With must, the cluster has owed service before. It reports whether it does now.
+func (o *operator) do(s Step, must bool) bool {
 	switch s.Do {
 	case Start, Stop, Kill, PowerCut, Lose, Empty:
 		must = must && s.Do == Start
@@ -120,16 +135,7 @@ func (o *operator) take(s Step) {
 		must = o.served
 		o.edit(s)
 	}
-	if o.served = false; s.Haste > 0 {
-		time.Sleep(s.Haste - time.Since(begun))
-		f.abandon()
-	}
-	for _, a := range f.await() {
-		o.note(a)
-	}
-	if s.Haste == 0 {
-		o.judge(must)
-	}
+	return must
 }
 
 // suffer starts or ends processes.
