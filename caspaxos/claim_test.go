@@ -57,9 +57,9 @@ func TestEachMemberGetsItsTurn(t *testing.T) {
 }
 
 func TestEqualWritersGetEqualShares(t *testing.T) {
-	for _, trip := range []time.Duration{2, 20, 200} {
+	for _, trip := range []int{2, 20, 200} {
 		g := places{at: ring(3, float64(trip))}
-		answers, _ := g.start(t).share("www", 1000*trip*ms)
+		answers, _ := g.start(t).share("www", time.Duration(trip)*time.Second)
 		require.Greater(t, 10*slices.Min(answers), 7*slices.Max(answers), "%d ms: %v", trip, answers)
 	}
 }

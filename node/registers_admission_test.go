@@ -74,6 +74,7 @@ func (c *keyed) forget(id process.ID) {
 
 func TestRegistersRefuseANewcomerThatNobodyHasAdded(t *testing.T) {
 	withRegisters(t, nodetest.Config{}, func(t *testing.T, c *keyed) {
+		t.Helper()
 		c.start("first", 4)
 		require.Contains(t, c.status(4).Links.Peers[1].Problem, `waits until "paxon kv members add"`)
 		require.NotContains(t, c.status(1).Links.Peers, process.ID(4))
@@ -82,6 +83,7 @@ func TestRegistersRefuseANewcomerThatNobodyHasAdded(t *testing.T) {
 
 func TestRegistersTakeNoConfigurationFromALeftover(t *testing.T) {
 	withRegisters(t, nodetest.Config{}, func(t *testing.T, c *keyed) {
+		t.Helper()
 		c.start("first", 4)
 		c.edit(1, adding([]process.ID{4}))
 		c.Stop()
@@ -98,6 +100,7 @@ func TestRegistersTakeNoConfigurationFromALeftover(t *testing.T) {
 
 func TestAnEmptiedVoterOfRegistersGetsNoVoteFromAStranger(t *testing.T) {
 	withRegisters(t, nodetest.Config{}, func(t *testing.T, c *keyed) {
+		t.Helper()
 		c.start("first", 4, 5)
 		c.edit(3, adding([]process.ID{4, 5}, 1, 2))
 		c.Stop()
@@ -113,6 +116,7 @@ func TestAnEmptiedVoterOfRegistersGetsNoVoteFromAStranger(t *testing.T) {
 
 func TestTheWrongDirectoryOfANonVoterCanBeForgotten(t *testing.T) {
 	withRegisters(t, nodetest.Config{}, func(t *testing.T, c *keyed) {
+		t.Helper()
 		c.start("wrong", 4)
 		e := adding([]process.ID{4})
 		e.Add, e.Propose = nil, e.Add
@@ -135,6 +139,7 @@ func TestAFounderOfRegistersMayListAFutureMember(t *testing.T) {
 		}
 	}}
 	withRegisters(t, config, func(t *testing.T, c *keyed) {
+		t.Helper()
 		require.NoError(t, c.set(3, 1, time.Second))
 		c.start("first", 4)
 		c.edit(1, adding([]process.ID{4}))

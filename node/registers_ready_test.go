@@ -17,6 +17,7 @@ import (
 
 func TestIdleRegistersNoticeSilenceAndItsEnd(t *testing.T) {
 	withRegisters(t, nodetest.Config{}, func(t *testing.T, c *keyed) {
+		t.Helper()
 		before := c.status(1)
 		<-time.After(time.Minute)
 		after := c.status(1)
@@ -41,6 +42,7 @@ func TestIdleRegistersNoticeSilenceAndItsEnd(t *testing.T) {
 func TestRegistersStayReadyBehindALongValue(t *testing.T) {
 	thin := nodetest.Config{Bandwidth: func(process.ID) (up, down int64) { return 128e3, 128e3 }}
 	withRegisters(t, thin, func(t *testing.T, c *keyed) {
+		t.Helper()
 		answer, seconds := make(chan error, 1), 0
 		go func() { answer <- c.set(1, 256<<10, time.Minute) }()
 		for ; len(answer) == 0; seconds++ {
@@ -81,6 +83,7 @@ func TestRegistersAreNotReadyWhileLongPacketsAreLost(t *testing.T) {
 		c.Network = brittle{Network: c.Network, mended: &mended}
 	}}
 	withRegisters(t, lossy, func(t *testing.T, c *keyed) {
+		t.Helper()
 		defer c.settle() // After a failure, a write that waits would block the end of the cluster.
 		defer mended.Store(true)
 		require.ErrorIs(t, c.set(1, 4000, 15*time.Second), context.DeadlineExceeded)

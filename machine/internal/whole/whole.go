@@ -16,7 +16,7 @@ type reader struct {
 
 func (r *reader) Read(p []byte) (int, error) {
 	n, err := io.ReadFull(r.from, p)
-	if n > 0 && err == io.ErrUnexpectedEOF { //nolint:errorlint // Only that of ReadFull is meant.
+	if n > 0 && err == io.ErrUnexpectedEOF { // Only that of ReadFull is meant.
 		err = nil
 	}
 	return n, err
