@@ -18,14 +18,17 @@ import (
 func TestIdleRegistersNoticeSilenceAndItsEnd(t *testing.T) {
 	withRegisters(t, nodetest.Config{}, func(t *testing.T, c *keyed) {
 		t.Helper()
+		// A sweep asks the slower peer twice. So p1 sends p2 the most: two COMPARE and two SUMS each 10 s.
+		c.Delay(1, 2, time.Millisecond)
+		<-time.After(time.Second / 2) // No heartbeat falls on an end of the minute.
 		before := c.status(1)
 		<-time.After(time.Minute)
 		after := c.status(1)
 		require.Empty(t, after.Silent)
 		require.Equal(t, before.Storage.Forces, after.Storage.Forces)
-		const heartbeats, sweeps = 61, 7 // Those at both ends of the minute may count.
+		const heartbeats, sweeps = 60, 6
 		sent := after.Links.Peers[2].PacketsSent - before.Links.Peers[2].PacketsSent
-		require.LessOrEqual(t, sent, uint64(heartbeats+3*sweeps))
+		require.EqualValues(t, heartbeats+4*sweeps, sent)
 
 		c.Isolate(3)
 		c.settle()
