@@ -121,6 +121,31 @@ func TestAClientOfAnEarlierClusterLeavesAnAuxiliaryReady(t *testing.T) {
 	})
 }
 
+// The client is born in an instance that the auxiliary has not heard of. One of its messages always waits.
+func TestAnAuxiliaryCountsTheStallOfAYoungClient(t *testing.T) {
+	inReadyCluster(t, nodetest.Config{Variant: "cheap+fall+spring"}, func(t *testing.T, c *nodetest.Cluster) {
+		t.Helper()
+		for range 5 {
+			c.Broadcast(1, nil)
+		}
+		client, err := c.Node(1).NewClient(t.Context())
+		require.NoError(t, err)
+		outcomes := make(chan tob.Status, 3)
+		submit := func(sequence uint64) {
+			m := tob.Broadcast{Client: client, Sequence: sequence}
+			require.NoError(t, c.Node(2).Submit(t.Context(), m, func(o tob.Outcome) { outcomes <- o.Status }))
+		}
+		submit(1)
+		submit(3)
+		require.Equal(t, tob.Delivered, <-outcomes)
+		c.Cut(2, 1)
+		submit(2)
+		<-time.After(16 * time.Second)
+		require.Empty(t, outcomes)
+		require.ErrorContains(t, c.Node(2).Ready(t.Context()), "no message of p2 was answered")
+	})
+}
+
 func thinLinks(process.ID) (up, down int64) { return 1e6, 1e6 }
 
 func TestALongMessageOnThinLinksLeavesAllReady(t *testing.T) {

@@ -245,6 +245,7 @@ func (t *TOB) confirm(r Receipt) {
 			t.clients.Cache(ClientState{Client: r.Client, Sequence: r.Last, Position: last}, t.own)
 			t.removeDelivered(&run, r.Position)
 			w.since, w.patience = max(w.since, r.Position.Instance), t.patience(r.Client)
+			q.Dubious.Value = false
 		}
 		if len(q.Entries) == 0 {
 			delete(t.remote.waits, r.Client)
