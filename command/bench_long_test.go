@@ -263,5 +263,6 @@ func TestBenchRedrawsReleasedJournals(t *testing.T) {
 		out, err = redraw(strings.Join(lines[:len(lines)-3], ""))
 		require.Error(t, err)
 		assert.Equal(t, 1, strings.Count(out, "is unfinished"), out)
+		assert.Contains(t, out, "any output is partial")
 	}
 }

@@ -105,8 +105,8 @@ func (f *File) Expect(settings map[string]any) (err error) {
 			missing = append(missing, name)
 		case was == now:
 		case name == "build" || name == "computer":
-			f.foreign = &ForeignError{fmt.Errorf("%s is unfinished, %s: finish it with the same build and "+
-				"computer, or give --resume a new file", f.path, differs)}
+			f.foreign = &ForeignError{fmt.Errorf("%s is unfinished, %s: any output is partial; finish it "+
+				"with the same build and computer, or give --resume a new file", f.path, differs)}
 		default:
 			return fmt.Errorf("%s %s: expected the same, or a new file for --resume", f.path, differs)
 		}
