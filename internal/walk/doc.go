@@ -12,7 +12,8 @@
 //	OW1 One order  all processes and backups have the same order, with everything that was acknowledged;
 //	               all processes have the same configurations, and none reports a difference
 //	OW2 Serves     a majority that runs with its data serves, and no command takes the service away;
-//	               each process serves then, unless plain broadcast has dropped the history that it needs
+//	               each process serves then, unless plain broadcast has dropped the history that it needs;
+//	               nothing is owed while only the two ends of a cut link run
 //	OW3 As asked   a process retires only if a command has named it, and that command was not given up;
 //	               a command that succeeds has its effect
 //	OW4 Ends       a command ends if the processes that it needs are up; a retired process stops
