@@ -22,7 +22,7 @@ import (
 	"paxon/tob"
 )
 
-const documented = "hard,noac,lookupcache=none" // The manual's options of a mount.
+const documented = "hard,noac,lookupcache=none,nosharecache" // The manual's options of a mount.
 
 // TestTakeoversOnNFS lets leaders decide alone and die. Only the shared disks tell the successors of those
 // decisions. It also cuts the power of machines. Four seeds in a row have all variants.
@@ -53,6 +53,18 @@ func TestTakeoversOnNFS(t *testing.T) {
 			c.cutPower(1+victim, 2-victim)
 		})
 	}
+	t.Run("summer with two processes on one machine", func(t *testing.T) {
+		c := newNFSCluster(t, "summer", "defaults")
+		for _, options := range []string{"nosharecache", "defaults"} {
+			c.kill(2)
+			require.NoError(t, unix.Unmount(c.path(2, "mount"), 0))
+			c.mount(2, 1, options)
+			c.start(2)
+			c.send(2, 1)
+			logs := read(t, c.path(1, "log")) + read(t, c.path(2, "log"))
+			require.Equal(t, options == "defaults", strings.Contains(logs, "the same NFS cache"), options)
+		}
+	})
 	t.Run("summer with nocto", func(t *testing.T) {
 		lost := newNFSCluster(t, "summer", "nocto,actimeo=900").takeOver(1) // No cache expires meanwhile.
 		require.NotEmpty(t, lost, "the test does not notice a stale cache")
@@ -63,7 +75,7 @@ func TestTakeoversOnNFS(t *testing.T) {
 // nfsCluster is three processes on three shared disks. Each process is an NFS client with its own caches.
 type nfsCluster struct {
 	t            *testing.T
-	dir          string
+	dir, share   string
 	running      map[int]*exec.Cmd
 	clients      map[int]*client.Client
 	acknowledged map[string]tob.Position // By payload.
@@ -71,14 +83,15 @@ type nfsCluster struct {
 
 func newNFSCluster(t *testing.T, variant, options string, settings ...string) *nfsCluster {
 	t.Helper()
-	c := &nfsCluster{t, t.TempDir(), map[int]*exec.Cmd{}, map[int]*client.Client{}, map[string]tob.Position{}}
-	share := shell(t, "mktemp -d -p /srv")
-	shell(t, `paxon disks format --cluster nfs $1/1 $1/2 $1/3`, share)
+	c := &nfsCluster{
+		t, t.TempDir(), shell(t, "mktemp -d -p /srv"),
+		map[int]*exec.Cmd{},
+		map[int]*client.Client{},
+		map[string]tob.Position{},
+	}
+	shell(t, `paxon disks format --cluster nfs $1/1 $1/2 $1/3`, c.share)
 	for p := 1; p <= 3; p++ {
-		// The server tells its clients apart by their host names.
-		shell(t, `mkdir "$2"; nsenter -n/run/netns/n$1 unshare -u sh -ec "hostname client$1
-			mount -t nfs4 -o vers=4.2,addr=10.9.0.1,clientaddr=10.9.$1.2,$3 10.9.0.1:/$4 '$2'"`,
-			fmt.Sprint(p), c.path(p, "mount"), options, filepath.Base(share))
+		c.mount(p, p, options)
 		config := fmt.Sprintf(`cluster: nfs
 process: %d
 api: 10.9.%[1]d.2:7201
@@ -109,6 +122,13 @@ disks: ["%[4]s/1", "%[4]s/2", "%[4]s/3"]
 }
 
 func (c *nfsCluster) path(p int, kind string) string { return fmt.Sprintf("%s/p%d.%s", c.dir, p, kind) }
+
+// mount mounts the disks of p at the NFS client of a machine. The server tells clients apart by host name.
+func (c *nfsCluster) mount(p, machine int, options string) {
+	shell(c.t, `mkdir -p "$2"; nsenter -n/run/netns/n$1 unshare -u sh -ec "hostname client$1
+		mount -t nfs4 -o vers=4.2,addr=10.9.0.1,clientaddr=10.9.$1.2,$3 10.9.0.1:/$4 '$2'"`,
+		fmt.Sprint(machine), c.path(p, "mount"), options, filepath.Base(c.share))
+}
 
 // start starts processes, and waits until they are ready.
 func (c *nfsCluster) start(processes ...int) {

@@ -18,6 +18,24 @@ func (d *Disks[B]) BeforeUnlink(call func() error) {
 	}
 }
 
+func TestASecondProcessOnOneCacheIsWarned(t *testing.T) {
+	dir := t.TempDir()
+	open := func(flag int) *attached {
+		root, err := os.OpenRoot(dir)
+		require.NoError(t, err)
+		a := &attached{root: root, flag: flag}
+		t.Cleanup(a.close)
+		return a
+	}
+	const local, nfs = 0, 1
+	first := open(nfs)
+	require.Empty(t, first.checkMount())
+	require.Empty(t, open(local).checkMount())
+	require.Contains(t, open(nfs).checkMount(), "the same NFS cache")
+	first.close()
+	require.Empty(t, open(nfs).checkMount())
+}
+
 func TestNoctoIsFound(t *testing.T) {
 	proc := t.TempDir()
 	require.False(t, hasNocto(proc, 7))

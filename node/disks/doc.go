@@ -47,6 +47,9 @@
 // decisions. Linux opens the files without delegations, so no process waits for a machine that has died.
 // Other clients, and NFS 4.0, need a server that gives none: on Linux, fs.leases-enable=0.
 //
+// An NFS client replaces a file that it has open by two renames, and other clients find no file in between.
+// So nothing else may read a disk through the cache of a process. A mount with nosharecache has its own.
+//
 // A block is removed by its owner once all processes have forgotten its key. Requests do not wait for that.
 // Drop removes it earlier, in three steps. Each is durable before the next begins:
 //
