@@ -213,6 +213,7 @@ func (c *nfsCluster) cutPower(victim, survivor int) {
 // remembers the missing ones, as it does after a poll. So the scene does not depend on when a process polls.
 func (c *nfsCluster) cacheAbsence(p, owner, last int) {
 	for disk := 1; disk <= 3; disk++ {
+		c.cacheOwners(p, disk)
 		for key := 1; key <= last; key++ {
 			block := fmt.Sprintf("%s/%d/p%d/%d", c.path(p, "mount"), disk, owner, key)
 			if _, err := os.Stat(block); err != nil {
@@ -220,6 +221,19 @@ func (c *nfsCluster) cacheAbsence(p, owner, last int) {
 			}
 		}
 	}
+}
+
+// cacheOwners waits until the NFS client of p has the final listing of a disk. A later listing from the
+// server would show that the directories have changed, and so end the cached absences.
+func (c *nfsCluster) cacheOwners(p, disk int) {
+	root := fmt.Sprintf("%s/%d", c.path(p, "mount"), disk)
+	require.NoError(c.t, await(func() (bool, error) {
+		if err := unix.Statx(0, root, unix.AT_STATX_FORCE_SYNC, unix.STATX_ALL, &unix.Statx_t{}); err != nil {
+			return false, err
+		}
+		owners, err := filepath.Glob(root + "/p?")
+		return len(owners) == 3, err
+	}))
 }
 
 // send broadcasts messages one after the other, and returns the last position.
