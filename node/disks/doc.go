@@ -42,7 +42,7 @@
 // A disk whose disk.json is damaged counts as missing. The report has the line that belongs into the file.
 //
 // Assumptions: renaming in a directory is atomic, and fsync is durable. For NFS this takes a server with
-// stable storage, and a mount that is hard and does not cache: hard,noac,lookupcache=none. The caller
+// stable storage, and a mount with the options hard,noac,lookupcache=none,nosharecache. The caller
 // bounds how many operations wait for a disk: some for each open instance, and one that looks for
 // decisions. Linux opens the files without delegations, so no process waits for a machine that has died.
 // Other clients, and NFS 4.0, need a server that gives none: on Linux, fs.leases-enable=0.
