@@ -174,6 +174,9 @@ func (c *nfsCluster) takeOver(leader int) map[string]tob.Position {
 		c.awaitStatus(p, func(s client.Status) bool {
 			return int(s.Leader) == leader && s.NextBatch > last.Instance
 		})
+		for disk := 1; disk <= 3; disk++ {
+			c.cacheOwners(p, disk)
+		}
 	}
 	c.forward(leader, "0")
 	for p := leader + 1; p <= 3; p++ {
@@ -213,7 +216,6 @@ func (c *nfsCluster) cutPower(victim, survivor int) {
 // remembers the missing ones, as it does after a poll. So the scene does not depend on when a process polls.
 func (c *nfsCluster) cacheAbsence(p, owner, last int) {
 	for disk := 1; disk <= 3; disk++ {
-		c.cacheOwners(p, disk)
 		for key := 1; key <= last; key++ {
 			block := fmt.Sprintf("%s/%d/p%d/%d", c.path(p, "mount"), disk, owner, key)
 			if _, err := os.Stat(block); err != nil {
@@ -228,12 +230,13 @@ func (c *nfsCluster) cacheAbsence(p, owner, last int) {
 func (c *nfsCluster) cacheOwners(p, disk int) {
 	root := fmt.Sprintf("%s/%d", c.path(p, "mount"), disk)
 	require.NoError(c.t, await(func() (bool, error) {
-		if err := unix.Statx(0, root, unix.AT_STATX_FORCE_SYNC, unix.STATX_ALL, &unix.Statx_t{}); err != nil {
+		err := unix.Statx(unix.AT_FDCWD, root, unix.AT_STATX_FORCE_SYNC, unix.STATX_ALL, &unix.Statx_t{})
+		if err != nil {
 			return false, err
 		}
 		owners, err := filepath.Glob(root + "/p?")
 		return len(owners) == 3, err
-	}))
+	}), root)
 }
 
 // send broadcasts messages one after the other, and returns the last position.
