@@ -35,6 +35,7 @@ type Cluster struct {
 type member struct {
 	id    process.ID
 	said  tail
+	drive *drive
 	files *vfs.MemFS // Guarded by Cluster.changing.
 	now   atomic.Pointer[incarnation]
 }
@@ -62,7 +63,7 @@ func New(t testing.TB, config Config) *Cluster {
 	for i := range config.Processes + config.Spares {
 		id := process.ID(i + 1)
 		c.ids = append(c.ids, id)
-		c.members[id] = &member{id: id, files: vfs.NewCrashableMem()}
+		c.members[id] = &member{id: id, drive: newDrive(), files: vfs.NewCrashableMem()}
 	}
 	c.network = newNetwork(c.ids, config.Bandwidth)
 	t.Cleanup(c.close)
@@ -116,6 +117,13 @@ func (c *Cluster) Node(id process.ID) *node.Node {
 // Carried returns the bytes that a process has sent and received, over all its starts. They are counted only
 // with Config.Bandwidth.
 func (c *Cluster) Carried(id process.ID) (up, down int64) { return c.network.links.Carried(int(id)) }
+
+// Written returns the bytes that a process has written to its disk, over all its starts. The zeros in a new
+// segment of the log do not count.
+func (c *Cluster) Written(id process.ID) int64 {
+	c.t.Helper()
+	return c.member(id).drive.written.Load()
+}
 
 // member finds a process.
 func (c *Cluster) member(id process.ID) *member {

@@ -11,20 +11,25 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 )
 
+// The folders of the log and of the history's index, in the directory of a process.
+const logFolder, indexFolder = "log", "history"
+
 // disk is the files of a process for one of its incarnations. Once that is killed it cannot change them any
 // more, even if its goroutines still run. Only the manifest of its index is finished: see inManifest.
 type disk struct {
 	vfs.FS
+	drive *drive
 
 	mu      sync.Mutex
 	changed sync.Cond
 	stalled bool
-	err     error // The error of all operations, once the disk has failed.
+	err     error         // The error of all operations, once the disk has failed.
+	failed  chan struct{} // Closed while err is set.
 	locks   map[*lock]bool
 }
 
-func newDisk(files vfs.FS) *disk {
-	d := &disk{locks: map[*lock]bool{}}
+func newDisk(files vfs.FS, under *drive) *disk {
+	d := &disk{drive: under, failed: make(chan struct{}), locks: map[*lock]bool{}}
 	d.changed.L = &d.mu
 	d.FS = errorfs.Wrap(files, d)
 	return d
@@ -49,12 +54,11 @@ func (d *disk) MaybeError(op errorfs.Op) error {
 // closed after an error there, so its goroutines would outlive the test. These operations therefore succeed
 // until the process is closed, as if the fault had hit the index a moment after the log.
 func (d *disk) inManifest(op errorfs.Op) bool {
-	const index = "history"
 	name := d.PathBase(op.Path)
-	if name == index {
+	if name == indexFolder {
 		return op.Kind == errorfs.OpOpenDir || op.Kind == errorfs.OpFileSync
 	}
-	return d.PathBase(d.PathDir(op.Path)) == index &&
+	return d.PathBase(d.PathDir(op.Path)) == indexFolder &&
 		(strings.HasPrefix(name, "MANIFEST-") || strings.HasPrefix(name, "marker."))
 }
 
@@ -66,10 +70,24 @@ func (d *disk) stall(stalled bool) {
 	d.changed.Broadcast()
 }
 
+// awaitDrive waits until the drive has taken so many bytes, or the disk has failed.
+func (d *disk) awaitDrive(bytes int) {
+	d.mu.Lock()
+	failed := d.failed
+	d.mu.Unlock()
+	d.drive.serve(bytes, failed)
+}
+
 // fail makes all operations fail from now on.
 func (d *disk) fail(err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	switch {
+	case d.err == nil && err != nil:
+		close(d.failed)
+	case d.err != nil && err == nil:
+		d.failed = make(chan struct{})
+	}
 	d.err = err
 	d.changed.Broadcast()
 }

@@ -84,13 +84,14 @@ func (c *Cluster) start(m *member) (*node.Node, error) {
 	if last := m.now.Load(); last != nil {
 		last.end() // It may have ended by itself.
 	}
-	d := newDisk(m.files)
+	d := newDisk(m.files, m.drive)
 	config, err := c.configure(m, d)
 	if err != nil {
 		return nil, err
 	}
 	opened, err := c.config.open(config)
 	if err != nil {
+		d.fail(ErrKilled)
 		return nil, errors.Join(err, d.unlock())
 	}
 	m.now.Store(&incarnation{node: opened, disk: d})
@@ -165,6 +166,24 @@ func (c *Cluster) thatRun(ids []process.ID) (all []*member) {
 		all = append(all, m)
 	}
 	return all
+}
+
+// LimitDisk sets the bytes a second that the disk of a process writes. Zero is no limit. The rate holds at
+// once, also for writes that wait, and over all starts of the process.
+//
+// Each write to a file waits for the earlier writes to that disk, and then takes the time of its bytes, as a
+// direct write does. Reads and fsyncs take no time. Neither do the zeros in a new segment of the log.
+// The index of the history takes its share of the disk, and does not wait for it.
+//
+// In a bubble of testing/synctest, time stands still while a goroutine waits for a mutex. So an application
+// must not write to a slow disk under a mutex that another goroutine needs.
+func (c *Cluster) LimitDisk(id process.ID, bytesPerSecond int64) {
+	c.t.Helper()
+	if bytesPerSecond < 0 {
+		c.t.Fatalf("nodetest: %d bytes a second for the disk of %v: expected more, or 0 for no limit",
+			bytesPerSecond, id)
+	}
+	c.member(id).drive.limit(bytesPerSecond)
 }
 
 // StallDisk makes the disk of a process hang: all operations wait until ResumeDisk.

@@ -1,0 +1,95 @@
+package nodetest
+
+import (
+	"bytes"
+	"strings"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"paxon/node/durable"
+)
+
+// Create implements vfs.FS.
+func (d *disk) Create(name string, category vfs.DiskWriteCategory) (vfs.File, error) {
+	f, err := d.FS.Create(name, category)
+	if err != nil {
+		return nil, err
+	}
+	return d.onDrive(f, name), nil
+}
+
+// OpenReadWrite implements vfs.FS.
+func (d *disk) OpenReadWrite(
+	name string, category vfs.DiskWriteCategory, options ...vfs.OpenOption,
+) (vfs.File, error) {
+	f, err := d.FS.OpenReadWrite(name, category, options...)
+	if err != nil {
+		return nil, err
+	}
+	return d.onDrive(f, name), nil
+}
+
+// ReuseForWrite implements vfs.FS.
+func (d *disk) ReuseForWrite(from, to string, category vfs.DiskWriteCategory) (vfs.File, error) {
+	f, err := d.FS.ReuseForWrite(from, to, category)
+	if err != nil {
+		return nil, err
+	}
+	return d.onDrive(f, to), nil
+}
+
+// file is an open file whose writes pass the drive.
+type file struct {
+	vfs.File
+	disk       *disk
+	newSegment bool // It is a file of the log that the storage is making.
+	inIndex    bool // It belongs to the index of the history.
+}
+
+// onDrive wraps the open file of a path.
+func (d *disk) onDrive(f vfs.File, path string) *file {
+	folder := d.PathBase(d.PathDir(path))
+	return &file{
+		File:       f,
+		disk:       d,
+		newSegment: folder == logFolder && strings.HasSuffix(path, durable.TempSuffix),
+		inIndex:    strings.TrimSuffix(folder, durable.TempSuffix) == indexFolder,
+	}
+}
+
+// Write implements io.Writer.
+func (f *file) Write(p []byte) (int, error) {
+	if f.onlyReserves(p) {
+		return f.File.Write(p)
+	}
+	f.pass(len(p))
+	n, err := f.File.Write(p)
+	f.disk.drive.written.Add(int64(n))
+	return n, err
+}
+
+// WriteAt implements io.WriterAt.
+func (f *file) WriteAt(p []byte, at int64) (int, error) {
+	f.pass(len(p))
+	n, err := f.File.WriteAt(p, at)
+	f.disk.drive.written.Add(int64(n))
+	return n, err
+}
+
+// onlyReserves reports whether a write fills a new segment with zeros. On ext4 and XFS, a log under load
+// reserves that room without a write. A file system in memory cannot do that, so these zeros are free.
+func (f *file) onlyReserves(p []byte) bool {
+	return f.newSegment && bytes.Count(p, []byte{0}) == len(p)
+}
+
+// pass gives so many bytes to the drive, and waits for them. The index does not wait: Pebble writes while it
+// holds a mutex, and a goroutine that waits for a mutex stops virtual time.
+func (f *file) pass(bytes int) {
+	switch rate, _ := f.disk.drive.speed(); {
+	case rate == 0:
+	case f.inIndex:
+		go f.disk.awaitDrive(bytes) // It ends with the incarnation at the latest.
+	default:
+		f.disk.awaitDrive(bytes)
+	}
+}
