@@ -68,9 +68,9 @@ type manyRecords struct {
 	rec []byte
 }
 
-func (m *manyRecords) Stored(_ byte, yield func(key uint64, rec []byte) bool) {
+func (m *manyRecords) StoredValues(_ byte, yield func(key uint64, rec, value []byte) bool) {
 	for key := range uint64(2 * paceRecords) {
-		if !yield(key, m.rec) {
+		if !yield(key, m.rec, nil) {
 			return
 		}
 	}

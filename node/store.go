@@ -3,7 +3,6 @@ package node
 import (
 	"bytes"
 	"fmt"
-	"maps"
 	"time"
 
 	"paxon/node/storage"
@@ -15,8 +14,9 @@ import (
 // forcedLog is the methods of storage.Storage that the store uses.
 type forcedLog interface {
 	PutValue(space byte, key uint64, head, value, tail []byte)
+	Amend(space byte, key uint64, head, tail []byte)
 	Forget(space byte, below uint64)
-	Stored(space byte, yield func(key uint64, rec []byte) bool)
+	StoredValues(space byte, yield func(key uint64, rec, value []byte) bool)
 	Force(done func(error))
 	ForceNow() (forced bool, err error)
 	Backlog() int
@@ -44,8 +44,7 @@ type store struct {
 
 	atOnce  bool   // An fsync costs nothing (storage.Options.Unforced), so the loop always does it.
 	scratch []byte // The buffer of Put.
-	// values are the batches that registers have put and that are not delivered yet, by instance.
-	values map[uint64][]byte
+	values  loggedValues
 
 	put        int                         // Bytes put since the last fsync began, 1 or more a record.
 	dones      []func()                    // Their callbacks.
@@ -65,7 +64,7 @@ type store struct {
 func newStore(
 	log forcedLog, codec *wire.Codec, post func(call func()) bool, now func() time.Time,
 ) *store {
-	s := &store{log: log, codec: codec, post: post, now: now, values: map[uint64][]byte{}}
+	s := &store{log: log, codec: codec, post: post, now: now, values: newLoggedValues()}
 	s.complete, s.toldForced = s.completed, s.forced
 	return s
 }
@@ -79,7 +78,8 @@ func decodeRecord(codec *wire.Codec, b []byte) (process.Record, error) {
 	return codec.Decode(bytes.TrimPrefix(b, []byte{editedPrefix}))
 }
 
-// Put implements process.Store.
+// Put implements process.Store. An election puts each open copy twice more, with new rounds and the old
+// value. Only the rounds are written then. On a slow disk, the values would cause the next election.
 func (s *store) Put(space process.Space, key uint64, record process.Record, done func()) {
 	b := s.scratch[:0]
 	if c, ok := record.(tob.Checkpoint); ok && c.Edited() {
@@ -89,39 +89,35 @@ func (s *store) Put(space process.Space, key uint64, record process.Record, done
 	if err != nil {
 		panic(fmt.Sprintf("node: a record of space %d cannot be stored: %v", space, err))
 	}
-	s.log.PutValue(byte(space), key, b[:cut], value, b[cut:])
-	if byte(space) == storage.BatchSpace {
-		s.values[key] = value
+	head, tail := b[:cut], b[cut:]
+	ofRegister := byte(space) == storage.BatchSpace
+	if ofRegister && s.values.hasLong(key, value) {
+		s.log.Amend(byte(space), key, head, tail)
+	} else {
+		s.log.PutValue(byte(space), key, head, value, tail)
+		s.put += len(value)
+	}
+	if ofRegister {
+		s.values.put(key, record, value)
 	}
 	s.scratch = b[:0]
-	s.put += len(b) + len(value)
+	s.put += len(b)
 	if done != nil {
 		s.dones = append(s.dones, done)
 	}
 }
 
-// took says whether a register has put this batch for its instance, so that it is stored already. It is
-// called once for each instance, at its delivery.
-func (s *store) took(instance uint64, batch []byte) bool {
-	value := s.values[instance]
-	delete(s.values, instance)
-	if len(value) == 0 || len(value) != len(batch) {
-		return false
-	}
-	return &value[0] == &batch[0] || bytes.Equal(value, batch)
-}
-
 // Forget implements process.Store. It needs no fsync of its own: the next one covers it.
 func (s *store) Forget(space process.Space, below uint64) {
-	if byte(space) == storage.BatchSpace { // Some may have been put after the delivery of their instance.
-		maps.DeleteFunc(s.values, func(key uint64, _ []byte) bool { return key < below })
+	if byte(space) == storage.BatchSpace {
+		s.values.forget(below)
 	}
 	s.log.Forget(byte(space), below)
 }
 
 // Stored implements process.Store. It ends at a record that it cannot decode, and keeps the error for Open.
 func (s *store) Stored(space process.Space, yield func(key uint64, record process.Record) bool) {
-	s.log.Stored(byte(space), func(key uint64, rec []byte) bool {
+	s.log.StoredValues(byte(space), func(key uint64, rec, value []byte) bool {
 		record, err := decodeRecord(s.codec, rec)
 		if err != nil {
 			s.err = &RecordError{Space: space, Key: key, Err: err}
@@ -129,6 +125,9 @@ func (s *store) Stored(space process.Space, yield func(key uint64, record proces
 		}
 		if s.read++; s.pace != nil && s.read%paceRecords == 0 {
 			s.pace.tell("reading what is stored", s.read, s.records)
+		}
+		if byte(space) == storage.BatchSpace {
+			s.values.found(key, record, value)
 		}
 		return yield(key, record)
 	})

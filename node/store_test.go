@@ -17,6 +17,7 @@ import (
 // disk is a forced log whose fsyncs end when the test says so.
 type disk struct {
 	puts    int
+	amended int
 	forgets []uint64
 	forces  []func(error)
 	stored  map[byte][]byte
@@ -32,6 +33,8 @@ func (d *disk) PutValue(space byte, _ uint64, head, value, tail []byte) {
 	d.stored[space] = slices.Concat(head, value, tail)
 }
 
+func (d *disk) Amend(byte, uint64, []byte, []byte) { d.amended++ }
+
 func (d *disk) ForceNow() (bool, error) {
 	if d.now {
 		d.forcedNow++
@@ -43,9 +46,9 @@ func (d *disk) Forget(_ byte, below uint64) { d.forgets = append(d.forgets, belo
 func (d *disk) Force(done func(error))      { d.forces = append(d.forces, done) }
 func (d *disk) Backlog() int                { return d.backlog }
 
-func (d *disk) Stored(space byte, yield func(key uint64, rec []byte) bool) {
+func (d *disk) StoredValues(space byte, yield func(key uint64, rec, value []byte) bool) {
 	if rec, ok := d.stored[space]; ok {
-		yield(7, rec)
+		yield(7, rec, nil)
 	}
 }
 
@@ -209,17 +212,17 @@ func TestWhatARegisterHoldsIsStored(t *testing.T) {
 	s.Put(storage.BatchSpace, 3, register.Copy{}, nil)
 	s.Put(storage.BatchSpace, 4, register.Copy{Value: batch}, nil)
 	s.Put(storage.BatchSpace, 4, register.Copy{Value: register.Value("other")}, nil)
-	require.True(t, s.took(1, batch))
-	require.False(t, s.took(1, batch), "it is asked once")
-	require.True(t, s.took(2, slices.Clone(batch)))
-	require.False(t, s.took(3, nil))
-	require.False(t, s.took(4, batch))
-	require.False(t, s.took(5, batch))
-	require.Empty(t, s.values)
+	require.True(t, s.values.deliver(1, batch))
+	require.False(t, s.values.deliver(1, batch), "it is asked once")
+	require.True(t, s.values.deliver(2, slices.Clone(batch)))
+	require.False(t, s.values.deliver(3, nil))
+	require.False(t, s.values.deliver(4, batch))
+	require.False(t, s.values.deliver(5, batch))
+	require.Empty(t, s.values.open)
 
 	s.Put(storage.BatchSpace, 5, register.Copy{Value: batch}, nil) // A late WRITE.
 	s.Put(storage.BatchSpace, 9, register.Copy{Value: batch}, nil)
 	s.Forget(storage.BatchSpace, 9)
-	require.Len(t, s.values, 1)
-	require.True(t, s.took(9, batch))
+	require.Len(t, s.values.open, 1)
+	require.True(t, s.values.deliver(9, batch))
 }

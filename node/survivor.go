@@ -194,9 +194,7 @@ func isBatch(vote register.Value) bool {
 // eachAccepted calls see with the batch of each copy of a register.
 func (s *Survivor) eachAccepted(see func(l uint64, batch register.Value)) error {
 	return each(s, copySpace, func(l uint64, record process.Record) {
-		if c, plain := record.(register.Copy); plain {
-			see(l, c.Value)
-		} else if batch, is := provenBatch(record); is {
+		if batch, isCopy := batchOfCopy(record); isCopy {
 			see(l, batch)
 		}
 	})

@@ -19,7 +19,7 @@
 //	Implements   process.Disk and tob.History, at the level of bytes
 //	Uses         a file system with fsync and fdatasync, and an exclusive lock on a file
 //
-//	Requests     Open, Put, PutValue, Forget, Force, ForceNow, Stored,
+//	Requests     Open, Put, PutValue, Amend, Forget, Force, ForceNow, Stored, StoredValues,
 //	             History (Append, Force, Read, ReadAt, Stored, Truncate, Begin)
 //	Indications  done of a Force, Failed
 //
@@ -81,6 +81,9 @@ package storage
 // The log has everything that a Force makes durable. It consists of entries: a put, a forget, or a batch
 // of the history. A put is live until its key is put again or forgotten. Memory has the positions of live
 // records, not their bytes. Forces that wait while another one runs are carried out together.
+//
+// A fourth kind of entry, the amendment, changes a record without writing its value again. An election
+// stores its rounds that way. amendment.go has the rules.
 //
 // The entries are in files of fixed length, the segments. Those are written in place, so that a force has
 // no length to update. The first segments are shorter, so that a small log takes little room: see
@@ -249,7 +252,7 @@ package storage
 //
 // A directory belongs to one process of one cluster and variant. Open refuses it if one of these differs:
 //
-//   - the version of this package's format, FormatVersion;
+//   - the version of this package's format, which must be FormatVersion or AmendedVersion;
 //   - the format of the callers' records, which Identity.Records names. Package node gives a fingerprint
 //     of their types, and for CASPaxos also a version;
 //   - the members of the cluster, their limits and their shared disks.

@@ -7,18 +7,20 @@ import (
 
 // The kinds of entries in the log.
 //
-//	put     kind · space · key (8) · head · value · tail (uvarints) · head · value · tail
-//	forget  kind · space · key (8)
-//	batch   kind · 0 · instance (8) · length (uvarint) · batch
-//	header  see type header
+//	put        kind · space · key (8) · head · value · tail (uvarints) · head · value · tail
+//	forget     kind · space · key (8)
+//	batch      kind · 0 · instance (8) · length (uvarint) · batch
+//	amendment  kind · space · key (8) · segment (4) · offset (8) · head · tail (uvarints) · head · tail
+//	header     see type header
 //
 // A batch is an entry of its own if it is not the value of a put. The newest put of a key is a live record
-// until the key is forgotten.
+// until the key is forgotten. An amendment changes the put at that segment and offset: see amendment.go.
 const (
-	kindPut    = 1
-	kindForget = 2
-	kindHeader = 3
-	kindBatch  = 4
+	kindPut       = 1
+	kindForget    = 2
+	kindHeader    = 3
+	kindBatch     = 4
+	kindAmendment = 5
 )
 
 // The kinds of entries that only tell the history's index what to do.
@@ -44,13 +46,20 @@ type entry struct {
 	head        []byte
 	value       []byte
 	tail        []byte
+	base        place // Of an amendment: where its put is.
 }
 
 // bytes returns the length of the entry's record.
 func (e *entry) bytes() int { return len(e.head) + len(e.value) + len(e.tail) }
 
-// prefixBytes is the most that an entry takes besides its record.
-const prefixBytes = 1 + 1 + 8 + 3*binary.MaxVarintLen64
+const (
+	// keyBytes is the length of kind, space and key, with which each entry begins.
+	keyBytes = 1 + 1 + 8
+	// placeBytes is the length of segment and offset in an amendment.
+	placeBytes = 4 + 8
+	// prefixBytes is the most that an entry takes besides its record.
+	prefixBytes = keyBytes + max(3*binary.MaxVarintLen64, placeBytes+2*binary.MaxVarintLen32)
+)
 
 // sizeOf returns an upper bound for how much an entry with a record of that length takes in a segment. It
 // includes the headers of chunks.
@@ -67,6 +76,11 @@ func (e *entry) appendPrefix(p []byte) []byte {
 	case kindPut:
 		p = binary.AppendUvarint(p, uint64(len(e.head)))
 		p = binary.AppendUvarint(p, uint64(len(e.value)))
+		p = binary.AppendUvarint(p, uint64(len(e.tail)))
+	case kindAmendment:
+		p = binary.LittleEndian.AppendUint32(p, e.base.segment)
+		p = binary.LittleEndian.AppendUint64(p, uint64(e.base.offset))
+		p = binary.AppendUvarint(p, uint64(len(e.head)))
 		p = binary.AppendUvarint(p, uint64(len(e.tail)))
 	case kindBatch:
 		p = binary.AppendUvarint(p, uint64(len(e.value)))
@@ -94,12 +108,17 @@ func decodeEntry(d *decoder) (entry, error) {
 	case kindPut:
 		head, value, tail := d.uvarint(), d.uvarint(), d.uvarint()
 		e.head, e.value, e.tail = d.bytes(head), d.bytes(value), d.bytes(tail)
+	case kindAmendment:
+		e.base = place{segment: d.uint32(), offset: int64(d.uint64())}
+		head, tail := d.uvarint(), d.uvarint()
+		e.head, e.tail = d.bytes(head), d.bytes(tail)
 	case kindBatch:
 		e.value = d.bytes(d.uvarint())
 	case kindForget:
 	default:
 		if d.err == nil {
-			d.err = fmt.Errorf("expected a put, a forget or a batch, found an entry of kind %d", e.kind)
+			d.err = fmt.Errorf(
+				"expected a put, an amendment, a forget or a batch, found an entry of kind %d", e.kind)
 		}
 	}
 	return e, d.err

@@ -47,7 +47,10 @@ type IdentityError struct {
 
 func (e *IdentityError) Error() string {
 	remedy := "give this process its own directory"
-	if e.Field == "variant" {
+	switch e.Field {
+	case "format":
+		remedy = "keep the directory, and run the build that has written it"
+	case "variant":
 		remedy = "set the variant back; to change it, take a backup, and restore that into a new cluster"
 	}
 	return fmt.Sprintf("%s belongs to %s %s, not to %s %s: %s",

@@ -2,15 +2,22 @@ package storage
 
 import (
 	"cmp"
+	"fmt"
 	"strconv"
+	"sync"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"paxon/process"
 )
 
-// FormatVersion is the version of everything that this package stores.
-const FormatVersion = 2
+// The formats of a directory. This build opens both.
+const (
+	// FormatVersion is the format of a new directory, and of the header of each segment.
+	FormatVersion = 2
+	// AmendedVersion is the format from the first Storage.Amend on: the log may have amendments.
+	AmendedVersion = 3
+)
 
 // Identity says whose directory it is.
 type Identity struct {
@@ -48,8 +55,10 @@ type identityFile struct {
 
 // check returns an error unless the directory dir belongs to id.
 func (f identityFile) check(dir string, id Identity) error {
+	if err := f.checkFormat(dir); err != nil {
+		return err
+	}
 	for _, field := range []struct{ name, found, wanted string }{
-		{"format", strconv.Itoa(f.Format), strconv.Itoa(FormatVersion)},
 		{"cluster", strconv.Quote(f.Cluster), strconv.Quote(id.Cluster)},
 		{"process", f.Process.String(), id.Process.String()},
 		{"variant", strconv.Quote(f.Variant), strconv.Quote(id.Variant)},
@@ -64,6 +73,15 @@ func (f identityFile) check(dir string, id Identity) error {
 		return &RecordsError{Dir: dir, Found: f.Records, Wanted: id.Records}
 	}
 	return nil
+}
+
+// checkFormat returns an error unless this build can read the directory dir.
+func (f identityFile) checkFormat(dir string) error {
+	if f.Format == FormatVersion || f.Format == AmendedVersion {
+		return nil
+	}
+	known := fmt.Sprintf("%d or %d", FormatVersion, AmendedVersion)
+	return &IdentityError{Dir: dir, Field: "format", Found: strconv.Itoa(f.Format), Wanted: known}
 }
 
 // readIdentity reads the identity file at path.
@@ -83,10 +101,13 @@ type identity struct {
 	fs   vfs.FS
 	path string
 	file identityFile // Its content.
+	mu   sync.Mutex   // After Open, both Stamp and the writer of the log change the file.
 }
 
 // change changes the content, durably when it returns.
 func (i *identity) change(by func(*identityFile)) error {
+	i.mu.Lock()
+	defer i.mu.Unlock()
 	f := i.file
 	by(&f)
 	if f == i.file {
@@ -97,6 +118,11 @@ func (i *identity) change(by func(*identityFile)) error {
 	}
 	i.file = f
 	return nil
+}
+
+// allowAmendments raises the format, so that a build that cannot read amendments refuses the directory.
+func (i *identity) allowAmendments() error {
+	return i.change(func(f *identityFile) { f.Format = AmendedVersion })
 }
 
 // Stamp writes down the format of the records in a directory that does not tell it. Call it after all

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// location is where the newest put of a live record is.
+// location is where the newest put of a live record is, or its amendment.
 type location struct {
 	seg               *segment
 	offset            int64 // Of the entry.
@@ -16,9 +16,9 @@ type location struct {
 // bytes returns the length of the record.
 func (p location) bytes() int { return int(p.head) + int(p.value) + int(p.tail) }
 
-// prefix returns how many bytes of the entry come before the record.
+// prefix returns how many bytes of a put come before the record.
 func (p location) prefix() int {
-	return 1 + 1 + 8 + uvarintBytes(p.head) + uvarintBytes(p.value) + uvarintBytes(p.tail)
+	return keyBytes + uvarintBytes(p.head) + uvarintBytes(p.value) + uvarintBytes(p.tail)
 }
 
 // uvarintBytes returns the length of v as a uvarint.
@@ -32,8 +32,9 @@ func uvarintBytes(v uint32) int {
 
 // space has the records whose keys are in one space.
 type space struct {
-	records locations
-	floor   uint64 // No live record has a lower key.
+	records    locations
+	amendments map[uint64]*location // Few records have one.
+	floor      uint64               // No live record has a lower key.
 }
 
 // liveIndex has the locations of all live records: of the newest put of each key that was not forgotten.
@@ -54,6 +55,7 @@ func (x *liveIndex) space(name byte) *space {
 		s = &space{records: locations{
 			pages: map[uint64]*page{}, overflow: map[uint64]location{}, segments: x.segments,
 		}}
+		s.amendments = map[uint64]*location{}
 		x.spaces[name] = s
 	}
 	return s
@@ -61,26 +63,27 @@ func (x *liveIndex) space(name byte) *space {
 
 // apply takes account of e, which is at an offset of seg.
 func (x *liveIndex) apply(e *entry, seg *segment, at int64) {
-	switch e.kind {
-	case kindForget:
-		x.forget(e.space, e.key)
-		return
-	case kindPut:
-	default:
-		return
-	}
-	s := x.space(e.space)
-	x.remove(s, e.key)
-	s.records.set(e.key, location{
+	p := location{
 		seg: seg, offset: at, head: uint32(len(e.head)), value: uint32(len(e.value)),
 		tail: uint32(len(e.tail)),
-	})
-	x.count++
-	if seg.liveRecords++; seg.liveRecords == 1 {
-		x.segments[seg.number] = seg
 	}
-	x.bytes += sizeOf(e.bytes())
-	seg.liveBytes += sizeOf(e.bytes())
+	switch e.kind {
+	case kindPut:
+		x.put(e, p)
+	case kindAmendment:
+		x.amend(e, p)
+	case kindForget:
+		x.forget(e.space, e.key)
+	}
+}
+
+// put takes account of the put e at a location.
+func (x *liveIndex) put(e *entry, at location) {
+	s := x.space(e.space)
+	x.remove(s, e.key)
+	s.records.set(e.key, at)
+	x.count++
+	x.hold(at)
 	// A put below the floor lowers the floor. Otherwise the next header would forget this record. Other
 	// forgotten keys may come back then.
 	s.floor = min(s.floor, e.key)
@@ -102,13 +105,31 @@ func (x *liveIndex) remove(s *space, key uint64) {
 		return
 	}
 	s.records.remove(key)
-	size := sizeOf(p.bytes())
 	x.count--
-	if p.seg.liveRecords--; p.seg.liveRecords == 0 {
-		delete(x.segments, p.seg.number)
+	x.release(p)
+	x.removeAmendment(s, key)
+}
+
+// hold counts a live entry, which keeps its segment in the log.
+func (x *liveIndex) hold(at location) {
+	size := sizeOf(at.bytes())
+	x.bytes += size
+	at.seg.liveBytes += size
+	at.seg.liveRecords++
+	if at.seg.liveRecords == 1 {
+		x.segments[at.seg.number] = at.seg
 	}
+}
+
+// release undoes hold.
+func (x *liveIndex) release(at location) {
+	size := sizeOf(at.bytes())
 	x.bytes -= size
-	p.seg.liveBytes -= size
+	at.seg.liveBytes -= size
+	at.seg.liveRecords--
+	if at.seg.liveRecords == 0 {
+		delete(x.segments, at.seg.number)
+	}
 }
 
 // floors returns the floor of each space that has forgotten something, in the order of spaces.
@@ -124,9 +145,10 @@ func (x *liveIndex) floors() []floor {
 
 // liveRecord is a live record with its key and location.
 type liveRecord struct {
-	space byte
-	key   uint64
-	location
+	space     byte
+	key       uint64
+	location            // Of the put.
+	amendment *location // Nil if the record has none.
 }
 
 // sorted returns the records of each space in ascending order of keys.
@@ -135,7 +157,7 @@ func (x *liveIndex) sorted() map[byte][]liveRecord {
 	for name, s := range x.spaces {
 		var list []liveRecord
 		for key, p := range s.records.all() {
-			list = append(list, liveRecord{name, key, p})
+			list = append(list, liveRecord{name, key, p, s.amendments[key]})
 		}
 		slices.SortFunc(list, func(a, b liveRecord) int { return cmp.Compare(a.key, b.key) })
 		all[name] = list
@@ -143,27 +165,37 @@ func (x *liveIndex) sorted() map[byte][]liveRecord {
 	return all
 }
 
-// inSegments returns the live records of each given segment, in the order in which they stand there. It
-// goes through all live records once, however many segments are given.
-func (x *liveIndex) inSegments(segments []*segment) [][]liveRecord {
+// toCopy returns what must be copied so that some segments hold nothing live. The result whole has the
+// records whose put is there, in the order of the log. The result amended has the records of which only the
+// amendment is there. It goes through all live records once, however many segments are given.
+func (x *liveIndex) toCopy(segments []*segment) (whole, amended []liveRecord) {
 	if len(segments) == 0 {
-		return nil
+		return nil, nil
 	}
-	of := make(map[*segment]int, len(segments))
-	lists := make([][]liveRecord, len(segments))
-	for i, s := range segments {
-		of[s] = i
-		lists[i] = make([]liveRecord, 0, s.liveRecords)
+	given := make(map[*segment]bool, len(segments))
+	entries := 0
+	for _, s := range segments {
+		given[s] = true
+		entries += s.liveRecords
 	}
+	whole = make([]liveRecord, 0, entries)
 	for name, s := range x.spaces {
 		for key, p := range s.records.all() {
-			if i, ok := of[p.seg]; ok {
-				lists[i] = append(lists[i], liveRecord{name, key, p})
+			f := liveRecord{name, key, p, s.amendments[key]}
+			switch {
+			case given[f.seg]:
+				whole = append(whole, f)
+			case f.amendment != nil && given[f.amendment.seg]:
+				amended = append(amended, f)
 			}
 		}
 	}
-	for _, list := range lists {
-		slices.SortFunc(list, func(a, b liveRecord) int { return cmp.Compare(a.offset, b.offset) })
-	}
-	return lists
+	slices.SortFunc(whole, byPlace)
+	slices.SortFunc(amended, byPlace)
+	return whole, amended
+}
+
+// byPlace compares records by the order of their puts in the log.
+func byPlace(a, b liveRecord) int {
+	return cmp.Or(cmp.Compare(a.seg.number, b.seg.number), cmp.Compare(a.offset, b.offset))
 }

@@ -40,6 +40,8 @@ type forcedLog struct {
 	checkpoint bool // The next force is one of these.
 	// noteNow is onDurable, but waits until the watermark is durable. It is nil for a crash-stop process.
 	noteNow func(m watermark) error
+	// allowAmendments returns once the directory has the format AmendedVersion durably.
+	allowAmendments func() error
 
 	file     vfs.File // Of the active segment.
 	w        chunkWriter
@@ -99,6 +101,11 @@ func (l *forcedLog) has(number uint32) bool {
 func (l *forcedLog) add(e *entry) (at int64, skip int, err error) {
 	if !l.headerOnly && l.w.position()+sizeOf(e.bytes()) > l.size {
 		if err := l.roll(sizeOf(e.bytes())); err != nil {
+			return 0, 0, err
+		}
+	}
+	if e.kind == kindAmendment {
+		if err := l.prepareAmendment(e); err != nil {
 			return 0, 0, err
 		}
 	}

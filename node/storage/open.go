@@ -118,6 +118,7 @@ func (s *Storage) open(id Identity, opts Options) error {
 	if err != nil {
 		return closeAfter(closeAfter(err, history.table), log)
 	}
+	log.allowAmendments = s.identity.allowAmendments
 	s.forcer = startForcer(log, history, s.failure)
 	s.History = newHistory(s.forcer)
 	return nil

@@ -92,7 +92,7 @@ func (l *forcedLog) copyOut(s *segment, size int64) error {
 	if err := l.beginSegment(size, size); err != nil {
 		return err
 	}
-	if err := l.copy(l.live.inSegments([]*segment{s})[0]); err != nil {
+	if err := l.copy([]*segment{s}); err != nil {
 		return err
 	}
 	return l.sync()

@@ -3,7 +3,7 @@ package storage
 // Put replaces the record of a key, in a space below 255. It only buffers, see Backlog: the record is
 // durable after the next Force. Put keeps rec, which must not change any more.
 //
-// One goroutine calls Put, PutValue, Forget, Force, ForceNow and Stored, the same as the History's
+// One goroutine calls Put, PutValue, Amend, Forget, Force, ForceNow and Stored, the same as the History's
 // methods. They panic in a crash-stop process, which has no records.
 func (s *Storage) Put(space byte, key uint64, rec []byte) { s.PutValue(space, key, nil, rec, nil) }
 
@@ -42,6 +42,11 @@ func (s *Storage) ForceNow() (forced bool, err error) { return s.log().forceInli
 // returns false. The caller may keep and change a record. Stored is for recovery: it panics after the
 // first Force. If a record cannot be read, the storage fails, and Stored leaves out the rest.
 func (s *Storage) Stored(space byte, yield func(key uint64, rec []byte) bool) {
+	s.StoredValues(space, func(key uint64, rec, _ []byte) bool { return yield(key, rec) })
+}
+
+// StoredValues is Stored that also gives the value of each record: the part of rec that Amend keeps.
+func (s *Storage) StoredValues(space byte, yield func(key uint64, rec, value []byte) bool) {
 	f := s.log()
 	if f.stored == nil {
 		panic("storage: Stored is called after the first Force")
@@ -54,7 +59,7 @@ func (s *Storage) Stored(space byte, yield func(key uint64, rec []byte) bool) {
 			s.failure.set(f.log.files.explain(err))
 			return
 		}
-		if !yield(at.key, rec) {
+		if !yield(at.key, rec, at.split(rec).value) {
 			return
 		}
 	}

@@ -158,21 +158,26 @@ func (l *forcedLog) copyEmptiest() error {
 			break
 		}
 	}
-	for _, found := range l.live.inSegments(emptiest) {
-		if err := l.copy(found); err != nil {
-			return err
-		}
-	}
-	return nil
+	return l.copy(emptiest)
 }
 
-// copy writes the live records of one segment into the active one.
-func (l *forcedLog) copy(records []liveRecord) error {
+// copy writes what is live in some segments into the active one. A put and its amendment become one put, so
+// that no crash can part them. An amendment moves alone if its put stays.
+func (l *forcedLog) copy(segments []*segment) error {
 	r := segmentReader{handles: l.files}
 	defer r.close()
 	defer l.endRecord()
+	whole, amended := l.live.toCopy(segments)
+	if err := l.copyEach(whole, r.entry); err != nil {
+		return err
+	}
+	return l.copyEach(amended, r.amendment)
+}
+
+// copyEach writes the entry that read returns for each record.
+func (l *forcedLog) copyEach(records []liveRecord, read func(liveRecord) (entry, error)) error {
 	for _, f := range records {
-		e, err := r.entry(f)
+		e, err := read(f)
 		if err != nil {
 			return l.files.explain(err)
 		}

@@ -14,7 +14,7 @@ import (
 type segment struct {
 	number       uint32
 	length       int64  // In bytes, once it is closed.
-	liveRecords  int    // How many live records it has,
+	liveRecords  int    // How many live puts and amendments it has,
 	liveBytes    int64  // and how many bytes they take.
 	lastInstance uint64 // The highest one whose batch or index record it has, 0 if there is none.
 }

@@ -1,6 +1,9 @@
 package storage
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 // segmentReader reads entries of segments, one after the other.
 type segmentReader struct {
@@ -27,32 +30,60 @@ func (r *segmentReader) read(number uint32, p []byte, at int64) error {
 	return r.blocks.read(p, at)
 }
 
-// record reads a live record.
-func (r *segmentReader) record(f liveRecord) ([]byte, error) {
-	p := make([]byte, f.prefix()+f.bytes())
-	if err := r.read(f.seg.number, p, f.offset); err != nil {
-		return nil, err
+// expect reads the entry at a place into p, which has its length. The entry must have the kind, space, key
+// and base of wanted.
+func (r *segmentReader) expect(wanted entry, at place, p []byte) (entry, error) {
+	if err := r.read(at.segment, p, at.offset); err != nil {
+		return entry{}, err
 	}
 	d := decoder{p: p}
 	e, err := decodeEntry(&d)
-	if err != nil || e.kind != kindPut || e.space != f.space || e.key != f.key || len(d.p) > 0 {
-		return nil, &damage{f.seg.number, f.offset, fmt.Sprintf(
-			"expected the record at key %d of space %d, found something else", f.key, f.space)}
+	whole := err == nil && len(d.p) == 0
+	same := e.kind == wanted.kind && e.space == wanted.space && e.key == wanted.key && e.base == wanted.base
+	if !whole || !same {
+		return entry{}, &damage{at.segment, at.offset, fmt.Sprintf(
+			"expected the record at key %d of space %d, found something else", wanted.key, wanted.space)}
 	}
-	return p[f.prefix():], nil
+	return e, nil
 }
 
-// entry reads the put of a live record.
+// record reads a live record, with the head and the tail of its amendment if it has one.
+func (r *segmentReader) record(f liveRecord) ([]byte, error) {
+	p := make([]byte, f.prefix()+f.bytes())
+	put, err := r.expect(entry{kind: kindPut, space: f.space, key: f.key}, f.place(), p)
+	if err != nil {
+		return nil, err
+	}
+	if f.amendment == nil {
+		return p[f.prefix():], nil
+	}
+	amendment, err := r.amendment(f)
+	if err != nil {
+		return nil, err
+	}
+	return slices.Concat(amendment.head, put.value, amendment.tail), nil
+}
+
+// entry reads a live record as one put.
 func (r *segmentReader) entry(f liveRecord) (entry, error) {
 	rec, err := r.record(f)
 	if err != nil {
 		return entry{}, err
 	}
-	value, tail := f.head, f.head+f.value
+	return f.split(rec), nil
+}
+
+// split returns the put of rec, which is the record of f.
+func (f liveRecord) split(rec []byte) entry {
+	valueAt := f.head
+	if f.amendment != nil {
+		valueAt = f.amendment.head
+	}
+	tailAt := valueAt + f.value
 	return entry{
 		kind: kindPut, space: f.space, key: f.key,
-		head: rec[:value], value: rec[value:tail], tail: rec[tail:],
-	}, nil
+		head: rec[:valueAt], value: rec[valueAt:tailAt], tail: rec[tailAt:],
+	}
 }
 
 // batch reads the batch of instance l, whose row is w. It reads into p, which must be as long as the entry

@@ -6,7 +6,6 @@ import (
 	"io"
 	"os"
 	"slices"
-	"strconv"
 	"syscall"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -50,9 +49,11 @@ func (d *Stopped) identify() error {
 		return fmt.Errorf("%s has no %s: expected the directory of a process", s.dir, identityName)
 	case err != nil:
 		return err
-	case f.Format != FormatVersion:
-		return &IdentityError{s.dir, "format", strconv.Itoa(f.Format), strconv.Itoa(FormatVersion)}
-	case f.CrashStop:
+	}
+	if err := f.checkFormat(s.dir); err != nil {
+		return err
+	}
+	if f.CrashStop {
 		return fmt.Errorf("%s is of a crash-stop process, which keeps nothing beyond its end", s.dir)
 	}
 	if err := d.lock(); errors.Is(err, durable.ErrLocked) {
