@@ -4,6 +4,7 @@ import (
 	"paxon/node/memory"
 	"paxon/process"
 	"paxon/retransmit"
+	"paxon/tob"
 )
 
 // loop is the event loop: it runs the parts of a process. Only the goroutine that runs an iteration uses its
@@ -35,6 +36,14 @@ type hosted interface {
 	ended()
 	// leads reports whether the other processes wait for this one, and could decide without its disk.
 	leads() bool
+}
+
+// setLimits adapts the loop and its store to the window of a broadcast.
+func (l *loop) setLimits(limits tob.Limits) {
+	l.atATime = int(limits.Window)
+	if l.store != nil {
+		l.store.windowBytes = limits.WindowBytes()
+	}
 }
 
 // run runs iterations until the inbox is closed.

@@ -144,7 +144,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 	}
 	n.inbox = newInbox(func() bool { return n.loop.store == nil || !n.loop.store.behind() })
 	n.loop = &broadcasts{
-		loop:  &loop{inbox: n.inbox, atATime: int(n.options.Limits.Window)},
+		loop:  &loop{inbox: n.inbox},
 		grown: &n.grown, room: n.room, log: n.leaderChanged, leave: n.leave, attachments: n.attachments,
 		heard:     map[process.ID]heartbeat{},
 		retention: newRetention(n.config.RetainBytes, n.config.AbsentBytes, n.options, n.log),
@@ -162,6 +162,7 @@ func (n *Node) start(variant seasons.Variant, records *wire.Codec) error {
 		n.loop.store.pace, n.loop.store.records = newPace(n.log, n.now), n.storage.Stats().Records
 		n.loop.store.atOnce = n.config.Storage.Unforced
 	}
+	n.loop.setLimits(n.options.Limits)
 	if err := n.attachments.each(func(a attachment) error { return a.open(records) }); err != nil {
 		return err
 	}

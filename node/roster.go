@@ -56,7 +56,7 @@ func (n *Node) newRoster() {
 func (n *Node) configured() {
 	r := &n.roster
 	c := r.configurations.Latest()
-	n.loop.atATime = int(r.configurations.Current().Limits.Window)
+	n.loop.setLimits(n.options.Limits.With(r.configurations.Current().Limits))
 	if c.Epoch > 0 {
 		// The history beyond a checkpoint may not survive a crash. A process that fell back to an earlier
 		// configuration would need a quorum of the earlier members, and would refuse the later ones.

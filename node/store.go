@@ -20,18 +20,19 @@ type forcedLog interface {
 	Force(done func(error))
 	ForceNow() (forced bool, err error)
 	Backlog() int
+	Standstill() time.Duration
 }
 
 const (
-	// maxBacklog is how many bytes may wait to become durable. Beyond that the loop takes no more packets. A
-	// disk writes about so much in a tenth of a second.
+	// maxBacklog is how many bytes may wait to become durable, besides the values of open instances. Beyond
+	// that the loop takes no more packets. A fast disk writes about so much in a tenth of a second.
 	maxBacklog = 16 << 20
 	// forceNowBytes is the most bytes that the loop itself writes and fsyncs.
 	forceNowBytes = 64 << 10
 	// paceRecords is the number of records between two reports of progress.
 	paceRecords = 1 << 10
-	// maxForce is the longest time that an fsync may take in a healthy process.
-	maxForce = 3 * time.Second
+	// maxStandstill is how long an fsync may wait without progress of the disk, in a healthy process.
+	maxStandstill = 3 * time.Second
 )
 
 // store implements process.Store on the forced log. All methods except forced and behind run on the event
@@ -45,6 +46,8 @@ type store struct {
 	atOnce  bool   // An fsync costs nothing (storage.Options.Unforced), so the loop always does it.
 	scratch []byte // The buffer of Put.
 	values  loggedValues
+	// windowBytes bounds the values that a leader has open at a time. It is 0 without a broadcast.
+	windowBytes int64
 
 	put        int                         // Bytes put since the last fsync began, 1 or more a record.
 	dones      []func()                    // Their callbacks.
@@ -184,11 +187,23 @@ func (s *store) run(dones []func()) {
 	s.spare = emptied(dones)
 }
 
-// healthy says whether the disk makes progress: no fsync has taken maxForce.
+// healthy says whether the disk makes progress. An fsync may take any time while the disk takes piece after
+// piece. Equal disks are busy together, so a limit on that time would fail all processes at once.
 func (s *store) healthy() bool {
-	return len(s.forcing) == 0 || s.now().Sub(s.progress) < maxForce
+	if len(s.forcing) == 0 {
+		return true
+	}
+	waited := s.now().Sub(s.progress)
+	return waited < maxStandstill || s.log.Standstill() < maxStandstill
 }
 
-// behind says whether the loop must take no more packets, because the disk has too much to write. It is safe
-// for concurrent use.
-func (s *store) behind() bool { return s.log.Backlog() > maxBacklog }
+// behind says whether the loop must take no more packets, because the disk lags behind the cluster. The inbox
+// calls it between two iterations of the loop.
+//
+// A process that takes no packets hears no heartbeats. So the values of open instances do not count: the
+// cluster waits for them, and memory holds them anyway. A process that does not deliver, such as an
+// auxiliary, sees no instance end. So at most one window is left out.
+func (s *store) behind() bool {
+	open := min(int64(s.values.openBytes), s.windowBytes)
+	return int64(s.log.Backlog())-open > maxBacklog
+}

@@ -16,12 +16,12 @@ import (
 
 // disk is a forced log whose fsyncs end when the test says so.
 type disk struct {
-	puts    int
-	amended int
-	forgets []uint64
-	forces  []func(error)
-	stored  map[byte][]byte
-	backlog int
+	puts       int
+	forgets    []uint64
+	forces     []func(error)
+	stored     map[byte][]byte
+	backlog    int
+	standstill time.Duration
 
 	now       bool // ForceNow succeeds.
 	failed    error
@@ -33,7 +33,7 @@ func (d *disk) PutValue(space byte, _ uint64, head, value, tail []byte) {
 	d.stored[space] = slices.Concat(head, value, tail)
 }
 
-func (d *disk) Amend(byte, uint64, []byte, []byte) { d.amended++ }
+func (d *disk) Amend(byte, uint64, []byte, []byte) { d.puts++ }
 
 func (d *disk) ForceNow() (bool, error) {
 	if d.now {
@@ -44,6 +44,7 @@ func (d *disk) ForceNow() (bool, error) {
 
 func (d *disk) Forget(_ byte, below uint64) { d.forgets = append(d.forgets, below) }
 func (d *disk) Force(done func(error))      { d.forces = append(d.forces, done) }
+func (d *disk) Standstill() time.Duration   { return d.standstill }
 func (d *disk) Backlog() int                { return d.backlog }
 
 func (d *disk) StoredValues(space byte, yield func(key uint64, rec, value []byte) bool) {
@@ -56,9 +57,9 @@ type record struct{ N uint64 }
 
 func newTestStore(t *testing.T) (s *store, d *disk, now *time.Time, run func()) {
 	t.Helper()
-	codec, err := wire.New(wire.Vmihailenco, record{})
+	codec, err := wire.New(wire.Vmihailenco, record{}, register.Copy{})
 	require.NoError(t, err)
-	d = &disk{stored: map[byte][]byte{}}
+	d = &disk{stored: map[byte][]byte{}, standstill: time.Hour}
 	now = new(time.Time)
 	var posted []func()
 	post := func(call func()) bool {
@@ -121,7 +122,7 @@ func TestADiskWithoutProgressIsNotHealthy(t *testing.T) {
 	require.True(t, s.healthy(), "there is nothing to force")
 	s.Put(1, 1, record{1}, nil)
 	require.False(t, s.force(false))
-	*now = now.Add(maxForce - 1)
+	*now = now.Add(maxStandstill - 1)
 	require.True(t, s.healthy())
 	s.Put(1, 2, record{2}, nil)
 	require.False(t, s.force(false))
@@ -130,7 +131,7 @@ func TestADiskWithoutProgressIsNotHealthy(t *testing.T) {
 	d.forces[0](nil)
 	run()
 	require.True(t, s.healthy(), "the first force has ended")
-	*now = now.Add(maxForce)
+	*now = now.Add(maxStandstill)
 	require.False(t, s.healthy())
 	d.forces[1](nil)
 	run()
@@ -143,6 +144,40 @@ func TestADiskIsBehindAboveABound(t *testing.T) {
 	require.False(t, s.behind())
 	d.backlog++
 	require.True(t, s.behind())
+}
+
+func TestALongFsyncIsHealthyWhileTheDiskTakesPieces(t *testing.T) {
+	s, d, now, _ := newTestStore(t)
+	s.Put(1, 1, record{1}, nil)
+	require.False(t, s.force(false))
+	*now = now.Add(time.Hour)
+	d.standstill = maxStandstill - 1
+	require.True(t, s.healthy())
+	d.standstill = maxStandstill
+	require.False(t, s.healthy())
+}
+
+func TestOneWindowOfOpenValuesIsNoBacklog(t *testing.T) {
+	s, d, _, _ := newTestStore(t)
+	requireLeftOut := func(bytes int) {
+		t.Helper()
+		d.backlog = maxBacklog + bytes
+		require.False(t, s.behind())
+		d.backlog++
+		require.True(t, s.behind())
+	}
+	s.windowBytes = 250
+	batch := make(register.Value, 100)
+	s.Put(storage.BatchSpace, 1, register.Copy{Value: batch}, nil)
+	s.Put(storage.BatchSpace, 1, register.Copy{Value: batch}, nil)
+	requireLeftOut(100)
+	s.Put(storage.BatchSpace, 2, register.Copy{Value: batch}, nil)
+	s.Put(storage.BatchSpace, 3, register.Copy{Value: batch}, nil)
+	requireLeftOut(250)
+	s.values.deliver(1, batch)
+	requireLeftOut(200)
+	s.Forget(storage.BatchSpace, 3)
+	requireLeftOut(100)
 }
 
 func TestStoredRecords(t *testing.T) {

@@ -65,6 +65,14 @@ func (t *TOB) places(batch []byte) int {
 	return max(1, len(batch)/max(t.Limits.Batch, leastPlace))
 }
 
+// WindowBytes bounds the bytes of the batches that a leader with Parts.Pacing has open at a time.
+func (l Limits) WindowBytes() int64 {
+	place := int64(max(l.Batch, leastPlace))
+	mostInPlace := 2 * place     // The places of a batch are rounded down.
+	overhang := int64(l.Payload) // The last free place takes a message of any length.
+	return int64(l.Window)*mostInPlace + overhang
+}
+
 // crowded reports whether the open proposals take all places of the window.
 func (t *TOB) crowded() bool {
 	places := 0

@@ -37,21 +37,25 @@ func newWorkload(seed uint64) *workload {
 	}
 }
 
-// step puts or forgets something at random.
+// step puts, amends or forgets something at random.
 func (w *workload) step(s *Storage) {
 	state := maps.Clone(w.states[len(w.states)-1])
 	n := len(w.states)
 	w.put.Store(int64(n))
 	s.Put(counterSpace, 0, binary.BigEndian.AppendUint64(nil, uint64(n)))
+	head := fmt.Sprintf("%d:", n)
 	if key := w.rng.Uint64N(keys); w.rng.IntN(40) == 0 {
 		below := min(w.floor+w.rng.Uint64N(30), keys)
 		w.floor = max(w.floor, below)
 		s.Forget(keySpace, below)
 		maps.DeleteFunc(state, func(k uint64, _ string) bool { return k < below })
+	} else if _, value, has := strings.Cut(state[key], ":"); has && w.rng.IntN(2) == 0 {
+		s.Amend(keySpace, key, []byte(head), nil)
+		state[key] = head + value
 	} else {
-		rec := fmt.Sprintf("%d:%s", n, patterned(w.rng.IntN(400), 'a'))
-		s.Put(keySpace, key, []byte(rec))
-		state[key] = rec
+		value := patterned(w.rng.IntN(400), 'a')
+		s.PutValue(keySpace, key, []byte(head), value, nil)
+		state[key] = head + string(value)
 	}
 	w.states = append(w.states, state)
 }

@@ -54,7 +54,7 @@ func (d directIO) reserve(fs vfs.FS, path string, size int64) error {
 // Allocate makes and opens a file that reads as zeros, as the log does under load. It is for comparisons with
 // other logs. Each write must begin where the last one has ended. A file that cannot be reserved is filled.
 func Allocate(fs vfs.FS, path string, size int64) (vfs.File, error) {
-	s := spares{fs: fs, direct: directIO{enable: enableDirect}}
+	s := spares{fs: fs, direct: directIO{enable: enableDirect}, progress: newProgress()}
 	reserved, err := s.create(path, size, true)
 	if err != nil {
 		return nil, err

@@ -19,7 +19,12 @@ const (
 // Fill makes a file of so many zeros, ready to be overwritten by the log. The file has a temporary name
 // until its content is durable. A failure leaves no file.
 func Fill(fs vfs.FS, path string, size int64) error {
-	return makeFile(fs, path, size, func(f vfs.File) error { return closeAfter(fillZeros(f, f, size), f) })
+	return fillFile(fs, path, size, newProgress())
+}
+
+// fillFile is Fill that notes its progress.
+func fillFile(fs vfs.FS, path string, size int64, p *progress) error {
+	return makeFile(fs, path, size, func(f vfs.File) error { return closeAfter(fillZeros(f, f, size, p), f) })
 }
 
 // makeFile creates a file for the log under a temporary name, and renames it after finish. That gives the
@@ -40,7 +45,7 @@ func makeFile(fs vfs.FS, path string, size int64, finish func(vfs.File) error) e
 }
 
 // fillZeros writes so many zeros to w, which must write to f. They are durable when it returns.
-func fillZeros(f vfs.File, w io.Writer, size int64) error {
+func fillZeros(f vfs.File, w io.Writer, size int64, p *progress) error {
 	zeros := make([]byte, fillPiece)
 	for at := int64(0); at < size; at += fillPiece {
 		_, err := w.Write(zeros[:min(size-at, fillPiece)])
@@ -50,6 +55,7 @@ func fillZeros(f vfs.File, w io.Writer, size int64) error {
 		if err != nil {
 			return err
 		}
+		p.note()
 	}
 	return f.Sync()
 }

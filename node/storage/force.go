@@ -12,8 +12,8 @@ const (
 	// waiting for a force.
 	largeEntries = 1 << 10
 	largeBytes   = 128 << 10
-	// maxUnwritten is how many bytes may wait to be written before Append of the history waits, too. A
-	// host rejects messages long before that, by Backlog.
+	// maxUnwritten is how many bytes of batches may wait to be written before Append of the history waits,
+	// too. Puts do not count: a host bounds them by Backlog, and its loop must go on while they are written.
 	maxUnwritten = 64 << 20
 )
 
@@ -25,7 +25,8 @@ type forcer struct {
 	failure *failure
 	stored  map[byte][]liveRecord // What Open found. Nil after the first force.
 	backlog atomic.Int64
-	adding  *work // Not yet in the queue. It belongs to the caller's goroutine.
+	batches atomic.Int64 // The part of the backlog that is not put, but only appended.
+	adding  *work        // Not yet in the queue. It belongs to the caller's goroutine.
 
 	mu      sync.Mutex
 	wake    sync.Cond // The goroutine may have something to do.
@@ -71,6 +72,7 @@ func (f *forcer) add(e entry) {
 	f.backlog.Add(int64(e.bytes()))
 	if e.kind == kindBatch {
 		w.batches += len(e.value)
+		f.batches.Add(int64(len(e.value)))
 	}
 }
 
@@ -117,7 +119,7 @@ func (f *forcer) writeSoon() {
 	defer f.mu.Unlock()
 	f.enqueue()
 	f.wake.Signal()
-	for f.backlog.Load() > maxUnwritten && f.failure.get() == nil {
+	for f.batches.Load() > maxUnwritten && f.failure.get() == nil {
 		f.drained.Wait()
 	}
 }

@@ -44,7 +44,7 @@ func (h *History) Bounds() (first, next register.Instance) {
 // Append adds the batch of instance next, which may be empty and must not change any more. Set put if the
 // log has the batch already, as the value of the newest Put or PutValue in BatchSpace at the key next. The
 // value must be the same byte for byte, and must not be forgotten. Otherwise Append writes the batch. It
-// waits only while more than 64 MiB are unwritten.
+// waits only while more than 64 MiB of such batches are unwritten.
 func (h *History) Append(batch register.Value, put bool) {
 	if h.failure.get() != nil {
 		return

@@ -49,6 +49,9 @@ func (d *delivering) step(t *testing.T, s *Storage) {
 			s.Put(BatchSpace, l, []byte("another value"))
 		}
 		s.PutValue(BatchSpace, l, fmt.Appendf(nil, "head %d", l), batch, []byte("tail"))
+		if l%4 == 0 {
+			s.Amend(BatchSpace, l, []byte("the head after an election"), nil)
+		}
 	}
 	if d.rng.IntN(3) == 0 {
 		force(t, s)

@@ -49,7 +49,8 @@ type forcedLog struct {
 	// smallForces is how many bytes of the active segment came with small forces, or before this start.
 	smallForces int64
 
-	fsyncs fsyncTimer
+	fsyncs   fsyncTimer
+	progress *progress
 }
 
 // openLog recovers the log in dir. It changes nothing that can be read. The caller must call startWriting
@@ -71,6 +72,8 @@ func openLog(
 		live:  r.live, first: r.first, active: &segment{},
 	}
 	l.fsyncs.origin = time.Now()
+	l.progress = newProgress()
+	l.spares.progress = l.progress
 	if n := len(r.segments); n > 0 {
 		l.closed, l.active, l.remains = r.segments[:n-1], r.segments[n-1], r.remains
 		l.size, l.knownBytes = opts.SegmentBytes, known.fileBytes
@@ -176,7 +179,7 @@ func (l *forcedLog) sync() error {
 		return err
 	}
 	begun := l.fsyncs.now()
-	if err := l.file.SyncData(); err != nil {
+	if err := l.syncData(); err != nil {
 		return err
 	}
 	l.fsyncs.add(l.fsyncs.now() - begun)

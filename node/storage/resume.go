@@ -22,7 +22,7 @@ func (l *forcedLog) resume(proven int64) error {
 	}
 	l.file = file
 	end := l.active.length
-	l.w = chunkWriter{file: file, number: l.active.number, synced: end, offset: end}
+	l.w = chunkWriter{file: l.writer(), number: l.active.number, synced: end, offset: end}
 	l.smallForces = end
 	from := min(proven, end) / pageBytes * pageBytes
 	if err := rewrite(file, from, end); err != nil {
@@ -113,7 +113,7 @@ func (l *forcedLog) clearEnd() error {
 		return nil
 	}
 	l.remains = false
-	return fillZeros(l.file, io.NewOffsetWriter(l.file, l.active.length), to-l.active.length)
+	return fillZeros(l.file, io.NewOffsetWriter(l.file, l.active.length), to-l.active.length, l.progress)
 }
 
 // shrinkClosed frees room at the end of closed segments. Older builds began a segment at each start, and

@@ -106,7 +106,7 @@ func (l *forcedLog) beginSegment(size, least int64) error {
 	l.size = next.size
 	l.reserve.publish()
 	l.file, l.active, l.headerOnly, l.headerPending = next.file, &segment{number: number}, true, true
-	l.w = chunkWriter{file: l.fsyncs.writerOf(l.file), number: number, buf: l.w.buf[:0]}
+	l.w = chunkWriter{file: l.writer(), number: number, buf: l.w.buf[:0]}
 	l.smallForces, l.nextAsked = 0, false
 	l.w.beginRecord()
 	_, _ = l.w.Write(l.header().encode())

@@ -17,7 +17,8 @@ type spares struct {
 	max      int   // How many are kept.
 	unfilled bool  // New files are empty, because they are never forced.
 	direct   directIO
-	names    []string // Of the spare files.
+	progress *progress // A force may wait for the filling of a file.
+	names    []string  // Of the spare files.
 
 	preparing      chan preparedFile // Gets the file of the next segment. Nil if none is being prepared.
 	preparedNumber uint32            // The number of that segment.
@@ -88,7 +89,7 @@ func (s *spares) create(path string, size int64, bulk bool) (reserved bool, err 
 			return err == nil, err
 		}
 	}
-	return false, Fill(s.fs, path, size)
+	return false, fillFile(s.fs, path, size, s.progress)
 }
 
 // fillUp makes spare files until there are as many as count, or as max. Their numbers begin with the given

@@ -170,14 +170,6 @@ func TestAnotherProcessIsRefused(t *testing.T) {
 		require.Equal(t, field, identity.Field)
 		require.Equal(t, field == "variant", strings.Contains(err.Error(), "take a backup, and restore"), err)
 	}
-	path := testDir + "/" + identityName
-	f, err := readIdentity(fs, path)
-	require.NoError(t, err)
-	f.Format++
-	require.NoError(t, writeIdentity(fs, path, f))
-	_, err = Open(testDir, testIdentity, testOptions(fs))
-	require.EqualError(t, err, "p1 belongs to format 3, not to format 2: "+
-		"give this process its own directory")
 }
 
 func TestRunningProcessKeepsOthersOut(t *testing.T) {

@@ -78,10 +78,6 @@ func (f *forcer) write(works []*work, force bool) (synced bool, err error) {
 	if err := f.failure.get(); err != nil {
 		return false, err
 	}
-	bytes := int64(0)
-	for _, w := range works {
-		bytes += w.bytes
-	}
 	synced, err = f.writeAll(works, force)
 	if err == nil {
 		err = f.failure.get() // What is written in the background may have failed.
@@ -90,7 +86,10 @@ func (f *forcer) write(works []*work, force bool) (synced bool, err error) {
 		f.failure.set(err)
 		return false, f.failure.get()
 	}
-	f.backlog.Add(-bytes)
+	for _, w := range works {
+		f.backlog.Add(-w.bytes)
+		f.batches.Add(-int64(w.batches))
+	}
 	return synced, nil
 }
 
