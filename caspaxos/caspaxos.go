@@ -322,7 +322,7 @@ func (p *CASPaxos) Receive(from process.ID, m Message) (accepted bool) {
 	case Caught:
 		p.driver.onCaught(from, m)
 	case Collect:
-		p.collector.onCollect(m)
+		p.collector.onCollect(from, m)
 	case Advance:
 		return p.onAdvance(from, m)
 	case Advanced:

@@ -35,7 +35,7 @@ type active struct {
 	dead      bool      // It is in table.dead, to be collected.
 	inUse     bool      // It is in CASPaxos.arrays.
 	unforced  *unforced // nil if the copy is durable.
-	since     uint64    // The tick of the collector that found it in table.dead, 0 for none.
+	since     uint64    // The tick of the collector that found it in table.dead, or a later one; else 0.
 
 	array register.Array // nil if the register is not in use.
 	op    *operation     // The operation of this process as a proposer, nil if there is none.

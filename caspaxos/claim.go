@@ -93,6 +93,10 @@ func (p *CASPaxos) hear(a *active, m Ask) {
 
 // waited ends the wait after a conflict, unless a rival's claim goes first.
 func (o *operation) waited() {
+	if o.mayBuryValue() {
+		o.leaveOut()
+		return
+	}
 	p, k := o.part, o.cell.knows(&o.part.standing)
 	if c := o.cell.live().claim; c != nil {
 		if c.round.Process != p.self && p.now() < c.until && c.since <= o.trials.since {

@@ -16,15 +16,17 @@ type collector struct {
 	heard uint64 // The last tick in which a process with a lower id collected, 0 if none has.
 	step  collectorStep
 	since uint64 // The tick in which the step began.
-	began uint64 // The tick in which the step spreading began.
+	began uint64 // The tick in which the step sifting began.
 	// grace is added to patienceTicks and giveWayTicks, so that both outlast a slow collection.
 	// It is twice the ticks of the last completed collection and of all that have broken off since.
 	grace uint64
 
 	number  uint64 // Identifies the collection in its messages.
 	poll    *poll
-	buried  []*cell // The cells that the collection began with.
-	open    int     // How many of their tombstones are not at all acceptors yet.
+	buried  []*cell    // The cells that the collection began with.
+	asker   process.ID // The process that has handed them over, 0 if they are this one's.
+	sieve   sieve
+	open    int // How many of their tombstones are not at all acceptors yet.
 	found   []Tombstone
 	floor   uint64
 	ages    []Age
@@ -38,6 +40,7 @@ type collectorStep int
 const (
 	resting    collectorStep = iota // There is no collection.
 	calling                         // All members are asked to answer. This step waits as long as it takes.
+	sifting                         // Keys that have got a value are left out: see sieve.
 	spreading                       // (a) The tombstones are written to all acceptors.
 	advancing                       // (b) Proposers drop their caches of the keys, and get older.
 	forbidding                      // (c) Acceptors refuse proposers that are younger than in (b).
@@ -81,13 +84,15 @@ func (c *collector) begin() {
 	case !p.proposes():
 		c.hand()
 	case !c.givesWay():
-		c.call(c.take())
+		c.call(c.take(), 0)
 	}
 }
 
 // call begins a collection of some cells, if there are any. It asks all members for an answer.
-func (c *collector) call(cells []*cell) {
-	if c.buried = cells; len(cells) > 0 {
+func (c *collector) call(cells []*cell, asker process.ID) {
+	c.buried = cells
+	if len(cells) > 0 {
+		c.asker = asker
 		config := &c.part.standing.Configuration
 		c.enter(calling, config.Members(), Install{*config})
 	}
@@ -111,7 +116,7 @@ func (c *collector) hand() {
 }
 
 // onCollect begins a collection of another process's tombstones, if this process can do so now.
-func (c *collector) onCollect(m Collect) {
+func (c *collector) onCollect(from process.ID, m Collect) {
 	p := c.part
 	if p.parts.Cells == nil || c.step != resting || c.givesWay() || !p.proposes() ||
 		m.Epoch != p.standing.Configuration.Epoch {
@@ -123,7 +128,7 @@ func (c *collector) onCollect(m Collect) {
 			cells = append(cells, p.table.at(key))
 		}
 	}
-	c.call(cells)
+	c.call(cells, from)
 }
 
 // hear is called when another process collects. The one with the lowest id goes on alone.
@@ -167,10 +172,13 @@ func (c *collector) take() []*cell {
 }
 
 func (c *collector) ripe(of *cell) bool {
+	since := of.live().since
+	if since > c.tick {
+		return false // It waits for a sweep: see onLooked.
+	}
 	if of.written().Process == c.part.self {
 		return true
 	}
-	since := of.live().since
 	if since == 0 {
 		since = c.tick
 		of.found(since)
@@ -190,12 +198,17 @@ func (c *collector) rest() {
 		c.grace += 2 * (c.tick - c.began)
 	}
 	c.poll.end()
+	if c.step == sifting {
+		c.part.looks.endSifting(c.part)
+	}
+	c.sieve = sieve{}
+	c.asker = 0
 	c.number = 0
 	t := c.part.table
 	for _, of := range c.buried {
 		of.bury(of.live().dead && of.held)
 		if of.live().dead { // Otherwise the copy was removed.
-			of.found(c.tick)
+			of.found(max(c.tick, of.live().since))
 			t.dead = append(t.dead, of)
 		}
 		if op := of.live().op; op != nil {
@@ -214,17 +227,25 @@ func (c *collector) answered(in collectorStep, from process.ID) bool {
 // onInstalled notes that a member answers, and has this configuration.
 func (c *collector) onInstalled(from process.ID, m Installed) {
 	if m.Epoch == c.part.standing.Configuration.Epoch && c.answered(calling, from) {
-		c.spread()
+		c.sift()
 	}
 }
 
 // spread is step (a): the identity transition of each key, accepted by all acceptors.
-func (c *collector) spread() {
-	c.step, c.since, c.began, c.poll = spreading, c.tick, c.tick, nil
+func (c *collector) spread(cells []*cell) {
+	if len(cells) == 0 {
+		c.rest()
+		return
+	}
+	c.step = spreading
+	c.since = c.tick
 	c.number = c.part.number()
-	c.open = len(c.buried)
-	for _, of := range slices.Clone(c.buried) {
-		c.part.change(of.key, bury{}, true, &burial{c, c.number, of.key})
+	c.open = len(cells)
+	for _, of := range cells {
+		b := &burial{collector: c, number: c.number, key: of.key}
+		b.asked = c.asker != 0
+		b.cached = c.needsNoLook(of)
+		c.part.change(of.key, bury{}, true, b)
 	}
 }
 
@@ -233,6 +254,8 @@ type burial struct {
 	collector *collector
 	number    uint64
 	key       string
+	asked     bool // Another process has handed the key over.
+	cached    bool // The key has passed the sieve by the cache.
 }
 
 func (b *burial) ended(o Outcome) {

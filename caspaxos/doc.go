@@ -74,6 +74,9 @@ package caspaxos
 // lost. And acceptors have a floor, too, for registers that they do not hold. So they also refuse a new
 // proposer that has not taken part in (b).
 //
+// A copy with only a promise is collected likewise. A key that has got a value meanwhile is left out: see
+// sieve.go.
+//
 // # Membership (§2.3)
 //
 // The configurations are the states of a register, one after the other, so each epoch has one

@@ -1,6 +1,7 @@
 package caspaxos
 
 import (
+	"slices"
 	"time"
 
 	"paxon/process"
@@ -40,6 +41,8 @@ type look struct {
 	holders []process.ID // Acceptors that hold this value,
 	holding []process.ID // and those that hold any.
 	cancel  func()       // Ends the wait for more answers.
+	// sifted is the cell if the look is for the sieve. Such a look waits for all acceptors, and has no done.
+	sifted *cell
 }
 
 // looksMost is how often acceptors are asked before a read becomes a change x → x. That takes the promise
@@ -56,13 +59,17 @@ func (p *CASPaxos) Read(key string, done func(Outcome)) Status {
 		return Pending
 	}
 	p.pending++
-	l, k := &p.looks, &look{key: key, done: done, begun: p.now()}
+	p.looks.add(p, &look{key: key, done: done, begun: p.now()})
+	return Pending
+}
+
+// add begins a look, or makes it wait.
+func (l *looks) add(p *CASPaxos, k *look) {
 	if len(l.of) >= p.parts.Limits.Keys {
 		l.waiting = append(l.waiting, k)
 	} else {
 		l.begin(p, k)
 	}
-	return Pending
 }
 
 // begin asks all acceptors.
@@ -89,6 +96,19 @@ func (l *looks) end(number uint64) {
 	delete(l.of, number)
 }
 
+// endSifting ends the looks of the sieve.
+func (l *looks) endSifting(p *CASPaxos) {
+	l.waiting = slices.DeleteFunc(l.waiting, (*look).sifts)
+	for _, n := range l.order {
+		if k := l.of[n]; k != nil && k.sifts() {
+			l.end(n)
+		}
+	}
+	l.more(p)
+}
+
+func (k *look) sifts() bool { return k.sifted != nil }
+
 // onSeen takes the answer of an acceptor.
 func (l *looks) onSeen(p *CASPaxos, from process.ID, m Seen) {
 	k := l.of[m.Number]
@@ -106,7 +126,12 @@ func (l *looks) onSeen(p *CASPaxos, from process.ID, m Seen) {
 	}
 	config := &p.standing.Configuration
 	switch {
-	case !config.Prepare.Enough(k.poll.answered):
+	case k.sifts() && k.poll.complete():
+		l.end(m.Number)
+		l.more(p)
+		p.collector.onLooked(k)
+		return
+	case k.sifts(), !config.Prepare.Enough(k.poll.answered):
 		return
 	case !config.Accept.Enough(k.holders) || !k.sure(config):
 		if k.cancel == nil {
@@ -170,6 +195,7 @@ func (l *looks) again(p *CASPaxos) {
 		}
 	}
 	all = append(all, waiting...)
+	all = slices.DeleteFunc(all, (*look).sifts) // Their collection ends with its configuration.
 	if p.proposes() {
 		l.waiting = all
 		l.more(p)

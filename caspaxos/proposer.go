@@ -201,6 +201,10 @@ func (o *operation) prepared(v register.Value, ok bool, higher register.Round) {
 		o.conflict(higher)
 		return
 	}
+	if o.mayBuryValue() {
+		o.leaveOut()
+		return
+	}
 	s, err := Decode(v)
 	if err != nil {
 		o.end(Unreadable)

@@ -1,0 +1,205 @@
+package caspaxos_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"paxon/caspaxos"
+	"paxon/process"
+	"paxon/retransmit"
+	"paxon/seasons"
+	"paxon/sim"
+)
+
+// sifting is a cluster of three that counts how often the value of the key "k" is stored.
+type sifting struct {
+	*cluster
+	prompt
+	fsync  [3]time.Duration // By process, in addition to that of prompt.
+	loses  func(from, to process.ID, m process.Message) bool
+	stored [3]int // By process.
+	calls  int    // The messages that begin a collection.
+}
+
+const (
+	// busyFsync outlasts the ticks after which a promise counts as abandoned.
+	busyFsync = 12 * time.Second
+	// aftermath is enough for several collections on such disks.
+	aftermath = 10 * busyFsync
+)
+
+func newSifting(t *testing.T, proposers ...process.ID) *sifting {
+	t.Helper()
+	s := &sifting{}
+	w := sim.NewWorld(3, s)
+	initial := caspaxos.Initial(w.All())
+	initial.Proposers = proposers
+	w.Build = func(h *sim.Host) sim.Actor {
+		offer := h.Offer()
+		self := offer.Net.Self()
+		return caspaxos.Build(seasons.Paxos(), offer, caspaxos.DefaultOptions(), caspaxos.Setting{
+			Initial: initial,
+			Rand:    rand.New(rand.NewPCG(1, uint64(self))),
+			Watch: func(key string, state caspaxos.State) {
+				if key == "k" && string(state.Value) == "long" {
+					s.stored[self-1]++
+				}
+			},
+		})
+	}
+	s.cluster = &cluster{t, w}
+	for _, p := range w.All() {
+		w.Start(p)
+	}
+	return s
+}
+
+func (s *sifting) Disk(p process.ID) time.Duration { return s.prompt.Disk(p) + s.fsync[p-1] }
+
+func (s *sifting) Message(from, to process.ID, p retransmit.Packet) []time.Duration {
+	if _, is := p.Body.(caspaxos.Install); is {
+		s.calls++
+	}
+	if s.loses != nil && s.loses(from, to, p.Body) {
+		return nil
+	}
+	return s.prompt.Message(from, to, p)
+}
+
+func (s *sifting) pass(d time.Duration) { s.world.Until(s.world.Now() + d) }
+
+// set begins to give the key its value.
+func (s *sifting) set(p process.ID) {
+	s.world.Call(p, func() {
+		s.at(p).Change("k", caspaxos.Set{Value: []byte("long")}, func(caspaxos.Outcome) {})
+	})
+}
+
+// requireStoredOnce also requires that no other key is left.
+func (s *sifting) requireStoredOnce() {
+	s.t.Helper()
+	s.pass(aftermath)
+	require.NotZero(s.t, s.calls, "no collection has begun")
+	require.Equal(s.t, [3]int{1, 1, 1}, s.stored)
+	for _, p := range s.world.All() {
+		require.Equal(s.t, 1, s.at(p).Copies())
+	}
+}
+
+func isAccept(m process.Message) bool {
+	ask, ok := m.(caspaxos.Ask)
+	return ok && ask.Kind == caspaxos.Accept
+}
+
+func TestANewKeyBehindBusyDisksIsStoredOnce(t *testing.T) {
+	for name, fsync := range map[string][3]time.Duration{
+		"all":                  {busyFsync, busyFsync, busyFsync},
+		"all but the proposer": {0, busyFsync, busyFsync},
+		"all but another":      {busyFsync, busyFsync, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSifting(t, 1, 2, 3)
+			s.fsync = fsync
+			s.set(1)
+			s.requireStoredOnce()
+		})
+	}
+}
+
+func TestANewKeyThatAMereAcceptorHandsOverIsStoredOnce(t *testing.T) {
+	s := newSifting(t, 1, 2)
+	s.fsync = [3]time.Duration{busyFsync, busyFsync, 0}
+	s.loses = func(_, to process.ID, m process.Message) bool {
+		ask, ok := m.(caspaxos.Ask)
+		return ok && ask.Kind == caspaxos.Prepare && to == 2 // So p2 has nothing of its own to collect.
+	}
+	s.set(1)
+	s.requireStoredOnce()
+}
+
+// p3 has only the promise. Its collection also has a promise that is really abandoned.
+func TestAValueAtOtherAcceptorsIsStoredOnce(t *testing.T) {
+	s := newSifting(t, 1, 2, 3)
+	s.loses = func(from, to process.ID, m process.Message) bool {
+		_, sweeps := m.(caspaxos.Compare)
+		ask, _ := m.(caspaxos.Ask)
+		return sweeps || from == 1 && to == 3 && isAccept(m) && ask.Key == "k"
+	}
+	s.set(1)
+	s.change(1, "abandoned", caspaxos.Read{})
+	s.pass(aftermath)
+	require.Equal(t, [3]int{1, 1, 0}, s.stored)
+	require.Equal(t, 1, s.at(3).Copies())
+	s.loses = nil
+	s.requireStoredOnce()
+}
+
+func TestAKeyThatIsSetAgainWhileItsCollectorIsDownIsStoredOnce(t *testing.T) {
+	s := newSifting(t, 1, 2, 3)
+	s.change(3, "k", caspaxos.Set{Value: []byte("x")})
+	s.change(3, "k", caspaxos.Delete{})
+	s.world.Crash(3)
+	s.set(1)
+	s.pass(time.Second)
+	s.loses = func(_, _ process.ID, m process.Message) bool {
+		_, sweeps := m.(caspaxos.Compare)
+		return sweeps
+	}
+	s.world.Start(3)
+	s.pass(aftermath)
+	s.loses = nil
+	s.requireStoredOnce()
+}
+
+// p3 hears nothing of the value, and still trusts its cache.
+func TestAKeyThatIsSetAgainBehindItsCollectorsBackIsStoredOnce(t *testing.T) {
+	s := newSifting(t, 1, 2, 3)
+	s.change(3, "k", caspaxos.Set{Value: []byte("x")})
+	s.change(3, "k", caspaxos.Delete{})
+	s.loses = func(from, to process.ID, m process.Message) bool {
+		_, sweeps := m.(caspaxos.Compare)
+		_, asks := m.(caspaxos.Ask)
+		return sweeps || asks && from == 1 && to == 3
+	}
+	s.set(1)
+	s.pass(aftermath)
+	s.loses = nil
+	s.requireStoredOnce()
+}
+
+// The value overtakes the tombstone that p3 is spreading.
+func TestAKeyThatIsSetDuringItsCollectionIsStoredOnce(t *testing.T) {
+	s := newSifting(t, 1, 2, 3)
+	s.change(3, "k", caspaxos.Set{Value: []byte("x")})
+	s.change(3, "k", caspaxos.Delete{})
+	spreading := false
+	s.loses = func(from, to process.ID, m process.Message) bool {
+		lost := from == 3 && to != 3 && isAccept(m)
+		spreading = spreading || lost
+		return lost
+	}
+	s.until(time.Minute, func() bool { return spreading })
+	s.set(1)
+	s.until(time.Second, func() bool { return !slices.Contains(s.stored[:], 0) })
+	s.loses = nil
+	s.requireStoredOnce()
+}
+
+// p3 has missed the deletion, and no sweep tells it.
+func TestAnOlderValueDoesNotSpareATombstone(t *testing.T) {
+	s := newSifting(t, 1, 2, 3)
+	s.change(1, "k", caspaxos.Set{Value: []byte("x")})
+	s.loses = func(_, to process.ID, m process.Message) bool {
+		_, sweeps := m.(caspaxos.Compare)
+		return sweeps || to == 3 && s.calls == 0
+	}
+	s.change(1, "k", caspaxos.Delete{})
+	s.pass(aftermath)
+	for _, p := range s.world.All() {
+		require.Zero(t, s.at(p).Copies())
+	}
+}
