@@ -38,6 +38,10 @@
 //
 //	reserve   p1, which has filled its disk, and then the part of the reserve that full.json releases
 //
+// A build after 8ecee861 has written:
+//
+//	amended   p1 to p3 in format 3: an election has stored new rounds for long values
+//
 // Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
 //
 // The tests also hold the fingerprints of the released messages and records. Only with these can processes

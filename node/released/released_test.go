@@ -106,6 +106,7 @@ func TestBroadcast(t *testing.T) {
 	}{
 		"broadcast": {800, node.Config{Variant: "fall+spring", Options: small()}},
 		"shared":    {80, node.Config{Variant: "summer"}},
+		"amended":   {11, node.Config{}},
 		"restored":  {80, node.Config{Cluster: restoredName}},
 	} {
 		t.Run(name, func(t *testing.T) {

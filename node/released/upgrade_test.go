@@ -26,6 +26,7 @@ import (
 	"paxon/internal/child"
 	"paxon/internal/ports"
 	"paxon/internal/wait"
+	"paxon/node/released"
 	"paxon/tob"
 )
 
@@ -55,6 +56,8 @@ func upgradeFrom(t *testing.T, from ...string) {
 		t.Run(commit, func(t *testing.T) {
 			earlier := builds.Of(t, commit, "./cmd/paxon")
 			t.Run("broadcast", func(t *testing.T) { upgrade(t, earlier, today, broadcasts()) })
+			t.Run("long messages", func(t *testing.T) { upgrade(t, earlier, today, paddedBroadcasts(4<<10)) })
+			t.Run("amended", func(t *testing.T) { requireRefusesAmendments(t, earlier) })
 			t.Run("store", func(t *testing.T) { upgrade(t, earlier, today, store()) })
 			if commit == "bdddd68" || commit == "9a53b85" {
 				return // These have no other engine, and no shared memory.
@@ -72,6 +75,19 @@ func upgradeFrom(t *testing.T, from ...string) {
 			}
 		})
 	}
+}
+
+// requireRefusesAmendments requires that an earlier build starts on no log with promises that it cannot read.
+func requireRefusesAmendments(t *testing.T, earlier string) {
+	t.Helper()
+	c := newSite(t, broadcasts())
+	c.dir = released.Unpack(t, "amended")
+	c.configure(0, "")
+	ctx, cancel := context.WithTimeout(t.Context(), guard)
+	defer cancel()
+	out, err := child.Command(ctx, c.dir, earlier, "node", "--config", c.file(0, ".yaml")).CombinedOutput()
+	require.Error(t, err)
+	require.Contains(t, string(out), "belongs to format 3, not to format 2")
 }
 
 func run(t *testing.T, dir, name string, args ...string) {
@@ -109,7 +125,11 @@ func inMemory(t *testing.T, variant string) service {
 	return s
 }
 
-func broadcasts() service {
+func broadcasts() service { return paddedBroadcasts(0) }
+
+// paddedBroadcasts adds so many spaces to each token. From 4 KiB on, an election leaves amendments in a log.
+func paddedBroadcasts(spaces int) service {
+	padding := strings.Repeat(" ", spaces)
 	open := func(t *testing.T, address string) *client.Client {
 		t.Helper()
 		c, err := client.New("http://" + address)
@@ -128,8 +148,8 @@ func broadcasts() service {
 						return "", true, err
 					}
 				}
-				if string(m.Payload) != token {
-					m.Sequence, m.Payload = m.Sequence+1, []byte(token)
+				if string(m.Payload) != token+padding {
+					m.Sequence, m.Payload = m.Sequence+1, []byte(token+padding)
 				}
 				position, err := c.BroadcastAs(t.Context(), m)
 				return fmt.Sprint(position), true, err
@@ -144,7 +164,7 @@ func broadcasts() service {
 			require.NoError(t, err)
 			for d, err := range c.Deliveries(ctx, tob.Position{}, false) {
 				require.NoError(t, err)
-				all[fmt.Sprint(d.Position)] = string(d.Payload)
+				all[fmt.Sprint(d.Position)] = strings.TrimSuffix(string(d.Payload), padding)
 			}
 			require.Greater(t, len(all), len(acknowledged))
 			return all
