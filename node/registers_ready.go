@@ -73,7 +73,7 @@ func (r *Registers) healthyStatus(ctx context.Context) (RegistersStatus, error) 
 	case gone != nil && r.Err() == nil:
 		err = gone
 	case err == nil && !s.Healthy:
-		err = &StalledError{"an fsync has not ended for seconds: check the disk"}
+		err = &StalledError{"an fsync has not ended for seconds, and makes no progress: check the disk"}
 	case err != nil && ctx.Err() != nil && r.Err() == nil:
 		err = &StalledError{"the event loop does not answer: it is overloaded, or the disk blocks it"}
 	}

@@ -129,7 +129,7 @@ func (n *Node) Healthy(ctx context.Context) error {
 	s, err := n.Status(ctx)
 	switch {
 	case err == nil && !s.Healthy:
-		return &StalledError{"an fsync has not ended for seconds: check the disk"}
+		return &StalledError{"an fsync has not ended for seconds, and makes no progress: check the disk"}
 	case err == nil:
 		return n.attachments.each(attachment.healthy)
 	case ctx.Err() != nil && n.Err() == nil:

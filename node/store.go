@@ -19,6 +19,7 @@ type forcedLog interface {
 	StoredValues(space byte, yield func(key uint64, rec, value []byte) bool)
 	Force(done func(error))
 	ForceNow() (forced bool, err error)
+	NextForceIsShort() bool
 	Backlog() int
 	Standstill() time.Duration
 }
@@ -143,7 +144,7 @@ func (s *store) force(idle bool) (done bool) {
 	if s.put == 0 {
 		return false
 	}
-	if s.atOnce || idle && s.put <= forceNowBytes {
+	if s.atOnce || idle && s.put <= forceNowBytes && s.log.NextForceIsShort() {
 		if forced, err := s.log.ForceNow(); forced {
 			dones := s.dones
 			s.put, s.dones, s.spare = 0, s.spare, nil

@@ -45,7 +45,8 @@ type powerCut struct {
 }
 
 // compareWithMap returns the first difference between the store and the map. Each life of the process begins
-// on the disk of a late power cut in the life before.
+// on the disk of a late power cut in the life before. The seed fixes the steps, but not what each cut
+// tears: that also depends on the writes in the background.
 func compareWithMap(t *testing.T, seed uint64, lives int, plant func(forcedLog) forcedLog) error {
 	t.Helper()
 	m := &mapModel{

@@ -11,6 +11,7 @@ import (
 	"paxon/node/storage"
 	"paxon/process"
 	"paxon/register"
+	"paxon/seasons"
 	"paxon/wire"
 )
 
@@ -24,6 +25,7 @@ type disk struct {
 	standstill time.Duration
 
 	now       bool // ForceNow succeeds.
+	rolls     bool // The next force begins a segment.
 	failed    error
 	forcedNow int // How often it has.
 }
@@ -45,6 +47,7 @@ func (d *disk) ForceNow() (bool, error) {
 func (d *disk) Forget(_ byte, below uint64) { d.forgets = append(d.forgets, below) }
 func (d *disk) Force(done func(error))      { d.forces = append(d.forces, done) }
 func (d *disk) Standstill() time.Duration   { return d.standstill }
+func (d *disk) NextForceIsShort() bool      { return !d.rolls }
 func (d *disk) Backlog() int                { return d.backlog }
 
 func (d *disk) StoredValues(space byte, yield func(key uint64, rec, value []byte) bool) {
@@ -166,6 +169,8 @@ func TestOneWindowOfOpenValuesIsNoBacklog(t *testing.T) {
 		d.backlog++
 		require.True(t, s.behind())
 	}
+	(&loop{store: s}).setLimits(seasons.DefaultOptions().Limits)
+	require.EqualValues(t, 40<<20, s.windowBytes)
 	s.windowBytes = 250
 	batch := make(register.Value, 100)
 	s.Put(storage.BatchSpace, 1, register.Copy{Value: batch}, nil)
@@ -175,6 +180,8 @@ func TestOneWindowOfOpenValuesIsNoBacklog(t *testing.T) {
 	s.Put(storage.BatchSpace, 3, register.Copy{Value: batch}, nil)
 	requireLeftOut(250)
 	s.values.deliver(1, batch)
+	requireLeftOut(200)
+	s.Put(storage.BatchSpace, 1, register.Copy{Value: batch}, nil) // A new leader lags.
 	requireLeftOut(200)
 	s.Forget(storage.BatchSpace, 3)
 	requireLeftOut(100)
@@ -223,6 +230,10 @@ func TestALittleIsForcedAtOnce(t *testing.T) {
 	require.Len(t, d.forces, 2)
 
 	d.now = true
+	d.rolls = true
+	put()
+	require.False(t, s.force(true), "it may wait for a new file")
+	d.rolls = false
 	s.put = forceNowBytes + 1
 	require.False(t, s.force(true), "it is much")
 	s.atOnce = true

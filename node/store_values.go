@@ -17,6 +17,7 @@ const longValue = 4 << 10
 type loggedValues struct {
 	open      map[uint64][]byte // Those put since the start, until their instance is delivered.
 	openBytes int               // The sum of their lengths.
+	delivered uint64            // The last instance that was delivered since the start.
 	// long has the long values until their record is forgotten. A new leader that lags also reads and
 	// writes instances that are delivered here.
 	long map[uint64][]byte
@@ -46,8 +47,10 @@ func (v *loggedValues) found(instance uint64, record process.Record, value []byt
 // put notes a new record, with its value in the log.
 func (v *loggedValues) put(instance uint64, record process.Record, value []byte) {
 	v.changed = true
-	v.openBytes += len(value) - len(v.open[instance])
-	v.open[instance] = value
+	if instance > v.delivered {
+		v.openBytes += len(value) - len(v.open[instance])
+		v.open[instance] = value
+	}
 	delete(v.long, instance)
 	v.keepIfLong(instance, record, value)
 }
@@ -72,10 +75,11 @@ func (v *loggedValues) hasLong(instance uint64, value []byte) bool {
 func (v *loggedValues) deliver(instance uint64, batch []byte) (logged bool) {
 	logged = sameValue(v.open[instance], batch) || v.hasLong(instance, batch)
 	v.dropOpen(instance)
+	v.delivered = instance
 	return logged
 }
 
-// forget drops the values below an instance. One that was put after its delivery is still among the open.
+// forget drops the values below an instance. Some may be open: a process can skip instances.
 func (v *loggedValues) forget(below uint64) {
 	v.changed = true
 	for instance := range v.open {

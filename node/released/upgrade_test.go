@@ -127,7 +127,7 @@ func inMemory(t *testing.T, variant string) service {
 
 func broadcasts() service { return paddedBroadcasts(0) }
 
-// paddedBroadcasts adds so many spaces to each token. From 4 KiB on, an election leaves amendments in a log.
+// paddedBroadcasts adds so many spaces to each token. From 4 KiB on, an election can leave amendments.
 func paddedBroadcasts(spaces int) service {
 	padding := strings.Repeat(" ", spaces)
 	open := func(t *testing.T, address string) *client.Client {

@@ -55,7 +55,7 @@ func fillZeros(f vfs.File, w io.Writer, size int64, p *progress) error {
 		if err != nil {
 			return err
 		}
-		p.note()
+		p.noteZeros()
 	}
 	return f.Sync()
 }

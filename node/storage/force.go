@@ -147,6 +147,18 @@ func (f *forcer) forceInline() (forced bool, err error) {
 	return true, err
 }
 
+// nextIsShort is Storage.NextForceIsShort.
+func (f *forcer) nextIsShort() bool {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.writing || len(f.queue) > 0 {
+		return false
+	}
+	prefixes := len(f.adding.entries) * prefixBytes
+	end := f.log.w.position() + sizeOf(int(f.adding.bytes)+prefixes)
+	return end <= f.log.size && end-f.log.w.synced <= longForce
+}
+
 // reset empties w so that it can be used again, and drops its references.
 func (w *work) reset() {
 	*w = work{entries: emptied(w.entries), small: emptied(w.small)}

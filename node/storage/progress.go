@@ -13,13 +13,22 @@ func (s *Storage) Standstill() time.Duration { return s.forcer.log.progress.stan
 
 // progress remembers when the disk has last taken a piece. It is safe for concurrent use.
 type progress struct {
-	origin time.Time
-	last   atomic.Int64 // A duration since origin.
+	origin     time.Time
+	last       atomic.Int64 // A duration since origin.
+	awaitsFile atomic.Bool  // The writer of the log waits for the file of the next segment.
 }
 
 func newProgress() *progress { return &progress{origin: time.Now()} }
 
 func (p *progress) note() { p.last.Store(int64(time.Since(p.origin))) }
+
+// noteZeros counts the filling of a file only while the log waits for it. Otherwise it could hide a hung
+// fsync of the active segment.
+func (p *progress) noteZeros() {
+	if p.awaitsFile.Load() {
+		p.note()
+	}
+}
 
 func (p *progress) standstill() time.Duration {
 	last := time.Duration(p.last.Load())

@@ -62,3 +62,25 @@ func TestATruncationDoesNotWaitForPuts(t *testing.T) {
 		require.Greater(t, s.Backlog(), maxUnwritten)
 	})
 }
+
+func TestZerosInTheBackgroundAreNoProgress(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := openSlow(t)
+		s.Put(1, 1, make([]byte, 600<<10)) // More than half of the segment, so the next file is filled.
+		forced(t, s)
+		time.Sleep(5 * time.Second)
+		synctest.Wait()
+		require.False(t, s.forcer.log.spares.isPrepared())
+		require.Equal(t, 5*time.Second, s.Standstill())
+	})
+}
+
+func TestAForceIntoANewSegmentIsNotShort(t *testing.T) {
+	s := openTest(t, vfs.NewMem())
+	half := make([]byte, s.forcer.log.size/2)
+	s.Put(1, 1, half)
+	require.True(t, s.NextForceIsShort())
+	s.Put(1, 2, half)
+	require.False(t, s.NextForceIsShort())
+	require.NoError(t, s.Close())
+}

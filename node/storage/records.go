@@ -38,6 +38,10 @@ func (s *Storage) Force(done func(error)) { s.log().force(done) }
 // goroutine switches when there is little work, but the caller waits for the disk.
 func (s *Storage) ForceNow() (forced bool, err error) { return s.log().forceInline() }
 
+// NextForceIsShort reports whether ForceNow would force, write little, and stay in the active segment. A new
+// segment may have to wait for many MiB of zeros. An event loop asks this before it waits for the disk.
+func (s *Storage) NextForceIsShort() bool { return s.log().nextIsShort() }
+
 // Stored calls yield with the records of a space that Open found, in ascending order of keys, until yield
 // returns false. The caller may keep and change a record. Stored is for recovery: it panics after the
 // first Force. If a record cannot be read, the storage fails, and Stored leaves out the rest.

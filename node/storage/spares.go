@@ -125,6 +125,8 @@ func (s *spares) takeNext(number uint32, size int64, bulk bool) preparedFile {
 
 // await waits for the file that is being prepared.
 func (s *spares) await() preparedFile {
+	s.progress.awaitsFile.Store(true)
+	defer s.progress.awaitsFile.Store(false)
 	n := <-s.preparing
 	s.preparing = nil
 	return n
