@@ -19,6 +19,7 @@ type Test struct {
 	Dir, Name string
 	Module    string // The folder of its go.mod.
 	Tag       string // The build tag that it needs on Linux. It is empty if "go test" runs the test.
+	Sweeps    bool   // Its body uses package sweep, so it has more cases with the HuntTag.
 
 	at     Finding // Its place.
 	builds bool    // Tag suffices.
@@ -41,13 +42,24 @@ func testsIn(tree fs.FS, sources []source) (tests []Test) {
 		module := moduleOf(tree, dir)
 		tag, builds := s.tag()
 		for _, d := range s.syntax.Decls {
-			f, ok := d.(*ast.FuncDecl)
-			if ok && f.Recv == nil && testName.MatchString(f.Name.Name) && f.Name.Name != "TestMain" {
-				tests = append(tests, Test{dir, f.Name.Name, module, tag, s.finding(f.Pos(), ""), builds})
+			if name, ok := nameOfTest(d); ok {
+				tests = append(tests, Test{
+					Dir: dir, Name: name, Module: module, Tag: tag, Sweeps: s.sweeps(d),
+					at: s.finding(d.Pos(), ""), builds: builds,
+				})
 			}
 		}
 	}
 	return tests
+}
+
+// nameOfTest returns the name of a declaration, if that is a test.
+func nameOfTest(d ast.Decl) (string, bool) {
+	f, ok := d.(*ast.FuncDecl)
+	if !ok || f.Recv != nil || f.Name.Name == "TestMain" {
+		return "", false
+	}
+	return f.Name.Name, testName.MatchString(f.Name.Name)
 }
 
 func moduleOf(tree fs.FS, dir string) string {
@@ -117,6 +129,7 @@ func Hidden(tree fs.FS) ([]Finding, error) {
 		}
 	}
 	for _, s := range sources {
+		found = append(found, s.checkSweeps()...)
 		if s.isTest() {
 			found = append(found, s.checkSwitches()...)
 		}

@@ -24,6 +24,7 @@ func TestEveryTestIsRunByAScript(t *testing.T) {
 // TestHidden shows that each way to hide a test is found.
 func TestHidden(t *testing.T) {
 	const test = "package p\nfunc TestX() {}\n"
+	const sweeping = "package p\nimport \"m/internal/sweep\"\n"
 	tagged := func(condition string) string { return "//go:build " + condition + "\n\n" + test }
 	for name, c := range map[string]struct {
 		file, text string
@@ -42,6 +43,8 @@ func TestHidden(t *testing.T) {
 		"unknown module":   {"unknown/x/x_test.go", test, `"module unknown"`},
 		"only long tests":  {"q/x_test.go", tagged("long"), "like all tests of its package"},
 		"flag":             {"p/x_test.go", test + `var _ = flag.Bool` + `("all", true, "")`, ":3: a switch"},
+		"sweep":            {"p/x_test.go", sweeping + "func TestX() { sweep.Size(1, 2) }", ""},
+		"sweep in helper":  {"p/x_test.go", sweeping + "func x() { sweep.Size(1, 2) }", ":3: the hunt"},
 		"short":            {"p/x_test.go", test + "var _ = testing.Short" + "()", ":3: a switch"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -14,6 +14,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"paxon/internal/sweep"
 )
 
 // The screens of students.
@@ -181,6 +183,7 @@ func (p *tab) crowded() []string {
 
 // TestChapters goes through all chapters with each device. Axe-core sees each screen of each chapter with
 // one of the devices, which take turns. It sees the first and the last screen with all.
+// In CI, only the phone goes to the end. Each other device stops after its first turn.
 func TestChapters(t *testing.T) {
 	screens := []screen{notebook, netbook, smallPhone}
 	for turn, device := range []string{"mouse", "key", "touch"} {
@@ -201,7 +204,12 @@ func TestChapters(t *testing.T) {
 			}
 			look("", "first")
 			use(".welcome .main")
-			for n, c := range p.chapters() {
+			chapters := p.chapters()
+			last := sweep.Size(turn, len(chapters)-1)
+			for n, c := range chapters {
+				if n > last && !p.touch {
+					return
+				}
 				audited = n%len(screens) == turn
 				p.learn(c, use, func(screen string) { look(c.Name, screen) })
 			}
@@ -211,7 +219,7 @@ func TestChapters(t *testing.T) {
 
 			p.do(chromedp.Reload())
 			p.appears(".end")
-			require.Len(t, strings.Split(p.text(".contents .holds"), "|"), len(p.chapters()), "progress")
+			require.Len(t, strings.Split(p.text(".contents .holds"), "|"), len(chapters), "progress")
 		})
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
+
+	"paxon/internal/sweep"
 )
 
 // Runs to begin with.
@@ -37,6 +39,7 @@ func dragToNextLane(p *tab) {
 }
 
 // TestInteractions does each interaction by mouse, by touch on a phone, and by key.
+// In CI, the mouse and the finger take turns.
 func TestInteractions(t *testing.T) {
 	const (
 		p1, p2       = "[data-lane=p1]", "[data-lane=p2]"
@@ -109,10 +112,14 @@ func TestInteractions(t *testing.T) {
 		{"why a message", proposed, taps(".badge"), keys(next + "?"), "dialog", "a promise to reject"},
 		{"why a value", proposed, taps(".square"), keys("1?"), "dialog", "L1proposedX"},
 	}
-	for device, s := range map[string]screen{"mouse": laptop, "touch": phone, "key": laptop} {
+	screens := []screen{laptop, phone, laptop}
+	for turn, device := range []string{"mouse", "touch", "key"} {
 		t.Run(device, func(t *testing.T) {
-			p := openLanes(t, s, site+"#map")
-			for _, i := range interactions {
+			p := openLanes(t, screens[turn], site+"#map")
+			for n, i := range interactions {
+				if device != "key" && !sweep.Takes(n+turn, 2) {
+					continue
+				}
 				t.Run(i.name, func(t *testing.T) {
 					p.t = t
 					p.visit(i.from)

@@ -8,6 +8,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"paxon/internal/sweep"
 )
 
 // flaws lists the texts below a size, the targets below 44 px, and the labels that lie on each other. The
@@ -38,11 +40,13 @@ func (p *tab) flaws(leastPixels int) []string {
 	})(%d)`, p.width, leastPixels))
 }
 
+const axeFile = "../page/node_modules/axe-core/axe.min.js"
+
 // findings lists the rules of axe-core that the page breaks, in light and in dark.
 func (p *tab) findings() (all []string) {
 	if eval[bool](p, "!self.axe") {
-		axe, err := os.ReadFile("../page/node_modules/axe-core/axe.min.js")
-		require.NoError(p.t, err, "run npm ci in teach/page")
+		axe, err := os.ReadFile(axeFile)
+		require.NoError(p.t, err)
 		eval[bool](p, string(axe)+"\n;true")
 	}
 	for _, scheme := range []string{"dark", "light"} {
@@ -54,6 +58,7 @@ func (p *tab) findings() (all []string) {
 	return all
 }
 
+// TestAccessible audits states of the page. CI takes every third one.
 func TestAccessible(t *testing.T) {
 	const fallen = "run=broken/minority&level=all&do=broadcast,r1,p1,vX;broadcast,r1,p2,vY&at=60"
 	for s, states := range map[screen][]string{
@@ -72,7 +77,10 @@ func TestAccessible(t *testing.T) {
 		},
 	} {
 		p := open(t, s, site+"#map")
-		for _, state := range states {
+		for n, state := range states {
+			if !sweep.Takes(n, 3) {
+				continue
+			}
 			words := strings.Fields(state)
 			p.visit(words[0])
 			p.tap(words[1:]...)

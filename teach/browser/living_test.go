@@ -7,6 +7,8 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"paxon/internal/sweep"
 )
 
 var wall = screen{1366, 768, false}
@@ -59,13 +61,19 @@ const covering = `[...document.querySelectorAll(".token span, .in-flight")].filt
 }).map((name) => name.textContent)`
 
 // TestLivingLog kills the leader and brings it back, in both protocols, on a wall and on a phone.
+// In CI, each protocol has one of the screens.
 func TestLivingLog(t *testing.T) {
 	const fits = `document.documentElement.scrollHeight <= innerHeight`
-	for device, s := range map[string]screen{"wall": wall, "phone": phone} {
-		for _, c := range []struct{ name, link, ballot, carries, asks string }{
+	screens := []screen{wall, phone}
+	for turn, device := range []string{"wall", "phone"} {
+		s := screens[turn]
+		for n, c := range []struct{ name, link, ballot, carries, asks string }{
 			{"multi", "#living", "ballot", "Accept", "Prepare"},
 			{"raft", "#living=raft", "term", "AppendEntries", "RequestVote"},
 		} {
+			if !sweep.Takes(n+turn, len(screens)) {
+				continue
+			}
 			t.Run(device+"/"+c.name, func(t *testing.T) {
 				p := openWith(t, s, site+c.link, stopped)
 				look := func(moment string) {

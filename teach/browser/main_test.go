@@ -33,7 +33,13 @@ func TestMain(m *testing.M) {
 	}
 }
 
+// notRun begins the error of a machine that cannot run the tests. The hunt looks for it.
+const notRun = "not run: it needs"
+
 func run(m *testing.M) error {
+	if _, err := os.Stat(axeFile); err != nil {
+		return fmt.Errorf("%s axe-core, from npm ci in teach/page: %w", notRun, err)
+	}
 	dir, err := os.MkdirTemp("", "paxon-browser-")
 	if err != nil {
 		return err
@@ -54,7 +60,7 @@ func run(m *testing.M) error {
 		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")))
 	defer stop()
 	if err := chromedp.Do(chromium); err != nil {
-		return fmt.Errorf("start Chromium, which must be installed: %w", err)
+		return fmt.Errorf("%s Chromium, which has not started: %w", notRun, err)
 	}
 	m.Run()
 	return nil

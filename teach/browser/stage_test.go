@@ -11,6 +11,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"paxon/internal/sweep"
 )
 
 const collision = "story=fast-coordinated&step=4&of=9"
@@ -47,14 +49,23 @@ func (p *tab) walk(names string) (found []string, steps int) {
 	return result.Found, result.Steps
 }
 
-// TestEveryStepFits looks at each step of each story, with the answer to its question.
+// TestEveryStepFits looks at each step of each story, with the answer to its question. CI takes other
+// stories for each width.
 func TestEveryStepFits(t *testing.T) {
 	p := open(t, laptop, site+"#map")
-	for _, width := range []int64{1366, 1024} {
+	all := eval[[]string](p, "paxonContent.stories.map((s) => s.name)")
+	for turn, width := range []int64{1366, 1024} {
+		offset := turn + 1 // TestStories has the offset 0.
+		var names []string
+		for index, name := range all {
+			if sweep.Takes(index+offset, storyStride) {
+				names = append(names, name)
+			}
+		}
 		p.do(chromedp.EmulateViewport(width, 768))
-		found, steps := p.walk(".")
+		found, steps := p.walk("^(" + strings.Join(names, "|") + ")$")
 		assert.Empty(t, found, width)
-		require.Greater(t, steps, 500)
+		require.Greater(t, steps, sweep.Size(30, 500))
 	}
 }
 
@@ -97,6 +108,7 @@ func (p *tab) enter(selectors ...string) {
 }
 
 // TestStage does each interaction of the stage by mouse, by touch on a phone, and by key.
+// In CI, the mouse and the finger take turns.
 func TestStage(t *testing.T) {
 	const (
 		p2, message = "[data-node=p2]", "[data-message]"
@@ -121,10 +133,14 @@ func TestStage(t *testing.T) {
 		{"a solution", task, []string{".story .quiet"}, ".story", "A solution:"},
 		{"the map", "map", []string{".station:nth-child(2) button", "[data-story]"}, ".story h2", " 1/"},
 	}
-	for device, s := range map[string]screen{"mouse": laptop, "touch": phone, "key": laptop} {
+	screens := []screen{laptop, phone, laptop}
+	for turn, device := range []string{"mouse", "touch", "key"} {
 		t.Run(device, func(t *testing.T) {
-			p := open(t, s, site+"#map")
-			for _, i := range interactions {
+			p := open(t, screens[turn], site+"#map")
+			for n, i := range interactions {
+				if device != "key" && !sweep.Takes(n+turn, 2) {
+					continue
+				}
 				t.Run(i.name, func(t *testing.T) {
 					p.t = t
 					p.visit(i.from)

@@ -8,9 +8,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/sweep"
 	"paxon/teach"
 	"paxon/teach/stories"
 )
+
+// storyStride says that CI takes one of so many stories for a check. Package stories plays all natively.
+const storyStride = 12
 
 // TestStories plays each story on a projector, by a presenter's clicker. After each step the trace is that of
 // the native run, and the screen can be read from the last row.
@@ -20,7 +24,10 @@ func TestStories(t *testing.T) {
 	pictured := map[string]int{"duelling-proposers": 3, "ack-before-force": 7, "figure-19": 4} // Their steps.
 	p := open(t, projector, site+"#"+proposed)
 	p.press("p")
-	for _, story := range all {
+	for index, story := range all {
+		if !sweep.Takes(index, storyStride) {
+			continue
+		}
 		t.Run(story.Name, func(t *testing.T) {
 			p.t = t
 			scenes, err := teach.Library{}.Stage(story)
