@@ -10,7 +10,15 @@ import (
 )
 
 // The package of each season runs the other layers of the suites on the same compositions.
-func TestFamilyConformsInSearches(t *testing.T) {
+func TestFamilyConformsInSearches(t *testing.T) { inFamily(t, seasontest.ConformsInSearches) }
+
+func TestFamilyConformsInManyRuns(t *testing.T) {
+	inFamily(t, seasontest.ConformsInManyRuns)
+	seasontest.ConformsInManyRuns(t, "chain+fall", 3)
+}
+
+func inFamily(t *testing.T, conforms func(t *testing.T, name string, processes int)) {
+	t.Helper()
 	for processes, names := range map[int][]string{
 		3: {
 			"cheap+fall", "first-round+multi", "fall+first-round", "multi", "fall+thrifty", "told",
@@ -25,7 +33,7 @@ func TestFamilyConformsInSearches(t *testing.T) {
 		for _, name := range names {
 			t.Run(fmt.Sprintf("%s of %d", name, processes), func(t *testing.T) {
 				t.Parallel()
-				seasontest.ConformsInSearches(t, name, processes)
+				conforms(t, name, processes)
 			})
 		}
 	}

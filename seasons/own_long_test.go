@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/sweep"
 	"paxon/seasons"
 	"paxon/sim"
 )
@@ -15,7 +16,7 @@ import (
 func TestPartsOfTheSeasonsOwnInRuns(t *testing.T) {
 	v, err := seasons.Compose(voting(), gossiping())
 	require.NoError(t, err)
-	for seed := range uint64(200) {
+	for seed := range sweep.Size[uint64](40, 200) {
 		require.Nil(t, sim.Run(sim.DefaultConfig(v, 3), seed, nil).Violation, "seed %d", seed)
 	}
 }

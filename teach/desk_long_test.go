@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/sweep"
 	"paxon/seasons/catalog"
 	"paxon/sim"
 	"paxon/teach"
@@ -19,7 +20,7 @@ func TestLinkIsTheScreen(t *testing.T) {
 	for _, name := range append(catalog.Names(), "broken/minority", "broken/winter-nacks") {
 		for _, level := range sim.Levels() {
 			d := open(t, name+" "+string(level))
-			for range 6 {
+			for range sweep.Size(2, 6) {
 				for range 15 {
 					d.try(click(random, d.View))
 				}

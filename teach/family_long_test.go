@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/sweep"
 	"paxon/seasons/catalog"
 	"paxon/sim"
 	"paxon/teach"
@@ -43,7 +44,7 @@ func TestFamilySurvivesClicksAtEveryLevel(t *testing.T) {
 				continue
 			}
 			d := open(t, e.Name+" "+string(level))
-			for range 20 {
+			for range sweep.Size(8, 20) {
 				d.try(click(random, d.View))
 			}
 			assert.Nil(t, d.Fall, d.do("link", "").Link)

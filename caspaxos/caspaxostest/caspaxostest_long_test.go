@@ -4,6 +4,8 @@ package caspaxostest_test
 
 import (
 	"testing"
+
+	"paxon/internal/sweep"
 )
 
-func TestOurs(t *testing.T) { ours(t, 500) }
+func TestOurs(t *testing.T) { ours(t, sweep.Size(100, 500)) }

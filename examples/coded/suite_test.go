@@ -25,13 +25,7 @@ func TestConformance(t *testing.T) {
 	t.Run("consensus", func(t *testing.T) { consensustest.Run(t, consensustest.Of(v), a) })
 	t.Run("broadcast", func(t *testing.T) {
 		a := tobtest.Assumed(v, 4)
-		a.Layers = []string{conformance.Script} // TestManyRuns has the random runs.
+		a.Layers = []string{conformance.Script} // TestRuns has the random runs.
 		tobtest.Run(t, func() seasons.Variant { return v }, a)
 	})
-}
-
-// TestManyRuns is TestRuns and TestWithEachSeason with more seeds.
-func TestManyRuns(t *testing.T) {
-	runs(t, 40)
-	withEachSeason(t, 8)
 }

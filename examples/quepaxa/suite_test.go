@@ -23,6 +23,3 @@ func TestConformance(t *testing.T) {
 		tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 3))
 	})
 }
-
-// TestManyRuns is TestRuns with more seeds.
-func TestManyRuns(t *testing.T) { runs(t, 200) }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/sweep"
 	"paxon/machine/machinetest"
 	"paxon/machine/machinetest/broken"
 	"paxon/machine/machinetest/rig"
@@ -19,7 +20,7 @@ import (
 )
 
 func TestEveryComposition(t *testing.T) {
-	compositionsConform(t, func(name string) bool { return name != "paxos" })
+	compositionsConform(t, sweep.Size(3, seedsOfAComposition), func(name string) bool { return name != "paxos" })
 }
 
 // The leader here retires a process by the checkpoints of the broadcast alone.

@@ -19,11 +19,14 @@ import (
 
 func compositions() []catalog.Entry { return append(catalog.Variants(), catalog.Family()...) }
 
+// seedsOfAComposition is small, because each composition gets other seeds.
+const seedsOfAComposition = 8
+
 func TestPaxosConforms(t *testing.T) {
-	compositionsConform(t, func(name string) bool { return name == "paxos" })
+	compositionsConform(t, seedsOfAComposition, func(name string) bool { return name == "paxos" })
 }
 
-func compositionsConform(t *testing.T, chosen func(name string) bool) {
+func compositionsConform(t *testing.T, seeds int, chosen func(name string) bool) {
 	t.Helper()
 	for i, e := range compositions() {
 		if !chosen(e.Name) {
@@ -32,7 +35,9 @@ func compositionsConform(t *testing.T, chosen func(name string) bool) {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			a := conformance.CrashRecovery()
-			a.Seeds, a.FirstSeed, a.Layers = 8, 8*uint64(i), []string{conformance.Script, conformance.Seeds}
+			a.Seeds = seeds
+			a.FirstSeed = seedsOfAComposition * uint64(i)
+			a.Layers = []string{conformance.Script, conformance.Seeds}
 			if e.Name == catalog.Default {
 				a.Layers = nil
 			}

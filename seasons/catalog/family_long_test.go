@@ -8,10 +8,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"paxon/internal/compositions"
+	"paxon/internal/sweep"
 	"paxon/seasons/catalog"
 )
 
-func TestMixes(t *testing.T) { simulateMixes(t, *mixes) }
+func TestMixes(t *testing.T) { simulateMixes(t, sweep.Size(10, *mixes)) }
 
 // Any two seasons work together, or are refused with a reason.
 func TestPairs(t *testing.T) {
@@ -22,7 +23,7 @@ func TestPairs(t *testing.T) {
 				require.Regexp(t, "cannot be combined: .+|is there twice", err.Error())
 				continue
 			}
-			simulate(t, v)
+			simulate(t, v, sweep.Size(1, *seeds))
 		}
 	}
 }

@@ -15,18 +15,19 @@ import (
 	"paxon/sim"
 )
 
+// The long tests follow these flags only with the tag hunt.
 var (
 	seeds = flag.Uint64("seeds", 5, "random runs of each combination of the family, for each size")
 	mixes = flag.Int("mixes", 40, "number of random combinations of three or more seasons")
 )
 
 // simulate runs a variant with each number of processes that it takes.
-func simulate(t *testing.T, v seasons.Variant) {
+func simulate(t *testing.T, v seasons.Variant, runs uint64) {
 	t.Helper()
 	t.Run(v.Name, func(t *testing.T) {
 		t.Parallel()
 		for _, n := range compositions.Sizes(v, 3, 5) {
-			for seed := range *seeds {
+			for seed := range runs {
 				require.Nil(t, sim.Run(sim.UsualConfig(v, n), seed, nil).Violation,
 					"paxon sim --variant %s -n %d --seed %d", v.Name, n, seed)
 			}
@@ -45,7 +46,7 @@ func simulateMixes(t *testing.T, count int) {
 			names = append(names, compositions.Forms()[i])
 		}
 		if v, err := catalog.ByName(strings.Join(names, "+")); err == nil {
-			simulate(t, v)
+			simulate(t, v, *seeds)
 			done++
 		}
 	}

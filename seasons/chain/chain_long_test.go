@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/sweep"
 	"paxon/node"
 	"paxon/node/nodetest"
 	"paxon/process"
@@ -35,7 +36,7 @@ func TestAHealthyQuorumWaitsForNoStraggler(t *testing.T) {
 }
 
 func TestLinksAreFull(t *testing.T) {
-	for _, n := range []int{3, 5, 7} {
+	for n := 3; n <= sweep.Size(5, 7); n += 2 {
 		for _, load := range []struct{ size, flight, warm, seconds int }{
 			{4 << 10, 256, 1, 2}, {256 << 10, 16, 3, 5},
 		} {
@@ -104,6 +105,9 @@ func TestLinksGoRoundAFollowerThatFails(t *testing.T) {
 		var longest time.Duration
 		for _, n := range []int{3, 5} {
 			for p := process.ID(2); int(p) <= n; p++ {
+				if n == 5 && !sweep.Takes(int(p), 3) { // Three processes have a head and a tail already.
+					continue
+				}
 				s := loaded(n)
 				s.run(t, func(c *cluster) {
 					pass(200 * time.Millisecond)

@@ -11,15 +11,16 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
+	"paxon/internal/sweep"
 	"paxon/process"
 	"paxon/seasons/catalog"
 )
 
-var drawn = flag.Uint64("chain.seeds", 4, "the number of seeds of TestLinksLeaveNoFollowerBehind")
+var drawn = flag.Uint64("chain.seeds", 4, "seeds of TestLinksLeaveNoFollowerBehind, with the tag hunt")
 
 // A seed draws a load, a rolling restart, a thin uplink or a reader, and a follower that then fails.
 func TestLinksLeaveNoFollowerBehind(t *testing.T) {
-	for seed := range *drawn {
+	for seed := range sweep.Size(2, *drawn) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 0))
 			n := 3 + 2*int(seed%2)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/sweep"
 	"paxon/node"
 	"paxon/node/backup"
 	"paxon/node/nodetest"
@@ -17,12 +18,12 @@ import (
 	"paxon/sim"
 )
 
-func TestSuite(t *testing.T) { conforms(t, 100) }
+func TestSuite(t *testing.T) { conforms(t, sweep.Size(20, 100)) }
 
 func TestThinLinks(t *testing.T) {
 	c := sim.DefaultConfig(seasontest.Variant(t, "raft"), 3)
 	c.Links = sim.ThinLinks
-	for seed := range uint64(200) {
+	for seed := range sweep.Size[uint64](40, 200) {
 		require.Nil(t, sim.Run(c, seed, nil).Violation, "seed %d", seed)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/sweep"
 	"paxon/seasons"
 	"paxon/seasons/winter"
 	"paxon/sim"
@@ -25,7 +26,7 @@ func TestSoundWinterWithLeadersAtOnce(t *testing.T) {
 	config.Variant, err = seasons.Compose(winter.Season(1))
 	require.NoError(t, err)
 	config.Variant.Leader = c.Variant.Leader
-	for seed := range c.Seeds {
+	for seed := range sweep.Size(c.Seeds/5, c.Seeds) {
 		require.Nil(t, sim.Run(config, seed, nil).Violation, "seed %d", seed)
 	}
 }
@@ -44,7 +45,7 @@ func TestSoundWinter(t *testing.T) {
 		require.True(t, strings.HasPrefix(c.Name, "winter-"), c.Name)
 		config := c.Config()
 		config.Variant = sound
-		for seed := range uint64(150) {
+		for seed := range sweep.Size[uint64](30, 150) {
 			require.Nil(t, sim.Run(config, seed, nil).Violation, "%s, seed %d", c.Name, seed)
 		}
 	}

@@ -7,11 +7,15 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"paxon/internal/sweep"
 	"paxon/teach"
 )
 
 func TestExportedStoriesPlayTheSameTrace(t *testing.T) {
-	for _, s := range all(t) {
+	for n, s := range all(t) {
+		if !sweep.Takes(n, 4) {
+			continue
+		}
 		t.Run(s.Name, func(t *testing.T) {
 			run, d, f := lastRun(t, s), &teach.Desk{}, folder()
 			handle(t, d, teach.Request{Op: "load", Text: teach.Fragment(run.Link())})

@@ -4,18 +4,30 @@ package tobtest_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"paxon/conformance"
+	"paxon/internal/sweep"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/tob/tobtest"
 	"paxon/tob/tobtest/broken"
 )
 
-func TestSound(t *testing.T) { variantsConform(t, catalog.Variants()[2:]) }
+// CI takes each season alone, the default, and every fourth of the other mixes.
+func TestSound(t *testing.T) {
+	var chosen []catalog.Entry
+	for n, e := range catalog.Variants()[2:] {
+		alone := !strings.Contains(e.Name, "+")
+		if alone || e.Name == catalog.Default || sweep.Takes(n, 4) {
+			chosen = append(chosen, e)
+		}
+	}
+	variantsConform(t, chosen)
+}
 
 func TestBroken(t *testing.T) { partsFail(t, broken.Parts()[2:]) }
 

@@ -29,7 +29,7 @@ func Variant(t *testing.T, name string) seasons.Variant {
 // Conforms runs the suites of register, consensus and broadcast, except their searches.
 func Conforms(t *testing.T, name string, processes int) {
 	t.Helper()
-	suites(t, name, processes, 100,
+	suites(t, name, processes, 20,
 		conformance.Script, conformance.Seeds, conformance.Persistence, conformance.Hygiene)
 }
 
@@ -37,6 +37,12 @@ func Conforms(t *testing.T, name string, processes int) {
 func ConformsBriefly(t *testing.T, name string, processes int) {
 	t.Helper()
 	suites(t, name, processes, 5, conformance.Script, conformance.Seeds)
+}
+
+// ConformsInManyRuns runs more seeds of these suites than Conforms.
+func ConformsInManyRuns(t *testing.T, name string, processes int) {
+	t.Helper()
+	suites(t, name, processes, 100, conformance.Seeds)
 }
 
 // ConformsInSearches runs the searches of these suites.
