@@ -24,6 +24,12 @@ const liveFolder = "deploy/live"
 // controlFolder is the module that compares the store with redis-server.
 const controlFolder = "kv/clients"
 
+// browserFolder is the module whose tests need Chromium.
+const browserFolder = "teach/browser"
+
+// sweepTags build a long test with all its cases.
+const sweepTags = "long," + laws.HuntTag
+
 // upgradeTest is the name of the tests that upgrade from the releases that .ci/run leaves out.
 const upgradeTest = "TestUpgradeFromTheOthers"
 
@@ -33,14 +39,18 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 	if err != nil {
 		return nil, err
 	}
-	var fuzzed, upgraded []string // Folders of packages.
-	var searched []string         // Tests, each as FOLDER/NAME.
+	var fuzzed, upgraded []string         // Folders of packages.
+	var searched, swept, browsed []string // Tests, each as FOLDER/NAME.
 	for _, t := range tests {
 		switch {
 		case strings.HasPrefix(t.Name, "Fuzz") && !slices.Contains(fuzzed, t.Dir):
 			fuzzed = append(fuzzed, t.Dir)
 		case t.Tag == laws.HuntTag && t.Name == upgradeTest:
 			upgraded = append(upgraded, t.Dir)
+		case t.Sweeps && t.Dir == browserFolder:
+			browsed = append(browsed, path.Join(t.Dir, t.Name))
+		case t.Sweeps:
+			swept = append(swept, path.Join(t.Dir, t.Name))
 		case t.Dir == controlFolder:
 		case t.Tag == laws.HuntTag && t.Dir != liveFolder:
 			searched = append(searched, path.Join(t.Dir, t.Name))
@@ -72,7 +82,11 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		g("walk", 2, short, "walks", draw().walks()),
 		g("torture", 3, short, "histories", draw().torture(listed)),
 		g("fuzz", 4, long, of("packages", fuzzed), draw().fuzz(scripts, fuzzed)),
-		g("searches", 6, long, of("tests", searched), draw().searches(clone, searched)),
+		g("searches", 6, long, of("tests", searched), draw().tests(clone, laws.HuntTag, searched)),
+		g("sweeps", 4, long, of("tests", swept), draw().tests(clone, sweepTags, swept)),
+		g("browser", 2, long, of("tests", browsed), draw().tests(clone, sweepTags, browsed)),
+		g("coverage", 2, short, "settings", draw().coverage(listed)),
+		g("default", 2, short, "runs", draw().defaultVariant()),
 		g("upgrades", 1, long, "packages", once(upgrades(scripts, upgraded))),
 		g("races", 1, long, "run", once(races(scripts))),
 		g("redis", 1, long, "runs", draw().control(clone)),
@@ -108,6 +122,18 @@ func (d *drawer) rounds(names []string) func() string {
 		next := names[order[0]]
 		order = order[1:]
 		return next
+	}
+}
+
+// each draws one job for each name, in a random order.
+func (d *drawer) each(names []string, command func(name string) []string) func() (job, bool) {
+	next, left := d.rounds(names), len(names)
+	return func() (job, bool) {
+		if left == 0 {
+			return job{}, false
+		}
+		left--
+		return job{args: command(next()), units: 1, alone: true}, true
 	}
 }
 
@@ -154,6 +180,27 @@ func (d *drawer) parts(names []string, runs int) func() (job, bool) {
 		j := d.sim(runs, "--variant %s --processes %d --part all", v.Name, n)
 		j.units = 1
 		return d.deployed(j), true
+	}
+}
+
+// coverage demands the marks of each variant once. Its seeds are fixed, because fresh ones may miss a mark.
+func (d *drawer) coverage(names []string) func() (job, bool) {
+	const runs = 1000                           // The flag --coverage expects so many.
+	settings := []string{"byzantine --liars 1"} // The script .ci/run has the liars of byzantine+fall.
+	for _, name := range names {
+		settings = append(settings, name+" --part all")
+	}
+	return d.each(settings, func(setting string) []string {
+		return commandf("paxon sim --variant %s --seeds %d --coverage", setting, runs)
+	})
+}
+
+// defaultVariant gives further seeds to the variant that most clusters run.
+func (d *drawer) defaultVariant() func() (job, bool) {
+	const runs = 2000 // They take some seconds.
+	return func() (job, bool) {
+		processes := pick(d, []int{3, 3, 4, 5})
+		return d.deployed(d.sim(runs, "--variant %s --processes %d", catalog.Default, processes)), true
 	}
 }
 
@@ -231,19 +278,14 @@ func (d *drawer) fuzz(scripts string, packages []string) func() (job, bool) {
 	}
 }
 
-// searches runs the tests that are too long for .ci/run. They have no seed, so each runs at most once.
+// tests runs tests that are too long for .ci/run. They take no seed, so each runs at most once.
 // A job is one test, because all tests of a package may outlast the hunt and the job's patience.
-func (d *drawer) searches(clone string, tests []string) func() (job, bool) {
-	next, left := d.rounds(tests), len(tests)
-	return func() (job, bool) {
-		if left == 0 {
-			return job{}, false
-		}
-		left--
-		folder, name := path.Split(next())
-		args := commandf("-tags %s -count=1 -timeout 0 -run ^%s$", laws.HuntTag, name)
-		return job{append([]string{"go", "test", "-C", filepath.Join(clone, folder)}, args...), 1, true}, true
-	}
+func (d *drawer) tests(clone, tags string, tests []string) func() (job, bool) {
+	return d.each(tests, func(test string) []string {
+		folder, name := path.Split(test)
+		args := commandf("-tags %s -count=1 -timeout 0 -run ^%s$", tags, name)
+		return append([]string{"go", "test", "-C", filepath.Join(clone, folder)}, args...)
+	})
 }
 
 // upgrades has all its packages in one job, so that even the shortest hunt runs them.

@@ -176,16 +176,33 @@ func TestOneJobHasAllUpgrades(t *testing.T) {
 	assert.Equal(t, "bash ../../.ci/tagged hunt examples/scheduler node/released", strings.Join(j.args, " "))
 }
 
-func TestEachSearchIsAJobOnce(t *testing.T) {
+// commandsOf lists all jobs of a ground that repeats none.
+func commandsOf(t *testing.T, name string) (commands []string) {
+	t.Helper()
 	all, err := grounds("../..", 1)
 	require.NoError(t, err)
-	searches := all[slices.IndexFunc(all, func(g *ground) bool { return g.name == "searches" })]
-	var commands []string
-	for j, ok := searches.next(); ok; j, ok = searches.next() {
+	named := all[slices.IndexFunc(all, func(g *ground) bool { return g.name == name })]
+	for j, ok := named.next(); ok; j, ok = named.next() {
 		command := strings.Join(j.args, " ")
 		require.NotContains(t, commands, command)
 		commands = append(commands, command)
 	}
+	return commands
+}
+
+func TestTheHuntHasWhatCISamples(t *testing.T) {
+	const whole = " -tags long,hunt -count=1 -timeout 0 -run "
+	for name, command := range map[string]string{
+		"sweeps":   "go test -C ../../seasons/catalog" + whole + "^TestPairs$",
+		"browser":  "go test -C ../../teach/browser" + whole + "^TestStories$",
+		"coverage": "paxon sim --variant mencius --part all --seeds 1000 --coverage",
+	} {
+		assert.Contains(t, commandsOf(t, name), command)
+	}
+}
+
+func TestEachSearchIsAJobOnce(t *testing.T) {
+	commands := commandsOf(t, "searches")
 	const judge = "go test -C ../../examples/etcd/judge -tags hunt -count=1 -timeout 0 -run "
 	assert.Subset(t, commands, []string{judge + "^TestEtcdctl$", judge + "^TestEtcdctlLocksAndElects$"})
 }
