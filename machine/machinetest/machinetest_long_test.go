@@ -20,7 +20,8 @@ import (
 )
 
 func TestEveryComposition(t *testing.T) {
-	compositionsConform(t, sweep.Size(3, seedsOfAComposition), func(name string) bool { return name != "paxos" })
+	seeds := sweep.Size(3, seedsOfAComposition)
+	compositionsConform(t, seeds, func(name string) bool { return name != "paxos" })
 }
 
 // The leader here retires a process by the checkpoints of the broadcast alone.
