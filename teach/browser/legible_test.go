@@ -58,7 +58,8 @@ func (p *tab) findings() (all []string) {
 	return all
 }
 
-// TestAccessible audits states of the page. CI takes every third one.
+// TestAccessible audits states of the page, some of which need the one before. In CI, axe-core sees every
+// third one.
 func TestAccessible(t *testing.T) {
 	const fallen = "run=broken/minority&level=all&do=broadcast,r1,p1,vX;broadcast,r1,p2,vY&at=60"
 	for s, states := range map[screen][]string{
@@ -78,13 +79,12 @@ func TestAccessible(t *testing.T) {
 	} {
 		p := open(t, s, site+"#map")
 		for n, state := range states {
-			if !sweep.Takes(n, 3) {
-				continue
-			}
 			words := strings.Fields(state)
 			p.visit(words[0])
 			p.tap(words[1:]...)
-			assert.Empty(t, p.findings(), state)
+			if sweep.Takes(n, 3) {
+				assert.Empty(t, p.findings(), state)
+			}
 			assert.Empty(t, p.flaws(16), state)
 		}
 	}
