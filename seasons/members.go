@@ -85,7 +85,8 @@ func (v Variant) editing(h Host, o omega.Part) tob.Editing {
 	return e
 }
 
-// Fits returns a *tob.EditError if the variant cannot run with a configuration that an edit has made.
+// Fits returns a *tob.EditError if the variant cannot run with a configuration that an edit has made. It checks
+// the acceptors at the end of the change, with the auxiliaries among them.
 func (v Variant) Fits(c tob.Configuration) error {
 	if v.Fixed != "" {
 		return &tob.EditError{
@@ -94,10 +95,11 @@ func (v Variant) Fits(c tob.Configuration) error {
 		}
 	}
 	members := c.Goal()
-	err := v.checkEdit(members)
+	acceptors := tob.Configuration{Members: members, Auxiliaries: c.Auxiliaries}.Acceptors()
+	err := v.checkEdit(acceptors)
 	if err == nil && v.Quorums != nil {
-		if err = v.Quorums.Check(members); err == nil && v.Permission {
-			err = v.Quorums.WritesMeet(members)
+		if err = v.Quorums.Check(acceptors); err == nil && v.Permission {
+			err = v.Quorums.WritesMeet(acceptors)
 		}
 	}
 	if err != nil {

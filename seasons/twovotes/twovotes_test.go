@@ -5,8 +5,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/process"
 	"paxon/seasons/internal/seasontest"
 	"paxon/sim/costs"
+	"paxon/tob"
 )
 
 const ofThree, ofMore = "fall+spring+two-votes", "multi+quorums=n-1:2+two-votes"
@@ -34,4 +36,13 @@ func TestAFollowerOutsideAPairWaitsForTheDecision(t *testing.T) {
 func TestACompositionWithoutAPairIsRefused(t *testing.T) {
 	require.ErrorContains(t, seasontest.Variant(t, ofThree).Check(5), ofMore)
 	require.Error(t, seasontest.Variant(t, "roles+two-votes").Check(7))
+}
+
+func TestAnEditCountsTheAuxiliaries(t *testing.T) {
+	type ids = []process.ID
+	v := seasontest.Variant(t, "cheap+"+ofThree)
+	replaced := tob.Configuration{Members: ids{1, 3}, Target: ids{1, 5}, Auxiliaries: ids{2}}
+	require.NoError(t, v.Fits(replaced))
+	grown := tob.Configuration{Members: ids{1, 3}, Target: ids{1, 3, 5}, Auxiliaries: ids{2, 4}}
+	require.ErrorContains(t, v.Fits(grown), "two-votes with 5 processes")
 }
