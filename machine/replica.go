@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"paxon/internal/wait"
 	"paxon/machine/image"
 	"paxon/machine/replica"
 	"paxon/machine/state"
@@ -91,7 +92,7 @@ func open(c Config, m Machine, plain bool) (*host, error) {
 		return nil, c.abandon(err)
 	}
 	h.stopped, h.stop = context.WithCancelCause(context.Background())
-	h.close = sync.OnceValue(h.closeAll)
+	h.close = wait.Once(h.closeAll)
 	h.applier.wake = make(chan struct{}, 1)
 	h.outbox.init(h)
 	if h.node, err = node.Open(own); err != nil {

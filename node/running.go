@@ -57,7 +57,7 @@ func newRunning(id process.ID, log logrus.FieldLogger, free func() error) *runni
 	}
 	r.lines = logqueue.Of(r.log)
 	r.stopped, r.stop = context.WithCancelCause(context.Background())
-	once := sync.OnceValue(r.releaseAll)
+	once := wait.Once(r.releaseAll)
 	r.release = func() error {
 		defer r.lines.Drain()
 		return once()
