@@ -3,6 +3,7 @@
 // addresses, restores, retention and the files of a machine. Every third walk is tended, and every fourth
 // has thin links: see Setting. Every sixth follows procedures of the manual under load. The last ten of each
 // hundred have damage in old files and snapshots instead, and some of them a Durable machine.
+// Every sixth walk has slow disks and bursts of long writes, and no thin links.
 //
 //	Uses       node/nodetest, machine, kv/ordered, kv/registers, seasons/catalog; sim/shrink
 //	Requests   Draw(t, seed), DrawRegisters; Script.Play, Script.Shorten
@@ -39,6 +40,20 @@
 //	OW13 Room      after the steps of the manual, all processes serve again on the disks that were full;
 //	               the room comes back without further writes; retainBytes keeps a disk from filling
 //
+// The step Throttle gives a rate to all disks, or to the leader's or another one. The rate lasts through the
+// further steps. The step Burst sends long writes at once, and may cut the power of a process meanwhile:
+//
+//	OW19 Drains    after a burst all writes are answered, the disks come to rest, and each process serves;
+//	               that takes at most copies × bytes / rate, and the time of an election; copies is 2, or 3
+//	               with a power cut (see drainTime)
+//
+// A process may be ready while its slow disk still stores what it has caught up on. So the operator lets such
+// a disk come to rest before a burst, and before the steps of OW12, OW16 and OW17.
+//
+// One property judges the walk itself:
+//
+//	OW20 Walks     a drawn walk takes at least one step
+//
 // A walk ends with the start of all processes that still have a directory. The cluster must then serve.
 // The directory of a process is deleted as soon as it stops after its removal. So OW2 also fails if that
 // process had the only state of a machine.
@@ -56,7 +71,7 @@
 //
 // The store's engine registers has walks of its own, with fewer kinds of steps. Several pauses, cuts and
 // stalled disks may last at a time there, and a removed process runs on. The operator makes one change of
-// members at a time, and moves no process. These walks judge OW1 to OW5, OW15 and OW16, and:
+// members at a time, and moves no process. These walks judge OW1 to OW5, OW15, OW16, OW19 and OW20, and:
 //
 //	OW11 Once      a removal sends little more than one rewrite of all keys
 //	OW12 Unhindered  without a fault, no backup or change of members delays a write by 2 s

@@ -66,7 +66,12 @@ func (d *drawer) next(o *operator) (s Step, more bool) {
 	}
 	o.look()
 	for tries := 0; d.left >= 0 && tries < mostTries; tries++ {
-		if s = step(o); o.can(s) {
+		s = step(o)
+		if s.is(Throttle, Burst) {
+			leader, _ := o.chiefs()
+			s = d.slowStep(s.Do, leader, s.P)
+		}
+		if o.can(s) {
 			return story(o, s), true
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"paxon/process"
+	"paxon/tob"
 )
 
 // This file has all steps that the operator leaves out because of the variant.
@@ -14,8 +15,8 @@ func (o *operator) leftOut(s Step) string {
 	switch v := o.variant; {
 	case o.reckless:
 		return ""
-	case s.Do == Restore && !v.founds(s.N), v.Check(o.membersAfter(s)) != nil:
-		return "the variant rejects that number of members"
+	case s.Do == Restore && !v.founds(s.N), v.Check(len(o.acceptorsAfter(s))) != nil:
+		return "the variant rejects that number of acceptors"
 	case (s.Do == Rejoin || s.Do == Join && s.N == AsMember) && v.Check(lastID) != nil:
 		return "the variant may have no room for a further voter"
 	case s.Do == Leftover && (v.Check(o.founders+1) != nil || v.Roles.Assists(lastID)):
@@ -38,7 +39,7 @@ func (o *operator) leftOutWithoutStorage(s Step) string {
 	case s.is(MoveAll, Fill, RotSnapshot), s.is(Kill, PowerCut) && s.P == 0, s.Do == Leftover && s.N == 1,
 		s.Do == RotHistory && (s.Q != 0 || s.N == 1):
 		return "several restarts at once may end the cluster"
-	case !s.is(Stop, Kill, PowerCut, Lose, Empty, Move, Salvage, Roll, Cycle, Evict, Block, RotHistory):
+	case !s.endsAProcess():
 		return ""
 	case !o.quiet() || o.now.Target != nil:
 		return "a process may end only when the operator knows who has a vote"
@@ -88,16 +89,26 @@ func (o *operator) demoted() process.ID {
 	return 0
 }
 
-// membersAfter returns the number of members that a step asks for.
-func (o *operator) membersAfter(s Step) int {
-	goal := o.now.Goal()
+// acceptorsAfter returns the members that a step asks for, and the auxiliaries that count beside them.
+func (o *operator) acceptorsAfter(s Step) []process.ID {
+	after := tob.Configuration{Members: o.now.Goal(), Auxiliaries: o.now.Auxiliaries}
+	named := without([]process.ID{s.P, s.Q}, 0)
 	switch {
 	case s.Do == Add:
-		return len(without(goal, s.P)) + len(without([]process.ID{s.P, s.Q}, 0))
+		after.Members = append(without(after.Members, named...), named...)
 	case s.is(Remove, Learn), s.Do == Evict && s.Q == 0:
-		return len(without(goal, s.P, s.Q))
+		after.Members = without(after.Members, named...)
+		after.Auxiliaries = without(after.Auxiliaries, named...)
 	}
-	return len(goal)
+	return after.Acceptors()
+}
+
+// endsAProcess reports whether a step ends a process, if only for a moment.
+func (s Step) endsAProcess() bool {
+	if s.Do == Burst {
+		return s.P != 0
+	}
+	return s.is(Stop, Kill, PowerCut, Lose, Empty, Move, Salvage, Roll, Cycle, Evict, Block, RotHistory)
 }
 
 func (s Step) is(kinds ...Kind) bool { return slices.Contains(kinds, s.Do) }

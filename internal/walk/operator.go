@@ -44,6 +44,7 @@ type operator struct {
 	backup  *saved // The last one.
 	names   int    // So many values and addresses were made up.
 	hauled  int    // The bytes of all floods.
+	bursts  int    // So many were sent.
 	*site
 }
 
@@ -70,6 +71,7 @@ type site struct {
 	refiled   bool
 	truncated bool
 	flooded   bool
+	throttled bool // A disk is slow.
 	// fewClients says that a command may have made the table of clients small.
 	fewClients bool
 

@@ -161,10 +161,8 @@ func (o *operator) leftover(cold bool) {
 func (o *operator) underLoad(at *host, clients, size int, procedure func()) {
 	var writers sync.WaitGroup
 	var over atomic.Bool
-	write, answers := at.program.write, make([][]answer, clients)
-	if o.Subject == Broadcast {
-		write = at.program.Node().Broadcast // The named client sends one message at a time.
-	}
+	write := concurrentWrite(at.program)
+	answers := make([][]answer, clients)
 	bound, pause, begun := longestWait, heartbeat+o.restraint(clients*size), time.Now()
 	if size > 0 {
 		bound += o.passage(clients * size)

@@ -32,6 +32,14 @@ type program interface {
 	hasState(ctx context.Context) bool
 }
 
+// concurrentWrite returns a write of a program that is safe for concurrent use.
+func concurrentWrite(p program) func(context.Context, []byte) (tob.Position, error) {
+	if b, plain := p.(*broadcaster); plain {
+		return b.node.Broadcast // The named client sends one message at a time.
+	}
+	return p.write
+}
+
 // saved is a backup.
 type saved struct {
 	file    bytes.Buffer

@@ -91,6 +91,9 @@ func (l *list) Restore(r io.Reader) error {
 // overtake it.
 func (s Setting) replicated(c node.Config) machine.Config {
 	m := machine.Config{Node: c, ImageRate: int64(s.scaled(floodBytes / 2))}
+	if s.Bursts && s.Subject == Store { // Its state has the bytes of a burst.
+		m.ImageRate = burstBytes / 2
+	}
 	if c.RetainBytes > 0 {
 		m.ImageBytes = c.AbsentBytes
 	}

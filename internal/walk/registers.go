@@ -18,17 +18,18 @@ import (
 )
 
 // Registers is the store on CASPaxos. It has no leader, history or machine, so it has an operator of its own.
-// Of a Setting, it takes only Founders and Thin.
+// Of a Setting, it takes only Founders, Thin and Bursts.
 const Registers Subject = "the store (registers)"
 
 // keeper is the operator of Registers.
 type keeper struct {
 	Setting
-	t     *testing.T
-	saved *stock // The last backup.
+	t      *testing.T
+	saved  *stock // The last backup.
+	bursts int    // So many were sent.
 	*shop
 
-	mu    sync.Mutex // Guards names and the ledger while clients run.
+	mu    sync.Mutex // Guards names, the ledger and cold while clients run.
 	names int        // So many values were made up.
 }
 
@@ -43,11 +44,12 @@ type shop struct {
 	// cold has the acknowledged values of keys that are written once. A deleted key has an empty one.
 	cold map[string]string
 
-	now     caspaxos.Configuration // The newest that a process has shown.
-	goal    []process.ID           // The acceptors that the commands have asked for.
-	asked   node.Edit              // The last of these.
-	settled bool                   // The cluster was judged after the last step.
-	cuts    map[[2]process.ID]bool
+	now       caspaxos.Configuration // The newest that a process has shown.
+	goal      []process.ID           // The acceptors that the commands have asked for.
+	asked     node.Edit              // The last of these.
+	settled   bool                   // The cluster was judged after the last step.
+	throttled bool                   // A disk is slow.
+	cuts      map[[2]process.ID]bool
 }
 
 // post is the machine of one process of registers.

@@ -10,7 +10,7 @@ import (
 )
 
 // DrawRegisters is Draw for the subject Registers. Every tenth walk is a short one, with long values on thin
-// links. Every third begins in distant regions.
+// links. Every third begins in distant regions. Every sixth has bursts on slow disks.
 func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 	t.Helper()
 	d := &drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
@@ -25,10 +25,12 @@ func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 			pick(d, Step{Do: Backup, P: 1}, Step{Do: Remove, P: 3},
 				Step{Do: Replace, P: 3, Q: process.ID(s.Founders + 1)}),
 		}
+	case seed%6 == 5:
+		s = d.slowDisks(s)
 	case seed%3 == 0:
 		d.ahead = []Step{{Do: Distance, P: process.ID(1 + d.IntN(s.Founders))}}
 	}
-	return playRegisters(t, s, d.nextOnRegisters)
+	return judgeSteps(playRegisters(t, s, d.nextOnRegisters))
 }
 
 func registersWeights() []int {
@@ -80,6 +82,8 @@ func (d *drawer) stepOnRegisters(k *keeper) Step {
 		s.N = pick(d, 1, 2, 3, 3)
 	case Cycle:
 		s.N, s.Away = d.IntN(3), d.away()
+	case Throttle, Burst: // No process leads.
+		s = d.slowStep(s.Do, s.P, s.P)
 	case Contend:
 		s.P, s.N = pick(d, 0, s.P), pick(d, 10, 30, 100)
 	default:

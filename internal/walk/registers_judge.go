@@ -39,14 +39,15 @@ func (s *shop) owes(p *post) bool {
 // calm reports whether the cluster is judged, and has neither a fault nor a change.
 func (s *shop) calm() bool {
 	unable := func(id process.ID) bool { return !s.post(id).able() }
-	return s.steady() && len(s.cuts) == 0 && !slices.ContainsFunc(s.now.Members(), unable)
+	return s.steady() && len(s.cuts) == 0 && !s.throttled && !slices.ContainsFunc(s.now.Members(), unable)
 }
 
 func (s *shop) steady() bool { return s.settled && len(s.now.Target) == 0 }
 
-// eventually waits until a check passes. Thin links get the time for a change of members besides.
+// eventually waits until a check passes. Thin links and slow disks get the time for a change of members
+// besides.
 func (k *keeper) eventually(p Property, pause time.Duration, check func() error) {
-	wait := patience/2 + k.Thin.Time(4*k.scanBytes())
+	wait := patience/2 + k.Thin.Time(4*k.scanBytes()) + k.rewriteTime()
 	for begun := time.Now(); ; time.Sleep(pause) {
 		k.look()
 		err := check()

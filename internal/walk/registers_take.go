@@ -81,6 +81,10 @@ func (k *keeper) can(s Step) bool {
 		})
 	case Flood:
 		return k.calm() && k.owes(p) && k.Thin > 0
+	case Throttle:
+		return k.Bursts
+	case Burst:
+		return k.canBurst(s)
 	case Backup:
 		return k.settled && k.owes(p)
 	case Restore:
@@ -133,6 +137,9 @@ func (k *keeper) taker(s Step) *post {
 
 // take carries out a step. With Busy, each process that serves has a client meanwhile.
 func (k *keeper) take(s Step) {
+	if k.throttled && s.is(Burst, Contend) {
+		k.must(Drains, awaitRest(k.cluster, k.bursts), "without a load")
+	}
 	busy := k.those(func(p *post) bool { return s.Busy > 0 && k.owes(p) })
 	_ = k.beside(busy, linkDelay, k.append, func() { // The step may end any process.
 		time.Sleep(s.Busy)
@@ -175,6 +182,11 @@ func (k *keeper) do(s Step) {
 		k.cycle(s)
 	case Flood:
 		k.flood(p, s.N<<10)
+	case Throttle:
+		throttle(k.cluster, s.P)
+		k.throttled = true
+	case Burst:
+		k.burden(s)
 	case Backup:
 		k.unhindered(0, func() { k.backup(p) })
 	case Restore:
@@ -228,6 +240,8 @@ func (s *shop) cut(p process.ID, others ...process.ID) {
 func (s *shop) mend() {
 	s.cluster.Heal()
 	clear(s.cuts)
+	unthrottle(s.cluster)
+	s.throttled = false
 	for _, p := range s.posts {
 		s.resume(p)
 	}

@@ -40,6 +40,8 @@ type Setting struct {
 	Durable bool
 	// Thin is the rate of each uplink and downlink, or 0. With it, floods, images and retention are larger.
 	Thin bandwidth.Rate
+	// Bursts allows slow disks, and bursts of long writes on them.
+	Bursts bool
 	// Disks is the number of shared disks of a variant that needs them, by default one. They are real files,
 	// and take most of the time of such a walk.
 	Disks int
@@ -101,6 +103,7 @@ const (
 	Unhindered Property = "OW12 Unhindered"
 	Ready      Property = "OW15 Ready"
 	Paced      Property = "OW16 Paced"
+	Walks      Property = "OW20 Walks"
 )
 
 // Failure is a property that a walk has broken.
@@ -118,7 +121,16 @@ func (f *Failure) Error() string { return fmt.Sprintf("%s: %s", f.Property, f.Wh
 func Draw(t *testing.T, seed uint64, variant string) (Script, *Failure) {
 	t.Helper()
 	d, s := begin(seed, variants(), variant)
-	return play(t, s, d.next)
+	return judgeSteps(play(t, s, d.next))
+}
+
+// judgeSteps adds OW20 to the result of a drawn walk.
+func judgeSteps(played Script, f *Failure) (Script, *Failure) {
+	if f != nil || len(played.Steps) > 0 {
+		return played, f
+	}
+	const what = "the walk has taken no step: expected one at least: see what left_out.go leaves out"
+	return played, &Failure{Property: Walks, What: what}
 }
 
 // begin draws the setting of a seed. Its variant is the wanted one, or else one of some.
@@ -128,6 +140,10 @@ func begin(seed uint64, bySeason map[string][]string, wanted string) (*drawer, S
 	switch {
 	case seed%100 >= 90:
 		s = d.rotting()
+	case seed%12 == 2:
+		s = d.slowDisks(d.setting())
+	case seed%12 == 9:
+		s = d.slowDisks(d.tendedSetting())
 	case seed%3 == 0:
 		s = d.thin(seed, d.tendedSetting())
 	case seed%6 == 1:

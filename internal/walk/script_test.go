@@ -14,3 +14,10 @@ func TestEachKindOfStepHasWords(t *testing.T) {
 		seen[words] = true
 	}
 }
+
+func TestADrawnWalkWithoutAStepFails(t *testing.T) {
+	impossible := Script{Setting{Subject: Broadcast, Founders: 1}, []Step{{Do: Start, P: 9}}}
+	_, failure := judgeSteps(impossible.Play(t))
+	require.NotNil(t, failure)
+	require.Equal(t, Walks, failure.Property)
+}

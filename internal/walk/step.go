@@ -58,6 +58,9 @@ const (
 	// These kinds flip bits at P, and at Q unless that is 0.
 	RotHistory  // In an old batch. With N = 1, a further member is lost.
 	RotSnapshot // In the snapshots, or in the head of a Durable machine.
+	// These kinds are for walks with bursts.
+	Throttle // The disk of P is the only slow one from now on. If P is 0, all disks are slow.
+	Burst    // Send N long writes at once. P loses its power meanwhile and restarts, unless it is 0.
 	kinds
 )
 
@@ -97,7 +100,7 @@ type Step struct {
 
 // String tells an operator what to do.
 func (s Step) String() string {
-	words := cmp.Or(s.fault(), s.rotWords(), s.command())
+	words := cmp.Or(s.fault(), s.rotWords(), s.slowWords(), s.command())
 	if s.At != 0 {
 		words += fmt.Sprintf(" (at %v)", s.At)
 	}

@@ -44,6 +44,10 @@ func (o *operator) possible(s Step) bool {
 		return o.backup != nil
 	case Roll, Evict, Freeze, Leftover, Cycle, Overload:
 		return o.canFollow(s)
+	case Throttle:
+		return o.Bursts
+	case Burst:
+		return o.canBurst(s)
 	case RotHistory, RotSnapshot:
 		return o.canRot(s)
 	case Join, Rejoin, Cut, Partition, Mend, Pause, Block, Wait:
@@ -71,6 +75,11 @@ func (o *operator) otherHolds(h *host) bool {
 
 // take carries out a step, and judges the cluster unless the operator is in haste.
 func (o *operator) take(s Step) {
+	if o.throttled && s.is(Burst, Cycle, Leftover) {
+		if err := awaitRest(o.cluster, o.bursts); err != nil {
+			o.fail(Drains, "without a load, %v", err)
+		}
+	}
 	// A change that waits may complete just after one of its members has ended, before any time-out.
 	must, begun := o.served && o.now.Target == nil, time.Now().Add(s.Busy)
 	o.fewClients = o.fewClients || s.Do == Clients
@@ -124,6 +133,11 @@ func (o *operator) do(s Step, must bool) bool {
 		o.freeze(s.P)
 	case Leftover:
 		o.leftover(s.N == 1)
+	case Throttle:
+		throttle(o.cluster, s.P)
+		o.throttled = true
+	case Burst:
+		o.burden(s)
 	case RotHistory:
 		o.rotHistory(without([]process.ID{s.P, s.Q}, 0), s.N == 1)
 	case RotSnapshot:

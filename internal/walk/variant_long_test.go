@@ -63,3 +63,9 @@ func TestANewcomerKnowsOnlyFoundersThatHaveLeft(t *testing.T) {
 	story(t, Setting{Founders: 3}, everything,
 		Step{Do: ReplaceAll, Q: 4}, Step{Do: Lose, P: 4}, Step{Do: Replace, P: 4, Q: 7})
 }
+
+// Two votes need three acceptors, of which one is the auxiliary.
+func TestCheapWithTwoVotesReplacesAMachine(t *testing.T) {
+	story(t, Setting{Founders: 3, Variant: "cheap+fall+spring+two-votes"}, withVariants,
+		Step{Do: Announce, P: 1}, Step{Do: Lose, P: 3}, Step{Do: Replace, P: 3, Q: 5})
+}

@@ -42,7 +42,7 @@ func walks(t *testing.T, first, count uint64, variant string) {
 			t.Errorf("seed %d: %v\n%v\n\n%s", seed, failure, script, failure.Details)
 		}
 	}
-	for kind := walk.Start; kind <= walk.RotSnapshot; kind++ {
+	for kind := walk.Start; kind <= walk.Burst; kind++ {
 		example := walk.Step{Do: kind, P: 1, Q: 2, N: 1}
 		t.Logf("%6d steps such as: %v", taken[kind], example)
 		if taken[kind] == 0 && count >= usual && variant == "" { // A variant may leave a kind out.

@@ -1,0 +1,76 @@
+package walk
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"paxon/kv"
+)
+
+// canBurst reports whether a disk is slow, the cluster serves, and no change is under way.
+func (o *operator) canBurst(s Step) bool {
+	serving := o.serving()
+	if s.P != 0 && !slices.Contains(serving, s.P) {
+		return false
+	}
+	steady := o.quiet() && o.now.Target == nil && len(serving) > 0
+	// A small table of clients may expire a write that waits.
+	return steady && o.throttled && o.bursts < mostBursts && !o.fewClients
+}
+
+// burden sends a burst to the processes that serve, and judges OW19.
+func (o *operator) burden(s Step) {
+	o.bursts++
+	clients := newSurge(o.t.Context(), s)
+	defer clients.abandon()
+	serving := o.serving()
+	answers := make([]*answer, s.N)
+	for i := range answers {
+		id := serving[i%len(serving)]
+		p := o.hosts[id].program
+		value := o.newValue()
+		clients.send(i, id, func(ctx context.Context) error {
+			if kept, isStore := p.(store); isStore {
+				return kept.overwrite(ctx, fmt.Sprint("burst ", i), value, burstBytes/s.N)
+			}
+			payload := bytes.Repeat([]byte(" "), burstBytes/s.N)
+			copy(payload, value)
+			at, err := concurrentWrite(p)(ctx, payload)
+			answers[i] = &answer{receipt{at, value}, id, err}
+			return err
+		})
+	}
+	if s.P != 0 {
+		time.Sleep(crashAfter)
+		o.crash(o.cluster.PowerFailure, s.P)
+		o.start(o.hosts[s.P])
+	}
+	err := clients.await()
+	for _, a := range answers {
+		if a != nil {
+			o.note(*a)
+		}
+	}
+	if err == nil {
+		err = clients.awaitService(o.cluster, func() error {
+			o.look()
+			return o.probe()
+		})
+	}
+	if err != nil {
+		o.fail(Drains, "%v after a burst, %v", drainTime(s), err)
+	}
+}
+
+// overwrite fills a key with repetitions of a value. The writes of a burst leave the shared list alone,
+// because each conflict there would send their bytes again.
+func (s store) overwrite(ctx context.Context, key, value string, size int) error {
+	filler := bytes.Repeat([]byte(value), size/len(value))
+	_, _, err := s.Change(ctx, key, func(kv.Item) (kv.Item, any) {
+		return kv.Item{Exists: true, Value: filler}, nil
+	})
+	return err
+}
