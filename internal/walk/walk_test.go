@@ -9,8 +9,8 @@ import (
 	"paxon/internal/walk"
 )
 
-// A change gets a few short walks, and a landing the usual ones. These must have each kind of step.
-const few, usual = 6, 100
+// A change gets a few short walks. Many walks of drawn variants must have each kind of step.
+const few, many = 6, 100
 
 var (
 	first   = flag.Uint64("walk.first", 4, "the seed of the first walk")
@@ -19,12 +19,25 @@ var (
 	shorten = flag.Bool("walk.shorten", true, "stop at the first walk that fails, and shorten it")
 )
 
-func TestWalks(t *testing.T) { walks(t, *first, *count, *variant) }
+func TestWalks(t *testing.T) {
+	taken := walks(t, seedsFrom(*first, *count), *variant)
+	if *count >= many && *variant == "" { // A variant may leave a kind out.
+		requireEachKind(t, taken)
+	}
+}
 
-func walks(t *testing.T, first, count uint64, variant string) {
+func seedsFrom(first, count uint64) (seeds []uint64) {
+	for i := range count {
+		seeds = append(seeds, first+i)
+	}
+	return seeds
+}
+
+// walks returns how many steps of each kind were taken.
+func walks(t *testing.T, seeds []uint64, variant string) map[walk.Kind]int {
 	t.Helper()
 	taken := map[walk.Kind]int{}
-	for seed := first; seed < first+count; seed++ {
+	for _, seed := range seeds {
 		// A panic in a goroutine of the cluster ends the program at once, and t.Log would be lost.
 		fmt.Fprintln(os.Stderr, "the walk of seed", seed, "begins")
 		script, failure := walk.Draw(t, seed, variant)
@@ -42,11 +55,16 @@ func walks(t *testing.T, first, count uint64, variant string) {
 			t.Errorf("seed %d: %v\n%v\n\n%s", seed, failure, script, failure.Details)
 		}
 	}
+	return taken
+}
+
+func requireEachKind(t *testing.T, taken map[walk.Kind]int) {
+	t.Helper()
 	for kind := walk.Start; kind <= walk.Burst; kind++ {
 		example := walk.Step{Do: kind, P: 1, Q: 2, N: 1}
 		t.Logf("%6d steps such as: %v", taken[kind], example)
-		if taken[kind] == 0 && count >= usual && variant == "" { // A variant may leave a kind out.
-			t.Errorf("no walk has a step such as: %v", example)
+		if taken[kind] == 0 {
+			t.Errorf("no walk has a step such as %q: add a seed that has one", example)
 		}
 	}
 }
