@@ -21,7 +21,8 @@ func (k *keeper) canBurst(s Step) bool {
 // burden writes a burst of new keys at the processes that serve, and judges OW19.
 func (k *keeper) burden(s Step) {
 	k.bursts++
-	clients := newSurge(k.t.Context(), s)
+	bound := drainTime(s, 0)
+	clients := newSurge(k.t.Context(), s, bound)
 	defer clients.abandon()
 	serving := k.those(k.owes)
 	for i := range s.N {
@@ -49,7 +50,7 @@ func (k *keeper) burden(s Step) {
 	if err == nil {
 		err = clients.awaitService(k.cluster, k.probeAll)
 	}
-	k.must(Drains, err, "%v after a burst", drainTime(s))
+	k.must(Drains, err, "%v after a burst", bound)
 }
 
 // probeAll is probe at each process.

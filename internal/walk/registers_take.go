@@ -138,7 +138,7 @@ func (k *keeper) taker(s Step) *post {
 // take carries out a step. With Busy, each process that serves has a client meanwhile.
 func (k *keeper) take(s Step) {
 	if k.throttled && s.is(Burst, Contend) {
-		k.must(Drains, awaitRest(k.cluster, k.bursts), "without a load")
+		k.must(Drains, awaitRest(k.cluster, k.bursts, 0), "without a load")
 	}
 	busy := k.those(func(p *post) bool { return s.Busy > 0 && k.owes(p) })
 	_ = k.beside(busy, linkDelay, k.append, func() { // The step may end any process.

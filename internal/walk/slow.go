@@ -34,15 +34,16 @@ const (
 // diskTime is the time in which a slow disk writes so many bytes.
 func diskTime(bytes int) time.Duration { return time.Duration(bytes) * time.Second / slowRate }
 
-// drainTime is the bound of OW19, from the beginning of a burst.
-func drainTime(burst Step) time.Duration {
-	// A disk stores a write as a vote. It may store it again: in another batch, or in a snapshot.
+// drainTime is the bound of OW19, from the beginning of a burst. A disk may have snapshots to write
+// besides.
+func drainTime(burst Step, snapshotBytes int) time.Duration {
+	// A disk stores a write as a vote. It may store it again: in another leader's batch, or in a catch-up.
 	copies := 2
 	if burst.P != 0 {
 		copies++ // The votes before the power cut may be in vain.
 	}
 	const election = longestWait
-	return diskTime(copies*burstBytes) + election + restTime
+	return diskTime(copies*burstBytes+snapshotBytes) + election + restTime
 }
 
 // slowWords describes a step on slow disks, and is empty for another one.
@@ -108,8 +109,8 @@ type surge struct {
 	errs    []error // By client.
 }
 
-func newSurge(ctx context.Context, burst Step) *surge {
-	ctx, cancel := context.WithTimeout(ctx, drainTime(burst))
+func newSurge(ctx context.Context, burst Step, bound time.Duration) *surge {
+	ctx, cancel := context.WithTimeout(ctx, bound)
 	return &surge{step: burst, ctx: ctx, cancel: cancel, errs: make([]error, burst.N)}
 }
 
@@ -150,8 +151,8 @@ func (s *surge) awaitService(c *nodetest.Cluster, probe func() error) error {
 // awaitRest waits until the disks have stored what their processes have copied of some bursts. A process is
 // ready once it has these bytes in memory, but its next vote waits behind them. So a step that bounds the
 // time of a write begins with this.
-func awaitRest(c *nodetest.Cluster, bursts int) error {
-	bound := time.Duration(bursts) * drainTime(Step{Do: Burst})
+func awaitRest(c *nodetest.Cluster, bursts, snapshotBytes int) error {
+	bound := time.Duration(bursts) * drainTime(Step{Do: Burst}, snapshotBytes)
 	for begun := time.Now(); ; {
 		err := rests(c)
 		if err == nil || time.Since(begun) > bound {

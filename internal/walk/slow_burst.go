@@ -24,7 +24,8 @@ func (o *operator) canBurst(s Step) bool {
 // burden sends a burst to the processes that serve, and judges OW19.
 func (o *operator) burden(s Step) {
 	o.bursts++
-	clients := newSurge(o.t.Context(), s)
+	bound := drainTime(s, o.snapshotBytes())
+	clients := newSurge(o.t.Context(), s, bound)
 	defer clients.abandon()
 	serving := o.serving()
 	answers := make([]*answer, s.N)
@@ -61,8 +62,18 @@ func (o *operator) burden(s Step) {
 		})
 	}
 	if err != nil {
-		o.fail(Drains, "%v after a burst, %v", drainTime(s), err)
+		o.fail(Drains, "%v after a burst, %v", bound, err)
 	}
+}
+
+// snapshotBytes bounds the snapshots that a burst causes. Only the state of the store has its bytes.
+func (o *operator) snapshotBytes() int {
+	if o.Subject != Store || !o.Retain {
+		return 0
+	}
+	const earlier = burstBytes    // A snapshot follows after as much history as the one before it has bytes.
+	last := o.bursts * burstBytes // It has the whole state.
+	return earlier + last
 }
 
 // overwrite fills a key with repetitions of a value. The writes of a burst leave the shared list alone,

@@ -76,7 +76,7 @@ func (o *operator) otherHolds(h *host) bool {
 // take carries out a step, and judges the cluster unless the operator is in haste.
 func (o *operator) take(s Step) {
 	if o.throttled && s.is(Burst, Cycle, Leftover) {
-		if err := awaitRest(o.cluster, o.bursts); err != nil {
+		if err := awaitRest(o.cluster, o.bursts, o.snapshotBytes()); err != nil {
 			o.fail(Drains, "without a load, %v", err)
 		}
 	}
