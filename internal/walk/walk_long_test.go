@@ -7,8 +7,8 @@ import "testing"
 // These walks are short, and together have each kind of step. The hunt takes all seeds up to 100.
 func TestTheUsualWalks(t *testing.T) {
 	usual := []uint64{
-		1, 2, 4, 7, 9, 11, 13, 15, 17, 19, 25, 31, 32, 33,
-		39, 46, 47, 51, 62, 68, 75, 77, 80, 83, 90, 91, 92, 98,
+		1, 2, 4, 7, 9, 11, 13, 15, 17, 19, 20, 25, 31, 32, 33, 34,
+		39, 46, 47, 51, 62, 68, 75, 77, 80, 83, 84, 90, 91, 92, 98,
 	}
 	requireEachKind(t, walks(t, usual, ""))
 }
