@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"paxon/kv"
 	"paxon/kv/registers"
 )
 
@@ -30,9 +29,8 @@ func (k *keeper) burden(s Step) {
 		engine := registers.New(k.post(id).Registers)
 		key := "long " + k.newValue()
 		value := key + strings.Repeat(".", burstBytes/s.N-len(key))
-		set := func(kv.Item) (kv.Item, any) { return kv.Item{Exists: true, Value: []byte(value)}, nil }
 		clients.send(i, id, func(ctx context.Context) error {
-			if _, _, err := engine.Begin(ctx, key, set)(); err != nil {
+			if _, _, err := engine.Begin(ctx, key, setTo([]byte(value)))(); err != nil {
 				return err
 			}
 			k.mu.Lock()

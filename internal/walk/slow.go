@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"paxon/kv"
 	"paxon/node/nodetest"
 	"paxon/process"
 )
@@ -98,6 +99,11 @@ func unthrottle(c *nodetest.Cluster) {
 	for _, id := range c.Processes() {
 		c.LimitDisk(id, 0)
 	}
+}
+
+// setTo returns the change that gives a key a value.
+func setTo(value []byte) func(kv.Item) (kv.Item, any) {
+	return func(kv.Item) (kv.Item, any) { return kv.Item{Exists: true, Value: value}, nil }
 }
 
 // surge is the clients of a burst. Each sends one write, and waits for it until the bound of OW19.

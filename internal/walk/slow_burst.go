@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"time"
-
-	"paxon/kv"
 )
 
 // canBurst reports whether a disk is slow, the cluster serves, and no change is under way.
@@ -80,8 +78,6 @@ func (o *operator) snapshotBytes() int {
 // because each conflict there would send their bytes again.
 func (s store) overwrite(ctx context.Context, key, value string, size int) error {
 	filler := bytes.Repeat([]byte(value), size/len(value))
-	_, _, err := s.Change(ctx, key, func(kv.Item) (kv.Item, any) {
-		return kv.Item{Exists: true, Value: filler}, nil
-	})
+	_, _, err := s.Change(ctx, key, setTo(filler))
 	return err
 }

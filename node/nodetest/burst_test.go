@@ -81,7 +81,7 @@ func sendBurst(t *testing.T, c *nodetest.Cluster, size, total int, at ...process
 	t.Cleanup(clients.Wait)
 	for _, id := range at {
 		n := c.Node(id)
-		clients.Go(func() { _, _ = n.SubmitAll(t.Context(), payloads, count) }) // An error leaves answers out.
+		clients.Go(func() { _, _ = n.SubmitAll(t.Context(), payloads, count) }) // An error costs answers.
 		clients.Go(func() { b.probeHealth(t.Context(), n) })
 	}
 	return b
