@@ -74,6 +74,9 @@ Before that, --settle grows up to fivefold, by the time that an uplink needs to
 send the messages of abandoned calls three times to all processes.
 With all faults, every fifth seed has 20Mbit, unless the variant is Byzantine.
 
+With --long-values every fourth message has 64 to 256 KiB, so that new leaders
+find long values in open instances. Only --bandwidth then limits the links.
+
 With --machine the processes run a replicated state machine, once in memory and
 once Durable. Clients send commands, retry them in sessions at other processes,
 and read. Small limits make snapshots, truncations and installs frequent, and
@@ -135,6 +138,7 @@ func newTortureCommand(p cli.Program) *cobra.Command {
 		cli.List(liar.Lies())+"; all (the default) or none")
 	f.StringVar(&o.Bandwidth, "bandwidth", "", "`RATE` of each uplink and downlink, such as 20Mbit")
 	f.BoolVar(&o.Machine, "machine", false, "check a replicated state machine, in memory and Durable")
+	f.BoolVar(&o.LongValues, "long-values", false, "give every fourth message 64 to 256 KiB")
 	f.Uint64Var(&o.Seed, "seed", 1, "seed of the first history")
 	f.StringVarP(&o.Dir, "dir", "d", "",
 		"keep the storage of the processes below the directory `DIR` (default "+

@@ -264,6 +264,9 @@ func (d *drawer) torture(names []string) func() (job, bool) {
 		args := commandf("paxon torture --variant %s --processes %d --seed %d --duration 4s --dir .",
 			v.Name, n, d.seeds(1))
 		if d.IntN(3) == 0 {
+			args = append(args, "--long-values")
+		}
+		if d.IntN(3) == 0 {
 			return job{args: append(args, "--machine"), units: 2}, true
 		}
 		return job{args: args, units: 1}, true

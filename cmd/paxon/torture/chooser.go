@@ -7,6 +7,12 @@ import (
 	"time"
 )
 
+// The messages of Config.LongValues have from largePayload to longestValue bytes.
+const (
+	oneInLongValues = 4         // With some clients, most moments then have one in flight.
+	longestValue    = 256 << 10 // The readers must still get through the whole history after a restart.
+)
+
 // chooser makes the choices of one client, in either workload.
 type chooser struct {
 	round   *round
@@ -31,6 +37,9 @@ func (c *chooser) value() string {
 	size := c.random.IntN(smallPayload)
 	if c.random.IntN(oneInLarge) == 0 {
 		size = c.random.IntN(largePayload)
+	}
+	if c.round.LongValues && c.random.IntN(oneInLongValues) == 0 {
+		size = largePayload + c.random.IntN(longestValue-largePayload)
 	}
 	if c.round.long > 0 && c.random.IntN(oneInLong) == 0 {
 		size = c.random.IntN(c.round.long)

@@ -26,6 +26,8 @@ type Config struct {
 	Processes int
 	Clients   int
 	Faults    []Kind
+	// LongValues makes many messages long, so that elections find long values in open instances.
+	LongValues bool
 	// Keys are those of a Byzantine variant, else nil. Liars are the processes that Start makes lie. They
 	// suffer faults like the others. No client calls them, so only correct processes are judged.
 	Keys  *cluster.Keys

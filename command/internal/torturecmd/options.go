@@ -39,6 +39,7 @@ type Options struct {
 	Dir           string
 	Network       string
 	Machine       bool
+	LongValues    bool
 	Bandwidth     string // As bandwidth.Parse reads it. Empty leaves it to the seed.
 	Lies          string // Those of the liars of a Byzantine variant, as liar.Parse reads them. Empty is all.
 }
@@ -99,9 +100,10 @@ func (o Options) Plan(notes io.Writer) ([]seasons.Variant, []torture.Kind, error
 }
 
 // rate is the bandwidth of a history. With all faults, every fifth seed has thin links. A Byzantine
-// variant needs a longer time-out for those (docs/byzantine.md).
+// variant needs a longer time-out for those (docs/byzantine.md), and long values would only queue there.
 func (o Options) rate(v seasons.Variant, seed uint64) bandwidth.Rate {
-	if o.Bandwidth == "" && o.Faults == cli.Everything && seed%5 == 0 && v.Liars == nil {
+	suitsThinLinks := v.Liars == nil && !o.LongValues
+	if o.Bandwidth == "" && o.Faults == cli.Everything && seed%5 == 0 && suitsThinLinks {
 		return 20 * bandwidth.Mbit
 	}
 	rate, _ := bandwidth.Parse(o.Bandwidth) // Plan has checked it, and an empty one is no limit.

@@ -143,7 +143,7 @@ func (o Options) round(ctx context.Context, dir string, v subject, kinds []tortu
 	config := torture.Config{
 		Variant: v.Variant, Processes: o.Processes, Clients: o.Clients, Faults: kinds, Seed: seed,
 		Duration: o.Duration, Patience: patience, Settle: o.Settle, Check: o.Check, Progress: progress,
-		Liars: o.liars(v.Variant, seed), Move: s.move, Restore: s.restore,
+		Liars: o.liars(v.Variant, seed), Move: s.move, Restore: s.restore, LongValues: o.LongValues,
 	}
 	for _, id := range config.Liars {
 		local.Lie(id, o.lies())
