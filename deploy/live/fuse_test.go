@@ -82,10 +82,21 @@ func (d *drive) insert(t *testing.T, next *disk) {
 
 // after calls do at the nth write or flush from now on.
 func (d *drive) after(n int, do func(*disk)) {
+	d.afterSign(func(*disk) bool { return true }, n, do)
+}
+
+// afterSign is after, but counts from the first write or flush at which the disk shows a sign.
+func (d *drive) afterSign(shows func(*disk) bool, n int, do func(*disk)) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	shown := false
 	d.changed = func() {
-		if n--; n == 0 {
+		shown = shown || shows(d.disk)
+		if !shown {
+			return
+		}
+		n--
+		if n == 0 {
 			do(d.disk)
 		}
 	}

@@ -29,6 +29,8 @@ const (
 	api = "http://127.0.0.1:7201"
 	// Each run begins with an empty file system. It has few cuts, because a young log changes its files most.
 	runs, cutsOfRun = 2, 3
+	// mostChanges bounds the writes and flushes before a cut. A start takes about a quarter of them.
+	mostChanges = 400
 	// grace is the time in which a process may still answer after its disk has stopped.
 	grace = 100 * time.Millisecond
 )
@@ -69,13 +71,14 @@ func powerCuts(t *testing.T, all ...hardware) {
 		for range runs {
 			require.NoError(t, b.run(empty), "%+v", h)
 		}
-		t.Logf("%+v: so far %d cuts, %d of them in a start and %d with direct writes",
-			h, b.cuts, b.cutStarts, b.cutDirect)
+		require.NoError(t, b.elections(empty), "%+v", h)
+		t.Logf("%+v: so far %d cuts: %d in a start, %d aimed at amendments, %d with direct writes",
+			h, b.cuts, b.cutStarts, b.cutAmended, b.cutDirect)
 	}
 
 	fillOnce(t, all[0])
 
-	_, err := b.life(empty, false)
+	_, err := b.life(empty, fate{cut: never})
 	require.ErrorIs(t, err, errLost, "the test does not notice a disk that forgets all")
 	b.Lying, err = true, nil
 	for try := 0; err == nil && try < 20; try++ { // All cuts of a run may come before its first message.
@@ -99,7 +102,7 @@ type bench struct {
 	known    []digest // The messages that were acknowledged or delivered, in their order.
 	doubtful []digest // Those without an answer since the last check.
 
-	cuts, cutStarts, cutDirect int
+	cuts, cutStarts, cutAmended, cutDirect int
 }
 
 func (b *bench) machine(ctx context.Context, task string) *exec.Cmd {
@@ -123,18 +126,55 @@ func (b *bench) format() (sectors, error) {
 	return d.durable, nil
 }
 
-// run starts each life on what the last one has left.
-func (b *bench) run(content sectors) (err error) {
-	b.known, b.doubtful = nil, nil
-	for i := 0; err == nil && i <= cutsOfRun; i++ {
-		content, err = b.life(content, i < cutsOfRun)
-	}
-	return err
+// moment is from when on the changes of the disk count towards a cut.
+type moment int
+
+const (
+	never      moment = iota
+	inStart           // The machine starts.
+	inElection        // The process gives its directory the format for amendments.
+	inService         // The deliveries are checked.
+)
+
+// fate is the plan of one life of the machine.
+type fate struct {
+	cut     moment
+	changes int   // The power fails after so many writes and flushes.
+	sizes   []int // Of the messages.
+	spared  int   // So many messages are acknowledged before the moment inService.
+	amended bool  // The log must have had amendments by the end of the start.
 }
 
-// life starts a machine, and checks its deliveries. If cut is set, it then broadcasts until the power fails.
-// The power may also fail during the start.
-func (b *bench) life(content sectors, cut bool) (left sectors, err error) {
+// run draws the fates of some lives.
+func (b *bench) run(content sectors) error {
+	mixes := [][]int{{0}, {100_000, 300_000}, {0, 5000, 100_000, 300_000}}
+	var fates []fate
+	for range cutsOfRun {
+		f := fate{cut: inService, changes: 1 + b.random.IntN(mostChanges)}
+		f.sizes = mixes[b.random.IntN(len(mixes))]
+		if b.random.IntN(4) == 0 {
+			f.cut = inStart
+			f.changes = 1 + f.changes/4
+		}
+		fates = append(fates, f)
+	}
+	return b.lives(content, append(fates, fate{cut: never})...)
+}
+
+// lives starts each life on what the last one has left.
+func (b *bench) lives(content sectors, fates ...fate) (err error) {
+	b.known, b.doubtful = nil, nil
+	for _, f := range fates {
+		content, err = b.life(content, f)
+		if err != nil {
+			return fmt.Errorf("life %+v: %w", f, err)
+		}
+	}
+	return nil
+}
+
+// life starts a machine, and checks its deliveries. With a cut, it then broadcasts until the power fails.
+func (b *bench) life(content sectors, f fate) (left sectors, err error) {
 	b.drive.insert(b.t, newDisk(b.SectorBytes, content))
 	var log strings.Builder
 	alive, ended := context.WithCancel(b.t.Context())
@@ -160,22 +200,30 @@ func (b *bench) life(content sectors, cut bool) (left sectors, err error) {
 		<-time.After(grace)
 		_ = process.Process.Kill() // The disk then goes on, so that the kernel can unmount it.
 	}
-	early, changes := cut && b.random.IntN(4) == 0, 1+b.random.IntN(400)
-	sizes := [][]int{{0}, {100_000, 300_000}, {0, 5000, 100_000, 300_000}}[b.random.IntN(3)]
 	messages := rand.New(rand.NewPCG(b.random.Uint64(), 0)) // Timing decides how many there are.
-	if early {
-		b.drive.after(1+changes/4, cutPower)
+	if f.cut == inStart {
+		b.drive.after(f.changes, cutPower)
+	}
+	if f.cut == inElection {
+		b.drive.afterSign(writesAmendedFormat, f.changes, cutPower)
 	}
 	err = b.check(alive, messages)
 	started := err == nil
-	if started && cut && !early {
-		b.drive.after(changes, cutPower)
+	if started && f.amended {
+		err = b.checkAmended(process.Process.Pid)
 	}
-	for sent := 0; cut && err == nil; sent++ {
-		if sent == changes { // Without forces, hardly anything reaches the drive.
+	for sent := 0; f.cut != never && err == nil; sent++ {
+		if f.cut == inService && sent == f.spared {
+			b.drive.after(f.changes, cutPower)
+		}
+		if sent == f.spared+f.changes { // Without forces, hardly anything reaches the drive.
+			if f.cut == inElection && len(after) == 0 {
+				err = errNoAmendment
+				break
+			}
 			b.drive.now(cutPower)
 		}
-		err = b.broadcast(alive, messages, sizes[messages.IntN(len(sizes))])
+		err = b.broadcast(alive, messages, f.sizes[messages.IntN(len(f.sizes))])
 	}
 	_ = process.Process.Kill()
 	wasCut := len(after) > 0
@@ -188,6 +236,9 @@ func (b *bench) life(content sectors, cut bool) (left sectors, err error) {
 		b.cuts++
 		if !started {
 			b.cutStarts++
+		}
+		if f.amended || f.cut == inElection {
+			b.cutAmended++
 		}
 		if direct {
 			b.cutDirect++
