@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"maps"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -23,6 +24,8 @@ type disk struct {
 	durable     sectors
 	cached      sectors       // What was written since the last flush.
 	writes      []sectorWrite // The same, with each version.
+	// joined has the offsets of sectors that no cut tears from the sector written before them.
+	joined []int64
 }
 
 func newDisk(sectorBytes int, content sectors) *disk {
@@ -57,12 +60,27 @@ func (d *disk) flush() {
 // afterCut is what a power cut leaves: all that was flushed, and each later write of a sector by chance.
 func (d *disk) afterCut(random *rand.Rand, chance float64) sectors {
 	left := maps.Clone(d.durable)
+	survives := false
 	for _, w := range d.writes {
-		if random.Float64() < chance {
+		if !slices.Contains(d.joined, w.at) {
+			survives = random.Float64() < chance
+		}
+		if survives {
 			left[w.at] = w.data
 		}
 	}
 	return left
+}
+
+func TestACutDoesNotTearJoinedSectors(t *testing.T) {
+	d := newDisk(1, sectors{})
+	d.joined = []int64{1}
+	d.write(0, []byte("ab"))
+	random, seen := rand.New(rand.NewPCG(1, 1)), map[string]bool{}
+	for range 50 {
+		seen[string(newDisk(1, d.afterCut(random, 0.5)).read(0, 2))] = true
+	}
+	require.Equal(t, map[string]bool{"ab": true, "\x00\x00": true}, seen)
 }
 
 func TestACutKeepsWhatWasFlushedAndTearsTheRest(t *testing.T) {

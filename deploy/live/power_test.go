@@ -31,6 +31,9 @@ const (
 	runs, cutsOfRun = 2, 3
 	// mostChanges bounds the writes and flushes before a cut. A start takes about a quarter of them.
 	mostChanges = 400
+	// superblockMiddle is the offset of the second half of ext4's superblock. One checksum covers both.
+	// The kernel does not mount a torn one, so no process could be judged on it.
+	superblockMiddle = 1024 + 512
 	// grace is the time in which a process may still answer after its disk has stopped.
 	grace = 100 * time.Millisecond
 )
@@ -175,7 +178,11 @@ func (b *bench) lives(content sectors, fates ...fate) (err error) {
 
 // life starts a machine, and checks its deliveries. With a cut, it then broadcasts until the power fails.
 func (b *bench) life(content sectors, f fate) (left sectors, err error) {
-	b.drive.insert(b.t, newDisk(b.SectorBytes, content))
+	inserted := newDisk(b.SectorBytes, content)
+	if b.System == "ext4" {
+		inserted.joined = []int64{superblockMiddle}
+	}
+	b.drive.insert(b.t, inserted)
 	var log strings.Builder
 	alive, ended := context.WithCancel(b.t.Context())
 	defer ended()
