@@ -72,10 +72,10 @@ func (s *sifting) Message(from, to process.ID, p retransmit.Packet) []time.Durat
 
 func (s *sifting) pass(d time.Duration) { s.world.Until(s.world.Now() + d) }
 
-// set begins to give the key its value.
-func (s *sifting) set(p process.ID) {
-	s.world.Call(p, func() {
-		s.at(p).Change("k", caspaxos.Set{Value: []byte("long")}, func(caspaxos.Outcome) {})
+// set begins to give the key its value, at p1.
+func (s *sifting) set() {
+	s.world.Call(1, func() {
+		s.at(1).Change("k", caspaxos.Set{Value: []byte("long")}, func(caspaxos.Outcome) {})
 	})
 }
 
@@ -104,7 +104,7 @@ func TestANewKeyBehindBusyDisksIsStoredOnce(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := newSifting(t, 1, 2, 3)
 			s.fsync = fsync
-			s.set(1)
+			s.set()
 			s.requireStoredOnce()
 		})
 	}
@@ -117,7 +117,7 @@ func TestANewKeyThatAMereAcceptorHandsOverIsStoredOnce(t *testing.T) {
 		ask, ok := m.(caspaxos.Ask)
 		return ok && ask.Kind == caspaxos.Prepare && to == 2 // So p2 has nothing of its own to collect.
 	}
-	s.set(1)
+	s.set()
 	s.requireStoredOnce()
 }
 
@@ -129,7 +129,7 @@ func TestAValueAtOtherAcceptorsIsStoredOnce(t *testing.T) {
 		ask, _ := m.(caspaxos.Ask)
 		return sweeps || from == 1 && to == 3 && isAccept(m) && ask.Key == "k"
 	}
-	s.set(1)
+	s.set()
 	s.change(1, "abandoned", caspaxos.Read{})
 	s.pass(aftermath)
 	require.Equal(t, [3]int{1, 1, 0}, s.stored)
@@ -143,7 +143,7 @@ func TestAKeyThatIsSetAgainWhileItsCollectorIsDownIsStoredOnce(t *testing.T) {
 	s.change(3, "k", caspaxos.Set{Value: []byte("x")})
 	s.change(3, "k", caspaxos.Delete{})
 	s.world.Crash(3)
-	s.set(1)
+	s.set()
 	s.pass(time.Second)
 	s.loses = func(_, _ process.ID, m process.Message) bool {
 		_, sweeps := m.(caspaxos.Compare)
@@ -165,7 +165,7 @@ func TestAKeyThatIsSetAgainBehindItsCollectorsBackIsStoredOnce(t *testing.T) {
 		_, asks := m.(caspaxos.Ask)
 		return sweeps || asks && from == 1 && to == 3
 	}
-	s.set(1)
+	s.set()
 	s.pass(aftermath)
 	s.loses = nil
 	s.requireStoredOnce()
@@ -183,7 +183,7 @@ func TestAKeyThatIsSetDuringItsCollectionIsStoredOnce(t *testing.T) {
 		return lost
 	}
 	s.until(time.Minute, func() bool { return spreading })
-	s.set(1)
+	s.set()
 	s.until(time.Second, func() bool { return !slices.Contains(s.stored[:], 0) })
 	s.loses = nil
 	s.requireStoredOnce()
