@@ -163,8 +163,8 @@ func changes() []Row {
 		{keyed("paxos", 2, 0, "set;delete,collect,set").oneAccepts(), 18194, 65441, 52, false},
 		{keyed("paxos", 2, 0, "set,look;delete,collect").oneAccepts(), 27319, 117022, 48, false},
 		{keyed("paxos", 2, 1, "set;delete,collect").oneAccepts(), 33917, 129039, 51, false},
-		{keyed("paxos", 2, 0, "set,delete,collect,read;set,delete").oneAccepts(), 805168, 3311566, 68, true},
-		{keyed("paxos", 3, 0, "set,delete,collect,set"), 5860333, 21795846, 80, true},
+		{keyed("paxos", 2, 0, "set,delete,collect,read;set,delete").oneAccepts(), 716883, 2918965, 68, true},
+		{keyed("paxos", 3, 0, "set,delete,collect,set"), 4982422, 18452371, 75, true},
 		{keyed("paxos", 3, 0, "set,members=123").members(2), 7868, 42607, 106, false},
 		{keyed("paxos", 2, 1, "set,members=12;").members(1), 108827, 675596, 90, true},
 		{keyed("paxos", 2, 1, "set,members=12,go-on").members(1), 300294, 1717838, 100, true},
@@ -174,7 +174,7 @@ func changes() []Row {
 		{keyed("paxos", 2, 0, "set,proposers=2;read"), 1939, 4871, 49, false},
 		{keyed("paxos", 2, 1, "set;fill").oneAccepts(), 2284, 8801, 24, false},
 		{keyed("paxos", 2, 0, "set,delete,collect;fill").oneAccepts(), 11157, 50552, 47, false},
-		{keyed("paxos", 2, 0, "set,delete,collect;fill,read").oneAccepts(), 655647, 3199162, 68, true},
+		{keyed("paxos", 2, 0, "set,delete,collect;fill,read").oneAccepts(), 929919, 4817082, 71, true},
 	}
 }
 
