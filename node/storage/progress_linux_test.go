@@ -18,7 +18,7 @@ func TestEachPieceOfALongForceIsProgress(t *testing.T) {
 		pieces := []int64{pageBytes, pageBytes + flushBytes, pageBytes + 2*flushBytes}
 		require.NoError(t, inPieces(pageBytes+1, 3*flushBytes, p, func(at int64, flags int) error {
 			require.Zero(t, p.standstill())
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 			if flags == unix.SYNC_FILE_RANGE_WRITE {
 				begun = append(begun, at)
 				return nil

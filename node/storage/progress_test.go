@@ -17,7 +17,7 @@ func openSlow(t *testing.T) *Storage {
 	var slow atomic.Bool
 	fs := errorfs.Wrap(vfs.NewMem(), errorfs.InjectorFunc(func(op errorfs.Op) error {
 		if slow.Load() && (op.Kind == errorfs.OpFileWrite || op.Kind == errorfs.OpFileWriteAt) {
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 		}
 		return nil
 	}))
@@ -41,10 +41,10 @@ func TestABusyDiskDoesNotStandStill(t *testing.T) {
 		s.Force(func(err error) { done <- err })
 		for len(done) == 0 {
 			require.LessOrEqual(t, s.Standstill(), 2*time.Second)
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 		}
 		require.NoError(t, <-done)
-		time.Sleep(time.Hour)
+		<-time.After(time.Hour)
 		require.Greater(t, s.Standstill(), time.Hour/2)
 	})
 }
@@ -68,7 +68,7 @@ func TestZerosInTheBackgroundAreNoProgress(t *testing.T) {
 		s := openSlow(t)
 		s.Put(1, 1, make([]byte, 600<<10)) // More than half of the segment, so the next file is filled.
 		forced(t, s)
-		time.Sleep(5 * time.Second)
+		<-time.After(5 * time.Second)
 		synctest.Wait()
 		require.False(t, s.forcer.log.spares.isPrepared())
 		require.Equal(t, 5*time.Second, s.Standstill())
