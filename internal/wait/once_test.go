@@ -14,7 +14,7 @@ func TestVirtualTimePassesWhileASecondCallerWaitsForOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		calls := 0
 		once := wait.Once(func() int {
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 			calls++
 			return calls
 		})

@@ -33,7 +33,7 @@ func TestABurstOutlivesItsLeader(t *testing.T) {
 		const copies = 2
 		c := onDisks(t, slowDisk, slowDisk, slowDisk)
 		b := sendBurst(t, c, 8*mB, 2*overBacklog, 2, 3)
-		time.Sleep(2 * time.Second)
+		<-time.After(2 * time.Second)
 		c.Kill(1)
 		b.requireAnswers(t, copies*b.timeAt(leastShare*slowDisk))
 		require.Zero(t, b.unhealthy.Load(), "failed health probes")
@@ -45,7 +45,7 @@ func TestAClusterServesAfterARestartOfAllInABurst(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := onDisks(t, fastDisk, slowDisk, slowDisk)
 		b := sendBurst(t, c, 8*mB, 2*overBacklog, 1)
-		time.Sleep(b.timeAt(slowDisk) / 2)
+		<-time.After(b.timeAt(slowDisk) / 2)
 		require.Less(t, b.answered.Load(), b.bytes)
 		c.Kill()
 		c.LimitDisk(1, slowDisk)
@@ -80,10 +80,10 @@ func TestAHangOfABusyDiskIsNoticed(t *testing.T) {
 		const rate = 300 * kB
 		c := onDisks(t, rate, rate, rate)
 		sendBurst(t, c, 2*mB, 4*mB, 2, 3)
-		time.Sleep(2 * hangTime)
+		<-time.After(2 * hangTime)
 		require.True(t, healthy(t.Context(), c.Node(1)), "while the disk is busy")
 		c.StallDisk(1)
-		time.Sleep(hangTime)
+		<-time.After(hangTime)
 		require.False(t, healthy(t.Context(), c.Node(1)), "while the disk hangs")
 		c.AwaitLeader(2, 3)
 	})

@@ -43,7 +43,7 @@ func onDisks(t *testing.T, rates ...int64) *nodetest.Cluster {
 			c.Delay(from, to, delay)
 		}
 	}
-	time.Sleep(2 * time.Second) // The processes learn the usual times of heartbeats.
+	<-time.After(2 * time.Second) // The processes learn the usual times of heartbeats.
 	c.AwaitDelivered(c.Broadcast(1, nil))
 	require.EqualValues(t, 1, c.AwaitLeader())
 	for i, id := range c.Processes() {
@@ -88,7 +88,7 @@ func sendBurst(t *testing.T, c *nodetest.Cluster, size, total int, at ...process
 }
 
 func (b *burst) probeHealth(ctx context.Context, n *node.Node) {
-	for ; ctx.Err() == nil; time.Sleep(probeTime) {
+	for ; ctx.Err() == nil; <-time.After(probeTime) {
 		if !healthy(ctx, n) {
 			b.unhealthy.Add(1)
 		}

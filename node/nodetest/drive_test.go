@@ -44,7 +44,7 @@ func TestANewRateHoldsForTheRestOfAWrite(t *testing.T) {
 			d := newDisk(vfs.NewMem(), newDrive())
 			d.drive.limit(100)
 			result := writeAside(t, d, "file", 300)
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 			changed := time.Now()
 			d.drive.limit(rate)
 			require.NoError(t, <-result)
