@@ -22,7 +22,7 @@ type history struct {
 func (h *history) Append(batch register.Value) {
 	_, next := h.Bounds()
 	h.retention.add(next, len(batch))
-	h.History.Append(batch, h.store != nil && h.store.values.deliver(uint64(next), batch))
+	h.History.Append(batch, h.store != nil && h.store.deliver(uint64(next), batch))
 	if _, after := h.Bounds(); after > next { // A storage that has failed stays at its instance.
 		h.order.delivered(next, batch)
 	}

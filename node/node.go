@@ -230,7 +230,7 @@ func (n *Node) build(variant seasons.Variant) error {
 	}
 	s := n.loop.store
 	if s != nil {
-		host.Store, host.Healthy = s, s.healthy
+		host.Store, host.Healthy = s, s.keepsUp
 		// The history outlasts a crash even without stable storage (Winter). Once it is truncated, a restart
 		// needs the checkpoint. No decision waits for that.
 		broadcast := variant.Broadcast

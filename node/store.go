@@ -25,15 +25,10 @@ type forcedLog interface {
 }
 
 const (
-	// maxBacklog is how many bytes may wait to become durable, besides the values of open instances. Beyond
-	// that the loop takes no more packets. A fast disk writes about so much in a tenth of a second.
-	maxBacklog = 16 << 20
 	// forceNowBytes is the most bytes that the loop itself writes and fsyncs.
 	forceNowBytes = 64 << 10
 	// paceRecords is the number of records between two reports of progress.
 	paceRecords = 1 << 10
-	// maxStandstill is how long an fsync may wait without progress of the disk, in a healthy process.
-	maxStandstill = 3 * time.Second
 )
 
 // store implements process.Store on the forced log. All methods except forced and behind run on the event
@@ -59,6 +54,11 @@ type store struct {
 	complete   func()      // The method completed. It is made a value once, to save allocations.
 	toldForced func(error) // The method forced, likewise.
 	err        error       // Why the stored records cannot be read. Open returns it.
+
+	// covered is the highest instance whose value the oldest fsync in progress may cover. If the cluster
+	// decides a later value that was put here, it has outrun this disk.
+	covered uint64
+	outrun  bool
 
 	pace    *pace // Reports how many records were read at the start. May be nil.
 	records int   // How many there are.
@@ -111,6 +111,15 @@ func (s *store) Put(space process.Space, key uint64, record process.Record, done
 	}
 }
 
+// deliver notes the delivery of an instance, and reports whether a register has put its batch.
+func (s *store) deliver(instance uint64, batch []byte) (logged bool) {
+	logged = s.values.deliver(instance, batch)
+	if logged && instance > s.covered {
+		s.outrun = true
+	}
+	return logged
+}
+
 // Forget implements process.Store. It needs no fsync of its own: the next one covers it.
 func (s *store) Forget(space process.Space, below uint64) {
 	if byte(space) == storage.BatchSpace {
@@ -155,7 +164,9 @@ func (s *store) force(idle bool) (done bool) {
 		}
 	}
 	if len(s.forcing) == 0 {
-		s.progress = s.now()
+		s.beginWait()
+	} else if s.waited() < joiningTime {
+		s.covered = s.values.highest
 	}
 	s.forcing = process.Push(s.forcing, &s.memory, s.dones)
 	s.put, s.dones, s.spare = 0, s.spare, nil
@@ -176,7 +187,7 @@ func (s *store) completed() {
 	dones := s.forcing[0]
 	s.forcing[0] = nil
 	s.forcing = s.forcing[1:]
-	s.progress = s.now()
+	s.beginWait()
 	s.run(dones)
 }
 
@@ -186,25 +197,4 @@ func (s *store) run(dones []func()) {
 		done()
 	}
 	s.spare = emptied(dones)
-}
-
-// healthy says whether the disk makes progress. An fsync may take any time while the disk takes piece after
-// piece. Equal disks are busy together, so a limit on that time would fail all processes at once.
-func (s *store) healthy() bool {
-	if len(s.forcing) == 0 {
-		return true
-	}
-	waited := s.now().Sub(s.progress)
-	return waited < maxStandstill || s.log.Standstill() < maxStandstill
-}
-
-// behind says whether the loop must take no more packets, because the disk lags behind the cluster. The inbox
-// calls it between two iterations of the loop.
-//
-// A process that takes no packets hears no heartbeats. So the values of open instances do not count: the
-// cluster waits for them, and memory holds them anyway. A process that does not deliver, such as an
-// auxiliary, sees no instance end. So at most one window is left out.
-func (s *store) behind() bool {
-	open := min(int64(s.values.openBytes), s.windowBytes)
-	return int64(s.log.Backlog())-open > maxBacklog
 }

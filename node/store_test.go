@@ -160,6 +160,28 @@ func TestALongFsyncIsHealthyWhileTheDiskTakesPieces(t *testing.T) {
 	require.False(t, s.healthy())
 }
 
+func TestADiskThatTheClusterOutrunsDoesNotKeepUp(t *testing.T) {
+	s, d, now, run := newTestStore(t)
+	d.standstill = 0
+	batch := register.Value("batch")
+	for i, pause := range []time.Duration{0, joiningTime - 1, maxStandstill} {
+		*now = now.Add(pause)
+		s.Put(storage.BatchSpace, uint64(i+1), register.Copy{Value: batch}, nil)
+		require.False(t, s.force(false))
+	}
+	s.deliver(1, batch)
+	s.deliver(2, batch)
+	require.True(t, s.keepsUp(), "the disk may have written both values")
+	s.deliver(3, batch)
+	require.False(t, s.keepsUp())
+	require.True(t, s.healthy())
+	d.forces[0](nil)
+	run()
+	*now = now.Add(maxStandstill)
+	s.deliver(4, batch)
+	require.True(t, s.keepsUp(), "a batch without a vote of this process says nothing about its disk")
+}
+
 func TestOneWindowOfOpenValuesIsNoBacklog(t *testing.T) {
 	s, d, _, _ := newTestStore(t)
 	requireLeftOut := func(bytes int) {

@@ -17,6 +17,7 @@ const longValue = 4 << 10
 type loggedValues struct {
 	open      map[uint64][]byte // Those put since the start, until their instance is delivered.
 	openBytes int               // The sum of their lengths.
+	highest   uint64            // The highest instance that has a record.
 	delivered uint64            // The last instance that was delivered since the start.
 	// long has the long values until their record is forgotten. A new leader that lags also reads and
 	// writes instances that are delivered here.
@@ -39,6 +40,7 @@ func batchOfCopy(record process.Record) (batch register.Value, isCopy bool) {
 
 // found notes a record that the start has read, with its value in the log.
 func (v *loggedValues) found(instance uint64, record process.Record, value []byte) {
+	v.highest = max(v.highest, instance)
 	if !v.changed {
 		v.keepIfLong(instance, record, value)
 	}
@@ -47,6 +49,7 @@ func (v *loggedValues) found(instance uint64, record process.Record, value []byt
 // put notes a new record, with its value in the log.
 func (v *loggedValues) put(instance uint64, record process.Record, value []byte) {
 	v.changed = true
+	v.highest = max(v.highest, instance)
 	if instance > v.delivered {
 		v.openBytes += len(value) - len(v.open[instance])
 		v.open[instance] = value

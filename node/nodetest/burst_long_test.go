@@ -64,6 +64,23 @@ func TestALeaderWhoseDiskAloneIsSlowIsReplaced(t *testing.T) {
 	})
 }
 
+// The load stays below the bound of the backlog. The leaders of raft and cheap wait for their own disks.
+func TestASlowLeaderIsReplacedUnderALightLoad(t *testing.T) {
+	for _, variant := range []string{"fall+spring", "raft", "cheap+fall+spring"} {
+		t.Run(variant, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				c := variantOnDisks(t, variant, 250*kB, fastDisk, fastDisk)
+				for sent := 0; c.Node(3).Leader() == 1; sent++ {
+					require.Less(t, sent, 10, "p1 still leads")
+					c.Broadcast(3, make([]byte, mB))
+					<-time.After(time.Second)
+				}
+				require.True(t, healthy(t.Context(), c.Node(1)))
+			})
+		})
+	}
+}
+
 func TestASlowFollowerCausesNoElection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := onDisks(t, fastDisk, fastDisk, slowDisk)

@@ -33,8 +33,14 @@ const (
 // onDisks starts a process for each rate, with the defaults of production, on a local network. p1 leads.
 func onDisks(t *testing.T, rates ...int64) *nodetest.Cluster {
 	t.Helper()
+	return variantOnDisks(t, "", rates...)
+}
+
+func variantOnDisks(t *testing.T, variant string, rates ...int64) *nodetest.Cluster {
+	t.Helper()
 	const delay = 100 * time.Microsecond
 	c := nodetest.New(t, nodetest.Config{
+		Variant:   variant,
 		Processes: len(rates),
 		Configure: func(_ process.ID, c *node.Config) { c.Timeouts.Failover = "doubt" },
 	})

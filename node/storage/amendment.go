@@ -1,6 +1,10 @@
 package storage
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+)
 
 // An amendment is an entry that gives a live record a new head and tail. The value stays in the record's put,
 // which is the base of the amendment. So a new promise for a value of 8 MiB takes some tens of bytes.
@@ -25,15 +29,45 @@ func (s *Storage) Amend(space byte, key uint64, head, tail []byte) {
 	s.log().add(entry{kind: kindAmendment, space: checkSpace(space), key: key, head: head, tail: tail})
 }
 
-// prepareAmendment names the base in e, and makes the format of the directory durable before e is written.
-// No segment may begin between this call and the writing, because a new segment can move the base.
-func (l *forcedLog) prepareAmendment(e *entry) error {
-	base, found := l.live.space(e.space).records.get(e.key)
+// addAmendment is add for an amendment. The format of the directory is durable before the entry is written.
+func (l *forcedLog) addAmendment(e *entry) error {
+	records := &l.live.space(e.space).records
+	base, found := records.get(e.key)
 	if !found {
 		return fmt.Errorf("key %d of space %d is amended, but has no record: put one first", e.key, e.space)
 	}
+	err := l.allowAmendments()
+	if vfs.IsNoSpaceError(err) {
+		return l.addAsPut(e, base)
+	}
+	if err != nil {
+		return err
+	}
+	if err := l.makeRoom(e); err != nil {
+		return err
+	}
+	base, _ = records.get(e.key) // A new segment can have moved it.
 	e.base = base.place()
-	return l.allowAmendments()
+	l.put(e)
+	return nil
+}
+
+// addAsPut writes the whole amended record, which needs no new format. A full disk has no room for another
+// identity.json, while the active segment may still have room for an election.
+func (l *forcedLog) addAsPut(e *entry, base location) error {
+	if err := l.flush(); err != nil {
+		return err
+	}
+	r := segmentReader{handles: l.files}
+	put, err := r.entry(liveRecord{space: e.space, key: e.key, location: base})
+	r.close()
+	if err != nil {
+		return l.files.explain(err)
+	}
+	put.head = e.head
+	put.tail = e.tail
+	_, _, err = l.add(&put)
+	return err
 }
 
 // amend takes account of the amendment e at a location.

@@ -3,6 +3,7 @@ package storage
 import (
 	"strings"
 	"sync/atomic"
+	"syscall"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -50,21 +51,39 @@ func TestTheFirstAmendmentRaisesTheFormat(t *testing.T) {
 	require.Equal(t, AmendedVersion, formatOf(t, fs))
 }
 
-func TestNoAmendmentIsWrittenBeforeItsFormat(t *testing.T) {
-	fs := vfs.NewMem()
+// openWithFixedIdentity opens a storage whose identity.json then cannot be replaced.
+func openWithFixedIdentity(t *testing.T, fs vfs.FS, why error) *Storage {
+	t.Helper()
 	var armed atomic.Bool
-	s := openTest(t, errorfs.Wrap(fs, errorfs.InjectorFunc(func(op errorfs.Op) error {
+	defer armed.Store(true)
+	return openTest(t, errorfs.Wrap(fs, errorfs.InjectorFunc(func(op errorfs.Op) error {
 		if armed.Load() && strings.Contains(op.Path, identityName) {
-			return errorfs.ErrInjected
+			return why
 		}
 		return nil
 	})))
+}
+
+func TestNoAmendmentIsWrittenBeforeItsFormat(t *testing.T) {
+	fs := vfs.NewMem()
+	s := openWithFixedIdentity(t, fs, syscall.EIO)
 	s.Put(BatchSpace, 1, []byte("value"))
 	forced(t, s)
-	armed.Store(true)
 	s.Amend(BatchSpace, 1, []byte("head"), nil)
-	require.ErrorIs(t, forceErr(s), errorfs.ErrInjected)
+	require.ErrorIs(t, forceErr(s), syscall.EIO)
 	require.Equal(t, []string{"0/1=value"}, afterRestart(t, s, fs))
+}
+
+func TestAFullDiskTakesTheWholeRecordInTheOldFormat(t *testing.T) {
+	fs := vfs.NewMem()
+	s := openWithFixedIdentity(t, fs, syscall.ENOSPC)
+	s.PutValue(BatchSpace, 1, []byte("("), []byte("value"), []byte(")"))
+	s.Amend(BatchSpace, 1, []byte("<"), nil)
+	s.Amend(BatchSpace, 1, []byte("[["), []byte("]]"))
+	forced(t, s)
+	require.Empty(t, s.forcer.log.live.space(BatchSpace).amendments)
+	require.Equal(t, []string{"0/1=[[value]]"}, afterRestart(t, s, fs))
+	require.Equal(t, FormatVersion, formatOf(t, fs))
 }
 
 func TestALaterFormatIsRefused(t *testing.T) {

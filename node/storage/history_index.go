@@ -66,6 +66,8 @@ func (x *historyIndex) apply(e *entry) error {
 		return nil
 	case kindBegin:
 		return x.begin(e.key)
+	case kindAmendment:
+		return x.log.addAmendment(e)
 	default:
 		_, _, err := x.log.add(e)
 		return err

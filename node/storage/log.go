@@ -102,19 +102,23 @@ func (l *forcedLog) has(number uint32) bool {
 // add appends e. It returns the position of e in the active segment, and how many bytes of e come before
 // its value.
 func (l *forcedLog) add(e *entry) (at int64, skip int, err error) {
-	if !l.headerOnly && l.w.position()+sizeOf(e.bytes()) > l.size {
-		if err := l.roll(sizeOf(e.bytes())); err != nil {
-			return 0, 0, err
-		}
+	if err := l.makeRoom(e); err != nil {
+		return 0, 0, err
 	}
-	if e.kind == kindAmendment {
-		if err := l.prepareAmendment(e); err != nil {
-			return 0, 0, err
+	at, skip = l.put(e)
+	return at, skip, nil
+}
+
+// makeRoom begins a new segment if e does not fit into the active one.
+func (l *forcedLog) makeRoom(e *entry) error {
+	size := sizeOf(e.bytes())
+	if !l.headerOnly && l.w.position()+size > l.size {
+		if err := l.roll(size); err != nil {
+			return err
 		}
 	}
 	l.headerOnly = false
-	at, skip = l.put(e)
-	return at, skip, nil
+	return nil
 }
 
 // put writes e into the active segment and into the index of live records.

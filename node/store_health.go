@@ -1,0 +1,56 @@
+package node
+
+import "time"
+
+const (
+	// maxBacklog is how many bytes may wait to become durable, besides the values of open instances. Beyond
+	// that the loop takes no more packets. A fast disk writes about so much in a tenth of a second.
+	maxBacklog = 16 << 20
+	// maxStandstill is how long an fsync may wait without progress of the disk, in a healthy process.
+	maxStandstill = 3 * time.Second
+	// joiningTime is how long after the beginning of an fsync a put may still become a part of it. The storage
+	// takes all that waits once its goroutine runs, which a loaded machine delays.
+	joiningTime = 500 * time.Millisecond
+)
+
+// beginWait notes that another fsync is the oldest one.
+func (s *store) beginWait() {
+	s.progress = s.now()
+	s.covered = s.values.highest
+	s.outrun = false
+}
+
+// waited is how long the oldest fsync in progress has been the oldest, and 0 without one.
+func (s *store) waited() time.Duration {
+	if len(s.forcing) == 0 {
+		return 0
+	}
+	return s.now().Sub(s.progress)
+}
+
+// healthy says whether the disk makes progress. An fsync may take any time while the disk takes piece after
+// piece. Equal disks are busy together, so a limit on that time would fail all processes at once.
+func (s *store) healthy() bool {
+	return s.waited() < maxStandstill || s.log.Standstill() < maxStandstill
+}
+
+// keepsUp says whether the process should send heartbeats. Progress excuses a long fsync only while the
+// cluster waits too. If the others decide without this disk, it alone is slow. The process must then not
+// lead, because the leaders of some variants wait for their own disk.
+func (s *store) keepsUp() bool {
+	if s.outrun {
+		return s.waited() < maxStandstill
+	}
+	return s.healthy()
+}
+
+// behind says whether the loop must take no more packets, because the disk lags behind the cluster. The inbox
+// calls it between two iterations of the loop.
+//
+// A process that takes no packets hears no heartbeats. So the values of open instances do not count: the
+// cluster waits for them, and memory holds them anyway. A process that does not deliver, such as an
+// auxiliary, sees no instance end. So at most one window is left out.
+func (s *store) behind() bool {
+	open := min(int64(s.values.openBytes), s.windowBytes)
+	return int64(s.log.Backlog())-open > maxBacklog
+}
