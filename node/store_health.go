@@ -34,8 +34,8 @@ func (s *store) healthy() bool {
 	return s.waited() < maxStandstill || s.log.Standstill() < maxStandstill
 }
 
-// keepsUp says whether the process should send heartbeats. Progress excuses a long fsync only while the
-// cluster waits too. If the others decide without this disk, it alone is slow. The process must then not
+// keepsUp says whether the process should send heartbeats. Progress excuses a long fsync only until the
+// others decide a value that this disk has not begun. This disk alone is slow then. The process must not
 // lead, because the leaders of some variants wait for their own disk.
 func (s *store) keepsUp() bool {
 	if s.outrun {

@@ -30,7 +30,7 @@ type Host struct {
 	Signer process.Signer
 	// Rows is a table in one-sided memory. Only variants with Variant.Rows use it.
 	Rows process.WatchedRows
-	// Healthy reports whether the storage makes progress. Nil is for always.
+	// Healthy reports whether the storage makes progress, and keeps up with the others. Nil is for always.
 	Healthy func() bool
 	// Deliver gets the batches in order: see tob.Parts.
 	Deliver func(l register.Instance, batch register.Value)

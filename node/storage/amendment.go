@@ -1,7 +1,9 @@
 package storage
 
 import (
+	"errors"
 	"fmt"
+	"syscall"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
@@ -24,7 +26,8 @@ func (p location) place() place { return place{p.seg.number, p.offset} }
 // that value, but does not write the value again. It copies head and tail. The storage fails if the key has
 // no record.
 //
-// The first Amend gives the directory the format AmendedVersion, which earlier builds refuse.
+// The first Amend gives the directory the format AmendedVersion, which earlier builds refuse. While a full
+// disk prevents that, Amend writes the whole record.
 func (s *Storage) Amend(space byte, key uint64, head, tail []byte) {
 	s.log().add(entry{kind: kindAmendment, space: checkSpace(space), key: key, head: head, tail: tail})
 }
@@ -37,7 +40,7 @@ func (l *forcedLog) addAmendment(e *entry) error {
 		return fmt.Errorf("key %d of space %d is amended, but has no record: put one first", e.key, e.space)
 	}
 	err := l.allowAmendments()
-	if vfs.IsNoSpaceError(err) {
+	if vfs.IsNoSpaceError(err) || errors.Is(err, syscall.EDQUOT) {
 		return l.addAsPut(e, base)
 	}
 	if err != nil {

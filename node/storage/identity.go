@@ -15,7 +15,7 @@ import (
 const (
 	// FormatVersion is the format of a new directory, and of the header of each segment.
 	FormatVersion = 2
-	// AmendedVersion is the format from the first Storage.Amend on: the log may have amendments.
+	// AmendedVersion is the format of a directory whose log may have amendments: see Storage.Amend.
 	AmendedVersion = 3
 )
 
