@@ -73,7 +73,6 @@ func (d *sharedDisks) open(records *wire.Codec) (err error) {
 	d.all, err = disks.Open(disks.Config[register.Copy]{
 		Cluster: n.config.Cluster, Process: n.config.Process, Processes: n.config.ids(),
 		Paths: n.config.Disks, Post: n.inbox.post, Report: d.changed, Fenced: n.fenced,
-		Warn:    func(path, warning string) { n.log.WithField("path", path).Warn(warning) },
 		Equal:   func(a, b register.Copy) bool { return reflect.DeepEqual(a, b) },
 		Changes: func(b register.Copy) bool { return tob.IsEdit(b.Value) },
 		Encode:  func(dst []byte, b register.Copy) ([]byte, error) { return records.Append(dst, b) },

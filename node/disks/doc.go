@@ -15,13 +15,14 @@
 //	Implements   process.Disks[B], process.Dropper and process.Sharer, by Open
 //	Uses         the file system; three goroutines for each disk
 //	Requests     Format; Count, Write, Read, Forget, Drop, Share, Prepare, Status, Close
-//	Indications  done of each operation, by Config.Post; Config.Report, Config.Warn, Config.Fenced
+//	Indications  done of each operation, by Config.Post; Config.Report, Config.Fenced
 //
 // Each process writes its blocks in a directory of its own. A disk has these files:
 //
 //	disk.json      whose disk it is, and which of how many
 //	p2/lock        is locked by p2 while it runs
 //	p2/17          p2's block of key 17
+//	p2/017         on NFS, the mark of that block; 0fence is the mark of the fence
 //	p2/floor       the key below which p2 needs no block
 //	p2/fence       the key below which blocks of p2 may be missing
 //	p2/probe       is there for a moment, while p2 tries whether the disk takes a write
@@ -41,14 +42,12 @@
 //
 // A disk whose disk.json is damaged counts as missing. The report has the line that belongs into the file.
 //
-// Assumptions: renaming in a directory is atomic, and fsync is durable. For NFS this takes a server with
-// stable storage, and a mount with the options hard,noac,lookupcache=none,nosharecache. The caller
-// bounds how many operations wait for a disk: some for each open instance, and one that looks for
-// decisions. Linux opens the files without delegations, so no process waits for a machine that has died.
-// Other clients, and NFS 4.0, need a server that gives none: on Linux, fs.leases-enable=0.
-//
-// An NFS client replaces a file that it has open by two renames, and other clients find no file in between.
-// So nothing else may read a disk through the cache of a process. A mount with nosharecache has its own.
+// Assumptions: fsync is durable, and a rename is atomic, except as "Marks" says. NFS needs a server with
+// stable storage, and should be mounted with vers=4.2,hard,lookupcache=none. On Linux, a disk fails if it is
+// mounted with nocto, or by NFS 3 without lookupcache=none. The caller bounds how many operations wait for a
+// disk: some for each open instance, and one that looks for decisions. Linux opens the files without
+// delegations, so no process waits for a machine that has died. Other clients, and NFS 4.0, need a server
+// that gives none: on Linux, fs.leases-enable=0.
 //
 // A block is removed by its owner once all processes have forgotten its key. Requests do not wait for that.
 // Drop removes it earlier, in three steps. Each is durable before the next begins:
@@ -60,15 +59,35 @@
 //
 // A read that finds no block of a process then reads its fence. Below the fence it never calls done.
 //
+// # Marks
+//
+// An NFS client replaces a file by two renames if any program has it open there. The first moves the old file
+// away. The name is missing until the second, which never comes if the writer is killed. A reader must not
+// conclude that the owner has never voted. So these rules hold for blocks and fences:
+//
+//  1. A writer on NFS makes an empty file, the mark, before it first replaces a file. The mark is never
+//     renamed, and is removed only with its block.
+//  2. A reader that misses a name looks for the mark. Without a mark, the file is absent. A reader on a local
+//     path looks too, because that path may be exported.
+//  3. With a mark, the reader reads the temporary file, and then the name again. If the name is still
+//     missing, a whole temporary file counts. Each write passes through that file, so it is never older than
+//     the last finished write. If neither is there, the disk fails.
+//  4. A writer makes a missing second rename before it writes the temporary file again.
+//
+// A floor needs no mark, because a missing floor only keeps blocks. A new disk.json is prepared in the
+// directory of a process, and readers take it from there while the disk has none.
+//
 // # Processes that change
 //
-// A read lists the directories of the disk, so it finds the blocks of processes that the reader has never
-// heard of. Earlier builds read only those of the founders. So the format becomes 3 before a block with a
-// configuration is written. Once that is decided, no majority of the disks works for such a build.
+// A read asks for the block of each process that the reader knows. It also lists the directories of the disk,
+// so it finds the blocks of processes that the reader has never heard of. Earlier builds read only those of
+// the founders. So the format becomes 3 before a block with a configuration is written. Once that is decided,
+// no majority of the disks works for such a build.
 //
 // From the first change on, every removal takes the three steps, because a newcomer or a removed process may
 // still read the key. The other processes remove the blocks and the floor of a retired process, once it has
-// stopped. Its empty lock and its fence stay, in case it runs again.
+// stopped. Its empty lock and its fence stay, in case it runs again. Files that the others may not remove
+// stay too, and fail no disk.
 //
 // # Disks that change
 //

@@ -3,6 +3,7 @@ package disks
 import (
 	"cmp"
 	"fmt"
+	"path/filepath"
 	"strconv"
 )
 
@@ -49,7 +50,7 @@ type CorruptError struct {
 
 func (e *CorruptError) Error() string {
 	remedy := cmp.Or(e.Remedy, "replace the disk, or remove the file if no other disk of the cluster has "+
-		"failed")
+		"failed; then also remove its mark "+markOf(filepath.Base(e.File))+", if there is one")
 	return fmt.Sprintf("%s is corrupt: %s; %s", e.File, e.What, remedy)
 }
 

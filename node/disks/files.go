@@ -13,9 +13,17 @@ import (
 	"paxon/node/durable"
 )
 
+// namespace has the calls of os.Root whose order matters between a writer and a reader.
+type namespace interface {
+	OpenFile(name string, flag int, mode os.FileMode) (*os.File, error)
+	Lstat(name string) (os.FileInfo, error)
+	Rename(from, to string) error
+	Remove(name string) error
+}
+
 // Open is fs.FS.
 func (a *attached) Open(name string) (fs.File, error) {
-	return a.root.OpenFile(name, os.O_RDONLY|a.flag, 0)
+	return a.names.OpenFile(name, os.O_RDONLY|a.flag, 0)
 }
 
 // unattached is the fs.FS of the disk at a path.
@@ -25,10 +33,23 @@ func (dir unattached) Open(name string) (fs.File, error) {
 	return os.OpenFile(filepath.Join(string(dir), name), os.O_RDONLY|dirs.Undelegated(string(dir)), 0)
 }
 
+// exists reports whether a file is there. It opens the file's directory anew. Only that makes a client of NFS
+// with default options forget that the file was absent.
+func (a *attached) exists(name string) (bool, error) {
+	defer a.step(false)
+	_, err := a.names.Lstat(name)
+	return err == nil, unlessAbsent(err)
+}
+
 // content returns the bytes of a file, up to one byte more than maxBlock, and whether the file exists.
-// It opens the file's directory anew. Only that makes a client of NFS with default options forget that a
-// block or a fence was absent.
 func (a *attached) content(name string) (content []byte, exists bool, err error) {
+	if a.onNFS {
+		// Linux caches an absence with a version of the directory. A lookup takes the version from before its
+		// request. An open takes that from after the answer, which may already have the file.
+		if there, err := a.exists(name); !there {
+			return nil, false, err
+		}
+	}
 	defer a.step(false)
 	f, err := a.Open(name)
 	if errors.Is(err, fs.ErrNotExist) {

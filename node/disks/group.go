@@ -77,7 +77,7 @@ func (v *volume) write(writes []*request) error {
 		a.own[r.key] = r.block
 	}
 	v.added.Add(int32(len(writes)))
-	err := atOnce(writes, writers, func(r *request) error { return a.replace(nameOf(r.key), r.file) })
+	err := atOnce(writes, writers, func(r *request) error { return a.replaceMarked(nameOf(r.key), r.file) })
 	return cmp.Or(err, a.syncDir(dirOf(a.self)))
 }
 

@@ -121,7 +121,43 @@ func (id identity) checksummed() []byte {
 // readIdentity reads the identity of the disk at path from its files. The error is an *UnformattedError if
 // there is none.
 func readIdentity(files fs.FS, path string) (identity, error) {
-	text, err := fs.ReadFile(files, identityName)
+	id, err := readIdentityFile(files, path, identityName)
+	if !isUnformatted(err) {
+		return id, err
+	}
+	for range maxLooks {
+		pending, found := pendingIdentity(files, path)
+		id, err = readIdentityFile(files, path, identityName) // The second rename may have come meanwhile.
+		if !isUnformatted(err) {
+			return id, err
+		}
+		if found {
+			return pending, nil
+		}
+	}
+	return identity{}, err
+}
+
+// pendingIdentity returns the identity with the highest format that raiseFormat has prepared in the directory
+// of a process. Between two renames of NFS, the disk has no other.
+func pendingIdentity(files fs.FS, path string) (newest identity, found bool) {
+	entries, _ := os.ReadDir(path) // Without a listing, the disk counts as missing.
+	for _, entry := range entries {
+		if _, ok := ownerOf(entry.Name()); !ok {
+			continue
+		}
+		id, err := readIdentityFile(files, path, entry.Name()+"/"+identityName)
+		if err == nil && id.Format > newest.Format {
+			newest = id
+			found = true
+		}
+	}
+	return newest, found
+}
+
+// readIdentityFile is readIdentity for a single file.
+func readIdentityFile(files fs.FS, path, name string) (identity, error) {
+	text, err := fs.ReadFile(files, name)
 	if errors.Is(err, fs.ErrNotExist) {
 		return identity{}, &UnformattedError{path}
 	}
@@ -141,7 +177,7 @@ func readIdentity(files fs.FS, path string) (identity, error) {
 	}
 	if what != "" {
 		return identity{}, &CorruptError{
-			File: filepath.Join(path, identityName), What: what,
+			File: filepath.Join(path, name), What: what,
 			Remedy: "copy the file from another disk of the cluster, put the number of this disk into it, " +
 				"and remove the field checksum",
 		}

@@ -1,40 +1,65 @@
 package disks
 
 import (
-	"errors"
 	"fmt"
 	"os"
-	"regexp"
-
-	"paxon/node/durable"
+	"slices"
+	"strings"
 )
 
-// checkMount returns a warning if the mount of the disk is unsafe, and otherwise "".
-func (a *attached) checkMount() string {
-	const risk = ", so acknowledged messages may be lost: mount it as " +
-		`"Shared disks" in docs/operations.md says`
+// safeOptions are the manual's options for a mount of NFS.
+const safeOptions = "vers=4.2,hard,lookupcache=none"
+
+// checkMount returns an error if a disk is on a mount of NFS that loses messages.
+func checkMount(disk *os.Root) error {
+	if !isNFS(disk.Name()) {
+		return nil
+	}
+	dir, err := disk.Open(".")
+	if err != nil {
+		return err
+	}
+	defer dir.Close() //nolint:errcheck // Nothing was written.
+	return checkOptions(disk.Name(), mountOptions("/proc/self", dir.Fd()))
+}
+
+// checkOptions refuses the options with which an NFS client may call a block absent after it was written.
+func checkOptions(path string, options []string) error {
+	// Before NFS 4, a client notices a changed directory by its time, which two changes may share.
+	comparesTimes := slices.Contains(options, "vers=2") || slices.Contains(options, "vers=3")
+	cachesNames := !slices.Contains(options, "lookupcache=none")
+	var flaw string
 	switch {
-	case hasNocto("/proc/self", a.lock.Fd()):
-		return "shared disk is mounted with nocto" + risk
-	case a.flag != 0 && a.sharesCache():
-		return "another process uses this shared disk through the same NFS cache" + risk
+	case slices.Contains(options, "nocto"):
+		flaw = "with nocto"
+	case comparesTimes && cachesNames:
+		flaw = "by NFS 3 or older without lookupcache=none"
+	default:
+		return nil
+	}
+	return fmt.Errorf("%s is mounted %s, which loses acknowledged messages: mount it with %s instead",
+		path, flaw, safeOptions)
+}
+
+// mountOptions returns the options of the file system of an open file. Only Linux tells them, in the
+// directory proc. The result is nil if they are unknown.
+func mountOptions(proc string, fd uintptr) []string {
+	id := lastField(fmt.Sprintf("%s/fdinfo/%d", proc, fd), "mnt_id:")
+	options := lastField(proc+"/mountinfo", id)
+	if options == "" {
+		return nil
+	}
+	return strings.Split(options, ",")
+}
+
+// lastField finds the line of a file that has a given first field, and returns its last field, or else "".
+func lastField(file, first string) string {
+	text, _ := os.ReadFile(file) // A missing file has no such line.
+	for line := range strings.Lines(string(text)) {
+		fields := strings.Fields(line)
+		if len(fields) > 0 && fields[0] == first {
+			return fields[len(fields)-1]
+		}
 	}
 	return ""
-}
-
-// sharesCache reports whether an earlier caller still uses the disk through the same cache. It locks the root
-// until close. Linux keeps the lock of a directory in that cache, and does not tell the NFS server.
-func (a *attached) sharesCache() bool {
-	var err error
-	a.cache, err = a.root.Open(".")
-	return err == nil && errors.Is(durable.Lock(a.cache.Fd()), durable.ErrLocked)
-}
-
-// hasNocto reports whether an open file is on a mount of NFS without close-to-open consistency. Only Linux
-// tells that, in the directory proc.
-func hasNocto(proc string, fd uintptr) bool {
-	info, _ := os.ReadFile(fmt.Sprintf("%s/fdinfo/%d", proc, fd))
-	mounts, _ := os.ReadFile(proc + "/mountinfo")
-	id := regexp.MustCompile(`mnt_id:\s*(\d+)`).FindSubmatch(info)
-	return len(id) > 1 && regexp.MustCompile(`(?m)^`+string(id[1])+` .* - nfs4? .*,nocto(,|$)`).Match(mounts)
 }

@@ -170,13 +170,16 @@ func (p places) of(disk int, shared process.SharedDisk) (wanted identity, paths 
 
 // Prepare makes an empty directory a disk that an edit may add, and returns it. It returns the same if the
 // directory is prepared already. The directory must exist, so that a mistyped path fails. The error is a
-// *FormattedError or one of the file system.
+// *FormattedError, the refusal of an unsafe mount, or one of the file system.
 func (d *Disks[B]) Prepare(path string) (process.SharedDisk, error) {
 	root, err := os.OpenRoot(path)
 	if err != nil {
 		return process.SharedDisk{}, err
 	}
 	defer root.Close() //nolint:errcheck // All that was written is durable before.
+	if err := checkMount(root); err != nil {
+		return process.SharedDisk{}, err
+	}
 	id, err := readIdentity(unattached(path), path)
 	if isUnformatted(err) {
 		if err = claim(root, d.places.first.added(rand.Text())); err == nil {

@@ -21,9 +21,9 @@ func newDisksCommand() *cobra.Command {
 		Short: "Prepare, list and replace the shared disks of a variant with summer",
 		Long: `Processes of a variant with summer keep their decisions on disks that all of
 them share. Such a disk is a directory on a storage network or an NFS server, or
-for a trial on one machine. Give each process its own mount of NFS, with
-hard,noac,lookupcache=none,nosharecache. The option nocto, or another reader of
-that mount, can lose acknowledged messages.
+for a trial on one machine. Mount NFS with vers=4.2,hard,lookupcache=none, and
+export it with sync. A disk fails if it is mounted with nocto, or by NFS 3
+without lookupcache=none.
 
 Never restore a shared disk from a copy: it would forget its votes. Replace it.
 
