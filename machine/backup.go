@@ -106,10 +106,26 @@ func Begin(c Config, backup io.Reader) error {
 		return writeFirstImage(c.Node, c.FirstVersion, next, head, body)
 	})
 	if err != nil {
-		return errors.Join(fmt.Errorf("machine: the backup: %w", err),
-			fs.RemoveAll(fs.PathJoin(dir, folder)), fs.RemoveAll(fs.PathJoin(dir, originName)))
+		return errors.Join(fmt.Errorf("machine: the backup: %w", err), undoBegin(c.Node))
 	}
 	return writeOrigin(c.Node, fmt.Sprintf("%d/%08x", b.Next, uint32(b.Sum)))
+}
+
+// undoBegin removes what a failed Begin has written. The origin makes Open refuse the images, so it goes only
+// once they are durably gone.
+func undoBegin(c node.Config) error {
+	fs := c.Storage.FS
+	if err := fs.RemoveAll(fs.PathJoin(c.Dir, folder)); err != nil {
+		return err
+	}
+	err := durable.SyncDir(fs, c.Dir)
+	if errors.Is(err, os.ErrNotExist) {
+		return nil // Begin has failed before it made the directory.
+	}
+	if err != nil {
+		return err
+	}
+	return fs.RemoveAll(fs.PathJoin(c.Dir, originName))
 }
 
 // writeFirstImage stores the image of a backup, without the clients and the cuts of the old cluster.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"io"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -163,6 +164,22 @@ func TestACrashDuringBeginLeavesNoEmptyMachine(t *testing.T) {
 		r.View(func(m *counter) { assert.Equal(t, map[string]int{"a": 2}, m.counts) })
 		require.NoError(t, r.Close())
 	}
+}
+
+func TestOpenRefusesWhatAFailedBeginCannotRemove(t *testing.T) {
+	backup, _, _ := backedUp(t)
+	c, files := alone(t), vfs.NewMem()
+	c.Node.Storage.FS = errorfs.Wrap(files, errorfs.InjectorFunc(func(op errorfs.Op) error {
+		writes := op.Kind == errorfs.OpCreate || op.Kind == errorfs.OpRemoveAll
+		if writes && strings.HasPrefix(op.Path, files.PathJoin(c.Node.Dir, "machine")) {
+			return errorfs.ErrInjected
+		}
+		return nil
+	}))
+	require.ErrorIs(t, machine.Begin(c, bytes.NewReader(backup)), errorfs.ErrInjected)
+	c.Node.Storage.FS = files
+	_, err := machine.Open(c, newCounter())
+	require.ErrorContains(t, err, "Begin was interrupted")
 }
 
 func TestBeginNeedsAll(t *testing.T) {

@@ -171,11 +171,16 @@ func (h *host) start(m Machine, fromBackup bool) (err error) {
 		}, m, h.images)
 		return err
 	})
-	if err == nil && !h.stranded() {
-		err = cmp.Or(h.claimFolder(), h.replay())
-	}
 	if err != nil {
 		return err
+	}
+	if !h.stranded() {
+		if err := h.claimFolder(); err != nil {
+			return err
+		}
+		if err := h.replay(); err != nil {
+			return err
+		}
 	}
 	h.logMissing()
 	h.spawn(h.apply)

@@ -4,7 +4,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
 	"strings"
+	"syscall"
 
 	"paxon/internal/text"
 	"paxon/node/durable"
@@ -55,11 +57,26 @@ func (r *running) bar(c Config, why error, diverged *DivergedError) {
 	r.fail(why)
 }
 
-// checkBarred returns why the directory is barred, or nil.
+// deniesAllNames reports whether this user may look up no file of the directory. It tries one that each start
+// must read.
+func (c Config) deniesAllNames() bool {
+	fs, path := c.path("identity.json")
+	_, err := fs.Stat(path)
+	return errors.Is(err, os.ErrPermission)
+}
+
+// checkBarred returns why the directory is barred, or nil. In doubt it is barred.
 func (c Config) checkBarred() error {
 	fs, path := c.path(barredName)
-	if _, err := fs.Stat(path); err != nil {
-		return nil //nolint:nilerr // The storage explains a directory that cannot be read.
+	_, err := fs.Stat(path)
+	switch {
+	case errors.Is(err, os.ErrNotExist), errors.Is(err, syscall.ENOTDIR):
+		return nil
+	case errors.Is(err, os.ErrPermission) && c.deniesAllNames():
+		return nil // The storage refuses that directory, and says what to do.
+	case err != nil:
+		return fmt.Errorf("node: cannot tell whether %s bars the start: %w: expected a file that can be "+
+			"read, or none: check the disk, and start again", path, err)
 	}
 	var b barredFile
 	f, err := fs.Open(path)

@@ -5,11 +5,15 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"testing"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/stretchr/testify/require"
 
 	"paxon/node"
+	"paxon/node/storage"
 	"paxon/process"
 )
 
@@ -31,4 +35,25 @@ func TestABarGivesTheStepsOfItsCase(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestABarThatCannotBeReadBarsTheStart(t *testing.T) {
+	open := func(failing string, why error) error {
+		c := node.Config{Cluster: "c", Process: 1, Dir: "data", Peers: map[process.ID]string{1: "127.0.0.1:0"}}
+		c.Storage.FS = errorfs.Wrap(vfs.NewMem(), errorfs.InjectorFunc(func(op errorfs.Op) error {
+			if strings.Contains(op.Path, failing) {
+				return why
+			}
+			return nil
+		}))
+		_, err := node.Open(c)
+		return err
+	}
+	for _, why := range []error{syscall.EIO, syscall.EACCES} {
+		err := open("barred.json", why)
+		require.ErrorIs(t, err, why)
+		require.ErrorContains(t, err, "barred.json bars the start")
+	}
+	var denied *storage.AccessError
+	require.ErrorAs(t, open("data", syscall.EACCES), &denied, "the storage explains a whole directory")
 }
