@@ -24,7 +24,7 @@ func (t *TOB) serving(c Configuration) []process.ID {
 		return nil
 	}
 	var members []process.ID
-	if failed := ids.Those(c.Members, t.Editing.Failed); failed != nil {
+	if failed := ids.Those(demotable(c), t.Editing.Failed); failed != nil {
 		members = ids.Without(c.Members, failed)
 	} else if c.Target != nil && !t.ready(c) {
 		members = ids.Union(c.Members, ids.Without(c.Target, t.lagging(c)))
@@ -33,6 +33,15 @@ func (t *TOB) serving(c Configuration) []process.ID {
 		return nil
 	}
 	return members
+}
+
+// demotable are the members that may be demoted. A member outside the target would leave for good. So it
+// stays while the target awaits a non-voter, which may be its successor. The auxiliaries stand in meanwhile.
+func demotable(c Configuration) []process.ID {
+	if c.Joiners() == nil {
+		return c.Members
+	}
+	return ids.Those(c.Members, ids.In(c.Target))
 }
 
 // mayAssist reports whether the leader may propose the auxiliaries of a configuration. They change without a

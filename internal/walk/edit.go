@@ -242,12 +242,24 @@ func (o *operator) dismiss(e node.Edit, c tob.Configuration) {
 	}
 }
 
+// calledOff reports whether no change of members waits. With auxiliaries, the earlier non-voters stay in the
+// target, because they may be demoted members.
+func (o *operator) calledOff() bool {
+	c := o.now
+	if len(c.Auxiliaries) == 0 {
+		return c.Target == nil
+	}
+	leavers := without(c.Members, c.Goal()...)
+	newcomers := o.those(c.Joiners(), func(h *host) bool { return !h.started })
+	return len(leavers) == 0 && len(newcomers) == 0
+}
+
 // hasEffect judges OW3 after a command that has succeeded, and that no other has overlapped.
 func (o *operator) hasEffect(s Step, e node.Edit, before tob.Configuration) {
 	c, done := o.now, true
 	switch s.Do {
 	case Cancel:
-		done = c.Target == nil
+		done = o.calledOff()
 	case Window:
 		done = c.Limits.Window == e.Limits.Window
 	case Clients:

@@ -210,6 +210,9 @@ func (o *operator) unfinished() error {
 	}
 	before := o.those(o.now.Members, early)
 	down := without(o.now.Members, o.those(o.now.Members, (*host).runs)...)
+	if o.now.Joiners() != nil { // A member that awaits its successor keeps its role.
+		down = o.those(down, func(h *host) bool { return slices.Contains(o.now.Target, h.id) })
+	}
 	switch c := o.now; {
 	case len(before) > 0:
 		return fmt.Errorf("epoch %d is not in force at %v", c.Epoch, before)

@@ -51,15 +51,13 @@ func (o *operator) leftOutWithoutStorage(s Step) string {
 
 // leftOutWithAuxiliaries is leftOut for cheap.
 func (o *operator) leftOutWithAuxiliaries(s Step) string {
-	assists, adds := o.variant.Roles.Assists, s.is(Add, Replace)
+	assists := o.variant.Roles.Assists
 	switch {
 	case s.Do == ReplaceAll, s.Do == Add && (assists(s.P) || s.Q != 0), s.Do == Learn && assists(s.P),
 		s.is(Join, Rejoin, Replace) && assists(s.Q):
 		return "a newcomer with an even number would be an auxiliary"
 	case s.is(Lose, Empty, Rejoin) && assists(s.P):
 		return "an auxiliary has no state, and the walk replaces none"
-	case s.Do == Cancel, adds && (s.N == Late || o.now.Target != nil && s.P != o.demoted()):
-		return "the judge cannot tell a newcomer that waits from a demoted member"
 	}
 	return ""
 }

@@ -69,3 +69,18 @@ func TestCheapWithTwoVotesReplacesAMachine(t *testing.T) {
 	story(t, Setting{Founders: 3, Variant: "cheap+fall+spring+two-votes"}, withVariants,
 		Step{Do: Announce, P: 1}, Step{Do: Lose, P: 3}, Step{Do: Replace, P: 3, Q: 5})
 }
+
+// p3 is down for longer than a demotion takes.
+func TestCheapKeepsAMemberUntilItsSuccessorComes(t *testing.T) {
+	cheap := Setting{Founders: 3, Variant: "cheap+fall+spring"}
+	replace := Step{Do: Replace, P: 3, Q: 5, N: Late}
+	t.Run("cancelled", func(t *testing.T) {
+		story(t, cheap, withVariants, replace,
+			Step{Do: Kill, P: 3, Haste: 5 * suspect}, Step{Do: Start, P: 3}, Step{Do: Cancel},
+			Step{Do: Kill, P: 1})
+	})
+	t.Run("completed", func(t *testing.T) {
+		story(t, cheap, withVariants, replace,
+			Step{Do: Lose, P: 3, Haste: 5 * suspect}, Step{Do: Start, P: 5}, Step{Do: Kill, P: 1})
+	})
+}
