@@ -65,14 +65,18 @@
 // away. The name is missing until the second, which never comes if the writer is killed. A reader must not
 // conclude that the owner has never voted. So these rules hold for blocks and fences:
 //
-//  1. A writer on NFS makes an empty file, the mark, before it first replaces a file. The mark is never
-//     renamed, and is removed only with its block.
+//  1. A writer on NFS makes an empty file, the mark, between the temporary file and its rename. The mark is
+//     never renamed, and is removed only with its block.
 //  2. A reader that misses a name looks for the mark. Without a mark, the file is absent. A reader on a local
 //     path looks too, because that path may be exported.
 //  3. With a mark, the reader reads the temporary file, and then the name again. If the name is still
 //     missing, a whole temporary file counts. Each write passes through that file, so it is never older than
 //     the last finished write. If neither is there, the disk fails.
-//  4. A writer makes a missing second rename before it writes the temporary file again.
+//  4. A writer makes a missing last rename before it writes the temporary file again.
+//
+// A block that is written only once has a mark too. With default options, Linux may cache the absence of a
+// name for too long if some program tries to open it while it is made. The mark then fails the disk for that
+// client, unless the program has tried to open the mark as well. With lookupcache=none, nothing is cached.
 //
 // A floor needs no mark, because a missing floor only keeps blocks. A new disk.json is prepared in the
 // directory of a process, and readers take it from there while the disk has none.

@@ -76,7 +76,11 @@ func (v *volume) write(writes []*request) error {
 	for _, r := range writes {
 		a.own[r.key] = r.block
 	}
-	v.added.Add(int32(len(writes)))
+	files := len(writes)
+	if a.onNFS {
+		files *= 2 // Each block has a mark.
+	}
+	v.added.Add(int32(files))
 	err := atOnce(writes, writers, func(r *request) error { return a.replaceMarked(nameOf(r.key), r.file) })
 	return cmp.Or(err, a.syncDir(dirOf(a.self)))
 }

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -61,8 +62,8 @@ type replay struct {
 	untried   [][]int // Scripts that leave this one at some call.
 }
 
-// rootFor returns the disk for a call. Of the later moments, only those matter that change the called file.
-func (r *replay) rootFor(name string) *os.Root {
+// Lstat chooses the moment of a call. Of the later moments, only those matter that change the called file.
+func (r *replay) Lstat(name string) (os.FileInfo, error) {
 	if call := len(r.taken); call < len(r.script) {
 		r.now = r.script[call]
 	} else {
@@ -75,13 +76,23 @@ func (r *replay) rootFor(name string) *os.Root {
 		}
 	}
 	r.taken = append(r.taken, r.now)
-	return r.history[r.now].root
+	if _, there := r.history[r.now].files[name]; !there {
+		return nil, fs.ErrNotExist
+	}
+	return nil, nil // A reader asks only whether the file is there.
 }
 
-func (r *replay) Lstat(name string) (os.FileInfo, error) { return r.rootFor(name).Lstat(name) }
-
+// OpenFile avoids os.OpenFile, because go test logs each call of that for its cache.
 func (r *replay) OpenFile(name string, flag int, mode os.FileMode) (*os.File, error) {
-	return r.rootFor(name).OpenFile(name, flag, mode)
+	if _, err := r.Lstat(name); err != nil {
+		return nil, err
+	}
+	path := filepath.Join(r.history[r.now].root.Name(), name)
+	fd, err := syscall.Open(path, flag|syscall.O_CLOEXEC, uint32(mode))
+	if err != nil {
+		return nil, err
+	}
+	return os.NewFile(uintptr(fd), path), nil
 }
 
 // stage runs the real writer and reader of one file. Its versions count from 1, and 0 is its absence.

@@ -28,7 +28,8 @@ type goneError struct{ file string }
 
 func (e *goneError) Error() string {
 	return e.file + " is missing, but its mark " + markOf(filepath.Base(e.file)) +
-		" shows that it was written: replace the disk if this lasts"
+		" shows that it was written: if this lasts with the mount options " + safeOptions +
+		", replace the disk"
 }
 
 // markedContent is content for a block or a fence. A file that has a mark never counts as absent.
@@ -92,7 +93,7 @@ func (a *attached) replaceMarked(base string, content []byte) (err error) {
 		return err
 	}
 	if !marked {
-		if err := a.markIfThere(name); err != nil {
+		if err := a.mark(name); err != nil {
 			return err
 		}
 	}
@@ -100,7 +101,7 @@ func (a *attached) replaceMarked(base string, content []byte) (err error) {
 	return a.names.Rename(temporary, name)
 }
 
-// finishReplacement makes the second rename of a replacement that has ended after its first. The next write
+// finishReplacement makes the last rename of an interrupted write, if the name is missing. The next write
 // would otherwise truncate the only copy.
 func (a *attached) finishReplacement(name string) error {
 	there, err := a.exists(name)
@@ -114,13 +115,9 @@ func (a *attached) finishReplacement(name string) error {
 	return a.names.Rename(name+durable.TempSuffix, name)
 }
 
-// markIfThere gives a file its mark, unless there is no file to rename away. An NFS server makes a new name
-// durable before it answers, so no crash keeps a later rename and loses the mark.
-func (a *attached) markIfThere(name string) error {
-	there, err := a.exists(name)
-	if err != nil || !there {
-		return err
-	}
+// mark gives a file its mark. An NFS server makes a new name durable before it answers, so no crash keeps a
+// later rename and loses the mark.
+func (a *attached) mark(name string) error {
 	mark, err := a.names.OpenFile(markOf(name), os.O_WRONLY|os.O_CREATE|a.flag, 0o666)
 	if err != nil {
 		return err

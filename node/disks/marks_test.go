@@ -1,6 +1,7 @@
 package disks
 
 import (
+	"os"
 	"syscall"
 	"testing"
 
@@ -84,14 +85,31 @@ func TestOnlyNFSHasMarksAndTheyGoWithTheirBlocks(t *testing.T) {
 		root := diskWith(t, nil)
 		writer := attachedBy(1, root, root)
 		writer.onNFS = onNFS
-		for version := range 2 {
-			require.NoError(t, writeVersion(writer, version))
-			require.NoError(t, writer.raiseFence(1))
-		}
+		require.NoError(t, writeVersion(writer, 1))
+		require.NoError(t, writer.raiseFence(1))
 		names, _, err := blocksOf(root, 1, stagedKey+1)
 		require.NoError(t, err)
 		require.ElementsMatch(t, want, names)
 	}
+}
+
+// noBlindOpens fails a test at each attempt to open a missing file.
+type noBlindOpens struct {
+	*os.Root
+	t *testing.T
+}
+
+func (n noBlindOpens) OpenFile(name string, flag int, mode os.FileMode) (*os.File, error) {
+	f, err := n.Root.OpenFile(name, flag, mode)
+	require.NoError(n.t, err, "an NFS client may keep this answer after the file is made")
+	return f, err
+}
+
+func TestAReaderOnNFSOpensNoMissingFile(t *testing.T) {
+	root := diskWith(t, nil)
+	version, err := readVersion(attachedBy(2, root, noBlindOpens{root, t}))
+	require.NoError(t, err)
+	require.Zero(t, version)
 }
 
 func TestAStaleListingHidesNoKnownProcess(t *testing.T) {
