@@ -3,6 +3,7 @@
 package live
 
 import (
+	"flag"
 	"fmt"
 	"io"
 	"os"
@@ -42,7 +43,7 @@ for p in 1 2 3; do
 done
 
 echo 'hosts: files' > /etc/nsswitch.conf; touch /var/lib/nfs/etab /var/lib/nfs/rmtab
-echo '/srv *(rw,sync,fsid=0,no_root_squash,no_subtree_check)' > /etc/exports
+echo '/srv *(rw,sync,insecure,fsid=0,no_root_squash,no_subtree_check)' > /etc/exports
 exportfs -r; rpc.mountd -N 3
 cd /proc/fs/nfsd
 echo 10 > nfsv4gracetime; echo '-3 +4' > versions; echo 'tcp 2049' > portlist; echo 8 > threads
@@ -71,8 +72,9 @@ func runInGuest(t *testing.T) {
 	for name, source := range guestFiles(t, strings.TrimPrefix(kernel, "/boot/vmlinuz-")) {
 		write(t, filepath.Join(dir, "root", name), read(t, source))
 	}
-	test := fmt.Sprintf("%s=guest %s=/tools tests -test.v -test.run '^%s$' -seed %d",
-		roleVariable, workVariable, t.Name(), *seed)
+	_, subtests, _ := strings.Cut(flag.Lookup("test.run").Value.String(), "/")
+	test := fmt.Sprintf("%s=guest %s=/tools tests -test.v -test.run '^%s$/%s' -seed %d",
+		roleVariable, workVariable, t.Name(), subtests, *seed)
 	write(t, filepath.Join(dir, "root", "init"), fmt.Sprintf(guestInit, test))
 	shell(t, `cd "$1/root"; chmod -R +x .; find . | busybox cpio -o -H newc > ../initrd
 		mkfs.ext4 -q ../disk 512M`, dir)

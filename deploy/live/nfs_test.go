@@ -11,6 +11,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -22,10 +24,14 @@ import (
 	"paxon/tob"
 )
 
-const documented = "hard,noac,lookupcache=none,nosharecache" // The manual's options of a mount.
+const documented = "hard,lookupcache=none" // The manual's options of a mount.
+
+// frequentRemovals makes a few decisions replace floors and fences.
+const frequentRemovals = "limits: {checkpointBatches: 2, window: 2}"
 
 // TestTakeoversOnNFS lets leaders decide alone and die. Only the shared disks tell the successors of those
-// decisions. It also cuts the power of machines. Four seeds in a row have all variants.
+// decisions. It also keeps files open, cuts the power of machines, and crashes the server. Four seeds in a
+// row have all variants.
 func TestTakeoversOnNFS(t *testing.T) {
 	if os.Getenv(roleVariable) != "guest" {
 		runInGuest(t)
@@ -43,69 +49,133 @@ func TestTakeoversOnNFS(t *testing.T) {
 		require.Empty(t, c.lost(1), "p1 has lost acknowledged messages")
 	})
 	t.Run(variant+" with the documented options", func(t *testing.T) {
-		c := newNFSCluster(t, variant, documented) // Each step takes several times as long.
+		c := newNFSCluster(t, variant, documented)
 		require.Empty(t, c.takeOver(1), "p2 has lost acknowledged messages")
 	})
 	for victim, role := range []string{"the leader", "a follower"} {
 		t.Run(variant+" with a power cut of "+role, func(t *testing.T) {
 			options := []string{"defaults", documented}[(int(*seed/4%2)+victim)%2]
-			c := newNFSCluster(t, variant, options, "limits: {checkpointBatches: 2, window: 2}")
+			c := newNFSCluster(t, variant, options, frequentRemovals)
 			c.cutPower(1+victim, 2-victim)
 		})
 	}
-	t.Run("summer with two processes on one machine", func(t *testing.T) {
-		c := newNFSCluster(t, "summer", "defaults")
-		for _, options := range []string{"nosharecache", "defaults"} {
-			c.kill(2)
-			require.NoError(t, unix.Unmount(c.path(2, "mount"), 0))
-			c.mount(2, 1, options)
-			c.start(2)
-			c.send(2, 1)
-			logs := read(t, c.path(1, "log")) + read(t, c.path(2, "log"))
-			require.Equal(t, options == "defaults", strings.Contains(logs, "the same NFS cache"), options)
+	t.Run("summer with nocto", func(t *testing.T) {
+		c := prepareNFSCluster(t, 1, "summer", "nocto")
+		c.launch(1)
+		c.awaitStatus(1, func(s client.Status) bool {
+			return !s.Ready && strings.Contains(read(t, c.path(1, "log")), "is mounted with nocto")
+		})
+		require.NoDirExists(t, c.share+"/1/p1")
+	})
+	t.Run("summer with a removed mark", func(t *testing.T) {
+		r := newRelay(t)
+		c := prepareNFSCluster(t, 1, "summer", fmt.Sprint("port=", r.port))
+		c.start(1, 2, 3)
+		require.NoError(t, os.Remove(c.killBetweenRenames(r)))
+		c.start(2)
+		c.send(2, 1)
+		require.NotEmpty(t, c.lost(2), "the test does not notice a forgotten vote")
+	})
+	for _, options := range []string{"defaults", documented} {
+		runOnOneDisk(t, variant, options)
+	}
+}
+
+// runOnOneDisk has the scenes in which further disks would only hide a forgotten vote.
+func runOnOneDisk(t *testing.T, variant, options string) {
+	t.Helper()
+	t.Run("summer with a kill between two renames, "+options, func(t *testing.T) {
+		r := newRelay(t)
+		c := prepareNFSCluster(t, 1, "summer", fmt.Sprint(options, ",port=", r.port))
+		c.start(1, 2, 3)
+		c.killBetweenRenames(r)
+		for _, p := range []int{2, 1} {
+			c.start(p)
+			c.send(p, 1)
+			require.Empty(t, c.lost(p), "p%d has lost acknowledged messages", p)
 		}
 	})
-	t.Run("summer with nocto", func(t *testing.T) {
-		lost := newNFSCluster(t, "summer", "nocto,actimeo=900").takeOver(1) // No cache expires meanwhile.
-		require.NotEmpty(t, lost, "the test does not notice a stale cache")
-		t.Logf("lost, as expected: %v", lost)
+	t.Run(variant+" with two processes and open files on one mount, "+options, func(t *testing.T) {
+		c := prepareNFSCluster(t, 1, variant, options, frequentRemovals)
+		require.NoError(t, unix.Unmount(c.path(2, "mount"), 0))
+		require.NoError(t, unix.Mount(c.path(1, "mount"), c.path(2, "mount"), "", unix.MS_BIND, ""))
+		c.start(1, 2, 3)
+		renamed := c.keepFilesOpen(1)
+		c.send(1, 2)
+		c.compete()
+		c.kill(1)
+		c.send(2, 1)
+		_, err := c.clients[2].Edit(t.Context(), client.Edit{Remove: []process.ID{1}})
+		require.NoError(t, err)
+		for _, p := range []int{2, 3} {
+			c.send(p, 2)
+			require.Empty(t, c.lost(p), "p%d has lost acknowledged messages", p)
+		}
+		require.True(t, renamed(), "no open file was replaced")
+	})
+	t.Run(variant+" with a crash of the server, "+options, func(t *testing.T) {
+		c := prepareNFSCluster(t, 1, variant, options)
+		c.start(1, 2, 3)
+		c.send(1, 1)
+		c.crashServer()
+		c.send(2, 2)
+		require.Empty(t, c.lost(2), "p2 has lost acknowledged messages")
 	})
 }
 
-// nfsCluster is three processes on three shared disks. Each process is an NFS client with its own caches.
+// nfsCluster is three processes on shared disks. Each process is an NFS client with its own caches.
 type nfsCluster struct {
-	t            *testing.T
-	dir, share   string
-	running      map[int]*exec.Cmd
-	clients      map[int]*client.Client
+	t          *testing.T
+	dir, share string
+	running    map[int]*exec.Cmd
+	clients    map[int]*client.Client
+	sent       atomic.Int32
+
+	mu           sync.Mutex              // Of concurrent broadcasts.
 	acknowledged map[string]tob.Position // By payload.
 }
 
+// newNFSCluster starts a cluster on three disks.
 func newNFSCluster(t *testing.T, variant, options string, settings ...string) *nfsCluster {
 	t.Helper()
+	c := prepareNFSCluster(t, 3, variant, options, settings...)
+	c.start(1, 2, 3)
+	return c
+}
+
+// prepareNFSCluster formats and mounts the disks, and starts no process.
+func prepareNFSCluster(t *testing.T, disks int, variant, options string, settings ...string) *nfsCluster {
+	t.Helper()
 	c := &nfsCluster{
-		t, t.TempDir(), shell(t, "mktemp -d -p /srv"),
-		map[int]*exec.Cmd{},
-		map[int]*client.Client{},
-		map[string]tob.Position{},
+		t: t, dir: t.TempDir(), share: shell(t, "mktemp -d -p /srv"),
+		running:      map[int]*exec.Cmd{},
+		clients:      map[int]*client.Client{},
+		acknowledged: map[string]tob.Position{},
 	}
-	shell(t, `paxon disks format --cluster nfs $1/1 $1/2 $1/3`, c.share)
+	disksIn := func(dir string) (paths []string) {
+		for disk := 1; disk <= disks; disk++ {
+			paths = append(paths, fmt.Sprint(dir, "/", disk))
+		}
+		return paths
+	}
+	shell(t, `paxon disks format --cluster nfs "$@"`, disksIn(c.share)...)
 	for p := 1; p <= 3; p++ {
-		c.mount(p, p, options)
+		c.mount(p, options)
 		config := fmt.Sprintf(`cluster: nfs
 process: %d
 api: 10.9.%[1]d.2:7201
 peers: {1: "10.9.1.2:7101", 2: "10.9.2.2:7101", 3: "10.9.3.2:7101"}
 variant: %s
 dir: %q
-disks: ["%[4]s/1", "%[4]s/2", "%[4]s/3"]
-`, p, variant, c.path(p, "data"), c.path(p, "mount"))
+disks: ["%s"]
+`, p, variant, c.path(p, "data"), strings.Join(disksIn(c.path(p, "mount")), `", "`))
 		config += strings.Join(settings, "\n") + "\n"
 		suspect := "400ms"
 		if p == 1 {
 			suspect = "1m" // It goes on leading when it is cut off, also with spring.
 		}
 		write(t, c.path(p, "yaml"), config+"timeouts: {failover: timeout, suspect: "+suspect+"}\n")
+		write(t, c.path(p, "log"), "")
 		var err error
 		c.clients[p], err = client.New(fmt.Sprintf("http://10.9.%d.2:7201", p))
 		require.NoError(t, err)
@@ -117,30 +187,39 @@ disks: ["%[4]s/1", "%[4]s/2", "%[4]s/3"]
 			}
 		})
 	}
-	c.start(1, 2, 3)
 	return c
 }
 
 func (c *nfsCluster) path(p int, kind string) string { return fmt.Sprintf("%s/p%d.%s", c.dir, p, kind) }
 
-// mount mounts the disks of p at the NFS client of a machine. The server tells clients apart by host name.
-func (c *nfsCluster) mount(p, machine int, options string) {
+// mount mounts the disks of p at its own NFS client. The server tells clients apart by host name.
+func (c *nfsCluster) mount(p int, options string) {
 	shell(c.t, `mkdir -p "$2"; nsenter -n/run/netns/n$1 unshare -u sh -ec "hostname client$1
 		mount -t nfs4 -o vers=4.2,addr=10.9.0.1,clientaddr=10.9.$1.2,$3 10.9.0.1:/$4 '$2'"`,
-		fmt.Sprint(machine), c.path(p, "mount"), options, filepath.Base(c.share))
+		fmt.Sprint(p), c.path(p, "mount"), options, filepath.Base(c.share))
 }
 
 // start starts processes, and waits until they are ready.
 func (c *nfsCluster) start(processes ...int) {
 	for _, p := range processes {
-		c.forward(p, "1")
-		const script = `exec nsenter -F -n/run/netns/n$0 paxon node --config "$1" 2>> "$2"`
-		node := exec.Command("sh", "-c", script, fmt.Sprint(p), c.path(p, "yaml"), c.path(p, "log"))
-		require.NoError(c.t, node.Start())
-		c.running[p] = node
+		c.launch(p)
 	}
 	for _, p := range processes {
 		c.awaitStatus(p, func(s client.Status) bool { return s.Ready })
+	}
+}
+
+func (c *nfsCluster) launch(p int) {
+	c.forward(p, "1")
+	const script = `exec nsenter -F -n/run/netns/n$0 paxon node --config "$1" 2>> "$2"`
+	node := exec.Command("sh", "-c", script, fmt.Sprint(p), c.path(p, "yaml"), c.path(p, "log"))
+	require.NoError(c.t, node.Start())
+	c.running[p] = node
+}
+
+func (c *nfsCluster) signal(signal os.Signal, processes ...int) {
+	for _, p := range processes {
+		require.NoError(c.t, c.running[p].Process.Signal(signal))
 	}
 }
 
@@ -180,7 +259,7 @@ func (c *nfsCluster) takeOver(leader int) map[string]tob.Position {
 	}
 	c.forward(leader, "0")
 	for p := leader + 1; p <= 3; p++ {
-		require.NoError(c.t, c.running[p].Process.Signal(unix.SIGSTOP))
+		c.signal(unix.SIGSTOP, p)
 		c.cacheAbsence(p, leader, int(last.Instance)+count)
 	}
 	c.send(leader, count)
@@ -241,17 +320,28 @@ func (c *nfsCluster) cacheOwners(p, disk int) {
 
 // send broadcasts messages one after the other, and returns the last position.
 func (c *nfsCluster) send(p, count int) (position tob.Position) {
-	ctx, cancel := context.WithTimeout(c.t.Context(), patience)
-	defer cancel()
 	for range count {
-		payload := fmt.Sprintf("message %d, at p%d", len(c.acknowledged)+1, p)
 		var err error
-		position, err = c.clients[p].Broadcast(ctx, []byte(payload))
-		require.NoError(c.t, err, payload)
-		c.acknowledged[payload] = position
-		c.t.Logf("%s has the position %v", payload, position)
+		position, err = c.broadcast(c.t.Context(), p)
+		require.NoError(c.t, err)
 	}
 	return position
+}
+
+// broadcast sends one message, and notes its position. It is safe for concurrent use.
+func (c *nfsCluster) broadcast(ctx context.Context, p int) (tob.Position, error) {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	payload := fmt.Sprintf("message %d, at p%d", c.sent.Add(1), p)
+	position, err := c.clients[p].Broadcast(ctx, []byte(payload))
+	if err != nil {
+		return position, fmt.Errorf("%s: %w", payload, err)
+	}
+	c.t.Logf("%s has the position %v", payload, position)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.acknowledged[payload] = position
+	return position, nil
 }
 
 // lost returns the acknowledged messages that a process has not delivered at their positions.
