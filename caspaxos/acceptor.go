@@ -202,7 +202,7 @@ func (p *CASPaxos) onAsk(from process.ID, m Ask) (accepted bool) {
 		}
 		return true
 	}
-	if p.refuses(from, m.Epoch, m.Age) {
+	if p.refuses(from, m.Epoch, m.Age) || !p.votes() {
 		return false
 	}
 	c := p.table.at(m.Key)
@@ -229,7 +229,7 @@ func (p *CASPaxos) onAnswer(from process.ID, m Answer) {
 
 // onLook answers with what the copy has accepted, once that is durable.
 func (p *CASPaxos) onLook(from process.ID, m Look) (accepted bool) {
-	if p.parts.Cells == nil || p.refuses(from, m.Epoch, p.ageOf(from)) {
+	if p.parts.Cells == nil || p.refuses(from, m.Epoch, p.ageOf(from)) || !p.votes() {
 		return false
 	}
 	c := p.table.find(m.Key)
@@ -273,19 +273,25 @@ func (p *CASPaxos) onInstall(from process.ID, m Install) (accepted bool) {
 }
 
 // adopt takes over a configuration if it is newer, and restarts all operations in it. Done is called once
-// it is durable; it is not called if the configuration is not newer.
+// it is durable; it is not called if the configuration is not newer, or has a vote that is not earned.
 func (p *CASPaxos) adopt(c Configuration, done func()) {
-	if c.Epoch <= p.standing.Configuration.Epoch || p.parts.Standings == nil || c.Check() != nil {
+	newest := max(p.standing.Configuration.Epoch, p.unearned)
+	if c.Epoch <= newest || p.parts.Standings == nil || c.Check() != nil {
 		return
 	}
+	if has(c.Acceptors(), p.self) && !p.earned(c) {
+		p.refuseVote(c)
+		return
+	}
+	p.unearned = 0
+	formerSince := p.standing.Configuration.learner(p.self)
 	away := c.newcomer(p.self) > p.standing.Configuration.Epoch
 	p.standing.Configuration = c
 	p.acceptors = c.Acceptors()
 	since, held := c.learner(p.self), p.standing.Slots
 	switch {
-	case since != 0 && since != p.standing.Joined:
+	case since != 0 && since != formerSince:
 		// A learner begins with nothing. Its copies may be from before it was removed.
-		p.standing.Joined = since
 		p.wipe()
 	case !has(c.Members(), p.self):
 		p.wipe()

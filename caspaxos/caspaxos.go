@@ -32,7 +32,8 @@ type Parts struct {
 	// passed Check.
 	Initial Configuration
 	Limits  Limits
-	// Next plans changes of membership; nil means Configuration.Next.
+	// Next plans changes of membership; nil means Configuration.Next. A plan must make each new acceptor a
+	// learner first, and then ask for NeedReplica: see vote.go.
 	Next func(c Configuration) (next Configuration, need Need, done bool)
 	// Removable reports whether a collection may remove a copy, which should be the tombstone written in a
 	// round. Nil means the sound rule; others are for tests.
@@ -44,6 +45,8 @@ type Parts struct {
 	Watch func(key string, s State)
 	// Configured is called with each configuration that this process takes over; it may be nil.
 	Configured func(c Configuration)
+	// Unearned is called when this process begins to refuse its vote; it may be nil. See CASPaxos.Unearned.
+	Unearned func(epoch uint64)
 }
 
 // Limits bound what a process does at a time.
@@ -120,7 +123,8 @@ func (l Limits) Check() error {
 type Standing struct {
 	// Configuration is the newest that it knows.
 	Configuration Configuration
-	// Joined is the epoch in which it began to copy the registers, to become an acceptor: see Learner.
+	// Joined is the epoch in which it began to copy the registers, to become an acceptor: see Learner. It is
+	// set when the copy is finished: see vote.go. Earlier builds set it at once, and their record counts too.
 	Joined uint64
 	// Slots is the first slot on the disk whose copies count. Those below were dropped when this process
 	// was removed, or began to learn.
@@ -169,6 +173,7 @@ type CASPaxos struct {
 	standing Standing
 	// acceptors are those of the configuration.
 	acceptors []process.ID
+	unearned  uint64 // See Unearned.
 
 	turns     uint64 // How many this incarnation has used: see turn.
 	pending   int
@@ -287,7 +292,7 @@ func (p *CASPaxos) number() uint64 { return uint64(p.turn()) }
 
 // proposes reports whether this process is a proposer.
 func (p *CASPaxos) proposes() bool {
-	return has(p.standing.Configuration.Proposers, p.self)
+	return p.unearned == 0 && has(p.standing.Configuration.Proposers, p.self)
 }
 
 // Receive takes a message of this package. If it returns false, the message was rejected, and must be

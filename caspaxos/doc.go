@@ -7,7 +7,8 @@
 //	             process.Disk[Standing]; process.Clock and process.Rand, only to wait
 //	Requests     Change(key, f), Read(key), List(place), Edit(edit), Reconfigure(target),
 //	             ReconfigureProposers(proposers), Receive, Restarted
-//	Indications  done of each; Watch, for states that a copy accepts; Configured, for configurations
+//	Indications  done of each; Watch, for states that a copy accepts; Configured, for configurations;
+//	             Unearned, for a vote that is refused
 //
 // Words:
 //
@@ -92,6 +93,7 @@ package caspaxos
 //   - Before the next step, all acknowledged values must be at the accept quorums of the present one
 //     (Configuration.Valid). For this, a proposer rewrites every key by x → x, or a new acceptor copies
 //     the registers of a prepare quorum.
+//   - A new acceptor votes only on the storage that has finished that copy: see vote.go.
 //   - An Edit is applied to the newest configuration, exactly once. Of two at the same time, none undoes
 //     the other.
 //   - Proposers can change alone (§2.3.4), in one step. A process that was no proposer for a while gives up
@@ -120,7 +122,7 @@ package caspaxos
 //	Pull        any → copy            asks for a page of copies, or of keys
 //	Page        copy → any            the page
 //	Catch       driver → learner      asks for a Caught
-//	Caught      learner → driver      it has copied a prepare quorum       its copies
+//	Caught      learner → driver      it has copied a prepare quorum       its copies, and Joined
 //	Collect     copy → proposer       asks it to collect; if no proposer holds copies
 //	Advance     collector → proposer  step (b)
 //	Advanced    proposer → collector  done                                 age and floor

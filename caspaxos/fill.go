@@ -298,7 +298,7 @@ func (p *CASPaxos) onSweep(from process.ID, m Message) (accepted bool) {
 
 // serves reports whether this process answers a request for its copies now.
 func (p *CASPaxos) serves(from process.ID, epoch uint64) bool {
-	return p.parts.Cells != nil && !p.full(from) && !p.differs(from, epoch)
+	return p.parts.Cells != nil && !p.full(from) && !p.differs(from, epoch) && p.votes()
 }
 
 // onCompare answers with the sums of all groups.

@@ -38,11 +38,12 @@ type Setting struct {
 	Initial Configuration
 	// Rand is the process's own source of randomness.
 	Rand process.Rand
-	// Watch, Configured, Next and Removable are those of Parts.
+	// Watch, Configured, Next, Removable and Unearned are those of Parts.
 	Watch      func(key string, s State)
 	Configured func(c Configuration)
 	Next       func(c Configuration) (next Configuration, need Need, done bool)
 	Removable  func(c register.Copy, tombstone register.Round) bool
+	Unearned   func(epoch uint64)
 }
 
 // Process is one incarnation of a process: CASPaxos with links of its own, on the registers of a variant.
@@ -89,6 +90,7 @@ func Over(
 		Rand: s.Rand, Initial: s.Initial, Limits: l, Kept: kept,
 		Watch: s.Watch, Configured: s.Configured, Next: s.Next,
 		Removable: s.Removable,
+		Unearned:  s.Unearned,
 		Shared:    v.Disks,
 		Registers: func(
 			key string, net retransmit.Net[register.Message], disk process.Disk[register.Copy],

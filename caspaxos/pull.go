@@ -177,6 +177,7 @@ func (u *puller) tell() {
 	if len(waiting) == 0 {
 		return
 	}
+	p.standing.Joined = p.standing.Configuration.learner(p.self)
 	p.store(func() { // This is durable after the copies: storage keeps the order.
 		for _, q := range waiting {
 			p.parts.Net.SSend(q, Caught{epoch})
