@@ -299,8 +299,12 @@ type RegistersStatus struct {
 	Uptime  time.Duration
 	// Directories are those of Status.
 	Directories map[process.ID]string
-	// Silent has the peers without a sign of life for 4 s or more, and for how long. Their disks may hang.
+	// Silent has the peers without a sign of life for 4 s or more, and for how long. Their disks may hang,
+	// or they may refuse their votes.
 	Silent map[process.ID]time.Duration
+	// Unearned is an epoch whose vote the process refuses, or 0. Its directory has not finished the copy of
+	// the registers, so the process must be replaced. The error of Ready says how.
+	Unearned uint64
 
 	broken time.Time // See changes.
 }
@@ -334,6 +338,7 @@ func (r *Registers) Status(ctx context.Context) (RegistersStatus, error) {
 			Healthy:   r.loop.store == nil || r.loop.store.healthy(),
 			Links:     links, Storage: r.storage.Stats(), Uptime: time.Since(r.begun),
 			Directories: r.directories(), Silent: silent, broken: r.loop.broken,
+			Unearned: r.loop.parts.Unearned(),
 		}
 	})
 }

@@ -59,7 +59,11 @@ func (l *changes) receive(from process.ID, p retransmit.Packet) {
 	case incomplete: // A heartbeat may wait behind it.
 		delete(l.quiet, from)
 		return
-	case caspaxos.Behind, caspaxos.Stale, caspaxos.Answer: // Other messages also come beside a hung disk.
+	case caspaxos.Behind:
+		if m.Epoch >= l.parts.Configuration().Epoch { // A peer that stays behind is of no use to a quorum.
+			delete(l.quiet, from)
+		}
+	case caspaxos.Stale, caspaxos.Answer: // Other messages also come beside a hung disk.
 		delete(l.quiet, from)
 	case caspaxos.Ask: // A copy lives long. Without a clone it would keep the whole buffer of the link.
 		m.Value = slices.Clone(m.Value)
@@ -207,6 +211,7 @@ func (r *Registers) build(variant seasons.Variant) error {
 	r.keeps = variant.Needs(host).Store != nil
 	r.loop.parts = caspaxos.Build(variant, host, r.options, caspaxos.Setting{
 		Initial: r.config.initial(), Configured: r.configured, Rand: host.Rand,
+		Unearned: func(epoch uint64) { r.log.Error(r.unearned(epoch)) },
 		Watch: func(key string, s caspaxos.State) {
 			if r.loop.watch != nil {
 				r.loop.watch(key, s)

@@ -2,6 +2,7 @@ package node
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -11,6 +12,9 @@ import (
 	"paxon/seasons"
 )
 
+// kvMembers is the command that changes the members of Registers.
+const kvMembers = "paxon kv members"
+
 // greet gives the links the rules that Registers share with a Node: recognize, heed and admitLater. The
 // differences follow from what a configuration of CASPaxos lacks:
 //
@@ -18,8 +22,7 @@ import (
 //   - It retires no number. A removed process runs on, and may be added again.
 //   - It has no founders, and released stores run with different Peers. So those are not compared.
 func (r *Registers) greet(c *link.Config, variant seasons.Variant) {
-	const command = "paxon kv members"
-	r.recognize(c, variant, "", func(p process.ID) string { return replaceBy(command, p) })
+	r.recognize(c, variant, "", func(p process.ID) string { return replaceBy(kvMembers, p) })
 	introduce, judge := c.Introduce, c.Judge
 	c.Introduce = func(to process.ID) link.Introduction {
 		i, latest := introduce(to), r.newest()
@@ -50,7 +53,7 @@ func (r *Registers) greet(c *link.Config, variant seasons.Variant) {
 		}
 		return err
 	}
-	c.Admit = func(p process.ID, i link.Introduction) error { return r.admitLater(r, command, p, i) }
+	c.Admit = func(p process.ID, i link.Introduction) error { return r.admitLater(r, kvMembers, p, i) }
 	c.Disowned = func(err *link.RefusedError) {
 		r.inbox.post(func() {
 			if !r.links.Stats().Peers[err.Peer].Left { // Its address may belong to a second cluster.
@@ -58,6 +61,15 @@ func (r *Registers) greet(c *link.Config, variant seasons.Variant) {
 			}
 		})
 	}
+}
+
+// unearned says why this process refuses the vote of an epoch, and what to do. The advice is not to bring
+// the lost directory back, because a peer that has met this one refuses any other.
+func (r *Registers) unearned(epoch uint64) error {
+	return &StalledError{fmt.Sprintf("%v does not vote: epoch %d makes it a voter, but its directory %s has "+
+		"not finished the copy of the registers: expected the directory on which it was added: start all "+
+		"other members, and %s; if they are no quorum without it, restore a backup",
+		r.id, epoch, r.config.Dir, replaceBy(kvMembers, r.id))}
 }
 
 // newest returns the newest configuration to a greeting, once the stored one is read.

@@ -91,6 +91,9 @@ func (r *Registers) Ready(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if s.Unearned != 0 {
+		return r.unearned(s.Unearned)
+	}
 	c := s.Configuration
 	if !slices.Contains(c.Proposers, r.id) {
 		return &NotMemberError{r.id, c.Proposers}

@@ -76,7 +76,8 @@
 //	OW11 Once      a removal sends little more than one rewrite of all keys
 //	OW12 Unhindered  without a fault, no backup or change of members delays a write by 2 s
 //	OW17 Fair      connected rivals answer each command at a shared key in 2 s, also in a far region
-//	OW18 Guarded   no member talks to a voter that has come back with an empty directory
+//	OW18 Guarded   no member talks to a voter that has come back with an empty directory, unless it
+//	               cannot know the lost one; an emptied newcomer takes no vote even then
 //
 // A seed fixes the setting and the choices, but not the order of goroutines. So a failure that depends on
 // timing may take several plays. The test prints each seed before its walk, so a panic follows its seed.

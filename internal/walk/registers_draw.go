@@ -10,7 +10,8 @@ import (
 )
 
 // DrawRegisters is Draw for the subject Registers. Every tenth walk is a short one, with long values on thin
-// links. Every third begins in distant regions. Every sixth has bursts on slow disks.
+// links. Every third begins in distant regions. Every sixth has bursts on slow disks. Another sixth
+// begins with a new voter that loses its directory.
 func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 	t.Helper()
 	d := &drawer{Rand: rand.New(rand.NewPCG(seed, 0))}
@@ -27,6 +28,11 @@ func DrawRegisters(t *testing.T, seed uint64) (Script, *Failure) {
 		}
 	case seed%6 == 5:
 		s = d.slowDisks(s)
+	case seed%6 == 1:
+		s.Founders = max(s.Founders, 3)
+		newcomer := process.ID(s.Founders + 1)
+		promotion := pick(d, Step{Do: Add, P: newcomer}, Step{Do: Replace, P: 1, Q: newcomer})
+		d.ahead = emptiedNewcomer(promotion, newcomer, 3)
 	case seed%3 == 0:
 		d.ahead = []Step{{Do: Distance, P: process.ID(1 + d.IntN(s.Founders))}}
 	}

@@ -46,6 +46,9 @@ func (s Step) onRegisters() string {
 	if s.Do == Contend && s.P != 0 {
 		own += fmt.Sprintf(", but %v reads it", s.P)
 	}
+	if s.Do == Empty && s.Q != 0 {
+		own += fmt.Sprintf("; all restart, and it meets only %v", s.Q)
+	}
 	if own != "" {
 		return own + Step{Do: kinds, Haste: s.Haste}.String()
 	}
@@ -68,6 +71,9 @@ func (k *keeper) can(s Step) bool {
 	case Cut:
 		return p.runs() && k.post(s.Q).runs() && s.P != s.Q
 	case Lose, Empty:
+		if s.Q != 0 && (s.Q == s.P || k.post(s.Q).gone) {
+			return false
+		}
 		return k.steady() && p.keeps() && quorate(k.now, without(k.those((*post).keeps), s.P))
 	case Add, Learn:
 		return edits && s.P == k.fresh() && s.P <= lastID && len(k.now.Members()) < 6
@@ -162,7 +168,7 @@ func (k *keeper) do(s Step) {
 		k.halt(Kill, s.P)
 		p.gone = true
 	case Empty:
-		k.empty(p)
+		k.empty(p, s.Q)
 	case Pause:
 		k.pause(p)
 	case Stall:
@@ -261,24 +267,6 @@ func (s *shop) place(far process.ID) {
 			}
 		}
 	}
-}
-
-// empty breaks a rule of the manual, and judges OW18.
-func (k *keeper) empty(p *post) {
-	k.halt(Kill, p.id)
-	p.gone, p.emptied = true, true
-	k.cluster.Start(p.id)
-	time.Sleep(2 * glance)
-	s, err := p.Status(k.t.Context())
-	if err != nil {
-		_, p.Registers = k.cluster.AwaitEnd(p.id), nil // A peer has told it.
-	}
-	for id, peer := range s.Links.Peers {
-		if peer.Connects > 0 && slices.Contains(k.goal, p.id) && slices.Contains(k.now.Members(), id) {
-			k.must(Guarded, errors.New("expected a refusal"), "%v talks to the emptied voter %v", id, p.id)
-		}
-	}
-	k.halt(Kill, p.id)
 }
 
 // cycle judges OW16. It restarts all members from one on, each as soon as the last one is ready.

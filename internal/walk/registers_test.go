@@ -12,6 +12,10 @@ func TestRegistersServeWithAMemberThatMissedAReplacement(t *testing.T) {
 		Step{Do: Lose, P: 1}, Step{Do: Kill, P: 2}, Step{Do: Start, P: 3})
 }
 
+func TestRegistersGiveAnEmptiedNewcomerNoVote(t *testing.T) {
+	onRegisters(t, Setting{Founders: 3}, emptiedNewcomer(Step{Do: Replace, P: 1, Q: 4}, 4, 3)...)
+}
+
 func TestRegistersOutliveTheirFounders(t *testing.T) {
 	onRegisters(t, Setting{Founders: 1}, Step{Do: Add, P: 2}, Step{Do: Remove, P: 1}, Step{Do: Lose, P: 1},
 		Step{Do: Add, P: 3}, Step{Do: Learn, P: 4})
