@@ -50,7 +50,7 @@ type attachment interface {
 func (n *Node) attach(v seasons.Variant) error {
 	with := func(a attachment) { n.attachments = append(n.attachments, a) }
 	if v.Liars == nil { // Among liars, no greeting may admit a stranger or remove this process.
-		with(&admission{node: n, otherwise: replaceOrLeave(v)})
+		with(&admission{node: n})
 	}
 	if v.Storage == seasons.Stable && v.Tap == nil { // A liar is not held to its own heartbeats.
 		with(&reminders{node: n, otherwise: replaceOrLeave(v)(n.id)})

@@ -53,6 +53,9 @@ type heartbeat struct {
 }
 
 func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
+	if l.network.shuns(from) {
+		return
+	}
 	switch m := p.Body.(type) {
 	case digest.Report:
 		l.order.hear(from, m)

@@ -11,6 +11,7 @@ import (
 	"paxon/caspaxos"
 	"paxon/node/link"
 	"paxon/process"
+	"paxon/tob"
 )
 
 // A process restarts with an empty directory. It stops, with the reason and what to do, and the others go on.
@@ -125,4 +126,24 @@ func TestALeftoverStopsNoOtherRegisters(t *testing.T) {
 	c.open(2)
 	refused(t, c.ctx.Done(), c.running[3], "p3 has come with the directory")
 	c.holds(1, "second")
+}
+
+// Only a peer of an earlier build gives an emptied process the configuration that names its first directory.
+func TestAProcessStopsIfAConfigurationNamesAnotherDirectory(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, 1, "fall+spring", nil)
+	c.open()
+	emptied := c.nodes[1]
+	delete(c.nodes, 1)
+	named := tob.Configuration{Members: []process.ID{1}, Homes: []tob.Home{{Process: 1, Directory: "first"}}}
+	silent := make(chan bool, 1)
+	emptied.Post(func() {
+		emptied.shunImpostors(&named)
+		silent <- emptied.loop.network.shuns(2)
+	})
+	require.True(t, <-silent, "it sends nothing in the rest of the iteration")
+	<-emptied.Done()
+	err := emptied.Close()
+	require.ErrorAs(t, err, new(*LostDirectoryError))
+	require.ErrorContains(t, err, "paxon members replace 1")
 }

@@ -34,6 +34,8 @@ type network struct {
 	beat func(to process.ID)
 	// failsOver reports whether the build of a peer has failover. Nil is for all.
 	failsOver func(p process.ID) bool
+	// impostors are on another directory than a configuration names: see shunImpostors.
+	impostors []process.ID
 }
 
 func newNetwork(self process.ID, all []process.ID, links sender) *network {
@@ -74,6 +76,9 @@ func (n *network) Self() process.ID  { return n.self }
 func (n *network) All() []process.ID { return n.all }
 
 func (n *network) Send(to process.ID, p retransmit.Packet) {
+	if n.shuns(to) {
+		return
+	}
 	if to == n.self {
 		n.own = append(n.own, p)
 		return

@@ -38,6 +38,8 @@ type Node struct {
 	options seasons.Options
 	fixed   error                   // The answer to each edit, if the members of the variant cannot change.
 	keeps   func(p process.ID) bool // Whether a process keeps a history.
+	// otherwise says what to do about a process whose directory is lost.
+	otherwise func(p process.ID) string
 
 	attachments attachments
 	notLearner  error          // The error for readers of deliveries. Only roles sets it.
@@ -125,6 +127,7 @@ func Open(config Config) (opened *Node, err error) {
 func newNode(config Config, variant seasons.Variant, log logrus.FieldLogger) *Node {
 	n := &Node{
 		config: config, options: config.EffectiveOptions(), drain: drainTime, keeps: keepsHistory(variant),
+		otherwise: replaceOrLeave(variant),
 	}
 	if variant.Fixed != "" {
 		n.fixed = variant.Fits(tob.Configuration{})
@@ -203,7 +206,7 @@ func (n *Node) connect(variant seasons.Variant, packets *wire.Codec) error {
 		WriteTimeout: n.writeTimeout(),
 	}
 	founders := names(n.roster.configurations.Latest().Members)
-	n.recognize(&config, variant, founders, replaceOrLeave(variant))
+	n.recognize(&config, variant, founders, n.otherwise)
 	for _, a := range n.attachments {
 		a.links(&config)
 	}

@@ -68,6 +68,7 @@ func (n *Node) configured() {
 		return
 	}
 	defer r.changed.Fire()
+	n.shunImpostors(&c)
 	if c.Labelled() && !before.Labelled() {
 		n.inbox.post(n.links.Recheck) // Not at once: greetings wait until the stored configurations are read.
 	}

@@ -15,8 +15,7 @@ import (
 // refuse a removed one, and tell this process of its own removal.
 type admission struct {
 	inert
-	node      *Node
-	otherwise func(process.ID) string // What to do about a lost directory.
+	node *Node
 }
 
 // removedError is why a peer is refused that the cluster has removed.
@@ -54,6 +53,7 @@ func (a *admission) links(c *link.Config) {
 		return []string{featureMembers}
 	}
 	a.heedRefusals(c)
+	a.checkAfterMeeting(c)
 	c.Introduce = func(to process.ID) link.Introduction {
 		i, latest := introduce(to), a.newest()
 		i.Epoch, i.Address, i.Claim = latest.Epoch, n.address(*latest, n.id), n.config.Joining.claim
@@ -65,8 +65,8 @@ func (a *admission) links(c *link.Config) {
 			return &removedError{p, recognize(p, directory) != nil}
 		}
 		// A newcomer has seen none of the others before, so only the configuration can tell it.
-		if first := latest.Home(p).Directory; first != "" && directory != "" && first != directory {
-			return &strangerError{process: p, came: directory, expected: first, do: restore(a.otherwise(p))}
+		if err := n.checkHome(latest, p, directory); err != nil {
+			return err
 		}
 		return recognize(p, directory)
 	}
@@ -76,6 +76,18 @@ func (a *admission) links(c *link.Config) {
 			n.roster.told.CompareAndSwap(told, i.Epoch)
 		}
 		return err
+	}
+}
+
+// checkAfterMeeting covers a configuration that is delivered during a greeting. Either shunImpostors sees the
+// stored directory of the peer, or this check sees the configuration.
+func (a *admission) checkAfterMeeting(c *link.Config) {
+	met := c.Met
+	c.Met = func(p process.ID, directory string, s link.Start) error {
+		if err := met(p, directory, s); err != nil {
+			return err
+		}
+		return a.node.checkHome(a.newest(), p, directory)
 	}
 }
 

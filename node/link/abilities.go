@@ -1,6 +1,7 @@
 package link
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -61,11 +62,11 @@ func (l *Links) compare(p process.ID, other abilities) error {
 	return nil
 }
 
-// Recheck ends the connections with the peers that lack a feature of Config.Require. Their next greeting is
-// refused.
+// Recheck ends the connections with the peers that lack a feature of Config.Require, or for whose directory
+// Config.Recognize now returns ErrUnknown. Their next greeting is refused.
 func (l *Links) Recheck() {
 	for id, p := range *l.peers.Load() {
-		if last := p.last.Load(); last == nil || l.compare(id, last.abilities) == nil {
+		if last := p.last.Load(); last == nil || l.stillAccepts(id, last) {
 			continue
 		}
 		p.incoming.end()
@@ -75,6 +76,12 @@ func (l *Links) Recheck() {
 		}
 		p.outgoing.mu.Unlock()
 	}
+}
+
+// stillAccepts reports whether a peer that was met may keep its connections.
+func (l *Links) stillAccepts(p process.ID, who *acquaintance) bool {
+	unknown := errors.Is(l.recognize(p, who.directory), ErrUnknown)
+	return !unknown && l.compare(p, who.abilities) == nil
 }
 
 // lacking returns the tags of the added types that a peer does not know.
