@@ -127,22 +127,29 @@ func EmptyLearner(on caspaxostest.Base) caspaxostest.Factory {
 	}, nil)
 }
 
-// KeepsCopies makes a learner believe that it began long ago, so that it keeps its old copies.
+// KeepsCopies makes a learner believe that it began long ago and has never stopped, so that it keeps its old
+// copies.
 func KeepsCopies(on caspaxostest.Base) caspaxostest.Factory {
-	once := func(c caspaxos.Configuration) caspaxos.Configuration {
+	once := func(former, c caspaxos.Configuration) caspaxos.Configuration {
 		c.Learners = slices.Clone(c.Learners)
 		for i := range c.Learners {
 			c.Learners[i].Since = 1
 		}
+		for _, l := range former.Learners {
+			l.Since = 1
+			if slices.Contains(c.Acceptors(), l.Process) && !slices.Contains(c.Learners, l) {
+				c.Learners = append(c.Learners, l)
+			}
+		}
 		return c
 	}
-	return messages(on, func(_ *wrapped, m caspaxos.Message) caspaxos.Message {
+	return messages(on, func(w *wrapped, m caspaxos.Message) caspaxos.Message {
 		switch m := m.(type) {
 		case caspaxos.Stale:
-			m.Configuration = once(m.Configuration)
+			m.Configuration = once(w.Configuration(), m.Configuration)
 			return m
 		case caspaxos.Install:
-			m.Configuration = once(m.Configuration)
+			m.Configuration = once(w.Configuration(), m.Configuration)
 			return m
 		}
 		return m
