@@ -39,7 +39,8 @@ func TestABarGivesTheStepsOfItsCase(t *testing.T) {
 
 func TestABarThatCannotBeReadBarsTheStart(t *testing.T) {
 	open := func(failing string, why error) error {
-		c := node.Config{Cluster: "c", Process: 1, Dir: "data", Peers: map[process.ID]string{1: "127.0.0.1:0"}}
+		c := node.Config{Cluster: "c", Process: 1, Dir: "data"}
+		c.Peers = map[process.ID]string{1: "127.0.0.1:0"}
 		c.Storage.FS = errorfs.Wrap(vfs.NewMem(), errorfs.InjectorFunc(func(op errorfs.Op) error {
 			if strings.Contains(op.Path, failing) {
 				return why

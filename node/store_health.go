@@ -8,8 +8,8 @@ const (
 	maxBacklog = 16 << 20
 	// maxStandstill is how long an fsync may wait without progress of the disk, in a healthy process.
 	maxStandstill = 3 * time.Second
-	// joiningTime is how long after the beginning of an fsync a put may still become a part of it. The storage
-	// takes all that waits once its goroutine runs, which a loaded machine delays.
+	// joiningTime is how long after the beginning of an fsync a put may still become a part of it. The
+	// storage takes all that waits once its goroutine runs, which a loaded machine delays.
 	joiningTime = 500 * time.Millisecond
 )
 

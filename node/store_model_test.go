@@ -143,7 +143,8 @@ func (m *mapModel) check(t *testing.T, cut powerCut) error {
 	s := openRealStore(t, cut.fs.CrashClone(vfs.CrashCloneCfg{}))
 	require.NoError(t, s.storage.Close())
 	for key, r := range s.found {
-		if !slices.ContainsFunc(m.ever[key], func(put process.Record) bool { return reflect.DeepEqual(put, r) }) {
+		same := func(put process.Record) bool { return reflect.DeepEqual(put, r) }
+		if !slices.ContainsFunc(m.ever[key], same) {
 			return fmt.Errorf("key %d has %v, which was never put", key, r)
 		}
 	}

@@ -85,8 +85,8 @@ func (v Variant) editing(h Host, o omega.Part) tob.Editing {
 	return e
 }
 
-// Fits returns a *tob.EditError if the variant cannot run with a configuration that an edit has made. It checks
-// the acceptors at the end of the change, with the auxiliaries among them.
+// Fits returns a *tob.EditError if the variant cannot run with a configuration that an edit has made. It
+// checks the acceptors at the end of the change, with the auxiliaries among them.
 func (v Variant) Fits(c tob.Configuration) error {
 	if v.Fixed != "" {
 		return &tob.EditError{
