@@ -16,12 +16,6 @@ import (
 	"paxon/seasons"
 )
 
-func (s *stage) votes(p process.ID) bool {
-	return slices.Contains(s.part(p).Configuration().Acceptors(), p)
-}
-
-func (s *stage) refusesVote(p process.ID) bool { return s.part(p).(*caspaxos.Process).Unearned() != 0 }
-
 // atEachStep adds p5 to three founders, and to four. It interrupts the change after each millisecond in turn.
 func atEachStep(t *testing.T, f Factory, interrupt func(s *stage, adding *reconfiguration)) {
 	t.Helper()
@@ -46,14 +40,16 @@ func TestAnEmptiedNewcomerVotesOnlyAfterItsOwnCopy(t *testing.T) {
 	outcomes := map[bool]int{}
 	atEachStep(t, Ours, func(s *stage, _ *reconfiguration) {
 		s.empty(5)
+		emptied := s.part(5).(*caspaxos.Process)
+		votes := func() bool { return slices.Contains(emptied.Configuration().Acceptors(), 5) }
 		copied := false
 		s.holdIf(func(m sent) bool {
-			copied = copied || is[caspaxos.Caught](m.body) && !s.votes(5)
+			copied = copied || is[caspaxos.Caught](m.body) && !votes()
 			return false
 		})
-		s.await(Membership, func() bool { return s.votes(5) || s.refusesVote(5) }, "p5 to be given a vote")
-		s.demand(Membership, copied || !s.votes(5), "p5 not to vote without a copy")
-		outcomes[s.votes(5)]++
+		s.await(Membership, func() bool { return votes() || emptied.Unearned() != 0 }, "p5 to be given a vote")
+		s.demand(Membership, copied || !votes(), "p5 not to vote without a copy")
+		outcomes[votes()]++
 
 		s.reconfigure(2, members(1, 2, 3))
 		s.reconfigure(2, members(1, 2, 3, 5))
