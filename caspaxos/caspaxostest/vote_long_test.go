@@ -47,7 +47,7 @@ func TestAnEmptiedNewcomerVotesOnlyAfterItsOwnCopy(t *testing.T) {
 			copied = copied || is[caspaxos.Caught](m.body) && !votes()
 			return false
 		})
-		s.await(Membership, func() bool { return votes() || emptied.Unearned() != 0 }, "p5 to be given a vote")
+		s.await(Membership, func() bool { return votes() || emptied.Unearned() != 0 }, "a vote for p5")
 		s.demand(Membership, copied || !votes(), "p5 not to vote without a copy")
 		outcomes[votes()]++
 
