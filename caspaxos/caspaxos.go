@@ -32,8 +32,8 @@ type Parts struct {
 	// passed Check.
 	Initial Configuration
 	Limits  Limits
-	// Next plans changes of membership; nil means Configuration.Next. A plan must make each new acceptor a
-	// learner first, and then ask for NeedReplica: see vote.go.
+	// Next plans changes of membership; nil means Configuration.Next. Another plan may give a vote
+	// without a copy of the registers, so no vote is refused then: see vote.go.
 	Next func(c Configuration) (next Configuration, need Need, done bool)
 	// Removable reports whether a collection may remove a copy, which should be the tombstone written in a
 	// round. Nil means the sound rule; others are for tests.
@@ -174,6 +174,8 @@ type CASPaxos struct {
 	// acceptors are those of the configuration.
 	acceptors []process.ID
 	unearned  uint64 // See Unearned.
+	// demandsCopy says that the plan is Configuration.Next, in which each new acceptor copies the registers.
+	demandsCopy bool
 
 	turns     uint64 // How many this incarnation has used: see turn.
 	pending   int
@@ -205,6 +207,7 @@ func New(parts Parts) *CASPaxos {
 	p.table = newTable(parts.Cells, p.standing.Slots)
 	p.acceptors = p.standing.Configuration.Acceptors()
 	if p.parts.Next == nil {
+		p.demandsCopy = true
 		p.parts.Next = Configuration.Next
 	}
 	if p.parts.Removable == nil {

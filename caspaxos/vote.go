@@ -23,6 +23,9 @@ func (p *CASPaxos) votes() bool { return has(p.acceptors, p.self) }
 
 // earned reports whether this storage may vote in a newer configuration.
 func (p *CASPaxos) earned(c Configuration) bool {
+	if !p.demandsCopy {
+		return true
+	}
 	since := p.standing.Configuration.learner(p.self)
 	finished := since != 0 && since == p.standing.Joined
 	begunAgain := c.learner(p.self) != 0 && c.learner(p.self) != since

@@ -83,3 +83,23 @@ func TestAnEmptiedFounderThatJoinsDoesNotVote(t *testing.T) {
 		s.reconfigure(2, members(1, 2, 4))
 	}}, joins)
 }
+
+// Released programs may fill a new acceptor by a rescan, as in §2.3.1, and never ask for its copy.
+func TestAnOwnPlanNeedsNoCopy(t *testing.T) {
+	rescans := func(h seasons.Host, o caspaxos.Options, s caspaxos.Setting) Part {
+		s.Next = func(c caspaxos.Configuration) (caspaxos.Configuration, caspaxos.Need, bool) {
+			next, need, done := c.Next()
+			if need == caspaxos.NeedReplica {
+				need = caspaxos.NeedScan
+			}
+			return next, need, done
+		}
+		return Ours(h, o, s)
+	}
+	requireHolds(t, script{"an own plan", 4, nil, func(s *stage) {
+		s.do(1, keys.Set)
+		s.reconfigure(2, members(2, 3, 4))
+		s.isolate(2)
+		s.do(4, keys.Read)
+	}}, rescans)
+}

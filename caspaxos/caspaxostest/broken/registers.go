@@ -86,7 +86,6 @@ func OneKeyRescan(on caspaxostest.Base) caspaxostest.Factory {
 }
 
 // PrepareFirst lets the prepare quorums grow before the accept quorums, and calls every configuration valid.
-// A learner still makes its first copy, without which it would refuse to vote.
 func PrepareFirst(on caspaxostest.Base) caspaxostest.Factory {
 	return setting(on, func(s *caspaxos.Setting) {
 		s.Next = func(c caspaxos.Configuration) (caspaxos.Configuration, caspaxos.Need, bool) {
@@ -98,12 +97,12 @@ func PrepareFirst(on caspaxostest.Base) caspaxostest.Factory {
 				n.Prepare, n.Accept, n.Valid = c.Accept, c.Accept, true
 				return n, caspaxos.NeedNothing, done
 			}
-			n, need, done := c.Next()
+			n, _, done := c.Next()
 			if len(n.Accept.Members()) > len(accept) {
 				n.Prepare, n.Accept = n.Accept, c.Accept
 			}
 			n.Valid = true
-			return n, need, done
+			return n, caspaxos.NeedNothing, done
 		}
 	})
 }
