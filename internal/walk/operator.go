@@ -155,11 +155,11 @@ func (s *site) close() {
 
 // release frees the program of a process that has ended.
 func (h *host) release() {
+	h.fade() // First: the process is silent while Close waits for a slow disk.
 	if h.program != nil {
 		_ = h.program.Close() // The error is why it has ended.
 	}
 	h.program, h.proven, h.wasDown = nil, false, true
-	h.fade()
 }
 
 // found starts a cluster, on a backup unless that is nil.
