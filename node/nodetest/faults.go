@@ -91,7 +91,10 @@ func (c *Cluster) start(m *member) (*node.Node, error) {
 	}
 	opened, err := c.config.open(config)
 	if err != nil {
-		d.fail(ErrKilled)
+		// Writes that wait for a slow drive must end. Any other disk stays usable for the caller's Open.
+		if rate, _ := m.drive.speed(); rate > 0 {
+			d.fail(ErrKilled)
+		}
 		return nil, errors.Join(err, d.unlock())
 	}
 	m.now.Store(&incarnation{node: opened, disk: d})
