@@ -48,6 +48,7 @@ func makeFile(fs vfs.FS, path string, size int64, finish func(vfs.File) error) e
 func fillZeros(f vfs.File, w io.Writer, size int64, p *progress) error {
 	zeros := make([]byte, fillPiece)
 	for at := int64(0); at < size; at += fillPiece {
+		clear(zeros) // Unlike other writers, a vfs.File may change the bytes that it is given.
 		_, err := w.Write(zeros[:min(size-at, fillPiece)])
 		if err == nil && (at+fillPiece)%fillBytes == 0 {
 			err = f.SyncData()
