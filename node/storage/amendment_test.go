@@ -75,15 +75,19 @@ func TestNoAmendmentIsWrittenBeforeItsFormat(t *testing.T) {
 }
 
 func TestAFullDiskTakesTheWholeRecordInTheOldFormat(t *testing.T) {
-	fs := vfs.NewMem()
-	s := openWithFixedIdentity(t, fs, syscall.ENOSPC)
-	s.PutValue(BatchSpace, 1, []byte("("), []byte("value"), []byte(")"))
-	s.Amend(BatchSpace, 1, []byte("<"), nil)
-	s.Amend(BatchSpace, 1, []byte("[["), []byte("]]"))
-	forced(t, s)
-	require.Empty(t, s.forcer.log.live.space(BatchSpace).amendments)
-	require.Equal(t, []string{"0/1=[[value]]"}, afterRestart(t, s, fs))
-	require.Equal(t, FormatVersion, formatOf(t, fs))
+	for _, full := range []error{syscall.ENOSPC, syscall.EDQUOT} {
+		t.Run(full.Error(), func(t *testing.T) {
+			fs := vfs.NewMem()
+			s := openWithFixedIdentity(t, fs, full)
+			s.PutValue(BatchSpace, 1, []byte("("), []byte("value"), []byte(")"))
+			s.Amend(BatchSpace, 1, []byte("<"), nil)
+			s.Amend(BatchSpace, 1, []byte("[["), []byte("]]"))
+			forced(t, s)
+			require.Empty(t, s.forcer.log.live.space(BatchSpace).amendments)
+			require.Equal(t, []string{"0/1=[[value]]"}, afterRestart(t, s, fs))
+			require.Equal(t, FormatVersion, formatOf(t, fs))
+		})
+	}
 }
 
 func TestALaterFormatIsRefused(t *testing.T) {
