@@ -346,7 +346,7 @@ func (p *CASPaxos) onYounger(m Younger) {
 
 // onForbid is step (c) of collection at an acceptor.
 func (p *CASPaxos) onForbid(from process.ID, m Forbid) (accepted bool) {
-	if p.parts.Standings == nil || p.refuses(from, m.Epoch, p.ageOf(from)) {
+	if p.parts.Standings == nil || p.refuses(from, m.Epoch, p.ageOf(from)) || !p.votes() {
 		return false
 	}
 	ages := slices.Clone(p.standing.Ages)

@@ -29,7 +29,8 @@ type Parts struct {
 	// Shared says that keys share registers, whose keys are numbers: see shared.go. Cells is nil then.
 	Shared bool
 	// Initial is the configuration that the cluster began with, the same at all processes. It must have
-	// passed Check.
+	// passed Check. A process that it does not name waits to be added, unless its storage is a founder's:
+	// see founder.go.
 	Initial Configuration
 	Limits  Limits
 	// Next plans changes of membership; nil means Configuration.Next. Another plan may give a vote
@@ -174,6 +175,7 @@ type CASPaxos struct {
 	// acceptors are those of the configuration.
 	acceptors []process.ID
 	unearned  uint64 // See Unearned.
+	recorded  bool   // This incarnation has stored its founding: see RecordFounding.
 	// demandsCopy says that the plan is Configuration.Next, in which each new acceptor copies the registers.
 	demandsCopy bool
 
@@ -199,10 +201,7 @@ func New(parts Parts) *CASPaxos {
 		parts: parts, self: parts.Net.Self(), standing: Standing{Configuration: parts.Initial},
 	}
 	if parts.Standings != nil {
-		parts.Standings.Stored(func(_ uint64, s Standing) bool {
-			p.standing = s
-			return true
-		})
+		p.retrieveStanding()
 	}
 	p.table = newTable(parts.Cells, p.standing.Slots)
 	p.acceptors = p.standing.Configuration.Acceptors()
@@ -270,7 +269,7 @@ func (p *CASPaxos) store(done func()) {
 		panic("caspaxos: nothing can be stored")
 	}
 	p.table.owed++
-	p.parts.Standings.Put(1, p.standing, func() {
+	p.parts.Standings.Put(standingKey, p.standing, func() {
 		p.table.owed--
 		if done != nil {
 			done()

@@ -94,6 +94,7 @@ package caspaxos
 //     (Configuration.Valid). For this, a proposer rewrites every key by x → x, or a new acceptor copies
 //     the registers of a prepare quorum.
 //   - A new acceptor votes only on the storage that has finished that copy: see vote.go.
+//   - A founder whose settings no longer name it votes only on a storage that was a voter's: see founder.go.
 //   - An Edit is applied to the newest configuration, exactly once. Of two at the same time, none undoes
 //     the other.
 //   - Proposers can change alone (§2.3.4), in one step. A process that was no proposer for a while gives up

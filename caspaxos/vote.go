@@ -19,7 +19,7 @@ func (p *CASPaxos) Unearned() (epoch uint64) { return p.unearned }
 
 // votes reports whether this process is an acceptor. Requests of its own epoch may reach one that is not:
 // each process makes the first configuration from its own settings.
-func (p *CASPaxos) votes() bool { return has(p.acceptors, p.self) }
+func (p *CASPaxos) votes() bool { return has(p.acceptors, p.self) || p.votesUnnamed() }
 
 // earned reports whether this storage may vote in a newer configuration.
 func (p *CASPaxos) earned(c Configuration) bool {

@@ -201,8 +201,8 @@ func (r *Registers) start(variant seasons.Variant, records *wire.Codec) error {
 // build makes the parts from what the storage returns.
 func (r *Registers) build(variant seasons.Variant) error {
 	host := seasons.Host{
-		Net: r.loop.network, Incarnation: r.storage.Incarnation(), Clock: newStopwatch(r.loop.rang),
-		Rand: newRand(), Ordered: r.answersProbes,
+		Net: registersNet{r.loop.network, r.loop}, Incarnation: r.storage.Incarnation(),
+		Clock: newStopwatch(r.loop.rang), Rand: newRand(), Ordered: r.answersProbes,
 	}
 	s := r.loop.store
 	if s != nil {
@@ -236,6 +236,7 @@ func (r *Registers) configured(c caspaxos.Configuration) {
 	r.latest.Store(&c)
 	r.voters.Store(new(c.Acceptors()))
 	members, peers := c.Members(), r.links.Stats().Peers
+	r.addUnlisted(members)
 	for id, address := range r.loop.book {
 		if id == r.id {
 			continue
@@ -260,6 +261,7 @@ func (r *Registers) connected(p process.ID) {
 		if r.loop.open > 0 && r.loop.broken.IsZero() {
 			r.loop.broken = time.Now()
 		}
+		r.loop.parts.RecordFounding()
 		r.beat(p)
 		r.loop.parts.Reconnected(p)
 	})

@@ -33,7 +33,8 @@ type RegistersConfig struct {
 	// Addresses are those of Config.
 	Addresses map[process.ID]string
 	// Join is set for a process that is added to the cluster later, and waits for that. Peers are then this
-	// process and at least one member.
+	// process and at least one member. A founder may set it once it has met a peer. It then keeps its vote
+	// on its directory, and gets none on an empty one.
 	Join bool
 	// Prepare and Accept are the quorums that the cluster begins with, by default majorities.
 	Prepare, Accept caspaxos.Quorums
@@ -201,7 +202,7 @@ func (c RegistersConfig) EffectiveTimeouts() Timeouts {
 }
 
 // initial returns the configuration that the cluster began with. A process that joins is not in it, and waits
-// for a later one.
+// for a later one, unless its directory is a founder's.
 func (c RegistersConfig) initial() caspaxos.Configuration {
 	members := c.ids()
 	if c.Join {

@@ -63,12 +63,6 @@ func TestAStaleMemberGivesAnEmptiedVoterNoVote(t *testing.T) {
 
 // p3 starts as a newcomer after its loss. Its first configuration has the epoch of the founders' one.
 func TestAnEmptiedFounderThatJoinsDoesNotVote(t *testing.T) {
-	joins := func(h seasons.Host, o caspaxos.Options, s caspaxos.Setting) Part {
-		if h.Net.Self() == 3 && h.Incarnation > 1 {
-			s.Initial = caspaxos.Initial(ids(1, 2))
-		}
-		return Ours(h, o, s)
-	}
 	requireHolds(t, script{"a founder joins", 4, nil, func(s *stage) {
 		away := s.isolate(2)
 		s.do(1, keys.Set)
@@ -81,7 +75,7 @@ func TestAnEmptiedFounderThatJoinsDoesNotVote(t *testing.T) {
 		s.finish(look)
 		s.finish(read)
 		s.reconfigure(2, members(1, 2, 4))
-	}}, joins)
+	}}, joinsAfterARestart(1, 2))
 }
 
 // Released programs may fill a new acceptor by a rescan, as in §2.3.1, and never ask for its copy.

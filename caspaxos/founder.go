@@ -1,0 +1,75 @@
+package caspaxos
+
+// A founder is a process of the first configuration, and votes without a copy of the registers. A process
+// joins if Parts.Initial does not name it. An operator may give a founder such settings later, so that it
+// gets no vote if it ever starts on an empty storage. Until the members change, the settings then cannot
+// tell a founder from a newcomer. So the storage decides, by one of three traces:
+//
+//   - The record of RecordFounding, or a Standing, has a first configuration that names the process.
+//   - The storage has a copy. A process gets one in the first epoch only by voting: no learner exists yet.
+//   - The storage has the floor of a collection, which an acceptor stores before it removes a copy.
+//
+// The rule is safe because a process that joins cannot make its first trace. It records no founding, takes
+// over no other configuration of its own epoch, and refuses each request that would store a copy or a floor.
+// So a storage with a trace has been a voter's before, and still has all that it has promised. An emptied
+// storage that has only ever joined has no trace, however often it restarts. It stays without a vote in the
+// first epoch, and vote.go refuses it a later one.
+//
+// A trace does not prove that no other storage has voted under the same name. An emptied storage gets one if
+// it runs with the settings of a founder, or joins under a build that lets every process vote. Only the host
+// can refuse that storage.
+
+// The keys of Parts.Standings. The standing has the greater one, so it prevails where the last record counts.
+const (
+	foundingKey = 0
+	standingKey = 1
+)
+
+// firstEpoch is the epoch of Parts.Initial.
+const firstEpoch = 1
+
+// RecordFounding stores that this storage is a founder's, if the first configuration is in force here and
+// names this process. The process then votes and proposes also after a start whose Initial lacks it.
+//
+// A host calls it once a peer has accepted the storage, so that a refused storage gets no record.
+func (p *CASPaxos) RecordFounding() {
+	c := p.standing.Configuration
+	if p.recorded || p.parts.Standings == nil || c.Epoch != firstEpoch || !has(c.Members(), p.self) {
+		return
+	}
+	p.recorded = true
+	p.parts.Standings.Put(foundingKey, Standing{Configuration: c}, nil)
+}
+
+// Outside reports whether this process still waits to be added: it knows only the first configuration, and
+// has no part in it. Its peers must not count on it for a quorum, even if they take it for a founder.
+func (p *CASPaxos) Outside() bool {
+	c := &p.standing.Configuration
+	return c.Epoch == firstEpoch && !has(c.Proposers, p.self) && !p.votes()
+}
+
+// retrieveStanding reads the standing. The record of the founding counts only for a process that joins, so
+// that a founder can still correct its Initial.
+func (p *CASPaxos) retrieveStanding() {
+	joins := !has(p.parts.Initial.Members(), p.self)
+	p.parts.Standings.Stored(func(key uint64, s Standing) bool {
+		if key == standingKey || joins {
+			p.standing = s
+		}
+		return true
+	})
+	if joins && p.standing.Configuration.Epoch == firstEpoch {
+		// The first edit begins at Initial. The one of the settings lacks acceptors, and has other quorums.
+		p.parts.Initial = p.standing.Configuration
+	}
+}
+
+// votesUnnamed reports whether this process has voted in the first epoch, which still lasts, although its
+// configuration does not name it. It goes on voting. It cannot propose, because it does not know the quorums.
+func (p *CASPaxos) votesUnnamed() bool {
+	c := &p.standing.Configuration
+	if c.Epoch != firstEpoch || has(c.Proposers, p.self) {
+		return false
+	}
+	return p.table.copies > 0 || p.standing.Least > 0
+}
