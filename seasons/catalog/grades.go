@@ -45,6 +45,9 @@ const (
 	fixedMembers = "its members are fixed, so a lost disk cannot be replaced"
 	fewerRuns    = "it has had far fewer runs than the default"
 	oneMachine   = "its members are fixed, and it does not survive a restart of its one machine"
+
+	emptiedFounder = "an emptied founder or auxiliary votes at that process, and acknowledged writes can " +
+		"be lost: check that directories in /v1/status lists all voters"
 )
 
 // graded gives several names one grade.
@@ -86,6 +89,7 @@ func FeatureGrades() []Graded {
 			"the protocol of Redis", "changes of members", "truncation", "backup and restore",
 			"rolling upgrades", "TLS, tokens and passwords", "metrics and alerts",
 			"the units for systemd", "shared disks on ext4"),
+		graded(Experimental, emptiedFounder, "a cluster in which a process has not met all voters"),
 		graded(Experimental, "without lookupcache=none, another program can hide a block from its client",
 			"shared disks on NFS"),
 		graded(Experimental, "no test has run them", "shared disks on other file systems"),
