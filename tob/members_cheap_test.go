@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/process"
 	"paxon/tob"
 )
 
@@ -110,4 +111,47 @@ func TestEditsThatDoNotFitAuxiliaries(t *testing.T) {
 	}
 	_, err := newChanging(t, "paxos").tryEdit(1, tob.Edit{Assist: ids{4}})
 	require.ErrorContains(t, err, "the season cheap")
+}
+
+// newCheapWithoutP5 has the members p1 and p3, the auxiliaries p2 and p4, and the demoted p5. p5 has an
+// address and a directory, as under package node.
+func newCheapWithoutP5(t *testing.T) *changing {
+	t.Helper()
+	c := newChanging(t, "cheap+fall+spring")
+	for _, p := range c.All() {
+		c.at(p).Editing.Directory = process.ID.String
+	}
+	c.edit(1, tob.Edit{Add: ids{4, 5}, Addresses: map[process.ID]string{5: "five:1"}})
+	c.crash(5)
+	c.pass(2 * time.Second)
+	require.Equal(t, ids{1, 3}, c.at(1).Configurations.Current().Members)
+	return c
+}
+
+// The removal of p3 waits for p5, which is no successor. After p3 is demoted, p1 needs no auxiliary.
+func TestADemotedMemberDoesNotKeepADeadOne(t *testing.T) {
+	c := newCheapWithoutP5(t)
+	removal := c.beginEdit(1, tob.Edit{Remove: ids{3}})
+	c.pass(time.Second)
+	require.False(t, removal.over)
+	c.crash(3)
+	c.pass(2 * time.Second)
+	c.crash(2)
+	c.broadcast(1)
+	require.Equal(t, ids{3}, removal.result.Retired)
+}
+
+func TestADeadMemberIsReplacedBesideADemotedOne(t *testing.T) {
+	c := newCheapWithoutP5(t)
+	c.crash(7)
+	addresses := map[process.ID]string{7: "seven:1"}
+	replacement := c.beginEdit(1, tob.Edit{Add: ids{7}, Remove: ids{3}, Addresses: addresses})
+	c.pass(time.Second)
+	c.crash(3)
+	c.pass(2 * time.Second)
+	require.Equal(t, ids{1, 3}, c.at(1).Configurations.Latest().Members, "p7 has not come")
+	c.Start(7)
+	c.await("the replacement ends", func() bool { return replacement.over })
+	require.Equal(t, ids{1, 7}, replacement.result.Members)
+	require.Equal(t, ids{3}, replacement.result.Retired)
 }

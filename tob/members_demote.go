@@ -36,9 +36,10 @@ func (t *TOB) serving(c Configuration) []process.ID {
 }
 
 // demotable are the members that may be demoted. A member outside the target would leave for good. So it
-// stays while the target awaits a non-voter, which may be its successor. The auxiliaries stand in meanwhile.
+// stays while the target awaits a stranger, which may be its successor, and which a cancel would remove. The
+// auxiliaries stand in meanwhile. A demoted member is no stranger, and keeps nobody.
 func demotable(c Configuration) []process.ID {
-	if c.Joiners() == nil {
+	if c.Strangers() == nil {
 		return c.Members
 	}
 	return ids.Those(c.Members, ids.In(c.Target))

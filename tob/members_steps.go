@@ -218,7 +218,7 @@ func (t *TOB) stamp(c Configuration) Configuration {
 		c.Leader.Incarnation = t.incarnationOf(c.Leader.Process)
 	}
 	latest := t.Configurations.Latest()
-	// Edit.Cancel knows the strangers by their lack of a directory.
+	// Edit.Cancel and demotable know the strangers by their lack of a directory.
 	strangers := ids.Without(c.Joiners(), ids.Without(latest.Processes(), latest.Joiners()))
 	c.Homes = slices.Clone(c.Homes)
 	for i, h := range c.Homes {

@@ -169,7 +169,9 @@ func (o *operator) welcomeAll(ids []process.ID, arrival int) map[process.ID]stri
 // welcome sets up a process if it is new, and returns the addresses of the command that adds it.
 func (o *operator) welcome(id process.ID, arrival int) map[process.ID]string {
 	if arrival == Known {
-		return map[process.ID]string{id: o.hosts[id].address}
+		known := o.hosts[id]
+		known.unmet = known.unmet || !known.started
+		return map[process.ID]string{id: known.address}
 	}
 	member, h := o.taker(0), o.newHost(id)
 	h.newcomer = true

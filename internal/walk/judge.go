@@ -210,7 +210,7 @@ func (o *operator) unfinished() error {
 	}
 	before := o.those(o.now.Members, early)
 	down := without(o.now.Members, o.those(o.now.Members, (*host).runs)...)
-	if o.now.Joiners() != nil { // A member that awaits its successor keeps its role.
+	if o.awaitsNewcomer() { // A member that awaits its successor keeps its role.
 		down = o.those(down, func(h *host) bool { return slices.Contains(o.now.Target, h.id) })
 	}
 	switch c := o.now; {
@@ -232,6 +232,13 @@ func (o *operator) unfinished() error {
 		}
 	}
 	return nil
+}
+
+// awaitsNewcomer reports whether the target awaits a process that is new to the cluster. A demoted member is
+// not new.
+func (s *site) awaitsNewcomer() bool {
+	isNew := func(h *host) bool { return h.newcomer || h.unmet }
+	return len(s.those(s.now.Joiners(), isNew)) > 0
 }
 
 // settle notes what follows from a cluster that serves, and has nothing to do.

@@ -84,3 +84,17 @@ func TestCheapKeepsAMemberUntilItsSuccessorComes(t *testing.T) {
 			Step{Do: Lose, P: 3, Haste: 5 * suspect}, Step{Do: Start, P: 5}, Step{Do: Kill, P: 1})
 	})
 }
+
+// p5 is demoted, and stays down. It is no successor of p3, so the cluster soon does without p3 and p2.
+func TestCheapKeepsNoDeadMemberForADemotedOne(t *testing.T) {
+	cheap := Setting{Founders: 5, Variant: "cheap+fall+spring"}
+	t.Run("removed", func(t *testing.T) {
+		story(t, cheap, withVariants,
+			Step{Do: Kill, P: 5}, Step{Do: Remove, P: 3}, Step{Do: Kill, P: 3}, Step{Do: Kill, P: 2})
+	})
+	t.Run("replaced", func(t *testing.T) {
+		story(t, cheap, withVariants,
+			Step{Do: Kill, P: 5}, Step{Do: Replace, P: 3, Q: 7, N: Late}, Step{Do: Kill, P: 3},
+			Step{Do: Start, P: 7})
+	})
+}

@@ -41,9 +41,10 @@ func (c Configuration) calledOff() Configuration {
 	return c
 }
 
-// strangers are the joiners that the change has brought in. A leader stamps the directory of a joiner only if
-// that had a role before, such as that of a learner.
-func (c Configuration) strangers() []process.ID {
+// Strangers are the joiners that the change has brought in. A leader stamps the directory of a joiner only if
+// that had a role before, such as that of a learner or a member. Under a host without addresses, all
+// joiners are strangers.
+func (c Configuration) Strangers() []process.ID {
 	return ids.Those(c.Joiners(), func(p process.ID) bool {
 		h := c.Home(p)
 		return h.Directory == "" && !h.Default

@@ -55,7 +55,7 @@ func (e Edit) Apply(c Configuration) (Configuration, error) {
 		return Configuration{}, err
 	}
 	if e.Cancel {
-		e.Remove = ids.Union(e.Remove, ids.Without(c.strangers(), e.Named()))
+		e.Remove = ids.Union(e.Remove, ids.Without(c.Strangers(), e.Named()))
 	}
 	if e.callsOff(c) {
 		c = c.calledOff()
