@@ -190,7 +190,7 @@ func (s *smallDisks) start() {
 func (s *smallDisks) stop() {
 	for _, id := range s.o.staying() {
 		h := s.o.hosts[id]
-		err := h.program.Close()
+		err := h.close()
 		_ = s.o.cluster.AwaitEnd(id) // Close has returned the same.
 		if err != nil && !strings.Contains(err.Error(), syscall.ENOSPC.Error()) {
 			s.o.fail(Runs, "%v has ended: %v", id, err)

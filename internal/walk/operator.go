@@ -95,6 +95,7 @@ type host struct {
 	missed   bool // It was down during a Flood.
 	proven   bool // It has served since its start.
 	newcomer bool // It was never more than the learner of a waiting change.
+	unmet    bool // It was a learner that had never run when a command added it, and was no member since.
 
 	// dismissed says that a command may retire it. With successors, one of them must have run first.
 	dismissed  bool
@@ -155,11 +156,17 @@ func (s *site) close() {
 
 // release frees the program of a process that has ended.
 func (h *host) release() {
-	h.fade() // First: the process is silent while Close waits for a slow disk.
-	if h.program != nil {
-		_ = h.program.Close() // The error is why it has ended.
-	}
+	_ = h.close() // The error is why it has ended.
 	h.program, h.proven, h.wasDown = nil, false, true
+}
+
+// close closes the program, if there is one. The process is silent while Close waits for a slow disk.
+func (h *host) close() error {
+	h.fade()
+	if h.program == nil {
+		return nil
+	}
+	return h.program.Close()
 }
 
 // found starts a cluster, on a backup unless that is nil.
@@ -305,7 +312,7 @@ func (o *operator) stop(h *host) {
 	if !h.runs() {
 		return
 	}
-	if err := h.program.Close(); err != nil {
+	if err := h.close(); err != nil {
 		o.ended(h, err)
 	}
 	h.release()
@@ -314,7 +321,11 @@ func (o *operator) stop(h *host) {
 // crash ends those of some processes that run, at once.
 func (o *operator) crash(how func(...process.ID), ids ...process.ID) {
 	o.look()
-	if ids = o.those(ids, (*host).runs); len(ids) > 0 {
+	ids = o.those(ids, (*host).runs)
+	for _, id := range ids {
+		o.hosts[id].fade() // All fall silent now, and the end of each may take long.
+	}
+	if len(ids) > 0 {
 		how(ids...)
 	}
 	for _, id := range ids {
@@ -384,6 +395,7 @@ func (o *operator) see(c tob.Configuration) {
 	}
 	for _, id := range c.Members {
 		o.hosts[id].newcomer = false
+		o.hosts[id].unmet = false
 	}
 }
 
