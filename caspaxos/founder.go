@@ -31,7 +31,7 @@ const firstEpoch = 1
 // RecordFounding stores that this storage is a founder's, if the first configuration is in force here and
 // names this process. The process then votes and proposes also after a start whose Initial lacks it.
 //
-// A host calls it once a peer has accepted the storage, so that a refused storage gets no record.
+// A host calls it once all founders have accepted the storage, so that a refused storage gets no record.
 func (p *CASPaxos) RecordFounding() {
 	c := p.standing.Configuration
 	if p.recorded || p.parts.Standings == nil || c.Epoch != firstEpoch || !has(c.Members(), p.self) {

@@ -120,7 +120,7 @@ func TestAnEmptiedFounderOfRegistersWithJoinDoesNotVote(t *testing.T) {
 		c.Stop(1)
 		require.NoError(t, c.Files(3).RemoveAll("emptied/barred.json"))
 
-		joining = []process.ID{1, 2, 3}
+		joining = []process.ID{3} // p2 has not met all founders, so it keeps its first file.
 		c.start("second", 2)
 		c.start("emptied", 3)
 		c.Stop(3)
@@ -202,4 +202,18 @@ func TestAnEmptiedFounderVotesOnlyAtAPeerThatHasNeverMetIt(t *testing.T) {
 			})
 		})
 	}
+}
+
+// p2 and p3 are newcomers to the store of p1, and have first run without Join. Only the two have met.
+func TestNewcomersOfRegistersMaySetAForgottenJoin(t *testing.T) {
+	var joining []process.ID
+	withRegisters(t, joiningLater(&joining), func(t *testing.T, c *keyed) {
+		t.Helper()
+		c.Stop()
+		c.start("second", 2, 3)
+		c.Stop()
+		joining = []process.ID{2, 3}
+		c.start("second", 2, 3)
+		require.ErrorAs(t, c.set(2, 1, time.Second), new(*node.NotMemberError))
+	})
 }

@@ -261,10 +261,24 @@ func (r *Registers) connected(p process.ID) {
 		if r.loop.open > 0 && r.loop.broken.IsZero() {
 			r.loop.broken = time.Now()
 		}
-		r.loop.parts.RecordFounding()
+		if r.metAllPeers() {
+			r.loop.parts.RecordFounding()
+		}
 		r.beat(p)
 		r.loop.parts.Reconnected(p)
 	})
+}
+
+// metAllPeers reports whether this directory has met each process of Peers. Fewer do not prove a founding:
+// two newcomers that lack Join by mistake accept each other, although the real founders refuse them.
+func (r *Registers) metAllPeers() bool {
+	met := r.directories()
+	for p := range r.config.Peers {
+		if met[p] == "" {
+			return false
+		}
+	}
+	return true
 }
 
 // closeTime is how long Close waits for pending changes.

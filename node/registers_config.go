@@ -33,8 +33,8 @@ type RegistersConfig struct {
 	// Addresses are those of Config.
 	Addresses map[process.ID]string
 	// Join is set for a process that is added to the cluster later, and waits for that. Peers are then this
-	// process and at least one member. A founder may set it once it has met a peer. It then keeps its vote
-	// on its directory, and gets none on an empty one.
+	// process and at least one member. A founder may set it once it has met all founders. It then keeps its
+	// vote on its directory, and gets none on an empty one.
 	Join bool
 	// Prepare and Accept are the quorums that the cluster begins with, by default majorities.
 	Prepare, Accept caspaxos.Quorums
