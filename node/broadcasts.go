@@ -78,13 +78,17 @@ func (l *broadcasts) receive(from process.ID, p retransmit.Packet) {
 		hears := slices.Contains(m.Hears, l.network.self)
 		l.heard[from] = heartbeat{next: register.Instance(m.Progress.Next), at: time.Now(), hears: hears}
 		l.behind.look(l.parts.TOB())
-		l.retention.review()
 		for _, a := range l.attachments {
 			a.heard(from, m.Progress)
 		}
 	}
 	l.network.heard(from, p)
 	l.parts.Receive(from, p)
+	if _, beat := p.Body.(omega.Heartbeat); beat {
+		// The parts know now what the sender has durably, and may have sent a PULL. On a full disk, the
+		// truncation must come before the answer.
+		l.retention.review()
+	}
 }
 
 func (l *broadcasts) own(from process.ID, p retransmit.Packet) { l.parts.Receive(from, p) }

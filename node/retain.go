@@ -32,6 +32,9 @@ type retention struct {
 	asked  register.Instance // The highest instance that a truncation was asked for.
 	warned int64             // How much was held at the last warning, 0 once the process has caught up.
 	left   process.ID        // The last process that was left behind, 0 if none is now.
+
+	measured bool // The sizes include the history from before the start.
+	reviewed bool // A review has dropped what it may of that history.
 }
 
 // truncator is the methods of tob.TOB that the retention uses.
@@ -108,6 +111,7 @@ func (r *retention) review() {
 	}
 	if p, lacks := r.slowest(); p == 0 || lacks > 0 {
 		r.retain()
+		r.reviewed = r.measured
 	}
 }
 

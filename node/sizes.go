@@ -101,6 +101,7 @@ func (n *Node) measure(next register.Instance, step int64) {
 	}
 	n.inbox.post(func() {
 		n.loop.retention.prepend(older)
+		n.loop.retention.measured = true
 		n.loop.retention.review()
 	})
 }

@@ -1,0 +1,31 @@
+package node
+
+import (
+	"paxon/omega"
+	"paxon/process"
+	"paxon/seasons"
+)
+
+// yieldUntilTruncated keeps a process that starts on a nearly full disk from leading before its first
+// truncation. With shared disks it would lead at once, and store the instances that it has missed. The
+// truncation needs the heartbeats of all others. One may be down, so the wait ends after Omega.MaxTimeout.
+func (n *Node) yieldUntilTruncated(variant *seasons.Variant) {
+	short := len(n.storage.Short()) > 0 // No receiver runs yet.
+	if !variant.Disks || !short || n.config.RetainBytes == 0 {
+		return
+	}
+	end := n.now().Add(n.options.Omega.MaxTimeout)
+	build := variant.Omega
+	variant.Omega = func(
+		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,
+	) omega.Part {
+		roster := hooks.Roster
+		hooks.Roster = func() omega.Roster {
+			own := roster()
+			waits := !n.loop.retention.reviewed && n.now().Before(end)
+			own.Leads = own.Leads && !waits
+			return own
+		}
+		return build(h, net, c, hooks)
+	}
+}
