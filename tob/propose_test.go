@@ -221,3 +221,42 @@ func TestLateOutcomesAreIgnored(t *testing.T) {
 	require.Empty(t, e.consensus.take())
 	require.Equal(t, []string{"1/0 a"}, e.delivered)
 }
+
+// p2 has delivered the instance, or has not been heard. p3 has told that it lacks the instance.
+func TestAValueGoesThroughAPipeOnlyToThoseThatMayLackIt(t *testing.T) {
+	const long = 64 << 10
+	for name, row := range map[string]struct {
+		p2Next    uint64 // 0 for no heartbeat.
+		found     int    // The bytes of a message of another proposer. With 0 the own value is decided.
+		receivers []string
+	}{
+		"long, and p2 is unheard":  {0, long, []string{"p3"}},
+		"short, and p2 is unheard": {0, 1, []string{"p2", "p3"}},
+		"short, and p2 has it":     {2, 1, []string{"p3"}},
+		"long, and p2 lacks it":    {1, long, []string{"p2", "p3"}},
+		"own, and p2 is unheard":   {0, 0, []string{"p2", "p3"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			e := newPiped(t, 0)
+			e.SendValues = true
+			e.lead(1)
+			e.heard(3, 1)
+			if row.p2Next > 0 {
+				e.heard(2, row.p2Next)
+			}
+			e.broadcast("a")
+			proposed := e.consensus.last()
+			if row.found > 0 {
+				proposed.value = batch(stranger(0), 1, strings.Repeat("b", row.found))
+			}
+			e.decide(proposed)
+			var receivers []string
+			for _, sent := range e.out() {
+				if to, _, decision := strings.Cut(sent, " DECISION"); decision {
+					receivers = append(receivers, to)
+				}
+			}
+			require.Equal(t, row.receivers, receivers)
+		})
+	}
+}

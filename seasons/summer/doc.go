@@ -39,7 +39,8 @@
 //     process.Diagnoser. The paper's disks fail for all processes alike, and real mounts do not.
 //   - tob.Parts.SendValues (tob delivers the decided values in order): a decision is sent with its value.
 //     Elsewhere it is only named, because the receivers have accepted the value. Here they hold no copies.
-//     They would have to ask for each value after the next heartbeats.
+//     They would have to ask for each value after the next heartbeats. Over a link that keeps the order of
+//     packets, a process that is still unheard gets only the first 64 KiB that are found on the disks.
 //   - Watch: each process polls the disks, every Interval, for the first instance in which it knows of no
 //     block. A process may have decided an instance alone, and crashed for good. Without polling, the others
 //     would learn of that only with the next broadcast, which may never come. A real process skips the poll
