@@ -245,7 +245,6 @@ func (n *Node) build(variant seasons.Variant) error {
 	if err := n.attachments.each(func(a attachment) error { return a.host(&host, &variant) }); err != nil {
 		return err
 	}
-	n.yieldUntilTruncated(&variant)
 	variant.Broadcast = n.reporting(n.continuing(variant.Broadcast))
 	n.loop.parts = variant.Build(host, n.options)
 	for _, lack := range n.loop.parts.Lacks() {

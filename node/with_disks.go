@@ -100,7 +100,8 @@ func (d *sharedDisks) open(records *wire.Codec) (err error) {
 
 func (d *sharedDisks) links(c *link.Config) { compareSet(c, d.all.Set()) }
 
-func (d *sharedDisks) host(h *seasons.Host, _ *seasons.Variant) error {
+func (d *sharedDisks) host(h *seasons.Host, v *seasons.Variant) error {
+	d.node.yieldUntilTruncated(v)
 	h.Disks = d.all
 	return nil
 }

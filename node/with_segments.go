@@ -75,5 +75,6 @@ func (m *memoryDisks) host(h *seasons.Host, v *seasons.Variant) error {
 			n.fenced(key + 1)
 		}
 	}})
+	n.yieldUntilTruncated(v)
 	return nil
 }

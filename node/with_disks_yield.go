@@ -11,7 +11,7 @@ import (
 // truncation needs the heartbeats of all others. One may be down, so the wait ends after Omega.MaxTimeout.
 func (n *Node) yieldUntilTruncated(variant *seasons.Variant) {
 	short := len(n.storage.Short()) > 0 // No receiver runs yet.
-	if !variant.Disks || !short || n.config.RetainBytes == 0 {
+	if !short || n.config.RetainBytes == 0 {
 		return
 	}
 	end := n.now().Add(n.options.Omega.MaxTimeout)
