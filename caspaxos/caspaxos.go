@@ -69,7 +69,8 @@ type Limits struct {
 	// may exceed it.
 	Page int
 	// Backoff and MaxBackoff are the mean of the time that a proposer waits after its first conflicts, and
-	// the greatest mean after many, unless rounds take longer. A claim lasts up to three times MaxBackoff.
+	// the greatest mean after many, unless rounds take longer. A proposer yields to a rival's claim for up to
+	// three times MaxBackoff, or for four of its own phases if those take longer.
 	Backoff, MaxBackoff time.Duration
 	// Collect is how often a process looks for tombstones to collect, and Batch how many it takes at a
 	// time. Collect is also how often a process that drives a change of membership tells the other

@@ -25,6 +25,16 @@ const (
 	conflictsMost  = 12                    // and after so many it grows by a round.
 )
 
+const (
+	// usualBackoffs is usualClaim in units of Limits.MaxBackoff. The number was found by trial. The claim must
+	// cover a round trip between continents (TestEachMemberGetsItsTurn), and a claimant's crash must delay
+	// the key by less than a second (TestAClaimEndsSoonAfterACrash).
+	usualBackoffs = 3
+	// patientPhases is for how many of its own phases a process yields. A rival's round has two phases, and
+	// the rival may be half as fast as this process.
+	patientPhases = 4
+)
+
 // now is the time by the stopwatch, 0 without one.
 func (p *CASPaxos) now() time.Duration {
 	if p.parts.Stopwatch == nil {
@@ -52,6 +62,23 @@ func (p *CASPaxos) need(t trials) time.Duration {
 	return max(min(2*max(t.longest, p.phase), 3*p.parts.Limits.MaxBackoff), min(2*t.second, longestWait))
 }
 
+// patience is the longest time for which this process yields to one claim. Its operation on the key may be
+// nil. The claimant's need is no bound: a member with a full link needs many seconds, and would stop the key
+// for the healthy majority.
+//
+// If this process is slow too, as with long values on thin links, it grants more than usualClaim.
+func (p *CASPaxos) patience(o *operation) time.Duration {
+	ownPhase := p.phase
+	if o != nil { // The last phase may have been that of a short value, at another key.
+		ownPhase = max(ownPhase, o.trials.second)
+	}
+	return max(p.usualClaim(), patientPhases*ownPhase)
+}
+
+// usualClaim is how long a claim may last on the evidence of a single slow phase, and how long every process
+// is willing to yield. It is 600 ms by default.
+func (p *CASPaxos) usualClaim() time.Duration { return usualBackoffs * p.parts.Limits.MaxBackoff }
+
 // claim encodes how long the operation has waited, and its need. It is nil before a conflict.
 func (o *operation) claim() register.Value {
 	if o == nil || o.conflicts == 0 || o.part.parts.Stopwatch == nil {
@@ -78,8 +105,9 @@ func (p *CASPaxos) hear(a *active, m Ask) {
 	case m.Kind != Accept && len(m.Value) > 0:
 		r := reader{rest: m.Value}
 		waited, need := time.Duration(r.uint()), min(time.Duration(r.uint()), longestWait)
+		held := min(need, p.patience(a.op))
 		// The need covers the way of the prepare. So two rivals never both believe that they were first.
-		a.claim = &claim{round: m.Round, since: p.now() - waited - need, until: p.now() + need}
+		a.claim = &claim{round: m.Round, since: p.now() - waited - need, until: p.now() + held}
 	case c == nil:
 	case m.Round.Process != c.round.Process: // It may be an earlier build, which cannot claim.
 		*c = claim{round: m.Round, until: p.now() + p.need(trials{})}

@@ -2,9 +2,11 @@ package caspaxos_test
 
 import (
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"paxon/caspaxos"
@@ -80,6 +82,41 @@ func TestRivalsShareALongValueOnThinLinks(t *testing.T) {
 	g := places{at: ring(3, 2), rate: thin / 8, older: []process.ID{2}}
 	answers, _ := g.start(t).share("LLL", 5*time.Minute)
 	require.Greater(t, answers[0]+answers[1]+answers[2], 30, "beside an earlier build")
+}
+
+// A full link delays each message of its member by seconds. A command of the store has 2 s.
+func TestASlowMinorityDoesNotHoldAKey(t *testing.T) {
+	for _, trip := range []float64{1500, 4000} {
+		for name, scene := range map[string]places{
+			"one of three":    {at: append(ring(2, 20), place{trip, 0})},
+			"two of five":     {at: append(ring(3, 20), place{trip, 0}, place{0, trip * 1.1})},
+			"a mere proposer": {at: append(ring(3, 20), place{trip, 0}), gateways: 1},
+		} {
+			c := scene.start(t)
+			var users []*user
+			for _, p := range c.world.All() {
+				users = append(users, c.repeat(p, "k", zeros(1), 200*ms))
+			}
+			c.world.Until(30 * time.Second)
+			for _, healthy := range users[:2] {
+				assert.Less(t, healthy.longest(), 2*time.Second, "%s at %v ms", name, trip)
+			}
+		}
+	}
+}
+
+// A collection writes tombstones to all acceptors, so its accept takes as long as the slowest member does.
+func TestACollectionDoesNotLengthenAClaim(t *testing.T) {
+	c := (&places{at: append(ring(2, 20), place{3000, 0})}).start(t)
+	c.repeat(3, "k", zeros(1), 0)
+	healthy := c.repeat(1, "k", zeros(1), 2*time.Second)
+	for i := range 40 {
+		key := strconv.Itoa(i)
+		c.change(1, key, zeros(1))
+		c.change(1, key, caspaxos.Delete{})
+		c.world.Until(c.world.Now() + 5*time.Second)
+	}
+	require.Less(t, healthy.longest(), time.Second)
 }
 
 // The rival crashes at each point of its round. Its first phase has waited for the end of a partition.

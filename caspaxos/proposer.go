@@ -304,7 +304,10 @@ func (o *operation) write(next State, outcomes []Outcome, round register.Round) 
 func (o *operation) accepted(ok bool, higher register.Round) {
 	state, outcomes := o.written, o.outcomes
 	o.written, o.outcomes = State{}, nil
-	if o.timed(ok); !ok {
+	if !o.everywhere { // Such an accept waits for the slowest acceptor, and so is no measure of this process.
+		o.timed(ok)
+	}
+	if !ok {
 		o.conflict(higher)
 		return
 	}
