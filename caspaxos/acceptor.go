@@ -127,6 +127,7 @@ func (p *CASPaxos) rest(used *cell) {
 			c.remember(p.self, p.parts.Incarnation, &p.standing)
 		}
 		a.array, a.inUse, a.claim = nil, false, nil
+		a.used = 0
 		if a.read.Less(c.written()) {
 			a.read = register.Round{}
 		}

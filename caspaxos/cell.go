@@ -3,6 +3,7 @@ package caspaxos
 import (
 	"encoding/binary"
 	"math"
+	"time"
 
 	"paxon/process"
 	"paxon/register"
@@ -41,6 +42,10 @@ type active struct {
 	op    *operation     // The operation of this process as a proposer, nil if there is none.
 	known *cache         // What this process knows of the register as a proposer, nil if nothing.
 	claim *claim         // The last one since the register is in use, or nil.
+	// used is when this process last heard a rival's request, or had its own accept acknowledged. The rival
+	// of a later conflict has asked at that time or since. A mere proposer hears few requests, and so needs
+	// the second case.
+	used time.Duration
 }
 
 // live is the active part of the cell, to be read.

@@ -26,6 +26,8 @@ const (
 )
 
 const (
+	// phasesOfRound counts the prepare and the accept.
+	phasesOfRound = 2
 	// usualBackoffs is usualClaim in units of Limits.MaxBackoff. The number was found by trial. The claim must
 	// cover a round trip between continents (TestEachMemberGetsItsTurn), and a claimant's crash must delay
 	// the key by less than a second (TestAClaimEndsSoonAfterACrash).
@@ -100,6 +102,9 @@ func (o *operation) notify(round register.Round, claim register.Value) {
 
 // hear notes what an Ask means for the claim on a register.
 func (p *CASPaxos) hear(a *active, m Ask) {
+	if m.Round.Process != p.self {
+		a.used = p.now()
+	}
 	switch c := a.claim; {
 	case p.parts.Stopwatch == nil || c != nil && !c.round.Less(m.Round):
 	case m.Kind != Accept && len(m.Value) > 0:
@@ -138,6 +143,25 @@ func (o *operation) waited() {
 	k.number += uint64(min(lead, longestWait) / p.parts.Limits.Backoff)
 	o.cancel = nil
 	o.prepare()
+}
+
+// pause is how long an operation waits after a conflict. A first conflict may show only that another process
+// has written the key last, however long ago. A back-off would then make room for nobody.
+func (o *operation) pause() time.Duration {
+	if o.conflicts == 1 && !o.hasRecentRival() {
+		return 0
+	}
+	return o.backoff(o.conflicts)
+}
+
+// hasRecentRival reports whether the rival that has caused a conflict may still work on the key. Without a
+// stopwatch no time passes, so each rival is recent.
+func (o *operation) hasRecentRival() bool {
+	p := o.part
+	quiet := p.now() - o.cell.live().used
+	// A busy rival sends a request in each phase. On a fast network it may also be in a back-off.
+	recent := max(phasesOfRound*p.phase, p.parts.Limits.Backoff)
+	return quiet <= recent
 }
 
 // backoff is how long to wait after some conflicts: a random time. Its mean grows only if claims do not help,

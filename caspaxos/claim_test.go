@@ -119,6 +119,27 @@ func TestACollectionDoesNotLengthenAClaim(t *testing.T) {
 	require.Less(t, healthy.longest(), time.Second)
 }
 
+// A client behind a load balancer writes its key at one process after the other.
+func TestAWriteWithoutARivalDoesNotBackOff(t *testing.T) {
+	const trip = ms
+	for name, scene := range map[string]struct {
+		places
+		through []process.ID
+		trips   time.Duration
+	}{
+		// The process's own acceptor refuses the outdated round at once.
+		"members":        {places{at: ring(3, 1)}, []process.ID{1, 2, 3}, 2},
+		"mere proposers": {places{at: append(ring(3, 1), place{}, place{}), gateways: 2}, []process.ID{4, 5}, 3},
+	} {
+		c := scene.start(t)
+		for _, p := range slices.Repeat(scene.through, 10) {
+			c.world.Until(c.world.Now() + 20*ms)
+			_, took := c.change(p, "k", zeros(1))
+			assert.Less(t, took, scene.trips*trip+trip/2, name)
+		}
+	}
+}
+
 // The rival crashes at each point of its round. Its first phase has waited for the end of a partition.
 func TestAClaimEndsSoonAfterACrash(t *testing.T) {
 	for after := time.Duration(0); after < 2*time.Second; after += 100 * ms {

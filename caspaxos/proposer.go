@@ -311,6 +311,7 @@ func (o *operation) accepted(ok bool, higher register.Round) {
 		o.conflict(higher)
 		return
 	}
+	o.cell.wake().used = o.part.now()
 	standing := &o.part.standing
 	*o.cell.knows(standing) = cache{o.number, true, standing.Configuration.Epoch, standing.Age, state}
 	o.conflicts, o.trials, o.attempts, o.everywhere = 0, trials{}, nil, false
@@ -339,7 +340,7 @@ func (o *operation) conflict(higher register.Round) {
 		o.trials.since = o.part.now()
 	}
 	o.conflicts++
-	o.cancel = o.part.parts.Clock.After(o.backoff(o.conflicts), o.waited)
+	o.cancel = o.part.parts.Clock.After(o.pause(), o.waited)
 }
 
 // finish goes on with requests that came meanwhile. If there are none, operations at other registers can
