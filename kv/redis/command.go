@@ -54,6 +54,7 @@ type call struct {
 	single  bool     // The command has exactly one key.
 	alone   bool     // The client sent no other command with it.
 	err     error
+	hint    string // For an unknown command: which engine has it. It is empty if none does.
 	then    func() error
 	access  *access // What the batch does with the only key; nil if the command has none, or several.
 
@@ -79,7 +80,8 @@ func (s *Server) find(c *client, q request) *call {
 	}
 	d := s.commands[strings.ToLower(string(args[0]))]
 	if d == nil {
-		found.err = errUnknown(args)
+		found.hint = engineHint(string(args[0]))
+		found.err = withHint(errUnknown(args), found.hint)
 		return found
 	}
 	rest := args[1:]

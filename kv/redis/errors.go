@@ -84,7 +84,7 @@ const (
 	errPattern   = replyError("ERR the pattern takes too long to match: use a shorter one")
 	errOrder     = replyError("ERR PAXON.ORDER takes CONNECTION or KEY")
 	errCrossSlot = replyError("CROSSSLOT Keys in request don't hash to the same slot: a transaction is " +
-		"about one key, send commands on others outside of MULTI")
+		"about one key, send commands on others outside of MULTI, or use the engine ordered")
 	errNoTLS     = replyError("ERR this port has no TLS: turn it off in the client")
 	errPlain     = replyError("ERR this port expects TLS: turn it on in the client, as by redis-cli --tls")
 	errDigest    = replyError("ERR a digest is 16 hexadecimal digits, as DIGEST answers")
@@ -92,7 +92,7 @@ const (
 		"and no redirection")
 	errVersion = replyError("ERR version is not an integer or out of range")
 	errSpread  = replyError("ERR the sorted set is large, so its members are registers of their own: " +
-		"no transaction, WATCH or lifetime can have it")
+		"no transaction, WATCH or lifetime can have it, except with the engine ordered")
 )
 
 func errArity(name string) error {
@@ -106,6 +106,14 @@ func errSubcommand(name string, sub []byte) error {
 
 func errExpireTime(name string) error {
 	return replyError("ERR invalid expire time in '" + name + "' command")
+}
+
+// withHint adds a hint to an error in the words of Redis. The hint may be empty.
+func withHint(err error, hint string) error {
+	if hint == "" {
+		return err
+	}
+	return replyError(strings.TrimSuffix(err.Error(), " ") + " (" + hint + ")")
 }
 
 // errUnknown names the command, and as many bytes of its arguments as Redis does.

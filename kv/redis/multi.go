@@ -45,7 +45,7 @@ func (c *client) queue(next *call) error {
 	c.begun = len(c.out)
 	t := c.multi
 	err := next.err
-	t.refuse(err, errExecAbort)
+	t.refuse(err, withHint(errExecAbort, next.hint)) // Some clients show only the answer to EXEC.
 	if err == nil {
 		err = t.admit(next)
 		t.refuse(err, errAborted(err))

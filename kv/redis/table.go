@@ -234,6 +234,16 @@ func atomicCommands() []command {
 	}
 }
 
+// engineHint names the engine that has a command which the table lacks. It is empty if no engine has it.
+func engineHint(name string) string {
+	for _, d := range atomicCommands() {
+		if d.name == strings.ToLower(name) {
+			return "only the engine ordered has " + strings.ToUpper(d.name)
+		}
+	}
+	return ""
+}
+
 func transactionCommands() []command {
 	exec := now(writes("exec", 1, (*call).exec, "Carry out the commands since MULTI, all of one key"))
 	exec.local = false
