@@ -49,7 +49,7 @@ func (c *call) configGet() error {
 
 func (c *call) info() error {
 	s := c.server
-	sections := slices.Concat([]kv.Section{
+	sections := merged([]kv.Section{
 		{Name: "Server", Fields: []kv.Field{
 			{Name: "redis_version", Value: compatible},
 			{Name: "redis_mode", Value: "standalone"},
@@ -58,9 +58,11 @@ func (c *call) info() error {
 		}},
 		{Name: "Clients", Fields: []kv.Field{
 			{Name: "connected_clients", Value: strconv.Itoa(s.connected())},
+			{Name: "blocked_clients", Value: "0"}, // The store has no command such as BLPOP.
 			{Name: "maxclients", Value: strconv.Itoa(s.config.Limits.Connections)},
 		}},
 		memory(),
+		persistence(),
 		{Name: "Stats", Fields: []kv.Field{
 			{Name: "total_connections_received", Value: strconv.FormatInt(s.ids.Load(), 10)},
 			{Name: "total_commands_processed", Value: strconv.FormatInt(s.handled.Load(), 10)},
@@ -90,6 +92,30 @@ func (c *call) info() error {
 		}
 	}
 	return c.verbatim(b.String())
+}
+
+// merged returns the server's sections, followed by the engine's. A section that both have appears once, with
+// the fields of both.
+func merged(sections, ofEngine []kv.Section) []kv.Section {
+	for _, more := range ofEngine {
+		i := slices.IndexFunc(sections, func(s kv.Section) bool { return s.Name == more.Name })
+		if i < 0 {
+			sections = append(sections, more)
+			continue
+		}
+		sections[i].Fields = append(sections[i].Fields, more.Fields...)
+	}
+	return sections
+}
+
+// persistence has the fields of Redis that redis-cli --stat reads. The server listens only once its engine
+// is open, and it has neither an RDB file nor an append-only file.
+func persistence() kv.Section {
+	return kv.Section{Name: "Persistence", Fields: []kv.Field{
+		{Name: "loading", Value: "0"},
+		{Name: "rdb_bgsave_in_progress", Value: "0"},
+		{Name: "aof_rewrite_in_progress", Value: "0"},
+	}}
 }
 
 // transactions reports what the engine lets a transaction do, and how the transactions have ended.
