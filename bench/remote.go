@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"syscall"
 
+	"paxon/bench/internal/fulldisk"
 	"paxon/internal/launch"
 	"paxon/process"
 )
@@ -27,6 +28,7 @@ type remote struct {
 	said      launch.Tail
 	crashed   bool          // On purpose.
 	lies      bool          // It was told to.
+	diskFull  bool          // It has answered that its disk is full.
 	takeovers int           // What it said last.
 	done      chan struct{} // Closed when it has ended.
 	err       error         // Why it ended, once done is closed.
@@ -100,6 +102,9 @@ func (r *remote) ask(ctx context.Context, asked request) (reply, error) {
 	}
 	select {
 	case a := <-r.answers:
+		if a.err != nil && fulldisk.Shown(a.err.Error()) {
+			r.diskFull = true
+		}
 		return a.reply, a.err
 	case <-r.done:
 		return reply{}, r.err

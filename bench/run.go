@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/bench/internal/fulldisk"
 	"paxon/bench/internal/journal"
 	"paxon/internal/output"
 	"paxon/process"
@@ -205,7 +206,7 @@ func (r *run) once(ctx context.Context, round, i int) error {
 				err = r.probes.measureMajority(ctx, round, s)
 			}
 			if err != nil {
-				return f, err
+				return f, fulldisk.Explain(err)
 			}
 			f.Limits, f.Bandwidths = r.probes.found(s)
 		}
@@ -284,11 +285,14 @@ func (r *run) onCluster(ctx context.Context, s Setting, name string, use func(*c
 func (r *run) try(ctx context.Context, s Setting, name string, use func(*cluster, string) error) (err error) {
 	dir := filepath.Join(r.Dir, name)
 	if err := os.Mkdir(dir, 0o700); err != nil {
-		return err
+		return fulldisk.Explain(err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	c, err := r.openCluster(ctx, dir, s)
-	defer func() { err = errors.Join(err, c.close(ctx)) }()
+	defer func() {
+		closeErr := c.close(ctx) // Only then has all output of the children arrived.
+		err = errors.Join(c.explainFull(err), closeErr)
+	}()
 	if err != nil {
 		return err
 	}

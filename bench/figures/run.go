@@ -12,6 +12,7 @@ import (
 
 	"paxon/bench"
 	"paxon/bench/figures/model"
+	"paxon/bench/internal/fulldisk"
 	"paxon/internal/text"
 )
 
@@ -55,7 +56,7 @@ func Run(ctx context.Context, c Config, chart func(Chart) error) error {
 	for _, p := range plans {
 		for _, m := range p.todo {
 			if err := r.measure(ctx, p.scale, m); err != nil {
-				return fmt.Errorf("figure %s, scale %s: %w", m.name, p.scale, err)
+				return fmt.Errorf("figure %s, scale %s: %w", m.name, p.scale, fulldisk.ExplainFixed(err))
 			}
 			if err := chart(r.result(p.scale, m)); err != nil {
 				return err

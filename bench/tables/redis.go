@@ -19,6 +19,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"paxon/bench/internal/fulldisk"
 	"paxon/internal/wait"
 )
 
@@ -315,6 +316,9 @@ func startStore(
 		ended := c.Wait()
 		if _, ok := errors.AsType[*exec.ExitError](ended); ok {
 			ended = nil // It was told to.
+		}
+		if fulldisk.Shown(said.String()) { // Its clients have seen only a closed connection.
+			ended = &fulldisk.Error{Fixed: true, Err: ended}
 		}
 		return errors.Join(err, ended)
 	}

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"paxon/bench"
+	"paxon/bench/internal/fulldisk"
 	"paxon/bench/internal/journal"
 	"paxon/bench/local"
 	"paxon/bench/rtt"
@@ -171,14 +172,14 @@ func Run(ctx context.Context, c Config, result func(Result) error) (err error) {
 			return errors.Join(context.Cause(ctx), err)
 		}
 		if err != nil {
-			return fmt.Errorf("table %s: %w", name, err)
+			return fmt.Errorf("table %s: %w", name, fulldisk.ExplainFixed(err))
 		}
 		out.Host = cmp.Or(out.Host, bench.HostOf(c.Dir))
 		if err := result(out); err != nil {
 			return err
 		}
 	}
-	return r.failed
+	return fulldisk.ExplainFixed(r.failed)
 }
 
 type runner struct {
