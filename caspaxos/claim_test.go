@@ -84,6 +84,13 @@ func TestRivalsShareALongValueOnThinLinks(t *testing.T) {
 	require.Greater(t, answers[0]+answers[1]+answers[2], 30, "beside an earlier build")
 }
 
+// Each round takes longer than the usual claim of 600 ms. Rivals that are equally slow must yield for longer.
+func TestEquallySlowRivalsYieldForAWholeRound(t *testing.T) {
+	g := places{at: ring(3, 2), rate: thin / 8}
+	answers, _ := g.start(t).share("LLL", 2*time.Minute)
+	require.Greater(t, slices.Min(answers), 6, answers)
+}
+
 // A full link delays each message of its member by seconds. A command of the store has 2 s.
 func TestASlowMinorityDoesNotHoldAKey(t *testing.T) {
 	for _, trip := range []float64{1500, 4000} {
@@ -122,6 +129,7 @@ func TestACollectionDoesNotLengthenAClaim(t *testing.T) {
 // A client behind a load balancer writes its key at one process after the other.
 func TestAWriteWithoutARivalDoesNotBackOff(t *testing.T) {
 	const trip = ms
+	withGateways := places{at: append(ring(3, 1), place{}, place{}), gateways: 2}
 	for name, scene := range map[string]struct {
 		places
 		through []process.ID
@@ -129,7 +137,7 @@ func TestAWriteWithoutARivalDoesNotBackOff(t *testing.T) {
 	}{
 		// The process's own acceptor refuses the outdated round at once.
 		"members":        {places{at: ring(3, 1)}, []process.ID{1, 2, 3}, 2},
-		"mere proposers": {places{at: append(ring(3, 1), place{}, place{}), gateways: 2}, []process.ID{4, 5}, 3},
+		"mere proposers": {withGateways, []process.ID{4, 5}, 3},
 	} {
 		c := scene.start(t)
 		for _, p := range slices.Repeat(scene.through, 10) {
