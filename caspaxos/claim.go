@@ -28,13 +28,16 @@ const (
 const (
 	// phasesOfRound counts the prepare and the accept.
 	phasesOfRound = 2
-	// usualBackoffs is usualClaim in units of Limits.MaxBackoff. The number was found by trial. The claim must
-	// cover a round trip between continents (TestEachMemberGetsItsTurn), and a claimant's crash must delay
-	// the key by less than a second (TestAClaimEndsSoonAfterACrash).
+	// usualBackoffs is usualClaim in units of Limits.MaxBackoff. The number was found by trial. The claim
+	// must cover a round trip between continents: TestEachMemberGetsItsTurn holds that. A longer claim would
+	// leave a waiting command less of the 2 s that it has in the store.
 	usualBackoffs = 3
 	// patientPhases is for how many of its own phases a process yields. A rival's round has two phases, and
-	// the rival may be half as fast as this process.
+	// the rival may be half as fast as this process. See TestEquallySlowRivalsYieldForAWholeRound.
 	patientPhases = 4
+	// leadRounds is by how many rounds each further conflict raises the lead of a prepare. The number was
+	// found by trial. TestRivalsShareALongValueOnThinLinks fails with a smaller one.
+	leadRounds = 2
 )
 
 // now is the time by the stopwatch, 0 without one.
@@ -45,23 +48,39 @@ func (p *CASPaxos) now() time.Duration {
 	return p.parts.Stopwatch.Now()
 }
 
-// trials times the phases of an operation, which has waited since its first conflict.
-type trials struct{ since, begun, longest, second time.Duration }
+// trials has the times that an operation measures until its next accept is acknowledged. A phase is a
+// prepare or an accept, from its start to a quorum or a refusal.
+type trials struct {
+	since   time.Duration // When the first conflict came. The operation has waited since then.
+	begun   time.Duration // When the present phase began.
+	longest time.Duration // How long the longest phase took,
+	second  time.Duration // and the second longest.
+}
 
 // timed notes the end of a phase.
 func (o *operation) timed(ok bool) {
 	t := &o.trials
 	took := o.part.now() - t.begun
-	t.longest, t.second = max(t.longest, took), max(t.second, min(t.longest, took))
+	if took > t.longest {
+		t.second = t.longest
+		t.longest = took
+	} else {
+		t.second = max(t.second, took)
+	}
 	if ok {
 		o.part.phase = took
 	}
 }
 
-// need is the time of a round: two phases. One long phase may have waited for the end of a partition, so only
-// a second one counts in full.
+// need estimates how long a round of this process takes, from the phases that it has timed.
+//
+// A single long phase may have waited for the end of a partition, and then says nothing about the next round.
+// So it counts only up to usualClaim. Two long phases show a slow link, and count up to longestWait.
 func (p *CASPaxos) need(t trials) time.Duration {
-	return max(min(2*max(t.longest, p.phase), 3*p.parts.Limits.MaxBackoff), min(2*t.second, longestWait))
+	longestPhase := max(t.longest, p.phase) // A refusal may come much sooner than a quorum does.
+	seenOnce := min(phasesOfRound*longestPhase, p.usualClaim())
+	seenTwice := min(phasesOfRound*t.second, longestWait)
+	return max(seenOnce, seenTwice)
 }
 
 // patience is the longest time for which this process yields to one claim. Its operation on the key may be
@@ -100,49 +119,104 @@ func (o *operation) notify(round register.Round, claim register.Value) {
 	}
 }
 
-// hear notes what an Ask means for the claim on a register.
+// hear updates the claim on a register with a prepare, an accept or a notice. The request may be this
+// process's own. Only the highest round counts, because the acceptors refuse the others.
 func (p *CASPaxos) hear(a *active, m Ask) {
+	if p.parts.Stopwatch == nil {
+		return
+	}
 	if m.Round.Process != p.self {
 		a.used = p.now()
 	}
-	switch c := a.claim; {
-	case p.parts.Stopwatch == nil || c != nil && !c.round.Less(m.Round):
-	case m.Kind != Accept && len(m.Value) > 0:
-		r := reader{rest: m.Value}
-		waited, need := time.Duration(r.uint()), min(time.Duration(r.uint()), longestWait)
-		held := min(need, p.patience(a.op))
-		// The need covers the way of the prepare. So two rivals never both believe that they were first.
-		a.claim = &claim{round: m.Round, since: p.now() - waited - need, until: p.now() + held}
+	c := a.claim
+	if c != nil && !c.round.Less(m.Round) {
+		return
+	}
+	hasClaim := m.Kind != Accept && len(m.Value) > 0 // The value of an accept is a state.
+	switch {
+	case hasClaim:
+		a.claim = p.grant(m, a.op)
 	case c == nil:
-	case m.Round.Process != c.round.Process: // It may be an earlier build, which cannot claim.
+		// Nobody has claimed the register, so it has no turns.
+	case m.Round.Process != c.round.Process:
+		// Another proposer has passed the claimant. It may be an earlier build, which cannot claim. So it
+		// gets the time of one round without asking.
 		*c = claim{round: m.Round, until: p.now() + p.need(trials{})}
-	case !c.served: // A near proposer gets some more rounds, which need no prepare.
-		arrived := min(c.until, p.now()+time.Duration(len(m.Value))*byteTime)
-		*c = claim{round: m.Round, until: max(arrived, p.now()+p.parts.Limits.Backoff/2), served: true}
+	case !c.served:
+		*c = claim{round: m.Round, until: p.endOfTurn(c, len(m.Value)), served: true}
 	default:
-		c.round = m.Round
+		c.round = m.Round // Further rounds do not lengthen the turn.
 	}
 }
 
-// waited ends the wait after a conflict, unless a rival's claim goes first.
+// grant decodes the claim in a request. This process's own operation on the key may be nil.
+func (p *CASPaxos) grant(m Ask, own *operation) *claim {
+	r := reader{rest: m.Value}
+	waited := time.Duration(r.uint())
+	need := min(time.Duration(r.uint()), longestWait)
+	// The claimant has also waited while its request was on the way, which takes less than its need. This
+	// errs in the claimant's favour. So two rivals never both believe that they were first.
+	since := p.now() - waited - need
+	held := min(need, p.patience(own))
+	return &claim{round: m.Round, since: since, until: p.now() + held}
+}
+
+// endOfTurn is when a claim ends, once the claimant's accept of so many bytes has arrived here.
+func (p *CASPaxos) endOfTurn(c *claim, bytes int) time.Duration {
+	// A rival's prepare must not overtake a long accept on its way to the other acceptors.
+	atLastAcceptor := p.now() + time.Duration(bytes)*byteTime
+	arrived := min(atLastAcceptor, c.until)
+	// A near claimant gets some more rounds. They need no prepare, which keeps up the rate of a hot key.
+	afterMoreRounds := p.now() + p.parts.Limits.Backoff/2
+	return max(arrived, afterMoreRounds)
+}
+
+// waited ends the wait after a conflict with a new prepare, unless a rival's claim goes first.
 func (o *operation) waited() {
 	if o.mayBuryValue() {
 		o.leaveOut()
 		return
 	}
-	p, k := o.part, o.cell.knows(&o.part.standing)
-	if c := o.cell.live().claim; c != nil {
-		if c.round.Process != p.self && p.now() < c.until && c.since <= o.trials.since {
-			o.cancel = p.parts.Clock.After(o.backoff(0), o.waited)
-			return
-		}
+	p := o.part
+	k := o.cell.knows(&p.standing)
+	c := o.cell.live().claim
+	if o.yieldsTo(c) {
+		o.cancel = p.parts.Clock.After(o.backoff(0), o.waited)
+		return
+	}
+	if c != nil {
 		k.number = max(k.number, c.round.Number)
 	}
-	// Rivals use more numbers while the prepare is on its way. So its lead grows with distance and failures.
-	lead := p.now() - o.trials.since + time.Duration(2*o.conflicts-1)*p.need(o.trials)
-	k.number += uint64(min(lead, longestWait) / p.parts.Limits.Backoff)
+	k.number += o.lead()
 	o.cancel = nil
 	o.prepare()
+}
+
+// yieldsTo reports whether a claim goes before the operation. The claim may be nil.
+func (o *operation) yieldsTo(c *claim) bool {
+	if c == nil || c.round.Process == o.part.self {
+		return false
+	}
+	lasts := o.part.now() < c.until
+	hasWaitedLonger := c.since <= o.trials.since
+	return lasts && hasWaitedLonger
+}
+
+// lead is how many round numbers the next prepare skips.
+//
+// This process knows only the numbers that rivals used some time ago. They go on while the prepare is on its
+// way, so a distant proposer would always arrive with too low a number. A rival prepares about once in each
+// Limits.Backoff, and that turns a time into a count of numbers.
+//
+// Rivals skip numbers too. So the lead also grows with the wait and with each conflict, until the proposer
+// that has waited longest has the highest number.
+func (o *operation) lead() uint64 {
+	p := o.part
+	waited := p.now() - o.trials.since
+	rounds := 1 + leadRounds*(o.conflicts-1) // One round covers the way of the prepare.
+	ahead := waited + time.Duration(rounds)*p.need(o.trials)
+	ahead = min(ahead, longestWait)
+	return uint64(ahead / p.parts.Limits.Backoff)
 }
 
 // pause is how long an operation waits after a conflict. A first conflict may show only that another process
