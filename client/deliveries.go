@@ -205,6 +205,7 @@ func (d *deliveryReader) next() (Delivery, error) {
 
 // nextAlone is next as a batch.
 func (d *deliveryReader) nextAlone() ([]Delivery, error) {
+	clear(d.batch) // A reader that waits holds no payload.
 	m, err := d.next()
 	d.batch = append(d.batch[:0], m)
 	return d.batch, err
@@ -213,6 +214,7 @@ func (d *deliveryReader) nextAlone() ([]Delivery, error) {
 // nextBatch waits for a delivery, and adds those that have arrived behind it. Their payloads stay in the
 // buffer.
 func (d *deliveryReader) nextBatch() ([]Delivery, error) {
+	clear(d.batch) // A reader that waits holds no payload.
 	m, err := d.decode()
 	if err != nil {
 		return nil, err

@@ -37,8 +37,8 @@ var ErrNoQuorum = errors.New("node: the process has not caught up with a quorum 
 //
 // The error is ErrNoQuorum, that of ctx or w, or one of Cursor.Next.
 func (n *Node) Backup(ctx context.Context, w io.Writer, o BackupOptions) (backup.Summary, error) {
-	if n.notLearner != nil {
-		return backup.Summary{}, n.notLearner
+	if err := n.checkLearner(); err != nil {
+		return backup.Summary{}, err
 	}
 	h := backup.Header{
 		Kind: backup.Broadcast, Source: backup.Process,

@@ -47,6 +47,7 @@ func (n *Node) Cursor(from tob.Position) *Cursor {
 // next call. Deliveries may be kept, but each payload may keep the memory of its whole batch. The error is a
 // *TruncatedError, an *UnreadableError, a *NotLearnerError, ErrClosed or the failure of the process.
 func (c *Cursor) Next() ([]Delivery, error) {
+	clear(c.read) // Each payload would keep its batch.
 	c.read = c.read[:0]
 	for len(c.read) < readDeliveries {
 		if c.scan.Next() {
@@ -57,6 +58,7 @@ func (c *Cursor) Next() ([]Delivery, error) {
 			continue
 		}
 		if len(c.batches) == 0 {
+			c.scan = tob.Scanner{} // It would keep its batch.
 			if len(c.read) > 0 {
 				break
 			}
@@ -74,7 +76,7 @@ func (c *Cursor) Next() ([]Delivery, error) {
 // load reads the next batches.
 func (c *Cursor) load() error {
 	next := tob.Position{Instance: c.at.Instance + 1}
-	if err := cmp.Or(c.node.Err(), c.node.notLearner); err != nil {
+	if err := cmp.Or(c.node.Err(), c.node.checkLearner()); err != nil {
 		return err
 	}
 	batches, err := c.node.Batches(next.Instance)
@@ -91,11 +93,18 @@ func (c *Cursor) load() error {
 	return nil
 }
 
-// Wait waits until Next has more. The error is ctx's, a *NotLearnerError, ErrClosed or the failure of the
-// process.
+// Wait waits until Next has more. The cursor holds no batch meanwhile, and the last slice of Next stays
+// valid. The error is ctx's, a *NotLearnerError, ErrClosed or the failure of the process.
 func (c *Cursor) Wait(ctx context.Context) error {
-	if c.node.notLearner != nil {
-		return c.node.notLearner
+	if err := c.node.checkLearner(); err != nil {
+		return err
+	}
+	if rest := c.scan; rest.Next() {
+		return nil
+	}
+	c.scan = tob.Scanner{}
+	if len(c.read) > 0 {
+		c.read = nil // The caller may still use the slice, so it is not cleared.
 	}
 	for {
 		growth := c.node.grown.Watch()

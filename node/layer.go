@@ -5,6 +5,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/deep"
 	"paxon/register"
 	"paxon/tob"
 )
@@ -49,7 +50,7 @@ func (n *Node) CopyBatches(
 ) (_ [][]byte, rest int, err error) {
 	n.reading.RLock()
 	defer n.reading.RUnlock()
-	if err := cmp.Or(n.Err(), n.notLearner); err != nil {
+	if err := cmp.Or(n.Err(), n.checkLearner()); err != nil {
 		return parts, 0, err
 	}
 	all, rest, err := n.storage.History.Copy(parts, p, from, offset)
@@ -59,8 +60,8 @@ func (n *Node) CopyBatches(
 	return all, rest, n.unreadable(from, err)
 }
 
-// Config returns the configuration that the process was opened with. The caller must not change its maps.
-func (n *Node) Config() Config { return n.config }
+// Config returns the configuration that the process was opened with.
+func (n *Node) Config() Config { return deep.Copy(n.config) }
 
 // Log returns the logger of the process. It never waits, so the event loop may use it: see Config.Logger.
 func (n *Node) Log() logrus.FieldLogger { return n.log }

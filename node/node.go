@@ -11,6 +11,7 @@ import (
 	"github.com/sirupsen/logrus"
 	"golang.org/x/sync/semaphore"
 
+	"paxon/internal/deep"
 	"paxon/internal/report"
 	"paxon/internal/steward"
 	"paxon/internal/wait"
@@ -42,7 +43,7 @@ type Node struct {
 	otherwise func(p process.ID) string
 
 	attachments attachments
-	notLearner  error          // The error for readers of deliveries. Only roles sets it.
+	notLearner  error          // Readers of deliveries get copies of it. Only roles sets it.
 	signer      *secure.Signer // Only keys sets it.
 	diskSet     string         // Only sharedDisks sets it.
 
@@ -69,6 +70,7 @@ type Node struct {
 // disks.Open. It matches a *DivergedError if an earlier start has stopped with that. A port that is in use is
 // noticed before the start counts, because a crash-stop process has only one.
 func Open(config Config) (opened *Node, err error) {
+	config = deep.Copy(config)
 	listener := config.Listener
 	defer func() { closeUnless(opened != nil, listener) }()
 	if err := config.CheckJoinPort(); err != nil {

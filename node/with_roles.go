@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"paxon/internal/deep"
 	"paxon/node/link"
 	"paxon/process"
 	"paxon/quorum"
@@ -71,6 +72,14 @@ func (c Config) notLearner(r *seasons.Roles) error {
 		e.Addresses = append(e.Addresses, c.Peers[p])
 	}
 	return e
+}
+
+// checkLearner returns a *NotLearnerError that belongs to the caller, or nil if the process is a learner.
+func (n *Node) checkLearner() error {
+	if n.notLearner == nil {
+		return nil
+	}
+	return deep.Copy(n.notLearner)
 }
 
 // checkRoles refuses processes without a role, and callbacks that would never be called.
