@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"paxon/internal/deep"
 	"paxon/internal/envelope"
 	"paxon/process"
 	"paxon/tob"
@@ -76,7 +77,7 @@ func newClient(baseURL string, o Options) *Client {
 		withheld: new(atomic.Bool),
 		http: &http.Client{Transport: &http.Transport{
 			Proxy:               http.ProxyFromEnvironment,
-			TLSClientConfig:     o.TLS,
+			TLSClientConfig:     deep.Copy(o.TLS.Clone()), // Clone alone would share the lists.
 			DialContext:         dial,
 			ForceAttemptHTTP2:   o.TLS == nil, // As without DialContext.
 			DisableCompression:  true,

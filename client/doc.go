@@ -1,5 +1,6 @@
 // Package client is the Go client of the HTTP API: it broadcasts messages through a running process, and
-// reads what the process delivers.
+// reads what the process delivers. A call shares no memory with its caller, except where docs/ownership.md
+// says so.
 //
 //	Implements   Client, Stream; Group, for a reader with several processes;
 //	             Quorum, for a cluster in which processes may lie

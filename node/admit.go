@@ -8,6 +8,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/deep"
 	"paxon/internal/steward"
 	"paxon/internal/text"
 	"paxon/process"
@@ -62,11 +63,12 @@ const maxClaim = 64
 // Admit is an edit, and checks no credentials: package node/api does. After a *ConfigError or a
 // *tob.EditError nothing has changed. After any other error the applicant may ask again.
 func (n *Node) Admit(ctx context.Context, a Applicant) (Ticket, error) {
+	a = deep.Copy(a) // The event loop may read the request after ctx has ended.
 	l := n.options.Limits
 	t := Ticket{
 		Cluster: n.config.Cluster, Variant: n.config.Variant, TLS: !n.config.TLS.IsZero(),
 		Window: l.Window, ClientIdle: l.ClientIdle, Clients: l.Clients, Ran: n.ran(*n.roster.latest.Load()),
-		Chain: n.files.Chain(), Disks: n.diskSet,
+		Chain: deep.Copy(n.files.Chain()), Disks: n.diskSet,
 	}
 	if err := n.checkApplicant(a); err != nil || a.Claim == "" {
 		return t, err

@@ -7,9 +7,11 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"time"
 
 	"paxon/caspaxos"
+	"paxon/internal/deep"
 	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
@@ -112,6 +114,8 @@ func detached(change caspaxos.Change) caspaxos.Change {
 		return caspaxos.Append{Value: bytes.Clone(c.Value)}
 	case caspaxos.CompareAndSet:
 		return caspaxos.CompareAndSet{Version: c.Version, Value: bytes.Clone(c.Value)}
+	case *caspaxos.Set, *caspaxos.Initialise, *caspaxos.Append, *caspaxos.CompareAndSet:
+		return deep.Copy(change)
 	}
 	return change
 }
@@ -205,7 +209,7 @@ func (r *Registers) Error(o caspaxos.Outcome) error {
 	case caspaxos.TooLarge:
 		return &OverLimitError{r.options.Limits.Key, r.options.Limits.Value}
 	case caspaxos.NotMember:
-		return &NotMemberError{r.id, r.latest.Load().Proposers}
+		return &NotMemberError{r.id, slices.Clone(r.latest.Load().Proposers)}
 	case caspaxos.Unreadable:
 		return ErrUnreadable
 	case caspaxos.Pending, caspaxos.Full, caspaxos.Invalid, caspaxos.Unled:
@@ -311,7 +315,7 @@ type RegistersStatus struct {
 
 // Status returns the present state. The error is ctx's, ErrClosed or the failure of the process.
 func (r *Registers) Status(ctx context.Context) (RegistersStatus, error) {
-	return ask(ctx, r.running, func() RegistersStatus {
+	s, err := ask(ctx, r.running, func() RegistersStatus {
 		links, addresses := r.links.Stats(), maps.Clone(r.loop.book)
 		for p, known := range addresses {
 			addresses[p] = cmp.Or(links.Peers[p].Answered, known)
@@ -341,9 +345,11 @@ func (r *Registers) Status(ctx context.Context) (RegistersStatus, error) {
 			Unearned: r.loop.parts.Unearned(),
 		}
 	})
+	return deep.Copy(s), err
 }
 
 // Configuration returns the newest configuration that the process knows. The error is that of Status.
 func (r *Registers) Configuration(ctx context.Context) (caspaxos.Configuration, error) {
-	return ask(ctx, r.running, r.loop.parts.Configuration)
+	c, err := ask(ctx, r.running, r.loop.parts.Configuration)
+	return deep.Copy(c), err
 }

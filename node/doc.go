@@ -163,6 +163,10 @@ package node
 // A process without stable storage, such as one of crash-stop, has only one start. Its directory is marked,
 // and a second start fails. With a new directory its peers refuse it.
 //
+// # Memory
+//
+// A call shares no memory with its caller, except where docs/ownership.md says so.
+//
 // # Quorums of one's own
 //
 // With votes (seasons.Variant.Enough), one process can be a quorum alone. If it was given other votes by

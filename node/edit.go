@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"paxon/internal/deep"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -36,7 +37,8 @@ const maxEdits = 16
 // Configuration returns the newest configuration that this process has delivered. It has no members while a
 // process with Join waits to be added. The error is ctx's, ErrClosed or the failure of the process.
 func (n *Node) Configuration(ctx context.Context) (tob.Configuration, error) {
-	return ask(ctx, n.running, n.roster.configurations.Latest)
+	c, err := ask(ctx, n.running, n.roster.configurations.Latest)
+	return deep.Copy(c), err
 }
 
 // Edit reconfigures the cluster while it serves (docs/members.md). It returns the newest
@@ -51,11 +53,9 @@ func (n *Node) Configuration(ctx context.Context) (tob.Configuration, error) {
 // *WaitError with that of ctx, ErrRemoved, ErrClosed or the failure of the process. After those the cluster
 // may still complete the edit.
 func (n *Node) Edit(ctx context.Context, e Edit) (tob.Configuration, error) {
-	// The event loop may read the edit after ctx has ended.
-	e.Add, e.Remove, e.Learn = slices.Clone(e.Add), slices.Clone(e.Remove), slices.Clone(e.Learn)
-	e.Addresses, e.RemoveDisks = maps.Clone(e.Addresses), slices.Clone(e.RemoveDisks)
+	e = deep.Copy(e) // The event loop may read the edit after ctx has ended.
 	c, err := n.edit(ctx, e)
-	return c, n.explainWait(ctx, err)
+	return deep.Copy(c), n.explainWait(ctx, err)
 }
 
 func (n *Node) edit(ctx context.Context, e Edit) (tob.Configuration, error) {
@@ -79,7 +79,7 @@ func (n *Node) edit(ctx context.Context, e Edit) (tob.Configuration, error) {
 		return tob.Configuration{}, err
 	}
 	if !e.holds(c) || !usesDisks(c, edit.AddDisks) {
-		return tob.Configuration{}, &UndoneError{c}
+		return tob.Configuration{}, &UndoneError{deep.Copy(c)}
 	}
 	if e.Leader != 0 {
 		c, err = n.awaitPreferred(ctx, c)
@@ -254,7 +254,7 @@ func (n *Node) checkEdit(e Edit, edit tob.Edit) error {
 		}
 	}
 	if n.fixed != nil { // A sequencer that allows no edits never looks at one.
-		return n.fixed
+		return deep.Copy(n.fixed)
 	}
 	return n.checkLabelled(now, next)
 }

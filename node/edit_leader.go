@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"paxon/internal/deep"
 	"paxon/omega"
 	"paxon/process"
 	"paxon/tob"
@@ -33,7 +34,7 @@ func (n *Node) awaitPreferred(ctx context.Context, c tob.Configuration) (tob.Con
 		}
 		again, err := n.attempt(ctx, Edit{Leader: p}, tob.Edit{Leader: p})
 		if rejects(err) { // The first attempt was made, so the error must not say that nothing has changed.
-			return tob.Configuration{}, &UndoneError{*n.roster.latest.Load()}
+			return tob.Configuration{}, &UndoneError{deep.Copy(*n.roster.latest.Load())}
 		}
 		if err != nil {
 			return c, err

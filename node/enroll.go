@@ -11,6 +11,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/deep"
 	"paxon/internal/logqueue"
 	"paxon/internal/wait"
 	"paxon/node/storage"
@@ -207,11 +208,11 @@ func insist(ctx context.Context, ask asker, a Applicant, log logrus.FieldLogger)
 	var last error
 	for pause := firstPause; ; pause = min(2*pause, lastPause) {
 		asking, cancel := context.WithTimeout(ctx, askTime)
-		t, err := ask(asking, a)
+		t, err := ask(asking, deep.Copy(a))
 		cancel()
 		switch {
 		case err == nil:
-			return t, nil
+			return deep.Copy(t), nil
 		case rejects(err):
 			return Ticket{}, fmt.Errorf("node: the join is refused: %w", err)
 		case last == nil || ctx.Err() == nil && err.Error() != last.Error():

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"paxon/caspaxos"
+	"paxon/internal/deep"
 	"paxon/process"
 	"paxon/tob"
 )
@@ -158,7 +159,7 @@ func (r *Registers) edit(
 	if !r.keeps {
 		return c, ErrNoRegisters
 	}
-	m := memberChange{edit, ids, addresses, of}
+	m := memberChange{edit, ids, maps.Clone(addresses), of} // The event loop may read it after ctx has ended.
 	if err := m.check(); err != nil {
 		return c, err
 	}
@@ -168,7 +169,7 @@ func (r *Registers) edit(
 	})
 	select {
 	case a := <-answer:
-		return a.configuration, a.err
+		return deep.Copy(a.configuration), deep.Copy(a.err)
 	case <-ctx.Done():
 		return c, context.Cause(ctx)
 	case <-r.Done():

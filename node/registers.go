@@ -14,6 +14,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"paxon/caspaxos"
+	"paxon/internal/deep"
 	"paxon/node/link"
 	"paxon/node/storage"
 	"paxon/process"
@@ -90,6 +91,7 @@ func (l *changes) ended() {
 // OpenRegisters starts a process of CASPaxos, as a new incarnation on its directory. The caller must Close
 // it, also after a failure. The errors are those of Open.
 func OpenRegisters(config RegistersConfig) (opened *Registers, err error) {
+	config = deep.Copy(config)
 	if err := cmp.Or(config.Check(), config.founding().checkBarred()); err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	"paxon/caspaxos"
+	"paxon/internal/deep"
 	"paxon/process"
 	"paxon/retransmit"
 )
@@ -58,8 +59,8 @@ func (s RegistersStatus) misses(p process.ID) bool {
 // Log returns the logger of the process.
 func (r *Registers) Log() logrus.FieldLogger { return r.log }
 
-// Config returns the configuration of the process. The caller must not change its maps and slices.
-func (r *Registers) Config() RegistersConfig { return r.config }
+// Config returns the configuration that the process was opened with.
+func (r *Registers) Config() RegistersConfig { return deep.Copy(r.config) }
 
 // Healthy returns nil if the event loop answers before ctx ends and the disk makes progress. The error is
 // that of Gone, a *StalledError, ErrClosed or the failure of the process.

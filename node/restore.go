@@ -7,6 +7,7 @@ import (
 	"hash/crc32"
 	"io"
 	"iter"
+	"slices"
 
 	"paxon/caspaxos"
 	"paxon/node/backup"
@@ -73,7 +74,7 @@ func RestoreHistory(c Config, first register.Instance, batches iter.Seq2[registe
 				return err
 			}
 			if next++; keeps {
-				s.History.Append(batch, false)
+				s.History.Append(slices.Clone(batch), false) // The history writes it later.
 			}
 			if err := s.Err(); err != nil {
 				return err

@@ -11,6 +11,7 @@ import (
 
 	"github.com/sirupsen/logrus"
 
+	"paxon/internal/deep"
 	"paxon/internal/logqueue"
 	"paxon/internal/wait"
 	"paxon/node/link"
@@ -118,7 +119,14 @@ func (r *running) halt(why error) {
 }
 
 // Addr is the address at which the process accepts connections of the others.
-func (r *running) Addr() net.Addr { return r.links.Addr() }
+func (r *running) Addr() net.Addr {
+	switch address := r.links.Addr(); address.(type) {
+	case *net.TCPAddr, *net.UnixAddr: // A listener returns the same one each time.
+		return deep.Copy(address)
+	default:
+		return address
+	}
+}
 
 // Done is closed once the process has stopped, by Close or because it failed.
 func (r *running) Done() <-chan struct{} { return r.stopped.Done() }

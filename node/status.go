@@ -5,6 +5,7 @@ import (
 	"context"
 	"time"
 
+	"paxon/internal/deep"
 	"paxon/node/disks"
 	"paxon/node/link"
 	"paxon/node/storage"
@@ -85,7 +86,10 @@ type Peer struct {
 }
 
 // Status returns the present state. The error is ctx's, ErrClosed or the failure of the process.
-func (n *Node) Status(ctx context.Context) (Status, error) { return ask(ctx, n.running, n.status) }
+func (n *Node) Status(ctx context.Context) (Status, error) {
+	s, err := ask(ctx, n.running, n.status)
+	return deep.Copy(s), err
+}
 
 // status runs on the loop.
 func (n *Node) status() Status {

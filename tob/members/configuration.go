@@ -18,7 +18,8 @@ const (
 )
 
 // Configuration has the processes of a cluster and their shared limits, from one instance on. The broadcast
-// itself decides configurations (docs/members.md). All lists are in ascending order, and must not be changed.
+// itself decides configurations (docs/members.md). All lists are in ascending order. The parts share them,
+// and never change one. Package node hands out copies.
 type Configuration struct {
 	// Epoch is the number of the configuration. The cluster begins with 0.
 	Epoch uint64
