@@ -160,6 +160,14 @@ func (r *blockReader) Read(p []byte) (int, error) {
 	return n, nil
 }
 
+// left returns how many bytes of content Read has not returned yet. It reads nothing, so it needs r.end.
+func (r *blockReader) left() int64 {
+	stored := r.end.offset - r.at.offset
+	blocks := (stored + blockBytes - 1) / blockBytes // Only the last one is not full.
+	framing := blocks * (lengthBytes + sumBytes)
+	return int64(len(r.unread)) + stored - framing
+}
+
 // blocksAt returns a reader of a file's blocks from an offset on.
 func blocksAt(f io.ReaderAt, offset, size int64) (*blockReader, error) {
 	from := io.NewSectionReader(f, offset-sumBytes, size-offset+sumBytes)

@@ -90,13 +90,22 @@ func (s *Store) ReadImage(b state.Base, read func(head []byte, body io.Reader) e
 			return err
 		}
 		return d.yield(func(head []byte, body io.Reader) error {
-			if err := read(head, readerUntil{s.open, body}); err != nil {
+			if err := read(head, storedBody{readerUntil{s.open, body}, &d.blocks}); err != nil {
 				return readError{err}
 			}
 			return nil
 		})
 	})
 }
+
+// storedBody is the body of a stored image. It can tell how much of it is unread.
+type storedBody struct {
+	io.Reader
+	blocks *blockReader
+}
+
+// Left returns how many bytes are unread: see state.Files.
+func (b storedBody) Left() int64 { return b.blocks.left() }
 
 // readError is an error of a caller's function. It says nothing about the file.
 type readError struct{ error }

@@ -44,7 +44,8 @@ type Files interface {
 	// WriteImage stores an image: a head, and the bytes that body writes. It replaces one of the same Next.
 	WriteImage(next register.Instance, head []byte, body func(io.Writer) error) (Base, error)
 	// ReadImage calls read with an image. Body yields no unchecked byte. Newest does not return a damaged
-	// image again. The error is then ErrDamaged, whatever read returns.
+	// image again. The error is then ErrDamaged, whatever read returns. A body with the method
+	// Left() int64 tells how many of its bytes are unread.
 	ReadImage(b Base, read func(head []byte, body io.Reader) error) error
 	// Head returns the head of a Durable machine, nil if there is none.
 	Head() ([]byte, error)

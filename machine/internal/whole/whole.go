@@ -28,3 +28,12 @@ func (r *reader) ReadByte() (byte, error) {
 }
 
 func (r *reader) UnreadByte() error { return r.buffered.UnreadByte() }
+
+// Ahead returns how many bytes a result of Reader has taken from its source, and not yet passed on.
+func Ahead(of io.Reader) int {
+	r, isWhole := of.(*reader)
+	if !isWhole {
+		return 0
+	}
+	return r.buffered.Buffered()
+}
