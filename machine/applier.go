@@ -102,6 +102,7 @@ func (h *host) applyFrom(l register.Instance) (more bool, err error) {
 			h.node.Post(h.part.Changed)
 		}
 		h.outbox.answer(outcomes)
+		clear(outcomes) // An idle replica holds no result.
 		l++
 	}
 	return more, nil

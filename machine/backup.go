@@ -23,8 +23,8 @@ import (
 // Backup writes an image of this replica, with its sessions, and returns the position of its last command.
 // It needs no quorum, so it may be stale. After CatchUp it has all commands that were acknowledged before.
 func (h *host) Backup(ctx context.Context, w io.Writer) (tob.Position, error) {
-	if h.notReplica != nil {
-		return tob.Position{}, h.notReplica
+	if err := h.checkReplica(); err != nil {
+		return tob.Position{}, err
 	}
 	if err := h.enter(); err != nil {
 		return tob.Position{}, err

@@ -7,6 +7,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"paxon/internal/deep"
 	"paxon/machine/replica"
 	"paxon/machine/state"
 	"paxon/node"
@@ -61,8 +62,9 @@ type Config struct {
 	ReplyBytes int
 }
 
-// complete checks the configuration, and fills in the defaults.
+// complete checks the configuration, and returns a copy with the defaults.
 func (c Config) complete() (Config, error) {
+	c = deep.Copy(c)
 	c.Node.RetainBytes = cmp.Or(c.Node.RetainBytes, 64<<20)
 	c.Node.Storage.FS = cmp.Or(c.Node.Storage.FS, vfs.Default)
 	err := cmp.Or(

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"paxon/internal/deep"
 	"paxon/machine/replica"
 	"paxon/machine/state"
 	"paxon/node"
@@ -77,6 +78,15 @@ func unknown(cause error) error {
 
 func gone(cause error) error {
 	return &commandError{ErrResultGone, cause, "read the state, and do not send it again"}
+}
+
+// checkReplica returns a *node.NotLearnerError that belongs to the caller, or nil if the process has a
+// replica.
+func (h *host) checkReplica() error {
+	if h.notReplica == nil {
+		return nil
+	}
+	return deep.Copy(h.notReplica)
 }
 
 // errorOf returns the error of an entry that the applier has ended.

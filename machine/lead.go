@@ -56,8 +56,8 @@ func (t *Term) Submit(ctx context.Context, command []byte, done func(Result, err
 // must not call it. The first term waits for all replicas, unless Config.FirstVersion is set: see
 // Status.Awaits.
 func (h *host) Lead(ctx context.Context, job func(ctx context.Context, t *Term) error) error {
-	if h.notReplica != nil {
-		return h.notReplica
+	if err := h.checkReplica(); err != nil {
+		return err
 	}
 	if h.leading.Swap(true) {
 		return errors.New("machine: Lead is already running at this replica: expected one call at a time: " +

@@ -34,7 +34,7 @@ type (
 
 // Result is the result of a command.
 type Result struct {
-	// Value is the slice that Apply has returned, or a copy of it.
+	// Value is a copy of what Apply has returned. It belongs to the caller.
 	Value []byte
 	// At is Command.At.
 	At tob.Position

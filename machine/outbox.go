@@ -79,7 +79,7 @@ func (o *outbox) submit(ctx context.Context, e entry, done func(Result, error)) 
 	case len(e.Command) > limit:
 		return fmt.Errorf("%w: %w", ErrNoEffect, &node.TooLargeError{Size: len(e.Command), Limit: limit})
 	case o.host.notReplica != nil:
-		return fmt.Errorf("%w: %w", ErrNoEffect, o.host.notReplica)
+		return fmt.Errorf("%w: %w", ErrNoEffect, o.host.checkReplica())
 	case ctx.Err() != nil:
 		return rejected(context.Cause(ctx))
 	case e.grant != nil:

@@ -14,8 +14,8 @@ import (
 //
 // While more than 32 reads wait together, Read may notice the end of ctx up to 10 ms late.
 func (r *Replica[M]) Read(ctx context.Context, see func(M)) error {
-	if r.notReplica != nil {
-		return r.notReplica
+	if err := r.checkReplica(); err != nil {
+		return err
 	}
 	next, err := r.latest(ctx)
 	if err != nil {
@@ -59,8 +59,8 @@ func (r *Replica[M]) View(see func(M)) tob.Position {
 // Wait waits until the command at a position is applied here. A later View sees its effect, unless the
 // replica stops.
 func (h *host) Wait(ctx context.Context, at tob.Position) error {
-	if h.notReplica != nil {
-		return h.notReplica
+	if err := h.checkReplica(); err != nil {
+		return err
 	}
 	for p := &h.applier.progress; p.applied() <= at.Instance; {
 		if changed := p.watch(); p.applied() <= at.Instance {

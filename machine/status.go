@@ -65,8 +65,8 @@ type Status struct {
 
 // Status returns the state of the replica, also while its machine blocks.
 func (h *host) Status(ctx context.Context) (Status, error) {
-	if h.notReplica != nil {
-		return Status{}, h.notReplica
+	if err := h.checkReplica(); err != nil {
+		return Status{}, err
 	}
 	s := Status{Written: h.counts.written.Load(), Fetched: h.counts.fetched.Load(), Blocked: h.blocked()}
 	s.ImagesDiffer, s.Failed = h.counts.disputed.Load(), h.counts.failed.Load()
@@ -148,9 +148,10 @@ func (h *host) lag() error {
 	return nil
 }
 
+// blocked returns an error that belongs to the caller, or nil if the machine does not block.
 func (h *host) blocked() *BlockedError {
 	if e := h.applier.blocked.Load(); e != nil && e.At == h.applier.current() {
-		return e
+		return new(*e)
 	}
 	return nil
 }

@@ -12,8 +12,8 @@ import (
 // is left. It waits for a peer that catches up by an image, and for the retry of an image that has failed.
 // Replicas also truncate by themselves. A crash may bring the dropped history back for a while.
 func (h *host) Truncate(ctx context.Context) (first register.Instance, err error) {
-	if h.notReplica != nil {
-		return 0, h.notReplica
+	if err := h.checkReplica(); err != nil {
+		return 0, err
 	}
 	for below := h.applier.progress.applied(); err == nil; {
 		if first, _ = h.node.Bounds(); first >= below {

@@ -13,7 +13,7 @@ import (
 
 // CheckMachine tests a program's machine on some commands, without a cluster. The rules:
 //
-//   - Apply gives the same results on every machine, and changes no earlier result.
+//   - Apply gives the same results on every machine.
 //   - An Image has the state as of its Snapshot, whatever commands follow.
 //   - Restore replaces the whole state.
 //
@@ -85,12 +85,11 @@ func (t *trial) checkImages(cut int) error {
 
 // apply gives a machine the commands from one index to below another, and compares the results.
 func (t *trial) apply(m state.Machine, from, to int) error {
-	var results [][]byte
 	for i := from; i < to; i++ {
 		command := t.commands[i%len(t.commands)]
 		c := state.Command{Bytes: bytes.Clone(command), At: tob.Position{Instance: register.Instance(i + 1)}}
 		result := m.Apply(c)
-		if results = append(results, result); i == len(t.results) {
+		if i == len(t.results) {
 			t.results, t.digests = append(t.results, bytes.Clone(result)), append(t.digests, digest(m))
 		}
 		switch {
@@ -100,11 +99,6 @@ func (t *trial) apply(m state.Machine, from, to int) error {
 		case digest(m) != t.digests[i]:
 			return fmt.Errorf("command %d (%.80q) leaves the %s: expected the %s",
 				i+1, command, digest(m), t.digests[i])
-		}
-	}
-	for i, result := range results {
-		if !bytes.Equal(result, t.results[from+i]) {
-			return fmt.Errorf("the result of command %d has changed afterwards", from+i+1)
 		}
 	}
 	return nil

@@ -71,6 +71,11 @@ func ExampleCheckMachine() {
 	// Output: <nil>
 }
 
+func TestCheckMachineAllowsAReusedBuffer(t *testing.T) {
+	empty := func() state.Machine { return reusing{words{}, make([]byte, 8)} }
+	require.NoError(t, machinetest.CheckMachine(empty, bytes.Fields([]byte("a b"))))
+}
+
 func TestCheckMachineNamesTheMistake(t *testing.T) {
 	global := words{}
 	for text, empty := range map[string]func() state.Machine{
@@ -80,7 +85,6 @@ func TestCheckMachineNamesTheMistake(t *testing.T) {
 		"must bring back all":        func() state.Machine { return forgetful{words{}} },
 		"its Restore fails":          func() state.Machine { return failing{words{}} },
 		"no rune":                    func() state.Machine { return scanning{words{}} },
-		"has changed afterwards":     func() state.Machine { return reusing{words{}, make([]byte, 8)} },
 	} {
 		require.ErrorContains(t, machinetest.CheckMachine(empty, bytes.Fields([]byte("a b"))), text)
 	}

@@ -21,13 +21,17 @@ const (
 	MixesImages     Mistake = "the two versions do not understand each other's images"
 	BreaksInvariant Mistake = "the machine breaks the invariant"
 	BreaksModel     Mistake = "the machine breaks the model"
-	ChangesBytes    Mistake = "the machine changes bytes that it does not own"
 	Fails           Mistake = "the program panics or returns an error"
 	Differs         Mistake = "a replica differs from a machine without faults"
 	ShowsNothing    Mistake = "the machine shows nothing of its state"
 	Unseeded        Mistake = "a function of the Program depends on more than its arguments"
 	InPaxon         Mistake = "Paxon itself violates a property"
 )
+
+// ChangesBytes is never found.
+//
+// Deprecated: A replica copies each result, so a machine may change an earlier one.
+const ChangesBytes Mistake = "the machine changes bytes that it does not own"
 
 // advice says what to do.
 func (m Mistake) advice() string {
@@ -48,8 +52,7 @@ func (m Mistake) advice() string {
 			"Command.Version, write the previous format, and keep new fields empty.",
 		BreaksInvariant: "Let Apply check each command against the state. Its caller may have seen an " +
 			"older state, or have lost the lead.",
-		BreaksModel:  "Correct Apply, Read or the Model. An earlier command of the run may be the cause.",
-		ChangesBytes: "Return a new slice for each result.",
+		BreaksModel: "Correct Apply, Read or the Model. An earlier command of the run may be the cause.",
 		Fails: "Correct the function that is named above. Apply must answer an invalid command with a " +
 			"result. Restore must read each image, and make the maps that Apply needs.",
 		Differs: "Look for state that Snapshot changes or a second Restore loses, and for a function of " +

@@ -76,9 +76,7 @@ func (g *guest) Apply(c state.Command) []byte {
 // first gives a command to the reference.
 func (r *run) first(c command) *finding {
 	r.tally.applied++
-	if f := r.reference.extend(c); f != nil {
-		return f
-	}
+	r.reference.extend(c)
 	if err := r.Invariant(r.reference.machine.Machine); err != nil {
 		return found(BreaksInvariant, "applies %s, %s, and the invariant fails: %v",
 			c.name, brief(c.Bytes), err)

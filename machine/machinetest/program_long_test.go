@@ -41,7 +41,6 @@ func TestSimulateNamesTheMistake(t *testing.T) {
 		{machinetest.LosesState, "wrong after Restore: Sold."},
 		{machinetest.KeepsState, "wrong after Restore: Items."},
 		{machinetest.SharesState, "Copy the state in Snapshot"},
-		{machinetest.ChangesBytes, "Return a new slice"},
 		{machinetest.Fails, "(*shop).Apply"},
 	} {
 		for name, show := range map[string]func(*shop) string{"results": nil, "states": showShop} {
@@ -54,6 +53,26 @@ func TestSimulateNamesTheMistake(t *testing.T) {
 			})
 		}
 	}
+}
+
+// recycling returns each result in the same buffer.
+type recycling struct {
+	*shop
+	buffer []byte
+}
+
+func (m *recycling) Apply(c machine.Command) []byte {
+	m.buffer = append(m.buffer[:0], m.shop.Apply(c)...)
+	return m.buffer
+}
+
+func TestAMachineMayReuseTheBufferOfItsResults(t *testing.T) {
+	p := shopping("")
+	machinetest.Simulate(t, machinetest.Program[*recycling]{
+		New:     func() *recycling { return &recycling{shop: p.New()} },
+		Command: func(r *rand.Rand, m *recycling) []byte { return p.Command(r, m.shop) },
+		Seeds:   20,
+	})
 }
 
 // silent answers "add" and "clear" as version 2 does, so that only the states differ.

@@ -34,7 +34,6 @@ type specimen struct {
 	old           bool
 	applied       int    // Its state is that after so many commands.
 	result        []byte // The last one.
-	copied        []byte // That result as it was returned.
 }
 
 func (s *subject) specimen(old bool) *specimen {
@@ -60,17 +59,12 @@ func (m *specimen) close() {
 	}
 }
 
-// apply applies the next command, and checks that the machine leaves alone what it shares with the replica.
-func (m *specimen) apply(c command) *finding {
-	given, before := c.Command, m.result
+// apply applies the next command. It copies the command and the result, as a replica does.
+func (m *specimen) apply(c command) {
+	given := c.Command
 	given.Bytes = bytes.Clone(c.Bytes)
-	m.result = m.driven.Apply(given)
-	if m.applied++; !bytes.Equal(before, m.copied) {
-		return found(ChangesBytes, "changes an earlier result from %s to %s, when it applies %s",
-			brief(m.copied), brief(before), c.name)
-	}
-	m.copied = bytes.Clone(m.result)
-	return nil
+	m.result = bytes.Clone(m.driven.Apply(given))
+	m.applied++
 }
 
 // reference is a machine of the new version that applies each command once, and has no faults. All other
@@ -98,19 +92,16 @@ func (s *subject) look(m *specimen) string {
 }
 
 // extend applies a command that no machine has had yet.
-func (r *reference) extend(c command) *finding {
-	f := r.machine.apply(c)
-	r.commands, r.results = append(r.commands, c), append(r.results, r.machine.copied)
+func (r *reference) extend(c command) {
+	r.machine.apply(c)
+	r.commands, r.results = append(r.commands, c), append(r.results, r.machine.result)
 	r.states = append(r.states, r.subject.look(r.machine))
-	return f
 }
 
 // advance gives a machine its next command, and compares it.
 func (r *reference) advance(m *specimen) *finding {
 	c, result := r.commands[m.applied], r.results[m.applied]
-	if f := m.apply(c); f != nil {
-		return f
-	}
+	m.apply(c)
 	if !bytes.Equal(m.result, result) {
 		return found(Differs, "returns another result for %s, %s:%s",
 			c.name, brief(c.Bytes), contrast(string(m.result), string(result)))

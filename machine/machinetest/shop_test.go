@@ -25,12 +25,11 @@ type stock struct {
 // shop is a machine with at most one mistake.
 type shop struct {
 	stock
-	flaw   machinetest.Mistake
-	result []byte // The last one, with the flaw ChangesBytes.
-	old    bool   // Version 1 has no "clear".
+	flaw machinetest.Mistake
+	old  bool // Version 1 has no "clear".
 }
 
-func (m *shop) Apply(c machine.Command) (result []byte) {
+func (m *shop) Apply(c machine.Command) []byte {
 	defer clear(c.Bytes) // That is no mistake.
 	now, items := c.Time, slices.Sorted(maps.Keys(m.Items))
 	switch m.flaw {
@@ -38,9 +37,6 @@ func (m *shop) Apply(c machine.Command) (result []byte) {
 		now = time.Now().Truncate(time.Second) // No real clock would show this in a short test.
 	case machinetest.MapOrder:
 		items = slices.Collect(maps.Keys(m.Items))
-	case machinetest.ChangesBytes:
-		clear(m.result)
-		defer func() { m.result = result }()
 	default:
 	}
 	switch verb, item, _ := strings.Cut(string(c.Bytes), " "); {

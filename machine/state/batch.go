@@ -1,6 +1,7 @@
 package state
 
 import (
+	"bytes"
 	"encoding/binary"
 	"io"
 	"time"
@@ -27,7 +28,7 @@ const (
 type Outcome struct {
 	Parcel uint64 // The outcomes of a parcel follow each other, in the order of its entries.
 	Status Status
-	Value  []byte
+	Value  []byte // It shares no memory with the machine or a session.
 	At     tob.Position
 }
 
@@ -139,7 +140,7 @@ func (b *Batch) Command() (c Command) {
 	return c
 }
 
-// Return sets the result of the current command. The result must not change afterwards.
+// Return sets the result of the current command. It keeps no reference to the slice.
 func (b *Batch) Return(result []byte) {
 	if !b.open {
 		panic("Batch.Return without a command: expected at most one call after each Next that returns true")
@@ -160,13 +161,14 @@ func (b *Batch) Return(result []byte) {
 	b.end(Applied, result, a.last)
 }
 
+// end ends the current entry. Only the process that has sent it copies the value, for its caller.
 func (b *Batch) end(s Status, value []byte, at tob.Position) {
 	a := b.applier
 	a.sums = append(a.sums, uint32(a.sum))
 	if b.own {
 		a.outcomes = append(a.outcomes, Outcome{})
 		o := &a.outcomes[len(a.outcomes)-1] // The copy of a literal would cost a sixth of a command.
-		o.Parcel, o.Status, o.Value, o.At = b.parcel.number, s, value, at
+		o.Parcel, o.Status, o.Value, o.At = b.parcel.number, s, bytes.Clone(value), at
 	}
 }
 

@@ -12,15 +12,17 @@ import (
 // Machine is the state of a program. Its methods are never called concurrently.
 type Machine interface {
 	// Apply executes a command. Its effect and result must depend only on the state and the command: not on
-	// a clock, randomness or map order. An invalid command gets a result that says so. The result must not
-	// change afterwards. Apply need not make anything durable.
+	// a clock, randomness or map order. An invalid command gets a result that says so. The replica copies
+	// the result, so that may be a part of the state or a reused buffer. Apply need not make anything
+	// durable.
 	Apply(c Command) (result []byte)
 	// Snapshot captures the state, and should return quickly. An error must leave the state intact. The
 	// replica then logs it, keeps its history, and calls Snapshot again after a pause.
 	Snapshot() (Image, error)
 	// Restore replaces the whole state by the bytes that an Image has written, at any process. An error stops
 	// the process, unless the image was damaged. After an error or a crash, it is called again before any
-	// command. The reader fills each slice unless the image ends, and is an io.ByteScanner.
+	// command. The reader fills each slice unless the image ends, and is an io.ByteScanner. The replica logs
+	// a warning if Restore leaves more than 16 KiB unread.
 	Restore(r io.Reader) error
 }
 

@@ -83,7 +83,7 @@ func (t *sessions) answer(ticket Ticket, digest uint64) (o Outcome, fresh bool) 
 	case s.Dropped:
 		return Outcome{Status: Gone, At: s.At}, false
 	default:
-		return Outcome{Value: bytes.Clone(s.Result), At: s.At}, false
+		return Outcome{Value: s.Result, At: s.At}, false
 	}
 }
 
