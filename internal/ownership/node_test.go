@@ -337,7 +337,8 @@ var withBadFile = nodetest.Config{Processes: 1, Configure: func(_ process.ID, c 
 	}))
 }}
 
-// withTCPAddress gives the listeners an address with a slice, as those of the operating system have.
+// withTCPAddress gives the listeners an address with a slice, as those of the operating system have. It is no
+// loopback address, for which Open would resolve the names of the peers.
 var withTCPAddress = nodetest.Config{Configure: func(_ process.ID, c *node.Config) {
 	c.Network = tcpNetwork{c.Network}
 }}
@@ -346,7 +347,7 @@ type tcpNetwork struct{ link.Network }
 
 func (n tcpNetwork) Listen(address string) (net.Listener, error) {
 	l, err := n.Network.Listen(address)
-	return tcpListener{l, &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 1}}, err
+	return tcpListener{l, &net.TCPAddr{IP: net.IPv4(0, 0, 0, 0), Port: 1}}, err
 }
 
 type tcpListener struct {
