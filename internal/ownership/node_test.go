@@ -77,6 +77,7 @@ type nodes struct {
 }
 
 func (s *nodes) view() any {
+	s.settle()
 	var all []any
 	for _, id := range s.Running() {
 		n := s.Node(id)

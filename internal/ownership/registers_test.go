@@ -25,6 +25,7 @@ type registers struct {
 }
 
 func (s *registers) view() any {
+	s.settle()
 	var all []any
 	for _, id := range []process.ID{1, 2} {
 		r := s.at[id]
@@ -43,13 +44,8 @@ func (s *registers) hold(during func()) {
 
 // changes overwrites each built-in change after a call that has not seen its outcome. The value must arrive.
 func (s *registers) changes(begin func(caspaxos.Change)) {
-	const comparing = 6 // From this index on, the changes need a key that exists.
 	for i := range 8 {
 		must(s.r.Change(s.ctx, key, caspaxos.Delete{}))
-		var version uint64
-		if i >= comparing {
-			version = must(s.r.Change(s.ctx, key, caspaxos.Set{})).State.Version
-		}
 		value := []byte(text)
 		change := []caspaxos.Change{
 			caspaxos.Set{Value: value},
@@ -58,8 +54,8 @@ func (s *registers) changes(begin func(caspaxos.Change)) {
 			&caspaxos.Initialise{Value: value},
 			caspaxos.Append{Value: value},
 			&caspaxos.Append{Value: value},
-			caspaxos.CompareAndSet{Version: version, Value: value},
-			&caspaxos.CompareAndSet{Version: version, Value: value},
+			caspaxos.CompareAndSet{Value: value},
+			&caspaxos.CompareAndSet{Value: value},
 		}[i]
 		s.hold(func() {
 			begin(change)
