@@ -12,74 +12,89 @@ import (
 	"paxon/seasons"
 )
 
+// Two processes exchange a greeting before they talk, and each may refuse the other. Registers share the
+// rules for that with a Node: recognize, heed and admitLater. This file has the differences. They follow from
+// what a configuration of CASPaxos lacks:
+//
+//   - It names no directories. So greetings pass on those of the voters: see passedOn.
+//   - It retires no number. So no greeting refuses a removed process, which may be added again.
+//   - It names no founders, and released stores run with different Peers. So greetings do not compare them.
+
 // kvMembers is the command that changes the members of Registers.
 const kvMembers = "paxon kv members"
 
-// greet gives the links the rules that Registers share with a Node: recognize, heed and admitLater. The
-// differences follow from what a configuration of CASPaxos lacks:
+// greet sets the hooks that the links call during a greeting:
 //
-//   - It has no directories, so greetings pass on those of the voters. A non-voter's may still be corrected.
-//   - It retires no number. A removed process runs on, and may be added again.
-//   - It has no founders, and released stores run with different Peers. So those are not compared.
+//	Introduce  makes what this process tells a peer
+//	Judge      accepts or refuses what a peer has told
+//	Admit      accepts or refuses a stranger, which is a process that is no peer yet
+//	Disowned   hears that a peer has refused the directory of this process
 func (r *Registers) greet(c *link.Config, variant seasons.Variant) {
-	r.recognize(c, variant, "", func(p process.ID) string { return replaceBy(kvMembers, p) })
-	introduce, judge := c.Introduce, c.Judge
-	c.Introduce = func(to process.ID) link.Introduction {
-		i, latest := introduce(to), r.newest()
-		if latest.Epoch > 1 {
-			named, known := ascending(slices.Concat(latest.Members(), latest.Target)), r.directories()
-			i.Directories = &map[process.ID]string{}
-			for _, p := range named[:min(len(named), MaxProcesses)] {
-				if p == to || slices.Contains(latest.Acceptors(), p) {
-					(*i.Directories)[p] = known[p][:min(len(known[p]), maxDirectory)]
-				}
-			}
-			i.Invites = slices.Contains(named, to) && !slices.Contains(latest.Acceptors(), to)
-		}
-		i.Epoch, i.Address = latest.Epoch, r.config.Peers[r.id]
-		for _, a := range latest.Addresses {
-			if a.Process == r.id {
-				i.Address = a.At
-			}
-		}
-		return i
-	}
+	const noFounders = ""
+	r.recognize(c, variant, noFounders, func(p process.ID) string { return replaceBy(kvMembers, p) })
+	sharedIntroduce := c.Introduce
+	sharedJudge := c.Judge
+
+	c.Introduce = func(to process.ID) link.Introduction { return r.introduce(to, sharedIntroduce(to)) }
 	c.Judge = func(p process.ID, i link.Introduction) error {
-		err := judge(p, i)
-		for q, directory := range toldDirectories(i) {
-			if known, _ := r.storage.Seen(q); err == nil && known == "" && q != r.id {
-				_, err = r.storage.Recognize(q, directory)
-			}
+		if err := sharedJudge(p, i); err != nil {
+			return err
 		}
-		return err
+		return r.learnDirectories(i)
 	}
 	c.Admit = func(p process.ID, i link.Introduction) error { return r.admitLater(r, kvMembers, p, i) }
-	c.Disowned = func(err *link.RefusedError) {
-		r.inbox.post(func() {
-			if !r.links.Stats().Peers[err.Peer].Left { // Its address may belong to a second cluster.
-				r.heed(r.config.founding(), err, r.loop.parts.Copies() > 0)
-			}
-		})
+	c.Disowned = r.disowned
+}
+
+// introduce adds to an introduction what the newest configuration says of this process and the receiver.
+func (r *Registers) introduce(to process.ID, i link.Introduction) link.Introduction {
+	latest := r.newest()
+	i.Epoch = latest.Epoch
+	i.Address = r.ownAddress(latest)
+	if latest.Epoch == foundingEpoch {
+		return i // No newcomer exists, and the founders meet each other themselves.
 	}
+	named := ascending(slices.Concat(latest.Members(), latest.Target))
+	voters := latest.Acceptors()
+	i.Directories = new(r.passedOn(to, named, voters))
+	i.Invites = slices.Contains(named, to) && !slices.Contains(voters, to)
+	return i
 }
 
-// unearned says why this process refuses the vote of an epoch, and what to do. The advice is not to bring
-// the lost directory back, because a peer that has met this one refuses any other.
-func (r *Registers) unearned(epoch uint64) error {
-	return &StalledError{fmt.Sprintf("%v does not vote: epoch %d makes it a voter, but its directory %s has "+
-		"not finished the copy of the registers: expected the directory on which it was added: start all "+
-		"other members, and %s; if they are no quorum without it, restore a backup",
-		r.id, epoch, r.config.Dir, replaceBy(kvMembers, r.id))}
-}
+// foundingEpoch is the epoch of a process that knows of no change of members.
+const foundingEpoch = 1
 
-// newest returns the newest configuration to a greeting, once the stored one is read.
-func (r *Registers) newest() *caspaxos.Configuration {
-	<-r.built
-	return r.latest.Load()
+// ownAddress returns where a stranger can dial this process. An edit overrides the address in Peers.
+func (r *Registers) ownAddress(c *caspaxos.Configuration) string {
+	for _, a := range c.Addresses {
+		if a.Process == r.id {
+			return a.At
+		}
+	}
+	return r.config.Peers[r.id]
 }
 
 // maxDirectory exceeds the length of a directory's name. MaxProcesses of them fit into a greeting.
 const maxDirectory = 48
+
+// passedOn returns the directories that a greeting tells a receiver. With those of the voters, it refuses an
+// emptied voter that it has never met. Its own shows that the sender has met it before: see trails. Those
+// of other non-voters are left out, so that an operator can still correct a wrong one.
+//
+// A greeting has a limited size. So it covers at most MaxProcesses of the named processes. A name that is too
+// long is cut to maxDirectory bytes, and toldDirectories drops it at the receiver.
+func (r *Registers) passedOn(to process.ID, named, voters []process.ID) map[process.ID]string {
+	known := r.directories()
+	covered := named[:min(len(named), MaxProcesses)]
+	passed := map[process.ID]string{}
+	for _, p := range covered {
+		if p == to || slices.Contains(voters, p) {
+			name := known[p]
+			passed[p] = name[:min(len(name), maxDirectory)]
+		}
+	}
+	return passed
+}
 
 // toldDirectories returns those of a greeting that can be real.
 func toldDirectories(i link.Introduction) map[process.ID]string {
@@ -92,19 +107,79 @@ func toldDirectories(i link.Introduction) map[process.ID]string {
 	return *i.Directories
 }
 
-// trails demands more than a later epoch, because the parts adopt any later configuration. The stranger must
-// invite this newcomer, or share a known directory. Neither holds beside a leftover, or for an emptied voter.
-func (r *Registers) trails(i link.Introduction) bool {
-	epoch, told := r.newest().Epoch, toldDirectories(i)
-	related := i.Invites && r.config.Join && epoch == 1
-	for p, directory := range r.directories() {
-		related = related || told[p] == directory
+// learnDirectories stores the directories that a peer passes on, as if this process had met them. A directory
+// that is known already stays, even if the peer tells another.
+func (r *Registers) learnDirectories(i link.Introduction) error {
+	for p, directory := range toldDirectories(i) {
+		known, _ := r.storage.Seen(p)
+		if p == r.id || known != "" {
+			continue
+		}
+		if _, err := r.storage.Recognize(p, directory); err != nil {
+			return err
+		}
 	}
-	return related && i.Epoch > epoch
+	return nil
+}
+
+// disowned lets heed decide whether a refusal of its directory stops this process. The refusal of a peer that
+// has left does not count, because its address may now belong to a second cluster.
+func (r *Registers) disowned(refusal *link.RefusedError) {
+	r.inbox.post(func() {
+		if r.links.Stats().Peers[refusal.Peer].Left {
+			return
+		}
+		hasData := r.loop.parts.Copies() > 0
+		r.heed(r.config.founding(), refusal, hasData)
+	})
+}
+
+// trails reports whether a stranger knows a later configuration of this very cluster. A later epoch alone
+// does not show that: the stranger may be left over from an earlier cluster of the same name, and the parts
+// would take over its configuration. So one of two signs is needed as well:
+//
+//   - This process waits to be added, and the stranger's configuration names it without a vote.
+//   - The stranger tells a directory that this process knows, its own or that of a peer.
+//
+// An emptied voter that has met no peer sees neither sign. It has a vote, and its directory is new.
+func (r *Registers) trails(i link.Introduction) bool {
+	epoch := r.newest().Epoch
+	if i.Epoch <= epoch {
+		return false
+	}
+	waitsToBeAdded := r.config.Join && epoch == foundingEpoch
+	invited := waitsToBeAdded && i.Invites
+	return invited || r.sharesDirectory(i)
+}
+
+// sharesDirectory reports whether a greeting tells the same directory of some process as this one knows.
+func (r *Registers) sharesDirectory(i link.Introduction) bool {
+	told := toldDirectories(i)
+	for p, directory := range r.directories() {
+		if told[p] == directory {
+			return true
+		}
+	}
+	return false
 }
 
 func (r *Registers) welcome(p process.ID, address string) {
 	r.loop.book[p] = cmp.Or(r.loop.book[p], r.config.Addresses[p], address)
 	r.loop.network.add(p)
 	r.links.Add(p, r.loop.book[p])
+}
+
+// newest returns the newest configuration to a greeting, once the stored one is read.
+func (r *Registers) newest() *caspaxos.Configuration {
+	<-r.built
+	return r.latest.Load()
+}
+
+// unearned says why this process refuses the vote of an epoch, and what to do. The advice is not to bring
+// the lost directory back, because a peer that has met this one refuses any other.
+func (r *Registers) unearned(epoch uint64) error {
+	return &StalledError{fmt.Sprintf("%v does not vote: epoch %d makes it a voter, but its directory %s has "+
+		"not finished the copy of the registers: expected the directory on which it was added: start all "+
+		"other members, and %s; if they are no quorum without it, restore a backup",
+		r.id, epoch, r.config.Dir, replaceBy(kvMembers, r.id))}
 }
