@@ -34,3 +34,16 @@ func TestOnlyAGrowingLagLosesGround(t *testing.T) {
 		assert.Equal(t, c.loses, lost, name)
 	}
 }
+
+// The follower delivers half of the instances, so its lag soon exceeds the heartbeats that are counted.
+func TestALagBeyondTheCountStillLosesGround(t *testing.T) {
+	var g ground
+	lastLoss := 0
+	for beat := range 16 * stalledBeats {
+		g.follow(register.Instance(1000+10*beat), register.Instance(1000+20*beat), 2)
+		if g.loses {
+			lastLoss = beat
+		}
+	}
+	assert.Greater(t, lastLoss, 8*stalledBeats)
+}

@@ -147,25 +147,48 @@ func (t *TOB) followPaces(from process.ID, told omega.Progress) {
 // followOwnPace compares this process with a peer. A leader needs only what was decided before it led.
 // Where followers count votes or propose, they may be quicker, and the leadership would go to and fro.
 func (t *TOB) followOwnPace(c *ownChase, p omega.Progress) {
-	leads, told := t.leader == t.self, register.Instance(p.Next)
-	if t.hasAll(told) || leads && c.led && t.hasAll(c.goal) {
-		*c = ownChase{chase{pace: Abreast, goal: t.next}, told, t.next, leads}
+	told := register.Instance(p.Next)
+	leads := t.leader == t.self
+	ledSinceGoal := leads && c.led
+	if t.hasAll(told) || ledSinceGoal && t.hasAll(c.goal) {
+		*c = ownChase{chase: chase{pace: Abreast, goal: t.next}, told: told, had: t.next, led: leads}
 		return
 	}
-	follows := c.goal != 0 && t.next > c.had && !t.fed()
-	c.told, c.had = told, t.next
-	open := min(max(p.Highest+1, p.Next)-p.Next, t.Configurations.Window(t.next))
-	queued := register.Instance(queuedWindows * open)
-	if t.next+queued >= told {
+	fed := t.fed()
+	delivered := c.goal != 0 && t.next > c.had // Since the last heartbeat of the peer.
+	c.told = told
+	c.had = t.next
+
+	// While full links explain the lag, the process is late, but does not use up its trailBeats. The
+	// allowance varies with the load. A count that ran on would make the process Behind at the first
+	// heartbeat with few open instances, and its readiness would flap.
+	allowance := t.queuedLag(p)
+	if t.next+allowance >= told {
 		c.beats = min(c.beats, goalBeats)
 	}
-	if c.follow(t.next, told, t.fed(), c.beats < trailBeats); c.beats == 0 {
+	mayTrail := c.beats < trailBeats
+	c.follow(t.next, told, fed, mayTrail)
+	tookNewGoal := c.beats == 0
+	if tookNewGoal {
 		c.led = leads
 	}
-	if follows && t.next+queued/2 >= told { // The stricter way back prevents flapping.
+
+	// On a full link a process may never reach a goal in time. So it also ceases to be Behind if it delivers
+	// without a feed, and is near the peer. This way back is stricter than the allowance, or the pace would
+	// flap. The half is a choice, which TestAWrongSuspicionOnAFullLinkLeavesNoVoterBehind holds.
+	near := t.next+allowance/2 >= told
+	if delivered && !fed && near {
 		c.pace = max(c.pace, Trailing)
 	}
 	if !t.hasRoomFor(told) { // It would reject the next WRITE, however quickly it pulls.
 		c.pace = min(c.pace, Trailing)
 	}
+}
+
+// queuedLag is the lag in instances that full links explain, given the open instances of a peer.
+func (t *TOB) queuedLag(p omega.Progress) register.Instance {
+	firstUnbegun := max(p.Highest+1, p.Next)
+	open := firstUnbegun - p.Next
+	open = min(open, t.Configurations.Window(t.next)) // A peer that lags itself knows of more.
+	return register.Instance(queuedWindows * open)
 }

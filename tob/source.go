@@ -148,26 +148,69 @@ func (t *TOB) leaderUnheard() bool {
 	return l != t.self && (l == 0 || t.peer(l).next == 0) && !t.heardAll()
 }
 
-// chooseSource follows the heartbeat of a process that is ahead, through a pipe.
+// chooseSource follows the heartbeat of a process that is ahead, through a pipe. That process becomes the
+// source if it is a better one, or if this process has waited long enough for any other.
 func (t *TOB) chooseSource(from process.ID) {
-	source, feeder, still := t.source(), t.feeder(), t.peer(from).stillness.still
+	source := t.source()
+	feeder := t.feeder()
 	switch {
 	case from == source:
-		if still >= stillBeats && !t.drains() || still >= switchBeats {
-			t.Net.Send(from, Pull{t.next}) // The PULL or an UPDATE may be lost.
+		t.repeatPull(source)
+	case t.isBetterSource(from, source, feeder):
+		t.changeSource(from)
+	case t.hasWaitedInVain(from, source, feeder):
+		if source != 0 && source == feeder {
+			t.catchUp.stall.deaf = feeder // It has not answered, so it is no longer preferred.
 		}
-		return
-	case from == feeder && source != 0 && !t.drains(): // Its WRITEs would double the rest of that feed.
-	case t.catchUp.from != 0 && t.dropped(t.catchUp.from) && !t.dropped(from):
-	case still < switchBeats && source == 0 && t.mayBePassed():
-		return
-	case still >= stillBeats && (from == feeder || feeder == 0 && source == 0 && !t.leaderUnheard()):
-	case still < switchBeats, source == 0 && t.awaitsUpstream(feeder, from):
-		return
-	case source != 0 && source == feeder:
-		t.catchUp.stall.deaf = feeder
+		t.changeSource(from)
 	}
-	t.pull(from)
+}
+
+// repeatPull asks the source again if its feed stands still, because the PULL or an UPDATE may be lost. A
+// feed that is meant to run dry gets more time, so that the feeder can take over first.
+func (t *TOB) repeatPull(source process.ID) {
+	still := t.peer(source).stillness.still
+	due := still >= stillBeats && !t.drains()
+	overdue := still >= switchBeats
+	if due || overdue {
+		t.Net.Send(source, Pull{t.next})
+	}
+}
+
+// isBetterSource reports whether a process that is ahead gets a PULL without the wait of switchBeats. The
+// first case that fits decides.
+func (t *TOB) isBetterSource(ahead, source, feeder process.ID) bool {
+	still := t.peer(ahead).stillness.still
+	lastAsked := t.catchUp.from
+	switch {
+	case ahead == feeder && source != 0 && !t.drains():
+		return true // The WRITEs of the feeder would double the rest of the present feed.
+	case lastAsked != 0 && t.dropped(lastAsked) && !t.dropped(ahead):
+		return true // The process that was asked cannot help, and this one can.
+	case still < switchBeats && source == 0 && t.mayBePassed():
+		return false // A follower may still pass the WRITE on.
+	case still < stillBeats:
+		return false // The instance may still be in flight.
+	case ahead == feeder:
+		return true // It is the preferred source.
+	}
+	// Any process will do if none is asked, and no feeder is known or about to be heard.
+	return feeder == 0 && source == 0 && !t.leaderUnheard()
+}
+
+// hasWaitedInVain reports whether nothing useful has arrived for so long that any process that is ahead gets
+// a PULL.
+func (t *TOB) hasWaitedInVain(ahead, source, feeder process.ID) bool {
+	if t.peer(ahead).stillness.still < switchBeats {
+		return false
+	}
+	writeMayCome := source == 0 && t.awaitsUpstream(feeder, ahead)
+	return !writeMayCome
+}
+
+// changeSource pulls from a process, and gives it the full time to answer.
+func (t *TOB) changeSource(to process.ID) {
+	t.pull(to)
 	for _, p := range t.known() {
 		t.peers[p].stillness.still = 0
 	}
