@@ -33,10 +33,21 @@ func (d *Detector) Fit() bool {
 		(alone || d.hooks.Enough.Both(r.Voters, heardBy) && !d.hindered(r.Voters, heardBy))
 }
 
-// lags reports whether this process is too far behind another one to lead.
+// lags reports whether this process is too far behind another one to lead. Each of three rules is enough.
 func (d *Detector) lags(o *other) bool {
-	h, led := &d.hooks, o.fit || o.trusts != 0 && o.trusts != d.net.Self()
-	return o.ahead || led && h.Trails != nil && h.Trails(o.id) || h.Lags != nil && h.Lags(o.id)
+	// The other process is ahead by more instances than Config.Lag.
+	if o.ahead {
+		return true
+	}
+	// This process gets new instances much later. That counts only if the other one could lead, or has a
+	// leader elsewhere. A late leader is better than none.
+	trustsAnother := o.trusts != 0 && o.trusts != d.net.Self()
+	hasAlternative := o.fit || trustsAnother
+	if hasAlternative && d.hooks.Trails != nil && d.hooks.Trails(o.id) {
+		return true
+	}
+	// A higher layer has its own reason. A replica may need a snapshot of the other process, for example.
+	return d.hooks.Lags != nil && d.hooks.Lags(o.id)
 }
 
 // hindered reports whether this process is heard by a quorum only with processes that catch up, while a fit
