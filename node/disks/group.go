@@ -82,7 +82,11 @@ func (v *volume) write(writes []*request) error {
 	}
 	v.added.Add(int32(files))
 	err := atOnce(writes, writers, func(r *request) error { return a.replaceMarked(nameOf(r.key), r.file) })
-	return cmp.Or(err, a.syncDir(dirOf(a.self)))
+	syncErr := a.syncDir(dirOf(a.self)) // Also after an error: the other blocks of the group may be in place.
+	if err != nil {
+		return err
+	}
+	return syncErr
 }
 
 // atOnce calls do for one or more items, on this goroutine and a limited number of others.

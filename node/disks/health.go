@@ -11,8 +11,12 @@ import (
 const (
 	probeName  = "probe"
 	probeBytes = 4096 // A file system may keep less in the inode, and so take it although it is full.
-	ticks      = 5    // Of watch, in Config.Timeout.
-	mostGrace  = 12 * ticks
+	// ticks is how often watch looks at the disk within Config.Timeout.
+	ticks = 5
+	// mostGrace is by how many ticks a late answer may lengthen the time-out: a minute by default. Without a
+	// bound, a disk that once hung for an hour could hang unnoticed for another hour. The factor is a choice,
+	// and follows from no other number. TestALateAnswerLengthensTheTimeOutByAMinuteAtMost holds it.
+	mostGrace = 12 * ticks
 )
 
 // health has the reasons for which a disk fails.
@@ -22,8 +26,8 @@ type health struct {
 	unwritable error // Of a write. Only a probe clears it, because a full disk still serves reads.
 	unremoved  error // Of the remover.
 
-	// In ticks: the silence of the last slow call, and by how much such calls have lengthened the time-out.
-	longest, grace int32
+	longest int32 // The ticks for which the current slow call has been silent, until adjustGrace counts them.
+	grace   int32 // The ticks by which slow calls have lengthened the time-out.
 }
 
 func (h health) err() error { return cmp.Or(h.hung, h.failed, h.unwritable, h.unremoved) }
@@ -47,22 +51,41 @@ func (v *volume) update(change func()) {
 }
 
 // watch notices that the disk hangs, and wakes an idle volume for its probe. It counts ticks, so a pause of
-// the whole process is not held against the disk. A late answer lengthens the time-out for a while. On very
-// slow disks, each leader would otherwise give up in the middle of its first write.
+// the whole process is not held against the disk.
 func (v *volume) watch() {
 	for v.pause(v.timeout / ticks) {
-		v.update(func() {
-			switch v.hung = nil; {
-			case v.trying.IsZero() || v.silence.Add(1) == 1:
-				v.grace, v.longest = max(v.grace-1, min(v.longest, mostGrace)), 0
-			default:
-				if v.longest = v.silence.Load(); v.longest > ticks+v.grace {
-					v.hung = hungError(v.path, v.timeout)
-				}
-			}
-		})
+		v.update(v.tick)
 		signal(v.wake)
 	}
+}
+
+// tick decides anew whether the disk hangs. The caller holds the lock.
+func (v *volume) tick() {
+	v.hung = nil
+	idle := v.trying.IsZero()
+	if idle {
+		v.adjustGrace()
+		return
+	}
+	silence := v.silence.Add(1)
+	if silence == 1 { // The current call has begun since the last tick.
+		v.adjustGrace()
+		return
+	}
+	v.longest = v.silence.Load() // An answer resets it without the lock, perhaps just now.
+	if v.longest > ticks+v.grace {
+		v.hung = hungError(v.path, v.timeout)
+	}
+}
+
+// adjustGrace follows a tick at which no call is slow. A slow call that has just ended lengthens the time-out
+// by its own duration. On very slow disks, each leader would otherwise give up in the middle of its first
+// write. The grace then shrinks by one at each such tick.
+func (v *volume) adjustGrace() {
+	earned := min(v.longest, mostGrace)
+	left := v.grace - 1
+	v.grace = max(earned, left)
+	v.longest = 0
 }
 
 // step notes that the file system has answered, perhaps after an fsync.

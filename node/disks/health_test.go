@@ -49,6 +49,35 @@ func TestAHungDiskFailsAndASlowOneDoesNot(t *testing.T) {
 	})
 }
 
+// A read is equally slow for each of three blocks. The disk always fails during the first one.
+func TestALateAnswerLengthensTheTimeOutByAMinuteAtMost(t *testing.T) {
+	for delay, wantFailures := range map[time.Duration]int{63 * time.Second: 1, 68 * time.Second: 3} {
+		synctest.Test(t, func(t *testing.T) {
+			paths := format(t, 1)
+			for _, p := range (ids{1, 2, 3}) {
+				e, shut := open(t, p, paths)
+				e.write(0, 1, "v")
+				shut()
+			}
+			e, _ := open(t, 4, paths, timeout(5*time.Second), func(c *disks.Config[string]) {
+				c.Decode = func(b []byte) (string, error) {
+					<-time.After(delay)
+					return string(b), nil
+				}
+			})
+			require.Len(t, e.read(0, 1), 3)
+			failures := 0
+			for len(e.reports) > 0 {
+				report := <-e.reports
+				if report.err != nil {
+					failures++
+				}
+			}
+			require.Equal(t, wantFailures, failures, "with %v for each block", delay)
+		})
+	}
+}
+
 // The limit on the size of files leaves room for short blocks.
 func TestAFullDiskFailsUntilItHasRoom(t *testing.T) {
 	var limit syscall.Rlimit
