@@ -24,28 +24,42 @@ type accusations struct {
 
 // heed is how both hosts treat a refusal for the directory or the removal of this process. It reports whether
 // the process must leave as a removed one. It runs on the event loop.
+//
+// The table under "Two clusters of one name" in docs/operations.md has the rules. Function believes decides
+// whether the process stops. The cases here decide how, and whether its directory is barred.
 func (r *running) heed(c Config, e *link.RefusedError, hasData bool) (removed bool) {
-	if r.Err() != nil || !r.believes(e, hasData) {
+	if r.Err() != nil {
 		return false
 	}
-	bar := func(what string) {
-		err := fmt.Errorf("node: %v %s a second cluster %q beside that of %v: %w",
-			r.id, what, c.Cluster, e.Peer, e)
-		r.bar(c, &LostDirectoryError{Directory: r.storage.Directory(), Err: err}, nil)
+	if !r.believes(e, hasData) {
+		r.doubt(e)
+		return false
 	}
-	seen, _ := r.storage.Seen(e.Peer)
-	founder, decides := !c.Join && e.Unknown && r.liars == 0, hasData || len(c.Peers) == 1
+	// A founder that the peer knows by another directory may found the cluster a second time. Where peers may
+	// lie, the word of one bars no directory.
+	foundsAgain := !c.Join && e.Unknown && r.liars == 0
+	// A sole founder is its own majority, so it can decide at any moment.
+	mayHaveDecided := hasData || len(c.Peers) == 1
+	peerDirectory, _ := r.storage.Seen(e.Peer)
+	neverMet := peerDirectory == ""
+	peerHasOwnCluster := e.Quorate && (e.Removed || neverMet)
 	switch {
-	case founder && decides && (r.alone() || e.Quorate && (e.Removed || seen == "")):
-		bar("has begun")
+	case foundsAgain && mayHaveDecided && (r.alone() || peerHasOwnCluster):
+		r.barFounder(c, e, hasBegunSecondCluster)
 	case e.Removed && !e.Foreign:
-		return true
-	case founder && r.alone() && r.recovers: // Without stable storage, each start is a first one.
-		bar("could begin")
+		return true // The own cluster has removed this process.
+	case foundsAgain && r.alone() && r.recovers: // Without stable storage, each start is a first one.
+		r.barFounder(c, e, couldBeginSecondCluster)
 	default:
 		r.accused(e.Peer, e)
 	}
 	return false
+}
+
+// barFounder stops a founder that a peer has refused, and bars its directory.
+func (r *running) barFounder(c Config, e *link.RefusedError, finding string) {
+	err := fmt.Errorf("node: %v %s %q beside that of %v: %w", r.id, finding, c.Cluster, e.Peer, e)
+	r.bar(c, &LostDirectoryError{Directory: r.storage.Directory(), Err: err}, nil)
 }
 
 // directories returns the directory of this process, and of each one that it has ever met or been told of.
@@ -59,29 +73,38 @@ func (r *running) directories() map[process.ID]string {
 func (r *running) alone() bool { return len(r.directories()) == 1 }
 
 // believes reports whether a refusal for its directory or its removal must stop this process. A leftover of
-// an earlier cluster of the same name refuses in the same words, so the word of one peer is not enough. It
-// runs on the event loop.
+// an earlier cluster of the same name refuses in the same words, so the word of one peer is not always
+// enough. The cases follow the rows of the table that heed cites. It runs on the event loop.
 func (r *running) believes(e *link.RefusedError, hasData bool) bool {
 	voters := *r.voters.Load()
-	met := r.met(voters)
-	seen, _ := r.storage.Seen(e.Peer)
+	votersMet := r.met(voters)
+	peerDirectory, _ := r.storage.Seen(e.Peer)
+	sameDirectories := peerDirectory != "" && !e.Foreign
 	switch {
 	case r.alone():
 		return true // A sole founder is its own majority, also on an empty disk.
-	case met < process.Majority(len(voters)), met < len(voters) && !hasData:
+	case votersMet < process.Majority(len(voters)):
 		return true // No quorum has worked with this directory.
-	case seen != "" && !e.Foreign:
+	case !hasData && votersMet < len(voters):
+		return true // A majority may have lost its disks. A voter that was not met then has the only data.
+	case sameDirectories:
 		return true // The two have talked before, so they are of one cluster.
-	case e.Quorate && (!e.Foreign || !r.quorate()):
-		return true // Two quorums that disown each other both go on.
+	case e.Foreign && r.quorate():
+		return false // Two quorums that disown each other both go on.
 	}
-	if a := &r.accusations; !slices.Contains(a.doubted, e.Peer) && len(a.doubted) < MaxID {
-		a.doubted = append(a.doubted, e.Peer)
-		r.log.WithField("peer", e.Peer.String()).WithField("address", e.Address).Error(
-			"a peer seems to be of another cluster of this name: this process goes on: keep all " +
-				"directories, and see " + stopsManual)
+	return e.Quorate // A leftover without a quorum must not stop a cluster that works.
+}
+
+// doubt logs the refusal of a peer that is not believed, once for each peer. It runs on the event loop.
+func (r *running) doubt(e *link.RefusedError) {
+	a := &r.accusations
+	if slices.Contains(a.doubted, e.Peer) || len(a.doubted) >= MaxID {
+		return
 	}
-	return false
+	a.doubted = append(a.doubted, e.Peer)
+	r.log.WithField("peer", e.Peer.String()).WithField("address", e.Address).Error(
+		"a peer seems to be of another cluster of this name: this process goes on: keep all " +
+			"directories, and see " + stopsManual)
 }
 
 // met counts the members that this process has ever agreed to talk to, and itself if it is one.

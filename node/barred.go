@@ -19,11 +19,17 @@ const (
 	barredFormat = 1
 )
 
-// wayBack gives the steps for a founder that a peer has refused. Only the words of the reason tell whether it
-// has decided anything, also in the file of an earlier build.
+// The two findings that bar a founder. The file has no field for them, so wayBack looks for these words in
+// the reason. Released builds have stored the same words, so they must not change.
+const (
+	hasBegunSecondCluster   = "has begun a second cluster"   // The founder may have decided something.
+	couldBeginSecondCluster = "could begin a second cluster" // It has decided nothing.
+)
+
+// wayBack gives the steps for a founder that a peer has refused.
 func wayBack(reason string) string {
 	const lift = "delete only " + barredName + ", and start again"
-	if strings.Contains(reason, "could begin a second cluster") {
+	if strings.Contains(reason, couldBeginSecondCluster) {
 		return "bring back the right directory, " + lift + "; if that directory is lost, replace the process"
 	}
 	return `save both clusters by "paxon backup", and choose one; to keep that of the peer, move this ` +
@@ -78,19 +84,33 @@ func (c Config) checkBarred() error {
 		return fmt.Errorf("node: cannot tell whether %s bars the start: %w: expected a file that can be "+
 			"read, or none: check the disk, and start again", path, err)
 	}
-	var b barredFile
+	why := c.whyBarred()
+	return fmt.Errorf("node: %s bars every start, because an earlier one has stopped: %w", path, why)
+}
+
+// whyBarred returns the reason in the file that bars the directory, with the steps for the operator. If the
+// file cannot be read, it returns that error. The result is never nil.
+func (c Config) whyBarred() error {
+	b, err := c.readBarred()
+	if err != nil {
+		return fmt.Errorf("%w: see %s", err, stopsManual)
+	}
+	if b.Diverged != nil {
+		return b.Diverged
+	}
+	// An earlier build has put this step into the reason. It is wrong for a founder that has decided nothing.
+	const storedStep = `save both by "paxon backup", and choose one: `
+	reason := strings.Replace(b.Reason, storedStep, "", 1)
+	return fmt.Errorf("%s; %s", text.OneLine(reason), wayBack(reason))
+}
+
+func (c Config) readBarred() (barredFile, error) {
+	fs, path := c.path(barredName)
 	f, err := fs.Open(path)
-	if err == nil {
-		err = errors.Join(json.NewDecoder(f).Decode(&b), f.Close())
+	if err != nil {
+		return barredFile{}, err
 	}
-	switch {
-	case err != nil:
-		err = fmt.Errorf("%w: see %s", err, stopsManual)
-	case b.Diverged != nil:
-		err = b.Diverged
-	default: // An earlier build has put a step into the reason.
-		reason := strings.Replace(b.Reason, `save both by "paxon backup", and choose one: `, "", 1)
-		err = fmt.Errorf("%s; %s", text.OneLine(reason), wayBack(reason))
-	}
-	return fmt.Errorf("node: %s bars every start, because an earlier one has stopped: %w", path, err)
+	var b barredFile
+	err = json.NewDecoder(f).Decode(&b)
+	return b, errors.Join(err, f.Close())
 }

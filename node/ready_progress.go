@@ -20,12 +20,18 @@ const (
 	shortestLook = time.Second
 )
 
-// progress finds that the own messages of a process wait, with none answered. It belongs to the event loop.
-// A slow link is no stall, so a look does not count in two cases:
+// progress finds a stall: messages of this process wait, and none of them is answered. While messages wait,
+// it checks for an answer at regular intervals. Each such check is a look. After stalledLooks looks without
+// an answer, the process is not ready. The type belongs to the event loop.
 //
-//   - A probe or its echo still waits in a link whose ends hear each other. On full links the looks thus
-//     count round trips.
-//   - A long packet arrives at some process, and this one has delivered nothing since the last look.
+// A message that only waits in a slow link is no stall. So a look does not count in two cases:
+//
+//   - The probe of an earlier look has not come back yet. Each look that counts sends a probe through each
+//     link whose ends hear each other. The probe queues behind the earlier packets. On a full link, the
+//     process therefore waits for stalledLooks round trips, however long they take.
+//   - A long packet is arriving at this process or at a peer, and this process has delivered nothing since
+//     the last look. All deliveries may then wait for that packet. If other messages are delivered, the
+//     packet does not explain the wait.
 type progress struct {
 	node  *Node
 	armed bool
