@@ -1,7 +1,6 @@
 package machine
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -86,29 +85,42 @@ func (h *host) capture(ctx context.Context) (tob.Position, saver, error) {
 // process in the old one (trap A3, docs/traps.md). A process with Node.Joining takes no backup.
 func Begin(c Config, backup io.Reader) error {
 	c, err := c.complete()
-	if err = cmp.Or(err, node.CheckFounder(c.Node.Enrolls())); err != nil {
+	if err != nil {
 		return err
 	}
-	fs, dir := c.Node.Storage.FS, c.Node.Dir
-	names, err := fs.List(dir)
+	if err := node.CheckFounder(c.Node.Enrolls()); err != nil {
+		return err
+	}
+	if err := checkEmpty(c.Node); err != nil {
+		return err
+	}
+	store := func(cluster string, next register.Instance, head []byte, body io.Reader) error {
+		if cluster == c.Node.Cluster {
+			return fmt.Errorf("it is of the cluster %q: expected another name for the new cluster", cluster)
+		}
+		return writeFirstImage(c.Node, c.FirstVersion, next, head, body)
+	}
+	base, err := image.Read(backup, store)
+	if err != nil {
+		undoErr := undoBegin(c.Node)
+		return errors.Join(fmt.Errorf("machine: the backup: %w", err), undoErr)
+	}
+	origin := fmt.Sprintf("%d/%08x", base.Next, uint32(base.Sum)) // Function originInstance reads this form.
+	return writeOrigin(c.Node, origin)
+}
+
+// checkEmpty returns an error unless the directory of a process is empty or absent.
+func checkEmpty(c node.Config) error {
+	names, err := c.Storage.FS.List(c.Dir)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
 	names = dirs.Contents(names)
 	if len(names) > 0 {
 		return fmt.Errorf("machine: %s holds %s: expected an empty directory for a backup: choose another",
-			dir, names[0])
+			c.Dir, names[0])
 	}
-	b, err := image.Read(backup, func(of string, next register.Instance, head []byte, body io.Reader) error {
-		if of == c.Node.Cluster {
-			return fmt.Errorf("it is of the cluster %q: expected another name for the new cluster", of)
-		}
-		return writeFirstImage(c.Node, c.FirstVersion, next, head, body)
-	})
-	if err != nil {
-		return errors.Join(fmt.Errorf("machine: the backup: %w", err), undoBegin(c.Node))
-	}
-	return writeOrigin(c.Node, fmt.Sprintf("%d/%08x", b.Next, uint32(b.Sum)))
+	return nil
 }
 
 // undoBegin removes what a failed Begin has written. The origin makes Open refuse the images, so it goes only

@@ -144,36 +144,22 @@ func (h *host) nodeConfig(origin string) node.Config {
 	return c
 }
 
-// start recovers the machine, while the process votes already.
-func (h *host) start(m Machine, fromBackup bool) (err error) {
-	c, fs, order := h.config, h.config.Node.Storage.FS, h.part.TOB()
-	if !c.Node.Composition.Roles.Keeps(c.Node.Process) {
-		_, h.notReplica = h.node.Cursor(tob.Position{}).Next()
+// start recovers the machine, while the process votes already. It returns once the replica serves.
+func (h *host) start(m Machine, fromBackup bool) error {
+	c := h.config
+	keepsHistory := c.Node.Composition.Roles.Keeps(c.Node.Process)
+	if !keepsHistory {
+		_, h.notReplica = h.node.Cursor(tob.Position{}).Next() // Each read fails with the error for that.
 		return nil
 	}
-	if err := h.checkFolder(); err != nil {
+	if err := h.openImages(); err != nil {
 		return err
 	}
-	h.images, err = image.Open(fs, h.folder(),
-		image.Options{Cluster: c.Node.Cluster, Rate: c.ImageRate, Silence: c.Silence})
-	if err != nil {
+	if err := h.recoverState(m, fromBackup); err != nil {
 		return err
 	}
-	context.AfterFunc(h.stopped, h.images.Close)
-	first, _ := h.node.Bounds()
-	err = h.change(func() (err error) {
-		h.applier.state, err = state.Recover(state.Config{
-			Process: c.Node.Process, Incarnation: order.Incarnation, Limits: c.limits(), Order: order.Limits,
-			Preordered: order.Preorder != nil, FromBackup: fromBackup, Askers: h.part.Askers(),
-			Entering: h.applier.offset.Store, Plain: h.plain, Table: h.table,
-			Version: c.Version, FirstVersion: c.FirstVersion, Digests: c.digests(),
-			First: first, Owner: h.owner().Line(), CheckOwner: h.checkMark,
-		}, m, h.images)
-		return err
-	})
-	if err != nil {
-		return err
-	}
+	// The history of a stranded replica begins after its state. That replica claims the folder later, when it
+	// installs an image.
 	if !h.stranded() {
 		if err := h.claimFolder(); err != nil {
 			return err
@@ -192,6 +178,40 @@ func (h *host) start(m Machine, fromBackup bool) (err error) {
 		h.part.StartWarily(c.part(), worker{h}, worker{h}, func() { close(h.opened) })
 	})
 	return h.await(context.Background(), h.opened)
+}
+
+// openImages opens the folder of the images, unless it belongs to another replica. The store closes when the
+// replica stops.
+func (h *host) openImages() error {
+	if err := h.checkFolder(); err != nil {
+		return err
+	}
+	c := h.config
+	options := image.Options{Cluster: c.Node.Cluster, Rate: c.ImageRate, Silence: c.Silence}
+	images, err := image.Open(c.Node.Storage.FS, h.folder(), options)
+	if err != nil {
+		return err
+	}
+	h.images = images
+	context.AfterFunc(h.stopped, images.Close)
+	return nil
+}
+
+// recoverState brings the machine to the state that this process has stored.
+func (h *host) recoverState(m Machine, fromBackup bool) error {
+	c := h.config
+	order := h.part.TOB()
+	first, _ := h.node.Bounds()
+	return h.change(func() (err error) {
+		h.applier.state, err = state.Recover(state.Config{
+			Process: c.Node.Process, Incarnation: order.Incarnation, Limits: c.limits(), Order: order.Limits,
+			Preordered: order.Preorder != nil, FromBackup: fromBackup, Askers: h.part.Askers(),
+			Entering: h.applier.offset.Store, Plain: h.plain, Table: h.table,
+			Version: c.Version, FirstVersion: c.FirstVersion, Digests: c.digests(),
+			First: first, Owner: h.owner().Line(), CheckOwner: h.checkMark,
+		}, m, h.images)
+		return err
+	})
 }
 
 // enter adds a task that Close waits for, unless the replica has stopped.
