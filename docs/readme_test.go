@@ -35,9 +35,9 @@ func Example_readme() {
 		return v
 	}
 	if v, err := seasons.Compose(flexible, multi.Season()); err == nil {
-		fmt.Println(v.Name, sim.Run(sim.UsualConfig(v, 5), 1, nil).Violation) // flexible+multi <nil>
+		fmt.Println(v.Check(5), sim.Run(sim.UsualConfig(v, 5), 1, nil).Violation) // <nil> <nil>
 	}
-	// Output: flexible+multi <nil>
+	// Output: <nil> <nil>
 }
 
 func TestReadmeBroadcasts(t *testing.T) {
