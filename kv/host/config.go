@@ -217,7 +217,8 @@ func (c Config) CheckDirectory() error {
 	return c.broadcast().CheckDirectoryOf(func(variant string) error {
 		if found := engineOf(variant); found == "" {
 			return fmt.Errorf("%s belongs to the variant %s, not to the engine %s: "+
-				"give this process its own directory", c.Dir, variant, c.Engine)
+				"correct dir or the mount; never start a member on an empty directory",
+				c.Dir, variant, c.Engine)
 		} else if found != c.Engine {
 			return fmt.Errorf("%s belongs to %s, not to the engine %s: set the engine back; "+
 				"to change it, take a backup, and restore that into a new cluster", c.Dir, found, c.Engine)

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"strings"
 	"syscall"
 
 	"paxon/process"
@@ -46,15 +47,19 @@ type IdentityError struct {
 }
 
 func (e *IdentityError) Error() string {
-	remedy := "give this process its own directory"
-	switch e.Field {
-	case "format":
-		remedy = "keep the directory, and run the build that has written it"
-	case "variant":
-		remedy = "set the variant back; to change it, take a backup, and restore that into a new cluster"
-	}
 	return fmt.Sprintf("%s belongs to %s %s, not to %s %s: %s",
-		e.Dir, e.Field, e.Found, e.Field, e.Wanted, remedy)
+		e.Dir, e.Field, e.Found, e.Field, e.Wanted, e.remedy())
+}
+
+// remedy never advises a new directory, because a member would forget its votes there.
+func (e *IdentityError) remedy() string {
+	switch {
+	case strings.HasPrefix(e.Field, "format"): // Of the directory, or of one file.
+		return "keep the directory, and run the build that has written it"
+	case e.Field == "variant":
+		return "set the variant back; to change it, take a backup, and restore that into a new cluster"
+	}
+	return "correct the configuration or the mount; never start a member on an empty directory"
 }
 
 // RecordsError reports a directory with records that this build cannot read.

@@ -46,7 +46,7 @@ func ReadJoin(dir string, opts Options) (Join, error) {
 	if err != nil {
 		return Join{}, explainAccess(dir, err)
 	}
-	j, err := s.readJoin()
+	j, err := s.readJoin("keep the directory, which may have votes, and replace the process")
 	if errors.Is(err, fs.ErrNotExist) || err == nil && j.Process == 0 {
 		return Join{}, ErrNotJoined
 	}
@@ -64,7 +64,8 @@ func MakeJoin(dir string, opts Options, ask func(claim string) (Join, error)) (j
 	if j, err = ReadJoin(dir, opts); err != nil || j.Process != 0 {
 		return j, err
 	}
-	if j, err = s.readJoin(); errors.Is(err, fs.ErrNotExist) {
+	j, err = s.readJoin("empty the directory, on which no process has started, and join again")
+	if errors.Is(err, fs.ErrNotExist) {
 		j = Join{Format: JoinVersion, Claim: rand.Text()}
 		err = writeSummed(s.fs, s.path(joinName), &j, &j.Checksum)
 	}
@@ -80,9 +81,10 @@ func MakeJoin(dir string, opts Options, ask func(claim string) (Join, error)) (j
 	return j, explainAccess(dir, err)
 }
 
-func (s *Storage) readJoin() (j Join, err error) {
+// readJoin reads the file. The remedy is for a damaged one.
+func (s *Storage) readJoin(remedy string) (j Join, err error) {
 	if err := readSummed(s.fs, s.path(joinName), &j, &j.Checksum); err != nil {
-		return Join{}, withRemedy(err, "empty the directory, and join again")
+		return Join{}, withRemedy(err, remedy)
 	}
 	if j.Format != JoinVersion {
 		return Join{}, &IdentityError{
