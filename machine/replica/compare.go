@@ -27,20 +27,23 @@ type DiffersError struct {
 	States bool
 }
 
+// discardAdvice names the folder, because the rest of the directory has the votes of the process.
+const discardAdvice = "discard the state of the process that is wrong: delete its folder machine/ and any " +
+	"database of the machine, and keep the rest of its directory"
+
 func (e *DiffersError) Error() string {
 	if e.States {
 		return fmt.Sprintf("machine: %v and %v have different states after the command %v: expected the "+
 			"same digest: remove clocks, randomness and map order from Apply and from the digest, let "+
-			"snapshots keep the whole state, and empty the state of the process that is wrong",
-			e.Process, e.Peers, e.At)
+			"snapshots keep the whole state, and %s", e.Process, e.Peers, e.At, discardAdvice)
 	}
 	where := "a command at or before"
 	if e.Exact {
 		where = "the command"
 	}
 	return fmt.Sprintf("machine: %v and %v have different results for %s %v: expected the same: "+
-		"remove clocks, randomness and map order from Apply, run the same program everywhere, and empty "+
-		"the state of the process that is wrong", e.Process, e.Peers, where, e.At)
+		"remove clocks, randomness and map order from Apply, run the same program everywhere, and %s",
+		e.Process, e.Peers, where, e.At, discardAdvice)
 }
 
 // comparison is the state of comparing sums with one peer. Its numbers count entries.

@@ -3,7 +3,6 @@ package disks
 import (
 	"cmp"
 	"fmt"
-	"path/filepath"
 	"strconv"
 )
 
@@ -44,13 +43,13 @@ func (e *DuplicateError) Error() string {
 // CorruptError reports a file whose content is not what was written there.
 type CorruptError struct {
 	File, What string
-	// Remedy says what to do. If it is empty, the disk must be replaced, or the file removed.
+	// Remedy says what to do. If it is empty, the disk must be replaced.
 	Remedy string
 }
 
 func (e *CorruptError) Error() string {
-	remedy := cmp.Or(e.Remedy, "replace the disk, or remove the file if no other disk of the cluster has "+
-		"failed; then also remove its mark "+markOf(filepath.Base(e.File))+", if there is one")
+	// A vote is only on a majority of the disks. Without this file, another majority could miss it.
+	remedy := cmp.Or(e.Remedy, "keep the file, and replace the disk")
 	return fmt.Sprintf("%s is corrupt: %s; %s", e.File, e.What, remedy)
 }
 

@@ -121,7 +121,7 @@ type LockedError struct {
 
 func (e *LockedError) Error() string {
 	return fmt.Sprintf("%s is in use by another running process (%v): "+
-		"stop that one, or give this one its own directory", e.Dir, e.Err)
+		"stop that one, or correct the directory in the configuration of this one", e.Dir, e.Err)
 }
 
 func (e *LockedError) Unwrap() error { return e.Err }
@@ -135,7 +135,7 @@ type AccessError struct {
 func (e *AccessError) Error() string {
 	remedy := "give the directory, and all that is in it, to the user that runs this process"
 	if errors.Is(e.Err, syscall.EROFS) {
-		remedy = "mount the file system for writing, or give this process another directory"
+		remedy = "mount the file system for writing; only a new process may take another directory"
 	}
 	return fmt.Sprintf("%s cannot be written to (%v): %s", e.Dir, e.Err, remedy)
 }
@@ -154,7 +154,8 @@ func explainAccess(dir string, err error) error {
 // fullAdvice says what to do about a full disk.
 const fullAdvice = "the disk is full: enlarge it, or take these steps: stop the clients, remove " + fullName +
 	" from each directory that has one (and no other file), set or lower retainBytes for a broadcast, " +
-	"and restart all processes; in a store or a machine, then delete keys or other state"
+	"and restart all processes, one at a time if they keep their votes only in memory; " +
+	"in a store or a machine, then delete keys or other state"
 
 // explainFull adds advice to an error of Open if the disk is full.
 func explainFull(err error) error {
