@@ -51,8 +51,7 @@ func (p *tab) timed(key string, times int) (script, layout []float64) {
 	return took[0], took[1]
 }
 
-// BenchmarkBudgets prints the sizes and times of docs/teaching.md. It measures once, whatever -benchtime
-// says.
+// BenchmarkBudgets prints the sizes and times of the page. It measures once, whatever -benchtime says.
 func BenchmarkBudgets(b *testing.B) {
 	report := func(what string, values ...float64) {
 		slices.Sort(values)

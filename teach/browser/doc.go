@@ -6,4 +6,10 @@
 //	go test -tags hunt -timeout 0            has all stories, screens and devices, not a sample
 //	go test -run '^$' -bench Budgets         measures sizes and times
 //	go test -pictures ../../docs/teaching    also writes the screenshots, with the tag hunt all of them
+//
+// The folder of -pictures must exist. This command records the animation of README:
+//
+//	go test -run '^$' -bench Animation -pictures ../../docs/teaching
+//
+// A written folder holds the WebAssembly as gzip in scripts, so a web server sends more than with brotli.
 package browser
