@@ -22,6 +22,11 @@
 //	a member's name      the learner with the same name is its successor (Configuration.Succeeds)
 //	a member's wish      the steward is replacing it, and not an operator
 //
+// A join is two edits. The first one adds a learner with its claim: a random text that the newcomer has
+// stored before it asks. A repeated request finds that claim, and gets the same number. The second edit is
+// the promotion, which the leader's steward makes. With auxiliaries, a newcomer that fails counts as a
+// demoted member, and holds up no other join.
+//
 // Each process counts the silence of all others, in ticks. A pause of its own is one tick, and time without a
 // leader or a majority is none. A process is silent only if no peer in touch hears it either. Only the leader
 // acts on that count. Its edit is bound to one configuration, and is withdrawn when the leadership ends.
@@ -34,4 +39,8 @@
 // Its report is put together from its heartbeats and the messages of its machine.
 //
 // The safety of the broadcast rests on the edits alone, and on none of the times here.
+//
+// The simulator checks the properties:
+//
+//	paxon sim --joins --part machine --seeds 1000 --coverage
 package steward

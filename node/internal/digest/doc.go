@@ -33,4 +33,8 @@
 //	p1 → p2   marks 1 16 17 18 … 32 40     p2 finds that 21 differs
 //
 // Each report spans all instances that both have. So a lost report or a restart leaves no gap.
+//
+// Package node saves the Ledger in the file digests after each 64 MiB of history. A start hashes only the
+// rest, in the background at 32 MiB a second. Meanwhile the process compares only newer instances. If the
+// file is missing or damaged, or does not fit the history, the start hashes the whole history again.
 package digest
