@@ -214,7 +214,11 @@ func (o *outbox) answer(outcomes []state.Outcome) {
 		}
 		p := o.remove(i)
 		o.tell(p, func(i int) (Result, error) {
-			return Result{outcomes[i].Value, outcomes[i].At}, errorOf(outcomes[i].Status)
+			value := outcomes[i].Value
+			if outcomes[i].Shared {
+				value = slices.Clone(value)
+			}
+			return Result{value, outcomes[i].At}, errorOf(outcomes[i].Status)
 		})
 		outcomes = outcomes[len(p.dones):]
 	}

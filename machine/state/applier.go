@@ -72,6 +72,7 @@ type Applier struct {
 	batch    Batch
 	sums     []uint32 // After each entry of the last batch, until a Trail takes them.
 	outcomes []Outcome
+	holders  map[uint64]int // By the hash of a long result: the last of the outcomes that has it.
 }
 
 // InstanceBytes is counted for each instance beside its batch: about the size of its row in the history.
@@ -135,6 +136,7 @@ func (a *Applier) Apply(batch register.Value) ([]Outcome, error) {
 		return nil, err
 	}
 	clear(a.outcomes)
+	clear(a.holders)
 	a.sums, a.outcomes = a.sums[:0], a.outcomes[:0]
 	a.batch = Batch{applier: a, messages: tob.Scan(batch), next: tob.Position{Instance: a.Next()}}
 	a.batch.version, a.batch.time = a.agreed.Version, a.agreed.Now()

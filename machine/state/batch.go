@@ -1,7 +1,6 @@
 package state
 
 import (
-	"bytes"
 	"encoding/binary"
 	"io"
 	"time"
@@ -30,6 +29,7 @@ type Outcome struct {
 	Status Status
 	Value  []byte // It shares no memory with the machine or a session.
 	At     tob.Position
+	Shared bool // A later outcome of the batch has the same Value. So a caller must get a copy of it.
 }
 
 // Opened returns the first ticket of a session, from the Value of the entry that has opened it.
@@ -166,9 +166,10 @@ func (b *Batch) end(s Status, value []byte, at tob.Position) {
 	a := b.applier
 	a.sums = append(a.sums, uint32(a.sum))
 	if b.own {
+		value = a.copyResult(value)
 		a.outcomes = append(a.outcomes, Outcome{})
 		o := &a.outcomes[len(a.outcomes)-1] // The copy of a literal would cost a sixth of a command.
-		o.Parcel, o.Status, o.Value, o.At = b.parcel.number, s, bytes.Clone(value), at
+		o.Parcel, o.Status, o.Value, o.At = b.parcel.number, s, value, at
 	}
 }
 
