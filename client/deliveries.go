@@ -214,7 +214,9 @@ func (d *deliveryReader) nextAlone() ([]Delivery, error) {
 // nextBatch waits for a delivery, and adds those that have arrived behind it. Their payloads stay in the
 // buffer.
 func (d *deliveryReader) nextBatch() ([]Delivery, error) {
-	clear(d.batch) // A reader that waits holds no payload.
+	if len(d.r.arrived()) == 0 {
+		d.batch = nil // A reader that waits holds no payload. The caller may still use the last batch.
+	}
 	m, err := d.decode()
 	if err != nil {
 		return nil, err

@@ -53,3 +53,17 @@ func TestAReaderThatWaitsHoldsNoPayload(t *testing.T) {
 		})
 	}
 }
+
+// A program may resume at the last delivery, once the loop has ended.
+func TestTheLastBatchOutlastsItsLoop(t *testing.T) {
+	_, _, clients := start(t)
+	at, err := clients[0].Broadcast(t.Context(), []byte("last"))
+	require.NoError(t, err)
+	var last []client.Delivery
+	for batch, err := range clients[0].DeliveryBatches(t.Context(), at, false) {
+		require.NoError(t, err)
+		last = batch
+	}
+	require.Len(t, last, 1)
+	require.Equal(t, at, last[0].Position)
+}

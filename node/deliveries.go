@@ -47,7 +47,7 @@ func (n *Node) Cursor(from tob.Position) *Cursor {
 // next call. Deliveries may be kept, but each payload may keep the memory of its whole batch. The error is a
 // *TruncatedError, an *UnreadableError, a *NotLearnerError, ErrClosed or the failure of the process.
 func (c *Cursor) Next() ([]Delivery, error) {
-	clear(c.read) // Each payload would keep its batch.
+	before := c.read
 	c.read = c.read[:0]
 	for len(c.read) < readDeliveries {
 		if c.scan.Next() {
@@ -63,12 +63,16 @@ func (c *Cursor) Next() ([]Delivery, error) {
 				break
 			}
 			if err := c.load(); err != nil || len(c.batches) == 0 {
+				c.read = nil // Each payload would keep its batch. The caller may still use the slice.
 				return nil, err
 			}
 		}
 		c.at = tob.Position{Instance: c.at.Instance + 1}
 		c.scan = tob.Scan(c.batches[0])
 		c.batches[0], c.batches = nil, c.batches[1:]
+	}
+	if len(before) > len(c.read) {
+		clear(before[len(c.read):]) // These payloads would keep their batches.
 	}
 	return c.read, nil
 }

@@ -97,3 +97,17 @@ func TestWaitKeepsTheLastSliceAndTheRestOfABatch(t *testing.T) {
 		require.Equal(t, "a message that is no tiny object", string(last[0].Payload))
 	})
 }
+
+// A program may resume at the last delivery, once Next has no more.
+func TestAnEmptyNextKeepsTheLastSlice(t *testing.T) {
+	withMessages(t, 1, func(t *testing.T, n *node.Node) {
+		t.Helper()
+		cursor := n.Cursor(tob.Position{})
+		last, err := cursor.Next()
+		require.NoError(t, err)
+		none, err := cursor.Next()
+		require.NoError(t, err)
+		require.Empty(t, none)
+		require.NotEmpty(t, last[0].Payload)
+	})
+}
