@@ -14,6 +14,8 @@ func (n *Node) yieldUntilTruncated(variant *seasons.Variant) {
 	if !short || n.config.RetainBytes == 0 {
 		return
 	}
+	n.log.WithField("atMost", n.options.Omega.MaxTimeout.String()).Warn(
+		"the disk is nearly full: this process does not lead until it has heard all others")
 	end := n.now().Add(n.options.Omega.MaxTimeout)
 	build := variant.Omega
 	variant.Omega = func(

@@ -26,7 +26,7 @@ type read struct {
 }
 
 // Submit broadcasts entries as one parcel, and reports whether they are accepted. Done may be nil.
-// It gets no outcomes if an image has skipped the parcel.
+// It gets no outcomes if an image has skipped the parcel, and must not change their values.
 func (r *Replica) Submit(entries []state.Entry, done func(outcomes []state.Outcome)) (accepted bool) {
 	if !r.Serving() {
 		return false
