@@ -170,7 +170,7 @@ func (o *operator) welcomeAll(ids []process.ID, arrival int) map[process.ID]stri
 func (o *operator) welcome(id process.ID, arrival int) map[process.ID]string {
 	if arrival == Known {
 		known := o.hosts[id]
-		known.unmet = known.unmet || !known.started
+		known.unmet = known.unmet || o.mayBeUnmet(id)
 		return map[process.ID]string{id: known.address}
 	}
 	member, h := o.taker(0), o.newHost(id)
@@ -188,6 +188,13 @@ func (o *operator) welcome(id process.ID, arrival int) map[process.ID]string {
 		return o.mistype(h)
 	}
 	return map[process.ID]string{id: h.address}
+}
+
+// mayBeUnmet reports whether the leader may know no directory of a process. The process has then never run,
+// or has ended before it reached each member.
+func (o *operator) mayBeUnmet(id process.ID) bool {
+	lacks := func(h *host) bool { return h.runs() && h.status.Directories[id] == "" }
+	return o.now.Home(id).Directory == "" && len(o.those(o.now.Members, lacks)) > 0
 }
 
 // mistype returns a wrong address of a process. Its file is right at its next start.

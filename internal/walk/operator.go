@@ -95,7 +95,7 @@ type host struct {
 	missed   bool // It was down during a Flood.
 	proven   bool // It has served since its start.
 	newcomer bool // It was never more than the learner of a waiting change.
-	unmet    bool // It was a learner that had never run when a command added it, and was no member since.
+	unmet    bool // It was a learner, and mayBeUnmet when a command added it, and was no member since.
 
 	// dismissed says that a command may retire it. With successors, one of them must have run first.
 	dismissed  bool

@@ -4,6 +4,7 @@ package walk
 
 import (
 	"testing"
+	"time"
 
 	"paxon/seasons/catalog"
 )
@@ -97,4 +98,12 @@ func TestCheapKeepsNoDeadMemberForADemotedOne(t *testing.T) {
 			Step{Do: Kill, P: 5}, Step{Do: Replace, P: 3, Q: 7, N: Late}, Step{Do: Kill, P: 3},
 			Step{Do: Start, P: 7})
 	})
+}
+
+// p7 has its number, and ends before the leader has met it. So it is a successor that has not come.
+func TestCheapKeepsAMemberForAJoinerThatNeverConnected(t *testing.T) {
+	cheap := Setting{Founders: 3, Variant: "cheap+fall+spring", Tended: true}
+	story(t, cheap, []Subject{Machine},
+		Step{Do: Join, Q: 5, N: AsMember}, Step{Do: Join, Q: 7, N: AsMember, Haste: time.Millisecond},
+		Step{Do: Kill, P: 7}, Step{Do: Replace, P: 5, Q: 7, N: Known}, Step{Do: Stop, P: 5})
 }
