@@ -268,6 +268,7 @@ linters:
             - "!${config-path}/internal/launch/*.go" # Writes configurations, for commands.
             - "!${config-path}/internal/logqueue/*.go" # Stands in front of the logger of a host.
             - "!${config-path}/internal/owner/*.go" # Keeps a file, for node/storage and machine.
+            - "!${config-path}/internal/ownership/*.go" # Only tests, which give node a file system.
             - "!${config-path}/internal/settings/*.go" # Only node reads configurations.
             - "!${config-path}/internal/smalldisk/*.go" # A file system for tests of node/storage.
             - "!${config-path}/internal/walk/*.go" # Handles the files of package nodetest.

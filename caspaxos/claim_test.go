@@ -133,7 +133,7 @@ func TestAWriteWithoutARivalDoesNotBackOff(t *testing.T) {
 	for name, scene := range map[string]struct {
 		places
 		through []process.ID
-		trips   time.Duration
+		trips   int
 	}{
 		// The process's own acceptor refuses the outdated round at once.
 		"members":        {places{at: ring(3, 1)}, []process.ID{1, 2, 3}, 2},
@@ -143,7 +143,7 @@ func TestAWriteWithoutARivalDoesNotBackOff(t *testing.T) {
 		for _, p := range slices.Repeat(scene.through, 10) {
 			c.world.Until(c.world.Now() + 20*ms)
 			_, took := c.change(p, "k", zeros(1))
-			assert.Less(t, took, scene.trips*trip+trip/2, name)
+			assert.Less(t, took, time.Duration(scene.trips)*trip+trip/2, name)
 		}
 	}
 }

@@ -21,10 +21,10 @@ func joiningLater(list *[]process.ID) nodetest.Config {
 	}}
 }
 
-func (c *keyed) read(at process.ID) (size int, err error) {
+func (c *keyed) readAtP2() (size int, err error) {
 	ctx, cancel := context.WithTimeout(c.t.Context(), time.Second)
 	defer cancel()
-	state, err := c.at[at].Read(ctx, "key")
+	state, err := c.at[2].Read(ctx, "key")
 	return len(state.Value), err
 }
 
@@ -100,7 +100,7 @@ func TestAnEmptiedFounderOfRegistersVotesAtAPeerThatHasNeverMetIt(t *testing.T) 
 		c.start("second", 2)
 		require.NotContains(t, c.status(2).Directories, process.ID(3), "the status shows the danger")
 		c.start("emptied", 3)
-		size, err := c.read(2)
+		size, err := c.readAtP2()
 		require.NoError(t, err)
 		require.Zero(t, size, "the limit in docs/grades.md is out of date")
 	})
@@ -125,7 +125,7 @@ func TestAnEmptiedFounderOfRegistersWithJoinDoesNotVote(t *testing.T) {
 		c.start("emptied", 3)
 		c.Stop(3)
 		c.start("emptied", 3)
-		_, err := c.read(2)
+		_, err := c.readAtP2()
 		require.ErrorIs(t, err, context.DeadlineExceeded)
 		require.ErrorContains(t, c.at[2].Ready(t.Context()), "no quorum")
 	})
@@ -146,10 +146,10 @@ func TestRegistersThatListAllDirectoriesRefuseAnEmptiedFounder(t *testing.T) {
 		c.dir = "emptied"
 		c.Start(3)
 		require.ErrorAs(t, c.AwaitEnd(3), new(*node.LostDirectoryError))
-		_, err := c.read(2)
+		_, err := c.readAtP2()
 		require.ErrorIs(t, err, context.DeadlineExceeded)
 		c.start("second", 1)
-		size, err := c.read(2)
+		size, err := c.readAtP2()
 		require.NoError(t, err)
 		require.Equal(t, 2, size)
 	})

@@ -43,8 +43,8 @@ func detach(v reflect.Value) {
 }
 
 func detachFields(v reflect.Value) {
-	for i := range v.NumField() {
-		if field := v.Field(i); field.CanSet() {
+	for _, field := range v.Fields() {
+		if field.CanSet() {
 			detach(field)
 		}
 	}
@@ -89,8 +89,8 @@ func isObject(v reflect.Value) bool {
 	if v.Kind() != reflect.Struct {
 		return false
 	}
-	for i := range v.NumField() {
-		if v.Field(i).CanSet() {
+	for _, field := range v.Fields() {
+		if field.CanSet() {
 			return false
 		}
 	}

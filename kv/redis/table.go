@@ -237,7 +237,7 @@ func atomicCommands() []command {
 // engineHint names the engine that has a command which the table lacks. It is empty if no engine has it.
 func engineHint(name string) string {
 	for _, d := range atomicCommands() {
-		if d.name == strings.ToLower(name) {
+		if strings.EqualFold(d.name, name) {
 			return "only the engine ordered has " + strings.ToUpper(d.name)
 		}
 	}

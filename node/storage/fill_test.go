@@ -15,7 +15,7 @@ type spoilingWriter struct{ written bytes.Buffer }
 func (w *spoilingWriter) Write(p []byte) (int, error) {
 	w.written.Write(p)
 	for i := range p {
-		p[i] = ^p[i]
+		p[i] = ^p[i] //nolint:staticcheck // A vfs.File may do that.
 	}
 	return len(p), nil
 }
