@@ -236,6 +236,9 @@ func (n *Node) build(variant seasons.Variant) error {
 	s := n.loop.store
 	if s != nil {
 		host.Store, host.Healthy = s, s.keepsUp
+		if variant.AwaitsLeaderDisk {
+			s.trial.leads = func() bool { return n.Leader() == n.id }
+		}
 		// The history outlasts a crash even without stable storage (Winter). Once it is truncated, a restart
 		// needs the checkpoint. No decision waits for that.
 		broadcast := variant.Broadcast

@@ -59,6 +59,7 @@ type store struct {
 	// decides a later value that was put here, it has outrun this disk.
 	covered uint64
 	outrun  bool
+	trial   trial
 
 	pace    *pace // Reports how many records were read at the start. May be nil.
 	records int   // How many there are.
@@ -117,6 +118,7 @@ func (s *store) deliver(instance uint64, batch []byte) (logged bool) {
 	if logged && instance > s.covered {
 		s.outrun = true
 	}
+	s.trial.delivered(instance, s.now)
 	return logged
 }
 
@@ -184,6 +186,7 @@ func (s *store) forced(err error) {
 
 // completed runs the callbacks of the oldest fsync.
 func (s *store) completed() {
+	s.endWait()
 	dones := s.forcing[0]
 	s.forcing[0] = nil
 	s.forcing = s.forcing[1:]

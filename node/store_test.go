@@ -182,6 +182,41 @@ func TestADiskThatTheClusterOutrunsDoesNotKeepUp(t *testing.T) {
 	require.True(t, s.keepsUp(), "a batch without a vote of this process says nothing about its disk")
 }
 
+func TestATrialFollowsAPromptDecision(t *testing.T) {
+	const long, late = 2 * maxStandstill, 2 * maxStandstill / promptShare
+	s, d, now, run := newTestStore(t)
+	d.standstill = 0
+	leads, instance, batch := true, uint64(0), register.Value("batch")
+	s.trial.leads = func() bool { return leads }
+	// write decides a value some time after its fsync. It reports whether the process was silent in that.
+	write := func(fsync, untilDecision time.Duration) (silent bool) {
+		t.Helper()
+		instance++
+		s.Put(storage.BatchSpace, instance, register.Copy{Value: batch}, nil)
+		require.False(t, s.force(false))
+		*now = now.Add(fsync)
+		require.True(t, s.healthy())
+		silent = !s.keepsUp()
+		d.forces[len(d.forces)-1](nil)
+		run()
+		*now = now.Add(untilDecision)
+		s.deliver(instance, batch)
+		return silent
+	}
+	require.False(t, write(maxStandstill-1, 0))
+	require.False(t, write(long, late), "a short fsync shows nothing")
+	require.False(t, write(long, late-1), "the cluster has also waited for another disk")
+	require.False(t, write(maxStandstill-1, 0))
+	require.True(t, write(long, 0))
+
+	require.False(t, write(trialPause-1, 0))
+	leads = false
+	require.False(t, write(long, 0), "the fsync before has ended in the pause")
+	leads = true
+	require.False(t, write(long, 0), "only a leader makes a trial")
+	require.True(t, write(long, 0))
+}
+
 func TestOneWindowOfOpenValuesIsNoBacklog(t *testing.T) {
 	s, d, _, _ := newTestStore(t)
 	requireLeftOut := func(bytes int) {

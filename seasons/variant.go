@@ -84,6 +84,10 @@ type Variant struct {
 	// MajorityLeads means that the leader election needs a correct majority, or correct processes that are
 	// Enough, even if the registers need fewer.
 	MajorityLeads bool
+	// AwaitsLeaderDisk means that decisions wait for the leader's own disk, although another leader could do
+	// without that disk. They then cannot show a host that its disk alone is slow. So the host gives up the
+	// lead on trial: see "Slow disks" in docs/design.md.
+	AwaitsLeaderDisk bool
 	// Permission makes registers give permission for fast writes: see register.Config.
 	Permission bool
 	// Preordered means that the broadcast has a tob.Preorder, which changes its table of clients.

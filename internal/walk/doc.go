@@ -45,7 +45,7 @@
 //
 //	OW19 Drains    after a burst all writes are answered, the disks come to rest, and each process serves;
 //	               that takes at most (copies × bytes + snapshots) / rate, and the time of an election;
-//	               copies is 2, or 3 with a power cut (see drainTime)
+//	               copies is 2; a power cut adds 1, and so does AwaitsLeaderDisk (see drainTime)
 //
 // A process may be ready while its slow disk still stores what it has caught up on. So the operator lets such
 // a disk come to rest before a burst, and before the steps of OW12, OW16 and OW17.

@@ -35,16 +35,16 @@ const (
 // diskTime is the time in which a slow disk writes so many bytes.
 func diskTime(bytes int) time.Duration { return time.Duration(bytes) * time.Second / slowRate }
 
-// drainTime is the bound of OW19, from the beginning of a burst. A disk may have snapshots to write
-// besides.
-func drainTime(burst Step, snapshotBytes int) time.Duration {
+// drainTime is the bound of OW19, from the beginning of a burst. A disk may have further bytes to write,
+// such as snapshots.
+func drainTime(burst Step, furtherBytes int) time.Duration {
 	// A disk stores a write as a vote. It may store it again: in another leader's batch, or in a catch-up.
 	copies := 2
 	if burst.P != 0 {
 		copies++ // The votes before the power cut may be in vain.
 	}
 	const election = longestWait
-	return diskTime(copies*burstBytes+snapshotBytes) + election + restTime
+	return diskTime(copies*burstBytes+furtherBytes) + election + restTime
 }
 
 // slowWords describes a step on slow disks, and is empty for another one.

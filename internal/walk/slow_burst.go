@@ -19,10 +19,19 @@ func (o *operator) canBurst(s Step) bool {
 	return steady && o.throttled && o.bursts < mostBursts && !o.fewClients
 }
 
+// trialBytes is what a disk may store in vain, because a leader gives up the lead on trial. The cluster then
+// has a further election, as after a power cut.
+func (o *operator) trialBytes() int {
+	if o.variant.AwaitsLeaderDisk {
+		return burstBytes
+	}
+	return 0
+}
+
 // burden sends a burst to the processes that serve, and judges OW19.
 func (o *operator) burden(s Step) {
 	o.bursts++
-	bound := drainTime(s, o.snapshotBytes())
+	bound := drainTime(s, o.snapshotBytes()+o.trialBytes())
 	clients := newSurge(o.t.Context(), s, bound)
 	defer clients.abandon()
 	serving := o.serving()

@@ -81,6 +81,47 @@ func TestASlowLeaderIsReplacedUnderALightLoad(t *testing.T) {
 	}
 }
 
+// The client waits for each answer. So the slow disk limits the load, and nobody can outrun that disk.
+func TestASlowLeaderThatAllDecisionsAwaitIsReplaced(t *testing.T) {
+	for _, variant := range []string{"fall+spring+two-votes", "cheap+fall+spring", "vertical"} {
+		t.Run(variant, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				const size, rate = 5 * mB, mB
+				const slowWrite = size / rate * time.Second
+				c := variantOnDisks(t, variant, rate, fastDisk, fastDisk)
+				c.Broadcast(3, make([]byte, size)) // It shows whose disk the cluster waits for.
+				c.Broadcast(3, make([]byte, size))
+				require.NotEqualValues(t, 1, c.Node(3).Leader())
+				require.True(t, healthy(t.Context(), c.Node(1)))
+
+				begun := time.Now()
+				for range 4 {
+					c.Broadcast(3, make([]byte, size))
+				}
+				require.Less(t, time.Since(begun), 2*slowWrite, "four further writes")
+			})
+		})
+	}
+}
+
+// A trial at each long fsync would leave two-votes a sixth of the rate, and cheap less than a half.
+func TestTrialsLeaveEqualDisksMostOfTheirRate(t *testing.T) {
+	for variant, share := range map[string]float64{
+		"fall+spring+two-votes": 0.45, // A follower's disk begins after the leader's, which halves the rate.
+		"cheap+fall+spring":     leastShare,
+	} {
+		t.Run(variant, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				const rate = mB
+				c := variantOnDisks(t, variant, rate, rate, rate)
+				b := sendBurst(t, c, 8*mB, 2*overBacklog, 1, 3)
+				b.requireAnswers(t, b.timeAt(share*rate))
+				require.Zero(t, b.unhealthy.Load(), "failed health probes")
+			})
+		})
+	}
+}
+
 func TestASlowFollowerCausesNoElection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := onDisks(t, fastDisk, fastDisk, slowDisk)

@@ -37,6 +37,7 @@ func Season() seasons.Season {
 func apply(regular seasons.Variant) seasons.Variant {
 	v := remote.Apply(regular, &seasons.Roles{Auxiliary: Auxiliary})
 	v = watch(spare.Apply(v, spare.Policy{Enough: register.Config.Quorum, Forgives: true}))
+	v.AwaitsLeaderDisk = true // The leader is a main process, and a long value goes to an auxiliary late.
 	detect, broadcast := v.Omega, v.Broadcast
 	v.Omega = func(
 		h seasons.Host, net process.Net[omega.Heartbeat], c omega.Config, hooks omega.Hooks,

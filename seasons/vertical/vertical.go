@@ -37,6 +37,7 @@ func Season() seasons.Season {
 func apply(regular seasons.Variant) seasons.Variant {
 	v := regular
 	v.Entangled, v.Asymmetric = true, true
+	v.AwaitsLeaderDisk = true // The leader is a member of its epoch, and all members must write.
 	v.Fixed = "the master of vertical has a copy at each process, and these copies cannot move"
 	v.Properties = append(slices.Clip(v.Properties), Lineage, Handover)
 	v.Relaxes = append(slices.Clip(v.Relaxes), seasons.LateReads) // An ended epoch may still read.
