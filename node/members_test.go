@@ -3,11 +3,13 @@ package node
 import (
 	"context"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
 
 	"paxon/caspaxos"
+	"paxon/internal/wait"
 	"paxon/process"
 )
 
@@ -47,6 +49,7 @@ func TestEditsAtOneProcess(t *testing.T) {
 	}
 	require.NoError(t, g.Wait())
 	for now := (caspaxos.Configuration{}); len(now.Acceptors()) < 6 || len(now.Proposers) < 6; {
+		c.leaveTheProcessor()
 		status, err := c.running[1].Status(c.ctx)
 		require.NoError(t, err)
 		now = status.Configuration
@@ -67,7 +70,15 @@ func (c *registersCluster) settled() []process.ID {
 		if len(now.Target) == 0 {
 			return now.Acceptors()
 		}
+		c.leaveTheProcessor()
 	}
+}
+
+// leaveTheProcessor comes between two polls. Otherwise the test and the polled event loop wake each other
+// without end, and starve the other processes of the cluster on one processor.
+func (c *registersCluster) leaveTheProcessor() {
+	c.t.Helper()
+	require.NoError(c.t, wait.For(c.ctx, time.Millisecond))
 }
 
 // The newcomer p4 never runs.
