@@ -16,11 +16,17 @@ import (
 // packed is the size of some files of the site with brotli, in kB.
 func packed(b testing.TB, names ...string) float64 {
 	b.Helper()
+	return packedAt(b, brotli.BestCompression, names...)
+}
+
+// packedAt is packed with a given quality of brotli.
+func packedAt(b testing.TB, quality int, names ...string) float64 {
+	b.Helper()
 	var out bytes.Buffer
 	for _, name := range names {
 		response, err := http.Get(site + name)
 		require.NoError(b, err)
-		w := brotli.NewWriterOptions(&out, brotli.WriterOptions{Quality: brotli.BestCompression, LGWin: 24})
+		w := brotli.NewWriterOptions(&out, brotli.WriterOptions{Quality: quality, LGWin: 24})
 		_, err = io.Copy(w, response.Body)
 		require.NoError(b, err)
 		require.NoError(b, w.Close())

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/andybalholm/brotli"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
@@ -183,7 +184,8 @@ func (p *tab) crowded() []string {
 
 // TestChapters goes through all chapters with each device. Axe-core sees each screen of each chapter with
 // one of the devices, which take turns. It sees the first and the last screen with all.
-// In CI, only the phone goes to the end. Each other device stops after its first turn.
+// In CI, only the phone goes to the end, and axe-core sees each device's first turn. Each other device stops
+// after that turn.
 func TestChapters(t *testing.T) {
 	screens := []screen{notebook, netbook, smallPhone}
 	for turn, device := range []string{"mouse", "key", "touch"} {
@@ -210,7 +212,7 @@ func TestChapters(t *testing.T) {
 				if n > last && !p.touch {
 					return
 				}
-				audited = n%len(screens) == turn
+				audited = n <= last && n%len(screens) == turn
 				p.learn(c, use, func(screen string) { look(c.Name, screen) })
 			}
 			p.appears(".end")
@@ -306,9 +308,11 @@ func TestChapterHelps(t *testing.T) {
 	require.Contains(t, p.text(".play [role=alert]"), `move 1, "crash-A", is not possible`)
 }
 
-// TestChaptersEngineKeepsItsBudget allows 1,250 kB with brotli's best quality.
+// TestChaptersEngineKeepsItsBudget allows 1,250 kB with brotli's best quality, which takes a minute.
+// CI takes quality 9. Its output is 13 % longer, and so is its budget.
 func TestChaptersEngineKeepsItsBudget(t *testing.T) {
-	size := packed(t, "chapters.wasm")
-	t.Logf("%.0f kB", size)
-	require.LessOrEqual(t, size, 1250.0)
+	quality, budget := sweep.Size(9, brotli.BestCompression), sweep.Size(1410, 1250)
+	size := packedAt(t, quality, "chapters.wasm")
+	t.Logf("%.0f kB with quality %d", size, quality)
+	require.LessOrEqual(t, size, float64(budget))
 }

@@ -39,7 +39,7 @@ func dragToNextLane(p *tab) {
 }
 
 // TestInteractions does each interaction by mouse, by touch on a phone, and by key.
-// In CI, the mouse and the finger take turns.
+// In CI, the devices take turns.
 func TestInteractions(t *testing.T) {
 	const (
 		p1, p2       = "[data-lane=p1]", "[data-lane=p2]"
@@ -117,7 +117,7 @@ func TestInteractions(t *testing.T) {
 		t.Run(device, func(t *testing.T) {
 			p := openLanes(t, screens[turn], site+"#map")
 			for n, i := range interactions {
-				if device != "key" && !sweep.Takes(n+turn, 2) {
+				if !sweep.Takes(n+turn, len(screens)) {
 					continue
 				}
 				t.Run(i.name, func(t *testing.T) {

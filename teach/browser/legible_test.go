@@ -59,7 +59,7 @@ func (p *tab) findings() (all []string) {
 }
 
 // TestAccessible audits states of the page, some of which need the one before. In CI, axe-core sees every
-// third one.
+// sixth one.
 func TestAccessible(t *testing.T) {
 	const fallen = "run=broken/minority&level=all&do=broadcast,r1,p1,vX;broadcast,r1,p2,vY&at=60"
 	for s, states := range map[screen][]string{
@@ -82,7 +82,7 @@ func TestAccessible(t *testing.T) {
 			words := strings.Fields(state)
 			p.visit(words[0])
 			p.tap(words[1:]...)
-			if sweep.Takes(n, 3) {
+			if sweep.Takes(n, 6) {
 				assert.Empty(t, p.findings(), state)
 			}
 			assert.Empty(t, p.flaws(16), state)

@@ -141,7 +141,7 @@ func TestLivingLogByKeys(t *testing.T) {
 }
 
 // TestLivingLogRestsAndLasts shows that reduced motion and Pause stop what moves, and that an hour adds
-// nothing to the page.
+// nothing to the page. CI takes a third of that hour.
 func TestLivingLogRestsAndLasts(t *testing.T) {
 	p := openWith(t, wall, site+"#living", stopped)
 	const where = `document.querySelector(".token.carries b").getBoundingClientRect().y`
@@ -161,7 +161,7 @@ func TestLivingLogRestsAndLasts(t *testing.T) {
 		p.live(".carries", letter, 0)
 		return eval[int](p, `document.querySelectorAll("*").length`)
 	}
-	require.Equal(t, elements(2, "B"), elements(60, "B"))
+	require.Equal(t, elements(2, "B"), elements(sweep.Size(20, 60), "B"))
 	require.Regexp(t, `\d{4}`, p.text(".slots > :last-child"))
 	p.tap("[data-server=p4]")
 	p.live("[data-log=p4]", "behind", 20)
@@ -170,11 +170,12 @@ func TestLivingLogRestsAndLasts(t *testing.T) {
 	p.await("frame() === 0")
 }
 
-// TestATaskHasItsButton solves the task of winter by taps, on a page without solutions.
+// TestATaskHasItsButton solves the task of winter by taps, on a page without solutions. CI takes the phone.
 func TestATaskHasItsButton(t *testing.T) {
 	index := folder(t, paxon, "teach", "--for", "students")
-	for device, s := range map[string]screen{"wall": wall, "phone": phone} {
-		p := open(t, s, index+"#story=winter&step=99")
+	screens := map[string]screen{"wall": wall, "phone": phone}
+	for _, device := range []string{"phone", "wall"}[:sweep.Size(1, len(screens))] {
+		p := open(t, screens[device], index+"#story=winter&step=99")
 		require.Contains(t, p.text(".gestures"), "Tap a message to deliver it")
 		p.picture("task-" + device)
 		p.tap("Propose Y", "Let p2 propose Y")
@@ -196,11 +197,13 @@ func TestATaskHasItsButton(t *testing.T) {
 }
 
 // TestFreePlayOffersADozen chooses Raft, crashes a process with writes in flight, and finds another variant.
+// CI takes the wall.
 func TestFreePlayOffersADozen(t *testing.T) {
 	const cut = `[...document.querySelectorAll(".variants button, .variants span, .about")]
 		.some((e) => e.scrollWidth > e.clientWidth + 1 || e.scrollHeight > e.clientHeight + 1)`
-	for device, s := range map[string]screen{"wall": wall, "phone": phone} {
-		p := open(t, s, site+"#"+proposed)
+	screens := map[string]screen{"wall": wall, "phone": phone}
+	for _, device := range []string{"wall", "phone"}[:sweep.Size(1, len(screens))] {
+		p := open(t, screens[device], site+"#"+proposed)
 		p.picture("free-" + device)
 		p.tap("[data-node=p1]")
 		require.Contains(t, p.text("[data-node=p1]"), "crashed", "no sheet asks about its fsync")

@@ -25,6 +25,7 @@ var (
 	paxon    string          // The program.
 	site     string          // The URL of its page.
 	chromium context.Context // Each tab has a profile of its own in it.
+	scratch  string          // A folder that lasts until the last test has ended.
 )
 
 func TestMain(m *testing.M) {
@@ -40,12 +41,12 @@ func run(m *testing.M) error {
 	if _, err := os.Stat(axeFile); err != nil {
 		return fmt.Errorf("%s axe-core, from npm ci in teach/page: %w", notRun, err)
 	}
-	dir, err := os.MkdirTemp("", "paxon-browser-")
-	if err != nil {
+	var err error
+	if scratch, err = os.MkdirTemp("", "paxon-browser-"); err != nil {
 		return err
 	}
-	defer os.RemoveAll(dir) //nolint:errcheck // The tests are over.
-	paxon = filepath.Join(dir, "paxon")
+	defer os.RemoveAll(scratch) //nolint:errcheck // The tests are over.
+	paxon = filepath.Join(scratch, "paxon")
 	out, err := exec.Command("go", "build", "-C", "../..", "-o", paxon, "./cmd/paxon").CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("%w: %s", err, out)
@@ -97,10 +98,19 @@ func command(t testing.TB, program string, args ...string) {
 	require.NoError(t, err, "%s", out)
 }
 
-// folder writes the page of a program into a folder, and returns its URL.
+// written has the URL of the folder that each command line has written. No test runs in parallel.
+var written = map[string]string{}
+
+// folder writes the page of a program into a folder, and returns its URL. Tests share the folder of a
+// command line, because each run links the engine anew. So no test may change the files.
 func folder(t testing.TB, program string, args ...string) string {
 	t.Helper()
-	dir := t.TempDir()
-	command(t, program, append(args, "--out", dir)...)
-	return "file://" + dir + "/index.html"
+	line := fmt.Sprintf("%s %q", program, args)
+	if written[line] == "" {
+		dir, err := os.MkdirTemp(scratch, "page-") //nolint:usetesting // The folder outlasts the test.
+		require.NoError(t, err)
+		command(t, program, append(args, "--out", dir)...)
+		written[line] = "file://" + dir + "/index.html"
+	}
+	return written[line]
 }

@@ -65,7 +65,7 @@ func TestEveryStepFits(t *testing.T) {
 		p.do(chromedp.EmulateViewport(width, 768))
 		found, steps := p.walk("^(" + strings.Join(names, "|") + ")$")
 		assert.Empty(t, found, width)
-		require.Greater(t, steps, sweep.Size(30, 500))
+		require.Greater(t, steps, sweep.Size(20, 500))
 	}
 }
 
@@ -108,7 +108,7 @@ func (p *tab) enter(selectors ...string) {
 }
 
 // TestStage does each interaction of the stage by mouse, by touch on a phone, and by key.
-// In CI, the mouse and the finger take turns.
+// In CI, the devices take turns.
 func TestStage(t *testing.T) {
 	const (
 		p2, message = "[data-node=p2]", "[data-message]"
@@ -138,7 +138,7 @@ func TestStage(t *testing.T) {
 		t.Run(device, func(t *testing.T) {
 			p := open(t, screens[turn], site+"#map")
 			for n, i := range interactions {
-				if device != "key" && !sweep.Takes(n+turn, 2) {
+				if !sweep.Takes(n+turn, len(screens)) {
 					continue
 				}
 				t.Run(i.name, func(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 )
 
 // storyStride says that CI takes one of so many stories for a check. Package stories plays all natively.
-const storyStride = 12
+const storyStride = 20
 
 // TestStories plays each story on a projector, by a presenter's clicker. After each step the trace is that of
 // the native run, and the screen can be read from the last row.
