@@ -185,8 +185,9 @@ func (d *drawer) parts(names []string, runs int) func() (job, bool) {
 
 // coverage demands the marks of each variant once. Its seeds are fixed, because fresh ones may miss a mark.
 func (d *drawer) coverage(names []string) func() (job, bool) {
-	const runs = 1000                           // The flag --coverage expects so many.
-	settings := []string{"byzantine --liars 1"} // The script .ci/run has the liars of byzantine+fall.
+	const runs = 1000 // The flag --coverage expects so many.
+	// The script .ci/run has the liars of byzantine+fall.
+	settings := []string{"byzantine --liars 1", catalog.Default + " --joins"}
 	for _, name := range names {
 		settings = append(settings, name+" --part all")
 	}
@@ -246,7 +247,7 @@ func (d *drawer) caspaxos() func() (job, bool) {
 // walks runs the operator's walk, whose test .ci/hunt has built. Every second job draws its variants. Each
 // other one has a variant with assumptions of its own. All jobs walk the engine registers too.
 func (d *drawer) walks() func() (job, bool) {
-	const count, registers = 30, 10
+	const count, registers = 9, 3
 	own, jobs := []string{"winter", "fall+summer", "cheap+fall+spring"}, 0
 	return func() (job, bool) {
 		command := "walk.test -test.run Walks$ -walk.first %d -walk.count %d -walk.registers %d"

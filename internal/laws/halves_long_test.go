@@ -52,7 +52,7 @@ func callsOfBothHalves(t *testing.T) (calls []goTest) {
 	require.NoError(t, err)
 	bin := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(bin, "go"), []byte(printingGo), 0o700))
-	for _, script := range []string{"tests", "tagged"} {
+	for _, script := range []string{"tests", "tagged", "sweeps"} {
 		_, err := os.Stat("../../.ci/" + script) // Go's cache of results then watches the script.
 		require.NoError(t, err)
 	}

@@ -4,4 +4,4 @@ package released_test
 
 import "testing"
 
-func TestUpgradeFromTheOthers(t *testing.T) { upgradeFrom(t, commits[1:len(commits)-1]...) }
+func TestUpgradeFromTheOthers(t *testing.T) { upgradeFrom(t, commits[:len(commits)-1]...) }

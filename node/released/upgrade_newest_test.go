@@ -1,0 +1,7 @@
+//go:build upgrade
+
+package released_test
+
+import "testing"
+
+func TestUpgrade(t *testing.T) { upgradeFrom(t, commits[len(commits)-1]) }
