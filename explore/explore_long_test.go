@@ -7,9 +7,13 @@ import (
 	"testing"
 
 	"paxon/explore"
+	"paxon/internal/sweep"
 )
 
-func TestPinned(t *testing.T) { pinnedConsensus(t, fewStates+1, math.MaxUint64) }
+func TestPinned(t *testing.T) {
+	mostStates := sweep.Size[uint64](200_000, math.MaxUint64)
+	pinnedConsensus(t, fewStates+1, mostStates)
+}
 
 // Two histories that are taken for one have the same future.
 func TestTwins(t *testing.T) {

@@ -4,13 +4,15 @@ package seasons_test
 
 import (
 	"testing"
+
+	"paxon/internal/sweep"
 )
 
 func TestSuitesGoByQuorums(t *testing.T) {
 	for name, v := range weighted(t) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			goesByQuorums(t, v, 20)
+			goesByQuorums(t, v, sweep.Size(5, 20))
 		})
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/sweep"
 	"paxon/seasons"
 	"paxon/seasons/catalog"
 	"paxon/sim"
@@ -18,7 +19,7 @@ func TestRunsWithEdits(t *testing.T) {
 		t.Run(v.Name, func(t *testing.T) {
 			t.Parallel()
 			var marks sim.EditMarks
-			for n := range 25 {
+			for n := range sweep.Size(10, 25) {
 				c := withEdits(v, 1+n%5)
 				c.Coverage = true
 				r := sim.Run(c, editedSeed(n), nil)

@@ -3,11 +3,13 @@
 package sim_test
 
 import (
+	"maps"
 	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/sweep"
 	"paxon/seasons/catalog"
 	"paxon/sim"
 )
@@ -15,10 +17,11 @@ import (
 // TestMinimal shows that a handful of a run's many interventions are left. They violate the same property,
 // and none of them can be removed.
 func TestMinimal(t *testing.T) {
-	for name, most := range map[string]int{
+	mostLeft := map[string]int{
 		"minority": 3, "promise-lost": 8, "clients-forgotten": 10, "holes-stay": 4,
 		"winter-answers": 4, "summer-one-disk": 5, "fall-minority": 4,
-	} {
+	}
+	for _, name := range sweep.Sample(slices.Sorted(maps.Keys(mostLeft)), 3) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			flaw, s, _ := broken(t, name)
@@ -26,7 +29,7 @@ func TestMinimal(t *testing.T) {
 			short, report, err := s.Minimal(flaw.Variant, 3000, nil)
 			require.NoError(t, err)
 			require.True(t, report.Complete)
-			require.LessOrEqual(t, len(short.Interventions), most)
+			require.LessOrEqual(t, len(short.Interventions), mostLeft[name])
 
 			r := short.Play(flaw.Variant, nil)
 			require.NotNil(t, r.Violation)

@@ -8,14 +8,17 @@ import (
 
 	"paxon/conformance"
 	"paxon/consensus/consensustest"
+	"paxon/internal/sweep"
 	"paxon/seasons"
 	"paxon/seasons/fall"
 )
 
+// Paxos gets the whole suite. The other variants get fewer seeds, and in CI shorter searches.
 func TestOurs(t *testing.T) {
+	const usual = 0 // The suite chooses.
 	ours(t, func(name string, a *conformance.Assumptions) {
 		if !strings.HasPrefix(name, "paxos") {
-			a.Seeds = 300
+			a.Seeds, a.Schedules = sweep.Size(60, 300), sweep.Size(200, usual)
 		}
 	})
 }

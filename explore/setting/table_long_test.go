@@ -11,7 +11,7 @@ import (
 )
 
 func TestTable(t *testing.T) {
-	// The few rows above this bound have about half of all transitions.
-	most := sweep.Size[uint64](300_000, math.MaxUint64)
+	// The rows above this bound have most of all transitions.
+	most := sweep.Size[uint64](50_000, math.MaxUint64)
 	searchRows(t, func(row setting.Row) bool { return !row.Large && !small(row) && row.Transitions <= most })
 }

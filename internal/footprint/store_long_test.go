@@ -23,6 +23,7 @@ import (
 	"paxon/internal/child"
 	"paxon/internal/launch"
 	"paxon/internal/ports"
+	"paxon/internal/sweep"
 )
 
 var (
@@ -52,10 +53,16 @@ func slowRequests() map[string][]string {
 }
 
 // All clients use the first of three processes. The others have the same cap and the same bound.
+// In CI, the engines take turns at the kinds of client.
 func TestSlowClientsOfTheStore(t *testing.T) {
 	program, f := builds.Today(t, "./cmd/paxon"), ofStore(t)
-	for _, engine := range []string{"registers", "ordered"} {
-		for _, kind := range []string{"readers", "writers", "trickle", "pipelines", "others", "others-tls"} {
+	engines := []string{"registers", "ordered"}
+	kinds := []string{"readers", "writers", "trickle", "pipelines", "others", "others-tls"}
+	for turn, engine := range engines {
+		for i, kind := range kinds {
+			if !sweep.Takes(i+turn, len(engines)) {
+				continue
+			}
 			requests, withTLS := strings.CutSuffix(kind, "-tls")
 			for text := range strings.SplitSeq(*counts, ",") {
 				count, err := strconv.Atoi(text)

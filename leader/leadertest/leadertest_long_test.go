@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"paxon/conformance"
+	"paxon/internal/sweep"
 	"paxon/leader"
 	"paxon/leader/leadertest"
 	"paxon/leader/leadertest/broken"
@@ -17,7 +18,7 @@ import (
 	"paxon/sim"
 )
 
-func TestSound(t *testing.T) { variantsConform(t, catalog.Variants()[2:]) }
+func TestSound(t *testing.T) { variantsConform(t, sweep.Sample(catalog.Variants()[2:], 3)) }
 
 func TestBroken(t *testing.T) { partsFail(t, broken.Parts()[2:]) }
 

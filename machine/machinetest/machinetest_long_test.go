@@ -3,6 +3,7 @@
 package machinetest_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -53,11 +54,11 @@ func TestRunsMakeAllMarks(t *testing.T) {
 	require.Empty(t, missing)
 }
 
+// CI takes one steward. The test of package killboard has all.
 func TestBrokenStewardsFall(t *testing.T) {
-	for _, p := range broken.Parts() {
-		if p.Change.Joins {
-			t.Run(p.Name, func(t *testing.T) { falls(t, p.Change, conformance.Seeds, p.Properties[0]) })
-		}
+	stewards := slices.DeleteFunc(broken.Parts(), func(p broken.Part) bool { return !p.Change.Joins })
+	for _, p := range stewards[:sweep.Size(1, len(stewards))] {
+		t.Run(p.Name, func(t *testing.T) { falls(t, p.Change, conformance.Seeds, p.Properties[0]) })
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"paxon/conformance"
+	"paxon/internal/sweep"
 	"paxon/omega"
 	"paxon/omega/omegatest"
 	"paxon/omega/omegatest/broken"
@@ -16,7 +17,7 @@ import (
 	"paxon/sim"
 )
 
-func TestSound(t *testing.T) { variantsConform(t, catalog.Variants()[2:]) }
+func TestSound(t *testing.T) { variantsConform(t, sweep.Sample(catalog.Variants()[2:], 3)) }
 
 func TestBroken(t *testing.T) { partsFail(t, broken.Parts()[2:]) }
 

@@ -126,10 +126,11 @@ func TestLinksGoRoundAFollowerThatFails(t *testing.T) {
 }
 
 func TestLinksPutASlowUplinkLast(t *testing.T) {
-	for _, x := range []struct {
+	cases := []struct {
 		processes int
 		slow      process.ID
-	}{{3, 2}, {5, 2}, {5, 4}} {
+	}{{5, 2}, {5, 4}, {3, 2}}
+	for _, x := range cases[:sweep.Size(1, len(cases))] {
 		s := setting{variant: chained, processes: x.processes, size: 32 << 10, flight: 16}
 		s.run(t, func(c *cluster) {
 			pass(300 * time.Millisecond)

@@ -20,7 +20,7 @@ var drawn = flag.Uint64("chain.seeds", 4, "seeds of TestLinksLeaveNoFollowerBehi
 
 // A seed draws a load, a rolling restart, a thin uplink or a reader, and a follower that then fails.
 func TestLinksLeaveNoFollowerBehind(t *testing.T) {
-	for seed := range sweep.Size(2, *drawn) {
+	for seed := range sweep.Size(1, *drawn) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 0))
 			n := 3 + 2*int(seed%2)

@@ -29,7 +29,8 @@ func TestSound(t *testing.T) {
 	variantsConform(t, chosen)
 }
 
-func TestBroken(t *testing.T) { partsFail(t, broken.Parts()[2:]) }
+// CI takes every third part. The test of package killboard has all.
+func TestBroken(t *testing.T) { partsFail(t, sweep.Sample(broken.Parts()[2:], 3)) }
 
 func TestSoundAtLength(t *testing.T) {
 	tobtest.Run(t, seasons.Paxos, conformance.CrashRecovery())

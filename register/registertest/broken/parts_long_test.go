@@ -5,7 +5,9 @@ package broken_test
 import (
 	"testing"
 
+	"paxon/internal/sweep"
 	"paxon/register/registertest/broken"
 )
 
-func TestEveryPartFails(t *testing.T) { partsFail(t, broken.Parts()[2:]) }
+// CI takes every third part. The test of package killboard has all.
+func TestEveryPartFails(t *testing.T) { partsFail(t, sweep.Sample(broken.Parts()[2:], 3)) }

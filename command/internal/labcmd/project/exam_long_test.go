@@ -8,11 +8,13 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"paxon/internal/sweep"
 )
 
 // The tag hunt has all runs of the solutions.
 func TestSolutionsPass(t *testing.T) {
-	for name, runs := range map[string]int{"raft.py": 1, "paxos.py": 1, "raft.go": 6} {
+	for name, runs := range map[string]int{"raft.py": 1, "paxos.py": 1, "raft.go": sweep.Size(1, 6)} {
 		t.Run(name, func(t *testing.T) {
 			e := examOf(t, name, testdata(t, name))
 			e.Runs, e.Seed = runs, 3
@@ -33,7 +35,14 @@ func TestScenesTellUnsafeFromCorrect(t *testing.T) {
 	}
 }
 
-func TestEightMistakesFail(t *testing.T) { mistakesFail(t, 0, 8) }
+// CI takes every third mistake. These break Delivery and Agreement, in Python and in Go.
+func TestEightMistakesFail(t *testing.T) {
+	for i := range 8 {
+		if sweep.Takes(i, 3) {
+			mistakesFail(t, i, i+1)
+		}
+	}
+}
 
 func TestAFixedLeaderCannotHide(t *testing.T) {
 	e := examOf(t, "fixed.py", testdata(t, "fixed.py"))
