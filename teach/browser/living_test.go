@@ -141,7 +141,7 @@ func TestLivingLogByKeys(t *testing.T) {
 }
 
 // TestLivingLogRestsAndLasts shows that reduced motion and Pause stop what moves, and that an hour adds
-// nothing to the page. CI takes a third of that hour.
+// nothing to the page.
 func TestLivingLogRestsAndLasts(t *testing.T) {
 	p := openWith(t, wall, site+"#living", stopped)
 	const where = `document.querySelector(".token.carries b").getBoundingClientRect().y`
@@ -161,7 +161,7 @@ func TestLivingLogRestsAndLasts(t *testing.T) {
 		p.live(".carries", letter, 0)
 		return eval[int](p, `document.querySelectorAll("*").length`)
 	}
-	require.Equal(t, elements(2, "B"), elements(sweep.Size(20, 60), "B"))
+	require.Equal(t, elements(2, "B"), elements(60, "B"))
 	require.Regexp(t, `\d{4}`, p.text(".slots > :last-child"))
 	p.tap("[data-server=p4]")
 	p.live("[data-log=p4]", "behind", 20)
