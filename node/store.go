@@ -155,6 +155,9 @@ func (s *store) force(idle bool) (done bool) {
 	if s.put == 0 {
 		return false
 	}
+	if s.trial.leads != nil {
+		s.watchForTrial()
+	}
 	if s.atOnce || idle && s.put <= forceNowBytes && s.log.NextForceIsShort() {
 		if forced, err := s.log.ForceNow(); forced {
 			dones := s.dones
@@ -186,7 +189,9 @@ func (s *store) forced(err error) {
 
 // completed runs the callbacks of the oldest fsync.
 func (s *store) completed() {
-	s.endWait()
+	if s.trial.leads != nil {
+		s.endWait()
+	}
 	dones := s.forcing[0]
 	s.forcing[0] = nil
 	s.forcing = s.forcing[1:]

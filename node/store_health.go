@@ -20,14 +20,6 @@ func (s *store) beginWait() {
 	s.outrun = false
 }
 
-// endWait notes that the oldest fsync completes.
-func (s *store) endWait() {
-	if took := s.waited(); took >= maxStandstill {
-		s.trial.afterLongFsync(s.now(), took, s.covered)
-		s.trial.delivered(s.values.delivered, s.now)
-	}
-}
-
 // waited is how long the oldest fsync in progress has been the oldest, and 0 without one.
 func (s *store) waited() time.Duration {
 	if len(s.forcing) == 0 {
@@ -44,9 +36,9 @@ func (s *store) healthy() bool {
 
 // keepsUp says whether the process should send heartbeats. Progress excuses a long fsync only until the
 // others decide a value that this disk has not begun. This disk alone is slow then. The process must not
-// lead, because the leaders of some variants wait for their own disk. A trial has no excuse either.
+// lead, because the leaders of some variants wait for their own disk. Progress excuses no fsync on trial.
 func (s *store) keepsUp() bool {
-	if s.outrun || s.trial.due {
+	if s.outrun || s.trial.on {
 		return s.waited() < maxStandstill
 	}
 	return s.healthy()

@@ -182,13 +182,14 @@ func TestADiskThatTheClusterOutrunsDoesNotKeepUp(t *testing.T) {
 	require.True(t, s.keepsUp(), "a batch without a vote of this process says nothing about its disk")
 }
 
-func TestATrialFollowsAPromptDecision(t *testing.T) {
-	const long, late = 2 * maxStandstill, 2 * maxStandstill / promptShare
+func TestATrialLastsFromAPromptDecisionUntilItIsInVain(t *testing.T) {
+	const long, late, before = 2 * maxStandstill, 2 * maxStandstill / promptShare, -1
 	s, d, now, run := newTestStore(t)
 	d.standstill = 0
-	leads, instance, batch := true, uint64(0), register.Value("batch")
+	leads := true
 	s.trial.leads = func() bool { return leads }
-	// write decides a value some time after its fsync. It reports whether the process was silent in that.
+	instance, batch := uint64(0), register.Value("batch")
+	// write decides a value before or some time after its fsync. It reports whether the process was silent.
 	write := func(fsync, untilDecision time.Duration) (silent bool) {
 		t.Helper()
 		instance++
@@ -197,23 +198,31 @@ func TestATrialFollowsAPromptDecision(t *testing.T) {
 		*now = now.Add(fsync)
 		require.True(t, s.healthy())
 		silent = !s.keepsUp()
+		if untilDecision == before {
+			s.deliver(instance, batch)
+		}
 		d.forces[len(d.forces)-1](nil)
 		run()
-		*now = now.Add(untilDecision)
-		s.deliver(instance, batch)
+		if untilDecision != before {
+			*now = now.Add(untilDecision)
+			s.deliver(instance, batch)
+		}
 		return silent
 	}
 	require.False(t, write(maxStandstill-1, 0))
 	require.False(t, write(long, late), "a short fsync shows nothing")
 	require.False(t, write(long, late-1), "the cluster has also waited for another disk")
-	require.False(t, write(maxStandstill-1, 0))
-	require.True(t, write(long, 0))
+	leads = false
+	require.True(t, write(long, before))
+	require.True(t, write(trialTime-1, 0), "the others have been faster")
+	require.True(t, write(trialTime, 0), "the others have had too little time")
 
-	require.False(t, write(trialPause-1, 0))
+	leads = true
+	require.False(t, write(trialPause-1, 0), "the trial was in vain")
 	leads = false
 	require.False(t, write(long, 0), "the fsync before has ended in the pause")
 	leads = true
-	require.False(t, write(long, 0), "only a leader makes a trial")
+	require.False(t, write(long, 0), "only a leader begins a trial")
 	require.True(t, write(long, 0))
 }
 

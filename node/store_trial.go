@@ -1,46 +1,69 @@
 package node
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 const (
 	// promptShare says when a decision follows an fsync promptly: within one such part of the fsync's time.
 	// An equal disk that begins after the fsync needs about all of that time.
 	promptShare = 4
-	// trialPause is the least time between two trials of a process. On equal disks each costs an election.
+	// trialTime is the shortest fsync in which the others can show that they are faster. The second beyond
+	// maxStandstill is for the failover.
+	trialTime = maxStandstill + time.Second
+	// trialPause follows a trial in vain. On equal disks each trial may cost an election.
 	trialPause = time.Minute
 )
 
-// trial lets another process try to lead, where decisions wait for the leader's disk: see
-// seasons.Variant.AwaitsLeaderDisk. Nobody can outrun that disk. But if the decision follows a long fsync
-// promptly, the cluster has waited for no other disk. The leader is then silent in its next long fsync.
+// trial finds out whether the others decide faster without this process. It is for variants in which nobody
+// can outrun a disk: see seasons.Variant.AwaitsLeaderDisk.
 //
-// The zero trial is for all other variants, and never becomes due.
+// If the decision follows a leader's long fsync promptly, the cluster has waited for no other disk. The
+// process is then on trial: it is silent in long fsyncs, also as a follower. That lasts until the others fail
+// to overtake one.
 type trial struct {
-	leads func() bool // Reports whether this process leads.
+	leads func() bool // Reports whether this process leads. Nil for a variant without trials.
+	on    bool
 
-	instance uint64    // The highest instance that the leader's last long fsync may have covered.
-	prompt   time.Time // The decision of that instance is prompt before this time.
-	due      bool      // The next long fsync is a trial.
-	next     time.Time // The end of the pause after the last trial.
+	durable uint64    // The highest instance whose value an fsync has stored.
+	prompt  time.Time // Its decision is prompt before this time. Zero if none is awaited.
+	next    time.Time // The end of the pause.
 }
 
-// afterLongFsync notes that an fsync of maxStandstill or more has ended, with the values up to an instance.
-func (t *trial) afterLongFsync(now time.Time, took time.Duration, covered uint64) {
+// afterLongFsync notes the end of an fsync of maxStandstill or more. Overtaken says that the others have
+// decided all its values meanwhile. One of them would prove nothing, because it may be older than the fsync.
+func (t *trial) afterLongFsync(now time.Time, took time.Duration, overtaken bool) {
 	switch {
-	case t.due:
-		t.due = false
+	case t.on && !overtaken && took >= trialTime:
+		t.on = false
 		t.next = now.Add(trialPause)
-	case t.leads != nil && t.leads() && !now.Before(t.next):
-		t.instance = covered
+	case !t.on && t.leads() && !now.Before(t.next):
 		t.prompt = now.Add(took / promptShare)
 	}
 }
 
-// delivered notes that all instances up to one are delivered. The time is read only if it matters.
+// delivered notes the delivery of an instance. The time is read only if it matters.
 func (t *trial) delivered(instance uint64, now func() time.Time) {
-	if t.prompt.IsZero() || instance < t.instance {
+	if t.prompt.IsZero() || instance < t.durable {
 		return
 	}
-	t.due = now().Before(t.prompt)
+	if now().Before(t.prompt) {
+		t.on = true
+	}
 	t.prompt = time.Time{}
+}
+
+// watchForTrial tells the trial what the next fsync has stored, before any part hears of it.
+func (s *store) watchForTrial() {
+	highest := s.values.highest
+	s.dones = slices.Insert(s.dones, 0, func() { s.trial.durable = highest })
+}
+
+// endWait tells the trial that the oldest fsync completes.
+func (s *store) endWait() {
+	if took := s.waited(); took >= maxStandstill {
+		overtaken := s.values.delivered >= s.covered
+		s.trial.afterLongFsync(s.now(), took, overtaken)
+	}
 }

@@ -85,8 +85,8 @@ type Variant struct {
 	// Enough, even if the registers need fewer.
 	MajorityLeads bool
 	// AwaitsLeaderDisk means that decisions wait for the leader's own disk, although another leader could do
-	// without that disk. They then cannot show a host that its disk alone is slow. So the host gives up the
-	// lead on trial: see "Slow disks" in docs/design.md.
+	// without that disk. So the others never decide ahead of a slow disk, and the host must find one by
+	// trials: see "Trials" in docs/design.md.
 	AwaitsLeaderDisk bool
 	// Permission makes registers give permission for fast writes: see register.Config.
 	Permission bool

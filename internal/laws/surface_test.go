@@ -41,7 +41,7 @@ func TestTheSurfaceDoesNotGrow(t *testing.T) {
 		return fields
 	}
 	for of, fields := range map[reflect.Type]int{
-		reflect.TypeFor[seasons.Variant](): 31,
+		reflect.TypeFor[seasons.Variant](): 32,
 		reflect.TypeFor[seasons.Season]():  16,
 		reflect.TypeFor[seasons.Host]():    25,
 		reflect.TypeFor[tob.Parts]():       29,

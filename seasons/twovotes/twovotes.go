@@ -30,9 +30,9 @@ func Season() seasons.Season {
 
 func apply(regular seasons.Variant) seasons.Variant {
 	v := regular
-	v.Entangled = true
 	v.AwaitsLeaderDisk = true // A WRITE leaves only after the leader's fsync.
-	v.Asymmetric = true       // The links hold WRITEs, and number their tickets, in the order of the receivers.
+	v.Entangled = true
+	v.Asymmetric = true // The links hold WRITEs, and number their tickets, in the order of the receivers.
 	v.Registers = func(
 		h seasons.Host, net retransmit.Net[register.Message], c register.Config,
 	) register.Array {
