@@ -16,23 +16,23 @@ const (
 	trialPause = time.Minute
 )
 
-// trial finds out whether the others decide faster without this process. It is for variants in which nobody
-// can outrun a disk: see seasons.Variant.AwaitsLeaderDisk.
+// trial finds out whether the others decide faster without this process. It is for variants whose decisions
+// wait for the leader's disk: see seasons.Variant.AwaitsLeaderDisk.
 //
 // If the decision follows a leader's long fsync promptly, the cluster has waited for no other disk. The
-// process is then on trial: it is silent in long fsyncs, also as a follower. That lasts until the others fail
-// to overtake one.
+// process is then on trial: it is silent in long fsyncs, also as a follower. The trial ends with an fsync of
+// trialTime or more that the others have not overtaken.
 type trial struct {
 	leads func() bool // Reports whether this process leads. Nil for a variant without trials.
 	on    bool
 
 	durable uint64    // The highest instance whose value an fsync has stored.
-	prompt  time.Time // Its decision is prompt before this time. Zero if none is awaited.
+	prompt  time.Time // A delivery of all durable values is prompt before this time. May be zero.
 	next    time.Time // The end of the pause.
 }
 
-// afterLongFsync notes the end of an fsync of maxStandstill or more. Overtaken says that the others have
-// decided all its values meanwhile. One of them would prove nothing, because it may be older than the fsync.
+// afterLongFsync notes the end of an fsync of maxStandstill or more. Overtaken says that this process has
+// already delivered each instance that the fsync may cover.
 func (t *trial) afterLongFsync(now time.Time, took time.Duration, overtaken bool) {
 	switch {
 	case t.on && !overtaken && took >= trialTime:
@@ -54,7 +54,7 @@ func (t *trial) delivered(instance uint64, now func() time.Time) {
 	t.prompt = time.Time{}
 }
 
-// watchForTrial tells the trial what the next fsync has stored, before any part hears of it.
+// watchForTrial queues a callback for the next fsync, ahead of those of the parts. It updates trial.durable.
 func (s *store) watchForTrial() {
 	highest := s.values.highest
 	s.dones = slices.Insert(s.dones, 0, func() { s.trial.durable = highest })
