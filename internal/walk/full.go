@@ -97,6 +97,12 @@ func (s *smallDisks) open(c node.Config) (program, error) {
 // ballasted is a database whose values take room on the disk of the log.
 type ballasted struct{ *database }
 
+// Open takes time, as that of a large database does. The process votes meanwhile.
+func (b ballasted) Open() ([]byte, error) {
+	time.Sleep(heartbeat)
+	return b.database.Open()
+}
+
 func (b ballasted) ApplyAll(batch *machine.Batch) {
 	b.database.ApplyAll(batch)
 	size := int64(0)
@@ -178,9 +184,13 @@ func (o *operator) fill(restarts int) {
 	s.size = 0
 }
 
+// start starts all processes. A replica votes while it opens, so a full disk may end it before its start has
+// returned. That counts as an end after the start.
 func (s *smallDisks) start() {
 	for _, id := range s.o.staying() {
-		if err := s.o.cluster.TryStart(id); err != nil {
+		err := s.o.cluster.TryStart(id)
+		ended := lacksRoom(err) && strings.Contains(err.Error(), id.String()+" has stopped")
+		if err != nil && !ended {
 			s.o.fail(Room, "%v does not start on its disk: %v", id, err)
 		}
 	}
@@ -192,21 +202,29 @@ func (s *smallDisks) stop() {
 		h := s.o.hosts[id]
 		err := h.close()
 		_ = s.o.cluster.AwaitEnd(id) // Close has returned the same.
-		if err != nil && !strings.Contains(err.Error(), syscall.ENOSPC.Error()) {
+		if err != nil && !lacksRoom(err) {
 			s.o.fail(Runs, "%v has ended: %v", id, err)
 		}
 		h.release()
 	}
 }
 
+func lacksRoom(err error) bool {
+	return err != nil && strings.Contains(err.Error(), syscall.ENOSPC.Error())
+}
+
 // running returns the processes that have not ended.
 func (s *smallDisks) running() []process.ID {
-	return s.o.those(s.o.staying(), func(h *host) bool { return h.program.Node().Err() == nil })
+	return s.o.those(s.o.staying(), func(h *host) bool { return h.runs() && h.program.Node().Err() == nil })
 }
 
 func (s *smallDisks) requireAll() {
 	for _, id := range s.o.staying() {
-		if err := s.o.hosts[id].program.Node().Err(); err != nil {
+		h := s.o.hosts[id]
+		if !h.runs() {
+			s.o.fail(Room, "%v has ended in its start after the steps of the manual", id)
+		}
+		if err := h.program.Node().Err(); err != nil {
 			s.o.fail(Room, "%v has ended after the steps of the manual: %v", id, err)
 		}
 	}
