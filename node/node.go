@@ -268,6 +268,9 @@ func (n *Node) connected(p process.ID) {
 	n.inbox.post(func() {
 		n.loop.parts.Reconnected(p)
 		n.loop.parts.TOB().Dismiss(p) // It may have retired during the greeting, and missed the FAREWELL.
+		if s := n.loop.store; s != nil {
+			s.trial.peerConnected(s.now())
+		}
 	})
 }
 

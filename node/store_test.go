@@ -224,6 +224,19 @@ func TestATrialLastsFromAPromptDecisionUntilItIsInVain(t *testing.T) {
 	leads = true
 	require.False(t, write(long, 0), "only a leader begins a trial")
 	require.True(t, write(long, 0))
+
+	s.trial.peerConnected(*now)
+	require.False(t, write(long, 0))
+	require.True(t, write(long, 0), "a peer has connected in the pause")
+	require.False(t, write(long, 0))
+	require.False(t, write(long, 0), "the next pause holds")
+
+	s.trial.peerConnected(*now)
+	require.False(t, write(long, 0))
+	s.trial.peerConnected(now.Add(long / 2))
+	require.True(t, write(long, 0))
+	require.False(t, write(long, 0))
+	require.True(t, write(long, 0), "a peer has connected during the fsync that has ended the trial")
 }
 
 func TestOneWindowOfOpenValuesIsNoBacklog(t *testing.T) {

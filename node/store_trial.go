@@ -8,7 +8,7 @@ import (
 const (
 	// promptShare says when a decision follows an fsync promptly: within one such part of the fsync's time.
 	// An equal disk that begins after the fsync needs about all of that time.
-	promptShare = 4
+	promptShare = 2
 	// trialTime is the shortest fsync in which the others can show that they are faster. The second beyond
 	// maxStandstill is for the failover.
 	trialTime = maxStandstill + time.Second
@@ -21,7 +21,7 @@ const (
 //
 // If the decision follows a leader's long fsync promptly, the cluster has waited for no other disk. The
 // process is then on trial: it is silent in long fsyncs, also as a follower. The trial ends with an fsync of
-// trialTime or more that the others have not overtaken.
+// trialTime or more that the others have not overtaken. A pause follows, which ends when a peer connects.
 type trial struct {
 	leads func() bool // Reports whether this process leads. Nil for a variant without trials.
 	on    bool
@@ -29,6 +29,7 @@ type trial struct {
 	durable uint64    // The highest instance whose value an fsync has stored.
 	prompt  time.Time // A delivery of all durable values is prompt before this time. May be zero.
 	next    time.Time // The end of the pause.
+	joined  time.Time // When a peer has last connected.
 }
 
 // afterLongFsync notes the end of an fsync of maxStandstill or more. Overtaken says that this process has
@@ -37,10 +38,18 @@ func (t *trial) afterLongFsync(now time.Time, took time.Duration, overtaken bool
 	switch {
 	case t.on && !overtaken && took >= trialTime:
 		t.on = false
-		t.next = now.Add(trialPause)
+		if begun := now.Add(-took); t.joined.Before(begun) {
+			t.next = now.Add(trialPause)
+		}
 	case !t.on && t.leads() && !now.Before(t.next):
 		t.prompt = now.Add(took / promptShare)
 	}
+}
+
+// peerConnected ends the pause. Without that peer, the others may have lacked a quorum to overtake with.
+func (t *trial) peerConnected(now time.Time) {
+	t.joined = now
+	t.next = time.Time{}
 }
 
 // delivered notes the delivery of an instance. The time is read only if it matters.

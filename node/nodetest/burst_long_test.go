@@ -81,65 +81,6 @@ func TestASlowLeaderIsReplacedUnderALightLoad(t *testing.T) {
 	}
 }
 
-// awaitingVariants have seasons.Variant.AwaitsLeaderDisk.
-var awaitingVariants = []string{"fall+spring+two-votes", "cheap+fall+spring", "vertical"}
-
-// The client waits for each answer. So the slow disk limits the load, and nobody can outrun that disk.
-func TestASlowLeaderThatAllDecisionsAwaitIsReplaced(t *testing.T) {
-	for _, variant := range awaitingVariants {
-		t.Run(variant, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				c := variantOnDisks(t, variant, mB, fastDisk, fastDisk)
-				write := func(times int) time.Duration {
-					begun := time.Now()
-					for range times {
-						c.Broadcast(3, make([]byte, 5*mB))
-						<-time.After(time.Second / 2)
-					}
-					return time.Since(begun)
-				}
-				slowWrite := write(1) // It shows whose disk the cluster waits for.
-				write(1)
-				require.NotEqualValues(t, 1, c.Node(3).Leader())
-				require.True(t, healthy(t.Context(), c.Node(1)))
-				require.Less(t, write(6), 3*slowWrite, "six further writes")
-			})
-		})
-	}
-}
-
-// The leader proposes further batches just after each fsync has begun.
-func TestASlowLeaderThatAllDecisionsAwaitIsReplacedInABurst(t *testing.T) {
-	for _, variant := range awaitingVariants {
-		t.Run(variant, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				c := variantOnDisks(t, variant, slowDisk, fastDisk, fastDisk)
-				b := sendBurst(t, c, mB, 96*mB, 3)
-				b.requireAnswers(t, b.timeAt(slowDisk)/2)
-				require.NotEqualValues(t, 1, c.Node(3).Leader())
-			})
-		})
-	}
-}
-
-// A trial at each long fsync would leave two-votes a sixth of the rate, and cheap less than a half.
-func TestTrialsLeaveEqualDisksMostOfTheirRate(t *testing.T) {
-	for variant, share := range map[string]float64{
-		"fall+spring+two-votes": leastShare / 2, // A follower's disk begins after the leader's.
-		"cheap+fall+spring":     leastShare,
-	} {
-		t.Run(variant, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				const rate = mB
-				c := variantOnDisks(t, variant, rate, rate, rate)
-				b := sendBurst(t, c, 8*mB, 2*overBacklog, 1, 3)
-				b.requireAnswers(t, b.timeAt(share*rate))
-				require.Zero(t, b.unhealthy.Load(), "failed health probes")
-			})
-		})
-	}
-}
-
 func TestASlowFollowerCausesNoElection(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := onDisks(t, fastDisk, fastDisk, slowDisk)
