@@ -45,6 +45,20 @@ func (c goTest) runs(test laws.Test, builtForRace bool) bool {
 		matches("-run") && (c.value("-skip") == "" || !matches("-skip"))
 }
 
+// A name that no test has would leave its renamed test under the detector.
+func TestEachNameInTheListOfSweepsIsATest(t *testing.T) {
+	tests, err := laws.Tests(os.DirFS("../.."))
+	require.NoError(t, err)
+	list, err := os.ReadFile("../../.ci/sweeps")
+	require.NoError(t, err)
+	names := regexp.MustCompile(`(?m)^Test\w+$`).FindAllString(string(list), -1)
+	require.NotEmpty(t, names)
+	for _, name := range names {
+		exists := slices.ContainsFunc(tests, func(test laws.Test) bool { return test.Name == name })
+		assert.True(t, exists, "%s is in .ci/sweeps, but no test has that name", name)
+	}
+}
+
 // callsOfBothHalves lists what the script .ci/tests would run.
 func callsOfBothHalves(t *testing.T) (calls []goTest) {
 	t.Helper()
