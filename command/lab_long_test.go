@@ -17,6 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/text/encoding/unicode"
 
+	"paxon/internal/sweep"
 	"paxon/teach/labs"
 )
 
@@ -72,15 +73,16 @@ func TestLabCheck(t *testing.T) {
 	assert.Regexp(t, "delivers m1 a second time.*Hint 1 of 2.*--hint shows hint 2", said)
 	assert.Contains(t, c.read("verdict.svg"), "delivers m1 a second time")
 	assert.Contains(t, c.lab(1, "check --timeout 1ns"), "has not finished within 1ns")
-	for line, want := range map[string]string{
-		"for {}":               `makes no progress.*link.go:\d+: in lab4.\(\*Link\).OnData`,
-		"l.OnData(n+1, m)":     "calls itself without end",
-		`println("here")`:      "a part has no terminal; call kit.Log",
-		"for range l.taken {}": `link.go:\d+:\d+: range over a map`,
-		"m = make([]byte, 1<<28); for { l.waiting[0] = m }": "too much memory: the limit is 64 MiB",
-	} {
-		c.solve(4, ".", "if l.taken[n] ||", line+"; if l.taken[n] ||")
-		assert.Regexp(t, want, c.lab(1, "check --memory 64"))
+	mistakes := []struct{ line, want string }{
+		{"for range l.taken {}", `link.go:\d+:\d+: range over a map`},
+		{"for {}", `makes no progress.*link.go:\d+: in lab4.\(\*Link\).OnData`},
+		{"l.OnData(n+1, m)", "calls itself without end"},
+		{"m = make([]byte, 1<<28); for { l.waiting[0] = m }", "too much memory: the limit is 64 MiB"},
+		{`println("here")`, "a part has no terminal; call kit.Log"},
+	}
+	for _, m := range sweep.Sample(mistakes, 3) {
+		c.solve(4, ".", "if l.taken[n] ||", m.line+"; if l.taken[n] ||")
+		assert.Regexp(t, m.want, c.lab(1, "check --memory 64"))
 	}
 	c.solve(4, ".")
 	assert.Regexp(t, "— passed.* 200 random runs", c.lab(0, "check"))

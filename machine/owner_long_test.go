@@ -22,6 +22,7 @@ import (
 	"github.com/sirupsen/logrus"
 	"github.com/stretchr/testify/require"
 
+	"paxon/internal/sweep"
 	"paxon/internal/wait"
 	"paxon/machine"
 	"paxon/node"
@@ -300,6 +301,7 @@ func losses() map[string]func(older copied) copied {
 	}
 }
 
+// In CI, one process truncates its history, and three do not.
 func TestAStartThatFindsLessLosesNothing(t *testing.T) {
 	for _, k := range keptThings() {
 		for loss, instead := range losses() {
@@ -307,8 +309,11 @@ func TestAStartThatFindsLessLosesNothing(t *testing.T) {
 			if says == "" && !k.rebuilt {
 				continue // Older copies of all shared disks have forgotten promises.
 			}
-			for _, processes := range []int{1, 3} {
-				for _, truncate := range []bool{true, false} {
+			for turn, processes := range []int{1, 3} {
+				for i, truncate := range []bool{true, false} {
+					if !sweep.Takes(i+turn, 2) {
+						continue
+					}
 					name := fmt.Sprintf("%s/%s/%d/truncated=%t", k.name, loss, processes, truncate)
 					t.Run(name, func(t *testing.T) {
 						runEstate(t, k, "", processes, func(e *estate) { e.lose(instead, truncate, says) })

@@ -9,17 +9,21 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"paxon/bench"
+	"paxon/internal/sweep"
 )
 
 // TestFaults has each driver hand over, start again on its log, and lose its leader behind a link. Package
-// bench checks that all members have the same sequence.
+// bench checks that all members have the same sequence. In CI, the drivers take turns at the faults.
 func TestFaults(t *testing.T) {
-	for _, system := range []string{"etcd", "etcd-packed", "hashicorp", "dragonboat"} {
+	for turn, system := range []string{"etcd", "etcd-packed", "hashicorp", "dragonboat"} {
 		faults := []bench.Fault{bench.Roll, bench.Drop}
 		if system == "etcd" { // It opens only together with the other members.
 			faults = append(faults, bench.LostMajority)
 		}
-		for _, fault := range faults {
+		for i, fault := range faults {
+			if !sweep.Takes(i+turn, 2) {
+				continue
+			}
 			t.Run(system+", "+string(fault), func(t *testing.T) {
 				t.Parallel()
 				r, err := bench.Measure(t.Context(), bench.Config{

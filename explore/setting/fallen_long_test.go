@@ -6,8 +6,17 @@ import (
 	"testing"
 
 	"paxon/explore/setting"
+	"paxon/internal/sweep"
 )
 
+// CI takes every third search.
 func TestFallen(t *testing.T) {
-	searchFallen(t, func(f setting.Fallen) bool { return !f.Large && !soon(f) })
+	index := -1
+	searchFallen(t, func(f setting.Fallen) bool {
+		if f.Large || soon(f) {
+			return false
+		}
+		index++
+		return sweep.Takes(index, 3)
+	})
 }

@@ -10,13 +10,14 @@ import (
 
 	"paxon/explore"
 	"paxon/explore/setting"
+	"paxon/internal/sweep"
 	"paxon/sim/flawed"
 )
 
 // Each broken Byzantine variant falls after the known number of choices. The sound variant does not allow
-// them.
+// them. CI takes every second one.
 func TestLiarsFallen(t *testing.T) {
-	for _, f := range setting.LiarsFallen() {
+	for _, f := range sweep.Sample(setting.LiarsFallen(), 2) {
 		t.Run(strings.TrimPrefix(f.Variant, flawed.Prefix), func(t *testing.T) {
 			s, kept := f.Kept()
 			require.Equal(t, f.Large, kept)

@@ -30,6 +30,7 @@ import (
 	"paxon/internal/child"
 	"paxon/internal/launch"
 	"paxon/internal/ports"
+	"paxon/internal/sweep"
 	"paxon/internal/wait"
 	"paxon/tob"
 )
@@ -42,13 +43,17 @@ var (
 const short, long = 256, 8_000_000
 
 // Slow readers pause at different positions. Slow writers stop one byte before the end of a message.
+// In CI, each kind of client has one cell.
 func TestSlowClients(t *testing.T) {
 	program, f := builds.Today(t, "./cmd/paxon"), manual(t)
-	for _, kind := range []string{"readers", "writers", "trickle"} {
-		for _, cell := range []struct {
+	for turn, kind := range []string{"readers", "writers", "trickle"} {
+		for i, cell := range []struct {
 			scheme     string
 			size, cost int
 		}{{"http", short, f.plain}, {"http", long, f.plain}, {"https", short, f.secure}} {
+			if !sweep.Takes(i+2*turn, 3) {
+				continue
+			}
 			for text := range strings.SplitSeq(*counts, ",") {
 				count, err := strconv.Atoi(text)
 				require.NoError(t, err, "-clients")

@@ -54,7 +54,7 @@ func TestRunsMakeAllMarks(t *testing.T) {
 	require.Empty(t, missing)
 }
 
-// CI takes one steward. The test of package killboard has all.
+// CI takes one steward.
 func TestBrokenStewardsFall(t *testing.T) {
 	stewards := slices.DeleteFunc(broken.Parts(), func(p broken.Part) bool { return !p.Change.Joins })
 	for _, p := range stewards[:sweep.Size(1, len(stewards))] {

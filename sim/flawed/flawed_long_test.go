@@ -16,7 +16,12 @@ import (
 	"paxon/sim/flawed"
 )
 
-func TestFalls(t *testing.T) { fall(t, fewSeeds+1, math.MaxUint64) }
+// CI takes every fourth of the flaws that need the most seeds.
+func TestFalls(t *testing.T) {
+	const manySeeds = 1000
+	fall(t, withSeeds(fewSeeds+1, manySeeds-1))
+	fall(t, sweep.Sample(withSeeds(manySeeds, math.MaxUint64), 4))
+}
 
 // The leaders of winter-rounds-restart do no harm: with distinct rounds, all of its seeds pass.
 func TestSoundWinterWithLeadersAtOnce(t *testing.T) {

@@ -1,6 +1,7 @@
 package flawed_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,16 +14,19 @@ import (
 
 const fewSeeds = 100
 
-func TestFrequentFlawsFall(t *testing.T) { fall(t, 1, fewSeeds) }
+func TestFrequentFlawsFall(t *testing.T) { fall(t, withSeeds(1, fewSeeds)) }
 
-// fall shows that the monitors see each flaw whose Seeds are in a range. A script or a search shows a flaw
-// without seeds.
-func fall(t *testing.T, least, most uint64) {
+// withSeeds lists the flaws whose Seeds are in a range. A script or a search shows a flaw without seeds.
+func withSeeds(least, most uint64) []flawed.Composition {
+	outside := func(c flawed.Composition) bool { return c.Seeds < least || c.Seeds > most }
+	return slices.DeleteFunc(flawed.All(), outside)
+}
+
+// fall shows that the monitors see each of some flaws.
+func fall(t *testing.T, flaws []flawed.Composition) {
 	t.Helper()
-	for _, c := range flawed.All() {
-		if c.Seeds < least || c.Seeds > most {
-			continue
-		}
+	require.NotEmpty(t, flaws)
+	for _, c := range flaws {
 		t.Run(c.Name, func(t *testing.T) {
 			t.Parallel()
 			tried := max(10*c.Seeds, 2000)

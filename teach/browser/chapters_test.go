@@ -184,8 +184,8 @@ func (p *tab) crowded() []string {
 
 // TestChapters goes through all chapters with each device. Axe-core sees each screen of each chapter with
 // one of the devices, which take turns. It sees the first and the last screen with all.
-// In CI, only the phone goes to the end, and axe-core sees each device's first turn. Each other device stops
-// after that turn.
+// In CI, only the phone goes to the end, and the screens between its first turn and the last one go unjudged.
+// Each other device stops after its first turn.
 func TestChapters(t *testing.T) {
 	screens := []screen{notebook, netbook, smallPhone}
 	for turn, device := range []string{"mouse", "key", "touch"} {
@@ -212,8 +212,14 @@ func TestChapters(t *testing.T) {
 				if n > last && !p.touch {
 					return
 				}
-				audited = n <= last && n%len(screens) == turn
-				p.learn(c, use, func(screen string) { look(c.Name, screen) })
+				audited = n%len(screens) == turn
+				p.learn(c, use, func(screen string) {
+					if n > last {
+						p.pause()
+						return
+					}
+					look(c.Name, screen)
+				})
 			}
 			p.appears(".end")
 			audited = true

@@ -39,7 +39,7 @@ func dragToNextLane(p *tab) {
 }
 
 // TestInteractions does each interaction by mouse, by touch on a phone, and by key.
-// In CI, the devices take turns.
+// CI takes every second interaction, and the devices take turns.
 func TestInteractions(t *testing.T) {
 	const (
 		p1, p2       = "[data-lane=p1]", "[data-lane=p2]"
@@ -117,7 +117,7 @@ func TestInteractions(t *testing.T) {
 		t.Run(device, func(t *testing.T) {
 			p := openLanes(t, screens[turn], site+"#map")
 			for n, i := range interactions {
-				if !sweep.Takes(n+turn, len(screens)) {
+				if !sweep.Takes(n+2*turn, 2*len(screens)) {
 					continue
 				}
 				t.Run(i.name, func(t *testing.T) {

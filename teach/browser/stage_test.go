@@ -90,11 +90,13 @@ func TestMisfitsAreFound(t *testing.T) {
 }
 
 // TestFamilyOnAPhone shows that no node or message of the most crowded stories covers another.
+// CI takes one story.
 func TestFamilyOnAPhone(t *testing.T) {
 	p := open(t, phone, site+"#map")
-	found, steps := p.walk("^(fast-coordinated|generalized-flow|byzantine-flow|cheap)$")
+	crowded := []string{"byzantine-flow", "fast-coordinated", "generalized-flow", "cheap"}
+	found, steps := p.walk("^(" + strings.Join(sweep.Sample(crowded, len(crowded)), "|") + ")$")
 	assert.Empty(t, found)
-	require.Greater(t, steps, 30)
+	require.Greater(t, steps, sweep.Size(5, 30))
 }
 
 // enter puts the focus on each element, as Tab would, and presses Enter.

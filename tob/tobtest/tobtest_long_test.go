@@ -32,12 +32,18 @@ func TestSound(t *testing.T) {
 // CI takes every third part. The test of package killboard has all.
 func TestBroken(t *testing.T) { partsFail(t, sweep.Sample(broken.Parts()[2:], 3)) }
 
+// CI takes the default, with five processes.
 func TestSoundAtLength(t *testing.T) {
-	tobtest.Run(t, seasons.Paxos, conformance.CrashRecovery())
-	tobtest.Run(t, seasons.CrashStop, conformance.CrashStop())
 	v, err := catalog.ByName(catalog.Default)
 	require.NoError(t, err)
-	tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 5))
+	suites := []func(){
+		func() { tobtest.Run(t, func() seasons.Variant { return v }, tobtest.Assumed(v, 5)) },
+		func() { tobtest.Run(t, seasons.Paxos, conformance.CrashRecovery()) },
+		func() { tobtest.Run(t, seasons.CrashStop, conformance.CrashStop()) },
+	}
+	for _, run := range sweep.Sample(suites, len(suites)) {
+		run()
+	}
 }
 
 // TestExhaustive shows which of the gallery a search finds that has no schedule given.

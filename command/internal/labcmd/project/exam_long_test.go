@@ -12,12 +12,13 @@ import (
 	"paxon/internal/sweep"
 )
 
-// The tag hunt has all runs of the solutions.
+// CI takes one solution in each language. The tag hunt has all, and all their runs.
 func TestSolutionsPass(t *testing.T) {
-	for name, runs := range map[string]int{"raft.py": 1, "paxos.py": 1, "raft.go": sweep.Size(1, 6)} {
+	runs := map[string]int{"raft.py": 1, "paxos.py": 1, "raft.go": sweep.Size(1, 6)}
+	for _, name := range sweep.Sample([]string{"paxos.py", "raft.py", "raft.go"}, 2) {
 		t.Run(name, func(t *testing.T) {
 			e := examOf(t, name, testdata(t, name))
-			e.Runs, e.Seed = runs, 3
+			e.Runs, e.Seed = runs[name], 3
 			r, said := judged(t, e)
 			assert.True(t, r.Verdict.Passed)
 			assert.Contains(t, said, "10 times kill -9")
@@ -25,9 +26,9 @@ func TestSolutionsPass(t *testing.T) {
 	}
 }
 
-// The tag hunt has ten keys, and all runs of the correct programs.
+// CI takes every third unsafe program. The tag hunt also has ten keys, and all runs of the correct programs.
 func TestScenesTellUnsafeFromCorrect(t *testing.T) {
-	for _, words := range unsafeStudents() {
+	for _, words := range sweep.Sample(unsafeStudents(), 3) {
 		assert.NotZero(t, firstFailure(words, partitioned, 1, 70), words)
 	}
 	for _, words := range correctStudents() {
