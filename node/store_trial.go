@@ -19,9 +19,9 @@ const (
 // trial finds out whether the others decide faster without this process. It is for variants whose decisions
 // wait for the leader's disk: see seasons.Variant.AwaitsLeaderDisk.
 //
-// If the decision follows a leader's long fsync promptly, the cluster has waited for no other disk. The
-// process is then on trial: it is silent in long fsyncs, also as a follower. The trial ends with an fsync of
-// trialTime or more that the others have not overtaken. A pause follows, which ends when a peer connects.
+// If the decision follows a leader's long fsync promptly, the other disks may be faster. The process is then
+// on trial: it is silent in long fsyncs, also as a follower. The trial ends with an fsync of trialTime or
+// more that the others have not overtaken. A pause follows, unless a peer connects in that fsync or later.
 type trial struct {
 	leads func() bool // Reports whether this process leads. Nil for a variant without trials.
 	on    bool

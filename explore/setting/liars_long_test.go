@@ -3,6 +3,7 @@
 package setting_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,7 +18,9 @@ import (
 // Each broken Byzantine variant falls after the known number of choices. The sound variant does not allow
 // them. CI takes every second one.
 func TestLiarsFallen(t *testing.T) {
-	for _, f := range sweep.Sample(setting.LiarsFallen(), 2) {
+	all := setting.LiarsFallen()
+	slices.Reverse(all) // Only the last one breaks validity.
+	for _, f := range sweep.Sample(all, 2) {
 		t.Run(strings.TrimPrefix(f.Variant, flawed.Prefix), func(t *testing.T) {
 			s, kept := f.Kept()
 			require.Equal(t, f.Large, kept)

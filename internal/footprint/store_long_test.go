@@ -53,14 +53,14 @@ func slowRequests() map[string][]string {
 }
 
 // All clients use the first of three processes. The others have the same cap and the same bound.
-// In CI, each engine has two kinds of client.
+// In CI, registers has readers and pipelines, and ordered has trickle and others-tls.
 func TestSlowClientsOfTheStore(t *testing.T) {
 	program, f := builds.Today(t, "./cmd/paxon"), ofStore(t)
 	engines := []string{"registers", "ordered"}
 	kinds := []string{"readers", "writers", "trickle", "pipelines", "others", "others-tls"}
 	for turn, engine := range engines {
 		for i, kind := range kinds {
-			if !sweep.Takes(i+2*turn, 3) {
+			if !sweep.Takes(i+turn, 3) {
 				continue
 			}
 			requests, withTLS := strings.CutSuffix(kind, "-tls")

@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"paxon/internal/sweep"
 	"paxon/teach/labs"
 )
 
@@ -24,7 +23,6 @@ var systems = []system{
 }
 
 // TestAnswers judges the solution, the skeleton and the wrong answers of each lab that has code.
-// A solution takes longest, because it passes all runs. CI takes those of the odd labs.
 func TestAnswers(t *testing.T) {
 	p := &program{dir: t.TempDir(), packages: map[string]string{}}
 	run := func(l labs.Lab, name, source string, check func(t *testing.T, j judged)) {
@@ -38,17 +36,14 @@ func TestAnswers(t *testing.T) {
 		if l.Link != "" || len(l.Parts()) > 0 {
 			continue
 		}
-		passes := func(t *testing.T, j judged) {
+		run(l, "solution", solution(t, l), func(t *testing.T, j judged) {
 			t.Helper()
 			assert.True(t, j.Verdict.Passed)
 			assert.Regexp(t, `[1-9]\d+ (random runs.* [1-9]\d+ schedules or states|runs with \d+ events)`,
 				j.Verdict.Text)
 			assert.Contains(t, j.Verdict.Text, fmt.Sprint("paxon lab start ", l.Number+1))
 			assert.Equal(t, 100, points(j.Result, l.Number))
-		}
-		if sweep.Takes(l.Number-1, 2) {
-			run(l, "solution", solution(t, l), passes)
-		}
+		})
 		files, err := l.Files()
 		require.NoError(t, err)
 		run(l, "skeleton", string(files[l.File]), func(t *testing.T, j judged) {
