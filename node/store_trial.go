@@ -21,7 +21,8 @@ const (
 //
 // If the decision follows a leader's long fsync promptly, the other disks may be faster. The process is then
 // on trial: it is silent in long fsyncs, also as a follower. The trial ends with an fsync of trialTime or
-// more that the others have not overtaken. A pause follows, unless a peer connects in that fsync or later.
+// more that the others have not overtaken. A pause follows. A peer that connects in that fsync or later
+// cancels the pause.
 type trial struct {
 	leads func() bool // Reports whether this process leads. Nil for a variant without trials.
 	on    bool

@@ -19,7 +19,7 @@ import (
 // them. CI takes every second one.
 func TestLiarsFallen(t *testing.T) {
 	all := setting.LiarsFallen()
-	slices.Reverse(all) // Only the last one breaks validity.
+	slices.Reverse(all) // So CI takes client-unsigned, the only one that breaks validity.
 	for _, f := range sweep.Sample(all, 2) {
 		t.Run(strings.TrimPrefix(f.Variant, flawed.Prefix), func(t *testing.T) {
 			s, kept := f.Kept()

@@ -184,7 +184,8 @@ func (p *tab) crowded() []string {
 
 // TestChapters goes through all chapters with each device. Axe-core sees each screen of each chapter with
 // one of the devices, which take turns. It sees the first and the last screen with all.
-// In CI, each device judges the chapters up to its first turn. Only the phone plays on, and judges the end.
+// In CI, each device judges the chapters until its first turn is over. Only the phone plays on, and judges
+// the end.
 func TestChapters(t *testing.T) {
 	screens := []screen{notebook, netbook, smallPhone}
 	for turn, device := range []string{"mouse", "key", "touch"} {
