@@ -12,6 +12,6 @@ import (
 
 func TestTable(t *testing.T) {
 	// The rows above this bound have most of all transitions.
-	most := sweep.Size[uint64](20_000, math.MaxUint64)
+	most := sweep.Size[uint64](50_000, math.MaxUint64)
 	searchRows(t, func(row setting.Row) bool { return !row.Large && !small(row) && row.Transitions <= most })
 }
