@@ -67,12 +67,13 @@ func (v *volume) tick() {
 		v.adjustGrace()
 		return
 	}
+	// An answer resets v.silence without the lock. A second read might see that 0, and lose the call's duration.
 	silence := v.silence.Add(1)
 	if silence == 1 { // The current call has begun since the last tick.
 		v.adjustGrace()
 		return
 	}
-	v.longest = v.silence.Load() // An answer resets it without the lock, perhaps just now.
+	v.longest = silence
 	if v.longest > ticks+v.grace {
 		v.hung = hungError(v.path, v.timeout)
 	}
