@@ -3,6 +3,8 @@ package ports_test
 import (
 	"net"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -26,13 +28,16 @@ func TestFree(t *testing.T) {
 
 // Without claims, two of 60 random blocks would be the same in nine runs of ten.
 func TestUnusedPortsAreNotHandedOutAgain(t *testing.T) {
-	seen := map[string]bool{}
-	for range 60 {
-		addresses, err := ports.Free(10)
-		require.NoError(t, err)
-		for _, a := range addresses {
-			require.False(t, seen[a], a)
-			seen[a] = true
+	synctest.Test(t, func(t *testing.T) {
+		defer func() { <-time.After(time.Hour) }() // The claims end, or 13 runs would use up all blocks.
+		seen := map[string]bool{}
+		for range 60 {
+			addresses, err := ports.Free(10)
+			require.NoError(t, err)
+			for _, a := range addresses {
+				require.False(t, seen[a], a)
+				seen[a] = true
+			}
 		}
-	}
+	})
 }
