@@ -56,6 +56,7 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 			searched = append(searched, path.Join(t.Dir, t.Name))
 		}
 	}
+	quick := quickPackages(tests)
 	all := compositions.All()
 	var listed []string
 	for _, e := range append(catalog.Variants(), catalog.Family()...) {
@@ -89,6 +90,7 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		g("default", 2, short, "runs", draw().defaultVariant()),
 		g("upgrades", 1, long, "packages", once(upgrades(scripts, upgraded))),
 		g("races", 1, long, "run", once(races(scripts))),
+		g("repeats", 2, long, of("packages", quick), draw().repeats(scripts, quick)),
 		g("redis", 1, long, "runs", draw().control(clone)),
 		g("ext4", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfExt4")),
 		g("xfs", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfXFS")),
@@ -302,6 +304,25 @@ func upgrades(scripts string, packages []string) func() (job, bool) {
 func races(scripts string) func() (job, bool) {
 	args := []string{"bash", filepath.Join(scripts, "tests"), "sweeps"}
 	return func() (job, bool) { return job{args: args, units: 1}, true }
+}
+
+// quickPackages lists the folders of the main module that have quick tests.
+func quickPackages(tests []laws.Test) (folders []string) {
+	for _, t := range tests {
+		quick := t.Module == "." && t.Tag == "" && strings.HasPrefix(t.Name, "Test")
+		if quick && !slices.Contains(folders, t.Dir) {
+			folders = append(folders, t.Dir)
+		}
+	}
+	return folders
+}
+
+// repeats runs each quick test of a package many times. No seed fixes the order of goroutines, so a single
+// run can pass by chance.
+func (d *drawer) repeats(scripts string, packages []string) func() (job, bool) {
+	return d.each(packages, func(folder string) []string {
+		return []string{"bash", filepath.Join(scripts, "tests"), "repeats", folder}
+	})
 }
 
 // control runs the long comparison of the controlFolder.

@@ -201,6 +201,13 @@ func TestTheHuntHasWhatCISamples(t *testing.T) {
 	}
 }
 
+func TestRepeatsTakesThePackagesWithQuickTests(t *testing.T) {
+	const repeats = "bash ../../.ci/tests repeats "
+	commands := commandsOf(t, "repeats")
+	assert.Contains(t, commands, repeats+"node/disks")
+	assert.NotContains(t, commands, repeats+browserFolder, "it needs Chromium")
+}
+
 func TestEachSearchIsAJobOnce(t *testing.T) {
 	commands := commandsOf(t, "searches")
 	const judge = "go test -C ../../examples/etcd/judge -tags hunt -count=1 -timeout 0 -run "
