@@ -90,7 +90,7 @@ func grounds(clone string, seed uint64) ([]*ground, error) {
 		g("default", 2, short, "runs", draw().defaultVariant()),
 		g("upgrades", 1, long, "packages", once(upgrades(scripts, upgraded))),
 		g("races", 1, long, "run", once(races(scripts))),
-		g("repeats", 2, long, of("packages", quick), draw().repeats(scripts, quick)),
+		g("repeats", 2, 2*long, of("packages", quick), draw().repeats(scripts, quick)),
 		g("redis", 1, long, "runs", draw().control(clone)),
 		g("ext4", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfExt4")),
 		g("xfs", 1, long, "series of power cuts", draw().live(clone, "TestPowerCutsOfXFS")),
