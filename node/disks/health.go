@@ -67,7 +67,7 @@ func (v *volume) tick() {
 		v.adjustGrace()
 		return
 	}
-	// An answer resets v.silence without the lock. A second read might see that 0, and lose the call's duration.
+	// An answer resets v.silence without the lock. A second read might see 0, and lose the call's duration.
 	silence := v.silence.Add(1)
 	if silence == 1 { // The current call has begun since the last tick.
 		v.adjustGrace()

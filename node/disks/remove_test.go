@@ -151,7 +151,7 @@ func TestARemovalKeepsItsPlace(t *testing.T) {
 	p1.write(0, 1, "v")
 	require.NoError(t, os.Rename(paths[0], paths[0]+".away"))
 	p1.Read(0, 9, func([]process.Block[string]) {})
-	require.Error(t, (<-p1.reports).err) // From now on the disk tries only this read, and all that follows waits.
+	require.Error(t, (<-p1.reports).err) // A failed disk tries only its first request, so the others wait.
 	p1.Forget(1)
 	p1.Read(0, 2, func([]process.Block[string]) {})
 	p1.Forget(2)
