@@ -68,6 +68,22 @@ func TestAFailedSecondRenameKeepsTheBlock(t *testing.T) {
 	require.Equal(t, 2, version)
 }
 
+// Commit ca14b2e5 has written the fixture, with testdata/writer_test.go. The block and the fence have only
+// their marks and their temporary files.
+func TestReleasedMarksLeadToTheBlockAndTheFence(t *testing.T) {
+	root, err := os.OpenRoot(t.TempDir())
+	require.NoError(t, err)
+	defer root.Close()
+	require.NoError(t, os.CopyFS(root.Name(), os.DirFS("testdata/marks")))
+	reader := attachedBy(2, root, root)
+	version, err := readVersion(reader)
+	require.NoError(t, err)
+	require.Equal(t, 2, version)
+	_, fence, err := read(reader, 0, process.Sharing{}, decodeVersion)
+	require.NoError(t, err)
+	require.EqualValues(t, 2, fence)
+}
+
 func TestAMarkWithoutItsBlockFailsTheDiskAboveTheFence(t *testing.T) {
 	root := diskWith(t, contents{"p1/017": "", "p1/17.tmp": "torn"})
 	reader := attachedBy(2, root, root)

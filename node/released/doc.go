@@ -38,9 +38,10 @@
 //
 //	reserve   p1, which has filled its disk, and then the part of the reserve that full.json releases
 //
-// A build after 8ecee861 has written:
+// Commit ca14b2e5 has written:
 //
 //	amended   p1 to p3 in format 3: an election has stored new rounds for long values
+//	founded   as store, with the record of the founding at each process
 //
 // Most processes were killed. docs/formats.md lists the formats, and the fixtures of other packages.
 //

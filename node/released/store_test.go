@@ -118,6 +118,20 @@ func TestEngines(t *testing.T) {
 	}
 }
 
+// A founder that has set Join serves clients only if it reads the record of its founding.
+func TestFounded(t *testing.T) {
+	dir := released.Unpack(t, "founded")
+	all := peers(t)
+	var clients []*redis.Client
+	for id := process.ID(1); id <= processes; id++ {
+		clients = append(clients, serve(t, host.Config{
+			Cluster: "released", Process: id, Dir: filepath.Join(dir, id.String()), Peers: all,
+			Join: true, CommandTimeout: patience,
+		}))
+	}
+	requireStrings(t, dir, clients...)
+}
+
 // restore starts a store of one process on a backup.
 func restore(t *testing.T, path string) *redis.Client {
 	t.Helper()

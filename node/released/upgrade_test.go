@@ -44,6 +44,7 @@ const (
 // commits has every release, and a commit for each form of the greeting. The oldest comes first.
 var commits = []string{
 	"bdddd68", "9a53b85", "3c37db8e", "f52f1456", "61266683", "bda10feb", "7acdc3aa", "a965d6bc", "8ecee861",
+	"ca14b2e5",
 }
 
 // upgradeFrom replaces each earlier build by this one, one process at a time and under load. It needs git,
@@ -57,7 +58,9 @@ func upgradeFrom(t *testing.T, from ...string) {
 			earlier := builds.Of(t, commit, "./cmd/paxon")
 			t.Run("broadcast", func(t *testing.T) { upgrade(t, earlier, today, broadcasts()) })
 			t.Run("long messages", func(t *testing.T) { upgrade(t, earlier, today, paddedBroadcasts(4<<10)) })
-			t.Run("amended", func(t *testing.T) { requireRefusesAmendments(t, earlier) })
+			if slices.Index(commits, commit) < slices.Index(commits, "ca14b2e5") {
+				t.Run("amended", func(t *testing.T) { requireRefusesAmendments(t, earlier) })
+			}
 			t.Run("store", func(t *testing.T) { upgrade(t, earlier, today, store()) })
 			if commit == "bdddd68" || commit == "9a53b85" {
 				return // These have no other engine, and no shared memory.
