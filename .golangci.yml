@@ -167,6 +167,7 @@ linters:
             - paxon/internal/report$
             - paxon/internal/scope$
             - paxon/internal/steward$
+            - paxon/internal/strict$
             - paxon/internal/traced$
             - paxon/process$
             - paxon/retransmit$

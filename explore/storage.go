@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"paxon/internal/strict"
 	"paxon/process"
 	"paxon/register"
 	"paxon/sim"
@@ -77,7 +78,7 @@ type storeOf struct{ *Host }
 
 // Put is process.Store.
 func (s storeOf) Put(space process.Space, key uint64, record process.Record, done func()) {
-	o := put{space, key, record, done, s.cause}
+	o := put{space, key, strict.Copy(record), done, s.cause}
 	s.trace.put(s.Host, o)
 	s.store.pending = append(s.store.pending, o)
 }
@@ -89,12 +90,15 @@ func (s storeOf) Forget(space process.Space, below uint64) {
 
 // Stored is process.Store.
 func (s storeOf) Stored(space process.Space, yield func(key uint64, r process.Record) bool) {
+	if hadInput := s.cause.hashes != nil; hadInput {
+		panic("explore: " + strict.LateStored(s.self))
+	}
 	if int(space) >= len(s.store.durable) {
 		return
 	}
 	records := s.store.durable[space]
 	for _, key := range slices.Sorted(maps.Keys(records)) {
-		if !yield(key, records[key]) {
+		if !yield(key, strict.Copy(records[key])) {
 			return
 		}
 	}

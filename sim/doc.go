@@ -56,9 +56,9 @@
 //
 // Record writes a run down as a Schedule, which lists the choices of the driver that
 // are not calm. In a calm run each message arrives once, after a fixed time, and nothing fails.
-// A Schedule needs its seed only for parts that draw from Host.Rand, and can be kept in a file. Minimal
-// removes from it all that is not needed to violate the same property (package sim/shrink). Package
-// sim/replay plays such files in tests.
+// A Schedule needs its seed only for parts that draw from Host.Rand, and for the origins of the clocks. It
+// can be kept in a file. Minimal removes from it all that is not needed to violate the same property (package
+// sim/shrink). Package sim/replay plays such files in tests.
 //
 // A Session is a schedule that is open. Its caller lists the coming events, lets them happen one by one, and
 // intervenes by hand. The session writes that into its schedule, so going back is a replay to an earlier

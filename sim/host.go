@@ -27,6 +27,9 @@ type Host struct {
 	peers       *peers       // Nil if it has links to all processes.
 	lying       *lying       // Nil for a correct process.
 
+	clockAhead time.Duration // The lead of the present incarnation's clock over the world's time.
+	handling   bool          // It is in an iteration of its event loop, other than that of its start.
+
 	setting  string    // Of failover, for its next start. It is empty if the run gives none.
 	stopping *stopping // Nil unless it is told to stop.
 	pause    *pause    // Nil unless it is paused.
@@ -52,6 +55,7 @@ func (h *Host) start() {
 	h.life++
 	h.incarnation++
 	h.up, h.random = true, nil
+	h.clockAhead, h.handling = h.drawClockAhead(), false
 	h.leader, h.refused = 0, 0
 	h.markStart()
 	if h.incarnation > 1 || h.world.now > startsWithin {
@@ -90,6 +94,13 @@ func (h *Host) crash() {
 	}
 }
 
+// iterate runs an iteration of the process's event loop with one handler.
+func (h *Host) iterate(handler func()) {
+	h.handling = true
+	handler()
+	h.turn()
+}
+
 // turn ends an iteration of the process's event loop. The process may have crashed in it.
 func (h *Host) turn() {
 	if h.up {
@@ -102,6 +113,7 @@ func (h *Host) turn() {
 		}
 		h.perhapsEnd()
 	}
+	h.handling = false
 }
 
 // Up says whether the process runs.
@@ -116,7 +128,7 @@ func (h *Host) Incarnation() process.Incarnation { return h.incarnation }
 // Net is the links of the present incarnation.
 func (h *Host) Net() process.Net[retransmit.Packet] { return hostNet{h, h.life} }
 
-// Clock is the clock of the present incarnation.
+// Clock is the clock of the present incarnation. It tells the world's time, unless the world is Strict.
 func (h *Host) Clock() process.Clock { return hostClock{h} }
 
 // Disks are the shared disks as the present incarnation sees them, nil if there are none.
@@ -139,10 +151,13 @@ func (h *Host) Memory() process.Memory {
 // incarnation. So a part that draws changes no choice of the driver, and draws the same in a replay.
 func (h *Host) Rand() process.Rand {
 	if h.random == nil {
-		h.random = rng(h.world.Seed, uint64(h.id)<<32|uint64(h.incarnation))
+		h.random = rng(h.world.Seed, h.stream())
 	}
 	return h.random
 }
+
+// stream tells the random numbers of the present incarnation from all others of a seed.
+func (h *Host) stream() uint64 { return uint64(h.id)<<32 | uint64(h.incarnation) }
 
 // Suspects takes the place of Ω where parts run without it. It reports whether a process is down, or its link
 // to this one is cut.
@@ -180,19 +195,6 @@ func (n hostNet) Send(to process.ID, packet retransmit.Packet) {
 	if n.host.life == n.life && n.host.up {
 		n.host.world.send(n.host.id, to, packet)
 	}
-}
-
-type hostClock struct{ host *Host }
-
-func (c hostClock) Now() time.Duration { return c.host.world.now }
-
-func (c hostClock) After(d time.Duration, fire func()) (cancel func()) {
-	w := c.host.world
-	t := c.host.later(d, fire)
-	if a := w.events.agenda; a != nil {
-		a.timer(d, fire)
-	}
-	return func() { c.host.cancel(t) }
 }
 
 // later calls fire at the process after a delay, unless the process crashes before.

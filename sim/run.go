@@ -165,6 +165,7 @@ func newRunner(c Config, seed uint64) *runner {
 // prepare makes the world of a run, without anything on its calendar.
 func (r *runner) prepare(driver Driver, limits tob.Limits, trace *Trace) {
 	r.world = NewWorld(r.config.Processes+r.edits.spareCount(), driver)
+	r.world.Strict = true
 	r.world.Seed, r.world.switches, r.world.lines = r.seed, r.switches, newLines(r.world, r.lines)
 	r.memory.give(&r.world.events)
 	r.world.Trace, r.world.roles = trace, r.plan.roles

@@ -99,6 +99,7 @@ func (s Schedule) player(v seasons.Variant, trace *Trace) *player {
 	}
 	p := newPlayer(r, s.Interventions)
 	r.prepare(p, s.Limits, trace)
+	r.world.oneClock = s.Level != ""
 	r.plan.medium.replay(p)
 	unsteady := func(last process.ID) bool { return !s.steady(r.plan, r.world.all, last) }
 	if steady := slices.DeleteFunc(slices.Clone(r.world.all), unsteady); len(steady) > 0 {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"paxon/internal/strict"
 	"paxon/process"
 	"paxon/register"
 	"paxon/tob"
@@ -12,6 +13,7 @@ import (
 
 // Store is the simulated stable storage of a process. Records become durable some time after Put, in order.
 // A crash erases those that are not durable yet, except some that the driver lets survive.
+// A stored record shares no slice with the part, except a register.Value.
 type Store struct {
 	host    *Host
 	durable []map[uint64]process.Record // By space.
@@ -31,8 +33,9 @@ type operation struct {
 const hanging = 50 * time.Millisecond
 
 // Put is process.Store.
-func (s *Store) Put(space process.Space, key uint64, record process.Record, done func()) {
+func (s *Store) Put(space process.Space, key uint64, original process.Record, done func()) {
 	w := s.host.world
+	record := strict.Copy(original)
 	s.pending = append(s.pending, operation{space, key, record, w.now})
 	w.Trace.put(w.now, s.host.id, key, record)
 	took := w.driver.Disk(s.host.id)
@@ -62,14 +65,17 @@ func (s *Store) Forget(space process.Space, below uint64) {
 	s.pending = append(s.pending, operation{space, below, nil, s.host.world.now})
 }
 
-// Stored is process.Store.
+// Stored is process.Store. See World.Strict for a call after the start.
 func (s *Store) Stored(space process.Space, yield func(key uint64, record process.Record) bool) {
+	if s.host.world.Strict && s.host.handling {
+		panic("sim: " + strict.LateStored(s.host.id))
+	}
 	if int(space) >= len(s.durable) {
 		return
 	}
 	records := s.durable[space]
 	for _, key := range slices.Sorted(maps.Keys(records)) {
-		if !yield(key, records[key]) {
+		if !yield(key, strict.Copy(records[key])) {
 			return
 		}
 	}
@@ -83,12 +89,12 @@ type Entry struct {
 }
 
 // Entries lists the durable records by space and key, and the operations in flight, the oldest first.
+// The caller must not change the records.
 func (s *Store) Entries() (durable, inFlight []Entry) {
-	for space := range process.Space(len(s.durable)) {
-		s.Stored(space, func(key uint64, record process.Record) bool {
-			durable = append(durable, Entry{space, key, record})
-			return true
-		})
+	for space, records := range s.durable {
+		for _, key := range slices.Sorted(maps.Keys(records)) {
+			durable = append(durable, Entry{process.Space(space), key, records[key]})
+		}
 	}
 	for _, o := range s.pending {
 		inFlight = append(inFlight, Entry{o.space, o.key, o.record})

@@ -32,6 +32,7 @@ func NewStorm(c Config, seed uint64, trace *Trace) *Storm {
 	r.faults = c.Faults.draw(r.random)
 	r.faults.truncations = 0
 	r.world = NewWorld(c.Processes, r)
+	r.world.Strict = true
 	r.world.Trace, r.world.Seed = trace, seed
 	r.world.Volatile = !r.plan.stable
 	if cmp.Or(c.Links.of(seed), PlainLinks) != PlainLinks {

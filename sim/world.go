@@ -46,6 +46,14 @@ type World struct {
 	Volatile bool
 	// Seed decides the randomness of the parts: see Host.Rand.
 	Seed uint64
+	// Strict gives the parts these limits of a real process. Random runs, their replays and the suites set
+	// it. It must be set before the first Start.
+	//
+	//   - The clock of each incarnation has its own origin, which follows from Seed.
+	//   - Store.Stored panics in each iteration of the event loop but that of the start.
+	Strict bool
+
+	oneClock bool // All clocks tell the world's time despite Strict, for a person who steers the run.
 
 	machine MachineMarks  // Counted beside Marks.
 	edits   EditMarks     // Likewise.
@@ -159,8 +167,7 @@ func (w *World) At(delay time.Duration, do func()) {
 // down, it does nothing. If p is paused, do runs at the end of the pause, unless p crashes before.
 func (w *World) Call(p process.ID, do func()) {
 	if h := w.Host(p); h.up && !h.defers(&event{kind: local, to: p, life: h.life, fire: do}) {
-		do()
-		h.turn()
+		h.iterate(do)
 	}
 }
 
@@ -185,8 +192,7 @@ func (w *World) happen(e *event) {
 		w.arrive(*e)
 	case local:
 		if !w.void(e) && !w.Host(e.to).defers(e) {
-			e.fire()
-			w.Host(e.to).turn()
+			w.Host(e.to).iterate(e.fire)
 		}
 	}
 }
@@ -217,6 +223,7 @@ func (w *World) arrive(e event) {
 // receive has a process take a message in an iteration of its event loop.
 func (w *World) receive(h *Host, e *event) {
 	w.received++
+	h.handling = true
 	switch {
 	case w.Trace != nil:
 		w.Trace.receive(w.now, *e, func() (ignored string) { return w.take(h, e) })

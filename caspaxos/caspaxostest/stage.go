@@ -82,6 +82,7 @@ func newStage(f Factory, p plan, w *sim.World, random *rand.Rand, seed uint64) *
 		seen: map[uint64]caspaxos.Configuration{}, floors: map[area]uint64{},
 		copies: map[process.ID]*Copies{},
 	}
+	w.Strict = true
 	w.Build = func(h *sim.Host) sim.Actor { return s.build(f, h, seed) }
 	return s
 }

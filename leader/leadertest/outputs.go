@@ -62,6 +62,7 @@ func (o *oracle) correct(p process.ID) bool {
 func (o *oracle) check(f Factory, seed uint64, enough process.Quorums) *conformance.Failure {
 	w := sim.NewWorld(o.n, quiet{})
 	w.Seed = seed
+	w.Strict = true
 	var asked []leader.Leader
 	w.Build = func(h *sim.Host) sim.Actor {
 		offer := h.Offer()

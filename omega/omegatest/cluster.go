@@ -37,6 +37,7 @@ func watch(f Factory, w *sim.World, enough process.Quorums) *cluster {
 	for range n {
 		c.heard = append(c.heard, make([]uint64, n))
 	}
+	w.Strict = true
 	w.Build = func(h *sim.Host) sim.Actor {
 		a := &actor{cluster: c, net: h.Net()}
 		offer := h.Offer()

@@ -38,6 +38,7 @@ func watch(f Factory, w *sim.World) *cluster {
 	c := &cluster{
 		world: w, messages: map[string]*message{}, rejects: func() bool { return false },
 	}
+	w.Strict = true
 	w.Build = func(h *sim.Host) sim.Actor {
 		a := &actor{
 			cluster: c, host: h, net: h.Net(), since: w.Now(),

@@ -47,6 +47,7 @@ func newStage(c sim.Config, by By) *stage {
 		onDisk: func(process.ID) bool { return false },
 	}
 	s.world = sim.NewWorld(c.Processes, s)
+	s.world.Strict = true
 	s.world.Volatile = c.Variant.Storage == seasons.None
 	if c.Variant.Disks {
 		s.world.Disks = sim.NewDisks(s.world, c.Disks, func(int) time.Duration {

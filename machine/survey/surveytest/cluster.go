@@ -27,6 +27,7 @@ type Cluster struct {
 func newCluster(w *sim.World, v seasons.Variant, o seasons.Options) *Cluster {
 	c := &Cluster{w, map[survey.Method]int{}, sim.NewMonitor(w), map[process.ID]*member{}}
 	watched := Watch(v)
+	w.Strict = true
 	w.Build = func(host *sim.Host) sim.Actor {
 		h, v := host.Offer(), watched
 		m := &member{world: w, clock: h.Clock, self: h.Net.Self(), born: w.Now()}

@@ -159,6 +159,7 @@ func newStage(
 	}
 	s.Monitor = sim.NewMonitor(s.World)
 	s.Monitor.Assume(variant(a))
+	s.World.Strict = true
 	s.World.Volatile = a.Storage != conformance.Stable
 	if a.Disks > 0 {
 		s.World.Disks = sim.NewDisks(s.World, a.Disks, func(int) time.Duration {
